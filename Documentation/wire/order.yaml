@@ -461,3 +461,15 @@ messages:
         type: u32
         required: true
         doc: CRC-32C of all stored chunks, one after the other.
+  - name: order-rebuild
+    doc: To the leader - the state of this replica is wrong, it needs a snapshot. Datagram, each tick.
+    attributes:
+      - name: head
+        type: nest
+        nested-attributes: order-head
+        required: true
+        doc: Group, replicas, term.
+      - name: index
+        type: u64
+        required: true
+        doc: The snapshot has to cover this entry.

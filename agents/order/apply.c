@@ -389,12 +389,12 @@ void apply_run(struct order_group *g)
 {
 	uint32_t n = 0;
 
-	if (g->paused || !g->open)
+	if (g->paused || g->diverged || !g->open)
 		return;
 	if (g->restoring && !snap_restore_run(g))
 		return;
 	xassert(g->commit <= g->log.last);
-	while (g->applied < g->commit && n++ < ORDER_APPLY_TURN) {
+	while (g->applied < g->commit && !g->diverged && n++ < ORDER_APPLY_TURN) {
 		if (!apply_one(g)) {
 			g->paused = true;
 			return;

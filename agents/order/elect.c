@@ -341,8 +341,17 @@ static void check_quorum(struct order_group *g, uint64_t now)
 	elect_follow(g, g->term, 0);
 }
 
-void elect_tick(struct order_group *g, uint64_t now)
+/* Who was held up has not read what the others said: they get one more tick, once. */
+static bool excused(struct order_group *g, uint64_t late_ns)
 {
+	g->excused = late_ns && !g->excused;
+	return g->excused;
+}
+
+void elect_tick(struct order_group *g, uint64_t now, uint64_t late_ns)
+{
+	if (excused(g, late_ns))
+		return;
 	if (g->role == ORDER_LEADER) {
 		check_quorum(g, now);
 		if (g->role == ORDER_LEADER && g->transfer && now >= g->transfer_until_ns)
@@ -424,15 +433,17 @@ void order_suspect(struct order *o, const struct xos_id *id, bool suspected)
 {
 	for (uint32_t i = 0; i < o->group_n; i++) {
 		struct order_group *g = &o->group[i];
+		uint64_t soon;
 
 		if (!g->open || !g->leader || g->role == ORDER_LEADER ||
 		    !xos_id_eq(&g->leader_id, id) || g->suspected == suspected)
 			continue;
 		g->suspected = suspected;
-		elect_deadline(g);
 		/* Not all at once, or they take each other's votes. */
-		if (suspected)
-			g->deadline_ns = env_now(o->env) +
-					 env_random_below(o->env, order_election_ns(o) / 2);
+		soon = env_now(o->env) + env_random_below(o->env, order_election_ns(o) / 2);
+		if (!suspected)
+			elect_deadline(g);
+		else if (soon < g->deadline_ns)
+			g->deadline_ns = soon;
 	}
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A snapshot for a member whose next entry the leader does not have any more:
- * chunk by chunk, each acknowledged when it is durable.
+ * A snapshot for a member whose next entry the leader does not have any more, or whose
+ * state is wrong: chunk by chunk, each acknowledged when it is durable.
  */
 #include <errno.h>
 
@@ -54,7 +54,7 @@ void install_send(struct order_group *g, struct oprogress *p, const struct order
 	struct sending s = { .g = g, .p = p, .to = { to->id, to->addr } };
 
 	/* Chunks of a snapshot that is not in force may still go. */
-	if (!g->snap.id || g->snap_told != g->snap.id)
+	if (!g->snap.id || g->snap_told != g->snap.id || g->diverged)
 		return;
 	if (p->snapshot != g->snap.id) {
 		p->snapshot = g->snap.id;
@@ -100,7 +100,56 @@ void install_recv_answer(struct order_group *g, const struct wire_order_install_
 		p->chunk_next = p->chunk_acked;
 }
 
+void rebuild_recv(struct order_group *g, const struct wire_order_rebuild *m)
+{
+	struct oprogress *p = progress_of(g, m->head.from);
+
+	if (!p || g->role != ORDER_LEADER || m->head.term != g->term || g->diverged)
+		return;
+	if (g->snap.index < m->index) {
+		snap_ask(g);
+		return;
+	}
+	p->rebuild_until_ns = env_now(g->o->env) + order_election_ns(g->o);
+	if (p->send == OSEND_SNAPSHOT)
+		return;
+	p->send = OSEND_SNAPSHOT;
+	p->snapshot = 0;
+	order_touch(g);
+}
+
 /* --- the follower ---------------------------------------------------------------- */
+
+void order_rebuild(struct order_group *g)
+{
+	if (!g->open || g->restoring || MUTANT(order_never_rebuilt))
+		return;
+	g->diverged = true;
+	snap_give_up(g);
+}
+
+/* What is applied never goes back, and a snapshot replaces only an older one. */
+static uint64_t rebuild_index(const struct order_group *g)
+{
+	return g->applied > g->snap.index ? g->applied : g->snap.index + 1;
+}
+
+void rebuild_tick(struct order_group *g, uint64_t now)
+{
+	struct wire_order_rebuild m;
+
+	if (!g->diverged || !g->leader)
+		return;
+	if (g->role == ORDER_LEADER) {
+		if (now - g->lead_ns >= order_election_ns(g->o))
+			order_transfer(g, 0);
+		return;
+	}
+	m = (struct wire_order_rebuild){ .head = order_head(g, g->leader),
+					 .index = rebuild_index(g) };
+	order_send(g->o, &(struct env_peer){ g->leader_id, g->leader_addr }, ENV_DGRAM,
+		   &wire_order_rebuild_msg, &m);
+}
 
 static void get_begin(struct order_group *g, const struct wire_order_install *m)
 {
@@ -128,8 +177,8 @@ static bool chunk_good(struct order_group *g, const struct wire_order_install *m
 	return false;
 }
 
-/* Everything up to there is here already. */
-static bool needless(struct order_group *g, const struct wire_order_base *b)
+/* Are all entries up to there here already? Then they are committed. */
+static bool has_entries(struct order_group *g, const struct wire_order_base *b)
 {
 	uint64_t term;
 
@@ -141,6 +190,11 @@ static bool needless(struct order_group *g, const struct wire_order_base *b)
 		g->matched = b->index;
 	g->commit = b->index;
 	return true;
+}
+
+static bool needless(struct order_group *g, const struct wire_order_base *b)
+{
+	return has_entries(g, b) && !(g->diverged && b->index >= rebuild_index(g));
 }
 
 void install_recv(struct order_group *g, const struct env_peer *from,
@@ -191,19 +245,8 @@ static void get_meta(struct order_group *g)
 }
 
 /* The log begins anew behind the snapshot. */
-static void install(struct order_group *g)
+static void log_replace(struct order_group *g, const struct osnap *s)
 {
-	const struct osnap *s = &g->get.s;
-	struct wire_order_base b = { .index = s->index, .term = s->term };
-
-	g->get.active = false;
-	if (needless(g, &b)) {
-		g->ack_owed = true;
-		return;
-	}
-	g->old = g->snap;
-	g->snap = *s;
-	g->snap_foreign = true;
 	olog_reset(&g->log, s->index, s->term);
 	g->gen++;
 	g->written = s->index;
@@ -213,8 +256,28 @@ static void install(struct order_group *g)
 	if (g->matched < s->index)
 		g->matched = s->index;
 	members_set(g, &s->members, s->index);
+}
+
+static void install(struct order_group *g)
+{
+	const struct osnap *s = &g->get.s;
+	struct wire_order_base b = { .index = s->index, .term = s->term };
+	/* Who is rebuilt may have acknowledged entries behind the snapshot: those stay. */
+	bool fresh = !has_entries(g, &b);
+
+	g->get.active = false;
+	if (needless(g, &b)) {
+		g->ack_owed = true;
+		return;
+	}
+	g->old = g->snap;
+	g->snap = *s;
+	g->snap_foreign = true;
+	g->diverged = false;
+	if (fresh)
+		log_replace(g, s);
 	g->o->stats.installed++;
-	disk_base(g, true);
+	disk_base(g, fresh);
 	snap_restore_start(g);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <order/order_priv.h>
+#include <suspect/suspect.h>
 
 #include <errno.h>
 
@@ -159,6 +160,7 @@ static void tick_fire(void *ctx)
 {
 	struct order *o = ctx;
 	uint64_t now = env_now(o->env);
+	uint64_t late = suspect_overslept(&o->ticked_ns, o->cfg.tick_ns, now);
 
 	o->ticks++;
 	for (uint32_t i = 0; i < o->group_n && !o->failed; i++) {
@@ -168,7 +170,8 @@ static void tick_fire(void *ctx)
 			order_group_forget(g);
 		if (!g->open)
 			continue;
-		elect_tick(g, now);
+		elect_tick(g, now, late);
+		rebuild_tick(g, now);
 		read_tick(g, now);
 		snap_make_run(g);
 		snap_want(g);
@@ -238,6 +241,7 @@ int order_start(struct order *o)
 	if (err)
 		return err;
 	o->started = true;
+	o->ticked_ns = env_now(o->env);
 	env_timer_set(o->env, &o->tick, env_random_below(o->env, o->cfg.tick_ns) + 1);
 	return 0;
 }
@@ -305,6 +309,7 @@ union order_msg {
 	struct wire_order_read read;
 	struct wire_order_read_answer read_answer;
 	struct wire_order_lead lead;
+	struct wire_order_rebuild rebuild;
 };
 
 static void dispatch(struct order_group *g, const struct env_peer *from, uint16_t type,
@@ -326,6 +331,8 @@ static void dispatch(struct order_group *g, const struct env_peer *from, uint16_
 		read_recv(g, from, &m->read);
 	else if (type == WIRE_ORDER_READ_ANSWER)
 		read_recv_answer(g, &m->read_answer);
+	else if (type == WIRE_ORDER_REBUILD)
+		rebuild_recv(g, &m->rebuild);
 	else
 		elect_recv_lead(g, &m->lead);
 }
@@ -335,7 +342,8 @@ static bool ours(uint16_t type)
 	return type == WIRE_ORDER_APPEND || type == WIRE_ORDER_APPEND_ANSWER ||
 	       type == WIRE_ORDER_VOTE || type == WIRE_ORDER_VOTE_ANSWER ||
 	       type == WIRE_ORDER_INSTALL || type == WIRE_ORDER_INSTALL_ANSWER ||
-	       type == WIRE_ORDER_READ || type == WIRE_ORDER_READ_ANSWER || type == WIRE_ORDER_LEAD;
+	       type == WIRE_ORDER_READ || type == WIRE_ORDER_READ_ANSWER ||
+	       type == WIRE_ORDER_LEAD || type == WIRE_ORDER_REBUILD;
 }
 
 bool order_recv(struct order *o, const struct env_peer *from, const struct wire_header *h)

@@ -541,6 +541,15 @@ void order_group_close(struct order_group *g);
 void order_group_delete(struct order_group *g);
 
 /**
+ * order_rebuild() - the state of the service here is wrong: get that of the leader
+ * @g: group
+ *
+ * Nothing is applied until a snapshot of the leader is restored. The replica votes and
+ * keeps its log meanwhile, and has another one lead. May be called from order_service.apply.
+ */
+void order_rebuild(struct order_group *g);
+
+/**
  * order_group_drop() - remove a replica from the disk that is not open, as it is damaged
  * @o: object
  * @id: group

@@ -105,6 +105,7 @@ enum osend {
  * @send: enum osend
  * @probed: a probe is under way
  * @full: its log has no room for requests of clients
+ * @rebuild_until_ns: it gets the snapshot until then, whatever entries it has
  * @stuck_ns: since when it takes no entries although it is full; 0: it does, or there are none
  * @vote: 0 not heard, 1 granted, 2 refused
  */
@@ -124,6 +125,7 @@ struct oprogress {
 	uint8_t send;
 	bool probed;
 	bool full;
+	uint64_t rebuild_until_ns;
 	uint64_t stuck_ns;
 	uint8_t vote;
 };
@@ -324,6 +326,8 @@ enum oop_state {
  * @restore_chunk: the next of them
  * @restore_crc: of the chunks shown
  * @restore_begun: restore_begin() was called
+ * @diverged: order_rebuild() was called, and no snapshot has come since
+ * @excused: the last tick was late, and judged nobody
  * @paused: the service said "not now"
  * @wanted_at: @applied when a snapshot was asked for
  * @janitor: chunks of abandoned snapshots may lie in the store
@@ -427,6 +431,8 @@ struct order_group {
 	uint32_t restore_chunk;
 	uint32_t restore_crc;
 	bool restore_begun;
+	bool diverged;
+	bool excused;
 	bool paused;
 	uint64_t wanted_at;
 	bool janitor;
@@ -506,6 +512,7 @@ struct opacket {
  * @flush: runs behind the events of a turn
  * @tell: tells commit indexes that no entries have told
  * @ticks: how many
+ * @ticked_ns: when the last one was
  * @failed: the disk failed
  * @flushing: inside order_flush()
  * @started: order_start() succeeded
@@ -535,6 +542,7 @@ struct order {
 	struct env_timer flush;
 	struct env_timer tell;
 	uint64_t ticks;
+	uint64_t ticked_ns;
 	bool failed;
 	bool flushing;
 	bool started;
@@ -646,7 +654,7 @@ void elect_follow(struct order_group *g, uint64_t term, uint64_t leader);
 void elect_deadline(struct order_group *g);
 /* Is there a leader that this replica hears? Then it helps nobody to become another one. */
 bool elect_leader_lives(const struct order_group *g);
-void elect_tick(struct order_group *g, uint64_t now);
+void elect_tick(struct order_group *g, uint64_t now, uint64_t late_ns);
 void elect_start(struct order_group *g, bool pre);
 /* Promises became durable. */
 void elect_durable(struct order_group *g);
@@ -734,6 +742,8 @@ void snap_to_wire(const struct osnap *s, struct wire_order_member *v, struct wir
 int snap_from_wire(const struct wire_order_base *in, struct osnap *out);
 /* One snapshot takes the place of another in the log of this replica. */
 void snap_give_up(struct order_group *g);
+void rebuild_tick(struct order_group *g, uint64_t now);
+void rebuild_recv(struct order_group *g, const struct wire_order_rebuild *m);
 void snap_key(const struct order_group *g, uint64_t snapshot, uint32_t number, uint8_t *key);
 #define ORDER_META_NUMBER UINT32_MAX
 int snap_load_meta(struct order_group *g, uint64_t id, struct osnap *out);

@@ -490,6 +490,10 @@ static bool command_of_node(const char *name, struct node *n, const char *text, 
 		begun(order_transfer(n->g, a ? (uint64_t)a + 1 : 0));
 	else if (!strcmp(name, "suspect"))
 		order_suspect(n->order, &w.members.v[a].id, true);
+	else if (!strcmp(name, "rebuild"))
+		order_rebuild(n->g);
+	else if (!strcmp(name, "freeze"))
+		w.now_ns += (uint64_t)a * ENV_MS;
 	else if (!strcmp(name, "snapshot"))
 		snapshot(n);
 	else if (!strcmp(name, "change"))

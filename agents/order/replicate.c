@@ -135,7 +135,7 @@ void replicate_match(struct order_group *g, struct oprogress *p, uint64_t match)
 		p->next = p->match + 1;
 	inflight_free(g, p, p->match);
 	if (p->send == OSEND_SNAPSHOT && !p->stuck_ns && olog_term(&g->log, p->match, &term) &&
-	    p->match)
+	    p->match && env_now(g->o->env) >= p->rebuild_until_ns)
 		p->send = OSEND_STREAM;
 	order_touch(g);
 }

@@ -210,7 +210,7 @@ enum order_status order_snapshot_begin(struct order_group *g)
 		return ORDER_CLOSED;
 	if (k->active || g->o->making == g->o->cfg.snapshots_max || g->snap_told != g->snap.id)
 		return ORDER_BUSY;
-	if (g->restoring || g->applied <= g->snap.index)
+	if (g->restoring || g->diverged || g->applied <= g->snap.index)
 		return ORDER_BAD;
 	*k = (struct omake){ .buf = k->buf, .active = true };
 	k->buf.len = 0;
@@ -359,8 +359,9 @@ void snap_compact(struct order_group *g)
 
 void snap_ask(struct order_group *g)
 {
-	if (!g->open || g->make.active || g->restoring || g->snap_told != g->snap.id ||
-	    g->applied <= g->snap.index || !g->service->snapshot_wanted)
+	if (!g->open || g->make.active || g->restoring || g->diverged ||
+	    g->snap_told != g->snap.id || g->applied <= g->snap.index ||
+	    !g->service->snapshot_wanted)
 		return;
 	g->wanted_at = g->applied;
 	g->service->snapshot_wanted(g->ctx, g->applied);

@@ -931,6 +931,33 @@ const struct wire_set wire_order_snapshot_set = {
 	.size = sizeof(struct wire_order_snapshot),
 };
 
+static const struct wire_field order_rebuild_fields[] = {
+	[0] = {
+		.name = "head",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_order_head_set,
+		.offset = offsetof(struct wire_order_rebuild, head),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_rebuild, index),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_order_rebuild_set = {
+	.name = "order-rebuild",
+	.fields = order_rebuild_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_order_rebuild),
+};
+
 const struct wire_msg wire_order_beat_msg = {
 	.name = "order-beat",
 	.doc = "Heartbeats of the leaders of several groups on one node",
@@ -1027,4 +1054,11 @@ const struct wire_msg wire_order_snapshot_msg = {
 	.doc = "Stored - what a complete snapshot is",
 	.set = &wire_order_snapshot_set,
 	.type = WIRE_ORDER_SNAPSHOT,
+};
+
+const struct wire_msg wire_order_rebuild_msg = {
+	.name = "order-rebuild",
+	.doc = "To the leader - the state of this replica is wrong, it needs a snapshot",
+	.set = &wire_order_rebuild_set,
+	.type = WIRE_ORDER_REBUILD,
 };

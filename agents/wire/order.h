@@ -610,6 +610,19 @@ struct wire_order_snapshot {
 
 extern const struct wire_set wire_order_snapshot_set;
 
+/**
+ * struct wire_order_rebuild - To the leader - the state of this replica is wrong, it
+ *   needs a snapshot
+ * @head: Group, replicas, term
+ * @index: The snapshot has to cover this entry
+ */
+struct wire_order_rebuild {
+	struct wire_order_head head;
+	uint64_t index;
+};
+
+extern const struct wire_set wire_order_rebuild_set;
+
 /* A whole order-beat message is never longer. */
 #define WIRE_ORDER_BEAT_SIZE_MAX 1168
 
@@ -1211,6 +1224,49 @@ static inline int wire_order_snapshot_body_decode(const struct wire_header *h,
 						  struct wire_order_snapshot *m)
 {
 	return wire_body_decode(&wire_order_snapshot_msg, h, m);
+}
+
+/* A whole order-rebuild message is never longer. */
+#define WIRE_ORDER_REBUILD_SIZE_MAX 92
+
+extern const struct wire_msg wire_order_rebuild_msg;
+
+/**
+ * wire_order_rebuild_encode() - append a whole message: To the leader - the state of this
+ *   replica is wrong, it needs a snapshot
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_order_rebuild_encode(const struct wire_order_rebuild *m, struct buf *out)
+{
+	return wire_encode(&wire_order_rebuild_msg, m, out);
+}
+
+/**
+ * wire_order_rebuild_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_order_rebuild_decode(struct bytes in, struct wire_order_rebuild *m)
+{
+	return wire_decode(&wire_order_rebuild_msg, in, m);
+}
+
+/**
+ * wire_order_rebuild_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_order_rebuild_body_decode(const struct wire_header *h,
+						 struct wire_order_rebuild *m)
+{
+	return wire_body_decode(&wire_order_rebuild_msg, h, m);
 }
 
 #endif

@@ -352,6 +352,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_order_chunk_msg;
 	case WIRE_ORDER_SNAPSHOT:
 		return &wire_order_snapshot_msg;
+	case WIRE_ORDER_REBUILD:
+		return &wire_order_rebuild_msg;
 	case WIRE_VN_SPEC:
 		return &wire_vn_spec_msg;
 	case WIRE_VN_REQUEST:

@@ -204,6 +204,8 @@
  * @WIRE_ORDER_RECORD: Stored - a record of the append log
  * @WIRE_ORDER_CHUNK: Stored and sent - a chunk of a snapshot
  * @WIRE_ORDER_SNAPSHOT: Stored - what a complete snapshot is
+ * @WIRE_ORDER_REBUILD: To the leader - the state of this replica is wrong, it needs a
+ *   snapshot
  * @WIRE_VN_SPEC: Entry - what the virtual node is; the first one counts
  * @WIRE_VN_REQUEST: Entry - a request
  * @WIRE_VN_WAKE: Entry - the time of a waiting thread is up
@@ -478,6 +480,7 @@ enum wire_type {
 	WIRE_ORDER_RECORD = 0x0f0c,
 	WIRE_ORDER_CHUNK = 0x0f0d,
 	WIRE_ORDER_SNAPSHOT = 0x0f0e,
+	WIRE_ORDER_REBUILD = 0x0f0f,
 	WIRE_VN_SPEC = 0x1001,
 	WIRE_VN_REQUEST = 0x1002,
 	WIRE_VN_WAKE = 0x1003,

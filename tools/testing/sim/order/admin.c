@@ -417,6 +417,41 @@ static void suspect(void *ctx, uint64_t group)
 	sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), suspect, w, group);
 }
 
+/* Are there three members at least, and has each a state that is right? */
+static bool can_spare_a_state(struct world *w, uint32_t group)
+{
+	for (uint32_t i = 0; i < w->host_n; i++) {
+		if (w->hosts[i].app[group].diverged)
+			return false;
+	}
+	return w->voters >= 3 && w->truth[group].members.n >= 3;
+}
+
+/* The state of a replica goes wrong. Whatever it applied to that would not match. */
+static void diverge(void *ctx, uint64_t group)
+{
+	struct world *w = ctx;
+	struct host *h = &w->hosts[rng_below(&w->s.rng, w->host_n)];
+	struct app *a = &h->app[group];
+	struct order_info info;
+
+	if (!w->s.faults)
+		return;
+	sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), diverge, w, group);
+	if (!h->order || !a->g || h->paused_until_ns > w->s.now_ns ||
+	    !can_spare_a_state(w, (uint32_t)group))
+		return;
+	order_group_info(a->g, &info);
+	if (info.applied <= info.snapshot)
+		return;
+	sim_say(&w->s, (int)h->index, "group %u: diverges", a->group);
+	a->diverged = true;
+	a->state.hash++;
+	host_enter(h);
+	order_rebuild(a->g);
+	host_leave(h);
+}
+
 void admin_start(struct world *w)
 {
 	for (uint32_t i = 0; i < w->group_n; i++) {
@@ -429,6 +464,9 @@ void admin_start(struct world *w)
 				  w, i);
 		if (w->suspect_ms)
 			sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), suspect, w,
+				  i);
+		if (w->suspect_ms)
+			sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), diverge, w,
 				  i);
 	}
 }
@@ -462,7 +500,7 @@ static bool group_settled(struct world *w, uint32_t group, char *why)
 			return false;
 		}
 		order_group_info(a->g, &info);
-		if (info.applied != lead.commit || info.leader != lead.tag) {
+		if (info.applied != lead.commit || info.leader != lead.tag || a->diverged) {
 			snprintf(why, SIM_REASON_MAX,
 				 "group %u: n%02u applied %llu of %llu, follows %llx", group, i,
 				 (unsigned long long)info.applied, (unsigned long long)lead.commit,

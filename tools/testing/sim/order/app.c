@@ -309,6 +309,7 @@ static void app_restore_begin(void *ctx, uint64_t index)
 	for (int i = 0; i < APP_NAPS_MAX; i++)
 		a->naps[i].value = 0;
 	memset(&a->state, 0, sizeof(a->state));
+	a->diverged = false;
 	sim_of(a)->stats.restores++;
 }
 

@@ -79,6 +79,7 @@ struct nap {
  * @state: state
  * @owed: replies that were not given yet
  * @naps: requests that an entry has to end, the same at every replica
+ * @diverged: its state is wrong, until it is restored
  * @busy: entries are refused for a while
  * @image: a snapshot on its way out, or in
  * @image_len: bytes of it
@@ -97,6 +98,7 @@ struct app {
 	} owed[8];
 	uint32_t owed_n;
 	struct nap naps[APP_NAPS_MAX];
+	bool diverged;
 	bool busy;
 	uint8_t *image;
 	size_t image_len;
@@ -274,7 +276,7 @@ struct user {
  * @admin_asked: is it under way
  * @change_ms: mean time between changes of the members, 0 for never
  * @transfer_ms: mean time between transfers of the leadership, 0 for never
- * @suspect_ms: mean time between wrong suspicions, 0 for never
+ * @suspect_ms: mean time between wrong suspicions, and between states that go wrong; 0 for never
  * @flip_ppm: crashes behind which a bit of the disk is wrong
  * @busy_ppm: entries that the service does not take at once
  * @late_ppm: replies that it gives later
