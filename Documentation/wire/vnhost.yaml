@@ -133,6 +133,7 @@ messages:
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service. }
       - { name: trace, type: u64, required: true, doc: Hash over the mutexes that it was granted. }
       - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
+      - { name: effect, type: u64, doc: "Hash over the order of its grants and the state that it showed, whatever snapshot the host began with." }
 
   - name: vh-wait
     doc: From the host - a thread waits for a time.

@@ -132,6 +132,7 @@ messages:
     attributes:
       - { name: indexes, type: u64, multi-attr: true, max-count: vn-done-max, doc: Places in the log. }
       - { name: hashes, type: u64, multi-attr: true, max-count: vn-done-max, doc: Hashes of the replies. }
+      - { name: effects, type: u64, multi-attr: true, max-count: vn-done-max, doc: "Hashes of grants and state, as in vh-reply." }
 
   - name: vn-update
     doc: Entry - a piece of what requests came to and changed (hot).

@@ -122,6 +122,17 @@ extern const struct xos_vnode_service xos_vnode_service;
 int xos_vnode_reply(const void *data, size_t len);
 
 /**
+ * xos_vnode_digest() - have a piece of the state compared between the replicas
+ * @data: bytes without addresses or padding, as this request leaves them; under their lock
+ * @len: how many
+ *
+ * They go into the state hash of this request. A replica whose hash differs from the
+ * leader's is stopped and rebuilt. Without it a wrong state is found when it shows in a
+ * reply or in the order of locks. Does nothing outside of a request of the log.
+ */
+void xos_vnode_digest(const void *data, size_t len);
+
+/**
  * xos_vnode_call() - call an operation of another virtual node, from inside a request
  * @node: its name
  * @operation: what to do

@@ -36,13 +36,14 @@ static struct entry **find(const void *addr)
 	return at;
 }
 
-static uint64_t name_of(const void *addr)
+static uint64_t name_of(const void *addr, bool *in_file)
 {
 	static const uint64_t key[2] = { 0x786f7320766e6f64ULL, 0x65206f626a656374ULL };
 	const char *file;
 	Dl_info info;
 
-	if (dladdr(addr, &info) && info.dli_fname) {
+	*in_file = dladdr(addr, &info) && info.dli_fname;
+	if (*in_file) {
 		file = strrchr(info.dli_fname, '/');
 		file = file ? file + 1 : info.dli_fname;
 		return vsched_mix(siphash(key, file, strlen(file)),
@@ -92,7 +93,8 @@ struct vn_object *object_known(const void *addr)
  * Two threads may be about to make the same object; the first one's counts. The other one must
  * not make a mutex for a moment: it would get the decisions that wait for that name.
  */
-static struct vn_object *object_add(const void *addr, enum vn_kind kind, uint64_t name)
+static struct vn_object *object_add(const void *addr, enum vn_kind kind, uint64_t name,
+				    bool compared)
 {
 	struct entry *fresh = calloc(1, sizeof(*fresh)), **at;
 	struct vn_object *o;
@@ -103,6 +105,8 @@ static struct vn_object *object_add(const void *addr, enum vn_kind kind, uint64_
 	at = find(addr);
 	if (!*at) {
 		fill(&fresh->o, addr, kind, name);
+		if (fresh->o.mutex)
+			fresh->o.mutex->compared = compared;
 		*at = fresh;
 		fresh = NULL;
 	}
@@ -112,9 +116,15 @@ static struct vn_object *object_add(const void *addr, enum vn_kind kind, uint64_
 	return o;
 }
 
-struct vn_object *object_at(const void *addr, enum vn_kind kind)
+/*
+ * Grants are not compared of what nobody initialised and lies in no file: whether another one had
+ * its address before differs between replicas. Nor of a once, which each new host does again.
+ */
+static struct vn_object *object_get(const void *addr, enum vn_kind kind, bool initialised)
 {
 	struct vn_object *o = object_known(addr);
+	uint64_t name;
+	bool in_file;
 
 	/* one that was never destroyed may have made room for another one */
 	if (o && o->kind == kind && (kind != VN_MUTEX || o->type == type_of(addr)))
@@ -122,15 +132,21 @@ struct vn_object *object_at(const void *addr, enum vn_kind kind)
 	if (o)
 		object_forget(addr);
 	vn_inside++;
-	o = object_add(addr, kind, name_of(addr));
+	name = name_of(addr, &in_file);
+	o = object_add(addr, kind, name, (initialised || in_file) && kind != VN_ONCE);
 	vn_inside--;
 	return o;
+}
+
+struct vn_object *object_at(const void *addr, enum vn_kind kind)
+{
+	return object_get(addr, kind, false);
 }
 
 struct vn_object *object_new(const void *addr, enum vn_kind kind)
 {
 	object_forget(addr);
-	return object_at(addr, kind);
+	return object_get(addr, kind, true);
 }
 
 int object_forget(const void *addr)

@@ -162,6 +162,7 @@ void children_collect(struct vn_thread *self)
 	while (rq->children) {
 		c = rq->children;
 		rq->children = c->sibling;
+		atomic_fetch_add(&rq->effect, c->t.overtaken);
 		runtime_lock();
 		vsched_mutex_free(runtime.sched, c->door);
 		vsched_cond_free(runtime.sched, c->left);

@@ -19,8 +19,6 @@
 #define NAME_OF_REQUESTS 0x72657175657374ULL
 #define NAME_OF_SOLO	 0x736f6c6fULL
 #define NAME_OF_READS	 0x7265616473ULL
-/* Room of a reply at first. */
-#define REPLY_LEN	 256
 #define NS_PER_S	 1000000000L
 /* A read that takes no longer costs less than to wake a thread for the next one. */
 #define READ_SHORT_NS	 50000
@@ -167,6 +165,8 @@ static void request_leave(struct vn_request *rq, bool more)
 	struct wire_vh_reply m = { .index = rq->call.index,
 				   .error = (uint32_t)rq->error,
 				   .trace = rq->main.t.trace,
+				   .effect = atomic_load(&rq->effect) + rq->main.t.overtaken,
+				   .has_effect = true,
 				   .data = bytes_of(rq->reply, rq->reply_len) };
 
 	link_reply(&wire_vh_reply_msg, &m, more);
@@ -736,50 +736,4 @@ int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg)
 	result = s->result;
 	free(s);
 	return result;
-}
-
-/* --- what services call --------------------------------------------------------------- */
-
-/* Room for @len more bytes of reply; not counted as the request's memory. */
-static bool reply_room(struct vn_request *rq, size_t len)
-{
-	size_t need = rq->reply_len + len, cap = rq->reply_cap ? rq->reply_cap : REPLY_LEN;
-	uint8_t *mem;
-
-	if (need <= rq->reply_cap)
-		return true;
-	while (cap < need)
-		cap *= 2;
-	vn_inside++;
-	mem = realloc(rq->reply, cap);
-	vn_inside--;
-	if (!mem)
-		return false;
-	rq->reply = mem;
-	rq->reply_cap = (uint32_t)cap;
-	return true;
-}
-
-int xos_vnode_reply(const void *data, size_t len)
-{
-	struct vn_request *rq = vn_self ? vn_self->request : NULL;
-
-	if (!rq || (vn_self->solo && !rq->read))
-		return -EINVAL;
-	if (len > WIRE_VH_REPLY_MAX - rq->reply_len)
-		return -EMSGSIZE;
-	if (!reply_room(rq, len))
-		runtime_die("no memory for a reply");
-	if (len)
-		memcpy(rq->reply + rq->reply_len, data, len);
-	rq->reply_len += (uint32_t)len;
-	return 0;
-}
-
-void xos_vnode_no_more_locks(void)
-{
-	struct vn_thread *self = scheduled();
-
-	if (self)
-		runtime_op(self, VOP_RELAX, NULL, NULL);
 }

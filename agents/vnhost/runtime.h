@@ -88,6 +88,7 @@ struct vn_thread {
  * @flags: XOS_VNODE_*, what the service says about its operation
  * @escape: where it ends when it is cut
  * @children: threads that it began
+ * @effect: sum of the hashes of what its threads showed, and of the grants of those that ended
  * @allocated: bytes that it allocated
  * @slot: its place in the shared memory
  * @error: of the service
@@ -108,6 +109,7 @@ struct vn_request {
 	uint32_t flags;
 	sigjmp_buf escape;
 	struct vn_thread *children;
+	_Atomic uint64_t effect;
 	_Atomic uint64_t allocated;
 	struct progress_slot *slot;
 	int error;

@@ -278,7 +278,9 @@ void host_update(struct vnode *v)
 	bool wanted = v->known && !v->awaits_skip &&
 		      (feeding(v) || v->about.policy == WIRE_VN_POLICY_WARM);
 
-	if (wanted && v->host == VNODE_HOST_NONE && !env_timer_armed(&v->again))
+	if (v->diverged)
+		v->host = VNODE_HOST_BROKEN;
+	else if (wanted && v->host == VNODE_HOST_NONE && !env_timer_armed(&v->again))
 		host_begin(v);
 	else if (!wanted && v->host != VNODE_HOST_NONE)
 		host_stop(v);

@@ -202,7 +202,6 @@ static void piece_counts(struct vnode *v, struct kept *piece, uint64_t *last)
 			continue;
 		*last = k->index > *last ? k->index : *last;
 		answer(v, k, WIRE_VN_RESULT_OK, o.error, o.data);
-		k->told = true;
 	}
 	piece->counts = true;
 }

@@ -47,7 +47,6 @@ struct bytes kept_message(const struct vnode *v, const struct kept *k)
 static void follow(struct vnode *v, uint64_t index)
 {
 	v->fed = 0;
-	v->done_from = 0;
 	v->base = index;
 	v->base_scheduler = v->about.scheduler;
 	v->base_policy = v->about.policy;

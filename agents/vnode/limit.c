@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What happens by time: limits of requests, drains that take too long, and the
- * comparison of replies. Nothing here changes the state of the service by
- * itself; it only proposes.
+ * What happens by time: limits of requests, and drains that take too long.
+ * Nothing here changes the state of the service by itself; it only proposes.
  */
 #include "vnode_impl.h"
 
@@ -82,31 +81,6 @@ static void check_time(struct vnode *v)
 	propose_skip(v, k, "takes too long");
 }
 
-/* Tell the others what was answered here. */
-static void tell_done(struct vnode *v)
-{
-	uint64_t indexes[WIRE_VN_DONE_MAX], hashes[WIRE_VN_DONE_MAX];
-	uint32_t n = 0, last = v->done_from;
-
-	for (uint32_t i = v->done_from; i < v->kept_n && n < WIRE_VN_DONE_MAX; i++) {
-		struct kept *k = &v->kept[i];
-
-		last = i + 1;
-		if (k->type != WIRE_VN_REQUEST || !k->answered || k->told)
-			continue;
-		indexes[n] = k->index;
-		hashes[n++] = k->hash;
-	}
-	if (!n || !PROPOSE(v, vn_done, .indexes = { .v = indexes, .n = n },
-			   .hashes = { .v = hashes, .n = n }))
-		return;
-	for (uint32_t i = v->done_from; i < last; i++)
-		v->kept[i].told = v->kept[i].told || v->kept[i].answered;
-	while (v->done_from < v->kept_n &&
-	       (v->kept[v->done_from].told || v->kept[v->done_from].type != WIRE_VN_REQUEST))
-		v->done_from++;
-}
-
 static void check_drain(struct vnode *v)
 {
 	if (v->imaging || env_now(v->env) < v->drain_until_ns)
@@ -168,7 +142,7 @@ static void tick(void *ctx)
 	if (!v->leader)
 		return;
 	hot_look(v);
-	tell_done(v);
+	compare_tell(v);
 	decisions_flush(v);
 	if (v->starved && PROPOSE(v, vn_noop, .since = v->host_switch, .count = v->starved))
 		v->starved = 0;

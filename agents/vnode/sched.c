@@ -227,6 +227,20 @@ void vs_resume(struct vsched *s, struct vthread *t)
 	s->ops->resume(s->ctx, t);
 }
 
+/*
+ * Replicas begin at different snapshots, so a hash over all grants cannot be compared between them.
+ * But the order of a mutex's grants follows from those that did not come in the order of the log,
+ * each with who had it before; and no snapshot lies between two such, as none is made while one runs.
+ */
+static void note_order(struct vmutex *m, struct vthread *t)
+{
+	if (t->request > m->newest)
+		m->newest = t->request;
+	else if (m->compared && m->last != t->name)
+		t->overtaken = vsched_mix(t->overtaken + t->name, m->last);
+	m->last = t->name;
+}
+
 static void grant(struct vsched *s, struct vmutex *m, struct vthread *t)
 {
 	xassert(!m->owner);
@@ -235,6 +249,7 @@ static void grant(struct vsched *s, struct vmutex *m, struct vthread *t)
 	m->grants++;
 	m->hash = vsched_mix(m->hash, t->name);
 	t->trace = vsched_mix(t->trace, m->hash);
+	note_order(m, t);
 	t->held++;
 	if (t->state == VT_COND) {
 		/* its time was up and nobody signalled it before it got the mutex */

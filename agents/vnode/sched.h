@@ -99,7 +99,8 @@ struct vsched;
  * @all: in the list of all threads
  * @name: the same on all replicas: of the request, or of parent and n-th child
  * @request: index of its request in the log
- * @trace: hash over its grants; the same on all replicas
+ * @trace: hash over its grants; the same on all replicas that began at the same place
+ * @overtaken: hash over those of them that did not come in the order of the log; the same on all
  * @state: where it is
  * @op: what it asks for
  * @mutex: argument of @op
@@ -129,6 +130,7 @@ struct vthread {
 	uint64_t name;
 	uint64_t request;
 	uint64_t trace;
+	uint64_t overtaken;
 	enum vstate state;
 	enum vop op;
 	struct vmutex *mutex;
@@ -163,6 +165,9 @@ struct vthread {
  * @kind: what happens when the owner locks it again
  * @grants: how often it was granted
  * @hash: over the names of those it was granted to
+ * @last: name of the thread that it was granted to last
+ * @newest: greatest request that it was granted to
+ * @compared: its grants count in vthread.overtaken; of the runtime
  * @contended: how often somebody had to wait
  */
 struct vmutex {
@@ -175,6 +180,9 @@ struct vmutex {
 	enum vmutex_kind kind;
 	uint64_t grants;
 	uint64_t hash;
+	uint64_t last;
+	uint64_t newest;
+	bool compared;
 	uint64_t contended;
 };
 

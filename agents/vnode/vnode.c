@@ -20,7 +20,7 @@ size_t vnode_arena_size(void)
 {
 	return align(sizeof(struct vnode)) + align(VNODE_ENTRIES_MAX * sizeof(struct kept)) +
 	       align(VNODE_BYTES_MAX) + VNODE_WAITS_MAX * align(sizeof(struct vwait)) +
-	       reads_size() + calls_size() + called_size() + 64;
+	       reads_size() + calls_size() + called_size() + compare_size() + 64;
 }
 
 struct vnode *vnode_create(struct arena *arena, struct env *env, const struct vnode_ops *ops,
@@ -40,6 +40,7 @@ struct vnode *vnode_create(struct arena *arena, struct env *env, const struct vn
 	reads_start(v, arena);
 	calls_start(v, arena);
 	called_start(v, arena);
+	compare_start(v, arena);
 	hot_start(v);
 	limits_start(v);
 	return v;
@@ -96,25 +97,6 @@ void unblock(struct vnode *v)
 	v->ops->resume(v->ctx);
 }
 
-/* A reply differs from the leader's, or from what this replica said before. */
-static void diverged(struct vnode *v, struct kept *k)
-{
-	bool again = v->diverged_at == k->index;
-
-	v->stats.diverged++;
-	v->diverged_at = k->index;
-	complain(v, "%s: the reply to request %llu differs between replicas; %s", v->about.name,
-		 (unsigned long long)k->index,
-		 again ? "again, this replica stops" : "this replica begins anew");
-	host_stop(v);
-	if (again) {
-		text_copy(v->failure, sizeof(v->failure), bytes_str("it diverged from the others"));
-		v->host = VNODE_HOST_BROKEN;
-	} else {
-		host_update(v);
-	}
-}
-
 uint64_t vnode_answer_hash(const struct vnode_answer *a)
 {
 	return vsched_mix(crc32c(0, a->data.data, a->data.len),
@@ -132,22 +114,16 @@ void answer(struct vnode *v, struct kept *k, uint32_t result, uint32_t error, st
 		.error = error,
 		.data = data,
 	};
-	uint64_t hash = vnode_answer_hash(&a);
 
-	if (!k->answered) {
-		k->answered = true;
-		k->hash = hash;
-		v->unanswered--;
-		v->hot_waiting -= k->hot;
-		v->stats.answered++;
-		called_answered(v, &a);
-		v->ops->answer(v->ctx, &a);
-	} else if (!k->skipped && k->hash != hash) {
-		diverged(v, k);
+	if (k->answered)
 		return;
-	}
-	if (!k->skipped && k->expected && k->expected != hash)
-		diverged(v, k);
+	k->answered = true;
+	k->hash = vnode_answer_hash(&a);
+	v->unanswered--;
+	v->hot_waiting -= k->hot;
+	v->stats.answered++;
+	called_answered(v, &a);
+	v->ops->answer(v->ctx, &a);
 }
 
 /* --- requests that crash or hang ------------------------------------------------------- */
@@ -200,6 +176,7 @@ static void apply_skip(struct vnode *v, const struct wire_vn_skip *m)
 	struct kept *k = kept_find(v, m->index);
 	bool seen;
 
+	v->skipped_at = v->applied;
 	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
 		return;
 	seen = k->sent || v->awaits_skip == m->index;
@@ -251,26 +228,6 @@ static void apply_spec(struct vnode *v, const struct wire_vn_spec *m)
 	memcpy(v->base_path, v->about.path, sizeof(v->base_path));
 	v->known = true;
 	host_update(v);
-}
-
-static void apply_done(struct vnode *v, const struct vnode_entry *e, const struct wire_vn_done *m)
-{
-	size_t a = 0, b = 0;
-	uint64_t index, hash;
-	struct kept *k;
-
-	while (wire_u64_list_next(&m->indexes, &a, &index) &&
-	       wire_u64_list_next(&m->hashes, &b, &hash)) {
-		k = kept_find(v, index);
-		if (!k || k->skipped)
-			continue;
-		k->told = true;
-		k->expected = hash;
-		if (!e->mine && k->answered && k->hash != hash) {
-			diverged(v, k);
-			return;
-		}
-	}
 }
 
 static void apply_request(struct vnode *v, const struct vnode_entry *e,
@@ -368,7 +325,7 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 	else if (h->type == WIRE_VN_SWITCH && !wire_vn_switch_body_decode(h, &m.change))
 		apply_switch(v, e, &m.change);
 	else if (h->type == WIRE_VN_DONE && !wire_vn_done_body_decode(h, &m.done))
-		apply_done(v, e, &m.done);
+		compare_told(v, &m.done);
 	else if (h->type == WIRE_VN_SPEC && !wire_vn_spec_body_decode(h, &m.spec))
 		apply_spec(v, &m.spec);
 }
@@ -482,6 +439,7 @@ void vnode_forget(struct vnode *v)
 	if (!MUTANT(vnode_transfer_keeps_host))
 		host_stop(v);
 	v->known = false;
+	v->diverged = false;
 	v->want_snapshot = false;
 	v->drain_until_ns = 0;
 	v->awaits_skip = 0;
@@ -516,6 +474,7 @@ void vnode_restored(struct vnode *v, uint64_t index)
 	v->known = true;
 	v->applied = index;
 	kept_clear(v, index);
+	compare_restored(v, index);
 	hot_read_pending(v, pos);
 	read_called(v);
 	host_update(v);
@@ -528,6 +487,10 @@ static void take_reply(struct vnode *v, const struct wire_vh_reply *m)
 	struct kept *k = kept_find(v, m->index);
 
 	if (!k || !k->sent || k->ended)
+		return;
+	if (!k->skipped)
+		compare_mine(v, m);
+	if (v->diverged)
 		return;
 	k->ended = true;
 	v->running--;
@@ -553,6 +516,17 @@ void service_broken(struct vnode *v, struct bytes why)
 	host_stop(v);
 	v->host = VNODE_HOST_BROKEN;
 	env_timer_set(v->env, &v->again, BROKEN_NS);
+}
+
+void service_diverged(struct vnode *v)
+{
+	text_copy(v->failure, sizeof(v->failure), bytes_str("it diverged from the others"));
+	v->diverged = true;
+	host_stop(v);
+	v->host = VNODE_HOST_BROKEN;
+	v->ops->rebuild(v->ctx);
+	/* the log gives no snapshot while it waits for this one */
+	unblock(v);
 }
 
 static void take_starved(struct vnode *v, const struct wire_vh_starved *m)

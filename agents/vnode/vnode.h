@@ -22,6 +22,8 @@
 
 /* Entries, and bytes of them, that are kept since the last snapshot. */
 #define VNODE_ENTRIES_MAX   98304
+/* Places of the log for which hashes wait to be compared. */
+#define VNODE_PRINTS_MAX    65536
 #define VNODE_BYTES_MAX	    (40 * 1024 * 1024)
 /* Bytes of its state that a host is sent before it has taken what it was sent before. */
 #define VNODE_RESTORE_MAX   (1024 * 1024)
@@ -154,6 +156,7 @@ typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
  * @resume: the log may call vnode_apply() again
  * @unfit: the service does not run here: those who wait for it should not, and another replica
  *	should lead. Repeated now and then
+ * @rebuild: the state is wrong: apply nothing more, and give it a snapshot of another replica
  * @host_begin: begin a host; then vnode_host_message() and vnode_host_gone() follow
  * @host_send: send it a message
  * @host_end: end it at once; nothing of it follows
@@ -177,6 +180,7 @@ struct vnode_ops {
 	void (*read_done)(void *ctx, const struct vnode_answer *a);
 	void (*resume)(void *ctx);
 	void (*unfit)(void *ctx);
+	void (*rebuild)(void *ctx);
 	void (*host_begin)(void *ctx);
 	void (*host_send)(void *ctx, struct bytes msg);
 	void (*host_end)(void *ctx);
@@ -217,7 +221,9 @@ enum vnode_host {
  * @switches: changes of policy, scheduler or file
  * @snapshots: snapshots made
  * @drains_lost: snapshots put off because requests did not end in time
- * @diverged: replies that differ from the leader's, or from an earlier run
+ * @compared: requests that were compared with what they came to at the leader
+ * @uncompared: requests that were forgotten before a leader told of them
+ * @diverged: requests that came to something else than at the leader, or in an earlier run
  * @refused: requests refused because too many run
  * @reads: requests done outside of the log
  * @reads_in_vain: times that the log was held back for reads, but requests did not end in time
@@ -236,6 +242,8 @@ struct vnode_stats {
 	uint64_t switches;
 	uint64_t snapshots;
 	uint64_t drains_lost;
+	uint64_t compared;
+	uint64_t uncompared;
 	uint64_t diverged;
 	uint64_t refused;
 	uint64_t reads;

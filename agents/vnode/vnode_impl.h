@@ -25,7 +25,6 @@
  * @about: index of the request that a wake-up or a return is for, or that waits for this
  *	call-back; vn-switch before decisions
  * @hash: of the reply, when @answered
- * @expected: hash of the leader's reply, 0 while it is not known
  * @at: where its message begins in the memory
  * @len: bytes of the message
  * @type: of the message
@@ -33,7 +32,6 @@
  * @sent: the host has it
  * @ended: of a request: this host answered it
  * @answered: of a request: the client was answered, by whatever host
- * @told: of a request: its hash was proposed in a vn-done
  * @skipped: of a request: it crashed or hung
  * @hot: of a request or vn-noop: ordered under the policy hot
  * @counts: of a vn-update: it does
@@ -47,7 +45,6 @@ struct kept {
 	uint64_t ticket;
 	uint64_t about;
 	uint64_t hash;
-	uint64_t expected;
 	uint64_t sent_ns;
 	uint32_t at;
 	uint32_t len;
@@ -56,7 +53,6 @@ struct kept {
 	bool sent;
 	bool ended;
 	bool answered;
-	bool told;
 	bool skipped;
 	bool hot;
 	bool counts;
@@ -147,8 +143,11 @@ struct vwait {
  * @unfit_ns: @unfit is not said again before this time
  * @starved: empty requests that PDS asks for
  * @suspect: request that was blamed when the host died by itself
- * @diverged_at: request whose reply differed last
- * @done_from: answers before this one were told to the others
+ * @diverged: its state is not that of the others: no host runs until it has a snapshot of theirs
+ * @prints: what requests came to, by their places modulo VNODE_PRINTS_MAX
+ * @tell_from: those before this place were told to the others
+ * @restored_at: those up to this place were of a state that a snapshot has replaced
+ * @skipped_at: place of the last vn-skip: requests before it may have met a request that is gone now
  * @tick: timer of limits and of vn-done
  * @again: timer that begins the host anew
  * @waits: list of struct vwait
@@ -242,8 +241,11 @@ struct vnode {
 	uint64_t unfit_ns;
 	uint32_t starved;
 	uint64_t suspect;
-	uint64_t diverged_at;
-	uint32_t done_from;
+	bool diverged;
+	struct vprint *prints;
+	uint64_t tell_from;
+	uint64_t restored_at;
+	uint64_t skipped_at;
 	struct env_timer tick;
 	struct env_timer again;
 	struct cds_list_head waits;
@@ -489,7 +491,7 @@ void hot_keep_pending(struct vnode *v);
 
 /* --- vnode.c ------------------------------------------------------------------------ */
 
-/* Answer a request, once; a second answer must be the same. */
+/* Answer a request, once. */
 void answer(struct vnode *v, struct kept *k, uint32_t result, uint32_t error, struct bytes data);
 
 /* Make a snapshot when one is wanted and nothing runs. */
@@ -501,10 +503,28 @@ void unblock(struct vnode *v);
 /* The service does not run: it is tried again later, and another replica should lead. */
 void service_broken(struct vnode *v, struct bytes why);
 
+/* The state is not that of the others: nothing runs until the log has given theirs. */
+void service_diverged(struct vnode *v);
+
 /* Have the log skip a request; the host ends until it did. */
 void propose_skip(struct vnode *v, struct kept *k, const char *why);
 
-/* --- limit.c: limits, crashes, comparison of replies -------------------------------- */
+/* --- compare.c: do all replicas do the same? ----------------------------------------- */
+
+size_t compare_size(void);
+void compare_start(struct vnode *v, struct arena *arena);
+
+/* What a request came to at this host; at the leader's. Either may end the host. */
+void compare_mine(struct vnode *v, const struct wire_vh_reply *m);
+void compare_told(struct vnode *v, const struct wire_vn_done *m);
+
+/* Now and then, at the leader. */
+void compare_tell(struct vnode *v);
+
+/* A snapshot of the state after @index has replaced what was here. */
+void compare_restored(struct vnode *v, uint64_t index);
+
+/* --- limit.c: limits, crashes ------------------------------------------------------- */
 
 void limits_start(struct vnode *v);
 

@@ -31,8 +31,10 @@ static struct world {
 	bool no_snapshot;
 	uint32_t snapshots;
 	uint32_t unfit;
+	uint32_t rebuilds;
+	uint32_t told;
 	uint32_t lines;
-	uint8_t proposal[4096];
+	uint8_t proposal[32768];
 	size_t proposed;
 	size_t taken;
 	uint32_t chunks;
@@ -85,6 +87,10 @@ static void pass(uint64_t ns)
 
 static bool op_propose(void *ctx, struct bytes entry)
 {
+	struct wire_vn_done done;
+
+	if (!wire_vn_done_decode(entry, &done))
+		w.told += done.indexes.n;
 	assert_true(entry.len <= sizeof(w.proposal));
 	memcpy(w.proposal, entry.data, entry.len);
 	w.proposed = entry.len;
@@ -107,6 +113,11 @@ static void op_nothing(void *ctx)
 static void op_unfit(void *ctx)
 {
 	w.unfit++;
+}
+
+static void op_rebuild(void *ctx)
+{
+	w.rebuilds++;
 }
 
 static void op_take(void *ctx, struct bytes msg)
@@ -166,6 +177,7 @@ static const struct vnode_ops ops = {
 	.answer = op_answer,
 	.resume = op_nothing,
 	.unfit = op_unfit,
+	.rebuild = op_rebuild,
 	.host_begin = op_nothing,
 	.host_send = op_host_send,
 	.host_end = op_nothing,
@@ -375,13 +387,116 @@ static void test_far_behind(void **state)
 	end();
 }
 
+static void begin_ready(void)
+{
+	begin(WIRE_VN_POLICY_ACTIVE);
+	HOST_SAYS(vh_ready, .name = bytes_str("test"));
+}
+
+static uint64_t request(void)
+{
+	assert_true(APPLY(vn_request, .operation = bytes_str("add"), .ticket = w.index));
+	return w.index;
+}
+
+static void host_did(uint64_t index, const char *reply, uint64_t effect)
+{
+	HOST_SAYS(vh_reply, .index = index, .data = bytes_str(reply), .effect = effect,
+		  .has_effect = true);
+}
+
+/* Without an effect as a leader of an older version says it. */
+static void leader_did(uint64_t index, const char *reply, uint64_t effect)
+{
+	uint64_t hash = vnode_answer_hash(&(struct vnode_answer){ .data = bytes_str(reply) });
+
+	assert_true(APPLY(vn_done, .indexes = { .v = &index, .n = 1 },
+			  .hashes = { .v = &hash, .n = 1 },
+			  .effects = { .v = &effect, .n = effect != 0 }));
+}
+
+static void snapshot(void)
+{
+	vnode_snapshot_wanted(w.v);
+	HOST_SAYS(vh_chunk, .last = true);
+	assert_int_equal(vnode_stats(w.v)->snapshots, 1);
+}
+
+/* Whoever is first, and also with a snapshot in between. */
+static void test_compared(void **state)
+{
+	static const struct {
+		const char *reply;
+		uint64_t effect;
+		uint32_t rebuilds;
+	} cases[] = { { "a", 1, 0 }, { "a", 0, 0 }, { "b", 1, 1 }, { "a", 2, 1 } };
+
+	for (size_t i = 0; i < 2 * sizeof(cases) / sizeof(*cases); i++) {
+		bool host_first = i % 2;
+		uint64_t index;
+
+		begin_ready();
+		index = request();
+		if (host_first) {
+			host_did(index, "a", 1);
+			snapshot();
+		}
+		leader_did(index, cases[i / 2].reply, cases[i / 2].effect);
+		if (!host_first)
+			host_did(index, "a", 1);
+		assert_int_equal(vnode_stats(w.v)->compared, 1);
+		assert_int_equal(w.rebuilds, cases[i / 2].rebuilds);
+		end();
+	}
+}
+
+/* It stands still until it has another state; what it did with the old one is not held against it. */
+static void test_rebuilt(void **state)
+{
+	uint64_t first, second;
+
+	begin_ready();
+	first = request();
+	second = request();
+	host_did(first, "wrong", 1);
+	host_did(second, "wrong", 1);
+	leader_did(first, "right", 1);
+	vnode_role(w.v, true);
+	pass(60 * ENV_SEC);
+	assert_int_equal(vnode_host_state(w.v), VNODE_HOST_BROKEN);
+	vnode_forget(w.v);
+	vnode_restored(w.v, w.index);
+	pass(ENV_SEC);
+	assert_int_equal(w.told, 0);
+	leader_did(second, "right", 1);
+	assert_int_equal(vnode_host_state(w.v), VNODE_HOST_STARTING);
+	assert_int_equal(w.rebuilds, 1);
+	end();
+}
+
+/* Each request is told once: more than fit an entry, before a snapshot, before it led. */
+static void test_all_told(void **state)
+{
+	begin_ready();
+	for (int i = 0; i < 3 * WIRE_VN_DONE_MAX; i++)
+		host_did(request(), "a", 1);
+	snapshot();
+	vnode_role(w.v, true);
+	for (int i = 0; i < 2; i++) {
+		pass(150 * ENV_MS);
+		assert_int_equal(w.told, 3 * WIRE_VN_DONE_MAX);
+	}
+	end();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_half_update), cmocka_unit_test(test_full),
 		cmocka_unit_test(test_unfit),	    cmocka_unit_test(test_crash_loading),
 		cmocka_unit_test(test_said_once),   cmocka_unit_test(test_large_state),
-		cmocka_unit_test(test_far_behind),
+		cmocka_unit_test(test_far_behind),  cmocka_unit_test(test_compared),
+		cmocka_unit_test(test_rebuilt),	    cmocka_unit_test(test_all_told),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

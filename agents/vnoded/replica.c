@@ -121,6 +121,14 @@ static void op_unfit(void *ctx)
 	calls_lost(r->d, r->id);
 }
 
+static void op_rebuild(void *ctx)
+{
+	struct replica *r = ctx;
+
+	order_rebuild(r->group);
+	calls_lost(r->d, r->id);
+}
+
 static void op_host_begin(void *ctx)
 {
 	struct replica *r = ctx;
@@ -278,6 +286,7 @@ static const struct vnode_ops core_ops = {
 	.read_done = op_read_done,
 	.resume = op_resume,
 	.unfit = op_unfit,
+	.rebuild = op_rebuild,
 	.host_begin = op_host_begin,
 	.host_send = op_host_send,
 	.host_end = op_host_end,

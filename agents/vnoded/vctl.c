@@ -295,18 +295,26 @@ static void counters_http(struct vnoded *d, struct control_client *client, uint3
 	SAY(client, seq, "http", c, lost);
 }
 
-/* Calls between virtual nodes: made by those led here, and known already to those called here. */
-static void counters_nested(struct vnoded *d, struct control_client *client, uint32_t seq)
+/* Sums over all replicas here. */
+static void counters_replicas(struct vnoded *d, struct control_client *client, uint32_t seq)
 {
-	uint64_t calls = 0, again = 0;
+	struct vnode_stats sum = { 0 };
 	struct replica *r;
 
 	cds_list_for_each_entry(r, &d->replicas, node) {
-		calls += vnode_stats(r->core)->calls;
-		again += vnode_stats(r->core)->calls_again;
+		const struct vnode_stats *s = vnode_stats(r->core);
+
+		sum.calls += s->calls;
+		sum.calls_again += s->calls_again;
+		sum.compared += s->compared;
+		sum.uncompared += s->uncompared;
+		sum.diverged += s->diverged;
 	}
-	say_counter(client, seq, "nested_calls", calls);
-	say_counter(client, seq, "nested_known", again);
+	say_counter(client, seq, "nested_calls", sum.calls);
+	say_counter(client, seq, "nested_known", sum.calls_again);
+	SAY(client, seq, "requests", &sum, compared);
+	SAY(client, seq, "requests", &sum, uncompared);
+	SAY(client, seq, "requests", &sum, diverged);
 }
 
 static void counters(struct vnoded *d, struct control_client *client, uint32_t seq)
@@ -325,7 +333,7 @@ static void counters(struct vnoded *d, struct control_client *client, uint32_t s
 	SAY(client, seq, "order", o, installed);
 	say_counter(client, seq, "calls_full", d->calls_full);
 	say_counter(client, seq, "members_replaced", d->replaced);
-	counters_nested(d, client, seq);
+	counters_replicas(d, client, seq);
 	if (d->http)
 		counters_http(d, client, seq);
 	control_done(client, seq, 0, NULL);

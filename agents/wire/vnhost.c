@@ -345,12 +345,19 @@ static const struct wire_field vh_reply_fields[] = {
 		.offset = offsetof(struct wire_vh_reply, data),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "effect",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_reply, effect),
+		.has = offsetof(struct wire_vh_reply, has_effect),
+	},
 };
 
 const struct wire_set wire_vh_reply_set = {
 	.name = "vh-reply",
 	.fields = vh_reply_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vh_reply),
 };

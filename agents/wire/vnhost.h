@@ -302,12 +302,17 @@ extern const struct wire_set wire_vh_request_set;
  * @error: 0 or an errno of the service
  * @trace: Hash over the mutexes that it was granted
  * @data: Reply (at most 61440 bytes)
+ * @effect: Hash over the order of its grants and the state that it showed, whatever
+ *   snapshot the host began with
+ * @has_effect: is @effect there?
  */
 struct wire_vh_reply {
 	uint64_t index;
 	uint32_t error;
 	uint64_t trace;
 	struct bytes data;
+	uint64_t effect;
+	bool has_effect;
 };
 
 extern const struct wire_set wire_vh_reply_set;
@@ -779,7 +784,7 @@ static inline int wire_vh_request_body_decode(const struct wire_header *h,
 }
 
 /* A whole vh-reply message is never longer. */
-#define WIRE_VH_REPLY_SIZE_MAX 61500
+#define WIRE_VH_REPLY_SIZE_MAX 61514
 
 extern const struct wire_msg wire_vh_reply_msg;
 

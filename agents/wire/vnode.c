@@ -429,12 +429,22 @@ static const struct wire_field vn_done_fields[] = {
 		.count_max = 512,
 		.list = 1,
 	},
+	[2] = {
+		.name = "effects",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_LIST,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_done, effects),
+		.has = WIRE_HAS_NONE,
+		.count_max = 512,
+		.list = 2,
+	},
 };
 
 const struct wire_set wire_vn_done_set = {
 	.name = "vn-done",
 	.fields = vn_done_fields,
-	.n = 2,
+	.n = 3,
 	.size = sizeof(struct wire_vn_done),
 };
 

@@ -278,16 +278,19 @@ extern const struct wire_set wire_vn_switch_set;
 
 #define WIRE_VN_DONE_INDEXES_COUNT_MAX 512
 #define WIRE_VN_DONE_HASHES_COUNT_MAX  512
+#define WIRE_VN_DONE_EFFECTS_COUNT_MAX 512
 
 /**
  * struct wire_vn_done - Entry - what the leader's replica answered; a replica that
  *   answers otherwise is rebuilt
  * @indexes: Places in the log (at most 512 elements)
  * @hashes: Hashes of the replies (at most 512 elements)
+ * @effects: Hashes of grants and state, as in vh-reply (at most 512 elements)
  */
 struct wire_vn_done {
 	struct wire_u64_list indexes;
 	struct wire_u64_list hashes;
+	struct wire_u64_list effects;
 };
 
 extern const struct wire_set wire_vn_done_set;
@@ -955,7 +958,7 @@ static inline int wire_vn_switch_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vn-done message is never longer. */
-#define WIRE_VN_DONE_SIZE_MAX 14352
+#define WIRE_VN_DONE_SIZE_MAX 21520
 
 extern const struct wire_msg wire_vn_done_msg;
 

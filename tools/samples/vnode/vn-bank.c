@@ -77,6 +77,8 @@ static int set(int account, long amount)
 	if (account < 0 || account >= ACCOUNTS)
 		return EINVAL;
 	pthread_mutex_lock(&accounts[account].lock);
+	/* no reply has what is overwritten */
+	xos_vnode_digest(&accounts[account].balance, sizeof(long));
 	accounts[account].balance = amount;
 	pthread_mutex_unlock(&accounts[account].lock);
 	return 0;

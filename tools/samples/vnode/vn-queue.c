@@ -54,6 +54,7 @@ static int put(const char *text)
 	while (queue.n == ITEMS_MAX)
 		pthread_cond_wait(&queue.drained, &queue.lock);
 	strcpy(queue.item[(queue.first + queue.n++) % ITEMS_MAX], text);
+	xos_vnode_digest(queue.item[queue.first], strlen(queue.item[queue.first]));
 	snprintf(reply, sizeof(reply), "%u", queue.n);
 	pthread_cond_signal(&queue.filled);
 	pthread_mutex_unlock(&queue.lock);

@@ -8,6 +8,7 @@
  *
  * Links: -lsqlite3
  */
+#define SQLITE_ENABLE_PREUPDATE_HOOK
 #include <errno.h>
 #include <sqlite3.h>
 #include <stdbool.h>
@@ -18,12 +19,31 @@
 
 static sqlite3 *db;
 
+/* Each row that is written is compared between the replicas. */
+static void digest_row(void *ctx, sqlite3 *conn, int op, const char *schema, const char *table,
+		       sqlite3_int64 old_key, sqlite3_int64 new_key)
+{
+	sqlite3_value *value;
+	const void *bytes;
+
+	xos_vnode_digest(table, strlen(table));
+	for (int i = 0; op != SQLITE_DELETE && i < sqlite3_preupdate_count(conn); i++) {
+		if (sqlite3_preupdate_new(conn, i, &value))
+			continue;
+		bytes = sqlite3_value_blob(value);
+		xos_vnode_digest(bytes, (size_t)sqlite3_value_bytes(value));
+	}
+}
+
 static int start(void **state, const char *config)
 {
 	/* serialized: SQLite locks for itself, any thread may use the connection */
 	int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_FULLMUTEX;
 
-	return sqlite3_open_v2(":memory:", &db, flags, NULL) ? -EIO : 0;
+	if (sqlite3_open_v2(":memory:", &db, flags, NULL))
+		return -EIO;
+	sqlite3_preupdate_hook(db, digest_row, NULL);
+	return 0;
 }
 
 static int row(void *ctx, int n, char **values, char **names)

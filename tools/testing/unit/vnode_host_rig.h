@@ -52,6 +52,7 @@ struct answer {
 	bool there;
 	uint32_t error;
 	uint64_t trace;
+	uint64_t effect;
 	char text[256];
 };
 
@@ -135,6 +136,7 @@ static void on_reply(struct replica *r, const struct wire_vh_reply *m)
 	a->there = true;
 	a->error = m->error;
 	a->trace = m->trace;
+	a->effect = m->effect;
 	if (m->data.len)
 		memcpy(a->text, m->data.data, m->data.len < 255 ? m->data.len : 255);
 	r->answers++;
@@ -358,6 +360,7 @@ static void compare(const struct replica *a, const struct replica *b, uint32_t n
 		assert_int_equal(a->answer[i].error, b->answer[i].error);
 		assert_string_equal(a->answer[i].text, b->answer[i].text);
 		assert_true(a->answer[i].trace == b->answer[i].trace);
+		assert_true(a->answer[i].effect == b->answer[i].effect);
 	}
 	assert_int_equal(a->crc, b->crc);
 }

@@ -408,6 +408,7 @@ static const struct vnode_ops core_ops = {
 	.read_done = op_read_done,
 	.resume = op_resume,
 	.unfit = op_unfit,
+	.rebuild = op_unfit,
 	.host_begin = op_host_begin,
 	.host_send = op_host_send,
 	.host_end = op_host_end,

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Do all replicas do the same? The leader orders hashes of what each request came to at its host
+ * (vn-done). Whichever is here first, those or this host's, waits in a table for the other. The table
+ * outlives snapshots: under load there are several between two vn-done.
+ */
+#include "vnode_impl.h"
+
+/**
+ * struct vprint - what a request came to
+ * @index: its place in the log
+ * @reply: hash of the reply
+ * @effect: hash over grants and state
+ * @has_effect: not so from a leader of a version that tells replies only
+ * @mine: a host of this replica has done the request
+ * @told: a leader has told it, or this one is about to
+ */
+struct vprint {
+	uint64_t index;
+	uint64_t reply;
+	uint64_t effect;
+	bool has_effect;
+	bool mine;
+	bool told;
+};
+
+size_t compare_size(void)
+{
+	return VNODE_PRINTS_MAX * sizeof(struct vprint);
+}
+
+void compare_start(struct vnode *v, struct arena *arena)
+{
+	v->prints = arena_alloc(arena, compare_size());
+	v->tell_from = UINT64_MAX;
+}
+
+static struct vprint *slot_of(const struct vnode *v, uint64_t index)
+{
+	return &v->prints[index % VNODE_PRINTS_MAX];
+}
+
+static void diverge(struct vnode *v, uint64_t index, const char *what)
+{
+	v->stats.diverged++;
+	complain(v,
+		 "%s: %s of request %llu differs between replicas; this one stops and is rebuilt",
+		 v->about.name, what, (unsigned long long)index);
+	service_diverged(v);
+}
+
+static void meet(struct vnode *v, const struct vprint *p)
+{
+	const struct kept *k;
+	struct vprint *was = slot_of(v, p->index);
+	bool effects = p->has_effect && was->has_effect && p->index > v->skipped_at;
+
+	if (v->diverged || p->index <= v->restored_at || p->index < was->index)
+		return;
+	if (was->index != p->index || !(was->mine || p->mine)) {
+		v->stats.uncompared += was->mine && !was->told;
+		*was = *p;
+		return;
+	}
+	v->stats.compared += was->mine != was->told && was->mine != p->mine;
+	was->mine |= p->mine;
+	was->told |= p->told;
+	if (was->reply == p->reply && (!effects || was->effect == p->effect))
+		return;
+	k = kept_find(v, p->index);
+	if (!k || !k->skipped)
+		diverge(v, p->index,
+			was->reply != p->reply ? "the reply" : "the state, or the order of locks,");
+}
+
+void compare_mine(struct vnode *v, const struct wire_vh_reply *m)
+{
+	struct vnode_answer a = { .result = WIRE_VN_RESULT_OK, .error = m->error, .data = m->data };
+
+	if (m->index < v->tell_from)
+		v->tell_from = m->index;
+	meet(v, &(struct vprint){ .index = m->index,
+				  .reply = vnode_answer_hash(&a),
+				  .effect = m->effect,
+				  .has_effect = m->has_effect,
+				  .mine = true });
+}
+
+void compare_told(struct vnode *v, const struct wire_vn_done *m)
+{
+	size_t index_at = 0, reply_at = 0, effect_at = 0;
+	struct vprint p = { .told = true };
+
+	while (wire_u64_list_next(&m->indexes, &index_at, &p.index) &&
+	       wire_u64_list_next(&m->hashes, &reply_at, &p.reply)) {
+		p.has_effect = wire_u64_list_next(&m->effects, &effect_at, &p.effect);
+		meet(v, &p);
+	}
+}
+
+/* False: all is told, or the log takes no more. */
+static bool tell_some(struct vnode *v)
+{
+	uint64_t indexes[WIRE_VN_DONE_MAX], replies[WIRE_VN_DONE_MAX], effects[WIRE_VN_DONE_MAX];
+	uint64_t at = v->tell_from;
+	uint32_t n = 0;
+
+	for (; at <= v->applied && n < WIRE_VN_DONE_MAX; at++) {
+		const struct vprint *p = slot_of(v, at);
+
+		if (p->index != at || p->told)
+			continue;
+		indexes[n] = at;
+		replies[n] = p->reply;
+		effects[n++] = p->effect;
+	}
+	if (n && !PROPOSE(v, vn_done, .indexes = { .v = indexes, .n = n },
+			  .hashes = { .v = replies, .n = n }, .effects = { .v = effects, .n = n }))
+		return false;
+	for (uint32_t i = 0; i < n; i++)
+		slot_of(v, indexes[i])->told = true;
+	v->tell_from = at;
+	return n == WIRE_VN_DONE_MAX;
+}
+
+void compare_tell(struct vnode *v)
+{
+	if (v->applied > VNODE_PRINTS_MAX && v->tell_from < v->applied - VNODE_PRINTS_MAX)
+		v->tell_from = v->applied - VNODE_PRINTS_MAX;
+	while (!v->diverged && tell_some(v))
+		;
+}
+
+void compare_restored(struct vnode *v, uint64_t index)
+{
+	v->restored_at = index;
+	v->tell_from = UINT64_MAX;
+}
