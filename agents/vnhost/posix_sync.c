@@ -204,30 +204,28 @@ int pthread_barrier_wait(pthread_barrier_t *b)
 
 /* --- once ---------------------------------------------------------------------------- */
 
+/*
+ * A host that began at a snapshot calls @fn again where others did so long ago: the scheduler has
+ * to be asked for the same, whether this is the first call or not.
+ */
 int pthread_once(pthread_once_t *control, void (*fn)(void))
 {
+	bool done = __atomic_load_n(control, __ATOMIC_ACQUIRE) == ONCE_DONE;
 	struct vn_thread *self = scheduled();
 	struct vn_object *o;
-	bool first;
 
-	if (!self ||
-	    (__atomic_load_n(control, __ATOMIC_ACQUIRE) == ONCE_DONE && !object_known(control)))
+	/* a read is done at one replica only: requests shall not notice that it came first */
+	if (!done && vn_self && !vn_inside && vn_self->request->read)
+		object_at(control, VN_ONCE);
+	if (!self || (done && !object_known(control)))
 		return REAL(pthread_once, NULL)(control, fn);
 	o = object_at(control, VN_ONCE);
 	enter(self, o);
-	while (o->writer)
-		await(self, o, NULL);
 	/* not what the object knows: there may have been another one at this address */
-	first = __atomic_load_n(control, __ATOMIC_ACQUIRE) != ONCE_DONE;
-	o->writer = first;
-	leave(self, o, 0);
-	if (!first)
-		return 0;
-	fn();
-	enter(self, o);
-	o->writer = false;
-	__atomic_store_n(control, ONCE_DONE, __ATOMIC_RELEASE);
-	announce(self, o);
+	if (__atomic_load_n(control, __ATOMIC_ACQUIRE) != ONCE_DONE) {
+		fn();
+		__atomic_store_n(control, ONCE_DONE, __ATOMIC_RELEASE);
+	}
 	return leave(self, o, 0);
 }
 

@@ -132,11 +132,31 @@ static void give_up_behind(struct vsched *s, struct vthread *owner)
 	}
 }
 
+/*
+ * Empty requests that are left when all have ended would decide who shares the next round. They
+ * are in no snapshot, so a host that begins with one would not have them.
+ */
+static void drop_left_over(struct vsched *s)
+{
+	struct vticket *k, *next;
+
+	for (uint32_t w = 0; w < s->workers; w++) {
+		if (s->seats[w])
+			return;
+	}
+	cds_list_for_each_entry_safe(k, next, &s->external, node) {
+		if (k->thread)
+			return;
+		vs_ticket_put(s, k);
+	}
+}
+
 static void try_round(struct vsched *s)
 {
 	struct vthread *t;
 	struct round r;
 
+	drop_left_over(s);
 	if (!look(s, &r) || (!r.ready && !r.requests))
 		return;
 	if (r.requests < r.idle && !MUTANT(vnode_pds_round_early)) {
