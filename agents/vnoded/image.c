@@ -3,13 +3,33 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include <wire/wire.h>
 
-#define HEADER_LEN 16
+#define HEADER_LEN     16
+/* To close a file without a name frees it, which takes longer than heartbeats may when it is large. */
+#define CLOSE_HERE_MAX (8 * 1024 * 1024)
+
+static void *closer(void *fd)
+{
+	close((int)(intptr_t)fd);
+	return NULL;
+}
+
+static void discard(int fd)
+{
+	pthread_t thread;
+
+	if (lseek(fd, 0, SEEK_END) > CLOSE_HERE_MAX &&
+	    !pthread_create(&thread, NULL, closer, (void *)(intptr_t)fd))
+		pthread_detach(thread);
+	else
+		close(fd);
+}
 
 void image_init(struct image *i, const char *folder, uint64_t group)
 {
@@ -28,7 +48,7 @@ void image_exit(struct image *i)
 {
 	image_end(i, false);
 	if (i->fd >= 0)
-		close(i->fd);
+		discard(i->fd);
 	i->fd = -1;
 	unlink(i->path);
 }
@@ -65,10 +85,10 @@ void image_end(struct image *i, bool good)
 		return;
 	if (good) {
 		if (i->fd >= 0)
-			close(i->fd);
+			discard(i->fd);
 		i->fd = i->next;
 	} else {
-		close(i->next);
+		discard(i->next);
 	}
 	i->next = -1;
 }
