@@ -276,7 +276,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: time-ns, type: u64, required: true, doc: Wall-clock nanoseconds since 1970. }
-      - { name: object, type: string, max-len: ctl-name-max, required: true, doc: "node or ring." }
+      - { name: object, type: string, max-len: ctl-name-max, required: true, doc: "node, ring or vnode." }
       - { name: event, type: string, max-len: ctl-name-max, required: true, doc: "exists, create, change or destroy." }
       - { name: text, type: string, max-len: ctl-text-max, required: true, doc: What happened. }
 

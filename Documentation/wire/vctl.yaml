@@ -120,6 +120,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: number, type: u32, required: true, doc: "Which chunk, from 0." }
       - { name: fresh, type: flag, doc: Have a new snapshot made meanwhile. }
+      - { name: here, type: flag, doc: "Of this replica, also when another one leads." }
 
   - name: vctl-chunk
     doc: A chunk of the newest snapshot.

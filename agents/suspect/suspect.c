@@ -6,12 +6,10 @@
 #include <base/assert.h>
 #include <wire/suspect.h>
 
-/* log10(e) in hundredths: the level rises by this for each gap of silence. */
-#define LEVEL_PER_GAP 43
 /* A gap is never taken for longer than this many pings. */
 #define GAP_PINGS_MAX 8
 
-static struct suspect_watch *find(const struct suspect *s, const struct xos_id *id)
+struct suspect_watch *suspect_find(const struct suspect *s, const struct xos_id *id)
 {
 	xassert(id);
 	for (uint32_t i = 0; i < s->watch_n; i++) {
@@ -33,7 +31,7 @@ static uint32_t level_of(const struct suspect *s, const struct suspect_watch *w,
 		gap = GAP_PINGS_MAX * s->ping_ns;
 	xassert(gap);
 	/* In steps of 1/1024 of a gap, so that nothing overflows. */
-	level = silence / (gap / 1024 + 1) * LEVEL_PER_GAP / 1024;
+	level = silence / (gap / 1024 + 1) * SUSPECT_LEVEL_PER_GAP / 1024;
 	return level > UINT32_MAX ? UINT32_MAX : (uint32_t)level;
 }
 
@@ -154,7 +152,7 @@ static struct suspect_watch *slot_take(struct suspect *s)
 int suspect_watch(struct suspect *s, uint32_t consumer, const struct xos_id *id,
 		  const struct xos_addr *addr)
 {
-	struct suspect_watch *w = find(s, id);
+	struct suspect_watch *w = suspect_find(s, id);
 
 	xassert(consumer < s->consumer_n);
 	if (!w) {
@@ -175,7 +173,7 @@ int suspect_watch(struct suspect *s, uint32_t consumer, const struct xos_id *id,
 
 void suspect_unwatch(struct suspect *s, uint32_t consumer, const struct xos_id *id)
 {
-	struct suspect_watch *w = find(s, id);
+	struct suspect_watch *w = suspect_find(s, id);
 
 	xassert(consumer < s->consumer_n);
 	if (!w)
@@ -186,7 +184,7 @@ void suspect_unwatch(struct suspect *s, uint32_t consumer, const struct xos_id *
 
 uint32_t suspect_level(const struct suspect *s, const struct xos_id *id)
 {
-	const struct suspect_watch *w = find(s, id);
+	const struct suspect_watch *w = suspect_find(s, id);
 
 	return w ? level_of(s, w, env_now(s->env)) : 0;
 }
@@ -194,7 +192,7 @@ uint32_t suspect_level(const struct suspect *s, const struct xos_id *id)
 enum suspect_state suspect_state(const struct suspect *s, uint32_t consumer,
 				 const struct xos_id *id)
 {
-	const struct suspect_watch *w = find(s, id);
+	const struct suspect_watch *w = suspect_find(s, id);
 
 	xassert(consumer < s->consumer_n);
 	return w ? (enum suspect_state)w->state[consumer] : SUSPECT_UP;
@@ -202,7 +200,7 @@ enum suspect_state suspect_state(const struct suspect *s, uint32_t consumer,
 
 void suspect_heard(struct suspect *s, const struct xos_id *id)
 {
-	struct suspect_watch *w = find(s, id);
+	struct suspect_watch *w = suspect_find(s, id);
 
 	if (!w)
 		return;
@@ -212,7 +210,7 @@ void suspect_heard(struct suspect *s, const struct xos_id *id)
 
 static void pong_taken(struct suspect *s, const struct xos_id *id)
 {
-	struct suspect_watch *w = find(s, id);
+	struct suspect_watch *w = suspect_find(s, id);
 	uint64_t now = env_now(s->env), gap, off;
 
 	if (!w)

@@ -16,6 +16,8 @@
 #include <env/env.h>
 #include <wire/wire.h>
 
+/* log10(e) in hundredths: the level rises by this for each gap of silence. */
+#define SUSPECT_LEVEL_PER_GAP 43
 /* Who can watch, each with thresholds of its own. */
 #define SUSPECT_CONSUMERS_MAX 4
 /* Nodes watched at once, unless configured. */
@@ -140,6 +142,15 @@ int suspect_watch(struct suspect *s, uint32_t consumer, const struct xos_id *id,
  * @id: identity
  */
 void suspect_unwatch(struct suspect *s, uint32_t consumer, const struct xos_id *id);
+
+/**
+ * suspect_find() - the slot of a watched node
+ * @s: detector
+ * @id: identity
+ *
+ * Return: an element of @s->watch, until nobody watches the node; NULL when nobody does.
+ */
+struct suspect_watch *suspect_find(const struct suspect *s, const struct xos_id *id);
 
 /**
  * suspect_level() - level of a node now

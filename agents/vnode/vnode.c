@@ -646,3 +646,17 @@ uint32_t vnode_running(const struct vnode *v)
 {
 	return v->running;
 }
+
+const char *vnode_host_name(enum vnode_host host)
+{
+	static const char *const names[] = { "none", "starting", "ready", "changing", "broken" };
+
+	return names[host];
+}
+
+const char *vnode_policy_name(uint32_t policy)
+{
+	static const char *const names[] = { "active", "warm", "cold", "semi-active", "hot" };
+
+	return policy <= WIRE_VN_POLICY_HOT ? names[policy] : "unknown";
+}

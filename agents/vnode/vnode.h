@@ -254,6 +254,22 @@ struct vnode_stats {
 };
 
 /**
+ * vnode_host_name() - how a host is, in a word
+ * @host: state
+ *
+ * Return: a constant text.
+ */
+const char *vnode_host_name(enum vnode_host host);
+
+/**
+ * vnode_policy_name() - what xosctl calls a policy
+ * @policy: WIRE_VN_POLICY_*
+ *
+ * Return: a constant text; "unknown" for one of a later version.
+ */
+const char *vnode_policy_name(uint32_t policy);
+
+/**
  * vnode_arena_size() - memory that a replica needs
  *
  * Return: bytes.

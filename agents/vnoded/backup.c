@@ -35,7 +35,7 @@ void backup_from_client(struct replica *r, struct control_client *client,
 	bool known = order_leader(r->group, &leader);
 	enum order_status status;
 
-	if (known && r->role != ORDER_LEADER) {
+	if (known && r->role != ORDER_LEADER && !m->here) {
 		control_done(client, m->seq, -EAGAIN,
 			     "another replica leads; ask where it is (vnode show)");
 		return;

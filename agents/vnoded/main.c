@@ -25,6 +25,8 @@
 #define LOG_TRAILING	 (LOG_ENTRIES / 16)
 /* Pieces of 64 KiB on their way to a new member, and twice as many to the disk: each turn waits for a sync. */
 #define CHUNKS_INFLIGHT	 16
+/* Huge pages cost an idle group some MiB: not where there are more than so many. */
+#define HUGE_GROUPS_MAX	 32
 
 _Static_assert(VNODE_BYTES_MAX / 4 * 3 > LOG_BYTES && VNODE_ENTRIES_MAX > LOG_ENTRIES,
 	       "a container keeps what is in the log, and more");
@@ -64,9 +66,9 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	struct wire_header h;
 	struct vnoded *d = ctx;
 
-	if (!d->order || wire_header_decode(msg, &h) || order_recv(d->order, from, &h) ||
-	    channel != ENV_STREAM || create_recv(d, from, &h) || member_recv(d, from, &h) ||
-	    place_recv(d, from, &h) || delete_recv(d, from, &h))
+	if (!d->detector || wire_header_decode(msg, &h) || detector_recv(d, from, &h) ||
+	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
+	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);
@@ -151,7 +153,8 @@ static int setup_order(struct vnoded *d)
 	if (d->memory == MAP_FAILED)
 		return agent_fail_errno("memory", -ENOMEM);
 	/* the log runs through its memory; in a virtual machine a page may take longer than a request */
-	madvise(d->memory, size, MADV_HUGEPAGE);
+	if (c.groups_max <= HUGE_GROUPS_MAX)
+		madvise(d->memory, size, MADV_HUGEPAGE);
 	arena_init(&d->arena, d->memory, size);
 	d->order = order_init(&d->arena, env_uv_env(d->agent.env), store_log_file_log(d->log),
 			      store_sqlite_store(d->store), &d->agent.id, &c);
@@ -161,7 +164,8 @@ static int setup_order(struct vnoded *d)
 		return agent_fail_errno("log", err);
 	while ((id = order_group_next(d->order, id)))
 		replica_open(d, id);
-	return 0;
+	err = detector_begin(d);
+	return err ? agent_fail_errno("failure detector", err) : 0;
 }
 
 static void control_request(void *ctx, struct control_client *client, uint16_t type,
@@ -270,6 +274,7 @@ static void teardown(struct vnoded *d)
 
 	http_server_destroy(d->http);
 	spares_end(d);
+	detector_end(d);
 	nested_end_all(d);
 	calls_end(d, 0);
 	places_end(d);

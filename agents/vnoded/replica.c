@@ -24,6 +24,11 @@ static struct env *env_of(const struct replica *r)
 	return env_uv_env(r->d->agent.env);
 }
 
+static size_t memory_size(void)
+{
+	return (vnode_arena_size() + 4095) & ~(size_t)4095;
+}
+
 /* --- what the container asks for -------------------------------------------------------- */
 
 static void proposed(struct order_op *op, enum order_status status, uint64_t index,
@@ -397,6 +402,9 @@ static void on_snapshot_wanted(void *ctx, uint64_t applied)
 {
 	struct replica *r = ctx;
 
+	/* It is busy, and writes its memory from one end to the other. An idle one needs few pages. */
+	if (!vnode_stats(r->core)->snapshots)
+		madvise(r->memory, memory_size(), MADV_HUGEPAGE);
 	vnode_snapshot_wanted(r->core);
 }
 
@@ -446,11 +454,6 @@ static void resume(void *ctx)
 	order_resume(r->group);
 }
 
-static size_t memory_size(void)
-{
-	return (vnode_arena_size() + 4095) & ~(size_t)4095;
-}
-
 /* Mapped, not allocated: most of it is never touched. */
 static struct replica *replica_new(struct vnoded *d, uint64_t id)
 {
@@ -464,8 +467,6 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 		free(r);
 		return NULL;
 	}
-	/* as the log's: what is kept of it is written from one end to the other */
-	madvise(r->memory, memory_size(), MADV_HUGEPAGE);
 	arena_init(&arena, r->memory, memory_size());
 	r->d = d;
 	r->id = id;
@@ -584,10 +585,12 @@ void replica_close(struct replica *r, bool forget)
 	change_abandon(r);
 	vnode_stop(r->core);
 	calls_end(r->d, r->id);
-	if (forget)
+	if (forget) {
+		monitor_deleted(r);
 		order_group_delete(r->group);
-	else
+	} else {
 		order_group_close(r->group);
+	}
 	replica_free(r);
 }
 

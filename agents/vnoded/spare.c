@@ -3,7 +3,8 @@
  * Replicas of machines that are gone for good are replaced by new ones, without a command.
  * The leader does it: a majority follows it, so it is not the one that is cut off, and
  * the change is an entry of the log. It asks the xosd of its machine which machines can
- * take a replica (a select expression) and goes round among those that have none.
+ * take a replica (a select expression) and in which racks all lie. Of those that have none it
+ * tries first the one whose rack has the fewest replicas, and each time the next one.
  *
  * A machine that is only slow, or away for a short time, must not cost a transfer of all
  * state: the silence has to be long, and one member at a time is replaced.
@@ -15,6 +16,7 @@
 #include <string.h>
 
 #include <base/assert.h>
+#include <base/crc32c.h>
 #include <daemon/ask.h>
 #include <daemon/log.h>
 #include <wire/control.h>
@@ -24,6 +26,18 @@
 #define AGAIN_NS (10 * ENV_SEC)
 
 /**
+ * struct machine - one that has a replica, or could
+ * @addr: where its xosd or its vnoded listens; the port says nothing
+ * @rack: hash of the name of its rack, 0 when that is not known
+ * @rank: of a spare one: the least is tried first
+ */
+struct machine {
+	struct xos_addr addr;
+	uint32_t rack;
+	uint64_t rank;
+};
+
+/**
  * struct spares - the search for machines that can take a replica
  * @d: daemon
  * @timer: looks for silent members
@@ -31,9 +45,11 @@
  * @group: for whom
  * @dead: where the vnoded of the silent replica listened
  * @silent_s: for how many seconds
- * @found: addresses of machines
+ * @members: machines with a replica, the silent one too
+ * @members_n: how many
+ * @found: machines that match and have none
  * @found_n: how many
- * @turn: tries so far: each time another machine is taken
+ * @turn: tries so far for this replica: each time another machine is taken
  * @not_before_ns: nobody is looked for before
  */
 struct spares {
@@ -43,7 +59,9 @@ struct spares {
 	uint64_t group;
 	struct xos_addr dead;
 	uint64_t silent_s;
-	struct xos_addr found[SPARES_MAX];
+	struct machine members[ORDER_MEMBERS_MAX];
+	uint32_t members_n;
+	struct machine found[SPARES_MAX];
 	uint32_t found_n;
 	uint32_t turn;
 	uint64_t not_before_ns;
@@ -61,44 +79,63 @@ static void look_later(struct spares *s)
 	env_timer_set(env_of(s), &s->timer, LOOK_NS);
 }
 
-static bool has_replica(const struct order_members *m, const struct xos_addr *machine)
+static struct machine *machine_at(struct machine *v, uint32_t n, const struct xos_addr *addr)
 {
-	for (uint32_t i = 0; i < m->n; i++) {
-		if (!memcmp(m->v[i].addr.ip, machine->ip, sizeof(machine->ip)))
-			return true;
+	for (uint32_t i = 0; i < n; i++) {
+		if (!memcmp(v[i].addr.ip, addr->ip, sizeof(addr->ip)))
+			return &v[i];
 	}
-	return false;
+	return NULL;
 }
 
-/* Of the machines without a replica the one whose turn it is; NULL for none. */
-static struct xos_addr *choose(struct spares *s, const struct order_members *m)
+/* Among equals each virtual node has an order of its own, so that not all go to one machine. */
+static uint64_t rank_of(const struct spares *s, const struct machine *spare)
 {
-	struct xos_addr *free_ones[SPARES_MAX];
-	uint32_t n = 0;
+	uint64_t neighbours = 0;
 
-	for (uint32_t i = 0; i < s->found_n; i++) {
-		if (!has_replica(m, &s->found[i]))
-			free_ones[n++] = &s->found[i];
-	}
-	return n ? free_ones[s->turn++ % n] : NULL;
+	for (uint32_t i = 0; i < s->members_n; i++)
+		neighbours += s->members[i].rack == spare->rack &&
+			      !xos_addr_eq(&s->members[i].addr, &s->dead);
+	return neighbours << 32 |
+	       (uint32_t)vsched_mix(s->group, crc32c(0, spare->addr.ip, sizeof(spare->addr.ip)));
 }
 
-/* How long a voter has said nothing to this leader; 0 for all others. */
-static uint64_t silence(const struct order_info *info, uint32_t i)
+static int by_rank(const void *left, const void *right)
 {
-	bool counts = info->members.v[i].roles & ORDER_VOTER && info->members.v[i].tag != info->tag;
+	const struct machine *a = left, *b = right;
 
-	return counts ? info->heard_ns[i] : 0;
+	return (a->rank > b->rank) - (a->rank < b->rank);
 }
 
-static bool still_dead(const struct spares *s, const struct replica *r, struct order_info *info)
+/* The machine whose turn it is; NULL for none. */
+static struct xos_addr *choose(struct spares *s)
 {
+	for (uint32_t i = 0; i < s->found_n; i++)
+		s->found[i].rank = rank_of(s, &s->found[i]);
+	qsort(s->found, s->found_n, sizeof(*s->found), by_rank);
+	return s->found_n ? &s->found[s->turn++ % s->found_n].addr : NULL;
+}
+
+/* A voter that is silent for long: its machine has failed, or is up and has lost the replica. */
+static bool gone(const struct spares *s, const struct order_info *info, uint32_t i)
+{
+	const struct order_member *m = &info->members.v[i];
+
+	return m->roles & ORDER_VOTER && m->tag != info->tag &&
+	       info->heard_ns[i] >= s->d->config.replace_after_s * ENV_SEC &&
+	       detector_state(s->d, &m->id) != SUSPECT_SUSPECTED;
+}
+
+static bool still_dead(const struct spares *s, const struct replica *r)
+{
+	struct order_info info;
+
 	if (!r || r->role != ORDER_LEADER || r->change)
 		return false;
-	order_group_info(r->group, info);
-	for (uint32_t i = 0; i < info->members.n; i++) {
-		if (xos_addr_eq(&info->members.v[i].addr, &s->dead))
-			return silence(info, i) >= s->d->config.replace_after_s * ENV_SEC;
+	order_group_info(r->group, &info);
+	for (uint32_t i = 0; i < info.members.n; i++) {
+		if (xos_addr_eq(&info.members.v[i].addr, &s->dead))
+			return gone(s, &info, i);
 	}
 	return false;
 }
@@ -108,12 +145,11 @@ static void replace(struct spares *s)
 	struct replica *r = replica_by_id(s->d, s->group);
 	char dead[XOS_ADDR_STR_MAX], text[XOS_ADDR_STR_MAX];
 	struct wire_vn_change m = { .has_add = true, .has_remove = true, .remove = s->dead };
-	struct order_info info;
 	struct xos_addr *spare;
 
-	if (!still_dead(s, r, &info))
+	if (!still_dead(s, r))
 		return;
-	spare = choose(s, &info.members);
+	spare = choose(s);
 	if (!spare) {
 		log_say(ENV_WARN, "%s: no machine can take the replica of %s", replica_name(r),
 			xos_addr_format(&s->dead, dead));
@@ -131,26 +167,55 @@ static void replace(struct spares *s)
 
 /* --- asking xosd ----------------------------------------------------------------------- */
 
+static void take_rack(struct spares *s, const struct wire_ctl_ring_node *node)
+{
+	struct machine *m = machine_at(s->members, s->members_n, &node->addr);
+
+	if (!m)
+		m = machine_at(s->found, s->found_n, &node->addr);
+	if (m && node->rack.len)
+		m->rack = crc32c(0, node->rack.data, node->rack.len);
+}
+
 static void take_item(void *ctx, uint16_t type, struct bytes msg)
 {
+	struct wire_ctl_ring_node node;
 	struct wire_ctl_select_item m;
 	struct spares *s = ctx;
 
+	if (type == WIRE_CTL_RING_NODE && !wire_ctl_ring_node_decode(msg, &node))
+		take_rack(s, &node);
 	if (type == WIRE_CTL_SELECT_ITEM && !wire_ctl_select_item_decode(msg, &m) &&
-	    s->found_n < SPARES_MAX)
-		s->found[s->found_n++] = m.addr;
+	    s->found_n < SPARES_MAX && !machine_at(s->members, s->members_n, &m.addr))
+		s->found[s->found_n++] = (struct machine){ .addr = m.addr };
 }
 
-static void take_done(void *ctx, int err, struct bytes text)
+/* A replica in any rack is better than none. */
+static void racks_done(void *ctx, int err, struct bytes text)
 {
+	if (err)
+		log_say(ENV_WARN, "spares: not all racks are known: %s", strerror(-err));
+	replace(ctx);
+	look_later(ctx);
+}
+
+static void select_done(void *ctx, int err, struct bytes text)
+{
+	uint8_t room[WIRE_CTL_RING_SHOW_SIZE_MAX];
+	struct buf b = buf_of(room, sizeof(room));
 	struct spares *s = ctx;
 
-	if (err)
+	if (err) {
 		log_say(ENV_WARN, "spares: xosd says: %.*s", (int)text.len,
 			text.len ? (const char *)text.data : "");
-	else
-		replace(s);
-	look_later(s);
+		look_later(s);
+		return;
+	}
+	xassert(!wire_ctl_ring_show_encode(&(struct wire_ctl_ring_show){ .seq = 1 }, &b));
+	s->ask.done = racks_done;
+	err = ask_begin(&s->ask, s->d->config.agent.run_dir, buf_bytes(&b));
+	if (err)
+		racks_done(s, err, bytes_of(NULL, 0));
 }
 
 static int ask(struct spares *s)
@@ -160,6 +225,7 @@ static int ask(struct spares *s)
 	struct buf b = buf_of(room, sizeof(room));
 
 	s->found_n = 0;
+	s->ask.done = select_done;
 	if (wire_ctl_select_encode(&m, &b))
 		return -EMSGSIZE;
 	return ask_begin(&s->ask, s->d->config.agent.run_dir, buf_bytes(&b));
@@ -176,13 +242,16 @@ static bool find_dead(struct spares *s, const struct replica *r)
 		return false;
 	order_group_info(r->group, &info);
 	for (uint32_t i = 0; i < info.members.n && !info.changing; i++) {
-		uint64_t ns = silence(&info, i);
-
-		if (ns < s->d->config.replace_after_s * ENV_SEC)
+		if (!gone(s, &info, i))
 			continue;
+		if (s->group != r->id || !xos_addr_eq(&s->dead, &info.members.v[i].addr))
+			s->turn = 0;
 		s->group = r->id;
 		s->dead = info.members.v[i].addr;
-		s->silent_s = ns / ENV_SEC;
+		s->silent_s = info.heard_ns[i] / ENV_SEC;
+		s->members_n = info.members.n;
+		for (uint32_t j = 0; j < info.members.n; j++)
+			s->members[j] = (struct machine){ .addr = info.members.v[j].addr };
 		return true;
 	}
 	return false;
@@ -223,7 +292,6 @@ int spares_begin(struct vnoded *d)
 	s->d = d;
 	s->ask.env = d->agent.env;
 	s->ask.item = take_item;
-	s->ask.done = take_done;
 	s->ask.ctx = s;
 	s->timer = (struct env_timer){ .fire = look, .ctx = s };
 	d->spares = s;

@@ -14,8 +14,6 @@
 
 #define GROUP_DIGITS 16
 
-static const char *const host_names[] = { "none", "starting", "ready", "changing", "broken" };
-
 static uint32_t voters(const struct order_members *m)
 {
 	uint32_t n = 0;
@@ -47,7 +45,7 @@ static void show_one(struct control_client *client, uint32_t seq, const struct r
 		    .leader = r->role == ORDER_LEADER, .leader_addr = leader.addr,
 		    .has_leader_addr = known, .term = info.term, .replicas = info.members.n,
 		    .voters = voters(&info.members),
-		    .host = bytes_str(host_names[vnode_host_state(r->core)]),
+		    .host = bytes_str(vnode_host_name(vnode_host_state(r->core))),
 		    .running = vnode_running(r->core), .committed = info.commit,
 		    .applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
 		    .answered = s->answered, .reads = s->reads, .skipped = s->skipped,
@@ -332,6 +330,10 @@ static void counters(struct vnoded *d, struct control_client *client, uint32_t s
 	SAY(client, seq, "order", o, snapshots);
 	SAY(client, seq, "order", o, installed);
 	say_counter(client, seq, "calls_full", d->calls_full);
+	say_counter(client, seq, "monitors_full", d->monitors_full);
+	SAY(client, seq, "machines", d, suspected);
+	SAY(client, seq, "machines", d, failed);
+	SAY(client, seq, "machines", d, unwatched);
 	say_counter(client, seq, "members_replaced", d->replaced);
 	counters_replicas(d, client, seq);
 	if (d->http)
@@ -343,6 +345,7 @@ void vctl_closed(void *ctx, struct control_client *client)
 {
 	calls_of_client_end(ctx, client);
 	trials_of_client_end(ctx, client);
+	monitors_of_client_end(ctx, client);
 }
 
 /* Backups. Return: false: it is about something else. */
@@ -407,6 +410,7 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		struct wire_vctl_replica replica;
 		struct wire_vctl_advise advise;
 		struct wire_ctl_counters counters;
+		struct wire_ctl_monitor monitor;
 		struct wire_ctl_log_show log_show;
 		struct wire_ctl_log_set log_set;
 	} m;
@@ -436,6 +440,8 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		advise_about(d, client, &m.advise);
 	else if (type == WIRE_CTL_COUNTERS && !wire_ctl_counters_decode(msg, &m.counters))
 		counters(d, client, m.counters.seq);
+	else if (type == WIRE_CTL_MONITOR && !wire_ctl_monitor_decode(msg, &m.monitor))
+		monitor_from_client(d, client, m.monitor.seq);
 	else if (type == WIRE_CTL_LOG_SHOW && !wire_ctl_log_show_decode(msg, &m.log_show))
 		log_ctl_show(env_uv_env(d->agent.env), client, m.log_show.seq);
 	else if (type == WIRE_CTL_LOG_SET && !wire_ctl_log_set_decode(msg, &m.log_set))

@@ -9,6 +9,7 @@
 #include <order/order.h>
 #include <store/log_file.h>
 #include <store/store_sqlite.h>
+#include <suspect/suspect.h>
 #include <vnode/vnode.h>
 #include <wire/vctl.h>
 #include <wire/vnode.h>
@@ -18,22 +19,27 @@
 #include "image.h"
 
 /* Calls of clients at once; further ones are refused. */
-#define VNODED_CALLS_MAX   4096
+#define VNODED_CALLS_MAX    4096
 /* Lists that calls are found in by their ticket; a power of two. */
-#define VNODED_BUCKETS	   4096
+#define VNODED_BUCKETS	    4096
 /* Virtual nodes that are being created at once. */
-#define VNODED_CREATES_MAX 16
+#define VNODED_CREATES_MAX  16
 /* Virtual nodes without a replica here whose places are known; one more makes the oldest forgotten. */
-#define VNODED_PLACES_MAX  256
+#define VNODED_PLACES_MAX   256
 /* Machines that are considered for a replica; what xosd finds beyond is not looked at. */
-#define SPARES_MAX	   64
-#define VNODED_PROGRAM	   "vnoded " XOS_VERSION
+#define SPARES_MAX	    64
+/* Machines that the failure detector watches; of further ones only the log misses heartbeats. */
+#define VNODED_WATCHED_MAX  256
+/* Clients of xosctl vnode monitor at once; further ones are refused. */
+#define VNODED_MONITORS_MAX 16
+#define VNODED_PROGRAM	    "vnoded " XOS_VERSION
 
 struct vnoded;
 struct change;
 struct trial;
 struct removal;
 struct spares;
+struct detector;
 struct http_server;
 
 /**
@@ -61,6 +67,7 @@ struct http_server;
  * @removal: the virtual node is being deleted, NULL: not
  * @exporting: a snapshot is handed to the log
  * @export_pos: how far
+ * @described: hash of what monitors were told of it last, 0 for nothing
  */
 struct replica {
 	struct cds_list_head node;
@@ -86,6 +93,17 @@ struct replica {
 	struct removal *removal;
 	bool exporting;
 	uint64_t export_pos;
+	uint32_t described;
+};
+
+/**
+ * struct monitor - a client that is told what changes
+ * @client: connection, NULL for none
+ * @seq: number of its request
+ */
+struct monitor {
+	struct control_client *client;
+	uint32_t seq;
 };
 
 /**
@@ -107,6 +125,13 @@ struct vnoded {
 	struct rights *rights;
 	struct control_server *control;
 	struct http_server *http;
+	struct monitor monitors[VNODED_MONITORS_MAX];
+	struct env_timer monitor_timer;
+	uint64_t monitors_full;
+	struct detector *detector;
+	uint64_t suspected;
+	uint64_t failed;
+	uint64_t unwatched;
 	struct spares *spares;
 	uint64_t replaced;
 	struct cds_list_head replicas;
@@ -412,6 +437,27 @@ void trial_abandon(struct replica *r);
 
 /* The client of trials went away. */
 void trials_of_client_end(struct vnoded *d, struct control_client *client);
+
+/* --- monitor.c ------------------------------------------------------------------------- */
+
+/* The client gets ctl-event messages until it goes away. */
+void monitor_from_client(struct vnoded *d, struct control_client *client, uint32_t seq);
+void monitors_of_client_end(struct vnoded *d, struct control_client *client);
+
+/* A replica is deleted; the failure detector has changed its mind. */
+void monitor_deleted(const struct replica *r);
+void monitor_machine(struct vnoded *d, const struct xos_addr *addr, const char *state);
+
+/* --- detector.c ------------------------------------------------------------------------ */
+
+int detector_begin(struct vnoded *d);
+void detector_end(struct vnoded *d);
+
+/* Any message is a sign of life. Return: false when it is more than that. */
+bool detector_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
+/* SUSPECT_UP also of a machine that is not watched. */
+enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *id);
 
 /* --- spare.c --------------------------------------------------------------------------- */
 

@@ -664,7 +664,7 @@ extern const struct wire_set wire_ctl_monitor_set;
  * struct wire_ctl_event - Something happened
  * @seq: Number of the request
  * @time_ns: Wall-clock nanoseconds since 1970
- * @object: node or ring (at most 64 bytes, UTF-8)
+ * @object: node, ring or vnode (at most 64 bytes, UTF-8)
  * @event: exists, create, change or destroy (at most 64 bytes, UTF-8)
  * @text: What happened (at most 512 bytes, UTF-8)
  */

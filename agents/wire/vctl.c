@@ -608,12 +608,18 @@ static const struct wire_field vctl_backup_fields[] = {
 		.offset = offsetof(struct wire_vctl_backup, fresh),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "here",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_backup, here),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_backup_set = {
 	.name = "vctl-backup",
 	.fields = vctl_backup_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vctl_backup),
 };

@@ -261,12 +261,14 @@ extern const struct wire_set wire_vctl_replica_set;
  * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
  * @number: Which chunk, from 0
  * @fresh: Have a new snapshot made meanwhile
+ * @here: Of this replica, also when another one leads
  */
 struct wire_vctl_backup {
 	uint32_t seq;
 	struct bytes name;
 	uint32_t number;
 	bool fresh;
+	bool here;
 };
 
 extern const struct wire_set wire_vctl_backup_set;
@@ -840,7 +842,7 @@ static inline int wire_vctl_replica_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-backup message is never longer. */
-#define WIRE_VCTL_BACKUP_SIZE_MAX 111
+#define WIRE_VCTL_BACKUP_SIZE_MAX 117
 
 extern const struct wire_msg wire_vctl_backup_msg;
 

@@ -6,14 +6,16 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 16
+plan 17
 
 NODES=4 NET=34
 clients=2
 adds=9999
 . "$(dirname "$0")/lib/vnode.sh"
 
-# Machine 5 has an xosd only, and says that it is a spare one, like 4. 3 says so, too.
+# Machines 3 to 7 say that they are spare ones; 5 to 7 have an xosd only. 5 has a rack for itself,
+# 4 shares one with the replica that will die, 6 and 7 with those that stay.
+racks=(- a b c c d a b)
 xosds=()
 start_xosd() { # node
 	local join=create=yes
@@ -25,6 +27,7 @@ start_xosd() { # node
 		${join/=/ = }
 		[node]
 		machine = m$1
+		rack = ${racks[$1]}
 		listen = 127.53.$NET.$1
 		data-dir = $d/$1/xosd
 		run-dir = $d/$1/run
@@ -36,11 +39,12 @@ start_xosd() { # node
 	spawn "$bin/xosd" --config "$d/$1/xosd.conf" 2>>"$d/$1/xosd.log"
 	xosds[$1]=$!
 }
-vo issue node n5 out "$d/5.credentials" >"$d/out"
-mkdir -p "$d/5" && mv "$d/5.credentials" "$d/5/credentials"
-for i in 1 2 3 4 5; do start_xosd $i; done
+for i in 5 6 7; do
+	mkdir -p "$d/$i" && vo issue node n$i out "$d/$i/credentials" >"$d/out"
+done
+for i in $(seq 7); do start_xosd "$i"; done
 found() { ctl 1 -j select 'spare == "yes"' limit 10 | jq -e ".found == $1"; }
-run_ok "a grid of five comes up" wait_until 60 found 3
+run_ok "a grid of seven comes up" wait_until 60 found 5
 
 for i in $(seq $NODES); do
 	cat >>"$d/$i/conf" <<-CONF
@@ -61,8 +65,7 @@ done
 kill -STOP "${pids[2]}"
 sleep 1
 kill -CONT "${pids[2]}"
-replaced() { ctl "$1" -j vnode counters | jq .members_replaced; }
-all_replaced() { local i n=0; for i in 1 2 4; do n=$((n + $(replaced $i))); done; echo $n; }
+all_replaced() { local i n=0; for i in 1 2 4; do n=$((n + $(counter $i members_replaced))); done; echo $n; }
 
 # Machine 3 dies. Whoever led there leads elsewhere.
 kill -KILL "${pids[3]}" "${xosds[3]}"
@@ -79,6 +82,8 @@ run_ok "it was said, and counted" test "$(all_replaced)" -ge 1
 matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 is silent for .* s; its replica is replaced" \
 	"with the machine that was silent"
 matches "$(cat "$d"/?/log)" 'counter: the replica is replaced' "and that it worked"
+run_fail "no machine was tried in a rack that has a replica" \
+	grep -h "replaced by one at 127.53.$NET.[67]" "$d"/?/log
 is "$(grep -h 'its replica is replaced' "$d"/?/log | grep -vc "127.53.$NET.3:7430 is silent")" 0 \
 	"no other one was replaced"
 

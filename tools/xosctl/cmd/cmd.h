@@ -27,4 +27,13 @@ extern const struct object object_monitor;
 extern const struct object object_vo;
 extern const struct object object_acl;
 
+/**
+ * monitor_agent() - print the events of an agent until the program is interrupted
+ * @agent: AGENT_XOSD or AGENT_VNODED
+ * @args: rest of the command line, which has to be empty
+ *
+ * Return: an enum xosctl_exit.
+ */
+int monitor_agent(const char *agent, struct args *args);
+
 #endif

@@ -91,7 +91,7 @@ static int event_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-static int monitor(struct args *args)
+int monitor_agent(const char *agent, struct args *args)
 {
 	int status = args_end(args);
 
@@ -99,7 +99,12 @@ static int monitor(struct args *args)
 		return status;
 	print_options.pretty = false;
 	xosctl.timeout_ms = (unsigned int)-1;
-	return AGENT_REQUEST(AGENT_XOSD, ctl_monitor, event_item, NULL);
+	return AGENT_REQUEST(agent, ctl_monitor, event_item, NULL);
+}
+
+static int monitor(struct args *args)
+{
+	return monitor_agent(AGENT_XOSD, args);
 }
 
 static const struct command monitor_commands[] = {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <vnode/sched.h>
+#include <vnode/vnode.h>
 #include <wire/control.h>
 #include <wire/vctl.h>
 
@@ -19,8 +19,6 @@
 #define MEMORY_MIB_MAX	 1048576
 #define ARGS_LEN	 WIRE_VH_ARGS_MAX
 
-static const char *const policy_names[] = { "active", "warm", "cold", "semi-active", "hot" };
-#define POLICIES (sizeof(policy_names) / sizeof(*policy_names))
 static const char *const result_texts[] = {
 	"done",
 	"the service crashed or hung; the request was skipped",
@@ -58,8 +56,7 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "name", "%s", text_of(m.name, text, sizeof(text)));
 	print_string(PRINT_ANY, "service", "  service %s", text_of(m.service, text, sizeof(text)));
-	print_string(PRINT_ANY, "policy", "  policy %s",
-		     policy_names[m.policy < POLICIES ? m.policy : 0]);
+	print_string(PRINT_ANY, "policy", "  policy %s", vnode_policy_name(m.policy));
 	print_string(PRINT_ANY, "scheduler", "  scheduler %s",
 		     text_of(m.scheduler, text, sizeof(text)));
 	print_break();
@@ -133,8 +130,8 @@ static int take_policy(struct args *args, uint32_t *out)
 {
 	const char *word = args_next(args);
 
-	for (uint32_t i = 0; word && i < POLICIES; i++) {
-		if (!strcmp(word, policy_names[i])) {
+	for (uint32_t i = 0; word && i <= WIRE_VN_POLICY_HOT; i++) {
+		if (!strcmp(word, vnode_policy_name(i))) {
 			*out = i;
 			return EXIT_OK;
 		}
@@ -519,6 +516,21 @@ static int file_cmd(struct args *args, int (*fn)(struct bytes name, const char *
 	return status == EXIT_OK ? fn(name, path) : status;
 }
 
+static int snapshot_cmd(struct args *args)
+{
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = args_end(args);
+	return status == EXIT_OK ? vnode_snapshot(name) : status;
+}
+
+static int monitor_cmd(struct args *args)
+{
+	return monitor_agent(AGENT_VNODED, args);
+}
+
 static int backup_cmd(struct args *args)
 {
 	return file_cmd(args, vnode_backup);
@@ -548,10 +560,14 @@ static const struct command vnode_commands[] = {
 	  "run another file of its service, after a trial with what was done lately", upgrade_cmd },
 	{ "replica", "add NAME NODE | remove NAME NODE | replace NAME OLD NEW",
 	  "change where its replicas are, while it serves", replica_cmd },
+	{ "snapshot", "NAME", "have the replica here make a snapshot now, and shorten its log",
+	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",
 	  backup_cmd },
 	{ "restore", "NAME FILE", "make it anew from such a file, with one replica, here",
 	  restore_cmd },
+	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
+	  monitor_cmd },
 	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },
 	{ "delete", "NAME [ here ]", "remove all its replicas, or only the one here, for good",
 	  delete_cmd },

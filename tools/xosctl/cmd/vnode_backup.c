@@ -53,15 +53,18 @@ static int put_header(struct backup_file *o, struct bytes name,
 	return ftruncate(fileno(o->f), 0) ? -errno : backup_put(o, buf_bytes(&b));
 }
 
-/* Wait for a snapshot that has all that is applied now; a large one takes as long as it takes. */
-static int wait_fresh(struct bytes name, struct wire_vctl_chunk *m)
+/*
+ * Wait for a snapshot that has all that is applied now; a large one takes as long as it takes.
+ * Who led when it was asked first has all that was acknowledged before, whoever leads later.
+ */
+static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 {
 	uint64_t target = 0;
 	int status;
 
 	for (int i = 0; i < TRIES_MAX; i += !m->making) {
 		status = AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-				       .fresh = true);
+				       .fresh = !m->making, .here = here || target);
 		if (status != EXIT_OK)
 			return status;
 		if (!target)
@@ -92,17 +95,32 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 		if (n == now.chunks || err)
 			break;
 		status = AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-				       .number = n);
+				       .number = n, .here = true);
 	}
 	if (status == EXIT_OK && !err)
 		err = backup_finish(o);
 	return err ? fail(EXIT_REFUSED, "%s", strerror(-err)) : status;
 }
 
+int vnode_snapshot(struct bytes name)
+{
+	struct wire_vctl_chunk m = { .seq = 0 };
+	int status = wait_fresh(name, true, &m);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "snapshot", "snapshot %s", m.backed.index);
+	print_uint(PRINT_ANY, "chunks", "  chunks %s", m.backed.chunks);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
 int vnode_backup(struct bytes name, const char *path)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
-	int status = wait_fresh(name, &m), err;
+	int status = wait_fresh(name, false, &m), err;
 	struct backup_file o;
 
 	if (status != EXIT_OK)

@@ -6,6 +6,14 @@
 #include <base/bytes.h>
 
 /**
+ * vnode_snapshot() - have the replica here make a snapshot, and print its place in the log
+ * @name: of the virtual node
+ *
+ * Return: an enum xosctl_exit, when the snapshot is durable.
+ */
+int vnode_snapshot(struct bytes name);
+
+/**
  * vnode_backup() - write a consistent snapshot of a virtual node into a file
  * @name: its name
  * @path: file; taken away again when it does not get complete

@@ -48,6 +48,7 @@ ctl() { # node, words...
 	"$bin/xosctl" -w 5000 -r "$d/$node/run" "$@" 2>&1
 }
 field() { ctl "$1" -j vnode show | jq -r ".[] | select(.name == \"$2\") | .[\"$3\"]"; }
+counter() { ctl "$1" -j vnode counters | jq ".$2 // 0"; } # node, name
 ready_at() { # node, name
 	[ "$(field "$1" "$2" leader) $(field "$1" "$2" host)" = "true ready" ]
 }
