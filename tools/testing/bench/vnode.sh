@@ -7,17 +7,21 @@
 # with one replica; and the longest time that a client waits while the leader is killed
 # (XOS_BENCH_KILLS times, median and worst), while policy and scheduler are switched, and while
 # a replica is replaced; and while a snapshot of a large state is made, and a replica with that is
-# replaced (XOS_BENCH_STATE: its MiB, 1024). XOS_BENCH_OPS scales the runs, and this state.
+# replaced (XOS_BENCH_STATE: its MiB, 1024). How often a machine that lives is suspected, a leader
+# elected and a replica given up, under load and under pauses of the leader.
+# XOS_BENCH_OPS scales the runs, and this state.
 set -eu
 
 . "$(dirname "$0")/lib/peers.sh"
 dir=$top/build/bench-vnode
 load=$top/build/release/bench/vnode_load
-kills=${XOS_BENCH_KILLS:-10}
+kills=${XOS_BENCH_KILLS:-50}
 state=${XOS_BENCH_STATE:-$((ops < 10000 ? ops / 10 + 1 : 1024))}
 pids=()
 # a run of gap, in milliseconds, and when it is disturbed, in seconds
-gap_ms=3000 gap_at=1
+gap_ms=3000 gap_at=0.3
+# of one with a kill; a request that is under way then is waited for
+kill_ms=700
 # for which xosctl waits, in milliseconds
 wait_ms=30000
 
@@ -150,7 +154,7 @@ our_kills() {
 	local leader
 	for _ in $(seq "$kills"); do
 		leader=$(leads gap)
-		gap kill gap "$(tr -d "$leader" <<<"1 2 3")" strike "${pids[$leader]}"
+		gap_ms=$kill_ms gap kill gap "$(tr -d "$leader" <<<"1 2 3")" strike "${pids[$leader]}"
 		wait "${pids[$leader]}" 2>/dev/null || true
 		node_start "$leader"
 		until_done 30 leads gap
@@ -166,7 +170,7 @@ etcd_kills() {
 		for i in 0 1 2; do [ "$i" = "$leader" ] || others+=("${endpoints[$i]}"); done
 		{ sleep $gap_at && strike "${peer_pids[$leader]}"; } &
 		# its library tells each try that fails
-		"$etcd_load" kill gap 16 $gap_ms "${others[@]}" 2>>"$dir/etcd.log"
+		"$etcd_load" kill gap 16 $kill_ms "${others[@]}" 2>>"$dir/etcd.log"
 		wait "${peer_pids[$leader]}" 2>/dev/null || true
 		etcd_member "$leader" existing
 		"$etcd_load" warm put 3 30 "${endpoints[@]}" >/dev/null
@@ -191,6 +195,54 @@ gap vnode_gap_scheduler gap "1 2 3" ctl 1 vnode scheduler gap mat
 # clients of the replica that goes would have to look for another one
 gap vnode_gap_replace gap "1 2" ctl 1 vnode replica replace gap "$(node_addr 3)" "$(node_addr 4)"
 
+# --- wrong suspicions -------------------------------------------------------------------------
+
+judged() {
+	local i
+	for i in "${!pids[@]}"; do ctl "$i" -j vnode counters; done |
+		jq -sc '{suspected: map(.machines_suspected), elected: map(.order_won), failed: map(.machines_failed)} |
+			map_values(add // 0)'
+}
+
+# Nobody dies while the command runs, so all that is counted is wrong.
+wrongly() { # row, unit, command...
+	local before
+	before=$(judged)
+	"${@:3}" >&2
+	judged | jq -c --argjson before "$before" --arg row "$1" --arg unit "$2" \
+		'to_entries[] | {name: "vnode_\($row)_\(.key)", value: (.value - $before[.key]), unit: $unit}'
+}
+
+pauses() { # milliseconds
+	local pid
+	for _ in $(seq "$turns"); do
+		until_done 30 leads calm
+		pid=${pids[$(leads calm)]}
+		kill -STOP "$pid"
+		sleep "$1e-3"
+		kill -CONT "$pid"
+		sleep 0.5
+	done
+}
+
+# As many requests as it takes, and for each processor two processes that want all of it.
+overload() {
+	local hogs=() end=$((SECONDS + 3 * turns))
+	for _ in $(seq $((2 * $(nproc)))); do
+		timeout $((3 * turns)) sh -c 'while :; do :; done' &
+		hogs+=($!)
+	done
+	while [ $SECONDS -lt $end ]; do "$load" load gap 256 1000 calm "${dirs[@]}" >/dev/null; done
+	wait "${hogs[@]}" || true
+}
+
+turns=$(((kills + 4) / 5))
+ctl 1 vnode delete gap
+create_of vn-ballast.so 1 calm 1 2 3
+wrongly overload "in $((3 * turns)) s" overload
+for ms in 50 100 200 1000; do wrongly "pause$ms" "in $turns" pauses $ms; done
+ctl 1 vnode delete calm
+
 # --- a large state ----------------------------------------------------------------------------
 
 # The longest wait of clients for as long as a command takes.
@@ -208,10 +260,8 @@ gap_until() { # row, virtual node, numbers of vnoded, command...
 }
 
 wait_ms=600000
-ctl 1 vnode delete gap
 create_of vn-ballast.so "$state" large 1 2 3
 # the new replica is to get a snapshot, not the entries since the beginning, which are kept for a while
 "$load" warm gap 256 $gap_ms large "${dirs[@]}" >&2
-gap_until vnode_gap_snapshot_large large "1 2 3" ctl "$(leads large)" vnode backup large "$dir/backup"
-rm "$dir/backup"
+gap_until vnode_gap_snapshot_large large "1 2 3" ctl "$(leads large || echo 1)" vnode snapshot large
 gap_until vnode_gap_replace_large large "1 2" ctl 1 vnode replica replace large "$(node_addr 3)" "$(node_addr 4)"
