@@ -320,6 +320,10 @@ messages:
         max-count: 8
         nested-attributes: ring-peer
         doc: Successors of the sender, nearest first.
+      - name: other
+        type: nest
+        nested-attributes: node
+        doc: Of a sender that has not joined - a member that it has heard of, another one each time.
   - name: ring-stabilize
     doc: The sender takes the receiver for its successor.
     attributes:

@@ -37,6 +37,12 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 		a.last = !a.has_arc && !a.nearer.n;
 		if (a.last)
 			a.succ.n = ring_succ_wire(ring, succ);
+	} else if (ring->known_n) {
+		/* Owners may know of nobody but this node, which has lost its disk since. */
+		const struct env_peer *p = &ring->known[q->query_id % ring->known_n].peer;
+
+		a.other = (struct wire_node){ .id = p->id, .addr = p->addr };
+		a.has_other = true;
 	}
 	ring_link_send(ring->link, &wire_ring_find_answer_msg, &a, from, false);
 }
@@ -96,6 +102,8 @@ bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct
 			ring->count.strange++;
 		else if (ring_grid_ok(ring, a.grid)) {
 			ring_complete_heard(ring, a.complete);
+			if (a.has_other && ring->state == RING_OWNER && !ring->succ_n)
+				ring_known_add(ring, &a.other.id, &a.other.addr);
 			ring_call_answer(ring, a.query_id, h->type, from, &a);
 		}
 		return true;

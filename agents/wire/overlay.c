@@ -571,12 +571,19 @@ static const struct wire_field ring_find_answer_fields[] = {
 		.count_max = 8,
 		.list = 1,
 	},
+	[9] = {
+		.name = "other",
+		.kind = WIRE_K_NEST,
+		.set = &wire_node_set,
+		.offset = offsetof(struct wire_ring_find_answer, other),
+		.has = offsetof(struct wire_ring_find_answer, has_other),
+	},
 };
 
 const struct wire_set wire_ring_find_answer_set = {
 	.name = "ring-find-answer",
 	.fields = ring_find_answer_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_find_answer),
 };

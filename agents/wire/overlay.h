@@ -419,8 +419,11 @@ extern const struct wire_set wire_ring_find_set;
  * @nearer: Nodes nearer to the position, nearest first (at most 4 elements)
  * @last: The sender knows nobody between itself and the position
  * @succ: Successors of the sender, nearest first (at most 8 elements)
+ * @other: Of a sender that has not joined - a member that it has heard of, another one
+ *   each time
  * @has_arc: is @arc there?
  * @has_self: is @self there?
+ * @has_other: is @other there?
  */
 struct wire_ring_find_answer {
 	uint64_t grid;
@@ -432,8 +435,10 @@ struct wire_ring_find_answer {
 	struct wire_ring_peer_list nearer;
 	bool last;
 	struct wire_ring_peer_list succ;
+	struct wire_node other;
 	bool has_arc;
 	bool has_self;
+	bool has_other;
 };
 
 extern const struct wire_set wire_ring_find_answer_set;
@@ -891,7 +896,7 @@ static inline int wire_ring_find_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole ring-find-answer message is never longer. */
-#define WIRE_RING_FIND_ANSWER_SIZE_MAX 16307
+#define WIRE_RING_FIND_ANSWER_SIZE_MAX 16359
 
 extern const struct wire_msg wire_ring_find_answer_msg;
 
