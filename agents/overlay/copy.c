@@ -4,6 +4,7 @@
  * it, let the giver forget. From the moment that its record of the transfer is
  * durable only the giver can say how it ended, and the joiner asks until it does.
  */
+#include <base/rate.h>
 #include <overlay/ring_priv.h>
 
 /* Time for one answer of the giver, and the pause before the next question. */
@@ -109,14 +110,19 @@ static void copy_done(struct ring *ring)
 static void chunk_next(struct ring *ring)
 {
 	struct ring_join *j = &ring->join;
+	uint64_t wait_ns = rate_wait_ns(j->due_ns, env_now(ring->env));
 
 	if (!copying(ring))
 		return;
 	xassert(!j->chunk_busy);
-	if (j->more)
-		copy_pull(ring);
-	else
+	if (!j->more) {
 		copy_done(ring);
+	} else if (wait_ns) {
+		ring->count.move_waits++;
+		env_timer_set(ring->env, &j->timer, wait_ns);
+	} else {
+		copy_pull(ring);
+	}
 }
 
 static void chunk_stored(void *ctx, int status)
@@ -191,6 +197,9 @@ static void copy_chunk(struct ring *ring, const struct wire_ring_chunk *a)
 	}
 	j->chunk_busy = true;
 	ring->count.items_taken += n;
+	for (uint32_t i = 0; i < n; i++)
+		rate_take(&j->due_ns, j->heard_ns, ring->ops[i].key.len + ring->ops[i].value.len,
+			  ring->cfg.move_rate);
 }
 
 static void copy_owned(struct ring *ring)

@@ -188,6 +188,7 @@ struct ring_owner {
  * @known_max: members remembered
  * @stabilize_ns: time between two rounds of maintenance
  * @hop_ns: time for one question
+ * @move_rate: bytes a second that are copied from who hands keys over, 0: no limit
  * @chunk_max: bytes of items in one message of a transfer
  * @lease_ns: how long a lease holds, by the clock of its holder
  * @drift_ppm: how wrong a clock may run; who grants a lease waits so much longer
@@ -206,6 +207,7 @@ struct ring_config {
 	uint32_t known_max;
 	uint64_t stabilize_ns;
 	uint64_t hop_ns;
+	uint64_t move_rate;
 	uint32_t chunk_max;
 	uint64_t lease_ns;
 	uint32_t drift_ppm;
@@ -219,6 +221,7 @@ struct ring_config {
  * @strange: messages that did not decode
  * @wrong_grid: messages of another grid
  * @finds: ring-find answered
+ * @move_waits: pauses of a transfer to this node, for its rate
  * @routes: searches begun
  * @route_hops: questions asked in them
  * @routes_failed: searches that found nobody
@@ -246,6 +249,7 @@ struct ring_counters {
 	uint64_t strange;
 	uint64_t wrong_grid;
 	uint64_t finds;
+	uint64_t move_waits;
 	uint64_t routes;
 	uint64_t route_hops;
 	uint64_t routes_failed;

@@ -374,6 +374,7 @@ struct ring_join {
 	struct ring_call call;
 	struct store_ticket chunk;
 	bool chunk_busy;
+	uint64_t due_ns;
 	struct ring_save save;
 	struct env_peer giver;
 	uint8_t want;

@@ -267,6 +267,7 @@ static int setup_node(struct xosd *x)
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
 		.balance_min = (uint32_t)x->config.balance_items,
 		.balance_off = !x->config.balance_items,
+		.move_rate = x->config.move_kib * 1024,
 		.repair_every_ns = x->config.repair_minutes * 60 * ENV_SEC,
 		.repair_rate = x->config.repair_kib * 1024,
 		.repair_off = !x->config.repair_kib,

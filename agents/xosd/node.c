@@ -57,6 +57,7 @@ static void ring_config_fill(struct ring_config *out, const struct node_config *
 	out->known_max = cfg->known_max ? cfg->known_max : KNOWN_MAX;
 	out->stabilize_ns = cfg->stabilize_ns ? cfg->stabilize_ns : STABILIZE_NS;
 	out->hop_ns = HOP_NS;
+	out->move_rate = cfg->move_rate;
 	out->chunk_max = cfg->chunk_max ? cfg->chunk_max : CHUNK_MAX;
 	out->lease_ns = cfg->lease_ns ? cfg->lease_ns : LEASE_NS;
 	out->drift_ppm = cfg->drift_ppm ? cfg->drift_ppm : DRIFT_PPM;
@@ -367,6 +368,7 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_strange", c->strange);
 	SHOW("ring_wrong_grid", c->wrong_grid);
 	SHOW("ring_finds", c->finds);
+	SHOW("ring_move_waits", c->move_waits);
 	SHOW("ring_routes", c->routes);
 	SHOW("ring_route_hops", c->route_hops);
 	SHOW("ring_routes_failed", c->routes_failed);

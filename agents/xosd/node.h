@@ -33,6 +33,7 @@ struct node;
  * @ping_ns: time between two pings to a watched node, 0: 250 ms
  * @stabilize_ns: time between two rounds of ring maintenance, 0: 500 ms
  * @op_timeout_ns: default time of an operation, 0: 5 s
+ * @move_rate: bytes a second that are copied from who hands keys over, 0: no limit
  * @chunk_max: bytes of items in one message when an arc moves, 0: 64 KiB
  * @lease_ns: how long a lease of an arc holds, 0: 3 s
  * @drift_ppm: how wrong a clock of the grid may run, 0: 1000; the same on all nodes
@@ -60,6 +61,7 @@ struct node_config {
 	uint64_t ping_ns;
 	uint64_t stabilize_ns;
 	uint64_t op_timeout_ns;
+	uint64_t move_rate;
 	uint32_t chunk_max;
 	uint64_t lease_ns;
 	uint32_t drift_ppm;
