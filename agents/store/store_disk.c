@@ -64,6 +64,8 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 	if (c.move_bytes > MOVE_BYTES_MAX)
 		c.move_bytes = MOVE_BYTES_MAX;
 	err = store_journal_open(&c, &d->journal);
+	if (err && store_sqlite_damaged(d->base))
+		err = -EBADMSG;
 	if (err)
 		snprintf(reason, STORE_REASON_MAX, "%s/store.log: %s", config->folder,
 			 err == -EBADMSG ? "damaged, or not the log of this store.db" :
@@ -123,6 +125,11 @@ void store_disk_poll(struct store_disk *d)
 bool store_disk_failed(struct store_disk *d)
 {
 	return store_log_file_failed(d->log) || store_sqlite_failed(d->base);
+}
+
+bool store_disk_damaged(struct store_disk *d)
+{
+	return store_sqlite_damaged(d->base);
 }
 
 void store_disk_look(struct store_disk *d)

@@ -83,6 +83,14 @@ void store_disk_poll(struct store_disk *d);
 bool store_disk_failed(struct store_disk *d);
 
 /**
+ * store_disk_damaged() - has a checksum of the database been wrong?
+ * @d: store
+ *
+ * Return: true from then on. For what is met while it opens store_disk_open() says -EBADMSG.
+ */
+bool store_disk_damaged(struct store_disk *d);
+
+/**
  * store_disk_look() - see how much room the disk has, which decides about further writes
  * @d: store; the owner calls this about twice a second
  */

@@ -140,12 +140,43 @@ static void test_lost_log(void **state)
 	assert_non_null(strstr(reason, "store.log"));
 }
 
+/* One bit of a key is wrong, wherever that stands: the key is not taken for one that is not there. */
+static void test_wrong_key(void **state)
+{
+	static uint8_t file[1 << 20];
+	const int key = 0x59454b81;
+	char value[901] = "";
+	struct buf b = buf_of(value, sizeof(value));
+	size_t len;
+	FILE *f;
+
+	memset(value, 'v', sizeof(value) - 1);
+	reopen();
+	set(key, value);
+	for (int i = 0; i < 400; i++)
+		set(i, value);
+	store_disk_close(disk);
+	disk = NULL;
+	reopen();
+	f = fopen(path, "r+");
+	len = fread(file, 1, sizeof(file), f);
+	for (uint8_t *at; (at = memmem(file, len, &key, sizeof(key)));)
+		at[3] ^= 1;
+	rewind(f);
+	assert_int_equal(fwrite(file, 1, len, f), len);
+	fclose(f);
+	assert_false(store_disk_damaged(disk));
+	assert_int_equal(store_get(store_disk_store(disk), bytes_of(&key, sizeof(key)), &b), -EIO);
+	assert_true(store_disk_damaged(disk));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_killed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_upgrade, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_log, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include <base/assert.h>
 #include <base/crc32c.h>
 #include <store/batch.h>
 #include <store/map.h>
 #include <store/merge.h>
+#include <store/page_sum.h>
 #include <store/writer.h>
 
 #define PENDING_BYTES_MAX (16ULL * 1024 * 1024)
@@ -19,6 +21,8 @@
 #define APPLICATION_ID	  0x584f5353 /* "XOSS" */
 #define FORMAT_PLAIN	  1
 #define FORMAT_JOURNAL	  2
+/* As FORMAT_JOURNAL, with checksums of pages, which an older version would not keep up. */
+#define FORMAT_SUMMED	  3
 #define READER_BUSY_MS	  1000
 #define WRITER_BUSY_MS	  10000
 
@@ -32,7 +36,8 @@ struct sqlite_batch {
 
 /*
  * @reader and @pending belong to the loop's thread, @db and its statements to the writer's. @turn ends
- * the transaction that reads of one turn of the loop share: it is @reading while that is open.
+ * the transaction that reads of one turn of the loop share: it is @reading while that is open. Either
+ * thread may find it @damaged.
  */
 struct store_sqlite {
 	struct store store;
@@ -43,6 +48,7 @@ struct store_sqlite {
 	struct env *env;
 	struct env_timer turn;
 	bool reading;
+	_Atomic bool damaged;
 	sqlite3_stmt *read;
 	sqlite3_stmt *read_end;
 	sqlite3_stmt *get;
@@ -57,6 +63,21 @@ struct store_sqlite {
 static struct store_sqlite *sqlite_of(struct store *store)
 {
 	return caa_container_of(store, struct store_sqlite, store);
+}
+
+/* Was its last error that the disk gave something else than was written? */
+static bool db_damaged(sqlite3 *db)
+{
+	int rc = sqlite3_extended_errcode(db);
+
+	return rc == SQLITE_IOERR_DATA || (rc & 0xff) == SQLITE_CORRUPT || rc == SQLITE_NOTADB;
+}
+
+static int io_error(struct store_sqlite *s, bool damaged)
+{
+	if (damaged)
+		s->damaged = true;
+	return -EIO;
 }
 
 /* --- the writer's thread --------------------------------------------------------- */
@@ -110,6 +131,8 @@ static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 	struct store_sqlite *s = ctx;
 	int err = cds_list_empty(jobs) ? 0 : commit_jobs(s, jobs);
 
+	if (err == -EIO)
+		return io_error(s, db_damaged(s->db));
 	/* With no room for all of it the database is as it was. */
 	if (err == -ENOSPC && !sqlite3_get_autocommit(s->db) &&
 	    sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL))
@@ -164,13 +187,16 @@ static void sqlite_release(void *ctx, struct store_job *job)
 	batch_free(b);
 }
 
-static int row_value(sqlite3_stmt *stmt, struct bytes key, int column, struct bytes *value)
+static int row_value(struct store_sqlite *s, sqlite3_stmt *stmt, struct bytes key, int column,
+		     struct bytes *value)
 {
 	uint32_t crc = (uint32_t)sqlite3_column_int64(stmt, column + 1);
 	const void *data = sqlite3_column_blob(stmt, column);
 
 	*value = bytes_of(data, (size_t)sqlite3_column_bytes(stmt, column));
-	return crc32c(crc32c(0, key.data, key.len), value->data, value->len) == crc ? 0 : -EIO;
+	if (crc32c(crc32c(0, key.data, key.len), value->data, value->len) != crc)
+		return io_error(s, true);
+	return 0;
 }
 
 static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
@@ -191,18 +217,18 @@ static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 	bind_bytes(s->get, 1, key);
 	rc = sqlite3_step(s->get);
 	if (rc == SQLITE_ROW) {
-		err = row_value(s->get, key, 0, &v);
+		err = row_value(s, s->get, key, 0, &v);
 		if (!err)
 			err = buf_append(value, v.data, v.len);
 	} else {
-		err = rc == SQLITE_DONE ? -ENOENT : -EIO;
+		err = rc == SQLITE_DONE ? -ENOENT : io_error(s, db_damaged(s->reader));
 	}
 	sqlite3_reset(s->get);
 	return err;
 }
 
 /* The end is looked for here: SQLite would read all of a long row to compare its key. */
-static int merge_rows(struct store_merge *m, sqlite3_stmt *stmt)
+static int merge_rows(struct store_sqlite *s, struct store_merge *m, sqlite3_stmt *stmt)
 {
 	struct bytes key, value;
 	int rc;
@@ -218,7 +244,7 @@ static int merge_rows(struct store_merge *m, sqlite3_stmt *stmt)
 			break;
 		}
 		if (store_merge_row(m, key)) {
-			if (row_value(stmt, key, 1, &value))
+			if (row_value(s, stmt, key, 1, &value))
 				return -EIO;
 			store_merge_visit(m, key, value);
 		}
@@ -226,7 +252,7 @@ static int merge_rows(struct store_merge *m, sqlite3_stmt *stmt)
 			return 0;
 	}
 	if (rc != SQLITE_DONE)
-		return -EIO;
+		return io_error(s, db_damaged(s->reader));
 	store_merge_rest(m);
 	return 0;
 }
@@ -243,7 +269,7 @@ static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
 	store_merge_from(&m, from);
 	read_begin(s);
 	bind_bytes(s->scan, 1, from);
-	err = merge_rows(&m, s->scan);
+	err = merge_rows(s, &m, s->scan);
 	sqlite3_reset(s->scan);
 	return err;
 }
@@ -297,12 +323,13 @@ static int db_fail(sqlite3 *db, const char *path, char *reason)
 {
 	snprintf(reason, STORE_REASON_MAX, "%s: %s", path,
 		 db ? sqlite3_errmsg(db) : "out of memory");
-	return -EIO;
+	return db && db_damaged(db) ? -EBADMSG : -EIO;
 }
 
 static int db_open(const struct store_sqlite_config *config, int flags, sqlite3 **db, char *reason)
 {
-	int rc = sqlite3_open_v2(config->path, db, flags | SQLITE_OPEN_NOMUTEX, config->vfs);
+	int rc = sqlite3_open_v2(config->path, db, flags | SQLITE_OPEN_NOMUTEX,
+				 config->vfs ?: page_sum_vfs());
 
 	if (rc)
 		return db_fail(*db, config->path, reason);
@@ -324,6 +351,13 @@ static int pragma_int(sqlite3 *db, const char *sql, int64_t *value)
 	return rc == SQLITE_ROW ? 0 : rc;
 }
 
+/* Bytes of each page that SQLite leaves alone; @wanted, unless negative, holds for an empty database. */
+static int db_reserve(sqlite3 *db, int wanted)
+{
+	sqlite3_file_control(db, "main", SQLITE_FCNTL_RESERVE_BYTES, &wanted);
+	return wanted;
+}
+
 /* A database is ours, or it is empty and becomes ours. */
 static int db_format(sqlite3 *db, const struct store_sqlite_config *config, char *reason)
 {
@@ -336,11 +370,14 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, char
 		"COMMIT;";
 	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
 	int64_t app, version, pages;
+	char sql[32];
 
 	if (pragma_int(db, "PRAGMA application_id", &app) ||
 	    pragma_int(db, "PRAGMA user_version", &version) ||
 	    pragma_int(db, "PRAGMA schema_version", &pages))
 		return db_fail(db, config->path, reason);
+	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
+		wanted = FORMAT_SUMMED;
 	if (!app && !version && !pages) {
 		if (sqlite3_exec(db, setup, NULL, NULL, NULL))
 			return db_fail(db, config->path, reason);
@@ -353,7 +390,8 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, char
 			 config->path, (long long)version, (long long)wanted);
 		return -EPROTO;
 	}
-	if (version != wanted && sqlite3_exec(db, "PRAGMA user_version = 2", NULL, NULL, NULL))
+	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", (int)wanted);
+	if (version != wanted && sqlite3_exec(db, sql, NULL, NULL, NULL))
 		return db_fail(db, config->path, reason);
 	return 0;
 }
@@ -395,9 +433,12 @@ static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *co
 				      "PRAGMA cache_size = -16384;"
 				      "PRAGMA journal_size_limit = 67108864;";
 	int err = db_open(config, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &s->db, reason);
+	struct stat file;
 
 	if (err)
 		return err;
+	if (config->journal && !config->vfs && !stat(config->path, &file) && !file.st_size)
+		db_reserve(s->db, PAGE_SUM_LEN);
 	if (sqlite3_exec(s->db, pragmas, NULL, NULL, NULL))
 		return db_fail(s->db, config->path, reason);
 	err = db_format(s->db, config, reason);
@@ -493,6 +534,11 @@ void store_sqlite_poll(struct store_sqlite *s)
 bool store_sqlite_failed(struct store_sqlite *s)
 {
 	return store_writer_failed(&s->writer);
+}
+
+bool store_sqlite_damaged(struct store_sqlite *s)
+{
+	return s->damaged;
 }
 
 bool store_sqlite_full(struct store_sqlite *s)

@@ -82,6 +82,16 @@ void store_sqlite_poll(struct store_sqlite *s);
 bool store_sqlite_failed(struct store_sqlite *s);
 
 /**
+ * store_sqlite_damaged() - was something read that is not what was written?
+ * @s: store
+ *
+ * What met it got -EIO; store_sqlite_open() says -EBADMSG instead.
+ *
+ * Return: true from the first wrong checksum or broken page on.
+ */
+bool store_sqlite_damaged(struct store_sqlite *s);
+
+/**
  * store_sqlite_full() - is the disk full?
  * @s: store; struct store_sqlite_config.wakeup is called when this changes
  *
