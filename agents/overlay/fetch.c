@@ -21,7 +21,9 @@ static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
 	}
 	if (page_fill(p, ring->store, ring->hard.arc.class, q->from, to, open, 0,
 		      ring->cfg.chunk_max)) {
-		ring_fail(ring, "cannot read the store");
+		/* No page is not the last page. This node is needed now: it serves what it can read. */
+		if (!MUTANT(ring_unreadable_is_empty))
+			a->status = WIRE_RING_STATUS_BUSY;
 		return;
 	}
 	xassert(p->n <= PAGE_ITEMS_MAX);

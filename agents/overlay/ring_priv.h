@@ -357,6 +357,7 @@ struct ring_class {
  * @timer: next attempt
  * @call: question to the giver
  * @chunk: write of a chunk
+ * @due_ns: of the rate of chunks, see rate_take()
  * @save: write of the hard state
  * @giver: whom it asks
  * @want: class that it asks for

@@ -11,6 +11,7 @@
 
 #define SLEEP_NS      (3 * ENV_SEC)
 #define LEAVE_LOOK_NS (50 * ENV_MS)
+#define ROT_MS	      3000
 #define WALL_JUMP_NS  (60 * ENV_SEC)
 
 /* One kind of fault: it happens now and then, every @every_ms in the mean. */
@@ -30,6 +31,7 @@ enum fault_kind {
 	FAULT_SLEEP,
 	FAULT_SIEGE,
 	FAULT_LEAVE,
+	FAULT_ROT,
 	FAULT_KINDS
 };
 
@@ -239,6 +241,32 @@ static void strike_lose(struct sim *s)
 	machine_lose(m, m->index && has_peer(m) && chance_hit(&s->rng, s->plan.node.gone_ppm));
 }
 
+/* As the daemon, it gives the disk up when the others can do without; else that turns out readable. */
+static void rot_end(void *ctx, uint64_t boots)
+{
+	struct machine *m = ctx;
+	struct sim *s = m->sim;
+
+	if (!m->node || m->boots != boots || !m->disk.rot)
+		return;
+	if (s->plan.node.lose_every_ms && check_served(s))
+		machine_lose(m, false);
+	else
+		machine_crash(m, false);
+}
+
+/* Pages fail their checksums, and the node goes on for a while. */
+static void strike_rot(struct sim *s)
+{
+	struct machine *m = pick_machine(s);
+
+	if (!m->node || m->disk.rot)
+		return;
+	sim_say(s, (int)m->index, "pages go bad");
+	m->disk.rot = (uint32_t)rng_next(&s->rng) | 1;
+	sim_after(s, pick_ns(s, ROT_MS), rot_end, m, m->boots);
+}
+
 static void leave_look(void *ctx, uint64_t boots)
 {
 	struct machine *m = ctx;
@@ -288,6 +316,7 @@ static struct fault fault_of(const struct sim *s, enum fault_kind kind)
 		[FAULT_SLEEP] = { strike_sleep, p->node.sleep_every_ms },
 		[FAULT_SIEGE] = { siege_begin, p->node.siege_every_ms },
 		[FAULT_LEAVE] = { strike_leave, p->node.leave_every_ms },
+		[FAULT_ROT] = { strike_rot, p->node.rot_every_ms },
 		[FAULT_LOSE] = { strike_lose, p->node.lose_every_ms },
 	};
 
@@ -343,6 +372,7 @@ void faults_stop(struct sim *s)
 	siege_over(s);
 	net_heal(s);
 	for (uint32_t i = 0; i < s->plan.nodes && !s->failed; i++) {
+		rot_end(&s->machines[i], s->machines[i].boots);
 		if (!s->machines[i].node && !s->machines[i].gone)
 			machine_boot(&s->machines[i]);
 	}

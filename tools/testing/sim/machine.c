@@ -254,7 +254,7 @@ void machine_boot(struct machine *m)
 	sim_fold(m->sim, m->index + 0x626f6f74);
 	sim_say(m->sim, (int)m->index, "boot %llu", (unsigned long long)m->boots);
 	m->busy = true;
-	err = node_init(&arena, &m->env, storage_store(&m->disk), &cfg, &m->node);
+	err = node_init(&arena, &m->env, &m->disk.seen, &cfg, &m->node);
 	m->busy = false;
 	if (err) {
 		sim_fail(m->sim, "boot", "n%02u does not start again: error %d", m->index, err);

@@ -13,7 +13,7 @@
 
 /* One seed in so many is large, so that there are some in every sample. */
 #define PLAN_LARGE_EVERY 50
-#define PLAN_NODES_MAX	 120
+#define PLAN_NODES_MAX	 4096
 #define PLAN_CLIENTS_MAX 12
 #define PLAN_KEYS_MAX	 64
 /* How wrong clocks may run, and how wrong nodes take them to run at most. */
@@ -81,6 +81,7 @@ struct plan_net {
  * @sync_fail_ppm: syncs that fail, which ends the process
  * @leave_every_ms: mean time between nodes that leave, after which their disks are thrown away
  * @balance_min: items that a neighbour has less before it is given some, 0: never
+ * @rot_every_ms: mean time between pages that go bad, 0 for never
  * @lose_every_ms: mean time between losses of a disk, 0 for never
  * @gone_ppm: losses of a disk after which the machine never comes back
  * @move_bytes: what is in the journal before it goes to the base
@@ -104,6 +105,7 @@ struct plan_node {
 	uint32_t sync_fail_ppm;
 	uint32_t leave_every_ms;
 	uint32_t balance_min;
+	uint32_t rot_every_ms;
 	uint32_t lose_every_ms;
 	uint32_t gone_ppm;
 	uint32_t move_bytes;

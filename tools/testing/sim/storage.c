@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "storage.h"
 
+#include <errno.h>
+
 #include <base/assert.h>
+#include <base/crc32c.h>
 
 #include "chance.h"
 #include "faults.h"
@@ -9,6 +12,8 @@
 
 /* A torn record has lost so many bytes at most of what was written of it. */
 #define TORN_BYTES_MAX 512
+/* One key in so many lies in a page that has gone bad. */
+#define ROT_SHARE      7
 
 static uint32_t part_pending(const struct storage_part *p)
 {
@@ -103,12 +108,64 @@ static void journal_open(struct machine *m)
 	}
 }
 
+static struct storage *storage_of(struct store *seen)
+{
+	return caa_container_of(seen, struct storage, seen);
+}
+
+static bool rotten(const struct storage *d, struct bytes key)
+{
+	return d->rot && !(crc32c(d->rot, key.data, key.len) % ROT_SHARE);
+}
+
+static int seen_get(struct store *seen, struct bytes key, struct buf *value)
+{
+	struct storage *d = storage_of(seen);
+
+	return rotten(d, key) ? -EIO : store_get(storage_store(d), key, value);
+}
+
+/* A scan that ends at the first key that cannot be read. */
+struct seen_scan {
+	const struct storage *d;
+	store_visit_fn visit;
+	void *ctx;
+	int err;
+};
+
+static bool seen_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	struct seen_scan *s = ctx;
+
+	s->err = rotten(s->d, key) ? -EIO : 0;
+	return !s->err && s->visit(s->ctx, key, value);
+}
+
+static int seen_scan(struct store *seen, struct bytes from, struct bytes to, store_visit_fn visit,
+		     void *ctx)
+{
+	struct seen_scan s = { .d = storage_of(seen), .visit = visit, .ctx = ctx };
+
+	return store_scan(storage_store(s.d), from, to, seen_visit, &s) ?: s.err;
+}
+
+static int seen_submit(struct store *seen, const struct store_op *ops, uint32_t n,
+		       struct store_ticket *ticket)
+{
+	return store_submit(storage_store(storage_of(seen)), ops, n, ticket);
+}
+
+static const struct store_ops seen_ops = { .get = seen_get,
+					   .scan = seen_scan,
+					   .submit = seen_submit };
+
 void storage_init(struct machine *m)
 {
 	struct storage *d = &m->disk;
 	struct store_mem_config config = { .wakeup = part_wakeup };
 
 	*d = (struct storage){ .part = { { .m = m }, { .m = m, .is_log = true } } };
+	d->seen.ops = &seen_ops;
 	config.ctx = &d->part[0];
 	d->base = store_mem_create(&config);
 	config.ctx = &d->part[1];
@@ -139,6 +196,7 @@ void storage_crash(struct machine *m)
 	sim_say(s, (int)m->index, "of unsynced batches %u of %u survive, %u of %u in the base",
 		keep[1], pending[1], keep[0], pending[0]);
 	store_journal_close(d->journal);
+	d->rot = 0;
 	d->journal = NULL;
 	store_mem_crash(d->base, keep[0]);
 	store_mem_log_crash(d->log, keep[1], rng_below(&s->rng, TORN_BYTES_MAX));

@@ -30,12 +30,16 @@ struct storage_part {
  * @base: of the journal
  * @journal: as after the last crash
  * @part: log and base
+ * @seen: the journal as the node gets it
+ * @rot: which keys the node cannot read, until it ends; 0: none
  */
 struct storage {
 	struct store_mem_log *log;
 	struct store_mem *base;
 	struct store_journal *journal;
 	struct storage_part part[2];
+	struct store seen;
+	uint32_t rot;
 };
 
 /**
@@ -51,7 +55,7 @@ void storage_init(struct machine *m);
 void storage_exit(struct storage *d);
 
 /**
- * storage_store() - what the node uses; what a reader finds when it is down
+ * storage_store() - what a checker finds, also when the node is down
  * @d: disk
  *
  * Return: the store, until the next crash.

@@ -91,7 +91,7 @@ void check_holders(struct machine *m)
 	sim_say(s, (int)m->index, "state %d class %u epoch %llx custody %02x leased %d",
 		(int)now.state, now.arc.class, (unsigned long long)now.arc.epoch, now.custody,
 		now.leased);
-	if (now.state == RING_FAILED && !m->doomed)
+	if (now.state == RING_FAILED && !m->doomed && !m->disk.rot)
 		sim_fail(s, "holders", "n%02u gave up although its disk is well", m->index);
 	for (uint32_t i = 0; i < s->plan.nodes && now.state == RING_OWNER; i++) {
 		if (i != m->index && s->machines[i].node)
