@@ -222,11 +222,15 @@ int agent_disk(struct agent *a, uint64_t table_max)
 				       .wakeup = store_wakeup,
 				       .wakeup_ctx = a };
 	char reason[STORE_REASON_MAX];
+	int err;
 
 	if (store_waker(a))
 		return -1;
-	if (store_disk_open(&c, &a->disk, reason))
-		return agent_fail("store", reason);
+	err = store_disk_open(&c, &a->disk, reason);
+	if (err) {
+		agent_fail("store", reason);
+		return err;
+	}
 	a->look = (struct env_timer){ .fire = look_for_room, .ctx = a };
 	look_for_room(a);
 	return 0;

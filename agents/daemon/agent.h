@@ -169,7 +169,7 @@ int agent_store(struct agent *a);
  * @a: agent; it stops when a sync of the store fails
  * @table_max: bytes that are not yet in the database; 0: the default of struct store_disk_config
  *
- * Return: 0 or -1.
+ * Return: 0, -EBADMSG when it is damaged, or another negative number.
  */
 int agent_disk(struct agent *a, uint64_t table_max);
 

@@ -22,6 +22,7 @@
 #include "attr_machine.h"
 #include "claims.h"
 #include "config.h"
+#include "damage.h"
 #include "kernel_lookup.h"
 #include "node.h"
 #include "node_lookup.h"
@@ -43,6 +44,7 @@ struct xosd {
 	struct agent agent;
 	struct secure_blob token;
 	struct kernel_lookup kernel;
+	struct damage damage;
 	void *memory;
 	size_t memory_size;
 	struct arena arena;
@@ -262,7 +264,7 @@ static int setup_node(struct xosd *x)
 		.id = x->agent.id,
 		.addr = env_uv_self(x->agent.env)->addr,
 		.replicas = (uint8_t)x->config.replicas,
-		.create = x->config.create,
+		.create = x->config.create && !x->damage.rejoins,
 		.lease_ns = x->config.lease_ms * ENV_MS,
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
 		.balance_min = (uint32_t)x->config.balance_items,
@@ -444,14 +446,17 @@ int main(int argc, char **argv)
 	status = 1;
 	agent_begin(&x->agent, &x->config.agent, PROGRAM);
 	if (!setup_identity(x) && !setup_network(x) &&
-	    !agent_disk(&x->agent, x->config.pending_mib * 1024 * 1024) && !setup_node(x) &&
-	    !setup_control(x) && !setup_redis(x) && !setup_pages(x) &&
+	    !damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) &&
+	    !setup_node(x) && !setup_control(x) && !setup_redis(x) && !setup_pages(x) &&
 	    !agent_signals(&x->agent, read_again, x) && !agent_sandbox()) {
 		log_say(ENV_INFO, PROGRAM ", grid %s, machine %s, listens on %s",
 			x->config.agent.grid, x->config.machine,
 			xos_addr_format(&x->node_config.addr, text));
+		damage_watch(&x->damage, x->node);
 		status = agent_run(&x->agent);
 	}
+	if (status)
+		damage_failed(&x->damage);
 	teardown(x);
 	free(x);
 	return status;
