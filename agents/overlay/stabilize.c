@@ -124,7 +124,7 @@ static void finger_ask(struct ring *ring)
 		ring->finger_n = 0;
 		return;
 	}
-	if (i >= ring->finger_n || i + 1 >= RING_FINGER_MAX) {
+	if (!i || i >= ring->finger_n || i + 1 >= RING_FINGER_MAX) {
 		ring->finger[0] = ring->succ[0];
 		if (!ring->finger_n)
 			ring->finger_n = 1;
