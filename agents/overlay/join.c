@@ -11,6 +11,8 @@
 #define ASK_NS	   (1000 * ENV_MS)
 /* Questions to one giver before the ring is walked again. */
 #define ASK_MAX	   4
+/* A busy giver with so many items is not asked again: by then another one may have the most. */
+#define LOADED_MIN 64
 /* A class may have so great a part more nodes than another. */
 #define CROWD_DIV  8
 /* Delays between attempts. */
@@ -39,15 +41,17 @@ void ring_join_again(struct ring *ring, uint64_t delay_ns)
 static void class_count(struct ring_class *c, const struct ring_member *m)
 {
 	uint64_t width = ring_arc_width(&m->arc);
+	/* Half of them are about to go to another joiner. */
+	uint64_t items = m->moving ? m->items / 2 : m->items;
 
 	xassert(m->reachable);
 	if (c->best.addr.port && !c->held &&
-	    (m->items < c->items || (m->items == c->items && width <= c->width)))
+	    (items < c->items || (items == c->items && width <= c->width)))
 		return;
 	if (c->held)
 		return;
 	c->best = (struct env_peer){ .id = m->id, .addr = m->addr };
-	c->items = m->items;
+	c->items = items;
 	c->width = width;
 }
 
@@ -207,7 +211,8 @@ static void join_refused(struct ring *ring, uint8_t status)
 	struct ring_join *j = &ring->join;
 
 	xassert(status);
-	if (status == WIRE_RING_STATUS_BUSY && j->asked < ASK_MAX) {
+	if (status == WIRE_RING_STATUS_BUSY && j->asked < ASK_MAX &&
+	    j->class[j->want].items < LOADED_MIN) {
 		j->asked++;
 		ring_join_again(ring, BUSY_NS * j->asked);
 		return;
