@@ -4,7 +4,7 @@
 
 #: make bench              measure, print a table, write build/bench.json (BENCH='keys' for some)
 
-BENCH ?= keys resp scalaris failover security
+BENCH ?= keys resp scalaris failover security scale
 
 #: make bench-vnode        the replicated log and virtual nodes, into build/bench-vnode.json
 
@@ -19,7 +19,7 @@ bench-vnode:
 bench:
 	@scripts/setup bench || { scripts/setup check && \
 		echo "bench: the programs to compare with cannot be installed: rows without them"; }
-	@$(MAKE) --no-print-directory -s agents benches
+	@$(MAKE) --no-print-directory -s agents benches simulator
 	@tools/testing/bench/run --out $(BUILD)/bench.json \
 		$(foreach b,$(BENCH),tools/testing/bench/$(b).sh)
 

@@ -162,28 +162,13 @@ our_kills() {
 	done
 }
 
-etcd_kills() {
-	local leader others i
-	for _ in $(seq "$kills"); do
-		leader=$("$etcd_load" leader leader 1 1 "${endpoints[@]}")
-		others=()
-		for i in 0 1 2; do [ "$i" = "$leader" ] || others+=("${endpoints[$i]}"); done
-		{ sleep $gap_at && strike "${peer_pids[$leader]}"; } &
-		# its library tells each try that fails
-		"$etcd_load" kill gap 16 $kill_ms "${others[@]}" 2>>"$dir/etcd.log"
-		wait "${peer_pids[$leader]}" 2>/dev/null || true
-		etcd_member "$leader" existing
-		"$etcd_load" warm put 3 30 "${endpoints[@]}" >/dev/null
-	done
-}
-
 create gap 1 2 3
 # not in a pipe: they change whom to end at last
 our_kills >"$dir/kills"
 many vnode_kill_gap <"$dir/kills" >"$dir/ours"
 : >"$dir/its"
 if [ -n "$peer" ]; then
-	etcd_kills >"$dir/kills"
+	for _ in $(seq "$kills"); do etcd_gap kill KILL; done >"$dir/kills"
 	many etcd_kill_gap <"$dir/kills" >"$dir/its"
 fi
 for which in 1 2; do

@@ -4,11 +4,13 @@
  * syncs; and, when valgrind counts them, instructions. The grid is simulated without faults, so that the same
  * build gives the same figures whatever else the host does.
  *
- *	xos-cost NODES put|get|add|gap OPERATIONS
+ *	xos-cost NODES put|get|add|gap|grow OPERATIONS
  *
  * What the nodes say to each other all the time is measured first, and taken off. With "gap" the
  * last node stops without a word, and clients of the others write a few keys: longest_ms is the longest
- * time that a write takes, in virtual time.
+ * time that a write takes, in virtual time. "grow" is "put" on a grid that has got its keys when it had
+ * three nodes, and has balanced them since. hops are the questions of a search for an owner; load is
+ * the messages that the busiest node gets, over the mean.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,22 +24,26 @@
 #include "net.h"
 
 /* Clients for each node: they share its syncs. */
-#define WORKERS	  8
+#define WORKERS	   8
 /* Keys for each of them, all over the ring: two seldom meet. */
-#define KEYS	  1000
+#define KEYS	   1000
 /* With "gap" they shall meet. */
-#define KEYS_GAP  30
-#define VALUE_LEN 100
+#define KEYS_GAP   30
+/* With "grow" all are written beforehand. */
+#define KEYS_GROW  32
+#define BALANCE_NS (60 * ENV_SEC)
+#define VALUE_LEN  100
 /* Time to measure the nodes in that do nothing for clients. */
-#define IDLE_NS	  (20 * ENV_SEC)
+#define IDLE_NS	   (20 * ENV_SEC)
 
-static const char *const kinds[] = { "put", "get", "add", "gap" };
-enum kind { PUT, GET, ADD, GAP, KINDS };
+static const char *const kinds[] = { "put", "get", "add", "gap", "grow" };
+enum kind { PUT, GET, ADD, GAP, GROW, KINDS };
 
 /**
  * struct load - clients that work one after the other, each with one operation at a time
  * @sim: grid
  * @kind: what they do
+ * @keys: how many they draw from
  * @left: operations to begin
  * @busy: under way
  * @longest_ns: longest time that an operation took
@@ -47,6 +53,7 @@ enum kind { PUT, GET, ADD, GAP, KINDS };
 struct load {
 	struct sim *sim;
 	enum kind kind;
+	uint64_t keys;
 	uint64_t left;
 	uint32_t busy;
 	uint64_t longest_ns;
@@ -124,7 +131,7 @@ static void work(void *ctx, uint64_t arg)
 {
 	struct worker *w = ctx;
 	struct load *l = w->load;
-	uint64_t keys = (uint64_t)l->workers * (l->kind == GAP ? KEYS_GAP : KEYS), key;
+	uint64_t key;
 	int err;
 
 	if (!l->left)
@@ -132,7 +139,7 @@ static void work(void *ctx, uint64_t arg)
 	l->left--;
 	l->busy++;
 	w->since_ns = l->sim->now_ns;
-	key = rng_below(&l->sim->rng, keys) * 0x9e3779b97f4a7c15ULL;
+	key = rng_below(&l->sim->rng, l->keys) * 0x9e3779b97f4a7c15ULL;
 	memcpy(w->key, &key, sizeof(key));
 	/* Numbers apart from texts. */
 	w->key[sizeof(key)] = l->kind == ADD;
@@ -168,10 +175,9 @@ __attribute__((noipa)) static void xos_cost_measured(struct load *l, uint64_t op
 	work_all(l, operations);
 }
 
-static struct sim *grid(uint32_t nodes)
+static struct sim *grid(uint32_t nodes, bool balanced)
 {
 	struct sim *s = malloc(sizeof(*s));
-	char why[SIM_REASON_MAX] = "";
 	struct plan plan;
 
 	xassert(s);
@@ -187,20 +193,31 @@ static struct sim *grid(uint32_t nodes)
 	plan.node.sync_jitter_us = 0;
 	plan.node.drift_ppm = 0;
 	plan.lease_ms = 2000;
-	plan.node.balance_min = 0;
+	plan.node.balance_min = balanced ? 8 : 0;
 	plan.node.move_bytes = 1 << 20;
 	sim_init(s, &plan, false);
-	for (uint32_t i = 0; i < nodes; i++) {
+	s->unchecked = balanced;
+	return s;
+}
+
+static void boot(struct sim *s, uint32_t from, uint32_t to)
+{
+	for (uint32_t i = from; i < to; i++) {
 		machine_boot(&s->machines[i]);
 		sim_run_until(s, s->now_ns + 200 * ENV_MS);
 	}
+}
+
+static void wait_complete(struct sim *s)
+{
+	char why[SIM_REASON_MAX] = "";
+
 	for (int i = 0; i < 600 && !check_ring(s, why); i++)
 		sim_run_until(s, s->now_ns + ENV_SEC);
 	if (!check_ring(s, why)) {
 		fprintf(stderr, "xos-cost: the ring is not complete: %s\n", why);
 		exit(1);
 	}
-	return s;
 }
 
 static double each(uint64_t before, uint64_t after, double idle, uint64_t operations)
@@ -220,11 +237,70 @@ static void load_setup(struct load *l, uint32_t nodes)
 	}
 }
 
+/* Nodes join a grid that has keys, as they do in life: so borders lie where the keys are. */
+static void grow(struct load *l, uint32_t nodes)
+{
+	uint32_t first = l->sim->plan.replicas;
+
+	boot(l->sim, 0, first);
+	sim_run_until(l->sim, l->sim->now_ns + 5 * ENV_SEC);
+	load_setup(l, first);
+	work_all(l, 3 * l->keys);
+	boot(l->sim, first, nodes);
+	sim_run_until(l->sim, l->sim->now_ns + BALANCE_NS);
+}
+
+/* A counter of each node. */
+struct tally {
+	const char *name;
+	uint32_t n;
+	uint64_t v[PLAN_NODES_MAX];
+};
+
+static void tally_visit(void *ctx, const char *name, uint64_t value)
+{
+	struct tally *t = ctx;
+
+	if (strcmp(name, t->name))
+		return;
+	t->v[t->n] = value - t->v[t->n];
+	t->n++;
+}
+
+/* The second time @t has what was counted since the first. Return: the sum. */
+static double tally_take(const struct sim *s, struct tally *t, uint64_t *most)
+{
+	uint64_t sum = 0;
+
+	t->n = 0;
+	for (uint32_t i = 0; i < s->plan.nodes; i++) {
+		node_counters(s->machines[i].node, tally_visit, t);
+		sum += t->v[i];
+		if (most && t->v[i] > *most)
+			*most = t->v[i];
+	}
+	xassert(t->n == s->plan.nodes);
+	return (double)sum;
+}
+
+/* Until each node knows the owners of most keys. Return: questions of a search for one. */
+static double warm_up(struct load *l, uint64_t operations)
+{
+	struct tally routes = { .name = "ring_routes" }, hops = { .name = "ring_route_hops" };
+
+	tally_take(l->sim, &routes, NULL);
+	tally_take(l->sim, &hops, NULL);
+	work_all(l, operations);
+	return tally_take(l->sim, &hops, NULL) / (tally_take(l->sim, &routes, NULL) ?: 1);
+}
+
 static void measure(struct load *l, uint64_t operations)
 {
+	double hops = warm_up(l, operations), share, mean;
+	struct tally received = { .name = "node_received" };
 	struct count idle = count_of(l->sim), from, to;
 	uint32_t nodes = l->sim->plan.nodes;
-	double share;
+	uint64_t most = 0;
 
 	sim_run_until(l->sim, l->sim->now_ns + IDLE_NS);
 	from = count_of(l->sim);
@@ -235,16 +311,18 @@ static void measure(struct load *l, uint64_t operations)
 	if (l->kind == GAP)
 		l->sim->machines[nodes - 1].paused_until_ns = UINT64_MAX;
 	l->longest_ns = 0;
+	tally_take(l->sim, &received, NULL);
 	xos_cost_measured(l, operations);
+	mean = tally_take(l->sim, &received, &most) / nodes;
 	to = count_of(l->sim);
 	share = (double)(to.ns - from.ns) / IDLE_NS;
 	printf("{\"nodes\": %u, \"operation\": \"%s\", \"messages\": %.2f, \"bytes\": %.0f,"
-	       " \"syncs\": %.2f, \"longest_ms\": %llu}\n",
+	       " \"syncs\": %.2f, \"hops\": %.2f, \"load\": %.2f, \"longest_ms\": %llu}\n",
 	       nodes, kinds[l->kind],
 	       each(from.messages, to.messages, (double)idle.messages * share, operations),
 	       each(from.bytes, to.bytes, (double)idle.bytes * share, operations),
-	       each(from.syncs, to.syncs, (double)idle.syncs * share, operations),
-	       (unsigned long long)(l->longest_ns / ENV_MS));
+	       each(from.syncs, to.syncs, (double)idle.syncs * share, operations), hops,
+	       (double)most / mean, (unsigned long long)(l->longest_ns / ENV_MS));
 }
 
 int main(int argc, char **argv)
@@ -260,13 +338,20 @@ int main(int argc, char **argv)
 	while (argc == 4 && load->kind < KINDS && strcmp(argv[2], kinds[load->kind]))
 		load->kind++;
 	if (!nodes || nodes > PLAN_NODES_MAX || !operations || load->kind == KINDS) {
-		fprintf(stderr, "usage: xos-cost NODES put|get|add|gap OPERATIONS\n");
+		fprintf(stderr, "usage: xos-cost NODES put|get|add|gap|grow OPERATIONS\n");
 		return 2;
 	}
-	load->sim = grid(nodes);
+	load->sim = grid(nodes, load->kind == GROW);
+	load->keys = (uint64_t)nodes * WORKERS *
+		     (load->kind == GROW ? KEYS_GROW :
+		      load->kind == GAP	 ? KEYS_GAP :
+					   KEYS);
+	if (load->kind == GROW)
+		grow(load, nodes);
+	else
+		boot(load->sim, 0, nodes);
+	wait_complete(load->sim);
 	load_setup(load, nodes);
-	/* Until each node knows the owners of most keys. */
-	work_all(load, operations);
 	measure(load, operations);
 	sim_exit(load->sim);
 	free(load->sim);

@@ -13,7 +13,7 @@ prog=$top/build/release/bin/xos-cost
 recorded=$top/tools/testing/cost/recorded
 operations=500
 
-plan 8
+plan 10
 
 [ -x "$prog" ] || bail "$prog is not built (make simulator)"
 command -v valgrind >/dev/null || bail "valgrind is not installed (scripts/setup)"
@@ -47,3 +47,8 @@ done
 gap=$(jq .longest_ms "$XOS_TMP/gap")
 holds "a node falls silent: no write of the others takes a second ($gap ms)" [ "$gap" -lt 1000 ]
 holds "one does take longer than usual, so the test has met its votes" [ "$gap" -gt 20 ]
+
+"$prog" 128 grow 10000 >"$XOS_TMP/grow" || bail "xos-cost grow failed"
+read -r hops load < <(jq -r '"\(.hops) \(.load)"' "$XOS_TMP/grow")
+holds "in a grid that grew to 128 nodes a search takes $hops hops, at most 1.2 log2(n)/2" jq -ne "$hops <= 4.2"
+holds "and the busiest node has $load of the mean load, at most 1.4" jq -ne "$load <= 1.4"

@@ -43,6 +43,22 @@ beside() { # peer, our row, its row
 	[ -z "${3:-}" ] || echo "$3"
 }
 
+# Microseconds of the processor that processes have had, with all their threads.
+cpu_us() { # pids
+	local pid
+	for pid in "$@"; do cat "/proc/$pid/stat"; done |
+		awk -v hz="$(getconf CLK_TCK)" '{ sum += $14 + $15 } END { printf "%.0f\n", sum * 1e6 / hz }'
+}
+
+# The row of a load, and a second one: what each of its operations cost the servers.
+with_cpu() { # pids, load generator, row, what, clients, operations, further arguments
+	local servers before
+	read -ra servers <<<"$1"
+	before=$(cpu_us "${servers[@]}")
+	"${@:2}" || return
+	echo "{\"name\": \"$3_cpu\", \"value\": $((($(cpu_us "${servers[@]}") - before) / $6)), \"unit\": \"us\"}"
+}
+
 # --- etcd: three members on this disk ----------------------------------------------------
 
 etcd_dir=$top/build/bench-etcd
@@ -61,8 +77,8 @@ etcd_build() {
 
 # Start a member; its process is peer_pids[NUMBER].
 etcd_member() { # number, new or existing
-	local peers=http://$etcd_host:$((8380 + $1)) clients=http://$etcd_host:$((8370 + $1)) members="" i
-	for i in 0 1 2; do members+=${members:+,}m$i=http://$etcd_host:$((8380 + i)); done
+	local peers=$etcd_scheme://$etcd_host:$((8380 + $1)) clients=http://$etcd_host:$((8370 + $1)) members="" i
+	for i in 0 1 2; do members+=${members:+,}m$i=$etcd_scheme://$etcd_host:$((8380 + i)); done
 	etcd --name "m$1" --data-dir "$etcd_dir/$1" --initial-cluster "$members" --initial-cluster-state "$2" \
 		--listen-peer-urls "$peers" --initial-advertise-peer-urls "$peers" \
 		--listen-client-urls "$clients" --advertise-client-urls "$clients" \
@@ -75,6 +91,8 @@ etcd_up() { # host, further arguments
 	local i
 	etcd_host=$1
 	etcd_args=("${@:2}")
+	etcd_scheme=http
+	[[ $* != *--peer-auto-tls* ]] || etcd_scheme=https
 	rm -rf "$etcd_dir"
 	mkdir -p "$etcd_dir"
 	peer_dirs+=("$etcd_dir")
@@ -83,6 +101,20 @@ etcd_up() { # host, further arguments
 		etcd_member $i new
 		endpoints+=("http://$etcd_host:$((8370 + i))")
 	done
+	"$etcd_load" warm put 3 30 "${endpoints[@]}" >/dev/null
+}
+
+# The longest wait of sixteen clients of the others, when the leader gets a signal. Then it is back.
+etcd_gap() { # row, signal
+	local others=() leader i
+	leader=$("$etcd_load" leader leader 1 1 "${endpoints[@]}")
+	for i in 0 1 2; do [ "$i" = "$leader" ] || others+=("${endpoints[$i]}"); done
+	{ sleep 0.5 && kill "-$2" "${peer_pids[$leader]}"; } &
+	# its library tells each try that fails
+	"$etcd_load" "$1" gap 16 800 "${others[@]}" 2>>"$etcd_dir/load.log"
+	kill -KILL "${peer_pids[$leader]}" 2>/dev/null || true
+	wait "${peer_pids[$leader]}" 2>/dev/null || true
+	etcd_member "$leader" existing
 	"$etcd_load" warm put 3 30 "${endpoints[@]}" >/dev/null
 }
 
