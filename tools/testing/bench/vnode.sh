@@ -138,7 +138,7 @@ gap() { # row, virtual node, numbers of vnoded, command...
 	local at=() i
 	for i in $3; do at+=("$dir/$i/run"); done
 	{ sleep $gap_at && "${@:4}" >&2; } &
-	"$load" "$1" gap 16 $gap_ms "$2" "${at[@]}"
+	"$load" "$1" gap 16 "$gap_ms" "$2" "${at[@]}"
 	wait $!
 }
 
@@ -238,7 +238,7 @@ gap_until() { # row, virtual node, numbers of vnoded, command...
 	pid=$!
 	: >"$dir/gaps"
 	while kill -0 $pid 2>/dev/null; do
-		"$load" "$1" gap 16 $gap_ms "$2" "${at[@]}" >>"$dir/gaps"
+		"$load" "$1" gap 16 "$gap_ms" "$2" "${at[@]}" >>"$dir/gaps"
 	done
 	wait $pid
 	jq -sc 'max_by(.value)' "$dir/gaps"
@@ -247,6 +247,11 @@ gap_until() { # row, virtual node, numbers of vnoded, command...
 wait_ms=600000
 create_of vn-ballast.so "$state" large 1 2 3
 # the new replica is to get a snapshot, not the entries since the beginning, which are kept for a while
-"$load" warm gap 256 $gap_ms large "${dirs[@]}" >&2
+past_trailing() {
+	"$load" warm gap 256 200 large "${dirs[@]}" && ctl 1 -j vnode show | jq -e '.[0].applied > 5000'
+}
+until_done 300 past_trailing
+for i in 1 2 3; do ctl $i vnode snapshot large >&2; done
+"$load" warm add 1 1 large "${dirs[@]}" >&2
 gap_until vnode_gap_snapshot_large large "1 2 3" ctl "$(leads large || echo 1)" vnode snapshot large
 gap_until vnode_gap_replace_large large "1 2" ctl 1 vnode replica replace large "$(node_addr 3)" "$(node_addr 4)"
