@@ -53,7 +53,8 @@ static void meet(struct vnode *v, const struct vprint *p)
 {
 	const struct kept *k;
 	struct vprint *was = slot_of(v, p->index);
-	bool effects = p->has_effect && was->has_effect && p->index > v->skipped_at;
+	/* Else all could stop, after a restart of all, for what no client has seen. */
+	bool effects = !v->leader && p->has_effect && was->has_effect && p->index > v->skipped_at;
 
 	if (v->diverged || p->index <= v->restored_at || p->index < was->index)
 		return;

@@ -474,6 +474,24 @@ static void test_rebuilt(void **state)
 	end();
 }
 
+/* Who leads is what the others are rebuilt from: it stops only for what a client was told. */
+static void test_leader_differs(void **state)
+{
+	uint64_t first, second;
+
+	begin_ready();
+	first = request();
+	second = request();
+	leader_did(first, "a", 1);
+	leader_did(second, "a", 1);
+	vnode_role(w.v, true);
+	host_did(first, "a", 2);
+	assert_int_equal(w.rebuilds, 0);
+	host_did(second, "b", 1);
+	assert_int_equal(w.rebuilds, 1);
+	end();
+}
+
 /* Each request is told once: more than fit an entry, before a snapshot, before it led. */
 static void test_all_told(void **state)
 {
@@ -492,11 +510,12 @@ static void test_all_told(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_half_update), cmocka_unit_test(test_full),
-		cmocka_unit_test(test_unfit),	    cmocka_unit_test(test_crash_loading),
-		cmocka_unit_test(test_said_once),   cmocka_unit_test(test_large_state),
-		cmocka_unit_test(test_far_behind),  cmocka_unit_test(test_compared),
-		cmocka_unit_test(test_rebuilt),	    cmocka_unit_test(test_all_told),
+		cmocka_unit_test(test_half_update),    cmocka_unit_test(test_full),
+		cmocka_unit_test(test_unfit),	       cmocka_unit_test(test_crash_loading),
+		cmocka_unit_test(test_said_once),      cmocka_unit_test(test_large_state),
+		cmocka_unit_test(test_far_behind),     cmocka_unit_test(test_compared),
+		cmocka_unit_test(test_rebuilt),	       cmocka_unit_test(test_all_told),
+		cmocka_unit_test(test_leader_differs),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
