@@ -54,6 +54,7 @@ struct machine_clock {
  * @busy: the node is being called
  * @doomed: ends after this call
  * @view: what the node said of itself after its last call
+ * @owed: what was acknowledged of each key when it began to take keys over
  */
 struct machine {
 	struct env env;
@@ -78,6 +79,7 @@ struct machine {
 	bool busy;
 	bool doomed;
 	struct ring_view view;
+	struct dht_version owed[PLAN_KEYS_MAX];
 };
 
 /**

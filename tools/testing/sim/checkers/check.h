@@ -125,6 +125,14 @@ void check_held(struct sim *s, uint32_t key);
 void check_held_all(struct sim *s);
 
 /**
+ * check_takeover() - who takes keys over serves none before it owns them, and then has what was
+ *	acknowledged before it began, whether or not other replicas would make up for that
+ * @m: machine, with the view of before its last call
+ * @now: view after that call
+ */
+void check_takeover(struct machine *m, const struct ring_view *now);
+
+/**
  * held_acked() - a client was told of a version
  * @s: run
  * @key: index of the key

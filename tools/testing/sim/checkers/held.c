@@ -57,6 +57,28 @@ void check_held_all(struct sim *s)
 		check_held(s, key);
 }
 
+void check_takeover(struct machine *m, const struct ring_view *now)
+{
+	bool taken = now->arc.epoch > m->view.arc.epoch;
+	const struct history *h = &m->sim->history;
+
+	for (uint32_t key = 0; key < h->key_count && now->claiming; key++) {
+		struct bytes name = history_key(h, key);
+		bool owned = ring_arc_has(&now->arc, name);
+
+		if (!m->view.claiming)
+			m->owed[key] = h->acked[key];
+		else if (!owned && node_serves(m->node, now->arc.class, name))
+			sim_fail(m->sim, "takeover", "n%02u serves key %u while it copies",
+				 m->index, key);
+		else if (owned && taken && m->owed[key].counter &&
+			 !(m->view.state == RING_OWNER && ring_arc_has(&m->view.arc, name)) &&
+			 !has(m, now->arc.class, name, &m->owed[key]))
+			sim_fail(m->sim, "takeover",
+				 "n%02u took key %u without what was acknowledged", m->index, key);
+	}
+}
+
 void held_acked(struct sim *s, uint32_t key, const struct dht_version *v)
 {
 	struct dht_version *old = &s->history.acked[key];

@@ -75,6 +75,7 @@ void check_holders(struct machine *m)
 	struct ring_view now;
 
 	node_view(m->node, &now);
+	check_takeover(m, &now);
 	s->stats.takeovers += m->view.claiming && now.arc.epoch != m->view.arc.epoch;
 	if (same(&now, &m->view)) {
 		bool leased = m->view.leased;
