@@ -202,6 +202,16 @@ static void make_free(struct order_group *g)
 	g->janitor = true;
 }
 
+/*
+ * The first members stand in no entry. Who joined and gets the log from its beginning knows of none
+ * until it has applied a change, and nobody could use a snapshot without them.
+ */
+static bool has_news(const struct order_group *g)
+{
+	return !g->restoring && !g->diverged && g->applied > g->snap.index &&
+	       (g->applied_members.n || MUTANT(order_snapshot_of_nobody));
+}
+
 enum order_status order_snapshot_begin(struct order_group *g)
 {
 	struct omake *k = &g->make;
@@ -210,7 +220,7 @@ enum order_status order_snapshot_begin(struct order_group *g)
 		return ORDER_CLOSED;
 	if (k->active || g->o->making == g->o->cfg.snapshots_max || g->snap_told != g->snap.id)
 		return ORDER_BUSY;
-	if (g->restoring || g->diverged || g->applied <= g->snap.index)
+	if (!has_news(g))
 		return ORDER_BAD;
 	*k = (struct omake){ .buf = k->buf, .active = true };
 	k->buf.len = 0;
@@ -359,8 +369,7 @@ void snap_compact(struct order_group *g)
 
 void snap_ask(struct order_group *g)
 {
-	if (!g->open || g->make.active || g->restoring || g->diverged ||
-	    g->snap_told != g->snap.id || g->applied <= g->snap.index ||
+	if (!g->open || g->make.active || g->snap_told != g->snap.id || !has_news(g) ||
 	    !g->service->snapshot_wanted)
 		return;
 	g->wanted_at = g->applied;
