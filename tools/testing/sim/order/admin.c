@@ -417,11 +417,11 @@ static void suspect(void *ctx, uint64_t group)
 	sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), suspect, w, group);
 }
 
-/* Are there three members at least, and has each a state that is right? */
+/* Are there three members at least, and has each a state that is right, and a sound disk? */
 static bool can_spare_a_state(struct world *w, uint32_t group)
 {
 	for (uint32_t i = 0; i < w->host_n; i++) {
-		if (w->hosts[i].app[group].diverged)
+		if (w->hosts[i].app[group].diverged || w->hosts[i].flipped_ns)
 			return false;
 	}
 	return w->voters >= 3 && w->truth[group].members.n >= 3;

@@ -218,6 +218,8 @@ static bool may_flip(const struct world *w)
 		for (uint32_t j = 0; j < w->group_n; j++) {
 			struct order_info info;
 
+			if (w->hosts[i].app[j].diverged)
+				return false;
 			if (!w->hosts[i].app[j].g)
 				continue;
 			order_group_info(w->hosts[i].app[j].g, &info);
