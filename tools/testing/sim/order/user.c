@@ -145,7 +145,8 @@ static bool begin(struct user *u)
 	u->kind = rng_below(&w->s.rng, p->put_weight + p->get_weight) < p->put_weight ?
 			  HISTORY_PUT :
 			  HISTORY_GET;
-	if (w->s.history.value + 2 >= WORLD_IDS_MAX)
+	/* Half of the values are left for when progress is demanded. */
+	if (w->s.history.value + 2 >= (w->s.faults ? WORLD_IDS_MAX / 2 : WORLD_IDS_MAX))
 		return false;
 	u->key = (uint32_t)rng_below(&w->s.rng, p->keys);
 	op.kind = u->kind;
