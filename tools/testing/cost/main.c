@@ -29,7 +29,7 @@
 #define KEYS	   1000
 /* With "gap" they shall meet. */
 #define KEYS_GAP   30
-/* With "grow" all are written beforehand. */
+/* With "grow" nearly all are written beforehand. */
 #define KEYS_GROW  32
 #define BALANCE_NS (60 * ENV_SEC)
 #define VALUE_LEN  100
@@ -231,6 +231,8 @@ static void load_setup(struct load *l, uint32_t nodes)
 	uint32_t served = l->kind == GAP && nodes > 1 ? nodes - 1 : nodes;
 
 	l->workers = served * WORKERS;
+	if (l->kind != GROW)
+		l->keys = (uint64_t)l->workers * (l->kind == GAP ? KEYS_GAP : KEYS);
 	for (uint32_t i = 0; i < l->workers; i++) {
 		l->worker[i].load = l;
 		l->worker[i].machine = &l->sim->machines[i % served];
@@ -242,6 +244,7 @@ static void grow(struct load *l, uint32_t nodes)
 {
 	uint32_t first = l->sim->plan.replicas;
 
+	l->keys = (uint64_t)nodes * WORKERS * KEYS_GROW;
 	boot(l->sim, 0, first);
 	sim_run_until(l->sim, l->sim->now_ns + 5 * ENV_SEC);
 	load_setup(l, first);
@@ -342,10 +345,6 @@ int main(int argc, char **argv)
 		return 2;
 	}
 	load->sim = grid(nodes, load->kind == GROW);
-	load->keys = (uint64_t)nodes * WORKERS *
-		     (load->kind == GROW ? KEYS_GROW :
-		      load->kind == GAP	 ? KEYS_GAP :
-					   KEYS);
 	if (load->kind == GROW)
 		grow(load, nodes);
 	else

@@ -50,5 +50,6 @@ holds "one does take longer than usual, so the test has met its votes" [ "$gap" 
 
 "$prog" 128 grow 10000 >"$XOS_TMP/grow" || bail "xos-cost grow failed"
 read -r hops load < <(jq -r '"\(.hops) \(.load)"' "$XOS_TMP/grow")
-holds "in a grid that grew to 128 nodes a search takes $hops hops, at most 1.2 log2(n)/2" jq -ne "$hops <= 4.2"
+# 2.85 with fingers that follow the successor, 3.32 without.
+holds "in a grid that grew to 128 nodes a search takes $hops hops, at most 3.1" jq -ne "$hops <= 3.1"
 holds "and the busiest node has $load of the mean load, at most 1.4" jq -ne "$load <= 1.4"
