@@ -341,17 +341,8 @@ static void check_quorum(struct order_group *g, uint64_t now)
 	elect_follow(g, g->term, 0);
 }
 
-/* Who was held up has not read what the others said: they get one more tick, once. */
-static bool excused(struct order_group *g, uint64_t late_ns)
+void elect_tick(struct order_group *g, uint64_t now)
 {
-	g->excused = late_ns && !g->excused;
-	return g->excused;
-}
-
-void elect_tick(struct order_group *g, uint64_t now, uint64_t late_ns)
-{
-	if (excused(g, late_ns))
-		return;
 	if (g->role == ORDER_LEADER) {
 		check_quorum(g, now);
 		if (g->role == ORDER_LEADER && g->transfer && now >= g->transfer_until_ns)

@@ -162,6 +162,8 @@ static void tick_fire(void *ctx)
 	uint64_t now = env_now(o->env);
 	uint64_t late = suspect_overslept(&o->ticked_ns, o->cfg.tick_ns, now);
 
+	/* Who was held up has not read what the others said: they get one more tick, once. */
+	o->excused = late && !o->excused;
 	o->ticks++;
 	for (uint32_t i = 0; i < o->group_n && !o->failed; i++) {
 		struct order_group *g = &o->group[i];
@@ -170,7 +172,8 @@ static void tick_fire(void *ctx)
 			order_group_forget(g);
 		if (!g->open)
 			continue;
-		elect_tick(g, now, late);
+		if (!o->excused)
+			elect_tick(g, now);
 		rebuild_tick(g, now);
 		read_tick(g, now);
 		snap_make_run(g);

@@ -327,7 +327,6 @@ enum oop_state {
  * @restore_crc: of the chunks shown
  * @restore_begun: restore_begin() was called
  * @diverged: order_rebuild() was called, and no snapshot has come since
- * @excused: the last tick was late, and judged nobody
  * @paused: the service said "not now"
  * @wanted_at: @applied when a snapshot was asked for
  * @janitor: chunks of abandoned snapshots may lie in the store
@@ -432,7 +431,6 @@ struct order_group {
 	uint32_t restore_crc;
 	bool restore_begun;
 	bool diverged;
-	bool excused;
 	bool paused;
 	uint64_t wanted_at;
 	bool janitor;
@@ -513,6 +511,7 @@ struct opacket {
  * @tell: tells commit indexes that no entries have told
  * @ticks: how many
  * @ticked_ns: when the last one was
+ * @excused: the last tick was late, and judged nobody
  * @failed: the disk failed
  * @flushing: inside order_flush()
  * @started: order_start() succeeded
@@ -543,6 +542,7 @@ struct order {
 	struct env_timer tell;
 	uint64_t ticks;
 	uint64_t ticked_ns;
+	bool excused;
 	bool failed;
 	bool flushing;
 	bool started;
@@ -654,7 +654,7 @@ void elect_follow(struct order_group *g, uint64_t term, uint64_t leader);
 void elect_deadline(struct order_group *g);
 /* Is there a leader that this replica hears? Then it helps nobody to become another one. */
 bool elect_leader_lives(const struct order_group *g);
-void elect_tick(struct order_group *g, uint64_t now, uint64_t late_ns);
+void elect_tick(struct order_group *g, uint64_t now);
 void elect_start(struct order_group *g, bool pre);
 /* Promises became durable. */
 void elect_durable(struct order_group *g);
