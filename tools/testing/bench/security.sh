@@ -6,20 +6,10 @@
 # machine changes less; handshakes and datagrams per second, by tools/testing/bench/handshake.
 set -eu
 
-top=$(cd "$(dirname "$0")/../../.." && pwd)
+. "$(dirname "$0")/lib/peers.sh"
 dir=$top/build/bench-security
-load=$top/build/release/bench/key_load
-ops=${XOS_BENCH_OPS:-10000}
 
 trap '[ ! -f "$dir/nodes" ] || "$top/scripts/grid" down --dir "$dir" >&2' EXIT
-# CPU time of all agents, in ticks.
-ticks() {
-	local i sum=0
-	for i in 0 1 2; do
-		sum=$((sum + $(cut -d' ' -f14,15 "/proc/$(cat "$dir/$i/pid")/stat" | tr ' ' '+')))
-	done
-	echo $sum
-}
 # A row of the secure grid is compared with that of the insecure one.
 compared() { # name; the row is standard input
 	if [ $kind = insecure ]; then
@@ -30,12 +20,14 @@ compared() { # name; the row is standard input
 	rm -f "$dir-$1"
 }
 row() { # name, key_load's arguments after the row's name: get or put, clients, operations
-	local name=$1 before
+	local name=$1 agents before
 	shift
-	before=$(ticks)
+	mapfile -t agents < <(cat "$dir"/?/pid)
+	before=$(cpu_us "${agents[@]}")
 	"$load" "${kind}_$name" "$@" "${dirs[@]}" | compared "$name"
-	jq -nc --arg name "${kind}_${name}_cpu" --argjson n $(($3 * $(getconf CLK_TCK))) --argjson t $(($(ticks) - before)) \
-		'{name: $name, value: ($n / ([$t, 1] | max) | round), unit: "1/CPU s"}' | compared "${name}_cpu"
+	jq -nc --arg name "${kind}_${name}_cpu" --argjson n $(($3 * 1000000)) --argjson tick $((1000000 / $(getconf CLK_TCK))) \
+		--argjson t $(($(cpu_us "${agents[@]}") - before)) \
+		'{name: $name, value: ($n / ([$t, $tick] | max) | round), unit: "1/CPU s"}' | compared "${name}_cpu"
 }
 
 for kind in insecure secure; do
