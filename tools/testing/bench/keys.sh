@@ -4,7 +4,8 @@
 # Rows: single-key writes, reads and read-modify-writes through a grid of three
 # agents with r = 3 on this host, through libxos and the control sockets, durable (a real
 # sync on the disk that build/ lies on); and the same of an etcd of three members on that
-# disk, through its gRPC interface. Then both again with TLS between the servers (_tls); clients are
+# disk, through its gRPC interface. Then both again with certificates between the servers (_tls;
+# before, etcd has no TLS and the agents have it with a group key). Clients are
 # on the same host and have none. _cpu: of all three servers, for an operation. XOS_BENCH_OPS scales the runs.
 set -eu
 
