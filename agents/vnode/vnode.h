@@ -22,9 +22,9 @@
 
 /* Entries, and bytes of them, that are kept since the last snapshot. */
 #define VNODE_ENTRIES_MAX   98304
+#define VNODE_BYTES_MAX	    (40 * 1024 * 1024)
 /* Places of the log for which hashes wait to be compared. */
 #define VNODE_PRINTS_MAX    65536
-#define VNODE_BYTES_MAX	    (40 * 1024 * 1024)
 /* Bytes of its state that a host is sent before it has taken what it was sent before. */
 #define VNODE_RESTORE_MAX   (1024 * 1024)
 /* Requests that a host has at once, unless none of them ends. */
