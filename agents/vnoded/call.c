@@ -262,6 +262,9 @@ static bool again(const struct call *c, enum wire_vn_result result)
 {
 	if (!c->done || env_now(env_of(c)) - c->since_ns > GIVE_UP_NS)
 		return false;
+	/* A leader that has removed its own replica: the one here will hear of the next. */
+	if (result == WIRE_VN_RESULT_NO_GROUP && replica_by_id(c->d, c->q.group))
+		result = WIRE_VN_RESULT_NOT_LEADER;
 	return (in_vain(result) || result == WIRE_VN_RESULT_UNKNOWN) && (!c->maybe || safe(c));
 }
 

@@ -341,6 +341,8 @@ static void test_maybe_closed(void **state)
 	role(false, 3);
 	pass(ENV_SEC);
 	answered(WIRE_VN_RESULT_NO_GROUP);
+	pass(30 * ENV_SEC);
+	answered(WIRE_VN_RESULT_NO_GROUP);
 	assert_int_equal(w.done, 1);
 	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
 }
@@ -444,6 +446,22 @@ static void test_change(void **state)
 	assert_int_equal(w.result, WIRE_VN_RESULT_OK);
 }
 
+/* The leader that was asked is the one that goes. */
+static void test_change_of_leader(void **state)
+{
+	role(false, 3);
+	ask_change();
+	answered(WIRE_VN_RESULT_UNKNOWN);
+	pass(100 * ENV_MS);
+	answered(WIRE_VN_RESULT_NO_GROUP);
+	assert_int_equal(w.done, 0);
+	role(false, 2);
+	pass(100 * ENV_MS);
+	answered(WIRE_VN_RESULT_OK);
+	assert_int_equal(w.done, 1);
+	assert_int_equal(w.result, WIRE_VN_RESULT_OK);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -454,6 +472,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_key_forgotten, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_change_of_leader, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
