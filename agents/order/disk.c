@@ -256,6 +256,14 @@ bool disk_gone(struct order_group *g)
 
 /* --- trimming -------------------------------------------------------------------- */
 
+/* Its own entries may be a record each: to write many of them anew would gain nothing. */
+static bool holds_back(const struct order_group *g)
+{
+	uint64_t records = g->o->wal_last - g->keep_seq;
+
+	return records > g->o->cfg.wal_records && records > g->log.last - g->snap.index;
+}
+
 void disk_trim(struct order *o)
 {
 	uint64_t keep = o->wal_durable + 1;
@@ -271,8 +279,7 @@ void disk_trim(struct order *o)
 		}
 		if (g->keep_seq < keep)
 			keep = g->keep_seq;
-		if (!g->gone && !g->keep_after && !g->rewriting && !g->base_owed &&
-		    o->wal_last - g->keep_seq > o->cfg.wal_records) {
+		if (!g->gone && !g->keep_after && !g->rewriting && !g->base_owed && holds_back(g)) {
 			g->rewriting = true;
 			disk_base(g, false);
 			o->stats.rewrites++;

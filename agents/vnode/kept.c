@@ -4,7 +4,8 @@
 
 bool kept_room(const struct vnode *v, size_t len)
 {
-	return v->kept_n < VNODE_ENTRIES_MAX && v->bytes_n + len <= VNODE_BYTES_MAX;
+	return v->kept_n < v->scale * VNODE_ENTRIES_MAX &&
+	       v->bytes_n + len <= v->scale * VNODE_BYTES_MAX;
 }
 
 struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t type)
@@ -25,7 +26,7 @@ struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t typ
 	return k;
 }
 
-struct kept *kept_find(struct vnode *v, uint64_t index)
+uint32_t kept_from(const struct vnode *v, uint64_t index)
 {
 	uint32_t lo = 0, hi = v->kept_n, mid;
 
@@ -36,7 +37,14 @@ struct kept *kept_find(struct vnode *v, uint64_t index)
 		else
 			hi = mid;
 	}
-	return lo < v->kept_n && v->kept[lo].index == index ? &v->kept[lo] : NULL;
+	return lo;
+}
+
+struct kept *kept_find(struct vnode *v, uint64_t index)
+{
+	uint32_t at = kept_from(v, index);
+
+	return at < v->kept_n && v->kept[at].index == index ? &v->kept[at] : NULL;
 }
 
 struct bytes kept_message(const struct vnode *v, const struct kept *k)

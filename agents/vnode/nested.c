@@ -83,7 +83,7 @@ static bool returned(struct vnode *v, uint64_t index, uint64_t thread, uint32_t 
 {
 	struct wire_vn_return m;
 
-	for (uint32_t i = 0; i < v->kept_n; i++) {
+	for (uint32_t i = kept_from(v, index); i < v->kept_n; i++) {
 		if (v->kept[i].type != WIRE_VN_RETURN || v->kept[i].about != index)
 			continue;
 		xassert(!wire_vn_return_decode(kept_message(v, &v->kept[i]), &m));

@@ -16,15 +16,17 @@ static size_t align(size_t n)
 	return (n + 15) & ~(size_t)15;
 }
 
-size_t vnode_arena_size(void)
+size_t vnode_arena_size(uint32_t scale)
 {
-	return align(sizeof(struct vnode)) + align(VNODE_ENTRIES_MAX * sizeof(struct kept)) +
-	       align(VNODE_BYTES_MAX) + VNODE_WAITS_MAX * align(sizeof(struct vwait)) +
+	return align(sizeof(struct vnode)) +
+	       align(scale * VNODE_ENTRIES_MAX * sizeof(struct kept)) +
+	       align(scale * VNODE_BYTES_MAX) + VNODE_WAITS_MAX * align(sizeof(struct vwait)) +
 	       reads_size() + calls_size() + called_size() + compare_size() + 64;
 }
 
-struct vnode *vnode_create(struct arena *arena, struct env *env, const struct vnode_ops *ops,
-			   void *ctx, const char *folder, uint64_t group)
+struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
+			   const struct vnode_ops *ops, void *ctx, const char *folder,
+			   uint64_t group)
 {
 	struct vnode *v = arena_alloc(arena, sizeof(*v));
 
@@ -33,8 +35,10 @@ struct vnode *vnode_create(struct arena *arena, struct env *env, const struct vn
 	v->ctx = ctx;
 	v->folder = folder;
 	v->group = group;
-	v->kept = arena_alloc(arena, VNODE_ENTRIES_MAX * sizeof(*v->kept));
-	v->bytes = arena_alloc(arena, VNODE_BYTES_MAX);
+	xassert(scale && scale <= VNODE_SCALE_MAX);
+	v->scale = scale;
+	v->kept = arena_alloc(arena, scale * VNODE_ENTRIES_MAX * sizeof(*v->kept));
+	v->bytes = arena_alloc(arena, scale * VNODE_BYTES_MAX);
 	pool_init(&v->wait_pool, arena, sizeof(struct vwait), VNODE_WAITS_MAX);
 	CDS_INIT_LIST_HEAD(&v->waits);
 	reads_start(v, arena);

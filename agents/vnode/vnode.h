@@ -23,6 +23,8 @@
 /* Entries, and bytes of them, that are kept since the last snapshot. */
 #define VNODE_ENTRIES_MAX   98304
 #define VNODE_BYTES_MAX	    (40 * 1024 * 1024)
+/* ... or up to so many times that. */
+#define VNODE_SCALE_MAX	    64
 /* Places of the log for which hashes wait to be compared. */
 #define VNODE_PRINTS_MAX    65536
 /* Bytes of its state that a host is sent before it has taken what it was sent before. */
@@ -271,14 +273,16 @@ const char *vnode_policy_name(uint32_t policy);
 
 /**
  * vnode_arena_size() - memory that a replica needs
+ * @scale: it keeps so many times VNODE_ENTRIES_MAX and VNODE_BYTES_MAX; 1 to VNODE_SCALE_MAX
  *
  * Return: bytes.
  */
-size_t vnode_arena_size(void);
+size_t vnode_arena_size(uint32_t scale);
 
 /**
  * vnode_create() - a replica that knows nothing yet
  * @arena: memory
+ * @scale: as for vnode_arena_size()
  * @env: clock, timers, log
  * @ops: outside, must stay
  * @ctx: argument of its functions
@@ -287,8 +291,9 @@ size_t vnode_arena_size(void);
  *
  * Return: the replica; it lives in the arena.
  */
-struct vnode *vnode_create(struct arena *arena, struct env *env, const struct vnode_ops *ops,
-			   void *ctx, const char *folder, uint64_t group);
+struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
+			   const struct vnode_ops *ops, void *ctx, const char *folder,
+			   uint64_t group);
 
 /**
  * vnode_stop() - end the host and all timers

@@ -101,6 +101,7 @@ struct vwait {
  * @known: @about was said by the log, or by a snapshot
  * @leader: it leads the log
  * @host: how the host is
+ * @scale: of the room in @kept and @bytes
  * @kept: entries since the last snapshot
  * @kept_n: how many
  * @fed: all before this one were sent
@@ -199,6 +200,7 @@ struct vnode {
 	bool known;
 	bool leader;
 	enum vnode_host host;
+	uint32_t scale;
 	struct kept *kept;
 	uint32_t kept_n;
 	uint32_t fed;
@@ -305,6 +307,9 @@ struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t typ
 
 /* The entry at a place of the log, or NULL. */
 struct kept *kept_find(struct vnode *v, uint64_t index);
+
+/* Where the entries from this index on begin. */
+uint32_t kept_from(const struct vnode *v, uint64_t index);
 
 /* Its message. */
 struct bytes kept_message(const struct vnode *v, const struct kept *k);

@@ -224,7 +224,7 @@ static bool apply(struct bytes entry)
 
 static void begin(uint32_t policy)
 {
-	size_t size = (vnode_arena_size() + 4095) & ~(size_t)4095;
+	size_t size = (vnode_arena_size(1) + 4095) & ~(size_t)4095;
 	struct arena arena;
 
 	memset(&w, 0, sizeof(w));
@@ -235,7 +235,7 @@ static void begin(uint32_t policy)
 			MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	assert_true(w.memory != MAP_FAILED);
 	arena_init(&arena, w.memory, size);
-	w.v = vnode_create(&arena, &w.env, &ops, &w, "/services", 1);
+	w.v = vnode_create(&arena, 1, &w.env, &ops, &w, "/services", 1);
 	assert_true(APPLY(vn_spec, .about = { .name = bytes_str("test"),
 					      .path = bytes_str("test.so"),
 					      .config = bytes_str(""),
@@ -245,7 +245,7 @@ static void begin(uint32_t policy)
 static void end(void)
 {
 	vnode_stop(w.v);
-	munmap(w.memory, (vnode_arena_size() + 4095) & ~(size_t)4095);
+	munmap(w.memory, (vnode_arena_size(1) + 4095) & ~(size_t)4095);
 }
 
 /* --- tests ----------------------------------------------------------------------- */

@@ -49,7 +49,7 @@ static bool ended(struct vnode *v, const struct wire_vh_wait *m)
 
 	if (k && k->hot)
 		return false;
-	for (uint32_t i = 0; i < v->kept_n; i++) {
+	for (uint32_t i = kept_from(v, m->index); i < v->kept_n; i++) {
 		k = &v->kept[i];
 		if (k->type != WIRE_VN_WAKE || k->about != m->index)
 			continue;

@@ -6,6 +6,7 @@
 #include <base/addr.h>
 #include <daemon/args.h>
 #include <daemon/log.h>
+#include <vnode/vnode.h>
 
 static const char *check_addr(const char *value)
 {
@@ -55,6 +56,8 @@ const struct config_option vnoded_options[] = {
 	  "virtual nodes that may have a replica here"),
 	O("vnode", "heartbeat-ms", CONFIG_UINT, heartbeat_ms, "50", 5, 1000, NULL,
 	  "time between two heartbeats of a leader; without four of them another one is elected"),
+	O("vnode", "log-scale", CONFIG_UINT, log_scale, "1", 1, VNODE_SCALE_MAX, NULL,
+	  "a power of two: a log may be so many times as long, so that large states need fewer snapshots"),
 	O("vnode", "sessions-max", CONFIG_UINT, sessions_max, "256", 1, 4096, NULL,
 	  "sessions of a virtual node; one more makes the log forget the one used longest ago"),
 	O("vnode", "keys-max", CONFIG_UINT, keys_max, "4096", 1, 65536, NULL,
@@ -108,6 +111,8 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	*path = a.path;
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
+	if (c->log_scale & (c->log_scale - 1))
+		return args_refuse(&program, &a, "[vnode] log-scale is no power of two");
 	bad = log_pairs_bad(&c->agent.log);
 	if (bad)
 		return args_refuse(&program, &a, "[log] names no subsystem '%s'", bad);

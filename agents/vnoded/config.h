@@ -15,6 +15,7 @@
  * @host: program that hosts a service
  * @groups_max: virtual nodes at once
  * @heartbeat_ms: time between two heartbeats of a leader
+ * @log_scale: a log may be so many times as long as by default
  * @sessions_max: sessions of a virtual node
  * @keys_max: keys of requests that a virtual node remembers
  * @neighbour: vnodeds that are asked where a virtual node is
@@ -37,6 +38,7 @@ struct vnoded_config {
 	char host[CONFIG_TEXT_MAX];
 	uint64_t groups_max;
 	uint64_t heartbeat_ms;
+	uint64_t log_scale;
 	uint64_t sessions_max;
 	uint64_t keys_max;
 	struct config_list neighbour;
@@ -53,6 +55,11 @@ struct vnoded_config {
 	uint64_t user_requests;
 	uint64_t user_bytes;
 };
+
+static inline uint32_t vnoded_scale(const struct vnoded_config *c)
+{
+	return (uint32_t)c->log_scale;
+}
 
 extern const struct config_option vnoded_options[];
 

@@ -19,6 +19,8 @@
 #define LOG_BYTES	 (2 * (WIRE_VH_UPDATE_MAX + VNODE_REPLIES_MAX) + 2 * 1024 * 1024)
 /* Clients go on while a large state is written and sent: that takes its time. */
 #define LOG_ENTRIES	 65536
+/* Of all groups, on the disk. These three are multiplied by log-scale. */
+#define LOG_FILES_BYTES	 (1024ULL * 1024 * 1024)
 /* A host that begins anew does these again; more when the state is large. */
 #define SNAPSHOT_ENTRIES 2048
 /* For a member that is late by so many a large state would be worse. */
@@ -121,6 +123,7 @@ static int setup_storage(struct vnoded *d)
 	snprintf(log_path, sizeof(log_path), "%s/log", d->config.agent.data_dir);
 	store.path = store_path;
 	log.path = log_path;
+	log.bytes_max = vnoded_scale(&d->config) * LOG_FILES_BYTES;
 	err = env_uv_async_add(d->agent.env, storage_synced, d, &d->wake);
 	if (err)
 		return agent_fail_errno("event loop", err);
@@ -137,8 +140,8 @@ static int setup_order(struct vnoded *d)
 		.sessions_max = (uint32_t)d->config.sessions_max,
 		.keys_max = (uint32_t)d->config.keys_max,
 		.reply_max = REPLY_REMEMBERED,
-		.log_bytes = LOG_BYTES,
-		.log_entries = LOG_ENTRIES,
+		.log_bytes = vnoded_scale(&d->config) * LOG_BYTES,
+		.log_entries = vnoded_scale(&d->config) * LOG_ENTRIES,
 		.snapshot_entries = SNAPSHOT_ENTRIES,
 		.trailing = LOG_TRAILING,
 		.chunks_inflight = CHUNKS_INFLIGHT,

@@ -24,9 +24,9 @@ static struct env *env_of(const struct replica *r)
 	return env_uv_env(r->d->agent.env);
 }
 
-static size_t memory_size(void)
+static size_t memory_size(const struct vnoded *d)
 {
-	return (vnode_arena_size() + 4095) & ~(size_t)4095;
+	return (vnode_arena_size(vnoded_scale(&d->config)) + 4095) & ~(size_t)4095;
 }
 
 /* --- what the container asks for -------------------------------------------------------- */
@@ -404,7 +404,7 @@ static void on_snapshot_wanted(void *ctx, uint64_t applied)
 
 	/* It is busy, and writes its memory from one end to the other. An idle one needs few pages. */
 	if (!vnode_stats(r->core)->snapshots)
-		madvise(r->memory, memory_size(), MADV_HUGEPAGE);
+		madvise(r->memory, memory_size(r->d), MADV_HUGEPAGE);
 	vnode_snapshot_wanted(r->core);
 }
 
@@ -461,13 +461,13 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 	struct arena arena;
 
 	xassert(r);
-	r->memory = mmap(NULL, memory_size(), PROT_READ | PROT_WRITE,
+	r->memory = mmap(NULL, memory_size(d), PROT_READ | PROT_WRITE,
 			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	if (r->memory == MAP_FAILED) {
 		free(r);
 		return NULL;
 	}
-	arena_init(&arena, r->memory, memory_size());
+	arena_init(&arena, r->memory, memory_size(d));
 	r->d = d;
 	r->id = id;
 	r->host.env = d->agent.env;
@@ -484,7 +484,8 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 	CDS_INIT_LIST_HEAD(&r->proposals);
 	image_init(&r->image, d->config.agent.data_dir, id);
 	image_init(&r->carried, d->config.agent.data_dir, id);
-	r->core = vnode_create(&arena, env_of(r), &core_ops, r, d->config.services, id);
+	r->core = vnode_create(&arena, vnoded_scale(&d->config), env_of(r), &core_ops, r,
+			       d->config.services, id);
 	cds_list_add_tail(&r->node, &d->replicas);
 	return r;
 }
@@ -500,7 +501,7 @@ static void replica_free(struct replica *r)
 	hostio_end(&r->host);
 	image_exit(&r->image);
 	image_exit(&r->carried);
-	munmap(r->memory, memory_size());
+	munmap(r->memory, memory_size(r->d));
 	cds_list_del(&r->node);
 	free(r);
 }

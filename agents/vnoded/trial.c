@@ -23,7 +23,6 @@
 /* A moment without requests for the snapshot has to come within. */
 #define SNAPSHOT_NS (30 * ENV_SEC)
 #define TRIAL_NS    (600 * ENV_SEC)
-#define ANSWERS_MAX VNODE_ENTRIES_MAX
 
 /* What a request came to. */
 struct told {
@@ -67,13 +66,13 @@ struct trial {
 	struct hostio host;
 	struct image image;
 	struct image carried;
-	struct told told[ANSWERS_MAX];
 	uint32_t told_n;
 	struct state old;
 	struct state new;
 	struct env_timer look;
 	uint64_t until_ns;
 	char why[256];
+	struct told told[];
 };
 
 static struct env *env_of(const struct trial *t)
@@ -292,7 +291,7 @@ static void trial_free(struct trial *t)
 	image_exit(&t->image);
 	image_exit(&t->carried);
 	if (t->memory)
-		munmap(t->memory, vnode_arena_size());
+		munmap(t->memory, vnode_arena_size(vnoded_scale(&t->r->d->config)));
 	control_client_put(t->client);
 	t->r->trial = NULL;
 	free(t);
@@ -350,7 +349,7 @@ static void answered(void *ctx, uint64_t index, uint64_t hash)
 void trial_snapshot_begins(struct replica *r)
 {
 	struct trial *t = r->trial;
-	size_t size = vnode_arena_size();
+	size_t size = vnode_arena_size(vnoded_scale(&r->d->config));
 	struct arena arena;
 	int err;
 
@@ -364,7 +363,8 @@ void trial_snapshot_begins(struct replica *r)
 		return;
 	}
 	arena_init(&arena, t->memory, size);
-	t->core = vnode_create(&arena, env_of(t), &trial_ops, t, r->d->config.services, r->id);
+	t->core = vnode_create(&arena, vnoded_scale(&r->d->config), env_of(t), &trial_ops, t,
+			       r->d->config.services, r->id);
 	t->until_ns = env_now(env_of(t)) + TRIAL_NS;
 	err = vnode_repeat(r->core, t->core, t->path, answered, t);
 	if (err)
@@ -393,7 +393,8 @@ void trial_snapshot_ends(struct replica *r, bool good)
 static void trial_begin(struct replica *r, struct control_client *client, uint32_t seq,
 			const char *path)
 {
-	struct trial *t = calloc(1, sizeof(*t));
+	struct trial *t = calloc(1, sizeof(*t) + vnoded_scale(&r->d->config) * VNODE_ENTRIES_MAX *
+							 sizeof(*t->told));
 
 	xassert(t);
 	t->r = r;

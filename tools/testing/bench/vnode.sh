@@ -7,7 +7,7 @@
 # with one replica; and the longest time that a client waits while the leader is killed
 # (XOS_BENCH_KILLS times, median and worst), while policy and scheduler are switched, and while
 # a replica is replaced; and while a snapshot of a large state is made, and a replica with that is
-# replaced (XOS_BENCH_STATE: its MiB, 1024). How often a machine that lives is suspected, a leader
+# replaced (XOS_BENCH_STATE: its MiB, 1024; with log-scale = 64). How often a machine that lives is suspected, a leader
 # elected and a replica given up, under load and under pauses of the leader.
 # XOS_BENCH_OPS scales the runs, and this state.
 set -eu
@@ -245,6 +245,12 @@ gap_until() { # row, virtual node, numbers of vnoded, command...
 }
 
 wait_ms=600000
+for i in "${!pids[@]}"; do
+	kill "${pids[$i]}"
+	wait "${pids[$i]}" || true
+	echo "log-scale = 64" >>"$dir/$i/conf"
+	node_start "$i"
+done
 create_of vn-ballast.so "$state" large 1 2 3
 # the new replica is to get a snapshot, not the entries since the beginning, which are kept for a while
 past_trailing() {

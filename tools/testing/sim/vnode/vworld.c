@@ -426,13 +426,13 @@ static const struct vnode_ops core_ops = {
 
 static void replica_begin(struct vreplica *r)
 {
-	size_t size = (vnode_arena_size() + 4095) & ~(size_t)4095;
+	size_t size = (vnode_arena_size(1) + 4095) & ~(size_t)4095;
 	struct arena arena;
 
 	r->memory = calloc(1, size);
 	xassert(r->memory);
 	arena_init(&arena, (void *)(((uintptr_t)r->memory + 15) & ~(uintptr_t)15), size - 16);
-	r->v = vnode_create(&arena, &r->env, &core_ops, r, "/services", GROUP);
+	r->v = vnode_create(&arena, 1, &r->env, &core_ops, r, "/services", GROUP);
 	r->life++;
 	r->stuck = false;
 	r->leading = 0;
