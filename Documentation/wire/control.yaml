@@ -163,6 +163,7 @@ messages:
       - { name: from, type: binary, max-len: ctl-key-max, required: true, doc: First key. }
       - { name: to, type: binary, max-len: ctl-key-max, required: true, doc: "Key behind the last; empty for no end." }
       - { name: limit, type: u64, required: true, doc: "At most so many items, 0 for all." }
+      - { name: at, type: u64, doc: "Read this snapshot (ctl-key-pin); ESTALE when it was not kept." }
 
   - name: ctl-key-item
     doc: An item.
@@ -479,3 +480,15 @@ messages:
       answer, but from agents that do not know it.
     attributes:
       - { name: seq, type: u32, required: true, doc: "Number of the request; 0." }
+
+  - name: ctl-key-pin
+    doc: Have a snapshot of all keys kept for the next 30 seconds. Answered by ctl-key-pinned.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: at, type: u64, required: true, doc: "Time of one that is kept already; 0 for a new one." }
+
+  - name: ctl-key-pinned
+    doc: A snapshot can be read.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: at, type: u64, required: true, doc: Its time. }

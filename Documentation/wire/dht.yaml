@@ -262,6 +262,7 @@ messages:
       - name: version-only
         type: flag
         doc: Leave the value out.
+      - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
   - name: dht-read-answer
     doc: Answer to dht-read.
     attributes:
@@ -403,6 +404,7 @@ messages:
         type: u32
         required: true
         doc: Bytes of items wanted at most; one item comes in any case.
+      - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
   - name: dht-scan-answer
     doc: Answer to dht-scan.
     attributes:
@@ -548,3 +550,8 @@ messages:
         type: binary
         max-len: key-len
         doc: First key that the answer does not cover; absent when it covers the range.
+  - name: dht-pin
+    doc: For the next 30 seconds, keep items up to a time when later ones replace them. There is no answer.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: at, type: u64, required: true, doc: "Time of the snapshot, as the counter of a version." }

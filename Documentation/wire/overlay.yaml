@@ -122,6 +122,7 @@ attribute-sets:
       - name: behind
         type: flag
         doc: It may lack newer versions of its keys, and compares them with the other classes.
+      - { name: clock, type: u64, doc: "Its wall clock, in microseconds." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the

@@ -2,6 +2,7 @@
 #include <dht/dht.h>
 
 #include <dht/dht_priv.h>
+#include <dht/pin.h>
 #include <dht/repair.h>
 
 /* Their numbers have 16 bits. */
@@ -20,7 +21,7 @@ size_t dht_arena_size(const struct dht_config *cfg)
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
 	       cfg->cache_max * sizeof(struct dht_cached) + 2 * PAGE_RECORD_MAX +
-	       REPAIR_ARENA_SIZE + 256;
+	       REPAIR_ARENA_SIZE + pins_size(cfg) + 256;
 }
 
 struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, struct ring *ring,
@@ -48,7 +49,14 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->record = arena_alloc(arena, PAGE_RECORD_MAX);
 	dht->stored = arena_alloc(arena, PAGE_RECORD_MAX);
 	repair_init(dht, arena);
+	pins_init(dht, arena);
 	return dht;
+}
+
+void dht_start(struct dht *dht)
+{
+	repair_start(dht);
+	pins_start(dht);
 }
 
 /* Why an operation cannot even begin; told later, like every end. */

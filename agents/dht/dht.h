@@ -29,6 +29,8 @@ struct wire_ring_arc;
 #define DHT_RESERVED_LEN   5
 /* Items in one page of a range. */
 #define DHT_PAGE_ITEMS_MAX 1024
+/* How far time follows other nodes that are ahead: as far as clocks may differ (install.rst). */
+#define DHT_AHEAD_US	   (300 * (ENV_SEC / 1000))
 
 /**
  * struct dht_version - which write a value comes from
@@ -78,6 +80,7 @@ struct dht_item {
  * @value: put: the value, borrowed until @done; get: the result, valid during @done
  * @to: range: where to end (exclusive), empty for no bound; borrowed until @done
  * @limit: range: items wanted at most, 0 for the greatest page
+ * @at: get, range: read the snapshot of this time (dht/snapshot.h); 0: what is there now
  * @own: range: show the grid's own keys (DHT_RESERVED) too; never for a client
  * @status: result:
  *	0;
@@ -85,6 +88,7 @@ struct dht_item {
  *	-EAGAIN: the grid does not serve, because replica classes are still to be
  *	given out. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners did not answer. Nothing was done;
+ *	-ESTALE: too few owners have kept the snapshot;
  *	-ETIMEDOUT: put and del: the time was over after the first replica was asked
  *	to write: the write may, or may not, take effect, now or later.
  *	get and range: the time was over. A range that has got anywhere by then ends
@@ -106,6 +110,7 @@ struct dht_op {
 	struct bytes value;
 	struct bytes to;
 	uint32_t limit;
+	uint64_t at;
 	bool own;
 	int status;
 	struct dht_version version;
@@ -208,6 +213,8 @@ struct dht_config {
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
  * @writes_refused: writes refused because too many waited for the store
  * @disagreed: times that enough replicas had answered and their epochs did not agree
+ * @pins_kept: items that were kept for a snapshot
+ * @pins_lost: snapshots not kept: too many, no room, a wrong clock, or the arc has changed
  * @repair_passes: repairs that compared the whole arc with all other classes
  * @repair_failed: ... that had to leave something out
  * @repair_parts: ranges compared
@@ -230,6 +237,8 @@ struct dht_counters {
 	uint64_t replica_refused;
 	uint64_t writes_refused;
 	uint64_t disagreed;
+	uint64_t pins_kept;
+	uint64_t pins_lost;
 	uint64_t repair_passes;
 	uint64_t repair_failed;
 	uint64_t repair_parts;
@@ -261,10 +270,10 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 		     struct ring_link *link, const struct dht_config *cfg);
 
 /**
- * dht_repair_start() - begin to compare the node's arc with the other classes, now and then
+ * dht_start() - begin what is done in the background: repair, removal of old snapshots
  * @dht: dht
  */
-void dht_repair_start(struct dht *dht);
+void dht_start(struct dht *dht);
 
 /**
  * dht_doubt_set() - who is told of reads that meet an undecided transaction

@@ -146,6 +146,7 @@ struct dht_entry {
  * @dead: ends at the next firing of the timer
  * @incomplete: a replica said that the grid does not serve yet
  * @wrote: a replica was asked to write
+ * @unkept: replicas that have not kept the snapshot which is read
  * @replicas: legs
  * @leg: legs
  * @best: greatest version read
@@ -170,6 +171,7 @@ struct dht_task {
 	bool dead;
 	bool incomplete;
 	bool wrote;
+	uint32_t unkept;
 	uint32_t replicas;
 	struct dht_leg leg[RING_CLASSES_MAX];
 	struct dht_version best;
@@ -232,6 +234,7 @@ struct dht {
 	void (*doubt)(void *ctx, struct bytes key);
 	void *doubt_ctx;
 	struct dht_repair *repair;
+	struct dht_pins *pins;
 	struct dht_counters count;
 };
 
@@ -240,6 +243,19 @@ static inline int dht_version_cmp(const struct dht_version *a, const struct dht_
 	if (a->counter != b->counter)
 		return a->counter < b->counter ? -1 : 1;
 	return a->writer < b->writer ? -1 : a->writer > b->writer;
+}
+
+/* Time of the snapshot that is read, 0: none. */
+static inline uint64_t dht_task_at(const struct dht_task *task)
+{
+	return task->op ? task->op->at : 0;
+}
+
+/* Is a version too late for it? */
+static inline bool dht_task_past(const struct dht_task *task, uint64_t counter)
+{
+	return dht_task_at(task) && counter > dht_task_at(task) &&
+	       !MUTANT(dht_snapshot_takes_later);
 }
 
 /* dht.c */
@@ -285,6 +301,7 @@ void dht_owners_begin(struct dht_task *task);
 void dht_owners_late(struct dht_task *task);
 
 /* replica.c */
+struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 #endif

@@ -29,6 +29,8 @@ static void leg_send_read(struct dht_leg *leg)
 		.class = leg->class,
 		.epoch = leg->epoch,
 		.key = task->key,
+		.at = dht_task_at(task),
+		.has_at = dht_task_at(task),
 	};
 
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
@@ -66,6 +68,8 @@ static void leg_send_scan(struct dht_leg *leg)
 		.class = leg->class,
 		.epoch = leg->epoch,
 		.from = task->key,
+		.at = dht_task_at(task),
+		.has_at = dht_task_at(task),
 		.to = task->op->to,
 		.has_to = task->op->to.len != 0,
 		/* One more than wanted, for tombstones and for what lies behind. */

@@ -64,7 +64,8 @@ static void get_decide(struct dht_task *task)
 	bool found = task->best.counter && !task->tombstone;
 
 	xassert(task->op->kind == DHT_GET);
-	if (read_agreed(task, false)) {
+	/* What is read of a snapshot may be replaced already: it is not written back. */
+	if (dht_task_at(task) || read_agreed(task, false)) {
 		task->op->version = task->best;
 		task->op->value = found ? task->value : bytes_of(NULL, 0);
 		dht_task_end(task, found ? 0 : -ENOENT);
@@ -78,7 +79,9 @@ static void get_decide(struct dht_task *task)
 static void read_step(struct dht_task *task)
 {
 	xassert(task->phase == PHASE_READ);
-	if (!dht_task_agreed(task))
+	if (task->unkept > task->replicas - dht_task_quorum(task))
+		dht_task_end(task, -ESTALE);
+	else if (!dht_task_agreed(task))
 		dht_task_arm(task);
 	else
 		get_decide(task);
@@ -93,6 +96,11 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	leg->version = (struct dht_version){ 0 };
 	if (!a->has_record)
 		return;
+	if (dht_task_past(task, a->record.counter)) {
+		leg->state = LEG_IDLE;
+		task->unkept++;
+		return;
+	}
 	leg->version.counter = a->record.counter;
 	leg->version.writer = a->record.writer;
 	if (dht_version_cmp(&leg->version, &task->best) <= 0)

@@ -145,6 +145,7 @@ static void range_read(struct dht_range *r, struct bytes key)
 	ring_key_set(&r->sub_key, key);
 	r->sub = (struct dht_op){ .done = range_sub_done, .ctx = r, .kind = DHT_GET };
 	r->sub.key = ring_key_bytes(&r->sub_key);
+	r->sub.at = task->op->at;
 	r->sub.timeout_ns = task->deadline_ns > now ? task->deadline_ns - now : 1;
 	r->busy = true;
 	err = dht_op_begin(task->dht, &r->sub, true);
@@ -289,7 +290,8 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 			.value = in.record.value,
 			.version = { in.record.counter, in.record.writer },
 			.tombstone = in.record.tombstone,
-			.unsynced = in.unsynced || in.in_doubt,
+			.unsynced = in.unsynced || in.in_doubt ||
+				    dht_task_past(leg->task, in.record.counter),
 		};
 
 		if (entry_put(p->mem, &p->len, &e))

@@ -488,7 +488,7 @@ void repair_init(struct dht *dht, struct arena *arena)
 	dht->repair = r;
 }
 
-void dht_repair_start(struct dht *dht)
+void repair_start(struct dht *dht)
 {
 	xassert(dht->repair);
 	if (dht->cfg.repair_rate && dht->cfg.repair_every_ns)

@@ -108,6 +108,12 @@ struct dht_repair {
 void repair_init(struct dht *dht, struct arena *arena);
 
 /**
+ * repair_start() - begin to compare, now and then
+ * @dht: dht
+ */
+void repair_start(struct dht *dht);
+
+/**
  * repair_recv() - take a message that belongs to a repair
  * @dht: dht
  * @from: sender

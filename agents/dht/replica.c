@@ -2,6 +2,7 @@
 /* Serving one's own arc: reads, writes and scans that coordinators ask for. */
 #include <dht/dht_priv.h>
 
+#include <dht/pin.h>
 #include <overlay/page.h>
 
 /* Store key of a batch that only waits for those before it. */
@@ -51,14 +52,16 @@ static uint8_t replica_check(struct dht *dht, uint8_t class, struct bytes key, b
 	}
 }
 
-/* Is a transaction about to write the key? */
-static bool stored_doubt(const struct wire_dht_stored *s)
+/* Is a transaction about to write the key? With a snapshot (@at), one that belongs to it? */
+static bool stored_doubt(const struct wire_dht_stored *s, uint64_t at)
 {
 	struct wire_dht_vote v;
 	size_t pos = 0;
 
 	xassert(s);
 	while (wire_dht_vote_list_next(&s->votes, &pos, &v)) {
+		if (at && (v.counter > at || MUTANT(dht_snapshot_in_doubt)))
+			continue;
 		if (v.write && dht_vote_holds(v.state))
 			return true;
 	}
@@ -66,7 +69,7 @@ static bool stored_doubt(const struct wire_dht_stored *s)
 }
 
 /* The item without the votes. */
-static struct wire_dht_record stored_item(const struct wire_dht_stored *s)
+struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s)
 {
 	xassert(s->counter || !s->has_value);
 	return (struct wire_dht_record){
@@ -105,6 +108,7 @@ static void replica_read(struct dht *dht, const struct env_peer *from,
 			 const struct wire_dht_read *q)
 {
 	struct wire_dht_read_answer a = { .op = q->op, .class = q->class };
+	struct buf kept = buf_of(dht->stored, DHT_PAGE_ROOM);
 	struct wire_dht_stored s;
 	uint8_t epochs[RING_EPOCHS_LEN];
 	int err = -ENOENT;
@@ -114,14 +118,16 @@ static void replica_read(struct dht *dht, const struct env_peer *from,
 		err = replica_get(dht, q->class, q->key, &s);
 		dht->count.replica_reads++;
 		a.unsynced = is_unsynced(dht, q->key);
-		a.in_doubt = !err && stored_doubt(&s);
+		a.in_doubt = !err && stored_doubt(&s, q->at);
 		if (a.in_doubt) {
 			dht->count.replica_doubts++;
 			dht->doubt(dht->doubt_ctx, q->key);
 		}
-		a.has_record = !err && s.counter;
-		if (a.has_record)
-			a.record = stored_item(&s);
+		if (!err)
+			a.record = dht_stored_item(&s);
+		if (q->at)
+			pin_read(dht, q->at, q->key, &kept, &a.record);
+		a.has_record = a.record.counter;
 		a.epochs = replica_epochs(dht, q->key, epochs);
 		a.has_epochs = true;
 	} else if (a.status == WIRE_DHT_STATUS_NOT_OWNER) {
@@ -204,6 +210,7 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 		return err;
 	if (!fresh)
 		old = (struct dht_version){ r.counter, r.writer };
+	dht_pins_offer(dht, q->key, &r, &new);
 	if (dht_version_cmp(&new, &old) <= 0 && !MUTANT(dht_older_write_wins)) {
 		if (!dht->bucket[bucket]) {
 			ring_link_send(dht->link, &wire_dht_write_answer_msg, a, from, true);
@@ -267,6 +274,7 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 {
 	struct page *p = ring_page(dht->ring);
 	uint32_t limit = q->limit < PAGE_ITEMS_MAX ? q->limit : PAGE_ITEMS_MAX;
+	struct buf kept = buf_of(dht->stored, DHT_PAGE_ROOM);
 	struct bytes to, cut;
 	uint32_t n = 0;
 	bool open = scan_end(ring_arc(dht->ring), q, &to);
@@ -285,13 +293,15 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 
 		if (wire_set_decode(&wire_dht_stored_set, p->item[i].record, &s))
 			return -EIO;
-		items[n].in_doubt = stored_doubt(&s);
+		items[n].in_doubt = stored_doubt(&s, q->at);
+		items[n].record = dht_stored_item(&s);
+		if (q->at)
+			pin_read(dht, q->at, p->item[i].key, &kept, &items[n].record);
 		/* A key that only has votes is no item, but it may become one. */
-		if (!s.counter && !items[n].in_doubt)
+		if (!items[n].record.counter && !items[n].in_doubt)
 			continue;
 		items[n].key = p->item[i].key;
-		items[n].unsynced = is_unsynced(dht, p->item[i].key);
-		items[n++].record = stored_item(&s);
+		items[n++].unsynced = is_unsynced(dht, p->item[i].key);
 	}
 	a->items.n = n;
 	a->has_next = p->more || !open;
@@ -336,6 +346,7 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 		struct wire_dht_read read;
 		struct wire_dht_write write;
 		struct wire_dht_scan scan;
+		struct wire_dht_pin pin;
 	} m;
 	int err;
 
@@ -355,6 +366,11 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 		err = wire_dht_scan_body_decode(h, &m.scan);
 		if (!err && grid_ok(dht, m.scan.grid))
 			replica_scan(dht, from, &m.scan);
+		break;
+	case WIRE_DHT_PIN:
+		err = wire_dht_pin_body_decode(h, &m.pin);
+		if (!err && grid_ok(dht, m.pin.grid))
+			pin_hold(dht, m.pin.at);
 		break;
 	default:
 		return false;

@@ -9,6 +9,8 @@
 static int late_status(const struct dht_task *task)
 {
 	xassert(task->op);
+	if (task->unkept)
+		return -ESTALE;
 	if (task->wrote)
 		return -ETIMEDOUT;
 	if (dht_task_done(task) >= dht_task_quorum(task))

@@ -83,6 +83,12 @@ void ring_balance_tick(struct ring *ring)
 		balance_give(ring, &ring->succ[0], behind, false);
 }
 
+void ring_balance_hold(struct ring *ring, uint64_t ns)
+{
+	xassert(ns);
+	ring->balance.next_ns = env_now(ring->env) + ns;
+}
+
 void ring_load_heard(struct ring_load *l, const struct xos_id *id, bool known, uint64_t items)
 {
 	xassert(l && id);

@@ -109,6 +109,7 @@ struct ring_view {
  * @rack: rack of that machine
  * @arc: what it owns
  * @items: items stored in the arc, tombstones included
+ * @clock_us: its wall clock, 0 when it does not say
  * @custody: bit of each class that it holds until somebody joins it
  * @moving: part of the arc is being handed to a joiner
  * @leased: it holds a lease for all of its arc
@@ -123,6 +124,7 @@ struct ring_member {
 	char rack[RING_NAME_MAX];
 	struct ring_arc arc;
 	uint64_t items;
+	uint64_t clock_us;
 	uint8_t custody;
 	bool moving;
 	bool leased;
@@ -521,6 +523,13 @@ void ring_items_add(struct ring *ring);
  * @ring: the ring
  */
 void ring_items_drop(struct ring *ring);
+
+/**
+ * ring_balance_hold() - move no border of this node's arc for a while
+ * @ring: ring
+ * @ns: how long
+ */
+void ring_balance_hold(struct ring *ring, uint64_t ns);
 
 /**
  * ring_behind_set() - may the node lack newer versions of its keys?

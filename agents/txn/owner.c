@@ -6,6 +6,7 @@
 #include <txn/txn_priv.h>
 
 #include <base/siphash.h>
+#include <dht/snapshot.h>
 
 /* Digest of the items of a range: order matters, so each goes on from the one before. */
 uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v)
@@ -85,6 +86,7 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	struct dht_version have = { r->item.counter, r->item.writer };
 	struct dht_version want = { q->want_counter, q->want_writer };
 	const struct wire_dht_vote *v = record_conflict(r, q);
+	uint64_t fence = dht_pins_fence(t->dht, q->counter);
 	const struct txn_held *h;
 	int cmp;
 
@@ -102,6 +104,11 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 		return WIRE_TXN_STATE_REFUSED;
 	if (cmp < 0)
 		return WIRE_TXN_STATE_BEHIND;
+	/* Not refused, which is for ever: a restart forgets the fence. */
+	if (fence && q->what == WIRE_TXN_WHAT_PREPARE) {
+		a->seen = fence > a->seen ? fence : a->seen;
+		return WIRE_TXN_STATE_BEHIND;
+	}
 	if (v && !MUTANT(txn_locks_ignored))
 		return say_locked(t, a, v->age, v->writer);
 	h = txn_held_conflict(t, q);
@@ -429,16 +436,18 @@ static void owner_accept(struct txns *t, const struct env_peer *from, const stru
 }
 
 /* Write what was decided, unless there is something newer. Return: false when it is not known. */
-static bool owner_apply(struct txn_record *r, const struct wire_txn_ask *q,
-			const struct wire_dht_vote *v)
+static bool owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v)
 {
+	struct txn_record *r = &t->record;
 	struct dht_version id = { q->counter, q->writer };
 	struct dht_version have = { r->item.counter, r->item.writer };
 	bool from_vote = v && dht_vote_holds(v->state) && v->write;
 
 	xassert(!q->abort);
-	if ((!q->write && !from_vote) ||
-	    (txn_version_cmp(&have, &id) >= 0 && !MUTANT(txn_older_write_wins)))
+	if (!q->write && !from_vote)
+		return true;
+	dht_pins_offer(t->dht, r->key, &r->item, &id);
+	if (txn_version_cmp(&have, &id) >= 0 && !MUTANT(txn_older_write_wins))
 		return true;
 	if (!from_vote && !q->tombstone && !q->has_value)
 		return false;
@@ -465,7 +474,7 @@ static void owner_final(struct txns *t, const struct env_peer *from, const struc
 	/* Who has settled it since goes on with that. */
 	if (!v || !dht_vote_holds(v->state))
 		return;
-	owner_apply(&t->record, q, v);
+	owner_apply(t, q, v);
 	txn_record_drop(&t->record, v);
 	owner_save(t, from, a, WIRE_TXN_STATE_DONE, true);
 }
@@ -476,7 +485,7 @@ static void owner_commit(struct txns *t, const struct env_peer *from, const stru
 	struct dht_version id = { q->counter, q->writer };
 	struct txn_record *r = &t->record;
 	struct wire_dht_vote *v = txn_record_vote(r, &id);
-	bool known = owner_apply(r, q, v);
+	bool known = owner_apply(t, q, v);
 
 	/* Also where it counts as aborted: see "Taking over" of txn.rst, who was away for too long. */
 	xassert(!q->abort);

@@ -90,7 +90,7 @@ bool txn_clock_near(const struct txns *t, uint64_t counter)
 	uint64_t wall = env_wall(t->env) / 1000;
 
 	xassert(t->env);
-	return counter <= wall || counter - wall <= TXN_AHEAD_US;
+	return counter <= wall || counter - wall <= DHT_AHEAD_US;
 }
 
 /* Another node is ahead: go along, but not with a clock that is wrong. */

@@ -48,8 +48,6 @@
 #define TXN_SPARE	2048
 /* ... and, when it is one of the first round, for a vote that a ballot adds. */
 #define TXN_SPARE_VOTE	(TXN_SPARE + WIRE_DHT_SCOPE_LEN)
-/* How far time follows other nodes that are ahead: as far as clocks may differ (install.rst). */
-#define TXN_AHEAD_US	(300 * (ENV_SEC / 1000))
 /* How often votes are looked through. */
 #define TXN_SWEEP_NS	(200 * ENV_MS)
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */

@@ -636,12 +636,19 @@ static const struct wire_field ctl_key_range_fields[] = {
 		.offset = offsetof(struct wire_ctl_key_range, limit),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_key_range, at),
+		.has = offsetof(struct wire_ctl_key_range, has_at),
+	},
 };
 
 const struct wire_set wire_ctl_key_range_set = {
 	.name = "ctl-key-range",
 	.fields = ctl_key_range_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ctl_key_range),
 };
@@ -2172,6 +2179,60 @@ const struct wire_set wire_ctl_packs_set = {
 	.size = sizeof(struct wire_ctl_packs),
 };
 
+static const struct wire_field ctl_key_pin_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_key_pin, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_key_pin, at),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_key_pin_set = {
+	.name = "ctl-key-pin",
+	.fields = ctl_key_pin_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ctl_key_pin),
+};
+
+static const struct wire_field ctl_key_pinned_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_key_pinned, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_key_pinned, at),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_key_pinned_set = {
+	.name = "ctl-key-pinned",
+	.fields = ctl_key_pinned_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ctl_key_pinned),
+};
+
 const struct wire_msg wire_ctl_done_msg = {
 	.name = "ctl-done",
 	.doc = "The end of an answer",
@@ -2513,4 +2574,18 @@ const struct wire_msg wire_ctl_packs_msg = {
 	.doc = "From now on a packet to this client may hold several messages, one behind the other",
 	.set = &wire_ctl_packs_set,
 	.type = WIRE_CTL_PACKS,
+};
+
+const struct wire_msg wire_ctl_key_pin_msg = {
+	.name = "ctl-key-pin",
+	.doc = "Have a snapshot of all keys kept for the next 30 seconds",
+	.set = &wire_ctl_key_pin_set,
+	.type = WIRE_CTL_KEY_PIN,
+};
+
+const struct wire_msg wire_ctl_key_pinned_msg = {
+	.name = "ctl-key-pinned",
+	.doc = "A snapshot can be read",
+	.set = &wire_ctl_key_pinned_set,
+	.type = WIRE_CTL_KEY_PINNED,
 };

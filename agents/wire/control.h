@@ -398,12 +398,16 @@ extern const struct wire_set wire_ctl_key_del_set;
  * @from: First key (at most 1024 bytes)
  * @to: Key behind the last; empty for no end (at most 1024 bytes)
  * @limit: At most so many items, 0 for all
+ * @at: Read this snapshot (ctl-key-pin); ESTALE when it was not kept
+ * @has_at: is @at there?
  */
 struct wire_ctl_key_range {
 	uint32_t seq;
 	struct bytes from;
 	struct bytes to;
 	uint64_t limit;
+	uint64_t at;
+	bool has_at;
 };
 
 extern const struct wire_set wire_ctl_key_range_set;
@@ -1130,6 +1134,30 @@ struct wire_ctl_packs {
 
 extern const struct wire_set wire_ctl_packs_set;
 
+/**
+ * struct wire_ctl_key_pin - Have a snapshot of all keys kept for the next 30 seconds
+ * @seq: Number of the request
+ * @at: Time of one that is kept already; 0 for a new one
+ */
+struct wire_ctl_key_pin {
+	uint32_t seq;
+	uint64_t at;
+};
+
+extern const struct wire_set wire_ctl_key_pin_set;
+
+/**
+ * struct wire_ctl_key_pinned - A snapshot can be read
+ * @seq: Number of the request
+ * @at: Its time
+ */
+struct wire_ctl_key_pinned {
+	uint32_t seq;
+	uint64_t at;
+};
+
+extern const struct wire_set wire_ctl_key_pinned_set;
+
 /* A whole ctl-done message is never longer. */
 #define WIRE_CTL_DONE_SIZE_MAX 554
 
@@ -1512,7 +1540,7 @@ static inline int wire_ctl_key_del_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-key-range message is never longer. */
-#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2100
+#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2114
 
 extern const struct wire_msg wire_ctl_key_range_msg;
 
@@ -3211,6 +3239,91 @@ static inline int wire_ctl_packs_decode(struct bytes in, struct wire_ctl_packs *
 static inline int wire_ctl_packs_body_decode(const struct wire_header *h, struct wire_ctl_packs *m)
 {
 	return wire_body_decode(&wire_ctl_packs_msg, h, m);
+}
+
+/* A whole ctl-key-pin message is never longer. */
+#define WIRE_CTL_KEY_PIN_SIZE_MAX 40
+
+extern const struct wire_msg wire_ctl_key_pin_msg;
+
+/**
+ * wire_ctl_key_pin_encode() - append a whole message: Have a snapshot of all keys kept
+ *   for the next 30 seconds
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_key_pin_encode(const struct wire_ctl_key_pin *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_key_pin_msg, m, out);
+}
+
+/**
+ * wire_ctl_key_pin_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_key_pin_decode(struct bytes in, struct wire_ctl_key_pin *m)
+{
+	return wire_decode(&wire_ctl_key_pin_msg, in, m);
+}
+
+/**
+ * wire_ctl_key_pin_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_key_pin_body_decode(const struct wire_header *h,
+					       struct wire_ctl_key_pin *m)
+{
+	return wire_body_decode(&wire_ctl_key_pin_msg, h, m);
+}
+
+/* A whole ctl-key-pinned message is never longer. */
+#define WIRE_CTL_KEY_PINNED_SIZE_MAX 40
+
+extern const struct wire_msg wire_ctl_key_pinned_msg;
+
+/**
+ * wire_ctl_key_pinned_encode() - append a whole message: A snapshot can be read
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_key_pinned_encode(const struct wire_ctl_key_pinned *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_key_pinned_msg, m, out);
+}
+
+/**
+ * wire_ctl_key_pinned_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_key_pinned_decode(struct bytes in, struct wire_ctl_key_pinned *m)
+{
+	return wire_decode(&wire_ctl_key_pinned_msg, in, m);
+}
+
+/**
+ * wire_ctl_key_pinned_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_key_pinned_body_decode(const struct wire_header *h,
+						  struct wire_ctl_key_pinned *m)
+{
+	return wire_body_decode(&wire_ctl_key_pinned_msg, h, m);
 }
 
 #endif

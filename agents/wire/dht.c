@@ -445,12 +445,19 @@ static const struct wire_field dht_read_fields[] = {
 		.offset = offsetof(struct wire_dht_read, version_only),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_read, at),
+		.has = offsetof(struct wire_dht_read, has_at),
+	},
 };
 
 const struct wire_set wire_dht_read_set = {
 	.name = "dht-read",
 	.fields = dht_read_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_read),
 };
@@ -713,12 +720,19 @@ static const struct wire_field dht_scan_fields[] = {
 		.offset = offsetof(struct wire_dht_scan, room),
 		.has = WIRE_HAS_NONE,
 	},
+	[8] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_scan, at),
+		.has = offsetof(struct wire_dht_scan, has_at),
+	},
 };
 
 const struct wire_set wire_dht_scan_set = {
 	.name = "dht-scan",
 	.fields = dht_scan_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0xdfULL,
 	.size = sizeof(struct wire_dht_scan),
 };
@@ -1008,6 +1022,33 @@ const struct wire_set wire_dht_newer_answer_set = {
 	.size = sizeof(struct wire_dht_newer_answer),
 };
 
+static const struct wire_field dht_pin_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_pin, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_pin, at),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dht_pin_set = {
+	.name = "dht-pin",
+	.fields = dht_pin_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_dht_pin),
+};
+
 const struct wire_msg wire_dht_read_msg = {
 	.name = "dht-read",
 	.doc = "Read one replica of a key",
@@ -1076,4 +1117,11 @@ const struct wire_msg wire_dht_newer_answer_msg = {
 	.doc = "Answer to dht-newer",
 	.set = &wire_dht_newer_answer_set,
 	.type = WIRE_DHT_NEWER_ANSWER,
+};
+
+const struct wire_msg wire_dht_pin_msg = {
+	.name = "dht-pin",
+	.doc = "For the next 30 seconds, keep items up to a time when later ones replace them",
+	.set = &wire_dht_pin_set,
+	.type = WIRE_DHT_PIN,
 };

@@ -391,6 +391,8 @@ static inline bool wire_dht_seen_list_next(const struct wire_dht_seen_list *l, s
  * @epoch: Epoch of the arc as the coordinator knows it; 0 for any
  * @key: Key (at most 1024 bytes)
  * @version_only: Leave the value out
+ * @at: Time of a snapshot: what was there then, as far as it was kept
+ * @has_at: is @at there?
  */
 struct wire_dht_read {
 	uint64_t grid;
@@ -399,6 +401,8 @@ struct wire_dht_read {
 	uint64_t epoch;
 	struct bytes key;
 	bool version_only;
+	uint64_t at;
+	bool has_at;
 };
 
 extern const struct wire_set wire_dht_read_set;
@@ -503,7 +507,9 @@ extern const struct wire_set wire_dht_write_answer_set;
  * @to: First key not wanted; absent for all (at most 1024 bytes)
  * @limit: Items wanted at most
  * @room: Bytes of items wanted at most; one item comes in any case
+ * @at: Time of a snapshot: what was there then, as far as it was kept
  * @has_to: is @to there?
+ * @has_at: is @at there?
  */
 struct wire_dht_scan {
 	uint64_t grid;
@@ -514,7 +520,9 @@ struct wire_dht_scan {
 	struct bytes to;
 	uint32_t limit;
 	uint32_t room;
+	uint64_t at;
 	bool has_to;
+	bool has_at;
 };
 
 extern const struct wire_set wire_dht_scan_set;
@@ -645,8 +653,21 @@ struct wire_dht_newer_answer {
 
 extern const struct wire_set wire_dht_newer_answer_set;
 
+/**
+ * struct wire_dht_pin - For the next 30 seconds, keep items up to a time when later ones
+ *   replace them
+ * @grid: Identity of the grid
+ * @at: Time of the snapshot, as the counter of a version
+ */
+struct wire_dht_pin {
+	uint64_t grid;
+	uint64_t at;
+};
+
+extern const struct wire_set wire_dht_pin_set;
+
 /* A whole dht-read message is never longer. */
-#define WIRE_DHT_READ_SIZE_MAX 1101
+#define WIRE_DHT_READ_SIZE_MAX 1115
 
 extern const struct wire_msg wire_dht_read_msg;
 
@@ -815,7 +836,7 @@ static inline int wire_dht_write_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-scan message is never longer. */
-#define WIRE_DHT_SCAN_SIZE_MAX 2145
+#define WIRE_DHT_SCAN_SIZE_MAX 2159
 
 extern const struct wire_msg wire_dht_scan_msg;
 
@@ -1066,6 +1087,48 @@ static inline int wire_dht_newer_answer_body_decode(const struct wire_header *h,
 						    struct wire_dht_newer_answer *m)
 {
 	return wire_body_decode(&wire_dht_newer_answer_msg, h, m);
+}
+
+/* A whole dht-pin message is never longer. */
+#define WIRE_DHT_PIN_SIZE_MAX 44
+
+extern const struct wire_msg wire_dht_pin_msg;
+
+/**
+ * wire_dht_pin_encode() - append a whole message: For the next 30 seconds, keep items up
+ *   to a time when later ones replace them
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_pin_encode(const struct wire_dht_pin *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_pin_msg, m, out);
+}
+
+/**
+ * wire_dht_pin_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_pin_decode(struct bytes in, struct wire_dht_pin *m)
+{
+	return wire_decode(&wire_dht_pin_msg, in, m);
+}
+
+/**
+ * wire_dht_pin_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_pin_body_decode(const struct wire_header *h, struct wire_dht_pin *m)
+{
+	return wire_body_decode(&wire_dht_pin_msg, h, m);
 }
 
 #endif

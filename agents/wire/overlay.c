@@ -187,12 +187,19 @@ static const struct wire_field ring_member_fields[] = {
 		.offset = offsetof(struct wire_ring_member, behind),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "clock",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_member, clock),
+		.has = offsetof(struct wire_ring_member, has_clock),
+	},
 };
 
 const struct wire_set wire_ring_member_set = {
 	.name = "ring-member",
 	.fields = ring_member_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0x27ULL,
 	.size = sizeof(struct wire_ring_member),
 };

@@ -145,8 +145,10 @@ extern const struct wire_set wire_ring_arc_set;
  * @claiming: The node is taking over keys whose owner has failed
  * @behind: It may lack newer versions of its keys, and compares them with the other
  *   classes
+ * @clock: Its wall clock, in microseconds
  * @has_machine: is @machine there?
  * @has_rack: is @rack there?
+ * @has_clock: is @clock there?
  */
 struct wire_ring_member {
 	struct wire_ring_peer peer;
@@ -159,8 +161,10 @@ struct wire_ring_member {
 	bool leased;
 	bool claiming;
 	bool behind;
+	uint64_t clock;
 	bool has_machine;
 	bool has_rack;
+	bool has_clock;
 };
 
 extern const struct wire_set wire_ring_member_set;
@@ -1154,7 +1158,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12134
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12148
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

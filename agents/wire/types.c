@@ -112,6 +112,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dht_newer_msg;
 	case WIRE_DHT_NEWER_ANSWER:
 		return &wire_dht_newer_answer_msg;
+	case WIRE_DHT_PIN:
+		return &wire_dht_pin_msg;
 	case WIRE_LOOKUP_QUERY:
 		return &wire_lookup_query_msg;
 	case WIRE_LOOKUP_ANSWER:
@@ -214,6 +216,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ctl_may_msg;
 	case WIRE_CTL_PACKS:
 		return &wire_ctl_packs_msg;
+	case WIRE_CTL_KEY_PIN:
+		return &wire_ctl_key_pin_msg;
+	case WIRE_CTL_KEY_PINNED:
+		return &wire_ctl_key_pinned_msg;
 	case WIRE_HCTL_STATUS:
 		return &wire_hctl_status_msg;
 	case WIRE_HCTL_STATUS_ITEM:

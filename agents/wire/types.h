@@ -74,6 +74,8 @@
  * @WIRE_DHT_NEWER: Repair - ask for what the sender lacks in a range, or has an older
  *   version of
  * @WIRE_DHT_NEWER_ANSWER: Answer to dht-newer
+ * @WIRE_DHT_PIN: For the next 30 seconds, keep items up to a time when later ones replace
+ *   them
  * @WIRE_LOOKUP_QUERY: Ask who owns a key
  * @WIRE_LOOKUP_ANSWER: Who owns the key, in the order of the replica classes
  * @WIRE_CTL_DONE: The end of an answer
@@ -129,6 +131,8 @@
  *   EPERM when the rules of the grid do not allow it
  * @WIRE_CTL_PACKS: From now on a packet to this client may hold several messages, one
  *   behind the other
+ * @WIRE_CTL_KEY_PIN: Have a snapshot of all keys kept for the next 30 seconds
+ * @WIRE_CTL_KEY_PINNED: A snapshot can be read
  * @WIRE_HCTL_STATUS: Ask how the agent is
  * @WIRE_HCTL_STATUS_ITEM: How the agent is
  * @WIRE_HCTL_VIP_SHOW: Ask for the addresses
@@ -360,6 +364,7 @@ enum wire_type {
 	WIRE_DHT_COMPARE_ANSWER = 0x0408,
 	WIRE_DHT_NEWER = 0x0409,
 	WIRE_DHT_NEWER_ANSWER = 0x040a,
+	WIRE_DHT_PIN = 0x040b,
 	WIRE_LOOKUP_QUERY = 0x0701,
 	WIRE_LOOKUP_ANSWER = 0x0702,
 	WIRE_CTL_DONE = 0x0801,
@@ -411,6 +416,8 @@ enum wire_type {
 	WIRE_CTL_KEY_COPY = 0x082f,
 	WIRE_CTL_MAY = 0x0830,
 	WIRE_CTL_PACKS = 0x0831,
+	WIRE_CTL_KEY_PIN = 0x0832,
+	WIRE_CTL_KEY_PINNED = 0x0833,
 	WIRE_HCTL_STATUS = 0x0901,
 	WIRE_HCTL_STATUS_ITEM = 0x0902,
 	WIRE_HCTL_VIP_SHOW = 0x0903,

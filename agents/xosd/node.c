@@ -214,7 +214,7 @@ int node_start(struct node *node)
 	xassert(node->ring);
 	txns_start(node->txns);
 	pubsub_start(node->pubsub);
-	dht_repair_start(node->dht);
+	dht_start(node->dht);
 	return ring_start(node->ring);
 }
 
@@ -408,6 +408,8 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_replica_refused", c->replica_refused);
 	SHOW("dht_writes_refused", c->writes_refused);
 	SHOW("dht_disagreed", c->disagreed);
+	SHOW("dht_pins_kept", c->pins_kept);
+	SHOW("dht_pins_lost", c->pins_lost);
 	SHOW("dht_repair_passes", c->repair_passes);
 	SHOW("dht_repair_failed", c->repair_failed);
 	SHOW("dht_repair_parts", c->repair_parts);

@@ -365,19 +365,26 @@ static inline void on_done(struct dht_op *op)
 	}
 }
 
-static inline struct asked ask(struct grid *g, uint32_t i, enum dht_kind kind, const char *key,
-			       const char *value)
+static inline struct asked ask_op(struct grid *g, uint32_t i, struct dht_op op)
 {
-	struct asked a = { .op = { .done = on_done, .kind = kind } };
+	struct asked a = { .op = op };
 
+	a.op.done = on_done;
 	a.op.ctx = &a;
-	a.op.key = bytes_str(key);
-	a.op.value = value ? bytes_str(value) : bytes_of(NULL, 0);
 	assert_int_equal(node_op(g->peer[i].node, &a.op), 0);
 	assert_false(a.done);
 	while (!a.done)
 		step(g);
 	return a;
+}
+
+static inline struct asked ask(struct grid *g, uint32_t i, enum dht_kind kind, const char *key,
+			       const char *value)
+{
+	return ask_op(g, i,
+		      (struct dht_op){ .kind = kind,
+				       .key = bytes_str(key),
+				       .value = value ? bytes_str(value) : bytes_of(NULL, 0) });
 }
 
 static inline void key_name(char *out, size_t size, uint32_t i)

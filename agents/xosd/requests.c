@@ -42,6 +42,7 @@ static const struct {
 	{ WIRE_DCTL_SPACES_SET, handle_dir_spaces_set },
 	{ WIRE_CTL_RING_LEAVE, handle_ring_leave },
 	{ WIRE_CTL_KEY_TRACE, handle_key_trace },
+	{ WIRE_CTL_KEY_PIN, handle_key_pin },
 };
 
 void requests_init(struct requests *r)

@@ -83,6 +83,7 @@ void handle_key_get(struct requests *all, struct control_client *client, struct 
 void handle_key_put(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_del(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_range(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_key_pin(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_trace(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_lookup(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_select(struct requests *all, struct control_client *client, struct bytes msg);

@@ -5,6 +5,7 @@
 #include <errno.h>
 
 #include <dht/dht.h>
+#include <dht/snapshot.h>
 
 #define PAGE_ITEMS    256
 /* How long somebody waits while there is no room for one more operation, and how often he looks. */
@@ -42,6 +43,8 @@ static const char *op_text(int status)
 		return "the key is empty, or begins as those that are the grid's own";
 	case -EMSGSIZE:
 		return "the key or the value is too long";
+	case -ESTALE:
+		return "too few replicas have kept the snapshot";
 	case -ENOBUFS:
 		return "the node has too many operations in flight";
 	default:
@@ -237,10 +240,51 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 		memcpy(k->to, m.to.data, m.to.len);
 	k->op.to = bytes_of(k->to, m.to.len);
 	k->op.kind = DHT_RANGE;
+	k->op.at = m.at;
 	k->op.done = range_done;
 	k->limited = m.limit;
 	k->left = m.limit;
 	range_page(k);
+}
+
+/* --- snapshots ------------------------------------------------------------------------------ */
+
+struct pin_request {
+	struct request req;
+	struct dht_snapshot snapshot;
+};
+
+static void cancel_pin(struct request *req)
+{
+	dht_snapshot_stop(&((struct pin_request *)req)->snapshot);
+}
+
+static void pinned(struct dht_snapshot *s)
+{
+	struct request *req = s->ctx;
+
+	if (!s->status)
+		REQUEST_SAY(req, ctl_key_pinned, .at = s->at);
+	request_end(req, s->status, NULL);
+}
+
+void handle_key_pin(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_key_pin m;
+	struct pin_request *p;
+	int err;
+
+	if (wire_ctl_key_pin_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	p = request_start(all, client, m.seq, sizeof(*p), cancel_pin);
+	if (!p)
+		return;
+	p->snapshot = (struct dht_snapshot){ .done = pinned, .ctx = p, .at = m.at };
+	err = dht_snapshot_start(node_dht(all->node), &p->snapshot);
+	if (err)
+		request_end(&p->req, err, op_text(err));
 }
 
 /* --- what each replica has ------------------------------------------------------------------ */

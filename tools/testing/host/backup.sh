@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 29
+plan 31
 
 grid_built
 d=$XOS_TMP
@@ -27,34 +27,31 @@ is "$(ctl 1 -j backup "$d/some" prefix user/2/)" '{"items":100,"moment":true}' "
 all 0 >"$d/before"
 
 # Pairs are written together, one before all others and one behind them.
+# Without a pause: there is no time to read all keys between two of them.
 pairs() {
 	local n=0
-	while [ ! -e "$d/stop" ]; do
-		n=$((n + 1))
-		printf 'write a/pair %s\nwrite z/pair %s\n' $n $n | ctl 2 txn run - >/dev/null
-		sleep "0.$(printf %02d $((RANDOM % 20)))"
+	while [ ! -e "$d/stop" ] && [ $((++n)) -lt 1000000 ]; do
+		printf 'write a/pair %s\nwrite z/pair %s\n' "$1.$n" "$1.$n" | ctl "$1" txn run - >/dev/null
 	done
 }
-pairs &
-writer=$!
+writers=()
+for i in 0 1 2; do
+	pairs $i &
+	writers+=($!)
+done
 written() { ctl 0 key get a/pair; }
 run_ok "while somebody writes" wait_until 30 written
-# Until one was made between two writes: what says that it is of one moment has to be.
-torn=0 moments=0
-for _ in $(seq 8); do
-	if ctl 0 backup "$d/pair" | grep -q 'one moment'; then
-		moments=$((moments + 1))
-		cp "$d/pair" "$d/pair.$moments"
-	fi
-done
+for i in 1 2 3 4 5; do ctl 0 backup "$d/pair.$i" strict; done >"$d/said"
 touch "$d/stop"
-wait $writer
-diag "$moments of 8 backups are of one moment"
-for i in $(seq $moments); do
+wait "${writers[@]}"
+is "$(grep -c 'one moment' "$d/said")" 5 "each backup is of one moment"
+matches "$(ctl 1 -s status)" 'dht_pins_kept +[1-9]' "for replicas have kept what was replaced"
+torn=0
+for i in 1 2 3 4 5; do
 	ctl 0 restore "$d/pair.$i" replace >"$d/out"
 	[ "$(ctl 0 key get a/pair)" = "$(ctl 1 key get z/pair)" ] || torn=$((torn + 1))
 done
-is "$torn" 0 "no backup of one moment has half of a transaction"
+is "$torn" 0 "and none has half of a transaction"
 
 # --- restore --------------------------------------------------------------------------------
 run_fail_with "there are keys already" "a restore does not touch a grid in use" ctl 0 restore "$d/all"

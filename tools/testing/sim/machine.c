@@ -13,6 +13,7 @@
 #include "faults.h"
 #include "hostile/ward.h"
 #include "pubwork.h"
+#include "snapwork.h"
 #include "txnwork.h"
 
 #define MACHINE_OPS_MAX	  32
@@ -285,6 +286,7 @@ void machine_crash(struct machine *m, bool power)
 	net_machine_died(s, m->index, power);
 	clients_machine_died(s, m->index);
 	txnwork_machine_died(s, m->index);
+	snapwork_machine_died(s, m->index);
 	pubwork_machine_died(s, m->index);
 	ward_down(m);
 	memory_end(&m->memory);

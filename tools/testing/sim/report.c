@@ -70,6 +70,9 @@ void report_print(const struct report *r)
 	printf("txns       %llu committed, %llu not, %llu of unknown outcome\n",
 	       (ull)t->txns[HISTORY_OK], (ull)t->txns[HISTORY_FAILED],
 	       (ull)t->txns[HISTORY_UNKNOWN]);
+	if (t->backups)
+		printf("snapshots  %llu checked, %llu not kept\n", (ull)t->backups,
+		       (ull)t->backups_lost);
 	printf("checking   %llu states searched, %llu keys given up; healed in at most %llu ms\n",
 	       (ull)t->linear_states, (ull)t->linear_given_up, (ull)(r->heal_max_ns / ENV_MS));
 	if (t->elections)

@@ -20,6 +20,7 @@
 #include "order/world.h"
 #include "pubwork.h"
 #include "select/sel.h"
+#include "snapwork.h"
 #include "threads/threads.h"
 #include "txnwork.h"
 #include "vnode/vworld.h"
@@ -81,6 +82,7 @@ static void scenario(struct sim *s)
 	hostile_start(s);
 	clients_start(s);
 	txnwork_start(s);
+	snapwork_start(s);
 	pubwork_start(s);
 	sim_run_until(s, (uint64_t)s->plan.active_ms * ENV_MS);
 	sim_say(s, -1, "faults end");

@@ -37,6 +37,7 @@ void sim_exit(struct sim *s)
 	free(s->machines);
 	free(s->clients);
 	txnwork_exit(s);
+	free(s->snapwork);
 	pubwork_exit(s);
 	history_exit(&s->history);
 	events_exit(&s->events);

@@ -22,6 +22,7 @@ struct machine;
 struct client;
 struct hostile;
 struct pubwork;
+struct snapwork;
 
 /* Why a run failed, in words; longer texts are cut. */
 #define SIM_REASON_MAX 400
@@ -57,6 +58,8 @@ struct pubwork;
  * @wall_jumps: steps of a wall clock
  * @ops: client operations by outcome (enum history_outcome)
  * @txns: transactions by outcome (enum history_outcome)
+ * @backups: snapshots of the keys that were checked
+ * @backups_lost: ... that too few owners had kept
  * @linear_states: states that the linearisability search looked at
  * @linear_given_up: keys whose search was cut short
  * @elections: leaders of replicated logs
@@ -96,6 +99,8 @@ struct sim_stats {
 	uint64_t wall_jumps;
 	uint64_t ops[HISTORY_OUTCOMES];
 	uint64_t txns[HISTORY_OUTCOMES];
+	uint64_t backups;
+	uint64_t backups_lost;
 	uint64_t linear_states;
 	uint64_t linear_given_up;
 	uint64_t elections;
@@ -119,6 +124,7 @@ struct sim_stats {
  * @clients: plan.work.clients clients
  * @history: what the clients saw
  * @txnwork: transactions, and what they saw
+ * @snapwork: who reads snapshots; NULL: nobody
  * @pubwork: what was published, and who got it; NULL: nothing is
  * @hostile: somebody on the network who is no member; NULL: nobody
  * @rng: source of the faults and the network
@@ -142,6 +148,7 @@ struct sim {
 	struct client *clients;
 	struct history history;
 	struct txnwork txnwork;
+	struct snapwork *snapwork;
 	struct pubwork *pubwork;
 	struct hostile *hostile;
 	struct rng rng;

@@ -74,7 +74,7 @@ struct txnwork_client {
 static void client_think(struct txnwork_client *c);
 
 /* Keys of a group lie together, the groups far from each other. */
-static struct bytes work_key(uint8_t *mem, uint32_t group, char kind, uint32_t n)
+struct bytes txnwork_key(uint8_t *mem, uint32_t group, char kind, uint32_t n)
 {
 	mem[0] = (uint8_t)(40 + group * 80);
 	memcpy(mem + 1, MARK, 4);
@@ -162,13 +162,13 @@ static void range_take(struct txnwork_client *c, const struct txn_step *step)
 		read_take(c, first++, bytes_of(NULL, 0), false);
 }
 
-static int64_t number_of(const struct txn_step *step)
+int64_t txnwork_number(struct bytes value)
 {
 	char text[24] = { 0 };
 
-	if (step->status || step->result.len >= sizeof(text))
+	if (!value.len || value.len >= sizeof(text))
 		return 0;
-	memcpy(text, step->result.data, step->result.len);
+	memcpy(text, value.data, value.len);
 	return strtoll(text, NULL, 10);
 }
 
@@ -185,9 +185,9 @@ static void results_take(struct txnwork_client *c)
 		else if (t->kind == TXNWORK_LIST)
 			read_take(c, c->list[i], s->result, s->kind == TXN_APPEND);
 		else if (t->kind == TXNWORK_AUDIT)
-			t->sum[0] += number_of(s);
+			t->sum[0] += txnwork_number(s->result);
 		else if (t->kind == TXNWORK_PAIR_READ)
-			t->sum[i] = number_of(s);
+			t->sum[i] = txnwork_number(s->result);
 	}
 }
 
@@ -425,10 +425,10 @@ static void list_step(struct txnwork_client *c, uint32_t group)
 		s = step_new(c, TXN_READ);
 	} else {
 		s = step_new(c, TXN_RANGE);
-		s->to = work_key(c->to[i], group, 'l',
-				 (uint32_t)chance_between(&c->rng, list + 1, TXNWORK_LISTS));
+		s->to = txnwork_key(c->to[i], group, 'l',
+				    (uint32_t)chance_between(&c->rng, list + 1, TXNWORK_LISTS));
 	}
-	s->key = work_key(c->key[i], group, 'l', list);
+	s->key = txnwork_key(c->key[i], group, 'l', list);
 }
 
 /*
@@ -444,10 +444,10 @@ static void skew_make(struct txnwork_client *c)
 	struct txn_step *s = step_new(c, TXN_READ);
 
 	c->list[0] = list;
-	s->key = work_key(c->key[0], 0, 'l', list);
+	s->key = txnwork_key(c->key[0], 0, 'l', list);
 	c->list[1] = list ^ 1;
 	s = step_new(c, TXN_APPEND);
-	s->key = work_key(c->key[1], 0, 'l', list ^ 1);
+	s->key = txnwork_key(c->key[1], 0, 'l', list ^ 1);
 	be64_store(c->value[1], c->at * TXNWORK_STEPS + 1);
 	s->value = bytes_of(c->value[1], 8);
 	t->append[t->append_n++] = list ^ 1;
@@ -471,17 +471,17 @@ static void transfer_make(struct txnwork_client *c)
 	struct txn_step *s = step_new(c, TXN_ADD);
 
 	/* Accounts of different groups: other nodes. */
-	s->key = work_key(c->key[0], from % TXNWORK_GROUPS, 'b', from);
+	s->key = txnwork_key(c->key[0], from % TXNWORK_GROUPS, 'b', from);
 	s->number = -sum;
 	s = step_new(c, TXN_ADD);
-	s->key = work_key(c->key[1], to % TXNWORK_GROUPS, 'b', to);
+	s->key = txnwork_key(c->key[1], to % TXNWORK_GROUPS, 'b', to);
 	s->number = sum;
 }
 
 static void audit_make(struct txnwork_client *c)
 {
 	for (uint32_t i = 0; i < TXNWORK_ACCOUNTS; i++)
-		step_new(c, TXN_READ)->key = work_key(c->key[i], i % TXNWORK_GROUPS, 'b', i);
+		step_new(c, TXN_READ)->key = txnwork_key(c->key[i], i % TXNWORK_GROUPS, 'b', i);
 }
 
 static void pair_make(struct txnwork_client *c, bool write)
@@ -489,7 +489,7 @@ static void pair_make(struct txnwork_client *c, bool write)
 	for (uint32_t i = 0; i < 2; i++) {
 		struct txn_step *s = step_new(c, write ? TXN_WRITE : TXN_READ);
 
-		s->key = work_key(c->key[i], i, 'p', 0);
+		s->key = txnwork_key(c->key[i], i, 'p', 0);
 		snprintf((char *)c->value[i], sizeof(c->value[i]), "%u", (unsigned int)c->at);
 		s->value = bytes_str((const char *)c->value[i]);
 	}
@@ -586,8 +586,8 @@ size_t txnwork_call(struct sim *s, enum txnwork_kind kind, uint32_t group, uint3
 	c->step_n = 0;
 	if (kind == TXNWORK_LIST) {
 		step = step_new(c, TXN_RANGE);
-		step->key = work_key(c->key[0], group, 'l', 0);
-		step->to = work_key(c->to[0], group, 'l', TXNWORK_LISTS);
+		step->key = txnwork_key(c->key[0], group, 'l', 0);
+		step->to = txnwork_key(c->to[0], group, 'l', TXNWORK_LISTS);
 	} else {
 		txn_make(c, kind);
 	}

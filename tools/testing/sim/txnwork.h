@@ -67,4 +67,23 @@ size_t txnwork_call(struct sim *s, enum txnwork_kind kind, uint32_t group, uint3
  */
 bool txnwork_own(struct bytes key);
 
+/**
+ * txnwork_key() - one of their keys
+ * @mem: TXNWORK_KEY_MAX bytes
+ * @group: keys of a group lie together
+ * @kind: 'l' a list, 'b' an account, 'p' one of the pair
+ * @n: which
+ *
+ * Return: the key, in @mem.
+ */
+struct bytes txnwork_key(uint8_t *mem, uint32_t group, char kind, uint32_t n);
+
+/**
+ * txnwork_number() - what an account, or one of the pair, has
+ * @value: of its key; empty when there is none
+ *
+ * Return: the number.
+ */
+int64_t txnwork_number(struct bytes value);
+
 #endif

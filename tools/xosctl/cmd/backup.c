@@ -5,9 +5,10 @@
  * in it, a ctl-done, and a checksum of all (CRC-32C). Of two parts with the same range
  * the later one counts.
  *
- * The store goes on while it is read. What has changed since is read again, until all was the
- * same twice: then it was like this at one moment, between the two (the double collect of
- * Afek et al., Atomic Snapshots of Shared Memory, 1993).
+ * The store goes on while a snapshot of it is read (agents/dht/snapshot.h). What has changed since is
+ * read again, until all was the same twice (the double collect of Afek et al., Atomic Snapshots of
+ * Shared Memory, 1993). So it does no harm that an owner which was restarted lets a late transaction
+ * into the snapshot; and where none can be kept, keys that are at rest are still of one moment.
  */
 #include "cmd.h"
 
@@ -16,6 +17,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <base/be.h>
@@ -26,9 +28,15 @@
 #include "backup.h"
 #include "text.h"
 
-#define PART_ITEMS 256
+#define PART_ITEMS    256
 /* How often all is read, at most; then the file tells of no single moment. */
-#define PASSES_MAX 10
+#define PASSES_MAX    10
+/* Snapshots that are tried before the keys are read as they are. */
+#define SNAPSHOTS_MAX 3
+/* A third of the time for which one is kept. */
+#define PIN_AGAIN_S   10
+/* In the place of an exit status: the snapshot is lost, and nothing was said of it. */
+#define SNAPSHOT_LOST (-1)
 
 /**
  * struct part - keys that were read together
@@ -48,6 +56,9 @@ struct part {
 
 /**
  * struct reading - one part being read
+ * @agent: who is asked
+ * @at: time of the snapshot, 0: there is none
+ * @pinned: when it was pinned last
  * @data: its items, as they came
  * @len: bytes of them
  * @cap: room in @data
@@ -56,6 +67,9 @@ struct part {
  * @last: last key
  */
 struct reading {
+	struct client *agent;
+	uint64_t at;
+	time_t pinned;
 	uint8_t *data;
 	size_t len;
 	size_t cap;
@@ -103,13 +117,46 @@ static int item_read(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
+static int item_pinned(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_key_pinned m;
+	struct reading *r = ctx;
+
+	if (type != WIRE_CTL_KEY_PINNED || wire_ctl_key_pinned_decode(msg, &m))
+		return -EPROTO;
+	r->at = m.at;
+	return 0;
+}
+
+/* Make a snapshot, or keep the one that there is. */
+static bool pin(struct reading *r)
+{
+	struct wire_ctl_key_pin m = { .seq = client_next_seq(r->agent), .at = r->at };
+	struct buf b = buf_of(agent_request, sizeof(agent_request));
+
+	r->pinned = time(NULL);
+	return !wire_ctl_key_pin_encode(&m, &b) &&
+	       !client_call(r->agent, buf_bytes(&b), item_pinned, r);
+}
+
 static int read_part(struct reading *r, struct bytes from, struct bytes to, uint64_t limit)
 {
+	struct wire_ctl_key_range m = {
+		.from = from, .to = to, .limit = limit, .at = r->at, .has_at = r->at
+	};
+	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	int err;
+
+	if (r->at && labs(time(NULL) - r->pinned) >= PIN_AGAIN_S)
+		pin(r);
 	r->len = 0;
 	r->items = 0;
 	r->sum = 0;
-	return AGENT_REQUEST(AGENT_XOSD, ctl_key_range, item_read, r, .from = from, .to = to,
-			     .limit = limit);
+	m.seq = client_next_seq(r->agent);
+	err = wire_ctl_key_range_encode(&m, &b);
+	if (!err)
+		err = client_call(r->agent, buf_bytes(&b), item_read, r);
+	return err == -ESTALE && r->at ? SNAPSHOT_LOST : agent_verdict(r->agent, err);
 }
 
 static int write_range(struct backup_file *f, struct bytes from, struct bytes to, uint64_t items)
@@ -215,21 +262,35 @@ static void say_done(uint64_t items, uint64_t changed)
 	print_nl();
 }
 
-static int backup_to(struct backup_file *f, const struct backup_range *range, bool strict,
-		     uint64_t *items, uint64_t *changed)
+/**
+ * struct job - a backup
+ * @range: of which keys
+ * @strict: it has to be of one moment
+ * @snapshots: that may still be tried
+ */
+struct job {
+	struct backup_range range;
+	bool strict;
+	int snapshots;
+};
+
+static int backup_to(struct backup_file *f, struct job *job, uint64_t *items, uint64_t *changed)
 {
-	struct bytes from = backup_key_of(&range->from), to = backup_key_of(&range->to);
+	struct bytes from = backup_key_of(&job->range.from), to = backup_key_of(&job->range.to);
 	struct reading r = { .data = NULL };
 	struct part *parts = NULL, *next;
-	int status = write_range(f, from, to, 0) ? EXIT_REFUSED : EXIT_OK;
+	int status = write_range(f, from, to, 0) ? EXIT_REFUSED : agent_open(AGENT_XOSD, &r.agent);
 
+	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
+		status = SNAPSHOT_LOST;
 	if (status == EXIT_OK)
 		status = first_pass(f, from, to, &r, &parts);
 	*changed = 1;
 	for (int i = 1; i < PASSES_MAX && status == EXIT_OK && *changed; i++)
 		status = next_pass(f, parts, &r, changed);
-	if (status == EXIT_OK && *changed && strict)
-		status = fail(EXIT_REFUSED, "the keys change faster than they are read");
+	if (status == EXIT_OK && *changed && job->strict)
+		status = fail(EXIT_REFUSED,
+			      "no snapshot is kept, and the keys change faster than they are read");
 	if (status == EXIT_OK)
 		status = write_end(f, !*changed);
 	for (*items = 0; parts; parts = next) {
@@ -243,29 +304,30 @@ static int backup_to(struct backup_file *f, const struct backup_range *range, bo
 
 static int backup(struct args *args)
 {
-	struct backup_range range = { .from = { 0 } };
+	struct job job = { .snapshots = SNAPSHOTS_MAX };
 	const char *path = args_next(args);
 	int status = EXIT_OK, err;
 	uint64_t items, changed;
 	struct backup_file f;
-	bool strict = false;
 
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected");
 	while (args->argc && status == EXIT_OK) {
 		if (args_match(args, "strict"))
-			strict = true;
-		else if (!backup_take_prefix(args, &range, &status))
+			job.strict = true;
+		else if (!backup_take_prefix(args, &job.range, &status))
 			status = args_end(args);
 	}
 	if (status != EXIT_OK)
 		return status;
-	err = backup_create(&f, path);
-	if (err)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
-	status = backup_to(&f, &range, strict, &items, &changed);
-	if (backup_close(&f, path, status == EXIT_OK))
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+	do {
+		err = backup_create(&f, path);
+		if (err)
+			return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
+		status = backup_to(&f, &job, &items, &changed);
+		if (backup_close(&f, path, status == EXIT_OK))
+			return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+	} while (status == SNAPSHOT_LOST);
 	if (status == EXIT_OK)
 		say_done(items, changed);
 	return status;
@@ -273,8 +335,8 @@ static int backup(struct args *args)
 
 static const struct command commands[] = {
 	{ "", "FILE [ prefix KEY ] [ strict ]",
-	  "write all keys into a file, as they were at one moment; 'strict' fails when they "
-	  "change too fast for that",
+	  "write all keys into a file, as they were at one moment; 'strict' fails when that "
+	  "cannot be done",
 	  backup },
 	{ 0 },
 };
