@@ -80,11 +80,13 @@ struct owrite *disk_write_get(struct order_group *g, enum owrite_kind kind)
 	w->ticket.done = write_done;
 	w->ticket.ctx = w;
 	w->kind = (uint8_t)kind;
+	o->deleting += kind == OWRITE_JANITOR;
 	return w;
 }
 
 void disk_write_put(struct owrite *w)
 {
+	w->o->deleting -= w->kind == OWRITE_JANITOR;
 	pool_put(&w->o->writes, w);
 }
 

@@ -520,6 +520,7 @@ struct opacket {
  * @queue: groups that order_flush() looks at
  * @done: operations whose end is to be told
  * @ops: operations under way
+ * @deleting: batches of chunks whose removal is not durable
  * @making: snapshots being made
  * @writes: free writes
  * @wal_last: last record submitted
@@ -551,6 +552,7 @@ struct order {
 	struct cds_list_head queue;
 	struct cds_list_head done;
 	uint32_t ops;
+	uint32_t deleting;
 	uint32_t making;
 	struct pool writes;
 	uint64_t wal_last;

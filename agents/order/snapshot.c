@@ -556,6 +556,9 @@ void snap_janitor(struct order_group *g)
 	if (!g->janitor || g->make.active || g->get.active || g->base_owed ||
 	    g->base_seq > g->o->wal_durable)
 		return;
+	/* Until then a scan reads them all, to skip them: a GiB takes longer than heartbeats may. */
+	if (g->o->deleting)
+		return;
 	g->janitor = sweep(g, g->snap.id);
 }
 
