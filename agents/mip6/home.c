@@ -8,9 +8,7 @@
 #include <errno.h>
 
 /* Whoever got a token may have a binding for so long, if it says so or not. */
-#define HOME_TRY_NS  (MIP6_TOKEN_NS + HOME_HOLD_NS)
-/* A binding that nobody refreshes is gone after that. */
-#define HOME_HOLD_NS ((MIP6_LIFETIME_S + 10) * ENV_SEC)
+#define HOME_HOLD_NS (MIP6_TOKEN_NS + (MIP6_LIFETIME_S + 10) * ENV_SEC)
 /* So long the sequence number of a client without a binding is remembered. */
 #define HOME_KEEP_NS (900 * ENV_SEC)
 
@@ -76,10 +74,10 @@ static bool held(const struct home *h)
 	       OPS(h->m, member, &h->pair.vip, &h->holder);
 }
 
-static void hold(struct home *h, const struct xos_addr *who, uint64_t ns)
+static void hold(struct home *h, const struct xos_addr *who)
 {
 	h->holder = *who;
-	h->holder_until_ns = env_now(h->m->c.env) + ns;
+	h->holder_until_ns = env_now(h->m->c.env) + HOME_HOLD_NS;
 	if (xos_addr_eq(&h->waiter, who))
 		h->waiter.port = 0;
 }
@@ -180,9 +178,7 @@ void home_asked(struct mip6 *m, const struct mip6_pair *pair, const struct xos_a
 		tell_holder(h, true);
 		return;
 	}
-	/* A binding that is being refreshed lives as long as before. */
-	if (!held(h) || !xos_addr_eq(&h->holder, from))
-		hold(h, from, HOME_TRY_NS);
+	hold(h, from);
 	serve(h, t->fresh);
 }
 
@@ -196,7 +192,7 @@ void home_bound(struct mip6 *m, const struct mip6_pair *pair, const struct xos_a
 	take_seq(h, seq);
 	if (h->state == HOME_IDLE)
 		arm(h, HOME_KEEP_NS);
-	hold(h, from, HOME_HOLD_NS);
+	hold(h, from);
 }
 
 /*
@@ -243,7 +239,7 @@ static void release(struct home *h)
 {
 	h->holder_until_ns = 0;
 	if (h->waiter.port && OPS(h->m, member, &h->pair.vip, &h->waiter)) {
-		hold(h, &h->waiter, HOME_TRY_NS);
+		hold(h, &h->waiter);
 		serve(h, false);
 		return;
 	}
