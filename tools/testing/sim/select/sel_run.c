@@ -36,6 +36,8 @@
 #define LONG_NS	      (40 * ENV_SEC)
 /* Queries after which a node knows again where others are. */
 #define SETTLED_AFTER 20
+/* For so long a region is missing when nobody can tell (select.rst), and a little more. */
+#define DOUBT_NS      (330 * ENV_SEC)
 #define DEATHS_MAX    400000
 /* In one grid of so many most die, so that parts of it are lost to those who live. */
 #define MOST_EVERY    4
@@ -147,16 +149,33 @@ static void arrive(struct sel_world *w)
 	sel_pass(w, JOIN_NS);
 }
 
-/* Whoever asks again and again soon gets a whole answer. */
-static void expect_settled(struct sel_world *w, uint32_t at)
+static bool settles(struct sel_world *w, uint32_t at)
 {
 	for (uint32_t k = 0; k < SETTLED_AFTER && !w->out->failed; k++) {
 		sel_ask(w, at, "true");
 		if (w->op.outcome == SELECT_COMPLETE)
-			return;
+			return true;
 	}
-	sel_fail(w, "sel-settled", "m%u: %u regions are missing after %u queries", at,
-		 w->op.missing, SETTLED_AFTER);
+	return false;
+}
+
+/*
+ * Whoever asks again and again soon gets a whole answer. But when all of a region leave it at
+ * once, none of them can say that it is empty: it is missing until the doubt has run out.
+ */
+static void expect_settled(struct sel_world *w, uint32_t at, const uint64_t moved_ns[SEL_NODES_MAX])
+{
+	uint32_t moved = 0;
+
+	if (settles(w, at))
+		return;
+	for (uint32_t i = 0; i < w->n; i++)
+		moved += moved_ns[i] != 0;
+	if (moved > 1)
+		sel_pass(w, DOUBT_NS);
+	if (moved <= 1 || !settles(w, at))
+		sel_fail(w, "sel-settled", "m%u: %u regions are missing after %u queries", at,
+			 w->op.missing, SETTLED_AFTER);
 }
 
 static void move_one(struct sel_world *w, uint32_t at, int64_t memory,
@@ -210,7 +229,7 @@ static void move(struct sel_world *w)
 	for (uint32_t k = 0; k < QUERIES && !w->out->failed; k++)
 		expect_still(w, k % 2 ? sel_alive(w) : at, moved_ns);
 	for (uint32_t i = 0; i < w->n && !w->out->failed; i++)
-		expect_settled(w, i);
+		expect_settled(w, i, moved_ns);
 	for (uint32_t k = 0; k < MOVES * MOVE_QUERIES && !w->out->failed; k++) {
 		if (k % MOVE_QUERIES)
 			at = sel_alive(w);
