@@ -120,12 +120,12 @@ static void work_begin(struct redis *r, struct cmd *cmd)
 	work_attempt(w);
 }
 
-/* The slot of a command that writes one key. */
+/* The slot of a command that writes: that of its first key. */
 static uint32_t slot_of(const struct cmd *cmd)
 {
 	struct bytes key;
 
-	if (!(cmd->def->flags & CMD_WRITE) || cmd_key(cmd, 1, &key) || !cmd_key(cmd, 0, &key))
+	if (!(cmd->def->flags & CMD_WRITE) || !cmd_key(cmd, 0, &key))
 		return NO_SLOT;
 	return cmd_hash(cmd->r, key) & (SLOTS - 1);
 }
