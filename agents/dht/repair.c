@@ -23,6 +23,39 @@
 
 static void repair_step(struct dht_repair *r);
 
+static struct repair_level *level_of(struct dht_repair *r)
+{
+	xassert(r->depth < REPAIR_LEVELS);
+	return &r->level[r->depth];
+}
+
+static uint32_t first_differing(const struct repair_level *l)
+{
+	xassert(l->differ);
+	return (uint32_t)__builtin_ctz(l->differ);
+}
+
+static const struct ring_key *part_begin(const struct repair_level *l, uint32_t i)
+{
+	return i ? &l->part[i - 1].end : &l->at;
+}
+
+/* Return: true when it has no end. */
+static bool part_end(const struct repair_level *l, uint32_t i, struct bytes *end)
+{
+	xassert(i < l->n);
+	*end = ring_key_bytes(&l->part[i].end);
+	return l->open && i == l->n - 1;
+}
+
+/* The next question is on this level, from this key on. */
+static void level_begin(struct dht_repair *r, uint32_t depth, const struct ring_key *at)
+{
+	r->depth = depth;
+	level_of(r)->at = *at;
+	level_of(r)->differ = 0;
+}
+
 static void repair_wait(struct dht_repair *r, enum repair_state state, uint64_t ns)
 {
 	xassert(state != REPAIR_ROUTE);
@@ -92,8 +125,7 @@ static void repair_rest(struct dht_repair *r)
 	xassert(ring_replicas(ring));
 	r->failed = false;
 	r->class = 0;
-	r->at = ring_arc(ring)->start;
-	r->differ = 0;
+	level_begin(r, 0, &ring_arc(ring)->start);
 	r->tries = 0;
 	repair_pause(r);
 }
@@ -103,8 +135,7 @@ static void class_next(struct dht_repair *r, bool failed)
 {
 	r->failed |= failed;
 	r->class ++;
-	r->at = ring_arc(r->dht->ring)->start;
-	r->differ = 0;
+	level_begin(r, 0, &ring_arc(r->dht->ring)->start);
 	r->tries = 0;
 	xassert(r->class <= RING_CLASSES_MAX);
 	repair_pause(r);
@@ -115,7 +146,7 @@ static void repair_again(struct dht_repair *r)
 {
 	xassert(r->state != REPAIR_REST);
 	dht_cache_drop(r->dht, &r->peer.id);
-	r->differ = 0;
+	level_begin(r, 0, &level_of(r)->at);
 	if (!repair_may(r) || ++r->tries >= TRIES_MAX) {
 		if (repair_may(r))
 			class_next(r, true);
@@ -131,6 +162,7 @@ static void repair_again(struct dht_repair *r)
  * @r: repair
  * @seed: where each digest begins
  * @digest: of the part so far
+ * @part_items: items of a part
  * @items: items in it
  * @full: there are more than fit into one question
  */
@@ -138,6 +170,7 @@ struct split {
 	struct dht_repair *r;
 	uint64_t seed;
 	uint64_t digest;
+	uint32_t part_items;
 	uint32_t items;
 	bool full;
 };
@@ -146,36 +179,48 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes value)
 {
 	struct split *s = ctx;
 	struct dht_repair *r = s->r;
+	struct repair_level *l = level_of(r);
 	struct dht_version v;
 
 	if (!repair_item(&key, value, &v))
 		return true;
-	if (s->items == REPAIR_PART_ITEMS) {
-		struct repair_part *p = &r->part[r->part_n++];
+	if (s->items == s->part_items) {
+		struct repair_part *p = &l->part[l->n++];
 
 		p->digest = s->digest;
 		ring_key_set(&p->end, key);
 		r->debt += key.len + KEY_OVERHEAD;
 		s->digest = s->seed;
 		s->items = 0;
-		s->full = r->part_n == REPAIR_PARTS_MAX;
+		s->full = !r->depth || l->n == REPAIR_PARTS_MAX;
 	}
-	xassert(r->part_n <= REPAIR_PARTS_MAX);
+	xassert(l->n <= REPAIR_PARTS_MAX);
 	s->digest = repair_digest(s->digest, key, &v);
 	s->items++;
 	return !s->full;
 }
 
-/* As far as both the node's arc and that of the other owner reach. */
+/* Where the part ends whose children are compared; for the roots, the arc. Return: true: nowhere. */
+static bool level_end(const struct dht_repair *r, struct bytes *end)
+{
+	const struct ring_arc *arc = ring_arc(r->dht->ring);
+
+	if (r->depth)
+		return part_end(&r->level[r->depth - 1], first_differing(&r->level[r->depth - 1]),
+				end);
+	*end = ring_key_bytes(&arc->end);
+	return arc->open;
+}
+
+/* As far as that, and as the arc of the other owner. */
 static bool repair_reach(const struct dht_repair *r, const struct ring_arc *theirs,
 			 struct bytes *to)
 {
-	const struct ring_arc *mine = ring_arc(r->dht->ring);
+	bool open = level_end(r, to);
 
-	xassert(mine && theirs->class == r->class);
-	*to = ring_key_bytes(&mine->end);
-	if (theirs->open || (!mine->open && bytes_cmp(ring_key_bytes(&theirs->end), *to) >= 0))
-		return mine->open;
+	xassert(theirs->class == r->class);
+	if (theirs->open || (!open && bytes_cmp(ring_key_bytes(&theirs->end), *to) >= 0))
+		return open;
 	*to = ring_key_bytes(&theirs->end);
 	return false;
 }
@@ -184,78 +229,94 @@ static bool repair_reach(const struct dht_repair *r, const struct ring_arc *thei
 static void repair_compare(struct dht_repair *r, const struct dht_cached *c)
 {
 	struct dht *dht = r->dht;
-	struct split s = { .r = r, .seed = env_random(dht->env) };
+	struct repair_level *l = level_of(r);
+	struct split s = { .r = r, .seed = env_random(dht->env), .part_items = REPAIR_LEAF_ITEMS };
 	struct wire_dht_part parts[REPAIR_PARTS_MAX];
 	struct wire_dht_compare m = {
 		.grid = ring_grid(dht->ring),
 		.class = r->class,
 		.seed = s.seed,
-		.from = ring_key_bytes(&r->at),
+		.from = ring_key_bytes(&l->at),
 		.parts = { .v = parts },
 	};
 	uint8_t mem[2 * PAGE_KEY_MAX];
 	struct bytes range[2], to;
 
+	for (uint32_t i = r->depth + 1; i < REPAIR_LEVELS; i++)
+		s.part_items *= REPAIR_PARTS_MAX;
 	r->peer = c->owner;
-	r->open = repair_reach(r, &c->arc, &to);
-	r->part_n = 0;
+	l->open = repair_reach(r, &c->arc, &to);
+	l->n = 0;
 	s.digest = s.seed;
-	repair_range(ring_arc(dht->ring)->class, m.from, to, r->open, mem, range);
+	repair_range(ring_arc(dht->ring)->class, m.from, to, l->open, mem, range);
 	if (store_scan(dht->store, range[0], range[1], split_visit, &s)) {
 		class_next(r, true);
 		return;
 	}
 	if (!s.full) {
-		ring_key_set(&r->part[r->part_n].end, to);
-		r->part[r->part_n++].digest = s.digest;
+		ring_key_set(&l->part[l->n].end, to);
+		l->part[l->n++].digest = s.digest;
 	}
-	r->open &= !s.full;
-	for (uint32_t i = 0; i < r->part_n; i++)
-		parts[i] = (struct wire_dht_part){ .end = ring_key_bytes(&r->part[i].end),
+	l->open &= !s.full;
+	for (uint32_t i = 0; i < l->n; i++)
+		parts[i] = (struct wire_dht_part){ .end = ring_key_bytes(&l->part[i].end),
 						   .has_end = true,
-						   .digest = r->part[i].digest };
-	xassert(r->part_n && r->part_n <= REPAIR_PARTS_MAX);
-	parts[r->part_n - 1].has_end = !r->open;
-	m.parts.n = r->part_n;
+						   .digest = l->part[i].digest };
+	xassert(l->n && l->n <= REPAIR_PARTS_MAX);
+	parts[l->n - 1].has_end = !l->open;
+	m.parts.n = l->n;
 	m.op = r->op = env_random(dht->env) | 0xffff;
 	r->debt += 2 * KEY_OVERHEAD;
 	ring_link_send(dht->link, &wire_dht_compare_msg, &m, &r->peer, true);
 	repair_wait(r, REPAIR_COMPARE, dht->cfg.ask_ns);
 }
 
-/* Everything up to the end of the parts is done. */
-static void parts_done(struct dht_repair *r)
+/* Do the parts reach as far as their level? */
+static bool level_through(struct dht_repair *r)
 {
-	const struct ring_arc *arc = ring_arc(r->dht->ring);
-	const struct ring_key *end = &r->part[r->part_n - 1].end;
+	struct bytes have, want;
 
-	xassert(!r->differ && arc);
-	if (r->open || MUTANT(dht_repair_first_arc) ||
-	    (!arc->open && bytes_cmp(ring_key_bytes(end), ring_key_bytes(&arc->end)) >= 0)) {
-		class_next(r, false);
-		return;
+	if (part_end(level_of(r), level_of(r)->n - 1, &have) || MUTANT(dht_repair_first_arc))
+		return true;
+	return !level_end(r, &want) && bytes_cmp(have, want) >= 0;
+}
+
+/* Depth first: up from what is done, then down into what differs, or on to what was not compared. */
+static void tree_next(struct dht_repair *r)
+{
+	struct repair_level *l = level_of(r);
+
+	while (!l->differ && level_through(r)) {
+		if (!r->depth) {
+			class_next(r, false);
+			return;
+		}
+		l = &r->level[--r->depth];
+		l->differ &= l->differ - 1;
 	}
-	r->at = *end;
+	if (!l->differ)
+		level_begin(r, r->depth, &l->part[l->n - 1].end);
+	else if (r->depth + 1 < REPAIR_LEVELS)
+		level_begin(r, r->depth + 1, part_begin(l, first_differing(l)));
 	repair_pause(r);
 }
 
 static void repair_compared(struct dht_repair *r, const struct wire_dht_compare_answer *a)
 {
-	if (a->status != WIRE_DHT_STATUS_OK || !a->parts || a->parts > r->part_n) {
+	struct repair_level *l = level_of(r);
+
+	if (a->status != WIRE_DHT_STATUS_OK || !a->parts || a->parts > l->n) {
 		repair_again(r);
 		return;
 	}
 	xassert(r->state == REPAIR_COMPARE);
 	r->tries = 0;
-	r->open &= a->parts == r->part_n;
-	r->part_n = a->parts;
-	r->differ = a->differ & ((1u << r->part_n) - 1);
-	r->dht->count.repair_parts += r->part_n;
+	l->open &= a->parts == l->n;
+	l->n = a->parts;
+	l->differ = a->differ & ((1u << l->n) - 1);
+	r->dht->count.repair_parts += l->n;
 	r->more = false;
-	if (r->differ)
-		repair_pause(r);
-	else
-		parts_done(r);
+	tree_next(r);
 }
 
 /**
@@ -268,7 +329,7 @@ static void repair_compared(struct dht_repair *r, const struct wire_dht_compare_
  */
 struct list {
 	uint32_t n;
-	struct wire_dht_seen v[REPAIR_PART_ITEMS];
+	struct wire_dht_seen v[REPAIR_SEEN_MAX];
 	struct buf keys;
 	bool more;
 	struct ring_key *next;
@@ -282,7 +343,7 @@ static bool list_visit(void *ctx, struct bytes key, struct bytes value)
 
 	if (!repair_item(&key, value, &v))
 		return true;
-	mem = l->n < REPAIR_PART_ITEMS ? buf_reserve(&l->keys, key.len) : NULL;
+	mem = l->n < REPAIR_SEEN_MAX ? buf_reserve(&l->keys, key.len) : NULL;
 	if (!mem) {
 		l->more = true;
 		ring_key_set(l->next, key);
@@ -296,30 +357,11 @@ static bool list_visit(void *ctx, struct bytes key, struct bytes value)
 	return true;
 }
 
-static uint32_t lowest(uint32_t bits)
-{
-	xassert(bits);
-	return (uint32_t)__builtin_ctz(bits);
-}
-
-/* Where the lowest part that differs begins. */
-static void fetch_from(struct dht_repair *r)
-{
-	uint32_t i = lowest(r->differ);
-
-	xassert(i < r->part_n);
-	if (r->more)
-		r->from = r->next;
-	else
-		r->from = i ? r->part[i - 1].end : r->at;
-}
-
-/* Ask for what is newer there in the lowest part that differs. */
+/* Ask for what is newer there, from the first leaf that differs to the last one. */
 static void repair_fetch(struct dht_repair *r)
 {
 	struct dht *dht = r->dht;
-	uint32_t i = lowest(r->differ);
-	bool open = r->open && i == r->part_n - 1;
+	const struct repair_level *leaves = level_of(r);
 	struct list l = { .keys = buf_of(r->keys, REPAIR_KEYS_ROOM), .next = &r->next };
 	uint8_t mem[2 * PAGE_KEY_MAX];
 	struct wire_dht_newer m = {
@@ -328,10 +370,10 @@ static void repair_fetch(struct dht_repair *r)
 		.seen = { .v = l.v },
 	};
 	struct bytes range[2];
+	bool open = part_end(leaves, 31 - (uint32_t)__builtin_clz(leaves->differ), &m.to);
 
-	fetch_from(r);
+	r->from = r->more ? r->next : *part_begin(leaves, first_differing(leaves));
 	m.from = ring_key_bytes(&r->from);
-	m.to = ring_key_bytes(&r->part[i].end);
 	repair_range(ring_arc(dht->ring)->class, m.from, m.to, open, mem, range);
 	if (store_scan(dht->store, range[0], range[1], list_visit, &l)) {
 		class_next(r, true);
@@ -351,13 +393,10 @@ static void repair_fetch(struct dht_repair *r)
 /* What was fetched is stored: go on behind it. */
 static void fetch_done(struct dht_repair *r)
 {
-	xassert(r->differ && !r->writes);
+	xassert(level_of(r)->differ && !r->writes);
 	if (!r->more)
-		r->differ &= r->differ - 1;
-	if (r->differ)
-		repair_pause(r);
-	else
-		parts_done(r);
+		level_of(r)->differ = 0;
+	tree_next(r);
 }
 
 static void repair_fetched(struct dht_repair *r, const struct wire_dht_newer_answer *a)
@@ -403,7 +442,7 @@ static void repair_stored(struct dht_repair *r, const struct wire_dht_write_answ
 {
 	if (r->state != REPAIR_STORE || a->op != r->op || !r->writes)
 		return;
-	xassert(r->differ);
+	xassert(level_of(r)->differ);
 	if (a->status == WIRE_DHT_STATUS_OK)
 		r->dht->count.repair_taken++;
 	else
@@ -446,17 +485,17 @@ static void repair_step(struct dht_repair *r)
 		repair_end(r);
 		return;
 	}
-	if (r->differ) {
+	if (level_of(r)->differ) {
 		repair_fetch(r);
 		return;
 	}
-	c = dht_cache_find(r->dht, r->class, ring_key_bytes(&r->at));
+	c = dht_cache_find(r->dht, r->class, ring_key_bytes(&level_of(r)->at));
 	if (c) {
 		repair_compare(r, c);
 		return;
 	}
 	r->state = REPAIR_ROUTE;
-	ring_route_start(&r->route, r->class, ring_key_bytes(&r->at), false, NULL);
+	ring_route_start(&r->route, r->class, ring_key_bytes(&level_of(r)->at), false, NULL);
 }
 
 static void repair_fire(void *ctx)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Repair: a node compares the items of its arc with those of the other replica
- * classes, by digests over ranges of keys, and takes over what is newer there.
+ * classes, down a tree of digests over ranges of keys, and takes over what is newer there.
  * Nobody outside of this folder includes it.
  */
 #ifndef _XOS_DHT_REPAIR_H
@@ -9,9 +9,12 @@
 
 #include <dht/dht_priv.h>
 
-/* Parts of one comparison, and items of the sender in each. */
+/* The tree: children of a node, levels, and items of the sender in a leaf. */
 #define REPAIR_PARTS_MAX  16
-#define REPAIR_PART_ITEMS 64
+#define REPAIR_LEVELS	  3
+#define REPAIR_LEAF_ITEMS 8
+/* Items that one question for newer ones names. */
+#define REPAIR_SEEN_MAX	  64
 /* Bytes of keys in one question for newer items. */
 #define REPAIR_KEYS_ROOM  (32 * 1024)
 
@@ -44,6 +47,22 @@ struct repair_part {
 };
 
 /**
+ * struct repair_level - nodes of the tree that were compared in one question
+ * @at: where the first one begins
+ * @n: how many
+ * @open: the last of them has no end
+ * @differ: bit of each of them that is not the same, and not repaired yet
+ * @part: the nodes
+ */
+struct repair_level {
+	struct ring_key at;
+	uint32_t n;
+	bool open;
+	uint32_t differ;
+	struct repair_part part[REPAIR_PARTS_MAX];
+};
+
+/**
  * struct dht_repair - the node's comparison of its arc with the other classes
  * @dht: dht
  * @timer: what @state says, or the end of the time for an answer
@@ -58,12 +77,9 @@ struct repair_part {
  * @tries: questions to one place in vain
  * @class: class that is compared with
  * @peer: owner there
- * @at: first key that is not compared yet
- * @part_n: parts that were compared
- * @open: the last of them has no end
- * @differ: bit of each of them that is not the same
- * @part: parts
- * @from: first key of the lowest part that differs
+ * @depth: level that it is at; 0 has a root, one after the other along the arc
+ * @level: the way down: each has the children of the first part that differs in the one before
+ * @from: first key of what is fetched
  * @more: ... there is more behind what was fetched, from @next on
  * @next: see @more
  * @writes: items that are being stored
@@ -84,11 +100,8 @@ struct dht_repair {
 	uint32_t tries;
 	uint8_t class;
 	struct env_peer peer;
-	struct ring_key at;
-	uint32_t part_n;
-	bool open;
-	uint32_t differ;
-	struct repair_part part[REPAIR_PARTS_MAX];
+	uint32_t depth;
+	struct repair_level level[REPAIR_LEVELS];
 	struct ring_key from;
 	bool more;
 	struct ring_key next;

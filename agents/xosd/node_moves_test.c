@@ -174,6 +174,41 @@ static void test_balance(void **state)
 	grid_free(g);
 }
 
+static bool lost_to_third(const struct letter *l)
+{
+	return l->to == 2;
+}
+
+/* Repair goes down only where something differs: at the ends of the keys, and at the end of a root. */
+static void test_repair_descends(void **state)
+{
+	static const char *const missed[] = { "a", "k2047", "k2048", "z" };
+	struct grid *g = grid_new(1);
+	const struct dht_counters *c;
+	char key[16];
+
+	boot_settled(g, 3);
+	for (uint32_t i = 0; i < 9000; i++) {
+		snprintf(key, sizeof(key), "k%04u", i);
+		assert_int_equal(ask(g, 0, DHT_PUT, key, "old").op.status, 0);
+	}
+	run(g, 10 * ENV_SEC);
+	g->lost = lost_to_third;
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(ask(g, 0, DHT_PUT, missed[i], "new").op.status, 0);
+	run(g, ENV_SEC);
+	crash(g, 2, STORE_MEM_ALL);
+	g->lost = NULL;
+	boot(g, 2);
+	run(g, 10 * ENV_SEC);
+	c = dht_counters(node_dht(g->peer[2].node));
+	assert_int_equal(c->repair_passes, 1);
+	assert_int_equal(c->repair_taken, 4);
+	/* Five roots for each class, and twice 16 for each item. */
+	assert_in_range(c->repair_parts, 10, 10 + 4 * 32);
+	grid_free(g);
+}
+
 /* The replicas of each key lie in different racks. */
 static void test_racks(void **state)
 {
@@ -196,11 +231,9 @@ static void test_racks(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_transfer_crashes),
-		cmocka_unit_test(test_leave_crashes),
-		cmocka_unit_test(test_given_on),
-		cmocka_unit_test(test_balance),
-		cmocka_unit_test(test_racks),
+		cmocka_unit_test(test_transfer_crashes), cmocka_unit_test(test_leave_crashes),
+		cmocka_unit_test(test_given_on),	 cmocka_unit_test(test_balance),
+		cmocka_unit_test(test_repair_descends),	 cmocka_unit_test(test_racks),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
