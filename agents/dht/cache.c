@@ -35,6 +35,23 @@ void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct w
 	ring_key_set(&c->arc.end, arc->has_end ? arc->end : bytes_of(NULL, 0));
 }
 
+static void sought(struct ring_route *route, int status, const struct env_peer *from,
+		   const struct wire_ring_find_answer *a)
+{
+	if (!status)
+		dht_cache_add(route->ctx, from, &a->arc);
+}
+
+/* Look for an owner that nobody waits for; one at a time. */
+void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key)
+{
+	if (dht->seek.active)
+		return;
+	ring_key_set(&dht->seek_key, key);
+	ring_route_init(&dht->seek, dht->ring, sought, dht);
+	ring_route_start(&dht->seek, class, ring_key_bytes(&dht->seek_key), false, NULL);
+}
+
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner)
 {
 	xassert(owner);

@@ -229,6 +229,9 @@ struct dht {
 	uint32_t unsynced;
 	struct dht_cached *cached;
 	uint64_t cache_use;
+	/* A search for the cache alone, and its key. */
+	struct ring_route seek;
+	struct ring_key seek_key;
 	uint8_t *record;
 	uint8_t *stored;
 	void (*doubt)(void *ctx, struct bytes key);
@@ -283,6 +286,7 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 /* cache.c */
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
+void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
 
 /* quorum.c */

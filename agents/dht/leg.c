@@ -305,6 +305,8 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 	}
 	if (!leg || leg->task->phase != phase) {
 		dht->count.answers_late += !err;
+		if (status == WIRE_DHT_STATUS_NOT_OWNER || status == WIRE_DHT_STATUS_STALE)
+			dht_cache_drop(dht, &from->id);
 		return true;
 	}
 	if (leg_refused(leg, status, hint))

@@ -64,6 +64,11 @@ static void get_decide(struct dht_task *task)
 	bool found = task->best.counter && !task->tombstone;
 
 	xassert(task->op->kind == DHT_GET);
+	/* A majority that is known is always faster than the search for one more owner. */
+	for (uint32_t i = 0; i < task->replicas; i++) {
+		if (task->leg[i].state == LEG_ROUTING)
+			dht_cache_seek(task->dht, task->leg[i].class, task->key);
+	}
 	/* What is read of a snapshot may be replaced already: it is not written back. */
 	if (dht_task_at(task) || read_agreed(task, false)) {
 		task->op->version = task->best;
