@@ -128,6 +128,7 @@ messages:
       - { name: no-lease, type: flag, doc: "It holds no lease for all of its arc, and may serve nothing." }
       - { name: claiming, type: flag, doc: It is taking over keys whose owner has failed. }
       - { name: behind, type: flag, doc: "It may lack newer versions of its keys, and compares them with the other replicas." }
+      - { name: requests, type: u64, doc: "Requests that its arc gets in a second." }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.

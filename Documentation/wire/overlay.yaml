@@ -123,6 +123,7 @@ attribute-sets:
         type: flag
         doc: It may lack newer versions of its keys, and compares them with the other classes.
       - { name: clock, type: u64, doc: "Its wall clock, in microseconds." }
+      - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the
@@ -347,6 +348,7 @@ messages:
       - name: items
         type: u64
         doc: Items in the sender's arc, tombstones included.
+      - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
   - name: ring-stabilize-answer
     doc: Neighbours of the sender.
     attributes:
@@ -379,6 +381,7 @@ messages:
       - name: items
         type: u64
         doc: Items in the sender's arc, tombstones included.
+      - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
   - name: ring-finger
     doc: Ask for one finger.
     attributes:

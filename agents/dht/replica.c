@@ -117,6 +117,7 @@ static void replica_read(struct dht *dht, const struct env_peer *from,
 	if (a.status == WIRE_DHT_STATUS_OK) {
 		err = replica_get(dht, q->class, q->key, &s);
 		dht->count.replica_reads++;
+		ring_requested(dht->ring, q->key);
 		a.unsynced = is_unsynced(dht, q->key);
 		a.in_doubt = !err && stored_doubt(&s, q->at);
 		if (a.in_doubt) {
@@ -320,6 +321,7 @@ static void replica_scan(struct dht *dht, const struct env_peer *from,
 	a.status = replica_check(dht, q->class, q->from, false, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
 		dht->count.replica_scans++;
+		ring_requested(dht->ring, q->from);
 		a.epochs = replica_epochs(dht, q->from, epochs);
 		a.has_epochs = true;
 		if (scan_fill(dht, q, items, &a)) {

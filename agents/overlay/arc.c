@@ -148,7 +148,7 @@ static bool median_visit(void *ctx, struct bytes key, struct bytes value)
 	return false;
 }
 
-static int arc_scan(struct ring *ring, store_visit_fn visit, void *ctx)
+int ring_arc_scan(struct ring *ring, store_visit_fn visit, void *ctx)
 {
 	const struct ring_arc *a = &ring->hard.arc;
 	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
@@ -170,7 +170,7 @@ bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at)
 	struct median m = { .left = n };
 
 	xassert(ring->hard.has_arc && n);
-	return !arc_scan(ring, median_visit, &m) && m.found &&
+	return !ring_arc_scan(ring, median_visit, &m) && m.found &&
 	       shorten(a, ring_key_bytes(&m.prev), ring_key_bytes(&m.key), at) &&
 	       bytes_cmp(ring_key_bytes(at), ring_key_bytes(&a->start)) > 0;
 }
@@ -212,7 +212,7 @@ uint64_t ring_arc_count(struct ring *ring)
 {
 	uint64_t n = 0;
 
-	if (ring->hard.has_arc && arc_scan(ring, count_visit, &n))
+	if (ring->hard.has_arc && ring_arc_scan(ring, count_visit, &n))
 		ring_fail(ring, "cannot read the store");
 	return n;
 }

@@ -109,6 +109,7 @@ struct ring_view {
  * @rack: rack of that machine
  * @arc: what it owns
  * @items: items stored in the arc, tombstones included
+ * @requests: that the arc gets in a second
  * @clock_us: its wall clock, 0 when it does not say
  * @custody: bit of each class that it holds until somebody joins it
  * @moving: part of the arc is being handed to a joiner
@@ -124,6 +125,7 @@ struct ring_member {
 	char rack[RING_NAME_MAX];
 	struct ring_arc arc;
 	uint64_t items;
+	uint64_t requests;
 	uint64_t clock_us;
 	uint8_t custody;
 	bool moving;
@@ -195,6 +197,7 @@ struct ring_owner {
  * @lease_ns: how long a lease holds, by the clock of its holder
  * @drift_ppm: how wrong a clock may run; who grants a lease waits so much longer
  * @balance_min: items that a neighbour has less before it is given some, 0: never
+ * @balance_load: items that one request a second weighs
  */
 struct ring_config {
 	struct xos_id id;
@@ -214,6 +217,7 @@ struct ring_config {
 	uint64_t lease_ns;
 	uint32_t drift_ppm;
 	uint32_t balance_min;
+	uint32_t balance_load;
 };
 
 /**
@@ -523,6 +527,13 @@ void ring_items_add(struct ring *ring);
  * @ring: the ring
  */
 void ring_items_drop(struct ring *ring);
+
+/**
+ * ring_requested() - count a request that the node serves as an owner, for the balance
+ * @ring: ring
+ * @key: its key
+ */
+void ring_requested(struct ring *ring, struct bytes key);
 
 /**
  * ring_balance_hold() - move no border of this node's arc for a while

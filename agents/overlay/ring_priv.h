@@ -7,6 +7,7 @@
 
 #include <base/assert.h>
 #include <base/mutant.h>
+#include <base/rng.h>
 #include <overlay/call.h>
 #include <overlay/link.h>
 #include <overlay/page.h>
@@ -153,11 +154,38 @@ struct ring_shift {
  * @id: the neighbour
  * @known: it has said so
  * @items: items in its arc
+ * @requests: that it gets in a second
  */
 struct ring_load {
 	struct xos_id id;
 	bool known;
 	uint64_t items;
+	uint64_t requests;
+};
+
+/* Keys that stand for all requests. */
+#define RING_SAMPLES 64
+
+/**
+ * struct ring_demand - the requests that the arc gets
+ * @changes: state of the arc that they were counted for
+ * @since_ns: since when
+ * @count: how many
+ * @known: for long enough
+ * @rate: in a second
+ * @rng: chooses the samples
+ * @n: samples
+ * @sample: their keys
+ */
+struct ring_demand {
+	uint64_t changes;
+	uint64_t since_ns;
+	uint64_t count;
+	bool known;
+	uint64_t rate;
+	struct rng rng;
+	uint32_t n;
+	struct ring_key sample[RING_SAMPLES];
 };
 
 /**
@@ -493,6 +521,7 @@ struct ring {
 	enum ring_take take;
 	struct ring_shift shift;
 	struct ring_balance balance;
+	struct ring_demand demand;
 	struct ring_purge purge;
 	struct pool walks;
 	struct page page;
@@ -551,6 +580,7 @@ void ring_arc_get(struct ring_arc *out, const struct wire_ring_arc *in);
 uint64_t ring_arc_width(const struct ring_arc *a);
 bool ring_arc_without(struct ring_arc *a, const struct ring_arc *part);
 bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at);
+int ring_arc_scan(struct ring *ring, store_visit_fn visit, void *ctx);
 bool ring_arc_split(struct ring *ring, struct ring_key *at);
 uint64_t ring_arc_count(struct ring *ring);
 
@@ -583,7 +613,11 @@ bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
 
 /* balance.c */
 void ring_balance_tick(struct ring *ring);
-void ring_load_heard(struct ring_load *l, const struct xos_id *id, bool known, uint64_t items);
+
+/* demand.c */
+void ring_demand_tick(struct ring *ring);
+bool ring_demand_known(const struct ring *ring);
+uint32_t ring_demand_sorted(const struct ring *ring, struct bytes out[RING_SAMPLES]);
 
 /* give.c */
 void ring_give_init(struct ring *ring);

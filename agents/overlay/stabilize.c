@@ -31,7 +31,9 @@ static void stabilize_ask(struct ring *ring)
 		.self = ring_peer_wire(&self),
 		.complete = ring->hard.complete,
 		.items = ring->items,
-		.has_items = true,
+		.has_items = ring_demand_known(ring),
+		.requests = ring->demand.rate,
+		.has_requests = ring->demand.rate,
 	};
 
 	xassert(ring->state == RING_OWNER);
@@ -70,7 +72,7 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 	}
 	ring->stabilize_lost = 0;
 	ring_peer_get(&p, &a->self);
-	ring_load_heard(&ring->balance.succ, &p.id, a->has_items, a->items);
+	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->items, a->requests };
 	ring_offer(ring, &p, true);
 	/* What comes behind the successor, the successor knows best. */
 	if (ring->succ_n && xos_id_eq(&ring->succ[0].id, &from->id))
@@ -93,7 +95,9 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		.complete = ring->hard.complete,
 		.succ = { .v = succ },
 		.items = ring->items,
-		.has_items = true,
+		.has_items = ring_demand_known(ring),
+		.requests = ring->demand.rate,
+		.has_requests = ring->demand.rate,
 	};
 	struct ring_peer self, p;
 
@@ -109,7 +113,7 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		a.pred = ring_peer_wire(&ring->pred);
 	a.succ.n = ring_succ_wire(ring, succ);
 	ring_link_send(ring->link, &wire_ring_stabilize_answer_msg, &a, from, false);
-	ring_load_heard(&ring->balance.pred, &p.id, q->has_items, q->items);
+	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->items, q->requests };
 	ring_pred_set(ring, &p);
 	ring_offer(ring, &p, true);
 }
@@ -246,6 +250,7 @@ static void tick_fire(void *ctx)
 		ring->has_pred = false;
 	ring_was_tick(ring);
 	ring_claim_tick(ring);
+	ring_demand_tick(ring);
 	ring_balance_tick(ring);
 	stabilize_ask(ring);
 	finger_ask(ring);

@@ -274,6 +274,7 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 	int err;
 
 	xassert(q->what == WIRE_TXN_WHAT_PREPARE);
+	ring_requested(t->ring, q->key);
 	if (owner_decided(t, from, a, v, &id))
 		return;
 	if (v && v->round && !MUTANT(txn_votes_after_promise)) {

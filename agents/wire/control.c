@@ -458,12 +458,19 @@ static const struct wire_field ctl_ring_node_fields[] = {
 		.offset = offsetof(struct wire_ctl_ring_node, behind),
 		.has = WIRE_HAS_NONE,
 	},
+	[15] = {
+		.name = "requests",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_ring_node, requests),
+		.has = offsetof(struct wire_ctl_ring_node, has_requests),
+	},
 };
 
 const struct wire_set wire_ctl_ring_node_set = {
 	.name = "ctl-ring-node",
 	.fields = ctl_ring_node_fields,
-	.n = 15,
+	.n = 16,
 	.required = 0xc7fULL,
 	.size = sizeof(struct wire_ctl_ring_node),
 };

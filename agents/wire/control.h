@@ -303,8 +303,10 @@ extern const struct wire_set wire_ctl_ring_show_set;
  * @claiming: It is taking over keys whose owner has failed
  * @behind: It may lack newer versions of its keys, and compares them with the other
  *   replicas
+ * @requests: Requests that its arc gets in a second
  * @has_start: is @start there?
  * @has_end: is @end there?
+ * @has_requests: is @requests there?
  */
 struct wire_ctl_ring_node {
 	uint32_t seq;
@@ -322,8 +324,10 @@ struct wire_ctl_ring_node {
 	bool no_lease;
 	bool claiming;
 	bool behind;
+	uint64_t requests;
 	bool has_start;
 	bool has_end;
+	bool has_requests;
 };
 
 extern const struct wire_set wire_ctl_ring_node_set;
@@ -1327,7 +1331,7 @@ static inline int wire_ctl_ring_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-ring-node message is never longer. */
-#define WIRE_CTL_RING_NODE_SIZE_MAX 2338
+#define WIRE_CTL_RING_NODE_SIZE_MAX 2352
 
 extern const struct wire_msg wire_ctl_ring_node_msg;
 

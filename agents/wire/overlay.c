@@ -194,12 +194,19 @@ static const struct wire_field ring_member_fields[] = {
 		.offset = offsetof(struct wire_ring_member, clock),
 		.has = offsetof(struct wire_ring_member, has_clock),
 	},
+	[11] = {
+		.name = "requests",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_member, requests),
+		.has = offsetof(struct wire_ring_member, has_requests),
+	},
 };
 
 const struct wire_set wire_ring_member_set = {
 	.name = "ring-member",
 	.fields = ring_member_fields,
-	.n = 11,
+	.n = 12,
 	.required = 0x27ULL,
 	.size = sizeof(struct wire_ring_member),
 };
@@ -633,12 +640,19 @@ static const struct wire_field ring_stabilize_fields[] = {
 		.offset = offsetof(struct wire_ring_stabilize, items),
 		.has = offsetof(struct wire_ring_stabilize, has_items),
 	},
+	[5] = {
+		.name = "requests",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_stabilize, requests),
+		.has = offsetof(struct wire_ring_stabilize, has_requests),
+	},
 };
 
 const struct wire_set wire_ring_stabilize_set = {
 	.name = "ring-stabilize",
 	.fields = ring_stabilize_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_stabilize),
 };
@@ -698,12 +712,19 @@ static const struct wire_field ring_stabilize_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_stabilize_answer, items),
 		.has = offsetof(struct wire_ring_stabilize_answer, has_items),
 	},
+	[7] = {
+		.name = "requests",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_stabilize_answer, requests),
+		.has = offsetof(struct wire_ring_stabilize_answer, has_requests),
+	},
 };
 
 const struct wire_set wire_ring_stabilize_answer_set = {
 	.name = "ring-stabilize-answer",
 	.fields = ring_stabilize_answer_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_stabilize_answer),
 };

@@ -146,9 +146,11 @@ extern const struct wire_set wire_ring_arc_set;
  * @behind: It may lack newer versions of its keys, and compares them with the other
  *   classes
  * @clock: Its wall clock, in microseconds
+ * @requests: Requests that the arc gets in a second
  * @has_machine: is @machine there?
  * @has_rack: is @rack there?
  * @has_clock: is @clock there?
+ * @has_requests: is @requests there?
  */
 struct wire_ring_member {
 	struct wire_ring_peer peer;
@@ -162,9 +164,11 @@ struct wire_ring_member {
 	bool claiming;
 	bool behind;
 	uint64_t clock;
+	uint64_t requests;
 	bool has_machine;
 	bool has_rack;
 	bool has_clock;
+	bool has_requests;
 };
 
 extern const struct wire_set wire_ring_member_set;
@@ -455,7 +459,9 @@ extern const struct wire_set wire_ring_find_answer_set;
  * @self: The sender
  * @complete: All replica classes have been given out
  * @items: Items in the sender's arc, tombstones included
+ * @requests: Requests that the arc gets in a second
  * @has_items: is @items there?
+ * @has_requests: is @requests there?
  */
 struct wire_ring_stabilize {
 	uint64_t grid;
@@ -463,7 +469,9 @@ struct wire_ring_stabilize {
 	struct wire_ring_peer self;
 	bool complete;
 	uint64_t items;
+	uint64_t requests;
 	bool has_items;
+	bool has_requests;
 };
 
 extern const struct wire_set wire_ring_stabilize_set;
@@ -480,8 +488,10 @@ extern const struct wire_set wire_ring_stabilize_set;
  * @pred: Predecessor of the sender
  * @succ: Successors of the sender, nearest first (at most 8 elements)
  * @items: Items in the sender's arc, tombstones included
+ * @requests: Requests that the arc gets in a second
  * @has_pred: is @pred there?
  * @has_items: is @items there?
+ * @has_requests: is @requests there?
  */
 struct wire_ring_stabilize_answer {
 	uint64_t grid;
@@ -491,8 +501,10 @@ struct wire_ring_stabilize_answer {
 	struct wire_ring_peer pred;
 	struct wire_ring_peer_list succ;
 	uint64_t items;
+	uint64_t requests;
 	bool has_pred;
 	bool has_items;
+	bool has_requests;
 };
 
 extern const struct wire_set wire_ring_stabilize_answer_set;
@@ -943,7 +955,7 @@ static inline int wire_ring_find_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-stabilize message is never longer. */
-#define WIRE_RING_STABILIZE_SIZE_MAX 1153
+#define WIRE_RING_STABILIZE_SIZE_MAX 1167
 
 extern const struct wire_msg wire_ring_stabilize_msg;
 
@@ -986,7 +998,7 @@ static inline int wire_ring_stabilize_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-stabilize-answer message is never longer. */
-#define WIRE_RING_STABILIZE_ANSWER_SIZE_MAX 10954
+#define WIRE_RING_STABILIZE_ANSWER_SIZE_MAX 10968
 
 extern const struct wire_msg wire_ring_stabilize_answer_msg;
 
@@ -1158,7 +1170,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12148
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12162
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

@@ -47,6 +47,8 @@ const struct config_option xosd_options[] = {
 	  "how wrong the clock of a machine may run, in millionths; the same on all nodes"),
 	O("grid", "balance-items", CONFIG_UINT, balance_items, "64", 0, 1000000000, NULL,
 	  "a neighbour that holds so many items less is given some; 0 for never"),
+	O("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
+	  "one request a second weighs as much as so many items; the same on all nodes"),
 	O("grid", "move-kib", CONFIG_UINT, move_kib, "32768", 256, 16777216, NULL,
 	  "KiB a second that this node copies when it joins, or a neighbour hands keys over"),
 	O("grid", "repair-minutes", CONFIG_UINT, repair_minutes, "60", 1, 100000, NULL,

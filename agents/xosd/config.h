@@ -46,6 +46,7 @@
  * @lease_ms: how long a lease of an arc holds
  * @drift_ppm: how wrong a clock may run
  * @balance_items: items that a neighbour has less before it is given some, 0: never
+ * @balance_load: items that one request a second weighs
  * @move_kib: KiB a second that are copied when keys are handed over
  * @repair_minutes: time between two comparisons with the other replicas
  * @repair_kib: KiB a second for them, 0: there are none
@@ -91,6 +92,7 @@ struct xosd_config {
 	uint64_t lease_ms;
 	uint64_t drift_ppm;
 	uint64_t balance_items;
+	uint64_t balance_load;
 	uint64_t move_kib;
 	uint64_t repair_minutes;
 	uint64_t repair_kib;

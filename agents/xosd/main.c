@@ -268,6 +268,7 @@ static int setup_node(struct xosd *x)
 		.lease_ns = x->config.lease_ms * ENV_MS,
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
 		.balance_min = (uint32_t)x->config.balance_items,
+		.balance_load = (uint32_t)x->config.balance_load,
 		.balance_off = !x->config.balance_items,
 		.move_rate = x->config.move_kib * 1024,
 		.repair_every_ns = x->config.repair_minutes * 60 * ENV_SEC,

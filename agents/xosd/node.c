@@ -61,6 +61,7 @@ static void ring_config_fill(struct ring_config *out, const struct node_config *
 	out->chunk_max = cfg->chunk_max ? cfg->chunk_max : CHUNK_MAX;
 	out->lease_ns = cfg->lease_ns ? cfg->lease_ns : LEASE_NS;
 	out->drift_ppm = cfg->drift_ppm ? cfg->drift_ppm : DRIFT_PPM;
+	out->balance_load = cfg->balance_load;
 	out->balance_min = cfg->balance_off ? 0 : cfg->balance_min ? cfg->balance_min : BALANCE_MIN;
 }
 

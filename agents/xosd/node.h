@@ -38,6 +38,7 @@ struct node;
  * @lease_ns: how long a lease of an arc holds, 0: 3 s
  * @drift_ppm: how wrong a clock of the grid may run, 0: 1000; the same on all nodes
  * @balance_min: items that a neighbour has less before it is given some, 0: 64
+ * @balance_load: items that one request a second weighs; 0: requests do not count
  * @balance_off: it is never given any
  * @keep_messages: messages that a topic keeps, 0: PUBSUB_KEEP_MESSAGES
  * @keep_bytes: ... their bytes, 0: PUBSUB_KEEP_BYTES
@@ -66,6 +67,7 @@ struct node_config {
 	uint64_t lease_ns;
 	uint32_t drift_ppm;
 	uint32_t balance_min;
+	uint32_t balance_load;
 	bool balance_off;
 	uint64_t keep_messages;
 	uint64_t keep_bytes;

@@ -174,6 +174,72 @@ static void test_balance(void **state)
 	grid_free(g);
 }
 
+/* Two nodes in each class, with about 200 items each. */
+static struct grid *even_grid(uint32_t balance_load)
+{
+	struct grid *g = grid_new(8);
+	char key[16];
+
+	g->balance_load = balance_load;
+	boot_settled(g, 3);
+	for (uint32_t i = 0; i < 400; i++) {
+		snprintf(key, sizeof(key), "k%03u", i);
+		assert_int_equal(ask(g, 0, DHT_PUT, key, "v").op.status, 0);
+	}
+	for (uint32_t i = 3; i < 6; i++) {
+		boot(g, i);
+		settle(g, i + 1);
+	}
+	return g;
+}
+
+/* Read some keys for half a minute. Return: per cent of its class's requests that the busiest node gets. */
+static uint64_t read_much(struct grid *g, uint32_t first, uint32_t n)
+{
+	struct walked w;
+	char key[16];
+
+	for (uint64_t end = g->now_ns + 30 * ENV_SEC; g->now_ns < end;) {
+		snprintf(key, sizeof(key), "k%03u", first + (uint32_t)rng_below(&g->rng, n));
+		assert_int_equal(ask(g, 0, DHT_GET, key, NULL).op.status, 0);
+	}
+	w = walk(g, 0);
+	return w.busiest * 3 * 100 / w.requests;
+}
+
+static void test_balance_load(void **state)
+{
+	for (uint32_t i = 0; i < 3; i++) {
+		struct grid *g = even_grid(i ? 10 : 0);
+
+		assert_in_range(read_much(g, i == 1 ? 20 : 320, 50), i ? 45 : 90, i ? 62 : 110);
+		grid_free(g);
+	}
+}
+
+static bool no_offers(const struct letter *l)
+{
+	struct wire_header h;
+
+	assert_int_equal(wire_header_decode(bytes_of(l->data, l->len), &h), 0);
+	assert_int_not_equal(h.type, WIRE_RING_OFFER);
+	return false;
+}
+
+/* One key has all requests: the others go, as far as they can, and then there is rest. */
+static void test_balance_hot_key(void **state)
+{
+	for (uint32_t hot = 50; hot < 400; hot += 299) {
+		struct grid *g = even_grid(10);
+
+		read_much(g, hot, 1);
+		assert_int_equal(walk(g, 0).least, 51);
+		g->lost = no_offers;
+		read_much(g, hot, 1);
+		grid_free(g);
+	}
+}
+
 static bool lost_to_third(const struct letter *l)
 {
 	return l->to == 2;
@@ -233,6 +299,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_transfer_crashes), cmocka_unit_test(test_leave_crashes),
 		cmocka_unit_test(test_given_on),	 cmocka_unit_test(test_balance),
+		cmocka_unit_test(test_balance_load),	 cmocka_unit_test(test_balance_hot_key),
 		cmocka_unit_test(test_repair_descends),	 cmocka_unit_test(test_racks),
 	};
 

@@ -70,6 +70,8 @@ struct grid {
 	bool (*lost)(const struct letter *l);
 	/* Difference between neighbours that is made up for. */
 	uint32_t balance_min;
+	/* Items that a request a second weighs. */
+	uint32_t balance_load;
 	/* Operations that a node has room for; 0: 8. */
 	uint32_t ops_max;
 	struct peer peer[NODES_MAX];
@@ -171,6 +173,7 @@ static inline void boot(struct grid *g, uint32_t i)
 	cfg.create = i == 0;
 	cfg.chunk_max = 256;
 	cfg.balance_min = g->balance_min;
+	cfg.balance_load = g->balance_load;
 	cfg.ops_max = g->ops_max ? g->ops_max : 8;
 	cfg.seeds_n = 1;
 	cfg.seeds[0] = addr_of(0);
@@ -281,6 +284,8 @@ struct walked {
 	uint32_t racks[RING_CLASSES_MAX];
 	uint64_t least;
 	uint64_t most;
+	uint64_t requests;
+	uint64_t busiest;
 };
 
 static inline void on_member(struct ring_walk *walk, const struct ring_member *m)
@@ -292,6 +297,8 @@ static inline void on_member(struct ring_walk *walk, const struct ring_member *m
 	/* Of one that does not answer it is not known. */
 	if (m->rack[0])
 		w->racks[m->arc.class] |= 1u << (m->rack[1] - '0');
+	w->requests += m->requests;
+	w->busiest = m->requests > w->busiest ? m->requests : w->busiest;
 	w->most = m->items > w->most ? m->items : w->most;
 	w->least = w->members == 1 || m->items < w->least ? m->items : w->least;
 }

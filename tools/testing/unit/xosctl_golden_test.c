@@ -84,10 +84,10 @@ static void say_ring(int fd, uint32_t seq)
 {
 	SAY(fd, ctl_ring_node, .id = id_a, .addr = addr_of(1), .machine = bytes_str("n1"),
 	    .rack = bytes_str("r1"), .class = 0, .level = 0, .self = true, .end = bytes_str("m"),
-	    .has_end = true, .epoch = 3, .items = 400);
+	    .has_end = true, .epoch = 3, .items = 400, .requests = 70, .has_requests = true);
 	SAY(fd, ctl_ring_node, .id = id_b, .addr = addr_of(2), .machine = bytes_str("n2"),
 	    .rack = bytes_str("r2"), .class = 0, .level = 1, .start = bytes_of("m\xff\"", 3),
-	    .has_start = true, .epoch = 3, .items = 600);
+	    .has_start = true, .epoch = 3, .items = 600, .requests = 20, .has_requests = true);
 	SAY(fd, ctl_ring_summary, .nodes = 2, .replicas = 1, .complete = 0);
 	say_done(fd, seq, 0, "");
 }

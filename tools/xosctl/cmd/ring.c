@@ -58,6 +58,8 @@ static void show_node(const struct wire_ctl_ring_node *m)
 	if (m->rack.len || print_options.json)
 		print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "rack", "  rack %s",
 			     text_of(m->rack, text, sizeof(text)));
+	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "requests", "  requests %s/s",
+		   m->requests);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "epoch", "  epoch %s", m->epoch);
 	print_close_object();
 	print_nl();

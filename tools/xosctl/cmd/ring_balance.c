@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* How evenly items lie on nodes: a line for each replica class, which is balanced by itself. */
+/* How evenly items and requests lie on nodes: a line for each replica class, which is balanced by itself. */
 #include "ring_balance.h"
 
 #include <errno.h>
@@ -21,6 +21,9 @@
  * @least: of the one that has least
  * @most_machine: who that is
  * @least_machine: who that is
+ * @requests: that all of them get in a second
+ * @busiest: of the one that gets most
+ * @busiest_machine: who that is
  */
 struct balance {
 	uint8_t class;
@@ -30,6 +33,9 @@ struct balance {
 	uint64_t least;
 	char most_machine[CLIENT_TEXT_MAX];
 	char least_machine[CLIENT_TEXT_MAX];
+	uint64_t requests;
+	uint64_t busiest;
+	char busiest_machine[CLIENT_TEXT_MAX];
 };
 
 static void show_class(const struct balance *b)
@@ -52,6 +58,9 @@ static void show_class(const struct balance *b)
 	print_uint(PRINT_ANY, "most-percent", ", %s %% of the mean", uneven);
 	print_color_string(PRINT_TEXT, uneven > UNEVEN ? COLOR_WARN : COLOR_GOOD, NULL, "  %s",
 			   uneven > UNEVEN ? "uneven" : "even");
+	print_uint(PRINT_ANY, "requests", "  requests %s/s", b->requests);
+	print_uint(PRINT_ANY, "busiest", ", most %s", b->busiest);
+	print_string(PRINT_ANY, "busiest-machine", " (%s)", b->busiest_machine);
 	print_close_object();
 	print_nl();
 }
@@ -79,6 +88,11 @@ static int node_item(void *ctx, uint16_t type, struct bytes msg)
 		b->least = m.items;
 		text_of(m.machine, b->least_machine, sizeof(b->least_machine));
 	}
+	if (!b->nodes || m.requests > b->busiest) {
+		b->busiest = m.requests;
+		text_of(m.machine, b->busiest_machine, sizeof(b->busiest_machine));
+	}
+	b->requests += m.requests;
 	b->nodes++;
 	b->items += m.items;
 	return 0;
