@@ -280,6 +280,7 @@ messages:
       - name: before
         type: flag
         doc: Look for the last node before the position, not for its owner.
+      - { name: client, type: flag, doc: "The sender is no member, and will be none." }
   - name: ring-find-answer
     doc: Answer to ring-find.
     attributes:
@@ -424,6 +425,7 @@ messages:
         type: u64
         required: true
         doc: Chosen by who asks, returned in the answer.
+      - { name: client, type: flag, doc: "The sender is no member, and will be none." }
   - name: ring-describe-answer
     doc: Answer to ring-describe.
     attributes:

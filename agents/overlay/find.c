@@ -22,6 +22,8 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 
 	xassert(q->class < RING_CLASSES_MAX);
 	ring->count.finds++;
+	if (!q->client)
+		ring_known_add(ring, &from->id, &from->addr);
 	if (ring->state == RING_OWNER) {
 		self = ring_self(ring);
 		a.self = ring_peer_wire(&self);
@@ -61,6 +63,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 	struct ring_peer self;
 
 	xassert(from);
+	if (!q->client)
+		ring_known_add(ring, &from->id, &from->addr);
 	if (ring->state == RING_OWNER) {
 		self = ring_self(ring);
 		a.has_member = true;

@@ -162,6 +162,25 @@ static bool join_claim(struct ring *ring, const struct ring_walk *walk)
 	return true;
 }
 
+/* A client only has to know which grid it is, and that it serves: that it hears in a later walk. */
+static void client_walked(struct ring_walk *walk)
+{
+	struct ring *ring = walk->ctx;
+
+	if (ring->state != RING_SEEKING)
+		return;
+	if (walk->count && !ring->hard.grid) {
+		ring->hard.grid = walk->grid;
+		ring->hard.replicas = walk->replicas;
+		ring_map_reset(&ring->map, walk->replicas, 0);
+		ring->map_ver++;
+	}
+	if (ring->hard.complete)
+		ring->state = RING_LEFT;
+	else
+		ring_join_again(ring, AGAIN_NS);
+}
+
 static void join_walked(struct ring_walk *walk)
 {
 	struct ring *ring = walk->ctx;
@@ -200,7 +219,7 @@ void ring_join_start(struct ring *ring)
 	memset(j->class, 0, sizeof(j->class));
 	j->machine_class = -1;
 	j->walk.member = join_member;
-	j->walk.done = join_walked;
+	j->walk.done = ring->cfg.client ? client_walked : join_walked;
 	j->walk.ctx = ring;
 	if (ring_walk_start(ring, &j->walk))
 		ring_join_again(ring, AGAIN_NS);

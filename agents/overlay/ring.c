@@ -146,7 +146,9 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
-	ring_known_add(ring, &from->id, &from->addr);
+	/* These may come from clients: see find.c. */
+	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE)
+		ring_known_add(ring, &from->id, &from->addr);
 	if (ring_find_recv(ring, from, h) || ring_stabilize_recv(ring, from, h) ||
 	    ring_walk_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
 	    ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||

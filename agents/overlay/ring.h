@@ -39,7 +39,7 @@ struct wire_ring_peer;
  * @RING_PENDING: has all items durable, waits for the giver's word; asks until it comes
  * @RING_OWNER: owns its arc; serves when the grid is complete
  * @RING_FAILED: cannot go on (wrong grid, store failed); see the log
- * @RING_LEFT: has handed over its arc; clients are served through the other nodes
+ * @RING_LEFT: has handed over its arc, or is to take none; clients are served through the other nodes
  */
 enum ring_state {
 	RING_IDLE,
@@ -146,6 +146,7 @@ struct ring_member {
  * @complete: the arcs of the nodes that answered tile the keys of every class,
  *	without gap or overlap
  * @replicas: replica classes of the grid
+ * @grid: its identity
  * @state: private
  *
  * Memory of the caller until @done. Neither callback is called from inside the
@@ -159,6 +160,7 @@ struct ring_walk {
 	uint32_t count;
 	bool complete;
 	uint8_t replicas;
+	uint64_t grid;
 	void *state;
 };
 
@@ -187,6 +189,7 @@ struct ring_owner {
  * @rack: rack of the machine
  * @replicas: replica classes; used by the founder
  * @create: found a grid when the store holds none
+ * @client: take no arc
  * @seeds_n: addresses in @seeds
  * @seeds: nodes to join through
  * @known_max: members remembered
@@ -207,6 +210,7 @@ struct ring_config {
 	char rack[RING_NAME_MAX];
 	uint8_t replicas;
 	bool create;
+	bool client;
 	uint32_t seeds_n;
 	struct xos_addr seeds[RING_SEEDS_MAX];
 	uint32_t known_max;

@@ -44,7 +44,11 @@ static bool route_step(struct ring_route *r)
 {
 	struct ring *ring = r->ring;
 	struct wire_ring_find m = {
-		.grid = ring->hard.grid, .class = r->class, .key = r->key, .before = r->before
+		.grid = ring->hard.grid,
+		.class = r->class,
+		.key = r->key,
+		.before = r->before,
+		.client = ring->cfg.client,
 	};
 
 	xassert(r->active);

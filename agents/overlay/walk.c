@@ -90,7 +90,7 @@ static bool walk_ahead(const struct walk *w, const struct ring_peer *p)
 
 static void walk_step(struct walk *w)
 {
-	struct wire_ring_describe m = { .grid = w->ring->hard.grid };
+	struct wire_ring_describe m = { .grid = w->ring->hard.grid, .client = w->ring->cfg.client };
 
 	if (w->at >= w->next_n) {
 		/* Nobody behind the last node, or nobody that answers. */
@@ -161,6 +161,7 @@ static void walk_answered(struct ring_call *call, const struct env_peer *from, c
 	w->tries = 0;
 	w->pub->count++;
 	w->pub->replicas = a->replicas;
+	w->pub->grid = a->grid;
 	walk_tile(w, &m.arc);
 	ring_known_add(w->ring, &m.id, &m.addr);
 	w->next_n = 0;

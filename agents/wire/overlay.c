@@ -503,12 +503,18 @@ static const struct wire_field ring_find_fields[] = {
 		.offset = offsetof(struct wire_ring_find, before),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "client",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_find, client),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_find_set = {
 	.name = "ring-find",
 	.fields = ring_find_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ring_find),
 };
@@ -815,12 +821,18 @@ static const struct wire_field ring_describe_fields[] = {
 		.offset = offsetof(struct wire_ring_describe, query_id),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "client",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_describe, client),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_describe_set = {
 	.name = "ring-describe",
 	.fields = ring_describe_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ring_describe),
 };

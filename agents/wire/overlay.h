@@ -401,6 +401,7 @@ extern const struct wire_set wire_ring_known_set;
  * @class: Replica class of the position (0 to 6)
  * @key: Key of the position (at most 1024 bytes)
  * @before: Look for the last node before the position, not for its owner
+ * @client: The sender is no member, and will be none
  */
 struct wire_ring_find {
 	uint64_t grid;
@@ -408,6 +409,7 @@ struct wire_ring_find {
 	uint8_t class;
 	struct bytes key;
 	bool before;
+	bool client;
 };
 
 extern const struct wire_set wire_ring_find_set;
@@ -546,10 +548,12 @@ extern const struct wire_set wire_ring_finger_answer_set;
  * @grid: Identity of the grid, drawn by its founder; 0 when the sender does not know it
  *   yet
  * @query_id: Chosen by who asks, returned in the answer
+ * @client: The sender is no member, and will be none
  */
 struct wire_ring_describe {
 	uint64_t grid;
 	uint64_t query_id;
+	bool client;
 };
 
 extern const struct wire_set wire_ring_describe_set;
@@ -870,7 +874,7 @@ struct wire_ring_offer_answer {
 extern const struct wire_set wire_ring_offer_answer_set;
 
 /* A whole ring-find message is never longer. */
-#define WIRE_RING_FIND_SIZE_MAX 1087
+#define WIRE_RING_FIND_SIZE_MAX 1093
 
 extern const struct wire_msg wire_ring_find_msg;
 
@@ -1127,7 +1131,7 @@ static inline int wire_ring_finger_answer_body_decode(const struct wire_header *
 }
 
 /* A whole ring-describe message is never longer. */
-#define WIRE_RING_DESCRIBE_SIZE_MAX 44
+#define WIRE_RING_DESCRIBE_SIZE_MAX 50
 
 extern const struct wire_msg wire_ring_describe_msg;
 

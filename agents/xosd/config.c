@@ -65,6 +65,8 @@ const struct config_option xosd_options[] = {
 	  "with insecure: file of the group key, 64 hexadecimal digits, mode 0600"),
 	O("grid", "create", CONFIG_BOOL, create, "no", 0, 0, NULL,
 	  "create the grid; on its first node only, and harmless when it exists already"),
+	O("grid", "client", CONFIG_BOOL, client, "no", 0, 0, NULL,
+	  "take no keys, only ask their replicas for the programs of this machine"),
 	O("grid", "join", CONFIG_LIST, join, NULL, 1, 0, check_addr,
 	  "address of a node to join through; may be given several times"),
 	O("grid", "token-file", CONFIG_STRING, token_file, NULL, 0, 0, NULL,
@@ -208,6 +210,8 @@ static const char *check_whole(const struct xosd_config *c)
 {
 	if (log_pairs_bad(&c->agent.log))
 		return "[log] names a subsystem that there is not";
+	if (c->create && c->client)
+		return "a client cannot create the grid";
 	if (c->create && c->join.n)
 		return "a node creates the grid or joins it, not both";
 	return NULL;

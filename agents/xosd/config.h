@@ -14,6 +14,7 @@
  * @token_file: file of a token to get credentials with when there are none; empty: none
  * @replicas: replica classes of a grid that this node founds
  * @create: found the grid
+ * @client: hold no keys
  * @join: nodes to join through
  * @machine: name of the machine; the host's name by default
  * @rack: its rack
@@ -60,6 +61,7 @@ struct xosd_config {
 	char token_file[CONFIG_TEXT_MAX];
 	uint64_t replicas;
 	bool create;
+	bool client;
 	struct config_list join;
 	char machine[CONFIG_TEXT_MAX];
 	char rack[CONFIG_TEXT_MAX];

@@ -265,6 +265,7 @@ static int setup_node(struct xosd *x)
 		.addr = env_uv_self(x->agent.env)->addr,
 		.replicas = (uint8_t)x->config.replicas,
 		.create = x->config.create && !x->damage.rejoins,
+		.client = x->config.client,
 		.lease_ns = x->config.lease_ms * ENV_MS,
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
 		.balance_min = (uint32_t)x->config.balance_items,

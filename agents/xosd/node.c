@@ -51,6 +51,7 @@ static void ring_config_fill(struct ring_config *out, const struct node_config *
 	memcpy(out->rack, cfg->rack, sizeof(out->rack) - 1);
 	out->replicas = cfg->replicas ? cfg->replicas : 3;
 	out->create = cfg->create;
+	out->client = cfg->client;
 	out->seeds_n = cfg->seeds_n;
 	xassert(cfg->seeds_n <= RING_SEEDS_MAX);
 	memcpy(out->seeds, cfg->seeds, cfg->seeds_n * sizeof(out->seeds[0]));

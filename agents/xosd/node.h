@@ -26,6 +26,7 @@ struct node;
  * @rack: rack of the machine
  * @replicas: replica classes; used by the founder only, 1 to RING_CLASSES_MAX, 0: 3
  * @create: found a grid, when the store holds none yet
+ * @client: take no arc
  * @seeds_n: addresses in @seeds
  * @seeds: nodes to join through
  * @ops_max: operations of clients at once, 0: 128
@@ -55,6 +56,7 @@ struct node_config {
 	char rack[RING_NAME_MAX];
 	uint8_t replicas;
 	bool create;
+	bool client;
 	uint32_t seeds_n;
 	struct xos_addr seeds[RING_SEEDS_MAX];
 	uint32_t ops_max;

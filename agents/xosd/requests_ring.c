@@ -56,13 +56,17 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 	struct ring_view view;
 	uint64_t now = env_now(env_uv_env(all->env));
 	const char *state;
+	uint32_t known;
 
 	node_view(all->node, &view);
+	known = view.known_n + !all->config->client;
 	state = state_names[view.state];
 	if (view.state == RING_OWNER && !view.complete)
 		state = "waiting for machines";
 	else if (view.state == RING_OWNER && !node_leased(all->node))
 		state = "waiting for a lease";
+	else if (view.state == RING_LEFT && all->config->client)
+		state = "client";
 	if (view.leaving)
 		state = "leaving";
 	if (store_disk_full(all->store))
@@ -79,7 +83,7 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 		.replicas = view.replicas,
 		.class = view.arc.class,
 		.uptime_ms = (now - all->started_ns) / ENV_MS,
-		.nodes_known = view.known_n + 1 > walk->count ? view.known_n + 1 : walk->count,
+		.nodes_known = known > walk->count ? known : walk->count,
 		.nodes_up = walk->count ? walk->count : 1,
 		.items = node_items(all->node),
 		.kernel_lookup = all->kernel->sock != NULL,

@@ -178,7 +178,7 @@ static void show_metrics(const struct requests *all, struct page *page)
 
 static void show_health(const struct requests *all, struct page *page)
 {
-	if (node_serving(all->node))
+	if (node_serving(all->node) || (all->config->client && node_has_left(all->node)))
 		page_show(page, 200, PAGE_TEXT, bytes_str("serving\n"));
 	else
 		page_show(page, 503, PAGE_TEXT, bytes_str("not serving\n"));
