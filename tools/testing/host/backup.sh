@@ -27,7 +27,6 @@ is "$(ctl 1 -j backup "$d/some" prefix user/2/)" '{"items":100,"moment":true}' "
 all 0 >"$d/before"
 
 # Pairs are written together, one before all others and one behind them.
-# Without a pause: there is no time to read all keys between two of them.
 pairs() {
 	local n=0
 	while [ ! -e "$d/stop" ] && [ $((++n)) -lt 1000000 ]; do
@@ -39,11 +38,15 @@ for i in 0 1 2; do
 	pairs $i &
 	writers+=($!)
 done
-written() { ctl 0 key get a/pair; }
+# And there is no time to read all keys between two writes.
+redis-benchmark -h "$(sed -n 's/^listen = //p;T;q' "$g/0/xosd.conf")" -p 8400 -c 2 -n 10000000 incr busy >/dev/null 2>&1 &
+busy=$!
+written() { ctl 0 key get a/pair && ctl 0 key get busy; }
 run_ok "while somebody writes" wait_until 30 written
 for i in 1 2 3 4 5; do ctl 0 backup "$d/pair.$i" strict; done >"$d/said"
 touch "$d/stop"
-wait "${writers[@]}"
+kill $busy
+wait $busy "${writers[@]}"
 is "$(grep -c 'one moment' "$d/said")" 5 "each backup is of one moment"
 matches "$(ctl 1 -s status)" 'dht_pins_kept +[1-9]' "for replicas have kept what was replaced"
 torn=0
