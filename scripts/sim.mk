@@ -78,6 +78,13 @@ grid-chaos:
 	@$(MAKE) --no-print-directory -s agents chaos
 	@XOS_CHAOS_ROUNDS=$(or $(ROUNDS),40) XOS_CHAOS_SEED=$(SEED) tools/testing/host/grid_chaos.sh
 
+#: make grid-large         300 real nodes on this host   (NODES=n)
+.PHONY: grid-large
+grid-large:
+	@scripts/setup check
+	@$(MAKE) --no-print-directory -s agents
+	@XOS_GRID_NODES=$(NODES) tools/testing/grid-large
+
 model:
 	@scripts/setup check
 	@tools/testing/model/check

@@ -43,6 +43,8 @@ const struct config_option xosd_options[] = {
 	  "copies of each key, on as many machines; counts when the grid is created"),
 	O("grid", "lease-ms", CONFIG_UINT, lease_ms, "3000", 100, 60000, NULL,
 	  "how long a node may go on serving its arc when it hears nothing of the others"),
+	O("grid", "heartbeat-ms", CONFIG_UINT, heartbeat_ms, "250", 50, 10000, NULL,
+	  "time between two pings of a neighbour; the ring is looked after half as often; the same on all nodes"),
 	O("grid", "drift-ppm", CONFIG_UINT, drift_ppm, "1000", 1, 100000, NULL,
 	  "how wrong the clock of a machine may run, in millionths; the same on all nodes"),
 	O("grid", "balance-items", CONFIG_UINT, balance_items, "64", 0, 1000000000, NULL,

@@ -45,6 +45,7 @@
  * @directory_records: records kept for others
  * @attributes: attributes of the machine besides those that are read from it
  * @lease_ms: how long a lease of an arc holds
+ * @heartbeat_ms: time between two pings of a neighbour
  * @drift_ppm: how wrong a clock may run
  * @balance_items: items that a neighbour has less before it is given some, 0: never
  * @balance_load: items that one request a second weighs
@@ -92,6 +93,7 @@ struct xosd_config {
 	uint64_t directory_records;
 	struct config_pairs attributes;
 	uint64_t lease_ms;
+	uint64_t heartbeat_ms;
 	uint64_t drift_ppm;
 	uint64_t balance_items;
 	uint64_t balance_load;

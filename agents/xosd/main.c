@@ -267,6 +267,8 @@ static int setup_node(struct xosd *x)
 		.create = x->config.create && !x->damage.rejoins,
 		.client = x->config.client,
 		.lease_ns = x->config.lease_ms * ENV_MS,
+		.ping_ns = x->config.heartbeat_ms * ENV_MS,
+		.stabilize_ns = 2 * x->config.heartbeat_ms * ENV_MS,
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
 		.balance_min = (uint32_t)x->config.balance_items,
 		.balance_load = (uint32_t)x->config.balance_load,
