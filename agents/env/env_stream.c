@@ -435,7 +435,7 @@ static struct net_conn *conn_new(struct env_uv *e, bool outgoing)
 	c->e = e;
 	c->outgoing = outgoing;
 	c->timer = (struct env_timer){ .fire = conn_timer, .ctx = c };
-	if (uv_tcp_init(&e->loop, &c->tcp)) {
+	if (uv_tcp_init_ex(&e->loop, &c->tcp, outgoing ? AF_INET6 : AF_UNSPEC)) {
 		free(c);
 		return NULL;
 	}
@@ -533,10 +533,14 @@ static void conn_leave_from(struct net_conn *c, const struct xos_addr *self)
 	static const uint8_t any[16];
 	struct xos_addr from = *self;
 	struct sockaddr_in6 sa;
+	int fd, on = 1;
 
 	if (!memcmp(from.ip, any, sizeof(any)) || is_v4(&from) != is_v4(&c->addr) ||
 	    (xos_addr_is_loopback(&from) && !xos_addr_is_loopback(&c->addr)))
 		return;
+	/* The port is chosen with the other end known: else each connection uses one up. */
+	if (!uv_fileno((uv_handle_t *)&c->tcp, &fd))
+		setsockopt(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof(on));
 	from.port = 0;
 	env_addr_to_sock(&from, &sa);
 	uv_tcp_bind(&c->tcp, (struct sockaddr *)&sa, 0);
