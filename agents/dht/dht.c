@@ -216,6 +216,11 @@ bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_he
 	return true;
 }
 
+const struct ring_arc *dht_arc(const struct dht *dht)
+{
+	return ring_arc(dht->ring);
+}
+
 const struct dht_counters *dht_counters(const struct dht *dht)
 {
 	xassert(dht);

@@ -354,6 +354,14 @@ void dht_lookup_stop(struct dht *dht, struct dht_lookup *lookup);
 bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 /**
+ * dht_arc() - the keys of which this node is a replica
+ * @dht: dht
+ *
+ * Return: its arc, valid until the node goes on; NULL when it has none.
+ */
+const struct ring_arc *dht_arc(const struct dht *dht);
+
+/**
  * dht_counters() - what has happened since start
  * @dht: dht
  *

@@ -47,6 +47,8 @@
 /* Time between two steps, and as much again at most, drawn; between two searches. */
 #define REAP_STEP_NS	   (500 * ENV_MS)
 #define REAP_PAUSE_NS	   (10 * ENV_SEC)
+/* One search in so many is of all keys. */
+#define REAP_ALL_EVERY	   256
 /* Channels and patterns of a client. */
 #define SUBS_MAX	   1024
 /* So often it is looked whether subscribers may still be that. */
@@ -372,6 +374,7 @@ struct cursor {
  * @cursors: given so far
  * @garbage_timer: next look for collections without key
  * @reap_timer: next step of the search for keys that have expired
+ * @reap_all: it is not only of the node's arc
  * @reap_len: bytes of @reap_from
  * @reap_from: where that step begins
  * @garbage: collections whose elements are to be removed
@@ -404,6 +407,7 @@ struct redis {
 	uint64_t cursors;
 	struct env_timer garbage_timer;
 	struct env_timer reap_timer;
+	bool reap_all;
 	size_t reap_len;
 	uint8_t reap_from[DHT_KEY_MAX];
 	struct redis_id garbage[GARBAGE_MAX];

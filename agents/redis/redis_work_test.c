@@ -402,6 +402,20 @@ static void test_reap(void **state)
 	grid_answers("DBSIZE", ":100\r\n");
 }
 
+/* Keys of other arcs are left to their nodes, but not for ever. */
+static void test_reap_own_arc(void **state)
+{
+	own_arc =
+		(struct ring_arc){ .start = { .len = 1, .b = "b" }, .end = { .len = 1, .b = "c" } };
+	grid_say("SET a v PX 500\nSET b v PX 500\nSET c v PX 500");
+	grid_run(60 * ENV_SEC);
+	assert_int_equal(items_there(), 2);
+	for (int i = 0; i < 1000 && items_there(); i++)
+		grid_run(60 * ENV_SEC);
+	assert_int_equal(items_there(), 0);
+	own_arc = (struct ring_arc){ .open = true };
+}
+
 /* Set again between the look at it and the removal: it stays. */
 static void set_again(void)
 {
@@ -444,6 +458,7 @@ int main(void)
 		cmocka_unit_test(test_expires_meanwhile),
 		cmocka_unit_test(test_reap_set_again),
 		TEST(test_reap),
+		TEST(test_reap_own_arc),
 		TEST(test_no_answer),
 		TEST(test_lost),
 		TEST(test_no_room),

@@ -262,6 +262,13 @@ static void grid_later(struct grid_pending what)
 	grid.pending[grid.pending_n++] = what;
 }
 
+static struct ring_arc own_arc = { .open = true };
+
+const struct ring_arc *dht_arc(const struct dht *dht)
+{
+	return &own_arc;
+}
+
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
 	if (grid.fail && op->kind == DHT_RANGE && op->key.len >= REDIS_ELEM_PREFIX)
