@@ -50,7 +50,7 @@ CFLAGS  ?= -O2 -g
 CFLAGS_release := $(CFLAGS) -D_FORTIFY_SOURCE=2 -fstack-protector-strong
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=undefined \
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
-CFLAGS_ALL = -std=gnu11 -fPIC -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
+CFLAGS_ALL = -std=gnu11 -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
 	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
 LDFLAGS_asan := -fsanitize=address,undefined
 CFLAGS_tsan  := -O1 -g -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1

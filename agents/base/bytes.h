@@ -41,7 +41,7 @@ static inline struct bytes bytes_str(const char *s)
 static inline int bytes_cmp(struct bytes a, struct bytes b)
 {
 	size_t n = a.len < b.len ? a.len : b.len;
-	int c = n ? memcmp(a.data, b.data, n) : 0;
+	int c = n ? a.data[0] - b.data[0] ?: memcmp(a.data, b.data, n) : 0;
 
 	if (c)
 		return c;

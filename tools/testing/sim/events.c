@@ -7,7 +7,8 @@
 
 static bool before(const struct event *a, const struct event *b)
 {
-	return a->at_ns != b->at_ns ? a->at_ns < b->at_ns : a->order < b->order;
+	/* Without a branch: it cannot be predicted. */
+	return (a->at_ns < b->at_ns) | ((a->at_ns == b->at_ns) & (a->order < b->order));
 }
 
 static void grow(struct events *q)
@@ -45,8 +46,8 @@ bool events_pop(struct events *q, struct event *out)
 
 		if (child >= q->count)
 			break;
-		if (child + 1 < q->count && before(&q->heap[child + 1], &q->heap[child]))
-			child++;
+		if (child + 1 < q->count)
+			child += before(&q->heap[child + 1], &q->heap[child]);
 		if (!before(&q->heap[child], &last))
 			break;
 		q->heap[at] = q->heap[child];

@@ -32,9 +32,9 @@ static struct machine *machine_of(struct env *env)
 
 static uint64_t clock_read(const struct machine *m, uint64_t at_ns)
 {
-	__int128 drift = (__int128)at_ns * m->clock.drift_ppm / 1000000;
+	int64_t drift = sim_drift(at_ns, m->clock.drift_ppm);
 
-	return (uint64_t)((int64_t)at_ns + (int64_t)drift + m->clock.offset_ns);
+	return (uint64_t)((int64_t)at_ns + drift + m->clock.offset_ns);
 }
 
 /* The first virtual time at which the machine's uptime is at least @local_ns. */

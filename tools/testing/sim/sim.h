@@ -174,6 +174,12 @@ static inline void sim_fold(struct sim *s, uint64_t x)
 	s->hash ^= s->hash >> 29;
 }
 
+/* How far a clock is wrong after a time. */
+static inline int64_t sim_drift(uint64_t ns, int64_t ppm)
+{
+	return (int64_t)(ns / 1000000) * ppm + (int64_t)(ns % 1000000) * ppm / 1000000;
+}
+
 /**
  * sim_after() - schedule
  * @s: run

@@ -18,9 +18,9 @@ static struct host *host_of(struct env *env)
 
 static uint64_t clock_read(const struct host *h, uint64_t at_ns)
 {
-	__int128 drift = (__int128)at_ns * h->drift_ppm / 1000000;
+	int64_t drift = sim_drift(at_ns, h->drift_ppm);
 
-	return (uint64_t)((int64_t)at_ns + (int64_t)drift + h->offset_ns);
+	return (uint64_t)((int64_t)at_ns + drift + h->offset_ns);
 }
 
 /* The first virtual time at which the host's clock is at least @local_ns. */
