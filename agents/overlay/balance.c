@@ -12,7 +12,7 @@
 /* ... after one that found nothing light enough. */
 #define BALANCE_VAIN_NS	  (60 * ENV_SEC)
 /* Neighbours are equal when they differ by less than one part in so many. */
-#define BALANCE_EQUAL	  16
+#define BALANCE_EQUAL	  64
 /* Least items that one transfer may take, and the part of all that it may take of more. */
 #define BALANCE_ITEMS	  4096
 #define BALANCE_ITEMS_DIV 16

@@ -24,17 +24,19 @@
 #include "net.h"
 
 /* Clients for each node: they share its syncs. */
-#define WORKERS	   8
+#define WORKERS	  8
 /* Keys for each of them, all over the ring: two seldom meet. */
-#define KEYS	   1000
+#define KEYS	  1000
 /* With "gap" they shall meet. */
-#define KEYS_GAP   30
-/* With "grow" nearly all are written beforehand. */
-#define KEYS_GROW  32
-#define BALANCE_NS (60 * ENV_SEC)
-#define VALUE_LEN  100
+#define KEYS_GAP  30
+/* With "grow" all are written beforehand. */
+#define KEYS_GROW 32
+/* It is balanced when no border has moved for so long; that is waited for so many times. */
+#define REST_NS	  (10 * ENV_SEC)
+#define RESTS_MAX 100
+#define VALUE_LEN 100
 /* Time to measure the nodes in that do nothing for clients. */
-#define IDLE_NS	   (20 * ENV_SEC)
+#define IDLE_NS	  (20 * ENV_SEC)
 
 static const char *const kinds[] = { "put", "get", "add", "gap", "grow" };
 enum kind { PUT, GET, ADD, GAP, GROW, KINDS };
@@ -44,6 +46,7 @@ enum kind { PUT, GET, ADD, GAP, GROW, KINDS };
  * @sim: grid
  * @kind: what they do
  * @keys: how many they draw from
+ * @filling: each key in turn
  * @left: operations to begin
  * @busy: under way
  * @longest_ns: longest time that an operation took
@@ -54,6 +57,7 @@ struct load {
 	struct sim *sim;
 	enum kind kind;
 	uint64_t keys;
+	bool filling;
 	uint64_t left;
 	uint32_t busy;
 	uint64_t longest_ns;
@@ -139,7 +143,7 @@ static void work(void *ctx, uint64_t arg)
 	l->left--;
 	l->busy++;
 	w->since_ns = l->sim->now_ns;
-	key = rng_below(&l->sim->rng, l->keys) * 0x9e3779b97f4a7c15ULL;
+	key = (l->filling ? l->left : rng_below(&l->sim->rng, l->keys)) * 0x9e3779b97f4a7c15ULL;
 	memcpy(w->key, &key, sizeof(key));
 	/* Numbers apart from texts. */
 	w->key[sizeof(key)] = l->kind == ADD;
@@ -194,6 +198,7 @@ static struct sim *grid(uint32_t nodes, bool balanced)
 	plan.node.drift_ppm = 0;
 	plan.lease_ms = 2000;
 	plan.node.balance_min = balanced ? 8 : 0;
+	plan.node.balance_load = 0;
 	plan.node.move_bytes = 1 << 20;
 	sim_init(s, &plan, false);
 	s->unchecked = balanced;
@@ -239,20 +244,6 @@ static void load_setup(struct load *l, uint32_t nodes)
 	}
 }
 
-/* Nodes join a grid that has keys, as they do in life: so borders lie where the keys are. */
-static void grow(struct load *l, uint32_t nodes)
-{
-	uint32_t first = l->sim->plan.replicas;
-
-	l->keys = (uint64_t)nodes * WORKERS * KEYS_GROW;
-	boot(l->sim, 0, first);
-	sim_run_until(l->sim, l->sim->now_ns + 5 * ENV_SEC);
-	load_setup(l, first);
-	work_all(l, 3 * l->keys);
-	boot(l->sim, first, nodes);
-	sim_run_until(l->sim, l->sim->now_ns + BALANCE_NS);
-}
-
 /* A counter of each node. */
 struct tally {
 	const char *name;
@@ -284,6 +275,34 @@ static double tally_take(const struct sim *s, struct tally *t, uint64_t *most)
 	}
 	xassert(t->n == s->plan.nodes);
 	return (double)sum;
+}
+
+static void wait_balanced(struct sim *s)
+{
+	for (int i = 0; i < RESTS_MAX; i++) {
+		struct tally moved = { .name = "ring_items_taken" };
+
+		tally_take(s, &moved, NULL);
+		sim_run_until(s, s->now_ns + REST_NS);
+		if (!tally_take(s, &moved, NULL))
+			return;
+	}
+}
+
+/* Nodes join a grid that has keys, as they do in life: so borders lie where the keys are. */
+static void grow(struct load *l, uint32_t nodes)
+{
+	uint32_t first = l->sim->plan.replicas;
+
+	l->keys = (uint64_t)nodes * WORKERS * KEYS_GROW;
+	boot(l->sim, 0, first);
+	sim_run_until(l->sim, l->sim->now_ns + 5 * ENV_SEC);
+	load_setup(l, first);
+	l->filling = true;
+	work_all(l, l->keys);
+	l->filling = false;
+	boot(l->sim, first, nodes);
+	wait_balanced(l->sim);
 }
 
 /* Until each node knows the owners of most keys. Return: questions of a search for one. */

@@ -196,7 +196,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.lease_ns = p->lease_ms * ENV_MS,
 		.drift_ppm = PLAN_DRIFT_MAX,
 		.balance_min = p->node.balance_min,
-		.balance_load = 1,
+		.balance_load = p->node.balance_load,
 		.balance_off = !p->node.balance_min,
 		.repair_every_ns = MACHINE_REPAIR_NS,
 	};

@@ -168,6 +168,7 @@ static void draw_loss(struct rng *r, struct plan *p)
 		p->node.lose_every_ms = 0;
 	p->node.move_bytes = scale(r, 512, 65536);
 	p->node.balance_min = maybe(r, 60, 3, 30);
+	p->node.balance_load = p->node.balance_min % 3;
 }
 
 /* The same kinds of trouble in less time. */

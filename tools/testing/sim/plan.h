@@ -80,6 +80,7 @@ struct plan_net {
  * @sync_tail_ppm: syncs that take a hundred times as long
  * @sync_fail_ppm: syncs that fail, which ends the process
  * @leave_every_ms: mean time between nodes that leave, after which their disks are thrown away
+ * @balance_load: items that a request a second weighs
  * @balance_min: items that a neighbour has less before it is given some, 0: never
  * @rot_every_ms: mean time between pages that go bad, 0 for never
  * @lose_every_ms: mean time between losses of a disk, 0 for never
@@ -104,6 +105,7 @@ struct plan_node {
 	uint32_t sync_tail_ppm;
 	uint32_t sync_fail_ppm;
 	uint32_t leave_every_ms;
+	uint32_t balance_load;
 	uint32_t balance_min;
 	uint32_t rot_every_ms;
 	uint32_t lose_every_ms;
