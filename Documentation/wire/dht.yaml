@@ -186,6 +186,7 @@ attribute-sets:
         doc: >-
           Transactions of which nothing else is remembered than that they were aborted, before all
           owners knew it: counter and writer of each, 8 bytes each.
+      - { name: given-up, type: u64, doc: "Greatest counter of a write that this owner held and a settler aborted; the others may have committed and forgotten it." }
   - name: dht-entry
     doc: An item of a scan.
     attributes:
@@ -304,6 +305,7 @@ messages:
         doc: >-
           Epochs of the key's arcs in all classes, 8 bytes each, as the sender
           knew them when it acted.
+      - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }
   - name: dht-write
     doc: Write one replica of a key, unless it has a newer version.
     attributes:

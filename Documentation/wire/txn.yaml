@@ -247,3 +247,4 @@ messages:
       - name: takes-final
         type: flag
         doc: Prepared - the sender understands a final decision.
+      - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }

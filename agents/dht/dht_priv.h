@@ -49,6 +49,7 @@ enum dht_leg_state { LEG_IDLE, LEG_ROUTING, LEG_ASKED, LEG_WAIT, LEG_DONE };
  * @epoch: epoch of its arc
  * @version: what it has answered, read phase
  * @unsynced: it said that this is not durable yet
+ * @given_up: it has said so, see dht_given_up()
  * @doubts: how often it was in doubt
  * @epochs: epochs that it knew when it answered
  */
@@ -63,6 +64,7 @@ struct dht_leg {
 	uint64_t epoch;
 	struct dht_version version;
 	bool unsynced;
+	bool given_up;
 	uint32_t doubts;
 	struct ring_epochs epochs;
 };
@@ -146,6 +148,7 @@ struct dht_entry {
  * @dead: ends at the next firing of the timer
  * @incomplete: a replica said that the grid does not serve yet
  * @wrote: a replica was asked to write
+ * @reread: a replica has said that it has given up a write, since all were asked
  * @unkept: replicas that have not kept the snapshot which is read
  * @replicas: legs
  * @leg: legs
@@ -171,6 +174,7 @@ struct dht_task {
 	bool dead;
 	bool incomplete;
 	bool wrote;
+	bool reread;
 	uint32_t unkept;
 	uint32_t replicas;
 	struct dht_leg leg[RING_CLASSES_MAX];

@@ -88,6 +88,8 @@ static void read_step(struct dht_task *task)
 		dht_task_end(task, -ESTALE);
 	else if (!dht_task_agreed(task))
 		dht_task_arm(task);
+	else if (task->reread)
+		dht_read_begin(task);
 	else
 		get_decide(task);
 }
@@ -97,6 +99,8 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	struct dht_task *task = leg->task;
 
 	xassert(leg->state == LEG_DONE);
+	task->reread |= a->given_up && !leg->given_up;
+	leg->given_up |= a->given_up;
 	leg->unsynced = a->unsynced && a->has_record;
 	leg->version = (struct dht_version){ 0 };
 	if (!a->has_record)
@@ -121,6 +125,8 @@ void dht_read_begin(struct dht_task *task)
 {
 	xassert(task->op);
 	task->key = task->op->key;
+	task->reread = false;
+	task->unkept = 0;
 	dht_task_phase(task, PHASE_READ, read_step);
 	for (uint32_t i = 0; i < task->replicas; i++)
 		dht_leg_start(&task->leg[i]);

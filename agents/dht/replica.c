@@ -120,6 +120,7 @@ static void replica_read(struct dht *dht, const struct env_peer *from,
 		ring_requested(dht->ring, q->key);
 		a.unsynced = is_unsynced(dht, q->key);
 		a.in_doubt = !err && stored_doubt(&s, q->at);
+		a.given_up = !err && dht_given_up(&s);
 		if (a.in_doubt) {
 			dht->count.replica_doubts++;
 			dht->doubt(dht->doubt_ctx, q->key);
@@ -294,7 +295,7 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 
 		if (wire_set_decode(&wire_dht_stored_set, p->item[i].record, &s))
 			return -EIO;
-		items[n].in_doubt = stored_doubt(&s, q->at);
+		items[n].in_doubt = stored_doubt(&s, q->at) || dht_given_up(&s);
 		items[n].record = dht_stored_item(&s);
 		if (q->at)
 			pin_read(dht, q->at, p->item[i].key, &kept, &items[n].record);

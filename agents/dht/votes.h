@@ -16,4 +16,13 @@ static inline bool dht_vote_holds(uint8_t state)
 	return state == WIRE_DHT_VOTE_STATE_PREPARED || state == WIRE_DHT_VOTE_STATE_HELD;
 }
 
+/*
+ * Was a newer write than the item given up here? It may have been committed all the same, and
+ * forgotten: the other owners have it by now, but need not have had it when they answered before.
+ */
+static inline bool dht_given_up(const struct wire_dht_stored *s)
+{
+	return s->given_up > s->counter;
+}
+
 #endif

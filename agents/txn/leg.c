@@ -331,6 +331,8 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	leg->state = TLEG_DONE;
 	leg->answer = full ? WIRE_TXN_STATE_REFUSED : a->state;
 	ring_epochs_get(&leg->epochs, a->epochs);
+	txn->recheck |= a->given_up && !leg->given_up;
+	leg->given_up |= a->given_up;
 	if (leg->what == WIRE_TXN_WHAT_PREPARE || leg->what == WIRE_TXN_WHAT_PROMISE) {
 		leg->vote = a->state;
 		leg->vote_epoch = a->epoch;

@@ -342,6 +342,11 @@ static void check_step(struct txn *txn)
 		}
 		all &= n.prepared >= majority(txn);
 	}
+	if (all && txn->recheck) {
+		txn->recheck = all = false;
+		txn_phase_set(txn, TXN_CHECK);
+		ask_all(txn, WIRE_TXN_WHAT_CHECK);
+	}
 	if (all || MUTANT(txn_reads_unchecked))
 		txn_end(txn, 0);
 	else

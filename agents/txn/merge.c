@@ -180,6 +180,9 @@ static void item_merge(struct wire_dht_stored *h, const struct wire_dht_stored *
 		h->floor = o->floor;
 	if (o->lost > h->lost)
 		h->lost = o->lost;
+	if (o->given_up > h->given_up)
+		h->given_up = o->given_up;
+	h->has_given_up = h->given_up != 0;
 	h->has_floor = h->floor != 0;
 	h->has_lost = h->lost != 0;
 }

@@ -17,38 +17,46 @@ uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_vers
 	return siphash(k, key.data, key.len) ^ digest << 1;
 }
 
+/* What a range has: the digest of its items, and whether dht_given_up() holds for one of its keys. */
+struct range_sum {
+	uint64_t digest;
+	bool given_up;
+};
+
 static bool digest_visit(void *ctx, struct bytes key, struct bytes value)
 {
-	struct wire_dht_record r;
-	uint64_t *digest = ctx;
+	struct range_sum *sum = ctx;
+	struct wire_dht_stored r;
 
 	xassert(key.len >= 2);
-	if (wire_set_decode(&wire_dht_record_set, value, &r)) {
-		*digest ^= 1;
+	if (wire_set_decode(&wire_dht_stored_set, value, &r)) {
+		sum->digest ^= 1;
 		return true;
 	}
+	sum->given_up |= dht_given_up(&r);
 	key = bytes_of(key.data + 2, key.len - 2);
 	if (r.counter && !r.tombstone && !dht_key_reserved(key))
-		*digest =
-			txn_digest_add(*digest, key, &(struct dht_version){ r.counter, r.writer });
+		sum->digest = txn_digest_add(sum->digest, key,
+					     &(struct dht_version){ r.counter, r.writer });
 	return true;
 }
 
 /* Are the items of the range those that the transaction has read? */
-static bool range_same(struct txns *t, const struct wire_txn_ask *q)
+static bool range_same(struct txns *t, const struct wire_txn_ask *q, struct wire_txn_answer *a)
 {
 	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
 	struct bytes last = page_key(q->class, q->end, to);
-	uint64_t digest = 0;
+	struct range_sum sum = { 0 };
 
 	if (!q->has_end) {
 		to[1] = (uint8_t)(q->class + 1);
 		last.len = 2;
 	}
-	if (store_scan(t->store, page_key(q->class, q->key, from), last, digest_visit, &digest))
+	if (store_scan(t->store, page_key(q->class, q->key, from), last, digest_visit, &sum))
 		return false;
 	xassert(q->range);
-	return digest == q->digest || MUTANT(txn_range_not_validated);
+	a->given_up |= sum.given_up;
+	return sum.digest == q->digest || MUTANT(txn_range_not_validated);
 }
 
 /* The vote that holds the key against what is asked. */
@@ -93,6 +101,7 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	xassert(id.counter);
 	a->seen = have.counter > r->item.floor ? have.counter : r->item.floor;
 	a->has_seen = true;
+	a->given_up = dht_given_up(&r->item);
 	if (id.counter <= r->item.floor)
 		return WIRE_TXN_STATE_REFUSED;
 	if (q->write && txn_id_eq(&have, &id))
@@ -114,7 +123,7 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	h = txn_held_conflict(t, q);
 	if (h)
 		return say_locked(t, a, h->age, h->id.writer);
-	if (q->range && !range_same(t, q))
+	if (q->range && !range_same(t, q, a))
 		return WIRE_TXN_STATE_BEHIND;
 	return WIRE_TXN_STATE_PREPARED;
 }
@@ -541,6 +550,11 @@ static void owner_abort(struct txns *t, const struct env_peer *from, const struc
 	if (!v && (!q->round || below)) {
 		owner_say(t, from, a, WIRE_TXN_STATE_DONE);
 		return;
+	}
+	if (v && v->write && dht_vote_holds(v->state) && q->round > 1 &&
+	    id.counter > r->item.given_up) {
+		r->item.given_up = id.counter;
+		r->item.has_given_up = true;
 	}
 	/* Of one that no ballot has proposed to commit nobody can have accepted that. */
 	if (v && v->round && !q->barren) {

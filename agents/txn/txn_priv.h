@@ -142,6 +142,7 @@ enum txn_leg_state { TLEG_IDLE, TLEG_ROUTING, TLEG_ASKED, TLEG_WAIT, TLEG_DONE }
  * @shut: promise: to commit will never be accepted there
  * @unvoted: promise: there is no vote, and never will be
  * @takes_final: it understands a final decision
+ * @given_up: it has said so, see dht_given_up()
  */
 struct txn_leg {
 	struct txn *txn;
@@ -166,6 +167,7 @@ struct txn_leg {
 	bool shut;
 	bool unvoted;
 	bool takes_final;
+	bool given_up;
 };
 
 /**
@@ -253,6 +255,7 @@ enum txn_phase {
  * @timer: earliest deadline
  * @own: the node's own: it may touch reserved keys
  * @doomed: it has seen what cannot be true at one moment
+ * @recheck: an owner has said that it has given up a write, since all were asked
  * @again: attempt of a run after the first one
  * @ops: steps under way, in their order
  * @ops_timer: tells callers of steps that are ready
@@ -290,6 +293,7 @@ struct txn {
 	int status;
 	struct env_timer timer;
 	bool doomed;
+	bool recheck;
 	bool again;
 	bool own;
 	struct cds_list_head ops;

@@ -288,12 +288,19 @@ static const struct wire_field dht_stored_fields[] = {
 		.offset = offsetof(struct wire_dht_stored, aborted),
 		.has = offsetof(struct wire_dht_stored, has_aborted),
 	},
+	[8] = {
+		.name = "given-up",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_stored, given_up),
+		.has = offsetof(struct wire_dht_stored, has_given_up),
+	},
 };
 
 const struct wire_set wire_dht_stored_set = {
 	.name = "dht-stored",
 	.fields = dht_stored_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_dht_stored),
 };
@@ -529,12 +536,18 @@ static const struct wire_field dht_read_answer_fields[] = {
 		.offset = offsetof(struct wire_dht_read_answer, epochs),
 		.has = offsetof(struct wire_dht_read_answer, has_epochs),
 	},
+	[9] = {
+		.name = "given-up",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_read_answer, given_up),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_read_answer_set = {
 	.name = "dht-read-answer",
 	.fields = dht_read_answer_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_dht_read_answer),
 };

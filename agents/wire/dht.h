@@ -209,10 +209,13 @@ static inline bool wire_dht_vote_list_next(const struct wire_dht_vote_list *l, s
  * @aborted: Transactions of which nothing else is remembered than that they were aborted,
  *   before all owners knew it: counter and writer of each, 8 bytes each (at most 512
  *   bytes)
+ * @given_up: Greatest counter of a write that this owner held and a settler aborted; the
+ *   others may have committed and forgotten it
  * @has_value: is @value there?
  * @has_floor: is @floor there?
  * @has_lost: is @lost there?
  * @has_aborted: is @aborted there?
+ * @has_given_up: is @given_up there?
  */
 struct wire_dht_stored {
 	uint64_t counter;
@@ -223,10 +226,12 @@ struct wire_dht_stored {
 	uint64_t lost;
 	struct wire_dht_vote_list votes;
 	struct bytes aborted;
+	uint64_t given_up;
 	bool has_value;
 	bool has_floor;
 	bool has_lost;
 	bool has_aborted;
+	bool has_given_up;
 };
 
 extern const struct wire_set wire_dht_stored_set;
@@ -421,6 +426,8 @@ extern const struct wire_set wire_dht_read_set;
  * @in_doubt: A transaction is about to write the key; ask again
  * @epochs: Epochs of the key's arcs in all classes, 8 bytes each, as the sender knew them
  *   when it acted (at most 56 bytes)
+ * @given_up: It has given up a newer write than it has; this answer counts only with
+ *   those to later questions
  * @has_record: is @record there?
  * @has_hint: is @hint there?
  * @has_epochs: is @epochs there?
@@ -435,6 +442,7 @@ struct wire_dht_read_answer {
 	struct wire_ring_peer hint;
 	bool in_doubt;
 	struct bytes epochs;
+	bool given_up;
 	bool has_record;
 	bool has_hint;
 	bool has_epochs;
@@ -708,7 +716,7 @@ static inline int wire_dht_read_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole dht-read-answer message is never longer. */
-#define WIRE_DHT_READ_ANSWER_SIZE_MAX 66803
+#define WIRE_DHT_READ_ANSWER_SIZE_MAX 66809
 
 extern const struct wire_msg wire_dht_read_answer_msg;
 

@@ -426,12 +426,18 @@ static const struct wire_field txn_answer_fields[] = {
 		.offset = offsetof(struct wire_txn_answer, takes_final),
 		.has = WIRE_HAS_NONE,
 	},
+	[19] = {
+		.name = "given-up",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_answer, given_up),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_txn_answer_set = {
 	.name = "txn-answer",
 	.fields = txn_answer_fields,
-	.n = 19,
+	.n = 20,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_txn_answer),
 };

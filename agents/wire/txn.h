@@ -243,6 +243,8 @@ extern const struct wire_set wire_txn_ask_set;
  * @unvoted: Promise - it has not voted for the transaction, and never will; with busy:
  *   nor has it room for a ballot
  * @takes_final: Prepared - the sender understands a final decision
+ * @given_up: It has given up a newer write than it has; this answer counts only with
+ *   those to later questions
  * @has_seen: is @seen there?
  * @has_holder_age: is @holder_age there?
  * @has_holder_writer: is @holder_writer there?
@@ -272,6 +274,7 @@ struct wire_txn_answer {
 	struct bytes epochs;
 	bool unvoted;
 	bool takes_final;
+	bool given_up;
 	bool has_seen;
 	bool has_holder_age;
 	bool has_holder_writer;
@@ -327,7 +330,7 @@ static inline int wire_txn_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole txn-answer message is never longer. */
-#define WIRE_TXN_ANSWER_SIZE_MAX 1339
+#define WIRE_TXN_ANSWER_SIZE_MAX 1345
 
 extern const struct wire_msg wire_txn_answer_msg;
 

@@ -347,13 +347,62 @@ static void test_disk_stalls(void **state)
 	grid_free(g);
 }
 
+/* For each node, bits of the questions of node 0 that do not reach it. */
+static uint32_t unheard[3];
+
+static bool lost_unheard(const struct letter *l)
+{
+	struct bytes msg = bytes_of(l->data, l->len);
+	struct wire_dht_read read;
+	struct wire_txn_ask q;
+
+	if (!wire_dht_read_decode(msg, &read))
+		return l->to == 0;
+	return l->from == 0 && !wire_txn_ask_decode(msg, &q) && unheard[l->to] >> q.what & 1;
+}
+
+/*
+ * A write is prepared at nodes 0 and 2. Node 1 answers a read before it hears the decision. Node 2
+ * never does; it answers when the write is replaced and forgotten, and it has given up its vote.
+ */
+static void test_read_across_forgetting(void **state)
+{
+	struct asked a = {
+		.op = { .done = on_done, .ctx = &a, .kind = DHT_GET, .key = bytes_str("k") }
+	};
+	struct grid *g = grid_new(1);
+
+	boot_settled(g, 3);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(ask(g, i, DHT_PUT, "k", "stale").op.status, 0);
+	run(g, ENV_SEC);
+	g->lost = lost_unheard;
+	unheard[1] = 1 << WIRE_TXN_WHAT_PREPARE;
+	unheard[2] = ~unheard[1];
+	assert_int_equal(ask(g, 0, DHT_PUT, "k", "acknowledged").op.status, 0);
+	assert_int_equal(node_op(g->peer[1].node, &a.op), 0);
+	run(g, 50 * ENV_MS);
+	unheard[1] = 0;
+	unheard[2] = UINT32_MAX;
+	assert_int_equal(ask(g, 0, DHT_PUT, "k", "later").op.status, 0);
+	while (!a.done)
+		step(g);
+	assert_string_equal(a.value, "later");
+	grid_free(g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_crowd),	     cmocka_unit_test(test_crowd_dies),
-		cmocka_unit_test(test_big_crowd),    cmocka_unit_test(test_id_again),
-		cmocka_unit_test(test_expect),	     cmocka_unit_test(test_clock_ahead),
-		cmocka_unit_test(test_clock_behind), cmocka_unit_test(test_range_busy),
+		cmocka_unit_test(test_read_across_forgetting),
+		cmocka_unit_test(test_crowd),
+		cmocka_unit_test(test_crowd_dies),
+		cmocka_unit_test(test_big_crowd),
+		cmocka_unit_test(test_id_again),
+		cmocka_unit_test(test_expect),
+		cmocka_unit_test(test_clock_ahead),
+		cmocka_unit_test(test_clock_behind),
+		cmocka_unit_test(test_range_busy),
 		cmocka_unit_test(test_disk_stalls),
 	};
 
