@@ -13,6 +13,8 @@
 #define ASK_MAX	   4
 /* A busy giver with so many items is not asked again: by then another one may have the most. */
 #define LOADED_MIN 64
+/* Givers that differ by less than this part of their items are equal. */
+#define LOT_DIV	   32
 /* A class may have so great a part more nodes than another. */
 #define CROWD_DIV  8
 /* Delays between attempts. */
@@ -38,13 +40,15 @@ void ring_join_again(struct ring *ring, uint64_t delay_ns)
 		      delay_ns / 2 + env_random_below(ring->env, delay_ns));
 }
 
-static void class_count(struct ring_class *c, const struct ring_member *m)
+static void class_count(struct ring *ring, struct ring_class *c, const struct ring_member *m)
 {
 	uint64_t width = ring_arc_width(&m->arc);
 	/* Half of them are about to go to another joiner. */
 	uint64_t items = m->moving ? m->items / 2 : m->items;
 
 	xassert(m->reachable);
+	/* Equal ones by lot: when joiners halve one stretch of a class, borders have far to move. */
+	items += items < LOADED_MIN ? 0 : env_random_below(ring->env, items / LOT_DIV);
 	if (c->best.addr.port && !c->held &&
 	    (items < c->items || (items == c->items && width <= c->width)))
 		return;
@@ -66,7 +70,7 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 		return;
 	j->class[m->arc.class].alive++;
 	j->class[m->arc.class].rack += ring->cfg.rack[0] && !strcmp(m->rack, ring->cfg.rack);
-	class_count(&j->class[m->arc.class], m);
+	class_count(ring, &j->class[m->arc.class], m);
 	if (ring->cfg.machine[0] && !strcmp(m->machine, ring->cfg.machine))
 		j->machine_class = m->arc.class;
 	for (uint8_t i = 0; i < RING_CLASSES_MAX; i++) {
