@@ -22,16 +22,17 @@ peer=
 if etcd_build; then peer=etcd; fi
 
 measure() { # row, what, clients
-	local n ours its="" line
+	local n its_n ours its="" line
 	n=$(ops_of "$3")
-	# Else a few of the moments in which the disk or a table is busy would decide.
-	[ "$3" -lt 64 ] || n=$((3 * n))
+	its_n=$((n / 2))
+	# Some seconds for each: else a few of the moments in which the disk or a table is busy would decide.
+	[ "$3" -lt 64 ] || its_n=$((3 * its_n)) n=$((10 * n))
 	# What a run leaves to be written in the background is not the next one's.
 	sync
 	ours=$(with_cpu "$(cat "$dir"/?/pid | xargs)" "$load" "$1_c$3" "$2" "$3" "$n" "${dirs[@]}")
 	sync
 	[ -z "$peer" ] ||
-		its=$(with_cpu "${peer_pids[*]}" "$etcd_load" "etcd_$1_c$3" "$2" "$3" "$((n / 2))" "${endpoints[@]}")
+		its=$(with_cpu "${peer_pids[*]}" "$etcd_load" "etcd_$1_c$3" "$2" "$3" "$its_n" "${endpoints[@]}")
 	for line in 1 2; do
 		beside etcd "$(sed -n ${line}p <<<"$ours")" "$(sed -n ${line}p <<<"$its")"
 	done
