@@ -145,7 +145,7 @@ static int promise_value(const struct txn *txn, uint32_t part)
 		if (leg->state != TLEG_DONE)
 			continue;
 		/* To be a majority they must agree; what was accepted counts from whomever. */
-		shut += set >> c & 1 && leg->shut && !leg->accepted_round;
+		shut += set >> c & 1 && leg->shut;
 		prepared += set >> c & 1 && leg->answer == WIRE_TXN_STATE_PREPARED;
 		if (txn_version_cmp(&accepted, &best) > 0) {
 			best = accepted;
@@ -154,7 +154,7 @@ static int promise_value(const struct txn *txn, uint32_t part)
 	}
 	if (ring_bits(set) < majority(txn))
 		return -1;
-	/* These alone are enough to promise, and have accepted nothing: any value may be proposed. */
+	/* These alone are enough to promise, and none of them has accepted to commit. */
 	if (shut >= majority(txn))
 		return 0;
 	if (txn->part[part].refused && ring_bits(set) < classes(txn))
