@@ -7,8 +7,10 @@
 #include "machine.h"
 
 /* Virtual time in which what is left behind must be settled, and looks in it. */
-#define VOTES_TIME_NS (60 * ENV_SEC)
-#define VOTES_LOOK_NS (2 * ENV_SEC)
+#define VOTES_TIME_NS	(60 * ENV_SEC)
+#define VOTES_LOOK_NS	(2 * ENV_SEC)
+/* A vote that goes with a border is kept anew by its next owner: that is waited for so often. */
+#define VOTES_MOVES_MAX 16
 
 /**
  * struct left - votes of any kind in a node's arc
@@ -54,10 +56,12 @@ static struct left votes_of(struct machine *m)
 void check_votes(struct sim *s)
 {
 	uint64_t until = s->now_ns + VOTES_TIME_NS;
-	uint32_t votes = 1, at = 0;
+	uint32_t votes = 1, at = 0, moves = 0;
 	struct wire_dht_vote vote = { 0 };
 
 	while (votes && !s->failed && s->now_ns < until) {
+		uint32_t was = at;
+
 		votes = 0;
 		for (uint32_t i = 0; i < s->plan.nodes; i++) {
 			struct left left = votes_of(&s->machines[i]);
@@ -68,6 +72,8 @@ void check_votes(struct sim *s)
 			at = i;
 			vote = left.vote;
 		}
+		if (at != was && moves++ < VOTES_MOVES_MAX)
+			until = s->now_ns + VOTES_TIME_NS;
 		if (votes)
 			sim_run_until(s, s->now_ns + VOTES_LOOK_NS);
 	}
