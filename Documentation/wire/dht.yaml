@@ -146,6 +146,7 @@ attribute-sets:
         doc: >-
           Copied where another owner may have forgotten that it was aborted;
           this owner takes part in no ballot about it.
+      - { name: managed, type: flag, doc: "Committed - its manager knows that." }
   - name: dht-stored
     doc: >-
       Stored - an item and the votes for its key. Begins like dht-record, which

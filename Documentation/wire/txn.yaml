@@ -170,6 +170,7 @@ messages:
         doc: >-
           Decide, without abort - nothing follows. The owner writes what it has voted for, forgets the
           vote and does not answer. Only for who has said that it takes this.
+      - { name: managed, type: flag, doc: "Decide - it is the manager that says so." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:

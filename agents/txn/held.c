@@ -37,6 +37,7 @@ static void held_fill(struct txns *t, struct txn_held *h, const struct wire_dht_
 		h->due_ns = due_of(t, v->state);
 	h->age = v->age;
 	h->state = v->state;
+	h->managed = v->managed;
 	h->write = v->write;
 	t->held_ranges += v->range - h->range;
 	h->range = v->range;
@@ -244,6 +245,17 @@ void txn_held_doubt(void *ctx, struct bytes key)
 		if (held_at(t, i, mark, key) && h->state != WIRE_DHT_VOTE_STATE_COMMITTED &&
 		    h->state != WIRE_DHT_VOTE_STATE_ABORTED && h->due_ns > sooner)
 			h->due_ns = sooner;
+	}
+}
+
+/* There is no room for a vote. Those that their managers would have removed need not be retained. */
+void txn_held_crowded(struct txns *t)
+{
+	uint64_t sooner = env_now(t->env) + DOUBT_NS;
+
+	for (uint32_t i = 0; i < t->held_n; i++) {
+		if (t->held[i].managed && t->held[i].due_ns > sooner)
+			t->held[i].due_ns = sooner;
 	}
 }
 

@@ -89,6 +89,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.round = txn->abort && p->balloted ? txn->round : 0;
 		m.has_round = m.round != 0;
 		m.barren = txn->abort && txn->barren;
+		m.managed = !txn->settler && !final;
 		/* Who has voted has what is written; a settler never had it. */
 		if (!txn->abort && p->write && !txn->settler &&
 		    (leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->epoch)) {

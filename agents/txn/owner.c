@@ -201,6 +201,7 @@ static void owner_full(struct txns *t, const struct env_peer *from, const struct
 
 	t->count.votes_refused++;
 	txn_held_doubt(t, q->key);
+	txn_held_crowded(t);
 	if (h)
 		owner_say(t, from, a, say_locked(t, a, h->age, h->id.writer));
 	else
@@ -501,6 +502,7 @@ static void owner_commit(struct txns *t, const struct env_peer *from, const stru
 	xassert(!q->abort);
 	if (v && v->state != WIRE_DHT_VOTE_STATE_COMMITTED) {
 		v->state = WIRE_DHT_VOTE_STATE_COMMITTED;
+		v->managed = q->managed;
 		v->has_value = false;
 		v->value = bytes_of(NULL, 0);
 	}

@@ -375,6 +375,7 @@ struct txn_merge {
  * @due_ns: when to take over, or to forget
  * @reading: when it was last met in the store, see txns.held_reading
  * @state: enum wire_dht_vote_state
+ * @managed: it is committed, and its manager knows that
  * @write: the key is written
  * @range: the range up to @end was read
  * @key: key of the record that it lies in
@@ -386,6 +387,7 @@ struct txn_held {
 	uint64_t due_ns;
 	uint32_t reading;
 	uint8_t state;
+	bool managed;
 	bool write;
 	bool range;
 	struct ring_key key;
@@ -465,6 +467,7 @@ void txn_held_follow(struct txns *t, struct txn_record *r);
 const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key);
 const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q);
 void txn_held_init(struct txns *t);
+void txn_held_crowded(struct txns *t);
 void txn_held_doubt(void *ctx, struct bytes key);
 
 /* owner.c */

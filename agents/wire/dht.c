@@ -217,12 +217,18 @@ static const struct wire_field dht_vote_fields[] = {
 		.offset = offsetof(struct wire_dht_vote, unsure),
 		.has = WIRE_HAS_NONE,
 	},
+	[18] = {
+		.name = "managed",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_vote, managed),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_vote_set = {
 	.name = "dht-vote",
 	.fields = dht_vote_fields,
-	.n = 18,
+	.n = 19,
 	.required = 0x403fULL,
 	.size = sizeof(struct wire_dht_vote),
 };

@@ -123,6 +123,7 @@ extern const struct wire_set wire_dht_record_set;
  * @copy: Copied in a takeover - number of the attempt
  * @unsure: Copied where another owner may have forgotten that it was aborted; this owner
  *   takes part in no ballot about it
+ * @managed: Committed - its manager knows that
  * @has_accepted_round: is @accepted_round there?
  * @has_accepted_proposer: is @accepted_proposer there?
  * @has_value: is @value there?
@@ -149,6 +150,7 @@ struct wire_dht_vote {
 	uint8_t voters;
 	uint64_t copy;
 	bool unsure;
+	bool managed;
 	bool has_accepted_round;
 	bool has_accepted_proposer;
 	bool has_value;

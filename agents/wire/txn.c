@@ -276,12 +276,18 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, final),
 		.has = WIRE_HAS_NONE,
 	},
+	[25] = {
+		.name = "managed",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_ask, managed),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_txn_ask_set = {
 	.name = "txn-ask",
 	.fields = txn_ask_fields,
-	.n = 25,
+	.n = 26,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };

@@ -168,6 +168,7 @@ extern const struct wire_set wire_txn_scope_set;
  * @barren: Decide, with abort - no ballot has ever proposed to commit it, and none will
  * @final: Decide, without abort - nothing follows. The owner writes what it has voted
  *   for, forgets the vote and does not answer. Only for who has said that it takes this
+ * @managed: Decide - it is the manager that says so
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -204,6 +205,7 @@ struct wire_txn_ask {
 	struct bytes scope;
 	bool barren;
 	bool final;
+	bool managed;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -288,7 +290,7 @@ struct wire_txn_answer {
 extern const struct wire_set wire_txn_answer_set;
 
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 92418
+#define WIRE_TXN_ASK_SIZE_MAX 92424
 
 extern const struct wire_msg wire_txn_ask_msg;
 
