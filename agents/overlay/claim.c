@@ -179,6 +179,7 @@ static void claim_copy(struct ring *ring)
 
 	xassert(c->phase == CLAIM_COPY && !c->cover.running);
 	c->map_ver = ring->map_ver;
+	c->misled = false;
 	c->attempt = c->own ? 0 : env_random(ring->env) | 1;
 	ring_cover_start(&c->cover, COVER_FETCH, &c->arc, claim_others(ring));
 }
@@ -202,10 +203,13 @@ static void claim_again(struct ring *ring)
 	struct ring_claim *c = &ring->claim;
 
 	xassert(c->phase == CLAIM_NOTE || c->phase == CLAIM_COPY);
-	if (++c->restarts > RESTARTS_MAX)
-		claim_abort(ring);
-	else
+	if (++c->restarts <= RESTARTS_MAX)
 		env_timer_set(ring->env, &c->timer, RESTART_NS);
+	/* What it knows only grows, so it will never agree with the others: they serve without it. */
+	else if (c->phase == CLAIM_COPY && c->misled && claim_own(ring))
+		ring_disown(ring);
+	else
+		claim_abort(ring);
 }
 
 static void claim_step(struct ring *ring)

@@ -89,7 +89,8 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 }
 
 /* Does the source know the same epochs of the page as this node? It may know more: learn it. */
-static bool page_agrees(struct ring *ring, const struct ring_arc *part, struct bytes said)
+static bool page_agrees(struct ring *ring, uint8_t source, const struct ring_arc *part,
+			struct bytes said)
 {
 	struct ring_epochs e;
 	uint64_t least, most;
@@ -102,6 +103,7 @@ static bool page_agrees(struct ring *ring, const struct ring_arc *part, struct b
 		if (ring_map_note(&ring->map, c, part, e.v[c]) > 0)
 			ring_map_changed(ring);
 		most = ring_map_range(&ring->map, c, part, &least);
+		ring->claim.misled |= c == source && most > e.v[c];
 		same &= least == e.v[c] && most == e.v[c];
 	}
 	xassert(e.n <= RING_CLASSES_MAX);
@@ -203,7 +205,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	}
 	if (a->status != WIRE_RING_STATUS_OK || p->ticket.done ||
 	    (a->has_next && bytes_cmp(a->next, ring_key_bytes(&p->at)) <= 0) ||
-	    !page_agrees(ring, &part, a->has_epochs ? a->epochs : bytes_of(NULL, 0))) {
+	    !page_agrees(ring, p->class, &part, a->has_epochs ? a->epochs : bytes_of(NULL, 0))) {
 		ring_pass_end(p, false);
 		return;
 	}

@@ -553,7 +553,7 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 {
 	struct ring_cover *c = p->cover;
 	struct ring *ring = c->ring;
-	bool claim = c->what != COVER_RENEW, same;
+	bool claim = c->what != COVER_RENEW, same, passed;
 	struct ring_lease *l;
 
 	xassert(both->class == c->arc.class);
@@ -564,11 +564,16 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 			ring_disown(ring);
 		return;
 	}
-	if (!claim && a->status == WIRE_RING_STATUS_PASSED)
+	/*
+	 * An owner that is being replaced may know of a takeover in another class that ended half-way.
+	 * To believe it would leave two classes without a lease, and nobody to take anything over.
+	 */
+	passed = ring_map_range(&ring->map, p->class, both, NULL) > a->arc.epoch;
+	if (!claim && !passed && a->status == WIRE_RING_STATUS_PASSED)
 		ring->passed_ns = env_now(ring->env);
 	if (claim && a->status == WIRE_RING_STATUS_LEASED && a->has_left)
 		ring_claim_wait(ring, a->left * ENV_MS);
-	same = ring_map_hear(ring, &a->map, both, claim);
+	same = !passed && ring_map_hear(ring, &a->map, both, claim);
 	if (a->status != WIRE_RING_STATUS_OK)
 		return;
 	l = ring_lease_get(ring, &ring->held, p->class, &from->id, claim);

@@ -275,6 +275,53 @@ static void test_repair_descends(void **state)
 	grid_free(g);
 }
 
+/* Somebody has a node note that it takes all of a class over, and is never heard of again. */
+static void claim_and_die(struct grid *g, uint32_t at, uint32_t owner)
+{
+	struct wire_ring_renew m = { .query_id = 1, .claim = true, .arc.epoch = 2ULL << 32 };
+	struct env_peer from = { .id.b = { 5 }, .addr = addr_of(5) };
+	uint8_t room[256];
+	struct buf b = buf_of(room, sizeof(room));
+
+	m.arc.class = dht_arc(node_dht(g->peer[owner].node))->class;
+	assert_int_equal(wire_ring_renew_encode(&m, &b), 0);
+	node_recv(g->peer[at].node, &from, ENV_DGRAM, buf_bytes(&b));
+}
+
+static bool lost_between(const struct letter *l)
+{
+	return l->from + l->to == 1 + 2;
+}
+
+static bool lost_second(const struct letter *l)
+{
+	return l->from == 1 || l->to == 1;
+}
+
+/* Only node 1 has noted a takeover of node 2; the others one of node 1. Neither came to its end. */
+static void test_two_takeovers_half_way(void **state)
+{
+	struct grid *g = grid_new(1);
+
+	boot_settled(g, 3);
+	fill(g, 26);
+	g->lost = lost_between;
+	run(g, 5 * ENV_SEC);
+	claim_and_die(g, 1, 2);
+	g->lost = lost_second;
+	run(g, 5 * ENV_SEC);
+	claim_and_die(g, 0, 1);
+	claim_and_die(g, 2, 1);
+	g->lost = NULL;
+	run(g, 5 * ENV_SEC);
+	assert_false(node_serving(g->peer[1].node));
+	check_all(g, 0, 26);
+	settle(g, 3);
+	crash(g, 0, 0);
+	check_all(g, 1, 26);
+	grid_free(g);
+}
+
 /* The replicas of each key lie in different racks. */
 static void test_racks(void **state)
 {
@@ -297,10 +344,15 @@ static void test_racks(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_transfer_crashes), cmocka_unit_test(test_leave_crashes),
-		cmocka_unit_test(test_given_on),	 cmocka_unit_test(test_balance),
-		cmocka_unit_test(test_balance_load),	 cmocka_unit_test(test_balance_hot_key),
-		cmocka_unit_test(test_repair_descends),	 cmocka_unit_test(test_racks),
+		cmocka_unit_test(test_transfer_crashes),
+		cmocka_unit_test(test_leave_crashes),
+		cmocka_unit_test(test_given_on),
+		cmocka_unit_test(test_balance),
+		cmocka_unit_test(test_balance_load),
+		cmocka_unit_test(test_balance_hot_key),
+		cmocka_unit_test(test_repair_descends),
+		cmocka_unit_test(test_racks),
+		cmocka_unit_test(test_two_takeovers_half_way),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
