@@ -205,8 +205,11 @@ static uint32_t move_some(struct sel_world *w, uint64_t moved_ns[SEL_NODES_MAX])
 /* All at once: nobody knows his surroundings, and each asks others for them. */
 static uint32_t move_all(struct sel_world *w, uint64_t moved_ns[SEL_NODES_MAX])
 {
-	for (uint32_t i = 0; i < w->n; i++)
+	for (uint32_t i = 0; i < w->n; i++) {
 		move_one(w, i, (int64_t)chance_between(&w->rng, 256, 65536) << 20, moved_ns);
+		/* So some learn of each other only by gossip, and may take twice as long. */
+		moved_ns[i] += MISSED_NS;
+	}
 	return sel_alive(w);
 }
 
