@@ -26,7 +26,7 @@ void ring_demand_tick(struct ring *ring)
 	struct ring_demand *d = &ring->demand;
 	uint64_t now = env_now(ring->env), ns = now - d->since_ns;
 
-	xassert(ring->changes);
+	xassert(ring->state == RING_OWNER);
 	if (d->changes != ring->changes) {
 		memset(d, 0, offsetof(struct ring_demand, sample));
 		d->changes = ring->changes;

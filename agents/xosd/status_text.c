@@ -236,6 +236,7 @@ static void json_member(FILE *f, const struct status_view *v, const struct ring_
 	if (m->reachable && !m->arc.open)
 		json(f, "end", bytes_str(key_text(&m->arc.end, key)));
 	fprintf(f, "\"items\":%" PRIu64 ",\"epoch\":%" PRIu64 ",", m->items, m->arc.epoch);
+	fprintf(f, "\"requests\":%" PRIu64 ",", m->requests);
 	fprintf(f, "\"self\":%s,\"leased\":%s,\"claiming\":%s,\"repairing\":%s}",
 		truth(xos_id_eq(&m->id, &v->node.id)), truth(m->leased), truth(m->claiming),
 		truth(m->behind));

@@ -44,7 +44,9 @@ is "$(web 0 /status.json | jq -S 'del(.ring, ."uptime-ms")')" "$(ctl 0 -j status
 # Both at one moment, after the first comparison of replicas has ended.
 repaired() { ctl 0 -j ring show | jq -e 'all(.nodes[]; .repairing | not)' >/dev/null; }
 wait_until 60 repaired
-is "$(web 0 /status.json | jq -S .ring)" "$(ctl 0 -j ring show | jq -S .)" "and ring show"
+# Rates change from one question to the next.
+steady='.nodes[].requests |= type'
+is "$(web 0 /status.json | jq -S ".ring | $steady")" "$(ctl 0 -j ring show | jq -S "$steady")" "and ring show"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"
 matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the page for people may load nothing"
 is "$(grep -c '<tr><th scope="row">' "$XOS_TMP/page")" 4 "it has a row a node"
