@@ -136,13 +136,28 @@ static void commit(void *ctx, uint64_t term)
 		};
 }
 
+struct vblock {
+	struct vblock *next;
+	max_align_t data[];
+};
+
+/* Zeroed memory until the end of the run: events may point into it for so long. */
+static void *world_alloc(struct vworld *w, size_t size)
+{
+	struct vblock *b = calloc(1, sizeof(*b) + size);
+
+	xassert(b);
+	b->next = w->blocks;
+	w->blocks = b;
+	return b->data;
+}
+
 /* A leader's entries do not overtake each other. */
 static bool append(struct vworld *w, struct bytes data)
 {
-	struct proposal *p = malloc(sizeof(*p) + data.len);
+	struct proposal *p = world_alloc(w, sizeof(*p) + data.len);
 	uint64_t at = w->now + chance_exp(&w->r, 2 * ENV_MS);
 
-	xassert(p);
 	p->w = w;
 	p->len = data.len;
 	memcpy(p->data, data.data, data.len);
@@ -429,8 +444,7 @@ static void replica_begin(struct vreplica *r)
 	size_t size = (vnode_arena_size(1) + 4095) & ~(size_t)4095;
 	struct arena arena;
 
-	r->memory = calloc(1, size);
-	xassert(r->memory);
+	r->memory = world_alloc(r->w, size);
 	arena_init(&arena, (void *)(((uintptr_t)r->memory + 15) & ~(uintptr_t)15), size - 16);
 	r->v = vnode_create(&arena, 1, &r->env, &core_ops, r, "/services", GROUP);
 	r->life++;
@@ -726,5 +740,8 @@ bool vworld_run(uint64_t seed, char *reason)
 	good = !w->failed;
 	memcpy(reason, w->reason, VWORLD_REASON_MAX);
 	events_exit(&w->events);
+	for (struct vblock *b; (b = w->blocks); free(b))
+		w->blocks = b->next;
+	free(w);
 	return good;
 }

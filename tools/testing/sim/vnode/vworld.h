@@ -180,6 +180,7 @@ struct vnest {
 
 /** struct vworld - all of it */
 struct vworld {
+	struct vblock *blocks;
 	struct events events;
 	struct rng r;
 	uint64_t now;
