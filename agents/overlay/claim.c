@@ -203,11 +203,12 @@ static void claim_again(struct ring *ring)
 	struct ring_claim *c = &ring->claim;
 
 	xassert(c->phase == CLAIM_NOTE || c->phase == CLAIM_COPY);
-	if (++c->restarts <= RESTARTS_MAX)
+	c->restarts++;
+	/* What it knows only grows, so it will never agree with the others: can they do without it? */
+	c->parting = c->restarts > RESTARTS_MAX && c->phase == CLAIM_COPY && c->misled &&
+		     claim_own(ring);
+	if (c->restarts <= RESTARTS_MAX || c->parting)
 		env_timer_set(ring->env, &c->timer, RESTART_NS);
-	/* What it knows only grows, so it will never agree with the others: they serve without it. */
-	else if (c->phase == CLAIM_COPY && c->misled && claim_own(ring))
-		ring_disown(ring);
 	else
 		claim_abort(ring);
 }
@@ -243,7 +244,11 @@ static void claim_step(struct ring *ring)
 		claim_copy(ring);
 		break;
 	case CLAIM_COPY:
-		if (MUTANT(ring_claim_skips_copy) || (enough && c->map_ver == ring->map_ver))
+		if (c->parting && enough)
+			ring_disown(ring);
+		else if (c->parting)
+			claim_abort(ring);
+		else if (MUTANT(ring_claim_skips_copy) || (enough && c->map_ver == ring->map_ver))
 			claim_save(ring);
 		else
 			claim_again(ring);
@@ -292,6 +297,7 @@ bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 	c->restarts = 0;
 	c->wait_ns = 0;
 	c->own = false;
+	c->parting = false;
 	ring->count.claims++;
 	ring_cover_start(&c->cover, COVER_PROBE, &c->arc, claim_others(ring));
 	return true;

@@ -167,8 +167,6 @@ static int page_ops(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	size_t pos = 0;
 	int err;
 
-	p->next_open = !a->has_next;
-	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
 	while (wire_ring_item_list_next(&a->items, &pos, &item)) {
 		if (!ring_arc_has(&p->cover->arc, item.key)) {
 			ring->count.strange++;
@@ -205,11 +203,13 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	}
 	if (a->status != WIRE_RING_STATUS_OK || p->ticket.done ||
 	    (a->has_next && bytes_cmp(a->next, ring_key_bytes(&p->at)) <= 0) ||
-	    !page_agrees(ring, p->class, &part, a->has_epochs ? a->epochs : bytes_of(NULL, 0))) {
+	    (!ring->claim.parting && !page_agrees(ring, p->class, &part, a->epochs))) {
 		ring_pass_end(p, false);
 		return;
 	}
-	n = page_ops(p, a);
+	p->next_open = !a->has_next;
+	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
+	n = ring->claim.parting ? 0 : page_ops(p, a);
 	if (!n) {
 		ring_pass_on(p, p->next_open, &p->next);
 		return;

@@ -335,6 +335,7 @@ enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_S
  * @map_ver: state of the map when copying began
  * @attempt: number of this attempt to copy, 0: into the node's own arc
  * @misled: this node knows a greater epoch of a source than the one that this has a lease for
+ * @parting: pages are fetched only to see that the others serve all of the arc; then it is given up
  * @restarts: how often it had to begin anew
  * @gap: where the vacant keys begin that were seen last
  * @gap_ns: when these were seen first, 0: there are none
@@ -352,6 +353,7 @@ struct ring_claim {
 	uint64_t map_ver;
 	uint64_t attempt;
 	bool misled;
+	bool parting;
 	uint32_t restarts;
 	struct ring_arc gap;
 	uint64_t gap_ns;

@@ -299,7 +299,7 @@ static bool lost_second(const struct letter *l)
 }
 
 /* Only node 1 has noted a takeover of node 2; the others one of node 1. Neither came to its end. */
-static void test_two_takeovers_half_way(void **state)
+static struct grid *two_takeovers_half_way(void)
 {
 	struct grid *g = grid_new(1);
 
@@ -315,9 +315,39 @@ static void test_two_takeovers_half_way(void **state)
 	g->lost = NULL;
 	run(g, 5 * ENV_SEC);
 	assert_false(node_serving(g->peer[1].node));
+	return g;
+}
+
+static void test_two_takeovers_half_way(void **state)
+{
+	struct grid *g = two_takeovers_half_way();
+
 	check_all(g, 0, 26);
 	settle(g, 3);
 	crash(g, 0, 0);
+	check_all(g, 1, 26);
+	grid_free(g);
+}
+
+static bool lost_pages_of_first(const struct letter *l)
+{
+	struct wire_ring_fetch_answer a;
+
+	return l->from == 0 && !wire_ring_fetch_answer_decode(bytes_of(l->data, l->len), &a);
+}
+
+/* Node 1 may have the only copy of a write besides that of node 0, which shows nothing of it. */
+static void test_misled_keeps_needed_arc(void **state)
+{
+	struct grid *g = two_takeovers_half_way();
+
+	g->lost = lost_pages_of_first;
+	for (int i = 0; i < 6000; i++) {
+		run(g, 100 * ENV_MS);
+		assert_non_null(dht_arc(node_dht(g->peer[1].node)));
+	}
+	g->lost = NULL;
+	settle(g, 3);
 	check_all(g, 1, 26);
 	grid_free(g);
 }
@@ -353,6 +383,7 @@ int main(void)
 		cmocka_unit_test(test_repair_descends),
 		cmocka_unit_test(test_racks),
 		cmocka_unit_test(test_two_takeovers_half_way),
+		cmocka_unit_test(test_misled_keeps_needed_arc),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
