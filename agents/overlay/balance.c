@@ -97,6 +97,7 @@ static void balance_give(struct ring *ring, const struct ring_peer *to, uint64_t
 		ring_balance_hold(ring, BALANCE_VAIN_NS);
 		return;
 	}
+	xassert(n < ring->items);
 	if (!ring_arc_cut_at(ring, first ? n : ring->items - n, &at))
 		return;
 	/* A vote for a range that reaches over the border would lie on one side of it only. */

@@ -229,8 +229,7 @@ static void copy_add(struct ring *ring, const struct wire_ring_grant *a)
 
 	xassert(h->has_taken);
 	if (!h->has_arc) {
-		ring_map_reset(&ring->map, h->replicas, 0);
-		ring->map_ver++;
+		ring_map_anew(ring, h->replicas);
 	}
 	ring_map_hear(ring, &a->map, &h->taken.arc, true);
 	if (h->has_arc) {

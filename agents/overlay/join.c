@@ -154,9 +154,7 @@ static bool join_claim(struct ring *ring, const struct ring_walk *walk)
 	}
 	if (walk->status || class < 0 || held || walk->replicas < 3)
 		return false;
-	ring->hard.replicas = walk->replicas;
-	ring_map_reset(&ring->map, walk->replicas, 0);
-	ring->map_ver++;
+	ring_map_anew(ring, walk->replicas);
 	all.class = (uint8_t) class;
 	/* A place elsewhere would leave the class without a node: rather wait. */
 	if (alive > walk->replicas / 2u && ring_claim_start(ring, &all))
@@ -175,9 +173,7 @@ static void client_walked(struct ring_walk *walk)
 		return;
 	if (walk->count && !ring->hard.grid) {
 		ring->hard.grid = walk->grid;
-		ring->hard.replicas = walk->replicas;
-		ring_map_reset(&ring->map, walk->replicas, 0);
-		ring->map_ver++;
+		ring_map_anew(ring, walk->replicas);
 	}
 	if (ring->hard.complete)
 		ring->state = RING_LEFT;
@@ -272,9 +268,7 @@ static void join_answered(struct ring_call *call, const struct env_peer *from, c
 		return;
 	}
 	ring->hard.grid = a->grid;
-	ring->hard.replicas = a->replicas;
-	ring_map_reset(&ring->map, a->replicas, 0);
-	ring->map_ver++;
+	ring_map_anew(ring, a->replicas);
 	memset(&j->t, 0, sizeof(j->t));
 	j->t.id = a->transfer;
 	j->t.peer = *from;

@@ -26,6 +26,15 @@ size_t ring_lease_size(void)
 	return 2 * RING_LEASES_MAX * sizeof(struct ring_lease) + RING_MAP_ARENA_SIZE + 64;
 }
 
+/* The grid has so many classes, and the node knows no epoch of any. */
+void ring_map_anew(struct ring *ring, uint8_t replicas)
+{
+	xassert(replicas <= RING_CLASSES_MAX);
+	ring->hard.replicas = replicas;
+	ring_map_reset(&ring->map, replicas, 0);
+	ring->map_ver++;
+}
+
 void ring_map_changed(struct ring *ring)
 {
 	xassert(ring->map.n);
@@ -664,8 +673,7 @@ void ring_disown(struct ring *ring)
 	ring->succ_n = 0;
 	ring->finger_n = 0;
 	ring->has_pred = false;
-	ring_map_reset(&ring->map, h->replicas, 0);
-	ring->map_ver++;
+	ring_map_anew(ring, h->replicas);
 	ring->misc_dirty = true;
 	ring->state = RING_SEEKING;
 	ring_watch_none(ring);

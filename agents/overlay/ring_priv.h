@@ -655,6 +655,7 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key);
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id);
 uint64_t ring_lease_wait(const struct ring *ring);
+void ring_map_anew(struct ring *ring, uint8_t replicas);
 void ring_map_changed(struct ring *ring);
 bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
 		   const struct ring_arc *a, bool own);
