@@ -12,8 +12,7 @@
 #define KEPT_PREFIX  'k'
 #define KEPT_HEAD    9
 #define KEPT_KEY_MAX (KEPT_HEAD + DHT_KEY_MAX)
-/* What ended pins have kept is removed so many items at a time, so often. */
-#define SWEEP_ITEMS  256
+/* What ended pins have kept is removed a batch at a time, so often. */
 #define SWEEP_NS     (20 * ENV_MS)
 
 /**
@@ -236,39 +235,23 @@ uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 
 /* --- tidying up ------------------------------------------------------------------ */
 
-struct sweep {
-	struct buf keys;
-	uint32_t n;
-	struct store_op op[SWEEP_ITEMS];
-};
-
-static bool sweep_visit(void *ctx, struct bytes key, struct bytes value)
-{
-	struct sweep *s = ctx;
-	struct bytes copy = bytes_of(s->keys.data + s->keys.len, key.len);
-
-	if (buf_append(&s->keys, key.data, key.len))
-		return false;
-	s->op[s->n++] = (struct store_op){ .key = copy, .del = true };
-	return s->n < SWEEP_ITEMS;
-}
-
 static void sweep(void *ctx)
 {
 	struct dht *dht = ctx;
 	struct dht_pins *all = pins_now(dht);
-	struct sweep s = { .keys = buf_of(all->mem, DHT_PAGE_ROOM) };
+	struct store_op ops[PAGE_REMOVALS_MAX];
 	uint8_t from[KEPT_HEAD], to[KEPT_HEAD];
 	struct bytes none = bytes_of(NULL, 0);
 	uint64_t oldest = UINT64_MAX;
+	int n;
 
 	for (uint32_t i = 0; i < all->n; i++)
 		oldest = all->pin[i].number < oldest ? all->pin[i].number : oldest;
-	store_scan(dht->store, kept_key(0, none, from), kept_key(oldest, none, to), sweep_visit,
-		   &s);
-	if (s.n && !submit(dht, s.op, s.n))
+	n = page_removals(dht->store, kept_key(0, none, from), kept_key(oldest, none, to),
+			  buf_of(all->mem, DHT_PAGE_ROOM), ops);
+	if (n > 0 && !submit(dht, ops, (uint32_t)n))
 		env_timer_set(dht->env, &all->sweep, SWEEP_NS);
-	else if (s.n || all->n)
+	else if (n || all->n)
 		env_timer_set(dht->env, &all->sweep, DHT_PIN_NS);
 }
 

@@ -63,3 +63,30 @@ int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes f
 		return 0;
 	return store_scan(store, page_key(class, from, from_mem), last, page_visit, p);
 }
+
+struct removals {
+	struct buf keys;
+	struct store_op *ops;
+	int n;
+};
+
+static bool removal_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	struct removals *r = ctx;
+	struct bytes copy = bytes_of(r->keys.data + r->keys.len, key.len);
+
+	xassert(r->n < PAGE_REMOVALS_MAX);
+	if (buf_append(&r->keys, key.data, key.len))
+		return false;
+	r->ops[r->n++] = (struct store_op){ .key = copy, .del = true };
+	return r->n < PAGE_REMOVALS_MAX;
+}
+
+int page_removals(struct store *store, struct bytes from, struct bytes to, struct buf keys,
+		  struct store_op *ops)
+{
+	struct removals r = { .keys = keys, .ops = ops };
+
+	xassert(keys.cap >= STORE_KEY_MAX);
+	return store_scan(store, from, to, removal_visit, &r) ?: r.n;
+}

@@ -89,4 +89,20 @@ struct bytes page_key(uint8_t class, struct bytes key, uint8_t *mem);
 int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
 	      struct bytes to, bool open, uint32_t limit, size_t room);
 
+/* Keys that one batch removes. */
+#define PAGE_REMOVALS_MAX 256
+
+/**
+ * page_removals() - a batch that removes the first of the store keys in a range
+ * @store: store
+ * @from: first store key
+ * @to: first one that stays
+ * @keys: memory for the keys; the batch ends when it is full
+ * @ops: result, room for PAGE_REMOVALS_MAX
+ *
+ * Return: operations, 0 when the range is empty, or -EIO.
+ */
+int page_removals(struct store *store, struct bytes from, struct bytes to, struct buf keys,
+		  struct store_op *ops);
+
 #endif
