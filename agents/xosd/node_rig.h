@@ -368,6 +368,8 @@ static inline void on_done(struct dht_op *op)
 		memcpy(key, item.key.data, item.key.len);
 		assert_true(strcmp(key, a->last) > 0);
 		memcpy(a->last, key, sizeof(key));
+		snprintf(a->value, sizeof(a->value), "%.*s", (int)item.value.len,
+			 item.value.len ? (const char *)item.value.data : "");
 		a->items++;
 	}
 }

@@ -347,47 +347,121 @@ static void test_disk_stalls(void **state)
 	grid_free(g);
 }
 
-/* For each node, bits of the questions of node 0 that do not reach it. */
+/* For each node, bits of the questions of node 0 about "k" that do not reach it. */
 static uint32_t unheard[3];
+/* Bits of the nodes that scans and checks do not reach; reads do not reach node 0. */
+static uint32_t unread;
 
 static bool lost_unheard(const struct letter *l)
 {
 	struct bytes msg = bytes_of(l->data, l->len);
 	struct wire_dht_read read;
+	struct wire_dht_scan scan;
 	struct wire_txn_ask q;
 
 	if (!wire_dht_read_decode(msg, &read))
 		return l->to == 0;
-	return l->from == 0 && !wire_txn_ask_decode(msg, &q) && unheard[l->to] >> q.what & 1;
+	if (!wire_dht_scan_decode(msg, &scan))
+		return unread >> l->to & 1;
+	if (wire_txn_ask_decode(msg, &q) || !bytes_eq(q.key, bytes_str("k")))
+		return false;
+	if (q.what == WIRE_TXN_WHAT_CHECK)
+		return unread >> l->to & 1;
+	return l->from == 0 && unheard[l->to] >> q.what & 1;
 }
 
-/*
- * A write is prepared at nodes 0 and 2. Node 1 answers a read before it hears the decision. Node 2
- * never does; it answers when the write is replaced and forgotten, and it has given up its vote.
- */
-static void test_read_across_forgetting(void **state)
+static struct grid *grid_with_stale(void)
 {
-	struct asked a = {
-		.op = { .done = on_done, .ctx = &a, .kind = DHT_GET, .key = bytes_str("k") }
-	};
 	struct grid *g = grid_new(1);
 
 	boot_settled(g, 3);
 	for (uint32_t i = 0; i < 3; i++)
 		assert_int_equal(ask(g, i, DHT_PUT, "k", "stale").op.status, 0);
 	run(g, ENV_SEC);
+	return g;
+}
+
+/* A write is prepared at nodes 0 and 2. Node 1 has not heard the decision yet; node 2 never will. */
+static void write_past_second(struct grid *g)
+{
 	g->lost = lost_unheard;
+	unread = 1 << 0 | 1 << 2;
 	unheard[1] = 1 << WIRE_TXN_WHAT_PREPARE;
 	unheard[2] = ~unheard[1];
 	assert_int_equal(ask(g, 0, DHT_PUT, "k", "acknowledged").op.status, 0);
-	assert_int_equal(node_op(g->peer[1].node, &a.op), 0);
+}
+
+/* Node 1 has answered a reader. Node 2 does when the write is forgotten and it has given up its vote. */
+static void forget_write(struct grid *g, const bool *answered)
+{
+	struct asked doubt = {
+		.op = { .done = on_done, .ctx = &doubt, .kind = DHT_GET, .key = bytes_str("k") }
+	};
+
+	assert_int_equal(node_op(g->peer[1].node, &doubt.op), 0);
 	run(g, 50 * ENV_MS);
 	unheard[1] = 0;
 	unheard[2] = UINT32_MAX;
 	assert_int_equal(ask(g, 0, DHT_PUT, "k", "later").op.status, 0);
-	while (!a.done)
+	while (!doubt.done)
 		step(g);
+	unread = 1 << 0;
+	while (!*answered)
+		step(g);
+}
+
+static void across_forgetting(enum dht_kind kind)
+{
+	struct asked a = {
+		.op = { .done = on_done, .ctx = &a, .kind = kind, .key = bytes_str("k") }
+	};
+	struct grid *g = grid_with_stale();
+
+	write_past_second(g);
+	assert_int_equal(node_op(g->peer[1].node, &a.op), 0);
+	forget_write(g, &a.done);
 	assert_string_equal(a.value, "later");
+	grid_free(g);
+}
+
+static void test_read_across_forgetting(void **state)
+{
+	across_forgetting(DHT_GET);
+}
+
+static void test_range_across_forgetting(void **state)
+{
+	across_forgetting(DHT_RANGE);
+}
+
+static void on_commit(struct txn_commit *c)
+{
+	*(bool *)c->ctx = true;
+}
+
+/* What a transaction has read must still be there when it commits, also when it writes nothing. */
+static void test_check_across_forgetting(void **state)
+{
+	bool read = false, ended = false;
+	struct txn_step s = {
+		.done = on_step, .ctx = &read, .kind = TXN_READ, .key = bytes_str("k")
+	};
+	struct txn_commit c = { .done = on_commit, .ctx = &ended };
+	struct grid *g = grid_with_stale();
+	struct txn *txn;
+
+	assert_int_equal(txn_begin(node_txns(g->peer[1].node), &(struct txn_options){ 0 }, &txn),
+			 0);
+	assert_int_equal(txn_do(txn, &s), 0);
+	run(g, 50 * ENV_MS);
+	assert_true(read);
+	s.key = bytes_str("other");
+	assert_int_equal(txn_do(txn, &s), 0);
+	run(g, 50 * ENV_MS);
+	write_past_second(g);
+	assert_int_equal(txn_commit(txn, &c), 0);
+	forget_write(g, &ended);
+	assert_int_equal(c.status, -ECANCELED);
 	grid_free(g);
 }
 
@@ -395,6 +469,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_read_across_forgetting),
+		cmocka_unit_test(test_range_across_forgetting),
+		cmocka_unit_test(test_check_across_forgetting),
 		cmocka_unit_test(test_crowd),
 		cmocka_unit_test(test_crowd_dies),
 		cmocka_unit_test(test_big_crowd),
