@@ -6,12 +6,14 @@
 #:                         ORDER=1: only replicated logs, ORDER=0: only grids; of 100 seeds or more
 #:                         a hundredth again under ASan)
 #: make sim-mutants        does the simulator find planted bugs?         (SEEDS=n MUTANT=name;
-#:                         RECORD=1 writes down which seeds find them, to be tried first)
+#:                         RECORD=1 writes down which seeds find them, to be tried first;
+#:                         SAMPLE=s: only those that a seed up to s has found)
 
 SEEDS   ?=
 SEED    ?=
 NODES   ?=
 MUTANT  ?=
+SAMPLE  ?=
 VERBOSE ?=
 CALM    ?=
 ORDER   ?=
@@ -52,7 +54,8 @@ ifneq ($(ORDER),0)
 endif
 	$(if $(SIM_AGAIN),@$(MAKE) --no-print-directory -s sim VARIANT=asan SEEDS=$(SIM_AGAIN))
 
-KNOWN_SEEDS = --$(if $(filter 1,$(RECORD)),record,known) tools/testing/sim/mutant-seeds
+KNOWN_SEEDS = --$(if $(filter 1,$(RECORD)),record,known) tools/testing/sim/mutant-seeds \
+	      $(if $(SAMPLE),--sample $(SAMPLE))
 
 sim-mutants:
 	@$(MAKE) --no-print-directory -s simulator VARIANT=mutants

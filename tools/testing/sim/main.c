@@ -33,6 +33,7 @@ enum option_id {
 	OPT_ORDER,
 	OPT_KNOWN,
 	OPT_RECORD,
+	OPT_SAMPLE,
 };
 
 static const struct option option_table[] = {
@@ -55,6 +56,7 @@ static const struct option option_table[] = {
 	{ "order", no_argument, NULL, OPT_ORDER },
 	{ "known", required_argument, NULL, OPT_KNOWN },
 	{ "record", required_argument, NULL, OPT_RECORD },
+	{ "sample", required_argument, NULL, OPT_SAMPLE },
 	{ "help", no_argument, NULL, 'h' },
 	{ 0 },
 };
@@ -79,6 +81,7 @@ static const char usage[] =
 	"  --limit N         further seeds for one that is not found at once (3000)\n"
 	"  --known FILE      try the seeds first that found them before\n"
 	"  --record FILE     the same, and write down those that find them now\n"
+	"  --sample S        with --known: only those that a seed up to S has found\n"
 	"  --self-test       try the linearisability checker on small histories\n"
 	"  -h, --help        print this\n"
 	"\n"
@@ -133,6 +136,9 @@ static bool take_number(struct request *q, int opt, uint64_t v)
 	case OPT_LIMIT:
 		q->m.limit = v;
 		return true;
+	case OPT_SAMPLE:
+		q->m.sample = v;
+		return v > 0;
 	case OPT_ENOUGH:
 		q->m.enough = v;
 		return v > 0;

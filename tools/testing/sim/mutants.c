@@ -100,6 +100,8 @@ static bool wanted(const struct mutants_options *o, uint32_t mutant)
 	const char *name = mutant_table[mutant].name;
 	bool order = !strncmp(name, "order_", 6);
 
+	if (o->sample && o->known && known_seed(o->known, name) > o->sample)
+		return false;
 	return (mutant == MUTANT_NONE || order == o->crew.options.order) &&
 	       (!o->only || !strcmp(o->only, name));
 }
