@@ -196,15 +196,6 @@ static void strike_sleep(struct sim *s)
 		sleep_now(m);
 }
 
-void faults_machine_sends(struct machine *m, struct bytes msg)
-{
-	struct wire_header h;
-
-	if (m->drowsy && m->sim->faults && !wire_header_decode(msg, &h) &&
-	    h.type == WIRE_RING_RENEW)
-		sleep_now(m);
-}
-
 static void strike_wall(struct sim *s)
 {
 	struct machine *m = pick_machine(s);
@@ -256,15 +247,45 @@ static void rot_end(void *ctx, uint64_t boots)
 }
 
 /* Pages fail their checksums, and the node goes on for a while. */
-static void strike_rot(struct sim *s)
+static void rot(struct machine *m)
 {
-	struct machine *m = pick_machine(s);
+	struct sim *s = m->sim;
 
 	if (!m->node || m->disk.rot)
 		return;
 	sim_say(s, (int)m->index, "pages go bad");
 	m->disk.rot = (uint32_t)rng_next(&s->rng) | 1;
 	sim_after(s, pick_ns(s, ROT_MS), rot_end, m, m->boots);
+}
+
+static void strike_rot(struct sim *s)
+{
+	rot(pick_machine(s));
+}
+
+/* Who takes keys over finds bad pages wherever it copies from. */
+static void sources_rot(const struct machine *taker)
+{
+	struct sim *s = taker->sim;
+
+	s->plan.node.sources_rot = false;
+	for (struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		if (m != taker)
+			rot(m);
+	}
+}
+
+void faults_machine_sends(struct machine *m, struct bytes msg)
+{
+	bool rots = m->sim->plan.node.sources_rot;
+	struct wire_header h;
+
+	if (!(m->drowsy || rots) || !m->sim->faults || wire_header_decode(msg, &h))
+		return;
+	if (m->drowsy && h.type == WIRE_RING_RENEW)
+		sleep_now(m);
+	else if (rots && h.type == WIRE_RING_FETCH)
+		sources_rot(m);
 }
 
 static void leave_look(void *ctx, uint64_t boots)

@@ -32,11 +32,12 @@ void faults_stop(struct sim *s);
 void faults_machine_syncs(struct machine *m, uint64_t sync_ns);
 
 /**
- * faults_machine_sends() - a machine has sent a message: shall it fall asleep now?
+ * faults_machine_sends() - a machine has sent a message: is this the moment for a fault?
  * @m: machine
  * @msg: message
  *
  * A lease counts from the question. Who sleeps before the answer comes has none when it wakes.
+ * And pages that go bad at any time seldom meet a takeover.
  */
 void faults_machine_sends(struct machine *m, struct bytes msg);
 

@@ -159,6 +159,7 @@ static void draw_loss(struct rng *r, struct plan *p)
 		p->lease_ms = (uint32_t)(p->nodes * way_us / 1000);
 	p->node.sleep_every_ms = maybe(r, 40, 3000, 20000);
 	p->node.rot_every_ms = p->seed % 11 ? 0 : 3000;
+	p->node.sources_rot = p->seed % 13 == 0;
 	p->node.lose_every_ms = maybe(r, 50, 5000, 40000);
 	p->node.gone_ppm = maybe(r, 60, 10 * PERCENT, 80 * PERCENT);
 	p->node.siege_every_ms = maybe(r, 50, 2000, 15000);
@@ -219,6 +220,7 @@ void plan_calm(struct plan *p)
 	n->loose = false;
 	m->crash_every_ms = m->pause_every_ms = m->wall_jump_every_ms = 0;
 	m->rot_every_ms = 0;
+	m->sources_rot = false;
 	m->leave_every_ms = m->lose_every_ms = m->sleep_every_ms = m->siege_every_ms = 0;
 	m->sync_tail_ppm = m->sync_fail_ppm = m->sync_crash_ppm = 0;
 }

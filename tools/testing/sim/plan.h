@@ -83,6 +83,7 @@ struct plan_net {
  * @balance_load: items that a request a second weighs
  * @balance_min: items that a neighbour has less before it is given some, 0: never
  * @rot_every_ms: mean time between pages that go bad, 0 for never
+ * @sources_rot: they go bad on all other machines when the next takeover begins to copy
  * @lose_every_ms: mean time between losses of a disk, 0 for never
  * @gone_ppm: losses of a disk after which the machine never comes back
  * @move_bytes: what is in the journal before it goes to the base
@@ -108,6 +109,7 @@ struct plan_node {
 	uint32_t balance_load;
 	uint32_t balance_min;
 	uint32_t rot_every_ms;
+	bool sources_rot;
 	uint32_t lose_every_ms;
 	uint32_t gone_ppm;
 	uint32_t move_bytes;
