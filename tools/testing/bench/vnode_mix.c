@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Schedulers of virtual nodes on the processors of this machine: the requests of
- * tools/samples/vnode/vn-mix.c, all there at once, in the host of a service that leads,
+ * tools/samples/vnode/vn-mix.c, in bursts, in the host of a service that leads,
  * under each scheduler, and with plain threads in this process. Prints rows for
  * tools/testing/bench/run: requests a second beside those of seq, each the median of some turns,
  * which alternate, so that what else the machine does hits all alike. The last row of a kind has
@@ -29,8 +29,11 @@
 #define PLAIN	  VSCHED_COUNT
 #define WAITS	  256
 #define MSG_MAX	  (256 * 1024)
-/* Between two runs, for whatever else the machine does. */
-#define REST_US	  200000
+/*
+ * Bursts of REQUESTS that are timed, after one that is not: in that the threads are made, and a
+ * kernel that keeps an idle machine's work on one processor spreads it.
+ */
+#define BURSTS	  4
 #define TURNS_MAX 100
 
 int xos_vnode_reply(const void *data, size_t len)
@@ -53,13 +56,17 @@ static uint64_t now_us(void)
 /* --- plain threads ------------------------------------------------------------------------ */
 
 static const char *plain_operation;
+static pthread_barrier_t burst_over;
 
 static void *plain_one(void *arg)
 {
 	struct xos_vnode_request r = { .operation = plain_operation, .args = arg };
 
 	r.len = strlen(arg);
-	xassert(!xos_vnode_service.invoke(NULL, &r));
+	for (int i = 0; i <= BURSTS; i++) {
+		xassert(!xos_vnode_service.invoke(NULL, &r));
+		pthread_barrier_wait(&burst_over);
+	}
 	return NULL;
 }
 
@@ -67,18 +74,24 @@ static uint64_t run_plain(const char *operation)
 {
 	static char args[REQUESTS][16];
 	pthread_t thread[REQUESTS];
-	uint64_t begun;
+	uint64_t took;
 
 	xos_vnode_service.start(NULL, "");
 	plain_operation = operation;
-	begun = now_us();
+	xassert(!pthread_barrier_init(&burst_over, NULL, REQUESTS + 1));
 	for (int i = 0; i < REQUESTS; i++) {
 		snprintf(args[i], sizeof(args[i]), "%d", i);
 		xassert(!pthread_create(&thread[i], NULL, plain_one, args[i]));
 	}
+	pthread_barrier_wait(&burst_over);
+	took = now_us();
+	for (int i = 0; i < BURSTS; i++)
+		pthread_barrier_wait(&burst_over);
+	took = now_us() - took;
 	for (int i = 0; i < REQUESTS; i++)
 		pthread_join(thread[i], NULL);
-	return now_us() - begun;
+	pthread_barrier_destroy(&burst_over);
+	return took;
 }
 
 /* --- a host ------------------------------------------------------------------------------- */
@@ -171,6 +184,20 @@ static void pump(struct host *h)
 	}
 }
 
+static void burst(struct host *h, const char *operation)
+{
+	uint32_t before = h->answers;
+	char args[16];
+
+	for (uint32_t i = 0; i < REQUESTS; i++) {
+		snprintf(args, sizeof(args), "%u", i);
+		SEND(h, vh_request, .index = before + i + 1, .operation = bytes_str(operation),
+		     .args = bytes_str(args));
+	}
+	while (h->answers < before + REQUESTS)
+		pump(h);
+}
+
 /* What requests did under seq. */
 static struct profile profile;
 
@@ -179,20 +206,15 @@ static uint64_t run_host(char **argv, const char *operation, uint32_t kind)
 	struct host *h = calloc(1, sizeof(*h));
 	struct process_ends ends;
 	uint64_t took;
-	char args[16];
 
 	xassert(h && !process_start(argv[1], &ends) && !process_attach(&h->p, &ends));
 	SEND(h, vh_begin, .path = bytes_str(argv[2]), .scheduler = kind, .leader = true);
 	while (!h->ready)
 		pump(h);
+	burst(h, operation);
 	took = now_us();
-	for (uint64_t i = 0; i < REQUESTS; i++) {
-		snprintf(args, sizeof(args), "%u", (unsigned int)i);
-		SEND(h, vh_request, .index = i + 1, .operation = bytes_str(operation),
-		     .args = bytes_str(args));
-	}
-	while (h->answers < REQUESTS)
-		pump(h);
+	for (int i = 0; i < BURSTS; i++)
+		burst(h, operation);
 	took = now_us() - took;
 	process_stop(h->p.pid);
 	if (kind == VSCHED_SEQ)
@@ -213,7 +235,7 @@ static int by_size(const void *a, const void *b)
 
 static double rate(uint64_t took_us)
 {
-	return REQUESTS * 1e6 / (double)took_us;
+	return BURSTS * REQUESTS * 1e6 / (double)took_us;
 }
 
 /* Is the advice any good? @took: medians */
@@ -246,7 +268,6 @@ static void run_mix(char **argv, const char *operation)
 
 	for (int turn = 0; turn < turns; turn++) {
 		for (uint32_t kind = 0; kind <= PLAIN; kind++) {
-			usleep(REST_US);
 			took[kind][turn] = kind == PLAIN ? run_plain(operation) :
 							   run_host(argv, operation, kind);
 		}
