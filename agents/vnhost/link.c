@@ -73,6 +73,13 @@ void link_send(const struct wire_msg *msg, const void *m)
 	link_reply(msg, m, false);
 }
 
+void link_flush(void)
+{
+	futex_lock(&send_lock);
+	flush();
+	futex_unlock(&send_lock);
+}
+
 /* Send what waits; may more of it wait, until this is called again? */
 static void flush_all(bool watched)
 {
@@ -82,19 +89,19 @@ static void flush_all(bool watched)
 	futex_unlock(&send_lock);
 }
 
-/* Wait for a message; while requests run not for long, as their replies may wait for each other. */
+/* Wait for a message; while requests run not for long, as they and their replies may wait for each other. */
 static void watch(int fd)
 {
 	struct pollfd p = { .fd = fd, .events = POLLIN };
-	bool busy = atomic_load(&runtime.requests);
+	bool busy = atomic_load(&runtime.requests), waits;
 
-	flush_all(busy);
-	runtime_batch_end();
-	if (!busy || poll(&p, 1, REPLIES_MS))
-		return;
+	do {
+		flush_all(busy);
+		waits = runtime_batch_end();
+		if (!busy || poll(&p, 1, REPLIES_MS))
+			return;
+	} while (waits);
 	flush_all(false);
-	runtime_reads_late();
-	runtime_batch_end();
 }
 
 __attribute__((noreturn, format(printf, 1, 2))) static void fail(const char *fmt, ...)

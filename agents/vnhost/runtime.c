@@ -3,15 +3,11 @@
 
 #include <dlfcn.h>
 #include <errno.h>
-#include <limits.h>
-#include <linux/futex.h>
-#include <sched.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <base/assert.h>
@@ -20,8 +16,6 @@
 #define NAME_OF_SOLO	 0x736f6c6fULL
 #define NAME_OF_READS	 0x7265616473ULL
 #define NS_PER_S	 1000000000L
-/* A read that takes no longer costs less than to wake a thread for the next one. */
-#define READ_SHORT_NS	 50000
 
 struct runtime runtime;
 __thread struct vn_thread *vn_self;
@@ -38,17 +32,8 @@ static struct worker *idle_workers;
 static uint32_t idle_count;
 /* The calling thread, while its request ends. */
 static __thread struct worker *free_worker;
-/* The request that messages begin first, until all that are there were looked at. */
-static struct worker first;
-
-/*
- * Short reads are done by one thread, one after the other. While they take longer they run beside each
- * other, but not more than there are processors: those that wait are taken by who has ended one.
- */
-static struct vn_request *reads, **reads_end = &reads;
-static uint32_t readers;
-/* When one was taken last. */
-static uint64_t read_taken_ns;
+/* The calling thread is the one that reads messages. */
+static __thread bool batching;
 
 /* Decisions of this host (LSA), and how many of them are in the log. */
 static uint64_t decisions_made, decisions_stable;
@@ -61,66 +46,6 @@ void *real_symbol(const char *name, const char *version)
 
 	xassert(fn);
 	return fn;
-}
-
-/* --- futexes: what is below everything that is replaced ------------------------------ */
-
-static void futex_wait(_Atomic uint32_t *word, uint32_t value)
-{
-	syscall(SYS_futex, word, FUTEX_WAIT_PRIVATE, value, NULL, NULL, 0);
-}
-
-static void futex_wake(_Atomic uint32_t *word)
-{
-	syscall(SYS_futex, word, FUTEX_WAKE_PRIVATE, 1, NULL, NULL, 0);
-}
-
-void futex_lock(_Atomic uint32_t *word)
-{
-	uint32_t free = 0;
-
-	if (atomic_compare_exchange_strong(word, &free, 1))
-		return;
-	while (atomic_exchange(word, 2))
-		futex_wait(word, 2);
-}
-
-void futex_unlock(_Atomic uint32_t *word)
-{
-	if (atomic_exchange(word, 0) == 2)
-		futex_wake(word);
-}
-
-void runtime_lock(void)
-{
-	futex_lock(&runtime.lock);
-}
-
-void runtime_unlock(void)
-{
-	futex_unlock(&runtime.lock);
-}
-
-void runtime_wait_change(_Atomic uint32_t *word, uint32_t seen)
-{
-	futex_wait(word, seen);
-}
-
-void runtime_wake_all(_Atomic uint32_t *word)
-{
-	syscall(SYS_futex, word, FUTEX_WAKE_PRIVATE, INT_MAX, NULL, NULL, 0);
-}
-
-void runtime_park(_Atomic uint32_t *go)
-{
-	while (!atomic_load(go))
-		futex_wait(go, 0);
-}
-
-static void unpark(_Atomic uint32_t *go)
-{
-	atomic_store(go, 1);
-	futex_wake(go);
 }
 
 __attribute__((noreturn)) static void die(uint64_t request, const char *fmt, va_list args)
@@ -195,6 +120,8 @@ static void request_end(struct vn_request *rq, int error, bool more)
 	runtime_unlock();
 	if (!hold)
 		request_leave(rq, more);
+	else if (!more)
+		link_flush();
 }
 
 void runtime_stable(uint64_t count)
@@ -240,6 +167,8 @@ static void begin(struct vn_request *rq)
 	atomic_store(&rq->slot->queued, 0);
 }
 
+static void worker_give(struct vn_request *rq);
+
 static void serve(struct worker *w, struct vn_request *rq)
 {
 	struct vn_thread *self = &rq->main;
@@ -260,6 +189,8 @@ static void serve(struct worker *w, struct vn_request *rq)
 	self->t.op = VOP_END;
 	free_worker = w;
 	vsched_op(runtime.sched, &self->t);
+	pace_runs(rq, false);
+	pace_go(worker_give);
 	free_worker = NULL;
 	observe_over(rq->call.index);
 	calls_over(rq->call.index);
@@ -268,49 +199,9 @@ static void serve(struct worker *w, struct vn_request *rq)
 	request_end(rq, error, w->job != NULL);
 }
 
-static uint32_t processors(void)
-{
-	static uint32_t n;
-	cpu_set_t set;
-
-	if (!n)
-		n = sched_getaffinity(0, sizeof(set), &set) ? 1 : (uint32_t)CPU_COUNT(&set);
-	return n;
-}
-
-static uint64_t clock_ns(void)
-{
-	struct timespec t;
-
-	REAL(clock_gettime, NULL)(CLOCK_MONOTONIC, &t);
-	return (uint64_t)t.tv_sec * NS_PER_S + (uint64_t)t.tv_nsec;
-}
-
-/* Is one more thread of use to reads that wait? The lock is held. */
-static bool readers_few(void)
-{
-	return !readers || (readers < processors() && clock_ns() - read_taken_ns > READ_SHORT_NS);
-}
-
-/* The lock is held. */
-static struct vn_request *read_take(void)
-{
-	struct vn_request *rq = reads;
-
-	if (rq) {
-		reads = rq->next_held;
-		reads_end = reads ? reads_end : &reads;
-		read_taken_ns = clock_ns();
-	}
-	return rq;
-}
-
-static void worker_wake(struct vn_request *rq);
-
 static void serve_read(struct worker *w, struct vn_request *rq)
 {
 	struct wire_vh_result m = { .number = rq->call.index };
-	bool few;
 
 	vn_self = &rq->main;
 	begin(rq);
@@ -321,13 +212,10 @@ static void serve_read(struct worker *w, struct vn_request *rq)
 	atomic_fetch_sub(&runtime.requests, 1);
 	/* Whatever requests did before they ended happened before the read that comes next. */
 	runtime_lock();
-	few = readers_few();
-	w->job = read_take();
-	if (few && reads) {
-		readers++;
-		worker_wake(read_take());
-	}
-	readers -= !w->job;
+	free_worker = w;
+	pace_runs(rq, false);
+	pace_go(worker_give);
+	free_worker = NULL;
 	runtime_unlock();
 	m.data = bytes_of(rq->reply, rq->reply_len);
 	link_reply(&wire_vh_result_msg, &m, w->job != NULL);
@@ -380,7 +268,7 @@ static void worker_wake(struct vn_request *rq)
 		REAL(pthread_detach, NULL)(thread);
 	}
 	w->job = rq;
-	unpark(&w->go);
+	runtime_unpark(&w->go);
 }
 
 /* A request begins; the lock is held. */
@@ -395,17 +283,17 @@ static void worker_give(struct vn_request *rq)
 
 void runtime_batch(void)
 {
-	free_worker = &first;
+	batching = true;
 }
 
-void runtime_batch_end(void)
+bool runtime_batch_end(void)
 {
-	if (!first.job)
-		return;
+	bool waits;
+
 	runtime_lock();
-	worker_wake(first.job);
-	first.job = NULL;
+	waits = pace_watch(worker_wake);
 	runtime_unlock();
+	return waits;
 }
 
 /* --- what the scheduler asks for ------------------------------------------------------ */
@@ -413,13 +301,20 @@ void runtime_batch_end(void)
 static void op_resume(void *ctx, struct vthread *t)
 {
 	struct vn_thread *th = t->runtime;
+	bool first = th == &th->request->main;
 
-	if (th == &th->request->main && !t->ops)
+	if (first && !t->ops && batching) {
+		pace_add(th->request);
+		return;
+	}
+	if (first)
+		pace_runs(th->request, true);
+	if (first && !t->ops)
 		worker_give(th->request);
 	else if (th == vn_self)
 		atomic_store(&th->go, 1);
 	else
-		unpark(&th->go);
+		runtime_unpark(&th->go);
 }
 
 static void op_waiting(void *ctx, struct vthread *t)
@@ -429,10 +324,12 @@ static void op_waiting(void *ctx, struct vthread *t)
 		.index = t->request, .thread = t->name, .wait = t->waits, .delay_ns = th->delay_ns
 	};
 
-	if (th->call)
-		calls_begin(th, decisions_made);
-	else
+	if (!th->call) {
 		link_send(&wire_vh_wait_msg, &m);
+		return;
+	}
+	calls_begin(th, decisions_made);
+	link_flush();
 }
 
 static void op_ended(void *ctx, struct vthread *t)
@@ -447,7 +344,8 @@ void runtime_decide(uint64_t mutex, uint64_t thread, uint64_t request, const uin
 				       .values = { .v = value, .n = mutex ? 0 : 1 } };
 
 	decisions_made++;
-	link_send(&wire_vh_decisions_msg, &m);
+	/* Grants go together; not later than the end of the last request that runs. */
+	link_reply(&wire_vh_decisions_msg, &m, mutex != 0);
 }
 
 static void op_decision(void *ctx, uint64_t mutex, uint64_t thread, uint64_t request)
@@ -513,6 +411,10 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 	atomic_store(&self->go, 0);
 	profile_ask(self, op);
 	vsched_op(runtime.sched, &self->t);
+	if (self == &rq->main && !atomic_load(&self->go)) {
+		pace_runs(rq, false);
+		pace_go(worker_wake);
+	}
 	runtime_unlock();
 	runtime_park(&self->go);
 	profile_go_on(self);
@@ -661,24 +563,7 @@ void runtime_read(const struct wire_vh_read *m)
 	rq->read = true;
 	rq->main.solo = true;
 	runtime_lock();
-	*reads_end = rq;
-	reads_end = &rq->next_held;
-	if (readers_few()) {
-		readers++;
-		worker_give(read_take());
-	}
-	runtime_unlock();
-}
-
-void runtime_reads_late(void)
-{
-	struct vn_request *rq;
-
-	runtime_lock();
-	while ((rq = read_take())) {
-		readers++;
-		worker_give(rq);
-	}
+	pace_add(rq);
 	runtime_unlock();
 }
 

@@ -85,6 +85,7 @@ struct vn_thread {
  * @time_ns: time of the log
  * @cut: operations of @main after which it ends, 0: none
  * @read: it changes nothing and is not in the log
+ * @runs: see pace_runs()
  * @flags: XOS_VNODE_*, what the service says about its operation
  * @escape: where it ends when it is cut
  * @children: threads that it began
@@ -93,7 +94,7 @@ struct vn_thread {
  * @slot: its place in the shared memory
  * @error: of the service
  * @needs: decisions that have to be in the log before the reply may leave (LSA)
- * @next_held: next one that waits for that, for an update (hot), or for a thread (reads)
+ * @next_held: next one that waits for that, for an update (hot), or for a thread
  * @reply_len: bytes of @reply
  * @reply_cap: bytes that it has room for
  * @reply: what it answers, grown as needed
@@ -106,6 +107,7 @@ struct vn_request {
 	uint64_t time_ns;
 	uint32_t cut;
 	bool read;
+	bool runs;
 	uint32_t flags;
 	sigjmp_buf escape;
 	struct vn_thread *children;
@@ -186,6 +188,12 @@ void runtime_wake_all(_Atomic uint32_t *word);
 /* Wait until a futex is not 0. */
 void runtime_park(_Atomic uint32_t *go);
 
+/*
+ * Let who waits for it go. The lock is held, and the thread is woken when that is free: else it might
+ * take the processor from its holder.
+ */
+void runtime_unpark(_Atomic uint32_t *go);
+
 /**
  * runtime_op() - have the scheduler do an operation of the calling thread
  * @self: calling thread
@@ -235,15 +243,13 @@ void runtime_request(const struct wire_vh_request *m);
  */
 void runtime_read(const struct wire_vh_read *m);
 
-/* Those that run take their time: no other one waits for them. */
-void runtime_reads_late(void);
-
 /*
- * The calling thread begins requests from now on, as messages say. The first one waits for
+ * The calling thread begins requests from now on, as messages say. They wait for
  * runtime_batch_end(): a thread that runs beside this one would only fight with it for the lock.
+ * That returns true when requests still wait for a thread: it has to be called again in a millisecond.
  */
 void runtime_batch(void);
-void runtime_batch_end(void);
+bool runtime_batch_end(void);
 
 /** enum vn_phase - when the service runs alone */
 enum vn_phase { VN_START, VN_RESTORE, VN_SNAPSHOT, VN_STOP, VN_CHANGES, VN_APPLY };
@@ -262,6 +268,20 @@ void vn_thread_init(struct vn_thread *th, struct vn_request *rq, uint64_t name);
 
 /* Wait for the children of the request and forget them. */
 void children_collect(struct vn_thread *self);
+
+/* --- requests that wait for a thread; the lock is held ------------------------------- */
+
+/* One more. Only the thread that reads messages adds them, so that it knows when to watch. */
+void pace_add(struct vn_request *rq);
+
+/* The first thread of a request needs a processor from now on, or not any more. */
+void pace_runs(struct vn_request *rq, bool runs);
+
+/* Begin as many as there are processors for. */
+void pace_go(void (*begin)(struct vn_request *rq));
+
+/* The same, and those that wait for too long. Return: others wait, call it again soon. */
+bool pace_watch(void (*begin)(struct vn_request *rq));
 
 /* --- calls of other virtual nodes ---------------------------------------------------- */
 
@@ -387,6 +407,9 @@ void link_send(const struct wire_msg *msg, const void *m);
 
 /* The same; it may wait for those that follow at once, when there are @more. */
 void link_reply(const struct wire_msg *msg, const void *m, bool more);
+
+/* Send those that wait. */
+void link_flush(void);
 
 /* Read messages and act until vnoded is gone. */
 int link_run(int fd);

@@ -172,6 +172,19 @@ static void test_reads(void **state)
 	replica_free(other);
 }
 
+/* More requests than there are processors never come back: the next one gets a thread all the same. */
+static void test_behind_hanging(void **state)
+{
+	struct replica *r = replica_new("vn-counter", VSCHED_LSA, true);
+	uint64_t n = (uint64_t)sysconf(_SC_NPROCESSORS_ONLN) % 64 + 1;
+
+	for (uint64_t i = 1; i <= n; i++)
+		SEND(r, vh_request, .index = i, .operation = bytes_str("hang"));
+	do_request(r, n + 1, "add", "7");
+	assert_int_equal(r->answer[n + 1].error, 0);
+	replica_free(r);
+}
+
 /* Clocks are real, chance is chance, and whoever replays sees the same. */
 static void test_semi_active(void **state)
 {
@@ -423,14 +436,23 @@ static void test_memory(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_counter),	    cmocka_unit_test(test_bank),
-		cmocka_unit_test(test_queue),	    cmocka_unit_test(test_sqlite),
-		cmocka_unit_test(test_large_state), cmocka_unit_test(test_crash),
-		cmocka_unit_test(test_memory),	    cmocka_unit_test(test_reads),
-		cmocka_unit_test(test_semi_active), cmocka_unit_test(test_nondeterministic),
-		cmocka_unit_test(test_stable),	    cmocka_unit_test(test_hot),
-		cmocka_unit_test(test_tokyo),	    cmocka_unit_test(test_c11),
-		cmocka_unit_test(test_calls),	    cmocka_unit_test(test_calls_stable),
+		cmocka_unit_test(test_counter),
+		cmocka_unit_test(test_bank),
+		cmocka_unit_test(test_queue),
+		cmocka_unit_test(test_sqlite),
+		cmocka_unit_test(test_large_state),
+		cmocka_unit_test(test_crash),
+		cmocka_unit_test(test_memory),
+		cmocka_unit_test(test_reads),
+		cmocka_unit_test(test_behind_hanging),
+		cmocka_unit_test(test_semi_active),
+		cmocka_unit_test(test_nondeterministic),
+		cmocka_unit_test(test_stable),
+		cmocka_unit_test(test_hot),
+		cmocka_unit_test(test_tokyo),
+		cmocka_unit_test(test_c11),
+		cmocka_unit_test(test_calls),
+		cmocka_unit_test(test_calls_stable),
 	};
 
 	find_folder();
