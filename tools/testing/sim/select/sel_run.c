@@ -27,6 +27,8 @@
 #define MOVED_DIV     5
 #define MOVES	      12
 #define MOVE_QUERIES  6
+/* Longer than a message takes. */
+#define GREETED_NS    (10 * ENV_MS)
 /* Who moved may be missed for so long. */
 #define MISSED_NS     (15 * ENV_SEC)
 /* One move in so many is one of all machines. */
@@ -366,6 +368,36 @@ static void part(struct sel_world *w)
 	all_is_found(w);
 }
 
+static const struct gossip *gossip_of(const struct sel_world *w, uint32_t i)
+{
+	const struct atlas *a = select_atlas(w->node[i].s);
+
+	return &a->map[a->newest].gossip;
+}
+
+/* A machine moves within its neighbourhood. Its nearest neighbour is told, and waits for no gossip. */
+static void step_aside(struct sel_world *w)
+{
+	uint32_t at = sel_alive(w), next, i;
+	const struct gossip *g = gossip_of(w, at), *other;
+	struct contact before = g->self;
+
+	sel_node_set(&w->node[at], "memory", ATTR_BYTES,
+		     (int64_t)chance_between(&w->rng, 256, 65536) << 20);
+	select_changed(w->node[at].s);
+	if (!g->joined || !trie_near(&g->trie) || !trie_key_differs(&before.key, &g->self.key))
+		return;
+	next = g->trie.v[g->trie.n - 1].peer.addr.port;
+	other = gossip_of(w, next);
+	if (w->node[next].dead || other->space != g->space)
+		return;
+	sel_pass(w, GREETED_NS);
+	i = trie_find(&other->trie, &before.peer.id);
+	if (other->space == g->space && i < other->trie.n &&
+	    other->trie.v[i].version <= before.version)
+		sel_fail(w, "sel-greeted", "m%u has its neighbour m%u at the old place", next, at);
+}
+
 void sel_run(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	struct sel_world *w = calloc(1, sizeof(*w));
@@ -386,6 +418,8 @@ void sel_run(uint64_t seed, const struct run_options *opt, struct run_result *ou
 		expect_all(w, sel_alive(w), "memory >= 2TiB");
 		if (!out->failed)
 			orphan(w);
+		if (!out->failed)
+			step_aside(w);
 	}
 	out->hash = w->hash;
 	out->nodes = w->size;
