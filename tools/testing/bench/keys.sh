@@ -21,20 +21,27 @@ dirs=("$dir/0/run" "$dir/1/run" "$dir/2/run")
 peer=
 if etcd_build; then peer=etcd; fi
 
+# Of the rows with a name the one in the middle; nothing when there is none.
+median() { # name
+	jq -sc --arg name "$1" 'map(select(.name == $name)) | sort_by(.value) | .[length / 2 | floor] // empty'
+}
+
 measure() { # row, what, clients
-	local n its_n ours its="" line
+	local n its_n turns=1 row=$1_c$3 rows="" name
 	n=$(ops_of "$3")
 	its_n=$((n / 2))
-	# Some seconds for each: else a few of the moments in which the disk or a table is busy would decide.
-	[ "$3" -lt 64 ] || its_n=$((3 * its_n)) n=$((10 * n))
-	# What a run leaves to be written in the background is not the next one's.
-	sync
-	ours=$(with_cpu "$(cat "$dir"/?/pid | xargs)" "$load" "$1_c$3" "$2" "$3" "$n" "${dirs[@]}")
-	sync
-	[ -z "$peer" ] ||
-		its=$(with_cpu "${peer_pids[*]}" "$etcd_load" "etcd_$1_c$3" "$2" "$3" "$its_n" "${endpoints[@]}")
-	for line in 1 2; do
-		beside etcd "$(sed -n ${line}p <<<"$ours")" "$(sed -n ${line}p <<<"$its")"
+	# By turns, each of about the same time: the speed of a shared host changes within seconds.
+	[ "$3" -lt 64 ] || turns=5 n=$((3 * n))
+	for _ in $(seq $turns); do
+		# What a run leaves to be written in the background is not the next one's.
+		sync
+		rows+=$(with_cpu "$(cat "$dir"/?/pid | xargs)" "$load" "$row" "$2" "$3" "$n" "${dirs[@]}")
+		sync
+		[ -z "$peer" ] ||
+			rows+=$(with_cpu "${peer_pids[*]}" "$etcd_load" "etcd_$row" "$2" "$3" "$its_n" "${endpoints[@]}")
+	done
+	for name in "$row" "${row}_cpu"; do
+		beside etcd "$(median "$name" <<<"$rows")" "$(median "etcd_$name" <<<"$rows")"
 	done
 }
 
