@@ -10,6 +10,8 @@
 #include <overlay/ring.h>
 #include <select/query.h>
 
+#include "node.h"
+
 static const char *check_addr(const char *value)
 {
 	struct xos_addr a;
@@ -149,7 +151,7 @@ const struct config_option xosd_options[] = {
 	  "levels (err, warn, info, debug): all = LEVEL, or a subsystem's name = LEVEL"),
 	O("limits", "operations", CONFIG_UINT, ops_max, "128", 1, 65536, NULL,
 	  "operations of clients at once"),
-	O("limits", "members", CONFIG_UINT, known_max, "256", 8, 65536, NULL,
+	O("limits", "members", CONFIG_UINT, known_max, "256", 8, NODE_KNOWN_MAX, NULL,
 	  "members of the grid that are remembered"),
 	O("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
 	  "connections of peers at once"),

@@ -11,7 +11,6 @@
 /* Defaults of struct node_config. */
 #define OPS_MAX	     128
 #define KNOWN_MAX    256
-#define KNOWN_LIMIT  1024
 #define PING_NS	     (250 * ENV_MS)
 #define STABILIZE_NS (500 * ENV_MS)
 #define OP_NS	     (5 * ENV_SEC)
@@ -148,7 +147,7 @@ static int config_check(const struct node_config *cfg)
 {
 	xassert(cfg);
 	if (!cfg->addr.port || cfg->replicas > RING_CLASSES_MAX || cfg->seeds_n > RING_SEEDS_MAX ||
-	    cfg->ops_max > UINT16_MAX || cfg->known_max > KNOWN_LIMIT ||
+	    cfg->ops_max > UINT16_MAX || cfg->known_max > NODE_KNOWN_MAX ||
 	    (cfg->lease_ns && cfg->lease_ns < LEASE_MIN_NS) || cfg->drift_ppm > DRIFT_LIMIT)
 		return -EINVAL;
 	if (!name_ok(cfg->grid) || !name_ok(cfg->machine) || !name_ok(cfg->rack))

@@ -17,6 +17,9 @@
 
 struct node;
 
+/* Members that a node can be made to remember; a grid may have more. */
+#define NODE_KNOWN_MAX 1024
+
 /**
  * struct node_config - what a node is told at start
  * @id: identity; zero: the one in the store or, at the first start, a new one
