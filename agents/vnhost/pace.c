@@ -7,9 +7,12 @@
 #include "runtime.h"
 
 #include <sched.h>
+#include <urcu/arch.h>
 
 /* A read that takes no longer costs less than to wake a thread for the next one. */
 #define READ_SHORT_NS 50000
+/* About what it takes to put one thread to sleep, and to wake another on an idle processor. */
+#define SPIN_NS	      50000
 /* When none has begun for so long, those that run compute for long or wait unseen: all may begin. */
 #define STALL_NS      2000000
 
@@ -98,6 +101,21 @@ void pace_go(void (*begin)(struct vn_request *rq))
 {
 	line_go(&ordered, begin);
 	line_go(&reads, begin);
+}
+
+void pace_spin(_Atomic uint32_t *go)
+{
+	uint64_t end;
+
+	/* Only under load, and when who is waited for may be on a processor. */
+	if (atomic_load(go) || !ordered.first || ordered.running < 2 ||
+	    ordered.running > processors())
+		return;
+	runtime_unlock();
+	end = clock_ns() + SPIN_NS;
+	while (!atomic_load(go) && clock_ns() < end)
+		caa_cpu_relax();
+	runtime_lock();
 }
 
 static void line_watch(struct line *l, void (*begin)(struct vn_request *rq))

@@ -411,6 +411,8 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 	atomic_store(&self->go, 0);
 	profile_ask(self, op);
 	vsched_op(runtime.sched, &self->t);
+	if (self == &rq->main && (op == VOP_LOCK || op == VOP_UNLOCK))
+		pace_spin(&self->go);
 	if (self == &rq->main && !atomic_load(&self->go)) {
 		pace_runs(rq, false);
 		pace_go(worker_wake);

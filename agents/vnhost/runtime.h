@@ -277,6 +277,9 @@ void pace_add(struct vn_request *rq);
 /* The first thread of a request needs a processor from now on, or not any more. */
 void pace_runs(struct vn_request *rq, bool runs);
 
+/* Wait a moment for @go, without the lock, where that costs less than to begin another request. */
+void pace_spin(_Atomic uint32_t *go);
+
 /* Begin as many as there are processors for. */
 void pace_go(void (*begin)(struct vn_request *rq));
 
