@@ -162,14 +162,22 @@ static struct count count_of(const struct sim *s)
 			       .ns = s->now_ns };
 }
 
+static void stop_if_failed(const struct sim *s)
+{
+	if (!s->failed)
+		return;
+	fprintf(stderr, "xos-cost: %s: %s\n", s->checker, s->reason);
+	exit(1);
+}
+
 static void work_all(struct load *l, uint64_t operations)
 {
 	l->left = operations;
 	for (uint32_t i = 0; i < l->workers; i++)
 		sim_after(l->sim, 1 + i, work, &l->worker[i], 0);
 	do {
-		if (!sim_step(l->sim))
-			exit(1);
+		sim_step(l->sim);
+		stop_if_failed(l->sim);
 	} while (l->left || l->busy);
 }
 
@@ -219,6 +227,7 @@ static void wait_complete(struct sim *s)
 
 	for (int i = 0; i < 600 && !check_ring(s, why); i++)
 		sim_run_until(s, s->now_ns + ENV_SEC);
+	stop_if_failed(s);
 	if (!check_ring(s, why)) {
 		fprintf(stderr, "xos-cost: the ring is not complete: %s\n", why);
 		exit(1);

@@ -45,12 +45,13 @@ void sim_exit(struct sim *s)
 
 bool sim_step(struct sim *s)
 {
+	unsigned long long most = SIM_EVENTS_MAX * (1 + s->plan.nodes / SIM_EVENTS_NODES);
 	struct event e;
 
 	if (s->failed)
 		return false;
-	if (s->stats.events++ >= SIM_EVENTS_MAX) {
-		sim_fail(s, "spin", "more than %llu events", SIM_EVENTS_MAX);
+	if (s->stats.events++ >= most) {
+		sim_fail(s, "spin", "more than %llu events", most);
 		return false;
 	}
 	xassert(events_pop(&s->events, &e));

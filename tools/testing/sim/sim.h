@@ -25,9 +25,11 @@ struct pubwork;
 struct snapwork;
 
 /* Why a run failed, in words; longer texts are cut. */
-#define SIM_REASON_MAX 400
+#define SIM_REASON_MAX	 400
 /* A run that needs more events than this is taken to spin. */
-#define SIM_EVENTS_MAX 40000000ULL
+#define SIM_EVENTS_MAX	 40000000ULL
+/* As many again for each so many nodes. */
+#define SIM_EVENTS_NODES 256
 
 /**
  * struct sim_stats - what happened in a run; plain numbers, added up over runs
