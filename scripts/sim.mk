@@ -20,6 +20,9 @@ ORDER   ?=
 TAP     ?=
 
 CFLAGS_mutants := $(CFLAGS) -DXOS_MUTANTS
+# For runs that are long enough to pay for one more build. Assertions stay.
+CFLAGS_lto     := $(CFLAGS) -O3 -flto -fno-pic
+LDFLAGS_lto    := -flto=auto -no-pie
 
 SIM_ARGS = $(if $(SEEDS),--seeds $(SEEDS)) $(if $(SEED),--seed $(SEED)) \
 	   $(if $(NODES),--nodes $(NODES)) $(if $(filter-out 0,$(VERBOSE)),--verbose) \
@@ -45,12 +48,16 @@ sim-select: simulator
 # Not with TAP, which is one verdict.
 SIM_AGAIN = $(if $(TAP)$(filter asan,$(VARIANT)),,$(filter-out 0,$(shell echo $$(($(or $(SEEDS),0) / 100)))))
 
-sim: simulator
+SIM_VARIANT = $(if $(shell test $(or $(SEEDS),0) -ge 5000 && echo long),$(VARIANT:release=lto),$(VARIANT))
+SIM         = $(BUILD)/$(SIM_VARIANT)/bin/xos-sim
+
+sim:
+	@$(MAKE) --no-print-directory -s $(SIM) VARIANT=$(SIM_VARIANT)
 ifneq ($(ORDER),1)
-	@$(O)/bin/xos-sim $(SIM_ARGS)
+	@$(SIM) $(SIM_ARGS)
 endif
 ifneq ($(ORDER),0)
-	@$(O)/bin/xos-sim --order $(SIM_ARGS)
+	@$(SIM) --order $(SIM_ARGS)
 endif
 	$(if $(SIM_AGAIN),@$(MAKE) --no-print-directory -s sim VARIANT=asan SEEDS=$(SIM_AGAIN))
 

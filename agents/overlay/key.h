@@ -56,4 +56,14 @@ static inline bool ring_arc_has(const struct ring_arc *a, struct bytes key)
 	       (a->open || bytes_cmp(key, ring_key_bytes(&a->end)) < 0);
 }
 
+/* As an assignment, but of the keys only what is in use: a few bytes of two kilobytes. */
+static inline void ring_arc_copy(struct ring_arc *to, const struct ring_arc *from)
+{
+	to->class = from->class;
+	to->open = from->open;
+	to->epoch = from->epoch;
+	ring_key_set(&to->start, ring_key_bytes(&from->start));
+	ring_key_set(&to->end, ring_key_bytes(&from->end));
+}
+
 #endif

@@ -165,7 +165,7 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 
 	xassert(ring->succ_n <= RING_SUCC_MAX);
 	out->state = ring->state;
-	out->arc = ring->hard.arc;
+	ring_arc_copy(&out->arc, &ring->hard.arc);
 	out->complete = ring->hard.complete;
 	out->custody = ring->hard.custody;
 	out->replicas = ring->hard.replicas;
