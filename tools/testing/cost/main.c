@@ -4,12 +4,14 @@
  * syncs; and, when valgrind counts them, instructions. The grid is simulated without faults, so that the same
  * build gives the same figures whatever else the host does.
  *
- *	xos-cost NODES put|get|add|gap|grow OPERATIONS
+ *	xos-cost NODES put|get|add|gap|grow|words OPERATIONS
  *
  * What the nodes say to each other all the time is measured first, and taken off. With "gap" the
  * last node stops without a word, and clients of the others write a few keys: longest_ms is the longest
  * time that a write takes, in virtual time. "grow" is "put" on a grid that has got its keys when it had
- * three nodes, and has balanced them since. hops are the questions of a search for an owner; load is
+ * three nodes, and has balanced them since. "words" is "put" of keys that begin with a letter, where the borders
+ * of a grid lie that has grown without keys: for thousands of nodes, which take long to balance.
+ * hops are the questions of a search for an owner; load is
  * the messages that the busiest node gets, over the mean.
  */
 #include <stdio.h>
@@ -38,8 +40,8 @@
 /* Time to measure the nodes in that do nothing for clients. */
 #define IDLE_NS	  (20 * ENV_SEC)
 
-static const char *const kinds[] = { "put", "get", "add", "gap", "grow" };
-enum kind { PUT, GET, ADD, GAP, GROW, KINDS };
+static const char *const kinds[] = { "put", "get", "add", "gap", "grow", "words" };
+enum kind { PUT, GET, ADD, GAP, GROW, WORDS, KINDS };
 
 /**
  * struct load - clients that work one after the other, each with one operation at a time
@@ -145,6 +147,8 @@ static void work(void *ctx, uint64_t arg)
 	w->since_ns = l->sim->now_ns;
 	key = (l->filling ? l->left : rng_below(&l->sim->rng, l->keys)) * 0x9e3779b97f4a7c15ULL;
 	memcpy(w->key, &key, sizeof(key));
+	if (l->kind == WORDS)
+		w->key[0] = (uint8_t)('a' + key % 26);
 	/* Numbers apart from texts. */
 	w->key[sizeof(key)] = l->kind == ADD;
 	machine_enter(w->machine);
@@ -369,7 +373,7 @@ int main(int argc, char **argv)
 	while (argc == 4 && load->kind < KINDS && strcmp(argv[2], kinds[load->kind]))
 		load->kind++;
 	if (!nodes || nodes > PLAN_NODES_MAX || !operations || load->kind == KINDS) {
-		fprintf(stderr, "usage: xos-cost NODES put|get|add|gap|grow OPERATIONS\n");
+		fprintf(stderr, "usage: xos-cost NODES put|get|add|gap|grow|words OPERATIONS\n");
 		return 2;
 	}
 	load->sim = grid(nodes, load->kind == GROW);
