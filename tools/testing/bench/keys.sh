@@ -21,11 +21,6 @@ dirs=("$dir/0/run" "$dir/1/run" "$dir/2/run")
 peer=
 if etcd_build; then peer=etcd; fi
 
-# Of the rows with a name the one in the middle; nothing when there is none.
-median() { # name
-	jq -sc --arg name "$1" 'map(select(.name == $name)) | sort_by(.value) | .[length / 2 | floor] // empty'
-}
-
 measure() { # row, what, clients
 	local n its_n turns=1 row=$1_c$3 rows="" name
 	n=$(ops_of "$3")
@@ -51,7 +46,7 @@ for tls in "" _tls; do
 		etcd_up 127.0.0.1 ${tls:+--peer-auto-tls}
 		"$etcd_load" fill put 64 "$((5 * ops))" "${endpoints[@]}" >/dev/null
 	fi
-	"$load" fill put 64 "$((5 * ops))" "${dirs[@]}" >/dev/null
+	warm_up "write${tls}_new_c64" "${dirs[@]}"
 	for clients in 1 16 64 256; do
 		measure "write$tls" put $clients
 		measure "read$tls" get $clients

@@ -6,7 +6,7 @@
 # machine with two cores, r = 4, in memory, in another run), where there is a figure.
 # Then what one of them sends between the agents, with one client, so that nothing is shared. Bytes
 # and packets are those of the loopback device: whatever else uses that counts against us.
-set -eu
+set -euo pipefail
 
 . "$(dirname "$0")/lib/peers.sh"
 dir=$top/build/bench-grid
@@ -19,12 +19,14 @@ declare -A recorded=([rmw_4]=451 [rmw_64]=753 [read_4]=1963 [read_64]=5514)
 
 measure() { # row, what, clients
 	local figure=${recorded[$1_$3]:-}
-	"$load" "$1_r4_c$3" "$2" "$3" "$(ops_of "$3")" "${dirs[@]}" |
+	for _ in $(seq $(($3 < 64 ? 1 : 5))); do
+		"$load" "$1_r4_c$3" "$2" "$3" "$(ops_of "$3")" "${dirs[@]}"
+	done | median "$1_r4_c$3" |
 		jq -c --argjson figure "${figure:-null}" \
 			'. + (if $figure then {peer: "scalaris (recorded, other run)", peer_value: $figure} else {} end)'
 }
 
-"$load" fill put 16 "$ops" "${dirs[@]}" >/dev/null
+warm_up write_r4_new_c64 "${dirs[@]}"
 for clients in 1 4 16 64 256; do
 	measure rmw rmw $clients
 	measure read get $clients

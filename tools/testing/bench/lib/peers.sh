@@ -43,6 +43,17 @@ beside() { # peer, our row, its row
 	[ -z "${3:-}" ] || echo "$3"
 }
 
+# Of the rows with a name the one in the middle; nothing when there is none.
+median() { # name
+	jq -sc --arg name "$1" 'map(select(.name == $name)) | sort_by(.value) | .[length / 2 | floor] // empty'
+}
+
+# Write until the logs of a new grid have gone round: before that each segment is made and filled with
+# zeros first. The row tells what that costs.
+warm_up() { # row, run-dirs...
+	"$load" "$1" put 64 "$((12 * ops))" "${@:2}"
+}
+
 # Microseconds of the processor that processes have had, with all their threads.
 cpu_us() { # pids
 	local pid
