@@ -678,6 +678,12 @@ messages:
         max-count: 256
         nested-attributes: ring-epoch
         doc: Epochs of all classes in the keys that both arcs have.
+      - name: clock
+        type: u64
+        doc: What the clock shows that the sender's promises go by, in nanoseconds.
+      - name: life
+        type: u64
+        doc: With clock - not 0, and another number after each start of the sender.
   - name: ring-fetch
     doc: Ask for items, to copy them into an arc that is taken over.
     attributes:

@@ -10,7 +10,9 @@
 #include <overlay/ring_priv.h>
 
 /* A lease is renewed so many times while it holds. */
-#define RENEWALS 3
+#define RENEWALS       3
+/* Between two warnings about clocks. */
+#define DRIFT_QUIET_NS (60 * ENV_SEC)
 
 /* How long a promise binds, by the clock of who gave it: longer than any clock of its holder. */
 uint64_t ring_lease_wait(const struct ring *ring)
@@ -384,6 +386,10 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		.query_id = q->query_id,
 		.status = status,
 		.map = { .v = map },
+		.clock = env_now(ring->env),
+		.has_clock = true,
+		.life = ring->life,
+		.has_life = true,
 	};
 
 	xassert(q->query_id);
@@ -556,6 +562,27 @@ static bool retreat(struct ring *ring, const struct wire_ring_epoch_list *list,
 	return true;
 }
 
+/* A lease is worth nothing when the clocks of its giver and of its holder do not keep pace. */
+static void clocks_compare(struct ring *ring, struct ring_lease *l, uint64_t asked_ns,
+			   const struct wire_ring_renew_answer *a)
+{
+	uint64_t now = env_now(ring->env);
+	struct drift_reading reading = { a->life, asked_ns, now, a->clock };
+	char addr[XOS_ADDR_STR_MAX];
+	int64_t off;
+
+	if (!a->has_clock || !a->has_life || !a->life)
+		return;
+	off = drift_check(&l->drift, &reading, ring->cfg.drift_ppm);
+	ring->count.clock_drifts += off != 0;
+	if (!off || now < ring->drift_quiet_ns)
+		return;
+	ring->drift_quiet_ns = now + DRIFT_QUIET_NS;
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"the clock of %s has %s more against this one than grid.drift-ppm allows: leases are not safe",
+		xos_addr_format(&l->peer.addr, addr), off > 0 ? "gained" : "lost");
+}
+
 /* The answer to a question for a lease, or for the note of an epoch. */
 void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both)
@@ -593,6 +620,8 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;
+	if (!claim)
+		clocks_compare(ring, l, p->sent_ns, a);
 }
 
 static void renew_fire(void *ctx)

@@ -74,6 +74,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	CDS_INIT_LIST_HEAD(&ring->calls);
 	/* Numbers of questions of an earlier life are not met again. */
 	ring->call_seq = env_random(env);
+	ring->life = ring->call_seq | 1;
 	rng_seed(&ring->demand.rng, ring->call_seq);
 	consumer.ctx = ring;
 	ring->consumer = suspect_add_consumer(suspect, &consumer);

@@ -247,6 +247,7 @@ struct ring_config {
  * @leases_given: leases granted or renewed for others
  * @leases_refused: ... refused
  * @lease_room: ... because a table was full
+ * @clock_drifts: times that the clock of who gave a lease and this one were further apart than allowed
  * @claims: attempts to take over keys whose owner had failed
  * @claims_done: ... that came to their end
  * @claim_items: items copied in them
@@ -275,6 +276,7 @@ struct ring_counters {
 	uint64_t leases_given;
 	uint64_t leases_refused;
 	uint64_t lease_room;
+	uint64_t clock_drifts;
 	uint64_t claims;
 	uint64_t claims_done;
 	uint64_t claim_items;

@@ -9,6 +9,7 @@
 #include <base/mutant.h>
 #include <base/rng.h>
 #include <overlay/call.h>
+#include <overlay/drift.h>
 #include <overlay/link.h>
 #include <overlay/page.h>
 #include <overlay/ring.h>
@@ -208,6 +209,7 @@ struct ring_balance {
  * @arc: which keys, and for which epoch
  * @until_ns: its end
  * @map_ver: held: state of the map that its giver agreed with, 0: none
+ * @drift: held: the clock of its giver
  */
 struct ring_lease {
 	bool claim;
@@ -216,6 +218,7 @@ struct ring_lease {
 	struct ring_arc arc;
 	uint64_t until_ns;
 	uint64_t map_ver;
+	struct drift drift;
 };
 
 /**
@@ -476,6 +479,10 @@ struct ring {
 	struct ring_leases held;
 	uint64_t claims_ns;
 	uint64_t passed_ns;
+	/* Another one after each start. */
+	uint64_t life;
+	/* Until then the log says nothing more of clocks that drift. */
+	uint64_t drift_quiet_ns;
 	struct ring_note note[RING_NOTES_MAX];
 	struct ring_cover renew;
 	struct env_timer renew_timer;

@@ -1344,12 +1344,26 @@ static const struct wire_field ring_renew_answer_fields[] = {
 		.count_max = 256,
 		.list = 0,
 	},
+	[7] = {
+		.name = "clock",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_renew_answer, clock),
+		.has = offsetof(struct wire_ring_renew_answer, has_clock),
+	},
+	[8] = {
+		.name = "life",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_renew_answer, life),
+		.has = offsetof(struct wire_ring_renew_answer, has_life),
+	},
 };
 
 const struct wire_set wire_ring_renew_answer_set = {
 	.name = "ring-renew-answer",
 	.fields = ring_renew_answer_fields,
-	.n = 7,
+	.n = 9,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_renew_answer),
 };

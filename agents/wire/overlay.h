@@ -775,8 +775,12 @@ extern const struct wire_set wire_ring_renew_set;
  * @left: With leased - milliseconds until it is not, when nobody renews it
  * @arc: The arc of the sender
  * @map: Epochs of all classes in the keys that both arcs have (at most 256 elements)
+ * @clock: What the clock shows that the sender's promises go by, in nanoseconds
+ * @life: With clock - not 0, and another number after each start of the sender
  * @has_left: is @left there?
  * @has_arc: is @arc there?
+ * @has_clock: is @clock there?
+ * @has_life: is @life there?
  */
 struct wire_ring_renew_answer {
 	uint64_t grid;
@@ -786,8 +790,12 @@ struct wire_ring_renew_answer {
 	uint32_t left;
 	struct wire_ring_arc arc;
 	struct wire_ring_epoch_list map;
+	uint64_t clock;
+	uint64_t life;
 	bool has_left;
 	bool has_arc;
+	bool has_clock;
+	bool has_life;
 };
 
 extern const struct wire_set wire_ring_renew_answer_set;
@@ -1604,7 +1612,7 @@ static inline int wire_ring_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-renew-answer message is never longer. */
-#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 272746
+#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 272774
 
 extern const struct wire_msg wire_ring_renew_answer_msg;
 

@@ -347,6 +347,12 @@ struct txns *node_txns(struct node *node)
 	return node->txns;
 }
 
+const struct ring *node_ring(const struct node *node)
+{
+	xassert(node);
+	return node->ring;
+}
+
 struct dht *node_dht(struct node *node)
 {
 	xassert(node);
@@ -385,6 +391,7 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_leases_given", c->leases_given);
 	SHOW("ring_leases_refused", c->leases_refused);
 	SHOW("ring_lease_room", c->lease_room);
+	SHOW("ring_clock_drifts", c->clock_drifts);
 	SHOW("ring_claims", c->claims);
 	SHOW("ring_claims_done", c->claims_done);
 	SHOW("ring_claim_items", c->claim_items);

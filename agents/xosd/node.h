@@ -265,6 +265,14 @@ void node_lookup_cancel(struct node *node, struct dht_lookup *lookup);
 struct txns *node_txns(struct node *node);
 
 /**
+ * node_ring() - the node's place in the ring, to look at
+ * @node: node
+ *
+ * Return: the ring, as long as the node.
+ */
+const struct ring *node_ring(const struct node *node);
+
+/**
  * node_dht() - what the node reads keys with, for its clients
  * @node: node
  *

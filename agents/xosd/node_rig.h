@@ -48,6 +48,8 @@ struct peer {
 	uint64_t sync_ns;
 	/* How far its wall clock is ahead. */
 	uint64_t ahead_ns;
+	/* How long it has stood still, and its clocks with it. */
+	uint64_t frozen_ns;
 	struct timers timers;
 	struct timers_entry heap[TIMERS_MAX + 1];
 };
@@ -92,7 +94,7 @@ static inline struct peer *peer_of(struct env *env)
 
 static inline uint64_t test_now(struct env *env)
 {
-	return peer_of(env)->grid->now_ns;
+	return peer_of(env)->grid->now_ns - peer_of(env)->frozen_ns;
 }
 
 static inline uint64_t test_wall(struct env *env)
@@ -107,7 +109,7 @@ static inline uint64_t test_random(struct env *env)
 
 static inline void test_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
 {
-	timers_set(&peer_of(env)->timers, timer, test_now(env) + delay_ns);
+	timers_set(&peer_of(env)->timers, timer, peer_of(env)->grid->now_ns + delay_ns);
 }
 
 static inline void test_timer_cancel(struct env *env, struct env_timer *timer)

@@ -453,6 +453,33 @@ static void test_cancel(void **state)
 	grid_free(g);
 }
 
+static uint64_t drifts(struct grid *g, uint32_t i)
+{
+	return ring_counters(node_ring(g->peer[i].node))->clock_drifts;
+}
+
+/* Who holds leases of a node whose clock has stood still notices it, and so does that node. */
+static void test_clock_watched(void **state)
+{
+	struct grid *g = grid_new(31);
+
+	boot_settled(g, 3);
+	run(g, 10 * ENV_SEC);
+	/* After a restart a clock may show anything. */
+	crash(g, 1, STORE_MEM_ALL);
+	g->peer[1].frozen_ns = 5 * ENV_SEC;
+	boot(g, 1);
+	run(g, 10 * ENV_SEC);
+	assert_int_equal(drifts(g, 0) + drifts(g, 1) + drifts(g, 2), 0);
+
+	g->peer[2].frozen_ns = 20 * ENV_MS;
+	run(g, 10 * ENV_SEC);
+	assert_int_equal(drifts(g, 0), 1);
+	assert_int_equal(drifts(g, 1), 1);
+	assert_int_equal(drifts(g, 2), 2);
+	grid_free(g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -470,6 +497,7 @@ int main(void)
 		cmocka_unit_test(test_barren_needs_no_memory),
 		cmocka_unit_test(test_abort_without_vote),
 		cmocka_unit_test(test_cancel),
+		cmocka_unit_test(test_clock_watched),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
