@@ -265,6 +265,8 @@ messages:
         type: flag
         doc: Leave the value out.
       - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
+      - { name: waits, type: flag, doc: "Rather an answer a little later than one in doubt." }
+      - { name: age, type: u64, doc: "With waits: of the transaction that reads in order to write; these take turns." }
   - name: dht-read-answer
     doc: Answer to dht-read.
     attributes:

@@ -2,6 +2,7 @@
 #include <dht/dht.h>
 
 #include <dht/dht_priv.h>
+#include <dht/line.h>
 #include <dht/pin.h>
 #include <dht/repair.h>
 
@@ -21,7 +22,7 @@ size_t dht_arena_size(const struct dht_config *cfg)
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
 	       cfg->cache_max * sizeof(struct dht_cached) + 2 * PAGE_RECORD_MAX +
-	       REPAIR_ARENA_SIZE + pins_size(cfg) + 256;
+	       REPAIR_ARENA_SIZE + pins_size(cfg) + line_size() + 256;
 }
 
 struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, struct ring *ring,
@@ -50,6 +51,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->stored = arena_alloc(arena, PAGE_RECORD_MAX);
 	repair_init(dht, arena);
 	pins_init(dht, arena);
+	line_init(dht, arena);
 	return dht;
 }
 

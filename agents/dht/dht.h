@@ -81,6 +81,8 @@ struct dht_item {
  * @to: range: where to end (exclusive), empty for no bound; borrowed until @done
  * @limit: range: items wanted at most, 0 for the greatest page
  * @at: get, range: read the snapshot of this time (dht/snapshot.h); 0: what is there now
+ * @age: get: the key is read in order to write it, by a transaction of this age, which
+ *	takes turns with others (dht/line.h); 0: it is only read
  * @own: range: show the grid's own keys (DHT_RESERVED) too; never for a client
  * @status: result:
  *	0;
@@ -111,6 +113,7 @@ struct dht_op {
 	struct bytes to;
 	uint32_t limit;
 	uint64_t at;
+	uint64_t age;
 	bool own;
 	int status;
 	struct dht_version version;
@@ -210,6 +213,9 @@ struct dht_config {
  * @replica_writes: writes stored as a replica
  * @replica_scans: scans answered as a replica
  * @replica_doubts: reads that met a transaction about to write
+ * @line_waits: reads that waited here until a key was free, or it was their turn
+ * @line_full: ... that could not, because too many did
+ * @turns_unused: times that a key was kept for somebody who did not write it
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
  * @writes_refused: writes refused because too many waited for the store
  * @disagreed: times that enough replicas had answered and their epochs did not agree
@@ -234,6 +240,9 @@ struct dht_counters {
 	uint64_t replica_writes;
 	uint64_t replica_scans;
 	uint64_t replica_doubts;
+	uint64_t line_waits;
+	uint64_t line_full;
+	uint64_t turns_unused;
 	uint64_t replica_refused;
 	uint64_t writes_refused;
 	uint64_t disagreed;

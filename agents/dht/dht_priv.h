@@ -242,6 +242,7 @@ struct dht {
 	void *doubt_ctx;
 	struct dht_repair *repair;
 	struct dht_pins *pins;
+	struct dht_line *line;
 	struct dht_counters count;
 };
 
@@ -310,6 +311,7 @@ void dht_owners_late(struct dht_task *task);
 
 /* replica.c */
 struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
+void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q);
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 #endif

@@ -31,9 +31,12 @@ static void leg_send_read(struct dht_leg *leg)
 		.key = task->key,
 		.at = dht_task_at(task),
 		.has_at = dht_task_at(task),
+		.waits = task->phase == PHASE_READ && !dht_task_at(task),
 	};
 
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
+	m.age = m.waits ? task->op->age : 0;
+	m.has_age = m.age != 0;
 	ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->owner, true);
 }
 

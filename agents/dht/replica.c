@@ -2,6 +2,7 @@
 /* Serving one's own arc: reads, writes and scans that coordinators ask for. */
 #include <dht/dht_priv.h>
 
+#include <dht/line.h>
 #include <dht/pin.h>
 #include <overlay/page.h>
 
@@ -104,8 +105,7 @@ static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct 
 	return wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r) ? -EIO : 0;
 }
 
-static void replica_read(struct dht *dht, const struct env_peer *from,
-			 const struct wire_dht_read *q)
+void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q)
 {
 	struct wire_dht_read_answer a = { .op = q->op, .class = q->class };
 	struct buf kept = buf_of(dht->stored, DHT_PAGE_ROOM);
@@ -116,15 +116,17 @@ static void replica_read(struct dht *dht, const struct env_peer *from,
 	a.status = replica_check(dht, q->class, q->key, false, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
 		err = replica_get(dht, q->class, q->key, &s);
-		dht->count.replica_reads++;
-		ring_requested(dht->ring, q->key);
-		a.unsynced = is_unsynced(dht, q->key);
 		a.in_doubt = !err && stored_doubt(&s, q->at);
-		a.given_up = !err && dht_given_up(&s);
 		if (a.in_doubt) {
 			dht->count.replica_doubts++;
 			dht->doubt(dht->doubt_ctx, q->key);
 		}
+		if (line_join(dht, from, q, a.in_doubt))
+			return;
+		dht->count.replica_reads++;
+		ring_requested(dht->ring, q->key);
+		a.unsynced = is_unsynced(dht, q->key);
+		a.given_up = !err && dht_given_up(&s);
 		if (!err)
 			a.record = dht_stored_item(&s);
 		if (q->at)
@@ -358,7 +360,7 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 	case WIRE_DHT_READ:
 		err = wire_dht_read_body_decode(h, &m.read);
 		if (!err && grid_ok(dht, m.read.grid))
-			replica_read(dht, from, &m.read);
+			dht_replica_read(dht, from, &m.read);
 		break;
 	case WIRE_DHT_WRITE:
 		err = wire_dht_write_body_decode(h, &m.write);

@@ -181,6 +181,7 @@ static void commit_write(void *ctx)
 	struct work *w = ctx;
 	uint64_t now = env_now(w->r->config.env);
 	struct txn_options options = { .timeout_ns = 1,
+				       .age = w->age,
 				       .from = w->now_ms * US_IN_MS,
 				       .until = w->until_ms < UINT64_MAX / US_IN_MS ?
 							w->until_ms * US_IN_MS :

@@ -291,6 +291,7 @@ struct watch {
  * @until_ms: and before this, when the first of the keys expires that were taken as being
  *	there in this pass; 0: none does
  * @deadline_ns: end of all attempts
+ * @age: of all of them, see txn_age()
  * @timer: a pause
  * @txn: transaction of the node
  * @steps: its steps
@@ -320,6 +321,7 @@ struct work {
 	uint64_t now_ms;
 	uint64_t until_ms;
 	uint64_t deadline_ns;
+	uint64_t age;
 	struct env_timer timer;
 	struct txn *txn;
 	struct txn_step *steps;

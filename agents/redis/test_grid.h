@@ -295,6 +295,11 @@ uint64_t txn_now(const struct txns *txns)
 	return grid.wall_ms * 1000;
 }
 
+uint64_t txn_age(struct txns *txns)
+{
+	return txn_now(txns) + 1;
+}
+
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
 {
 	if (grid.refuse) {

@@ -53,6 +53,7 @@ static struct work *work_new(struct redis *r)
 	w->timer.ctx = w;
 	CDS_INIT_LIST_HEAD(&w->spans);
 	w->deadline_ns = env_now(r->config.env) + WORK_NS;
+	w->age = txn_age(r->config.txns);
 	cds_list_add_tail(&w->node, &r->works);
 	r->works_n++;
 	return w;
@@ -280,6 +281,9 @@ static bool item_read(struct item *item)
 	item->op = (struct dht_op){
 		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
 	};
+	/* Who writes, or has lost before, takes turns with the others. */
+	if (w->cmd[0]->slot != NO_SLOT || w->tries)
+		item->op.age = w->age;
 	err = dht_op_start(w->r->config.dht, &item->op);
 	if (err == -ENOBUFS)
 		return false;

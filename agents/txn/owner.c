@@ -6,6 +6,7 @@
 #include <txn/txn_priv.h>
 
 #include <base/siphash.h>
+#include <dht/line.h>
 #include <dht/snapshot.h>
 
 /* Digest of the items of a range: order matters, so each goes on from the one before. */
@@ -123,6 +124,9 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	h = txn_held_conflict(t, q);
 	if (h)
 		return say_locked(t, a, h->age, h->id.writer);
+	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
+	if (q->write && !q->read && dht_line_taken(t->dht, q->key, q->age))
+		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
 	if (q->range && !range_same(t, q, a))
 		return WIRE_TXN_STATE_BEHIND;
 	return WIRE_TXN_STATE_PREPARED;
@@ -134,6 +138,18 @@ static void owner_say(struct txns *t, const struct env_peer *to, struct wire_txn
 	xassert(state <= WIRE_TXN_STATE_ABORTED);
 	a->state = state;
 	ring_link_send(t->link, &wire_txn_answer_msg, a, to, true);
+}
+
+/* Those who wait at the key learn how its record is now. */
+static void line_tell(struct txns *t, const struct txn_record *r)
+{
+	for (uint32_t i = 0; i < r->vote_n; i++) {
+		if (r->vote[i].write && dht_vote_holds(r->vote[i].state)) {
+			dht_line_held(t->dht, r->key, r->vote[i].age);
+			return;
+		}
+	}
+	dht_line_free(t->dht, r->key);
 }
 
 /* Store the record, then answer. Return: 0, -EMSGSIZE it is too long, or why it cannot be done now. */
@@ -162,9 +178,11 @@ static int owner_store(struct txns *t, const struct env_peer *to, struct wire_tx
 	}
 	err = txn_record_save(t, &t->record, w, lazy);
 	/* What was refused has changed nothing: neither the store nor what is remembered of it. */
-	if (!err)
-		txn_held_follow(t, &t->record);
-	return err;
+	if (err)
+		return err;
+	txn_held_follow(t, &t->record);
+	line_tell(t, &t->record);
+	return 0;
 }
 
 static void owner_busy(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a)

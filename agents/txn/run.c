@@ -6,7 +6,8 @@
  *
  * Runs of one step that meet at a key do not race each other: while one is
  * under way, the others of this node queue behind it, and go together in the
- * next transaction.
+ * next transaction. The transactions of different nodes take turns at the owners
+ * (dht/line.h).
  */
 #include <txn/txn_priv.h>
 
@@ -15,6 +16,8 @@
 
 /* Pause after the first attempt that lost; it doubles six times. */
 #define RERUN_NS	(2 * ENV_MS)
+/* After that, runs of the key stand in line for so long, also those that only write. */
+#define HOT_NS		(200 * ENV_MS)
 /* Runs that go together; those that change lists; bytes of their values. */
 #define BATCH_MAX	64
 #define BATCH_LISTS_MAX 4
@@ -111,12 +114,29 @@ static bool run_combines(const struct txn_runner *r)
 	       s->kind == TXN_ADD || changes_list(s);
 }
 
-/* Where the run is looked for that leads those of its key. */
-static struct cds_list_head *run_leads(struct txn_runner *r)
+static uint32_t run_mark(const struct txn_runner *r)
 {
 	struct bytes key = r->run->steps->key;
 
-	return &r->txns->leads[crc32c(0, key.data, key.len) % TXN_LEADS];
+	return crc32c(0, key.data, key.len);
+}
+
+/* Where the run is looked for that leads those of its key. */
+static struct cds_list_head *run_leads(struct txn_runner *r)
+{
+	return &r->txns->leads[run_mark(r) % TXN_LEADS];
+}
+
+/* Has this leader, or one of its key a moment ago, lost against another node? */
+static bool run_contended(struct txn_runner *r, uint64_t now)
+{
+	uint32_t mark = run_mark(r);
+	struct txn_hot *hot = &r->txns->hot[mark % TXN_LEADS];
+
+	xassert(r->leads);
+	if (r->tries)
+		*hot = (struct txn_hot){ .mark = mark, .until_ns = now + HOT_NS };
+	return hot->mark == mark && now < hot->until_ns;
 }
 
 /* Queue behind a run of the same key, or let others queue. Return: true when it waits. */
@@ -382,12 +402,23 @@ static void run_steps(struct txn_runner *r)
 	txn_commit(r->txn, &r->commit);
 }
 
+static bool run_writes(const struct txn_run *run)
+{
+	for (uint32_t i = 0; i < run->steps_n; i++) {
+		enum txn_kind kind = run->steps[i].kind;
+
+		if (kind != TXN_READ && kind != TXN_RANGE && kind != TXN_EXPECT)
+			return true;
+	}
+	return false;
+}
+
 static void run_attempt(void *ctx)
 {
 	struct txn_runner *r = ctx;
 	struct txns *t = r->txns;
 	uint64_t now = env_now(t->env);
-	struct txn_options o = { .id = r->run->options.id };
+	struct txn_options o = { .id = r->run->options.id, .age = r->age };
 	int err;
 
 	xassert(!r->txn);
@@ -414,8 +445,9 @@ static void run_attempt(void *ctx)
 	r->txn->seen = r->seen;
 	/* The same client comes again: it does not lose its turn. */
 	r->txn->again = r->tries != 0;
-	if (r->tries++)
-		r->txn->age = r->age;
+	r->txn->reads_first = r->leads && run_contended(r, now);
+	r->txn->takes_turns = run_writes(r->run);
+	r->tries++;
 	r->age = r->txn->age;
 	r->next = 0;
 	r->done = 0;

@@ -84,7 +84,9 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 		return false;
 	if (s->kind == TXN_EXPECT)
 		return txn->again || !txn_clock_near(txn->txns, s->version.counter);
-	return s->kind != TXN_WRITE && s->kind != TXN_DELETE && !(p && p->write);
+	if (p && p->write)
+		return false;
+	return txn->reads_first || (s->kind != TXN_WRITE && s->kind != TXN_DELETE);
 }
 
 static int part_set(struct txn *txn, struct txn_part *p, struct bytes value)
@@ -233,6 +235,7 @@ static bool op_start_read(struct txn_op *op)
 		.key = s->key,
 		.to = s->to,
 		.limit = s->limit,
+		.age = op->txn->takes_turns ? op->txn->age : 0,
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
 	};
 	err = dht_op_start(t->dht, &op->get);

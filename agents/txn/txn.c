@@ -236,6 +236,11 @@ static int begin_id(struct txn *txn, struct bytes id)
 	return txn_step_add(txn, s);
 }
 
+uint64_t txn_age(struct txns *txns)
+{
+	return txn_clock(txns, 0);
+}
+
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
 {
 	uint64_t ns = options && options->timeout_ns ? options->timeout_ns : txns->cfg.txn_ns;
@@ -249,7 +254,7 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 		return -ENOBUFS;
 	txns->count.begun++;
 	txn->deadline_ns = env_now(txns->env) + ns;
-	txn->age = txn_clock(txns, 0);
+	txn->age = options && options->age ? options->age : txn_age(txns);
 	if (options && options->from)
 		txn->seen = options->from - 1;
 	txn->until = options ? options->until : 0;

@@ -129,12 +129,14 @@ struct txn_step {
  * @until: and below this, or the commit ends with -ECANCELED; 0: no bound. What
  *	holds for a time only is thus judged by the time at which it commits.
  *	Neither counts in a run
+ * @age: from txn_age(), of who has read before, or comes again; 0: now. Not in a run
  */
 struct txn_options {
 	struct bytes id;
 	uint64_t timeout_ns;
 	uint64_t from;
 	uint64_t until;
+	uint64_t age;
 };
 
 /**
@@ -218,6 +220,14 @@ struct txn_outcome {
  * node; that of a transaction to come is above it.
  */
 uint64_t txn_now(const struct txns *txns);
+
+/**
+ * txn_age() - the age of a transaction that begins now
+ * @txns: transactions
+ *
+ * Return: a number above 0, and above all before it; the lower one comes first at a key.
+ */
+uint64_t txn_age(struct txns *txns);
 
 /**
  * txn_begin() - begin a transaction

@@ -257,6 +257,8 @@ enum txn_phase {
  * @doomed: it has seen what cannot be true at one moment
  * @recheck: an owner has said that it has given up a write, since all were asked
  * @again: attempt of a run after the first one
+ * @takes_turns: it is going to write: its reads stand in line (dht/line.h)
+ * @reads_first: to stand there, it also reads a key that it only writes
  * @ops: steps under way, in their order
  * @ops_timer: tells callers of steps that are ready
  * @commit: the client, until it has been told
@@ -295,6 +297,8 @@ struct txn {
 	bool doomed;
 	bool recheck;
 	bool again;
+	bool takes_turns;
+	bool reads_first;
 	bool own;
 	struct cds_list_head ops;
 	struct env_timer ops_timer;
@@ -394,6 +398,16 @@ struct txn_held {
 	struct ring_key end;
 };
 
+/**
+ * struct txn_hot - a key that other nodes write, too
+ * @mark: its checksum
+ * @until_ns: as long as that is assumed
+ */
+struct txn_hot {
+	uint32_t mark;
+	uint64_t until_ns;
+};
+
 struct txns {
 	struct env *env;
 	struct store *store;
@@ -410,6 +424,7 @@ struct txns {
 	struct pool ops;
 	struct pool runs;
 	struct cds_list_head leads[TXN_LEADS];
+	struct txn_hot hot[TXN_LEADS];
 	struct pool writes;
 	struct txn_held *held;
 	uint32_t *held_mark;

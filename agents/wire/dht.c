@@ -465,12 +465,25 @@ static const struct wire_field dht_read_fields[] = {
 		.offset = offsetof(struct wire_dht_read, at),
 		.has = offsetof(struct wire_dht_read, has_at),
 	},
+	[7] = {
+		.name = "waits",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_read, waits),
+		.has = WIRE_HAS_NONE,
+	},
+	[8] = {
+		.name = "age",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_read, age),
+		.has = offsetof(struct wire_dht_read, has_age),
+	},
 };
 
 const struct wire_set wire_dht_read_set = {
 	.name = "dht-read",
 	.fields = dht_read_fields,
-	.n = 7,
+	.n = 9,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_read),
 };

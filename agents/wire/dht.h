@@ -399,7 +399,10 @@ static inline bool wire_dht_seen_list_next(const struct wire_dht_seen_list *l, s
  * @key: Key (at most 1024 bytes)
  * @version_only: Leave the value out
  * @at: Time of a snapshot: what was there then, as far as it was kept
+ * @waits: Rather an answer a little later than one in doubt
+ * @age: With waits: of the transaction that reads in order to write; these take turns
  * @has_at: is @at there?
+ * @has_age: is @age there?
  */
 struct wire_dht_read {
 	uint64_t grid;
@@ -409,7 +412,10 @@ struct wire_dht_read {
 	struct bytes key;
 	bool version_only;
 	uint64_t at;
+	bool waits;
+	uint64_t age;
 	bool has_at;
+	bool has_age;
 };
 
 extern const struct wire_set wire_dht_read_set;
@@ -677,7 +683,7 @@ struct wire_dht_pin {
 extern const struct wire_set wire_dht_pin_set;
 
 /* A whole dht-read message is never longer. */
-#define WIRE_DHT_READ_SIZE_MAX 1115
+#define WIRE_DHT_READ_SIZE_MAX 1135
 
 extern const struct wire_msg wire_dht_read_msg;
 

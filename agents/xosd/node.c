@@ -413,6 +413,9 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_replica_writes", c->replica_writes);
 	SHOW("dht_replica_scans", c->replica_scans);
 	SHOW("dht_replica_doubts", c->replica_doubts);
+	SHOW("dht_line_waits", c->line_waits);
+	SHOW("dht_line_full", c->line_full);
+	SHOW("dht_turns_unused", c->turns_unused);
 	SHOW("dht_replica_refused", c->replica_refused);
 	SHOW("dht_writes_refused", c->writes_refused);
 	SHOW("dht_disagreed", c->disagreed);

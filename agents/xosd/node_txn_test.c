@@ -4,6 +4,7 @@
 
 #include <errno.h>
 
+#include <dht/line.h>
 #include <txn/txn.h>
 
 #define CROWD 60
@@ -465,6 +466,87 @@ static void test_check_across_forgetting(void **state)
 	grid_free(g);
 }
 
+/* A client that does the same again as soon as it has ended. */
+struct eager {
+	struct ran ran;
+	uint32_t ended;
+	uint64_t begun_ns;
+	uint64_t longest_ns;
+};
+
+/* A client at each of three nodes does one kind of step on one key, for 5 seconds. */
+static void contend(struct grid *g, const enum txn_kind *kinds, struct eager *e)
+{
+	uint64_t end = g->now_ns + 5 * ENV_SEC;
+	uint32_t busy = 0;
+
+	do {
+		for (uint32_t i = 0; i < 3; i++) {
+			if (e[i].ran.done) {
+				assert_int_equal(e[i].ran.run.status, 0);
+				if (g->now_ns - e[i].begun_ns > e[i].longest_ns)
+					e[i].longest_ns = g->now_ns - e[i].begun_ns;
+				e[i].ran.done = false;
+				e[i].ended++;
+				busy &= ~(1u << i);
+			}
+			if (busy >> i & 1 || g->now_ns >= end)
+				continue;
+			e[i].ran.step[0] = (struct txn_step){ .kind = kinds[i], .number = 1 };
+			e[i].ran.step[0].key = bytes_str("hot");
+			e[i].ran.step[0].value = bytes_str("0");
+			e[i].begun_ns = g->now_ns;
+			run_begin(g, i, &e[i].ran, 1);
+			busy |= 1u << i;
+		}
+		step(g);
+	} while (busy);
+}
+
+/* No node keeps a hot key for itself. A commit takes 1.4 ms here. */
+static void test_hot_key_is_shared(void **state)
+{
+	static const enum txn_kind kinds[][3] = {
+		{ TXN_ADD, TXN_ADD, TXN_ADD },	   { TXN_WRITE, TXN_WRITE, TXN_WRITE },
+		{ TXN_WRITE, TXN_ADD, TXN_ADD },   { TXN_WRITE, TXN_WRITE, TXN_ADD },
+		{ TXN_WRITE, TXN_READ, TXN_READ }, { TXN_ADD, TXN_ADD, TXN_READ },
+	};
+
+	for (uint32_t k = 0; k < sizeof(kinds) / sizeof(kinds[0]); k++) {
+		struct grid *g = grid_of_three(70 + k);
+		struct eager e[3] = { 0 };
+
+		contend(g, kinds[k], e);
+		for (uint32_t i = 0; i < 3; i++) {
+			assert_in_range(e[i].ended, 1000, 4000);
+			assert_in_range(e[i].longest_ns, 0, 50 * ENV_MS);
+		}
+		grid_free(g);
+	}
+}
+
+/* Who finds another value than it expects does not write in its turn: that ends by itself. */
+static void test_turn_unused(void **state)
+{
+	static const enum txn_kind kinds[] = { TXN_ADD, TXN_TEST_SET, TXN_TEST_SET };
+	struct grid *g = grid_of_three(80);
+	struct eager e[3] = { 0 };
+	const struct dht_counters *c = dht_counters(node_dht(g->peer[0].node));
+	uint64_t waits;
+
+	contend(g, kinds, e);
+	assert_true(c->turns_unused);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_in_range(e[i].longest_ns, 0, 3 * DHT_TURN_NS);
+
+	/* Without a writer nobody waits for anybody. */
+	run(g, ENV_SEC);
+	waits = c->line_waits;
+	contend(g, (const enum txn_kind[]){ TXN_TEST_SET, TXN_TEST_SET, TXN_TEST_SET }, e);
+	assert_int_equal(c->line_waits, waits);
+	grid_free(g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -480,6 +562,8 @@ int main(void)
 		cmocka_unit_test(test_clock_behind),
 		cmocka_unit_test(test_range_busy),
 		cmocka_unit_test(test_disk_stalls),
+		cmocka_unit_test(test_hot_key_is_shared),
+		cmocka_unit_test(test_turn_unused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
