@@ -4,11 +4,12 @@
  * agents, do one operation after the other through libxos. Prints one JSON object a line, for
  * tools/testing/bench/run.
  *
- *	key_load ROW get|put|mixed|rmw|gap CLIENTS OPERATIONS RUN-DIR...
+ *	key_load ROW get|put|mixed|rmw|hot|gap CLIENTS OPERATIONS RUN-DIR...
  *
  * Keys are drawn from KEYS ones, values have VALUE_BYTES. mixed writes one time
  * in ten. rmw reads a key, and sets it to another value when it still has the one that was
- * read; otherwise it begins anew. An operation that fails ends the run with status 1.
+ * read; otherwise it begins anew. hot adds 1 to one key, the same for all. An operation that fails
+ * ends the run with status 1.
  * gap is put, but what failed is tried again, and the row is the longest time that
  * one operation took.
  */
@@ -25,9 +26,10 @@
 #define KEYS	    10000
 #define KEY_BYTES   16
 #define VALUE_BYTES 100
+#define HOT_KEY	    "bench/hot"
 #define TIMEOUT_MS  20000
 
-enum mix { GET, PUT, MIXED, RMW, GAP };
+enum mix { GET, PUT, MIXED, RMW, HOT, GAP };
 
 /**
  * struct run - what all clients share
@@ -72,16 +74,23 @@ struct client {
 };
 
 static void over(void *ctx, int err);
+static void written(void *ctx, int err);
 
 static void try_now(struct client *c)
 {
 	int err;
 
 	c->len = sizeof(c->old);
-	if (c->write)
+	if (run.mix == HOT) {
+		c->step = (struct xos_step){
+			.kind = XOS_ADD, .key = HOT_KEY, .key_len = strlen(HOT_KEY), .number = 1
+		};
+		err = xos_txn_run_async(c->xos, NULL, &c->step, 1, written, c);
+	} else if (c->write) {
 		err = xos_put_async(c->xos, c->key, KEY_BYTES, c->value, VALUE_BYTES, over, c);
-	else
+	} else {
 		err = xos_get_async(c->xos, c->key, KEY_BYTES, c->old, &c->len, over, c);
+	}
 	if (err)
 		over(c, err);
 }
@@ -175,13 +184,13 @@ static int clients_run(struct client *clients, size_t n, char **dirs, size_t dir
 static int usage(void)
 {
 	fprintf(stderr,
-		"usage: key_load ROW get|put|mixed|rmw|gap CLIENTS OPERATIONS RUN-DIR...\n");
+		"usage: key_load ROW get|put|mixed|rmw|hot|gap CLIENTS OPERATIONS RUN-DIR...\n");
 	return 2;
 }
 
 int main(int argc, char **argv)
 {
-	static const char *const mixes[] = { "get", "put", "mixed", "rmw", "gap" };
+	static const char *const mixes[] = { "get", "put", "mixed", "rmw", "hot", "gap" };
 	static struct client clients[FLEET_MAX];
 	unsigned long n, ops;
 	uint64_t start;

@@ -7,6 +7,7 @@
 # disk, through its gRPC interface. Then both again with certificates between the servers (_tls;
 # before, etcd has no TLS and the agents have it with a group key). Clients are
 # on the same host and have none. _cpu: of all three servers, for an operation. XOS_BENCH_OPS scales the runs.
+# hot: all clients add to one key, through three agents and through one.
 set -eu
 
 . "$(dirname "$0")/lib/peers.sh"
@@ -40,6 +41,11 @@ measure() { # row, what, clients
 	done
 }
 
+hot() { # clients
+	beside "through one node" "$("$load" "hot_c$1" hot "$1" "$(ops_of "$1")" "${dirs[@]}")" \
+		"$("$load" "hot_one_c$1" hot "$1" "$(ops_of "$1")" "${dirs[0]}")"
+}
+
 for tls in "" _tls; do
 	"$top/scripts/grid" up 3 ${tls:+--secure} --dir "$dir" >&2
 	if [ -n "$peer" ]; then
@@ -51,6 +57,7 @@ for tls in "" _tls; do
 		measure "write$tls" put $clients
 		measure "read$tls" get $clients
 		measure "rmw$tls" rmw $clients
+		[ -n "$tls" ] || hot $clients
 	done
 	down
 done
