@@ -13,18 +13,26 @@ dir=$top/build/bench-grid
 
 down() {
 	peers_stop
-	[ ! -f "$dir/3/pid" ] || kill -CONT "$(cat "$dir/3/pid")" 2>/dev/null || true
+	cat "$dir"/?/pid 2>/dev/null | xargs -r kill -CONT 2>/dev/null || true
 	[ ! -f "$dir/nodes" ] || "$top/scripts/grid" down --dir "$dir" >&2
 }
 trap down EXIT
 
+# The agent with the most keys: one that has just joined may have none of those that are written.
+fullest() {
+	local i
+	for i in 0 1 2 3; do "$XOS_BIN/xosctl" -r "$dir/$i/run" -j status; done |
+		jq -s 'to_entries | max_by(.value.items).key'
+}
+
 measure() { # row, signal
-	local pid
+	local pid victim
 	"$top/scripts/grid" up 4 --dir "$dir" >&2
 	"$load" fill put 16 "$ops" "$dir/0/run" >/dev/null
-	pid=$(cat "$dir/3/pid")
+	victim=$(fullest)
+	pid=$(cat "$dir/$victim/pid")
 	{ sleep 0.5 && kill "-$2" "$pid" && touch "$dir/struck"; } &
-	"$load" "$1" gap 16 "$((ops * 5))" "$dir/0/run" "$dir/1/run"
+	"$load" "$1" gap 16 "$((ops * 5))" "$dir/$(((victim + 1) % 4))/run" "$dir/$(((victim + 2) % 4))/run"
 	[ -f "$dir/struck" ] || { say "the load was over before the agent was" && exit 1; }
 	wait
 	down
