@@ -57,7 +57,7 @@ static uint32_t draw_nodes(struct rng *r, bool large)
 		return (uint32_t)chance_between(r, 5, 8);
 	if (kind < 70)
 		return (uint32_t)chance_between(r, 9, 20);
-	return (uint32_t)chance_between(r, 50, 70);
+	return kind < 97 ? (uint32_t)chance_between(r, 50, 70) : 100;
 }
 
 static void draw_size(struct rng *r, struct plan *p, uint32_t nodes)
