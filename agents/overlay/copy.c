@@ -82,6 +82,8 @@ void ring_pending_start(struct ring *ring)
 	else
 		ring->state = RING_PENDING;
 	ring->join.heard_ns = env_now(ring->env);
+	ring_route_stop(&ring->join.route);
+	ring->join.elsewhere = false;
 	copy_commit(ring);
 }
 
@@ -281,10 +283,34 @@ static void copy_granted(struct ring *ring, const struct wire_ring_grant *a)
 	copy_meet(ring, a);
 }
 
+static void copy_found(struct ring_route *route, int status, const struct env_peer *from,
+		       const struct wire_ring_find_answer *a)
+{
+	struct ring *ring = route->ctx;
+
+	if (!status && pending(ring) && !xos_id_eq(&from->id, &ring->hard.taken.peer.id))
+		ring->join.elsewhere = true;
+}
+
 /*
- * The giver is gone. If it has granted the arc, somebody will take that over
- * when nobody holds a lease for it; so this node need not know.
+ * May the node do without the word of a giver that is silent? With three classes somebody takes over
+ * what was granted and has no lease. With fewer nobody does; so when a third node owns the keys, the
+ * giver has handed them to that one instead, and may have left since.
  */
+static bool giver_needless(struct ring *ring)
+{
+	const struct ring_arc *a = &ring->hard.taken.arc;
+	struct ring_join *j = &ring->join;
+
+	if (env_now(ring->env) - j->heard_ns <= RING_PENDING_NS)
+		return false;
+	if (ring->hard.replicas >= 3 || j->elsewhere)
+		return true;
+	if (!j->route.active)
+		ring_route_start(&j->route, a->class, ring_key_bytes(&a->start), false, NULL);
+	return false;
+}
+
 static void copy_forsaken(struct ring *ring)
 {
 	struct ring_hard *h = &ring->hard;
@@ -319,8 +345,7 @@ static void copy_ended(struct ring_call *call, const struct env_peer *from, cons
 		if (a && a->transfer == ring->hard.taken.id &&
 		    xos_id_eq(&from->id, &ring->hard.taken.peer.id))
 			copy_granted(ring, a);
-		else if (ring->hard.replicas >= 3 &&
-			 env_now(ring->env) - j->heard_ns > RING_PENDING_NS)
+		else if (giver_needless(ring))
 			copy_forsaken(ring);
 		else
 			ring_join_again(ring, AGAIN_NS);
@@ -398,6 +423,7 @@ void ring_copy_init(struct ring *ring)
 {
 	xassert(!ring->copy_call.active);
 	ring_call_init(&ring->copy_call, ring, call_ended, ring);
+	ring_route_init(&ring->join.route, ring, copy_found, ring);
 }
 
 bool ring_copy_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)

@@ -401,6 +401,8 @@ struct ring_class {
  * @from: next key to ask for
  * @more: there is one
  * @heard_ns: last progress
+ * @route: search for the owner of what a silent giver was to hand over
+ * @elsewhere: ... which is a third node
  */
 struct ring_join {
 	struct ring_walk walk;
@@ -419,6 +421,8 @@ struct ring_join {
 	struct ring_key from;
 	bool more;
 	uint64_t heard_ns;
+	struct ring_route route;
+	bool elsewhere;
 };
 
 /**

@@ -352,6 +352,78 @@ static void test_misled_keeps_needed_arc(void **state)
 	grid_free(g);
 }
 
+/* What the network loses of the transfer to node 3. */
+static uint16_t lost_type;
+
+static bool lost_of_joiner(const struct letter *l)
+{
+	struct wire_header h;
+
+	return (l->from == 3 || l->to == 3) && !wire_header_decode(bytes_of(l->data, l->len), &h) &&
+	       h.type == lost_type;
+}
+
+static enum ring_state state_of(struct grid *g, uint32_t i)
+{
+	struct ring_view v;
+
+	node_view(g->peer[i].node, &v);
+	return v.state;
+}
+
+/* One class. Node 3 has copied keys of node 1, and does not learn whether they are its own. */
+static struct grid *joiner_in_doubt(uint16_t type)
+{
+	struct grid *g = grid_new(41);
+	char key[32];
+
+	g->replicas = 1;
+	boot_settled(g, 2);
+	boot(g, 2);
+	settle(g, 3);
+	fill(g, 26);
+	for (uint32_t i = 0; i < 26; i++) {
+		struct bytes start = ring_key_bytes(&dht_arc(node_dht(g->peer[1].node))->start);
+
+		snprintf(key, sizeof(key), "%.*s-%u", (int)start.len, (const char *)start.data, i);
+		assert_int_equal(ask(g, 0, DHT_PUT, key, "1").op.status, 0);
+	}
+	lost_type = type;
+	g->lost = lost_of_joiner;
+	boot(g, 3);
+	run(g, 10 * ENV_SEC);
+	assert_int_equal(state_of(g, 3), RING_PENDING);
+	return g;
+}
+
+/* They are not, and node 1 has handed them to a neighbour and is gone for good. */
+static void test_giver_has_left(void **state)
+{
+	struct grid *g = joiner_in_doubt(WIRE_RING_COMMIT);
+
+	assert_int_equal(node_leave(g->peer[1].node), 0);
+	run(g, 5 * ENV_SEC);
+	assert_true(node_has_left(g->peer[1].node));
+	crash(g, 1, 0);
+	g->lost = NULL;
+	settle(g, 3);
+	assert_int_equal(ask(g, 3, DHT_RANGE, "", NULL).items, 52);
+	grid_free(g);
+}
+
+/* They are, and it has the only copy: it keeps that for as long as it takes. */
+static void test_giver_is_silent(void **state)
+{
+	struct grid *g = joiner_in_doubt(WIRE_RING_GRANT);
+
+	run(g, 120 * ENV_SEC);
+	assert_int_equal(state_of(g, 3), RING_PENDING);
+	g->lost = NULL;
+	settle(g, 4);
+	assert_int_equal(ask(g, 3, DHT_RANGE, "", NULL).items, 52);
+	grid_free(g);
+}
+
 /* The replicas of each key lie in different racks. */
 static void test_racks(void **state)
 {
@@ -382,6 +454,8 @@ int main(void)
 		cmocka_unit_test(test_balance_hot_key),
 		cmocka_unit_test(test_repair_descends),
 		cmocka_unit_test(test_racks),
+		cmocka_unit_test(test_giver_has_left),
+		cmocka_unit_test(test_giver_is_silent),
 		cmocka_unit_test(test_two_takeovers_half_way),
 		cmocka_unit_test(test_misled_keeps_needed_arc),
 	};

@@ -76,6 +76,8 @@ struct grid {
 	uint32_t balance_load;
 	/* Operations that a node has room for; 0: 8. */
 	uint32_t ops_max;
+	/* Replica classes; 0: 3. */
+	uint8_t replicas;
 	struct peer peer[NODES_MAX];
 };
 
@@ -163,7 +165,7 @@ static inline void on_wakeup(void *ctx)
 
 static inline void boot(struct grid *g, uint32_t i)
 {
-	struct node_config cfg = { .addr = addr_of(i), .grid = "test", .replicas = 3 };
+	struct node_config cfg = { .addr = addr_of(i), .grid = "test" };
 	struct peer *p = &g->peer[i];
 	struct store_mem_config disk = { .wakeup = on_wakeup, .ctx = p };
 	struct arena arena;
@@ -173,6 +175,7 @@ static inline void boot(struct grid *g, uint32_t i)
 	snprintf(cfg.machine, sizeof(cfg.machine), "m%u", i);
 	snprintf(cfg.rack, sizeof(cfg.rack), "r%u", i % 3);
 	cfg.create = i == 0;
+	cfg.replicas = g->replicas ? g->replicas : 3;
 	cfg.chunk_max = 256;
 	cfg.balance_min = g->balance_min;
 	cfg.balance_load = g->balance_load;
