@@ -127,15 +127,21 @@ bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
 struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint8_t class,
 				  const struct xos_id *id, bool claim)
 {
-	uint64_t now = env_now(ring->env);
+	uint64_t now = env_now(ring->env), keep_ns = 0;
 	struct ring_lease *l = NULL;
 
 	xassert(t->n <= RING_LEASES_MAX);
+	/*
+	 * One that has just run out still says whom to ask. Without it the next round has a search
+	 * more, and takes so much longer that further ones run out.
+	 */
+	if (t == &ring->held && t->n < RING_LEASES_MAX)
+		keep_ns = ring->cfg.lease_ns;
 	for (uint32_t i = 0; i < t->n; i++) {
 		if (t->v[i].class == class && t->v[i].claim == claim &&
 		    xos_id_eq(&t->v[i].peer.id, id))
 			return &t->v[i];
-		if (t->v[i].until_ns <= now)
+		if (t->v[i].until_ns + keep_ns <= now)
 			l = &t->v[i];
 	}
 	if (!l && t->n < RING_LEASES_MAX)
