@@ -78,6 +78,15 @@ void dht_owner_learn(struct dht *dht, const struct env_peer *owner, const struct
 	dht_cache_add(dht, owner, arc);
 }
 
+void dht_owner_silent(struct dht *dht, const struct xos_id *owner, uint8_t class, struct bytes key)
+{
+	const struct dht_cached *c;
+
+	dht_cache_drop(dht, owner);
+	while ((c = dht_cache_find(dht, class, key)))
+		dht->cached[c - dht->cached].used = 0;
+}
+
 void dht_owner_drop(struct dht *dht, const struct xos_id *owner)
 {
 	xassert(owner);

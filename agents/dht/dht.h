@@ -314,7 +314,18 @@ void dht_owner_learn(struct dht *dht, const struct env_peer *owner,
 		     const struct wire_ring_arc *arc);
 
 /**
- * dht_owner_drop() - an owner does not answer, or owns something else now
+ * dht_owner_silent() - an owner has not answered in time
+ * @dht: dht
+ * @owner: who
+ * @class: replica class that it was asked for
+ * @key: key that it was asked for
+ *
+ * Forgets all others, too, that once owned the key: each might take as long.
+ */
+void dht_owner_silent(struct dht *dht, const struct xos_id *owner, uint8_t class, struct bytes key);
+
+/**
+ * dht_owner_drop() - an owner has no lease, or owns something else now
  * @dht: dht
  * @owner: who
  */

@@ -185,7 +185,7 @@ void dht_leg_due(struct dht_leg *leg)
 {
 	xassert(leg->state == LEG_ASKED || leg->state == LEG_WAIT);
 	if (leg->state == LEG_ASKED)
-		dht_cache_drop(leg->task->dht, &leg->owner.id);
+		dht_owner_silent(leg->task->dht, &leg->owner.id, leg->class, leg->task->key);
 	dht_leg_start(leg);
 }
 

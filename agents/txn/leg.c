@@ -237,7 +237,8 @@ void txn_leg_due(struct txn_leg *leg)
 {
 	xassert(leg->state == TLEG_ASKED || leg->state == TLEG_WAIT);
 	if (leg->state == TLEG_ASKED)
-		dht_owner_drop(leg->txn->txns->dht, &leg->owner.id);
+		dht_owner_silent(leg->txn->txns->dht, &leg->owner.id, leg->class,
+				 leg->txn->part[leg->part].key);
 	leg->state = TLEG_IDLE;
 	leg_start(leg);
 }

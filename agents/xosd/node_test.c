@@ -453,6 +453,26 @@ static void test_cancel(void **state)
 	grid_free(g);
 }
 
+/* A node remembers several former owners of a key, which are gone: it waits for one of them only. */
+static void test_owners_gone(void **state)
+{
+	struct grid *g = grid_new(32);
+	uint64_t begun;
+
+	boot_settled(g, 3);
+	for (uint8_t i = 0; i < 6; i++) {
+		struct env_peer gone = { .addr = addr_of(5) };
+
+		memset(&gone.id, i + 1, sizeof(gone.id));
+		dht_owner_learn(node_dht(g->peer[0].node), &gone,
+				&(struct wire_ring_arc){ .class = i % 2, .epoch = 1 });
+	}
+	begun = g->now_ns;
+	assert_int_equal(ask(g, 0, DHT_GET, "key", NULL).op.status, -ENOENT);
+	assert_in_range(g->now_ns - begun, ENV_SEC, 2 * ENV_SEC - 1);
+	grid_free(g);
+}
+
 static uint64_t drifts(struct grid *g, uint32_t i)
 {
 	return ring_counters(node_ring(g->peer[i].node))->clock_drifts;
@@ -497,6 +517,7 @@ int main(void)
 		cmocka_unit_test(test_barren_needs_no_memory),
 		cmocka_unit_test(test_abort_without_vote),
 		cmocka_unit_test(test_cancel),
+		cmocka_unit_test(test_owners_gone),
 		cmocka_unit_test(test_clock_watched),
 	};
 
