@@ -226,6 +226,15 @@ static void stream_next(struct sim *s, struct link *l)
 			   stream_arrive, l, l->epoch);
 }
 
+/* net_heal() ends all clogs, just after the last moment of faults. */
+static uint64_t clog_end(const struct sim *s, const struct link *l)
+{
+	uint64_t healed_ns = (uint64_t)s->plan.active_ms * ENV_MS + 1;
+
+	return s->now_ns < healed_ns && healed_ns < l->clogged_until_ns ? healed_ns :
+									  l->clogged_until_ns;
+}
+
 static void stream_arrive(void *ctx, uint64_t epoch)
 {
 	struct link *l = ctx;
@@ -241,7 +250,7 @@ static void stream_arrive(void *ctx, uint64_t epoch)
 		return;
 	}
 	if (l->clogged_until_ns > s->now_ns) {
-		events_add(&s->events, l->clogged_until_ns, stream_arrive, l, epoch);
+		events_add(&s->events, clog_end(s, l), stream_arrive, l, epoch);
 		return;
 	}
 	if (!machine_is_up(s, l->to)) {
