@@ -188,8 +188,9 @@ void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id)
 	}
 }
 
-/* Which classes have a lease that counts at a key, and as far as these reach. */
-static uint32_t leased_at(const struct ring *ring, struct bytes at, const struct ring_lease **end)
+/* Which classes, but for those with a bit in @but, have a lease that counts at a key; and as far as these reach. */
+static uint32_t leased_at(const struct ring *ring, struct bytes at, uint32_t but,
+			  const struct ring_lease **end)
 {
 	const struct ring_hard *h = &ring->hard;
 	uint64_t now = env_now(ring->env);
@@ -202,7 +203,7 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, const struct
 
 		if (l->claim || l->until_ns <= now || l->map_ver != ring->map_ver ||
 		    l->arc.epoch != h->arc.epoch || l->class == h->arc.class ||
-		    !ring_arc_has(&l->arc, at))
+		    but >> l->class & 1 || !ring_arc_has(&l->arc, at))
 			continue;
 		classes |= 1u << l->class;
 		if (!*end || (!l->arc.open && ((*end)->arc.open ||
@@ -213,8 +214,7 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, const struct
 	return classes;
 }
 
-/* Does the node hold a lease for a part of its arc now, by a clock that is read now? */
-bool ring_leased_range(const struct ring *ring, const struct ring_arc *a)
+static bool leased_without(const struct ring *ring, const struct ring_arc *a, uint32_t but)
 {
 	uint32_t need = ring->hard.replicas / 2;
 	struct bytes at = ring_key_bytes(&a->start);
@@ -224,7 +224,7 @@ bool ring_leased_range(const struct ring *ring, const struct ring_arc *a)
 	if (ring->hard.replicas < 3 || MUTANT(ring_lease_not_needed))
 		return true;
 	for (;;) {
-		if (ring_bits(leased_at(ring, at, &end)) < need || !end)
+		if (ring_bits(leased_at(ring, at, but, &end)) < need || !end)
 			return false;
 		if (end->arc.open)
 			return true;
@@ -232,6 +232,12 @@ bool ring_leased_range(const struct ring *ring, const struct ring_arc *a)
 		if (!a->open && bytes_cmp(at, ring_key_bytes(&a->end)) >= 0)
 			return true;
 	}
+}
+
+/* Does the node hold a lease for a part of its arc now, by a clock that is read now? */
+bool ring_leased_range(const struct ring *ring, const struct ring_arc *a)
+{
+	return leased_without(ring, a, 0);
 }
 
 /* The same of a key alone, as it is asked for with each message. */
@@ -242,7 +248,7 @@ bool ring_leased_key(const struct ring *ring, struct bytes key)
 	xassert(ring->hard.has_arc);
 	if (ring->hard.replicas < 3 || MUTANT(ring_lease_not_needed))
 		return true;
-	return ring_bits(leased_at(ring, key, &end)) >= ring->hard.replicas / 2u;
+	return ring_bits(leased_at(ring, key, 0, &end)) >= ring->hard.replicas / 2u;
 }
 
 /* Other classes whose leases hold for all of the arc. */
@@ -257,7 +263,7 @@ uint8_t ring_leases(const struct ring *ring)
 		return 0;
 	xassert(ring->hard.replicas <= RING_CLASSES_MAX);
 	for (at = ring_key_bytes(&a->start);; at = ring_key_bytes(&end->arc.end)) {
-		classes &= leased_at(ring, at, &end);
+		classes &= leased_at(ring, at, 0, &end);
 		if (!end)
 			return 0;
 		if (end->arc.open || (!a->open && bytes_cmp(ring_key_bytes(&end->arc.end),
@@ -361,7 +367,8 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 		return WIRE_RING_STATUS_PASSED;
 	if (q->claim && !probe && ring_noted_for(ring, &q->from.id, &q->arc, both))
 		return WIRE_RING_STATUS_OK;
-	if (q->claim && !ring_leased_range(ring, both))
+	/* The lease of who is to be replaced ends with the note. Without another one all would stand still. */
+	if (q->claim && !leased_without(ring, both, 1u << q->arc.class))
 		return WIRE_RING_STATUS_NO_LEASE;
 	if (q->claim && env_now(ring->env) < ring->claims_ns)
 		return WIRE_RING_STATUS_LEASED;

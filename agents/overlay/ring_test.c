@@ -552,6 +552,10 @@ static void test_probe_holds(void **state)
 	own.arc = (struct ring_arc){ .open = true, .epoch = 1 };
 	ring->held.v[0] = own;
 	ring->held.n = 1;
+	/* Its only lease is of who would be replaced. */
+	assert_int_equal(ask_lease(22, 0, true), WIRE_RING_STATUS_NO_LEASE);
+	own.class = 2;
+	ring->held.v[ring->held.n++] = own;
 	assert_int_equal(ask_lease(20, 2, false), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_lease(21, 2, true), WIRE_RING_STATUS_LEASED);
 	ring->given.n = 0;
