@@ -561,7 +561,7 @@ static bool retreat(struct ring *ring, const struct wire_ring_epoch_list *list,
 	struct ring_arc part;
 
 	if (ring->give.active || ring->claim.phase != CLAIM_NONE || ring->take != TAKE_NONE ||
-	    h->has_taken || h->has_was || !passed_part(ring, list, both, &part))
+	    h->has_taken || !passed_part(ring, list, both, &part))
 		return false;
 	xassert(part.class == h->arc.class);
 	if (!ring_arc_without(&h->arc, &part))

@@ -717,6 +717,11 @@ static void test_part_passed(void **state)
 	assert_true(owns("m", NULL));
 	told_passed("f", "m");
 	assert_true(owns("", "f"));
+	/* Also right after a takeover of its own; what its old part had before it goes on saying. */
+	ring->hard.has_was = true;
+	ring->hard.was = (struct ring_arc){ .class = 1, .open = true, .epoch = 2 };
+	told_passed("m", NULL);
+	assert_true(owns("", "m") && ring->hard.has_was);
 	told_passed("", NULL);
 	assert_int_equal(ring->state, RING_SEEKING);
 	assert_false(ring->hard.has_arc);
