@@ -3,9 +3,9 @@
 # make            modules and agents
 # make help       every target
 #
-# A source file is picked up by the folder it lies in:
-#   agents/LAYER/*.c           library of that layer (build/VARIANT/LAYER.a)
-#   agents/LAYER/*_test.c      unit test program (cmocka, TAP)
+# A source file is picked up by the directory it is in:
+#   agents/DIR/*.c, agents/DIR/generated/*.c   library of DIR (build/VARIANT/agents/DIR.a)
+#   agents/DIR/tests/*_test.c  unit test program (cmocka, TAP)
 #   tools/testing/unit/*_test.c  the same, for what lies elsewhere
 #   tools/testing/fuzz/*.c     fuzz target (libFuzzer)
 # Everything built lands in build/, but for the modules (kbuild's own habit).
@@ -57,23 +57,23 @@ CFLAGS_tsan  := -O1 -g -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1
 LDFLAGS_tsan := -fsanitize=thread
 LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 
-# Layers, lowest first (scripts/check-layers holds the rule).
-LAYERS   := base env wire resp web nl store secure daemon suspect overlay dht txn acl pubsub redis select directory dserver mip6 order vnode
-PROGRAMS := xosd handoffd vnoded
-CORES    := suspect overlay dht txn acl pubsub select directory dserver mip6 order vnode
+# scripts/check-layers holds the rule for what may include what.
+PROGRAMS   := xosd handoffd vnoded
+AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
+LIB_DIRS   := $(filter-out %/tests %/generated vnode/host,$(AGENT_DIRS))
+LAYERS     := $(filter-out libxos $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 # What counters count, for /metrics: from the comments where they are declared.
 HELP_H   := $(BUILD)/gen/counter_help.h
-COUNTED  := $(wildcard agents/*/*.h)
+COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h))
 
-lib_src  = $(filter-out %_test.c,$(wildcard agents/$(1)/*.c))
+lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))
 
-LAYER_LIBS := $(foreach l,$(LAYERS),$(O)/$(l).a)
+LAYER_LIBS := $(LAYERS:%=$(O)/agents/%.a)
 LIBXOS_SRC := $(call lib_src,libxos)
 # What a program is made of besides its main.c is linkable by tests and the simulator.
-PROG_LIBS  := $(foreach p,$(PROGRAMS),$(O)/$(p).a)
-ALL_LIBS   := $(LAYER_LIBS) $(PROG_LIBS) $(O)/libxos.a
+ALL_LIBS   := $(LIB_DIRS:%=$(O)/agents/%.a)
 
 XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/cmd/*.c)
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
@@ -85,7 +85,7 @@ SIM_SRC    := $(wildcard tools/testing/sim/*.c tools/testing/sim/*/*.c)
 SCALE_SRC  := $(wildcard tools/testing/scale/*.c)
 BENCH_SRC  := $(wildcard tools/testing/bench/*.c)
 BENCHES    := $(patsubst tools/testing/bench/%.c,$(O)/bench/%,$(BENCH_SRC))
-TEST_SRC   := $(wildcard agents/*/*_test.c tools/testing/unit/*_test.c)
+TEST_SRC   := $(wildcard $(LIB_DIRS:%=agents/%/tests/*_test.c) tools/testing/unit/*_test.c)
 UNIT_TESTS := $(patsubst %.c,$(O)/tests/%,$(notdir $(TEST_SRC)))
 HELPER_SRC := $(wildcard tools/testing/selftests/xos/*.c)
 HELPERS    := $(patsubst tools/testing/selftests/xos/%.c,$(O)/selftests/%,$(HELPER_SRC))
@@ -117,7 +117,7 @@ $(O)/%.o: %.c
 $(HELP_H): $(COUNTED) scripts/counter-help
 	@mkdir -p $(@D)
 	$(Q)scripts/counter-help $(COUNTED) >$@.tmp && mv $@.tmp $@
-$(O)/agents/daemon/metrics.o $(BUILD)/fuzz/obj/agents/daemon/metrics.o: $(HELP_H)
+$(O)/agents/common/daemon/metrics.o $(BUILD)/fuzz/obj/agents/common/daemon/metrics.o: $(HELP_H)
 
 # Kernel sources compiled in userspace see the shim headers first.
 CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I.
@@ -142,12 +142,12 @@ CFLAGS_tools_samples_vnode := -Iagents/libxos
 CFLAGS_tools_testing_bench := -Iagents/libxos
 
 define layer_rule
-$(O)/$(1).a: $(call obj,$(filter-out agents/$(1)/main.c,$(call lib_src,$(1))))
+$(O)/agents/$(1).a: $(call obj,$(filter-out agents/$(1)/main.c,$(call lib_src,$(1))))
 	@mkdir -p $$(@D)
 	@rm -f $$@
 	$$(Q)ar rcs $$@ $$^
 endef
-$(foreach l,$(LAYERS) $(PROGRAMS) libxos,$(eval $(call layer_rule,$(l))))
+$(foreach l,$(LIB_DIRS),$(eval $(call layer_rule,$(l))))
 
 link = $(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(1) -Wl,--start-group $(ALL_LIBS) -Wl,--end-group $(PKG_LIBS) -lm
 
@@ -160,9 +160,9 @@ endef
 $(foreach p,$(PROGRAMS),$(eval $(call prog_rule,$(p))))
 
 # The host of services exports what it replaces, and links nothing that services may use, too.
-VNHOST_LIBS := $(foreach l,vnode wire base,$(O)/$(l).a)
-VNHOST_SRC  := $(wildcard agents/vnhost/*.c)
-VNHOST_SHOWS := agents/vnhost/exports.list
+VNHOST_LIBS := $(foreach l,vnode/container vnode/sched common/wire common/base,$(O)/agents/$(l).a)
+VNHOST_SRC  := $(wildcard agents/vnode/host/*.c)
+VNHOST_SHOWS := agents/vnode/host/exports.list
 $(O)/bin/xos-vnhost: $(call obj,$(VNHOST_SRC)) $(VNHOST_LIBS) $(VNHOST_SHOWS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
@@ -237,7 +237,7 @@ endef
 $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 
 # Fuzz targets are built whole by clang, sanitizers on.
-FUZZ_LIB_SRC := $(foreach l,$(LAYERS),$(call lib_src,$(l)))
+FUZZ_LIB_SRC := $(foreach l,$(filter-out node frontends/control frontends/http frontends/redis/server,$(LAYERS)),$(call lib_src,$(l)))
 FUZZ_CFLAGS  := -std=gnu11 -g -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
 		-Iagents -Iinclude/uapi -I$(BUILD)/gen -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
 		-DXOS_DEBUG=1 -DXOS_VERSION=\"$(VERSION)\"

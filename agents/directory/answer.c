@@ -2,9 +2,9 @@
 /* From the records that were found to those that are given, in their order. */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <select/eval.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <select/lang/eval.h>
 
 int answer_check(const struct query *q, struct query_error *err)
 {

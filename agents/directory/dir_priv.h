@@ -4,7 +4,7 @@
 #define _XOS_DIRECTORY_DIR_PRIV_H
 
 #include <directory/directory.h>
-#include <select/rank.h>
+#include <select/routing/rank.h>
 
 /* --- map.c: records by their numbers ------------------------------------------------------ */
 

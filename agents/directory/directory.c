@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define HELD_MAX     1024
 #define OWN_MAX	     128

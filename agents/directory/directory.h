@@ -9,12 +9,12 @@
 #ifndef _XOS_DIRECTORY_DIRECTORY_H
 #define _XOS_DIRECTORY_DIRECTORY_H
 
-#include <base/arena.h>
-#include <dht/dht.h>
+#include <common/base/arena.h>
+#include <kv/dht/dht.h>
 #include <directory/kad.h>
 #include <directory/spaces.h>
-#include <select/query.h>
-#include <txn/txn.h>
+#include <select/lang/query.h>
+#include <kv/txn/txn.h>
 
 struct directory;
 

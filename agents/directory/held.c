@@ -2,8 +2,8 @@
 /* Records that this node keeps for others, because it lies near to their places. */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 /* A message may be on its way for so long. */
 #define DROPPED_NS (30 * ENV_SEC)

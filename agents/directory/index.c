@@ -11,8 +11,8 @@
  */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 #define KEY_MARK \
 	"\xff"   \

@@ -10,9 +10,9 @@
 #ifndef _XOS_DIRECTORY_KAD_H
 #define _XOS_DIRECTORY_KAD_H
 
-#include <env/env.h>
-#include <overlay/trie.h>
-#include <wire/directory.h>
+#include <common/env/env.h>
+#include <overlay/gossip/trie.h>
+#include <common/wire/generated/directory.h>
 
 /* Nodes in a bucket, in an answer, and at the end of a lookup. */
 #define KAD_K	    WIRE_DIR_NODES_MAX

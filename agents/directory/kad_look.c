@@ -2,8 +2,8 @@
 /* Lookups: who is nearest to a place, and what is there? */
 #include <directory/kad.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 #include <directory/record.h>
 
 /* Time for an answer before any was measured, and its bounds. */

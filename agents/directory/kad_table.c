@@ -2,8 +2,8 @@
 /* The buckets of a node, and how they are filled and kept. */
 #include <directory/kad.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 #include <directory/record.h>
 
 /* The first cycles come so much sooner, and each lets the next one wait half as long again. */

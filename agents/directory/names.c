@@ -2,7 +2,7 @@
 /* The namespaces as this node knows them: read from the grid when they are needed. */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* They are read again after this time; sooner for one that another node may just have made. */
 #define FRESH_NS   (10 * ENV_SEC)

@@ -7,8 +7,8 @@
  */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 /* Again so soon after nobody took it. */
 #define AGAIN_NS (2 * ENV_SEC)

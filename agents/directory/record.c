@@ -3,8 +3,8 @@
 
 #include <nettle/sha1.h>
 
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 /* What a hash is of; so that no two kinds of things share one by intent. */
 enum { HASH_NODE, HASH_PART, HASH_KEY, HASH_RECORD };

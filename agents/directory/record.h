@@ -6,10 +6,10 @@
 #ifndef _XOS_DIRECTORY_RECORD_H
 #define _XOS_DIRECTORY_RECORD_H
 
-#include <base/buf.h>
-#include <overlay/contact.h>
-#include <select/attr.h>
-#include <wire/directory.h>
+#include <common/base/buf.h>
+#include <overlay/gossip/contact.h>
+#include <select/lang/attr.h>
+#include <common/wire/generated/directory.h>
 
 /* Longest name of a namespace, key and record, in bytes. */
 #define DIR_SPACE_MAX  WIRE_DIR_SPACE_MAX

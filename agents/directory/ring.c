@@ -6,8 +6,8 @@
  */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 /* Times that a change is tried, each after reading the record again. */
 #define TRIES_MAX   8

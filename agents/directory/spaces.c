@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include <select/number.h>
+#include <select/lang/number.h>
 
 #define TTL_MS	 60000
 #define REPLICAS 3

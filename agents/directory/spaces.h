@@ -10,8 +10,8 @@
 #ifndef _XOS_DIRECTORY_SPACES_H
 #define _XOS_DIRECTORY_SPACES_H
 
-#include <base/buf.h>
-#include <dht/dht.h>
+#include <common/base/buf.h>
+#include <kv/dht/dht.h>
 #include <directory/record.h>
 
 #define DIR_SPACES_KEY	   DHT_RESERVED "dir"

@@ -2,8 +2,8 @@
 /* Operations, from their begin to their end. */
 #include <directory/dir_priv.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 struct dir_task *task_new(struct directory *d, struct directory_op *op)
 {

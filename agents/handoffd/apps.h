@@ -6,8 +6,8 @@
 #ifndef _XOS_HANDOFFD_APPS_H
 #define _XOS_HANDOFFD_APPS_H
 
-#include <daemon/control.h>
-#include <dserver/dserver.h>
+#include <common/daemon/control.h>
+#include <dserver/core/dserver.h>
 
 /* Programs at once. */
 #define APPS_MAX	64

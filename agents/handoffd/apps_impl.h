@@ -3,7 +3,7 @@
 #ifndef _XOS_HANDOFFD_APPS_IMPL_H
 #define _XOS_HANDOFFD_APPS_IMPL_H
 
-#include <wire/service.h>
+#include <common/wire/generated/service.h>
 
 #include "apps.h"
 

@@ -5,11 +5,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <daemon/args.h>
-#include <daemon/log.h>
+#include <common/daemon/args.h>
+#include <common/daemon/log.h>
 #include <handoffd/front.h>
 #include <handoffd/ways.h>
-#include <wire/dserver.h>
+#include <common/wire/generated/dserver.h>
 
 int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr *contact,
 			struct xos_addr *standby)

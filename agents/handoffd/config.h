@@ -3,8 +3,8 @@
 #ifndef _XOS_HANDOFFD_CONFIG_H
 #define _XOS_HANDOFFD_CONFIG_H
 
-#include <base/addr.h>
-#include <daemon/agent.h>
+#include <common/base/addr.h>
+#include <common/daemon/agent.h>
 
 #define HANDOFFD_CONFIG_PATH "/etc/xos/handoffd.conf"
 #define HANDOFFD_PORT	     7410

@@ -3,7 +3,7 @@
 #ifndef _XOS_HANDOFFD_CONNS_H
 #define _XOS_HANDOFFD_CONNS_H
 
-#include <dserver/dserver.h>
+#include <dserver/core/dserver.h>
 
 #include "way.h"
 

@@ -6,8 +6,8 @@
 #ifndef _XOS_HANDOFFD_ECHO_H
 #define _XOS_HANDOFFD_ECHO_H
 
-#include <base/addr.h>
-#include <env/env_uv.h>
+#include <common/base/addr.h>
+#include <common/env/env_uv.h>
 
 #define ECHO_COOKIE_LEN 16
 

@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <base/be.h>
+#include <common/base/be.h>
 
 #define IP6_LEN	 40
 #define TCP_LEN	 20

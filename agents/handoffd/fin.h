@@ -6,7 +6,7 @@
 #ifndef _XOS_HANDOFFD_FIN_H
 #define _XOS_HANDOFFD_FIN_H
 
-#include <wire/dserver.h>
+#include <common/wire/generated/dserver.h>
 
 #define FIN_PACKET_LEN 60
 

@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <daemon/log_ctl.h>
-#include <wire/control.h>
-#include <wire/hctl.h>
+#include <common/daemon/log_ctl.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/hctl.h>
 
 /* A connection that has just come takes a moment until it may go on: so long, so often. */
 #define AGAIN_NS (50 * ENV_MS)

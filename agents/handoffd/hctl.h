@@ -3,7 +3,7 @@
 #ifndef _XOS_HANDOFFD_HCTL_H
 #define _XOS_HANDOFFD_HCTL_H
 
-#include <daemon/rights.h>
+#include <common/daemon/rights.h>
 
 #include "apps.h"
 #include "kernel.h"

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include <nl/xos_handoff_user.h>
+#include <common/nl/generated/xos_handoff_user.h>
 
 static int said(struct kernel *k, int err, const char *what)
 {

@@ -6,8 +6,8 @@
 #ifndef _XOS_HANDOFFD_KERNEL_H
 #define _XOS_HANDOFFD_KERNEL_H
 
-#include <dserver/dserver.h>
-#include <nl/nl_sock.h>
+#include <dserver/core/dserver.h>
+#include <common/nl/nl_sock.h>
 
 #define KERNEL_SEED_LEN 16
 

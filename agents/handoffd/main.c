@@ -10,9 +10,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <daemon/agent.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/agent.h>
+#include <common/daemon/log.h>
 
 #include "apps.h"
 #include "config.h"

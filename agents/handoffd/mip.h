@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Route optimisation in the daemon: sockets for mobility headers, what the core of
- * agents/mip6 asks for, and a look at the connections every second.
+ * agents/dserver/mip6 asks for, and a look at the connections every second.
  */
 #ifndef _XOS_HANDOFFD_MIP_H
 #define _XOS_HANDOFFD_MIP_H
 
-#include <dserver/dserver.h>
-#include <env/env_uv.h>
-#include <mip6/mip6.h>
+#include <dserver/core/dserver.h>
+#include <common/env/env_uv.h>
+#include <dserver/mip6/mip6.h>
 
 #include "kernel.h"
 

@@ -12,7 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <env/env.h>
+#include <common/env/env.h>
 #include <handoffd/fin.h>
 
 #define RECORD_FORMAT  1

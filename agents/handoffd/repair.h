@@ -9,8 +9,8 @@
 #ifndef _XOS_HANDOFFD_REPAIR_H
 #define _XOS_HANDOFFD_REPAIR_H
 
-#include <base/buf.h>
-#include <wire/dserver.h>
+#include <common/base/buf.h>
+#include <common/wire/generated/dserver.h>
 
 /* Space that repair_dump() needs for both queues, in bytes. */
 #define REPAIR_SCRATCH_LEN (2 * WIRE_DS_QUEUE_MAX)

@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include <env/env.h>
+#include <common/env/env.h>
 
 /* Looks in a row at which nothing got through, before the other way is tried. */
 #define WAY_SILENT_MIN	 2

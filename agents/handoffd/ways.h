@@ -3,8 +3,8 @@
 #ifndef _XOS_HANDOFFD_WAYS_H
 #define _XOS_HANDOFFD_WAYS_H
 
-#include <dserver/dserver.h>
-#include <env/env_uv.h>
+#include <dserver/core/dserver.h>
+#include <common/env/env_uv.h>
 
 #include "kernel.h"
 #include "mip.h"

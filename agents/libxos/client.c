@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 static uint64_t now_ms(void)
 {

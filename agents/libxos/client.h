@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include <base/bytes.h>
-#include <base/list.h>
+#include <common/base/bytes.h>
+#include <common/base/list.h>
 
 /* Largest message on a control socket: a value, a key and their envelope. */
 #define CLIENT_MSG_MAX	(128 * 1024)

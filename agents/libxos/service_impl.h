@@ -6,9 +6,9 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-#include <base/buf.h>
-#include <base/list.h>
-#include <wire/service.h>
+#include <common/base/buf.h>
+#include <common/base/list.h>
+#include <common/wire/generated/service.h>
 
 #include "xos_service.h"
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <order/key.h>
-#include <wire/vctl.h>
+#include <vnode/order/key.h>
+#include <common/wire/generated/vctl.h>
 
 #include "xos_impl.h"
 

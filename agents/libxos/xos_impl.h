@@ -9,7 +9,7 @@
 #ifndef _XOS_LIBXOS_XOS_IMPL_H
 #define _XOS_LIBXOS_XOS_IMPL_H
 
-#include <base/buf.h>
+#include <common/base/buf.h>
 
 #include "client.h"
 #include "xos.h"

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "xos_impl.h"
 

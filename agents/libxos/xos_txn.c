@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "xos_impl.h"
 

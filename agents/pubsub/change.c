@@ -2,7 +2,7 @@
 /* Changes of the grid's items: read, compute, write, commit; and again when that lost. */
 #include <pubsub/pubsub_priv.h>
 
-#include <base/be.h>
+#include <common/base/be.h>
 
 struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct bytes more)
 {

@@ -6,8 +6,8 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <base/siphash.h>
-#include <resp/resp.h>
+#include <common/base/siphash.h>
+#include <common/net/resp/resp.h>
 
 /* A topic that only patterns want is forgotten when nothing has come for so long. */
 #define QUIET_NS (60 * ENV_SEC)

@@ -6,7 +6,7 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <resp/resp.h>
+#include <common/net/resp/resp.h>
 
 #define LEASE_US (LEASE_NS / 1000)
 

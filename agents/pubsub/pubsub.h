@@ -15,15 +15,15 @@
 #ifndef _XOS_PUBSUB_PUBSUB_H
 #define _XOS_PUBSUB_PUBSUB_H
 
-#include <base/arena.h>
-#include <base/bytes.h>
-#include <base/list.h>
-#include <dht/dht.h>
-#include <env/env.h>
-#include <overlay/link.h>
-#include <overlay/ring.h>
-#include <txn/txn.h>
-#include <wire/wire.h>
+#include <common/base/arena.h>
+#include <common/base/bytes.h>
+#include <common/base/list.h>
+#include <kv/dht/dht.h>
+#include <common/env/env.h>
+#include <overlay/ring/link.h>
+#include <overlay/ring/ring.h>
+#include <kv/txn/txn.h>
+#include <common/wire/wire.h>
 
 struct pubsub;
 struct reading;

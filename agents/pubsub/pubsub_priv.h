@@ -5,10 +5,10 @@
 
 #include <errno.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 #include <pubsub/pubsub.h>
-#include <wire/pubsub.h>
+#include <common/wire/generated/pubsub.h>
 
 /* Time for a change of the grid, all attempts. */
 #define CHANGE_NS      (5 * ENV_SEC)

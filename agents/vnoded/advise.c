@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <vnode/advise.h>
+#include <vnode/container/advise.h>
 
 static const char *obstacle(const struct advice *a)
 {

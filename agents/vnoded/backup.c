@@ -7,7 +7,7 @@
 
 #include <errno.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 static struct wire_vctl_backed backed_of(const struct order_backup *b)
 {

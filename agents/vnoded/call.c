@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* How often a call that got nowhere, or heard nothing, is tried again. */
 #define RETRY_NS   (20 * ENV_MS)

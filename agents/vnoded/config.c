@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include <base/addr.h>
-#include <daemon/args.h>
-#include <daemon/log.h>
-#include <vnode/vnode.h>
+#include <common/base/addr.h>
+#include <common/daemon/args.h>
+#include <common/daemon/log.h>
+#include <vnode/container/vnode.h>
 
 static const char *check_addr(const char *value)
 {

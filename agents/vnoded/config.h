@@ -3,7 +3,7 @@
 #ifndef _XOS_VNODED_CONFIG_H
 #define _XOS_VNODED_CONFIG_H
 
-#include <daemon/agent.h>
+#include <common/daemon/agent.h>
 
 #define VNODED_CONFIG_PATH "/etc/xos/vnoded.conf"
 #define VNODED_PORT	   7430

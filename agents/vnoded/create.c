@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define CREATE_NS (5 * ENV_SEC)
 

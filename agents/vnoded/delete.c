@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
 
 /* The others are asked so often, for so long. */
 #define ASK_NS	   (500 * ENV_MS)

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
 
 /* So long, and so many bytes, wait for others that are sent with them. */
 #define LATE_NS	   (5 * ENV_MS)

@@ -3,8 +3,8 @@
 #ifndef _XOS_VNODED_HOSTIO_H
 #define _XOS_VNODED_HOSTIO_H
 
-#include <env/env_uv.h>
-#include <wire/wire.h>
+#include <common/env/env_uv.h>
+#include <common/wire/wire.h>
 
 #include "keeper.h"
 #include "process.h"

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <wire/wire.h>
+#include <common/wire/wire.h>
 
 #define HEADER_LEN     16
 /* To close a file without a name frees it, which takes longer than heartbeats may when it is large. */

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include <base/bytes.h>
+#include <common/base/bytes.h>
 
 #define IMAGE_PATH_MAX 512
 #define IMAGE_MSG_MAX  (256 * 1024)

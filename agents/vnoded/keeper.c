@@ -12,10 +12,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <base/be.h>
-#include <daemon/landlock.h>
-#include <daemon/privs.h>
-#include <daemon/sandbox.h>
+#include <common/base/be.h>
+#include <common/daemon/landlock.h>
+#include <common/daemon/privs.h>
+#include <common/daemon/sandbox.h>
 
 #define MSG_LEN 8
 

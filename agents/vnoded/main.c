@@ -8,10 +8,10 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include <base/assert.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
 
-#include "http.h"
+#include <vnoded/http/http.h>
 
 /* Of a reply that a session remembers; longer ones are given once and then forgotten. */
 #define REPLY_REMEMBERED 8192

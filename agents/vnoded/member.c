@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
 
 #define STEP_NS	   (100 * ENV_MS)
 /* The new node is asked so often, for so long. */

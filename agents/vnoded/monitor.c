@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <base/crc32c.h>
-#include <wire/control.h>
+#include <common/base/crc32c.h>
+#include <common/wire/generated/control.h>
 
 #define PERIOD_NS (100 * ENV_MS)
 #define LINE_LEN  (WIRE_CTL_TEXT_MAX + 1)

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define AGAIN_NS     (20 * ENV_MS)
 /* A virtual node that nobody has heard of for so long does not exist. */

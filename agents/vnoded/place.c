@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define SAY(d, to, msg, ...)                                                            \
 	do {                                                                            \

@@ -5,7 +5,7 @@
 
 #include <sys/types.h>
 
-#include <vnode/progress.h>
+#include <vnode/container/progress.h>
 
 /**
  * struct process_ends - a host, for who began it

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include <base/assert.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
 
 #define SPEC_RETRY_NS (100 * ENV_MS)
 #define ENTRY_MAX     (WIRE_VH_ARGS_MAX + 4096)

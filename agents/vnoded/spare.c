@@ -15,11 +15,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
-#include <daemon/ask.h>
-#include <daemon/log.h>
-#include <wire/control.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
+#include <common/daemon/ask.h>
+#include <common/daemon/log.h>
+#include <common/wire/generated/control.h>
 
 #define LOOK_NS	 ENV_SEC
 /* After a question to xosd the next one. */

@@ -15,9 +15,9 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
-#include <daemon/log.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
+#include <common/daemon/log.h>
 
 #define LOOK_NS	    (50 * ENV_MS)
 /* A moment without requests for the snapshot has to come within. */

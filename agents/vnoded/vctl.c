@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What xosctl and libxos ask. */
-#include "http.h"
+#include <vnoded/http/http.h>
 
 #include <errno.h>
 #include <stdio.h>
@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <daemon/log_ctl.h>
-#include <wire/control.h>
+#include <common/base/assert.h>
+#include <common/daemon/log_ctl.h>
+#include <common/wire/generated/control.h>
 
 #define GROUP_DIGITS 16
 

@@ -3,16 +3,16 @@
 #ifndef _XOS_VNODED_VNODED_H
 #define _XOS_VNODED_VNODED_H
 
-#include <daemon/agent.h>
-#include <daemon/control.h>
-#include <daemon/rights.h>
-#include <order/order.h>
-#include <store/log_file.h>
-#include <store/store_sqlite.h>
-#include <suspect/suspect.h>
-#include <vnode/vnode.h>
-#include <wire/vctl.h>
-#include <wire/vnode.h>
+#include <common/daemon/agent.h>
+#include <common/daemon/control.h>
+#include <common/daemon/rights.h>
+#include <vnode/order/order.h>
+#include <common/store/log_file.h>
+#include <common/store/store_sqlite.h>
+#include <common/suspect/suspect.h>
+#include <vnode/container/vnode.h>
+#include <common/wire/generated/vctl.h>
+#include <common/wire/generated/vnode.h>
 
 #include "config.h"
 #include "hostio.h"

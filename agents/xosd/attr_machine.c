@@ -9,7 +9,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "attr_devices.h"
+#include <select/attributes/attr_devices.h>
 
 #define LINE_BYTES 512
 

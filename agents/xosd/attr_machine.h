@@ -3,9 +3,9 @@
 #ifndef _XOS_XOSD_ATTR_MACHINE_H
 #define _XOS_XOSD_ATTR_MACHINE_H
 
-#include <select/attr.h>
+#include <select/lang/attr.h>
 
-#include "attr_packages.h"
+#include <select/attributes/attr_packages.h>
 #include "config.h"
 
 /* Folder in the data folder for attributes that were given at run time. */

@@ -6,10 +6,10 @@
 #ifndef _XOS_XOSD_CLAIMS_H
 #define _XOS_XOSD_CLAIMS_H
 
-#include <base/list.h>
-#include <secure/secure.h>
+#include <common/base/list.h>
+#include <common/secure/secure.h>
 
-#include "node.h"
+#include <node/node.h>
 
 /* Time for one; the stream on which a machine joins is closed after 5 s. */
 #define CLAIM_NS   (3 * ENV_SEC)

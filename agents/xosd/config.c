@@ -4,13 +4,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/addr.h>
-#include <daemon/args.h>
-#include <daemon/log.h>
-#include <overlay/ring.h>
-#include <select/query.h>
+#include <common/base/addr.h>
+#include <common/daemon/args.h>
+#include <common/daemon/log.h>
+#include <overlay/ring/ring.h>
+#include <select/lang/query.h>
 
-#include "node.h"
+#include <node/node.h>
 
 static const char *check_addr(const char *value)
 {

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSD_CONFIG_H
 #define _XOS_XOSD_CONFIG_H
 
-#include <daemon/agent.h>
+#include <common/daemon/agent.h>
 
 #define XOSD_CONFIG_PATH "/etc/xos/xosd.conf"
 #define XOSD_PORT	 7400

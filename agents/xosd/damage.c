@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <daemon/log.h>
+#include <common/daemon/log.h>
 
 #define LOOK_NS (500 * ENV_MS)
 

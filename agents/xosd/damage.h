@@ -7,9 +7,9 @@
 #ifndef _XOS_XOSD_DAMAGE_H
 #define _XOS_XOSD_DAMAGE_H
 
-#include <daemon/agent.h>
+#include <common/daemon/agent.h>
 
-#include "node.h"
+#include <node/node.h>
 
 /**
  * struct damage - watches the store of a node

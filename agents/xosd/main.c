@@ -12,24 +12,24 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <daemon/agent.h>
-#include <daemon/control.h>
-#include <daemon/log.h>
-#include <secure/join.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/daemon/agent.h>
+#include <common/daemon/control.h>
+#include <common/daemon/log.h>
+#include <common/secure/pki/join.h>
 
 #include "attr_machine.h"
 #include "claims.h"
 #include "config.h"
 #include "damage.h"
-#include "kernel_lookup.h"
-#include "node.h"
-#include "node_lookup.h"
+#include <node/kernel_lookup.h>
+#include <node/node.h>
+#include <node/node_lookup.h>
 #include "publish.h"
-#include "redis_server.h"
-#include "requests.h"
-#include "status.h"
+#include <frontends/redis/server/redis_server.h>
+#include <frontends/control/requests.h>
+#include <frontends/http/status.h>
 
 /* The attributes of the machine are read again so often. */
 #define ATTRIBUTES_PERIOD_NS (10 * ENV_SEC)

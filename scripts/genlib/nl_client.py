@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""agents/nl/FAMILY_user.[ch]: structs, tables and typed functions of a netlink client."""
+"""agents/common/nl/generated/FAMILY_user.[ch]: structs, tables and typed functions of a netlink client."""
 from .nl_kernel import used_in_requests
 from .nl_spec import SINT, UINT, c_struct
 from .text import GPL, c_head, c_name, c_string, c_upper, call_lines, guard_of, sentence
@@ -169,11 +169,11 @@ def ordered(fam):
 
 
 def header(fam):
-    """agents/nl/FAMILY_user.h"""
-    path = f"nl/{fam.name}_user.h"
+    """agents/common/nl/generated/FAMILY_user.h"""
+    path = f"common/nl/generated/{fam.name}_user.h"
     out = c_head(GPL, fam.path, "h", fam.doc.split("\n\n"))
     out.add(f"#ifndef {guard_of(path)}", f"#define {guard_of(path)}", "",
-            f"#include <linux/{fam.name}.h>", "", "#include <nl/nl_sock.h>", "",
+            f"#include <linux/{fam.name}.h>", "", "#include <common/nl/nl_sock.h>", "",
             f"extern const struct xnl_family {fam.name}_family;",
             f"extern const struct xnl_op {fam.name}_ops[{len(fam.ops)}];", "")
     for d in fam.defs:
@@ -276,9 +276,9 @@ def gen_dump_source(out, fam, op):
 
 
 def source(fam):
-    """agents/nl/FAMILY_user.c"""
+    """agents/common/nl/generated/FAMILY_user.c"""
     out = c_head(GPL, fam.path, "c")
-    out.add(f"#include <nl/{fam.name}_user.h>", "")
+    out.add(f"#include <common/nl/generated/{fam.name}_user.h>", "")
     gen_names(out, fam)
     for s in ordered(fam):
         name = c_struct(fam, s)
@@ -312,6 +312,6 @@ def files(fams):
     """Path and contents."""
     out = {}
     for fam in fams:
-        out[f"agents/nl/{fam.name}_user.h"] = header(fam)
-        out[f"agents/nl/{fam.name}_user.c"] = source(fam)
+        out[f"agents/common/nl/generated/{fam.name}_user.h"] = header(fam)
+        out[f"agents/common/nl/generated/{fam.name}_user.c"] = source(fam)
     return out

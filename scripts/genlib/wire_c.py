@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""agents/wire/FAMILY.[ch]: structs, tables and typed functions of a wire family."""
+"""agents/common/wire/generated/FAMILY.[ch]: structs, tables and typed functions of a wire family."""
 from .text import GPL, c_head, c_name, c_string, c_upper, call_lines, const_text, guard_of, sentence
 from .wire_spec import HEADER_LEN, INT_LEN, LIST_OF, MSG_LEN_MAX, set_size
 
@@ -169,14 +169,14 @@ def listed_sets(wire):
 
 
 def gen_header(wire, fam):
-    """agents/wire/FAMILY.h"""
-    path = f"wire/{fam.name}.h"
+    """agents/common/wire/generated/FAMILY.h"""
+    path = f"common/wire/generated/{fam.name}.h"
     out = c_head(GPL, fam.path, "h", [fam.doc])
     guard = guard_of(path)
-    out.add(f"#ifndef {guard}", f"#define {guard}", "", "#include <wire/wire.h>")
+    out.add(f"#ifndef {guard}", f"#define {guard}", "", "#include <common/wire/wire.h>")
     imports = [i for i in dict.fromkeys(["common", *fam.imports])
                if i != fam.name and any(f.name == i for f in wire.families)]
-    out.add(*(f"#include <wire/{i}.h>" for i in imports), "")
+    out.add(*(f"#include <common/wire/generated/{i}.h>" for i in imports), "")
     gen_defs(out, wire, fam)
     listed = listed_sets(wire)
     for s in fam.sets:
@@ -235,9 +235,9 @@ def gen_table(out, s):
 
 
 def gen_source(_wire, fam):
-    """agents/wire/FAMILY.c"""
+    """agents/common/wire/generated/FAMILY.c"""
     out = c_head(GPL, fam.path, "c")
-    out.add(f"#include <wire/{fam.name}.h>", "")
+    out.add(f"#include <common/wire/generated/{fam.name}.h>", "")
     gen_names(out, fam)
     for s in fam.sets:
         gen_table(out, s)
@@ -253,6 +253,6 @@ def files(wire):
     """Path and contents of the C files of all families."""
     out = {}
     for fam in wire.families:
-        out[f"agents/wire/{fam.name}.h"] = gen_header(wire, fam)
-        out[f"agents/wire/{fam.name}.c"] = gen_source(wire, fam)
+        out[f"agents/common/wire/generated/{fam.name}.h"] = gen_header(wire, fam)
+        out[f"agents/common/wire/generated/{fam.name}.c"] = gen_source(wire, fam)
     return out

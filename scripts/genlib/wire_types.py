@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""agents/wire/types.[ch] and include/uapi/linux/xos_wire.h: numbers of the wire."""
+"""agents/common/wire/generated/types.[ch] and include/uapi/linux/xos_wire.h: numbers of the wire."""
 from . import wire_spec as ws
 from .text import GPL, UAPI, c_head, c_name, c_upper, const_text, sentence
 
@@ -18,7 +18,7 @@ def gen_layout(out, prefix, version):
 
 
 def types_header(wire, version):
-    """agents/wire/types.h"""
+    """agents/common/wire/generated/types.h"""
     out = c_head(GPL, SOURCE, "h")
     out.add("#ifndef _XOS_WIRE_TYPES_H", "#define _XOS_WIRE_TYPES_H", "")
     gen_layout(out, "WIRE_", version)
@@ -33,10 +33,10 @@ def types_header(wire, version):
 
 
 def types_source(wire):
-    """agents/wire/types.c"""
+    """agents/common/wire/generated/types.c"""
     out = c_head(GPL, SOURCE, "c")
-    out.add("#include <wire/types.h>", "")
-    out.add(*(f"#include <wire/{f.name}.h>" for f in wire.families if f.msgs), "",
+    out.add("#include <common/wire/generated/types.h>", "")
+    out.add(*(f"#include <common/wire/generated/{f.name}.h>" for f in wire.families if f.msgs), "",
             "const struct wire_msg *wire_msg_find(uint16_t type)", "{", "\tswitch (type) {")
     for m in wire.messages():
         out.add(f"\tcase WIRE_{c_upper(m.name)}:", f"\t\treturn &wire_{c_name(m.name)}_msg;")
@@ -89,8 +89,8 @@ def uapi_header(wire, version):
 
 def files(wire, version):
     """Path and contents of the files that hold numbers of all families."""
-    out = {"agents/wire/types.h": types_header(wire, version),
-           "agents/wire/types.c": types_source(wire)}
+    out = {"agents/common/wire/generated/types.h": types_header(wire, version),
+           "agents/common/wire/generated/types.c": types_source(wire)}
     if any(f.kernel for f in wire.families):
         out["include/uapi/linux/xos_wire.h"] = uapi_header(wire, version)
     return out

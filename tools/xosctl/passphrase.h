@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_PASSPHRASE_H
 #define _XOS_XOSCTL_PASSPHRASE_H
 
-#include <secure/authority.h>
+#include <common/secure/pki/authority.h>
 
 /**
  * passphrase_get() - read a passphrase

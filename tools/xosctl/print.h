@@ -12,9 +12,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include <base/addr.h>
-#include <base/bytes.h>
-#include <base/id.h>
+#include <common/base/addr.h>
+#include <common/base/bytes.h>
+#include <common/base/id.h>
 
 /**
  * enum print_type - where a value is shown

@@ -16,13 +16,13 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <env/env_uv.h>
-#include <secure/authority.h>
-#include <secure/secure_impl.h>
-#include <wire/overlay.h>
-#include <wire/wire.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/env/env_uv.h>
+#include <common/secure/pki/authority.h>
+#include <common/secure/secure_impl.h>
+#include <common/wire/generated/overlay.h>
+#include <common/wire/wire.h>
 
 #define PASSWORD "measuring only"
 #define WIRE_MAX (64 * 1024)

@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/rng.h>
+#include <common/base/rng.h>
 
 #include "fleet.h"
 #include "row.h"

@@ -20,11 +20,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <env/env_uv.h>
-#include <order/order.h>
-#include <secure/secure.h>
-#include <store/log_file.h>
-#include <store/store_sqlite.h>
+#include <common/env/env_uv.h>
+#include <vnode/order/order.h>
+#include <common/secure/secure.h>
+#include <common/store/log_file.h>
+#include <common/store/store_sqlite.h>
 
 #define MEMBERS	    3
 #define GROUP	    1

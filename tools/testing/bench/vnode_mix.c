@@ -17,10 +17,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <vnode/advise.h>
+#include <common/base/assert.h>
+#include <vnode/container/advise.h>
 #include <vnoded/process.h>
-#include <wire/vnhost.h>
+#include <common/wire/generated/vnhost.h>
 
 /* The same requests with plain threads. */
 #include "../../samples/vnode/vn-mix.c"

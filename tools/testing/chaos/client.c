@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* Longer than a node takes for an answer when it has trouble, shorter than a partition. */
 #define ANSWER_S 6
@@ -88,7 +88,7 @@ static bool connected(struct chaos_client *c)
 	return ok;
 }
 
-/* After these nothing was done (agents/redis/work.c says them); others leave it open. */
+/* After these nothing was done (agents/frontends/redis/work.c says them); others leave it open. */
 static enum history_outcome outcome_of(struct chaos_client *c, const redisReply *r)
 {
 	static const char *const nothing[] = { "CLUSTERDOWN ", "TRYAGAIN ", "OOM ", "EXECABORT " };

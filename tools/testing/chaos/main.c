@@ -19,7 +19,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chaos.h"
 

@@ -18,8 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <txn/txn.h>
+#include <common/base/assert.h>
+#include <kv/txn/txn.h>
 
 #include "checkers/check.h"
 #include "machine.h"

@@ -8,9 +8,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <base/crc32c.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
 #include <directory/dir_priv.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include <wire/lookup.h>
+#include <common/wire/generated/lookup.h>
 
 #include "kernel/lookup/message.c"
 

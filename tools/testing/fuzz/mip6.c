@@ -3,7 +3,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include <mip6/mh.h>
+#include <dserver/mip6/mh.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

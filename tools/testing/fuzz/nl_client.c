@@ -3,16 +3,16 @@
  * Attributes that the kernel sends. Byte 0 chooses the family, byte 1 the set, attributes
  * start at byte 4. What parses must be writable, and writing is a fixed point.
  */
-#include <nl/nl_sock.h>
+#include <common/nl/nl_sock.h>
 
 #include <errno.h>
 #include <stdlib.h>
 
 #include <libmnl/libmnl.h>
 
-#include <base/assert.h>
-#include <nl/xos_handoff_user.h>
-#include <nl/xos_lookup_user.h>
+#include <common/base/assert.h>
+#include <common/nl/generated/xos_handoff_user.h>
+#include <common/nl/generated/xos_lookup_user.h>
 
 #define ROOM (2 * XNL_MSG_LEN_MAX)
 

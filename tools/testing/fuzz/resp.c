@@ -7,9 +7,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/siphash.h>
-#include <resp/resp.h>
+#include <common/base/assert.h>
+#include <common/base/siphash.h>
+#include <common/net/resp/resp.h>
 
 #define ARGS_MAX  8
 #define BYTES_MAX 2048

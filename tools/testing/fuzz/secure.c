@@ -10,11 +10,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/assert.h>
-#include <base/rng.h>
-#include <secure/guest.h>
-#include <secure/issuer.h>
-#include <secure/secure_impl.h>
+#include <common/base/assert.h>
+#include <common/base/rng.h>
+#include <common/net/guest.h>
+#include <common/secure/pki/issuer.h>
+#include <common/secure/secure_impl.h>
 
 #define NOW	 1800000000LL
 #define PASSWORD "fuzzing only"

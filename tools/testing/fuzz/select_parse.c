@@ -7,9 +7,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include <base/assert.h>
-#include <select/eval.h>
-#include <select/rank.h>
+#include <common/base/assert.h>
+#include <select/lang/eval.h>
+#include <select/routing/rank.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <store/record.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/store/record.h>
 
 #define NEXT	4
 #define SPLICES 3

@@ -7,9 +7,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/siphash.h>
-#include <web/web.h>
+#include <common/base/assert.h>
+#include <common/base/siphash.h>
+#include <common/net/http/web.h>
 
 #define BODY_MAX 1024
 

@@ -4,13 +4,13 @@
  * the encoding must be a fixed point: decode and encode again gives the same bytes.
  * The header is mended first so that the attributes are reached at all.
  */
-#include <wire/wire.h>
+#include <common/wire/wire.h>
 
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <base/crc32c.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
 
 static uint8_t first[WIRE_MSG_LEN_MAX], second[WIRE_MSG_LEN_MAX];
 /* Larger than the struct of any set. */

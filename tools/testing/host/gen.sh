@@ -101,16 +101,16 @@ result $? "a small tree of schemas is generated" "$out"
 result $? "and is up to date then"
 [ -z "$("$gen" --root "$root")" ]
 result $? "a second run writes nothing"
-echo >>"$root/agents/wire/peer.h"
-rm "$root/agents/wire/types.c"
+echo >>"$root/agents/common/wire/generated/peer.h"
+rm "$root/agents/common/wire/generated/types.c"
 out=$("$gen" --root "$root" --check)
-[ $? = 1 ] && [ "$(cut -d: -f1 <<<"$out")" = "agents/wire/peer.h
-agents/wire/types.c" ]
+[ $? = 1 ] && [ "$(cut -d: -f1 <<<"$out")" = "agents/common/wire/generated/peer.h
+agents/common/wire/generated/types.c" ]
 result $? "a changed and a missing file are listed" "$out"
 "$gen" --root "$root" >/dev/null
-cp "$root/agents/wire/peer.h" "$root/agents/wire/gone.h"
+cp "$root/agents/common/wire/generated/peer.h" "$root/agents/common/wire/generated/gone.h"
 out=$("$gen" --root "$root" --check)
-[ $? = 1 ] && grep -q '^agents/wire/gone.h: no YAML' <<<"$out"
+[ $? = 1 ] && grep -q '^agents/common/wire/generated/gone.h: no YAML' <<<"$out"
 result $? "a file that no schema makes any more is listed" "$out"
 
 w=wire/peer.yaml
@@ -142,13 +142,13 @@ bad "netlink: a type that 6.1 lacks" 's/type: u32, enum: mood/type: uint, enum: 
 
 # The later version: built against the same runtime, it and ours take each other's messages.
 cflags="-std=gnu11 -Wall -Wextra -Werror -Wno-unused-parameter -fsanitize=address,undefined"
-base=("$top"/agents/base/crc32c.c "$top"/agents/base/assert.c)
+base=("$top"/agents/common/base/crc32c.c "$top"/agents/common/base/assert.c)
 "$gen" --variant v2 --out "$tmp/v2" >/dev/null
 result $? "a later version is generated"
 cat >"$tmp/say.c" <<'C'
 #include <stdio.h>
-#include <wire/lookup.h>
-#include <wire/peer.h>
+#include <common/wire/generated/lookup.h>
+#include <common/wire/generated/peer.h>
 /* say write: a message to stdout; say read: take one and tell what was in it */
 int main(int argc, char **argv)
 {
@@ -178,15 +178,10 @@ build() { # OUTPUT INCLUDE-DIRECTORY...
 
 	shift
 	# shellcheck disable=SC2086 # a list
-	gcc $cflags "${@/#/-I}" -o "$out" "$tmp/say.c" "$top/agents/wire/wire.c" \
-		"$first"/wire/*.c "${base[@]}" 2>&1
+	gcc $cflags "${@/#/-I}" -o "$out" "$tmp/say.c" "$top/agents/common/wire/wire.c" \
+		"$first"/common/wire/generated/*.c "${base[@]}" 2>&1
 }
-mkdir -p "$tmp/v1/wire"
-for f in "$top"/agents/wire/*.[ch]; do
-	case $f in *_test.c | */wire.c | */wire.h) ;; *) cp "$f" "$tmp/v1/wire" ;; esac
-done
-mkdir -p "$tmp/v2/agents/wire"
-out=$(build "$tmp/say1" "$tmp/v1" "$top/agents")
+out=$(build "$tmp/say1" "$top/agents")
 result $? "the codec of this tree builds" "$out"
 out=$(build "$tmp/say2" "$tmp/v2/agents" "$top/agents")
 result $? "the later codec builds" "$out"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Election, replication and membership change of agents/order at a small
+ * Election, replication and membership change of agents/vnode/order at a small
  * size: N replicas, TERMS terms, logs of LEN entries, one change of the voters
  * from OLD to NEW (bit sets). Checked by spin in every order in which things
  * can happen.

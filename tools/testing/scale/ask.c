@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* Time between two looks whether all queries have ended. */
 #define STEP_NS	 (100 * ENV_MS)

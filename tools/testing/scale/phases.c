@@ -6,7 +6,7 @@
 #include <sys/resource.h>
 #include <time.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* While the grid grows it doubles in this time. */
 #define DOUBLE_NS     (5 * ENV_SEC)

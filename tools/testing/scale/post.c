@@ -4,8 +4,8 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <select/select_priv.h>
+#include <common/base/assert.h>
+#include <select/routing/select_priv.h>
 
 /* IPv6 and UDP headers, and the envelope of a datagram or of a record of the stream. */
 #define AROUND	      (48 + 48)

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define EVENTS_FIRST 65536
 #define DUE_FIRST    4096

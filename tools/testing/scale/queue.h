@@ -7,7 +7,7 @@
 #ifndef _XOS_SCALE_QUEUE_H
 #define _XOS_SCALE_QUEUE_H
 
-#include <env/env.h>
+#include <common/env/env.h>
 
 /* Span of the wheel, in milliseconds; what is later waits in a list of its own. */
 #define QUEUE_SLOTS 32768

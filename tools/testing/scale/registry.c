@@ -12,7 +12,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define TOLD_NS	     (120 * ENV_SEC)
 /* Two reports may be late before a machine is forgotten. */

@@ -5,7 +5,7 @@
 #include <math.h>
 #include <stdarg.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 static const char *const mode_names[] = { "xos", "paper", "registry" };
 static const char *const dist_names[] = { "uniform", "normal", "zipf", "correlated" };

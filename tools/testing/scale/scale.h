@@ -9,9 +9,9 @@
 #ifndef _XOS_SCALE_H
 #define _XOS_SCALE_H
 
-#include <base/list.h>
-#include <base/rng.h>
-#include <select/forward.h>
+#include <common/base/list.h>
+#include <common/base/rng.h>
+#include <select/routing/forward.h>
 
 #include "queue.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* Sizes of a node's tables as the daemon has them (select.c), but for the whole table. */
 #define SAMPLE_MAX	  20

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include <base/rng.h>
+#include <common/base/rng.h>
 
 #define CHANCE_CERTAIN 1000000
 

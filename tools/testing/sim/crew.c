@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define CREW_JOBS_MAX 64
 /* A run that computes longer than this hangs outside of the event loop. */

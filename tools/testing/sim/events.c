@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 static bool before(const struct event *a, const struct event *b)
 {

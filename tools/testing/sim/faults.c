@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "faults.h"
 
-#include <base/assert.h>
-#include <wire/wire.h>
+#include <common/base/assert.h>
+#include <common/wire/wire.h>
 
 #include "chance.h"
 #include "checkers/check.h"

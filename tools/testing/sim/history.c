@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 #include "chance.h"
 

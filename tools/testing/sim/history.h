@@ -12,9 +12,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include <base/bytes.h>
-#include <base/rng.h>
-#include <dht/dht.h>
+#include <common/base/bytes.h>
+#include <common/base/rng.h>
+#include <kv/dht/dht.h>
 
 #include "plan.h"
 

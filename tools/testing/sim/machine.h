@@ -8,8 +8,8 @@
 #ifndef _XOS_SIM_MACHINE_H
 #define _XOS_SIM_MACHINE_H
 
-#include <env/timers.h>
-#include <xosd/node.h>
+#include <common/env/timers.h>
+#include <node/node.h>
 
 #include "memory.h"
 #include "storage.h"

@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #ifdef __SANITIZE_ADDRESS__
 /* Who uses a node after its end is found. */

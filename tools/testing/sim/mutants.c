@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <base/mutant.h>
+#include <common/base/mutant.h>
 
 #include "known.h"
 
@@ -18,7 +18,7 @@ static const struct {
 } mutant_table[MUTANT_COUNT] = {
 	{ "none", "the code as it is" },
 #define MUTANT_DEF(mutant, text) { #mutant, text },
-#include <base/mutants.def>
+#include <common/base/mutants.def>
 #undef MUTANT_DEF
 };
 

@@ -4,9 +4,9 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
-#include <wire/wire.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
+#include <common/wire/wire.h>
 
 #include "chance.h"
 #include "faults.h"

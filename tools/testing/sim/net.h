@@ -13,7 +13,7 @@
 #ifndef _XOS_SIM_NET_H
 #define _XOS_SIM_NET_H
 
-#include <env/env.h>
+#include <common/env/env.h>
 
 #include "plan.h"
 

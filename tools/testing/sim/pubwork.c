@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 #include "chance.h"
 #include "machine.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 #include "checkers/check.h"
 #include "client.h"
@@ -144,7 +144,7 @@ static int story_of(uint32_t mutant)
 	static const char *const names[MUTANT_COUNT] = {
 		"",
 #define MUTANT_DEF(mutant, text) #mutant,
-#include <base/mutants.def>
+#include <common/base/mutants.def>
 #undef MUTANT_DEF
 	};
 	int i = 0;

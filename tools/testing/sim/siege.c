@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "siege.h"
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 #include "faults.h"

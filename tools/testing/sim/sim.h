@@ -7,9 +7,9 @@
 #ifndef _XOS_SIM_SIM_H
 #define _XOS_SIM_SIM_H
 
-#include <base/bytes.h>
-#include <base/rng.h>
-#include <env/env.h>
+#include <common/base/bytes.h>
+#include <common/base/rng.h>
+#include <common/env/env.h>
 
 #include "events.h"
 #include "history.h"

@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <dht/snapshot.h>
+#include <common/base/assert.h>
+#include <kv/dht/snapshot.h>
 
 #include "chance.h"
 #include "machine.h"

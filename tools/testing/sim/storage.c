@@ -3,8 +3,8 @@
 
 #include <errno.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
 
 #include "chance.h"
 #include "faults.h"

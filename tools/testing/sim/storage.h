@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The disk of a machine: what agents/daemon puts together of files and threads
+ * The disk of a machine: what agents/common/daemon puts together of files and threads
  * for the key store, here of the same journal over a log and a base in memory. Each
  * of the two syncs when it likes, in virtual time, and may fail.
  */
 #ifndef _XOS_SIM_STORAGE_H
 #define _XOS_SIM_STORAGE_H
 
-#include <store/journal.h>
-#include <store/store_mem.h>
+#include <common/store/journal.h>
+#include <common/store/store_mem.h>
 
 struct machine;
 

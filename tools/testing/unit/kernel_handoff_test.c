@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <base/rng.h>
+#include <common/base/rng.h>
 
 #include "kernel/handoff/maglev.c"
 #include "kernel/handoff/rule.c"

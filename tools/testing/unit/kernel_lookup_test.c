@@ -11,8 +11,8 @@
 
 #include <stdio.h>
 
-#include <base/rng.h>
-#include <wire/lookup.h>
+#include <common/base/rng.h>
+#include <common/wire/generated/lookup.h>
 
 #include "kernel/lookup/message.c"
 #include "kernel/lookup/table.c"

@@ -18,11 +18,11 @@
 
 #include <libmnl/libmnl.h>
 
-#include <nl/nl_sock.h>
-#include <nl/xos_handoff_user.h>
-#include <nl/xos_lookup_user.h>
-#include <select/query.h>
-#include <wire/wire.h>
+#include <common/nl/nl_sock.h>
+#include <common/nl/generated/xos_handoff_user.h>
+#include <common/nl/generated/xos_lookup_user.h>
+#include <select/lang/query.h>
+#include <common/wire/wire.h>
 
 static char dir[] = "/tmp/xos-seeds-XXXXXX";
 static uint8_t data[65536] __attribute__((aligned(8)));

@@ -19,12 +19,12 @@
 
 #include <cmocka.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
-#include <base/rng.h>
-#include <vnode/sched.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
+#include <common/base/rng.h>
+#include <vnode/sched/sched.h>
 #include <vnoded/process.h>
-#include <wire/vnhost.h>
+#include <common/wire/generated/vnhost.h>
 
 #define LOG_MAX	     4096
 #define REQUESTS_MAX 256

@@ -23,9 +23,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <wire/control.h>
-#include <wire/dctl.h>
-#include <wire/hctl.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/dctl.h>
+#include <common/wire/generated/hctl.h>
 
 #define GOLDEN_DIR "tools/testing/golden"
 #define OUT_MAX	   16384

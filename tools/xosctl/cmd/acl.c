@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include <acl/acl.h>
-#include <wire/control.h>
+#include <kv/acl/acl.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "text.h"

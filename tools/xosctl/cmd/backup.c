@@ -5,7 +5,7 @@
  * in it, a ctl-done, and a checksum of all (CRC-32C). Of two parts with the same range
  * the later one counts.
  *
- * The store goes on while a snapshot of it is read (agents/dht/snapshot.h). What has changed since is
+ * The store goes on while a snapshot of it is read (agents/kv/dht/snapshot.h). What has changed since is
  * read again, until all was the same twice (the double collect of Afek et al., Atomic Snapshots of
  * Shared Memory, 1993). So it does no harm that an owner which was restarted lets a late transaction
  * into the snapshot; and where none can be kept, keys that are at rest are still of one moment.
@@ -20,9 +20,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/be.h>
-#include <base/siphash.h>
-#include <wire/control.h>
+#include <common/base/be.h>
+#include <common/base/siphash.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "backup.h"

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <base/be.h>
-#include <base/crc32c.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
 
 #include "agent.h"
 #include "text.h"

@@ -4,9 +4,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include <nl/nl_sock.h>
-#include <nl/xos_handoff_user.h>
-#include <wire/hctl.h>
+#include <common/nl/nl_sock.h>
+#include <common/nl/generated/xos_handoff_user.h>
+#include <common/wire/generated/hctl.h>
 
 #include "agent.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include <directory/spaces.h>
-#include <wire/dctl.h>
+#include <common/wire/generated/dctl.h>
 
 #include "agent.h"
 #include "dir_watch.h"

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/siphash.h>
+#include <common/base/siphash.h>
 
 #include "agent.h"
 #include "text.h"

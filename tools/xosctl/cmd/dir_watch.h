@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_CMD_DIR_WATCH_H
 #define _XOS_XOSCTL_CMD_DIR_WATCH_H
 
-#include <wire/dctl.h>
+#include <common/wire/generated/dctl.h>
 
 #include "cmd.h"
 #include "select_list.h"

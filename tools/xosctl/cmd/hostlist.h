@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include <base/bytes.h>
+#include <common/base/bytes.h>
 
 /* Bytes of a name, with its NUL. */
 #define HOSTLIST_NAME_MAX 64

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "key_watch.h"

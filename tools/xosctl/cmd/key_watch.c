@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_CMD_KEY_WATCH_H
 #define _XOS_XOSCTL_CMD_KEY_WATCH_H
 
-#include <base/bytes.h>
+#include <common/base/bytes.h>
 
 /**
  * key_watch() - print what changes in a range of keys, until something goes wrong

@@ -4,9 +4,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include <nl/nl_sock.h>
-#include <nl/xos_lookup_user.h>
-#include <wire/control.h>
+#include <common/nl/nl_sock.h>
+#include <common/nl/generated/xos_lookup_user.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "text.h"

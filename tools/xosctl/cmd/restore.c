@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "backup.h"

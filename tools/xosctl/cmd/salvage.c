@@ -15,13 +15,13 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include <base/be.h>
-#include <dht/dht.h>
-#include <overlay/page.h>
-#include <store/store_disk.h>
-#include <store/store_sqlite.h>
-#include <wire/control.h>
-#include <wire/dht.h>
+#include <common/base/be.h>
+#include <kv/dht/dht.h>
+#include <overlay/ring/transfer/page.h>
+#include <common/store/store_disk.h>
+#include <common/store/store_sqlite.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/dht.h>
 
 #include "agent.h"
 #include "backup.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include <directory/spaces.h>
-#include <wire/control.h>
-#include <wire/dctl.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/dctl.h>
 
 #include "dir_watch.h"
 

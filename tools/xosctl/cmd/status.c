@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "text.h"

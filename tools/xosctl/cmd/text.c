@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include <base/escape.h>
+#include <common/base/escape.h>
 
 int text_unescape(char *s, struct bytes *out)
 {

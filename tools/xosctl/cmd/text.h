@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include <base/bytes.h>
+#include <common/base/bytes.h>
 
 /**
  * text_of() - a string attribute as a C string

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "text.h"

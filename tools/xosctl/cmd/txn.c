@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <wire/control.h>
+#include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "text.h"

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <nl/nl_sock.h>
-#include <nl/xos_handoff_user.h>
+#include <common/nl/nl_sock.h>
+#include <common/nl/generated/xos_handoff_user.h>
 
 #include "cmd.h"
 

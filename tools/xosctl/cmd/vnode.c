@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <vnode/vnode.h>
-#include <wire/control.h>
-#include <wire/vctl.h>
+#include <vnode/container/vnode.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/vctl.h>
 
 #include "agent.h"
 #include "text.h"

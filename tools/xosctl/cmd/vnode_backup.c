@@ -7,9 +7,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <base/be.h>
-#include <base/crc32c.h>
-#include <wire/vctl.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+#include <common/wire/generated/vctl.h>
 
 #include "agent.h"
 #include "backup.h"

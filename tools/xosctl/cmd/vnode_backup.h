@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_VNODE_BACKUP_H
 #define _XOS_XOSCTL_VNODE_BACKUP_H
 
-#include <base/bytes.h>
+#include <common/base/bytes.h>
 
 /**
  * vnode_snapshot() - have the replica here make a snapshot, and print its place in the log

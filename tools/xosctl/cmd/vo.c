@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include <secure/token.h>
+#include <common/secure/pki/token.h>
 
 #include "passphrase.h"
 

@@ -27,8 +27,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <base/addr.h>
-#include <nl/xos_handoff_user.h>
+#include <common/base/addr.h>
+#include <common/nl/generated/xos_handoff_user.h>
 
 static struct xnl_sock *nl;
 static uint64_t generation;

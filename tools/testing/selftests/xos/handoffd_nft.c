@@ -5,7 +5,7 @@
  */
 #include <arpa/inet.h>
 
-#include <daemon/agent.h>
+#include <common/daemon/agent.h>
 
 /* It runs ip and nft. */
 #define agent_sandbox() 0

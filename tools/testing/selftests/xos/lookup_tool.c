@@ -19,11 +19,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <env/env_uv.h>
-#include <env/guard.h>
-#include <nl/xos_lookup_user.h>
-#include <secure/secure.h>
-#include <wire/lookup.h>
+#include <common/env/env_uv.h>
+#include <common/env/guard.h>
+#include <common/nl/generated/xos_lookup_user.h>
+#include <common/secure/secure.h>
+#include <common/wire/generated/lookup.h>
 
 #define GRID	    "selftest"
 #define NODE_BYTE   0x5e

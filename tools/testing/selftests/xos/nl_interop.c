@@ -23,8 +23,8 @@
 #include <netlink/msg.h>
 #include <netlink/netlink.h>
 
-#include <nl/xos_handoff_user.h>
-#include <nl/xos_lookup_user.h>
+#include <common/nl/generated/xos_handoff_user.h>
+#include <common/nl/generated/xos_lookup_user.h>
 
 #define ITEMS_MAX   4096
 #define CLIENTS	    1500

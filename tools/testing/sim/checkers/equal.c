@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include <overlay/page.h>
-#include <wire/dht.h>
+#include <overlay/ring/transfer/page.h>
+#include <common/wire/generated/dht.h>
 
 #include "machine.h"
 

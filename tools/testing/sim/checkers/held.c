@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "checkers/check.h"
 
-#include <wire/dht.h>
+#include <common/wire/generated/dht.h>
 
 #include "machine.h"
 

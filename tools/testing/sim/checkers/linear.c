@@ -17,7 +17,7 @@
 
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 /* States after which the search of one key is given up, and counted. */
 #define LINEAR_STATES_MAX 2000000

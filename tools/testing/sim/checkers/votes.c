@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "checkers/check.h"
 
-#include <overlay/page.h>
-#include <wire/dht.h>
+#include <overlay/ring/transfer/page.h>
+#include <common/wire/generated/dht.h>
 
 #include "machine.h"
 

@@ -2,8 +2,8 @@
 /* A program that copies as vnoded does, and the operations that the core asks for. */
 #include <errno.h>
 
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 #include "chance.h"
 #include "cp.h"

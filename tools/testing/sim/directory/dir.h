@@ -7,11 +7,11 @@
 #ifndef _XOS_SIM_DIR_H
 #define _XOS_SIM_DIR_H
 
-#include <base/rng.h>
+#include <common/base/rng.h>
 #include <directory/directory.h>
-#include <env/timers.h>
-#include <store/store_mem.h>
-#include <xosd/node.h>
+#include <common/env/timers.h>
+#include <common/store/store_mem.h>
+#include <node/node.h>
 
 #include "run.h"
 

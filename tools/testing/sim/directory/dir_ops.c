@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #define STEP_NS	  (50 * ENV_MS)
 #define STEPS_MAX 1000

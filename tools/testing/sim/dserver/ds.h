@@ -11,11 +11,11 @@
 #ifndef _XOS_SIM_DS_H
 #define _XOS_SIM_DS_H
 
-#include <base/arena.h>
-#include <base/rng.h>
-#include <dserver/dserver.h>
-#include <env/timers.h>
-#include <store/store_mem.h>
+#include <common/base/arena.h>
+#include <common/base/rng.h>
+#include <dserver/core/dserver.h>
+#include <common/env/timers.h>
+#include <common/store/store_mem.h>
 
 #include "events.h"
 #include "run.h"

@@ -2,7 +2,7 @@
 /* A model of xos_handoff.ko and of TCP, as far as moves can tell. */
 #include <errno.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 #include "ds.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 #include "ds.h"

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <wire/wire.h>
+#include <common/base/assert.h>
+#include <common/wire/wire.h>
 
 #include "chance.h"
 #include "ds.h"

@@ -6,10 +6,10 @@
 
 #include <gnutls/crypto.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <wire/lookup.h>
-#include <wire/wire.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/wire/generated/lookup.h>
+#include <common/wire/wire.h>
 
 #include "chance.h"
 #include "machine.h"

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
-#include <secure/credentials.h>
-#include <secure/sign.h>
+#include <common/base/assert.h>
+#include <common/secure/pki/credentials.h>
+#include <common/secure/pki/sign.h>
 
 #include "chance.h"
 #include "hostile/hostile.h"

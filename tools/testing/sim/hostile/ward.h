@@ -11,8 +11,8 @@
 #ifndef _XOS_SIM_WARD_H
 #define _XOS_SIM_WARD_H
 
-#include <base/buf.h>
-#include <secure/secure.h>
+#include <common/base/buf.h>
+#include <common/secure/secure.h>
 
 #include "sim.h"
 

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Route optimisation in virtual time: a contact node and members that run the core as it
- * ships (agents/mip6), and clients of several kinds behind links that lose and double
+ * ships (agents/dserver/mip6), and clients of several kinds behind links that lose and double
  * packets. Connections move between the members, clients forget what they know, somebody
  * forges answers. No member may send on a path that its client does not accept.
  */
 #ifndef _XOS_SIM_MIP_H
 #define _XOS_SIM_MIP_H
 
-#include <base/rng.h>
-#include <env/timers.h>
-#include <mip6/mip6.h>
+#include <common/base/rng.h>
+#include <common/env/timers.h>
+#include <dserver/mip6/mip6.h>
 
 #include "run.h"
 

@@ -4,7 +4,7 @@
 
 #include <nettle/hmac.h>
 
-#include <base/siphash.h>
+#include <common/base/siphash.h>
 
 #define NONCE_NS    (30 * ENV_SEC)
 #define NONCE_LIVES 8

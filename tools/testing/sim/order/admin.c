@@ -6,7 +6,7 @@
  */
 #include <stdio.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 #include "order/world.h"

@@ -5,9 +5,9 @@
  */
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/be.h>
-#include <base/crc32c.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
 
 #include "chance.h"
 #include "order/world.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What goes wrong, and how often: drawn from the seed, like everything. */
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 #include "order/world.h"

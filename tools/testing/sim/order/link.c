@@ -2,8 +2,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/crc32c.h>
+#include <common/base/assert.h>
+#include <common/base/crc32c.h>
 
 #include "chance.h"
 #include "order/world.h"

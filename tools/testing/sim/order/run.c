@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/mutant.h>
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
 
 #include "checkers/check.h"
 #include "order/world.h"

@@ -3,8 +3,8 @@
  * Clients: each has a session, or a key for each put, puts and reads registers
  * through whatever member it can find, and tries the same request again until it knows.
  */
-#include <base/assert.h>
-#include <base/be.h>
+#include <common/base/assert.h>
+#include <common/base/be.h>
 
 #include "chance.h"
 #include "order/world.h"

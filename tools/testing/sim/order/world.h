@@ -8,9 +8,9 @@
 #ifndef _XOS_SIM_ORDER_WORLD_H
 #define _XOS_SIM_ORDER_WORLD_H
 
-#include <env/timers.h>
-#include <order/order.h>
-#include <store/store_mem.h>
+#include <common/env/timers.h>
+#include <vnode/order/order.h>
+#include <common/store/store_mem.h>
 
 #include "run.h"
 #include "sim.h"

@@ -8,10 +8,10 @@
 #ifndef _XOS_SIM_SEL_H
 #define _XOS_SIM_SEL_H
 
-#include <base/rng.h>
-#include <env/timers.h>
-#include <select/eval.h>
-#include <select/select.h>
+#include <common/base/rng.h>
+#include <common/env/timers.h>
+#include <select/lang/eval.h>
+#include <select/routing/select.h>
 
 #include "run.h"
 

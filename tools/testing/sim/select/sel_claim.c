@@ -8,7 +8,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 

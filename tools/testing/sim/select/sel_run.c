@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 

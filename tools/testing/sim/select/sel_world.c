@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <base/assert.h>
-#include <base/siphash.h>
+#include <common/base/assert.h>
+#include <common/base/siphash.h>
 
 #include "chance.h"
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <base/assert.h>
+#include <common/base/assert.h>
 
 #include "chance.h"
 

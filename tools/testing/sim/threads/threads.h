@@ -12,11 +12,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include <base/rng.h>
+#include <common/base/rng.h>
 
 #include "events.h"
 
-#include <vnode/sched.h>
+#include <vnode/sched/sched.h>
 
 #define THREADS_REQUESTS   48
 #define THREADS_MAX	   (2 * THREADS_REQUESTS)

@@ -10,8 +10,8 @@
 #ifndef _XOS_SIM_VWORLD_H
 #define _XOS_SIM_VWORLD_H
 
-#include <base/rng.h>
-#include <vnode/vnode.h>
+#include <common/base/rng.h>
+#include <vnode/container/vnode.h>
 
 #include "events.h"
 

@@ -3,7 +3,7 @@
 #ifndef _XOS_SHIM_UNALIGNED_H
 #define _XOS_SHIM_UNALIGNED_H
 
-#include <base/be.h>
+#include <common/base/be.h>
 
 #define get_unaligned_be16(p)	 be16_load(p)
 #define get_unaligned_be32(p)	 be32_load(p)

@@ -3,7 +3,7 @@
 #ifndef _XOS_SHIM_CRC32_H
 #define _XOS_SHIM_CRC32_H
 
-#include <base/crc32c.h>
+#include <common/base/crc32c.h>
 #include <linux/types.h>
 
 /* The kernel neither inverts before nor after. */

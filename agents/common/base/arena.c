@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/base/arena.h>
+
+#include <string.h>
+
+#include <common/base/assert.h>
+
+#define ARENA_ALIGN 16
+
+void arena_init(struct arena *a, void *mem, size_t size)
+{
+	xassert(!((uintptr_t)mem % ARENA_ALIGN));
+	*a = (struct arena){ .base = mem, .size = size };
+}
+
+void *arena_alloc(struct arena *a, size_t size)
+{
+	void *p;
+
+	size = (size + ARENA_ALIGN - 1) & ~(size_t)(ARENA_ALIGN - 1);
+	xassert(size <= a->size - a->used);
+	p = a->base + a->used;
+	a->used += size;
+	return p;
+}
+
+void pool_init(struct pool *p, struct arena *a, size_t size, uint32_t limit)
+{
+	xassert(limit);
+	size = (size + ARENA_ALIGN - 1) & ~(size_t)(ARENA_ALIGN - 1);
+	*p = (struct pool){ .size = size, .limit = limit };
+	p->pieces = arena_alloc(a, size * limit);
+}
+
+void *pool_get(struct pool *p)
+{
+	void *piece = p->free;
+
+	if (piece) {
+		memcpy(&p->free, piece, sizeof(void *));
+		memset(piece, 0, p->size);
+	} else if (p->made < p->limit) {
+		piece = p->pieces + p->size * p->made++;
+	} else {
+		p->refused++;
+		return NULL;
+	}
+	p->used++;
+	return piece;
+}
+
+void pool_put(struct pool *p, void *piece)
+{
+	if (!piece)
+		return;
+	xassert(p->used);
+	memcpy(piece, &p->free, sizeof(void *));
+	p->free = piece;
+	p->used--;
+}

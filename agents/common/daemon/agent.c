@@ -1,0 +1,326 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/daemon/agent.h>
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <common/base/assert.h>
+#include <common/daemon/datadir.h>
+#include <common/daemon/log.h>
+#include <common/daemon/notify.h>
+#include <common/daemon/sandbox.h>
+
+/* So often the disk is looked at. */
+#define LOOK_NS	  (500 * ENV_MS)
+/* Descriptors for all peers and clients that a configuration allows. */
+#define FILES_MAX (128 * 1024)
+
+int agent_fail(const char *what, const char *why)
+{
+	log_say(ENV_ERR, "%s: %s", what, why);
+	return -1;
+}
+
+int agent_fail_errno(const char *what, int err)
+{
+	return agent_fail(what, strerror(-err));
+}
+
+void agent_begin(struct agent *a, struct agent_config *config, const char *program)
+{
+	*a = (struct agent){ .config = config, .program = program, .lock_fd = -1 };
+	signal(SIGPIPE, SIG_IGN);
+}
+
+int agent_as_root(struct agent *a)
+{
+	const struct agent_config *c = a->config;
+	char reason[SECURE_REASON_MAX];
+
+	if (privs_find(c->user, &a->privs, reason))
+		return agent_fail("user", reason);
+	if (c->insecure && secure_key_load(c->group_key, &a->key, reason))
+		return agent_fail("group key", reason);
+	if (datadir_make(c->data_dir, 0700, &a->privs, reason) ||
+	    datadir_make(c->run_dir, 0755, &a->privs, reason))
+		return agent_fail("folder", reason);
+	return 0;
+}
+
+int agent_become(struct agent *a, const int *caps)
+{
+	char reason[PRIVS_REASON_MAX];
+
+	return privs_become(&a->privs, caps, reason) ? agent_fail("privileges", reason) : 0;
+}
+
+static int load_credentials(struct agent *a)
+{
+	struct cert_who *who = &a->credentials.who;
+	struct agent_config *c = a->config;
+	char reason[SECURE_REASON_MAX];
+
+	if (credentials_load(c->credentials, SECURE_ROLE_NODE, time(NULL), &a->credentials, reason))
+		return agent_fail("credentials", reason);
+	if (*c->grid && strcmp(c->grid, who->vo))
+		return agent_fail("credentials", "they are of another virtual organisation than "
+						 "[grid] name says");
+	strcpy(c->grid, who->vo);
+	a->id = who->id;
+	return 0;
+}
+
+int agent_identify(struct agent *a)
+{
+	const struct agent_config *c = a->config;
+	char reason[DATADIR_REASON_MAX];
+
+	if (!c->insecure && load_credentials(a))
+		return -1;
+	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
+		return agent_fail("data-dir", reason);
+	return 0;
+}
+
+/* The limit that a process begins with is for programs that use select(2). */
+static void more_files(void)
+{
+	struct rlimit files;
+
+	if (getrlimit(RLIMIT_NOFILE, &files) || files.rlim_cur >= FILES_MAX)
+		return;
+	files.rlim_cur = files.rlim_max < FILES_MAX ? files.rlim_max : FILES_MAX;
+	if (setrlimit(RLIMIT_NOFILE, &files))
+		log_say(ENV_WARN, "the limit of descriptors stays: %s", strerror(errno));
+}
+
+/* All that the loop has done since it waited shares a sync. */
+static void before_wait(void *ctx)
+{
+	struct agent *a = ctx;
+
+	if (a->disk)
+		store_disk_flush(a->disk);
+}
+
+int agent_network(struct agent *a, uint32_t conns_max)
+{
+	const struct agent_config *c = a->config;
+	struct env_uv_config env_config = { .conns_max = conns_max,
+					    .log = log_write,
+					    .before_wait = before_wait,
+					    .before_ctx = a };
+	struct secure_config secure_config = {
+		.credentials = c->insecure ? NULL : &a->credentials,
+		.peers = c->peers,
+		.key = &a->key,
+		.id = a->id,
+		.grid = c->grid,
+		.program = a->program,
+	};
+	int err;
+
+	more_files();
+	xassert(!xos_addr_parse(c->listen, (uint16_t)c->port, &env_config.listen));
+	err = env_uv_create(&env_config, &a->env);
+	if (err)
+		return agent_fail_errno("event loop", err);
+	log_pairs_apply(env_uv_env(a->env), &c->log);
+	err = secure_create(env_uv_env(a->env), &secure_config, &a->secure);
+	secure_key_wipe(&a->key);
+	if (err)
+		return agent_fail_errno("authentication", err);
+	if (c->insecure)
+		log_say(ENV_WARN, "INSECURE: whoever has the group key is a member of this grid");
+	err = env_uv_listen(a->env, secure_guard(a->secure), &a->id);
+	return err ? agent_fail_errno(c->listen, err) : 0;
+}
+
+static void store_wakeup(void *ctx)
+{
+	struct agent *a = ctx;
+
+	env_uv_async_send(a->store_wake);
+}
+
+void agent_full(struct agent *a, int why)
+{
+	if (why == a->full)
+		return;
+	a->full = why;
+	if (!why)
+		log_say(ENV_INFO, "there is room on the disk again");
+	else
+		log_say(ENV_ERR, "%s: nothing is written here until there is room",
+			why == -ENOSPC ? "the disk is full" :
+			why == -EFBIG  ? "the log has reached its limit" :
+					 strerror(-why));
+}
+
+static void store_synced(void *ctx)
+{
+	struct agent *a = ctx;
+	bool failed;
+
+	if (a->disk) {
+		failed = store_disk_failed(a->disk);
+		agent_full(a, store_disk_full(a->disk));
+		store_disk_poll(a->disk);
+	} else {
+		failed = store_sqlite_failed(a->store);
+		agent_full(a, store_sqlite_full(a->store) ? -ENOSPC : 0);
+		store_sqlite_poll(a->store);
+	}
+	if (failed) {
+		log_say(ENV_ERR, "the store failed; stopping");
+		env_uv_stop(a->env, 1);
+	}
+}
+
+/* There is room in the log that is laid out in advance, so a full disk is not met by writing. */
+static void look_for_room(void *ctx)
+{
+	struct agent *a = ctx;
+
+	store_disk_look(a->disk);
+	agent_full(a, store_disk_full(a->disk));
+	env_timer_set(env_uv_env(a->env), &a->look, LOOK_NS);
+}
+
+static int store_waker(struct agent *a)
+{
+	int err = env_uv_async_add(a->env, store_synced, a, &a->store_wake);
+
+	return err ? agent_fail_errno("event loop", err) : 0;
+}
+
+int agent_store(struct agent *a)
+{
+	struct store_sqlite_config c = { .env = env_uv_env(a->env),
+					 .wakeup = store_wakeup,
+					 .wakeup_ctx = a };
+	char path[AGENT_PATH_MAX], reason[STORE_REASON_MAX];
+
+	snprintf(path, sizeof(path), "%s/store.db", a->config->data_dir);
+	c.path = path;
+	if (store_waker(a))
+		return -1;
+	return store_sqlite_open(&c, &a->store, reason) ? agent_fail("store", reason) : 0;
+}
+
+int agent_disk(struct agent *a, uint64_t table_max)
+{
+	struct store_disk_config c = { .folder = a->config->data_dir,
+				       .table_max = table_max,
+				       .env = env_uv_env(a->env),
+				       .flushed = true,
+				       .wakeup = store_wakeup,
+				       .wakeup_ctx = a };
+	char reason[STORE_REASON_MAX];
+	int err;
+
+	if (store_waker(a))
+		return -1;
+	err = store_disk_open(&c, &a->disk, reason);
+	if (err) {
+		agent_fail("store", reason);
+		return err;
+	}
+	a->look = (struct env_timer){ .fire = look_for_room, .ctx = a };
+	look_for_room(a);
+	return 0;
+}
+
+static void caught_signal(void *ctx, int signo)
+{
+	struct agent *a = ctx;
+
+	if (signo == SIGHUP) {
+		if (a->reload)
+			a->reload(a->ctx);
+		return;
+	}
+	log_say(ENV_INFO, "stopping");
+	notify_send("STOPPING=1");
+	env_uv_stop(a->env, 0);
+}
+
+int agent_signals(struct agent *a, void (*reload)(void *ctx), void *ctx)
+{
+	static const int signos[AGENT_SIGNALS] = { SIGTERM, SIGINT, SIGHUP };
+	int err;
+
+	a->reload = reload;
+	a->ctx = ctx;
+	for (int i = 0; i < AGENT_SIGNALS; i++) {
+		err = env_uv_signal_add(a->env, signos[i], caught_signal, a, &a->signals[i]);
+		if (err)
+			return agent_fail_errno("signals", err);
+	}
+	return 0;
+}
+
+void agent_read_again(struct agent *a, const struct config_option *options, const char *path,
+		      void *fresh, const struct agent_config *common)
+{
+	char reason[CONFIG_REASON_MAX];
+
+	config_defaults(options, fresh);
+	if (config_load(options, path, fresh, reason)) {
+		log_say(ENV_WARN, "log levels stay as they are: %s", reason);
+		return;
+	}
+	secure_reload(a->secure);
+	a->config->log = common->log;
+	log_pairs_apply(env_uv_env(a->env), &common->log);
+	log_say(ENV_INFO, "log levels read again");
+}
+
+int agent_sandbox(void)
+{
+	char reason[SANDBOX_REASON_MAX];
+
+	return sandbox_enter(SANDBOX_AGENT, reason) ? agent_fail("sandbox", reason) : 0;
+}
+
+static void feed_watchdog(void *ctx)
+{
+	struct agent *a = ctx;
+
+	notify_send("WATCHDOG=1");
+	env_timer_set(env_uv_env(a->env), &a->watchdog, notify_watchdog_ns());
+}
+
+int agent_run(struct agent *a)
+{
+	a->watchdog = (struct env_timer){ .fire = feed_watchdog, .ctx = a };
+	if (notify_watchdog_ns())
+		feed_watchdog(a);
+	notify_send("READY=1");
+	return env_uv_run(a->env);
+}
+
+void agent_end(struct agent *a)
+{
+	store_sqlite_close(a->store);
+	store_disk_close(a->disk);
+	/* The loop turns once more when it is taken down. */
+	a->disk = NULL;
+	if (a->env) {
+		for (int i = 0; i < AGENT_SIGNALS; i++)
+			env_uv_signal_del(a->signals[i]);
+		env_uv_async_del(a->store_wake);
+	}
+	secure_stop(a->secure);
+	env_uv_destroy(a->env);
+	secure_destroy(a->secure);
+	credentials_exit(&a->credentials);
+	secure_key_wipe(&a->key);
+	if (a->lock_fd >= 0)
+		close(a->lock_fd);
+}

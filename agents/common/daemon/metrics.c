@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/daemon/metrics.h>
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+
+/* Longest name of a counter. */
+#define NAME_MAX_LEN 96
+
+struct help {
+	const char *name;
+	const char *text;
+};
+
+/* In the order of names. */
+static const struct help helps[] = {
+#include "counter_help.h"
+};
+
+static int by_name(const void *name, const void *help)
+{
+	return strcmp(name, ((const struct help *)help)->name);
+}
+
+static void put_head(FILE *f, const char *name, const char *type, const char *unit,
+		     const char *help)
+{
+	fprintf(f, "# TYPE %s %s\n", name, type);
+	if (unit)
+		fprintf(f, "# UNIT %s %s\n", name, unit);
+	if (help)
+		fprintf(f, "# HELP %s %s\n", name, help);
+}
+
+/* A unit is the last word of a name: "net_bytes_in" becomes "net_in_bytes". */
+static const char *family_of(const char *name, char *family)
+{
+	static const char unit[] = "_bytes_";
+	const char *at = strstr(name, unit);
+
+	if (!at) {
+		snprintf(family, NAME_MAX_LEN, "xos_%s", name);
+		return NULL;
+	}
+	snprintf(family, NAME_MAX_LEN, "xos_%.*s_%s_bytes", (int)(at - name), name,
+		 at + strlen(unit));
+	return "bytes";
+}
+
+void metrics_counter(FILE *f, const char *name, uint64_t value)
+{
+	const struct help *help =
+		bsearch(name, helps, sizeof(helps) / sizeof(helps[0]), sizeof(helps[0]), by_name);
+	char family[NAME_MAX_LEN];
+	const char *unit = family_of(name, family);
+
+	put_head(f, family, "counter", unit, help ? help->text : NULL);
+	fprintf(f, "%s_total %" PRIu64 "\n", family, value);
+}
+
+void metrics_gauge(FILE *f, const char *name, const char *unit, const char *help, double value)
+{
+	char family[NAME_MAX_LEN];
+
+	snprintf(family, sizeof(family), "xos_%s", name);
+	put_head(f, family, "gauge", unit, help);
+	fprintf(f, "%s %.15g\n", family, value);
+}
+
+static void put_label(FILE *f, const char *name, const char *value)
+{
+	fprintf(f, "%s=\"", name);
+	for (; *value; value++) {
+		if (*value == '\n')
+			fputs("\\n", f);
+		else if (*value == '"' || *value == '\\')
+			fprintf(f, "\\%c", *value);
+		else
+			fputc(*value, f);
+	}
+	fputc('"', f);
+}
+
+void metrics_info(FILE *f, const char *name, const char *help, const char *const *labels)
+{
+	char family[NAME_MAX_LEN];
+	char sep = '{';
+
+	snprintf(family, sizeof(family), "xos_%s", name);
+	put_head(f, family, "info", NULL, help);
+	fprintf(f, "%s_info", family);
+	for (; *labels; labels += 2) {
+		fputc(sep, f);
+		put_label(f, labels[0], labels[1]);
+		sep = ',';
+	}
+	fputs("} 1\n", f);
+}
+
+static double seconds(const struct timeval *t)
+{
+	return (double)t->tv_sec + (double)t->tv_usec / 1e6;
+}
+
+void metrics_end(FILE *f, double started_s)
+{
+	struct rusage r;
+
+	getrusage(RUSAGE_SELF, &r);
+	put_head(f, "process_cpu_seconds", "counter", "seconds",
+		 "Time of processors that the process has used.");
+	fprintf(f, "process_cpu_seconds_total %.6f\n", seconds(&r.ru_utime) + seconds(&r.ru_stime));
+	put_head(f, "process_max_resident_memory_bytes", "gauge", "bytes",
+		 "Most memory that the process ever had.");
+	fprintf(f, "process_max_resident_memory_bytes %ld\n", r.ru_maxrss * 1024);
+	put_head(f, "process_start_time_seconds", "gauge", "seconds",
+		 "When the process has started, since 1970.");
+	fprintf(f, "process_start_time_seconds %.3f\n# EOF\n", started_s);
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Read-only pages of an agent over HTTP, for browsers and for programs that watch it.
+ *
+ * There are two ports, as for other clients: one without encryption, on a loopback address
+ * only, and one with TLS, where a client shows a certificate of the role client or admin.
+ * Without one it is told PAGES_HEALTH and nothing else, so that a load balancer can ask.
+ * A connection has one request, GET or HEAD, and is closed when it was answered.
+ */
+#ifndef _XOS_DAEMON_PAGES_H
+#define _XOS_DAEMON_PAGES_H
+
+#include <common/base/addr.h>
+#include <common/base/bytes.h>
+#include <common/env/env_uv.h>
+#include <common/secure/secure.h>
+
+/* Connections at once; further ones are closed. */
+#define PAGES_CLIENTS_MAX 64
+/* A connection lasts at most so long, handshake, answer and all. */
+#define PAGES_TIME_NS	  (20 * ENV_SEC)
+/* Bytes of a page. */
+#define PAGES_SIZE_MAX	  (4 * 1024 * 1024)
+#define PAGES_REASON_MAX  256
+#define PAGES_HEALTH	  "/healthz"
+
+#define PAGE_HTML	 "text/html; charset=utf-8"
+#define PAGE_JSON	 "application/json"
+#define PAGE_TEXT	 "text/plain; charset=utf-8"
+#define PAGE_OPENMETRICS "application/openmetrics-text; version=1.0.0; charset=utf-8"
+
+struct pages;
+struct page;
+
+/**
+ * struct pages_config - where, and what is shown
+ * @env: event loop
+ * @secure: who clients with TLS are
+ * @addr: where to listen; port 0: nowhere
+ * @tls_addr: the same with TLS
+ * @show: asked for the page of a path ("/metrics"), which is valid during the call; answers
+ *	with page_show() or page_refuse(), at once or later
+ * @ctx: its argument
+ */
+struct pages_config {
+	struct env_uv *env;
+	struct secure *secure;
+	struct xos_addr addr;
+	struct xos_addr tls_addr;
+	void (*show)(void *ctx, struct page *page, struct bytes path);
+	void *ctx;
+};
+
+/**
+ * struct pages_counters - since start
+ * @accepted: connections accepted
+ * @full: connections closed because there were too many
+ * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
+ * @late: connections closed because they took too long
+ * @refused: requests for what there is not, or by whom it is not shown to
+ */
+struct pages_counters {
+	uint64_t accepted;
+	uint64_t full;
+	uint64_t accept_failed;
+	uint64_t late;
+	uint64_t refused;
+};
+
+/**
+ * pages_create() - listen
+ * @config: copied
+ * @out: result
+ * @reason: room for PAGES_REASON_MAX characters: why it failed
+ *
+ * Return: 0 or a negative errno.
+ */
+int pages_create(const struct pages_config *config, struct pages **out, char *reason);
+
+/**
+ * pages_destroy() - close all; what was to be shown later is given up
+ * @s: pages; NULL is ignored
+ */
+void pages_destroy(struct pages *s);
+
+/**
+ * pages_counters() - what has happened
+ * @s: pages
+ *
+ * Return: the counters.
+ */
+const struct pages_counters *pages_counters(const struct pages *s);
+
+/**
+ * page_later() - the page is shown later
+ * @page: page that was asked for
+ * @cancel: its client went away: nothing is shown any more, and @page is gone
+ * @ctx: argument of @cancel
+ */
+void page_later(struct page *page, void (*cancel)(void *ctx), void *ctx);
+
+/**
+ * page_show() - show it
+ * @page: page that was asked for; not to be used any more
+ * @status: of HTTP
+ * @type: media type
+ * @data: page, at most PAGES_SIZE_MAX bytes; copied
+ */
+void page_show(struct page *page, int status, const char *type, struct bytes data);
+
+/**
+ * page_refuse() - say why it is not shown
+ * @page: page that was asked for; not to be used any more
+ * @status: of HTTP
+ * @why: for people
+ */
+void page_refuse(struct page *page, int status, const char *why);
+
+#endif

@@ -1,0 +1,499 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/store/journal.h>
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/mutant.h>
+#include <common/store/batch.h>
+#include <common/store/map.h>
+#include <common/store/merge.h>
+
+#define MOVE_BYTES	(8ULL * 1024 * 1024)
+#define TABLE_MAX_MOVES 8
+/* Keys that are written again and again fill the log and not the table. */
+#define LOG_MOVES	6
+/* What an item takes besides key and value. */
+#define ITEM_BYTES	64
+/* Of one batch to the base: few enough that the caller's loop does not stop for it. */
+#define MOVE_ITEMS	512
+#define MOVE_BATCH	(1024 * 1024)
+
+/* How far the log was moved, in the base. Nobody else may use this key. */
+static const uint8_t mark_key[] = { 0, 'j', 'o', 'u', 'r', 'n', 'a', 'l' };
+
+/* A batch on its way to the log. */
+struct journal_batch {
+	struct cds_list_head node;
+	struct store_ticket ticket;
+	struct store_ticket *user;
+	struct store_journal *j;
+};
+
+/**
+ * enum journal_move - what happens to @old of struct store_journal
+ * @MOVE_NONE: the base has it
+ * @MOVE_WAITS: not all of it is durable in the log
+ * @MOVE_WRITES: it goes to the base
+ */
+enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
+
+/**
+ * struct store_journal - the store
+ * @store: interface
+ * @config: as opened, defaults filled in
+ * @table: what came since the last move began
+ * @old: what is being moved; once it was, it stays until the next move, for reads
+ * @batches: on their way to the log
+ * @spare: batches that have been there, for the next ones
+ * @appended: last record of the log
+ * @durable: last one that is known to be synced
+ * @logged: bytes of the log that have part in @table
+ * @trimmed: last record that the log was told to forget
+ * @move: state of the move of @old
+ * @upto: last record of the log that has part in @old
+ * @next: first item of @old that was not handed to the base
+ * @writing: the base has a batch of @old
+ * @last: it is the last one
+ * @ticket: of that batch
+ * @mark: its value of the mark
+ * @ops: MOVE_ITEMS + 1 operations
+ * @items: STORE_BATCH_MAX items of the batch that is being submitted
+ * @scratch: its record
+ * @failed: log or base have failed
+ * @stats: counters
+ */
+struct store_journal {
+	struct store store;
+	struct store_journal_config config;
+	struct store_map table;
+	struct store_map old;
+	struct cds_list_head batches;
+	struct cds_list_head spare;
+	uint64_t appended;
+	uint64_t durable;
+	uint64_t logged;
+	uint64_t trimmed;
+	enum journal_move move;
+	uint64_t upto;
+	struct store_place next;
+	bool writing;
+	bool last;
+	struct store_ticket ticket;
+	uint8_t mark[8];
+	struct store_op *ops;
+	struct store_item **items;
+	struct buf scratch;
+	bool failed;
+	struct store_journal_stats stats;
+};
+
+static struct store_journal *journal_of(struct store *store)
+{
+	return caa_container_of(store, struct store_journal, store);
+}
+
+static struct bytes mark_bytes(void)
+{
+	return bytes_of(mark_key, sizeof(mark_key));
+}
+
+static uint64_t map_bytes(const struct store_map *map)
+{
+	return map->bytes + map->n * ITEM_BYTES;
+}
+
+/* --- moving ------------------------------------------------------------------------ */
+
+static void move_on(struct store_journal *j);
+
+static void batch_moved(void *ctx, int status)
+{
+	struct store_journal *j = ctx;
+
+	j->writing = false;
+	if (status) {
+		j->failed = true;
+		return;
+	}
+	if (j->last) {
+		j->move = MOVE_NONE;
+		j->stats.moves++;
+		j->trimmed = j->upto;
+		store_log_trim(j->config.log, j->upto);
+	}
+	move_on(j);
+}
+
+/* The next items of @old, and behind the last one the mark. Return: operations. */
+static uint32_t move_batch(struct store_journal *j, struct store_place *next)
+{
+	struct store_item *item;
+	uint64_t bytes = 0;
+	uint32_t n = 0;
+
+	for (; (item = store_map_at(&j->old, *next)); store_map_next(&j->old, next)) {
+		if (n == MOVE_ITEMS || bytes > MOVE_BATCH)
+			return n;
+		bytes += (uint64_t)item->key_len + item->value_len;
+		j->ops[n++] = (struct store_op){ .key = store_item_key(item),
+						 .value = store_item_value(item),
+						 .del = item->del };
+	}
+	j->last = true;
+	be64_store(j->mark, j->upto);
+	j->ops[n++] = (struct store_op){ .key = mark_bytes(),
+					 .value = bytes_of(j->mark, sizeof(j->mark)) };
+	return n;
+}
+
+static void move_begin(struct store_journal *j)
+{
+	store_map_clear(&j->old);
+	j->old = j->table;
+	j->table = (struct store_map){ 0 };
+	j->upto = j->appended;
+	j->logged = 0;
+	j->next = (struct store_place){ 0 };
+	j->last = false;
+	j->move = MOVE_WAITS;
+}
+
+/*
+ * The log has no room: only a move gives it some, and what is refused does not add to what begins
+ * one. While records are on their way it may just be busy.
+ */
+static void make_room(struct store_journal *j)
+{
+	if (j->move == MOVE_NONE && j->durable == j->appended && j->trimmed < j->appended)
+		move_begin(j);
+}
+
+/* Do what can be done now. A base without room is asked again after the next submission. */
+static void move_on(struct store_journal *j)
+{
+	struct store_place next;
+	uint32_t n;
+	int err;
+
+	if (j->move == MOVE_NONE && (map_bytes(&j->table) >= j->config.move_bytes ||
+				     j->logged >= LOG_MOVES * j->config.move_bytes))
+		move_begin(j);
+	if (j->move == MOVE_WAITS &&
+	    (j->durable >= j->upto || MUTANT(store_journal_moves_unsynced))) {
+		j->move = MOVE_WRITES;
+		if (MUTANT(store_journal_trims_early))
+			store_log_trim(j->config.log, j->upto);
+	}
+	if (j->move != MOVE_WRITES || j->writing || j->failed)
+		return;
+	next = j->next;
+	n = move_batch(j, &next);
+	err = store_submit(j->config.base, j->ops, n, &j->ticket);
+	if (err) {
+		j->last = false;
+		j->failed = err != -ENOSPC;
+		return;
+	}
+	j->writing = true;
+	j->next = next;
+	j->stats.moved += n;
+}
+
+/* --- the interface ------------------------------------------------------------------ */
+
+static int journal_get(struct store *store, struct bytes key, struct buf *value)
+{
+	struct store_journal *j = journal_of(store);
+	const struct store_item *item;
+
+	if (j->failed)
+		return -EIO;
+	item = store_map_get(&j->table, key);
+	if (!item)
+		item = store_map_get(&j->old, key);
+	if (!item)
+		return store_get(j->config.base, key, value);
+	return item->del ? -ENOENT :
+			   buf_append(value, store_item_value(item).data, item->value_len);
+}
+
+static bool journal_row(void *ctx, struct bytes key, struct bytes value)
+{
+	struct store_merge *m = ctx;
+
+	if (store_merge_row(m, key) && !bytes_eq(key, mark_bytes()))
+		store_merge_visit(m, key, value);
+	return !m->ended;
+}
+
+static int journal_scan(struct store *store, struct bytes from, struct bytes to,
+			store_visit_fn visit, void *ctx)
+{
+	struct store_journal *j = journal_of(store);
+	struct store_merge m = {
+		.map = { &j->table, &j->old }, .to = to, .visit = visit, .ctx = ctx
+	};
+	int err;
+
+	if (j->failed)
+		return -EIO;
+	store_merge_from(&m, from);
+	err = store_scan(j->config.base, from, to, journal_row, &m);
+	if (!err)
+		store_merge_rest(&m);
+	return err;
+}
+
+static void batch_logged(void *ctx, int status)
+{
+	struct journal_batch *b = ctx;
+	struct store_ticket *user = b->user;
+	struct store_journal *j = b->j;
+
+	if (status)
+		j->failed = true;
+	else
+		j->durable = b->ticket.seq;
+	cds_list_del(&b->node);
+	cds_list_add(&b->node, &j->spare);
+	if (!status && j->move == MOVE_WAITS)
+		move_on(j);
+	user->done(user->ctx, status);
+}
+
+/* All memory that a batch needs. Return: 0 or -ENOSPC. */
+static int batch_items(struct store_journal *j, const struct store_op *ops, uint32_t n)
+{
+	if (store_map_reserve(&j->table, n))
+		return -ENOSPC;
+	for (uint32_t i = 0; i < n; i++) {
+		j->items[i] = store_item_alloc(ops[i].key, ops[i].value, ops[i].del, 0);
+		if (j->items[i])
+			continue;
+		while (i--)
+			store_item_put(j->items[i]);
+		return -ENOSPC;
+	}
+	return 0;
+}
+
+static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n)
+{
+	uint64_t bytes;
+	int err = j->failed ? -EIO : store_batch_check(ops, n, &bytes);
+
+	if (err)
+		return err;
+	j->scratch.len = 0;
+	if (store_batch_encode(ops, n, &j->scratch))
+		return -EINVAL;
+	return j->stats.shut || map_bytes(&j->table) + bytes > j->config.table_max ? -ENOSPC : 0;
+}
+
+static struct journal_batch *batch_get(struct store_journal *j)
+{
+	struct journal_batch *b;
+
+	if (cds_list_empty(&j->spare))
+		return malloc(sizeof(*b));
+	b = cds_list_first_entry(&j->spare, struct journal_batch, node);
+	cds_list_del(&b->node);
+	return b;
+}
+
+/* Write it to the log; from then on it counts. */
+static int batch_append(struct store_journal *j, struct store_ticket *ticket)
+{
+	struct journal_batch *b = batch_get(j);
+	int err;
+
+	if (!b)
+		return -ENOSPC;
+	*b = (struct journal_batch){ .user = ticket, .j = j };
+	b->ticket = (struct store_ticket){ .done = batch_logged, .ctx = b, .lazy = ticket->lazy };
+	err = store_log_append(j->config.log, buf_bytes(&j->scratch), &b->ticket);
+	if (err) {
+		cds_list_add(&b->node, &j->spare);
+		if (err == -ENOSPC)
+			make_room(j);
+		return err;
+	}
+	cds_list_add_tail(&b->node, &j->batches);
+	ticket->seq = j->appended = b->ticket.seq;
+	j->logged += j->scratch.len;
+	return 0;
+}
+
+static int journal_submit(struct store *store, const struct store_op *ops, uint32_t n,
+			  struct store_ticket *ticket)
+{
+	struct store_journal *j = journal_of(store);
+	int err = batch_check(j, ops, n);
+	struct store_item *old = NULL;
+
+	/* Mostly it is a single key that was read just now. */
+	if (!err && n == 1)
+		old = store_map_fits(&j->table, ops->key, ops->del ? 0 : ops->value.len);
+	if (!err && !old)
+		err = batch_items(j, ops, n);
+	if (!err) {
+		err = batch_append(j, ticket);
+		if (old && !err)
+			store_item_rewrite(old, ops->value, ops->del);
+		for (uint32_t i = 0; i < n && !old; i++) {
+			if (!err)
+				store_map_set(&j->table, j->items[i]);
+			store_item_put(j->items[i]);
+		}
+	}
+	j->stats.batches += !err;
+	j->stats.items += err ? 0 : n;
+	j->stats.refused += err != 0;
+	move_on(j);
+	return err;
+}
+
+static const struct store_ops journal_ops = {
+	.get = journal_get,
+	.scan = journal_scan,
+	.submit = journal_submit,
+};
+
+/* --- opening and closing -------------------------------------------------------------- */
+
+/**
+ * struct journal_replay - the log is being read
+ * @j: journal
+ * @first: number of the first record, 0: none was met
+ */
+struct journal_replay {
+	struct store_journal *j;
+	uint64_t first;
+};
+
+static int replay_record(void *ctx, uint64_t seq, struct bytes record)
+{
+	struct journal_replay *r = ctx;
+	struct store_journal *j = r->j;
+	struct store_item *item;
+	struct store_op op;
+	int err;
+
+	if (!r->first)
+		r->first = seq;
+	/* The base has these, and perhaps newer ones. */
+	if (seq <= j->upto)
+		return 0;
+	j->logged += record.len;
+	while (!(err = store_batch_next(&record, &op))) {
+		if (MUTANT(store_journal_replays_backwards) && store_map_get(&j->table, op.key))
+			continue;
+		item = store_item_alloc(op.key, op.value, op.del, 0);
+		if (!item || store_map_reserve(&j->table, 1)) {
+			store_item_put(item);
+			return -ENOMEM;
+		}
+		store_map_set(&j->table, item);
+		store_item_put(item);
+	}
+	return err == -ENODATA ? 0 : err;
+}
+
+/* How far was the log moved when the base was last written? */
+static int read_mark(struct store_journal *j)
+{
+	struct buf b = buf_of(j->mark, sizeof(j->mark));
+	int err = store_get(j->config.base, mark_bytes(), &b);
+
+	if (err == -ENOENT)
+		return 0;
+	if (!err && b.len == sizeof(j->mark))
+		j->upto = be64_load(j->mark);
+	else if (!err || err == -EMSGSIZE)
+		err = -EBADMSG;
+	return err;
+}
+
+static int replay(struct store_journal *j)
+{
+	struct journal_replay r = { .j = j };
+	int err = read_mark(j);
+
+	if (!err)
+		err = store_log_replay(j->config.log, replay_record, &r);
+	if (err)
+		return err;
+	j->appended = j->durable = store_log_last(j->config.log);
+	if (!r.first)
+		r.first = j->appended + 1;
+	/* Nothing may be missing between what the base has and what the log has. */
+	return r.first <= j->upto + 1 && j->appended >= j->upto ? 0 : -EBADMSG;
+}
+
+int store_journal_open(const struct store_journal_config *config, struct store_journal **out)
+{
+	struct store_journal *j = calloc(1, sizeof(*j));
+	int err;
+
+	if (!j)
+		return -ENOMEM;
+	CDS_INIT_LIST_HEAD(&j->batches);
+	CDS_INIT_LIST_HEAD(&j->spare);
+	j->store.ops = &journal_ops;
+	j->config = *config;
+	if (!j->config.move_bytes)
+		j->config.move_bytes = MOVE_BYTES;
+	if (!j->config.table_max)
+		j->config.table_max =
+			TABLE_MAX_MOVES * j->config.move_bytes + 2 * STORE_JOURNAL_BATCH_MAX;
+	j->ticket = (struct store_ticket){ .done = batch_moved, .ctx = j };
+	j->ops = calloc(MOVE_ITEMS + 1, sizeof(*j->ops));
+	j->items = calloc(STORE_BATCH_MAX, sizeof(struct store_item *));
+	j->scratch = buf_of(malloc(STORE_JOURNAL_BATCH_MAX), STORE_JOURNAL_BATCH_MAX);
+	err = j->ops && j->items && j->scratch.data ? replay(j) : -ENOMEM;
+	if (err) {
+		store_journal_close(j);
+		return err;
+	}
+	*out = j;
+	return 0;
+}
+
+void store_journal_close(struct store_journal *j)
+{
+	if (!j)
+		return;
+	cds_list_splice(&j->spare, &j->batches);
+	while (!cds_list_empty(&j->batches)) {
+		struct journal_batch *b =
+			cds_list_first_entry(&j->batches, struct journal_batch, node);
+
+		cds_list_del(&b->node);
+		free(b);
+	}
+	store_map_clear(&j->table);
+	store_map_clear(&j->old);
+	free(j->ops);
+	free(j->items);
+	free(j->scratch.data);
+	free(j);
+}
+
+struct store *store_journal_store(struct store_journal *j)
+{
+	return &j->store;
+}
+
+void store_journal_shut(struct store_journal *j, bool shut)
+{
+	j->stats.shut = shut;
+}
+
+void store_journal_stats(const struct store_journal *j, struct store_journal_stats *out)
+{
+	*out = j->stats;
+	out->bytes = map_bytes(&j->table) + map_bytes(&j->old);
+}

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A store that is fast to write: a batch becomes durable in an append log
+ * (log.h) and visible in a table in memory, and is moved to another store, the
+ * *base*, later and only in its last state. A key that is written three
+ * times in a moment thus costs the base one write, or none.
+ *
+ * Moving: the table is set aside and a new one begun. When all of the log up to
+ * then is durable, what was set aside goes to the base in large batches,
+ * the last of which also notes how far the log was moved. Then that part of the log
+ * is trimmed. So at any moment the base, with the log behind that mark applied
+ * to it, is everything that was reported, and that is what an opening does. A move
+ * that did not end is harmless: the log still has all of it.
+ *
+ * It runs on the thread of its caller, over interfaces; the simulator runs
+ * it over store_mem.h.
+ */
+#ifndef _XOS_STORE_JOURNAL_H
+#define _XOS_STORE_JOURNAL_H
+
+#include <common/store/log.h>
+#include <common/store/store.h>
+
+/* Bytes of keys and values of one batch, 9 for each operation included. */
+#define STORE_JOURNAL_BATCH_MAX (STORE_LOG_RECORD_MAX - 64)
+
+struct store_journal;
+
+/**
+ * struct store_journal_config - what it stands on, and how much it keeps
+ * @base: store that the items end in; nobody else uses it
+ * @log: log, not replayed; nobody else uses it
+ * @move_bytes: begin to move when the table has so much, or the log three times as much, or no room;
+ *	0: 8 MiB
+ * @table_max: bytes that are not in the base, more is refused; the largest batch must fit; 0: eight
+ *	times @move_bytes and two of these
+ */
+struct store_journal_config {
+	struct store *base;
+	struct store_log *log;
+	uint64_t move_bytes;
+	uint64_t table_max;
+};
+
+/**
+ * struct store_journal_stats - what happened since the opening
+ * @batches: batches accepted
+ * @refused: batches refused over a limit, or because the log has no room
+ * @items: operations in them
+ * @moved: items written to the base
+ * @moves: tables that were moved
+ * @bytes: in memory now, an estimate
+ * @shut: store_journal_shut() was called
+ */
+struct store_journal_stats {
+	uint64_t batches;
+	uint64_t refused;
+	uint64_t items;
+	uint64_t moved;
+	uint64_t moves;
+	uint64_t bytes;
+	bool shut;
+};
+
+/**
+ * store_journal_open() - read the log and be ready
+ * @config: copied
+ * @out: result
+ *
+ * A base that was never used with a log is taken as it is, with an empty log.
+ *
+ * Return: 0, -ENOMEM, -EIO from the base; -EBADMSG when the log is damaged, or when log
+ * and base do not belong together: one of them was lost or is older.
+ */
+int store_journal_open(const struct store_journal_config *config, struct store_journal **out);
+
+/**
+ * store_journal_close() - forget the object; log and base belong to the caller
+ * @j: journal; NULL is ignored
+ *
+ * Tickets that were not reported yet are forgotten. Log and base must not report any more.
+ */
+void store_journal_close(struct store_journal *j);
+
+/**
+ * store_journal_store() - the interface that cores get
+ * @j: journal
+ *
+ * A batch has at most STORE_JOURNAL_BATCH_MAX bytes: -EINVAL.
+ *
+ * Return: the interface, as long as @j.
+ */
+struct store *store_journal_store(struct store_journal *j);
+
+/**
+ * store_journal_shut() - refuse batches (-ENOSPC), or take them again
+ * @j: journal
+ * @shut: refuse
+ */
+void store_journal_shut(struct store_journal *j, bool shut);
+
+/**
+ * store_journal_stats() - counters
+ * @j: journal
+ * @out: result
+ */
+void store_journal_stats(const struct store_journal *j, struct store_journal_stats *out);
+
+#endif

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Ordered map of byte strings: counted items in sorted blocks, and a sorted array of
+ * the blocks, so that an insertion moves little however many items there are. The
+ * in-memory store is two of them, the journal too, and the SQLite store keeps what is not yet
+ * committed in one. Not thread-safe: references are taken and dropped on one thread.
+ */
+#ifndef _XOS_STORE_MAP_H
+#define _XOS_STORE_MAP_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <common/base/bytes.h>
+
+/**
+ * struct store_item - one key and what was written to it; constant but for @refs and store_item_rewrite()
+ * @refs: holders
+ * @key_len: bytes of the key, first in @data
+ * @value_len: bytes of the value, after the key
+ * @room: bytes that a value may have there
+ * @crc: CRC-32C of @data as it was allocated
+ * @del: the key was removed, there is no value
+ * @seq: number of the batch that wrote it
+ * @data: key, then value
+ */
+struct store_item {
+	uint32_t refs;
+	uint32_t key_len;
+	uint32_t value_len;
+	uint32_t room;
+	uint32_t crc;
+	bool del;
+	uint64_t seq;
+	uint8_t data[];
+};
+
+/**
+ * store_item_alloc() - make an item with one reference
+ * @key: key, copied
+ * @value: value, copied; empty when @del
+ * @del: a removal
+ * @seq: number of the batch
+ *
+ * Return: the item, or NULL without memory.
+ */
+struct store_item *store_item_alloc(struct bytes key, struct bytes value, bool del, uint64_t seq);
+
+/**
+ * store_item_get() - take a reference
+ * @item: item
+ *
+ * Return: @item.
+ */
+struct store_item *store_item_get(struct store_item *item);
+
+/**
+ * store_item_put() - drop a reference, the last one frees
+ * @item: item; NULL is ignored
+ */
+void store_item_put(struct store_item *item);
+
+/**
+ * store_item_rewrite() - give an item that only one map holds another value; its checksum stays what it was
+ * @item: item with room for it
+ * @value: value, copied; empty when @del
+ * @del: a removal
+ */
+void store_item_rewrite(struct store_item *item, struct bytes value, bool del);
+
+/**
+ * store_item_intact() - does the checksum still match
+ * @item: item
+ *
+ * Return: true when it does.
+ */
+bool store_item_intact(const struct store_item *item);
+
+static inline struct bytes store_item_key(const struct store_item *item)
+{
+	return bytes_of(item->data, item->key_len);
+}
+
+static inline struct bytes store_item_value(const struct store_item *item)
+{
+	return bytes_of(item->data + item->key_len, item->value_len);
+}
+
+/* Items of a block. */
+#define STORE_BLOCK_ITEMS 64
+
+/**
+ * struct store_block - some items that follow each other
+ * @n: how many, never 0 in a map
+ * @next: in the list of spare ones
+ * @v: items in order
+ */
+struct store_block {
+	uint32_t n;
+	struct store_block *next;
+	struct store_item *v[STORE_BLOCK_ITEMS];
+};
+
+/**
+ * struct store_place - a place in a map; good until the map is changed
+ * @block: index of the block
+ * @at: index in the block
+ */
+struct store_place {
+	size_t block;
+	size_t at;
+};
+
+/**
+ * struct store_slot - an item in the index of a map
+ * @item: NULL: the slot is free
+ * @hash: of its key
+ */
+struct store_slot {
+	struct store_item *item;
+	uint32_t hash;
+};
+
+/**
+ * struct store_map - items in order of their keys
+ * @v: blocks in order
+ * @blocks: how many
+ * @cap: room in @v
+ * @spare: blocks for the next insertions
+ * @spares: how many
+ * @n: items
+ * @bytes: keys and room for values of all items
+ * @index: all items by the hash of their keys, for store_map_get(): open addressing, at most half full
+ * @slots: of @index, a power of two or 0
+ * @hash_key: random, as others choose the keys
+ * @got: what store_map_get() has found or store_map_set() put in last, NULL when something was removed since
+ */
+struct store_map {
+	struct store_block **v;
+	size_t blocks;
+	size_t cap;
+	struct store_block *spare;
+	size_t spares;
+	size_t n;
+	uint64_t bytes;
+	struct store_slot *index;
+	size_t slots;
+	uint64_t hash_key[2];
+	struct store_item *got;
+};
+
+/**
+ * store_map_find() - place of a key
+ * @map: map
+ * @key: key
+ * @found: set to whether the item at that place has this key; may be NULL
+ *
+ * Return: the place of the first item whose key is not before @key, or the end.
+ */
+struct store_place store_map_find(const struct store_map *map, struct bytes key, bool *found);
+
+/**
+ * store_map_get() - the item with a key
+ * @map: map
+ * @key: key
+ *
+ * Return: the item, borrowed, or NULL.
+ */
+struct store_item *store_map_get(struct store_map *map, struct bytes key);
+
+/**
+ * store_map_at() - the item at a place
+ * @map: map
+ * @p: place
+ *
+ * Return: the item, borrowed; NULL at the end.
+ */
+static inline struct store_item *store_map_at(const struct store_map *map, struct store_place p)
+{
+	return p.block < map->blocks ? map->v[p.block]->v[p.at] : NULL;
+}
+
+/**
+ * store_map_next() - go on to the next place
+ * @map: map
+ * @p: place, not the end
+ */
+static inline void store_map_next(const struct store_map *map, struct store_place *p)
+{
+	if (++p->at == map->v[p->block]->n)
+		*p = (struct store_place){ .block = p->block + 1 };
+}
+
+/**
+ * store_map_reserve() - make sure that the next insertions need no memory
+ * @map: map
+ * @n: insertions
+ *
+ * Return: 0 or -ENOMEM.
+ */
+int store_map_reserve(struct store_map *map, size_t n);
+
+/**
+ * store_map_set() - put an item in, in place of one with the same key
+ * @map: map with room reserved
+ * @item: the map takes a reference of its own
+ */
+void store_map_set(struct store_map *map, struct store_item *item);
+
+/**
+ * store_map_fits() - can another value be written over that of the item that was just found or put in?
+ * @map: map
+ * @key: key
+ * @len: bytes of the value
+ *
+ * Return: the item, for store_item_rewrite(); NULL when it was another key, or there is not the right room.
+ */
+struct store_item *store_map_fits(const struct store_map *map, struct bytes key, size_t len);
+
+/**
+ * store_map_remove() - take the item at a place out
+ * @map: map
+ * @at: place, not the end
+ */
+void store_map_remove(struct store_map *map, struct store_place at);
+
+/**
+ * store_map_copy() - make an empty map the same as another one; items are shared
+ * @map: empty map
+ * @from: map
+ *
+ * Return: 0 or -ENOMEM.
+ */
+int store_map_copy(struct store_map *map, const struct store_map *from);
+
+/**
+ * store_map_clear() - drop everything, memory included
+ * @map: map
+ */
+void store_map_clear(struct store_map *map);
+
+#endif

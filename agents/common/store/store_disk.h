@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The store of an agent that writes much: the journal (journal.h) over the append log
+ * in files and SQLite, in one folder. "store.db" is the database and "store.log" the folder of
+ * the log. A database of an older version, without a log, is taken as it is; the older
+ * version then refuses it, as it would not see what is only in the log.
+ */
+#ifndef _XOS_STORE_STORE_DISK_H
+#define _XOS_STORE_STORE_DISK_H
+
+#include <common/store/journal.h>
+#include <common/store/log_file.h>
+#include <common/store/store_sqlite.h>
+
+struct store_disk;
+
+/* Bytes that must be free for writes to be accepted. */
+#define STORE_DISK_ROOM_MIN (256 * 1024)
+
+/**
+ * struct store_disk_config - where and how much
+ * @folder: exists, and nobody else uses these names in it
+ * @table_max: bytes in memory that are not in the database, more is refused; 0: 64 MiB
+ * @env: of struct store_sqlite_config
+ * @flushed: the owner calls store_disk_flush() before it waits; else each write is on its way at once
+ * @wakeup: called on threads of the store: store_disk_poll() has something to do
+ * @wakeup_ctx: argument of @wakeup
+ */
+struct store_disk_config {
+	const char *folder;
+	uint64_t table_max;
+	struct env *env;
+	bool flushed;
+	void (*wakeup)(void *ctx);
+	void *wakeup_ctx;
+};
+
+/**
+ * store_disk_open() - open a store, or make an empty one
+ * @config: copied
+ * @out: result
+ * @reason: at least STORE_REASON_MAX bytes: what is wrong
+ *
+ * Return: 0 or a negative errno of store_sqlite_open(), store_log_file_open() or
+ * store_journal_open().
+ */
+int store_disk_open(const struct store_disk_config *config, struct store_disk **out, char *reason);
+
+/**
+ * store_disk_close() - sync what was submitted and close
+ * @d: store; NULL is ignored
+ *
+ * Tickets that were not reported yet are forgotten.
+ */
+void store_disk_close(struct store_disk *d);
+
+/**
+ * store_disk_store() - the interface that cores get
+ * @d: store
+ *
+ * Return: the interface, as long as @d.
+ */
+struct store *store_disk_store(struct store_disk *d);
+
+/**
+ * store_disk_flush() - let all that was submitted become durable, with one sync
+ * @d: store with struct store_disk_config.flushed
+ */
+void store_disk_flush(struct store_disk *d);
+
+/**
+ * store_disk_poll() - report what is synced; on the loop's thread, after a wakeup
+ * @d: store
+ */
+void store_disk_poll(struct store_disk *d);
+
+/**
+ * store_disk_failed() - did a write or a sync fail? The process should end then
+ * @d: store
+ *
+ * Return: true from the failure on.
+ */
+bool store_disk_failed(struct store_disk *d);
+
+/**
+ * store_disk_damaged() - has a checksum of the database been wrong?
+ * @d: store
+ *
+ * Return: true from then on. For what is met while it opens store_disk_open() says -EBADMSG.
+ */
+bool store_disk_damaged(struct store_disk *d);
+
+/**
+ * store_disk_look() - see how much room the disk has, which decides about further writes
+ * @d: store; the owner calls this about twice a second
+ */
+void store_disk_look(struct store_disk *d);
+
+/**
+ * store_disk_full() - is the disk full?
+ * @d: store
+ *
+ * With less than STORE_DISK_ROOM_MIN nothing more is accepted (-ENOSPC), until there is more, nor
+ * while the log has no room. What was accepted is kept.
+ *
+ * Return: 0 when it is not; -ENOSPC, or another reason of store_log_file_full().
+ */
+int store_disk_full(struct store_disk *d);
+
+#endif

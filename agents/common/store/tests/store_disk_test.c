@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <signal.h>
+#include <sys/wait.h>
+
+#include <common/store/store_disk.h>
+
+#include "test_disk.h"
+
+static struct store_disk *disk;
+
+static int try_open(char *reason)
+{
+	struct store_disk_config config = { .folder = dir,
+					    .table_max = 1024 * 1024,
+					    .wakeup = on_wakeup };
+	int err;
+
+	store_disk_close(disk);
+	disk = NULL;
+	err = store_disk_open(&config, &disk, reason);
+	return err;
+}
+
+static void reopen(void)
+{
+	char reason[STORE_REASON_MAX];
+
+	assert_int_equal(try_open(reason), 0);
+}
+
+static int setup(void **state)
+{
+	disk_make("store.db");
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	store_disk_close(disk);
+	disk = NULL;
+	return disk_remove();
+}
+
+static void work(void)
+{
+	store_disk_poll(disk);
+}
+
+static void set(int key, const char *value)
+{
+	struct store_op op = { .key = bytes_of(&key, sizeof(key)), .value = bytes_str(value) };
+	struct probe p;
+
+	probe_init(&p);
+	assert_int_equal(store_submit(store_disk_store(disk), &op, 1, &p.ticket), 0);
+	probe_wait(&p, work);
+	assert_int_equal(p.status, 0);
+}
+
+static void assert_value(int key, const char *want)
+{
+	uint8_t mem[1024];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	assert_int_equal(store_get(store_disk_store(disk), bytes_of(&key, sizeof(key)), &b), 0);
+	assert_true(bytes_eq(buf_bytes(&b), bytes_str(want)));
+}
+
+/* Enough to be moved to the database several times, by a process that is killed in the middle. */
+static void test_killed(void **state)
+{
+	static char value[901];
+	int keys = 2000, status, ready[2];
+	char one;
+	pid_t pid;
+
+	memset(value, 'v', sizeof(value) - 1);
+	assert_int_equal(pipe(ready), 0);
+	pid = fork();
+	if (!pid) {
+		reopen();
+		for (int i = 0; i < keys; i++)
+			set(i, i % 7 ? value : "short");
+		assert_int_equal(write(ready[1], "1", 1), 1);
+		for (int i = keys;; i++)
+			set(i, value);
+	}
+	assert_int_equal(read(ready[0], &one, 1), 1);
+	kill(pid, SIGKILL);
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	reopen();
+	for (int i = 0; i < keys; i++)
+		assert_value(i, i % 7 ? value : "short");
+	set(1, "after");
+	reopen();
+	assert_value(1, "after");
+	close(ready[0]);
+	close(ready[1]);
+}
+
+/* A database of the version without a log is taken; then that version must leave it alone. */
+static void test_upgrade(void **state)
+{
+	struct store_sqlite_config old = { .path = path, .wakeup = on_wakeup };
+	struct store_op op = { .key = bytes_of(&(int){ 5 }, sizeof(int)),
+			       .value = bytes_str("old") };
+	char reason[STORE_REASON_MAX];
+	struct store_sqlite *db;
+	struct probe p;
+
+	assert_int_equal(store_sqlite_open(&old, &db, reason), 0);
+	probe_init(&p);
+	assert_int_equal(store_submit(store_sqlite_store(db), &op, 1, &p.ticket), 0);
+	store_sqlite_close(db);
+	reopen();
+	assert_value(5, "old");
+	set(5, "new");
+	store_disk_close(disk);
+	disk = NULL;
+	assert_int_equal(store_sqlite_open(&old, &db, reason), -EPROTO);
+	assert_non_null(strstr(reason, "format 2"));
+	reopen();
+	assert_value(5, "new");
+}
+
+static void test_lost_log(void **state)
+{
+	char reason[STORE_REASON_MAX], cmd[128], value[901];
+
+	memset(value, 'v', sizeof(value));
+	value[900] = 0;
+	reopen();
+	for (int i = 0; i < 400; i++)
+		set(i, value);
+	store_disk_close(disk);
+	disk = NULL;
+	snprintf(cmd, sizeof(cmd), "rm -r %s/store.log", dir);
+	assert_int_equal(system(cmd), 0);
+	assert_int_equal(try_open(reason), -EBADMSG);
+	assert_non_null(strstr(reason, "store.log"));
+}
+
+/* One bit of a key is wrong, wherever that stands: the key is not taken for one that is not there. */
+static void test_wrong_key(void **state)
+{
+	static uint8_t file[1 << 20];
+	const int key = 0x59454b81;
+	char value[901] = "";
+	struct buf b = buf_of(value, sizeof(value));
+	size_t len;
+	FILE *f;
+
+	memset(value, 'v', sizeof(value) - 1);
+	reopen();
+	set(key, value);
+	for (int i = 0; i < 400; i++)
+		set(i, value);
+	store_disk_close(disk);
+	disk = NULL;
+	reopen();
+	f = fopen(path, "r+");
+	len = fread(file, 1, sizeof(file), f);
+	for (uint8_t *at; (at = memmem(file, len, &key, sizeof(key)));)
+		at[3] ^= 1;
+	rewind(f);
+	assert_int_equal(fwrite(file, 1, len, f), len);
+	fclose(f);
+	assert_false(store_disk_damaged(disk));
+	assert_int_equal(store_get(store_disk_store(disk), bytes_of(&key, sizeof(key)), &b), -EIO);
+	assert_true(store_disk_damaged(disk));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(test_killed, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_upgrade, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_lost_log, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

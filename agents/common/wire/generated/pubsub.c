@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Do not edit directly, auto-generated from:
+ *	Documentation/wire/pubsub.yaml
+ * by scripts/gen.
+ */
+#include <common/wire/generated/pubsub.h>
+
+static const struct wire_field pubsub_member_fields[] = {
+	[0] = {
+		.name = "id",
+		.kind = WIRE_K_ID,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_pubsub_member, id),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "addr",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_pubsub_member, addr),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "until",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_member, until),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "count",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_pubsub_member, count),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "pattern",
+		.kind = WIRE_K_BYTES,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_pubsub_member, pattern),
+		.has = offsetof(struct wire_pubsub_member, has_pattern),
+	},
+};
+
+const struct wire_set wire_pubsub_member_set = {
+	.name = "pubsub-member",
+	.fields = pubsub_member_fields,
+	.n = 5,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_pubsub_member),
+};
+
+static const struct wire_field pubsub_topic_fields[] = {
+	[0] = {
+		.name = "first",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, first),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "next",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, next),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "bytes",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, bytes),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "time",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, time),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "changes",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, changes),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "since",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_topic, since),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_pubsub_topic_set = {
+	.name = "pubsub-topic",
+	.fields = pubsub_topic_fields,
+	.n = 6,
+	.required = 0x3fULL,
+	.size = sizeof(struct wire_pubsub_topic),
+};
+
+static const struct wire_field pubsub_members_fields[] = {
+	[0] = {
+		.name = "members",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_pubsub_member_set,
+		.offset = offsetof(struct wire_pubsub_members, members),
+		.has = WIRE_HAS_NONE,
+		.count_max = 512,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_pubsub_members_set = {
+	.name = "pubsub-members",
+	.fields = pubsub_members_fields,
+	.n = 1,
+	.size = sizeof(struct wire_pubsub_members),
+};
+
+static const struct wire_field pubsub_batch_fields[] = {
+	[0] = {
+		.name = "first",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_batch, first),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "time",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_batch, time),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "messages",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_LIST,
+		.max = 61440ULL,
+		.offset = offsetof(struct wire_pubsub_batch, messages),
+		.has = WIRE_HAS_NONE,
+		.count_max = 256,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_pubsub_batch_set = {
+	.name = "pubsub-batch",
+	.fields = pubsub_batch_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_pubsub_batch),
+};
+
+static const struct wire_field pubsub_cursor_fields[] = {
+	[0] = {
+		.name = "next",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_cursor, next),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_pubsub_cursor_set = {
+	.name = "pubsub-cursor",
+	.fields = pubsub_cursor_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_pubsub_cursor),
+};
+
+static const struct wire_field pubsub_news_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_news, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "topic",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_pubsub_news, topic),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "batch",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_pubsub_batch_set,
+		.offset = offsetof(struct wire_pubsub_news, batch),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "pass",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_node_set,
+		.offset = offsetof(struct wire_pubsub_news, pass),
+		.has = WIRE_HAS_NONE,
+		.count_max = 512,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_pubsub_news_set = {
+	.name = "pubsub-news",
+	.fields = pubsub_news_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_pubsub_news),
+};
+
+const struct wire_msg wire_pubsub_news_msg = {
+	.name = "pubsub-news",
+	.doc = "Messages were published",
+	.set = &wire_pubsub_news_set,
+	.type = WIRE_PUBSUB_NEWS,
+};

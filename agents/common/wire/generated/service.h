@@ -1,0 +1,743 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Do not edit directly, auto-generated from:
+ *	Documentation/wire/service.yaml
+ * by scripts/gen.
+ *
+ * What a server program (through libxos) and the agent handoffd of its machine say to
+ * each other over a UNIX socket of type SOCK_SEQPACKET. Descriptors travel beside the
+ * messages (SCM_RIGHTS). A connection that neither side may use at the moment is parked -
+ * both hold its descriptor, so that it survives the end of either.
+ */
+#ifndef _XOS_COMMON_WIRE_GENERATED_SERVICE_H
+#define _XOS_COMMON_WIRE_GENERATED_SERVICE_H
+
+#include <common/wire/wire.h>
+#include <common/wire/generated/common.h>
+#include <common/wire/generated/dserver.h>
+
+/* Bytes of a connection that are copied, each way, and both together. */
+#define WIRE_SVC_BYTES_MAX 98304
+
+/* Longest state of the application in a copy, in bytes. */
+#define WIRE_SVC_STATE_MAX 4096
+
+#define WIRE_SVC_LISTEN_NAME_LEN_MAX 64
+
+/**
+ * struct wire_svc_listen - Program to agent
+ * @server: Address and port it listens on
+ * @name: Name of the program (at most 64 bytes, UTF-8)
+ * @rescues: It can go on with connections of a member that died
+ * @has_name: is @name there?
+ */
+struct wire_svc_listen {
+	struct xos_addr server;
+	struct bytes name;
+	bool rescues;
+	bool has_name;
+};
+
+extern const struct wire_set wire_svc_listen_set;
+
+#define WIRE_SVC_WELCOME_MEMBER_LEN_MAX 64
+
+/**
+ * struct wire_svc_welcome - Agent to program
+ * @error: 0, or a positive errno
+ * @member: Name of the node in the group (at most 64 bytes, UTF-8)
+ * @has_member: is @member there?
+ */
+struct wire_svc_welcome {
+	uint32_t error;
+	struct bytes member;
+	bool has_member;
+};
+
+extern const struct wire_set wire_svc_welcome_set;
+
+/**
+ * struct wire_svc_release - Agent to program
+ * @tx: The move
+ * @client: Address and port of the client end
+ * @peer: Agent that the connection goes to; kept while the connection is parked
+ */
+struct wire_svc_release {
+	struct xos_id tx;
+	struct xos_addr client;
+	struct xos_addr peer;
+};
+
+extern const struct wire_set wire_svc_release_set;
+
+#define WIRE_SVC_RELEASED_APP_LEN_MAX 65536
+
+/**
+ * struct wire_svc_released - Program to agent
+ * @tx: The move
+ * @error: 0, or a positive errno
+ * @app: State of the application (at most 65536 bytes)
+ * @has_app: is @app there?
+ */
+struct wire_svc_released {
+	struct xos_id tx;
+	uint32_t error;
+	struct bytes app;
+	bool has_app;
+};
+
+extern const struct wire_set wire_svc_released_set;
+
+#define WIRE_SVC_PARK_APP_LEN_MAX 65536
+
+/**
+ * struct wire_svc_park - Agent to program, with a descriptor
+ * @tx: The move
+ * @client: Address and port of the client end
+ * @peer: Agent that the connection comes from
+ * @app: State of the application (at most 65536 bytes)
+ * @rescued: Its member died; this is what was copied
+ * @missing: Bytes of the client that are lost; it will not send them again
+ * @has_app: is @app there?
+ * @has_missing: is @missing there?
+ */
+struct wire_svc_park {
+	struct xos_id tx;
+	struct xos_addr client;
+	struct xos_addr peer;
+	struct bytes app;
+	bool rescued;
+	uint32_t missing;
+	bool has_app;
+	bool has_missing;
+};
+
+extern const struct wire_set wire_svc_park_set;
+
+/**
+ * struct wire_svc_parked - Program to agent
+ * @tx: The move
+ * @error: 0, or a positive errno
+ */
+struct wire_svc_parked {
+	struct xos_id tx;
+	uint32_t error;
+};
+
+extern const struct wire_set wire_svc_parked_set;
+
+/**
+ * struct wire_svc_go - Agent to program
+ * @tx: The move
+ */
+struct wire_svc_go {
+	struct xos_id tx;
+};
+
+extern const struct wire_set wire_svc_go_set;
+
+/**
+ * struct wire_svc_drop - Agent to program
+ * @tx: The move
+ */
+struct wire_svc_drop {
+	struct xos_id tx;
+};
+
+extern const struct wire_set wire_svc_drop_set;
+
+#define WIRE_SVC_REOFFER_APP_LEN_MAX 65536
+
+/**
+ * struct wire_svc_reoffer - Program to agent, with the descriptor, after svc-listen on a
+ *   new socket - a connection that was parked when the agent went away
+ * @tx: The move
+ * @client: Address and port of the client end
+ * @peer: Agent that it goes to or comes from
+ * @arriving: It was parked by svc-park
+ * @app: State of the application (at most 65536 bytes)
+ * @has_app: is @app there?
+ */
+struct wire_svc_reoffer {
+	struct xos_id tx;
+	struct xos_addr client;
+	struct xos_addr peer;
+	bool arriving;
+	struct bytes app;
+	bool has_app;
+};
+
+extern const struct wire_set wire_svc_reoffer_set;
+
+#define WIRE_SVC_COPY_IN_LEN_MAX  98304
+#define WIRE_SVC_COPY_OUT_LEN_MAX 98304
+#define WIRE_SVC_COPY_APP_LEN_MAX 4096
+
+/**
+ * struct wire_svc_copy - Program to agent, with the descriptor
+ * @client: Address and port of the client end
+ * @number: Of this copy
+ * @in: Bytes that were read and are to be read again there (at most 98304 bytes)
+ * @out: Bytes that are written next (at most 98304 bytes)
+ * @app: State of the application (at most 4096 bytes)
+ * @keeper: As svc-copied said last. The agent may have been restarted since
+ * @term: As svc-copied said last
+ * @has_in: is @in there?
+ * @has_out: is @out there?
+ * @has_app: is @app there?
+ * @has_keeper: is @keeper there?
+ * @has_term: is @term there?
+ */
+struct wire_svc_copy {
+	struct xos_addr client;
+	uint64_t number;
+	struct bytes in;
+	struct bytes out;
+	struct bytes app;
+	uint32_t keeper;
+	uint32_t term;
+	bool has_in;
+	bool has_out;
+	bool has_app;
+	bool has_keeper;
+	bool has_term;
+};
+
+extern const struct wire_set wire_svc_copy_set;
+
+/**
+ * struct wire_svc_copied - Agent to program
+ * @client: Address and port of the client end
+ * @number: Of the copy
+ * @error: Positive errno
+ * @keeper: Number of the member that has it
+ * @term: As in ds-copy
+ * @has_error: is @error there?
+ * @has_keeper: is @keeper there?
+ * @has_term: is @term there?
+ */
+struct wire_svc_copied {
+	struct xos_addr client;
+	uint64_t number;
+	uint32_t error;
+	uint32_t keeper;
+	uint32_t term;
+	bool has_error;
+	bool has_keeper;
+	bool has_term;
+};
+
+extern const struct wire_set wire_svc_copied_set;
+
+/**
+ * struct wire_svc_uncopy - Program to agent
+ * @client: Address and port of the client end
+ */
+struct wire_svc_uncopy {
+	struct xos_addr client;
+};
+
+extern const struct wire_set wire_svc_uncopy_set;
+
+/* A whole svc-listen message is never longer. */
+#define WIRE_SVC_LISTEN_SIZE_MAX 116
+
+extern const struct wire_msg wire_svc_listen_msg;
+
+/**
+ * wire_svc_listen_encode() - append a whole message: Program to agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_listen_encode(const struct wire_svc_listen *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_listen_msg, m, out);
+}
+
+/**
+ * wire_svc_listen_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_listen_decode(struct bytes in, struct wire_svc_listen *m)
+{
+	return wire_decode(&wire_svc_listen_msg, in, m);
+}
+
+/**
+ * wire_svc_listen_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_listen_body_decode(const struct wire_header *h,
+					      struct wire_svc_listen *m)
+{
+	return wire_body_decode(&wire_svc_listen_msg, h, m);
+}
+
+/* A whole svc-welcome message is never longer. */
+#define WIRE_SVC_WELCOME_SIZE_MAX 96
+
+extern const struct wire_msg wire_svc_welcome_msg;
+
+/**
+ * wire_svc_welcome_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_welcome_encode(const struct wire_svc_welcome *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_welcome_msg, m, out);
+}
+
+/**
+ * wire_svc_welcome_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_welcome_decode(struct bytes in, struct wire_svc_welcome *m)
+{
+	return wire_decode(&wire_svc_welcome_msg, in, m);
+}
+
+/**
+ * wire_svc_welcome_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_welcome_body_decode(const struct wire_header *h,
+					       struct wire_svc_welcome *m)
+{
+	return wire_body_decode(&wire_svc_welcome_msg, h, m);
+}
+
+/* A whole svc-release message is never longer. */
+#define WIRE_SVC_RELEASE_SIZE_MAX 86
+
+extern const struct wire_msg wire_svc_release_msg;
+
+/**
+ * wire_svc_release_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_release_encode(const struct wire_svc_release *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_release_msg, m, out);
+}
+
+/**
+ * wire_svc_release_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_release_decode(struct bytes in, struct wire_svc_release *m)
+{
+	return wire_decode(&wire_svc_release_msg, in, m);
+}
+
+/**
+ * wire_svc_release_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_release_body_decode(const struct wire_header *h,
+					       struct wire_svc_release *m)
+{
+	return wire_body_decode(&wire_svc_release_msg, h, m);
+}
+
+/* A whole svc-released message is never longer. */
+#define WIRE_SVC_RELEASED_SIZE_MAX 65590
+
+extern const struct wire_msg wire_svc_released_msg;
+
+/**
+ * wire_svc_released_encode() - append a whole message: Program to agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_released_encode(const struct wire_svc_released *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_released_msg, m, out);
+}
+
+/**
+ * wire_svc_released_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_released_decode(struct bytes in, struct wire_svc_released *m)
+{
+	return wire_decode(&wire_svc_released_msg, in, m);
+}
+
+/**
+ * wire_svc_released_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_released_body_decode(const struct wire_header *h,
+						struct wire_svc_released *m)
+{
+	return wire_body_decode(&wire_svc_released_msg, h, m);
+}
+
+/* A whole svc-park message is never longer. */
+#define WIRE_SVC_PARK_SIZE_MAX 65644
+
+extern const struct wire_msg wire_svc_park_msg;
+
+/**
+ * wire_svc_park_encode() - append a whole message: Agent to program, with a descriptor
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_park_encode(const struct wire_svc_park *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_park_msg, m, out);
+}
+
+/**
+ * wire_svc_park_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_park_decode(struct bytes in, struct wire_svc_park *m)
+{
+	return wire_decode(&wire_svc_park_msg, in, m);
+}
+
+/**
+ * wire_svc_park_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_park_body_decode(const struct wire_header *h, struct wire_svc_park *m)
+{
+	return wire_body_decode(&wire_svc_park_msg, h, m);
+}
+
+/* A whole svc-parked message is never longer. */
+#define WIRE_SVC_PARKED_SIZE_MAX 48
+
+extern const struct wire_msg wire_svc_parked_msg;
+
+/**
+ * wire_svc_parked_encode() - append a whole message: Program to agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_parked_encode(const struct wire_svc_parked *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_parked_msg, m, out);
+}
+
+/**
+ * wire_svc_parked_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_parked_decode(struct bytes in, struct wire_svc_parked *m)
+{
+	return wire_decode(&wire_svc_parked_msg, in, m);
+}
+
+/**
+ * wire_svc_parked_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_parked_body_decode(const struct wire_header *h,
+					      struct wire_svc_parked *m)
+{
+	return wire_body_decode(&wire_svc_parked_msg, h, m);
+}
+
+/* A whole svc-go message is never longer. */
+#define WIRE_SVC_GO_SIZE_MAX 38
+
+extern const struct wire_msg wire_svc_go_msg;
+
+/**
+ * wire_svc_go_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_go_encode(const struct wire_svc_go *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_go_msg, m, out);
+}
+
+/**
+ * wire_svc_go_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_go_decode(struct bytes in, struct wire_svc_go *m)
+{
+	return wire_decode(&wire_svc_go_msg, in, m);
+}
+
+/**
+ * wire_svc_go_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_go_body_decode(const struct wire_header *h, struct wire_svc_go *m)
+{
+	return wire_body_decode(&wire_svc_go_msg, h, m);
+}
+
+/* A whole svc-drop message is never longer. */
+#define WIRE_SVC_DROP_SIZE_MAX 38
+
+extern const struct wire_msg wire_svc_drop_msg;
+
+/**
+ * wire_svc_drop_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_drop_encode(const struct wire_svc_drop *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_drop_msg, m, out);
+}
+
+/**
+ * wire_svc_drop_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_drop_decode(struct bytes in, struct wire_svc_drop *m)
+{
+	return wire_decode(&wire_svc_drop_msg, in, m);
+}
+
+/**
+ * wire_svc_drop_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_drop_body_decode(const struct wire_header *h, struct wire_svc_drop *m)
+{
+	return wire_body_decode(&wire_svc_drop_msg, h, m);
+}
+
+/* A whole svc-reoffer message is never longer. */
+#define WIRE_SVC_REOFFER_SIZE_MAX 65634
+
+extern const struct wire_msg wire_svc_reoffer_msg;
+
+/**
+ * wire_svc_reoffer_encode() - append a whole message: Program to agent, with the
+ *   descriptor, after svc-listen on a new socket - a connection that was parked when the
+ *   agent went away
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_reoffer_encode(const struct wire_svc_reoffer *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_reoffer_msg, m, out);
+}
+
+/**
+ * wire_svc_reoffer_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_reoffer_decode(struct bytes in, struct wire_svc_reoffer *m)
+{
+	return wire_decode(&wire_svc_reoffer_msg, in, m);
+}
+
+/**
+ * wire_svc_reoffer_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_reoffer_body_decode(const struct wire_header *h,
+					       struct wire_svc_reoffer *m)
+{
+	return wire_body_decode(&wire_svc_reoffer_msg, h, m);
+}
+
+/* A whole svc-copy message is never longer. */
+#define WIRE_SVC_COPY_SIZE_MAX 200796
+
+extern const struct wire_msg wire_svc_copy_msg;
+
+/**
+ * wire_svc_copy_encode() - append a whole message: Program to agent, with the descriptor
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_copy_encode(const struct wire_svc_copy *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_copy_msg, m, out);
+}
+
+/**
+ * wire_svc_copy_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_copy_decode(struct bytes in, struct wire_svc_copy *m)
+{
+	return wire_decode(&wire_svc_copy_msg, in, m);
+}
+
+/**
+ * wire_svc_copy_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_copy_body_decode(const struct wire_header *h, struct wire_svc_copy *m)
+{
+	return wire_body_decode(&wire_svc_copy_msg, h, m);
+}
+
+/* A whole svc-copied message is never longer. */
+#define WIRE_SVC_COPIED_SIZE_MAX 84
+
+extern const struct wire_msg wire_svc_copied_msg;
+
+/**
+ * wire_svc_copied_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_copied_encode(const struct wire_svc_copied *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_copied_msg, m, out);
+}
+
+/**
+ * wire_svc_copied_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_copied_decode(struct bytes in, struct wire_svc_copied *m)
+{
+	return wire_decode(&wire_svc_copied_msg, in, m);
+}
+
+/**
+ * wire_svc_copied_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_copied_body_decode(const struct wire_header *h,
+					      struct wire_svc_copied *m)
+{
+	return wire_body_decode(&wire_svc_copied_msg, h, m);
+}
+
+/* A whole svc-uncopy message is never longer. */
+#define WIRE_SVC_UNCOPY_SIZE_MAX 40
+
+extern const struct wire_msg wire_svc_uncopy_msg;
+
+/**
+ * wire_svc_uncopy_encode() - append a whole message: Program to agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_uncopy_encode(const struct wire_svc_uncopy *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_uncopy_msg, m, out);
+}
+
+/**
+ * wire_svc_uncopy_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_uncopy_decode(struct bytes in, struct wire_svc_uncopy *m)
+{
+	return wire_decode(&wire_svc_uncopy_msg, in, m);
+}
+
+/**
+ * wire_svc_uncopy_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_uncopy_body_decode(const struct wire_header *h,
+					      struct wire_svc_uncopy *m)
+{
+	return wire_body_decode(&wire_svc_uncopy_msg, h, m);
+}
+
+#endif

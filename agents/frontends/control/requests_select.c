@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests about machines: select, attr. */
+#include "requests_impl.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <select/attributes/attr_devices.h>
+
+/* Of a key, so many first bits are looked at: a grid of half a million machines is cut by them. */
+#define AXIS_BITS 16
+
+struct select_request {
+	struct request req;
+	struct select_op op;
+	char text[QUERY_TEXT_MAX];
+};
+
+static const char *const outcomes[] = {
+	[SELECT_COMPLETE] = "complete",
+	[SELECT_PARTIAL] = "partial",
+	[SELECT_LIMIT] = "limit-reached",
+};
+
+static void cancel_select(struct request *req)
+{
+	struct select_request *r = (struct select_request *)req;
+
+	select_cancel(req->all->select, &r->op);
+}
+
+static void machine_found(struct select_op *op, const struct found *f)
+{
+	struct select_request *r = op->ctx;
+	struct wire_ctl_shown shown[QUERY_SHOW_MAX];
+	const char *value = f->extra ? f->extra->show : "", *end = value;
+
+	end += f->extra ? f->extra->show_len : 0;
+	for (uint32_t i = 0; i < op->show_n; i++) {
+		size_t len = strnlen(value, (size_t)(end - value));
+
+		shown[i] = (struct wire_ctl_shown){ .name = bytes_str(op->show[i]),
+						    .value = bytes_of(value, len) };
+		value += value + len < end ? len + 1 : len;
+	}
+	REQUEST_SAY(&r->req, ctl_select_item, .id = f->peer.id, .addr = f->peer.addr,
+		    .machine = bytes_str(f->name), .shown = { .v = shown, .n = op->show_n });
+}
+
+static bool client_there(const struct select_op *op)
+{
+	const struct select_request *r = op->ctx;
+
+	return control_client_open(r->req.client);
+}
+
+static void say_conditions(struct select_request *r)
+{
+	for (uint32_t i = 0; i < r->op.conditions_n; i++) {
+		const struct select_condition *c = &r->op.conditions[i];
+		size_t len = (size_t)(c->to - c->from);
+
+		len = len < WIRE_CTL_TEXT_MAX ? len : WIRE_CTL_TEXT_MAX;
+		REQUEST_SAY(&r->req, ctl_select_clause, .text = bytes_of(r->text + c->from, len),
+			    .removed = c->removed, .untrue = c->untrue, .unknown = c->unknown);
+	}
+}
+
+static void select_done(struct select_op *op)
+{
+	struct select_request *r = op->ctx;
+
+	say_conditions(r);
+	REQUEST_SAY(&r->req, ctl_select_summary, .outcome = bytes_str(outcomes[op->outcome]),
+		    .found = op->count, .visited = op->visited, .has_visited = true,
+		    .depth = op->depth, .has_depth = true, .missing = op->missing,
+		    .has_missing = true, .matched = op->matched,
+		    .has_matched = op->matched != op->count, .cursor = bytes_str(op->cursor),
+		    .has_cursor = op->cursor[0] != 0, .refused = op->refused,
+		    .has_refused = op->refused != 0);
+	request_end(&r->req, op->status,
+		    op->status ? "fewer machines match, or are free, than are needed" : NULL);
+}
+
+void handle_select(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_select m;
+	struct select_request *r;
+	struct query_error why;
+	char text[QUERY_ERROR_MAX + 24];
+	int err;
+
+	if (wire_ctl_select_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	r = request_start(all, client, m.seq, sizeof(*r), cancel_select);
+	if (!r)
+		return;
+	memcpy(r->text, m.query.data, m.query.len);
+	r->op = (struct select_op){
+		.found = machine_found, .done = select_done, .wanted = client_there, .ctx = r
+	};
+	err = select_start(all->select, &r->op, m.query, &why);
+	if (err == -EINVAL) {
+		query_error_format(&why, text, sizeof(text));
+		request_end(&r->req, err, text);
+		return;
+	}
+	if (err)
+		request_end(&r->req, err, NULL);
+}
+
+/* How many of the first bits of a key are of this attribute? */
+static uint8_t axis_bits(const struct space *s, struct bytes name)
+{
+	int k = space_axis_find(s, name);
+	uint8_t n = 0;
+
+	for (uint32_t i = 0; i < s->bits && i < AXIS_BITS; i++)
+		n += s->turn[i] == k;
+	return n;
+}
+
+void handle_attr_show(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	static const char *const types[ATTR_TYPE_COUNT] = {
+		[ATTR_NONE] = "none", [ATTR_INT] = "number",	  [ATTR_STRING] = "string",
+		[ATTR_BOOL] = "bool", [ATTR_VERSION] = "version",
+	};
+	const struct attr_set *set = select_attributes(all->select);
+	const struct space *space = select_space(all->select);
+	struct request req = { .client = client };
+	struct wire_ctl_attr_show m;
+	char text[ATTR_STR_MAX + 1];
+	struct attr a;
+
+	if (wire_ctl_attr_show_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	req.seq = m.seq;
+	for (uint32_t i = 0; i < set->n; i++) {
+		attr_set_at(set, i, &a);
+		REQUEST_SAY(&req, ctl_attr_item, .name = a.name,
+			    .type = bytes_str(a.type == ATTR_INT && a.unit == ATTR_BYTES ?
+						      "bytes" :
+						      types[a.type]),
+			    .value = bytes_of(text, attr_format(&a, text, sizeof(text))),
+			    .axis_bits = axis_bits(space, a.name),
+			    .has_axis_bits = space_axis_find(space, a.name) >= 0);
+	}
+	control_done(client, m.seq, 0, NULL);
+}
+
+void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	char reason[SECURE_REASON_MAX], what[WIRE_CTL_NAME_MAX + 16];
+	struct wire_ctl_attr_set m;
+	int err;
+
+	if (wire_ctl_attr_set_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	snprintf(what, sizeof(what), "attr set %.*s", (int)m.name.len, (const char *)m.name.data);
+	if (!request_admin(all, client, m.seq, what))
+		return;
+	err = attr_files_keep(all->attributes, m.name, m.has_value ? &m.value : NULL, reason);
+	if (err) {
+		control_done(client, m.seq, err, "%s", reason);
+		return;
+	}
+	all->attributes_changed(all->ctx);
+	control_done(client, m.seq, 0, NULL);
+}

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests about topics. */
+#include "requests_impl.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include <pubsub/pubsub.h>
+#include <common/wire/generated/pubsub.h>
+
+/* Topics read at once. */
+#define PAGE_ITEMS 64
+/* Longest wait for a message in one request. */
+#define WAIT_MS	   30000
+
+/**
+ * struct topic_request - one of the requests
+ * @req: request
+ * @post: publish
+ * @read: read
+ * @op: list: reads topics
+ * @from: list: key that @op begins with
+ * @to: list: and the one behind the last
+ * @msg: the message that asks, copied
+ */
+struct topic_request {
+	struct request req;
+	struct pubsub_post post;
+	struct pubsub_read read;
+	struct dht_op op;
+	uint8_t from[DHT_KEY_MAX];
+	uint8_t to[PUBSUB_KEY_MAX];
+	uint8_t msg[];
+};
+
+static void cancel_topic(struct request *req)
+{
+	struct topic_request *t = (struct topic_request *)req;
+	struct pubsub *p = node_pubsub(req->all->node);
+
+	pubsub_publish_stop(p, &t->post);
+	pubsub_read_stop(p, &t->read);
+	if (t->op.state)
+		dht_op_stop(node_dht(req->all->node), &t->op);
+}
+
+static struct topic_request *topic_start(struct requests *all, struct control_client *client,
+					 uint32_t seq, struct bytes msg)
+{
+	struct topic_request *t;
+
+	t = request_start(all, client, seq, sizeof(*t) + msg.len, cancel_topic);
+	if (t)
+		memcpy(t->msg, msg.data, msg.len);
+	return t;
+}
+
+static void refuse(struct topic_request *t, int err)
+{
+	request_end(&t->req, err, err == -ENOBUFS ? "there is too much under way" : NULL);
+}
+
+static void published(struct pubsub_post *post)
+{
+	struct topic_request *t = post->ctx;
+
+	if (!post->status)
+		REQUEST_SAY(&t->req, ctl_topic_published, .number = post->number,
+			    .receivers = post->receivers);
+	request_end(&t->req, post->status, request_txn_text(post->status));
+}
+
+void handle_topic_publish(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_topic_publish m;
+	struct topic_request *t;
+	int err;
+
+	if (wire_ctl_topic_publish_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	t = topic_start(all, client, m.seq, msg);
+	if (!t || wire_ctl_topic_publish_decode(bytes_of(t->msg, msg.len), &m))
+		return;
+	t->post = (struct pubsub_post){
+		.done = published, .ctx = t, .topic = m.topic, .data = m.message
+	};
+	err = pubsub_publish(node_pubsub(all->node), &t->post);
+	if (err)
+		refuse(t, err);
+}
+
+static void has_read(struct pubsub_read *read)
+{
+	struct topic_request *t = read->ctx;
+	struct pubsub_read_pos pos = { 0 };
+	struct pubsub_message m;
+
+	while (pubsub_read_next(read, &pos, &m))
+		REQUEST_SAY(&t->req, ctl_topic_message, .number = m.number, .time = m.time_us,
+			    .message = m.data);
+	if (!read->status)
+		REQUEST_SAY(&t->req, ctl_topic_next, .next = read->next, .lost = read->lost);
+	request_end(&t->req, read->status, request_txn_text(read->status));
+}
+
+void handle_topic_read(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_topic_read m;
+	struct topic_request *t;
+	int err;
+
+	if (wire_ctl_topic_read_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	t = topic_start(all, client, m.seq, msg);
+	if (!t || wire_ctl_topic_read_decode(bytes_of(t->msg, msg.len), &m))
+		return;
+	t->read = (struct pubsub_read){
+		.done = has_read,
+		.ctx = t,
+		.topic = m.topic,
+		.name = m.name,
+		.oldest = m.oldest,
+		.confirm = m.confirm,
+		.wait_ns = (m.wait_ms < WAIT_MS ? m.wait_ms : WAIT_MS) * ENV_MS,
+	};
+	err = pubsub_read(node_pubsub(all->node), &t->read);
+	if (err)
+		refuse(t, err);
+}
+
+static void list_page(struct topic_request *t);
+
+/* The page before was taken: the next one. */
+static void list_drained(void *ctx)
+{
+	struct topic_request *t = ctx;
+
+	if (control_client_open(t->req.client))
+		list_page(t);
+	else
+		request_end(&t->req, -ECONNRESET, NULL);
+}
+
+static void list_read(struct dht_op *op)
+{
+	struct topic_request *t = op->ctx;
+	struct wire_pubsub_topic head;
+	struct dht_item item;
+	size_t pos = 0;
+
+	while (!op->status && dht_op_item(op, &pos, &item)) {
+		if (wire_set_decode(&wire_pubsub_topic_set, item.value, &head))
+			continue;
+		REQUEST_SAY(&t->req, ctl_topic_item, .topic = pubsub_topic_of(item.key),
+			    .first = head.first, .next = head.next, .bytes = head.bytes,
+			    .time = head.time);
+	}
+	if (op->status || !op->more) {
+		request_end(&t->req, op->status, request_txn_text(op->status));
+		return;
+	}
+	memcpy(t->from, op->resume.data, op->resume.len);
+	op->key = bytes_of(t->from, op->resume.len);
+	op->state = NULL;
+	t->req.wait = (struct control_wait){ .drained = list_drained, .ctx = t };
+	control_on_drain(t->req.client, &t->req.wait);
+}
+
+static void list_page(struct topic_request *t)
+{
+	int err;
+
+	t->op = (struct dht_op){ .done = list_read,
+				 .ctx = t,
+				 .kind = DHT_RANGE,
+				 .own = true,
+				 .key = t->op.key,
+				 .to = t->op.to,
+				 .limit = PAGE_ITEMS };
+	err = dht_op_start(node_dht(t->req.all->node), &t->op);
+	if (err)
+		refuse(t, err);
+}
+
+void handle_topic_list(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_topic_list m;
+	struct topic_request *t;
+
+	if (wire_ctl_topic_list_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	t = topic_start(all, client, m.seq, msg);
+	if (!t)
+		return;
+	t->op.key = pubsub_key(t->from, 't', m.topic, bytes_of(NULL, 0));
+	/* One topic, or all. */
+	if (m.topic.len)
+		t->op.to = pubsub_key(t->to, 't', m.topic, bytes_of("", 1));
+	else
+		t->op.to = pubsub_key(t->to, 't' + 1, m.topic, bytes_of(NULL, 0));
+	list_page(t);
+}
+
+void handle_topic_delete(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_topic_delete m;
+	int err;
+
+	if (wire_ctl_topic_delete_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	err = pubsub_delete(node_pubsub(all->node), m.topic);
+	control_done(client, m.seq, err,
+		     err == -EBUSY ? "another topic is being removed; try again" : NULL);
+}

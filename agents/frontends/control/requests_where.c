@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Selection in two steps: machines answer for themselves by what hardly changes, then the
+ * directory says of those what changes. The clauses of the second step (order, limit, spread)
+ * hold for what both steps leave.
+ */
+#include "requests_impl.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <common/base/assert.h>
+#include <directory/directory.h>
+
+/* A machine that the first step found, and what it showed of itself. */
+struct candidate {
+	struct env_peer peer;
+	char name[FORWARD_NAME_MAX];
+	uint8_t show_len;
+	char show[FOUND_SHOW_MAX];
+	bool given;
+};
+
+struct where_request {
+	struct request req;
+	struct select_op select;
+	struct directory_op op;
+	bool looking;
+	struct candidate *v;
+	uint32_t n;
+	uint32_t room;
+	uint32_t given;
+	uint8_t msg[];
+};
+
+static void cancel_where(struct request *req)
+{
+	struct where_request *w = (struct where_request *)req;
+
+	if (w->looking)
+		directory_cancel(req->all->directory, &w->op);
+	else
+		select_cancel(req->all->select, &w->select);
+	free(w->v);
+	w->v = NULL;
+}
+
+static void where_end(struct where_request *w, int status, const char *text)
+{
+	free(w->v);
+	w->v = NULL;
+	request_end(&w->req, status, text);
+}
+
+static int by_identity(const void *a, const void *b)
+{
+	return xos_id_cmp(&((const struct candidate *)a)->peer.id,
+			  &((const struct candidate *)b)->peer.id);
+}
+
+static struct candidate *find(struct where_request *w, const struct xos_id *id)
+{
+	struct candidate key = { .peer.id = *id };
+
+	return w->n ? bsearch(&key, w->v, w->n, sizeof(*w->v), by_identity) : NULL;
+}
+
+static void machine_found(struct select_op *op, const struct found *f)
+{
+	struct where_request *w = op->ctx;
+	struct candidate *c;
+
+	if (w->n == w->room) {
+		uint32_t room = w->room ? 2 * w->room : 64;
+		struct candidate *v = reallocarray(w->v, room, sizeof(*v));
+
+		/* As if its record had not been found. */
+		if (!v)
+			return;
+		w->v = v;
+		w->room = room;
+	}
+	c = &w->v[w->n++];
+	*c = (struct candidate){ .peer = f->peer };
+	memcpy(c->name, f->name, sizeof(c->name));
+	if (f->extra) {
+		c->show_len = f->extra->show_len;
+		memcpy(c->show, f->extra->show, sizeof(c->show));
+	}
+}
+
+static bool wanted(struct directory_op *op, const struct xos_id *provider)
+{
+	return find(op->ctx, provider) != NULL;
+}
+
+/* What the machine shows of itself, then what the directory does, as far as there is room. */
+static void record_found(struct directory_op *op, const struct directory_item *item)
+{
+	struct wire_ctl_shown shown[QUERY_SHOW_MAX];
+	char text[QUERY_SHOW_MAX][ATTR_STR_MAX + 1];
+	struct where_request *w = op->ctx;
+	struct candidate *c = find(w, &item->provider);
+	const char *value = c->show, *end = c->show + c->show_len;
+	uint32_t n = 0;
+
+	if (c->given)
+		return;
+	c->given = true;
+	w->given++;
+	for (; n < w->select.show_n; n++) {
+		size_t len = strnlen(value, (size_t)(end - value));
+
+		shown[n] = (struct wire_ctl_shown){ .name = bytes_str(w->select.show[n]),
+						    .value = bytes_of(value, len) };
+		value += value + len < end ? len + 1 : len;
+	}
+	for (uint32_t i = 0; op->shows && i < item->attrs->n && n < QUERY_SHOW_MAX; i++, n++) {
+		struct attr a;
+
+		attr_set_at(item->attrs, i, &a);
+		shown[n].name = a.name;
+		shown[n].value = bytes_of(text[n], attr_format(&a, text[n], sizeof(text[n])));
+	}
+	REQUEST_SAY(&w->req, ctl_select_item, .id = c->peer.id, .addr = c->peer.addr,
+		    .machine = bytes_str(c->name), .shown = { .v = shown, .n = n });
+}
+
+static void records_done(struct directory_op *op)
+{
+	struct where_request *w = op->ctx;
+	bool partial = w->select.outcome == SELECT_PARTIAL || op->outcome == DIRECTORY_PARTIAL;
+
+	if (!op->status || op->status == -ENOENT)
+		REQUEST_SAY(&w->req, ctl_select_summary,
+			    .outcome = bytes_str(partial ? "partial" :
+							   request_dir_outcome(op->outcome)),
+			    .found = w->given, .visited = w->select.visited, .has_visited = true,
+			    .depth = w->select.depth, .has_depth = true,
+			    .missing = w->select.missing, .has_missing = true,
+			    .matched = op->matched, .has_matched = op->matched != w->given);
+	where_end(w, op->status, request_dir_text(op->status));
+}
+
+/* The second step. */
+static void machines_done(struct select_op *op)
+{
+	struct where_request *w = op->ctx;
+	char text[QUERY_ERROR_MAX + 32];
+	struct query_error why;
+	int err;
+
+	if (op->status) {
+		where_end(w, op->status, "fewer machines match, or are free, than are needed");
+		return;
+	}
+	if (w->n)
+		qsort(w->v, w->n, sizeof(*w->v), by_identity);
+	w->looking = true;
+	err = directory_start(w->req.all->directory, &w->op, &why);
+	if (err == -EINVAL) {
+		memcpy(text, "where: ", 7);
+		query_error_format(&why, text + 7, sizeof(text) - 7);
+		where_end(w, err, text);
+	} else if (err) {
+		where_end(w, err, "the directory has too many operations in flight");
+	}
+}
+
+void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	char text[QUERY_ERROR_MAX + 24];
+	struct wire_dctl_select m;
+	struct where_request *w;
+	struct query_error why;
+	int err;
+
+	if (wire_dctl_select_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	w = request_start(all, client, m.seq, sizeof(*w) + msg.len, cancel_where);
+	if (!w)
+		return;
+	memcpy(w->msg, msg.data, msg.len);
+	xassert(!wire_dctl_select_decode(bytes_of(w->msg, msg.len), &m));
+	w->op = (struct directory_op){ .found = record_found,
+				       .wanted = wanted,
+				       .done = records_done,
+				       .ctx = w,
+				       .kind = DIRECTORY_QUERY,
+				       .space = m.space,
+				       .text = m.where };
+	w->select = (struct select_op){ .found = machine_found, .done = machines_done, .ctx = w };
+	err = select_start(all->select, &w->select, m.query, &why);
+	if (err == -EINVAL) {
+		query_error_format(&why, text, sizeof(text));
+		where_end(w, err, text);
+	} else if (err) {
+		where_end(w, err, NULL);
+	} else if (w->select.mode != QUERY_FIND || w->select.claims) {
+		select_cancel(all->select, &w->select);
+		where_end(w, -EINVAL,
+			  w->select.claims ? "what 'where' leaves cannot be claimed" :
+					     "'count' and 'explain' go behind 'where'");
+	}
+}

@@ -1,0 +1,735 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The owner of a key: votes, and remembers what others decide. Everything that
+ * it promises lies in the record of the key, and is durable before it is said.
+ */
+#include <kv/txn/txn_priv.h>
+
+#include <common/base/siphash.h>
+#include <kv/dht/line.h>
+#include <kv/dht/snapshot.h>
+
+/* Digest of the items of a range: order matters, so each goes on from the one before. */
+uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v)
+{
+	uint64_t k[2] = { v->counter, v->writer ^ digest };
+
+	xassert(v->counter);
+	return siphash(k, key.data, key.len) ^ digest << 1;
+}
+
+/* What a range has: the digest of its items, and whether dht_given_up() holds for one of its keys. */
+struct range_sum {
+	uint64_t digest;
+	bool given_up;
+};
+
+static bool digest_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	struct range_sum *sum = ctx;
+	struct wire_dht_stored r;
+
+	xassert(key.len >= 2);
+	if (wire_set_decode(&wire_dht_stored_set, value, &r)) {
+		sum->digest ^= 1;
+		return true;
+	}
+	sum->given_up |= dht_given_up(&r);
+	key = bytes_of(key.data + 2, key.len - 2);
+	if (r.counter && !r.tombstone && !dht_key_reserved(key))
+		sum->digest = txn_digest_add(sum->digest, key,
+					     &(struct dht_version){ r.counter, r.writer });
+	return true;
+}
+
+/* Are the items of the range those that the transaction has read? */
+static bool range_same(struct txns *t, const struct wire_txn_ask *q, struct wire_txn_answer *a)
+{
+	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
+	struct bytes last = page_key(q->class, q->end, to);
+	struct range_sum sum = { 0 };
+
+	if (!q->has_end) {
+		to[1] = (uint8_t)(q->class + 1);
+		last.len = 2;
+	}
+	if (store_scan(t->store, page_key(q->class, q->key, from), last, digest_visit, &sum))
+		return false;
+	xassert(q->range);
+	a->given_up |= sum.given_up;
+	return sum.digest == q->digest || MUTANT(txn_range_not_validated);
+}
+
+/* The vote that holds the key against what is asked. */
+static const struct wire_dht_vote *record_conflict(const struct txn_record *r,
+						   const struct wire_txn_ask *q)
+{
+	xassert(q->counter);
+	for (uint32_t i = 0; i < r->vote_n; i++) {
+		const struct wire_dht_vote *v = &r->vote[i];
+
+		if (!dht_vote_holds(v->state) ||
+		    (v->counter == q->counter && v->writer == q->writer))
+			continue;
+		if (v->write || (q->write && !MUTANT(txn_read_votes_ignored)))
+			return v;
+	}
+	return NULL;
+}
+
+static uint8_t say_locked(struct txns *t, struct wire_txn_answer *a, uint64_t age, uint64_t writer)
+{
+	xassert(a->class < RING_CLASSES_MAX);
+	t->count.locked++;
+	a->holder_age = age;
+	a->holder_writer = writer;
+	a->has_holder_age = a->has_holder_writer = true;
+	return WIRE_TXN_STATE_LOCKED;
+}
+
+/* Can the owner do its part? Return: enum wire_txn_state. */
+static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
+			   struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct dht_version have = { r->item.counter, r->item.writer };
+	struct dht_version want = { q->want_counter, q->want_writer };
+	const struct wire_dht_vote *v = record_conflict(r, q);
+	uint64_t fence = dht_pins_fence(t->dht, q->counter);
+	const struct txn_held *h;
+	int cmp;
+
+	xassert(id.counter);
+	a->seen = have.counter > r->item.floor ? have.counter : r->item.floor;
+	a->has_seen = true;
+	a->given_up = dht_given_up(&r->item);
+	if (id.counter <= r->item.floor)
+		return WIRE_TXN_STATE_REFUSED;
+	if (q->write && txn_id_eq(&have, &id))
+		return WIRE_TXN_STATE_COMMITTED;
+	if (q->write && txn_version_cmp(&have, &id) > 0)
+		return WIRE_TXN_STATE_REFUSED;
+	cmp = q->read && !MUTANT(txn_versions_not_validated) ? txn_version_cmp(&have, &want) : 0;
+	if (cmp > 0)
+		return WIRE_TXN_STATE_REFUSED;
+	if (cmp < 0)
+		return WIRE_TXN_STATE_BEHIND;
+	/* Not refused, which is for ever: a restart forgets the fence. */
+	if (fence && q->what == WIRE_TXN_WHAT_PREPARE) {
+		a->seen = fence > a->seen ? fence : a->seen;
+		return WIRE_TXN_STATE_BEHIND;
+	}
+	if (v && !MUTANT(txn_locks_ignored))
+		return say_locked(t, a, v->age, v->writer);
+	h = txn_held_conflict(t, q);
+	if (h)
+		return say_locked(t, a, h->age, h->id.writer);
+	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
+	if (q->write && !q->read && dht_line_taken(t->dht, q->key, q->age))
+		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
+	if (q->range && !range_same(t, q, a))
+		return WIRE_TXN_STATE_BEHIND;
+	return WIRE_TXN_STATE_PREPARED;
+}
+
+static void owner_say(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
+		      uint8_t state)
+{
+	xassert(state <= WIRE_TXN_STATE_ABORTED);
+	a->state = state;
+	ring_link_send(t->link, &wire_txn_answer_msg, a, to, true);
+}
+
+/* Those who wait at the key learn how its record is now. */
+static void line_tell(struct txns *t, const struct txn_record *r)
+{
+	for (uint32_t i = 0; i < r->vote_n; i++) {
+		if (r->vote[i].write && dht_vote_holds(r->vote[i].state)) {
+			dht_line_held(t->dht, r->key, r->vote[i].age);
+			return;
+		}
+	}
+	dht_line_free(t->dht, r->key);
+}
+
+/* Store the record, then answer. Return: 0, -EMSGSIZE it is too long, or why it cannot be done now. */
+static int owner_store(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
+		       uint8_t state, bool silent)
+{
+	/* The client has its answer when the votes are durable; what follows only tidies up. */
+	bool lazy = a->what == WIRE_TXN_WHAT_DECIDE || a->what == WIRE_TXN_WHAT_FORGET;
+	struct txn_write *w = pool_get(&t->writes);
+	int err;
+
+	xassert(state <= WIRE_TXN_STATE_ABORTED);
+	a->state = state;
+	if (!w) {
+		t->count.writes_refused++;
+		return -ENOBUFS;
+	}
+	w->txns = t;
+	w->silent = silent;
+	if (!silent) {
+		w->to = *to;
+		w->answer = *a;
+		xassert(a->epochs.len <= sizeof(w->epochs));
+		memcpy(w->epochs, a->epochs.data, a->epochs.len);
+		w->answer.epochs.data = w->epochs;
+	}
+	err = txn_record_save(t, &t->record, w, lazy);
+	/* What was refused has changed nothing: neither the store nor what is remembered of it. */
+	if (err)
+		return err;
+	txn_held_follow(t, &t->record);
+	line_tell(t, &t->record);
+	return 0;
+}
+
+static void owner_busy(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a)
+{
+	xassert(t->held_n <= t->cfg.votes_max);
+	a->status = WIRE_DHT_STATUS_BUSY;
+	a->unvoted = false;
+	owner_say(t, to, a, WIRE_TXN_STATE_NONE);
+}
+
+/* Store the record, then answer; or say that it cannot be done now. */
+static void owner_save(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
+		       uint8_t state, bool silent)
+{
+	if (owner_store(t, to, a, state, silent) && !silent)
+		owner_busy(t, to, a);
+}
+
+/* Are there so many votes in memory that ballots need the rest? */
+static bool table_full(const struct txns *t)
+{
+	xassert(t->cfg.votes_max);
+	return t->held_full || t->held_n >= t->cfg.votes_max - t->cfg.votes_max / 8;
+}
+
+/*
+ * No room for a vote of the first round. It is like a lock that many hold: who is older than the
+ * youngest of them waits until one goes, the others give up. So nobody waits in a circle here, either.
+ */
+static void owner_full(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+		       struct wire_txn_answer *a)
+{
+	const struct txn_held *h = txn_held_youngest(t, table_full(t) ? NULL : &q->key);
+
+	t->count.votes_refused++;
+	txn_held_doubt(t, q->key);
+	txn_held_crowded(t);
+	if (h)
+		owner_say(t, from, a, say_locked(t, a, h->age, h->id.writer));
+	else
+		owner_busy(t, from, a);
+}
+
+/* Never vote for the transaction, nor accept to commit it. */
+static void owner_shut(struct txns *t, const struct wire_txn_ask *q)
+{
+	struct wire_dht_stored *item = &t->record.item;
+
+	xassert(q->counter);
+	if (q->counter <= item->floor || MUTANT(txn_abort_leaves_no_floor))
+		return;
+	item->floor = q->counter;
+	item->has_floor = true;
+}
+
+/*
+ * No room to take part in a ballot about a transaction that this owner has no vote for. All that it can
+ * say without is that there will be none. When enough owners do, it is aborted without a ballot.
+ */
+static void ballot_full(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			struct wire_txn_answer *a)
+{
+	xassert(!txn_record_vote(&t->record, &(struct dht_version){ q->counter, q->writer }));
+	t->count.votes_refused++;
+	if (q->what != WIRE_TXN_WHAT_PROMISE) {
+		owner_busy(t, from, a);
+		return;
+	}
+	owner_shut(t, q);
+	a->status = WIRE_DHT_STATUS_BUSY;
+	a->unvoted = true;
+	owner_save(t, from, a, WIRE_TXN_STATE_NONE, false);
+}
+
+static void vote_fill(struct wire_dht_vote *v, const struct wire_txn_ask *q)
+{
+	xassert(v->counter == q->counter);
+	v->state = WIRE_DHT_VOTE_STATE_PREPARED;
+	v->age = q->age;
+	v->write = q->write;
+	v->tombstone = q->tombstone;
+	v->value = q->value;
+	v->has_value = q->has_value;
+	v->range = q->range;
+	v->end = q->end;
+	v->has_end = q->has_end;
+	v->scope = q->scope;
+	v->voters = 0;
+	v->has_voters = false;
+	v->unsure = false;
+}
+
+/* Is the decision known? Then say so. */
+static bool owner_decided(struct txns *t, const struct env_peer *from, struct wire_txn_answer *a,
+			  const struct wire_dht_vote *v, const struct dht_version *id)
+{
+	xassert(a->status == WIRE_DHT_STATUS_OK);
+	if (!v && txn_record_ended(&t->record, id))
+		owner_say(t, from, a, WIRE_TXN_STATE_ABORTED);
+	else if (v && v->state == WIRE_DHT_VOTE_STATE_COMMITTED)
+		owner_say(t, from, a, WIRE_TXN_STATE_COMMITTED);
+	else if (v && v->state == WIRE_DHT_VOTE_STATE_ABORTED)
+		owner_say(t, from, a, WIRE_TXN_STATE_ABORTED);
+	else
+		return false;
+	return true;
+}
+
+static void owner_prepare(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct txn_record *r = &t->record;
+	struct wire_dht_vote *v = txn_record_vote(r, &id);
+	bool voted = v && v->state == WIRE_DHT_VOTE_STATE_PREPARED;
+	uint8_t state;
+	int err;
+
+	xassert(q->what == WIRE_TXN_WHAT_PREPARE);
+	ring_requested(t->ring, q->key);
+	if (owner_decided(t, from, a, v, &id))
+		return;
+	if (v && v->round && !MUTANT(txn_votes_after_promise)) {
+		a->round = v->round;
+		a->has_round = true;
+		owner_say(t, from, a, WIRE_TXN_STATE_OVERTAKEN);
+		return;
+	}
+	if (!voted) {
+		state = owner_judge(t, q, r, a);
+		t->count.stale += state == WIRE_TXN_STATE_REFUSED;
+		t->count.behind += state == WIRE_TXN_STATE_BEHIND;
+		if (state != WIRE_TXN_STATE_PREPARED) {
+			if (state == WIRE_TXN_STATE_LOCKED)
+				txn_held_doubt(t, q->key);
+			owner_say(t, from, a, state);
+			return;
+		}
+		if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS) {
+			v = txn_record_add(r, &id);
+			r->spare = TXN_SPARE_VOTE;
+		}
+		if (!v) {
+			owner_full(t, from, q, a);
+			return;
+		}
+		vote_fill(v, q);
+	}
+	a->takes_final = true;
+	/* The transaction is above it, and so is its manager's clock. */
+	a->has_seen = false;
+	/* One that is there already is stored again: the answer waits for the same sync. */
+	err = owner_store(t, from, a, WIRE_TXN_STATE_PREPARED, false);
+	if (err == -EMSGSIZE)
+		owner_full(t, from, q, a);
+	else if (err)
+		owner_busy(t, from, a);
+	else
+		t->count.votes += !voted;
+}
+
+/* The vote that a ballot is about, with that ballot promised; NULL: answered already. */
+static struct wire_dht_vote *owner_ballot(struct txns *t, const struct env_peer *from,
+					  const struct wire_txn_ask *q, struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct dht_version have = { t->record.item.counter, t->record.item.writer };
+	struct dht_version asked = { q->round, q->proposer }, promised;
+	struct wire_dht_vote *v = txn_record_vote(&t->record, &id);
+
+	if (owner_decided(t, from, a, v, &id))
+		return NULL;
+	if (!v && txn_id_eq(&have, &id)) {
+		owner_say(t, from, a, WIRE_TXN_STATE_COMMITTED);
+		return NULL;
+	}
+	/* It might bring back what was aborted: leave it to the others. */
+	if (v && v->unsure) {
+		t->count.votes_refused++;
+		owner_busy(t, from, a);
+		return NULL;
+	}
+	/* The manager's own ballot aborts: nobody has ever proposed to commit, so this is enough. */
+	if (!v && q->abort && q->round == 1) {
+		owner_shut(t, q);
+		owner_save(t, from, a, WIRE_TXN_STATE_DONE, false);
+		return NULL;
+	}
+	if (!v) {
+		v = t->held_n < t->cfg.votes_max ? txn_record_add(&t->record, &id) : NULL;
+		if (!v) {
+			ballot_full(t, from, q, a);
+			return NULL;
+		}
+		t->record.spare = TXN_SPARE;
+		v->age = q->age;
+		v->scope = q->scope;
+	}
+	promised = (struct dht_version){ v->round, v->proposer };
+	xassert(asked.counter);
+	if (txn_version_cmp(&asked, &promised) < 0 && !MUTANT(txn_promise_forgotten)) {
+		a->round = v->round;
+		a->has_round = true;
+		owner_say(t, from, a, WIRE_TXN_STATE_OVERTAKEN);
+		return NULL;
+	}
+	v->round = q->round;
+	v->proposer = q->proposer;
+	return v;
+}
+
+/* Store what @v has promised or accepted, then answer. */
+static void ballot_save(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			struct wire_txn_answer *a, struct wire_dht_vote *v, uint8_t state)
+{
+	int err = owner_store(t, from, a, state, false);
+
+	xassert(v->round);
+	if (err == -EMSGSIZE && t->record.spare) {
+		txn_record_drop(&t->record, v);
+		t->record.spare = 0;
+		ballot_full(t, from, q, a);
+	} else if (err) {
+		owner_busy(t, from, a);
+	}
+}
+
+/*
+ * Transactions that were aborted are forgotten when all owners know, and what
+ * was promised with them. What is left is the floor: below it, to commit is
+ * not accepted any more, unless it had been before.
+ */
+static bool accept_shut(struct txn_record *r, const struct wire_txn_ask *q)
+{
+	struct dht_version id = { q->counter, q->writer };
+	const struct wire_dht_vote *v = txn_record_vote(r, &id);
+
+	xassert(q->counter);
+	return q->counter <= r->item.floor && (!v || (v->state == WIRE_DHT_VOTE_STATE_NONE &&
+						      (!v->has_accepted_round || v->abort)));
+}
+
+static void owner_promise(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a)
+{
+	struct wire_dht_vote *v = owner_ballot(t, from, q, a);
+
+	if (!v)
+		return;
+	xassert(v->state != WIRE_DHT_VOTE_STATE_COMMITTED);
+	a->has_accepted_round = a->has_accepted_proposer = v->has_accepted_round;
+	a->accepted_round = v->accepted_round;
+	a->accepted_proposer = v->accepted_proposer;
+	a->abort = v->abort;
+	a->shut = accept_shut(&t->record, q);
+	a->unvoted = v->state == WIRE_DHT_VOTE_STATE_NONE;
+	ballot_save(t, from, q, a, v,
+		    txn_vote_counts(ring_replicas(t->ring) / 2 + 1, v) ? WIRE_TXN_STATE_PREPARED :
+									 WIRE_TXN_STATE_NONE);
+}
+
+static void owner_accept(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a)
+{
+	struct wire_dht_vote *v;
+
+	if (!q->abort && accept_shut(&t->record, q) && !MUTANT(txn_abort_forgotten)) {
+		owner_say(t, from, a, WIRE_TXN_STATE_REFUSED);
+		return;
+	}
+	v = owner_ballot(t, from, q, a);
+	if (!v)
+		return;
+	xassert(v->round == q->round);
+	v->accepted_round = q->round;
+	v->accepted_proposer = q->proposer;
+	v->has_accepted_round = v->has_accepted_proposer = true;
+	v->abort = q->abort;
+	ballot_save(t, from, q, a, v, WIRE_TXN_STATE_DONE);
+}
+
+/* Write what was decided, unless there is something newer. Return: false when it is not known. */
+static bool owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v)
+{
+	struct txn_record *r = &t->record;
+	struct dht_version id = { q->counter, q->writer };
+	struct dht_version have = { r->item.counter, r->item.writer };
+	bool from_vote = v && dht_vote_holds(v->state) && v->write;
+
+	xassert(!q->abort);
+	if (!q->write && !from_vote)
+		return true;
+	dht_pins_offer(t->dht, r->key, &r->item, &id);
+	if (txn_version_cmp(&have, &id) >= 0 && !MUTANT(txn_older_write_wins))
+		return true;
+	if (!from_vote && !q->tombstone && !q->has_value)
+		return false;
+	r->item.counter = id.counter;
+	r->item.writer = id.writer;
+	r->item.tombstone = from_vote ? v->tombstone : q->tombstone;
+	r->item.value = from_vote ? v->value : q->value;
+	r->item.has_value = !r->item.tombstone;
+	return true;
+}
+
+/*
+ * Commit a transaction of this key alone, whose owners were all prepared: as long as the item is what
+ * it has written, that says that it was committed, and what comes later needs a majority that knows.
+ * If it fails, the vote is settled like any other that is too old.
+ */
+static void owner_final(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct wire_dht_vote *v = txn_record_vote(&t->record, &id);
+
+	xassert(q->final && !q->abort);
+	/* Who has settled it since goes on with that. */
+	if (!v || !dht_vote_holds(v->state))
+		return;
+	owner_apply(t, q, v);
+	txn_record_drop(&t->record, v);
+	owner_save(t, from, a, WIRE_TXN_STATE_DONE, true);
+}
+
+static void owner_commit(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct txn_record *r = &t->record;
+	struct wire_dht_vote *v = txn_record_vote(r, &id);
+	bool known = owner_apply(t, q, v);
+
+	/* Also where it counts as aborted: see "Taking over" of txn.rst, who was away for too long. */
+	xassert(!q->abort);
+	if (v && v->state != WIRE_DHT_VOTE_STATE_COMMITTED) {
+		v->state = WIRE_DHT_VOTE_STATE_COMMITTED;
+		v->managed = q->managed;
+		v->has_value = false;
+		v->value = bytes_of(NULL, 0);
+	}
+	txn_record_unend(r, &id);
+	/* Stored again even when nothing changed: the answer says that it is durable. */
+	owner_save(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND, false);
+}
+
+/*
+ * Remember that it was aborted, until all owners know: somebody who copies
+ * this record must not find less than what was promised and accepted here.
+ */
+static void abort_keep(struct txns *t, struct txn_record *r, struct wire_dht_vote *v)
+{
+	struct wire_dht_vote *oldest;
+	uint32_t n;
+
+	v->state = WIRE_DHT_VOTE_STATE_ABORTED;
+	if (MUTANT(txn_abort_leaves_no_floor) || MUTANT(txn_abort_forgotten)) {
+		txn_record_shut(r, v);
+		return;
+	}
+	v->has_value = false;
+	v->value = bytes_of(NULL, 0);
+	oldest = txn_record_aborted(r, &n);
+	xassert(oldest);
+	if (n <= TXN_ABORTED_MAX && t->held_n <= t->cfg.votes_max / 2)
+		return;
+	t->count.aborts_lost++;
+	txn_record_lose(r, oldest);
+}
+
+static void owner_abort(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct txn_record *r = &t->record;
+	struct wire_dht_vote *v = txn_record_vote(r, &id);
+	bool below = id.counter <= r->item.floor || MUTANT(txn_abort_leaves_no_floor);
+
+	xassert(q->abort);
+	if (v && v->state == WIRE_DHT_VOTE_STATE_COMMITTED) {
+		owner_say(t, from, a, WIRE_TXN_STATE_COMMITTED);
+		return;
+	}
+	/* Without ballots it needs no memory: who has only voted has promised nothing. */
+	if (!v && (!q->round || below)) {
+		owner_say(t, from, a, WIRE_TXN_STATE_DONE);
+		return;
+	}
+	if (v && v->write && dht_vote_holds(v->state) && q->round > 1 &&
+	    id.counter > r->item.given_up) {
+		r->item.given_up = id.counter;
+		r->item.has_given_up = true;
+	}
+	/* Of one that no ballot has proposed to commit nobody can have accepted that. */
+	if (v && v->round && !q->barren) {
+		abort_keep(t, r, v);
+	} else {
+		/* A request to vote or to accept that comes late is not followed. */
+		if (q->round || (v && v->round))
+			owner_shut(t, q);
+		if (v)
+			txn_record_drop(r, v);
+	}
+	owner_save(t, from, a, WIRE_TXN_STATE_DONE, false);
+}
+
+static void owner_forget(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct wire_dht_vote *v = txn_record_vote(&t->record, &id);
+
+	xassert(q->what == WIRE_TXN_WHAT_FORGET);
+	if (v && v->state == WIRE_DHT_VOTE_STATE_COMMITTED)
+		txn_record_drop(&t->record, v);
+	else if (v && v->state == WIRE_DHT_VOTE_STATE_ABORTED)
+		txn_record_shut(&t->record, v);
+	else if (!txn_record_ended(&t->record, &id))
+		return;
+	txn_record_unend(&t->record, &id);
+	owner_save(t, from, a, WIRE_TXN_STATE_DONE, true);
+}
+
+/* May this node act for the key, or the range? Return: enum wire_dht_status. */
+static uint8_t owner_check(struct txns *t, const struct wire_txn_ask *q, uint64_t *epoch)
+{
+	bool ranged = q->range && q->what <= WIRE_TXN_WHAT_PREPARE;
+	enum ring_access access =
+		ranged ? ring_access_range(t->ring, q->class, q->key, q->end, epoch) :
+			 ring_access(t->ring, q->class, q->key, true, epoch);
+
+	xassert(q->class < RING_CLASSES_MAX);
+	switch (access) {
+	case RING_ACCESS_OK:
+		return !q->epoch || q->epoch == *epoch ? WIRE_DHT_STATUS_OK : WIRE_DHT_STATUS_STALE;
+	case RING_ACCESS_INCOMPLETE:
+		return WIRE_DHT_STATUS_INCOMPLETE;
+	case RING_ACCESS_MOVING:
+		return WIRE_DHT_STATUS_MOVING;
+	case RING_ACCESS_NO_LEASE:
+		/*
+		 * What is over everywhere may be forgotten here, too. Else it would fill the
+		 * records of this node, with no room left for what takes its arc back.
+		 */
+		return q->what == WIRE_TXN_WHAT_FORGET ? WIRE_DHT_STATUS_OK :
+							 WIRE_DHT_STATUS_NO_LEASE;
+	case RING_ACCESS_RECOVERING:
+		return WIRE_DHT_STATUS_RECOVERING;
+	default:
+		return WIRE_DHT_STATUS_NOT_OWNER;
+	}
+}
+
+static void owner_act(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+		      struct wire_txn_answer *a)
+{
+	xassert(a->status == WIRE_DHT_STATUS_OK);
+	switch (q->what) {
+	case WIRE_TXN_WHAT_CHECK:
+		owner_say(t, from, a, owner_judge(t, q, &t->record, a));
+		break;
+	case WIRE_TXN_WHAT_PREPARE:
+		owner_prepare(t, from, q, a);
+		break;
+	case WIRE_TXN_WHAT_PROMISE:
+		owner_promise(t, from, q, a);
+		break;
+	case WIRE_TXN_WHAT_ACCEPT:
+		owner_accept(t, from, q, a);
+		break;
+	case WIRE_TXN_WHAT_DECIDE:
+		if (q->final)
+			owner_final(t, from, q, a);
+		else if (q->abort)
+			owner_abort(t, from, q, a);
+		else
+			owner_commit(t, from, q, a);
+		break;
+	default:
+		owner_forget(t, from, q, a);
+		break;
+	}
+}
+
+/* Is the question one that makes sense? */
+static bool ask_ok(const struct wire_txn_ask *q)
+{
+	bool votes = q->what == WIRE_TXN_WHAT_CHECK || q->what == WIRE_TXN_WHAT_PREPARE;
+	bool ballot = q->what == WIRE_TXN_WHAT_PROMISE || q->what == WIRE_TXN_WHAT_ACCEPT;
+
+	xassert(!votes || !ballot);
+	if (q->what > WIRE_TXN_WHAT_FORGET || !q->counter)
+		return false;
+	if (votes && !q->read && !q->write && !q->range)
+		return false;
+	if (votes && q->has_end && bytes_cmp(q->key, q->end) >= 0)
+		return false;
+	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write && !q->has_value != q->tombstone)
+		return false;
+	if ((ballot && !q->round) || (q->final && (q->what != WIRE_TXN_WHAT_DECIDE || q->abort)))
+		return false;
+	return q->has_scope || (q->what != WIRE_TXN_WHAT_PREPARE && !ballot);
+}
+
+/* What this node knows of the epochs of the key, or of all of the range, at the moment it acts. */
+static struct bytes owner_epochs(const struct txns *t, const struct wire_txn_ask *q, uint8_t *mem)
+{
+	struct ring_epochs e;
+
+	if (q->range && q->what <= WIRE_TXN_WHAT_PREPARE)
+		ring_epochs_range(t->ring, q->key, q->end, &e);
+	else
+		ring_epochs(t->ring, q->key, &e);
+	xassert(e.n);
+	return ring_epochs_put(&e, mem);
+}
+
+void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q)
+{
+	bool silent = q->what == WIRE_TXN_WHAT_FORGET || q->final;
+	uint8_t epochs[RING_EPOCHS_LEN];
+	struct wire_txn_answer a = {
+		.op = q->op,
+		.part = q->part,
+		.class = q->class,
+		.what = q->what,
+	};
+
+	if (!ask_ok(q)) {
+		t->count.strange++;
+		return;
+	}
+	a.status = owner_check(t, q, &a.epoch);
+	if (a.status == WIRE_DHT_STATUS_OK) {
+		if (!silent)
+			a.epochs = owner_epochs(t, q, epochs);
+		a.has_epochs = true;
+		txn_held_sync(t);
+		/* A record that cannot be read is no record that does not exist. */
+		if (!txn_record_load(t, q->class, q->key, &t->record)) {
+			owner_act(t, from, q, &a);
+			return;
+		}
+		a.status = WIRE_DHT_STATUS_BUSY;
+	} else if (a.status == WIRE_DHT_STATUS_NOT_OWNER) {
+		a.has_hint = ring_hint(t->ring, q->class, q->key, &a.hint);
+	}
+	if (!silent)
+		owner_say(t, from, &a, WIRE_TXN_STATE_NONE);
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Neighbours of one class move the border between them until they weigh about the same, by
+ * items and by requests: the heavier one hands over a part, by the transfer of a leave. Little
+ * at a time, for what moves takes no writes in its class. One weight for both, so that neither
+ * undoes what the other has done.
+ */
+#include <overlay/ring/ring_priv.h>
+
+/* Time between two attempts. */
+#define BALANCE_NS	  (2 * ENV_SEC)
+/* ... after one that found nothing light enough. */
+#define BALANCE_VAIN_NS	  (60 * ENV_SEC)
+/* Neighbours are equal when they differ by less than one part in so many. */
+#define BALANCE_EQUAL	  64
+/* Least items that one transfer may take, and the part of all that it may take of more. */
+#define BALANCE_ITEMS	  4096
+#define BALANCE_ITEMS_DIV 16
+/* Requests a second that weigh nothing; and by so great a part of the rest rates differ by chance. */
+#define BALANCE_IDLE	  100
+#define BALANCE_NOISE	  4
+
+static uint64_t load_weight(const struct ring *ring, uint64_t requests)
+{
+	return requests > BALANCE_IDLE ? (requests - BALANCE_IDLE) * ring->cfg.balance_load : 0;
+}
+
+/* How much weight should a neighbour get? */
+static uint64_t balance_excess(const struct ring *ring, const struct ring_load *other)
+{
+	uint64_t load = load_weight(ring, ring->demand.rate), mine = ring->items + load;
+	uint64_t theirs = other->items + load_weight(ring, other->requests);
+
+	xassert(ring->cfg.balance_min);
+	if (mine < theirs + ring->cfg.balance_min ||
+	    mine < theirs + ring->items / BALANCE_EQUAL + load / BALANCE_NOISE)
+		return 0;
+	return (mine - theirs) / 2;
+}
+
+/**
+ * struct scale - a scan that weighs the items of the arc, from the first one on
+ * @most: it ends before the item that makes them heavier than this
+ * @load: weight of all requests
+ * @items: result: items before that one
+ * @passed: samples up to there
+ * @n: samples
+ * @sample: keys of requests, in order
+ */
+struct scale {
+	uint64_t most;
+	uint64_t load;
+	uint64_t items;
+	uint32_t passed;
+	uint32_t n;
+	struct bytes sample[RING_SAMPLES];
+};
+
+static bool scale_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	struct scale *s = ctx;
+
+	key = bytes_of(key.data + 2, key.len - 2);
+	while (s->passed < s->n && bytes_cmp(s->sample[s->passed], key) <= 0)
+		s->passed++;
+	if (s->items + 1 + s->load * s->passed / s->n > s->most)
+		return false;
+	s->items++;
+	return true;
+}
+
+/* How many of the first items, or of the last, weigh no more than this? A hot key is not passed to and fro. */
+static uint64_t items_weighing(struct ring *ring, uint64_t weight, bool first)
+{
+	struct scale s = { .load = load_weight(ring, ring->demand.rate) };
+
+	if (!s.load)
+		return weight;
+	s.n = ring_demand_sorted(ring, s.sample);
+	s.most = first ? weight : ring->items + s.load - weight;
+	xassert(s.n);
+	if (ring_arc_scan(ring, scale_visit, &s) || s.items >= ring->items)
+		return 0;
+	return first ? s.items : ring->items - s.items - 1;
+}
+
+/* Hand the first items to the node before this one, or the last ones to the one behind it. */
+static void balance_give(struct ring *ring, const struct ring_peer *to, uint64_t weight, bool first)
+{
+	uint64_t n = items_weighing(ring, weight, first), most = ring->items / BALANCE_ITEMS_DIV;
+	struct ring_arc part = ring->hard.arc;
+	struct ring_key at;
+
+	most = most > BALANCE_ITEMS ? most : BALANCE_ITEMS;
+	n = n < most ? n : most;
+	if (!n) {
+		ring_balance_hold(ring, BALANCE_VAIN_NS);
+		return;
+	}
+	xassert(n < ring->items);
+	if (!ring_arc_cut_at(ring, first ? n : ring->items - n, &at))
+		return;
+	/* A vote for a range that reaches over the border would lie on one side of it only. */
+	if (ring->guard && ring->guard(ring->guard_ctx, ring_key_bytes(&at)))
+		return;
+	if (first) {
+		part.open = false;
+		part.end = at;
+	} else {
+		part.start = at;
+	}
+	ring->count.borders_moved++;
+	ring_shift_offer(ring, to, &part);
+}
+
+static bool is_load_of(const struct ring_load *l, const struct ring_peer *p,
+		       const struct ring *ring)
+{
+	xassert(p);
+	return l->known && xos_id_eq(&l->id, &p->id) && p->class == ring->hard.arc.class;
+}
+
+void ring_balance_tick(struct ring *ring)
+{
+	const struct ring_arc *a = &ring->hard.arc;
+	struct ring_balance *b = &ring->balance;
+	uint64_t now = env_now(ring->env), before = 0, behind = 0;
+
+	xassert(ring->state == RING_OWNER);
+	/* Who lacks versions first gets them. */
+	if (!ring->cfg.balance_min || now < b->next_ns || ring->behind || ring->shift.leaving ||
+	    ring->purge.active || !ring_shift_free(ring) || !ring_demand_known(ring))
+		return;
+	b->next_ns = now + BALANCE_NS / 2 + env_random_below(ring->env, BALANCE_NS);
+	if (ring->has_pred && is_load_of(&b->pred, &ring->pred, ring) &&
+	    bytes_cmp(ring_key_bytes(&ring->pred.key), ring_key_bytes(&a->start)) < 0)
+		before = balance_excess(ring, &b->pred);
+	if (ring->succ_n && is_load_of(&b->succ, &ring->succ[0], ring) && !a->open &&
+	    bytes_eq(ring_key_bytes(&ring->succ[0].key), ring_key_bytes(&a->end)))
+		behind = balance_excess(ring, &b->succ);
+	if (before > behind)
+		balance_give(ring, &ring->pred, before, true);
+	else if (behind)
+		balance_give(ring, &ring->succ[0], behind, false);
+}
+
+void ring_balance_hold(struct ring *ring, uint64_t ns)
+{
+	xassert(ns);
+	ring->balance.next_ns = env_now(ring->env) + ns;
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * How many requests the node's arc gets, and where: a rate over the last minute or so, and a
+ * sample of their keys (a reservoir; Vitter, 1985). Both begin anew when the arc changes.
+ */
+#include <overlay/ring/ring_priv.h>
+
+/* After this what was counted weighs half. */
+#define DEMAND_NS     (60 * ENV_SEC)
+/* A rate over less than this says nothing. */
+#define DEMAND_MIN_NS ENV_SEC
+
+void ring_requested(struct ring *ring, struct bytes key)
+{
+	struct ring_demand *d = &ring->demand;
+	uint64_t at;
+
+	d->count++;
+	at = d->n < RING_SAMPLES ? d->n++ : rng_below(&d->rng, d->count);
+	if (at < RING_SAMPLES)
+		ring_key_set(&d->sample[at], key);
+}
+
+void ring_demand_tick(struct ring *ring)
+{
+	struct ring_demand *d = &ring->demand;
+	uint64_t now = env_now(ring->env), ns = now - d->since_ns;
+
+	xassert(ring->state == RING_OWNER);
+	if (d->changes != ring->changes) {
+		memset(d, 0, offsetof(struct ring_demand, sample));
+		d->changes = ring->changes;
+		d->since_ns = now;
+		rng_seed(&d->rng, now);
+		return;
+	}
+	d->known = ns >= DEMAND_MIN_NS;
+	if (d->known)
+		d->rate = d->count * 1000 / (ns / ENV_MS);
+	if (ns > DEMAND_NS) {
+		d->since_ns += ns / 2;
+		d->count /= 2;
+	}
+}
+
+bool ring_demand_known(const struct ring *ring)
+{
+	return ring->demand.known && ring->demand.changes == ring->changes;
+}
+
+/* The sampled keys in their order. Return: how many. */
+uint32_t ring_demand_sorted(const struct ring *ring, struct bytes out[RING_SAMPLES])
+{
+	const struct ring_demand *d = &ring->demand;
+
+	for (uint32_t i = 0, at; i < d->n; i++) {
+		struct bytes key = ring_key_bytes(&d->sample[i]);
+
+		for (at = i; at && bytes_cmp(out[at - 1], key) > 0; at--)
+			out[at] = out[at - 1];
+		out[at] = key;
+	}
+	return d->n;
+}

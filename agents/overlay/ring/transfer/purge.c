@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Removes items that lie outside of the node's arc, a batch at a time. */
+#include <overlay/ring/ring_priv.h>
+
+/* Delay when the store has no room. */
+#define PURGE_AGAIN_NS (50 * ENV_MS)
+
+static int purge_range(struct ring *ring, struct bytes from, struct bytes to)
+{
+	return page_removals(ring->store, from, to, buf_of(ring->page.mem, PAGE_ROOM), ring->ops);
+}
+
+/* Collect a batch: what lies before the arc, then what lies behind it. Return: its size or -EIO. */
+static int purge_collect(struct ring *ring)
+{
+	const struct ring_arc *a = &ring->hard.arc;
+	uint8_t first = PAGE_PREFIX, end = PAGE_PREFIX + 1, mem[PAGE_KEY_MAX];
+	struct bytes at;
+	int n;
+
+	if (!ring->hard.has_arc)
+		return purge_range(ring, bytes_of(&first, 1), bytes_of(&end, 1));
+	at = page_key(a->class, ring_key_bytes(&a->start), mem);
+	n = purge_range(ring, bytes_of(&first, 1), at);
+	if (n)
+		return n;
+	at = page_key(a->class, ring_key_bytes(&a->end), mem);
+	if (a->open) {
+		mem[1] = (uint8_t)(a->class + 1);
+		at.len = 2;
+	}
+	xassert(at.len >= 2);
+	return purge_range(ring, at, bytes_of(&end, 1));
+}
+
+static void purge_step(struct ring *ring)
+{
+	struct ring_purge *purge = &ring->purge;
+	int n, err;
+
+	xassert(!purge->busy);
+	if (ring->state == RING_FAILED)
+		return;
+	n = purge_collect(ring);
+	if (n < 0) {
+		ring_fail(ring, "cannot read the store");
+		return;
+	}
+	if (!n) {
+		purge->active = false;
+		if (purge->done)
+			purge->done(ring);
+		return;
+	}
+	err = store_submit(ring->store, ring->ops, (uint32_t)n, &purge->ticket);
+	if (err == -ENOSPC) {
+		env_timer_set(ring->env, &purge->timer, PURGE_AGAIN_NS);
+	} else if (err) {
+		ring_fail(ring, "the store refuses a removal");
+	} else {
+		purge->busy = true;
+		ring->count.items_purged += (uint32_t)n;
+	}
+}
+
+static void purge_fire(void *ctx)
+{
+	struct ring *ring = ctx;
+
+	xassert(ring->purge.active);
+	if (!ring->purge.busy)
+		purge_step(ring);
+}
+
+static void purge_stored(void *ctx, int status)
+{
+	struct ring *ring = ctx;
+
+	xassert(ring->purge.busy);
+	ring->purge.busy = false;
+	if (status)
+		ring_fail(ring, "a removal could not be stored");
+	else
+		purge_step(ring);
+}
+
+void ring_purge_init(struct ring *ring)
+{
+	struct ring_purge *p = &ring->purge;
+
+	xassert(!p->active);
+	p->ticket.done = purge_stored;
+	p->ticket.ctx = ring;
+	p->timer.fire = purge_fire;
+	p->timer.ctx = ring;
+}
+
+/* Begin, or go on after the arc has become smaller. @done is called, later, at the end. */
+void ring_purge_start(struct ring *ring, void (*done)(struct ring *ring))
+{
+	struct ring_purge *p = &ring->purge;
+
+	xassert(!done || !p->done || !p->active);
+	if (done || !p->active)
+		p->done = done;
+	p->active = true;
+	if (!p->busy)
+		env_timer_set(ring->env, &p->timer, 0);
+}

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Handing an arc to a neighbour, by the same transfer as to a joiner: the neighbour
+ * is offered it, copies it, and owns both when the giver has written down that it
+ * does. This is how a node leaves, and how borders move (balance.c).
+ *
+ * The two parts may have different epochs. The sum has the greater one; until it holds
+ * a lease with that, the owner says which part had a lower one before (@was), so that
+ * it does not undo a takeover of that part that it has not heard of.
+ */
+#include <overlay/ring/ring_priv.h>
+
+/* Time between two attempts, and for the answer to an offer. */
+#define SHIFT_AGAIN_NS (400 * ENV_MS)
+#define OFFER_NS       (1000 * ENV_MS)
+
+/* Does the arc contain what was taken last? Else its giver has not granted it yet. */
+bool ring_taken_whole(const struct ring *ring)
+{
+	const struct ring_hard *h = &ring->hard;
+
+	xassert(h->has_arc && h->has_taken);
+	return ring_arc_has(&h->arc, ring_key_bytes(&h->taken.arc.start));
+}
+
+static bool key_eq(const struct ring_key *a, const struct ring_key *b)
+{
+	xassert(a && b);
+	return bytes_eq(ring_key_bytes(a), ring_key_bytes(b));
+}
+
+/* Add to the node's arc what lies right before or right behind it. */
+void ring_arc_add(struct ring *ring, const struct ring_arc *part)
+{
+	struct ring_hard *h = &ring->hard;
+	struct ring_arc mine = h->arc;
+
+	xassert(h->has_arc && part->class == mine.class);
+	if (part->epoch != mine.epoch && h->replicas >= 3) {
+		h->has_was = true;
+		h->was = part->epoch > mine.epoch ? mine : *part;
+	}
+	if (part->epoch > mine.epoch)
+		h->arc.epoch = part->epoch;
+	if (!part->open && key_eq(&part->end, &mine.start)) {
+		h->arc.start = part->start;
+	} else {
+		h->arc.open = part->open;
+		h->arc.end = part->end;
+	}
+	ring->changes++;
+	/* What the giver has promised to others is not known here. */
+	ring->claims_ns = env_now(ring->env) + ring_lease_wait(ring);
+	ring_cover_stop(&ring->renew);
+}
+
+/*
+ * Who gave a lease had noted no takeover of the old part, and notes none below the new
+ * epoch: with floor(r/2) of them there was none, and there will be none.
+ */
+void ring_was_tick(struct ring *ring)
+{
+	struct ring_hard *h = &ring->hard;
+
+	xassert(ring->state == RING_OWNER);
+	if (!h->has_was || ring->join.save.busy || !ring_leased(ring))
+		return;
+	h->has_was = false;
+	ring->misc_dirty = true;
+}
+
+/* Has somebody taken over a part that is now said to have another epoch by consent? */
+bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
+		     const struct ring_arc *both)
+{
+	struct ring_arc part;
+	struct bytes at;
+	uint64_t known;
+
+	xassert(q->arc.class < RING_CLASSES_MAX);
+	if (q->claim || !q->has_was || !ring_arc_cut(&q->was, both, &part))
+		return false;
+	at = ring_key_bytes(&part.start);
+	do {
+		known = ring_map_get(&ring->map, q->arc.class, at);
+		if (known > q->was.epoch && known != q->arc.epoch)
+			return true;
+	} while (ring_map_next(&ring->map, q->arc.class, at, &at) && ring_arc_has(&part, at));
+	return false;
+}
+
+/* A neighbour in the same class, before the node if there is one. NULL: none is known. */
+static const struct ring_peer *shift_to(const struct ring *ring)
+{
+	const struct ring_arc *a = &ring->hard.arc;
+	const struct ring_peer *s = &ring->succ[0];
+
+	xassert(ring->hard.has_arc);
+	if (ring->has_pred && ring->pred.class == a->class &&
+	    bytes_cmp(ring_key_bytes(&ring->pred.key), ring_key_bytes(&a->start)) < 0)
+		return &ring->pred;
+	if (ring->succ_n && s->class == a->class &&
+	    bytes_cmp(ring_key_bytes(&s->key), ring_key_bytes(&a->start)) > 0)
+		return s;
+	return NULL;
+}
+
+/*
+ * Is the node free to begin a transfer in which it has a say? Without a lease its arc may have
+ * been taken over: by the very neighbour that would get it again, in the same epoch, when
+ * somebody else has it by now.
+ */
+bool ring_shift_free(const struct ring *ring)
+{
+	const struct ring_hard *h = &ring->hard;
+
+	xassert(ring->state == RING_OWNER);
+	return h->complete && !h->has_taken && !h->has_was && h->granted_n < RING_GRANTED_MAX &&
+	       ring->take == TAKE_NONE && !ring->give.active && !ring->give.save.busy &&
+	       ring->claim.phase == CLAIM_NONE && !ring->claim.save.busy && ring_leased(ring);
+}
+
+/* Offer @arc, all of the node's or one end of it. */
+void ring_shift_offer(struct ring *ring, const struct ring_peer *to, const struct ring_arc *arc)
+{
+	struct env_peer peer = { .id = to->id, .addr = to->addr };
+	struct wire_ring_offer m = { .grid = ring->hard.grid };
+
+	xassert(ring_shift_free(ring) && !ring->shift.call.active);
+	ring_give_offer(ring, &peer, arc);
+	m.transfer = ring->give.t.id;
+	m.arc = ring_arc_wire(&ring->give.t.arc);
+	m.query_id = ring_call_start(&ring->shift.call, WIRE_RING_OFFER_ANSWER, OFFER_NS);
+	ring_link_send(ring->link, &wire_ring_offer_msg, &m, &peer, true);
+}
+
+static void shift_answered(struct ring_call *call, const struct env_peer *from, const void *answer)
+{
+	const struct wire_ring_offer_answer *a = answer;
+	struct ring *ring = call->ctx;
+
+	xassert(ring->state != RING_IDLE);
+	if ((!a || a->status != WIRE_RING_STATUS_OK) && ring->give.active && !ring->give.granting)
+		ring_give_abort(ring);
+}
+
+/* Nobody needs the word of this node any more. */
+void ring_left_end(struct ring *ring)
+{
+	xassert(ring->state == RING_LEFT && !ring->hard.granted_n);
+	ring->succ_n = 0;
+	ring_watch_none(ring);
+	if (!ring->shift.rejoin)
+		return;
+	ring->shift.rejoin = false;
+	ring->state = RING_SEEKING;
+	ring_purge_start(ring, ring_join_start);
+}
+
+/*
+ * Who took the arc does not say that it has it. By now it has given up waiting for this
+ * node, or is lost, and then somebody else takes the arc over.
+ */
+static void left_forget(struct ring *ring)
+{
+	xassert(ring->state == RING_LEFT);
+	if (ring->hard.replicas < 3 || ring->give.active)
+		return;
+	ring->hard.granted_n = 0;
+	ring->misc_dirty = true;
+	ring_left_end(ring);
+}
+
+static void shift_fire(void *ctx)
+{
+	const struct ring_peer *to;
+	struct ring *ring = ctx;
+
+	if (ring->state == RING_LEFT)
+		left_forget(ring);
+	if (!ring->shift.leaving || ring->state != RING_OWNER)
+		return;
+	env_timer_set(ring->env, &ring->shift.timer,
+		      SHIFT_AGAIN_NS / 2 + env_random_below(ring->env, SHIFT_AGAIN_NS));
+	to = shift_to(ring);
+	xassert(ring->hard.has_arc);
+	if (to && ring_shift_free(ring) && !ring->shift.call.active)
+		ring_shift_offer(ring, to, &ring->hard.arc);
+}
+
+int ring_leave(struct ring *ring)
+{
+	/* Its arc may have been taken over meanwhile: then it has nothing to hand over. */
+	if (ring->state == RING_LEFT || (ring->state == RING_SEEKING && ring->shift.leaving))
+		return 0;
+	if (ring->state != RING_OWNER || !ring->hard.complete)
+		return -EAGAIN;
+	xassert(ring->hard.has_arc);
+	if (!shift_to(ring)) {
+		ring->shift.leaving = false;
+		return -EBUSY;
+	}
+	if (!ring->shift.leaving)
+		env_timer_set(ring->env, &ring->shift.timer, 0);
+	ring->shift.leaving = true;
+	return 0;
+}
+
+/* The arc is a neighbour's, or will be when the record of that is durable. */
+void ring_left(struct ring *ring)
+{
+	xassert(!ring->hard.has_arc);
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "has left the ring");
+	ring->state = RING_LEFT;
+	ring->shift.leaving = false;
+	ring->changes++;
+	ring_call_stop(&ring->shift.call);
+	ring_cover_stop(&ring->renew);
+	ring->held.n = 0;
+	ring->given.n = 0;
+	ring->has_pred = false;
+	ring->finger_n = 0;
+	env_timer_set(ring->env, &ring->shift.timer, 2 * RING_PENDING_NS);
+}
+
+/* May this node have what it is offered? */
+static uint8_t offer_judge(const struct ring *ring, const struct ring_arc *arc)
+{
+	const struct ring_arc *mine = &ring->hard.arc;
+
+	xassert(ring->state != RING_IDLE);
+	if (ring->state != RING_OWNER)
+		return WIRE_RING_STATUS_NOT_JOINED;
+	if (arc->class != mine->class ||
+	    (!arc->open && !key_eq(&arc->end, &mine->start) &&
+	     (mine->open || !key_eq(&mine->end, &arc->start))) ||
+	    (arc->open && (mine->open || !key_eq(&mine->end, &arc->start))))
+		return WIRE_RING_STATUS_NO_CLASS;
+	if (!ring_shift_free(ring) || ring->purge.active || ring->join.chunk_busy ||
+	    ring->join.save.busy)
+		return WIRE_RING_STATUS_BUSY;
+	return WIRE_RING_STATUS_OK;
+}
+
+static void offer_take(struct ring *ring, const struct env_peer *from,
+		       const struct wire_ring_offer *q)
+{
+	struct wire_ring_offer_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
+	struct ring_transfer *t = &ring->join.t;
+	struct ring_arc arc;
+
+	ring_arc_get(&arc, &q->arc);
+	if (ring->take == TAKE_NONE || t->id != q->transfer || !xos_id_eq(&t->peer.id, &from->id)) {
+		a.status = offer_judge(ring, &arc);
+		if (a.status == WIRE_RING_STATUS_OK) {
+			*t = (struct ring_transfer){ .id = q->transfer, .peer = *from, .arc = arc };
+			ring_copy_start(ring);
+		}
+	}
+	xassert(a.status || ring->take != TAKE_NONE);
+	ring_link_send(ring->link, &wire_ring_offer_answer_msg, &a, from, true);
+}
+
+void ring_shift_init(struct ring *ring)
+{
+	xassert(!ring->shift.leaving);
+	ring->shift.timer.fire = shift_fire;
+	ring->shift.timer.ctx = ring;
+	ring_call_init(&ring->shift.call, ring, shift_answered, ring);
+}
+
+bool ring_shift_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_ring_offer_answer a;
+	struct wire_ring_offer q;
+
+	xassert(from);
+	if (h->type == WIRE_RING_OFFER) {
+		if (wire_ring_offer_body_decode(h, &q))
+			ring->count.strange++;
+		else if (ring_grid_ok(ring, q.grid))
+			offer_take(ring, from, &q);
+		return true;
+	}
+	if (h->type == WIRE_RING_OFFER_ANSWER) {
+		if (wire_ring_offer_answer_body_decode(h, &a))
+			ring->count.strange++;
+		else if (ring_grid_ok(ring, a.grid))
+			ring_call_answer(ring, a.query_id, h->type, from, &a);
+		return true;
+	}
+	return false;
+}

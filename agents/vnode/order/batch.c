@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * When a leader hands on what it was asked to order: a record of its log, a message to each member, a
+ * sync at each. That costs about as much for one entry as for a hundred. So what comes while a batch is
+ * under way waits for its end, and then a little for those whose clients it answers: many clients would
+ * else fall into groups, each with batches of its own. A client that is alone never waits.
+ */
+#include <vnode/order/order_priv.h>
+
+/* Not for longer: with members far away several batches are under way. */
+#define WAIT_NS (4 * ENV_MS)
+/* Behind a batch: this part of the time that it took. */
+#define REST	2
+
+static void gather(struct order_group *g, uint64_t n, uint64_t ns)
+{
+	g->gather_n = n;
+	g->gather_until_ns = env_now(g->o->env) + ns;
+	env_timer_cancel(g->o->env, &g->gather);
+}
+
+void batch_fire(void *ctx)
+{
+	order_touch(ctx);
+}
+
+void batch_begun(struct order_group *g)
+{
+	if (g->batch_last == g->written)
+		return;
+	g->batch_last = g->written;
+	g->batch_n = g->written - g->commit;
+	g->batch_ns = env_now(g->o->env);
+	g->urgent = false;
+	gather(g, UINT64_MAX, WAIT_NS);
+}
+
+void batch_committed(struct order_group *g)
+{
+	uint64_t took = env_now(g->o->env) - g->batch_ns;
+
+	if (g->commit < g->written || g->gather_n != UINT64_MAX)
+		return;
+	gather(g, g->batch_n + g->log.last - g->written, (took < WAIT_NS ? took : WAIT_NS) / REST);
+	if (g->written < g->log.last)
+		order_touch(g);
+}
+
+bool batch_waits(struct order_group *g)
+{
+	uint64_t n = g->log.last - g->written, now;
+
+	if (!n || g->role != ORDER_LEADER || g->urgent || g->hard_dirty || g->base_owed ||
+	    g->rewriting || n >= g->gather_n || n >= WIRE_ORDER_ENTRIES)
+		return false;
+	now = env_now(g->o->env);
+	if (now >= g->gather_until_ns)
+		return false;
+	if (!env_timer_armed(&g->gather))
+		env_timer_set(g->o->env, &g->gather, g->gather_until_ns - now);
+	return true;
+}

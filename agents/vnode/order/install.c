@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A snapshot for a member whose next entry the leader does not have any more, or whose
+ * state is wrong: chunk by chunk, each acknowledged when it is durable.
+ */
+#include <errno.h>
+
+#include <common/base/crc32c.h>
+#include <vnode/order/order_priv.h>
+
+/* --- the leader ------------------------------------------------------------------ */
+
+/**
+ * struct sending - chunks that go to a member
+ * @g: group
+ * @p: the member
+ * @to: where it is
+ * @m: the message
+ * @end: the first one that does not go yet
+ * @stopped: the connection takes no more
+ */
+struct sending {
+	struct order_group *g;
+	struct oprogress *p;
+	struct env_peer to;
+	struct wire_order_install m;
+	uint32_t end;
+	bool stopped;
+};
+
+static bool send_chunk(void *ctx, struct bytes key, struct bytes value)
+{
+	struct sending *s = ctx;
+	struct oprogress *p = s->p;
+	struct order *o = s->g->o;
+	struct wire_order_chunk c;
+
+	if (wire_order_chunk_decode(value, &c) || c.snapshot != p->snapshot ||
+	    c.number != p->chunk_next)
+		return false;
+	s->m.number = p->chunk_next;
+	s->m.chunk = value;
+	s->stopped = !order_send(o, &s->to, ENV_STREAM, &wire_order_install_msg, &s->m);
+	if (s->stopped)
+		return false;
+	o->stats.chunks++;
+	p->sent_ns = env_now(o->env);
+	return ++p->chunk_next < s->end;
+}
+
+void install_send(struct order_group *g, struct oprogress *p, const struct order_member *to)
+{
+	struct wire_order_member v[ORDER_MEMBERS_MAX];
+	struct sending s = { .g = g, .p = p, .to = { to->id, to->addr } };
+
+	/* Chunks of a snapshot that is not in force may still go. */
+	if (!g->snap.id || g->snap_told != g->snap.id || g->diverged)
+		return;
+	if (p->snapshot != g->snap.id) {
+		p->snapshot = g->snap.id;
+		p->chunk_next = 0;
+		p->chunk_acked = 0;
+	}
+	s.end = p->chunk_acked + g->o->cfg.chunks_inflight;
+	s.end = s.end < g->snap.chunks ? s.end : g->snap.chunks;
+	if (p->chunk_next >= s.end)
+		return;
+	s.m = (struct wire_order_install){ .head = order_head(g, to->tag),
+					   .chunks = g->snap.chunks,
+					   .crc = g->snap.crc };
+	snap_to_wire(&g->snap, v, &s.m.base);
+	if (snap_scan(g, p->chunk_next, send_chunk, &s) || (p->chunk_next < s.end && !s.stopped))
+		order_group_damaged(g, "a chunk of its snapshot is damaged");
+}
+
+void install_recv_answer(struct order_group *g, const struct wire_order_install_answer *m)
+{
+	struct oprogress *p = progress_of(g, m->head.from);
+
+	if (m->head.term > g->term) {
+		elect_follow(g, m->head.term, 0);
+		return;
+	}
+	if (!p || g->role != ORDER_LEADER || m->head.term < g->term)
+		return;
+	p->heard_ns = env_now(g->o->env);
+	order_touch(g);
+	if (p->send != OSEND_SNAPSHOT || p->snapshot != m->snapshot || m->snapshot != g->snap.id)
+		return;
+	if (m->done) {
+		replicate_match(g, p, g->snap.index);
+		replicate_probe(p, g->snap.index + 1);
+		return;
+	}
+	/* Less than before: it was restarted. */
+	if (m->next < p->chunk_acked)
+		p->chunk_next = m->next;
+	p->chunk_acked = m->next < g->snap.chunks ? m->next : g->snap.chunks;
+	if (p->chunk_next < p->chunk_acked)
+		p->chunk_next = p->chunk_acked;
+}
+
+void rebuild_recv(struct order_group *g, const struct wire_order_rebuild *m)
+{
+	struct oprogress *p = progress_of(g, m->head.from);
+
+	if (!p || g->role != ORDER_LEADER || m->head.term != g->term || g->diverged)
+		return;
+	if (g->snap.index < m->index) {
+		snap_ask(g);
+		return;
+	}
+	p->rebuild_until_ns = env_now(g->o->env) + order_election_ns(g->o);
+	if (p->send == OSEND_SNAPSHOT)
+		return;
+	p->send = OSEND_SNAPSHOT;
+	p->snapshot = 0;
+	order_touch(g);
+}
+
+/* --- the follower ---------------------------------------------------------------- */
+
+void order_rebuild(struct order_group *g)
+{
+	if (!g->open || g->restoring || MUTANT(order_never_rebuilt))
+		return;
+	g->diverged = true;
+	snap_give_up(g);
+}
+
+/* What is applied never goes back, and a snapshot replaces only an older one. */
+static uint64_t rebuild_index(const struct order_group *g)
+{
+	return g->applied > g->snap.index ? g->applied : g->snap.index + 1;
+}
+
+void rebuild_tick(struct order_group *g, uint64_t now)
+{
+	struct wire_order_rebuild m;
+
+	if (!g->diverged || !g->leader)
+		return;
+	if (g->role == ORDER_LEADER) {
+		if (now - g->lead_ns >= order_election_ns(g->o))
+			order_transfer(g, 0);
+		return;
+	}
+	m = (struct wire_order_rebuild){ .head = order_head(g, g->leader),
+					 .index = rebuild_index(g) };
+	order_send(g->o, &(struct env_peer){ g->leader_id, g->leader_addr }, ENV_DGRAM,
+		   &wire_order_rebuild_msg, &m);
+}
+
+static void get_begin(struct order_group *g, const struct wire_order_install *m)
+{
+	struct omake *k = &g->get;
+
+	*k = (struct omake){ .active = true };
+	if (snap_from_wire(&m->base, &k->s) || !k->s.members.n || !k->s.id || !m->chunks) {
+		k->active = false;
+		g->o->stats.strange++;
+		return;
+	}
+	k->s.chunks = m->chunks;
+	g->get_crc = m->crc;
+	g->janitor = true;
+}
+
+static bool chunk_good(struct order_group *g, const struct wire_order_install *m)
+{
+	struct wire_order_chunk c;
+
+	if (!wire_order_chunk_decode(m->chunk, &c) && c.snapshot == m->base.snapshot &&
+	    c.number == m->number)
+		return true;
+	g->o->stats.bad_chunks++;
+	return false;
+}
+
+/* Are all entries up to there here already? Then they are committed. */
+static bool has_entries(struct order_group *g, const struct wire_order_base *b)
+{
+	uint64_t term;
+
+	if (b->index <= g->commit)
+		return true;
+	if (!olog_term(&g->log, b->index, &term) || term != b->term)
+		return false;
+	if (g->matched < b->index)
+		g->matched = b->index;
+	g->commit = b->index;
+	return true;
+}
+
+static bool needless(struct order_group *g, const struct wire_order_base *b)
+{
+	return has_entries(g, b) && !(g->diverged && b->index >= rebuild_index(g));
+}
+
+void install_recv(struct order_group *g, const struct env_peer *from,
+		  const struct wire_order_install *m)
+{
+	struct omake *k = &g->get;
+
+	if (!elect_hear_leader(g, from, &m->head)) {
+		struct wire_order_install_answer a = { .head = order_head(g, m->head.from) };
+
+		order_send(g->o, from, ENV_STREAM, &wire_order_install_answer_msg, &a);
+		return;
+	}
+	order_touch(g);
+	if (needless(g, &m->base)) {
+		if (g->matched < g->commit)
+			g->matched = g->commit;
+		g->ack_owed = true;
+		return;
+	}
+	if (!k->active || k->s.id != m->base.snapshot)
+		get_begin(g, m);
+	g->get_owed = true;
+	if (!k->active || m->number != k->synced + k->pending || !chunk_good(g, m))
+		return;
+	if (snap_submit(g, OWRITE_GET, k->s.id, m->number, m->chunk))
+		return;
+	k->s.crc = crc32c(k->s.crc, m->chunk.data, m->chunk.len);
+	k->pending++;
+}
+
+static void get_meta(struct order_group *g)
+{
+	struct wire_order_member v[ORDER_MEMBERS_MAX];
+	struct wire_order_snapshot m = { .chunks = g->get.s.chunks, .crc = g->get.s.crc };
+	struct buf *b = &g->o->chunk;
+
+	if (g->get.s.crc != g->get_crc) {
+		g->o->stats.bad_chunks++;
+		g->get.active = false;
+		return;
+	}
+	snap_to_wire(&g->get.s, v, &m.base);
+	b->len = 0;
+	xassert(!wire_order_snapshot_encode(&m, b));
+	g->get.meta =
+		!snap_submit(g, OWRITE_GET_META, g->get.s.id, ORDER_META_NUMBER, buf_bytes(b));
+}
+
+/* The log begins anew behind the snapshot. */
+static void log_replace(struct order_group *g, const struct osnap *s)
+{
+	olog_reset(&g->log, s->index, s->term);
+	g->gen++;
+	g->written = s->index;
+	/* Nothing of the log is durable before the record that says so. */
+	g->stable = 0;
+	g->commit = s->index;
+	if (g->matched < s->index)
+		g->matched = s->index;
+	members_set(g, &s->members, s->index);
+}
+
+static void install(struct order_group *g)
+{
+	const struct osnap *s = &g->get.s;
+	struct wire_order_base b = { .index = s->index, .term = s->term };
+	/* Who is rebuilt may have acknowledged entries behind the snapshot: those stay. */
+	bool fresh = !has_entries(g, &b);
+
+	g->get.active = false;
+	if (needless(g, &b)) {
+		g->ack_owed = true;
+		return;
+	}
+	g->old = g->snap;
+	g->snap = *s;
+	g->snap_foreign = true;
+	g->diverged = false;
+	if (fresh)
+		log_replace(g, s);
+	g->o->stats.installed++;
+	disk_base(g, fresh);
+	snap_restore_start(g);
+}
+
+void install_written(struct order_group *g, const struct owrite *w)
+{
+	struct omake *k = &g->get;
+
+	if (!k->active || w->snapshot != k->s.id)
+		return;
+	order_touch(g);
+	if (w->kind == OWRITE_GET_META) {
+		install(g);
+		return;
+	}
+	k->pending--;
+	k->synced++;
+	g->get_owed = true;
+}
+
+void install_run(struct order_group *g)
+{
+	struct wire_order_install_answer m = { .snapshot = g->get.s.id, .next = g->get.synced };
+
+	if (g->get.active && g->get.synced == g->get.s.chunks && !g->get.meta)
+		get_meta(g);
+	if (!g->get_owed || !g->leader || g->role == ORDER_LEADER)
+		return;
+	g->get_owed = false;
+	m.head = order_head(g, g->leader);
+	m.done = !g->get.active && g->snap_told == m.snapshot;
+	if (m.snapshot && (g->get.active || m.done))
+		order_send(g->o, &(struct env_peer){ g->leader_id, g->leader_addr }, ENV_STREAM,
+			   &wire_order_install_answer_msg, &m);
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <vnode/order/key.h>
+
+#include <nettle/sha2.h>
+
+#include <common/base/be.h>
+
+static void hash_text(struct sha256_ctx *h, struct bytes text)
+{
+	uint8_t len[8];
+
+	be64_store(len, text.len);
+	sha256_update(h, sizeof(len), len);
+	if (text.len)
+		sha256_update(h, text.len, text.data);
+}
+
+static uint64_t hash_two(struct bytes a, struct bytes b)
+{
+	uint8_t digest[SHA256_DIGEST_SIZE];
+	struct sha256_ctx h;
+
+	sha256_init(&h);
+	hash_text(&h, a);
+	hash_text(&h, b);
+	sha256_digest(&h, sizeof(digest), digest);
+	return be64_load(digest);
+}
+
+uint64_t order_key(struct bytes who, struct bytes word)
+{
+	return ORDER_KEY | hash_two(who, word);
+}
+
+uint64_t order_print(struct bytes operation, struct bytes args)
+{
+	return hash_two(operation, args) | 1;
+}

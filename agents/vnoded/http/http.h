@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The HTTP gateway: requests of HTTP clients become calls of virtual nodes
+ * (agents/common/net/http has the protocol).
+ *
+ * There are two ports: one without encryption, on a loopback address only, and one with
+ * TLS, where a client shows a certificate (secure/guest.h). A connection has one request
+ * at a time; the next one is read when it was answered.
+ *
+ * A third one is at the address of a distributed server (http_vip.c). Its connections outlive
+ * the machine: before a request is begun, and before anything is said to the client, another member
+ * has a copy of what that changes (http_copy.c).
+ */
+#ifndef _XOS_VNODED_HTTP_H
+#define _XOS_VNODED_HTTP_H
+
+#include <common/base/list.h>
+#include <common/net/listener.h>
+#include <common/env/quota.h>
+#include <libxos/xos_service.h>
+#include <common/net/guest.h>
+#include <common/net/http/web.h>
+
+#include <vnoded/vnoded.h>
+
+/* A handshake takes at most so long, a request from its first byte to its last, a reply. */
+#define HTTP_HANDSHAKE_NS (10 * ENV_SEC)
+#define HTTP_REQUEST_NS	  (30 * ENV_SEC)
+#define HTTP_REPLY_NS	  (60 * ENV_SEC)
+/* A connection without a request is closed after this. */
+#define HTTP_IDLE_NS	  (120 * ENV_SEC)
+/* Bytes that are taken while a request is under way: two records of TLS fit. */
+#define HTTP_AHEAD_MAX	  (40 * 1024)
+/* After a reply that ends a connection its client may go on to send for so long, in vain. */
+#define HTTP_LINGER_NS	  (2 * ENV_SEC)
+/* Bytes for a client: a reply, what TLS adds, and its handshake. */
+#define HTTP_OUTPUT_MAX	  (256 * 1024)
+#define HTTP_REASON_MAX	  256
+
+/**
+ * struct http_server_config - where, and for whom
+ * @d: daemon; must outlive the server
+ * @addr: where to listen; port 0: nowhere
+ * @tls_addr: the same with TLS
+ * @vip: address of a distributed server where to listen; empty: nowhere
+ * @vip_port: port there
+ * @clients_max: connections at once
+ * @quota: what each user may take
+ */
+struct http_server_config {
+	struct vnoded *d;
+	struct xos_addr addr;
+	struct xos_addr tls_addr;
+	const char *vip;
+	uint16_t vip_port;
+	uint32_t clients_max;
+	struct quota quota;
+};
+
+/**
+ * struct http_counters - since start
+ * @accepted: connections accepted
+ * @clients_full: connections closed because there were too many
+ * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
+ * @handshake_late: connections closed because their TLS handshake took too long
+ * @request_late: connections closed because their request did
+ * @reply_late: connections closed because their client did not read its reply
+ * @idle: connections closed because nothing was asked
+ * @gone: requests whose client went away before the answer
+ * @requests: requests that could be understood
+ * @malformed: connections closed because of one that could not, or was over a limit
+ * @refused: requests that ask for no operation, or may not
+ * @anonymous: of these those that came with TLS and no certificate
+ * @keyed: requests with an Idempotency-Key
+ * @quota_connections: connections closed because their user had too many
+ * @quota_waits: how often a connection had to wait because its user had had its share
+ * @answered: requests that a service has answered
+ * @failed: requests that none has
+ * @copies: copies of connections made at other members
+ * @uncopied: times that a connection went on without one
+ * @rescued: connections of machines that died that go on here
+ * @lost: of their requests those that were lost, and known not to be done
+ */
+struct http_counters {
+	uint64_t accepted;
+	uint64_t clients_full;
+	uint64_t accept_failed;
+	uint64_t handshake_late;
+	uint64_t request_late;
+	uint64_t reply_late;
+	uint64_t idle;
+	uint64_t gone;
+	uint64_t requests;
+	uint64_t malformed;
+	uint64_t refused;
+	uint64_t anonymous;
+	uint64_t keyed;
+	uint64_t quota_connections;
+	uint64_t quota_waits;
+	uint64_t answered;
+	uint64_t failed;
+	uint64_t copies;
+	uint64_t uncopied;
+	uint64_t rescued;
+	uint64_t lost;
+};
+
+/**
+ * struct http_server - all connections, and the sockets that they come from
+ * @d: daemon
+ * @env: event loop
+ * @clients_max: connections at once
+ * @users: those behind the connections, and what they have taken
+ * @listener: sockets
+ * @vip: the address of a distributed server, NULL without
+ * @vip_poll: watches what its agent says
+ * @vip_listener: its socket
+ * @peers: connections
+ * @peer_count: how many
+ * @limit: for lines about those that are refused
+ * @counters: counters
+ */
+struct http_server {
+	struct vnoded *d;
+	struct env_uv *env;
+	uint32_t clients_max;
+	struct quota_users users;
+	struct listener listener;
+	struct xos_service *vip;
+	struct env_uv_poll *vip_poll;
+	struct listener vip_listener;
+	struct cds_list_head peers;
+	uint32_t peer_count;
+	struct ratelimit limit;
+	struct http_counters counters;
+};
+
+/* --- http_server.c ------------------------------------------------------------------ */
+
+/**
+ * http_server_create() - listen
+ * @config: used during the call
+ * @out: result
+ * @reason: result: what is wrong, at least HTTP_REASON_MAX bytes
+ *
+ * Return: 0, -EPERM without TLS on an address that is not loopback, or for TLS without
+ * credentials, -ENOMEM, or a negative errno of the socket.
+ */
+int http_server_create(const struct http_server_config *config, struct http_server **out,
+		       char *reason);
+
+/**
+ * http_server_destroy() - close all
+ * @s: server; NULL is ignored
+ */
+void http_server_destroy(struct http_server *s);
+
+/* --- http_vip.c --------------------------------------------------------------------- */
+
+/* Listen at the address of a distributed server. Return: 0 or a negative errno. */
+int http_vip_open(struct http_server *s, const char *address, uint16_t port);
+
+/* When all connections are closed. */
+void http_vip_close(struct http_server *s);
+
+/* --- http_copy.c -------------------------------------------------------------------- */
+
+/**
+ * struct http_copy - what another machine has to know of a connection
+ * @s: server
+ * @fd: socket
+ * @id: the connection, drawn at random
+ * @number: of its next request
+ * @index: of the log when that request was copied; 0 between requests
+ * @form: of the client's last body
+ * @at: number of the last copy
+ * @raw: what came of the request under way; from the heap
+ * @raw_len: bytes of it
+ * @raw_cap: bytes of that memory
+ * @look: looks whether there is still somebody who could answer
+ * @then: goes on when the copy is safe, or there can be none; until then the socket is not used;
+ *	NULL: no copy is being made
+ * @ctx: argument of @then
+ * @gone: the connection lives elsewhere
+ */
+struct http_copy {
+	struct http_server *s;
+	int fd;
+	struct xos_id id;
+	uint64_t number;
+	uint64_t index;
+	enum web_form form;
+	uint64_t at;
+	uint8_t *raw;
+	size_t raw_len;
+	size_t raw_cap;
+	struct env_timer look;
+	void (*then)(void *ctx);
+	void *ctx;
+	bool gone;
+};
+
+/**
+ * http_copy_new() - a connection whose copies others keep
+ * @s: server
+ * @fd: socket
+ * @state: what another machine knew of it; empty for a new one
+ *
+ * Return: its state, or NULL without memory, or when @state makes no sense.
+ */
+struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state);
+
+/* The connection is closed, or given away. NULL is ignored. */
+void http_copy_free(struct http_copy *c);
+
+/* Bytes of the request under way, as they came. */
+void http_copy_input(struct http_copy *c, struct bytes data);
+
+/* It was answered, or the next one begins anew. */
+void http_copy_answered(struct http_copy *c);
+
+/* What another machine has to know. Return: bytes of it. */
+size_t http_copy_state(const struct http_copy *c, void *state, size_t max);
+
+/**
+ * http_copy_make() - have another machine keep how things are
+ * @c: copy
+ * @ahead: what was read behind the request under way
+ * @out: what will be written next
+ * @then: see struct http_copy; may be called at once
+ */
+void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
+		    void (*then)(void *ctx));
+
+/* What became of a copy. Return: false when it has to be made again. */
+bool http_copy_made(struct http_copy *c, uint64_t number, int err);
+
+/* --- http_peer.c -------------------------------------------------------------------- */
+
+/**
+ * http_peer_new() - a client has connected
+ * @s: server
+ * @from: its address
+ * @fd: its socket; closed when there is no room for it
+ * @tls: it is to speak TLS
+ */
+void http_peer_new(struct http_server *s, const struct xos_addr *from, int fd, bool tls);
+
+/**
+ * http_peer_vip() - a client at the address of a distributed server
+ * @s: server
+ * @fd: its socket; closed when there is no room for it
+ * @state: what another machine knew of it; empty for a new one
+ * @missing: bytes of a request of it that are lost
+ *
+ * Return: 0 or a negative errno; @fd is closed then.
+ */
+int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t missing);
+
+/* What struct xos_service_ops does with a connection; @data is that of xos_service_add(). */
+ssize_t http_peer_release(void *data, void *state, size_t max);
+void http_peer_copied(void *data, uint64_t number, int err);
+
+/* Close all connections. */
+void http_peers_close(struct http_server *s);
+
+/* --- http_call.c -------------------------------------------------------------------- */
+
+/**
+ * struct http_call - a request on its way to a virtual node
+ * @s: server
+ * @call: under way; NULL: not
+ * @reply: what is known of the reply
+ * @keyed: it has an Idempotency-Key
+ * @group: with a key: virtual node
+ * @index: with a key: last entry that was applied here before
+ * @copy: it comes again if this machine dies; NULL: it does not
+ * @write: takes the reply, copied before it returns
+ * @ctx: its argument
+ */
+struct http_call {
+	struct http_server *s;
+	struct call *call;
+	struct web_reply reply;
+	bool keyed;
+	uint64_t group;
+	uint64_t index;
+	const struct http_copy *copy;
+	void (*write)(void *ctx, struct bytes reply);
+	void *ctx;
+};
+
+/**
+ * http_call_begin() - ask
+ * @c: call; @s, @write and @ctx are set; @write is called once, perhaps at once
+ * @q: request
+ * @who: name in the client's certificate; "" at the port for this machine, NULL for nobody
+ */
+void http_call_begin(struct http_call *c, const struct web_request *q, const char *who);
+
+/* How far the log of the virtual node is that @q is for; 0 when there is none. */
+uint64_t http_call_index(struct http_call *c, const struct web_request *q);
+
+/* The reply to a request that was lost with another machine, before it was begun. */
+void http_call_lost(struct http_call *c);
+
+/* The reply to what is no request. */
+void http_call_bad(struct http_call *c, const struct web_fault *f);
+
+/* The client went away. */
+void http_call_end(struct http_call *c);
+
+#endif

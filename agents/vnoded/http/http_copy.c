@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What another machine has to know to go on with a client's connection. At any moment that is: the
+ * request under way, as it came; what is read behind it; what will be said next; and the number of the
+ * request, which is its key in the log, so that it takes effect once however often it is begun.
+ */
+#include "http.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <common/base/assert.h>
+
+/* Who waits for a copy looks this often whether the agent is still there. */
+#define LOOK_NS (200 * ENV_MS)
+
+static struct env *env_of(const struct http_copy *c)
+{
+	return env_uv_env(c->s->env);
+}
+
+static void copy_go_on(struct http_copy *c)
+{
+	void (*then)(void *ctx) = c->then;
+
+	env_timer_cancel(env_of(c), &c->look);
+	c->then = NULL;
+	if (then)
+		then(c->ctx);
+}
+
+/* Without the agent nobody answers, and nobody would go on with the connection. */
+static void copy_look(void *ctx)
+{
+	struct http_copy *c = ctx;
+
+	if (xos_service_connected(c->s->vip)) {
+		env_timer_set(env_of(c), &c->look, LOOK_NS);
+		return;
+	}
+	c->s->counters.uncopied++;
+	copy_go_on(c);
+}
+
+struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state)
+{
+	struct http_copy *c = calloc(1, sizeof(*c));
+	struct wire_vn_http m;
+
+	if (!c)
+		return NULL;
+	c->s = s;
+	c->fd = fd;
+	c->look = (struct env_timer){ .fire = copy_look, .ctx = c };
+	c->number = 1;
+	for (size_t i = 0; i < sizeof(c->id.b); i += 8) {
+		uint64_t r = env_random(env_of(c));
+
+		memcpy(c->id.b + i, &r, sizeof(r));
+	}
+	if (!state.len)
+		return c;
+	if (wire_vn_http_decode(state, &m)) {
+		free(c);
+		return NULL;
+	}
+	c->id = m.id;
+	c->number = m.number;
+	c->index = m.index;
+	c->form = m.form <= WEB_SOAP ? m.form : WEB_RAW;
+	return c;
+}
+
+void http_copy_free(struct http_copy *c)
+{
+	if (!c)
+		return;
+	env_timer_cancel(env_of(c), &c->look);
+	free(c->raw);
+	free(c);
+}
+
+void http_copy_input(struct http_copy *c, struct bytes data)
+{
+	size_t cap = c->raw_cap ? c->raw_cap : 1024;
+	uint8_t *raw;
+
+	/* One that is too long for a copy is counted, no more. */
+	if (c->raw_len + data.len > XOS_SERVICE_COPY_MAX) {
+		c->raw_len = XOS_SERVICE_COPY_MAX + 1;
+		return;
+	}
+	while (cap < c->raw_len + data.len)
+		cap *= 2;
+	if (cap != c->raw_cap) {
+		raw = realloc(c->raw, cap);
+		if (!raw) {
+			c->raw_len = XOS_SERVICE_COPY_MAX + 1;
+			return;
+		}
+		c->raw = raw;
+		c->raw_cap = cap;
+	}
+	memcpy(c->raw + c->raw_len, data.data, data.len);
+	c->raw_len += data.len;
+}
+
+void http_copy_answered(struct http_copy *c)
+{
+	c->number++;
+	c->index = 0;
+	c->raw_len = 0;
+}
+
+size_t http_copy_state(const struct http_copy *c, void *state, size_t max)
+{
+	struct wire_vn_http m = { .id = c->id,
+				  .number = c->number,
+				  .index = c->index,
+				  .has_index = c->index != 0,
+				  .form = c->form,
+				  .has_form = true };
+	struct buf b = buf_of(state, max);
+
+	xassert(!wire_vn_http_encode(&m, &b));
+	return b.len;
+}
+
+void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
+		    void (*then)(void *ctx))
+{
+	static uint8_t in[XOS_SERVICE_COPY_MAX + HTTP_AHEAD_MAX];
+	uint8_t state[WIRE_VN_HTTP_SIZE_MAX];
+	struct xos_service_copy m = { .number = ++c->at,
+				      .in = in,
+				      .in_len = c->raw_len + ahead.len,
+				      .out = out.data,
+				      .out_len = out.len,
+				      .state = state };
+	int err;
+
+	c->then = then;
+	if (c->raw_len && c->raw_len <= XOS_SERVICE_COPY_MAX)
+		memcpy(in, c->raw, c->raw_len);
+	if (ahead.len && c->raw_len <= XOS_SERVICE_COPY_MAX)
+		memcpy(in + c->raw_len, ahead.data, ahead.len);
+	m.state_len = http_copy_state(c, state, sizeof(state));
+	err = xos_service_copy(c->s->vip, c->fd, &m);
+	if (!err) {
+		env_timer_set(env_of(c), &c->look, LOOK_NS);
+		return;
+	}
+	c->s->counters.uncopied++;
+	copy_go_on(c);
+}
+
+bool http_copy_made(struct http_copy *c, uint64_t number, int err)
+{
+	if (err == -ESTALE) {
+		c->gone = true;
+		return true;
+	}
+	if (number != c->at)
+		return true;
+	if (err == -EAGAIN)
+		return false;
+	c->s->counters.copies += !err;
+	c->s->counters.uncopied += err != 0;
+	copy_go_on(c);
+	return true;
+}
