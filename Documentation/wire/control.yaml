@@ -493,3 +493,16 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: at, type: u64, required: true, doc: Its time. }
+
+  - name: ctl-problems
+    doc: Request the current problems of an agent. Every agent replies with ctl-problem items.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: ctl-problem
+    doc: A problem that an administrator must see.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, max-len: ctl-name-max, required: true, doc: "Stable name, such as disk_full." }
+      - { name: text, type: string, max-len: 512, required: true, doc: What is wrong and what to do. }
+      - { name: critical, type: flag, doc: The agent cannot do its job. }

@@ -17,20 +17,26 @@ static struct agent {
 	{ .name = AGENT_VNODED },
 };
 
+int agent_connect(const char *name, uint32_t timeout_ms, struct client *client)
+{
+	char path[256];
+
+	snprintf(path, sizeof(path), "%s/%s.sock", xosctl.run_dir, name);
+	return client_open(client, path, timeout_ms);
+}
+
 int agent_open(const char *name, struct client **out)
 {
 	struct agent *a = agents;
-	char path[256];
 	int err;
 
 	while (strcmp(a->name, name))
 		a++;
 	if (!a->open) {
-		snprintf(path, sizeof(path), "%s/%s.sock", xosctl.run_dir, a->name);
-		err = client_open(&a->client, path, xosctl.timeout_ms);
+		err = agent_connect(name, xosctl.timeout_ms, &a->client);
 		if (err)
-			return fail(EXIT_UNREACHABLE, "%s is not reachable at %s: %s", a->name,
-				    path, strerror(-err));
+			return fail(EXIT_UNREACHABLE, "%s is not reachable at %s/%s.sock: %s", name,
+				    xosctl.run_dir, name, strerror(-err));
 		a->open = true;
 	}
 	*out = &a->client;

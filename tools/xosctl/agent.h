@@ -12,6 +12,16 @@
 #define AGENT_VNODED   "vnoded"
 
 /**
+ * agent_connect() - open a separate connection to an agent, without reporting an error
+ * @name: AGENT_XOSD, AGENT_HANDOFFD or AGENT_VNODED
+ * @timeout_ms: time limit of its requests
+ * @client: result, for client_close()
+ *
+ * Return: 0 or a negative errno.
+ */
+int agent_connect(const char *name, uint32_t timeout_ms, struct client *client);
+
+/**
  * agent_open() - the connection to an agent
  * @name: AGENT_XOSD, AGENT_HANDOFFD or AGENT_VNODED
  * @out: the connection, kept until the program ends

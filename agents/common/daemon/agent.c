@@ -11,6 +11,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/datadir.h>
+#include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
@@ -154,12 +155,14 @@ void agent_full(struct agent *a, int why)
 		return;
 	a->full = why;
 	if (!why)
-		log_say(ENV_INFO, "there is room on the disk again");
+		health_clear(HEALTH_disk_full, "the disk has space again; writes are accepted");
 	else
-		log_say(ENV_ERR, "%s: nothing is written here until there is room",
-			why == -ENOSPC ? "the disk is full" :
-			why == -EFBIG  ? "the log has reached its limit" :
-					 strerror(-why));
+		health_report(HEALTH_disk_full, HEALTH_WARNING,
+			      "%s: nothing is written to %s until there is space",
+			      why == -ENOSPC ? "the disk is full" :
+			      why == -EFBIG  ? "the log has reached its limit" :
+					       strerror(-why),
+			      a->config->data_dir);
 }
 
 static void store_synced(void *ctx)

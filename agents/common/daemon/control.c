@@ -14,6 +14,7 @@
 #include <common/base/escape.h>
 #include <common/base/assert.h>
 #include <common/base/list.h>
+#include <common/daemon/health.h>
 #include <common/env/ratelimit.h>
 #include <common/wire/generated/control.h>
 
@@ -343,6 +344,22 @@ static void client_packs(struct control_client *c)
 	c->packs = c->pack != NULL;
 }
 
+/* Every agent reports its problems in the same way, so the server replies itself. */
+static void send_problems(struct control_client *c, struct bytes msg)
+{
+	uint32_t seq = control_number(msg);
+
+	for (int id = 0; id < HEALTH_COUNT; id++) {
+		const struct health_problem *p = health_get(id);
+
+		if (p->level != HEALTH_OK)
+			CONTROL_SAY(c, seq, ctl_problem, .name = bytes_str(p->name),
+				    .text = bytes_str(p->text),
+				    .critical = p->level == HEALTH_CRITICAL);
+	}
+	control_done(c, seq, 0, NULL);
+}
+
 static void client_read(struct control_client *c)
 {
 	struct control_server *s = c->server;
@@ -367,7 +384,10 @@ static void client_read(struct control_client *c)
 		return;
 	}
 	s->counters.requests++;
-	s->config.request(s->config.ctx, c, h.type, msg, fd);
+	if (h.type == WIRE_CTL_PROBLEMS && fd < 0)
+		send_problems(c, msg);
+	else
+		s->config.request(s->config.ctx, c, h.type, msg, fd);
 }
 
 static void client_ready(void *ctx, int events)

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <sys/resource.h>
 
+#include <common/daemon/health.h>
+
 /* Longest name of a counter. */
 #define NAME_MAX_LEN 96
 
@@ -97,6 +99,19 @@ void metrics_info(FILE *f, const char *name, const char *help, const char *const
 		sep = ',';
 	}
 	fputs("} 1\n", f);
+}
+
+void metrics_problems(FILE *f)
+{
+	char name[NAME_MAX_LEN - sizeof("xos_")], help[HEALTH_TEXT_MAX];
+
+	for (int id = 0; id < HEALTH_COUNT; id++) {
+		const struct health_problem *p = health_get(id);
+
+		snprintf(name, sizeof(name), "problem_%s", p->name);
+		snprintf(help, sizeof(help), "%s 0: absent, 1: warning, 2: critical.", p->help);
+		metrics_gauge(f, name, NULL, help, p->level);
+	}
 }
 
 static double seconds(const struct timeval *t)

@@ -41,6 +41,12 @@ void metrics_gauge(FILE *f, const char *name, const char *unit, const char *help
 void metrics_info(FILE *f, const char *name, const char *help, const char *const *labels);
 
 /**
+ * metrics_problems() - write a gauge for each problem of health.h
+ * @f: output
+ */
+void metrics_problems(FILE *f);
+
+/**
  * metrics_end() - write what every process measures of itself, and the end
  * @f: where to
  * @started_s: when the process has started, in seconds since 1970

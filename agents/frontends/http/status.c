@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 
 /**
@@ -171,6 +172,7 @@ static void show_metrics(const struct requests *all, struct page *page)
 	}
 	metrics_info(f, "node", "Who the node is.", labels);
 	put_gauges(f, all);
+	metrics_problems(f);
 	requests_counters(all, counter, f);
 	metrics_end(f, ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
 	show(page, PAGE_OPENMETRICS, f, &text, &len);
@@ -178,6 +180,14 @@ static void show_metrics(const struct requests *all, struct page *page)
 
 static void show_health(const struct requests *all, struct page *page)
 {
+	const struct health_problem *problem = health_critical();
+	char text[HEALTH_TEXT_MAX + 1];
+
+	if (problem) {
+		snprintf(text, sizeof(text), "%s\n", problem->text);
+		page_show(page, 503, PAGE_TEXT, bytes_str(text));
+		return;
+	}
 	if (node_serving(all->node) || (all->config->client && node_has_left(all->node)))
 		page_show(page, 200, PAGE_TEXT, bytes_str("serving\n"));
 	else

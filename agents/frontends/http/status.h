@@ -5,7 +5,7 @@
  *   /             how the node and its grid are, for people
  *   /status.json  the same for programs, with the keys of "xosctl -j status" and "ring show"
  *   /metrics      OpenMetrics, of this node alone
- *   /healthz      200 when the node serves its keys, else 503
+ *   /healthz      200 when the node serves its keys and has no critical problem, else 503
  */
 #ifndef _XOS_XOSD_STATUS_H
 #define _XOS_XOSD_STATUS_H

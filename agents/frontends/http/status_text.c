@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include <common/base/escape.h>
+#include <common/daemon/health.h>
 
 /* A key as text: four characters for the oddest of bytes, and a NUL. */
 #define KEY_TEXT_MAX (4 * RING_KEY_MAX + 1)
@@ -163,6 +164,21 @@ static void put_members(FILE *f, const struct status_view *v)
 	fputs("</tbody></table></section>\n", f);
 }
 
+static void put_problems(FILE *f)
+{
+	for (int id = 0; id < HEALTH_COUNT; id++) {
+		const struct health_problem *p = health_get(id);
+		bool critical = p->level == HEALTH_CRITICAL;
+
+		if (p->level == HEALTH_OK)
+			continue;
+		fprintf(f, "<section role=\"alert\"><span class=\"state %s\">%s:</span> ",
+			critical ? "bad" : "warn", critical ? "Critical" : "Warning");
+		html_str(f, p->text);
+		fputs("</section>\n", f);
+	}
+}
+
 void status_html(FILE *f, const struct status_view *v)
 {
 	const struct wire_ctl_status_item *s = &v->node;
@@ -180,7 +196,9 @@ void status_html(FILE *f, const struct status_view *v)
 	html(f, s->state);
 	fputs("</span><span class=\"dim\">grid ", f);
 	html(f, s->grid);
-	fputs("</span></header>\n<section class=\"top\">", f);
+	fputs("</span></header>\n", f);
+	put_problems(f);
+	fputs("<section class=\"top\">", f);
 	put_ring(f, v);
 	put_facts(f, v);
 	fputs("</section>\n", f);
@@ -242,6 +260,27 @@ static void json_member(FILE *f, const struct status_view *v, const struct ring_
 		truth(m->behind));
 }
 
+/* As in "xosctl -j status", the key is absent when there is no problem. */
+static void json_problems(FILE *f)
+{
+	bool any = false;
+
+	for (int id = 0; id < HEALTH_COUNT; id++) {
+		const struct health_problem *p = health_get(id);
+
+		if (p->level == HEALTH_OK)
+			continue;
+		fputs(any ? ",{" : "\"problems\":[{", f);
+		any = true;
+		json(f, "agent", bytes_str("xosd"));
+		json(f, "name", bytes_str(p->name));
+		json(f, "text", bytes_str(p->text));
+		fprintf(f, "\"critical\":%s}", truth(p->level == HEALTH_CRITICAL));
+	}
+	if (any)
+		fputs("],", f);
+}
+
 void status_json(FILE *f, const struct status_view *v)
 {
 	const struct wire_ctl_status_item *s = &v->node;
@@ -263,6 +302,7 @@ void status_json(FILE *f, const struct status_view *v)
 		fprintf(f, "\"credentials-until\":%" PRIu64 ",", s->credentials_until);
 	if (s->insecure)
 		fputs("\"insecure\":true,", f);
+	json_problems(f);
 	fputs("\"ring\":{\"nodes\":[", f);
 	for (uint32_t i = 0; i < v->n; i++) {
 		if (i)

@@ -268,16 +268,20 @@ static void serve(int fd, struct bytes msg)
 	}
 }
 
-/* One client after the other; ends with its parent. */
+/* A process for each client, which ends with its connection. */
 static void agent(int listener)
 {
 	static uint8_t room[128 * 1024];
 	ssize_t n;
 	int fd;
 
+	signal(SIGCHLD, SIG_IGN);
 	while ((fd = accept(listener, NULL, NULL)) >= 0) {
-		while ((n = recv(fd, room, sizeof(room), 0)) > 0)
-			serve(fd, bytes_of(room, (size_t)n));
+		if (!fork()) {
+			while ((n = recv(fd, room, sizeof(room), 0)) > 0)
+				serve(fd, bytes_of(room, (size_t)n));
+			_exit(0);
+		}
 		close(fd);
 	}
 	_exit(0);

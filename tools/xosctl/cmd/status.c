@@ -8,6 +8,7 @@
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "problems.h"
 #include "text.h"
 
 static int show_node(const struct wire_ctl_status_item *m)
@@ -76,18 +77,20 @@ int counter_item(void *ctx, uint16_t type, struct bytes msg)
 static int show(struct args *args)
 {
 	int status = args_end(args);
+	unsigned int lines;
 
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, NULL);
+	lines = problems_show(status == EXIT_OK);
 	if (status == EXIT_OK && print_options.statistics) {
 		print_open_object("counters");
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_counters, counter_item, NULL);
 		print_close_object();
 	}
 	print_close_object();
-	if (status == EXIT_OK)
+	if (status == EXIT_OK || lines)
 		print_nl();
 	return status;
 }

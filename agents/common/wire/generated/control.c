@@ -2240,6 +2240,66 @@ const struct wire_set wire_ctl_key_pinned_set = {
 	.size = sizeof(struct wire_ctl_key_pinned),
 };
 
+static const struct wire_field ctl_problems_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_problems, seq),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_problems_set = {
+	.name = "ctl-problems",
+	.fields = ctl_problems_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ctl_problems),
+};
+
+static const struct wire_field ctl_problem_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_problem, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_ctl_problem, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "text",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_ctl_problem, text),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "critical",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_problem, critical),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_problem_set = {
+	.name = "ctl-problem",
+	.fields = ctl_problem_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_ctl_problem),
+};
+
 const struct wire_msg wire_ctl_done_msg = {
 	.name = "ctl-done",
 	.doc = "The end of an answer",
@@ -2595,4 +2655,18 @@ const struct wire_msg wire_ctl_key_pinned_msg = {
 	.doc = "A snapshot can be read",
 	.set = &wire_ctl_key_pinned_set,
 	.type = WIRE_CTL_KEY_PINNED,
+};
+
+const struct wire_msg wire_ctl_problems_msg = {
+	.name = "ctl-problems",
+	.doc = "Request the current problems of an agent",
+	.set = &wire_ctl_problems_set,
+	.type = WIRE_CTL_PROBLEMS,
+};
+
+const struct wire_msg wire_ctl_problem_msg = {
+	.name = "ctl-problem",
+	.doc = "A problem that an administrator must see",
+	.set = &wire_ctl_problem_set,
+	.type = WIRE_CTL_PROBLEM,
 };

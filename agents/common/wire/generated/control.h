@@ -1162,6 +1162,35 @@ struct wire_ctl_key_pinned {
 
 extern const struct wire_set wire_ctl_key_pinned_set;
 
+/**
+ * struct wire_ctl_problems - Request the current problems of an agent
+ * @seq: Number of the request
+ */
+struct wire_ctl_problems {
+	uint32_t seq;
+};
+
+extern const struct wire_set wire_ctl_problems_set;
+
+#define WIRE_CTL_PROBLEM_NAME_LEN_MAX 64
+#define WIRE_CTL_PROBLEM_TEXT_LEN_MAX 512
+
+/**
+ * struct wire_ctl_problem - A problem that an administrator must see
+ * @seq: Number of the request
+ * @name: Stable name, such as disk_full (at most 64 bytes, UTF-8)
+ * @text: What is wrong and what to do (at most 512 bytes, UTF-8)
+ * @critical: The agent cannot do its job
+ */
+struct wire_ctl_problem {
+	uint32_t seq;
+	struct bytes name;
+	struct bytes text;
+	bool critical;
+};
+
+extern const struct wire_set wire_ctl_problem_set;
+
 /* A whole ctl-done message is never longer. */
 #define WIRE_CTL_DONE_SIZE_MAX 554
 
@@ -3328,6 +3357,92 @@ static inline int wire_ctl_key_pinned_body_decode(const struct wire_header *h,
 						  struct wire_ctl_key_pinned *m)
 {
 	return wire_body_decode(&wire_ctl_key_pinned_msg, h, m);
+}
+
+/* A whole ctl-problems message is never longer. */
+#define WIRE_CTL_PROBLEMS_SIZE_MAX 26
+
+extern const struct wire_msg wire_ctl_problems_msg;
+
+/**
+ * wire_ctl_problems_encode() - append a whole message: Request the current problems of an
+ *   agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_problems_encode(const struct wire_ctl_problems *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_problems_msg, m, out);
+}
+
+/**
+ * wire_ctl_problems_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_problems_decode(struct bytes in, struct wire_ctl_problems *m)
+{
+	return wire_decode(&wire_ctl_problems_msg, in, m);
+}
+
+/**
+ * wire_ctl_problems_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_problems_body_decode(const struct wire_header *h,
+						struct wire_ctl_problems *m)
+{
+	return wire_body_decode(&wire_ctl_problems_msg, h, m);
+}
+
+/* A whole ctl-problem message is never longer. */
+#define WIRE_CTL_PROBLEM_SIZE_MAX 620
+
+extern const struct wire_msg wire_ctl_problem_msg;
+
+/**
+ * wire_ctl_problem_encode() - append a whole message: A problem that an administrator
+ *   must see
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_problem_encode(const struct wire_ctl_problem *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_problem_msg, m, out);
+}
+
+/**
+ * wire_ctl_problem_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_problem_decode(struct bytes in, struct wire_ctl_problem *m)
+{
+	return wire_decode(&wire_ctl_problem_msg, in, m);
+}
+
+/**
+ * wire_ctl_problem_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_problem_body_decode(const struct wire_header *h,
+					       struct wire_ctl_problem *m)
+{
+	return wire_body_decode(&wire_ctl_problem_msg, h, m);
 }
 
 #endif

@@ -220,6 +220,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ctl_key_pin_msg;
 	case WIRE_CTL_KEY_PINNED:
 		return &wire_ctl_key_pinned_msg;
+	case WIRE_CTL_PROBLEMS:
+		return &wire_ctl_problems_msg;
+	case WIRE_CTL_PROBLEM:
+		return &wire_ctl_problem_msg;
 	case WIRE_HCTL_STATUS:
 		return &wire_hctl_status_msg;
 	case WIRE_HCTL_STATUS_ITEM:

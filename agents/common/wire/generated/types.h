@@ -133,6 +133,8 @@
  *   behind the other
  * @WIRE_CTL_KEY_PIN: Have a snapshot of all keys kept for the next 30 seconds
  * @WIRE_CTL_KEY_PINNED: A snapshot can be read
+ * @WIRE_CTL_PROBLEMS: Request the current problems of an agent
+ * @WIRE_CTL_PROBLEM: A problem that an administrator must see
  * @WIRE_HCTL_STATUS: Ask how the agent is
  * @WIRE_HCTL_STATUS_ITEM: How the agent is
  * @WIRE_HCTL_VIP_SHOW: Ask for the addresses
@@ -418,6 +420,8 @@ enum wire_type {
 	WIRE_CTL_PACKS = 0x0831,
 	WIRE_CTL_KEY_PIN = 0x0832,
 	WIRE_CTL_KEY_PINNED = 0x0833,
+	WIRE_CTL_PROBLEMS = 0x0834,
+	WIRE_CTL_PROBLEM = 0x0835,
 	WIRE_HCTL_STATUS = 0x0901,
 	WIRE_HCTL_STATUS_ITEM = 0x0902,
 	WIRE_HCTL_VIP_SHOW = 0x0903,
