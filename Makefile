@@ -109,10 +109,13 @@ chaos: $(O)/bin/xos-chaos
 simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cost
 
 # --- objects -----------------------------------------------------------------
-$(O)/%.o: %.c
+define compile
 	@mkdir -p $(@D)
 	$(call say,CC,$<)
 	$(Q)$(CC) $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(patsubst %/,%,$(dir $<)))) -MMD -MP -c -o $@ $<
+endef
+$(O)/%.o: %.c
+	$(compile)
 
 $(HELP_H): $(COUNTED) scripts/counter-help
 	@mkdir -p $(@D)

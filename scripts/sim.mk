@@ -17,14 +17,15 @@ SAMPLE  ?=
 VERBOSE ?=
 CALM    ?=
 ORDER   ?=
+SCENARIO ?=
 TAP     ?=
 
-CFLAGS_mutants := $(CFLAGS) -DXOS_MUTANTS
 # For runs that are long enough to pay for one more build. Assertions stay.
 CFLAGS_lto     := $(CFLAGS) -O3 -flto -fno-pic
 LDFLAGS_lto    := -flto=auto -no-pie
 
-SIM_ARGS = $(if $(SEEDS),--seeds $(SEEDS)) $(if $(SEED),--seed $(SEED)) \
+SIM_ARGS = $(if $(SCENARIO),--scenario $(SCENARIO)) \
+	   $(if $(SEEDS),--seeds $(SEEDS)) $(if $(SEED),--seed $(SEED)) \
 	   $(if $(NODES),--nodes $(NODES)) $(if $(filter-out 0,$(VERBOSE)),--verbose) \
 	   $(if $(filter-out 0,$(CALM)),--calm) $(if $(filter-out 0,$(TAP)),--tap)
 
@@ -65,7 +66,7 @@ KNOWN_SEEDS = --$(if $(filter 1,$(RECORD)),record,known) tools/testing/sim/mutan
 	      $(if $(SAMPLE),--sample $(SAMPLE))
 
 sim-mutants:
-	@$(MAKE) --no-print-directory -s simulator VARIANT=mutants
+	@$(MAKE) --no-print-directory -s $(BUILD)/mutants/bin/xos-sim VARIANT=mutants
 ifeq ($(filter order_%,$(MUTANT))$(filter 1,$(ORDER)),)
 	@$(BUILD)/mutants/bin/xos-sim --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(KNOWN_SEEDS) $(SIM_ARGS)
 endif

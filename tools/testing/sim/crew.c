@@ -12,6 +12,8 @@
 
 #include <common/base/assert.h>
 
+#include "scenarios/scenarios.h"
+
 #define CREW_JOBS_MAX 64
 /* A run that computes longer than this hangs outside of the event loop. */
 #define CREW_CPU_S    900
@@ -54,7 +56,7 @@ void crew_report(int fd, const struct run_result *result)
 static void exec_again(const struct crew *c, uint64_t seed, int fd)
 {
 	char text[4][32];
-	char *argv[12] = { "xos-sim", "--seed", text[0],       "--report", text[1],
+	char *argv[14] = { "xos-sim", "--seed", text[0],       "--report", text[1],
 			   "--nodes", text[2],	"--mutant-id", text[3] };
 	int n = 9;
 
@@ -62,6 +64,10 @@ static void exec_again(const struct crew *c, uint64_t seed, int fd)
 		argv[n++] = "--calm";
 	if (c->options.order)
 		argv[n++] = "--order";
+	if (c->options.scenario) {
+		argv[n++] = "--scenario";
+		argv[n++] = (char *)c->options.scenario->name;
+	}
 
 	snprintf(text[0], sizeof(text[0]), "%llu", (unsigned long long)seed);
 	snprintf(text[1], sizeof(text[1]), "%d", fd);

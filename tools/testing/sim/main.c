@@ -14,6 +14,7 @@
 #include "crew.h"
 #include "mutants.h"
 #include "report.h"
+#include "scenarios/scenarios.h"
 
 enum option_id {
 	OPT_SEEDS = 256,
@@ -31,6 +32,7 @@ enum option_id {
 	OPT_ENOUGH,
 	OPT_SELF_TEST,
 	OPT_ORDER,
+	OPT_SCENARIO,
 	OPT_KNOWN,
 	OPT_RECORD,
 	OPT_SAMPLE,
@@ -54,6 +56,7 @@ static const struct option option_table[] = {
 	{ "enough", required_argument, NULL, OPT_ENOUGH },
 	{ "self-test", no_argument, NULL, OPT_SELF_TEST },
 	{ "order", no_argument, NULL, OPT_ORDER },
+	{ "scenario", required_argument, NULL, OPT_SCENARIO },
 	{ "known", required_argument, NULL, OPT_KNOWN },
 	{ "record", required_argument, NULL, OPT_RECORD },
 	{ "sample", required_argument, NULL, OPT_SAMPLE },
@@ -66,6 +69,7 @@ static const char usage[] =
 	"Simulate grids of ring nodes, with faults, and check what they promise.\n"
 	"\n"
 	"  --order           groups of replicated logs instead of grids\n"
+	"  --scenario NAME   a directed scenario (scenarios/scenarios.c) instead of random ones\n"
 	"  --seeds N         run N seeds (100)\n"
 	"  --first S         begin with seed S (1)\n"
 	"  --seed S          run seed S only, twice, and compare\n"
@@ -76,7 +80,7 @@ static const char usage[] =
 	"  --again-every N   run each Nth seed twice and compare the hashes (20)\n"
 	"  --tap             print the verdict in the Test Anything Protocol\n"
 	"  --mutants         switch on each planted bug in turn; all must be found\n"
-	"  --mutant NAME     only this one\n"
+	"  --mutant NAME     only this one; without --mutants, run the seeds with it\n"
 	"  --enough N        no more seeds for one that so many have found (1)\n"
 	"  --limit N         further seeds for one that is not found at once (3000)\n"
 	"  --known FILE      try the seeds first that found them before\n"
@@ -162,6 +166,13 @@ static bool parse(struct request *q, int argc, char **argv)
 		case OPT_ORDER:
 			q->m.crew.options.order = true;
 			break;
+		case OPT_SCENARIO:
+			q->m.crew.options.scenario = scenario_find(optarg);
+			if (!q->m.crew.options.scenario) {
+				fprintf(stderr, "xos-sim: unknown scenario '%s'\n", optarg);
+				return false;
+			}
+			break;
 		case OPT_TAP:
 			q->m.tap = true;
 			break;
@@ -202,10 +213,15 @@ static bool add(void *ctx, const struct run_result *result)
 	return true;
 }
 
+static struct report report_new(const struct run_options *opt)
+{
+	return (struct report){ .replay = "", .order = opt->order, .scenario = opt->scenario };
+}
+
 /* In this very process, with every event on the screen. */
 static int run_watched(const struct request *q)
 {
-	struct report r = { .replay = "", .order = q->m.crew.options.order };
+	struct report r = report_new(&q->m.crew.options);
 	struct run_result result;
 
 	run_any(q->seed, &q->m.crew.options, &result);
@@ -220,7 +236,7 @@ static int run_watched(const struct request *q)
 
 static int run_batch(const struct request *q)
 {
-	struct report r = { .replay = "", .order = q->m.crew.options.order };
+	struct report r = report_new(&q->m.crew.options);
 	struct crew c = q->m.crew;
 
 	if (c.options.calm)
@@ -261,6 +277,8 @@ int main(int argc, char **argv)
 	}
 	if (q.mutants)
 		return mutants_run(&q.m);
+	if (q.m.only && !mutants_find(q.m.only, &q.m.crew.options.mutant))
+		return 2;
 	if (q.one && (q.m.crew.options.verbose || q.report_fd >= 0))
 		return run_watched(&q);
 	return run_batch(&q);

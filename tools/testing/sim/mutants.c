@@ -123,6 +123,18 @@ static bool judge(const struct mutants_options *o, uint32_t mutant, uint32_t num
 	return ok;
 }
 
+bool mutants_find(const char *name, uint32_t *id)
+{
+#ifdef XOS_MUTANTS
+	for (*id = 0; *id < MUTANT_COUNT; ++*id) {
+		if (!strcmp(mutant_table[*id].name, name))
+			return true;
+	}
+#endif
+	fprintf(stderr, "xos-sim: this build has no mutant '%s'; see make mutants\n", name);
+	return false;
+}
+
 int mutants_run(const struct mutants_options *o)
 {
 	uint32_t passed = 0, failed = 0, n = 0;

@@ -30,6 +30,15 @@ struct mutants_options {
 };
 
 /**
+ * mutants_find() - look a mutant up; prints an error if this build does not have it
+ * @name: a name from mutants.def, or "none"
+ * @id: its enum mutant_id
+ *
+ * Return: true if it can be switched on.
+ */
+bool mutants_find(const char *name, uint32_t *id);
+
+/**
  * mutants_run() - switch each planted bug on and see which checker finds it
  * @o: how hard to look
  *

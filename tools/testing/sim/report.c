@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "scenarios/scenarios.h"
+
 #define LARGE_NODES 50
 #ifdef __SANITIZE_ADDRESS__
 #define VARIANT " VARIANT=asan"
@@ -14,7 +16,7 @@ typedef unsigned long long ull;
 
 static const char *size_of(const struct report *r, uint64_t seed)
 {
-	if (r->order)
+	if (r->order || r->scenario)
 		return "";
 	return plan_is_large(seed) ? " (large)" : " (small)";
 }
@@ -38,8 +40,9 @@ void report_add(struct report *r, const struct run_result *result)
 	r->failed++;
 	printf("FAILED seed %llu%s, checker %s: %s\n", (ull)result->seed, size_of(r, result->seed),
 	       result->checker, result->reason);
-	printf("  replay: make sim SEED=%llu%s" VARIANT " VERBOSE=1\n", (ull)result->seed,
-	       r->replay);
+	printf("  replay: make sim SEED=%llu%s%s%s" VARIANT " VERBOSE=1\n", (ull)result->seed,
+	       r->replay, r->scenario ? " ORDER=0 SCENARIO=" : "",
+	       r->scenario ? r->scenario->name : "");
 	fflush(stdout);
 }
 

@@ -14,6 +14,7 @@
  * @total: counters added up
  * @heal_max_ns: longest time to heal
  * @order: of replicated logs, which have no sizes
+ * @scenario: the scenario that is run, or NULL
  * @replay: how to run a failing seed again: what follows "make"
  */
 struct report {
@@ -24,6 +25,7 @@ struct report {
 	struct sim_stats total;
 	uint64_t heal_max_ns;
 	bool order;
+	const struct scenario *scenario;
 	const char *replay;
 };
 

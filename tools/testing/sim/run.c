@@ -19,6 +19,7 @@
 #include "mip6/mip.h"
 #include "order/world.h"
 #include "pubwork.h"
+#include "scenarios/scenarios.h"
 #include "select/sel.h"
 #include "snapwork.h"
 #include "threads/threads.h"
@@ -159,12 +160,7 @@ void run_seed(uint64_t seed, const struct run_options *opt, struct run_result *o
 {
 	int only = opt->mutant == MUTANT_NONE ? -1 : story_of(opt->mutant);
 	struct plan plan;
-	struct sim *s;
 
-	*out = (struct run_result){ .seed = seed };
-#ifdef XOS_MUTANTS
-	mutant_active = (enum mutant_id)opt->mutant;
-#endif
 	/* Who looks for a planted bug has its story in every seed. */
 	for (int i = 0; i < PLAN_STORIES && !out->failed; i++) {
 		if (only < 0 ? plan_tells(seed, (enum plan_story)i) : only == i)
@@ -175,12 +171,18 @@ void run_seed(uint64_t seed, const struct run_options *opt, struct run_result *o
 	plan_draw(seed, opt->nodes, &plan);
 	if (opt->calm)
 		plan_calm(&plan);
-	if (opt->verbose)
-		plan_print(&plan);
-	s = malloc(sizeof(*s));
+	run_grid(&plan, opt, out);
+}
+
+void run_grid(const struct plan *plan, const struct run_options *opt, struct run_result *out)
+{
+	struct sim *s = malloc(sizeof(*s));
+
 	if (!s)
 		abort();
-	sim_init(s, &plan, opt->verbose);
+	if (opt->verbose)
+		plan_print(plan);
+	sim_init(s, plan, opt->verbose);
 	sim_fold(s, out->hash);
 	scenario(s);
 	if (!s->failed)
@@ -205,7 +207,13 @@ void run_fail(struct run_result *out, const char *checker, const char *fmt, va_l
 
 void run_any(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
-	if (opt->order)
+	*out = (struct run_result){ .seed = seed };
+#ifdef XOS_MUTANTS
+	mutant_active = (enum mutant_id)opt->mutant;
+#endif
+	if (opt->scenario)
+		scenario_run(seed, opt, out);
+	else if (opt->order)
 		order_run_seed(seed, opt, out);
 	else
 		run_seed(seed, opt, out);

@@ -9,6 +9,8 @@
 
 #define RUN_CHECKER_MAX 16
 
+struct scenario;
+
 /**
  * struct run_options - how seeds are run
  * @nodes: machines, 0 to let the seed decide
@@ -16,6 +18,7 @@
  * @verbose: print a line for each event
  * @mutant: planted bug to switch on (enum mutant_id)
  * @order: groups of replicated logs instead of a grid
+ * @scenario: what to simulate; NULL to let the seed decide
  */
 struct run_options {
 	uint32_t nodes;
@@ -23,6 +26,7 @@ struct run_options {
 	bool verbose;
 	uint32_t mutant;
 	bool order;
+	const struct scenario *scenario;
 };
 
 /**
@@ -54,6 +58,14 @@ struct run_result {
 void run_seed(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
 /**
+ * run_grid() - simulate a grid
+ * @plan: its size, workload and faults
+ * @opt: how
+ * @out: the verdict
+ */
+void run_grid(const struct plan *plan, const struct run_options *opt, struct run_result *out);
+
+/**
  * run_fail() - a checker of a scenario has found something; only the first counts
  * @out: result of the seed
  * @checker: which
@@ -63,7 +75,7 @@ void run_seed(uint64_t seed, const struct run_options *opt, struct run_result *o
 void run_fail(struct run_result *out, const char *checker, const char *fmt, va_list args);
 
 /**
- * run_any() - simulate what the options name: a grid, or replicated logs
+ * run_any() - simulate what the options name: a scenario, a grid, or replicated logs
  * @seed: seed
  * @opt: how
  * @out: the verdict

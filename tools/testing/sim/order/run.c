@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <common/base/mutant.h>
 
 #include "checkers/check.h"
 #include "order/world.h"
@@ -151,10 +150,6 @@ void order_run_seed(uint64_t seed, const struct run_options *opt, struct run_res
 	struct plan plan;
 
 	xassert(w);
-	*out = (struct run_result){ .seed = seed };
-#ifdef XOS_MUTANTS
-	mutant_active = (enum mutant_id)opt->mutant;
-#endif
 	plan_draw(seed, 0, &plan);
 	world_init(w, &plan, opt->calm, opt->verbose);
 	if (opt->verbose)

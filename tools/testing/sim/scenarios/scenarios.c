@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "scenarios.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "directory/dir.h"
+#include "dserver/ds.h"
+#include "mip6/mip.h"
+#include "order/world.h"
+#include "select/sel.h"
+#include "threads/threads.h"
+#include "vnode/vworld.h"
+
+/* Five nodes in three classes on a fast network, with all kinds of clients and no faults. */
+static struct plan base_plan(uint64_t seed)
+{
+	return (struct plan){
+		.seed = seed,
+		.nodes = 5,
+		.replicas = 3,
+		.join_ms = 1000,
+		.active_ms = 6000,
+		.after_ms = 1000,
+		.heal_ms = 120000,
+		.lease_ms = 1000,
+		.net = { .latency_us = 500,
+			 .jitter_us = 500,
+			 .stream_patience_ms = 2000,
+			 .stream_queue_max = 1024 },
+		.node = { .down_max = 1, .sync_us = 500, .sync_jitter_us = 500, .move_bytes = 4096 },
+		.work = { .clients = 4,
+			  .keys = 8,
+			  .think_ms = 30,
+			  .timeout_ms = 4000,
+			  .put_weight = 40,
+			  .del_weight = 15,
+			  .get_weight = 40,
+			  .range_weight = 5,
+			  .value_max = 64,
+			  .txn_clients = 3 },
+	};
+}
+
+static void hostile(struct plan *p)
+{
+	p->nodes = 3;
+	p->active_ms = 3000;
+	p->net.hostile_every_ms = 5;
+}
+
+static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	out->failed = !threads_run(seed, out->reason);
+	snprintf(out->checker, sizeof(out->checker), "threads");
+}
+
+static void run_container(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	out->failed = !vworld_run(seed, out->reason);
+	snprintf(out->checker, sizeof(out->checker), "container");
+}
+
+static const struct scenario scenarios[] = {
+	{ "grid", .shape = NULL },
+	{ "grid-hostile", .shape = hostile },
+	{ "order", .run = order_run_seed },
+	{ "dserver", .run = ds_run },
+	{ "mip6", .run = mip_run },
+	{ "select", .run = sel_run },
+	{ "directory", .run = dir_run },
+	{ "threads", .run = run_threads },
+	{ "container", .run = run_container },
+};
+
+const struct scenario *scenario_find(const char *name)
+{
+	for (size_t i = 0; i < sizeof(scenarios) / sizeof(scenarios[0]); i++) {
+		if (strcmp(scenarios[i].name, name) == 0)
+			return &scenarios[i];
+	}
+	return NULL;
+}
+
+void scenario_run(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	const struct scenario *s = opt->scenario;
+	struct plan plan = base_plan(seed);
+
+	if (s->run) {
+		s->run(seed, opt, out);
+		return;
+	}
+	if (s->shape)
+		s->shape(&plan);
+	run_grid(&plan, opt, out);
+}
