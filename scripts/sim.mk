@@ -5,15 +5,12 @@
 #: make sim                grids with faults, simulated   (SEEDS=n, or SEED=s VERBOSE=1; CALM=1 NODES=n
 #:                         ORDER=1: only replicated logs, ORDER=0: only grids; of 100 seeds or more
 #:                         a hundredth again under ASan)
-#: make sim-mutants        does the simulator find planted bugs?         (SEEDS=n MUTANT=name;
-#:                         RECORD=1 writes down which seeds find them, to be tried first;
-#:                         SAMPLE=s: only those that a seed up to s has found)
+#: make sim-mutants        search for each mutant with random seeds      (SEEDS=n MUTANT=name)
 
 SEEDS   ?=
 SEED    ?=
 NODES   ?=
 MUTANT  ?=
-SAMPLE  ?=
 VERBOSE ?=
 CALM    ?=
 ORDER   ?=
@@ -62,16 +59,13 @@ ifneq ($(ORDER),0)
 endif
 	$(if $(SIM_AGAIN),@$(MAKE) --no-print-directory -s sim VARIANT=asan SEEDS=$(SIM_AGAIN))
 
-KNOWN_SEEDS = --$(if $(filter 1,$(RECORD)),record,known) tools/testing/sim/mutant-seeds \
-	      $(if $(SAMPLE),--sample $(SAMPLE))
-
 sim-mutants:
 	@$(MAKE) --no-print-directory -s $(BUILD)/mutants/bin/xos-sim VARIANT=mutants
 ifeq ($(filter order_%,$(MUTANT))$(filter 1,$(ORDER)),)
-	@$(BUILD)/mutants/bin/xos-sim --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(KNOWN_SEEDS) $(SIM_ARGS)
+	@$(BUILD)/mutants/bin/xos-sim --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(SIM_ARGS)
 endif
 ifneq ($(if $(MUTANT),$(filter order_%,$(MUTANT)),$(filter-out 0,$(or $(ORDER),1))),)
-	@$(BUILD)/mutants/bin/xos-sim --order --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(KNOWN_SEEDS) $(SIM_ARGS)
+	@$(BUILD)/mutants/bin/xos-sim --order --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(SIM_ARGS)
 endif
 
 #: make vnode-chaos        virtual nodes on real processes that are killed and stopped   (ROUNDS=n)

@@ -33,9 +33,6 @@ enum option_id {
 	OPT_SELF_TEST,
 	OPT_ORDER,
 	OPT_SCENARIO,
-	OPT_KNOWN,
-	OPT_RECORD,
-	OPT_SAMPLE,
 };
 
 static const struct option option_table[] = {
@@ -57,9 +54,6 @@ static const struct option option_table[] = {
 	{ "self-test", no_argument, NULL, OPT_SELF_TEST },
 	{ "order", no_argument, NULL, OPT_ORDER },
 	{ "scenario", required_argument, NULL, OPT_SCENARIO },
-	{ "known", required_argument, NULL, OPT_KNOWN },
-	{ "record", required_argument, NULL, OPT_RECORD },
-	{ "sample", required_argument, NULL, OPT_SAMPLE },
 	{ "help", no_argument, NULL, 'h' },
 	{ 0 },
 };
@@ -83,9 +77,6 @@ static const char usage[] =
 	"  --mutant NAME     only this one; without --mutants, run the seeds with it\n"
 	"  --enough N        no more seeds for one that so many have found (1)\n"
 	"  --limit N         further seeds for one that is not found at once (3000)\n"
-	"  --known FILE      try the seeds first that found them before\n"
-	"  --record FILE     the same, and write down those that find them now\n"
-	"  --sample S        with --known: only those that a seed up to S has found\n"
 	"  --self-test       try the linearisability checker on small histories\n"
 	"  -h, --help        print this\n"
 	"\n"
@@ -140,9 +131,6 @@ static bool take_number(struct request *q, int opt, uint64_t v)
 	case OPT_LIMIT:
 		q->m.limit = v;
 		return true;
-	case OPT_SAMPLE:
-		q->m.sample = v;
-		return v > 0;
 	case OPT_ENOUGH:
 		q->m.enough = v;
 		return v > 0;
@@ -181,13 +169,6 @@ static bool parse(struct request *q, int argc, char **argv)
 			break;
 		case OPT_MUTANT:
 			q->m.only = optarg;
-			break;
-		case OPT_RECORD:
-			q->m.record = true;
-			q->m.known = optarg;
-			break;
-		case OPT_KNOWN:
-			q->m.known = optarg;
 			break;
 		case 'v':
 			q->m.crew.options.verbose = true;

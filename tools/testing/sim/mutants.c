@@ -6,8 +6,6 @@
 
 #include <common/base/mutant.h>
 
-#include "known.h"
-
 #define MUTANTS_CHECKERS_MAX 16
 
 typedef unsigned long long ull;
@@ -55,8 +53,6 @@ static bool tally_add(void *ctx, const struct run_result *r)
 
 static void try(const struct mutants_options *o, uint32_t mutant, struct tally *t)
 {
-	const char *name = mutant_table[mutant].name;
-	uint64_t known = o->known && o->enough == 1 ? known_seed(o->known, name) : 0;
 	struct crew c = o->crew;
 
 	*t = (struct tally){ .enough = mutant == MUTANT_NONE ? 1 : o->enough };
@@ -64,14 +60,6 @@ static void try(const struct mutants_options *o, uint32_t mutant, struct tally *
 	c.again_every = 0;
 	c.done = tally_add;
 	c.ctx = t;
-	if (known) {
-		c.first = known;
-		c.count = 1;
-		crew_run(&c);
-		if (t->found)
-			return;
-		c.first = o->crew.first;
-	}
 	c.count = o->seeds;
 	crew_run(&c);
 	if (t->found || mutant == MUTANT_NONE)
@@ -100,8 +88,6 @@ static bool wanted(const struct mutants_options *o, uint32_t mutant)
 	const char *name = mutant_table[mutant].name;
 	bool order = !strncmp(name, "order_", 6);
 
-	if (o->sample && o->known && known_seed(o->known, name) > o->sample)
-		return false;
 	return (mutant == MUTANT_NONE || order == o->crew.options.order) &&
 	       (!o->only || !strcmp(o->only, name));
 }
@@ -113,9 +99,6 @@ static bool judge(const struct mutants_options *o, uint32_t mutant, uint32_t num
 	bool ok;
 
 	try(o, mutant, &t);
-	if (o->record && mutant != MUTANT_NONE && t.found &&
-	    known_note(o->known, mutant_table[mutant].name, t.example.seed))
-		fprintf(stderr, "xos-sim: %s cannot be written\n", o->known);
 	ok = mutant == MUTANT_NONE ? !t.found : t.found != 0;
 	print_tally(mutant, &t);
 	printf("%sok %u - mutant %s\n", ok ? "" : "not ", number, mutant_table[mutant].name);

@@ -10,10 +10,7 @@
  * @seeds: seeds run with each planted bug, at the most
  * @enough: seeds that found it after which it needs no more
  * @limit: further seeds run with one that none of these found
- * @sample: leave out those whose known seed is greater, 0: none
  * @only: name of the one to try, NULL for all
- * @known: file of seeds that found them before (known.h), tried first; NULL for none
- * @record: write what finds them now into @known
  * @tap: print the verdicts in the Test Anything Protocol
  * @crew: how seeds are run
  */
@@ -21,10 +18,7 @@ struct mutants_options {
 	uint64_t seeds;
 	uint64_t enough;
 	uint64_t limit;
-	uint64_t sample;
 	const char *only;
-	const char *known;
-	bool record;
 	bool tap;
 	struct crew crew;
 };
