@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#: make lint               linters, on the files added after the first release
+
+.PHONY: lint lint-flags
+lint:
+	@scripts/check-lint
+
+# For scripts/check-lint: the compiler flags of the directory LINT_DIR.
+LINT_FLAGS_tools/testing/fuzz = $(CFLAGS_tools_testing_unit)
+LINT_FLAGS_tools/testing/selftests/xos = $(shell pkg-config --cflags libnl-genl-3.0)
+lint-flags:
+	$(info $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(LINT_DIR))) $(LINT_FLAGS_$(LINT_DIR)))
+	@:
