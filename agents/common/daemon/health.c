@@ -11,7 +11,7 @@
 #define REPEAT_S (24L * 60 * 60)
 
 static struct health_problem problems[HEALTH_COUNT] = {
-#define HEALTH_DEF(id, text) [HEALTH_##id] = { .name = #id, .help = text },
+#define HEALTH_DEF(id, text) [HEALTH_##id] = { .name = #id, .help = (text) },
 #include <common/daemon/health.def>
 #undef HEALTH_DEF
 };
