@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Documentation/networking/FAMILY-netlink.rst: reference page of a netlink family."""
 from .nl_kernel import policy_doc
-from .text import Text, rst_title
+from .text import RstText, rst_title
 from .wire_doc import rst_head
 
 
@@ -64,7 +64,7 @@ def gen_defs(out, fam):
 
 def page(fam):
     """The page of a family."""
-    out = Text()
+    out = RstText()
     rst_head(out, fam.path, f"Netlink family {fam.name}", fam.doc)
     out.para("Generic netlink, version "
              f"{fam.version}. Attributes that an operation does not take are refused, reserved "

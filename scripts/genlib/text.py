@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Small helpers to write C and reStructuredText."""
+import re
 import textwrap
 
 GPL = "GPL-2.0-or-later"
@@ -129,6 +130,19 @@ class Text:
 
     def __str__(self):
         return "\n".join(align_defines(self.lines)) + "\n"
+
+
+def rst_escape(doc: str) -> str:
+    """Escape a trailing underscore, which reStructuredText would read as a link."""
+    return re.sub(r"(?<=[A-Za-z0-9])_(?![\w`])", r"\\_", doc)
+
+
+class RstText(Text):
+    """A reStructuredText page whose paragraphs come from plain text."""
+
+    def para(self, doc: str, first: str = "", rest: str = "", width: int = 90) -> None:
+        """Append a text, escaped and wrapped, with prefixes."""
+        super().para(rst_escape(doc), first, rest, width)
 
 
 def c_head(spdx, source, kind, body=()):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Documentation/wire/FAMILY.rst: reference page of a wire family."""
-from .text import Text, flat, rst_title, sentence
+from .text import RstText, flat, rst_escape, rst_title, sentence
 from .wire_spec import HEADER_LEN, INT_LEN, set_size
 
 
@@ -66,9 +66,9 @@ def gen_defs(out, fam, wire):
 
 def page(wire, fam):
     """The page of a family."""
-    out = Text()
+    out = RstText()
     rst_head(out, fam.path, f"Wire family {fam.name}", fam.doc)
-    out.add("The format, and what the types are, is in :doc:`index`.", "")
+    out.add("See :doc:`index` for the message format and the attribute types.", "")
     nested = [s for s in fam.sets if not wire.is_message(s.name)]
     if fam.msgs:
         out.add(*rst_title("Messages", "="))
@@ -104,13 +104,13 @@ def page(wire, fam):
 
 def type_list(wire):
     """Documentation/wire/types.rst: all messages by number."""
-    out = Text()
+    out = RstText()
     rst_head(out, "Documentation/wire/*.yaml", "Message types", "All messages, by number.")
     width = max(len(m.name) for m in wire.messages())
     line = f"======  {'=' * width}  {'=' * 60}"
-    out.add(line, f"type    {'name'.ljust(width)}  what it says", line)
+    out.add(line, f"type    {'name'.ljust(width)}  purpose", line)
     for m in wire.messages():
-        doc = sentence(flat(m.doc))
+        doc = rst_escape(sentence(flat(m.doc)))
         out.add(f"{m.type:#06x}  {m.name.ljust(width)}  {doc}")
     out.add(line)
     return str(out)
