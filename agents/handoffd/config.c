@@ -64,42 +64,43 @@ static const char *check_addr(const char *value)
 
 const struct config_option handoffd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, 63, NULL,
-	  "name of the grid; that of the virtual organisation when empty"),
+	  "name of the grid; if empty, the name of the virtual organisation"),
 	O("grid", "credentials", CONFIG_STRING, agent.credentials, "/var/lib/xos/credentials", 1, 0,
-	  NULL, "folder of this node's credentials (xosctl vo issue node)"),
+	  NULL, "directory of this node's credentials (xosctl vo issue node)"),
 	O("grid", "peers", CONFIG_STRING, agent.peers, NULL, 0, 0, NULL,
-	  "names of the nodes that may serve addresses with this machine, and hand connections to it; all when empty"),
+	  "names of the nodes that may share distributed servers with this machine and hand"
+	  " connections to it; if empty, all nodes"),
 	O("grid", "insecure", CONFIG_BOOL, agent.insecure, "no", 0, 0, NULL,
-	  "for tests only: no certificates, whoever has the group key is a member"),
+	  "for tests only: use no certificates; anyone with the group key is a member"),
 	O("grid", "group-key", CONFIG_STRING, agent.group_key, "/etc/xos/group.key", 1, 0, NULL,
-	  "with insecure: file of the group key, 64 hexadecimal digits, mode 0600"),
+	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
 	O("node", "name", CONFIG_STRING, name, NULL, 0, WIRE_DS_NAME_MAX - 1, NULL,
-	  "name of this node in groups; the host's name when empty"),
+	  "name of this node as a member; if empty, the host name"),
 	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, check_addr,
-	  "address that other agents reach this one at; also its care-of address"),
+	  "address at which other agents reach this one; also its care-of address"),
 	O("node", "port", CONFIG_UINT, agent.port, "7410", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-handoff", 1, 0, NULL,
-	  "folder of the store"),
+	  "directory of the store"),
 	O("node", "run-dir", CONFIG_STRING, agent.run_dir, "/run/xos", 1, 0, NULL,
-	  "folder of the sockets for xosctl and for programs"),
+	  "directory of the sockets for xosctl and for server programs"),
 	O("node", "user", CONFIG_STRING, agent.user, "xos", 0, 0, NULL,
-	  "user to become when started as root; empty to stay root"),
+	  "user to switch to when started as root; empty to stay root"),
 	O("node", "group", CONFIG_STRING, agent.group, "xos", 0, 0, NULL,
-	  "group that may use the sockets, when it exists"),
+	  "group that may use the sockets, if the group exists"),
 	O("node", "vip", CONFIG_LIST, vip, NULL, 1, 0, check_vip,
-	  "ADDRESS contact ADDRESS [ standby ADDRESS ]: a distributed server's address (with [] and"
-	  " port for one port), its contact node and that one's standby; may be given several times"),
+	  "ADDRESS contact ADDRESS [ standby ADDRESS ]: the address of a distributed server"
+	  " ([ADDRESS]:PORT for a single port), its contact node and the standby; may be repeated"),
 	O("node", "contact-address", CONFIG_STRING, contact_address, NULL, 0, 0, check_front,
-	  "ADDRESS/LENGTH dev NAME: where a router sends packets for the addresses; whoever of contact"
-	  " node and standby is in charge has it"),
+	  "ADDRESS/LENGTH dev NAME: the router's next hop for the vips; held by the active one"
+	  " of contact node and standby"),
 	O("node", "route-optimisation", CONFIG_BOOL, optimise, "no", 0, 0, NULL,
-	  "let packets go directly to and from clients that know Mobile IPv6 (RFC 6275); the same on"
-	  " all nodes of an address"),
+	  "exchange packets directly with clients that support Mobile IPv6 (RFC 6275); must be"
+	  " the same on all nodes of a vip"),
 	O("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
-	  "how answers from the addresses leave this node: direct; tunnel: through the contact node,"
-	  " where networks drop what has a foreign source address; auto: as it turns out"),
+	  "return path of replies: direct; tunnel (through the contact node, for networks that"
+	  " filter source addresses); or auto (detect it)"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
-	  "levels (err, warn, info, debug): all = LEVEL, or a subsystem's name = LEVEL"),
+	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
 };
 
