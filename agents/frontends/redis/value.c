@@ -4,7 +4,26 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 
-static const uint8_t magic[4] = { 0xf5, 'x', 'R', 1 };
+/* The last byte of the magic number is the format. */
+#define FORMAT_AT	3
+#define FORMAT		1
+#define FORMAT_RESERVED 15
+
+static const uint8_t magic[4] = { 0xf5, 'x', 'R', FORMAT };
+
+/*
+ * Does the value claim to have a header, of any format? Three bytes of magic alone would
+ * take one in 2^24 random plain values for a header, so more must match: a reserved format
+ * number, or an expiry that is a plausible time (below 2^48 ms).
+ */
+static bool claims_header(struct bytes raw)
+{
+	if (raw.len < sizeof(magic) || memcmp(raw.data, magic, FORMAT_AT))
+		return false;
+	if (raw.data[FORMAT_AT] >= FORMAT && raw.data[FORMAT_AT] <= FORMAT_RESERVED)
+		return true;
+	return raw.len >= REDIS_HEAD_LEN && !(be64_load(raw.data + 5) >> 48);
+}
 
 void redis_value_decode(struct bytes raw, struct redis_value *v)
 {
@@ -12,12 +31,14 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 	uint8_t type;
 
 	*v = (struct redis_value){ .type = REDIS_STRING, .str = raw };
-	if (raw.len < REDIS_HEAD_LEN || memcmp(at, magic, sizeof(magic)))
+	if (!claims_header(raw) || (at[FORMAT_AT] == FORMAT && raw.len < REDIS_HEAD_LEN))
 		return;
-	type = at[4];
+	type = at[FORMAT_AT] == FORMAT ? at[4] : REDIS_NONE;
 	if (type < REDIS_STRING || type > REDIS_SET ||
-	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN))
+	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN)) {
+		*v = (struct redis_value){ .type = REDIS_UNKNOWN };
 		return;
+	}
 	v->type = type;
 	v->expire_ms = be64_load(at + 5);
 	at += REDIS_HEAD_LEN;
@@ -34,8 +55,7 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 /* A string that lies in the map as it is: no expiry, and nobody takes it for more. */
 static bool plain(const struct redis_value *v)
 {
-	return v->type == REDIS_STRING && !v->expire_ms &&
-	       (v->str.len < sizeof(magic) || memcmp(v->str.data, magic, sizeof(magic)));
+	return v->type == REDIS_STRING && !v->expire_ms && !claims_header(v->str);
 }
 
 size_t redis_value_len(const struct redis_value *v)
@@ -47,7 +67,7 @@ size_t redis_value_len(const struct redis_value *v)
 
 void redis_value_encode(const struct redis_value *v, uint8_t *out)
 {
-	xassert(v->type != REDIS_NONE);
+	xassert(v->type != REDIS_NONE && v->type != REDIS_UNKNOWN);
 	if (!plain(v)) {
 		memcpy(out, magic, sizeof(magic));
 		out[4] = (uint8_t)v->type;
@@ -68,5 +88,6 @@ const char *redis_type_name(enum redis_type type)
 {
 	static const char *const names[] = { "none", "string", "hash", "list", "set" };
 
+	xassert(type != REDIS_UNKNOWN);
 	return names[type];
 }

@@ -6,9 +6,12 @@
  * plain value, so that other clients of the map read and write it as it is.
  * Everything else begins with a magic number:
  *
- *   magic (4) type (1) expiry (8, ms since 1970, 0: none) then
+ *   magic (3) format (1) type (1) expiry (8, ms since 1970, 0: none) then
  *     string:  the bytes
  *     others:  id (16) count (8) head (8)
+ *
+ * The format is 1; 2 to 15 are reserved for later layouts. A string that could
+ * be mistaken for a header is stored behind a real one.
  *
  * Elements of a collection are items of their own, so that a large one is
  * spread and changed in pieces:
@@ -44,8 +47,18 @@
 
 /**
  * enum redis_type - type of a value; the numbers are stored
+ *
+ * REDIS_UNKNOWN is never stored: it stands for a format or type that this version
+ * cannot read.
  */
-enum redis_type { REDIS_NONE, REDIS_STRING, REDIS_HASH, REDIS_LIST, REDIS_SET };
+enum redis_type {
+	REDIS_NONE,
+	REDIS_STRING,
+	REDIS_HASH,
+	REDIS_LIST,
+	REDIS_SET,
+	REDIS_UNKNOWN = 256
+};
 
 struct redis_id {
 	uint8_t b[REDIS_ID_LEN];
@@ -74,7 +87,8 @@ struct redis_value {
  * @raw: value
  * @v: result; borrows @raw
  *
- * What does not decode is a plain string.
+ * A value without a header is a plain string. One with a header that this version
+ * cannot read is of type REDIS_UNKNOWN, with no expiry and no elements.
  */
 void redis_value_decode(struct bytes raw, struct redis_value *v);
 
