@@ -7,6 +7,7 @@ empty string. Configuration and compiler flags always come from this source tree
 import functools
 import hashlib
 import os
+import re
 import shlex
 import subprocess
 import tempfile
@@ -81,6 +82,15 @@ def c_flags(directory: str) -> list[str]:
     return [flag for flag in shlex.split(output(command).decode()) if "sanitize" not in flag]
 
 
+def own_findings(root: Path, path: str, found: str) -> str:
+    """Drop what the analyzer found inside included files: those may be old and exempt."""
+    reports = re.split(r"(?m)^(?=\S+:\d+:\d+: error: )", found)[1:]
+    if not reports:
+        return found
+    return "".join(report for report in reports if "[clang-diagnostic-error]" in report
+                   or (root / report.split(":")[0]).resolve() == (root / path).resolve())
+
+
 def tidy_one(root: Path, setup: bytes, path: str) -> str:
     """Run clang-tidy on a file, unless the same input has passed before."""
     flags = ["-x", "c", "-isystem", str(TOP / "scripts/checklib/include"),
@@ -96,6 +106,7 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
         return ""
     found = findings(["clang-tidy-14", "--quiet", f"--config-file={TOP}/.clang-tidy", path, "--",
                       *flags], root)
+    found = own_findings(root, path, found)
     if not found:
         passed.touch()
     return found

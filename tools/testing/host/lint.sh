@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 18
+plan 20
 
 mkdir -p "$XOS_TMP"/tree/{agents,kernel,scripts,tools/testing}
 cd "$XOS_TMP/tree" || bail "no scratch directory"
@@ -28,6 +28,7 @@ kernel_file() { # parameter name in the comment, indentation
 }
 
 seq -f 'import unused%g' 20 >scripts/old.py
+echo 'static inline int first(const int *p) { return p ? 0 : *p; }' >agents/old.h
 commit release
 base=$(git rev-parse HEAD)
 run_ok "an old file is not linted" lint
@@ -57,6 +58,10 @@ sed -i 's/return 1/return 0/' agents/new.h
 run_fail_with 'new.c.*DivideZero' "clang-tidy does not reuse a result after a header changed" \
 	lint --only clang-tidy
 run_fail_with 'DivideZero' "a failure is not cached as a success" lint --only clang-tidy
+printf '#include "old.h"\nint f(int *p);\nint f(int *p) { return first(p); }\n' >agents/new.c
+run_ok "a finding inside an old header is not reported" lint --only clang-tidy
+echo '#include "missing.h"' >>agents/old.h
+run_fail_with 'missing.h' "unless the new file cannot be compiled" lint --only clang-tidy
 rm agents/new.c
 echo '#define TWICE(x) x * 2' >agents/new.h
 run_fail_with 'new.h.*macro-parentheses' "clang-tidy checks a header that no new file includes" \
