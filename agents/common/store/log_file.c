@@ -74,6 +74,10 @@ struct log_job {
  * @marked_ns: when that was last written to @mark_fd
  * @chunk: what @current has from @current.at on, and records that are not written; memory of blocks
  * @written: bytes of @chunk that are written
+ * @synced_at: @current.at after the last successful sync
+ * @synced_tail: contents of @chunk at that time: the last block, as far as it is used
+ * @synced_len: bytes in @synced_tail
+ * @stale_tail: @current may have unsynced records of an earlier run after its end
  * @writer: thread
  */
 struct store_log_file {
@@ -103,6 +107,10 @@ struct store_log_file {
 	uint64_t marked_ns;
 	struct buf chunk;
 	size_t written;
+	uint64_t synced_at;
+	uint8_t synced_tail[SEGMENT_BLOCK];
+	size_t synced_len;
+	bool stale_tail;
 	struct store_writer writer;
 };
 
@@ -131,6 +139,35 @@ static int flush_chunk(struct store_log_file *l)
 	return err;
 }
 
+/* Everything up to record @last is on the disk. A commit that finds the disk full restarts here. */
+static void mark_synced(struct store_log_file *l, uint64_t last)
+{
+	xassert(l->chunk.len == l->written && l->written < SEGMENT_BLOCK);
+	l->durable = last;
+	l->synced_at = l->current.at;
+	l->synced_len = l->chunk.len;
+	memcpy(l->synced_tail, l->chunk.data, l->synced_len);
+}
+
+/* After a failed write or sync nothing since the last sync can be trusted: write all of it again. */
+static void rewind_to_synced(struct store_log_file *l)
+{
+	l->current.at = l->synced_at;
+	l->chunk.len = l->written = l->synced_len;
+	memcpy(l->chunk.data, l->synced_tail, l->synced_len);
+}
+
+static int sync_records(struct store_log_file *l, uint64_t last)
+{
+	int err = flush_chunk(l);
+
+	if (!err)
+		err = sync_fd(l, l->current.fd);
+	if (!err)
+		mark_synced(l, last);
+	return err;
+}
+
 /* Room for records in the segment that is written. */
 static uint64_t segment_room(const struct store_log_file *l)
 {
@@ -140,16 +177,11 @@ static uint64_t segment_room(const struct store_log_file *l)
 /* Everything before is synced when the next segment gets its name. */
 static int rotate(struct store_log_file *l, uint64_t first)
 {
-	int err = 0;
+	int err = l->current.fd >= 0 ? sync_records(l, first - 1) : 0;
 
-	if (l->current.fd >= 0) {
-		err = flush_chunk(l);
-		if (!err)
-			err = sync_fd(l, l->current.fd);
-		segment_close(&l->current);
-	}
 	if (err)
 		return err;
+	segment_close(&l->current);
 	xassert(l->firsts_n < l->firsts_max);
 	err = segment_begin(l->dir, l->config.segment_bytes, first, &l->current);
 	if (err)
@@ -157,7 +189,7 @@ static int rotate(struct store_log_file *l, uint64_t first)
 	segment_direct(&l->current);
 	l->chunk.len = l->written = 0;
 	l->spare = false;
-	l->durable = first - 1;
+	mark_synced(l, first - 1);
 	l->firsts[l->firsts_n++] = first;
 	return 0;
 }
@@ -239,7 +271,7 @@ static void publish_room(struct store_log_file *l)
 
 	if (l->spare && l->firsts_n < l->firsts_max)
 		room += l->config.segment_bytes - SEGMENT_HDR;
-	atomic_store(&l->room, room);
+	atomic_store(&l->room, l->stale_tail ? 0 : room);
 	atomic_store(&l->segments_n, l->firsts_n);
 }
 
@@ -249,10 +281,27 @@ static bool is_urgent(const struct store_log_file *l)
 	return segment_room(l) <= l->config.pending_bytes_max + RECORD_BYTES_MAX;
 }
 
+/* No record may be appended before this has succeeded. */
+static int erase_stale_tail(struct store_log_file *l)
+{
+	int err;
+
+	if (!l->stale_tail)
+		return 0;
+	err = segment_erase(&l->current, l->synced_at + l->synced_len);
+	if (!err)
+		err = sync_fd(l, l->current.fd);
+	if (err)
+		return err;
+	l->stale_tail = false;
+	segment_direct(&l->current);
+	return 0;
+}
+
 /* The disk or the limit may not give a spare: then there is little room. */
 static void make_room(struct store_log_file *l)
 {
-	int err = 0;
+	int tail_err = erase_stale_tail(l), err = 0;
 
 	trim_segments(l);
 	if (!l->spare && l->firsts_n == l->firsts_max)
@@ -261,36 +310,46 @@ static void make_room(struct store_log_file *l)
 		err = segment_spare_make(&l->next_spare, l->dir, l->config.segment_bytes,
 					 is_urgent(l) ? UINT64_MAX : SPARE_BYTES);
 	l->spare = !err;
-	atomic_store(&l->spare_err, err == -EAGAIN ? 0 : err);
+	atomic_store(&l->spare_err, tail_err ?: err == -EAGAIN ? 0 : err);
 	publish_room(l);
 }
 
-static int log_commit(void *ctx, struct cds_list_head *jobs)
+static int write_records(struct store_log_file *l, struct cds_list_head *jobs)
 {
-	struct store_log_file *l = ctx;
-	uint64_t last = l->durable, now_ns;
+	uint64_t last = l->durable;
 	struct store_job *job;
-	int err = 0;
+	int err;
 
-	if (cds_list_empty(jobs)) {
-		make_room(l);
-		return 0;
-	}
 	cds_list_for_each_entry(job, jobs, node) {
 		struct log_job *j = caa_container_of(job, struct log_job, job);
 
+		/* An earlier attempt synced it, at the end of a segment. */
+		if (j->seq <= l->durable)
+			continue;
 		err = write_record(l, j);
 		if (err)
 			return err;
 		last = j->seq;
 	}
-	err = flush_chunk(l);
-	if (!err)
-		err = sync_fd(l, l->current.fd);
-	if (err)
+	return sync_records(l, last);
+}
+
+static int log_commit(void *ctx, struct cds_list_head *jobs)
+{
+	struct store_log_file *l = ctx;
+	uint64_t now_ns;
+	int err;
+
+	if (cds_list_empty(jobs)) {
+		make_room(l);
+		return 0;
+	}
+	err = write_records(l, jobs);
+	if (err) {
+		rewind_to_synced(l);
 		return err;
+	}
 	l->syncs++;
-	l->durable = last;
 	now_ns = clock_ns();
 	if (now_ns - l->marked_ns >= MARK_NS) {
 		l->marked_ns = now_ns;
@@ -347,8 +406,11 @@ static void log_release(void *ctx, struct store_job *job)
  * The last segment goes on where its records end. They are written again: after a sync that failed
  * the system shows what the disk may not have, and takes it for synced. What lies behind must never
  * be read again; that it looks empty says as little.
+ *
+ * On a full disk even that may fail. The log then opens read-only if the disk itself has the
+ * records, and erases the rest of the segment when there is space.
  */
-static int resume(struct store_log_file *l, struct segment *s, struct bytes records)
+static int resume(struct store_log_file *l, struct segment *s, struct bytes records, uint64_t last)
 {
 	int err = segment_resume(s, records);
 
@@ -357,12 +419,16 @@ static int resume(struct store_log_file *l, struct segment *s, struct bytes reco
 		err = sync_fd(l, s->fd);
 	if (!err && fsync(l->dir))
 		err = -errno;
-	if (err)
+	l->stale_tail = store_no_space(err);
+	if (err && !(l->stale_tail && segment_on_disk(s, records)))
 		return err;
 	l->current = *s;
-	segment_direct(&l->current);
+	if (!l->stale_tail)
+		segment_direct(&l->current);
 	l->written = (SEGMENT_HDR + records.len) % SEGMENT_BLOCK;
-	return buf_append(&l->chunk, records.data + records.len - l->written, l->written);
+	err = buf_append(&l->chunk, records.data + records.len - l->written, l->written);
+	mark_synced(l, last);
+	return err;
 }
 
 /* Read one segment; @next: number of its first record, then of the one behind its last. */
@@ -387,7 +453,8 @@ static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t 
 	}
 	*next = scan.next;
 	if (!err && last)
-		err = read_mark(l) < *next ? resume(l, s, bytes_of(all.data, scan.end)) : -EBADMSG;
+		err = read_mark(l) < *next ? resume(l, s, bytes_of(all.data, scan.end), *next - 1) :
+					     -EBADMSG;
 	free((void *)all.data);
 	return err;
 }
@@ -692,7 +759,20 @@ bool store_log_file_failed(struct store_log_file *l)
 
 int store_log_file_full(struct store_log_file *l)
 {
+	if (store_writer_full(&l->writer))
+		return -ENOSPC;
 	return atomic_load(&l->room) < 2 * RECORD_BYTES_MAX ? atomic_load(&l->spare_err) : 0;
+}
+
+void store_log_file_retry(struct store_log_file *l)
+{
+	if (store_log_file_full(l))
+		store_writer_kick(&l->writer);
+}
+
+uint32_t store_log_file_stalled(struct store_log_file *l)
+{
+	return store_writer_stalled(&l->writer);
 }
 
 void store_log_file_stats(struct store_log_file *l, struct store_log_file_stats *out)

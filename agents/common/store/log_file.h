@@ -89,7 +89,8 @@ void store_log_file_close(struct store_log_file *l);
  *
  * An append without a replay before it replays without visiting. A full disk,
  * or @bytes_max, is found before a record is accepted: -ENOSPC; trim() makes
- * room, and so does whoever tidies the disk up.
+ * room, and so does whoever tidies the disk up. On a copy-on-write file system a write to a
+ * preallocated segment can still find the disk full; accepted records then wait for space.
  *
  * Return: the interface, as long as @l.
  */
@@ -124,6 +125,20 @@ bool store_log_file_failed(struct store_log_file *l);
  * be refused a little earlier than shorter ones.
  */
 int store_log_file_full(struct store_log_file *l);
+
+/**
+ * store_log_file_retry() - if the log is full, have the writer try again to get space
+ * @l: log; call this periodically, so that the log recovers without an append
+ */
+void store_log_file_retry(struct store_log_file *l);
+
+/**
+ * store_log_file_stalled() - sample the writer's progress; see store_writer_stalled()
+ * @l: log
+ *
+ * Return: the number of intervals for which the current commit has been running.
+ */
+uint32_t store_log_file_stalled(struct store_log_file *l);
 
 /**
  * store_log_file_stats() - counters

@@ -91,7 +91,11 @@ static int summed_open(sqlite3_vfs *self, const char *name, sqlite3_file *file, 
 
 static void vfs_register(void)
 {
-	plain_vfs = sqlite3_vfs_find(NULL);
+	/*
+	 * This VFS keeps the WAL index on the heap. The default one maps a file for it, and a store
+	 * to that mapping raises SIGBUS when a copy-on-write file system is full.
+	 */
+	plain_vfs = sqlite3_vfs_find("unix-excl");
 	xassert(plain_vfs && !(plain_vfs->szOsFile % _Alignof(struct summed)));
 	vfs = *plain_vfs;
 	vfs.zName = "xos-page-sum";

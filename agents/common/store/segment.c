@@ -193,17 +193,21 @@ static int header_check(int fd, uint64_t first, uint64_t *salt)
 int segment_begin(int dir, uint64_t size, uint64_t first, struct segment *s)
 {
 	char name[SEGMENT_NAME_MAX];
+	const char *from = SPARE;
 	uint64_t salt;
 	int fd, err;
 
-	fd = openat(dir, SPARE, O_RDWR | O_CLOEXEC);
+	segment_name(first, name);
+	/* An attempt that found the disk full may have got as far as the rename. */
+	if (!faccessat(dir, name, F_OK, 0))
+		from = name;
+	fd = openat(dir, from, O_RDWR | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;
-	segment_name(first, name);
 	err = header_write(fd, first, &salt);
 	if (!err && fdatasync(fd))
 		err = -errno;
-	if (!err && renameat(dir, SPARE, dir, name))
+	if (!err && renameat(dir, from, dir, name))
 		err = -errno;
 	if (!err)
 		err = sync_dir(dir);
@@ -297,9 +301,28 @@ int segment_resume(struct segment *s, struct bytes records)
 	int err = write_all(s->fd, records.data, records.len, s->at);
 
 	if (!err)
-		err = write_zeros(s->fd, end, s->size);
+		err = segment_erase(s, end);
 	s->at = end - end % SEGMENT_BLOCK;
 	return err;
+}
+
+int segment_erase(const struct segment *s, uint64_t from)
+{
+	return write_zeros(s->fd, from, s->size);
+}
+
+bool segment_on_disk(const struct segment *s, struct bytes records)
+{
+	struct bytes all;
+	bool same;
+
+	/* A clean page may differ from the disk after a failed sync, so evict all and read again. */
+	if (fdatasync(s->fd) || posix_fadvise(s->fd, 0, 0, POSIX_FADV_DONTNEED) ||
+	    segment_read(s, &all))
+		return false;
+	same = !memcmp(all.data, records.data, records.len);
+	free((void *)all.data);
+	return same;
 }
 
 int segment_retire(int dir, uint64_t first, bool keep)

@@ -150,6 +150,24 @@ int segment_write(struct segment *s, struct buf *out);
 int segment_resume(struct segment *s, struct bytes records);
 
 /**
+ * segment_erase() - write zeros up to the end of the segment; not synced
+ * @s: segment, before segment_direct()
+ * @from: offset of the first
+ *
+ * Return: 0 or a negative errno of write(2).
+ */
+int segment_erase(const struct segment *s, uint64_t from);
+
+/**
+ * segment_on_disk() - check that the disk itself, not only the page cache, has the records
+ * @s: segment, before segment_direct()
+ * @records: all of them
+ *
+ * Return: true if they are durable.
+ */
+bool segment_on_disk(const struct segment *s, struct bytes records);
+
+/**
  * segment_retire() - a segment is no longer needed: it becomes the spare, or goes
  * @dir: descriptor of the folder
  * @first: number of its first record

@@ -136,8 +136,16 @@ void store_disk_look(struct store_disk *d)
 {
 	struct statvfs s;
 
+	store_log_file_retry(d->log);
 	if (!statvfs(d->folder, &s))
 		store_journal_shut(d->journal, s.f_bavail * s.f_frsize < STORE_DISK_ROOM_MIN);
+}
+
+uint32_t store_disk_stalled(struct store_disk *d)
+{
+	uint32_t log = store_log_file_stalled(d->log), base = store_sqlite_stalled(d->base);
+
+	return log > base ? log : base;
 }
 
 int store_disk_full(struct store_disk *d)

@@ -97,6 +97,14 @@ bool store_disk_damaged(struct store_disk *d);
 void store_disk_look(struct store_disk *d);
 
 /**
+ * store_disk_stalled() - sample the progress of both writers; see store_writer_stalled()
+ * @d: store
+ *
+ * Return: the number of intervals for which the oldest current commit has been running.
+ */
+uint32_t store_disk_stalled(struct store_disk *d);
+
+/**
  * store_disk_full() - is the disk full?
  * @d: store
  *

@@ -73,6 +73,15 @@ static bool db_damaged(sqlite3 *db)
 	return rc == SQLITE_IOERR_DATA || (rc & 0xff) == SQLITE_CORRUPT || rc == SQLITE_NOTADB;
 }
 
+/* SQLite has a code for ENOSPC only from write(2); a sync or a quota gives an I/O error. */
+static bool db_full(sqlite3 *db)
+{
+	int rc = sqlite3_errcode(db) & 0xff;
+
+	return rc == SQLITE_FULL ||
+	       (rc == SQLITE_IOERR && !db_damaged(db) && store_no_space(-sqlite3_system_errno(db)));
+}
+
 static int io_error(struct store_sqlite *s, bool damaged)
 {
 	if (damaged)
@@ -87,9 +96,9 @@ static int step_done(sqlite3_stmt *stmt)
 	int rc = sqlite3_step(stmt);
 	int rc2 = sqlite3_reset(stmt);
 
-	if ((rc & 0xff) == SQLITE_FULL || (rc2 & 0xff) == SQLITE_FULL)
-		return -ENOSPC;
-	return rc == SQLITE_DONE && rc2 == SQLITE_OK ? 0 : -EIO;
+	if (rc == SQLITE_DONE && rc2 == SQLITE_OK)
+		return 0;
+	return db_full(sqlite3_db_handle(stmt)) ? -ENOSPC : -EIO;
 }
 
 /* An empty key is bound as an empty blob, which is not NULL. */
@@ -323,6 +332,8 @@ static int db_fail(sqlite3 *db, const char *path, char *reason)
 {
 	snprintf(reason, STORE_REASON_MAX, "%s: %s", path,
 		 db ? sqlite3_errmsg(db) : "out of memory");
+	if (db && db_full(db))
+		return -ENOSPC;
 	return db && db_damaged(db) ? -EBADMSG : -EIO;
 }
 
@@ -480,7 +491,6 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
 		.pending_bytes_max = config->pending_bytes_max ? config->pending_bytes_max :
 								 PENDING_BYTES_MAX,
 		.lazy_ns = config->lazy_ns ? config->lazy_ns : LAZY_NS,
-		.waits = true,
 	};
 	struct store_sqlite *s = calloc(1, sizeof(*s));
 	int err;
@@ -544,6 +554,11 @@ bool store_sqlite_damaged(struct store_sqlite *s)
 bool store_sqlite_full(struct store_sqlite *s)
 {
 	return store_writer_full(&s->writer);
+}
+
+uint32_t store_sqlite_stalled(struct store_sqlite *s)
+{
+	return store_writer_stalled(&s->writer);
 }
 
 uint64_t store_sqlite_groups(struct store_sqlite *s)

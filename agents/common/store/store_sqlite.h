@@ -101,6 +101,14 @@ bool store_sqlite_damaged(struct store_sqlite *s);
 bool store_sqlite_full(struct store_sqlite *s);
 
 /**
+ * store_sqlite_stalled() - sample the writer's progress; see store_writer_stalled()
+ * @s: store
+ *
+ * Return: the number of intervals for which the current commit has been running.
+ */
+uint32_t store_sqlite_stalled(struct store_sqlite *s);
+
+/**
  * store_sqlite_groups() - transactions that were committed
  * @s: store
  *

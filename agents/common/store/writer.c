@@ -39,10 +39,13 @@ static bool wait_for_room(struct store_writer *w)
 
 static int commit_when_room(struct store_writer *w, struct cds_list_head *group)
 {
-	int err = w->config.commit(w->config.ctx, group);
+	int err;
 
-	while (err == -ENOSPC && w->config.waits && wait_for_room(w))
+	do {
+		w->attempts++;
 		err = w->config.commit(w->config.ctx, group);
+		w->attempts++;
+	} while (store_no_space(err) && wait_for_room(w));
 	return err;
 }
 
@@ -231,6 +234,15 @@ void store_writer_poll(struct store_writer *w)
 bool store_writer_failed(struct store_writer *w)
 {
 	return w->failed;
+}
+
+uint32_t store_writer_stalled(struct store_writer *w)
+{
+	uint64_t attempts = w->attempts;
+
+	w->stalled = attempts % 2 && attempts == w->attempts_seen ? w->stalled + 1 : 0;
+	w->attempts_seen = attempts;
+	return w->stalled;
 }
 
 bool store_writer_full(struct store_writer *w)

@@ -6,12 +6,13 @@
  * gathers: that is the whole of group commit.
  *
  * The first commit that fails is the last: its jobs and all after them are
- * reported with -EIO, and nothing more is accepted. A full disk is no failure for who says
- * so: the group stays as it is and is tried again, and nothing more is accepted until then.
+ * reported with -EIO, and nothing more is accepted. A full disk is not a failure: the group
+ * is retried until there is space, and no more jobs are accepted until then.
  */
 #ifndef _XOS_STORE_WRITER_H
 #define _XOS_STORE_WRITER_H
 
+#include <errno.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
@@ -20,6 +21,17 @@
 
 #include <common/base/list.h>
 #include <common/store/store.h>
+
+/**
+ * store_no_space() - does an error mean that the file system or a quota is full?
+ * @err: negative errno
+ *
+ * Return: true if the operation may succeed after space is freed.
+ */
+static inline bool store_no_space(int err)
+{
+	return err == -ENOSPC || err == -EDQUOT;
+}
 
 /**
  * struct store_job - something to be made durable; embedded in the owner's object
@@ -40,7 +52,8 @@ struct store_job {
 /**
  * struct store_writer_config - callbacks and limit
  * @commit: on the writer's thread: make all jobs of the list durable, 0 or a
- *	negative errno; may be called with an empty list after store_writer_kick()
+ *	negative errno; may be called with an empty list after store_writer_kick(). After an
+ *	error for which store_no_space() is true it is called again with the same list
  * @release: on the loop's thread: a job is through, forget it; its ticket is
  *	reported afterwards
  * @ctx: argument of both
@@ -50,7 +63,6 @@ struct store_job {
  * @lazy_ns: the time that a lazy job waits for company
  * @flushed: the owner calls store_writer_flush() when it has submitted all that it has for now, so
  *	that this has one commit; else the writer begins with the first job
- * @waits: @commit leaves everything as it was when it returns -ENOSPC, and can be tried again
  */
 struct store_writer_config {
 	int (*commit)(void *ctx, struct cds_list_head *jobs);
@@ -61,7 +73,6 @@ struct store_writer_config {
 	uint64_t pending_bytes_max;
 	uint64_t lazy_ns;
 	bool flushed;
-	bool waits;
 };
 
 /**
@@ -70,6 +81,9 @@ struct store_writer_config {
  * @thread: writer
  * @failed: a commit failed
  * @full: a group waits for room on the disk
+ * @attempts: incremented before and after each call of @config.commit, so odd during one
+ * @attempts_seen: @attempts at the last store_writer_stalled(); loop's thread only
+ * @stalled: consecutive such calls that found the same commit running; loop's thread only
  * @lock: for all below down to @groups
  * @cond: something was submitted, or @stop
  * @submitted: jobs not taken yet
@@ -89,6 +103,9 @@ struct store_writer {
 	pthread_t thread;
 	_Atomic bool failed;
 	_Atomic bool full;
+	_Atomic uint64_t attempts;
+	uint64_t attempts_seen;
+	uint32_t stalled;
 	pthread_mutex_t lock;
 	pthread_cond_t cond;
 	struct cds_list_head submitted;
@@ -168,5 +185,15 @@ bool store_writer_failed(struct store_writer *w);
  * @w: writer; struct store_writer_config.wakeup is called when this changes
  */
 bool store_writer_full(struct store_writer *w);
+
+/**
+ * store_writer_stalled() - sample whether the writer makes progress
+ * @w: writer; call this at a fixed interval
+ *
+ * It counts samples and reads no clock, so a process that was suspended does not blame its disk.
+ *
+ * Return: the number of intervals for which the current commit has been running.
+ */
+uint32_t store_writer_stalled(struct store_writer *w);
 
 #endif

@@ -22,12 +22,18 @@
 static struct store_log_file *file;
 static struct store_log *l;
 static bool sync_fails;
+/* The sync with this number, counted down, and the next one find the disk full. */
+static _Atomic int syncs_until_full;
 static uint64_t segment_bytes;
 static uint64_t bytes_max;
 static bool flushed;
 
 static int sync_maybe(int fd)
 {
+	int left = --syncs_until_full;
+
+	if (left == 1 || left == 0)
+		return -ENOSPC;
 	return sync_fails || fdatasync(fd) ? -EIO : 0;
 }
 
@@ -62,6 +68,7 @@ static int setup(void **state)
 {
 	disk_make("log");
 	sync_fails = false;
+	syncs_until_full = 0;
 	segment_bytes = STORE_LOG_SEGMENT_MIN;
 	bytes_max = 0;
 	flushed = false;
@@ -455,6 +462,61 @@ static void test_full(void **state)
 	assert_int_equal(store_log_file_full(file), 0);
 }
 
+static int check_numbered(void *ctx, uint64_t seq, struct bytes record)
+{
+	assert_int_equal(seq, ++*(uint64_t *)ctx);
+	assert_int_equal(record.data[0], seq);
+	assert_int_equal(record.data[record.len - 1], seq);
+	return 0;
+}
+
+/* Append @n records of 60,000 bytes with one flush, each filled with its number. */
+static void append_group(int n)
+{
+	static uint8_t data[60000];
+	struct probe p[4];
+	int err = 0;
+
+	for (int i = 0; i < n; i++) {
+		memset(data, (int)store_log_last(l) + 1, sizeof(data));
+		/* The writer prepares the next segment in its own time. */
+		for (int tries = 0; tries < 2000; tries++, usleep(5000)) {
+			err = append_bytes(bytes_of(data, sizeof(data)), &p[i]);
+			if (err != -ENOSPC)
+				break;
+		}
+		assert_int_equal(err, 0);
+	}
+	store_log_file_flush(file);
+	for (int i = 0; i < n; i++) {
+		wait_done(&p[i]);
+		assert_int_equal(p[i].status, 0);
+	}
+}
+
+/* A group that spans two segments has two syncs. Either may find the disk full. */
+static void test_sync_finds_disk_full(void **state)
+{
+	for (int failing = 1; failing <= 2; failing++) {
+		uint64_t replayed = 0;
+
+		teardown(state);
+		setup(state);
+		flushed = true;
+		reopen();
+		for (int i = 0; i < 15; i++)
+			append_group(1);
+		syncs_until_full = failing + 1;
+		append_group(4);
+		assert_true(syncs_until_full < 0);
+		assert_false(store_log_file_failed(file));
+		append_group(1);
+		reopen();
+		assert_int_equal(store_log_replay(l, check_numbered, &replayed), 0);
+		assert_int_equal(replayed, 20);
+	}
+}
+
 static void test_sync_fails(void **state)
 {
 	struct probe p[2];
@@ -541,6 +603,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_records_as_data, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_1, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_sync_finds_disk_full, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_sync_fails, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_replay_writes, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_too_long, setup, teardown),
