@@ -173,7 +173,8 @@ static enum order_status may_propose(struct order_group *g, size_t bytes, enum o
 		snap_want(g);
 		return ORDER_BUSY;
 	}
-	if (g->transfer || (g->uncommitted && g->uncommitted + bytes > o->cfg.uncommitted_bytes)) {
+	if (g->transfer || o->read_only ||
+	    (g->uncommitted && g->uncommitted + bytes > o->cfg.uncommitted_bytes)) {
 		o->stats.refused++;
 		return ORDER_BUSY;
 	}

@@ -173,6 +173,8 @@ static bool may_stand(struct order_group *g)
 	const struct order_member *was;
 	struct order_members before;
 
+	if (g->o->read_only)
+		return false;
 	if (member_votes(g))
 		return true;
 	if (g->members_index <= g->commit || MUTANT(order_leaver_never_stands))
@@ -341,12 +343,25 @@ static void check_quorum(struct order_group *g, uint64_t now)
 	elect_follow(g, g->term, 0);
 }
 
+/*
+ * A leader that cannot write would stop its group, because its heartbeats prevent an election.
+ * The target may be read-only too, so each attempt picks one at random. Of two members the other
+ * one would need a vote that this one cannot store.
+ */
+static void offer_leadership(struct order_group *g)
+{
+	if (g->members.n > 2 && !g->transfer)
+		order_transfer(g, g->members.v[env_random_below(g->o->env, g->members.n)].tag);
+}
+
 void elect_tick(struct order_group *g, uint64_t now)
 {
 	if (g->role == ORDER_LEADER) {
 		check_quorum(g, now);
 		if (g->role == ORDER_LEADER && g->transfer && now >= g->transfer_until_ns)
 			g->transfer = 0;
+		if (g->o->read_only)
+			offer_leadership(g);
 		return;
 	}
 	if (now < g->deadline_ns) {
@@ -402,7 +417,7 @@ void elect_transfer(struct order_group *g)
 	const struct order_member *to;
 	struct wire_order_lead m;
 
-	if (!p || g->transfer_told || p->match < g->log.last)
+	if (!p || g->transfer_told || p->match < (g->o->read_only ? g->written : g->log.last))
 		return;
 	to = member_find(&g->members, g->transfer);
 	m.head = order_head(g, to->tag);

@@ -102,15 +102,26 @@ static void leave(struct order_group *g)
 	elect_follow(g, g->term, 0);
 }
 
+/* A leader sends no entry before the disk has accepted it, so its other work need not wait. */
+static bool only_entries_wait(const struct order_group *g)
+{
+	return g->role == ORDER_LEADER && !g->hard_dirty && !g->base_owed && !g->rewriting &&
+	       !g->o->failed;
+}
+
+/* Return: false if the disk refused a record; the caller tries again later. */
 static bool turn(struct order_group *g)
 {
+	bool flushed;
+
 	/* Behind the record of its end there must be no other. */
 	if (g->gone)
 		return true;
-	if (!batch_waits(g) && !disk_flush(g))
+	flushed = batch_waits(g) || disk_flush(g);
+	if (!flushed && !only_entries_wait(g))
 		return false;
 	if (!g->open)
-		return true;
+		return flushed;
 	if (g->role == ORDER_LEADER) {
 		batch_begun(g);
 		replicate_send(g);
@@ -119,13 +130,13 @@ static bool turn(struct order_group *g)
 	}
 	apply_run(g);
 	if (!g->open)
-		return true;
+		return flushed;
 	leave(g);
 	install_run(g);
 	replicate_answer(g);
 	elect_transfer(g);
 	read_advance(g);
-	return true;
+	return flushed;
 }
 
 static void flush_fire(void *ctx)
@@ -269,6 +280,11 @@ void order_fail(struct order *o, const char *what, int err)
 	env_timer_cancel(o->env, &o->tick);
 	env_timer_cancel(o->env, &o->flush);
 	env_timer_cancel(o->env, &o->tell);
+}
+
+void order_read_only(struct order *o, bool read_only)
+{
+	o->read_only = read_only;
 }
 
 bool order_failed(const struct order *o)

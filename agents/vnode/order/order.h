@@ -444,6 +444,16 @@ bool order_recv(struct order *o, const struct env_peer *from, const struct wire_
 void order_suspect(struct order *o, const struct xos_id *id, bool suspected);
 
 /**
+ * order_read_only() - specify whether the disk is full or stalled
+ * @o: object
+ * @read_only: it is
+ *
+ * While it is, no replica here stands for election. A leader refuses proposals with ORDER_BUSY
+ * and offers its leadership to the other voters in turn. It serves reads until one takes over.
+ */
+void order_read_only(struct order *o, bool read_only);
+
+/**
  * order_failed() - did the log or the store report a failure?
  * @o: object
  *

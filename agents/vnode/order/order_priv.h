@@ -513,6 +513,7 @@ struct opacket {
  * @ticked_ns: when the last one was
  * @excused: the last tick was late, and judged nobody
  * @failed: the disk failed
+ * @read_only: see order_read_only()
  * @flushing: inside order_flush()
  * @started: order_start() succeeded
  * @group: slots
@@ -545,6 +546,7 @@ struct order {
 	uint64_t ticked_ns;
 	bool excused;
 	bool failed;
+	bool read_only;
 	bool flushing;
 	bool started;
 	struct order_group *group;
