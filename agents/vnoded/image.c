@@ -6,8 +6,10 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
+#include <common/store/writer.h>
 #include <common/wire/wire.h>
 
 #define HEADER_LEN     16
@@ -58,25 +60,56 @@ int image_begin(struct image *i)
 {
 	image_end(i, false);
 	i->next = open(i->path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	if (i->next < 0 && store_no_space(-errno))
+		i->next = memfd_create("image", MFD_CLOEXEC);
 	if (i->next < 0)
 		return -errno;
 	unlink(i->path);
 	return 0;
 }
 
-int image_write(struct image *i, struct bytes data)
+/* Consumes @data as far as it was written. */
+static int write_all(int fd, struct bytes *data)
 {
-	while (data.len) {
-		ssize_t n = write(i->next, data.data, data.len);
+	while (data->len) {
+		ssize_t n = write(fd, data->data, data->len);
 
 		if (n < 0 && errno == EINTR)
 			continue;
 		if (n <= 0)
 			return n ? -errno : -ENOSPC;
-		data.data += n;
-		data.len -= (size_t)n;
+		data->data += n;
+		data->len -= (size_t)n;
 	}
 	return 0;
+}
+
+/* A replica needs its image to start the service, so a full disk must not deny it one. */
+static int move_to_memory(struct image *i)
+{
+	int fd = memfd_create("image", MFD_CLOEXEC), err = 0;
+	uint8_t block[16384];
+	ssize_t n = 0;
+
+	if (fd < 0)
+		return -errno;
+	for (off_t at = 0; !err && (n = pread(i->next, block, sizeof(block), at)) > 0; at += n)
+		err = write_all(fd, &(struct bytes){ .data = block, .len = (size_t)n });
+	if (n < 0)
+		err = -errno;
+	discard(err ? fd : i->next);
+	if (!err)
+		i->next = fd;
+	return err;
+}
+
+int image_write(struct image *i, struct bytes data)
+{
+	int err = write_all(i->next, &data);
+
+	if (!store_no_space(err))
+		return err;
+	return move_to_memory(i) ?: write_all(i->next, &data);
 }
 
 void image_end(struct image *i, bool good)

@@ -101,13 +101,19 @@ static void storage_synced(void *ctx)
 
 	if (d->store)
 		store_sqlite_poll(d->store);
-	if (d->log) {
-		agent_full(&d->agent, store_log_file_full(d->log));
+	if (d->log)
 		store_log_file_poll(d->log);
-	}
 	if ((d->store && store_sqlite_failed(d->store)) ||
 	    (d->log && store_log_file_failed(d->log)) || (d->order && order_failed(d->order)))
 		vnoded_disk_failed(d);
+}
+
+static void disk_writable(void *ctx, bool writable)
+{
+	struct vnoded *d = ctx;
+
+	if (d->order)
+		order_read_only(d->order, !writable);
 }
 
 static int setup_storage(struct vnoded *d)
@@ -129,7 +135,13 @@ static int setup_storage(struct vnoded *d)
 		return agent_fail_errno("event loop", err);
 	if (store_sqlite_open(&store, &d->store, reason))
 		return agent_fail("store", reason);
-	return store_log_file_open(&log, &d->log, reason) ? agent_fail("log", reason) : 0;
+	if (store_log_file_open(&log, &d->log, reason))
+		return agent_fail("log", reason);
+	d->agent.watch = (struct disk_watch){
+		.sqlite = d->store, .log = d->log, .polled = disk_writable, .ctx = d
+	};
+	disk_watch_start(&d->agent.watch, store.env, d->config.agent.data_dir);
+	return 0;
 }
 
 static int setup_order(struct vnoded *d)
@@ -288,6 +300,7 @@ static void teardown(struct vnoded *d)
 		order_stop(d->order);
 	rights_destroy(d->rights);
 	control_server_destroy(d->control);
+	disk_watch_stop(&d->agent.watch);
 	store_log_file_close(d->log);
 	store_sqlite_close(d->store);
 	if (d->keeper_watch)

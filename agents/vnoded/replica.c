@@ -181,7 +181,7 @@ static struct bytes op_image_read(void *ctx, uint64_t *pos)
 	return image_message(&r->image, pos);
 }
 
-/* Without room for a snapshot there is none for the log either: the others go on without this. */
+/* An I/O error; a full disk is handled by image.c. The other replicas continue without this one. */
 static void image_failed(struct replica *r, int err)
 {
 	log_say(ENV_ERR, "%s: %s", r->image.path, strerror(-err));

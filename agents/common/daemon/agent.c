@@ -11,13 +11,10 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/datadir.h>
-#include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
 
-/* So often the disk is looked at. */
-#define LOOK_NS	  (500 * ENV_MS)
 /* Descriptors for all peers and clients that a configuration allows. */
 #define FILES_MAX (128 * 1024)
 
@@ -34,7 +31,9 @@ int agent_fail_errno(const char *what, int err)
 
 void agent_begin(struct agent *a, struct agent_config *config, const char *program)
 {
-	*a = (struct agent){ .config = config, .program = program, .lock_fd = -1 };
+	*a = (struct agent){
+		.config = config, .program = program, .started_s = time(NULL), .lock_fd = -1
+	};
 	signal(SIGPIPE, SIG_IGN);
 }
 
@@ -149,22 +148,6 @@ static void store_wakeup(void *ctx)
 	env_uv_async_send(a->store_wake);
 }
 
-void agent_full(struct agent *a, int why)
-{
-	if (why == a->full)
-		return;
-	a->full = why;
-	if (!why)
-		health_clear(HEALTH_disk_full, "the disk has space again; writes are accepted");
-	else
-		health_report(HEALTH_disk_full, HEALTH_WARNING,
-			      "%s: nothing is written to %s until there is space",
-			      why == -ENOSPC ? "the disk is full" :
-			      why == -EFBIG  ? "the log has reached its limit" :
-					       strerror(-why),
-			      a->config->data_dir);
-}
-
 static void store_synced(void *ctx)
 {
 	struct agent *a = ctx;
@@ -172,27 +155,15 @@ static void store_synced(void *ctx)
 
 	if (a->disk) {
 		failed = store_disk_failed(a->disk);
-		agent_full(a, store_disk_full(a->disk));
 		store_disk_poll(a->disk);
 	} else {
 		failed = store_sqlite_failed(a->store);
-		agent_full(a, store_sqlite_full(a->store) ? -ENOSPC : 0);
 		store_sqlite_poll(a->store);
 	}
 	if (failed) {
 		log_say(ENV_ERR, "the store failed; stopping");
 		env_uv_stop(a->env, 1);
 	}
-}
-
-/* There is room in the log that is laid out in advance, so a full disk is not met by writing. */
-static void look_for_room(void *ctx)
-{
-	struct agent *a = ctx;
-
-	store_disk_look(a->disk);
-	agent_full(a, store_disk_full(a->disk));
-	env_timer_set(env_uv_env(a->env), &a->look, LOOK_NS);
 }
 
 static int store_waker(struct agent *a)
@@ -213,7 +184,11 @@ int agent_store(struct agent *a)
 	c.path = path;
 	if (store_waker(a))
 		return -1;
-	return store_sqlite_open(&c, &a->store, reason) ? agent_fail("store", reason) : 0;
+	if (store_sqlite_open(&c, &a->store, reason))
+		return agent_fail("store", reason);
+	a->watch.sqlite = a->store;
+	disk_watch_start(&a->watch, c.env, a->config->data_dir);
+	return 0;
 }
 
 int agent_disk(struct agent *a, uint64_t table_max)
@@ -234,8 +209,8 @@ int agent_disk(struct agent *a, uint64_t table_max)
 		agent_fail("store", reason);
 		return err;
 	}
-	a->look = (struct env_timer){ .fire = look_for_room, .ctx = a };
-	look_for_room(a);
+	a->watch.disk = a->disk;
+	disk_watch_start(&a->watch, c.env, a->config->data_dir);
 	return 0;
 }
 
@@ -310,6 +285,7 @@ int agent_run(struct agent *a)
 
 void agent_end(struct agent *a)
 {
+	disk_watch_stop(&a->watch);
 	store_sqlite_close(a->store);
 	store_disk_close(a->disk);
 	/* The loop turns once more when it is taken down. */

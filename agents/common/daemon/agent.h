@@ -11,6 +11,7 @@
 
 #include <common/base/id.h>
 #include <common/daemon/config.h>
+#include <common/daemon/disk_watch.h>
 #include <common/daemon/privs.h>
 #include <common/env/env_uv.h>
 #include <common/secure/secure.h>
@@ -54,6 +55,7 @@ struct agent_config {
  * struct agent - what every agent has, in the order in which it is made
  * @config: its configuration; the caller's
  * @program: name and version, told to peers
+ * @started_s: when the process started, in seconds since 1970
  * @privs: user to become
  * @credentials: without insecure mode, from agent_identify() on
  * @key: group key of insecure mode, until agent_network()
@@ -64,8 +66,7 @@ struct agent_config {
  * @store: from agent_store() on, or NULL
  * @disk: from agent_disk() on, or NULL
  * @store_wake: wakes the loop when the store has synced
- * @full: 0, or why nothing is written, as agent_full() has said
- * @look: looks at the disk of @disk
+ * @watch: reports a full or stalled disk
  * @signals: that are caught
  * @reload: on SIGHUP; NULL: nothing can be read again
  * @ctx: its argument
@@ -74,6 +75,7 @@ struct agent_config {
 struct agent {
 	struct agent_config *config;
 	const char *program;
+	int64_t started_s;
 	struct privs privs;
 	struct credentials credentials;
 	struct secure_key key;
@@ -84,8 +86,7 @@ struct agent {
 	struct store_sqlite *store;
 	struct store_disk *disk;
 	struct env_uv_async *store_wake;
-	int full;
-	struct env_timer look;
+	struct disk_watch watch;
 	struct env_uv_signal *signals[AGENT_SIGNALS];
 	void (*reload)(void *ctx);
 	void *ctx;
@@ -172,13 +173,6 @@ int agent_store(struct agent *a);
  * Return: 0, -EBADMSG when it is damaged, or another negative number.
  */
 int agent_disk(struct agent *a, uint64_t table_max);
-
-/**
- * agent_full() - say when nothing can be written any more, and when it can again
- * @a: agent
- * @why: as of store_disk_full(), from time to time
- */
-void agent_full(struct agent *a, int why);
 
 /**
  * agent_signals() - stop at SIGTERM and SIGINT, read again at SIGHUP

@@ -150,7 +150,7 @@ static const char *const agents[] = {
 	"fchmod",     "fchmodat", "fchown",   "fchownat",  "getpeername", "getsockname",
 	"lchown",     "link",	  "linkat",   "listen",	   "mkdir",	  "mkdirat",
 	"recvmmsg",   "rename",	  "renameat", "renameat2", "rmdir",	  "sendmmsg",
-	"setsockopt", "socket",	  "unlink",   "unlinkat",  "utimensat",
+	"setsockopt", "socket",	  "unlink",   "unlinkat",  "utimensat",	  "memfd_create",
 };
 
 /* Who runs services begins and ends programs instead. */

@@ -298,6 +298,16 @@ struct http_call {
  */
 void http_call_begin(struct http_call *c, const struct web_request *q, const char *who);
 
+/**
+ * http_status_serve() - reply to a request for /healthz or /metrics
+ * @c: call, as for http_call_begin()
+ * @q: request
+ * @who: as for http_call_begin()
+ *
+ * Return: false if @q is not for one of them, or the client may not read it.
+ */
+bool http_status_serve(struct http_call *c, const struct web_request *q, const char *who);
+
 /* How far the log of the virtual node is that @q is for; 0 when there is none. */
 uint64_t http_call_index(struct http_call *c, const struct web_request *q);
 

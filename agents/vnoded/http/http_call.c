@@ -198,6 +198,8 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	bool good;
 
 	c->s->counters.requests++;
+	if (http_status_serve(c, q, who))
+		return;
 	good = web_call_of(q, who && !*who, &room, &w, &f);
 	c->reply =
 		(struct web_reply){ .form = w.form, .keep = q->keep, .bare = q->verb == WEB_HEAD };

@@ -84,23 +84,24 @@ lose() { # percent
 lost() { nft -j list ruleset | jq '[.. | .counter? | objects | .packets] | add // 0'; }
 run_ok "packets can be lost" lose 0
 
-# A disk is full: its vnoded ends, loudly, before it says anything that it cannot keep.
+# A disk is full: its vnoded reports that and keeps running, and recovers when there is space.
 padding=$(printf '%060000d' 0)
+reports_full() { ctl "$1" status | grep 'vnoded: the disk is full'; }
+has_space() { ! reports_full "$1"; }
 full_disk() { # node
-	local at=$(($1 % NODES + 1)) status=0
+	local at=$(($1 % NODES + 1))
 	dd if=/dev/zero of="$d/$1/data/full" bs=4k 2>"$d/out"
 	# what is set aside already may still be written
 	for _ in $(seq 1000); do
-		kill -0 "${pids[$1]}" 2>"$d/out" || break
+		! reports_full "$1" >"$d/out" || break
 		ctl $at vnode call ballast add "7 $padding" >"$d/out" || sleep 0.1
 	done
-	wait "${pids[$1]}" || status=$?
-	[ $status = 1 ] || not_ok "node $1 with a full disk ended with status $status"
-	grep -q 'the disk failed; stopping' "$d/$1/log" || not_ok "node $1 does not say why it ended"
+	grep -q 'the disk is full' "$d/$1/log" || not_ok "node $1 does not log that its disk is full"
 	at_stop=$(floor)
 	wait_until 30 moved_on || not_ok "no number is added while node $1 has no disk"
+	kill -0 "${pids[$1]}" || not_ok "node $1 ended with a full disk"
 	rm "$d/$1/data/full"
-	start "$1"
+	wait_until 30 has_space "$1" || not_ok "node $1 does not notice that it has space again"
 	wait_until 30 served "$1" || not_ok "node $1 does not come back with room on its disk"
 	disks=$((disks + 1))
 }

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A library for LD_PRELOAD that makes the disk of a process misbehave while a file exists in the
+ * directory $XOS_BAD_DISK:
+ *
+ *   hang        syncs do not return
+ *   full-write  writes fail with ENOSPC, even to allocated blocks, as with copy-on-write
+ *   full-sync   syncs fail with ENOSPC, as with delayed allocation
+ *   quota       writes fail with EDQUOT
+ *
+ * statvfs(3) keeps reporting free space, as it may in all these cases.
+ */
+#include <errno.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#define HANG_POLL_US   50000
+#define HANG_POLLS_MAX 6000
+
+static bool fault(const char *name)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/%s", getenv("XOS_BAD_DISK"), name);
+	return !access(path, F_OK);
+}
+
+static int sync_with(long call, int fd)
+{
+	for (int i = 0; i < HANG_POLLS_MAX && fault("hang"); i++)
+		usleep(HANG_POLL_US);
+	if (!fault("full-sync"))
+		return (int)syscall(call, fd);
+	errno = ENOSPC;
+	return -1;
+}
+
+int fsync(int fd)
+{
+	return sync_with(SYS_fsync, fd);
+}
+
+int fdatasync(int fd)
+{
+	return sync_with(SYS_fdatasync, fd);
+}
+
+ssize_t pwrite(int fd, const void *data, size_t len, off_t at)
+{
+	int err = fault("quota") ? EDQUOT : 0;
+
+	if (fault("full-write"))
+		err = ENOSPC;
+	if (!err)
+		return syscall(SYS_pwrite64, fd, data, len, at);
+	errno = err;
+	return -1;
+}
+
+ssize_t pwrite64(int fd, const void *data, size_t len, off64_t at)
+{
+	return pwrite(fd, data, len, at);
+}
