@@ -1,14 +1,26 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #: make check              every test, on this host and in the VM (ONLY='unit/*' for some)
+#: make check-fast         build, static checks, the manual and unit tests
+#: make soak               full-size loads, chaos runs, all mutants, the debug kernel, fresh simulator
+#:                         seeds; takes hours (ONLY='sim*' for some, FIRST=s to repeat the seeds)
 #: make fuzz               fuzz targets for longer          (TIME=seconds each)
 
 ONLY ?=
 TIME ?= 60
 
-.PHONY: check fuzz
+.PHONY: check check-fast soak fuzz
 check:
 	@scripts/setup check
 	@tools/testing/run $(foreach o,$(ONLY),--only '$(o)') tools/testing/suites
+
+check-fast:
+	@$(MAKE) --no-print-directory check ONLY='modules static/* docs unit/*'
+
+soak:
+	@scripts/setup debug
+	@export XOS_SOAK_SEED=$(or $(FIRST),$$(shuf -i 100000-2000000000 -n 1)); \
+	echo "soak: seeds start at $$XOS_SOAK_SEED (to repeat them: make soak FIRST=$$XOS_SOAK_SEED)"; \
+	tools/testing/run $(foreach o,$(ONLY),--only '$(o)') tools/testing/soak
 
 fuzz: fuzzers seeds
 	@for f in $(FUZZERS); do XOS_FUZZ_S=$(TIME) tools/testing/fuzz-one $$f || exit 1; done

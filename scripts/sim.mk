@@ -2,13 +2,14 @@
 #
 # The simulator: whole grids in one process, in virtual time, with faults.
 
-#: make sim                grids with faults, simulated   (SEEDS=n, or SEED=s VERBOSE=1; CALM=1 NODES=n
+#: make sim                grids with faults, simulated   (SEEDS=n FIRST=s, or SEED=s VERBOSE=1; CALM=1 NODES=n
 #:                         ORDER=1: only replicated logs, ORDER=0: only grids; of 100 seeds or more
 #:                         a hundredth again under ASan)
 #: make sim-mutants        search for each mutant with random seeds      (SEEDS=n MUTANT=name)
 
 SEEDS   ?=
 SEED    ?=
+FIRST   ?=
 NODES   ?=
 MUTANT  ?=
 VERBOSE ?=
@@ -22,7 +23,7 @@ CFLAGS_lto     := $(CFLAGS) -O3 -flto -fno-pic
 LDFLAGS_lto    := -flto=auto -no-pie
 
 SIM_ARGS = $(if $(SCENARIO),--scenario $(SCENARIO)) \
-	   $(if $(SEEDS),--seeds $(SEEDS)) $(if $(SEED),--seed $(SEED)) \
+	   $(if $(SEEDS),--seeds $(SEEDS)) $(if $(SEED),--seed $(SEED)) $(if $(FIRST),--first $(FIRST)) \
 	   $(if $(NODES),--nodes $(NODES)) $(if $(filter-out 0,$(VERBOSE)),--verbose) \
 	   $(if $(filter-out 0,$(CALM)),--calm) $(if $(filter-out 0,$(TAP)),--tap)
 

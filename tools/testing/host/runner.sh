@@ -57,7 +57,7 @@ each t/none 5 $XOS_TMP/nothing-*
 EOF
 chmod -x "$XOS_TMP/suites"
 
-plan 28
+plan 37
 is "$(totals good)" "2 passed, 0 failed" "good results are counted"
 is "$(totals plain)" "1 passed, 0 failed" "a command without TAP counts by its status"
 is "$(totals shell)" "1 passed, 0 failed" "a suite may be a pipeline"
@@ -76,6 +76,32 @@ is "$(totals status)" "0 passed, 1 failed" "a bad status without TAP fails"
 is "$(totals slow)" "0 passed, 1 failed" "a suite that does not end fails"
 is "$(totals bail)" "1 passed, 2 failed" "bailing out fails"
 is "$(totals none)" "0 passed, 1 failed" "a pattern without a match fails"
+
+# Each of the two "meet" suites passes only while the other one runs.
+cat >"$XOS_TMP/parallel" <<EOF
+pool two 2
+pool low 1 background
+run  make   30 pool=two sleep 0.3; cp $XOS_TMP/plain $XOS_TMP/made-1
+each made   30 pool=two needs=make $XOS_TMP/made-*
+run  meet-a 30 pool=two touch $XOS_TMP/.a; until test -e $XOS_TMP/.b; do sleep 0.1; done
+run  meet-b 30 pool=two touch $XOS_TMP/.b; until test -e $XOS_TMP/.a; do sleep 0.1; done
+run  turn-a 30 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
+run  turn-b 30 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
+run  nice   300 pool=low test \$(nice) = 19
+run  broken 30 false
+run  after  30 needs=broken touch $XOS_TMP/.after
+EOF
+parallel() { "$run_tool" --only "$1" "$XOS_TMP/parallel"; }
+is "$(parallel made/made-1 | tail -n 1)" "2 passed, 0 failed" "a suite waits for what it needs, which is selected with it"
+is "$(parallel 'meet-*' | tail -n 1)" "2 passed, 0 failed" "suites of a pool run at once"
+is "$(parallel 'turn-*' | tail -n 1)" "2 passed, 0 failed" "suites without a pool take turns"
+is "$(parallel nice | tail -n 1)" "1 passed, 0 failed" "a background pool has the lowest priority"
+is "$(parallel after | tail -n 1)" "0 passed, 2 failed" "a suite fails when one that it needs has failed"
+run_fail "and it is not run" test -e "$XOS_TMP/.after"
+matches "$(parallel turn-a)" 'turn-a +1 passed +[0-9.]+ s' "the time of a suite is printed"
+run_fail "a pattern that selects nothing is no success" parallel nothing
+echo 'run a 9 needs=typo true' >"$XOS_TMP/typo"
+run_fail_with "'typo' is not defined" "an unknown need is an error" "$run_tool" "$XOS_TMP/typo"
 
 run_fail "a boring kernel log has no report" log_has "[    3.0] Spectre V2 : WARNING: eIBRS"
 run_ok "WARNING is seen" log_has "[    3.0] WARNING: CPU: 0 PID: 1 at net/core.c:1"
