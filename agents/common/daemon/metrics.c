@@ -125,12 +125,12 @@ void metrics_end(FILE *f, double started_s)
 
 	getrusage(RUSAGE_SELF, &r);
 	put_head(f, "process_cpu_seconds", "counter", "seconds",
-		 "Time of processors that the process has used.");
+		 "User and system CPU time of the process.");
 	fprintf(f, "process_cpu_seconds_total %.6f\n", seconds(&r.ru_utime) + seconds(&r.ru_stime));
 	put_head(f, "process_max_resident_memory_bytes", "gauge", "bytes",
-		 "Most memory that the process ever had.");
+		 "Peak resident memory of the process.");
 	fprintf(f, "process_max_resident_memory_bytes %ld\n", r.ru_maxrss * 1024);
 	put_head(f, "process_start_time_seconds", "gauge", "seconds",
-		 "When the process has started, since 1970.");
+		 "Start time of the process, in seconds since the Unix epoch.");
 	fprintf(f, "process_start_time_seconds %.3f\n# EOF\n", started_s);
 }

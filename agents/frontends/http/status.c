@@ -143,8 +143,8 @@ static void put_gauges(FILE *f, const struct requests *all)
 		      v.leased);
 	metrics_gauge(f, "ring_items", NULL, "Keys in the node's arc, deleted ones included.",
 		      (double)node_items(all->node));
-	metrics_gauge(f, "ring_known_nodes", NULL,
-		      "Other nodes that this one remembers, up or down.", v.known_n);
+	metrics_gauge(f, "ring_known_nodes", NULL, "Other nodes that this one tracks, up or down.",
+		      v.known_n);
 	metrics_gauge(f, "store_full", NULL,
 		      "1 when the disk is full and the node takes no writes.",
 		      store_disk_full(all->store) != 0);
@@ -170,7 +170,7 @@ static void show_metrics(const struct requests *all, struct page *page)
 		page_refuse(page, 507, "there is no memory for the page");
 		return;
 	}
-	metrics_info(f, "node", "Who the node is.", labels);
+	metrics_info(f, "node", "Version, grid, machine and rack.", labels);
 	put_gauges(f, all);
 	metrics_problems(f);
 	requests_counters(all, counter, f);
