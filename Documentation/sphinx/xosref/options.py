@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The agents' configuration options and the kernel modules' parameters."""
+import re
+
+from . import csource, rst
+
+KINDS = {"CONFIG_STRING": "text", "CONFIG_BOOL": "yes or no", "CONFIG_LIST": "text, repeatable",
+         "CONFIG_PAIRS": "any names"}
+
+
+def agent_options(agent: str) -> str:
+    """Return one table per section, from the agent's array of struct config_option."""
+    sections: dict[str, list[list[str]]] = {}
+    for row in csource.rows(csource.preprocess(f"agents/{agent}/config.c"), f"{agent}_options"):
+        if len(row) != 9:
+            raise csource.SourceError(f"struct config_option has changed: {row}")
+        section, name, kind, _, default, least, most, _, doc = row
+        values = KINDS.get(kind) or f"{csource.integer(least):,} to {csource.integer(most):,}"
+        sections.setdefault(csource.string(section), []).append([
+            rst.literal(csource.string(name) or "NAME"), rst.literal(csource.string(default)),
+            values, rst.sentence(csource.string(doc))])
+    return "".join(rst.heading(f"[{section}]")
+                   + rst.table(["Option", "Default", "Values", "Description"], rows)
+                   for section, rows in sections.items())
+
+
+def module_parameters() -> str:
+    """Return a table of the parameters that have a MODULE_PARM_DESC."""
+    rows = []
+    for path in csource.files("kernel/*/*.c", "MODULE_PARM_DESC"):
+        text = csource.read(path)
+        for name, doc in csource.calls(text, "MODULE_PARM_DESC"):
+            default = re.search(rf"^static [\w ]+ {name} = (.*);", text, re.M)
+            rows.append([rst.literal("xos_" + path.split("/")[1]), rst.literal(name),
+                         f"{csource.integer(default[1]):,}" if default else "0",
+                         rst.sentence(csource.string(doc))])
+    return rst.table(["Module", "Parameter", "Default", "Description"], rows)
