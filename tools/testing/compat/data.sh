@@ -1,0 +1,76 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Data directories and key backups that a release wrote open whole. All agents
+# stop before any is upgraded, so no old replica can hide what a new one lost.
+
+. "$(dirname "$0")/lib/dataset.sh"
+
+in_database() { # name
+	cat "$g"/0/data/store.db* | grep -aq "marker-of-$1"
+}
+only_in_log() { # name
+	! in_database "$1" && cat "$g"/0/data/store.log/*.log | grep -aq "marker-of-$1"
+}
+
+# The agent applies its log to the database after 8 MiB of changes.
+apply_log() {
+	seq -f "SET filler:%g $(printf '%060000d' 0)" 160 | redis 0 &&
+		eventually in_database early
+}
+
+node_ids() { # version
+	for i in 0 1 2; do ctl "$1" $i -j status | jq -r .id; done
+}
+
+upgrade_stopped_grid() { # kind, signal
+	local kind=$1
+
+	must "$kind: a grid of the release starts" grid_up old "$kind"
+	must "$kind: it stores a data set" write_set old 0 early
+	must "$kind: which reaches the database" apply_log
+	must "$kind: it stores a second set" write_set old 1 late
+	must "$kind: the release reads the first" record_set old 2 early
+	must "$kind: and the second" record_set old 2 late
+	node_ids old >ids.expected
+	must "$kind: it writes a backup" ctl old 0 backup "$kind.backup"
+	must "$kind: all agents stop on SIG$2" grid_stop "$2" 0 1 2
+	if [ "$2" = KILL ]; then
+		run_ok "$kind: the second set is in the log but not in the database" only_in_log late
+		cp -a "$g/0/data" left-0
+		cp -a "$g/1/data" left-1
+	fi
+
+	must "$kind: new agents start on the data" grid_start new 0 1 2
+	node_ids new >ids.actual
+	same_file ids.expected ids.actual "$kind: the nodes keep their identities"
+	check_set new 0 early "$kind: the first set is whole"
+	check_set new 1 late "$kind: the second set is whole"
+	is "$(bounded "${build[new]}/bin/xosctl" -r "$g/2/run" topic subscribe late as reader count 1)" \
+		two "$kind: a subscriber continues at its cursor"
+	is "$(printf '%s\n' 'RPUSH late:list x' 'HSET late:hash a 2 c 3' 'HLEN late:hash' 'INCR late:number' |
+		redis 2 | xargs)" "62 1 63 -41" "$kind: old values can be changed"
+	must "$kind: the new agents stop" grid_stop KILL 0 1 2
+	must "$kind: and start again" grid_start new 0 1 2
+	check_set new 2 early "$kind: the first set is still whole"
+	grid old down
+}
+
+restore_in_new_grid() { # file, description
+	must "a new grid starts" grid new up 1 --replicas 1
+	run_ok "it restores $2" ctl new 0 restore "$1"
+	for name in early late; do
+		report_keys new 0 $name >keys.actual 2>&1
+		sed '/^committed/,$d' $name.expected >keys.expected
+		same_file keys.expected keys.actual "the keys of the $name set are whole"
+	done
+	grid old down
+}
+
+upgrade_stopped_grid secure TERM
+upgrade_stopped_grid group-key KILL
+restore_in_new_grid group-key.backup "a backup of the release"
+run_ok "the new xosctl salvages data directories of the release" \
+	"${build[new]}/bin/xosctl" salvage salvaged left-0 left-1
+restore_in_new_grid salvaged "what was salvaged"
+done_testing

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
+#
+# A grid in $g whose agents may be of either version. The release's scripts/grid
+# manages it, so the configuration files are those of the release.
+
+. "$(dirname "${BASH_SOURCE[0]}")/release.sh"
+
+g=$XOS_TMP/grid
+# shellcheck disable=SC2016
+at_exit '[ ! -f "$g/nodes" ] || grid old down'
+
+grid() { # version, arguments
+	XOS_BIN=${build[$1]}/bin "$release/scripts/grid" "${@:2}" --dir "$g"
+}
+ctl() { # version, node, arguments
+	"${build[$1]}/bin/xosctl" -w 30000 -r "$g/$2/run" "${@:3}"
+}
+grid_address() {
+	sed -n 's/^listen = //p;T;q' "$g/0/xosd.conf"
+}
+redis() { # node, arguments
+	bounded redis-cli -h "$(grid_address)" -p $((8400 + $1)) "${@:2}"
+}
+
+# Every node sees a complete ring in which every arc is leased.
+grid_serves() {
+	local nodes i
+
+	nodes=$(cat "$g/nodes")
+	for ((i = 0; i < nodes; i++)); do
+		ctl old "$i" -w 3000 -j ring show |
+			jq -en "input | .complete and .count == $nodes and all(.nodes[]; .leased)" || return 1
+	done
+}
+
+# A selection reaches every machine; that takes some gossip after a start.
+all_machines() { # version, node
+	ctl "$1" "$2" -j select count | jq -en "input | .found == $(cat "$g/nodes")"
+}
+
+grid_stop() { # signal, nodes
+	local i
+
+	for i in "${@:2}"; do kill "-$1" "$(cat "$g/$i/pid")" || return 1; done
+	for i in "${@:2}"; do eventually ended "$(cat "$g/$i/pid")" || return 1; done
+}
+
+grid_start() { # version, nodes
+	local i
+
+	for i in "${@:2}"; do grid "$1" start "$i" || return 1; done
+	for i in "${@:2}"; do
+		wait_until 10 runs "$1" "$(cat "$g/$i/pid")" || return 1
+	done
+	eventually grid_serves
+}
+
+# The options of "grid up" for a kind of grid: "secure" or "group-key".
+grid_up() { # version, kind
+	if [ "$2" = secure ]; then
+		grid "$1" up 3 --secure
+	else
+		grid "$1" up 3
+	fi && eventually grid_serves
+}
