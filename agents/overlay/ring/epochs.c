@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/base/mutant.h>
 #include <common/base/be.h>
 
 struct bytes ring_epochs_put(const struct ring_epochs *e, uint8_t *mem)
@@ -30,6 +31,8 @@ bool ring_agree(const struct ring_said *a, const struct ring_said *b)
 	xassert(a->class < RING_CLASSES_MAX && b->class < RING_CLASSES_MAX);
 	if (a->class >= a->epochs.n || b->class >= a->epochs.n || a->epochs.n != b->epochs.n)
 		return false;
+	if (MUTANT(ring_quorum_ignores_epochs))
+		return true;
 	return a->epochs.v[a->class] == b->epochs.v[a->class] &&
 	       a->epochs.v[b->class] == b->epochs.v[b->class];
 }

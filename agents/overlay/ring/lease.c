@@ -20,6 +20,8 @@ uint64_t ring_lease_wait(const struct ring *ring)
 	uint64_t ns = ring->cfg.lease_ns;
 
 	xassert(ns);
+	if (MUTANT(ring_no_drift_margin))
+		return ns + ENV_MS;
 	return ns + ns / 1000000 * 3 * ring->cfg.drift_ppm + ENV_MS;
 }
 
@@ -201,7 +203,8 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, uint32_t but
 	for (uint32_t i = 0; i < ring->held.n; i++) {
 		const struct ring_lease *l = &ring->held.v[i];
 
-		if (l->claim || l->until_ns <= now || l->map_ver != ring->map_ver ||
+		if (l->claim || l->until_ns <= now ||
+		    (l->map_ver != ring->map_ver && !MUTANT(ring_lease_ignores_epochs)) ||
 		    l->arc.epoch != h->arc.epoch || l->class == h->arc.class ||
 		    but >> l->class & 1 || !ring_arc_has(&l->arc, at))
 			continue;
@@ -370,7 +373,7 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 	/* The lease of who is to be replaced ends with the note. Without another one all would stand still. */
 	if (q->claim && !leased_without(ring, both, 1u << q->arc.class))
 		return WIRE_RING_STATUS_NO_LEASE;
-	if (q->claim && env_now(ring->env) < ring->claims_ns)
+	if (q->claim && env_now(ring->env) < ring->claims_ns && !MUTANT(ring_no_wait_after_restart))
 		return WIRE_RING_STATUS_LEASED;
 	if (given_binds(ring, q, both) && !MUTANT(ring_claim_over_lease))
 		return WIRE_RING_STATUS_LEASED;

@@ -178,7 +178,8 @@ void replicate_commit(struct order_group *g)
 		idle &= self || g->progress[i].next > g->log.last;
 	}
 	reached = members_reached(&g->members, have);
-	if (reached <= g->commit || !olog_term(&g->log, reached, &term) || term != g->term)
+	if (reached <= g->commit || !olog_term(&g->log, reached, &term) ||
+	    (term != g->term && !MUTANT(order_commits_old_term)))
 		return;
 	for (uint64_t i = g->commit + 1; i <= reached; i++) {
 		uint64_t bytes = i >= g->log.first ? olog_at(&g->log, i)->len : 0;

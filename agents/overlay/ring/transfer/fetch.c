@@ -107,7 +107,7 @@ static bool page_agrees(struct ring *ring, uint8_t source, const struct ring_arc
 		same &= least == e.v[c] && most == e.v[c];
 	}
 	xassert(e.n <= RING_CLASSES_MAX);
-	return same;
+	return same || MUTANT(ring_copy_ignores_epochs);
 }
 
 static void page_stored(void *ctx, int status)

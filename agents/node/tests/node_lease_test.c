@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Directed scenarios for the safety rules of leases and takeovers (Documentation/design/ring.rst). */
+#include "script_rig.h"
+
+#define LEASE_NS   (3 * ENV_SEC)
+/* The default of grid.drift-ppm, 1000, as a divisor. */
+#define DRIFT_PART 1000
+#define PROBE_NS   (500 * 1000ULL)
+/* In the arc of the second node of a class. */
+#define KEY	   "z"
+
+/* The three nodes of the lease scenarios. */
+enum { GRANTOR, THIRD, HOLDER };
+
+/* --- leases ---------------------------------------------------------------------- */
+
+/* A node that is not in the grid requests to take over the whole class of @holder. */
+static void request_takeover(uint32_t at, uint32_t holder, bool probe)
+{
+	struct wire_ring_renew m = { .query_id = 1, .claim = true, .probe = probe };
+	struct env_peer from = { .id.b = { 5 }, .addr = addr_of(NODES_MAX - 1) };
+	uint8_t mem[256];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	m.arc.class = class_of(holder);
+	m.arc.epoch = probe ? 0 : 2ULL << 32;
+	m.at = bytes_str(KEY);
+	assert_int_equal(wire_ring_renew_encode(&m, &b), 0);
+	node_recv(node_at(at), &from, ENV_DGRAM, buf_bytes(&b));
+}
+
+static bool would_accept_takeover(uint32_t at, uint32_t holder)
+{
+	struct wire_ring_renew_answer a;
+	const struct letter *l;
+
+	request_takeover(at, holder, true);
+	for (l = script.g->letters; l->next; l = l->next)
+		;
+	assert_int_equal(wire_ring_renew_answer_decode(letter_bytes(l), &a), 0);
+	return a.status == WIRE_RING_STATUS_OK;
+}
+
+/*
+ * The holder renews no more. At the first moment at which the grantor would accept a takeover, the
+ * holder must have stopped serving. With @drift the grantor's clock is as fast, and the holder's as
+ * slow, as the bound allows.
+ */
+static void assert_lease_ends_first(uint32_t grantor, uint32_t holder, bool drift)
+{
+	uint64_t limit = script.g->now_ns + 3 * LEASE_NS;
+
+	drop(NODE(holder), ALL, WIRE_RING_RENEW);
+	assert_true(serves(holder, class_of(holder), KEY));
+	while (!would_accept_takeover(grantor, holder)) {
+		assert_true(script.g->now_ns < limit);
+		pass(PROBE_NS);
+		if (drift) {
+			script.g->peer[grantor].frozen_ns -= PROBE_NS / DRIFT_PART;
+			script.g->peer[holder].frozen_ns += PROBE_NS / DRIFT_PART;
+		}
+	}
+	assert_false(serves(holder, class_of(holder), KEY));
+}
+
+/* Three nodes; the only lease of HOLDER is that of GRANTOR. */
+static void start_with_one_grantor(void)
+{
+	start(3);
+	partition(NODE(HOLDER), NODE(THIRD));
+	pass(2 * LEASE_NS);
+}
+
+static void test_lease_ends_before_takeover(void **state)
+{
+	start_with_one_grantor();
+	assert_lease_ends_first(GRANTOR, HOLDER, false);
+}
+
+static void test_lease_with_drifting_clocks(void **state)
+{
+	start_with_one_grantor();
+	assert_lease_ends_first(GRANTOR, HOLDER, true);
+}
+
+static void test_lease_with_late_reply(void **state)
+{
+	start_with_one_grantor();
+	delay(NODE(GRANTOR), NODE(HOLDER), WIRE_RING_RENEW_ANSWER);
+	WAIT_UNTIL(script.delayed);
+	pass(100 * ENV_MS);
+	script.rule_n--;
+	deliver_delayed();
+	assert_lease_ends_first(GRANTOR, HOLDER, false);
+}
+
+/* Leases are not stored, so a grantor that has restarted must assume that it has just given one. */
+static void test_lease_outlives_grantor_restart(void **state)
+{
+	start_with_one_grantor();
+	restart(GRANTOR);
+	assert_lease_ends_first(GRANTOR, HOLDER, false);
+}
+
+/* The same holds for a node that has received the keys from the grantor. */
+static void test_lease_outlives_transfer(void **state)
+{
+	start(3);
+	boot(script.g, 3);
+	WAIT_UNTIL(view_of(3).state == RING_OWNER);
+	assert_lease_ends_first(3, class_of(0) == class_of(3) ? 1 : 0, false);
+}
+
+/* GRANTOR records a new epoch for the class of HOLDER, which is cut off and has no lease. */
+static void record_takeover_at_grantor(void)
+{
+	start(3);
+	partition(NODE(HOLDER), ALL);
+	pass(2 * LEASE_NS);
+	request_takeover(GRANTOR, HOLDER, false);
+	heal();
+	partition(NODE(THIRD), ALL);
+	partition(NODE(HOLDER), ALL);
+	pass(100 * ENV_MS);
+}
+
+static void holder_does_not_serve(void)
+{
+	assert_false(node_serving(node_at(HOLDER)));
+}
+
+static void assert_no_renewal(void)
+{
+	heal();
+	partition(NODE(THIRD), ALL);
+	script.invariant = holder_does_not_serve;
+	pass(3 * LEASE_NS);
+}
+
+static void test_superseded_epoch_gets_no_lease(void **state)
+{
+	record_takeover_at_grantor();
+	assert_no_renewal();
+}
+
+static void test_recorded_epoch_survives_restart(void **state)
+{
+	record_takeover_at_grantor();
+	restart(GRANTOR);
+	assert_no_renewal();
+}
+
+/* --- quorums --------------------------------------------------------------------- */
+
+/*
+ * THIRD has recorded a takeover of HOLDER, and may have given copies for it. HOLDER does not know,
+ * and its lease still holds. What these two do from now on may be missing at the new owner.
+ */
+static void start_disagreeing(void)
+{
+	start(3);
+	put_settled(HOLDER, KEY, "old");
+	put_settled(THIRD, KEY, "old");
+	drop(NODE(HOLDER), NODE(THIRD), WIRE_RING_RENEW);
+	pass(2 * LEASE_NS);
+	request_takeover(THIRD, HOLDER, false);
+	assert_false(node_serving(node_at(THIRD)));
+	WAIT_UNTIL(node_serving(node_at(THIRD)));
+	drop(NODE(HOLDER), ALL, WIRE_RING_RENEW);
+	assert_true(node_serving(node_at(HOLDER)));
+}
+
+static void test_votes_must_agree_on_epochs(void **state)
+{
+	start_disagreeing();
+	drop(ALL, NODE(GRANTOR), TXN(PREPARE));
+	assert_int_not_equal(op_run(THIRD, DHT_PUT, KEY, "new").op.status, 0);
+}
+
+static void test_reads_must_agree_on_epochs(void **state)
+{
+	start_disagreeing();
+	drop(ALL, NODE(GRANTOR), WIRE_DHT_READ);
+	assert_int_not_equal(op_run(THIRD, DHT_GET, KEY, NULL).op.status, 0);
+}
+
+/* --- takeovers ------------------------------------------------------------------- */
+
+/* Four nodes. OWNER has KEY; @neighbour is in its class, @fresh and @stale are the other classes. */
+#define OWNER 3
+static uint32_t neighbour, fresh, stale;
+static uint8_t owner_class;
+
+static void start_with_neighbour(void)
+{
+	start(4);
+	owner_class = class_of(OWNER);
+	for (neighbour = 0; class_of(neighbour) != owner_class; neighbour++)
+		;
+	fresh = (neighbour + 1) % 3;
+	stale = (neighbour + 2) % 3;
+	assert_true(serves(OWNER, owner_class, KEY));
+}
+
+static bool taken_over(void)
+{
+	return serves(neighbour, owner_class, KEY);
+}
+
+static void one_owner(void)
+{
+	assert_false(taken_over() && serves(OWNER, owner_class, KEY));
+}
+
+static void new_owner_has_write(void)
+{
+	if (taken_over())
+		assert_true(stores(neighbour, KEY, "acknowledged"));
+}
+
+/* The owner still gets its lease from one class, so the other one alone must not be enough. */
+static void test_takeover_needs_both_classes(void **state)
+{
+	uint64_t claims;
+
+	start_with_neighbour();
+	claims = ring_counters(node_ring(node_at(neighbour)))->claims;
+	partition(NODE(OWNER), NODE(neighbour) | NODE(stale));
+	drop(NODE(OWNER), ALL, WIRE_RING_STABILIZE);
+	drop(NODE(OWNER), ALL, WIRE_RING_FIND);
+	drop(NODE(OWNER), ALL, WIRE_SUSPECT_PONG);
+	drop(NODE(OWNER), ALL, WIRE_SUSPECT_PING);
+	drop(NODE(OWNER), ALL, WIRE_RING_STABILIZE_ANSWER);
+	drop(NODE(OWNER), ALL, WIRE_RING_FIND_ANSWER);
+	script.invariant = one_owner;
+	WAIT_UNTIL(ring_counters(node_ring(node_at(neighbour)))->claims > claims + 3);
+	assert_false(taken_over());
+}
+
+/* The owner is lost; @fresh has the only copy of an acknowledged write. */
+static void lose_owner(void)
+{
+	start_with_neighbour();
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+	drop(ALL, NODE(stale), WIRE_TXN_ASK);
+	put_settled(fresh, KEY, "acknowledged");
+	pass(LEASE_NS * 2);
+	crash(script.g, OWNER, 0);
+	script.caught = 0;
+	script.invariant = new_owner_has_write;
+}
+
+static void assert_takeover_waits(void)
+{
+	WAIT_UNTIL(view_of(neighbour).claiming);
+	pass(5 * LEASE_NS);
+	assert_false(taken_over());
+}
+
+static void test_takeover_waits_for_copies(void **state)
+{
+	lose_owner();
+	drop(NODE(fresh), ALL, WIRE_RING_FETCH_ANSWER);
+	assert_takeover_waits();
+	heal();
+	WAIT_UNTIL(taken_over());
+}
+
+static int failing_scan(struct store *store, struct bytes from, struct bytes to,
+			store_visit_fn visit, void *ctx)
+{
+	return -EIO;
+}
+
+static void test_takeover_waits_for_unreadable_page(void **state)
+{
+	static struct store_ops failing;
+	const struct store_ops *working;
+	struct store *store;
+
+	lose_owner();
+	store = store_mem_store(script.g->peer[fresh].disk);
+	working = store->ops;
+	failing = *working;
+	failing.scan = failing_scan;
+	store->ops = &failing;
+	assert_takeover_waits();
+	store->ops = working;
+	WAIT_UNTIL(taken_over());
+}
+
+/* The pages of @fresh were read before it learned the current epoch of the class of @stale. */
+static void age_pages(const struct letter *l)
+{
+	uint8_t mem[4096], aged[RING_EPOCHS_LEN];
+	struct buf b = buf_of(mem, sizeof(mem));
+	struct wire_ring_fetch_answer a;
+	struct ring_epochs epochs;
+
+	if (l->from != fresh || wire_ring_fetch_answer_decode(letter_bytes(l), &a) || !a.has_epochs)
+		return;
+	ring_epochs_get(&epochs, a.epochs);
+	epochs.v[class_of(stale)]--;
+	a.epochs = ring_epochs_put(&epochs, aged);
+	assert_int_equal(wire_ring_fetch_answer_encode(&a, &b), 0);
+	assert_int_equal(b.len, l->len);
+	memcpy((uint8_t *)l->data, mem, b.len);
+}
+
+static void test_copies_must_agree_on_epochs(void **state)
+{
+	lose_owner();
+	script.tap = age_pages;
+	assert_takeover_waits();
+	script.tap = NULL;
+	WAIT_UNTIL(taken_over());
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_lease_ends_before_takeover),
+		SCENARIO(test_lease_with_drifting_clocks),
+		SCENARIO(test_lease_with_late_reply),
+		SCENARIO(test_lease_outlives_grantor_restart),
+		SCENARIO(test_lease_outlives_transfer),
+		SCENARIO(test_superseded_epoch_gets_no_lease),
+		SCENARIO(test_recorded_epoch_survives_restart),
+		SCENARIO(test_votes_must_agree_on_epochs),
+		SCENARIO(test_reads_must_agree_on_epochs),
+		SCENARIO(test_takeover_needs_both_classes),
+		SCENARIO(test_takeover_waits_for_copies),
+		SCENARIO(test_takeover_waits_for_unreadable_page),
+		SCENARIO(test_copies_must_agree_on_epochs),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

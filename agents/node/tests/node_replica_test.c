@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Directed scenarios for reads, snapshots and repair when replicas differ (Documentation/design/dht.rst). */
+#include "script_rig.h"
+
+#include <kv/dht/snapshot.h>
+
+static void start_with_key(void)
+{
+	start(3);
+	for (uint32_t i = 0; i < 3; i++)
+		put_settled(i, "k", "old");
+}
+
+/* Write, or with NULL delete, a key without node @lagging, which then gets no repair either. */
+static void write_without(uint32_t lagging, const char *key, const char *value)
+{
+	drop(ALL, NODE(lagging), WIRE_TXN_ASK);
+	assert_int_equal(op_run(!lagging, value ? DHT_PUT : DHT_DEL, key, value).op.status, 0);
+	pass(6 * ENV_SEC);
+	heal();
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+}
+
+static void test_read_waits_for_majority(void **state)
+{
+	struct asked read;
+
+	start_with_key();
+	write_without(2, "k", "new");
+	delay(ALL, ~NODE(2), WIRE_DHT_READ);
+	op_start(&read, 2, DHT_GET, "k", NULL);
+	pass(100 * ENV_MS);
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(read.done);
+	assert_string_equal(read.value, "new");
+}
+
+static void test_read_waits_for_decision(void **state)
+{
+	start_with_key();
+	drop(NODE(0), ALL, TXN(DECIDE));
+	drop(ALL, NODE(0), WIRE_DHT_READ);
+	put(0, "k", "new");
+	assert_reads(1, "k", "new");
+}
+
+static void test_late_write_back_keeps_newer_value(void **state)
+{
+	struct asked read;
+
+	start_with_key();
+	write_without(2, "k", "first");
+	drop(ALL, NODE(0), WIRE_DHT_READ);
+	delay(ALL, NODE(2), WIRE_DHT_WRITE);
+	op_start(&read, 1, DHT_GET, "k", NULL);
+	WAIT_UNTIL(script.delayed);
+	put_settled(0, "k", "second");
+	assert_true(stores(2, "k", "second"));
+	heal();
+	deliver_delayed();
+	pass(50 * ENV_MS);
+	assert_true(stores(2, "k", "second"));
+	WAIT_UNTIL(read.done);
+}
+
+/* Each node in turn misses the delete, and is then part of the majority that is read. */
+static void assert_deleted_stays_deleted(enum dht_kind kind, uint32_t request)
+{
+	start(3);
+	for (uint32_t lagging = 0; lagging < 3; lagging++) {
+		struct asked read;
+
+		put_settled(0, "k", "old");
+		write_without(lagging, "k", NULL);
+		drop(ALL, NODE((lagging + 1) % 3), request);
+		read = op_run(0, kind, "k", NULL);
+		assert_int_equal(read.op.status, kind == DHT_GET ? -ENOENT : 0);
+		assert_int_equal(read.items, 0);
+		heal();
+	}
+}
+
+static void test_get_prefers_tombstone(void **state)
+{
+	assert_deleted_stays_deleted(DHT_GET, WIRE_DHT_READ);
+}
+
+static void test_range_prefers_tombstone(void **state)
+{
+	assert_deleted_stays_deleted(DHT_RANGE, WIRE_DHT_SCAN);
+}
+
+static void on_pinned(struct dht_snapshot *s)
+{
+	s->ctx = s;
+}
+
+static void test_snapshot_waits_for_decision(void **state)
+{
+	struct dht_snapshot s = { .done = on_pinned };
+	struct dht_op get = { .kind = DHT_GET, .key = bytes_str("k") };
+
+	start_with_key();
+	drop(NODE(0), ALL, TXN(DECIDE));
+	drop(ALL, NODE(0), WIRE_DHT_READ);
+	put(0, "k", "new");
+	assert_int_equal(dht_snapshot_start(node_dht(node_at(1)), &s), 0);
+	WAIT_UNTIL(s.ctx);
+	assert_int_equal(s.status, 0);
+	get.at = s.at;
+	assert_string_equal(ask_op(script.g, 1, get).value, "new");
+}
+
+/* The lagging node is alone in its class; both other classes have two arcs. */
+static void test_repair_covers_all_arcs_and_deletes(void **state)
+{
+	uint32_t lagging = 0;
+
+	start(5);
+	while (class_of(lagging) == class_of(3) || class_of(lagging) == class_of(4))
+		lagging++;
+	put_settled(0, "a", "old");
+	put_settled(0, "z", "old");
+	write_without(lagging, "a", NULL);
+	write_without(lagging, "z", "new");
+	assert_true(stores(lagging, "a", "old") && stores(lagging, "z", "old"));
+	heal();
+	restart(lagging);
+	WAIT_UNTIL(record_at(lagging, "a").tombstone && stores(lagging, "z", "new"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_read_waits_for_majority),
+		SCENARIO(test_read_waits_for_decision),
+		SCENARIO(test_late_write_back_keeps_newer_value),
+		SCENARIO(test_get_prefers_tombstone),
+		SCENARIO(test_range_prefers_tombstone),
+		SCENARIO(test_snapshot_waits_for_decision),
+		SCENARIO(test_repair_covers_all_arcs_and_deletes),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Directed scenarios for the safety rules of joining and leaving. Most have one replica class, so
+ * that neither a lease nor another replica hides a mistake.
+ */
+#include "script_rig.h"
+
+#define ITEMS 52
+/* In the part that a joining node gets. */
+#define KEY   "z"
+
+static void one_owner(void)
+{
+	assert_false(serves(0, 0, KEY) && serves(1, 0, KEY));
+}
+
+static void start_one_class(uint32_t n)
+{
+	char key[32], value[32];
+
+	script.g->replicas = 1;
+	start(n);
+	for (uint32_t i = 0; i < ITEMS; i++) {
+		key_name(key, sizeof(key), i);
+		snprintf(value, sizeof(value), "value-%u", i);
+		put(0, key, value);
+	}
+	pass(ENV_SEC);
+	script.invariant = one_owner;
+}
+
+/* Node 1 has copied its part, in several chunks, and its commit request is delayed. */
+static void join_until_commit(void)
+{
+	start_one_class(1);
+	delay(ALL, ALL, WIRE_RING_COMMIT);
+	boot(script.g, 1);
+	WAIT_UNTIL(script.delayed);
+	heal();
+}
+
+static void test_join_moves_all_items(void **state)
+{
+	join_until_commit();
+	WAIT_UNTIL(serves(1, 0, KEY));
+	pass(ENV_SEC);
+	check_all(script.g, 0, ITEMS);
+}
+
+static void test_write_during_join_is_kept(void **state)
+{
+	struct asked write;
+
+	join_until_commit();
+	op_start(&write, 0, DHT_PUT, KEY, "acknowledged");
+	pass(100 * ENV_MS);
+	deliver_delayed();
+	WAIT_UNTIL(write.done && serves(1, 0, KEY));
+	assert_int_equal(write.op.status, 0);
+	assert_reads(1, KEY, "acknowledged");
+}
+
+static void test_source_crashes_before_grant_is_durable(void **state)
+{
+	join_until_commit();
+	script.stalled = NODE(0);
+	deliver_delayed();
+	pass(100 * ENV_MS);
+	restart(0);
+	WAIT_UNTIL(serves(0, 0, KEY));
+	WAIT_UNTIL(serves(1, 0, KEY));
+}
+
+/* The new owner knows the epochs that the source has recorded before it talks to any other class. */
+static void test_epochs_move_with_keys(void **state)
+{
+	struct ring_epochs known, given;
+
+	start(3);
+	ring_epochs(node_ring(node_at(0)), bytes_str(KEY), &known);
+	drop(NODE(3), ALL, WIRE_RING_RENEW);
+	drop(ALL, NODE(3), WIRE_RING_RENEW);
+	boot(script.g, 3);
+	WAIT_UNTIL(view_of(3).state == RING_OWNER);
+	ring_epochs(node_ring(node_at(3)), bytes_str(KEY), &given);
+	for (uint32_t c = 0; c < 3; c++) {
+		assert_int_not_equal(known.v[c], 0);
+		assert_int_equal(given.v[c], known.v[c]);
+	}
+}
+
+/* Node 1 leaves while the first message of a kind is lost; its disk is removed when it has left. */
+static void leave_losing(uint32_t kind)
+{
+	start_one_class(2);
+	drop(ALL, ALL, kind);
+	assert_int_equal(node_leave(node_at(1)), 0);
+	WAIT_UNTIL(script.caught || node_has_left(node_at(1)));
+	heal();
+	WAIT_UNTIL(node_has_left(node_at(1)));
+	crash(script.g, 1, 0);
+	check_all(script.g, 0, ITEMS);
+}
+
+static void test_leave_with_lost_commit(void **state)
+{
+	leave_losing(WIRE_RING_COMMIT);
+}
+
+static void test_leave_with_lost_grant(void **state)
+{
+	leave_losing(WIRE_RING_GRANT);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_join_moves_all_items),
+		SCENARIO(test_write_during_join_is_kept),
+		SCENARIO(test_source_crashes_before_grant_is_durable),
+		SCENARIO(test_epochs_move_with_keys),
+		SCENARIO(test_leave_with_lost_commit),
+		SCENARIO(test_leave_with_lost_grant),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
