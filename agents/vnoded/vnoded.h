@@ -6,6 +6,7 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/daemon/rights.h>
+#include <vnode/order/backup.h>
 #include <vnode/order/order.h>
 #include <common/store/log_file.h>
 #include <common/store/store_sqlite.h>

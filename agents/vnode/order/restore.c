@@ -4,6 +4,7 @@
  * those of the store; whoever keeps them need not understand them.
  */
 #include <common/base/crc32c.h>
+#include <vnode/order/backup.h>
 #include <vnode/order/order_priv.h>
 
 enum order_status order_backup_chunk(struct order_group *g, uint32_t number,

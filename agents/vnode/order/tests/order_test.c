@@ -17,6 +17,7 @@
 
 #include <common/base/rng.h>
 #include <common/env/timers.h>
+#include <vnode/order/backup.h>
 #include <vnode/order/order.h>
 #include <common/store/store_mem.h>
 
