@@ -104,11 +104,12 @@ run_ok "a node that is gone is seen" wait_until 30 gone
 sed -i 's/^port = 9400$/port = 9401/' "$g/0/xosd.conf"
 grid kill 0
 grid start 0
-ended() { grep -q "http: cannot listen: Address already in use" "$g/0/log"; }
+ended_with() { grep -q "$1" "$g/0/log" && ! grep -qs xosd "/proc/$(cat "$g/0/pid")/cmdline"; }
+ended() { ended_with "http: cannot listen: Address already in use"; }
 run_ok "a port that is taken is said" wait_until 20 ended
 sed -i -e '/^\[http\]/,$s/^listen = .*/listen = 192.0.2.1/' -e 's/^port = 9401$/port = 9400/' "$g/0/xosd.conf"
 grid start 0
-far() { grep -q "http: clients from other machines need TLS" "$g/0/log"; }
+far() { ended_with "http: clients from other machines need TLS"; }
 run_ok "pages without TLS are for this machine only" wait_until 20 far
 sed -i '/^\[http\]/,$d' "$g/0/xosd.conf"
 grid start 0
