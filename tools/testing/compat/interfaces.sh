@@ -25,10 +25,9 @@ flags() { # version, program
 }
 
 compare "libxos exports every released symbol" exports libxos.so.0
-public_header() { grep -l . "$1"/agents/libxos/xos{,_service,_vnode}.h | sed "s/^/--hf$2\n/"; }
-mapfile -t headers < <(public_header "$release" 1; public_header "$XOS_TOP" 2)
 run_ok "their signatures and public types are unchanged" abidiff --no-added-syms \
-	--fail-no-debug-info "${headers[@]}" "${build[old]}/libxos.so.0" "${build[new]}/libxos.so.0"
+	--fail-no-debug-info --suppressions "$XOS_TOP/tools/testing/compat/lib/libxos.abignore" \
+	"${build[old]}/libxos.so.0" "${build[new]}/libxos.so.0"
 compare "the service host exports every released symbol" exports bin/xos-vnhost
 run_ok "the release's samples compile with the new headers" cc -fsyntax-only -D_GNU_SOURCE \
 	-Werror=implicit-function-declaration -Werror=incompatible-pointer-types \
