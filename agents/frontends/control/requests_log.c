@@ -145,6 +145,8 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, gave_up);
 	SAY(req, "redis", c, too_large);
 	SAY(req, "redis", c, multi_full);
+	SAY(req, "redis", c, aborted);
+	SAY(req, "redis", c, damaged);
 	SAY(req, "redis", c, messages);
 	SAY(req, "redis", c, messages_lost);
 	SAY(req, "redis", c, expired);

@@ -180,16 +180,28 @@ static bool paced(struct redis_client *c)
 	return wait_ns;
 }
 
+/* Are the permissions or item counts that a command needs still being read? */
+static bool rights_pending(struct redis_client *c, const struct cmd *cmd)
+{
+	struct cmd *sub;
+
+	if (is_exec(cmd)) {
+		cds_list_for_each_entry(sub, &c->multi, node) {
+			if (rights_pending(c, sub))
+				return true;
+		}
+	}
+	if (needs_rights(c, cmd) && acl_state(c->r->config.acl) == ACL_WAIT)
+		return true;
+	return cmd->def && c->authenticated && acl_state(c->r->config.acl) == ACL_READY &&
+	       hold_of(c, cmd) == HOLD_WAIT;
+}
+
 static bool may_start(struct redis_client *c, const struct cmd *cmd)
 {
 	bool queued = c->in_multi && cmd->def && !(cmd->def->flags & CMD_NOQUEUE);
 
-	if (c->barrier || paced(c))
-		return false;
-	if (needs_rights(c, cmd) && acl_state(c->r->config.acl) == ACL_WAIT)
-		return false;
-	if (cmd->def && c->authenticated && acl_state(c->r->config.acl) == ACL_READY &&
-	    hold_of(c, cmd) == HOLD_WAIT)
+	if (c->barrier || paced(c) || rights_pending(c, cmd))
 		return false;
 	if (!cmd->def || queued)
 		return true;
@@ -285,6 +297,15 @@ void client_unwatch(struct redis_client *c)
 	watches_free(c->watch, c->watches_n);
 	c->watch = NULL;
 	c->watches_n = 0;
+	c->watch_refused = false;
+}
+
+/* A pipelining client sends EXEC before it reads the reply to WATCH: remember a failure. */
+static void watch_ended(struct redis_client *c, const struct cmd *cmd)
+{
+	if (cmd->def && cmd->def->exec == cmd_watch && cmd->argc > 1 && !c->in_multi &&
+	    !bytes_has_prefix(bytes_of(cmd->reply.data, cmd->reply.len), bytes_str("+OK")))
+		c->watch_refused = true;
 }
 
 void client_multi_drop(struct redis_client *c)
@@ -300,6 +321,33 @@ void client_multi_drop(struct redis_client *c)
 	c->multi_bytes = 0;
 }
 
+/* Write the reply and return true if the queued commands must not run. */
+static bool exec_refused(struct redis_client *c, struct cmd *cmd)
+{
+	struct cmd *sub;
+
+	if (c->multi_bad) {
+		resp_error(&cmd->reply,
+			   "EXECABORT Transaction discarded because of previous errors.");
+		return true;
+	}
+	if (c->watch_refused) {
+		resp_error(&cmd->reply, EXEC_ABORTED "a previous WATCH failed");
+		return true;
+	}
+	/* Permissions and quotas may have changed since the commands were queued. */
+	cds_list_for_each_entry(sub, &c->multi, node) {
+		if (!refuse_rights(c, sub))
+			continue;
+		/* The error without its '-' and line end. */
+		resp_error(&cmd->reply, EXEC_ABORTED "%.*s",
+			   sub->reply.full ? 0 : (int)sub->reply.len - 3,
+			   sub->reply.full ? "" : (const char *)sub->reply.data + 1);
+		return true;
+	}
+	return false;
+}
+
 /* EXEC takes the queue and the watched keys over; the reply is written when it cannot. */
 static bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 {
@@ -307,9 +355,7 @@ static bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 		resp_error(&cmd->reply, "ERR EXEC without MULTI");
 		return false;
 	}
-	if (c->multi_bad) {
-		resp_error(&cmd->reply,
-			   "EXECABORT Transaction discarded because of previous errors.");
+	if (exec_refused(c, cmd)) {
 		client_multi_drop(c);
 		client_unwatch(c);
 		return false;
@@ -332,6 +378,7 @@ static void start(struct redis_client *c, struct cmd *cmd)
 	cmd->state = CMD_READY;
 	if (refuse(c, cmd)) {
 		c->multi_bad = c->multi_bad || c->in_multi;
+		watch_ended(c, cmd);
 		return;
 	}
 	if (c->in_multi && !(cmd->def->flags & CMD_NOQUEUE)) {
@@ -436,6 +483,7 @@ void client_cmd_ready(struct cmd *cmd)
 	cmd->state = CMD_READY;
 	hold(c, cmd, cmd->bytes + cmd->reply.len);
 	keys_use(c, cmd, -1);
+	watch_ended(c, cmd);
 	if (cmd->def->flags & CMD_BARRIER)
 		c->barrier = false;
 	pump(c);

@@ -170,13 +170,8 @@ enum call_result cmd_memory(struct call *c)
 	struct redis_value v;
 	enum call_result res;
 
-	if (!arg_is(c->argv[1], "usage") || c->argc < 3) {
-		resp_error(c->reply,
-			   "ERR unknown subcommand or wrong number of arguments for "
-			   "'%.*s'. Try MEMORY HELP.",
-			   c->argv[1].len < 128 ? (int)c->argv[1].len : 128, c->argv[1].data);
-		return CALL_FAILED;
-	}
+	if (!arg_is(c->argv[1], "usage") || c->argc < 3)
+		return call_subcommand(c, "MEMORY");
 	res = key_load(c, c->argv[2], &v);
 	if (res)
 		return res;

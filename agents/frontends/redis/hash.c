@@ -13,9 +13,9 @@ static enum call_result elements_check(struct call *c, uint32_t step)
 {
 	for (uint32_t i = 2; i < c->argc; i += step) {
 		if (c->argv[i].len > REDIS_FIELD_MAX)
-			return call_error(c, "ERR the field or member is longer than 1006 bytes");
+			return call_refuse(c, "ERR the field or member is longer than 1006 bytes");
 		if (step == 2 && c->argv[i + 1].len > DHT_VALUE_MAX)
-			return call_error(c, "ERR the value is longer than 65536 bytes");
+			return call_refuse(c, "ERR the value is longer than 65536 bytes");
 	}
 	return CALL_DONE;
 }
@@ -79,7 +79,8 @@ static enum call_result del_elements(struct call *c, enum redis_type type, int64
 	}
 	if (wait || !*gone)
 		return wait;
-	xassert(v.count >= (uint64_t)*gone);
+	if (v.count < (uint64_t)*gone)
+		return call_damaged(c);
 	v.count -= (uint64_t)*gone;
 	return key_store(c, c->argv[1], &v);
 }
@@ -244,15 +245,14 @@ static enum call_result show_elements(struct call *c, enum redis_type type, int 
 	else
 		resp_array(c->reply, v.count);
 	while (v.type && work_range_next(c->work, s, &walk, &item)) {
-		/* Not of one moment: it is seen when versions are compared. */
 		if (!v.count--)
-			break;
+			return call_damaged(c);
 		if (show & SHOW_FIELDS)
 			resp_bulk(c->reply, elem_field(item.key));
 		if (show & SHOW_VALUES)
 			resp_bulk(c->reply, item.value);
 	}
-	return CALL_DONE;
+	return v.count ? call_damaged(c) : CALL_DONE;
 }
 
 enum call_result cmd_hgetall(struct call *c)

@@ -12,6 +12,30 @@ enum call_result call_error(struct call *c, const char *text)
 	return CALL_FAILED;
 }
 
+enum call_result call_refuse(struct call *c, const char *text)
+{
+	if (c->work && !c->work->refusal)
+		c->work->refusal = text;
+	return call_error(c, text);
+}
+
+enum call_result call_damaged(struct call *c)
+{
+	c->work->damaged = true;
+	return call_refuse(c, "ERR the key is damaged: its stored elements do not match its "
+			      "length; delete it, or restore it from a backup");
+}
+
+enum call_result call_subcommand(struct call *c, const char *command)
+{
+	if (c->work)
+		return call_refuse(c, "ERR unknown subcommand or wrong number of arguments");
+	resp_error(c->reply,
+		   "ERR unknown subcommand or wrong number of arguments for '%.*s'. Try %s HELP.",
+		   c->argv[1].len < 128 ? (int)c->argv[1].len : 128, c->argv[1].data, command);
+	return CALL_FAILED;
+}
+
 enum call_result call_syntax(struct call *c)
 {
 	return call_error(c, "ERR syntax error");
@@ -33,14 +57,14 @@ bool arg_is(struct bytes arg, const char *word)
 	return arg.len == strlen(word) && !strncasecmp((const char *)arg.data, word, arg.len);
 }
 
-static enum call_result key_check(struct call *c, struct bytes key)
+enum call_result key_check(struct call *c, struct bytes key)
 {
 	if (!key.len)
-		return call_error(c, "ERR the key is empty");
+		return call_refuse(c, "ERR the key is empty");
 	if (key.len > DHT_KEY_MAX)
-		return call_error(c, "ERR the key is longer than 1024 bytes");
+		return call_refuse(c, "ERR the key is longer than 1024 bytes");
 	if (key.data[0] == REDIS_HIDDEN || dht_key_reserved(key))
-		return call_error(c, "ERR keys that begin with this byte are reserved");
+		return call_refuse(c, "ERR keys that begin with this byte are reserved");
 	return CALL_DONE;
 }
 
@@ -76,6 +100,8 @@ enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type t
 	if (!res && v->type != type && v->type != REDIS_NONE)
 		res = call_error(c, "WRONGTYPE Operation against a key holding the wrong kind of "
 				    "value");
+	if (!res && v->type > REDIS_STRING && !redis_collection_valid(v))
+		res = call_damaged(c);
 	return res;
 }
 
@@ -85,7 +111,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	uint8_t *raw;
 
 	if (len > DHT_VALUE_MAX || (v->type == REDIS_STRING && v->str.len > REDIS_STRING_MAX))
-		return call_error(c, "ERR the value is longer than 65523 bytes");
+		return call_refuse(c, "ERR the value is longer than 65523 bytes");
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
 		return work_del(c->work, key);
@@ -158,7 +184,7 @@ enum call_result elem_get(struct call *c, const struct redis_value *v, struct by
 	uint8_t room[DHT_KEY_MAX];
 
 	if (field.len > REDIS_FIELD_MAX)
-		return call_error(c, "ERR the field or member is longer than 1006 bytes");
+		return call_refuse(c, "ERR the field or member is longer than 1006 bytes");
 	return work_get(c->work, elem_key(room, v, field), out);
 }
 
@@ -168,7 +194,7 @@ enum call_result elem_put(struct call *c, const struct redis_value *v, struct by
 	uint8_t room[DHT_KEY_MAX];
 
 	if (value.len > DHT_VALUE_MAX)
-		return call_error(c, "ERR the value is longer than 65536 bytes");
+		return call_refuse(c, "ERR the value is longer than 65536 bytes");
 	return work_put(c->work, elem_key(room, v, field), value);
 }
 

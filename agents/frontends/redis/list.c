@@ -24,7 +24,7 @@ static enum call_result push(struct call *c, bool left)
 
 	for (uint32_t i = 2; i < c->argc && !res; i++) {
 		if (c->argv[i].len > DHT_VALUE_MAX)
-			return call_error(c, "ERR the element is longer than 65536 bytes");
+			return call_refuse(c, "ERR the element is longer than 65536 bytes");
 	}
 	if (!res && !v.type)
 		key_begin(c, &v, REDIS_LIST);
@@ -63,6 +63,8 @@ static enum call_result take(struct call *c, struct redis_value *v, bool left, u
 
 		v->count--;
 		res = elem_get(c, v, index, &item);
+		if (!res && !item->exists)
+			return call_damaged(c);
 		if (!res) {
 			resp_bulk(c->reply, item->now);
 			res = elem_del(c, v, index);
@@ -139,9 +141,9 @@ enum call_result cmd_lrange(struct call *c)
 	if (res)
 		return res;
 	resp_array(c->reply, n);
-	while (n-- && work_range_next(c->work, s, &walk, &item))
+	for (; n && work_range_next(c->work, s, &walk, &item); n--)
 		resp_bulk(c->reply, item.value);
-	return CALL_DONE;
+	return n ? call_damaged(c) : CALL_DONE;
 }
 
 enum call_result cmd_lindex(struct call *c)
@@ -163,6 +165,8 @@ enum call_result cmd_lindex(struct call *c)
 		return CALL_DONE;
 	}
 	res = elem_get(c, &v, index_of(room, v.head + (uint64_t)at), &item);
+	if (!res && !item->exists)
+		return call_damaged(c);
 	if (!res)
 		resp_bulk(c->reply, item->now);
 	return res;

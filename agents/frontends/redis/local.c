@@ -5,7 +5,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define INFO_MAX 2048
+#define INFO_MAX		2048
+/* Databases of a Redis server with its default configuration. */
+#define REDIS_DEFAULT_DATABASES 16
 
 enum call_result cmd_ping(struct call *c)
 {
@@ -39,6 +41,9 @@ enum call_result cmd_select(struct call *c)
 
 	if (!resp_number(c->argv[1], &n))
 		return call_not_integer(c);
+	/* The commands after it are meant for another database: they must not change this one. */
+	if (n > 0 && n < REDIS_DEFAULT_DATABASES)
+		return call_refuse(c, "ERR DB index is out of range");
 	if (n)
 		return call_error(c, "ERR DB index is out of range");
 	resp_simple(c->reply, "OK");
@@ -192,7 +197,7 @@ enum call_result cmd_hello(struct call *c)
 enum call_result cmd_acl(struct call *c)
 {
 	if (!arg_is(c->argv[1], "whoami") || c->argc != 2)
-		return call_error(c, "ERR unknown subcommand. Try ACL WHOAMI.");
+		return call_refuse(c, "ERR unknown subcommand. Try ACL WHOAMI.");
 	resp_text(c->reply, client_user(c->cmd->client));
 	return CALL_DONE;
 }
@@ -222,6 +227,8 @@ enum call_result cmd_client(struct call *c)
 		else
 			resp_null(c->reply);
 	} else if (arg_is(c->argv[1], "setname") && c->argc == 3) {
+		if (c->argv[2].len >= CLIENT_NAME_MAX)
+			return call_refuse(c, "ERR the client name is longer than 63 bytes");
 		if (!set_name(client, c->argv[2]))
 			return bad_name(c);
 		resp_simple(c->reply, "OK");
@@ -230,11 +237,7 @@ enum call_result cmd_client(struct call *c)
 	} else if (arg_is(c->argv[1], "info") && c->argc == 2) {
 		client_line(c);
 	} else {
-		resp_error(c->reply,
-			   "ERR unknown subcommand or wrong number of arguments for "
-			   "'%.*s'. Try CLIENT HELP.",
-			   c->argv[1].len < 128 ? (int)c->argv[1].len : 128, c->argv[1].data);
-		return CALL_FAILED;
+		return call_subcommand(c, "CLIENT");
 	}
 	return CALL_DONE;
 }
@@ -263,7 +266,7 @@ enum call_result cmd_command(struct call *c)
 	} else if (arg_is(c->argv[1], "docs")) {
 		resp_map(c->reply, 0);
 	} else {
-		return call_error(c, "ERR unknown subcommand. Try COMMAND HELP.");
+		return call_refuse(c, "ERR unknown subcommand. Try COMMAND HELP.");
 	}
 	return CALL_DONE;
 }
@@ -279,7 +282,7 @@ enum call_result cmd_config(struct call *c)
 	size_t n = 0;
 
 	if (!arg_is(c->argv[1], "get") || c->argc != 3)
-		return call_error(c, "ERR unknown subcommand. Try CONFIG GET.");
+		return call_refuse(c, "ERR unknown subcommand. Try CONFIG GET.");
 	for (size_t i = 0; i < all; i++)
 		n += resp_glob(c->argv[2], bytes_str(settings[i][0]));
 	resp_map(c->reply, n);

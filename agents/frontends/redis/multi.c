@@ -84,13 +84,15 @@ enum call_result cmd_watch(struct call *c)
 	if (client && client->in_multi)
 		return call_error(c, "ERR WATCH inside MULTI is not allowed");
 	for (uint32_t i = 1; i < c->argc; i++) {
+		if (key_check(c, c->argv[i]))
+			return CALL_FAILED;
 		if (work_get(c->work, c->argv[i], &item))
 			res = CALL_WAIT;
 	}
 	for (uint32_t i = 1; i < c->argc && !res && client; i++) {
 		res = work_get(c->work, c->argv[i], &item);
 		if (!res && !watch_add(client, c->argv[i], &item->version, is_over(c->work, item)))
-			return call_error(c, "ERR too many keys are watched");
+			return call_refuse(c, "ERR too many keys are watched");
 	}
 	if (!res)
 		resp_simple(c->reply, "OK");
@@ -148,7 +150,7 @@ enum call_result cmd_exec(struct call *c)
 		/* It is about a client that is gone, and changes nothing. */
 		if (!sub->client && sub->def->flags & CMD_LOCAL)
 			continue;
-		/* An error is the answer of one command; the others have theirs. */
+		/* An error of Redis fails one command; call_refuse() fails all of them. */
 		if (sub->def->exec(&call) == CALL_WAIT)
 			res = CALL_WAIT;
 	}

@@ -101,6 +101,8 @@ struct redis_config {
  * @gave_up: commands that lost until their time was over
  * @too_large: commands refused because they read or write too much
  * @multi_full: transactions refused because too much was queued
+ * @aborted: commands and transactions aborted by a limit or an error that Redis does not have
+ * @damaged: commands that found a hash, list or set whose elements do not match its length
  * @messages: messages of channels given to clients
  * @messages_lost: ... that could not be, for want of memory
  * @expired: keys removed because their time was over
@@ -129,6 +131,8 @@ struct redis_counters {
 	uint64_t gave_up;
 	uint64_t too_large;
 	uint64_t multi_full;
+	uint64_t aborted;
+	uint64_t damaged;
 	uint64_t messages;
 	uint64_t messages_lost;
 	uint64_t expired;

@@ -54,6 +54,8 @@
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
 #define WATCH_MAX	   64
+/* Precedes the error that aborted a transaction. */
+#define EXEC_ABORTED	   "EXECABORT Transaction discarded because of: "
 #define CLIENT_NAME_MAX	   64
 #define CLIENT_ADDR_MAX	   64
 #define CLIENT_USER_MAX	   64
@@ -285,6 +287,8 @@ struct watch {
  * @checking: what was read is read again, to see that it was of one moment
  * @changed: and was not
  * @status: error that ends the attempt, or 0
+ * @refusal: first error given to call_refuse() in this pass, or NULL
+ * @damaged: this pass found a collection that does not match its elements
  * @tries: attempts so far
  * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
  *	time, or later
@@ -317,6 +321,8 @@ struct work {
 	bool checking;
 	bool changed;
 	int status;
+	const char *refusal;
+	bool damaged;
 	uint32_t tries;
 	uint64_t now_ms;
 	uint64_t until_ms;
@@ -452,6 +458,7 @@ struct redis {
  * @multi: they
  * @watch: keys watched, on the heap
  * @watches_n: how many
+ * @watch_refused: a WATCH failed, so the next EXEC must not run
  * @subs: channels and patterns
  * @subs_n: how many
  * @subs_told: ... of which the client knows that they have begun
@@ -494,6 +501,7 @@ struct redis_client {
 	struct cds_list_head multi;
 	struct watch *watch;
 	uint32_t watches_n;
+	bool watch_refused;
 	struct cds_list_head subs;
 	uint32_t subs_n;
 	uint32_t subs_told;
@@ -619,6 +627,7 @@ bool work_range_next(struct work *w, const struct span *s, struct span_walk *wal
 		     struct dht_item *item);
 
 /* key.c: keys of clients and their elements */
+enum call_result key_check(struct call *c, struct bytes key);
 enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v);
 /* The same, and an error when it is there and of another type. */
 enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type type,
@@ -640,6 +649,15 @@ struct bytes elem_field(struct bytes key);
 
 /* Errors that many commands give. */
 enum call_result call_error(struct call *c, const char *text);
+/*
+ * Fail for a reason that Redis does not have: a limit, a permission, a missing feature. Nothing
+ * that the command wrote is committed, nor anything else of its EXEC. @text must be static.
+ */
+enum call_result call_refuse(struct call *c, const char *text);
+/* Refuse because a collection does not match its elements. */
+enum call_result call_damaged(struct call *c);
+/* Refuse a subcommand; Redis rejects an unknown one when it is queued, which also aborts EXEC. */
+enum call_result call_subcommand(struct call *c, const char *command);
 enum call_result call_syntax(struct call *c);
 enum call_result call_not_integer(struct call *c);
 enum call_result call_arguments(struct call *c);

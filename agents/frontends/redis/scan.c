@@ -110,10 +110,13 @@ enum call_result cmd_scan(struct call *c)
 	struct scan scan;
 	struct span *s;
 	char text[24];
+	int64_t cursor;
 	size_t n = 0;
 
-	if (!cursor_find(c->r, c->argv[1], &from))
+	if (!resp_number(c->argv[1], &cursor))
 		return call_error(c, "ERR invalid cursor");
+	if (!cursor_find(c->r, c->argv[1], &from))
+		return call_refuse(c, "ERR invalid cursor");
 	res = scan_options(c, &scan);
 	if (!res)
 		res = work_range(c->work, from, bytes_of(keys_end, 1), scan.count, &s);
@@ -171,7 +174,7 @@ enum call_result cmd_keys(struct call *c)
 	size_t n;
 
 	if (scan.match.len > DHT_KEY_MAX)
-		return call_error(c, "ERR the key is longer than 1024 bytes");
+		return call_refuse(c, "ERR the key is longer than 1024 bytes");
 	res = keys_walk(c, &scan, false, &n);
 	if (res)
 		return res;
@@ -185,7 +188,7 @@ static bool range_denied(struct call *c, struct bytes from, struct bytes to)
 	if (!c->cmd->client || client_may_range(c->cmd->client, from, to))
 		return false;
 	client_denied(c->cmd->client, c->cmd->def->name);
-	call_error(c, "NOPERM this user has no permissions to access all of the keys");
+	call_refuse(c, "NOPERM this user has no permissions to access all of the keys");
 	return true;
 }
 
@@ -204,11 +207,12 @@ enum call_result cmd_range(struct call *c)
 
 	if (c->argc != 3 && (c->argc != 5 || !arg_is(c->argv[3], "count")))
 		return call_syntax(c);
-	if (c->argc == 5 &&
-	    (!resp_number(c->argv[4], &count) || count < 1 || count > DHT_PAGE_ITEMS_MAX))
+	if (c->argc == 5 && (!resp_number(c->argv[4], &count) || count < 1))
 		return call_not_integer(c);
+	if (count > DHT_PAGE_ITEMS_MAX)
+		return call_refuse(c, "ERR value is not an integer or out of range");
 	if (c->argv[1].len > DHT_KEY_MAX || to.len > DHT_KEY_MAX)
-		return call_error(c, "ERR the key is longer than 1024 bytes");
+		return call_refuse(c, "ERR the key is longer than 1024 bytes");
 	to = !to.len || bytes_cmp(to, end) > 0 ? end : to;
 	if (bytes_cmp(c->argv[1], to) > 0)
 		return call_error(c, "ERR the range ends before it begins");
@@ -304,6 +308,7 @@ enum call_result cmd_collect(struct call *c)
 	struct redis_value v = { .type = REDIS_HASH };
 	uint8_t from[REDIS_ELEM_PREFIX] = { REDIS_HIDDEN, REDIS_ELEM }, to[REDIS_ELEM_PREFIX];
 	struct work *w = c->work;
+	struct item *marked;
 	struct span *s;
 
 	memcpy(v.id.b, c->argv[1].data, REDIS_ID_LEN);
@@ -315,8 +320,14 @@ enum call_result cmd_collect(struct call *c)
 			break;
 	}
 	if (work_range(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)), GARBAGE_ITEMS,
-		       &s))
+		       &s) ||
+	    work_get(w, bytes_of(mark, sizeof(mark)), &marked))
 		return CALL_WAIT;
+	/* Another node has finished the job. A restore may have used the id again since. */
+	if (!marked->exists) {
+		resp_int(c->reply, 0);
+		return CALL_DONE;
+	}
 	for (uint32_t i = 0; i < s->n; i++) {
 		if (work_del(w, s->items[i].key))
 			return CALL_WAIT;

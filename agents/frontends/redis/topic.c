@@ -393,11 +393,11 @@ enum call_result cmd_pubsub(struct call *c)
 	uint32_t n;
 
 	if (!channels && !patterns && !arg_is(c->argv[1], "numsub"))
-		return call_error(c, "ERR unknown subcommand or wrong number of arguments. Try "
-				     "PUBSUB CHANNELS, NUMSUB or NUMPAT.");
+		return call_refuse(c, "ERR unknown subcommand or wrong number of arguments. Try "
+				      "PUBSUB CHANNELS, NUMSUB or NUMPAT.");
 	v = heard(c->cmd->client, patterns, &n);
 	if (!v)
-		return call_error(c, "ERR out of memory");
+		return call_refuse(c, "ERR out of memory");
 	if (channels) {
 		n = distinct(v, n, c->argc == 3 ? c->argv[2] : bytes_str("*"));
 		resp_array(c->reply, n);

@@ -82,6 +82,15 @@ struct redis_value {
 	uint64_t head;
 };
 
+/* More elements than any grid can store. */
+#define REDIS_COUNT_MAX (UINT64_C(1) << 48)
+
+/* Can a hash, list or set have this length and these indexes? */
+static inline bool redis_collection_valid(const struct redis_value *v)
+{
+	return v->count && v->count <= REDIS_COUNT_MAX && v->head <= UINT64_MAX - v->count;
+}
+
 /**
  * redis_value_decode() - read a value of the map
  * @raw: value

@@ -223,6 +223,8 @@ void work_end(struct work *w, int status)
 	}
 	if (!status) {
 		holds_added(w);
+		r->counters.aborted += w->refusal != NULL;
+		r->counters.damaged += w->damaged;
 		r->counters.expired += w->expired;
 		for (uint32_t i = 0; i < w->garbage_n; i++)
 			garbage_add(r, &w->garbage[i]);
@@ -453,15 +455,10 @@ static void work_step(struct work *w)
 	}
 }
 
-/* Run the commands over what is known. */
-void work_pass(struct work *w)
+/* Discard what the commands have written in this pass. */
+static void work_undo(struct work *w)
 {
-	bool wait = false;
-
-	work_mem_free(w, &w->pass);
-	w->ids = 0;
 	w->expired = 0;
-	w->until_ms = 0;
 	w->garbage_n = 0;
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		struct item *item = w->item[i];
@@ -470,6 +467,39 @@ void work_pass(struct work *w)
 		item->exists = item->found;
 		item->now = item->old;
 	}
+}
+
+/*
+ * A command was refused: its error becomes the whole reply, and the transaction becomes
+ * read-only. The reads are still validated. A refusal that is based on reads of different
+ * moments, such as a collection that only seemed damaged, thus leads to another attempt.
+ */
+static void work_refuse(struct work *w)
+{
+	struct cmd *cmd = w->cmd[0];
+
+	if (w->cmds_n > 1) {
+		work_halve(w);
+		return;
+	}
+	work_undo(w);
+	cmd->reply.len = 0;
+	cmd->reply.full = false;
+	resp_error(&cmd->reply, "%s%s", cmd->def->exec == cmd_exec ? EXEC_ABORTED : "", w->refusal);
+	work_commit(w);
+}
+
+/* Run the commands over what is known. */
+void work_pass(struct work *w)
+{
+	bool wait = false, reply_full = false;
+
+	work_mem_free(w, &w->pass);
+	work_undo(w);
+	w->ids = 0;
+	w->until_ms = 0;
+	w->refusal = NULL;
+	w->damaged = false;
 	for (uint32_t i = 0; i < w->cmds_n && !w->status; i++) {
 		struct cmd *cmd = w->cmd[i];
 		struct call call = { w->r, cmd, w, &cmd->reply, cmd->argc, cmd->argv };
@@ -477,11 +507,16 @@ void work_pass(struct work *w)
 		cmd->reply.len = 0;
 		cmd->reply.full = false;
 		wait = cmd->def->exec(&call) == CALL_WAIT || wait;
+		reply_full = reply_full || cmd->reply.full;
 	}
 	if (w->status)
 		work_end(w, w->status);
 	else if (wait)
 		work_read(w);
+	else if (w->refusal)
+		work_refuse(w);
+	else if (reply_full)
+		work_end(w, -E2BIG);
 	else
 		work_commit(w);
 }

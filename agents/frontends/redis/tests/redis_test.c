@@ -277,9 +277,9 @@ static void test_multi(void **state)
 /* One answer that is an error does not take those before it along. */
 static void test_multi_error(void **state)
 {
-	grid_answers("MULTI\nSET a 1\nMGET a \"\"\nGET a\nEXEC",
+	grid_answers("MULTI\nSET a 1\nHMGET a f\nGET a\nEXEC",
 		     "+OK\r\n+QUEUED\r\n+QUEUED\r\n+QUEUED\r\n"
-		     "*3\r\n+OK\r\n-ERR the key is empty\r\n$1\r\n1\r\n");
+		     "*3\r\n+OK\r\n" WRONG_TYPE "$1\r\n1\r\n");
 }
 
 /* The client goes away while EXEC reads: what it asked about itself has no answer any more. */
