@@ -107,6 +107,9 @@ static void read_start(struct acl *a)
 	a->op = (struct dht_op){
 		.done = read_done, .ctx = a, .kind = DHT_GET, .key = bytes_of(ACL_KEY, ACL_KEY_LEN)
 	};
+	/* A refresh ends before the cached rules get old, so that no client waits for it. */
+	if (a->known)
+		a->op.timeout_ns = ACL_OLD_NS - ACL_FRESH_NS;
 	a->counters.reads++;
 	if (dht_op_start(a->config.dht, &a->op))
 		read_failed(a);

@@ -37,9 +37,9 @@
 #define ACL_EVERYBODY "@client"
 #define ACL_OPERATORS "@operator"
 /* Rules are read again when they are older than this and somebody asks. */
-#define ACL_FRESH_NS  (5 * ENV_SEC)
+#define ACL_FRESH_NS  (2 * ENV_SEC)
 /* Those that are older than this do not count before they have been. */
-#define ACL_OLD_NS    (10 * ENV_SEC)
+#define ACL_OLD_NS    (5 * ENV_SEC)
 /* Rules that could not be read again for so long do not count any more. */
 #define ACL_STALE_NS  (30 * ENV_SEC)
 /* Pause after a failure. */
