@@ -191,7 +191,7 @@ struct xos_step {
  * @id: idempotency id: what was committed under it is not done again
  * @id_len: its bytes, 0 for none
  * @timeout_ms: time allowed, 0 for the agent's default (5 s)
- * @lenient: a step that fails is left out; otherwise nothing is done
+ * @lenient: a step that fails is left out, unless it exceeds a size limit; otherwise nothing is done
  * @item: sees the items of ranges, in order; NULL: nobody does. May be called again
  *	for all of them only in another call
  * @ctx: its argument

@@ -357,12 +357,14 @@ static void run_step_done(struct txn_step *step)
 {
 	struct txn_runner *r = step->ctx;
 	bool failed = step->status && step->status != -ENOENT;
+	/* A limit ends even a lenient run. One of a single step has nothing else to commit. */
+	bool ends = r->run->strict || (step->status == -EMSGSIZE && r->run->steps_n > 1);
 
 	xassert(r->txn && r->done < r->next);
 	r->done++;
 	if (r->asking)
 		return;
-	if (!step_fatal(step->status) && !(failed && r->run->strict && !r->batch_n)) {
+	if (!step_fatal(step->status) && !(failed && ends && !r->batch_n)) {
 		run_steps(r);
 	} else if (r->run->options.id.len && !step_blind(step->status)) {
 		r->asking = true;

@@ -170,7 +170,8 @@ struct txn_commit {
  *	keys and values borrowed until @done
  * @steps_n: how many, at most TXN_STEPS_MAX
  * @strict: a step with a status other than 0 and -ENOENT ends the run with that
- *	status, and nothing is done. Otherwise such steps are left out
+ *	status, and nothing is done. Otherwise such steps are left out, except that
+ *	-EMSGSIZE ends a run of several steps
  * @status: result: as struct txn_commit, but -ECANCELED only when the time was
  *	over, or a key has another version than expected; also the errors of
  *	txn_step.status that make it impossible to go on (-E2BIG, -EAGAIN,
