@@ -81,8 +81,8 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 		return res;
 	redis_value_decode(item->now, v);
 	if (v->type == REDIS_UNKNOWN)
-		return call_error(c, "ERR the value has an unknown format, probably from a newer "
-				     "version; upgrade this node, or use xosctl key get or del");
+		return call_refuse(c, "ERR the value has an unknown format, probably from a newer "
+				      "version; upgrade this node, or use xosctl key get or del");
 	if (!work_expired(w, v))
 		return CALL_DONE;
 	/* Its time is over when this commits, and it goes with it: all others see the same. */

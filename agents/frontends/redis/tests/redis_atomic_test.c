@@ -44,6 +44,7 @@ static const char *reply_to(const char *line)
 static int setup(void **state)
 {
 	grid_up(state);
+	grid_put("future", "\xf5xR\x02 of a later release");
 	grid.r->config.limits.request_max = 2 * LONG;
 	grid.r->config.limits.multi_bytes_max = 16 * 1024 * 1024;
 	grid_answers("SET old 1\nHSET h f 1 g 2\nRPUSH l a b\nSADD s x y",
@@ -77,6 +78,7 @@ static void test_exec_limits(void **state)
 		"MEMORY DOCTOR",
 		"PUBSUB SHARDNUMSUB",
 		"RANGE a b COUNT 5000",
+		"GET future",
 	};
 	uint64_t version = grid.version;
 	size_t n = sizeof(refused) / sizeof(*refused);
@@ -189,7 +191,7 @@ static void test_damaged(void **state)
 	grid_answers("MULTI\nDEL old\nHGETALL h", "+OK\r\n+QUEUED\r\n+QUEUED\r\n");
 	assert_begins(reply_to("EXEC"), ABORTED "ERR the key is damaged");
 	assert_int_equal(redis_counters(grid.r)->damaged, 35);
-	grid_answers("DEL h l s old\nDBSIZE", ":4\r\n:0\r\n");
+	grid_answers("DEL h l s old\nDBSIZE", ":4\r\n:1\r\n");
 }
 
 /* A node may still have an id queued after another node removed its elements and its mark. */
