@@ -75,7 +75,7 @@ LIBXOS_SRC := $(call lib_src,libxos)
 # What a program is made of besides its main.c is linkable by tests and the simulator.
 ALL_LIBS   := $(LIB_DIRS:%=$(O)/agents/%.a)
 
-XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/cmd/*.c)
+XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c)
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
 SAMPLES    := $(patsubst tools/samples/%.c,$(O)/bin/%,$(SAMPLE_SRC))
 # Services of virtual nodes; vn-NAME.c may say "Links: -lLIBRARY" in a comment.
@@ -139,6 +139,7 @@ CFLAGS_tools_testing_sim_scenarios := -Itools/testing/sim
 CFLAGS_tools_testing_sim_order := -Itools/testing/sim
 CFLAGS_tools_testing_chaos := -Itools/testing/sim
 CFLAGS_tools_xosctl       := -Itools/xosctl
+CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_samples      := -Iagents/libxos
 CFLAGS_tools_samples_vnode := -Iagents/libxos

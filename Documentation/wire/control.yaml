@@ -165,6 +165,7 @@ messages:
       - { name: to, type: binary, max-len: ctl-key-max, required: true, doc: "Key behind the last; empty for no end." }
       - { name: limit, type: u64, required: true, doc: "At most so many items, 0 for all." }
       - { name: at, type: u64, doc: "Read this snapshot (ctl-key-pin); ESTALE when it was not kept." }
+      - { name: system, type: flag, doc: "Include the reserved keys of permissions, namespaces and topics." }
 
   - name: ctl-key-item
     doc: An item.
@@ -292,6 +293,7 @@ messages:
       - { name: timeout-ms, type: u32, doc: "Time allowed; the node's default when absent." }
       - { name: strict, type: flag, doc: A step that fails ends the whole; otherwise it is left out. }
       - { name: steps, type: nest, multi-attr: true, max-count: ctl-txn-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
+      - { name: system, type: flag, doc: "All keys are reserved keys of topics. Only an administrator may write them." }
 
   - name: ctl-txn-outcome
     doc: >-

@@ -7,6 +7,8 @@
 #include <kv/dht/dht.h>
 #include <kv/dht/snapshot.h>
 
+#include "system_keys.h"
+
 #define PAGE_ITEMS    256
 /* How long somebody waits while there is no room for one more operation, and how often he looks. */
 #define ROOM_NS	      (3 * ENV_SEC)
@@ -179,7 +181,8 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 static void range_page(struct key_request *k)
 {
 	k->op.limit = PAGE_ITEMS;
-	if (k->limited && k->left < PAGE_ITEMS)
+	/* A page of reserved keys may contain any number that are not shown. */
+	if (k->limited && k->left < PAGE_ITEMS && !k->op.own)
 		k->op.limit = (uint32_t)k->left;
 	key_submit(k);
 }
@@ -209,10 +212,13 @@ static void range_done(struct dht_op *op)
 		key_end(k, op->status);
 		return;
 	}
-	while (dht_op_item(op, &pos, &item))
+	while ((!k->limited || k->left) && dht_op_item(op, &pos, &item)) {
+		if (!key_in_backup(item.key))
+			continue;
 		REQUEST_SAY(&k->req, ctl_key_item, .key = item.key, .value = item.value,
 			    .version = item.version.counter);
-	k->left -= k->limited ? op->count : 0;
+		k->left -= k->limited;
+	}
 	if (!op->more || (k->limited && !k->left)) {
 		request_end(&k->req, 0, NULL);
 		return;
@@ -241,6 +247,7 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 	k->op.to = bytes_of(k->to, m.to.len);
 	k->op.kind = DHT_RANGE;
 	k->op.at = m.at;
+	k->op.own = m.system;
 	k->op.done = range_done;
 	k->limited = m.limit;
 	k->left = m.limit;

@@ -8,6 +8,8 @@
 
 #include <kv/txn/txn.h>
 
+#include "system_keys.h"
+
 /* The request is copied whole: the steps borrow keys and values from it. */
 struct txn_request {
 	struct request req;
@@ -137,6 +139,25 @@ static struct txn_step step_of(const struct wire_ctl_txn_step *in)
 	};
 }
 
+/* A restore may write the keys of topics. Return: false if the request was refused. */
+static bool system_allowed(struct requests *all, struct control_client *client,
+			   const struct wire_ctl_txn *m)
+{
+	struct wire_ctl_txn_step step;
+	bool writes = false;
+	size_t pos = 0;
+
+	while (wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
+		if (!system_key_of_topic(step.key) || step.kind > WIRE_CTL_TXN_KIND_DELETE) {
+			control_done(client, m->seq, -EACCES,
+				     "a system transaction may only read, write and delete topics");
+			return false;
+		}
+		writes = writes || step.kind != WIRE_CTL_TXN_KIND_READ;
+	}
+	return !writes || request_admin(all, client, m->seq, "restore topics");
+}
+
 void handle_txn(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_txn_step step;
@@ -149,6 +170,8 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 		control_undecoded(client, msg);
 		return;
 	}
+	if (m.system && !system_allowed(all, client, &m))
+		return;
 	t = request_start(all, client, m.seq, sizeof(*t) + msg.len, cancel_txn);
 	if (!t)
 		return;
@@ -164,7 +187,8 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	t->run.options.timeout_ns = (uint64_t)m.timeout_ms * ENV_MS;
 	while (wire_ctl_txn_step_list_next(&m.steps, &pos, &step))
 		t->steps[t->run.steps_n++] = step_of(&step);
-	err = txn_run_start(node_txns(all->node), &t->run);
+	err = m.system ? txn_own_start(node_txns(all->node), &t->run) :
+			 txn_run_start(node_txns(all->node), &t->run);
 	if (err)
 		txn_free(t, err, request_txn_text(err));
 }

@@ -3,6 +3,7 @@
 #include <overlay/ring/ring_priv.h>
 
 #include <common/wire/generated/common.h>
+#include <overlay/ring/stored.h>
 
 static struct bytes record_name(void)
 {
@@ -190,6 +191,27 @@ void ring_save_misc(struct ring *ring)
 	xassert(ring->state != RING_IDLE);
 	if (!ring_save_start(ring, &ring->misc, NULL))
 		ring->misc_dirty = false;
+}
+
+int ring_stored_read(struct store *store, struct ring_stored *out)
+{
+	uint8_t mem[RING_RECORD_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+	struct wire_ring_record r;
+	int err = store_get(store, record_name(), &b);
+
+	xassert(out);
+	if (err)
+		return err == -EMSGSIZE ? -EBADMSG : err;
+	if (wire_set_decode(&wire_ring_record_set, buf_bytes(&b), &r))
+		return -EBADMSG;
+	out->grid = r.grid;
+	out->arcs_n = 0;
+	if (r.has_arc)
+		ring_arc_get(&out->arcs[out->arcs_n++], &r.arc);
+	if (r.has_taken)
+		ring_arc_get(&out->arcs[out->arcs_n++], &r.taken.arc);
+	return 0;
 }
 
 int ring_identity(struct store *store, struct env *env, const struct xos_id *want,

@@ -17,6 +17,7 @@ fi
 mount -t tmpfs tmpfs /run
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
+. "$(dirname "$0")/lib/backup_chaos.sh"
 
 nodes=5
 rounds=${XOS_CHAOS_ROUNDS:-5}
@@ -27,7 +28,7 @@ port=7400
 { [ -x "$XOS_BIN/xosd" ] && [ -x "$XOS_BIN/xos-chaos" ]; } || bail "not built (make agents chaos)"
 RANDOM=$seed
 diag "seed $seed, $rounds rounds"
-plan 10
+plan 12
 
 # --- a grid --------------------------------------------------------------------------------
 (umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$d/group.key" && echo chaos >"$d/password")
@@ -130,6 +131,9 @@ mend() { # kind, node
 	esac
 }
 
+run_ok "backups are made" backup_chaos_setup
+spawn backup_chaos_loop >"$d/backup.log"
+backups=$!
 where=()
 for i in $(seq $nodes); do where+=("10.77.0.$i:6379"); done
 spawn "$XOS_BIN/xos-chaos" --until "$d/stop" --seed "$seed" --password chaos "${where[@]}" >"$d/verdict" 2>&1
@@ -149,6 +153,7 @@ done
 touch "$d/stop"
 wait $clients
 verdict=$?
+wait $backups
 
 # --- what became of it ------------------------------------------------------------------------
 diag "$(for k in "${!happened[@]}"; do printf '%s %s, ' "$k" "${happened[$k]}"; done)$(grep 'transactions done' "$d/verdict")"
@@ -156,6 +161,8 @@ diag "$(for k in "${!happened[@]}"; do printf '%s %s, ' "$k" "${happened[$k]}"; 
 is "$verdict" 0 "all nodes serve again, and what clients saw can be explained"
 run_ok "they saw something" grep -qE '^[0-9]{2,} operations done.* [0-9]{3,} transactions done' "$d/verdict"
 run_ok "the ring is complete" wait_until 60 complete 3
+diag "$(grep -c 'keys written' "$d/backup.log") restores, $(grep -c '^format' "$d/backup.log") backups, $(grep -c '^Error' "$d/backup.log") failed"
+run_ok "backups and restores during the faults were whole" backup_chaos_check
 
 # It takes writes as long as they fit into what its files have already.
 large=$(head -c 60000 /dev/zero | tr '\0' x)

@@ -53,12 +53,14 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
  * -EBUSY when another program does so.
  */
 int backup_create(struct backup_file *f, const char *path);
+/* The name of the file until backup_close(); valid until the next call. */
+const char *backup_part_path(const char *path);
 int backup_put(struct backup_file *f, struct bytes data);
 
 /* The checksum, and everything onto the disk. Return: 0 or -errno. */
 int backup_finish(struct backup_file *f);
 
-/* Put it in its place, or remove it. Return: 0, or -1 with errno. */
+/* Rename it and sync the directory, or remove it. Return: 0, or -1 with errno. */
 int backup_close(struct backup_file *f, const char *path, bool keep);
 
 /**

@@ -3,6 +3,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -12,13 +14,20 @@
 #include <common/base/crc32c.h>
 
 #include "agent.h"
+#include "backup/keys.h"
 #include "text.h"
 
 #define HEADER	 16
 #define SUM_LEN	 4
 #define PATH_LEN 4096
 
-/* Keys that begin with a prefix end where its last byte that can be is one higher. */
+void backup_key_set(struct backup_key *k, struct bytes from)
+{
+	k->len = from.len;
+	if (from.len)
+		memcpy(k->b, from.data, from.len);
+}
+
 bool backup_take_prefix(struct args *args, struct backup_range *range, int *status)
 {
 	struct bytes prefix;
@@ -33,16 +42,11 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
 			       WIRE_CTL_KEY_MAX);
 		return true;
 	}
-	backup_key_set(&range->from, prefix);
-	range->to = range->from;
-	while (range->to.len && range->to.b[range->to.len - 1] == 0xff)
-		range->to.len--;
-	if (range->to.len)
-		range->to.b[range->to.len - 1]++;
+	range_of_prefix(range, prefix);
 	return true;
 }
 
-static const char *part_path(const char *path)
+const char *backup_part_path(const char *path)
 {
 	static char text[PATH_LEN];
 
@@ -73,7 +77,7 @@ static int open_alone(const char *path)
 
 int backup_create(struct backup_file *f, const char *path)
 {
-	int fd = open_alone(part_path(path));
+	int fd = open_alone(backup_part_path(path));
 
 	f->sum = 0;
 	if (fd < 0)
@@ -85,7 +89,7 @@ int backup_create(struct backup_file *f, const char *path)
 int backup_put(struct backup_file *f, struct bytes data)
 {
 	f->sum = crc32c(f->sum, data.data, data.len);
-	return fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -EIO;
+	return !data.len || fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -errno;
 }
 
 int backup_finish(struct backup_file *f)
@@ -94,16 +98,35 @@ int backup_finish(struct backup_file *f)
 
 	be32_store(sum, f->sum);
 	if (fwrite(sum, 1, sizeof(sum), f->f) != sizeof(sum) || fflush(f->f))
-		return -EIO;
+		return -errno;
 	return fsync(fileno(f->f)) ? -errno : 0;
+}
+
+/* Make the rename of @f to @path durable. Return: 0 or an errno. */
+static int sync_directory(const struct backup_file *f, const char *path)
+{
+	char copy[PATH_MAX];
+	int fd, err;
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	/* A directory may be writable without being readable. */
+	if (fd < 0)
+		return syncfs(fileno(f->f)) ? errno : 0;
+	/* EINVAL: the file system does not sync directories. */
+	err = fsync(fd) && errno != EINVAL ? errno : 0;
+	close(fd);
+	return err;
 }
 
 int backup_close(struct backup_file *f, const char *path, bool keep)
 {
-	int err = keep && rename(part_path(path), path) ? errno : 0;
+	int err = keep && rename(backup_part_path(path), path) ? errno : 0;
 
 	if (!keep || err)
-		unlink(part_path(path));
+		unlink(backup_part_path(path));
+	else
+		err = sync_directory(f, path);
 	fclose(f->f);
 	errno = err;
 	return err ? -1 : 0;

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <common/base/be.h>
@@ -24,7 +25,8 @@
 #include <common/wire/generated/dht.h>
 
 #include "agent.h"
-#include "backup.h"
+#include "backup/check.h"
+#include "backup/coverage.h"
 
 #define PATH_LEN 4096
 /* A merged record: both parts of its version, whether it was deleted, and its value. */
@@ -39,7 +41,10 @@
  * @status: how it went
  * @page: items that are being read
  * @doubts: keys with a transaction whose end is not known here
- * @items: keys written into the backup
+ * @unreadable: the store of the current data directory could not be read to its end
+ * @coverage: ranges that the data directories have a copy of
+ * @header: of the backup
+ * @report: what the backup contains
  * @file: backup
  */
 struct salvage {
@@ -50,7 +55,10 @@ struct salvage {
 	int status;
 	struct page page;
 	uint64_t doubts;
-	uint64_t items;
+	bool unreadable;
+	struct coverage coverage;
+	struct backup_header header;
+	struct backup_report report;
 	struct backup_file file;
 };
 
@@ -117,7 +125,7 @@ static int take_page(struct salvage *s)
 		const struct page_item *item = &s->page.item[i];
 		struct wire_dht_stored r = { 0 };
 
-		if (dht_key_reserved(item->key))
+		if (!key_in_backup(item->key))
 			continue;
 		if (wire_set_decode(&wire_dht_stored_set, item->record, &r)) {
 			err = -EBADMSG;
@@ -143,11 +151,28 @@ static int take_store(struct salvage *s, struct store *store)
 		do {
 			err = page_fill(&s->page, store, class, ring_key_bytes(&from),
 					bytes_of(NULL, 0), true, 0, 0);
+			s->unreadable = err != 0;
 			err = err ? err : take_page(s);
 			from = s->page.next;
 		} while (!err && s->page.more);
 	}
 	return err;
+}
+
+/* What can be read of a damaged store is used, but its ranges do not count as covered. */
+static int take_covered(struct salvage *s, const char *dir, struct store *store)
+{
+	size_t covered = s->coverage.n;
+	int err = coverage_add(&s->coverage, store);
+
+	if (err)
+		return err;
+	err = take_store(s, store);
+	if (!s->unreadable)
+		return err;
+	backup_notice("%s: only a part of the store is readable: %s", dir, strerror(-err));
+	s->coverage.n = covered;
+	return 0;
 }
 
 /* An agent that runs holds the lock of its folder. */
@@ -169,9 +194,12 @@ static int take_folder(struct salvage *s, const char *dir)
 		close(fd);
 		return fail(EXIT_REFUSED, "%s", reason);
 	}
-	err = take_store(s, store_disk_store(disk));
+	err = take_covered(s, dir, store_disk_store(disk));
 	store_disk_close(disk);
 	close(fd);
+	if (err == -EXDEV)
+		return fail(EXIT_REFUSED,
+			    "%s belongs to another grid than the directories before it", dir);
 	return err ? fail(EXIT_REFUSED, "%s: %s", dir, strerror(-err)) : EXIT_OK;
 }
 
@@ -188,43 +216,66 @@ static bool put_item(void *ctx, struct bytes key, struct bytes value)
 
 	if (value.data[16])
 		return true;
-	s->items++;
 	s->status = wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE :
 						       backup_put(&s->file, buf_bytes(&b));
 	return !s->status;
 }
 
-static int put_message(struct salvage *s, bool end)
-{
-	const struct wire_ctl_done done = { .error = EAGAIN };
-	const struct wire_ctl_key_range all = { .limit = 0 };
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
-	int err = end ? wire_ctl_done_encode(&done, &b) : wire_ctl_key_range_encode(&all, &b);
-
-	return err ? err : backup_put(&s->file, buf_bytes(&b));
-}
-
 /* One part with everything in it. */
 static int put_all(struct salvage *s)
 {
-	int err = put_message(s, false);
+	int err = coverage_gaps(&s->coverage, &s->header);
 
-	err = err ? err : put_message(s, false);
+	err = err ? err : format_write_header(&s->file, &s->header);
+	err = err ? err : format_write_range(&s->file, &s->header.range);
 	err = err ? err : store_scan(s->store, bytes_of(NULL, 0), bytes_of(NULL, 0), put_item, s);
 	err = err ? err : s->status;
-	err = err ? err : put_message(s, true);
-	err = err ? err : backup_finish(&s->file);
+	err = err ? err : format_write_end(&s->file, false);
 	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
+}
+
+static int check_file(struct salvage *s, const char *path)
+{
+	int status = EXIT_OK;
+	struct backup_index ix = { .name = path, .status = &status };
+
+	index_open(&ix, backup_part_path(path));
+	backup_check(&ix, &s->header.range, true, &s->report);
+	index_close(&ix);
+	if (status != EXIT_OK || s->header.partial || (!s->report.gaps && !s->report.incomplete))
+		return status;
+	return fail(EXIT_REFUSED,
+		    "data is missing (key ranges: %" PRIu64 ", incomplete objects: %" PRIu64
+		    "), so %s was not written; name more data directories, or add 'partial' to "
+		    "accept the loss",
+		    s->report.gaps, s->report.incomplete, path);
+}
+
+static void print_gaps(const struct salvage *s)
+{
+	print_open_array("missing");
+	for (uint32_t i = 0; i < s->header.gaps_n; i++) {
+		print_open_object(NULL);
+		print_bytes(PRINT_JSON, "from", NULL, backup_key_of(&s->header.gaps[i].from));
+		print_bytes(PRINT_JSON, "to", NULL, backup_key_of(&s->header.gaps[i].to));
+		print_close_object();
+	}
+	print_close_array();
+	print_uint(PRINT_JSON, "incomplete", NULL, s->report.incomplete);
+	print_text("; missing: %" PRIu64 " key ranges, parts of %" PRIu64 " objects",
+		   s->report.gaps, s->report.incomplete);
 }
 
 static void say_done(const struct salvage *s)
 {
 	print_open_object(NULL);
-	print_uint(PRINT_ANY, "items", "%s items", s->items);
+	print_uint(PRINT_ANY, "items", "%s items", s->report.items);
 	print_uint(PRINT_JSON, "doubts", NULL, s->doubts);
 	if (s->doubts)
 		print_text(", without the transactions under way at %" PRIu64 " copies of keys",
 			   s->doubts);
+	if (s->report.gaps || s->report.incomplete)
+		print_gaps(s);
 	print_close_object();
 	print_nl();
 }
@@ -242,6 +293,8 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 	if (err)
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
 	status = put_all(s);
+	if (status == EXIT_OK)
+		status = check_file(s, path);
 	if (backup_close(&s->file, path, status == EXIT_OK))
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
 	if (status == EXIT_OK)
@@ -255,12 +308,17 @@ static int salvage(struct args *args)
 	const char *path = args_next(args);
 	char merged[PATH_LEN], reason[STORE_REASON_MAX];
 	struct store_sqlite_config config = { .path = merged, .wakeup = wakeup, .wakeup_ctx = &s };
-	void *memory = calloc(1, PAGE_ARENA_SIZE);
 	struct arena arena;
+	void *memory;
+	mode_t mask;
 	int status;
 
+	s = (struct salvage){ .header.system = true };
+	s.header.partial = args->argc && !strcmp(args->argv[args->argc - 1], "partial");
+	args->argc -= s.header.partial;
 	if (!path || !args->argc)
 		return fail(EXIT_SYNTAX, "a file and data folders are expected");
+	memory = calloc(1, PAGE_ARENA_SIZE);
 	if (!memory)
 		return fail(EXIT_REFUSED, "there is no memory");
 	arena_init(&arena, memory, PAGE_ARENA_SIZE);
@@ -268,20 +326,27 @@ static int salvage(struct args *args)
 	sem_init(&s.woken, 0, 0);
 	snprintf(merged, sizeof(merged), "%s.merge", path);
 	unlink(merged);
-	if (store_sqlite_open(&config, &s.merged, reason))
-		return fail(EXIT_REFUSED, "%s", reason);
-	s.store = store_sqlite_store(s.merged);
-	status = salvage_to(&s, args, path);
-	store_sqlite_close(s.merged);
+	/* The merged store has all keys, so only its owner may read it. */
+	mask = umask(0077);
+	if (store_sqlite_open(&config, &s.merged, reason)) {
+		status = fail(EXIT_REFUSED, "%s", reason);
+	} else {
+		s.store = store_sqlite_store(s.merged);
+		status = salvage_to(&s, args, path);
+		store_sqlite_close(s.merged);
+	}
+	umask(mask);
+	free(s.coverage.ranges);
+	free(s.header.gaps);
 	unlink(merged);
 	free(memory);
 	return status;
 }
 
 static const struct command commands[] = {
-	{ "", "FILE DATA-DIR...",
+	{ "", "FILE DATA-DIR... [ partial ]",
 	  "write the newest copy of each key that is left in these folders into a backup; their "
-	  "agents must not run",
+	  "agents must not run; 'partial' accepts that key ranges are missing",
 	  salvage },
 	{ 0 },
 };

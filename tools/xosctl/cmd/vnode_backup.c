@@ -173,6 +173,51 @@ static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
 	return fread(sum, 1, sizeof(sum), f) == sizeof(sum) && be32_load(sum) == crc;
 }
 
+static int not_whole(const struct wire_vctl_file *m, const char *path)
+{
+	if (m->version <= VERSION)
+		return fail(EXIT_REFUSED, "%s: not a whole backup", path);
+	return fail(EXIT_REFUSED,
+		    "%s: the backup has format version %u, and this xosctl reads up to %d; use a "
+		    "later release of XOS",
+		    path, m->version, VERSION);
+}
+
+bool vnode_backup_is(const char *path)
+{
+	FILE *f = fopen(path, "re");
+	struct wire_vctl_file m;
+	bool is;
+
+	if (!f)
+		return false;
+	is = !wire_vctl_file_decode(next(f), &m);
+	fclose(f);
+	return is;
+}
+
+int vnode_backup_verify(const char *path)
+{
+	struct wire_vctl_file m = { .version = 0 };
+	char name[WIRE_VN_NAME_MAX + 1] = "";
+	FILE *f = fopen(path, "re");
+	bool ok;
+
+	if (!f)
+		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+	ok = whole(f, &m, name);
+	fclose(f);
+	if (!ok)
+		return not_whole(&m, path);
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "format", "format %s", m.version);
+	print_string(PRINT_ANY, "vnode", ", virtual node %s", name);
+	print_uint(PRINT_ANY, "snapshot", ": snapshot %s", m.backed.index);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
 static int group_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	if (type != WIRE_VCTL_RESTORED || wire_vctl_restored_decode(msg, ctx))
@@ -218,11 +263,11 @@ static int restore_from(FILE *f, struct bytes name, const char *path)
 {
 	struct wire_vctl_restored made = { .group = 0 };
 	char its_name[WIRE_VN_NAME_MAX + 1] = "";
-	struct wire_vctl_file m;
+	struct wire_vctl_file m = { .version = 0 };
 	int status;
 
 	if (!whole(f, &m, its_name))
-		return fail(EXIT_REFUSED, "%s: not a whole backup", path);
+		return not_whole(&m, path);
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", path, its_name);
 	status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,

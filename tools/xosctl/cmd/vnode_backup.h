@@ -31,4 +31,10 @@ int vnode_backup(struct bytes name, const char *path);
  */
 int vnode_restore(struct bytes name, const char *path);
 
+/* Does the file begin as the backup of a virtual node? */
+bool vnode_backup_is(const char *path);
+
+/* Check such a file without an agent. Return: an enum xosctl_exit. */
+int vnode_backup_verify(const char *path);
+
 #endif

@@ -650,12 +650,18 @@ static const struct wire_field ctl_key_range_fields[] = {
 		.offset = offsetof(struct wire_ctl_key_range, at),
 		.has = offsetof(struct wire_ctl_key_range, has_at),
 	},
+	[5] = {
+		.name = "system",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_key_range, system),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ctl_key_range_set = {
 	.name = "ctl-key-range",
 	.fields = ctl_key_range_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ctl_key_range),
 };
@@ -1262,12 +1268,18 @@ static const struct wire_field ctl_txn_fields[] = {
 		.count_max = 1024,
 		.list = 0,
 	},
+	[5] = {
+		.name = "system",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_txn, system),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ctl_txn_set = {
 	.name = "ctl-txn",
 	.fields = ctl_txn_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x11ULL,
 	.size = sizeof(struct wire_ctl_txn),
 };

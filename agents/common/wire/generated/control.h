@@ -403,6 +403,7 @@ extern const struct wire_set wire_ctl_key_del_set;
  * @to: Key behind the last; empty for no end (at most 1024 bytes)
  * @limit: At most so many items, 0 for all
  * @at: Read this snapshot (ctl-key-pin); ESTALE when it was not kept
+ * @system: Include the reserved keys of permissions, namespaces and topics
  * @has_at: is @at there?
  */
 struct wire_ctl_key_range {
@@ -411,6 +412,7 @@ struct wire_ctl_key_range {
 	struct bytes to;
 	uint64_t limit;
 	uint64_t at;
+	bool system;
 	bool has_at;
 };
 
@@ -696,6 +698,7 @@ extern const struct wire_set wire_ctl_event_set;
  * @timeout_ms: Time allowed; the node's default when absent
  * @strict: A step that fails ends the whole; otherwise it is left out
  * @steps: Steps (at most 1024 elements)
+ * @system: All keys are reserved keys of topics. Only an administrator may write them
  * @has_id: is @id there?
  * @has_timeout_ms: is @timeout_ms there?
  */
@@ -705,6 +708,7 @@ struct wire_ctl_txn {
 	uint32_t timeout_ms;
 	bool strict;
 	struct wire_ctl_txn_step_list steps;
+	bool system;
 	bool has_id;
 	bool has_timeout_ms;
 };
@@ -1573,7 +1577,7 @@ static inline int wire_ctl_key_del_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-key-range message is never longer. */
-#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2114
+#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2120
 
 extern const struct wire_msg wire_ctl_key_range_msg;
 

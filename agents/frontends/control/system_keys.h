@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The reserved keys (DHT_RESERVED) that belong in a backup. The others describe one particular
+ * grid and mean nothing in another: which nodes have subscribers, used join tokens, and the
+ * outcomes of idempotency ids.
+ */
+#ifndef _XOS_CONTROL_SYSTEM_KEYS_H
+#define _XOS_CONTROL_SYSTEM_KEYS_H
+
+#include <directory/spaces.h>
+#include <kv/acl/acl.h>
+#include <pubsub/pubsub.h>
+
+/* Letters after PUBSUB_PREFIX. */
+#define TOPIC_HEAD   't'
+#define TOPIC_BATCH  'b'
+#define TOPIC_CURSOR 'c'
+
+/* Does the key store a topic, its messages, or the position of a named subscriber? */
+static inline bool system_key_of_topic(struct bytes key)
+{
+	if (key.len <= PUBSUB_PREFIX_LEN ||
+	    !bytes_has_prefix(key, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN)))
+		return false;
+	return key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD ||
+	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_BATCH ||
+	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_CURSOR;
+}
+
+/* Does a full backup contain this key? */
+static inline bool key_in_backup(struct bytes key)
+{
+	return !dht_key_reserved(key) || bytes_eq(key, bytes_of(ACL_KEY, ACL_KEY_LEN)) ||
+	       bytes_eq(key, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)) ||
+	       system_key_of_topic(key);
+}
+
+#endif

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "check.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdarg.h>
+
+#include <common/base/be.h>
+
+/* Incomplete objects that are named; -d names all. */
+#define NAMED_MAX 20
+
+void backup_notice(const char *fmt, ...)
+{
+	va_list args;
+
+	fputs("xosctl: ", stderr);
+	va_start(args, fmt);
+	vfprintf(stderr, fmt, args);
+	va_end(args);
+	fputc('\n', stderr);
+}
+
+struct elements_found check_collection(struct backup_index *ix, const struct redis_value *v)
+{
+	struct elements_found found = { .whole = redis_collection_valid(v) };
+	struct backup_range elements;
+	struct backup_item item;
+
+	range_of_elements(&elements, &v->id);
+	index_for_each(ix, &elements, item) {
+		if (v->type == REDIS_LIST &&
+		    (item.key.len != REDIS_ELEM_PREFIX + sizeof(uint64_t) ||
+		     be64_load(item.key.b + REDIS_ELEM_PREFIX) != v->head + found.count))
+			found.whole = false;
+		found.count++;
+		found.key_bytes += item.key.len;
+		found.bytes += item.key.len + item.value.len;
+	}
+	found.whole = found.whole && found.count == v->count;
+	return found;
+}
+
+static uint64_t batch_bytes(const struct wire_pubsub_batch *b)
+{
+	struct bytes message;
+	uint64_t bytes = 0;
+	size_t pos = 0;
+
+	while (wire_bytes_list_next(&b->messages, &pos, &message))
+		bytes += message.len;
+	return bytes;
+}
+
+/* Missing oldest messages are no loss of consistency: retention removes those, too. */
+int check_topic(struct backup_index *ix, const struct backup_item *item,
+		struct wire_pubsub_topic *head)
+{
+	struct bytes topic = pubsub_topic_of(backup_key_of(&item->key));
+	uint64_t first = 0, next = 0;
+	struct wire_pubsub_batch b;
+	struct backup_range batches;
+	struct backup_item batch;
+	int err = 0;
+
+	if (!topic.len || topic.len > PUBSUB_TOPIC_MAX ||
+	    wire_set_decode(&wire_pubsub_topic_set, item->value, head))
+		return -EBADMSG;
+	head->bytes = 0;
+	range_of_topic(&batches, TOPIC_BATCH, topic);
+	index_for_each(ix, &batches, batch) {
+		if (wire_set_decode(&wire_pubsub_batch_set, batch.value, &b) ||
+		    b.first < head->first || b.first >= head->next)
+			continue;
+		if (b.first != next) {
+			err = next ? -ENODATA : 0;
+			first = b.first;
+			head->bytes = 0;
+		}
+		next = b.first + b.messages.n;
+		head->bytes += batch_bytes(&b);
+	}
+	if (next == head->next || head->first == head->next) {
+		head->first = next ? first : head->next;
+		return err;
+	}
+	head->first = head->next;
+	head->bytes = 0;
+	return -ENODATA;
+}
+
+/* Count an incomplete object. Return: whether to name it. */
+static bool incomplete(struct backup_report *report)
+{
+	if (++report->incomplete <= NAMED_MAX || print_options.details)
+		return true;
+	if (report->incomplete == NAMED_MAX + 1)
+		backup_notice("more objects are incomplete; option -d names all");
+	return false;
+}
+
+static void check_keys(struct backup_index *ix, const struct backup_range *range,
+		       struct backup_report *report)
+{
+	const struct backup_range all = { .from.len = 0 };
+	struct elements_found found;
+	char text[KEY_TEXT_MAX];
+	struct backup_item item;
+	struct redis_value v;
+
+	index_for_each(ix, &all, item) {
+		struct bytes key = backup_key_of(&item.key);
+
+		report->items += !dht_key_reserved(key);
+		if (!collection_decode(key, item.value, &v))
+			continue;
+		index_add_id(ix, IDS_IN_BACKUP, &v.id);
+		if (!range_has(range, key))
+			continue;
+		found = check_collection(ix, &v);
+		if (!found.whole && incomplete(report))
+			backup_notice("the %s '%s' is incomplete: its length is %" PRIu64
+				      ", and the backup has %" PRIu64 " elements%s",
+				      redis_type_name(v.type), key_text(key, text), v.count,
+				      found.count,
+				      found.count == v.count ? " at other indexes" : "");
+	}
+}
+
+static uint64_t count_lines(struct backup_index *ix, struct bytes key)
+{
+	struct backup_item item;
+	uint64_t n = 0;
+
+	if (!index_get(ix, key, &item))
+		return 0;
+	for (size_t i = 0; i < item.value.len; i++)
+		n += item.data[i] == '\n' || i + 1 == item.value.len;
+	return n;
+}
+
+static void check_system(struct backup_index *ix, struct backup_report *report)
+{
+	struct wire_pubsub_topic head;
+	struct backup_range range;
+	char text[KEY_TEXT_MAX];
+	struct backup_item item;
+
+	report->rules = count_lines(ix, bytes_of(ACL_KEY, ACL_KEY_LEN));
+	report->namespaces = count_lines(ix, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN));
+	range_of_topics(&range, TOPIC_HEAD);
+	index_for_each(ix, &range, item) {
+		int err = check_topic(ix, &item, &head);
+
+		report->topics++;
+		report->messages += err == -EBADMSG ? 0 : head.next - head.first;
+		if (err && incomplete(report))
+			backup_notice("the topic '%s' is incomplete: messages are missing",
+				      key_text(pubsub_topic_of(backup_key_of(&item.key)), text));
+	}
+	range_of_topics(&range, TOPIC_CURSOR);
+	index_for_each(ix, &range, item)
+		report->subscriptions++;
+}
+
+/* Say what is stored in a gap besides the keys that clients see. */
+static void name_gap(const struct backup_range *gap)
+{
+	static const uint8_t elements[] = { REDIS_HIDDEN, REDIS_ELEM };
+	struct backup_range inner;
+	char text[RANGE_TEXT_MAX];
+
+	backup_notice("no data for %s", range_text(gap, text));
+	if (range_has(gap, bytes_of(ACL_KEY, ACL_KEY_LEN)))
+		backup_notice("that range contains the permissions: set them with 'xosctl acl add' "
+			      "before the restore");
+	if (range_has(gap, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)))
+		backup_notice("that range contains the directory namespaces");
+	range_of_prefix(&inner, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN));
+	if (range_intersect(&inner, gap))
+		backup_notice("that range contains any topics and subscriptions");
+	range_of_prefix(&inner, bytes_of(elements, sizeof(elements)));
+	if (range_intersect(&inner, gap))
+		backup_notice("that range contains any elements of hashes, lists and sets");
+}
+
+void backup_check(struct backup_index *ix, const struct backup_range *range, bool system,
+		  struct backup_report *report)
+{
+	*report = (struct backup_report){ 0 };
+	for (uint32_t i = 0; !*ix->status && i < ix->header.gaps_n; i++) {
+		struct backup_range gap = ix->header.gaps[i];
+
+		if (!range_intersect(&gap, range))
+			continue;
+		report->gaps++;
+		name_gap(&gap);
+	}
+	check_keys(ix, range, report);
+	if (system && ix->header.system)
+		check_system(ix, report);
+}
+
+static void print_report(const struct backup_index *ix, const struct backup_report *report)
+{
+	char text[RANGE_TEXT_MAX];
+
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "format", "format %s", ix->header.version);
+	print_text(", %s", range_text(&ix->header.range, text));
+	print_bytes(PRINT_JSON, "prefix", NULL, backup_key_of(&ix->header.range.from));
+	print_uint(PRINT_ANY, "items", ": %s items", report->items);
+	print_bool(PRINT_JSON, "moment", NULL, ix->moment);
+	print_text(ix->moment ? ", all from one moment" : ", not from one moment");
+	print_break();
+	print_bool(PRINT_JSON, "system", NULL, ix->header.system);
+	if (ix->header.system) {
+		print_uint(PRINT_ANY, "rules", "%s permission rules", report->rules);
+		print_uint(PRINT_ANY, "namespaces", ", %s namespaces", report->namespaces);
+		print_uint(PRINT_ANY, "topics", ", %s topics", report->topics);
+		print_uint(PRINT_ANY, "messages", " with %s messages", report->messages);
+		print_uint(PRINT_ANY, "subscriptions", ", %s subscriptions", report->subscriptions);
+	} else {
+		print_text("does not restore permissions, namespaces, topics or subscriptions");
+	}
+	print_uint(PRINT_JSON, "incomplete", NULL, report->incomplete);
+	print_uint(PRINT_JSON, "gaps", NULL, report->gaps);
+	print_close_object();
+	print_nl();
+}
+
+int backup_verify(const char *path)
+{
+	int status = EXIT_OK;
+	struct backup_index ix = { .name = path, .status = &status };
+	struct backup_report report;
+
+	index_open(&ix, path);
+	backup_check(&ix, &ix.header.range, true, &report);
+	if (!status)
+		print_report(&ix, &report);
+	if (!status && (report.incomplete || report.gaps))
+		status = fail(EXIT_REFUSED,
+			      "%s: the backup lacks data (incomplete objects: %" PRIu64
+			      ", key ranges without data: %" PRIu64 ")",
+			      path, report.incomplete, report.gaps);
+	index_close(&ix);
+	return status;
+}

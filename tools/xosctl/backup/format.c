@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "format.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+
+#include "agent.h"
+
+#define MAGIC	     "XOSKEYS\n"
+#define AT_VERSION   8
+#define AT_FLAGS     12
+#define AT_GAPS	     16
+#define FIXED_LEN    20
+#define FLAG_SYSTEM  0x1U
+#define FLAG_PARTIAL 0x2U
+
+int format_write_range(struct backup_file *f, const struct backup_range *r)
+{
+	struct wire_ctl_key_range m = { .from = backup_key_of(&r->from),
+					.to = backup_key_of(&r->to) };
+	struct buf b = buf_of(agent_request, sizeof(agent_request));
+
+	return wire_ctl_key_range_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
+}
+
+int format_write_header(struct backup_file *f, const struct backup_header *h)
+{
+	uint8_t fixed[FIXED_LEN] = MAGIC;
+	int err;
+
+	be32_store(fixed + AT_VERSION, BACKUP_VERSION);
+	be32_store(fixed + AT_FLAGS,
+		   (h->system ? FLAG_SYSTEM : 0) | (h->partial ? FLAG_PARTIAL : 0));
+	be32_store(fixed + AT_GAPS, h->gaps_n);
+	err = backup_put(f, bytes_of(fixed, sizeof(fixed)));
+	if (!err)
+		err = format_write_range(f, &h->range);
+	for (uint32_t i = 0; i < h->gaps_n && !err; i++)
+		err = format_write_range(f, &h->gaps[i]);
+	return err;
+}
+
+int format_write_end(struct backup_file *f, bool moment)
+{
+	struct wire_ctl_done m = { .error = moment ? 0 : EAGAIN };
+	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	int err = wire_ctl_done_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
+
+	return err ? err : backup_finish(f);
+}
+
+bool format_decode_range(struct bytes msg, struct backup_range *r)
+{
+	struct wire_ctl_key_range m;
+
+	if (!msg.len || wire_ctl_key_range_decode(msg, &m))
+		return false;
+	backup_key_set(&r->from, m.from);
+	backup_key_set(&r->to, m.to);
+	return true;
+}
+
+static int read_fixed(struct backup_file *f, struct backup_header *h)
+{
+	uint8_t fixed[FIXED_LEN];
+	size_t len = fread(fixed, 1, sizeof(fixed), f->f);
+	uint32_t flags;
+
+	if (len < AT_FLAGS || memcmp(fixed, MAGIC, AT_VERSION) != 0) {
+		h->version = 1;
+		return fseek(f->f, 0, SEEK_SET) ? -errno : 0;
+	}
+	h->version = be32_load(fixed + AT_VERSION);
+	if (h->version > BACKUP_VERSION)
+		return -EPROTONOSUPPORT;
+	if (h->version < 2 || len < sizeof(fixed))
+		return -EBADMSG;
+	flags = be32_load(fixed + AT_FLAGS);
+	h->system = flags & FLAG_SYSTEM;
+	h->partial = flags & FLAG_PARTIAL;
+	h->gaps_n = be32_load(fixed + AT_GAPS);
+	f->sum = crc32c(0, fixed, sizeof(fixed));
+	return flags & ~(FLAG_SYSTEM | FLAG_PARTIAL) || h->gaps_n > BACKUP_GAPS_MAX ? -EBADMSG : 0;
+}
+
+int format_read_header(struct backup_file *f, struct backup_header *h)
+{
+	int err = read_fixed(f, h);
+	struct bytes msg;
+	uint16_t type;
+
+	if (err)
+		return err;
+	msg = backup_next(f, &type);
+	if (!format_decode_range(msg, &h->range))
+		return -EBADMSG;
+	/* The only version number in a file of format 1 is that of its messages. */
+	if (h->version == 1 && msg.data[WIRE_OFF_VERSION] != 1)
+		return -EPROTONOSUPPORT;
+	h->gaps = calloc(h->gaps_n + 1, sizeof(*h->gaps));
+	if (!h->gaps)
+		return -ENOMEM;
+	for (uint32_t i = 0; i < h->gaps_n; i++) {
+		if (!format_decode_range(backup_next(f, &type), &h->gaps[i]))
+			return -EBADMSG;
+	}
+	return 0;
+}

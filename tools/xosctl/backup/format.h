@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The file format of a key backup. Numbers are big-endian.
+ *
+ *	"XOSKEYS\n", version (4), flags (4), number of gaps (4)
+ *	ctl-key-range			the range that the backup is of
+ *	ctl-key-range ...		the gaps: ranges for which salvage had no data
+ *	ctl-key-range, ctl-key-item ...	a part, repeated; it replaces earlier items in its range
+ *	ctl-done			error 0 if all items are from one moment
+ *	CRC-32C of the above (4)
+ *
+ * Version 1 lacks the first line. It has no gaps and no system keys, and a backup of a prefix
+ * lacks the elements of its collections.
+ */
+#ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
+#define _XOS_XOSCTL_BACKUP_FORMAT_H
+
+#include "cmd/backup.h"
+
+#define BACKUP_VERSION	2
+#define BACKUP_GAPS_MAX 65536
+
+/**
+ * struct backup_header - the beginning of a file
+ * @version: of the format; set by format_read_header()
+ * @system: the file contains permissions, namespaces and topics (system_keys.h)
+ * @partial: the administrator accepted that it lacks data
+ * @range: the keys that it is of
+ * @gaps_n: number of @gaps
+ * @gaps: in key order, on the heap
+ */
+struct backup_header {
+	uint32_t version;
+	bool system;
+	bool partial;
+	struct backup_range range;
+	uint32_t gaps_n;
+	struct backup_range *gaps;
+};
+
+/* These return 0 or a negative errno. format_write_end() also syncs the file. */
+int format_write_header(struct backup_file *f, const struct backup_header *h);
+int format_write_range(struct backup_file *f, const struct backup_range *r);
+int format_write_end(struct backup_file *f, bool moment);
+
+/* Return: 0; -EPROTONOSUPPORT for a later @h->version; -EBADMSG; -ENOMEM. */
+int format_read_header(struct backup_file *f, struct backup_header *h);
+bool format_decode_range(struct bytes msg, struct backup_range *r);
+
+#endif

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "index.h"
+
+#include <errno.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/base/crc32c.h>
+
+static const char schema[] =
+	"PRAGMA journal_mode = OFF; PRAGMA cache_size = -32768; BEGIN;"
+	"CREATE TABLE item (key BLOB PRIMARY KEY, at, len, crc) WITHOUT ROWID;"
+	"CREATE TABLE id (id BLOB, kind, PRIMARY KEY (id, kind)) WITHOUT ROWID;";
+
+static const char *const queries[QUERIES] = {
+	[QUERY_PUT] = "INSERT OR REPLACE INTO item VALUES (?, ?, ?, ?)",
+	[QUERY_CLEAR] = "DELETE FROM item WHERE key >= ? AND key < ?",
+	[QUERY_SEEK] = "SELECT key, at, len, crc FROM item WHERE key >= ? ORDER BY key LIMIT 1",
+	[QUERY_ADD_ID] = "INSERT OR IGNORE INTO id VALUES (?, ?)",
+	[QUERY_HAS_ID] = "SELECT 1 FROM id WHERE id = ? AND kind = ?",
+};
+
+static void db_failed(struct backup_index *ix)
+{
+	*ix->status = fail(EXIT_REFUSED,
+			   "%s: cannot index the backup: %s; set TMPDIR to a writable directory "
+			   "with space for its keys",
+			   ix->name, sqlite3_errmsg(ix->db));
+}
+
+static void bind_bytes(sqlite3_stmt *q, int column, struct bytes b)
+{
+	sqlite3_bind_blob(q, column, b.len ? b.data : (const void *)"", (int)b.len,
+			  SQLITE_TRANSIENT);
+}
+
+/* Reset a statement and bind its first parameter. */
+static sqlite3_stmt *query(struct backup_index *ix, enum index_query which, struct bytes first)
+{
+	sqlite3_reset(ix->query[which]);
+	bind_bytes(ix->query[which], 1, first);
+	return ix->query[which];
+}
+
+/* Return: whether there is a row. */
+static bool run(struct backup_index *ix, sqlite3_stmt *q)
+{
+	int res = *ix->status ? SQLITE_DONE : sqlite3_step(q);
+
+	if (res != SQLITE_ROW && res != SQLITE_DONE)
+		db_failed(ix);
+	return res == SQLITE_ROW;
+}
+
+static bool load_part(struct backup_index *ix, struct bytes msg)
+{
+	uint8_t after_all[WIRE_CTL_KEY_MAX + 1];
+	struct backup_range r;
+	sqlite3_stmt *q;
+
+	if (!format_decode_range(msg, &r))
+		return false;
+	memset(after_all, 0xff, sizeof(after_all));
+	q = query(ix, QUERY_CLEAR, backup_key_of(&r.from));
+	bind_bytes(q, 2, r.to.len ? backup_key_of(&r.to) : bytes_of(after_all, sizeof(after_all)));
+	run(ix, q);
+	return true;
+}
+
+static bool load_item(struct backup_index *ix, struct bytes msg, off_t at)
+{
+	struct wire_ctl_key_item m;
+	sqlite3_stmt *q;
+
+	if (wire_ctl_key_item_decode(msg, &m) || !m.key.len)
+		return false;
+	q = query(ix, QUERY_PUT, m.key);
+	sqlite3_bind_int64(q, 2, m.value.len ? at + (m.value.data - msg.data) : 0);
+	sqlite3_bind_int(q, 3, (int)m.value.len);
+	sqlite3_bind_int64(q, 4, crc32c(0, m.value.data, m.value.len));
+	run(ix, q);
+	return true;
+}
+
+static int load(struct backup_index *ix)
+{
+	int err = format_read_header(&ix->file, &ix->header);
+	off_t at = ftello(ix->file.f);
+	struct wire_ctl_done done;
+
+	while (!err && !*ix->status) {
+		uint16_t type = 0;
+		struct bytes msg = backup_next(&ix->file, &type);
+
+		if (type == WIRE_CTL_DONE) {
+			if (wire_ctl_done_decode(msg, &done) || !backup_sum_ok(&ix->file))
+				return -EBADMSG;
+			ix->moment = !done.error;
+			return 0;
+		}
+		if (!(type == WIRE_CTL_KEY_ITEM ? load_item(ix, msg, at) : load_part(ix, msg)))
+			return -EBADMSG;
+		at += (off_t)msg.len;
+	}
+	return err;
+}
+
+static void load_failed(struct backup_index *ix, int err)
+{
+	if (err == -EPROTONOSUPPORT && ix->header.version > BACKUP_VERSION)
+		fail(0,
+		     "%s: the backup has format version %u, and this xosctl reads versions 1 "
+		     "to %d; use a later release of XOS",
+		     ix->name, ix->header.version, BACKUP_VERSION);
+	else if (err == -EPROTONOSUPPORT)
+		fail(0, "%s: the backup has an unknown message version; use a later release of XOS",
+		     ix->name);
+	else if (err == -EBADMSG && !ferror(ix->file.f))
+		fail(0,
+		     "%s: not a whole backup of keys: the file is truncated or damaged before "
+		     "byte %lld, or is of another kind",
+		     ix->name, (long long)ftello(ix->file.f));
+	else
+		fail(0, "%s: %s", ix->name, strerror(err == -EBADMSG ? errno : -err));
+	*ix->status = EXIT_REFUSED;
+}
+
+void index_open(struct backup_index *ix, const char *path)
+{
+	int res, err;
+
+	ix->file = (struct backup_file){ .f = fopen(path, "re") };
+	if (!ix->file.f || fseek(ix->file.f, 0, SEEK_SET)) {
+		*ix->status = fail(EXIT_REFUSED, "%s: %s", ix->name, strerror(errno));
+		return;
+	}
+	/* The empty name gives a private database that is in memory until it outgrows its cache. */
+	res = sqlite3_open("", &ix->db);
+	if (res == SQLITE_OK)
+		res = sqlite3_exec(ix->db, schema, NULL, NULL, NULL);
+	for (int i = 0; i < QUERIES && res == SQLITE_OK; i++)
+		res = sqlite3_prepare_v2(ix->db, queries[i], -1, &ix->query[i], NULL);
+	if (res != SQLITE_OK) {
+		db_failed(ix);
+		return;
+	}
+	err = load(ix);
+	if (err)
+		load_failed(ix, err);
+}
+
+void index_close(struct backup_index *ix)
+{
+	for (int i = 0; i < QUERIES; i++)
+		sqlite3_finalize(ix->query[i]);
+	sqlite3_close(ix->db);
+	if (ix->file.f)
+		fclose(ix->file.f);
+	free(ix->header.gaps);
+}
+
+static bool seek(struct backup_index *ix, struct bytes from, const struct backup_range *r,
+		 struct backup_item *item)
+{
+	sqlite3_stmt *q = query(ix, QUERY_SEEK, from);
+	struct bytes key;
+	size_t len;
+
+	if (!run(ix, q))
+		return false;
+	key.data = sqlite3_column_blob(q, 0);
+	key.len = (size_t)sqlite3_column_bytes(q, 0);
+	if (!range_has(r, key))
+		return false;
+	backup_key_set(&item->key, key);
+	len = (size_t)sqlite3_column_int(q, 2);
+	item->value = bytes_of(item->data, len);
+	if (pread(fileno(ix->file.f), item->data, len, sqlite3_column_int64(q, 1)) ==
+		    (ssize_t)len &&
+	    crc32c(0, item->data, len) == sqlite3_column_int64(q, 3))
+		return true;
+	*ix->status = fail(EXIT_REFUSED, "%s: the file changed or became unreadable", ix->name);
+	return false;
+}
+
+bool index_first(struct backup_index *ix, const struct backup_range *r, struct backup_item *item)
+{
+	return !*ix->status && seek(ix, backup_key_of(&r->from), r, item);
+}
+
+bool index_next(struct backup_index *ix, const struct backup_range *r, struct backup_item *item)
+{
+	return key_advance(&item->key) && seek(ix, backup_key_of(&item->key), r, item);
+}
+
+bool index_get(struct backup_index *ix, struct bytes key, struct backup_item *item)
+{
+	struct backup_range r;
+
+	range_of_key(&r, key);
+	return index_first(ix, &r, item);
+}
+
+static bool run_id(struct backup_index *ix, enum index_query which, enum id_set set,
+		   const struct redis_id *id)
+{
+	sqlite3_stmt *q = query(ix, which, bytes_of(id->b, sizeof(id->b)));
+
+	sqlite3_bind_int(q, 2, (int)set);
+	return run(ix, q);
+}
+
+void index_add_id(struct backup_index *ix, enum id_set set, const struct redis_id *id)
+{
+	run_id(ix, QUERY_ADD_ID, set, id);
+}
+
+bool index_has_id(struct backup_index *ix, enum id_set set, const struct redis_id *id)
+{
+	return run_id(ix, QUERY_HAS_ID, set, id);
+}

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Restore keys: merge the backup with the grid in key order.
+ *
+ * A hash, list or set is replaced as a whole. Its elements are written first, under an id that
+ * the grid does not use. One transaction then writes the header and marks the elements of the
+ * previous collection as garbage. Readers, and the grid after an interrupted restore, therefore
+ * see either the old or the new collection, and the collector never removes restored elements.
+ */
+#include "restore.h"
+
+#include <errno.h>
+#include <sys/random.h>
+
+#include <common/base/be.h>
+
+/* The last writes of a collection: header, garbage mark, removal of the unfinished mark. */
+#define SWITCH_STEPS	 3
+#define SWITCH_KEY_BYTES (WIRE_CTL_KEY_MAX + 2UL * (UNFINISHED_PREFIX_LEN + REDIS_ID_LEN))
+#define SWITCH_BYTES	 (SWITCH_KEY_BYTES + REDIS_COLL_LEN + 1)
+
+/**
+ * struct merge - state of the stage
+ * @r: the restore
+ * @salt: XORed into the ids of collections; zero if the grid has no elements to collide with
+ */
+struct merge {
+	struct restore *r;
+	struct redis_id salt;
+};
+
+bool restore_covers(const struct restore *r, const struct backup_range *range)
+{
+	for (uint32_t i = 0; i < r->index.header.gaps_n; i++) {
+		struct backup_range gap = r->index.header.gaps[i];
+
+		if (range_intersect(&gap, range))
+			return false;
+	}
+	return true;
+}
+
+static void mark_garbage(struct grid *g, const struct redis_id *id, enum redis_type type)
+{
+	uint8_t value = (uint8_t)type;
+	struct backup_key key;
+
+	grid_put(g, collection_key(&key, REDIS_GARBAGE, id, bytes_of(NULL, 0)),
+		 bytes_of(&value, 1));
+}
+
+/* Write the elements of the backup's collection @from as those of @to. */
+static void put_elements(struct restore *r, const struct redis_id *from,
+			 const struct redis_value *to)
+{
+	uint8_t index[sizeof(uint64_t)];
+	struct backup_range elements;
+	struct backup_item item;
+	struct backup_key key;
+	uint64_t n = 0;
+
+	range_of_elements(&elements, from);
+	index_for_each(&r->index, &elements, item) {
+		struct bytes field =
+			bytes_of(item.key.b + REDIS_ELEM_PREFIX, item.key.len - REDIS_ELEM_PREFIX);
+
+		be64_store(index, to->head + n++);
+		if (to->type == REDIS_LIST)
+			field = bytes_of(index, sizeof(index));
+		grid_put(&r->grid, collection_key(&key, REDIS_ELEM, &to->id, field), item.value);
+	}
+	r->written += n;
+}
+
+/* @old: the collection that the grid has under @key, or NULL. */
+static void put_collection(struct merge *m, struct bytes key, const struct redis_value *saved,
+			   const struct redis_value *old)
+{
+	struct restore *r = m->r;
+	struct elements_found found = check_collection(&r->index, saved);
+	uint8_t header[REDIS_COLL_LEN];
+	struct redis_value v = *saved;
+	struct backup_key unfinished;
+	bool large;
+
+	if (!found.count)
+		return;
+	if (!found.whole) {
+		v.count = found.count;
+		v.head = REDIS_LIST_START;
+	}
+	for (size_t i = 0; i < REDIS_ID_LEN; i++)
+		v.id.b[i] ^= m->salt.b[i];
+	large = !grid_reserve(&r->grid, found.count + SWITCH_STEPS,
+			      found.key_bytes + SWITCH_KEY_BYTES, found.bytes + SWITCH_BYTES);
+	if (large)
+		grid_put(&r->grid, unfinished_key(&unfinished, &v.id), key);
+	put_elements(r, &saved->id, &v);
+	grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
+	if (large)
+		grid_delete(&r->grid, backup_key_of(&unfinished));
+	/* The ids are equal if the grid has only the header, as a format 1 restore left it. */
+	if (old && memcmp(&old->id, &v.id, sizeof(v.id)) != 0)
+		mark_garbage(&r->grid, &old->id, old->type);
+	redis_value_encode(&v, header);
+	grid_put(&r->grid, key, bytes_of(header, sizeof(header)));
+	r->written++;
+}
+
+/*
+ * Is this item of the backup restored by itself? Elements are restored with their header, and
+ * garbage is dropped. What only looks like an element is a binary key of a libxos client.
+ */
+static bool stands_alone(struct restore *r, const struct backup_item *item)
+{
+	struct bytes key = backup_key_of(&item->key);
+	struct backup_item mark;
+	struct backup_key k;
+	struct redis_id id;
+
+	switch (collection_part(key, item->value, &id)) {
+	case PART_NONE:
+		return !dht_key_reserved(key);
+	case PART_ELEMENT:
+		return !index_has_id(&r->index, IDS_IN_BACKUP, &id) &&
+		       !index_get(&r->index,
+				  collection_key(&k, REDIS_GARBAGE, &id, bytes_of(NULL, 0)),
+				  &mark) &&
+		       !index_get(&r->index, unfinished_key(&k, &id), &mark);
+	default:
+		return false;
+	}
+}
+
+/* @current: the grid's item with the same key, or NULL. */
+static void put_item(struct merge *m, const struct backup_item *item,
+		     const struct grid_scan *current)
+{
+	struct bytes key = backup_key_of(&item->key);
+	struct restore *r = m->r;
+	struct redis_value v, old;
+	bool had = current && collection_decode(key, current->value, &old);
+
+	if (collection_decode(key, item->value, &v)) {
+		put_collection(m, key, &v, had ? &old : NULL);
+		return;
+	}
+	if (had) {
+		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES,
+			     SWITCH_BYTES + item->value.len);
+		mark_garbage(&r->grid, &old.id, old.type);
+	}
+	grid_put(&r->grid, key, item->value);
+	r->written++;
+}
+
+/* The backup has no such item. */
+static void remove_item(struct restore *r, struct bytes key, struct bytes value)
+{
+	struct backup_range range;
+	struct redis_value old;
+	struct redis_id id;
+	enum collection_part part = collection_part(key, value, &id);
+
+	range_of_key(&range, key);
+	if (!restore_covers(r, &range) ||
+	    (part != PART_NONE && !index_has_id(&r->index, IDS_REPLACED, &id)))
+		return;
+	if (collection_decode(key, value, &old)) {
+		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
+		mark_garbage(&r->grid, &old.id, old.type);
+	}
+	grid_delete(&r->grid, key);
+	r->removed += part != PART_GARBAGE;
+}
+
+static void merge_range(struct merge *m, const struct backup_range *range)
+{
+	struct restore *r = m->r;
+	struct backup_item item;
+	struct grid_scan scan;
+	bool more;
+
+	grid_scan_begin(&scan, &r->grid, range, false);
+	more = r->replace && grid_scan_next(&scan);
+	index_for_each(&r->index, range, item) {
+		struct bytes key = backup_key_of(&item.key);
+		bool same;
+
+		if (!stands_alone(r, &item))
+			continue;
+		for (; more && bytes_cmp(scan.key, key) < 0; more = grid_scan_next(&scan))
+			remove_item(r, scan.key, scan.value);
+		same = more && bytes_eq(scan.key, key);
+		put_item(m, &item, same ? &scan : NULL);
+		if (same)
+			more = grid_scan_next(&scan);
+	}
+	for (; more; more = grid_scan_next(&scan))
+		remove_item(r, scan.key, scan.value);
+	grid_scan_end(&scan);
+	grid_flush(&r->grid);
+}
+
+/* Turn the elements that an interrupted restore of these keys left behind into garbage. */
+static void drop_unfinished(struct restore *r)
+{
+	struct backup_range range;
+	struct grid_scan scan;
+	struct redis_id id;
+
+	range_of_prefix(&range, bytes_str(UNFINISHED_PREFIX));
+	grid_scan_begin(&scan, &r->grid, &range, false);
+	while (grid_scan_next(&scan)) {
+		if (collection_part(scan.key, scan.value, &id) != PART_UNFINISHED ||
+		    !range_has(&r->want, scan.value))
+			continue;
+		mark_garbage(&r->grid, &id, REDIS_HASH);
+		grid_delete(&r->grid, scan.key);
+	}
+	grid_scan_end(&scan);
+	grid_flush(&r->grid);
+}
+
+/* Does the grid have elements or garbage marks? With @record, add their ids to IDS_REPLACED. */
+static bool scan_ids(struct restore *r, bool record)
+{
+	const struct backup_range range = { .from = { 2, { REDIS_HIDDEN, REDIS_ELEM } },
+					    .to = { 2, { REDIS_HIDDEN, REDIS_GARBAGE + 1 } } };
+	struct grid_scan scan;
+	struct redis_id id;
+	bool any = false;
+
+	grid_scan_begin(&scan, &r->grid, &range, false);
+	while ((record || !any) && grid_scan_next(&scan)) {
+		if (collection_part(scan.key, scan.value, &id) == PART_NONE)
+			continue;
+		any = true;
+		if (record)
+			index_add_id(&r->index, IDS_REPLACED, &id);
+	}
+	grid_scan_end(&scan);
+	return any;
+}
+
+void restore_keys(struct restore *r)
+{
+	struct backup_range visible = { .to = { 1, { REDIS_HIDDEN } } };
+	struct backup_range hidden = { .from = visible.to };
+	/* If no previous collection survives, their elements go now and not in the background. */
+	bool sweep = r->replace && range_is_all(&r->want) && !r->report.gaps &&
+		     !r->report.incomplete;
+	struct merge m = { .r = r };
+
+	drop_unfinished(r);
+	if (scan_ids(r, sweep) && getentropy(m.salt.b, sizeof(m.salt.b)))
+		r->status = fail(EXIT_REFUSED, "cannot get random bytes: %s", strerror(errno));
+	if (range_intersect(&visible, &r->want))
+		merge_range(&m, &visible);
+	if (range_intersect(&hidden, &r->want))
+		merge_range(&m, &hidden);
+}
+
+void restore_keys_check(struct restore *r)
+{
+	char text[KEY_TEXT_MAX];
+	struct grid_scan scan;
+	struct redis_id id;
+
+	grid_scan_begin(&scan, &r->grid, &r->want, false);
+	while (!r->replace && grid_scan_next(&scan)) {
+		if (collection_part(scan.key, scan.value, &id) == PART_NONE)
+			r->status =
+				fail(EXIT_REFUSED,
+				     "there are keys already, such as '%s'; 'replace' makes them "
+				     "what they are in the backup, and removes others",
+				     key_text(scan.key, text));
+	}
+	grid_scan_end(&scan);
+}

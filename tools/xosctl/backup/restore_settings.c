@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Restore permissions and directory namespaces, through the requests that validate them. */
+#include "restore.h"
+
+#include <errno.h>
+#include <time.h>
+
+#include <common/wire/generated/dctl.h>
+
+#include "agent.h"
+
+#define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
+#define NAMESPACES	bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)
+/* A node may serve with cached rules for ACL_OLD_NS, counted from the end of its read. */
+#define RULES_SPREAD_US ((ACL_OLD_NS + 500 * ENV_MS) / 1000)
+
+/**
+ * struct setting - one text in the backup and in the grid; empty where there is none
+ * @saved: in the backup
+ * @current: in the grid
+ * @exists: the grid has the item, possibly empty
+ * @version: of that item
+ * @differs: the texts differ
+ */
+struct setting {
+	struct backup_item saved;
+	struct backup_item current;
+	bool exists;
+	uint64_t version;
+	bool differs;
+};
+
+static void setting_read(struct restore *r, struct bytes key, struct setting *s)
+{
+	if (!index_get(&r->index, key, &s->saved))
+		s->saved.value = bytes_of(NULL, 0);
+	s->exists = grid_get(&r->grid, key, &s->current, &s->version);
+	s->differs = !bytes_eq(s->saved.value, s->current.value);
+}
+
+static void refuse_conflict(struct restore *r, struct bytes key, const char *what)
+{
+	struct setting s;
+
+	setting_read(r, key, &s);
+	if (!r->status && s.differs && s.saved.value.len && s.current.value.len)
+		r->status =
+			fail(EXIT_REFUSED,
+			     "the grid has other %s than the backup; 'replace' overwrites them, "
+			     "'keys-only' keeps them",
+			     what);
+}
+
+static void warn_without_system(struct restore *r)
+{
+	const struct backup_header *h = &r->index.header;
+	struct setting s;
+
+	if (!h->system && range_is_all(&h->range)) {
+		backup_notice("this backup (format %u) contains no permissions, namespaces or "
+			      "topics; check 'xosctl acl show' before clients connect",
+			      h->version);
+		return;
+	}
+	setting_read(r, RULES, &s);
+	if (!r->status && s.saved.value.len && !s.current.value.len)
+		backup_notice("the backed-up grid had permission rules and this grid has none: "
+			      "every client can read and write the restored keys; "
+			      "see 'xosctl acl add'");
+}
+
+void restore_settings_check(struct restore *r)
+{
+	const struct backup_report *has = &r->report;
+	struct client *c;
+	int err;
+
+	if (!r->status)
+		r->status = agent_open(AGENT_XOSD, &c);
+	if (r->status)
+		return;
+	if (!r->system) {
+		warn_without_system(r);
+		return;
+	}
+	if (!has->rules && !has->namespaces && !has->topics && !has->subscriptions)
+		return;
+	err = grid_probe_system(c, true);
+	if (err == -EOPNOTSUPP || err == -EPERM)
+		r->status = fail(EXIT_REFUSED,
+				 "cannot restore permissions, namespaces and topics: %s, or add "
+				 "'keys-only'",
+				 err == -EPERM ? "run the restore as root" :
+						 "xosd is older than xosctl; restart it");
+	else
+		r->status = agent_verdict(c, err);
+	if (r->replace)
+		return;
+	refuse_conflict(r, RULES, "permission rules");
+	refuse_conflict(r, NAMESPACES, "directory namespaces");
+}
+
+/* Wait until rules that were written at hybrid time @version (0: just now) are in every cache. */
+static void rules_wait(uint64_t version)
+{
+	uint64_t wait_us = RULES_SPREAD_US, now_us;
+	struct timespec t;
+
+	clock_gettime(CLOCK_REALTIME, &t);
+	now_us = (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
+	if (version && now_us > version)
+		wait_us -= now_us - version < wait_us ? now_us - version : wait_us;
+	t = (struct timespec){ .tv_sec = (time_t)(wait_us / 1000000),
+			       .tv_nsec = (long)(wait_us % 1000000 * 1000) };
+	while (nanosleep(&t, &t) && errno == EINTR)
+		;
+}
+
+static void restore_rules(struct restore *r)
+{
+	struct setting s;
+
+	setting_read(r, RULES, &s);
+	if (r->status)
+		return;
+	/* No rules means no restrictions, so a restore never removes the last rule. */
+	if (!s.saved.value.len) {
+		if (s.differs)
+			backup_notice("the backup has no permission rules; those of the grid stay");
+		return;
+	}
+	if (s.differs) {
+		r->grid.changed = true;
+		r->status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_set, NULL, NULL,
+					  .old = s.current.value, .has_old = s.exists,
+					  .new = s.saved.value);
+		if (r->status)
+			return;
+		backup_notice("permission rules restored; waiting until all nodes enforce them");
+	}
+	rules_wait(s.differs ? 0 : s.version);
+}
+
+static void restore_namespaces(struct restore *r)
+{
+	struct backup_range range;
+	struct setting s;
+
+	range_of_key(&range, NAMESPACES);
+	setting_read(r, NAMESPACES, &s);
+	if (r->status || !s.differs ||
+	    (!s.saved.value.len && (!r->replace || !restore_covers(r, &range))))
+		return;
+	r->grid.changed = true;
+	r->status = AGENT_REQUEST(AGENT_XOSD, dctl_spaces_set, NULL, NULL, .old = s.current.value,
+				  .has_old = s.exists, .new = s.saved.value);
+}
+
+void restore_settings(struct restore *r)
+{
+	restore_rules(r);
+	restore_namespaces(r);
+}

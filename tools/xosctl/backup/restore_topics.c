@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Restore topics, their messages and their named subscribers.
+ *
+ * Message numbers of a topic never decrease: connected subscribers would drop new messages as
+ * duplicates. If the grid's topic has advanced since the backup, the restored messages and
+ * cursors are renumbered to end at its current number.
+ */
+#include "restore.h"
+
+#include <errno.h>
+#include <inttypes.h>
+
+#include <common/base/be.h>
+
+static void put_set(struct restore *r, struct bytes key, const struct wire_set *set,
+		    const void *value)
+{
+	uint8_t data[WIRE_CTL_VALUE_MAX];
+	struct buf b = buf_of(data, sizeof(data));
+
+	if (!wire_set_encode(set, value, &b))
+		grid_put(&r->grid, key, buf_bytes(&b));
+	else if (!r->status)
+		r->status = fail(EXIT_REFUSED, "%s: cannot encode a topic", r->index.name);
+}
+
+/* Delete the items of a range: all, or only those that the backup does not have. */
+static void delete_range(struct restore *r, const struct backup_range *range, bool all)
+{
+	struct backup_item item;
+	struct grid_scan scan;
+
+	grid_scan_begin(&scan, &r->grid, range, true);
+	while (grid_scan_next(&scan)) {
+		if (all || !index_get(&r->index, scan.key, &item))
+			grid_delete(&r->grid, scan.key);
+	}
+	grid_scan_end(&scan);
+	grid_flush(&r->grid);
+}
+
+static void put_batches(struct restore *r, struct bytes topic, const struct wire_pubsub_topic *head,
+			uint64_t shift)
+{
+	uint8_t key[PUBSUB_KEY_MAX], last[sizeof(uint64_t)];
+	struct wire_pubsub_batch b;
+	struct backup_range range;
+	struct backup_item item;
+
+	range_of_topic(&range, TOPIC_BATCH, topic);
+	delete_range(r, &range, true);
+	index_for_each(&r->index, &range, item) {
+		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b) ||
+		    b.first < head->first || b.first >= head->next)
+			continue;
+		b.first += shift;
+		be64_store(last, b.first + b.messages.n - 1);
+		put_set(r, pubsub_key(key, TOPIC_BATCH, topic, bytes_of(last, sizeof(last))),
+			&wire_pubsub_batch_set, &b);
+	}
+}
+
+static void put_cursors(struct restore *r, struct bytes topic, const struct wire_pubsub_topic *head,
+			uint64_t shift)
+{
+	struct wire_pubsub_cursor cursor;
+	struct backup_range range;
+	struct backup_item item;
+
+	range_of_topic(&range, TOPIC_CURSOR, topic);
+	index_for_each(&r->index, &range, item) {
+		if (wire_set_decode(&wire_pubsub_cursor_set, item.value, &cursor))
+			continue;
+		cursor.next = (cursor.next < head->next ? cursor.next : head->next) + shift;
+		put_set(r, backup_key_of(&item.key), &wire_pubsub_cursor_set, &cursor);
+	}
+}
+
+/* Return: false if the grid's topic has messages, which only 'replace' overwrites. */
+static bool put_topic(struct restore *r, const struct backup_item *item)
+{
+	struct bytes key = backup_key_of(&item->key), topic = pubsub_topic_of(key);
+	struct wire_pubsub_topic head, current;
+	struct backup_item stored;
+	uint64_t shift = 0;
+
+	if (check_topic(&r->index, item, &head) == -EBADMSG)
+		return true;
+	if (grid_get(&r->grid, key, &stored, NULL) &&
+	    !wire_set_decode(&wire_pubsub_topic_set, stored.value, &current)) {
+		if (!r->replace && current.first != current.next)
+			return false;
+		shift = current.next > head.next ? current.next - head.next : 0;
+		/* This counts changes to the list of subscribed nodes, which stays as it is. */
+		head.changes = current.changes;
+		/* Empty the topic first, so that it never counts messages that are gone. */
+		current.first = current.next;
+		current.bytes = 0;
+		put_set(r, key, &wire_pubsub_topic_set, &current);
+	}
+	put_batches(r, topic, &head, shift);
+	put_cursors(r, topic, &head, shift);
+	head.first += shift;
+	head.next += shift;
+	put_set(r, key, &wire_pubsub_topic_set, &head);
+	return true;
+}
+
+/* Does the backup have the topic of this batch or cursor key? */
+static bool has_topic(struct restore *r, struct bytes key)
+{
+	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
+	uint8_t head[PUBSUB_KEY_MAX];
+	struct backup_item item;
+	size_t len;
+
+	if (key.len < at)
+		return false;
+	len = be16_load(key.data + at - sizeof(uint16_t));
+	return len <= PUBSUB_TOPIC_MAX && at + len <= key.len &&
+	       index_get(&r->index,
+			 pubsub_key(head, TOPIC_HEAD, bytes_of(key.data + at, len),
+				    bytes_of(NULL, 0)),
+			 &item);
+}
+
+/* Remove the topics, messages and named subscribers that were created after the backup. */
+static void remove_others(struct restore *r)
+{
+	struct backup_range range;
+	struct grid_scan scan;
+
+	range_of_prefix(&range, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN));
+	if (!restore_covers(r, &range))
+		return;
+	range_of_topics(&range, TOPIC_HEAD);
+	delete_range(r, &range, false);
+	range_of_topics(&range, TOPIC_CURSOR);
+	delete_range(r, &range, false);
+	range_of_topics(&range, TOPIC_BATCH);
+	grid_scan_begin(&scan, &r->grid, &range, true);
+	while (grid_scan_next(&scan)) {
+		if (!has_topic(r, scan.key))
+			grid_delete(&r->grid, scan.key);
+	}
+	grid_scan_end(&scan);
+}
+
+void restore_topics(struct restore *r)
+{
+	struct backup_item item, stored;
+	struct backup_range range;
+	uint64_t kept = 0;
+
+	if (r->replace)
+		remove_others(r);
+	range_of_topics(&range, TOPIC_HEAD);
+	index_for_each(&r->index, &range, item)
+		kept += !put_topic(r, &item);
+	/* A named subscriber outlives a topic that retention has removed. */
+	range_of_topics(&range, TOPIC_CURSOR);
+	index_for_each(&r->index, &range, item) {
+		struct bytes key = backup_key_of(&item.key);
+
+		if (!has_topic(r, key) && (r->replace || !grid_get(&r->grid, key, &stored, NULL)))
+			grid_put(&r->grid, key, item.value);
+	}
+	grid_flush(&r->grid);
+	if (kept && !r->status)
+		backup_notice("%" PRIu64 " topics already have messages and were not changed; "
+			      "'replace' overwrites them",
+			      kept);
+}
