@@ -140,11 +140,13 @@ static inline void script_step(void)
 		script.invariant();
 }
 
-#define WAIT_UNTIL(condition)                                                   \
-	for (uint64_t limit_ = script.g->now_ns + WAIT_MAX_NS; !(condition);) { \
-		if (script.g->now_ns > limit_)                                  \
-			fail_msg("timed out waiting for %s", #condition);       \
-		script_step();                                                  \
+#define WAIT_UNTIL(condition)                                             \
+	for (uint64_t limit_ = script.g->now_ns + WAIT_MAX_NS;;) {        \
+		if (condition)                                            \
+			break;                                            \
+		if (script.g->now_ns > limit_)                            \
+			fail_msg("timed out waiting for %s", #condition); \
+		script_step();                                            \
 	}
 
 static inline void on_alarm(void *ctx)

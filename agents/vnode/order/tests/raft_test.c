@@ -326,7 +326,7 @@ static void win_election(void)
 		uint64_t term = info().term + pre;
 
 		assert_true(ms < LONG_MS);
-		for (uint8_t tag = SELF + 1; tag <= rig.members.n; tag++) {
+		for (uint32_t tag = SELF + 1; tag <= rig.members.n; tag++) {
 			struct wire_order_vote_answer m = { head(tag, term), pre, .granted = true };
 
 			receive(tag, &wire_order_vote_answer_msg, &m);
