@@ -106,12 +106,10 @@ static uint32_t told_add(struct pubsub *p, uint32_t n, const struct wire_pubsub_
 	return n + 1;
 }
 
-uint32_t members_tell(struct pubsub *p, const struct outbox *o)
+uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members,
+		      struct bytes patterns, uint32_t *nodes)
 {
-	struct bytes lists[] = { bytes_of(o->members, o->members_len),
-				 bytes_of(p->list, p->list_len) };
-	struct wire_pubsub_news news = { .grid = ring_grid(p->home.ring),
-					 .topic = name_bytes(&o->topic) };
+	struct bytes lists[] = { members, patterns };
 	uint64_t now = txn_now(p->home.txns);
 	struct wire_pubsub_members all;
 	struct wire_pubsub_member m;
@@ -123,15 +121,31 @@ uint32_t members_tell(struct pubsub *p, const struct outbox *o)
 		if (wire_set_decode(&wire_pubsub_members_set, lists[i], &all))
 			continue;
 		while (wire_pubsub_member_list_next(&all.members, &pos, &m)) {
-			if (m.until <= now || (i && !resp_glob(m.pattern, news.topic)))
+			if (m.until <= now || (i && !resp_glob(m.pattern, topic)))
 				continue;
 			subs += m.count;
 			n = told_add(p, n, &m);
 		}
 	}
-	xassert(!wire_set_decode(&wire_pubsub_batch_set, bytes_of(o->batch, o->batch_len),
-				 &news.batch));
-	p->count.told += n;
-	news_send(p, &news, p->told, n);
+	*nodes = n;
+	return subs;
+}
+
+void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint32_t nodes)
+{
+	struct wire_pubsub_news news = { .grid = ring_grid(p->home.ring), .topic = topic };
+
+	xassert(!wire_set_decode(&wire_pubsub_batch_set, batch, &news.batch));
+	p->count.told += nodes;
+	news_send(p, &news, p->told, nodes);
+}
+
+uint32_t members_tell(struct pubsub *p, const struct outbox *o)
+{
+	struct bytes topic = name_bytes(&o->topic);
+	uint32_t nodes, subs = members_find(p, topic, bytes_of(o->members, o->members_len),
+					    bytes_of(p->list, p->list_len), &nodes);
+
+	members_send(p, topic, bytes_of(o->batch, o->batch_len), nodes);
 	return subs;
 }

@@ -90,24 +90,32 @@ static size_t take_posts(struct outbox *o, uint64_t now)
 	return bytes;
 }
 
-static void outbox_got(struct change *c, int status, struct bytes value)
+int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
+	       struct wire_pubsub_topic *head)
 {
-	struct outbox *o = c->ctx;
-	uint64_t now = txn_now(o->p->home.txns);
-	struct buf text = buf_of(o->text, sizeof(o->text));
-	struct wire_pubsub_topic *head = &o->head;
-
-	if (status) {
+	if (!stored) {
 		/* Above all numbers that a topic of this name ever had. */
 		*head = (struct wire_pubsub_topic){ .first = now, .next = now, .changes = now };
-	} else if (wire_set_decode(&wire_pubsub_topic_set, value, head)) {
-		o->p->count.strange++;
-		change_give_up(c, -EBADMSG);
-		return;
+	} else if (wire_set_decode(&wire_pubsub_topic_set, *stored, head)) {
+		p->count.strange++;
+		return -EBADMSG;
 	}
 	head->time = now > head->time ? now : head->time;
 	if (head->first == head->next)
 		head->since = head->time;
+	return 0;
+}
+
+static void outbox_got(struct change *c, int status, struct bytes value)
+{
+	struct outbox *o = c->ctx;
+	struct buf text = buf_of(o->text, sizeof(o->text));
+	struct wire_pubsub_topic *head = &o->head;
+
+	if (topic_open(o->p, txn_now(o->p->home.txns), status ? NULL : &value, head)) {
+		change_give_up(c, -EBADMSG);
+		return;
+	}
 	head->bytes += take_posts(o, head->time);
 	if (!o->taken) {
 		change_give_up(c, 0);

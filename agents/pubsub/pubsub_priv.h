@@ -386,6 +386,14 @@ int members_make(struct pubsub *p, struct bytes old, const struct pubsub_feed *f
 uint64_t members_until(struct bytes list);
 /* Tell all nodes that have subscribers of a topic. Returns how many subscribers that are. */
 uint32_t members_tell(struct pubsub *p, const struct outbox *o);
+/* Put the *@nodes nodes with subscribers of a topic into p->told. Return: the subscribers. */
+uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members,
+		      struct bytes patterns, uint32_t *nodes);
+/* Send a stored batch to the first @nodes nodes of p->told. */
+void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint32_t nodes);
+/* Prepare @head for new messages; @stored is NULL for a new topic. Return: 0 or -EBADMSG. */
+int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
+	       struct wire_pubsub_topic *head);
 
 /* Send a message to nodes, each of which passes it on to some of the others. */
 void news_send(struct pubsub *p, struct wire_pubsub_news *news, const struct wire_node *to,

@@ -66,7 +66,7 @@ static uint32_t steps_make(struct work *w)
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		const struct item *item = w->item[i];
 
-		if (item->known)
+		if (item->known && !item->advisory)
 			step_add(w, &n, item, TXN_EXPECT)->version = item->version;
 		if (item->dirty && item->exists)
 			step_add(w, &n, item, TXN_WRITE)->value = item->now;
@@ -194,7 +194,9 @@ static void commit_write(void *ctx)
 		work_end(w, w->status);
 		return;
 	}
-	if (txn_begin(w->r->config.txns, &options, &w->txn)) {
+	/* Topics are reserved keys. Those of clients have passed key_check(). */
+	if (cds_list_empty(&w->staged) ? txn_begin(w->r->config.txns, &options, &w->txn) :
+					 txn_own_begin(w->r->config.txns, &options, &w->txn)) {
 		w->txn = NULL;
 		work_stall(w, commit_write);
 	} else if (work_strict(w) && !cds_list_empty(&w->spans)) {

@@ -238,7 +238,7 @@ enum hold_state holds_state(struct redis *r, const char *user, struct bytes key)
 
 static bool is_new(const struct item *item)
 {
-	return item->dirty && item->exists && !item->found;
+	return item->dirty && item->exists && !item->found && !dht_key_reserved(item->key);
 }
 
 /* Elements lie elsewhere: they count where a key of the transaction lies. */

@@ -219,7 +219,8 @@ static const struct item *written_next(struct work *w, const struct span *s,
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		const struct item *item = w->item[i];
 
-		if (!item->dirty || !item->exists || bytes_cmp(item->key, s->from) < 0 ||
+		if (!item->dirty || !item->exists || dht_key_reserved(item->key) ||
+		    bytes_cmp(item->key, s->from) < 0 ||
 		    (s->to.len && bytes_cmp(item->key, s->to) >= 0) ||
 		    (s->more && bytes_cmp(item->key, s->resume) >= 0) ||
 		    (walk->last.data && bytes_cmp(item->key, walk->last) <= 0))

@@ -148,7 +148,7 @@ enum call_result cmd_exec(struct call *c)
 		struct call call = { c->r, sub, c->work, c->reply, sub->argc, sub->argv };
 
 		/* It is about a client that is gone, and changes nothing. */
-		if (!sub->client && sub->def->flags & CMD_LOCAL)
+		if (!sub->client && sub->def->flags & CMD_LOCAL && sub->def->exec != cmd_publish)
 			continue;
 		/* An error of Redis fails one command; call_refuse() fails all of them. */
 		if (sub->def->exec(&call) == CALL_WAIT)

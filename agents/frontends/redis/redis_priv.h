@@ -194,6 +194,7 @@ struct cmd {
  * @known: it was: @found, @old, @version
  * @reading: it is being read
  * @checked: it was read again
+ * @advisory: the commit does not depend on its version
  * @dirty: this transaction changes it
  * @found: it is on the grid
  * @exists: it is there, as the transaction sees it, and is @now
@@ -209,6 +210,7 @@ struct item {
 	bool known;
 	bool reading;
 	bool checked;
+	bool advisory;
 	bool dirty;
 	bool found;
 	bool exists;
@@ -290,6 +292,7 @@ struct watch {
  * @refusal: first error given to call_refuse() in this pass, or NULL
  * @damaged: this pass found a collection that does not match its elements
  * @tries: attempts so far
+ * @now_us: hybrid time at the start of the attempt
  * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
  *	time, or later
  * @until_ms: and before this, when the first of the keys expires that were taken as being
@@ -303,6 +306,7 @@ struct watch {
  * @id_base: random number of the attempt
  * @ids: ids of new collections that were made of it, in this pass
  * @expired: keys removed because their time was over, in this pass
+ * @staged: messages that an EXEC publishes in this pass
  * @garbage_n: collections removed in this pass
  * @garbage: their ids
  */
@@ -324,6 +328,7 @@ struct work {
 	const char *refusal;
 	bool damaged;
 	uint32_t tries;
+	uint64_t now_us;
 	uint64_t now_ms;
 	uint64_t until_ms;
 	uint64_t deadline_ns;
@@ -335,6 +340,7 @@ struct work {
 	uint64_t id_base[2];
 	uint32_t ids;
 	uint32_t expired;
+	struct cds_list_head staged;
 	uint32_t garbage_n;
 	struct redis_id garbage[GARBAGE_ITEMS];
 };
@@ -534,6 +540,8 @@ void reply_grow(struct resp_reply *reply, size_t need);
 struct bytes glob_start(struct bytes pattern);
 void client_subs_drop(struct redis_client *c);
 void posts_free(struct redis *r);
+/* The transaction was committed: notify the subscribers of what it published. */
+void staged_announce(struct work *w);
 /* Subscriptions last: those that the rules do not allow any more are ended. */
 void subs_look(void *r);
 bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);

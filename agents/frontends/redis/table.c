@@ -75,7 +75,7 @@ const struct command redis_commands[] = {
 	C(psubscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
 	C(unsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
 	C(punsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
-	C(publish, 3, L | T | CMD_ALONE | CMD_BEHIND, 0, 0, 0),
+	C(publish, 3, L | T | CMD_BEHIND, 0, 0, 0),
 	C(pubsub, -2, L, 0, 0, 0),
 	C(multi, 1, L | B | NQ, 0, 0, 0),
 	C(exec, 1, B | NQ, 0, 0, 0),

@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <pubsub/staged.h>
+
 /**
  * struct redis_sub - a channel or pattern of a client
  * @node: in the client's
@@ -428,11 +430,80 @@ static void published(struct pubsub_post *post)
 	client_cmd_ready(cmd);
 }
 
+/* A message of an EXEC, in the memory of its pass. */
+struct redis_staged {
+	struct cds_list_head node;
+	struct pubsub_staged message;
+	uint8_t mem[];
+};
+
+/* Subscriber lists are advisory: validating the list of patterns would serialise all topics. */
+static enum call_result topic_item(struct call *c, char letter, struct bytes topic,
+				   struct bytes *value)
+{
+	uint8_t key[PUBSUB_KEY_MAX];
+	struct item *item;
+
+	if (work_get(c->work, pubsub_key(key, letter, topic, bytes_of(NULL, 0)), &item))
+		return CALL_WAIT;
+	item->advisory = letter != 't';
+	*value = item->exists ? item->now : bytes_of(NULL, 0);
+	return CALL_DONE;
+}
+
+/* Inside EXEC the message is stored by the same transaction as the keys. */
+static enum call_result publish_staged(struct call *c)
+{
+	struct pubsub_staged m = { .topic = c->argv[1],
+				   .data = c->argv[2],
+				   .now_us = c->work->now_us };
+	size_t size = PUBSUB_STAGE_MEM + m.data.len;
+	uint8_t key[PUBSUB_KEY_MAX];
+	struct work *w = c->work;
+	struct redis_staged *s;
+	enum call_result wait;
+	struct buf mem;
+
+	if (!m.topic.len)
+		return call_refuse(c, "ERR a channel needs a name");
+	if (m.topic.len > PUBSUB_TOPIC_MAX || m.data.len > PUBSUB_MESSAGE_MAX)
+		return call_refuse(c, "ERR this is too long for a channel");
+	if (topic_item(c, 't', m.topic, &m.head))
+		return CALL_WAIT;
+	wait = topic_item(c, 'm', m.topic, &m.members);
+	if (topic_item(c, 'p', bytes_of(NULL, 0), &m.patterns) || wait)
+		return CALL_WAIT;
+	s = work_mem(w, &w->pass, sizeof(*s) + size);
+	if (!s)
+		return CALL_WAIT;
+	mem = buf_of(s->mem, size);
+	if (pubsub_stage(c->r->config.pubsub, &m, &mem))
+		return call_refuse(c, "ERR the stored state of the channel is damaged");
+	if (work_put(w, pubsub_key(key, 't', m.topic, bytes_of(NULL, 0)), m.head) ||
+	    work_put(w, m.batch_key, m.batch))
+		return CALL_WAIT;
+	s->message = m;
+	cds_list_add_tail(&s->node, &w->staged);
+	resp_int(c->reply, m.receivers);
+	return CALL_DONE;
+}
+
+void staged_announce(struct work *w)
+{
+	struct redis_staged *s;
+
+	cds_list_for_each_entry(s, &w->staged, node)
+		pubsub_announce(w->r->config.pubsub, &s->message);
+}
+
 enum call_result cmd_publish(struct call *c)
 {
-	struct redis_post *p = calloc(1, sizeof(*p));
+	struct redis_post *p;
 	int err = -ENOBUFS;
 
+	if (c->work)
+		return publish_staged(c);
+	p = calloc(1, sizeof(*p));
 	if (p) {
 		p->cmd = c->cmd;
 		p->post = (struct pubsub_post){

@@ -52,6 +52,7 @@ static struct work *work_new(struct redis *r)
 	w->r = r;
 	w->timer.ctx = w;
 	CDS_INIT_LIST_HEAD(&w->spans);
+	CDS_INIT_LIST_HEAD(&w->staged);
 	w->deadline_ns = env_now(r->config.env) + WORK_NS;
 	w->age = txn_age(r->config.txns);
 	cds_list_add_tail(&w->node, &r->works);
@@ -223,6 +224,7 @@ void work_end(struct work *w, int status)
 	}
 	if (!status) {
 		holds_added(w);
+		staged_announce(w);
 		r->counters.aborted += w->refusal != NULL;
 		r->counters.damaged += w->damaged;
 		r->counters.expired += w->expired;
@@ -458,6 +460,7 @@ static void work_step(struct work *w)
 /* Discard what the commands have written in this pass. */
 static void work_undo(struct work *w)
 {
+	CDS_INIT_LIST_HEAD(&w->staged);
 	w->expired = 0;
 	w->garbage_n = 0;
 	for (uint32_t i = 0; i < w->items_n; i++) {
@@ -536,7 +539,8 @@ static void work_attempt(void *ctx)
 	struct work *w = ctx;
 
 	work_clear(w);
-	w->now_ms = txn_now(w->r->config.txns) / US_IN_MS;
+	w->now_us = txn_now(w->r->config.txns);
+	w->now_ms = w->now_us / US_IN_MS;
 	w->id_base[0] = env_random(w->r->config.env);
 	w->id_base[1] = env_random(w->r->config.env);
 	for (uint32_t i = 0; i < w->cmds_n; i++)

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 24
+plan 27
 
 grid_built
 
@@ -33,6 +33,14 @@ is "$(cli 0 publish news first)" 2 "who publishes is told of both"
 run_ok "one hears of it" wait_until 10 has one first
 run_ok "the other one, too" wait_until 10 has two first
 is "$(grep -c nobody "$XOS_TMP/one")" 0 "nobody hears of what was before"
+
+in_exec() { printf '%s\n' multi "$@" exec | cli 3 | tail -n +$(($# + 2)) | xargs; }
+in_exec 'publish news aborted' 'set "" v' >/dev/null
+is "$(in_exec 'publish news exec-1' 'set k v' 'publish news exec-2' 'publish fresh x' dbsize)" \
+	"2 OK 2 0 1" "EXEC publishes with its writes"
+run_ok "to pattern subscribers" wait_until 10 has two exec-2
+wait_until 10 has one exec-2
+is "$(grep -x 'aborted\|exec-.' "$XOS_TMP/one" | xargs)" "exec-1 exec-2" "in order, unless it aborts"
 
 # Two nodes at once: all come, once, and everybody sees one order, also that of each publisher.
 for i in 0 3; do

@@ -79,6 +79,8 @@ static void test_exec_limits(void **state)
 		"PUBSUB SHARDNUMSUB",
 		"RANGE a b COUNT 5000",
 		"GET future",
+		"PUBLISH news @70000",
+		"PUBLISH @513 m",
 	};
 	uint64_t version = grid.version;
 	size_t n = sizeof(refused) / sizeof(*refused);
@@ -102,6 +104,32 @@ static void test_exec_reply_too_long(void **state)
 		reply_to("ECHO @70000");
 	assert_begins(reply_to("EXEC"), "-ERR this is too large");
 	grid_answers("EXISTS old", ":1\r\n");
+}
+
+static void test_exec_publish(void **state)
+{
+	const char *queued = "+OK\r\n+QUEUED\r\n+QUEUED\r\n";
+	uint64_t version = grid.version;
+
+	grid_answers("MULTI\nPUBLISH news 1\nSET \"\" v", queued);
+	assert_begins(reply_to("EXEC"), ABORTED);
+	grid.status = -EHOSTUNREACH;
+	grid_answers("MULTI\nPUBLISH news 2\nSET old 2", queued);
+	assert_begins(reply_to("EXEC"), "-CLUSTERDOWN");
+	grid.status = 0;
+	assert_int_equal(grid.version, version);
+	assert_int_equal(grid.announced, 0);
+
+	/* A client that disconnects after EXEC still publishes. */
+	grid.commits = 0;
+	grid_answers("MULTI\nPUBLISH news 3\nSET old 3", queued);
+	grid_say("EXEC");
+	redis_client_free(grid.c);
+	grid.c = grid_client();
+	grid_answers("PING", "+PONG\r\n");
+	assert_int_equal(grid.announced, 1);
+	assert_int_equal(grid.commits, 1);
+	grid_answers("GET old", "$1\r\n3\r\n");
 }
 
 static void test_exec_rights_changed(void **state)
@@ -215,7 +243,7 @@ int main(void)
 		TEST(test_exec_limits),		TEST(test_exec_reply_too_long),
 		TEST(test_exec_rights_changed), TEST(test_one_command),
 		TEST(test_watch_refused),	TEST(test_damaged),
-		TEST(test_collect_needs_mark),
+		TEST(test_collect_needs_mark),	TEST(test_exec_publish),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -15,6 +15,7 @@
 #include <cmocka.h>
 
 #include <frontends/redis/redis_priv.h>
+#include <pubsub/staged.h>
 
 #define GRID_KEYS    512
 #define GRID_PENDING 512
@@ -77,6 +78,7 @@ struct grid_timer {
  * @fail: what reading the elements of a collection in order fails with at once; 0: nothing
  * @deny: what no key and topic that does not begin with "free" is allowed for; 0: all is
  * @sub: subscriptions
+ * @announced: messages that committed transactions have published
  * @commits: how many were tried
  * @applied: how many did something, or only looked
  */
@@ -99,6 +101,7 @@ static struct test_grid {
 	int fail;
 	enum acl_right deny;
 	struct pubsub_sub *sub[GRID_SUBS];
+	uint32_t announced;
 	uint32_t commits;
 	uint32_t applied;
 	char output[GRID_OUTPUT];
@@ -313,6 +316,11 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 	return 0;
 }
 
+int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
+{
+	return txn_begin(txns, options, out);
+}
+
 int txn_do(struct txn *txn, struct txn_step *step)
 {
 	assert_true(txn->n < GRID_STEPS);
@@ -407,6 +415,31 @@ void pubsub_publish_stop(struct pubsub *p, struct pubsub_post *post)
 		if (grid.pending[i].post == post)
 			grid.pending[i].post = NULL;
 	}
+}
+
+struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct bytes more)
+{
+	struct buf b = buf_of(mem, PUBSUB_KEY_MAX);
+
+	buf_append(&b, PUBSUB_PREFIX, PUBSUB_PREFIX_LEN);
+	buf_append(&b, &letter, 1);
+	buf_append(&b, topic.data, topic.len);
+	buf_append(&b, more.data, more.len);
+	return buf_bytes(&b);
+}
+
+/* A topic is its last message, and a batch is stored under that message. */
+int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
+{
+	s->batch_key = pubsub_key(mem->data, 'b', s->topic, s->data);
+	s->head = s->data;
+	s->batch = s->data;
+	return 0;
+}
+
+void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
+{
+	grid.announced++;
 }
 
 static void grid_follow_end(struct pubsub_sub *sub)

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Publish a message as a part of the caller's transaction. The caller reads the topic's items,
+ * lets pubsub_stage() compute the writes, commits them with its own (txn_own_begin()), and then
+ * calls pubsub_announce(). If the commit fails, nothing was published.
+ */
+#ifndef _XOS_PUBSUB_STAGED_H
+#define _XOS_PUBSUB_STAGED_H
+
+#include <common/base/buf.h>
+#include <pubsub/pubsub.h>
+
+/* Bytes that pubsub_stage() needs in addition to the length of the message. */
+#define PUBSUB_STAGE_MEM (PUBSUB_KEY_MAX + 256)
+
+/**
+ * struct pubsub_staged - a message; the caller keeps all bytes until pubsub_announce()
+ * @topic: 1 to PUBSUB_TOPIC_MAX bytes
+ * @data: at most PUBSUB_MESSAGE_MAX bytes
+ * @now_us: hybrid time; the same in repeated calls, since the key of the batch may depend on it
+ * @members: the item 'm' of the topic, read after @head; empty if there is none
+ * @patterns: the item 'p'; empty if there is none. Neither needs validation at commit
+ * @head: the item 't', empty if there is none; result: the value to write there
+ * @batch_key: result: another key to write
+ * @batch: result: its value
+ * @receivers: result: as in struct pubsub_post
+ */
+struct pubsub_staged {
+	struct bytes topic;
+	struct bytes data;
+	uint64_t now_us;
+	struct bytes members;
+	struct bytes patterns;
+	struct bytes head;
+	struct bytes batch_key;
+	struct bytes batch;
+	uint32_t receivers;
+};
+
+/* Compute the results in @mem; no side effects. Return: 0, or -EBADMSG for a damaged topic. */
+int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem);
+
+/* After the commit: notify the nodes that have subscribers. */
+void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s);
+
+#endif
