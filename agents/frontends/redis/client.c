@@ -498,7 +498,7 @@ static bool take(struct redis_client *c, const uint8_t *data)
 	if (!cmd)
 		return false;
 	cmd->client = c;
-	cmd->def = command_find(cmd->argv[0]);
+	cmd->def = command_find(cmd->argc, cmd->argv);
 	cds_list_add_tail(&cmd->node, &c->cmds);
 	c->cmds_n++;
 	hold(c, cmd, cmd->bytes);

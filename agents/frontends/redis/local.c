@@ -295,22 +295,50 @@ enum call_result cmd_config(struct call *c)
 	return CALL_DONE;
 }
 
+static int info_text(const struct redis *r, char text[static INFO_MAX])
+{
+	return snprintf(
+		text, INFO_MAX,
+		"# Server\r\nredis_version:%s\r\nredis_mode:standalone\r\nxos_version:%s\r\n"
+		"run_id:%016" PRIx64 "%016" PRIx64 "\r\nuptime_in_seconds:%" PRIu64 "\r\n\r\n"
+		"# Clients\r\nconnected_clients:%u\r\nmaxclients:%u\r\n\r\n"
+		"# Stats\r\ntotal_connections_received:%" PRIu64
+		"\r\ntotal_commands_processed:%" PRIu64 "\r\nrejected_connections:%" PRIu64
+		"\r\nexpired_keys:%" PRIu64 "\r\n\r\n# Replication\r\nrole:master\r\n",
+		REDIS_VERSION, r->config.version, r->run_id[0], r->run_id[1],
+		(uint64_t)((env_now(r->config.env) - r->started_ns) / ENV_SEC), r->clients_n,
+		r->config.limits.clients_max, r->counters.clients, r->counters.commands,
+		r->counters.clients_refused, r->counters.expired);
+}
+
 enum call_result cmd_info(struct call *c)
 {
-	const struct redis *r = c->r;
 	char text[INFO_MAX];
 
-	snprintf(text, sizeof(text),
-		 "# Server\r\nredis_version:%s\r\nredis_mode:standalone\r\nxos_version:%s\r\n"
-		 "run_id:%016" PRIx64 "%016" PRIx64 "\r\nuptime_in_seconds:%" PRIu64 "\r\n\r\n"
-		 "# Clients\r\nconnected_clients:%u\r\nmaxclients:%u\r\n\r\n"
-		 "# Stats\r\ntotal_connections_received:%" PRIu64
-		 "\r\ntotal_commands_processed:%" PRIu64 "\r\nrejected_connections:%" PRIu64
-		 "\r\nexpired_keys:%" PRIu64 "\r\n\r\n# Replication\r\nrole:master\r\n",
-		 REDIS_VERSION, r->config.version, r->run_id[0], r->run_id[1],
-		 (uint64_t)((env_now(r->config.env) - r->started_ns) / ENV_SEC), r->clients_n,
-		 r->config.limits.clients_max, r->counters.clients, r->counters.commands,
-		 r->counters.clients_refused, r->counters.expired);
+	info_text(c->r, text);
+	resp_text(c->reply, text);
+	return CALL_DONE;
+}
+
+/* A user who may not count all keys gets an empty section. */
+enum call_result cmd_info_keyspace(struct call *c)
+{
+	static const uint8_t keys_end[] = { REDIS_HIDDEN };
+	const struct cmd *cmd = c->cmd;
+	char text[2 * INFO_MAX];
+	int len = 0;
+
+	if (cmd->client &&
+	    client_may_range(cmd->client, bytes_of(NULL, 0), bytes_of(keys_end, 1)) &&
+	    keys_count(c))
+		return CALL_WAIT;
+	if (c->argc > 2)
+		len = info_text(c->r, text);
+	len += snprintf(text + len, INFO_MAX, "%s# Keyspace\r\n", len ? "\r\n" : "");
+	if (cmd->sum)
+		snprintf(text + len, sizeof(text) - (size_t)len,
+			 "db0:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%.0f\r\n", cmd->sum,
+			 cmd->expires, cmd->expires ? cmd->ttl_ms / (double)cmd->expires : 0);
 	resp_text(c->reply, text);
 	return CALL_DONE;
 }

@@ -161,6 +161,8 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @resume: of a command that reads in pieces: where to go on
  * @resume_room: room for @resume
  * @sum: of a command that reads in pieces: what came together so far
+ * @expires: of a count of keys: those with an expiry time
+ * @ttl_ms: the sum of their times to live
  */
 struct cmd {
 	struct cds_list_head node;
@@ -183,6 +185,8 @@ struct cmd {
 	struct bytes resume;
 	uint8_t resume_room[DHT_KEY_MAX];
 	uint64_t sum;
+	uint64_t expires;
+	double ttl_ms;
 };
 #define NO_SLOT UINT32_MAX
 
@@ -579,7 +583,7 @@ extern const uint32_t redis_commands_n;
 extern const struct command command_collect;
 extern const struct command command_garbage;
 extern const struct command command_reap;
-const struct command *command_find(struct bytes name);
+const struct command *command_find(uint32_t argc, const struct bytes *argv);
 
 /* work.c: the life of a transaction */
 void work_submit(struct cmd *cmd);
@@ -672,6 +676,8 @@ enum call_result call_arguments(struct call *c);
 bool arg_is(struct bytes arg, const char *word);
 
 /* scan.c */
+/* Count all keys into the command's sum, expires and ttl_ms. */
+enum call_result keys_count(struct call *c);
 void garbage_done(struct cmd *cmd);
 void garbage_add(struct redis *r, const struct redis_id *id);
 void garbage_start(struct redis *r);
@@ -695,6 +701,7 @@ DECLARE(client);
 DECLARE(command);
 DECLARE(config);
 DECLARE(info);
+DECLARE(info_keyspace);
 DECLARE(memory);
 DECLARE(multi);
 DECLARE(exec);

@@ -240,57 +240,56 @@ enum call_result cmd_range(struct call *c)
 	return CALL_DONE;
 }
 
-/* As part of a transaction: all pages stay, so that the commit can look at them again. */
-static enum call_result dbsize_strict(struct call *c)
-{
-	struct bytes from = bytes_of(NULL, 0);
-	struct dht_item item;
-	enum call_result res;
-	struct span *s;
-	int64_t n = 0;
-
-	do {
-		struct span_walk walk = { 0 };
-
-		res = work_range(c->work, from, bytes_of(keys_end, 1), DHT_PAGE_ITEMS_MAX, &s);
-		if (res)
-			return res;
-		while (work_range_next(c->work, s, &walk, &item))
-			n++;
-		from = s->resume;
-	} while (s->more);
-	resp_int(c->reply, n);
-	return CALL_DONE;
-}
-
-/* Counts page by page; a page that was counted is forgotten. */
-enum call_result cmd_dbsize(struct call *c)
+static void count_page(struct call *c, const struct span *s)
 {
 	struct span_walk walk = { 0 };
-	struct cmd *cmd = c->cmd;
+	struct redis_value v;
 	struct dht_item item;
-	enum call_result res;
+
+	while (work_range_next(c->work, s, &walk, &item)) {
+		redis_value_decode(item.value, &v);
+		c->cmd->sum++;
+		c->cmd->expires += v.expire_ms != 0;
+		if (v.expire_ms > c->work->now_ms)
+			c->cmd->ttl_ms += (double)(v.expire_ms - c->work->now_ms);
+	}
+}
+
+/*
+ * Inside a transaction all pages stay, so that the commit can validate them, and each pass counts
+ * from the start. Otherwise a page is freed once it is counted.
+ */
+enum call_result keys_count(struct call *c)
+{
+	bool strict = work_strict(c->work);
+	struct cmd *cmd = c->cmd;
 	struct span *s;
 
-	if (range_denied(c, bytes_of(NULL, 0), bytes_of(keys_end, 1)))
-		return CALL_FAILED;
-	if (work_strict(c->work))
-		return dbsize_strict(c);
-	while (true) {
-		res = work_range(c->work, cmd->resume, bytes_of(keys_end, 1), DHT_PAGE_ITEMS_MAX,
-				 &s);
-		if (res)
-			return res;
-		while (work_range_next(c->work, s, &walk, &item))
-			cmd->sum++;
+	if (strict || !cmd->resume.len) {
+		cmd->resume.len = 0;
+		cmd->sum = 0;
+		cmd->expires = 0;
+		cmd->ttl_ms = 0;
+	}
+	while (!work_range(c->work, cmd->resume, bytes_of(keys_end, 1), DHT_PAGE_ITEMS_MAX, &s)) {
+		count_page(c, s);
 		if (!s->more)
-			break;
+			return CALL_DONE;
 		memcpy(cmd->resume_room, s->resume.data, s->resume.len);
 		cmd->resume = bytes_of(cmd->resume_room, s->resume.len);
-		work_forget(c->work, s);
-		walk = (struct span_walk){ 0 };
+		if (!strict)
+			work_forget(c->work, s);
 	}
-	resp_int(c->reply, (int64_t)cmd->sum);
+	return CALL_WAIT;
+}
+
+enum call_result cmd_dbsize(struct call *c)
+{
+	if (range_denied(c, bytes_of(NULL, 0), bytes_of(keys_end, 1)))
+		return CALL_FAILED;
+	if (keys_count(c))
+		return CALL_WAIT;
+	resp_int(c->reply, (int64_t)c->cmd->sum);
 	return CALL_DONE;
 }
 

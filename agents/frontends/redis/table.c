@@ -106,8 +106,19 @@ const struct command command_garbage = { "garbage", cmd_garbage, 2, CMD_LOOSE | 
 const struct command command_reap = { "reap", cmd_reap, 2, CMD_WRITE | CMD_LOOSE | CMD_INTERNAL,
 				      0,      0,	0 };
 
-const struct command *command_find(struct bytes name)
+/* This section costs a scan of all keys, so INFO includes it only when it is named. */
+static const struct command command_info_keyspace = {
+	"info", cmd_info_keyspace, -2, B | CMD_LOOSE, 0, 0, 0
+};
+
+const struct command *command_find(uint32_t argc, const struct bytes *argv)
 {
+	struct bytes name = argv[0];
+
+	for (uint32_t i = 1; i < argc && arg_is(name, "info"); i++) {
+		if (arg_is(argv[i], "keyspace"))
+			return &command_info_keyspace;
+	}
 	for (uint32_t i = 0; i < redis_commands_n; i++) {
 		if (arg_is(name, redis_commands[i].name))
 			return &redis_commands[i];

@@ -244,6 +244,18 @@ static void test_walks(void **state)
 	play(says);
 }
 
+static void test_info_keyspace(void **state)
+{
+	grid.page = 2;
+	grid_answers("INFO keyspace", "$12\r\n# Keyspace\r\n\r\n");
+	grid_answers("MSET a 1 b 2 c 3\nSADD s x y\nSET t v EX 101", "+OK\r\n:2\r\n+OK\r\n");
+	grid_say("INFO server KEYSPACE");
+	assert_non_null(strstr(grid_answer(),
+			       "role:master\r\n\r\n# Keyspace\r\ndb0:keys=5,expires=1,avg_ttl=10"));
+	grid_say("MULTI\nDEL a\nINFO keyspace\nEXEC");
+	assert_non_null(strstr(grid_answer(), "db0:keys=4,expires=1,"));
+}
+
 static void test_multi(void **state)
 {
 	static const struct says says[] = {
@@ -453,13 +465,13 @@ static void test_strangers(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_strings),	   TEST(test_keys),    TEST(test_hashes),
-		TEST(test_lists),	   TEST(test_sets),    TEST(test_walks),
-		TEST(test_multi),	   TEST(test_watch),   TEST(test_resp3),
-		TEST(test_connection),	   TEST(test_order),   TEST(test_quota_items),
-		TEST(test_quota_requests), TEST(test_cursors), TEST(test_multi_error),
-		TEST(test_multi_gone),	   TEST(test_held),    TEST(test_watch_expiry),
-		TEST(test_strangers),
+		TEST(test_strings),	   TEST(test_keys),	     TEST(test_hashes),
+		TEST(test_lists),	   TEST(test_sets),	     TEST(test_walks),
+		TEST(test_multi),	   TEST(test_watch),	     TEST(test_resp3),
+		TEST(test_connection),	   TEST(test_order),	     TEST(test_quota_items),
+		TEST(test_quota_requests), TEST(test_cursors),	     TEST(test_multi_error),
+		TEST(test_multi_gone),	   TEST(test_held),	     TEST(test_watch_expiry),
+		TEST(test_strangers),	   TEST(test_info_keyspace),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
