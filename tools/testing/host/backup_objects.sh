@@ -153,7 +153,8 @@ is "$(ctl 0 -j topic subscribe news as reader count 3 | jq -rs "[.[].message, .[
 	"two three six 1" "and message numbers do not decrease"
 
 ctl 0 acl add alice read
-ctl 0 key range | cut -f1 | grep -v '^\\xff[eg][^-]' | sed "s/.*/key del '&'/" | ctl 0 -b -
+ctl 0 key range | cut -f1 | grep -v '^\\xff[eg][^-]' |
+	xargs -d '\n' -n 1 "$XOS_BIN/xosctl" -r "$g/0/run" key del
 run_fail_with "other permission rules" "other rules need 'replace'" ctl 0 restore "$d/full"
 run_ok "'keys-only' restores" ctl 0 restore "$d/full" keys-only
 matches "$(ctl 0 acl show)" alice "and keeps them"

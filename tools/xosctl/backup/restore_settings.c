@@ -72,6 +72,7 @@ static void warn_without_system(struct restore *r)
 void restore_settings_check(struct restore *r)
 {
 	const struct backup_report *has = &r->report;
+	bool empty = !has->rules && !has->namespaces && !has->topics && !has->subscriptions;
 	struct client *c;
 	int err;
 
@@ -83,10 +84,12 @@ void restore_settings_check(struct restore *r)
 		warn_without_system(r);
 		return;
 	}
-	if (!has->rules && !has->namespaces && !has->topics && !has->subscriptions)
+	if (empty && !r->replace)
 		return;
 	err = grid_probe_system(c, true);
-	if (err == -EOPNOTSUPP || err == -EPERM)
+	if (empty && (err == -EOPNOTSUPP || err == -EPERM))
+		r->system = false;
+	else if (err == -EOPNOTSUPP || err == -EPERM)
 		r->status = fail(EXIT_REFUSED,
 				 "cannot restore permissions, namespaces and topics: %s, or add "
 				 "'keys-only'",

@@ -1,0 +1,45 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# An operator can back up everything and restore keys, but not permissions or topics.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+[ "$(id -u)" = 0 ] || skip_all "switching users needs root"
+plan 7
+
+grid_built
+d=$XOS_TMP
+mkdir -p "$g/0/run" "$d/files"
+cp "$XOS_BIN/xosctl" "$d/xosctl"
+chmod 755 "$d" "$g" "$g/0" "$g/0/run" "$d/xosctl"
+chown 4242 "$d/files"
+operator() { setpriv --reuid 4242 --regid users --clear-groups "$d/xosctl" -r "$g/0/run" "$@"; }
+cat >"$d/xosd.conf" <<-CONF
+	[grid]
+	insecure = yes
+	group-key = $d/group.key
+	create = yes
+	replicas = 1
+	[node]
+	machine = m1
+	listen = 127.53.201.1
+	data-dir = $d/data
+	run-dir = $g/0/run
+	user =
+	group = users
+CONF
+(umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$d/group.key")
+spawn setpriv --groups users "$XOS_BIN/xosd" --config "$d/xosd.conf" 2>"$d/log"
+run_ok "a node serves" wait_until 60 ctl 0 key put k saved
+
+operator backup "$d/files/keys" >"$d/out"
+ctl 0 topic publish news one >"$d/out"
+run_ok "an operator makes a full backup" operator backup "$d/files/all"
+ctl 0 key put k changed
+run_fail_with "run the restore as root" "but cannot restore its topics" \
+	operator restore "$d/files/all" replace
+is "$(ctl 0 key get k)" changed "which fails before the first write"
+run_ok "'keys-only' works" operator restore "$d/files/all" replace keys-only
+run_ok "so does a backup that has only keys" operator restore "$d/files/keys" replace
+is "$(ctl 0 key get k) $(ctl 0 -j topic show news | jq .messages)" "saved 1" "the topic is untouched"
