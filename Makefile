@@ -10,6 +10,9 @@
 #   tools/testing/fuzz/*.c     fuzz target (libFuzzer)
 # Everything built lands in build/, but for the modules (kbuild's own habit).
 
+# Without this, make searches its built-in rules for a way to remake each dependency file.
+MAKEFLAGS += --no-builtin-rules
+
 VERSION := 0.1.0
 KDIR    ?= $(firstword $(wildcard /lib/modules/$(shell uname -r)/build) \
 	     $(lastword $(sort $(wildcard /usr/src/linux-headers-*-amd64))))
