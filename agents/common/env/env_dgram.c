@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/env/socket.h>
 
 /*
  * Bytes of datagrams that wait to be read. A node that falls back for a moment must not lose
@@ -33,7 +34,7 @@ void env_addr_from_sock(const struct sockaddr *sa, struct xos_addr *out)
 
 int env_uv_source(const struct xos_addr *to, struct xos_addr *out)
 {
-	int fd = socket(AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC, 0), err = 0;
+	int fd = socket_dual_stack(SOCK_DGRAM), err = 0;
 	struct sockaddr_in6 sin;
 	socklen_t len = sizeof(sin);
 
@@ -102,14 +103,16 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 
 int env_dgram_open(struct env_uv *e, const struct xos_addr *addr)
 {
-	int err, room = ENV_DGRAM_ROOM;
+	int err, fd = -1, room = ENV_DGRAM_ROOM;
 	struct sockaddr_in6 sa;
 
 	env_addr_to_sock(addr, &sa);
-	err = uv_udp_init(&e->loop, &e->udp);
+	err = uv_udp_init_ex(&e->loop, &e->udp, AF_INET6);
 	if (err)
 		return err;
 	e->udp.data = e;
+	uv_fileno((uv_handle_t *)&e->udp, &fd);
+	socket_allow_v4(fd);
 	err = uv_udp_bind(&e->udp, (struct sockaddr *)&sa, 0);
 	/* The kernel gives what it allows; less is no error. */
 	if (!err)

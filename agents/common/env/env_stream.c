@@ -15,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/siphash.h>
+#include <common/env/socket.h>
 
 #define BACKOFF_MIN_MS	     50
 #define BACKOFF_DOUBLE_MAX   6 /* 50 ms << 6 = 3.2 s */
@@ -550,10 +551,12 @@ static struct net_conn *conn_open(struct env_uv *e, struct net_peer *p)
 {
 	struct net_conn *c = conn_new(e, true);
 	struct sockaddr_in6 sa;
-	int err;
+	int err, fd = -1;
 
 	if (!c)
 		return NULL;
+	uv_fileno((uv_handle_t *)&c->tcp, &fd);
+	socket_allow_v4(fd);
 	c->addr = p->addr;
 	c->slot = p;
 	p->conn = c;

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/env/socket.h>
 
 #define BACKLOG 511
 /* Clients taken at once, so that others have their turn. */
@@ -76,7 +77,7 @@ static int open_socket(struct listener_socket *at, const struct xos_addr *addr)
 
 	xassert(at->fd < 0);
 	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
-	at->fd = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	at->fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 	if (at->fd < 0)
 		return -errno;
 	setsockopt(at->fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));

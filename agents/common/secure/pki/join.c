@@ -15,6 +15,7 @@
 
 #include <common/wire/generated/peer.h>
 #include <common/wire/wire.h>
+#include <common/env/socket.h>
 
 #define ALPN_JOIN    "xos-join/1"
 #define TIMEOUT_S    10
@@ -56,7 +57,7 @@ static int open_socket(struct join *j, const struct xos_addr *addr)
 {
 	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	struct timeval tv = { .tv_sec = TIMEOUT_S };
-	int fd = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0), err;
+	int fd = socket_dual_stack(SOCK_STREAM), err;
 
 	memcpy(&sa.sin6_addr, addr->ip, 16);
 	if (fd >= 0 && !setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &tv, sizeof(tv)) &&
