@@ -40,7 +40,7 @@ Q := @
 say = @printf '  %-7s %s\n' $(1) $(2)
 endif
 
-PKGS    := libmnl libuv inih gnutls nettle sqlite3 liburcu libcap-ng libseccomp
+PKGS    := libmnl libuv gnutls nettle sqlite3 liburcu libcap-ng libseccomp
 ifneq ($(MAKECMDGOALS),help)
 PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
 # http-parser has no .pc file, and only vnoded uses it.

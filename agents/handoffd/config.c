@@ -2,11 +2,16 @@
 #include "config.h"
 
 #include <errno.h>
+#include <net/if.h>
 #include <string.h>
 #include <unistd.h>
 
 #include <common/daemon/args.h>
+#include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/legacy.h>
+#include <common/daemon/conf/preflight.h>
 #include <common/daemon/log.h>
+#include <common/net/resolve.h>
 #include <handoffd/front.h>
 #include <handoffd/ways.h>
 #include <common/wire/generated/dserver.h>
@@ -26,13 +31,29 @@ int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr 
 	return xos_addr_parse(a, 0, vip) || xos_addr_parse(b, HANDOFFD_PORT, contact) ? -EINVAL : 0;
 }
 
+/* Return: how many addresses or host names a vip line has, 2 or 3; 0 if it is malformed. */
+static int vip_split(const char *text, char host[3][CONFIG_TEXT_MAX])
+{
+	char contact[16], standby[16], rest;
+	int n = sscanf(text, "%255s %15s %255s %15s %255s %c", host[0], contact, host[1], standby,
+		       host[2], &rest);
+
+	if ((n != 3 && n != 5) || strcasecmp(contact, "contact") ||
+	    (n == 5 && (strcasecmp(standby, "standby") || !strcmp(host[1], host[2]))))
+		return 0;
+	n = n == 5 ? 3 : 2;
+	for (int i = 0; i < n; i++) {
+		if (!resolve_syntax_ok(host[i]))
+			return 0;
+	}
+	return n;
+}
+
 static const char *check_vip(const char *value)
 {
-	struct xos_addr vip, contact, standby;
+	char host[3][CONFIG_TEXT_MAX];
 
-	return handoffd_config_vip(value, &vip, &contact, &standby) ?
-		       "not 'ADDRESS contact ADDRESS [ standby ADDRESS ]'" :
-		       NULL;
+	return vip_split(value, host) ? NULL : "not 'ADDRESS contact ADDRESS [ standby ADDRESS ]'";
 }
 
 static const char *check_front(const char *value)
@@ -47,13 +68,6 @@ static const char *check_replies(const char *value)
 	enum ways_rule rule;
 
 	return ways_rule_parse(value, &rule) ? "not 'auto', 'direct' or 'tunnel'" : NULL;
-}
-
-static const char *check_addr(const char *value)
-{
-	struct xos_addr a;
-
-	return xos_addr_parse(value, HANDOFFD_PORT, &a) ? "no numeric address" : NULL;
 }
 
 #define O(section, name, type, field, def, min, max, check, doc)                             \
@@ -76,7 +90,7 @@ const struct config_option handoffd_options[] = {
 	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
 	O("node", "name", CONFIG_STRING, name, NULL, 0, WIRE_DS_NAME_MAX - 1, NULL,
 	  "name of this node as a member; if empty, the host name"),
-	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, check_addr,
+	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, config_check_address,
 	  "address at which other agents reach this one; also its care-of address"),
 	O("node", "port", CONFIG_UINT, agent.port, "7410", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-handoff", 1, 0, NULL,
@@ -104,6 +118,39 @@ const struct config_option handoffd_options[] = {
 	{ 0 },
 };
 
+static void resolve_names(struct args *a, struct handoffd_config *c)
+{
+	struct xos_addr vip[CONFIG_LIST_MAX], contact, standby;
+	char host[3][CONFIG_TEXT_MAX];
+
+	conf_resolve_listen(a, c->agent.listen, true);
+	preflight_advertised(a, c->agent.listen);
+	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
+		int n = vip_split(c->vip.v[i], host);
+
+		for (int j = 0; j < n; j++)
+			conf_resolve_v6(a, &c->vip, host[j]);
+		snprintf(c->vip.v[i], CONFIG_TEXT_MAX, "%.63s contact %.63s%s%.63s", host[0],
+			 host[1], n == 3 ? " standby " : "", n == 3 ? host[2] : "");
+		if (handoffd_config_vip(c->vip.v[i], &vip[i], &contact, &standby))
+			args_refuse_option(a, &c->vip, "contact and standby are the same node");
+		for (uint32_t j = 0; j < i && !a->refused; j++) {
+			if (xos_addr_eq(&vip[i], &vip[j]))
+				args_refuse_option(a, &c->vip, "%s is given twice", host[0]);
+		}
+	}
+}
+
+static void preflight(struct args *a, const struct handoffd_config *c)
+{
+	struct preflight p = { .args = a, .config = &c->agent, .low_ports = true };
+	struct front_address front;
+
+	if (!front_parse(c->contact_address, &front) && !if_nametoindex(front.dev))
+		args_refuse_option(a, c->contact_address, "there is no interface '%s'", front.dev);
+	preflight_agent(&p);
+}
+
 int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const char **path)
 {
 	static const struct args_program program = { .name = "handoffd",
@@ -125,6 +172,10 @@ int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const
 		strcpy(c->name, "localhost");
 	bad = log_pairs_bad(&c->agent.log);
 	if (bad)
-		return args_refuse(&program, &a, "[log] names no subsystem '%s'", bad);
+		args_refuse_option(&a, &c->agent.log, "unknown subsystem '%s'", bad);
+	conf_legacy_check(&a, c->agent.data_dir);
+	resolve_names(&a, c);
+	if (a.check && !a.refused)
+		preflight(&a, c);
 	return args_end(&a);
 }

@@ -21,7 +21,7 @@ int ways_rule_parse(const char *text, enum ways_rule *rule)
 	};
 
 	for (uint32_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		if (!strcmp(text, names[i])) {
+		if (!strcasecmp(text, names[i])) {
 			*rule = i;
 			return 0;
 		}

@@ -1,24 +1,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "config.h"
 
+#include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <common/base/addr.h>
 #include <common/daemon/args.h>
+#include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/legacy.h>
+#include <common/daemon/conf/preflight.h>
 #include <common/daemon/log.h>
+#include <select/lang/query.h>
 #include <vnode/container/vnode.h>
-
-static const char *check_addr(const char *value)
-{
-	struct xos_addr a;
-
-	return xos_addr_parse(value, VNODED_PORT, &a) ? "no numeric address" : NULL;
-}
-
-static const char *check_vip(const char *value)
-{
-	return *value ? check_addr(value) : NULL;
-}
 
 #define O(section, name, type, field, def, min, max, check, doc)                                  \
 	{                                                                                         \
@@ -38,7 +32,7 @@ const struct config_option vnoded_options[] = {
 	  "for tests only: use no certificates; anyone with the group key is a member"),
 	O("grid", "group-key", CONFIG_STRING, agent.group_key, "/etc/xos/group.key", 1, 0, NULL,
 	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
-	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, check_addr,
+	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, config_check_address,
 	  "address at which other agents reach this one"),
 	O("node", "port", CONFIG_UINT, agent.port, "7430", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-vnode", 1, 0, NULL,
@@ -55,7 +49,7 @@ const struct config_option vnoded_options[] = {
 	  "program in which services run; services can read its directory"),
 	O("vnode", "groups-max", CONFIG_UINT, groups_max, "16", 1, 256, NULL,
 	  "maximum number of virtual nodes with a replica on this machine"),
-	O("vnode", "heartbeat-ms", CONFIG_UINT, heartbeat_ms, "50", 5, 1000, NULL,
+	O("vnode", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "50", 5, 1000, NULL,
 	  "interval between a leader's heartbeats; four missed heartbeats start an election"),
 	O("vnode", "log-scale", CONFIG_UINT, log_scale, "1", 1, VNODE_SCALE_MAX, NULL,
 	  "multiplier for the maximum log length, a power of two; large states then need fewer"
@@ -64,23 +58,23 @@ const struct config_option vnoded_options[] = {
 	  "maximum sessions per virtual node; a further one evicts the least recently used"),
 	O("vnode", "keys-max", CONFIG_UINT, keys_max, "4096", 1, 65536, NULL,
 	  "idempotency keys that a virtual node retains; must be the same on all its replicas"),
-	O("vnode", "neighbour", CONFIG_LIST, neighbour, NULL, 1, 0, check_addr,
+	O("vnode", "neighbour", CONFIG_LIST, neighbour, NULL, 1, 0, config_check_address,
 	  "address of a vnoded to query for the location of a virtual node that a service calls,"
 	  " in addition to the agents that share a virtual node with this one; may be repeated"),
 	O("vnode", "spares", CONFIG_STRING, spares, NULL, 0, 0, NULL,
 	  "select expression for the machines that may replace failed replicas; empty disables"
 	  " automatic replacement"),
-	O("vnode", "replace-after", CONFIG_UINT, replace_after_s, "60", 5, 86400, NULL,
+	O("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
 	  "seconds of silence after which a machine's replicas are replaced"),
-	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, check_addr,
+	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
 	  "loopback address for HTTP clients without TLS"),
 	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
 	  "port for HTTP without TLS; 0 disables the listener"),
-	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, check_addr,
+	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
 	  "address for HTTP clients with TLS and a certificate"),
 	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
 	  "port for HTTP with TLS; 0 disables the listener"),
-	O("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, check_vip,
+	O("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
 	  "address of a distributed server at which any client can call the virtual nodes,"
 	  " without authentication"),
 	O("http", "vip-port", CONFIG_UINT, http_vip_port, "8080", 1, 65535, NULL,
@@ -92,13 +86,43 @@ const struct config_option vnoded_options[] = {
 	  " clients are the user default. Admins have no quota"),
 	O("http", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
 	  "requests per second per user, above which the user is throttled; 0 for no limit"),
-	O("http", "user-bytes", CONFIG_UINT, user_bytes, "0", 0, 1000000000000, NULL,
+	O("http", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
 	  "bytes of requests and replies per second per user, above which the user is throttled;"
 	  " 0 for no limit"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
 };
+
+static void resolve_names(struct args *a, struct vnoded_config *c)
+{
+	conf_resolve_listen(a, c->agent.listen, false);
+	conf_resolve_peers(a, &c->neighbour, c->agent.listen);
+	conf_resolve_listen(a, c->http_listen, false);
+	conf_resolve_listen(a, c->http_tls_listen, false);
+	conf_resolve_v6(a, c->http_vip, c->http_vip);
+	preflight_advertised(a, c->agent.listen);
+}
+
+static void preflight(struct args *a, const struct vnoded_config *c)
+{
+	static struct query query;
+	struct preflight p = { .args = a, .config = &c->agent };
+	char text[QUERY_ERROR_MAX + 24];
+	struct query_error err;
+
+	if (*c->spares && query_parse(bytes_str(c->spares), &query, &err)) {
+		query_error_format(&err, text, sizeof(text));
+		args_refuse_option(a, c->spares, "%s", text);
+	}
+	preflight_agent(&p);
+	if (access(c->host, X_OK))
+		args_refuse_option(a, c->host, "cannot execute %s: %s", c->host, strerror(errno));
+	if (c->http_port)
+		preflight_listener(&p, c->http_listen, &c->http_port, PREFLIGHT_LOOPBACK);
+	if (c->http_tls_port)
+		preflight_listener(&p, c->http_tls_listen, &c->http_tls_port, PREFLIGHT_TLS);
+}
 
 int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const char **path)
 {
@@ -118,9 +142,13 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
 	if (c->log_scale & (c->log_scale - 1))
-		return args_refuse(&program, &a, "[vnode] log-scale is no power of two");
+		args_refuse_option(&a, &c->log_scale, "a power of two is expected");
 	bad = log_pairs_bad(&c->agent.log);
 	if (bad)
-		return args_refuse(&program, &a, "[log] names no subsystem '%s'", bad);
+		args_refuse_option(&a, &c->agent.log, "unknown subsystem '%s'", bad);
+	conf_legacy_check(&a, c->agent.data_dir);
+	resolve_names(&a, c);
+	if (a.check && !a.refused)
+		preflight(&a, c);
 	return args_end(&a);
 }

@@ -6,18 +6,14 @@
 
 #include <common/base/addr.h>
 #include <common/daemon/args.h>
+#include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/legacy.h>
 #include <common/daemon/log.h>
 #include <overlay/ring/ring.h>
 #include <select/lang/query.h>
 
 #include <node/node.h>
-
-static const char *check_addr(const char *value)
-{
-	struct xos_addr a;
-
-	return xos_addr_parse(value, XOSD_PORT, &a) ? "no numeric address" : NULL;
-}
+#include "preflight.h"
 
 static const char *check_expr(const char *value)
 {
@@ -43,9 +39,9 @@ const struct config_option xosd_options[] = {
 	  "name of the grid; if empty, the name of the virtual organisation"),
 	O("grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
 	  "replicas of each key, each on a different machine; fixed when the grid is created"),
-	O("grid", "lease-ms", CONFIG_UINT, lease_ms, "3000", 100, 60000, NULL,
+	O("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
 	  "how long a node may keep serving its keys without contact to the other nodes"),
-	O("grid", "heartbeat-ms", CONFIG_UINT, heartbeat_ms, "250", 50, 10000, NULL,
+	O("grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250", 50, 10000, NULL,
 	  "interval between pings to a neighbour; ring maintenance runs half as often; must be"
 	  " the same on all nodes"),
 	O("grid", "drift-ppm", CONFIG_UINT, drift_ppm, "1000", 1, 100000, NULL,
@@ -56,13 +52,13 @@ const struct config_option xosd_options[] = {
 	O("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
 	  "weight of one request per second when balancing, in items; must be the same on all"
 	  " nodes"),
-	O("grid", "move-kib", CONFIG_UINT, move_kib, "32768", 256, 16777216, NULL,
+	O("grid", "move-kib", CONFIG_KIB, move_kib, "32768", 256, 16777216, NULL,
 	  "rate limit in KiB/s for copying keys when this node joins or takes keys from a"
 	  " neighbour"),
-	O("grid", "repair-minutes", CONFIG_UINT, repair_minutes, "60", 1, 100000, NULL,
+	O("grid", "repair-minutes", CONFIG_MINUTES, repair_minutes, "60", 1, 100000, NULL,
 	  "interval between repair passes, which compare this node's items with the other"
 	  " replicas; a pass also runs after an outage"),
-	O("grid", "repair-kib", CONFIG_UINT, repair_kib, "4096", 0, 16777216, NULL,
+	O("grid", "repair-kib", CONFIG_KIB, repair_kib, "4096", 0, 16777216, NULL,
 	  "rate limit in KiB/s for repair traffic; 0 disables repair"),
 	O("grid", "credentials", CONFIG_STRING, agent.credentials, NULL, 0, 0, NULL,
 	  "directory of this node's credentials (xosctl vo issue node); if empty, the"
@@ -75,7 +71,7 @@ const struct config_option xosd_options[] = {
 	  "create the grid; on its first node only, and harmless when it exists already"),
 	O("grid", "client", CONFIG_BOOL, client, "no", 0, 0, NULL,
 	  "store no keys; only forward the requests of local programs to the replicas"),
-	O("grid", "join", CONFIG_LIST, join, NULL, 1, 0, check_addr,
+	O("grid", "join", CONFIG_LIST, join, NULL, 1, 0, config_check_address,
 	  "address of a seed node to join through; may be repeated"),
 	O("grid", "token-file", CONFIG_STRING, token_file, NULL, 0, 0, NULL,
 	  "file with a token (xosctl vo token), mode 0600; a node without credentials exchanges"
@@ -84,7 +80,7 @@ const struct config_option xosd_options[] = {
 	  "name of the machine; if empty, the host name"),
 	O("node", "rack", CONFIG_STRING, rack, NULL, 0, NAME_LEN, NULL, "rack of the machine"),
 	O("node", "dc", CONFIG_STRING, dc, NULL, 0, NAME_LEN, NULL, "data centre of the machine"),
-	O("node", "listen", CONFIG_STRING, agent.listen, NULL, 0, 0, check_addr,
+	O("node", "listen", CONFIG_STRING, agent.listen, NULL, 0, 0, config_check_address,
 	  "address at which other agents reach this one; if empty, the local address that routes"
 	  " to the first seed node, or ::1 without a seed node"),
 	O("node", "port", CONFIG_UINT, agent.port, "7400", 0, 65535, NULL,
@@ -99,11 +95,11 @@ const struct config_option xosd_options[] = {
 	  "group that may use the control socket, if the group exists"),
 	O("node", "kernel-lookup", CONFIG_BOOL, kernel_lookup, "yes", 0, 0, NULL,
 	  "let the kernel module xos_lookup answer lookups if it is loaded"),
-	O("redis", "listen", CONFIG_STRING, redis_listen, NULL, 0, 0, check_addr,
+	O("redis", "listen", CONFIG_STRING, redis_listen, NULL, 0, 0, config_check_address,
 	  "address for Redis clients without TLS; empty disables the listener"),
 	O("redis", "port", CONFIG_UINT, redis_port, "6379", 1, 65535, NULL,
 	  "port for Redis clients without TLS"),
-	O("redis", "tls-listen", CONFIG_STRING, redis_tls_listen, NULL, 0, 0, check_addr,
+	O("redis", "tls-listen", CONFIG_STRING, redis_tls_listen, NULL, 0, 0, config_check_address,
 	  "address for Redis clients with TLS; empty disables the listener. Clients with a"
 	  " certificate (role client or admin) need no password"),
 	O("redis", "tls-port", CONFIG_UINT, redis_tls_port, "6380", 1, 65535, NULL,
@@ -118,23 +114,23 @@ const struct config_option xosd_options[] = {
 	  " clients are the user default"),
 	O("redis", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
 	  "requests per second per user, above which the user is throttled; 0 for no limit"),
-	O("redis", "user-bytes", CONFIG_UINT, user_bytes, "0", 0, 1000000000000, NULL,
+	O("redis", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
 	  "bytes of requests and replies per second per user, above which the user is throttled;"
 	  " 0 for no limit"),
-	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, check_addr,
+	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
 	  "loopback address for the status pages and metrics without TLS"),
 	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
 	  "port for HTTP without TLS; 0 disables the listener"),
-	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, check_addr,
+	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
 	  "address for the status pages and metrics with TLS; clients need a certificate (role"
 	  " client or admin)"),
 	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
 	  "port for HTTP with TLS; 0 disables the listener"),
 	O("topics", "messages", CONFIG_UINT, topic_messages, "10000", 1, 1000000000, NULL,
 	  "maximum number of messages that a topic retains; the oldest are removed first"),
-	O("topics", "mib", CONFIG_UINT, topic_mib, "16", 1, 1048576, NULL,
+	O("topics", "mib", CONFIG_MIB, topic_mib, "16", 1, 1048576, NULL,
 	  "maximum size of the messages that a topic retains, in MiB"),
-	O("topics", "seconds", CONFIG_UINT, topic_seconds, "86400", 1, 1000000000, NULL,
+	O("topics", "seconds", CONFIG_SECONDS, topic_seconds, "86400", 1, 1000000000, NULL,
 	  "how long a topic retains a message"),
 	O("select", "accept", CONFIG_STRING, accept, NULL, 0, 0, check_expr,
 	  "expression over a query's job attributes (with NAME = VALUE); this machine matches a"
@@ -150,7 +146,7 @@ const struct config_option xosd_options[] = {
 	  "publish this machine's load, free memory and free disk space in the directory"),
 	O("directory", "namespace", CONFIG_STRING, directory_space, "nodes", 1, 32, NULL,
 	  "namespace in which this machine publishes its record"),
-	O("directory", "period", CONFIG_UINT, directory_period, "15", 1, 3600, NULL,
+	O("directory", "period", CONFIG_SECONDS, directory_period, "15", 1, 3600, NULL,
 	  "seconds between two publications; a record is valid for four periods"),
 	O("directory", "records", CONFIG_UINT, directory_records, "1024", 16, 65536, NULL,
 	  "maximum number of records, 1 KiB each, stored for namespaces with backend kad"),
@@ -164,7 +160,7 @@ const struct config_option xosd_options[] = {
 	  "maximum number of grid members that this node tracks"),
 	O("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
 	  "maximum number of connections to other agents"),
-	O("limits", "pending-mib", CONFIG_UINT, pending_mib, "64", 1, 4096, NULL,
+	O("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
 	  "maximum size of the writes held in memory until they reach the database, in MiB"),
 	{ 0 },
 };
@@ -193,8 +189,8 @@ struct asked {
 
 static int add_join(struct asked *a, const char *value)
 {
-	if (check_addr(value) || strlen(value) >= CONFIG_TEXT_MAX) {
-		fprintf(stderr, "xosd: --join: '%s' is no numeric address\n", value);
+	if (config_check_address(value) || strlen(value) >= CONFIG_TEXT_MAX) {
+		fprintf(stderr, "xosd: --join: '%s' is not an IP address or a host name\n", value);
 		return ARGS_EXIT_CONFIG;
 	}
 	if (a->join.n == CONFIG_LIST_MAX) {
@@ -219,15 +215,36 @@ static int take_option(void *ctx, int option, const char *value)
 }
 
 /* What a table cannot say. */
-static const char *check_whole(const struct xosd_config *c)
+static void check_whole(struct args *a, const struct xosd_config *c)
 {
-	if (log_pairs_bad(&c->agent.log))
-		return "[log] names a subsystem that there is not";
+	const char *subsystem = log_pairs_bad(&c->agent.log);
+
+	if (subsystem)
+		args_refuse_option(a, &c->agent.log, "unknown subsystem '%s'", subsystem);
 	if (c->create && c->client)
-		return "a client cannot create the grid";
+		args_refuse_option(a, &c->client, "a client cannot create the grid");
 	if (c->create && c->join.n)
-		return "a node creates the grid or joins it, not both";
-	return NULL;
+		args_refuse_option(a, &c->join, "a node creates the grid or joins it, not both");
+	for (uint32_t i = 0; i < c->attributes.n; i++) {
+		const char *name = c->attributes.v[i].name;
+		struct attr attr;
+
+		if (!attr_name_valid(bytes_str(name)) ||
+		    attr_parse(bytes_str(name), bytes_str(c->attributes.v[i].value), &attr))
+			args_warn_option(a, &c->attributes,
+					 "'%s' is ignored: its name or value is invalid", name);
+	}
+}
+
+static void resolve_names(struct args *a, struct xosd_config *c)
+{
+	conf_resolve_listen(a, c->agent.listen, false);
+	conf_resolve_peers(a, &c->join, c->agent.listen);
+	conf_resolve_listen(a, c->redis_listen, false);
+	conf_resolve_listen(a, c->redis_tls_listen, false);
+	conf_resolve_listen(a, c->http_listen, false);
+	conf_resolve_listen(a, c->http_tls_listen, false);
+	preflight_advertised(a, c->agent.listen);
 }
 
 int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **path)
@@ -240,7 +257,6 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 					      .more_usage = more_usage,
 					      .take = take_option,
 					      .ctx = &asked };
-	const char *wrong;
 	struct args a;
 	int status;
 
@@ -250,19 +266,25 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 		return status;
 	*path = a.path;
 	c->create = c->create || asked.create;
-	if (asked.join.n)
+	if (asked.join.n) {
 		c->join = asked.join;
+		args_source(&a, &c->join)->line = 0;
+	}
 	if (asked.token &&
 	    snprintf(c->token_file, CONFIG_TEXT_MAX, "%s", asked.token) >= CONFIG_TEXT_MAX)
-		return args_refuse(&program, &a, "--token-file is too long");
+		return args_refuse(&a, 0, "--token-file is too long");
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
 	if (!*c->agent.credentials &&
 	    snprintf(c->agent.credentials, CONFIG_TEXT_MAX, "%s/credentials", c->agent.data_dir) >=
 		    CONFIG_TEXT_MAX)
-		return args_refuse(&program, &a, "data-dir is too long");
+		return args_refuse_option(&a, c->agent.data_dir, "the path is too long");
 	if (!*c->machine && gethostname(c->machine, NAME_LEN))
 		strcpy(c->machine, "localhost");
-	wrong = check_whole(c);
-	return wrong ? args_refuse(&program, &a, "%s", wrong) : args_end(&a);
+	conf_legacy_check(&a, c->agent.data_dir);
+	check_whole(&a, c);
+	resolve_names(&a, c);
+	if (a.check && !a.refused)
+		xosd_preflight(&a, c);
+	return args_end(&a);
 }

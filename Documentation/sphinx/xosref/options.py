@@ -6,6 +6,9 @@ from . import csource, rst
 
 KINDS = {"CONFIG_STRING": "text", "CONFIG_BOOL": "yes or no", "CONFIG_LIST": "text, repeatable",
          "CONFIG_PAIRS": "any names"}
+UNITS = {"CONFIG_MS": " ms", "CONFIG_SECONDS": " s", "CONFIG_MINUTES": " min",
+         "CONFIG_DAYS": " days", "CONFIG_BYTES": " bytes", "CONFIG_KIB": " KiB",
+         "CONFIG_MIB": " MiB"}
 
 
 def agent_options(agent: str) -> str:
@@ -18,7 +21,7 @@ def agent_options(agent: str) -> str:
         values = KINDS.get(kind) or f"{csource.integer(least):,} to {csource.integer(most):,}"
         sections.setdefault(csource.string(section), []).append([
             rst.literal(csource.string(name) or "NAME"), rst.literal(csource.string(default)),
-            values, rst.sentence(csource.string(doc))])
+            values + UNITS.get(kind, ""), rst.sentence(csource.string(doc))])
     return "".join(rst.heading(f"[{section}]")
                    + rst.table(["Option", "Default", "Values", "Description"], rows)
                    for section, rows in sections.items())

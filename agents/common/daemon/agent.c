@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
@@ -84,6 +85,7 @@ int agent_identify(struct agent *a)
 		return -1;
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
+	conf_legacy_end(c->data_dir);
 	return 0;
 }
 
@@ -249,7 +251,7 @@ void agent_read_again(struct agent *a, const struct config_option *options, cons
 	char reason[CONFIG_REASON_MAX];
 
 	config_defaults(options, fresh);
-	if (config_load(options, path, fresh, reason)) {
+	if (config_load(options, path, fresh, NULL, reason)) {
 		log_say(ENV_WARN, "log levels stay as they are: %s", reason);
 		return;
 	}

@@ -25,7 +25,7 @@ static void usage(const struct args_program *p, FILE *to)
 		"Usage: %s [ OPTIONS ]\n"
 		"  -c, --config FILE    configuration (%s)\n"
 		"%s"
-		"      --check-config   read the configuration, say whether it is good, and end\n"
+		"      --check-config   check that the agent can start on this machine, and exit\n"
 		"      --print-config   print all options with their defaults, and end\n"
 		"  -V, --version        print the version, and end\n"
 		"  -h, --help           this\n"
@@ -85,12 +85,12 @@ int args_load(int argc, char **argv, const struct args_program *p, void *config,
 	char reason[CONFIG_REASON_MAX];
 	int status, err;
 
-	*a = (struct args){ .path = p->path };
+	*a = (struct args){ .path = p->path, .program = p, .config = config };
 	config_defaults(p->options, config);
 	status = parse(argc, argv, p, a);
 	if (status >= 0)
 		return status;
-	err = config_load(p->options, a->path, config, reason);
+	err = config_load(p->options, a->path, config, a->sources, reason);
 	/* Without a file at the usual place the defaults hold. */
 	if (!err || (err == -ENOENT && !a->given))
 		return -1;
@@ -98,11 +98,43 @@ int args_load(int argc, char **argv, const struct args_program *p, void *config,
 	return ARGS_EXIT_CONFIG;
 }
 
-int args_refuse(const struct args_program *p, const struct args *a, const char *fmt, ...)
+struct config_source *args_source(struct args *a, const void *field)
+{
+	const struct config_option *o = a->program->options;
+
+	while (o->section && (const char *)a->config + o->offset != field)
+		o++;
+	xassert(o->section);
+	return &a->sources[o - a->program->options];
+}
+
+static void print_place(const struct args *a, unsigned int line)
+{
+	fprintf(stderr, "%s: %s:", a->program->name, a->path);
+	if (line)
+		fprintf(stderr, "%u:", line);
+	fputc(' ', stderr);
+}
+
+static void print_option(struct args *a, const void *field, const char *level)
+{
+	const struct config_source *source = args_source(a, field);
+	const struct config_option *o = &a->program->options[source - a->sources];
+
+	/* A section with free names has a line for each of them. */
+	print_place(a, o->name ? source->line : 0);
+	fprintf(stderr, "%s[%s]%s%s: ", level, o->section, o->name ? " " : "",
+		o->name ? o->name : "");
+}
+
+int args_refuse(struct args *a, unsigned int line, const char *fmt, ...)
 {
 	va_list args;
 
-	fprintf(stderr, "%s: %s: ", p->name, a->path);
+	if (a->refused)
+		return ARGS_EXIT_CONFIG;
+	a->refused = true;
+	print_place(a, line);
 	va_start(args, fmt);
 	vfprintf(stderr, fmt, args);
 	va_end(args);
@@ -110,8 +142,36 @@ int args_refuse(const struct args_program *p, const struct args *a, const char *
 	return ARGS_EXIT_CONFIG;
 }
 
+int args_refuse_option(struct args *a, const void *field, const char *fmt, ...)
+{
+	va_list args;
+
+	if (a->refused)
+		return ARGS_EXIT_CONFIG;
+	a->refused = true;
+	print_option(a, field, "");
+	va_start(args, fmt);
+	vfprintf(stderr, fmt, args);
+	va_end(args);
+	fputc('\n', stderr);
+	return ARGS_EXIT_CONFIG;
+}
+
+void args_warn_option(struct args *a, const void *field, const char *fmt, ...)
+{
+	va_list args;
+
+	print_option(a, field, "warning: ");
+	va_start(args, fmt);
+	vfprintf(stderr, fmt, args);
+	va_end(args);
+	fputc('\n', stderr);
+}
+
 int args_end(const struct args *a)
 {
+	if (a->refused)
+		return ARGS_EXIT_CONFIG;
 	if (!a->check)
 		return -1;
 	printf("%s: %s\n", a->path,

@@ -40,11 +40,19 @@ struct args_program {
  * @path: configuration file
  * @given: it was named, so that it has to be there
  * @check: only say whether it is good
+ * @refused: an error in the configuration has been reported
+ * @program: the program
+ * @config: its configuration
+ * @sources: where the file sets each option
  */
 struct args {
 	const char *path;
 	bool given;
 	bool check;
+	bool refused;
+	const struct args_program *program;
+	const void *config;
+	struct config_source sources[CONFIG_OPTIONS_MAX];
 };
 
 /**
@@ -60,21 +68,50 @@ struct args {
 int args_load(int argc, char **argv, const struct args_program *p, void *config, struct args *a);
 
 /**
- * args_refuse() - say what is wrong with the configuration as a whole
- * @p: program
+ * args_source() - find where the file sets an option
  * @a: arguments
+ * @field: the option's field in the configuration
+ *
+ * Return: its entry in @a->sources.
+ */
+struct config_source *args_source(struct args *a, const void *field);
+
+/**
+ * args_refuse() - report an error in the configuration, unless one has been reported already
+ * @a: arguments
+ * @line: line of the file, 0 for none
  * @fmt: what is wrong
  *
  * Return: ARGS_EXIT_CONFIG.
  */
-__attribute__((format(printf, 3, 4))) int args_refuse(const struct args_program *p,
-						      const struct args *a, const char *fmt, ...);
+__attribute__((format(printf, 3, 4))) int args_refuse(struct args *a, unsigned int line,
+						      const char *fmt, ...);
 
 /**
- * args_end() - the configuration is good
+ * args_refuse_option() - like args_refuse(), with the line and the name of an option
+ * @a: arguments
+ * @field: the option's field in the configuration
+ * @fmt: what is wrong
+ *
+ * Return: ARGS_EXIT_CONFIG.
+ */
+__attribute__((format(printf, 3, 4))) int args_refuse_option(struct args *a, const void *field,
+							     const char *fmt, ...);
+
+/**
+ * args_warn_option() - print a warning about an option
+ * @a: arguments
+ * @field: the option's field in the configuration
+ * @fmt: the warning
+ */
+__attribute__((format(printf, 3, 4))) void args_warn_option(struct args *a, const void *field,
+							    const char *fmt, ...);
+
+/**
+ * args_end() - all checks are done
  * @a: arguments
  *
- * Return: -1 to go on, 0 when that was all that was asked.
+ * Return: -1 to start the agent, otherwise the exit status.
  */
 int args_end(const struct args *a);
 

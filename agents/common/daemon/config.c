@@ -2,23 +2,49 @@
 #include <common/daemon/config.h>
 
 #include <errno.h>
-#include <ini.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/mman.h>
 
 #include <common/base/assert.h>
+#include <common/base/suggest.h>
+#include <common/base/textfile.h>
+#include <common/daemon/conf/syntax.h>
+#include <common/daemon/conf/units.h>
+#include <common/net/resolve.h>
 
-#define OPTIONS_MAX 128
+#define SEPARATORS ", \t"
 
-/* What the handler of libinih needs. */
+/**
+ * struct load - a file being read
+ * @table: options
+ * @out: their struct
+ * @line: number of the current line
+ * @section: the current section; NULL before the first
+ * @list: the previous option, if an indented line can add a value to it
+ * @sources: one for each row of @table
+ * @reason: what is wrong with the current line
+ * @raw: the file
+ * @text: the file, decoded
+ */
 struct load {
 	const struct config_option *table;
 	void *out;
+	unsigned int line;
+	const char *section;
+	const struct config_option *list;
+	struct config_source sources[CONFIG_OPTIONS_MAX];
 	char reason[CONFIG_REASON_MAX];
-	bool failed;
-	bool seen[OPTIONS_MAX];
+	uint8_t raw[CONFIG_FILE_MAX + 1];
+	char text[TEXTFILE_SIZE(CONFIG_FILE_MAX)];
 };
+
+const char *config_check_address(const char *value)
+{
+	return resolve_syntax_ok(value) ? NULL : "not an IP address or a host name";
+}
 
 static int set_string(const struct config_option *o, const char *value, char *field, char *reason)
 {
@@ -34,34 +60,17 @@ static int set_string(const struct config_option *o, const char *value, char *fi
 	return 0;
 }
 
-static int set_uint(const struct config_option *o, const char *value, uint64_t *field, char *reason)
-{
-	unsigned long long v;
-	char *end;
-
-	errno = 0;
-	v = strtoull(value, &end, 10);
-	if (*value < '0' || *value > '9' || *end || errno || v < o->min || v > o->max) {
-		snprintf(reason, CONFIG_REASON_MAX,
-			 "%s: a number from %" PRIu64 " to %" PRIu64 " is expected, not '%s'",
-			 o->name, o->min, o->max, value);
-		return -EINVAL;
-	}
-	*field = v;
-	return 0;
-}
-
 static int set_bool(const struct config_option *o, const char *value, bool *field, char *reason)
 {
 	static const char *const yes[] = { "yes", "true", "on", "1" };
 	static const char *const no[] = { "no", "false", "off", "0" };
 
 	for (int i = 0; i < 4; i++) {
-		if (!strcmp(value, yes[i])) {
+		if (!strcasecmp(value, yes[i])) {
 			*field = true;
 			return 0;
 		}
-		if (!strcmp(value, no[i])) {
+		if (!strcasecmp(value, no[i])) {
 			*field = false;
 			return 0;
 		}
@@ -114,50 +123,64 @@ static int set_option(const struct config_option *o, const char *name, const cha
 	const char *wrong = o->check && *value ? o->check(value) : NULL;
 
 	if (wrong) {
-		snprintf(reason, CONFIG_REASON_MAX, "%s: '%s' is %s", name, value, wrong);
+		snprintf(reason, CONFIG_REASON_MAX, "%.64s: '%.120s' is %s", name, value, wrong);
 		return -EINVAL;
 	}
 	switch (o->type) {
 	case CONFIG_STRING:
 		return set_string(o, value, field, reason);
-	case CONFIG_UINT:
-		return set_uint(o, value, field, reason);
 	case CONFIG_BOOL:
 		return set_bool(o, value, field, reason);
 	case CONFIG_LIST:
 		return add_list(o, value, field, reason);
 	case CONFIG_PAIRS:
 		return add_pair(name, value, field, reason);
+	default:
+		return conf_number_parse(o, value, field, reason);
 	}
-	return -EINVAL;
 }
 
+/* With @name NULL, the first option of the section. */
 static const struct config_option *find_option(const struct config_option *table,
-					       const char *section, const char *name, char *reason)
+					       const char *section, const char *name)
 {
-	bool has_section = false;
-
-	for (const struct config_option *o = table; o->section; o++) {
-		if (strcmp(o->section, section))
-			continue;
-		has_section = true;
-		if (!o->name || !strcmp(o->name, name))
+	for (const struct config_option *o = table; section && o->section; o++) {
+		if (conf_name_eq(o->section, section) &&
+		    (!name || !o->name || conf_name_eq(o->name, name)))
 			return o;
 	}
-	if (has_section)
-		snprintf(reason, CONFIG_REASON_MAX, "section [%s] has no option '%s'", section,
-			 name);
-	else
-		snprintf(reason, CONFIG_REASON_MAX, "there is no section [%s]", section);
 	return NULL;
 }
 
-int config_set(const struct config_option *table, const char *section, const char *name,
-	       const char *value, void *out, char *reason)
+static int refuse_unknown(struct load *l, const char *name)
 {
-	const struct config_option *o = find_option(table, section, name, reason);
+	bool has_section = find_option(l->table, l->section, NULL);
+	struct suggestion s = { .typed = has_section || !l->section ? name : l->section };
+	const char *home = NULL;
+	char hint[96] = "";
 
-	return o ? set_option(o, name, value, out, reason) : -EINVAL;
+	for (const struct config_option *o = l->table; o->section; o++) {
+		if (!home && o->name && conf_name_eq(o->name, name))
+			home = o->section;
+		if (l->section && !has_section)
+			suggest_offer(&s, o->section);
+		else if (has_section && o->name && conf_name_eq(o->section, l->section))
+			suggest_offer(&s, o->name);
+	}
+	if (*s.best)
+		snprintf(hint, sizeof(hint), "; did you mean '%s'?", s.best);
+	else if (home)
+		snprintf(hint, sizeof(hint), "; '%s' belongs in [%s]", name, home);
+	if (!l->section)
+		snprintf(l->reason, sizeof(l->reason), "'%.64s' comes before the first [section]%s",
+			 name, hint);
+	else if (has_section)
+		snprintf(l->reason, sizeof(l->reason), "section [%s] has no option '%.64s'%s",
+			 l->section, name, hint);
+	else
+		snprintf(l->reason, sizeof(l->reason), "there is no section [%.64s]%s", l->section,
+			 hint);
+	return -EINVAL;
 }
 
 void config_defaults(const struct config_option *table, void *out)
@@ -165,57 +188,139 @@ void config_defaults(const struct config_option *table, void *out)
 	char reason[CONFIG_REASON_MAX];
 
 	for (const struct config_option *o = table; o->section; o++) {
+		xassert(o - table < CONFIG_OPTIONS_MAX);
 		if (o->def)
 			xassert(!set_option(o, o->name, o->def, out, reason));
 	}
 }
 
-/* libinih goes on after an error; the first one is what is told. */
-static int load_one(void *ctx, const char *section, const char *name, const char *value)
+static bool legacy_was_valid(const struct config_option *o, const char *value)
 {
-	const struct config_option *o;
-	struct load *l = ctx;
-
-	if (l->failed)
-		return 1;
-	l->failed = true;
-	o = find_option(l->table, section, name, l->reason);
-	if (!o)
-		return 0;
-	if (o->type != CONFIG_LIST && o->type != CONFIG_PAIRS && l->seen[o - l->table]) {
-		snprintf(l->reason, sizeof(l->reason), "%s: given twice", name);
-		return 0;
-	}
-	l->seen[o - l->table] = true;
-	if (set_option(o, name, value, l->out, l->reason))
-		return 0;
-	l->failed = false;
-	return 1;
+	return (o->type == CONFIG_STRING || o->type == CONFIG_LIST || o->type == CONFIG_PAIRS) &&
+	       (!o->check || !o->check(value));
 }
 
-int config_load(const struct config_option *table, const char *path, void *out, char *reason)
+static int load_option(struct load *l, const struct config_option *o, struct conf_line *line)
 {
-	struct load *l = calloc(1, sizeof(*l));
-	FILE *f = fopen(path, "re");
-	int line, err = -errno;
+	struct config_source *source = &l->sources[o - l->table];
+	const char *name = o->name ? o->name : line->name;
+	char *rest;
 
-	if (!f || !l) {
-		snprintf(reason, CONFIG_REASON_MAX, "%s: %s", path,
-			 f ? "no memory" : strerror(-err));
-		if (f)
-			fclose(f);
-		free(l);
-		return f ? -ENOMEM : err;
+	if (o->type != CONFIG_LIST && o->type != CONFIG_PAIRS && source->line) {
+		snprintf(l->reason, sizeof(l->reason), "%s: given twice, first on line %u", name,
+			 source->line);
+		return -EINVAL;
 	}
-	l->table = table;
-	l->out = out;
-	line = ini_parse_file(f, load_one, l);
+	source->line = l->line;
+	if (line->legacy_differs && !source->legacy_line && legacy_was_valid(o, line->legacy)) {
+		source->legacy_line = l->line;
+		memcpy(source->legacy, line->legacy, sizeof(source->legacy));
+	}
+	l->list = o->type == CONFIG_LIST ? o : NULL;
+	if (!l->list || o->check != config_check_address)
+		return set_option(o, name, line->value, l->out, l->reason);
+	for (char *word = strtok_r(line->value, SEPARATORS, &rest); word;
+	     word = strtok_r(NULL, SEPARATORS, &rest)) {
+		if (set_option(o, name, word, l->out, l->reason))
+			return -EINVAL;
+	}
+	return 0;
+}
+
+/* An indented line after a list is one more value, unless it is an option or a section header. */
+static bool continues_list(const struct load *l, const char *text)
+{
+	struct conf_line line;
+	char copy[CONFIG_TEXT_MAX];
+
+	if (!l->list || (*text != ' ' && *text != '\t'))
+		return false;
+	snprintf(copy, sizeof(copy), "%s", text + strspn(text, " \t"));
+	if (copy[strcspn(copy, "=#;")] == '=')
+		return false;
+	if (conf_line_parse(copy, &line))
+		return true;
+	if (line.section)
+		return strchr(line.section, ':') || strchr(line.section, '.');
+	return line.name && !find_option(l->table, l->section, line.name);
+}
+
+static int load_line(struct load *l, char *text)
+{
+	const struct config_option *o = continues_list(l, text) ? l->list : NULL;
+	struct conf_line line = { .name = NULL };
+	const char *wrong = o ? conf_value_parse(text, &line) : conf_line_parse(text, &line);
+
+	if (wrong) {
+		snprintf(l->reason, sizeof(l->reason), "%.64s%s%s", line.name ? line.name : "",
+			 line.name ? ": " : "", wrong);
+		return -EINVAL;
+	}
+	if (line.section) {
+		l->section = line.section;
+		l->list = NULL;
+	}
+	if (line.name) {
+		o = find_option(l->table, l->section, line.name);
+		if (!o)
+			return refuse_unknown(l, line.name);
+	}
+	return o ? load_option(l, o, &line) : 0;
+}
+
+static int load_text(struct load *l, size_t len)
+{
+	const char *wrong = textfile_decode(bytes_of(l->raw, len), l->text, &l->line);
+	char *rest = l->text;
+
+	if (wrong) {
+		snprintf(l->reason, sizeof(l->reason), "%s", wrong);
+		return -EINVAL;
+	}
+	for (l->line = 1; rest; l->line++) {
+		if (load_line(l, strsep(&rest, "\n")))
+			return -EINVAL;
+	}
+	return 0;
+}
+
+static int read_file(const char *path, uint8_t *out, size_t *len)
+{
+	FILE *f = fopen(path, "re");
+	int err;
+
+	if (!f)
+		return -errno;
+	*len = fread(out, 1, CONFIG_FILE_MAX + 1, f);
+	err = ferror(f) ? -errno : 0;
 	fclose(f);
-	if (line)
-		snprintf(reason, CONFIG_REASON_MAX, "%.200s:%d: %.300s", path, line,
-			 l->failed ? l->reason : "neither [section] nor name = value");
-	free(l);
-	return line ? -EINVAL : 0;
+	return *len > CONFIG_FILE_MAX ? -EFBIG : err;
+}
+
+int config_load(const struct config_option *table, const char *path, void *out,
+		struct config_source *sources, char *reason)
+{
+	/* Not malloc(3): freeing a block this large would raise its M_MMAP_THRESHOLD. */
+	struct load *l =
+		mmap(NULL, sizeof(*l), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	size_t len = 0;
+	int err = l == MAP_FAILED ? -ENOMEM : read_file(path, l->raw, &len);
+
+	if (err) {
+		snprintf(reason, CONFIG_REASON_MAX, "%s: %s", path, strerror(-err));
+	} else {
+		l->table = table;
+		l->out = out;
+		err = load_text(l, len);
+		if (err)
+			snprintf(reason, CONFIG_REASON_MAX, "%.200s:%u: %.295s", path, l->line,
+				 l->reason);
+		else if (sources)
+			memcpy(sources, l->sources, sizeof(l->sources));
+	}
+	if (l != MAP_FAILED)
+		munmap(l, sizeof(*l));
+	return err;
 }
 
 void config_print(const struct config_option *table, FILE *to)

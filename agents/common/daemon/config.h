@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Configuration files: INI, read through libinih into a struct that a table
+ * Configuration files: INI, read into a struct that a table
  * describes. The table has a documented default for every option; help text and
  * the example file are printed from it.
  */
@@ -12,11 +12,13 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#define CONFIG_REASON_MAX 512
-#define CONFIG_TEXT_MAX	  256
-#define CONFIG_LIST_MAX	  16
-#define CONFIG_PAIRS_MAX  64
-#define CONFIG_NAME_MAX	  64
+#define CONFIG_REASON_MAX  512
+#define CONFIG_TEXT_MAX	   256
+#define CONFIG_LIST_MAX	   16
+#define CONFIG_PAIRS_MAX   64
+#define CONFIG_NAME_MAX	   64
+#define CONFIG_OPTIONS_MAX 128
+#define CONFIG_FILE_MAX	   (1024UL * 1024)
 
 /**
  * struct config_list - an option that may be given several times
@@ -45,11 +47,31 @@ struct config_pairs {
  * enum config_type - type of an option, and of its field
  * @CONFIG_STRING: char[CONFIG_TEXT_MAX]
  * @CONFIG_UINT: uint64_t
+ * @CONFIG_MS: uint64_t, milliseconds; this and the next six types also accept a unit
+ * @CONFIG_SECONDS: uint64_t, seconds
+ * @CONFIG_MINUTES: uint64_t, minutes
+ * @CONFIG_DAYS: uint64_t, days
+ * @CONFIG_BYTES: uint64_t, bytes
+ * @CONFIG_KIB: uint64_t, KiB
+ * @CONFIG_MIB: uint64_t, MiB
  * @CONFIG_BOOL: bool; yes, no, true, false, on, off, 1, 0
  * @CONFIG_LIST: struct config_list
  * @CONFIG_PAIRS: struct config_pairs; the option has no name
  */
-enum config_type { CONFIG_STRING, CONFIG_UINT, CONFIG_BOOL, CONFIG_LIST, CONFIG_PAIRS };
+enum config_type {
+	CONFIG_STRING,
+	CONFIG_UINT,
+	CONFIG_MS,
+	CONFIG_SECONDS,
+	CONFIG_MINUTES,
+	CONFIG_DAYS,
+	CONFIG_BYTES,
+	CONFIG_KIB,
+	CONFIG_MIB,
+	CONFIG_BOOL,
+	CONFIG_LIST,
+	CONFIG_PAIRS
+};
 
 /**
  * struct config_option - one row of a table, which ends with a row without section
@@ -76,6 +98,26 @@ struct config_option {
 };
 
 /**
+ * struct config_source - where a file sets an option
+ * @line: the last line that sets it; 0 if none does
+ * @legacy_line: the first line from which syntax version 1 read another valid value; 0 if none
+ * @legacy: that value
+ */
+struct config_source {
+	unsigned int line;
+	unsigned int legacy_line;
+	char legacy[CONFIG_TEXT_MAX];
+};
+
+/**
+ * config_check_address() - check for options that take a numeric address or a host name
+ * @value: the value; a list may have several on one line, separated by commas or blanks
+ *
+ * Return: NULL, or what is wrong.
+ */
+const char *config_check_address(const char *value);
+
+/**
  * config_defaults() - fill a struct with the defaults
  * @table: options
  * @out: struct, zeroed before
@@ -87,25 +129,13 @@ void config_defaults(const struct config_option *table, void *out);
  * @table: options
  * @path: file
  * @out: struct with its defaults
+ * @sources: CONFIG_OPTIONS_MAX zeroed entries, filled in the order of @table; or NULL
  * @reason: CONFIG_REASON_MAX bytes for "FILE:LINE: what is wrong"
  *
  * Return: 0, -EINVAL for wrong contents, or a negative errno of fopen(3).
  */
-int config_load(const struct config_option *table, const char *path, void *out, char *reason);
-
-/**
- * config_set() - set one option, as the file would
- * @table: options
- * @section: section
- * @name: name
- * @value: text
- * @out: struct
- * @reason: CONFIG_REASON_MAX bytes for what is wrong
- *
- * Return: 0 or -EINVAL.
- */
-int config_set(const struct config_option *table, const char *section, const char *name,
-	       const char *value, void *out, char *reason);
+int config_load(const struct config_option *table, const char *path, void *out,
+		struct config_source *sources, char *reason);
 
 /**
  * config_print() - print an example file: all options, documented, with their defaults

@@ -101,6 +101,22 @@ static int read_identity(FILE *f, const char *file, const char *grid, struct xos
 	return 0;
 }
 
+int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason)
+{
+	struct xos_id found = *id;
+	char file[256];
+	FILE *f;
+	int err;
+
+	snprintf(file, sizeof(file), "%.240s/identity", path);
+	f = fopen(file, "re");
+	if (!f)
+		return errno == ENOENT ? 0 : complain(reason, file, NULL, -errno);
+	err = read_identity(f, file, grid, &found, reason);
+	fclose(f);
+	return err;
+}
+
 /* Written aside, synced, renamed: it is there whole or not at all. */
 static int write_identity(const char *path, const char *file, const char *grid, struct xos_id *id,
 			  char *reason)

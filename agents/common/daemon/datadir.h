@@ -27,6 +27,17 @@
 int datadir_make(const char *path, unsigned int mode, const struct privs *p, char *reason);
 
 /**
+ * datadir_check() - test that a directory belongs to this node, without changing or locking it
+ * @path: the directory; it need not exist
+ * @grid: name of the grid
+ * @id: the node's identity; zero for any
+ * @reason: DATADIR_REASON_MAX bytes for what is wrong
+ *
+ * Return: 0 or a negative errno.
+ */
+int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason);
+
+/**
  * datadir_open() - lock the folder and read, or write, its identity
  * @path: folder
  * @grid: name of the grid

@@ -73,7 +73,7 @@ void log_say(enum env_level level, const char *fmt, ...)
 int log_level_parse(const char *name)
 {
 	for (int i = ENV_ERR; i <= ENV_DEBUG; i++) {
-		if (!strcmp(level_names[i], name))
+		if (!strcasecmp(level_names[i], name))
 			return i;
 	}
 	return -EINVAL;
@@ -96,7 +96,7 @@ int log_set(struct env *env, const char *subsys, const char *level)
 	if (l < 0)
 		return l;
 	for (int i = 0; i < ENV_SUB_COUNT; i++) {
-		if (strcmp(subsys, "all") && strcmp(subsys, subsys_names[i]))
+		if (strcasecmp(subsys, "all") && strcasecmp(subsys, subsys_names[i]))
 			continue;
 		env->log_level[i] = (uint8_t)l;
 		found = 1;

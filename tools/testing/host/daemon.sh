@@ -49,7 +49,7 @@ bad "an unknown section" "there is no section \[nodes\]" "[nodes]" "x = 1"
 bad "an unknown option" "section \[node\] has no option 'colour'" "colour = red"
 bad "a number that is none" "port: given twice" "port = many"
 bad "a limit" "operations: a number from 1 to 65536" "[limits]" "operations = 0"
-bad "an address" "join: 'somewhere' is no numeric address" "[grid]" "join = somewhere"
+bad "an address" "join: '10.0.0.256' is not an IP address or a host name" "[grid]" "join = 10.0.0.256"
 bad "a log level" "all: 'loud' is no level" "[log]" "all = loud"
 bad "a line that is none" "" "nonsense without an equals sign"
 write_conf
@@ -60,7 +60,9 @@ run_fail_with 'creates the grid or joins it' "what only the whole shows is told"
 matches "$("$bin/xosd" --help)" '--check-config' "there is help"
 is "$("$bin/xosd" --version | cut -d' ' -f1)" xosd "and a version"
 "$bin/xosd" --print-config | sed -n '/^\[/p; s/^# \([a-z-]* = ..*\)$/\1/p' >"$d/printed.conf"
-run_ok "the printed defaults are a good configuration" "$bin/xosd" --config "$d/printed.conf" --check-config
+run_fail_with 'printed.conf:[0-9]+: \[node\] user|\[grid\] credentials' \
+	"the printed defaults lack only the user or the credentials" \
+	"$bin/xosd" --config "$d/printed.conf" --check-config
 
 # Readiness and life.
 cat >"$d/notified.py" <<'PY'

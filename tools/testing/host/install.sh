@@ -16,9 +16,11 @@ for p in xosd handoffd vnoded xosctl; do
 	[ $p = xosctl ] && option=-V
 	is "$("$root/opt/xos/sbin/$p" $option)" "$p 0.1.0" "$p runs"
 done
-run_ok "its configuration is good" "$root/opt/xos/sbin/xosd" --config "$root/etc/xos/xosd.conf" --check-config
-run_ok "that of handoffd too" "$root/opt/xos/sbin/handoffd" --config "$root/etc/xos/handoffd.conf" --check-config
-run_ok "and that of vnoded" "$root/opt/xos/sbin/vnoded" --config "$root/etc/xos/vnoded.conf" --check-config
+for p in xosd handoffd vnoded; do
+	run_fail_with '\[node\] user|\[grid\] credentials' \
+		"the configuration of $p lacks only the user or the credentials" \
+		"$root/opt/xos/sbin/$p" --config "$root/etc/xos/$p.conf" --check-config
+done
 
 cat >"$XOS_TMP/prog.c" <<'C'
 #include <stdio.h>

@@ -24,8 +24,7 @@ static int complain(char *reason, int err, const char *what)
 	return err;
 }
 
-/* The first line of the file, which nobody else may read. */
-static int read_password(const char *path, char password[REDIS_PASSWORD_MAX], char *reason)
+int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], char *reason)
 {
 	struct secure_blob text;
 	size_t len;
@@ -109,7 +108,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->peers);
 	if (config->password_file[0])
-		err = read_password(config->password_file, c.password, reason);
+		err = redis_password_read(config->password_file, c.password, reason);
 	if (!err && (make_acl(s, &c) || redis_create(&c, &s->redis)))
 		err = complain(reason, -ENOMEM, "redis");
 	if (!err)

@@ -88,6 +88,16 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 #define REDIS_REASON_MAX 256
 
 /**
+ * redis_password_read() - read the first line of a file that no other user can access
+ * @path: the file
+ * @password: result
+ * @reason: REDIS_REASON_MAX bytes for what is wrong
+ *
+ * Return: 0 or a negative errno.
+ */
+int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], char *reason);
+
+/**
  * redis_server_destroy() - close all; before the node goes
  * @s: server; NULL is ignored
  */

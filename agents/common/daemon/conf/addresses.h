@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Replaces the host names in a configuration by numeric addresses, once, at startup. */
+#ifndef _XOS_DAEMON_CONF_ADDRESSES_H
+#define _XOS_DAEMON_CONF_ADDRESSES_H
+
+#include <common/base/addr.h>
+#include <common/daemon/args.h>
+
+/**
+ * conf_bind_error() - test whether a TCP socket can be bound
+ * @addr: the address; with port 0, test only whether this machine has it
+ *
+ * Return: 0 or a negative errno.
+ */
+int conf_bind_error(const struct xos_addr *addr);
+
+/**
+ * conf_resolve_listen() - resolve an address to listen on, to one that this machine has
+ * @a: arguments; a failure is reported with args_refuse_option()
+ * @field: the option's field; may be empty
+ * @v6: prefer IPv6
+ */
+void conf_resolve_listen(struct args *a, char *field, bool v6);
+
+/**
+ * conf_resolve_v6() - resolve one address that has to be IPv6 if it is given by name
+ * @a: arguments; a failure is reported with args_refuse_option()
+ * @field: the option's field
+ * @text: the address, in a buffer of CONFIG_TEXT_MAX bytes; may be empty
+ */
+void conf_resolve_v6(struct args *a, const void *field, char *text);
+
+/**
+ * conf_resolve_peers() - replace each name in a list of other agents by all of its addresses
+ * @a: arguments; a failure is reported with args_refuse_option()
+ * @list: the option's field; unknown names only cause a warning if another entry is usable
+ * @listen: this agent's numeric address, whose family is preferred; empty prefers IPv4
+ */
+void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen);
+
+#endif
