@@ -123,7 +123,7 @@ static void run_vnode(uint64_t seed, const struct run_options *opt, struct run_r
 {
 	if (!threads_run(seed, out->reason))
 		snprintf(out->checker, sizeof(out->checker), "threads");
-	else if (!vworld_run(seed, out->reason))
+	else if (!vworld_run(seed, vworld_random, out->reason))
 		snprintf(out->checker, sizeof(out->checker), "container");
 	out->failed = out->checker[0] != '\0';
 	xassert(opt);

@@ -218,12 +218,42 @@ static void test_knows_what_it_left(void **state)
 	assert_false(w.answer.last);
 }
 
+/* A node that turned out to lie elsewhere is asked for its position. */
+static void test_asks_misplaced(void **state)
+{
+	const struct contact near[] = { node(1, FAR_KEY), node(2, 2) };
+	uint32_t before;
+
+	begin();
+	answer(near, 2, true);
+	before = w.greeted[2];
+	gossip_misplaced(&w.g, &near[1].peer);
+	assert_int_equal(w.greeted[2], before + 1);
+}
+
+/* A neighbour with a smaller neighbourhood no longer reports all of this one. */
+static void test_follows_narrower_neighbour(void **state)
+{
+	const struct contact near[] = { node(1, FAR_KEY), node(2, 2) };
+	struct gossip_msg m = { .kind = GOSSIP_TELL_ANSWER, .depth = 4, .n = 1, .v = { near[1] } };
+
+	begin();
+	answer(near, 2, true);
+	assert_true(w.g.trie.depth < 4);
+	gossip_recv(&w.g, &near[1].peer, &m);
+	assert_int_equal(w.g.trie.depth, 4);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_greets_all),	   cmocka_unit_test(test_answers_late),
-		cmocka_unit_test(test_goes_around),	   cmocka_unit_test(test_asks_who_moved),
+		cmocka_unit_test(test_greets_all),
+		cmocka_unit_test(test_answers_late),
+		cmocka_unit_test(test_goes_around),
+		cmocka_unit_test(test_asks_who_moved),
 		cmocka_unit_test(test_knows_what_it_left),
+		cmocka_unit_test(test_asks_misplaced),
+		cmocka_unit_test(test_follows_narrower_neighbour),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -190,6 +190,20 @@ static void test_silent_successor(void **state)
 	assert_true(xos_id_eq(&ring->succ[0].id, &last.id));
 }
 
+/* A node that the successor names as its predecessor lies in between, and becomes the successor. */
+static void test_nearer_successor(void **state)
+{
+	struct ring_peer far = peer(1, "m"), near = peer(1, "d");
+	struct env_peer from = { .id = far.id, .addr = far.addr };
+	struct wire_ring_stabilize_answer a = { .self = ring_peer_wire(&far),
+						.pred = ring_peer_wire(&near),
+						.has_pred = true };
+
+	ring_offer(ring, &far, true);
+	ring->stabilize_call.ended(&ring->stabilize_call, &from, &a);
+	assert_true(xos_id_eq(&ring->succ[0].id, &near.id));
+}
+
 static void test_predecessor(void **state)
 {
 	struct ring_peer far = peer(0, "c"), near = peer(0, "x"), behind = peer(1, "k");
@@ -733,6 +747,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_between, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_successors, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_silent_successor, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_nearer_successor, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_predecessor, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_nearer, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_search_past, setup, teardown),

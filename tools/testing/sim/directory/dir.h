@@ -112,6 +112,10 @@ struct dir_world {
  */
 void dir_run(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
+/* Directed scenarios: old messages arrive again; all first holders of the records die. */
+void dir_run_replay(uint64_t seed, const struct run_options *opt, struct run_result *out);
+void dir_run_new_holders(uint64_t seed, const struct run_options *opt, struct run_result *out);
+
 /* dir_world.c */
 void dir_world_init(struct dir_world *w, uint64_t seed, struct run_result *out);
 void dir_world_exit(struct dir_world *w);

@@ -182,3 +182,56 @@ void dir_run(uint64_t seed, const struct run_options *opt, struct run_result *ou
 	if (!out->failed)
 		dir_ring_run(seed, out);
 }
+
+/* --- directed scenarios ----------------------------------------------------------- */
+
+/* So many that the provider is rarely one of the three holders of its own record. */
+#define SCRIPT_NODES 24
+
+static void run_script(uint64_t seed, void (*script)(struct dir_world *w), struct run_result *out)
+{
+	struct dir_world *w = calloc(1, sizeof(*w));
+
+	xassert(w);
+	dir_world_init(w, seed, out);
+	join(w, SCRIPT_NODES);
+	if (dir_provide(w, SPACE, 0, KEY_STAYS, 1, LONG_TTL_MS))
+		dir_fail(w, "dir-provide", "node 0 cannot provide");
+	script(w);
+	out->hash = w->hash;
+	dir_world_exit(w);
+	free(w);
+}
+
+/* Only the messages that stored the first value arrive again. */
+static void replay(struct dir_world *w)
+{
+	uint32_t first = w->replay_n;
+
+	if (dir_provide(w, SPACE, 0, KEY_STAYS, 2, LONG_TTL_MS))
+		dir_fail(w, "dir-provide", "node 0 cannot provide");
+	xassert(first && w->replay_n <= DIR_REPLAY_MAX);
+	w->replay_n = first;
+	dir_replay(w);
+	expect_all(w, "after old messages");
+}
+
+/* Others join, and all first nodes but the provider die. */
+static void new_holders(struct dir_world *w)
+{
+	join(w, DIR_NODES_MAX - SCRIPT_NODES);
+	for (uint32_t i = 1; i < SCRIPT_NODES; i++)
+		w->node[i].dead = true;
+	dir_pass(w, FORGOTTEN_NS);
+	expect_all(w, "after deaths");
+}
+
+void dir_run_replay(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	run_script(seed, replay, out);
+}
+
+void dir_run_new_holders(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	run_script(seed, new_holders, out);
+}

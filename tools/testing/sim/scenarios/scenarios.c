@@ -7,7 +7,6 @@
 #include "directory/dir.h"
 #include "dserver/ds.h"
 #include "mip6/mip.h"
-#include "order/world.h"
 #include "select/sel.h"
 #include "threads/threads.h"
 #include "vnode/vworld.h"
@@ -55,22 +54,29 @@ static void run_threads(uint64_t seed, const struct run_options *opt, struct run
 	snprintf(out->checker, sizeof(out->checker), "threads");
 }
 
-static void run_container(uint64_t seed, const struct run_options *opt, struct run_result *out)
-{
-	out->failed = !vworld_run(seed, out->reason);
-	snprintf(out->checker, sizeof(out->checker), "container");
-}
-
 static const struct scenario scenarios[] = {
 	{ "grid", .shape = NULL },
 	{ "grid-hostile", .shape = hostile },
-	{ "order", .run = order_run_seed },
 	{ "dserver", .run = ds_run },
 	{ "mip6", .run = mip_run },
-	{ "select", .run = sel_run },
+	{ "select-rest", .select = sel_script_rest },
+	{ "select-clauses", .select = sel_script_clauses },
+	{ "select-moves", .select = sel_script_moves },
+	{ "select-borders", .select = sel_script_borders },
+	{ "select-orphan", .select = sel_script_orphan },
+	{ "select-partition", .select = sel_script_partition },
+	{ "select-step-aside", .select = sel_script_step_aside },
 	{ "directory", .run = dir_run },
+	{ "directory-replay", .run = dir_run_replay },
+	{ "directory-new-holders", .run = dir_run_new_holders },
 	{ "threads", .run = run_threads },
-	{ "container", .run = run_container },
+	{ "container", .container = vworld_random },
+	{ "container-lost-decision", .container = vscript_lost_decision },
+	{ "container-competing-updates", .container = vscript_competing_updates },
+	{ "container-update-during-execution", .container = vscript_update_during_execution },
+	{ "container-snapshot-before-update", .container = vscript_snapshot_before_update },
+	{ "container-call-after-snapshot", .container = vscript_call_after_snapshot },
+	{ "container-read-behind-read", .container = vscript_read_behind_read },
 };
 
 const struct scenario *scenario_find(const char *name)
@@ -89,9 +95,14 @@ void scenario_run(uint64_t seed, const struct run_options *opt, struct run_resul
 
 	if (s->run) {
 		s->run(seed, opt, out);
-		return;
+	} else if (s->container) {
+		out->failed = !vworld_run(seed, s->container, out->reason);
+		snprintf(out->checker, sizeof(out->checker), "container");
+	} else if (s->select) {
+		sel_run_script(seed, s->select, out);
+	} else {
+		if (s->shape)
+			s->shape(&plan);
+		run_grid(&plan, opt, out);
 	}
-	if (s->shape)
-		s->shape(&plan);
-	run_grid(&plan, opt, out);
 }

@@ -8,16 +8,23 @@
 
 #include "run.h"
 
+struct sel_world;
+struct vworld;
+
 /**
  * struct scenario - a directed simulation
  * @name: argument of --scenario
  * @run: simulates something other than a grid; NULL for a grid
  * @shape: for a grid, changes the plan of a small grid without faults
+ * @container: instead of the above, a script for the container of virtual nodes
+ * @select: instead of the above, a script for machine selection
  */
 struct scenario {
 	const char *name;
 	void (*run)(uint64_t seed, const struct run_options *opt, struct run_result *out);
 	void (*shape)(struct plan *p);
+	void (*container)(struct vworld *w);
+	void (*select)(struct sel_world *w);
 };
 
 /**

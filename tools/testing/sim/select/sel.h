@@ -95,6 +95,16 @@ struct sel_world {
  */
 void sel_run(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
+/* Directed scenarios: each runs one phase of sel_run() on a grid too large for one neighbourhood. */
+void sel_run_script(uint64_t seed, void (*script)(struct sel_world *w), struct run_result *out);
+void sel_script_rest(struct sel_world *w);
+void sel_script_clauses(struct sel_world *w);
+void sel_script_moves(struct sel_world *w);
+void sel_script_borders(struct sel_world *w);
+void sel_script_orphan(struct sel_world *w);
+void sel_script_partition(struct sel_world *w);
+void sel_script_step_aside(struct sel_world *w);
+
 /* A grid without nodes. */
 void sel_world_init(struct sel_world *w, uint64_t seed, struct run_result *out);
 void sel_world_exit(struct sel_world *w);

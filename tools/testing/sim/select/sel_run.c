@@ -342,6 +342,16 @@ static bool pass_until(struct sel_world *w, uint64_t end, uint64_t step, uint32_
  * Somebody begins new borders, and dies when the first one has heard of them. Who waited for the
  * dead would miss the next ones, and nobody would find him.
  */
+static void kill_founders(struct sel_world *w, uint64_t end, uint32_t old)
+{
+	if (!pass_until(w, end, HEARD_STEP_NS, old, true))
+		return;
+	for (uint32_t i = 0; i < w->n; i++)
+		w->node[i].dead |= newest_of(w, i) > old && !waits(w, i);
+	sel_pass(w, HEAL_NS);
+	borders(w);
+}
+
 static void orphan(struct sel_world *w)
 {
 	uint64_t end = w->now_ns + BORDERS_NS;
@@ -349,13 +359,8 @@ static void orphan(struct sel_world *w)
 
 	for (uint32_t i = 0; i < w->n; i++)
 		old = !w->node[i].dead && newest_of(w, i) > old ? newest_of(w, i) : old;
-	if (!pass_until(w, end, BEGUN_STEP_NS, old, false) ||
-	    !pass_until(w, end, HEARD_STEP_NS, old, true))
-		return;
-	for (uint32_t i = 0; i < w->n; i++)
-		w->node[i].dead |= newest_of(w, i) > old && !waits(w, i);
-	sel_pass(w, HEAL_NS);
-	borders(w);
+	if (pass_until(w, end, BEGUN_STEP_NS, old, false))
+		kill_founders(w, end, old);
 }
 
 /* Odd and even nodes do not hear each other for long; then they find each other again. */
@@ -423,6 +428,118 @@ void sel_run(uint64_t seed, const struct run_options *opt, struct run_result *ou
 	}
 	out->hash = w->hash;
 	out->nodes = w->size;
+	sel_world_exit(w);
+	free(w);
+}
+
+/* --- directed scenarios ----------------------------------------------------------- */
+
+#define SCRIPT_NODES 32
+#define SCRIPT_NEAR  8
+
+static const bool none_moved[SEL_NODES_MAX];
+
+static void expect_honest_everywhere(struct sel_world *w, const bool *moved, const char *when)
+{
+	for (uint32_t i = 0; i < w->n && !w->out->failed; i++) {
+		if (!w->node[i].dead)
+			expect_honest(w, i, moved, when);
+	}
+}
+
+static void expect_all_texts(struct sel_world *w)
+{
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts) && !w->out->failed; i++)
+		expect_all(w, sel_alive(w), texts[i]);
+}
+
+void sel_script_rest(struct sel_world *w)
+{
+	expect_honest_everywhere(w, none_moved, "at rest");
+	expect_all_texts(w);
+	for (uint32_t i = 0; i < SCRIPT_NODES && !w->out->failed; i++)
+		expect_limit(w, "cores >= 16");
+}
+
+void sel_script_clauses(struct sel_world *w)
+{
+	for (uint32_t i = 0; i < 4 && !w->out->failed; i++)
+		sel_clauses(w);
+}
+
+/* One machine after the other moves; all query while distant ones still know its old position. */
+void sel_script_moves(struct sel_world *w)
+{
+	uint64_t moved_ns[SEL_NODES_MAX] = { 0 };
+
+	for (uint32_t at = 0; at < w->n && !w->out->failed; at++) {
+		move_one(w, at, at % 2 ? 3LL << 40 : 1 << 20, moved_ns);
+		sel_pass(w, ENV_SEC);
+		for (uint32_t i = 0; i < w->n && !w->out->failed; i++)
+			expect_still(w, i, moved_ns);
+	}
+}
+
+/* Query an attribute that is no axis until a node begins new borders. Return: the old ones. */
+static uint32_t demand_new_borders(struct sel_world *w, const char *text)
+{
+	uint32_t old = 0;
+
+	for (uint32_t i = 0; i < w->n; i++)
+		old = newest_of(w, i) > old ? newest_of(w, i) : old;
+	for (uint64_t end = w->now_ns + 2 * BORDERS_NS; w->now_ns < end && !w->out->failed;) {
+		expect_all(w, sel_alive(w), text);
+		if (pass_until(w, w->now_ns + 2 * ENV_SEC, BEGUN_STEP_NS, old, false))
+			return old;
+	}
+	sel_fail(w, "sel-borders", "no node begins new borders");
+	return old;
+}
+
+/* Query everywhere from the moment at which the first node has new borders. */
+void sel_script_borders(struct sel_world *w)
+{
+	demand_new_borders(w, "slot < 8");
+	for (uint32_t i = 0; i < MOVES && !w->out->failed; i++) {
+		expect_honest_everywhere(w, none_moved, "while borders change");
+		sel_pass(w, ENV_SEC);
+	}
+	sel_pass(w, HEAL_NS / 3);
+	expect_all_texts(w);
+}
+
+void sel_script_orphan(struct sel_world *w)
+{
+	uint32_t old = demand_new_borders(w, "slot < 8");
+
+	kill_founders(w, w->now_ns + BORDERS_NS, old);
+}
+
+void sel_script_partition(struct sel_world *w)
+{
+	part(w);
+}
+
+void sel_script_step_aside(struct sel_world *w)
+{
+	for (uint32_t i = 0; i < MOVES && !w->out->failed; i++) {
+		step_aside(w);
+		sel_pass(w, MISSED_NS);
+	}
+}
+
+void sel_run_script(uint64_t seed, void (*script)(struct sel_world *w), struct run_result *out)
+{
+	struct sel_world *w = calloc(1, sizeof(*w));
+
+	xassert(w);
+	sel_world_init(w, seed, out);
+	w->size = SCRIPT_NODES + NEW_NODES;
+	w->near_max = SCRIPT_NEAR;
+	join(w);
+	script(w);
+	out->hash = w->hash;
+	out->nodes = w->n;
 	sel_world_exit(w);
 	free(w);
 }

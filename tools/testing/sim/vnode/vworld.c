@@ -153,7 +153,7 @@ static void *world_alloc(struct vworld *w, size_t size)
 }
 
 /* A leader's entries do not overtake each other. */
-static bool append(struct vworld *w, struct bytes data)
+bool vworld_append(struct vworld *w, struct bytes data)
 {
 	struct proposal *p = world_alloc(w, sizeof(*p) + data.len);
 	uint64_t at = w->now + chance_exp(&w->r, 2 * ENV_MS);
@@ -174,7 +174,7 @@ static bool op_propose(void *ctx, struct bytes entry)
 
 	if (r->leading != r->w->term || chance_hit(&r->w->r, CHANCE_CERTAIN / 20))
 		return false;
-	return append(r->w, entry);
+	return vworld_append(r->w, entry);
 }
 
 static bool op_roomy(void *ctx)
@@ -243,7 +243,7 @@ static void nest_ask(void *ctx, uint64_t i)
 		return;
 	xassert(!wire_vn_request_encode(&m, &b));
 	if (w->replica[w->leader].leading == w->term)
-		append(w, buf_bytes(&b));
+		vworld_append(w, buf_bytes(&b));
 	vworld_later(w, 150 * ENV_MS, nest_ask, w, i);
 }
 
@@ -322,9 +322,9 @@ static void go_on(void *ctx, uint64_t life)
 	apply_next(r, life);
 }
 
-static void op_resume(void *ctx)
+void vworld_resume(void *replica)
 {
-	struct vreplica *r = ctx;
+	struct vreplica *r = replica;
 
 	events_add(&r->w->events, r->w->now, go_on, r, r->life);
 }
@@ -421,7 +421,7 @@ static const struct vnode_ops core_ops = {
 	.call = op_call,
 	.read_get = op_read_get,
 	.read_done = op_read_done,
-	.resume = op_resume,
+	.resume = vworld_resume,
 	.unfit = op_unfit,
 	.rebuild = op_unfit,
 	.host_begin = op_host_begin,
@@ -460,7 +460,7 @@ static void replica_begin(struct vreplica *r)
 }
 
 /* The vnoded of a replica dies and comes back. */
-static void replica_restart(struct vreplica *r)
+void vworld_restart(struct vreplica *r)
 {
 	vnode_stop(r->v);
 	vhost_end(&r->host);
@@ -495,7 +495,7 @@ static void lead(void *ctx, uint64_t term)
 	vnode_role(r->v, true);
 }
 
-static void elect(struct vworld *w, int who)
+void vworld_elect(struct vworld *w, int who)
 {
 	w->term++;
 	for (int i = 0; i < VWORLD_REPLICAS; i++) {
@@ -522,7 +522,7 @@ static void ask(void *ctx, uint64_t arg)
 	if (w->asked < VWORLD_REQUESTS && r->leading == w->term && vnode_admit(r->v)) {
 		w->asked++;
 		xassert(!wire_vn_request_encode(&m, &b));
-		append(w, buf_bytes(&b));
+		vworld_append(w, buf_bytes(&b));
 	}
 	if (w->now < ACTIVE_NS)
 		vworld_later(w, 30 * ENV_MS, ask, w, 0);
@@ -542,19 +542,23 @@ static void read_ready(void *ctx, uint64_t ticket)
 		vnode_read(q->r->v, ticket, bytes_str(q->crash ? "crash" : "look"));
 }
 
+void vworld_read(struct vreplica *r, bool crash)
+{
+	struct vworld *w = r->w;
+
+	w->read[w->reads] = (struct vread_call){
+		.r = r, .life = r->life, .index = w->n, .least = w->effects, .crash = crash
+	};
+	read_ready(w, w->reads++);
+}
+
 static void ask_read(void *ctx, uint64_t arg)
 {
 	struct vworld *w = ctx;
 	struct vreplica *r = &w->replica[rng_below(&w->r, VWORLD_REPLICAS)];
 
-	if (w->reads < VWORLD_READS) {
-		w->read[w->reads] = (struct vread_call){ .r = r,
-							 .life = r->life,
-							 .index = w->n,
-							 .least = w->effects,
-							 .crash = !rng_below(&w->r, 80) };
-		read_ready(w, w->reads++);
-	}
+	if (w->reads < VWORLD_READS)
+		vworld_read(r, !rng_below(&w->r, 80));
 	if (w->now < ACTIVE_NS)
 		vworld_later(w, 20 * ENV_MS, ask_read, w, 0);
 }
@@ -569,7 +573,7 @@ static void change(struct vworld *w)
 	struct buf b = buf_of(room, sizeof(room));
 
 	xassert(!wire_vn_switch_encode(&m, &b));
-	append(w, buf_bytes(&b));
+	vworld_append(w, buf_bytes(&b));
 }
 
 static void fault(void *ctx, uint64_t arg)
@@ -583,12 +587,12 @@ static void fault(void *ctx, uint64_t arg)
 	vworld_later(w, 110 * ENV_MS, fault, w, 0);
 	switch (rng_below(&w->r, 11)) {
 	case 0:
-		elect(w, i);
+		vworld_elect(w, i);
 		break;
 	case 1:
 		if (w->leader == i)
-			elect(w, (i + 1) % VWORLD_REPLICAS);
-		replica_restart(r);
+			vworld_elect(w, (i + 1) % VWORLD_REPLICAS);
+		vworld_restart(r);
 		break;
 	case 2:
 		/* never the leader's: twice in a row would blame a request that is innocent */
@@ -604,9 +608,9 @@ static void fault(void *ctx, uint64_t arg)
 	case 5:
 		/* it is replaced by a new one, which has nothing but what another one gives it */
 		if (w->leader == i)
-			elect(w, (i + 1) % VWORLD_REPLICAS);
+			vworld_elect(w, (i + 1) % VWORLD_REPLICAS);
 		r->image = w->replica[(i + 1) % VWORLD_REPLICAS].image;
-		replica_restart(r);
+		vworld_restart(r);
 		break;
 	default:
 		vnode_snapshot_wanted(r->v);
@@ -637,7 +641,7 @@ static void heal(struct vworld *w)
 	struct buf b = buf_of(room, sizeof(room));
 
 	xassert(!wire_vn_switch_encode(&m, &b));
-	append(w, buf_bytes(&b));
+	vworld_append(w, buf_bytes(&b));
 }
 
 /* Does the request of the log count? A call does once, as long as its caller may wait for it. */
@@ -694,7 +698,7 @@ static void judge(struct vworld *w)
 	}
 }
 
-static void run_until(struct vworld *w, uint64_t end)
+void vworld_run_until(struct vworld *w, uint64_t end)
 {
 	uint32_t budget = EVENTS_MAX;
 	struct event e;
@@ -718,23 +722,28 @@ static void world_init(struct vworld *w, uint64_t seed)
 		r->host.r = r;
 		replica_begin(r);
 	}
-	elect(w, 0);
+	vworld_elect(w, 0);
 	found(w);
+}
+
+void vworld_random(struct vworld *w)
+{
 	vworld_later(w, 100 * ENV_MS, ask, w, 0);
 	vworld_later(w, 120 * ENV_MS, ask_read, w, 0);
 	vworld_later(w, 300 * ENV_MS, fault, w, 0);
 }
 
-bool vworld_run(uint64_t seed, char *reason)
+bool vworld_run(uint64_t seed, void (*script)(struct vworld *w), char *reason)
 {
 	struct vworld *w = calloc(1, sizeof(*w));
 	bool good;
 
 	xassert(w);
 	world_init(w, seed);
-	run_until(w, ACTIVE_NS + ENV_SEC);
+	script(w);
+	vworld_run_until(w, ACTIVE_NS + ENV_SEC);
 	heal(w);
-	run_until(w, ACTIVE_NS + HEAL_NS);
+	vworld_run_until(w, ACTIVE_NS + HEAL_NS);
 	if (!w->failed)
 		judge(w);
 	good = !w->failed;

@@ -212,6 +212,34 @@ __attribute__((format(printf, 2, 3))) void vworld_fail(struct vworld *w, const c
 /* In a random time from now, on average @mean_ns. */
 void vworld_later(struct vworld *w, uint64_t mean_ns, event_fn fire, void *ctx, uint64_t arg);
 
+/* Propose an entry in the current term. It is committed no earlier than w->commit_ns. */
+bool vworld_append(struct vworld *w, struct bytes data);
+
+/* Begin a term with this leader; what was proposed and not committed is lost. */
+void vworld_elect(struct vworld *w, int who);
+
+void vworld_restart(struct vreplica *r);
+
+/* Let a replica that is stuck apply entries again. */
+void vworld_resume(void *replica);
+
+/* A client reads at this replica; with @crash the read crashes the host. */
+void vworld_read(struct vreplica *r, bool crash);
+
+void vworld_run_until(struct vworld *w, uint64_t end);
+
+/* Start random clients and faults. */
+void vworld_random(struct vworld *w);
+
+/* --- vscript.c: directed scripts --------------------------------------------------------- */
+
+void vscript_lost_decision(struct vworld *w);
+void vscript_competing_updates(struct vworld *w);
+void vscript_update_during_execution(struct vworld *w);
+void vscript_snapshot_before_update(struct vworld *w);
+void vscript_call_after_snapshot(struct vworld *w);
+void vscript_read_behind_read(struct vworld *w);
+
 /* --- vhost.c ----------------------------------------------------------------------------- */
 
 void vhost_begin(struct vhost *h);
@@ -224,12 +252,13 @@ void vhost_kill(struct vhost *h);
 /**
  * vworld_run() - one seed
  * @seed: seed
+ * @script: drives clients and faults: vworld_random(), or one of vscript.c
  * @reason: VWORLD_REASON_MAX bytes: what is wrong
  *
  * Its memory is not given back: a seed has a process of its own.
  *
  * Return: false when something is wrong.
  */
-bool vworld_run(uint64_t seed, char *reason);
+bool vworld_run(uint64_t seed, void (*script)(struct vworld *w), char *reason);
 
 #endif
