@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-#: make mutants            the directed scenario of each mutant, as TAP   (MUTANT='txn_*'; SEED=s: first seed of
-#:                         simulator scenarios; RATE=n: how many of n seeds detect the mutant)
+#: make mutants            the directed scenario of each mutant, as TAP   (MUTANT='txn_*'; SEED=s: first seed;
+#:                         RATE=n: how many of n seeds detect the mutant)
 
 MUTANT ?=
 RATE   ?=

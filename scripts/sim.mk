@@ -60,13 +60,15 @@ ifneq ($(ORDER),0)
 endif
 	$(if $(SIM_AGAIN),@$(MAKE) --no-print-directory -s sim VARIANT=asan SEEDS=$(SIM_AGAIN))
 
+SEARCH_ARGS = $(if $(MUTANT),--mutant $(MUTANT),--rare "$$(tools/testing/mutants/run --rare)") $(SIM_ARGS)
+
 sim-mutants:
 	@$(MAKE) --no-print-directory -s $(BUILD)/mutants/bin/xos-sim VARIANT=mutants
 ifeq ($(filter order_%,$(MUTANT))$(filter 1,$(ORDER)),)
-	@$(BUILD)/mutants/bin/xos-sim --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(SIM_ARGS)
+	@$(BUILD)/mutants/bin/xos-sim --mutants $(SEARCH_ARGS)
 endif
 ifneq ($(if $(MUTANT),$(filter order_%,$(MUTANT)),$(filter-out 0,$(or $(ORDER),1))),)
-	@$(BUILD)/mutants/bin/xos-sim --order --mutants $(if $(MUTANT),--mutant $(MUTANT)) $(SIM_ARGS)
+	@$(BUILD)/mutants/bin/xos-sim --order --mutants $(SEARCH_ARGS)
 endif
 
 #: make vnode-chaos        virtual nodes on real processes that are killed and stopped   (ROUNDS=n)

@@ -29,6 +29,7 @@ enum option_id {
 	OPT_MUTANTS,
 	OPT_MUTANT,
 	OPT_LIMIT,
+	OPT_RARE,
 	OPT_ENOUGH,
 	OPT_SELF_TEST,
 	OPT_ORDER,
@@ -50,6 +51,7 @@ static const struct option option_table[] = {
 	{ "mutants", no_argument, NULL, OPT_MUTANTS },
 	{ "mutant", required_argument, NULL, OPT_MUTANT },
 	{ "limit", required_argument, NULL, OPT_LIMIT },
+	{ "rare", required_argument, NULL, OPT_RARE },
 	{ "enough", required_argument, NULL, OPT_ENOUGH },
 	{ "self-test", no_argument, NULL, OPT_SELF_TEST },
 	{ "order", no_argument, NULL, OPT_ORDER },
@@ -77,6 +79,7 @@ static const char usage[] =
 	"  --mutant NAME     only this one; without --mutants, run the seeds with it\n"
 	"  --enough N        no more seeds for one that so many have found (1)\n"
 	"  --limit N         further seeds for one that is not found at once (3000)\n"
+	"  --rare NAMES      mutants that get no further seeds and need not be found\n"
 	"  --self-test       try the linearisability checker on small histories\n"
 	"  -h, --help        print this\n"
 	"\n"
@@ -169,6 +172,9 @@ static bool parse(struct request *q, int argc, char **argv)
 			break;
 		case OPT_MUTANT:
 			q->m.only = optarg;
+			break;
+		case OPT_RARE:
+			q->m.rare = optarg;
 			break;
 		case 'v':
 			q->m.crew.options.verbose = true;

@@ -51,6 +51,20 @@ static bool tally_add(void *ctx, const struct run_result *r)
 	return t->found < t->enough;
 }
 
+static bool is_rare(const struct mutants_options *o, uint32_t mutant)
+{
+	const char *name = mutant_table[mutant].name;
+
+	for (const char *at = o->rare; at && *at; at += strspn(at, " ")) {
+		size_t len = strcspn(at, " ");
+
+		if (len == strlen(name) && !memcmp(at, name, len))
+			return true;
+		at += len;
+	}
+	return false;
+}
+
 static void try(const struct mutants_options *o, uint32_t mutant, struct tally *t)
 {
 	struct crew c = o->crew;
@@ -62,7 +76,7 @@ static void try(const struct mutants_options *o, uint32_t mutant, struct tally *
 	c.ctx = t;
 	c.count = o->seeds;
 	crew_run(&c);
-	if (t->found || mutant == MUTANT_NONE)
+	if (t->found || mutant == MUTANT_NONE || is_rare(o, mutant))
 		return;
 	t->enough = 1;
 	c.first += c.count;
@@ -96,12 +110,14 @@ static bool wanted(const struct mutants_options *o, uint32_t mutant)
 static bool judge(const struct mutants_options *o, uint32_t mutant, uint32_t number)
 {
 	struct tally t;
-	bool ok;
+	bool ok, skip;
 
 	try(o, mutant, &t);
-	ok = mutant == MUTANT_NONE ? !t.found : t.found != 0;
+	skip = !t.found && is_rare(o, mutant);
+	ok = mutant == MUTANT_NONE ? !t.found : t.found || skip;
 	print_tally(mutant, &t);
-	printf("%sok %u - mutant %s\n", ok ? "" : "not ", number, mutant_table[mutant].name);
+	printf("%sok %u - mutant %s%s\n", ok ? "" : "not ", number, mutant_table[mutant].name,
+	       skip ? " # SKIP left to its directed scenario" : "");
 	fflush(stdout);
 	return ok;
 }

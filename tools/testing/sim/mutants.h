@@ -11,6 +11,7 @@
  * @enough: seeds that found it after which it needs no more
  * @limit: further seeds run with one that none of these found
  * @only: name of the one to try, NULL for all
+ * @rare: names, separated by spaces, of those that get no further seeds and need not be found
  * @tap: print the verdicts in the Test Anything Protocol
  * @crew: how seeds are run
  */
@@ -19,6 +20,7 @@ struct mutants_options {
 	uint64_t enough;
 	uint64_t limit;
 	const char *only;
+	const char *rare;
 	bool tap;
 	struct crew crew;
 };

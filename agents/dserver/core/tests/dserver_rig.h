@@ -57,6 +57,8 @@ static struct rig {
 	uint32_t thawed;
 	uint32_t rescued;
 	bool client_replied;
+	bool gated_at_dump;
+	uint32_t steered_to;
 	struct {
 		bool here;
 		enum dserver_gate in;
@@ -209,6 +211,7 @@ static inline int op_release(void *ctx, const struct xos_id *tx, const struct ds
 static inline int op_dump(void *ctx, const struct xos_id *tx, struct buf *out,
 			  struct dserver_why *why)
 {
+	rig.gated_at_dump = rig.gate[0].here && rig.gate[0].in != DSERVER_LOCAL;
 	return buf_append(out, "record", 6);
 }
 
@@ -233,6 +236,7 @@ static inline void op_copied(void *ctx, const struct dserver_conn *c, uint64_t n
 
 static inline int op_client_set(void *ctx, const struct dserver_conn *c, uint32_t member)
 {
+	rig.steered_to = member;
 	return 0;
 }
 

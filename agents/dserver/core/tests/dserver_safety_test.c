@@ -111,7 +111,7 @@ static void test_restarted_acceptor_keeps_gate_closed(void **state)
 /* --- donor ----------------------------------------------------------------------- */
 
 /* The acceptor has the state and may have committed; its reply is lost. */
-static void donate_until_in_doubt(void)
+static struct xos_id donate_until_in_doubt(void)
 {
 	struct dserver_conn c = conn(0);
 	struct xos_id tx;
@@ -123,6 +123,27 @@ static void donate_until_in_doubt(void)
 	dserver_released(rig.d, &tx, 0, bytes_of(NULL, 0));
 	pass(ENV_MS);
 	assert_true(sent(WIRE_DS_STATE));
+	return tx;
+}
+
+static void test_gate_closes_before_dump(void **state)
+{
+	donate_until_in_doubt();
+	assert_true(rig.gated_at_dump);
+}
+
+/* Packets that the contact node steered here earlier may still be on their way. */
+static void test_donor_diverts_after_finish(void **state)
+{
+	struct xos_id tx = donate_until_in_doubt();
+
+	SAY(PEER, committed, .tx = tx);
+	pass(ENV_MS);
+	SAY(PEER, finish, .tx = tx);
+	pass(DSERVER_LINGER_NS / 2);
+	assert_gate_closed();
+	pass(DSERVER_LINGER_NS);
+	assert_false(rig.gate[0].here);
 }
 
 static void assert_donor_keeps_asking(void)
@@ -207,19 +228,49 @@ static uint32_t claim(uint64_t copy_version)
 	return reply.error;
 }
 
-/* While a member was suspected, the owner may have sent newer copies to another one. */
-static void test_copy_from_before_suspicion_is_refused(void **state)
+/* The contact node, with two members. Return: the version of the group. */
+static uint64_t boot_contact_node(void)
 {
 	struct group_member owner = { .name = "n1", .name_len = 2, .addr = agent(1), .weight = 1 };
 	struct group_member backup = { .name = "n2", .name_len = 2, .addr = agent(2), .weight = 1 };
 	struct xos_addr v = vip(0);
-	uint64_t before, after;
 
 	start(0, 1, NULL);
 	assert_int_equal(dserver_member_set(rig.d, &v, &owner, GROUP_SET_ADDR), 0);
 	assert_int_equal(dserver_member_set(rig.d, &v, &backup, GROUP_SET_ADDR), 0);
 	join(1, "n1", 1);
-	before = join(2, "n2", 1);
+	return join(2, "n2", 1);
+}
+
+static void test_contact_node_steers_before_reply(void **state)
+{
+	struct dserver_conn c = conn(0);
+
+	boot_contact_node();
+	SAY(2, repoint, .tx = move_id, .vip = c.vip, .server = c.server, .client = c.client,
+	    .member = 3);
+	assert_true(sent(WIRE_DS_REPOINTED));
+	assert_int_equal(rig.steered_to, 3);
+}
+
+/* The connections of a member live on while only its agent is down. */
+static void test_silent_agent_is_not_a_failed_host(void **state)
+{
+	boot_contact_node();
+	for (uint64_t ns = 0; ns < 2 * DSERVER_FAIL_NS; ns += DSERVER_BEAT_NS) {
+		pass(DSERVER_BEAT_NS);
+		dserver_host_answers(rig.d, agent(1).ip);
+		dserver_host_answers(rig.d, agent(2).ip);
+	}
+	assert_int_equal(dserver_stats(rig.d)->suspected, 2);
+	assert_int_equal(dserver_stats(rig.d)->failed, 0);
+}
+
+/* While a member was suspected, the owner may have sent newer copies to another one. */
+static void test_copy_from_before_suspicion_is_refused(void **state)
+{
+	uint64_t before = boot_contact_node(), after;
+
 	pass(DSERVER_SUSPECT_NS + 2 * DSERVER_BEAT_NS);
 	after = join(2, "n2", 1);
 	for (uint64_t ns = 0; ns < DSERVER_FAIL_NS; ns += DSERVER_BEAT_NS) {
@@ -240,10 +291,14 @@ int main(void)
 		TEST(test_restart_restores_committed_socket),
 		TEST(test_aborted_move_keeps_gate_closed),
 		TEST(test_restarted_acceptor_keeps_gate_closed),
+		TEST(test_gate_closes_before_dump),
+		TEST(test_donor_diverts_after_finish),
 		TEST(test_donor_in_doubt_has_no_timeout),
 		TEST(test_restarted_donor_stays_in_doubt),
 		TEST(test_copy_is_safe_after_reply),
 		TEST(test_takeover_waits_for_client),
+		TEST(test_contact_node_steers_before_reply),
+		TEST(test_silent_agent_is_not_a_failed_host),
 		TEST(test_copy_from_before_suspicion_is_refused),
 	};
 

@@ -11,6 +11,9 @@
 #include "threads/threads.h"
 #include "vnode/vworld.h"
 
+/* Sets of generated programs for each scheduler; about every second one exposes a wrong grant. */
+#define THREAD_PROGRAM_SETS 16
+
 /* Five nodes in three classes on a fast network, with all kinds of clients and no faults. */
 static struct plan base_plan(uint64_t seed)
 {
@@ -50,7 +53,8 @@ static void hostile(struct plan *p)
 
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
-	out->failed = !threads_run(seed, out->reason);
+	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
+		out->failed = !threads_run(seed * THREAD_PROGRAM_SETS + i, out->reason);
 	snprintf(out->checker, sizeof(out->checker), "threads");
 }
 
@@ -77,6 +81,11 @@ static const struct scenario scenarios[] = {
 	{ "container-snapshot-before-update", .container = vscript_snapshot_before_update },
 	{ "container-call-after-snapshot", .container = vscript_call_after_snapshot },
 	{ "container-read-behind-read", .container = vscript_read_behind_read },
+	{ "container-busy-host", .container = vscript_busy_host },
+	{ "container-replayed-waits", .container = vscript_replayed_waits },
+	{ "container-crashing-request", .container = vscript_crashing_request },
+	{ "container-upgrade", .container = vscript_upgrade },
+	{ "container-calls-during-switch", .container = vscript_calls_during_switch },
 };
 
 const struct scenario *scenario_find(const char *name)

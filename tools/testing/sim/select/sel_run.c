@@ -342,16 +342,6 @@ static bool pass_until(struct sel_world *w, uint64_t end, uint64_t step, uint32_
  * Somebody begins new borders, and dies when the first one has heard of them. Who waited for the
  * dead would miss the next ones, and nobody would find him.
  */
-static void kill_founders(struct sel_world *w, uint64_t end, uint32_t old)
-{
-	if (!pass_until(w, end, HEARD_STEP_NS, old, true))
-		return;
-	for (uint32_t i = 0; i < w->n; i++)
-		w->node[i].dead |= newest_of(w, i) > old && !waits(w, i);
-	sel_pass(w, HEAL_NS);
-	borders(w);
-}
-
 static void orphan(struct sel_world *w)
 {
 	uint64_t end = w->now_ns + BORDERS_NS;
@@ -359,8 +349,13 @@ static void orphan(struct sel_world *w)
 
 	for (uint32_t i = 0; i < w->n; i++)
 		old = !w->node[i].dead && newest_of(w, i) > old ? newest_of(w, i) : old;
-	if (pass_until(w, end, BEGUN_STEP_NS, old, false))
-		kill_founders(w, end, old);
+	if (!pass_until(w, end, BEGUN_STEP_NS, old, false) ||
+	    !pass_until(w, end, HEARD_STEP_NS, old, true))
+		return;
+	for (uint32_t i = 0; i < w->n; i++)
+		w->node[i].dead |= newest_of(w, i) > old && !waits(w, i);
+	sel_pass(w, HEAL_NS);
+	borders(w);
 }
 
 /* Odd and even nodes do not hear each other for long; then they find each other again. */
@@ -508,11 +503,23 @@ void sel_script_borders(struct sel_world *w)
 	expect_all_texts(w);
 }
 
+/* A node that waits to join new borders stops waiting when all others are dead. */
 void sel_script_orphan(struct sel_world *w)
 {
 	uint32_t old = demand_new_borders(w, "slot < 8");
+	uint64_t end = w->now_ns + HEAL_NS;
+	uint32_t at = 0;
 
-	kill_founders(w, w->now_ns + BORDERS_NS, old);
+	if (!pass_until(w, end, HEARD_STEP_NS, old, true))
+		return;
+	while (!waits(w, at))
+		at++;
+	for (uint32_t i = 0; i < w->n; i++)
+		w->node[i].dead = i != at;
+	while (waits(w, at) && w->now_ns < end)
+		sel_pass(w, ENV_SEC);
+	if (waits(w, at))
+		sel_fail(w, "sel-orphan", "m%u still waits for dead nodes", at);
 }
 
 void sel_script_partition(struct sel_world *w)

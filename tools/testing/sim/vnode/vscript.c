@@ -15,14 +15,18 @@ static void pass(struct vworld *w, uint64_t ns)
 	vworld_run_until(w, w->now + ns);
 }
 
-static void start_with_policy(struct vworld *w, uint32_t policy)
+static void reconfigure(struct vworld *w, struct wire_vn_switch m)
 {
-	struct wire_vn_switch m = { .policy = policy, .scheduler = VSCHED_SAT };
 	uint8_t mem[256];
 	struct buf b = buf_of(mem, sizeof(mem));
 
 	xassert(!wire_vn_switch_encode(&m, &b));
 	vworld_append(w, buf_bytes(&b));
+}
+
+static void start_with_policy(struct vworld *w, uint32_t policy)
+{
+	reconfigure(w, (struct wire_vn_switch){ .policy = policy, .scheduler = VSCHED_SAT });
 	pass(w, PHASE_NS);
 }
 
@@ -140,4 +144,61 @@ void vscript_read_behind_read(struct vworld *w)
 	request(w, "add");
 	pass(w, 13 * ENV_MS);
 	vworld_read(slow, false);
+}
+
+static void request_many(struct vworld *w, const char *operation)
+{
+	for (int i = 0; i < 12; i++)
+		request(w, operation);
+}
+
+/* A snapshot, a read and a change of the scheduler are requested while requests sleep. */
+void vscript_busy_host(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	request_many(w, "sleep");
+	pass(w, 25 * ENV_MS);
+	vnode_snapshot_wanted(w->replica[1].v);
+	vworld_read(&w->replica[2], false);
+	reconfigure(w, (struct wire_vn_switch){ .scheduler = VSCHED_MAT });
+}
+
+/* A host that starts again replays timed waits in the order in which they ended. */
+void vscript_replayed_waits(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	request_many(w, "sleep");
+	pass(w, 2 * PHASE_NS);
+	vhost_kill(&w->replica[1].host);
+}
+
+/* A request crashes every host; later one host starts again and replays the log. */
+void vscript_crashing_request(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	request(w, "crash");
+	request_many(w, "add");
+	pass(w, 5 * PHASE_NS);
+	vhost_kill(&w->replica[1].host);
+}
+
+/* A follower's host dies before an upgrade, so it replays requests of both versions. */
+void vscript_upgrade(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	request_many(w, "add");
+	pass(w, PHASE_NS);
+	vhost_kill(&w->replica[1].host);
+	reconfigure(w, (struct wire_vn_switch){ .scheduler = VSCHED_SAT,
+						.has_path = true,
+						.path = bytes_str("hash2.so") });
+	request_many(w, "add");
+}
+
+/* Call-backs arrive after a change of the scheduler that waits for their callers. */
+void vscript_calls_during_switch(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	request_many(w, "call");
+	reconfigure(w, (struct wire_vn_switch){ .scheduler = VSCHED_MAT });
 }

@@ -239,6 +239,11 @@ void vscript_update_during_execution(struct vworld *w);
 void vscript_snapshot_before_update(struct vworld *w);
 void vscript_call_after_snapshot(struct vworld *w);
 void vscript_read_behind_read(struct vworld *w);
+void vscript_busy_host(struct vworld *w);
+void vscript_replayed_waits(struct vworld *w);
+void vscript_crashing_request(struct vworld *w);
+void vscript_upgrade(struct vworld *w);
+void vscript_calls_during_switch(struct vworld *w);
 
 /* --- vhost.c ----------------------------------------------------------------------------- */
 
