@@ -76,6 +76,12 @@ const struct config_option xosd_options[] = {
 	O("grid", "token-file", CONFIG_STRING, token_file, NULL, 0, 0, NULL,
 	  "file with a token (xosctl vo token), mode 0600; a node without credentials exchanges"
 	  " it for a certificate at a seed node"),
+	O("grid", "certificate-days", CONFIG_UINT, certificate_days, "365", 1, 3650, NULL,
+	  "on an issuer: lifetime of the node certificates that it signs; nodes renew them after a"
+	  " third of it"),
+	O("grid", "renew-expired-days", CONFIG_UINT, renew_expired_days, "30", 0, 365, NULL,
+	  "on an issuer: renew an expired node certificate until the issuer has run on this many days"
+	  " since the expiry; 0 for never"),
 	O("node", "machine", CONFIG_STRING, machine, NULL, 0, NAME_LEN, NULL,
 	  "name of the machine; if empty, the host name"),
 	O("node", "rack", CONFIG_STRING, rack, NULL, 0, NAME_LEN, NULL, "rack of the machine"),

@@ -11,6 +11,8 @@
 /**
  * struct xosd_config - what the file says
  * @agent: what every agent has
+ * @certificate_days: on an issuer, lifetime of node certificates
+ * @renew_expired_days: on an issuer, grace period of expired ones
  * @token_file: file of a token to get credentials with when there are none; empty: none
  * @replicas: replica classes of a grid that this node founds
  * @create: found the grid
@@ -59,6 +61,8 @@
  */
 struct xosd_config {
 	struct agent_config agent;
+	uint64_t certificate_days;
+	uint64_t renew_expired_days;
 	char token_file[CONFIG_TEXT_MAX];
 	uint64_t replicas;
 	bool create;

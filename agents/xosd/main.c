@@ -72,7 +72,17 @@ static int join_with_token(struct xosd *x)
 	struct xos_addr addrs[CONFIG_LIST_MAX];
 	char reason[SECURE_REASON_MAX];
 	const struct config_list *l = &x->config.join;
+	char identity[SECURE_PATH_MAX];
 
+	/* The token would be spent on a new identity, which the data directory then refuses. */
+	if (!access(secure_path(identity, x->config.agent.data_dir, "identity"), F_OK)) {
+		log_say(ENV_ERR,
+			"the data directory belongs to a node whose credentials are missing, and a token "
+			"cannot restore them; run 'xosctl vo issue node NAME id ID out %s' with the ID "
+			"in %s",
+			x->config.agent.credentials, identity);
+		return -1;
+	}
 	for (uint32_t i = 0; i < l->n; i++)
 		xassert(!xos_addr_parse(l->v[i], XOSD_PORT, &addrs[i]));
 	if (join_grid(&x->token, addrs, l->n, x->config.machine, x->config.agent.credentials,
@@ -137,12 +147,24 @@ static int find_address(struct xosd *x)
 	return 0;
 }
 
+static void setup_renewal(struct xosd *x)
+{
+	struct secure_renewal_config *c = &x->agent.renewal;
+	const struct config_list *join = &x->config.join;
+
+	c->node_days = (uint32_t)x->config.certificate_days;
+	c->grace_days = (uint32_t)x->config.renew_expired_days;
+	for (; c->seeds_n < join->n && c->seeds_n < SECURE_SEEDS_MAX; c->seeds_n++)
+		xassert(!xos_addr_parse(join->v[c->seeds_n], XOSD_PORT, &c->seeds[c->seeds_n]));
+}
+
 /* The network, with everything that needs a capability; the last one is dropped here. */
 static int setup_network(struct xosd *x)
 {
 	struct agent *a = &x->agent;
 	int err;
 
+	setup_renewal(x);
 	if (find_address(x) || agent_network(a, (uint32_t)x->config.conns_max))
 		return -1;
 	if (x->config.kernel_lookup) {

@@ -12,10 +12,13 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
+#include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
+#include <common/secure/pki/lifetime.h>
 
+#define EXPIRY_NS ENV_SEC
 /* Descriptors for all peers and clients that a configuration allows. */
 #define FILES_MAX (128 * 1024)
 
@@ -66,7 +69,7 @@ static int load_credentials(struct agent *a)
 	struct agent_config *c = a->config;
 	char reason[SECURE_REASON_MAX];
 
-	if (credentials_load(c->credentials, SECURE_ROLE_NODE, time(NULL), &a->credentials, reason))
+	if (credentials_load_node(c->credentials, time(NULL), &a->credentials, reason))
 		return agent_fail("credentials", reason);
 	if (*c->grid && strcmp(c->grid, who->vo))
 		return agent_fail("credentials", "they are of another virtual organisation than "
@@ -124,9 +127,13 @@ int agent_network(struct agent *a, uint32_t conns_max)
 		.id = a->id,
 		.grid = c->grid,
 		.program = a->program,
+		.renewal = a->renewal,
 	};
 	int err;
 
+	/* Only xosd is configured as an issuer; no other agent may be a way around its limits. */
+	if (!a->renewal.node_days)
+		secure_config.renewal.node_days = LIFETIME_CLIENT_DAYS;
 	more_files();
 	xassert(!xos_addr_parse(c->listen, (uint16_t)c->port, &env_config.listen));
 	err = env_uv_create(&env_config, &a->env);
@@ -276,8 +283,33 @@ static void feed_watchdog(void *ctx)
 	env_timer_set(env_uv_env(a->env), &a->watchdog, notify_watchdog_ns());
 }
 
+static void publish_notice(enum health_id id, const struct secure_notice *notice, const char *over)
+{
+	if (*notice->text)
+		health_report(id, notice->critical ? HEALTH_CRITICAL : HEALTH_WARNING, "%s",
+			      notice->text);
+	else
+		health_clear(id, over);
+}
+
+static void check_expiry(void *ctx)
+{
+	struct agent *a = ctx;
+	struct secure_expiry e;
+
+	secure_expiry(a->secure, &e);
+	publish_notice(HEALTH_certificate, &e.node, "this node's certificate chain is in order");
+	publish_notice(HEALTH_issuer_certificate, &e.issuer,
+		       "the issuer's certificate is in order");
+	publish_notice(HEALTH_client_certificate, &e.user,
+		       "no client with an expiring certificate is known");
+	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
+}
+
 int agent_run(struct agent *a)
 {
+	a->expiry = (struct env_timer){ .fire = check_expiry, .ctx = a };
+	check_expiry(a);
 	a->watchdog = (struct env_timer){ .fire = feed_watchdog, .ctx = a };
 	if (notify_watchdog_ns())
 		feed_watchdog(a);

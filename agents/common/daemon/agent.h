@@ -70,6 +70,8 @@ struct agent_config {
  * @signals: that are caught
  * @reload: on SIGHUP; NULL: nothing can be read again
  * @ctx: its argument
+ * @renewal: set by xosd before agent_network(); other agents leave it zero
+ * @expiry: checks the expiry of certificates
  * @watchdog: tells the service manager that the loop runs
  */
 struct agent {
@@ -90,6 +92,8 @@ struct agent {
 	struct env_uv_signal *signals[AGENT_SIGNALS];
 	void (*reload)(void *ctx);
 	void *ctx;
+	struct secure_renewal_config renewal;
+	struct env_timer expiry;
 	struct env_timer watchdog;
 };
 

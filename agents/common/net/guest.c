@@ -133,6 +133,7 @@ static int check_who(struct guest *g)
 		return -EACCES;
 	}
 	g->known = true;
+	renewal_user_seen(g->secure, &g->who);
 	return 0;
 }
 

@@ -6,8 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#define LOCK_TRIES    50
+#define LOCK_PAUSE_US 10000
 
 static int complain(char *reason, const char *path, int err)
 {
@@ -102,47 +106,75 @@ static int write_all(int fd, const uint8_t *data, size_t len)
 	return fsync(fd) ? -errno : 0;
 }
 
-static int sync_folder(const char *path)
+/* Locked, because the agents of a machine share one credentials directory. */
+static int open_folder(const char *path)
 {
 	char dir[SECURE_PATH_MAX];
 	char *slash;
-	int fd, err = 0;
+	int fd;
 
 	snprintf(dir, sizeof(dir), "%s", path);
 	slash = strrchr(dir, '/');
 	if (slash)
 		slash[slash == dir] = 0;
 	fd = open(slash ? dir : ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0 || fsync(fd))
-		err = -errno;
-	if (fd >= 0)
-		close(fd);
-	return err;
+	if (fd < 0)
+		return -errno;
+	/* Without the lock O_EXCL still detects most collisions; an agent must not wait for ever. */
+	for (int i = 0; i < LOCK_TRIES && flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK; i++)
+		usleep(LOCK_PAUSE_US);
+	return fd;
 }
 
-int secure_file_write(const char *path, unsigned int mode, const void *data, size_t len,
-		      char *reason)
+static int give_to_owner(int dir, int fd)
+{
+	struct stat st;
+
+	if (geteuid())
+		return 0;
+	if (fstat(dir, &st))
+		return -errno;
+	return st.st_uid && fchown(fd, st.st_uid, st.st_gid) ? -errno : 0;
+}
+
+static int replace(int dir, const char *path, unsigned int mode, const void *data, size_t len,
+		   char *reason)
 {
 	char aside[SECURE_PATH_MAX];
 	int fd, err;
 
 	if (snprintf(aside, sizeof(aside), "%s.new", path) >= (int)sizeof(aside))
 		return complain(reason, path, -ENAMETOOLONG);
-	unlink(aside);
+	if (unlink(aside) && errno != ENOENT)
+		return complain(reason, aside, -errno);
 	fd = open(aside, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, mode & 0600);
 	if (fd < 0)
 		return complain(reason, aside, -errno);
 	err = write_all(fd, data, len);
-	if (!err && fchmod(fd, mode))
+	if (!err && fchmod(fd, mode & 07777))
 		err = -errno;
+	if (!err && mode & SECURE_FILE_GIVE)
+		err = give_to_owner(dir, fd);
 	close(fd);
 	if (!err && rename(aside, path))
 		err = -errno;
 	if (err)
 		unlink(aside);
-	else
-		err = sync_folder(path);
+	else if (fsync(dir))
+		err = -errno;
 	return err ? complain(reason, path, err) : 0;
+}
+
+int secure_file_write(const char *path, unsigned int mode, const void *data, size_t len,
+		      char *reason)
+{
+	int dir = open_folder(path), err;
+
+	if (dir < 0)
+		return complain(reason, path, dir);
+	err = replace(dir, path, mode, data, len, reason);
+	close(dir);
+	return err;
 }
 
 const char *secure_path(char *out, const char *dir, const char *name)

@@ -15,6 +15,8 @@
 /* Longest file that is read or written. */
 #define SECURE_FILE_MAX	  (512 * 1024)
 #define SECURE_PATH_MAX	  512
+/* In the mode of secure_file_write(): root gives the file to the owner of its directory. */
+#define SECURE_FILE_GIVE  0x10000U
 
 /**
  * struct secure_blob - contents of a file

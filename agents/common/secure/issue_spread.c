@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Certificates over streams: for those who join with a token, and for members anew. */
+/* Certificates over streams: for nodes and clients that join with a token. */
 #include <common/secure/pki/issuer.h>
 #include <common/secure/secure_impl.h>
 
@@ -11,8 +11,6 @@
 #include <common/wire/generated/peer.h>
 
 #define ISSUED_MSG_MAX WIRE_PEER_ISSUED_SIZE_MAX
-/* An issuer that does not answer, or refuses, is asked again after so long. */
-#define RENEW_AGAIN_S  300
 
 static bool name_of(struct bytes in, char out[CERT_NAME_MAX])
 {
@@ -50,7 +48,7 @@ static int send_issued(struct env_session *session, struct wire_peer_issued *m)
 }
 
 /* The certificate with all that its holder needs; the seed for a new node only. */
-static int send_certificate(struct env_session *session, gnutls_x509_crt_t crt, bool seed)
+int issued_send(struct env_session *session, gnutls_x509_crt_t crt, bool seed)
 {
 	const struct credentials *c = &session->secure->member->credentials;
 	gnutls_datum_t der[CERT_CHAIN_MAX + TRUST_AUTHORITIES_MAX] = { { NULL, 0 } };
@@ -73,7 +71,7 @@ static int send_certificate(struct env_session *session, gnutls_x509_crt_t crt, 
 	return err;
 }
 
-static int send_refusal(struct env_session *session, int err, const char *why)
+int issued_send_refusal(struct env_session *session, int err, const char *why)
 {
 	struct wire_peer_issued m = { .error = (uint32_t)-err,
 				      .text = bytes_of(why, strnlen(why, 127)),
@@ -128,7 +126,7 @@ static int refuse_join(struct env_session *session, int err, const char *why)
 	struct secure *s = session->secure;
 
 	secure_refuse(s, &s->counters.join_refused, "token", why);
-	send_refusal(session, err, why);
+	issued_send_refusal(session, err, why);
 	return err;
 }
 
@@ -142,7 +140,7 @@ static int redeem(struct secure_claim *claim)
 	int err;
 
 	err = issuer_redeem(&s->member->credentials, &claim->token, claim->name, claim->public,
-			    secure_wall_s(s), &crt, why);
+			    s->member->renewal.config.node_days, secure_wall_s(s), &crt, why);
 	if (err)
 		return refuse_join(session, err, why);
 	s->counters.joins++;
@@ -151,7 +149,7 @@ static int redeem(struct secure_claim *claim)
 			"audit: %s %s joins with a token, identity %02x%02x%02x%02x",
 			secure_role_name(who.role), who.name, who.id.b[0], who.id.b[1], who.id.b[2],
 			who.id.b[3]);
-	err = send_certificate(session, crt, true);
+	err = issued_send(session, crt, true);
 	gnutls_x509_crt_deinit(crt);
 	return err;
 }
@@ -220,107 +218,4 @@ int join_recv(struct env_session *session, struct bytes msg)
 	err = redeem(claim);
 	claim_free(claim);
 	return err;
-}
-
-int renew_recv(struct env_session *session, struct bytes msg)
-{
-	struct secure *s = session->secure;
-	const struct credentials *c = &s->member->credentials;
-	struct wire_peer_renew m;
-	gnutls_x509_crt_t crt;
-	int err = -EPERM;
-
-	if (wire_peer_renew_decode(msg, &m))
-		return -EBADMSG;
-	/* Who has its certificate from the authority goes there again. */
-	if (c->issuer && session->has_issuer)
-		err = issuer_renew(c, &session->who, m.public.data, secure_wall_s(s), &crt);
-	if (err) {
-		secure_refuse(s, &s->counters.renew_refused, "request for a new certificate",
-			      "this node may not give it");
-		return send_refusal(session, err, "this issuer may not give it");
-	}
-	s->counters.renewals++;
-	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s has a new certificate",
-		session->who.name);
-	err = send_certificate(session, crt, false);
-	gnutls_x509_crt_deinit(crt);
-	return err;
-}
-
-/* --- the other side of renewal -------------------------------------------------------- */
-
-/* The key stays, so that only one file changes: certificate and key always fit. */
-static int ask(struct env_session *session)
-{
-	struct member *m = session->secure->member;
-	uint8_t mem[WIRE_PEER_RENEW_SIZE_MAX], public[SIGN_PUBLIC_LEN];
-	struct wire_peer_renew request = { .public = bytes_of(public, sizeof(public)) };
-	struct buf out = buf_of(mem, sizeof(mem));
-	int err;
-
-	m->renewing = true;
-	err = sign_key_public(m->credentials.key, public);
-	if (!err)
-		err = wire_peer_renew_encode(&request, &out);
-	return err ? err : session_send(session, buf_bytes(&out));
-}
-
-bool renew_needs(const struct env_session *session)
-{
-	const struct credentials *c = &session->secure->member->credentials;
-
-	return (session->is_issuer && c->chain_n == CERT_CHAIN_MAX) ||
-	       (session->has_issuer && c->issuer);
-}
-
-void renew_tick(struct secure *s)
-{
-	struct member *m = s->member;
-	const struct cert_who *who = &m->credentials.who;
-	int64_t now_s = secure_wall_s(s);
-	struct env_session *session, *issuer = NULL;
-	uint32_t n = 0;
-
-	/* In the last third of its life; only what came from an issuer is renewed by one. */
-	if (m->credentials.chain_n != CERT_CHAIN_MAX || now_s < m->renew_at ||
-	    now_s < who->not_after - (who->not_after - who->not_before) / 3)
-		return;
-	/* Any of them, so that one that refuses is not in the way of the others. */
-	cds_list_for_each_entry(session, &m->sessions, node) {
-		if (session->step == STEP_OPEN && !session->ended && session->is_issuer &&
-		    !env_random_below(s->env, ++n))
-			issuer = session;
-	}
-	if (!issuer)
-		return;
-	m->renew_at = now_s + RENEW_AGAIN_S;
-	if (ask(issuer))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "a new certificate could not be asked for");
-}
-
-int issued_recv(struct env_session *session, struct bytes msg)
-{
-	struct secure *s = session->secure;
-	struct member *m = s->member;
-	struct wire_peer_issued issued;
-	char reason[SECURE_REASON_MAX];
-
-	if (wire_peer_issued_decode(msg, &issued) || !m->renewing)
-		return -EBADMSG;
-	m->renewing = false;
-	if (issued.error) {
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "no new certificate: error %u",
-			issued.error);
-		return 0;
-	}
-	if (credentials_take(m->credentials.dir, &m->credentials.trust, m->credentials.key, &issued,
-			     SECURE_ROLE_NODE, &s->id, secure_wall_s(s), reason)) {
-		env_log(s->env, ENV_ERR, ENV_SUB_NET, "the new certificate is of no use: %s",
-			reason);
-		return 0;
-	}
-	s->counters.renewed++;
-	secure_reload(s);
-	return 0;
 }

@@ -56,7 +56,7 @@ int secure_key_store(const char *path, const struct secure_key *key, char *reaso
 	for (int i = 0; i < SECURE_KEY_LEN; i++)
 		sprintf(text + 2 * i, "%02x", key->b[i]);
 	text[KEY_DIGITS] = '\n';
-	err = secure_file_write(path, 0600, text, KEY_DIGITS + 1, reason);
+	err = secure_file_write(path, 0600 | SECURE_FILE_GIVE, text, KEY_DIGITS + 1, reason);
 	explicit_bzero(text, sizeof(text));
 	return err;
 }

@@ -13,6 +13,7 @@
 #include <common/base/be.h>
 #include <common/base/mutant.h>
 #include <common/base/siphash.h>
+#include <common/secure/pki/lifetime.h>
 
 #define ALPN_PEER "xos/1"
 #define ALPN_JOIN "xos-join/1"
@@ -74,8 +75,10 @@ static int keys_make(struct credentials *c, struct member_keys **out)
 	return 0;
 }
 
-int member_create(struct secure *s, struct credentials *credentials, const char *peers)
+int member_create(struct secure *s, const struct secure_config *config)
 {
+	struct credentials *credentials = config->credentials;
+	const char *peers = config->peers;
 	struct member *m = calloc(1, sizeof(*m));
 
 	if (!m) {
@@ -91,6 +94,13 @@ int member_create(struct secure *s, struct credentials *credentials, const char 
 				       .hash_key = { s->hash_key[0], s->hash_key[1] } };
 	m->credentials = *credentials;
 	memset(credentials, 0, sizeof(*credentials));
+	m->renewal.config = config->renewal;
+	if (!config->renewal.node_days) {
+		m->renewal.config.node_days = LIFETIME_NODE_DAYS;
+		m->renewal.config.grace_days = GRACE_DAYS_DEFAULT;
+	}
+	grace_load(&m->renewal.grace, m->credentials.dir);
+	renewal_survey(s);
 	if (peers && *peers)
 		m->peers = strdup(peers);
 	if (peers && *peers && !m->peers)
@@ -105,16 +115,20 @@ int member_create(struct secure *s, struct credentials *credentials, const char 
 	return keys_make(&m->credentials, &m->keys);
 }
 
+static void ticket_forget(struct ticket *t)
+{
+	if (t->data.data)
+		explicit_bzero(t->data.data, t->data.size);
+	gnutls_free(t->data.data);
+	*t = (struct ticket){ .data = { NULL, 0 } };
+}
+
 void member_forget_tickets(struct secure *s)
 {
 	struct member *m = s->member;
 
-	for (uint32_t i = 0; m->tickets && i < TICKETS_MAX; i++) {
-		if (m->tickets[i].data.data)
-			explicit_bzero(m->tickets[i].data.data, m->tickets[i].data.size);
-		gnutls_free(m->tickets[i].data.data);
-		m->tickets[i] = (struct ticket){ .data = { NULL, 0 } };
-	}
+	for (uint32_t i = 0; m->tickets && i < TICKETS_MAX; i++)
+		ticket_forget(&m->tickets[i]);
 }
 
 void member_destroy(struct secure *s)
@@ -154,26 +168,69 @@ static int keep_trust(struct trust *fresh, const struct trust *old, int64_t now_
 	return 0;
 }
 
+/* A resumed session would show the old certificate, whichever end holds the ticket. */
+static void use_keys(struct secure *s, struct member_keys *keys)
+{
+	struct member *m = s->member;
+
+	member_keys_put(m->keys);
+	m->keys = keys;
+	member_forget_tickets(s);
+	gnutls_rnd(GNUTLS_RND_KEY, m->ticket_key.data, m->ticket_key.size);
+	renewal_survey(s);
+}
+
+static void swap_chain(struct credentials *c, gnutls_x509_crt_t *chain)
+{
+	for (int i = 0; i < CERT_CHAIN_MAX; i++) {
+		gnutls_x509_crt_t crt = c->chain[i];
+
+		c->chain[i] = chain[i];
+		chain[i] = crt;
+	}
+	cert_read(c->chain[0], &c->who);
+}
+
+int member_swap_chain(struct secure *s, gnutls_x509_crt_t *chain)
+{
+	struct credentials *c = &s->member->credentials;
+	struct member_keys *keys;
+	int err;
+
+	swap_chain(c, chain);
+	err = keys_make(c, &keys);
+	if (err)
+		swap_chain(c, chain);
+	else
+		use_keys(s, keys);
+	return err;
+}
+
 int member_replace(struct secure *s, struct credentials *fresh)
 {
 	struct member *m = s->member;
+	bool ahead = renew_is_ahead(s, fresh);
+	int64_t now_s = secure_wall_s(s);
 	struct member_keys *keys;
 	int err;
 
 	if (!xos_id_eq(&fresh->who.id, &s->id))
 		return -EPERM;
-	err = keep_trust(&fresh->trust, &m->credentials.trust, secure_wall_s(s));
+	if (!ahead && now_s >= fresh->who.not_after && now_s < renewal_first_expiry(s)->not_after)
+		return -ESTALE;
+	err = keep_trust(&fresh->trust, &m->credentials.trust, now_s);
 	if (!err)
-		err = keys_make(fresh, &keys);
+		err = keys_make(ahead ? &m->credentials : fresh, &keys);
 	if (err)
 		return err;
-	member_keys_put(m->keys);
-	m->keys = keys;
+	if (ahead)
+		swap_chain(fresh, m->credentials.chain);
+	else
+		*m->renewal.unsaved = 0;
 	credentials_exit(&m->credentials);
 	m->credentials = *fresh;
 	memset(fresh, 0, sizeof(*fresh));
-	/* Sessions that are resumed would show the old certificate. */
-	member_forget_tickets(s);
+	use_keys(s, keys);
 	return 0;
 }
 
@@ -238,9 +295,7 @@ void member_session_save(struct env_session *session)
 		gnutls_free(data.data);
 		return;
 	}
-	if (t->data.data)
-		explicit_bzero(t->data.data, t->data.size);
-	gnutls_free(t->data.data);
+	ticket_forget(t);
 	t->addr = session->addr;
 	t->data = data;
 }
@@ -390,6 +445,20 @@ bool member_may_be_at(struct secure *s, gnutls_session_t tls, gnutls_x509_crt_t 
 	return false;
 }
 
+/*
+ * An expired node waits for a new certificate from any peer that may be an issuer. It may not
+ * know the peer's authority yet, but it sends nothing and verifies what it receives.
+ */
+static bool awaits_grant(const struct env_session *session, enum trust_verdict v)
+{
+	struct secure *s = session->secure;
+
+	if (!renewal_lapsed(s))
+		return false;
+	return v == TRUST_GOOD || v == TRUST_AUTHORITY ||
+	       (v == TRUST_EXPIRED && secure_wall_s(s) < session->who.not_after);
+}
+
 int member_session_check(struct env_session *session)
 {
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
@@ -402,11 +471,20 @@ int member_session_check(struct env_session *session)
 	}
 	n = member_peer_chain(session->io.tls, chain);
 	v = check_chain(session, chain, n);
+	if (awaits_grant(session, v))
+		session->step = STEP_LAPSED;
+	else if (v == TRUST_EXPIRED && grant_lapsed(session, chain, n))
+		session->step = STEP_GRANTED;
 	/* The certificate is needed again for the greeting. */
 	while (n > 1)
 		gnutls_x509_crt_deinit(chain[--n]);
 	if (n)
 		session->leaf = chain[0];
+	/* The ticket may be what shows an outdated certificate. */
+	if (v != TRUST_GOOD && session->client)
+		ticket_forget(ticket_of(session->secure, &session->addr));
+	if (session->step != STEP_HANDSHAKE)
+		return 0;
 	/* Where the connection leads, whatever the greeting will say. */
 	if (v == TRUST_GOOD &&
 	    (!may_be_peer(session) ||

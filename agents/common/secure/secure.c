@@ -115,7 +115,7 @@ int secure_create(struct env *env, const struct secure_config *config, struct se
 	strcpy(s->grid, config->grid);
 	strcpy(s->program, config->program);
 	if (config->credentials)
-		err = member_create(s, config->credentials, config->peers);
+		err = member_create(s, config);
 	else
 		err = insecure_setup(s, config->key);
 	if (err) {

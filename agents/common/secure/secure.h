@@ -49,7 +49,25 @@
 #define SECURE_DGRAM_HDR 32
 #define SECURE_DGRAM_MAC 16
 
+#define SECURE_SEEDS_MAX  16
+#define SECURE_NOTICE_MAX 512
+
 struct secure;
+
+/**
+ * struct secure_renewal_config - how certificates are renewed (renewal/renewal.h)
+ * @node_days: on an issuer, lifetime of the node certificates that it signs; 0: this and
+ *	@grace_days have their defaults
+ * @grace_days: on an issuer, the grace period of expired node certificates (renewal/grace.h)
+ * @seeds: nodes to ask when there is no stream to an issuer
+ * @seeds_n: how many
+ */
+struct secure_renewal_config {
+	uint32_t node_days;
+	uint32_t grace_days;
+	struct xos_addr seeds[SECURE_SEEDS_MAX];
+	uint32_t seeds_n;
+};
 
 /**
  * struct secure_config - who this agent is, and its secrets
@@ -62,6 +80,7 @@ struct secure;
  * @peers: names of the nodes that may be peers, separated by blanks; NULL or empty: all of the
  *	virtual organisation. Names are in certificates only
  * @senders_max: senders of datagrams remembered against replay, for each key; 0: 4096
+ * @renewal: renewal of certificates
  */
 struct secure_config {
 	struct credentials *credentials;
@@ -71,6 +90,7 @@ struct secure_config {
 	const char *program;
 	const char *peers;
 	uint32_t senders_max;
+	struct secure_renewal_config renewal;
 };
 
 /**
@@ -213,6 +233,38 @@ void secure_reload(struct secure *s);
  * Return: that, NULL in insecure mode.
  */
 const struct cert_who *secure_who(const struct secure *s);
+
+/**
+ * struct secure_notice - something about a certificate that needs an administrator
+ * @critical: peers no longer accept this agent
+ * @text: what is wrong and what to do; empty if nothing is
+ */
+struct secure_notice {
+	bool critical;
+	char text[SECURE_NOTICE_MAX];
+};
+
+/**
+ * struct secure_expiry - the state of the certificates that an agent depends on
+ * @until: earliest expiry of its certificate, its issuer, the issuer on its machine and their
+ *	authorities, seconds since 1970; 0 in insecure mode
+ * @node: about its own chain
+ * @issuer: about the issuer on its machine
+ * @user: about a client that has connected
+ */
+struct secure_expiry {
+	int64_t until;
+	struct secure_notice node;
+	struct secure_notice issuer;
+	struct secure_notice user;
+};
+
+/**
+ * secure_expiry() - report what expires soon or has expired
+ * @s: object
+ * @out: result
+ */
+void secure_expiry(const struct secure *s, struct secure_expiry *out);
 
 /**
  * struct secure_dgram_key - a key of datagrams that proves membership

@@ -11,6 +11,7 @@
 #include <common/env/ratelimit.h>
 #include <common/secure/keyring.h>
 #include <common/secure/pair.h>
+#include <common/secure/renewal/renewal.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
 #include <common/secure/tls_io.h>
@@ -49,8 +50,8 @@ struct ticket {
  * @sessions: all sessions
  * @guests: clients of services (guest.h)
  * @pairs: keys of datagrams with their other ends
- * @renewing: a new certificate was asked for
- * @renew_at: it is not to be asked for again before, seconds since 1970
+ * @renewal: of the certificate
+ * @list_reported: the log has said that the revocation list is old
  * @fast_cipher: see sender_fast_cipher()
  * @keyring: keys of datagrams that prove membership
  * @rotate_at: when the newest of them is to be replaced, seconds since 1970
@@ -71,8 +72,8 @@ struct member {
 	struct cds_list_head sessions;
 	struct cds_list_head guests;
 	struct pairs pairs;
-	bool renewing;
-	int64_t renew_at;
+	struct renewal renewal;
+	bool list_reported;
 	gnutls_cipher_algorithm_t fast_cipher;
 	struct keyring keyring;
 	int64_t rotate_at;
@@ -147,7 +148,8 @@ static inline struct secure *secure_of(struct env_guard *guard)
  */
 void secure_refuse(struct secure *s, uint64_t *counter, const char *what, const char *why);
 
-enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_HELLO, STEP_OPEN };
+/* STEP_LAPSED: this end's certificate has expired; STEP_GRANTED: the other end's (renewal.h). */
+enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_LAPSED, STEP_GRANTED, STEP_HELLO, STEP_OPEN };
 
 /**
  * struct env_session - one end of a stream
@@ -169,6 +171,8 @@ enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_HELLO, STEP_OPEN };
  * @is_issuer: the other end can sign certificates
  * @ended: the owner was told to close the stream
  * @claim: of the token that the other end joins with, while it is being used up
+ * @granted_at: when the other end was last given a certificate on this stream, or 0
+ * @granted_by: not_before of the issuer that signed it
  * @early: bytes received before the greeting
  * @step: how far it is
  * @plain: received text up to the end of a message
@@ -192,6 +196,8 @@ struct env_session {
 	bool is_issuer;
 	bool ended;
 	struct secure_claim *claim;
+	int64_t granted_at;
+	int64_t granted_by;
 	size_t early;
 	enum session_step step;
 	struct queue plain;
@@ -212,12 +218,11 @@ static inline int64_t secure_up_s(const struct secure *s)
 /**
  * member_create() - get ready to authenticate with certificates
  * @s: guard
- * @credentials: moved into it
- * @peers: see struct secure_config
+ * @config: its credentials are moved into the guard
  *
  * Return: 0, -ENOMEM, -EIO; @s->member is set and to be given to member_destroy().
  */
-int member_create(struct secure *s, struct credentials *credentials, const char *peers);
+int member_create(struct secure *s, const struct secure_config *config);
 
 void member_destroy(struct secure *s);
 
@@ -226,6 +231,9 @@ int member_set_cipher(struct secure *s, gnutls_cipher_algorithm_t cipher);
 
 /* Take other credentials; trust stays what both say. They are moved, or left on failure. */
 int member_replace(struct secure *s, struct credentials *fresh);
+
+/* Use another chain of CERT_CHAIN_MAX for the same key; on success @chain holds the old one. */
+int member_swap_chain(struct secure *s, gnutls_x509_crt_t *chain);
 
 /* Keys for a session; they are given back when it is over. */
 struct member_keys *member_keys_get(struct member *m);
@@ -272,6 +280,9 @@ void member_forget_tickets(struct secure *s);
 /* Begin to look at files and times every few seconds. */
 void trust_start(struct secure *s);
 
+/* An authority or a list is new: store it, enforce it, and tell all peers but @from. */
+void trust_changed(struct secure *s, const struct env_session *from);
+
 /* Send all authorities and lists on a session. */
 int trust_send(struct env_session *session);
 
@@ -287,17 +298,9 @@ void join_session_exit(struct env_session *session);
 /* The guard goes, and what waits for claims with it. */
 void joins_destroy(struct member *m);
 
-/* A PEER_RENEW arrived from a member: 0, or -EBADMSG to end the session. */
-int renew_recv(struct env_session *session, struct bytes msg);
-
-/* A PEER_ISSUED arrived: 0, or -EBADMSG to end the session. */
-int issued_recv(struct env_session *session, struct bytes msg);
-
-/* Will one end ask the other for a new certificate some day? */
-bool renew_needs(const struct env_session *session);
-
-/* Time has passed: ask an issuer for a new certificate when this one ends soon. */
-void renew_tick(struct secure *s);
+/* Send a PEER_ISSUED with a certificate of this issuer, or with a refusal: 0 or a negative errno. */
+int issued_send(struct env_session *session, gnutls_x509_crt_t crt, bool seed);
+int issued_send_refusal(struct env_session *session, int err, const char *why);
 
 /* The other end has said which keys of datagrams it has (@digest, 0: none). */
 int keys_meet(struct env_session *session, uint64_t digest);

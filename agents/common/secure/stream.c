@@ -159,7 +159,7 @@ static int handshake(struct env_session *s)
 		return -EACCES;
 	}
 	err = sec->member ? member_session_check(s) : 0;
-	if (err || s->step == STEP_JOIN)
+	if (err || s->step != STEP_HANDSHAKE)
 		return err;
 	s->step = STEP_HELLO;
 	return hello_send(s);
@@ -209,6 +209,27 @@ static int message_recv(struct env_session *s, struct bytes msg)
 	return s->owner.input(s->owner.ctx, msg);
 }
 
+static size_t early_max(const struct env_session *s)
+{
+	return s->step == STEP_LAPSED ? WIRE_PEER_ISSUED_SIZE_MAX : HELLO_MAX;
+}
+
+/* A whole message before the stream is open. */
+static int early_recv(struct env_session *s, struct bytes msg)
+{
+	uint16_t type = be16_load(msg.data + WIRE_OFF_TYPE);
+
+	if (s->step == STEP_JOIN)
+		return join_recv(s, msg);
+	/* The other end closes when it has read its certificate; the handshake timeout applies. */
+	if (s->step == STEP_GRANTED)
+		return 0;
+	/* Also in STEP_HELLO: by the issuer's clock this node may have expired already. */
+	if (type == WIRE_PEER_ISSUED && s->secure->member)
+		return issued_recv(s, msg) ? frame_bad(s) : -ECONNRESET;
+	return s->step == STEP_HELLO ? hello_recv(s, msg) : -ECONNRESET;
+}
+
 /* Hand out the whole messages in @plain; what remains moves to its front. */
 static int frames(struct env_session *s)
 {
@@ -224,7 +245,7 @@ static int frames(struct env_session *s)
 			err = 0;
 			break;
 		}
-		if (err || (s->step != STEP_OPEN && len > HELLO_MAX))
+		if (err || (s->step != STEP_OPEN && len > early_max(s)))
 			return frame_bad(s);
 		if (len > rest.len) {
 			err = queue_reserve(plain, &s->secure->spare,
@@ -233,9 +254,7 @@ static int frames(struct env_session *s)
 		}
 		rest.len = len;
 		at += len;
-		err = s->step == STEP_JOIN  ? join_recv(s, rest) :
-		      s->step == STEP_HELLO ? hello_recv(s, rest) :
-					      message_recv(s, rest);
+		err = s->step == STEP_OPEN ? message_recv(s, rest) : early_recv(s, rest);
 	}
 	plain->len -= at;
 	memmove(plain->data, plain->data + at, plain->len);
@@ -276,12 +295,12 @@ int secure_session_feed(struct env_session *s, struct bytes in)
 			err = -ECONNRESET;
 			if (n)
 				secure_refuse(sec,
-					      s->step == STEP_HELLO ? &sec->counters.stream_auth :
-								      &sec->counters.stream_record,
+					      s->step != STEP_OPEN ? &sec->counters.stream_auth :
+								     &sec->counters.stream_record,
 					      "stream", gnutls_strerror((int)n));
 			break;
 		}
-		if (s->client && !s->saved && sec->member)
+		if (s->client && !s->saved && sec->member && s->step >= STEP_HELLO)
 			member_session_save(s);
 		plain->len += (size_t)n;
 		err = frames(s);

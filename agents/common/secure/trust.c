@@ -173,16 +173,6 @@ static int rebuild(struct trust *t)
 
 /* --- authorities ------------------------------------------------------------------- */
 
-static bool same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b)
-{
-	uint8_t x[64], y[64];
-	size_t xn = sizeof(x), yn = sizeof(y);
-
-	return !gnutls_x509_crt_get_key_id(a, GNUTLS_KEYID_USE_SHA256, x, &xn) &&
-	       !gnutls_x509_crt_get_key_id(b, GNUTLS_KEYID_USE_SHA256, y, &yn) && xn == yn &&
-	       !memcmp(x, y, xn);
-}
-
 /* Which of the trusted authorities signed it; -1: none. */
 static int signer_of(const struct trust *t, gnutls_x509_crt_t crt)
 {
@@ -219,6 +209,48 @@ static int authority_check(const struct trust *t, gnutls_x509_crt_t crt, bool on
 	return 0;
 }
 
+/* Checks the signature even though both have the same key, which GnuTLS would take for proof. */
+static bool signed_by_itself(gnutls_x509_crt_t crt, gnutls_x509_crt_t known)
+{
+	unsigned int verdict = 1;
+
+	return !gnutls_x509_crt_verify(crt, &known, 1,
+				       VERIFY_FLAGS | GNUTLS_VERIFY_DO_NOT_ALLOW_SAME, &verdict) &&
+	       !verdict;
+}
+
+/* Another certificate for the key of authority @at replaces it if it only extends its lifetime. */
+static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt, bool on_its_own)
+{
+	gnutls_x509_crt_t known = t->authorities[at];
+	struct cert_who who, was;
+	int ret = 0;
+
+	if (!cert_read(crt, &who) && !cert_read(known, &was) && who.not_after > was.not_after) {
+		bool same = xos_id_eq(&who.id, &was.id) && who.seq == was.seq &&
+			    who.not_before == was.not_before && !strcmp(who.name, was.name) &&
+			    !authority_check(t, crt, true, 0);
+
+		ret = same && (on_its_own || signed_by_itself(crt, known)) ? 1 : -EACCES;
+	}
+	if (ret > 0)
+		t->authorities[at] = crt;
+	gnutls_x509_crt_deinit(ret > 0 ? known : crt);
+	return ret;
+}
+
+int trust_add_crt(struct trust *t, gnutls_x509_crt_t crt, bool on_its_own, int64_t now_s)
+{
+	gnutls_datum_t der;
+	int ret;
+
+	if (gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_DER, &der))
+		return -ENOMEM;
+	ret = trust_add(t, &der, on_its_own, now_s);
+	gnutls_free(der.data);
+	return ret;
+}
+
 int trust_add(struct trust *t, const gnutls_datum_t *der, bool on_its_own, int64_t now_s)
 {
 	gnutls_x509_crt_t crt;
@@ -230,10 +262,8 @@ int trust_add(struct trust *t, const gnutls_datum_t *der, bool on_its_own, int64
 		return -ENOMEM;
 	err = gnutls_x509_crt_import(crt, der, GNUTLS_X509_FMT_DER) ? -EBADMSG : 0;
 	for (uint32_t i = 0; i < t->n && !err; i++) {
-		if (same_key(crt, t->authorities[i])) {
-			gnutls_x509_crt_deinit(crt);
-			return 0;
-		}
+		if (cert_same_key(crt, t->authorities[i]))
+			return authority_extend(t, i, crt, on_its_own);
 	}
 	if (!err)
 		err = authority_check(t, crt, on_its_own, now_s);
@@ -327,19 +357,20 @@ int trust_add_list(struct trust *t, const gnutls_datum_t *der)
 
 /* --- PEM --------------------------------------------------------------------------- */
 
-static int load_one(struct trust *t, bool list, const gnutls_datum_t *pem, int64_t now_s)
+static int load_one(struct trust *t, bool list, const gnutls_datum_t *pem, bool trusted,
+		    int64_t now_s)
 {
 	gnutls_datum_t der;
 	int err;
 
 	if (gnutls_pem_base64_decode2(list ? "X509 CRL" : "CERTIFICATE", pem, &der))
 		return -EBADMSG;
-	err = list ? trust_add_list(t, &der) : trust_add(t, &der, true, now_s);
+	err = list ? trust_add_list(t, &der) : trust_add(t, &der, trusted, now_s);
 	gnutls_free(der.data);
-	return err;
+	return err < 0 && !trusted ? 0 : err;
 }
 
-int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
+static int load_all(struct trust *t, const uint8_t *pem, size_t len, bool trusted, int64_t now_s)
 {
 	const char *at = (const char *)pem, *end = at + len;
 	bool fresh = false;
@@ -358,13 +389,23 @@ int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
 			return -EBADMSG;
 		list = !strncmp(begin + 11, "X509 CRL", 8);
 		one = (gnutls_datum_t){ (unsigned char *)begin, (unsigned int)(stop + 1 - begin) };
-		ret = load_one(t, list, &one, now_s);
+		ret = load_one(t, list, &one, trusted, now_s);
 		if (ret < 0)
 			return ret;
 		fresh = fresh || ret;
 		at = stop + 1;
 	}
 	return fresh;
+}
+
+int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
+{
+	return load_all(t, pem, len, true, now_s);
+}
+
+void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
+{
+	load_all(t, pem, len, false, now_s);
 }
 
 static int append_pem(gnutls_datum_t *out, const char *what, const gnutls_datum_t *der)
@@ -412,12 +453,14 @@ uint64_t trust_digest(const struct trust *t)
 
 	/* A sum does not depend on the order in which they came. */
 	for (uint32_t i = 0; i < t->n; i++) {
-		uint8_t text[40], hash[32];
+		uint8_t text[48], hash[32];
 		size_t len = 32;
 
 		memset(text, 0, sizeof(text));
 		gnutls_x509_crt_get_key_id(t->authorities[i], GNUTLS_KEYID_USE_SHA256, text, &len);
 		be64_store(text + 32, t->lists[i].number);
+		be64_store(text + 40,
+			   (uint64_t)gnutls_x509_crt_get_expiration_time(t->authorities[i]));
 		gnutls_hash_fast(GNUTLS_DIG_SHA256, text, sizeof(text), hash);
 		sum += be64_load(hash);
 	}
@@ -433,20 +476,21 @@ static enum trust_verdict check_one(const struct trust *t, const struct cert_who
 		return TRUST_VO;
 	if (trust_revoked(t, &who->id, who->seq))
 		return TRUST_REVOKED;
+	if (now_s == TRUST_ANY_TIME)
+		return TRUST_GOOD;
 	if (now_s + CERT_SKEW_S < who->not_before)
 		return TRUST_NOT_YET;
 	return now_s < who->not_after ? TRUST_GOOD : TRUST_EXPIRED;
 }
 
-/* An authority that is revoked or out of its time signs nothing. */
-static bool anchored(const struct trust *t, const gnutls_x509_crt_t *chain, uint32_t n,
-		     int64_t now_s)
+bool trust_anchor(const struct trust *t, const gnutls_x509_crt_t *chain, uint32_t n,
+		  struct cert_who *anchor)
 {
 	for (uint32_t i = 0; i < t->n; i++) {
 		unsigned int verdict = 1;
-		struct cert_who who;
 
-		if (cert_read(t->authorities[i], &who) || check_one(t, &who, now_s) != TRUST_GOOD)
+		if (cert_read(t->authorities[i], anchor) ||
+		    check_one(t, anchor, TRUST_ANY_TIME) != TRUST_GOOD)
 			continue;
 		if (!gnutls_x509_crt_list_verify(chain, (int)n, &t->authorities[i], 1, NULL, 0,
 						 VERIFY_FLAGS, &verdict) &&
@@ -459,7 +503,7 @@ static bool anchored(const struct trust *t, const gnutls_x509_crt_t *chain, uint
 enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *chain, uint32_t n,
 			       int64_t now_s, struct cert_who *who)
 {
-	struct cert_who issuer;
+	struct cert_who issuer, anchor;
 	enum trust_verdict v;
 
 	if (!n || n > CERT_CHAIN_MAX || cert_read(chain[0], who))
@@ -469,7 +513,7 @@ enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *c
 	if (n == 2 && (cert_read(chain[1], &issuer) || issuer.role != SECURE_ROLE_ISSUER ||
 		       gnutls_x509_crt_check_issuer(chain[0], chain[1]) != 1))
 		return TRUST_AUTHORITY;
-	if (!anchored(t, chain, n, now_s))
+	if (!trust_anchor(t, chain, n, &anchor))
 		return TRUST_AUTHORITY;
 	v = check_one(t, who, now_s);
 	if (v == TRUST_GOOD && n == 2) {
@@ -478,5 +522,5 @@ enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *c
 		    who->role != SECURE_ROLE_CLIENT)
 			v = TRUST_ROLE;
 	}
-	return v;
+	return v == TRUST_GOOD ? check_one(t, &anchor, now_s) : v;
 }

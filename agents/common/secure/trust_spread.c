@@ -6,6 +6,7 @@
 #include <common/secure/secure_impl.h>
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -83,15 +84,17 @@ static uint64_t files_stamp(const struct credentials *c)
 }
 
 /* Something new is known: it must not be forgotten, and open streams must obey it. */
-static void trust_changed(struct secure *s, const struct env_session *from)
+void trust_changed(struct secure *s, const struct env_session *from)
 {
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
 
-	if (credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
+	renewal_survey(s);
+	if (*m->credentials.dir &&
+	    credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "what peers told is kept in memory only: %s",
 			reason);
-	m->stamp = files_stamp(&m->credentials);
+	/* The stamp stays old: another file may have changed meanwhile, and a reload finds it. */
 	member_forget_tickets(s);
 	member_recheck(s);
 	keys_replace(s);
@@ -145,12 +148,13 @@ void secure_reload(struct secure *s)
 		return;
 	digest = trust_digest(&m->credentials.trust);
 	stamp = files_stamp(&m->credentials);
-	err = credentials_load(m->credentials.dir, SECURE_ROLE_NODE, secure_wall_s(s), &fresh,
-			       reason);
+	err = credentials_load_node(m->credentials.dir, secure_wall_s(s), &fresh, reason);
 	if (!err) {
 		/* Loading leaves a reason for files that need not be there, too. */
-		strcpy(reason, "they are of another node");
 		err = member_replace(s, &fresh);
+		snprintf(reason, sizeof(reason), "%s",
+			 err == -ESTALE ? "the certificate has expired" :
+					  "they are of another node");
 		credentials_exit(&fresh);
 	}
 	m->stamp = stamp;
@@ -175,9 +179,13 @@ static void check_lists(struct secure *s)
 		if (t->lists[i].next_update > newest)
 			newest = t->lists[i].next_update;
 	}
-	if (newest && newest < secure_wall_s(s))
-		secure_refuse(s, &s->counters.trust_stale, "revocation list",
-			      "it is old, but is used; a new one should be made");
+	if (!newest || newest >= secure_wall_s(s))
+		return;
+	s->counters.trust_stale++;
+	if (!s->member->list_reported)
+		env_log(s->env, ENV_INFO, ENV_SUB_NET,
+			"revocation list: it is old, but is used; it needs no renewal");
+	s->member->list_reported = true;
 }
 
 static void tick(void *ctx)
@@ -185,10 +193,11 @@ static void tick(void *ctx)
 	struct secure *s = ctx;
 
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
-	if (files_stamp(&s->member->credentials) != s->member->stamp)
+	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
 		secure_reload(s);
 	member_recheck(s);
 	keys_tick(s);
+	grant_tick(s);
 	renew_tick(s);
 	check_lists(s);
 }

@@ -132,6 +132,7 @@ static void counter(void *ctx, const char *name, uint64_t value)
 static void put_gauges(FILE *f, const struct requests *all)
 {
 	const struct cert_who *who = secure_who(all->secure);
+	struct secure_expiry expiry;
 	struct ring_view v;
 
 	node_view(all->node, &v);
@@ -154,6 +155,13 @@ static void put_gauges(FILE *f, const struct requests *all)
 		metrics_gauge(f, "credentials_expiry_seconds", "seconds",
 			      "When the node's certificate runs out, since 1970.",
 			      (double)who->not_after);
+	secure_expiry(all->secure, &expiry);
+	if (who)
+		metrics_gauge(
+			f, "credentials_chain_expiry_seconds", "seconds",
+			"Earliest expiry of the node's certificate, its issuer, the issuer on "
+			"this machine and their authorities, since 1970.",
+			(double)expiry.until);
 }
 
 static void show_metrics(const struct requests *all, struct page *page)

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 14
+plan 16
 
 XOS_BIN=$XOS_TOP/build/asan/bin
 [ -x "$XOS_BIN/xosctl" ] || bail "build/asan/bin/xosctl is not built (make agents VARIANT=asan)"
@@ -31,6 +31,9 @@ run_fail_with 'already' "a second one in the folder is refused" vo init grid pkc
 run_ok "it issues a certificate" vo issue node n1 out "$d/n1"
 run_ok "which OpenSSL verifies" openssl verify -CAfile "$d/vo/authorities.pem" "$d/n1/certificate.pem"
 run_ok "and a token for a machine" vo token node out "$d/join"
+sleep 1 # the authority is renewed only if that makes it last longer
+run_ok "it renews itself and a certificate" vo renew credentials "$d/n1" days 3650
+run_ok "which still verify" openssl verify -CAfile "$d/n1/authorities.pem" "$d/n1/certificate.pem"
 run_ok "it revokes" vo revoke n1
 matches "$(openssl crl -in "$d/vo/revoked.pem" -noout -text)" 'Serial Number' "and its list says so"
 run_ok "its successor is made on the token, too" vo rotate

@@ -10,12 +10,12 @@
 #include <sys/stat.h>
 #include <time.h>
 
+#include <common/secure/pki/bundle.h>
 #include <common/secure/pki/token.h>
 
 #include "passphrase.h"
+#include "vo_bundle.h"
 
-#define DAYS_DEFAULT	  365
-#define DAYS_ISSUER	  30
 #define DAYS_MAX	  3650
 /* A token is for a machine that is being set up. */
 #define TOKEN_MINUTES	  60
@@ -26,10 +26,14 @@ struct vo_args {
 	char dir[SECURE_PATH_MAX];
 	const char *out;
 	const char *token;
+	const char *credentials;
+	const char *request_file;
 	unsigned long days;
 	unsigned long minutes;
 	int passphrase_fd;
 	struct sign_request request;
+	/* Parses a word that only one command has; false if the next word is not one. */
+	bool (*more)(struct args *args, struct vo_args *v, int *status);
 };
 
 static int default_dir(char *dir)
@@ -86,6 +90,8 @@ static int parse_words(struct args *args, struct vo_args *v)
 		} else if (args_match(args, "passphrase-fd")) {
 			status = args_uint(args, "passphrase-fd", 1023, &fd);
 			v->passphrase_fd = (int)fd;
+		} else if (v->more && v->more(args, v, &status)) {
+			continue;
 		} else {
 			return args_end(args);
 		}
@@ -129,11 +135,23 @@ static int init(struct args *args)
 	return status;
 }
 
+static bool issue_word(struct args *args, struct vo_args *v, int *status)
+{
+	const char *word;
+
+	if (!args_match(args, "id"))
+		return false;
+	word = args_next(args);
+	if (!word || authority_parse_id(word, &v->request.who.id))
+		*status = fail(EXIT_SYNTAX, "id: 32 hexadecimal digits are expected");
+	return true;
+}
+
 static int issue(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
 	const char *role = args_next(args), *name = role ? args_next(args) : NULL;
-	struct vo_args v = { .passphrase_fd = -1 };
+	struct vo_args v = { .passphrase_fd = -1, .more = issue_word };
 	struct authority a;
 	int status;
 
@@ -146,8 +164,6 @@ static int issue(struct args *args)
 	status = parse_words(args, &v);
 	if (status != EXIT_OK)
 		return status;
-	if (!v.days)
-		v.days = v.request.who.role == SECURE_ROLE_ISSUER ? DAYS_ISSUER : DAYS_DEFAULT;
 	status = open_folder(&v, true, &a, passphrase);
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
@@ -318,6 +334,91 @@ static int show(struct args *args)
 	return EXIT_OK;
 }
 
+static bool renew_word(struct args *args, struct vo_args *v, int *status)
+{
+	const char **value = args_match(args, "credentials") ? &v->credentials :
+			     args_match(args, "request")     ? &v->request_file :
+							       NULL;
+
+	if (!value)
+		return false;
+	*value = args_next(args);
+	if (!*value)
+		*status = fail(EXIT_SYNTAX, "credentials needs a directory, request a file or '-'");
+	return true;
+}
+
+static void print_renewed(const struct authority *a, const struct bundle *reply)
+{
+	struct cert_who who;
+
+	print_open_object(NULL);
+	print_open_array("members");
+	print_who(&a->self, state_of(a, &a->self));
+	if (reply->issuer && !cert_read(reply->issuer, &who))
+		print_who(&who, state_of(a, &who));
+	if (reply->chain_n && !cert_read(reply->chain[0], &who))
+		print_who(&who, state_of(a, &who));
+	print_close_array();
+	print_close_object();
+	if (print_options.json)
+		print_nl();
+}
+
+static int renew_with(struct authority *a, const struct vo_args *v, const struct bundle *request)
+{
+	struct bundle reply = { .chain_n = 0 };
+	char reason[SECURE_REASON_MAX];
+	int status = EXIT_OK, err;
+
+	if (request->chain_n)
+		err = bundle_renew(a, request, (uint32_t)v->days, time(NULL), &reply, reason);
+	else
+		err = authority_renew_self(a, time(NULL), reason);
+	if (!err && v->credentials)
+		err = bundle_install(&reply, v->credentials, time(NULL), reason);
+	if (err)
+		status = fail(EXIT_REFUSED, "%s", reason);
+	else if (v->request_file)
+		status = vo_bundle_write(&reply, v->out);
+	/* Standard output may carry the reply; the key's holder must still see what was signed. */
+	if (status == EXIT_OK && v->request_file && !v->out)
+		vo_bundle_describe(&reply, stderr);
+	else if (status == EXIT_OK)
+		print_renewed(a, &reply);
+	bundle_exit(&reply);
+	return status;
+}
+
+static int renew(struct args *args)
+{
+	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
+	struct vo_args v = { .passphrase_fd = -1, .more = renew_word };
+	struct bundle request = { .chain_n = 0 };
+	struct authority a;
+	int status = parse_words(args, &v);
+
+	if (status != EXIT_OK)
+		return status;
+	if ((v.credentials && v.request_file) || (v.out && !v.request_file) ||
+	    (v.days && !v.credentials && !v.request_file) || v.request.addrs_n)
+		return fail(EXIT_SYNTAX, "expected either 'credentials DIRECTORY [ days N ]' or "
+					 "'request FILE [ out FILE ] [ days N ]', or neither");
+	if (v.credentials && bundle_request(v.credentials, &request, reason))
+		status = fail(EXIT_REFUSED, "%s", reason);
+	else if (v.request_file)
+		status = vo_bundle_read(v.request_file, &request);
+	if (status == EXIT_OK)
+		status = open_folder(&v, true, &a, passphrase);
+	explicit_bzero(passphrase, sizeof(passphrase));
+	if (status == EXIT_OK) {
+		status = renew_with(&a, &v, &request);
+		authority_close(&a);
+	}
+	bundle_exit(&request);
+	return status;
+}
+
 #define WHERE "[ dir FOLDER ] [ passphrase-fd N ]"
 
 static const struct command commands[] = {
@@ -326,7 +427,7 @@ static const struct command commands[] = {
 	  "found a virtual organisation, in the folder ~/.xos/vo", init },
 	{ "issue",
 	  "{ node | client | admin | issuer } NAME [ out FOLDER ] [ days N ] [ addr ADDRESS ]... "
-	  "\n           " WHERE,
+	  "\n           [ id ID ] " WHERE,
 	  "make credentials, in the folder NAME; addr: good at these addresses only", issue },
 	{ "token", "{ node | client } [ name NAME ] [ out FILE ] [ minutes N ] " WHERE,
 	  "a token that gets one certificate from an issuer (xosd --join ADDRESS --token-file FILE)",
@@ -335,6 +436,15 @@ static const struct command commands[] = {
 	  revoke },
 	{ "rotate", WHERE, "make a new authority; the old ones stay trusted", rotate },
 	{ "retire", WHERE, "trust the newest authority only", retire },
+	{ "renew",
+	  "[ credentials DIRECTORY | request { FILE | - } [ out FILE ] ] [ days N ] "
+	  "\n           " WHERE,
+	  "renew certificates, expired or not, keeping keys and identities; by default the authority's",
+	  renew },
+	{ "request", "[ credentials DIRECTORY ]",
+	  "print a renewal request for this machine; needs no authority key", vo_request },
+	{ "install", "[ credentials DIRECTORY ] [ reply FILE ]",
+	  "install the reply to a renewal request, from standard input by default", vo_install },
 	{ 0 },
 };
 

@@ -275,18 +275,6 @@ static int sign_successor(struct authority *a, gnutls_x509_privkey_t key, gnutls
 	return 0;
 }
 
-static int add_crt(struct trust *t, gnutls_x509_crt_t crt, int64_t now_s)
-{
-	gnutls_datum_t der;
-	int err;
-
-	if (gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_DER, &der))
-		return -ENOMEM;
-	err = trust_add(t, &der, true, now_s);
-	gnutls_free(der.data);
-	return err < 0 ? err : 0;
-}
-
 /* The successor takes the place of the authority in @a and on the disk. */
 static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnutls_x509_crt_t crt,
 			     gnutls_x509_crt_t cross, const char *passphrase, int64_t now_s,
@@ -297,8 +285,8 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 	int err;
 
 	/* What the old one vouched for is what members are given, so that they can check it. */
-	err = add_crt(&a->trust, cross, now_s);
-	if (err)
+	err = trust_add_crt(&a->trust, cross, true, now_s);
+	if (err < 0)
 		return authority_complain(reason, "too many authorities; retire the old ones", err);
 	if (gnutls_privkey_init(&signer))
 		return -ENOMEM;

@@ -18,6 +18,7 @@
 #define _XOS_SECURE_AUTHORITY_H
 
 #include <common/secure/file.h>
+#include <common/secure/pki/lifetime.h>
 #include <common/secure/pki/sign.h>
 
 #define AUTHORITY_ISSUED_MAX	 8192
@@ -26,7 +27,8 @@
 /* Longest URI of a token, terminator included. */
 #define AUTHORITY_TOKEN_MAX	 256
 #define AUTHORITY_DAYS		 3650
-#define AUTHORITY_LIST_DAYS	 90
+/* A list is signed again only to revoke something, so it lasts as long as its authority. */
+#define AUTHORITY_LIST_DAYS	 AUTHORITY_DAYS
 
 /**
  * struct authority_record - somebody who got a certificate
@@ -109,9 +111,10 @@ void authority_close(struct authority *a);
 /**
  * authority_issue() - make credentials
  * @a: folder, opened with the passphrase
- * @request: role, name, addresses; identity and sequence number are filled in: who has
- *	that name and role already keeps the identity, unless it was revoked
- * @days: how long they are good
+ * @request: role, name, addresses; the rest is filled in. Unless it specifies an identity,
+ *	the holder keeps that of the certificate with this name and role in @out, or else in the
+ *	authority's records; never one that was revoked
+ * @days: lifetime; 0: the default of the role
  * @out: folder of the credentials, made; files that are there are replaced
  * @now_s: seconds since 1970
  * @reason: SECURE_REASON_MAX bytes for what is wrong
@@ -122,6 +125,21 @@ void authority_close(struct authority *a);
  */
 int authority_issue(struct authority *a, struct sign_request *request, uint32_t days,
 		    const char *out, int64_t now_s, char *reason);
+
+/**
+ * authority_renew_self() - extend the authority's certificate to AUTHORITY_DAYS from now
+ * @a: directory, opened with the passphrase; its certificate may have expired
+ * @now_s: seconds since 1970
+ * @reason: SECURE_REASON_MAX bytes for what is wrong
+ *
+ * Key, name and identity stay, so everything that it signed stays valid.
+ *
+ * Return: 0 or a negative errno.
+ */
+int authority_renew_self(struct authority *a, int64_t now_s, char *reason);
+
+/* Parse an identity of 32 hexadecimal digits: 0 or -EINVAL. */
+int authority_parse_id(const char *hex, struct xos_id *id);
 
 /**
  * authority_revoke() - revoke all certificates of somebody, and those still to be made

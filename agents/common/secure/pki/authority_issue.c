@@ -11,15 +11,14 @@
 
 #include <common/base/assert.h>
 #include <common/secure/pki/authority_impl.h>
-#include <common/secure/pki/credentials.h>
+#include <common/secure/pki/bundle.h>
 
-#define DAY_S	 86400
 /* Longest line of the file "issued". */
 #define LINE_LEN 192
 
 /* --- the file "issued" ------------------------------------------------------------- */
 
-static int parse_hex(const char *hex, struct xos_id *id)
+int authority_parse_id(const char *hex, struct xos_id *id)
 {
 	if (strlen(hex) != 2 * XOS_ID_LEN || strspn(hex, "0123456789abcdef") != 2 * XOS_ID_LEN)
 		return -EINVAL;
@@ -35,7 +34,7 @@ static int parse_line(const struct authority *a, const char *line, struct author
 	memset(r, 0, sizeof(*r));
 	if (sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s", hex, &r->who.seq, role,
 		   &r->who.not_after, r->who.name) != 5 ||
-	    parse_hex(hex, &r->who.id))
+	    authority_parse_id(hex, &r->who.id))
 		return -EBADMSG;
 	r->who.role = secure_role_parse(role);
 	strcpy(r->who.vo, a->self.vo);
@@ -92,13 +91,15 @@ static int write_issued(const struct authority *a, char *reason)
 	return err;
 }
 
-static struct authority_record *find_record(struct authority *a, const char *name,
-					    enum secure_role role)
+/* By identity, or without one the latest record of that name and role. */
+static struct authority_record *find_record(struct authority *a, const struct cert_who *who)
 {
-	for (uint32_t i = 0; i < a->issued_n; i++) {
+	for (uint32_t i = a->issued_n; i--;) {
 		struct authority_record *r = &a->issued[i];
 
-		if (!r->revoked && r->who.role == role && !strcmp(r->who.name, name))
+		if (xos_id_is_zero(&who->id) ? !r->revoked && r->who.role == who->role &&
+						       !strcmp(r->who.name, who->name) :
+					       xos_id_eq(&r->who.id, &who->id))
 			return r;
 	}
 	return NULL;
@@ -106,32 +107,75 @@ static struct authority_record *find_record(struct authority *a, const char *nam
 
 /* --- issuing ----------------------------------------------------------------------- */
 
-static int name_request(struct authority *a, struct sign_request *request, uint32_t days,
-			int64_t now_s, struct authority_record **out, char *reason)
+uint32_t authority_default_days(enum secure_role role)
 {
-	struct cert_who *who = &request->who;
-	struct authority_record *r;
+	return role == SECURE_ROLE_NODE || role == SECURE_ROLE_ISSUER ? LIFETIME_OFFLINE_DAYS :
+									LIFETIME_USER_DAYS;
+}
+
+static int set_lifetime(const struct authority *a, struct cert_who *who, uint32_t days,
+			int64_t now_s, char *reason)
+{
+	int64_t life_s = days ? days * LIFETIME_DAY_S :
+				lifetime_staggered(&who->id, authority_default_days(who->role));
+	char date[LIFETIME_DATE_MAX];
+
+	who->not_before = now_s;
+	who->not_after = lifetime_end(&who->id, life_s, &a->self, now_s);
+	if (who->not_after > now_s)
+		return 0;
+	snprintf(reason, SECURE_REASON_MAX,
+		 "the authority's certificate is valid only until %s; run 'xosctl vo renew' first",
+		 lifetime_date(a->self.not_after, date));
+	return -ESTALE;
+}
+
+int authority_record(struct authority *a, struct cert_who *who, uint32_t days, int64_t now_s,
+		     char *reason)
+{
+	struct authority_record *r = find_record(a, who);
+	int err;
 
 	if (!cert_name_good(who->name))
 		return authority_complain(
 			reason, "a name has 1 to 63 letters, digits, '.', '-' and '_'", -EINVAL);
-	r = find_record(a, who->name, who->role);
 	if (!r && a->issued_n == AUTHORITY_ISSUED_MAX)
 		return authority_complain(reason, "too many certificates", -ENOSPC);
-	if (!r) {
+	if (r && r->who.role != who->role)
+		return authority_complain(reason, "this identity has another role", -EACCES);
+	if (xos_id_is_zero(&who->id))
+		who->id = r ? r->who.id : authority_new_id();
+	if (r && r->who.seq > who->seq)
+		who->seq = r->who.seq;
+	if (who->id.b[0] & 0x80 || who->seq >= CERT_SEQ_ALL - 1)
+		return authority_complain(reason, "no certificate can have this identity", -EINVAL);
+	if (trust_revoked(&a->trust, &who->id, ++who->seq))
+		return authority_complain(reason, "this identity is revoked", -EACCES);
+	memcpy(who->vo, a->self.vo, CERT_NAME_MAX);
+	err = set_lifetime(a, who, days, now_s, reason);
+	if (err)
+		return err;
+	if (!r)
 		r = &a->issued[a->issued_n++];
-		*r = (struct authority_record){ .who = *who };
-		r->who.id = authority_new_id();
+	*r = (struct authority_record){ .who = *who };
+	/* Noted before it exists: what was made is never forgotten. */
+	return write_issued(a, reason);
+}
+
+/* The authority has no record of a node that joined with a token, but its credentials do. */
+static void keep_identity(const struct authority *a, const char *out, struct cert_who *who)
+{
+	char reason[SECURE_REASON_MAX];
+	struct cert_who was;
+	struct bundle old;
+
+	if (!bundle_request(out, &old, reason) &&
+	    trust_check(&a->trust, old.chain, old.chain_n, TRUST_ANY_TIME, &was) == TRUST_GOOD &&
+	    was.role == who->role && !strcmp(was.name, who->name)) {
+		who->id = was.id;
+		who->seq = was.seq;
 	}
-	r->who.seq++;
-	strcpy(r->who.vo, a->self.vo);
-	r->who.not_before = now_s;
-	r->who.not_after = now_s + (int64_t)days * DAY_S;
-	if (r->who.not_after > a->self.not_after)
-		r->who.not_after = a->self.not_after;
-	*who = r->who;
-	*out = r;
-	return 0;
+	bundle_exit(&old);
 }
 
 static int copy_seed(const char *from, const char *to, char *reason)
@@ -162,7 +206,7 @@ static int write_member(struct authority *a, enum secure_role role, gnutls_x509_
 	err = secure_file_write(secure_path(path, out,
 					    role == SECURE_ROLE_ISSUER ? CREDENTIALS_ISSUER_KEY :
 									 CREDENTIALS_KEY),
-				0600, pem.data, pem.size, reason);
+				0600 | SECURE_FILE_GIVE, pem.data, pem.size, reason);
 	explicit_bzero(pem.data, pem.size);
 	gnutls_free(pem.data);
 	if (!err)
@@ -182,13 +226,14 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 		    const char *out, int64_t now_s, char *reason)
 {
 	uint8_t public[SIGN_PUBLIC_LEN];
-	struct authority_record *r;
 	gnutls_x509_privkey_t key;
 	gnutls_x509_crt_t crt;
 	int err;
 
 	xassert(a->key);
-	err = name_request(a, request, days, now_s, &r, reason);
+	if (xos_id_is_zero(&request->who.id))
+		keep_identity(a, out, &request->who);
+	err = authority_record(a, &request->who, days, now_s, reason);
 	if (err)
 		return err;
 	if (mkdir(out, 0700) && errno != EEXIST) {
@@ -196,10 +241,6 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 		snprintf(reason, SECURE_REASON_MAX, "%.180s: %s", out, strerror(-err));
 		return err;
 	}
-	/* Noted before it exists: what was made is never forgotten. */
-	err = write_issued(a, reason);
-	if (err)
-		return err;
 	err = sign_key_new(&key);
 	if (err)
 		return authority_complain(reason, "key cannot be made", err);
@@ -270,7 +311,7 @@ int authority_revoke(struct authority *a, const char *name, int64_t now_s, char 
 	int err;
 
 	xassert(a->key);
-	if (!parse_hex(name, &more[0].id)) {
+	if (!authority_parse_id(name, &more[0].id)) {
 		more[n++].seq = CERT_SEQ_ALL;
 	} else {
 		for (uint32_t i = 0; i < a->issued_n && n < SECURE_ROLE_COUNT; i++) {

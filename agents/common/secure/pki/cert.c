@@ -97,6 +97,31 @@ bool cert_at(gnutls_x509_crt_t crt, const struct xos_addr *addr)
 	}
 }
 
+uint32_t cert_addrs(gnutls_x509_crt_t crt, struct xos_addr *out, uint32_t max)
+{
+	uint32_t n = 0;
+
+	for (unsigned int i = 0; n < max; i++) {
+		int err = next_address(crt, i, out[n].ip);
+
+		if (err == -ENOENT)
+			break;
+		if (!err)
+			out[n++].port = 0;
+	}
+	return n;
+}
+
+bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b)
+{
+	uint8_t x[64], y[64];
+	size_t xn = sizeof(x), yn = sizeof(y);
+
+	return !gnutls_x509_crt_get_key_id(a, GNUTLS_KEYID_USE_SHA256, x, &xn) &&
+	       !gnutls_x509_crt_get_key_id(b, GNUTLS_KEYID_USE_SHA256, y, &yn) && xn == yn &&
+	       !memcmp(x, y, xn);
+}
+
 int cert_read(gnutls_x509_crt_t crt, struct cert_who *out)
 {
 	uint8_t serial[64], ip[16];

@@ -39,6 +39,8 @@
 #define TRUST_AUTHORITIES_MAX 8
 /* Entries of all revocation lists together. */
 #define TRUST_REVOKED_MAX     8192
+/* As the time of trust_check(): check everything but the validity periods. */
+#define TRUST_ANY_TIME	      INT64_MIN
 
 /**
  * enum secure_role - what the holder of a certificate may be
@@ -168,6 +170,12 @@ int cert_read(gnutls_x509_crt_t crt, struct cert_who *out);
  */
 bool cert_at(gnutls_x509_crt_t crt, const struct xos_addr *addr);
 
+/* The addresses that a certificate is bound to; returns how many of them fit in @out. */
+uint32_t cert_addrs(gnutls_x509_crt_t crt, struct xos_addr *out, uint32_t max);
+
+/* Do two certificates have the same public key? */
+bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b);
+
 /* Serial number of an identity and a sequence number, and back (false: none of ours). */
 void cert_serial_put(uint8_t serial[CERT_SERIAL_LEN], const struct xos_id *id, uint32_t seq);
 bool cert_serial_get(const uint8_t *serial, size_t len, struct xos_id *id, uint32_t *seq);
@@ -188,10 +196,15 @@ void trust_exit(struct trust *t);
  * @on_its_own: without a signature of an authority that is trusted already, as from a file
  * @now_s: seconds since 1970
  *
+ * A known authority is replaced by a certificate that it signed for itself with a later expiry.
+ *
  * Return: 1 when it is new, 0 when it is known; -EBADMSG, -EACCES when it may not be
  * trusted, -ENOSPC.
  */
 int trust_add(struct trust *t, const gnutls_datum_t *der, bool on_its_own, int64_t now_s);
+
+/* trust_add() of a parsed certificate, which is copied. */
+int trust_add_crt(struct trust *t, gnutls_x509_crt_t crt, bool on_its_own, int64_t now_s);
 
 /**
  * trust_add_list() - take a revocation list
@@ -213,6 +226,9 @@ int trust_add_list(struct trust *t, const gnutls_datum_t *der);
  * Return: 1 when something was new, 0, or the first error.
  */
 int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
+
+/* As trust_load() for untrusted text: skips what does not follow from the known authorities. */
+void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
 
 /**
  * trust_print() - as PEM text that trust_load() takes
@@ -243,5 +259,9 @@ uint64_t trust_digest(const struct trust *t);
  */
 enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *chain, uint32_t n,
 			       int64_t now_s, struct cert_who *who);
+
+/* Find the authority, expired or not, that signed a chain; false if none or a revoked one did. */
+bool trust_anchor(const struct trust *t, const gnutls_x509_crt_t *chain, uint32_t n,
+		  struct cert_who *anchor);
 
 #endif

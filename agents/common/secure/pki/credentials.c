@@ -65,21 +65,22 @@ static int load_key(struct credentials *c, char *reason)
 	return err;
 }
 
-static int load_trust(struct credentials *c, int64_t now_s, char *reason)
+int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struct trust *t,
+			   char *reason)
 {
 	static const char *const files[] = { CREDENTIALS_AUTHORITIES, CREDENTIALS_REVOKED };
 	char path[SECURE_PATH_MAX];
 	struct secure_blob pem;
 	int err;
 
-	trust_init(&c->trust, c->who.vo);
+	trust_init(t, vo);
 	for (int i = 0; i < 2; i++) {
-		err = secure_file_read(secure_path(path, c->dir, files[i]), false, &pem, reason);
+		err = secure_file_read(secure_path(path, dir, files[i]), false, &pem, reason);
 		if (err == -ENOENT && i)
 			return 0;
 		if (err)
 			return err;
-		err = trust_load(&c->trust, pem.data, pem.len, now_s);
+		err = trust_load(t, pem.data, pem.len, now_s);
 		secure_blob_wipe(&pem);
 		if (err < 0)
 			return damaged(reason, path, "is damaged, or of others");
@@ -134,8 +135,8 @@ static int check(struct credentials *c, enum secure_role role, int64_t now_s, ch
 	return -EACCES;
 }
 
-int credentials_load(const char *dir, enum secure_role role, int64_t now_s, struct credentials *c,
-		     char *reason)
+static int load(const char *dir, enum secure_role role, int64_t now_s, int64_t check_s,
+		struct credentials *c, char *reason)
 {
 	char path[SECURE_PATH_MAX];
 	int err;
@@ -150,15 +151,37 @@ int credentials_load(const char *dir, enum secure_role role, int64_t now_s, stru
 	if (!err)
 		err = load_key(c, reason);
 	if (!err)
-		err = load_trust(c, now_s, reason);
+		err = credentials_read_trust(dir, c->who.vo, now_s, &c->trust, reason);
 	if (!err)
-		err = check(c, role, now_s, reason);
+		err = check(c, role, check_s, reason);
 	if (!err && role == SECURE_ROLE_NODE)
 		err = secure_key_load(secure_path(path, dir, CREDENTIALS_SEED), &c->seed, reason);
 	if (!err)
 		err = load_issuer(c, reason);
 	if (err)
 		credentials_exit(c);
+	return err;
+}
+
+int credentials_load(const char *dir, enum secure_role role, int64_t now_s, struct credentials *c,
+		     char *reason)
+{
+	return load(dir, role, now_s, now_s, c, reason);
+}
+
+int credentials_load_node(const char *dir, int64_t now_s, struct credentials *c, char *reason)
+{
+	struct cert_who who;
+	int err = load(dir, SECURE_ROLE_NODE, now_s, TRUST_ANY_TIME, c, reason);
+
+	if (err || trust_check(&c->trust, c->chain, c->chain_n, now_s, &who) != TRUST_NOT_YET)
+		return err;
+	/* An issuer that renewed its own node while its clock was ahead signs it again. */
+	if (c->chain_n == CERT_CHAIN_MAX && c->issuer &&
+	    trust_check(&c->trust, &c->issuer, 1, now_s, &who) == TRUST_GOOD)
+		return 0;
+	err = check(c, SECURE_ROLE_NODE, now_s, reason);
+	credentials_exit(c);
 	return err;
 }
 
@@ -214,7 +237,8 @@ static int import_chain(const struct wire_peer_issued *issued, gnutls_x509_crt_t
 	return 0;
 }
 
-static int write_chain(const char *dir, gnutls_x509_crt_t *chain, uint32_t n, char *reason)
+int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
+			    char *reason)
 {
 	char path[SECURE_PATH_MAX], text[CERT_CHAIN_MAX * 2 * CERT_DER_MAX];
 	size_t len = 0;
@@ -230,28 +254,41 @@ static int write_chain(const char *dir, gnutls_x509_crt_t *chain, uint32_t n, ch
 				 reason);
 }
 
-int credentials_take(const char *dir, const struct trust *trust, gnutls_x509_privkey_t key,
-		     const struct wire_peer_issued *issued, enum secure_role role,
-		     const struct xos_id *id, int64_t now_s, char *reason)
+int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
+		       const struct wire_peer_issued *issued, enum secure_role role,
+		       const struct xos_id *id, int64_t now_s, gnutls_x509_crt_t *chain,
+		       char *reason)
 {
-	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
 	enum trust_verdict v = TRUST_MALFORMED;
 	struct cert_who who;
 	uint32_t n;
 	int err;
 
 	err = import_chain(issued, chain, &n);
-	if (!err)
+	if (!err && n == CERT_CHAIN_MAX)
 		v = trust_check(trust, chain, n, now_s, &who);
-	if (!err && v == TRUST_GOOD &&
+	if (v == TRUST_GOOD &&
 	    (who.role != role || !fits(key, chain[0]) || (id && !xos_id_eq(id, &who.id))))
 		v = TRUST_ROLE;
 	if (v == TRUST_GOOD)
-		err = write_chain(dir, chain, n, reason);
-	else
-		snprintf(reason, SECURE_REASON_MAX, "the issuer's answer: %s",
-			 trust_verdict_text(v));
+		return 0;
+	snprintf(reason, SECURE_REASON_MAX, "the issuer's answer: %s", trust_verdict_text(v));
 	while (n)
 		gnutls_x509_crt_deinit(chain[--n]);
-	return err ? err : v == TRUST_GOOD ? 0 : -EACCES;
+	return err ? err : -EACCES;
+}
+
+int credentials_take(const char *dir, const struct trust *trust, gnutls_x509_privkey_t key,
+		     const struct wire_peer_issued *issued, enum secure_role role,
+		     const struct xos_id *id, int64_t now_s, char *reason)
+{
+	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
+	int err = credentials_accept(trust, key, issued, role, id, now_s, chain, reason);
+
+	if (err)
+		return err;
+	err = credentials_write_chain(dir, chain, CERT_CHAIN_MAX, reason);
+	for (int i = 0; i < CERT_CHAIN_MAX; i++)
+		gnutls_x509_crt_deinit(chain[i]);
+	return err;
 }

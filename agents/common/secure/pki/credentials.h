@@ -68,6 +68,9 @@ struct credentials {
 int credentials_load(const char *dir, enum secure_role role, int64_t now_s, struct credentials *c,
 		     char *reason);
 
+/* credentials_load() for an agent, which starts with an expired certificate to have it renewed. */
+int credentials_load_node(const char *dir, int64_t now_s, struct credentials *c, char *reason);
+
 /**
  * credentials_exit() - wipe and free
  * @c: credentials; zeroed ones are ignored
@@ -91,6 +94,20 @@ void credentials_exit(struct credentials *c);
 int credentials_take(const char *dir, const struct trust *trust, gnutls_x509_privkey_t key,
 		     const struct wire_peer_issued *issued, enum secure_role role,
 		     const struct xos_id *id, int64_t now_s, char *reason);
+
+/* The checks of credentials_take(); on success the caller frees CERT_CHAIN_MAX in @chain. */
+int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
+		       const struct wire_peer_issued *issued, enum secure_role role,
+		       const struct xos_id *id, int64_t now_s, gnutls_x509_crt_t *chain,
+		       char *reason);
+
+/* Write certificate.pem: 0 or a negative errno. */
+int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
+			    char *reason);
+
+/* Read authorities.pem and revoked.pem into @t, which is to be given to trust_exit() either way. */
+int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struct trust *t,
+			   char *reason);
 
 /**
  * credentials_write_trust() - write authorities.pem and revoked.pem

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DAY_S	      86400
 #define REDEEMED_FILE "redeemed"
 #define LINE_LEN      64
 
@@ -68,19 +67,20 @@ static int use_up(const struct credentials *c, const struct token *token, int64_
 	return err;
 }
 
-static int sign(const struct credentials *c, struct sign_request *request,
-		const uint8_t public[SIGN_PUBLIC_LEN], int64_t now_s, gnutls_x509_crt_t *out)
+/* Fill in when a certificate is valid; false if the issuer expires too soon. */
+static bool set_lifetime(const struct credentials *c, struct cert_who *who, uint32_t days,
+			 int64_t now_s)
 {
 	struct cert_who issuer;
 
 	if (cert_read(c->issuer, &issuer))
-		return -EIO;
-	request->who.not_before = now_s;
-	request->who.not_after = now_s + ISSUER_DAYS * DAY_S;
-	if (request->who.not_after > issuer.not_after)
-		request->who.not_after = issuer.not_after;
-	strcpy(request->who.vo, issuer.vo);
-	return sign_certificate(request, public, c->issuer, c->issuer_key, out);
+		return false;
+	if (who->role != SECURE_ROLE_NODE)
+		days = LIFETIME_CLIENT_DAYS;
+	memcpy(who->vo, issuer.vo, CERT_NAME_MAX);
+	who->not_before = now_s;
+	who->not_after = lifetime_end(&who->id, lifetime_staggered(&who->id, days), &issuer, now_s);
+	return who->not_after > now_s;
 }
 
 /* Nobody believes what it signs when its own certificate has ended or is revoked. */
@@ -129,8 +129,8 @@ static void name_client(struct cert_who *who, const char *wish)
 }
 
 int issuer_redeem(const struct credentials *c, const struct token *token, const char *name,
-		  const uint8_t public[SIGN_PUBLIC_LEN], int64_t now_s, gnutls_x509_crt_t *out,
-		  char *why)
+		  const uint8_t public[SIGN_PUBLIC_LEN], uint32_t days, int64_t now_s,
+		  gnutls_x509_crt_t *out, char *why)
 {
 	struct sign_request request = { .who = { .role = token->role, .seq = 1 } };
 	int err;
@@ -138,23 +138,29 @@ int issuer_redeem(const struct credentials *c, const struct token *token, const 
 	err = issuer_check(c, token, &name, now_s, why);
 	if (err)
 		return err;
+	request.who.id = authority_new_id();
+	if (!set_lifetime(c, &request.who, days, now_s)) {
+		snprintf(why, SECURE_REASON_MAX,
+			 "the issuer's own certificate is about to expire; run 'xosctl vo renew'");
+		return -EACCES;
+	}
 	/* Used up first: a crash costs a token, never a second certificate. */
 	err = use_up(c, token, now_s, why);
 	if (err)
 		return err;
-	request.who.id = authority_new_id();
 	if (token->role == SECURE_ROLE_CLIENT && !*token->name)
 		name_client(&request.who, name);
 	else
 		strcpy(request.who.name, name);
-	err = sign(c, &request, public, now_s, out);
+	err = sign_certificate(&request, public, c->issuer, c->issuer_key, out);
 	if (err)
 		snprintf(why, SECURE_REASON_MAX, "the certificate cannot be signed");
 	return err;
 }
 
 int issuer_renew(const struct credentials *c, const struct cert_who *who,
-		 const uint8_t public[SIGN_PUBLIC_LEN], int64_t now_s, gnutls_x509_crt_t *out)
+		 const uint8_t public[SIGN_PUBLIC_LEN], uint32_t days, int64_t now_s,
+		 gnutls_x509_crt_t *out)
 {
 	struct sign_request request = {
 		.who = { .role = who->role, .id = who->id, .seq = who->seq + 1 }
@@ -163,8 +169,11 @@ int issuer_renew(const struct credentials *c, const struct cert_who *who,
 	/* Addresses and a longer life are for the authority to give. */
 	if (who->bound || (who->role != SECURE_ROLE_NODE && who->role != SECURE_ROLE_CLIENT))
 		return -EPERM;
-	if (!may_sign(c, now_s))
+	/* The next sequence number must not be the one that means "all", nor wrap around. */
+	if (who->seq >= CERT_SEQ_ALL - 1)
+		return -EPERM;
+	if (!may_sign(c, now_s) || !set_lifetime(c, &request.who, days, now_s))
 		return -EACCES;
 	strcpy(request.who.name, who->name);
-	return sign(c, &request, public, now_s, out);
+	return sign_certificate(&request, public, c->issuer, c->issuer_key, out);
 }

@@ -10,8 +10,6 @@
 
 #include <common/secure/pki/token.h>
 
-/* A certificate of an issuer is good for so many days at most. */
-#define ISSUER_DAYS	    30
 /* Tokens that were redeemed and have not expired. */
 #define ISSUER_REDEEMED_MAX 4096
 
@@ -36,6 +34,7 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
  * @name: name that the holder would like; a client whose token names nobody gets it with the
  *	beginning of its identity behind it
  * @public: its public key
+ * @days: lifetime of a node's certificate
  * @now_s: seconds since 1970
  * @out: certificate
  * @why: SECURE_REASON_MAX bytes for why not
@@ -43,14 +42,15 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
  * Return: 0; as issuer_check(); -EEXIST redeemed before; -ENOSPC; -EIO.
  */
 int issuer_redeem(const struct credentials *c, const struct token *token, const char *name,
-		  const uint8_t public[SIGN_PUBLIC_LEN], int64_t now_s, gnutls_x509_crt_t *out,
-		  char *why);
+		  const uint8_t public[SIGN_PUBLIC_LEN], uint32_t days, int64_t now_s,
+		  gnutls_x509_crt_t *out, char *why);
 
 /**
  * issuer_renew() - a new certificate for a member
  * @c: credentials of an issuer node
  * @who: what its certificate says, which was checked
  * @public: its public key
+ * @days: lifetime of a node's certificate
  * @now_s: seconds since 1970
  * @out: certificate
  *
@@ -58,6 +58,7 @@ int issuer_redeem(const struct credentials *c, const struct token *token, const 
  * good any more, -EIO.
  */
 int issuer_renew(const struct credentials *c, const struct cert_who *who,
-		 const uint8_t public[SIGN_PUBLIC_LEN], int64_t now_s, gnutls_x509_crt_t *out);
+		 const uint8_t public[SIGN_PUBLIC_LEN], uint32_t days, int64_t now_s,
+		 gnutls_x509_crt_t *out);
 
 #endif

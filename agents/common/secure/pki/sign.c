@@ -42,6 +42,22 @@ int sign_key_public(gnutls_x509_privkey_t key, uint8_t out[SIGN_PUBLIC_LEN])
 	return err;
 }
 
+int sign_crt_public(gnutls_x509_crt_t crt, uint8_t out[SIGN_PUBLIC_LEN])
+{
+	gnutls_datum_t x = { NULL, 0 }, y = { NULL, 0 };
+	gnutls_ecc_curve_t curve;
+	bool good;
+
+	if (gnutls_x509_crt_get_pk_ecc_raw(crt, &curve, &x, &y))
+		return -EINVAL;
+	good = curve == GNUTLS_ECC_CURVE_ED25519 && x.size == SIGN_PUBLIC_LEN;
+	if (good)
+		memcpy(out, x.data, SIGN_PUBLIC_LEN);
+	gnutls_free(x.data);
+	gnutls_free(y.data);
+	return good ? 0 : -EINVAL;
+}
+
 static int set_subject(gnutls_x509_crt_t crt, const struct cert_who *who)
 {
 	const char *role = secure_role_name(who->role);
@@ -128,7 +144,7 @@ static int set_issuer_key_id(gnutls_x509_crt_t crt, gnutls_x509_crt_t issuer)
 }
 
 /* As everybody else will read it: GnuTLS knows parts of a certificate only once it is imported. */
-static int read_back(gnutls_x509_crt_t made, gnutls_x509_crt_t *out)
+int sign_crt_copy(gnutls_x509_crt_t made, gnutls_x509_crt_t *out)
 {
 	gnutls_datum_t der;
 	int err;
@@ -167,7 +183,7 @@ int sign_certificate(const struct sign_request *request, const uint8_t public[SI
 	    gnutls_x509_crt_privkey_sign(crt, issuer ? issuer : crt, key, GNUTLS_DIG_SHA512, 0))
 		err = -EIO;
 	else
-		err = read_back(crt, out);
+		err = sign_crt_copy(crt, out);
 	gnutls_x509_crt_deinit(crt);
 	return err;
 }

@@ -40,6 +40,12 @@ int sign_key_new(gnutls_x509_privkey_t *out);
  */
 int sign_key_public(gnutls_x509_privkey_t key, uint8_t out[SIGN_PUBLIC_LEN]);
 
+/* Copy a certificate: 0, -ENOMEM or -EIO. */
+int sign_crt_copy(gnutls_x509_crt_t made, gnutls_x509_crt_t *out);
+
+/* The Ed25519 public key of a certificate: 0 or -EINVAL. */
+int sign_crt_public(gnutls_x509_crt_t crt, uint8_t out[SIGN_PUBLIC_LEN]);
+
 /**
  * sign_certificate() - make a certificate
  * @request: what it says

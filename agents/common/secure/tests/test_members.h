@@ -190,7 +190,7 @@ static inline struct secure *make(const char *name)
 
 static struct secure *a, *b;
 
-static int setup(void **state)
+static inline int setup(void **state)
 {
 	fake = (struct fake){ .env = { .ops = &fake_ops }, .now_s = NOW };
 	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
@@ -202,7 +202,7 @@ static int setup(void **state)
 	return 0;
 }
 
-static int teardown(void **state)
+static inline int teardown(void **state)
 {
 	secure_destroy(a);
 	secure_destroy(b);

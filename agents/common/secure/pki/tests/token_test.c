@@ -42,7 +42,7 @@ static int redeem(const struct credentials *c, const struct token *t, const char
 
 	assert_int_equal(sign_key_new(&key), 0);
 	assert_int_equal(sign_key_public(key, public), 0);
-	err = issuer_redeem(c, t, name, public, fake.now_s, &crt, why);
+	err = issuer_redeem(c, t, name, public, 30, fake.now_s, &crt, why);
 	if (!err) {
 		gnutls_x509_crt_t chain[2] = { crt, c->issuer };
 
@@ -73,7 +73,7 @@ static void test_token_once(void **state)
 	assert_int_equal(redeem(&c, &first, "web1", &who), 0);
 	assert_string_equal(who.name, "web1");
 	assert_int_equal(who.role, SECURE_ROLE_NODE);
-	assert_true(who.not_after <= NOW + ISSUER_DAYS * DAY);
+	assert_true(who.not_after <= NOW + 30 * DAY);
 	assert_int_equal(redeem(&c, &first, "web2", &who), -EEXIST);
 	assert_non_null(strstr(why, "used before"));
 	assert_int_equal(redeem(&c, &second, "bob", &who), 0);
@@ -230,7 +230,7 @@ static void member_of_issuer(void)
 	load_issuer(&c);
 	make_token(&vo, SECURE_ROLE_NODE, "a", NOW + 60, &t);
 	assert_int_equal(sign_key_public(a->member->credentials.key, public), 0);
-	assert_int_equal(issuer_redeem(&c, &t, "a", public, NOW, &crt, why), 0);
+	assert_int_equal(issuer_redeem(&c, &t, "a", public, 30, NOW, &crt, why), 0);
 	write_pair(secure_path(path, dir("a"), CREDENTIALS_CERTIFICATE), crt, c.issuer);
 	gnutls_x509_crt_deinit(crt);
 	credentials_exit(&c);
@@ -250,19 +250,18 @@ static void test_renewal(void **state)
 	id = secure_who(m)->id;
 	open_between(m, i);
 	assert_true(opened());
-	fake.now_s = NOW + 20 * DAY - 1;
+	fake.now_s = lifetime_renew_at(secure_who(m)) - 1;
 	tick(m);
 	pump(1000);
 	assert_int_equal(secure_counters(i)->renewals, 0);
-	fake.now_s = NOW + 20 * DAY + 1;
+	fake.now_s = NOW + 10 * DAY;
 	tick(m);
 	pump(1000);
 	assert_int_equal(secure_counters(i)->renewals, 1);
 	assert_int_equal(secure_counters(m)->renewed, 1);
-	assert_int_equal(secure_counters(m)->reloads, 1);
 	assert_int_equal(secure_who(m)->seq, 2);
 	assert_true(xos_id_eq(&secure_who(m)->id, &id));
-	assert_int_equal(secure_who(m)->not_after, NOW + 50 * DAY + 1);
+	assert_in_range(secure_who(m)->not_after, NOW + 59 * DAY, NOW + 60 * DAY);
 	close_both();
 	open_between(m, i);
 	assert_true(opened());

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Renewal by the authority: of its own certificate, and of those in a renewal request. */
+#include <common/secure/pki/bundle.h>
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <common/base/assert.h>
+#include <common/secure/pki/authority_impl.h>
+
+/* The trust file first: after a crash in between, renewing again repairs the directory. */
+static int install_self(struct authority *a, gnutls_x509_crt_t crt, int64_t now_s, char *reason)
+{
+	char path[SECURE_PATH_MAX];
+	int err = trust_add_crt(&a->trust, crt, true, now_s);
+
+	if (err < 0)
+		return authority_complain(reason, "the authority's new certificate is invalid",
+					  err);
+	err = authority_write_trust(a, reason);
+	return err ? err :
+		     authority_write_crt(secure_path(path, a->dir, "authority.pem"), crt, reason);
+}
+
+int authority_renew_self(struct authority *a, int64_t now_s, char *reason)
+{
+	struct sign_request request = { .who = a->self };
+	uint8_t public[SIGN_PUBLIC_LEN];
+	gnutls_x509_crt_t crt;
+	int err;
+
+	xassert(a->key);
+	/* not_before stays, so that the certificate is valid whenever the old one was. */
+	request.who.not_after = now_s + AUTHORITY_DAYS * LIFETIME_DAY_S;
+	if (request.who.not_after <= a->self.not_after)
+		return 0;
+	if (sign_crt_public(a->crt, public) ||
+	    sign_certificate(&request, public, NULL, a->key, &crt))
+		return authority_complain(reason, "cannot sign the authority's new certificate",
+					  -EIO);
+	err = install_self(a, crt, now_s, reason);
+	if (err) {
+		gnutls_x509_crt_deinit(crt);
+		return err;
+	}
+	gnutls_x509_crt_deinit(a->crt);
+	a->crt = crt;
+	a->self = request.who;
+	return 0;
+}
+
+static int check_request(const struct authority *a, const gnutls_x509_crt_t *chain, uint32_t n,
+			 bool issuer, char *reason)
+{
+	struct cert_who who = { .role = SECURE_ROLE_NONE };
+	enum trust_verdict v = trust_check(&a->trust, chain, n, TRUST_ANY_TIME, &who);
+
+	if (v == TRUST_GOOD &&
+	    (who.role == SECURE_ROLE_AUTHORITY || (who.role == SECURE_ROLE_ISSUER) != issuer))
+		v = TRUST_ROLE;
+	if (v == TRUST_GOOD)
+		return 0;
+	snprintf(reason, SECURE_REASON_MAX, "cannot renew %s %s: %s%s", secure_role_name(who.role),
+		 who.name, trust_verdict_text(v),
+		 issuer ? "; remove issuer.pem and issuer.key from the credentials" : "");
+	return -EACCES;
+}
+
+static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, int64_t now_s,
+		     gnutls_x509_crt_t *out, char *reason)
+{
+	struct sign_request request = { .addrs_n = 0 };
+	uint8_t public[SIGN_PUBLIC_LEN];
+	int err;
+
+	if (cert_read(old, &request.who) || sign_crt_public(old, public))
+		return authority_complain(reason, "the certificate is malformed", -EBADMSG);
+	request.addrs_n = cert_addrs(old, request.addrs, SIGN_ADDRS_MAX);
+	err = authority_record(a, &request.who, days, now_s, reason);
+	if (!err && sign_certificate(&request, public, a->crt, a->key, out))
+		err = authority_complain(reason, "cannot sign the certificate", -EIO);
+	return err;
+}
+
+/* The newest list repeats all others, but a machine takes each from its own authority only. */
+static int print_trust(const struct trust *t, gnutls_datum_t *out)
+{
+	gnutls_datum_t lists = { NULL, 0 };
+	unsigned char *mem = NULL;
+
+	if (!trust_print(t, false, out) && !trust_print(t, true, &lists))
+		mem = gnutls_realloc(out->data, out->size + lists.size);
+	if (mem) {
+		if (lists.size)
+			memcpy(mem + out->size, lists.data, lists.size);
+		out->data = mem;
+		out->size += lists.size;
+	}
+	gnutls_free(lists.data);
+	return mem ? 0 : -ENOMEM;
+}
+
+int bundle_renew(struct authority *a, const struct bundle *request, uint32_t days, int64_t now_s,
+		 struct bundle *reply, char *reason)
+{
+	struct cert_who who = { .role = SECURE_ROLE_NONE };
+	int64_t life_s;
+	int err;
+
+	memset(reply, 0, sizeof(*reply));
+	err = check_request(a, request->chain, request->chain_n, false, reason);
+	if (!err && request->issuer)
+		err = check_request(a, &request->issuer, 1, true, reason);
+	if (err)
+		return err;
+	cert_read(request->chain[0], &who);
+	life_s = (days ? days : authority_default_days(who.role)) * LIFETIME_DAY_S;
+	if (now_s + life_s + LIFETIME_WARN_DAYS * LIFETIME_DAY_S > a->self.not_after)
+		err = authority_renew_self(a, now_s, reason);
+	if (!err)
+		err = renew_one(a, request->chain[0], days, now_s, &reply->chain[0], reason);
+	if (err)
+		return err;
+	reply->chain_n = 1;
+	if (request->issuer)
+		err = renew_one(a, request->issuer, days, now_s, &reply->issuer, reason);
+	if (!err && print_trust(&a->trust, &reply->trust))
+		err = authority_complain(reason, "out of memory", -ENOMEM);
+	return err;
+}

@@ -1,0 +1,500 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Renewal by issuers and by the authority, before and after expiry, and the warnings. */
+#include "../../tests/test_members.h"
+
+#include <sys/stat.h>
+
+#include <common/secure/pki/bundle.h>
+#include <common/secure/pki/issuer.h>
+
+#define YEAR (365 * DAY)
+
+static char names[3][32];
+#define ISSUER names[0]
+#define NODE   names[1]
+#define HOME   names[2]
+
+static struct secure *issuer, *node;
+static struct secure_renewal_config policy;
+
+static int fake_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
+		     struct bytes msg)
+{
+	env_log(env, ENV_INFO, ENV_SUB_NET, "sent to port %u", to->port);
+	return 0;
+}
+
+static struct secure *start(const char *name)
+{
+	struct secure_config config = { .grid = "grid", .program = "test 1", .renewal = policy };
+	struct credentials c;
+	struct secure *s = NULL;
+
+	assert_int_equal(credentials_load_node(dir(name), fake.now_s, &c, reason), 0);
+	config.id = c.who.id;
+	config.credentials = &c;
+	assert_int_equal(secure_create(&fake.env, &config, &s), 0);
+	return s;
+}
+
+static void restart(struct secure **s, const char *name)
+{
+	secure_destroy(*s);
+	*s = start(name);
+}
+
+/* The credentials of @name become those of a node that joined through the issuer. */
+static void join(const char *name, uint32_t days)
+{
+	const struct credentials *c = &issuer->member->credentials;
+	struct cert_who who = { .role = SECURE_ROLE_NODE, .id = authority_new_id() };
+	uint8_t public[SIGN_PUBLIC_LEN];
+	char path[SECURE_PATH_MAX];
+	struct credentials own;
+	gnutls_x509_crt_t crt;
+
+	issue_to(&vo, SECURE_ROLE_NODE, "placeholder", 1, name);
+	assert_int_equal(credentials_load(dir(name), SECURE_ROLE_NODE, fake.now_s, &own, reason),
+			 0);
+	assert_int_equal(sign_key_public(own.key, public), 0);
+	snprintf(who.name, sizeof(who.name), "%s", name);
+	assert_int_equal(issuer_renew(c, &who, public, days, fake.now_s, &crt), 0);
+	write_pair(secure_path(path, dir(name), CREDENTIALS_CERTIFICATE), crt, c->issuer);
+	gnutls_x509_crt_deinit(crt);
+	credentials_exit(&own);
+}
+
+/* Tests change the authority, so each has its own. Decrypting the key is slow, so it is reused. */
+static int grid_setup(void **state)
+{
+	static struct env_ops ops;
+	static int n;
+	char command[3 * SECURE_PATH_MAX];
+	gnutls_privkey_t key = vo.key;
+
+	ops = fake_ops;
+	ops.send = fake_send;
+	fake = (struct fake){ .env = { .ops = &ops }, .now_s = NOW };
+	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
+	rng_seed(&fake.rng, 1);
+	policy = (struct secure_renewal_config){ .node_days = 0 };
+	for (int i = 0; i < 3; i++)
+		snprintf(names[i], sizeof(names[i]), "%c%d", "inv"[i], n);
+	n++;
+	snprintf(command, sizeof(command), "cp -a '%s' '%s'", dir("vo"), dir(HOME));
+	/* NOLINTNEXTLINE(cert-env33-c) */
+	assert_int_equal(system(command), 0);
+	vo.key = NULL;
+	authority_close(&vo);
+	assert_int_equal(authority_open(dir(HOME), NULL, NOW, &vo, reason), 0);
+	vo.key = key;
+	issue(&vo, SECURE_ROLE_NODE, ISSUER, 0, NULL);
+	issue_to(&vo, SECURE_ROLE_ISSUER, "signer", 0, ISSUER);
+	issuer = start(ISSUER);
+	join(NODE, LIFETIME_NODE_DAYS);
+	node = start(NODE);
+	return 0;
+}
+
+static int grid_teardown(void **state)
+{
+	secure_destroy(issuer);
+	secure_destroy(node);
+	return 0;
+}
+
+/* Connect once, and let both ends do what is due. Returns whether a stream opened. */
+static bool meet(struct secure *from, struct secure *to)
+{
+	bool open;
+
+	open_between(from, to);
+	open = opened();
+	assert_int_equal(client.opened, server.opened);
+	if (open) {
+		tick(from);
+		tick(to);
+		pump(1000);
+	}
+	close_both();
+	return open;
+}
+
+static int renew_by_authority(const char *name, uint32_t days)
+{
+	struct bundle request, reply = { .chain_n = 0 };
+	int err = bundle_request(dir(name), &request, reason);
+
+	if (!err)
+		err = bundle_renew(&vo, &request, days, fake.now_s, &reply, reason);
+	if (!err)
+		err = bundle_install(&reply, dir(name), fake.now_s, reason);
+	bundle_exit(&request);
+	bundle_exit(&reply);
+	return err;
+}
+
+static void revoke_id(const struct xos_id *id)
+{
+	char hex[2 * XOS_ID_LEN + 1];
+
+	for (size_t i = 0; i < XOS_ID_LEN; i++)
+		snprintf(hex + 2 * i, 3, "%02x", id->b[i]);
+	assert_int_equal(authority_revoke(&vo, hex, fake.now_s, reason), 0);
+}
+
+static const struct secure_expiry *expiry(const struct secure *s)
+{
+	static struct secure_expiry e;
+
+	secure_expiry(s, &e);
+	return &e;
+}
+
+static void assert_quiet(const struct secure *s)
+{
+	assert_string_equal(expiry(s)->node.text, "");
+	assert_string_equal(expiry(s)->issuer.text, "");
+}
+
+static void test_years_unattended(void **state)
+{
+	for (; fake.now_s < NOW + 8 * YEAR + YEAR / 2; fake.now_s += 45 * DAY) {
+		assert_true(meet(node, issuer));
+		assert_quiet(node);
+		assert_quiet(issuer);
+	}
+	assert_null(strstr(fake.lines, "refused"));
+	restart(&node, NODE);
+	assert_true(secure_who(node)->not_after > fake.now_s);
+}
+
+/* Also when the issuer's expiry cuts them all short. */
+static void test_staggered(void **state)
+{
+	const struct cert_who *held = &issuer->member->renewal.held;
+	const int64_t times[] = { NOW, held->not_after - 100 * DAY };
+
+	assert_true(held->not_after != secure_who(issuer)->not_after);
+	assert_true(held->not_after < vo.self.not_after - 300 * DAY);
+	for (int k = 0; k < 2; k++) {
+		int64_t first = INT64_MAX, last = 0;
+
+		for (uint8_t i = 0; i < 20; i++) {
+			const struct xos_id id = { { 0x40, i } };
+			int64_t end =
+				lifetime_end(&id, lifetime_staggered(&id, 365), held, times[k]);
+
+			first = end < first ? end : first;
+			last = end > last ? end : last;
+		}
+		assert_in_range(last - first, 3 * DAY, 8 * DAY);
+		assert_true(last <= held->not_after);
+	}
+}
+
+/* Whichever end connects; the connection itself carries nothing else. */
+static void test_expired_node_returns(void **state)
+{
+	for (int i = 0; i < 2; i++) {
+		fake.now_s += 3 * YEAR;
+		restart(&node, NODE);
+		restart(&issuer, ISSUER);
+		assert_true(expiry(node)->node.critical);
+		assert_false(i ? meet(issuer, node) : meet(node, issuer));
+		assert_int_equal(secure_counters(node)->renewed, 1);
+		assert_int_equal(node->member->keyring.n, 0);
+		assert_quiet(node);
+		restart(&node, NODE);
+		assert_true(meet(node, issuer));
+	}
+}
+
+static void test_grace_ends(void **state)
+{
+	fake.now_s = secure_who(node)->not_after;
+	for (int day = 0; day < GRACE_DAYS_DEFAULT; day++) {
+		fake.now_s += DAY;
+		tick(issuer);
+	}
+	restart(&issuer, ISSUER);
+	assert_false(meet(node, issuer));
+	assert_int_equal(secure_counters(issuer)->renewals, 0);
+	assert_non_null(strstr(expiry(node)->node.text, "expired too long ago"));
+	policy = (struct secure_renewal_config){ .node_days = 90,
+						 .grace_days = GRACE_DAYS_DEFAULT + 1 };
+	restart(&issuer, ISSUER);
+	assert_false(meet(node, issuer));
+	assert_in_range(secure_who(node)->not_after - fake.now_s, 88 * DAY, 90 * DAY);
+	policy.grace_days = 0;
+	restart(&issuer, ISSUER);
+	fake.now_s = secure_who(node)->not_after;
+	assert_false(meet(node, issuer));
+	assert_int_equal(secure_counters(issuer)->renewals, 0);
+}
+
+/* A new issuer has no record of its own days, and must not admit every old key for that reason. */
+static void test_grace_of_other_issuer(void **state)
+{
+	issue_to(&vo, SECURE_ROLE_ISSUER, "second", 0, ISSUER);
+	fake.now_s = secure_who(node)->not_after + GRACE_DAYS_DEFAULT * DAY;
+	restart(&issuer, ISSUER);
+	assert_false(meet(node, issuer));
+	assert_int_equal(secure_counters(issuer)->renewals, 0);
+	fake.now_s--;
+	assert_false(meet(node, issuer));
+	assert_true(meet(node, issuer));
+}
+
+static void assert_stays_out(void)
+{
+	copy_list(ISSUER);
+	fake.now_s += 2 * YEAR;
+	restart(&issuer, ISSUER);
+	assert_false(meet(node, issuer));
+	assert_false(meet(issuer, node));
+	assert_int_equal(secure_counters(issuer)->renewals, 0);
+	assert_int_equal(renew_by_authority(NODE, 0), -EACCES);
+	assert_non_null(strstr(reason, "revoked"));
+}
+
+static void test_revoked_node_stays_out(void **state)
+{
+	revoke_id(&secure_who(node)->id);
+	assert_stays_out();
+}
+
+static void test_revoked_issuer_stays_out(void **state)
+{
+	revoke_id(&issuer->member->renewal.held.id);
+	issue_to(&vo, SECURE_ROLE_ISSUER, "signer", 0, ISSUER);
+	fake.now_s = secure_who(node)->not_after - 2 * YEAR;
+	assert_stays_out();
+}
+
+/* A lifetime that the authority chose is not an issuer's to extend. */
+static void test_short_lifetime_holds(void **state)
+{
+	issue(&vo, SECURE_ROLE_NODE, NODE, 10, NULL);
+	restart(&node, NODE);
+	fake.now_s += 10 * DAY;
+	assert_false(meet(node, issuer));
+	assert_int_equal(secure_counters(issuer)->renewals, 0);
+}
+
+static void test_warnings(void **state)
+{
+	int64_t end;
+	uint64_t renewals;
+
+	fake.now_s = secure_who(node)->not_after - 59 * DAY;
+	assert_non_null(strstr(expiry(node)->node.text, "no issuer has renewed it"));
+	assert_false(expiry(node)->node.critical);
+	assert_int_equal(renew_by_authority(ISSUER, 400), 0);
+	tick(issuer);
+	end = issuer->member->renewal.held.not_after;
+	fake.now_s = end - 61 * DAY;
+	meet(node, issuer);
+	assert_quiet(node);
+	assert_quiet(issuer);
+	fake.now_s = end - 59 * DAY;
+	assert_non_null(strstr(expiry(node)->node.text, "issuer signer expires in 59 days"));
+	assert_non_null(strstr(expiry(issuer)->issuer.text, "issuer signer expires in 59 days"));
+	assert_int_equal(expiry(issuer)->until, end);
+	renewals = secure_counters(issuer)->renewals;
+	assert_true(meet(node, issuer));
+	assert_int_equal(secure_counters(issuer)->renewals, renewals);
+	assert_int_equal(renew_by_authority(ISSUER, 0), 0);
+	tick(issuer);
+	fake.now_s += 30;
+	assert_true(meet(node, issuer));
+	assert_quiet(node);
+	assert_quiet(issuer);
+}
+
+static void test_client_warning(void **state)
+{
+	struct cert_who who = {
+		.name = "alice", .role = SECURE_ROLE_CLIENT, .id = { { 1 } }, .seq = 1
+	};
+
+	who.not_before = NOW - 330 * DAY;
+	who.not_after = NOW + 35 * DAY;
+	renewal_user_seen(node, &who);
+	assert_non_null(strstr(expiry(node)->user.text, "client alice expires in 35 days"));
+	who.not_after += YEAR;
+	renewal_user_seen(node, &who);
+	assert_string_equal(expiry(node)->user.text, "");
+}
+
+/* The node has never seen the authority's new certificate. */
+static void test_everything_expired(void **state)
+{
+	const struct xos_id id = secure_who(issuer)->id;
+	struct sign_request request = { .who = { .name = "late", .role = SECURE_ROLE_NODE } };
+
+	fake.now_s += 12 * YEAR;
+	restart(&node, NODE);
+	restart(&issuer, ISSUER);
+	assert_false(meet(node, issuer));
+	assert_true(expiry(issuer)->node.critical && expiry(node)->node.critical);
+	assert_int_equal(authority_issue(&vo, &request, 0, dir("late"), fake.now_s, reason),
+			 -ESTALE);
+	assert_int_equal(renew_by_authority(ISSUER, 0), 0);
+	tick(issuer);
+	assert_true(xos_id_eq(&secure_who(issuer)->id, &id));
+	assert_false(meet(node, issuer));
+	restart(&node, NODE);
+	assert_true(meet(node, issuer));
+	assert_quiet(node);
+	assert_quiet(issuer);
+}
+
+static void test_forged_extension(void **state)
+{
+	struct trust *t = &node->member->credentials.trust;
+	struct sign_request request = { .who = vo.self };
+	uint8_t public[SIGN_PUBLIC_LEN];
+	gnutls_x509_crt_t crt;
+
+	request.who.not_after += YEAR;
+	assert_int_equal(sign_crt_public(vo.crt, public), 0);
+	assert_int_equal(sign_certificate(&request, public, vo.crt, other.key, &crt), 0);
+	assert_int_equal(trust_add_crt(t, crt, false, NOW), -EACCES);
+	gnutls_x509_crt_deinit(crt);
+	assert_int_equal(sign_certificate(&request, public, NULL, vo.key, &crt), 0);
+	assert_int_equal(trust_add_crt(t, crt, false, NOW), 1);
+	assert_int_equal(trust_add_crt(t, vo.crt, false, NOW), 0);
+	gnutls_x509_crt_deinit(crt);
+}
+
+static void test_reply_is_checked(void **state)
+{
+	struct bundle request, reply;
+
+	assert_int_equal(bundle_request(dir(NODE), &request, reason), 0);
+	assert_int_equal(bundle_renew(&other, &request, 0, NOW, &reply, reason), -EACCES);
+	assert_int_equal(bundle_renew(&vo, &request, 0, NOW, &reply, reason), 0);
+	assert_int_equal(bundle_install(&reply, dir(ISSUER), NOW, reason), -EACCES);
+	assert_int_equal(bundle_install(&request, dir(NODE), NOW, reason), -EINVAL);
+	/* An old reply must not undo a later revocation. */
+	revoke_id(&secure_who(issuer)->id);
+	copy_list(NODE);
+	assert_int_equal(bundle_install(&reply, dir(NODE), NOW, reason), 0);
+	restart(&node, NODE);
+	assert_false(meet(node, issuer));
+	bundle_exit(&request);
+	bundle_exit(&reply);
+}
+
+static void test_addresses_stay(void **state)
+{
+	issue(&vo, SECURE_ROLE_NODE, NODE, 10, "127.0.0.9");
+	assert_int_equal(renew_by_authority(NODE, 0), 0);
+	restart(&node, NODE);
+	assert_true(cert_at(node->member->credentials.chain[0],
+			    &(struct xos_addr){ .ip = { [10] = 0xff, 0xff, 127, 0, 0, 9 } }));
+	open_between(node, issuer);
+	assert_false(opened());
+	close_both();
+}
+
+static void test_unwritable(void **state)
+{
+	char path[SECURE_PATH_MAX];
+
+	assert_int_equal(mkdir(secure_path(path, dir(NODE), CREDENTIALS_CERTIFICATE ".new"), 0), 0);
+	fake.now_s += 2 * YEAR;
+	assert_false(meet(node, issuer));
+	secure_reload(node);
+	assert_true(meet(node, issuer));
+	fake.now_s += 600;
+	assert_non_null(strstr(expiry(node)->node.text, "in memory only"));
+	assert_int_equal(rmdir(path), 0);
+	tick(node);
+	assert_quiet(node);
+	restart(&node, NODE);
+	assert_true(meet(node, issuer));
+}
+
+/* A resumed session shows the certificate of the first handshake. */
+static void test_no_stale_ticket(void **state)
+{
+	fake.now_s = secure_who(node)->not_after - 1;
+	assert_true(meet(issuer, node));
+	assert_int_equal(secure_counters(node)->renewed, 1);
+	fake.now_s += 2;
+	assert_true(meet(issuer, node));
+}
+
+static void test_seeds_are_asked(void **state)
+{
+	policy.seeds[policy.seeds_n++] = addr_of("127.0.0.2");
+	restart(&node, NODE);
+	tick(node);
+	assert_null(strstr(fake.lines, "sent to port 7400"));
+	fake.now_s += YEAR / 2;
+	tick(node);
+	assert_non_null(strstr(fake.lines, "sent to port 7400"));
+}
+
+static void test_issuer_renews_itself(void **state)
+{
+	issue_to(&vo, SECURE_ROLE_ISSUER, "second", 0, NODE);
+	fake.now_s += 2 * YEAR;
+	tick(node);
+	assert_true(meet(node, issuer));
+	/* The clock was wrong. */
+	fake.now_s = NOW + DAY;
+	restart(&node, NODE);
+	tick(node);
+	assert_true(meet(node, issuer));
+}
+
+/* Last: it replaces the key that all tests share. */
+static void test_rotation_reaches_nodes(void **state)
+{
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	copy_list(ISSUER);
+	tick(issuer);
+	assert_true(meet(node, issuer));
+	assert_non_null(strstr(expiry(node)->node.text, "has a successor"));
+	fake.now_s += 300;
+	assert_int_equal(renew_by_authority(ISSUER, 0), 0);
+	tick(issuer);
+	assert_true(meet(node, issuer));
+	assert_quiet(node);
+	assert_int_equal(authority_retire(&vo, fake.now_s, reason), 0);
+	copy_list(ISSUER);
+	tick(issuer);
+	assert_true(meet(node, issuer));
+}
+
+#define TEST(f) cmocka_unit_test_setup_teardown(f, grid_setup, grid_teardown)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(test_years_unattended),
+		TEST(test_staggered),
+		TEST(test_expired_node_returns),
+		TEST(test_grace_ends),
+		TEST(test_grace_of_other_issuer),
+		TEST(test_revoked_node_stays_out),
+		TEST(test_revoked_issuer_stays_out),
+		TEST(test_short_lifetime_holds),
+		TEST(test_warnings),
+		TEST(test_client_warning),
+		TEST(test_everything_expired),
+		TEST(test_forged_extension),
+		TEST(test_reply_is_checked),
+		TEST(test_addresses_stay),
+		TEST(test_unwritable),
+		TEST(test_no_stale_ticket),
+		TEST(test_seeds_are_asked),
+		TEST(test_issuer_renews_itself),
+		TEST(test_rotation_reaches_nodes),
+	};
+
+	return cmocka_run_group_tests(tests, group_setup, group_teardown);
+}

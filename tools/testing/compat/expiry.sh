@@ -1,0 +1,57 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# A grid that the oldest release installed, whose issuer and joined nodes expire on day 30.
+
+. "$(dirname "$0")/../host/lib/grid.sh"
+. "$(dirname "$0")/../host/lib/clock.sh"
+
+release=$("$top/tools/testing/compat/build-release") || bail "the release does not build"
+old=$(wrap old "$release/build/release/bin")
+start_old() { XOS_BIN=$old each start "$@"; }
+expires_after() { # node, day
+	openssl x509 -in "$(credentials "$1")/certificate.pem" -noout -checkend $(($2 * 86400))
+}
+restore() {
+	local i
+	each kill 0 1 2
+	for i in 0 1 2 vo; do
+		rm -r "${g:?}/$i"
+		cp -a "$XOS_TMP/saved/$i" "$g/$i"
+	done
+}
+
+XOS_BIN=$old "$release/scripts/grid" up 3 --secure --dir "$g" >/dev/null || bail "no grid"
+ctl 0 key put fruit apple
+ids=$(identities) || bail "no identities"
+each kill 0 1 2
+cp -a "$g" "$XOS_TMP/saved"
+
+day 25
+grid start 0
+start_old 1 2
+await "an upgraded issuer warns at once" reports 0 'issuer i0 expires in [45] days'
+vo renew credentials "$(credentials 0)" >/dev/null
+await "its renewal ends the warning" quiet 0
+grid kill 1
+start_old 1
+await "a node of the release renews with it" expires_after 1 300
+await "and the mixed grid serves" all_read fruit apple
+
+restore
+day 31
+vo issue issuer i0 out "$(credentials 0)"
+vo issue node n2 out "$(credentials 2)"
+each start 0 1 2
+await "day 31: the grid serves with a new issuer" all_read fruit apple
+is "$(identities)" "$ids" "and its identities"
+
+restore
+day 4000
+for i in 0 1 2; do vo renew credentials "$(credentials $i)" >/dev/null; done
+start_old 0 1 2
+await "day 4000: one command per machine revives even the release's agents" \
+	all_read fruit apple
+is "$(identities)" "$ids" "with their identities"
+done_testing
