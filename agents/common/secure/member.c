@@ -391,6 +391,8 @@ static enum trust_verdict check_chain(struct env_session *session, gnutls_x509_c
 
 	if (MUTANT(secure_any_authority) && v == TRUST_AUTHORITY)
 		v = TRUST_GOOD;
+	if (MUTANT(secure_expired_taken) && v == TRUST_EXPIRED)
+		v = TRUST_GOOD;
 	if (v == TRUST_GOOD && session->who.role != SECURE_ROLE_NODE)
 		v = TRUST_ROLE;
 	session->has_issuer = n == 2 && !cert_read(chain[1], &session->issuer);

@@ -9,6 +9,7 @@
 #include <gnutls/crypto.h>
 
 #include <common/base/be.h>
+#include <common/base/mutant.h>
 
 #define PEM_END "-----END "
 
@@ -231,7 +232,10 @@ static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt,
 			    who.not_before == was.not_before && !strcmp(who.name, was.name) &&
 			    !authority_check(t, crt, true, 0);
 
-		ret = same && (on_its_own || signed_by_itself(crt, known)) ? 1 : -EACCES;
+		ret = same && (on_its_own || MUTANT(secure_extension_unsigned) ||
+			       signed_by_itself(crt, known)) ?
+			      1 :
+			      -EACCES;
 	}
 	if (ret > 0)
 		t->authorities[at] = crt;

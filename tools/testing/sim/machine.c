@@ -205,7 +205,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 	 * its node comes back with the same identity and knows nothing.
 	 */
 	if (p->net.hostile_every_ms)
-		cfg->id = (struct xos_id){ { 0x40, 0, (uint8_t)m->index, 1 } };
+		cfg->id = ward_id(m);
 	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", m->index);
 	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", m->index % 4);
 	/* The founder first; whom else to ask depends on the seed only. */

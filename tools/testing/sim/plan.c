@@ -146,6 +146,8 @@ static void draw_hostile(struct plan *p)
 	p->net.hostile_every_ms = maybe(&r, p->large ? 15 : 3, 5, 200);
 	if (p->nodes > HOSTILE_NODES_MAX)
 		p->net.hostile_every_ms = 0;
+	if (p->net.hostile_every_ms)
+		p->net.aging_every_ms = maybe(&r, 60, 500, 5000);
 }
 
 /* Losses for good, and leases that pauses and crashes outlast more or less often. */
@@ -245,6 +247,8 @@ void plan_print(const struct plan *p)
 	printf("plan: a journal of %u bytes\n", m->move_bytes);
 	printf("plan: a node leaves every %u ms; neighbours may differ by %u items\n",
 	       m->leave_every_ms, m->balance_min);
+	if (n->aging_every_ms)
+		printf("plan: the date of certificates jumps every %u ms\n", n->aging_every_ms);
 	if (n->hostile_every_ms)
 		printf("plan: somebody hostile acts every %u ms\n", n->hostile_every_ms);
 	printf("plan: lease %u ms, disk lost every %u ms (machine gone %u ppm), sleep every %u ms, "

@@ -38,6 +38,8 @@
  * @stream_queue_max: messages a stream holds
  * @hostile_every_ms: mean time between attacks of somebody who hears everything and is no
  *	member; 0: there is nobody, and messages are not sealed
+ * @aging_every_ms: with @hostile_every_ms, mean time between jumps of the date by which
+ *	certificates expire; 0: they never do
  * @loose: short messages for a stream travel as datagrams do: nothing may rely on their order,
  *	as streams break and are opened again
  */
@@ -58,6 +60,7 @@ struct plan_net {
 	uint32_t stream_patience_ms;
 	uint32_t stream_queue_max;
 	uint32_t hostile_every_ms;
+	uint32_t aging_every_ms;
 	bool loose;
 };
 

@@ -14,6 +14,7 @@
 #include "directory/dir.h"
 #include "dserver/ds.h"
 #include "faults.h"
+#include "hostile/aging.h"
 #include "hostile/hostile.h"
 #include "machine.h"
 #include "mip6/mip.h"
@@ -81,6 +82,7 @@ static void scenario(struct sim *s)
 
 	faults_start(s);
 	hostile_start(s);
+	aging_start(s);
 	clients_start(s);
 	txnwork_start(s);
 	snapwork_start(s);
@@ -88,6 +90,7 @@ static void scenario(struct sim *s)
 	sim_run_until(s, (uint64_t)s->plan.active_ms * ENV_MS);
 	sim_say(s, -1, "faults end");
 	faults_stop(s);
+	aging_stop(s);
 	wait_healed(s);
 	sim_run_until(s, s->now_ns + s->plan.after_ms * ENV_MS);
 	wait_idle(s);

@@ -7,6 +7,7 @@
 #include <common/base/assert.h>
 
 #include "client.h"
+#include "hostile/aging.h"
 #include "hostile/hostile.h"
 #include "machine.h"
 #include "pubwork.h"
@@ -32,6 +33,7 @@ void sim_exit(struct sim *s)
 {
 	net_exit(s);
 	hostile_exit(s);
+	aging_exit(s);
 	for (uint32_t i = 0; i < s->plan.nodes; i++)
 		machine_exit(&s->machines[i]);
 	free(s->machines);

@@ -20,6 +20,7 @@
 
 struct machine;
 struct client;
+struct aging;
 struct hostile;
 struct pubwork;
 struct snapwork;
@@ -71,6 +72,8 @@ struct snapwork;
  * @transfers: leaderships handed over on request
  * @evictions: sessions forgotten
  * @damaged: disks replaced because they were damaged
+ * @date_jumps: jumps of the date by which certificates expire
+ * @renewals: certificates that nodes got from an issuer
  * @attacks: what somebody hostile sent, or changed
  */
 struct sim_stats {
@@ -112,6 +115,8 @@ struct sim_stats {
 	uint64_t transfers;
 	uint64_t evictions;
 	uint64_t damaged;
+	uint64_t date_jumps;
+	uint64_t renewals;
 	uint64_t attacks;
 };
 
@@ -128,6 +133,7 @@ struct sim_stats {
  * @txnwork: transactions, and what they saw
  * @snapwork: who reads snapshots; NULL: nobody
  * @pubwork: what was published, and who got it; NULL: nothing is
+ * @aging: certificates that expire; NULL: they do not
  * @hostile: somebody on the network who is no member; NULL: nobody
  * @rng: source of the faults and the network
  * @siege: an owner that is being cut off
@@ -152,6 +158,7 @@ struct sim {
 	struct txnwork txnwork;
 	struct snapwork *snapwork;
 	struct pubwork *pubwork;
+	struct aging *aging;
 	struct hostile *hostile;
 	struct rng rng;
 	struct siege siege;

@@ -6,6 +6,8 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include <common/base/mutant.h>
+
 void grant_tick(struct secure *s)
 {
 	struct renewal *r = &s->member->renewal;
@@ -98,14 +100,19 @@ bool grant_lapsed(struct env_session *session, const gnutls_x509_crt_t *chain, u
 	struct secure *s = session->secure;
 	const struct credentials *c = &s->member->credentials;
 	uint8_t public[SIGN_PUBLIC_LEN];
+	enum trust_verdict v;
 	struct cert_who who;
 
-	if (!c->issuer || n != CERT_CHAIN_MAX ||
-	    trust_check(&c->trust, chain, n, TRUST_ANY_TIME, &who) != TRUST_GOOD ||
-	    who.role != SECURE_ROLE_NODE || sign_crt_public(chain[0], public))
+	if (!c->issuer || n != CERT_CHAIN_MAX || MUTANT(secure_expired_stays_out))
+		return false;
+	/* "Expired" is the first fault that was found; there may be others behind it. */
+	v = trust_check(&c->trust, chain, n, TRUST_ANY_TIME, &who);
+	if (MUTANT(secure_revoked_renewed) && v == TRUST_REVOKED)
+		v = TRUST_GOOD;
+	if (v != TRUST_GOOD || who.role != SECURE_ROLE_NODE || sign_crt_public(chain[0], public))
 		return false;
 	s->counters.stream_expired++;
-	if (in_grace(session))
+	if (in_grace(session) || MUTANT(secure_grace_endless))
 		grant(session, public, " in place of an expired one");
 	else
 		refuse(session, -ESTALE,

@@ -11,12 +11,11 @@
 #include <common/secure/pki/sign.h>
 
 #include "chance.h"
+#include "hostile/aging.h"
 #include "hostile/hostile.h"
 #include "machine.h"
 
-#define WARD_WALL_S 1800000000LL
-#define WARD_SKEW_S 100
-#define DAY_S	    86400LL
+#define DAY_S 86400LL
 
 /* --- certificates ----------------------------------------------------------------- */
 
@@ -26,7 +25,7 @@ struct authority {
 	gnutls_privkey_t key;
 };
 
-static gnutls_privkey_t signer_of(gnutls_x509_privkey_t key)
+gnutls_privkey_t ward_signer(gnutls_x509_privkey_t key)
 {
 	gnutls_privkey_t out;
 
@@ -47,7 +46,7 @@ static gnutls_x509_crt_t certificate(enum secure_role role, const struct xos_id 
 						 .not_after = WARD_WALL_S + 3650 * DAY_S } };
 	uint8_t public[SIGN_PUBLIC_LEN];
 	gnutls_x509_crt_t out;
-	gnutls_privkey_t own = by ? NULL : signer_of(key);
+	gnutls_privkey_t own = by ? NULL : ward_signer(key);
 
 	xassert(!sign_key_public(key, public));
 	xassert(!sign_certificate(&request, public, by ? by->crt : NULL, by ? by->key : own, &out));
@@ -67,9 +66,24 @@ static const struct authority *authority_of(bool stranger)
 		return a;
 	xassert(!sign_key_new(&key));
 	a->crt = certificate(SECURE_ROLE_AUTHORITY, &id, key, NULL);
-	a->key = signer_of(key);
+	a->key = ward_signer(key);
 	gnutls_x509_privkey_deinit(key);
 	return a;
+}
+
+gnutls_x509_crt_t ward_authority(void)
+{
+	return authority_of(false)->crt;
+}
+
+gnutls_privkey_t ward_authority_key(void)
+{
+	return authority_of(false)->key;
+}
+
+struct xos_id ward_id(const struct machine *m)
+{
+	return (struct xos_id){ { 0x40, 0, (uint8_t)m->index, 1 } };
 }
 
 static void trust(struct trust *t, const struct authority *a)
@@ -117,7 +131,8 @@ static uint64_t ward_wall(struct env *env)
 	const struct machine *m = ward_of(env)->m;
 	uint64_t skew_s = m->index * 37 % WARD_SKEW_S;
 
-	return ((uint64_t)WARD_WALL_S + skew_s) * ENV_SEC + m->sim->now_ns;
+	return ((uint64_t)(WARD_WALL_S + aging_offset_s(m->sim)) + skew_s) * ENV_SEC +
+	       m->sim->now_ns;
 }
 
 static uint64_t ward_random(struct env *env)
@@ -143,7 +158,36 @@ static void ward_log(struct env *env, enum env_level level, enum env_subsys subs
 	out->ops->log(out, level, subsys, fmt, args);
 }
 
+static void meet(void *ctx, uint64_t epoch);
+
+/* The guard asks a seed node for a certificate. The stream is opened; it asks again on that. */
+static int ward_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
+		     struct bytes msg)
+{
+	struct machine *m = ward_of(env)->m;
+	struct link *l = net_link(m->sim, m->index, net_machine(m->sim, to)->index);
+
+	sim_after(m->sim, 3 * l->delay_ns, meet, l, l->epoch);
+	return 0;
+}
+
+static struct secure *aging_secure(struct ward *w)
+{
+	struct secure_config config = { .id = *node_id(w->m->node),
+					.grid = "sim",
+					.program = "sim 1" };
+	struct credentials c;
+	struct secure *out;
+
+	aging_load(w->m, &config.id, &c);
+	config.credentials = &c;
+	config.renewal.seeds[config.renewal.seeds_n++] = net_addr(0);
+	xassert(!secure_create(&w->env, &config, &out));
+	return out;
+}
+
 static const struct env_ops ward_ops = {
+	.send = ward_send,
 	.now = ward_now,
 	.wall = ward_wall,
 	.random = ward_random,
@@ -162,13 +206,15 @@ void ward_up(struct machine *m)
 	w->m = m;
 	rng_seed(&w->rng, m->sim->plan.seed * 2003 + m->index * 101 + m->boots);
 	m->ward = w;
-	w->secure = ward_secure(&w->env, node_id(m->node), false);
+	w->secure = m->sim->plan.net.aging_every_ms ? aging_secure(w) :
+						      ward_secure(&w->env, node_id(m->node), false);
 }
 
 void ward_down(struct machine *m)
 {
 	if (!m->ward)
 		return;
+	aging_save(m);
 	secure_stop(m->ward->secure);
 	secure_destroy(m->ward->secure);
 	free(m->ward);
@@ -211,7 +257,11 @@ static int end_input(void *ctx, struct bytes msg)
 
 static void end_end(void *ctx)
 {
-	((struct wire_end *)ctx)->ended = true;
+	struct wire_end *e = ctx;
+
+	e->ended = true;
+	if (e->wrote)
+		e->wrote(e->ctx);
 }
 
 void wire_end_open(struct wire_end *e, struct secure *secure, bool client,
@@ -278,7 +328,8 @@ static void lane_flush(void *ctx, uint64_t epoch)
 		return;
 	}
 	l->lane->flushing = false;
-	if (wire_pump(&l->lane->end[0], &l->lane->end[1]))
+	if (wire_pump(&l->lane->end[0], &l->lane->end[1]) || l->lane->end[0].ended ||
+	    l->lane->end[1].ended)
 		net_reset(s, l, 0);
 }
 
@@ -297,6 +348,9 @@ static int lane_open(struct link *l)
 {
 	struct machine *m[2] = { &l->sim->machines[l->from], &l->sim->machines[l->to] };
 	struct lane *lane = calloc(1, sizeof(*lane));
+	enum aging_state first = aging_state(m[0]), second = aging_state(m[1]);
+	enum aging_state worst = first > second ? first : second;
+	bool open;
 
 	xassert(lane);
 	lane->link = l;
@@ -309,11 +363,17 @@ static int lane_open(struct link *l)
 	}
 	l->lane = lane;
 	hostile_hears(l->sim, l->to, bytes_of(lane->end[0].out, lane->end[0].out_len));
-	if (!wire_pump(&lane->end[0], &lane->end[1]) && lane->end[0].opened && lane->end[1].opened)
-		return 0;
-	sim_fail(l->sim, "hostile", "n%02u and n%02u, both members, do not believe each other",
-		 l->from, l->to);
-	return -ECONNRESET;
+	open = !wire_pump(&lane->end[0], &lane->end[1]) && lane->end[0].opened &&
+	       lane->end[1].opened;
+	if (worst == AGING_EXPIRED && (lane->end[0].opened || lane->end[1].opened))
+		sim_fail(l->sim, "aging",
+			 "n%02u and n%02u opened a stream with an expired certificate", l->from,
+			 l->to);
+	if (worst == AGING_VALID && !open)
+		sim_fail(l->sim, "hostile",
+			 "n%02u and n%02u, both members, do not believe each other", l->from,
+			 l->to);
+	return open ? 0 : -ECONNRESET;
 }
 
 /* A stream for nothing but the keys of datagrams, when both are still there. */
@@ -326,7 +386,9 @@ static void meet(void *ctx, uint64_t epoch)
 	    net_link(s, l->to, l->from)->cuts || !s->machines[l->from].node ||
 	    !s->machines[l->to].node)
 		return;
-	if (!lane_open(l))
+	if (lane_open(l))
+		lane_close(l);
+	else
 		l->open = true;
 }
 

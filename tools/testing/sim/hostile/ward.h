@@ -16,6 +16,10 @@
 
 #include "sim.h"
 
+/* The date at the start of a run; the clocks of machines are ahead by less than WARD_SKEW_S. */
+#define WARD_WALL_S 1800000000LL
+#define WARD_SKEW_S 100
+
 struct machine;
 
 /**
@@ -104,6 +108,16 @@ int wire_pump(struct wire_end *a, struct wire_end *b);
  * Return: the guard.
  */
 struct secure *ward_secure(struct env *env, const struct xos_id *id, bool stranger);
+
+/* Certificate and key of the grid's authority. */
+gnutls_x509_crt_t ward_authority(void);
+gnutls_privkey_t ward_authority_key(void);
+
+/* A copy of a key that can sign. */
+gnutls_privkey_t ward_signer(gnutls_x509_privkey_t key);
+
+/* The identity in a machine's certificate; its first bit is 0. */
+struct xos_id ward_id(const struct machine *m);
 
 /**
  * ward_up() - a machine has started: give it a guard

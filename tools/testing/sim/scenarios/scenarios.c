@@ -51,6 +51,20 @@ static void hostile(struct plan *p)
 	p->net.hostile_every_ms = 5;
 }
 
+/* Certificates expire while machines crash and the network splits. */
+static void aging(struct plan *p)
+{
+	p->nodes = 4;
+	p->active_ms = 15000;
+	p->net.hostile_every_ms = 200;
+	p->net.aging_every_ms = 2500;
+	p->net.part_every_ms = 5000;
+	p->net.part_ms = 3000;
+	p->node.crash_every_ms = 4000;
+	p->node.down_ms = 3000;
+	p->work.think_ms = 200;
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -61,6 +75,7 @@ static void run_threads(uint64_t seed, const struct run_options *opt, struct run
 static const struct scenario scenarios[] = {
 	{ "grid", .shape = NULL },
 	{ "grid-hostile", .shape = hostile },
+	{ "grid-aging", .shape = aging },
 	{ "dserver", .run = ds_run },
 	{ "mip6", .run = mip_run },
 	{ "select-rest", .select = sel_script_rest },
