@@ -25,7 +25,7 @@ struct xos;
 
 /**
  * xos_open() - connect to the local agent
- * @run_dir: folder of the agent's socket, NULL for /run/xos
+ * @run_dir: folder of the agent's socket, NULL for $XOS_RUN_DIR or else /run/xos
  * @timeout_ms: how long the agent may be silent during a call, 0 for 10 seconds
  * @out: the handle; xos_close() ends it
  *
@@ -293,7 +293,7 @@ int xos_select(struct xos *x, const char *query, xos_machine_fn machine, void *c
 
 /**
  * xos_vnode_open() - connect to the local vnoded, to call virtual nodes
- * @run_dir: folder of its socket, NULL for /run/xos
+ * @run_dir: folder of its socket, NULL for $XOS_RUN_DIR or else /run/xos
  * @timeout_ms: as of xos_open(); vnoded looks for a replica that leads for 20 seconds
  * @out: the handle, for xos_call() and xos_call_read(); all other requests are refused
  *	with -EOPNOTSUPP. xos_close() ends it

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "run_dir.h"
 #include "xos_impl.h"
 
-#define RUN_DIR_DEFAULT	   "/run/xos"
 #define TIMEOUT_DEFAULT_MS 10000
 /* Messages of one xos_dispatch(): others want their turn, too. */
 #define DISPATCH_MAX	   256
@@ -18,8 +18,8 @@ static int open_agent(const char *agent, const char *run_dir, unsigned int timeo
 	struct xos *x;
 	int err;
 
-	if (snprintf(path, sizeof(path), "%s/%s.sock", run_dir ? run_dir : RUN_DIR_DEFAULT,
-		     agent) >= (int)sizeof(path))
+	if (snprintf(path, sizeof(path), "%s/%s.sock", run_dir_of(run_dir), agent) >=
+	    (int)sizeof(path))
 		return -ENAMETOOLONG;
 	x = calloc(1, sizeof(*x));
 	if (!x)

@@ -14,9 +14,9 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
+#include "run_dir.h"
 #include "service_impl.h"
 
-#define RUN_DIR_DEFAULT "/run/xos"
 #define BACKLOG_DEFAULT 1024
 /* Bytes that a connection may hold that TCP has not sent yet. */
 #define UNSENT_MAX	65536
@@ -80,7 +80,7 @@ int xos_service_listen(const struct xos_service_config *config, struct xos_servi
 	snprintf(s->name, sizeof(s->name), "%s", config->name ? config->name : "");
 	err = -ENAMETOOLONG;
 	if (snprintf(s->path, sizeof(s->path), "%s/handoff-app.sock",
-		     config->run_dir ? config->run_dir : RUN_DIR_DEFAULT) >= (int)sizeof(s->path))
+		     run_dir_of(config->run_dir)) >= (int)sizeof(s->path))
 		goto err_close;
 	err = -EINVAL;
 	if (inet_pton(AF_INET6, config->address, s->server.ip) != 1)

@@ -73,7 +73,7 @@ struct xos_service_ops {
  * @address: vip, numeric IPv6
  * @port: port
  * @backlog: of listen(2); 0: 1024
- * @run_dir: folder of the agent's socket; NULL: /run/xos
+ * @run_dir: folder of the agent's socket; NULL: $XOS_RUN_DIR or else /run/xos
  * @name: name of the program, for people; may be NULL
  * @ops: callbacks
  * @ctx: their first argument
