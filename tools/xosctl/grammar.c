@@ -7,6 +7,28 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/net/resolve.h>
+
+#include "options.h"
+#include "usage.h"
+
+/* Words that people try, and the commands that they stand for if an object has no such command. */
+static const struct {
+	const char *word;
+	const char *commands[3];
+} aliases[] = {
+	{ "list", { "show", "range" } },
+	{ "ls", { "list", "show", "range" } },
+	{ "delete", { "del" } },
+	{ "remove", { "del", "delete" } },
+	{ "rm", { "del", "delete", "remove" } },
+	{ "set", { "put" } },
+	{ "put", { "set" } },
+};
+
+/* Usage text of the command that is running. */
+static const char *running_usage = "";
+
 char *args_next(struct args *args)
 {
 	if (!args->argc)
@@ -38,56 +60,132 @@ int args_uint(struct args *args, const char *what, unsigned long max, unsigned l
 	return 0;
 }
 
+int args_address(struct args *args, const char *what, uint16_t port, bool v6, struct xos_addr *out)
+{
+	const char *word = args_next(args), *wrong;
+	struct resolved r;
+
+	if (!word)
+		return fail(EXIT_SYNTAX, "%s: an address or a host name is missing", what);
+	wrong = resolve(word, port, &r);
+	if (wrong)
+		return fail(EXIT_SYNTAX, "%s: cannot resolve '%s': %s", what, word, wrong);
+	if (v6)
+		resolve_prefer(&r, false);
+	*out = r.v[0];
+	return 0;
+}
+
 int args_end(struct args *args)
 {
+	struct suggestion s = { .typed = args->argc ? *args->argv : "" };
+
 	if (!args->argc)
 		return 0;
-	return fail(EXIT_SYNTAX, "'%s' is not expected here", *args->argv);
+	usage_suggest(running_usage, &s);
+	if (*s.best && strcmp(s.best, s.typed))
+		return fail(EXIT_SYNTAX, "'%s' is not expected here; did you mean '%s'?", s.typed,
+			    s.best);
+	return fail(EXIT_SYNTAX, "'%s' is not expected here", s.typed);
 }
 
 int fail(int status, const char *fmt, ...)
 {
 	va_list args;
+	char *text;
+	int len;
 
-	fflush(stdout);
-	fputs("Error: ", stderr);
 	va_start(args, fmt);
-	vfprintf(stderr, fmt, args);
+	len = vasprintf(&text, fmt, args);
 	va_end(args);
-	fputs(".\n", stderr);
+	if (len < 0)
+		abort();
+	fflush(stdout);
+	if (print_options.json)
+		print_json_error(text, status, xosctl.batch, xosctl.batch_line);
+	else
+		fprintf(stderr, "Error: %s%s\n", text, len && text[len - 1] == '?' ? "" : ".");
+	free(text);
 	return status;
 }
 
 static const struct object *find_object(const char *name)
 {
 	const struct object *found = NULL;
+	size_t len = strlen(name), matches = 0;
 
 	for (const struct object *const *o = objects; *o; o++) {
-		if (!strcmp((*o)->name, name))
+		size_t n = strlen((*o)->name);
+
+		/* Also the plural: "xosctl nodes". */
+		if (!strncasecmp((*o)->name, name, n) && (!name[n] || !strcasecmp(name + n, "s")))
 			return *o;
-		if (!strncmp((*o)->name, name, strlen(name))) {
-			if (found)
-				return NULL;
+		if (!strncasecmp((*o)->name, name, len)) {
 			found = *o;
+			matches++;
 		}
 	}
-	return found;
+	return matches == 1 ? found : NULL;
+}
+
+static const struct command *find_exact(const struct object *object, const char *name)
+{
+	for (const struct command *c = object->commands; name && c->name; c++) {
+		if (!strcasecmp(c->name, name))
+			return c;
+	}
+	return NULL;
 }
 
 static const struct command *find_command(const struct object *object, const char *name)
 {
-	const struct command *found = NULL;
+	const struct command *found = find_exact(object, name);
 
+	if (found)
+		return found;
 	for (const struct command *c = object->commands; c->name; c++) {
-		if (!strcmp(c->name, name))
-			return c;
-		if (!strncmp(c->name, name, strlen(name))) {
-			if (found)
-				return NULL;
-			found = c;
-		}
+		if (strncasecmp(c->name, name, strlen(name)))
+			continue;
+		if (found)
+			return NULL;
+		found = c;
+	}
+	for (size_t i = 0; i < sizeof(aliases) / sizeof(aliases[0]); i++) {
+		for (int j = 0; j < 3 && !found && !strcasecmp(aliases[i].word, name); j++)
+			found = find_exact(object, aliases[i].commands[j]);
 	}
 	return found;
+}
+
+/* @word is no command of @object; with @object NULL, it is no object. */
+static int refuse_unknown(const struct object *object, const char *word, const struct args *rest)
+{
+	const char *kind = object ? "command" : "object", *name;
+	struct suggestion s = { .typed = word };
+	char matches[256] = "";
+	size_t len = 0;
+
+	for (int i = 0; object ? object->commands[i].name != NULL : objects[i] != NULL; i++) {
+		name = object ? object->commands[i].name : objects[i]->name;
+		suggest_offer(&s, name);
+		if (*word && !strncasecmp(name, word, strlen(word)) && len < sizeof(matches))
+			len += (size_t)snprintf(matches + len, sizeof(matches) - len, "%s%s",
+						len ? ", " : "", name);
+	}
+	options_want_json(rest);
+	if (len)
+		return fail(EXIT_SYNTAX, "%s '%s' is ambiguous: %s", kind, word, matches);
+	if (*s.best)
+		return fail(EXIT_SYNTAX, "%s '%s' is unknown; did you mean '%s'?", kind, word,
+			    s.best);
+	/* "xosctl get KEY" */
+	for (const struct object *const *o = objects; !object && *o; o++) {
+		if (!(*o)->direct && *word && find_exact(*o, word))
+			return fail(EXIT_SYNTAX, "object '%s' is unknown; did you mean '%s %s'?",
+				    word, (*o)->name, word);
+	}
+	return fail(EXIT_SYNTAX, "%s '%s' is unknown, try 'xosctl %s%shelp'", kind, word,
+		    object ? object->name : "", object ? " " : "");
 }
 
 void help_object(const struct object *object, bool error)
@@ -115,11 +213,14 @@ void help_all(bool error)
 	      to);
 	for (const struct object *const *o = objects; *o; o++)
 		fprintf(to, "         %-8s %s\n", (*o)->name, (*o)->help);
-	fputs("       OPTIONS :=\n"
-	      "         -j JSON          -p pretty JSON    -d details      -s statistics\n"
-	      "         -o one line      -t timestamps     -c colour       -V version\n"
-	      "         -n NETNS         -r RUNDIR         -w MILLISECONDS (wait for an answer)\n"
-	      "         -b FILE          commands from a file, '-' for standard input\n"
+	fputs("       OPTIONS, before or after the command :=\n"
+	      "         -j, --json       -p, --pretty      -d, --details   -s, --statistics\n"
+	      "         -o, --oneline    -t, --timestamp   -c, --color     -V, --version\n"
+	      "         -n, --netns NETNS                  -r, --run-dir DIRECTORY\n"
+	      "         -w, --wait MILLISECONDS            timeout for a response\n"
+	      "         -b, --batch FILE                   commands from a file, '-' for standard input\n"
+	      "         -h, --help                         help for the object\n"
+	      "         --                                 the remaining words are not options\n"
 	      "Exit status: 0 ok, 1 syntax, 2 refused, 3 not reachable, 4 timed out\n",
 	      to);
 }
@@ -143,36 +244,67 @@ int complete_words(int argc, char **argv)
 	return EXIT_OK;
 }
 
+static int run_help(const struct object *object)
+{
+	if (xosctl.version)
+		printf("xosctl %s\n", XOS_VERSION);
+	else if (object)
+		help_object(object, false);
+	else
+		help_all(false);
+	return EXIT_OK;
+}
+
+/* A final "help" asks for help, unless it can only be the key that the command is about. */
+static bool asks_for_help(const struct args *args, const char *usage)
+{
+	return args->argc == 1 && !strcmp(*args->argv, "help") &&
+	       !(!strncmp(usage, "KEY", 3) && usage_operands(usage).n == 1);
+}
+
+static int run_command(const struct object *object, const struct command *command,
+		       struct args *args)
+{
+	int status = EXIT_OK;
+
+	if (asks_for_help(args, command->usage))
+		return run_help(object);
+	if (!xosctl.help && !xosctl.version)
+		status = options_extract(args, command->usage);
+	if (status != EXIT_OK)
+		return status;
+	if (xosctl.help || xosctl.version)
+		return run_help(object);
+	if (xosctl.batch && !xosctl.batch_line)
+		return fail(EXIT_SYNTAX, "-b takes its commands from the file only");
+	running_usage = command->usage;
+	return command->run(args);
+}
+
 int run_line(int argc, char **argv)
 {
 	struct args args = { .argc = argc, .argv = argv };
 	const struct command *command;
 	const struct object *object;
+	int status = options_leading(&args);
 	const char *word;
 
-	word = argc ? args_next(&args) : "status";
-	if (!strcmp(word, "help")) {
-		help_all(false);
-		return EXIT_OK;
-	}
+	if (status != EXIT_OK)
+		return status;
+	if (args_match(&args, "help") || xosctl.help || xosctl.version)
+		return run_help(args.argc ? find_object(*args.argv) : NULL);
+	word = args.argc ? args_next(&args) : "status";
 	object = find_object(word);
 	if (!object)
-		return fail(EXIT_SYNTAX, "object '%s' is unknown, try 'xosctl help'", word);
-	if (args.argc == 1 && args_match(&args, "help")) {
-		help_object(object, false);
-		return EXIT_OK;
-	}
-	command = object->commands;
-	if (args.argc && !object->direct) {
-		word = args_next(&args);
-		command = find_command(object, word);
-		if (!command)
-			return fail(EXIT_SYNTAX, "command '%s' is unknown, try 'xosctl %s help'",
-				    word, object->name);
-		if (args.argc == 1 && args_match(&args, "help")) {
-			help_object(object, false);
-			return EXIT_OK;
-		}
-	}
-	return command->run(&args);
+		return refuse_unknown(NULL, word, &args);
+	if (object->direct)
+		return run_command(object, object->commands, &args);
+	status = options_leading(&args);
+	if (status != EXIT_OK)
+		return status;
+	if (args_match(&args, "help") || xosctl.help)
+		return run_help(object);
+	word = args_next(&args);
+	command = word ? find_command(object, word) : object->commands;
+	return command ? run_command(object, command, &args) : refuse_unknown(object, word, &args);
 }

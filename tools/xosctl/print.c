@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/textfile.h>
+
 #define DEPTH_MAX 16
 
 struct print_options print_options;
@@ -39,22 +41,41 @@ static void json_indent(void)
 		fputs("    ", stdout);
 }
 
-static void json_text(const char *s)
+static void json_text(FILE *to, const char *text)
 {
-	putchar('"');
-	for (; *s; s++) {
-		unsigned char c = (unsigned char)*s;
+	struct bytes s = bytes_str(text);
+	uint32_t c;
+	size_t n;
 
-		if (c == '"' || c == '\\')
-			printf("\\%c", c);
+	fputc('"', to);
+	for (; s.len; s = bytes_of(s.data + n, s.len - n)) {
+		n = utf8_next(s, &c);
+		if (!n)
+			fputs("\\ufffd", to);
+		else if (c == '"' || c == '\\')
+			fprintf(to, "\\%c", (char)c);
 		else if (c == '\n')
-			fputs("\\n", stdout);
+			fputs("\\n", to);
 		else if (c < 0x20 || c == 0x7f)
-			printf("\\u%04x", c);
+			fprintf(to, "\\u%04x", c);
 		else
-			putchar(c);
+			fwrite(s.data, 1, n, to);
+		n += !n;
 	}
-	putchar('"');
+	fputc('"', to);
+}
+
+void print_json_error(const char *message, int status, const char *file, unsigned int line)
+{
+	fputs("{\"error\":", stderr);
+	json_text(stderr, message);
+	fprintf(stderr, ",\"status\":%d", status);
+	if (line) {
+		fputs(",\"file\":", stderr);
+		json_text(stderr, file);
+		fprintf(stderr, ",\"line\":%u", line);
+	}
+	fputs("}\n", stderr);
 }
 
 static void json_key(const char *key)
@@ -66,7 +87,7 @@ static void json_key(const char *key)
 	json.has_members[json.depth] = true;
 	if (!key)
 		return;
-	json_text(key);
+	json_text(stdout, key);
 	fputs(print_options.pretty ? ": " : ":", stdout);
 }
 
@@ -138,7 +159,7 @@ void print_color_string(enum print_type type, enum print_color color, const char
 {
 	if (to_json(type)) {
 		json_key(key);
-		json_text(value);
+		json_text(stdout, value);
 	} else if (to_text(type) && fmt) {
 		bool on = print_options.color && color != COLOR_NONE;
 
@@ -213,19 +234,32 @@ void print_addr(enum print_type type, const char *key, const char *fmt, const st
 	print_string(type, key, fmt, xos_addr_format(addr, text));
 }
 
+/* Controls, invisible characters and those that reorder text could disguise a key. */
+static bool is_visible(uint32_t c)
+{
+	return c > 0xa0 && c != 0xad && c != 0x61c && !(c >= 0x200b && c <= 0x200f) &&
+	       !(c >= 0x2028 && c <= 0x202e) && !(c >= 0x2060 && c <= 0x206f) && c != 0xfeff;
+}
+
 void print_bytes(enum print_type type, const char *key, const char *fmt, struct bytes value)
 {
 	char *text = malloc(4 * value.len + 1), *p = text;
+	bool utf8 = print_options.utf8 && !print_options.json;
 
 	if (!text)
 		abort();
 	for (size_t i = 0; i < value.len; i++) {
-		uint8_t c = value.data[i];
+		uint32_t c = value.data[i], code = 0;
+		size_t n = utf8 ? utf8_next(bytes_of(value.data + i, value.len - i), &code) : 0;
 
-		if (c >= 0x20 && c < 0x7f && c != '\\')
+		if (n && is_visible(code)) {
+			p = mempcpy(p, value.data + i, n);
+			i += n - 1;
+		} else if (c >= 0x20 && c < 0x7f && c != '\\') {
 			*p++ = (char)c;
-		else
+		} else {
 			p += sprintf(p, "\\x%02x", c);
+		}
 	}
 	*p = 0;
 	print_string(type, key, fmt, text);

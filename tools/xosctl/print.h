@@ -33,6 +33,7 @@ enum print_type { PRINT_ANY, PRINT_JSON, PRINT_TEXT };
  * @oneline: one line an object, inner line ends as '\\' (-o)
  * @timestamp: prefix events with the time (-t)
  * @color: mark states by colour
+ * @utf8: in text, print_bytes() shows valid UTF-8 instead of escaping it
  */
 struct print_options {
 	bool json;
@@ -42,6 +43,7 @@ struct print_options {
 	bool oneline;
 	bool timestamp;
 	bool color;
+	bool utf8;
 };
 
 extern struct print_options print_options;
@@ -87,6 +89,9 @@ void print_addr(enum print_type type, const char *key, const char *fmt,
  *	the backslash doubled), so that any key can be shown and told apart
  */
 void print_bytes(enum print_type type, const char *key, const char *fmt, struct bytes value);
+
+/* An error as one line of JSON on stderr; @file and @line are left out if @line is 0. */
+void print_json_error(const char *message, int status, const char *file, unsigned int line);
 
 /* Text that JSON does not see: headers of tables, labels. */
 __attribute__((format(printf, 1, 2))) void print_text(const char *fmt, ...);

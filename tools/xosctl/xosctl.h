@@ -71,10 +71,18 @@ extern const struct object *const objects[];
  * struct xosctl - what the options said
  * @run_dir: folder of the control sockets
  * @timeout_ms: how long to wait for an answer
+ * @help: print the help instead of running the command
+ * @version: print the version instead
+ * @batch: the file of -b, or NULL
+ * @batch_line: number of its line that is running; 0 outside a batch
  */
 struct xosctl {
 	const char *run_dir;
 	unsigned int timeout_ms;
+	bool help;
+	bool version;
+	const char *batch;
+	unsigned int batch_line;
 };
 
 extern struct xosctl xosctl;
@@ -108,6 +116,18 @@ bool args_match(struct args *args, const char *keyword);
 int args_uint(struct args *args, const char *what, unsigned long max, unsigned long *out);
 
 /**
+ * args_address() - take the next word as a numeric address or a host name
+ * @args: words
+ * @what: its name in the error message
+ * @port: used if the word has none
+ * @v6: of a name's addresses, prefer IPv6 to IPv4
+ * @out: result
+ *
+ * Return: 0, or EXIT_SYNTAX after printing an error.
+ */
+int args_address(struct args *args, const char *what, uint16_t port, bool v6, struct xos_addr *out);
+
+/**
  * args_end() - complain unless all words are read
  * @args: words
  *
@@ -115,23 +135,11 @@ int args_uint(struct args *args, const char *what, unsigned long max, unsigned l
  */
 int args_end(struct args *args);
 
-/* Print "Error: ..." to stderr and return @status. */
+/* Print "Error: ...", or with -j a JSON object, to stderr and return @status. */
 __attribute__((format(printf, 2, 3))) int fail(int status, const char *fmt, ...);
 
-/* Run one command line (without the options); used by main and by -b. */
+/* Run one command line; used by main and by -b. */
 int run_line(int argc, char **argv);
-
-/* Words of one line of a script. */
-#define LINE_WORDS_MAX 64
-
-/**
- * split_line() - split at white space; single or double quotes keep it, # ends the line
- * @line: changed in place
- * @words: result, LINE_WORDS_MAX
- *
- * Return: how many, -E2BIG too many, -EINVAL a quote is not closed.
- */
-int split_line(char *line, char **words);
 
 /* Print the help of everything, of one object, or the words that complete a line. */
 void help_all(bool error);

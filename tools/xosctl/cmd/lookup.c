@@ -39,9 +39,8 @@ static int get(struct args *args)
 		return fail(EXIT_SYNTAX, word ? "the key: a backslash starts \\\\ or \\xHH" :
 						"the key is missing");
 	if (args_match(args, "via")) {
-		word = args_next(args);
-		if (!word || xos_addr_parse(word, 7400, &via))
-			return fail(EXIT_SYNTAX, "via: an address such as [2001:db8::1]:7400");
+		if (args_address(args, "via", 7400, false, &via))
+			return EXIT_SYNTAX;
 		has_via = true;
 	}
 	status = args_end(args);

@@ -10,7 +10,10 @@
 
 #include <common/wire/generated/control.h>
 
+#include <common/base/suggest.h>
+
 #include "agent.h"
+#include "lines.h"
 #include "text.h"
 
 #define SCRIPT_MAX (120 * 1024)
@@ -20,11 +23,13 @@
  * struct script - a transaction being read
  * @n: steps
  * @steps: steps; borrow the text
- * @text: the script
+ * @used: bytes of @text
+ * @text: the words of the steps
  */
 struct script {
 	uint32_t n;
 	struct wire_ctl_txn_step steps[WIRE_CTL_TXN_STEPS];
+	size_t used;
 	char text[SCRIPT_MAX + 1];
 };
 
@@ -96,60 +101,67 @@ static const char *step_fill(struct wire_ctl_txn_step *s, const struct verb *v, 
 	}
 }
 
-static int line_read(struct script *script, char *line, uint32_t number)
+/* Return: false if the script is too long. */
+static bool words_keep(struct script *script, char **word, int n)
 {
-	const char *wrong = NULL;
-	char *word[LINE_WORDS_MAX];
-	int n = split_line(line, word);
+	for (int i = 0; i < n; i++) {
+		size_t size = strlen(word[i]) + 1;
 
-	if (!n)
-		return EXIT_OK;
-	if (n < 0)
-		return fail(EXIT_SYNTAX, "line %u: too many words, or a quote is not closed",
-			    number);
+		if (size > sizeof(script->text) - script->used)
+			return false;
+		word[i] = memcpy(script->text + script->used, word[i], size);
+		script->used += size;
+	}
+	return true;
+}
+
+static int step_read(struct script *script, char **word, int n, const char *where)
+{
+	struct suggestion s = { .typed = word[0] };
+	const char *wrong;
+
 	if (script->n == WIRE_CTL_TXN_STEPS)
-		return fail(EXIT_SYNTAX, "line %u: more than %d steps", number, WIRE_CTL_TXN_STEPS);
+		return fail(EXIT_SYNTAX, "%s: more than %d steps", where, WIRE_CTL_TXN_STEPS);
+	if (!words_keep(script, word, n))
+		return fail(EXIT_SYNTAX, "%s: the script is longer than %d bytes", where,
+			    SCRIPT_MAX);
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++) {
 		const struct verb *v = &verbs[i];
 
-		if (strcmp(word[0], v->name))
+		suggest_offer(&s, v->name);
+		if (strcasecmp(word[0], v->name))
 			continue;
 		if (n - 1 < v->min || n - 1 > v->max)
-			return fail(EXIT_SYNTAX, "line %u: %s %s", number, v->name, v->usage);
+			return fail(EXIT_SYNTAX,
+				    "%s: %s %s is expected; quote words that contain "
+				    "blanks or start with '#'",
+				    where, v->name, v->usage);
 		wrong = step_fill(&script->steps[script->n++], v, word + 1, n - 1);
-		return wrong ? fail(EXIT_SYNTAX, "line %u: %s", number, wrong) : EXIT_OK;
+		return wrong ? fail(EXIT_SYNTAX, "%s: %s", where, wrong) : EXIT_OK;
 	}
-	return fail(EXIT_SYNTAX, "line %u: there is no step '%s'", number, word[0]);
+	if (*s.best)
+		return fail(EXIT_SYNTAX, "%s: there is no step '%s'; did you mean '%s'?", where,
+			    word[0], s.best);
+	return fail(EXIT_SYNTAX, "%s: there is no step '%s'", where, word[0]);
 }
 
 static int script_read(struct script *script, const char *path)
 {
-	FILE *f = path ? fopen(path, "r") : stdin;
-	int status = EXIT_OK;
-	uint32_t number = 1;
-	char *line, *next;
-	size_t len;
+	char *word[LINE_WORDS_MAX], where[256];
+	struct lines lines;
+	int n, status = lines_open(&lines, path ? path : "-");
 
-	if (!f)
-		return fail(EXIT_SYNTAX, "%s: %s", path, strerror(errno));
-	len = fread(script->text, 1, sizeof(script->text), f);
-	if (ferror(f))
-		status = fail(EXIT_SYNTAX, "%s: %s", path ? path : "standard input",
-			      strerror(errno));
-	if (path)
-		fclose(f);
-	if (len > SCRIPT_MAX)
-		return fail(EXIT_SYNTAX, "the script is longer than %d bytes", SCRIPT_MAX);
-	/* What is behind it would be left out, and the rest committed. */
-	if (memchr(script->text, 0, len))
-		return fail(EXIT_SYNTAX, "the script has a byte 0, which is written \\x00");
-	script->text[len] = '\0';
-	for (line = script->text; line && status == EXIT_OK; line = next, number++) {
-		next = strchr(line, '\n');
-		if (next)
-			*next++ = '\0';
-		status = line_read(script, line, number);
+	if (status != EXIT_OK)
+		return status;
+	script->n = 0;
+	script->used = 0;
+	while (status == EXIT_OK && (n = lines_next(&lines, word))) {
+		snprintf(where, sizeof(where), "%.200s%s%u", path ? path : "line", path ? ":" : " ",
+			 lines.number);
+		status = n < 0 ? fail(EXIT_SYNTAX, "%s: %s", where, lines.error) :
+				 step_read(script, word, n, where);
 	}
+	lines_close(&lines);
 	if (status == EXIT_OK && !script->n)
 		return fail(EXIT_SYNTAX, "the script has no steps");
 	return status;
@@ -269,7 +281,6 @@ static int run(struct args *args)
 	}
 	if (path && !strcmp(path, "-"))
 		path = NULL;
-	script.n = 0;
 	if (status == EXIT_OK)
 		status = script_read(&script, path);
 	if (status != EXIT_OK)

@@ -18,12 +18,7 @@ static const char *const life_names[] = { "alive", "suspected", "failed" };
 
 static int take_addr(struct args *args, const char *what, uint16_t port, struct xos_addr *out)
 {
-	const char *word = args_next(args);
-
-	if (!word || xos_addr_parse(word, port, out))
-		return fail(EXIT_SYNTAX, "%s: a numeric address is expected%s%s", what,
-			    word ? ", not " : "", word ? word : "");
-	return EXIT_OK;
+	return args_address(args, what, port, true, out);
 }
 
 static int vip_item(void *ctx, uint16_t type, struct bytes msg)

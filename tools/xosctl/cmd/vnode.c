@@ -158,13 +158,10 @@ struct members {
 static int take_members(struct args *args, struct members *out)
 {
 	while (args->argc) {
-		const char *word = args_next(args);
-
 		if (out->n == WIRE_VN_MEMBERS_MAX)
 			return fail(EXIT_SYNTAX, "members: more than %d", WIRE_VN_MEMBERS_MAX);
-		if (xos_addr_parse(word, VNODED_PORT, &out->v[out->n++]))
-			return fail(EXIT_SYNTAX, "members: numeric addresses are expected, not %s",
-				    word);
+		if (args_address(args, "members", VNODED_PORT, false, &out->v[out->n++]))
+			return EXIT_SYNTAX;
 	}
 	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
 }
@@ -458,11 +455,7 @@ static int upgrade_cmd(struct args *args)
 
 static int take_node(struct args *args, struct xos_addr *out)
 {
-	const char *word = args_next(args);
-
-	if (!word || xos_addr_parse(word, VNODED_PORT, out))
-		return fail(EXIT_SYNTAX, "the numeric address of a vnoded is expected");
-	return EXIT_OK;
+	return args_address(args, "node", VNODED_PORT, false, out);
 }
 
 static int change_replicas(struct bytes name, const struct xos_addr *add,
