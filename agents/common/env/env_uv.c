@@ -184,16 +184,18 @@ static void timer_ready(uv_poll_t *poll, int status, int events)
 
 static void timer_arm(struct env_uv *e)
 {
-	uint64_t next = timers_next(&e->timers);
+	uint64_t next = timers_next(&e->timers), now, delay;
 	struct itimerspec its = { 0 };
 
 	/* Timers are often put off: to wake up once for nothing costs less than to set it each time. */
 	if (next >= e->armed_ns)
 		return;
-	/* All zero would disarm. */
-	its.it_value.tv_sec = (time_t)(next / ENV_SEC);
-	its.it_value.tv_nsec = next ? (long)(next % ENV_SEC) : 1;
-	xassert(!timerfd_settime(e->timer_fd, TFD_TIMER_ABSTIME, &its, NULL));
+	/* Relative, as libfaketime shifts absolute times of any clock. All zero would disarm. */
+	now = clock_ns(CLOCK_BOOTTIME);
+	delay = next > now ? next - now : 1;
+	its.it_value.tv_sec = (time_t)(delay / ENV_SEC);
+	its.it_value.tv_nsec = (long)(delay % ENV_SEC);
+	xassert(!timerfd_settime(e->timer_fd, 0, &its, NULL));
 	e->armed_ns = next;
 }
 
