@@ -84,6 +84,10 @@ messages:
       - name: issuer
         type: flag
         doc: The sender can sign certificates.
+      - name: machine
+        type: string
+        max-len: 63
+        doc: Machine that the sender runs on, for the log.
 
   - name: peer-authority
     doc: >-

@@ -89,7 +89,7 @@ int agent_identify(struct agent *a)
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
-	return 0;
+	return place_open(a);
 }
 
 /* The limit that a process begins with is for programs that use select(2). */
@@ -128,6 +128,8 @@ int agent_network(struct agent *a, uint32_t conns_max)
 		.grid = c->grid,
 		.program = a->program,
 		.renewal = a->renewal,
+		.machine = a->place.machine,
+		.counter_min = a->place.counter_limit,
 	};
 	int err;
 
@@ -147,7 +149,7 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	if (c->insecure)
 		log_say(ENV_WARN, "INSECURE: whoever has the group key is a member of this grid");
 	err = env_uv_listen(a->env, secure_guard(a->secure), &a->id);
-	return err ? agent_fail_errno(c->listen, err) : 0;
+	return err ? agent_fail_errno(c->listen, err) : place_check(a);
 }
 
 static void store_wakeup(void *ctx)

@@ -12,6 +12,7 @@
 #include <common/base/id.h>
 #include <common/daemon/config.h>
 #include <common/daemon/disk_watch.h>
+#include <common/daemon/place.h>
 #include <common/daemon/privs.h>
 #include <common/env/env_uv.h>
 #include <common/secure/secure.h>
@@ -61,6 +62,7 @@ struct agent_config {
  * @key: group key of insecure mode, until agent_network()
  * @id: identity, from agent_identify() on
  * @lock_fd: lock of the data folder, -1 before
+ * @place: where the agent runs and ran before
  * @env: event loop, from agent_network() on
  * @secure: guard of the network
  * @store: from agent_store() on, or NULL
@@ -83,6 +85,7 @@ struct agent {
 	struct secure_key key;
 	struct xos_id id;
 	int lock_fd;
+	struct agent_place place;
 	struct env_uv *env;
 	struct secure *secure;
 	struct store_sqlite *store;

@@ -118,22 +118,18 @@ int datadir_check(const char *path, const char *grid, const struct xos_id *id, c
 }
 
 /* Written aside, synced, renamed: it is there whole or not at all. */
-static int write_identity(const char *path, const char *file, const char *grid, struct xos_id *id,
-			  char *reason)
+int datadir_write(const char *path, const char *name, const char *text, char *reason)
 {
-	char aside[300], text[256];
-	int fd, dir, err = 0, n;
+	ssize_t n = (ssize_t)strlen(text);
+	char aside[300], file[280];
+	int fd, dir, err = 0;
 
-	if (xos_id_is_zero(id) && getrandom(id->b, sizeof(id->b), 0) != sizeof(id->b))
-		return complain(reason, file, NULL, -EIO);
-	n = snprintf(text, sizeof(text), "format %d\nnode ", DATADIR_FORMAT);
-	for (int i = 0; i < XOS_ID_LEN; i++)
-		n += snprintf(text + n, sizeof(text) - (size_t)n, "%02x", id->b[i]);
-	n += snprintf(text + n, sizeof(text) - (size_t)n, "\ngrid %s\n", grid);
+	snprintf(file, sizeof(file), "%.255s/%.20s", path, name);
 	snprintf(aside, sizeof(aside), "%s.new", file);
 	fd = open(aside, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
 		return complain(reason, aside, NULL, -errno);
+	errno = 0;
 	if (write(fd, text, (size_t)n) != n || fsync(fd) || rename(aside, file))
 		err = errno ? -errno : -EIO;
 	close(fd);
@@ -143,6 +139,21 @@ static int write_identity(const char *path, const char *file, const char *grid, 
 	if (dir >= 0)
 		close(dir);
 	return err ? complain(reason, file, NULL, err) : 0;
+}
+
+static int write_identity(const char *path, const char *file, const char *grid, struct xos_id *id,
+			  char *reason)
+{
+	char text[256];
+	int n;
+
+	if (xos_id_is_zero(id) && getrandom(id->b, sizeof(id->b), 0) != sizeof(id->b))
+		return complain(reason, file, NULL, -EIO);
+	n = snprintf(text, sizeof(text), "format %d\nnode ", DATADIR_FORMAT);
+	for (int i = 0; i < XOS_ID_LEN; i++)
+		n += snprintf(text + n, sizeof(text) - (size_t)n, "%02x", id->b[i]);
+	snprintf(text + n, sizeof(text) - (size_t)n, "\ngrid %s\n", grid);
+	return datadir_write(path, "identity", text, reason);
 }
 
 int datadir_open(const char *path, const char *grid, struct xos_id *id, int *lock_fd, char *reason)

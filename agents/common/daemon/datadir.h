@@ -50,4 +50,15 @@ int datadir_check(const char *path, const char *grid, const struct xos_id *id, c
  */
 int datadir_open(const char *path, const char *grid, struct xos_id *id, int *lock_fd, char *reason);
 
+/**
+ * datadir_write() - replace a small text file atomically and durably
+ * @path: directory
+ * @name: file in it, at most 20 characters
+ * @text: contents
+ * @reason: DATADIR_REASON_MAX bytes for what is wrong
+ *
+ * Return: 0 or a negative errno.
+ */
+int datadir_write(const char *path, const char *name, const char *text, char *reason);
+
 #endif

@@ -64,11 +64,8 @@ void metrics_counter(FILE *f, const char *name, uint64_t value)
 
 void metrics_gauge(FILE *f, const char *name, const char *unit, const char *help, double value)
 {
-	char family[NAME_MAX_LEN];
-
-	snprintf(family, sizeof(family), "xos_%s", name);
-	put_head(f, family, "gauge", unit, help);
-	fprintf(f, "%s %.15g\n", family, value);
+	metrics_gauge_family(f, name, unit, help);
+	fprintf(f, "xos_%s %.15g\n", name, value);
 }
 
 static void put_label(FILE *f, const char *name, const char *value)
@@ -85,20 +82,39 @@ static void put_label(FILE *f, const char *name, const char *value)
 	fputc('"', f);
 }
 
+static void put_labels(FILE *f, const char *const *labels)
+{
+	for (char sep = '{'; *labels; labels += 2, sep = ',') {
+		fputc(sep, f);
+		put_label(f, labels[0], labels[1]);
+	}
+	fputc('}', f);
+}
+
+void metrics_gauge_family(FILE *f, const char *name, const char *unit, const char *help)
+{
+	char family[NAME_MAX_LEN];
+
+	snprintf(family, sizeof(family), "xos_%s", name);
+	put_head(f, family, "gauge", unit, help);
+}
+
+void metrics_gauge_sample(FILE *f, const char *name, const char *const *labels, double value)
+{
+	fprintf(f, "xos_%s", name);
+	put_labels(f, labels);
+	fprintf(f, " %.15g\n", value);
+}
+
 void metrics_info(FILE *f, const char *name, const char *help, const char *const *labels)
 {
 	char family[NAME_MAX_LEN];
-	char sep = '{';
 
 	snprintf(family, sizeof(family), "xos_%s", name);
 	put_head(f, family, "info", NULL, help);
 	fprintf(f, "%s_info", family);
-	for (; *labels; labels += 2) {
-		fputc(sep, f);
-		put_label(f, labels[0], labels[1]);
-		sep = ',';
-	}
-	fputs("} 1\n", f);
+	put_labels(f, labels);
+	fputs(" 1\n", f);
 }
 
 void metrics_problems(FILE *f)

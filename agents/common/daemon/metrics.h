@@ -32,6 +32,24 @@ void metrics_counter(FILE *f, const char *name, uint64_t value);
 void metrics_gauge(FILE *f, const char *name, const char *unit, const char *help, double value);
 
 /**
+ * metrics_gauge_family() - write the head of a gauge with labels
+ * @f: output
+ * @name: as for metrics_gauge()
+ * @unit: as for metrics_gauge()
+ * @help: what it is
+ */
+void metrics_gauge_family(FILE *f, const char *name, const char *unit, const char *help);
+
+/**
+ * metrics_gauge_sample() - write one value of the family that was written last
+ * @f: output
+ * @name: its name
+ * @labels: names and values, alternating; at least one pair, then NULL
+ * @value: current value
+ */
+void metrics_gauge_sample(FILE *f, const char *name, const char *const *labels, double value);
+
+/**
  * metrics_info() - write texts that change seldom, as labels of one metric
  * @f: where to
  * @name: without "xos_" and "_info"

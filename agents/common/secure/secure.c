@@ -2,6 +2,7 @@
 #include <common/secure/secure.h>
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -108,7 +109,8 @@ int secure_create(struct env *env, const struct secure_config *config, struct se
 	s->guard.ops = &secure_ops;
 	s->env = env;
 	s->id = config->id;
-	s->counter = env_wall(env);
+	s->counter = env_wall(env) > config->counter_min ? env_wall(env) : config->counter_min;
+	snprintf(s->machine, sizeof(s->machine), "%s", config->machine ? config->machine : "");
 	s->hash_key[0] = env_random(env);
 	s->hash_key[1] = env_random(env);
 	s->senders_max = config->senders_max ? config->senders_max : SENDERS_MAX;
@@ -172,4 +174,15 @@ void secure_on_claim(struct secure *s, secure_claim_fn fn, void *ctx)
 const struct secure_counters *secure_counters(const struct secure *s)
 {
 	return &s->counters;
+}
+
+uint64_t secure_counter(const struct secure *s)
+{
+	return s->counter;
+}
+
+void secure_on_twin(struct secure *s, secure_twin_fn twin, void *ctx)
+{
+	s->twin = twin;
+	s->twin_ctx = ctx;
 }

@@ -81,6 +81,8 @@ struct secure_renewal_config {
  *	virtual organisation. Names are in certificates only
  * @senders_max: senders of datagrams remembered against replay, for each key; 0: 4096
  * @renewal: renewal of certificates
+ * @machine: name of the machine, told to peers; NULL: none
+ * @counter_min: above the counter of every datagram that this agent has sent before
  */
 struct secure_config {
 	struct credentials *credentials;
@@ -91,6 +93,8 @@ struct secure_config {
 	const char *peers;
 	uint32_t senders_max;
 	struct secure_renewal_config renewal;
+	const char *machine;
+	uint64_t counter_min;
 };
 
 /**
@@ -331,5 +335,31 @@ void secure_claimed(struct secure_claim *claim, int status);
  * Return: the counters, as long as @s.
  */
 const struct secure_counters *secure_counters(const struct secure *s);
+
+/**
+ * secure_counter() - counter of the next datagram that is sealed with a key of all members
+ * @s: guard
+ *
+ * Return: the counter; it starts at the wall clock in nanoseconds, or at @counter_min.
+ */
+uint64_t secure_counter(const struct secure *s);
+
+/**
+ * typedef secure_twin_fn - a stream was refused: its other end runs this program with this identity
+ * @ctx: argument of secure_on_twin()
+ * @addr: where the other end listens; not where this agent does
+ * @machine: its machine; may be empty
+ * @outgoing: this agent opened the stream
+ */
+typedef void (*secure_twin_fn)(void *ctx, const struct xos_addr *addr, const char *machine,
+			       bool outgoing);
+
+/**
+ * secure_on_twin() - be notified of other processes with this agent's identity
+ * @s: guard
+ * @twin: called from inside the guard
+ * @ctx: its argument
+ */
+void secure_on_twin(struct secure *s, secure_twin_fn twin, void *ctx);
 
 #endif

@@ -15,6 +15,7 @@
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
 #include <common/secure/tls_io.h>
+#include <common/wire/generated/peer.h>
 
 #define TICKETS_MAX 256
 /* Longest saved session: a ticket and the certificates of the peer. */
@@ -116,6 +117,9 @@ struct secure {
 	struct xos_id id;
 	char grid[SECURE_GRID_MAX];
 	char program[SECURE_PROGRAM_MAX];
+	char machine[WIRE_PEER_HELLO_MACHINE_LEN_MAX + 1];
+	secure_twin_fn twin;
+	void *twin_ctx;
 	struct secure_key dgram_key;
 	struct secure_key stream_key;
 	uint16_t key_id;

@@ -89,6 +89,8 @@ static int hello_send(struct env_session *s)
 		.wire_version = WIRE_VERSION,
 		.program = bytes_str(s->secure->program),
 		.has_program = true,
+		.machine = bytes_str(s->secure->machine),
+		.has_machine = s->secure->machine[0],
 		.has_trust = s->secure->member,
 		.has_keys = s->secure->member,
 		.issuer = s->secure->member && s->secure->member->credentials.issuer,
@@ -106,6 +108,22 @@ static int hello_send(struct env_session *s)
 	return session_send(s, buf_bytes(&out));
 }
 
+/* The agents of one machine share an identity, so the program must be the same, too. */
+static void twin_report(struct env_session *s, const struct wire_peer_hello *hello)
+{
+	char machine[WIRE_PEER_HELLO_MACHINE_LEN_MAX + 1] = "";
+	struct secure *sec = s->secure;
+	size_t len = strcspn(sec->program, " ");
+
+	if (!sec->twin || xos_addr_eq(&hello->addr, &s->self.addr) || hello->program.len < len ||
+	    !bytes_eq(bytes_of(hello->program.data, len), bytes_of(sec->program, len)) ||
+	    (sec->member && !xos_id_eq(&s->who.id, &sec->id)))
+		return;
+	if (hello->machine.len)
+		memcpy(machine, hello->machine.data, hello->machine.len);
+	sec->twin(sec->twin_ctx, &hello->addr, machine, s->client);
+}
+
 static int hello_recv(struct env_session *s, struct bytes msg)
 {
 	struct secure *sec = s->secure;
@@ -119,6 +137,7 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 	}
 	if (xos_id_eq(&hello.id, &sec->id)) {
 		secure_refuse(sec, &sec->counters.stream_self, "stream", "it is this node's own");
+		twin_report(s, &hello);
 		return -EACCES;
 	}
 	peer = (struct env_peer){ .id = hello.id, .addr = hello.addr };

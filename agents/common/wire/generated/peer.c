@@ -106,12 +106,19 @@ static const struct wire_field peer_hello_fields[] = {
 		.offset = offsetof(struct wire_peer_hello, issuer),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "machine",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_peer_hello, machine),
+		.has = offsetof(struct wire_peer_hello, has_machine),
+	},
 };
 
 const struct wire_set wire_peer_hello_set = {
 	.name = "peer-hello",
 	.fields = peer_hello_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_peer_hello),
 };

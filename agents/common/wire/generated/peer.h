@@ -78,6 +78,7 @@ static inline bool wire_peer_key_list_next(const struct wire_peer_key_list *l, s
 }
 
 #define WIRE_PEER_HELLO_PROGRAM_LEN_MAX 64
+#define WIRE_PEER_HELLO_MACHINE_LEN_MAX 63
 
 /**
  * struct wire_peer_hello - First message in both directions of a stream
@@ -91,9 +92,11 @@ static inline bool wire_peer_key_list_next(const struct wire_peer_key_list *l, s
  * @keys: Digest of the keys of datagrams that the sender has, 0 for none; who has others
  *   sends them
  * @issuer: The sender can sign certificates
+ * @machine: Machine that the sender runs on, for the log (at most 63 bytes, UTF-8)
  * @has_program: is @program there?
  * @has_trust: is @trust there?
  * @has_keys: is @keys there?
+ * @has_machine: is @machine there?
  */
 struct wire_peer_hello {
 	struct xos_id id;
@@ -103,9 +106,11 @@ struct wire_peer_hello {
 	uint64_t trust;
 	uint64_t keys;
 	bool issuer;
+	struct bytes machine;
 	bool has_program;
 	bool has_trust;
 	bool has_keys;
+	bool has_machine;
 };
 
 extern const struct wire_set wire_peer_hello_set;
@@ -239,7 +244,7 @@ struct wire_peer_issued {
 extern const struct wire_set wire_peer_issued_set;
 
 /* A whole peer-hello message is never longer. */
-#define WIRE_PEER_HELLO_SIZE_MAX 174
+#define WIRE_PEER_HELLO_SIZE_MAX 243
 
 extern const struct wire_msg wire_peer_hello_msg;
 
