@@ -37,6 +37,20 @@ definitions:
         doc: Somebody else holds, or may hold, a lease for a part of the arc.
       - name: no-lease
         doc: The node has no lease for its own arc, or is not a full replica yet.
+  - name: ring-verdict
+    type: enum
+    doc: A witness's verdict on the data directory of the node that reported to it.
+    entries:
+      - name: unknown
+        doc: The witness has no record of this data directory and no objection.
+      - name: current
+        doc: The data directory is as recent as the witness's record of it.
+      - name: pending
+        doc: The witness is checking whether the node still runs at its previous address.
+      - name: stale
+        doc: The witness has seen a later generation of this data directory.
+      - name: duplicate
+        doc: A node with the same identity runs at another address.
 
 attribute-sets:
   - name: ring-peer
@@ -254,6 +268,65 @@ attribute-sets:
         max-count: 1024
         nested-attributes: node
         doc: The members.
+  - name: ring-place
+    doc: Where a node runs.
+    attributes:
+      - { name: addr, type: addr, required: true, doc: "Address and port of its peer socket." }
+      - { name: machine, type: string, max-len: 63, required: true, doc: "Machine name; may be empty." }
+  - name: ring-incarnation
+    doc: One run of a node on one data directory.
+    attributes:
+      - { name: disk, type: u64, required: true, doc: "Drawn when the data directory is first used." }
+      - { name: nonce, type: u64, required: true, doc: "Drawn at each start." }
+      - name: generation
+        type: u64
+        required: true
+        doc: Durable counter that rises after each start and after writes.
+      - { name: place, type: nest, nested-attributes: ring-place, required: true, doc: "Where it runs." }
+  - name: ring-report
+    doc: What a node and its witnesses tell each other about themselves.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: "Identity of the sender's grid; 0 if it has none." }
+      - { name: self, type: nest, nested-attributes: ring-incarnation, required: true, doc: "The sender." }
+      - { name: base, type: u64, required: true, doc: "Generation that the sender found at its start." }
+      - { name: wall, type: u64, required: true, doc: "Its wall clock, in microseconds since 1970." }
+      - { name: time, type: u64, required: true, doc: "The time that it uses, in the same unit." }
+      - name: rank
+        type: u8
+        required: true
+        doc: >-
+          Credibility of its clock without a majority - 2 a majority has confirmed it, 0 it was set
+          back, 1 otherwise.
+      - { name: client, type: flag, doc: "The sender holds no keys, and its clock has no vote." }
+      - { name: serving, type: flag, doc: "The sender holds a lease for an arc of a complete grid." }
+      - { name: was, type: addr, doc: "Its address before this start, if that was another one." }
+      - name: superseded
+        type: nest
+        nested-attributes: ring-place
+        doc: The sender's grid has stopped because this member of an earlier grid contacted its founder.
+  - name: ring-witnessed
+    doc: Stored - the latest incarnation of another node that has reported to this one.
+    attributes:
+      - { name: id, type: id, required: true, doc: "Identity of the node." }
+      - { name: last, type: nest, nested-attributes: ring-incarnation, required: true, doc: "The incarnation." }
+  - name: ring-witness-record
+    doc: Stored - this node's incarnation, its witnesses, and the nodes that it is a witness of.
+    attributes:
+      - { name: self, type: nest, nested-attributes: ring-incarnation, required: true, doc: "This node." }
+      - { name: time, type: u64, required: true, doc: "Last checked time, in microseconds; 0 for none." }
+      - { name: founded, type: u64, required: true, doc: "The grid that this node founded; 0 for none." }
+      - name: witnesses
+        type: nest
+        multi-attr: true
+        max-count: 16
+        nested-attributes: node
+        doc: The nodes that it reports to.
+      - name: witnessed
+        type: nest
+        multi-attr: true
+        max-count: 64
+        nested-attributes: ring-witnessed
+        doc: The nodes that report to it.
 
 messages:
   - name: ring-find
@@ -426,6 +499,14 @@ messages:
         required: true
         doc: Chosen by who asks, returned in the answer.
       - { name: client, type: flag, doc: "The sender is no member, and will be none." }
+      - name: report
+        type: nest
+        nested-attributes: ring-report
+        doc: Asks for a report and a verdict instead of the neighbours. Valid on streams only.
+      - name: copy
+        type: nest
+        nested-attributes: ring-place
+        doc: With report - a node with the receiver's identity is starting there.
   - name: ring-describe-answer
     doc: Answer to ring-describe.
     attributes:
@@ -455,6 +536,15 @@ messages:
         max-count: 8
         nested-attributes: ring-peer
         doc: Successors of the sender, nearest first.
+      - { name: report, type: nest, nested-attributes: ring-report, doc: "Response to a report." }
+      - { name: verdict, type: u8, enum: ring-verdict, doc: "With report - verdict on the requester." }
+      - name: original
+        type: nest
+        nested-attributes: ring-place
+        doc: With the verdicts stale and duplicate - where the original runs or ran.
+      - name: remembered
+        type: flag
+        doc: With report - the sender's grid has had a member at the requester's address.
   - name: ring-join
     doc: Ask the owner of an arc for a part of it.
     attributes:

@@ -237,6 +237,9 @@ uint64_t task_stamp(struct directory *d)
 {
 	uint64_t now = d->cfg.txns ? txn_now(d->cfg.txns) : env_wall(d->env) / 1000;
 
+	/* A stamp from before the clock was corrected must not hold later ones in the future. */
+	if (d->last_stamp > now + DHT_AHEAD_US)
+		d->last_stamp = 0;
 	d->last_stamp = now > d->last_stamp ? now : d->last_stamp + 1;
 	return d->last_stamp;
 }
@@ -266,6 +269,16 @@ static int change(struct dir_task *t)
 	return 0;
 }
 
+/* Records on the ring expire by the time of the node that writes or reads them. */
+static int time_status(const struct dir_task *t)
+{
+	int err = t->d->cfg.txns ? txn_time_status(t->d->cfg.txns) : 0;
+
+	if (err != -EAGAIN)
+		return err;
+	return t->space.backend == DIR_KAD ? 0 : -EHOSTUNREACH;
+}
+
 void task_ready(struct dir_task *t, int status)
 {
 	const struct dir_space *s = dir_spaces_find(&t->d->names.all, t->op->space);
@@ -276,7 +289,9 @@ void task_ready(struct dir_task *t, int status)
 		return;
 	}
 	t->space = *s;
-	if (t->cleaning)
+	if (time_status(t))
+		err = time_status(t);
+	else if (t->cleaning)
 		ring_dir_clean(t);
 	else if (t->op->kind != DIRECTORY_QUERY)
 		err = change(t);

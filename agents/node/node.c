@@ -33,6 +33,7 @@ struct node {
 	struct suspect suspect;
 	struct ring_link link;
 	struct ring *ring;
+	struct witness *witness;
 	struct dht *dht;
 	struct txns *txns;
 	struct pubsub *pubsub;
@@ -131,7 +132,7 @@ size_t node_arena_size(const struct node_config *cfg)
 	xassert(ring.known_max);
 	return sizeof(struct node) + SUSPECT_WATCH_MAX * sizeof(struct suspect_watch) +
 	       RING_LINK_ARENA_SIZE + ring_arena_size(&ring) + dht_arena_size(&dht) +
-	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + 256;
+	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + witness_arena_size() + 256;
 }
 
 static bool name_ok(const char *name)
@@ -161,10 +162,30 @@ static void node_deliver(void *ctx, const struct env_peer *from, enum env_channe
 	node_recv(ctx, from, channel, msg);
 }
 
+static void services_start(void *ctx)
+{
+	struct node *node = ctx;
+
+	txns_start(node->txns);
+	pubsub_start(node->pubsub);
+	dht_start(node->dht);
+}
+
+static uint64_t node_writes(void *ctx)
+{
+	const struct node *node = ctx;
+
+	return txns_counters(node->txns)->votes + dht_counters(node->dht)->replica_writes;
+}
+
 int node_init(struct arena *arena, struct env *env, struct store *store,
 	      const struct node_config *cfg, struct node **out)
 {
 	struct env_peer self = { .addr = cfg->addr };
+	struct witness_config witness = { .listen_ns = cfg->listen_ns,
+					  .accept_copy = cfg->accept_copy,
+					  .started = services_start,
+					  .writes = node_writes };
 	struct dht_config dht;
 	struct txn_config txn;
 	struct pubsub_config pubsub;
@@ -193,6 +214,8 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	err = ring_init(arena, env, store, &node->link, &node->suspect, &ring, &node->ring);
 	if (err)
 		return err;
+	witness.ctx = node;
+	node->witness = witness_init(arena, node->ring, &witness);
 	node->dht = dht_init(arena, env, store, node->ring, &node->link, &dht);
 	home = (struct txn_home){ env, store, node->ring, &node->link, node->dht };
 	txn = txn_config_fill(cfg);
@@ -212,11 +235,11 @@ const struct xos_id *node_id(const struct node *node)
 
 int node_start(struct node *node)
 {
-	xassert(node->ring);
-	txns_start(node->txns);
-	pubsub_start(node->pubsub);
-	dht_start(node->dht);
-	return ring_start(node->ring);
+	struct ring_view view;
+
+	witness_start(node->witness);
+	ring_view_get(node->ring, &view);
+	return view.state == RING_FAILED ? -EIO : 0;
 }
 
 void node_recv(struct node *node, const struct env_peer *from, enum env_channel channel,
@@ -230,14 +253,17 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 		node->refused++;
 		return;
 	}
+	if (witness_recv(node->witness, from, channel, &h))
+		return;
 	suspect_heard(&node->suspect, &from->id);
 	ring_heard(node->ring, &from->id);
 	/* Each has messages of its own: those that come most are asked for first. */
-	if (txns_recv(node->txns, from, &h) || dht_recv(node->dht, from, &h) ||
-	    ring_recv(node->ring, from, &h) || suspect_recv(&node->suspect, from, &h) ||
-	    pubsub_recv(node->pubsub, from, &h))
+	if (txns_recv(node->txns, from, &h) || dht_recv(node->dht, from, &h))
 		return;
-	node->unknown++;
+	if (ring_recv(node->ring, from, &h))
+		witness_received(node->witness, from);
+	else if (!suspect_recv(&node->suspect, from, &h) && !pubsub_recv(node->pubsub, from, &h))
+		node->unknown++;
 }
 
 void node_view(const struct node *node, struct ring_view *out)
@@ -353,6 +379,11 @@ const struct ring *node_ring(const struct node *node)
 	return node->ring;
 }
 
+const struct witness *node_witness(const struct node *node)
+{
+	return node->witness;
+}
+
 struct dht *node_dht(struct node *node)
 {
 	xassert(node);
@@ -397,6 +428,18 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_claim_items", c->claim_items);
 	SHOW("ring_passed", c->passed);
 	SHOW("ring_borders_moved", c->borders_moved);
+}
+
+static void witness_counters_show(const struct witness_counters *c, node_counter_fn visit,
+				  void *ctx)
+{
+	SHOW("witness_reports", c->reports);
+	SHOW("witness_responses", c->responses);
+	SHOW("witness_malformed", c->malformed);
+	SHOW("witness_evicted", c->evicted);
+	SHOW("witness_copies_refused", c->copies_refused);
+	SHOW("witness_foreign", c->foreign);
+	SHOW("witness_clock_steps", c->clock_steps);
 }
 
 static void dht_counters_show(const struct dht_counters *c, node_counter_fn visit, void *ctx)
@@ -489,6 +532,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("suspect_refused", node->suspect.refused);
 	SHOW("suspect_strange", node->suspect.strange);
 	ring_counters_show(ring_counters(node->ring), visit, ctx);
+	witness_counters_show(witness_counters(node->witness), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	txn_counters_show(txns_counters(node->txns), visit, ctx);
 	pubsub_counters_show(pubsub_counters(node->pubsub), visit, ctx);

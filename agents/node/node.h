@@ -12,6 +12,7 @@
 #include <common/env/env.h>
 #include <pubsub/pubsub.h>
 #include <overlay/ring/ring.h>
+#include <overlay/ring/witness/witness.h>
 #include <common/store/store.h>
 #include <kv/txn/txn.h>
 
@@ -50,6 +51,8 @@ struct node;
  * @repair_every_ns: time between two comparisons of the node's items with the other classes, 0: 1 h
  * @repair_rate: bytes a second that these may send and receive, 0: 4 MiB
  * @repair_off: there are none
+ * @listen_ns: how long to listen for an existing grid before founding one
+ * @accept_copy: the operator has declared the store valid, although it may be a copy
  */
 struct node_config {
 	struct xos_id id;
@@ -80,6 +83,8 @@ struct node_config {
 	uint64_t repair_every_ns;
 	uint64_t repair_rate;
 	bool repair_off;
+	uint64_t listen_ns;
+	bool accept_copy;
 };
 
 /**
@@ -118,6 +123,8 @@ const struct xos_id *node_id(const struct node *node);
 /**
  * node_start() - begin: resume the arc in the store, found a grid, or join one
  * @node: node
+ *
+ * A node that knows other nodes first waits for their verdict; see witness.h.
  *
  * Return: 0, -EIO when the store refuses.
  */
@@ -271,6 +278,14 @@ struct txns *node_txns(struct node *node);
  * Return: the ring, as long as the node.
  */
 const struct ring *node_ring(const struct node *node);
+
+/**
+ * node_witness() - the checks of the node's clock and identity, to look at
+ * @node: node
+ *
+ * Return: the witness, valid as long as the node.
+ */
+const struct witness *node_witness(const struct node *node);
 
 /**
  * node_dht() - what the node reads keys with, for its clients

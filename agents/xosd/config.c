@@ -37,8 +37,8 @@ static const char *check_expr(const char *value)
 const struct config_option xosd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, NAME_LEN, NULL,
 	  "name of the grid; if empty, the name of the virtual organisation"),
-	O("grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
-	  "replicas of each key, each on a different machine; fixed when the grid is created"),
+	O("grid", "replicas", CONFIG_UINT, replicas, NULL, 1, 7, NULL,
+	  "replicas of each key, each on a different machine; fixed when the grid is founded, 3 if not set"),
 	O("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
 	  "how long a node may keep serving its keys without contact to the other nodes"),
 	O("grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250", 50, 10000, NULL,
@@ -68,7 +68,8 @@ const struct config_option xosd_options[] = {
 	O("grid", "group-key", CONFIG_STRING, agent.group_key, "/etc/xos/group.key", 1, 0, NULL,
 	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
 	O("grid", "create", CONFIG_BOOL, create, "no", 0, 0, NULL,
-	  "create the grid; on its first node only, and harmless when it exists already"),
+	  "found the grid if the data directory is empty; on the first node only. Prefer running"
+	  " xosd --init once"),
 	O("grid", "client", CONFIG_BOOL, client, "no", 0, 0, NULL,
 	  "store no keys; only forward the requests of local programs to the replicas"),
 	O("grid", "join", CONFIG_LIST, join, NULL, 1, 0, config_check_address,
@@ -171,16 +172,18 @@ const struct config_option xosd_options[] = {
 	{ 0 },
 };
 
-enum { OPT_CREATE = ARGS_MORE, OPT_JOIN, OPT_TOKEN };
+enum { OPT_CREATE = ARGS_MORE, OPT_INIT, OPT_JOIN, OPT_TOKEN };
 
 static const struct option more_options[] = {
 	{ "create", no_argument, NULL, OPT_CREATE },
+	{ "init", no_argument, NULL, OPT_INIT },
 	{ "join", required_argument, NULL, OPT_JOIN },
 	{ "token-file", required_argument, NULL, OPT_TOKEN },
 	{ 0 },
 };
 
 static const char more_usage[] =
+	"      --init           found a new grid in the data directory and exit\n"
 	"      --create         create the grid, on its first node\n"
 	"      --join ADDRESS   a node to join through; may be given several times\n"
 	"      --token-file FILE  without credentials yet: get them with this token from one of\n"
@@ -189,6 +192,7 @@ static const char more_usage[] =
 /* What the options asked for besides values of the file. */
 struct asked {
 	bool create;
+	bool init;
 	struct config_list join;
 	const char *token;
 };
@@ -215,6 +219,8 @@ static int take_option(void *ctx, int option, const char *value)
 		return add_join(a, value);
 	if (option == OPT_TOKEN)
 		a->token = value;
+	else if (option == OPT_INIT)
+		a->init = true;
 	else
 		a->create = true;
 	return 0;
@@ -271,7 +277,8 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 	if (status >= 0)
 		return status;
 	*path = a.path;
-	c->create = c->create || asked.create;
+	c->create = c->create || asked.create || asked.init;
+	c->init = asked.init;
 	if (asked.join.n) {
 		c->join = asked.join;
 		args_source(&a, &c->join)->line = 0;

@@ -16,6 +16,7 @@
  * @token_file: file of a token to get credentials with when there are none; empty: none
  * @replicas: replica classes of a grid that this node founds
  * @create: found the grid
+ * @init: found the grid and exit
  * @client: hold no keys
  * @join: nodes to join through
  * @machine: name of the machine; the host's name by default
@@ -66,6 +67,7 @@ struct xosd_config {
 	char token_file[CONFIG_TEXT_MAX];
 	uint64_t replicas;
 	bool create;
+	bool init;
 	bool client;
 	struct config_list join;
 	char machine[CONFIG_TEXT_MAX];

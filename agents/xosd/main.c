@@ -23,6 +23,7 @@
 #include "claims.h"
 #include "config.h"
 #include "damage.h"
+#include "membership.h"
 #include <node/kernel_lookup.h>
 #include <node/node.h>
 #include <node/node_lookup.h>
@@ -50,6 +51,7 @@ struct xosd {
 	struct arena arena;
 	struct node_config node_config;
 	struct node *node;
+	struct membership membership;
 	struct claims claims;
 	struct lookup_service lookup;
 	struct select *select;
@@ -60,6 +62,7 @@ struct xosd {
 	struct directory_config directory_config;
 	struct publish publish;
 	struct requests requests;
+	gid_t socket_group;
 	struct control_server *control;
 	struct redis_server *redis;
 	struct pages *pages;
@@ -110,6 +113,7 @@ static int setup_identity(struct xosd *x)
 
 	if (agent_as_root(&x->agent))
 		return -1;
+	snprintf(x->agent.place.machine, PLACE_MACHINE_MAX, "%.63s", x->config.machine);
 	join = needs_token(x);
 	if (join && secure_file_read(x->config.token_file, true, &x->token, reason))
 		return agent_fail("token", reason);
@@ -186,7 +190,9 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 
 	/* Who gets it checks it. */
 	h.type = msg.len < WIRE_HEADER_LEN ? 0 : be16_load(msg.data + WIRE_OFF_TYPE);
-	if (lookup_service_takes(h.type))
+	if (!x->membership.running)
+		node_recv(x->node, from, channel, msg);
+	else if (lookup_service_takes(h.type))
 		lookup_service_recv(&x->lookup, from, msg);
 	else if (select_takes(h.type))
 		select_recv(x->select, from, msg);
@@ -237,7 +243,7 @@ static bool select_bootstrap(void *ctx, struct env_peer *out)
 
 	if (bootstrap(ctx, out))
 		return true;
-	if (x->node_config.create && node_serves_alone(x->node))
+	if (node_serves_alone(x->node))
 		select_alone(x->select);
 	return false;
 }
@@ -264,7 +270,6 @@ static void setup_select(struct xosd *x)
 		log_say(ENV_WARN,
 			"%u attributes of configuration and files have a bad name or value",
 			refused);
-	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
 }
 
 static void setup_directory(struct xosd *x)
@@ -273,6 +278,18 @@ static void setup_directory(struct xosd *x)
 	x->directory_config.txns = node_txns(x->node);
 	x->directory = directory_init(&x->arena, env_uv_env(x->agent.env),
 				      env_uv_self(x->agent.env), &x->directory_config);
+}
+
+/* Not earlier: a node that may be a copy must send no datagram. */
+static void services_run(void *ctx)
+{
+	struct xosd *x = ctx;
+
+	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
+	select_run(x->select);
+	directory_run(x->directory);
+	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config);
+	kernel_lookup_start(&x->kernel, x->node);
 }
 
 static int setup_node(struct xosd *x)
@@ -310,6 +327,10 @@ static int setup_node(struct xosd *x)
 	snprintf(c->rack, sizeof(c->rack), "%.63s", x->config.rack);
 	for (uint32_t i = 0; i < x->config.join.n; i++)
 		xassert(!xos_addr_parse(x->config.join.v[i], XOSD_PORT, &c->seeds[c->seeds_n++]));
+	x->membership = (struct membership){
+		.agent = &x->agent, .config = &x->config, .admitted = services_run, .ctx = x
+	};
+	membership_configure(&x->membership, c);
 	x->select_config = (struct select_config){ .bootstrap = select_bootstrap,
 						   .refresh = refresh_attributes,
 						   .ctx = x };
@@ -336,21 +357,15 @@ static int setup_node(struct xosd *x)
 	setup_select(x);
 	setup_directory(x);
 	env_uv_recv(x->agent.env, recv_message, x);
-	err = node_start(x->node);
-	if (err)
-		return agent_fail_errno("node", err);
+	x->membership.node = x->node;
 	claims_init(&x->claims, x->node, x->agent.secure);
-	select_run(x->select);
-	directory_run(x->directory);
-	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config);
-	kernel_lookup_start(&x->kernel, x->node);
 	return 0;
 }
 
 static int setup_control(struct xosd *x)
 {
 	struct control_config c = { .path = x->control_path,
-				    .gid = privs_socket_group(x->config.agent.group),
+				    .gid = x->socket_group,
 				    .request = requests_handle,
 				    .ctx = &x->requests };
 	int err;
@@ -456,9 +471,34 @@ static void teardown(struct xosd *x)
 		munmap(x->memory, x->memory_size);
 }
 
-int main(int argc, char **argv)
+/* Return: the exit status. */
+static int run(struct xosd *x)
 {
 	char text[XOS_ADDR_STR_MAX];
+	int status;
+
+	agent_begin(&x->agent, &x->config.agent, PROGRAM);
+	if (setup_identity(x) || setup_network(x) ||
+	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) ||
+	    setup_node(x))
+		return 1;
+	x->socket_group = privs_socket_group(x->config.agent.group);
+	if (agent_signals(&x->agent, read_again, x) || agent_sandbox())
+		return 1;
+	/* Clients are let in when the node can serve them. */
+	status = membership_wait(&x->membership);
+	if (status >= 0)
+		return status;
+	if (setup_control(x) || setup_redis(x) || setup_pages(x))
+		return 1;
+	log_say(ENV_INFO, PROGRAM ", grid %s, machine %s, listens on %s", x->config.agent.grid,
+		x->config.machine, xos_addr_format(&x->node_config.addr, text));
+	damage_watch(&x->damage, x->node);
+	return agent_run(&x->agent);
+}
+
+int main(int argc, char **argv)
+{
 	struct xosd *x = calloc(1, sizeof(*x));
 	int status;
 
@@ -469,18 +509,7 @@ int main(int argc, char **argv)
 		free(x);
 		return status;
 	}
-	status = 1;
-	agent_begin(&x->agent, &x->config.agent, PROGRAM);
-	if (!setup_identity(x) && !setup_network(x) &&
-	    !damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) &&
-	    !setup_node(x) && !setup_control(x) && !setup_redis(x) && !setup_pages(x) &&
-	    !agent_signals(&x->agent, read_again, x) && !agent_sandbox()) {
-		log_say(ENV_INFO, PROGRAM ", grid %s, machine %s, listens on %s",
-			x->config.agent.grid, x->config.machine,
-			xos_addr_format(&x->node_config.addr, text));
-		damage_watch(&x->damage, x->node);
-		status = agent_run(&x->agent);
-	}
+	status = run(x);
 	if (status)
 		damage_failed(&x->damage);
 	teardown(x);

@@ -39,6 +39,8 @@ static const char *op_text(int status)
 		return "the grid does not serve yet: it has fewer machines than replica classes";
 	case -EHOSTUNREACH:
 		return "no majority of the key's replicas answers";
+	case -ETIME:
+		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:
 		return "no answer in time; a write may or may not take effect";
 	case -EINVAL:

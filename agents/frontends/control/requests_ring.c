@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 static const char *const state_names[] = {
-	[RING_IDLE] = "stopped",    [RING_SEEKING] = "seeking", [RING_COPYING] = "joining",
+	[RING_IDLE] = "starting",   [RING_SEEKING] = "seeking", [RING_COPYING] = "joining",
 	[RING_PENDING] = "joining", [RING_OWNER] = "serving",	[RING_FAILED] = "failed",
 	[RING_LEFT] = "left",
 };

@@ -34,6 +34,8 @@ const char *request_txn_text(int status)
 		return "the grid does not serve yet: it has fewer machines than replica classes";
 	case -EHOSTUNREACH:
 		return "no majority of a key's replicas answers; nothing was done";
+	case -ETIME:
+		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:
 		return "no answer in time; what was written may or may not take effect";
 	case -EPERM:

@@ -164,6 +164,29 @@ static void put_gauges(FILE *f, const struct requests *all)
 			(double)expiry.until);
 }
 
+static void put_clocks(FILE *f, const struct requests *all)
+{
+	char addr[XOS_ADDR_STR_MAX];
+	struct witness_view v;
+
+	witness_view_get(node_witness(all->node), &v);
+	metrics_gauge(f, "clock_offset_seconds", "seconds",
+		      "How far the wall clock is ahead of the other nodes; 0 while it agrees.",
+		      (double)v.ahead_us / 1e6);
+	if (!v.clocks_n)
+		return;
+	metrics_gauge_family(
+		f, "peer_clock_offset_seconds", "seconds",
+		"How far the wall clock of another node is ahead; only for wrong clocks.");
+	for (const struct witness_offset *o = v.clocks; o < v.clocks + v.clocks_n; o++) {
+		const char *const labels[] = { "machine", o->place.machine, "address",
+					       xos_addr_format(&o->place.addr, addr), NULL };
+
+		metrics_gauge_sample(f, "peer_clock_offset_seconds", labels,
+				     (double)o->ahead_us / 1e6);
+	}
+}
+
 static void show_metrics(const struct requests *all, struct page *page)
 {
 	struct env *env = env_uv_env(all->env);
@@ -180,6 +203,7 @@ static void show_metrics(const struct requests *all, struct page *page)
 	}
 	metrics_info(f, "node", "Version, grid, machine and rack.", labels);
 	put_gauges(f, all);
+	put_clocks(f, all);
 	metrics_problems(f);
 	requests_counters(all, counter, f);
 	metrics_end(f, ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);

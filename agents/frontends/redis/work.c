@@ -156,6 +156,9 @@ void work_error(struct resp_reply *reply, int status)
 	case -EHOSTUNREACH:
 		resp_error(reply, "CLUSTERDOWN no majority of a key's replicas answers");
 		break;
+	case -ETIME:
+		resp_error(reply, "CLUSTERDOWN the clock of this node is wrong; use another node");
+		break;
 	case -ETIMEDOUT:
 		resp_error(reply, "TIMEOUT no answer in time; a write may or may not take effect");
 		break;
@@ -534,11 +537,30 @@ static void attempt_reset(struct cmd *cmd)
 		attempt_reset(sub);
 }
 
-static void work_attempt(void *ctx)
+/* The node's clock is wrong, or has not been compared with another node's yet. */
+static void work_without_time(void *ctx)
 {
 	struct work *w = ctx;
 
+	if (txn_time_status(w->r->config.txns) == -ETIME)
+		work_end(w, -ETIME);
+	else if (env_now(w->r->config.env) >= w->deadline_ns)
+		work_end(w, -EHOSTUNREACH);
+	else
+		work_attempt(w);
+}
+
+static void work_attempt(void *ctx)
+{
+	struct work *w = ctx;
+	int err = txn_time_status(w->r->config.txns);
+
 	work_clear(w);
+	if (err) {
+		w->timer.fire = work_without_time;
+		env_timer_set(w->r->config.env, &w->timer, err == -EAGAIN ? STALL_NS : 0);
+		return;
+	}
 	w->now_us = txn_now(w->r->config.txns);
 	w->now_ms = w->now_us / US_IN_MS;
 	w->id_base[0] = env_random(w->r->config.env);

@@ -145,7 +145,7 @@ void pin_hold(struct dht *dht, uint64_t at)
 	struct pin *p = pin_find(dht, at);
 
 	/* Its fence would push all that is written to the time of a clock that is wrong. */
-	if (at > env_wall(dht->env) / 1000 + DHT_AHEAD_US)
+	if (at > ring_time_us(dht->ring) + DHT_AHEAD_US)
 		dht->count.pins_lost++;
 	else
 		pin_renew(dht, p ? p : pin_new(dht, at));

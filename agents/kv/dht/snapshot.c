@@ -42,7 +42,7 @@ static int pin_all(struct dht_snapshot *s)
 static void member_clock(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct dht_snapshot *s = walk->ctx;
-	uint64_t wall = env_wall(s->dht->env) / 1000;
+	uint64_t wall = ring_time_us(s->dht->ring);
 
 	if (m->clock_us > wall + s->ahead_us && m->clock_us - wall < DHT_AHEAD_US)
 		s->ahead_us = m->clock_us - wall;
@@ -54,7 +54,7 @@ static void clocks_read(struct ring_walk *walk)
 	uint64_t now = env_now(s->dht->env), lead_ns = LEAD_NS + 2 * (now - s->began_ns);
 
 	xassert(!s->at);
-	s->at = (env_wall(s->dht->env) + lead_ns) / 1000 + s->ahead_us;
+	s->at = ring_time_us(s->dht->ring) + lead_ns / 1000 + s->ahead_us;
 	s->due_ns = now + lead_ns;
 	s->status = walk->status ? walk->status : pin_all(s);
 	if (s->status)

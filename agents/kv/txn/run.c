@@ -430,7 +430,8 @@ static void run_attempt(void *ctx)
 			cds_list_del(&r->node);
 			r->lead = NULL;
 		}
-		run_end(r, -ECANCELED);
+		/* A node that cannot compare its clock has reached no other node. */
+		run_end(r, txn_time_status(t) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED);
 		return;
 	}
 	if (!r->tries && !r->leads && run_combines(r) && run_queues(r))

@@ -87,7 +87,7 @@ bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_he
 
 bool txn_clock_near(const struct txns *t, uint64_t counter)
 {
-	uint64_t wall = env_wall(t->env) / 1000;
+	uint64_t wall = ring_time_us(t->ring);
 
 	xassert(t->env);
 	return counter <= wall || counter - wall <= DHT_AHEAD_US;
@@ -118,11 +118,16 @@ uint64_t txn_clock(struct txns *t, uint64_t above)
 
 uint64_t txn_now(const struct txns *txns)
 {
-	uint64_t wall = env_wall(txns->env) / 1000;
+	uint64_t wall = ring_time_us(txns->ring);
 
 	xassert(txns->env);
 	/* The wall clock may have been set back. */
 	return txns->clock > wall && txn_clock_near(txns, txns->clock) ? txns->clock : wall;
+}
+
+int txn_time_status(const struct txns *txns)
+{
+	return ring_time_status(txns->ring);
 }
 
 struct txn *txn_get(struct txns *t, bool settler)
@@ -249,6 +254,8 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 
 	if (options && options->id.len > TXN_ID_MAX)
 		return -EMSGSIZE;
+	if (txn_time_status(txns) == -EAGAIN)
+		return -EAGAIN;
 	txn = txn_get(txns, false);
 	if (!txn)
 		return -ENOBUFS;
@@ -308,6 +315,9 @@ void txn_commit_on(struct txn *txn)
 		txn_end_soon(txn, id_status);
 	} else if (!ring_replicas(t->ring) || !ring_complete(t->ring)) {
 		txn_end_soon(txn, -EAGAIN);
+	} else if (txn_time_status(t)) {
+		/* Unchecked: the grid became complete after the transaction began. */
+		txn_end_soon(txn, txn_time_status(t) == -ETIME ? -ETIME : -ECANCELED);
 	} else if (txn->doomed || env_now(t->env) >= txn->deadline_ns) {
 		txn_end_soon(txn, -ECANCELED);
 	} else if (!txn->part_n) {

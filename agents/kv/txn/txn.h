@@ -147,6 +147,7 @@ struct txn_options {
  *	0: committed: all of it is done, durable, and seen by whoever reads from now on;
  *	-ECANCELED: another transaction came first. Nothing was done; begin anew;
  *	-EAGAIN: the grid does not serve. Nothing was done;
+ *	-ETIME: the wall clock of this node is wrong. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners of a key did not answer. Nothing was done;
  *	-ETIMEDOUT: the outcome is not known; it is decided by others, now or later.
  *	With an idempotency id it can be asked for, or the whole be repeated
@@ -223,6 +224,14 @@ struct txn_outcome {
 uint64_t txn_now(const struct txns *txns);
 
 /**
+ * txn_time_status() - may txn_now() be used to set deadlines and to expire data?
+ * @txns: transactions of the node
+ *
+ * Return: as ring_time_status().
+ */
+int txn_time_status(const struct txns *txns);
+
+/**
  * txn_age() - the age of a transaction that begins now
  * @txns: transactions
  *
@@ -236,7 +245,8 @@ uint64_t txn_age(struct txns *txns);
  * @options: copied; NULL for defaults
  * @out: the transaction
  *
- * Return: 0; -EINVAL, -EMSGSIZE bad id; -ENOBUFS too many at once.
+ * Return: 0; -EINVAL, -EMSGSIZE bad id; -ENOBUFS too many at once; -EAGAIN the node's clock has not
+ * been compared with a peer yet.
  */
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out);
 

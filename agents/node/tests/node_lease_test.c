@@ -99,6 +99,8 @@ static void test_lease_outlives_grantor_restart(void **state)
 {
 	start_with_one_grantor();
 	restart(GRANTOR);
+	while (witness_phase(node_witness(node_at(GRANTOR))) == WITNESS_CHECKING)
+		step(script.g);
 	assert_lease_ends_first(GRANTOR, HOLDER, false);
 }
 

@@ -78,6 +78,8 @@ struct grid {
 	uint32_t ops_max;
 	/* Replica classes; 0: 3. */
 	uint8_t replicas;
+	/* Changes the configuration of a node before it starts; may be NULL. */
+	void (*configure)(struct node_config *cfg, uint32_t i);
 	struct peer peer[NODES_MAX];
 };
 
@@ -182,6 +184,8 @@ static inline void boot(struct grid *g, uint32_t i)
 	cfg.ops_max = g->ops_max ? g->ops_max : 8;
 	cfg.seeds_n = 1;
 	cfg.seeds[0] = addr_of(0);
+	if (g->configure)
+		g->configure(&cfg, i);
 	if (!p->disk)
 		p->disk = store_mem_create(&disk);
 	p->env.ops = &test_ops;

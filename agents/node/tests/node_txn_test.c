@@ -206,8 +206,8 @@ static void test_expect(void **state)
 }
 
 /*
- * The clock of a node is years ahead. What it has written can be read, expected and written by the
- * others, and they do not take its time for theirs.
+ * All clocks were years ahead. What was written then can be read, expected and written, and no node
+ * takes that time for its own.
  */
 static void test_clock_ahead(void **state)
 {
@@ -215,8 +215,13 @@ static void test_clock_ahead(void **state)
 	struct ran r = { 0 };
 	uint64_t now;
 
-	g->peer[2].ahead_ns = 10 * 365 * 86400 * ENV_SEC;
-	assert_int_equal(ask(g, 2, DHT_PUT, "k", "1").op.status, 0);
+	for (uint32_t i = 0; i < 3; i++)
+		g->peer[i].ahead_ns = 10 * 365 * 86400 * ENV_SEC;
+	run(g, 2 * ENV_SEC);
+	assert_true(ask(g, 2, DHT_PUT, "k", "1").op.version.counter > g->peer[2].ahead_ns / 1000);
+	for (uint32_t i = 0; i < 3; i++)
+		g->peer[i].ahead_ns = 0;
+	run(g, 2 * ENV_SEC);
 	for (uint32_t i = 0; i < 3; i++) {
 		r.step[0] = (struct txn_step){ .kind = TXN_ADD, .key = bytes_str("k") };
 		assert_int_equal(run_wait(g, i % 2, &r, 1), 0);
@@ -228,8 +233,6 @@ static void test_clock_ahead(void **state)
 		now = txn_now(node_txns(g->peer[i % 2].node));
 		assert_true(now < g->now_ns / 1000 + 301 * 1000000);
 	}
-	/* Set right, it is right at once. */
-	g->peer[2].ahead_ns = 0;
 	assert_true(txn_now(node_txns(g->peer[2].node)) < g->now_ns / 1000 + 301 * 1000000);
 	grid_free(g);
 }
@@ -249,7 +252,7 @@ static void test_clock_behind(void **state)
 {
 	struct grid *g = grid_of_three(25);
 
-	g->peer[1].ahead_ns = g->peer[2].ahead_ns = 100 * ENV_SEC;
+	g->peer[1].ahead_ns = g->peer[2].ahead_ns = ENV_SEC;
 	assert_int_equal(ask(g, 1, DHT_PUT, "k", "1").op.status, 0);
 	for (uint32_t i = 0; i < 2; i++) {
 		bool stepped = false, committed = false;

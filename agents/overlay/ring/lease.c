@@ -695,13 +695,19 @@ static void disown_purged(struct ring *ring)
 /* Somebody else has taken the arc over, with all that was acknowledged: begin anew. */
 void ring_disown(struct ring *ring)
 {
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"the arc of class %u was taken over while this node was away: joins anew",
+		ring->hard.arc.class);
+	ring->count.passed++;
+	ring_rejoin(ring);
+}
+
+/* Drop the arc and its items, and join again. */
+void ring_rejoin(struct ring *ring)
+{
 	struct ring_hard *h = &ring->hard;
 
 	xassert(h->has_arc);
-	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-		"the arc of class %u was taken over while this node was away: joins anew",
-		h->arc.class);
-	ring->count.passed++;
 	ring_claim_stop(ring);
 	ring_cover_stop(&ring->renew);
 	ring_call_stop(&ring->copy_call);

@@ -16,8 +16,13 @@ size_t ring_arena_size(const struct ring_config *cfg)
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
 {
 	xassert(ring->state != RING_IDLE);
+	if (grid && !ring->hard.grid) {
+		ring->grids_mixed |= ring->grid_heard && ring->grid_heard != grid;
+		ring->grid_heard = grid;
+	}
 	if (!grid || !ring->hard.grid || grid == ring->hard.grid)
 		return true;
+	ring->foreign = true;
 	ring->count.wrong_grid++;
 	return false;
 }
@@ -147,16 +152,16 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
+	ring->foreign = false;
+	if (!(ring_find_recv(ring, from, h) || ring_stabilize_recv(ring, from, h) ||
+	      ring_walk_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
+	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
+	      ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
+	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h)))
+		ring->count.strange++;
 	/* These may come from clients: see find.c. */
-	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE)
+	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE && !ring->foreign)
 		ring_known_add(ring, &from->id, &from->addr);
-	if (ring_find_recv(ring, from, h) || ring_stabilize_recv(ring, from, h) ||
-	    ring_walk_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
-	    ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
-	    ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
-	    ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h))
-		return true;
-	ring->count.strange++;
 	return true;
 }
 
@@ -287,7 +292,24 @@ bool ring_hint(const struct ring *ring, uint8_t class, struct bytes key, struct 
 bool ring_complete(const struct ring *ring)
 {
 	xassert(ring);
-	return ring->hard.complete;
+	return ring->hard.complete && ring->state != RING_IDLE && !ring->stopped;
+}
+
+uint64_t ring_time_us(const struct ring *ring)
+{
+	return ring->clock ? ring_clock_time(ring->clock) : env_wall(ring->env) / 1000;
+}
+
+int ring_time_status(const struct ring *ring)
+{
+	enum ring_clock_state state = ring->clock ? ring->clock->state : RING_CLOCK_OK;
+
+	if (state == RING_CLOCK_WRONG)
+		return -ETIME;
+	if (state != RING_CLOCK_UNCHECKED || MUTANT(clock_unchecked_coordinates))
+		return 0;
+	/* Without a complete grid every request fails at once, for that reason. */
+	return ring_complete(ring) ? -EAGAIN : 0;
 }
 
 uint8_t ring_replicas(const struct ring *ring)

@@ -499,6 +499,23 @@ bool ring_hint(const struct ring *ring, uint8_t class, struct bytes key,
 bool ring_complete(const struct ring *ring);
 
 /**
+ * ring_time_us() - the time by which things expire
+ * @ring: the ring
+ *
+ * Return: microseconds since 1970: the wall clock, or the time of the other nodes while the wall
+ * clock disagrees with them. It may jump in either direction.
+ */
+uint64_t ring_time_us(const struct ring *ring);
+
+/**
+ * ring_time_status() - may this node coordinate requests, as far as its clock goes?
+ * @ring: the ring
+ *
+ * Return: 0; -EAGAIN the clock has not been compared with a peer since the start; -ETIME it is wrong.
+ */
+int ring_time_status(const struct ring *ring);
+
+/**
  * ring_replicas() - replica classes of the grid
  * @ring: the ring
  *

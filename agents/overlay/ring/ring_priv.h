@@ -14,6 +14,7 @@
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
+#include <overlay/ring/witness/clock.h>
 #include <common/store/store.h>
 #include <common/suspect/suspect.h>
 #include <common/wire/generated/overlay.h>
@@ -474,6 +475,15 @@ struct ring {
 	struct ring_hard hard;
 	uint64_t items;
 	bool behind;
+	/* NULL: the wall clock is not compared with others. */
+	const struct ring_clock *clock;
+	/* The message being handled is from another grid. */
+	bool foreign;
+	/* While the node had no grid: the last one heard of, and whether there were several. */
+	uint64_t grid_heard;
+	bool grids_mixed;
+	/* The node is a copy, or belongs to a second grid. */
+	bool stopped;
 
 	uint64_t changes;
 	struct ring_map map;
@@ -675,6 +685,7 @@ uint32_t ring_map_wire(const struct ring *ring, const struct ring_arc *a,
 void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both);
 void ring_disown(struct ring *ring);
+void ring_rejoin(struct ring *ring);
 bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* claim.c */

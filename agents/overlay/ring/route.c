@@ -52,6 +52,9 @@ static bool route_step(struct ring_route *r)
 	};
 
 	xassert(r->active);
+	/* A node that its witnesses have not admitted yet may be a copy of another. */
+	if (ring->state == RING_IDLE)
+		return false;
 	for (uint32_t i = 0; i < r->cand_n; i++) {
 		if (r->cand[i].asked || r->hops >= RING_ROUTE_HOPS_MAX)
 			continue;

@@ -33,6 +33,24 @@ const char *wire_ring_status_name(uint64_t value)
 	}
 }
 
+const char *wire_ring_verdict_name(uint64_t value)
+{
+	switch (value) {
+	case WIRE_RING_VERDICT_UNKNOWN:
+		return "unknown";
+	case WIRE_RING_VERDICT_CURRENT:
+		return "current";
+	case WIRE_RING_VERDICT_PENDING:
+		return "pending";
+	case WIRE_RING_VERDICT_STALE:
+		return "stale";
+	case WIRE_RING_VERDICT_DUPLICATE:
+		return "duplicate";
+	default:
+		return NULL;
+	}
+}
+
 static const struct wire_field ring_peer_fields[] = {
 	[0] = {
 		.name = "id",
@@ -464,6 +482,240 @@ const struct wire_set wire_ring_known_set = {
 	.size = sizeof(struct wire_ring_known),
 };
 
+static const struct wire_field ring_place_fields[] = {
+	[0] = {
+		.name = "addr",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ring_place, addr),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "machine",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_ring_place, machine),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ring_place_set = {
+	.name = "ring-place",
+	.fields = ring_place_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ring_place),
+};
+
+static const struct wire_field ring_incarnation_fields[] = {
+	[0] = {
+		.name = "disk",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_incarnation, disk),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "nonce",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_incarnation, nonce),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "generation",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_incarnation, generation),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "place",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_ring_place_set,
+		.offset = offsetof(struct wire_ring_incarnation, place),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ring_incarnation_set = {
+	.name = "ring-incarnation",
+	.fields = ring_incarnation_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_ring_incarnation),
+};
+
+static const struct wire_field ring_report_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_report, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "self",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_ring_incarnation_set,
+		.offset = offsetof(struct wire_ring_report, self),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "base",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_report, base),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "wall",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_report, wall),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "time",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_report, time),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "rank",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ring_report, rank),
+		.has = WIRE_HAS_NONE,
+	},
+	[6] = {
+		.name = "client",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_report, client),
+		.has = WIRE_HAS_NONE,
+	},
+	[7] = {
+		.name = "serving",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_report, serving),
+		.has = WIRE_HAS_NONE,
+	},
+	[8] = {
+		.name = "was",
+		.kind = WIRE_K_ADDR,
+		.offset = offsetof(struct wire_ring_report, was),
+		.has = offsetof(struct wire_ring_report, has_was),
+	},
+	[9] = {
+		.name = "superseded",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_place_set,
+		.offset = offsetof(struct wire_ring_report, superseded),
+		.has = offsetof(struct wire_ring_report, has_superseded),
+	},
+};
+
+const struct wire_set wire_ring_report_set = {
+	.name = "ring-report",
+	.fields = ring_report_fields,
+	.n = 10,
+	.required = 0x3fULL,
+	.size = sizeof(struct wire_ring_report),
+};
+
+static const struct wire_field ring_witnessed_fields[] = {
+	[0] = {
+		.name = "id",
+		.kind = WIRE_K_ID,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ring_witnessed, id),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "last",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_ring_incarnation_set,
+		.offset = offsetof(struct wire_ring_witnessed, last),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ring_witnessed_set = {
+	.name = "ring-witnessed",
+	.fields = ring_witnessed_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ring_witnessed),
+};
+
+static const struct wire_field ring_witness_record_fields[] = {
+	[0] = {
+		.name = "self",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_ring_incarnation_set,
+		.offset = offsetof(struct wire_ring_witness_record, self),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "time",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_witness_record, time),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "founded",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_witness_record, founded),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "witnesses",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_node_set,
+		.offset = offsetof(struct wire_ring_witness_record, witnesses),
+		.has = WIRE_HAS_NONE,
+		.count_max = 16,
+		.list = 0,
+	},
+	[4] = {
+		.name = "witnessed",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_ring_witnessed_set,
+		.offset = offsetof(struct wire_ring_witness_record, witnessed),
+		.has = WIRE_HAS_NONE,
+		.count_max = 64,
+		.list = 1,
+	},
+};
+
+const struct wire_set wire_ring_witness_record_set = {
+	.name = "ring-witness-record",
+	.fields = ring_witness_record_fields,
+	.n = 5,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_ring_witness_record),
+};
+
 static const struct wire_field ring_find_fields[] = {
 	[0] = {
 		.name = "grid",
@@ -827,12 +1079,26 @@ static const struct wire_field ring_describe_fields[] = {
 		.offset = offsetof(struct wire_ring_describe, client),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "report",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_report_set,
+		.offset = offsetof(struct wire_ring_describe, report),
+		.has = offsetof(struct wire_ring_describe, has_report),
+	},
+	[4] = {
+		.name = "copy",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_place_set,
+		.offset = offsetof(struct wire_ring_describe, copy),
+		.has = offsetof(struct wire_ring_describe, has_copy),
+	},
 };
 
 const struct wire_set wire_ring_describe_set = {
 	.name = "ring-describe",
 	.fields = ring_describe_fields,
-	.n = 3,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ring_describe),
 };
@@ -886,12 +1152,40 @@ static const struct wire_field ring_describe_answer_fields[] = {
 		.count_max = 8,
 		.list = 0,
 	},
+	[6] = {
+		.name = "report",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_report_set,
+		.offset = offsetof(struct wire_ring_describe_answer, report),
+		.has = offsetof(struct wire_ring_describe_answer, has_report),
+	},
+	[7] = {
+		.name = "verdict",
+		.kind = WIRE_K_U8,
+		.enum_name = wire_ring_verdict_name,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ring_describe_answer, verdict),
+		.has = offsetof(struct wire_ring_describe_answer, has_verdict),
+	},
+	[8] = {
+		.name = "original",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_place_set,
+		.offset = offsetof(struct wire_ring_describe_answer, original),
+		.has = offsetof(struct wire_ring_describe_answer, has_original),
+	},
+	[9] = {
+		.name = "remembered",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_describe_answer, remembered),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_describe_answer_set = {
 	.name = "ring-describe-answer",
 	.fields = ring_describe_answer_fields,
-	.n = 6,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_describe_answer),
 };

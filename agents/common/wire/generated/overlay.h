@@ -56,6 +56,35 @@ enum wire_ring_status {
  */
 const char *wire_ring_status_name(uint64_t value);
 
+/**
+ * enum wire_ring_verdict - A witness's verdict on the data directory of the node that
+ *   reported to it
+ * @WIRE_RING_VERDICT_UNKNOWN: The witness has no record of this data directory and no
+ *   objection.
+ * @WIRE_RING_VERDICT_CURRENT: The data directory is as recent as the witness's record of
+ *   it.
+ * @WIRE_RING_VERDICT_PENDING: The witness is checking whether the node still runs at its
+ *   previous address.
+ * @WIRE_RING_VERDICT_STALE: The witness has seen a later generation of this data
+ *   directory.
+ * @WIRE_RING_VERDICT_DUPLICATE: A node with the same identity runs at another address.
+ */
+enum wire_ring_verdict {
+	WIRE_RING_VERDICT_UNKNOWN = 0,
+	WIRE_RING_VERDICT_CURRENT = 1,
+	WIRE_RING_VERDICT_PENDING = 2,
+	WIRE_RING_VERDICT_STALE = 3,
+	WIRE_RING_VERDICT_DUPLICATE = 4,
+};
+
+/**
+ * wire_ring_verdict_name() - name of a value
+ * @value: value
+ *
+ * Return: the name, NULL when it has none.
+ */
+const char *wire_ring_verdict_name(uint64_t value);
+
 #define WIRE_RING_PEER_KEY_LEN_MAX 1024
 
 /**
@@ -391,6 +420,139 @@ struct wire_ring_known {
 
 extern const struct wire_set wire_ring_known_set;
 
+#define WIRE_RING_PLACE_MACHINE_LEN_MAX 63
+
+/**
+ * struct wire_ring_place - Where a node runs
+ * @addr: Address and port of its peer socket
+ * @machine: Machine name; may be empty (at most 63 bytes, UTF-8)
+ */
+struct wire_ring_place {
+	struct xos_addr addr;
+	struct bytes machine;
+};
+
+extern const struct wire_set wire_ring_place_set;
+
+/**
+ * struct wire_ring_incarnation - One run of a node on one data directory
+ * @disk: Drawn when the data directory is first used
+ * @nonce: Drawn at each start
+ * @generation: Durable counter that rises after each start and after writes
+ * @place: Where it runs
+ */
+struct wire_ring_incarnation {
+	uint64_t disk;
+	uint64_t nonce;
+	uint64_t generation;
+	struct wire_ring_place place;
+};
+
+extern const struct wire_set wire_ring_incarnation_set;
+
+/**
+ * struct wire_ring_report - What a node and its witnesses tell each other about
+ *   themselves
+ * @grid: Identity of the sender's grid; 0 if it has none
+ * @self: The sender
+ * @base: Generation that the sender found at its start
+ * @wall: Its wall clock, in microseconds since 1970
+ * @time: The time that it uses, in the same unit
+ * @rank: Credibility of its clock without a majority - 2 a majority has confirmed it, 0
+ *   it was set back, 1 otherwise
+ * @client: The sender holds no keys, and its clock has no vote
+ * @serving: The sender holds a lease for an arc of a complete grid
+ * @was: Its address before this start, if that was another one
+ * @superseded: The sender's grid has stopped because this member of an earlier grid
+ *   contacted its founder
+ * @has_was: is @was there?
+ * @has_superseded: is @superseded there?
+ */
+struct wire_ring_report {
+	uint64_t grid;
+	struct wire_ring_incarnation self;
+	uint64_t base;
+	uint64_t wall;
+	uint64_t time;
+	uint8_t rank;
+	bool client;
+	bool serving;
+	struct xos_addr was;
+	struct wire_ring_place superseded;
+	bool has_was;
+	bool has_superseded;
+};
+
+extern const struct wire_set wire_ring_report_set;
+
+/**
+ * struct wire_ring_witnessed - Stored - the latest incarnation of another node that has
+ *   reported to this one
+ * @id: Identity of the node
+ * @last: The incarnation
+ */
+struct wire_ring_witnessed {
+	struct xos_id id;
+	struct wire_ring_incarnation last;
+};
+
+extern const struct wire_set wire_ring_witnessed_set;
+
+/**
+ * struct wire_ring_witnessed_list - list of struct wire_ring_witnessed
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_ring_witnessed_list {
+	const struct wire_ring_witnessed *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_ring_witnessed_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_ring_witnessed_list_next(const struct wire_ring_witnessed_list *l,
+						 size_t *pos, struct wire_ring_witnessed *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_witnessed_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_RING_WITNESS_RECORD_WITNESSES_COUNT_MAX 16
+#define WIRE_RING_WITNESS_RECORD_WITNESSED_COUNT_MAX 64
+
+/**
+ * struct wire_ring_witness_record - Stored - this node's incarnation, its witnesses, and
+ *   the nodes that it is a witness of
+ * @self: This node
+ * @time: Last checked time, in microseconds; 0 for none
+ * @founded: The grid that this node founded; 0 for none
+ * @witnesses: The nodes that it reports to (at most 16 elements)
+ * @witnessed: The nodes that report to it (at most 64 elements)
+ */
+struct wire_ring_witness_record {
+	struct wire_ring_incarnation self;
+	uint64_t time;
+	uint64_t founded;
+	struct wire_node_list witnesses;
+	struct wire_ring_witnessed_list witnessed;
+};
+
+extern const struct wire_set wire_ring_witness_record_set;
+
 #define WIRE_RING_FIND_KEY_LEN_MAX 1024
 
 /**
@@ -549,11 +711,20 @@ extern const struct wire_set wire_ring_finger_answer_set;
  *   yet
  * @query_id: Chosen by who asks, returned in the answer
  * @client: The sender is no member, and will be none
+ * @report: Asks for a report and a verdict instead of the neighbours. Valid on streams
+ *   only
+ * @copy: With report - a node with the receiver's identity is starting there
+ * @has_report: is @report there?
+ * @has_copy: is @copy there?
  */
 struct wire_ring_describe {
 	uint64_t grid;
 	uint64_t query_id;
 	bool client;
+	struct wire_ring_report report;
+	struct wire_ring_place copy;
+	bool has_report;
+	bool has_copy;
 };
 
 extern const struct wire_set wire_ring_describe_set;
@@ -569,7 +740,15 @@ extern const struct wire_set wire_ring_describe_set;
  * @complete: All replica classes have been given out
  * @member: The sender; absent when it has not joined
  * @succ: Successors of the sender, nearest first (at most 8 elements)
+ * @report: Response to a report
+ * @verdict: With report - verdict on the requester (enum wire_ring_verdict)
+ * @original: With the verdicts stale and duplicate - where the original runs or ran
+ * @remembered: With report - the sender's grid has had a member at the requester's
+ *   address
  * @has_member: is @member there?
+ * @has_report: is @report there?
+ * @has_verdict: is @verdict there?
+ * @has_original: is @original there?
  */
 struct wire_ring_describe_answer {
 	uint64_t grid;
@@ -578,7 +757,14 @@ struct wire_ring_describe_answer {
 	bool complete;
 	struct wire_ring_member member;
 	struct wire_ring_peer_list succ;
+	struct wire_ring_report report;
+	uint8_t verdict;
+	struct wire_ring_place original;
+	bool remembered;
 	bool has_member;
+	bool has_report;
+	bool has_verdict;
+	bool has_original;
 };
 
 extern const struct wire_set wire_ring_describe_answer_set;
@@ -1139,7 +1325,7 @@ static inline int wire_ring_finger_answer_body_decode(const struct wire_header *
 }
 
 /* A whole ring-describe message is never longer. */
-#define WIRE_RING_DESCRIBE_SIZE_MAX 50
+#define WIRE_RING_DESCRIBE_SIZE_MAX 500
 
 extern const struct wire_msg wire_ring_describe_msg;
 
@@ -1182,7 +1368,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12162
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12625
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

@@ -298,6 +298,11 @@ uint64_t txn_now(const struct txns *txns)
 	return grid.wall_ms * 1000;
 }
 
+int txn_time_status(const struct txns *txns)
+{
+	return 0;
+}
+
 uint64_t txn_age(struct txns *txns)
 {
 	return txn_now(txns) + 1;

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Phases, the timer, and the dispatch of messages. */
+#include <overlay/ring/witness/witness_priv.h>
+
+/* Rounds of ring maintenance for each round of reports, where that is longer than the minimum. */
+#define STABILIZE_ROUNDS 4
+
+size_t witness_arena_size(void)
+{
+	return sizeof(struct witness) + 64;
+}
+
+uint64_t witness_round_ns(const struct witness *w)
+{
+	uint64_t ns = STABILIZE_ROUNDS * w->ring->cfg.stabilize_ns;
+
+	return ns > WITNESS_ROUND_NS ? ns : WITNESS_ROUND_NS;
+}
+
+/* The node serves nothing from now on. Its data stays as it is. */
+void witness_stop(struct witness *w, enum witness_phase phase, const struct witness_place *other)
+{
+	if (w->phase > WITNESS_RUNNING)
+		return;
+	w->phase = phase;
+	w->other = *other;
+	w->ring->stopped = true;
+	ring_fail(w->ring, phase == WITNESS_SUPERSEDED ? "it belongs to a second grid" :
+							 "its data directory is a copy");
+	/* The other members of a second grid must stop, too. */
+	if (phase == WITNESS_SUPERSEDED)
+		witness_peers_report(w);
+}
+
+void witness_start_ring(struct witness *w)
+{
+	bool founds = witness_would_found(w);
+
+	xassert(w->phase == WITNESS_CHECKING);
+	w->phase = WITNESS_RUNNING;
+	if (ring_start(w->ring))
+		ring_fail(w->ring, "the store cannot be read or written");
+	if (founds)
+		w->founded = w->ring->hard.grid;
+	witness_clock_judge(w);
+	w->advance = true;
+	witness_save(w);
+	w->cfg.started(w->cfg.ctx);
+}
+
+static void start_if_admitted(struct witness *w)
+{
+	if (w->phase != WITNESS_CHECKING || !witness_admitted(w))
+		return;
+	if (witness_would_found(w) && env_now(w->env) - w->started_ns < w->cfg.listen_ns &&
+	    !MUTANT(witness_founds_at_once))
+		return;
+	witness_start_ring(w);
+}
+
+/* The clock is judged on a whole round, so that the first response alone does not decide. */
+static void round_close(struct witness *w)
+{
+	w->round_open = false;
+	witness_clock_judge(w);
+}
+
+static bool is_urgent(const struct witness *w)
+{
+	return w->phase == WITNESS_CHECKING || w->stepped_ns;
+}
+
+static void tick(void *ctx)
+{
+	struct witness *w = ctx;
+	struct ring *ring = w->ring;
+
+	if (w->phase == WITNESS_STALE || w->phase == WITNESS_DUPLICATE)
+		return;
+	env_timer_set(w->env, &w->timer, WITNESS_TICK_NS);
+	witness_clock_poll(w);
+	if (w->round_open)
+		round_close(w);
+	start_if_admitted(w);
+	/* The members heard of while two grids responded are not all members of this one. */
+	if (ring->grids_mixed && ring->state == RING_OWNER) {
+		ring->grids_mixed = false;
+		ring->known_n = 0;
+		for (uint32_t i = 0; i < ring->succ_n; i++)
+			ring_known_add(ring, &ring->succ[i].id, &ring->succ[i].addr);
+	}
+	if (!is_urgent(w) && env_now(w->env) - w->round_ns < witness_round_ns(w))
+		return;
+	if (w->phase == WITNESS_RUNNING)
+		witness_save(w);
+	witness_peers_report(w);
+}
+
+struct witness *witness_init(struct arena *arena, struct ring *ring,
+			     const struct witness_config *cfg)
+{
+	struct witness *w = arena_alloc(arena, sizeof(*w));
+
+	xassert(ring->state == RING_IDLE && cfg->started && cfg->writes);
+	w->ring = ring;
+	w->env = ring->env;
+	w->cfg = *cfg;
+	w->timer = (struct env_timer){ .fire = tick, .ctx = w };
+	w->salt = env_random(w->env);
+	w->self.disk = env_random(w->env);
+	w->self.nonce = env_random(w->env) | 1;
+	w->self.place.addr = ring->cfg.addr;
+	memcpy(w->self.place.machine, ring->cfg.machine, RING_NAME_MAX);
+	ring_clock_init(&w->clock, w->env);
+	ring->clock = &w->clock;
+	witness_load(w);
+	return w;
+}
+
+void witness_start(struct witness *w)
+{
+	w->started_ns = env_now(w->env);
+	/* Zero means "never" in the time stamps of this module. */
+	w->stepped_ns = w->started_ns ? w->started_ns : 1;
+	env_timer_set(w->env, &w->timer, WITNESS_TICK_NS);
+	witness_peers_report(w);
+	start_if_admitted(w);
+}
+
+static bool is_foreign(const struct witness *w, uint64_t grid)
+{
+	return grid && grid != w->ring->hard.grid && (w->ring->hard.grid || witness_would_found(w));
+}
+
+static void superseded_heard(struct witness *w, const struct wire_ring_report *r)
+{
+	struct witness_place other;
+
+	if (!r->has_superseded || !r->grid || r->grid != w->ring->hard.grid)
+		return;
+	witness_place_get(&other, &r->superseded);
+	witness_stop(w, WITNESS_SUPERSEDED, &other);
+}
+
+static void request_recv(struct witness *w, const struct env_peer *from,
+			 const struct wire_ring_describe *q)
+{
+	struct wire_ring_describe_answer a = { .has_verdict = false };
+	struct witness_place copy;
+
+	if (is_foreign(w, q->report.grid)) {
+		a.remembered = witness_remembers(w, &from->addr);
+		if (!q->grid)
+			witness_respond(w, from, q->query_id, &a);
+		witness_inquire(w, &from->addr);
+		return;
+	}
+	if (q->has_copy) {
+		witness_place_get(&copy, &q->copy);
+		witness_copy_seen(w, &copy, &w->self.place);
+		/* Makes the copy stale, so that it cannot start later while this node is down. */
+		w->advance = true;
+	}
+	witness_admit(w, from, &q->report, &a);
+	witness_respond(w, from, q->query_id, &a);
+	superseded_heard(w, &q->report);
+	if (is_urgent(w) && !q->report.client && !witness_would_found(w))
+		witness_peer_offer(w, &from->addr);
+}
+
+static void verdict_recv(struct witness *w, const struct wire_ring_describe_answer *a)
+{
+	struct witness_place original;
+
+	if (a->has_verdict && a->has_original && a->verdict >= WIRE_RING_VERDICT_STALE) {
+		witness_place_get(&original, &a->original);
+		witness_stop(w,
+			     a->verdict == WIRE_RING_VERDICT_STALE ? WITNESS_STALE :
+								     WITNESS_DUPLICATE,
+			     &original);
+	}
+	if (a->has_report)
+		superseded_heard(w, &a->report);
+}
+
+static void response_recv(struct witness *w, const struct env_peer *from, uint32_t tag,
+			  uint64_t sent_ns, const struct wire_ring_describe_answer *a)
+{
+	w->count.responses++;
+	if (tag == WITNESS_TAG_FOREIGN) {
+		witness_inquiry_answered(w, from, a);
+	} else if (tag == WITNESS_TAG_ORIGINAL) {
+		witness_original_answered(w, from, sent_ns, a);
+	} else if (!is_foreign(w, a->grid) &&
+		   witness_peer_answered(w, &w->peer[tag], from, sent_ns, a)) {
+		verdict_recv(w, a);
+		if ((w->round_open || w->stepped_ns) && witness_peers_answered(w))
+			round_close(w);
+		start_if_admitted(w);
+	}
+}
+
+/* Return: true if the message was a report or the response to one. */
+static bool report_recv(struct witness *w, const struct env_peer *from, enum env_channel channel,
+			const struct wire_header *h)
+{
+	struct wire_ring_describe_answer a;
+	struct wire_ring_describe q;
+	uint64_t sent_ns;
+	uint32_t tag;
+
+	if (h->type == WIRE_RING_DESCRIBE) {
+		if (wire_ring_describe_body_decode(h, &q) || !q.has_report)
+			return false;
+		if (channel == ENV_STREAM && q.report.self.nonce)
+			request_recv(w, from, &q);
+		else
+			w->count.malformed++;
+		return true;
+	}
+	if (h->type != WIRE_RING_DESCRIBE_ANSWER || wire_ring_describe_answer_body_decode(h, &a) ||
+	    !witness_query_get(w, a.query_id, &tag, &sent_ns))
+		return false;
+	/* Earlier releases respond by datagram, and without any of these. */
+	if (channel != ENV_STREAM && (a.has_report || a.has_verdict))
+		w->count.malformed++;
+	else if (env_now(w->env) - sent_ns <= WITNESS_LATE_NS)
+		response_recv(w, from, tag, sent_ns, &a);
+	return true;
+}
+
+bool witness_recv(struct witness *w, const struct env_peer *from, enum env_channel channel,
+		  const struct wire_header *h)
+{
+	if (w->phase == WITNESS_STALE || w->phase == WITNESS_DUPLICATE ||
+	    report_recv(w, from, channel, h))
+		return true;
+	if (w->phase == WITNESS_CHECKING && witness_would_found(w))
+		witness_inquire(w, &from->addr);
+	else if (is_urgent(w) && h->type == WIRE_RING_STABILIZE)
+		witness_peer_offer(w, &from->addr);
+	return w->phase != WITNESS_RUNNING;
+}
+
+void witness_received(struct witness *w, const struct env_peer *from)
+{
+	if (w->ring->foreign)
+		witness_inquire(w, &from->addr);
+	w->ring->foreign = false;
+}
+
+enum witness_phase witness_phase(const struct witness *w)
+{
+	return w->phase;
+}
+
+void witness_view_get(const struct witness *w, struct witness_view *out)
+{
+	*out = (struct witness_view){ .phase = w->phase,
+				      .other = w->other,
+				      .generation = w->self.generation,
+				      .copy_ns = w->copy_ns,
+				      .copy = w->copy,
+				      .original = w->original,
+				      .foreign_ns = w->foreign_ns,
+				      .foreign = w->foreign };
+	witness_clock_view(w, out);
+}
+
+const struct witness_counters *witness_counters(const struct witness *w)
+{
+	return &w->count;
+}

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Protection against operator events that the ring's protocols assume away: a wrong wall clock, a
+ * copied data directory, and a second grid of the same name.
+ *
+ * Each node reports its clock and its incarnation to a few other members, its witnesses, at start
+ * and then periodically. It starts the ring only when no witness has objected. Reports travel in
+ * ring-describe messages, which earlier releases answer with their clock and their grid.
+ */
+#ifndef _XOS_OVERLAY_WITNESS_H
+#define _XOS_OVERLAY_WITNESS_H
+
+#include <overlay/ring/ring.h>
+#include <overlay/ring/witness/clock.h>
+
+struct witness;
+
+/* Witnesses of one node. */
+#define WITNESS_PEERS	   6
+/* Nodes with a wrong clock that a view names. */
+#define WITNESS_CLOCKS_MAX 8
+
+/**
+ * enum witness_phase - how far the node is
+ * @WITNESS_CHECKING: it waits for its witnesses' verdicts, or listens before it founds a grid
+ * @WITNESS_RUNNING: the ring has been started
+ * @WITNESS_STALE: stopped: its data directory is older than one that a witness has seen
+ * @WITNESS_DUPLICATE: stopped: a node with its identity runs elsewhere
+ * @WITNESS_SUPERSEDED: stopped: its grid was founded in place of an earlier one that still serves
+ */
+enum witness_phase {
+	WITNESS_CHECKING,
+	WITNESS_RUNNING,
+	WITNESS_STALE,
+	WITNESS_DUPLICATE,
+	WITNESS_SUPERSEDED,
+};
+
+/**
+ * struct witness_place - where a node runs
+ * @addr: its address
+ * @machine: its machine; empty if unknown
+ */
+struct witness_place {
+	struct xos_addr addr;
+	char machine[RING_NAME_MAX];
+};
+
+/**
+ * struct witness_config - parameters
+ * @listen_ns: how long a founder listens for an existing grid before it founds one
+ * @accept_copy: the operator has declared the data directory to be the valid one
+ * @started: called after the ring has been started
+ * @writes: returns a number that changes whenever the node writes for a client
+ * @ctx: argument of both
+ */
+struct witness_config {
+	uint64_t listen_ns;
+	bool accept_copy;
+	void (*started)(void *ctx);
+	uint64_t (*writes)(void *ctx);
+	void *ctx;
+};
+
+/**
+ * struct witness_counters - events since the start
+ * @reports: Reports sent to witnesses.
+ * @responses: Responses received from witnesses.
+ * @malformed: Reports and responses that were invalid or did not arrive on a stream.
+ * @evicted: Records of other nodes evicted because the table was full.
+ * @copies_refused: Starts of a copied data directory that this node refused.
+ * @foreign: Responses from a different grid of the same name.
+ * @clock_steps: Steps of this machine's wall clock.
+ */
+struct witness_counters {
+	uint64_t reports;
+	uint64_t responses;
+	uint64_t malformed;
+	uint64_t evicted;
+	uint64_t copies_refused;
+	uint64_t foreign;
+	uint64_t clock_steps;
+};
+
+/**
+ * struct witness_offset - a node whose wall clock is off
+ * @place: the node
+ * @ahead_us: how far its clock is ahead; negative when it is behind
+ */
+struct witness_offset {
+	struct witness_place place;
+	int64_t ahead_us;
+};
+
+/**
+ * struct witness_view - what an administrator needs to know
+ * @phase: how far the node is
+ * @other: in a stopped phase: the original, or a member of the earlier grid
+ * @generation: durable generation of the data directory
+ * @clock: state of the wall clock
+ * @ahead_us: how far it is ahead of the time that the node uses
+ * @clocks_n: entries in @clocks
+ * @clocks: other nodes whose clocks are off
+ * @copy_ns: env_now() when this node last saw a copy start; 0 for never
+ * @copy: that copy
+ * @original: the node that it was copied from; may be this one
+ * @foreign_ns: env_now() when another grid of this name last responded; 0 for never
+ * @foreign: the member of it that responded
+ */
+struct witness_view {
+	enum witness_phase phase;
+	struct witness_place other;
+	uint64_t generation;
+	enum ring_clock_state clock;
+	int64_t ahead_us;
+	uint32_t clocks_n;
+	struct witness_offset clocks[WITNESS_CLOCKS_MAX];
+	uint64_t copy_ns;
+	struct witness_place copy;
+	struct witness_place original;
+	uint64_t foreign_ns;
+	struct witness_place foreign;
+};
+
+/**
+ * witness_arena_size() - memory that witness_init() takes
+ *
+ * Return: bytes.
+ */
+size_t witness_arena_size(void);
+
+/**
+ * witness_init() - load the stored record; sends nothing
+ * @arena: memory
+ * @ring: the node's ring, not started
+ * @cfg: parameters, copied
+ *
+ * Return: the witness.
+ */
+struct witness *witness_init(struct arena *arena, struct ring *ring,
+			     const struct witness_config *cfg);
+
+/**
+ * witness_start() - report to the witnesses, and start the ring when they have no objection
+ * @w: witness
+ *
+ * A node that knows no other node starts the ring during this call.
+ */
+void witness_start(struct witness *w);
+
+/**
+ * witness_recv() - offer a message before the ring sees it
+ * @w: witness
+ * @from: sender
+ * @channel: how it arrived
+ * @h: decoded header
+ *
+ * Return: true when the message was consumed, or must be dropped because the node is not running.
+ */
+bool witness_recv(struct witness *w, const struct env_peer *from, enum env_channel channel,
+		  const struct wire_header *h);
+
+/**
+ * witness_received() - the ring has handled a message
+ * @w: witness
+ * @from: its sender
+ */
+void witness_received(struct witness *w, const struct env_peer *from);
+
+/**
+ * witness_phase() - how far the node is
+ * @w: witness
+ *
+ * Return: the phase.
+ */
+enum witness_phase witness_phase(const struct witness *w);
+
+/**
+ * witness_view_get() - the current state
+ * @w: witness
+ * @out: result
+ */
+void witness_view_get(const struct witness *w, struct witness_view *out);
+
+/**
+ * witness_generation_of() - the latest generation that another node has reported to this one
+ * @w: witness
+ * @id: the node
+ *
+ * Return: the generation, 0 for none.
+ */
+uint64_t witness_generation_of(const struct witness *w, const struct xos_id *id);
+
+/**
+ * witness_counters() - events since the start
+ * @w: witness
+ *
+ * Return: the counters.
+ */
+const struct witness_counters *witness_counters(const struct witness *w);
+
+#endif
