@@ -132,6 +132,7 @@ CFLAGS_tools_testing_cost := -Itools/testing/sim
 CFLAGS_tools_testing_sim_checkers  := -Itools/testing/sim
 CFLAGS_tools_testing_sim_directory := -Itools/testing/sim
 CFLAGS_tools_testing_sim_copies := -Itools/testing/sim
+CFLAGS_tools_testing_sim_operator := -Itools/testing/sim
 CFLAGS_tools_testing_sim_dserver := -Itools/testing/sim
 CFLAGS_tools_testing_sim_hostile := -Itools/testing/sim
 CFLAGS_tools_testing_sim_mip6 := -Itools/testing/sim

@@ -28,6 +28,7 @@ static enum history_outcome outcome_of(int status)
 	case 0:
 		return HISTORY_OK;
 	case -EAGAIN:
+	case -ETIME:
 	case -EHOSTUNREACH:
 	case -EINVAL:
 	case -EMSGSIZE:

@@ -32,6 +32,9 @@ enum fault_kind {
 	FAULT_SIEGE,
 	FAULT_LEAVE,
 	FAULT_ROT,
+	FAULT_WRONG_CLOCK,
+	FAULT_REFOUND,
+	FAULT_CLONE,
 	FAULT_KINDS
 };
 
@@ -227,7 +230,7 @@ static void strike_lose(struct sim *s)
 {
 	struct machine *m = pick_machine(s);
 
-	if (!m->node || !check_served(s))
+	if (!m->node || !operator_may_lose(s) || !check_served(s))
 		return;
 	machine_lose(m, m->index && has_peer(m) && chance_hit(&s->rng, s->plan.node.gone_ppm));
 }
@@ -240,7 +243,7 @@ static void rot_end(void *ctx, uint64_t boots)
 
 	if (!m->node || m->boots != boots || !m->disk.rot)
 		return;
-	if (s->plan.node.lose_every_ms && check_served(s))
+	if (s->plan.node.lose_every_ms && operator_may_lose(s) && check_served(s))
 		machine_lose(m, false);
 	else
 		machine_crash(m, false);
@@ -313,7 +316,7 @@ static void strike_leave(struct sim *s)
 	int err;
 
 	if (!m->node || m->paused_until_ns > s->now_ns || m->view.state != RING_OWNER ||
-	    m->view.leaving)
+	    m->view.leaving || s->operator.refounding)
 		return;
 	machine_enter(m);
 	err = node_leave(m->node);
@@ -339,6 +342,9 @@ static struct fault fault_of(const struct sim *s, enum fault_kind kind)
 		[FAULT_LEAVE] = { strike_leave, p->node.leave_every_ms },
 		[FAULT_ROT] = { strike_rot, p->node.rot_every_ms },
 		[FAULT_LOSE] = { strike_lose, p->node.lose_every_ms },
+		[FAULT_WRONG_CLOCK] = { operator_wrong_clock, p->node.wrong_clock_every_ms },
+		[FAULT_REFOUND] = { operator_wipe_founder, p->node.refound_every_ms },
+		[FAULT_CLONE] = { operator_clone, p->node.clone_every_ms },
 	};
 
 	return all[kind];
@@ -391,6 +397,7 @@ void faults_stop(struct sim *s)
 	s->faults = false;
 	plan_calm(&s->plan);
 	siege_over(s);
+	operator_stop(s);
 	net_heal(s);
 	for (uint32_t i = 0; i < s->plan.nodes && !s->failed; i++) {
 		rot_end(&s->machines[i], s->machines[i].boots);

@@ -24,6 +24,8 @@
 #define MACHINE_UPTIME_NS (1000 * ENV_SEC)
 /* Between any two of them: less than install.rst allows. */
 #define MACHINE_AHEAD_NS  (240 * (int64_t)ENV_SEC)
+/* Drift during a run, and the error of a sample of a clock. */
+#define MACHINE_SLACK_NS  (60 * (int64_t)ENV_SEC)
 
 static struct machine *machine_of(struct env *env)
 {
@@ -60,7 +62,9 @@ static uint64_t machine_now(struct env *env)
 
 static uint64_t machine_wall(struct env *env)
 {
-	return machine_of(env)->clock.wall_ns + machine_now(env);
+	const struct machine_clock *c = &machine_of(env)->clock;
+
+	return c->wall_ns + (uint64_t)c->wrong_ns + machine_now(env);
 }
 
 static uint64_t machine_random(struct env *env)
@@ -110,7 +114,8 @@ static int machine_send_peer(struct env *env, const struct env_peer *to, enum en
 	struct machine *m = machine_of(env);
 	const struct machine *there = net_machine(m->sim, &to->addr);
 
-	if (there && !xos_id_is_zero(&to->id) && !xos_id_eq(&to->id, &there->id) &&
+	if (there && !there->cloned && !xos_id_is_zero(&to->id) &&
+	    !xos_id_eq(&to->id, &there->id) &&
 	    (!(there->losses || there->renamed) || is_somebody(m->sim, &to->id)))
 		sim_fail(m->sim, "peers", "n%02u takes n%02u for another node", m->index,
 			 there->index);
@@ -151,6 +156,13 @@ void machine_wall_jump(struct machine *m, int64_t by_ns)
 	m->clock.wall_ns = MACHINE_WALL_NS + (uint64_t)(ahead - m->clock.offset_ns);
 }
 
+bool machine_time_is_right(const struct sim *s, uint64_t wall_ns)
+{
+	int64_t ahead = (int64_t)(wall_ns - MACHINE_WALL_NS - s->now_ns);
+
+	return ahead >= -MACHINE_SLACK_NS && ahead <= MACHINE_AHEAD_NS + MACHINE_SLACK_NS;
+}
+
 void machine_init(struct sim *s, uint32_t index)
 {
 	struct machine *m = &s->machines[index];
@@ -188,7 +200,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.addr = m->addr,
 		.grid = "sim",
 		.replicas = (uint8_t)p->replicas,
-		.create = m->index == 0 && !m->losses,
+		.create = m->index == 0 && (!m->losses || m->sim->operator.refounding),
 		.ops_max = MACHINE_OPS_MAX,
 		.known_max = 2 * p->nodes + 8 < NODE_KNOWN_MAX ? 2 * p->nodes + 8 : NODE_KNOWN_MAX,
 		/* Small, so that the few items of a test fill more than one. */
@@ -209,7 +221,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", m->index);
 	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", m->index % 4);
 	/* The founder first; whom else to ask depends on the seed only. */
-	for (uint32_t i = 0; i < MACHINE_SEEDS && m->losses; i++)
+	for (uint32_t i = 0; i < MACHINE_SEEDS && m->losses && !cfg->create; i++)
 		cfg->seeds[cfg->seeds_n++] = net_addr((m->index + 1 + i * i) % p->nodes);
 	for (uint32_t i = 0; i < MACHINE_SEEDS && m->index; i++) {
 		struct rng r;
@@ -300,6 +312,7 @@ void machine_crash(struct machine *m, bool power)
 		m->clock.wall_ns += uptime;
 	}
 	faults_machine_down(m);
+	operator_machine_down(m);
 }
 
 void machine_lose(struct machine *m, bool gone)
@@ -310,10 +323,12 @@ void machine_lose(struct machine *m, bool gone)
 	m->losses++;
 	m->sim->stats.disks_lost++;
 	m->sim->stats.gone += gone;
-	machine_crash(m, true);
+	if (m->node)
+		machine_crash(m, true);
 	storage_exit(&m->disk);
 	storage_init(m);
 	m->view = (struct ring_view){ 0 };
+	operator_machine_wiped(m);
 }
 
 struct machine *machine_any(struct sim *s)
@@ -362,7 +377,8 @@ void machine_receive(struct sim *s, const struct packet *p, struct bytes msg)
 		sim_say(s, (int)m->index, "recv %s from n%02u, %zu bytes", net_message_name(msg),
 			p->link->from, msg.len);
 	machine_enter(m);
-	node_recv(m->node, &from, p->channel, msg);
+	/* On a loose network, messages for streams travel as datagrams. */
+	node_recv(m->node, &from, s->plan.net.loose ? ENV_STREAM : p->channel, msg);
 	machine_leave(m);
 }
 
@@ -413,6 +429,7 @@ void machine_leave(struct machine *m)
 	machine_arm(m);
 	if (!m->sim->unchecked)
 		check_holders(m);
+	operator_check(m);
 	if (m->doomed && m->node)
 		machine_crash(m, false);
 }

@@ -23,11 +23,13 @@
  * @offset_ns: its uptime at virtual time 0, may be negative
  * @drift_ppm: how much too fast it runs, negative for too slow
  * @wall_ns: its wall clock when its uptime was 0
+ * @wrong_ns: added to the wall clock by a mistake
  */
 struct machine_clock {
 	int64_t offset_ns;
 	int32_t drift_ppm;
 	uint64_t wall_ns;
+	int64_t wrong_ns;
 };
 
 /**
@@ -51,6 +53,7 @@ struct machine_clock {
  * @gone: never comes back
  * @losses: how often its disk was lost
  * @renamed: it was stopped before it had written who it is, and is somebody else now
+ * @cloned: it has run a copy of another disk
  * @busy: the node is being called
  * @doomed: ends after this call
  * @view: what the node said of itself after its last call
@@ -76,6 +79,7 @@ struct machine {
 	bool gone;
 	uint32_t losses;
 	bool renamed;
+	bool cloned;
 	bool busy;
 	bool doomed;
 	struct ring_view view;
@@ -103,6 +107,15 @@ void machine_exit(struct machine *m);
 void machine_wall_jump(struct machine *m, int64_t by_ns);
 
 /**
+ * machine_time_is_right() - could a wall clock that is not wrong show this now?
+ * @s: run
+ * @wall_ns: nanoseconds since 1970
+ *
+ * Return: true if it could.
+ */
+bool machine_time_is_right(const struct sim *s, uint64_t wall_ns);
+
+/**
  * machine_boot() - start the node, for the first time or again
  * @m: machine that is down
  */
@@ -117,7 +130,7 @@ void machine_crash(struct machine *m, bool power);
 
 /**
  * machine_lose() - stop a machine and throw its disk away
- * @m: machine that is up
+ * @m: machine
  * @gone: it never comes back; else as a new node
  */
 void machine_lose(struct machine *m, bool gone);

@@ -150,6 +150,18 @@ static void draw_hostile(struct plan *p)
 		p->net.aging_every_ms = maybe(&r, 60, 500, 5000);
 }
 
+/* Most attempts find the grid in a state that does not allow the event. */
+static void draw_operator(struct plan *p)
+{
+	uint32_t slow = p->large ? 10 : 1;
+	struct rng r;
+
+	rng_seed(&r, p->seed ^ 0x6f706572ULL);
+	p->node.wrong_clock_every_ms = slow * maybe(&r, 50, 200, 1500);
+	p->node.refound_every_ms = slow * maybe(&r, 30, 200, 1500);
+	p->node.clone_every_ms = slow * maybe(&r, 50, 100, 500);
+}
+
 /* Losses for good, and leases that pauses and crashes outlast more or less often. */
 static void draw_loss(struct rng *r, struct plan *p)
 {
@@ -206,6 +218,7 @@ void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out)
 	draw_node(&r, &out->node, out->nodes);
 	draw_work(&r, &out->work);
 	draw_hostile(out);
+	draw_operator(out);
 	draw_loss(&r, out);
 	if (!out->large)
 		shorten(&r, out);
@@ -221,6 +234,7 @@ void plan_calm(struct plan *p)
 	n->stream_queue_max = 1024;
 	n->loose = false;
 	m->crash_every_ms = m->pause_every_ms = m->wall_jump_every_ms = 0;
+	m->wrong_clock_every_ms = m->refound_every_ms = m->clone_every_ms = 0;
 	m->rot_every_ms = 0;
 	m->sources_rot = false;
 	m->leave_every_ms = m->lose_every_ms = m->sleep_every_ms = m->siege_every_ms = 0;
@@ -244,6 +258,8 @@ void plan_print(const struct plan *p)
 	       m->crash_every_ms, m->power_ppm, m->outage_ppm, m->pause_every_ms);
 	printf("plan: disk sync %u us + %u us, failing %u ppm, cut off %u ppm; clock drift %u ppm\n",
 	       m->sync_us, m->sync_jitter_us, m->sync_fail_ppm, m->sync_crash_ppm, m->drift_ppm);
+	printf("plan: wrong clock every %u ms, wiped founder every %u ms, clone every %u ms\n",
+	       m->wrong_clock_every_ms, m->refound_every_ms, m->clone_every_ms);
 	printf("plan: a journal of %u bytes\n", m->move_bytes);
 	printf("plan: a node leaves every %u ms; neighbours may differ by %u items\n",
 	       m->leave_every_ms, m->balance_min);

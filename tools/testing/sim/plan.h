@@ -78,6 +78,9 @@ struct plan_net {
  * @siege_every_ms: mean time between owners that are cut off step by step, see siege.h
  * @drift_ppm: fastest a clock runs wrong
  * @wall_jump_every_ms: mean time between steps of some wall clock
+ * @wrong_clock_every_ms: mean time between attempts to set a wall clock far off
+ * @refound_every_ms: ... to wipe the founder, which keeps its configuration
+ * @clone_every_ms: ... to copy a disk and start the copy
  * @sync_us: least time of a disk sync
  * @sync_jitter_us: mean of what is added to it
  * @sync_tail_ppm: syncs that take a hundred times as long
@@ -104,6 +107,9 @@ struct plan_node {
 	uint32_t siege_every_ms;
 	uint32_t drift_ppm;
 	uint32_t wall_jump_every_ms;
+	uint32_t wrong_clock_every_ms;
+	uint32_t refound_every_ms;
+	uint32_t clone_every_ms;
 	uint32_t sync_us;
 	uint32_t sync_jitter_us;
 	uint32_t sync_tail_ppm;

@@ -95,7 +95,7 @@ static void publisher_end(struct pubwork_client *c, int status)
 	if (!status)
 		m->outcome = HISTORY_OK;
 	else if (status == -EAGAIN || status == -EHOSTUNREACH || status == -ENOBUFS ||
-		 status == -ECANCELED)
+		 status == -ECANCELED || status == -ETIME)
 		m->outcome = HISTORY_FAILED;
 	sim_fold(c->sim, m->outcome * 31 + m->number);
 	publisher_think(c);

@@ -67,6 +67,8 @@ void report_print(const struct report *r)
 	       "%llu pauses, %llu clock jumps\n",
 	       (ull)t->crashes, (ull)t->power_losses, (ull)t->sync_failures, (ull)t->restarts,
 	       (ull)t->pauses, (ull)t->wall_jumps);
+	printf("operator   %llu wrong clocks, %llu wiped founders, %llu clones\n",
+	       (ull)t->wrong_clocks, (ull)t->founders_wiped, (ull)t->clones);
 	printf("losses     %llu disks, %llu machines for good; %llu nodes left; %llu sieges; "
 	       "%llu arcs taken over\n",
 	       (ull)t->disks_lost, (ull)t->gone, (ull)t->left, (ull)t->sieges, (ull)t->takeovers);

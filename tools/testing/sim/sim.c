@@ -37,6 +37,7 @@ void sim_exit(struct sim *s)
 	for (uint32_t i = 0; i < s->plan.nodes; i++)
 		machine_exit(&s->machines[i]);
 	free(s->machines);
+	free(s->operator.image);
 	free(s->clients);
 	txnwork_exit(s);
 	free(s->snapwork);

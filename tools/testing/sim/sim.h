@@ -14,6 +14,7 @@
 #include "events.h"
 #include "history.h"
 #include "net.h"
+#include "operator/operator.h"
 #include "plan.h"
 #include "siege.h"
 #include "txnlog.h"
@@ -59,6 +60,9 @@ struct snapwork;
  * @restarts: machines started again
  * @pauses: processes stopped for a while
  * @wall_jumps: steps of a wall clock
+ * @wrong_clocks: wall clocks set far off
+ * @founders_wiped: founders reinstalled with their configuration
+ * @clones: copies of a disk that were started
  * @ops: client operations by outcome (enum history_outcome)
  * @txns: transactions by outcome (enum history_outcome)
  * @backups: snapshots of the keys that were checked
@@ -102,6 +106,9 @@ struct sim_stats {
 	uint64_t restarts;
 	uint64_t pauses;
 	uint64_t wall_jumps;
+	uint64_t wrong_clocks;
+	uint64_t founders_wiped;
+	uint64_t clones;
 	uint64_t ops[HISTORY_OUTCOMES];
 	uint64_t txns[HISTORY_OUTCOMES];
 	uint64_t backups;
@@ -137,6 +144,7 @@ struct sim_stats {
  * @hostile: somebody on the network who is no member; NULL: nobody
  * @rng: source of the faults and the network
  * @siege: an owner that is being cut off
+ * @operator: operator events in progress
  * @faults: the phase with faults is on
  * @working: clients start new operations
  * @verbose: print a line for each event
@@ -162,6 +170,7 @@ struct sim {
 	struct hostile *hostile;
 	struct rng rng;
 	struct siege siege;
+	struct operator_state operator;
 	bool faults;
 	bool working;
 	bool verbose;

@@ -54,6 +54,9 @@ static void check_pair(const struct machine *a, const struct machine *b)
 	bool owns = b->view.state == RING_OWNER;
 	struct sim *s = a->sim;
 
+	/* A second grid has its own checker. */
+	if (ring_grid(node_ring(a->node)) != ring_grid(node_ring(b->node)))
+		return;
 	/* Two may believe to own a key; only one at a time may act for it. */
 	if (owns && overlap(&a->view.arc, &b->view.arc) && both_act(a, b))
 		sim_fail(s, "holders", "n%02u and n%02u hold the same keys of class %u", a->index,
@@ -92,7 +95,7 @@ void check_holders(struct machine *m)
 	sim_say(s, (int)m->index, "state %d class %u epoch %llx custody %02x leased %d",
 		(int)now.state, now.arc.class, (unsigned long long)now.arc.epoch, now.custody,
 		now.leased);
-	if (now.state == RING_FAILED && !m->doomed && !m->disk.rot)
+	if (now.state == RING_FAILED && !m->doomed && !m->disk.rot && s->operator.clone != m)
 		sim_fail(s, "holders", "n%02u gave up although its disk is well", m->index);
 	for (uint32_t i = 0; i < s->plan.nodes && now.state == RING_OWNER; i++) {
 		if (i != m->index && s->machines[i].node)

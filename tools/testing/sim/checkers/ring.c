@@ -39,6 +39,8 @@ static bool members(struct machine *m, char *why)
 		return WHY("n%02u is still handing over a part of its arc", m->index);
 	if (!node_serving(m->node))
 		return WHY("n%02u does not serve", m->index);
+	if (ring_time_status(node_ring(m->node)))
+		return WHY("n%02u does not trust its clock", m->index);
 	if (ring_counters(node_ring(m->node))->clock_drifts)
 		return WHY("n%02u blames a clock, though all keep to the bound", m->index);
 	return true;

@@ -51,6 +51,46 @@ static void hostile(struct plan *p)
 	p->net.hostile_every_ms = 5;
 }
 
+static void wrong_clock(struct plan *p)
+{
+	p->node.wrong_clock_every_ms = 300;
+}
+
+static void wiped_founder(struct plan *p)
+{
+	p->node.refound_every_ms = 500;
+	p->node.down_ms = 500;
+}
+
+static void cloned_disk(struct plan *p)
+{
+	p->active_ms = 15000;
+	p->work.think_ms = 200;
+	p->node.clone_every_ms = 200;
+	p->node.down_ms = 500;
+}
+
+/* All three, among crashes, partitions and lost messages. */
+static void operator_events(struct plan *p)
+{
+	p->nodes = 3 + (uint32_t)(p->seed % 4);
+	p->active_ms = 30000;
+	p->work.think_ms = 1000;
+	p->net.loose = p->seed & 4;
+	p->net.loss_ppm = p->seed & 8 ? 100000 : 0;
+	p->net.part_every_ms = 4000;
+	p->net.part_ms = 4000;
+	p->net.part_oneway_ppm = 300000;
+	p->node.crash_every_ms = 5000;
+	p->node.outage_ppm = 200000;
+	p->node.power_ppm = 500000;
+	p->node.down_ms = 1000;
+	p->node.lose_every_ms = 3000;
+	p->node.wrong_clock_every_ms = 1000;
+	p->node.refound_every_ms = 3000;
+	p->node.clone_every_ms = 200;
+}
+
 /* Certificates expire while machines crash and the network splits. */
 static void aging(struct plan *p)
 {
@@ -76,6 +116,10 @@ static const struct scenario scenarios[] = {
 	{ "grid", .shape = NULL },
 	{ "grid-hostile", .shape = hostile },
 	{ "grid-aging", .shape = aging },
+	{ "grid-wrong-clock", .shape = wrong_clock },
+	{ "grid-wiped-founder", .shape = wiped_founder },
+	{ "grid-cloned-disk", .shape = cloned_disk },
+	{ "grid-operator", .shape = operator_events },
 	{ "dserver", .run = ds_run },
 	{ "mip6", .run = mip_run },
 	{ "select-rest", .select = sel_script_rest },
