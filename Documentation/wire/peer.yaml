@@ -19,6 +19,10 @@ definitions:
     type: const
     value: 4
     doc: Greatest number of keys of datagrams that a member has.
+  - name: peer-names-len
+    type: const
+    value: 1023
+    doc: Maximum length of the names in a request for a server certificate, in bytes.
 
 attribute-sets:
   - name: peer-key
@@ -182,6 +186,16 @@ messages:
         exact-len: 32
         required: true
         doc: Ed25519 public key that the certificate is to be for.
+      - name: server-key
+        type: binary
+        max-len: 128
+        doc: >-
+          Requests a certificate for the client ports instead, for this ECDSA
+          P-256 key (SubjectPublicKeyInfo as DER).
+      - name: server-names
+        type: string
+        max-len: peer-names-len
+        doc: Host names and IP addresses for that certificate, separated by spaces.
 
   - name: peer-issued
     doc: Answer to peer-join and peer-renew.
@@ -210,3 +224,6 @@ messages:
         type: binary
         exact-len: 32
         doc: What nodes hash with.
+      - name: server
+        type: flag
+        doc: The reply is to a request for a server certificate.

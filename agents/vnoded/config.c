@@ -89,6 +89,11 @@ const struct config_option vnoded_options[] = {
 	O("http", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
 	  "bytes of requests and replies per second per user, above which the user is throttled;"
 	  " 0 for no limit"),
+	O("tls", "certificate", CONFIG_STRING, agent.tls.certificate, NULL, 0, 0, NULL,
+	  "PEM file with your own certificate chain for the client ports, read again when it changes;"
+	  " if empty, an issuer of the grid signs one"),
+	O("tls", "key", CONFIG_STRING, agent.tls.key, NULL, 0, 0, NULL,
+	  "PEM file with the private key of that certificate; if empty, the key is in the same file"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
@@ -147,6 +152,7 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	if (bad)
 		args_refuse_option(&a, &c->agent.log, "unknown subsystem '%s'", bad);
 	conf_legacy_check(&a, c->agent.data_dir);
+	c->agent.tls.in_use = c->http_tls_port;
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		preflight(&a, c);

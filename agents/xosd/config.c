@@ -14,6 +14,7 @@
 
 #include <node/node.h>
 #include "preflight.h"
+#include "tls_names.h"
 
 static const char *check_expr(const char *value)
 {
@@ -77,10 +78,10 @@ const struct config_option xosd_options[] = {
 	O("grid", "token-file", CONFIG_STRING, token_file, NULL, 0, 0, NULL,
 	  "file with a token (xosctl vo token), mode 0600; a node without credentials exchanges"
 	  " it for a certificate at a seed node"),
-	O("grid", "certificate-days", CONFIG_UINT, certificate_days, "365", 1, 3650, NULL,
+	O("grid", "certificate-days", CONFIG_DAYS, certificate_days, "365", 1, 3650, NULL,
 	  "on an issuer: lifetime of the node certificates that it signs; nodes renew them after a"
 	  " third of it"),
-	O("grid", "renew-expired-days", CONFIG_UINT, renew_expired_days, "30", 0, 365, NULL,
+	O("grid", "renew-expired-days", CONFIG_DAYS, renew_expired_days, "30", 0, 365, NULL,
 	  "on an issuer: renew an expired node certificate until the issuer has run on this many days"
 	  " since the expiry; 0 for never"),
 	O("node", "machine", CONFIG_STRING, machine, NULL, 0, NAME_LEN, NULL,
@@ -133,6 +134,14 @@ const struct config_option xosd_options[] = {
 	  " client or admin)"),
 	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
 	  "port for HTTP with TLS; 0 disables the listener"),
+	O("tls", "certificate", CONFIG_STRING, agent.tls.certificate, NULL, 0, 0, NULL,
+	  "PEM file with your own certificate chain for the client ports, read again when it changes;"
+	  " if empty, an issuer of the grid signs one"),
+	O("tls", "key", CONFIG_STRING, agent.tls.key, NULL, 0, 0, NULL,
+	  "PEM file with the private key of that certificate; if empty, the key is in the same file"),
+	O("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
+	  "further host name or address by which clients reach this machine, for the certificate that an"
+	  " issuer signs; may be given several times"),
 	O("topics", "messages", CONFIG_UINT, topic_messages, "10000", 1, 1000000000, NULL,
 	  "maximum number of messages that a topic retains; the oldest are removed first"),
 	O("topics", "mib", CONFIG_MIB, topic_mib, "16", 1, 1048576, NULL,
@@ -248,6 +257,19 @@ static void check_whole(struct args *a, const struct xosd_config *c)
 	}
 }
 
+/* Before host names are replaced by their addresses. */
+static void setup_tls(struct args *a, struct xosd_config *c)
+{
+	c->agent.tls.in_use = *c->redis_tls_listen || c->http_tls_port;
+	tls_names_add_listeners(c);
+	for (uint32_t i = 0; i < c->tls_names.n; i++) {
+		if (!tls_names_add(c, c->tls_names.v[i]))
+			args_refuse_option(a, &c->tls_names,
+					   "all names together may have %d characters",
+					   SECURE_NAMES_MAX - 1);
+	}
+}
+
 static void resolve_names(struct args *a, struct xosd_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
@@ -296,6 +318,7 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 		strcpy(c->machine, "localhost");
 	conf_legacy_check(&a, c->agent.data_dir);
 	check_whole(&a, c);
+	setup_tls(&a, c);
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		xosd_preflight(&a, c);

@@ -28,6 +28,7 @@
 #include <node/node.h>
 #include <node/node_lookup.h>
 #include "publish.h"
+#include "tls_names.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <frontends/http/status.h>
@@ -169,7 +170,10 @@ static int setup_network(struct xosd *x)
 	int err;
 
 	setup_renewal(x);
-	if (find_address(x) || agent_network(a, (uint32_t)x->config.conns_max))
+	if (find_address(x))
+		return -1;
+	tls_names_add_machine(&x->config, &a->credentials);
+	if (agent_network(a, (uint32_t)x->config.conns_max))
 		return -1;
 	if (x->config.kernel_lookup) {
 		err = kernel_lookup_attach(&x->kernel, env_uv_env(a->env), &a->id,

@@ -22,6 +22,9 @@
 /* Descriptors for all peers and clients that a configuration allows. */
 #define FILES_MAX (128 * 1024)
 
+_Static_assert(SECURE_OPTION_MAX == CONFIG_TEXT_MAX,
+	       "[tls] options are read into secure_server_config");
+
 int agent_fail(const char *what, const char *why)
 {
 	log_say(ENV_ERR, "%s: %s", what, why);
@@ -131,6 +134,7 @@ int agent_network(struct agent *a, uint32_t conns_max)
 		.machine = a->place.machine,
 		.counter_min = a->place.counter_limit,
 	};
+	char reason[SECURE_REASON_MAX];
 	int err;
 
 	/* Only xosd is configured as an issuer; no other agent may be a way around its limits. */
@@ -149,7 +153,11 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	if (c->insecure)
 		log_say(ENV_WARN, "INSECURE: whoever has the group key is a member of this grid");
 	err = env_uv_listen(a->env, secure_guard(a->secure), &a->id);
-	return err ? agent_fail_errno(c->listen, err) : place_check(a);
+	if (err)
+		return agent_fail_errno(c->listen, err);
+	if (place_check(a))
+		return -1;
+	return secure_serve(a->secure, &c->tls, reason) ? agent_fail("[tls]", reason) : 0;
 }
 
 static void store_wakeup(void *ctx)
@@ -305,6 +313,8 @@ static void check_expiry(void *ctx)
 		       "the issuer's certificate is in order");
 	publish_notice(HEALTH_client_certificate, &e.user,
 		       "no client with an expiring certificate is known");
+	publish_notice(HEALTH_server_certificate, &e.server,
+		       "the certificate of the client ports is in order");
 	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
 }
 

@@ -33,6 +33,7 @@
  * @run_dir: folder of its sockets
  * @user: user to become when started as root
  * @group: group that may use the sockets
+ * @tls: certificate of the client ports
  * @log: levels
  */
 struct agent_config {
@@ -47,6 +48,7 @@ struct agent_config {
 	char run_dir[CONFIG_TEXT_MAX];
 	char user[CONFIG_TEXT_MAX];
 	char group[CONFIG_TEXT_MAX];
+	struct secure_server_config tls;
 	struct config_pairs log;
 };
 

@@ -61,10 +61,10 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 	g->secure = s;
 	g->from = *from;
 	g->owner = *owner;
-	g->keys = member_keys_get(s->member);
+	g->keys = server_keys_get(s);
 	cds_list_add(&g->node, &s->member->guests);
 	g->io = (struct tls_io){ .output = output, .ctx = g };
-	err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, s->priority);
+	err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, s->member->server.priority);
 	if (!err && gnutls_credentials_set(g->io.tls, GNUTLS_CRD_CERTIFICATE, g->keys->tls))
 		err = -EIO;
 	if (err) {

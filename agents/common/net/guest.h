@@ -2,7 +2,7 @@
 /*
  * Clients of a service of the agent, over TLS 1.3 (RFC 8446): any TLS client can be one.
  *
- * The agent shows the certificate that it has as a member of the virtual organisation. A
+ * The agent shows the certificate that secure/server/server.h selects. A
  * client may show one, too: of the role client or admin. One that shows none is
  * nobody, and it is for the service to say what nobody may do. A certificate that is
  * not to be believed ends the connection; one that is revoked or runs out later ends it then.

@@ -33,7 +33,7 @@ static int put_crt(gnutls_x509_crt_t crt, struct wire_bytes_list *list, struct b
 	return 0;
 }
 
-static int send_issued(struct env_session *session, struct wire_peer_issued *m)
+int issued_send_message(struct env_session *session, struct wire_peer_issued *m)
 {
 	uint8_t *mem = malloc(ISSUED_MSG_MAX);
 	struct buf out = buf_of(mem, ISSUED_MSG_MAX);
@@ -48,12 +48,12 @@ static int send_issued(struct env_session *session, struct wire_peer_issued *m)
 }
 
 /* The certificate with all that its holder needs; the seed for a new node only. */
-int issued_send(struct env_session *session, gnutls_x509_crt_t crt, bool seed)
+int issued_send(struct env_session *session, gnutls_x509_crt_t crt, enum issued_kind kind)
 {
 	const struct credentials *c = &session->secure->member->credentials;
 	gnutls_datum_t der[CERT_CHAIN_MAX + TRUST_AUTHORITIES_MAX] = { { NULL, 0 } };
 	struct bytes chain[CERT_CHAIN_MAX], authorities[TRUST_AUTHORITIES_MAX];
-	struct wire_peer_issued m = { .error = 0 };
+	struct wire_peer_issued m = { .server = kind == ISSUED_SERVER };
 	int err;
 
 	err = put_crt(crt, &m.chain, chain, &der[0]);
@@ -63,9 +63,9 @@ int issued_send(struct env_session *session, gnutls_x509_crt_t crt, bool seed)
 		err = put_crt(c->trust.authorities[i], &m.authorities, authorities,
 			      &der[CERT_CHAIN_MAX + i]);
 	m.seed = bytes_of(c->seed.b, SECURE_KEY_LEN);
-	m.has_seed = seed;
+	m.has_seed = kind == ISSUED_JOIN;
 	if (!err)
-		err = send_issued(session, &m);
+		err = issued_send_message(session, &m);
 	for (size_t i = 0; i < sizeof(der) / sizeof(*der); i++)
 		gnutls_free(der[i].data);
 	return err;
@@ -77,7 +77,7 @@ int issued_send_refusal(struct env_session *session, int err, const char *why)
 				      .text = bytes_of(why, strnlen(why, 127)),
 				      .has_text = true };
 
-	return send_issued(session, &m);
+	return issued_send_message(session, &m);
 }
 
 /**
@@ -149,7 +149,7 @@ static int redeem(struct secure_claim *claim)
 			"audit: %s %s joins with a token, identity %02x%02x%02x%02x",
 			secure_role_name(who.role), who.name, who.id.b[0], who.id.b[1], who.id.b[2],
 			who.id.b[3]);
-	err = issued_send(session, crt, true);
+	err = issued_send(session, crt, ISSUED_JOIN);
 	gnutls_x509_crt_deinit(crt);
 	return err;
 }

@@ -56,7 +56,8 @@ void member_keys_put(struct member_keys *k)
 	free(k);
 }
 
-static int keys_make(struct credentials *c, struct member_keys **out)
+int member_keys_new(gnutls_x509_crt_t *chain, uint32_t n, gnutls_x509_privkey_t key,
+		    struct member_keys **out)
 {
 	struct member_keys *k = calloc(1, sizeof(*k));
 
@@ -67,12 +68,17 @@ static int keys_make(struct credentials *c, struct member_keys **out)
 		free(k);
 		return -ENOMEM;
 	}
-	if (gnutls_certificate_set_x509_key(k->tls, c->chain, (int)c->chain_n, c->key) < 0) {
+	if (gnutls_certificate_set_x509_key(k->tls, chain, (int)n, key) < 0) {
 		member_keys_put(k);
 		return -EIO;
 	}
 	*out = k;
 	return 0;
+}
+
+static int keys_make(struct credentials *c, struct member_keys **out)
+{
+	return member_keys_new(c->chain, c->chain_n, c->key, out);
 }
 
 int member_create(struct secure *s, const struct secure_config *config)
@@ -108,7 +114,7 @@ int member_create(struct secure *s, const struct secure_config *config)
 	m->tickets = calloc(TICKETS_MAX, sizeof(*m->tickets));
 	if (!m->tickets)
 		return -ENOMEM;
-	if (gnutls_session_ticket_key_generate(&m->ticket_key) ||
+	if (gnutls_session_ticket_key_generate(&m->ticket_key) || server_init(&m->server) ||
 	    member_set_cipher(s, sender_fast_cipher()))
 		return -EIO;
 	trust_start(s);
@@ -138,6 +144,7 @@ void member_destroy(struct secure *s)
 	if (!m)
 		return;
 	joins_destroy(m);
+	server_exit(&m->server);
 	member_forget_tickets(s);
 	keyring_exit(&m->keyring);
 	free(m->tickets);

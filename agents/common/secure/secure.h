@@ -51,6 +51,8 @@
 
 #define SECURE_SEEDS_MAX  16
 #define SECURE_NOTICE_MAX 512
+#define SECURE_NAMES_MAX  1024
+#define SECURE_OPTION_MAX 256
 
 struct secure;
 
@@ -239,6 +241,34 @@ void secure_reload(struct secure *s);
 const struct cert_who *secure_who(const struct secure *s);
 
 /**
+ * struct secure_server_config - the certificate of the client ports (server/server.h)
+ * @certificate: file of the administrator's own chain; empty if there is none
+ * @key: file of its private key; empty if it is in @certificate
+ * @names: host names and addresses, separated by spaces, to request a server certificate for;
+ *	empty in an agent that uses the one which xosd requests
+ * @in_use: the agent has a client port with TLS
+ */
+struct secure_server_config {
+	char certificate[SECURE_OPTION_MAX];
+	char key[SECURE_OPTION_MAX];
+	char names[SECURE_NAMES_MAX];
+	bool in_use;
+};
+
+/**
+ * secure_serve() - configure the certificate of the client ports
+ * @s: object; nothing is done in insecure mode
+ * @config: copied
+ * @reason: SECURE_REASON_MAX bytes for what is wrong
+ *
+ * Return: 0, or a negative errno if the administrator's certificate cannot be used.
+ */
+int secure_serve(struct secure *s, const struct secure_server_config *config, char *reason);
+
+/* Would secure_serve() accept this configuration? Returns as it does. */
+int secure_server_check(const struct secure_server_config *config, char *reason);
+
+/**
  * struct secure_notice - something about a certificate that needs an administrator
  * @critical: peers no longer accept this agent
  * @text: what is wrong and what to do; empty if nothing is
@@ -255,12 +285,14 @@ struct secure_notice {
  * @node: about its own chain
  * @issuer: about the issuer on its machine
  * @user: about a client that has connected
+ * @server: about the certificate of the client ports
  */
 struct secure_expiry {
 	int64_t until;
 	struct secure_notice node;
 	struct secure_notice issuer;
 	struct secure_notice user;
+	struct secure_notice server;
 };
 
 /**

@@ -14,6 +14,7 @@
 #include <common/secure/renewal/renewal.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
+#include <common/secure/server/server.h>
 #include <common/secure/tls_io.h>
 #include <common/wire/generated/peer.h>
 
@@ -52,6 +53,7 @@ struct ticket {
  * @guests: clients of services (guest.h)
  * @pairs: keys of datagrams with their other ends
  * @renewal: of the certificate
+ * @server: TLS for clients
  * @list_reported: the log has said that the revocation list is old
  * @fast_cipher: see sender_fast_cipher()
  * @keyring: keys of datagrams that prove membership
@@ -74,6 +76,7 @@ struct member {
 	struct cds_list_head guests;
 	struct pairs pairs;
 	struct renewal renewal;
+	struct server server;
 	bool list_reported;
 	gnutls_cipher_algorithm_t fast_cipher;
 	struct keyring keyring;
@@ -239,6 +242,10 @@ int member_replace(struct secure *s, struct credentials *fresh);
 /* Use another chain of CERT_CHAIN_MAX for the same key; on success @chain holds the old one. */
 int member_swap_chain(struct secure *s, gnutls_x509_crt_t *chain);
 
+/* Keys with one reference: 0, -ENOMEM, or -EIO if @key does not fit @chain. Both are copied. */
+int member_keys_new(gnutls_x509_crt_t *chain, uint32_t n, gnutls_x509_privkey_t key,
+		    struct member_keys **out);
+
 /* Keys for a session; they are given back when it is over. */
 struct member_keys *member_keys_get(struct member *m);
 void member_keys_put(struct member_keys *k);
@@ -302,8 +309,11 @@ void join_session_exit(struct env_session *session);
 /* The guard goes, and what waits for claims with it. */
 void joins_destroy(struct member *m);
 
+enum issued_kind { ISSUED_JOIN, ISSUED_RENEWAL, ISSUED_SERVER };
+
 /* Send a PEER_ISSUED with a certificate of this issuer, or with a refusal: 0 or a negative errno. */
-int issued_send(struct env_session *session, gnutls_x509_crt_t crt, bool seed);
+int issued_send(struct env_session *session, gnutls_x509_crt_t crt, enum issued_kind kind);
+int issued_send_message(struct env_session *session, struct wire_peer_issued *m);
 int issued_send_refusal(struct env_session *session, int err, const char *why);
 
 /* The other end has said which keys of datagrams it has (@digest, 0: none). */

@@ -155,6 +155,8 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 		err = trust_send(s);
 	if (!err && sec->member && hello.has_keys)
 		err = keys_meet(s, hello.keys);
+	if (!err && sec->member && hello.issuer)
+		server_request(sec);
 	return err;
 }
 

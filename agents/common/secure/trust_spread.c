@@ -199,6 +199,8 @@ static void tick(void *ctx)
 	keys_tick(s);
 	grant_tick(s);
 	renew_tick(s);
+	server_reload(s);
+	server_request(s);
 	check_lists(s);
 }
 

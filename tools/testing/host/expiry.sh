@@ -50,6 +50,8 @@ matches "$(page 1 /healthz)" 'expired.*503' "/healthz fails"
 grid start 0
 await "the grid serves when the issuer is back" all_read fruit apple
 await "and no agent reports anything" quiet 0 1 2
+await "server certificates are renewed too" \
+	openssl x509 -in "$(credentials 2)/server.pem" -noout -checkend $((2300 * 86400))
 
 end=$(openssl x509 -in "$(credentials 0)/issuer.pem" -noout -enddate | cut -d= -f2)
 end=$(date -d "$end" +%s)

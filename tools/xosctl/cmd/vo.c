@@ -139,6 +139,13 @@ static bool issue_word(struct args *args, struct vo_args *v, int *status)
 {
 	const char *word;
 
+	if (args_match(args, "ecdsa")) {
+		v->request.ecdsa = true;
+		if (v->request.who.role != SECURE_ROLE_CLIENT &&
+		    v->request.who.role != SECURE_ROLE_ADMIN)
+			*status = fail(EXIT_SYNTAX, "ecdsa is for clients and admins only");
+		return true;
+	}
 	if (!args_match(args, "id"))
 		return false;
 	word = args_next(args);
@@ -427,7 +434,7 @@ static const struct command commands[] = {
 	  "found a virtual organisation, in the folder ~/.xos/vo", init },
 	{ "issue",
 	  "{ node | client | admin | issuer } NAME [ out FOLDER ] [ days N ] [ addr ADDRESS ]... "
-	  "\n           [ id ID ] " WHERE,
+	  "\n           [ id ID ] [ ecdsa ] " WHERE,
 	  "make credentials, in the folder NAME; addr: good at these addresses only", issue },
 	{ "token", "{ node | client } [ name NAME ] [ out FILE ] [ minutes N ] " WHERE,
 	  "a token that gets one certificate from an issuer (xosd --join ADDRESS --token-file FILE)",

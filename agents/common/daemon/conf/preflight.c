@@ -129,7 +129,7 @@ static void check_identity(struct preflight *p)
 		preflight_secret(p, c->credentials,
 				 secure_path(key, c->credentials, CREDENTIALS_KEY));
 	if (!c->insecure &&
-	    credentials_load(c->credentials, SECURE_ROLE_NODE, time(NULL), &credentials, reason)) {
+	    credentials_load_node(c->credentials, time(NULL), &credentials, reason)) {
 		args_refuse_option(p->args, c->credentials, "%s", reason);
 		return;
 	}
@@ -150,6 +150,8 @@ void preflight_agent(struct preflight *p)
 	if (c->insecure && secure_key_load(c->group_key, &key, reason))
 		args_refuse_option(p->args, c->group_key, "%s", reason);
 	secure_key_wipe(&key);
+	if (!c->insecure && secure_server_check(&c->tls, reason))
+		args_refuse_option(p->args, c->tls.certificate, "%s", reason);
 	if (privs_find(c->user, &privs, reason))
 		args_refuse_option(p->args, c->user, "%s", reason);
 	check_directory(p->args, c->data_dir);

@@ -192,6 +192,23 @@ static int copy_seed(const char *from, const char *to, char *reason)
 	return err;
 }
 
+/*
+ * After a rotation the list has the authority as its predecessor signed it. Ordinary TLS clients
+ * would follow that signature and find the chain too long, so they get the self-signed form.
+ */
+static int write_trust(const struct authority *a, enum secure_role role, const char *out,
+		       char *reason)
+{
+	bool user = role == SECURE_ROLE_CLIENT || role == SECURE_ROLE_ADMIN;
+	struct trust t = a->trust;
+
+	for (uint32_t i = 0; user && i < t.n; i++) {
+		if (cert_same_key(t.authorities[i], a->crt))
+			t.authorities[i] = a->crt;
+	}
+	return credentials_write_trust(&t, out, reason);
+}
+
 static int write_member(struct authority *a, enum secure_role role, gnutls_x509_privkey_t key,
 			gnutls_x509_crt_t crt, const char *out, char *reason)
 {
@@ -218,14 +235,13 @@ static int write_member(struct authority *a, enum secure_role role, gnutls_x509_
 	if (!err && role == SECURE_ROLE_NODE)
 		err = copy_seed(a->dir, out, reason);
 	if (!err)
-		err = credentials_write_trust(&a->trust, out, reason);
+		err = write_trust(a, role, out, reason);
 	return err;
 }
 
 int authority_issue(struct authority *a, struct sign_request *request, uint32_t days,
 		    const char *out, int64_t now_s, char *reason)
 {
-	uint8_t public[SIGN_PUBLIC_LEN];
 	gnutls_x509_privkey_t key;
 	gnutls_x509_crt_t crt;
 	int err;
@@ -241,12 +257,14 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 		snprintf(reason, SECURE_REASON_MAX, "%.180s: %s", out, strerror(-err));
 		return err;
 	}
-	err = sign_key_new(&key);
+	err = request->ecdsa ? sign_key_new_ecdsa(&key) : sign_key_new(&key);
 	if (err)
 		return authority_complain(reason, "key cannot be made", err);
-	err = sign_key_public(key, public);
+	err = sign_key_spki(key, &request->spki);
 	if (!err)
-		err = sign_certificate(request, public, a->crt, a->key, &crt);
+		err = sign_certificate(request, NULL, a->crt, a->key, &crt);
+	gnutls_free(request->spki.data);
+	request->spki = (gnutls_datum_t){ NULL, 0 };
 	if (!err) {
 		err = write_member(a, request->who.role, key, crt, out, reason);
 		gnutls_x509_crt_deinit(crt);

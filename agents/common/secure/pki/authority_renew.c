@@ -71,15 +71,15 @@ static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, 
 		     gnutls_x509_crt_t *out, char *reason)
 {
 	struct sign_request request = { .addrs_n = 0 };
-	uint8_t public[SIGN_PUBLIC_LEN];
 	int err;
 
-	if (cert_read(old, &request.who) || sign_crt_public(old, public))
+	if (cert_read(old, &request.who) || sign_crt_spki(old, &request.spki))
 		return authority_complain(reason, "the certificate is malformed", -EBADMSG);
 	request.addrs_n = cert_addrs(old, request.addrs, SIGN_ADDRS_MAX);
 	err = authority_record(a, &request.who, days, now_s, reason);
-	if (!err && sign_certificate(&request, public, a->crt, a->key, out))
+	if (!err && sign_certificate(&request, NULL, a->crt, a->key, out))
 		err = authority_complain(reason, "cannot sign the certificate", -EIO);
+	gnutls_free(request.spki.data);
 	return err;
 }
 

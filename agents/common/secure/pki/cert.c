@@ -122,16 +122,25 @@ bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b)
 	       !memcmp(x, y, xn);
 }
 
+/* Users may have an ECDSA P-256 key, for browsers. */
+static bool key_fits_role(gnutls_x509_crt_t crt, enum secure_role role)
+{
+	unsigned int bits = 0;
+	int algorithm = gnutls_x509_crt_get_pk_algorithm(crt, &bits);
+
+	return algorithm == GNUTLS_PK_EDDSA_ED25519 ||
+	       (algorithm == GNUTLS_PK_ECDSA && bits == 256 &&
+		(role == SECURE_ROLE_CLIENT || role == SECURE_ROLE_ADMIN));
+}
+
 int cert_read(gnutls_x509_crt_t crt, struct cert_who *out)
 {
 	uint8_t serial[64], ip[16];
 	size_t len = sizeof(serial);
 	char role[CERT_NAME_MAX];
-	unsigned int bits;
 
 	memset(out, 0, sizeof(*out));
 	if (gnutls_x509_crt_get_version(crt) != 3 ||
-	    gnutls_x509_crt_get_pk_algorithm(crt, &bits) != GNUTLS_PK_EDDSA_ED25519 ||
 	    gnutls_x509_crt_get_signature_algorithm(crt) != GNUTLS_SIGN_EDDSA_ED25519 ||
 	    gnutls_x509_crt_get_serial(crt, serial, &len) ||
 	    !cert_serial_get(serial, len, &out->id, &out->seq))
@@ -144,7 +153,8 @@ int cert_read(gnutls_x509_crt_t crt, struct cert_who *out)
 	out->not_before = gnutls_x509_crt_get_activation_time(crt);
 	out->not_after = gnutls_x509_crt_get_expiration_time(crt);
 	out->bound = next_address(crt, 0, ip) != -ENOENT;
-	if (out->role == SECURE_ROLE_NONE || out->not_before < 0 || out->not_after < 0)
+	if (out->role == SECURE_ROLE_NONE || out->not_before < 0 || out->not_after < 0 ||
+	    !key_fits_role(crt, out->role))
 		return -EBADMSG;
 	return 0;
 }

@@ -1,25 +1,64 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/secure/pki/sign.h>
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <string.h>
 
+#include <gnutls/crypto.h>
+
 #include <common/base/be.h>
 
-#define DAY_S 86400
+#define DAY_S	 86400
+/* Longest DNS name, terminator included. */
+#define HOST_MAX 254
 
-int sign_key_new(gnutls_x509_privkey_t *out)
+static int key_new(gnutls_pk_algorithm_t algorithm, gnutls_x509_privkey_t *out)
 {
 	gnutls_x509_privkey_t key;
 
 	if (gnutls_x509_privkey_init(&key))
 		return -ENOMEM;
-	if (gnutls_x509_privkey_generate(key, GNUTLS_PK_EDDSA_ED25519, 256, 0)) {
+	if (gnutls_x509_privkey_generate(key, algorithm, 256, 0)) {
 		gnutls_x509_privkey_deinit(key);
 		return -EIO;
 	}
 	*out = key;
 	return 0;
+}
+
+int sign_key_new(gnutls_x509_privkey_t *out)
+{
+	return key_new(GNUTLS_PK_EDDSA_ED25519, out);
+}
+
+int sign_key_new_ecdsa(gnutls_x509_privkey_t *out)
+{
+	return key_new(GNUTLS_PK_ECDSA, out);
+}
+
+int sign_key_spki(gnutls_x509_privkey_t key, gnutls_datum_t *out)
+{
+	gnutls_privkey_t private = NULL;
+	gnutls_pubkey_t public = NULL;
+	int err = gnutls_privkey_init(&private) || gnutls_pubkey_init(&public) ||
+		  gnutls_privkey_import_x509(private, key, 0) ||
+		  gnutls_pubkey_import_privkey(public, private, 0, 0) ||
+		  gnutls_pubkey_export2(public, GNUTLS_X509_FMT_DER, out);
+
+	gnutls_pubkey_deinit(public);
+	gnutls_privkey_deinit(private);
+	return err ? -EIO : 0;
+}
+
+int sign_crt_spki(gnutls_x509_crt_t crt, gnutls_datum_t *out)
+{
+	gnutls_pubkey_t public = NULL;
+	int err = gnutls_pubkey_init(&public) || gnutls_pubkey_import_x509(public, crt, 0) ||
+		  gnutls_pubkey_export2(public, GNUTLS_X509_FMT_DER, out);
+
+	gnutls_pubkey_deinit(public);
+	return err ? -EIO : 0;
 }
 
 int sign_key_public(gnutls_x509_privkey_t key, uint8_t out[SIGN_PUBLIC_LEN])
@@ -58,10 +97,8 @@ int sign_crt_public(gnutls_x509_crt_t crt, uint8_t out[SIGN_PUBLIC_LEN])
 	return good ? 0 : -EINVAL;
 }
 
-static int set_subject(gnutls_x509_crt_t crt, const struct cert_who *who)
+static int set_subject(gnutls_x509_crt_t crt, const struct cert_who *who, const char *role)
 {
-	const char *role = secure_role_name(who->role);
-
 	return gnutls_x509_crt_set_dn_by_oid(crt, GNUTLS_OID_X520_ORGANIZATION_NAME, 0, who->vo,
 					     (unsigned int)strlen(who->vo)) ||
 			       gnutls_x509_crt_set_dn_by_oid(
@@ -74,7 +111,7 @@ static int set_subject(gnutls_x509_crt_t crt, const struct cert_who *who)
 		       0;
 }
 
-static int set_key(gnutls_x509_crt_t crt, const uint8_t public[SIGN_PUBLIC_LEN])
+static int set_key(gnutls_x509_crt_t crt, const uint8_t *public, const gnutls_datum_t *spki)
 {
 	const gnutls_datum_t x = { (unsigned char *)public, SIGN_PUBLIC_LEN };
 	gnutls_pubkey_t pubkey;
@@ -84,7 +121,9 @@ static int set_key(gnutls_x509_crt_t crt, const uint8_t public[SIGN_PUBLIC_LEN])
 
 	if (gnutls_pubkey_init(&pubkey))
 		return -ENOMEM;
-	err = gnutls_pubkey_import_ecc_raw(pubkey, GNUTLS_ECC_CURVE_ED25519, &x, NULL) ||
+	err = (spki->size ?
+		       gnutls_pubkey_import(pubkey, spki, GNUTLS_X509_FMT_DER) :
+		       gnutls_pubkey_import_ecc_raw(pubkey, GNUTLS_ECC_CURVE_ED25519, &x, NULL)) ||
 	      gnutls_x509_crt_set_pubkey(crt, pubkey) ||
 	      gnutls_x509_crt_get_key_id(crt, 0, id, &len) ||
 	      gnutls_x509_crt_set_subject_key_id(crt, id, len);
@@ -160,7 +199,7 @@ int sign_crt_copy(gnutls_x509_crt_t made, gnutls_x509_crt_t *out)
 	return err;
 }
 
-int sign_certificate(const struct sign_request *request, const uint8_t public[SIGN_PUBLIC_LEN],
+int sign_certificate(const struct sign_request *request, const uint8_t *public,
 		     gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out)
 {
 	const struct cert_who *who = &request->who;
@@ -178,11 +217,117 @@ int sign_certificate(const struct sign_request *request, const uint8_t public[SI
 	      gnutls_x509_crt_set_serial(crt, serial, sizeof(serial)) ||
 	      gnutls_x509_crt_set_activation_time(crt, who->not_before) ||
 	      gnutls_x509_crt_set_expiration_time(crt, who->not_after);
-	if (err || set_subject(crt, who) || set_key(crt, public) || set_usage(crt, who->role) ||
+	if (err || set_subject(crt, who, secure_role_name(who->role)) ||
+	    set_key(crt, public, &request->spki) || set_usage(crt, who->role) ||
 	    set_addrs(crt, request) || set_issuer_key_id(crt, issuer ? issuer : crt) ||
 	    gnutls_x509_crt_privkey_sign(crt, issuer ? issuer : crt, key, GNUTLS_DIG_SHA512, 0))
 		err = -EIO;
 	else
+		err = sign_crt_copy(crt, out);
+	gnutls_x509_crt_deinit(crt);
+	return err;
+}
+
+/* Returns the length of the address, 0 if @name is none. */
+static unsigned int parse_ip(const char *name, uint8_t ip[16])
+{
+	return inet_pton(AF_INET, name, ip) == 1 ? 4 : inet_pton(AF_INET6, name, ip) == 1 ? 16 : 0;
+}
+
+bool sign_server_name_good(const char *name)
+{
+	size_t len = strlen(name);
+	uint8_t ip[16];
+
+	if (parse_ip(name, ip))
+		return true;
+	return len && len < HOST_MAX && *name != '.' && *name != '-' && name[len - 1] != '.' &&
+	       !strstr(name, "..") &&
+	       strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-") ==
+		       len;
+}
+
+/* Copy the next of the names; one that is too long becomes empty. False at the end. */
+static bool next_name(const char **names, char name[HOST_MAX])
+{
+	const char *at = *names + strspn(*names, " ");
+	size_t len = strcspn(at, " ");
+
+	*names = at + len;
+	memset(name, 0, HOST_MAX);
+	if (len < HOST_MAX)
+		memcpy(name, at, len);
+	return len;
+}
+
+bool sign_server_covers(gnutls_x509_crt_t crt, const char *names)
+{
+	char name[HOST_MAX];
+
+	while (next_name(&names, name)) {
+		if (!gnutls_x509_crt_check_hostname(crt, name))
+			return false;
+	}
+	return true;
+}
+
+static int set_names(gnutls_x509_crt_t crt, const char *names)
+{
+	char name[HOST_MAX];
+	uint8_t ip[16];
+	int err = -EINVAL;
+
+	while (next_name(&names, name)) {
+		unsigned int len = parse_ip(name, ip);
+
+		if (!sign_server_name_good(name))
+			return -EINVAL;
+		if (gnutls_x509_crt_set_subject_alt_name(
+			    crt, len ? GNUTLS_SAN_IPADDRESS : GNUTLS_SAN_DNSNAME,
+			    len ? (const void *)ip : name, len ? len : (unsigned int)strlen(name),
+			    GNUTLS_FSAN_APPEND))
+			return -EIO;
+		err = 0;
+	}
+	return err;
+}
+
+static int fill_server(gnutls_x509_crt_t crt, const struct cert_who *who, const char *names,
+		       const gnutls_datum_t *spki)
+{
+	unsigned int bits = 0;
+	uint8_t serial[16];
+
+	if (!spki->size || set_key(crt, NULL, spki) ||
+	    gnutls_x509_crt_get_pk_algorithm(crt, &bits) != GNUTLS_PK_ECDSA || bits != 256)
+		return -EINVAL;
+	if (gnutls_rnd(GNUTLS_RND_NONCE, serial, sizeof(serial)))
+		return -EIO;
+	serial[0] = (serial[0] & 0x3f) | 0x40;
+	if (gnutls_x509_crt_set_version(crt, 3) ||
+	    gnutls_x509_crt_set_serial(crt, serial, sizeof(serial)) ||
+	    gnutls_x509_crt_set_activation_time(crt, who->not_before) ||
+	    gnutls_x509_crt_set_expiration_time(crt, who->not_after) ||
+	    set_subject(crt, who, "server") || gnutls_x509_crt_set_basic_constraints(crt, 0, -1) ||
+	    gnutls_x509_crt_set_key_usage(crt, GNUTLS_KEY_DIGITAL_SIGNATURE) ||
+	    gnutls_x509_crt_set_key_purpose_oid(crt, GNUTLS_KP_TLS_WWW_SERVER, 0))
+		return -EIO;
+	return set_names(crt, names);
+}
+
+int sign_server(const struct cert_who *who, const char *names, const gnutls_datum_t *spki,
+		gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out)
+{
+	gnutls_x509_crt_t crt;
+	int err;
+
+	if (gnutls_x509_crt_init(&crt))
+		return -ENOMEM;
+	err = fill_server(crt, who, names, spki);
+	if (!err && (set_issuer_key_id(crt, issuer) ||
+		     gnutls_x509_crt_privkey_sign(crt, issuer, key, GNUTLS_DIG_SHA512, 0)))
+		err = -EIO;
+	if (!err)
 		err = sign_crt_copy(crt, out);
 	gnutls_x509_crt_deinit(crt);
 	return err;

@@ -16,11 +16,15 @@
  * @who: what it is to say
  * @addrs: addresses that it is bound to; the port does not count
  * @addrs_n: how many; 0: not bound
+ * @spki: if set, the holder's public key (sign_key_spki()) in place of an Ed25519 one
+ * @ecdsa: authority_issue() makes an ECDSA key; for clients and admins only
  */
 struct sign_request {
 	struct cert_who who;
 	struct xos_addr addrs[SIGN_ADDRS_MAX];
 	uint32_t addrs_n;
+	gnutls_datum_t spki;
+	bool ecdsa;
 };
 
 /**
@@ -40,6 +44,13 @@ int sign_key_new(gnutls_x509_privkey_t *out);
  */
 int sign_key_public(gnutls_x509_privkey_t key, uint8_t out[SIGN_PUBLIC_LEN]);
 
+/* As sign_key_new(), for an ECDSA P-256 key: browsers do not support Ed25519. */
+int sign_key_new_ecdsa(gnutls_x509_privkey_t *out);
+
+/* The public key as a DER SubjectPublicKeyInfo, to be freed with gnutls_free(): 0 or -EIO. */
+int sign_key_spki(gnutls_x509_privkey_t key, gnutls_datum_t *out);
+int sign_crt_spki(gnutls_x509_crt_t crt, gnutls_datum_t *out);
+
 /* Copy a certificate: 0, -ENOMEM or -EIO. */
 int sign_crt_copy(gnutls_x509_crt_t made, gnutls_x509_crt_t *out);
 
@@ -49,15 +60,35 @@ int sign_crt_public(gnutls_x509_crt_t crt, uint8_t out[SIGN_PUBLIC_LEN]);
 /**
  * sign_certificate() - make a certificate
  * @request: what it says
- * @public: public key of the holder
+ * @public: Ed25519 public key of the holder; NULL if it is in @request
  * @issuer: who signs; NULL: the holder itself
  * @key: private key of who signs
  * @out: result
  *
  * Return: 0, -EINVAL for a name that cannot be, -ENOMEM, -EIO when the key does not sign.
  */
-int sign_certificate(const struct sign_request *request, const uint8_t public[SIGN_PUBLIC_LEN],
+int sign_certificate(const struct sign_request *request, const uint8_t *public,
 		     gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out);
+
+/* Is this a host name or an IP address that a server certificate can have? */
+bool sign_server_name_good(const char *name);
+
+/* Is a certificate valid for each of the space-separated @names? */
+bool sign_server_covers(gnutls_x509_crt_t crt, const char *names);
+
+/**
+ * sign_server() - make a certificate for the client ports of a node
+ * @who: the node's organisation and name, and the validity period
+ * @names: host names and IP addresses, separated by spaces
+ * @spki: ECDSA P-256 public key
+ * @issuer: who signs
+ * @key: its private key
+ * @out: result; cert_read() refuses it, and it authenticates TLS servers only
+ *
+ * Return: 0, -EINVAL for a bad name or key, -ENOMEM, -EIO.
+ */
+int sign_server(const struct cert_who *who, const char *names, const gnutls_datum_t *spki,
+		gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out);
 
 /**
  * sign_list() - make a revocation list

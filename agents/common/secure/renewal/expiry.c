@@ -191,6 +191,7 @@ void secure_expiry(const struct secure *s, struct secure_expiry *out)
 	out->until = first->not_after;
 	check_node(s, now_s, &out->node);
 	check_issuer(r, now_s, &out->issuer);
+	server_check(s, &out->server);
 	if (user_reported(s))
 		report(&out->user, &r->user, now_s, "run 'xosctl vo renew' for its credentials",
 		       "");

@@ -46,7 +46,7 @@ static int grant(struct env_session *session, const uint8_t *public, const char 
 	session->granted_by = r->held.not_before;
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s has a new certificate%s",
 		session->who.name, how);
-	err = issued_send(session, crt, false);
+	err = issued_send(session, crt, ISSUED_RENEWAL);
 	gnutls_x509_crt_deinit(crt);
 	return err;
 }
@@ -73,6 +73,8 @@ int renew_recv(struct env_session *session, struct bytes msg)
 
 	if (wire_peer_renew_decode(msg, &m))
 		return -EBADMSG;
+	if (m.has_server_key)
+		return server_request_recv(session, &m);
 	if (!session->secure->member->credentials.issuer)
 		return issued_send_refusal(session, -EPERM, "the node is not an issuer");
 	/* The authority chose that lifetime; an issuer does not extend it. */

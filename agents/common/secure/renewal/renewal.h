@@ -70,6 +70,12 @@ void renewal_user_seen(struct secure *s, const struct cert_who *who);
 /* Time has passed: request a new certificate if one is due. */
 void renew_tick(struct secure *s);
 
+/* An open stream to an issuer, or NULL. */
+struct env_session *renew_pick_issuer(struct secure *s);
+
+/* Send a PEER_RENEW to @issuer, or to a seed node if that is NULL. */
+void renew_send(struct secure *s, struct env_session *issuer, struct bytes request);
+
 /* Will one end ask the other for a new certificate some day? */
 bool renew_needs(const struct env_session *session);
 

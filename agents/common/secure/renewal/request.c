@@ -140,7 +140,9 @@ int issued_recv(struct env_session *session, struct bytes msg)
 	if (wire_peer_issued_decode(msg, &issued) ||
 	    (session->step == STEP_OPEN && !s->member->renewal.asked))
 		return -EBADMSG;
-	if (c->chain_n != CERT_CHAIN_MAX)
+	if (issued.server && session->step == STEP_OPEN)
+		server_issued_recv(s, &issued);
+	if (issued.server || c->chain_n != CERT_CHAIN_MAX)
 		return 0;
 	if (issued.error) {
 		refused(s, &issued);
@@ -171,7 +173,7 @@ static void renew_locally(struct secure *s, const uint8_t *public)
 }
 
 /* Any of them, so that one that refuses is not in the way of the others. */
-static struct env_session *pick_issuer(struct secure *s)
+struct env_session *renew_pick_issuer(struct secure *s)
 {
 	struct env_session *session, *issuer = NULL;
 	uint32_t n = 0;
@@ -184,24 +186,28 @@ static struct env_session *pick_issuer(struct secure *s)
 	return issuer;
 }
 
-/* The key stays, so that only one file changes: certificate and key always fit. */
-static void ask(struct secure *s, const uint8_t *public)
+void renew_send(struct secure *s, struct env_session *issuer, struct bytes request)
 {
-	struct wire_peer_renew request = { .public = bytes_of(public, SIGN_PUBLIC_LEN) };
 	struct renewal *r = &s->member->renewal;
-	struct env_session *issuer = pick_issuer(s);
-	uint8_t mem[WIRE_PEER_RENEW_SIZE_MAX];
-	struct buf out = buf_of(mem, sizeof(mem));
 
-	if (wire_peer_renew_encode(&request, &out))
-		return;
 	r->asked = true;
-	if (issuer && !session_send(issuer, buf_bytes(&out)))
+	if (issuer && !session_send(issuer, request))
 		return;
 	/* In a large grid there may be no stream to an issuer; the node joined through one. */
 	if (r->config.seeds_n)
 		env_send(s->env, &r->config.seeds[env_random_below(s->env, r->config.seeds_n)],
-			 ENV_STREAM, buf_bytes(&out));
+			 ENV_STREAM, request);
+}
+
+/* The key stays, so that only one file changes: certificate and key always fit. */
+static void ask(struct secure *s, const uint8_t *public)
+{
+	struct wire_peer_renew request = { .public = bytes_of(public, SIGN_PUBLIC_LEN) };
+	uint8_t mem[WIRE_PEER_RENEW_SIZE_MAX];
+	struct buf out = buf_of(mem, sizeof(mem));
+
+	if (!wire_peer_renew_encode(&request, &out))
+		renew_send(s, renew_pick_issuer(s), buf_bytes(&out));
 }
 
 static bool is_due(const struct secure *s)

@@ -284,12 +284,26 @@ static const struct wire_field peer_renew_fields[] = {
 		.offset = offsetof(struct wire_peer_renew, public),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "server-key",
+		.kind = WIRE_K_BYTES,
+		.max = 128ULL,
+		.offset = offsetof(struct wire_peer_renew, server_key),
+		.has = offsetof(struct wire_peer_renew, has_server_key),
+	},
+	[2] = {
+		.name = "server-names",
+		.kind = WIRE_K_STRING,
+		.max = 1023ULL,
+		.offset = offsetof(struct wire_peer_renew, server_names),
+		.has = offsetof(struct wire_peer_renew, has_server_names),
+	},
 };
 
 const struct wire_set wire_peer_renew_set = {
 	.name = "peer-renew",
 	.fields = peer_renew_fields,
-	.n = 1,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_peer_renew),
 };
@@ -338,12 +352,18 @@ static const struct wire_field peer_issued_fields[] = {
 		.offset = offsetof(struct wire_peer_issued, seed),
 		.has = offsetof(struct wire_peer_issued, has_seed),
 	},
+	[5] = {
+		.name = "server",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_peer_issued, server),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_peer_issued_set = {
 	.name = "peer-issued",
 	.fields = peer_issued_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_peer_issued),
 };

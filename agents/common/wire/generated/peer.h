@@ -21,6 +21,9 @@
 /* Greatest number of keys of datagrams that a member has. */
 #define WIRE_PEER_KEYS_MAX 4
 
+/* Maximum length of the names in a request for a server certificate, in bytes. */
+#define WIRE_PEER_NAMES_LEN 1023
+
 #define WIRE_PEER_KEY_SECRET_LEN_MAX 32
 
 /**
@@ -200,15 +203,27 @@ struct wire_peer_join {
 
 extern const struct wire_set wire_peer_join_set;
 
-#define WIRE_PEER_RENEW_PUBLIC_LEN_MAX 32
+#define WIRE_PEER_RENEW_PUBLIC_LEN_MAX	     32
+#define WIRE_PEER_RENEW_SERVER_KEY_LEN_MAX   128
+#define WIRE_PEER_RENEW_SERVER_NAMES_LEN_MAX 1023
 
 /**
  * struct wire_peer_renew - Ask an issuer for a new certificate with the identity and name
  *   of the old
  * @public: Ed25519 public key that the certificate is to be for (32 bytes)
+ * @server_key: Requests a certificate for the client ports instead, for this ECDSA P-256
+ *   key (SubjectPublicKeyInfo as DER) (at most 128 bytes)
+ * @server_names: Host names and IP addresses for that certificate, separated by spaces
+ *   (at most 1023 bytes, UTF-8)
+ * @has_server_key: is @server_key there?
+ * @has_server_names: is @server_names there?
  */
 struct wire_peer_renew {
 	struct bytes public;
+	struct bytes server_key;
+	struct bytes server_names;
+	bool has_server_key;
+	bool has_server_names;
 };
 
 extern const struct wire_set wire_peer_renew_set;
@@ -228,6 +243,7 @@ extern const struct wire_set wire_peer_renew_set;
  *   elements)
  * @authorities: Authorities as DER (at most 2048 bytes, at most 8 elements)
  * @seed: What nodes hash with (32 bytes)
+ * @server: The reply is to a request for a server certificate
  * @has_text: is @text there?
  * @has_seed: is @seed there?
  */
@@ -237,6 +253,7 @@ struct wire_peer_issued {
 	struct wire_bytes_list chain;
 	struct wire_bytes_list authorities;
 	struct bytes seed;
+	bool server;
 	bool has_text;
 	bool has_seed;
 };
@@ -499,7 +516,7 @@ static inline int wire_peer_join_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole peer-renew message is never longer. */
-#define WIRE_PEER_RENEW_SIZE_MAX 54
+#define WIRE_PEER_RENEW_SIZE_MAX 1217
 
 extern const struct wire_msg wire_peer_renew_msg;
 
@@ -542,7 +559,7 @@ static inline int wire_peer_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole peer-issued message is never longer. */
-#define WIRE_PEER_ISSUED_SIZE_MAX 20738
+#define WIRE_PEER_ISSUED_SIZE_MAX 20744
 
 extern const struct wire_msg wire_peer_issued_msg;
 
