@@ -68,7 +68,7 @@ LAYERS     := $(filter-out libxos $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 # What counters count, for /metrics: from the comments where they are declared.
 HELP_H   := $(BUILD)/gen/counter_help.h
-COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h))
+COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h)) agents/common/daemon/counters.txt
 
 lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))

@@ -9,7 +9,8 @@ from . import csource, rst
 @functools.cache
 def declared_help() -> dict[str, str]:
     """Return the descriptions that /metrics gives as HELP, by counter name."""
-    table = csource.run("scripts/counter-help", *csource.files("agents/**/*.h", "_counters - "))
+    table = csource.run("scripts/counter-help", *csource.files("agents/**/*.h", "_counters - "),
+                        "agents/common/daemon/counters.txt")
     pairs = (csource.split(line.strip()) for line in table.splitlines())
     return {csource.string(name): csource.string(text) for name, text in pairs}
 

@@ -150,3 +150,34 @@ void metrics_end(FILE *f, double started_s)
 		 "Start time of the process, in seconds since the Unix epoch.");
 	fprintf(f, "process_start_time_seconds %.3f\n# EOF\n", started_s);
 }
+
+/* Return: the suffix of the samples' name. */
+static const char *convert_type(FILE *f, const char *name, const char *type)
+{
+	bool info = !strcmp(type, "info");
+	const char *suffix = !strcmp(type, "counter") ? "_total" : info ? "_info" : "";
+
+	fprintf(f, "# TYPE %s%s %s\n", name, suffix, info ? "gauge" : type);
+	return suffix;
+}
+
+void metrics_as_prometheus(FILE *f, struct bytes text)
+{
+	const char *suffix = "";
+
+	while (text.len) {
+		const uint8_t *end = memchr(text.data, '\n', text.len);
+		int len = (int)(end ? (size_t)(end - text.data) + 1 : text.len), at = 0;
+		char head[2 * NAME_MAX_LEN], name[2 * NAME_MAX_LEN], type[16];
+
+		snprintf(head, sizeof(head), "%.*s", len, (const char *)text.data);
+		if (sscanf(head, "# TYPE %191s %15s", name, type) == 2)
+			suffix = convert_type(f, name, type);
+		else if (sscanf(head, "# HELP %191s%n", name, &at) == 1)
+			fprintf(f, "# HELP %s%s%.*s", name, suffix, len - at,
+				(const char *)text.data + at);
+		else if (strncmp(head, "# UNIT ", 7) != 0)
+			fwrite(text.data, 1, (size_t)len, f);
+		text = bytes_of(text.data + len, text.len - (size_t)len);
+	}
+}

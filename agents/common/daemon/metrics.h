@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What an agent counts and measures, as text for Prometheus and its like: OpenMetrics 1.0.0,
- * application/openmetrics-text. Names begin with "xos_".
+ * or converted to the Prometheus text format. Names begin with "xos_".
  *
  * A counter is called as in "xosctl -s status", and told with what the comment says that
  * stands where it is declared (scripts/counter-help).
@@ -11,6 +11,8 @@
 
 #include <stdint.h>
 #include <stdio.h>
+
+#include <common/base/bytes.h>
 
 /**
  * metrics_counter() - write a counter
@@ -70,5 +72,15 @@ void metrics_problems(FILE *f);
  * @started_s: when the process has started, in seconds since 1970
  */
 void metrics_end(FILE *f, double started_s);
+
+/**
+ * metrics_as_prometheus() - convert to the Prometheus text format 0.0.4
+ * @f: where to
+ * @text: OpenMetrics from the functions above
+ *
+ * The samples stay as they are. That format has no units and no type "info", and names a
+ * family exactly like its samples.
+ */
+void metrics_as_prometheus(FILE *f, struct bytes text);
 
 #endif

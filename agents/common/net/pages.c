@@ -161,6 +161,11 @@ void page_later(struct page *page, void (*cancel)(void *ctx), void *ctx)
 	page->ctx = ctx;
 }
 
+bool page_prefers(const struct page *page, const char *type, const char *fallback)
+{
+	return web_prefers(web_request(page->reader), type, fallback);
+}
+
 void page_show(struct page *page, int status, const char *type, struct bytes data)
 {
 	const struct web_reply reply = {

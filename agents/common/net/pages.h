@@ -28,6 +28,7 @@
 #define PAGE_JSON	 "application/json"
 #define PAGE_TEXT	 "text/plain; charset=utf-8"
 #define PAGE_OPENMETRICS "application/openmetrics-text; version=1.0.0; charset=utf-8"
+#define PAGE_PROMETHEUS	 "text/plain; version=0.0.4; charset=utf-8"
 
 struct pages;
 struct page;
@@ -98,6 +99,16 @@ const struct pages_counters *pages_counters(const struct pages *s);
  * @ctx: argument of @cancel
  */
 void page_later(struct page *page, void (*cancel)(void *ctx), void *ctx);
+
+/**
+ * page_prefers() - web_prefers() for the request of a page
+ * @page: the page
+ * @type: a type that only clients get that name it
+ * @fallback: the type for all other clients
+ *
+ * Return: whether to respond with @type.
+ */
+bool page_prefers(const struct page *page, const char *type, const char *fallback);
 
 /**
  * page_show() - show it

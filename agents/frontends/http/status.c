@@ -187,6 +187,21 @@ static void put_clocks(FILE *f, const struct requests *all)
 	}
 }
 
+static void show_prometheus(struct page *page, FILE *open, char **metrics, const size_t *size)
+{
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = fclose(open) ? NULL : open_memstream(&text, &len);
+
+	if (f) {
+		metrics_as_prometheus(f, bytes_of(*metrics, *size));
+		show(page, PAGE_PROMETHEUS, f, &text, &len);
+	} else {
+		page_refuse(page, 507, "there is no memory for the page");
+	}
+	free(*metrics);
+}
+
 static void show_metrics(const struct requests *all, struct page *page)
 {
 	struct env *env = env_uv_env(all->env);
@@ -207,7 +222,10 @@ static void show_metrics(const struct requests *all, struct page *page)
 	metrics_problems(f);
 	requests_counters(all, counter, f);
 	metrics_end(f, ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
-	show(page, PAGE_OPENMETRICS, f, &text, &len);
+	if (page_prefers(page, PAGE_OPENMETRICS, PAGE_PROMETHEUS))
+		show(page, PAGE_OPENMETRICS, f, &text, &len);
+	else
+		show_prometheus(page, f, &text, &len);
 }
 
 static void show_health(const struct requests *all, struct page *page)

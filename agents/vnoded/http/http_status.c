@@ -18,12 +18,23 @@ static void write_health(FILE *f, struct web_reply *reply)
 	fprintf(f, "%s\n", problem ? problem->text : "serving");
 }
 
-static void write_metrics(FILE *f, struct web_reply *reply, const struct agent *agent)
+static void write_metrics(FILE *out, struct web_reply *reply, const struct agent *agent,
+			  const struct web_request *q)
 {
-	reply->status = 200;
-	reply->type = PAGE_OPENMETRICS;
+	bool open = web_prefers(q, PAGE_OPENMETRICS, PAGE_PROMETHEUS);
+	char *text = NULL;
+	size_t len = 0;
+	FILE *f = open ? out : open_memstream(&text, &len);
+
+	reply->status = f ? 200 : 507;
+	reply->type = open ? PAGE_OPENMETRICS : PAGE_PROMETHEUS;
+	if (!f)
+		return;
 	metrics_problems(f);
 	metrics_end(f, (double)agent->started_s);
+	if (!open && !fclose(f))
+		metrics_as_prometheus(out, bytes_of(text, len));
+	free(text);
 }
 
 bool http_status_serve(struct http_call *c, const struct web_request *q, const char *who)
@@ -48,7 +59,7 @@ bool http_status_serve(struct http_call *c, const struct web_request *q, const c
 	if (health)
 		write_health(f, &c->reply);
 	else
-		write_metrics(f, &c->reply, &c->s->d->agent);
+		write_metrics(f, &c->reply, &c->s->d->agent, q);
 	c->reply.data = bytes_of(page, (size_t)ftell(f));
 	fclose(f);
 	web_reply_write(&c->reply, &out);

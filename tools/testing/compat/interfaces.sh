@@ -106,7 +106,7 @@ agent_surface() {
 	local url
 
 	url=http://$(grid_address):9400
-	curl -sf "$url/metrics" | grep '^# TYPE'
+	curl -sf -H 'Accept: application/openmetrics-text' "$url/metrics" | grep '^# TYPE'
 	curl -sf "$url/metrics" | sed -n 's/="[^"]*"//g; s/^\(xos[^ ]*\) .*/sample \1/p'
 	curl -sf "$url/status.json" | json_keys /status.json
 	curl -s -o /dev/null -w 'GET / %{http_code} %{content_type}\n' "$url/"

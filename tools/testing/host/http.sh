@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 40
+plan 48
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -15,7 +15,8 @@ web() { # node, path, curl's arguments...
 }
 status() { web "$@" -o "$XOS_TMP/body" -w '%{http_code}'; }
 tls() { timeout 30 curl -s -k "https://$host:$((9500 + $1))$2" "${@:3}"; }
-metric() { web "$1" /metrics | "$top/tools/testing/openmetrics" "$2"; }
+open='Accept: application/openmetrics-text'
+metric() { web "$1" /metrics -H "$open" | "$top/tools/testing/openmetrics" "$2"; }
 
 run_ok "a secure grid of four comes up" grid up 4 --secure
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
@@ -23,18 +24,31 @@ is "$(grid status | jq -c '.nodes[2] | [.http_port, .http_tls_port]')" "[9402,95
 
 # --- metrics ------------------------------------------------------------------------------
 run_ok "metrics are OpenMetrics" test "$(metric 0 '')" = ""
-families=$(web 0 /metrics | "$top/tools/testing/openmetrics")
+families=$(web 0 /metrics -H "$open" | "$top/tools/testing/openmetrics")
 counters=$(ctl 0 -j -s status | jq '.counters | length')
 diag "$families families"
 run_ok "all counters are there, and more" test "$families" -gt "$counters"
-matches "$(web 0 /metrics -D - -o "$XOS_TMP/body")" 'application/openmetrics-text; version=1.0.0' "of the right type"
+matches "$(web 0 /metrics -H "$open" -D - -o "$XOS_TMP/body")" 'application/openmetrics-text; version=1.0.0' "of the right type"
+is "$(web 0 /metrics | promtool check metrics 2>&1; echo $?)" 0 "other clients get a format that promtool accepts"
+samples() { web 0 /metrics "$@" | sed -n 's/^\([a-z_0-9]*\)[ {].*/\1/p'; }
+is "$(samples)" "$(samples -H "$open")" "with the same samples"
+while read -r type accept; do
+	matches "$(web 0 /metrics -H "Accept: $accept" -o /dev/null -w '%{content_type}')" "^$type" "$type for $accept"
+done <<'EOF'
+text */*
+text text/plain;version=0.0.4
+text application/openmetrics-text;q=0, */*
+text application/openmetrics-text;q=0.25,text/plain;q=0.3
+application text/plain; q=0.9, Application/OpenMetrics-Text
+application application/openmetrics-text;version=1.0.0;q=0.75,text/plain;version=0.0.4;q=0.5,*/*;q=0.1
+EOF
 begun=$(metric 0 xos_txn_committed_total)
 for i in 1 2 3; do ctl 0 key put "k$i" v; done
 is "$(metric 0 xos_txn_committed_total)" $((begun + 3)) "they count"
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
 run_ok "a certificate's end is told" test "$(metric 0 xos_credentials_expiry_seconds | cut -d. -f1)" -gt "$(date +%s)"
-is "$(web 1 /metrics | grep -c '^# HELP xos_ring_finds ring-find answered$')" 1 "comments of the source are the help"
-is "$(web 1 /metrics | grep -c '^# UNIT xos_net_in_bytes bytes$')" 1 "units are told"
+is "$(web 1 /metrics -H "$open" | grep -c '^# HELP xos_ring_finds ring-find answered$')" 1 "comments of the source are the help"
+is "$(web 1 /metrics -H "$open" | grep -c '^# UNIT xos_net_in_bytes bytes$')" 1 "units are told"
 
 # --- pages ----------------------------------------------------------------------------------
 is "$(status 0 /healthz) $(cat "$XOS_TMP/body")" "200 serving" "a node that serves is healthy"
@@ -78,7 +92,7 @@ vo issue client alice out "$XOS_TMP/alice"
 vo issue node n7 out "$XOS_TMP/n7"
 as() { tls "$2" "$3" --cert "$XOS_TMP/$1/certificate.pem" --key "$XOS_TMP/$1/key.pem" "${@:4}"; }
 is "$(as alice 0 /status.json | jq .replicas)" 3 "with TLS, a client with a certificate reads"
-is "$(as alice 0 /metrics | "$top/tools/testing/openmetrics" xos_ring_complete)" 1 "metrics, too"
+is "$(as alice 0 /metrics -H "$open" | "$top/tools/testing/openmetrics" xos_ring_complete)" 1 "metrics, too"
 is "$(tls 0 /metrics -o "$XOS_TMP/body" -w '%{http_code}')" 403 "without one it does not"
 is "$(tls 0 /healthz)" serving "but for the health"
 run_fail "a node's certificate makes no client" as n7 0 /healthz -f

@@ -23,7 +23,7 @@ run_ok "it gets a leader" wait_until 60 ready counter
 problems() { ctl "$1" status | grep -E '(WARNING|CRITICAL) vnoded'; }
 healthy() { ! problems "$1"; }
 healthz() { curl -s -o /dev/null -w '%{http_code}' "http://$(address "$1"):8080/healthz"; }
-metric() { curl -s "http://$(address "$1"):8080/metrics" | "$top/tools/testing/openmetrics" "$2"; }
+metric() { curl -s -H 'Accept: application/openmetrics-text' "http://$(address "$1"):8080/metrics" | "$top/tools/testing/openmetrics" "$2"; }
 another_leads() { [ "$(leads counter)" != "$1" ] && ready counter; }
 add() { ctl "$1" vnode call counter add 1; }
 caught_up() { [ "$(field "$1" counter applied)" = "$(field "$(leads counter)" counter applied)" ]; }

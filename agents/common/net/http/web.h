@@ -197,6 +197,16 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 		 struct web_call *c, struct web_fault *f);
 
 /**
+ * web_prefers() - choose between two media types by the Accept header
+ * @q: request
+ * @type: a type that only clients get that name it
+ * @fallback: the type for all other clients
+ *
+ * Return: whether the client names @type and likes it at least as much as @fallback.
+ */
+bool web_prefers(const struct web_request *q, const char *type, const char *fallback);
+
+/**
  * web_page_of() - which page is asked for, where there are only pages to read
  * @q: request
  * @local: see web_call_of()
