@@ -116,7 +116,7 @@ static int setup_identity(struct xosd *x)
 		return -1;
 	snprintf(x->agent.place.machine, PLACE_MACHINE_MAX, "%.63s", x->config.machine);
 	join = needs_token(x);
-	if (join && secure_file_read(x->config.token_file, true, &x->token, reason))
+	if (join && secure_text_read(x->config.token_file, true, &x->token, reason))
 		return agent_fail("token", reason);
 	err = agent_become(&x->agent, caps) || (join && join_with_token(x));
 	secure_blob_wipe(&x->token);

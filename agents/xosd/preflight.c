@@ -17,7 +17,7 @@ static void preflight_token(struct args *a, const struct xosd_config *c)
 
 	if (!c->join.n)
 		args_refuse_option(a, c->token_file, "a token needs a seed node; set 'join'");
-	if (secure_file_read(c->token_file, true, &text, reason)) {
+	if (secure_text_read(c->token_file, true, &text, reason)) {
 		args_refuse_option(a, c->token_file, "%s", reason);
 	} else if (token_load(&text, time(NULL), &token, &trust)) {
 		args_refuse_option(a, c->token_file, "%s is not a token from 'xosctl vo token'",
@@ -33,7 +33,7 @@ static void preflight_token(struct args *a, const struct xosd_config *c)
 
 static void preflight_redis(struct preflight *p, const struct xosd_config *c)
 {
-	char password[REDIS_PASSWORD_MAX], reason[REDIS_REASON_MAX];
+	char password[REDIS_PASSWORD_MAX] = "", reason[REDIS_REASON_MAX];
 	struct xos_addr addr;
 
 	if (!*c->redis_listen && !*c->redis_tls_listen)
@@ -41,6 +41,10 @@ static void preflight_redis(struct preflight *p, const struct xosd_config *c)
 	preflight_secret(p, c->redis_password, c->redis_password);
 	if (*c->redis_password && redis_password_read(c->redis_password, password, reason))
 		args_refuse_option(p->args, c->redis_password, "%s", reason);
+	if (*password &&
+	    (strchr(" \t\"'", *password) || strchr(" \t", password[strlen(password) - 1])))
+		args_warn_option(p->args, c->redis_password,
+				 "the blanks or quotes around the password are part of it");
 	explicit_bzero(password, sizeof(password));
 	if (!*c->redis_password && !xos_addr_parse(c->redis_listen, 0, &addr) &&
 	    !xos_addr_is_loopback(&addr))

@@ -7,6 +7,8 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <common/base/textfile.h>
+
 #include "xosctl.h"
 
 /* One line, without its end; byte by byte, so that nothing behind it is taken. */
@@ -26,6 +28,8 @@ static int read_line(int fd, char *out)
 		n++;
 	}
 	out[n] = 0;
+	if (strlen(out) != n)
+		return -EILSEQ;
 	return n ? 0 : -ENODATA;
 }
 
@@ -72,7 +76,30 @@ int passphrase_get(int fd, bool twice, char *out)
 	if (fd < 0)
 		return ask_terminal(twice, out);
 	err = read_line(fd, out);
+	if (err == -EILSEQ)
+		return fail(EXIT_SYNTAX,
+			    "passphrase-fd %d: unexpected NUL byte; save the file as UTF-8", fd);
 	if (err)
 		return fail(EXIT_SYNTAX, "passphrase-fd %d: %s", fd, strerror(-err));
 	return EXIT_OK;
+}
+
+bool passphrase_clean(char *passphrase)
+{
+	char text[TEXTFILE_SIZE(AUTHORITY_PASSPHRASE_MAX)];
+	size_t len = strlen(passphrase);
+	unsigned int line;
+	bool changed;
+
+	/* With its LF, only a CR at the end counts as a line ending. */
+	passphrase[len] = '\n';
+	changed = !textfile_decode(bytes_of(passphrase, len + 1), text, &line) &&
+		  strcspn(text, "\n") < len;
+	if (changed) {
+		len = strcspn(text, "\n");
+		memcpy(passphrase, text, len);
+	}
+	passphrase[len] = 0;
+	explicit_bzero(text, sizeof(text));
+	return changed;
 }

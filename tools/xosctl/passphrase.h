@@ -15,4 +15,12 @@
  */
 int passphrase_get(int fd, bool twice, char *out);
 
+/**
+ * passphrase_clean() - remove the byte order mark and the CR that an editor may have added
+ * @passphrase: from passphrase_get()
+ *
+ * Return: whether there were any.
+ */
+bool passphrase_clean(char *passphrase);
+
 #endif

@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/textfile.h>
+
 #define LOCK_TRIES    50
 #define LOCK_PAUSE_US 10000
 
@@ -89,6 +91,32 @@ int secure_file_read(const char *path, bool secret, struct secure_blob *out, cha
 out_close:
 	close(fd);
 	return err;
+}
+
+int secure_text_read(const char *path, bool secret, struct secure_blob *out, char *reason)
+{
+	struct secure_blob raw, text;
+	const char *wrong = NULL;
+	unsigned int line;
+	int err = secure_file_read(path, secret, &raw, reason);
+
+	if (err)
+		return err;
+	text.len = TEXTFILE_SIZE(raw.len);
+	text.data = malloc(text.len);
+	if (text.data)
+		wrong = textfile_decode(bytes_of(raw.data, raw.len), (char *)text.data, &line);
+	secure_blob_wipe(&raw);
+	if (!text.data)
+		return complain(reason, path, -ENOMEM);
+	if (wrong) {
+		snprintf(reason, SECURE_REASON_MAX, "%.160s:%u: %s", path, line, wrong);
+		secure_blob_wipe(&text);
+		return -EINVAL;
+	}
+	*out = (struct secure_blob){ text.data, strlen((char *)text.data) };
+	explicit_bzero(text.data + out->len, text.len - out->len);
+	return 0;
 }
 
 static int write_all(int fd, const uint8_t *data, size_t len)

@@ -41,6 +41,17 @@ struct secure_blob {
 int secure_file_read(const char *path, bool secret, struct secure_blob *out, char *reason);
 
 /**
+ * secure_text_read() - secure_file_read() for a file that a person may have saved
+ * @path: file
+ * @secret: as for secure_file_read()
+ * @out: the text after textfile_decode(), to be given to secure_blob_wipe()
+ * @reason: SECURE_REASON_MAX bytes for what is wrong
+ *
+ * Return: 0 or a negative errno; -EINVAL if the file is not text.
+ */
+int secure_text_read(const char *path, bool secret, struct secure_blob *out, char *reason);
+
+/**
  * secure_file_write() - replace a file, durably
  * @path: file; its folder must exist
  * @mode: 0600 for a secret, 0644

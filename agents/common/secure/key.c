@@ -11,11 +11,18 @@
 
 #define KEY_DIGITS (2 * SECURE_KEY_LEN)
 
-static int key_parse(const char *text, size_t len, struct secure_key *key)
+/* Blanks, empty lines and '#' comments may surround the key. */
+static const char *skip_filler(const char *text)
 {
-	if (len && text[len - 1] == '\n')
-		len--;
-	if (len != KEY_DIGITS)
+	for (text += strspn(text, " \t\n"); *text == '#'; text += strspn(text, " \t\n"))
+		text = strchrnul(text, '\n');
+	return text;
+}
+
+static int key_parse(const char *text, struct secure_key *key)
+{
+	text = skip_filler(text);
+	if (strlen(text) < (size_t)KEY_DIGITS || *skip_filler(text + (size_t)KEY_DIGITS))
 		return -EINVAL;
 	for (size_t i = 0; i < KEY_DIGITS; i++) {
 		int v = hex_digit(text[i]);
@@ -33,10 +40,10 @@ int secure_key_load(const char *path, struct secure_key *key, char *reason)
 	struct secure_key tmp;
 	int err;
 
-	err = secure_file_read(path, true, &text, reason);
+	err = secure_text_read(path, true, &text, reason);
 	if (err)
 		return err;
-	err = key_parse((const char *)text.data, text.len, &tmp);
+	err = key_parse((const char *)text.data, &tmp);
 	if (err)
 		snprintf(reason, SECURE_REASON_MAX,
 			 "%.160s: must hold %d hexadecimal digits and nothing else", path,

@@ -10,7 +10,7 @@ fi
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 [ -n "${XOS_OWN_HOSTS:-}" ] || skip_all "no mount and network namespaces"
 
-plan 42
+plan 51
 
 bin=$(cd "$(dirname "$0")/../../.." && pwd)/build/asan/bin
 d=$XOS_TMP
@@ -76,17 +76,41 @@ agent=handoffd run_ok "handoffd takes names" check c
 conf c 'listen = self'
 matches "$(check c 2>&1)" 'warning: .*loopback address 127.0.1.1.*good' "a name for loopback is pointed out"
 
-conf a 'listen = one' 'machine = a' "${redis[@]}" '[grid]' 'create = yes' 'replicas = 1'
+# Secrets as Windows saves them
+windows() { (umask 077 && { printf '\xef\xbb\xbf' && sed 's/$/\r/'; } | iconv -f UTF-8 -t "$1" >"$d/$2"); }
+printf '# made in May\n  %064d \n\n' 7 | windows UTF-16LE key16
+printf '# Redis\nsecret\n' | windows UTF-8 commented
+echo 'sécret' | windows UTF-16LE password
+refused "a comment is not taken for a password" 'commented:1: ' "${redis[@]}" "password-file = $d/commented"
+vo() { "$bin/xosctl" vo "${@:2}" dir "$d/$1" passphrase-fd 0; }
+echo phrase-one | windows UTF-8 phrase
+vo vo init grid <"$d/phrase" >/dev/null
+run_ok "a passphrase file gives the passphrase that one would type" vo vo token node out "$d/token8" <<<phrase-one
+run_ok "and opens the authority itself" vo vo issue node n out "$d/credentials" <"$d/phrase"
+run_fail "another passphrase does not" vo vo issue node m out "$d/m" <<<$'phrase-two\r'
+windows UTF-16LE token <"$d/token8"
+secure() { printf '%s\n' '[node]' "user = ${user:-}" "data-dir = $d/c" "run-dir = $d/c-run" '[grid]' "$@" >"$d/c.conf"; }
+secure 'join = one' "token-file = $d/token"
+run_ok "a token in UTF-16 is read" check c
+secure 'join = one' "token-file = $d/key"
+run_fail_with 'not a token' "a file that is no token is refused" check c
+secure "credentials = $d/credentials"
+run_ok "credentials are good" check c
+user=nobody secure "credentials = $d/credentials"
+run_fail_with 'credentials: ' "but not for a user who cannot read them" check c
+
+key=$d/key16 conf a 'listen = one' 'machine = a' "${redis[@]}" "password-file = $d/password" '[grid]' 'create = yes' 'replicas = 1'
 conf b 'listen = two' 'machine = b' '[grid]' 'join = gone, one:7400'
 start a
 matches "$(ctl a status)" '192.0.2.1:7400' "a name stands for its address that is not loopback"
 run_ok "the check accepts the running agent's own ports" check a
 refused "but not for another agent" 'Address already in use' 'listen = one'
 wait_until 60 ctl a key put k v
-is "$(redis-cli -h 127.0.0.1 ping)" PONG "clients connect over IPv4 despite bindv6only"
+matches "$(redis-cli -h 127.0.0.1 get k)" NOAUTH "clients connect over IPv4 despite bindv6only"
+is "$(REDISCLI_AUTH=sécret redis-cli -h 127.0.0.1 ping)" PONG "with the password from a UTF-16 file"
 first=$pid
 start b
-run_ok "a node joins by name despite bindv6only" wait_until 60 ctl b key get k
+run_ok "a node joins by name, with the same key in another encoding, despite bindv6only" wait_until 60 ctl b key get k
 run_ok "and warns of the seed that is gone" grep -q "warning: .*cannot resolve 'gone'" "$d/b.log"
 stop "$pid"
 stop "$first"

@@ -106,13 +106,24 @@ static int open_folder(const struct vo_args *v, bool with_key, struct authority 
 		       char *passphrase)
 {
 	char reason[SECURE_REASON_MAX];
-	int status = EXIT_OK;
+	char raw[AUTHORITY_PASSPHRASE_MAX] = "";
+	int err, status = with_key ? passphrase_get(v->passphrase_fd, false, raw) : EXIT_OK;
+	bool cleaned = false;
 
-	if (with_key)
-		status = passphrase_get(v->passphrase_fd, false, passphrase);
-	if (status == EXIT_OK &&
-	    authority_open(v->dir, with_key ? passphrase : NULL, time(NULL), a, reason))
-		status = fail(EXIT_REFUSED, "%s", reason);
+	if (status == EXIT_OK && with_key) {
+		memcpy(passphrase, raw, sizeof(raw));
+		cleaned = passphrase_clean(passphrase);
+	}
+	if (status == EXIT_OK) {
+		err = authority_open(v->dir, with_key ? passphrase : NULL, time(NULL), a, reason);
+		/* Version 0.1.0 encrypted the key with the line as it was. */
+		if (err && cleaned) {
+			memcpy(passphrase, raw, sizeof(raw));
+			err = authority_open(v->dir, passphrase, time(NULL), a, reason);
+		}
+		status = err ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
+	}
+	explicit_bzero(raw, sizeof(raw));
 	return status;
 }
 
@@ -128,6 +139,8 @@ static int init(struct args *args)
 	status = parse_words(args, &v);
 	if (status == EXIT_OK)
 		status = passphrase_get(v.passphrase_fd, true, passphrase);
+	if (status == EXIT_OK)
+		passphrase_clean(passphrase);
 	if (status == EXIT_OK && authority_create_on(v.dir, name, passphrase,
 						     v.token ? v.token : "", time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);

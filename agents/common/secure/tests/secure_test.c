@@ -187,7 +187,7 @@ static void test_key_file(void **state)
 	assert_null(strstr(reason, "0102"));
 	snprintf(text, sizeof(text), "%s00", good);
 	assert_int_equal(load(text, 0600, &key, reason), -EINVAL);
-	snprintf(text, sizeof(text), "%s\n\n", good);
+	snprintf(text, sizeof(text), "%s\n0\n", good);
 	assert_int_equal(load(text, 0600, &key, reason), -EINVAL);
 	memcpy(text, good, 65);
 	text[5] = 'g';

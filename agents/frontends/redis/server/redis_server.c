@@ -28,15 +28,23 @@ int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], cha
 {
 	struct secure_blob text;
 	size_t len;
-	int err = secure_file_read(path, true, &text, reason);
+	int err = secure_text_read(path, true, &text, reason);
 
 	if (err)
 		return err;
 	for (len = 0; len < text.len && text.data[len] != '\r' && text.data[len] != '\n';)
 		len++;
 	if (!len || len >= REDIS_PASSWORD_MAX || memchr(text.data, 0, len)) {
-		snprintf(reason, REDIS_REASON_MAX, "%.160s: 1 to %d characters are expected", path,
+		snprintf(reason, REDIS_REASON_MAX,
+			 "%.160s:1: a password of 1 to %d characters is expected", path,
 			 REDIS_PASSWORD_MAX - 1);
+		err = -EINVAL;
+	} else if (text.data[0] == '#' &&
+		   strspn((char *)text.data + len, " \t\n") < text.len - len) {
+		snprintf(
+			reason, REDIS_REASON_MAX,
+			"%.160s:1: this looks like a comment; the file must hold only the password",
+			path);
 		err = -EINVAL;
 	} else {
 		memcpy(password, text.data, len);
