@@ -300,8 +300,10 @@ static void recv_repoint(struct dserver *d, const struct env_peer *from,
 	if (!err && fresh && !MUTANT(dserver_repoint_unheard))
 		err = OPS(d, client_set, &conn, r->member);
 	if (!err) {
+		uint64_t *steered = front_steered(d, &conn, &hash);
+
 		*seen = r->tx;
-		*front_steered(d, &conn, &hash) = hash;
+		*steered = hash;
 		if (front_relay(v, to, r, fresh))
 			return;
 	}
