@@ -31,7 +31,13 @@ compdir    ?= $(prefix)/share/bash-completion/completions
 KREL       := $(patsubst linux-headers-%,%,$(notdir $(patsubst %/build,%,$(KDIR))))
 moddir     ?= /lib/modules/$(KREL)/updates
 
+# Warnings are errors only in development: in a git checkout with the default compiler and flags,
+# and in "make check". A compiler that the project has not seen must not stop a user's build.
+WERROR  ?= $(if $(and $(wildcard .git),$(filter default,$(origin CC)),$(filter undefined,$(origin CFLAGS))),1,0)
+WERROR_FLAG := $(if $(filter 1,$(WERROR)),-Werror)
+ifeq ($(origin CC),default)
 CC      := gcc
+endif
 CLANG   := clang-14
 # V=1 shows the commands
 V ?= 0
@@ -47,14 +53,17 @@ PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
 PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -Wl,--no-as-needed
 endif
 
-WARN    := -Wall -Wextra -Werror -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
+WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	   -Wpointer-arith -Wvla -Wimplicit-fallthrough -Wno-unused-parameter
 CFLAGS  ?= -O2 -g
-CFLAGS_release := $(CFLAGS) -D_FORTIFY_SOURCE=2 -fstack-protector-strong
+FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
+CFLAGS_release := $(CPPFLAGS) $(CFLAGS) $(FORTIFY) -fstack-protector-strong
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=undefined \
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
 CFLAGS_ALL = -std=gnu11 -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
 	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
+# For link-time optimisation, given flags also go to the linker.
+LDFLAGS_release := $(if $(filter file,$(origin CFLAGS)),,$(CFLAGS))
 LDFLAGS_asan := -fsanitize=address,undefined
 CFLAGS_tsan  := -O1 -g -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1
 LDFLAGS_tsan := -fsanitize=thread
@@ -262,7 +271,7 @@ $(FUZZERS): $(BUILD)/fuzz/%: $(BUILD)/fuzz/obj/tools/testing/fuzz/%.o $(BUILD)/f
 
 # --- kernel ------------------------------------------------------------------
 modules:
-	$(MAKE) -C $(KDIR) M=$(CURDIR) W=1 KCFLAGS=-Werror modules
+	$(MAKE) -C $(KDIR) M=$(CURDIR) W=1 KCFLAGS=$(WERROR_FLAG) modules
 modules-clean:
 	$(MAKE) -C $(KDIR) M=$(CURDIR) clean
 

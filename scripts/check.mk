@@ -9,6 +9,7 @@ ONLY ?=
 TIME ?= 60
 
 .PHONY: check check-fast soak fuzz
+check soak: export WERROR := 1
 check:
 	@scripts/setup check
 	@tools/testing/run $(foreach o,$(ONLY),--only '$(o)') tools/testing/suites

@@ -176,7 +176,7 @@ WIRE_INLINE int value_decode(const struct wire_field *f, struct bytes in, void *
 	case WIRE_K_STRING:
 		if (!string_ok(in))
 			return -EBADMSG;
-		/* fallthrough */
+		__attribute__((fallthrough));
 	case WIRE_K_BYTES:
 		if (!value_in_range(f, in.len))
 			return -EBADMSG;

@@ -588,10 +588,10 @@ void runtime_request(const struct wire_vh_request *m)
 }
 
 struct solo {
-	struct vn_request rq;
 	int (*fn)(void *arg);
 	void *arg;
 	int result;
+	struct vn_request rq;
 };
 
 static void *solo_main(void *arg)

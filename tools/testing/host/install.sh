@@ -5,10 +5,15 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 15
+plan 18
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 root=$XOS_TMP/root
+compile() { env -u WERROR -u MAKEFLAGS "$@" make -n -B -C "$top" build/release/agents/common/base/addr.o; }
+flags=$(compile CC=clang-14 CPPFLAGS=-D_FORTIFY_SOURCE=3 CFLAGS=-O3)
+matches "$flags" 'clang-14 .* -D_FORTIFY_SOURCE=3 -O3' "make honours a distribution's compiler and flags"
+is "$(grep -c -e -Werror -e _FORTIFY_SOURCE=2 <<<"$flags")" 0 "without -Werror or a second _FORTIFY_SOURCE"
+matches "$(compile CFLAGS=-O3 WERROR=1)" ' -Werror ' "WERROR=1 makes warnings errors"
 run_ok "make install honours DESTDIR and prefix" \
 	make -s -C "$top" install DESTDIR="$root" prefix=/opt/xos libdir=/opt/xos/lib
 for p in xosd handoffd vnoded xosctl; do
