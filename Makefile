@@ -176,7 +176,7 @@ $(O)/bin/$(1): $(O)/agents/$(1)/main.o $(ALL_LIBS)
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call prog_rule,$(p))))
 
-# The host of services exports what it replaces, and links nothing that services may use, too.
+# The host of services exports what it replaces, and links no library with state or locks.
 VNHOST_LIBS := $(foreach l,vnode/container vnode/sched common/wire common/base,$(O)/agents/$(l).a)
 VNHOST_SRC  := $(wildcard agents/vnode/host/*.c)
 VNHOST_SHOWS := agents/vnode/host/exports.list
@@ -184,7 +184,7 @@ $(O)/bin/xos-vnhost: $(call obj,$(VNHOST_SRC)) $(VNHOST_LIBS) $(VNHOST_SHOWS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--dynamic-list=$(VNHOST_SHOWS) -o $@ $(filter %.o,$^) \
-		-Wl,--start-group $(VNHOST_LIBS) -Wl,--end-group -ldl
+		-Wl,--start-group $(VNHOST_LIBS) -Wl,--end-group -ldl -lnettle
 
 $(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)

@@ -57,6 +57,7 @@ messages:
       - { name: diverged, type: u64, required: true, doc: Replies that differed between replicas. }
       - { name: failure, type: string, max-len: 256, required: true, doc: What crashed last or why it does not run. }
       - { name: members, type: addr, multi-attr: true, max-count: 16, doc: Where the vnoded of its replicas listen. }
+      - { name: keyed, type: flag, doc: The group has a secret for its random numbers. }
 
   - name: vctl-create
     doc: Make a virtual node. Answered when each replica is there.
@@ -204,3 +205,10 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: operation, type: string, min-len: 1, max-len: vh-op-max, required: true, doc: What to do. }
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: Arguments. }
+
+  - name: vctl-skip
+    doc: Allow the leader to skip a failing request whose reply may have been sent. Answered by vctl-reply.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+      - { name: index, type: u64, required: true, doc: Log index of the failing request. }

@@ -62,6 +62,14 @@ definitions:
     type: const
     value: 63
     doc: Longest name of a virtual node that is called, in bytes.
+  - name: vh-secret-len
+    type: const
+    value: 32
+    doc: Length of the secret of a group, in bytes.
+  - name: vh-cut-wait
+    type: const
+    value: 1073741824
+    doc: Added to a cut whose last operation is a condition wait. The request unlocks the mutex instead of waiting, and ends.
 
 attribute-sets:
   - name: vh-outcome
@@ -125,6 +133,7 @@ messages:
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: Arguments. }
       - { name: cut, type: u32, doc: The request ends after this many operations; it failed then. }
       - { name: back, type: flag, doc: "A call-back: a request before it waits until this one has ended." }
+      - { name: final, type: flag, doc: "The request can no longer be skipped, so the memory limit does not apply." }
 
   - name: vh-reply
     doc: From the host - a request ended.
@@ -247,3 +256,9 @@ messages:
       - { name: result, type: u32, required: true, doc: enum vn-result. }
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service that was called. }
       - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
+
+  - name: vh-secret
+    doc: To the host, before vh-begin or before the first request that needs it - the secret of the group.
+    attributes:
+      - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, required: true, doc: Key of the random number generator. }
+      - { name: since, type: u64, required: true, doc: "Log index after which it applies; 0: also to start, restore and snapshot." }

@@ -21,6 +21,12 @@ definitions:
     type: const
     value: 7
     doc: Most replicas of a virtual node.
+  - name: vn-revision
+    type: const
+    value: 2
+    doc: >-
+      Revision of the execution rules that this version implements. Revision 1 is implied where none is sent.
+      Revision 2 applies to the requests of a group that are ordered after its secret.
   - name: vn-policy
     type: enum
     doc: Which replicas do the work.
@@ -82,6 +88,8 @@ messages:
     doc: Entry - what the virtual node is; the first one counts.
     attributes:
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: All of it. }
+      - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, doc: Key of the random number generator of the group. }
+      - { name: secret-since, type: u64, doc: "Log index after which the secret applies; 0 or absent: from the start." }
 
   - name: vn-request
     doc: Entry - a request.
@@ -119,6 +127,7 @@ messages:
     attributes:
       - { name: index, type: u64, required: true, doc: Its place in the log. }
       - { name: cut, type: u32, required: true, doc: "Operations that it still does, 0 for none of it." }
+      - { name: checked, type: flag, doc: "The leader knows that no reply was sent, and skips the request only once. A replica whose snapshot contains the request must be rebuilt." }
 
   - name: vn-switch
     doc: Entry - another policy, scheduler or file of the service, when what was ordered before has ended.
@@ -133,6 +142,8 @@ messages:
       - { name: indexes, type: u64, multi-attr: true, max-count: vn-done-max, doc: Places in the log. }
       - { name: hashes, type: u64, multi-attr: true, max-count: vn-done-max, doc: Hashes of the replies. }
       - { name: effects, type: u64, multi-attr: true, max-count: vn-done-max, doc: "Hashes of grants and state, as in vh-reply." }
+      - { name: withheld, type: u64, multi-attr: true, max-count: vn-done-max, doc: "Requests whose reply has not been sent, and will be only after a vn-done makes them final. Any leader may skip them until then." }
+      - { name: final-below, type: u64, doc: "All requests below this index are final, as are those in indexes: they are never skipped." }
 
   - name: vn-update
     doc: Entry - a piece of what requests came to and changed (hot).
@@ -170,6 +181,7 @@ messages:
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: tag, type: u64, required: true, doc: "Identity of its replica; 0: it will not." }
+      - { name: revision, type: u32, doc: The vn-revision of the sender. }
 
   - name: vn-found
     doc: Found the group. Answered by vn-founded.
@@ -177,6 +189,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: nest, nested-attributes: vn-member, multi-attr: true, max-count: vn-members-max, doc: Its replicas. }
+      - { name: revision, type: u32, doc: The lowest vn-revision among the members. }
 
   - name: vn-founded
     doc: The replica is there.
@@ -224,6 +237,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: tag, type: u64, required: true, doc: Identity of the replica. }
       - { name: error, type: u32, required: true, doc: 0 or an errno. }
+      - { name: revision, type: u32, doc: The vn-revision of the sender. }
 
   - name: vn-leave
     doc: A replica is no member any more, which is committed; it can be deleted.
@@ -296,3 +310,19 @@ messages:
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: error, type: u32, required: true, doc: "0, or an errno: EPERM when who asks is no member any more." }
+
+  - name: vn-secret
+    doc: Entry - the secret of a group that was created without one; the first one counts.
+    attributes:
+      - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, required: true, doc: Key of the random number generator of the group. }
+
+  - name: vn-probe
+    doc: The leader of a group without a secret asks a member for its revision. Answered by vn-probed; revision 1 does not answer.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+
+  - name: vn-probed
+    doc: The revision of a member.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: revision, type: u32, required: true, doc: The vn-revision of the sender. }

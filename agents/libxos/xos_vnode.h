@@ -154,6 +154,18 @@ int xos_vnode_call(const char *node, const char *operation, const void *args, si
 		   void *reply, size_t *reply_len);
 
 /**
+ * xos_vnode_revision() - revision of the execution rules for the current request
+ *
+ * Under revision 1 random numbers are predictable. It applies to the requests that a
+ * virtual node ordered while one of its replicas ran a version without this function,
+ * and to @start of such a virtual node. The result is the same on all replicas and on
+ * every replay. Declare the function weak to load the service on those versions too.
+ *
+ * Return: 1 or 2.
+ */
+unsigned int xos_vnode_revision(void);
+
+/**
  * xos_vnode_no_more_locks() - the rest of this request synchronises nothing
  *
  * Lets others go on (last-lock analysis). A request that locks after it fails.

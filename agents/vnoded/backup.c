@@ -40,6 +40,9 @@ void backup_from_client(struct replica *r, struct control_client *client,
 			     "another replica leads; ask where it is (vnode show)");
 		return;
 	}
+	/* Without a leader the latest requests never become final, which a snapshot waits for. */
+	if (m->fresh && !known && !m->here)
+		vnode_finalize(r->core);
 	if (m->fresh)
 		vnode_snapshot_wanted(r->core);
 	status = order_backup_chunk(r->group, m->number, &about, &out.chunk);

@@ -28,6 +28,7 @@
  * @members: who takes part
  * @offered: bit of each that made an offer
  * @founded: bit of each that has its replica
+ * @revision: lowest one among those that made an offer
  * @timer: gives up
  */
 struct create {
@@ -40,6 +41,7 @@ struct create {
 	struct order_members members;
 	uint32_t offered;
 	uint32_t founded;
+	uint32_t revision;
 	struct env_timer timer;
 };
 
@@ -148,6 +150,7 @@ static void found_all(struct create *c)
 	struct wire_vn_about about;
 	struct vnoded *d = c->d;
 	uint64_t group = c->group;
+	uint32_t revision = c->revision;
 
 	vnode_about_write(&copy, &about);
 	for (uint32_t i = 0; i < n; i++)
@@ -156,7 +159,7 @@ static void found_all(struct create *c)
 						.tag = to[i].tag };
 	for (uint32_t i = 0; i < n; i++)
 		SAY(d, &to[i].addr, vn_found, .group = group, .about = about,
-		    .members = { .v = v, .n = n });
+		    .members = { .v = v, .n = n }, .has_revision = true, .revision = revision);
 }
 
 static void take_offer(struct vnoded *d, const struct env_peer *from, const struct wire_vn_offer *m)
@@ -173,6 +176,8 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 	c->members.v[i].id = from->id;
 	c->members.v[i].tag = m->tag;
 	c->offered |= 1U << i;
+	if (m->revision < c->revision)
+		c->revision = m->revision;
 	if (c->offered == all_of(c))
 		found_all(c);
 }
@@ -203,7 +208,8 @@ static void take_ask(struct vnoded *d, const struct env_peer *from, const struct
 	bool free = !replica_by_name(d, m->name) && !replica_by_id(d, m->group);
 
 	SAY(d, &from->addr, vn_offer, .group = m->group,
-	    .tag = free ? env_random(env_uv_env(d->agent.env)) | 1 : 0);
+	    .tag = free ? env_random(env_uv_env(d->agent.env)) | 1 : 0, .has_revision = true,
+	    .revision = WIRE_VN_REVISION);
 }
 
 static void take_found(struct vnoded *d, const struct env_peer *from, const struct wire_vn_found *m)
@@ -222,7 +228,8 @@ static void take_found(struct vnoded *d, const struct env_peer *from, const stru
 			tag = v.tag;
 	}
 	if (tag)
-		err = replica_found(d, m->group, tag, &members, &m->about);
+		err = replica_found(d, m->group, tag, &members, &m->about,
+				    m->revision >= WIRE_VN_REVISION);
 	SAY(d, &from->addr, vn_founded, .group = m->group, .error = (uint32_t)-err);
 }
 
@@ -270,6 +277,7 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 	c->d = d;
 	c->client = control_client_get(client);
 	c->seq = m->seq;
+	c->revision = WIRE_VN_REVISION;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
 	vnode_about_read(&m->about, &c->about);
 	c->timer.fire = too_late;

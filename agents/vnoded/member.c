@@ -111,20 +111,26 @@ static void replica_leave(struct replica *r)
 
 /* --- the steps --------------------------------------------------------------------------- */
 
-static void leave_done(struct change *c)
+static void leave_send(struct vnoded *d, uint64_t group, uint64_t tag, const struct xos_addr *to)
 {
-	struct wire_vn_leave m = { .group = c->r->id, .tag = c->left.tag };
+	struct wire_vn_leave m = { .group = group, .tag = tag };
 	uint8_t room[64];
 	struct buf b = buf_of(room, sizeof(room));
-	struct replica *r = c->r;
-	struct xos_addr to = c->left.addr;
 
 	xassert(!wire_vn_leave_encode(&m, &b));
+	send_to(d, to, &b);
+}
+
+static void leave_done(struct change *c)
+{
+	struct order_member left = c->left;
+	struct replica *r = c->r;
+
 	change_end(c, WIRE_VN_RESULT_OK, 0, "");
-	if (xos_addr_eq(&to, &env_uv_self(r->d->agent.env)->addr))
+	if (xos_addr_eq(&left.addr, &env_uv_self(r->d->agent.env)->addr))
 		replica_leave(r);
 	else
-		send_to(r->d, &to, &b);
+		leave_send(r->d, r->id, left.tag, &left.addr);
 }
 
 static void ordered(struct order_op *op, enum order_status status, uint64_t index,
@@ -261,7 +267,9 @@ void change_begin(struct replica *r, uint64_t ticket, const struct wire_vn_chang
 static void take_join(struct vnoded *d, const struct env_peer *from, const struct wire_vn_join *m)
 {
 	struct replica *r = replica_by_id(d, m->group), *other = replica_by_name(d, m->name);
-	struct wire_vn_joined answer = { .group = m->group };
+	struct wire_vn_joined answer = { .group = m->group,
+					 .has_revision = true,
+					 .revision = WIRE_VN_REVISION };
 	struct order_info info;
 	uint8_t room[64];
 	struct buf b = buf_of(room, sizeof(room));
@@ -293,6 +301,13 @@ static void take_joined(struct vnoded *d, const struct env_peer *from,
 	order_group_info(r->group, &info);
 	if (info.changing || member_at(&info.members, &c->add) >= 0)
 		return;
+	if (!m->error && !revision_admits(r, m->revision)) {
+		leave_send(d, m->group, m->tag, &from->addr);
+		change_end(
+			c, WIRE_VN_RESULT_OK, EPROTO,
+			"the new node runs an older vnoded than the other replicas: upgrade it first");
+		return;
+	}
 	if (m->error || info.members.n == ORDER_MEMBERS_MAX) {
 		change_end(
 			c, WIRE_VN_RESULT_OK, m->error ? (int)m->error : ENOSPC,

@@ -9,6 +9,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <vnode/order/replay.h>
 
 #define SPEC_RETRY_NS (100 * ENV_MS)
 #define ENTRY_MAX     (WIRE_VH_ARGS_MAX + 4096)
@@ -78,6 +79,8 @@ static void op_answer(void *ctx, const struct vnode_answer *a)
 	struct buf b = buf_of(room, sizeof(room));
 	struct replica *r = ctx;
 
+	if (a->early)
+		replied_early(&r->replied, a->index);
 	if (a->session) {
 		xassert(!wire_vn_reply_encode(&m, &b));
 		order_reply(r->group, a->session, a->seq, buf_bytes(&b));
@@ -132,6 +135,37 @@ static void op_rebuild(void *ctx)
 
 	order_rebuild(r->group);
 	calls_lost(r->d, r->id);
+}
+
+static bool op_rebuild_cancel(void *ctx)
+{
+	struct replica *r = ctx;
+
+	return order_rebuild_cancel(r->group);
+}
+
+bool replica_current(const struct replica *r)
+{
+	return replica_applied(r) >= r->inherited;
+}
+
+static bool op_current(void *ctx)
+{
+	return replica_current(ctx);
+}
+
+static bool op_peek(void *ctx, uint64_t index, struct bytes *data)
+{
+	struct replica *r = ctx;
+
+	return order_peek(r->group, index, data);
+}
+
+static bool op_usage(void *ctx, uint32_t tid, struct vnode_usage *out)
+{
+	struct replica *r = ctx;
+
+	return usage_read(r->host.process.pid, (pid_t)tid, out);
 }
 
 static void op_host_begin(void *ctx)
@@ -292,6 +326,10 @@ static const struct vnode_ops core_ops = {
 	.resume = op_resume,
 	.unfit = op_unfit,
 	.rebuild = op_rebuild,
+	.rebuild_cancel = op_rebuild_cancel,
+	.current = op_current,
+	.peek = op_peek,
+	.usage = op_usage,
 	.host_begin = op_host_begin,
 	.host_send = op_host_send,
 	.host_end = op_host_end,
@@ -316,6 +354,7 @@ static bool on_apply(void *ctx, const struct order_entry *e)
 		.session = e->session,
 		.seq = e->seq,
 		.mine = r->role == ORDER_LEADER && e->term == r->term,
+		.unreplied = replied_never(&r->replied, e->term, e->index),
 		.data = e->data,
 	};
 
@@ -359,7 +398,8 @@ static void on_restore_end(void *ctx)
 /* Until the log says what the virtual node is, its leader tries to have it said. */
 static void say_about(void *ctx)
 {
-	struct wire_vn_spec m;
+	uint8_t secret[WIRE_VH_SECRET_LEN];
+	struct wire_vn_spec m = { .secret = bytes_of(secret, sizeof(secret)) };
 	static uint8_t room[ENTRY_MAX];
 	struct buf b = buf_of(room, sizeof(room));
 	struct replica *r = ctx;
@@ -369,6 +409,9 @@ static void say_about(void *ctx)
 	if (!r->founding || r->role != ORDER_LEADER)
 		return;
 	vnode_about_write(&r->about, &m.about);
+	vnode_secret_draw(env_of(r), secret);
+	m.has_secret = r->founded_keyed;
+	r->secret_proposed = m.has_secret;
 	xassert(!wire_vn_spec_encode(&m, &b));
 	op_propose(r, buf_bytes(&b));
 	env_timer_set(env_of(r), &r->spec, SPEC_RETRY_NS);
@@ -382,11 +425,27 @@ static bool works(const struct replica *r)
 	return a && a->policy != WIRE_VN_POLICY_WARM && a->policy != WIRE_VN_POLICY_COLD;
 }
 
+static void leadership_begins(struct replica *r, uint64_t term)
+{
+	struct order_info info;
+
+	/* A new group of one replica elects it before order_group_create() returns. */
+	r->inherited = 0;
+	if (r->group) {
+		order_group_info(r->group, &info);
+		r->inherited = info.last;
+	}
+	replied_leads(&r->replied, term);
+	revision_lead(r);
+}
+
 static void on_role(void *ctx, enum order_role role, uint64_t term, uint64_t leader)
 {
 	struct replica *r = ctx;
 	bool led = r->role == ORDER_LEADER;
 
+	if (role == ORDER_LEADER && (!led || term != r->term))
+		leadership_begins(r, term);
 	r->role = role;
 	r->term = term;
 	vnode_role(r->core, role == ORDER_LEADER);
@@ -482,6 +541,7 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 	r->spec.fire = say_about;
 	r->spec.ctx = r;
 	CDS_INIT_LIST_HEAD(&r->proposals);
+	replied_open(&r->replied, d->config.agent.run_dir, id);
 	image_init(&r->image, d->config.agent.data_dir, id);
 	image_init(&r->carried, d->config.agent.data_dir, id);
 	r->core = vnode_create(&arena, vnoded_scale(&d->config), env_of(r), &core_ops, r,
@@ -498,6 +558,8 @@ static void replica_free(struct replica *r)
 	vnode_stop(r->core);
 	env_timer_cancel(env_of(r), &r->resume);
 	env_timer_cancel(env_of(r), &r->spec);
+	env_timer_cancel(env_of(r), &r->probe);
+	replied_close(&r->replied);
 	hostio_end(&r->host);
 	image_exit(&r->image);
 	image_exit(&r->carried);
@@ -525,7 +587,7 @@ int replica_open(struct vnoded *d, uint64_t id)
 }
 
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about)
+		  const struct wire_vn_about *about, bool keyed)
 {
 	struct replica *r = replica_by_id(d, id);
 	enum order_status s;
@@ -537,6 +599,7 @@ int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct orde
 		return -ENOMEM;
 	vnode_about_read(about, &r->about);
 	r->founding = true;
+	r->founded_keyed = keyed;
 	s = order_group_create(d->order, id, tag, members, &service, r, &r->group);
 	if (s == ORDER_OK)
 		return 0;
@@ -588,6 +651,7 @@ void replica_close(struct replica *r, bool forget)
 	calls_end(r->d, r->id);
 	if (forget) {
 		monitor_deleted(r);
+		replied_delete(r->d->config.agent.run_dir, r->id);
 		order_group_delete(r->group);
 	} else {
 		order_group_close(r->group);

@@ -49,7 +49,7 @@ static void show_one(struct control_client *client, uint32_t seq, const struct r
 		    .running = vnode_running(r->core), .committed = info.commit,
 		    .applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
 		    .answered = s->answered, .reads = s->reads, .skipped = s->skipped,
-		    .restarts = s->restarts, .diverged = s->diverged,
+		    .restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
 		    .failure = bytes_str(vnode_failure(r->core)),
 		    .members = { .v = members, .n = info.members.n });
 }
@@ -143,6 +143,34 @@ static void change(struct vnoded *d, struct control_client *client,
 	entry.policy = m->has_policy ? m->policy : a->policy;
 	entry.scheduler = m->has_scheduler ? m->scheduler : a->scheduler;
 	xassert(!wire_vn_switch_encode(&entry, &b));
+	q.group = r->id;
+	q.args = buf_bytes(&b);
+	call_from_client(d, client, m->seq, &q);
+}
+
+/* Declare the request withheld. The leader then skips it if it fails once more. */
+static void skip(struct vnoded *d, struct control_client *client, const struct wire_vctl_skip *m)
+{
+	struct wire_vn_done entry = { .withheld = { .v = &m->index, .n = 1 } };
+	struct replica *r = need(d, client, m->seq, m->name);
+	struct call_request q = { .kind = CALL_ENTRY };
+	uint8_t room[128];
+	struct buf b = buf_of(room, sizeof(room));
+	int err;
+
+	if (!r)
+		return;
+	err = vnode_may_withhold(r->core, m->index);
+	if (err) {
+		control_done(client, m->seq, err,
+			     err == -EPERM ?
+				     "request %llu was acknowledged and is never skipped" :
+				     "there is no open request %llu; see 'xosctl vnode show'",
+			     (unsigned long long)m->index);
+		return;
+	}
+	audit(d, client, "allow skipping a request of virtual node", m->name);
+	xassert(!wire_vn_done_encode(&entry, &b));
 	q.group = r->id;
 	q.args = buf_bytes(&b);
 	call_from_client(d, client, m->seq, &q);
@@ -307,12 +335,20 @@ static void counters_replicas(struct vnoded *d, struct control_client *client, u
 		sum.compared += s->compared;
 		sum.uncompared += s->uncompared;
 		sum.diverged += s->diverged;
+		sum.held += s->held;
+		sum.held_full += s->held_full;
+		sum.unreplayable += s->unreplayable;
+		sum.undecided += s->undecided;
 	}
 	say_counter(client, seq, "nested_calls", sum.calls);
 	say_counter(client, seq, "nested_known", sum.calls_again);
 	SAY(client, seq, "requests", &sum, compared);
 	SAY(client, seq, "requests", &sum, uncompared);
 	SAY(client, seq, "requests", &sum, diverged);
+	SAY(client, seq, "requests", &sum, unreplayable);
+	SAY(client, seq, "requests", &sum, undecided);
+	SAY(client, seq, "replies", &sum, held);
+	SAY(client, seq, "replies", &sum, held_full);
 }
 
 static void counters(struct vnoded *d, struct control_client *client, uint32_t seq)
@@ -392,6 +428,7 @@ bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need)
 	NEED(SWITCH, switch, name)
 	NEED(UPGRADE, upgrade, name)
 	NEED(REPLICA, replica, name)
+	NEED(SKIP, skip, name)
 #undef NEED
 	return false;
 }
@@ -409,6 +446,7 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		struct wire_vctl_upgrade upgrade;
 		struct wire_vctl_replica replica;
 		struct wire_vctl_advise advise;
+		struct wire_vctl_skip skip;
 		struct wire_ctl_counters counters;
 		struct wire_ctl_monitor monitor;
 		struct wire_ctl_log_show log_show;
@@ -438,6 +476,8 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		replicas(d, client, &m.replica);
 	else if (type == WIRE_VCTL_ADVISE && !wire_vctl_advise_decode(msg, &m.advise))
 		advise_about(d, client, &m.advise);
+	else if (type == WIRE_VCTL_SKIP && !wire_vctl_skip_decode(msg, &m.skip))
+		skip(d, client, &m.skip);
 	else if (type == WIRE_CTL_COUNTERS && !wire_ctl_counters_decode(msg, &m.counters))
 		counters(d, client, m.counters.seq);
 	else if (type == WIRE_CTL_MONITOR && !wire_ctl_monitor_decode(msg, &m.monitor))

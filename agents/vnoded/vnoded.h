@@ -18,6 +18,8 @@
 #include "config.h"
 #include "hostio.h"
 #include "image.h"
+#include "replied.h"
+#include "usage.h"
 
 /* Calls of clients at once; further ones are refused. */
 #define VNODED_CALLS_MAX    4096
@@ -55,6 +57,13 @@ struct http_server;
  * @image: newest snapshot
  * @about: what it was founded as, until the log says it
  * @founding: @about is to be ordered
+ * @founded_keyed: all founding members can use a secret
+ * @secret_proposed: this process has proposed a secret, which may be in the log
+ * @probe: asks the members for their revisions until the group has a secret
+ * @upgraded: members that answered the latest probe with the present revision
+ * @upgraded_n: how many
+ * @inherited: last entry of the log when this replica became the leader
+ * @replied: which requests it may have replied to early
  * @role: in the group
  * @term: of the group
  * @unfit: the service does not run here, which the log has heard
@@ -81,6 +90,13 @@ struct replica {
 	struct image image;
 	struct vnode_about about;
 	bool founding;
+	bool founded_keyed;
+	bool secret_proposed;
+	struct env_timer probe;
+	struct xos_id upgraded[ORDER_MEMBERS_MAX];
+	uint32_t upgraded_n;
+	uint64_t inherited;
+	struct replied replied;
 	enum order_role role;
 	uint64_t term;
 	bool unfit;
@@ -173,11 +189,12 @@ int replica_open(struct vnoded *d, uint64_t id);
  * @tag: of the replica
  * @members: all of them
  * @about: what it will be
+ * @keyed: all members can use a secret
  *
  * Return: 0 or a negative errno.
  */
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about);
+		  const struct wire_vn_about *about, bool keyed);
 
 /**
  * replica_join() - make an empty replica that the leader of a group may fill
@@ -213,6 +230,9 @@ bool replica_unnamed(struct vnoded *d);
 
 /* Last entry of its log that was applied. */
 uint64_t replica_applied(const struct replica *r);
+
+/* Has the leader applied all entries of earlier terms? */
+bool replica_current(const struct replica *r);
 
 /* Its name, "" while it is not known. */
 const char *replica_name(const struct replica *r);
@@ -394,6 +414,17 @@ void change_abandon(struct replica *r);
 
 /* A message of another vnoded about members. Return: false when it is none. */
 bool member_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
+/* --- revision.c ------------------------------------------------------------------------ */
+
+/* The replica becomes the leader: give the group a secret as soon as all members can use one. */
+void revision_lead(struct replica *r);
+
+/* At the leader: can a vnoded of this revision become a member without diverging? */
+bool revision_admits(const struct replica *r, uint32_t revision);
+
+/* A message of another vnoded about revisions. Return: false when it is none. */
+bool revision_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 
 /* --- delete.c -------------------------------------------------------------------------- */
 

@@ -99,37 +99,46 @@ void compare_told(struct vnode *v, const struct wire_vn_done *m)
 	}
 }
 
-/* False: all is told, or the log takes no more. */
-static bool tell_some(struct vnode *v)
-{
-	uint64_t indexes[WIRE_VN_DONE_MAX], replies[WIRE_VN_DONE_MAX], effects[WIRE_VN_DONE_MAX];
-	uint64_t at = v->tell_from;
-	uint32_t n = 0;
-
-	for (; at <= v->applied && n < WIRE_VN_DONE_MAX; at++) {
-		const struct vprint *p = slot_of(v, at);
-
-		if (p->index != at || p->told)
-			continue;
-		indexes[n] = at;
-		replies[n] = p->reply;
-		effects[n++] = p->effect;
-	}
-	if (n && !PROPOSE(v, vn_done, .indexes = { .v = indexes, .n = n },
-			  .hashes = { .v = replies, .n = n }, .effects = { .v = effects, .n = n }))
-		return false;
-	for (uint32_t i = 0; i < n; i++)
-		slot_of(v, indexes[i])->told = true;
-	v->tell_from = at;
-	return n == WIRE_VN_DONE_MAX;
-}
-
-void compare_tell(struct vnode *v)
+void compare_untold(struct vnode *v, struct vdone *d)
 {
 	if (v->applied > VNODE_PRINTS_MAX && v->tell_from < v->applied - VNODE_PRINTS_MAX)
 		v->tell_from = v->applied - VNODE_PRINTS_MAX;
-	while (!v->diverged && tell_some(v))
-		;
+	d->n = 0;
+	for (d->next = v->tell_from; d->next <= v->applied && d->n < WIRE_VN_DONE_MAX; d->next++) {
+		const struct vprint *p = slot_of(v, d->next);
+
+		if (p->index != d->next || p->told)
+			continue;
+		d->indexes[d->n] = p->index;
+		d->replies[d->n] = p->reply;
+		d->effects[d->n++] = p->effect;
+	}
+}
+
+void compare_proposed(struct vnode *v, const struct vdone *d)
+{
+	for (uint32_t i = 0; i < d->n; i++)
+		slot_of(v, d->indexes[i])->told = true;
+	v->tell_from = d->next;
+}
+
+void compare_retell(struct vnode *v, uint64_t index)
+{
+	struct vprint *p = slot_of(v, index);
+
+	if (p->index != index || !p->mine)
+		return;
+	p->told = false;
+	if (index < v->tell_from)
+		v->tell_from = index;
+}
+
+void compare_forget(struct vnode *v, uint64_t index)
+{
+	struct vprint *p = slot_of(v, index);
+
+	if (p->index == index && !p->told)
+		*p = (struct vprint){ .index = 0 };
 }
 
 void compare_restored(struct vnode *v, uint64_t index)

@@ -11,15 +11,16 @@ static void send_request(struct vnode *v, struct kept *k)
 	struct wire_vn_request m;
 
 	k->sent = true;
-	k->sent_ns = env_now(v->env);
 	if (k->skipped && !k->cut && !MUTANT(vnode_skip_forgotten)) {
 		k->ended = true;
 		return;
 	}
 	xassert(!wire_vn_request_decode(kept_message(v, k), &m));
 	v->running++;
+	secret_send(v);
 	HOST_SEND(v, vh_request, .index = k->index, .time_ns = k->time_ns, .operation = m.operation,
-		  .args = m.args, .cut = k->cut, .has_cut = k->skipped, .back = k->about != 0);
+		  .args = m.args, .cut = k->cut, .has_cut = k->skipped, .back = k->about != 0,
+		  .final = irrevocable(k));
 }
 
 static void send_decisions(struct vnode *v, struct kept *k)
@@ -253,6 +254,8 @@ void host_load(struct vnode *v, const char *file, vnode_read_fn from)
 	v->stats.restarts++;
 	hot_host_begins(v);
 	v->ops->host_begin(v->ctx);
+	v->host_keyed = false;
+	secret_send(v);
 	HOST_SEND(v, vh_begin, .path = service_path(v, file, path, sizeof(path)),
 		  .config = bytes_str(v->about.config), .scheduler = v->host_scheduler,
 		  .memory_max = v->about.memory_max, .restore = from != NULL,
@@ -282,7 +285,7 @@ void host_update(struct vnode *v)
 		v->host = VNODE_HOST_BROKEN;
 	else if (wanted && v->host == VNODE_HOST_NONE && !env_timer_armed(&v->again))
 		host_begin(v);
-	else if (!wanted && v->host != VNODE_HOST_NONE)
+	else if (!wanted && v->host != VNODE_HOST_NONE && !v->rebuilding)
 		host_stop(v);
 	feed(v);
 }
@@ -299,6 +302,8 @@ void host_stop(struct vnode *v)
 	v->host_full = false;
 	decisions_forget(v);
 	hot_host_ends(v);
+	final_host_ends(v);
+	overdue_restart(v, 0);
 	v->running = 0;
 	v->fed = 0;
 	waits_clear(v);

@@ -135,6 +135,7 @@ void hot_take_ended(struct vnode *v, const struct wire_vh_ended *m)
 		return;
 	k->ended = true;
 	v->running--;
+	fault_request_ended(v, m->index);
 	v->hot_replies += m->has_len ? m->len : 0;
 	waits_of_request_end(v, m->index);
 	if (v->running || v->hot_stage != HOT_RUNS)

@@ -61,6 +61,8 @@ static void follow(struct vnode *v, uint64_t index)
 	memcpy(v->base_path, v->about.path, sizeof(v->base_path));
 	v->running = 0;
 	v->calls_ended = 0;
+	v->final_at = 0;
+	v->open_at = 0;
 }
 
 void kept_clear(struct vnode *v, uint64_t index)
@@ -70,6 +72,7 @@ void kept_clear(struct vnode *v, uint64_t index)
 	v->unanswered = 0;
 	v->hot_waiting = 0;
 	v->part_maker = 0;
+	final_host_ends(v);
 	follow(v, index);
 }
 

@@ -174,13 +174,11 @@ void apply_return(struct vnode *v, const struct vnode_entry *e, const struct wir
 
 void send_return(struct vnode *v, struct kept *k)
 {
-	struct kept *request = kept_find(v, k->about);
 	struct wire_vn_return m;
 
 	xassert(!wire_vn_return_decode(kept_message(v, k), &m));
 	/* its time limit is for what it does itself */
-	if (request)
-		request->sent_ns = env_now(v->env);
+	overdue_restart(v, k->about);
 	HOST_SEND(v, vh_return, .index = m.index, .thread = m.thread, .wait = m.wait,
 		  .result = m.result, .error = m.error, .data = m.data);
 }

@@ -15,20 +15,22 @@
 #define PROGRESS_OP_LEN 64
 
 /**
- * struct progress_slot - a request under way
+ * struct progress_slot - a request that has begun
  * @index: its place in the log, 0 for a free slot
- * @cut: operations of its first thread after which it held no mutex; UINT32_MAX
- *	when it cannot be cut (it has more threads)
+ * @cut: operations of its first thread after which it held no lock and had no other
+ *	thread; see also WIRE_VH_CUT_WAIT
  * @computing: it is not waiting for a mutex, a condition or a time
- * @queued: it did not begin: others are before it
+ * @unused: keeps the layout, which a host shares with a vnoded of another version
  * @operation: its name, ended by NUL
+ * @tid: kernel ID of its first thread
  */
 struct progress_slot {
 	_Atomic uint64_t index;
 	_Atomic uint32_t cut;
 	_Atomic uint32_t computing;
-	_Atomic uint32_t queued;
+	uint32_t unused;
 	char operation[PROGRESS_OP_LEN];
+	_Atomic uint32_t tid;
 };
 
 /**

@@ -22,14 +22,12 @@
  * @ticket: of whoever brought it
  * @at: entry that it has to see
  * @number: at the host, 0 while it has to wait
- * @sent_ns: when the host got it
  */
 struct vread {
 	struct cds_list_head node;
 	uint64_t ticket;
 	uint64_t at;
 	uint64_t number;
-	uint64_t sent_ns;
 };
 
 size_t reads_size(void)
@@ -65,19 +63,6 @@ void reads_give_back(struct vnode *v, uint64_t culprit)
 			 0, bytes_of(NULL, 0));
 }
 
-bool reads_late(struct vnode *v, uint64_t limit_ns, uint64_t *culprit)
-{
-	struct vread *r;
-
-	cds_list_for_each_entry(r, &v->reads, node) {
-		if (r->number && r->sent_ns + limit_ns < env_now(v->env)) {
-			*culprit = r->number;
-			return true;
-		}
-	}
-	return false;
-}
-
 /* The requests before the barrier did not end in time. */
 static void in_vain(void *ctx)
 {
@@ -105,10 +90,16 @@ void reads_start(struct vnode *v, struct arena *arena)
 	v->read_timer.ctx = v;
 }
 
+/* Does the state hold the effect of a request that may still be skipped? */
+static bool tentative(const struct vnode *v)
+{
+	return v->held_bytes && !MUTANT(vnode_read_sees_held);
+}
+
 /* Has the host done all that the read has to see? Nothing runs. */
 static bool seen(const struct vnode *v, const struct vread *r)
 {
-	return fed_all(v, r->at) || MUTANT(vnode_read_behind);
+	return (fed_all(v, r->at) || MUTANT(vnode_read_behind)) && !tentative(v);
 }
 
 static void read_send(struct vnode *v, struct vread *r)
@@ -126,7 +117,6 @@ static void read_send(struct vnode *v, struct vread *r)
 	v->reads_out++;
 	v->stats.reads++;
 	r->number = READ_NUMBER | ++v->read_count;
-	r->sent_ns = env_now(v->env);
 	HOST_SEND(v, vh_read, .number = r->number, .operation = operation, .args = args,
 		  .time_ns = v->applied_ns > now ? v->applied_ns : now);
 }
@@ -194,7 +184,8 @@ static bool orderly(const struct vnode *v)
 bool vnode_reads(const struct vnode *v, struct bytes operation)
 {
 	return v->host == VNODE_HOST_READY && feeding(v) && orderly(v) &&
-	       env_now(v->env) >= v->reads_not_before_ns && vnode_read_only(v, operation);
+	       (v->leader || !tentative(v)) && env_now(v->env) >= v->reads_not_before_ns &&
+	       vnode_read_only(v, operation);
 }
 
 bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation)

@@ -58,9 +58,10 @@ static bool repeat_begin(const struct vnode *from, struct vnode *to, const char 
 					 .path = bytes_str(file),
 					 .has_path = true };
 	struct vnode_about about = from->about;
-	struct wire_vn_spec spec;
+	struct wire_vn_spec spec = { .has_secret = false };
 	struct buf b = buf_of(to->room, sizeof(to->room));
 
+	to->secret = from->secret;
 	if (from->base) {
 		vnode_restored(to, from->base);
 	} else {

@@ -4,10 +4,7 @@
 #include <common/base/crc32c.h>
 
 /* How long requests are held back so that a snapshot can be made. */
-#define DRAIN_NS     (200 * ENV_MS)
-#define SKIP_WAIT_NS ENV_SEC
-/* When a service that does not run is tried again. */
-#define BROKEN_NS    (5 * ENV_SEC)
+#define DRAIN_NS (200 * ENV_MS)
 
 /* --- creation ------------------------------------------------------------------------ */
 
@@ -21,7 +18,7 @@ size_t vnode_arena_size(uint32_t scale)
 	return align(sizeof(struct vnode)) +
 	       align(scale * VNODE_ENTRIES_MAX * sizeof(struct kept)) +
 	       align(scale * VNODE_BYTES_MAX) + VNODE_WAITS_MAX * align(sizeof(struct vwait)) +
-	       reads_size() + calls_size() + called_size() + compare_size() + 64;
+	       reads_size() + calls_size() + called_size() + compare_size() + VNODE_HELD_MAX + 64;
 }
 
 struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
@@ -45,6 +42,7 @@ struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
 	calls_start(v, arena);
 	called_start(v, arena);
 	compare_start(v, arena);
+	final_start(v, arena);
 	hot_start(v);
 	limits_start(v);
 	return v;
@@ -56,6 +54,8 @@ void vnode_stop(struct vnode *v)
 	env_timer_cancel(v->env, &v->tick);
 	env_timer_cancel(v->env, &v->again);
 	env_timer_cancel(v->env, &v->snapshot);
+	env_timer_cancel(v->env, &v->tell_timer);
+	env_timer_cancel(v->env, &v->peek_timer);
 }
 
 static void text_copy(char *to, size_t size, struct bytes from)
@@ -117,6 +117,7 @@ void answer(struct vnode *v, struct kept *k, uint32_t result, uint32_t error, st
 		.result = result,
 		.error = error,
 		.data = data,
+		.early = result == WIRE_VN_RESULT_OK && !k->final && !k->hot,
 	};
 
 	if (k->answered)
@@ -130,78 +131,6 @@ void answer(struct vnode *v, struct kept *k, uint32_t result, uint32_t error, st
 	v->ops->answer(v->ctx, &a);
 }
 
-/* --- requests that crash or hang ------------------------------------------------------- */
-
-static uint32_t cut_of(struct vnode *v, uint64_t index)
-{
-	const struct progress *p = v->ops->progress(v->ctx);
-
-	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
-		if (p->slot[i].index == index)
-			return p->slot[i].cut == UINT32_MAX ? 0 : p->slot[i].cut;
-	}
-	return 0;
-}
-
-static void failure_text(struct vnode *v, const struct kept *k, const char *why)
-{
-	struct wire_vn_request m;
-	struct buf b = buf_of(v->failure, sizeof(v->failure) - 1);
-
-	xassert(!wire_vn_request_decode(kept_message(v, k), &m));
-	buf_append(&b, m.operation.data, m.operation.len);
-	buf_append(&b, " ", 1);
-	buf_append(&b, why, strlen(why));
-	v->failure[b.len] = '\0';
-}
-
-void propose_skip(struct vnode *v, struct kept *k, const char *why)
-{
-	uint32_t cut = cut_of(v, k->index);
-
-	failure_text(v, k, why);
-	complain(v, "%s: request %llu is skipped: %s", v->about.name, (unsigned long long)k->index,
-		 v->failure);
-	host_stop(v);
-	if (MUTANT(vnode_skip_here_only)) {
-		k->skipped = true;
-		answer(v, k, WIRE_VN_RESULT_FAILED, 0, bytes_of(NULL, 0));
-		host_update(v);
-		return;
-	}
-	v->awaits_skip = k->index;
-	PROPOSE(v, vn_skip, .index = k->index, .cut = cut);
-	/* should the entry get lost, the host is begun all the same and it happens again */
-	env_timer_set(v->env, &v->again, SKIP_WAIT_NS);
-}
-
-static void apply_skip(struct vnode *v, const struct wire_vn_skip *m)
-{
-	struct kept *k = kept_find(v, m->index);
-	bool seen;
-
-	v->skipped_at = v->applied;
-	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
-		return;
-	seen = k->sent || v->awaits_skip == m->index;
-	if (k->answered && v->awaits_skip != m->index)
-		complain(v, "%s: request %llu is skipped, but was done here in time", v->about.name,
-			 (unsigned long long)k->index);
-	k->skipped = true;
-	k->cut = m->cut;
-	called_answered(v, &(struct vnode_answer){ .index = k->index,
-						   .result = WIRE_VN_RESULT_FAILED });
-	v->stats.skipped++;
-	answer(v, k, WIRE_VN_RESULT_FAILED, 0, bytes_of(NULL, 0));
-	if (v->awaits_skip == m->index)
-		v->awaits_skip = 0;
-	/* a host that died of it is not waited for any longer, either */
-	if (!seen && !env_timer_armed(&v->again))
-		return;
-	env_timer_cancel(v->env, &v->again);
-	host_restart(v);
-}
-
 /* --- entries --------------------------------------------------------------------------- */
 
 static bool held_up(struct vnode *v, const struct vnode_entry *e, uint16_t type)
@@ -211,6 +140,7 @@ static bool held_up(struct vnode *v, const struct vnode_entry *e, uint16_t type)
 
 	if (v->imaging || (type == WIRE_VN_REQUEST && drains)) {
 		v->blocked = true;
+		final_drain(v);
 		return true;
 	}
 	if (kept_room(v, e->data.len))
@@ -227,6 +157,7 @@ static void apply_spec(struct vnode *v, const struct wire_vn_spec *m)
 	if (v->known)
 		return;
 	vnode_about_read(&m->about, &v->about);
+	secret_set(v, m->secret, m->secret_since);
 	v->base_scheduler = v->about.scheduler;
 	v->base_policy = v->about.policy;
 	memcpy(v->base_path, v->about.path, sizeof(v->base_path));
@@ -245,6 +176,8 @@ static void apply_request(struct vnode *v, const struct vnode_entry *e,
 	k = kept_add(v, e, WIRE_VN_REQUEST);
 	k->ticket = m->ticket;
 	k->about = back;
+	k->owned = e->mine;
+	k->withheld = !e->mine && e->unreplied;
 	/* a call-back belongs to the policy of the request that waits for it */
 	k->hot = v->about.policy == WIRE_VN_POLICY_HOT && !back;
 	v->hot_waiting += k->hot;
@@ -310,6 +243,7 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		struct wire_vn_done done;
 		struct wire_vn_update update;
 		struct wire_vn_return back;
+		struct wire_vn_secret secret;
 	} m;
 
 	if (h->type == WIRE_VN_REQUEST && !wire_vn_request_body_decode(h, &m.request))
@@ -329,7 +263,9 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 	else if (h->type == WIRE_VN_SWITCH && !wire_vn_switch_body_decode(h, &m.change))
 		apply_switch(v, e, &m.change);
 	else if (h->type == WIRE_VN_DONE && !wire_vn_done_body_decode(h, &m.done))
-		compare_told(v, &m.done);
+		final_apply(v, &m.done);
+	else if (h->type == WIRE_VN_SECRET && !wire_vn_secret_body_decode(h, &m.secret))
+		secret_set(v, m.secret.secret, e->index);
 	else if (h->type == WIRE_VN_SPEC && !wire_vn_spec_body_decode(h, &m.spec))
 		apply_spec(v, &m.spec);
 }
@@ -396,6 +332,7 @@ void try_snapshot(struct vnode *v)
 	}
 	v->imaging = true;
 	vnode_about_write(&v->about, &m.about);
+	secret_save(v, &m);
 	b = buf_of(v->room, sizeof(v->room));
 	xassert(!wire_vn_spec_encode(&m, &b));
 	v->ops->image_write(v->ctx, buf_bytes(&b));
@@ -447,6 +384,10 @@ void vnode_forget(struct vnode *v)
 	v->want_snapshot = false;
 	v->drain_until_ns = 0;
 	v->awaits_skip = 0;
+	v->secret.known = false;
+	v->rebuilding = false;
+	env_timer_cancel(v->env, &v->again);
+	fault_clear(v);
 	kept_clear(v, 0);
 	called_clear(v);
 }
@@ -475,9 +416,11 @@ void vnode_restored(struct vnode *v, uint64_t index)
 		return;
 	}
 	vnode_about_read(&m.about, &v->about);
+	secret_set(v, m.secret, m.secret_since);
 	v->known = true;
 	v->applied = index;
 	kept_clear(v, index);
+	final_role(v);
 	compare_restored(v, index);
 	hot_read_pending(v, pos);
 	read_called(v);
@@ -501,7 +444,8 @@ static void take_reply(struct vnode *v, const struct wire_vh_reply *m)
 	v->host_ended++;
 	waits_of_request_end(v, m->index);
 	calls_of_request_end(v, m->index);
-	answer(v, k, k->skipped ? WIRE_VN_RESULT_FAILED : WIRE_VN_RESULT_OK, m->error, m->data);
+	fault_request_ended(v, m->index);
+	final_reply(v, k, m);
 	if (!v->running || (v->host_full && v->running <= v->host_max / 2))
 		feed(v);
 	try_snapshot(v);
@@ -598,7 +542,8 @@ void vnode_role(struct vnode *v, bool leader)
 		return;
 	v->leader = leader;
 	/* nobody ended waits while nobody led */
-	v->flows_ns = env_now(v->env);
+	overdue_restart(v, 0);
+	final_role(v);
 	waits_role(v);
 	/* whoever leads next hears from its host which ones wait */
 	calls_clear(v);
@@ -606,10 +551,7 @@ void vnode_role(struct vnode *v, bool leader)
 		host_update(v);
 		return;
 	}
-	if (v->awaits_skip) {
-		v->awaits_skip = 0;
-		env_timer_cancel(v->env, &v->again);
-	}
+	v->awaits_skip = 0;
 	host_follow(v);
 	v->decisions_lost = 0;
 	host_update(v);

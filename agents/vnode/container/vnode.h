@@ -33,6 +33,8 @@
 #define VNODE_HOST_MAX	    2048
 /* Bytes of replies in one update (hot); further requests are done for the next one. */
 #define VNODE_REPLIES_MAX   (8 * 1024 * 1024)
+/* Bytes of replies that wait until their requests are final; with more the host is restarted. */
+#define VNODE_HELD_MAX	    (32 * 1024 * 1024)
 /* Requests that were ordered here and not answered yet; more are refused. */
 #define VNODE_RUNNING_MAX   1024
 /* Threads that wait for a time. */
@@ -76,6 +78,7 @@ struct vnode_about {
  * @session: session of the client, 0 without
  * @seq: number in the session
  * @mine: this replica ordered it, in its present leadership
+ * @unreplied: this replica ordered it, in whatever leadership, and has sent no early reply to it
  * @data: a wire message (vn-...), valid during the call
  */
 struct vnode_entry {
@@ -84,6 +87,7 @@ struct vnode_entry {
 	uint64_t session;
 	uint64_t seq;
 	bool mine;
+	bool unreplied;
 	struct bytes data;
 };
 
@@ -96,6 +100,7 @@ struct vnode_entry {
  * @result: enum wire_vn_result
  * @error: of the service
  * @data: reply, valid during the call
+ * @early: the log does not say yet that the request is final
  */
 struct vnode_answer {
 	uint64_t index;
@@ -105,6 +110,17 @@ struct vnode_answer {
 	uint32_t result;
 	uint32_t error;
 	struct bytes data;
+	bool early;
+};
+
+/**
+ * struct vnode_usage - how a thread, or the whole host, uses the CPU
+ * @cpu_ns: CPU time so far
+ * @wants_cpu: it, or one of its threads, is runnable, stopped or paging instead of sleeping
+ */
+struct vnode_usage {
+	uint64_t cpu_ns;
+	bool wants_cpu;
 };
 
 /**
@@ -159,6 +175,10 @@ typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
  * @unfit: the service does not run here: those who wait for it should not, and another replica
  *	should lead. Repeated now and then
  * @rebuild: the state is wrong: apply nothing more, and give it a snapshot of another replica
+ * @rebuild_cancel: apply entries again, unless a snapshot is arriving (false). May be NULL
+ * @current: has this leader applied all entries of earlier terms? NULL: always
+ * @peek: a committed entry that is not applied yet; false: there is none. May be NULL
+ * @usage: CPU use of a thread of the host, or with @tid 0 of all; false: unknown. May be NULL
  * @host_begin: begin a host; then vnode_host_message() and vnode_host_gone() follow
  * @host_send: send it a message
  * @host_end: end it at once; nothing of it follows
@@ -183,6 +203,10 @@ struct vnode_ops {
 	void (*resume)(void *ctx);
 	void (*unfit)(void *ctx);
 	void (*rebuild)(void *ctx);
+	bool (*rebuild_cancel)(void *ctx);
+	bool (*current)(void *ctx);
+	bool (*peek)(void *ctx, uint64_t index, struct bytes *data);
+	bool (*usage)(void *ctx, uint32_t tid, struct vnode_usage *out);
 	void (*host_begin)(void *ctx);
 	void (*host_send)(void *ctx, struct bytes msg);
 	void (*host_end)(void *ctx);
@@ -232,6 +256,10 @@ enum vnode_host {
  * @full: times that the log was held up because too much is kept
  * @calls: calls of other virtual nodes made
  * @calls_again: calls of others that had been made before
+ * @held: replies that waited until their requests were final
+ * @held_full: hosts restarted because held replies exceeded VNODE_HELD_MAX
+ * @unreplayable: times that the replica stopped because it could not replay the log
+ * @undecided: times that it stopped at a failing request that may have been acknowledged
  */
 struct vnode_stats {
 	uint64_t applied;
@@ -253,6 +281,10 @@ struct vnode_stats {
 	uint64_t full;
 	uint64_t calls;
 	uint64_t calls_again;
+	uint64_t held;
+	uint64_t held_full;
+	uint64_t unreplayable;
+	uint64_t undecided;
 };
 
 /**
@@ -335,6 +367,31 @@ void vnode_restored(struct vnode *v, uint64_t index);
  * @v: replica
  */
 void vnode_snapshot_wanted(struct vnode *v);
+
+/**
+ * vnode_finalize() - treat all applied requests as final, without the log
+ * @v: replica of a group that has lost its majority, so that it can make a snapshot for a backup
+ */
+void vnode_finalize(struct vnode *v);
+
+/**
+ * vnode_may_withhold() - may the administrator declare that no client has a request's reply?
+ * @v: replica
+ * @index: log index of the request
+ *
+ * Return: 0; -EPERM it is known to be acknowledged; -ENOENT there is no such request since
+ * the last snapshot.
+ */
+int vnode_may_withhold(struct vnode *v, uint64_t index);
+
+/* Draw the WIRE_VH_SECRET_LEN bytes of a secret. */
+void vnode_secret_draw(struct env *env, uint8_t *secret);
+
+/* Does the group have a secret? */
+bool vnode_keyed(const struct vnode *v);
+
+/* Order one; every member must implement WIRE_VN_REVISION. Return: false: try again. */
+bool vnode_secret_propose(struct vnode *v);
 
 /* Hash of what a request came to: the same at all replicas. */
 uint64_t vnode_answer_hash(const struct vnode_answer *a);

@@ -12,6 +12,8 @@
 
 #define VNODE_TEXT_MAX	    256
 #define VNODE_DECISIONS_MAX 4096
+/* When a service that does not run is tried again. */
+#define BROKEN_NS	    (5 * ENV_SEC)
 /* The uppermost bit of the number of a read: no place in the log has it. */
 #define READ_NUMBER	    (1ULL << 63)
 
@@ -35,7 +37,11 @@
  * @skipped: of a request: it crashed or hung
  * @hot: of a request or vn-noop: ordered under the policy hot
  * @counts: of a vn-update: it does
- * @sent_ns: when the host got it; while others are before it, now
+ * @owned: of a request: this process ordered it, so that it may reply early
+ * @withheld: of a request: no reply to it is sent before it is final
+ * @announced: that is in the log, or was proposed in this leadership
+ * @told: of a request: this leader has proposed to make it final
+ * @final: of a request: the log says that it is never skipped
  */
 struct kept {
 	uint64_t index;
@@ -45,7 +51,6 @@ struct kept {
 	uint64_t ticket;
 	uint64_t about;
 	uint64_t hash;
-	uint64_t sent_ns;
 	uint32_t at;
 	uint32_t len;
 	uint16_t type;
@@ -56,6 +61,44 @@ struct kept {
 	bool skipped;
 	bool hot;
 	bool counts;
+	bool owned;
+	bool withheld;
+	bool announced;
+	bool told;
+	bool final;
+};
+
+/* CPU time at the previous sample, if there was one. */
+struct vmeter {
+	uint64_t cpu_ns;
+	bool valid;
+};
+
+/**
+ * struct vwatch - time that the request in a progress slot has been charged
+ * @index: of the request or read, 0 for none
+ * @computed_ns: while it was computing
+ * @waited_ns: while it waited for the scheduler
+ * @meter: of its thread
+ * @old: it was there at the previous sample
+ * @computing: at this sample
+ * @final: at this sample
+ */
+struct vwatch {
+	uint64_t index;
+	uint64_t computed_ns;
+	uint64_t waited_ns;
+	struct vmeter meter;
+	bool old;
+	bool computing;
+	bool final;
+};
+
+/* The secret of the group, and the log index after which it applies. */
+struct vsecret {
+	uint8_t bytes[WIRE_VH_SECRET_LEN];
+	uint64_t since;
+	bool known;
 };
 
 /** enum hot_stage - how far the requests of the next update are (hot) */
@@ -114,7 +157,6 @@ struct vwait {
  * @want_snapshot: the log asked for one
  * @drain_until_ns: requests are held back for a snapshot until then, 0: not
  * @drain_again_ns: not before this time again
- * @flows_ns: when the log was held up last
  * @imaging: the host writes a snapshot
  * @blocked: vnode_apply() said no
  * @applying: vnode_apply() is under way
@@ -143,7 +185,30 @@ struct vwait {
  * @died_loading: the last host died before it was ready
  * @unfit_ns: @unfit is not said again before this time
  * @starved: empty requests that PDS asks for
- * @suspect: request that was blamed when the host died by itself
+ * @suspects: requests that were running when the host last died without naming one
+ * @suspects_n: how many
+ * @failures: of the host, since it last got past the point of failure
+ * @failing: request that it failed at last, 0 for none
+ * @failed_at: @applied when it died in no particular request, else UINT64_MAX
+ * @rebuilding: it cannot replay the log, and has asked for a snapshot
+ * @watch: one for each progress slot
+ * @host_meter: of the whole host
+ * @ticked_ns: time of the previous tick
+ * @ticked_index: @applied then
+ * @held: replies that wait until their requests are final
+ * @held_bytes: bytes used
+ * @held_skippable: of these replies, those whose requests another leader could skip
+ * @final_at: entries of @kept before this one are below the log's final-below
+ * @open_at: at the leader: entries of @kept before this one need no more attention
+ * @covered: at the leader: all requests up to this index can be declared final
+ * @covered_told: the same, as last proposed
+ * @untold: requests that ended since the last vn-done was proposed
+ * @untold_bytes: bytes of their replies
+ * @tell_timer: proposes a vn-done ahead of the tick
+ * @peek_timer: looks for vn-done entries during a drain
+ * @peeked: last entry that it looked at
+ * @secret: of the group
+ * @host_keyed: the host has it
  * @diverged: its state is not that of the others: no host runs until it has a snapshot of theirs
  * @prints: what requests came to, by their places modulo VNODE_PRINTS_MAX
  * @tell_from: those before this place were told to the others
@@ -213,7 +278,6 @@ struct vnode {
 	bool want_snapshot;
 	uint64_t drain_until_ns;
 	uint64_t drain_again_ns;
-	uint64_t flows_ns;
 	bool imaging;
 	bool blocked;
 	bool applying;
@@ -242,7 +306,30 @@ struct vnode {
 	bool died_loading;
 	uint64_t unfit_ns;
 	uint32_t starved;
-	uint64_t suspect;
+	uint64_t suspects[PROGRESS_SLOTS];
+	uint32_t suspects_n;
+	uint32_t failures;
+	uint64_t failing;
+	uint64_t failed_at;
+	bool rebuilding;
+	struct vwatch watch[PROGRESS_SLOTS];
+	struct vmeter host_meter;
+	uint64_t ticked_ns;
+	uint64_t ticked_index;
+	uint8_t *held;
+	uint32_t held_bytes;
+	uint32_t held_skippable;
+	uint32_t final_at;
+	uint32_t open_at;
+	uint64_t covered;
+	uint64_t covered_told;
+	uint32_t untold;
+	uint64_t untold_bytes;
+	struct env_timer tell_timer;
+	struct env_timer peek_timer;
+	uint64_t peeked;
+	struct vsecret secret;
+	bool host_keyed;
 	bool diverged;
 	struct vprint *prints;
 	uint64_t tell_from;
@@ -446,9 +533,6 @@ bool reads_hold(const struct vnode *v, const struct kept *k);
 
 void reads_take_result(struct vnode *v, const struct wire_vh_result *m);
 
-/* Has the host a read for longer than @limit_ns? Its number goes to @culprit. */
-bool reads_late(struct vnode *v, uint64_t limit_ns, uint64_t *culprit);
-
 /* The host ends: its reads failed (@culprit, 0 for none), or are to be ordered. */
 void reads_give_back(struct vnode *v, uint64_t culprit);
 
@@ -511,8 +595,64 @@ void service_broken(struct vnode *v, struct bytes why);
 /* The state is not that of the others: nothing runs until the log has given theirs. */
 void service_diverged(struct vnode *v);
 
-/* Have the log skip a request; the host ends until it did. */
-void propose_skip(struct vnode *v, struct kept *k, const char *why);
+/* --- final.c: replies and skips exclude each other ------------------------------------ */
+
+void final_start(struct vnode *v, struct arena *arena);
+
+/* Is it certain that the request stays as it is? Is it certain that no client has its reply? */
+bool irrevocable(const struct kept *k);
+bool skippable(const struct kept *k);
+
+/* Does this replica lead, with all entries of earlier terms applied? */
+bool leads_current(const struct vnode *v);
+
+/* A request ended: send its reply, or hold it. May end the host. */
+void final_reply(struct vnode *v, struct kept *k, const struct wire_vh_reply *m);
+
+void final_apply(struct vnode *v, const struct wire_vn_done *m);
+
+/* At the leader: propose that ended requests are final; that open ones are withheld. */
+void final_tell(struct vnode *v);
+void final_withhold(struct vnode *v, uint64_t up_to);
+
+/* The log is held up for a snapshot; the role changed; the host ends. */
+void final_drain(struct vnode *v);
+void final_role(struct vnode *v);
+void final_host_ends(struct vnode *v);
+
+/* --- fault.c: requests that crash or hang --------------------------------------------- */
+
+enum fault { FAULT_CRASH, FAULT_TIME };
+
+/* End the host and start it again shortly. */
+void host_retry(struct vnode *v);
+
+/* Ends the host. */
+void request_failed(struct vnode *v, struct kept *k, enum fault fault);
+
+void apply_skip(struct vnode *v, const struct wire_vn_skip *m);
+
+/* The log says that a request is withheld; one ended; earlier failures no longer count. */
+void fault_withheld(struct vnode *v, const struct kept *k);
+void fault_request_ended(struct vnode *v, uint64_t index);
+void fault_clear(struct vnode *v);
+
+/* --- overdue.c: the time limit -------------------------------------------------------- */
+
+/* Once a tick. */
+void overdue_check(struct vnode *v, uint64_t passed_ns);
+
+/* The time of a request, or with @index 0 of all, starts again. */
+void overdue_restart(struct vnode *v, uint64_t index);
+
+/* --- secret.c ------------------------------------------------------------------------- */
+
+/* Only the first secret counts. */
+void secret_set(struct vnode *v, struct bytes secret, uint64_t since);
+void secret_save(const struct vnode *v, struct wire_vn_spec *m);
+
+/* Give it to the host, once. */
+void secret_send(struct vnode *v);
 
 /* --- compare.c: do all replicas do the same? ----------------------------------------- */
 
@@ -523,13 +663,27 @@ void compare_start(struct vnode *v, struct arena *arena);
 void compare_mine(struct vnode *v, const struct wire_vh_reply *m);
 void compare_told(struct vnode *v, const struct wire_vn_done *m);
 
-/* Now and then, at the leader. */
-void compare_tell(struct vnode *v);
+/* Hashes for one vn-done; @next is the first index that was not looked at. */
+struct vdone {
+	uint64_t indexes[WIRE_VN_DONE_MAX];
+	uint64_t replies[WIRE_VN_DONE_MAX];
+	uint64_t effects[WIRE_VN_DONE_MAX];
+	uint32_t n;
+	uint64_t next;
+};
+
+/* At the leader: the next hashes that the others do not have; they have been proposed. */
+void compare_untold(struct vnode *v, struct vdone *d);
+void compare_proposed(struct vnode *v, const struct vdone *d);
+
+/* The proposal for a request may be lost; its result here is void unless it was proposed. */
+void compare_retell(struct vnode *v, uint64_t index);
+void compare_forget(struct vnode *v, uint64_t index);
 
 /* A snapshot of the state after @index has replaced what was here. */
 void compare_restored(struct vnode *v, uint64_t index);
 
-/* --- limit.c: limits, crashes ------------------------------------------------------- */
+/* --- limit.c: the tick -------------------------------------------------------------- */
 
 void limits_start(struct vnode *v);
 

@@ -208,6 +208,7 @@ static int run_apply(void *arg)
 		return s->apply(runtime.state, read_in, NULL);
 	if (s->stop)
 		s->stop(runtime.state);
+	runtime_solo_rewind(VN_START);
 	err = s->start(&runtime.state, runtime.config);
 	return err ? err : s->restore(runtime.state, read_in, NULL);
 }

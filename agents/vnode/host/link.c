@@ -393,6 +393,7 @@ static int handle(struct bytes msg)
 		struct wire_vh_read read;
 		struct wire_vh_apply apply;
 		struct wire_vh_return back;
+		struct wire_vh_secret secret;
 	} m;
 	struct wire_header h;
 
@@ -400,6 +401,8 @@ static int handle(struct bytes msg)
 		return -EBADMSG;
 	if (h.type == WIRE_VH_BEGIN && !wire_vh_begin_body_decode(&h, &m.begin))
 		begin(&m.begin);
+	else if (h.type == WIRE_VH_SECRET && !wire_vh_secret_body_decode(&h, &m.secret))
+		random_secret(&m.secret);
 	else if (!runtime.service)
 		return -EPROTO;
 	else if (h.type == WIRE_VH_CHUNK && !wire_vh_chunk_body_decode(&h, &m.chunk))

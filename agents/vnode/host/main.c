@@ -29,26 +29,6 @@ const char *__tsan_default_options(void)
 }
 #endif
 
-/* Say which request it was, then die of the signal. */
-static void crashed(int signo)
-{
-	if (vn_self && runtime.progress) {
-		atomic_store(&runtime.progress->culprit, vn_self->request->call.index);
-		atomic_store(&runtime.progress->signo, (uint32_t)signo);
-	}
-	signal(signo, SIG_DFL);
-	raise(signo);
-}
-
-static void catch_crashes(void)
-{
-	static const int signos[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT };
-	struct sigaction action = { .sa_handler = crashed, .sa_flags = SA_NODEFER };
-
-	for (size_t i = 0; i < sizeof(signos) / sizeof(*signos); i++)
-		sigaction(signos[i], &action, NULL);
-}
-
 /* What one request frees the next one allocates: the kernel is not to take it in between. */
 static void keep_memory(void)
 {
@@ -73,6 +53,6 @@ int main(int argc, char **argv)
 		runtime.progress = mem;
 	close(PROGRESS_FD);
 	signal(SIGPIPE, SIG_IGN);
-	catch_crashes();
+	crash_catch();
 	return link_run(LINK_FD);
 }

@@ -28,6 +28,8 @@ static void count(size_t n, size_t size)
 	if (!self || (self->solo && !self->request->read) || vn_inside || !runtime.memory_max)
 		return;
 	rq = self->request;
+	if (rq->final)
+		return;
 	if (!__builtin_mul_overflow(n, size, &bytes) &&
 	    atomic_fetch_add(&rq->allocated, bytes) + bytes <= runtime.memory_max)
 		return;

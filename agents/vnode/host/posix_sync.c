@@ -67,6 +67,7 @@ static int rwlock_take(struct vn_thread *self, pthread_rwlock_t *l, bool write, 
 		o->writer = true;
 	else
 		o->count++;
+	atomic_fetch_add(&self->request->uncuttable, 1);
 	return leave(self, o, 0);
 }
 
@@ -157,6 +158,7 @@ int pthread_rwlock_unlock(pthread_rwlock_t *l)
 		o->count--;
 	else
 		return leave(self, o, EPERM);
+	atomic_fetch_sub(&self->request->uncuttable, 1);
 	if (!o->count)
 		announce(self, o);
 	return leave(self, o, 0);

@@ -70,8 +70,7 @@ static struct vn_thread *child_new(struct vn_thread *self, void *(*fn)(void *), 
 	c->sibling = self->request->children;
 	self->request->children = c;
 	runtime_unlock();
-	if (self->request->slot)
-		atomic_store(&self->request->slot->cut, UINT32_MAX);
+	atomic_fetch_add(&self->request->uncuttable, 1);
 	return c;
 }
 
@@ -125,6 +124,8 @@ int pthread_join(pthread_t thread, void **result)
 		return EDEADLK;
 	await_child(self, c);
 	c->collected = true;
+	atomic_fetch_sub(&self->request->uncuttable, 1);
+	runtime_cut_point(self);
 	return REAL(pthread_join, NULL)(thread, result);
 }
 

@@ -16,6 +16,7 @@
 #define NAME_OF_SOLO	 0x736f6c6fULL
 #define NAME_OF_READS	 0x7265616473ULL
 #define NS_PER_S	 1000000000L
+#define SIGNAL_STACK	 (64 * 1024)
 
 struct runtime runtime;
 __thread struct vn_thread *vn_self;
@@ -99,14 +100,22 @@ static void request_leave(struct vn_request *rq, bool more)
 	free(rq);
 }
 
+static void slot_release(struct vn_request *rq)
+{
+	if (!rq->slot)
+		return;
+	atomic_store_explicit(&rq->slot->cut, 0, memory_order_relaxed);
+	atomic_store(&rq->slot->index, 0);
+	rq->slot = NULL;
+}
+
 /* Are there @more that will end at once? */
 static void request_end(struct vn_request *rq, int error, bool more)
 {
 	bool hold;
 
 	rq->error = error;
-	if (rq->slot)
-		atomic_store(&rq->slot->index, 0);
+	slot_release(rq);
 	atomic_fetch_sub(&runtime.requests, 1);
 	if (changes_keep(rq))
 		return;
@@ -159,12 +168,27 @@ static int invoke(struct vn_request *rq)
 	return error < 0 ? -error : error;
 }
 
+/* Only requests that have begun have a slot: any number may be queued behind them. */
 static void begin(struct vn_request *rq)
 {
-	if (!rq->slot)
+	static __thread uint32_t tid;
+	struct progress *p = runtime.progress;
+
+	if (!tid)
+		tid = (uint32_t)gettid();
+	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
+		struct progress_slot *slot = &p->slot[i];
+		uint64_t unused = 0;
+
+		if (atomic_load(&slot->index) ||
+		    !atomic_compare_exchange_strong(&slot->index, &unused, rq->call.index))
+			continue;
+		memcpy(slot->operation, rq->operation, PROGRESS_OP_LEN - 1);
+		atomic_store_explicit(&slot->tid, tid, memory_order_relaxed);
+		atomic_store_explicit(&slot->computing, 1, memory_order_relaxed);
+		rq->slot = slot;
 		return;
-	atomic_store(&rq->slot->computing, 1);
-	atomic_store(&rq->slot->queued, 0);
+	}
 }
 
 static void worker_give(struct vn_request *rq);
@@ -207,8 +231,7 @@ static void serve_read(struct worker *w, struct vn_request *rq)
 	begin(rq);
 	m.error = (uint32_t)invoke(rq);
 	vn_self = NULL;
-	if (rq->slot)
-		atomic_store(&rq->slot->index, 0);
+	slot_release(rq);
 	atomic_fetch_sub(&runtime.requests, 1);
 	/* Whatever requests did before they ended happened before the read that comes next. */
 	runtime_lock();
@@ -227,8 +250,10 @@ static void *worker_main(void *arg)
 {
 	struct worker *w = arg;
 	struct vn_request *rq;
+	char signal_stack[SIGNAL_STACK];
 	bool keep = true;
 
+	crash_stack(signal_stack, sizeof(signal_stack));
 	while (keep) {
 		runtime_park(&w->go);
 		atomic_store(&w->go, 0);
@@ -386,6 +411,20 @@ void runtime_init(enum vsched_kind kind, bool leader)
 
 /* --- operations of threads ------------------------------------------------------------ */
 
+static void publish_cut(struct vn_thread *self, uint32_t mutexes, uint32_t cut)
+{
+	struct vn_request *rq = self->request;
+
+	if (self == &rq->main && rq->slot && self->t.held == mutexes &&
+	    !atomic_load(&rq->uncuttable))
+		atomic_store_explicit(&rq->slot->cut, cut, memory_order_relaxed);
+}
+
+void runtime_cut_point(struct vn_thread *self)
+{
+	publish_cut(self, 0, self->t.ops);
+}
+
 /* Say how far the request is, for the case that it does not come back. */
 static void note(struct vn_thread *self, bool computing)
 {
@@ -394,8 +433,7 @@ static void note(struct vn_thread *self, bool computing)
 	if (!slot || self != &self->request->main)
 		return;
 	atomic_store_explicit(&slot->computing, computing, memory_order_relaxed);
-	if (!self->t.held && atomic_load_explicit(&slot->cut, memory_order_relaxed) != UINT32_MAX)
-		atomic_store_explicit(&slot->cut, self->t.ops, memory_order_relaxed);
+	runtime_cut_point(self);
 }
 
 static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct vcond *c)
@@ -440,9 +478,19 @@ int runtime_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct vco
 
 int runtime_wait(struct vn_thread *self, struct vmutex *m, struct vcond *c, uint64_t delay_ns)
 {
+	uint32_t cut = WIRE_VH_CUT_WAIT + self->t.ops + 1;
+	struct vn_request *rq = self->request;
 	uint64_t end = self->now_ns + delay_ns;
 	int err;
 
+	/* The wait releases the mutex, so others see what the request has done up to here. */
+	if (self == &rq->main && rq->cut == cut) {
+		while (self->t.held && !runtime_op(self, VOP_UNLOCK, m, NULL))
+			;
+		siglongjmp(rq->escape, 1);
+	}
+	if (request_keyed(rq))
+		publish_cut(self, 1, cut);
 	self->t.timed = delay_ns != UINT64_MAX;
 	self->delay_ns = delay_ns;
 	err = do_op(self, VOP_WAIT, m, c);
@@ -473,25 +521,6 @@ void runtime_sleep(struct vn_thread *self, uint64_t delay_ns)
 
 /* --- requests ------------------------------------------------------------------------- */
 
-static struct progress_slot *slot_take(const struct vn_request *rq)
-{
-	struct progress *p = runtime.progress;
-
-	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
-		struct progress_slot *slot = &p->slot[i];
-
-		if (atomic_load(&slot->index))
-			continue;
-		memcpy(slot->operation, rq->operation, PROGRESS_OP_LEN - 1);
-		atomic_store(&slot->cut, 0);
-		atomic_store(&slot->computing, 0);
-		atomic_store(&slot->queued, 1);
-		atomic_store(&slot->index, rq->call.index);
-		return slot;
-	}
-	return NULL;
-}
-
 static void declare_one(struct vn_request *rq, struct vmutex *m)
 {
 	int err;
@@ -512,8 +541,11 @@ static void declare(struct vn_request *rq)
 
 	rq->main.solo = true;
 	vn_self = &rq->main;
-	if (runtime.service->locks)
+	if (runtime.service->locks) {
+		begin(rq);
 		n = runtime.service->locks(runtime.state, &rq->call, locks, VSCHED_DECLARE_MAX);
+		slot_release(rq);
+	}
 	for (int i = 0; i < n && i < VSCHED_DECLARE_MAX; i++) {
 		o = object_known(locks[i]);
 		if (!o)
@@ -553,7 +585,6 @@ static struct vn_request *request_new(uint64_t index, uint64_t time_ns, struct b
 	rq->flags = flags_of(rq->operation);
 	vn_thread_init(&rq->main, rq, vsched_mix(kind, index));
 	atomic_fetch_add(&runtime.requests, 1);
-	rq->slot = slot_take(rq);
 	return rq;
 }
 
@@ -576,6 +607,7 @@ void runtime_request(const struct wire_vh_request *m)
 	int err;
 
 	rq->cut = m->has_cut ? m->cut : 0;
+	rq->final = m->final;
 	rq->main.t.back = m->back;
 	profile_new(&rq->main, NULL);
 	if (vsched_kind(runtime.sched) == VSCHED_ORD)
@@ -605,6 +637,14 @@ static void *solo_main(void *arg)
 	s->result = s->fn(s->arg);
 	vn_self = NULL;
 	return NULL;
+}
+
+void runtime_solo_rewind(enum vn_phase phase)
+{
+	if (!request_keyed(vn_self->request))
+		return;
+	vn_self->t.name = vsched_mix(NAME_OF_SOLO, phase);
+	vn_self->random = (struct vn_random){ .keyed = false };
 }
 
 int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg)

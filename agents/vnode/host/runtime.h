@@ -12,6 +12,7 @@
 #ifndef _XOS_VNHOST_RUNTIME_H
 #define _XOS_VNHOST_RUNTIME_H
 
+#include <nettle/chacha.h>
 #include <pthread.h>
 #include <setjmp.h>
 #include <stdatomic.h>
@@ -33,6 +34,24 @@
 struct vn_call;
 
 /**
+ * struct vn_random - the random number generators of a thread; see random.c
+ * @stream: the cryptographic one
+ * @block: its latest output
+ * @left: unused bytes at the end of @block
+ * @keyed: @stream has its key
+ * @fast: the one behind rand()
+ * @seeded: @fast has its seed
+ */
+struct vn_random {
+	struct chacha_ctx stream;
+	uint8_t block[CHACHA_BLOCK_SIZE];
+	size_t left;
+	bool keyed;
+	struct rng fast;
+	bool seeded;
+};
+
+/**
  * struct vn_thread - a thread of a request
  * @t: the scheduler's record
  * @go: futex: 1 when it may run
@@ -44,8 +63,7 @@ struct vn_call;
  * @now_ns: its clock
  * @delay_ns: length of the wait that it begins
  * @call: what it asks of another virtual node, NULL when it waits for a time
- * @rng: its random numbers
- * @seeded: they have begun
+ * @random: its random numbers
  * @door: guards @done (of a child)
  * @left: signalled when @done is set
  * @done: it ended
@@ -66,8 +84,7 @@ struct vn_thread {
 	uint64_t now_ns;
 	uint64_t delay_ns;
 	struct vn_call *call;
-	struct rng rng;
-	bool seeded;
+	struct vn_random random;
 	struct vmutex *door;
 	struct vcond *left;
 	bool done;
@@ -84,6 +101,8 @@ struct vn_thread {
  * @call: what the service sees
  * @time_ns: time of the log
  * @cut: operations of @main after which it ends, 0: none
+ * @uncuttable: read-write locks that it holds, and threads that it has not joined
+ * @final: it can no longer be skipped, so the memory limit does not apply
  * @read: it changes nothing and is not in the log
  * @runs: see pace_runs()
  * @flags: XOS_VNODE_*, what the service says about its operation
@@ -106,6 +125,8 @@ struct vn_request {
 	struct xos_vnode_request call;
 	uint64_t time_ns;
 	uint32_t cut;
+	_Atomic uint32_t uncuttable;
+	bool final;
 	bool read;
 	bool runs;
 	uint32_t flags;
@@ -212,6 +233,9 @@ int runtime_wait(struct vn_thread *self, struct vmutex *m, struct vcond *c, uint
 int runtime_wait_until(struct vn_thread *self, struct vmutex *m, struct vcond *c,
 		       const struct timespec *end);
 
+/* Publish the position of the request as a point where it can be cut, if it is one. */
+void runtime_cut_point(struct vn_thread *self);
+
 /* Let a time pass. */
 void runtime_sleep(struct vn_thread *self, uint64_t delay_ns);
 
@@ -263,11 +287,33 @@ void runtime_decide(uint64_t mutex, uint64_t thread, uint64_t request, const uin
 /* Run @fn on a thread of its own, with the C library's synchronisation, to its end. */
 int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg);
 
+/* Make the calling thread, which runs alone, draw the random numbers of @phase from their start. */
+void runtime_solo_rewind(enum vn_phase phase);
+
 /* A thread's clock, number of a request, and names from then on. */
 void vn_thread_init(struct vn_thread *th, struct vn_request *rq, uint64_t name);
 
 /* Wait for the children of the request and forget them. */
 void children_collect(struct vn_thread *self);
+
+/* --- crash.c ------------------------------------------------------------------------- */
+
+/* From now on, record which request ends the process. */
+void crash_catch(void);
+
+/* Give the calling thread a signal stack, so that a stack overflow is attributed too. */
+void crash_stack(void *memory, size_t size);
+
+/* --- random.c ------------------------------------------------------------------------ */
+
+/* Take the secret of the group; at most once. */
+void random_secret(const struct wire_vh_secret *m);
+
+/* Does the secret apply to the request, and with it revision 2 of the execution rules? */
+bool request_keyed(const struct vn_request *rq);
+
+/* Random bytes for the calling thread, which works for the service. */
+void random_fill(void *out, size_t len);
 
 /* --- requests that wait for a thread; the lock is held ------------------------------- */
 

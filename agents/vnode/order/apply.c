@@ -3,6 +3,7 @@
  * What becomes of committed entries, and of the operations that wait for them.
  */
 #include <vnode/order/order_priv.h>
+#include <vnode/order/replay.h>
 
 /* --- operations ------------------------------------------------------------------ */
 
@@ -414,4 +415,19 @@ void order_resume(struct order_group *g)
 {
 	g->paused = false;
 	order_touch(g);
+}
+
+bool order_peek(const struct order_group *g, uint64_t index, struct bytes *data)
+{
+	const struct oentry *e;
+
+	*data = bytes_of(NULL, 0);
+	if (index > g->commit || g->restoring)
+		return false;
+	if (index <= g->applied)
+		return true;
+	e = olog_at(&g->log, index);
+	if (e->kind == WIRE_ORDER_KIND_DATA && !e->session)
+		*data = olog_data(&g->log, e);
+	return true;
 }

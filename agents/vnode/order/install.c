@@ -7,6 +7,7 @@
 
 #include <common/base/crc32c.h>
 #include <vnode/order/order_priv.h>
+#include <vnode/order/replay.h>
 
 /* --- the leader ------------------------------------------------------------------ */
 
@@ -126,6 +127,18 @@ void order_rebuild(struct order_group *g)
 		return;
 	g->diverged = true;
 	snap_give_up(g);
+}
+
+bool order_rebuild_cancel(struct order_group *g)
+{
+	bool arriving = g->get.active && g->get.synced != g->get_seen;
+
+	g->get_seen = g->get.synced;
+	if (arriving)
+		return false;
+	g->diverged = false;
+	order_touch(g);
+	return true;
 }
 
 /* What is applied never goes back, and a snapshot replaces only an older one. */

@@ -326,6 +326,7 @@ enum oop_state {
  * @restore_chunk: the next of them
  * @restore_crc: of the chunks shown
  * @restore_begun: restore_begin() was called
+ * @get_seen: chunks of @get that were durable at the last order_rebuild_cancel()
  * @diverged: order_rebuild() was called, and no snapshot has come since
  * @paused: the service said "not now"
  * @wanted_at: @applied when a snapshot was asked for
@@ -430,6 +431,7 @@ struct order_group {
 	uint32_t restore_chunk;
 	uint32_t restore_crc;
 	bool restore_begun;
+	uint32_t get_seen;
 	bool diverged;
 	bool paused;
 	uint64_t wanted_at;

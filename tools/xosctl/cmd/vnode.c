@@ -79,6 +79,9 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 	print_uint(PRINT_ANY, "skipped", "  skipped %s", m.skipped);
 	print_uint(PRINT_ANY, "restarts", "  restarts %s", m.restarts);
 	print_uint(PRINT_ANY, "diverged", "  diverged %s", m.diverged);
+	print_bool(PRINT_JSON, "keyed", NULL, m.keyed);
+	if (!m.keyed && m.service.len)
+		print_text("%s", "  random-numbers predictable");
 	print_members(&m.members);
 	if (m.failure.len) {
 		print_break();
@@ -453,6 +456,24 @@ static int upgrade_cmd(struct args *args)
 	return judge(status, &m);
 }
 
+static int skip_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	unsigned long index = 0;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = args_uint(args, "index", (unsigned long)-1, &index);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_skip, reply_item, &m, .name = name,
+			       .index = index);
+	return judge(status, &m);
+}
+
 static int take_node(struct args *args, struct xos_addr *out)
 {
 	return args_address(args, "node", VNODED_PORT, false, out);
@@ -553,6 +574,8 @@ static const struct command vnode_commands[] = {
 	  "run another file of its service, after a trial with what was done lately", upgrade_cmd },
 	{ "replica", "add NAME NODE | remove NAME NODE | replace NAME OLD NEW",
 	  "change where its replicas are, while it serves", replica_cmd },
+	{ "skip", "NAME INDEX",
+	  "let the leader skip a failing request that may have been acknowledged", skip_cmd },
 	{ "snapshot", "NAME", "have the replica here make a snapshot now, and shorten its log",
 	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",

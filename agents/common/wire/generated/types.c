@@ -424,6 +424,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vn_delete_msg;
 	case WIRE_VN_DELETED:
 		return &wire_vn_deleted_msg;
+	case WIRE_VN_SECRET:
+		return &wire_vn_secret_msg;
+	case WIRE_VN_PROBE:
+		return &wire_vn_probe_msg;
+	case WIRE_VN_PROBED:
+		return &wire_vn_probed_msg;
 	case WIRE_VH_BEGIN:
 		return &wire_vh_begin_msg;
 	case WIRE_VH_CHUNK:
@@ -470,6 +476,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vh_call_msg;
 	case WIRE_VH_RETURN:
 		return &wire_vh_return_msg;
+	case WIRE_VH_SECRET:
+		return &wire_vh_secret_msg;
 	case WIRE_VCTL_SHOW:
 		return &wire_vctl_show_msg;
 	case WIRE_VCTL_ITEM:
@@ -512,6 +520,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vctl_advice_msg;
 	case WIRE_VCTL_READ:
 		return &wire_vctl_read_msg;
+	case WIRE_VCTL_SKIP:
+		return &wire_vctl_skip_msg;
 	case WIRE_MIP_TEST:
 		return &wire_mip_test_msg;
 	case WIRE_MIP_TOKEN:

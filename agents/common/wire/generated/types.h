@@ -249,6 +249,10 @@
  *   or it never came, the answer is a vn-answer with result unknown
  * @WIRE_VN_DELETE: A member has the virtual node deleted
  * @WIRE_VN_DELETED: There is no replica here any more
+ * @WIRE_VN_SECRET: Entry - the secret of a group that was created without one; the first
+ *   one counts
+ * @WIRE_VN_PROBE: The leader of a group without a secret asks a member for its revision
+ * @WIRE_VN_PROBED: The revision of a member
  * @WIRE_VH_BEGIN: To the host, first - load the service
  * @WIRE_VH_CHUNK: A piece of a snapshot, in either direction
  * @WIRE_VH_READY: From the host - the service runs
@@ -278,6 +282,8 @@
  *   another host changed
  * @WIRE_VH_CALL: From the host - a thread calls another virtual node
  * @WIRE_VH_RETURN: To the host - what a call of a thread came to
+ * @WIRE_VH_SECRET: To the host, before vh-begin or before the first request that needs it
+ *   - the secret of the group
  * @WIRE_VCTL_SHOW: Ask for the virtual nodes that have a replica here
  * @WIRE_VCTL_ITEM: A virtual node, as its replica here sees it
  * @WIRE_VCTL_CREATE: Make a virtual node
@@ -300,6 +306,8 @@
  * @WIRE_VCTL_ADVISE: Which scheduler suits what the service does here
  * @WIRE_VCTL_ADVICE: What a scheduler would make of the requests that were recorded
  * @WIRE_VCTL_READ: As vctl-call, but only if the operation changes nothing
+ * @WIRE_VCTL_SKIP: Allow the leader to skip a failing request whose reply may have been
+ *   sent
  * @WIRE_MIP_TEST: Member to contact node
  * @WIRE_MIP_TOKEN: Contact node to member
  * @WIRE_MIP_BOUND: Member to contact node
@@ -522,6 +530,9 @@ enum wire_type {
 	WIRE_VN_CHECK = 0x101c,
 	WIRE_VN_DELETE = 0x101d,
 	WIRE_VN_DELETED = 0x101e,
+	WIRE_VN_SECRET = 0x101f,
+	WIRE_VN_PROBE = 0x1020,
+	WIRE_VN_PROBED = 0x1021,
 	WIRE_VH_BEGIN = 0x1101,
 	WIRE_VH_CHUNK = 0x1102,
 	WIRE_VH_READY = 0x1103,
@@ -545,6 +556,7 @@ enum wire_type {
 	WIRE_VH_APPLY = 0x1115,
 	WIRE_VH_CALL = 0x1116,
 	WIRE_VH_RETURN = 0x1117,
+	WIRE_VH_SECRET = 0x1118,
 	WIRE_VCTL_SHOW = 0x1201,
 	WIRE_VCTL_ITEM = 0x1202,
 	WIRE_VCTL_CREATE = 0x1203,
@@ -566,6 +578,7 @@ enum wire_type {
 	WIRE_VCTL_ADVISE = 0x1213,
 	WIRE_VCTL_ADVICE = 0x1214,
 	WIRE_VCTL_READ = 0x1215,
+	WIRE_VCTL_SKIP = 0x1216,
 	WIRE_MIP_TEST = 0x1301,
 	WIRE_MIP_TOKEN = 0x1302,
 	WIRE_MIP_BOUND = 0x1303,

@@ -274,12 +274,18 @@ static const struct wire_field vctl_item_fields[] = {
 		.count_max = 16,
 		.list = 0,
 	},
+	[24] = {
+		.name = "keyed",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_item, keyed),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_item_set = {
 	.name = "vctl-item",
 	.fields = vctl_item_fields,
-	.n = 24,
+	.n = 25,
 	.required = 0x7fff3fULL,
 	.size = sizeof(struct wire_vctl_item),
 };
@@ -1054,6 +1060,42 @@ const struct wire_set wire_vctl_read_set = {
 	.size = sizeof(struct wire_vctl_read),
 };
 
+static const struct wire_field vctl_skip_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_skip, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_vctl_skip, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vctl_skip, index),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vctl_skip_set = {
+	.name = "vctl-skip",
+	.fields = vctl_skip_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_vctl_skip),
+};
+
 const struct wire_msg wire_vctl_show_msg = {
 	.name = "vctl-show",
 	.doc = "Ask for the virtual nodes that have a replica here",
@@ -1199,4 +1241,11 @@ const struct wire_msg wire_vctl_read_msg = {
 	.doc = "As vctl-call, but only if the operation changes nothing",
 	.set = &wire_vctl_read_set,
 	.type = WIRE_VCTL_READ,
+};
+
+const struct wire_msg wire_vctl_skip_msg = {
+	.name = "vctl-skip",
+	.doc = "Allow the leader to skip a failing request whose reply may have been sent",
+	.set = &wire_vctl_skip_set,
+	.type = WIRE_VCTL_SKIP,
 };

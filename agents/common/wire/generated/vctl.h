@@ -80,6 +80,7 @@ extern const struct wire_set wire_vctl_show_set;
  * @diverged: Replies that differed between replicas
  * @failure: What crashed last or why it does not run (at most 256 bytes, UTF-8)
  * @members: Where the vnoded of its replicas listen (at most 16 elements)
+ * @keyed: The group has a secret for its random numbers
  * @has_leader_addr: is @leader_addr there?
  */
 struct wire_vctl_item {
@@ -107,6 +108,7 @@ struct wire_vctl_item {
 	uint64_t diverged;
 	struct bytes failure;
 	struct wire_addr_list members;
+	bool keyed;
 	bool has_leader_addr;
 };
 
@@ -461,6 +463,23 @@ struct wire_vctl_read {
 
 extern const struct wire_set wire_vctl_read_set;
 
+#define WIRE_VCTL_SKIP_NAME_LEN_MAX 63
+
+/**
+ * struct wire_vctl_skip - Allow the leader to skip a failing request whose reply may have
+ *   been sent
+ * @seq: Number of the request
+ * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
+ * @index: Log index of the failing request
+ */
+struct wire_vctl_skip {
+	uint32_t seq;
+	struct bytes name;
+	uint64_t index;
+};
+
+extern const struct wire_set wire_vctl_skip_set;
+
 /* A whole vctl-show message is never longer. */
 #define WIRE_VCTL_SHOW_SIZE_MAX 26
 
@@ -504,7 +523,7 @@ static inline int wire_vctl_show_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vctl-item message is never longer. */
-#define WIRE_VCTL_ITEM_SIZE_MAX 2039
+#define WIRE_VCTL_ITEM_SIZE_MAX 2045
 
 extern const struct wire_msg wire_vctl_item_msg;
 
@@ -1351,6 +1370,48 @@ static inline int wire_vctl_read_decode(struct bytes in, struct wire_vctl_read *
 static inline int wire_vctl_read_body_decode(const struct wire_header *h, struct wire_vctl_read *m)
 {
 	return wire_body_decode(&wire_vctl_read_msg, h, m);
+}
+
+/* A whole vctl-skip message is never longer. */
+#define WIRE_VCTL_SKIP_SIZE_MAX 109
+
+extern const struct wire_msg wire_vctl_skip_msg;
+
+/**
+ * wire_vctl_skip_encode() - append a whole message: Allow the leader to skip a failing
+ *   request whose reply may have been sent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vctl_skip_encode(const struct wire_vctl_skip *m, struct buf *out)
+{
+	return wire_encode(&wire_vctl_skip_msg, m, out);
+}
+
+/**
+ * wire_vctl_skip_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_skip_decode(struct bytes in, struct wire_vctl_skip *m)
+{
+	return wire_decode(&wire_vctl_skip_msg, in, m);
+}
+
+/**
+ * wire_vctl_skip_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_skip_body_decode(const struct wire_header *h, struct wire_vctl_skip *m)
+{
+	return wire_body_decode(&wire_vctl_skip_msg, h, m);
 }
 
 #endif

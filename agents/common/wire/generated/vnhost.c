@@ -302,12 +302,18 @@ static const struct wire_field vh_request_fields[] = {
 		.offset = offsetof(struct wire_vh_request, back),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "final",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_request, final),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_request_set = {
 	.name = "vh-request",
 	.fields = vh_request_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vh_request),
 };
@@ -902,6 +908,34 @@ const struct wire_set wire_vh_return_set = {
 	.size = sizeof(struct wire_vh_return),
 };
 
+static const struct wire_field vh_secret_fields[] = {
+	[0] = {
+		.name = "secret",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 32,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_vh_secret, secret),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "since",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_secret, since),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_secret_set = {
+	.name = "vh-secret",
+	.fields = vh_secret_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vh_secret),
+};
+
 const struct wire_msg wire_vh_begin_msg = {
 	.name = "vh-begin",
 	.doc = "To the host, first - load the service",
@@ -1061,4 +1095,11 @@ const struct wire_msg wire_vh_return_msg = {
 	.doc = "To the host - what a call of a thread came to",
 	.set = &wire_vh_return_set,
 	.type = WIRE_VH_RETURN,
+};
+
+const struct wire_msg wire_vh_secret_msg = {
+	.name = "vh-secret",
+	.doc = "To the host, before vh-begin or before the first request that needs it - the secret of the group",
+	.set = &wire_vh_secret_set,
+	.type = WIRE_VH_SECRET,
 };

@@ -52,6 +52,15 @@
 /* Longest name of a virtual node that is called, in bytes. */
 #define WIRE_VH_NODE_MAX 63
 
+/* Length of the secret of a group, in bytes. */
+#define WIRE_VH_SECRET_LEN 32
+
+/*
+ * Added to a cut whose last operation is a condition wait. The request unlocks the mutex
+ * instead of waiting, and ends.
+ */
+#define WIRE_VH_CUT_WAIT 0x40000000
+
 #define WIRE_VH_OUTCOME_DATA_LEN_MAX 61440
 
 /**
@@ -280,6 +289,7 @@ extern const struct wire_set wire_vh_failed_set;
  * @args: Arguments (at most 65536 bytes)
  * @cut: The request ends after this many operations; it failed then
  * @back: A call-back: a request before it waits until this one has ended
+ * @final: The request can no longer be skipped, so the memory limit does not apply
  * @has_cut: is @cut there?
  */
 struct wire_vh_request {
@@ -289,6 +299,7 @@ struct wire_vh_request {
 	struct bytes args;
 	uint32_t cut;
 	bool back;
+	bool final;
 	bool has_cut;
 };
 
@@ -575,6 +586,21 @@ struct wire_vh_return {
 
 extern const struct wire_set wire_vh_return_set;
 
+#define WIRE_VH_SECRET_SECRET_LEN_MAX 32
+
+/**
+ * struct wire_vh_secret - To the host, before vh-begin or before the first request that
+ *   needs it - the secret of the group
+ * @secret: Key of the random number generator (32 bytes)
+ * @since: Log index after which it applies; 0: also to start, restore and snapshot
+ */
+struct wire_vh_secret {
+	struct bytes secret;
+	uint64_t since;
+};
+
+extern const struct wire_set wire_vh_secret_set;
+
 /* A whole vh-begin message is never longer. */
 #define WIRE_VH_BEGIN_SIZE_MAX 5196
 
@@ -742,7 +768,7 @@ static inline int wire_vh_failed_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vh-request message is never longer. */
-#define WIRE_VH_REQUEST_SIZE_MAX 65672
+#define WIRE_VH_REQUEST_SIZE_MAX 65678
 
 extern const struct wire_msg wire_vh_request_msg;
 
@@ -1539,6 +1565,48 @@ static inline int wire_vh_return_decode(struct bytes in, struct wire_vh_return *
 static inline int wire_vh_return_body_decode(const struct wire_header *h, struct wire_vh_return *m)
 {
 	return wire_body_decode(&wire_vh_return_msg, h, m);
+}
+
+/* A whole vh-secret message is never longer. */
+#define WIRE_VH_SECRET_SIZE_MAX 68
+
+extern const struct wire_msg wire_vh_secret_msg;
+
+/**
+ * wire_vh_secret_encode() - append a whole message: To the host, before vh-begin or
+ *   before the first request that needs it - the secret of the group
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_secret_encode(const struct wire_vh_secret *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_secret_msg, m, out);
+}
+
+/**
+ * wire_vh_secret_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_secret_decode(struct bytes in, struct wire_vh_secret *m)
+{
+	return wire_decode(&wire_vh_secret_msg, in, m);
+}
+
+/**
+ * wire_vh_secret_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_secret_body_decode(const struct wire_header *h, struct wire_vh_secret *m)
+{
+	return wire_body_decode(&wire_vh_secret_msg, h, m);
 }
 
 #endif

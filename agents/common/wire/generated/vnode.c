@@ -161,12 +161,27 @@ static const struct wire_field vn_spec_fields[] = {
 		.offset = offsetof(struct wire_vn_spec, about),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "secret",
+		.kind = WIRE_K_BYTES,
+		.min = 32,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_vn_spec, secret),
+		.has = offsetof(struct wire_vn_spec, has_secret),
+	},
+	[2] = {
+		.name = "secret-since",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_spec, secret_since),
+		.has = offsetof(struct wire_vn_spec, has_secret_since),
+	},
 };
 
 const struct wire_set wire_vn_spec_set = {
 	.name = "vn-spec",
 	.fields = vn_spec_fields,
-	.n = 1,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vn_spec),
 };
@@ -362,12 +377,18 @@ static const struct wire_field vn_skip_fields[] = {
 		.offset = offsetof(struct wire_vn_skip, cut),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "checked",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_skip, checked),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vn_skip_set = {
 	.name = "vn-skip",
 	.fields = vn_skip_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_skip),
 };
@@ -439,12 +460,29 @@ static const struct wire_field vn_done_fields[] = {
 		.count_max = 512,
 		.list = 2,
 	},
+	[3] = {
+		.name = "withheld",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_LIST,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_done, withheld),
+		.has = WIRE_HAS_NONE,
+		.count_max = 512,
+		.list = 3,
+	},
+	[4] = {
+		.name = "final-below",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_done, final_below),
+		.has = offsetof(struct wire_vn_done, has_final_below),
+	},
 };
 
 const struct wire_set wire_vn_done_set = {
 	.name = "vn-done",
 	.fields = vn_done_fields,
-	.n = 3,
+	.n = 5,
 	.size = sizeof(struct wire_vn_done),
 };
 
@@ -631,12 +669,19 @@ static const struct wire_field vn_offer_fields[] = {
 		.offset = offsetof(struct wire_vn_offer, tag),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_offer, revision),
+		.has = offsetof(struct wire_vn_offer, has_revision),
+	},
 };
 
 const struct wire_set wire_vn_offer_set = {
 	.name = "vn-offer",
 	.fields = vn_offer_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_offer),
 };
@@ -668,12 +713,19 @@ static const struct wire_field vn_found_fields[] = {
 		.count_max = 7,
 		.list = 0,
 	},
+	[3] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_found, revision),
+		.has = offsetof(struct wire_vn_found, has_revision),
+	},
 };
 
 const struct wire_set wire_vn_found_set = {
 	.name = "vn-found",
 	.fields = vn_found_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_found),
 };
@@ -916,12 +968,19 @@ static const struct wire_field vn_joined_fields[] = {
 		.offset = offsetof(struct wire_vn_joined, error),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_joined, revision),
+		.has = offsetof(struct wire_vn_joined, has_revision),
+	},
 };
 
 const struct wire_set wire_vn_joined_set = {
 	.name = "vn-joined",
 	.fields = vn_joined_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vn_joined),
 };
@@ -1277,6 +1336,72 @@ const struct wire_set wire_vn_deleted_set = {
 	.size = sizeof(struct wire_vn_deleted),
 };
 
+static const struct wire_field vn_secret_fields[] = {
+	[0] = {
+		.name = "secret",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 32,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_vn_secret, secret),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_secret_set = {
+	.name = "vn-secret",
+	.fields = vn_secret_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vn_secret),
+};
+
+static const struct wire_field vn_probe_fields[] = {
+	[0] = {
+		.name = "group",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_probe, group),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_probe_set = {
+	.name = "vn-probe",
+	.fields = vn_probe_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vn_probe),
+};
+
+static const struct wire_field vn_probed_fields[] = {
+	[0] = {
+		.name = "group",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_probed, group),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_probed, revision),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_probed_set = {
+	.name = "vn-probed",
+	.fields = vn_probed_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vn_probed),
+};
+
 const struct wire_msg wire_vn_spec_msg = {
 	.name = "vn-spec",
 	.doc = "Entry - what the virtual node is; the first one counts",
@@ -1485,4 +1610,25 @@ const struct wire_msg wire_vn_deleted_msg = {
 	.doc = "There is no replica here any more",
 	.set = &wire_vn_deleted_set,
 	.type = WIRE_VN_DELETED,
+};
+
+const struct wire_msg wire_vn_secret_msg = {
+	.name = "vn-secret",
+	.doc = "Entry - the secret of a group that was created without one; the first one counts",
+	.set = &wire_vn_secret_set,
+	.type = WIRE_VN_SECRET,
+};
+
+const struct wire_msg wire_vn_probe_msg = {
+	.name = "vn-probe",
+	.doc = "The leader of a group without a secret asks a member for its revision",
+	.set = &wire_vn_probe_set,
+	.type = WIRE_VN_PROBE,
+};
+
+const struct wire_msg wire_vn_probed_msg = {
+	.name = "vn-probed",
+	.doc = "The revision of a member",
+	.set = &wire_vn_probed_set,
+	.type = WIRE_VN_PROBED,
 };

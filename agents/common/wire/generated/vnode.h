@@ -23,6 +23,13 @@
 /* Most replicas of a virtual node. */
 #define WIRE_VN_MEMBERS_MAX 7
 
+/*
+ * Revision of the execution rules that this version implements. Revision 1 is implied
+ * where none is sent. Revision 2 applies to the requests of a group that are ordered
+ * after its secret.
+ */
+#define WIRE_VN_REVISION 2
+
 /**
  * enum wire_vn_policy - Which replicas do the work
  * @WIRE_VN_POLICY_ACTIVE: All of them, each request.
@@ -158,12 +165,22 @@ struct wire_vn_about {
 
 extern const struct wire_set wire_vn_about_set;
 
+#define WIRE_VN_SPEC_SECRET_LEN_MAX 32
+
 /**
  * struct wire_vn_spec - Entry - what the virtual node is; the first one counts
  * @about: All of it
+ * @secret: Key of the random number generator of the group (32 bytes)
+ * @secret_since: Log index after which the secret applies; 0 or absent: from the start
+ * @has_secret: is @secret there?
+ * @has_secret_since: is @secret_since there?
  */
 struct wire_vn_spec {
 	struct wire_vn_about about;
+	struct bytes secret;
+	uint64_t secret_since;
+	bool has_secret;
+	bool has_secret_since;
 };
 
 extern const struct wire_set wire_vn_spec_set;
@@ -248,10 +265,13 @@ extern const struct wire_set wire_vn_noop_set;
  *   further
  * @index: Its place in the log
  * @cut: Operations that it still does, 0 for none of it
+ * @checked: The leader knows that no reply was sent, and skips the request only once. A
+ *   replica whose snapshot contains the request must be rebuilt
  */
 struct wire_vn_skip {
 	uint64_t index;
 	uint32_t cut;
+	bool checked;
 };
 
 extern const struct wire_set wire_vn_skip_set;
@@ -276,9 +296,10 @@ struct wire_vn_switch {
 
 extern const struct wire_set wire_vn_switch_set;
 
-#define WIRE_VN_DONE_INDEXES_COUNT_MAX 512
-#define WIRE_VN_DONE_HASHES_COUNT_MAX  512
-#define WIRE_VN_DONE_EFFECTS_COUNT_MAX 512
+#define WIRE_VN_DONE_INDEXES_COUNT_MAX	512
+#define WIRE_VN_DONE_HASHES_COUNT_MAX	512
+#define WIRE_VN_DONE_EFFECTS_COUNT_MAX	512
+#define WIRE_VN_DONE_WITHHELD_COUNT_MAX 512
 
 /**
  * struct wire_vn_done - Entry - what the leader's replica answered; a replica that
@@ -286,11 +307,19 @@ extern const struct wire_set wire_vn_switch_set;
  * @indexes: Places in the log (at most 512 elements)
  * @hashes: Hashes of the replies (at most 512 elements)
  * @effects: Hashes of grants and state, as in vh-reply (at most 512 elements)
+ * @withheld: Requests whose reply has not been sent, and will be only after a vn-done
+ *   makes them final. Any leader may skip them until then (at most 512 elements)
+ * @final_below: All requests below this index are final, as are those in indexes: they
+ *   are never skipped
+ * @has_final_below: is @final_below there?
  */
 struct wire_vn_done {
 	struct wire_u64_list indexes;
 	struct wire_u64_list hashes;
 	struct wire_u64_list effects;
+	struct wire_u64_list withheld;
+	uint64_t final_below;
+	bool has_final_below;
 };
 
 extern const struct wire_set wire_vn_done_set;
@@ -372,10 +401,14 @@ extern const struct wire_set wire_vn_ask_set;
  * struct wire_vn_offer - A vnoded will take part
  * @group: Identity of the group
  * @tag: Identity of its replica; 0: it will not
+ * @revision: The vn-revision of the sender
+ * @has_revision: is @revision there?
  */
 struct wire_vn_offer {
 	uint64_t group;
 	uint64_t tag;
+	uint32_t revision;
+	bool has_revision;
 };
 
 extern const struct wire_set wire_vn_offer_set;
@@ -387,11 +420,15 @@ extern const struct wire_set wire_vn_offer_set;
  * @group: Identity of the group
  * @about: What it is
  * @members: Its replicas (at most 7 elements)
+ * @revision: The lowest vn-revision among the members
+ * @has_revision: is @revision there?
  */
 struct wire_vn_found {
 	uint64_t group;
 	struct wire_vn_about about;
 	struct wire_vn_member_list members;
+	uint32_t revision;
+	bool has_revision;
 };
 
 extern const struct wire_set wire_vn_found_set;
@@ -496,11 +533,15 @@ extern const struct wire_set wire_vn_join_set;
  * @group: Identity of the group
  * @tag: Identity of the replica
  * @error: 0 or an errno
+ * @revision: The vn-revision of the sender
+ * @has_revision: is @revision there?
  */
 struct wire_vn_joined {
 	uint64_t group;
 	uint64_t tag;
 	uint32_t error;
+	uint32_t revision;
+	bool has_revision;
 };
 
 extern const struct wire_set wire_vn_joined_set;
@@ -663,8 +704,44 @@ struct wire_vn_deleted {
 
 extern const struct wire_set wire_vn_deleted_set;
 
+#define WIRE_VN_SECRET_SECRET_LEN_MAX 32
+
+/**
+ * struct wire_vn_secret - Entry - the secret of a group that was created without one; the
+ *   first one counts
+ * @secret: Key of the random number generator of the group (32 bytes)
+ */
+struct wire_vn_secret {
+	struct bytes secret;
+};
+
+extern const struct wire_set wire_vn_secret_set;
+
+/**
+ * struct wire_vn_probe - The leader of a group without a secret asks a member for its
+ *   revision
+ * @group: Identity of the group
+ */
+struct wire_vn_probe {
+	uint64_t group;
+};
+
+extern const struct wire_set wire_vn_probe_set;
+
+/**
+ * struct wire_vn_probed - The revision of a member
+ * @group: Identity of the group
+ * @revision: The vn-revision of the sender
+ */
+struct wire_vn_probed {
+	uint64_t group;
+	uint32_t revision;
+};
+
+extern const struct wire_set wire_vn_probed_set;
+
 /* A whole vn-spec message is never longer. */
-#define WIRE_VN_SPEC_SIZE_MAX 5271
+#define WIRE_VN_SPEC_SIZE_MAX 5323
 
 extern const struct wire_msg wire_vn_spec_msg;
 
@@ -874,7 +951,7 @@ static inline int wire_vn_noop_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-skip message is never longer. */
-#define WIRE_VN_SKIP_SIZE_MAX 40
+#define WIRE_VN_SKIP_SIZE_MAX 46
 
 extern const struct wire_msg wire_vn_skip_msg;
 
@@ -958,7 +1035,7 @@ static inline int wire_vn_switch_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vn-done message is never longer. */
-#define WIRE_VN_DONE_SIZE_MAX 21520
+#define WIRE_VN_DONE_SIZE_MAX 28702
 
 extern const struct wire_msg wire_vn_done_msg;
 
@@ -1168,7 +1245,7 @@ static inline int wire_vn_ask_body_decode(const struct wire_header *h, struct wi
 }
 
 /* A whole vn-offer message is never longer. */
-#define WIRE_VN_OFFER_SIZE_MAX 44
+#define WIRE_VN_OFFER_SIZE_MAX 54
 
 extern const struct wire_msg wire_vn_offer_msg;
 
@@ -1209,7 +1286,7 @@ static inline int wire_vn_offer_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vn-found message is never longer. */
-#define WIRE_VN_FOUND_SIZE_MAX 5747
+#define WIRE_VN_FOUND_SIZE_MAX 5757
 
 extern const struct wire_msg wire_vn_found_msg;
 
@@ -1459,7 +1536,7 @@ static inline int wire_vn_join_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-joined message is never longer. */
-#define WIRE_VN_JOINED_SIZE_MAX 54
+#define WIRE_VN_JOINED_SIZE_MAX 64
 
 extern const struct wire_msg wire_vn_joined_msg;
 
@@ -1917,6 +1994,131 @@ static inline int wire_vn_deleted_body_decode(const struct wire_header *h,
 					      struct wire_vn_deleted *m)
 {
 	return wire_body_decode(&wire_vn_deleted_msg, h, m);
+}
+
+/* A whole vn-secret message is never longer. */
+#define WIRE_VN_SECRET_SIZE_MAX 54
+
+extern const struct wire_msg wire_vn_secret_msg;
+
+/**
+ * wire_vn_secret_encode() - append a whole message: Entry - the secret of a group that
+ *   was created without one; the first one counts
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_secret_encode(const struct wire_vn_secret *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_secret_msg, m, out);
+}
+
+/**
+ * wire_vn_secret_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_secret_decode(struct bytes in, struct wire_vn_secret *m)
+{
+	return wire_decode(&wire_vn_secret_msg, in, m);
+}
+
+/**
+ * wire_vn_secret_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_secret_body_decode(const struct wire_header *h, struct wire_vn_secret *m)
+{
+	return wire_body_decode(&wire_vn_secret_msg, h, m);
+}
+
+/* A whole vn-probe message is never longer. */
+#define WIRE_VN_PROBE_SIZE_MAX 30
+
+extern const struct wire_msg wire_vn_probe_msg;
+
+/**
+ * wire_vn_probe_encode() - append a whole message: The leader of a group without a secret
+ *   asks a member for its revision
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_probe_encode(const struct wire_vn_probe *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_probe_msg, m, out);
+}
+
+/**
+ * wire_vn_probe_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_probe_decode(struct bytes in, struct wire_vn_probe *m)
+{
+	return wire_decode(&wire_vn_probe_msg, in, m);
+}
+
+/**
+ * wire_vn_probe_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_probe_body_decode(const struct wire_header *h, struct wire_vn_probe *m)
+{
+	return wire_body_decode(&wire_vn_probe_msg, h, m);
+}
+
+/* A whole vn-probed message is never longer. */
+#define WIRE_VN_PROBED_SIZE_MAX 40
+
+extern const struct wire_msg wire_vn_probed_msg;
+
+/**
+ * wire_vn_probed_encode() - append a whole message: The revision of a member
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_probed_encode(const struct wire_vn_probed *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_probed_msg, m, out);
+}
+
+/**
+ * wire_vn_probed_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_probed_decode(struct bytes in, struct wire_vn_probed *m)
+{
+	return wire_decode(&wire_vn_probed_msg, in, m);
+}
+
+/**
+ * wire_vn_probed_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_probed_body_decode(const struct wire_header *h, struct wire_vn_probed *m)
+{
+	return wire_body_decode(&wire_vn_probed_msg, h, m);
 }
 
 #endif

@@ -140,6 +140,7 @@ static const struct scenario scenarios[] = {
 	{ "container-snapshot-before-update", .container = vscript_snapshot_before_update },
 	{ "container-call-after-snapshot", .container = vscript_call_after_snapshot },
 	{ "container-read-behind-read", .container = vscript_read_behind_read },
+	{ "container-wake-behind-read", .container = vscript_wake_behind_read },
 	{ "container-busy-host", .container = vscript_busy_host },
 	{ "container-replayed-waits", .container = vscript_replayed_waits },
 	{ "container-crashing-request", .container = vscript_crashing_request },

@@ -109,6 +109,8 @@ static void effect(struct vhost *h, uint64_t index, uint64_t value)
 	/* under hot no two hosts do the same */
 	if (h->changes)
 		value = rng_next(&h->r->w->r);
+	if (index > h->secret_since)
+		value += h->secret;
 	h->state = vsched_mix(vsched_mix(h->state, index), value + h->second);
 	h->effects++;
 	h->held[h->held_n++] = (struct vheld){
@@ -201,6 +203,10 @@ static void returned(struct vhost *h, const struct wire_vh_return *m)
 	if (i == NO_SLOT)
 		return;
 	h->caller[i] = 0;
+	if (m->result == WIRE_VN_RESULT_FAILED) {
+		effect(h, m->index, 0);
+		return;
+	}
 	if (m->result != WIRE_VN_RESULT_OK || m->data.len != sizeof(seen)) {
 		vworld_fail(h->r->w, "the call of request %llu comes to %u",
 			    (unsigned long long)m->index, m->result);
@@ -210,14 +216,21 @@ static void returned(struct vhost *h, const struct wire_vh_return *m)
 	effect(h, m->index, seen[0]);
 }
 
+static void computes(struct vhost *h, uint64_t index)
+{
+	h->progress.slot[0].index = index;
+	h->progress.slot[0].computing = index != 0;
+}
+
 static void request(struct vhost *h, const struct wire_vh_request *m)
 {
-	if (bytes_eq(m->operation, bytes_str("crash"))) {
-		die(h, m->index);
-	} else if (bytes_eq(m->operation, bytes_str("hang"))) {
-		h->hung = true;
-		h->progress.slot[0].index = m->index;
-		h->progress.slot[0].computing = 1;
+	enum vfailure failure = vpoison_strikes(h->r, m);
+
+	if (failure) {
+		computes(h, m->index);
+		h->hung = failure == VFAIL_HANG;
+		if (!h->hung)
+			die(h, failure == VFAIL_CRASH ? m->index : 0);
 	} else if (bytes_eq(m->operation, bytes_str("draw")) && h->observes) {
 		draw(h, m->index);
 	} else if (bytes_eq(m->operation, bytes_str("sleep"))) {
@@ -346,6 +359,7 @@ static void act(struct vhost *h, struct bytes msg)
 		struct wire_vh_schedule schedule;
 		struct wire_vh_apply apply;
 		struct wire_vh_return back;
+		struct wire_vh_secret secret;
 	} m;
 	struct wire_header d;
 
@@ -359,6 +373,9 @@ static void act(struct vhost *h, struct bytes msg)
 			ready(h);
 	} else if (d.type == WIRE_VH_REQUEST && !wire_vh_request_body_decode(&d, &m.request)) {
 		request(h, &m.request);
+	} else if (d.type == WIRE_VH_SECRET && !wire_vh_secret_body_decode(&d, &m.secret)) {
+		memcpy(&h->secret, m.secret.secret.data, sizeof(h->secret));
+		h->secret_since = m.secret.since;
 	} else if (d.type == WIRE_VH_WAKE && !wire_vh_wake_body_decode(&d, &m.wake)) {
 		wake(h, m.wake.index);
 	} else if (d.type == WIRE_VH_CHUNK && !wire_vh_chunk_body_decode(&d, &m.chunk)) {
@@ -418,6 +435,34 @@ static bool act_at_once(struct vhost *h, struct bytes msg)
 	return true;
 }
 
+static void go_on(struct vhost *h);
+
+static void gets_cpu(void *ctx, uint64_t life)
+{
+	struct vhost *h = ctx;
+
+	if (life != h->life || !h->alive)
+		return;
+	h->starved = false;
+	computes(h, 0);
+	go_on(h);
+}
+
+/* Return: true if the next message is a request that has to wait for a CPU. */
+static bool starves(struct vhost *h)
+{
+	struct vworld *w = h->r->w;
+	struct wire_vh_request m;
+
+	if (h->starved || w->now >= h->r->starved_until_ns ||
+	    wire_vh_request_decode(bytes_of(h->queue->data, h->queue->len), &m))
+		return h->starved;
+	h->starved = true;
+	computes(h, m.index);
+	events_add(&w->events, h->r->starved_until_ns, gets_cpu, h, h->life);
+	return true;
+}
+
 /* The service has one thread: behind a request that waits for what it draws all else waits. */
 static void go_on(struct vhost *h)
 {
@@ -428,7 +473,7 @@ static void go_on(struct vhost *h)
 		h->draws = 0;
 		draw(h, index);
 	}
-	while (h->queue && !h->draws && h->alive && !h->hung) {
+	while (h->queue && !h->draws && h->alive && !h->hung && !starves(h)) {
 		p = h->queue;
 		h->queue = p->next;
 		act(h, bytes_of(p->data, p->len));
@@ -490,6 +535,7 @@ void vhost_end(struct vhost *h)
 
 void vhost_kill(struct vhost *h)
 {
-	if (h->alive && !h->hung)
+	/* Twice in one healthy request, it could not be told from a request that kills its host. */
+	if (h->alive && !h->hung && !h->starved)
 		die(h, 0);
 }

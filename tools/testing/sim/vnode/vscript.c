@@ -137,13 +137,27 @@ void vscript_read_behind_read(struct vworld *w)
 	struct vreplica *slow = &w->replica[1];
 
 	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
-	slow->host.to_ns = w->now + 35 * ENV_MS;
+	slow->host.to_ns = w->now + PHASE_NS + 15 * ENV_MS;
 	request(w, "add");
-	pass(w, 20 * ENV_MS);
+	/* A follower reads only what is final. */
+	pass(w, PHASE_NS);
 	vworld_read(slow, false);
 	request(w, "add");
 	pass(w, 13 * ENV_MS);
 	vworld_read(slow, false);
+}
+
+/* While a read holds a request back at a follower, an earlier request's wait ends. */
+void vscript_wake_behind_read(struct vworld *w)
+{
+	start_with_policy(w, WIRE_VN_POLICY_ACTIVE);
+	for (int i = 0; i < 16; i++) {
+		request(w, "sleep");
+		pass(w, 5 * ENV_MS);
+		vworld_read(&w->replica[1], false);
+		request(w, "add");
+		pass(w, PHASE_NS);
+	}
 }
 
 static void request_many(struct vworld *w, const char *operation)
@@ -159,7 +173,7 @@ void vscript_busy_host(struct vworld *w)
 	request_many(w, "sleep");
 	pass(w, 25 * ENV_MS);
 	vnode_snapshot_wanted(w->replica[1].v);
-	vworld_read(&w->replica[2], false);
+	vworld_read(&w->replica[0], false);
 	reconfigure(w, (struct wire_vn_switch){ .scheduler = VSCHED_MAT });
 }
 

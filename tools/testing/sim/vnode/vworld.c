@@ -10,7 +10,7 @@
 #include "chance.h"
 
 #define ACTIVE_NS   (8 * ENV_SEC)
-#define HEAL_NS	    (30 * ENV_SEC)
+#define HEAL_NS	    (120 * ENV_SEC)
 #define EVENTS_MAX  3000000
 #define POLICIES    (WIRE_VN_POLICY_HOT + 1)
 #define GROUP	    1
@@ -101,12 +101,17 @@ static void apply_next(void *ctx, uint64_t life)
 
 	if (life != r->life || r->stuck)
 		return;
+	r->stuck = r->rebuilding;
+	if (r->stuck)
+		return;
 	if (r->applied < w->n) {
 		const struct ventry *l = &w->log[r->applied];
 
 		e = (struct vnode_entry){ .index = r->applied + 1,
 					  .time_ns = l->time_ns,
 					  .mine = r->leading && l->term == r->leading,
+					  .unreplied = l->term == r->led &&
+						       r->applied >= r->replied_early,
 					  .data = bytes_of(l->data, l->len) };
 		if (!vnode_apply(r->v, &e)) {
 			r->stuck = true;
@@ -114,7 +119,9 @@ static void apply_next(void *ctx, uint64_t life)
 		}
 		r->applied++;
 	}
-	vworld_later(w, 500 * 1000, apply_next, r, life);
+	/* Polling a log that has come to rest would take most of the run. */
+	vworld_later(w, r->applied == w->n && w->now > 2 * ACTIVE_NS ? 10 * ENV_MS : 500 * 1000,
+		     apply_next, r, life);
 }
 
 /* An entry on its way into the log. */
@@ -130,10 +137,12 @@ static void commit(void *ctx, uint64_t term)
 	struct proposal *p = ctx;
 	struct vworld *w = p->w;
 
-	if (term == w->term && w->n < VWORLD_LOG_MAX)
-		w->log[w->n++] = (struct ventry){
-			.time_ns = WALL_NS + w->now, .term = term, .len = p->len, .data = p->data
-		};
+	if (term != w->term || w->n == VWORLD_LOG_MAX)
+		return;
+	w->log[w->n++] = (struct ventry){
+		.time_ns = WALL_NS + w->now, .term = term, .len = p->len, .data = p->data
+	};
+	vpoison_committed(w, bytes_of(p->data, p->len));
 }
 
 struct vblock {
@@ -244,7 +253,9 @@ static void nest_ask(void *ctx, uint64_t i)
 	xassert(!wire_vn_request_encode(&m, &b));
 	if (w->replica[w->leader].leading == w->term)
 		vworld_append(w, buf_bytes(&b));
-	vworld_later(w, 150 * ENV_MS, nest_ask, w, i);
+	/* Back off, or a group that stands still would fill the log. */
+	vworld_later(w, 150 * ENV_MS * (1 + n->tries * n->tries), nest_ask, w, i);
+	n->tries += n->tries < 6;
 }
 
 static void op_call(void *ctx, const struct vnode_call *c)
@@ -267,6 +278,7 @@ static void op_answer(void *ctx, const struct vnode_answer *a)
 	for (size_t i = 0; i < a->data.len; i++)
 		hash = vsched_mix(hash, a->data.data[i]);
 	xassert(a->ticket && a->ticket <= VWORLD_REQUESTS + VWORLD_CALLS);
+	vpoison_answered(r, a);
 	if (a->ticket > VWORLD_REQUESTS)
 		nest_answered(r->w, a);
 	if (a->result == WIRE_VN_RESULT_OK)
@@ -327,11 +339,6 @@ void vworld_resume(void *replica)
 	struct vreplica *r = replica;
 
 	events_add(&r->w->events, r->w->now, go_on, r, r->life);
-}
-
-static void op_unfit(void *ctx)
-{
-	vworld_fail(((struct vreplica *)ctx)->w, "a host is said to be broken");
 }
 
 static void op_host_begin(void *ctx)
@@ -422,8 +429,12 @@ static const struct vnode_ops core_ops = {
 	.read_get = op_read_get,
 	.read_done = op_read_done,
 	.resume = vworld_resume,
-	.unfit = op_unfit,
-	.rebuild = op_unfit,
+	.unfit = vpoison_unfit,
+	.rebuild = vpoison_rebuild,
+	.rebuild_cancel = vpoison_rebuild_cancel,
+	.current = vpoison_current,
+	.peek = vpoison_peek,
+	.usage = vpoison_usage,
 	.host_begin = op_host_begin,
 	.host_send = op_host_send,
 	.host_end = op_host_end,
@@ -449,6 +460,7 @@ static void replica_begin(struct vreplica *r)
 	r->v = vnode_create(&arena, 1, &r->env, &core_ops, r, "/services", GROUP);
 	r->life++;
 	r->stuck = false;
+	r->rebuilding = false;
 	r->leading = 0;
 	r->applied = 0;
 	if (r->image.index) {
@@ -468,13 +480,11 @@ void vworld_restart(struct vreplica *r)
 	replica_begin(r);
 }
 
-/* A replica that is behind gets the snapshot of another one, as it is. */
-static void transfer(struct vreplica *r, const struct vreplica *from)
+void vworld_install(struct vreplica *r, const struct vreplica *from)
 {
 	bool stuck = r->stuck;
 
-	if (r->leading || from->image.index <= r->applied)
-		return;
+	r->rebuilding = false;
 	vnode_forget(r->v);
 	r->image = from->image;
 	r->applied = r->image.index;
@@ -491,7 +501,8 @@ static void lead(void *ctx, uint64_t term)
 
 	if (term != w->term || w->leader != (int)(r - w->replica))
 		return;
-	r->leading = term;
+	r->leading = r->led = term;
+	r->inherited = w->n;
 	vnode_role(r->v, true);
 }
 
@@ -516,9 +527,10 @@ static void ask(void *ctx, uint64_t arg)
 	struct wire_vn_request m = { .ticket = w->asked + 1 };
 	uint8_t room[256];
 	struct buf b = buf_of(room, sizeof(room));
-	uint64_t dice = rng_below(&w->r, 40);
+	uint64_t dice = rng_below(&w->r, 60);
+	const char *poison = vpoison_operation(dice);
 
-	m.operation = bytes_str(dice == 0 ? "crash" : dice == 1 ? "hang" : operations[dice % 6]);
+	m.operation = bytes_str(poison ? poison : operations[dice % 6]);
 	if (w->asked < VWORLD_REQUESTS && r->leading == w->term && vnode_admit(r->v)) {
 		w->asked++;
 		xassert(!wire_vn_request_encode(&m, &b));
@@ -574,6 +586,8 @@ static void change(struct vworld *w)
 
 	xassert(!wire_vn_switch_encode(&m, &b));
 	vworld_append(w, buf_bytes(&b));
+	if (!vnode_keyed(w->replica[w->leader].v))
+		vnode_secret_propose(w->replica[w->leader].v);
 }
 
 static void fault(void *ctx, uint64_t arg)
@@ -585,7 +599,7 @@ static void fault(void *ctx, uint64_t arg)
 	if (w->now >= ACTIVE_NS)
 		return;
 	vworld_later(w, 110 * ENV_MS, fault, w, 0);
-	switch (rng_below(&w->r, 11)) {
+	switch (rng_below(&w->r, w->frailty ? 12 : 11)) {
 	case 0:
 		vworld_elect(w, i);
 		break;
@@ -595,22 +609,25 @@ static void fault(void *ctx, uint64_t arg)
 		vworld_restart(r);
 		break;
 	case 2:
-		/* never the leader's: twice in a row would blame a request that is innocent */
-		if (w->leader != i)
-			vhost_kill(&r->host);
+		vhost_kill(&r->host);
 		break;
 	case 3:
 		change(w);
 		break;
 	case 4:
-		transfer(r, &w->replica[(i + 1) % VWORLD_REPLICAS]);
+		if (!r->leading && w->replica[(i + 1) % VWORLD_REPLICAS].image.index > r->applied)
+			vworld_install(r, &w->replica[(i + 1) % VWORLD_REPLICAS]);
 		break;
 	case 5:
 		/* it is replaced by a new one, which has nothing but what another one gives it */
 		if (w->leader == i)
 			vworld_elect(w, (i + 1) % VWORLD_REPLICAS);
 		r->image = w->replica[(i + 1) % VWORLD_REPLICAS].image;
+		r->led = 0;
 		vworld_restart(r);
+		break;
+	case 11:
+		vpoison_fault(r);
 		break;
 	default:
 		vnode_snapshot_wanted(r->v);
@@ -624,9 +641,12 @@ static void found(struct vworld *w)
 					     .config = bytes_str(""),
 					     .scheduler = VSCHED_SAT,
 					     .time_max_ms = TIME_MAX_MS } };
-	static uint8_t room[512];
+	static uint8_t room[512], secret[WIRE_VH_SECRET_LEN];
 	struct buf b = buf_of(room, sizeof(room));
 
+	vnode_secret_draw(&w->replica[0].env, secret);
+	m.secret = bytes_of(secret, sizeof(secret));
+	m.has_secret = rng_below(&w->r, 2);
 	xassert(!wire_vn_spec_encode(&m, &b));
 	w->log[w->n++] = (struct ventry){ .time_ns = WALL_NS, .len = b.len, .data = b.data };
 }
@@ -669,9 +689,8 @@ static uint64_t expected_effects(struct vworld *w)
 		if (wire_vn_request_decode(bytes_of(w->log[i].data, w->log[i].len), &m) ||
 		    !first_of_its_kind(w, &m))
 			continue;
-		n += !bytes_eq(m.operation, bytes_str("crash")) &&
-		     !bytes_eq(m.operation, bytes_str("hang"));
-		if (!w->answered[m.ticket])
+		n += !w->fate[i + 1].skipped;
+		if (!w->answered[m.ticket] && !w->fate[i + 1].skipped)
 			vworld_fail(w, "request %llu is never answered", (unsigned long long)i + 1);
 	}
 	return n;
@@ -728,6 +747,8 @@ static void world_init(struct vworld *w, uint64_t seed)
 
 void vworld_random(struct vworld *w)
 {
+	/* Frail replicas leave little time for anything else, so half of the runs have none. */
+	w->frailty = rng_below(&w->r, 2);
 	vworld_later(w, 100 * ENV_MS, ask, w, 0);
 	vworld_later(w, 120 * ENV_MS, ask_read, w, 0);
 	vworld_later(w, 300 * ENV_MS, fault, w, 0);

@@ -31,6 +31,17 @@ struct vreplica;
 /* A message on its way to the host, or from it. */
 struct parcel;
 
+/* How a request fails: by a signal, by a death that names no request, by computing for ever. */
+enum vfailure { VFAIL_NONE, VFAIL_CRASH, VFAIL_EXIT, VFAIL_HANG, VFAILURES };
+
+/** struct vfate - what happened to the request at a log index, at any replica */
+struct vfate {
+	bool failed;
+	bool answered;
+	bool skip_logged;
+	bool skipped;
+};
+
 /** struct vheld - a reply that waits for its decisions */
 struct vheld {
 	uint64_t index;
@@ -45,6 +56,9 @@ struct vheld {
  * @life: counts hosts: messages of an older one are dropped
  * @alive: there is one
  * @hung: it hangs in a request
+ * @starved: its next request waits for a CPU
+ * @secret: of the group, folded; 0 for none
+ * @secret_since: log index after which requests use it
  * @second: it runs another file of the service, which hashes otherwise
  * @restoring: it waits for the snapshot
  * @state: hash over all effects in their order
@@ -73,6 +87,9 @@ struct vhost {
 	uint32_t life;
 	bool alive;
 	bool hung;
+	bool starved;
+	uint64_t secret;
+	uint64_t secret_since;
 	bool second;
 	bool restoring;
 	uint64_t state;
@@ -114,6 +131,14 @@ struct vimage {
  * @applied: entries that it applied
  * @leading: term in which it leads, 0: it follows
  * @stuck: vnode_apply() said no
+ * @inherited: length of the log when it became the leader
+ * @led: last term in which it led, 0 if its machine has forgotten that
+ * @replied_early: highest index that it replied to before the request was final
+ * @rebuilding: it applies nothing, and waits for the leader's snapshot
+ * @frail: how healthy requests fail here
+ * @frail_class: which of them: their index modulo 4
+ * @frail_until_ns: for how long
+ * @starved_until_ns: its hosts get no CPU until then
  * @image: its snapshot
  * @next: the one that is being made
  * @making: there is one
@@ -129,6 +154,14 @@ struct vreplica {
 	uint64_t applied;
 	uint64_t leading;
 	bool stuck;
+	uint64_t inherited;
+	uint64_t led;
+	uint64_t replied_early;
+	bool rebuilding;
+	enum vfailure frail;
+	uint64_t frail_class;
+	uint64_t frail_until_ns;
+	uint64_t starved_until_ns;
 	struct vimage image;
 	struct vimage next;
 	bool making;
@@ -168,6 +201,7 @@ struct vread_call {
  * @a: what it came to
  * @data: reply
  * @returned: it did
+ * @tries: how often it was repeated
  */
 struct vnest {
 	struct vreplica *r;
@@ -176,6 +210,7 @@ struct vnest {
 	struct vnode_answer a;
 	uint64_t data[2];
 	bool returned;
+	uint64_t tries;
 };
 
 /** struct vworld - all of it */
@@ -190,7 +225,7 @@ struct vworld {
 	uint64_t commit_ns;
 	uint64_t term;
 	int leader;
-	bool faults;
+	bool frailty;
 	struct vreplica replica[VWORLD_REPLICAS];
 	uint32_t asked;
 	uint64_t answered[VWORLD_REQUESTS + VWORLD_CALLS + 1];
@@ -198,6 +233,7 @@ struct vworld {
 	uint64_t states[VWORLD_EFFECTS + 1];
 	struct vnest nest[VWORLD_CALLS];
 	uint32_t nests;
+	struct vfate fate[VWORLD_LOG_MAX + 1];
 	bool called[VWORLD_LOG_MAX + 1];
 	uint64_t ended_before;
 	struct vread_call read[VWORLD_READS];
@@ -220,6 +256,9 @@ void vworld_elect(struct vworld *w, int who);
 
 void vworld_restart(struct vreplica *r);
 
+/* Replace the state of a replica by the snapshot of another one. */
+void vworld_install(struct vreplica *r, const struct vreplica *from);
+
 /* Let a replica that is stuck apply entries again. */
 void vworld_resume(void *replica);
 
@@ -231,6 +270,33 @@ void vworld_run_until(struct vworld *w, uint64_t end);
 /* Start random clients and faults. */
 void vworld_random(struct vworld *w);
 
+/* --- vpoison.c: failing requests and their checker --------------------------------------- */
+
+/* The name of the @n-th poison operation, NULL if there are fewer; how an operation fails. */
+const char *vpoison_operation(uint64_t n);
+enum vfailure vpoison_of(struct bytes operation);
+
+/* How the request fails now at this replica. */
+enum vfailure vpoison_strikes(struct vreplica *r, const struct wire_vh_request *m);
+
+/* Make the replica starved or frail for a while, or all replicas frail. */
+void vpoison_fault(struct vreplica *r);
+
+/* The checker sees every answer and every entry. */
+void vpoison_answered(struct vreplica *r, const struct vnode_answer *a);
+void vpoison_committed(struct vworld *w, struct bytes entry);
+
+/* The administrator allows all open poison requests to be skipped. */
+void vpoison_administer(struct vworld *w);
+
+/* Members of struct vnode_ops. */
+void vpoison_unfit(void *replica);
+void vpoison_rebuild(void *replica);
+bool vpoison_rebuild_cancel(void *replica);
+bool vpoison_current(void *replica);
+bool vpoison_peek(void *replica, uint64_t index, struct bytes *data);
+bool vpoison_usage(void *replica, uint32_t tid, struct vnode_usage *out);
+
 /* --- vscript.c: directed scripts --------------------------------------------------------- */
 
 void vscript_lost_decision(struct vworld *w);
@@ -239,6 +305,7 @@ void vscript_update_during_execution(struct vworld *w);
 void vscript_snapshot_before_update(struct vworld *w);
 void vscript_call_after_snapshot(struct vworld *w);
 void vscript_read_behind_read(struct vworld *w);
+void vscript_wake_behind_read(struct vworld *w);
 void vscript_busy_host(struct vworld *w);
 void vscript_replayed_waits(struct vworld *w);
 void vscript_crashing_request(struct vworld *w);

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What happens when a request crashes the host or exceeds its time limit. It is
+ * skipped if final.c allows that. Otherwise the replica tries again, asks for
+ * another replica's snapshot, or stops and reports the reason.
+ */
+#include "vnode_impl.h"
+
+/* When a host that died is started again. */
+#define RETRY_NS	 (500 * ENV_MS)
+/* Crashes on one request, or on none in particular, before the replica stops. */
+#define CRASHES_MAX	 2
+#define DEATHS_MAX	 3
+/* The wait for a snapshot grows to this many times BROKEN_NS: a large one takes time to make. */
+#define REBUILD_WAIT_MAX 4
+
+void host_retry(struct vnode *v)
+{
+	host_stop(v);
+	env_timer_set(v->env, &v->again, RETRY_NS);
+}
+
+/* --- messages --------------------------------------------------------------------------- */
+
+static void put(struct buf *b, const char *text)
+{
+	buf_append(b, text, strlen(text));
+}
+
+static void put_number(struct buf *b, uint64_t n)
+{
+	char digits[20];
+	size_t at = sizeof(digits);
+
+	do
+		digits[--at] = (char)('0' + n % 10);
+	while (n /= 10);
+	buf_append(b, digits + at, sizeof(digits) - at);
+}
+
+static struct bytes operation_of(struct vnode *v, const struct kept *k)
+{
+	struct wire_vn_request m;
+
+	xassert(!wire_vn_request_decode(kept_message(v, k), &m));
+	return m.operation;
+}
+
+static void put_request(struct vnode *v, struct buf *b, const struct kept *k, const char *why)
+{
+	struct bytes operation = operation_of(v, k);
+
+	put(b, "request ");
+	put_number(b, k->index);
+	put(b, " (");
+	buf_append(b, operation.data, operation.len);
+	put(b, ") ");
+	put(b, why);
+}
+
+/* --- skipping --------------------------------------------------------------------------- */
+
+static uint32_t cut_of(struct vnode *v, uint64_t index)
+{
+	const struct progress *p = v->ops->progress(v->ctx);
+
+	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
+		if (p->slot[i].index == index)
+			return p->slot[i].cut == UINT32_MAX ? 0 : p->slot[i].cut;
+	}
+	return 0;
+}
+
+static void propose_skip(struct vnode *v, struct kept *k, const char *why)
+{
+	struct buf b = buf_of(v->failure, sizeof(v->failure) - 1);
+	struct bytes operation = operation_of(v, k);
+	uint32_t cut = cut_of(v, k->index);
+
+	buf_append(&b, operation.data, operation.len);
+	put(&b, " ");
+	put(&b, why);
+	v->failure[b.len] = '\0';
+	complain(v, "%s: request %llu is skipped: %s", v->about.name, (unsigned long long)k->index,
+		 v->failure);
+	host_stop(v);
+	if (MUTANT(vnode_skip_here_only)) {
+		k->skipped = true;
+		answer(v, k, WIRE_VN_RESULT_FAILED, 0, bytes_of(NULL, 0));
+		host_update(v);
+		return;
+	}
+	/* The skip may be committed although this replica loses the leadership. */
+	k->withheld = true;
+	if (PROPOSE(v, vn_skip, .index = k->index, .cut = cut, .checked = !k->hot))
+		v->awaits_skip = k->index;
+	else
+		host_retry(v);
+	/* One of those behind it may be as bad. */
+	final_withhold(v, v->applied);
+}
+
+/* Every skip in the log counts, also one that a leader of revision 1 should not have made. */
+void apply_skip(struct vnode *v, const struct wire_vn_skip *m)
+{
+	struct kept *k = kept_find(v, m->index);
+	bool awaited = v->awaits_skip == m->index;
+
+	v->skipped_at = v->applied;
+	if (awaited)
+		v->awaits_skip = 0;
+	if (!k && m->checked && m->index <= v->base) {
+		complain(v,
+			 "%s: skipped request %llu is in the snapshot here; rebuilding the replica",
+			 v->about.name, (unsigned long long)m->index);
+		service_diverged(v);
+		return;
+	}
+	if (!k || k->type != WIRE_VN_REQUEST || k->skipped || (k->hot && k->answered)) {
+		host_update(v);
+		return;
+	}
+	if (k->answered)
+		complain(v, "%s: request %llu was completed here, but the log skips it",
+			 v->about.name, (unsigned long long)k->index);
+	k->skipped = true;
+	k->cut = m->cut;
+	called_answered(v, &(struct vnode_answer){ .index = k->index,
+						   .result = WIRE_VN_RESULT_FAILED });
+	v->stats.skipped++;
+	answer(v, k, WIRE_VN_RESULT_FAILED, 0, bytes_of(NULL, 0));
+	fault_clear(v);
+	/* a host that died of it is not waited for any longer, either */
+	if ((!k->sent && !awaited && !env_timer_armed(&v->again)) || v->rebuilding)
+		return;
+	env_timer_cancel(v->env, &v->again);
+	host_restart(v);
+}
+
+/* --- requests that cannot be skipped ---------------------------------------------------- */
+
+/* @k is NULL if no request can be named. */
+static void cannot_replay(struct vnode *v, const struct kept *k, const char *why)
+{
+	uint32_t waits = v->failures < REBUILD_WAIT_MAX ? v->failures : REBUILD_WAIT_MAX;
+	char text[VNODE_TEXT_MAX];
+	struct buf b = buf_of(text, sizeof(text));
+
+	if (k) {
+		put_request(v, &b, k, why);
+		put(&b, " on replay and was acknowledged, so it cannot be skipped");
+	} else {
+		put(&b, "its process keeps dying during replay");
+	}
+	put(&b, "; asking another replica for a snapshot. If all fail, repair the service");
+	service_broken(v, buf_bytes(&b));
+	env_timer_set(v->env, &v->again, (waits > 1 ? waits - 1 : 1) * BROKEN_NS);
+	v->stats.unreplayable++;
+	v->rebuilding = true;
+	v->ops->rebuild(v->ctx);
+	/* the log gives no snapshot while it waits for this replica */
+	unblock(v);
+}
+
+/* Being broken moves the leadership on: the replica that ordered the request knows more. */
+static void cannot_decide(struct vnode *v, const struct kept *k, const char *why)
+{
+	char text[VNODE_TEXT_MAX];
+	struct buf b = buf_of(text, sizeof(text));
+
+	put_request(v, &b, k, why);
+	put(&b, ", but an earlier leader may have acknowledged it; start that replica, or run ");
+	put(&b, "'xosctl vnode skip ");
+	put(&b, v->about.name);
+	put(&b, " ");
+	put_number(&b, k->index);
+	put(&b, "'");
+	v->stats.undecided++;
+	service_broken(v, buf_bytes(&b));
+}
+
+void fault_withheld(struct vnode *v, const struct kept *k)
+{
+	if (v->failing == k->index && v->host == VNODE_HOST_BROKEN && !v->rebuilding)
+		env_timer_set(v->env, &v->again, 0);
+}
+
+void request_failed(struct vnode *v, struct kept *k, enum fault fault)
+{
+	const char *why = fault == FAULT_TIME ? "takes too long" : "crashed";
+	bool repeated;
+
+	if (leads_current(v) && skippable(k)) {
+		propose_skip(v, k, why);
+		return;
+	}
+	v->failing = k->index;
+	v->failed_at = UINT64_MAX;
+	/* A crash may be an accident; a timeout has been given extra time already. */
+	repeated = ++v->failures >= CRASHES_MAX || fault == FAULT_TIME;
+	if (repeated && irrevocable(k)) {
+		cannot_replay(v, k, why);
+	} else if (repeated && leads_current(v)) {
+		cannot_decide(v, k, why);
+	} else {
+		complain(v, "%s: the service died in request %llu; restarting it", v->about.name,
+			 (unsigned long long)k->index);
+		host_retry(v);
+	}
+}
+
+void fault_clear(struct vnode *v)
+{
+	v->failures = 0;
+	v->failing = 0;
+	v->suspects_n = 0;
+}
+
+void fault_request_ended(struct vnode *v, uint64_t index)
+{
+	if (v->failures && (index == v->failing || index > v->failed_at))
+		fault_clear(v);
+}
+
+/* --- the host died ---------------------------------------------------------------------- */
+
+/* Once may be an accident. */
+static bool dies_loading(struct vnode *v)
+{
+	bool again = v->died_loading;
+
+	v->died_loading = v->host == VNODE_HOST_STARTING;
+	return v->died_loading && again;
+}
+
+/*
+ * The host was killed without naming a request, by the OOM killer for example. Blame the newest
+ * request that was also running at the previous death, preferring those that were computing.
+ */
+static uint64_t repeated_suspect(struct vnode *v, const struct progress *p)
+{
+	uint64_t running[PROGRESS_SLOTS], culprit = 0;
+	uint32_t n = 0;
+
+	for (int any = 0; p && any < 2 && !n; any++) {
+		for (int i = 0; i < PROGRESS_SLOTS; i++) {
+			running[n] = p->slot[i].index;
+			n += running[n] && !(running[n] & READ_NUMBER) &&
+			     (any || p->slot[i].computing);
+		}
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		for (uint32_t j = 0; j < v->suspects_n; j++) {
+			if (running[i] == v->suspects[j] && running[i] > culprit)
+				culprit = running[i];
+		}
+	}
+	memcpy(v->suspects, running, n * sizeof(*running));
+	v->suspects_n = n;
+	return culprit;
+}
+
+void vnode_host_gone(struct vnode *v)
+{
+	const struct progress *p = v->ops->progress(v->ctx);
+	uint64_t culprit = p ? p->culprit : 0;
+	struct kept *k;
+
+	v->stats.crashes++;
+	if (dies_loading(v)) {
+		service_broken(v, bytes_str("it crashes while it is loaded"));
+		return;
+	}
+	k = kept_find(v, culprit ? culprit : repeated_suspect(v, p));
+	if (k && k->type == WIRE_VN_REQUEST) {
+		request_failed(v, k, FAULT_CRASH);
+		return;
+	}
+	if (culprit & READ_NUMBER) {
+		reads_give_back(v, culprit);
+	} else if (v->host == VNODE_HOST_READY && !v->reads_out && !v->imaging) {
+		v->failed_at = v->applied;
+		if (++v->failures >= DEATHS_MAX) {
+			cannot_replay(v, NULL, NULL);
+			return;
+		}
+	}
+	complain(v, "%s: the service died", v->about.name);
+	host_retry(v);
+}
