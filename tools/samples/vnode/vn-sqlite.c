@@ -6,6 +6,13 @@
  *   sql STATEMENTS     answers rows, a line each, columns separated by tabs
  *   query STATEMENT    the same for one statement that changes nothing
  *
+ * The configuration text "foreign_keys=on" enforces foreign keys.
+ *
+ * All clients share one connection, and a snapshot holds only the database. So
+ * a request is one transaction, and whatever would outlive it in the connection
+ * (an open transaction, a setting, a temporary table, an attached database) is
+ * refused.
+ *
  * Links: -lsqlite3
  */
 #define SQLITE_ENABLE_PREUPDATE_HOOK
@@ -17,7 +24,31 @@
 
 #include <xos_vnode.h>
 
+#pragma weak xos_vnode_revision
+
+/**
+ * struct request - the request that holds the connection
+ * @query: it must change nothing
+ * @checked: the statement being prepared is the client's
+ * @begun: the client's BEGIN has had no COMMIT yet
+ * @verb: "BEGIN", "COMMIT" or "ROLLBACK" if the statement is one of these
+ * @refusal: why the statement is not allowed
+ * @changes_before: sqlite3_total_changes64() at its start
+ */
+struct request {
+	bool query;
+	bool checked;
+	bool begun;
+	const char *verb;
+	const char *refusal;
+	sqlite3_int64 changes_before;
+};
+
 static sqlite3 *db;
+static bool foreign_keys;
+/* Both are guarded by the mutex of the connection. */
+static struct request current;
+static bool unchecked_ran;
 
 /* Each row that is written is compared between the replicas. */
 static void digest_row(void *ctx, sqlite3 *conn, int op, const char *schema, const char *table,
@@ -35,38 +66,288 @@ static void digest_row(void *ctx, sqlite3 *conn, int op, const char *schema, con
 	}
 }
 
+/* --- what a statement may do ----------------------------------------------------------- */
+
+static bool listed(const char *const *list, const char *word)
+{
+	while (*list && sqlite3_stricmp(*list, word))
+		list++;
+	return *list != NULL;
+}
+
+static const char *check_pragma(const char *name, const char *value)
+{
+	static const char *const inspect[] = {
+		"foreign_key_check", "foreign_key_list", "index_info",	"index_list",
+		"index_xinfo",	     "integrity_check",	 "quick_check", "table_info",
+		"table_list",	     "table_xinfo",	 NULL
+	};
+	static const char *const readable[] = { "application_id", "data_version",   "encoding",
+						"foreign_keys",	  "freelist_count", "page_count",
+						"page_size",	  "user_version",   NULL };
+	/* These are stored in the database, or end with the transaction. */
+	static const char *const writable[] = { "application_id", "defer_foreign_keys",
+						"user_version", NULL };
+	static const char *const on[] = { "1", "on", "true", "yes", NULL };
+	static const char *const off[] = { "0", "off", "false", "no", NULL };
+
+	if (listed(inspect, name) || (!value && listed(readable, name)) ||
+	    (!current.query && listed(writable, name)))
+		return NULL;
+	if (sqlite3_stricmp(name, "foreign_keys"))
+		return "this PRAGMA is not supported: all clients share the connection";
+	if (listed(foreign_keys ? on : off, value))
+		return NULL;
+	return "foreign_keys is fixed: create the virtual node with or without config foreign_keys=on";
+}
+
+static const char *check(int action, const char *a, const char *b, const char *schema)
+{
+	switch (action) {
+	case SQLITE_ATTACH:
+	case SQLITE_DETACH:
+		return "ATTACH and DETACH are not supported: only the main database is replicated";
+	case SQLITE_PRAGMA:
+		return check_pragma(a, b);
+	case SQLITE_TRANSACTION:
+	case SQLITE_SAVEPOINT:
+		return current.query ? "a query cannot begin or end a transaction" : NULL;
+	case SQLITE_FUNCTION:
+		return sqlite3_stricmp(b, "fts3_tokenizer") ? NULL :
+							      "fts3_tokenizer() is not supported";
+	case SQLITE_INSERT:
+		/* Every temporary object begins with a row in the schema table of "temp". */
+		if (schema && sqlite3_stricmp(schema, "main"))
+			return "temporary tables, views and triggers are not supported; use WITH";
+		return NULL;
+	default:
+		return NULL;
+	}
+}
+
+static int authorize(void *ctx, int action, const char *a, const char *b, const char *schema,
+		     const char *trigger)
+{
+	const char *refusal = current.checked ? check(action, a, b, schema) : NULL;
+
+	if (refusal) {
+		current.refusal = refusal;
+		return SQLITE_DENY;
+	}
+	if (!current.checked || action != SQLITE_TRANSACTION)
+		return SQLITE_OK;
+	current.verb = a;
+	return SQLITE_IGNORE;
+}
+
+/* total_changes() and changes() count this request only. */
+static void total_changes(sqlite3_context *ctx, int n, sqlite3_value **args)
+{
+	sqlite3_result_int64(ctx, sqlite3_total_changes64(db) - current.changes_before);
+}
+
+static void changes(sqlite3_context *ctx, int n, sqlite3_value **args)
+{
+	bool any = sqlite3_total_changes64(db) != current.changes_before;
+
+	sqlite3_result_int64(ctx, any ? sqlite3_changes64(db) : 0);
+}
+
 static int start(void **state, const char *config)
 {
 	/* serialized: SQLite locks for itself, any thread may use the connection */
 	int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_FULLMUTEX;
+	int text = SQLITE_UTF8 | SQLITE_INNOCUOUS;
 
-	if (sqlite3_open_v2(":memory:", &db, flags, NULL))
+	foreign_keys = !sqlite3_stricmp(config, "foreign_keys=on");
+	if (sqlite3_open_v2(":memory:", &db, flags, NULL) ||
+	    sqlite3_db_config(db, SQLITE_DBCONFIG_ENABLE_FKEY, foreign_keys, NULL) ||
+	    sqlite3_set_authorizer(db, authorize, NULL) ||
+	    sqlite3_create_function(db, "changes", 0, text, NULL, changes, NULL, NULL) ||
+	    sqlite3_create_function(db, "total_changes", 0, text, NULL, total_changes, NULL, NULL))
 		return -EIO;
 	sqlite3_preupdate_hook(db, digest_row, NULL);
 	return 0;
 }
 
-static int row(void *ctx, int n, char **values, char **names)
+/* --- requests -------------------------------------------------------------------------- */
+
+static int refuse(int err, const char *why)
+{
+	xos_vnode_reply(why, strlen(why));
+	return err;
+}
+
+static int failed(void)
+{
+	return refuse(current.refusal && current.query ? EROFS : EINVAL,
+		      current.refusal ? current.refusal : sqlite3_errmsg(db));
+}
+
+static int column(const char *value, bool last)
+{
+	if (!value)
+		value = "NULL";
+	return xos_vnode_reply(value, strlen(value)) || xos_vnode_reply(last ? "\n" : "\t", 1);
+}
+
+/* Run statements of the service's own. */
+static int own(const char *text)
+{
+	bool checked = current.checked;
+	int code;
+
+	current.checked = false;
+	code = sqlite3_exec(db, text, NULL, NULL, NULL);
+	current.checked = checked;
+	return code ? failed() : 0;
+}
+
+/* The client's transaction is a savepoint in that of the request. */
+static int transaction(char verb)
+{
+	if (current.begun == (verb == 'B'))
+		return refuse(EINVAL, current.begun ?
+					      "cannot start a transaction within a transaction" :
+					      "no transaction is active: each request is its own");
+	current.begun = verb == 'B';
+	if (verb == 'B')
+		return own("SAVEPOINT xos_client");
+	return own(verb == 'C' ? "RELEASE xos_client" :
+				 "ROLLBACK TO xos_client; RELEASE xos_client");
+}
+
+static int step(sqlite3_stmt *stmt)
+{
+	int code, n;
+
+	if (current.verb && !sqlite3_stmt_isexplain(stmt))
+		return transaction(current.verb[0]);
+	while ((code = sqlite3_step(stmt)) == SQLITE_ROW) {
+		n = sqlite3_column_count(stmt);
+		for (int i = 0; i < n; i++) {
+			if (column((const char *)sqlite3_column_text(stmt, i), i + 1 == n))
+				return EINVAL;
+		}
+	}
+	return code == SQLITE_DONE ? 0 : failed();
+}
+
+static const char *skip_blanks(const char *text)
+{
+	return text + strspn(text, " \t\r\n;");
+}
+
+static int statements(const char *text)
+{
+	sqlite3_stmt *stmt;
+	int err = 0;
+
+	while (!err && *text) {
+		current.verb = current.refusal = NULL;
+		if (sqlite3_prepare_v2(db, text, -1, &stmt, &text))
+			return failed();
+		if (stmt && current.query && (!sqlite3_stmt_readonly(stmt) || *skip_blanks(text)))
+			err = refuse(EROFS, "a query is one statement that changes nothing");
+		else if (stmt)
+			err = step(stmt);
+		sqlite3_finalize(stmt);
+	}
+	if (!err && current.begun)
+		err = refuse(EINVAL,
+			     "BEGIN without COMMIT: send the whole transaction in one request");
+	return err;
+}
+
+static int in_transaction(const char *text)
+{
+	/* What revision 1 left open was acknowledged. A read must leave it as it is. */
+	bool inherited = !sqlite3_get_autocommit(db);
+	int err = own(inherited ? "SAVEPOINT xos_request" : "BEGIN");
+
+	if (err)
+		return err;
+	current.checked = true;
+	err = statements(text);
+	current.checked = false;
+	current.refusal = NULL;
+	if (!err && !current.query)
+		err = own("COMMIT");
+	/* A query is rolled back too: a function of a virtual table may have written. */
+	if (!sqlite3_get_autocommit(db))
+		own(inherited ? "ROLLBACK TO xos_request; RELEASE xos_request" : "ROLLBACK");
+	return err;
+}
+
+static bool is_vacuum(const char *text)
+{
+	text = skip_blanks(text);
+	return !sqlite3_strnicmp(text, "VACUUM", 6) && !*skip_blanks(text + 6);
+}
+
+/* End what requests of revision 1 left in the connection, so that no rollback can undo it. */
+static void leave_unchecked(void)
+{
+	unchecked_ran = false;
+	if (!sqlite3_get_autocommit(db) && sqlite3_exec(db, "COMMIT", NULL, NULL, NULL))
+		sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
+	sqlite3_db_config(db, SQLITE_DBCONFIG_ENABLE_FKEY, foreign_keys, NULL);
+}
+
+static int sql(const char *text, bool query)
+{
+	sqlite3_int64 rowid;
+	int err;
+
+	sqlite3_mutex_enter(sqlite3_db_mutex(db));
+	if (unchecked_ran && !query)
+		leave_unchecked();
+	rowid = sqlite3_last_insert_rowid(db);
+	/* random numbers of a request come from the request, not from those before it */
+	sqlite3_randomness(0, NULL);
+	sqlite3_set_last_insert_rowid(db, 0);
+	current = (struct request){ .query = query, .changes_before = sqlite3_total_changes64(db) };
+	/* VACUUM is atomic by itself, and cannot run in a transaction. */
+	err = !query && is_vacuum(text) ? own("VACUUM") : in_transaction(text);
+	current = (struct request){ .query = false };
+	sqlite3_set_last_insert_rowid(db, rowid);
+	sqlite3_mutex_leave(sqlite3_db_mutex(db));
+	return err;
+}
+
+/* --- requests of revision 1, which must replay as they first ran ------------------------ */
+
+static int unchecked_row(void *ctx, int n, char **values, char **names)
 {
 	for (int i = 0; i < n; i++) {
-		const char *v = values[i] ? values[i] : "NULL";
-
-		if (xos_vnode_reply(v, strlen(v)) || xos_vnode_reply(i + 1 < n ? "\t" : "\n", 1))
+		if (column(values[i], i + 1 == n))
 			return 1;
 	}
 	return 0;
 }
 
-/* Several statements of one request must not mix with those of others. */
-static int sql(const char *text)
+static bool unchecked_writes(const char *text)
+{
+	sqlite3_stmt *stmt = NULL;
+	const char *rest = "";
+	bool writes = !sqlite3_prepare_v2(db, text, -1, &stmt, &rest) && stmt &&
+		      (!sqlite3_stmt_readonly(stmt) || rest[strspn(rest, " ;\n")]);
+
+	sqlite3_finalize(stmt);
+	return writes;
+}
+
+static int unchecked_sql(const char *text, bool query)
 {
 	char *error = NULL;
 	int code;
 
+	if (query && unchecked_writes(text))
+		return EROFS;
 	sqlite3_mutex_enter(sqlite3_db_mutex(db));
-	/* random numbers of a request come from the request, not from those before it */
+	unchecked_ran = true;
 	sqlite3_randomness(0, NULL);
-	code = sqlite3_exec(db, text, row, NULL, &error);
+	code = sqlite3_exec(db, text, unchecked_row, NULL, &error);
 	if (code && !sqlite3_get_autocommit(db))
 		sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
 	sqlite3_mutex_leave(sqlite3_db_mutex(db));
@@ -76,18 +357,7 @@ static int sql(const char *text)
 	return code ? EINVAL : 0;
 }
 
-/* Does the text hold one statement that changes nothing? */
-static int query_allowed(const char *text)
-{
-	sqlite3_stmt *stmt = NULL;
-	const char *rest = "";
-	int code = sqlite3_prepare_v2(db, text, -1, &stmt, &rest), err = 0;
-
-	if (!code && stmt && (!sqlite3_stmt_readonly(stmt) || rest[strspn(rest, " ;\n")]))
-		err = EROFS;
-	sqlite3_finalize(stmt);
-	return err;
-}
+/* --- the service ----------------------------------------------------------------------- */
 
 static int invoke(void *state, const struct xos_vnode_request *r)
 {
@@ -103,9 +373,10 @@ static int invoke(void *state, const struct xos_vnode_request *r)
 	if (r->len)
 		memcpy(text, r->args, r->len);
 	text[r->len] = '\0';
-	err = query ? query_allowed(text) : 0;
-	if (!err)
-		err = sql(text);
+	if (xos_vnode_revision && xos_vnode_revision() > 1)
+		err = sql(text, query);
+	else
+		err = unchecked_sql(text, query);
 	free(text);
 	return err;
 }
@@ -116,8 +387,9 @@ static int snapshot(void *state, xos_vnode_write_fn write, void *ctx)
 	unsigned char *image = sqlite3_serialize(db, "main", &size, 0);
 	int err;
 
+	/* A database that was never written to has no pages. */
 	if (!image)
-		return -ENOMEM;
+		return size ? -ENOMEM : 0;
 	err = write(ctx, image, (size_t)size);
 	sqlite3_free(image);
 	return err;
@@ -142,10 +414,11 @@ static int restore(void *state, xos_vnode_read_fn read, void *ctx)
 	}
 	if (!image)
 		return -ENOMEM;
-	return sqlite3_deserialize(db, "main", image, (sqlite3_int64)have, (sqlite3_int64)cap,
-				   flags) ?
-		       -EBADMSG :
-		       0;
+	if (sqlite3_deserialize(db, "main", image, (sqlite3_int64)have, (sqlite3_int64)cap, flags))
+		return -EBADMSG;
+	/* The default of 1 GiB would apply only at the replicas that restored a snapshot. */
+	sqlite3_file_control(db, "main", SQLITE_FCNTL_SIZE_LIMIT, &(sqlite3_int64){ INT64_MAX });
+	return 0;
 }
 
 static void stop(void *state)
