@@ -7,6 +7,7 @@ lint:
 
 # For scripts/check-lint: the compiler flags of the directory LINT_DIR.
 LINT_FLAGS_tools/testing/compat/lib = -Iagents/libxos
+LINT_FLAGS_tools/testing/host/lib = -Iagents/libxos
 LINT_FLAGS_tools/testing/fuzz = $(CFLAGS_tools_testing_unit)
 LINT_FLAGS_tools/testing/selftests/xos = $(shell pkg-config --cflags libnl-genl-3.0)
 lint-flags:

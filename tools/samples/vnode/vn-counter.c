@@ -5,6 +5,7 @@
  *   add NUMBER     answers the sum and how many were added
  *   get            the same, adds nothing
  *   log            all numbers in their order
+ *   exit           ends the process, as some libraries do on errors
  *   crash, hang    what a broken service does
  *   peek-crash     the same, as an operation that only reads
  *   late NUMBER    adds, then breaks when others can have seen it: the number stays
@@ -134,6 +135,8 @@ static int invoke(void *state, const struct xos_vnode_request *r)
 		return list();
 	if (!strcmp(r->operation, "crash") || !strcmp(r->operation, "peek-crash"))
 		return crash();
+	if (!strcmp(r->operation, "exit"))
+		exit(EXIT_FAILURE);
 	if (!strcmp(r->operation, "late"))
 		return late(atoll(text));
 	if (!strcmp(r->operation, "eat"))

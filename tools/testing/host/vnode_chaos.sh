@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # A virtual node on real vnoded, some of which are killed and others stopped for a while, in random
-# order, two of five at once; packets are lost, and disks become full. Clients add numbers and
-# read. Each number is there once, at the place its reply said; a read sees at least what was
+# order, two of five at once; packets are lost, disks become full, and requests end the
+# service. Clients add numbers and read. Each number is there once, at the place its reply said; a read sees at least what was
 # acknowledged, or read, before it began.
 
 # Its own network, so that packets can be lost, and its own mounts, so that disks can be small.
@@ -15,7 +15,7 @@ fi
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 13
+plan 15
 
 NODES=${XOS_VNODE_NODES:-5} NET=32
 clients=2
@@ -55,8 +55,25 @@ for c in $(seq $clients); do
 done
 
 # A minority at a time is away: one stopped, and of five also one killed.
-served() { ctl "$1" vnode call counter get >"$d/out"; }
-moved_on() { [ "$(floor)" -gt "$at_stop" ]; }
+served() { administer && ctl "$1" vnode call counter get >"$d/out"; }
+moved_on() { administer && [ "$(floor)" -gt "$at_stop" ]; }
+# A poison request races with the fault of each round.
+poison() {
+	local operations=(exit crash)
+
+	ctl $((RANDOM % NODES + 1)) vnode call counter "${operations[RANDOM % 2]}" >>"$d/poisoned" &
+	working+=($!)
+}
+# If the leader that ordered one is stopped at that moment, only the administrator can have it skipped.
+administer() {
+	local index
+
+	while read -r index; do
+		if [ ! -e "$d/skipped.$index" ] && ctl $((RANDOM % NODES + 1)) vnode skip counter "$index"; then
+			touch "$d/skipped.$index"
+		fi
+	done < <(sed -nE 's/.*request ([0-9]+) \((exit|crash)\) crashed, but an earlier.*/\1/p' "$d"/?/log)
+}
 # A read waits at a node that was stopped, maybe as the leader, while the others went on.
 late_read() { # node
 	local least reader
@@ -111,6 +128,7 @@ losses=0 disks=0
 at_exit 'for i in $(seq "$NODES"); do umount -l "$d/$i/data"; done'
 for round in $(seq "$rounds"); do
 	[ $((round % 3)) != 1 ] || lose 15
+	poison
 	if [ $((round % 3)) = 2 ]; then
 		full_disk $((RANDOM % NODES + 1))
 		continue
@@ -135,7 +153,9 @@ done
 touch "$d/stop"
 wait "${working[@]}"
 run_ok "packets were lost meanwhile" test $losses -gt 0
-run_ok "and disks were full" test $disks -gt 0
+run_ok "poison requests were skipped" grep -qE 'is skipped: (exit|crash)' "$d"/?/log
+is "$(cat "$d"/?/log | grep 'is skipped: ' | grep -vE ': (exit|crash)')" "" "and no other request"
+run_ok "disks were full" test $disks -gt 0
 diag "$rounds rounds, $losses packets lost, $disks full disks, $(cat "$d"/history.* | wc -l) numbers, $(cat "$d"/seen.* | wc -l) reads"
 is "$(cat "$d"/history.* | grep -c 'gave up')" 0 "no client gave up"
 ctl 1 vnode call counter log >"$d/final"

@@ -123,3 +123,53 @@ misplaced() { # before
 	done < <(cat "$d"/history.*)
 	echo $n
 }
+
+# Compile lib/NAME.c into $XOS_VNODE_SERVICES.
+build_service() { # name
+	mkdir -p "$XOS_VNODE_SERVICES"
+	cc -Wall -shared -fPIC -I"$top/agents/libxos" -o "$XOS_VNODE_SERVICES/$1.so" \
+		"$top/tools/testing/host/lib/$1.c" || bail "$1.c does not compile"
+}
+# Send a request exactly once, repeating it while its outcome is unknown; print the reply or the error.
+declare -A sessions
+once() { # node, virtual node, operation and arguments...
+	local out n status=1 end=$((SECONDS + 120))
+
+	n=$(($(cat "$d/number.$2") + 1))
+	echo $n >"$d/number.$2"
+	while [ $SECONDS -lt $end ]; do
+		out=$(ctl "$1" vnode call "$2" session "${sessions[$2]}" $n "${@:3}") && status=0 && break
+		[[ $out =~ $undecided ]] || break
+		sleep 0.1
+	done
+	echo "$out"
+	return $status
+}
+undecided='nobody knows|try again|no replica leads|too much is under way|no answer'
+open_session() { # virtual node
+	echo 0 >"$d/number.$1"
+	sessions[$1]=$(ctl 1 vnode session "$1")
+}
+# Create a virtual node with a session for once().
+create_ready() { # name, service, more...
+	create "$@" >"$d/out" || bail "$1 cannot be created: $(cat "$d/out")"
+	wait_until 60 ready "$1" || bail "$1 gets no leader"
+	wait_until 60 open_session "$1" || bail "$1 does not serve"
+}
+crash_nodes() { # nodes...
+	local i
+	for i in "$@"; do kill -KILL "${pids[$i]}"; done
+	for i in "$@"; do wait "${pids[$i]}" 2>"$d/out" || true; done
+}
+# Run a read-only operation at each replica until all answer; print the distinct replies.
+read_all() { # virtual node, operation and arguments...
+	local i
+	for i in 1 2 3; do
+		wait_until 60 read_into "$d/read.$i" "$i" "$@" || echo "no reply at $i" >"$d/read.$i"
+	done
+	sort -u "$d"/read.[123]
+}
+read_into() { ctl "$2" vnode call "${@:3}" >"$1"; }
+sum_of() { # virtual node, key of "vnode show"
+	echo $(($(field 1 "$1" "$2") + $(field 2 "$1" "$2") + $(field 3 "$1" "$2")))
+}

@@ -1,0 +1,72 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The SQLite sample: a request is one transaction, leaves nothing in the connection, and a query
+# changes nothing.
+
+. "$(dirname "$0")/../selftests/xos/lib.sh"
+
+NODES=3 NET=75 adds=0
+. "$(dirname "$0")/lib/vnode.sh"
+for i in 1 2 3; do start $i; done
+create_ready db vn-sqlite.so config foreign_keys=on
+sql() { once 1 db sql "$1"; }
+rows() { read_all db query 'SELECT group_concat(v) FROM t'; }
+restart_from_snapshots() {
+	for i in 1 2 3; do ctl $i vnode snapshot db || return 1; done
+	crash_nodes 1 2 3
+	for i in 1 2 3; do start $i; done
+}
+
+holds "an empty database is restored from its snapshot" restart_from_snapshots
+run_ok "and can be written" sql 'CREATE TABLE t(v UNIQUE); CREATE TABLE child(v REFERENCES t(v))'
+run_ok "a request may contain a transaction" sql 'BEGIN; INSERT INTO t VALUES(1); COMMIT'
+run_ok "or roll one back" sql 'INSERT INTO t VALUES(2); BEGIN; INSERT INTO t VALUES(9); ROLLBACK'
+run_ok "a savepoint ends with its request" sql 'SAVEPOINT s; INSERT INTO t VALUES(3)'
+
+while IFS='|' read -r why statement; do
+	run_fail_with "$why" "refused as a whole: $statement" sql "INSERT INTO t VALUES(9); $statement"
+done <<-'SQL'
+	syntax error|SELEC 1
+	UNIQUE|INSERT OR FAIL INTO t VALUES(8), (1)
+	UNIQUE|INSERT OR ROLLBACK INTO t VALUES(1)
+	syntax error|BEGIN; INSERT INTO t VALUES(8); COMMIT; SELEC 1
+	BEGIN without COMMIT|BEGIN IMMEDIATE
+	no transaction is active|COMMIT
+	no transaction is active|ROLLBACK
+	no such savepoint|ROLLBACK TO s
+	FOREIGN KEY|INSERT INTO child VALUES(7)
+	FOREIGN KEY|PRAGMA defer_foreign_keys=ON; INSERT INTO child VALUES(7)
+	foreign_keys is fixed|PRAGMA foreign_keys=OFF
+	PRAGMA is not supported|PRAGMA query_only=ON
+	PRAGMA is not supported|PRAGMA case_sensitive_like=ON
+	ATTACH|ATTACH ':memory:' AS other
+	temporary|CREATE TEMP TABLE x(v)
+	temporary|CREATE TABLE temp.x(v)
+	temporary|CREATE TEMP VIEW x AS SELECT 1
+	temporary|CREATE TEMP TRIGGER x AFTER INSERT ON t BEGIN DELETE FROM t; END
+	temporary|CREATE VIRTUAL TABLE temp.x USING fts5(v)
+SQL
+is "$(rows)" 1,2,3 "none of them left or removed a row"
+
+follower=$(($(leads db) % 3 + 1))
+for statement in BEGIN 'SAVEPOINT s' ROLLBACK 'PRAGMA foreign_keys=OFF' 'PRAGMA user_version=9' \
+	'PRAGMA query_only=ON' "ATTACH ':memory:' AS other" 'CREATE TEMP TABLE x(v)' VACUUM \
+	'DELETE FROM t RETURNING v' 'SELECT 1; DELETE FROM t'; do
+	run_fail_with 'Read-only' "no query: $statement" ctl $follower vnode call db query "$statement"
+done
+
+counts='SELECT last_insert_rowid(), changes(), total_changes()'
+is "$(sql "INSERT INTO t VALUES(4); $counts")" $'4\t1\t1' "a request sees its own row ID and changes"
+is "$(sql "$counts") $(read_all db query "$counts")" $'0\t0\t0 0\t0\t0' "and no other request's"
+run_ok "settings of the database are allowed" sql 'PRAGMA foreign_keys=ON; PRAGMA user_version=5'
+run_ok "so are schema changes and virtual tables" \
+	sql "ALTER TABLE child RENAME TO c; CREATE VIRTUAL TABLE f USING fts5(v); INSERT INTO f VALUES('a b')"
+run_ok "and VACUUM" sql VACUUM
+
+holds "all replicas restart from snapshots" restart_from_snapshots
+is "$(rows) $(read_all db query 'PRAGMA user_version') $(read_all db query "SELECT v FROM f('b')")" \
+	"1,2,3,4 5 a b" "the data is there"
+run_fail_with 'FOREIGN KEY' "foreign keys are still enforced" sql 'INSERT INTO c VALUES(7)'
+is "$(sum_of db diverged)" 0 "no replica diverged"
+done_testing
