@@ -99,6 +99,23 @@ static void test_copy_beside_original(void **state)
 	grid_free(g);
 }
 
+static void seed_2(struct node_config *cfg, uint32_t i)
+{
+	cfg->seeds[0] = addr_of(2);
+}
+
+static void test_copy_reaches_only_its_original(void **state)
+{
+	struct grid *g = grid_of(3, 3);
+
+	crash(g, 0, 0);
+	crash(g, 1, 0);
+	disk_copy(g, 2, 3);
+	g->configure = seed_2;
+	assert_refused(g, 3, WITNESS_DUPLICATE);
+	grid_free(g);
+}
+
 static void test_copy_from_before_a_restart(void **state)
 {
 	struct grid *g = grid_of(3, 3);
@@ -289,6 +306,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_copy_beside_original),
+		cmocka_unit_test(test_copy_reaches_only_its_original),
 		cmocka_unit_test(test_copy_from_before_a_restart),
 		cmocka_unit_test(test_snapshot_from_before_a_write),
 		cmocka_unit_test(test_copy_waits_while_cut_off),

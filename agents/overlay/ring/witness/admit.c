@@ -132,13 +132,23 @@ static void refuse(struct witness *w, struct witness_record *rec,
 void witness_admit(struct witness *w, const struct env_peer *from, const struct wire_ring_report *r,
 		   struct wire_ring_describe_answer *a)
 {
-	struct witness_record *rec = record_get(w, from, r);
 	struct witness_incarnation now;
+	struct witness_record *rec;
 
 	witness_incarnation_get(&now, &r->self);
 	now.place.addr = from->addr;
-	a->verdict = verdict_on(w, rec, &now, r->base);
 	a->has_verdict = true;
+	/* A copy has chosen its own original as a witness. */
+	if (xos_id_eq(&from->id, &w->ring->hard.id)) {
+		a->verdict = WIRE_RING_VERDICT_DUPLICATE;
+		a->original = witness_place_wire(&w->self.place);
+		a->has_original = true;
+		witness_copy_seen(w, &now.place, &w->self.place);
+		w->advance = true;
+		return;
+	}
+	rec = record_get(w, from, r);
+	a->verdict = verdict_on(w, rec, &now, r->base);
 	if (a->verdict >= WIRE_RING_VERDICT_STALE) {
 		refuse(w, rec, &now, a);
 		return;
