@@ -38,8 +38,8 @@ static const char *check_expr(const char *value)
 const struct config_option xosd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, NAME_LEN, NULL,
 	  "name of the grid; if empty, the name of the virtual organisation"),
-	O("grid", "replicas", CONFIG_UINT, replicas, NULL, 1, 7, NULL,
-	  "replicas of each key, each on a different machine; fixed when the grid is founded, 3 if not set"),
+	O("grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
+	  "replicas of each key, each on a different machine; fixed when the grid is founded"),
 	O("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
 	  "how long a node may keep serving its keys without contact to the other nodes"),
 	O("grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250", 50, 10000, NULL,
@@ -301,6 +301,7 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 	*path = a.path;
 	c->create = c->create || asked.create || asked.init;
 	c->init = asked.init;
+	c->replicas_set = args_source(&a, &c->replicas)->line != 0;
 	if (asked.join.n) {
 		c->join = asked.join;
 		args_source(&a, &c->join)->line = 0;

@@ -15,6 +15,7 @@
  * @renew_expired_days: on an issuer, grace period of expired ones
  * @token_file: file of a token to get credentials with when there are none; empty: none
  * @replicas: replica classes of a grid that this node founds
+ * @replicas_set: the file sets @replicas
  * @create: found the grid
  * @init: found the grid and exit
  * @client: hold no keys
@@ -67,6 +68,7 @@ struct xosd_config {
 	uint64_t renew_expired_days;
 	char token_file[CONFIG_TEXT_MAX];
 	uint64_t replicas;
+	bool replicas_set;
 	bool create;
 	bool init;
 	bool client;

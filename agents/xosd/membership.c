@@ -137,7 +137,7 @@ static void grids_report(const struct membership *m, const struct witness_view *
 
 static void replicas_report(const struct membership *m, const struct ring_view *ring)
 {
-	if (!m->config->replicas || !ring->replicas || ring->replicas == m->config->replicas) {
+	if (!m->config->replicas_set || !ring->replicas || ring->replicas == m->config->replicas) {
 		health_clear(HEALTH_replicas_setting, "the replicas setting matches the grid");
 		return;
 	}
