@@ -4,9 +4,10 @@
 #
 # Five real xosd, each in a network of its own, while clients of the Redis protocol read, write and
 # run transactions through all of them. In random order nodes are killed, stopped for longer than a
-# lease, cut off (both ways, or in one), lose packets, and have a full disk, up to two of these at
-# once. Then all serves again, and the history of the clients is judged by the checkers of the
-# simulator (tools/testing/chaos). XOS_CHAOS_ROUNDS=n for longer, XOS_CHAOS_SEED=s for the same order.
+# lease, cut off (both ways, or in one), lose packets, have a full disk, and get a clone beside them,
+# up to two of these at once. Then all serves again, and the history of the clients is judged by
+# the checkers of the simulator (tools/testing/chaos).
+# XOS_CHAOS_ROUNDS=n for longer, XOS_CHAOS_SEED=s for the same order.
 
 # Its own network, and its own mounts, so that disks can be small.
 if [ -z "${XOS_CHAOS_INSIDE:-}" ]; then
@@ -28,7 +29,7 @@ port=7400
 { [ -x "$XOS_BIN/xosd" ] && [ -x "$XOS_BIN/xos-chaos" ]; } || bail "not built (make agents chaos)"
 RANDOM=$seed
 diag "seed $seed, $rounds rounds"
-plan 12
+plan 13
 
 # --- a grid --------------------------------------------------------------------------------
 (umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$d/group.key" && echo chaos >"$d/password")
@@ -88,6 +89,14 @@ drop() { # node, hook, address: what it gets from, or says to, another one
 		add rule inet chaos $2 ip $([ "$2" = input ] && echo saddr || echo daddr) $3 drop
 	NFT
 }
+clone() { # node: a copy of its live data directory starts on other ports
+	rm -rf "$d/clone" && mkdir -p "$d/clone/run"
+	cp -a "$d/$1/data" "$d/clone/" 2>/dev/null
+	conf "$1" | sed -e "s,$d/$1/,$d/clone/," -e "s/^port = .*/port = $((port + 1))/" -e '$a port = 6380' >"$d/clone/conf"
+	ns "$1" timeout 30 "$XOS_BIN/xosd" --config "$d/clone/conf" 2>&1 | grep -q 'is a copy' ||
+		admitted=$((admitted + 1))
+}
+admitted=0
 trouble() { # kind, node
 	local i=$2 j
 	case $1 in
@@ -112,6 +121,7 @@ trouble() { # kind, node
 		ip netns exec "$(ns_name "$i")" tc qdisc add dev eth0 root netem delay 10ms 10ms loss 10% 2>/dev/null ||
 			ns "$i" nft 'add table inet loss; add chain inet loss out { type filter hook output priority 0; }; add rule inet loss out numgen random mod 100 < 15 drop'
 		;;
+	clone) clone "$i" ;;
 	full) dd if=/dev/zero of="$d/$i/data/full" bs=4k 2>/dev/null ;;
 	esac
 	happened[$1]=$((${happened[$1]:-0} + 1))
@@ -138,7 +148,7 @@ where=()
 for i in $(seq $nodes); do where+=("10.77.0.$i:6379"); done
 spawn "$XOS_BIN/xos-chaos" --until "$d/stop" --seed "$seed" --password chaos "${where[@]}" >"$d/verdict" 2>&1
 clients=$!
-kinds=(kill stop cut full apart loss deaf mute)
+kinds=(kill stop cut full apart clone loss deaf mute)
 for round in $(seq "$rounds"); do
 	one=${kinds[$(((round - 1) % ${#kinds[@]}))]} at=$((RANDOM % nodes + 1))
 	two=${kinds[$((RANDOM % ${#kinds[@]}))]} also=$((RANDOM % nodes + 1))
@@ -159,6 +169,7 @@ wait $backups
 diag "$(for k in "${!happened[@]}"; do printf '%s %s, ' "$k" "${happened[$k]}"; done)$(grep 'transactions done' "$d/verdict")"
 [ $verdict = 0 ] || diag <"$d/verdict"
 is "$verdict" 0 "all nodes serve again, and what clients saw can be explained"
+is "$admitted" 0 "every clone was refused"
 run_ok "they saw something" grep -qE '^[0-9]{2,} operations done.* [0-9]{3,} transactions done' "$d/verdict"
 run_ok "the ring is complete" wait_until 60 complete 3
 diag "$(grep -c 'keys written' "$d/backup.log") restores, $(grep -c '^format' "$d/backup.log") backups, $(grep -c '^Error' "$d/backup.log") failed"

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 24
+plan 25
 
 grid_built
 says() { [[ $(ctl "$1" status) =~ $2 ]]; } # node, pattern
@@ -33,6 +33,9 @@ run_fail_with 'machine m2 \([0-9.]*:7407\) is a copy: the original is running on
 	"a copy beside its original is refused, and names both" xosd 7
 run_ok "the original names both, too" wait_until 30 says 2 'duplicate node identity: .*:7407.*:7402'
 run_ok "and goes on serving" has_key 2
+copy 2 5
+find "$g/5/data" -mindepth 1 -maxdepth 1 ! -name credentials -exec rm -rf {} +
+run_fail_with 'the original is running on machine m2' "so is a copy of the credentials alone" xosd 5
 grid kill 2
 run_fail_with 'is a copy' "the copy stays refused when the original is down" xosd 7
 run_fail_with 'the original has run on machine m2 .* since' "so is another copy that is out of date" xosd 8
