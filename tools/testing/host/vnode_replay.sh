@@ -105,8 +105,8 @@ start "$leader" && start "$next"
 run_ok "after a reboot it does not know: it stops and names the command" \
 	wait_until 120 fails_with "$leader" rebooted "may have acknowledged it.*vnode skip rebooted [0-9]+"
 index=$(field "$leader" rebooted failure | grep -o '[0-9]\+' | head -n 1)
-run_fail_with 'was acknowledged and is never skipped' "which refuses an acknowledged request" \
-	ctl "$leader" vnode skip rebooted 4
+for i in $(seq $((index - 1))); do ctl "$leader" vnode skip rebooted "$i"; done >"$d/refused"
+is "$(grep -c 'was acknowledged and is never skipped' "$d/refused")" 3 "which refuses acknowledged requests"
 run_fail_with 'no open request 999' "and one that does not exist" ctl "$leader" vnode skip rebooted 999
 run_ok "and accepts the failing one" wait_until 60 ctl "$next" vnode skip rebooted "$index"
 is "$(once "$next" rebooted inc)" 4 "the service goes on with all that was acknowledged"
