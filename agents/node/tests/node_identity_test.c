@@ -116,6 +116,28 @@ static void test_copy_reaches_only_its_original(void **state)
 	grid_free(g);
 }
 
+static bool reports_of_1_lost(const struct letter *l)
+{
+	struct wire_header h;
+
+	assert_int_equal(wire_header_decode(bytes_of(l->data, l->len), &h), 0);
+	return l->from == 1 && h.type == WIRE_RING_DESCRIBE;
+}
+
+/* The copy replaces a witness of the original, and only the original's reports get through. */
+static void test_copy_does_not_refuse_its_original(void **state)
+{
+	struct grid *g = grid_of(3, 3);
+
+	disk_copy(g, 2, 1);
+	g->lost = reports_of_1_lost;
+	boot(g, 1);
+	run(g, NOTICE_NS);
+	assert_int_equal(view_of(g, 2).phase, WITNESS_RUNNING);
+	assert_int_equal(view_of(g, 1).phase, WITNESS_CHECKING);
+	grid_free(g);
+}
+
 static void test_copy_from_before_a_restart(void **state)
 {
 	struct grid *g = grid_of(3, 3);
@@ -307,6 +329,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_copy_beside_original),
 		cmocka_unit_test(test_copy_reaches_only_its_original),
+		cmocka_unit_test(test_copy_does_not_refuse_its_original),
 		cmocka_unit_test(test_copy_from_before_a_restart),
 		cmocka_unit_test(test_snapshot_from_before_a_write),
 		cmocka_unit_test(test_copy_waits_while_cut_off),

@@ -138,8 +138,10 @@ void witness_admit(struct witness *w, const struct env_peer *from, const struct 
 	witness_incarnation_get(&now, &r->self);
 	now.place.addr = from->addr;
 	a->has_verdict = true;
-	/* A copy has chosen its own original as a witness. */
+	/* Original and copy are each other's witness. Only the one that runs refuses the other. */
 	if (xos_id_eq(&from->id, &w->ring->hard.id)) {
+		if (w->phase != WITNESS_RUNNING || now.generation != r->base)
+			return;
 		a->verdict = WIRE_RING_VERDICT_DUPLICATE;
 		a->original = witness_place_wire(&w->self.place);
 		a->has_original = true;
