@@ -102,7 +102,21 @@ struct progress {
 	uint64_t next;
 	unsigned long left;
 	bool counted;
+	bool lost;
 };
+
+static void report_loss(struct progress *p)
+{
+	p->lost = true;
+	fail(EXIT_REFUSED,
+	     "messages were discarded before this subscriber read them; raise the limits under [topics], or read sooner");
+	if (!print_options.json)
+		return;
+	print_open_object(NULL);
+	print_bool(PRINT_JSON, "lost", NULL, true);
+	print_close_object();
+	print_flush_line();
+}
 
 static int message(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -112,7 +126,7 @@ static int message(void *ctx, uint16_t type, struct bytes msg)
 
 	if (type == WIRE_CTL_TOPIC_NEXT && !wire_ctl_topic_next_decode(msg, &end)) {
 		if (end.lost)
-			fail(EXIT_OK, "the topic has not kept all messages until now");
+			report_loss(p);
 		if (end.next > p->next && (!p->counted || p->left))
 			p->next = end.next;
 		return 0;
@@ -162,7 +176,7 @@ static int subscribe(struct args *args)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_topic_read, message, &p, .topic = topic,
 				       .has_name = true, .name = name, .has_confirm = true,
 				       .confirm = p.next, .wait_ms = 0);
-	return status;
+	return status == EXIT_OK && p.lost ? EXIT_REFUSED : status;
 }
 
 static int del(struct args *args)
