@@ -207,6 +207,7 @@ messages:
       - { name: matched, type: u32, doc: "With an order, spread or same: machines that match, those that are not given too." }
       - { name: cursor, type: string, max-len: ctl-text-max, doc: "With an order, when there are more: what after continues with." }
       - { name: refused, type: u32, doc: "Of explain: machines that match, and refuse the job." }
+      - { name: warnings, type: binary, max-len: 2048, doc: "Likely mistakes in the query, one per line." }
 
   - name: ctl-attr-show
     doc: Ask for the attributes of the node. Answered by ctl-attr-item messages.
@@ -221,6 +222,7 @@ messages:
       - { name: type, type: string, max-len: ctl-name-max, required: true, doc: "number, bytes, string, version or bool." }
       - { name: value, type: string, max-len: ctl-text-max, required: true, doc: "Value as the query language writes it." }
       - { name: axis-bits, type: u8, doc: "Queries are routed by it: of the first 16 bits of a machine's key so many are of this attribute." }
+      - { name: long-value, type: string, max-len: 4000, doc: "The whole value, if it is too long for value." }
 
   - name: ctl-lookup
     doc: Find who owns a key. Answered by ctl-lookup-owner items.
@@ -431,7 +433,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, max-len: ctl-name-max, required: true, doc: Name. }
-      - { name: value, type: string, max-len: ctl-text-max, doc: "Value as configuration writes it; absent: what was given is taken back." }
+      - { name: value, type: string, max-len: 4000, doc: "Value as configuration writes it; absent: what was given is taken back." }
 
   - name: ctl-ring-leave
     doc: >-

@@ -106,6 +106,7 @@ messages:
       - { name: matched, type: u32, required: true, doc: "Records that match, those that are not given too." }
       - { name: asked, type: u32, required: true, doc: Questions to other nodes. }
       - { name: hops, type: u32, required: true, doc: "Longest way of a lookup, in questions." }
+      - { name: warnings, type: binary, max-len: 2048, doc: "Likely mistakes in the query, one per line." }
 
   - name: dctl-select
     doc: >-

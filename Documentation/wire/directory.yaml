@@ -45,7 +45,7 @@ attribute-sets:
       - { name: type, type: u8, required: true, doc: "1 number, 2 text, 3 truth, 4 version." }
       - { name: unit, type: u8, doc: "Of a number: 0 things, 1 bytes, 2 ms, 3 Hz, 4 bit/s, 5 thousandths." }
       - { name: num, type: u64, doc: "Value of a number or truth, in two's complement." }
-      - { name: text, type: binary, max-len: 256, doc: Value of a text or version. }
+      - { name: text, type: binary, max-len: 256, doc: "Value of a text or version; of another type, the spelling from which it was inferred." }
   - name: dir-held
     doc: A record that a node holds.
     attributes:
@@ -101,6 +101,10 @@ messages:
         doc: "Records; those that were withdrawn too, as somebody else may not know it yet."
       - { name: next, type: u64, doc: "There are more, from this number on." }
       - { name: refused, type: flag, doc: "Of dir-store: there is no room, or the sender may not." }
+      - name: notes
+        type: binary
+        max-len: 64
+        doc: "Flags for warnings about the query, as in select-answer."
   - name: dir-store
     doc: Hold a record, in place of an older one. Only its provider may ask for this.
     attributes:

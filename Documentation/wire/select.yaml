@@ -198,6 +198,12 @@ messages:
         doc: Machines that match.
       - { name: count, type: u32, doc: "Machines that match, when it is not the number of those in the list." }
       - { name: tally, type: nest, nested-attributes: select-tally, doc: "Of explain: what removed the others." }
+      - name: notes
+        type: binary
+        max-len: 64
+        doc: >-
+          Flags for warnings, 16 bits for each test of the query. Absent: the sender is of an older
+          version, which misreads some queries.
   - name: select-claim
     doc: Reserve this machine for a job, or end that. Answered by select-claim-answer, unless it is the end.
     attributes:

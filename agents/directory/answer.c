@@ -114,6 +114,65 @@ static void give(struct dir_task *t, uint64_t id)
 	t->op->found(t->op, &item);
 }
 
+/* Keep only the records that can still be among the first "limit", and count the others. */
+static void prune(struct dir_task *t)
+{
+	struct found_list l = { .n = 0 };
+	struct rank r;
+	uint32_t n;
+
+	list_found(t, &l);
+	rank_of_query(&t->query, &r);
+	n = rank_choose(&r, &l, t->d->ranked, DIRECTORY_FOUND_MAX);
+	t->uncollected += l.count - n;
+	for (struct found_piece *p = l.first; p; p = p->next) {
+		for (uint32_t i = 0; i < p->n; i++) {
+			if (p->v[i].drop)
+				dir_map_del(&t->found, be64_load(p->v[i].peer.id.b));
+		}
+	}
+}
+
+void answer_take(struct dir_task *t, const struct wire_dir_record *m,
+		 const struct wire_dir_held *held)
+{
+	const struct query *q = &t->query;
+	struct directory *d = t->d;
+	bool matches = record_matches(q, m, &d->set);
+	bool full = d->found_pool.used == d->found_pool.limit;
+
+	notes_take(&t->notes, q, &d->set);
+	/* The first record supplies the names that a warning may suggest. */
+	if (!t->ring.old_len && held->record.len <= sizeof(t->ring.old)) {
+		t->ring.old_len = (uint16_t)held->record.len;
+		memcpy(t->ring.old, held->record.data, held->record.len);
+	}
+	if (!matches || (t->op->wanted && !t->op->wanted(t->op, &m->provider)))
+		return;
+	if (full && q->mode == QUERY_COUNT) {
+		t->uncollected++;
+		return;
+	}
+	if (full && q->limit && q->limit <= t->found.n / 2 && !q->same.len)
+		prune(t);
+	task_found(t, held);
+}
+
+static void warn(struct dir_task *t)
+{
+	const struct notes_context c = { .text = t->op->text,
+					 .noun = "record",
+					 .known = &t->d->set,
+					 .exhaustive = !t->missing };
+	struct wire_dir_record m;
+
+	attr_set_init(&t->d->set);
+	if (t->ring.old_len ? !wire_dir_record_decode(bytes_of(t->ring.old, t->ring.old_len), &m) :
+			      own_example(t->d, t->op->space, &m))
+		dir_record_attrs(&m, &t->d->set);
+	notes_format(&t->notes, &t->query, &c, t->op->warnings);
+}
+
 void answer_give(struct dir_task *t)
 {
 	struct found_list l = { .n = 0 };
@@ -121,9 +180,12 @@ void answer_give(struct dir_task *t)
 	struct rank r;
 	uint32_t n;
 
+	warn(t);
 	list_found(t, &l);
 	rank_of_query(&t->query, &r);
 	n = rank_choose(&r, &l, t->d->ranked, DIRECTORY_FOUND_MAX);
+	l.count += t->uncollected;
+	n = t->query.mode == QUERY_COUNT ? l.count : n;
 	op->matched = l.count;
 	op->outcome = t->missing  ? DIRECTORY_PARTIAL :
 		      n < l.count ? DIRECTORY_LIMIT :
@@ -132,7 +194,7 @@ void answer_give(struct dir_task *t)
 		op->status = -ENOENT;
 		return;
 	}
-	op->count = t->query.mode == QUERY_COUNT ? l.count : n;
+	op->count = n;
 	for (uint32_t i = 0; i < n && t->query.mode == QUERY_FIND; i++)
 		give(t, be64_load(t->d->ranked[i]->peer.id.b));
 }

@@ -93,12 +93,14 @@ bool held_put(struct directory *d, const struct xos_id *provider, const struct w
  * @d: directory
  * @want: which; its text must be a query
  * @from: number to begin with
+ * @notes: flags for warnings about the query are added
  * @fn: called for each, those that were withdrawn too; returns false to stop
  * @ctx: its argument
  *
  * Return: the number of the record that it stopped at, 0 at the end.
  */
 uint64_t held_each(struct directory *d, const struct kad_want *want, uint64_t from,
+		   struct query_notes *notes,
 		   bool (*fn)(void *ctx, const struct dir_piece *p, uint32_t left_ms), void *ctx);
 
 /* --- own.c: records that this node provides with backend kad ------------------------------- */
@@ -159,6 +161,10 @@ struct dir_own {
  */
 int own_provide(struct directory *d, struct dir_task *task, const struct wire_dir_record *m,
 		struct bytes record);
+/* Does this node know that it provides the record with this number? */
+bool own_is_live(const struct directory *d, uint64_t id);
+/* Any record that this node provides in a namespace; false if there is none. */
+bool own_example(const struct directory *d, struct bytes space, struct wire_dir_record *out);
 void own_init(struct directory *d);
 void own_forget_task(struct directory *d, const struct dir_task *task);
 bool own_answer(struct directory *d, const struct env_peer *from, const struct wire_dir_answer *m);
@@ -276,6 +282,8 @@ uint32_t dir_index_plan(const struct dir_space *s, const struct query *q,
  * @ended: what is left to do is to tell the client
  * @found: records that may match
  * @ring: what it does in the key store
+ * @notes: flags for warnings about the query
+ * @uncollected: records that match and are only counted, not kept in @found
  */
 struct dir_task {
 	struct directory *d;
@@ -291,6 +299,8 @@ struct dir_task {
 	struct kad_look *look[TASK_LOOKS];
 	bool missing;
 	bool ended;
+	struct query_notes notes;
+	uint32_t uncollected;
 	struct dir_map found;
 	struct dir_ring ring;
 };
@@ -309,6 +319,9 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op);
 /* Return: 0 when the query has only clauses that records know, else -EINVAL. */
 int answer_check(const struct query *q, struct query_error *err);
 void answer_give(struct dir_task *t);
+/* Keep a record of the ring backend if it matches; there is one copy of each. */
+void answer_take(struct dir_task *t, const struct wire_dir_record *m,
+		 const struct wire_dir_held *held);
 
 /* Does a record match? @set is filled with its attributes, and its key as "key". */
 bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set);

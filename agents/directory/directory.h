@@ -13,7 +13,7 @@
 #include <kv/dht/dht.h>
 #include <directory/kad.h>
 #include <directory/spaces.h>
-#include <select/lang/query.h>
+#include <select/lang/notes.h>
 #include <kv/txn/txn.h>
 
 struct directory;
@@ -74,6 +74,7 @@ struct directory_item {
  *	0;
  *	-ENODEV: there is no such namespace;
  *	-ENOENT: query: fewer records match than "min" wants;
+ *	-ESRCH: withdraw: this node provides no such record;
  *	-EMSGSIZE: provide: the record is longer than DIR_RECORD_MAX;
  *	-ENOBUFS: provide: this node provides too many records;
  *	-ECANCELED: provide, withdraw: somebody else changed the record meanwhile;
@@ -86,6 +87,7 @@ struct directory_item {
  * @asked: result: questions to other nodes
  * @hops: result: longest way of a lookup, in questions
  * @holders: result: provide, withdraw: nodes that know of it; 0 with backend ring
+ * @warnings: result of a query: see notes_format()
  * @state: private
  */
 struct directory_op {
@@ -108,6 +110,7 @@ struct directory_op {
 	uint32_t asked;
 	uint32_t hops;
 	uint32_t holders;
+	char warnings[NOTES_TEXT_MAX];
 	void *state;
 };
 
@@ -151,6 +154,7 @@ struct directory_config {
  * @unplaced: of these, times that nobody took it
  * @cleaned: expired records removed from the key store
  * @crowded: records of answers that found no room
+ * @evicted: withdrawn records that were discarded early to free a slot
  */
 struct directory_counters {
 	uint64_t ops;
@@ -165,6 +169,7 @@ struct directory_counters {
 	uint64_t unplaced;
 	uint64_t cleaned;
 	uint64_t crowded;
+	uint64_t evicted;
 };
 
 /**

@@ -31,6 +31,23 @@ static void drop_expired(struct directory *d)
 	}
 }
 
+/* A full table gives up its oldest tombstone rather than refuse a record. */
+static void evict_withdrawn(struct directory *d)
+{
+	const struct dir_piece *oldest = NULL;
+
+	for (uint32_t b = 0; b < MAP_BUCKETS; b++) {
+		for (const struct dir_piece *p = d->held.bucket[b]; p; p = p->next) {
+			if (p->gone && (!oldest || p->version < oldest->version))
+				oldest = p;
+		}
+	}
+	if (!oldest)
+		return;
+	d->count.evicted++;
+	dir_map_del(&d->held, oldest->id);
+}
+
 /* A record is not to be held any more. What was sent before may still arrive. */
 static void drop(struct directory *d, struct dir_piece *p, uint64_t stamp)
 {
@@ -81,6 +98,8 @@ bool held_put(struct directory *d, const struct xos_id *provider, const struct w
 		until = p->until_ns;
 	if (d->held_pool.used == d->held_pool.limit)
 		drop_expired(d);
+	if (!p && d->held_pool.used == d->held_pool.limit)
+		evict_withdrawn(d);
 	if (dir_map_put(&d->held, &m, in->held.record, until) < 0) {
 		d->count.held_refused++;
 		return false;
@@ -117,7 +136,17 @@ void held_store(struct directory *d, const struct env_peer *from, struct bytes m
 	answer(d, from, &a);
 }
 
+static bool held_matches(struct directory *d, const struct wire_dir_record *m,
+			 struct query_notes *notes)
+{
+	bool matches = record_matches(&d->query, m, &d->set);
+
+	notes_take(notes, &d->query, &d->set);
+	return matches;
+}
+
 uint64_t held_each(struct directory *d, const struct kad_want *want, uint64_t from,
+		   struct query_notes *notes,
 		   bool (*fn)(void *ctx, const struct dir_piece *p, uint32_t left_ms), void *ctx)
 {
 	uint64_t now = env_now(d->env), next = from;
@@ -137,7 +166,7 @@ uint64_t held_each(struct directory *d, const struct kad_want *want, uint64_t fr
 		    (want->by_key && !bytes_eq(m.key, want->key)))
 			continue;
 		/* Also those that were withdrawn: another holder may not know it. */
-		if (!p->gone && want->text.len && !record_matches(&d->query, &m, &d->set))
+		if (!p->gone && want->text.len && !held_matches(d, &m, notes))
 			continue;
 		if (!fn(ctx, p, p->until_ns > now ? (uint32_t)((p->until_ns - now) / ENV_MS) : 0))
 			return p->id;
@@ -165,7 +194,8 @@ static bool pile_add(void *ctx, const struct dir_piece *p, uint32_t left_ms)
 }
 
 /* What somebody wants of the records here; false when that is not understood. */
-static bool find_held(struct directory *d, const struct wire_dir_ask *m, struct wire_dir_answer *a)
+static bool find_held(struct directory *d, const struct wire_dir_ask *m, struct wire_dir_answer *a,
+		      struct query_notes *notes)
 {
 	struct kad_want want = { .space = m->space,
 				 .part = m->part,
@@ -178,7 +208,7 @@ static bool find_held(struct directory *d, const struct wire_dir_ask *m, struct 
 
 	if (!m->parts || (m->text.len && query_parse(m->text, &d->query, &err)))
 		return false;
-	a->next = held_each(d, &want, m->from, pile_add, &pile);
+	a->next = held_each(d, &want, m->from, notes, pile_add, &pile);
 	a->has_next = a->next != 0;
 	a->held = (struct wire_dir_held_list){ .v = pile.v, .n = pile.n };
 	return true;
@@ -190,13 +220,17 @@ void held_ask(struct directory *d, const struct env_peer *from, struct bytes msg
 	const struct contact *near[KAD_K];
 	struct wire_node nodes[KAD_K];
 	struct wire_dir_ask m;
+	struct query_notes notes = { .v = { 0 } };
+	uint8_t encoded[NOTES_WIRE_MAX];
 	struct trie_key place;
 
-	if (wire_dir_ask_decode(msg, &m) || (m.has_space && !find_held(d, &m, &a))) {
+	if (wire_dir_ask_decode(msg, &m) || (m.has_space && !find_held(d, &m, &a, &notes))) {
 		d->count.malformed++;
 		return;
 	}
 	a.ask_id = m.ask_id;
+	a.notes = notes_encode(&notes, encoded);
+	a.has_notes = m.has_space;
 	if (m.has_place) {
 		dir_place_load(m.place, &place);
 		a.nodes.n = kad_nearest(&d->kad, &place, near);

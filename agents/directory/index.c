@@ -13,6 +13,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <select/lang/compare.h>
 
 #define KEY_MARK \
 	"\xff"   \
@@ -245,14 +246,24 @@ uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key)
 	return (uint16_t)(key.len - rest.len);
 }
 
-/* Numbers between the bounds, with what is a little above the upper one; false: there are none. */
-static bool number_range(const struct bounds *b, struct buf *from, struct buf *to)
+/* Can a number be compared with this bound? */
+static bool admits_numbers(const struct query *q, const struct query_node *bound)
 {
-	if ((b->low && !b->low->numeric) || (b->high && !b->high->numeric))
+	return !bound || !compare_is_plain(query_text(q, bound));
+}
+
+/*
+ * Numbers between the bounds, with what is a little above the upper one; false: there are none.
+ * A bound such as 3.9.1 admits numbers but has no place among them, and leaves its side open.
+ */
+static bool number_range(const struct query *q, const struct bounds *b, struct buf *from,
+			 struct buf *to)
+{
+	if (!admits_numbers(q, b->low) || !admits_numbers(q, b->high))
 		return false;
-	if (b->low)
+	if (b->low && b->low->numeric)
 		put_number(from, b->low->num.value, 0);
-	if (b->high) {
+	if (b->high && b->high->numeric) {
 		put_number(to, b->high->num.value, UINT16_MAX);
 		return true;
 	}
@@ -260,14 +271,22 @@ static bool number_range(const struct bounds *b, struct buf *from, struct buf *t
 	return true;
 }
 
+/* Do the strings that satisfy a bound lie on one side of it in byte order? See compare.h. */
+static bool narrows_text(const struct query *q, const struct bounds *b,
+			 const struct query_node *bound)
+{
+	return bound && !bound->alias &&
+	       (b->low == b->high || compare_is_plain(query_text(q, bound)));
+}
+
 static void text_range(const struct query *q, const struct bounds *b, struct buf *from,
 		       struct buf *to)
 {
-	if (b->low) {
+	if (narrows_text(q, b, b->low)) {
 		put_text(from, query_text(q, b->low));
 		from->len--;
 	}
-	if (b->high) {
+	if (narrows_text(q, b, b->high)) {
 		put_text(to, query_text(q, b->high));
 		put_byte(to, 1);
 	} else {
@@ -287,12 +306,14 @@ static uint32_t plan_index(const struct dir_space *s, const struct query *q, uin
 
 		put_byte(&from, what);
 		put_byte(&to, what);
-		if (what == VALUE_NUMBER && !number_range(b, &from, &to))
+		if (what == VALUE_NUMBER && !number_range(q, b, &from, &to))
 			continue;
 		if (what == VALUE_TEXT)
 			text_range(q, b, &from, &to);
 		if (what == VALUE_OTHER)
 			to.data[to.len - 1]++;
+		if (bytes_cmp(buf_bytes(&from), buf_bytes(&to)) >= 0)
+			continue;
 		out[n].from_len = (uint16_t)from.len;
 		out[n++].to_len = (uint16_t)to.len;
 	}

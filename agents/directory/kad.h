@@ -13,6 +13,7 @@
 #include <common/env/env.h>
 #include <overlay/gossip/trie.h>
 #include <common/wire/generated/directory.h>
+#include <select/lang/notes.h>
 
 /* Nodes in a bucket, in an answer, and at the end of a lookup. */
 #define KAD_K	    WIRE_DIR_NODES_MAX
@@ -98,6 +99,7 @@ struct kad_cand {
  * @n: nodes in @cand
  * @asked: questions
  * @hops: longest way
+ * @notes: flags for warnings about the query of @want
  * @cand: nodes, the nearest first
  */
 struct kad_look {
@@ -117,6 +119,7 @@ struct kad_look {
 	uint32_t n;
 	uint32_t asked;
 	uint32_t hops;
+	struct query_notes notes;
 	struct kad_cand cand[KAD_CANDS];
 };
 

@@ -254,6 +254,7 @@ static void take_held(struct kad_look *look, const struct env_peer *from,
 	struct wire_dir_held held;
 	size_t pos = 0;
 
+	notes_decode(&look->notes, m->notes);
 	while (look->held && wire_dir_held_list_next(&m->held, &pos, &held)) {
 		look->held(look, from, &held);
 		look->found = true;

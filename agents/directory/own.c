@@ -218,6 +218,51 @@ static void own_lookup(struct dir_own *o)
 	kad_look_start(o->look);
 }
 
+/* Has every holder acknowledged the withdrawal of this record? */
+static bool is_withdrawn(const struct dir_own *o)
+{
+	return o->gone && !o->task && !o->ask_id && o->holders_n &&
+	       holders_known(o) == o->holders_n;
+}
+
+/* Free the slot of the oldest such record. */
+static struct dir_own *own_evict(struct directory *d)
+{
+	struct dir_own *oldest = NULL;
+
+	for (uint32_t i = 0; i < d->cfg.own_max; i++) {
+		if (is_withdrawn(&d->own[i]) && (!oldest || d->own[i].stamp < oldest->stamp))
+			oldest = &d->own[i];
+	}
+	if (oldest) {
+		d->count.evicted++;
+		own_free(oldest);
+	}
+	return oldest;
+}
+
+bool own_is_live(const struct directory *d, uint64_t id)
+{
+	for (uint32_t i = 0; i < d->cfg.own_max; i++) {
+		if (d->own[i].id == id)
+			return !d->own[i].gone;
+	}
+	return false;
+}
+
+bool own_example(const struct directory *d, struct bytes space, struct wire_dir_record *out)
+{
+	for (uint32_t i = 0; i < d->cfg.own_max; i++) {
+		const struct dir_own *o = &d->own[i];
+
+		if (o->id && !o->gone &&
+		    !wire_dir_record_decode(bytes_of(o->record, o->len), out) &&
+		    bytes_eq(out->space, space))
+			return true;
+	}
+	return false;
+}
+
 static struct dir_own *own_find(struct directory *d, uint64_t id)
 {
 	struct dir_own *vacant = NULL;
@@ -228,7 +273,7 @@ static struct dir_own *own_find(struct directory *d, uint64_t id)
 		if (!vacant && !d->own[i].id)
 			vacant = &d->own[i];
 	}
-	return vacant;
+	return vacant ? vacant : own_evict(d);
 }
 
 int own_provide(struct directory *d, struct dir_task *task, const struct wire_dir_record *m,

@@ -96,7 +96,19 @@ uint64_t dir_record_id(const struct wire_dir_record *m)
 	return be64_load(h.digest);
 }
 
-int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set, struct buf *out)
+/* Would the value read back the same without its spelling? */
+static bool is_canonical(struct attr a)
+{
+	struct bytes spelling = a.text;
+	char text[32];
+
+	a.text.len = 0;
+	return (a.type == ATTR_INT || a.type == ATTR_BOOL) &&
+	       bytes_eq(spelling, bytes_of(text, attr_format(&a, text, sizeof(text))));
+}
+
+static int encode(struct wire_dir_record *m, const struct attr_set *set, bool compact,
+		  struct buf *out)
 {
 	struct wire_dir_attr v[ATTR_SET_MAX];
 	size_t start = out->len;
@@ -105,6 +117,8 @@ int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set, str
 
 	for (uint32_t i = 0; i < set->n; i++) {
 		attr_set_at(set, i, &a);
+		if (compact && is_canonical(a))
+			a.text.len = 0;
 		v[i] = (struct wire_dir_attr){ .name = a.name,
 					       .type = (uint8_t)a.type,
 					       .unit = (uint8_t)a.unit,
@@ -121,6 +135,11 @@ int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set, str
 		return 0;
 	out->len = start;
 	return -EMSGSIZE;
+}
+
+int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set, struct buf *out)
+{
+	return encode(m, set, false, out) ? encode(m, set, true, out) : 0;
 }
 
 void dir_record_attrs(const struct wire_dir_record *m, struct attr_set *set)
@@ -152,8 +171,10 @@ int dir_attr_parse(struct bytes name, struct bytes text, struct attr *out)
 		return err;
 	if (__builtin_mul_overflow(n.value, 1000, &n.value))
 		return 0;
-	*out = (struct attr){
-		.name = name, .type = ATTR_INT, .unit = ATTR_MILLI, .num = n.value + n.milli
-	};
+	*out = (struct attr){ .name = name,
+			      .type = ATTR_INT,
+			      .unit = ATTR_MILLI,
+			      .num = n.value + n.milli,
+			      .text = text };
 	return 0;
 }

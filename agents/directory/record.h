@@ -15,6 +15,8 @@
 #define DIR_SPACE_MAX  WIRE_DIR_SPACE_MAX
 #define DIR_KEY_MAX    WIRE_DIR_KEY_MAX
 #define DIR_RECORD_MAX WIRE_DIR_RECORD_MAX
+/* Longest value of an attribute. */
+#define DIR_VALUE_MAX  256
 
 /**
  * dir_record_encode() - write a record

@@ -140,7 +140,7 @@ static void record_read(struct dht_op *op)
 	if (r->old_len || r->new_len)
 		run_change(t);
 	else
-		task_end(t, 0);
+		task_end(t, -ESRCH);
 }
 
 static void start_read(struct dir_task *t)
@@ -214,7 +214,7 @@ static void take_item(struct dir_task *t, const struct dht_item *item)
 	}
 	held.left_ms = left_of(t->d, &m);
 	if (held.left_ms)
-		task_found(t, &held);
+		answer_take(t, &m, &held);
 }
 
 static void page_read(struct dht_op *op)

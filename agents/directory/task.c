@@ -26,6 +26,10 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op)
 	t->again = false;
 	t->looks_n = 0;
 	t->ring.tries = 0;
+	t->ring.old_len = 0;
+	t->notes = (struct query_notes){ .v = { 0 } };
+	t->uncollected = 0;
+	op->warnings[0] = 0;
 	op->state = t;
 	return t;
 }
@@ -110,6 +114,13 @@ void task_found(struct dir_task *t, const struct wire_dir_held *held)
 /* --- queries of the overlay ------------------------------------------------------------ */
 
 static void look_parts(struct dir_task *t);
+static void withdraw_found(struct dir_task *t);
+
+/* A withdrawal looks for its record, as a query by key does. */
+static bool by_key(const struct dir_task *t)
+{
+	return t->op->by_key || t->op->kind == DIRECTORY_WITHDRAW;
+}
 
 static void look_held(struct kad_look *look, const struct env_peer *from,
 		      const struct wire_dir_held *held)
@@ -136,6 +147,10 @@ static void look_done(struct kad_look *look)
 		xassert(++i < t->looks_n);
 	t->look[i] = t->look[--t->looks_n];
 	t->missing |= look_missed(t, look) && !(look->first && look->found);
+	notes_join(&t->notes, &look->notes);
+	/* A holder of an older version may have filtered out records that match. */
+	t->missing |= notes_legacy(&t->notes) && t->op->kind == DIRECTORY_QUERY &&
+		      (t->query.needs & QUERY_NEEDS_SYNTAX);
 	t->op->asked += look->asked;
 	t->op->hops = look->hops > t->op->hops ? look->hops : t->op->hops;
 	look_parts(t);
@@ -157,7 +172,7 @@ static bool look_part(struct dir_task *t, uint8_t part)
 				 .part = part,
 				 .parts = t->space.parts,
 				 .key = t->op->key,
-				 .by_key = t->op->by_key,
+				 .by_key = by_key(t),
 				 .text = t->again ? bytes_of(NULL, 0) : t->op->text };
 	struct kad_look *look;
 	struct trie_key place;
@@ -167,7 +182,7 @@ static bool look_part(struct dir_task *t, uint8_t part)
 	if (!look)
 		return false;
 	t->d->query = t->query;
-	held_each(t->d, &want, 0, found_here, t);
+	held_each(t->d, &want, 0, &t->notes, found_here, t);
 	look->want = want;
 	look->first = t->space.first && t->op->by_key;
 	look->held = look_held;
@@ -199,7 +214,7 @@ static bool in_doubt(const struct dir_task *t, uint32_t part)
 
 static bool is_wanted(const struct dir_task *t, uint32_t part)
 {
-	if (t->op->by_key && part != dir_key_hash(t->op->key) % t->space.parts)
+	if (by_key(t) && part != dir_key_hash(t->op->key) % t->space.parts)
 		return false;
 	return !t->again || in_doubt(t, part);
 }
@@ -222,6 +237,10 @@ static void look_parts(struct dir_task *t)
 	}
 	if (t->looks_n)
 		return;
+	if (t->op->kind == DIRECTORY_WITHDRAW) {
+		withdraw_found(t);
+		return;
+	}
 	if (t->again || first || !t->query.root) {
 		task_end(t, 0);
 		return;
@@ -279,6 +298,32 @@ static int time_status(const struct dir_task *t)
 	return t->space.backend == DIR_KAD ? 0 : -EHOSTUNREACH;
 }
 
+static uint64_t own_id(const struct dir_task *t)
+{
+	const struct wire_dir_record m = { .space = bytes_str(t->space.name),
+					   .key = t->op->key,
+					   .provider = t->d->kad.self.id };
+
+	return dir_record_id(&m);
+}
+
+/* After a restart, only the holders know which records this node provides. */
+static bool must_look(const struct dir_task *t)
+{
+	return t->op->kind == DIRECTORY_WITHDRAW && t->space.backend == DIR_KAD &&
+	       !own_is_live(t->d, own_id(t));
+}
+
+static void withdraw_found(struct dir_task *t)
+{
+	const struct dir_piece *p = dir_map_from(&t->found, own_id(t));
+	bool exists = p && p->id == own_id(t) && !p->gone;
+	int err = exists || t->missing ? change(t) : -ESRCH;
+
+	if (err)
+		task_end(t, err);
+}
+
 void task_ready(struct dir_task *t, int status)
 {
 	const struct dir_space *s = dir_spaces_find(&t->d->names.all, t->op->space);
@@ -293,7 +338,7 @@ void task_ready(struct dir_task *t, int status)
 		err = time_status(t);
 	else if (t->cleaning)
 		ring_dir_clean(t);
-	else if (t->op->kind != DIRECTORY_QUERY)
+	else if (t->op->kind != DIRECTORY_QUERY && !must_look(t))
 		err = change(t);
 	else if (s->backend == DIR_KAD)
 		look_parts(t);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "attr_machine.h"
 
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,8 +11,11 @@
 #include <unistd.h>
 
 #include <select/attributes/attr_devices.h>
+#include <select/attributes/attr_limits.h>
 
 #define LINE_BYTES 512
+/* The largest NR_CPUS of Linux. */
+#define CPUS_MAX   8192
 
 static void put_text(struct attr_set *set, const char *name, enum attr_type type, const char *text)
 {
@@ -81,7 +85,10 @@ static void read_sizes(struct attr_set *set, const char *data_dir)
 	long cores = sysconf(_SC_NPROCESSORS_ONLN);
 	struct statvfs vfs;
 	struct sysinfo si;
+	cpu_set_t allowed[CPUS_MAX / CPU_SETSIZE];
 
+	if (!sched_getaffinity(getpid(), sizeof(allowed), allowed))
+		cores = CPU_COUNT_S(sizeof(allowed), allowed);
 	if (cores > 0)
 		put_number(set, "cores", ATTR_COUNT, (uint64_t)cores);
 	if (!sysinfo(&si)) {
@@ -103,6 +110,7 @@ uint32_t attr_machine_read(struct attr_set *set, struct attr_packages *packages,
 	attr_set_init(set);
 	read_system(set);
 	read_sizes(set, config->agent.data_dir);
+	attr_limits_apply(set, "");
 	attr_devices_read(set, "");
 	refused = attr_packages_read(packages, set, config->packages, DPKG_STATUS);
 	refused += attr_files_read(set, config->attributes_folder);
@@ -118,5 +126,6 @@ uint32_t attr_machine_read(struct attr_set *set, struct attr_packages *packages,
 			refused++;
 	}
 	secure_path(kept, config->agent.data_dir, ATTR_KEPT_DIR);
-	return refused + attr_files_read(set, kept);
+	refused += attr_files_read(set, kept);
+	return refused + attr_cpu_flags_read(set, "");
 }

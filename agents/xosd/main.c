@@ -225,6 +225,15 @@ static void refresh_attributes(void *ctx)
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, 0);
 }
 
+/* After "attr set": the machine's record in the directory repeats some attributes. */
+static void attributes_changed(void *ctx)
+{
+	struct xosd *x = ctx;
+
+	refresh_attributes(x);
+	publish_changed(&x->publish);
+}
+
 /* Somebody to ask for a place: whom the ring knows, else a seed. A founder has nobody yet. */
 static bool bootstrap(void *ctx, struct env_peer *out)
 {
@@ -292,7 +301,8 @@ static void services_run(void *ctx)
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
 	select_run(x->select);
 	directory_run(x->directory);
-	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config);
+	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config,
+		      select_attributes(x->select));
 	kernel_lookup_start(&x->kernel, x->node);
 }
 
@@ -385,7 +395,7 @@ static int setup_control(struct xosd *x)
 	x->requests.store = x->agent.disk;
 	x->requests.config = &x->node_config;
 	secure_path(x->requests.attributes, x->config.agent.data_dir, ATTR_KEPT_DIR);
-	x->requests.attributes_changed = refresh_attributes;
+	x->requests.attributes_changed = attributes_changed;
 	x->requests.ctx = x;
 	x->requests.started_ns = env_now(env_uv_env(x->agent.env));
 	requests_init(&x->requests);

@@ -6,9 +6,11 @@
 #include <sys/statvfs.h>
 #include <sys/sysinfo.h>
 
-#define FIRST_NS ENV_SEC
+#define FIRST_NS	ENV_SEC
 /* A record outlives so many periods without news. */
-#define PERIODS	 4
+#define PERIODS		4
+/* Longer static values are left out, so that the record always fits. */
+#define STATIC_TEXT_MAX 63
 
 static void put_text(struct attr_set *set, const char *name, const char *text)
 {
@@ -64,6 +66,18 @@ static void read_changing(struct attr_set *set, const struct xosd_config *config
 		put_number(set, "disk-free", ATTR_BYTES, (uint64_t)vfs.f_bavail * vfs.f_frsize);
 }
 
+/* Static attributes that a query after "where" often combines with the changing ones. */
+static void copy_static(struct attr_set *set, const struct attr_set *machine)
+{
+	static const char *const names[] = { "cores", "memory", "gpus", "rack", "dc" };
+	struct attr a;
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(*names); i++) {
+		if (attr_set_get(machine, bytes_str(names[i]), &a) && a.text.len <= STATIC_TEXT_MAX)
+			attr_set_put(set, &a);
+	}
+}
+
 static void published(struct directory_op *op)
 {
 	struct publish *p = op->ctx;
@@ -82,6 +96,7 @@ static void publish(void *ctx)
 
 	if (!p->busy) {
 		read_changing(&p->attrs, p->config);
+		copy_static(&p->attrs, p->machine);
 		p->op = (struct directory_op){ .done = published,
 					       .ctx = p,
 					       .kind = DIRECTORY_PROVIDE,
@@ -97,12 +112,22 @@ static void publish(void *ctx)
 }
 
 void publish_start(struct publish *p, struct env *env, struct directory *directory,
-		   const struct xosd_config *config)
+		   const struct xosd_config *config, const struct attr_set *machine)
 {
 	if (!config->directory_publish)
 		return;
-	*p = (struct publish){ .env = env, .directory = directory, .config = config };
+	*p = (struct publish){
+		.env = env, .directory = directory, .config = config, .machine = machine
+	};
 	p->period_ns = FIRST_NS;
 	p->timer = (struct env_timer){ .fire = publish, .ctx = p };
 	env_timer_set(env, &p->timer, FIRST_NS);
+}
+
+void publish_changed(struct publish *p)
+{
+	if (!p->directory)
+		return;
+	p->period_ns = FIRST_NS;
+	env_timer_set(p->env, &p->timer, 0);
 }

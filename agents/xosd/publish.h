@@ -15,6 +15,7 @@
  * @env: environment
  * @directory: where it goes
  * @config: what is said of the machine, and how often
+ * @machine: static attributes of the machine
  * @timer: next time
  * @period_ns: time to it; short at first, while the node gets to know others
  * @op: the operation
@@ -25,6 +26,7 @@ struct publish {
 	struct env *env;
 	struct directory *directory;
 	const struct xosd_config *config;
+	const struct attr_set *machine;
 	struct env_timer timer;
 	uint64_t period_ns;
 	struct directory_op op;
@@ -38,8 +40,12 @@ struct publish {
  * @env: environment
  * @directory: directory
  * @config: configuration of the agent; must outlive it
+ * @machine: static attributes of the machine, some of which the record repeats; must outlive it
  */
 void publish_start(struct publish *p, struct env *env, struct directory *directory,
-		   const struct xosd_config *config);
+		   const struct xosd_config *config, const struct attr_set *machine);
+
+/* The static attributes have changed: provide the record again now. */
+void publish_changed(struct publish *p);
 
 #endif

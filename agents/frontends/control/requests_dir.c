@@ -30,6 +30,8 @@ const char *request_dir_text(int status)
 		return "there is no such namespace";
 	case -ENOENT:
 		return "fewer records match than are needed";
+	case -ESRCH:
+		return "this node provides no such record; only its provider can withdraw a record";
 	case -EMSGSIZE:
 		return "the record is too long";
 	case -ENOBUFS:
@@ -96,6 +98,8 @@ static const char *take_attrs(const struct wire_ctl_shown_list *list, struct att
 	while (wire_ctl_shown_list_next(list, &pos, &in)) {
 		int err = dir_attr_parse(in.name, in.value, &a);
 
+		if (!err && a.text.len > DIR_VALUE_MAX)
+			err = -EMSGSIZE;
 		err = err ? err : attr_set_put(set, &a);
 		if (err)
 			return err == -EINVAL	? "an attribute has a bad name or value" :
@@ -157,7 +161,7 @@ void handle_dir_withdraw(struct requests *all, struct control_client *client, st
 
 static void record_found(struct directory_op *op, const struct directory_item *item)
 {
-	static char text[ATTR_SET_MAX][ATTR_STR_MAX + 1];
+	static char text[ATTR_SET_MAX][DIR_VALUE_MAX + 1];
 	struct wire_ctl_shown attrs[ATTR_SET_MAX];
 	struct dir_request *r = op->ctx;
 	struct attr a;
@@ -194,7 +198,8 @@ static void query_done(struct directory_op *op)
 		REQUEST_SAY(&r->req, dctl_summary,
 			    .outcome = bytes_str(request_dir_outcome(op->outcome)),
 			    .found = op->count, .matched = op->matched, .asked = op->asked,
-			    .hops = op->hops);
+			    .hops = op->hops, .warnings = bytes_str(op->warnings),
+			    .has_warnings = op->warnings[0] != 0);
 	request_end(&r->req, op->status, request_dir_text(op->status));
 }
 

@@ -88,6 +88,9 @@ void handle_key_trace(struct requests *all, struct control_client *client, struc
 void handle_lookup(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_select(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_attr_show(struct requests *all, struct control_client *client, struct bytes msg);
+/* Write the warnings about a select query that has ended. */
+void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
+			     char out[NOTES_TEXT_MAX]);
 void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_show(struct requests *all, struct control_client *client, struct bytes msg);

@@ -173,6 +173,7 @@ static void say_directory(const struct counters_request *req, const struct direc
 	SAY(req, "directory", c, unplaced);
 	SAY(req, "directory", c, cleaned);
 	SAY(req, "directory", c, crowded);
+	SAY(req, "directory", c, evicted);
 	SAY(req, "kad", k, lookups);
 	SAY(req, "kad", k, refused);
 	SAY(req, "kad", k, questions);

@@ -14,6 +14,7 @@
 struct select_request {
 	struct request req;
 	struct select_op op;
+	size_t len;
 	char text[QUERY_TEXT_MAX];
 };
 
@@ -67,10 +68,27 @@ static void say_conditions(struct select_request *r)
 	}
 }
 
+void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
+			     char out[NOTES_TEXT_MAX])
+{
+	const struct notes_context c = { .text = text,
+					 .noun = "machine",
+					 .known = select_attributes(all->select),
+					 .exhaustive = op->outcome != SELECT_LIMIT };
+	struct query_error err;
+	struct query q;
+
+	out[0] = 0;
+	if (!query_parse(text, &q, &err))
+		notes_format(&op->notes, &q, &c, out);
+}
+
 static void select_done(struct select_op *op)
 {
 	struct select_request *r = op->ctx;
+	char warnings[NOTES_TEXT_MAX];
 
+	request_select_warnings(r->req.all, op, bytes_of(r->text, r->len), warnings);
 	say_conditions(r);
 	REQUEST_SAY(&r->req, ctl_select_summary, .outcome = bytes_str(outcomes[op->outcome]),
 		    .found = op->count, .visited = op->visited, .has_visited = true,
@@ -78,7 +96,8 @@ static void select_done(struct select_op *op)
 		    .has_missing = true, .matched = op->matched,
 		    .has_matched = op->matched != op->count, .cursor = bytes_str(op->cursor),
 		    .has_cursor = op->cursor[0] != 0, .refused = op->refused,
-		    .has_refused = op->refused != 0);
+		    .has_refused = op->refused != 0, .warnings = bytes_str(warnings),
+		    .has_warnings = warnings[0] != 0);
 	request_end(&r->req, op->status,
 		    op->status ? "fewer machines match, or are free, than are needed" : NULL);
 }
@@ -98,6 +117,7 @@ void handle_select(struct requests *all, struct control_client *client, struct b
 	r = request_start(all, client, m.seq, sizeof(*r), cancel_select);
 	if (!r)
 		return;
+	r->len = m.query.len;
 	memcpy(r->text, m.query.data, m.query.len);
 	r->op = (struct select_op){
 		.found = machine_found, .done = select_done, .wanted = client_there, .ctx = r
@@ -142,12 +162,18 @@ void handle_attr_show(struct requests *all, struct control_client *client, struc
 	}
 	req.seq = m.seq;
 	for (uint32_t i = 0; i < set->n; i++) {
+		size_t len;
+
 		attr_set_at(set, i, &a);
+		len = attr_format(&a, text, sizeof(text));
 		REQUEST_SAY(&req, ctl_attr_item, .name = a.name,
 			    .type = bytes_str(a.type == ATTR_INT && a.unit == ATTR_BYTES ?
 						      "bytes" :
 						      types[a.type]),
-			    .value = bytes_of(text, attr_format(&a, text, sizeof(text))),
+			    .value = bytes_of(text,
+					      len < WIRE_CTL_TEXT_MAX ? len : WIRE_CTL_TEXT_MAX),
+			    .long_value = bytes_of(text, len),
+			    .has_long_value = len > WIRE_CTL_TEXT_MAX,
 			    .axis_bits = axis_bits(space, a.name),
 			    .has_axis_bits = space_axis_find(space, a.name) >= 0);
 	}

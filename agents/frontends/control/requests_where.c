@@ -7,6 +7,7 @@
 #include "requests_impl.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,6 +27,7 @@ struct where_request {
 	struct request req;
 	struct select_op select;
 	struct directory_op op;
+	struct bytes query;
 	bool looking;
 	struct candidate *v;
 	uint32_t n;
@@ -99,7 +101,7 @@ static bool wanted(struct directory_op *op, const struct xos_id *provider)
 static void record_found(struct directory_op *op, const struct directory_item *item)
 {
 	struct wire_ctl_shown shown[QUERY_SHOW_MAX];
-	char text[QUERY_SHOW_MAX][ATTR_STR_MAX + 1];
+	char text[QUERY_SHOW_MAX][DIR_VALUE_MAX + 1];
 	struct where_request *w = op->ctx;
 	struct candidate *c = find(w, &item->provider);
 	const char *value = c->show, *end = c->show + c->show_len;
@@ -127,10 +129,23 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 		    .machine = bytes_str(c->name), .shown = { .v = shown, .n = n });
 }
 
+/* The warnings of both steps. */
+static struct bytes warnings_of(struct where_request *w, char out[2 * NOTES_TEXT_MAX])
+{
+	char *rest = w->op.warnings, *line;
+
+	request_select_warnings(w->req.all, &w->select, w->query, out);
+	while ((line = strsep(&rest, "\n")) && *line)
+		snprintf(out + strlen(out), 2 * NOTES_TEXT_MAX - strlen(out), "where: %s\n", line);
+	return bytes_str(out);
+}
+
 static void records_done(struct directory_op *op)
 {
 	struct where_request *w = op->ctx;
 	bool partial = w->select.outcome == SELECT_PARTIAL || op->outcome == DIRECTORY_PARTIAL;
+	char text[2 * NOTES_TEXT_MAX];
+	struct bytes warnings = warnings_of(w, text);
 
 	if (!op->status || op->status == -ENOENT)
 		REQUEST_SAY(&w->req, ctl_select_summary,
@@ -139,7 +154,8 @@ static void records_done(struct directory_op *op)
 			    .found = w->given, .visited = w->select.visited, .has_visited = true,
 			    .depth = w->select.depth, .has_depth = true,
 			    .missing = w->select.missing, .has_missing = true,
-			    .matched = op->matched, .has_matched = op->matched != w->given);
+			    .matched = op->matched, .has_matched = op->matched != w->given,
+			    .warnings = warnings, .has_warnings = warnings.len != 0);
 	where_end(w, op->status, request_dir_text(op->status));
 }
 
@@ -192,6 +208,7 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 				       .kind = DIRECTORY_QUERY,
 				       .space = m.space,
 				       .text = m.where };
+	w->query = m.query;
 	w->select = (struct select_op){ .found = machine_found, .done = machines_done, .ctx = w };
 	err = select_start(all->select, &w->select, m.query, &why);
 	if (err == -EINVAL) {

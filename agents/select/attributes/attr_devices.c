@@ -109,16 +109,14 @@ static void read_gpus(struct attr_set *set, const char *root)
 		for (size_t i = 0; i < MAKERS; i++)
 			count[i] += makers[i].vendor == (unsigned long)vendor;
 	}
-	if (!d)
-		return;
-	closedir(d);
+	if (d)
+		closedir(d);
 	for (size_t i = 0; i < MAKERS; i++) {
 		all += count[i];
 		if (count[i])
 			sprintf(names + strlen(names), "%s%s", *names ? " " : "", makers[i].name);
 	}
-	if (all)
-		put_number(set, "gpus", ATTR_COUNT, all);
+	put_number(set, "gpus", ATTR_COUNT, all);
 	put_text(set, "gpu", names);
 }
 
@@ -238,7 +236,7 @@ static const char *wrong_with(struct bytes name, struct bytes value)
 	if (!attr_name_valid(name))
 		return "no attribute may have this name";
 	if (!value.len || value.len > ATTR_STR_MAX || memchr(value.data, '\n', value.len))
-		return "a value is one line of 1 to 256 bytes";
+		return "a value is one line of 1 to 4000 bytes";
 	return attr_parse(name, value, &a) ? "the value is not of the type that it names" : NULL;
 }
 

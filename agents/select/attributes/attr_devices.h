@@ -13,7 +13,8 @@
  *
  * "numa" (nodes), "gpus" (PCI devices of the display class by makers of GPUs) and "gpu" (these
  * makers), "net-speed" (of the fastest link that is up), "filesystems" (that the kernel can
- * mount from a device). What there is none of, or what cannot be read, is left out.
+ * mount from a device). What there is none of, or what cannot be read, is left out,
+ * except that "gpus" is 0 then.
  */
 void attr_devices_read(struct attr_set *set, const char *root);
 

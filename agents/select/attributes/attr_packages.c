@@ -57,8 +57,10 @@ static void read_list(struct attr_packages *p, const char *patterns, FILE *f)
 		if (*line == '\n') {
 			take(p, &e, patterns);
 			e = (struct entry){ .installed = false };
-		} else if (!strcmp(line, "Status: install ok installed\n")) {
-			e.installed = true;
+		} else if (!strncmp(line, "Status: ", strlen("Status: "))) {
+			/* The first word is only the selection: install, hold, deinstall or purge. */
+			e.installed = strstr(line, " ok installed\n") ||
+				      strstr(line, " ok triggers-");
 		} else if (!sscanf(line, "Package: %255s", e.name)) {
 			sscanf(line, "Version: %255s", e.version);
 		}

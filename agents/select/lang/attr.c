@@ -5,17 +5,12 @@
 
 #include <common/base/assert.h>
 
-static uint8_t fold(uint8_t c)
-{
-	return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c;
-}
-
 bool attr_word_eq(struct bytes a, const char *word)
 {
 	if (a.len != strlen(word))
 		return false;
 	for (size_t i = 0; i < a.len; i++)
-		if (fold(a.data[i]) != (uint8_t)word[i])
+		if (attr_fold(a.data[i]) != (uint8_t)word[i])
 			return false;
 	return true;
 }
@@ -39,7 +34,7 @@ bool attr_name_valid(struct bytes name)
 	if (!name.len || name.len > ATTR_NAME_MAX || attr_keyword(name))
 		return false;
 	for (size_t i = 0; i < name.len; i++) {
-		uint8_t c = fold(name.data[i]);
+		uint8_t c = attr_fold(name.data[i]);
 		bool dot = c == '.' && i + 1 < name.len && name.data[i + 1] != '.';
 
 		if (c >= 'a' && c <= 'z')
@@ -52,7 +47,7 @@ bool attr_name_valid(struct bytes name)
 
 void attr_set_init(struct attr_set *set)
 {
-	memset(set, 0, sizeof(*set));
+	memset(set, 0, offsetof(struct attr_set, text));
 }
 
 /* Place of a name, or where it would go. */
@@ -107,7 +102,7 @@ int attr_set_put(struct attr_set *set, const struct attr *a)
 {
 	bool has_text = a->type == ATTR_STRING || a->type == ATTR_VERSION;
 	struct attr_slot slot = { .num = has_text ? 0 : a->num,
-				  .text_len = has_text ? a->text.len : 0,
+				  .text_len = a->text.len,
 				  .type = a->type,
 				  .unit = a->type == ATTR_INT ? a->unit : ATTR_COUNT,
 				  .name_len = a->name.len };
@@ -117,10 +112,10 @@ int attr_set_put(struct attr_set *set, const struct attr *a)
 	if (!attr_name_valid(a->name) || a->type <= ATTR_NONE || a->type >= ATTR_TYPE_COUNT ||
 	    a->unit >= ATTR_UNIT_COUNT)
 		return -EINVAL;
-	if (has_text && a->text.len > ATTR_STR_MAX)
+	if (a->text.len > ATTR_STR_MAX)
 		return -EMSGSIZE;
 	for (size_t i = 0; i < a->name.len; i++)
-		slot.name[i] = fold(a->name.data[i]);
+		slot.name[i] = attr_fold(a->name.data[i]);
 	there = attr_set_find(set, bytes_of(slot.name, slot.name_len), &place);
 	if (there)
 		freed = set->v[place].text_len;
@@ -163,7 +158,7 @@ bool attr_set_get(const struct attr_set *set, struct bytes name, struct attr *ou
 	return true;
 }
 
-static bool attr_parse_bool(struct bytes text, int64_t *out)
+bool attr_parse_bool(struct bytes text, int64_t *out)
 {
 	if (attr_word_eq(text, "true") || attr_word_eq(text, "yes"))
 		*out = 1;
@@ -211,6 +206,8 @@ int attr_parse(struct bytes name, struct bytes text, struct attr *out)
 		text = bytes_of(text.data + len, text.len - len);
 		break;
 	}
+	if (a.type == ATTR_NONE)
+		a.text = text;
 	if ((a.type == ATTR_NONE || a.type == ATTR_BOOL) && attr_parse_bool(text, &a.num))
 		a.type = ATTR_BOOL;
 	else if (a.type == ATTR_BOOL)
@@ -269,9 +266,9 @@ size_t attr_format(const struct attr *a, char *out, size_t size)
 	char number[32];
 	size_t n;
 
-	if (a->type == ATTR_BOOL) {
+	if (a->type == ATTR_BOOL && !text.len) {
 		text = bytes_str(a->num ? "true" : "false");
-	} else if (a->type == ATTR_INT) {
+	} else if (a->type == ATTR_INT && !text.len) {
 		n = a->unit == ATTR_MILLI ? format_milli(a->num, number) :
 					    format_number(a->num, number);
 		memcpy(number + n, units[a->unit], strlen(units[a->unit]));

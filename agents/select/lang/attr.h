@@ -15,10 +15,10 @@
 #include <select/lang/number.h>
 
 #define ATTR_NAME_MAX 64
-#define ATTR_STR_MAX  256
+#define ATTR_STR_MAX  4000
 /* Attributes of one machine, and the bytes of all their strings together. */
 #define ATTR_SET_MAX  64
-#define ATTR_TEXT_MAX 8192
+#define ATTR_TEXT_MAX 16384
 
 /**
  * enum attr_type - type of a value; part of the wire format
@@ -37,7 +37,8 @@ enum attr_type { ATTR_NONE, ATTR_INT, ATTR_STRING, ATTR_BOOL, ATTR_VERSION, ATTR
  * @type: type
  * @unit: unit of @num, for ATTR_INT
  * @num: value of ATTR_INT, 0 or 1 for ATTR_BOOL
- * @text: value of ATTR_STRING and ATTR_VERSION, ATTR_STR_MAX bytes at most
+ * @text: value of ATTR_STRING and ATTR_VERSION, ATTR_STR_MAX bytes at most. Of ATTR_INT and
+ *	ATTR_BOOL: the spelling from which the type was inferred; empty if the type is certain
  */
 struct attr {
 	struct bytes name;
@@ -119,13 +120,23 @@ void attr_set_at(const struct attr_set *set, uint32_t i, struct attr *out);
  * @name: name of the attribute, borrowed
  * @text: "int:", "string:", "bool:" or "version:" and the value, or a value alone:
  *	then true, false, yes and no are bool, a whole number with or without unit is
- *	int, anything else is string. "int:" takes three decimals, too, of a number
+ *	int, anything else is string. Such a value keeps its spelling.
+ *	"int:" takes three decimals, too, of a number
  *	without unit
  * @out: borrows from both
  *
  * Return: 0, or -EINVAL when the value is not of the type it names.
  */
 int attr_parse(struct bytes name, struct bytes text, struct attr *out);
+
+/* Read true, yes, false or no in any case; false if the text is none of them. */
+bool attr_parse_bool(struct bytes text, int64_t *out);
+
+/* Does @a->text hold the value, or its spelling? */
+static inline bool attr_has_text(const struct attr *a)
+{
+	return a->type == ATTR_STRING || a->type == ATTR_VERSION || a->text.len;
+}
 
 /**
  * attr_format() - write a value as the query language reads it
@@ -152,6 +163,11 @@ bool attr_name_valid(struct bytes name);
  * Return: true if it does.
  */
 bool attr_keyword(struct bytes word);
+
+static inline uint8_t attr_fold(uint8_t c)
+{
+	return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c;
+}
 
 /**
  * attr_word_eq() - compare with a lower case word, letters in any case

@@ -2,6 +2,8 @@
 #include <select/lang/eval.h>
 
 #include <common/base/assert.h>
+#include <select/lang/compare.h>
+#include <select/lang/notes.h>
 #include <select/lang/regex.h>
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
@@ -15,7 +17,7 @@ static bool glob_class(struct bytes p, size_t *pos, uint8_t c)
 	bool negated = false, found = false, first = true;
 	size_t i = *pos;
 
-	if (i < p.len && p.data[i] == '^') {
+	if (i < p.len && (p.data[i] == '^' || p.data[i] == '!')) {
 		negated = true;
 		i++;
 	}
@@ -74,41 +76,61 @@ bool glob_match(struct bytes p, struct bytes t)
 	return i == p.len;
 }
 
-static bool value_bool(struct bytes text, int64_t *out)
+/* How a test is read. All but the first are used only to find likely mistakes in a query. */
+enum reading { READ_EXACT, READ_VERSIONS, READ_CASELESS, READ_PARTS };
+
+/**
+ * struct test - a test being evaluated
+ * @q: query
+ * @n: its node
+ * @a: its left side
+ * @reading: how it is read
+ * @notes: enum note, added to by comparisons
+ * @folded: the current value in lower case, for READ_CASELESS
+ */
+struct test {
+	const struct query *q;
+	const struct query_node *n;
+	struct attr a;
+	enum reading reading;
+	uint16_t notes;
+	uint8_t *folded;
+};
+
+static struct bytes fold_into(uint8_t *out, struct bytes text)
 {
-	*out = attr_word_eq(text, "true") || attr_word_eq(text, "yes");
-	return *out || attr_word_eq(text, "false") || attr_word_eq(text, "no");
+	for (size_t i = 0; i < text.len; i++)
+		out[i] = attr_fold(text.data[i]);
+	return bytes_of(out, text.len);
 }
 
-/* Compare an attribute with a value; false when they do not fit each other. */
-static bool value_cmp(const struct query *q, const struct attr *a, uint16_t value, int *out)
+static struct bytes value_text(const struct test *t, uint16_t value)
 {
-	const struct query_node *v = &q->node[value];
-	struct bytes text = query_text(q, v);
-	int64_t b;
+	struct bytes text = query_text(t->q, &t->q->node[value]);
 
-	xassert(v->kind == QUERY_VALUE);
-	switch (a->type) {
-	case ATTR_INT:
-		if (!v->numeric || (v->num.unit != ATTR_COUNT && v->num.unit != a->unit))
-			return false;
-		*out = a->unit == ATTR_MILLI ? number_cmp_milli(a->num, &v->num) :
-					       number_cmp(a->num, &v->num);
-		return true;
-	case ATTR_STRING:
-		*out = bytes_cmp(a->text, text);
-		return true;
-	case ATTR_VERSION:
-		*out = version_cmp(a->text, text);
-		return true;
-	case ATTR_BOOL:
-		if (!value_bool(text, &b))
-			return false;
-		*out = a->num != b;
-		return true;
-	default:
-		return false;
-	}
+	return t->reading == READ_CASELESS ? fold_into(t->folded, text) : text;
+}
+
+static bool is_ordered(const struct query_node *n)
+{
+	return n->kind == QUERY_RANGE || (n->kind == QUERY_CMP && n->op > QUERY_NE);
+}
+
+/* Compare the left side with a value; false when they do not fit each other. */
+static bool value_cmp(struct test *t, uint16_t value, int *out)
+{
+	const struct compare_value v = { .node = &t->q->node[value],
+					 .text = value_text(t, value),
+					 .ordered = is_ordered(t->n),
+					 .versions = t->reading == READ_VERSIONS };
+	enum compare_result result;
+
+	xassert(v.node->kind == QUERY_VALUE);
+	result = compare_attr(&t->a, &v, out);
+	if (t->reading == READ_PARTS && glob_match(v.text, t->a.text))
+		*out = 0;
+	t->notes |= result == COMPARE_OK ? NOTE_TYPED : NOTE_AS_TEXT;
+	return result != COMPARE_UNKNOWN;
 }
 
 static enum tri tri_of(bool b)
@@ -117,26 +139,24 @@ static enum tri tri_of(bool b)
 }
 
 /* Not older, and the same but for the last number: ~> 6.1 is 6.1 and later, before 7. */
-static enum tri eval_about(const struct query *q, const struct query_node *n, const struct attr *a)
+static enum tri eval_about(const struct test *t)
 {
-	struct bytes text = query_text(q, &q->node[n->a]);
+	struct bytes text = value_text(t, t->n->a);
 
-	if (a->type != ATTR_VERSION)
+	if (t->a.type != ATTR_VERSION && !compare_is_version(t->a.text))
 		return TRI_UNKNOWN;
-	return tri_of(version_cmp(a->text, text) >= 0 && version_same(a->text, text));
+	return tri_of(version_cmp(t->a.text, text) >= 0 && version_same(t->a.text, text));
 }
 
-static enum tri eval_cmp(const struct query *q, const struct query_node *n, const struct attr *a)
+static enum tri eval_cmp(struct test *t)
 {
 	int c;
 
-	if (n->op == QUERY_ABOUT)
-		return eval_about(q, n, a);
-	if (!value_cmp(q, a, n->a, &c))
+	if (t->n->op == QUERY_ABOUT)
+		return eval_about(t);
+	if (!value_cmp(t, t->n->a, &c))
 		return TRI_UNKNOWN;
-	if (a->type == ATTR_BOOL && n->op != QUERY_EQ && n->op != QUERY_NE)
-		return TRI_UNKNOWN;
-	switch (n->op) {
+	switch (t->n->op) {
 	case QUERY_EQ:
 		return tri_of(c == 0);
 	case QUERY_NE:
@@ -152,30 +172,29 @@ static enum tri eval_cmp(const struct query *q, const struct query_node *n, cons
 	}
 }
 
-static enum tri eval_range(const struct query *q, const struct query_node *n, const struct attr *a)
+static enum tri eval_range(struct test *t)
 {
+	const struct query_node *n = t->n;
 	int lo = 0, hi = 0;
 
-	if (a->type == ATTR_BOOL)
-		return TRI_UNKNOWN;
-	if ((n->a && !value_cmp(q, a, n->a, &lo)) || (n->b && !value_cmp(q, a, n->b, &hi)))
+	if ((n->a && !value_cmp(t, n->a, &lo)) || (n->b && !value_cmp(t, n->b, &hi)))
 		return TRI_UNKNOWN;
 	return tri_of(lo >= 0 && (hi < 0 || (!hi && n->op == QUERY_LE) || !n->b));
 }
 
-static enum tri eval_list(const struct query *q, const struct query_node *n, const struct attr *a)
+static enum tri eval_list(struct test *t)
 {
-	enum tri t = TRI_FALSE;
+	enum tri truth = TRI_FALSE;
 
-	for (uint16_t v = n->a; v; v = q->node[v].next) {
+	for (uint16_t v = t->n->a; v; v = t->q->node[v].next) {
 		int c;
 
-		if (!value_cmp(q, a, v, &c))
-			t = TRI_UNKNOWN;
+		if (!value_cmp(t, v, &c))
+			truth = TRI_UNKNOWN;
 		else if (c == 0)
 			return TRI_TRUE;
 	}
-	return t;
+	return truth;
 }
 
 static bool is_between(uint8_t c)
@@ -198,20 +217,32 @@ static bool has_word(struct bytes text, struct bytes word)
 	return false;
 }
 
-static bool eval_words(const struct query *q, const struct query_node *n, struct bytes text)
+static bool has_part(struct bytes text, struct bytes part)
 {
-	bool all = n->op == QUERY_ALL;
+	for (size_t i = 0; part.len && i + part.len <= text.len; i++) {
+		if (bytes_eq(bytes_of(text.data + i, part.len), part))
+			return true;
+	}
+	return false;
+}
 
-	for (uint16_t v = n->a; v; v = q->node[v].next) {
-		if (has_word(text, query_text(q, &q->node[v])) != all)
+static bool eval_words(const struct test *t)
+{
+	bool all = t->n->op == QUERY_ALL;
+
+	for (uint16_t v = t->n->a; v; v = t->q->node[v].next) {
+		struct bytes word = value_text(t, v);
+
+		if ((t->reading == READ_PARTS ? has_part : has_word)(t->a.text, word) != all)
 			return !all;
 	}
 	return all;
 }
 
-static bool eval_text(const struct query *q, const struct query_node *n, struct bytes text)
+static bool eval_text(const struct test *t)
 {
-	struct bytes value = query_text(q, &q->node[n->a]);
+	struct bytes value = value_text(t, t->n->a), text = t->a.text;
+	const struct query_node *n = t->n;
 	struct regex re;
 	size_t where;
 
@@ -224,7 +255,7 @@ static bool eval_text(const struct query *q, const struct query_node *n, struct 
 		return value.len <= text.len &&
 		       bytes_eq(bytes_of(text.data + text.len - value.len, value.len), value);
 	case QUERY_WORDS:
-		return eval_words(q, n, text);
+		return eval_words(t);
 	default:
 		xassert(n->kind == QUERY_REGEX);
 		/* The parser has seen that it is one. */
@@ -232,30 +263,74 @@ static bool eval_text(const struct query *q, const struct query_node *n, struct 
 	}
 }
 
+static enum tri eval_read(struct test *t, enum reading reading)
+{
+	t->reading = reading;
+	switch (t->n->kind) {
+	case QUERY_CMP:
+		return eval_cmp(t);
+	case QUERY_RANGE:
+		return eval_range(t);
+	case QUERY_LIST:
+		return eval_list(t);
+	default:
+		return attr_has_text(&t->a) ? tri_of(eval_text(t)) : TRI_UNKNOWN;
+	}
+}
+
+static bool left_side(struct test *t, const struct attr_set *set, uint8_t *room)
+{
+	return t->n->of ? scalar_eval(t->q, t->n->of, set, room, &t->a) :
+			  attr_set_get(set, query_text(t->q, t->n), &t->a);
+}
+
 static enum tri eval_test(const struct query *q, const struct query_node *n,
 			  const struct attr_set *set)
 {
+	struct test t = { .q = q, .n = n };
 	uint8_t room[ATTR_STR_MAX];
-	struct attr a;
-	bool there = n->of ? scalar_eval(q, n->of, set, room, &a) :
-			     attr_set_get(set, query_text(q, n), &a);
+	bool there = left_side(&t, set, room);
 
 	if (n->kind == QUERY_HAS)
 		return tri_of(there);
-	if (!there)
-		return TRI_UNKNOWN;
-	switch (n->kind) {
-	case QUERY_CMP:
-		return eval_cmp(q, n, &a);
-	case QUERY_RANGE:
-		return eval_range(q, n, &a);
-	case QUERY_LIST:
-		return eval_list(q, n, &a);
-	default:
-		if (a.type != ATTR_STRING && a.type != ATTR_VERSION)
-			return TRI_UNKNOWN;
-		return tri_of(eval_text(q, n, a.text));
-	}
+	return there ? eval_read(&t, READ_EXACT) : TRI_UNKNOWN;
+}
+
+/* Does the set have every attribute of a scalar? The parser bounds the recursion. */
+static bool has_all(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	const struct query_node *n = &q->node[node];
+	struct attr a;
+
+	if (n->kind == QUERY_ATTR)
+		return attr_set_get(set, query_text(q, n), &a);
+	return (!n->a || has_all(q, n->a, set)) && (!n->b || has_all(q, n->b, set));
+}
+
+uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	uint8_t room[ATTR_STR_MAX], folded[QUERY_VALUE_MAX];
+	struct test t = { .q = q, .n = &q->node[node], .folded = folded };
+	enum tri truth;
+	uint16_t notes;
+
+	if (!left_side(&t, set, room))
+		return t.n->of && has_all(q, t.n->of, set) ? NOTE_MISMATCH : 0;
+	truth = eval_read(&t, READ_EXACT);
+	if (truth == TRI_UNKNOWN)
+		return NOTE_PRESENT | NOTE_MISMATCH;
+	notes = NOTE_PRESENT | t.notes;
+	if (t.n->kind <= QUERY_LIST && eval_read(&t, READ_VERSIONS) != truth)
+		notes |= NOTE_AMBIGUOUS;
+	if ((truth == TRI_TRUE) != (t.n->kind == QUERY_CMP && t.n->op == QUERY_NE))
+		return notes | NOTE_HIT;
+	if (is_ordered(t.n) || !t.a.text.len)
+		return notes;
+	if (eval_read(&t, READ_PARTS) != truth)
+		notes |= NOTE_PART;
+	/* The text may already lie in @room, at or after its start. */
+	t.a.text = fold_into(room, t.a.text);
+	return notes | (eval_read(&t, READ_CASELESS) != truth ? NOTE_CASE : 0);
 }
 
 /* Recursion is bounded: the parser nests at most QUERY_DEPTH_MAX factors. */

@@ -37,8 +37,19 @@ enum tri query_eval(const struct query *q, const struct attr_set *set);
 enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr_set *set);
 
 /**
+ * query_eval_notes() - look for signs that a test does not say what its author meant
+ * @q: query
+ * @node: a test other than QUERY_HAS
+ * @set: attributes of the machine
+ *
+ * Return: flags of enum note.
+ */
+uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct attr_set *set);
+
+/**
  * glob_match() - match a text against a pattern
- * @pattern: '*' any run, '?' any byte, "[a-z]" and "[^a-z]" classes, '\' takes the next literally
+ * @pattern: '*' any run, '?' any byte, "[a-z]", "[^a-z]" and "[!a-z]" classes,
+ *	'\' takes the next literally
  * @text: text
  *
  * Return: whether all of @text matches.

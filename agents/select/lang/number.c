@@ -3,6 +3,8 @@
 
 #include <errno.h>
 
+#include <select/lang/attr.h>
+
 static const struct number_unit {
 	const char *name;
 	int64_t factor;
@@ -41,10 +43,60 @@ static const struct number_unit {
 	{ "Tbit/s", 1000000000000, ATTR_BPS },
 };
 
-static const struct number_unit *number_unit_find(struct bytes name)
+/* Further spellings. Those of byte rates differ from bit rates only in case, and come first. */
+static const struct number_unit number_variants[] = {
+	{ "MB/s", 8000000, ATTR_BPS },
+	{ "GB/s", 8000000000, ATTR_BPS },
+	{ "kBps", 8000, ATTR_BPS },
+	{ "KBps", 8000, ATTR_BPS },
+	{ "MBps", 8000000, ATTR_BPS },
+	{ "GBps", 8000000000, ATTR_BPS },
+	{ "TBps", 8000000000000, ATTR_BPS },
+	{ "Bps", 8, ATTR_BPS },
+	{ "bps", 1, ATTR_BPS },
+	{ "kbps", 1000, ATTR_BPS },
+	{ "mbps", 1000000, ATTR_BPS },
+	{ "gbps", 1000000000, ATTR_BPS },
+	{ "tbps", 1000000000000, ATTR_BPS },
+	{ "mb/s", 1000000, ATTR_BPS },
+	{ "gb/s", 1000000000, ATTR_BPS },
+	{ "mbit", 1000000, ATTR_BPS },
+	{ "gbit", 1000000000, ATTR_BPS },
+	{ "ki", 1LL << 10, ATTR_BYTES },
+	{ "mi", 1LL << 20, ATTR_BYTES },
+	{ "gi", 1LL << 30, ATTR_BYTES },
+	{ "ti", 1LL << 40, ATTR_BYTES },
+	{ "pi", 1LL << 50, ATTR_BYTES },
+	{ "sec", 1000, ATTR_MS },
+};
+
+#define UNITS	 (sizeof(number_units) / sizeof(number_units[0]))
+#define VARIANTS (sizeof(number_variants) / sizeof(number_variants[0]))
+
+static bool same_but_case(struct bytes a, struct bytes b)
 {
-	for (size_t i = 0; i < sizeof(number_units) / sizeof(number_units[0]); i++)
+	for (size_t i = 0; i < a.len && a.len == b.len; i++) {
+		if (attr_fold(a.data[i]) != attr_fold(b.data[i]))
+			return false;
+	}
+	return a.len == b.len;
+}
+
+static const struct number_unit *number_unit_find(struct bytes name, bool *variant)
+{
+	*variant = false;
+	for (size_t i = 0; i < UNITS; i++)
 		if (bytes_eq(name, bytes_str(number_units[i].name)))
+			return &number_units[i];
+	*variant = true;
+	for (size_t i = 0; i < VARIANTS; i++)
+		if (bytes_eq(name, bytes_str(number_variants[i].name)))
+			return &number_variants[i];
+	for (size_t i = 0; i < VARIANTS; i++)
+		if (attr_word_eq(name, number_variants[i].name))
+			return &number_variants[i];
+	for (size_t i = 0; i < UNITS; i++)
+		if (same_but_case(name, bytes_str(number_units[i].name)))
 			return &number_units[i];
 	return NULL;
 }
@@ -56,7 +108,7 @@ static bool number_digit(struct bytes s, size_t i)
 
 int number_parse(struct bytes s, struct number *out)
 {
-	bool negative = s.len && s.data[0] == '-', overflow = false;
+	bool negative = s.len && s.data[0] == '-', overflow = false, variant;
 	int64_t whole = 0, part = 0, scale = 1;
 	const struct number_unit *unit;
 	size_t i = negative;
@@ -76,7 +128,7 @@ int number_parse(struct bytes s, struct number *out)
 			scale *= 10;
 		}
 	}
-	unit = number_unit_find(bytes_of(s.data + i, s.len - i));
+	unit = number_unit_find(bytes_of(s.data + i, s.len - i), &variant);
 	if (!unit)
 		return -EINVAL;
 	part *= unit->factor;
@@ -89,6 +141,7 @@ int number_parse(struct bytes s, struct number *out)
 		out->milli = (uint16_t)(1000 - out->milli);
 	out->value = negative ? -whole - out->fraction : whole;
 	out->unit = unit->unit;
+	out->variant = variant;
 	return 0;
 }
 

@@ -28,19 +28,22 @@ enum attr_unit { ATTR_COUNT, ATTR_BYTES, ATTR_MS, ATTR_HZ, ATTR_BPS, ATTR_MILLI,
  * @fraction: the number is larger than @value, by less than 1
  * @milli: of a number without unit: by so many thousandths
  * @unit: ATTR_COUNT when the text names none
+ * @variant: the unit is not in its standard spelling, as in 4gb or 25Gbps
  */
 struct number {
 	int64_t value;
 	bool fraction;
 	uint16_t milli;
 	enum attr_unit unit;
+	bool variant;
 };
 
 /**
  * number_parse() - read a number with an optional unit
  * @s: text: digits, at most three decimals, and one of B KiB MiB GiB TiB PiB,
  *	their short forms K M G T P, kB MB GB TB PB, ms s min h d, Hz kHz MHz GHz,
- *	bit/s kbit/s Mbit/s Gbit/s Tbit/s
+ *	bit/s kbit/s Mbit/s Gbit/s Tbit/s; or a variant: one of these in another case, Ki to Pi,
+ *	sec, bps to Tbps, Mb/s, Gb/s, and the byte rates MB/s, GB/s, MBps and GBps
  * @out: result, untouched on failure
  *
  * Return: 0; -EINVAL when @s is no number; -ERANGE when it does not fit 63 bits.

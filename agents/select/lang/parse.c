@@ -10,7 +10,7 @@
 /* Longest excerpt of the query inside a message. */
 #define EXCERPT_MAX 40
 
-static void text_add(char *out, size_t size, struct bytes s)
+void parse_text_add(char *out, size_t size, struct bytes s)
 {
 	size_t used = strlen(out);
 
@@ -28,20 +28,20 @@ static void text_add_number(char *out, size_t size, uint32_t n)
 		digits[--i] = '0' + n % 10;
 		n /= 10;
 	} while (n);
-	text_add(out, size, bytes_of(digits + i, sizeof(digits) - i));
+	parse_text_add(out, size, bytes_of(digits + i, sizeof(digits) - i));
 }
 
 void query_error_format(const struct query_error *err, char *out, size_t size)
 {
 	out[0] = 0;
-	text_add(out, size, bytes_str("column "));
+	parse_text_add(out, size, bytes_str("column "));
 	text_add_number(out, size, err->column);
-	text_add(out, size, bytes_str(": "));
-	text_add(out, size, bytes_str(err->text));
+	parse_text_add(out, size, bytes_str(": "));
+	parse_text_add(out, size, bytes_str(err->text));
 }
 
 /* Characters before an offset, plus one: UTF-8 continuation bytes do not count. */
-static uint32_t parse_column(struct bytes text, uint32_t pos)
+uint32_t parse_column(struct bytes text, uint32_t pos)
 {
 	uint32_t column = 1;
 
@@ -56,7 +56,7 @@ int parse_fail_at(struct parser *p, uint32_t pos, const char *msg, struct bytes 
 
 	e->column = parse_column(p->text, pos);
 	e->text[0] = 0;
-	text_add(e->text, sizeof(e->text), bytes_str(msg));
+	parse_text_add(e->text, sizeof(e->text), bytes_str(msg));
 	if (excerpt.len) {
 		bool cut = excerpt.len > EXCERPT_MAX;
 
@@ -64,9 +64,9 @@ int parse_fail_at(struct parser *p, uint32_t pos, const char *msg, struct bytes 
 		for (excerpt.len = cut ? EXCERPT_MAX : excerpt.len;
 		     cut && excerpt.len && (excerpt.data[excerpt.len] & 0xc0) == 0x80;)
 			excerpt.len--;
-		text_add(e->text, sizeof(e->text), bytes_str(" '"));
-		text_add(e->text, sizeof(e->text), excerpt);
-		text_add(e->text, sizeof(e->text), bytes_str(cut ? "...'" : "'"));
+		parse_text_add(e->text, sizeof(e->text), bytes_str(" '"));
+		parse_text_add(e->text, sizeof(e->text), excerpt);
+		parse_text_add(e->text, sizeof(e->text), bytes_str(cut ? "...'" : "'"));
 	}
 	return -EINVAL;
 }
@@ -77,9 +77,9 @@ int parse_expected(struct parser *p, const char *what)
 
 	if (p->tok.kind == LEX_UNTERMINATED)
 		return parse_fail_at(p, p->tok.pos, "this quote is never closed", bytes_of("", 0));
-	text_add(msg, sizeof(msg), bytes_str(what));
+	parse_text_add(msg, sizeof(msg), bytes_str(what));
 	if (p->after.len)
-		text_add(msg, sizeof(msg), bytes_str(" after"));
+		parse_text_add(msg, sizeof(msg), bytes_str(" after"));
 	return parse_fail_at(p, p->tok.pos, msg, p->after);
 }
 
@@ -113,7 +113,7 @@ int parse_node(struct parser *p, enum query_kind kind, uint16_t *out)
 		return parse_fail_at(p, p->tok.pos, "the query has too many parts, from",
 				     p->tok.text);
 	*out = p->q->nodes++;
-	p->q->node[*out] = (struct query_node){ .kind = kind };
+	p->q->node[*out] = (struct query_node){ .kind = kind, .pos = (uint16_t)p->tok.pos };
 	return 0;
 }
 
@@ -140,6 +140,8 @@ static int parse_named(struct parser *p, uint16_t *out)
 		return ret;
 	negated = parse_take(p, "not");
 	ret = parse_test(p, n, negated);
+	if (!ret)
+		ret = parse_check(p, n);
 	if (ret || !negated)
 		return ret;
 	ret = parse_node(p, QUERY_NOT, out);

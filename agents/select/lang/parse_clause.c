@@ -48,6 +48,7 @@ static int parse_time(struct parser *p, uint32_t min_ms, uint32_t max_ms, const 
 
 static int parse_word(struct parser *p, struct query_word *out)
 {
+	out->pos = (uint16_t)p->tok.pos;
 	return out->len ? parse_twice(p) : parse_name(p, &out->off, &out->len);
 }
 

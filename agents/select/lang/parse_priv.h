@@ -29,6 +29,12 @@ struct parser {
 	uint32_t claim_pos;
 };
 
+/* Append to a string as much as fits; control characters become '?'. */
+void parse_text_add(char *out, size_t size, struct bytes s);
+
+/* The column of an offset, from 1. */
+uint32_t parse_column(struct bytes text, uint32_t pos);
+
 /* Report "MSG 'EXCERPT'" at an offset. */
 int parse_fail_at(struct parser *p, uint32_t pos, const char *msg, struct bytes excerpt);
 
@@ -53,6 +59,9 @@ int parse_value(struct parser *p, const char *what, uint16_t *out);
 int parse_list(struct parser *p, uint16_t *link);
 bool parse_at_value(const struct parser *p);
 int parse_test(struct parser *p, struct query_node *n, bool negated);
+
+/* parse_check.c: check the values of a test that was just parsed. */
+int parse_check(struct parser *p, const struct query_node *test);
 
 /* parse_scalar.c: what is tested or ordered by; an attribute alone stays in the test itself. */
 int parse_scalar(struct parser *p, uint16_t *out);

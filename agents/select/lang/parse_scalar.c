@@ -49,7 +49,8 @@ static int parse_arguments(struct parser *p, uint16_t call)
 		if (ret)
 			return ret;
 		v = &p->q->node[*link];
-		if (!v->numeric || v->num.fraction || v->num.unit != ATTR_COUNT || v->num.value < 0)
+		if (!v->numeric || v->quoted || v->num.fraction || v->num.unit != ATTR_COUNT ||
+		    v->num.value < 0)
 			return parse_fail_at(p, pos, "expected a whole number, not",
 					     query_text(p->q, v));
 		link = &p->q->node[*link].next;

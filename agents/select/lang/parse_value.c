@@ -61,6 +61,8 @@ int parse_value(struct parser *p, const char *what, uint16_t *out)
 	n = &p->q->node[*out];
 	if (p->tok.kind == LEX_QUOTED) {
 		parse_unquote(p, n);
+		n->quoted = true;
+		n->numeric = !number_parse(query_text(p->q, n), &n->num);
 	} else {
 		n->text_off = p->q->words_len;
 		n->text_len = p->tok.text.len;
@@ -72,7 +74,9 @@ int parse_value(struct parser *p, const char *what, uint16_t *out)
 					     "this number is too large:", p->tok.text);
 		n->numeric = !ret;
 	}
-	if (n->text_len > ATTR_STR_MAX)
+	if (n->num.variant)
+		p->q->needs |= QUERY_NEEDS_SYNTAX;
+	if (n->text_len > QUERY_VALUE_MAX)
 		return parse_fail_at(p, p->tok.pos, "this value is too long:", p->tok.text);
 	parse_step(p);
 	return 0;

@@ -40,6 +40,8 @@
 
 /* Bytes of a query. */
 #define QUERY_TEXT_MAX	      4096
+/* Bytes of one value. */
+#define QUERY_VALUE_MAX	      256
 /* Operators, tests and values in one query; place 0 means "none". */
 #define QUERY_NODES_MAX	      256
 /* Parentheses and "not" inside one another. */
@@ -144,7 +146,10 @@ enum query_func {
  * @num: value read as a number, when @numeric
  * @kind: enum query_kind
  * @op: enum query_op, or the constant
- * @numeric: the value is a number (bare, not quoted)
+ * @numeric: the value is a number
+ * @quoted: the value is in quotes
+ * @alias: not 0 if the value also stands for query_alias()
+ * @pos: offset of its first token in the text of the query
  * @text_len: bytes of the name or value
  * @text_off: where the name (tests) or value lies in the words of the query
  * @from: where it begins in the text of the query, for conditions
@@ -159,6 +164,9 @@ struct query_node {
 	uint8_t kind;
 	uint8_t op;
 	bool numeric;
+	bool quoted;
+	uint8_t alias;
+	uint16_t pos;
 	uint16_t text_len;
 	uint16_t text_off;
 	uint16_t from;
@@ -173,10 +181,12 @@ struct query_node {
  * struct query_word - a name, folded
  * @off: where it lies in the words of the query
  * @len: its bytes, 0 when it is not given
+ * @pos: of "spread" and "same": its offset in the text of the query
  */
 struct query_word {
 	uint16_t off;
 	uint16_t len;
+	uint16_t pos;
 };
 
 /**
@@ -188,11 +198,19 @@ struct query_word {
 enum query_mode { QUERY_FIND, QUERY_COUNT, QUERY_EXPLAIN };
 
 /**
+ * enum query_needs - what a query uses that nodes which report no notes (notes.h) misread
+ * @QUERY_NEEDS_SYNTAX: a unit variant, a quoted number, an alias, "[!", or a bound such as 3.9.1
+ * @QUERY_NEEDS_DECIMALS: a bound such as 11.0, which they compare with a machine's 9.2 as text
+ */
+enum query_needs { QUERY_NEEDS_SYNTAX = 1, QUERY_NEEDS_DECIMALS = 2 };
+
+/**
  * struct query - a parsed query; may be copied
  * @root: the expression; 0 when the query names none and every machine matches
  * @nodes: nodes in use, node 0 included
  * @words_len: bytes of @words in use
  * @clauses: where the first clause begins, from 1; 0 when there is none
+ * @needs: enum query_needs
  * @mode: what is wanted
  * @limit: machines wanted at most, 0 when not given
  * @min: machines needed at least, 0 when not given
@@ -222,6 +240,7 @@ struct query {
 	uint16_t nodes;
 	uint16_t words_len;
 	uint16_t clauses;
+	uint8_t needs;
 	enum query_mode mode;
 	uint32_t limit;
 	uint32_t min;
@@ -295,6 +314,9 @@ int query_parse_expr(struct bytes text, struct query *out, struct query_error *e
  * @size: its size, at least QUERY_ERROR_MAX + 24
  */
 void query_error_format(const struct query_error *err, char *out, size_t size);
+
+/* The other string that a value equals, as x86_64 for amd64; empty if there is none. */
+struct bytes query_alias(const struct query_node *value);
 
 static inline struct bytes query_text(const struct query *q, const struct query_node *n)
 {

@@ -76,10 +76,22 @@ static bool compile_class(struct compiler *c)
 		c->pos = start - 1;
 		return fail(c, "this '[' is never closed");
 	}
+	for (size_t i = start; i + 1 < c->pos; i++) {
+		const uint8_t *at_i = &c->re->pattern.data[i];
+
+		if (at_i[0] == '[' && at_i[1] == ':') {
+			c->pos = i;
+			return fail(
+				c,
+				"named classes are not supported; write \\d, \\w, \\s or a range");
+		}
+		i += at_i[0] == '\\';
+	}
 	return emit(c, RE_CLASS, 0, (int)start, 0);
 }
 
 static bool compile_either(struct compiler *c);
+static bool byte_is(uint8_t letter, uint8_t byte);
 
 static bool compile_group(struct compiler *c)
 {
@@ -116,6 +128,11 @@ static bool compile_atom(struct compiler *c)
 		if (c->pos + 1 == c->re->pattern.len)
 			return fail(c, "nothing follows this '\\'");
 		byte = c->re->pattern.data[c->pos + 1];
+		if (!is_kind(byte) && (byte_is('w', byte) || byte == '<' || byte == '>') &&
+		    byte != '_')
+			return fail(
+				c,
+				"this escape is not supported; there are \\d, \\w, \\s and their capitals");
 		c->pos += 2;
 		return emit(c, is_kind(byte) ? RE_KIND : RE_BYTE, byte, 0, 0);
 	}
@@ -205,8 +222,10 @@ static bool compile_repeated(struct compiler *c)
 
 	if (!compile_atom(c))
 		return false;
-	for (;;) {
+	for (bool repeated = false;; repeated = true) {
 		len = (int)(c->re->n - start);
+		if (repeated && at(c, '?'))
+			return fail(c, "lazy repetition is not supported; remove this '?'");
 		if (at(c, '{')) {
 			if (!compile_braces(c, start))
 				return false;

@@ -3,11 +3,6 @@
 
 #include <common/base/assert.h>
 
-static bool is_text(const struct attr *a)
-{
-	return a->type == ATTR_STRING || a->type == ATTR_VERSION;
-}
-
 /* Letters of ASCII between @first and @last move by @by. */
 static void shift_case(struct attr *a, uint8_t *room, uint8_t first, uint8_t last, int by)
 {
@@ -40,12 +35,18 @@ static bool to_number(struct attr *a)
 {
 	struct number n;
 
-	if (a->type == ATTR_INT)
+	if (a->type == ATTR_INT) {
+		a->text.len = 0;
 		return true;
-	if (!is_text(a) || number_parse(a->text, &n) || n.fraction)
+	}
+	if (!attr_has_text(a) || number_parse(a->text, &n) || (n.fraction && n.unit != ATTR_COUNT))
 		return false;
 	*a = (struct attr){ .type = ATTR_INT, .num = n.value, .unit = n.unit };
-	return true;
+	if (!n.fraction)
+		return true;
+	a->unit = ATTR_MILLI;
+	return !__builtin_mul_overflow(n.value, 1000, &a->num) &&
+	       !__builtin_add_overflow(a->num, n.milli, &a->num);
 }
 
 static bool call(const struct query *q, const struct query_node *n, const struct attr_set *set,
@@ -55,7 +56,10 @@ static bool call(const struct query *q, const struct query_node *n, const struct
 		return false;
 	if (n->op == QUERY_NUMBER)
 		return to_number(out);
-	if (!is_text(out))
+	if (n->op == QUERY_VERSION && out->type == ATTR_INT && !out->text.len &&
+	    (out->unit == ATTR_COUNT || out->unit == ATTR_MILLI))
+		out->text = bytes_of(room, attr_format(out, (char *)room, ATTR_STR_MAX));
+	if (!attr_has_text(out))
 		return false;
 	switch (n->op) {
 	case QUERY_LOWER:

@@ -15,6 +15,7 @@
 
 #include <common/base/arena.h>
 #include <common/base/list.h>
+#include <select/lang/notes.h>
 #include <select/space/atlas.h>
 
 /* Name of a machine in an answer, with its NUL. */
@@ -112,6 +113,7 @@ struct found_tally {
  * @n: machines in the list
  * @count: machines that matched, those that are not kept included
  * @tally: what removed the others, NULL when nobody asked
+ * @notes: flags for warnings, from all machines that evaluated the query
  */
 struct found_list {
 	struct found_piece *first;
@@ -119,6 +121,7 @@ struct found_list {
 	uint32_t n;
 	uint32_t count;
 	struct found_tally *tally;
+	struct query_notes notes;
 };
 
 /**

@@ -135,6 +135,7 @@ static void tally_join(struct found_list *l, struct found_list *more)
 void found_join(struct found_list *l, struct pool *pieces, struct found_list *more)
 {
 	tally_join(l, more);
+	notes_join(&l->notes, &more->notes);
 	if (!more->first) {
 		*more = (struct found_list){ .n = 0 };
 		return;

@@ -6,6 +6,7 @@
 #include <common/base/buf.h>
 #include <common/base/mutant.h>
 #include <common/base/siphash.h>
+#include <select/lang/compare.h>
 #include <select/lang/eval.h>
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
@@ -70,8 +71,42 @@ static void put_number(struct buf *b, const struct attr *a)
 		put(b, number[i]);
 }
 
+/* A string such as 9.2 sorts among the numbers; false if it is too large for that. */
+static bool put_decimal(struct buf *b, struct bytes text)
+{
+	size_t len = compare_point(text) + 1 + NUMBER_FRACTION_MAX, end = text.len;
+	struct attr a = { .unit = ATTR_MILLI };
+	bool negative = text.data[0] == '-';
+	struct number n;
+
+	if (number_parse(bytes_of(text.data, len < end ? len : end), &n) ||
+	    __builtin_mul_overflow(n.value, 1000, &a.num) ||
+	    __builtin_add_overflow(a.num, n.milli, &a.num))
+		return false;
+	while (end > len && text.data[end - 1] == '0')
+		end--;
+	/* Further decimals follow the thousandths, which are rounded down. */
+	a.num -= negative && end > len;
+	put(b, ATTR_INT);
+	put_number(b, &a);
+	for (size_t i = len; i < end; i++)
+		put(b, negative ? (uint8_t)('0' + '9' - text.data[i]) : text.data[i]);
+	if (end > len)
+		put(b, negative ? '9' + 1 : '0' - 1);
+	return true;
+}
+
 static void put_value(struct buf *b, const struct attr *a)
 {
+	if (a->type == ATTR_STRING && compare_point(a->text) < a->text.len) {
+		if (compare_is_decimal(a->text) && put_decimal(b, a->text))
+			return;
+		if (compare_is_version(a->text)) {
+			put(b, ATTR_VERSION);
+			version_key(a->text, b);
+			return;
+		}
+	}
 	put(b, (uint8_t)a->type);
 	if (a->type == ATTR_STRING) {
 		put_text(b, a->text);
@@ -121,6 +156,9 @@ bool rank_group(const struct query *q, const struct attr_set *set, const struct 
 		return true;
 	if (!attr_set_get(set, query_word(q, w), &a))
 		return false;
+	/* 1GiB and 1024MiB are one value, and so are yes and true; 3.1 and 3.10 are two. */
+	if (a.type == ATTR_BOOL || (a.type == ATTR_INT && a.unit != ATTR_MILLI))
+		a.text.len = 0;
 	*out = siphash(group_key, text, attr_format(&a, text, sizeof(text)));
 	return true;
 }
@@ -276,7 +314,7 @@ static uint32_t keep(const struct rank *r, struct found_list *l, struct found **
 void rank_trim(const struct rank *r, struct found_list *l, struct found **scratch, uint32_t room,
 	       struct pool *pieces)
 {
-	struct found_list kept = { .tally = l->tally };
+	struct found_list kept = { .tally = l->tally, .notes = l->notes };
 	struct rank best = *r;
 
 	if (MUTANT(select_keeps_first))

@@ -74,6 +74,7 @@ struct select_condition {
  * @conditions_n: result of "explain": conditions
  * @conditions: result of "explain"
  * @cursor: result: what "after" continues with, "" when nothing is left or not in order
+ * @notes: result: flags for notes_format()
  * @state: private
  */
 struct select_op {
@@ -96,6 +97,7 @@ struct select_op {
 	uint32_t conditions_n;
 	struct select_condition conditions[TALLY_MAX];
 	char cursor[2 * QUERY_CURSOR_MAX + 1];
+	struct query_notes notes;
 	void *state;
 };
 

@@ -33,7 +33,7 @@ static bool accepts(struct select *s, const struct query *q)
 				  .type = ATTR_STRING,
 				  .text = query_text(q, v) };
 
-		if (v->numeric && !v->num.fraction) {
+		if (v->numeric && !v->quoted && !v->num.fraction) {
 			a.type = ATTR_INT;
 			a.num = v->num.value;
 			a.unit = v->num.unit;
@@ -123,7 +123,6 @@ static bool explain(struct select *s, const struct query *q, struct found_list *
 	struct found_tally *t = pool_get(&s->tallies);
 	bool removed = false;
 
-	refresh(s, q);
 	if (!t) {
 		s->count.crowded++;
 		return false;
@@ -160,6 +159,8 @@ bool select_look(void *ctx, const struct forward_plan *plan, struct found_list *
 	struct query_error err;
 
 	xassert(!query_parse(bytes_of(p->text, p->len), q, &err));
+	refresh(s, q);
+	notes_take(&out->notes, q, &s->attributes);
 	if (q->mode == QUERY_EXPLAIN)
 		return explain(s, q, out);
 	if (!select_matches(s, q) || (q->claim_ms && !select_claim_free(s, q)))

@@ -167,6 +167,7 @@ int select_plan_new(struct select *s, const struct map *m, struct bytes text,
  * @claiming: of a query that claims, else NULL
  * @limit: machines wanted at most, 0 for all
  * @min: machines needed
+ * @needs: enum query_needs
  * @ordered: by "order by", so that a cursor can be given
  * @order_hash: for it
  * @rank: what is kept
@@ -180,6 +181,7 @@ struct client_query {
 	struct claiming *claiming;
 	uint32_t limit;
 	uint32_t min;
+	uint8_t needs;
 	bool ordered;
 	uint32_t order_hash;
 	struct rank rank;

@@ -140,6 +140,16 @@ void select_query_end(struct client_query *c)
 	op->done(op);
 }
 
+/* May a node of an older version have missed machines, or sorted decimals as text? */
+static bool misread(const struct client_query *c, const struct query_notes *notes)
+{
+	bool decimals = false;
+
+	for (uint32_t i = 0; i < NOTES_MAX; i++)
+		decimals |= (notes->v[i] & (NOTE_SHORT | NOTE_LONG)) != 0;
+	return notes_legacy(notes) && (c->needs || decimals);
+}
+
 static void query_done(void *ctx, struct forward_answer *a)
 {
 	struct client_query *c = ctx;
@@ -147,7 +157,8 @@ static void query_done(void *ctx, struct forward_answer *a)
 	uint32_t n;
 
 	c->visit = NULL;
-	op->missing = a->missing;
+	op->notes = a->found.notes;
+	op->missing = a->missing + misread(c, &op->notes);
 	op->visited = a->visited;
 	op->depth = a->depth;
 	if (op->mode != QUERY_FIND) {
@@ -183,6 +194,7 @@ static void remember(struct client_query *c, const struct query *q, struct selec
 	c->limit = q->limit;
 	c->ordered = q->orders_n;
 	c->min = q->min;
+	c->needs = q->needs;
 	c->order_hash = q->order_hash;
 	rank_of_query(q, &c->rank);
 	op->mode = q->mode;
@@ -211,6 +223,7 @@ int select_start(struct select *s, struct select_op *op, struct bytes text, stru
 	op->count = 0;
 	op->state = NULL;
 	op->refused = 0;
+	op->notes = (struct query_notes){ .v = { 0 } };
 	op->conditions_n = 0;
 	op->cursor[0] = 0;
 	ret = select_plan_new(s, atlas_now(&s->atlas), text, err, &plan);

@@ -191,6 +191,7 @@ static void put_tally(struct wire_select_tally *out, struct wire_select_conditio
 void select_send_answer(void *ctx, const struct env_peer *to, const struct forward_answer *a)
 {
 	struct wire_select_condition conditions[TALLY_MAX];
+	uint8_t notes[NOTES_WIRE_MAX];
 	struct select *s = ctx;
 	/* What is around the machines. */
 	size_t size = 512 + sizeof(conditions) * 4;
@@ -207,6 +208,8 @@ void select_send_answer(void *ctx, const struct env_peer *to, const struct forwa
 		.has_count = a->found.count != a->found.n,
 		.has_tally = a->found.tally != NULL,
 		.found = { .v = s->found },
+		.notes = notes_encode(&a->found.notes, notes),
+		.has_notes = true,
 	};
 
 	if (a->found.tally)
@@ -295,6 +298,7 @@ static void answer_arrived(struct select *s, const struct env_peer *from, struct
 	a.missing = m.missing;
 	a.visited = m.visited;
 	a.depth = m.depth;
+	notes_decode(&a.found.notes, m.notes);
 	room = !m.has_tally || get_tally(s, &m.tally, &a.found);
 	while (room && wire_select_found_list_next(&m.found, &pos, &f))
 		room = get_found(s, &f, &a.found);

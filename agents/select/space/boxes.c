@@ -3,6 +3,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
+#include <select/lang/compare.h>
 
 static void boxes_full(struct boxes *b)
 {
@@ -72,8 +73,8 @@ static void add_range(struct boxes *out, int axis, uint16_t lo, uint16_t hi)
 /* Can an attribute that is no string equal this value? Then the name's code says nothing. */
 static bool other_type(const struct query_node *v, struct bytes text)
 {
-	return v->numeric || attr_word_eq(text, "true") || attr_word_eq(text, "yes") ||
-	       attr_word_eq(text, "false") || attr_word_eq(text, "no");
+	return v->numeric || compare_is_decimal(text) || attr_word_eq(text, "true") ||
+	       attr_word_eq(text, "yes") || attr_word_eq(text, "false") || attr_word_eq(text, "no");
 }
 
 /* Codes of attributes in an order to a value; false when any code may be. */
@@ -114,6 +115,11 @@ static void add_value(struct boxes *out, const struct space *s, int axis, const 
 		return;
 	}
 	add_range(out, axis, lo, hi);
+	if (q->node[value].alias) {
+		uint16_t code = space_code_name(query_alias(&q->node[value]));
+
+		add_range(out, axis, code, code);
+	}
 	if (a->mixed && hi < SPACE_OTHER && !MUTANT(select_minds_type))
 		add_range(out, axis, SPACE_OTHER, SPACE_OTHER);
 }

@@ -44,7 +44,7 @@ for ns in jobs soft; do
 	is "$(ctl 0 -j dir get $ns a | jq -r '[.records[].attributes.price] | sort | join(" ")')" "0.25 99" \
 		"$ns: nobody replaces the record of another node"
 	ctl 4 dir withdraw $ns a
-	ctl 4 dir withdraw $ns b
+	ctl 4 dir withdraw $ns b 2>/dev/null
 	is "$(keys 2 $ns)" "a b c" "$ns: or withdraws it"
 	ctl 1 dir provide $ns a state=done price=7
 	is "$(keys 3 $ns 'state == open')" "b" "$ns: its own node changes it"

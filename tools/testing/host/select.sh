@@ -52,15 +52,15 @@ matches "$(cat "$XOS_TMP/why")" 'fewer machines match, or are free, than are nee
 
 # Counts.
 is "$(field '"\(.found) \(.machines | length) \(.outcome)"' 'count rack in (r0, r1)')" "5 0 complete" "machines are counted, not shown"
-is "$(ctl 3 select 'explain rack == r0 and machine > m2 and gpus >= 1' | tr -s ' ')" \
+is "$(ctl 3 select 'explain rack == r0 and machine > m2 and tapes >= 1' 2>/dev/null | tr -s ' ')" \
 	" removed not true unknown condition
  4 4 0 rack == r0
  1 3 0 machine > m2
- 2 7 7 gpus >= 1
+ 2 7 7 tapes >= 1
 complete, 0 found" "each condition is explained"
-is "$(ctl 3 select 'machine in (m1, m2) order by machine show rack, gpus' | tr -s ' ' | cut -d' ' -f1,4-)" \
-	"m1 rack=r1 gpus=
-m2 rack=r2 gpus=
+is "$(ctl 3 select 'machine in (m1, m2) order by machine show rack, tapes' | tr -s ' ' | cut -d' ' -f1,4-)" \
+	"m1 rack=r1 tapes=
+m2 rack=r2 tapes=
 complete," "attributes are shown"
 matches "$(ctl 3 select 'count true limit 3' 2>&1)" "^Error: column 12: 'count' and 'explain' show no machines" "count takes no limit"
 run_ok "an answer in time" test "$(field .outcome 'order by machine deadline 15s')" = complete
@@ -69,9 +69,10 @@ is "$(field .found 'count disk-free > 0 fresh 100ms')" 7 "fresh attributes match
 run_ok "and were read for it" test "$(counter 5 select_refreshed)" -ge 1
 
 # For other programs.
+cores=$(ctl 3 -j attr show | jq -r '.[] | select(.name == "cores").value')
 is "$(ctl 3 select as slurm machine != m3)" "m[0-2,4-6]" "a node list of Slurm"
-is "$(ctl 3 select as hostfile order by machine limit 2)" "m0 slots=$(nproc)
-m1 slots=$(nproc)" "a hostfile of mpirun"
+is "$(ctl 3 select as hostfile order by machine limit 2)" "m0 slots=$cores
+m1 slots=$cores" "a hostfile of mpirun"
 
 # Claims.
 is "$(names 'rack == r0 order by machine limit 2 claim 5min as one')" "m0 m3" "two machines are reserved"

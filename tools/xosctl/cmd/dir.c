@@ -10,6 +10,7 @@
 
 #include "agent.h"
 #include "dir_watch.h"
+#include "select_where.h"
 #include "text.h"
 
 /* How often a change of the namespaces is tried again when somebody else changes them. */
@@ -324,6 +325,7 @@ static int record(void *ctx, uint16_t type, struct bytes msg)
 	print_close_array();
 	a->ended = true;
 	a->found = s.found;
+	select_warn(s.warnings);
 	if (a->quiet && !print_options.json)
 		return 0;
 	print_string(PRINT_ANY, "outcome", "%s", text_of(s.outcome, text, sizeof(text)));

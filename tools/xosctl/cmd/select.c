@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <common/wire/generated/control.h>
+#include <select/lang/attr.h>
 
 #include "agent.h"
 #include "select_list.h"
@@ -87,6 +88,7 @@ static int say_summary(struct answer *a, struct bytes msg)
 		return -EPROTO;
 	in_array(a, NULL);
 	a->ended = true;
+	select_warn(m.warnings);
 	print_string(PRINT_ANY, "outcome", "%s", text_of(m.outcome, text, sizeof(text)));
 	print_uint(PRINT_ANY, "found", ", %s found", m.found);
 	if (m.has_matched)
@@ -175,14 +177,15 @@ const struct object object_select = {
 static int attr_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_ctl_attr_item m;
-	char text[CLIENT_TEXT_MAX];
+	char text[ATTR_STR_MAX + 1];
 
 	if (type != WIRE_CTL_ATTR_ITEM || wire_ctl_attr_item_decode(msg, &m))
 		return -EPROTO;
 	print_open_object(NULL);
 	print_color_string(PRINT_ANY, COLOR_KEY, "name", "%-20s",
 			   text_of(m.name, text, sizeof(text)));
-	print_string(PRINT_ANY, "value", " %s", text_of(m.value, text, sizeof(text)));
+	print_string(PRINT_ANY, "value", " %s",
+		     text_of(m.has_long_value ? m.long_value : m.value, text, sizeof(text)));
 	print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "type", "  (%s)",
 		     text_of(m.type, text, sizeof(text)));
 	if (m.has_axis_bits)

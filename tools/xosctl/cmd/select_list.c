@@ -69,6 +69,7 @@ static int say_end(struct list *l, struct bytes msg)
 	l->counted = m.found > l->n;
 	hostlist_print_slurm(&l->hosts);
 	fflush(stdout);
+	select_warn(m.warnings);
 	if (bytes_eq(m.outcome, bytes_str("partial")))
 		fprintf(stderr, "Warning: the list is partial, %u regions did not answer.\n",
 			m.missing);

@@ -8,6 +8,7 @@
 #include <common/wire/generated/dctl.h>
 
 #include "dir_watch.h"
+#include "text.h"
 
 /* What the command line says of the second step; without @space there is none. */
 static struct {
@@ -32,6 +33,24 @@ bool select_where(struct args *args, int *status)
 	if (named)
 		*status = fail(EXIT_SYNTAX, "from NAMESPACE where EXPRESSION is expected");
 	return named;
+}
+
+void select_warn(struct bytes warnings)
+{
+	char text[CLIENT_TEXT_MAX];
+
+	if (!warnings.len)
+		return;
+	print_open_array("warnings");
+	for (size_t start = 0, end = 0; end < warnings.len; end++) {
+		if (warnings.data[end] != '\n')
+			continue;
+		text_of(bytes_of(warnings.data + start, end - start), text, sizeof(text));
+		fprintf(stderr, "Warning: %s\n", text);
+		print_string(PRINT_JSON, NULL, NULL, text);
+		start = end + 1;
+	}
+	print_close_array();
 }
 
 int select_ask(struct bytes query, client_item_fn item, void *ctx)

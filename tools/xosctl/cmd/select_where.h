@@ -24,4 +24,10 @@ bool select_where(struct args *args, int *status);
  */
 int select_ask(struct bytes query, client_item_fn item, void *ctx);
 
+/**
+ * select_warn() - print the warnings of a query on stderr, and add them to the open JSON object
+ * @warnings: lines, each ended by a newline
+ */
+void select_warn(struct bytes warnings);
+
 #endif

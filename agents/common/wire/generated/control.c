@@ -854,12 +854,19 @@ static const struct wire_field ctl_select_summary_fields[] = {
 		.offset = offsetof(struct wire_ctl_select_summary, refused),
 		.has = offsetof(struct wire_ctl_select_summary, has_refused),
 	},
+	[9] = {
+		.name = "warnings",
+		.kind = WIRE_K_BYTES,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_ctl_select_summary, warnings),
+		.has = offsetof(struct wire_ctl_select_summary, has_warnings),
+	},
 };
 
 const struct wire_set wire_ctl_select_summary_set = {
 	.name = "ctl-select-summary",
 	.fields = ctl_select_summary_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ctl_select_summary),
 };
@@ -923,12 +930,19 @@ static const struct wire_field ctl_attr_item_fields[] = {
 		.offset = offsetof(struct wire_ctl_attr_item, axis_bits),
 		.has = offsetof(struct wire_ctl_attr_item, has_axis_bits),
 	},
+	[5] = {
+		.name = "long-value",
+		.kind = WIRE_K_STRING,
+		.max = 4000ULL,
+		.offset = offsetof(struct wire_ctl_attr_item, long_value),
+		.has = offsetof(struct wire_ctl_attr_item, has_long_value),
+	},
 };
 
 const struct wire_set wire_ctl_attr_item_set = {
 	.name = "ctl-attr-item",
 	.fields = ctl_attr_item_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ctl_attr_item),
 };
@@ -1960,7 +1974,7 @@ static const struct wire_field ctl_attr_set_fields[] = {
 	[2] = {
 		.name = "value",
 		.kind = WIRE_K_STRING,
-		.max = 512ULL,
+		.max = 4000ULL,
 		.offset = offsetof(struct wire_ctl_attr_set, value),
 		.has = offsetof(struct wire_ctl_attr_set, has_value),
 	},

@@ -472,8 +472,9 @@ struct wire_ctl_select_item {
 
 extern const struct wire_set wire_ctl_select_item_set;
 
-#define WIRE_CTL_SELECT_SUMMARY_OUTCOME_LEN_MAX 64
-#define WIRE_CTL_SELECT_SUMMARY_CURSOR_LEN_MAX	512
+#define WIRE_CTL_SELECT_SUMMARY_OUTCOME_LEN_MAX	 64
+#define WIRE_CTL_SELECT_SUMMARY_CURSOR_LEN_MAX	 512
+#define WIRE_CTL_SELECT_SUMMARY_WARNINGS_LEN_MAX 2048
 
 /**
  * struct wire_ctl_select_summary - Last item of the answer to ctl-select
@@ -488,12 +489,14 @@ extern const struct wire_set wire_ctl_select_item_set;
  * @cursor: With an order, when there are more: what after continues with (at most 512
  *   bytes, UTF-8)
  * @refused: Of explain: machines that match, and refuse the job
+ * @warnings: Likely mistakes in the query, one per line (at most 2048 bytes)
  * @has_visited: is @visited there?
  * @has_depth: is @depth there?
  * @has_missing: is @missing there?
  * @has_matched: is @matched there?
  * @has_cursor: is @cursor there?
  * @has_refused: is @refused there?
+ * @has_warnings: is @warnings there?
  */
 struct wire_ctl_select_summary {
 	uint32_t seq;
@@ -505,12 +508,14 @@ struct wire_ctl_select_summary {
 	uint32_t matched;
 	struct bytes cursor;
 	uint32_t refused;
+	struct bytes warnings;
 	bool has_visited;
 	bool has_depth;
 	bool has_missing;
 	bool has_matched;
 	bool has_cursor;
 	bool has_refused;
+	bool has_warnings;
 };
 
 extern const struct wire_set wire_ctl_select_summary_set;
@@ -525,9 +530,10 @@ struct wire_ctl_attr_show {
 
 extern const struct wire_set wire_ctl_attr_show_set;
 
-#define WIRE_CTL_ATTR_ITEM_NAME_LEN_MAX	 64
-#define WIRE_CTL_ATTR_ITEM_TYPE_LEN_MAX	 64
-#define WIRE_CTL_ATTR_ITEM_VALUE_LEN_MAX 512
+#define WIRE_CTL_ATTR_ITEM_NAME_LEN_MAX	      64
+#define WIRE_CTL_ATTR_ITEM_TYPE_LEN_MAX	      64
+#define WIRE_CTL_ATTR_ITEM_VALUE_LEN_MAX      512
+#define WIRE_CTL_ATTR_ITEM_LONG_VALUE_LEN_MAX 4000
 
 /**
  * struct wire_ctl_attr_item - An attribute of the node
@@ -537,7 +543,9 @@ extern const struct wire_set wire_ctl_attr_show_set;
  * @value: Value as the query language writes it (at most 512 bytes, UTF-8)
  * @axis_bits: Queries are routed by it: of the first 16 bits of a machine's key so many
  *   are of this attribute
+ * @long_value: The whole value, if it is too long for value (at most 4000 bytes, UTF-8)
  * @has_axis_bits: is @axis_bits there?
+ * @has_long_value: is @long_value there?
  */
 struct wire_ctl_attr_item {
 	uint32_t seq;
@@ -545,7 +553,9 @@ struct wire_ctl_attr_item {
 	struct bytes type;
 	struct bytes value;
 	uint8_t axis_bits;
+	struct bytes long_value;
 	bool has_axis_bits;
+	bool has_long_value;
 };
 
 extern const struct wire_set wire_ctl_attr_item_set;
@@ -1014,7 +1024,7 @@ struct wire_ctl_topic_delete {
 extern const struct wire_set wire_ctl_topic_delete_set;
 
 #define WIRE_CTL_ATTR_SET_NAME_LEN_MAX	64
-#define WIRE_CTL_ATTR_SET_VALUE_LEN_MAX 512
+#define WIRE_CTL_ATTR_SET_VALUE_LEN_MAX 4000
 
 /**
  * struct wire_ctl_attr_set - Give the node an attribute, which it keeps over a restart,
@@ -1022,7 +1032,7 @@ extern const struct wire_set wire_ctl_topic_delete_set;
  * @seq: Number of the request
  * @name: Name (at most 64 bytes, UTF-8)
  * @value: Value as configuration writes it; absent: what was given is taken back (at most
- *   512 bytes, UTF-8)
+ *   4000 bytes, UTF-8)
  * @has_value: is @value there?
  */
 struct wire_ctl_attr_set {
@@ -1746,7 +1756,7 @@ static inline int wire_ctl_select_item_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-select-summary message is never longer. */
-#define WIRE_CTL_SELECT_SUMMARY_SIZE_MAX 674
+#define WIRE_CTL_SELECT_SUMMARY_SIZE_MAX 2728
 
 extern const struct wire_msg wire_ctl_select_summary_msg;
 
@@ -1833,7 +1843,7 @@ static inline int wire_ctl_attr_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-attr-item message is never longer. */
-#define WIRE_CTL_ATTR_ITEM_SIZE_MAX 691
+#define WIRE_CTL_ATTR_ITEM_SIZE_MAX 4697
 
 extern const struct wire_msg wire_ctl_attr_item_msg;
 
@@ -2981,7 +2991,7 @@ static inline int wire_ctl_topic_delete_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-attr-set message is never longer. */
-#define WIRE_CTL_ATTR_SET_SIZE_MAX 614
+#define WIRE_CTL_ATTR_SET_SIZE_MAX 4102
 
 extern const struct wire_msg wire_ctl_attr_set_msg;
 

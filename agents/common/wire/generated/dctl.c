@@ -348,12 +348,19 @@ static const struct wire_field dctl_summary_fields[] = {
 		.offset = offsetof(struct wire_dctl_summary, hops),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "warnings",
+		.kind = WIRE_K_BYTES,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_dctl_summary, warnings),
+		.has = offsetof(struct wire_dctl_summary, has_warnings),
+	},
 };
 
 const struct wire_set wire_dctl_summary_set = {
 	.name = "dctl-summary",
 	.fields = dctl_summary_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_dctl_summary),
 };

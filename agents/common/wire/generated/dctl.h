@@ -171,7 +171,8 @@ struct wire_dctl_item {
 
 extern const struct wire_set wire_dctl_item_set;
 
-#define WIRE_DCTL_SUMMARY_OUTCOME_LEN_MAX 64
+#define WIRE_DCTL_SUMMARY_OUTCOME_LEN_MAX  64
+#define WIRE_DCTL_SUMMARY_WARNINGS_LEN_MAX 2048
 
 /**
  * struct wire_dctl_summary - Last item of the answer to dctl-query
@@ -181,6 +182,8 @@ extern const struct wire_set wire_dctl_item_set;
  * @matched: Records that match, those that are not given too
  * @asked: Questions to other nodes
  * @hops: Longest way of a lookup, in questions
+ * @warnings: Likely mistakes in the query, one per line (at most 2048 bytes)
+ * @has_warnings: is @warnings there?
  */
 struct wire_dctl_summary {
 	uint32_t seq;
@@ -189,6 +192,8 @@ struct wire_dctl_summary {
 	uint32_t matched;
 	uint32_t asked;
 	uint32_t hops;
+	struct bytes warnings;
+	bool has_warnings;
 };
 
 extern const struct wire_set wire_dctl_summary_set;
@@ -553,7 +558,7 @@ static inline int wire_dctl_item_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole dctl-summary message is never longer. */
-#define WIRE_DCTL_SUMMARY_SIZE_MAX 136
+#define WIRE_DCTL_SUMMARY_SIZE_MAX 2190
 
 extern const struct wire_msg wire_dctl_summary_msg;
 

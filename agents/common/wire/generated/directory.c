@@ -257,12 +257,19 @@ static const struct wire_field dir_answer_fields[] = {
 		.offset = offsetof(struct wire_dir_answer, refused),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "notes",
+		.kind = WIRE_K_BYTES,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_dir_answer, notes),
+		.has = offsetof(struct wire_dir_answer, has_notes),
+	},
 };
 
 const struct wire_set wire_dir_answer_set = {
 	.name = "dir-answer",
 	.fields = dir_answer_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_dir_answer),
 };

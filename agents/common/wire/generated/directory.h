@@ -43,7 +43,8 @@
  * @type: 1 number, 2 text, 3 truth, 4 version
  * @unit: Of a number: 0 things, 1 bytes, 2 ms, 3 Hz, 4 bit/s, 5 thousandths
  * @num: Value of a number or truth, in two's complement
- * @text: Value of a text or version (at most 256 bytes)
+ * @text: Value of a text or version; of another type, the spelling from which it was
+ *   inferred (at most 256 bytes)
  * @has_unit: is @unit there?
  * @has_num: is @num there?
  * @has_text: is @text there?
@@ -213,6 +214,7 @@ extern const struct wire_set wire_dir_ask_set;
 
 #define WIRE_DIR_ANSWER_NODES_COUNT_MAX 8
 #define WIRE_DIR_ANSWER_HELD_COUNT_MAX	256
+#define WIRE_DIR_ANSWER_NOTES_LEN_MAX	64
 
 /**
  * struct wire_dir_answer - Answer to dir-ask and dir-store
@@ -222,7 +224,9 @@ extern const struct wire_set wire_dir_ask_set;
  *   most 256 elements)
  * @next: There are more, from this number on
  * @refused: Of dir-store: there is no room, or the sender may not
+ * @notes: Flags for warnings about the query, as in select-answer (at most 64 bytes)
  * @has_next: is @next there?
+ * @has_notes: is @notes there?
  */
 struct wire_dir_answer {
 	uint64_t ask_id;
@@ -230,7 +234,9 @@ struct wire_dir_answer {
 	struct wire_dir_held_list held;
 	uint64_t next;
 	bool refused;
+	struct bytes notes;
 	bool has_next;
+	bool has_notes;
 };
 
 extern const struct wire_set wire_dir_answer_set;
@@ -336,7 +342,7 @@ static inline int wire_dir_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole dir-answer message is never longer. */
-#define WIRE_DIR_ANSWER_SIZE_MAX 268242
+#define WIRE_DIR_ANSWER_SIZE_MAX 268312
 
 extern const struct wire_msg wire_dir_answer_msg;
 

@@ -488,12 +488,19 @@ static const struct wire_field select_answer_fields[] = {
 		.offset = offsetof(struct wire_select_answer, tally),
 		.has = offsetof(struct wire_select_answer, has_tally),
 	},
+	[8] = {
+		.name = "notes",
+		.kind = WIRE_K_BYTES,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_select_answer, notes),
+		.has = offsetof(struct wire_select_answer, has_notes),
+	},
 };
 
 const struct wire_set wire_select_answer_set = {
 	.name = "select-answer",
 	.fields = select_answer_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_select_answer),
 };

@@ -409,6 +409,7 @@ struct wire_select_query {
 extern const struct wire_set wire_select_query_set;
 
 #define WIRE_SELECT_ANSWER_FOUND_COUNT_MAX 4096
+#define WIRE_SELECT_ANSWER_NOTES_LEN_MAX   64
 
 /**
  * struct wire_select_answer - What the region has
@@ -420,11 +421,14 @@ extern const struct wire_set wire_select_query_set;
  * @found: Machines that match (at most 4096 elements)
  * @count: Machines that match, when it is not the number of those in the list
  * @tally: Of explain: what removed the others
+ * @notes: Flags for warnings, 16 bits for each test of the query. Absent: the sender is
+ *   of an older version, which misreads some queries (at most 64 bytes)
  * @has_missing: is @missing there?
  * @has_visited: is @visited there?
  * @has_depth: is @depth there?
  * @has_count: is @count there?
  * @has_tally: is @tally there?
+ * @has_notes: is @notes there?
  */
 struct wire_select_answer {
 	uint64_t ask_id;
@@ -435,11 +439,13 @@ struct wire_select_answer {
 	struct wire_select_found_list found;
 	uint32_t count;
 	struct wire_select_tally tally;
+	struct bytes notes;
 	bool has_missing;
 	bool has_visited;
 	bool has_depth;
 	bool has_count;
 	bool has_tally;
+	bool has_notes;
 };
 
 extern const struct wire_set wire_select_answer_set;

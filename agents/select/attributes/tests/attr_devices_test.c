@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 
 #include <select/attributes/attr_devices.h>
+#include <select/attributes/attr_limits.h>
 #include <select/attributes/attr_packages.h>
 
 static char root[] = "/tmp/xos-attr-XXXXXX";
@@ -50,7 +51,8 @@ static void test_devices(void **state)
 
 	attr_set_init(&set);
 	attr_devices_read(&set, "/nonexistent");
-	assert_int_equal(set.n, 0);
+	assert_int_equal(set.n, 1);
+	is(&set, "gpus", "0");
 	put("sys/devices/system/node/node0/x", "");
 	put("sys/devices/system/node/node1/x", "");
 	put("sys/devices/system/node/possible", "0-1\n");
@@ -89,11 +91,11 @@ static void test_files(void **state)
 	assert_int_equal(attr_files_read(&set, folder), 0);
 	is(&set, "site", "north hall");
 	is(&set, "licences", "4");
-	is(&set, "free", "2147483648B");
+	is(&set, "free", "2GiB");
 	is(&set, "hidden", "none");
 	put("files/odd", "no sign\n= nothing\nfine = yes\n1x = 2\n");
 	assert_int_equal(attr_files_read(&set, folder), 3);
-	is(&set, "fine", "true");
+	is(&set, "fine", "yes");
 	/* Of a line that is cut nothing is believed. */
 	memset(large, '#', sizeof(large) - 1);
 	memcpy(large + 4080, "\nlong = 123456789012\n", 21);
@@ -118,7 +120,7 @@ static void test_keep(void **state)
 	assert_int_equal(attr_files_keep(folder, bytes_str("scratch"), &four, reason), 0);
 	assert_int_equal(attr_files_read(&set, folder), 0);
 	is(&set, "disk-class", "ssd");
-	is(&set, "scratch", "4294967296B");
+	is(&set, "scratch", "4GiB");
 	assert_int_equal(attr_files_keep(folder, bytes_str("disk-class"), NULL, reason), 0);
 	assert_int_equal(attr_files_keep(folder, name, NULL, reason), -ENOENT);
 	attr_set_init(&set);
@@ -175,6 +177,55 @@ static void test_packages(void **state)
 	attr_set_init(&set);
 	assert_int_equal(attr_packages_read(&p, &set, "openmpi-* libstdc*", path), 0);
 	is(&set, "package.openmpi-bin", "none");
+	list_packages("4.1.4-3+b1", "hold ok installed");
+	p.changed.tv_sec--;
+	assert_int_equal(attr_packages_read(&p, &set, "openmpi-* libstdc*", path), 0);
+	is(&set, "package.openmpi-bin", "4.1.4-3+b1");
+}
+
+/* The smallest limit between the process's cgroup and the root counts. */
+static void test_limits(void **state)
+{
+	struct attr_set set;
+	char folder[64];
+
+	attr_set_init(&set);
+	snprintf(folder, sizeof(folder), "%s/host", root);
+	put("host/size", "cores = int:64\nmemory = int:1GiB\n");
+	assert_int_equal(attr_files_read(&set, folder), 0);
+	put("proc/self/cgroup", "0::/jobs/xosd\n");
+	put("sys/fs/cgroup/jobs/xosd/memory.max", "max\n");
+	put("sys/fs/cgroup/jobs/xosd/cpu.max", "max 100000\n");
+	attr_limits_apply(&set, root);
+	is(&set, "cores", "64");
+	is(&set, "memory", "1073741824B");
+	put("sys/fs/cgroup/jobs/memory.max", "8192\n");
+	put("sys/fs/cgroup/jobs/cpu.max", "250000 100000\n");
+	attr_limits_apply(&set, root);
+	is(&set, "cores", "3");
+	is(&set, "memory", "8192B");
+	/* Version 1, in a container that sees its own cgroup as the root. */
+	put("proc/self/cgroup", "4:memory:/docker/1\n1:cpu,cpuacct:/\n");
+	put("sys/fs/cgroup/memory/memory.limit_in_bytes", "4096\n");
+	put("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "50000\n");
+	put("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us", "100000\n");
+	attr_limits_apply(&set, root);
+	is(&set, "cores", "1");
+	is(&set, "memory", "4096B");
+}
+
+static void test_cpu_flags(void **state)
+{
+	char flags[2500] = "", text[2600];
+	struct attr_set set;
+
+	for (int i = 0; i < 300; i++)
+		snprintf(flags + strlen(flags), sizeof(flags) - strlen(flags), "flag%03d ", i);
+	snprintf(text, sizeof(text), "vmx flags\t: ept\nflags\t\t: %s\nbugs\t: none\n", flags);
+	put("proc/cpuinfo", text);
+	attr_set_init(&set);
+	assert_int_equal(attr_cpu_flags_read(&set, root), 0);
+	is(&set, "cpu-flags", flags);
 }
 
 static int begin(void **state)
@@ -193,10 +244,9 @@ static int end(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_devices),
-		cmocka_unit_test(test_files),
-		cmocka_unit_test(test_keep),
-		cmocka_unit_test(test_packages),
+		cmocka_unit_test(test_devices), cmocka_unit_test(test_files),
+		cmocka_unit_test(test_keep),	cmocka_unit_test(test_packages),
+		cmocka_unit_test(test_limits),	cmocka_unit_test(test_cpu_flags),
 	};
 
 	return cmocka_run_group_tests_name("attr_devices", tests, begin, end);

@@ -41,7 +41,8 @@ static void test_number(void **state)
 		{ "9223372036854775808", 0, false, ATTR_COUNT, -ERANGE },
 		{ "", 0, false, ATTR_COUNT, -EINVAL },
 		{ "-", 0, false, ATTR_COUNT, -EINVAL },
-		{ "4gib", 0, false, ATTR_COUNT, -EINVAL },
+		{ "4gib", 4LL << 30, false, ATTR_BYTES, 0 },
+		{ "4gigs", 0, false, ATTR_COUNT, -EINVAL },
 		{ "4.", 0, false, ATTR_COUNT, -EINVAL },
 		{ "6.1.0", 0, false, ATTR_COUNT, -EINVAL },
 		{ "1.2345", 0, false, ATTR_COUNT, -EINVAL },
@@ -274,6 +275,8 @@ static void test_set_bounds(void **state)
 		a = text_attr(name, text, ATTR_STR_MAX);
 		assert_int_equal(attr_set_put(&set, &a), 0);
 	}
+	a = text_attr("rest", text, ATTR_TEXT_MAX % ATTR_STR_MAX);
+	assert_int_equal(attr_set_put(&set, &a), 0);
 	a = text_attr("b", text, 1);
 	assert_int_equal(attr_set_put(&set, &a), -ENOSPC);
 	assert_int_equal(set.refused, 1);

@@ -33,7 +33,7 @@ static void machine(void)
 {
 	attr_set_init(&set);
 	put("arch", "x86_64");
-	put("memory", "8GiB");
+	put("memory", "int:8GiB");
 	put("cores", "int:16");
 	put("kernel", "version:6.1.0-25");
 	put("os", "debian 12");
@@ -80,7 +80,7 @@ static const struct {
 	{ "memory == 8G", TRI_TRUE },
 	{ "memory >= 8s", TRI_UNKNOWN },
 	{ "memory == lots", TRI_UNKNOWN },
-	{ "memory == \"8GiB\"", TRI_UNKNOWN },
+	{ "memory == \"8GiB\"", TRI_TRUE },
 	{ "cores in 4..64", TRI_TRUE },
 	{ "cores in 16..16", TRI_TRUE },
 	{ "cores in 17..", TRI_FALSE },
@@ -136,7 +136,7 @@ static const struct {
 	{ "kernel ~> 6.2", TRI_FALSE },
 	{ "kernel ~> 5", TRI_TRUE },
 	{ "cores ~> 16", TRI_UNKNOWN },
-	{ "os-version ~> 12.1", TRI_UNKNOWN },
+	{ "os-version ~> 12.1", TRI_TRUE },
 	{ "version(os-version) ~> 12.1", TRI_TRUE },
 	{ "os matches deb", TRI_TRUE },
 	{ "os matches \"^(debian|ubuntu) [0-9]+$\"", TRI_TRUE },

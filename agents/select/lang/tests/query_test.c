@@ -522,9 +522,9 @@ static void test_bounds(void **state)
 	assert_int_equal(query_parse(bytes_of(text, QUERY_TEXT_MAX + 1), &query, &err), -EINVAL);
 
 	len = sprintf(text, "a == ");
-	memset(text + len, 'x', ATTR_STR_MAX + 1);
-	assert_int_equal(query_parse(bytes_of(text, len + ATTR_STR_MAX), &query, &err), 0);
-	assert_int_equal(query_parse(bytes_of(text, len + ATTR_STR_MAX + 1), &query, &err),
+	memset(text + len, 'x', QUERY_VALUE_MAX + 1);
+	assert_int_equal(query_parse(bytes_of(text, len + QUERY_VALUE_MAX), &query, &err), 0);
+	assert_int_equal(query_parse(bytes_of(text, len + QUERY_VALUE_MAX + 1), &query, &err),
 			 -EINVAL);
 	assert_int_equal(err.column, 6);
 }

@@ -90,6 +90,11 @@ int dir_withdraw(struct dir_world *w, const char *space, uint32_t record)
 				       .space = bytes_str(space),
 				       .key = key_of(t->key, room) };
 	err = run(w, t->node);
+	if (!err && !t->until_ns)
+		dir_fail(w, "dir-withdraw", "k%u of %u is withdrawn a second time", t->key,
+			 t->node);
+	if (err == -ESRCH && t->until_ns <= w->now_ns + EARLY_NS)
+		err = 0;
 	if (!err)
 		t->until_ns = 0;
 	return err;

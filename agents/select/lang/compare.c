@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <select/lang/compare.h>
+
+#include <select/lang/version.h>
+
+static size_t skip_digits(struct bytes t, size_t i)
+{
+	while (i < t.len && t.data[i] >= '0' && t.data[i] <= '9')
+		i++;
+	return i;
+}
+
+size_t compare_point(struct bytes text)
+{
+	size_t i = 0;
+
+	while (i < text.len && text.data[i] != '.')
+		i++;
+	return i;
+}
+
+static bool has_point(struct bytes text)
+{
+	return compare_point(text) < text.len;
+}
+
+static bool is_negative(struct bytes t)
+{
+	return t.len && t.data[0] == '-';
+}
+
+bool compare_is_decimal(struct bytes text)
+{
+	size_t start = is_negative(text), i = skip_digits(text, start);
+
+	if (i == start || i == text.len)
+		return i > start;
+	return text.data[i] == '.' && i + 1 < text.len && skip_digits(text, i + 1) == text.len;
+}
+
+bool compare_is_version(struct bytes text)
+{
+	size_t i = skip_digits(text, 0);
+
+	return i && (i == text.len || (text.data[i] == '.' && skip_digits(text, i + 1) > i + 1));
+}
+
+bool compare_is_plain(struct bytes text)
+{
+	struct number n;
+
+	return !compare_is_decimal(text) && !compare_is_version(text) && number_parse(text, &n);
+}
+
+/* The digit with weight 10 to the @power; 0 outside the text. */
+static int digit_at(struct bytes t, ptrdiff_t power)
+{
+	ptrdiff_t point = (ptrdiff_t)compare_point(t);
+	ptrdiff_t i = power >= 0 ? point - 1 - power : point - power;
+
+	return i < is_negative(t) || i >= (ptrdiff_t)t.len ? 0 : t.data[i] - '0';
+}
+
+/* Exact for any number of digits. */
+static int decimal_cmp(struct bytes a, struct bytes b)
+{
+	ptrdiff_t width = (ptrdiff_t)(a.len > b.len ? a.len : b.len);
+	int sign_a = is_negative(a) ? -1 : 1, sign_b = is_negative(b) ? -1 : 1;
+
+	for (ptrdiff_t power = width; power >= -width; power--) {
+		int difference = sign_a * digit_at(a, power) - sign_b * digit_at(b, power);
+
+		if (difference)
+			return difference;
+	}
+	return 0;
+}
+
+static bool units_fit(enum attr_unit unit, const struct query_node *v)
+{
+	return v->numeric && (v->num.unit == ATTR_COUNT || v->num.unit == unit);
+}
+
+/* Compare a text as a decimal or a version; false unless both sides look like one. */
+static bool digits_cmp(struct bytes text, const struct compare_value *v, int *out)
+{
+	bool decimals = compare_is_decimal(text) && compare_is_decimal(v->text);
+	bool versions = compare_is_version(text) && compare_is_version(v->text);
+
+	if (versions && (!decimals || (v->versions && has_point(text) && has_point(v->text))))
+		*out = version_cmp(text, v->text);
+	else if (decimals)
+		*out = decimal_cmp(text, v->text);
+	return decimals || versions;
+}
+
+static enum compare_result string_cmp(struct bytes text, const struct compare_value *v, int *out)
+{
+	struct number n;
+
+	*out = bytes_cmp(text, v->text);
+	/* Quotes select byte order for keys and other strings that only happen to be digits. */
+	if (v->ordered && (!v->node->quoted || has_point(text))) {
+		bool quantity = !number_parse(text, &n) && n.unit != ATTR_COUNT;
+
+		if (quantity && units_fit(n.unit, v->node)) {
+			*out = number_cmp(n.value, &v->node->num);
+			return COMPARE_OK;
+		}
+		if (digits_cmp(text, v, out))
+			return COMPARE_OK;
+		if (!v->node->quoted && !compare_is_plain(v->text))
+			return COMPARE_AS_TEXT;
+	}
+	return v->node->numeric && !v->node->quoted && compare_is_plain(text) ? COMPARE_AS_TEXT :
+										COMPARE_OK;
+}
+
+static enum compare_result int_cmp(const struct attr *a, const struct compare_value *v, int *out)
+{
+	bool untyped = a->text.len != 0, fits = units_fit(a->unit, v->node);
+	char digits[48];
+
+	/* "3.10" and "007" in quotes mean these spellings, not 3.1 and 7. */
+	if (untyped && !v->ordered && v->node->quoted && compare_is_decimal(a->text)) {
+		*out = bytes_cmp(a->text, v->text);
+		return COMPARE_OK;
+	}
+	if (untyped && (v->versions || (v->ordered && !v->node->numeric)) &&
+	    digits_cmp(a->text, v, out))
+		return COMPARE_OK;
+	if (fits) {
+		*out = a->unit == ATTR_MILLI ? number_cmp_milli(a->num, &v->node->num) :
+					       number_cmp(a->num, &v->node->num);
+		return COMPARE_OK;
+	}
+	/* The value has more decimals than a struct number holds. */
+	if (compare_is_decimal(v->text) && (a->unit == ATTR_COUNT || a->unit == ATTR_MILLI)) {
+		*out = decimal_cmp(bytes_of(digits, attr_format(a, digits, sizeof(digits))),
+				   v->text);
+		return COMPARE_OK;
+	}
+	*out = 1;
+	return untyped && !v->ordered ? COMPARE_AS_TEXT : COMPARE_UNKNOWN;
+}
+
+static enum compare_result bool_cmp(const struct attr *a, const struct compare_value *v, int *out)
+{
+	int64_t truth;
+
+	if (attr_parse_bool(v->text, &truth)) {
+		*out = a->num != truth;
+		return v->ordered ? COMPARE_UNKNOWN : COMPARE_OK;
+	}
+	/* An untyped NO may be a country. */
+	*out = bytes_cmp(a->text, v->text);
+	return a->text.len && !v->node->numeric ? COMPARE_AS_TEXT : COMPARE_UNKNOWN;
+}
+
+enum compare_result compare_attr(const struct attr *a, const struct compare_value *v, int *out)
+{
+	switch (a->type) {
+	case ATTR_INT:
+		return int_cmp(a, v, out);
+	case ATTR_STRING:
+		if (v->node->alias && bytes_eq(a->text, query_alias(v->node))) {
+			*out = 0;
+			return COMPARE_OK;
+		}
+		return string_cmp(a->text, v, out);
+	case ATTR_VERSION:
+		*out = version_cmp(a->text, v->text);
+		return COMPARE_OK;
+	case ATTR_BOOL:
+		return bool_cmp(a, v, out);
+	default:
+		return COMPARE_UNKNOWN;
+	}
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Comparison of an attribute with a value of a query.
+ *
+ * Two strings are equal only if their bytes are equal; routing by hash (space/boxes.c) and the
+ * directory's indexes (directory/index.c) depend on that. Strings that look like numbers or
+ * versions are ordered as such, so an index may narrow a range of strings only by a bound for
+ * which compare_is_plain() is true.
+ */
+#ifndef _XOS_SELECT_COMPARE_H
+#define _XOS_SELECT_COMPARE_H
+
+#include <select/lang/query.h>
+
+/**
+ * enum compare_result - outcome of a comparison
+ * @COMPARE_UNKNOWN: the types or units cannot be compared
+ * @COMPARE_AS_TEXT: the types differ, and the spellings were compared
+ * @COMPARE_OK: the types agree
+ */
+enum compare_result { COMPARE_UNKNOWN, COMPARE_AS_TEXT, COMPARE_OK };
+
+/**
+ * struct compare_value - the right side of a comparison
+ * @node: its node in the query
+ * @text: its text
+ * @ordered: the test needs an order, not only equality
+ * @versions: read untyped values such as 3.10 as versions instead of decimals
+ */
+struct compare_value {
+	const struct query_node *node;
+	struct bytes text;
+	bool ordered;
+	bool versions;
+};
+
+/**
+ * compare_attr() - compare an attribute with a value
+ * @a: attribute
+ * @v: value
+ * @out: negative, 0 or positive; without @v->ordered only 0 has a meaning
+ *
+ * Return: whether and how they were compared.
+ */
+enum compare_result compare_attr(const struct attr *a, const struct compare_value *v, int *out);
+
+/* Is the text an optional '-', digits, and optionally a point and any number of digits? */
+bool compare_is_decimal(struct bytes text);
+
+/* Is the text only digits, or does it start with digits, a point and a digit? */
+bool compare_is_version(struct bytes text);
+
+/* Is every string ordered against this value by its bytes? */
+bool compare_is_plain(struct bytes text);
+
+/* Offset of the first '.', or the length of the text if there is none. */
+size_t compare_point(struct bytes text);
+
+#endif

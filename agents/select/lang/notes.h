@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Warnings about a query that was probably misread. Each node that evaluates the query sets
+ * flags for its tests and attributes. The flags of all nodes are combined with OR, and the
+ * origin turns them into text.
+ */
+#ifndef _XOS_SELECT_NOTES_H
+#define _XOS_SELECT_NOTES_H
+
+#include <select/lang/query.h>
+
+/* Tests and attributes of a query that can get a warning; later ones get none. */
+#define NOTES_MAX      32
+/* Bytes of the flags in a message, and of all warnings of a query with their NUL. */
+#define NOTES_WIRE_MAX (2 * NOTES_MAX)
+#define NOTES_TEXT_MAX 1024
+
+/**
+ * enum note - what was observed on at least one machine or record; part of the wire format
+ * @NOTE_CHECKED: the query was evaluated
+ * @NOTE_LEGACY: a node responded that reports no flags; set in the first entry only
+ * @NOTE_PRESENT: the attribute exists
+ * @NOTE_HIT: the value or pattern matched
+ * @NOTE_TYPED: the types of attribute and value agree
+ * @NOTE_AS_TEXT: they differ, and the spellings were compared
+ * @NOTE_MISMATCH: the test is unknown although its attributes exist
+ * @NOTE_AMBIGUOUS: the result would differ if decimals were read as versions
+ * @NOTE_CASE: it would match if case were ignored
+ * @NOTE_PART: it would match as a substring or as a glob pattern
+ * @NOTE_SHORT: a sort key is an untyped decimal with one digit after the point
+ * @NOTE_LONG: a sort key is an untyped decimal or version with more
+ */
+enum note {
+	NOTE_CHECKED = 1 << 0,
+	NOTE_LEGACY = 1 << 1,
+	NOTE_PRESENT = 1 << 2,
+	NOTE_HIT = 1 << 3,
+	NOTE_TYPED = 1 << 4,
+	NOTE_AS_TEXT = 1 << 5,
+	NOTE_MISMATCH = 1 << 6,
+	NOTE_AMBIGUOUS = 1 << 7,
+	NOTE_CASE = 1 << 8,
+	NOTE_PART = 1 << 9,
+	NOTE_SHORT = 1 << 10,
+	NOTE_LONG = 1 << 11,
+};
+
+/**
+ * struct query_notes - flags of a query
+ * @v: enum note, for each test and attribute in the order of the query's nodes, then for
+ *	"spread" and "same"
+ */
+struct query_notes {
+	uint16_t v[NOTES_MAX];
+};
+
+/**
+ * struct notes_context - what the text of warnings is made from
+ * @text: text of the query
+ * @noun: "machine" or "record"
+ * @known: attributes whose names may be suggested
+ * @exhaustive: the query did not end early, so an attribute that was not seen is worth a warning
+ */
+struct notes_context {
+	struct bytes text;
+	const char *noun;
+	const struct attr_set *known;
+	bool exhaustive;
+};
+
+/* Add the flags for one machine or record. */
+void notes_take(struct query_notes *notes, const struct query *q, const struct attr_set *set);
+
+/* Add the flags of @more. */
+void notes_join(struct query_notes *notes, const struct query_notes *more);
+
+/* Encode the flags into @out. The result is never empty. */
+struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX]);
+
+/* Add encoded flags. An empty @in means that the sender reports none: NOTE_LEGACY. */
+void notes_decode(struct query_notes *notes, struct bytes in);
+
+static inline bool notes_legacy(const struct query_notes *notes)
+{
+	return notes->v[0] & NOTE_LEGACY;
+}
+
+/**
+ * notes_format() - write the warnings
+ * @notes: flags
+ * @q: query
+ * @c: context
+ * @out: lines "column N: text", each ended by a newline; lines that do not fit are left out
+ */
+void notes_format(const struct query_notes *notes, const struct query *q,
+		  const struct notes_context *c, char out[NOTES_TEXT_MAX]);
+
+#endif

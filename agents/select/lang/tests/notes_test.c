@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Queries as people type them: each works, is refused with its column, or gets a warning. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include <select/lang/eval.h>
+#include <select/lang/notes.h>
+
+static struct query query;
+static struct attr_set set;
+
+static int machine(void **state)
+{
+	static const char *const attrs[][2] = {
+		{ "memory", "int:256GiB" },  { "cores", "int:16" },  { "clock", "int:2.2GHz" },
+		{ "link", "int:25Gbit/s" },  { "arch", "x86_64" },   { "os", "debian" },
+		{ "cpu", "Intel Xeon(R)" },  { "cuda", "9.2" },	     { "python", "3.10" },
+		{ "country", "NO" },	     { "commit", "1234d" },  { "id", "007" },
+		{ "cpu-flags", "sse avx2" }, { "machine", "node7" },
+	};
+	struct attr a;
+
+	attr_set_init(&set);
+	for (size_t i = 0; i < sizeof(attrs) / sizeof(*attrs); i++) {
+		if (attr_parse(bytes_str(attrs[i][0]), bytes_str(attrs[i][1]), &a) ||
+		    attr_set_put(&set, &a))
+			return -1;
+	}
+	return 0;
+}
+
+/* The error or the warnings of a query, whose flags have travelled in a message. */
+static const char *complaint(const char *text)
+{
+	const struct notes_context c = { bytes_str(text), "machine", &set, true };
+	struct query_notes sent = { .v = { 0 } }, received = sent;
+	static char out[NOTES_TEXT_MAX];
+	uint8_t wire[NOTES_WIRE_MAX];
+	struct query_error err;
+
+	if (query_parse(c.text, &query, &err)) {
+		query_error_format(&err, out, sizeof(out));
+		return out;
+	}
+	notes_take(&sent, &query, &set);
+	notes_decode(&received, notes_encode(&sent, wire));
+	notes_format(&received, &query, &c, out);
+	return out;
+}
+
+static void test_understood(void **state)
+{
+	static const char *const texts[] = {
+		"memory >= 256gb and memory == 256g and memory == 256Gi and memory == \"256GiB\"",
+		"clock == 2.2Ghz and link == 25Gbps and link < 4GB/s and cores >= \"1\"",
+		"arch == amd64 and arch not in (arm64) and machine ~ \"node[!0-5]\"",
+		"cuda < 11.0 and cuda in 9..10 and cuda ~> 9.1 and python > 3.9.1",
+		"version(python) > 3.9 and number(python) < 3.9 and python != 3.1",
+		"country == NO and country in (SE, NO) and commit starts with 12",
+		"id == 7 and id == \"007\" and id != \"7\" and id ~ 00*",
+		"cpu-flags not contains neon and not has tape",
+	};
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++) {
+		assert_string_equal(complaint(texts[i]), "");
+		if (query_eval(&query, &set) != TRI_TRUE)
+			fail_msg("'%s' does not match", texts[i]);
+	}
+}
+
+static void test_complaints(void **state)
+{
+	static const char *const cases[][3] = {
+		{ "memory >= 256gigs", "column 14: ", "unknown unit 'gigs'" },
+		{ "os ~ \"{debian,ubuntu}\"", "column 7: ", "no {a,b}" },
+		{ "os ~ ^deb", "column 6: ", "use 'matches'" },
+		{ "machine ~ node[01-16]", "column 15: ", "one character" },
+		{ "machine ~ node[[:digit:]]", "column 15: ", "named classes" },
+		{ "machine matches [[:digit:]]", "column 18: ", "named classes" },
+		{ "os matches \\bdeb", "column 12: ", "escape" },
+		{ "os matches x+?", "column 14: ", "lazy" },
+		{ "cores > 1 and memroy > 1GiB", "column 15: ", "did you mean 'memory'?" },
+		{ "flags contains avx2", "column 1: ", "did you mean 'cpu-flags'?" },
+		{ "order by coers", "column 10: ", "did you mean 'cores'?" },
+		{ "spread zone max 1", "column 8: ", "has the attribute 'zone'" },
+		{ "memory > 4GHz", "column 1: ", "type or unit of 'memory'" },
+		{ "cores == many", "column 1: ", "type or unit of 'cores'" },
+		{ "cores + os > 1", "column 1: ", "type or unit" },
+		{ "os > 5", "column 1: ", "different types" },
+		{ "os == Debian", "column 1: ", "letter case" },
+		{ "os == deb*", "column 1: ", "do not expand patterns" },
+		{ "cpu not contains Xeon", "column 1: ", "whole words" },
+		{ "python >= 3.9", "column 1: ", "version(python)" },
+		{ "cores in 16..4", "column 1: ", "range is empty" },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		const char *got = complaint(cases[i][0]);
+
+		if (strstr(got, cases[i][1]) != got || !strstr(got, cases[i][2]))
+			fail_msg("'%s': %s", cases[i][0], got);
+	}
+}
+
+/* A query knows whether nodes that report no notes would misread it. */
+static void test_older_nodes(void **state)
+{
+	static const char *const newer[] = { "memory > 1gb", "cores == \"4\"", "arch == amd64",
+					     "os ~ \"[!a]*\"", "cuda >= 11.0" };
+	struct query_notes notes = { .v = { 0 } };
+	uint8_t wire[NOTES_WIRE_MAX];
+
+	for (size_t i = 0; i < sizeof(newer) / sizeof(*newer); i++) {
+		complaint(newer[i]);
+		assert_int_not_equal(query.needs, 0);
+	}
+	complaint("memory >= 1.5GiB and kernel >= 6.1 and arch == x86_64 and cores in 4..16");
+	assert_int_equal(query.needs, 0);
+	notes_decode(&notes, notes_encode(&notes, wire));
+	assert_false(notes_legacy(&notes));
+	notes_decode(&notes, bytes_of(NULL, 0));
+	assert_true(notes_legacy(&notes));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_understood),
+		cmocka_unit_test(test_complaints),
+		cmocka_unit_test(test_older_nodes),
+	};
+
+	return cmocka_run_group_tests_name("query warnings", tests, machine, NULL);
+}

@@ -1,0 +1,29 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# In a grid of both versions, a query that the release understands is complete,
+# and one that it would misread is partial.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+selects() { # outcome, query
+	ctl new 0 -j select "$2" | jq -en "input | .outcome == \"$1\""
+}
+finds() { # version, node, line, query
+	[ "$(ctl "$1" "$2" dir query soft "$4" | tail -n 1)" = "$3" ]
+}
+
+must "a grid of the release starts" grid_up old group-key
+must "a node stops" grid_stop TERM 0
+must "and starts as the new version" grid_start new 0
+must "it finds every machine" eventually all_machines new 0
+must "a query of the release is complete" eventually selects complete 'memory >= 1MiB and kernel >= 2.6'
+must "a new unit is partial" selects partial 'memory >= 1mb'
+must "a decimal bound is partial" selects partial 'cuda >= 11.0'
+
+must "a namespace is made" ctl new 0 dir namespace add soft ttl 1h
+must "the new version provides a record" eventually ctl new 0 dir provide soft a price=0.50 size=1gb
+must "the release finds it" eventually finds old 1 "complete, 1 found" 'price < 1 and size > 1MB'
+must "the new version finds it" eventually finds new 0 "complete, 1 found" 'price < 0.6'
+must "with a new unit the result is partial" finds new 0 "partial, 1 found" 'size > 1mb'
+done_testing

@@ -1,0 +1,72 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 240
+#
+# No silent wrong answer: warnings reach the user from remote nodes, values keep their spelling,
+# directory queries are right above the size of a result, and lost topic messages are an error.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+plan 25
+
+grid_built
+
+whole() { test "$(ctl 0 select count)" = "complete, 2 found"; }
+hosts() { ctl 0 select as hosts "$@" 2>&1 | paste -sd ' '; }
+last() { ctl 0 dir query "$@" 2>&1 | tail -n 1; }
+where_cores() { test "$(hosts true where 'load1 / cores < 9999 order by machine')" = "m0 m1"; }
+
+export XOS_GRID_CONF=$'[topics]\nmessages = 100\n[grid]'
+grid up 2 --replicas 1 >/dev/null || bail "no grid"
+wait_until 60 whole || bail "the machines do not find each other"
+
+ctl 0 attr set cuda 9.2
+ctl 1 attr set cuda 12.4
+ctl 1 attr set python 3.10
+ctl 1 attr set features "$(seq -f 'feature%g' -s ' ' 300)"
+is "$(hosts 'cuda >= 11.0')" m1 "decimals compare as numbers"
+is "$(hosts 'memory >= 1mb order by cuda desc')" "m1 m0" "and sort as numbers"
+is "$(hosts 'features contains feature300')" m1 "a long value is searched to its end"
+matches "$(ctl 1 attr show | grep '^features')" 'feature300$' "and is shown whole"
+matches "$(hosts 'python >= 3.9')" 'Warning: column 1: .*version\(python\)' "a remote machine causes a warning"
+matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
+run_ok "'where' sees the number of cores" wait_until 60 where_cores
+matches "$(hosts true where 'numa > 0')" "where: column 1: no record .* 'numa'" "and reports what it cannot see"
+
+ctl 0 dir namespace add ring backend ring index cores ttl 1h
+ctl 0 dir namespace add kad ttl 1h replicas 2
+for ns in ring kad; do
+	wait_until 30 ctl 1 dir provide $ns a commit=1234d cores=8 country=NO id=007 python=3.10
+	wait_until 30 ctl 0 dir get $ns a >/dev/null
+	is "$(ctl 0 dir get $ns a | tr -s ' ')" "a commit=1234d cores=8 country=NO id=007 python=3.10" "$ns: values keep their spelling"
+	is "$(last $ns 'cores in 4..16 and version(python) > 3.9 and country != SE')" "complete, 1 found" "$ns: and are found"
+	matches "$(ctl 0 dir query $ns 'pyhton > 3' 2>&1)" "no record .* 'pyhton'" "$ns: a misspelled attribute is reported"
+	run_fail "$ns: another node cannot withdraw the record" ctl 0 dir withdraw $ns a
+done
+
+# A node provides 128 kad records, and a result has 1024.
+churn() { for i in $(seq 140); do printf 'dir provide kad j%s n=1\ndir withdraw kad j%s\n' "$i" "$i"; done | ctl 1 -b -; }
+run_ok "withdrawn records free their slots" churn
+for i in $(seq 1100); do echo "dir provide ring j$i n=$i"; done | ctl 0 -b - >/dev/null
+is "$(last ring 'n > 1090')" "complete, 10 found" "only matching records fill a result"
+is "$(last ring 'has n count')" "complete, 1100 found" "a count is not limited by it"
+is "$(ctl 0 -j dir query ring 'has n order by n desc limit 2' | jq -r '[.records[].key, .outcome, .matched] | join(" ")')" \
+	"j1100 j1099 limit-reached 1100" "nor is an order with a limit"
+
+ctl 0 topic publish t first >/dev/null
+ctl 0 topic subscribe t as reader oldest count 1 >/dev/null
+seq -f 'topic publish t m%g' 200 | ctl 0 -b - >/dev/null
+trimmed() { ctl 0 -j topic show t | jq -e '.messages < 200' >/dev/null; }
+wait_until 30 trimmed
+ctl 0 -j topic subscribe t as reader count 1 >"$XOS_TMP/read" 2>/dev/null
+is "$? $(jq -s 'any(.lost)' "$XOS_TMP/read")" "2 true" "a subscriber that lost messages fails"
+
+# After a restart only the holders know the node's records.
+grid kill 1 >/dev/null && grid start 1 >/dev/null
+run_ok "a provider withdraws its record after a restart" wait_until 60 ctl 1 dir withdraw kad a
+run_fail "but only once" ctl 1 dir withdraw kad a
+
+cat "$g"/*/log >"$XOS_TMP/logs"
+run_ok "all go down" grid down
+run_fail "nothing was reported by the sanitizers" \
+	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"
