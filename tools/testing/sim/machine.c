@@ -97,7 +97,10 @@ static int machine_send(struct env *env, const struct xos_addr *to, enum env_cha
 static bool is_somebody(const struct sim *s, const struct xos_id *id)
 {
 	for (uint32_t i = 0; i < s->plan.nodes; i++) {
-		if (xos_id_eq(id, &s->machines[i].id))
+		const struct machine *m = &s->machines[i];
+
+		/* A clone only borrows the identity, and its machine shows it until the next boot. */
+		if (xos_id_eq(id, &m->id) && !(m->cloned && (!m->node || m == s->operator.clone)))
 			return true;
 	}
 	return false;
