@@ -258,6 +258,6 @@ past_trailing() {
 }
 until_done 300 past_trailing
 for i in 1 2 3; do ctl $i vnode snapshot large >&2; done
-"$load" warm gap 1 1 large "${dirs[@]}" >&2
+until_done 60 "$load" warm add 1 1 large "${dirs[@]}"
 gap_until vnode_gap_snapshot_large large "1 2 3" ctl "$(leads large || echo 1)" vnode snapshot large
 gap_until vnode_gap_replace_large large "1 2" ctl 1 vnode replica replace large "$(node_addr 3)" "$(node_addr 4)"

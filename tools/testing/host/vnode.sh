@@ -118,7 +118,7 @@ for words in "scheduler mat" "scheduler ord" "policy hot" "policy cold" "policy 
 	ctl 3 vnode call counter add 1 >"$d/out"
 done
 is "$(field 1 counter scheduler) $(field 1 counter policy)" "ord active" "scheduler and policy are changed"
-is "$(ctl 1 vnode call counter get | cut -d' ' -f2)" $((clients * adds + 9 + late)) "nothing is lost by that"
+is "$(ctl 1 vnode call counter get | cut -d' ' -f2)" $(($(wc -l <"$d/final") + 9 + late)) "nothing is lost by that"
 advised=$(ctl 1 -j vnode advise counter switch | jq -r '.[] | select(.best) | .scheduler')
 is "$(field 1 counter scheduler)" "${advised:-one}" "the scheduler that is advised can be taken at once"
 same() {

@@ -16,6 +16,7 @@ if [ -z "${XOS_RELEASE:-}" ]; then
 fi
 
 # shellcheck source-path=SCRIPTDIR/../../selftests/xos
+# shellcheck source=tools/testing/selftests/xos/lib.sh
 . "$compat/../selftests/xos/lib.sh"
 
 release=$("$compat/build-release") || bail "release $XOS_RELEASE is not available"
