@@ -58,14 +58,15 @@ WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-p
 CFLAGS  ?= -O2 -g
 FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
 CFLAGS_release := $(CPPFLAGS) $(CFLAGS) $(FORTIFY) -fstack-protector-strong
-CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=undefined \
+# Line tables are enough for the sanitizers' reports, and much quicker to build.
+CFLAGS_asan    := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=undefined \
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
 CFLAGS_ALL = -std=gnu11 -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
 	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
 # For link-time optimisation, given flags also go to the linker.
 LDFLAGS_release := $(if $(filter file,$(origin CFLAGS)),,$(CFLAGS))
 LDFLAGS_asan := -fsanitize=address,undefined
-CFLAGS_tsan  := -O1 -g -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1
+CFLAGS_tsan  := -O1 -g1 -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1
 LDFLAGS_tsan := -fsanitize=thread
 LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 
@@ -166,7 +167,7 @@ $(O)/agents/$(1).a: $(call obj,$(filter-out agents/$(1)/main.c,$(call lib_src,$(
 endef
 $(foreach l,$(LIB_DIRS),$(eval $(call layer_rule,$(l))))
 
-link = $(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(1) -Wl,--start-group $(ALL_LIBS) -Wl,--end-group $(PKG_LIBS) -lm
+link = $(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(1) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(PKG_LIBS) -lm
 
 define prog_rule
 $(O)/bin/$(1): $(O)/agents/$(1)/main.o $(ALL_LIBS)
@@ -245,8 +246,10 @@ $(O)/libxos.so.0: $(call obj,$(LIBXOS_SRC)) $(LAYER_LIBS) agents/libxos/libxos.m
 		-Wl,--version-script=agents/libxos/libxos.map -o $@ $(filter %.o,$^) \
 		-Wl,--start-group $(LAYER_LIBS) -Wl,--end-group $(PKG_LIBS)
 
+# The only test that is built with ThreadSanitizer; that build need not compile the rest.
+LIBS_vnode_host_test := $(VNHOST_LIBS) $(O)/agents/vnoded.a $(O)/agents/common/daemon.a
 define test_rule
-$(O)/tests/$(basename $(notdir $(1))): $(O)/$(basename $(1)).o $(ALL_LIBS)
+$(O)/tests/$(basename $(notdir $(1))): $(O)/$(basename $(1)).o $(or $(LIBS_$(basename $(notdir $(1)))),$(ALL_LIBS))
 	@mkdir -p $$(@D)
 	$$(call say,LD,$$@)
 	$$(call link,$$<) -lcmocka
@@ -254,8 +257,8 @@ endef
 $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 
 # Fuzz targets are built whole by clang, sanitizers on.
-FUZZ_LIB_SRC := $(foreach l,$(filter-out node frontends/control frontends/http frontends/redis/server,$(LAYERS)),$(call lib_src,$(l)))
-FUZZ_CFLAGS  := -std=gnu11 -g -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
+FUZZ_LIB_SRC := $(foreach l,$(filter-out node pubsub frontends/% vnode/% dserver/core,$(LAYERS)),$(call lib_src,$(l)))
+FUZZ_CFLAGS  := -std=gnu11 -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
 		-Iagents -Iinclude/uapi -I$(BUILD)/gen -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
 		-DXOS_DEBUG=1 -DXOS_VERSION=\"$(VERSION)\"
 $(BUILD)/fuzz/obj/%.o: %.c
