@@ -100,8 +100,8 @@ prepare_vip() {
 client_addresses() { # count
 	local i
 	for ((i = 1; i <= $1; i++)); do
-		ip -n cl addr add "2001:db8:c::1:$i/64" dev eth0 nodad
-	done
+		echo "addr add 2001:db8:c::1:$i/64 dev eth0 nodad"
+	done | ip -n cl -batch -
 }
 
 # How many of so many clients each server answers.

@@ -10,7 +10,7 @@ import shlex
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import Callable, Protocol, TypeVar
 
-POOL = re.compile(r"pool +(\S+) +(?:(\d+)|(?:(\d+)\*)?cpus)( +background)?")
+POOL = re.compile(r"pool +(\S+) +(?:(\d+)|(?:(\d+)\*)?cpus)(?: +nice=(-?\d+))?")
 SUITE = re.compile(r"(run|each) +(\S+) +(\d+) +((?:(?:pool|needs)=\S+ +)*)(\S.*)")
 THREADS_MAX = 256
 
@@ -29,7 +29,7 @@ class Pool:
     """A limit on the suites that run at once."""
 
     free: int
-    background: bool = False
+    nice: int = 0
 
 
 @dataclasses.dataclass
@@ -61,7 +61,7 @@ def read(path: str) -> list[Line]:
     for text in texts:
         if pool := POOL.fullmatch(text):
             size = int(pool[2]) if pool[2] else int(pool[3] or 1) * len(os.sched_getaffinity(0))
-            pools[pool[1]] = Pool(max(size, 1), bool(pool[4]))
+            pools[pool[1]] = Pool(max(size, 1), int(pool[4] or 0))
             continue
         suite = SUITE.fullmatch(text)
         if not suite or suite[2] in lines:
@@ -117,8 +117,8 @@ def expand(line: Line, top: str) -> list[tuple[str, str]]:
 
 
 def run(lines: list[Line], top: str,
-        execute: Callable[[str, int, str, bool], Result]) -> list[Result]:
-    """Call execute(name, limit_s, command, background) for every suite, on threads."""
+        execute: Callable[[str, int, str, int], Result]) -> list[Result]:
+    """Call execute(name, limit_s, command, nice) for every suite, on threads."""
     results = []
     running: dict[Future[Result], Line] = {}
     with ThreadPoolExecutor(THREADS_MAX) as threads:
@@ -131,7 +131,7 @@ def run(lines: list[Line], top: str,
                     line.pool.free -= 1
                     line.running += 1
                     running[threads.submit(execute, name, line.limit_s, command,
-                                           line.pool.background)] = line
+                                           line.pool.nice)] = line
             for future in wait(running, return_when=FIRST_COMPLETED).done:
                 line = running.pop(future)
                 line.pool.free += 1

@@ -80,7 +80,7 @@ is "$(totals none)" "0 passed, 1 failed" "a pattern without a match fails"
 # Each of the two "meet" suites passes only while the other one runs.
 cat >"$XOS_TMP/parallel" <<EOF
 pool two 2
-pool low 1 background
+pool low 1 nice=19
 run  make   30 pool=two sleep 0.3; cp $XOS_TMP/plain $XOS_TMP/made-1
 each made   30 pool=two needs=make $XOS_TMP/made-*
 run  meet-a 30 pool=two touch $XOS_TMP/.a; until test -e $XOS_TMP/.b; do sleep 0.1; done
@@ -95,7 +95,7 @@ parallel() { "$run_tool" --only "$1" "$XOS_TMP/parallel"; }
 is "$(parallel made/made-1 | tail -n 1)" "2 passed, 0 failed" "a suite waits for what it needs, which is selected with it"
 is "$(parallel 'meet-*' | tail -n 1)" "2 passed, 0 failed" "suites of a pool run at once"
 is "$(parallel 'turn-*' | tail -n 1)" "2 passed, 0 failed" "suites without a pool take turns"
-is "$(parallel nice | tail -n 1)" "1 passed, 0 failed" "a background pool has the lowest priority"
+is "$(parallel nice | tail -n 1)" "1 passed, 0 failed" "a pool sets the nice level"
 is "$(parallel after | tail -n 1)" "0 passed, 2 failed" "a suite fails when one that it needs has failed"
 run_fail "and it is not run" test -e "$XOS_TMP/.after"
 matches "$(parallel turn-a)" 'turn-a +1 passed +[0-9.]+ s' "the time of a suite is printed"

@@ -20,8 +20,10 @@ optimise=no
 grid_lan() { # namespace, host part of its address
 	veth "$1" eth0 rt "v$1"
 	ns rt ip link set "v$1" master br0
-	ns "$1" ip -6 addr add "2001:db8:5::$2/64" dev eth0 nodad
-	ns "$1" ip -6 route add default via 2001:db8:5::1
+	ns "$1" ip -6 -batch - <<-BATCH
+		addr add 2001:db8:5::$2/64 dev eth0 nodad
+		route add default via 2001:db8:5::1
+	BATCH
 }
 
 grid_member() { # namespace
@@ -89,10 +91,7 @@ grid_standby() { # namespace, address
 
 # Addresses that stand for many clients: the unit of steering is the client.
 grid_client_addresses() { # count
-	local a
-	for a in $(grid_clients "$1"); do
-		ns cl ip -6 addr add "$a/64" dev eth0 nodad
-	done
+	grid_clients "$1" | sed 's,.*,addr add &/64 dev eth0 nodad,' | ns cl ip -6 -batch -
 }
 
 grid_clients() { # count

@@ -46,6 +46,9 @@
 /* A client that hears nothing for so long has lost its connection. */
 #define SILENCE_MS  60000
 
+/* Interval between two writes of a connection. A scaled-down test sends fewer, larger packets. */
+static uint64_t tick_ms = TICK_MS;
+
 /**
  * struct stream - one connection, at either end
  * @fd: socket
@@ -489,11 +492,11 @@ static void client_run(struct stream *s, uint32_t n, uint64_t bytes, uint64_t en
 	int got;
 
 	while (open) {
-		got = epoll_wait(epoll_fd, ev, EVENTS_MAX, TICK_MS);
+		got = epoll_wait(epoll_fd, ev, EVENTS_MAX, (int)tick_ms);
 		for (int i = 0; i < got; i++)
 			client_event(ev[i].data.ptr, ev[i].events);
 		now = now_ms();
-		if (now - tick < TICK_MS)
+		if (now - tick < tick_ms)
 			continue;
 		tick = now;
 		open = 0;
@@ -507,7 +510,7 @@ static void client_run(struct stream *s, uint32_t n, uint64_t bytes, uint64_t en
 static int client(int argc, char **arg, uint64_t talker)
 {
 	uint32_t n = (uint32_t)atoi(arg[2]), froms = (uint32_t)argc - 5;
-	uint64_t bytes = strtoull(arg[3], NULL, 0) * TICK_MS / 1000;
+	uint64_t bytes = strtoull(arg[3], NULL, 0) * tick_ms / 1000;
 	uint64_t seconds = strtoull(arg[4], NULL, 0), kind = talker | (bytes ? 0 : QUIET);
 	struct sockaddr_in6 to = { .sin6_family = AF_INET6,
 				   .sin6_port = htons((uint16_t)atoi(arg[1])) };
@@ -531,8 +534,11 @@ static void on_stop(int signo)
 
 int main(int argc, char **argv)
 {
+	const char *scale = getenv("XOS_SCALE");
 	struct rlimit files;
 
+	if (scale && *scale && atoi(scale) < 100)
+		tick_ms = 4 * TICK_MS;
 	getrlimit(RLIMIT_NOFILE, &files);
 	files.rlim_cur = files.rlim_max;
 	setrlimit(RLIMIT_NOFILE, &files);

@@ -92,9 +92,7 @@ ns rt ip -6 route add $vip/128 via 2001:db8:5::10
 for s in s1 s2; do
 	ns $s ip -6 addr add $vip/128 dev lo nodad preferred_lft 0
 done
-for a in $(clients 24); do
-	ns cl ip -6 addr add "$a/64" dev eth0 nodad
-done
+clients 24 | sed 's,.*,addr add &/64 dev eth0 nodad,' | ns cl ip -6 -batch -
 
 run_ok "xos_handoff loads" mod_load xos_handoff
 

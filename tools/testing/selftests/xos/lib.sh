@@ -182,13 +182,17 @@ relay() {
 
 # wait_until SECONDS COMMAND...: until the command succeeds; else status 1.
 # The bound is there to end a broken test, not to measure: make it generous.
+# The pause grows from 50 to 500 ms, because a poll that starts programs takes
+# CPU time from what it is waiting for.
 wait_until() {
-	local end=$((SECONDS + $1))
+	local end=$((SECONDS + $1)) _pause_ms=50 _pause
 
 	shift
 	until "$@" >/dev/null 2>&1; do
 		[ $SECONDS -lt $end ] || return 1
-		sleep 0.1
+		printf -v _pause 0.%03d $_pause_ms
+		sleep "$_pause"
+		_pause_ms=$((_pause_ms < 400 ? _pause_ms * 5 / 4 : 500))
 	done
 }
 
@@ -219,11 +223,7 @@ ns_name() {
 
 # ns NAME COMMAND...: run in it.
 ns() {
-	local name
-
-	name=$(ns_name "$1")
-	shift
-	ip netns exec "$name" "$@"
+	ip netns exec "xos$$-$1" "${@:2}"
 }
 
 # ns_del NAME
