@@ -39,7 +39,9 @@ run_fail_with 'the original is running on machine m2' "so is a copy of the crede
 grid kill 2
 run_fail_with 'is a copy' "the copy stays refused when the original is down" xosd 7
 run_fail_with 'the original has run on machine m2 .* since' "so is another copy that is out of date" xosd 8
-run_ok "which the other members report" wait_until 30 says 1 'duplicate node identity: .*:7408.*:7402'
+# The copy stops at the first reply, so it may have reached only one member.
+a_member_says() { says 0 "$1" || says 1 "$1"; }
+run_ok "which a member reports" wait_until 30 a_member_says 'duplicate node identity: .*:7408.*:7402'
 
 sed -i 's/^port = 7402/port = 7406/' "$g/2/xosd.conf"
 grid start 2

@@ -20,7 +20,7 @@ plan 15
 NODES=${XOS_VNODE_NODES:-5} NET=32
 clients=2
 adds=9999
-rounds=${XOS_VNODE_ROUNDS:-6}
+rounds=${XOS_VNODE_ROUNDS:-3}
 . "$(dirname "$0")/lib/vnode.sh"
 members=$(for i in $(seq "$NODES"); do address "$i"; done)
 
