@@ -258,11 +258,11 @@ static void command_line(struct resp_reply *reply, const struct command *def)
 enum call_result cmd_command(struct call *c)
 {
 	if (c->argc == 1) {
-		resp_array(c->reply, redis_commands_n);
-		for (uint32_t i = 0; i < redis_commands_n; i++)
-			command_line(c->reply, &redis_commands[i]);
+		resp_array(c->reply, commands_count());
+		for (uint32_t i = 0; i < commands_count(); i++)
+			command_line(c->reply, command_at(i));
 	} else if (arg_is(c->argv[1], "count") && c->argc == 2) {
-		resp_int(c->reply, redis_commands_n);
+		resp_int(c->reply, commands_count());
 	} else if (arg_is(c->argv[1], "docs")) {
 		resp_map(c->reply, 0);
 	} else {

@@ -131,6 +131,23 @@ struct command {
 	int step;
 };
 
+/* Name, arguments with the name (negative: at least), flags, first and last key, step. */
+#define COMMAND(name_, arity_, flags_, first_, last_, step_)                               \
+	{                                                                                  \
+		.name = #name_, .exec = cmd_##name_, .arity = (arity_), .flags = (flags_), \
+		.first = (first_), .last = (last_), .step = (step_)                        \
+	}
+
+/* The commands of one file. Each group is listed in table.c. */
+struct command_group {
+	const struct command *commands;
+	uint32_t n;
+};
+
+#define COMMAND_GROUP(name, array)                         \
+	extern const struct command_group commands_##name; \
+	const struct command_group commands_##name = { array, sizeof(array) / sizeof(*(array)) }
+
 /**
  * enum cmd_state - where a command is
  * @CMD_NEW: waits for its turn
@@ -578,8 +595,9 @@ void client_unwatch(struct redis_client *c);
 void client_multi_drop(struct redis_client *c);
 
 /* table.c */
-extern const struct command redis_commands[];
-extern const uint32_t redis_commands_n;
+/* All commands that clients may send; command_at() returns NULL after the last one. */
+uint32_t commands_count(void);
+const struct command *command_at(uint32_t i);
 extern const struct command command_collect;
 extern const struct command command_garbage;
 extern const struct command command_reap;
@@ -708,29 +726,6 @@ DECLARE(exec);
 DECLARE(discard);
 DECLARE(watch);
 DECLARE(unwatch);
-DECLARE(get);
-DECLARE(set);
-DECLARE(setnx);
-DECLARE(setex);
-DECLARE(psetex);
-DECLARE(getset);
-DECLARE(getdel);
-DECLARE(mget);
-DECLARE(mset);
-DECLARE(strlen);
-DECLARE(append);
-DECLARE(incr);
-DECLARE(decr);
-DECLARE(incrby);
-DECLARE(decrby);
-DECLARE(del);
-DECLARE(exists);
-DECLARE(type);
-DECLARE(expire);
-DECLARE(pexpire);
-DECLARE(ttl);
-DECLARE(pttl);
-DECLARE(persist);
 DECLARE(scan);
 DECLARE(keys);
 DECLARE(range);
@@ -738,29 +733,6 @@ DECLARE(dbsize);
 DECLARE(collect);
 DECLARE(garbage);
 DECLARE(reap);
-DECLARE(hset);
-DECLARE(hmset);
-DECLARE(hincrby);
-DECLARE(hget);
-DECLARE(hmget);
-DECLARE(hgetall);
-DECLARE(hkeys);
-DECLARE(hvals);
-DECLARE(hdel);
-DECLARE(hlen);
-DECLARE(hexists);
-DECLARE(lpush);
-DECLARE(rpush);
-DECLARE(lpop);
-DECLARE(rpop);
-DECLARE(lrange);
-DECLARE(llen);
-DECLARE(lindex);
-DECLARE(sadd);
-DECLARE(srem);
-DECLARE(smembers);
-DECLARE(sismember);
-DECLARE(scard);
 DECLARE(subscribe);
 DECLARE(psubscribe);
 DECLARE(unsubscribe);

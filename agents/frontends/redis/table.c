@@ -2,8 +2,6 @@
 /* The commands that there are. */
 #include <frontends/redis/redis_priv.h>
 
-#define W  CMD_WRITE
-#define A  (CMD_WRITE | CMD_ADDS)
 #define L  CMD_LOCAL
 #define B  CMD_BARRIER
 #define NQ CMD_NOQUEUE
@@ -11,66 +9,14 @@
 #define S  CMD_SUB
 #define NA CMD_NOAUTH
 
-#define C(name, arity, flags, first, last, step)                   \
-	{                                                          \
-#name, cmd_##name, arity, flags, first, last, step \
-	}
+#define C COMMAND
 
-/* Name, arguments with the name (negative: at least), flags, first and last key, step. */
-const struct command redis_commands[] = {
-	C(get, 2, 0, 1, 1, 1),
-	C(set, -3, A, 1, 1, 1),
-	C(setnx, 3, A, 1, 1, 1),
-	C(setex, 4, A, 1, 1, 1),
-	C(psetex, 4, A, 1, 1, 1),
-	C(getset, 3, A, 1, 1, 1),
-	C(getdel, 2, W, 1, 1, 1),
-	C(mget, -2, 0, 1, -1, 1),
-	C(mset, -3, A, 1, -1, 2),
-	C(strlen, 2, 0, 1, 1, 1),
-	C(append, 3, A, 1, 1, 1),
-	C(incr, 2, A, 1, 1, 1),
-	C(decr, 2, A, 1, 1, 1),
-	C(incrby, 3, A, 1, 1, 1),
-	C(decrby, 3, A, 1, 1, 1),
-	C(del, -2, W, 1, -1, 1),
-	/* Nothing is freed here that could be freed later. */
-	{ "unlink", cmd_del, -2, W, 1, -1, 1 },
-	C(exists, -2, 0, 1, -1, 1),
-	C(type, 2, 0, 1, 1, 1),
-	C(expire, -3, W, 1, 1, 1),
-	C(pexpire, -3, W, 1, 1, 1),
-	C(ttl, 2, 0, 1, 1, 1),
-	C(pttl, 2, 0, 1, 1, 1),
-	C(persist, 2, W, 1, 1, 1),
+static const struct command commands[] = {
 	C(scan, -2, B | CMD_LOOSE, 0, 0, 0),
 	C(keys, 2, B | CMD_LOOSE, 0, 0, 0),
 	C(range, -3, B | CMD_LOOSE, 0, 0, 0),
 	C(dbsize, 1, B | CMD_LOOSE, 0, 0, 0),
 	C(memory, -2, 0, 2, 2, 1),
-	C(hset, -4, A, 1, 1, 1),
-	C(hmset, -4, A, 1, 1, 1),
-	C(hincrby, 4, A, 1, 1, 1),
-	C(hget, 3, 0, 1, 1, 1),
-	C(hmget, -3, 0, 1, 1, 1),
-	C(hgetall, 2, 0, 1, 1, 1),
-	C(hkeys, 2, 0, 1, 1, 1),
-	C(hvals, 2, 0, 1, 1, 1),
-	C(hdel, -3, W, 1, 1, 1),
-	C(hlen, 2, 0, 1, 1, 1),
-	C(hexists, 3, 0, 1, 1, 1),
-	C(lpush, -3, A, 1, 1, 1),
-	C(rpush, -3, A, 1, 1, 1),
-	C(lpop, -2, W, 1, 1, 1),
-	C(rpop, -2, W, 1, 1, 1),
-	C(lrange, 4, 0, 1, 1, 1),
-	C(llen, 2, 0, 1, 1, 1),
-	C(lindex, 3, 0, 1, 1, 1),
-	C(sadd, -3, A, 1, 1, 1),
-	C(srem, -3, W, 1, 1, 1),
-	C(smembers, 2, 0, 1, 1, 1),
-	C(sismember, 3, 0, 1, 1, 1),
-	C(scard, 2, 0, 1, 1, 1),
 	C(subscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
 	C(psubscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
 	C(unsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
@@ -95,7 +41,26 @@ const struct command redis_commands[] = {
 	C(config, -2, L, 0, 0, 0),
 	C(info, -1, L, 0, 0, 0),
 };
-const uint32_t redis_commands_n = sizeof(redis_commands) / sizeof(redis_commands[0]);
+COMMAND_GROUP(server, commands);
+
+/* clang-format off */
+#define GROUPS(X) \
+	X(server) \
+	X(generic) \
+	X(string) \
+	X(hash) \
+	X(list)
+/* clang-format on */
+
+#define DECLARE(name) extern const struct command_group commands_##name;
+GROUPS(DECLARE)
+#define ADDRESS(name) &commands_##name,
+static const struct command_group *const groups[] = { GROUPS(ADDRESS) NULL };
+
+/* Slots of the index by name: a power of two, and at least twice the number of commands. */
+#define INDEX_SLOTS 1024
+
+static const struct command *by_name[INDEX_SLOTS];
 
 /* What the node asks of itself, to remove the elements of collections that are gone. */
 const struct command command_collect = {
@@ -111,6 +76,50 @@ static const struct command command_info_keyspace = {
 	"info", cmd_info_keyspace, -2, B | CMD_LOOSE, 0, 0, 0
 };
 
+uint32_t commands_count(void)
+{
+	uint32_t n = 0;
+
+	for (const struct command_group *const *g = groups; *g; g++)
+		n += (*g)->n;
+	return n;
+}
+
+const struct command *command_at(uint32_t i)
+{
+	for (const struct command_group *const *g = groups; *g; g++) {
+		if (i < (*g)->n)
+			return &(*g)->commands[i];
+		i -= (*g)->n;
+	}
+	return NULL;
+}
+
+/* The slot that holds the command of this name, or the free slot where it belongs. */
+static const struct command **index_slot(struct bytes name)
+{
+	uint32_t at = 0;
+
+	for (size_t i = 0; i < name.len; i++)
+		at = at * 31 + (name.data[i] | 0x20);
+	while (by_name[at % INDEX_SLOTS] && !arg_is(name, by_name[at % INDEX_SLOTS]->name))
+		at++;
+	return &by_name[at % INDEX_SLOTS];
+}
+
+static void __attribute__((constructor)) index_build(void)
+{
+	const struct command *def;
+
+	xassert(commands_count() <= INDEX_SLOTS / 2);
+	for (uint32_t i = 0; (def = command_at(i)); i++) {
+		const struct command **slot = index_slot(bytes_str(def->name));
+
+		xassert(!*slot);
+		*slot = def;
+	}
+}
+
 const struct command *command_find(uint32_t argc, const struct bytes *argv)
 {
 	struct bytes name = argv[0];
@@ -119,9 +128,5 @@ const struct command *command_find(uint32_t argc, const struct bytes *argv)
 		if (arg_is(argv[i], "keyspace"))
 			return &command_info_keyspace;
 	}
-	for (uint32_t i = 0; i < redis_commands_n; i++) {
-		if (arg_is(name, redis_commands[i].name))
-			return &redis_commands[i];
-	}
-	return NULL;
+	return *index_slot(name);
 }

@@ -2,7 +2,7 @@
 /* Commands on keys of any type. */
 #include <frontends/redis/redis_priv.h>
 
-enum call_result cmd_del(struct call *c)
+static enum call_result cmd_del(struct call *c)
 {
 	enum call_result wait = CALL_DONE, res;
 	struct redis_value v;
@@ -23,7 +23,7 @@ enum call_result cmd_del(struct call *c)
 	return wait;
 }
 
-enum call_result cmd_exists(struct call *c)
+static enum call_result cmd_exists(struct call *c)
 {
 	enum call_result wait = CALL_DONE, res;
 	struct redis_value v;
@@ -41,7 +41,7 @@ enum call_result cmd_exists(struct call *c)
 	return wait;
 }
 
-enum call_result cmd_type(struct call *c)
+static enum call_result cmd_type(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load(c, c->argv[1], &v);
@@ -113,12 +113,12 @@ static enum call_result expire(struct call *c, int64_t unit)
 	return res;
 }
 
-enum call_result cmd_expire(struct call *c)
+static enum call_result cmd_expire(struct call *c)
 {
 	return expire(c, 1000);
 }
 
-enum call_result cmd_pexpire(struct call *c)
+static enum call_result cmd_pexpire(struct call *c)
 {
 	return expire(c, 1);
 }
@@ -139,17 +139,17 @@ static enum call_result ttl(struct call *c, uint64_t unit)
 	return CALL_DONE;
 }
 
-enum call_result cmd_ttl(struct call *c)
+static enum call_result cmd_ttl(struct call *c)
 {
 	return ttl(c, 1000);
 }
 
-enum call_result cmd_pttl(struct call *c)
+static enum call_result cmd_pttl(struct call *c)
 {
 	return ttl(c, 1);
 }
 
-enum call_result cmd_persist(struct call *c)
+static enum call_result cmd_persist(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load(c, c->argv[1], &v);
@@ -181,3 +181,16 @@ enum call_result cmd_memory(struct call *c)
 		resp_null(c->reply);
 	return CALL_DONE;
 }
+
+static const struct command commands[] = {
+	COMMAND(del, -2, CMD_WRITE, 1, -1, 1),
+	{ "unlink", cmd_del, -2, CMD_WRITE, 1, -1, 1 },
+	COMMAND(exists, -2, 0, 1, -1, 1),
+	COMMAND(type, 2, 0, 1, 1, 1),
+	COMMAND(expire, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(pexpire, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(ttl, 2, 0, 1, 1, 1),
+	COMMAND(pttl, 2, 0, 1, 1, 1),
+	COMMAND(persist, 2, CMD_WRITE, 1, 1, 1),
+};
+COMMAND_GROUP(generic, commands);

@@ -85,7 +85,7 @@ static enum call_result del_elements(struct call *c, enum redis_type type, int64
 	return key_store(c, c->argv[1], &v);
 }
 
-enum call_result cmd_hset(struct call *c)
+static enum call_result cmd_hset(struct call *c)
 {
 	enum call_result res;
 	int64_t added;
@@ -98,7 +98,7 @@ enum call_result cmd_hset(struct call *c)
 	return res;
 }
 
-enum call_result cmd_hmset(struct call *c)
+static enum call_result cmd_hmset(struct call *c)
 {
 	enum call_result res;
 	int64_t added;
@@ -111,7 +111,7 @@ enum call_result cmd_hmset(struct call *c)
 	return res;
 }
 
-enum call_result cmd_hdel(struct call *c)
+static enum call_result cmd_hdel(struct call *c)
 {
 	int64_t gone;
 	enum call_result res = del_elements(c, REDIS_HASH, &gone);
@@ -137,7 +137,7 @@ static enum call_result element(struct call *c, enum redis_type type, const stru
 	return res;
 }
 
-enum call_result cmd_hincrby(struct call *c)
+static enum call_result cmd_hincrby(struct call *c)
 {
 	struct bytes argv[] = { c->argv[0], c->argv[1], c->argv[2], { 0 } };
 	struct call set = *c;
@@ -164,7 +164,7 @@ enum call_result cmd_hincrby(struct call *c)
 	return res;
 }
 
-enum call_result cmd_hget(struct call *c)
+static enum call_result cmd_hget(struct call *c)
 {
 	const struct item *item;
 	enum call_result res = element(c, REDIS_HASH, &item);
@@ -189,17 +189,17 @@ static enum call_result element_there(struct call *c, enum redis_type type)
 	return res;
 }
 
-enum call_result cmd_hexists(struct call *c)
+static enum call_result cmd_hexists(struct call *c)
 {
 	return element_there(c, REDIS_HASH);
 }
 
-enum call_result cmd_sismember(struct call *c)
+static enum call_result cmd_sismember(struct call *c)
 {
 	return element_there(c, REDIS_SET);
 }
 
-enum call_result cmd_hmget(struct call *c)
+static enum call_result cmd_hmget(struct call *c)
 {
 	enum call_result wait = CALL_DONE, res;
 	struct redis_value v;
@@ -255,22 +255,22 @@ static enum call_result show_elements(struct call *c, enum redis_type type, int 
 	return v.count ? call_damaged(c) : CALL_DONE;
 }
 
-enum call_result cmd_hgetall(struct call *c)
+static enum call_result cmd_hgetall(struct call *c)
 {
 	return show_elements(c, REDIS_HASH, SHOW_FIELDS | SHOW_VALUES);
 }
 
-enum call_result cmd_hkeys(struct call *c)
+static enum call_result cmd_hkeys(struct call *c)
 {
 	return show_elements(c, REDIS_HASH, SHOW_FIELDS);
 }
 
-enum call_result cmd_hvals(struct call *c)
+static enum call_result cmd_hvals(struct call *c)
 {
 	return show_elements(c, REDIS_HASH, SHOW_VALUES);
 }
 
-enum call_result cmd_smembers(struct call *c)
+static enum call_result cmd_smembers(struct call *c)
 {
 	return show_elements(c, REDIS_SET, SHOW_FIELDS);
 }
@@ -285,22 +285,22 @@ static enum call_result count(struct call *c, enum redis_type type)
 	return res;
 }
 
-enum call_result cmd_hlen(struct call *c)
+static enum call_result cmd_hlen(struct call *c)
 {
 	return count(c, REDIS_HASH);
 }
 
-enum call_result cmd_scard(struct call *c)
+static enum call_result cmd_scard(struct call *c)
 {
 	return count(c, REDIS_SET);
 }
 
-enum call_result cmd_llen(struct call *c)
+static enum call_result cmd_llen(struct call *c)
 {
 	return count(c, REDIS_LIST);
 }
 
-enum call_result cmd_sadd(struct call *c)
+static enum call_result cmd_sadd(struct call *c)
 {
 	int64_t added;
 	enum call_result res = put_elements(c, REDIS_SET, 1, &added);
@@ -310,7 +310,7 @@ enum call_result cmd_sadd(struct call *c)
 	return res;
 }
 
-enum call_result cmd_srem(struct call *c)
+static enum call_result cmd_srem(struct call *c)
 {
 	int64_t gone;
 	enum call_result res = del_elements(c, REDIS_SET, &gone);
@@ -319,3 +319,24 @@ enum call_result cmd_srem(struct call *c)
 		resp_int(c->reply, gone);
 	return res;
 }
+
+static const struct command commands[] = {
+	COMMAND(hset, -4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(hmset, -4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(hincrby, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(hget, 3, 0, 1, 1, 1),
+	COMMAND(hmget, -3, 0, 1, 1, 1),
+	COMMAND(hgetall, 2, 0, 1, 1, 1),
+	COMMAND(hkeys, 2, 0, 1, 1, 1),
+	COMMAND(hvals, 2, 0, 1, 1, 1),
+	COMMAND(hdel, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(hlen, 2, 0, 1, 1, 1),
+	COMMAND(hexists, 3, 0, 1, 1, 1),
+	COMMAND(llen, 2, 0, 1, 1, 1),
+	COMMAND(sadd, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(srem, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(smembers, 2, 0, 1, 1, 1),
+	COMMAND(sismember, 3, 0, 1, 1, 1),
+	COMMAND(scard, 2, 0, 1, 1, 1),
+};
+COMMAND_GROUP(hash, commands);

@@ -41,12 +41,12 @@ static enum call_result push(struct call *c, bool left)
 	return res;
 }
 
-enum call_result cmd_lpush(struct call *c)
+static enum call_result cmd_lpush(struct call *c)
 {
 	return push(c, true);
 }
 
-enum call_result cmd_rpush(struct call *c)
+static enum call_result cmd_rpush(struct call *c)
 {
 	return push(c, false);
 }
@@ -101,17 +101,17 @@ static enum call_result pop(struct call *c, bool left)
 	return n ? take(c, &v, left, (uint64_t)n) : CALL_DONE;
 }
 
-enum call_result cmd_lpop(struct call *c)
+static enum call_result cmd_lpop(struct call *c)
 {
 	return pop(c, true);
 }
 
-enum call_result cmd_rpop(struct call *c)
+static enum call_result cmd_rpop(struct call *c)
 {
 	return pop(c, false);
 }
 
-enum call_result cmd_lrange(struct call *c)
+static enum call_result cmd_lrange(struct call *c)
 {
 	uint8_t low[INDEX_LEN], high[INDEX_LEN];
 	struct span_walk walk = { 0 };
@@ -146,7 +146,7 @@ enum call_result cmd_lrange(struct call *c)
 	return n ? call_damaged(c) : CALL_DONE;
 }
 
-enum call_result cmd_lindex(struct call *c)
+static enum call_result cmd_lindex(struct call *c)
 {
 	uint8_t room[INDEX_LEN];
 	struct redis_value v;
@@ -171,3 +171,13 @@ enum call_result cmd_lindex(struct call *c)
 		resp_bulk(c->reply, item->now);
 	return res;
 }
+
+static const struct command commands[] = {
+	COMMAND(lpush, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(rpush, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(lpop, -2, CMD_WRITE, 1, 1, 1),
+	COMMAND(rpop, -2, CMD_WRITE, 1, 1, 1),
+	COMMAND(lrange, 4, 0, 1, 1, 1),
+	COMMAND(lindex, 3, 0, 1, 1, 1),
+};
+COMMAND_GROUP(list, commands);

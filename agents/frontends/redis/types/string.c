@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-enum call_result cmd_get(struct call *c)
+static enum call_result cmd_get(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
@@ -112,7 +112,7 @@ static void reply_old(struct call *c, const struct redis_value *old)
 		resp_null(c->reply);
 }
 
-enum call_result cmd_set(struct call *c)
+static enum call_result cmd_set(struct call *c)
 {
 	struct redis_value old;
 	struct set_options o;
@@ -132,7 +132,7 @@ enum call_result cmd_set(struct call *c)
 	return CALL_DONE;
 }
 
-enum call_result cmd_setnx(struct call *c)
+static enum call_result cmd_setnx(struct call *c)
 {
 	const struct set_options o = { .nx = true };
 	struct redis_value old;
@@ -158,17 +158,17 @@ static enum call_result set_for(struct call *c, bool seconds)
 	return res;
 }
 
-enum call_result cmd_setex(struct call *c)
+static enum call_result cmd_setex(struct call *c)
 {
 	return set_for(c, true);
 }
 
-enum call_result cmd_psetex(struct call *c)
+static enum call_result cmd_psetex(struct call *c)
 {
 	return set_for(c, false);
 }
 
-enum call_result cmd_getset(struct call *c)
+static enum call_result cmd_getset(struct call *c)
 {
 	const struct set_options o = { .get = true };
 	struct redis_value old;
@@ -180,7 +180,7 @@ enum call_result cmd_getset(struct call *c)
 	return res;
 }
 
-enum call_result cmd_getdel(struct call *c)
+static enum call_result cmd_getdel(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
@@ -193,7 +193,7 @@ enum call_result cmd_getdel(struct call *c)
 }
 
 /* All keys are asked for before the first one that is missing stops. */
-enum call_result cmd_mget(struct call *c)
+static enum call_result cmd_mget(struct call *c)
 {
 	enum call_result wait = CALL_DONE;
 	size_t begin = c->reply->len;
@@ -217,7 +217,7 @@ enum call_result cmd_mget(struct call *c)
 	return wait;
 }
 
-enum call_result cmd_mset(struct call *c)
+static enum call_result cmd_mset(struct call *c)
 {
 	const struct set_options o = { 0 };
 	enum call_result wait = CALL_DONE;
@@ -243,7 +243,7 @@ enum call_result cmd_mset(struct call *c)
 	return wait;
 }
 
-enum call_result cmd_strlen(struct call *c)
+static enum call_result cmd_strlen(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
@@ -253,7 +253,7 @@ enum call_result cmd_strlen(struct call *c)
 	return res;
 }
 
-enum call_result cmd_append(struct call *c)
+static enum call_result cmd_append(struct call *c)
 {
 	struct redis_value v;
 	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
@@ -299,24 +299,24 @@ static enum call_result add(struct call *c, int64_t by)
 	return res;
 }
 
-enum call_result cmd_incr(struct call *c)
+static enum call_result cmd_incr(struct call *c)
 {
 	return add(c, 1);
 }
 
-enum call_result cmd_decr(struct call *c)
+static enum call_result cmd_decr(struct call *c)
 {
 	return add(c, -1);
 }
 
-enum call_result cmd_incrby(struct call *c)
+static enum call_result cmd_incrby(struct call *c)
 {
 	int64_t by;
 
 	return resp_number(c->argv[2], &by) ? add(c, by) : call_not_integer(c);
 }
 
-enum call_result cmd_decrby(struct call *c)
+static enum call_result cmd_decrby(struct call *c)
 {
 	int64_t by;
 
@@ -326,3 +326,22 @@ enum call_result cmd_decrby(struct call *c)
 		return call_error(c, "ERR decrement would overflow");
 	return add(c, -by);
 }
+
+static const struct command commands[] = {
+	COMMAND(get, 2, 0, 1, 1, 1),
+	COMMAND(set, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(setnx, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(setex, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(psetex, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(getset, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(getdel, 2, CMD_WRITE, 1, 1, 1),
+	COMMAND(mget, -2, 0, 1, -1, 1),
+	COMMAND(mset, -3, CMD_WRITE | CMD_ADDS, 1, -1, 2),
+	COMMAND(strlen, 2, 0, 1, 1, 1),
+	COMMAND(append, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(incr, 2, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(decr, 2, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(incrby, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(decrby, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+};
+COMMAND_GROUP(string, commands);
