@@ -14,8 +14,11 @@
 MAKEFLAGS += --no-builtin-rules
 
 VERSION := 0.1.0
-KDIR    ?= $(firstword $(wildcard /lib/modules/$(shell uname -r)/build) \
-	     $(lastword $(sort $(wildcard /usr/src/linux-headers-*-amd64))))
+# The running kernel; without its headers, as in a container, the distribution's default kernel.
+ifeq ($(origin KDIR),undefined)
+KDIR    := $(or $(wildcard /lib/modules/$(shell uname -r)/build), \
+		$(addprefix /usr/src/linux-headers-,$(shell scripts/debian-kernel headers 2>/dev/null)))
+endif
 VARIANT ?= release
 BUILD   ?= build
 O       := $(BUILD)/$(VARIANT)
@@ -274,9 +277,10 @@ $(FUZZERS): $(BUILD)/fuzz/%: $(BUILD)/fuzz/obj/tools/testing/fuzz/%.o $(BUILD)/f
 
 # --- kernel ------------------------------------------------------------------
 modules:
+	@test -d "$(KDIR)" || { echo "no kernel headers found: install them, set KDIR, or run 'make agents'" >&2; exit 1; }
 	$(MAKE) -C $(KDIR) M=$(CURDIR) W=1 KCFLAGS=$(WERROR_FLAG) modules
 modules-clean:
-	$(MAKE) -C $(KDIR) M=$(CURDIR) clean
+	$(if $(wildcard $(KDIR)),$(MAKE) -C $(KDIR) M=$(CURDIR) clean)
 
 # --- generated files (committed; check-generated fails when they drift) --------
 generate:

@@ -3,7 +3,7 @@
 #
 # Which kernel a VM boots. Sourced by the other scripts here.
 #
-# vm_kernel NAME sets, for NAME stock or debug:
+# vm_kernel NAME sets, for NAME stock, 6.12 or debug:
 #   vm_image    the kernel image
 #   vm_release  its release (uname -r)
 #   vm_kdir     where modules for it are built against
@@ -17,20 +17,13 @@ vm_die() {
 	exit 125
 }
 
-# The newest installed Debian kernel that has its modules.
-vm_kernel_stock() {
-	local image release
-
-	while read -r image; do
-		release=${image#/boot/vmlinuz-}
-		[ -e "/lib/modules/$release/modules.dep" ] || continue
-		vm_image=$image
-		vm_release=$release
-		vm_modules=/lib/modules/$release
-		vm_kdir=/usr/src/linux-headers-$release
-		return 0
-	done < <(printf '%s\n' /boot/vmlinuz-*-amd64 | sort -rV)
-	vm_die "no kernel with modules in /boot (scripts/setup check)"
+# Debian's default kernel, or its kernel of the given series.
+vm_kernel_debian() { # [series]
+	vm_release=$("$vm_top/scripts/debian-kernel" image "$@") ||
+		vm_die "the kernel is missing (scripts/setup check)"
+	vm_image=/boot/vmlinuz-$vm_release
+	vm_modules=/lib/modules/$vm_release
+	vm_kdir=/usr/src/linux-headers-$vm_release
 }
 
 vm_kernel_debug() {
@@ -47,8 +40,9 @@ vm_kernel_debug() {
 
 vm_kernel() {
 	case $1 in
-	stock) vm_kernel_stock ;;
+	stock) vm_kernel_debian ;;
+	[0-9]*.[0-9]*) vm_kernel_debian "$1" ;;
 	debug) vm_kernel_debug ;;
-	*) vm_die "unknown kernel '$1': stock or debug" ;;
+	*) vm_die "unknown kernel '$1': stock, 6.12 or debug" ;;
 	esac
 }
