@@ -189,8 +189,8 @@ bool witness_admitted(const struct witness *w)
 	}
 	if (all)
 		return true;
-	/* An earlier release did not store the address. */
-	if (!w->was.port && h->has_arc && !any)
+	/* An earlier release did not store the address, and only some witnesses can judge a copy. */
+	if (!w->was.port && h->has_arc)
 		return waited_ns >= ALL_NS;
 	/* An ordinary restart does not wait for nodes that are down. */
 	if (!w->was.port || xos_addr_eq(&w->was, &w->self.place.addr))
