@@ -50,107 +50,14 @@ static bool keys_free(const struct redis_client *c, const struct cmd *cmd)
 
 /* --- rights ---------------------------------------------------------------------- */
 
-const char *client_user(const struct redis_client *c)
-{
-	return c->known_as[0] ? c->known_as : "default";
-}
-
-/* Does the command touch keys or channels of clients? */
-static bool needs_rights(const struct redis_client *c, const struct cmd *cmd)
-{
-	return cmd->def && !c->admin &&
-	       (cmd->def->first || cmd->def->flags & (CMD_LOOSE | CMD_TOPIC));
-}
-
-bool client_may(const struct redis_client *c, enum acl_right right, struct bytes key)
-{
-	return c->admin || acl_allows(c->r->config.acl, client_user(c), right, key);
-}
-
-bool client_may_range(const struct redis_client *c, struct bytes from, struct bytes to)
-{
-	return c->admin || acl_allows_range(c->r->config.acl, client_user(c), from, to);
-}
-
-/* What a user may not do is worth a line, but not one for each attempt. */
-static void say_denied(struct redis_client *c, const char *what)
-{
-	struct env *env = c->r->config.env;
-	uint32_t more;
-
-	if (!ratelimit_ok(&c->r->denials, env_now(env), &more))
-		return;
-	env_log(env, ENV_WARN, ENV_SUB_CONTROL, "audit: user %s at %s: %s, refused; %u more before",
-		client_user(c), c->addr, what, more);
-}
-
-void client_denied(struct redis_client *c, const char *what)
-{
-	c->r->counters.denied++;
-	say_denied(c, what);
-}
-
-/* What becomes of a command that may add items? The worst of its keys counts. */
-static enum hold_state hold_of(const struct redis_client *c, const struct cmd *cmd)
-{
-	enum hold_state worst = HOLD_ROOM, s;
-	struct bytes key;
-
-	if (!needs_rights(c, cmd) || !(cmd->def->flags & CMD_ADDS))
-		return HOLD_ROOM;
-	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		s = holds_state(c->r, client_user(c), key);
-		if (s > worst)
-			worst = s;
-	}
-	return worst;
-}
-
-/* The reply is written when the user may not add what the command might add. */
-static bool refuse_items(struct redis_client *c, struct cmd *cmd)
-{
-	switch (hold_of(c, cmd)) {
-	case HOLD_ROOM:
-		return false;
-	case HOLD_FULL:
-		c->r->counters.quota_items++;
-		say_denied(c, cmd->def->name);
-		resp_error(&cmd->reply, "QUOTA there are as many items as this user may make");
-		return true;
-	default:
-		resp_error(&cmd->reply, "TRYAGAIN the items of this user cannot be counted");
-		return true;
-	}
-}
-
-/* The reply is written when the user may not do this. Walks look themselves. */
+/* The reply is written when the user may not do this. */
 static bool refuse_rights(struct redis_client *c, struct cmd *cmd)
 {
-	enum acl_right right = cmd->def->flags & CMD_WRITE ? ACL_WRITE : ACL_READ;
-	struct bytes key;
+	const char *denied = cmd_denied(c, cmd);
 
-	if (!needs_rights(c, cmd))
-		return false;
-	if (acl_state(c->r->config.acl) != ACL_READY) {
-		c->r->counters.rights_failed++;
-		resp_error(&cmd->reply, "TRYAGAIN what users may do cannot be read");
-		return true;
-	}
-	if (cmd->def->flags & CMD_TOPIC && !cmd_topics_allowed(c, cmd)) {
-		client_denied(c, cmd->def->name);
-		resp_error(&cmd->reply, "NOPERM this user has no permissions to access one of the "
-					"channels used as arguments");
-		return true;
-	}
-	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		if (client_may(c, right, key))
-			continue;
-		client_denied(c, cmd->def->name);
-		resp_error(&cmd->reply, "NOPERM this user has no permissions to access one of the "
-					"keys used as arguments");
-		return true;
-	}
-	return refuse_items(c, cmd);
+	if (denied)
+		resp_error(&cmd->reply, "%s", denied);
+	return denied;
 }
 
 void redis_rights_ready(struct redis *r)
@@ -191,10 +98,7 @@ static bool rights_pending(struct redis_client *c, const struct cmd *cmd)
 				return true;
 		}
 	}
-	if (needs_rights(c, cmd) && acl_state(c->r->config.acl) == ACL_WAIT)
-		return true;
-	return cmd->def && c->authenticated && acl_state(c->r->config.acl) == ACL_READY &&
-	       hold_of(c, cmd) == HOLD_WAIT;
+	return cmd_rights_pending(c, cmd);
 }
 
 static bool may_start(struct redis_client *c, const struct cmd *cmd)
@@ -231,7 +135,7 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 			   args);
 		return true;
 	}
-	if ((def->arity > 0 && argc != def->arity) || argc < -def->arity) {
+	if (!cmd_arity_ok(cmd)) {
 		resp_error(&cmd->reply, "ERR wrong number of arguments for '%s' command",
 			   def->name);
 		return true;
@@ -388,7 +292,7 @@ static void start(struct redis_client *c, struct cmd *cmd)
 	if (is_exec(cmd) && !exec_prepare(c, cmd))
 		return;
 	if (cmd->def->flags & CMD_LOCAL) {
-		struct call call = { c->r, cmd, NULL, &cmd->reply, cmd->argc, cmd->argv };
+		struct call call = cmd_call(cmd, NULL);
 
 		if (cmd->def->exec(&call) != CALL_WAIT)
 			return;

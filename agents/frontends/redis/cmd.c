@@ -119,6 +119,23 @@ void cmd_free(struct cmd *cmd)
 	cds_list_add(&cmd->node, &r->spare);
 }
 
+struct call cmd_call(struct cmd *cmd, struct work *w)
+{
+	return (struct call){ .r = cmd->r,
+			      .cmd = cmd,
+			      .work = w,
+			      .reply = &cmd->reply,
+			      .argc = cmd->argc,
+			      .argv = cmd->argv };
+}
+
+bool cmd_arity_ok(const struct cmd *cmd)
+{
+	int arity = cmd->def->arity;
+
+	return arity > 0 ? cmd->argc == (uint32_t)arity : cmd->argc >= (uint32_t)-arity;
+}
+
 uint32_t cmd_hash(const struct redis *r, struct bytes key)
 {
 	return (uint32_t)siphash(r->hash_key, key.data, key.len);

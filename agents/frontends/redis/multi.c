@@ -5,7 +5,7 @@
  * something has to be read; a watched key is compared by its version, and is
  * validated at the commit like all that was read.
  */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 enum call_result cmd_multi(struct call *c)
 {
@@ -145,13 +145,8 @@ enum call_result cmd_exec(struct call *c)
 		n++;
 	resp_array(c->reply, n);
 	cds_list_for_each_entry(sub, &c->cmd->queue, node) {
-		struct call call = { c->r, sub, c->work, c->reply, sub->argc, sub->argv };
-
-		/* It is about a client that is gone, and changes nothing. */
-		if (!sub->client && sub->def->flags & CMD_LOCAL && sub->def->exec != cmd_publish)
-			continue;
 		/* An error of Redis fails one command; call_refuse() fails all of them. */
-		if (sub->def->exec(&call) == CALL_WAIT)
+		if (call_queued(c, sub, c->reply) == CALL_WAIT)
 			res = CALL_WAIT;
 	}
 	return res;

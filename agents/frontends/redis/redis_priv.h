@@ -54,11 +54,14 @@
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
 #define WATCH_MAX	   64
+#define REDIS_DATABASES	   16
+#define NOPERM_KEYS \
+	"NOPERM this user has no permissions to access one of the keys used as arguments"
 /* Precedes the error that aborted a transaction. */
-#define EXEC_ABORTED	   "EXECABORT Transaction discarded because of: "
-#define CLIENT_NAME_MAX	   64
-#define CLIENT_ADDR_MAX	   64
-#define CLIENT_USER_MAX	   64
+#define EXEC_ABORTED	"EXECABORT Transaction discarded because of: "
+#define CLIENT_NAME_MAX 64
+#define CLIENT_ADDR_MAX 64
+#define CLIENT_USER_MAX 64
 
 /**
  * enum call_result - how a call of a command went
@@ -87,6 +90,8 @@ struct chunk {
  * @reply: where the reply goes
  * @argc: arguments
  * @argv: arguments; the first is the name
+ * @db: number of the database that its keys are in
+ * @nested: it runs inside EXEC or a script
  */
 struct call {
 	struct redis *r;
@@ -95,6 +100,8 @@ struct call {
 	struct resp_reply *reply;
 	uint32_t argc;
 	const struct bytes *argv;
+	uint8_t db;
+	bool nested;
 };
 
 /* What a command is like. */
@@ -110,6 +117,10 @@ struct call {
 #define CMD_SUB	     0x200 /* subscribers may give it, also those of version 2 */
 #define CMD_ALONE    0x400 /* not between MULTI and EXEC */
 #define CMD_BEHIND   0x800 /* waits for all writes before it */
+#define CMD_BLOCKS   0x1000 /* may call call_block() */
+#define CMD_SCRIPT   0x2000 /* calls call_nested() */
+#define CMD_NOSCRIPT 0x4000 /* not inside a script */
+#define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
 /**
  * struct command - a command that there is
@@ -550,6 +561,8 @@ struct cmd *cmd_new(struct redis *r, uint32_t argc, const struct resp_arg *args,
 		    const uint8_t *data);
 void cmd_free(struct cmd *cmd);
 uint32_t cmd_hash(const struct redis *r, struct bytes key);
+struct call cmd_call(struct cmd *cmd, struct work *w);
+bool cmd_arity_ok(const struct cmd *cmd);
 /* The i-th key of a command; false behind the last one. */
 bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key);
 void watches_free(struct watch *watch, uint32_t n);
@@ -569,6 +582,12 @@ bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);
 
 /* client.c */
 void client_cmd_ready(struct cmd *cmd);
+
+/* rights.c */
+/* Are the permissions or item counts that a command needs still being read? */
+bool cmd_rights_pending(struct redis_client *c, const struct cmd *cmd);
+/* The error, as static text, if the user may not run the command; otherwise NULL. */
+const char *cmd_denied(struct redis_client *c, const struct cmd *cmd);
 /* Who a client is: its certificate's name, or "default". */
 const char *client_user(const struct redis_client *c);
 /* It wanted what its user may not do: counted, and worth a line, but not one for each attempt. */

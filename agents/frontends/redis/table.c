@@ -8,6 +8,7 @@
 #define T  CMD_TOPIC
 #define S  CMD_SUB
 #define NA CMD_NOAUTH
+#define CL (CMD_CLIENT | CMD_NOSCRIPT)
 
 #define C COMMAND
 
@@ -22,12 +23,12 @@ static const struct command commands[] = {
 	C(unsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
 	C(punsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
 	C(publish, 3, L | T | CMD_BEHIND, 0, 0, 0),
-	C(pubsub, -2, L, 0, 0, 0),
+	C(pubsub, -2, L | CMD_CLIENT, 0, 0, 0),
 	C(multi, 1, L | B | NQ, 0, 0, 0),
 	C(exec, 1, B | NQ, 0, 0, 0),
 	C(discard, 1, L | B | NQ, 0, 0, 0),
 	C(watch, -2, B | NQ, 1, -1, 1),
-	C(unwatch, 1, L | B, 0, 0, 0),
+	C(unwatch, 1, L | B | CMD_NOSCRIPT, 0, 0, 0),
 	C(ping, -1, L | S, 0, 0, 0),
 	C(echo, 2, L, 0, 0, 0),
 	C(select, 2, L, 0, 0, 0),
@@ -35,10 +36,10 @@ static const struct command commands[] = {
 	C(reset, 1, L | B | NQ | NA | S, 0, 0, 0),
 	C(auth, -2, L | B | NQ | NA, 0, 0, 0),
 	C(hello, -1, L | B | NQ | NA, 0, 0, 0),
-	C(acl, -2, L, 0, 0, 0),
-	C(client, -2, L | B, 0, 0, 0),
+	C(acl, -2, L | CL, 0, 0, 0),
+	C(client, -2, L | B | CL, 0, 0, 0),
 	C(command, -1, L, 0, 0, 0),
-	C(config, -2, L, 0, 0, 0),
+	C(config, -2, L | CMD_NOSCRIPT, 0, 0, 0),
 	C(info, -1, L, 0, 0, 0),
 };
 COMMAND_GROUP(server, commands);

@@ -396,6 +396,11 @@ static void read_again(void *ctx)
 	work_read(ctx);
 }
 
+static void pass_again(void *ctx)
+{
+	work_pass(ctx);
+}
+
 static bool to_read(const struct work *w, const struct item *item)
 {
 	return item->wanted && !item->reading && !(w->checking ? item->checked : item->known);
@@ -425,7 +430,7 @@ void work_read(struct work *w)
 	if (w->status)
 		work_end(w, w->status);
 	else
-		work_stall(w, read_again);
+		work_stall(w, room ? pass_again : read_again);
 }
 
 /* All that was asked for has been read, or failed. */
@@ -508,7 +513,7 @@ void work_pass(struct work *w)
 	w->damaged = false;
 	for (uint32_t i = 0; i < w->cmds_n && !w->status; i++) {
 		struct cmd *cmd = w->cmd[i];
-		struct call call = { w->r, cmd, w, &cmd->reply, cmd->argc, cmd->argv };
+		struct call call = cmd_call(cmd, w);
 
 		cmd->reply.len = 0;
 		cmd->reply.full = false;

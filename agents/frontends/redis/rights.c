@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Permissions and item quotas of a client's commands. */
+#include <frontends/redis/redis_priv.h>
+
+const char *client_user(const struct redis_client *c)
+{
+	return c->known_as[0] ? c->known_as : "default";
+}
+
+/* Does the command touch keys or channels of clients? */
+static bool needs_rights(const struct redis_client *c, const struct cmd *cmd)
+{
+	return cmd->def && !c->admin &&
+	       (cmd->def->first || cmd->def->flags & (CMD_LOOSE | CMD_TOPIC | CMD_SCRIPT));
+}
+
+bool client_may(const struct redis_client *c, enum acl_right right, struct bytes key)
+{
+	return c->admin || acl_allows(c->r->config.acl, client_user(c), right, key);
+}
+
+bool client_may_range(const struct redis_client *c, struct bytes from, struct bytes to)
+{
+	return c->admin || acl_allows_range(c->r->config.acl, client_user(c), from, to);
+}
+
+/* What a user may not do is worth a line, but not one for each attempt. */
+static void say_denied(struct redis_client *c, const char *what)
+{
+	struct env *env = c->r->config.env;
+	uint32_t more;
+
+	if (!ratelimit_ok(&c->r->denials, env_now(env), &more))
+		return;
+	env_log(env, ENV_WARN, ENV_SUB_CONTROL, "audit: user %s at %s: %s, refused; %u more before",
+		client_user(c), c->addr, what, more);
+}
+
+void client_denied(struct redis_client *c, const char *what)
+{
+	c->r->counters.denied++;
+	say_denied(c, what);
+}
+
+/* What becomes of a command that may add items? The worst of its keys counts. */
+static enum hold_state hold_of(const struct redis_client *c, const struct cmd *cmd)
+{
+	enum hold_state worst = HOLD_ROOM, s;
+	struct bytes key;
+
+	if (!needs_rights(c, cmd) || !(cmd->def->flags & CMD_ADDS))
+		return HOLD_ROOM;
+	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
+		s = holds_state(c->r, client_user(c), key);
+		if (s > worst)
+			worst = s;
+	}
+	return worst;
+}
+
+bool cmd_rights_pending(struct redis_client *c, const struct cmd *cmd)
+{
+	enum acl_state state;
+
+	if (!needs_rights(c, cmd))
+		return false;
+	state = acl_state(c->r->config.acl);
+	return state == ACL_WAIT ||
+	       (c->authenticated && state == ACL_READY && hold_of(c, cmd) == HOLD_WAIT);
+}
+
+static const char *items_denied(struct redis_client *c, const struct cmd *cmd)
+{
+	switch (hold_of(c, cmd)) {
+	case HOLD_ROOM:
+		return NULL;
+	case HOLD_FULL:
+		c->r->counters.quota_items++;
+		say_denied(c, cmd->def->name);
+		return "QUOTA there are as many items as this user may make";
+	default:
+		return "TRYAGAIN the items of this user cannot be counted";
+	}
+}
+
+/* Scans check the keys that they find themselves. */
+const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
+{
+	enum acl_right right = cmd->def->flags & CMD_WRITE ? ACL_WRITE : ACL_READ;
+	struct bytes key;
+
+	if (!needs_rights(c, cmd))
+		return NULL;
+	if (acl_state(c->r->config.acl) != ACL_READY) {
+		c->r->counters.rights_failed++;
+		return "TRYAGAIN what users may do cannot be read";
+	}
+	if (cmd->def->flags & CMD_TOPIC && !cmd_topics_allowed(c, cmd)) {
+		client_denied(c, cmd->def->name);
+		return "NOPERM this user has no permissions to access one of the channels used as "
+		       "arguments";
+	}
+	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
+		if (client_may(c, right, key))
+			continue;
+		client_denied(c, cmd->def->name);
+		return NOPERM_KEYS;
+	}
+	return items_denied(c, cmd);
+}
