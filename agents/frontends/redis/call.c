@@ -34,6 +34,7 @@ enum call_result call_queued(struct call *c, struct cmd *sub, struct resp_reply 
 
 	if (!sub->client && sub->def->flags & CMD_CLIENT)
 		return call_error(&call, "ERR the client has disconnected");
+	sub->resume_room = c->work->resume_room;
 	res = sub->def->exec(&call);
 	/* A SELECT inside a script ends with the script. */
 	if (!(sub->def->flags & CMD_SCRIPT))

@@ -3,13 +3,17 @@
  * A client: requests in, commands begun as soon as their order allows, replies
  * out in the order of the requests.
  *
- * Order: a command waits for those before it that write a key it reads or
- * writes, or read a key it writes. PUBLISH waits for all writes before it. Some wait for all
- * before them, and all behind wait for them (CMD_BARRIER).
+ * Order: consecutive commands that need a transaction form a batch, and the next batch starts
+ * when it has ended. PUBLISH waits for the batch before it, and the next batch for PUBLISH. Some
+ * commands wait for all before them, and all behind wait for them (CMD_BARRIER).
  */
 #include <frontends/redis/redis_priv.h>
 
 #include <stdio.h>
+
+/* Arguments that a client's parser has capacity for at first, and keeps between requests. */
+#define ARGS_FIRST 16
+#define ARGS_KEEP  4096
 
 static bool is_exec(const struct cmd *cmd)
 {
@@ -17,36 +21,6 @@ static bool is_exec(const struct cmd *cmd)
 }
 
 static void pump(struct redis_client *c);
-
-/* --- keys in use --------------------------------------------------------------- */
-
-static void keys_use(struct redis_client *c, const struct cmd *cmd, int by)
-{
-	uint16_t *use = cmd->def->flags & CMD_WRITE ? c->writers : c->readers;
-	struct bytes key;
-
-	if (cmd->def->flags & CMD_WRITE)
-		c->writing += (uint32_t)by;
-	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		uint16_t *n = &use[cmd_hash(c->r, key) & (USE_SLOTS - 1)];
-
-		*n = (uint16_t)(*n + by);
-	}
-}
-
-static bool keys_free(const struct redis_client *c, const struct cmd *cmd)
-{
-	bool write = cmd->def->flags & CMD_WRITE;
-	struct bytes key;
-
-	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		uint32_t at = cmd_hash(c->r, key) & (USE_SLOTS - 1);
-
-		if (c->writers[at] || (write && c->readers[at]))
-			return false;
-	}
-	return true;
-}
 
 /* --- rights ---------------------------------------------------------------------- */
 
@@ -104,6 +78,7 @@ static bool rights_pending(struct redis_client *c, const struct cmd *cmd)
 static bool may_start(struct redis_client *c, const struct cmd *cmd)
 {
 	bool queued = c->in_multi && cmd->def && !(cmd->def->flags & CMD_NOQUEUE);
+	struct batch_size size;
 
 	if (c->barrier || paced(c) || rights_pending(c, cmd))
 		return false;
@@ -111,9 +86,14 @@ static bool may_start(struct redis_client *c, const struct cmd *cmd)
 		return true;
 	if (cmd->node.prev != &c->cmds && (cmd->def->flags & CMD_BARRIER || c->held > HELD_MAX))
 		return false;
-	if (cmd->def->flags & CMD_BEHIND && c->writing)
-		return false;
-	return keys_free(c, cmd);
+	if (cmd->def->flags & CMD_LOCAL)
+		return !(cmd->def->flags & CMD_BEHIND && c->running);
+	if (!c->batch)
+		return !c->running && !c->posting;
+	size = c->batch_size;
+	batch_size_add(&size, cmd);
+	return !(c->batch_last->def->flags & CMD_BLOCKS) && batch_size_fits(&size) &&
+	       cmd_shares(cmd) && cmd_shares(c->batch);
 }
 
 /* What is wrong with a command that cannot be begun; NULL: nothing. The reply is written. */
@@ -122,6 +102,14 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 	const struct command *def = cmd->def;
 	int argc = (int)cmd->argc;
 
+	/* The parser has discarded its arguments. */
+	if (!argc) {
+		c->r->counters.too_large++;
+		resp_error(&cmd->reply,
+			   "ERR the command is too large: the limits are %u arguments and %u KiB",
+			   c->r->config.limits.args_max, c->r->config.limits.request_max >> 10);
+		return true;
+	}
 	if (!def) {
 		char args[128] = "";
 		size_t len = 0;
@@ -162,14 +150,19 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 /* Keep a command for EXEC; another one says so to the client. */
 static void queue_command(struct redis_client *c, struct cmd *cmd)
 {
+	size_t bytes = cmd->bytes + cmd->argc * sizeof(struct bytes) + sizeof(*cmd);
+	size_t max = c->r->config.limits.multi_bytes_max;
 	struct cmd *copy;
 	uint8_t *mem;
 	size_t mem_cap;
 
-	if (c->multi_bytes + cmd->bytes + sizeof(*cmd) > c->r->config.limits.multi_bytes_max) {
+	if (c->multi_bytes + bytes > max || c->r->multi_bytes + bytes > MULTI_ALL_TIMES * max) {
 		c->r->counters.multi_full++;
 		c->multi_bad = true;
-		resp_error(&cmd->reply, "ERR the transaction is too long");
+		resp_error(
+			&cmd->reply,
+			"ERR the transaction is too long: queued commands may take %zu KiB for one client and %zu KiB for all",
+			max >> 10, MULTI_ALL_TIMES * max >> 10);
 		return;
 	}
 	copy = cmd_new(c->r, 0, NULL, NULL);
@@ -178,9 +171,12 @@ static void queue_command(struct redis_client *c, struct cmd *cmd)
 		resp_error(&cmd->reply, "ERR out of memory");
 		return;
 	}
-	c->multi_bytes += cmd->bytes + sizeof(*cmd);
+	c->multi_bytes += bytes;
+	c->r->multi_bytes += bytes;
 	c->multi_n++;
 	copy->def = cmd->def;
+	copy->db = cmd->db;
+	copy->bytes = cmd->bytes;
 	copy->argc = cmd->argc;
 	copy->argv = cmd->argv;
 	/* One that was used before brings memory of its own: it is kept in exchange. */
@@ -222,6 +218,7 @@ void client_multi_drop(struct redis_client *c)
 	c->in_multi = false;
 	c->multi_bad = false;
 	c->multi_n = 0;
+	c->r->multi_bytes -= c->multi_bytes;
 	c->multi_bytes = 0;
 }
 
@@ -274,8 +271,23 @@ static bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 	return true;
 }
 
+static void batch_add(struct redis_client *c, struct cmd *cmd)
+{
+	if (c->batch) {
+		c->batch_last->next = cmd;
+	} else {
+		c->batch = cmd;
+		c->batch_size = (struct batch_size){ 0 };
+	}
+	c->batch_last = cmd;
+	batch_size_add(&c->batch_size, cmd);
+	c->running++;
+}
+
 static void start(struct redis_client *c, struct cmd *cmd)
 {
+	cmd->db = c->db;
+	cmd->db_after = c->db;
 	c->r->counters.commands++;
 	quota_spend(&c->r->users, c->user, 1, cmd->bytes);
 	cmd->reply.proto = c->proto;
@@ -297,13 +309,13 @@ static void start(struct redis_client *c, struct cmd *cmd)
 		if (cmd->def->exec(&call) != CALL_WAIT)
 			return;
 		cmd->state = CMD_RUNNING;
+		c->posting += !!(cmd->def->flags & CMD_BEHIND);
 		c->barrier = cmd->def->flags & CMD_BARRIER;
 		return;
 	}
 	cmd->state = CMD_RUNNING;
 	c->barrier = cmd->def->flags & CMD_BARRIER;
-	keys_use(c, cmd, 1);
-	work_submit(cmd);
+	batch_add(c, cmd);
 }
 
 /* --- replies -------------------------------------------------------------------- */
@@ -312,7 +324,25 @@ static void start(struct redis_client *c, struct cmd *cmd)
 static void hold(struct redis_client *c, struct cmd *cmd, size_t bytes)
 {
 	c->held += bytes - cmd->held;
+	c->r->held += bytes - cmd->held;
 	cmd->held = bytes;
+}
+
+/* Return: false if the client has paused before the end of the reply. */
+static bool reply_send(struct redis_client *c, struct cmd *cmd)
+{
+	while (cmd->sent < cmd->reply.len) {
+		size_t n = cmd->reply.len - cmd->sent;
+
+		/* A message for a subscriber must not land inside the reply. */
+		if (c->paused && !c->subs_n)
+			return false;
+		if (n > REPLY_PIECE)
+			n = REPLY_PIECE;
+		c->owner.output(c->owner.ctx, bytes_of(cmd->reply.data + cmd->sent, n));
+		cmd->sent += n;
+	}
+	return true;
 }
 
 /* Send what is ready, from the front. Returns true when something was. */
@@ -323,11 +353,9 @@ static bool flush(struct redis_client *c)
 	while (!cds_list_empty(&c->cmds)) {
 		struct cmd *cmd = cds_list_first_entry(&c->cmds, struct cmd, node);
 
-		if (cmd->state != CMD_READY)
+		if (cmd->state != CMD_READY || !reply_send(c, cmd))
 			break;
 		quota_spend(&c->r->users, c->user, 0, cmd->reply.len);
-		if (cmd->reply.len)
-			c->owner.output(c->owner.ctx, bytes_of(cmd->reply.data, cmd->reply.len));
 		hold(c, cmd, 0);
 		cds_list_del(&cmd->node);
 		c->cmds_n--;
@@ -354,20 +382,49 @@ static struct cmd *next_of(struct redis_client *c, struct cmd *cmd)
 	return cmd->node.next == &c->cmds || next->state != CMD_NEW ? NULL : next;
 }
 
+void client_drop_unstarted(struct redis_client *c)
+{
+	while (c->next) {
+		struct cmd *cmd = c->next;
+
+		c->next = next_of(c, cmd);
+		hold(c, cmd, 0);
+		cds_list_del(&cmd->node);
+		c->cmds_n--;
+		cmd_free(cmd);
+	}
+}
+
+/* Start the commands whose turn has come. Return: true if a batch has ended already. */
+static bool start_all(struct redis_client *c)
+{
+	struct cmd *batch;
+
+	while (c->next && !c->paused && may_start(c, c->next)) {
+		struct cmd *cmd = c->next;
+
+		c->next = next_of(c, cmd);
+		start(c, cmd);
+		hold(c, cmd, cmd->bytes + cmd->reply.len);
+	}
+	batch = c->batch;
+	c->batch = NULL;
+	if (batch)
+		work_submit(batch);
+	return batch && !c->running;
+}
+
 static void pump(struct redis_client *c)
 {
+	bool progress;
+
 	if (c->pumping)
 		return;
 	c->pumping = true;
 	do {
-		while (c->next && !c->paused && may_start(c, c->next)) {
-			struct cmd *cmd = c->next;
-
-			c->next = next_of(c, cmd);
-			start(c, cmd);
-			hold(c, cmd, cmd->bytes + cmd->reply.len);
-		}
-	} while (flush(c) && c->next);
+		progress = start_all(c);
+		progress = flush(c) || progress;
+	} while (progress && c->next);
 	c->pumping = false;
 	if (c->blocked && !c->feeding && room(c)) {
 		c->blocked = false;
@@ -386,7 +443,10 @@ void client_cmd_ready(struct cmd *cmd)
 	}
 	cmd->state = CMD_READY;
 	hold(c, cmd, cmd->bytes + cmd->reply.len);
-	keys_use(c, cmd, -1);
+	if (!(cmd->def->flags & CMD_LOCAL))
+		c->running--;
+	else if (cmd->def->flags & CMD_BEHIND)
+		c->posting--;
 	watch_ended(c, cmd);
 	if (cmd->def->flags & CMD_BARRIER)
 		c->barrier = false;
@@ -395,6 +455,27 @@ void client_cmd_ready(struct cmd *cmd)
 
 /* --- requests ------------------------------------------------------------------- */
 
+static bool args_grow(struct resp_parser *p)
+{
+	uint32_t cap = p->args_cap ? 4 * p->args_cap : ARGS_FIRST;
+	struct resp_arg *args = realloc(p->args, cap * sizeof(*args));
+
+	if (!args)
+		return false;
+	p->args = args;
+	p->args_cap = cap;
+	return true;
+}
+
+static void args_shrink(struct resp_parser *p)
+{
+	if (p->args_cap <= ARGS_KEEP)
+		return;
+	free(p->args);
+	p->args = NULL;
+	p->args_cap = 0;
+}
+
 static bool take(struct redis_client *c, const uint8_t *data)
 {
 	struct cmd *cmd = cmd_new(c->r, c->parser.argc, c->parser.args, data);
@@ -402,7 +483,8 @@ static bool take(struct redis_client *c, const uint8_t *data)
 	if (!cmd)
 		return false;
 	cmd->client = c;
-	cmd->def = command_find(cmd->argc, cmd->argv);
+	args_shrink(&c->parser);
+	cmd->def = cmd->argc ? command_find(cmd->argc, cmd->argv) : NULL;
 	cds_list_add_tail(&cmd->node, &c->cmds);
 	c->cmds_n++;
 	hold(c, cmd, cmd->bytes);
@@ -431,7 +513,7 @@ static void bad_request(struct redis_client *c)
 static struct resp_limits limits_of(const struct redis_client *c)
 {
 	const struct redis_limits *l = &c->r->config.limits;
-	struct resp_limits limits = { l->args_max, l->request_max };
+	struct resp_limits limits = { l->args_max, l->request_max, c->authenticated };
 
 	if (!c->authenticated && limits.args_max > REDIS_STRANGER_ARGS)
 		limits.args_max = REDIS_STRANGER_ARGS;
@@ -447,11 +529,12 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 	c->feeding = true;
 	while (at < len && room(c)) {
 		enum resp_result res;
+		bool whole;
 
 		c->parser.limits = limits_of(c);
 		res = resp_parse(&c->parser, data + at, len - at, &used);
-		if (res == RESP_BAD ||
-		    (res == RESP_REQUEST && c->parser.argc && !take(c, data + at))) {
+		whole = res == RESP_TOO_LARGE || (res == RESP_REQUEST && c->parser.argc);
+		if (res == RESP_BAD || (whole && !take(c, data + at))) {
 			bad_request(c);
 			c->feeding = false;
 			return -EPROTO;
@@ -459,8 +542,11 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 		if (res == RESP_MORE)
 			break;
 		at += used;
-		pump(c);
+		/* Commands that arrive together form one batch, so they start after the last. */
+		if (!room(c))
+			pump(c);
 	}
+	pump(c);
 	c->blocked = !c->closing && !room(c);
 	c->r->counters.pipeline_full += c->blocked && !c->paused;
 	c->feeding = false;
@@ -503,21 +589,18 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
 
 	if (r->clients_n < r->config.limits.clients_max)
 		c = calloc(1, sizeof(*c));
-	if (c)
-		c->parser.args = calloc(r->config.limits.args_max, sizeof(*c->parser.args));
-	if (c && c->parser.args && !must_log_in)
+	if (c && !must_log_in)
 		c->user = quota_get(&r->users, "default");
-	if (!c || !c->parser.args || (!c->user && !must_log_in)) {
+	if (!c || (!c->user && !must_log_in)) {
 		r->counters.clients_refused++;
 		if (r->clients_n == r->config.limits.clients_max)
 			ratelimit_refused(&r->denials, r->config.env, addr,
 					  "there are too many clients of the Redis protocol");
-		if (c)
-			free(c->parser.args);
 		free(c);
 		return NULL;
 	}
 	c->r = r;
+	c->parser.grow = args_grow;
 	c->owner = *owner;
 	c->id = ++r->client_ids;
 	snprintf(c->addr, sizeof(c->addr), "%s", addr);
@@ -558,6 +641,7 @@ void redis_client_free(struct redis_client *c)
 	struct cmd *cmd, *next, *sub;
 
 	client_subs_drop(c);
+	c->r->held -= c->held;
 	cds_list_for_each_entry_safe(cmd, next, &c->cmds, node) {
 		cds_list_del(&cmd->node);
 		cmd->client = NULL;

@@ -14,7 +14,7 @@ void reply_grow(struct resp_reply *reply, size_t need)
 	size_t cap = reply->cap ? reply->cap : REPLY_FIRST;
 	uint8_t *data;
 
-	if (need > 2 * WORK_MEM_MAX)
+	if (need > WORK_MEM_MAX)
 		return;
 	while (cap < need)
 		cap *= 2;
@@ -39,7 +39,6 @@ static struct cmd *cmd_take(struct redis *r)
 	if (!cmd)
 		return NULL;
 	cmd->r = r;
-	cmd->slot = NO_SLOT;
 	cmd->reply.grow = reply_grow;
 	cmd->reply.proto = 2;
 	CDS_INIT_LIST_HEAD(&cmd->queue);
@@ -107,7 +106,11 @@ void cmd_free(struct cmd *cmd)
 	cmd->client = NULL;
 	cmd->def = NULL;
 	cmd->state = CMD_NEW;
-	cmd->slot = NO_SLOT;
+	cmd->next = NULL;
+	cmd->sent = 0;
+	cmd->db = 0;
+	cmd->waits = 0;
+	cmd->blocks = NULL;
 	cmd->argc = 0;
 	cmd->held = 0;
 	cmd->reply.len = 0;
@@ -126,7 +129,8 @@ struct call cmd_call(struct cmd *cmd, struct work *w)
 			      .work = w,
 			      .reply = &cmd->reply,
 			      .argc = cmd->argc,
-			      .argv = cmd->argv };
+			      .argv = cmd->argv,
+			      .db = cmd->db };
 }
 
 bool cmd_arity_ok(const struct cmd *cmd)
@@ -136,9 +140,9 @@ bool cmd_arity_ok(const struct cmd *cmd)
 	return arity > 0 ? cmd->argc == (uint32_t)arity : cmd->argc >= (uint32_t)-arity;
 }
 
-uint32_t cmd_hash(const struct redis *r, struct bytes key)
+uint64_t cmd_hash(const struct redis *r, struct bytes key)
 {
-	return (uint32_t)siphash(r->hash_key, key.data, key.len);
+	return siphash(r->hash_key, key.data, key.len);
 }
 
 bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key)

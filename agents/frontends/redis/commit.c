@@ -24,9 +24,11 @@ static void commit_ended(struct work *w, int status)
 static void commit_done(struct txn_commit *commit)
 {
 	struct work *w = commit->ctx;
+	struct redis *r = w->r;
 
 	w->txn = NULL;
 	commit_ended(w, commit->status);
+	work_queue_run(&r->commit_queue);
 }
 
 static void txn_end(struct work *w)
@@ -35,19 +37,16 @@ static void txn_end(struct work *w)
 	xassert(!txn_commit(w->txn, &w->commit));
 }
 
+static void commit_steps(void *ctx);
+
 static void step_done(struct txn_step *step)
 {
 	struct work *w = step->ctx;
 
 	if (step->status && !w->status)
 		w->status = step->status;
-	if (--w->pending)
-		return;
-	if (w->status) {
-		commit_ended(w, w->status);
-		return;
-	}
-	txn_end(w);
+	w->pending--;
+	commit_steps(w);
 }
 
 static struct txn_step *step_add(struct work *w, uint32_t *n, const struct item *item,
@@ -76,45 +75,48 @@ static uint32_t steps_make(struct work *w)
 	return n;
 }
 
-static void commit_write(void *ctx);
-
-/* Give the transaction up; nothing of it was done. */
-static void commit_drop(struct work *w)
-{
-	if (w->txn)
-		txn_abort(w->txn);
-	w->txn = NULL;
-	w->pending = 0;
-}
-
-static void commit_steps(struct work *w)
-{
-	uint32_t n = steps_make(w);
-
-	if (!n)
-		txn_end(w);
-	for (uint32_t i = 0; i < n; i++) {
-		if (txn_do(w->txn, &w->steps[i])) {
-			commit_drop(w);
-			work_stall(w, commit_write);
-			return;
-		}
-		w->pending++;
-	}
-}
-
 static void expect_done(struct txn_step *step);
 
-/* Returns false when the node has no room. */
-static bool span_expect(struct span *s)
+/* Start the next page of a span, or else the next step. Return: false if there is none to start. */
+static bool commit_next(struct work *w)
 {
-	s->step = (struct txn_step){
-		.done = expect_done, .ctx = s, .kind = TXN_RANGE, .key = s->next, .to = span_end(s)
-	};
-	if (txn_do(s->work->txn, &s->step))
+	struct span *s = cds_list_first_entry(&w->unread, struct span, unread);
+
+	if (!cds_list_empty(&w->unread)) {
+		s->step = (struct txn_step){ .done = expect_done,
+					     .ctx = s,
+					     .kind = TXN_RANGE,
+					     .key = s->next,
+					     .to = span_end(s) };
+		if (txn_do(w->txn, &s->step))
+			return false;
+		cds_list_del_init(&s->unread);
+		return true;
+	}
+	/* Ranges come first: the transaction's own writes would show in them. */
+	if ((w->pending && !w->steps_at) || w->steps_at == w->steps_n ||
+	    txn_do(w->txn, &w->steps[w->steps_at]))
 		return false;
-	s->work->pending++;
+	w->steps_at++;
 	return true;
+}
+
+static void commit_steps(void *ctx)
+{
+	struct work *w = ctx;
+
+	while (!w->status && !w->changed && w->pending < WORK_WINDOW && commit_next(w))
+		w->pending++;
+	if (w->pending)
+		return;
+	if (w->status)
+		commit_ended(w, w->status);
+	else if (w->changed)
+		work_lost(w);
+	else if (w->steps_at < w->steps_n || !cds_list_empty(&w->unread))
+		work_stall(w, commit_steps);
+	else
+		txn_end(w);
 }
 
 /* A page was read again inside the transaction. */
@@ -137,48 +139,19 @@ static void expect_done(struct txn_step *step)
 {
 	struct span *s = step->ctx;
 	struct work *w = s->work;
-	bool room = true;
 
 	w->pending--;
 	if (step->status)
 		w->status = step->status;
 	else
 		expect_take(s);
-	if (!w->status && !s->checked)
-		room = span_expect(s);
-	if (!room) {
-		commit_drop(w);
-		work_stall(w, commit_write);
-	} else if (w->pending) {
-		return;
-	} else if (w->status) {
-		commit_ended(w, w->status);
-	} else if (w->changed) {
-		work_lost(w);
-	} else {
-		commit_steps(w);
-	}
+	if (!s->checked)
+		cds_list_add_tail(&s->unread, &w->unread);
+	commit_steps(w);
 }
 
-/* What was walked over comes first: the transaction's own writes would show in it. */
-static void commit_spans(struct work *w)
+static bool commit_begin(struct work *w)
 {
-	struct span *s;
-
-	w->changed = false;
-	cds_list_for_each_entry(s, &w->spans, node) {
-		span_again(s);
-		if (span_expect(s))
-			continue;
-		commit_drop(w);
-		work_stall(w, commit_write);
-		return;
-	}
-}
-
-static void commit_write(void *ctx)
-{
-	struct work *w = ctx;
 	uint64_t now = env_now(w->r->config.env);
 	struct txn_options options = { .timeout_ns = 1,
 				       .age = w->age,
@@ -189,21 +162,34 @@ static void commit_write(void *ctx)
 
 	if (now < w->deadline_ns)
 		options.timeout_ns = w->deadline_ns - now;
-	w->steps = work_mem(w, &w->pass, 2 * w->items_n * sizeof(*w->steps));
-	if (!w->steps) {
-		work_end(w, w->status);
-		return;
-	}
 	/* Topics are reserved keys. Those of clients have passed key_check(). */
 	if (cds_list_empty(&w->staged) ? txn_begin(w->r->config.txns, &options, &w->txn) :
 					 txn_own_begin(w->r->config.txns, &options, &w->txn)) {
 		w->txn = NULL;
-		work_stall(w, commit_write);
-	} else if (work_strict(w) && !cds_list_empty(&w->spans)) {
-		commit_spans(w);
-	} else {
-		commit_steps(w);
+		return false;
 	}
+	commit_steps(w);
+	return true;
+}
+
+static void commit_write(struct work *w)
+{
+	struct span *s;
+
+	w->steps = work_mem(w, &w->pass, 2 * (size_t)w->items_n * sizeof(*w->steps));
+	if (!w->steps) {
+		work_end(w, w->status);
+		return;
+	}
+	w->steps_n = steps_make(w);
+	w->steps_at = 0;
+	w->changed = false;
+	cds_list_for_each_entry(s, &w->spans, node) {
+		cds_list_del_init(&s->unread);
+		if (work_strict(w) && s->known)
+			span_again(s);
+	}
+	work_queue_enter(&w->r->commit_queue, w, commit_begin);
 }
 
 /* Is it a walk over keys of clients, where others come and go? */
@@ -218,10 +204,14 @@ static void commit_read(struct work *w)
 
 	w->checking = true;
 	w->changed = false;
+	w->read_at = 0;
 	for (uint32_t i = 0; i < w->items_n; i++)
-		w->item[i]->checked = false;
-	cds_list_for_each_entry(s, &w->spans, node)
-		span_again(s);
+		w->item[i]->checked = !w->item[i]->known;
+	cds_list_for_each_entry(s, &w->spans, node) {
+		cds_list_del_init(&s->unread);
+		if (s->known)
+			span_again(s);
+	}
 	work_read(w);
 }
 
@@ -233,12 +223,15 @@ void work_commit(struct work *w)
 
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		dirty = dirty || w->item[i]->dirty;
-		reads += w->item[i]->known;
+		/* A guess has to be checked even if it is the only read. */
+		if (w->item[i]->known && !w->item[i]->advisory)
+			reads += w->item[i]->guessed ? 2 : 1;
 	}
 	cds_list_for_each_entry(s, &w->spans, node) {
-		walks = walks || is_walk(s);
-		reads++;
+		walks = walks || (is_walk(s) && !s->advisory);
+		reads += !s->advisory;
 	}
+	w->commit.version = (struct dht_version){ 0 };
 	if (dirty || (walks && strict))
 		commit_write(w);
 	else if (reads < 2 || !strict)

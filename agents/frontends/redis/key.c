@@ -131,11 +131,9 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 	if (v->type == REDIS_NONE)
 		return CALL_DONE;
 	if (v->type != REDIS_STRING && v->count) {
-		if (w->garbage_n == GARBAGE_ITEMS) {
-			w->status = -E2BIG;
-			return CALL_WAIT;
-		}
-		w->garbage[w->garbage_n++] = v->id;
+		/* The others are found by their marks. */
+		if (w->garbage_n < GARBAGE_ITEMS)
+			w->garbage[w->garbage_n++] = v->id;
 		memcpy(hidden + 2, v->id.b, REDIS_ID_LEN);
 		if (work_put(w, bytes_of(hidden, sizeof(hidden)), bytes_of(&type, 1)))
 			return CALL_WAIT;

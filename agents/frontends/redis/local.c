@@ -53,6 +53,7 @@ enum call_result cmd_select(struct call *c)
 enum call_result cmd_quit(struct call *c)
 {
 	c->cmd->client->closing = true;
+	client_drop_unstarted(c->cmd->client);
 	resp_simple(c->reply, "OK");
 	return CALL_DONE;
 }

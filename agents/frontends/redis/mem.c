@@ -5,16 +5,20 @@
  */
 #include <frontends/redis/redis_priv.h>
 
-/* Items that a span has room for at first. */
-#define SPAN_ITEMS 16
+/* The chunks of an arena double from the first size to the last. */
+#define CHUNK_FIRST 960UL
+#define CHUNK_LAST  (256UL * 1024)
+/* Time that a first attempt gets for each item, in addition to WORK_NS. */
+#define ITEM_NS	    ENV_MS
 
 void *work_mem(struct work *w, struct chunk **mem, size_t len)
 {
 	struct chunk *c = *mem;
-	size_t size = WORK_CHUNK - sizeof(*c);
 
-	len = (len + 15) & ~(size_t)15;
+	len = (len + 7) & ~(size_t)7;
 	if (!c || len > c->size - c->used) {
+		size_t size = !c ? CHUNK_FIRST : c->size < CHUNK_LAST ? 2 * c->size : CHUNK_LAST;
+
 		if (len > size)
 			size = len;
 		if (w->mem_used + size > WORK_MEM_MAX || !(c = malloc(sizeof(*c) + size))) {
@@ -41,44 +45,42 @@ bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct byt
 	return true;
 }
 
-/* All but one chunk of the usual size, which is kept empty. */
 void work_mem_free(struct work *w, struct chunk **mem)
 {
-	struct chunk *c, *keep = NULL;
+	struct chunk *c;
 
 	while ((c = *mem)) {
 		*mem = c->next;
 		w->mem_used -= c->size;
-		if (!keep && c->size == WORK_CHUNK - sizeof(*c))
-			keep = c;
-		else
-			free(c);
+		free(c);
 	}
-	if (!keep)
-		return;
-	keep->next = NULL;
-	keep->used = 0;
-	w->mem_used += keep->size;
-	*mem = keep;
 }
 
-static struct item *item_find(struct work *w, struct bytes key)
+static bool items_grow(struct work *w)
 {
-	for (uint32_t i = 0; i < w->items_n; i++) {
-		if (bytes_eq(w->item[i]->key, key))
-			return w->item[i];
-	}
-	return NULL;
+	uint32_t cap = w->items_cap ? 4 * w->items_cap : 16;
+	struct item **grown = realloc(w->item, cap * sizeof(struct item *));
+
+	if (!grown)
+		return false;
+	w->item = grown;
+	w->items_cap = cap;
+	return true;
 }
 
 /* The item of a key, a new one when there is none; NULL, and w->status set, over a limit. */
 struct item *work_item(struct work *w, struct bytes key)
 {
-	struct item *item = item_find(w, key);
+	uint64_t hash = cmd_hash(w->r, key);
+	struct index_node *node = NULL;
+	struct item *item;
 
-	if (item)
-		return item;
-	if (w->items_n == TXN_KEYS_MAX) {
+	while ((node = index_find(&w->items, hash, node))) {
+		item = caa_container_of(node, struct item, index);
+		if (bytes_eq(item->key, key))
+			return item;
+	}
+	if (w->items_n == TXN_KEYS_MAX || (w->items_n == w->items_cap && !items_grow(w))) {
 		w->status = -E2BIG;
 		return NULL;
 	}
@@ -89,7 +91,22 @@ struct item *work_item(struct work *w, struct bytes key)
 	if (!work_copy(w, &w->keep, key, &item->key))
 		return NULL;
 	w->item[w->items_n++] = item;
+	index_add(&w->items, &item->index, hash);
+	if (!w->tries)
+		w->deadline_ns += ITEM_NS;
 	return item;
+}
+
+enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out)
+{
+	struct item *item = work_item(w, key);
+
+	if (!item)
+		return CALL_WAIT;
+	*out = item;
+	item->advisory = item->advisory || !item->wanted;
+	item->wanted = true;
+	return item->known ? CALL_DONE : CALL_WAIT;
 }
 
 enum call_result work_get(struct work *w, struct bytes key, struct item **out)
@@ -100,7 +117,20 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 		return CALL_WAIT;
 	*out = item;
 	item->wanted = true;
+	item->advisory = false;
 	return item->known ? CALL_DONE : CALL_WAIT;
+}
+
+static void item_change(struct work *w, struct item *item, bool exists)
+{
+	if (!item->dirty) {
+		item->next_dirty = w->unsorted;
+		w->unsorted = item;
+	}
+	item->dirty = true;
+	item->exists = exists;
+	item->advisory = false;
+	item->writer = w->at;
 }
 
 enum call_result work_put(struct work *w, struct bytes key, struct bytes value)
@@ -109,8 +139,7 @@ enum call_result work_put(struct work *w, struct bytes key, struct bytes value)
 
 	if (!item || !work_copy(w, &w->pass, value, &item->now))
 		return CALL_WAIT;
-	item->dirty = true;
-	item->exists = true;
+	item_change(w, item, true);
 	return CALL_DONE;
 }
 
@@ -120,30 +149,35 @@ enum call_result work_del(struct work *w, struct bytes key)
 
 	if (!item)
 		return CALL_WAIT;
-	item->dirty = true;
-	item->exists = false;
+	item_change(w, item, false);
 	return CALL_DONE;
 }
 
 enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
 			    struct span **out)
 {
+	uint64_t hash = cmd_hash(w->r, from) + 3 * cmd_hash(w->r, to) + limit;
+	struct index_node *node = NULL;
 	struct span *s;
 
-	cds_list_for_each_entry(s, &w->spans, node) {
+	while ((node = index_find(&w->span_index, hash, node))) {
+		s = caa_container_of(node, struct span, index);
 		if (s->limit == limit && bytes_eq(s->from, from) && bytes_eq(s->to, to)) {
 			*out = s;
 			return s->known ? CALL_DONE : CALL_WAIT;
 		}
 	}
-	s = calloc(1, sizeof(*s));
+	s = w->span_index.n < TXN_KEYS_MAX ? calloc(1, sizeof(*s)) : NULL;
 	if (!s) {
-		w->status = -ENOMEM;
+		w->status = -E2BIG;
 		return CALL_WAIT;
 	}
 	s->work = w;
 	s->limit = limit;
 	cds_list_add_tail(&s->node, &w->spans);
+	cds_list_add_tail(&s->unread, &w->unread);
+	index_add(&w->span_index, &s->index, hash);
+	*out = s;
 	if (work_copy(w, &s->mem, from, &s->from))
 		work_copy(w, &s->mem, to, &s->to);
 	s->resume = s->from;
@@ -152,15 +186,11 @@ enum call_result work_range(struct work *w, struct bytes from, struct bytes to, 
 
 void work_forget(struct work *w, struct span *s)
 {
-	struct chunk *c;
-
-	if (s->reading)
-		dht_op_stop(w->r->config.dht, &s->op);
-	while ((c = s->mem)) {
-		s->mem = c->next;
-		w->mem_used -= c->size;
-		free(c);
-	}
+	span_stop(s);
+	work_mem_free(w, &s->mem);
+	w->mem_used -= s->cap * sizeof(*s->items);
+	index_del(&w->span_index, &s->index);
+	cds_list_del(&s->unread);
 	cds_list_del(&s->node);
 	free(s->items);
 	free(s);
@@ -171,6 +201,9 @@ void span_again(struct span *s)
 	s->checked = false;
 	s->seen = 0;
 	s->next = s->from;
+	cds_list_del_init(&s->unread);
+	if (!s->advisory)
+		cds_list_add_tail(&s->unread, &s->work->unread);
 }
 
 struct bytes span_end(const struct span *s)
@@ -201,53 +234,75 @@ bool work_expired(struct work *w, const struct redis_value *v)
 	return false;
 }
 
+/* A loose command never shares its transaction. */
 bool work_strict(const struct work *w)
 {
-	for (uint32_t i = 0; i < w->cmds_n; i++) {
-		if (!(w->cmd[i]->def->flags & CMD_LOOSE))
-			return true;
-	}
-	return false;
+	return !(w->cmd[0]->def->flags & CMD_LOOSE);
 }
 
-/* Next key that the transaction writes in a span, behind the last one given. */
-static const struct item *written_next(struct work *w, const struct span *s,
+/* The keyed hash is the priority, so the depth is logarithmic whatever the keys are. */
+static struct item *treap_insert(struct item *root, struct item *item)
+{
+	struct item *up;
+	int side;
+
+	if (!root) {
+		item->child[0] = NULL;
+		item->child[1] = NULL;
+		return item;
+	}
+	side = bytes_cmp(item->key, root->key) > 0;
+	up = treap_insert(root->child[side], item);
+	root->child[side] = up;
+	if (up->index.hash <= root->index.hash)
+		return root;
+	root->child[side] = up->child[!side];
+	up->child[!side] = root;
+	return up;
+}
+
+/* Next key that the transaction changes in a span, behind the last one given. */
+static const struct item *changed_next(struct work *w, const struct span *s,
 				       const struct span_walk *walk)
 {
+	struct bytes end = span_end(s);
 	const struct item *best = NULL;
 
-	for (uint32_t i = 0; i < w->items_n; i++) {
-		const struct item *item = w->item[i];
-
-		if (!item->dirty || !item->exists || dht_key_reserved(item->key) ||
-		    bytes_cmp(item->key, s->from) < 0 ||
-		    (s->to.len && bytes_cmp(item->key, s->to) >= 0) ||
-		    (s->more && bytes_cmp(item->key, s->resume) >= 0) ||
-		    (walk->last.data && bytes_cmp(item->key, walk->last) <= 0))
-			continue;
-		if (!best || bytes_cmp(item->key, best->key) < 0)
-			best = item;
+	for (; w->unsorted; w->unsorted = w->unsorted->next_dirty) {
+		if (!dht_key_reserved(w->unsorted->key))
+			w->sorted = treap_insert(w->sorted, w->unsorted);
 	}
-	return best;
+	for (const struct item *at = w->sorted; at;) {
+		bool before = walk->last.data ? bytes_cmp(at->key, walk->last) <= 0 :
+						bytes_cmp(at->key, s->from) < 0;
+
+		if (!before)
+			best = at;
+		at = at->child[before];
+	}
+	return best && end.len && bytes_cmp(best->key, end) >= 0 ? NULL : best;
 }
 
 bool work_range_next(struct work *w, const struct span *s, struct span_walk *walk,
 		     struct dht_item *item)
 {
-	const struct item *written = written_next(w, s, walk), *other;
+	const struct item *changed;
 
-	while (walk->at < s->n) {
-		other = item_find(w, s->items[walk->at].key);
-		if (!other || !other->dirty)
+	while ((changed = changed_next(w, s, walk))) {
+		int cmp = walk->at < s->n ? bytes_cmp(s->items[walk->at].key, changed->key) : 1;
+
+		if (cmp < 0)
 			break;
-		walk->at++;
+		walk->at += !cmp;
+		walk->last = changed->key;
+		if (changed->exists) {
+			*item = (struct dht_item){ .key = changed->key, .value = changed->now };
+			return true;
+		}
 	}
-	if (walk->at == s->n && !written)
+	if (walk->at == s->n)
 		return false;
-	if (walk->at < s->n && (!written || bytes_cmp(s->items[walk->at].key, written->key) < 0))
-		*item = s->items[walk->at++];
-	else
-		*item = (struct dht_item){ .key = written->key, .value = written->now };
+	*item = s->items[walk->at++];
 	walk->last = item->key;
 	return true;
 }

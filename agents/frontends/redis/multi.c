@@ -102,6 +102,9 @@ enum call_result cmd_watch(struct call *c)
 /* One whose time was over is gone whether it was removed since or not; one whose time is over now is too. */
 static bool watch_changed(struct work *w, const struct watch *watch, const struct item *item)
 {
+	/* By a command before this one that shares the transaction. */
+	if (item->dirty)
+		return !watch->over || item->exists;
 	if (item->version.counter != watch->version.counter ||
 	    item->version.writer != watch->version.writer)
 		return !watch->over || item->found;

@@ -8,6 +8,8 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	if (!r)
 		return -ENOMEM;
 	r->config = *config;
+	if (!config->limits.reply_max)
+		r->config.limits.reply_max = WORK_MEM_MAX;
 	CDS_INIT_LIST_HEAD(&r->clients);
 	quota_init(&r->users, config->env, &config->quota, &r->denials,
 		   &r->counters.quota_connections);
@@ -18,8 +20,8 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	CDS_INIT_LIST_HEAD(&r->posts);
 	r->push.grow = reply_grow;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
-	for (uint32_t i = 0; i < SLOTS; i++)
-		CDS_INIT_LIST_HEAD(&r->slot[i].waiting);
+	work_queue_init(&r->read_queue, r);
+	work_queue_init(&r->commit_queue, r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
@@ -31,16 +33,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	reap_start(r, REAP_STEP_NS);
 	*out = r;
 	return 0;
-}
-
-static void free_waiting(struct cds_list_head *list)
-{
-	struct cmd *cmd, *next;
-
-	cds_list_for_each_entry_safe(cmd, next, list, wait) {
-		cds_list_del(&cmd->wait);
-		cmd_free(cmd);
-	}
 }
 
 void redis_destroy(struct redis *r)
@@ -60,9 +52,9 @@ void redis_destroy(struct redis *r)
 		work_give_up(w);
 	posts_free(r);
 	free(r->push.data);
-	free_waiting(&r->backlog);
-	for (uint32_t i = 0; i < SLOTS; i++)
-		free_waiting(&r->slot[i].waiting);
+	batches_free(r);
+	env_timer_cancel(r->config.env, &r->read_queue.timer);
+	env_timer_cancel(r->config.env, &r->commit_queue.timer);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);
 		free(cmd->reply.data);

@@ -6,8 +6,8 @@
  *
  * Each command is a transaction. It is written as a function over what it
  * reads: when something is not read yet it asks for it and is run again from
- * the start when that is there (work.c). Commands of one client that touch
- * different keys go on at the same time; replies come in the order of requests.
+ * the start when that is there (work.c). Consecutive commands of one client
+ * share a transaction (batch.c), so they take effect in the order sent.
  *
  * One thread, that of the event loop. Memory comes from the heap, within the
  * limits of struct redis_limits.
@@ -42,6 +42,8 @@ struct redis_client;
  * @args_max: arguments of a command, its name included
  * @request_max: bytes of a request
  * @multi_bytes_max: bytes of the commands between MULTI and EXEC
+ * @reply_max: bytes of a reply; 0: WORK_MEM_MAX
+ * @reads_max: reads in flight, so that the node's other users get some; 0: as many as it takes
  */
 struct redis_limits {
 	uint32_t clients_max;
@@ -50,6 +52,8 @@ struct redis_limits {
 	uint32_t args_max;
 	uint32_t request_max;
 	uint32_t multi_bytes_max;
+	uint32_t reply_max;
+	uint32_t reads_max;
 };
 
 /**
@@ -141,7 +145,7 @@ struct redis_counters {
 
 /**
  * struct redis_owner - what a client calls; never from inside redis_client_feed()
- *	but for @output
+ *	but for @output, which may call redis_client_pause() to pause
  * @output: bytes for the client, in order, copied before it returns
  * @ready: the client takes commands again, after redis_client_feed() took less
  *	than it was given

@@ -8,39 +8,43 @@
 
 #include <common/base/assert.h>
 #include <common/base/list.h>
+#include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/value.h>
+#include <frontends/redis/work.h>
 #include <common/net/resp/resp.h>
 
 /* The version of Redis whose replies these are. */
 #define REDIS_VERSION	   "7.0.15"
-/* Commands in one transaction that nobody asked to be in one. */
-#define WORK_CMDS_MAX	   64
-/* Their arguments, and the bytes of these with what each takes besides. */
-#define WORK_ARGS_MAX	   96
-#define WORK_ARG_BYTES_MAX (10 * 1024)
-#define WORK_ARG_COST	   40
-/* Memory of a transaction, in bytes. */
-#define WORK_MEM_MAX	   (2 * 1024 * 1024)
-#define WORK_CHUNK	   (8 * 1024)
+/* Commands that share a transaction without MULTI, their arguments, and the bytes of these. */
+#define WORK_CMDS_MAX	   512
+#define WORK_ARGS_MAX	   8192
+#define WORK_ARG_BYTES_MAX (1024UL * 1024)
+/* Memory of a transaction, and of a reply. */
+#define WORK_MEM_MAX	   (512UL * 1024 * 1024)
+/* Above this much memory a transaction is large. WORKS_LARGE_MAX of them read at a time. */
+#define WORK_MEM_SMALL	   (8UL * 1024 * 1024)
+#define WORKS_LARGE_MAX	   2
+/* Reads, or steps of the commit, that one transaction has in flight. */
+#define WORK_WINDOW	   64
 /* Hybrid time is in microseconds, the end of a key in milliseconds. */
 #define US_IN_MS	   1000
 /* Time for a command, all attempts. */
 #define WORK_NS		   (5 * ENV_SEC)
-/* Places where commands that write one key wait for each other; a power of two. */
-#define SLOTS		   4096
-/* Counters of keys in use by a client; a power of two. */
-#define USE_SLOTS	   64
 /* Bytes of a client's commands and replies, from which on it has one command under way. */
 #define HELD_MAX	   (16 * 1024 * 1024)
+/* The same for all clients: above it, a command with a reply over REPLY_PIECE is refused. */
+#define HELD_ALL_MAX	   (1024UL * 1024 * 1024)
+/* A longer reply is passed to the socket in pieces, as the client reads. */
+#define REPLY_PIECE	   (1024UL * 1024)
+/* The queues of MULTI of all clients may take this many times the limit of one. */
+#define MULTI_ALL_TIMES	   8
 /* Commands that are kept for the next ones. */
-#define SPARE_MAX	   256
+#define SPARE_MAX	   1024
 /* Cursors of SCAN that are remembered; a power of two. */
 #define CURSORS		   1024
 /* Collections that wait for the removal of their elements; the rest is found on the grid. */
 #define GARBAGE_MAX	   256
-/* Elements removed in one transaction. */
-#define GARBAGE_ITEMS	   64
 /* Keys looked at in one step of the search for those that have expired; removed in it. */
 #define REAP_LOOK	   256
 #define REAP_KEYS	   32
@@ -62,25 +66,6 @@
 #define CLIENT_NAME_MAX 64
 #define CLIENT_ADDR_MAX 64
 #define CLIENT_USER_MAX 64
-
-/**
- * enum call_result - how a call of a command went
- * @CALL_DONE: the reply is written
- * @CALL_FAILED: the same, it is an error, and nothing was changed
- * @CALL_WAIT: something has to be read first; whatever was done does not count
- */
-enum call_result { CALL_DONE, CALL_FAILED, CALL_WAIT };
-
-struct cmd;
-struct work;
-struct watch;
-
-struct chunk {
-	struct chunk *next;
-	size_t used;
-	size_t size;
-	uint8_t data[];
-};
 
 /**
  * struct call - one call of a command
@@ -116,7 +101,7 @@ struct call {
 #define CMD_TOPIC    0x100 /* its arguments are channels or patterns, the first or all */
 #define CMD_SUB	     0x200 /* subscribers may give it, also those of version 2 */
 #define CMD_ALONE    0x400 /* not between MULTI and EXEC */
-#define CMD_BEHIND   0x800 /* waits for all writes before it */
+#define CMD_BEHIND   0x800 /* local, but ordered with the batches before and after it */
 #define CMD_BLOCKS   0x1000 /* may call call_block() */
 #define CMD_SCRIPT   0x2000 /* calls call_nested() */
 #define CMD_NOSCRIPT 0x4000 /* not inside a script */
@@ -170,7 +155,8 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
 /**
  * struct cmd - a command of a client
  * @node: in the client's, between MULTI and EXEC in its queue, or in the spare list
- * @wait: in the backlog, or in a slot
+ * @wait: first of a batch: in the backlog, or among those that wait for a transaction
+ * @next: next command of its batch
  * @client: whose; NULL when it is gone, or for the node's own
  * @r: all
  * @def: what it is
@@ -182,12 +168,18 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @mem_cap: its size
  * @bytes: of the arguments
  * @held: of both these and the reply, as its client counts them
- * @slot: where it waits for other writers of its key; NO_SLOT: nowhere
+ * @sent: bytes of the reply that the client's owner has taken
+ * @db: the database that was selected when it began; EXEC: also @db_after, at its end
+ * @db_after: see @db
+ * @waits: first of a batch: different keys that it has waited for
+ * @wait_hash: of the last one
+ * @block: its state once it has blocked
+ * @blocks: the last pass called call_block(); in the memory of that pass
  * @queue: EXEC: the commands
  * @watch: EXEC: what was watched
  * @watches_n: how many
  * @resume: of a command that reads in pieces: where to go on
- * @resume_room: room for @resume
+ * @resume_room: DHT_KEY_MAX bytes for @resume, lent by its transaction
  * @sum: of a command that reads in pieces: what came together so far
  * @expires: of a count of keys: those with an expiry time
  * @ttl_ms: the sum of their times to live
@@ -195,6 +187,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
 struct cmd {
 	struct cds_list_head node;
 	struct cds_list_head wait;
+	struct cmd *next;
 	struct redis_client *client;
 	struct redis *r;
 	const struct command *def;
@@ -206,185 +199,21 @@ struct cmd {
 	size_t mem_cap;
 	size_t bytes;
 	size_t held;
-	uint32_t slot;
+	size_t sent;
+	uint8_t db;
+	uint8_t db_after;
+	uint32_t waits;
+	uint64_t wait_hash;
+	struct block *block;
+	struct block_request *blocks;
 	struct cds_list_head queue;
 	struct watch *watch;
 	uint32_t watches_n;
 	struct bytes resume;
-	uint8_t resume_room[DHT_KEY_MAX];
+	uint8_t *resume_room;
 	uint64_t sum;
 	uint64_t expires;
 	double ttl_ms;
-};
-#define NO_SLOT UINT32_MAX
-
-/**
- * struct item - a key of the store in a transaction
- * @work: where it belongs
- * @key: key
- * @wanted: it has to be read
- * @known: it was: @found, @old, @version
- * @reading: it is being read
- * @checked: it was read again
- * @advisory: the commit does not depend on its version
- * @dirty: this transaction changes it
- * @found: it is on the grid
- * @exists: it is there, as the transaction sees it, and is @now
- * @old: value on the grid
- * @now: value
- * @version: of what is on the grid, or was
- * @op: the reading
- */
-struct item {
-	struct work *work;
-	struct bytes key;
-	bool wanted;
-	bool known;
-	bool reading;
-	bool checked;
-	bool advisory;
-	bool dirty;
-	bool found;
-	bool exists;
-	struct bytes old;
-	struct bytes now;
-	struct dht_version version;
-	struct dht_op op;
-};
-
-/**
- * struct span - keys in order in a transaction
- * @node: in the work
- * @work: where it belongs
- * @from: first key
- * @to: behind the last one
- * @limit: items wanted at most, 0: all
- * @known: it was read
- * @reading: it is being read
- * @mem: memory of the items
- * @n: items
- * @cap: room for items
- * @items: they, without the changes of this transaction
- * @more: there may be more, at @resume and behind
- * @op: the reading
- * @checked: it was read again
- * @seen: items of it that were
- * @next: where to read again
- * @step: reading again inside the transaction
- */
-struct span {
-	struct cds_list_head node;
-	struct work *work;
-	struct bytes from;
-	struct bytes to;
-	uint32_t limit;
-	bool known;
-	bool reading;
-	struct chunk *mem;
-	uint32_t n;
-	uint32_t cap;
-	struct dht_item *items;
-	bool more;
-	struct bytes resume;
-	struct dht_op op;
-	bool checked;
-	uint32_t seen;
-	struct bytes next;
-	struct txn_step step;
-};
-
-/**
- * struct watch - a key that a client watches
- * @key: in memory of its own
- * @version: seen by WATCH
- * @over: its time was over by then
- */
-struct watch {
-	struct bytes key;
-	bool over;
-	struct dht_version version;
-};
-
-/**
- * struct work - a transaction: commands, what they read, what they change
- * @r: all
- * @node: in struct redis.works
- * @cmd: its commands
- * @cmds_n: how many
- * @keep: memory of what was read
- * @pass: memory of one pass over the commands
- * @mem_used: bytes of both, and of the spans
- * @item: its keys
- * @items_n: how many
- * @spans: what is read in order
- * @pending: reads and steps under way
- * @checking: what was read is read again, to see that it was of one moment
- * @changed: and was not
- * @status: error that ends the attempt, or 0
- * @refusal: first error given to call_refuse() in this pass, or NULL
- * @damaged: this pass found a collection that does not match its elements
- * @tries: attempts so far
- * @now_us: hybrid time at the start of the attempt
- * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
- *	time, or later
- * @until_ms: and before this, when the first of the keys expires that were taken as being
- *	there in this pass; 0: none does
- * @deadline_ns: end of all attempts
- * @age: of all of them, see txn_age()
- * @timer: a pause
- * @txn: transaction of the node
- * @steps: its steps
- * @commit: its end
- * @id_base: random number of the attempt
- * @ids: ids of new collections that were made of it, in this pass
- * @expired: keys removed because their time was over, in this pass
- * @staged: messages that an EXEC publishes in this pass
- * @garbage_n: collections removed in this pass
- * @garbage: their ids
- */
-struct work {
-	struct redis *r;
-	struct cds_list_head node;
-	struct cmd *cmd[WORK_CMDS_MAX];
-	uint32_t cmds_n;
-	struct chunk *keep;
-	struct chunk *pass;
-	size_t mem_used;
-	struct item *item[TXN_KEYS_MAX];
-	uint32_t items_n;
-	struct cds_list_head spans;
-	uint32_t pending;
-	bool checking;
-	bool changed;
-	int status;
-	const char *refusal;
-	bool damaged;
-	uint32_t tries;
-	uint64_t now_us;
-	uint64_t now_ms;
-	uint64_t until_ms;
-	uint64_t deadline_ns;
-	uint64_t age;
-	struct env_timer timer;
-	struct txn *txn;
-	struct txn_step *steps;
-	struct txn_commit commit;
-	uint64_t id_base[2];
-	uint32_t ids;
-	uint32_t expired;
-	struct cds_list_head staged;
-	uint32_t garbage_n;
-	struct redis_id garbage[GARBAGE_ITEMS];
-};
-
-/**
- * struct slot - writers of a key, or of several with one hash, one after another
- * @busy: a transaction of them is under way
- * @waiting: commands
- */
-struct slot {
-	bool busy;
-	struct cds_list_head waiting;
 };
 
 /**
@@ -410,11 +239,18 @@ struct cursor {
  * @client_ids: last number given to a client
  * @works: transactions under way
  * @works_n: how many
- * @works_spare: one that is kept
- * @backlog: commands that wait for a transaction to end
+ * @works_woken: those of them that serve clients that were blocked
+ * @works_large: those that are large
+ * @backlog: batches that wait for a transaction
+ * @plugged: see batches_plug()
+ * @read_queue: transactions that wait to start a read
+ * @commit_queue: transactions that wait to start their commit
+ * @reads: reads in flight
+ * @held: sum of struct redis_client.held
+ * @multi_bytes: sum of struct redis_client.multi_bytes
  * @spare: commands kept for the next ones
  * @spare_n: how many
- * @slot: see struct slot
+ * @reserved: keys that transactions are going to write, see batch.c
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @cursors: given so far
@@ -444,10 +280,18 @@ struct redis {
 	uint64_t client_ids;
 	struct cds_list_head works;
 	uint32_t works_n;
+	uint32_t works_woken;
+	uint32_t works_large;
 	struct cds_list_head backlog;
+	uint32_t plugged;
+	struct work_queue read_queue;
+	struct work_queue commit_queue;
+	uint32_t reads;
+	size_t held;
+	size_t multi_bytes;
 	struct cds_list_head spare;
 	uint32_t spare_n;
-	struct slot slot[SLOTS];
+	struct index reserved;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	uint64_t cursors;
@@ -508,9 +352,12 @@ struct redis {
  * @next: first of them whose turn has not come
  * @barrier: a command runs that all behind it wait for
  * @held: bytes of the commands and of replies that wait for others
- * @writing: commands under way that write
- * @readers: commands under way that read a key with this hash
- * @writers: ... that write one
+ * @running: commands of its batch that have not ended
+ * @posting: PUBLISH commands in flight
+ * @batch: first command of the batch that is being put together
+ * @batch_last: its last command
+ * @batch_size: its size
+ * @db: selected database
  */
 struct redis_client {
 	struct cds_list_head node;
@@ -551,16 +398,19 @@ struct redis_client {
 	struct cmd *next;
 	bool barrier;
 	size_t held;
-	uint32_t writing;
-	uint16_t readers[USE_SLOTS];
-	uint16_t writers[USE_SLOTS];
+	uint32_t running;
+	uint32_t posting;
+	struct cmd *batch;
+	struct cmd *batch_last;
+	struct batch_size batch_size;
+	uint8_t db;
 };
 
 /* cmd.c: the life of a command */
 struct cmd *cmd_new(struct redis *r, uint32_t argc, const struct resp_arg *args,
 		    const uint8_t *data);
 void cmd_free(struct cmd *cmd);
-uint32_t cmd_hash(const struct redis *r, struct bytes key);
+uint64_t cmd_hash(const struct redis *r, struct bytes key);
 struct call cmd_call(struct cmd *cmd, struct work *w);
 bool cmd_arity_ok(const struct cmd *cmd);
 /* The i-th key of a command; false behind the last one. */
@@ -582,6 +432,8 @@ bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);
 
 /* client.c */
 void client_cmd_ready(struct cmd *cmd);
+/* Discard the commands whose turn has not come. */
+void client_drop_unstarted(struct redis_client *c);
 
 /* rights.c */
 /* Are the permissions or item counts that a command needs still being read? */
@@ -621,59 +473,6 @@ extern const struct command command_collect;
 extern const struct command command_garbage;
 extern const struct command command_reap;
 const struct command *command_find(uint32_t argc, const struct bytes *argv);
-
-/* work.c: the life of a transaction */
-void work_submit(struct cmd *cmd);
-void work_pass(struct work *w);
-void work_read(struct work *w);
-/* The node has no room: go on with @again a little later. */
-void work_stall(struct work *w, void (*again)(void *ctx));
-void work_end(struct work *w, int status);
-void work_lost(struct work *w);
-/* An attempt lost: false when there is no time for another one, and the work is gone. */
-bool work_again(struct work *w);
-void work_give_up(struct work *w);
-/* Why the grid did not do something. */
-void work_error(struct resp_reply *reply, int status);
-
-/* commit.c: its end */
-void work_commit(struct work *w);
-
-/* mem.c: what a transaction has read and changes */
-void *work_mem(struct work *w, struct chunk **mem, size_t len);
-bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct bytes *to);
-void work_mem_free(struct work *w, struct chunk **mem);
-struct item *work_item(struct work *w, struct bytes key);
-enum call_result work_get(struct work *w, struct bytes key, struct item **out);
-enum call_result work_put(struct work *w, struct bytes key, struct bytes value);
-enum call_result work_del(struct work *w, struct bytes key);
-enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
-			    struct span **out);
-void work_forget(struct work *w, struct span *s);
-/* Begin to read a span once more, to see whether it is still the same. */
-void span_again(struct span *s);
-/* Behind the last key that was read of it; empty: no bound. */
-struct bytes span_end(const struct span *s);
-/* An item that was read again: is it the next one of those read before? */
-bool span_same(struct span *s, const struct dht_item *item);
-/* Is a key, with this value, over? It decides about when the transaction may commit. */
-bool work_expired(struct work *w, const struct redis_value *v);
-/* Need all that a transaction reads be of one moment? */
-bool work_strict(const struct work *w);
-
-/**
- * struct span_walk - where a walk over a span is; zeroed at first
- * @at: next item that was read
- * @last: key given last
- */
-struct span_walk {
-	uint32_t at;
-	struct bytes last;
-};
-
-/* Next item of a span, with the changes of the transaction; false behind the last. */
-bool work_range_next(struct work *w, const struct span *s, struct span_walk *walk,
-		     struct dht_item *item);
 
 /* key.c: keys of clients and their elements */
 enum call_result key_check(struct call *c, struct bytes key);

@@ -442,11 +442,12 @@ static enum call_result topic_item(struct call *c, char letter, struct bytes top
 				   struct bytes *value)
 {
 	uint8_t key[PUBSUB_KEY_MAX];
+	struct bytes name = pubsub_key(key, letter, topic, bytes_of(NULL, 0));
 	struct item *item;
 
-	if (work_get(c->work, pubsub_key(key, letter, topic, bytes_of(NULL, 0)), &item))
+	if (letter == 't' ? work_get(c->work, name, &item) :
+			    work_get_advisory(c->work, name, &item))
 		return CALL_WAIT;
-	item->advisory = letter != 't';
 	*value = item->exists ? item->now : bytes_of(NULL, 0);
 	return CALL_DONE;
 }

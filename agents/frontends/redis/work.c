@@ -5,9 +5,9 @@
  * start. When they need nothing more, what they change is committed
  * (commit.c). An attempt that lost against another transaction is begun anew.
  *
- * Commands that write the same key wait for each other in a slot, and those
- * that have come together there share the next transaction: a hot key costs
- * one commit for many commands.
+ * Commands that share a transaction without MULTI (batch.c) do not share their failures. If
+ * together they are too large, are refused or keep losing, the first ones run on their own and
+ * the others follow.
  */
 #include <frontends/redis/redis_priv.h>
 
@@ -16,20 +16,18 @@
 /* Pause after the first attempt that lost, drawn up to this; it doubles six times. */
 #define LOST_NS	 (1 * ENV_MS)
 
-/* Memory from which on a span with a limit ends before it. */
-#define SPAN_MEM (WORK_MEM_MAX / 4)
+/* Commands that share a transaction are split after losing this often. */
+#define SPLIT_TRIES 3
 
 static void work_attempt(void *ctx);
-static void work_step(struct work *w);
+static bool work_again(struct work *w);
 
 static void work_clear(struct work *w)
 {
 	struct span *s, *next;
 
-	for (uint32_t i = 0; i < w->items_n; i++) {
-		if (w->item[i]->reading)
-			dht_op_stop(w->r->config.dht, &w->item[i]->op);
-	}
+	env_timer_cancel(w->r->config.env, &w->timer);
+	work_reads_stop(w);
 	cds_list_for_each_entry_safe(s, next, &w->spans, node)
 		work_forget(w, s);
 	if (w->txn)
@@ -39,111 +37,67 @@ static void work_clear(struct work *w)
 	w->pending = 0;
 	w->status = 0;
 	w->checking = false;
+	w->r->works_large -= w->large;
+	w->large = false;
+	index_clear(&w->items);
+	index_clear(&w->span_index);
 	work_mem_free(w, &w->keep);
 	work_mem_free(w, &w->pass);
 }
 
-static struct work *work_new(struct redis *r)
+struct work *work_new(struct redis *r)
 {
-	struct work *w = calloc(1, sizeof(*w));
+	struct work *w = malloc(sizeof(*w));
 
 	if (!w)
 		return NULL;
+	memset(w, 0, offsetof(struct work, garbage));
 	w->r = r;
 	w->timer.ctx = w;
+	CDS_INIT_LIST_HEAD(&w->turn);
+	CDS_INIT_LIST_HEAD(&w->waiting);
 	CDS_INIT_LIST_HEAD(&w->spans);
+	CDS_INIT_LIST_HEAD(&w->unread);
 	CDS_INIT_LIST_HEAD(&w->staged);
-	w->deadline_ns = env_now(r->config.env) + WORK_NS;
-	w->age = txn_age(r->config.txns);
 	cds_list_add_tail(&w->node, &r->works);
 	r->works_n++;
 	return w;
 }
 
-static void work_free(struct work *w)
+void work_give_up(struct work *w)
 {
-	struct chunk *c;
-
-	env_timer_cancel(w->r->config.env, &w->timer);
 	work_clear(w);
-	while ((c = w->keep)) {
-		w->keep = c->next;
-		free(c);
-	}
-	while ((c = w->pass)) {
-		w->pass = c->next;
-		free(c);
-	}
+	for (uint32_t i = 0; i < w->cmds_all; i++)
+		cmd_free(w->cmd[i]);
+	batches_release(w);
 	cds_list_del(&w->node);
 	w->r->works_n--;
+	free(w->item);
+	free(w->cmd);
 	free(w);
 }
 
-void work_give_up(struct work *w)
+static void work_select(struct work *w, uint32_t n)
 {
-	for (uint32_t i = 0; i < w->cmds_n; i++)
-		cmd_free(w->cmd[i]);
-	work_free(w);
+	w->cmds_n = n < w->cmds_all ? n : w->cmds_all;
+	w->tries = 0;
+	w->deadline_ns = env_now(w->r->config.env) + WORK_NS;
 }
 
-/* Let commands that wait for the same key share the transaction. */
-static void work_fill(struct work *w)
+void work_start(struct work *w)
 {
-	struct cmd *cmd = w->cmd[0], *next;
-	size_t args = cmd->argc, bytes = cmd->bytes + cmd->argc * WORK_ARG_COST;
-	struct slot *slot;
-
-	if (cmd->slot == NO_SLOT)
-		return;
-	slot = &w->r->slot[cmd->slot];
-	cds_list_for_each_entry_safe(cmd, next, &slot->waiting, wait) {
-		args += cmd->argc;
-		bytes += cmd->bytes + cmd->argc * WORK_ARG_COST;
-		if (w->cmds_n == WORK_CMDS_MAX || args > WORK_ARGS_MAX ||
-		    bytes > WORK_ARG_BYTES_MAX)
-			return;
-		cds_list_del(&cmd->wait);
-		w->cmd[w->cmds_n++] = cmd;
-		w->r->counters.combined++;
-	}
-}
-
-static void work_begin(struct redis *r, struct cmd *cmd)
-{
-	struct work *w = r->works_n < r->config.limits.works_max ? work_new(r) : NULL;
-
-	if (!w) {
-		r->counters.works_full++;
-		cds_list_add_tail(&cmd->wait, &r->backlog);
-		return;
-	}
-	w->cmd[w->cmds_n++] = cmd;
-	work_fill(w);
+	w->age = txn_age(w->r->config.txns);
+	work_select(w, w->cmds_all);
 	work_attempt(w);
 }
 
-/* The slot of a command that writes: that of its first key. */
-static uint32_t slot_of(const struct cmd *cmd)
+/* Go on with only the first @n commands. */
+static void work_split(struct work *w, uint32_t n)
 {
-	struct bytes key;
-
-	if (!(cmd->def->flags & CMD_WRITE) || !cmd_key(cmd, 0, &key))
-		return NO_SLOT;
-	return cmd_hash(cmd->r, key) & (SLOTS - 1);
-}
-
-void work_submit(struct cmd *cmd)
-{
-	struct redis *r = cmd->r;
-
-	cmd->slot = slot_of(cmd);
-	if (cmd->slot != NO_SLOT && r->slot[cmd->slot].busy) {
-		cds_list_add_tail(&cmd->wait, &r->slot[cmd->slot].waiting);
-		return;
-	}
-	if (cmd->slot != NO_SLOT)
-		r->slot[cmd->slot].busy = true;
-	work_begin(r, cmd);
+	work_clear(w);
+	work_select(w, n);
+	w->timer.fire = work_attempt;
+	env_timer_set(w->r->config.env, &w->timer, 0);
 }
 
 void work_error(struct resp_reply *reply, int status)
@@ -166,7 +120,11 @@ void work_error(struct resp_reply *reply, int status)
 		resp_error(reply, "TRYAGAIN other transactions came first until the time was over");
 		break;
 	case -E2BIG:
-		resp_error(reply, "ERR this is too large for one transaction");
+		resp_error(reply,
+			   "ERR this is too large for one transaction: the limits are %u keys and "
+			   "elements, %u KiB written and %lu MiB read",
+			   (unsigned int)TXN_KEYS_MAX, (unsigned int)(TXN_BYTES_MAX >> 10),
+			   WORK_MEM_MAX >> 20);
 		break;
 	case -EINVAL:
 		resp_error(reply, "ERR a channel needs a name");
@@ -202,266 +160,60 @@ static void work_reply(struct cmd *cmd, int status)
 	client_cmd_ready(cmd);
 }
 
-/* Too much together: half of the commands go on, the others wait again, in front. */
-static void work_halve(struct work *w)
+static void work_committed(struct work *w)
 {
-	struct slot *slot = &w->r->slot[w->cmd[0]->slot];
-	uint32_t keep = w->cmds_n / 2;
-
-	while (w->cmds_n > keep)
-		cds_list_add(&w->cmd[--w->cmds_n]->wait, &slot->waiting);
-	work_attempt(w);
-}
-
-/* The end of all attempts. The work is gone afterwards. */
-void work_end(struct work *w, int status)
-{
-	uint32_t slot_at = w->cmd[0]->slot, n = w->cmds_n;
-	struct cmd *cmd[WORK_CMDS_MAX];
 	struct redis *r = w->r;
 
-	/* Nobody asked for them to be together. */
-	if (status == -E2BIG && n > 1) {
-		work_halve(w);
+	holds_added(w);
+	staged_announce(w);
+	r->counters.aborted += w->refusal != NULL;
+	r->counters.damaged += w->damaged;
+	r->counters.expired += w->expired;
+	for (uint32_t i = 0; i < w->garbage_n; i++)
+		garbage_add(r, &w->garbage[i]);
+}
+
+/* The end of all attempts of the current commands. The caller must not use the work again. */
+void work_end(struct work *w, int status)
+{
+	struct redis *r = w->r;
+	uint32_t n = w->cmds_n;
+
+	if ((status == -E2BIG || status == -ENOSPC) && n > 1) {
+		work_split(w, n / 2);
 		return;
 	}
-	if (!status) {
-		holds_added(w);
-		staged_announce(w);
-		r->counters.aborted += w->refusal != NULL;
-		r->counters.damaged += w->damaged;
-		r->counters.expired += w->expired;
-		for (uint32_t i = 0; i < w->garbage_n; i++)
-			garbage_add(r, &w->garbage[i]);
-	}
-	memcpy(cmd, w->cmd, n * sizeof(*cmd));
-	work_free(w);
+	batches_plug(r);
+	if (!status)
+		work_committed(w);
+	w->cmds_all -= n;
+	if (!w->cmds_all)
+		batches_release(w);
 	for (uint32_t i = 0; i < n; i++)
-		work_reply(cmd[i], status);
-	if (slot_at != NO_SLOT && cds_list_empty(&r->slot[slot_at].waiting)) {
-		r->slot[slot_at].busy = false;
-	} else if (slot_at != NO_SLOT) {
-		struct cmd *next =
-			cds_list_first_entry(&r->slot[slot_at].waiting, struct cmd, wait);
-
-		cds_list_del(&next->wait);
-		work_begin(r, next);
-	}
-	while (!cds_list_empty(&r->backlog) && r->works_n < r->config.limits.works_max) {
-		struct cmd *next = cds_list_first_entry(&r->backlog, struct cmd, wait);
-
-		cds_list_del(&next->wait);
-		work_begin(r, next);
-	}
-}
-
-static void item_done(struct dht_op *op)
-{
-	struct item *item = op->ctx;
-	struct work *w = item->work;
-	bool again = item->known && op->version.counter == item->version.counter &&
-		     op->version.writer == item->version.writer;
-
-	item->reading = false;
-	item->checked = true;
-	w->pending--;
-	if (op->status && op->status != -ENOENT) {
-		w->status = op->status;
-	} else if (!again) {
-		w->changed = w->changed || item->known;
-		item->found = !op->status;
-		item->version = op->version;
-		item->old = bytes_of(NULL, 0);
-		if (item->found && !work_copy(w, &w->keep, op->value, &item->old))
-			item->found = false;
-		item->known = true;
-	}
-	if (!w->pending)
-		work_step(w);
-}
-
-static bool item_read(struct item *item)
-{
-	struct work *w = item->work;
-	int err;
-
-	item->op = (struct dht_op){
-		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
-	};
-	/* Who writes, or has lost before, takes turns with the others. */
-	if (w->cmd[0]->slot != NO_SLOT || w->tries)
-		item->op.age = w->age;
-	err = dht_op_start(w->r->config.dht, &item->op);
-	if (err == -ENOBUFS)
-		return false;
-	if (err) {
-		w->status = err;
-		return true;
-	}
-	item->reading = true;
-	w->pending++;
-	return true;
-}
-
-/* Keep the items of a page. */
-static void span_take(struct span *s, const struct dht_op *op)
-{
-	struct dht_item item, *items;
-	struct work *w = s->work;
-	size_t pos = 0;
-
-	if (s->n + op->count > s->cap) {
-		s->cap = (s->n + op->count) * 2;
-		items = realloc(s->items, s->cap * sizeof(*items));
-		if (!items) {
-			w->status = -ENOMEM;
-			return;
-		}
-		s->items = items;
-	}
-	while (dht_op_item(op, &pos, &item)) {
-		struct dht_item *to = &s->items[s->n];
-
-		if (!work_copy(w, &s->mem, item.key, &to->key) ||
-		    !work_copy(w, &s->mem, item.value, &to->value))
-			return;
-		to->version = item.version;
-		s->n++;
-	}
-	s->more = op->more;
-	if (op->more)
-		work_copy(w, &s->mem, op->resume, &s->resume);
-}
-
-/* Compare a page with what was read before. */
-static void span_check(struct span *s, const struct dht_op *op)
-{
-	struct work *w = s->work;
-	struct dht_item item;
-	size_t pos = 0;
-
-	while (!w->changed && dht_op_item(op, &pos, &item))
-		w->changed = !span_same(s, &item);
-	s->checked = !op->more;
-	if (s->checked)
-		w->changed = w->changed || s->seen < s->n;
+		work_reply(w->cmd[i], status);
+	memmove(w->cmd, w->cmd + n, w->cmds_all * sizeof(struct cmd *));
+	if (w->cmds_all)
+		work_split(w, status ? w->cmds_all : 2 * n);
 	else
-		work_copy(w, &s->mem, op->resume, &s->next);
+		work_give_up(w);
+	batches_unplug(r);
 }
 
-static void span_done(struct dht_op *op)
+void work_step(struct work *w)
 {
-	struct span *s = op->ctx;
-	struct work *w = s->work;
-
-	s->reading = false;
-	w->pending--;
-	if (op->status) {
-		w->status = op->status;
-	} else if (w->checking) {
-		span_check(s, op);
-	} else {
-		span_take(s, op);
-		s->known = !s->more || (s->limit && (s->n >= s->limit || w->mem_used > SPAN_MEM));
-	}
-	if (!w->pending)
-		work_step(w);
-}
-
-static bool span_read(struct span *s)
-{
-	struct work *w = s->work;
-	int err;
-
-	s->op = (struct dht_op){ .done = span_done,
-				 .ctx = s,
-				 .kind = DHT_RANGE,
-				 .key = w->checking ? s->next : s->resume,
-				 .to = w->checking ? span_end(s) : s->to,
-				 .limit = s->limit && !w->checking ? s->limit - s->n : 0 };
-	err = dht_op_start(w->r->config.dht, &s->op);
-	if (err == -ENOBUFS)
-		return false;
-	if (err) {
-		w->status = err;
-		return true;
-	}
-	s->reading = true;
-	w->pending++;
-	return true;
-}
-
-static void read_again(void *ctx)
-{
-	work_read(ctx);
-}
-
-static void pass_again(void *ctx)
-{
-	work_pass(ctx);
-}
-
-static bool to_read(const struct work *w, const struct item *item)
-{
-	return item->wanted && !item->reading && !(w->checking ? item->checked : item->known);
-}
-
-static bool span_to_read(const struct work *w, const struct span *s)
-{
-	return !s->reading && !(w->checking ? s->checked : s->known);
-}
-
-/* Read what is asked for; in a check, all that is known once more. */
-void work_read(struct work *w)
-{
-	struct span *s;
-	bool room = true;
-
-	for (uint32_t i = 0; i < w->items_n && room; i++) {
-		if (to_read(w, w->item[i]))
-			room = item_read(w->item[i]);
-	}
-	cds_list_for_each_entry(s, &w->spans, node) {
-		if (room && span_to_read(w, s))
-			room = span_read(s);
-	}
-	if (w->pending)
-		return;
-	if (w->status)
-		work_end(w, w->status);
-	else
-		work_stall(w, room ? pass_again : read_again);
-}
-
-/* All that was asked for has been read, or failed. */
-static void work_step(struct work *w)
-{
-	bool unread = false;
-	struct span *s;
-
 	if (w->status) {
 		work_end(w, w->status);
-		return;
-	}
-	if (!w->checking) {
+	} else if (!w->checking) {
 		work_pass(w);
-		return;
-	}
-	for (uint32_t i = 0; i < w->items_n; i++)
-		unread = unread || to_read(w, w->item[i]);
-	cds_list_for_each_entry(s, &w->spans, node)
-		unread = unread || span_to_read(w, s);
-	if (w->changed && !cds_list_empty(&w->spans)) {
+	} else if (!w->changed) {
+		work_end(w, 0);
+	} else if (!cds_list_empty(&w->spans)) {
 		work_lost(w);
-	} else if (w->changed) {
+	} else {
 		/* What the check has read is the first reading of the next one. */
 		w->checking = false;
 		if (work_again(w))
 			work_pass(w);
-	} else if (unread) {
-		work_read(w);
-	} else {
-		work_end(w, 0);
 	}
 }
 
@@ -471,6 +223,8 @@ static void work_undo(struct work *w)
 	CDS_INIT_LIST_HEAD(&w->staged);
 	w->expired = 0;
 	w->garbage_n = 0;
+	w->sorted = NULL;
+	w->unsorted = NULL;
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		struct item *item = w->item[i];
 
@@ -490,20 +244,45 @@ static void work_refuse(struct work *w)
 	struct cmd *cmd = w->cmd[0];
 
 	if (w->cmds_n > 1) {
-		work_halve(w);
+		work_split(w, w->at ? w->at : 1);
 		return;
 	}
 	work_undo(w);
+	cmd->blocks = NULL;
+	cmd->db_after = cmd->db;
 	cmd->reply.len = 0;
 	cmd->reply.full = false;
 	resp_error(&cmd->reply, "%s%s", cmd->def->exec == cmd_exec ? EXEC_ABORTED : "", w->refusal);
 	work_commit(w);
 }
 
+static void pass_again(void *ctx)
+{
+	work_pass(ctx);
+}
+
+/* Return: the bytes of the reply. */
+static size_t work_call(struct work *w, struct cmd *cmd)
+{
+	struct call call = cmd_call(cmd, w);
+
+	cmd->reply.len = 0;
+	cmd->reply.full = false;
+	cmd->blocks = NULL;
+	cmd->resume_room = w->resume_room;
+	/* It would take an element that no client receives. */
+	if (cmd->def->flags & CMD_BLOCKS && !cmd->client)
+		return 0;
+	if (cmd->def->exec(&call) == CALL_WAIT)
+		w->wait = true;
+	cmd->db_after = call.db;
+	return cmd->reply.full ? WORK_MEM_MAX + 1 : cmd->reply.len;
+}
+
 /* Run the commands over what is known. */
 void work_pass(struct work *w)
 {
-	bool wait = false, reply_full = false;
+	size_t replies = 0, max = w->cmds_n > 1 ? WORK_MEM_SMALL : w->r->config.limits.reply_max;
 
 	work_mem_free(w, &w->pass);
 	work_undo(w);
@@ -511,23 +290,24 @@ void work_pass(struct work *w)
 	w->until_ms = 0;
 	w->refusal = NULL;
 	w->damaged = false;
-	for (uint32_t i = 0; i < w->cmds_n && !w->status; i++) {
-		struct cmd *cmd = w->cmd[i];
-		struct call call = cmd_call(cmd, w);
-
-		cmd->reply.len = 0;
-		cmd->reply.full = false;
-		wait = cmd->def->exec(&call) == CALL_WAIT || wait;
-		reply_full = reply_full || cmd->reply.full;
+	w->wait = false;
+	for (w->at = 0; w->at < w->cmds_n && !w->status && replies <= max; w->at++) {
+		replies += work_call(w, w->cmd[w->at]);
+		if (w->refusal && !w->wait)
+			break;
 	}
 	if (w->status)
 		work_end(w, w->status);
-	else if (wait)
+	else if (w->wait && work_has_unread(w))
 		work_read(w);
+	else if (w->wait)
+		work_stall(w, pass_again);
 	else if (w->refusal)
 		work_refuse(w);
-	else if (reply_full)
+	else if (replies > max)
 		work_end(w, -E2BIG);
+	else if (replies > REPLY_PIECE && w->r->held + replies > HELD_ALL_MAX)
+		work_end(w, -ENOBUFS);
 	else
 		work_commit(w);
 }
@@ -586,10 +366,16 @@ void work_stall(struct work *w, void (*again)(void *ctx))
 	env_timer_set(w->r->config.env, &w->timer, STALL_NS);
 }
 
-bool work_again(struct work *w)
+/* An attempt lost. Return: false if the caller must not use the work again. */
+static bool work_again(struct work *w)
 {
 	w->r->counters.conflicts++;
 	w->tries++;
+	/* Fewer writers of one hot key would lose just as often. */
+	if (w->tries >= SPLIT_TRIES && w->cmds_n > 1 && w->reservations_n != 1) {
+		work_split(w, w->cmds_n / 2);
+		return false;
+	}
 	if (env_now(w->r->config.env) < w->deadline_ns)
 		return true;
 	w->r->counters.gave_up++;

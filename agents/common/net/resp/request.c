@@ -73,12 +73,43 @@ static enum resp_result bulk_begin(struct resp_parser *p, const uint8_t *data, s
 	r = count_line(p, data, len, &n, "too big bulk count string", "invalid bulk length");
 	if (r != RESP_REQUEST)
 		return r;
-	if (n < 0 || n > (int64_t)p->limits.bytes_max)
+	if (n < 0 || n > (p->limits.skip ? RESP_SKIP_BULK_MAX : (int64_t)p->limits.bytes_max))
 		return bad(p, "invalid bulk length");
-	if (p->at + (uint64_t)n + 2 > p->limits.bytes_max)
-		return bad(p, "too big request");
+	if (p->at + (uint64_t)n + 2 > p->limits.bytes_max) {
+		if (!p->limits.skip)
+			return bad(p, "too big request");
+		p->skipping = true;
+	}
 	p->bulk = (uint32_t)n + 2;
 	return RESP_REQUEST;
+}
+
+static bool args_reserve(struct resp_parser *p)
+{
+	return !p->grow || p->argc < p->args_cap || p->grow(p);
+}
+
+/* Discard as much of the request as has arrived. */
+static enum resp_result skip_array(struct resp_parser *p, const uint8_t *data, size_t len)
+{
+	if (len > INT32_MAX)
+		len = INT32_MAX;
+	while (p->argc < p->want) {
+		enum resp_result r = p->bulk ? RESP_REQUEST : bulk_begin(p, data, len);
+		uint32_t n;
+
+		if (r != RESP_REQUEST)
+			return r == RESP_MORE && p->at ? RESP_SKIPPED : r;
+		n = len - p->at < p->bulk ? (uint32_t)(len - p->at) : p->bulk;
+		p->at += n;
+		p->bulk -= n;
+		if (p->bulk)
+			return RESP_SKIPPED;
+		p->argc++;
+	}
+	p->skipping = false;
+	p->argc = 0;
+	return RESP_TOO_LARGE;
 }
 
 static enum resp_result parse_array(struct resp_parser *p, const uint8_t *data, size_t len)
@@ -91,18 +122,23 @@ static enum resp_result parse_array(struct resp_parser *p, const uint8_t *data, 
 			       "invalid multibulk length");
 		if (r != RESP_REQUEST)
 			return r;
-		if (n > (int64_t)p->limits.args_max)
+		if (n > (p->limits.skip ? RESP_SKIP_ARGS_MAX : (int64_t)p->limits.args_max))
 			return bad(p, "invalid multibulk length");
+		p->skipping = n > (int64_t)p->limits.args_max;
 		p->want = n > 0 ? (uint32_t)n : 0;
 	}
 	while (p->argc < p->want) {
-		if (!p->bulk) {
+		if (!p->bulk && !p->skipping) {
 			r = bulk_begin(p, data, len);
 			if (r != RESP_REQUEST)
 				return r;
 		}
+		if (p->skipping)
+			return skip_array(p, data, len);
 		if (len - p->at < p->bulk)
 			return RESP_MORE;
+		if (!args_reserve(p))
+			return bad(p, "out of memory");
 		if (memcmp(data + p->at + p->bulk - 2, "\r\n", 2))
 			return bad(p, "expected a line end after an argument");
 		p->args[p->argc++] = (struct resp_arg){ p->at, p->bulk - 2 };
@@ -188,6 +224,8 @@ static enum resp_result parse_inline(struct resp_parser *p, uint8_t *data, size_
 			return RESP_REQUEST;
 		if (p->argc == p->limits.args_max)
 			return bad(p, "invalid multibulk length");
+		if (!args_reserve(p))
+			return bad(p, "out of memory");
 		if (!inline_arg(data, line, &at, &p->args[p->argc]))
 			return bad(p, "unbalanced quotes in request");
 		p->argc++;
@@ -204,11 +242,15 @@ enum resp_result resp_parse(struct resp_parser *p, uint8_t *data, size_t len, si
 	/* The first call for a request: what the one before left is over. */
 	if (!p->at && !p->want)
 		p->argc = 0;
-	r = *data == '*' ? parse_array(p, data, len) : parse_inline(p, data, len);
-	if (r == RESP_REQUEST) {
-		*used = p->at;
-		p->at = 0;
+	if (p->skipping)
+		r = skip_array(p, data, len);
+	else
+		r = *data == '*' ? parse_array(p, data, len) : parse_inline(p, data, len);
+	if (r == RESP_MORE || r == RESP_BAD)
+		return r;
+	*used = p->at;
+	p->at = 0;
+	if (r != RESP_SKIPPED)
 		p->want = 0;
-	}
 	return r;
 }

@@ -16,18 +16,23 @@
 #include <common/base/bytes.h>
 
 /* Longest request that is a plain line instead of an array, line end included. */
-#define RESP_INLINE_MAX (64 * 1024)
+#define RESP_INLINE_MAX	   (64 * 1024)
+/* Longest argument, and most arguments, of a request that is discarded. */
+#define RESP_SKIP_BULK_MAX (512L * 1024 * 1024)
+#define RESP_SKIP_ARGS_MAX (64L * 1024 * 1024)
 /* Longest text of struct resp_parser.error, terminator included. */
-#define RESP_ERROR_MAX	64
+#define RESP_ERROR_MAX	   64
 
 /**
  * struct resp_limits - what is refused as too much
  * @args_max: arguments of a request, the command's name included
  * @bytes_max: bytes of a request as it was sent, at most INT32_MAX
+ * @skip: a well-formed array over these limits is discarded instead of being RESP_BAD
  */
 struct resp_limits {
 	uint32_t args_max;
 	uint32_t bytes_max;
+	bool skip;
 };
 
 /**
@@ -43,21 +48,27 @@ struct resp_arg {
 /**
  * struct resp_parser - a request being parsed; zeroed but for the fields of the caller
  * @limits: of the caller
- * @args: of the caller: room for @limits.args_max arguments
+ * @args: of the caller: room for @limits.args_max arguments, or with @grow for @args_cap
+ * @args_cap: of the caller
+ * @grow: of the caller: increase @args_cap, or return false; may be NULL
  * @argc: arguments found so far; all of them when the request is whole
  * @error: what is wrong, after RESP_BAD
  * @at: private: bytes looked at
  * @want: private: arguments announced
  * @bulk: private: bytes of the argument being read, with its line end; 0: none
+ * @skipping: private: the request is being discarded
  */
 struct resp_parser {
 	struct resp_limits limits;
 	struct resp_arg *args;
+	uint32_t args_cap;
+	bool (*grow)(struct resp_parser *p);
 	uint32_t argc;
 	char error[RESP_ERROR_MAX];
 	uint32_t at;
 	uint32_t want;
 	uint32_t bulk;
+	bool skipping;
 };
 
 /**
@@ -66,8 +77,10 @@ struct resp_parser {
  * @RESP_REQUEST: a whole request; with no argument it is an empty line or
  *	array, which gets no reply
  * @RESP_BAD: no request; the stream cannot be understood from here on
+ * @RESP_SKIPPED: a part of a request over the limits was discarded; go on after it
+ * @RESP_TOO_LARGE: its last part was discarded; it has no arguments
  */
-enum resp_result { RESP_MORE, RESP_REQUEST, RESP_BAD };
+enum resp_result { RESP_MORE, RESP_REQUEST, RESP_BAD, RESP_SKIPPED, RESP_TOO_LARGE };
 
 /**
  * resp_parse() - parse the request at the beginning of a buffer
@@ -75,7 +88,7 @@ enum resp_result { RESP_MORE, RESP_REQUEST, RESP_BAD };
  * @data: bytes from the first of the request on; may lie elsewhere at the next
  *	call. The quotes of a plain line are resolved in place
  * @len: how many there are
- * @used: result: bytes of the request, after RESP_REQUEST
+ * @used: result: bytes consumed, unless the result is RESP_MORE or RESP_BAD
  *
  * What was looked at in an earlier call is not looked at again. After
  * RESP_REQUEST the parser is ready for the next request, with @argc and @args

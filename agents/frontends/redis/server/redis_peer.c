@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #define INPUT_FIRST (16 * 1024)
-#define INPUT_MAX   (4 * (size_t)REDIS_REQUEST_MAX)
+#define INPUT_MAX   (3 * (size_t)REDIS_REQUEST_MAX)
 
 static const char too_many[] = "-ERR max number of clients reached\r\n";
 
@@ -69,7 +69,8 @@ static bool queue_room(struct bytes_queue *q, size_t more, size_t max)
 	size_t cap = q->cap ? q->cap : INPUT_FIRST;
 	uint8_t *data;
 
-	if (q->at) {
+	/* Moving only what is no larger than the gain keeps the cost linear. */
+	if (q->at && (q->at >= queue_len(q) || (more > q->cap - q->len && 2 * cap > max))) {
 		memmove(q->data, q->data + q->at, queue_len(q));
 		q->len -= q->at;
 		q->at = 0;
@@ -126,6 +127,18 @@ static bool output_add(struct redis_peer *p, struct bytes_queue *q, struct bytes
 	return true;
 }
 
+static bool input_room(struct redis_peer *p, size_t more)
+{
+	size_t before = p->in.cap;
+	bool fits = queue_room(&p->in, more, INPUT_MAX);
+
+	p->s->input_held += p->in.cap - before;
+	if (fits && (p->s->input_held <= REDIS_INPUT_ALL_MAX || p->in.cap <= REDIS_OUTPUT_PAUSE))
+		return true;
+	p->s->counters.overflow++;
+	return false;
+}
+
 /* --- a peer --------------------------------------------------------------------- */
 
 static void peer_close(struct redis_peer *p)
@@ -138,6 +151,7 @@ static void peer_close(struct redis_peer *p)
 	guest_free(p->guest);
 	cds_list_del(&p->node);
 	p->s->output_held -= p->out.cap + p->sealed.cap;
+	p->s->input_held -= p->in.cap;
 	free(p->in.data);
 	free(p->out.data);
 	free(p->sealed.data);
@@ -156,6 +170,15 @@ static void peer_wake(struct redis_peer *p)
 		env_timer_set(env_uv_env(p->s->env), &p->turn, 0);
 }
 
+static void peer_pause(struct redis_peer *p)
+{
+	if (p->paused || queue_len(&p->out) <= REDIS_OUTPUT_PAUSE)
+		return;
+	p->paused = true;
+	p->s->counters.paused++;
+	redis_client_pause(p->client, true);
+}
+
 static void peer_output(void *ctx, struct bytes data)
 {
 	struct redis_peer *p = ctx;
@@ -163,6 +186,7 @@ static void peer_output(void *ctx, struct bytes data)
 	if (p->dead)
 		return;
 	output_add(p, &p->out, data);
+	peer_pause(p);
 	peer_wake(p);
 }
 
@@ -209,13 +233,7 @@ static void peer_flush(struct redis_peer *p)
 
 static void peer_pace(struct redis_peer *p)
 {
-	size_t waits = queue_len(&p->out);
-
-	if (!p->paused && waits > REDIS_OUTPUT_PAUSE) {
-		p->paused = true;
-		p->s->counters.paused++;
-		redis_client_pause(p->client, true);
-	} else if (p->paused && waits < REDIS_OUTPUT_PAUSE / 2) {
+	if (p->paused && queue_len(&p->out) < REDIS_OUTPUT_PAUSE / 2) {
 		p->paused = false;
 		redis_client_pause(p->client, false);
 	}
@@ -226,6 +244,17 @@ static bool peer_stopped(const struct redis_peer *p)
 	return p->dead || p->paused || redis_client_blocked(p->client);
 }
 
+static bool peer_reads(const struct redis_peer *p)
+{
+	if (p->dead || p->ended)
+		return false;
+	if (p->paused)
+		return queue_len(&p->in) < REDIS_AHEAD_MAX &&
+		       p->s->input_held < REDIS_AHEAD_ALL_MAX &&
+		       redis_client_authenticated(p->client);
+	return !peer_stopped(p);
+}
+
 static void peer_feed(struct redis_peer *p)
 {
 	ssize_t n;
@@ -234,7 +263,7 @@ static void peer_feed(struct redis_peer *p)
 		return;
 	n = redis_client_feed(p->client, p->in.data + p->in.at, queue_len(&p->in));
 	/* What cannot be understood: its answer is on its way, nothing is read any more. */
-	p->in.at = n < 0 ? p->in.len : p->in.at + (size_t)n;
+	queue_took(&p->in, n < 0 ? queue_len(&p->in) : (size_t)n, &p->s->input_held);
 }
 
 /* --- TLS ------------------------------------------------------------------------ */
@@ -250,7 +279,7 @@ static int guest_input(void *ctx, struct bytes data)
 {
 	struct redis_peer *p = ctx;
 
-	if (!queue_room(&p->in, data.len, INPUT_MAX))
+	if (!input_room(p, data.len))
 		return -ENOBUFS;
 	queue_add(&p->in, data);
 	return 0;
@@ -334,7 +363,7 @@ static void peer_read(struct redis_peer *p)
 	ssize_t n;
 
 	/* The parser refuses a request before it fills this. */
-	if (!queue_room(&p->in, INPUT_FIRST / 2, INPUT_MAX)) {
+	if (!input_room(p, INPUT_FIRST / 2)) {
 		p->dead = true;
 		return;
 	}
@@ -365,7 +394,7 @@ static void peer_ready(void *ctx, int events)
 		peer_flush(p);
 	peer_pace(p);
 	peer_feed(p);
-	if (events & ENV_UV_READ && !peer_stopped(p))
+	if (events & ENV_UV_READ && peer_reads(p))
 		peer_read(p);
 	/* Most replies can go at once. */
 	if (!p->dead && has_output(p))
@@ -377,7 +406,7 @@ static void peer_ready(void *ctx, int events)
 		peer_close(p);
 		return;
 	}
-	if (!peer_stopped(p) && !p->ended)
+	if (peer_reads(p))
 		want |= ENV_UV_READ;
 	/* Who is paused goes on here when all is sent. */
 	if (has_output(p) || p->paused)

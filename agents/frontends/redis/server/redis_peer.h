@@ -11,7 +11,7 @@
 #include "redis_server.h"
 
 /* Bytes of the longest request. */
-#define REDIS_REQUEST_MAX (1024 * 1024)
+#define REDIS_REQUEST_MAX (48 * 1024 * 1024)
 
 /**
  * struct redis_server - all connections, and the sockets that they come from
@@ -23,6 +23,7 @@
  * @listener: sockets
  * @peers: connections
  * @output_held: bytes that replies of all connections take
+ * @input_held: bytes that their requests take
  * @late: for lines about handshakes and passwords that took too long
  * @counters: counters
  */
@@ -35,6 +36,7 @@ struct redis_server {
 	struct listener listener;
 	struct cds_list_head peers;
 	size_t output_held;
+	size_t input_held;
 	struct ratelimit late;
 	struct redis_server_counters counters;
 };

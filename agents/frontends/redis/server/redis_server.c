@@ -8,10 +8,10 @@
 
 #include <common/secure/file.h>
 
-#define ARGS_MAX     1024
+#define ARGS_MAX     (1024 * 1024)
 #define PIPELINE_MAX 1024
 #define WORKS_MAX    256
-#define MULTI_MAX    (1024 * 1024)
+#define MULTI_MAX    (96 * 1024 * 1024)
 
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
@@ -102,7 +102,8 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 			    .works_max = WORKS_MAX,
 			    .args_max = ARGS_MAX,
 			    .request_max = REDIS_REQUEST_MAX,
-			    .multi_bytes_max = MULTI_MAX },
+			    .multi_bytes_max = MULTI_MAX,
+			    .reads_max = config->operations - config->operations / 4 },
 		.quota = config->quota,
 		.version = XOS_VERSION,
 	};

@@ -2,8 +2,8 @@
 /*
  * The sockets of the Redis protocol: bytes between clients and agents/frontends/redis.
  *
- * A client that does not read its replies is not read from, and no further
- * command of it is begun, until it has; one that lets more than
+ * No further command of a client that does not read its replies is begun until it
+ * has. Its requests are still buffered, since it may send all before it reads. One that lets more than
  * REDIS_OUTPUT_MAX come together is closed, and so is one that wants more when
  * those of all clients take REDIS_OUTPUT_ALL_MAX.
  *
@@ -24,6 +24,11 @@
 #define REDIS_OUTPUT_PAUSE   (1024 * 1024)
 #define REDIS_OUTPUT_MAX     (64 * 1024 * 1024)
 #define REDIS_OUTPUT_ALL_MAX (256 * 1024 * 1024)
+/* Buffered requests of a paused client, and of all clients, from which on none are read ahead. */
+#define REDIS_AHEAD_MAX	     (32UL * 1024 * 1024)
+#define REDIS_AHEAD_ALL_MAX  (256UL * 1024 * 1024)
+/* Buffered requests of all clients; one that needs more is closed. */
+#define REDIS_INPUT_ALL_MAX  (2048UL * 1024 * 1024)
 /* Bytes of replies that TLS gets at once. */
 #define REDIS_SEAL_MAX	     (64 * 1024)
 /* A handshake takes at most so long. */
@@ -41,6 +46,7 @@ struct redis_server;
  * @addr: where to listen; port 0: nowhere
  * @tls_addr: the same with TLS
  * @clients_max: clients at once
+ * @operations: reads that the node can have in flight; commands use three quarters
  * @quota: what each user may take
  * @password_file: file of the password, mode 0600; empty: nobody needs one,
  *	which is allowed on a loopback address only, or with TLS and a certificate
@@ -52,6 +58,7 @@ struct redis_server_config {
 	struct xos_addr addr;
 	struct xos_addr tls_addr;
 	uint32_t clients_max;
+	uint32_t operations;
 	struct quota quota;
 	const char *password_file;
 };

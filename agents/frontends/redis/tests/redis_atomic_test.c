@@ -100,7 +100,8 @@ static void test_exec_limits(void **state)
 static void test_exec_reply_too_long(void **state)
 {
 	grid_answers("MULTI\nDEL old", "+OK\r\n+QUEUED\r\n");
-	for (int i = 0; i <= 2 * WORK_MEM_MAX / LONG; i++)
+	grid.r->config.limits.reply_max = 4 * LONG;
+	for (int i = 0; i < 5; i++)
 		reply_to("ECHO @70000");
 	assert_begins(reply_to("EXEC"), "-ERR this is too large");
 	grid_answers("EXISTS old", ":1\r\n");

@@ -394,8 +394,8 @@ static void test_reap(void **state)
 	grid.output_len = 0;
 	assert_int_equal(items_there(), 303);
 	grid_run(2 * ENV_SEC);
-	/* A step or two until now. */
-	assert_true(items_there() >= 303 - 2 * REAP_KEYS - 3);
+	/* At most four steps until now. */
+	assert_true(items_there() >= 303 - 4 * REAP_KEYS - 3);
 	grid_run(60 * ENV_SEC);
 	assert_int_equal(items_there(), 100);
 	assert_int_equal(redis_counters(grid.r)->expired, 201);

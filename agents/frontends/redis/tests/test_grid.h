@@ -133,6 +133,7 @@ static void grid_timer_cancel(struct env *env, struct env_timer *timer)
 		if (grid.timer[i].timer == timer)
 			grid.timer[i--] = grid.timer[--grid.timers_n];
 	}
+	timer->slot = 0;
 }
 
 static void grid_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
@@ -140,6 +141,7 @@ static void grid_timer_set(struct env *env, struct env_timer *timer, uint64_t de
 	grid_timer_cancel(env, timer);
 	assert_true(grid.timers_n < GRID_TIMERS);
 	grid.timer[grid.timers_n++] = (struct grid_timer){ timer, grid.now_ns + delay_ns };
+	timer->slot = 1;
 }
 
 static const struct env_ops grid_ops = {
@@ -590,6 +592,7 @@ static void grid_run(uint64_t ns)
 			grid.wall_ms += (t.fire_ns - grid.now_ns) / ENV_MS;
 			grid.now_ns = t.fire_ns;
 		}
+		t.timer->slot = 0;
 		t.timer->fire(t.timer->ctx);
 	}
 	if (grid.now_ns >= until)

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Which commands share a transaction, and when it starts.
+ *
+ * A client submits its consecutive commands as one batch, and has one batch in flight, so they
+ * take effect in the order sent. A transaction reserves the keys that its commands are declared
+ * to write. A batch that writes a reserved key waits for that transaction, and the batches that
+ * waited together share the next one: a hot key costs one commit for many commands.
+ *
+ * Reservations only avoid conflicts within this node. Correctness does not depend on them.
+ */
+#include <frontends/redis/redis_priv.h>
+
+/* A batch that has waited for this many different keys starts without its reservations. */
+#define BATCH_WAITS_MAX 4
+/* A script counts as this many commands. */
+#define SCRIPT_WEIGHT	8
+
+/* A key, known by its hash, that a transaction of this node is going to write. */
+struct reservation {
+	struct index_node node;
+	struct reservation *next;
+	struct work *work;
+};
+
+bool cmd_shares(const struct cmd *cmd)
+{
+	const struct cmd *sub;
+
+	cds_list_for_each_entry(sub, &cmd->queue, node) {
+		if (!cmd_shares(sub))
+			return false;
+	}
+	return !(cmd->def->flags & CMD_LOOSE) && cmd->def->exec != cmd_watch;
+}
+
+void batch_size_add(struct batch_size *size, const struct cmd *cmd)
+{
+	const struct cmd *sub;
+
+	size->cmds += cmd->def->flags & CMD_SCRIPT ? SCRIPT_WEIGHT : 1;
+	size->args += cmd->argc;
+	size->bytes += cmd->bytes;
+	cds_list_for_each_entry(sub, &cmd->queue, node)
+		batch_size_add(size, sub);
+}
+
+bool batch_size_fits(const struct batch_size *size)
+{
+	return size->cmds <= WORK_CMDS_MAX && size->args <= WORK_ARGS_MAX &&
+	       size->bytes <= WORK_ARG_BYTES_MAX;
+}
+
+static uint64_t key_hash(const struct cmd *cmd, struct bytes key)
+{
+	return cmd_hash(cmd->r, key) + cmd->db;
+}
+
+static struct work *holder_of(const struct redis *r, uint64_t hash)
+{
+	struct index_node *node = index_find(&r->reserved, hash, NULL);
+
+	return node ? caa_container_of(node, struct reservation, node)->work : NULL;
+}
+
+/**
+ * struct conflict - the transactions that have reserved keys of a batch
+ * @running: one that has started, and that the batch has to wait for
+ * @open: one that has not started, and that the batch may join
+ * @hash: of the key that was found last
+ */
+struct conflict {
+	struct work *running;
+	struct work *open;
+	uint64_t hash;
+};
+
+static void conflict_find(const struct cmd *cmd, struct conflict *found)
+{
+	bool writes = cmd->def->flags & CMD_WRITE;
+	const struct cmd *sub;
+	struct bytes key;
+
+	/* A read waits only for woken clients: Redis serves them before the next command. */
+	if (!writes && !cmd->r->works_woken && cmd->queue.next == &cmd->queue)
+		return;
+	for (uint32_t i = 0; !found->running && cmd_key(cmd, i, &key); i++) {
+		uint64_t hash = key_hash(cmd, key);
+		struct work *w = holder_of(cmd->r, hash);
+
+		if (!w || w == found->open || !(writes || (w->woken && !cmd->waits)))
+			continue;
+		found->hash = hash;
+		if (writes && w->open && !found->open)
+			found->open = w;
+		else
+			found->running = w;
+	}
+	cds_list_for_each_entry(sub, &cmd->queue, node)
+		conflict_find(sub, found);
+}
+
+static void reserve(struct work *w, const struct cmd *cmd)
+{
+	const struct cmd *sub;
+	struct bytes key;
+
+	cds_list_for_each_entry(sub, &cmd->queue, node)
+		reserve(w, sub);
+	if (!(cmd->def->flags & CMD_WRITE))
+		return;
+	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
+		uint64_t hash = key_hash(cmd, key);
+		struct reservation *res = holder_of(w->r, hash) ? NULL : malloc(sizeof(*res));
+
+		w->writes = true;
+		if (!res)
+			continue;
+		*res = (struct reservation){ .next = w->reservations, .work = w };
+		w->reservations = res;
+		w->reservations_n++;
+		index_add(&w->r->reserved, &res->node, hash);
+	}
+}
+
+void batches_release(struct work *w)
+{
+	struct redis *r = w->r;
+	struct reservation *res;
+
+	while ((res = w->reservations)) {
+		w->reservations = res->next;
+		index_del(&r->reserved, &res->node);
+		free(res);
+	}
+	r->works_woken -= w->woken;
+	w->woken = false;
+	cds_list_splice(&w->waiting, r->backlog.prev);
+	CDS_INIT_LIST_HEAD(&w->waiting);
+}
+
+/* Add a batch to a transaction that has not started. Return: false if it does not fit. */
+static bool batch_join(struct work *w, struct cmd *batch)
+{
+	struct batch_size size = w->size;
+	uint32_t n = w->cmds_all;
+	struct cmd **grown;
+
+	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next, n++)
+		batch_size_add(&size, cmd);
+	if (w->cmds_all && !(batch_size_fits(&size) && cmd_shares(batch) && cmd_shares(w->cmd[0])))
+		return false;
+	grown = realloc(w->cmd, n * sizeof(struct cmd *));
+	if (!grown)
+		return false;
+	w->cmd = grown;
+	w->size = size;
+	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
+		w->r->counters.combined += w->cmds_all > 0;
+		w->cmd[w->cmds_all++] = cmd;
+		reserve(w, cmd);
+	}
+	if (batch->block && !w->woken) {
+		w->woken = true;
+		w->r->works_woken++;
+	}
+	return true;
+}
+
+static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
+{
+	batch->waits += batch->wait_hash != hash;
+	batch->wait_hash = hash;
+	cds_list_add_tail(&batch->wait, &w->waiting);
+}
+
+/* Return: false if it needs a new transaction and there cannot be one now. */
+static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
+{
+	struct conflict found = { 0 };
+	struct work *w;
+
+	for (struct cmd *cmd = batch; cmd && r->reserved.n && !found.running; cmd = cmd->next)
+		conflict_find(cmd, &found);
+	if (!found.running && found.open && batch_join(found.open, batch))
+		return true;
+	w = found.running ? found.running : found.open;
+	if (w && batch->waits < BATCH_WAITS_MAX) {
+		batch_wait(batch, w, found.hash);
+		return true;
+	}
+	w = r->works_n < r->config.limits.works_max ? work_new(r) : NULL;
+	if (w && batch_join(w, batch)) {
+		w->open = true;
+		cds_list_add_tail(&w->turn, opened);
+		return true;
+	}
+	if (w)
+		work_give_up(w);
+	return false;
+}
+
+static bool backlog_place(struct redis *r, struct cds_list_head *opened)
+{
+	while (!cds_list_empty(&r->backlog)) {
+		struct cmd *batch = cds_list_first_entry(&r->backlog, struct cmd, wait);
+
+		cds_list_del(&batch->wait);
+		if (!batch_place(r, batch, opened)) {
+			cds_list_add(&batch->wait, &r->backlog);
+			break;
+		}
+	}
+	return !cds_list_empty(opened);
+}
+
+void batches_plug(struct redis *r)
+{
+	r->plugged++;
+}
+
+void batches_unplug(struct redis *r)
+{
+	CDS_LIST_HEAD(opened);
+
+	/* A transaction may end before work_start() returns, which submits further batches. */
+	while (r->plugged == 1 && backlog_place(r, &opened)) {
+		while (!cds_list_empty(&opened)) {
+			struct work *w = cds_list_first_entry(&opened, struct work, turn);
+
+			cds_list_del_init(&w->turn);
+			w->open = false;
+			work_start(w);
+		}
+	}
+	r->plugged--;
+}
+
+void work_submit(struct cmd *batch)
+{
+	struct redis *r = batch->r;
+
+	batch->waits = 0;
+	r->counters.works_full += r->works_n >= r->config.limits.works_max;
+	batches_plug(r);
+	cds_list_add_tail(&batch->wait, &r->backlog);
+	batches_unplug(r);
+}
+
+void batches_free(struct redis *r)
+{
+	struct cmd *batch, *tmp;
+
+	cds_list_for_each_entry_safe(batch, tmp, &r->backlog, wait) {
+		for (struct cmd *cmd = batch, *next; cmd; cmd = next) {
+			next = cmd->next;
+			cmd_free(cmd);
+		}
+	}
+	index_clear(&r->reserved);
+}

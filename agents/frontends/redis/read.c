@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The reads of a transaction. Each has at most WORK_WINDOW in flight. When the node has no
+ * capacity, transactions queue and are served in order, so overload delays commands and does not
+ * fail them. They time out only if the queue does not move at all.
+ */
+#include <frontends/redis/redis_priv.h>
+
+/* A queue is tried again after this time. */
+#define QUEUE_RETRY_NS (2 * ENV_MS)
+/* A transaction that waits to become one of the large ones looks again after this time. */
+#define LARGE_RETRY_NS (10 * ENV_MS)
+/* Bytes from which on a span with a limit ends before it. */
+#define SPAN_BYTES     (4UL * 1024 * 1024)
+/* Time that a first attempt gets for each page, in addition to WORK_NS. */
+#define PAGE_NS	       (100 * ENV_MS)
+
+static void queue_retry(void *ctx)
+{
+	struct work_queue *q = ctx;
+	uint64_t now = env_now(q->r->config.env);
+
+	work_queue_run(q);
+	while (!cds_list_empty(&q->works) && now >= q->progress_ns + WORK_NS) {
+		struct work *w = cds_list_first_entry(&q->works, struct work, turn);
+
+		if (now < w->queued_ns + WORK_NS)
+			break;
+		work_end(w, -ETIMEDOUT);
+	}
+}
+
+void work_queue_init(struct work_queue *q, struct redis *r)
+{
+	*q = (struct work_queue){ .r = r, .timer = { .fire = queue_retry, .ctx = q } };
+	CDS_INIT_LIST_HEAD(&q->works);
+}
+
+void work_queue_run(struct work_queue *q)
+{
+	struct env *env = q->r->config.env;
+
+	if (q->running)
+		return;
+	q->running = true;
+	while (!cds_list_empty(&q->works)) {
+		struct work *w = cds_list_first_entry(&q->works, struct work, turn);
+		uint64_t now = env_now(env), waited = now - w->queued_ns;
+
+		cds_list_del_init(&w->turn);
+		w->deadline_ns += waited;
+		if (w->resume(w)) {
+			q->progress_ns = now;
+			continue;
+		}
+		q->r->counters.node_full++;
+		w->deadline_ns -= waited;
+		cds_list_add(&w->turn, &q->works);
+		if (!env_timer_armed(&q->timer))
+			env_timer_set(env, &q->timer, QUEUE_RETRY_NS);
+		break;
+	}
+	q->running = false;
+}
+
+void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struct work *w))
+{
+	if (cds_list_empty(&w->turn)) {
+		w->resume = resume;
+		w->queued_ns = env_now(q->r->config.env);
+		cds_list_add_tail(&w->turn, &q->works);
+	}
+	work_queue_run(q);
+}
+
+static int read_start(struct work *w, struct dht_op *op)
+{
+	struct redis *r = w->r;
+	int err = -ENOBUFS;
+
+	if (!r->config.limits.reads_max || r->reads < r->config.limits.reads_max)
+		err = dht_op_start(r->config.dht, op);
+	if (!err) {
+		r->reads++;
+		w->pending++;
+	} else if (err != -ENOBUFS) {
+		w->status = err;
+	}
+	return err;
+}
+
+static void read_done(struct work *w)
+{
+	struct redis *r = w->r;
+
+	r->reads--;
+	w->pending--;
+	work_read(w);
+	work_queue_run(&r->read_queue);
+}
+
+static void item_done(struct dht_op *op)
+{
+	struct item *item = op->ctx;
+	struct work *w = item->work;
+	bool again = item->known && op->version.counter == item->version.counter &&
+		     op->version.writer == item->version.writer;
+
+	item->reading = false;
+	item->checked = true;
+	item->guessed = false;
+	if (op->status && op->status != -ENOENT) {
+		w->status = op->status;
+	} else if (!again) {
+		w->changed = w->changed || item->known;
+		item->found = !op->status;
+		item->version = op->version;
+		item->old = bytes_of(NULL, 0);
+		if (item->found && !work_copy(w, &w->keep, op->value, &item->old))
+			item->found = false;
+		item->known = true;
+	}
+	read_done(w);
+}
+
+static int item_read(struct item *item)
+{
+	struct work *w = item->work;
+	int err;
+
+	item->op = (struct dht_op){
+		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
+	};
+	/* A transaction that writes, or has lost before, enters the key's wait queue. */
+	if ((w->writes || w->tries) && !item->advisory)
+		item->op.age = w->age;
+	err = read_start(w, &item->op);
+	item->reading = !err;
+	return err;
+}
+
+static bool span_grow(struct span *s, uint32_t need)
+{
+	struct work *w = s->work;
+	size_t more = (2 * (size_t)need - s->cap) * sizeof(*s->items);
+	struct dht_item *items = NULL;
+
+	if (w->mem_used + more <= WORK_MEM_MAX)
+		items = realloc(s->items, 2 * (size_t)need * sizeof(*items));
+	if (!items) {
+		w->status = -E2BIG;
+		return false;
+	}
+	w->mem_used += more;
+	s->items = items;
+	s->cap = 2 * need;
+	return true;
+}
+
+/* Keep the items of a page. */
+static void span_take(struct span *s, const struct dht_op *op)
+{
+	struct work *w = s->work;
+	struct dht_item item;
+	size_t pos = 0;
+
+	if (s->n + op->count > s->cap && !span_grow(s, s->n + op->count))
+		return;
+	while (dht_op_item(op, &pos, &item)) {
+		struct dht_item *to = &s->items[s->n];
+
+		if (!work_copy(w, &s->mem, item.key, &to->key) ||
+		    !work_copy(w, &s->mem, item.value, &to->value))
+			return;
+		to->version = item.version;
+		s->bytes += item.key.len + item.value.len;
+		s->n++;
+	}
+	s->more = op->more;
+	if (op->more)
+		work_copy(w, &s->mem, op->resume, &s->resume);
+	s->known = !s->more || (s->limit && (s->n >= s->limit || s->bytes > SPAN_BYTES));
+}
+
+/* Compare a page with what was read before. */
+static void span_check(struct span *s, const struct dht_op *op)
+{
+	struct work *w = s->work;
+	struct dht_item item;
+	size_t pos = 0;
+
+	while (!w->changed && dht_op_item(op, &pos, &item))
+		w->changed = !span_same(s, &item);
+	s->checked = !op->more;
+	if (s->checked)
+		w->changed = w->changed || s->seen < s->n;
+	else
+		work_copy(w, &s->mem, op->resume, &s->next);
+}
+
+static void span_done(struct dht_op *op)
+{
+	struct span *s = op->ctx;
+	struct work *w = s->work;
+
+	s->reading = false;
+	if (op->status)
+		w->status = op->status;
+	else if (w->checking)
+		span_check(s, op);
+	else
+		span_take(s, op);
+	if (w->checking ? !s->checked && !w->changed : !s->known)
+		cds_list_add_tail(&s->unread, &w->unread);
+	if (!w->tries && op->more)
+		w->deadline_ns += PAGE_NS;
+	read_done(w);
+}
+
+static int span_read(struct span *s)
+{
+	struct work *w = s->work;
+	uint32_t left = s->limit && !w->checking ? s->limit - s->n : 0;
+	int err;
+
+	s->op = (struct dht_op){ .done = span_done,
+				 .ctx = s,
+				 .kind = DHT_RANGE,
+				 .key = w->checking ? s->next : s->resume,
+				 .to = w->checking ? span_end(s) : s->to,
+				 .own = s->advisory && dht_key_reserved(s->from),
+				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
+	err = read_start(w, &s->op);
+	s->reading = !err;
+	if (!err)
+		cds_list_del_init(&s->unread);
+	return err;
+}
+
+/* The next item to be read, or NULL. */
+static struct item *item_unread(struct work *w)
+{
+	for (; w->read_at < w->items_n; w->read_at++) {
+		struct item *item = w->item[w->read_at];
+
+		if (item->wanted && !item->reading &&
+		    (w->checking ? !item->checked && !item->advisory : !item->known))
+			return item;
+	}
+	return NULL;
+}
+
+static bool has_unread(struct work *w)
+{
+	return !w->status && (item_unread(w) || !cds_list_empty(&w->unread));
+}
+
+static bool reads_resume(struct work *w)
+{
+	uint32_t started = 0;
+
+	while (w->pending < WORK_WINDOW && has_unread(w)) {
+		struct item *item = item_unread(w);
+		int err = item ? item_read(item) :
+				 span_read(cds_list_first_entry(&w->unread, struct span, unread));
+
+		if (err == -ENOBUFS && !started)
+			return false;
+		/* The others have their turn before it goes on. */
+		if (err == -ENOBUFS) {
+			work_queue_enter(&w->r->read_queue, w, reads_resume);
+			return true;
+		}
+		started++;
+	}
+	if (!w->pending)
+		work_step(w);
+	return true;
+}
+
+static void large_retry(void *ctx)
+{
+	struct work *w = ctx;
+
+	w->deadline_ns += LARGE_RETRY_NS;
+	work_read(w);
+}
+
+/* Few transactions may grow large at a time, which bounds the memory of all. */
+static bool may_grow(struct work *w)
+{
+	struct redis *r = w->r;
+
+	if (w->large || w->mem_used <= WORK_MEM_SMALL)
+		return true;
+	if (w->cmds_n > 1) {
+		w->status = -E2BIG;
+		return true;
+	}
+	w->large = r->works_large < WORKS_LARGE_MAX;
+	r->works_large += w->large;
+	return w->large;
+}
+
+void work_read(struct work *w)
+{
+	if (has_unread(w) && !may_grow(w)) {
+		cds_list_del_init(&w->turn);
+		w->timer.fire = large_retry;
+		if (!w->pending)
+			env_timer_set(w->r->config.env, &w->timer, LARGE_RETRY_NS);
+	} else if (has_unread(w)) {
+		work_queue_enter(&w->r->read_queue, w, reads_resume);
+	} else {
+		cds_list_del_init(&w->turn);
+		if (!w->pending)
+			work_step(w);
+	}
+}
+
+bool work_has_unread(struct work *w)
+{
+	w->read_at = 0;
+	return has_unread(w);
+}
+
+void span_stop(struct span *s)
+{
+	if (!s->reading)
+		return;
+	dht_op_stop(s->work->r->config.dht, &s->op);
+	s->work->r->reads--;
+	s->reading = false;
+}
+
+void work_reads_stop(struct work *w)
+{
+	for (uint32_t i = 0; i < w->items_n; i++) {
+		if (!w->item[i]->reading)
+			continue;
+		dht_op_stop(w->r->config.dht, &w->item[i]->op);
+		w->r->reads--;
+	}
+	cds_list_del_init(&w->turn);
+}

@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The transaction in which commands run: what it has read and what it changes. */
+#ifndef _XOS_REDIS_WORK_H
+#define _XOS_REDIS_WORK_H
+
+#include <common/base/list.h>
+#include <common/net/resp/resp.h>
+#include <frontends/redis/index.h>
+#include <frontends/redis/redis.h>
+#include <frontends/redis/value.h>
+
+/* Elements removed in one transaction. */
+#define GARBAGE_ITEMS 64
+
+/**
+ * enum call_result - how a call of a command went
+ * @CALL_DONE: the reply is written
+ * @CALL_FAILED: the same, it is an error, and nothing was changed
+ * @CALL_WAIT: something has to be read first; whatever was done does not count
+ */
+enum call_result { CALL_DONE, CALL_FAILED, CALL_WAIT };
+
+struct cmd;
+struct work;
+
+struct chunk {
+	struct chunk *next;
+	size_t used;
+	size_t size;
+	uint8_t data[];
+};
+
+/* Commands, their arguments, and the bytes of these. */
+struct batch_size {
+	uint32_t cmds;
+	uint32_t args;
+	size_t bytes;
+};
+
+/**
+ * struct work_queue - transactions that wait for capacity of the node, oldest first
+ * @r: all
+ * @works: by struct work.turn
+ * @timer: tries again, because other users of the node free capacity too
+ * @progress_ns: when the first in the queue last got capacity
+ * @running: work_queue_run() is active
+ */
+struct work_queue {
+	struct redis *r;
+	struct cds_list_head works;
+	struct env_timer timer;
+	uint64_t progress_ns;
+	bool running;
+};
+
+/**
+ * struct item - a key of the store in a transaction
+ * @work: where it belongs
+ * @key: key
+ * @wanted: it has to be read
+ * @known: it was: @found, @old, @version
+ * @reading: it is being read
+ * @checked: it was read again
+ * @advisory: the commit does not depend on its version
+ * @dirty: this transaction changes it
+ * @found: it is on the grid
+ * @exists: it is there, as the transaction sees it, and is @now
+ * @old: value on the grid
+ * @now: value
+ * @version: of what is on the grid, or was
+ * @op: the reading
+ * @guessed: it was taken from this node's replica, and counts only once it is validated
+ * @writer: index of the command that changed it last
+ * @index: in struct work.items
+ * @next_dirty: in struct work.unsorted
+ * @child: in struct work.sorted
+ */
+struct item {
+	struct work *work;
+	struct bytes key;
+	bool wanted;
+	bool known;
+	bool reading;
+	bool checked;
+	bool advisory;
+	bool dirty;
+	bool found;
+	bool exists;
+	struct bytes old;
+	struct bytes now;
+	struct dht_version version;
+	struct dht_op op;
+	bool guessed;
+	uint32_t writer;
+	struct index_node index;
+	struct item *next_dirty;
+	struct item *child[2];
+};
+
+/**
+ * struct span - keys in order in a transaction
+ * @node: in the work
+ * @work: where it belongs
+ * @from: first key
+ * @to: behind the last one
+ * @limit: items wanted at most, 0: all
+ * @known: it was read
+ * @reading: it is being read
+ * @mem: memory of the items
+ * @n: items
+ * @cap: room for items
+ * @items: they, without the changes of this transaction
+ * @more: there may be more, at @resume and behind
+ * @op: the reading
+ * @checked: it was read again
+ * @seen: items of it that were
+ * @next: where to read again
+ * @step: reading again inside the transaction
+ * @advisory: the commit does not depend on it
+ * @bytes: of its keys and values
+ * @index: in struct work.span_index
+ * @unread: in struct work.unread while its next page is to be requested
+ */
+struct span {
+	struct cds_list_head node;
+	struct work *work;
+	struct bytes from;
+	struct bytes to;
+	uint32_t limit;
+	bool known;
+	bool reading;
+	struct chunk *mem;
+	uint32_t n;
+	uint32_t cap;
+	struct dht_item *items;
+	bool more;
+	struct bytes resume;
+	struct dht_op op;
+	bool checked;
+	uint32_t seen;
+	struct bytes next;
+	struct txn_step step;
+	bool advisory;
+	size_t bytes;
+	struct index_node index;
+	struct cds_list_head unread;
+};
+
+/**
+ * struct watch - a key that a client watches
+ * @key: in memory of its own
+ * @version: seen by WATCH
+ * @over: its time was over by then
+ */
+struct watch {
+	struct bytes key;
+	bool over;
+	struct dht_version version;
+};
+
+/**
+ * struct work - a transaction: commands, what they read, what they change
+ * @r: all
+ * @node: in struct redis.works
+ * @turn: in a struct work_queue, or among those about to start
+ * @resume: called at its turn; returns false if the node still has no capacity
+ * @queued_ns: when it entered the queue
+ * @cmd: its commands
+ * @cmds_n: how many of them the current attempt runs; the others follow in later transactions
+ * @cmds_all: how many there are
+ * @at: index of the command that is running
+ * @size: of all commands
+ * @open: it has not started, and more commands may join
+ * @writes: a command is declared to write a key
+ * @woken: it serves a client that was blocked
+ * @large: it is one of the WORKS_LARGE_MAX
+ * @reservations: keys that it has reserved, see batch.c
+ * @reservations_n: how many
+ * @waiting: batches that wait for these
+ * @keep: memory of what was read
+ * @pass: memory of one pass over the commands
+ * @mem_used: bytes of both, and of the spans
+ * @item: its keys
+ * @items_n: how many
+ * @items_cap: capacity of @item
+ * @items: the same by hash
+ * @sorted: changed items in key order, a treap
+ * @unsorted: changed items that no range has needed yet
+ * @read_at: first item that may have to be read
+ * @guesses: items that this pass may still take from this node's replica
+ * @span_index: @spans by hash
+ * @unread: spans whose next page is to be requested
+ * @wait: this pass needs another one, whatever its commands return
+ * @spans: what is read in order
+ * @pending: reads and steps under way
+ * @checking: what was read is read again, to see that it was of one moment
+ * @changed: and was not
+ * @status: error that ends the attempt, or 0
+ * @refusal: first error given to call_refuse() in this pass, or NULL
+ * @damaged: this pass found a collection that does not match its elements
+ * @tries: attempts so far
+ * @now_us: hybrid time at the start of the attempt
+ * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
+ *	time, or later
+ * @until_ms: and before this, when the first of the keys expires that were taken as being
+ *	there in this pass; 0: none does
+ * @deadline_ns: end of all attempts
+ * @age: of all of them, see txn_age()
+ * @timer: a pause
+ * @txn: transaction of the node
+ * @steps: its steps
+ * @steps_n: how many
+ * @steps_at: how many have been started
+ * @commit: its end
+ * @id_base: random number of the attempt
+ * @ids: ids of new collections that were made of it, in this pass
+ * @expired: keys removed because their time was over, in this pass
+ * @staged: messages that an EXEC publishes in this pass
+ * @garbage_n: collections removed in this pass
+ * @garbage: their ids; this and what follows is not zeroed
+ * @resume_room: see struct cmd
+ */
+struct work {
+	struct redis *r;
+	struct cds_list_head node;
+	struct cds_list_head turn;
+	bool (*resume)(struct work *w);
+	uint64_t queued_ns;
+	struct cmd **cmd;
+	uint32_t cmds_n;
+	uint32_t cmds_all;
+	uint32_t at;
+	struct batch_size size;
+	bool open;
+	bool writes;
+	bool woken;
+	bool large;
+	struct reservation *reservations;
+	uint32_t reservations_n;
+	struct cds_list_head waiting;
+	struct chunk *keep;
+	struct chunk *pass;
+	size_t mem_used;
+	struct item **item;
+	uint32_t items_n;
+	uint32_t items_cap;
+	struct index items;
+	struct item *sorted;
+	struct item *unsorted;
+	uint32_t read_at;
+	uint32_t guesses;
+	struct index span_index;
+	struct cds_list_head unread;
+	bool wait;
+	struct cds_list_head spans;
+	uint32_t pending;
+	bool checking;
+	bool changed;
+	int status;
+	const char *refusal;
+	bool damaged;
+	uint32_t tries;
+	uint64_t now_us;
+	uint64_t now_ms;
+	uint64_t until_ms;
+	uint64_t deadline_ns;
+	uint64_t age;
+	struct env_timer timer;
+	struct txn *txn;
+	struct txn_step *steps;
+	uint32_t steps_n;
+	uint32_t steps_at;
+	struct txn_commit commit;
+	uint64_t id_base[2];
+	uint32_t ids;
+	uint32_t expired;
+	struct cds_list_head staged;
+	uint32_t garbage_n;
+	struct redis_id garbage[GARBAGE_ITEMS];
+	uint8_t resume_room[DHT_KEY_MAX];
+};
+
+/* batch.c: which commands share a transaction */
+/* Run a command, and those that follow it by struct cmd.next. */
+void work_submit(struct cmd *batch);
+/* May it run in one transaction with other commands? */
+bool cmd_shares(const struct cmd *cmd);
+void batch_size_add(struct batch_size *size, const struct cmd *cmd);
+bool batch_size_fits(const struct batch_size *size);
+/* Batches that are submitted between these two calls start together. They nest. */
+void batches_plug(struct redis *r);
+void batches_unplug(struct redis *r);
+/* A transaction has ended: the batches that waited for it return to the backlog. */
+void batches_release(struct work *w);
+void batches_free(struct redis *r);
+
+/* read.c: reads of a transaction, and back-pressure */
+/* Read what the last pass requested, or during a check all that is known; then work_step(). */
+void work_read(struct work *w);
+/* Has the last pass requested something? To be called before work_read(). */
+bool work_has_unread(struct work *w);
+void work_reads_stop(struct work *w);
+void span_stop(struct span *s);
+void work_queue_init(struct work_queue *q, struct redis *r);
+/* Call @resume, now or when those ahead in the queue have had their turn, until it succeeds. */
+void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struct work *w));
+void work_queue_run(struct work_queue *q);
+
+/* work.c: the life of a transaction */
+struct work *work_new(struct redis *r);
+void work_start(struct work *w);
+void work_pass(struct work *w);
+/* All reads have completed, or one has failed. */
+void work_step(struct work *w);
+/* The node has no room: go on with @again a little later. */
+void work_stall(struct work *w, void (*again)(void *ctx));
+void work_end(struct work *w, int status);
+void work_lost(struct work *w);
+void work_give_up(struct work *w);
+/* Why the grid did not do something. */
+void work_error(struct resp_reply *reply, int status);
+
+/* commit.c: its end */
+void work_commit(struct work *w);
+
+/* mem.c: what a transaction has read and changes */
+void *work_mem(struct work *w, struct chunk **mem, size_t len);
+bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct bytes *to);
+void work_mem_free(struct work *w, struct chunk **mem);
+struct item *work_item(struct work *w, struct bytes key);
+enum call_result work_get(struct work *w, struct bytes key, struct item **out);
+/* The same for an item that the commit does not depend on, unless it is also changed. */
+enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
+enum call_result work_put(struct work *w, struct bytes key, struct bytes value);
+enum call_result work_del(struct work *w, struct bytes key);
+enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
+			    struct span **out);
+void work_forget(struct work *w, struct span *s);
+/* Begin to read a span once more, to see whether it is still the same. */
+void span_again(struct span *s);
+/* Behind the last key that was read of it; empty: no bound. */
+struct bytes span_end(const struct span *s);
+/* An item that was read again: is it the next one of those read before? */
+bool span_same(struct span *s, const struct dht_item *item);
+/* Is a key, with this value, over? It decides about when the transaction may commit. */
+bool work_expired(struct work *w, const struct redis_value *v);
+/* Need all that a transaction reads be of one moment? */
+bool work_strict(const struct work *w);
+
+/**
+ * struct span_walk - where a walk over a span is; zeroed at first
+ * @at: next item that was read
+ * @last: key given last
+ */
+struct span_walk {
+	uint32_t at;
+	struct bytes last;
+};
+
+/* Next item of a span, with the changes of the transaction; false behind the last. */
+bool work_range_next(struct work *w, const struct span *s, struct span_walk *walk,
+		     struct dht_item *item);
+
+#endif
