@@ -36,6 +36,14 @@ definitions:
     type: const
     value: 256
     doc: Records in one answer.
+  - name: dir-proof-max
+    type: const
+    value: 4224
+    doc: Longest signature with its certificates.
+  - name: dir-watchers-max
+    type: const
+    value: 32
+    doc: Nodes that are notified of the changes in a namespace.
 
 attribute-sets:
   - name: dir-attr
@@ -51,6 +59,13 @@ attribute-sets:
     attributes:
       - { name: left-ms, type: u32, required: true, doc: "Milliseconds that it still counts." }
       - { name: record, type: binary, max-len: dir-record-max, required: true, doc: "The record, a message dir-record." }
+      - { name: proof, type: binary, max-len: dir-proof-max, doc: "The provider's signature of the record, and its certificates." }
+      - { name: copies, type: u8, doc: "Nodes at which the provider stores it." }
+  - name: dir-watcher
+    doc: A node with a watch on a namespace.
+    attributes:
+      - { name: node, type: nest, nested-attributes: node, required: true, doc: The node. }
+      - { name: until, type: u64, required: true, doc: "End of the registration: microseconds since 1970." }
 
 messages:
   - name: dir-record
@@ -68,6 +83,9 @@ messages:
         max-count: dir-attrs-max
         nested-attributes: dir-attr
         doc: "Its attributes, sorted by name."
+      - { name: owner, type: string, max-len: 63, doc: "The user that owns it; provider is then a hash of this name." }
+      - { name: written, type: u64, doc: "Only in a permanent record: its version. The attribute version then lies far in the future, so that no release expires it." }
+      - { name: counted, type: flag, doc: "Backend ring: it has a key in the expiry index." }
   - name: dir-ask
     doc: Who is nearest to a place, and what is there? Without a place, only whether the receiver is there.
     attributes:
@@ -83,6 +101,7 @@ messages:
       - { name: key, type: binary, max-len: dir-key-max, doc: "Of these, with this key." }
       - { name: text, type: string, max-len: 4096, doc: "Of these, that match this query." }
       - { name: from, type: u64, doc: "Records from this number on; the answer before this one named it." }
+      - { name: bucket, type: u64, doc: "The records of this index bucket instead of a part. Without space, only its load and children." }
   - name: dir-answer
     doc: Answer to dir-ask and dir-store.
     attributes:
@@ -105,9 +124,40 @@ messages:
         type: binary
         max-len: 64
         doc: "Flags for warnings about the query, as in select-answer."
+      - { name: incarnation, type: u64, doc: "Changes when the sender restarts and so loses its records." }
+      - { name: load, type: u32, doc: "Records that the sender holds in the index bucket." }
+      - { name: children, type: u16, doc: "One bit for each child of the index bucket that is in use." }
+      - { name: overflow, type: flag, doc: "The sender recently refused a record of the namespace, so the result may be incomplete." }
+      - { name: previous, type: binary, max-len: dir-record-max, doc: "Of dir-store with first: the record that it replaced." }
   - name: dir-store
     doc: Hold a record, in place of an older one. Only its provider may ask for this.
     attributes:
       - { name: ask-id, type: u64, required: true, doc: "Chosen by who asks, returned in the answer." }
       - { name: held, type: nest, nested-attributes: dir-held, required: true, doc: "The record; to be forgotten when no time is left." }
       - { name: stamp, type: u64, required: true, doc: "Rises with each time that the provider decides who holds the record; older messages do not count." }
+      - { name: bucket, type: u64, doc: "Store it in this index bucket." }
+      - { name: child, type: u8, doc: "Only mark this child of the bucket as in use; the record just names the namespace." }
+      - { name: quota, type: u32, doc: "Records of the namespace that one node may hold." }
+      - { name: first, type: flag, doc: "The provider knows no earlier version." }
+      - { name: awaited, type: flag, doc: "A refusal is reported to a client." }
+  - name: dir-head
+    doc: State of a namespace with backend ring; an item of the key store.
+    attributes:
+      - { name: first, type: u64, required: true, doc: The log holds the changes after this position. }
+      - { name: last, type: u64, required: true, doc: Position of the last change. }
+      - { name: records, type: u64, required: true, doc: Keys in the expiry index. }
+      - name: watchers
+        type: nest
+        multi-attr: true
+        max-count: dir-watchers-max
+        nested-attributes: dir-watcher
+        doc: Nodes to notify of a change.
+  - name: dir-change
+    doc: An entry in the change log of a namespace with backend ring.
+    attributes:
+      - { name: before, type: binary, max-len: dir-record-max, doc: "The record before; absent: it was created." }
+      - { name: after, type: binary, max-len: dir-record-max, doc: "The record afterwards; absent: it was withdrawn or has expired." }
+  - name: dir-notify
+    doc: The change log of a namespace has grown.
+    attributes:
+      - { name: space, type: string, max-len: dir-space-max, required: true, doc: The namespace. }

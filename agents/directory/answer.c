@@ -4,14 +4,18 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/siphash.h>
 #include <select/lang/eval.h>
+
+/* A cursor of a ranked result is the seed, the number of the record, and its sort key. */
+#define RANKED_POS_LEN 16
 
 int answer_check(const struct query *q, struct query_error *err)
 {
-	static const char why[] = "records have no 'explain', 'with', 'claim', 'fresh' or 'after'";
+	static const char why[] =
+		"records have no 'with', 'claim' or 'fresh', and 'after' must be the last clause";
 
-	if (q->mode != QUERY_EXPLAIN && !q->with_n && !q->claim_ms && !q->fresh_ms &&
-	    !q->cursor_len)
+	if (!q->with_n && !q->claim_ms && !q->fresh_ms && !q->cursor_len)
 		return 0;
 	err->column = q->clauses ? q->clauses : 1;
 	memcpy(err->text, why, sizeof(why));
@@ -28,19 +32,61 @@ bool record_matches(const struct query *q, const struct wire_dir_record *m, stru
 	return query_eval(q, set) == TRI_TRUE;
 }
 
-/* With neither order nor limit they come in the order of their keys. */
-static void put_key(struct directory *d, const struct query *q, const struct wire_dir_record *m,
+void answer_begin(struct dir_task *t)
+{
+	const struct query *q = &t->query;
+
+	t->ranked = q->orders_n || q->prefers_n || q->spread.len || q->same.len || t->op->wanted ||
+		    t->space.backend == DIR_KAD;
+	if (t->after.ranked != t->ranked || (t->ranked && t->after.len < RANKED_POS_LEN))
+		t->after.len = 0;
+	t->seed = t->ranked && t->after.len ? be64_load(t->after.pos) : env_random(t->d->env);
+}
+
+/* Records in this page at most. */
+static uint32_t page_size(const struct dir_task *t)
+{
+	uint32_t limit = t->query.limit, max = t->d->cfg.page_max;
+
+	return limit > t->op->given && limit - t->op->given < max ? limit - t->op->given : max;
+}
+
+/* Without an order, records are sorted by key; but a limit on a ranked result chooses at random. */
+static void put_key(const struct dir_task *t, const struct wire_dir_record *m, uint64_t id,
 		    struct found_extra *e)
 {
 	size_t len = m->key.len < FOUND_KEY_MAX ? m->key.len : FOUND_KEY_MAX;
+	const uint64_t seed[2] = { t->seed, id };
+	const struct query *q = &t->query;
 
-	if (q->orders_n || q->prefers_n || q->limit) {
-		e->key_len = (uint8_t)rank_key(q, &d->set, env_random(d->env), e->key);
+	if (q->orders_n || q->prefers_n || (q->limit && t->ranked)) {
+		e->key_len = (uint8_t)rank_key(q, &t->d->set, siphash(seed, "", 0), e->key);
 		return;
 	}
 	e->key_len = (uint8_t)len;
 	if (len)
 		memcpy(e->key, m->key.data, len);
+}
+
+/* Find the place of a matching record, whose attributes are in the set; false if it has none. */
+static bool place(const struct dir_task *t, const struct wire_dir_record *m, uint64_t id,
+		  struct found_extra *e)
+{
+	const struct query *q = &t->query;
+	const struct dir_cursor *c = &t->after;
+	int order;
+
+	*e = (struct found_extra){ .home = NULL };
+	if ((t->op->wanted && !t->op->wanted(t->op, &m->provider)) ||
+	    !rank_group(q, &t->d->set, &q->spread, &e->spread) ||
+	    !rank_group(q, &t->d->set, &q->same, &e->same))
+		return false;
+	put_key(t, m, id, e);
+	if (!t->ranked || !c->len)
+		return true;
+	order = bytes_cmp(bytes_of(e->key, e->key_len),
+			  bytes_of(c->pos + RANKED_POS_LEN, c->len - RANKED_POS_LEN));
+	return order ? order > 0 : id > be64_load(c->pos + 8);
 }
 
 /* What matches becomes a list as rank.h wants it. */
@@ -57,15 +103,9 @@ static void list_found(struct dir_task *t, struct found_list *l)
 		struct wire_dir_record m;
 
 		next = p->id + 1;
-		*e = (struct found_extra){ .home = NULL };
 		xassert(!wire_dir_record_decode(bytes_of(p->record, p->len), &m));
-		if (p->gone || p->until_ns <= env_now(d->env) ||
-		    (t->op->wanted && !t->op->wanted(t->op, &m.provider)) ||
-		    !record_matches(&t->query, &m, &d->set) ||
-		    !rank_group(&t->query, &d->set, &t->query.spread, &e->spread) ||
-		    !rank_group(&t->query, &d->set, &t->query.same, &e->same))
+		if (p->gone || !record_matches(&t->query, &m, &d->set) || !place(t, &m, p->id, e))
 			continue;
-		put_key(d, &t->query, &m, e);
 		if (l->n % FOUND_PIECE == 0) {
 			*piece = (struct found_piece){ .n = 0 };
 			if (l->last)
@@ -93,37 +133,64 @@ static void show(struct directory *d, const struct query *q)
 	}
 }
 
-static void give(struct dir_task *t, uint64_t id)
+void answer_item(struct dir_task *t, const struct wire_dir_record *m, struct directory_item item)
 {
-	const struct dir_piece *p = dir_map_from(&t->found, id);
-	uint64_t now = env_now(t->d->env);
 	struct directory *d = t->d;
-	struct directory_item item;
-	struct wire_dir_record m;
 
-	xassert(p && p->id == id && !wire_dir_record_decode(bytes_of(p->record, p->len), &m));
-	dir_record_attrs(&m, &d->set);
+	dir_record_attrs(m, &d->set);
 	if (t->query.show_n)
 		show(d, &t->query);
-	item = (struct directory_item){ .key = m.key,
-					.provider = m.provider,
-					.version = m.version,
-					.attrs = t->query.show_n ? &d->shown : &d->set };
-	if (p->until_ns > now)
-		item.left_ms = (uint32_t)((p->until_ns - now) / ENV_MS);
+	item.key = m->key;
+	item.provider = m->provider;
+	item.version = dir_record_version(m);
+	item.owner = m->owner;
+	item.permanent = m->has_written;
+	item.attrs = t->query.show_n ? &d->shown : &d->set;
 	t->op->found(t->op, &item);
 }
 
-/* Keep only the records that can still be among the first "limit", and count the others. */
+static void give(struct dir_task *t, uint64_t id)
+{
+	const struct dir_piece *p = dir_map_from(&t->found, id);
+	struct directory_item item = { .event = DIRECTORY_EXISTS };
+	uint64_t now = env_now(t->d->env);
+	struct wire_dir_record m;
+
+	xassert(p && p->id == id && !wire_dir_record_decode(bytes_of(p->record, p->len), &m));
+	if (p->until_ns > now)
+		item.left_ms = (uint32_t)((p->until_ns - now) / ENV_MS);
+	answer_item(t, &m, item);
+}
+
+void answer_explain(struct dir_task *t, struct bytes text)
+{
+	size_t len = strlen(t->op->plan);
+
+	/* One byte stays free for a newline. */
+	if (t->query.mode != QUERY_EXPLAIN || len + text.len + (text.len > 1) >= DIRECTORY_PLAN_MAX)
+		return;
+	memcpy(t->op->plan + len, text.data, text.len);
+	t->op->plan[len + text.len] = 0;
+}
+
+/* Sort the records into the directory's scratch memory. Return: how many make the page. */
+static uint32_t choose(struct dir_task *t, struct found_list *l, bool final)
+{
+	struct rank r;
+
+	list_found(t, l);
+	rank_of_query(&t->query, &r);
+	r.limit = page_size(t);
+	r.same &= final;
+	return rank_choose(&r, l, t->d->ranked, KEPT_MAX);
+}
+
+/* Keep only the records that can still be in the page, and count the others. */
 static void prune(struct dir_task *t)
 {
 	struct found_list l = { .n = 0 };
-	struct rank r;
-	uint32_t n;
+	uint32_t n = choose(t, &l, false);
 
-	list_found(t, &l);
-	rank_of_query(&t->query, &r);
-	n = rank_choose(&r, &l, t->d->ranked, DIRECTORY_FOUND_MAX);
 	t->uncollected += l.count - n;
 	for (struct found_piece *p = l.first; p; p = p->next) {
 		for (uint32_t i = 0; i < p->n; i++) {
@@ -133,68 +200,113 @@ static void prune(struct dir_task *t)
 	}
 }
 
+/* A result without an order is the first records read. Small results are counted to their end. */
+static void take_next(struct dir_task *t, const struct wire_dir_held *held, struct bytes pos)
+{
+	uint32_t enough = t->d->cfg.page_max;
+
+	if (t->found.n < page_size(t)) {
+		task_found(t, held);
+		t->last.len = (uint16_t)pos.len;
+		memcpy(t->last.pos, pos.data, pos.len);
+		return;
+	}
+	t->uncollected++;
+	if (!t->op->given && t->query.min > enough)
+		enough = t->query.min;
+	t->stopped = t->found.n + t->uncollected > enough;
+}
+
 void answer_take(struct dir_task *t, const struct wire_dir_record *m,
-		 const struct wire_dir_held *held)
+		 const struct wire_dir_held *held, struct bytes pos)
 {
 	const struct query *q = &t->query;
 	struct directory *d = t->d;
 	bool matches = record_matches(q, m, &d->set);
-	bool full = d->found_pool.used == d->found_pool.limit;
+	struct found_extra e;
 
+	t->op->examined++;
 	notes_take(&t->notes, q, &d->set);
 	/* The first record supplies the names that a warning may suggest. */
-	if (!t->ring.old_len && held->record.len <= sizeof(t->ring.old)) {
-		t->ring.old_len = (uint16_t)held->record.len;
-		memcpy(t->ring.old, held->record.data, held->record.len);
+	if (!t->record_len && held->record.len <= sizeof(t->record)) {
+		t->record_len = (uint16_t)held->record.len;
+		memcpy(t->record, held->record.data, held->record.len);
 	}
-	if (!matches || (t->op->wanted && !t->op->wanted(t->op, &m->provider)))
+	if (!matches || (t->ranked && !place(t, m, dir_record_id(m), &e)))
 		return;
-	if (full && q->mode == QUERY_COUNT) {
+	if (q->mode != QUERY_FIND) {
 		t->uncollected++;
-		return;
+	} else if (!t->ranked) {
+		take_next(t, held, pos);
+	} else {
+		/* With "same", the best of each group may already fill the memory. */
+		if (t->found.n == 2 * d->cfg.page_max && !t->crowded)
+			prune(t);
+		t->crowded = t->found.n == 2 * d->cfg.page_max;
+		task_found(t, held);
 	}
-	if (full && q->limit && q->limit <= t->found.n / 2 && !q->same.len)
-		prune(t);
-	task_found(t, held);
 }
 
 static void warn(struct dir_task *t)
 {
-	const struct notes_context c = { .text = t->op->text,
+	const struct notes_context c = { .text = t->text,
 					 .noun = "record",
 					 .known = &t->d->set,
-					 .exhaustive = !t->missing };
+					 .exhaustive = !t->missing && !t->stopped &&
+						       !t->after.len };
 	struct wire_dir_record m;
 
 	attr_set_init(&t->d->set);
-	if (t->ring.old_len ? !wire_dir_record_decode(bytes_of(t->ring.old, t->ring.old_len), &m) :
-			      own_example(t->d, t->op->space, &m))
+	if (t->record_len ? !wire_dir_record_decode(bytes_of(t->record, t->record_len), &m) :
+			    own_example(t->d, t->op->space, &m))
 		dir_record_attrs(&m, &t->d->set);
 	notes_format(&t->notes, &t->query, &c, t->op->warnings);
+}
+
+/* More records follow @last, the end of the page. */
+static void give_cursor(struct dir_task *t, const struct found *last)
+{
+	const struct query *q = &t->query;
+
+	/* Their constraints span the whole result. */
+	if (q->spread.len || q->same.len)
+		return;
+	t->last.ranked = t->ranked;
+	if (t->ranked) {
+		be64_store(t->last.pos, t->seed);
+		memcpy(t->last.pos + 8, last->peer.id.b, 8);
+		memcpy(t->last.pos + RANKED_POS_LEN, last->extra->key, last->extra->key_len);
+		t->last.len = RANKED_POS_LEN + last->extra->key_len;
+	}
+	cursor_encode(t);
+	t->op->more = !q->limit || t->op->given + t->op->count < q->limit;
 }
 
 void answer_give(struct dir_task *t)
 {
 	struct found_list l = { .n = 0 };
 	struct directory_op *op = t->op;
-	struct rank r;
+	bool find = t->query.mode == QUERY_FIND;
 	uint32_t n;
 
 	warn(t);
-	list_found(t, &l);
-	rank_of_query(&t->query, &r);
-	n = rank_choose(&r, &l, t->d->ranked, DIRECTORY_FOUND_MAX);
+	n = choose(t, &l, true);
 	l.count += t->uncollected;
-	n = t->query.mode == QUERY_COUNT ? l.count : n;
 	op->matched = l.count;
-	op->outcome = t->missing  ? DIRECTORY_PARTIAL :
-		      n < l.count ? DIRECTORY_LIMIT :
-				    DIRECTORY_COMPLETE;
-	if (n < t->query.min) {
+	op->at_least = t->stopped;
+	op->count = find ? n : l.count;
+	op->outcome = t->missing	  ? DIRECTORY_PARTIAL :
+		      op->count < l.count ? DIRECTORY_LIMIT :
+					    DIRECTORY_COMPLETE;
+	if (find && n && n < l.count)
+		give_cursor(t, t->d->ranked[n - 1]);
+	if (!op->given && (op->more ? l.count : op->count) < t->query.min) {
 		op->status = -ENOENT;
+		op->count = 0;
+		op->more = false;
+		op->cursor[0] = 0;
 		return;
 	}
-	op->count = n;
-	for (uint32_t i = 0; i < n && t->query.mode == QUERY_FIND; i++)
+	for (uint32_t i = 0; i < n && find; i++)
 		give(t, be64_load(t->d->ranked[i]->peer.id.b));
 }

@@ -3,7 +3,9 @@
 #ifndef _XOS_DIRECTORY_DIR_PRIV_H
 #define _XOS_DIRECTORY_DIR_PRIV_H
 
+#include <common/base/list.h>
 #include <directory/directory.h>
+#include <directory/index.h>
 #include <select/routing/rank.h>
 
 /* --- map.c: records by their numbers ------------------------------------------------------ */
@@ -169,96 +171,214 @@ void own_init(struct directory *d);
 void own_forget_task(struct directory *d, const struct dir_task *task);
 bool own_answer(struct directory *d, const struct env_peer *from, const struct wire_dir_answer *m);
 
-/* --- ring.c: records in the key store ------------------------------------------------------ */
+/* --- write.c: changes of records in the key store ------------------------------------------ */
 
-/* Longest key of a record or of its place in an index. */
-#define RING_DIR_KEY_MAX 448
-/* Ranges of an index that a condition means: numbers, texts, all else. */
-#define RING_DIR_RANGES	 3
-/* Steps of a change: the record, twice, and its places in indexes before and after. */
-#define RING_DIR_STEPS	 (2 + 2 * DIR_INDEX_MAX)
+/* Changes in one transaction, each with at most WRITE_STEPS keys; transactions at once. */
+#define WRITE_BATCH 7
+#define WRITE_STEPS (9 + 2 * DIR_INDEX_MAX)
+#define WRITERS	    4
 
-/* A page may end at a key that is none of the directory's. */
-struct dir_range {
-	uint8_t from[DHT_KEY_MAX];
-	uint8_t to[RING_DIR_KEY_MAX];
-	uint16_t from_len;
-	uint16_t to_len;
+/**
+ * enum write_kind - what a change does
+ * @WRITE_RECORD: what the client's operation requests
+ * @WRITE_EXPIRE: remove a record if it has expired
+ * @WRITE_WATCH: register this node for notifications
+ */
+enum write_kind { WRITE_RECORD, WRITE_EXPIRE, WRITE_WATCH };
+
+/**
+ * struct dir_write - a change
+ * @node: in the queue of the directory, unless a writer has it
+ * @task: owner; NULL when the change is not pending
+ * @kind: what it does
+ * @status: result
+ * @due_ms: WRITE_EXPIRE: also remove the record's key for this time from the expiry index; or 0
+ * @version: of a key that is deleted without a writer (clean.c)
+ * @key_len: bytes of @key
+ * @key: key of the record in the store
+ */
+struct dir_write {
+	struct cds_list_head node;
+	struct dir_task *task;
+	enum write_kind kind;
+	int status;
+	uint64_t due_ms;
+	struct dht_version version;
+	uint16_t key_len;
+	uint8_t key[RING_DIR_KEY_MAX];
 };
+
+/**
+ * struct dir_writer - the transaction of this node on one namespace
+ * @d: directory
+ * @space: the namespace
+ * @n: changes in @member; 0: the writer is free
+ * @member: the changes; NULL for one that was cancelled during the commit
+ * @txn: the current attempt, or NULL
+ * @commit: its end
+ * @committing: @commit has been started
+ * @age: of the first attempt
+ * @tries: attempts so far
+ * @timer: next attempt
+ * @read: reads the head
+ * @reading: @read is in flight
+ * @writing: all reads have ended
+ * @pending: reads or steps in flight
+ * @error: first failure of one of them
+ * @head: the head as it will be written
+ * @logged: the log has grown
+ * @watchers_n: in @watcher
+ * @watcher: nodes to notify
+ * @steps_n: in @step
+ * @step: steps of this attempt
+ * @record: for each change, the step that read its record
+ * @due: and the one that read its key in the expiry index, or NULL
+ * @mem: allocates from @bytes
+ * @bytes: keys and values of the steps
+ */
+struct dir_writer {
+	struct directory *d;
+	struct dir_space space;
+	uint32_t n;
+	struct dir_write *member[WRITE_BATCH];
+	struct txn *txn;
+	struct txn_commit commit;
+	bool committing;
+	uint64_t age;
+	uint32_t tries;
+	struct env_timer timer;
+	struct dht_op read;
+	bool reading;
+	bool writing;
+	uint32_t pending;
+	int error;
+	struct wire_dir_head head;
+	bool logged;
+	uint32_t watchers_n;
+	struct wire_dir_watcher watcher[WIRE_DIR_WATCHERS_MAX];
+	uint32_t steps_n;
+	struct txn_step step[WRITE_BATCH * (WRITE_STEPS + 3) + 2];
+	struct txn_step *record[WRITE_BATCH];
+	struct txn_step *due[WRITE_BATCH];
+	struct buf mem;
+	uint8_t bytes[WRITE_BATCH * (6 * DIR_RECORD_MAX + (WRITE_STEPS + 3) * RING_DIR_KEY_MAX) +
+		      4096];
+};
+
+void write_init(struct directory *d);
+/* Add a change to a task. */
+struct dir_write *write_add(struct dir_task *t, enum write_kind kind);
+/* Queue the changes of a task; @then is called when all have a status. */
+void write_start(struct dir_task *t, void (*then)(struct dir_task *t));
+void write_stop(struct dir_task *t);
+/* Start a step of the current attempt. Its key is copied. */
+struct txn_step *writer_step(struct dir_writer *w, enum txn_kind kind, struct bytes key,
+			     struct bytes value);
+
+/* --- apply.c: the steps of a change --------------------------------------------------------- */
+
+/* A registration for notifications lasts this long, and is renewed when 60 s are left. */
+#define WATCH_US       (120 * 1000000ULL)
+#define WATCH_RENEW_US (60 * 1000000ULL)
+
+/* Start the writes of change @i, whose reads have ended. Return: its status. */
+int apply_change(struct dir_writer *w, uint32_t i);
+
+/* --- ring.c: reads of the key store --------------------------------------------------------- */
 
 /**
  * struct dir_ring - what a task does in the key store
  * @read: reading
- * @run: changing
- * @reading: @read is under way
+ * @run: deletes keys (clean.c)
+ * @reading: @read is in flight
  * @running: @run is
- * @tries: times that a change was tried
- * @ranges_n: in @range
- * @range_at: which one is being read
- * @range: ranges to read
- * @steps_n: in @step
+ * @retried: the step that may be repeated once has been
+ * @plan: which ranges are read
+ * @probe_limit: records after which counting those of a plan stops; 0: the plan is chosen
+ * @probed: records of @plan so far
+ * @best: number of the plan with the fewest records so far, 0: none
+ * @range_at: number of the range that is being read
+ * @range: what is left of it
+ * @pages: pages read
+ * @last: end of the change log, or of a sweep
+ * @batch: changes of the last batch of garbage
+ * @swept: called at the end of a sweep
+ * @written: called when all changes have a status
+ * @writes_n: in @write
+ * @writes_left: of these, pending
+ * @write: changes
  * @step: steps of @run
- * @key: their keys
- * @key_len: and lengths
- * @old_len: bytes of @old, 0 when there is no record
- * @old: the record as it is
- * @new_len: bytes of @new, 0 when it is to go
- * @new: the record as it is to be
  */
 struct dir_ring {
 	struct dht_op read;
 	struct txn_run run;
 	bool reading;
 	bool running;
-	uint32_t tries;
-	uint32_t ranges_n;
+	bool retried;
+	struct dir_plan plan;
+	uint32_t probe_limit;
+	uint32_t probed;
+	uint16_t best;
 	uint32_t range_at;
-	struct dir_range range[RING_DIR_RANGES];
-	uint32_t steps_n;
-	struct txn_step step[RING_DIR_STEPS];
-	uint8_t key[RING_DIR_STEPS][RING_DIR_KEY_MAX];
-	uint16_t key_len[RING_DIR_STEPS];
-	uint16_t old_len;
-	uint8_t old[DIR_RECORD_MAX];
-	uint16_t new_len;
-	uint8_t new[DIR_RECORD_MAX];
+	struct dir_range range;
+	uint32_t pages;
+	uint64_t last;
+	uint32_t batch;
+	void (*swept)(struct dir_task *t);
+	void (*written)(struct dir_task *t);
+	uint32_t writes_n;
+	uint32_t writes_left;
+	struct dir_write write[WRITE_BATCH];
+	struct txn_step step[1 + 2 * WRITE_BATCH];
 };
 
+/* Milliseconds until a record in the key store expires. */
+uint32_t ring_dir_left(const struct directory *d, const struct wire_dir_record *m);
+/* Read up to @limit items of @t->ring.range; with @limit 0, the key at its start. */
+void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_op *op));
+/* The task of a read that has ended; NULL if the read failed, which ends the task. */
+struct dir_task *ring_dir_reader(struct dht_op *op);
 void ring_dir_change(struct dir_task *t);
 void ring_dir_query(struct dir_task *t);
-void ring_dir_clean(struct dir_task *t);
 void ring_dir_stop(struct dir_task *t);
-void ring_dir_clean_run(struct directory *d);
 
-/* --- index.c: keys in the key store -------------------------------------------------------- */
+/* --- clean.c: expired records, and the remains of namespaces -------------------------------- */
 
-/* All keys of the directory. */
-void dir_index_all(struct dir_range *out);
-/*
- * Is there a namespace, or an index of it, for which this key of the directory is? Return: bytes
- * that its keys have in common, 0 when there is none.
- */
-uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key);
-/* Where the records of a namespace are: all of them, and what comes behind. */
-void dir_index_records(const struct dir_space *s, struct dir_range *out);
-/* The key of one record. Return: its length. */
-uint16_t dir_index_record(const struct dir_space *s, struct bytes key,
-			  const struct xos_id *provider, uint8_t out[RING_DIR_KEY_MAX]);
-/* The records with one key, of all providers. */
-void dir_index_key(const struct dir_space *s, struct bytes key, struct dir_range *out);
-/* Where a record stands in the i-th index. Return: length of that key, 0 when it does not. */
-uint16_t dir_index_place(const struct dir_space *s, uint32_t i, const struct wire_dir_record *m,
-			 const struct attr_set *set, uint8_t out[RING_DIR_KEY_MAX]);
+/* Remove the records that have expired since @from_ms, then call @then. */
+void clean_sweep(struct dir_task *t, uint64_t from_ms, void (*then)(struct dir_task *t));
+void clean_start(struct dir_task *t);
+void clean_run(struct directory *d);
+
+/* --- changes.c: the change log -------------------------------------------------------------- */
+
+void changes_start(struct dir_task *t);
+/* The log of a namespace has grown: notify the nodes that watch it. */
+void changes_announce(struct directory *d, struct bytes space, const struct wire_dir_watcher *v,
+		      uint32_t n);
+void changes_recv(struct directory *d, struct bytes msg);
+
+/* --- cursor.c: positions in a result -------------------------------------------------------- */
+
+#define CURSOR_POS_MAX (4 + RING_DIR_KEY_MAX)
+
 /**
- * dir_index_plan() - where the records that match a query may be
- * @s: namespace
- * @q: query
- * @out: ranges of an index, or of all records
- *
- * Return: how many ranges.
+ * struct dir_cursor - the last record of a page
+ * @ranked: @pos is a place in the order of the query; otherwise in the order of reading
+ * @len: bytes of @pos; 0: there is no cursor
+ * @pos: meaning depends on @ranked and on the backend
  */
-uint32_t dir_index_plan(const struct dir_space *s, const struct query *q,
-			struct dir_range out[RING_DIR_RANGES]);
+struct dir_cursor {
+	bool ranked;
+	uint16_t len;
+	uint8_t pos[CURSOR_POS_MAX];
+};
+
+/* Remove a final clause "after CURSOR" from @text. Return: the cursor, empty if there is none. */
+struct bytes cursor_split(struct bytes *text);
+/* Decode into @t->after; false if this query did not produce the text. */
+bool cursor_decode(struct dir_task *t, struct bytes text);
+/* Encode @t->last as the cursor of the operation. */
+void cursor_encode(struct dir_task *t);
 
 /* --- task.c: operations -------------------------------------------------------------------- */
 
@@ -274,6 +394,16 @@ uint32_t dir_index_plan(const struct dir_space *s, const struct query *q,
  * @space: the namespace
  * @timer: the time is over, or there is something to end
  * @query: what is wanted
+ * @text: its text, without a cursor
+ * @after: where the result begins
+ * @last: where the page ends
+ * @ranked: all records are read and the best are kept; otherwise the first ones read
+ * @seed: of the random order
+ * @stopped: enough records have been read
+ * @crowded: pruning frees no memory
+ * @progress_ns: when progress was last reported
+ * @record_len: bytes of @record
+ * @record: the record to write; of a query, the first one read
  * @parts_next: next part of the namespace to look for
  * @again: parts in which something is in doubt are read again, without the condition
  * @looks_n: lookups under way
@@ -293,6 +423,16 @@ struct dir_task {
 	struct dir_space space;
 	struct env_timer timer;
 	struct query query;
+	struct bytes text;
+	struct dir_cursor after;
+	struct dir_cursor last;
+	bool ranked;
+	uint64_t seed;
+	bool stopped;
+	bool crowded;
+	uint64_t progress_ns;
+	uint16_t record_len;
+	uint8_t record[DIR_RECORD_MAX];
 	uint32_t parts_next;
 	bool again;
 	uint32_t looks_n;
@@ -308,6 +448,10 @@ struct dir_task {
 /* The namespaces are known, or could not be read. */
 void task_ready(struct dir_task *t, int status);
 void task_end(struct dir_task *t, int status);
+/* The task has advanced. Return: false if the client has ended it. */
+bool task_progress(struct dir_task *t);
+/* The record that a provide or withdraw operation stands for, without its attributes. */
+struct wire_dir_record task_record(struct dir_task *t, uint64_t version);
 /* Microseconds since 1970, but for each call a later one. */
 uint64_t task_stamp(struct directory *d);
 /* A record that may match was found. */
@@ -319,9 +463,18 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op);
 /* Return: 0 when the query has only clauses that records know, else -EINVAL. */
 int answer_check(const struct query *q, struct query_error *err);
 void answer_give(struct dir_task *t);
-/* Keep a record of the ring backend if it matches; there is one copy of each. */
+/* Choose how the result is collected; before the first answer_take(). */
+void answer_begin(struct dir_task *t);
+/*
+ * Keep a record if it matches; pass each record once. @pos is its place in the order of reading.
+ * Sets @t->stopped when no more are needed.
+ */
 void answer_take(struct dir_task *t, const struct wire_dir_record *m,
-		 const struct wire_dir_held *held);
+		 const struct wire_dir_held *held, struct bytes pos);
+/* Pass a record to the client. @item has the fields that the record does not determine. */
+void answer_item(struct dir_task *t, const struct wire_dir_record *m, struct directory_item item);
+/* Add a piece of text to the plan of a query with "explain". */
+void answer_explain(struct dir_task *t, struct bytes text);
 
 /* Does a record match? @set is filled with its attributes, and its key as "key". */
 bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set);
@@ -336,6 +489,8 @@ bool record_matches(const struct query *q, const struct wire_dir_record *m, stru
  * @known: they were read, at @read_ns
  * @changed: and have changed since
  * @read_ns: when
+ * @version: of the item that they were read from
+ * @understood: no line of it was left out
  */
 struct dir_names {
 	struct dir_spaces all;
@@ -344,12 +499,17 @@ struct dir_names {
 	bool known;
 	bool changed;
 	uint64_t read_ns;
+	struct dht_version version;
+	bool understood;
 };
 
 /* Call task_ready() when the namespaces are known; perhaps at once. */
 void names_want(struct directory *d, struct dir_task *t);
 
 /* --- all ----------------------------------------------------------------------------------- */
+
+/* Records that a query holds at most: a page, and as many until they are sorted out. */
+#define KEPT_MAX (2 * DIRECTORY_FOUND_MAX)
 
 /**
  * struct directory - everything
@@ -367,7 +527,13 @@ void names_want(struct directory *d, struct dir_task *t);
  * @clean: next time to remove expired records
  * @clean_op: the operation that does it
  * @clean_space: namespace that is next
- * @clean_rest: it removes what is left of namespaces and indexes that are not there any more
+ * @clean_rest: it walks over all keys of the directory
+ * @clean_at: where the next walk continues
+ * @writes: changes that wait for a writer
+ * @writes_timer: assigns them to writers
+ * @writer: transactions
+ * @on_change: see directory_on_change()
+ * @on_change_ctx: its argument
  * @query: of who asks for records
  * @set: attributes that are looked at
  * @shown: attributes that are given
@@ -393,13 +559,18 @@ struct directory {
 	struct directory_op clean_op;
 	uint32_t clean_space;
 	bool clean_rest;
+	struct dir_range clean_at;
+	struct cds_list_head writes;
+	struct env_timer writes_timer;
+	struct dir_writer writer[WRITERS];
+	void (*on_change)(void *ctx, struct bytes space);
+	void *on_change_ctx;
 	struct query query;
 	struct attr_set set;
 	struct attr_set shown;
-	struct found_piece piece[DIRECTORY_FOUND_MAX / FOUND_PIECE];
-	struct found_extra extra[DIRECTORY_FOUND_MAX];
-	struct found *ranked[DIRECTORY_FOUND_MAX];
-	const struct dir_piece *record[DIRECTORY_FOUND_MAX];
+	struct found_piece piece[KEPT_MAX / FOUND_PIECE];
+	struct found_extra extra[KEPT_MAX];
+	struct found *ranked[KEPT_MAX];
 	uint8_t out[HELD_ANSWER_MAX + 4096];
 	struct wire_dir_held held_out[WIRE_DIR_HELD_MAX];
 };

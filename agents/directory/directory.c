@@ -5,6 +5,7 @@
 
 #define HELD_MAX     1024
 #define OWN_MAX	     128
+#define LOG_KEEP     16384
 #define CYCLE_NS     (30 * ENV_SEC)
 #define REPUBLISH_NS (60 * ENV_SEC)
 #define CLEAN_NS     (60 * ENV_SEC)
@@ -15,10 +16,19 @@ static struct directory_config with_defaults(const struct directory_config *cfg)
 
 	c.held_max = c.held_max ? c.held_max : HELD_MAX;
 	c.own_max = c.own_max ? c.own_max : OWN_MAX;
+	c.page_max = c.page_max ? c.page_max : DIRECTORY_FOUND_MAX;
+	c.log_keep = c.log_keep ? c.log_keep : LOG_KEEP;
+	xassert(c.page_max <= DIRECTORY_FOUND_MAX);
 	c.cycle_ns = c.cycle_ns ? c.cycle_ns : CYCLE_NS;
 	c.republish_ns = c.republish_ns ? c.republish_ns : REPUBLISH_NS;
 	c.clean_ns = c.clean_ns ? c.clean_ns : CLEAN_NS;
 	return c;
+}
+
+/* Every operation has its share, so that no query makes another one partial. */
+static uint32_t found_max(const struct directory_config *c)
+{
+	return DIRECTORY_OPS_MAX * 2 * c->page_max;
 }
 
 size_t directory_arena_size(const struct directory_config *cfg)
@@ -26,7 +36,7 @@ size_t directory_arena_size(const struct directory_config *cfg)
 	struct directory_config c = with_defaults(cfg);
 
 	return sizeof(struct directory) + c.own_max * sizeof(struct dir_own) +
-	       (c.held_max + DIRECTORY_FOUND_MAX) * (sizeof(struct dir_piece) + 16) + 4 * 64;
+	       (c.held_max + found_max(&c)) * (sizeof(struct dir_piece) + 16) + 4 * 64;
 }
 
 struct directory *directory_init(struct arena *arena, struct env *env, const struct env_peer *self,
@@ -43,10 +53,11 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 				   .ctx = cfg->ctx };
 	kad_init(&d->kad, env, self, &kad);
 	pool_init(&d->held_pool, arena, sizeof(struct dir_piece), d->cfg.held_max);
-	pool_init(&d->found_pool, arena, sizeof(struct dir_piece), DIRECTORY_FOUND_MAX);
+	pool_init(&d->found_pool, arena, sizeof(struct dir_piece), found_max(&d->cfg));
 	d->held.pool = &d->held_pool;
 	d->own = arena_alloc(arena, d->cfg.own_max * sizeof(*d->own));
 	own_init(d);
+	write_init(d);
 	for (uint32_t i = 0; i <= DIRECTORY_OPS_MAX; i++) {
 		d->task[i].d = d;
 		d->task[i].timer.ctx = &d->task[i];
@@ -59,12 +70,13 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 void directory_run(struct directory *d)
 {
 	kad_run(&d->kad);
-	ring_dir_clean_run(d);
+	clean_run(d);
 }
 
 bool directory_takes(uint16_t type)
 {
-	return type == WIRE_DIR_ASK || type == WIRE_DIR_ANSWER || type == WIRE_DIR_STORE;
+	return type == WIRE_DIR_ASK || type == WIRE_DIR_ANSWER || type == WIRE_DIR_STORE ||
+	       type == WIRE_DIR_NOTIFY;
 }
 
 static void recv_answer(struct directory *d, const struct env_peer *from, struct bytes msg)
@@ -90,6 +102,8 @@ void directory_recv(struct directory *d, const struct env_peer *from, struct byt
 		held_ask(d, from, msg);
 	else if (h.type == WIRE_DIR_STORE)
 		held_store(d, from, msg);
+	else if (h.type == WIRE_DIR_NOTIFY)
+		changes_recv(d, msg);
 	else
 		recv_answer(d, from, msg);
 }

@@ -19,19 +19,32 @@
 struct directory;
 
 /* Operations at once; further ones are refused and counted. */
-#define DIRECTORY_OPS_MAX   16
-/* Records in one answer. */
-#define DIRECTORY_FOUND_MAX 1024
-/* Time for an operation, unless its query says less. */
-#define DIRECTORY_OP_NS	    (10 * ENV_SEC)
+#define DIRECTORY_OPS_MAX    16
+/* Records in one page of a result; a cursor continues after them. */
+#define DIRECTORY_FOUND_MAX  1024
+/* Time for an operation, unless its query has a deadline or it reports progress. */
+#define DIRECTORY_OP_NS	     (10 * ENV_SEC)
+/* Characters of a cursor and of a plan, with their NUL. */
+#define DIRECTORY_CURSOR_MAX 1024
+#define DIRECTORY_PLAN_MAX   1024
 
 /**
  * enum directory_kind - what an operation does
  * @DIRECTORY_PROVIDE: provide a record, or give one of this node new attributes
  * @DIRECTORY_WITHDRAW: take a record of this node back, whether it is there or not
  * @DIRECTORY_QUERY: find records of all nodes
+ * @DIRECTORY_CHANGES: read the change log of a namespace with backend ring
  */
-enum directory_kind { DIRECTORY_PROVIDE, DIRECTORY_WITHDRAW, DIRECTORY_QUERY };
+enum directory_kind { DIRECTORY_PROVIDE, DIRECTORY_WITHDRAW, DIRECTORY_QUERY, DIRECTORY_CHANGES };
+
+/**
+ * enum directory_event - what happened to a record, as far as a query is concerned
+ * @DIRECTORY_EXISTS: it matches
+ * @DIRECTORY_CREATE: it has begun to match
+ * @DIRECTORY_CHANGE: it still matches, with other attributes
+ * @DIRECTORY_DESTROY: it was withdrawn, has expired, or no longer matches
+ */
+enum directory_event { DIRECTORY_EXISTS, DIRECTORY_CREATE, DIRECTORY_CHANGE, DIRECTORY_DESTROY };
 
 /**
  * enum directory_outcome - how much of a namespace an answer stands for
@@ -48,6 +61,10 @@ enum directory_outcome { DIRECTORY_COMPLETE, DIRECTORY_PARTIAL, DIRECTORY_LIMIT 
  * @version: when it was provided, microseconds since 1970
  * @left_ms: how long it still counts
  * @attrs: its attributes
+ * @owner: the user that owns it; empty if it belongs to a node
+ * @permanent: it does not expire
+ * @event: DIRECTORY_EXISTS except in the change log
+ * @position: in the change log
  */
 struct directory_item {
 	struct bytes key;
@@ -55,12 +72,18 @@ struct directory_item {
 	uint64_t version;
 	uint32_t left_ms;
 	const struct attr_set *attrs;
+	struct bytes owner;
+	bool permanent;
+	enum directory_event event;
+	uint64_t position;
 };
 
 /**
  * struct directory_op - an operation, in memory of the caller until @done
  * @found: query: called for each record, in order; of the caller
  * @wanted: query: does a record of this provider count? NULL: all do; of the caller
+ * @progress: query: called about once a second; returns false to end the operation. With it, a
+ *	query may run for as long as it advances. Of the caller; may be NULL
  * @done: called once, never from inside directory_start(); of the caller
  * @ctx: of the caller
  * @kind: what it does
@@ -70,6 +93,17 @@ struct directory_item {
  * @attrs: provide: the attributes
  * @ttl_ms: provide: how long it counts, DIR_TTL_MIN_MS to DIR_TTL_MAX_MS; 0: as the namespace says
  * @text: query: expression and clauses of select; may be empty
+ * @user: whose permissions apply; empty: an administrator's
+ * @owner: provide, withdraw: the record belongs to this user; empty: to this node
+ * @permanent: provide: the record does not expire
+ * @conditional: provide, withdraw: only if the record has @if_version
+ * @if_version: 0: only if it does not exist
+ * @after: query: continue after this @cursor of an earlier result
+ * @given: query: records of earlier pages, which count against "limit" and satisfy "min"
+ * @resume: changes: report those after @position; otherwise only set @position
+ * @position: changes: see @resume; result: the last change that was examined
+ * @sweep: changes: first remove the records that have expired since @swept_ms
+ * @swept_ms: see @sweep; 0 at first, then as the operation left it
  * @status: result:
  *	0;
  *	-ENODEV: there is no such namespace;
@@ -77,6 +111,12 @@ struct directory_item {
  *	-ESRCH: withdraw: this node provides no such record;
  *	-EMSGSIZE: provide: the record is longer than DIR_RECORD_MAX;
  *	-ENOBUFS: provide: this node provides too many records;
+ *	-EBUSY: the key store has too many reads in flight;
+ *	-EDQUOT: provide: the namespace is full;
+ *	-EACCES: @user lacks permission;
+ *	-EEXIST: the record does not have @if_version;
+ *	-EOPNOTSUPP: this needs backend ring; changes: or the query has clauses;
+ *	-ESTALE: changes: the log does not continue at @position;
  *	-ECANCELED: provide, withdraw: somebody else changed the record meanwhile;
  *	-EHOSTUNREACH: nobody took the record, or the key store does not answer;
  *	-EAGAIN, -ETIMEDOUT: as struct txn_run
@@ -84,15 +124,22 @@ struct directory_item {
  * @outcome: result of a query
  * @count: result: records given
  * @matched: result: records that match
+ * @at_least: result: the query stopped early, so more than @matched may match
+ * @more: result: query: "limit" allows another page after @cursor; changes: the log has more
+ * @examined: result: records read by this node
+ * @version: result: provide: version of the record
  * @asked: result: questions to other nodes
  * @hops: result: longest way of a lookup, in questions
  * @holders: result: provide, withdraw: nodes that know of it; 0 with backend ring
  * @warnings: result of a query: see notes_format()
+ * @cursor: result of a query: where to continue; empty if no more records match
+ * @plan: result of a query with "explain": one step per line
  * @state: private
  */
 struct directory_op {
 	void (*found)(struct directory_op *op, const struct directory_item *item);
 	bool (*wanted)(struct directory_op *op, const struct xos_id *provider);
+	bool (*progress)(struct directory_op *op);
 	void (*done)(struct directory_op *op);
 	void *ctx;
 	enum directory_kind kind;
@@ -102,15 +149,32 @@ struct directory_op {
 	const struct attr_set *attrs;
 	uint32_t ttl_ms;
 	struct bytes text;
+	struct bytes user;
+	struct bytes owner;
+	bool permanent;
+	bool conditional;
+	uint64_t if_version;
+	struct bytes after;
+	uint32_t given;
+	bool resume;
+	uint64_t position;
+	bool sweep;
+	uint64_t swept_ms;
 	int status;
 	bool shows;
 	enum directory_outcome outcome;
 	uint32_t count;
 	uint32_t matched;
+	bool at_least;
+	bool more;
+	uint64_t examined;
+	uint64_t version;
 	uint32_t asked;
 	uint32_t hops;
 	uint32_t holders;
 	char warnings[NOTES_TEXT_MAX];
+	char cursor[DIRECTORY_CURSOR_MAX];
+	char plan[DIRECTORY_PLAN_MAX];
 	void *state;
 };
 
@@ -120,6 +184,8 @@ struct directory_op {
  * @txns: its transactions; NULL with @dht
  * @held_max: records kept for others, 0: 1024
  * @own_max: records that this node provides with backend kad, 0: 128
+ * @page_max: records in one page of a result, 0: DIRECTORY_FOUND_MAX
+ * @log_keep: changes that a namespace with backend ring retains, 0: 16384
  * @cycle_ns: time between two looks after the overlay, 0: 30 s
  * @republish_ns: a record is stored again so often, at the nodes that are nearest then, 0: 60 s
  * @clean_ns: expired records are removed from the key store so often, 0: 60 s
@@ -132,6 +198,8 @@ struct directory_config {
 	struct txns *txns;
 	uint32_t held_max;
 	uint32_t own_max;
+	uint32_t page_max;
+	uint32_t log_keep;
 	uint64_t cycle_ns;
 	uint64_t republish_ns;
 	uint64_t clean_ns;
@@ -155,6 +223,11 @@ struct directory_config {
  * @cleaned: expired records removed from the key store
  * @crowded: records of answers that found no room
  * @evicted: withdrawn records that were discarded early to free a slot
+ * @denied: operations refused because the user lacks permission for the namespace
+ * @over_quota: records refused because their namespace had reached its quota
+ * @commits: transactions that changed records in the key store
+ * @conflicts: such transactions that lost against another one and were repeated
+ * @watchers_refused: watches that fall back to polling because too many nodes watch a namespace
  */
 struct directory_counters {
 	uint64_t ops;
@@ -170,6 +243,11 @@ struct directory_counters {
 	uint64_t cleaned;
 	uint64_t crowded;
 	uint64_t evicted;
+	uint64_t denied;
+	uint64_t over_quota;
+	uint64_t commits;
+	uint64_t conflicts;
+	uint64_t watchers_refused;
 };
 
 /**
@@ -236,6 +314,17 @@ void directory_cancel(struct directory *d, struct directory_op *op);
  * @d: directory
  */
 void directory_changed(struct directory *d);
+
+/**
+ * directory_on_change() - set the callback for a change log that has grown
+ * @d: directory
+ * @fn: must not start or cancel operations
+ * @ctx: its argument
+ *
+ * A node is notified for a minute after each DIRECTORY_CHANGES operation on the namespace.
+ * Notifications may be lost.
+ */
+void directory_on_change(struct directory *d, void (*fn)(void *ctx, struct bytes space), void *ctx);
 
 /**
  * directory_counters() - what has happened since start

@@ -5,11 +5,15 @@
  *
  *	0xff 'd' NAMESPACE 'r' KEY provider		the record
  *	0xff 'd' NAMESPACE 'i' ATTRIBUTE value KEY provider	the same record once more
+ *	0xff 'd' NAMESPACE 'k' KEY provider		again, if it has an attribute named "key"
+ *	0xff 'd' NAMESPACE 'x' time KEY provider	empty: the record expires at that time
+ *	0xff 'd' NAMESPACE 'h'				the head, a dir-head
+ *	0xff 'd' NAMESPACE 'l' position			the change log, each a dir-change
  *
  * Names and keys have their length in front. A value is a byte that says what it is and
  * bytes that have its order; so the records with a value in a range are a range of keys.
  */
-#include <directory/dir_priv.h>
+#include <directory/index.h>
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
@@ -22,7 +26,7 @@
 #define TEXT_MAX 64
 
 /* What a value is. */
-enum { VALUE_NUMBER = 1, VALUE_TEXT, VALUE_OTHER, VALUE_END };
+enum { VALUE_NUMBER = 1, VALUE_TEXT, VALUE_OTHER };
 
 /* RING_DIR_KEY_MAX is enough for the longest key. */
 static void put(struct buf *b, const void *data, size_t len)
@@ -73,6 +77,55 @@ void dir_index_records(const struct dir_space *s, struct dir_range *out)
 {
 	out->from_len = (uint16_t)begin(s, 'r', out->from).len;
 	all_below(out);
+}
+
+uint16_t dir_index_head(const struct dir_space *s, uint8_t out[RING_DIR_KEY_MAX])
+{
+	return (uint16_t)begin(s, 'h', out).len;
+}
+
+static struct buf begin_number(const struct dir_space *s, uint8_t what, uint64_t number,
+			       uint8_t out[RING_DIR_KEY_MAX])
+{
+	struct buf b = begin(s, what, out);
+	uint8_t bytes[8];
+
+	be64_store(bytes, number);
+	put(&b, bytes, sizeof(bytes));
+	return b;
+}
+
+uint16_t dir_index_log(const struct dir_space *s, uint64_t position, uint8_t out[RING_DIR_KEY_MAX])
+{
+	return (uint16_t)begin_number(s, 'l', position, out).len;
+}
+
+/* Bytes that all keys of one kind in a namespace have in common. */
+static size_t prefix_len(const struct dir_space *s)
+{
+	return 2 + 1 + strlen(s->name) + 1;
+}
+
+uint16_t dir_index_expiry(const struct dir_space *s, uint64_t end_ms, struct bytes record_key,
+			  uint8_t out[RING_DIR_KEY_MAX])
+{
+	struct buf b = begin_number(s, 'x', end_ms, out);
+
+	if (record_key.len)
+		put(&b, record_key.data + prefix_len(s), record_key.len - prefix_len(s));
+	return (uint16_t)b.len;
+}
+
+uint16_t dir_index_expiring(const struct dir_space *s, struct bytes key, uint64_t *end_ms,
+			    uint8_t out[RING_DIR_KEY_MAX])
+{
+	struct buf b = begin(s, 'r', out);
+
+	if (key.len <= b.len + 8 || key.len > RING_DIR_KEY_MAX)
+		return 0;
+	*end_ms = be64_load(key.data + b.len);
+	put(&b, key.data + b.len + 8, key.len - b.len - 8);
+	return (uint16_t)b.len;
 }
 
 void dir_index_all(struct dir_range *out)
@@ -161,8 +214,17 @@ uint16_t dir_index_place(const struct dir_space *s, uint32_t i, const struct wir
 			 const struct attr_set *set, uint8_t out[RING_DIR_KEY_MAX])
 {
 	struct attr a = { .type = ATTR_STRING, .text = m->key };
-	struct buf b = begin_index(s, i, out);
+	struct buf b;
 
+	if (i == DIR_INDEX_KEY) {
+		b = begin(s, 'k', out);
+		put_key(&b, m->key);
+		put(&b, m->provider.b, sizeof(m->provider.b));
+		return attr_set_get(set, bytes_str("key"), &a) ? (uint16_t)b.len : 0;
+	}
+	if (i >= s->index_n)
+		return 0;
+	b = begin_index(s, i, out);
 	/* As in record_matches(): its key is an attribute of a record that has none of that name. */
 	if (!attr_set_get(set, bytes_str(s->index[i]), &a) && strcmp(s->index[i], "key"))
 		return 0;
@@ -172,10 +234,7 @@ uint16_t dir_index_place(const struct dir_space *s, uint32_t i, const struct wir
 	return (uint16_t)b.len;
 }
 
-/* --- plans ------------------------------------------------------------------------------ */
-
-/* How much a condition leaves of an index; the least is best. */
-enum { PLAN_ALL, PLAN_HALF, PLAN_RANGE, PLAN_ONE };
+/* --- ranges ----------------------------------------------------------------------------- */
 
 /**
  * struct bounds - values that a condition allows, ends included
@@ -187,28 +246,7 @@ struct bounds {
 	const struct query_node *high;
 };
 
-static int bounds_of(const struct query *q, const struct query_node *n, struct bounds *out)
-{
-	const struct query_node *a = n->a ? &q->node[n->a] : NULL;
-
-	*out = (struct bounds){ .low = NULL };
-	if (n->of)
-		return PLAN_ALL;
-	if (n->kind == QUERY_RANGE) {
-		out->low = a;
-		out->high = n->b ? &q->node[n->b] : NULL;
-		return out->low && out->high ? PLAN_RANGE : PLAN_HALF;
-	}
-	if (n->kind != QUERY_CMP)
-		return PLAN_ALL;
-	if (n->op == QUERY_EQ || n->op == QUERY_GT || n->op == QUERY_GE)
-		out->low = a;
-	if (n->op == QUERY_EQ || n->op == QUERY_LT || n->op == QUERY_LE)
-		out->high = a;
-	return out->low && out->high ? PLAN_ONE : out->low || out->high ? PLAN_HALF : PLAN_ALL;
-}
-
-static int index_of(const struct dir_space *s, struct bytes name)
+int dir_index_of(const struct dir_space *s, struct bytes name)
 {
 	for (int i = 0; i < s->index_n; i++) {
 		if (bytes_eq(bytes_str(s->index[i]), name))
@@ -229,7 +267,8 @@ static bool take_name(struct bytes *from, struct bytes *out)
 	return true;
 }
 
-uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key)
+uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key,
+			const struct dir_space **records_of)
 {
 	struct bytes rest = bytes_of(key.data + 2, key.len - 2), name, index;
 	const struct dir_space *s;
@@ -241,15 +280,30 @@ uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key)
 	what = rest.data[0];
 	rest = bytes_of(rest.data + 1, rest.len - 1);
 	if (!s || s->backend != DIR_RING ||
-	    (what != 'r' && (what != 'i' || !take_name(&rest, &index) || index_of(s, index) < 0)))
+	    (what == 'i' && (!take_name(&rest, &index) || dir_index_of(s, index) < 0)))
 		return 0;
+	*records_of = what == 'r' ? s : NULL;
 	return (uint16_t)(key.len - rest.len);
+}
+
+bool dir_index_internal(struct bytes key)
+{
+	struct bytes rest = bytes_of(key.data + 2, key.len - 2), name;
+
+	return take_name(&rest, &name) && rest.len &&
+	       (rest.data[0] == 'h' || rest.data[0] == 'l' || rest.data[0] == 'x');
 }
 
 /* Can a number be compared with this bound? */
 static bool admits_numbers(const struct query *q, const struct query_node *bound)
 {
 	return !bound || !compare_is_plain(query_text(q, bound));
+}
+
+/* A bound with decimals narrows a range to about a thousandth; one with a unit is rounded. */
+static bool has_thousandths(const struct query_node *bound)
+{
+	return bound->num.unit == ATTR_COUNT && bound->num.value >= 0 && bound->num.milli > 0;
 }
 
 /*
@@ -262,9 +316,12 @@ static bool number_range(const struct query *q, const struct bounds *b, struct b
 	if (!admits_numbers(q, b->low) || !admits_numbers(q, b->high))
 		return false;
 	if (b->low && b->low->numeric)
-		put_number(from, b->low->num.value, 0);
+		put_number(from, b->low->num.value,
+			   has_thousandths(b->low) ? b->low->num.milli : 0);
 	if (b->high && b->high->numeric) {
-		put_number(to, b->high->num.value, UINT16_MAX);
+		put_number(to, b->high->num.value,
+			   has_thousandths(b->high) ? (uint16_t)(b->high->num.milli + 1) :
+						      UINT16_MAX);
 		return true;
 	}
 	to->data[to->len - 1]++;
@@ -294,50 +351,40 @@ static void text_range(const struct query *q, const struct bounds *b, struct buf
 	}
 }
 
-/* The ranges of one index: a value in a query may be meant as number or as text. */
-static uint32_t plan_index(const struct dir_space *s, const struct query *q, uint32_t index,
-			   const struct bounds *b, struct dir_range *out)
+/* A key is a string. The records that hide theirs behind an attribute are all read. */
+static bool key_range(const struct dir_space *s, struct bytes key, uint32_t kind,
+		      struct dir_range *out)
 {
-	uint32_t n = 0;
-
-	for (uint8_t what = VALUE_NUMBER; what < VALUE_END; what++) {
-		struct buf from = begin_index(s, index, out[n].from);
-		struct buf to = begin_index(s, index, out[n].to);
-
-		put_byte(&from, what);
-		put_byte(&to, what);
-		if (what == VALUE_NUMBER && !number_range(q, b, &from, &to))
-			continue;
-		if (what == VALUE_TEXT)
-			text_range(q, b, &from, &to);
-		if (what == VALUE_OTHER)
-			to.data[to.len - 1]++;
-		if (bytes_cmp(buf_bytes(&from), buf_bytes(&to)) >= 0)
-			continue;
-		out[n].from_len = (uint16_t)from.len;
-		out[n++].to_len = (uint16_t)to.len;
+	if (kind == DIR_RANGE_TEXT && key.len <= DIR_KEY_MAX) {
+		dir_index_key(s, key, out);
+		return true;
 	}
-	return n;
+	out->from_len = (uint16_t)begin(s, 'k', out->from).len;
+	all_below(out);
+	return kind == DIR_RANGE_OTHER;
 }
 
-uint32_t dir_index_plan(const struct dir_space *s, const struct query *q,
-			struct dir_range out[RING_DIR_RANGES])
+bool dir_index_range(const struct dir_space *s, const struct query *q, const struct dir_term *term,
+		     uint32_t kind, struct dir_range *out)
 {
-	struct bounds best_bounds = { .low = NULL }, b;
-	int best = PLAN_ALL, best_index = -1;
+	const struct bounds b = { .low = term->low ? &q->node[term->low] : NULL,
+				  .high = term->high ? &q->node[term->high] : NULL };
+	uint8_t what = (uint8_t)(VALUE_NUMBER + kind);
+	struct buf from, to;
 
-	for (uint16_t c = q->root ? query_conditions(q) : 0; c; c = q->node[c].next) {
-		const struct query_node *n = &q->node[c];
-		int index = index_of(s, query_text(q, n)), worth = bounds_of(q, n, &b);
-
-		if (index < 0 || worth <= best)
-			continue;
-		best = worth;
-		best_index = index;
-		best_bounds = b;
-	}
-	if (best_index >= 0)
-		return plan_index(s, q, (uint32_t)best_index, &best_bounds, out);
-	dir_index_records(s, out);
-	return 1;
+	if (term->index == DIR_INDEX_KEY)
+		return key_range(s, query_text(q, &q->node[term->low]), kind, out);
+	from = begin_index(s, term->index, out->from);
+	to = begin_index(s, term->index, out->to);
+	put_byte(&from, what);
+	put_byte(&to, what);
+	if (what == VALUE_NUMBER && !number_range(q, &b, &from, &to))
+		return false;
+	if (what == VALUE_TEXT)
+		text_range(q, &b, &from, &to);
+	if (what == VALUE_OTHER)
+		to.data[to.len - 1]++;
+	out->from_len = (uint16_t)from.len;
+	out->to_len = (uint16_t)to.len;
+	return bytes_cmp(buf_bytes(&from), buf_bytes(&to)) < 0;
 }

@@ -31,7 +31,10 @@ static void read_done(struct dht_op *op)
 		n->known = true;
 		n->changed = false;
 		n->read_ns = env_now(d->env);
-		if (dir_spaces_parse(op->status ? bytes_of(NULL, 0) : op->value, &n->all, &line))
+		n->version = op->version;
+		n->understood = !dir_spaces_parse(op->status ? bytes_of(NULL, 0) : op->value,
+						  &n->all, &line);
+		if (!n->understood)
 			env_log(d->env, ENV_ERR, ENV_SUB_DHT,
 				"namespaces: line %u is not understood; those before count", line);
 	}

@@ -7,7 +7,7 @@
 #include <common/base/be.h>
 
 /* What a hash is of; so that no two kinds of things share one by intent. */
-enum { HASH_NODE, HASH_PART, HASH_KEY, HASH_RECORD };
+enum { HASH_NODE, HASH_PART, HASH_KEY, HASH_RECORD, HASH_OWNER };
 
 struct hash {
 	struct sha1_ctx sha;
@@ -94,6 +94,18 @@ uint64_t dir_record_id(const struct wire_dir_record *m)
 	hash_add(&h, bytes_of(m->provider.b, sizeof(m->provider.b)));
 	hash_end(&h);
 	return be64_load(h.digest);
+}
+
+struct xos_id dir_owner_id(struct bytes user)
+{
+	struct xos_id id;
+	struct hash h;
+
+	hash_init(&h, HASH_OWNER);
+	hash_add(&h, user);
+	hash_end(&h);
+	memcpy(id.b, h.digest, sizeof(id.b));
+	return id;
 }
 
 /* Would the value read back the same without its spelling? */

@@ -18,6 +18,26 @@
 /* Longest value of an attribute. */
 #define DIR_VALUE_MAX  256
 
+/* Longest name of a user. */
+#define DIR_USER_MAX 63
+/* The attribute "version" of a permanent record; see the attribute "written". */
+#define DIR_FOREVER  (1ULL << 62)
+
+/* The version that clients see. */
+static inline uint64_t dir_record_version(const struct wire_dir_record *m)
+{
+	return m->has_written ? m->written : m->version;
+}
+
+/* When a record expires, in milliseconds since 1970. */
+static inline uint64_t dir_record_end_ms(const struct wire_dir_record *m)
+{
+	return m->version / 1000 + m->ttl_ms;
+}
+
+/* The identity that stands for a user as the provider of a record. */
+struct xos_id dir_owner_id(struct bytes user);
+
 /**
  * dir_record_encode() - write a record
  * @m: what it says but for its attributes

@@ -77,6 +77,47 @@ static bool take_index(struct bytes value, struct dir_space *s)
 	return s->index_n != 0;
 }
 
+/* Names of certificates, or @UID for local users. */
+static bool take_users(struct bytes value, char out[DIR_USERS_MAX + 1])
+{
+	if (!value.len || value.len > DIR_USERS_MAX || value.data[value.len - 1] == ',')
+		return false;
+	memcpy(out, value.data, value.len);
+	out[value.len] = 0;
+	while (value.len) {
+		struct bytes user = cut(&value, ',');
+
+		if (!user.len || user.len > DIR_USER_MAX)
+			return false;
+		for (size_t i = 0; i < user.len; i++) {
+			if (user.data[i] <= ' ' || user.data[i] > '~')
+				return false;
+		}
+	}
+	return true;
+}
+
+static bool take_quota(struct bytes value, uint32_t *out)
+{
+	struct number n;
+
+	if (number_parse(value, &n) || n.fraction || n.unit != ATTR_COUNT || n.value < 1 ||
+	    n.value > UINT32_MAX)
+		return false;
+	*out = (uint32_t)n.value;
+	return true;
+}
+
+/* An option that the first release does not know. */
+static bool take_extended(struct bytes name, struct bytes value, struct dir_space *s)
+{
+	if (bytes_eq(name, bytes_str("quota")))
+		return take_quota(value, &s->quota);
+	if (bytes_eq(name, bytes_str("readers")))
+		return take_users(value, s->readers);
+	return bytes_eq(name, bytes_str("writers")) && take_users(value, s->writers);
+}
+
 /* One word NAME=VALUE. What only the other backend has is noted in @of_kad and @of_ring. */
 static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad, bool *of_ring)
 {
@@ -91,6 +132,10 @@ static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad, bool
 	if (bytes_eq(name, bytes_str("index"))) {
 		*of_ring = true;
 		return take_index(word, s);
+	}
+	if (take_extended(name, word, s)) {
+		s->extended = true;
+		return true;
 	}
 	*of_kad = true;
 	if (bytes_eq(name, bytes_str("replicas")))
@@ -110,23 +155,19 @@ static struct dir_space space_new(struct bytes name)
 	return s;
 }
 
-static bool take_line(struct bytes line, struct dir_spaces *all)
+static bool take_line(struct bytes line, struct dir_space *s)
 {
 	struct bytes name = cut(&line, ' ');
 	bool of_kad = false, of_ring = false;
-	struct dir_space s;
 
-	if (!name_valid(name) || dir_spaces_find(all, name))
+	if (!name_valid(name))
 		return false;
-	s = space_new(name);
+	*s = space_new(name);
 	while (line.len) {
-		if (!take_word(cut(&line, ' '), &s, &of_kad, &of_ring))
+		if (!take_word(cut(&line, ' '), s, &of_kad, &of_ring))
 			return false;
 	}
-	if (s.backend == DIR_RING ? of_kad : of_ring)
-		return false;
-	all->v[all->n++] = s;
-	return true;
+	return !(s->backend == DIR_RING ? of_kad : of_ring);
 }
 
 int dir_spaces_parse(struct bytes text, struct dir_spaces *out, uint32_t *line)
@@ -139,8 +180,11 @@ int dir_spaces_parse(struct bytes text, struct dir_spaces *out, uint32_t *line)
 
 		if (out->n == DIR_SPACES_MAX - 1)
 			err = -E2BIG;
-		else if (!take_line(one, out))
+		else if (!take_line(one, &out->v[out->n]) ||
+			 dir_spaces_find(out, bytes_str(out->v[out->n].name)))
 			err = -EINVAL;
+		else
+			out->n++;
 	}
 	if (!dir_spaces_find(out, bytes_str(DIR_NODES)))
 		out->v[out->n++] = space_new(bytes_str(DIR_NODES));
@@ -162,6 +206,60 @@ int dir_spaces_without(struct bytes text, struct bytes name, struct buf *out)
 			return -EMSGSIZE;
 	}
 	return found;
+}
+
+static int put_lines(struct bytes text, bool extended, struct buf *out)
+{
+	struct dir_space s;
+
+	while (text.len) {
+		struct bytes line = cut(&text, '\n');
+
+		if ((!take_line(line, &s) || s.extended) != extended)
+			continue;
+		if (buf_append(out, line.data, line.len) || buf_append(out, "\n", 1))
+			return -EMSGSIZE;
+	}
+	return 0;
+}
+
+int dir_spaces_with(struct bytes text, struct bytes line, struct buf *out)
+{
+	if (put_lines(text, false, out) || put_lines(line, false, out) ||
+	    put_lines(text, true, out) || put_lines(line, true, out))
+		return -EMSGSIZE;
+	return 0;
+}
+
+struct bytes dir_spaces_line(struct bytes text, struct bytes name)
+{
+	while (text.len) {
+		struct bytes line = cut(&text, '\n'), rest = line;
+
+		if (bytes_eq(cut(&rest, ' '), name))
+			return line;
+	}
+	return bytes_of(NULL, 0);
+}
+
+static bool is_listed(const char *users, struct bytes user)
+{
+	struct bytes rest = bytes_str(users);
+
+	while (rest.len) {
+		if (bytes_eq(cut(&rest, ','), user))
+			return true;
+	}
+	return false;
+}
+
+bool dir_space_allows(const struct dir_space *s, struct bytes user, bool write)
+{
+	if (!user.len || is_listed(s->writers, user))
+		return true;
+	if (write && s->writers[0])
+		return false;
+	return !s->readers[0] || is_listed(s->readers, user);
 }
 
 const struct dir_space *dir_spaces_find(const struct dir_spaces *all, struct bytes name)

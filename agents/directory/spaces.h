@@ -4,6 +4,10 @@
  * the grid, text, a namespace a line:
  *
  *	NAME [backend=ring|kad] [ttl=TIME] [replicas=N] [parts=N] [read=one|quorum] [index=A,B]
+ *	     [quota=N] [readers=USER,..] [writers=USER,..]
+ *
+ * The first release stops reading at a line with an option that it does not know. Such lines
+ * come last, so that its nodes serve all other namespaces and cannot bypass these options.
  *
  * The namespace "nodes" is always there: what the nodes say of their machines.
  */
@@ -23,6 +27,8 @@
 #define DIR_REPLICAS_MAX   8
 #define DIR_PARTS_MAX	   64
 #define DIR_INDEX_MAX	   4
+/* Characters of a list of users. */
+#define DIR_USERS_MAX	   255
 /* How long a record may count. */
 #define DIR_TTL_MIN_MS	   1000
 #define DIR_TTL_MAX_MS	   (7 * 86400 * 1000U)
@@ -45,6 +51,10 @@ enum dir_backend { DIR_KAD, DIR_RING };
  * @replicas: of DIR_KAD: nodes that hold a record
  * @parts: of DIR_KAD: places that its records are spread over
  * @ttl_ms: how long a record counts, when its provider does not say
+ * @extended: it has an option that the first release does not know
+ * @quota: records at most, with DIR_KAD at each node; 0: no limit
+ * @readers: users that may read, separated by commas; empty: all
+ * @writers: users that may write and read; empty: all may write
  * @index_n: of DIR_RING: in @index
  * @index: attributes by whose value records can be found without reading all
  */
@@ -55,6 +65,10 @@ struct dir_space {
 	uint8_t replicas;
 	uint8_t parts;
 	uint32_t ttl_ms;
+	bool extended;
+	uint32_t quota;
+	char readers[DIR_USERS_MAX + 1];
+	char writers[DIR_USERS_MAX + 1];
 	uint8_t index_n;
 	char index[DIR_INDEX_MAX][ATTR_NAME_MAX + 1];
 };
@@ -88,6 +102,22 @@ int dir_spaces_parse(struct bytes text, struct dir_spaces *out, uint32_t *line);
  * Return: 1 when the line was there, 0 when not, -EMSGSIZE.
  */
 int dir_spaces_without(struct bytes text, struct bytes name, struct buf *out);
+
+/**
+ * dir_spaces_with() - the text with one more line, placed where the first release needs it
+ * @text: valid text without that namespace
+ * @line: valid line, without a newline
+ * @out: where it goes
+ *
+ * Return: 0, -EMSGSIZE.
+ */
+int dir_spaces_with(struct bytes text, struct bytes line, struct buf *out);
+
+/* The line of a namespace, without its newline; empty if there is none. */
+struct bytes dir_spaces_line(struct bytes text, struct bytes name);
+
+/* Does a user have permission? An empty @user is an administrator. */
+bool dir_space_allows(const struct dir_space *s, struct bytes user, bool write);
 
 /**
  * dir_spaces_find() - a namespace by its name

@@ -25,11 +25,23 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op)
 	t->parts_next = 0;
 	t->again = false;
 	t->looks_n = 0;
-	t->ring.tries = 0;
-	t->ring.old_len = 0;
+	t->ring.retried = false;
+	t->ring.writes_n = 0;
+	t->ring.pages = 0;
+	t->record_len = 0;
+	t->after.len = 0;
+	t->last.len = 0;
+	t->stopped = false;
+	t->crowded = false;
+	t->query.deadline_ms = 0;
+	t->progress_ns = env_now(d->env);
 	t->notes = (struct query_notes){ .v = { 0 } };
 	t->uncollected = 0;
 	op->warnings[0] = 0;
+	op->cursor[0] = 0;
+	op->plan[0] = 0;
+	op->count = 0;
+	op->more = false;
 	op->state = t;
 	return t;
 }
@@ -87,6 +99,21 @@ void task_end(struct dir_task *t, int status)
 	env_timer_set(t->d->env, &t->timer, 0);
 }
 
+bool task_progress(struct dir_task *t)
+{
+	uint64_t now = env_now(t->d->env);
+
+	if (now - t->progress_ns < ENV_SEC || (!t->op->progress && !t->cleaning))
+		return true;
+	t->progress_ns = now;
+	if (!t->query.deadline_ms)
+		env_timer_set(t->d->env, &t->timer, DIRECTORY_OP_NS);
+	if (!t->op->progress || t->op->progress(t->op))
+		return true;
+	task_end(t, -ECANCELED);
+	return false;
+}
+
 static bool is_found(const struct dir_task *t, uint64_t id)
 {
 	const struct dir_piece *p = dir_map_from(&t->found, id);
@@ -105,7 +132,8 @@ void task_found(struct dir_task *t, const struct wire_dir_held *held)
 	}
 	if (t->again && !is_found(t, dir_record_id(&m)))
 		return;
-	if (dir_map_put(&t->found, &m, held->record, until) < 0) {
+	if ((t->found.n >= 2 * t->d->cfg.page_max && !is_found(t, dir_record_id(&m))) ||
+	    dir_map_put(&t->found, &m, held->record, until) < 0) {
 		t->d->count.crowded++;
 		t->missing = true;
 	}
@@ -173,7 +201,7 @@ static bool look_part(struct dir_task *t, uint8_t part)
 				 .parts = t->space.parts,
 				 .key = t->op->key,
 				 .by_key = by_key(t),
-				 .text = t->again ? bytes_of(NULL, 0) : t->op->text };
+				 .text = t->again ? bytes_of(NULL, 0) : t->text };
 	struct kad_look *look;
 	struct trie_key place;
 
@@ -263,29 +291,43 @@ uint64_t task_stamp(struct directory *d)
 	return d->last_stamp;
 }
 
-static int change(struct dir_task *t)
+struct wire_dir_record task_record(struct dir_task *t, uint64_t version)
 {
-	struct directory *d = t->d;
-	struct directory_op *op = t->op;
+	const struct directory_op *op = t->op;
 	bool gone = op->kind == DIRECTORY_WITHDRAW;
 	struct wire_dir_record m = { .space = bytes_str(t->space.name),
 				     .key = op->key,
-				     .provider = d->kad.self.id,
-				     .version = task_stamp(d),
-				     .ttl_ms = gone	  ? DIR_TTL_MAX_MS :
-					       op->ttl_ms ? op->ttl_ms :
-							    t->space.ttl_ms,
-				     .gone = gone };
-	struct buf b = buf_of(t->ring.new, sizeof(t->ring.new));
+				     .provider = t->d->kad.self.id,
+				     .version = version,
+				     .ttl_ms = op->ttl_ms ? op->ttl_ms : t->space.ttl_ms,
+				     .gone = gone,
+				     .owner = op->owner,
+				     .has_owner = op->owner.len != 0,
+				     .counted = t->space.backend == DIR_RING };
+
+	if (op->owner.len)
+		m.provider = dir_owner_id(op->owner);
+	if (gone || op->permanent)
+		m.ttl_ms = DIR_TTL_MAX_MS;
+	if (op->permanent) {
+		m.version = DIR_FOREVER;
+		m.written = version;
+		m.has_written = true;
+	}
+	return m;
+}
+
+static int change(struct dir_task *t)
+{
+	struct directory *d = t->d;
+	struct wire_dir_record m = task_record(t, task_stamp(d));
+	struct buf b = buf_of(t->record, sizeof(t->record));
 
 	attr_set_init(&d->set);
-	if (dir_record_encode(&m, gone ? &d->set : op->attrs, &b))
+	if (dir_record_encode(&m, m.gone ? &d->set : t->op->attrs, &b))
 		return -EMSGSIZE;
-	t->ring.new_len = gone ? 0 : (uint16_t)b.len;
-	if (t->space.backend == DIR_KAD)
-		return own_provide(d, t, &m, buf_bytes(&b));
-	ring_dir_change(t);
-	return 0;
+	t->op->version = m.version;
+	return own_provide(d, t, &m, buf_bytes(&b));
 }
 
 /* Records on the ring expire by the time of the node that writes or reads them. */
@@ -324,26 +366,52 @@ static void withdraw_found(struct dir_task *t)
 		task_end(t, err);
 }
 
+/* Return: 0, or why the namespace does not allow this operation. */
+static int check_allowed(struct dir_task *t)
+{
+	const struct directory_op *op = t->op;
+	bool write = op->kind == DIRECTORY_PROVIDE || op->kind == DIRECTORY_WITHDRAW;
+
+	if (!dir_space_allows(&t->space, op->user, write)) {
+		t->d->count.denied++;
+		return -EACCES;
+	}
+	if (t->space.backend != DIR_RING &&
+	    (op->kind == DIRECTORY_CHANGES || op->owner.len || op->permanent || op->conditional))
+		return -EOPNOTSUPP;
+	return time_status(t);
+}
+
 void task_ready(struct dir_task *t, int status)
 {
 	const struct dir_space *s = dir_spaces_find(&t->d->names.all, t->op->space);
-	int err = 0;
+	enum directory_kind kind = t->op->kind;
+	int err;
 
 	if (!s) {
 		task_end(t, status ? status : -ENODEV);
 		return;
 	}
 	t->space = *s;
-	if (time_status(t))
-		err = time_status(t);
-	else if (t->cleaning)
-		ring_dir_clean(t);
-	else if (t->op->kind != DIRECTORY_QUERY && !must_look(t))
-		err = change(t);
-	else if (s->backend == DIR_KAD)
+	err = check_allowed(t);
+	if (err) {
+		task_end(t, err);
+		return;
+	}
+	if (kind == DIRECTORY_QUERY)
+		answer_begin(t);
+	if (t->cleaning)
+		clean_start(t);
+	else if (kind == DIRECTORY_CHANGES)
+		changes_start(t);
+	else if (s->backend == DIR_RING && kind == DIRECTORY_QUERY)
+		ring_dir_query(t);
+	else if (s->backend == DIR_RING)
+		ring_dir_change(t);
+	else if (kind == DIRECTORY_QUERY || must_look(t))
 		look_parts(t);
 	else
-		ring_dir_query(t);
+		err = change(t);
 	if (err)
 		task_end(t, err);
 }
@@ -352,10 +420,19 @@ void task_ready(struct dir_task *t, int status)
 
 static int read_query(struct dir_task *t, struct query_error *err)
 {
-	int wrong = query_parse(t->op->text, &t->query, err);
+	static const char foreign[] = "this cursor is not from a result of the same query";
+	struct bytes cursor = cursor_split(&t->text);
+	int wrong = query_parse(t->text, &t->query, err);
 
+	if (t->op->after.len)
+		cursor = t->op->after;
 	if (!wrong)
 		wrong = answer_check(&t->query, err);
+	if (!wrong && cursor.len && !cursor_decode(t, cursor)) {
+		err->column = (uint32_t)t->text.len + 1;
+		memcpy(err->text, foreign, sizeof(foreign));
+		wrong = -EINVAL;
+	}
 	if (wrong)
 		t->d->count.malformed++;
 	else
@@ -373,7 +450,8 @@ int directory_start(struct directory *d, struct directory_op *op, struct query_e
 		d->count.refused++;
 		return -ENOBUFS;
 	}
-	if (op->kind == DIRECTORY_QUERY && read_query(t, err)) {
+	t->text = op->text;
+	if ((op->kind == DIRECTORY_QUERY || op->kind == DIRECTORY_CHANGES) && read_query(t, err)) {
 		task_free(t);
 		return -EINVAL;
 	}

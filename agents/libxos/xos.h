@@ -291,6 +291,168 @@ struct xos_answer {
 int xos_select(struct xos *x, const char *query, xos_machine_fn machine, void *ctx,
 	       struct xos_answer *answer);
 
+/* Attributes of a record in the directory; bytes of a cursor and of a text for people. */
+#define XOS_DIR_ATTRS_MAX  64
+#define XOS_DIR_CURSOR_MAX 1025
+#define XOS_DIR_TEXT_MAX   2049
+
+/**
+ * struct xos_dir_attr - an attribute of a record
+ * @name: its name
+ * @value: as xosctl dir provide takes it, such as "open", "4GiB" or "version:3.10"
+ */
+struct xos_dir_attr {
+	const char *name;
+	const char *value;
+};
+
+/* The record does not expire. */
+#define XOS_DIR_PERMANENT  1U
+/* The record belongs to the calling user instead of the node, so any node can change it. */
+#define XOS_DIR_OWNED	   2U
+/* Only if the record has the version in struct xos_dir_options; 0: only if it does not exist. */
+#define XOS_DIR_IF_VERSION 4U
+
+/**
+ * struct xos_dir_options - options of a change; all but @ttl_ms need backend ring
+ * @flags: XOS_DIR_*
+ * @ttl_ms: lifetime; 0 for that of the namespace
+ * @owner: the record belongs to this user; NULL for none. Only root may name another user
+ * @version: see XOS_DIR_IF_VERSION; result of xos_dir_provide(): the new version
+ */
+struct xos_dir_options {
+	unsigned int flags;
+	uint32_t ttl_ms;
+	const char *owner;
+	uint64_t version;
+};
+
+/**
+ * enum xos_dir_event - why a record is reported
+ * @XOS_DIR_EXISTS: it matches the query, or matched when the watch began
+ * @XOS_DIR_CREATE: it has begun to match
+ * @XOS_DIR_CHANGE: it still matches, with other attributes
+ * @XOS_DIR_DESTROY: it was withdrawn, has expired, or no longer matches
+ * @XOS_DIR_SYNCED: not a record: the watch has reported all that existed
+ * @XOS_DIR_PROGRESS: not a record: the watch is still running; about once a second
+ */
+enum xos_dir_event {
+	XOS_DIR_EXISTS,
+	XOS_DIR_CREATE,
+	XOS_DIR_CHANGE,
+	XOS_DIR_DESTROY,
+	XOS_DIR_SYNCED,
+	XOS_DIR_PROGRESS
+};
+
+/**
+ * struct xos_dir_record - a record or an event; valid during the call that gets it
+ * @event: always XOS_DIR_EXISTS in a query
+ * @key: its key, followed by a NUL
+ * @key_len: its bytes
+ * @provider: identity of the node that provides it, or a hash of @owner
+ * @owner: the user that owns it; "" if it belongs to a node
+ * @version: changes with every write
+ * @left_ms: time until it expires, unless @permanent
+ * @permanent: it does not expire
+ * @attrs: its attributes, sorted by name
+ * @attrs_n: how many
+ * @position: watch on backend ring: where to resume after this event; 0 if that is not possible
+ * @warnings: XOS_DIR_SYNCED: likely mistakes in the query, one per line; otherwise ""
+ */
+struct xos_dir_record {
+	enum xos_dir_event event;
+	const char *key;
+	size_t key_len;
+	uint8_t provider[16];
+	const char *owner;
+	uint64_t version;
+	uint32_t left_ms;
+	int permanent;
+	const struct xos_dir_attr *attrs;
+	size_t attrs_n;
+	uint64_t position;
+	const char *warnings;
+};
+
+/* Receives one record. Returns 0 to continue, anything else to end the call with that value. */
+typedef int (*xos_dir_record_fn)(void *ctx, const struct xos_dir_record *r);
+
+/**
+ * struct xos_dir_answer - the summary of a query
+ * @partial: some records could not be read, so matches may be missing
+ * @found: records returned; with "count" or "explain", records that match
+ * @cursor: more records match: pass this to the next call; otherwise ""
+ * @warnings: likely mistakes in the query, one per line
+ * @plan: with "explain": how the records were found
+ */
+struct xos_dir_answer {
+	int partial;
+	uint32_t found;
+	char cursor[XOS_DIR_CURSOR_MAX];
+	char warnings[XOS_DIR_TEXT_MAX];
+	char plan[XOS_DIR_TEXT_MAX];
+};
+
+/**
+ * xos_dir_provide() - create a record in the directory, or replace all of its attributes
+ * @x: handle
+ * @space: namespace
+ * @key: key
+ * @key_len: its bytes, at most 128
+ * @attrs: attributes
+ * @n: how many, at most XOS_DIR_ATTRS_MAX
+ * @options: options and result; NULL for none
+ *
+ * Return: 0; -EEXIST the record has another version; -ENODEV no such namespace; -EDQUOT it is
+ * full; -EACCES, -EPERM no permission; -EOPNOTSUPP an option needs backend ring; -EINVAL,
+ * -EMSGSIZE a bad or too large record; -ENOBUFS, -EHOSTUNREACH try again; -ETIMEDOUT it may or
+ * may not be done.
+ */
+int xos_dir_provide(struct xos *x, const char *space, const void *key, size_t key_len,
+		    const struct xos_dir_attr *attrs, size_t n, struct xos_dir_options *options);
+
+/* Delete a record. Return: as xos_dir_provide(); -ESRCH this node or owner has no such record. */
+int xos_dir_withdraw(struct xos *x, const char *space, const void *key, size_t key_len,
+		     struct xos_dir_options *options);
+
+/**
+ * xos_dir_query() - find records
+ * @x: handle
+ * @space: namespace
+ * @query: as xosctl dir query takes it; "" for all records
+ * @cursor: continue after an earlier answer to this query; NULL or "" to begin
+ * @record: called for each; may be NULL
+ * @ctx: its argument
+ * @answer: result; NULL for none
+ *
+ * Return: 0, also for a partial answer; what @record returned; -EINVAL a bad query or cursor;
+ * -ENOENT fewer than "min" match; -ENODEV, -EACCES, -ENOBUFS, -EHOSTUNREACH, -ETIMEDOUT.
+ */
+int xos_dir_query(struct xos *x, const char *space, const char *query, const char *cursor,
+		  xos_dir_record_fn record, void *ctx, struct xos_dir_answer *answer);
+
+/* Find the records of all providers with one key; otherwise as xos_dir_query(). */
+int xos_dir_get(struct xos *x, const char *space, const void *key, size_t key_len,
+		xos_dir_record_fn record, void *ctx, struct xos_dir_answer *answer);
+
+/**
+ * xos_dir_watch() - report the records that match, and then their changes
+ * @x: handle
+ * @space: namespace
+ * @query: expression; "" for all records
+ * @position: report only the changes after this position of an earlier event; 0 to begin
+ * @record: called for each event, until it returns something other than 0
+ * @ctx: its argument
+ *
+ * With backend ring no change is missed, and a watch can resume at any node.
+ *
+ * Return: what @record returned; -ESTALE the changes after @position are no longer kept;
+ * -EOPNOTSUPP a position needs backend ring; otherwise as xos_dir_query().
+ */
+int xos_dir_watch(struct xos *x, const char *space, const char *query, uint64_t position,
+		  xos_dir_record_fn record, void *ctx);
+
 /**
  * xos_vnode_open() - connect to the local vnoded, to call virtual nodes
  * @run_dir: folder of its socket, NULL for $XOS_RUN_DIR or else /run/xos
@@ -412,6 +574,19 @@ int xos_txn_outcome_async(struct xos *x, const void *id, size_t id_len, xos_done
 			  void *ctx);
 int xos_select_async(struct xos *x, const char *query, xos_machine_fn machine,
 		     struct xos_answer *answer, xos_done_fn done, void *ctx);
+int xos_dir_provide_async(struct xos *x, const char *space, const void *key, size_t key_len,
+			  const struct xos_dir_attr *attrs, size_t n,
+			  struct xos_dir_options *options, xos_done_fn done, void *ctx);
+int xos_dir_withdraw_async(struct xos *x, const char *space, const void *key, size_t key_len,
+			   struct xos_dir_options *options, xos_done_fn done, void *ctx);
+int xos_dir_query_async(struct xos *x, const char *space, const char *query, const char *cursor,
+			xos_dir_record_fn record, struct xos_dir_answer *answer, xos_done_fn done,
+			void *ctx);
+int xos_dir_get_async(struct xos *x, const char *space, const void *key, size_t key_len,
+		      xos_dir_record_fn record, struct xos_dir_answer *answer, xos_done_fn done,
+		      void *ctx);
+int xos_dir_watch_async(struct xos *x, const char *space, const char *query, uint64_t position,
+			xos_dir_record_fn record, xos_done_fn done, void *ctx);
 int xos_call_async(struct xos *x, const char *name, const char *operation, const void *args,
 		   size_t len, struct xos_reply *reply, const char *key, xos_done_fn done,
 		   void *ctx);

@@ -130,7 +130,7 @@ static void start(uint32_t i)
 {
 	struct peer *p = &grid.peer[i];
 	struct directory_config cfg = {
-		.held_max = 16, .own_max = 1, .bootstrap = bootstrap, .ctx = p
+		.held_max = 16, .own_max = 1, .page_max = 4, .bootstrap = bootstrap, .ctx = p
 	};
 	size_t size = directory_arena_size(&cfg);
 	struct arena arena;

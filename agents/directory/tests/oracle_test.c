@@ -193,27 +193,19 @@ static bool in_boxes(const struct space *s)
 static bool in_index(enum field f)
 {
 	const struct wire_dir_record m = { .key = bytes_str("k") };
-	struct dir_space s = { .name = "s", .backend = DIR_RING, .index_n = 1 };
-	uint8_t place[RING_DIR_KEY_MAX], own[RING_DIR_KEY_MAX];
-	struct dir_range plan[RING_DIR_RANGES];
-	struct bytes keys[2];
-	bool in = false;
-	uint32_t n;
+	struct dir_space s = { .name = "s", .backend = DIR_RING, .index_n = 2 };
+	static struct dir_plan plan;
+	struct dir_range r;
 
 	(void)snprintf(s.index[0], sizeof(s.index[0]), "%s", names[f]);
-	n = dir_index_plan(&s, &query, plan);
-	keys[0] = bytes_of(place, dir_index_place(&s, 0, &m, &record, place));
-	keys[1] = bytes_of(own, dir_index_record(&s, m.key, &m.provider, own));
-	for (uint32_t i = 0; i < n; i++) {
-		struct bytes from = bytes_of(plan[i].from, plan[i].from_len);
-		struct bytes to = bytes_of(plan[i].to, plan[i].to_len);
-
-		/* The key store refuses an inverted range. */
-		assert_true(bytes_cmp(from, to) < 0);
-		for (int k = 0; k < 2; k++)
-			in |= bytes_cmp(keys[k], from) >= 0 && bytes_cmp(keys[k], to) < 0;
+	(void)snprintf(s.index[1], sizeof(s.index[1]), "%s", names[below(FIELDS)]);
+	dir_plan_best(&s, &query, &plan);
+	/* The key store refuses an inverted range. */
+	for (uint32_t i = 0; i < dir_plan_ranges(&plan); i++) {
+		assert_true(!dir_plan_range(&s, &query, &plan, i, &r) ||
+			    bytes_cmp(bytes_of(r.from, r.from_len), bytes_of(r.to, r.to_len)) < 0);
 	}
-	return in;
+	return dir_plan_covers(&s, &query, &plan, dir_plan_ranges(&plan), &m, &record);
 }
 
 /* Return the number of axes and indexes that exclude the row. */

@@ -179,11 +179,19 @@ static bool in_plan(const struct dir_range *v, uint32_t n, struct bytes key)
 	return false;
 }
 
+static bool is_read(const struct dir_space *s, const struct query *q,
+		    const struct wire_dir_record *m)
+{
+	static struct dir_plan plan;
+
+	dir_plan_best(s, q, &plan);
+	return dir_plan_covers(s, q, &plan, dir_plan_ranges(&plan), m, &set);
+}
+
 /* Whatever matches a query lies in the ranges that are read for it. */
 static void test_plans_hold_what_matches(void **state)
 {
 	const struct wire_dir_record m = { .key = bytes_str("k"), .provider.b = { 1 } };
-	static struct dir_range plan[RING_DIR_RANGES];
 	static struct dir_spaces all;
 	static struct query q;
 	const struct dir_space *s;
@@ -196,18 +204,13 @@ static void test_plans_hold_what_matches(void **state)
 	assert_int_equal(parse("j backend=ring index=x", &all, &line), 0);
 	s = dir_spaces_find(&all, bytes_str("j"));
 	for (int i = 0; i < ROUNDS; i++) {
-		uint8_t index[RING_DIR_KEY_MAX], record[RING_DIR_KEY_MAX];
-		uint32_t n;
 		bool in;
 
 		attr_set_init(&set);
 		put("x", any_value(&r, value));
 		put("y", "1");
 		assert_int_equal(query_parse(bytes_str(any_query(&r, text)), &q, &err), 0);
-		n = dir_index_plan(s, &q, plan);
-		in = in_plan(plan, n, bytes_of(index, dir_index_place(s, 0, &m, &set, index))) ||
-		     in_plan(plan, n,
-			     bytes_of(record, dir_index_record(s, m.key, &m.provider, record)));
+		in = is_read(s, &q, &m);
 		narrow += !in;
 		if (query_eval(&q, &set) != TRI_TRUE)
 			continue;
@@ -223,20 +226,17 @@ static void test_plans_hold_what_matches(void **state)
 static void test_index_of_keys(void **state)
 {
 	const struct wire_dir_record m = { .key = bytes_str("render"), .provider.b = { 1 } };
-	static struct dir_range plan[RING_DIR_RANGES];
-	uint8_t at[RING_DIR_KEY_MAX];
 	static struct dir_spaces all;
 	static struct query q;
 	struct query_error err;
-	uint32_t line, n;
+	uint32_t line;
 
 	assert_int_equal(parse("j backend=ring index=key", &all, &line), 0);
 	assert_int_equal(query_parse(bytes_str("key == render"), &q, &err), 0);
-	n = dir_index_plan(&all.v[0], &q, plan);
 	attr_set_init(&set);
-	assert_true(in_plan(plan, n, bytes_of(at, dir_index_place(&all.v[0], 0, &m, &set, at))));
+	assert_true(is_read(&all.v[0], &q, &m));
 	put("key", "other");
-	assert_false(in_plan(plan, n, bytes_of(at, dir_index_place(&all.v[0], 0, &m, &set, at))));
+	assert_false(is_read(&all.v[0], &q, &m));
 }
 
 static void test_keys_lie_apart(void **state)

@@ -3,6 +3,7 @@
 #include "requests_impl.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <common/base/assert.h>
@@ -15,11 +16,21 @@ _Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT && WIRE_DCTL_ATTRS_MAX ==
 
 /* --- records --------------------------------------------------------------------------- */
 
+#define PAGE_RETRY_NS (20 * ENV_MS)
+
 /* The message is copied whole: the operation borrows from it. */
 struct dir_request {
 	struct request req;
 	struct directory_op op;
 	struct attr_set attrs;
+	char user[DIR_USER_MAX + 1];
+	char owner[DIR_USER_MAX + 1];
+	/* Of a query, over all of its pages. */
+	char after[DIRECTORY_CURSOR_MAX];
+	char warnings[NOTES_TEXT_MAX];
+	struct env_timer retry;
+	bool progress;
+	bool partial;
 	uint8_t msg[];
 };
 
@@ -36,6 +47,18 @@ const char *request_dir_text(int status)
 		return "the record is too long";
 	case -ENOBUFS:
 		return "this node provides too many records";
+	case -EBUSY:
+		return "the key store has too many reads in flight; try again";
+	case -EDQUOT:
+		return "the namespace is full; withdraw records, or raise its quota (xosctl dir namespace set)";
+	case -EACCES:
+		return "the namespace does not list this user as a reader or writer (xosctl dir namespace)";
+	case -EEXIST:
+		return "the record does not have the expected version; read it again";
+	case -EOPNOTSUPP:
+		return "owners, permanent records, conditions and positions need a namespace with backend ring";
+	case -ESTALE:
+		return "the changes after this position are no longer kept; watch again without a position";
 	case -ECANCELED:
 		return "the record was changed by somebody else at the same time";
 	case -EHOSTUNREACH:
@@ -49,7 +72,49 @@ static void cancel_dir(struct request *req)
 {
 	struct dir_request *r = (struct dir_request *)req;
 
+	env_timer_cancel(env_uv_env(req->all->env), &r->retry);
 	directory_cancel(req->all->directory, &r->op);
+}
+
+/* A user of this machine has the name that the access rules use. */
+static struct bytes local_user(const struct control_client *client, char name[DIR_USER_MAX + 1])
+{
+	uid_t uid;
+	pid_t pid;
+
+	control_client_who(client, &uid, &pid);
+	(void)snprintf(name, DIR_USER_MAX + 1, "@%u", uid);
+	return bytes_str(name);
+}
+
+bool request_dir_user(struct request *req, struct bytes named, char name[DIR_USER_MAX + 1],
+		      struct directory_op *op)
+{
+	if (control_client_admin(req->client)) {
+		if (named.len)
+			memcpy(name, named.data, named.len);
+		op->user = bytes_of(name, named.len);
+	} else if (named.len) {
+		req->all->denied++;
+		request_end(req, -EPERM,
+			    "only root and the agent's own user may act as another user");
+		return false;
+	} else {
+		op->user = local_user(req->client, name);
+	}
+	return true;
+}
+
+int request_dir_start(struct request *req, struct directory_op *op, char text[CONTROL_TEXT_MAX])
+{
+	struct query_error why;
+	int err = directory_start(req->all->directory, op, &why);
+
+	if (err == -EINVAL)
+		query_error_format(&why, text, CONTROL_TEXT_MAX);
+	else if (err)
+		strcpy(text, "the directory has too many operations in flight");
+	return err;
 }
 
 static struct dir_request *dir_request(struct requests *all, struct control_client *client,
@@ -64,27 +129,16 @@ static struct dir_request *dir_request(struct requests *all, struct control_clie
 	return r;
 }
 
-static void dir_start(struct dir_request *r)
-{
-	char text[QUERY_ERROR_MAX + 24];
-	struct query_error why;
-	int err = directory_start(r->req.all->directory, &r->op, &why);
-
-	if (err == -EINVAL) {
-		query_error_format(&why, text, sizeof(text));
-		request_end(&r->req, err, text);
-	} else if (err) {
-		request_end(&r->req, err, "the directory has too many operations in flight");
-	}
-}
-
 static void changed(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
+	bool no_owned = op->status == -ESRCH && op->owner.len;
 
 	if (!op->status)
-		REQUEST_SAY(&r->req, dctl_provided, .holders = op->holders);
-	request_end(&r->req, op->status, request_dir_text(op->status));
+		REQUEST_SAY(&r->req, dctl_provided, .holders = op->holders, .version = op->version,
+			    .has_version = op->kind == DIRECTORY_PROVIDE);
+	request_end(&r->req, op->status,
+		    no_owned ? "this owner has no such record" : request_dir_text(op->status));
 }
 
 /* Attributes as configuration writes them. Return: NULL, or what is wrong with them. */
@@ -109,11 +163,76 @@ static const char *take_attrs(const struct wire_ctl_shown_list *list, struct att
 	return NULL;
 }
 
+/* Return: false if the user may not write the records of that owner. */
+static bool take_owner(struct dir_request *r, const struct wire_dctl_update *m)
+{
+	struct directory_op *op = &r->op;
+
+	op->owner = m->owner;
+	if (m->owned && !m->owner.len)
+		op->owner = op->user.len ? op->user : local_user(r->req.client, r->owner);
+	return !op->owner.len || !op->user.len || bytes_eq(op->owner, op->user);
+}
+
+/* @m borrows from the request's copy of the message. */
+static void update(struct dir_request *r, const struct wire_dctl_update *m)
+{
+	const char *wrong = take_attrs(&m->attrs, &r->attrs);
+	char text[CONTROL_TEXT_MAX];
+	int err;
+
+	if (!wrong && m->has_ttl_ms && (m->ttl_ms < DIR_TTL_MIN_MS || m->ttl_ms > DIR_TTL_MAX_MS))
+		wrong = "a record counts from 1s to 7d";
+	if (!wrong && m->has_ttl_ms && m->permanent)
+		wrong = "a permanent record has no ttl";
+	if (!wrong && m->has_owner && !m->owner.len)
+		wrong = "the name of the owner is empty";
+	if (wrong) {
+		request_end(&r->req, -EINVAL, wrong);
+		return;
+	}
+	if (!request_dir_user(&r->req, m->user, r->user, &r->op))
+		return;
+	if (!take_owner(r, m)) {
+		r->req.all->denied++;
+		request_end(&r->req, -EPERM,
+			    "only an administrator may change the records of another user");
+		return;
+	}
+	r->op.kind = m->withdraw ? DIRECTORY_WITHDRAW : DIRECTORY_PROVIDE;
+	r->op.done = changed;
+	r->op.space = m->space;
+	r->op.key = m->key;
+	r->op.attrs = &r->attrs;
+	r->op.ttl_ms = m->ttl_ms;
+	r->op.permanent = m->permanent;
+	r->op.conditional = m->has_if_version;
+	r->op.if_version = m->if_version;
+	err = request_dir_start(&r->req, &r->op, text);
+	if (err)
+		request_end(&r->req, err, text);
+}
+
+void handle_dir_update(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_dctl_update m;
+	struct dir_request *r;
+
+	if (wire_dctl_update_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	r = dir_request(all, client, m.seq, msg);
+	if (!r)
+		return;
+	xassert(!wire_dctl_update_decode(bytes_of(r->msg, msg.len), &m));
+	update(r, &m);
+}
+
 void handle_dir_provide(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_dctl_provide m;
 	struct dir_request *r;
-	const char *wrong;
 
 	if (wire_dctl_provide_decode(msg, &m)) {
 		control_undecoded(client, msg);
@@ -123,20 +242,12 @@ void handle_dir_provide(struct requests *all, struct control_client *client, str
 	if (!r)
 		return;
 	xassert(!wire_dctl_provide_decode(bytes_of(r->msg, msg.len), &m));
-	wrong = take_attrs(&m.attrs, &r->attrs);
-	if (!wrong && m.has_ttl_ms && (m.ttl_ms < DIR_TTL_MIN_MS || m.ttl_ms > DIR_TTL_MAX_MS))
-		wrong = "a record counts from 1s to 7d";
-	if (wrong) {
-		request_end(&r->req, -EINVAL, wrong);
-		return;
-	}
-	r->op.kind = DIRECTORY_PROVIDE;
-	r->op.done = changed;
-	r->op.space = m.space;
-	r->op.key = m.key;
-	r->op.attrs = &r->attrs;
-	r->op.ttl_ms = m.ttl_ms;
-	dir_start(r);
+	update(r, &(struct wire_dctl_update){ .space = m.space,
+					      .key = m.key,
+					      .attrs = m.attrs,
+					      .ttl_ms = m.ttl_ms,
+					      .has_ttl_ms = m.has_ttl_ms,
+					      .user = m.user });
 }
 
 void handle_dir_withdraw(struct requests *all, struct control_client *client, struct bytes msg)
@@ -152,18 +263,14 @@ void handle_dir_withdraw(struct requests *all, struct control_client *client, st
 	if (!r)
 		return;
 	xassert(!wire_dctl_withdraw_decode(bytes_of(r->msg, msg.len), &m));
-	r->op.kind = DIRECTORY_WITHDRAW;
-	r->op.done = changed;
-	r->op.space = m.space;
-	r->op.key = m.key;
-	dir_start(r);
+	update(r, &(struct wire_dctl_update){
+			  .space = m.space, .key = m.key, .withdraw = true, .user = m.user });
 }
 
-static void record_found(struct directory_op *op, const struct directory_item *item)
+struct wire_dctl_item request_dir_item(const struct directory_item *item)
 {
 	static char text[ATTR_SET_MAX][DIR_VALUE_MAX + 1];
-	struct wire_ctl_shown attrs[ATTR_SET_MAX];
-	struct dir_request *r = op->ctx;
+	static struct wire_ctl_shown attrs[ATTR_SET_MAX];
 	struct attr a;
 
 	for (uint32_t i = 0; i < item->attrs->n; i++) {
@@ -174,9 +281,32 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 		attrs[i] =
 			(struct wire_ctl_shown){ .name = a.name, .value = bytes_of(text[i], len) };
 	}
-	REQUEST_SAY(&r->req, dctl_item, .key = item->key, .provider = item->provider,
-		    .version = item->version, .left_ms = item->left_ms,
-		    .attrs = { .v = attrs, .n = item->attrs->n });
+	return (struct wire_dctl_item){ .key = item->key,
+					.provider = item->provider,
+					.version = item->version,
+					.left_ms = item->left_ms,
+					.attrs = { .v = attrs, .n = item->attrs->n },
+					.owner = item->owner,
+					.has_owner = item->owner.len != 0,
+					.permanent = item->permanent,
+					.position = item->position,
+					.has_position = item->position != 0 };
+}
+
+void request_dir_send(struct request *req, struct wire_dctl_item *m)
+{
+	struct buf b = control_room();
+
+	m->seq = req->seq;
+	if (!wire_dctl_item_encode(m, &b))
+		control_send(req->client, buf_bytes(&b));
+}
+
+static void record_found(struct directory_op *op, const struct directory_item *item)
+{
+	struct wire_dctl_item m = request_dir_item(item);
+
+	request_dir_send(op->ctx, &m);
 }
 
 const char *request_dir_outcome(enum directory_outcome outcome)
@@ -190,16 +320,66 @@ const char *request_dir_outcome(enum directory_outcome outcome)
 	return names[outcome];
 }
 
+static bool query_progress(struct directory_op *op)
+{
+	struct dir_request *r = op->ctx;
+
+	if (r->progress)
+		REQUEST_SAY(&r->req, dctl_progress);
+	return control_client_open(r->req.client);
+}
+
+static void query_page(void *ctx)
+{
+	struct dir_request *r = ctx;
+	char text[CONTROL_TEXT_MAX];
+	int err;
+
+	if (!control_client_open(r->req.client)) {
+		request_end(&r->req, -ECONNRESET, NULL);
+		return;
+	}
+	err = request_dir_start(&r->req, &r->op, text);
+	/* A result that has begun is not given up because the directory is busy. */
+	if (err == -ENOBUFS && r->op.given)
+		env_timer_set(env_uv_env(r->req.all->env), &r->retry, PAGE_RETRY_NS);
+	else if (err)
+		request_end(&r->req, err, text);
+}
+
+static void say_summary(struct dir_request *r)
+{
+	const struct directory_op *op = &r->op;
+
+	REQUEST_SAY(&r->req, dctl_summary,
+		    .outcome = bytes_str(
+			    request_dir_outcome(r->partial ? DIRECTORY_PARTIAL : op->outcome)),
+		    .found = op->given + op->count, .matched = op->given + op->matched,
+		    .asked = op->asked, .hops = op->hops, .warnings = bytes_str(r->warnings),
+		    .has_warnings = r->warnings[0] != 0, .cursor = bytes_str(op->cursor),
+		    .has_cursor = op->cursor[0] != 0, .at_least = op->at_least,
+		    .examined = op->examined, .has_examined = true, .plan = bytes_str(op->plan),
+		    .has_plan = op->plan[0] != 0);
+}
+
+/* The directory returns a page; the next one is read when the client has taken it. */
 static void query_done(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
 
+	r->partial |= op->outcome == DIRECTORY_PARTIAL;
+	if (!op->given)
+		memcpy(r->warnings, op->warnings, sizeof(r->warnings));
+	if (!op->status && op->more) {
+		memcpy(r->after, op->cursor, sizeof(r->after));
+		op->after = bytes_str(r->after);
+		op->given += op->count;
+		r->req.wait = (struct control_wait){ .drained = query_page, .ctx = r };
+		control_on_drain(r->req.client, &r->req.wait);
+		return;
+	}
 	if (!op->status || op->status == -ENOENT)
-		REQUEST_SAY(&r->req, dctl_summary,
-			    .outcome = bytes_str(request_dir_outcome(op->outcome)),
-			    .found = op->count, .matched = op->matched, .asked = op->asked,
-			    .hops = op->hops, .warnings = bytes_str(op->warnings),
-			    .has_warnings = op->warnings[0] != 0);
+		say_summary(r);
 	request_end(&r->req, op->status, request_dir_text(op->status));
 }
 
@@ -223,7 +403,12 @@ void handle_dir_query(struct requests *all, struct control_client *client, struc
 	r->op.key = m.key;
 	r->op.by_key = m.has_key;
 	r->op.text = m.query;
-	dir_start(r);
+	r->op.after = m.after;
+	r->op.progress = query_progress;
+	r->progress = m.progress;
+	r->retry = (struct env_timer){ .fire = query_page, .ctx = r };
+	if (request_dir_user(&r->req, m.user, r->user, &r->op))
+		query_page(r);
 }
 
 /* --- namespaces ------------------------------------------------------------------------- */

@@ -73,6 +73,17 @@ const char *request_txn_text(int status);
 /* The same of an operation of the directory; and how its outcome is called. */
 const char *request_dir_text(int status);
 const char *request_dir_outcome(enum directory_outcome outcome);
+/*
+ * Set the user whose permissions apply to @op: @named if the request names one, else the client.
+ * @name keeps it. Return: false if the client may not name a user; the request has then ended.
+ */
+bool request_dir_user(struct request *req, struct bytes named, char name[DIR_USER_MAX + 1],
+		      struct directory_op *op);
+/* Start @op. Return: 0, or an error that @text explains. */
+int request_dir_start(struct request *req, struct directory_op *op, char text[CONTROL_TEXT_MAX]);
+/* Convert a record into a dctl-item, whose attributes are valid until the next call. */
+struct wire_dctl_item request_dir_item(const struct directory_item *item);
+void request_dir_send(struct request *req, struct wire_dctl_item *m);
 
 /* Handlers, one a message; @msg is of the type they are for. */
 void handle_status(struct requests *all, struct control_client *client, struct bytes msg);
@@ -105,6 +116,9 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 void handle_topic_delete(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_provide(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_withdraw(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_dir_update(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_dir_watch(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_dir_unwatch(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_query(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_spaces_show(struct requests *all, struct control_client *client, struct bytes msg);

@@ -174,6 +174,11 @@ static void say_directory(const struct counters_request *req, const struct direc
 	SAY(req, "directory", c, cleaned);
 	SAY(req, "directory", c, crowded);
 	SAY(req, "directory", c, evicted);
+	SAY(req, "directory", c, denied);
+	SAY(req, "directory", c, over_quota);
+	SAY(req, "directory", c, commits);
+	SAY(req, "directory", c, conflicts);
+	SAY(req, "directory", c, watchers_refused);
 	SAY(req, "kad", k, lookups);
 	SAY(req, "kad", k, refused);
 	SAY(req, "kad", k, questions);

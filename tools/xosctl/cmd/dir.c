@@ -2,6 +2,7 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -75,6 +76,12 @@ static void print_space(const struct dir_space *s)
 			print_string(PRINT_ANY, NULL, i ? ",%s" : " %s", s->index[i]);
 		print_close_array();
 	}
+	if (s->quota)
+		print_uint(PRINT_ANY, "quota", " quota %s", s->quota);
+	if (s->readers[0])
+		print_string(PRINT_ANY, "readers", " readers %s", s->readers);
+	if (s->writers[0])
+		print_string(PRINT_ANY, "writers", " writers %s", s->writers);
 	print_close_object();
 	print_nl();
 }
@@ -116,8 +123,73 @@ static int write_text(struct bytes text, bool *again)
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
 }
 
-/* Without the line of @name, and with @line when there is one. */
-static int change_spaces(const char *name, const char *line)
+#define SPACE_LINE_MAX 1536
+
+enum action { SPACE_ADD, SPACE_SET, SPACE_DELETE };
+
+/* Is there a word " NAME=" in @options for the option that @word sets? */
+static bool is_replaced(const char *word, const char *options)
+{
+	char name[32];
+
+	(void)snprintf(name, sizeof(name), " %.*s=", (int)strcspn(word, "="), word);
+	return strstr(options, name);
+}
+
+/* The line of a namespace: the options of @old that stay, and the new ones that are not "none". */
+static int make_line(const char *name, struct bytes old, const char *options,
+		     char line[SPACE_LINE_MAX])
+{
+	static struct dir_spaces all;
+	char words[2 * SPACE_LINE_MAX], *rest = words, *word;
+	size_t len = (size_t)snprintf(line, SPACE_LINE_MAX, "%s", name);
+	uint32_t at;
+
+	(void)snprintf(words, sizeof(words), "%.*s%s", (int)old.len,
+		       old.len ? (const char *)old.data : "", options);
+	strsep(&rest, " ");
+	while ((word = strsep(&rest, " ")) && len < SPACE_LINE_MAX) {
+		const char *value = strchr(word, '=');
+		bool is_old = word < words + old.len;
+
+		if (is_old ? !is_replaced(word, options) :
+			     !old.len || !value || strcmp(value, "=none") != 0)
+			len += (size_t)snprintf(line + len, SPACE_LINE_MAX - len, " %s", word);
+	}
+	if (len >= SPACE_LINE_MAX || strpbrk(name, " \n") ||
+	    dir_spaces_parse(bytes_of(line, len), &all, &at))
+		return fail(
+			EXIT_SYNTAX,
+			"no such namespace can be: a name or value is invalid, or an option needs"
+			" backend kad; see xosctl(8)");
+	return EXIT_OK;
+}
+
+/* The text that was read, with the change. */
+static int make_text(enum action action, const char *name, const char *options, struct buf *out)
+{
+	static uint8_t others[DIR_SPACES_TEXT];
+	struct bytes old = dir_spaces_line(have_text(), bytes_str(name));
+	struct buf rest = buf_of(others, sizeof(others));
+	char line[SPACE_LINE_MAX] = "";
+
+	if (action == SPACE_DELETE && !old.len)
+		return fail(EXIT_REFUSED, "there is no namespace '%s' that can go", name);
+	if (action == SPACE_ADD && old.len)
+		return fail(EXIT_REFUSED, "there is a namespace '%s' already", name);
+	if (action == SPACE_SET && !old.len && strcmp(name, DIR_NODES) != 0)
+		return fail(EXIT_REFUSED, "there is no namespace '%s'", name);
+	if (action == SPACE_SET && !old.len)
+		old = bytes_str(name);
+	if (action != SPACE_DELETE && make_line(name, old, options, line) != EXIT_OK)
+		return EXIT_SYNTAX;
+	if (dir_spaces_without(have_text(), bytes_str(name), &rest) < 0 ||
+	    dir_spaces_with(buf_bytes(&rest), bytes_str(line), out))
+		return fail(EXIT_REFUSED, "there are too many namespaces");
+	return EXIT_OK;
+}
+
+static int change_spaces(enum action action, const char *name, const char *options)
 {
 	static uint8_t room[DIR_SPACES_TEXT];
 	bool again = true;
@@ -125,54 +197,45 @@ static int change_spaces(const char *name, const char *line)
 
 	for (int i = 0; i < TRIES && again; i++) {
 		struct buf out = buf_of(room, sizeof(room));
-		int found;
 
 		status = read_text();
+		status = status == EXIT_OK ? make_text(action, name, options, &out) : status;
 		if (status != EXIT_OK)
 			return status;
-		found = dir_spaces_without(have_text(), bytes_str(name), &out);
-		if (found < 0 || (line && buf_append(&out, line, strlen(line))))
-			return fail(EXIT_REFUSED, "there are too many namespaces");
-		if (!line && !found)
-			return fail(EXIT_REFUSED, "there is no namespace '%s' that can go", name);
-		if (line && found)
-			return fail(EXIT_REFUSED, "there is a namespace '%s' already", name);
 		status = write_text(buf_bytes(&out), &again);
 	}
 	return again ? fail(EXIT_REFUSED, "the namespaces are being changed all the time") : status;
 }
 
-/* NAME [ OPTION VALUE ]..., as a line of the text. */
-static int space_add(struct args *args)
+/* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
+static int space_options(struct args *args, enum action action)
 {
-	static const char options[] = " backend ttl replicas parts read index ";
-	static struct dir_spaces all;
-	char line[512], word[32];
+	static const char fixed[] = " backend parts index ";
+	static const char others[] = " ttl replicas read quota readers writers ";
+	char options[SPACE_LINE_MAX] = "", line[SPACE_LINE_MAX], word[32];
 	const char *name = args_next(args), *option, *value;
-	uint32_t at;
-	size_t len;
+	size_t len = 0;
 
 	if (!name)
 		return fail(EXIT_SYNTAX, "the name of the namespace is missing");
-	len = (size_t)snprintf(line, sizeof(line), "%s", name);
 	while ((option = args_next(args))) {
 		value = args_next(args);
-		snprintf(word, sizeof(word), " %s ", option);
-		if (!strstr(options, word))
+		(void)snprintf(word, sizeof(word), " %s ", option);
+		if (action == SPACE_SET && strstr(fixed, word))
+			return fail(EXIT_SYNTAX, "%s cannot be changed; add another namespace",
+				    option);
+		if (!strstr(fixed, word) && !strstr(others, word))
 			return fail(EXIT_SYNTAX, "'%s' is not expected here", option);
 		if (!value || strpbrk(value, " \n"))
 			return fail(EXIT_SYNTAX, "%s: a value is missing", option);
-		if (len < sizeof(line))
-			len += (size_t)snprintf(line + len, sizeof(line) - len, " %s=%s", option,
-						value);
+		len += (size_t)snprintf(options + len, sizeof(options) - len, " %s=%s", option,
+					value);
+		if (len >= sizeof(options))
+			return fail(EXIT_SYNTAX, "%s: the value is too long", option);
 	}
-	if (len + 2 > sizeof(line) || dir_spaces_parse(bytes_of(line, len), &all, &at))
-		return fail(
-			EXIT_SYNTAX,
-			"no such namespace can be: replicas, parts and read are of backend kad, index"
-			" is of ring; see xosctl(8)");
-	strcpy(line + len, "\n");
-	return change_spaces(name, line);
+	if (action == SPACE_ADD && make_line(name, bytes_of(NULL, 0), options, line) != EXIT_OK)
+		return EXIT_SYNTAX;
+	return change_spaces(action, name, options);
 }
 
 static int space_delete(struct args *args)
@@ -181,13 +244,15 @@ static int space_delete(struct args *args)
 
 	if (!name)
 		return fail(EXIT_SYNTAX, "the name of the namespace is missing");
-	return args_end(args) == EXIT_OK ? change_spaces(name, NULL) : EXIT_SYNTAX;
+	return args_end(args) == EXIT_OK ? change_spaces(SPACE_DELETE, name, NULL) : EXIT_SYNTAX;
 }
 
 static int namespace(struct args *args)
 {
 	if (args_match(args, "add"))
-		return space_add(args);
+		return space_options(args, SPACE_ADD);
+	if (args_match(args, "set"))
+		return space_options(args, SPACE_SET);
 	if (args_match(args, "delete"))
 		return space_delete(args);
 	args_match(args, "list");
@@ -205,8 +270,10 @@ static int provided(void *ctx, uint16_t type, struct bytes msg)
 	print_open_object(NULL);
 	if (m.holders)
 		print_uint(PRINT_ANY, "holders", "kept by %s nodes", m.holders);
+	if (m.has_version)
+		print_uint(ctx ? PRINT_ANY : PRINT_JSON, "version", "version %s", m.version);
 	print_close_object();
-	if (m.holders || print_options.json)
+	if (m.holders || print_options.json || (ctx && m.has_version))
 		print_nl();
 	return 0;
 }
@@ -236,46 +303,92 @@ static int take_ttl(struct args *args, uint32_t *out)
 	return EXIT_OK;
 }
 
+/* Return: an enum xosctl_exit; -1 if the next word is not an option of a change. */
+static int take_option(struct args *args, struct wire_dctl_update *m)
+{
+	unsigned long version = 0;
+	const char *owner;
+
+	if (!m->withdraw && args_match(args, "ttl")) {
+		m->has_ttl_ms = true;
+		return take_ttl(args, &m->ttl_ms);
+	}
+	if (!m->withdraw && args_match(args, "permanent")) {
+		m->permanent = true;
+	} else if (args_match(args, "owned")) {
+		m->owned = true;
+	} else if (args_match(args, "owner")) {
+		owner = args_next(args);
+		if (!owner)
+			return fail(EXIT_SYNTAX, "owner: the name of a user is expected");
+		m->owner = bytes_str(owner);
+		m->has_owner = true;
+	} else if (!m->withdraw && args_match(args, "if-absent")) {
+		m->has_if_version = true;
+	} else if (args_match(args, "if-version")) {
+		if (args_uint(args, "if-version", ULONG_MAX, &version))
+			return EXIT_SYNTAX;
+		m->if_version = version;
+		m->has_if_version = true;
+	} else {
+		return -1;
+	}
+	return EXIT_OK;
+}
+
+/* An agent of the first release refuses dctl-update, so it is sent only when it is needed. */
+static int send_change(struct wire_dctl_update *m)
+{
+	if (m->permanent || m->owned || m->has_owner || m->has_if_version)
+		return AGENT_REQUEST(AGENT_XOSD, dctl_update, provided, m, .space = m->space,
+				     .key = m->key, .attrs = m->attrs, .ttl_ms = m->ttl_ms,
+				     .has_ttl_ms = m->has_ttl_ms, .permanent = m->permanent,
+				     .withdraw = m->withdraw, .owned = m->owned, .owner = m->owner,
+				     .has_owner = m->has_owner, .if_version = m->if_version,
+				     .has_if_version = m->has_if_version);
+	if (m->withdraw)
+		return AGENT_REQUEST(AGENT_XOSD, dctl_withdraw, provided, NULL, .space = m->space,
+				     .key = m->key);
+	return AGENT_REQUEST(AGENT_XOSD, dctl_provide, provided, NULL, .space = m->space,
+			     .key = m->key, .attrs = m->attrs, .ttl_ms = m->ttl_ms,
+			     .has_ttl_ms = m->has_ttl_ms);
+}
+
 static int provide(struct args *args)
 {
 	struct wire_ctl_shown attrs[ATTR_SET_MAX];
-	struct bytes space, key;
-	uint32_t n = 0, ttl = 0;
-	int status = take_place(args, &space, &key);
+	struct wire_dctl_update m = { .attrs.v = attrs };
+	int status = take_place(args, &m.space, &m.key);
 
 	while (status == EXIT_OK && args->argc) {
 		const char *word, *sign;
 
-		if (args_match(args, "ttl")) {
-			status = take_ttl(args, &ttl);
+		status = take_option(args, &m);
+		if (status >= 0)
 			continue;
-		}
+		status = EXIT_OK;
 		word = args_next(args);
 		sign = strchr(word, '=');
 		if (!sign)
 			return fail(EXIT_SYNTAX, "'%s' is no NAME=VALUE", word);
-		if (n == ATTR_SET_MAX)
+		if (m.attrs.n == ATTR_SET_MAX)
 			return fail(EXIT_SYNTAX, "a record has at most %d attributes",
 				    ATTR_SET_MAX);
-		attrs[n].name = bytes_of(word, (size_t)(sign - word));
-		attrs[n++].value = bytes_str(sign + 1);
+		attrs[m.attrs.n].name = bytes_of(word, (size_t)(sign - word));
+		attrs[m.attrs.n++].value = bytes_str(sign + 1);
 	}
-	if (status != EXIT_OK)
-		return status;
-	return AGENT_REQUEST(AGENT_XOSD, dctl_provide, provided, NULL, .space = space, .key = key,
-			     .attrs = { .v = attrs, .n = n }, .ttl_ms = ttl,
-			     .has_ttl_ms = ttl != 0);
+	return status == EXIT_OK ? send_change(&m) : status;
 }
 
 static int withdraw(struct args *args)
 {
-	struct bytes space, key;
-	int status = take_place(args, &space, &key);
+	struct wire_dctl_update m = { .withdraw = true };
+	int status = take_place(args, &m.space, &m.key);
 
-	status = status == EXIT_OK ? args_end(args) : status;
-	if (status != EXIT_OK)
-		return status;
-	return AGENT_REQUEST(AGENT_XOSD, dctl_withdraw, provided, NULL, .space = space, .key = key);
+	while (status == EXIT_OK && args->argc)
+		status = take_option(args, &m);
+	status = status < 0 ? args_end(args) : status;
+	return status == EXIT_OK ? send_change(&m) : status;
 }
 
 void dir_print_record(const struct wire_dctl_item *m)
@@ -288,8 +401,17 @@ void dir_print_record(const struct wire_dctl_item *m)
 	print_id(print_options.details ? PRINT_ANY : PRINT_JSON, "provider", "  %s", &m->provider);
 	print_uint(PRINT_JSON, "version", NULL, m->version);
 	print_uint(PRINT_JSON, "left-ms", NULL, m->left_ms);
-	if (print_options.details)
+	if (m->permanent)
+		print_bool(PRINT_JSON, "permanent", NULL, true);
+	if (print_options.details && m->permanent)
+		print_text("  permanent");
+	else if (print_options.details)
 		print_uint(PRINT_TEXT, NULL, "  for %ss", m->left_ms / 1000);
+	if (m->has_owner)
+		print_bytes(print_options.details ? PRINT_ANY : PRINT_JSON, "owner", "  owner %s",
+			    m->owner);
+	if (print_options.details && (m->has_owner || m->permanent))
+		print_uint(PRINT_TEXT, NULL, "  version %s", m->version);
 	print_open_object("attributes");
 	while (wire_ctl_shown_list_next(&m->attrs, &pos, &a)) {
 		text_of(a.name, name, sizeof(name));
@@ -303,8 +425,25 @@ void dir_print_record(const struct wire_dctl_item *m)
 struct answer {
 	bool ended;
 	bool quiet;
+	bool partial;
 	uint32_t found;
 };
+
+static void print_plan(const struct wire_dctl_summary *s)
+{
+	char text[CLIENT_TEXT_MAX];
+
+	print_open_array("plan");
+	for (size_t start = 0, end = 0; end < s->plan.len; end++) {
+		if (s->plan.data[end] != '\n')
+			continue;
+		text_of(bytes_of(s->plan.data + start, end - start), text, sizeof(text));
+		print_string(PRINT_ANY, NULL, "%s\n", text);
+		start = end + 1;
+	}
+	print_close_array();
+	print_uint(PRINT_ANY, "examined", "%s records examined\n", s->examined);
+}
 
 static int record(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -320,18 +459,30 @@ static int record(void *ctx, uint16_t type, struct bytes msg)
 		print_nl();
 		return 0;
 	}
+	if (type == WIRE_DCTL_PROGRESS)
+		return 0;
 	if (type != WIRE_DCTL_SUMMARY || wire_dctl_summary_decode(msg, &s))
 		return -EPROTO;
 	print_close_array();
 	a->ended = true;
 	a->found = s.found;
+	a->partial = bytes_eq(s.outcome, bytes_str("partial"));
 	select_warn(s.warnings);
 	if (a->quiet && !print_options.json)
 		return 0;
+	if (s.has_plan)
+		print_plan(&s);
+	if (s.has_cursor)
+		print_bytes(print_options.details ? PRINT_ANY : PRINT_JSON, "cursor",
+			    "continue with: after %s\n", s.cursor);
 	print_string(PRINT_ANY, "outcome", "%s", text_of(s.outcome, text, sizeof(text)));
 	print_uint(PRINT_ANY, "found", ", %s found", s.found);
 	if (s.matched != s.found)
-		print_uint(PRINT_ANY, "matched", " of %s that match", s.matched);
+		print_uint(PRINT_ANY, "matched",
+			   s.at_least ? " of at least %s that match" : " of %s that match",
+			   s.matched);
+	if (s.at_least)
+		print_bool(PRINT_JSON, "at-least", NULL, true);
 	if (print_options.details) {
 		print_uint(PRINT_ANY, "asked", ", %s questions", s.asked);
 		print_uint(PRINT_ANY, "hops", ", %s deep", s.hops);
@@ -347,7 +498,8 @@ static int ask(struct answer *a, struct wire_dctl_query m)
 	print_open_object(NULL);
 	print_open_array("records");
 	status = AGENT_REQUEST(AGENT_XOSD, dctl_query, record, a, .space = m.space, .key = m.key,
-			       .has_key = m.has_key, .query = m.query, .has_query = m.has_query);
+			       .has_key = m.has_key, .query = m.query, .has_query = m.has_query,
+			       .progress = true);
 	if (!a->ended)
 		print_close_array();
 	print_close_object();
@@ -362,6 +514,9 @@ static int get(struct args *args)
 
 	status = status == EXIT_OK ? args_end(args) : status;
 	status = status == EXIT_OK ? ask(&a, m) : status;
+	if (status == EXIT_OK && !a.found && a.partial)
+		return fail(EXIT_REFUSED,
+			    "no record was found, but the result is partial; try again");
 	if (status == EXIT_OK && !a.found)
 		return fail(EXIT_REFUSED, "there is no such record");
 	return status;
@@ -400,20 +555,24 @@ static int query(struct args *args)
 
 static const struct command commands[] = {
 	{ "namespace",
-	  "[ list | delete NAME | add NAME [ ttl TIME ]\n"
+	  "[ list | delete NAME | { add | set } NAME [ ttl TIME ] [ quota N ]\n"
+	  "           [ readers USER,.. ] [ writers USER,.. ]\n"
 	  "           [ backend kad [ replicas N ] [ parts N ] [ read one | quorum ] ]\n"
 	  "           [ backend ring [ index ATTRIBUTE,.. ] ] ]",
 	  "what records are kept in, and how", namespace },
-	{ "provide", "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME ]",
-	  "make a record of this node, or give it new attributes", provide },
-	{ "withdraw", "NAMESPACE KEY", "take a record of this node back", withdraw },
+	{ "provide",
+	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"
+	  "           [ owned | owner USER ] [ if-version N | if-absent ]",
+	  "create a record of this node or of a user, or replace its attributes", provide },
+	{ "withdraw", "NAMESPACE KEY [ owned | owner USER ] [ if-version N ]",
+	  "delete a record of this node or of a user", withdraw },
 	{ "get", "NAMESPACE KEY", "records with this key, of all nodes", get },
 	{ "query",
 	  "NAMESPACE [ EXPRESSION ] [ limit N ] [ min M ] [ count ] [ order by SCALAR [ desc ], .. ]\n"
 	  "           [ prefer EXPRESSION [ weight N ] ] [ spread ATTRIBUTE max K ] [ same ATTRIBUTE ]\n"
-	  "           [ show ATTRIBUTE, .. ] [ deadline TIME ]",
+	  "           [ show ATTRIBUTE, .. ] [ deadline TIME ] [ explain ] [ after CURSOR ]",
 	  "records whose attributes match, in the language of select", query },
-	{ "watch", "NAMESPACE [ every SECONDS ] [ EXPRESSION ]",
+	{ "watch", "NAMESPACE [ every SECONDS ] [ after POSITION ] [ EXPRESSION ]",
 	  "records that match, and from then on what changes", dir_watch },
 	{ 0 },
 };

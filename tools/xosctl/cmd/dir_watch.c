@@ -1,122 +1,76 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * The directory is asked again and again; what differs from the answer before is printed. So a
- * change is seen after the time between two questions, and one that was undone by then is not.
- */
+/* xosctl dir watch: print the events that the agent sends. */
 #include "dir_watch.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
-
-#include <common/base/siphash.h>
 
 #include "agent.h"
+#include "select_where.h"
 #include "text.h"
 
-/* Records that are compared, as many as an answer has. */
-#define SEEN_MAX 1024
-
-/* A record as it was printed last; the whole message is kept to say which one went. */
-struct seen {
-	struct bytes key;
-	struct xos_id provider;
-	uint64_t digest;
-	bool there;
-};
-
-static struct watch {
-	struct seen v[SEEN_MAX];
-	uint32_t n;
-	bool first;
-} watch;
-
-static const uint64_t digest_key[2] = { 1, 2 };
-
-static void say(const char *event, const struct wire_dctl_item *m)
+static void print_event(const struct wire_dctl_item *m)
 {
 	print_open_object(NULL);
-	print_string(PRINT_ANY, "event", "%-8s", event);
+	print_bytes(PRINT_ANY, "event", "%-8s", m->event);
+	if (m->has_position)
+		print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "position", "%s  ",
+			   m->position);
 	dir_print_record(m);
 	print_close_object();
 	print_nl();
 	print_flush_line();
 }
 
-static struct seen *find_seen(const struct wire_dctl_item *m)
+static void warn(struct bytes lines)
 {
-	for (uint32_t i = 0; i < watch.n; i++) {
-		if (bytes_eq(watch.v[i].key, m->key) &&
-		    xos_id_eq(&watch.v[i].provider, &m->provider))
-			return &watch.v[i];
-	}
-	return NULL;
-}
+	char text[CLIENT_TEXT_MAX];
 
-static struct seen *new_seen(const struct wire_dctl_item *m)
-{
-	uint8_t *key = malloc(m->key.len + 1);
-	struct seen *s = &watch.v[watch.n];
-
-	if (!key || watch.n == SEEN_MAX) {
-		free(key);
-		return NULL;
-	}
-	memcpy(key, m->key.data, m->key.len);
-	*s = (struct seen){ .key = bytes_of(key, m->key.len), .provider = m->provider };
-	watch.n++;
-	return s;
-}
-
-static int take_record(void *ctx, uint16_t type, struct bytes msg)
-{
-	struct wire_dctl_item m;
-	struct seen *s;
-	uint64_t digest;
-
-	if (type == WIRE_DCTL_SUMMARY)
-		return 0;
-	if (type != WIRE_DCTL_ITEM || wire_dctl_item_decode(msg, &m))
-		return -EPROTO;
-	/* A record that was only provided again has not changed. */
-	digest = siphash(digest_key, m.attrs.raw.data, m.attrs.raw.len);
-	s = find_seen(&m);
-	if (s && s->digest != digest)
-		say("change", &m);
-	if (!s) {
-		s = new_seen(&m);
-		say(watch.first ? "exists" : "create", &m);
-	}
-	if (s) {
-		s->digest = digest;
-		s->there = true;
-	}
-	return 0;
-}
-
-static void drop_gone(void)
-{
-	for (uint32_t i = 0; i < watch.n;) {
-		struct seen *s = &watch.v[i];
-		struct wire_dctl_item m = { .key = s->key, .provider = s->provider };
-
-		if (s->there) {
-			s->there = false;
-			i++;
+	for (size_t start = 0, end = 0; end < lines.len; end++) {
+		if (lines.data[end] != '\n')
 			continue;
-		}
-		say("destroy", &m);
-		free((void *)s->key.data);
-		*s = watch.v[--watch.n];
+		text_of(bytes_of(lines.data + start, end - start), text, sizeof(text));
+		(void)fprintf(stderr, "Warning: %s\n", text);
+		start = end + 1;
 	}
+}
+
+/* Programs written for the first release expect records only, so this event needs -d. */
+static void print_synced(const struct wire_dctl_progress *m)
+{
+	if (!print_options.details) {
+		warn(m->warnings);
+		return;
+	}
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "event", "%-8s", "synced");
+	if (m->has_position)
+		print_uint(PRINT_ANY, "position", "%s", m->position);
+	select_warn(m->warnings);
+	print_close_object();
+	print_nl();
+	print_flush_line();
+}
+
+static int take_event(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_dctl_progress progress;
+	struct wire_dctl_item item;
+
+	if (type == WIRE_DCTL_ITEM && !wire_dctl_item_decode(msg, &item))
+		print_event(&item);
+	else if (type != WIRE_DCTL_PROGRESS || wire_dctl_progress_decode(msg, &progress))
+		return -EPROTO;
+	else if (progress.synced)
+		print_synced(&progress);
+	return 0;
 }
 
 int dir_watch(struct args *args)
 {
 	struct wire_dctl_query m = { .has_key = false };
-	unsigned long seconds = 1;
+	unsigned long seconds = 1, position = 0;
 	const char *name = args_next(args);
 	char query[QUERY_MAX];
 	int status = EXIT_OK;
@@ -125,17 +79,13 @@ int dir_watch(struct args *args)
 		return fail(EXIT_SYNTAX, "a namespace is expected");
 	if (args_match(args, "every"))
 		status = args_uint(args, "every", 3600, &seconds);
-	m.space = bytes_str(name);
+	if (status == EXIT_OK && args_match(args, "after"))
+		status = args_uint(args, "after", ULONG_MAX, &position);
 	status = status == EXIT_OK ? dir_take_query(args, query, &m) : status;
-	watch.first = true;
-	while (status == EXIT_OK) {
-		status = AGENT_REQUEST(AGENT_XOSD, dctl_query, take_record, NULL, .space = m.space,
-				       .query = m.query, .has_query = m.has_query);
-		if (status != EXIT_OK)
-			break;
-		drop_gone();
-		watch.first = false;
-		sleep(seconds ? (unsigned int)seconds : 1);
-	}
-	return status;
+	if (status != EXIT_OK)
+		return status;
+	return AGENT_REQUEST(AGENT_XOSD, dctl_watch, take_event, NULL, .space = bytes_str(name),
+			     .query = m.query, .has_query = m.has_query, .after = position,
+			     .has_after = position != 0, .period_ms = (uint32_t)seconds * 1000,
+			     .has_period_ms = seconds != 0);
 }

@@ -70,14 +70,55 @@ static const struct wire_field dir_held_fields[] = {
 		.offset = offsetof(struct wire_dir_held, record),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "proof",
+		.kind = WIRE_K_BYTES,
+		.max = 4224ULL,
+		.offset = offsetof(struct wire_dir_held, proof),
+		.has = offsetof(struct wire_dir_held, has_proof),
+	},
+	[3] = {
+		.name = "copies",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_dir_held, copies),
+		.has = offsetof(struct wire_dir_held, has_copies),
+	},
 };
 
 const struct wire_set wire_dir_held_set = {
 	.name = "dir-held",
 	.fields = dir_held_fields,
-	.n = 2,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_dir_held),
+};
+
+static const struct wire_field dir_watcher_fields[] = {
+	[0] = {
+		.name = "node",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_node_set,
+		.offset = offsetof(struct wire_dir_watcher, node),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "until",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_watcher, until),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dir_watcher_set = {
+	.name = "dir-watcher",
+	.fields = dir_watcher_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_dir_watcher),
 };
 
 static const struct wire_field dir_record_fields[] = {
@@ -136,12 +177,32 @@ static const struct wire_field dir_record_fields[] = {
 		.count_max = 64,
 		.list = 0,
 	},
+	[7] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_dir_record, owner),
+		.has = offsetof(struct wire_dir_record, has_owner),
+	},
+	[8] = {
+		.name = "written",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_record, written),
+		.has = offsetof(struct wire_dir_record, has_written),
+	},
+	[9] = {
+		.name = "counted",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dir_record, counted),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dir_record_set = {
 	.name = "dir-record",
 	.fields = dir_record_fields,
-	.n = 7,
+	.n = 10,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dir_record),
 };
@@ -205,12 +266,19 @@ static const struct wire_field dir_ask_fields[] = {
 		.offset = offsetof(struct wire_dir_ask, from),
 		.has = offsetof(struct wire_dir_ask, has_from),
 	},
+	[8] = {
+		.name = "bucket",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_ask, bucket),
+		.has = offsetof(struct wire_dir_ask, has_bucket),
+	},
 };
 
 const struct wire_set wire_dir_ask_set = {
 	.name = "dir-ask",
 	.fields = dir_ask_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_dir_ask),
 };
@@ -264,12 +332,46 @@ static const struct wire_field dir_answer_fields[] = {
 		.offset = offsetof(struct wire_dir_answer, notes),
 		.has = offsetof(struct wire_dir_answer, has_notes),
 	},
+	[6] = {
+		.name = "incarnation",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_answer, incarnation),
+		.has = offsetof(struct wire_dir_answer, has_incarnation),
+	},
+	[7] = {
+		.name = "load",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_dir_answer, load),
+		.has = offsetof(struct wire_dir_answer, has_load),
+	},
+	[8] = {
+		.name = "children",
+		.kind = WIRE_K_U16,
+		.max = 65535ULL,
+		.offset = offsetof(struct wire_dir_answer, children),
+		.has = offsetof(struct wire_dir_answer, has_children),
+	},
+	[9] = {
+		.name = "overflow",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dir_answer, overflow),
+		.has = WIRE_HAS_NONE,
+	},
+	[10] = {
+		.name = "previous",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dir_answer, previous),
+		.has = offsetof(struct wire_dir_answer, has_previous),
+	},
 };
 
 const struct wire_set wire_dir_answer_set = {
 	.name = "dir-answer",
 	.fields = dir_answer_fields,
-	.n = 6,
+	.n = 11,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_dir_answer),
 };
@@ -299,14 +401,135 @@ static const struct wire_field dir_store_fields[] = {
 		.offset = offsetof(struct wire_dir_store, stamp),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "bucket",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_store, bucket),
+		.has = offsetof(struct wire_dir_store, has_bucket),
+	},
+	[4] = {
+		.name = "child",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_dir_store, child),
+		.has = offsetof(struct wire_dir_store, has_child),
+	},
+	[5] = {
+		.name = "quota",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_dir_store, quota),
+		.has = offsetof(struct wire_dir_store, has_quota),
+	},
+	[6] = {
+		.name = "first",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dir_store, first),
+		.has = WIRE_HAS_NONE,
+	},
+	[7] = {
+		.name = "awaited",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dir_store, awaited),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dir_store_set = {
 	.name = "dir-store",
 	.fields = dir_store_fields,
-	.n = 3,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_dir_store),
+};
+
+static const struct wire_field dir_head_fields[] = {
+	[0] = {
+		.name = "first",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_head, first),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "last",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_head, last),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "records",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dir_head, records),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "watchers",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_dir_watcher_set,
+		.offset = offsetof(struct wire_dir_head, watchers),
+		.has = WIRE_HAS_NONE,
+		.count_max = 32,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_dir_head_set = {
+	.name = "dir-head",
+	.fields = dir_head_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_dir_head),
+};
+
+static const struct wire_field dir_change_fields[] = {
+	[0] = {
+		.name = "before",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dir_change, before),
+		.has = offsetof(struct wire_dir_change, has_before),
+	},
+	[1] = {
+		.name = "after",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dir_change, after),
+		.has = offsetof(struct wire_dir_change, has_after),
+	},
+};
+
+const struct wire_set wire_dir_change_set = {
+	.name = "dir-change",
+	.fields = dir_change_fields,
+	.n = 2,
+	.size = sizeof(struct wire_dir_change),
+};
+
+static const struct wire_field dir_notify_fields[] = {
+	[0] = {
+		.name = "space",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_dir_notify, space),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dir_notify_set = {
+	.name = "dir-notify",
+	.fields = dir_notify_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_dir_notify),
 };
 
 const struct wire_msg wire_dir_record_msg = {
@@ -335,4 +558,25 @@ const struct wire_msg wire_dir_store_msg = {
 	.doc = "Hold a record, in place of an older one",
 	.set = &wire_dir_store_set,
 	.type = WIRE_DIR_STORE,
+};
+
+const struct wire_msg wire_dir_head_msg = {
+	.name = "dir-head",
+	.doc = "State of a namespace with backend ring; an item of the key store",
+	.set = &wire_dir_head_set,
+	.type = WIRE_DIR_HEAD,
+};
+
+const struct wire_msg wire_dir_change_msg = {
+	.name = "dir-change",
+	.doc = "An entry in the change log of a namespace with backend ring",
+	.set = &wire_dir_change_set,
+	.type = WIRE_DIR_CHANGE,
+};
+
+const struct wire_msg wire_dir_notify_msg = {
+	.name = "dir-notify",
+	.doc = "The change log of a namespace has grown",
+	.set = &wire_dir_notify_set,
+	.type = WIRE_DIR_NOTIFY,
 };

@@ -542,6 +542,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dir_answer_msg;
 	case WIRE_DIR_STORE:
 		return &wire_dir_store_msg;
+	case WIRE_DIR_HEAD:
+		return &wire_dir_head_msg;
+	case WIRE_DIR_CHANGE:
+		return &wire_dir_change_msg;
+	case WIRE_DIR_NOTIFY:
+		return &wire_dir_notify_msg;
 	case WIRE_DCTL_SPACES_SHOW:
 		return &wire_dctl_spaces_show_msg;
 	case WIRE_DCTL_SPACES:
@@ -562,6 +568,14 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dctl_summary_msg;
 	case WIRE_DCTL_SELECT:
 		return &wire_dctl_select_msg;
+	case WIRE_DCTL_UPDATE:
+		return &wire_dctl_update_msg;
+	case WIRE_DCTL_WATCH:
+		return &wire_dctl_watch_msg;
+	case WIRE_DCTL_UNWATCH:
+		return &wire_dctl_unwatch_msg;
+	case WIRE_DCTL_PROGRESS:
+		return &wire_dctl_progress_msg;
 	default:
 		return NULL;
 	}

@@ -319,6 +319,9 @@
  *   whether the receiver is there
  * @WIRE_DIR_ANSWER: Answer to dir-ask and dir-store
  * @WIRE_DIR_STORE: Hold a record, in place of an older one
+ * @WIRE_DIR_HEAD: State of a namespace with backend ring; an item of the key store
+ * @WIRE_DIR_CHANGE: An entry in the change log of a namespace with backend ring
+ * @WIRE_DIR_NOTIFY: The change log of a namespace has grown
  * @WIRE_DCTL_SPACES_SHOW: Ask for the namespaces
  * @WIRE_DCTL_SPACES: The namespaces
  * @WIRE_DCTL_SPACES_SET: Change the namespaces, when they are still what somebody saw
@@ -330,6 +333,12 @@
  * @WIRE_DCTL_SUMMARY: Last item of the answer to dctl-query
  * @WIRE_DCTL_SELECT: Find machines by what they say of themselves, then by what the
  *   directory knows of them
+ * @WIRE_DCTL_UPDATE: Provide or withdraw a record, with the options that need backend
+ *   ring
+ * @WIRE_DCTL_WATCH: Report the records that match as dctl-item messages with the event
+ *   exists, then a dctl-progress with synced, then every change
+ * @WIRE_DCTL_UNWATCH: End a watch of this connection
+ * @WIRE_DCTL_PROGRESS: A watch or a long query is still running
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -589,6 +598,9 @@ enum wire_type {
 	WIRE_DIR_ASK = 0x1602,
 	WIRE_DIR_ANSWER = 0x1603,
 	WIRE_DIR_STORE = 0x1604,
+	WIRE_DIR_HEAD = 0x1605,
+	WIRE_DIR_CHANGE = 0x1606,
+	WIRE_DIR_NOTIFY = 0x1607,
 	WIRE_DCTL_SPACES_SHOW = 0x1701,
 	WIRE_DCTL_SPACES = 0x1702,
 	WIRE_DCTL_SPACES_SET = 0x1703,
@@ -599,6 +611,10 @@ enum wire_type {
 	WIRE_DCTL_ITEM = 0x1708,
 	WIRE_DCTL_SUMMARY = 0x1709,
 	WIRE_DCTL_SELECT = 0x170a,
+	WIRE_DCTL_UPDATE = 0x170b,
+	WIRE_DCTL_WATCH = 0x170c,
+	WIRE_DCTL_UNWATCH = 0x170d,
+	WIRE_DCTL_PROGRESS = 0x170e,
 };
 
 #endif

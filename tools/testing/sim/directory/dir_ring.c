@@ -84,7 +84,17 @@ static void try_space(struct dir_world *w, const char *space)
 
 static void all_read(struct dht_op *op)
 {
-	((struct dir_world *)op->ctx)->done = true;
+	struct dir_world *w = op->ctx;
+	struct dht_item item;
+	size_t pos = 0;
+
+	w->done = true;
+	/* Only the head and the change log of the remaining namespace may be left. */
+	while (!op->status && dht_op_item(op, &pos, &item)) {
+		if (!bytes_has_prefix(item.key, bytes_str("\377d\4jobsh")) &&
+		    !bytes_has_prefix(item.key, bytes_str("\377d\4jobsl")))
+			dir_fail(w, "dir-clean", "an expired record stays in the key store");
+	}
 }
 
 /* What is over is not only hidden: it goes, also when its namespace or its index went before. */
@@ -107,9 +117,8 @@ static void expect_clean(struct dir_world *w)
 	xassert(!dht_op_start(node_dht(w->node[0].node), &op));
 	while (!w->done)
 		dir_pass(w, ENV_SEC);
-	if (op.status || op.count)
-		dir_fail(w, "dir-clean", "%u expired records stay in the key store: error %d",
-			 op.count, op.status);
+	if (op.status)
+		dir_fail(w, "dir-clean", "the key store cannot be read: error %d", op.status);
 }
 
 void dir_ring_run(uint64_t seed, struct run_result *out)

@@ -237,9 +237,12 @@ static void start_store(struct dir_node *n, struct arena *arena, const struct no
 void dir_node_start(struct dir_world *w)
 {
 	struct dir_node *n = &w->node[w->n];
-	struct directory_config cfg = {
-		.held_max = 256, .own_max = 16, .bootstrap = bootstrap, .serves = serves, .ctx = n
-	};
+	struct directory_config cfg = { .held_max = 256,
+					.own_max = 16,
+					.page_max = 128,
+					.bootstrap = bootstrap,
+					.serves = serves,
+					.ctx = n };
 	struct node_config store;
 	struct arena arena;
 	size_t size;
