@@ -149,10 +149,18 @@ bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key)
 {
 	const struct command *def = cmd->def;
 	int last = def->last < 0 ? (int)cmd->argc + def->last : def->last;
-	int64_t at = def->first + (int64_t)i * def->step;
+	uint32_t fixed = 0, at = (uint32_t)(def->first + (int)i * def->step);
 
-	if (!def->first || at > last || at >= cmd->argc)
-		return false;
+	if (def->first && def->first <= last && def->first < (int)cmd->argc)
+		fixed = (uint32_t)((last < (int)cmd->argc ? last : (int)cmd->argc - 1) -
+				   def->first) /
+				def->step +
+			1;
+	if (i >= fixed) {
+		if (!def->more_keys || i - fixed >= def->more_keys(cmd->argc, cmd->argv, &at))
+			return false;
+		at += i - fixed;
+	}
 	*key = cmd->argv[at];
 	return true;
 }

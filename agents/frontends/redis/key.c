@@ -203,8 +203,8 @@ enum call_result elem_del(struct call *c, const struct redis_value *v, struct by
 	return work_del(c->work, elem_key(room, v, field));
 }
 
-enum call_result elem_range(struct call *c, const struct redis_value *v, struct bytes from,
-			    struct bytes to, struct span **out)
+enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
+			   struct bytes to, uint32_t limit, struct span **out)
 {
 	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
 	struct bytes first = elem_key(low, v, from), end = elem_key(high, v, to);
@@ -214,5 +214,5 @@ enum call_result elem_range(struct call *c, const struct redis_value *v, struct 
 		if (++high[i])
 			break;
 	}
-	return work_range(c->work, first, end, 0, out);
+	return work_range(c->work, first, end, limit, out);
 }

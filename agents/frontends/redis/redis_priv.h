@@ -105,6 +105,8 @@ struct call {
 #define CMD_BLOCKS   0x1000 /* may call call_block() */
 #define CMD_SCRIPT   0x2000 /* calls call_nested() */
 #define CMD_NOSCRIPT 0x4000 /* not inside a script */
+#define CMD_TO_FIRST 0x1000000 /* writes only its first key, and reads the others */
+#define CMD_TO_LAST  0x2000000 /* the same for its last key */
 #define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
 /**
@@ -116,6 +118,7 @@ struct call {
  * @first: argument that is the first key, 0: none
  * @last: the last one; negative: counted from the end
  * @step: from one key to the next
+ * @more_keys: finds further keys, which are consecutive, and returns their number; may be NULL
  */
 struct command {
 	const char *name;
@@ -125,6 +128,7 @@ struct command {
 	int first;
 	int last;
 	int step;
+	uint32_t (*more_keys)(uint32_t argc, const struct bytes *argv, uint32_t *first);
 };
 
 /* Name, arguments with the name (negative: at least), flags, first and last key, step. */
@@ -490,9 +494,9 @@ enum call_result elem_get(struct call *c, const struct redis_value *v, struct by
 enum call_result elem_put(struct call *c, const struct redis_value *v, struct bytes field,
 			  struct bytes value);
 enum call_result elem_del(struct call *c, const struct redis_value *v, struct bytes field);
-/* All elements from @from on, up to @to; empty: no bound. */
-enum call_result elem_range(struct call *c, const struct redis_value *v, struct bytes from,
-			    struct bytes to, struct span **out);
+/* Up to @limit (0: all) elements from @from on, up to @to; empty: no bound. */
+enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
+			   struct bytes to, uint32_t limit, struct span **out);
 struct bytes elem_field(struct bytes key);
 
 /* Errors that many commands give. */
@@ -512,6 +516,8 @@ enum call_result call_arguments(struct call *c);
 bool arg_is(struct bytes arg, const char *word);
 
 /* scan.c */
+uint64_t cursor_new(struct redis *r, struct bytes key);
+bool cursor_find(struct redis *r, struct bytes arg, struct bytes *key);
 /* Count all keys into the command's sum, expires and ttl_ms. */
 enum call_result keys_count(struct call *c);
 void garbage_done(struct cmd *cmd);

@@ -11,7 +11,8 @@ const char *client_user(const struct redis_client *c)
 static bool needs_rights(const struct redis_client *c, const struct cmd *cmd)
 {
 	return cmd->def && !c->admin &&
-	       (cmd->def->first || cmd->def->flags & (CMD_LOOSE | CMD_TOPIC | CMD_SCRIPT));
+	       (cmd->def->first || cmd->def->more_keys ||
+		cmd->def->flags & (CMD_LOOSE | CMD_TOPIC | CMD_SCRIPT));
 }
 
 bool client_may(const struct redis_client *c, enum acl_right right, struct bytes key)
@@ -42,6 +43,17 @@ void client_denied(struct redis_client *c, const char *what)
 	say_denied(c, what);
 }
 
+static bool writes_key(const struct cmd *cmd, uint32_t i)
+{
+	struct bytes next;
+
+	if (cmd->def->flags & CMD_TO_FIRST)
+		return !i;
+	if (cmd->def->flags & CMD_TO_LAST)
+		return !cmd_key(cmd, i + 1, &next);
+	return cmd->def->flags & CMD_WRITE;
+}
+
 /* What becomes of a command that may add items? The worst of its keys counts. */
 static enum hold_state hold_of(const struct redis_client *c, const struct cmd *cmd)
 {
@@ -51,7 +63,7 @@ static enum hold_state hold_of(const struct redis_client *c, const struct cmd *c
 	if (!needs_rights(c, cmd) || !(cmd->def->flags & CMD_ADDS))
 		return HOLD_ROOM;
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		s = holds_state(c->r, client_user(c), key);
+		s = writes_key(cmd, i) ? holds_state(c->r, client_user(c), key) : HOLD_ROOM;
 		if (s > worst)
 			worst = s;
 	}
@@ -86,7 +98,6 @@ static const char *items_denied(struct redis_client *c, const struct cmd *cmd)
 /* Scans check the keys that they find themselves. */
 const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 {
-	enum acl_right right = cmd->def->flags & CMD_WRITE ? ACL_WRITE : ACL_READ;
 	struct bytes key;
 
 	if (!needs_rights(c, cmd))
@@ -101,7 +112,7 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 		       "arguments";
 	}
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		if (client_may(c, right, key))
+		if (client_may(c, writes_key(cmd, i) ? ACL_WRITE : ACL_READ, key))
 			continue;
 		client_denied(c, cmd->def->name);
 		return NOPERM_KEYS;

@@ -14,7 +14,7 @@ static const uint8_t keys_end[] = { REDIS_HIDDEN };
 /* --- cursors --------------------------------------------------------------------- */
 
 /* A number for "go on at this key"; the oldest one is forgotten for it. */
-static uint64_t cursor_new(struct redis *r, struct bytes key)
+uint64_t cursor_new(struct redis *r, struct bytes key)
 {
 	uint64_t number = ++r->cursors;
 	struct cursor *c = &r->cursor[number & (CURSORS - 1)];
@@ -25,7 +25,7 @@ static uint64_t cursor_new(struct redis *r, struct bytes key)
 	return number;
 }
 
-static bool cursor_find(struct redis *r, struct bytes arg, struct bytes *key)
+bool cursor_find(struct redis *r, struct bytes arg, struct bytes *key)
 {
 	const struct cursor *c;
 	int64_t number;
@@ -57,7 +57,7 @@ struct scan {
 
 static uint32_t type_of(struct bytes name)
 {
-	for (uint32_t t = REDIS_STRING; t <= REDIS_SET; t++) {
+	for (uint32_t t = REDIS_STRING; t <= REDIS_STREAM; t++) {
 		if (arg_is(name, redis_type_name(t)))
 			return t;
 	}

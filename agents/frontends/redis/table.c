@@ -48,7 +48,18 @@ COMMAND_GROUP(server, commands);
 #define GROUPS(X) \
 	X(server) \
 	X(generic) \
+	X(expire) \
+	X(sort) \
+	X(elem_scan) \
 	X(string) \
+	X(lcs) \
+	X(bitmap) \
+	X(hyperloglog) \
+	X(set) \
+	X(zset) \
+	X(zset_range) \
+	X(algebra) \
+	X(list_search) \
 	X(hash) \
 	X(list)
 /* clang-format on */
@@ -64,17 +75,20 @@ static const struct command_group *const groups[] = { GROUPS(ADDRESS) NULL };
 static const struct command *by_name[INDEX_SLOTS];
 
 /* What the node asks of itself, to remove the elements of collections that are gone. */
-const struct command command_collect = {
-	"collect", cmd_collect, 2, CMD_WRITE | CMD_LOOSE | CMD_INTERNAL, 0, 0, 0
+const struct command command_collect = { .name = "collect",
+					 .exec = cmd_collect,
+					 .arity = 2,
+					 .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL };
+const struct command command_garbage = {
+	.name = "garbage", .exec = cmd_garbage, .arity = 2, .flags = CMD_LOOSE | CMD_INTERNAL
 };
-const struct command command_garbage = { "garbage", cmd_garbage, 2, CMD_LOOSE | CMD_INTERNAL,
-					 0,	    0,		 0 };
-const struct command command_reap = { "reap", cmd_reap, 2, CMD_WRITE | CMD_LOOSE | CMD_INTERNAL,
-				      0,      0,	0 };
+const struct command command_reap = {
+	.name = "reap", .exec = cmd_reap, .arity = 2, .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL
+};
 
 /* This section costs a scan of all keys, so INFO includes it only when it is named. */
 static const struct command command_info_keyspace = {
-	"info", cmd_info_keyspace, -2, B | CMD_LOOSE, 0, 0, 0
+	.name = "info", .exec = cmd_info_keyspace, .arity = -2, .flags = B | CMD_LOOSE
 };
 
 uint32_t commands_count(void)

@@ -34,7 +34,7 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 	if (!claims_header(raw) || (at[FORMAT_AT] == FORMAT && raw.len < REDIS_HEAD_LEN))
 		return;
 	type = at[FORMAT_AT] == FORMAT ? at[4] : REDIS_NONE;
-	if (type < REDIS_STRING || type > REDIS_SET ||
+	if (type < REDIS_STRING || type > REDIS_STREAM ||
 	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN)) {
 		*v = (struct redis_value){ .type = REDIS_UNKNOWN };
 		return;
@@ -86,7 +86,8 @@ void redis_value_encode(const struct redis_value *v, uint8_t *out)
 
 const char *redis_type_name(enum redis_type type)
 {
-	static const char *const names[] = { "none", "string", "hash", "list", "set" };
+	static const char *const names[] = { "none", "string", "hash",	"list",
+					     "set",  "zset",   "stream" };
 
 	xassert(type != REDIS_UNKNOWN);
 	return names[type];

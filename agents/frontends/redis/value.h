@@ -18,6 +18,7 @@
  *
  *   0xff 'e' id field      hash: value of the field; set: empty
  *   0xff 'e' id index (8)  list; the first element is at head
+ *   0xff 'e' id ..         sorted set, stream: see Documentation/design/redis-types.rst
  *   0xff 'g' id            the key of this collection is gone, its elements are not
  *   0xff 'd' ..            the directory's (directory/index.c)
  *
@@ -34,6 +35,10 @@
 #define REDIS_ELEM	  'e'
 #define REDIS_GARBAGE	  'g'
 #define REDIS_ELEM_PREFIX (2 + REDIS_ID_LEN)
+/* First byte of a field of a sorted set or stream: a tree's page, a member, the stream's state. */
+#define TREE_PAGE	  'p'
+#define ZSET_MEMBER	  'm'
+#define STREAM_STATE	  's'
 /* Longest field of a hash or member of a set. */
 #define REDIS_FIELD_MAX	  (DHT_KEY_MAX - REDIS_ELEM_PREFIX)
 /* Bytes before a string that is not plain. */
@@ -57,6 +62,8 @@ enum redis_type {
 	REDIS_HASH,
 	REDIS_LIST,
 	REDIS_SET,
+	REDIS_ZSET,
+	REDIS_STREAM,
 	REDIS_UNKNOWN = 256
 };
 
@@ -71,7 +78,7 @@ struct redis_id {
  * @str: string: the bytes, borrowed
  * @id: collection: part of the keys of its elements
  * @count: collection: elements
- * @head: list: index of the first element
+ * @head: list: index of the first element; stream: number of entries
  */
 struct redis_value {
 	enum redis_type type;
@@ -85,7 +92,7 @@ struct redis_value {
 /* More elements than any grid can store. */
 #define REDIS_COUNT_MAX (UINT64_C(1) << 48)
 
-/* Can a hash, list or set have this length and these indexes? */
+/* Can a collection have this length and these indexes? */
 static inline bool redis_collection_valid(const struct redis_value *v)
 {
 	return v->count && v->count <= REDIS_COUNT_MAX && v->head <= UINT64_MAX - v->count;

@@ -25,6 +25,7 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 {
 	struct elements_found found = { .whole = redis_collection_valid(v) };
 	struct backup_range elements;
+	uint64_t members = 0, pages = 0, states = 0;
 	struct backup_item item;
 
 	range_of_elements(&elements, &v->id);
@@ -33,11 +34,21 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 		    (item.key.len != REDIS_ELEM_PREFIX + sizeof(uint64_t) ||
 		     be64_load(item.key.b + REDIS_ELEM_PREFIX) != v->head + found.count))
 			found.whole = false;
+		if (item.key.len > REDIS_ELEM_PREFIX) {
+			members += item.key.b[REDIS_ELEM_PREFIX] == ZSET_MEMBER;
+			pages += item.key.b[REDIS_ELEM_PREFIX] == TREE_PAGE;
+			states += item.key.b[REDIS_ELEM_PREFIX] == STREAM_STATE;
+		}
 		found.count++;
 		found.key_bytes += item.key.len;
 		found.bytes += item.key.len + item.value.len;
 	}
-	found.whole = found.whole && found.count == v->count;
+	if (v->type == REDIS_ZSET)
+		found.whole = found.whole && members == v->count && pages;
+	else if (v->type == REDIS_STREAM)
+		found.whole = found.whole && states == 1 && (pages || !v->head);
+	else
+		found.whole = found.whole && found.count == v->count;
 	return found;
 }
 

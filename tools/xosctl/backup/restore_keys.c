@@ -85,7 +85,8 @@ static void put_collection(struct merge *m, struct bytes key, const struct redis
 
 	if (!found.count)
 		return;
-	if (!found.whole) {
+	/* A tree cannot be renumbered: commands report the parts that are missing. */
+	if (!found.whole && v.type < REDIS_ZSET) {
 		v.count = found.count;
 		v.head = REDIS_LIST_START;
 	}

@@ -64,6 +64,17 @@ void resp_simple(struct resp_reply *r, const char *text)
 	put(r, "\r\n", 2);
 }
 
+void resp_double(struct resp_reply *r, const char *text)
+{
+	if (r->proto < 3) {
+		resp_text(r, text);
+		return;
+	}
+	put(r, ",", 1);
+	put(r, text, strlen(text));
+	put(r, "\r\n", 2);
+}
+
 void resp_error(struct resp_reply *r, const char *fmt, ...)
 {
 	char text[ERROR_TEXT_MAX];

@@ -176,6 +176,13 @@ static inline void resp_text(struct resp_reply *r, const char *s)
 }
 
 /**
+ * resp_double() - a floating-point number; a string in version 2
+ * @r: reply
+ * @text: the number
+ */
+void resp_double(struct resp_reply *r, const char *text);
+
+/**
  * resp_null() - nothing, in the place of a string
  * @r: reply
  */

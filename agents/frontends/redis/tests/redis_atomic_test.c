@@ -61,7 +61,6 @@ static void test_exec_limits(void **state)
 		"APPEND s2 @70000",
 		"HSET h f @70000",
 		"HSET h @1007 v",
-		"HGET h @1007",
 		"RPUSH l @70000",
 		"SADD s @1007",
 		"SET @1025 v",

@@ -47,7 +47,7 @@ static void test_unknown_format_is_refused(void **state)
 
 static void test_unknown_type_is_refused(void **state)
 {
-	assert_refused(RAW("\xf5xR\x01\x05" NO_EXPIRY COLLECTION));
+	assert_refused(RAW("\xf5xR\x01\x70" NO_EXPIRY COLLECTION));
 	assert_refused(RAW("\xf5xR\x01\x00" NO_EXPIRY));
 	assert_refused(RAW("\xf5xR\x01\x02" NO_EXPIRY COLLECTION "longer"));
 }

@@ -1,342 +1,225 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * Commands on hashes and sets. Each field or member is an item. The item of
- * the key is written with each change of an element, so that its version
- * stands for the whole collection: who has read it conflicts with the change.
- */
-#include <frontends/redis/redis_priv.h>
+/* Commands on hashes. Each field is an item. */
+#include <frontends/redis/types/types.h>
 
-#include <stdio.h>
+#include <math.h>
 
-/* Are the fields, and the values when there are some, short enough? */
-static enum call_result elements_check(struct call *c, uint32_t step)
+static enum call_result set_fields(struct call *c, bool count)
 {
-	for (uint32_t i = 2; i < c->argc; i += step) {
-		if (c->argv[i].len > REDIS_FIELD_MAX)
-			return call_refuse(c, "ERR the field or member is longer than 1006 bytes");
-		if (step == 2 && c->argv[i + 1].len > DHT_VALUE_MAX)
-			return call_refuse(c, "ERR the value is longer than 65536 bytes");
-	}
-	return CALL_DONE;
-}
+	enum call_result res;
+	uint64_t before;
+	struct coll k;
 
-/* Set fields or add members, @step arguments each; *added: how many are new. */
-static enum call_result put_elements(struct call *c, enum redis_type type, uint32_t step,
-				     int64_t *added)
-{
-	enum call_result res = elements_check(c, step), wait = CALL_DONE;
-	struct redis_value v;
-	struct item *item;
-	bool fresh;
-
-	*added = 0;
-	if (!res)
-		res = key_load_as(c, c->argv[1], type, &v);
+	if (c->argc % 2)
+		return call_arguments(c);
+	res = coll_open(c, c->argv[1], REDIS_HASH, &k) ?: coll_ensure(&k, REDIS_HASH);
 	if (res)
 		return res;
-	fresh = !v.type;
-	if (fresh)
-		key_begin(c, &v, type);
-	for (uint32_t i = 2; i < c->argc; i += step) {
-		item = elem_item(c, &v, c->argv[i]);
-		if (!item)
-			return CALL_WAIT;
-		/* Nothing can be there under a new id. */
-		item->wanted = item->wanted || !fresh;
-		if (!fresh && !item->known) {
-			wait = CALL_WAIT;
-			continue;
-		}
-		*added += !item->exists;
-		res = elem_put(c, &v, c->argv[i], step == 2 ? c->argv[i + 1] : bytes_of(NULL, 0));
-		wait = res ? res : wait;
-	}
-	/* A set that has all of them already is not changed. */
-	if (wait || (step == 1 && !*added))
-		return wait;
-	v.count += (uint64_t)*added;
-	return key_store(c, c->argv[1], &v);
-}
-
-static enum call_result del_elements(struct call *c, enum redis_type type, int64_t *gone)
-{
-	enum call_result res = elements_check(c, 1), wait = CALL_DONE;
-	struct redis_value v;
-	struct item *item;
-
-	*gone = 0;
-	if (!res)
-		res = key_load_as(c, c->argv[1], type, &v);
-	if (res || !v.type)
-		return res;
-	for (uint32_t i = 2; i < c->argc; i++) {
-		res = elem_get(c, &v, c->argv[i], &item);
-		if (!res && item->exists) {
-			res = elem_del(c, &v, c->argv[i]);
-			++*gone;
-		}
-		wait = res ? res : wait;
-	}
-	if (wait || !*gone)
-		return wait;
-	if (v.count < (uint64_t)*gone)
-		return call_damaged(c);
-	v.count -= (uint64_t)*gone;
-	return key_store(c, c->argv[1], &v);
+	before = k.v.count;
+	for (uint32_t i = 2; i < c->argc; i += 2)
+		res = both(res, coll_put(&k, c->argv[i], c->argv[i + 1]));
+	res = res ?: coll_save(&k, "hset");
+	return res ?: count ? reply_int(c, (int64_t)(k.v.count - before)) : reply_ok(c);
 }
 
 static enum call_result cmd_hset(struct call *c)
 {
-	enum call_result res;
-	int64_t added;
-
-	if (c->argc % 2)
-		return call_arguments(c);
-	res = put_elements(c, REDIS_HASH, 2, &added);
-	if (!res)
-		resp_int(c->reply, added);
-	return res;
+	return set_fields(c, true);
 }
 
 static enum call_result cmd_hmset(struct call *c)
 {
-	enum call_result res;
-	int64_t added;
+	return set_fields(c, false);
+}
 
-	if (c->argc % 2)
-		return call_arguments(c);
-	res = put_elements(c, REDIS_HASH, 2, &added);
-	if (!res)
-		resp_simple(c->reply, "OK");
-	return res;
+/* Open argument 1, and read the field in argument 2. */
+static enum call_result field_get(struct call *c, struct coll *k, struct item **item)
+{
+	*item = NULL;
+	return coll_open(c, c->argv[1], REDIS_HASH, k) ?: coll_get(k, c->argv[2], item);
+}
+
+static enum call_result field_set(struct coll *k, struct bytes value, const char *event)
+{
+	return coll_ensure(k, REDIS_HASH) ?: coll_put(k, k->c->argv[2], value) ?: coll_save(k, event);
+}
+
+static enum call_result cmd_hsetnx(struct call *c)
+{
+	struct item *item;
+	struct coll k;
+	enum call_result res = field_get(c, &k, &item);
+
+	if (!res && !item)
+		res = field_set(&k, c->argv[3], "hset");
+	return res ?: reply_int(c, !item);
 }
 
 static enum call_result cmd_hdel(struct call *c)
 {
-	int64_t gone;
-	enum call_result res = del_elements(c, REDIS_HASH, &gone);
-
-	if (!res)
-		resp_int(c->reply, gone);
-	return res;
-}
-
-/* The element that argument 2 names, NULL when there is none. */
-static enum call_result element(struct call *c, enum redis_type type, const struct item **out)
-{
-	struct redis_value v;
-	struct item *item;
-	enum call_result res = key_load_as(c, c->argv[1], type, &v);
-
-	*out = NULL;
-	if (res || !v.type)
-		return res;
-	res = elem_get(c, &v, c->argv[2], &item);
-	if (!res && item->exists)
-		*out = item;
-	return res;
+	return coll_del_arguments(c, REDIS_HASH, "hdel");
 }
 
 static enum call_result cmd_hincrby(struct call *c)
 {
-	struct bytes argv[] = { c->argv[0], c->argv[1], c->argv[2], { 0 } };
-	struct call set = *c;
-	const struct item *item;
-	enum call_result res;
+	char text[INT_TEXT_MAX];
+	struct item *item = NULL;
 	int64_t by, n = 0;
-	char text[24];
+	struct coll k;
+	enum call_result res = arg_int(c, c->argv[3], &by) ?: field_get(c, &k, &item);
 
-	if (!resp_number(c->argv[3], &by))
-		return call_not_integer(c);
-	res = element(c, REDIS_HASH, &item);
 	if (res)
 		return res;
 	if (item && !resp_number(item->now, &n))
 		return call_error(c, "ERR hash value is not an integer");
 	if (__builtin_add_overflow(n, by, &n))
 		return call_error(c, "ERR increment or decrement would overflow");
-	snprintf(text, sizeof(text), "%lld", (long long)n);
-	argv[3] = bytes_str(text);
-	set.argv = argv;
-	res = put_elements(&set, REDIS_HASH, 2, &by);
-	if (!res)
-		resp_int(c->reply, n);
-	return res;
+	return field_set(&k, int_text(text, n), "hincrby") ?: reply_int(c, n);
+}
+
+static enum call_result cmd_hincrbyfloat(struct call *c)
+{
+	char text[FLOAT_TEXT_MAX];
+	long double by, n = 0;
+	struct item *item;
+	struct bytes sum;
+	struct coll k;
+	enum call_result res = arg_long_double(c, c->argv[3], &by, NULL);
+
+	if (res || isinf(by))
+		return res ?: call_error(c, "ERR value is NaN or Infinity");
+	res = field_get(c, &k, &item);
+	if (item)
+		res = arg_long_double(c, item->now, &n, "ERR hash value is not a float");
+	if (res)
+		return res;
+	if (!isfinite(n + by))
+		return call_error(c, "ERR increment would produce NaN or Infinity");
+	sum = float_text(text, n + by);
+	return field_set(&k, sum, "hincrbyfloat") ?: reply_bulk(c, sum);
 }
 
 static enum call_result cmd_hget(struct call *c)
 {
-	const struct item *item;
-	enum call_result res = element(c, REDIS_HASH, &item);
+	struct item *item;
+	struct coll k;
 
-	if (res)
-		return res;
-	if (item)
-		resp_bulk(c->reply, item->now);
-	else
-		resp_null(c->reply);
-	return CALL_DONE;
-}
-
-/* Is the element there? */
-static enum call_result element_there(struct call *c, enum redis_type type)
-{
-	const struct item *item;
-	enum call_result res = element(c, type, &item);
-
-	if (!res)
-		resp_int(c->reply, item != NULL);
-	return res;
+	return field_get(c, &k, &item) ?: item ? reply_bulk(c, item->now) : reply_null(c);
 }
 
 static enum call_result cmd_hexists(struct call *c)
 {
-	return element_there(c, REDIS_HASH);
+	struct item *item;
+	struct coll k;
+
+	return field_get(c, &k, &item) ?: reply_int(c, item != NULL);
 }
 
-static enum call_result cmd_sismember(struct call *c)
+static enum call_result cmd_hstrlen(struct call *c)
 {
-	return element_there(c, REDIS_SET);
+	struct item *item;
+	struct coll k;
+
+	return field_get(c, &k, &item) ?: reply_int(c, item ? (int64_t)item->now.len : 0);
 }
 
 static enum call_result cmd_hmget(struct call *c)
 {
-	enum call_result wait = CALL_DONE, res;
-	struct redis_value v;
 	struct item *item;
+	struct coll k;
+	enum call_result res = coll_open(c, c->argv[1], REDIS_HASH, &k);
 
-	res = key_load_as(c, c->argv[1], REDIS_HASH, &v);
-	if (!res)
-		res = elements_check(c, 1);
 	if (res)
 		return res;
 	resp_array(c->reply, c->argc - 2);
 	for (uint32_t i = 2; i < c->argc; i++) {
-		res = v.type ? elem_get(c, &v, c->argv[i], &item) : CALL_DONE;
-		if (res)
-			wait = res;
-		else if (v.type && item->exists)
-			resp_bulk(c->reply, item->now);
-		else
-			resp_null(c->reply);
+		res = both(res, coll_get(&k, c->argv[i], &item));
+		if (!res)
+			res = item ? reply_bulk(c, item->now) : reply_null(c);
 	}
-	return wait;
+	return res;
 }
 
-enum elements_show { SHOW_FIELDS = 1, SHOW_VALUES = 2 };
-
 /* All elements, in the order of their bytes. */
-static enum call_result show_elements(struct call *c, enum redis_type type, int show)
+static enum call_result show(struct call *c, bool fields, bool values)
 {
-	struct span_walk walk = { 0 };
-	struct redis_value v;
-	struct dht_item item;
-	struct span *s;
-	enum call_result res = key_load_as(c, c->argv[1], type, &v);
+	struct entries e = { 0 };
+	struct coll k;
+	enum call_result res = coll_open(c, c->argv[1], REDIS_HASH, &k) ?: coll_all(&k, &e);
 
-	if (!res && v.type)
-		res = elem_range(c, &v, bytes_of(NULL, 0), bytes_of(NULL, 0), &s);
 	if (res)
 		return res;
-	if (type == REDIS_SET)
-		resp_set(c->reply, v.count);
-	else if (show == (SHOW_FIELDS | SHOW_VALUES))
-		resp_map(c->reply, v.count);
+	if (fields && values)
+		resp_map(c->reply, e.n);
 	else
-		resp_array(c->reply, v.count);
-	while (v.type && work_range_next(c->work, s, &walk, &item)) {
-		if (!v.count--)
-			return call_damaged(c);
-		if (show & SHOW_FIELDS)
-			resp_bulk(c->reply, elem_field(item.key));
-		if (show & SHOW_VALUES)
-			resp_bulk(c->reply, item.value);
+		resp_array(c->reply, e.n);
+	for (size_t i = 0; i < e.n; i++) {
+		if (fields)
+			resp_bulk(c->reply, e.at[i].key);
+		if (values)
+			resp_bulk(c->reply, e.at[i].value);
 	}
-	return v.count ? call_damaged(c) : CALL_DONE;
+	return CALL_DONE;
 }
 
 static enum call_result cmd_hgetall(struct call *c)
 {
-	return show_elements(c, REDIS_HASH, SHOW_FIELDS | SHOW_VALUES);
+	return show(c, true, true);
 }
 
 static enum call_result cmd_hkeys(struct call *c)
 {
-	return show_elements(c, REDIS_HASH, SHOW_FIELDS);
+	return show(c, true, false);
 }
 
 static enum call_result cmd_hvals(struct call *c)
 {
-	return show_elements(c, REDIS_HASH, SHOW_VALUES);
-}
-
-static enum call_result cmd_smembers(struct call *c)
-{
-	return show_elements(c, REDIS_SET, SHOW_FIELDS);
-}
-
-static enum call_result count(struct call *c, enum redis_type type)
-{
-	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], type, &v);
-
-	if (!res)
-		resp_int(c->reply, (int64_t)v.count);
-	return res;
+	return show(c, false, true);
 }
 
 static enum call_result cmd_hlen(struct call *c)
 {
-	return count(c, REDIS_HASH);
+	return coll_reply_count(c, REDIS_HASH);
 }
 
-static enum call_result cmd_scard(struct call *c)
+static enum call_result cmd_hrandfield(struct call *c)
 {
-	return count(c, REDIS_SET);
-}
+	struct entries e = { 0 };
+	bool values, pairs;
+	int64_t count;
+	struct coll k;
+	enum call_result res = arg_sample(c, "withvalues", &count, &values);
 
-static enum call_result cmd_llen(struct call *c)
-{
-	return count(c, REDIS_LIST);
-}
-
-static enum call_result cmd_sadd(struct call *c)
-{
-	int64_t added;
-	enum call_result res = put_elements(c, REDIS_SET, 1, &added);
-
-	if (!res)
-		resp_int(c->reply, added);
-	return res;
-}
-
-static enum call_result cmd_srem(struct call *c)
-{
-	int64_t gone;
-	enum call_result res = del_elements(c, REDIS_SET, &gone);
-
-	if (!res)
-		resp_int(c->reply, gone);
-	return res;
+	res = res ?: coll_open(c, c->argv[1], REDIS_HASH, &k) ?: coll_sample(&k, count, &e);
+	if (res || c->argc == 2)
+		return res ?: e.n ? reply_bulk(c, e.at[0].key) : reply_null(c);
+	pairs = values && c->reply->proto > 2;
+	resp_array(c->reply, values && !pairs ? 2 * e.n : e.n);
+	for (size_t i = 0; i < e.n; i++) {
+		if (pairs)
+			resp_array(c->reply, 2);
+		resp_bulk(c->reply, e.at[i].key);
+		if (values)
+			resp_bulk(c->reply, e.at[i].value);
+	}
+	return CALL_DONE;
 }
 
 static const struct command commands[] = {
-	COMMAND(hset, -4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(hmset, -4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(hincrby, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(hset, -4, CMD_GROWS, 1, 1, 1),
+	COMMAND(hmset, -4, CMD_GROWS, 1, 1, 1),
+	COMMAND(hsetnx, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(hincrby, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(hincrbyfloat, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(hdel, -3, CMD_WRITE, 1, 1, 1),
 	COMMAND(hget, 3, 0, 1, 1, 1),
 	COMMAND(hmget, -3, 0, 1, 1, 1),
 	COMMAND(hgetall, 2, 0, 1, 1, 1),
 	COMMAND(hkeys, 2, 0, 1, 1, 1),
 	COMMAND(hvals, 2, 0, 1, 1, 1),
-	COMMAND(hdel, -3, CMD_WRITE, 1, 1, 1),
 	COMMAND(hlen, 2, 0, 1, 1, 1),
 	COMMAND(hexists, 3, 0, 1, 1, 1),
-	COMMAND(llen, 2, 0, 1, 1, 1),
-	COMMAND(sadd, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(srem, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(smembers, 2, 0, 1, 1, 1),
-	COMMAND(sismember, 3, 0, 1, 1, 1),
-	COMMAND(scard, 2, 0, 1, 1, 1),
+	COMMAND(hstrlen, 3, 0, 1, 1, 1),
+	COMMAND(hrandfield, -2, 0, 1, 1, 1),
 };
 COMMAND_GROUP(hash, commands);

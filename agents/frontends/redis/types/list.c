@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Commands on lists. Elements are numbered; the key's item says the number of
+ * Commands on the ends of lists. Elements are numbered; the key's item says the number of
  * the first one and how many there are, so that both ends grow and shrink
  * without touching the rest.
  */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/types/types.h>
 
-#include <common/base/be.h>
-
-#define INDEX_LEN 8
+#define INDEX_LEN     8
+/* Up to this many elements are read by their numbers instead of as a range. */
+#define READ_SINGLY   8
+/* From this size on, elements that go are left to the collector where that is cheaper. */
+#define CLEAR_AT_ONCE 64
 
 static struct bytes index_of(uint8_t room[static INDEX_LEN], uint64_t index)
 {
@@ -16,89 +18,121 @@ static struct bytes index_of(uint8_t room[static INDEX_LEN], uint64_t index)
 	return bytes_of(room, INDEX_LEN);
 }
 
-static enum call_result push(struct call *c, bool left)
+enum call_result list_push(struct coll *k, bool left, struct bytes value)
 {
 	uint8_t room[INDEX_LEN];
-	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_LIST, &v);
+	uint64_t index = left ? --k->v.head : k->v.head + k->v.count;
 
-	for (uint32_t i = 2; i < c->argc && !res; i++) {
-		if (c->argv[i].len > DHT_VALUE_MAX)
-			return call_refuse(c, "ERR the element is longer than 65536 bytes");
+	k->v.count++;
+	return elem_put(k->c, &k->v, index_of(room, index), value);
+}
+
+enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
+{
+	uint8_t low[INDEX_LEN], high[INDEX_LEN];
+	enum call_result res = CALL_DONE;
+	size_t before = out->n;
+	struct item *item;
+
+	first += k->v.head;
+	if (n > READ_SINGLY)
+		res = coll_range(k, index_of(low, first), index_of(high, first + n), 0, out);
+	for (uint64_t i = 0; n <= READ_SINGLY && i < n; i++) {
+		res = both(res, coll_get(k, index_of(low, first + i), &item));
+		if (!res && item)
+			res = entries_add(k->c, out, NO_BYTES, item->now);
 	}
-	if (!res && !v.type)
-		key_begin(c, &v, REDIS_LIST);
-	for (uint32_t i = 2; i < c->argc && !res; i++) {
-		if (left)
-			v.head--;
-		res = elem_put(c, &v, index_of(room, left ? v.head : v.head + v.count), c->argv[i]);
-		v.count++;
+	return res ?: out->n - before == n ? CALL_DONE : call_damaged(k->c);
+}
+
+enum call_result list_cut(struct coll *k, bool left, uint64_t n)
+{
+	enum call_result res = CALL_DONE;
+	uint8_t room[INDEX_LEN];
+
+	while (n-- && !res) {
+		k->v.count--;
+		res = elem_del(k->c, &k->v, index_of(room, left ? k->v.head++ : k->v.head + k->v.count));
 	}
-	if (!res)
-		res = key_store(c, c->argv[1], &v);
-	if (!res)
-		resp_int(c->reply, (int64_t)v.count);
 	return res;
+}
+
+static enum call_result push(struct call *c, bool left, bool create)
+{
+	struct coll k;
+	enum call_result res = coll_open(c, c->argv[1], REDIS_LIST, &k);
+
+	if (res || (!k.v.type && !create))
+		return res ?: reply_int(c, 0);
+	res = coll_ensure(&k, REDIS_LIST);
+	for (uint32_t i = 2; i < c->argc && !res; i++)
+		res = list_push(&k, left, c->argv[i]);
+	return res ?: coll_save(&k, left ? "lpush" : "rpush") ?: reply_int(c, (int64_t)k.v.count);
 }
 
 static enum call_result cmd_lpush(struct call *c)
 {
-	return push(c, true);
+	return push(c, true, true);
 }
 
 static enum call_result cmd_rpush(struct call *c)
 {
-	return push(c, false);
+	return push(c, false, true);
 }
 
-/* Take @n elements, which there are, from one end; each is a reply. */
-static enum call_result take(struct call *c, struct redis_value *v, bool left, uint64_t n)
+static enum call_result cmd_lpushx(struct call *c)
 {
-	enum call_result wait = CALL_DONE, res;
-	uint8_t room[INDEX_LEN];
-	struct item *item;
+	return push(c, true, false);
+}
 
-	for (uint64_t i = 0; i < n && !c->work->status; i++) {
-		struct bytes index = index_of(room, left ? v->head++ : v->head + v->count - 1);
+static enum call_result cmd_rpushx(struct call *c)
+{
+	return push(c, false, false);
+}
 
-		v->count--;
-		res = elem_get(c, v, index, &item);
-		if (!res && !item->exists)
-			return call_damaged(c);
-		if (!res) {
-			resp_bulk(c->reply, item->now);
-			res = elem_del(c, v, index);
-		}
-		wait = res ? res : wait;
-	}
-	return wait ? wait : key_store(c, c->argv[1], v);
+/* The header is stored even while the elements are read: the next pop then requests its own. */
+static enum call_result take(struct coll *k, bool left, uint64_t count, struct entries *out)
+{
+	const char *event = left ? "lpop" : "rpop";
+	uint64_t n = min_u64(count, k->v.count);
+	enum call_result res;
+
+	if (!n)
+		return CALL_DONE;
+	res = list_read(k, left ? 0 : k->v.count - n, n, out);
+	if (!left)
+		entries_reverse(out);
+	if (n == k->v.count && n >= CLEAR_AT_ONCE)
+		return both(res, coll_clear(k, event));
+	return both(res, list_cut(k, left, n) ?: coll_save(k, event));
+}
+
+static enum call_result reply_values(struct call *c, const struct entries *e)
+{
+	resp_array(c->reply, e->n);
+	for (size_t i = 0; i < e->n; i++)
+		resp_bulk(c->reply, e->at[i].value);
+	return CALL_DONE;
 }
 
 static enum call_result pop(struct call *c, bool left)
 {
-	struct redis_value v;
-	enum call_result res;
-	int64_t n = 1;
+	enum call_result res = CALL_DONE;
+	struct entries e = { 0 };
+	int64_t count = 1;
+	struct coll k;
 
 	if (c->argc > 3)
 		return call_arguments(c);
-	if (c->argc == 3 && (!resp_number(c->argv[2], &n) || n < 0))
-		return call_error(c, "ERR value is out of range, must be positive");
-	res = key_load_as(c, c->argv[1], REDIS_LIST, &v);
+	if (c->argc == 3)
+		res = arg_count(c, c->argv[2], &count, NULL);
+	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, &k);
+	res = res ?: take(&k, left, (uint64_t)count, &e);
 	if (res)
 		return res;
-	if (!v.type) {
-		if (c->argc == 3)
-			resp_null_array(c->reply);
-		else
-			resp_null(c->reply);
-		return CALL_DONE;
-	}
-	if ((uint64_t)n > v.count)
-		n = (int64_t)v.count;
 	if (c->argc == 3)
-		resp_array(c->reply, (size_t)n);
-	return n ? take(c, &v, left, (uint64_t)n) : CALL_DONE;
+		return k.v.type ? reply_values(c, &e) : reply_null_array(c);
+	return e.n ? reply_bulk(c, e.at[0].value) : reply_null(c);
 }
 
 static enum call_result cmd_lpop(struct call *c)
@@ -111,73 +145,239 @@ static enum call_result cmd_rpop(struct call *c)
 	return pop(c, false);
 }
 
+static enum call_result blocking_pop(struct call *c, bool left)
+{
+	struct entries e = { 0 };
+	uint64_t timeout = 0;
+	struct coll k;
+	enum call_result res = arg_timeout(c, c->argv[c->argc - 1], true, &timeout);
+
+	res = res ?: coll_open_first(c, 1, c->argc - 2, REDIS_LIST, &k);
+	res = res ?: take(&k, left, 1, &e);
+	if (res || !e.n)
+		return res ?: reply_null_array(c) ?: call_block(c, 1, c->argc - 2, timeout);
+	resp_array(c->reply, 2);
+	resp_bulk(c->reply, k.key);
+	return reply_bulk(c, e.at[0].value);
+}
+
+static enum call_result cmd_blpop(struct call *c)
+{
+	return blocking_pop(c, true);
+}
+
+static enum call_result cmd_brpop(struct call *c)
+{
+	return blocking_pop(c, false);
+}
+
+static enum call_result multi_pop(struct call *c, bool blocking)
+{
+	struct entries e = { 0 };
+	uint64_t timeout = 0;
+	struct multi_pop o;
+	struct coll k;
+	enum call_result res = arg_multi_pop(c, 1 + blocking, "right", "left", &o);
+
+	if (!res && blocking)
+		res = arg_timeout(c, c->argv[1], true, &timeout);
+	res = res ?: coll_open_first(c, o.first, o.keys, REDIS_LIST, &k);
+	res = res ?: take(&k, o.second, (uint64_t)o.count, &e);
+	if (res)
+		return res;
+	if (!e.n) {
+		resp_null_array(c->reply);
+		return blocking ? call_block(c, o.first, o.keys, timeout) : CALL_DONE;
+	}
+	resp_array(c->reply, 2);
+	resp_bulk(c->reply, k.key);
+	return reply_values(c, &e);
+}
+
+static enum call_result cmd_lmpop(struct call *c)
+{
+	return multi_pop(c, false);
+}
+
+static enum call_result cmd_blmpop(struct call *c)
+{
+	return multi_pop(c, true);
+}
+
+/* The push comes first, so that a list which is rotated is never empty. */
+static enum call_result move(struct call *c, bool from_left, bool to_left, bool blocking)
+{
+	struct coll from, other, *to = bytes_eq(c->argv[1], c->argv[2]) ? &from : &other;
+	enum call_result res = CALL_DONE, read;
+	struct entries e = { 0 };
+	uint64_t timeout = 0;
+
+	if (blocking)
+		res = arg_timeout(c, c->argv[c->argc - 1], true, &timeout);
+	res = res ?: keys_fetch(c, 1, 2, 1) ?: coll_open_first(c, 1, 1, REDIS_LIST, &from);
+	if (res)
+		return res;
+	if (!from.v.type && (!blocking || c->nested))
+		return reply_null(c);
+	if (!from.v.type)
+		return reply_null_array(c) ?: call_block(c, 1, 1, timeout);
+	res = coll_open(c, c->argv[2], REDIS_LIST, &other) ?: coll_ensure(to, REDIS_LIST);
+	if (res)
+		return res;
+	read = list_read(&from, from_left ? 0 : from.v.count - 1, 1, &e);
+	res = list_cut(&from, from_left, 1) ?: list_push(to, to_left, e.n ? e.at[0].value : NO_BYTES);
+	res = res ?: coll_save(to, to_left ? "lpush" : "rpush");
+	res = both(read, res ?: coll_save(&from, from_left ? "lpop" : "rpop"));
+	return res ?: e.n ? reply_bulk(c, e.at[0].value) : call_damaged(c);
+}
+
+static enum call_result move_sides(struct call *c, bool blocking)
+{
+	bool left[2];
+
+	for (int i = 0; i < 2; i++) {
+		left[i] = arg_is(c->argv[3 + i], "left");
+		if (!left[i] && !arg_is(c->argv[3 + i], "right"))
+			return call_syntax(c);
+	}
+	return move(c, left[0], left[1], blocking);
+}
+
+static enum call_result cmd_lmove(struct call *c)
+{
+	return move_sides(c, false);
+}
+
+static enum call_result cmd_blmove(struct call *c)
+{
+	return move_sides(c, true);
+}
+
+static enum call_result cmd_rpoplpush(struct call *c)
+{
+	return move(c, false, true, false);
+}
+
+static enum call_result cmd_brpoplpush(struct call *c)
+{
+	return move(c, false, true, true);
+}
+
+static enum call_result cmd_llen(struct call *c)
+{
+	return coll_reply_count(c, REDIS_LIST);
+}
+
+/* Open argument 1, and resolve the indexes in arguments 2 and 3. */
+static enum call_result range_open(struct call *c, struct coll *k, uint64_t *first, uint64_t *n)
+{
+	int64_t start = 0, stop = 0;
+	enum call_result res = arg_int(c, c->argv[2], &start) ?: arg_int(c, c->argv[3], &stop);
+
+	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, k);
+	*n = index_range(start, stop, res ? 0 : k->v.count, first);
+	return res;
+}
+
 static enum call_result cmd_lrange(struct call *c)
 {
-	uint8_t low[INDEX_LEN], high[INDEX_LEN];
-	struct span_walk walk = { 0 };
-	struct redis_value v;
-	struct dht_item item;
-	enum call_result res;
-	int64_t start, stop;
-	struct span *s;
-	uint64_t n;
+	struct entries e = { 0 };
+	uint64_t first, n;
+	struct coll k;
 
-	if (!resp_number(c->argv[2], &start) || !resp_number(c->argv[3], &stop))
-		return call_not_integer(c);
-	res = key_load_as(c, c->argv[1], REDIS_LIST, &v);
-	if (res)
-		return res;
-	start = start < 0 ? start + (int64_t)v.count : start;
-	stop = stop < 0 ? stop + (int64_t)v.count : stop;
-	start = start < 0 ? 0 : start;
-	stop = stop >= (int64_t)v.count ? (int64_t)v.count - 1 : stop;
-	if (start > stop) {
-		resp_array(c->reply, 0);
-		return CALL_DONE;
-	}
-	n = (uint64_t)(stop - start) + 1;
-	res = elem_range(c, &v, index_of(low, v.head + (uint64_t)start),
-			 index_of(high, v.head + (uint64_t)start + n), &s);
-	if (res)
-		return res;
-	resp_array(c->reply, n);
-	for (; n && work_range_next(c->work, s, &walk, &item); n--)
-		resp_bulk(c->reply, item.value);
-	return n ? call_damaged(c) : CALL_DONE;
+	return range_open(c, &k, &first, &n) ?: list_read(&k, first, n, &e) ?: reply_values(c, &e);
+}
+
+/* Copy the few elements that stay to a new list, instead of deleting the many that go. */
+static enum call_result rebuild(struct coll *k, uint64_t first, uint64_t n)
+{
+	uint64_t expire_ms = k->v.expire_ms;
+	struct entries e = { 0 };
+	enum call_result res = list_read(k, first, n, &e);
+
+	res = res ?: coll_replace(k->c, k->key, REDIS_LIST, k);
+	k->v.expire_ms = expire_ms;
+	for (size_t i = 0; i < e.n && !res; i++)
+		res = list_push(k, false, e.at[i].value);
+	return res;
+}
+
+static enum call_result cmd_ltrim(struct call *c)
+{
+	uint64_t first, n;
+	struct coll k;
+	enum call_result res = range_open(c, &k, &first, &n);
+
+	if (res || !k.v.type)
+		return res ?: reply_ok(c);
+	if (n == k.v.count)
+		coll_notify(&k, "ltrim");
+	else if (k.v.count >= CLEAR_AT_ONCE && n < k.v.count / 4)
+		res = rebuild(&k, first, n) ?: coll_save(&k, "ltrim");
+	else
+		res = list_cut(&k, true, first) ?: list_cut(&k, false, k.v.count - n) ?: coll_save(&k, "ltrim");
+	return res ?: reply_ok(c);
+}
+
+/* The position that argument 2 names. It is not below the length if there is none. */
+static enum call_result position(const struct coll *k, uint64_t *at)
+{
+	int64_t index = 0;
+	enum call_result res = arg_int(k->c, k->c->argv[2], &index);
+
+	*at = (uint64_t)index + (index < 0 ? k->v.count : 0);
+	return res;
 }
 
 static enum call_result cmd_lindex(struct call *c)
 {
-	uint8_t room[INDEX_LEN];
-	struct redis_value v;
-	enum call_result res;
-	struct item *item;
-	int64_t at;
+	struct entries e = { 0 };
+	uint64_t at = 0;
+	struct coll k;
+	enum call_result res = coll_open(c, c->argv[1], REDIS_LIST, &k);
 
-	if (!resp_number(c->argv[2], &at))
-		return call_not_integer(c);
-	res = key_load_as(c, c->argv[1], REDIS_LIST, &v);
+	if (!res && k.v.type)
+		res = position(&k, &at);
+	if (!res && at < k.v.count)
+		res = list_read(&k, at, 1, &e);
+	return res ?: e.n ? reply_bulk(c, e.at[0].value) : reply_null(c);
+}
+
+static enum call_result cmd_lset(struct call *c)
+{
+	uint8_t room[INDEX_LEN];
+	struct coll k;
+	uint64_t at = 0;
+	enum call_result res = coll_open(c, c->argv[1], REDIS_LIST, &k);
+
+	res = res ?: k.v.type ? position(&k, &at) : call_no_key(c);
 	if (res)
 		return res;
-	at = at < 0 ? at + (int64_t)v.count : at;
-	if (at < 0 || at >= (int64_t)v.count) {
-		resp_null(c->reply);
-		return CALL_DONE;
-	}
-	res = elem_get(c, &v, index_of(room, v.head + (uint64_t)at), &item);
-	if (!res && !item->exists)
-		return call_damaged(c);
-	if (!res)
-		resp_bulk(c->reply, item->now);
-	return res;
+	if (at >= k.v.count)
+		return call_error(c, "ERR index out of range");
+	res = elem_put(c, &k.v, index_of(room, k.v.head + at), c->argv[3]);
+	return res ?: coll_save(&k, "lset") ?: reply_ok(c);
 }
 
 static const struct command commands[] = {
-	COMMAND(lpush, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(rpush, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(lpush, -3, CMD_GROWS, 1, 1, 1),
+	COMMAND(rpush, -3, CMD_GROWS, 1, 1, 1),
+	COMMAND(lpushx, -3, CMD_GROWS, 1, 1, 1),
+	COMMAND(rpushx, -3, CMD_GROWS, 1, 1, 1),
 	COMMAND(lpop, -2, CMD_WRITE, 1, 1, 1),
 	COMMAND(rpop, -2, CMD_WRITE, 1, 1, 1),
+	COMMAND(blpop, -3, CMD_WRITE | CMD_BLOCKS, 1, -2, 1),
+	COMMAND(brpop, -3, CMD_WRITE | CMD_BLOCKS, 1, -2, 1),
+	COMMAND_KEYS(lmpop, -4, CMD_WRITE, 0, keys_counted_at_1),
+	COMMAND_KEYS(blmpop, -5, CMD_WRITE | CMD_BLOCKS, 0, keys_counted_at_2),
+	COMMAND(lmove, 5, CMD_GROWS, 1, 2, 1),
+	COMMAND(blmove, 6, CMD_GROWS | CMD_BLOCKS, 1, 2, 1),
+	COMMAND(rpoplpush, 3, CMD_GROWS, 1, 2, 1),
+	COMMAND(brpoplpush, 4, CMD_GROWS | CMD_BLOCKS, 1, 2, 1),
+	COMMAND(llen, 2, 0, 1, 1, 1),
 	COMMAND(lrange, 4, 0, 1, 1, 1),
+	COMMAND(ltrim, 4, CMD_WRITE, 1, 1, 1),
 	COMMAND(lindex, 3, 0, 1, 1, 1),
+	COMMAND(lset, 4, CMD_WRITE, 1, 1, 1),
 };
 COMMAND_GROUP(list, commands);

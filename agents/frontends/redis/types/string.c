@@ -1,302 +1,322 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Commands on strings. */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/types/types.h>
 
-#include <stdio.h>
+#include <math.h>
+
+enum call_result string_load(struct call *c, struct bytes key, struct redis_value *v)
+{
+	return key_load_as(c, key, REDIS_STRING, v);
+}
+
+enum call_result string_edit(struct call *c, struct redis_value *v, uint64_t len, uint8_t **data)
+{
+	if (len > REDIS_PROTOCOL_STRING_MAX)
+		return call_error(c, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+	if (len > REDIS_STRING_MAX)
+		return call_refuse(c, "ERR the string would be longer than XOS can store");
+	len = len > v->str.len ? len : v->str.len;
+	*data = call_alloc(c, 1, len);
+	if (!*data)
+		return CALL_WAIT;
+	memset(bytes_put(*data, v->str), 0, len - v->str.len);
+	v->str = bytes_of(*data, len);
+	return CALL_DONE;
+}
+
+enum call_result string_save(struct call *c, struct bytes key, struct redis_value *v,
+			     const char *event)
+{
+	enum call_result res;
+
+	v->type = REDIS_STRING;
+	res = key_store(c, key, v);
+	call_notify(c, NOTIFY_STRING, event, key);
+	return res;
+}
+
+static enum call_result reply_string(struct call *c, const struct redis_value *v)
+{
+	return v->type == REDIS_STRING ? reply_bulk(c, v->str) : reply_null(c);
+}
 
 static enum call_result cmd_get(struct call *c)
 {
 	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
 
-	if (res)
-		return res;
-	if (v.type)
-		resp_bulk(c->reply, v.str);
-	else
-		resp_null(c->reply);
-	return CALL_DONE;
+	return string_load(c, c->argv[1], &v) ?: reply_string(c, &v);
 }
+
+/* What SET and GETEX do with the expiry time. The options exclude each other. */
+enum lifetime { EX, PX, EXAT, PXAT, KEEPTTL, PERSIST, NO_OPTION };
 
 /**
  * struct set_options - what SET was told besides key and value
  * @nx: only when the key does not exist
  * @xx: only when it does
  * @get: reply with the old value
- * @keep: keep the expiry
- * @expire_ms: expiry, 0: none
+ * @lifetime: option about the expiry time
+ * @time: its argument
  */
 struct set_options {
 	bool nx;
 	bool xx;
 	bool get;
-	bool keep;
-	uint64_t expire_ms;
+	enum lifetime lifetime;
+	struct bytes time;
 };
 
-/* A time given in seconds or milliseconds, from now on or since 1970. */
-static enum call_result expiry(struct call *c, struct bytes arg, bool seconds, bool absolute,
-			       uint64_t *out)
+static enum call_result options_parse(struct call *c, bool set, struct set_options *o)
 {
-	int64_t n;
+	static const char *const names[] = { "ex", "px", "exat", "pxat", "keepttl", "persist", NULL };
 
-	if (!resp_number(arg, &n))
-		return call_not_integer(c);
-	if (n <= 0 || (seconds && n > INT64_MAX / 1000) ||
-	    (!absolute && n * (seconds ? 1000 : 1) > INT64_MAX - (int64_t)c->work->now_ms)) {
-		resp_error(c->reply, "ERR invalid expire time in '%s' command", c->cmd->def->name);
-		return CALL_FAILED;
-	}
-	*out = (uint64_t)n * (seconds ? 1000 : 1) + (absolute ? 0 : c->work->now_ms);
-	return CALL_DONE;
-}
-
-static enum call_result set_options(struct call *c, struct set_options *o)
-{
-	enum call_result res;
-
-	*o = (struct set_options){ 0 };
-	for (uint32_t i = 3; i < c->argc; i++) {
+	*o = (struct set_options){ .lifetime = NO_OPTION };
+	for (uint32_t i = set ? 3 : 2; i < c->argc; i++) {
 		struct bytes a = c->argv[i];
-		bool relative = arg_is(a, "ex") || arg_is(a, "px");
+		int which = arg_choice(a, names);
 
-		if (arg_is(a, "nx") && !o->xx) {
+		if (set && arg_is(a, "nx") && !o->xx) {
 			o->nx = true;
-		} else if (arg_is(a, "xx") && !o->nx) {
+		} else if (set && arg_is(a, "xx") && !o->nx) {
 			o->xx = true;
-		} else if (arg_is(a, "get")) {
+		} else if (set && arg_is(a, "get")) {
 			o->get = true;
-		} else if (arg_is(a, "keepttl") && !o->expire_ms) {
-			o->keep = true;
-		} else if ((relative || arg_is(a, "exat") || arg_is(a, "pxat")) && !o->keep &&
-			   !o->expire_ms && i + 1 < c->argc) {
-			res = expiry(c, c->argv[++i], (a.data[0] | 0x20) == 'e', !relative,
-				     &o->expire_ms);
-			if (res)
-				return res;
-		} else {
+		} else if (which < 0 || which == (set ? PERSIST : KEEPTTL) ||
+			   (o->lifetime != NO_OPTION && (int)o->lifetime != which) ||
+			   (which <= PXAT && ++i == c->argc)) {
 			return call_syntax(c);
+		} else {
+			o->lifetime = which;
+			o->time = c->argv[i];
 		}
 	}
 	return CALL_DONE;
+}
+
+static enum call_result options_expiry(struct call *c, const struct set_options *o, uint64_t *at)
+{
+	*at = 0;
+	if (o->lifetime > PXAT)
+		return CALL_DONE;
+	return arg_expiry(c, o->time, o->lifetime == EX || o->lifetime == EXAT, o->lifetime >= EXAT,
+			  at);
 }
 
 /* Set a string; *old is what was there, *set whether it was. */
 static enum call_result set_value(struct call *c, struct bytes key, struct bytes value,
 				  const struct set_options *o, struct redis_value *old, bool *set)
 {
-	enum call_result res = o->get ? key_load_as(c, key, REDIS_STRING, old) :
-					key_load(c, key, old);
-	struct redis_value v = { .type = REDIS_STRING, .expire_ms = o->expire_ms, .str = value };
+	struct redis_value v = { .str = value };
+	enum call_result res = options_expiry(c, o, &v.expire_ms);
 
-	if (res)
-		return res;
-	*set = !(o->nx && old->type) && !(o->xx && !old->type);
+	res = res ?: o->get ? string_load(c, key, old) : key_load(c, key, old);
+	*set = !res && !(old->type ? o->nx : o->xx);
 	if (!*set)
-		return CALL_DONE;
-	if (o->keep)
+		return res;
+	if (o->lifetime == KEEPTTL)
 		v.expire_ms = old->expire_ms;
-	if (value.len > REDIS_STRING_MAX)
-		return key_store(c, key, &v);
 	/* What a collection leaves behind. */
-	if (old->type && old->type != REDIS_STRING)
+	if (old->type > REDIS_STRING)
 		res = key_remove(c, key, old);
-	return res ? res : key_store(c, key, &v);
+	res = res ?: string_save(c, key, &v, "set");
+	if (o->lifetime <= PXAT)
+		call_notify(c, NOTIFY_GENERIC, "expire", key);
+	return res;
 }
 
-static void reply_old(struct call *c, const struct redis_value *old)
+static enum call_result set_and_reply(struct call *c, struct bytes value,
+				      const struct set_options *o)
 {
-	if (old->type)
-		resp_bulk(c->reply, old->str);
-	else
-		resp_null(c->reply);
+	struct redis_value old;
+	bool set;
+	enum call_result res = set_value(c, c->argv[1], value, o, &old, &set);
+
+	if (res || o->get)
+		return res ?: reply_string(c, &old);
+	return set ? reply_ok(c) : reply_null(c);
 }
 
 static enum call_result cmd_set(struct call *c)
 {
-	struct redis_value old;
 	struct set_options o;
-	bool set;
-	enum call_result res = set_options(c, &o);
 
-	if (!res)
-		res = set_value(c, c->argv[1], c->argv[2], &o, &old, &set);
-	if (res)
-		return res;
-	if (o.get)
-		reply_old(c, &old);
-	else if (set)
-		resp_simple(c->reply, "OK");
-	else
-		resp_null(c->reply);
-	return CALL_DONE;
+	return options_parse(c, true, &o) ?: set_and_reply(c, c->argv[2], &o);
 }
 
 static enum call_result cmd_setnx(struct call *c)
 {
-	const struct set_options o = { .nx = true };
+	const struct set_options o = { .nx = true, .lifetime = NO_OPTION };
 	struct redis_value old;
 	bool set;
-	enum call_result res = set_value(c, c->argv[1], c->argv[2], &o, &old, &set);
 
-	if (!res)
-		resp_int(c->reply, set);
-	return res;
-}
-
-static enum call_result set_for(struct call *c, bool seconds)
-{
-	struct set_options o = { 0 };
-	struct redis_value old;
-	bool set;
-	enum call_result res = expiry(c, c->argv[2], seconds, false, &o.expire_ms);
-
-	if (!res)
-		res = set_value(c, c->argv[1], c->argv[3], &o, &old, &set);
-	if (!res)
-		resp_simple(c->reply, "OK");
-	return res;
+	return set_value(c, c->argv[1], c->argv[2], &o, &old, &set) ?: reply_int(c, set);
 }
 
 static enum call_result cmd_setex(struct call *c)
 {
-	return set_for(c, true);
+	const struct set_options o = { .lifetime = EX, .time = c->argv[2] };
+
+	return set_and_reply(c, c->argv[3], &o);
 }
 
 static enum call_result cmd_psetex(struct call *c)
 {
-	return set_for(c, false);
+	const struct set_options o = { .lifetime = PX, .time = c->argv[2] };
+
+	return set_and_reply(c, c->argv[3], &o);
 }
 
 static enum call_result cmd_getset(struct call *c)
 {
-	const struct set_options o = { .get = true };
-	struct redis_value old;
-	bool set;
-	enum call_result res = set_value(c, c->argv[1], c->argv[2], &o, &old, &set);
+	const struct set_options o = { .get = true, .lifetime = NO_OPTION };
 
-	if (!res)
-		reply_old(c, &old);
-	return res;
+	return set_and_reply(c, c->argv[2], &o);
 }
 
 static enum call_result cmd_getdel(struct call *c)
 {
 	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
 
-	if (!res)
-		res = key_remove(c, c->argv[1], &v);
-	if (!res)
-		reply_old(c, &v);
-	return res;
+	return string_load(c, c->argv[1], &v) ?: key_drop(c, c->argv[1], "del") ?: reply_string(c, &v);
 }
 
-/* All keys are asked for before the first one that is missing stops. */
+static enum call_result cmd_getex(struct call *c)
+{
+	struct set_options o;
+	struct redis_value v;
+	uint64_t at;
+	enum call_result res = options_parse(c, false, &o) ?: string_load(c, c->argv[1], &v);
+
+	if (res || !v.type)
+		return res ?: reply_null(c);
+	res = options_expiry(c, &o, &at);
+	if (!res && at)
+		res = key_expire(c, c->argv[1], &v, (int64_t)at);
+	else if (o.lifetime == PERSIST)
+		res = key_persist(c, c->argv[1], &v);
+	return res ?: reply_string(c, &v);
+}
+
 static enum call_result cmd_mget(struct call *c)
 {
-	enum call_result wait = CALL_DONE;
-	size_t begin = c->reply->len;
+	enum call_result res = CALL_DONE;
 	struct redis_value v;
 
 	resp_array(c->reply, c->argc - 1);
-	for (uint32_t i = 1; i < c->argc; i++) {
-		enum call_result res = key_load(c, c->argv[i], &v);
-
-		if (res == CALL_FAILED) {
-			c->reply->len = begin;
-			return key_load(c, c->argv[i], &v);
-		}
-		if (res == CALL_WAIT)
-			wait = CALL_WAIT;
-		else if (v.type == REDIS_STRING)
-			resp_bulk(c->reply, v.str);
-		else
-			resp_null(c->reply);
-	}
-	return wait;
+	for (uint32_t i = 1; i < c->argc; i++)
+		res = both(res, key_load(c, c->argv[i], &v) ?: reply_string(c, &v));
+	return res;
 }
 
-static enum call_result cmd_mset(struct call *c)
+static enum call_result set_many(struct call *c, bool nx)
 {
-	const struct set_options o = { 0 };
-	enum call_result wait = CALL_DONE;
+	const struct set_options o = { .lifetime = NO_OPTION };
+	enum call_result res;
 	struct redis_value old;
 	bool set;
 
 	if (c->argc % 2 == 0)
 		return call_arguments(c);
-	/* Nothing is changed when one of them cannot be. */
-	for (uint32_t i = 1; i < c->argc; i += 2) {
-		enum call_result res = key_load(c, c->argv[i], &old);
-
-		if (res == CALL_FAILED)
-			return res;
-		if (c->argv[i + 1].len > REDIS_STRING_MAX)
-			return set_value(c, c->argv[i], c->argv[i + 1], &o, &old, &set);
-		wait = res == CALL_WAIT ? res : wait;
+	res = keys_fetch(c, 1, c->argc - 1, 2);
+	for (uint32_t i = 1; i < c->argc && nx && !res; i += 2) {
+		res = key_load(c, c->argv[i], &old);
+		if (!res && old.type)
+			return reply_int(c, 0);
 	}
-	for (uint32_t i = 1; i < c->argc && !wait; i += 2)
-		wait = set_value(c, c->argv[i], c->argv[i + 1], &o, &old, &set);
-	if (!wait)
-		resp_simple(c->reply, "OK");
-	return wait;
+	for (uint32_t i = 1; i < c->argc && !res; i += 2)
+		res = set_value(c, c->argv[i], c->argv[i + 1], &o, &old, &set);
+	return res ?: nx ? reply_int(c, 1) : reply_ok(c);
+}
+
+static enum call_result cmd_mset(struct call *c)
+{
+	return set_many(c, false);
+}
+
+static enum call_result cmd_msetnx(struct call *c)
+{
+	return set_many(c, true);
 }
 
 static enum call_result cmd_strlen(struct call *c)
 {
 	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
 
-	if (!res)
-		resp_int(c->reply, (int64_t)v.str.len);
-	return res;
+	return string_load(c, c->argv[1], &v) ?: reply_int(c, (int64_t)v.str.len);
+}
+
+static enum call_result overwrite(struct call *c, struct redis_value *v, uint64_t at,
+				  struct bytes with, const char *event)
+{
+	uint8_t *data = NULL;
+	enum call_result res = string_edit(c, v, at + with.len, &data);
+
+	if (res)
+		return res;
+	bytes_put(data + at, with);
+	return string_save(c, c->argv[1], v, event) ?: reply_int(c, (int64_t)v->str.len);
 }
 
 static enum call_result cmd_append(struct call *c)
 {
 	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
-	size_t len = v.str.len + c->argv[2].len;
-	uint8_t *both;
 
-	if (res)
-		return res;
-	both = work_mem(c->work, &c->work->pass, len);
-	if (!both)
-		return CALL_WAIT;
-	if (v.str.len)
-		memcpy(both, v.str.data, v.str.len);
-	if (c->argv[2].len)
-		memcpy(both + v.str.len, c->argv[2].data, c->argv[2].len);
-	v.type = REDIS_STRING;
-	v.str = bytes_of(both, len);
-	res = key_store(c, c->argv[1], &v);
-	if (!res)
-		resp_int(c->reply, (int64_t)len);
-	return res;
+	return string_load(c, c->argv[1], &v) ?: overwrite(c, &v, v.str.len, c->argv[2], "append");
+}
+
+static enum call_result cmd_setrange(struct call *c)
+{
+	struct redis_value v;
+	int64_t at;
+	enum call_result res = arg_int(c, c->argv[2], &at);
+
+	if (res || at < 0)
+		return res ?: call_error(c, "ERR offset is out of range");
+	res = string_load(c, c->argv[1], &v);
+	if (res || !c->argv[3].len)
+		return res ?: reply_int(c, (int64_t)v.str.len);
+	return overwrite(c, &v, (uint64_t)at, c->argv[3], "setrange");
+}
+
+uint64_t string_range(int64_t start, int64_t stop, uint64_t len, uint64_t *first)
+{
+	return index_range(start, stop < -(int64_t)len ? 0 : stop, len, first);
+}
+
+static enum call_result cmd_getrange(struct call *c)
+{
+	int64_t start = 0, stop = 0;
+	struct redis_value v;
+	uint64_t first, n;
+	enum call_result res = arg_int(c, c->argv[2], &start) ?: arg_int(c, c->argv[3], &stop);
+
+	res = res ?: string_load(c, c->argv[1], &v);
+	if (res || (start < 0 && start > stop))
+		return res ?: reply_bulk(c, NO_BYTES);
+	n = string_range(start, stop, v.str.len, &first);
+	return reply_bulk(c, bytes_of(bytes_from(v.str, first).data, n));
+}
+
+static enum call_result cmd_substr(struct call *c)
+{
+	return cmd_getrange(c);
 }
 
 static enum call_result add(struct call *c, int64_t by)
 {
 	struct redis_value v;
-	enum call_result res = key_load_as(c, c->argv[1], REDIS_STRING, &v);
-	char text[24];
+	enum call_result res = string_load(c, c->argv[1], &v);
+	char text[INT_TEXT_MAX];
 	int64_t n = 0;
 
+	if (!res && v.type)
+		res = arg_int(c, v.str, &n);
 	if (res)
 		return res;
-	if (v.type && !resp_number(v.str, &n))
-		return call_not_integer(c);
 	if (__builtin_add_overflow(n, by, &n))
 		return call_error(c, "ERR increment or decrement would overflow");
-	snprintf(text, sizeof(text), "%lld", (long long)n);
-	v.type = REDIS_STRING;
-	v.str = bytes_str(text);
-	res = key_store(c, c->argv[1], &v);
-	if (!res)
-		resp_int(c->reply, n);
-	return res;
+	v.str = int_text(text, n);
+	return string_save(c, c->argv[1], &v, "incrby") ?: reply_int(c, n);
 }
 
 static enum call_result cmd_incr(struct call *c)
@@ -327,21 +347,45 @@ static enum call_result cmd_decrby(struct call *c)
 	return add(c, -by);
 }
 
+static enum call_result cmd_incrbyfloat(struct call *c)
+{
+	char text[FLOAT_TEXT_MAX];
+	long double n = 0, by = 0;
+	struct redis_value v;
+	enum call_result res = string_load(c, c->argv[1], &v);
+
+	if (!res && v.type)
+		res = arg_long_double(c, v.str, &n, NULL);
+	res = res ?: arg_long_double(c, c->argv[2], &by, NULL);
+	if (res)
+		return res;
+	if (!isfinite(n + by))
+		return call_error(c, "ERR increment would produce NaN or Infinity");
+	v.str = float_text(text, n + by);
+	return string_save(c, c->argv[1], &v, "incrbyfloat") ?: reply_bulk(c, v.str);
+}
+
 static const struct command commands[] = {
 	COMMAND(get, 2, 0, 1, 1, 1),
-	COMMAND(set, -3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(setnx, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(setex, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(psetex, 4, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(getset, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(set, -3, CMD_GROWS, 1, 1, 1),
+	COMMAND(setnx, 3, CMD_GROWS, 1, 1, 1),
+	COMMAND(setex, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(psetex, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(getset, 3, CMD_GROWS, 1, 1, 1),
 	COMMAND(getdel, 2, CMD_WRITE, 1, 1, 1),
+	COMMAND(getex, -2, CMD_WRITE, 1, 1, 1),
 	COMMAND(mget, -2, 0, 1, -1, 1),
-	COMMAND(mset, -3, CMD_WRITE | CMD_ADDS, 1, -1, 2),
+	COMMAND(mset, -3, CMD_GROWS, 1, -1, 2),
+	COMMAND(msetnx, -3, CMD_GROWS, 1, -1, 2),
 	COMMAND(strlen, 2, 0, 1, 1, 1),
-	COMMAND(append, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(incr, 2, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(decr, 2, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(incrby, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
-	COMMAND(decrby, 3, CMD_WRITE | CMD_ADDS, 1, 1, 1),
+	COMMAND(append, 3, CMD_GROWS, 1, 1, 1),
+	COMMAND(setrange, 4, CMD_GROWS, 1, 1, 1),
+	COMMAND(getrange, 4, 0, 1, 1, 1),
+	COMMAND(substr, 4, 0, 1, 1, 1),
+	COMMAND(incr, 2, CMD_GROWS, 1, 1, 1),
+	COMMAND(decr, 2, CMD_GROWS, 1, 1, 1),
+	COMMAND(incrby, 3, CMD_GROWS, 1, 1, 1),
+	COMMAND(decrby, 3, CMD_GROWS, 1, 1, 1),
+	COMMAND(incrbyfloat, 3, CMD_GROWS, 1, 1, 1),
 };
 COMMAND_GROUP(string, commands);

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* HSCAN, SSCAN and ZSCAN. A cursor stands for the field at which the scan continues. */
+#include <frontends/redis/types/zset.h>
+
+#define SCAN_COUNT 10
+/* As in Redis, a collection up to this size is returned at once, whatever the count. */
+#define SCAN_WHOLE 128
+
+static enum call_result options_parse(struct call *c, struct bytes *match, int64_t *count)
+{
+	enum call_result res = CALL_DONE;
+
+	for (uint32_t i = 3; i < c->argc && !res; i += 2) {
+		if (i + 1 < c->argc && arg_is(c->argv[i], "match"))
+			*match = c->argv[i + 1];
+		else if (i + 1 < c->argc && arg_is(c->argv[i], "count"))
+			res = arg_int(c, c->argv[i + 1], count);
+		else
+			res = call_syntax(c);
+		if (!res && *count < 1)
+			res = call_syntax(c);
+	}
+	return res;
+}
+
+/* Replace each element with its name and value as the reply has them. */
+static enum call_result elements_match(struct coll *k, struct entries *e, struct bytes match)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < e->n; i++) {
+		struct entry element = e->at[i];
+		struct member m;
+		char *text;
+
+		if (k->v.type == REDIS_ZSET) {
+			text = call_alloc(k->c, 1, DOUBLE_TEXT_MAX);
+			if (!text || zset_member_decode(k, element, &m))
+				return text ? CALL_FAILED : CALL_WAIT;
+			element = (struct entry){ m.name, bytes_str(double_text(text, m.score)) };
+		}
+		if (!match.data || resp_glob(match, element.key))
+			e->at[n++] = element;
+	}
+	e->n = n;
+	return CALL_DONE;
+}
+
+static enum call_result scan(struct call *c, enum redis_type type)
+{
+	static const uint8_t members[] = { ZSET_MEMBER, ZSET_MEMBER + 1 };
+	struct bytes from, to = NO_BYTES, match = NO_BYTES;
+	int64_t count = SCAN_COUNT, cursor;
+	char text[INT_TEXT_MAX];
+	struct entries e = { 0 };
+	enum call_result res;
+	uint64_t limit, next = 0;
+	struct coll k;
+
+	if (!resp_number(c->argv[2], &cursor))
+		return call_error(c, "ERR invalid cursor");
+	res = coll_open(c, c->argv[1], type, &k);
+	if (!res && k.v.type)
+		res = options_parse(c, &match, &count);
+	if (res)
+		return res;
+	if (!cursor_find(c->r, c->argv[2], &from) || from.len > REDIS_FIELD_MAX)
+		return call_refuse(c, "ERR invalid cursor");
+	if (type == REDIS_ZSET) {
+		from = from.len && from.data[0] == ZSET_MEMBER ? from : bytes_of(members, 1);
+		to = bytes_of(members + 1, 1);
+	}
+	limit = k.v.count <= SCAN_WHOLE ? SCAN_WHOLE : (uint64_t)count;
+	res = coll_range(&k, from, to, limit + 1, &e);
+	if (!res && e.n > limit)
+		next = cursor_new(c->r, e.at[--e.n].key);
+	res = res ?: elements_match(&k, &e, match);
+	if (res)
+		return res;
+	resp_array(c->reply, 2);
+	resp_bulk(c->reply, int_text(text, (int64_t)next));
+	resp_array(c->reply, type == REDIS_SET ? e.n : 2 * e.n);
+	for (size_t i = 0; i < e.n; i++) {
+		resp_bulk(c->reply, e.at[i].key);
+		if (type != REDIS_SET)
+			resp_bulk(c->reply, e.at[i].value);
+	}
+	return CALL_DONE;
+}
+
+static enum call_result cmd_hscan(struct call *c)
+{
+	return scan(c, REDIS_HASH);
+}
+
+static enum call_result cmd_sscan(struct call *c)
+{
+	return scan(c, REDIS_SET);
+}
+
+static enum call_result cmd_zscan(struct call *c)
+{
+	return scan(c, REDIS_ZSET);
+}
+
+static const struct command commands[] = {
+	COMMAND(hscan, -3, 0, 1, 1, 1),
+	COMMAND(sscan, -3, 0, 1, 1, 1),
+	COMMAND(zscan, -3, 0, 1, 1, 1),
+};
+COMMAND_GROUP(elem_scan, commands);

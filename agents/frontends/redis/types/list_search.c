@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Commands that search a list for a value. The list is read from one end in growing chunks.
+ * An insertion or removal renumbers the elements between it and the nearer end.
+ */
+#include <frontends/redis/types/types.h>
+
+#define CHUNK_FIRST 64
+
+/* A search from one end. It is at @at of the elements @seen, which are in that order. */
+struct search {
+	struct coll k;
+	bool left;
+	uint64_t limit;
+	struct entries seen;
+	uint64_t at;
+};
+
+/* Read until @n elements have been seen. */
+static enum call_result search_extend(struct search *s, uint64_t n)
+{
+	struct entries chunk = { 0 };
+	enum call_result res =
+		list_read(&s->k, s->left ? s->seen.n : s->k.v.count - n, n - s->seen.n, &chunk);
+
+	for (size_t i = 0; i < chunk.n && !res; i++)
+		res = entries_add(s->k.c, &s->seen, NO_BYTES,
+				  chunk.at[s->left ? i : chunk.n - 1 - i].value);
+	return res;
+}
+
+/* Advance @s->at past the next element that equals @value. */
+static enum call_result search_next(struct search *s, struct bytes value, bool *found)
+{
+	uint64_t end = min_u64(s->limit ?: UINT64_MAX, s->k.v.count);
+	enum call_result res = CALL_DONE;
+
+	for (*found = false; !*found && !res && s->at < end;) {
+		if (s->at < s->seen.n)
+			*found = bytes_eq(s->seen.at[s->at++].value, value);
+		else
+			res = search_extend(s, min_u64(end, CHUNK_FIRST + 4 * s->at));
+	}
+	return res;
+}
+
+/*
+ * Replace the elements [@from, @to), counted in the direction of the search, with @with. The
+ * elements before or after them are pushed again, whichever are fewer.
+ */
+static enum call_result splice(struct search *s, uint64_t from, uint64_t to,
+			       const struct entries *with)
+{
+	struct coll *k = &s->k;
+	uint64_t count = k->v.count;
+	enum call_result res;
+
+	if (from <= count - to) {
+		res = list_cut(k, s->left, to);
+		for (size_t i = with->n; i-- && !res;)
+			res = list_push(k, s->left, with->at[i].value);
+		for (uint64_t i = from; i-- && !res;)
+			res = list_push(k, s->left, s->seen.at[i].value);
+		return res;
+	}
+	res = search_extend(s, count) ?: list_cut(k, !s->left, count - from);
+	for (size_t i = 0; i < with->n && !res; i++)
+		res = list_push(k, !s->left, with->at[i].value);
+	for (uint64_t i = to; i < count && !res; i++)
+		res = list_push(k, !s->left, s->seen.at[i].value);
+	return res;
+}
+
+static enum call_result cmd_linsert(struct call *c)
+{
+	struct entry element = { .value = c->argv[4] };
+	const struct entries with = { .at = &element, .n = 1 };
+	bool before = arg_is(c->argv[2], "before"), found = false;
+	struct search s = { .left = true };
+	enum call_result res;
+
+	if (!before && !arg_is(c->argv[2], "after"))
+		return call_syntax(c);
+	res = coll_open(c, c->argv[1], REDIS_LIST, &s.k) ?: search_next(&s, c->argv[3], &found);
+	if (res || !found)
+		return res ?: reply_int(c, s.k.v.type ? -1 : 0);
+	res = splice(&s, s.at - before, s.at - before, &with) ?: coll_save(&s.k, "linsert");
+	return res ?: reply_int(c, (int64_t)s.k.v.count);
+}
+
+static enum call_result cmd_lrem(struct call *c)
+{
+	uint64_t removed = 0, from = 0, to = 0, wanted;
+	struct entries kept = { 0 };
+	struct search s = { 0 };
+	bool found = true;
+	int64_t count = 0;
+	enum call_result res = arg_int(c, c->argv[2], &count);
+
+	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, &s.k);
+	s.left = count >= 0;
+	wanted = (count < 0 ? -(uint64_t)count : (uint64_t)count) ?: UINT64_MAX;
+	while (!res && removed < wanted) {
+		res = search_next(&s, c->argv[3], &found);
+		if (res || !found)
+			break;
+		if (!removed++)
+			from = to = s.at - 1;
+		for (; to < s.at - 1 && !res; to++)
+			res = entries_add(c, &kept, NO_BYTES, s.seen.at[to].value);
+		to = s.at;
+	}
+	if (!res && removed)
+		res = splice(&s, from, to, &kept) ?: coll_save(&s.k, "lrem");
+	return res ?: reply_int(c, (int64_t)removed);
+}
+
+static enum call_result lpos_options(struct call *c, int64_t *rank, int64_t *count, int64_t *limit)
+{
+	enum call_result res = CALL_DONE;
+
+	for (uint32_t i = 3; i < c->argc && !res; i += 2) {
+		if (i + 1 < c->argc && arg_is(c->argv[i], "rank"))
+			res = arg_between(c, c->argv[i + 1], -INT64_MAX, INT64_MAX, rank, NULL);
+		else if (i + 1 < c->argc && arg_is(c->argv[i], "count"))
+			res = arg_count(c, c->argv[i + 1], count, "ERR COUNT can't be negative");
+		else if (i + 1 < c->argc && arg_is(c->argv[i], "maxlen"))
+			res = arg_count(c, c->argv[i + 1], limit, "ERR MAXLEN can't be negative");
+		else
+			res = call_syntax(c);
+		if (!res && !*rank)
+			res = call_error(c, "ERR RANK can't be zero: use 1 to start from the first "
+					    "match, 2 from the second ... or use negative to start "
+					    "from the end of the list");
+	}
+	return res;
+}
+
+static enum call_result cmd_lpos(struct call *c)
+{
+	int64_t rank = 1, count = -1, limit = 0, *at = NULL;
+	struct search s = { 0 };
+	size_t n = 0, cap = 0;
+	bool found;
+	enum call_result res = lpos_options(c, &rank, &count, &limit);
+
+	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, &s.k);
+	s.left = rank > 0;
+	s.limit = (uint64_t)limit;
+	rank = rank < 0 ? -rank : rank;
+	while (!res && (!count || (int64_t)n < (count < 0 ? 1 : count))) {
+		res = search_next(&s, c->argv[2], &found);
+		if (res || !found)
+			break;
+		if (--rank > 0)
+			continue;
+		at = call_grow(c, at, n, &cap, sizeof(*at));
+		if (!at)
+			return CALL_WAIT;
+		at[n++] = (int64_t)(s.left ? s.at - 1 : s.k.v.count - s.at);
+	}
+	if (res || count < 0)
+		return res ?: n ? reply_int(c, at[0]) : reply_null(c);
+	resp_array(c->reply, n);
+	for (size_t i = 0; i < n; i++)
+		resp_int(c->reply, at[i]);
+	return CALL_DONE;
+}
+
+static const struct command commands[] = {
+	COMMAND(linsert, 5, CMD_GROWS, 1, 1, 1),
+	COMMAND(lrem, 4, CMD_WRITE, 1, 1, 1),
+	COMMAND(lpos, -3, 0, 1, 1, 1),
+};
+COMMAND_GROUP(list_search, commands);

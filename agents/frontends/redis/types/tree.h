@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * An ordered map inside a collection: a B+ tree whose pages are elements of the collection.
+ * Inner pages count the entries below each child, so a lookup by key or by rank reads one page
+ * per level. Documentation/design/redis-types.rst has the format.
+ *
+ * An operation that returns CALL_WAIT has requested pages and left the tree consistent, so a
+ * handler can go on to request the pages of its other arguments. Entries that are returned stay
+ * valid until the end of the pass.
+ */
+#ifndef _XOS_REDIS_TYPES_TREE_H
+#define _XOS_REDIS_TYPES_TREE_H
+
+#include <frontends/redis/types/types.h>
+
+/* An inner page with four keys must fit in an item. */
+#define TREE_KEY_MAX (DHT_VALUE_MAX / 8)
+
+/* Tree @number of collection @k. A tree without entries has no pages. */
+struct tree {
+	struct coll *k;
+	uint64_t number;
+};
+
+enum call_result tree_count(struct tree t, uint64_t *n);
+/* The number of entries with smaller keys. */
+enum call_result tree_rank(struct tree t, struct bytes key, uint64_t *rank);
+enum call_result tree_get(struct tree t, struct bytes key, struct bytes *value, bool *found);
+/* Append @n entries, which must exist, from @rank on. */
+enum call_result tree_read(struct tree t, uint64_t rank, uint64_t n, struct entries *out);
+enum call_result tree_all(struct tree t, struct entries *out);
+/* Insert an entry, or replace its value. */
+enum call_result tree_put(struct tree t, struct bytes key, struct bytes value);
+/* Delete @n entries, which must exist, from @rank on. Whole leaves are not read. */
+enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n);
+enum call_result tree_del(struct tree t, struct bytes key, bool *found);
+/* Store the copy of a page of another collection. Pages must not be written in any other way. */
+enum call_result tree_page_copy(struct coll *k, struct bytes field, struct bytes page);
+
+#endif

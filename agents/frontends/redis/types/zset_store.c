@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* How a sorted set is stored. */
+#include <frontends/redis/types/zset.h>
+
+#include <nettle/sha2.h>
+
+#define SCORE_LEN     8
+#define SIGN	      (UINT64_C(1) << 63)
+/* A longer name is stored under its hash, and follows the score in the value. */
+#define NAME_INLINE   256
+#define NAME_FIELD    (2 + NAME_INLINE)
+#define KIND_INLINE   0
+#define KIND_HASHED   1
+/* From this size on, a set that loses all members is left to the collector. */
+#define CLEAR_AT_ONCE 16
+
+/* An integer that sorts as the score does. Both zeros are the same score. */
+static uint64_t score_encode(double score)
+{
+	uint64_t bits;
+
+	if (score == 0)
+		return SIGN;
+	memcpy(&bits, &score, sizeof(bits));
+	return bits & SIGN ? ~bits : bits | SIGN;
+}
+
+static double score_load(const uint8_t *at)
+{
+	uint64_t bits = be64_load(at);
+	double score;
+
+	bits = bits & SIGN ? bits & ~SIGN : ~bits;
+	memcpy(&score, &bits, sizeof(score));
+	return score;
+}
+
+static struct tree order_of(struct coll *k)
+{
+	return (struct tree){ k, 0 };
+}
+
+static struct bytes name_field(uint8_t field[static NAME_FIELD], struct bytes name)
+{
+	struct sha256_ctx hash;
+
+	field[0] = ZSET_MEMBER;
+	field[1] = name.len > NAME_INLINE ? KIND_HASHED : KIND_INLINE;
+	if (field[1] == KIND_INLINE) {
+		bytes_put(field + 2, name);
+		return bytes_of(field, 2 + name.len);
+	}
+	sha256_init(&hash);
+	sha256_update(&hash, name.len, name.data);
+	sha256_digest(&hash, SHA256_DIGEST_SIZE, field + 2);
+	return bytes_of(field, 2 + SHA256_DIGEST_SIZE);
+}
+
+/* The key in the tree. A zero byte follows it in memory, which makes the next greater key. */
+static enum call_result order_key(struct call *c, struct member m, struct bytes *key)
+{
+	uint8_t *to = call_alloc(c, 1, SCORE_LEN + m.name.len + 1);
+
+	*key = bytes_of(to, SCORE_LEN + m.name.len);
+	if (!to)
+		return CALL_WAIT;
+	be64_store(to, score_encode(m.score));
+	*bytes_put(to + SCORE_LEN, m.name) = 0;
+	return CALL_DONE;
+}
+
+enum call_result members_add(struct call *c, struct members *m, struct bytes name, double score)
+{
+	struct member *at = call_grow(c, m->at, m->n, &m->cap, sizeof(*at));
+
+	if (!at)
+		return CALL_WAIT;
+	m->at = at;
+	m->at[m->n++] = (struct member){ name, score };
+	return CALL_DONE;
+}
+
+static int score_order(const void *a, const void *b)
+{
+	const struct member *x = a, *y = b;
+
+	return (x->score > y->score) - (x->score < y->score) ?: bytes_cmp(x->name, y->name);
+}
+
+void members_sort_by_score(struct members *m)
+{
+	if (m->n)
+		qsort(m->at, m->n, sizeof(*m->at), score_order);
+}
+
+enum call_result reply_members(struct call *c, const struct members *m, bool scores)
+{
+	bool pairs = scores && c->reply->proto > 2;
+
+	resp_array(c->reply, scores && !pairs ? 2 * m->n : m->n);
+	for (size_t i = 0; i < m->n; i++) {
+		if (pairs)
+			resp_array(c->reply, 2);
+		resp_bulk(c->reply, m->at[i].name);
+		if (scores)
+			reply_double(c, m->at[i].score);
+	}
+	return CALL_DONE;
+}
+
+enum call_result zset_member_decode(struct coll *k, struct entry element, struct member *out)
+{
+	*out = (struct member){ 0 };
+	if (element.key.len < 2 || element.value.len < SCORE_LEN)
+		return call_damaged(k->c);
+	out->score = score_load(element.value.data);
+	out->name = element.key.data[1] == KIND_HASHED ? bytes_from(element.value, SCORE_LEN) :
+							 bytes_from(element.key, 2);
+	return CALL_DONE;
+}
+
+enum call_result zset_score(struct coll *k, struct bytes name, double *score, bool *found)
+{
+	uint8_t field[NAME_FIELD];
+	struct item *item;
+	enum call_result res = coll_get(k, name_field(field, name), &item);
+
+	*score = 0;
+	*found = item;
+	if (!item)
+		return res;
+	if (item->now.len < SCORE_LEN)
+		return call_damaged(k->c);
+	*score = score_load(item->now.data);
+	return CALL_DONE;
+}
+
+static enum call_result order_del(struct coll *k, struct member m)
+{
+	struct bytes key;
+	bool found = false;
+	enum call_result res = order_key(k->c, m, &key) ?: tree_del(order_of(k), key, &found);
+
+	return res ?: found ? CALL_DONE : call_damaged(k->c);
+}
+
+enum call_result zset_put(struct coll *k, struct member m, const double *old)
+{
+	uint8_t field[NAME_FIELD];
+	struct bytes key;
+	enum call_result res = order_key(k->c, m, &key);
+
+	if (res)
+		return res;
+	res = tree_put(order_of(k), key, NO_BYTES);
+	if (old)
+		res = both(res, order_del(k, (struct member){ m.name, *old }));
+	if (res)
+		return res;
+	k->v.count += !old;
+	if (m.name.len <= NAME_INLINE)
+		key.len = SCORE_LEN;
+	return elem_put(k->c, &k->v, name_field(field, m.name), key);
+}
+
+enum call_result zset_del(struct coll *k, struct member m)
+{
+	uint8_t field[NAME_FIELD];
+	enum call_result res = order_del(k, m) ?: coll_shrink(k, 1);
+
+	return res ?: elem_del(k->c, &k->v, name_field(field, m.name));
+}
+
+enum call_result zset_rank(struct coll *k, struct member m, uint64_t *rank)
+{
+	struct bytes key;
+
+	return order_key(k->c, m, &key) ?: tree_rank(order_of(k), key, rank);
+}
+
+enum call_result zset_score_rank(struct coll *k, struct score_bound bound, bool upper,
+				 uint64_t *rank)
+{
+	uint8_t key[SCORE_LEN];
+
+	be64_store(key, score_encode(bound.score) + (upper != bound.exclusive));
+	return tree_rank(order_of(k), bytes_of(key, SCORE_LEN), rank);
+}
+
+enum call_result zset_name_rank(struct coll *k, struct bytes name, bool after, uint64_t *rank)
+{
+	struct members first = { 0 };
+	struct bytes key;
+	enum call_result res = zset_read(k, 0, 1, false, &first);
+
+	if (res || !first.n)
+		return res;
+	res = order_key(k->c, (struct member){ name, first.at[0].score }, &key);
+	return res ?: tree_rank(order_of(k), bytes_of(key.data, key.len + after), rank);
+}
+
+enum call_result zset_read(struct coll *k, uint64_t rank, uint64_t n, bool reverse,
+			   struct members *out)
+{
+	struct entries e = { 0 };
+	enum call_result res = tree_read(order_of(k), rank, n, &e);
+
+	for (size_t i = 0; i < e.n && !res; i++) {
+		struct bytes key = e.at[reverse ? e.n - 1 - i : i].key;
+
+		if (key.len < SCORE_LEN)
+			return call_damaged(k->c);
+		res = members_add(k->c, out, bytes_from(key, SCORE_LEN), score_load(key.data));
+	}
+	return res;
+}
+
+enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char *event)
+{
+	uint8_t field[NAME_FIELD];
+	struct members m = { 0 };
+	enum call_result res;
+
+	if (!n)
+		return CALL_DONE;
+	if (n == k->v.count && n >= CLEAR_AT_ONCE)
+		return coll_clear(k, event);
+	res = zset_read(k, rank, n, false, &m) ?: tree_cut(order_of(k), rank, n);
+	for (size_t i = 0; i < m.n && !res; i++)
+		res = elem_del(k->c, &k->v, name_field(field, m.at[i].name));
+	return res ?: coll_shrink(k, n) ?: coll_save(k, event);
+}
+
+enum call_result zset_store(struct call *c, struct bytes key, struct members *m, const char *event)
+{
+	enum call_result res;
+	struct coll k;
+
+	if (!m->n)
+		return key_drop(c, key, "del") ?: reply_int(c, 0);
+	members_sort_by_score(m);
+	res = coll_replace(c, key, REDIS_ZSET, &k);
+	for (size_t i = 0; i < m->n && !res; i++)
+		res = zset_put(&k, m->at[i], NULL);
+	return res ?: coll_save(&k, event) ?: reply_int(c, (int64_t)m->n);
+}
