@@ -23,6 +23,7 @@ install-agents: agents
 	$(INSTALL_BIN) $(O)/libxos.so.0 $(D)$(libdir)/libxos.so.0
 	ln -sf libxos.so.0 $(D)$(libdir)/libxos.so
 	$(INSTALL_DATA) agents/libxos/xos.h $(D)$(includedir)/xos.h
+	$(INSTALL_DATA) agents/libxos/xos_sched.h $(D)$(includedir)/xos_sched.h
 	$(INSTALL_DATA) agents/libxos/xos_service.h $(D)$(includedir)/xos_service.h
 	$(INSTALL_DATA) agents/libxos/xos_vnode.h $(D)$(includedir)/xos_vnode.h
 	install -d $(D)$(pkgconfigdir) $(D)$(sysconfdir)/xos
@@ -51,6 +52,7 @@ install-modules:
 uninstall:
 	rm -f $(D)$(sbindir)/xosd $(D)$(sbindir)/handoffd $(D)$(sbindir)/xosctl
 	rm -f $(D)$(libdir)/libxos.so.0 $(D)$(libdir)/libxos.so $(D)$(pkgconfigdir)/libxos.pc
+	rm -f $(D)$(includedir)/xos_sched.h
 	rm -f $(D)$(includedir)/xos.h $(D)$(includedir)/xos_service.h $(D)$(includedir)/xos_vnode.h
 	rm -f $(D)$(sbindir)/vnoded $(D)$(vnodedir)/xos-vnhost $(D)$(unitdir)/vnoded.service
 	rm -f $(D)$(compdir)/xosctl $(D)$(mandir)/man8/xosctl.8 $(D)$(mandir)/man3/libxos.3 $(D)$(sysusersdir)/xos.conf

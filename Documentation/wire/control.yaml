@@ -50,6 +50,8 @@ definitions:
       - { name: remove, doc: Remove the first element of a list that equals the value. }
       - { name: range, doc: Read keys in order. }
       - { name: expect, doc: Let the commit fail when the key has another version. }
+      - { name: publish, doc: Publish the value in the topic that the key names. }
+      - { name: ack, doc: Acknowledge a message of the topic that the key names; the value is the consumer group. }
 
 attribute-sets:
   - name: ctl-txn-step
@@ -59,7 +61,7 @@ attribute-sets:
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: "Key, or where a range begins." }
       - { name: value, type: binary, max-len: ctl-value-max, doc: Value or element. }
       - { name: expect, type: binary, max-len: ctl-value-max, doc: "Test-set: value that must be there; absent: the key must not exist." }
-      - { name: number, type: u64, doc: "Add: what to add, in two's complement." }
+      - { name: number, type: u64, doc: "Add: what to add, in two's complement. Ack: the message." }
       - { name: to, type: binary, max-len: ctl-key-max, doc: "Range: key behind the last; absent for no end." }
       - { name: limit, type: u32, doc: "Range: items at most." }
       - { name: counter, type: u64, doc: "Expect: version, its first part." }
@@ -314,7 +316,7 @@ messages:
       - { name: error, type: u32, required: true, doc: "0, or a positive errno." }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
       - { name: value, type: binary, max-len: ctl-value-max, doc: "Value found, or the list as it is now." }
-      - { name: number, type: u64, doc: "Add: the sum, in two's complement." }
+      - { name: number, type: u64, doc: "Add: the sum, in two's complement. Publish: number of the message." }
       - { name: counter, type: u64, required: true, doc: "Version found, its first part." }
       - { name: writer, type: u64, required: true, doc: "Version found, its second part." }
       - { name: count, type: u32, required: true, doc: Items of a range. }

@@ -105,13 +105,28 @@ attribute-sets:
         max-count: pubsub-batch
         max-len: pubsub-message-len
         doc: The messages.
+  - name: pubsub-pending
+    doc: A message that a consumer group has been given and has not acknowledged.
+    attributes:
+      - { name: back, type: u64, required: true, doc: "The group's next number minus the number of the message." }
+      - { name: until, type: u64, required: true, doc: "Hybrid time of its redelivery, in microseconds." }
+      - { name: deliveries, type: u32, required: true, doc: How often it was delivered. }
   - name: pubsub-cursor
     doc: Stored - how far a subscriber with a name has come in a topic.
     attributes:
       - name: next
         type: u64
         required: true
-        doc: Number of the first message that it has not confirmed.
+        doc: Number of the first message that it has not confirmed; of a group, that was never delivered.
+      - name: pending
+        type: nest
+        multi-attr: true
+        max-count: 1024
+        nested-attributes: pubsub-pending
+        doc: Of a consumer group - its unacknowledged messages, oldest first.
+      - name: losses
+        type: u64
+        doc: Of a consumer group - how often retention removed unacknowledged messages.
 
 messages:
   - name: pubsub-news

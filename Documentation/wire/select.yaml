@@ -36,6 +36,10 @@ definitions:
     type: const
     value: 32
     doc: Conditions whose effect is counted.
+  - name: select-reserved-bytes
+    type: const
+    value: 196608
+    doc: Bytes of the claims on one machine.
   - name: select-gossip-kind
     type: enum
     doc: What a message of the gossip says.
@@ -122,6 +126,22 @@ attribute-sets:
         nested-attributes: select-condition
         doc: "The conditions, in the order of the text; the last one stands for those behind it too."
       - { name: refused, type: u32, doc: "Of those that match, refuse the job." }
+  - name: select-part
+    doc: A reserved amount of a numeric attribute.
+    attributes:
+      - { name: name, type: binary, min-len: 1, max-len: 64, required: true, doc: Attribute. }
+      - { name: amount, type: u64, required: true, doc: Amount. }
+      - { name: unit, type: u8, required: true, doc: "0 count, 1 bytes, 2 ms, 3 Hz, 4 bit/s." }
+  - name: select-reservation
+    doc: The claim of a job on a machine.
+    attributes:
+      - { name: job, type: binary, min-len: 1, max-len: 63, required: true, doc: Job. }
+      - { name: left-ms, type: u32, required: true, doc: Remaining lifetime. }
+      - { name: parts, type: nest, multi-attr: true, max-count: 4, nested-attributes: select-part, doc: None for the whole machine. }
+  - name: select-reservations
+    doc: The claims on a machine.
+    attributes:
+      - { name: claims, type: nest, multi-attr: true, max-count: 256, nested-attributes: select-reservation, doc: Claims. }
 
 messages:
   - name: select-gossip
@@ -210,11 +230,13 @@ messages:
       - { name: ask-id, type: u64, required: true, doc: "Chosen by who asks, returned in the answer." }
       - { name: text, type: string, max-len: select-text-max, required: true, doc: "The query, with its claim." }
       - { name: release, type: flag, doc: "The job does not want the machine any more, which it got by the question of this number." }
+      - { name: attempt, type: u64, doc: The same in all rounds of one client query. }
   - name: select-claim-answer
     doc: Whether the machine is reserved now.
     attributes:
       - { name: ask-id, type: u64, required: true, doc: From the question. }
       - { name: given, type: flag, doc: "It is; else it does not match, or another job has it." }
+      - { name: claims, type: binary, max-len: select-reserved-bytes, doc: "Of a listing: a select-reservations." }
   - name: select-space-ask
     doc: Which space has the receiver joined? Answered by select-space.
     attributes: []
@@ -247,3 +269,9 @@ messages:
         max-count: 16
         nested-attributes: select-wanted
         doc: Attributes.
+  - name: select-claim-file
+    doc: Stored as the file "claims" of the data directory; never sent.
+    attributes:
+      - { name: boot, type: binary, min-len: 36, max-len: 36, required: true, doc: The kernel's boot id; zeros if unknown. }
+      - { name: uptime-ns, type: u64, required: true, doc: CLOCK_BOOTTIME when it was written. }
+      - { name: claims, type: binary, max-len: select-reserved-bytes, required: true, doc: A select-reservations. }

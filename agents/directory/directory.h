@@ -327,6 +327,14 @@ void directory_changed(struct directory *d);
 void directory_on_change(struct directory *d, void (*fn)(void *ctx, struct bytes space), void *ctx);
 
 /**
+ * directory_own_attributes() - add the attributes of this node's records to a set
+ * @d: directory
+ * @space: a namespace on kad
+ * @set: keeps the attributes that it has
+ */
+void directory_own_attributes(struct directory *d, struct bytes space, struct attr_set *set);
+
+/**
  * directory_counters() - what has happened since start
  * @d: directory
  *

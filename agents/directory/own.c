@@ -325,3 +325,22 @@ void own_forget_task(struct directory *d, const struct dir_task *task)
 			d->own[i].task = NULL;
 	}
 }
+
+void directory_own_attributes(struct directory *d, struct bytes space, struct attr_set *set)
+{
+	struct wire_dir_record m;
+	struct attr a, known;
+
+	for (const struct dir_own *o = d->own; o < d->own + d->cfg.own_max; o++) {
+		if (!o->id || o->gone || o->until_ns <= env_now(d->env) ||
+		    wire_dir_record_decode(bytes_of(o->record, o->len), &m) ||
+		    !bytes_eq(m.space, space))
+			continue;
+		dir_record_attrs(&m, &d->set);
+		for (uint32_t i = 0; i < d->set.n; i++) {
+			attr_set_at(&d->set, i, &a);
+			if (!attr_set_get(set, a.name, &known))
+				attr_set_put(set, &a);
+		}
+	}
+}

@@ -133,6 +133,9 @@ int xos_range(struct xos *x, const void *from, size_t from_len, const void *to, 
  * @XOS_REMOVE: remove the first element of a list that equals @value
  * @XOS_RANGE: read keys in order, from @key to @to
  * @XOS_EXPECT: let the commit fail unless the key has @version, as seen earlier
+ * @XOS_PUBLISH: publish @value in the topic @key; @number is then the message's number
+ * @XOS_ACK: acknowledge message @number of the topic @key for the consumer group @value. If it
+ *	is not pending, the transaction fails with -EALREADY
  */
 enum xos_step_kind {
 	XOS_READ,
@@ -143,7 +146,9 @@ enum xos_step_kind {
 	XOS_APPEND,
 	XOS_REMOVE,
 	XOS_RANGE,
-	XOS_EXPECT
+	XOS_EXPECT,
+	XOS_PUBLISH,
+	XOS_ACK
 };
 
 /**
@@ -596,5 +601,7 @@ int xos_call_read_async(struct xos *x, const char *name, const char *operation, 
 #ifdef __cplusplus
 }
 #endif
+
+#include "xos_sched.h"
 
 #endif

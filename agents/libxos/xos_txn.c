@@ -9,6 +9,7 @@
 #include "xos_impl.h"
 
 _Static_assert((int)XOS_EXPECT == (int)WIRE_CTL_TXN_KIND_EXPECT &&
+		       (int)XOS_ACK == (int)WIRE_CTL_TXN_KIND_ACK &&
 		       XOS_STEPS_MAX == WIRE_CTL_TXN_STEPS,
 	       "the kinds of steps are those of the control protocol");
 
@@ -41,11 +42,11 @@ static struct wire_ctl_txn_step step_wire(const struct xos_step *s)
 		.key = bytes_of(s->key, s->key_len),
 		.value = bytes_of(s->value, s->value_len),
 		.has_value = s->kind == XOS_WRITE || test || s->kind == XOS_APPEND ||
-			     s->kind == XOS_REMOVE,
+			     s->kind == XOS_REMOVE || s->kind == XOS_PUBLISH || s->kind == XOS_ACK,
 		.expect = bytes_of(s->expect, s->expect_len),
 		.has_expect = test && !s->absent,
 		.number = (uint64_t)s->number,
-		.has_number = s->kind == XOS_ADD,
+		.has_number = s->kind == XOS_ADD || s->kind == XOS_ACK,
 		.to = bytes_of(s->to, s->to_len),
 		.has_to = s->kind == XOS_RANGE && s->to_len,
 		.limit = s->limit,

@@ -20,6 +20,7 @@
 #include <common/secure/pki/join.h>
 
 #include "attr_machine.h"
+#include "claim_file.h"
 #include "claims.h"
 #include "config.h"
 #include "damage.h"
@@ -57,6 +58,7 @@ struct xosd {
 	struct lookup_service lookup;
 	struct select *select;
 	struct select_config select_config;
+	struct claim_file claim_file;
 	struct env_timer attributes;
 	struct attr_packages packages;
 	struct directory *directory;
@@ -234,6 +236,20 @@ static void attributes_changed(void *ctx)
 	publish_changed(&x->publish);
 }
 
+static const struct attr_set *dynamic_attributes(void *ctx)
+{
+	struct xosd *x = ctx;
+
+	return publish_dynamic(&x->publish);
+}
+
+static void save_claims(void *ctx, struct bytes claims)
+{
+	struct xosd *x = ctx;
+
+	claim_file_save(&x->claim_file, claims);
+}
+
 /* Somebody to ask for a place: whom the ring knows, else a seed. A founder has nobody yet. */
 static bool bootstrap(void *ctx, struct env_peer *out)
 {
@@ -347,6 +363,8 @@ static int setup_node(struct xosd *x)
 	membership_configure(&x->membership, c);
 	x->select_config = (struct select_config){ .bootstrap = select_bootstrap,
 						   .refresh = refresh_attributes,
+						   .dynamic = dynamic_attributes,
+						   .save = save_claims,
 						   .ctx = x };
 	x->directory_config =
 		(struct directory_config){ .held_max = (uint32_t)x->config.directory_records,
@@ -480,6 +498,7 @@ static void teardown(struct xosd *x)
 	control_server_destroy(x->control);
 	kernel_lookup_detach(&x->kernel);
 	claims_exit(&x->claims);
+	claim_file_close(&x->claim_file);
 	agent_end(&x->agent);
 	secure_blob_wipe(&x->token);
 	if (x->memory)
@@ -495,7 +514,8 @@ static int run(struct xosd *x)
 	agent_begin(&x->agent, &x->config.agent, PROGRAM);
 	if (setup_identity(x) || setup_network(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) ||
-	    setup_node(x))
+	    setup_node(x) ||
+	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
 	x->socket_group = privs_socket_group(x->config.agent.group);
 	if (agent_signals(&x->agent, read_again, x) || agent_sandbox())

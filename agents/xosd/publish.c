@@ -9,6 +9,8 @@
 #define FIRST_NS	ENV_SEC
 /* A record outlives so many periods without news. */
 #define PERIODS		4
+/* Queries within this time share one reading of the dynamic attributes. */
+#define CURRENT_NS	(250 * ENV_MS)
 /* Longer static values are left out, so that the record always fits. */
 #define STATIC_TEXT_MAX 63
 
@@ -114,11 +116,11 @@ static void publish(void *ctx)
 void publish_start(struct publish *p, struct env *env, struct directory *directory,
 		   const struct xosd_config *config, const struct attr_set *machine)
 {
-	if (!config->directory_publish)
-		return;
 	*p = (struct publish){
 		.env = env, .directory = directory, .config = config, .machine = machine
 	};
+	if (!config->directory_publish)
+		return;
 	p->period_ns = FIRST_NS;
 	p->timer = (struct env_timer){ .fire = publish, .ctx = p };
 	env_timer_set(env, &p->timer, FIRST_NS);
@@ -126,8 +128,22 @@ void publish_start(struct publish *p, struct env *env, struct directory *directo
 
 void publish_changed(struct publish *p)
 {
-	if (!p->directory)
+	p->current_until_ns = 0;
+	if (!p->directory || !p->config->directory_publish)
 		return;
 	p->period_ns = FIRST_NS;
 	env_timer_set(p->env, &p->timer, 0);
+}
+
+const struct attr_set *publish_dynamic(struct publish *p)
+{
+	if (!p->directory)
+		return NULL;
+	if (env_now(p->env) < p->current_until_ns)
+		return &p->current;
+	p->current_until_ns = env_now(p->env) + CURRENT_NS;
+	read_changing(&p->current, p->config);
+	put_text(&p->current, "key", p->config->machine);
+	directory_own_attributes(p->directory, bytes_str(DIR_NODES), &p->current);
+	return &p->current;
 }

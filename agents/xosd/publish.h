@@ -21,6 +21,8 @@
  * @op: the operation
  * @busy: it is under way
  * @attrs: what is said
+ * @current: result of publish_dynamic()
+ * @current_until_ns: when it is read again
  */
 struct publish {
 	struct env *env;
@@ -32,6 +34,8 @@ struct publish {
 	struct directory_op op;
 	bool busy;
 	struct attr_set attrs;
+	struct attr_set current;
+	uint64_t current_until_ns;
 };
 
 /**
@@ -47,5 +51,8 @@ void publish_start(struct publish *p, struct env *env, struct directory *directo
 
 /* The static attributes have changed: provide the record again now. */
 void publish_changed(struct publish *p);
+
+/* What "where" sees: current readings, and this node's records in the namespace "nodes". */
+const struct attr_set *publish_dynamic(struct publish *p);
 
 #endif

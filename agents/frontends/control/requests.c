@@ -34,6 +34,13 @@ static const struct {
 	{ WIRE_CTL_TOPIC_READ, handle_topic_read },
 	{ WIRE_CTL_TOPIC_PUBLISH, handle_topic_publish },
 	{ WIRE_CTL_TOPIC_DELETE, handle_topic_delete },
+	{ WIRE_SCTL_CLAIM_RENEW, handle_claim_renew },
+	{ WIRE_SCTL_CLAIM_RELEASE, handle_claim_release },
+	{ WIRE_SCTL_CLAIM_LIST, handle_claim_list },
+	{ WIRE_SCTL_GROUP_FETCH, handle_group_fetch },
+	{ WIRE_SCTL_GROUP_ACK, handle_group_ack },
+	{ WIRE_SCTL_GROUP_LIST, handle_group_list },
+	{ WIRE_SCTL_GROUP_DELETE, handle_group_delete },
 	{ WIRE_DCTL_PROVIDE, handle_dir_provide },
 	{ WIRE_DCTL_WITHDRAW, handle_dir_withdraw },
 	{ WIRE_DCTL_UPDATE, handle_dir_update },
@@ -104,7 +111,7 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 	return req;
 }
 
-static void request_free(struct request *req)
+void request_free(struct request *req)
 {
 	cds_list_del(&req->node);
 	req->all->count--;

@@ -59,6 +59,9 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
  */
 void request_end(struct request *req, int status, const char *text);
 
+/* Free a request whose response another request sends. */
+void request_free(struct request *req);
+
 /**
  * REQUEST_SAY() - send one message of an answer
  * @req: struct request
@@ -102,6 +105,20 @@ void handle_attr_show(struct requests *all, struct control_client *client, struc
 /* Write the warnings about a select query that has ended. */
 void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
 			     char out[NOTES_TEXT_MAX]);
+/* Run a select query. @where_at: characters before the text of "where", if that came separately. */
+void request_select(struct requests *all, struct control_client *client, uint32_t seq,
+		    struct bytes text, uint32_t where_at);
+/* Copy lines that begin with "column N", counting columns after @where_at from there. */
+void request_where_columns(const char *lines, uint32_t where_at, char *out, size_t size);
+void request_say_claim(struct request *req, const struct found *f,
+		       const struct wire_select_reservation *claim);
+void handle_claim_renew(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_claim_release(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_claim_list(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_group_ack(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_group_delete(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_show(struct requests *all, struct control_client *client, struct bytes msg);

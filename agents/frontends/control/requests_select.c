@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <select/attributes/attr_devices.h>
@@ -14,6 +15,7 @@
 struct select_request {
 	struct request req;
 	struct select_op op;
+	uint32_t where_at;
 	size_t len;
 	char text[QUERY_TEXT_MAX];
 };
@@ -49,6 +51,12 @@ static void machine_found(struct select_op *op, const struct found *f)
 		    .machine = bytes_str(f->name), .shown = { .v = shown, .n = op->show_n });
 }
 
+static void claim_found(struct select_op *op, const struct found *f,
+			const struct wire_select_reservation *claim)
+{
+	request_say_claim(op->ctx, f, claim);
+}
+
 static bool client_there(const struct select_op *op)
 {
 	const struct select_request *r = op->ctx;
@@ -71,24 +79,64 @@ static void say_conditions(struct select_request *r)
 void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
 			     char out[NOTES_TEXT_MAX])
 {
+	struct attr_set known = *select_attributes(all->select);
+	const struct attr_set *dynamic;
 	const struct notes_context c = { .text = text,
 					 .noun = "machine",
-					 .known = select_attributes(all->select),
+					 .known = &known,
 					 .exhaustive = op->outcome != SELECT_LIMIT };
 	struct query_error err;
 	struct query q;
+	struct attr a;
 
 	out[0] = 0;
-	if (!query_parse(text, &q, &err))
-		notes_format(&op->notes, &q, &c, out);
+	if (query_parse(text, &q, &err))
+		return;
+	dynamic = q.dynamic ? select_dynamic(all->select) : NULL;
+	for (uint32_t i = 0; dynamic && i < dynamic->n; i++) {
+		attr_set_at(dynamic, i, &a);
+		attr_set_put(&known, &a);
+	}
+	notes_format(&op->notes, &q, &c, out);
+}
+
+void request_where_columns(const char *lines, uint32_t where_at, char *out, size_t size)
+{
+	size_t len = 0;
+
+	out[0] = 0;
+	while (*lines && len < size) {
+		char *rest;
+		unsigned long column = strtoul(lines + strlen("column "), &rest, 10);
+		bool where = where_at && column > where_at;
+		size_t n = strcspn(rest, "\n");
+
+		n += rest[n] != 0;
+		len += (size_t)snprintf(out + len, size - len, "%scolumn %lu%.*s",
+					where ? "where: " : "", where ? column - where_at : column,
+					(int)n, rest);
+		lines = rest + n;
+	}
+}
+
+static const char *too_few(const struct select_op *op)
+{
+	if (op->claims != QUERY_CLAIM_RENEW && op->claims != QUERY_CLAIM_RELEASE)
+		return "fewer machines match, or are free, than are needed";
+	if (op->outcome == SELECT_PARTIAL)
+		return "too few claims of this job were found, and some machines did not respond; try again";
+	return op->matched ?
+		       "the job holds fewer machines than are needed; the others are unchanged or renewed" :
+		       "the job holds no such machine; its claim may have expired";
 }
 
 static void select_done(struct select_op *op)
 {
 	struct select_request *r = op->ctx;
-	char warnings[NOTES_TEXT_MAX];
+	char notes[NOTES_TEXT_MAX], warnings[2 * NOTES_TEXT_MAX];
 
-	request_select_warnings(r->req.all, op, bytes_of(r->text, r->len), warnings);
+	request_select_warnings(r->req.all, op, bytes_of(r->text, r->len), notes);
+	request_where_columns(notes, r->where_at, warnings, sizeof(warnings));
 	say_conditions(r);
 	REQUEST_SAY(&r->req, ctl_select_summary, .outcome = bytes_str(outcomes[op->outcome]),
 		    .found = op->count, .visited = op->visited, .has_visited = true,
@@ -98,38 +146,45 @@ static void select_done(struct select_op *op)
 		    .has_cursor = op->cursor[0] != 0, .refused = op->refused,
 		    .has_refused = op->refused != 0, .warnings = bytes_str(warnings),
 		    .has_warnings = warnings[0] != 0);
-	request_end(&r->req, op->status,
-		    op->status ? "fewer machines match, or are free, than are needed" : NULL);
+	request_end(&r->req, op->status, op->status ? too_few(op) : NULL);
+}
+
+void request_select(struct requests *all, struct control_client *client, uint32_t seq,
+		    struct bytes text, uint32_t where_at)
+{
+	struct select_request *r = request_start(all, client, seq, sizeof(*r), cancel_select);
+	char line[QUERY_ERROR_MAX + 24], moved[QUERY_ERROR_MAX + 32];
+	struct query_error why;
+	int err;
+
+	if (!r)
+		return;
+	r->where_at = where_at;
+	r->op = (struct select_op){ .found = machine_found,
+				    .listed = claim_found,
+				    .done = select_done,
+				    .wanted = client_there,
+				    .ctx = r };
+	r->len = text.len < sizeof(r->text) ? text.len : sizeof(r->text);
+	memcpy(r->text, text.data, r->len);
+	err = select_start(all->select, &r->op, text, &why);
+	if (err == -EINVAL) {
+		query_error_format(&why, line, sizeof(line));
+		request_where_columns(line, where_at, moved, sizeof(moved));
+		request_end(&r->req, err, moved);
+	} else if (err) {
+		request_end(&r->req, err, "the node has too many queries in flight; try again");
+	}
 }
 
 void handle_select(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_select m;
-	struct select_request *r;
-	struct query_error why;
-	char text[QUERY_ERROR_MAX + 24];
-	int err;
 
-	if (wire_ctl_select_decode(msg, &m)) {
+	if (wire_ctl_select_decode(msg, &m))
 		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_select);
-	if (!r)
-		return;
-	r->len = m.query.len;
-	memcpy(r->text, m.query.data, m.query.len);
-	r->op = (struct select_op){
-		.found = machine_found, .done = select_done, .wanted = client_there, .ctx = r
-	};
-	err = select_start(all->select, &r->op, m.query, &why);
-	if (err == -EINVAL) {
-		query_error_format(&why, text, sizeof(text));
-		request_end(&r->req, err, text);
-		return;
-	}
-	if (err)
-		request_end(&r->req, err, NULL);
+	else
+		request_select(all, client, m.seq, m.query, 0);
 }
 
 /* How many of the first bits of a key are of this attribute? */

@@ -7,14 +7,20 @@
 #include <stdlib.h>
 
 #include <kv/txn/txn.h>
+#include <pubsub/atomic.h>
 
 #include "system_keys.h"
 
-/* The request is copied whole: the steps borrow keys and values from it. */
+/*
+ * The request is copied whole: the steps borrow keys and values from it. Steps on topics become
+ * the actions of @topics; @action_at has their positions in the request.
+ */
 struct txn_request {
 	struct request req;
 	struct txn_run run;
 	struct txn_step *steps;
+	struct pubsub_txn topics;
+	uint32_t *action_at;
 	uint8_t msg[];
 };
 
@@ -46,6 +52,10 @@ const char *request_txn_text(int status)
 		return "a key has another value than the transaction expects";
 	case -EINVAL:
 		return "a step cannot be done: an empty key, or a value that is no number or no list";
+	case -EALREADY:
+		return "the message is not pending in this consumer group: it was acknowledged already, or never delivered; nothing was done";
+	case -EACCES:
+		return "a step names one of the grid's own keys";
 	case -ERANGE:
 		return "a sum does not fit into 64 bits";
 	case -EMSGSIZE:
@@ -57,9 +67,17 @@ const char *request_txn_text(int status)
 	}
 }
 
-static void txn_free(struct txn_request *t, int status, const char *text)
+static void free_steps(struct txn_request *t)
 {
 	free(t->steps);
+	free(t->topics.actions);
+	free(t->topics.mem);
+	free(t->action_at);
+}
+
+static void txn_free(struct txn_request *t, int status, const char *text)
+{
+	free_steps(t);
 	request_end(&t->req, status, text);
 }
 
@@ -68,38 +86,75 @@ static void cancel_txn(struct request *req)
 	struct txn_request *t = (struct txn_request *)req;
 
 	txn_run_stop(node_txns(req->all->node), &t->run);
-	free(t->steps);
-	t->steps = NULL;
+	pubsub_txn_stop(&t->topics);
+	free_steps(t);
+}
+
+/* The position in the request of a step on keys. */
+static uint32_t position_of(const struct txn_request *t, uint32_t step)
+{
+	for (uint32_t i = 0; i < t->topics.actions_n && t->action_at[i] <= step; i++)
+		step++;
+	return step;
+}
+
+static void say_action(struct txn_request *t, uint32_t i)
+{
+	const struct pubsub_action *a = &t->topics.actions[i];
+
+	REQUEST_SAY(&t->req, ctl_txn_result, .step = t->action_at[i], .key = a->topic,
+		    .kind = a->verb == PUBSUB_PUBLISH ? WIRE_CTL_TXN_KIND_PUBLISH :
+							WIRE_CTL_TXN_KIND_ACK,
+		    .number = a->number, .has_number = true);
 }
 
 static void say_step(struct txn_request *t, uint32_t i)
 {
 	const struct txn_step *s = &t->steps[i];
 	bool found = s->kind != TXN_RANGE && s->result.data;
+	uint32_t at = position_of(t, i);
 	struct dht_item item;
 	size_t pos = 0;
 
-	REQUEST_SAY(&t->req, ctl_txn_result, .step = i, .kind = (uint8_t)s->kind,
+	REQUEST_SAY(&t->req, ctl_txn_result, .step = at, .kind = (uint8_t)s->kind,
 		    .error = (uint32_t)-s->status, .key = s->key, .value = s->result,
 		    .has_value = found, .number = (uint64_t)s->number,
 		    .has_number = s->kind == TXN_ADD && !s->status, .counter = s->version.counter,
 		    .writer = s->version.writer, .count = s->count, .resume = s->resume,
 		    .has_resume = s->more);
 	while (s->kind == TXN_RANGE && txn_step_item(s, &pos, &item))
-		REQUEST_SAY(&t->req, ctl_txn_item, .step = i, .key = item.key, .value = item.value);
+		REQUEST_SAY(&t->req, ctl_txn_item, .step = at, .key = item.key,
+			    .value = item.value);
 }
 
 /* The step that a run has failed at, from 1; 0 when it is not one, or the only one. */
 static uint32_t failed_step(const struct txn_run *run)
 {
+	const struct txn_request *t = run->ctx;
+
+	for (uint32_t i = 0; run->status && i < t->topics.actions_n; i++) {
+		if (t->topics.actions[i].status == run->status)
+			return t->action_at[i] + 1;
+	}
 	if (run->status != -EEXIST && run->status != -EINVAL && run->status != -ERANGE &&
 	    run->status != -EMSGSIZE)
 		return 0;
-	for (uint32_t i = 0; run->steps_n > 1 && i < run->steps_n; i++) {
+	for (uint32_t i = 0; run->steps_n + t->topics.actions_n > 1 && i < run->steps_n; i++) {
 		if (run->steps[i].status == run->status)
-			return i + 1;
+			return position_of(t, i) + 1;
 	}
 	return 0;
+}
+
+static void say_results(struct txn_request *t)
+{
+	for (uint32_t step = 0, action = 0;
+	     step < t->run.steps_n || action < t->topics.actions_n;) {
+		if (action < t->topics.actions_n && t->action_at[action] == step + action)
+			say_action(t, action++);
+		else
+			say_step(t, step++);
+	}
 }
 
 static void run_done(struct txn_run *run)
@@ -107,14 +162,14 @@ static void run_done(struct txn_run *run)
 	const char *text = request_txn_text(run->status);
 	struct txn_request *t = run->ctx;
 	uint32_t failed = failed_step(run);
-	char where[128];
+	char where[CONTROL_TEXT_MAX];
 
 	if (failed) {
 		snprintf(where, sizeof(where), "step %u: %s", failed, text);
 		text = where;
 	}
-	for (uint32_t i = 0; !run->status && !run->repeated && i < run->steps_n; i++)
-		say_step(t, i);
+	if (!run->status && !run->repeated)
+		say_results(t);
 	if (!run->status)
 		REQUEST_SAY(&t->req, ctl_txn_end, .counter = run->version.counter,
 			    .writer = run->version.writer, .repeated = run->repeated);
@@ -139,6 +194,44 @@ static struct txn_step step_of(const struct wire_ctl_txn_step *in)
 		.limit = in->limit,
 		.version = { in->counter, in->writer },
 	};
+}
+
+static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
+{
+	struct pubsub_txn *p = &t->topics;
+	bool publish = in->kind == WIRE_CTL_TXN_KIND_PUBLISH;
+
+	if (!publish && in->kind != WIRE_CTL_TXN_KIND_ACK) {
+		t->steps[t->run.steps_n++] = step_of(in);
+		return 0;
+	}
+	if (!p->actions_n) {
+		p->actions = calloc(PUBSUB_ACTIONS_MAX, sizeof(*p->actions));
+		t->action_at = calloc(PUBSUB_ACTIONS_MAX, sizeof(*t->action_at));
+	}
+	if (!p->actions || !t->action_at)
+		return -ENOBUFS;
+	if (p->actions_n == PUBSUB_ACTIONS_MAX)
+		return -E2BIG;
+	t->action_at[p->actions_n] = t->run.steps_n + p->actions_n;
+	p->actions[p->actions_n++] =
+		(struct pubsub_action){ .verb = publish ? PUBSUB_PUBLISH : PUBSUB_ACK,
+					.topic = in->key,
+					.data = in->value,
+					.number = in->number };
+	return 0;
+}
+
+static int start_run(struct txn_request *t, bool system)
+{
+	struct node *node = t->req.all->node;
+
+	if (!t->topics.actions_n)
+		return system ? txn_own_start(node_txns(node), &t->run) :
+				txn_run_start(node_txns(node), &t->run);
+	t->topics.run = &t->run;
+	t->topics.mem = malloc(pubsub_txn_size(&t->topics));
+	return t->topics.mem ? pubsub_txn_start(node_pubsub(node), &t->topics) : -ENOBUFS;
 }
 
 /* A restore may write the keys of topics. Return: false if the request was refused. */
@@ -187,10 +280,10 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	t->run.strict = m.strict;
 	t->run.options.id = m.id;
 	t->run.options.timeout_ns = (uint64_t)m.timeout_ms * ENV_MS;
-	while (wire_ctl_txn_step_list_next(&m.steps, &pos, &step))
-		t->steps[t->run.steps_n++] = step_of(&step);
-	err = m.system ? txn_own_start(node_txns(all->node), &t->run) :
-			 txn_run_start(node_txns(all->node), &t->run);
+	for (err = 0; !err && wire_ctl_txn_step_list_next(&m.steps, &pos, &step);)
+		err = add_step(t, &step);
+	if (!err)
+		err = start_run(t, m.system);
 	if (err)
 		txn_free(t, err, request_txn_text(err));
 }

@@ -3,6 +3,10 @@
  * Selection in two steps: machines answer for themselves by what hardly changes, then the
  * directory says of those what changes. The clauses of the second step (order, limit, spread)
  * hold for what both steps leave.
+ *
+ * A machine is the source of its own records in the namespace "nodes", so there both steps are
+ * one query that each machine evaluates over its static and dynamic attributes. Nodes of version
+ * 0.1 cannot parse such a query; while the first step finds any, the directory is used.
  */
 #include "requests_impl.h"
 
@@ -29,6 +33,9 @@ struct where_request {
 	struct directory_op op;
 	struct bytes query;
 	bool looking;
+	uint32_t where_at;
+	struct buf joined;
+	uint8_t joined_text[2 * QUERY_TEXT_MAX + 8];
 	struct candidate *v;
 	uint32_t n;
 	uint32_t room;
@@ -159,6 +166,45 @@ static void records_done(struct directory_op *op)
 	where_end(w, op->status, request_dir_text(op->status));
 }
 
+/* Continue as one query. */
+static void run_joined(struct where_request *w)
+{
+	request_select(w->req.all, w->req.client, w->req.seq, buf_bytes(&w->joined), w->where_at);
+	free(w->v);
+	request_free(&w->req);
+}
+
+/* Does the first step choose among its matches? Then the second step sees only those. */
+static bool chooses(struct bytes text, struct query *q)
+{
+	struct query_error why;
+
+	return !query_parse(text, q, &why) && !q->claim &&
+	       (q->limit || q->min || q->orders_n || q->prefers_n || q->spread.len || q->same.len);
+}
+
+/* Set @w->joined if the steps can be one query. Return: true if they cannot be two. */
+static bool join(struct where_request *w, const struct wire_dctl_select *m)
+{
+	struct buf b = buf_of(w->joined_text, sizeof(w->joined_text));
+	struct query_error why;
+	struct query q;
+	bool only;
+
+	if (!bytes_eq(m->space, bytes_str(DIR_NODES)))
+		return false;
+	buf_append(&b, m->query.data, m->query.len);
+	buf_append(&b, " where ", strlen(" where "));
+	for (size_t i = 0; i < b.len; i++)
+		w->where_at += (b.data[i] & 0xc0) != 0x80;
+	buf_append(&b, m->where.data, m->where.len);
+	only = !query_parse(buf_bytes(&b), &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN);
+	only = only || (!query_parse(m->query, &q, &why) && q.mode != QUERY_FIND);
+	if (only || !chooses(m->query, &q))
+		w->joined = b;
+	return only;
+}
+
 /* The second step. */
 static void machines_done(struct select_op *op)
 {
@@ -169,6 +215,10 @@ static void machines_done(struct select_op *op)
 
 	if (op->status) {
 		where_end(w, op->status, "fewer machines match, or are free, than are needed");
+		return;
+	}
+	if (w->joined.len && !notes_legacy(&op->notes)) {
+		run_joined(w);
 		return;
 	}
 	if (w->n)
@@ -209,6 +259,10 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 				       .space = m.space,
 				       .text = m.where };
 	w->query = m.query;
+	if (join(w, &m)) {
+		run_joined(w);
+		return;
+	}
 	w->select = (struct select_op){ .found = machine_found, .done = machines_done, .ctx = w };
 	err = select_start(all->select, &w->select, m.query, &why);
 	if (err == -EINVAL) {
@@ -219,7 +273,7 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 	} else if (w->select.mode != QUERY_FIND || w->select.claims) {
 		select_cancel(all->select, &w->select);
 		where_end(w, -EINVAL,
-			  w->select.claims ? "what 'where' leaves cannot be claimed" :
+			  w->select.claims ? "'claim' does not go together with 'from'" :
 					     "'count' and 'explain' go behind 'where'");
 	}
 }

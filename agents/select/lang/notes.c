@@ -34,6 +34,8 @@ static uint32_t subjects_of(const struct query *q, struct subject out[NOTES_MAX]
 		if (words[i]->len)
 			out[n++] = (struct subject){ 0, query_word(q, words[i]), words[i]->pos };
 	}
+	for (const struct query_take *t = q->take; t < q->take + q->takes_n && n < NOTES_MAX; t++)
+		out[n++] = (struct subject){ 0, query_word(q, &t->name), t->name.pos };
 	return n;
 }
 

@@ -150,24 +150,107 @@ static int parse_with(struct parser *p)
 	}
 }
 
-static int parse_claim(struct parser *p)
+static int parse_job(struct parser *p)
 {
 	struct query *q = p->q;
-	uint32_t pos;
+	uint32_t pos = p->tok.pos;
+	int ret = parse_value(p, "the name of a job", &q->job);
+
+	if (!ret && (!q->node[q->job].text_len || q->node[q->job].text_len > QUERY_JOB_MAX))
+		ret = parse_fail_at(p, pos, "the name of a job has 1 to 63 bytes", bytes_of("", 0));
+	return ret;
+}
+
+static int parse_claim(struct parser *p, enum query_claim claim)
+{
+	struct query *q = p->q;
 	int ret;
 
+	if (q->claim)
+		return parse_twice(p);
+	q->claim = (uint8_t)claim;
 	p->claim_pos = p->tok.pos;
+	if (claim == QUERY_CLAIM_LIST)
+		return parse_take(p, "of") ? parse_job(p) : 0;
+	if (claim == QUERY_CLAIM_RELEASE)
+		return parse_job(p);
 	ret = parse_time(p, QUERY_CLAIM_MIN_MS, QUERY_CLAIM_MAX_MS, "a time from 1s to 1d",
 			 &q->claim_ms);
 	if (ret)
 		return ret;
-	if (!parse_take(p, "as"))
-		return parse_expected(p, "'as'");
-	pos = p->tok.pos;
-	ret = parse_value(p, "the name of a job", &q->job);
-	if (!ret && (!q->node[q->job].text_len || q->node[q->job].text_len > QUERY_JOB_MAX))
-		ret = parse_fail_at(p, pos, "the name of a job has 1 to 63 bytes", bytes_of("", 0));
-	return ret;
+	return parse_take(p, "as") ? parse_job(p) : parse_expected(p, "'as'");
+}
+
+static int parse_part(struct parser *p, struct query_take *part)
+{
+	const struct query *q = p->q;
+	int ret = parse_word(p, &part->name);
+	struct number n;
+
+	if (ret)
+		return ret;
+	for (const struct query_take *t = q->take; t < part; t++) {
+		if (bytes_eq(query_word(q, &t->name), query_word(q, &part->name)))
+			return parse_fail_at(p, part->name.pos, "this is taken twice:", p->after);
+	}
+	if (p->tok.kind != LEX_EQ)
+		return parse_expected(p, "'='");
+	parse_step(p);
+	if (p->tok.kind != LEX_WORD || number_parse(p->tok.text, &n) || n.fraction || n.value < 0)
+		return parse_expected(p, "a whole amount such as 4 or 8GiB");
+	if (n.unit != ATTR_BYTES && attr_word_eq(query_word(q, &part->name), "memory"))
+		return parse_expected(p, "a size with a unit, such as 8GiB,");
+	part->amount = (uint64_t)n.value;
+	part->unit = (uint8_t)n.unit;
+	parse_step(p);
+	return 0;
+}
+
+static int parse_parts(struct parser *p)
+{
+	struct query *q = p->q;
+	int ret;
+
+	for (;;) {
+		if (q->takes_n == QUERY_TAKES_MAX)
+			return parse_fail_at(p, p->tok.pos, "'take' has more than 4 parts, from",
+					     p->tok.text);
+		ret = parse_part(p, &q->take[q->takes_n++]);
+		if (ret || p->tok.kind != LEX_COMMA)
+			return ret;
+		parse_step(p);
+	}
+}
+
+/* The conditions after "where" are appended to those before it. */
+static int parse_where(struct parser *p)
+{
+	struct query *q = p->q;
+	uint16_t expr, last, first = q->root ? query_conditions(q) : 0;
+	int ret;
+
+	if (q->dynamic)
+		return parse_twice(p);
+	q->dynamic = true;
+	if (parse_is(p, "count") || parse_is(p, "explain")) {
+		ret = parse_mode(p);
+		if (ret)
+			return ret;
+	}
+	if (p->tok.kind == LEX_END || parse_at_clause(p))
+		return 0;
+	ret = parse_expr(p, &expr);
+	if (!ret)
+		ret = parse_node(p, QUERY_AND, &q->root);
+	if (ret)
+		return ret;
+	q->where = q->node[expr].kind == QUERY_AND ? q->node[expr].a : expr;
+	q->node[q->root].a = first ? first : q->where;
+	for (last = first; last && q->node[last].next;)
+		last = q->node[last].next;
+	if (last)
+		q->node[last].next = q->where;
+	return 0;
 }
 
 static int parse_show(struct parser *p)
@@ -272,7 +355,17 @@ static int parse_clause(struct parser *p)
 	if (parse_take(p, "with"))
 		return parse_with(p);
 	if (parse_take(p, "claim"))
-		return parse_claim(p);
+		return parse_claim(p, QUERY_CLAIM_TAKE);
+	if (parse_take(p, "renew"))
+		return parse_claim(p, QUERY_CLAIM_RENEW);
+	if (parse_take(p, "release"))
+		return parse_claim(p, QUERY_CLAIM_RELEASE);
+	if (parse_take(p, "claims"))
+		return parse_claim(p, QUERY_CLAIM_LIST);
+	if (parse_take(p, "take"))
+		return parse_parts(p);
+	if (parse_take(p, "where"))
+		return parse_where(p);
 	if (parse_take(p, "after"))
 		return parse_cursor(p);
 	if (p->tok.kind == LEX_CLOSE)
@@ -290,7 +383,7 @@ static int parse_together(struct parser *p, uint32_t pos)
 	const struct query *q = p->q;
 	const char *wrong = NULL;
 	bool chooses = q->limit || q->orders_n || q->prefers_n || q->spread.len || q->same.len ||
-		       q->show_n || q->cursor_len || q->claim_ms;
+		       q->show_n || q->cursor_len || q->claim;
 
 	if (q->limit && q->min > q->limit)
 		wrong = "'min' is larger than 'limit'";
@@ -319,9 +412,14 @@ static int parse_continues(struct parser *p)
 /* A claim is of so many machines, and not of all that there are. */
 static int parse_limited(struct parser *p)
 {
-	const struct query *q = p->q;
+	struct query *q = p->q;
 
-	if (!q->claim_ms || (q->limit && q->limit <= QUERY_CLAIM_MAX))
+	if (q->takes_n && q->claim != QUERY_CLAIM_TAKE)
+		return parse_fail_at(p, q->take[0].name.pos, "'take' needs 'claim'",
+				     bytes_of("", 0));
+	if (q->claim > QUERY_CLAIM_TAKE && !q->limit)
+		q->limit = QUERY_CLAIM_MAX;
+	if (!q->claim || (q->limit && q->limit <= QUERY_CLAIM_MAX))
 		return 0;
 	return parse_fail_at(p, p->claim_pos,
 			     q->limit ? "'claim' takes at most 256 machines" :
@@ -352,9 +450,14 @@ bool parse_at_clause(const struct parser *p)
 	static const char *const words[] = { "limit", "min",	"fresh",  "deadline",
 					     "order", "prefer", "spread", "same",
 					     "after", "show",	"with",	  "claim" };
+	struct lex_token next;
 
 	for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++)
 		if (parse_is(p, words[i]))
 			return true;
-	return false;
+	if (!parse_is(p, "where"))
+		return false;
+	/* It is not reserved: an attribute may have this name. */
+	parse_peek(p, &next);
+	return next.kind == LEX_WORD || next.kind == LEX_OPEN || next.kind == LEX_END;
 }

@@ -20,7 +20,9 @@
  *	        | "order" "by" scalar ["asc" | "desc"] ("," scalar ["asc" | "desc"])*
  *	        | "prefer" expr ["weight" N] | "spread" NAME "max" N | "same" NAME
  *	        | "after" CURSOR | "show" NAME ("," NAME)*
- *	        | "with" NAME "=" VALUE ("," NAME "=" VALUE)* | "claim" TIME "as" VALUE
+ *	        | "with" NAME "=" VALUE ("," NAME "=" VALUE)* | "where" [expr]
+ *	        | "claim" TIME "as" VALUE | "take" NAME "=" NUMBER ("," NAME "=" NUMBER)*
+ *	        | "renew" TIME "as" VALUE | "release" VALUE | "claims" ["of" VALUE]
  *
  * "count" and "explain" may also come first.
  *
@@ -64,6 +66,8 @@
 #define QUERY_CLAIM_MAX_MS    86400000
 #define QUERY_JOB_MAX	      63
 #define QUERY_CLAIM_MAX	      256
+/* Attributes after "take". */
+#define QUERY_TAKES_MAX	      4
 /* Bytes of what machines are ordered by, and of a cursor: of these, an identity, a checksum. */
 #define QUERY_KEY_MAX	      48
 #define QUERY_CURSOR_MAX      (QUERY_KEY_MAX + 16 + 4)
@@ -204,6 +208,22 @@ enum query_mode { QUERY_FIND, QUERY_COUNT, QUERY_EXPLAIN };
  */
 enum query_needs { QUERY_NEEDS_SYNTAX = 1, QUERY_NEEDS_DECIMALS = 2 };
 
+/* What a query does with the claims on the machines that it finds. */
+enum query_claim {
+	QUERY_CLAIM_NONE,
+	QUERY_CLAIM_TAKE,
+	QUERY_CLAIM_RENEW,
+	QUERY_CLAIM_RELEASE,
+	QUERY_CLAIM_LIST
+};
+
+/* A part of a machine to claim: @amount of the attribute @name, in enum attr_unit @unit. */
+struct query_take {
+	struct query_word name;
+	uint8_t unit;
+	uint64_t amount;
+};
+
 /**
  * struct query - a parsed query; may be copied
  * @root: the expression; 0 when the query names none and every machine matches
@@ -219,6 +239,11 @@ enum query_needs { QUERY_NEEDS_SYNTAX = 1, QUERY_NEEDS_DECIMALS = 2 };
  * @deadline_ms: time for the answer, 0 when not given
  * @claim_ms: how long what is found is reserved for a job, 0 when it is not
  * @job: node of the name of that job
+ * @claim: enum query_claim
+ * @dynamic: there is a "where": the query sees the dynamic attributes too
+ * @where: the first condition after "where", among query_conditions(); 0 if there is none
+ * @takes_n: in @take; 0 to claim whole machines
+ * @take: parts to claim
  * @orders_n: in @order
  * @prefers_n: in @prefer
  * @show_n: in @show
@@ -249,6 +274,11 @@ struct query {
 	uint32_t deadline_ms;
 	uint32_t claim_ms;
 	uint16_t job;
+	uint8_t claim;
+	bool dynamic;
+	uint16_t where;
+	uint8_t takes_n;
+	struct query_take take[QUERY_TAKES_MAX];
 	uint8_t orders_n;
 	uint8_t prefers_n;
 	uint8_t show_n;

@@ -21,7 +21,8 @@ void rank_of_query(const struct query *q, struct rank *out)
 	bool limited = q->limit && q->limit < RANK_MAX;
 
 	*out = (struct rank){ .on = q->mode == QUERY_FIND &&
-				    (q->orders_n || q->prefers_n || q->spread.len || q->same.len),
+				    (q->orders_n || q->prefers_n || q->spread.len || q->same.len ||
+				     q->claim),
 			      .same = q->same.len,
 			      .limit = limited ? q->limit : RANK_MAX,
 			      .spread_max = q->spread_max };

@@ -67,7 +67,7 @@ size_t select_arena_size(const struct select_config *in)
 	struct select_config cfg;
 
 	config_fill(&cfg, in);
-	return sizeof(struct select) + SELECT_MSG_MAX +
+	return sizeof(struct select) + SELECT_MSG_MAX + WIRE_SELECT_RESERVED_BYTES + 64 +
 	       WIRE_SELECT_FOUND_MAX * sizeof(struct wire_select_found) +
 	       ATLAS_MAPS * ((SAMPLE_MAX + ENTRIES_MAX) * sizeof(struct contact) +
 			     ENTRIES_MAX * sizeof(struct trie_mark)) +
@@ -210,6 +210,7 @@ struct select *select_init(struct arena *arena, struct env *env, const struct en
 	CDS_INIT_LIST_HEAD(&s->claiming);
 	s->ranked = arena_alloc(arena, ranked_max(&s->cfg) * sizeof(struct found *));
 	s->out = arena_alloc(arena, SELECT_MSG_MAX);
+	s->reserved_out = arena_alloc(arena, WIRE_SELECT_RESERVED_BYTES);
 	s->found = arena_alloc(arena, WIRE_SELECT_FOUND_MAX * sizeof(*s->found));
 	configs_fill(s);
 	atlas_init(&s->atlas, &s->atlas_cfg, env, s, self, env_wall(env) / ENV_MS, &space,
@@ -221,6 +222,11 @@ struct select *select_init(struct arena *arena, struct env *env, const struct en
 struct attr_set *select_attributes(struct select *s)
 {
 	return &s->attributes;
+}
+
+const struct attr_set *select_dynamic(struct select *s)
+{
+	return s->cfg.dynamic ? s->cfg.dynamic(s->cfg.ctx) : NULL;
 }
 
 void select_changed(struct select *s)

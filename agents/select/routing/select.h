@@ -17,13 +17,16 @@
 #include <select/lang/query.h>
 
 /* Queries of clients at once; further ones are refused and counted. */
-#define SELECT_QUERIES_MAX 32
+#define SELECT_QUERIES_MAX  32
 /* Queries that claim, at once; further ones are refused and counted. */
-#define SELECT_CLAIMS_MAX  4
+#define SELECT_CLAIMS_MAX   16
+/* Jobs that hold parts of this machine; further ones are refused and counted. */
+#define SELECT_RESERVED_MAX 256
 /* Time that a query may take; then the answer is partial. */
-#define SELECT_BUDGET_NS   (20 * ENV_SEC)
+#define SELECT_BUDGET_NS    (20 * ENV_SEC)
 
 struct select;
+struct wire_select_reservation;
 
 /**
  * enum select_outcome - how much of the grid an answer stands for
@@ -56,11 +59,12 @@ struct select_condition {
  * @done: called once, never from inside select_start(); of the caller
  * @wanted: is anybody still there who gets what is found? Machines are reserved for nobody
  *	else. Of the caller; NULL: yes
+ * @listed: called for each claim that a query with "claims" finds; of the caller, may be NULL
  * @ctx: of the caller
  * @status: result: 0; -ENOENT when fewer than "min" machines match, or could be claimed: then
  *	none is
  * @mode: result of select_start(): what is wanted
- * @claims: result of select_start(): what is found is reserved
+ * @claims: result of select_start(): what the query does with claims
  * @show_n: result of select_start(): attributes in @show
  * @show: their names; found->extra->show has their values
  * @outcome: result
@@ -81,10 +85,12 @@ struct select_op {
 	void (*found)(struct select_op *op, const struct found *f);
 	void (*done)(struct select_op *op);
 	bool (*wanted)(const struct select_op *op);
+	void (*listed)(struct select_op *op, const struct found *f,
+		       const struct wire_select_reservation *claim);
 	void *ctx;
 	int status;
 	enum query_mode mode;
-	bool claims;
+	enum query_claim claims;
 	uint32_t show_n;
 	char show[QUERY_SHOW_MAX][ATTR_NAME_MAX + 1];
 	enum select_outcome outcome;
@@ -115,7 +121,10 @@ struct select_op {
  * @bootstrap: names somebody to join through; see struct gossip_config
  * @refresh: reads the attributes of the machine again; select_changed() may follow later, not
  *	from inside. May be NULL: then they are never too old
- * @ctx: argument of @bootstrap and @refresh
+ * @dynamic: returns the current dynamic attributes of the machine, for "where". May be NULL
+ * @save: starts to write the claims on this machine, which it copies; select_claims_saved()
+ *	follows, not from inside. May be NULL: then they do not survive a restart
+ * @ctx: argument of the callbacks
  */
 struct select_config {
 	uint32_t visits_max;
@@ -129,6 +138,8 @@ struct select_config {
 	uint32_t survey_max;
 	bool (*bootstrap)(void *ctx, struct env_peer *out);
 	void (*refresh)(void *ctx);
+	const struct attr_set *(*dynamic)(void *ctx);
+	void (*save)(void *ctx, struct bytes claims);
 	void *ctx;
 };
 
@@ -141,6 +152,8 @@ struct select_config {
  * @cut: answers that were too long for one message
  * @claimed: claims of this machine that were granted, renewed ones included
  * @denied: claims of it that were refused
+ * @claims_full: Claims refused because this machine's table of claims was full.
+ * @claims_unsaved: Failed writes of the claims on this machine.
  * @unwanted: queries that this machine matches, and whose job it refuses
  * @crowded: machines and counts of answers under way that found no room
  * @refreshed: attributes that were read again for a query that wants them fresh
@@ -153,6 +166,8 @@ struct select_counters {
 	uint64_t cut;
 	uint64_t claimed;
 	uint64_t denied;
+	uint64_t claims_full;
+	uint64_t claims_unsaved;
 	uint64_t unwanted;
 	uint64_t crowded;
 	uint64_t refreshed;
@@ -203,6 +218,31 @@ void select_changed(struct select *s);
  * Return: 0, or -EINVAL and it stays as it was.
  */
 int select_accept(struct select *s, struct bytes text, struct query_error *err);
+
+/**
+ * select_claims_load() - restore the claims on this machine, before select_run()
+ * @s: selection
+ * @saved: what select_config.save was given
+ * @elapsed_ns: a lower bound of the time since then
+ *
+ * Return: 0 or -EBADMSG.
+ */
+int select_claims_load(struct select *s, struct bytes saved, uint64_t elapsed_ns);
+
+/**
+ * select_claims_saved() - the write that select_config.save started has ended
+ * @s: selection
+ * @err: 0 if it is durable
+ */
+void select_claims_saved(struct select *s, int err);
+
+/**
+ * select_dynamic() - the dynamic attributes of this machine
+ * @s: selection
+ *
+ * Return: the set, valid until the next call; NULL if there is none.
+ */
+const struct attr_set *select_dynamic(struct select *s);
 
 /**
  * select_run() - begin to join; the attributes are set

@@ -5,6 +5,9 @@
  * quicker, the query is done again: who is reserved for another job does not
  * match any more, who is for this one does. So the next candidates are found in
  * the order of the query, and spread as it wants.
+ *
+ * A renewal, a release and a listing find the machines in the same way. reserve.c is the
+ * machine's side.
  */
 #include <select/routing/select_priv.h>
 
@@ -15,57 +18,9 @@
 
 /* Queries for one claim, and questions to one machine. */
 #define ROUNDS_MAX 16
-#define TRIES_MAX  4
+#define TRIES_MAX  10
 /* Fewer than the limit are believed when so many queries in a row say so. */
 #define FEW_MAX	   3
-
-/* --- at the machine --------------------------------------------------------------------- */
-
-static struct bytes job_of(const struct query *q)
-{
-	return query_text(q, &q->node[q->job]);
-}
-
-bool select_claim_free(const struct select *s, const struct query *q)
-{
-	const struct claim *c = &s->claim;
-
-	if (!c->len || MUTANT(select_claims_twice) ||
-	    (env_now(s->env) >= c->until_ns && !MUTANT(select_claims_forever)))
-		return true;
-	return bytes_eq(job_of(q), bytes_of(c->job, c->len));
-}
-
-bool select_claim(struct select *s, struct bytes text, uint64_t ask, bool release)
-{
-	const struct query *q = &s->scratch;
-	struct claim *c = &s->claim;
-	struct query_error err;
-
-	if (query_parse(text, &s->scratch, &err) || !q->claim_ms) {
-		s->count.malformed++;
-		return false;
-	}
-	if (release) {
-		c->ended = ask;
-		/* Not when it was reserved again meanwhile. */
-		if (c->ask == ask && bytes_eq(job_of(q), bytes_of(c->job, c->len)))
-			c->len = 0;
-		return false;
-	}
-	if (ask == c->ended || !select_claim_free(s, q) || !select_matches(s, q)) {
-		s->count.denied++;
-		return false;
-	}
-	c->len = (uint32_t)job_of(q).len;
-	memcpy(c->job, job_of(q).data, c->len);
-	c->until_ns = env_now(s->env) + q->claim_ms * ENV_MS;
-	c->ask = ask;
-	s->count.claimed++;
-	return true;
-}
-
-/* --- where the query began --------------------------------------------------------------- */
 
 static struct bytes text_of(const struct claiming *k)
 {
@@ -74,14 +29,24 @@ static struct bytes text_of(const struct claiming *k)
 	return bytes_of(p->text, p->len);
 }
 
+static struct reserve_request request_of(const struct claiming *k, uint64_t ask, bool withdraw)
+{
+	return (struct reserve_request){ &k->c->s->atlas.self, text_of(k), ask, k->attempt,
+					 withdraw };
+}
+
 static void release(struct claiming *k, const struct env_peer *peer, uint64_t ask)
 {
+	const struct reserve_request r = request_of(k, ask, true);
 	struct select *s = k->c->s;
+	struct bytes list;
 
+	if (k->c->claim != QUERY_CLAIM_TAKE)
+		return;
 	if (xos_id_eq(&peer->id, &s->atlas.self.id))
-		select_claim(s, text_of(k), ask, true);
+		reserve_handle(s, &r, &list);
 	else
-		select_send_claim(s, peer, ask, text_of(k), true);
+		select_send_claim(s, peer, &r);
 }
 
 static void free_machines(struct claiming *k)
@@ -109,18 +74,35 @@ static void answered(struct claiming *k, uint32_t i, enum claim_state state)
 	k->waiting--;
 }
 
+static void replied(struct claiming *k, uint32_t i, bool given, struct bytes list)
+{
+	struct select_op *op = k->c->op;
+	struct wire_select_reservations all;
+	struct wire_select_reservation one;
+	size_t pos = 0;
+
+	given = given && !wire_set_decode(&wire_select_reservations_set, list, &all);
+	while (given && op->listed && wire_select_reservation_list_next(&all.claims, &pos, &one))
+		op->listed(op, &k->v[i].f, &one);
+	answered(k, i, given ? CLAIM_GIVEN : CLAIM_REFUSED);
+}
+
 static void ask(struct claiming *k, uint32_t i)
 {
-	struct select *s = k->c->s;
+	const struct reserve_request r = request_of(k, k->base + i, false);
 	const struct env_peer *peer = &k->v[i].f.peer;
+	struct select *s = k->c->s;
+	enum reserve_result result;
+	struct bytes list;
 
 	k->v[i].tries++;
-	if (xos_id_eq(&peer->id, &s->atlas.self.id))
-		answered(k, i,
-			 select_claim(s, text_of(k), k->base + i, false) ? CLAIM_GIVEN :
-									   CLAIM_REFUSED);
-	else
-		select_send_claim(s, peer, k->base + i, text_of(k), false);
+	if (!xos_id_eq(&peer->id, &s->atlas.self.id)) {
+		select_send_claim(s, peer, &r);
+		return;
+	}
+	result = reserve_handle(s, &r, &list);
+	if (result != RESERVE_LATER)
+		replied(k, i, result == RESERVE_GIVEN, list);
 }
 
 static bool is_given(const struct claiming *k, const struct xos_id *id)
@@ -170,6 +152,8 @@ static void finish(struct claiming *k)
 		op->count++;
 		op->found(op, &k->v[i].f);
 	}
+	if (c->claim == QUERY_CLAIM_LIST && k->n)
+		select_query_cursor(c, &k->v[k->n - 1].f, k->n);
 	/* That nobody is there any more may only show when he is told. */
 	keep = keep && is_wanted(k);
 	for (uint32_t i = 0; i < k->held_n && !keep && !MUTANT(select_claims_on); i++)
@@ -188,7 +172,7 @@ static bool is_enough(struct claiming *k, uint32_t given)
 		k->few = 0;
 		return false;
 	}
-	return k->n == k->c->limit || ++k->few == FEW_MAX;
+	return k->n == k->c->limit || k->c->claim == QUERY_CLAIM_RENEW || ++k->few == FEW_MAX;
 }
 
 static void round_end(struct claiming *k)
@@ -197,6 +181,12 @@ static void round_end(struct claiming *k)
 	uint64_t now = env_now(c->s->env);
 	uint32_t given = keep_given(k);
 
+	/* A second round would not find what was released, and would list claims twice. */
+	if (c->claim == QUERY_CLAIM_RELEASE || c->claim == QUERY_CLAIM_LIST) {
+		c->op->missing += k->n - given;
+		finish(k);
+		return;
+	}
 	if (!is_wanted(k) || is_enough(k, given) || ++k->rounds == ROUNDS_MAX || now >= k->end_ns) {
 		finish(k);
 		return;
@@ -243,6 +233,7 @@ int select_claim_start(struct client_query *c, struct forward_plan *plan, uint64
 	}
 	k->c = c;
 	k->plan = plan;
+	k->attempt = env_random(s->env) | 1;
 	k->timer = (struct env_timer){ .fire = repeat, .ctx = k };
 	k->end_ns = env_now(s->env) + budget_ns;
 	cds_list_add_tail(&k->node, &s->claiming);
@@ -275,7 +266,8 @@ void select_claim_chosen(struct client_query *c, uint32_t n)
 	env_timer_set(s->env, &k->timer, k->waiting ? s->cfg.wait_ns : 0);
 }
 
-void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given)
+void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given,
+			   struct bytes list)
 {
 	struct claiming *k;
 
@@ -285,13 +277,23 @@ void select_claim_answered(struct select *s, const struct env_peer *from, uint64
 		if (i >= k->n || k->v[i].state != CLAIM_ASKED ||
 		    !xos_id_eq(&k->v[i].f.peer.id, &from->id))
 			continue;
-		answered(k, (uint32_t)i, given ? CLAIM_GIVEN : CLAIM_REFUSED);
+		replied(k, (uint32_t)i, given, list);
 		if (!k->waiting) {
 			env_timer_cancel(s->env, &k->timer);
 			round_end(k);
 		}
 		return;
 	}
+}
+
+void select_claim_reply(struct select *s, const struct env_peer *to, uint64_t ask, bool given)
+{
+	const struct wire_select_claim_answer m = { .ask_id = ask, .given = given };
+
+	if (xos_id_eq(&to->id, &s->atlas.self.id))
+		select_claim_answered(s, to, ask, given, bytes_of(NULL, 0));
+	else
+		select_send(s, &wire_select_claim_answer_msg, &m, to);
 }
 
 void select_claim_cancel(struct claiming *k)

@@ -21,6 +21,39 @@ static void refresh(struct select *s, const struct query *q)
 	s->cfg.refresh(s->cfg.ctx);
 }
 
+/* May the query name this attribute? Its words lie back to back, so this errs towards yes. */
+static bool mentions(const struct query *q, struct bytes name)
+{
+	for (size_t i = 0; i + name.len <= q->words_len; i++) {
+		if (q->words[i] == name.data[0] && !memcmp(q->words + i, name.data, name.len))
+			return true;
+	}
+	return false;
+}
+
+static void view_add(struct select *s, const struct query *q, const struct attr_set *set)
+{
+	struct attr a;
+
+	for (uint32_t i = 0; set && i < set->n; i++) {
+		attr_set_at(set, i, &a);
+		if (mentions(q, a.name))
+			attr_set_put(&s->view, &a);
+	}
+}
+
+/* The attributes that the query sees. Static ones take precedence: queries are routed by them. */
+static const struct attr_set *view_of(struct select *s, const struct query *q)
+{
+	refresh(s, q);
+	if (!q->dynamic)
+		return &s->attributes;
+	attr_set_init(&s->view);
+	view_add(s, q, select_dynamic(s));
+	view_add(s, q, &s->attributes);
+	return &s->view;
+}
+
 /* Does this machine serve the job of a query? One that says nothing of a job only looks. */
 static bool accepts(struct select *s, const struct query *q)
 {
@@ -83,10 +116,19 @@ static uint64_t chance_of(const struct forward_plan *plan, const struct xos_id *
 	return siphash(key, self->b, sizeof(self->b));
 }
 
+/* The machines that the job holds sort before all others, so a repeated claim keeps them. */
+static void put_held_first(struct found_extra *e)
+{
+	e->key_len -= e->key_len == sizeof(e->key);
+	memmove(e->key + 1, e->key, e->key_len++);
+	e->key[0] = 0;
+}
+
 /* A machine that matches, and what the query wants to know of it. */
 static bool add(struct select *s, const struct forward_plan *plan, const struct query *q,
-		struct found_list *out)
+		const struct attr_set *set, struct found_list *out)
 {
+	uint64_t chance = chance_of(plan, &s->atlas.self.id);
 	struct found self = { .peer = s->atlas.self };
 	struct found_extra e = { .home = &s->extras };
 	struct rank rank;
@@ -94,16 +136,19 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 
 	rank_of_query(q, &rank);
 	/* Who does not know where it lies cannot be shown to lie well. */
-	if (!rank_group(q, &s->attributes, &q->spread, &e.spread) ||
-	    !rank_group(q, &s->attributes, &q->same, &e.same))
+	if (!rank_group(q, set, &q->spread, &e.spread) || !rank_group(q, set, &q->same, &e.same))
 		return true;
+	/* No other key of a claim may begin with 0. */
+	if (q->claim)
+		chance |= UINT64_C(1) << 63;
 	if (rank.on)
-		e.key_len =
-			(uint8_t)rank_key(q, &s->attributes, chance_of(plan, &self.peer.id), e.key);
+		e.key_len = (uint8_t)rank_key(q, set, chance, e.key);
+	if (q->claim == QUERY_CLAIM_TAKE && reserve_holds(s, q))
+		put_held_first(&e);
 	self.extra = &e;
 	if (!behind(q, &self))
 		return true;
-	show(q, &s->attributes, &e);
+	show(q, set, &e);
 	if (attr_set_get(&s->attributes, bytes_str("machine"), &a) && a.type == ATTR_STRING &&
 	    a.text.len < FORWARD_NAME_MAX)
 		memcpy(self.name, a.text.data, a.text.len);
@@ -118,7 +163,8 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 }
 
 /* Which conditions are not true here? */
-static bool explain(struct select *s, const struct query *q, struct found_list *out)
+static bool explain(struct select *s, const struct query *q, const struct attr_set *set,
+		    struct found_list *out)
 {
 	struct found_tally *t = pool_get(&s->tallies);
 	bool removed = false;
@@ -130,7 +176,7 @@ static bool explain(struct select *s, const struct query *q, struct found_list *
 	t->home = &s->tallies;
 	t->machines = 1;
 	for (uint16_t c = query_conditions(q); c; c = q->node[c].next) {
-		enum tri truth = query_eval_node(q, c, &s->attributes);
+		enum tri truth = query_eval_node(q, c, set);
 		uint32_t i = t->n < TALLY_MAX ? t->n++ : TALLY_MAX - 1;
 
 		t->v[i].removed += truth != TRI_TRUE && !removed;
@@ -144,10 +190,26 @@ static bool explain(struct select *s, const struct query *q, struct found_list *
 	return true;
 }
 
+/* A job keeps its machines although its own load has made the dynamic conditions false. */
+static bool conditions_hold(struct select *s, const struct query *q, const struct attr_set *set)
+{
+	if (!q->where || q->claim != QUERY_CLAIM_TAKE || !reserve_holds(s, q))
+		return query_eval(q, set) == TRI_TRUE;
+	for (uint16_t c = query_conditions(q); c != q->where; c = q->node[c].next) {
+		if (query_eval_node(q, c, set) != TRI_TRUE)
+			return false;
+	}
+	return true;
+}
+
+static bool matches(struct select *s, const struct query *q, const struct attr_set *set)
+{
+	return conditions_hold(s, q, set) && accepts(s, q) && (!q->claim || reserve_possible(s, q));
+}
+
 bool select_matches(struct select *s, const struct query *q)
 {
-	refresh(s, q);
-	return query_eval(q, &s->attributes) == TRI_TRUE && accepts(s, q);
+	return matches(s, q, view_of(s, q));
 }
 
 /* By the attributes of this moment, whatever others believe where the machine lies. */
@@ -156,17 +218,18 @@ bool select_look(void *ctx, const struct forward_plan *plan, struct found_list *
 	const struct text_plan *p = (const struct text_plan *)plan;
 	struct select *s = ctx;
 	struct query *q = &s->scratch;
+	const struct attr_set *set;
 	struct query_error err;
 
 	xassert(!query_parse(bytes_of(p->text, p->len), q, &err));
-	refresh(s, q);
-	notes_take(&out->notes, q, &s->attributes);
+	set = view_of(s, q);
+	notes_take(&out->notes, q, set);
 	if (q->mode == QUERY_EXPLAIN)
-		return explain(s, q, out);
-	if (!select_matches(s, q) || (q->claim_ms && !select_claim_free(s, q)))
+		return explain(s, q, set, out);
+	if (!matches(s, q, set))
 		return true;
 	if (q->mode == QUERY_FIND)
-		return add(s, plan, q, out);
+		return add(s, plan, q, set, out);
 	out->count++;
 	return true;
 }

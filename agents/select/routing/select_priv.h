@@ -4,6 +4,7 @@
 #define _XOS_SELECT_SELECT_PRIV_H
 
 #include <select/routing/rank.h>
+#include <select/routing/reserve.h>
 #include <select/routing/select.h>
 #include <common/wire/generated/select.h>
 
@@ -25,22 +26,6 @@ struct text_plan {
 };
 
 /**
- * struct claim - for whom this machine is reserved
- * @len: bytes of @job, 0 for nobody
- * @job: its name
- * @until_ns: until then
- * @ask: number of the question that it was the answer to
- * @ended: number of the last question whose claim was ended, perhaps before it arrived
- */
-struct claim {
-	uint32_t len;
-	uint8_t job[QUERY_JOB_MAX];
-	uint64_t until_ns;
-	uint64_t ask;
-	uint64_t ended;
-};
-
-/**
  * enum claim_state - what a machine says to a claim
  */
 enum claim_state { CLAIM_ASKED, CLAIM_GIVEN, CLAIM_REFUSED };
@@ -51,6 +36,7 @@ enum claim_state { CLAIM_ASKED, CLAIM_GIVEN, CLAIM_REFUSED };
  * @c: the query
  * @plan: what it looks for, with a reference of its own
  * @timer: repeats questions
+ * @attempt: identifies the query in all its rounds
  * @base: number of the question to the first machine
  * @end_ns: when no further round begins
  * @rounds: that are over
@@ -66,6 +52,7 @@ struct claiming {
 	struct client_query *c;
 	struct forward_plan *plan;
 	struct env_timer timer;
+	uint64_t attempt;
 	uint64_t base;
 	uint64_t end_ns;
 	uint32_t rounds;
@@ -104,7 +91,9 @@ struct claiming {
  * @tallies: pool of struct found_tally
  * @claims: pool of struct claiming
  * @claiming: queries that claim, under way
- * @claim: for whom this machine is reserved
+ * @reserved: the claims on this machine
+ * @reserved_out: buffer for their encoding
+ * @view: the static and dynamic attributes that a query with "where" names
  * @ranked: room to sort the machines of an answer
  * @scratch: a query, for the time of one call
  * @accept: whom this machine serves
@@ -134,7 +123,9 @@ struct select {
 	struct pool tallies;
 	struct pool claims;
 	struct cds_list_head claiming;
-	struct claim claim;
+	struct reservations reserved;
+	uint8_t *reserved_out;
+	struct attr_set view;
 	struct found **ranked;
 	struct query scratch;
 	struct query accept;
@@ -168,6 +159,8 @@ int select_plan_new(struct select *s, const struct map *m, struct bytes text,
  * @limit: machines wanted at most, 0 for all
  * @min: machines needed
  * @needs: enum query_needs
+ * @claim: enum query_claim
+ * @ranks: it orders or spreads; a claim alone sets @rank.on too
  * @ordered: by "order by", so that a cursor can be given
  * @order_hash: for it
  * @rank: what is kept
@@ -182,6 +175,8 @@ struct client_query {
 	uint32_t limit;
 	uint32_t min;
 	uint8_t needs;
+	uint8_t claim;
+	bool ranks;
 	bool ordered;
 	uint32_t order_hash;
 	struct rank rank;
@@ -195,24 +190,28 @@ uint32_t select_ranked_max(const struct select *s);
 /* select_query.c: look for the machines of a query; its end. -ENOBUFS: the plan is given back. */
 int select_look_for(struct client_query *c, struct forward_plan *plan, uint64_t budget_ns);
 void select_query_end(struct client_query *c);
+/* Set the cursor if machines after @last, the @n-th one, were left out. */
+void select_query_cursor(const struct client_query *c, const struct found *last, uint32_t n);
 
 /* select_claim.c, where the query began: begin; the @n machines in @ranked were chosen; an answer;
  * give up. */
 int select_claim_start(struct client_query *c, struct forward_plan *plan, uint64_t budget_ns);
 void select_claim_chosen(struct client_query *c, uint32_t n);
-void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given);
+void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given,
+			   struct bytes list);
 void select_claim_cancel(struct claiming *k);
 
-/* At the machine: may the job of a query have it? It wants it, or does not want it any more. */
-bool select_claim_free(const struct select *s, const struct query *q);
-bool select_claim(struct select *s, struct bytes text, uint64_t ask, bool release);
+/* Send a reply that had to wait for the disk. */
+void select_claim_reply(struct select *s, const struct env_peer *to, uint64_t ask, bool given);
+
+/* Does this machine match, serve the job, and allow what the query does with claims? */
 bool select_matches(struct select *s, const struct query *q);
 
 /* select_wire.c: send a message; ask a machine. */
 void select_send(struct select *s, const struct wire_msg *msg, const void *m,
 		 const struct env_peer *to);
-void select_send_claim(struct select *s, const struct env_peer *to, uint64_t ask, struct bytes text,
-		       bool release);
+void select_send_claim(struct select *s, const struct env_peer *to,
+		       const struct reserve_request *r);
 
 /* Give a plan back: of struct forward_config. */
 void select_plan_put(void *ctx, struct forward_plan *plan);

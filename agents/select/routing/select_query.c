@@ -62,6 +62,12 @@ static void cursor_of(const struct client_query *c, const struct found *last)
 	c->op->cursor[2 * n] = 0;
 }
 
+void select_query_cursor(const struct client_query *c, const struct found *last, uint32_t n)
+{
+	if (c->ordered && n == c->rank.limit && n < c->op->matched)
+		cursor_of(c, last);
+}
+
 /* The machines to show, in order. */
 static uint32_t choose(struct client_query *c, struct found_list *l)
 {
@@ -69,7 +75,7 @@ static uint32_t choose(struct client_query *c, struct found_list *l)
 
 	if (c->rank.on) {
 		n = rank_choose(&c->rank, l, c->s->ranked, select_ranked_max(c->s));
-		c->op->matched = l->count;
+		c->op->matched = c->ranks ? l->count : n;
 	} else {
 		n = choose_any(c, l, &c->s->count.doubled);
 		c->op->matched = n;
@@ -84,8 +90,8 @@ static void show(struct client_query *c, uint32_t n)
 
 	for (; op->count < n; op->count++)
 		op->found(op, v[op->count]);
-	if (c->ordered && n == c->rank.limit && op->count < op->matched)
-		cursor_of(c, v[n - 1]);
+	if (n)
+		select_query_cursor(c, v[n - 1], n);
 }
 
 /* Any machine is as good as another: what is there does not have to wait for the rest. */
@@ -121,7 +127,7 @@ static enum select_outcome outcome_of(const struct client_query *c)
 {
 	const struct select_op *op = c->op;
 
-	if (!c->rank.on && c->limit && op->count >= c->limit)
+	if (!c->ranks && c->limit && op->count >= c->limit)
 		return SELECT_LIMIT;
 	if (op->missing)
 		return SELECT_PARTIAL;
@@ -192,13 +198,15 @@ int select_look_for(struct client_query *c, struct forward_plan *plan, uint64_t 
 static void remember(struct client_query *c, const struct query *q, struct select_op *op)
 {
 	c->limit = q->limit;
+	c->claim = q->claim;
+	c->ranks = q->orders_n || q->prefers_n || q->spread.len || q->same.len;
 	c->ordered = q->orders_n;
 	c->min = q->min;
 	c->needs = q->needs;
 	c->order_hash = q->order_hash;
 	rank_of_query(q, &c->rank);
 	op->mode = q->mode;
-	op->claims = q->claim_ms != 0;
+	op->claims = q->claim;
 	op->show_n = q->show_n;
 	for (uint32_t i = 0; i < q->show_n; i++) {
 		struct bytes name = query_word(q, &q->show[i]);
@@ -240,8 +248,8 @@ int select_start(struct select *s, struct select_op *op, struct bytes text, stru
 	c->op = op;
 	remember(c, &s->scratch, op);
 	budget_ns = s->scratch.deadline_ms ? s->scratch.deadline_ms * ENV_MS : SELECT_BUDGET_NS;
-	ret = s->scratch.claim_ms ? select_claim_start(c, plan, budget_ns) :
-				    select_look_for(c, plan, budget_ns);
+	ret = s->scratch.claim ? select_claim_start(c, plan, budget_ns) :
+				 select_look_for(c, plan, budget_ns);
 	if (ret) {
 		pool_put(&s->queries, c);
 		s->count.refused++;

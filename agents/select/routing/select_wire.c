@@ -312,27 +312,35 @@ static void answer_arrived(struct select *s, const struct env_peer *from, struct
 	forward_answer(&s->forward, from, &a);
 }
 
-void select_send_claim(struct select *s, const struct env_peer *to, uint64_t ask, struct bytes text,
-		       bool release)
+void select_send_claim(struct select *s, const struct env_peer *to, const struct reserve_request *r)
 {
-	struct wire_select_claim m = { .ask_id = ask, .text = text, .release = release };
+	struct wire_select_claim m = { .ask_id = r->ask,
+				       .text = r->text,
+				       .release = r->withdraw,
+				       .attempt = r->attempt,
+				       .has_attempt = true };
 
 	/* A machine that does not hear that it is free is kept from all others for the whole time. */
-	send_on(s, &wire_select_claim_msg, &m, to, release);
+	send_on(s, &wire_select_claim_msg, &m, to, r->withdraw);
 }
 
 static void claim_arrived(struct select *s, const struct env_peer *from, struct bytes in)
 {
 	struct wire_select_claim_answer answer = { .given = false };
+	enum reserve_result result;
 	struct wire_select_claim m;
+	struct reserve_request r;
 
 	if (wire_select_claim_decode(in, &m)) {
 		s->count.malformed++;
 		return;
 	}
+	r = (struct reserve_request){ from, m.text, m.ask_id, m.attempt, m.release };
+	result = reserve_handle(s, &r, &answer.claims);
 	answer.ask_id = m.ask_id;
-	answer.given = select_claim(s, m.text, m.ask_id, m.release);
-	if (!m.release)
+	answer.given = result == RESERVE_GIVEN;
+	answer.has_claims = answer.claims.len;
+	if (!m.release && result != RESERVE_LATER)
 		select_send(s, &wire_select_claim_answer_msg, &answer, from);
 }
 
@@ -343,7 +351,7 @@ static void claim_answer_arrived(struct select *s, const struct env_peer *from, 
 	if (wire_select_claim_answer_decode(in, &m))
 		s->count.malformed++;
 	else
-		select_claim_answered(s, from, m.ask_id, m.given);
+		select_claim_answered(s, from, m.ask_id, m.given, m.claims);
 }
 
 void select_recv(struct select *s, const struct env_peer *from, struct bytes msg)

@@ -68,8 +68,8 @@ is "$(ctl 0 -j select 'rack == r0' where 'load1 >= 0 order by machine desc limit
 	jq -r '.machines[] | "\(.machine) \(.shown.machine)"')" "m3 m3" "machines by themselves, then by the directory"
 is "$(ctl 0 -j select 'cores >= 1' from jobs where 'price > 10' | jq -r '[.machines[].machine] | join(" ")')" \
 	"m3" "in a namespace of one's own"
-matches "$(ctl 0 select 'cores >= 1' limit 1 claim 1min as job where 'load1 >= 0' 2>&1)" "cannot be claimed" \
-	"nothing is claimed this way"
+matches "$(ctl 0 select 'cores >= 1' limit 1 claim 1min as job where 'load1 >= 0' 2>&1)" "1 found" \
+	"what both steps leave can be claimed"
 
 # Who is dead says nothing new, and what it said in the key store stays.
 run_ok "a machine is killed" grid kill 3

@@ -31,7 +31,7 @@ matches "$(ctl 1 attr show | grep '^features')" 'feature300$' "and is shown whol
 matches "$(hosts 'python >= 3.9')" 'Warning: column 1: .*version\(python\)' "a remote machine causes a warning"
 matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
 run_ok "'where' sees the number of cores" wait_until 60 where_cores
-matches "$(hosts true where 'numa > 0')" "where: column 1: no record .* 'numa'" "and reports what it cannot see"
+matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
 
 ctl 0 dir namespace add ring backend ring index cores ttl 1h
 ctl 0 dir namespace add kad ttl 1h replicas 2

@@ -15,6 +15,7 @@ extern const struct object object_backup;
 extern const struct object object_restore;
 extern const struct object object_salvage;
 extern const struct object object_select;
+extern const struct object object_claim;
 extern const struct object object_attr;
 extern const struct object object_dir;
 extern const struct object object_lookup;

@@ -114,6 +114,8 @@ static int select_item(void *ctx, uint16_t type, struct bytes msg)
 	switch (type) {
 	case WIRE_CTL_SELECT_ITEM:
 		return say_machine(msg);
+	case WIRE_SCTL_CLAIM:
+		return 0;
 	case WIRE_CTL_SELECT_CLAUSE:
 		return say_condition(ctx, msg);
 	case WIRE_CTL_SELECT_SUMMARY:
@@ -161,8 +163,9 @@ static const struct command commands[] = {
 	  "[ as hosts | hostfile | slurm ] [ count | explain ] [ EXPRESSION ] [ limit N ] [ min M ]\n"
 	  "           [ order by SCALAR [ desc ], .. ] [ prefer EXPRESSION [ weight N ] ] [ spread ATTRIBUTE max K ]\n"
 	  "           [ same ATTRIBUTE ] [ show ATTRIBUTE, .. ] [ with NAME = VALUE, .. ]\n"
-	  "           [ after CURSOR ] [ claim TIME as JOB ] [ fresh TIME ] [ deadline TIME ]\n"
-	  "           [ [ from NAMESPACE ] where EXPRESSION over records of the directory, with clauses ]",
+	  "           [ after CURSOR ] [ fresh TIME ] [ deadline TIME ]\n"
+	  "           [ claim TIME as JOB [ take ATTRIBUTE = AMOUNT, .. ] ]\n"
+	  "           [ [ from NAMESPACE ] where EXPRESSION over dynamic and static attributes, with clauses ]",
 	  "machines whose attributes match, each answering for itself", run },
 	{ 0 },
 };

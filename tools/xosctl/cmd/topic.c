@@ -8,21 +8,11 @@
 
 #include "agent.h"
 #include "text.h"
+#include "topic_group.h"
 
 #define US_IN_S	 1000000
 /* An answer comes at least so often while there are no messages. */
 #define WAIT_MAX 5000
-
-static int take_bytes(struct args *args, const char *what, struct bytes *out)
-{
-	char *word = args_next(args);
-
-	if (!word || !*word)
-		return fail(EXIT_SYNTAX, "%s is missing", what);
-	if (text_unescape(word, out))
-		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", what);
-	return EXIT_OK;
-}
 
 static int topic_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -61,7 +51,7 @@ static int show(struct args *args)
 {
 	struct bytes topic;
 	uint32_t n = 0;
-	int status = take_bytes(args, "the topic", &topic);
+	int status = topic_take_bytes(args, "the topic", &topic);
 
 	if (status != EXIT_OK || args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
@@ -87,10 +77,10 @@ static int published(void *ctx, uint16_t type, struct bytes msg)
 static int publish(struct args *args)
 {
 	struct bytes topic, message;
-	int status = take_bytes(args, "the topic", &topic);
+	int status = topic_take_bytes(args, "the topic", &topic);
 
 	if (status == EXIT_OK)
-		status = take_bytes(args, "the message", &message);
+		status = topic_take_bytes(args, "the message", &message);
 	if (status != EXIT_OK || args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
 	return AGENT_REQUEST(AGENT_XOSD, ctl_topic_publish, published, NULL, .topic = topic,
@@ -153,11 +143,11 @@ static int subscribe(struct args *args)
 	struct bytes topic, name = { 0 };
 	struct progress p = { 0 };
 	bool oldest = false;
-	int status = take_bytes(args, "the topic", &topic);
+	int status = topic_take_bytes(args, "the topic", &topic);
 
 	while (status == EXIT_OK && args->argc) {
 		if (args_match(args, "as")) {
-			status = take_bytes(args, "the name", &name);
+			status = topic_take_bytes(args, "the name", &name);
 		} else if (args_match(args, "count")) {
 			status = args_uint(args, "count", 1UL << 40, &p.left);
 			p.counted = true;
@@ -182,7 +172,7 @@ static int subscribe(struct args *args)
 static int del(struct args *args)
 {
 	struct bytes topic;
-	int status = take_bytes(args, "the topic", &topic);
+	int status = topic_take_bytes(args, "the topic", &topic);
 
 	if (status != EXIT_OK || args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
@@ -195,6 +185,13 @@ static const struct command commands[] = {
 	{ "publish", "TOPIC MESSAGE", "publish a message", publish },
 	{ "subscribe", "TOPIC [ as NAME ] [ oldest ] [ count N ]",
 	  "messages as they come; with a name, from where it was the last time", subscribe },
+	{ "fetch", "TOPIC GROUP [ count N ] [ wait TIME ] [ redeliver TIME ] [ latest ]",
+	  "take messages for a consumer group: number, deliveries, message", topic_fetch },
+	{ "ack", "TOPIC GROUP NUMBER ..", "acknowledge messages that were fetched", topic_ack },
+	{ "retry", "TOPIC GROUP NUMBER .. [ after TIME ]",
+	  "have them redelivered now, or after a time", topic_retry },
+	{ "groups", "TOPIC", "its consumer groups", topic_groups },
+	{ "ungroup", "TOPIC GROUP", "remove a consumer group", topic_ungroup },
 	{ "delete", "TOPIC", "remove its messages, and it when nobody has subscribed", del },
 	{ 0 },
 };

@@ -51,6 +51,8 @@ static const struct verb {
 	{ "remove", WIRE_CTL_TXN_KIND_REMOVE, 2, 2, "KEY ELEMENT" },
 	{ "range", WIRE_CTL_TXN_KIND_RANGE, 2, 3, "FROM TO [ LIMIT ]" },
 	{ "expect", WIRE_CTL_TXN_KIND_EXPECT, 3, 3, "KEY COUNTER WRITER" },
+	{ "publish", WIRE_CTL_TXN_KIND_PUBLISH, 2, 2, "TOPIC MESSAGE" },
+	{ "ack", WIRE_CTL_TXN_KIND_ACK, 3, 3, "TOPIC GROUP NUMBER" },
 };
 
 /* As the agent keeps numbers: decimal, 64 bits, with a sign where it is wanted. */
@@ -79,6 +81,10 @@ static const char *step_fill(struct wire_ctl_txn_step *s, const struct verb *v, 
 	case WIRE_CTL_TXN_KIND_ADD:
 		s->has_number = true;
 		return number_of(word[1], true, &s->number) ? NULL : "a number is wanted";
+	case WIRE_CTL_TXN_KIND_ACK:
+		s->value = arg[1];
+		s->has_value = s->has_number = true;
+		return number_of(word[2], false, &s->number) ? NULL : "a number is wanted";
 	case WIRE_CTL_TXN_KIND_EXPECT:
 		s->has_counter = s->has_writer = true;
 		ok = number_of(word[1], false, &s->counter) &&
@@ -316,7 +322,7 @@ static int outcome(struct args *args)
 static const struct command commands[] = {
 	{ "run", "[ id ID ] [ timeout MS ] [ lenient ] [ FILE | - ]",
 	  "run a script of steps and commit: read, write, delete, swap, create, add, append, "
-	  "remove, range, expect; all or nothing, 'lenient' leaves out steps that fail",
+	  "remove, range, expect, publish, ack; all or nothing, 'lenient' leaves out steps that fail",
 	  run },
 	{ "outcome", "ID", "what became of the transaction with this id", outcome },
 	{ 0 },

@@ -26,6 +26,10 @@ const char *wire_ctl_txn_kind_name(uint64_t value)
 		return "range";
 	case WIRE_CTL_TXN_KIND_EXPECT:
 		return "expect";
+	case WIRE_CTL_TXN_KIND_PUBLISH:
+		return "publish";
+	case WIRE_CTL_TXN_KIND_ACK:
+		return "ack";
 	default:
 		return NULL;
 	}

@@ -44,6 +44,9 @@
  * @WIRE_CTL_TXN_KIND_REMOVE: Remove the first element of a list that equals the value.
  * @WIRE_CTL_TXN_KIND_RANGE: Read keys in order.
  * @WIRE_CTL_TXN_KIND_EXPECT: Let the commit fail when the key has another version.
+ * @WIRE_CTL_TXN_KIND_PUBLISH: Publish the value in the topic that the key names.
+ * @WIRE_CTL_TXN_KIND_ACK: Acknowledge a message of the topic that the key names; the
+ *   value is the consumer group.
  */
 enum wire_ctl_txn_kind {
 	WIRE_CTL_TXN_KIND_READ = 0,
@@ -55,6 +58,8 @@ enum wire_ctl_txn_kind {
 	WIRE_CTL_TXN_KIND_REMOVE = 6,
 	WIRE_CTL_TXN_KIND_RANGE = 7,
 	WIRE_CTL_TXN_KIND_EXPECT = 8,
+	WIRE_CTL_TXN_KIND_PUBLISH = 9,
+	WIRE_CTL_TXN_KIND_ACK = 10,
 };
 
 /**
@@ -77,7 +82,7 @@ const char *wire_ctl_txn_kind_name(uint64_t value);
  * @value: Value or element (at most 65536 bytes)
  * @expect: Test-set: value that must be there; absent: the key must not exist (at most
  *   65536 bytes)
- * @number: Add: what to add, in two's complement
+ * @number: Add: what to add, in two's complement. Ack: the message
  * @to: Range: key behind the last; absent for no end (at most 1024 bytes)
  * @limit: Range: items at most
  * @counter: Expect: version, its first part
@@ -751,7 +756,7 @@ extern const struct wire_set wire_ctl_txn_outcome_set;
  * @error: 0, or a positive errno
  * @key: Key (at most 1024 bytes)
  * @value: Value found, or the list as it is now (at most 65536 bytes)
- * @number: Add: the sum, in two's complement
+ * @number: Add: the sum, in two's complement. Publish: number of the message
  * @counter: Version found, its first part
  * @writer: Version found, its second part
  * @count: Items of a range

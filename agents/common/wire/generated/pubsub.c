@@ -169,6 +169,41 @@ const struct wire_set wire_pubsub_batch_set = {
 	.size = sizeof(struct wire_pubsub_batch),
 };
 
+static const struct wire_field pubsub_pending_fields[] = {
+	[0] = {
+		.name = "back",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_pending, back),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "until",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_pending, until),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "deliveries",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_pubsub_pending, deliveries),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_pubsub_pending_set = {
+	.name = "pubsub-pending",
+	.fields = pubsub_pending_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_pubsub_pending),
+};
+
 static const struct wire_field pubsub_cursor_fields[] = {
 	[0] = {
 		.name = "next",
@@ -178,12 +213,29 @@ static const struct wire_field pubsub_cursor_fields[] = {
 		.offset = offsetof(struct wire_pubsub_cursor, next),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "pending",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_pubsub_pending_set,
+		.offset = offsetof(struct wire_pubsub_cursor, pending),
+		.has = WIRE_HAS_NONE,
+		.count_max = 1024,
+		.list = 0,
+	},
+	[2] = {
+		.name = "losses",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_cursor, losses),
+		.has = offsetof(struct wire_pubsub_cursor, has_losses),
+	},
 };
 
 const struct wire_set wire_pubsub_cursor_set = {
 	.name = "pubsub-cursor",
 	.fields = pubsub_cursor_fields,
-	.n = 1,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_pubsub_cursor),
 };

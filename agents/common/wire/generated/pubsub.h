@@ -131,12 +131,70 @@ struct wire_pubsub_batch {
 extern const struct wire_set wire_pubsub_batch_set;
 
 /**
+ * struct wire_pubsub_pending - A message that a consumer group has been given and has not
+ *   acknowledged
+ * @back: The group's next number minus the number of the message
+ * @until: Hybrid time of its redelivery, in microseconds
+ * @deliveries: How often it was delivered
+ */
+struct wire_pubsub_pending {
+	uint64_t back;
+	uint64_t until;
+	uint32_t deliveries;
+};
+
+extern const struct wire_set wire_pubsub_pending_set;
+
+/**
+ * struct wire_pubsub_pending_list - list of struct wire_pubsub_pending
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_pubsub_pending_list {
+	const struct wire_pubsub_pending *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_pubsub_pending_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_pubsub_pending_list_next(const struct wire_pubsub_pending_list *l,
+						 size_t *pos, struct wire_pubsub_pending *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_pubsub_pending_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_PUBSUB_CURSOR_PENDING_COUNT_MAX 1024
+
+/**
  * struct wire_pubsub_cursor - Stored - how far a subscriber with a name has come in a
  *   topic
- * @next: Number of the first message that it has not confirmed
+ * @next: Number of the first message that it has not confirmed; of a group, that was
+ *   never delivered
+ * @pending: Of a consumer group - its unacknowledged messages, oldest first (at most 1024
+ *   elements)
+ * @losses: Of a consumer group - how often retention removed unacknowledged messages
+ * @has_losses: is @losses there?
  */
 struct wire_pubsub_cursor {
 	uint64_t next;
+	struct wire_pubsub_pending_list pending;
+	uint64_t losses;
+	bool has_losses;
 };
 
 extern const struct wire_set wire_pubsub_cursor_set;

@@ -262,6 +262,100 @@ const struct wire_set wire_select_tally_set = {
 	.size = sizeof(struct wire_select_tally),
 };
 
+static const struct wire_field select_part_fields[] = {
+	[0] = {
+		.name = "name",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_select_part, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "amount",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_part, amount),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "unit",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_select_part, unit),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_select_part_set = {
+	.name = "select-part",
+	.fields = select_part_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_select_part),
+};
+
+static const struct wire_field select_reservation_fields[] = {
+	[0] = {
+		.name = "job",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_reservation, job),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "left-ms",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_select_reservation, left_ms),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "parts",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_select_part_set,
+		.offset = offsetof(struct wire_select_reservation, parts),
+		.has = WIRE_HAS_NONE,
+		.count_max = 4,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_select_reservation_set = {
+	.name = "select-reservation",
+	.fields = select_reservation_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_select_reservation),
+};
+
+static const struct wire_field select_reservations_fields[] = {
+	[0] = {
+		.name = "claims",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_select_reservation_set,
+		.offset = offsetof(struct wire_select_reservations, claims),
+		.has = WIRE_HAS_NONE,
+		.count_max = 256,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_select_reservations_set = {
+	.name = "select-reservations",
+	.fields = select_reservations_fields,
+	.n = 1,
+	.size = sizeof(struct wire_select_reservations),
+};
+
 static const struct wire_field select_gossip_fields[] = {
 	[0] = {
 		.name = "kind",
@@ -528,12 +622,19 @@ static const struct wire_field select_claim_fields[] = {
 		.offset = offsetof(struct wire_select_claim, release),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "attempt",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_claim, attempt),
+		.has = offsetof(struct wire_select_claim, has_attempt),
+	},
 };
 
 const struct wire_set wire_select_claim_set = {
 	.name = "select-claim",
 	.fields = select_claim_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_select_claim),
 };
@@ -553,12 +654,19 @@ static const struct wire_field select_claim_answer_fields[] = {
 		.offset = offsetof(struct wire_select_claim_answer, given),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "claims",
+		.kind = WIRE_K_BYTES,
+		.max = 196608ULL,
+		.offset = offsetof(struct wire_select_claim_answer, claims),
+		.has = offsetof(struct wire_select_claim_answer, has_claims),
+	},
 };
 
 const struct wire_set wire_select_claim_answer_set = {
 	.name = "select-claim-answer",
 	.fields = select_claim_answer_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_select_claim_answer),
 };
@@ -637,6 +745,42 @@ const struct wire_set wire_select_demand_set = {
 	.size = sizeof(struct wire_select_demand),
 };
 
+static const struct wire_field select_claim_file_fields[] = {
+	[0] = {
+		.name = "boot",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 36,
+		.max = 36ULL,
+		.offset = offsetof(struct wire_select_claim_file, boot),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "uptime-ns",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_claim_file, uptime_ns),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "claims",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 196608ULL,
+		.offset = offsetof(struct wire_select_claim_file, claims),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_select_claim_file_set = {
+	.name = "select-claim-file",
+	.fields = select_claim_file_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_select_claim_file),
+};
+
 const struct wire_msg wire_select_gossip_msg = {
 	.name = "select-gossip",
 	.doc = "Nodes that the sender knows",
@@ -698,4 +842,11 @@ const struct wire_msg wire_select_demand_msg = {
 	.doc = "What queries test that came by the sender lately",
 	.set = &wire_select_demand_set,
 	.type = WIRE_SELECT_DEMAND,
+};
+
+const struct wire_msg wire_select_claim_file_msg = {
+	.name = "select-claim-file",
+	.doc = "Stored as the file \"claims\" of the data directory; never sent",
+	.set = &wire_select_claim_file_set,
+	.type = WIRE_SELECT_CLAIM_FILE,
 };

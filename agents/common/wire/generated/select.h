@@ -34,6 +34,9 @@
 /* Conditions whose effect is counted. */
 #define WIRE_SELECT_TALLY_MAX 32
 
+/* Bytes of the claims on one machine. */
+#define WIRE_SELECT_RESERVED_BYTES 196608
+
 /**
  * enum wire_select_gossip_kind - What a message of the gossip says
  * @WIRE_SELECT_GOSSIP_KIND_SWAP: Part of the sender's random sample.
@@ -329,6 +332,118 @@ struct wire_select_tally {
 
 extern const struct wire_set wire_select_tally_set;
 
+#define WIRE_SELECT_PART_NAME_LEN_MAX 64
+
+/**
+ * struct wire_select_part - A reserved amount of a numeric attribute
+ * @name: Attribute (1 to 64 bytes)
+ * @amount: Amount
+ * @unit: 0 count, 1 bytes, 2 ms, 3 Hz, 4 bit/s
+ */
+struct wire_select_part {
+	struct bytes name;
+	uint64_t amount;
+	uint8_t unit;
+};
+
+extern const struct wire_set wire_select_part_set;
+
+/**
+ * struct wire_select_part_list - list of struct wire_select_part
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_select_part_list {
+	const struct wire_select_part *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_select_part_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_select_part_list_next(const struct wire_select_part_list *l, size_t *pos,
+					      struct wire_select_part *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_select_part_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_SELECT_RESERVATION_JOB_LEN_MAX	63
+#define WIRE_SELECT_RESERVATION_PARTS_COUNT_MAX 4
+
+/**
+ * struct wire_select_reservation - The claim of a job on a machine
+ * @job: Job (1 to 63 bytes)
+ * @left_ms: Remaining lifetime
+ * @parts: None for the whole machine (at most 4 elements)
+ */
+struct wire_select_reservation {
+	struct bytes job;
+	uint32_t left_ms;
+	struct wire_select_part_list parts;
+};
+
+extern const struct wire_set wire_select_reservation_set;
+
+/**
+ * struct wire_select_reservation_list - list of struct wire_select_reservation
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_select_reservation_list {
+	const struct wire_select_reservation *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_select_reservation_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_select_reservation_list_next(const struct wire_select_reservation_list *l,
+						     size_t *pos,
+						     struct wire_select_reservation *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_select_reservation_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX 256
+
+/**
+ * struct wire_select_reservations - The claims on a machine
+ * @claims: Claims (at most 256 elements)
+ */
+struct wire_select_reservations {
+	struct wire_select_reservation_list claims;
+};
+
+extern const struct wire_set wire_select_reservations_set;
+
 #define WIRE_SELECT_GOSSIP_TARGET_LEN_MAX   16
 #define WIRE_SELECT_GOSSIP_CONTACTS_LEN_MAX 4096
 #define WIRE_SELECT_GOSSIP_UNSURE_LEN_MAX   16
@@ -458,23 +573,33 @@ extern const struct wire_set wire_select_answer_set;
  * @text: The query, with its claim (at most 4096 bytes, UTF-8)
  * @release: The job does not want the machine any more, which it got by the question of
  *   this number
+ * @attempt: The same in all rounds of one client query
+ * @has_attempt: is @attempt there?
  */
 struct wire_select_claim {
 	uint64_t ask_id;
 	struct bytes text;
 	bool release;
+	uint64_t attempt;
+	bool has_attempt;
 };
 
 extern const struct wire_set wire_select_claim_set;
+
+#define WIRE_SELECT_CLAIM_ANSWER_CLAIMS_LEN_MAX 196608
 
 /**
  * struct wire_select_claim_answer - Whether the machine is reserved now
  * @ask_id: From the question
  * @given: It is; else it does not match, or another job has it
+ * @claims: Of a listing: a select-reservations (at most 196608 bytes)
+ * @has_claims: is @claims there?
  */
 struct wire_select_claim_answer {
 	uint64_t ask_id;
 	bool given;
+	struct bytes claims;
+	bool has_claims;
 };
 
 extern const struct wire_set wire_select_claim_answer_set;
@@ -534,6 +659,24 @@ struct wire_select_demand {
 };
 
 extern const struct wire_set wire_select_demand_set;
+
+#define WIRE_SELECT_CLAIM_FILE_BOOT_LEN_MAX   36
+#define WIRE_SELECT_CLAIM_FILE_CLAIMS_LEN_MAX 196608
+
+/**
+ * struct wire_select_claim_file - Stored as the file "claims" of the data directory;
+ *   never sent
+ * @boot: The kernel's boot id; zeros if unknown (36 bytes)
+ * @uptime_ns: CLOCK_BOOTTIME when it was written
+ * @claims: A select-reservations (at most 196608 bytes)
+ */
+struct wire_select_claim_file {
+	struct bytes boot;
+	uint64_t uptime_ns;
+	struct bytes claims;
+};
+
+extern const struct wire_set wire_select_claim_file_set;
 
 /* A whole select-gossip message is never longer. */
 #define WIRE_SELECT_GOSSIP_SIZE_MAX 4216
@@ -662,7 +805,7 @@ static inline int wire_select_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim message is never longer. */
-#define WIRE_SELECT_CLAIM_SIZE_MAX 4138
+#define WIRE_SELECT_CLAIM_SIZE_MAX 4152
 
 extern const struct wire_msg wire_select_claim_msg;
 
@@ -705,7 +848,7 @@ static inline int wire_select_claim_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim-answer message is never longer. */
-#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 36
+#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 196650
 
 extern const struct wire_msg wire_select_claim_answer_msg;
 
@@ -921,6 +1064,50 @@ static inline int wire_select_demand_body_decode(const struct wire_header *h,
 						 struct wire_select_demand *m)
 {
 	return wire_body_decode(&wire_select_demand_msg, h, m);
+}
+
+/* A whole select-claim-file message is never longer. */
+#define WIRE_SELECT_CLAIM_FILE_SIZE_MAX 196686
+
+extern const struct wire_msg wire_select_claim_file_msg;
+
+/**
+ * wire_select_claim_file_encode() - append a whole message: Stored as the file "claims"
+ *   of the data directory; never sent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_select_claim_file_encode(const struct wire_select_claim_file *m,
+						struct buf *out)
+{
+	return wire_encode(&wire_select_claim_file_msg, m, out);
+}
+
+/**
+ * wire_select_claim_file_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_select_claim_file_decode(struct bytes in, struct wire_select_claim_file *m)
+{
+	return wire_decode(&wire_select_claim_file_msg, in, m);
+}
+
+/**
+ * wire_select_claim_file_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_select_claim_file_body_decode(const struct wire_header *h,
+						     struct wire_select_claim_file *m)
+{
+	return wire_body_decode(&wire_select_claim_file_msg, h, m);
 }
 
 #endif

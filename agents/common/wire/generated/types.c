@@ -17,6 +17,7 @@
 #include <common/wire/generated/order.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/generated/pubsub.h>
+#include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
 #include <common/wire/generated/service.h>
 #include <common/wire/generated/suspect.h>
@@ -330,6 +331,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_select_demand_ask_msg;
 	case WIRE_SELECT_DEMAND:
 		return &wire_select_demand_msg;
+	case WIRE_SELECT_CLAIM_FILE:
+		return &wire_select_claim_file_msg;
 	case WIRE_TXN_ASK:
 		return &wire_txn_ask_msg;
 	case WIRE_TXN_ANSWER:
@@ -576,6 +579,28 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dctl_unwatch_msg;
 	case WIRE_DCTL_PROGRESS:
 		return &wire_dctl_progress_msg;
+	case WIRE_SCTL_CLAIM_RENEW:
+		return &wire_sctl_claim_renew_msg;
+	case WIRE_SCTL_CLAIM_RELEASE:
+		return &wire_sctl_claim_release_msg;
+	case WIRE_SCTL_CLAIM_LIST:
+		return &wire_sctl_claim_list_msg;
+	case WIRE_SCTL_CLAIM:
+		return &wire_sctl_claim_msg;
+	case WIRE_SCTL_GROUP_FETCH:
+		return &wire_sctl_group_fetch_msg;
+	case WIRE_SCTL_GROUP_MESSAGE:
+		return &wire_sctl_group_message_msg;
+	case WIRE_SCTL_GROUP_FETCHED:
+		return &wire_sctl_group_fetched_msg;
+	case WIRE_SCTL_GROUP_ACK:
+		return &wire_sctl_group_ack_msg;
+	case WIRE_SCTL_GROUP_LIST:
+		return &wire_sctl_group_list_msg;
+	case WIRE_SCTL_GROUP:
+		return &wire_sctl_group_msg;
+	case WIRE_SCTL_GROUP_DELETE:
+		return &wire_sctl_group_delete_msg;
 	default:
 		return NULL;
 	}

@@ -193,6 +193,7 @@
  * @WIRE_SELECT_DEMAND_ASK: What do queries test that came by the receiver? Answered by
  *   select-demand
  * @WIRE_SELECT_DEMAND: What queries test that came by the sender lately
+ * @WIRE_SELECT_CLAIM_FILE: Stored as the file "claims" of the data directory; never sent
  * @WIRE_TXN_ASK: Ask an owner for its share in the decision of a transaction
  * @WIRE_TXN_ANSWER: Answer to txn-ask; what it says is durable
  * @WIRE_ORDER_BEAT: Heartbeats of the leaders of several groups on one node
@@ -339,6 +340,18 @@
  *   exists, then a dctl-progress with synced, then every change
  * @WIRE_DCTL_UNWATCH: End a watch of this connection
  * @WIRE_DCTL_PROGRESS: A watch or a long query is still running
+ * @WIRE_SCTL_CLAIM_RENEW: Extend the claims of a job without taking other machines
+ * @WIRE_SCTL_CLAIM_RELEASE: End the claims of a job
+ * @WIRE_SCTL_CLAIM_LIST: List claims
+ * @WIRE_SCTL_CLAIM: A claim on one machine
+ * @WIRE_SCTL_GROUP_FETCH: Take messages as a member of a consumer group, which is created
+ *   if necessary
+ * @WIRE_SCTL_GROUP_MESSAGE: A message that must be acknowledged
+ * @WIRE_SCTL_GROUP_FETCHED: Last item of the response to sctl-group-fetch
+ * @WIRE_SCTL_GROUP_ACK: Acknowledge messages, or set the time of their redelivery
+ * @WIRE_SCTL_GROUP_LIST: List the groups of a topic
+ * @WIRE_SCTL_GROUP: A consumer group
+ * @WIRE_SCTL_GROUP_DELETE: Remove a consumer group
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -492,6 +505,7 @@ enum wire_type {
 	WIRE_SELECT_SPACE = 0x0c07,
 	WIRE_SELECT_DEMAND_ASK = 0x0c08,
 	WIRE_SELECT_DEMAND = 0x0c09,
+	WIRE_SELECT_CLAIM_FILE = 0x0c0a,
 	WIRE_TXN_ASK = 0x0d01,
 	WIRE_TXN_ANSWER = 0x0d02,
 	WIRE_ORDER_BEAT = 0x0f01,
@@ -615,6 +629,17 @@ enum wire_type {
 	WIRE_DCTL_WATCH = 0x170c,
 	WIRE_DCTL_UNWATCH = 0x170d,
 	WIRE_DCTL_PROGRESS = 0x170e,
+	WIRE_SCTL_CLAIM_RENEW = 0x1a01,
+	WIRE_SCTL_CLAIM_RELEASE = 0x1a02,
+	WIRE_SCTL_CLAIM_LIST = 0x1a03,
+	WIRE_SCTL_CLAIM = 0x1a04,
+	WIRE_SCTL_GROUP_FETCH = 0x1a05,
+	WIRE_SCTL_GROUP_MESSAGE = 0x1a06,
+	WIRE_SCTL_GROUP_FETCHED = 0x1a07,
+	WIRE_SCTL_GROUP_ACK = 0x1a08,
+	WIRE_SCTL_GROUP_LIST = 0x1a09,
+	WIRE_SCTL_GROUP = 0x1a0a,
+	WIRE_SCTL_GROUP_DELETE = 0x1a0b,
 };
 
 #endif

@@ -93,13 +93,32 @@ static bool wanted(const struct select_op *op)
 	return !w.gone;
 }
 
-static int setup(void **state)
+static uint8_t saved[1024];
+static size_t saved_len;
+static int64_t load;
+
+static void save(void *ctx, struct bytes claims)
+{
+	assert_in_range(claims.len, 0, sizeof(saved));
+	memcpy(saved, claims.data, claims.len);
+	saved_len = claims.len;
+}
+
+static const struct attr_set *dynamic(void *ctx)
+{
+	static struct attr_set set;
+
+	attr_set_put(&set,
+		     &(struct attr){ .name = bytes_str("load1"), .type = ATTR_INT, .num = load });
+	return &set;
+}
+
+static int start(struct select_config cfg)
 {
 	struct attr cores = { .name = bytes_str("cores"), .type = ATTR_INT, .num = 8 };
 	struct attr name = { .name = bytes_str("machine"),
 			     .type = ATTR_STRING,
 			     .text = bytes_str("lonely") };
-	struct select_config cfg = { .bootstrap = nobody };
 	struct env_peer self = { .id = { { 1 } } };
 	struct arena arena;
 	size_t size = (select_arena_size(&cfg) + 63) & ~(size_t)63;
@@ -116,6 +135,18 @@ static int setup(void **state)
 	select_run(w.s);
 	w.op = (struct select_op){ .found = found, .done = done, .wanted = wanted };
 	return 0;
+}
+
+static int setup(void **state)
+{
+	return start((struct select_config){ .bootstrap = nobody });
+}
+
+static void restart(const struct select_config *cfg)
+{
+	free(w.mem);
+	start(*cfg);
+	select_alone(w.s);
 }
 
 static int teardown(void **state)
@@ -253,7 +284,7 @@ static void test_claim(void **state)
 	assert_int_equal(w.op.status, 0);
 	ask("limit 1");
 	assert_int_equal(w.found, 1);
-	/* It is over, for the next one; who has it renews it, and gives it up when that fails. */
+	/* It is over, for the next one; who has it renews it, and keeps it when that fails. */
 	ask("limit 1 claim 50s as b");
 	assert_int_equal(w.found, 1);
 	ask("limit 1 claim 50s as b");
@@ -262,9 +293,84 @@ static void test_claim(void **state)
 	assert_int_equal(w.found, 0);
 	assert_int_equal(w.op.status, -ENOENT);
 	ask("limit 1 claim 1s as c");
+	assert_int_equal(w.found, 0);
+	/* A new claim that fails keeps nothing. */
+	ask("true release b");
+	ask("limit 2 min 2 claim 1h as b");
+	ask("limit 1 claim 1s as c");
 	assert_int_equal(w.found, 1);
 	/* One that gets less than its limit looks three times. */
-	assert_int_equal(select_counters(w.s)->claimed, 7);
+	assert_int_equal(select_counters(w.s)->claimed, 10);
+}
+
+static uint32_t count(const char *text)
+{
+	ask(text);
+	return w.found;
+}
+
+static void test_claim_parts(void **state)
+{
+	select_alone(w.s);
+	assert_int_equal(count("limit 1 claim 1h as a take cores = 5"), 1);
+	assert_int_equal(count("limit 1 claim 1h as b take cores = 4"), 0);
+	assert_int_equal(count("limit 1 claim 1h as b take cores = 3"), 1);
+	assert_int_equal(count("limit 1 claim 1h as c take cores = 1"), 0);
+	assert_int_equal(count("limit 1 claim 1h as c take gpus = 1"), 0);
+	assert_int_equal(count("limit 1 claim 1h as whole"), 0);
+	/* A job's own part does not count against it, and a renewal keeps the part. */
+	assert_int_equal(count("limit 1 claim 1h as a take cores = 5"), 1);
+	assert_int_equal(count("true renew 1h as a"), 1);
+	assert_int_equal(count("limit 1 claim 1h as b take cores = 4"), 0);
+	assert_int_equal(count("true renew 1h as c"), 0);
+	assert_int_equal(count("true release a"), 1);
+	assert_int_equal(count("true release a"), 0);
+	assert_int_equal(count("limit 1 claim 1h as c take cores = 5"), 1);
+}
+
+static void test_claim_durable(void **state)
+{
+	const struct select_config cfg = { .bootstrap = nobody, .save = save };
+	struct query_error err;
+
+	restart(&cfg);
+	assert_int_equal(select_start(w.s, &w.op, bytes_str("limit 1 claim 1h as a take cores = 6"),
+				      &err),
+			 0);
+	run(ENV_SEC);
+	/* Neither a write in progress nor a failed one grants it. */
+	assert_false(w.done);
+	select_claims_saved(w.s, -EIO);
+	run(ENV_SEC);
+	assert_false(w.done);
+	select_claims_saved(w.s, 0);
+	assert_true(w.done);
+	assert_int_equal(w.found, 1);
+
+	restart(&(struct select_config){ .bootstrap = nobody });
+	assert_int_equal(select_claims_load(w.s, bytes_of(saved, saved_len), 3000 * ENV_SEC), 0);
+	assert_int_equal(count("limit 1 claim 1s as b take cores = 3"), 0);
+	assert_int_equal(count("limit 1 claim 1s as b take cores = 2"), 1);
+	run(600 * ENV_SEC);
+	assert_int_equal(count("limit 1 claim 1s as b"), 1);
+}
+
+static void test_where(void **state)
+{
+	const struct select_config cfg = { .bootstrap = nobody, .dynamic = dynamic };
+
+	restart(&cfg);
+	load = 4;
+	assert_int_equal(count("load1 == 4"), 0);
+	assert_int_equal(count("cores == 8 or cores == 9 where load1 / cores < 1 and cores > 1"),
+			 1);
+	assert_int_equal(count("cores == 9 where load1 == 4 or true"), 0);
+	assert_int_equal(count("where load1 < 5 limit 1 claim 1h as a"), 1);
+	/* The job's own load does not cost it the machine; a static condition still counts. */
+	load = 20;
+	assert_int_equal(count("where load1 < 5"), 0);
+	assert_int_equal(count("where load1 < 5 limit 1 claim 1h as a"), 1);
+	assert_int_equal(count("cores == 9 where load1 < 5 limit 1 claim 1h as a"), 0);
 }
 
 /* Nothing stays reserved for somebody who is not there to hear of it. */
@@ -337,9 +443,10 @@ static void test_refusals(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_alone),    TEST(test_limit_and_min),	  TEST(test_one_of_one),
-		TEST(test_count),    TEST(test_explain),	  TEST(test_show),
-		TEST(test_claim),    TEST(test_claim_for_nobody), TEST(test_claims_at_once),
+		TEST(test_alone),	TEST(test_limit_and_min),    TEST(test_one_of_one),
+		TEST(test_count),	TEST(test_explain),	     TEST(test_show),
+		TEST(test_claim),	TEST(test_claim_for_nobody), TEST(test_claims_at_once),
+		TEST(test_claim_parts), TEST(test_claim_durable),    TEST(test_where),
 		TEST(test_refusals),
 	};
 

@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Claims, topics and consumer groups. Include xos.h, which includes this file.
+ *
+ * A callback returns 0 to continue; any other value ends the call, which returns it.
+ * Besides the errors that are named here, a call may return those of xos_get().
+ */
+#ifndef _XOS_SCHED_H
+#define _XOS_SCHED_H
+
+#include "xos.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/**
+ * xos_select_from() - find machines by their attributes and their records in a namespace
+ * @x: handle
+ * @query: expression over static attributes
+ * @space: namespace; for "nodes", xos_select() with "where" in its query does the same
+ * @where: expression and clauses over the records
+ * @machine: called for each machine
+ * @ctx: its argument
+ * @answer: result; may be NULL
+ *
+ * Return: as xos_select().
+ */
+int xos_select_from(struct xos *x, const char *query, const char *space, const char *where,
+		    xos_machine_fn machine, void *ctx, struct xos_answer *answer);
+
+/* Attributes after "take". */
+#define XOS_PARTS_MAX 4
+
+/**
+ * struct xos_claim - the claim of a job on one machine; valid during the callback
+ * @job: job
+ * @machine: machine
+ * @left_ms: remaining lifetime
+ * @parts_n: entries of @parts; 0 if it is for the whole machine
+ * @parts: attributes, and amounts such as "4" or "1073741824B"
+ */
+struct xos_claim {
+	const char *job;
+	const char *machine;
+	uint32_t left_ms;
+	size_t parts_n;
+	struct {
+		const char *name;
+		const char *amount;
+	} parts[XOS_PARTS_MAX];
+};
+
+typedef int (*xos_claim_fn)(void *ctx, const struct xos_claim *c);
+
+/**
+ * xos_claim_renew() - extend the claims that xos_select() made; takes no other machine
+ * @x: handle
+ * @job: job
+ * @ttl_ms: new lifetime, from 1 second to 1 day
+ * @min: machines that the job must hold; 0 means 1
+ * @machine: called for each machine; may be NULL
+ * @ctx: its argument
+ * @answer: result; may be NULL
+ *
+ * Return: 0; -ENOENT if fewer than @min were renewed; -EINVAL.
+ */
+int xos_claim_renew(struct xos *x, const char *job, uint32_t ttl_ms, uint32_t min,
+		    xos_machine_fn machine, void *ctx, struct xos_answer *answer);
+
+/**
+ * xos_claim_release() - end the claims of a job
+ * @x: handle
+ * @job: job
+ * @machine: only on this machine; NULL for all
+ *
+ * Return: 0; -ENOENT if no such claim was found.
+ */
+int xos_claim_release(struct xos *x, const char *job, const char *machine);
+
+/**
+ * xos_claim_list() - list claims
+ * @x: handle
+ * @job: only those of this job; NULL for all
+ * @claim: called for each
+ * @ctx: its argument
+ * @answer: result, not complete if a machine did not respond; may be NULL
+ *
+ * Return: 0, or what @claim returned.
+ */
+int xos_claim_list(struct xos *x, const char *job, xos_claim_fn claim, void *ctx,
+		   struct xos_answer *answer);
+
+/**
+ * struct xos_message - a message of a topic; valid during the callback
+ * @number: its number in the topic
+ * @time_us: when it was published, in microseconds since 1970
+ * @deliveries: in a consumer group, 1 for the first delivery; otherwise 0
+ * @data: the message
+ * @len: its bytes
+ */
+struct xos_message {
+	uint64_t number;
+	uint64_t time_us;
+	uint32_t deliveries;
+	const void *data;
+	size_t len;
+};
+
+typedef int (*xos_message_fn)(void *ctx, const struct xos_message *m);
+
+/**
+ * xos_publish() - publish a message durably
+ * @x: handle
+ * @topic: topic
+ * @data: message
+ * @len: its bytes, at most 60 KiB
+ * @number: result: its number; may be NULL
+ *
+ * To publish exactly once, use an XOS_PUBLISH step in a transaction with an id.
+ *
+ * Return: 0; -EMSGSIZE; -ETIMEDOUT if it may or may not be published.
+ */
+int xos_publish(struct xos *x, const char *topic, const void *data, size_t len, uint64_t *number);
+
+/**
+ * struct xos_subscriber - a reader of all messages of a topic
+ * @topic: topic
+ * @name: the grid stores the position under this name; NULL: only @next has it
+ * @oldest: a new subscriber starts with the oldest message instead of the next one
+ * @wait_ms: how long to wait if there is none; at most half the handle's timeout is used
+ * @next: 0 at first. A read sets it, and the next read confirms the messages before it
+ * @lost: result: retention removed messages before this subscriber read them
+ */
+struct xos_subscriber {
+	const char *topic;
+	const char *name;
+	int oldest;
+	unsigned int wait_ms;
+	uint64_t next;
+	int lost;
+};
+
+/**
+ * xos_topic_read() - read the next messages
+ * @x: handle
+ * @s: subscriber
+ * @message: called for each, in order
+ * @ctx: its argument
+ *
+ * Return: 0, also if there was none; or what @message returned. After an error, the next
+ * read returns the same messages.
+ */
+int xos_topic_read(struct xos *x, struct xos_subscriber *s, xos_message_fn message, void *ctx);
+
+/**
+ * struct xos_topic - a topic; valid during the callback
+ * @name: its name
+ * @first: number of the oldest retained message
+ * @next: number of the next message
+ * @bytes: size of the retained messages
+ */
+struct xos_topic {
+	const char *name;
+	uint64_t first;
+	uint64_t next;
+	uint64_t bytes;
+};
+
+typedef int (*xos_topic_fn)(void *ctx, const struct xos_topic *t);
+
+/**
+ * xos_topic_list() - list all topics
+ * @x: handle
+ * @topic: called for each
+ * @ctx: its argument
+ *
+ * Return: 0, or what @topic returned.
+ */
+int xos_topic_list(struct xos *x, xos_topic_fn topic, void *ctx);
+
+/**
+ * xos_topic_delete() - start to remove all messages of a topic
+ * @x: handle
+ * @topic: topic
+ *
+ * Return: 0; -EBUSY while the node removes another one.
+ */
+int xos_topic_delete(struct xos *x, const char *topic);
+
+/**
+ * struct xos_consumer - a member of a consumer group
+ * @topic: topic
+ * @group: the group; the first fetch creates it
+ * @latest: a new group starts with the next message instead of the oldest
+ * @count: most messages of one fetch, up to 256; 0 means 1
+ * @wait_ms: how long to wait if there is none; at most half the handle's timeout is used
+ * @ack_ms: time until an unacknowledged message is redelivered; 0 means 30 seconds
+ * @lost: result: retention removed messages that the group had not acknowledged
+ */
+struct xos_consumer {
+	const char *topic;
+	const char *group;
+	int latest;
+	uint32_t count;
+	unsigned int wait_ms;
+	unsigned int ack_ms;
+	int lost;
+};
+
+/**
+ * xos_group_fetch() - take messages that no other consumer of the group holds
+ * @x: handle
+ * @c: consumer
+ * @message: called for each
+ * @ctx: its argument
+ *
+ * Return: 0, also if there was none; or what @message returned.
+ */
+int xos_group_fetch(struct xos *x, struct xos_consumer *c, xos_message_fn message, void *ctx);
+
+/**
+ * xos_group_ack() - acknowledge messages
+ * @x: handle
+ * @c: consumer
+ * @numbers: the messages
+ * @n: 1 to 256
+ *
+ * Return: 0; -EALREADY if one is not pending, and then nothing has changed.
+ */
+int xos_group_ack(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n);
+
+/**
+ * xos_group_retry() - give messages back, or keep them longer
+ * @x: handle
+ * @c: consumer
+ * @numbers: the messages
+ * @n: 1 to 256
+ * @after_ms: time from now until they are redelivered
+ *
+ * Return: as xos_group_ack().
+ */
+int xos_group_retry(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n,
+		    unsigned int after_ms);
+
+/**
+ * struct xos_group - a consumer group; valid during the callback
+ * @name: its name
+ * @waiting: messages that were never delivered
+ * @pending: messages that were delivered and not acknowledged
+ * @losses: how often retention removed unacknowledged messages
+ */
+struct xos_group {
+	const char *name;
+	uint64_t waiting;
+	uint32_t pending;
+	uint64_t losses;
+};
+
+typedef int (*xos_group_fn)(void *ctx, const struct xos_group *g);
+
+/**
+ * xos_group_list() - list the consumer groups of a topic
+ * @x: handle
+ * @topic: topic
+ * @group: called for each
+ * @ctx: its argument
+ *
+ * Return: 0, or what @group returned.
+ */
+int xos_group_list(struct xos *x, const char *topic, xos_group_fn group, void *ctx);
+
+/**
+ * xos_group_delete() - remove a consumer group
+ * @x: handle
+ * @topic: topic
+ * @group: group
+ *
+ * Return: 0; -ENOENT.
+ */
+int xos_group_delete(struct xos *x, const char *topic, const char *group);
+
+/* Asynchronous variants, as in xos.h; @ctx is for @done and the other callback. */
+int xos_claim_renew_async(struct xos *x, const char *job, uint32_t ttl_ms, uint32_t min,
+			  xos_machine_fn machine, struct xos_answer *answer, xos_done_fn done,
+			  void *ctx);
+int xos_claim_release_async(struct xos *x, const char *job, const char *machine, xos_done_fn done,
+			    void *ctx);
+int xos_publish_async(struct xos *x, const char *topic, const void *data, size_t len,
+		      uint64_t *number, xos_done_fn done, void *ctx);
+int xos_topic_read_async(struct xos *x, struct xos_subscriber *s, xos_message_fn message,
+			 xos_done_fn done, void *ctx);
+int xos_group_fetch_async(struct xos *x, struct xos_consumer *c, xos_message_fn message,
+			  xos_done_fn done, void *ctx);
+int xos_group_ack_async(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers,
+			size_t n, xos_done_fn done, void *ctx);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

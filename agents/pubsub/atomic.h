@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A transaction that also publishes messages and acknowledges messages of consumer groups.
+ * Its writes, publications and acknowledgements all take effect, or none does.
+ */
+#ifndef _XOS_PUBSUB_ATOMIC_H
+#define _XOS_PUBSUB_ATOMIC_H
+
+#include <pubsub/group.h>
+#include <pubsub/staged.h>
+
+/* Publications and acknowledgements of one transaction. */
+#define PUBSUB_ACTIONS_MAX 256
+
+/* PUBSUB_RETRY leaves a message pending, and sets the time of its redelivery. */
+enum pubsub_verb { PUBSUB_PUBLISH, PUBSUB_ACK, PUBSUB_RETRY };
+
+/**
+ * struct pubsub_action - what a transaction does with a topic
+ * @verb: what
+ * @topic: topic
+ * @data: the message to publish; else the name of the group
+ * @number: the message to acknowledge or retry; result of a publication
+ * @retry_ns: time from now until the redelivery
+ * @status: result: -EALREADY if the message is not pending, -EINVAL or -EMSGSIZE for a bad field
+ * @first: private: the first action on the same item; it keeps the item's key, version and value
+ * @key: private
+ * @version: private
+ * @value: private
+ * @staged: private
+ */
+struct pubsub_action {
+	enum pubsub_verb verb;
+	struct bytes topic;
+	struct bytes data;
+	uint64_t number;
+	uint64_t retry_ns;
+	int status;
+	struct pubsub_action *first;
+	struct bytes key;
+	struct dht_version version;
+	struct bytes value;
+	struct pubsub_staged staged;
+};
+
+/**
+ * struct pubsub_txn - the transaction; in memory of the caller
+ * @run: as for txn_run_start(), results included; it may have no steps
+ * @actions: borrowed until @run->done. If one fails, that is the status of @run
+ * @actions_n: 1 to PUBSUB_ACTIONS_MAX
+ * @mem: pubsub_txn_size() bytes, aligned as by malloc(), until @run->done
+ * @priv: private; zero at first
+ */
+struct pubsub_txn {
+	struct txn_run *run;
+	struct pubsub_action *actions;
+	uint32_t actions_n;
+	void *mem;
+	struct {
+		struct pubsub *p;
+		struct env_timer timer;
+		struct txn_run run;
+		struct group *group;
+		struct buf mem;
+		size_t kept;
+		uint64_t until_ns;
+		uint32_t tries;
+		int doomed;
+	} priv;
+};
+
+size_t pubsub_txn_size(const struct pubsub_txn *t);
+
+/**
+ * pubsub_txn_start() - run it
+ * @p: topics
+ * @t: transaction
+ *
+ * Return: 0 (then @t->run->done follows); -E2BIG for too many actions; -EINVAL or -EMSGSIZE
+ * for a bad action; -EACCES if a step names one of the grid's own keys.
+ */
+int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t);
+
+/* Abandon it; the outcome is unknown. Harmless if it was not started. */
+void pubsub_txn_stop(struct pubsub_txn *t);
+
+#endif

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Consumer groups: each message of a topic goes to one consumer of a group at a time, and
+ * again to some consumer until one acknowledges it (atomic.h).
+ *
+ * A group is one item, which transactions change. It is stored as the cursor of a named
+ * subscriber with a reserved name, so backups treat both alike.
+ */
+#ifndef _XOS_PUBSUB_GROUP_H
+#define _XOS_PUBSUB_GROUP_H
+
+#include <common/base/buf.h>
+#include <pubsub/pubsub.h>
+
+#define GROUP_MARK	  "\0g"
+#define GROUP_MARK_LEN	  2
+#define GROUP_NAME_MAX	  (PUBSUB_NAME_MAX - GROUP_MARK_LEN)
+/* Unacknowledged messages of a group; at this limit only they are delivered. */
+#define GROUP_PENDING_MAX 1024
+/* Bytes of a stored group. */
+#define GROUP_ITEM_MAX	  (64 * 1024)
+/* Messages of one fetch, and their bytes. */
+#define GROUP_FETCH_MAX	  256
+#define GROUP_FETCH_BYTES (2 * PUBSUB_MESSAGE_MAX)
+
+/**
+ * struct group - a consumer group, decoded
+ * @next: first message that was never delivered
+ * @losses: how often retention removed unacknowledged messages
+ * @n: entries of @pending
+ * @pending: unacknowledged messages in ascending order, with the hybrid time of their redelivery
+ */
+struct group {
+	uint64_t next;
+	uint64_t losses;
+	uint32_t n;
+	struct group_pending {
+		uint64_t number;
+		uint64_t until_us;
+		uint32_t deliveries;
+	} pending[GROUP_PENDING_MAX];
+};
+
+/* The key of a group, in PUBSUB_KEY_MAX bytes at @mem. Without @name: the prefix of all. */
+struct bytes group_key(uint8_t *mem, struct bytes topic, struct bytes name);
+
+/* Return: 0 or -EBADMSG. */
+int group_decode(struct group *g, struct bytes value);
+
+/* Append at most GROUP_ITEM_MAX bytes to @mem, and return them. */
+struct bytes group_encode(const struct group *g, struct buf *mem);
+
+/* Return: NULL if the message is not pending. */
+struct group_pending *group_find(struct group *g, uint64_t number);
+
+void group_remove(struct group *g, struct group_pending *p);
+
+/* A message that a fetch has taken. @deliveries is 1 the first time. */
+struct group_message {
+	struct pubsub_message m;
+	uint32_t deliveries;
+};
+
+/**
+ * struct group_fetch - take messages for one consumer; in memory of the caller
+ * @done: called once, never from inside group_fetch_start()
+ * @wanted: is the consumer still there? If not, nothing is taken. May be NULL
+ * @ctx: of the caller
+ * @topic: borrowed until @done
+ * @name: of the group, which is created if necessary; borrowed until @done
+ * @latest: a new group starts with the next message instead of the oldest
+ * @count: most messages to take, 1 to GROUP_FETCH_MAX
+ * @wait_ns: how long to wait if there is none
+ * @ack_ns: time until they are redelivered
+ * @status: result: 0, also without messages, or as struct txn_run
+ * @lost: result: retention removed messages that the group had not acknowledged
+ * @n: result: entries of @v
+ * @v: result: the messages, overdue ones first
+ * @priv: private
+ */
+struct group_fetch {
+	void (*done)(struct group_fetch *f);
+	bool (*wanted)(const struct group_fetch *f);
+	void *ctx;
+	struct bytes topic;
+	struct bytes name;
+	bool latest;
+	uint32_t count;
+	uint64_t wait_ns;
+	uint64_t ack_ns;
+	int status;
+	bool lost;
+	uint32_t n;
+	struct group_message v[GROUP_FETCH_MAX];
+	struct {
+		struct pubsub *p;
+		struct env_timer timer;
+		uint64_t until_ns;
+		uint32_t tries;
+		bool is_new;
+		struct dht_version version;
+		struct txn_run run;
+		struct txn_step step[2];
+		struct pubsub_read read;
+		struct group group;
+		uint8_t key[PUBSUB_KEY_MAX];
+		uint8_t item[GROUP_ITEM_MAX];
+		uint8_t data[GROUP_FETCH_BYTES];
+	} priv;
+};
+
+/* Return: 0 (then @f->done follows); -EINVAL for a bad topic, name or count. */
+int group_fetch_start(struct pubsub *p, struct group_fetch *f);
+
+/* Abandon a fetch that was started; what it has taken is redelivered. */
+void group_fetch_stop(struct group_fetch *f);
+
+#endif

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "claim_file.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <common/base/assert.h>
+#include <common/daemon/log.h>
+#include <common/wire/generated/select.h>
+
+#define FILE_MAX (WIRE_SELECT_RESERVED_BYTES + 256)
+
+static uint64_t uptime_ns(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_BOOTTIME, &t);
+	return (uint64_t)t.tv_sec * ENV_SEC + (uint64_t)t.tv_nsec;
+}
+
+static void read_boot_id(struct claim_file *f)
+{
+	FILE *in = fopen("/proc/sys/kernel/random/boot_id", "re");
+
+	if (!in)
+		return;
+	if (fread(f->boot, sizeof(f->boot), 1, in) != 1)
+		f->boot[0] = 0;
+	fclose(in);
+}
+
+/*
+ * A lower bound of the time since the file was written. The wall clock is not used: if it
+ * were wrong, a claim would end while its job relies on it.
+ */
+static uint64_t elapsed_ns(const struct claim_file *f, const struct wire_select_claim_file *m)
+{
+	uint64_t now = uptime_ns();
+	bool known = f->boot[0] && m->boot.data[0];
+
+	if (now < m->uptime_ns || (known && memcmp(m->boot.data, f->boot, sizeof(f->boot))))
+		return now;
+	return now - m->uptime_ns;
+}
+
+static int load(struct claim_file *f)
+{
+	struct wire_select_claim_file m;
+	struct secure_blob blob;
+	int err;
+
+	if (access(f->path, F_OK) && errno == ENOENT)
+		return 0;
+	if (secure_file_read(f->path, false, &blob, f->reason)) {
+		log_say(ENV_ERR, "cannot read the claims on this machine: %s", f->reason);
+		return -1;
+	}
+	err = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
+	      select_claims_load(f->select, m.claims, elapsed_ns(f, &m));
+	secure_blob_wipe(&blob);
+	if (err)
+		log_say(ENV_ERR,
+			"%s is damaged; remove it to start without the claims that jobs hold on this machine",
+			f->path);
+	return err ? -1 : 0;
+}
+
+static void *write_file(void *ctx)
+{
+	struct claim_file *f = ctx;
+
+	f->err = secure_file_write(f->path, 0600, f->data, f->len, f->reason);
+	env_uv_async_send(f->wake);
+	return NULL;
+}
+
+static void written(void *ctx)
+{
+	struct claim_file *f = ctx;
+
+	if (f->writing)
+		pthread_join(f->thread, NULL);
+	f->writing = false;
+	if (f->err)
+		log_say(ENV_WARN,
+			"a claim on this machine is refused because it cannot be saved: %s",
+			f->reason);
+	select_claims_saved(f->select, f->err);
+}
+
+void claim_file_save(struct claim_file *f, struct bytes claims)
+{
+	const struct wire_select_claim_file m = { .boot = bytes_of(f->boot, sizeof(f->boot)),
+						  .uptime_ns = uptime_ns(),
+						  .claims = claims };
+	struct buf b = buf_of(f->data, FILE_MAX);
+	sigset_t all, old;
+
+	xassert(!f->writing);
+	xassert(!wire_select_claim_file_encode(&m, &b));
+	f->len = b.len;
+	sigfillset(&all);
+	pthread_sigmask(SIG_SETMASK, &all, &old);
+	f->writing = !pthread_create(&f->thread, NULL, write_file, f);
+	pthread_sigmask(SIG_SETMASK, &old, NULL);
+	if (!f->writing)
+		write_file(f);
+}
+
+int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_dir,
+		    struct select *select)
+{
+	f->select = select;
+	secure_path(f->path, data_dir, "claims");
+	read_boot_id(f);
+	f->data = malloc(FILE_MAX);
+	if (!f->data || env_uv_async_add(env, written, f, &f->wake)) {
+		log_say(ENV_ERR, "cannot load the claims on this machine: out of memory");
+		return -1;
+	}
+	return load(f);
+}
+
+void claim_file_close(struct claim_file *f)
+{
+	if (f->writing)
+		pthread_join(f->thread, NULL);
+	env_uv_async_del(f->wake);
+	free(f->data);
+}

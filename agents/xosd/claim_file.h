@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The file "claims" of the data directory: the claims on this machine. A thread writes it, so
+ * that the event loop never waits for the disk.
+ */
+#ifndef _XOS_XOSD_CLAIM_FILE_H
+#define _XOS_XOSD_CLAIM_FILE_H
+
+#include <pthread.h>
+
+#include <common/env/env_uv.h>
+#include <common/secure/file.h>
+#include <select/routing/select.h>
+
+#define CLAIM_BOOT_ID_LEN 36
+
+/**
+ * struct claim_file - the file and its writer
+ * @select: is told when a write has ended
+ * @wake: the thread has finished
+ * @thread: runs for one write, if @writing
+ * @writing: see @thread
+ * @data: contents to write
+ * @len: their length
+ * @err: result of the write
+ * @reason: why it failed
+ * @boot: identifies this boot of the machine; zero if unknown
+ * @path: the file
+ */
+struct claim_file {
+	struct select *select;
+	struct env_uv_async *wake;
+	pthread_t thread;
+	bool writing;
+	uint8_t *data;
+	size_t len;
+	int err;
+	char reason[SECURE_REASON_MAX];
+	char boot[CLAIM_BOOT_ID_LEN];
+	char path[SECURE_PATH_MAX];
+};
+
+/* Load the claims into @select. Return: 0, or -1 after logging why. */
+int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_dir,
+		    struct select *select);
+
+/* select_config.save */
+void claim_file_save(struct claim_file *f, struct bytes claims);
+
+/* Wait for a write in progress. Harmless without claim_file_open(). */
+void claim_file_close(struct claim_file *f);
+
+#endif

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "topic_group.h"
+
+#include <errno.h>
+#include <limits.h>
+
+#include <common/wire/generated/sctl.h>
+#include <select/lang/number.h>
+
+#include "agent.h"
+#include "text.h"
+
+#define US_IN_S	    1000000
+#define TIME_MAX_MS (24 * 3600 * 1000)
+/* Of one request. */
+#define WAIT_MAX_MS 5000
+
+struct fetched {
+	uint32_t n;
+	bool lost;
+};
+
+int topic_take_bytes(struct args *args, const char *what, struct bytes *out)
+{
+	char *word = args_next(args);
+
+	if (!word || !*word)
+		return fail(EXIT_SYNTAX, "%s is missing", what);
+	if (text_unescape(word, out))
+		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", what);
+	return EXIT_OK;
+}
+
+static int take_group(struct args *args, struct bytes *topic, struct bytes *group)
+{
+	int status = topic_take_bytes(args, "the topic", topic);
+
+	return status == EXIT_OK ? topic_take_bytes(args, "the group", group) : status;
+}
+
+static int take_time(struct args *args, const char *what, uint32_t *ms)
+{
+	const char *word = args_next(args);
+	struct number n;
+
+	if (!word || number_parse(bytes_str(word), &n) || n.unit != ATTR_MS || n.value < 0 ||
+	    n.value > TIME_MAX_MS)
+		return fail(EXIT_SYNTAX, "'%s' takes a time up to 1d, such as 30s", what);
+	*ms = (uint32_t)n.value;
+	return EXIT_OK;
+}
+
+static int message(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_sctl_group_fetched end;
+	struct wire_sctl_group_message m;
+	struct fetched *f = ctx;
+
+	if (!wire_sctl_group_fetched_decode(msg, &end)) {
+		f->lost = end.lost;
+		return 0;
+	}
+	if (wire_sctl_group_message_decode(msg, &m))
+		return -EPROTO;
+	f->n++;
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "number", "%s", m.number);
+	print_uint(PRINT_JSON, "time", NULL, m.time / US_IN_S);
+	print_uint(PRINT_ANY, "deliveries", "\t%s", m.deliveries);
+	print_bytes(PRINT_ANY, "message", "\t%s", m.message);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+int topic_fetch(struct args *args)
+{
+	uint32_t most = xosctl.timeout_ms / 2 < WAIT_MAX_MS ? xosctl.timeout_ms / 2 + 1 :
+							      WAIT_MAX_MS;
+	uint32_t wait = 0, ack = 0, now;
+	struct bytes topic = { 0 }, group = { 0 };
+	struct fetched f = { 0 };
+	unsigned long count = 1;
+	bool latest = false;
+	int status = take_group(args, &topic, &group);
+
+	while (status == EXIT_OK && args->argc) {
+		if (args_match(args, "count"))
+			status = args_uint(args, "count", WIRE_SCTL_FETCH_MAX, &count);
+		else if (args_match(args, "wait"))
+			status = take_time(args, "wait", &wait);
+		else if (args_match(args, "redeliver"))
+			status = take_time(args, "redeliver", &ack);
+		else if (args_match(args, "latest"))
+			latest = true;
+		else
+			status = args_end(args);
+	}
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	do {
+		now = wait < most ? wait : most;
+		wait -= now;
+		status = AGENT_REQUEST(AGENT_XOSD, sctl_group_fetch, message, &f, .topic = topic,
+				       .group = group, .has_count = true, .count = (uint32_t)count,
+				       .has_wait_ms = true, .wait_ms = now, .has_ack_ms = true,
+				       .ack_ms = ack, .latest = latest);
+	} while (status == EXIT_OK && wait && !f.n && !f.lost);
+	print_close_array();
+	if (status == EXIT_OK && f.lost)
+		return fail(
+			EXIT_REFUSED,
+			"messages were discarded before this group acknowledged them; raise the limits under [topics], or consume sooner");
+	return status;
+}
+
+static int acknowledge(struct args *args, bool retry)
+{
+	struct bytes topic = { 0 }, group = { 0 };
+	uint64_t numbers[WIRE_SCTL_FETCH_MAX];
+	int status = take_group(args, &topic, &group);
+	uint32_t n = 0, ms = 0;
+
+	while (status == EXIT_OK && (args->argc || !n)) {
+		unsigned long number = 0;
+
+		if (retry && n && args_match(args, "after")) {
+			status = take_time(args, "after", &ms);
+			continue;
+		}
+		if (n == WIRE_SCTL_FETCH_MAX)
+			return fail(EXIT_SYNTAX, "at most %u messages can be named", n);
+		status = args_uint(args, "the number of a message", LONG_MAX, &number);
+		numbers[n++] = number;
+	}
+	if (status != EXIT_OK)
+		return status;
+	return AGENT_REQUEST(AGENT_XOSD, sctl_group_ack, NULL, NULL, .topic = topic, .group = group,
+			     .numbers = { .v = numbers, .n = n }, .has_retry_ms = retry,
+			     .retry_ms = ms);
+}
+
+int topic_ack(struct args *args)
+{
+	return acknowledge(args, false);
+}
+
+int topic_retry(struct args *args)
+{
+	return acknowledge(args, true);
+}
+
+static int group_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_sctl_group m;
+
+	if (wire_sctl_group_decode(msg, &m))
+		return -EPROTO;
+	print_open_object(NULL);
+	print_bytes(PRINT_ANY, "group", "%s", m.group);
+	print_uint(PRINT_ANY, "waiting", " waiting %s", m.waiting);
+	print_uint(PRINT_ANY, "pending", " pending %s", m.pending);
+	print_uint(PRINT_ANY, "losses", " losses %s", m.losses);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+int topic_groups(struct args *args)
+{
+	struct bytes topic = { 0 };
+	int status = topic_take_bytes(args, "the topic", &topic);
+
+	if (status != EXIT_OK || args_end(args) != EXIT_OK)
+		return EXIT_SYNTAX;
+	print_open_array(NULL);
+	status = AGENT_REQUEST(AGENT_XOSD, sctl_group_list, group_item, NULL, .topic = topic);
+	print_close_array();
+	return status;
+}
+
+int topic_ungroup(struct args *args)
+{
+	struct bytes topic = { 0 }, group = { 0 };
+
+	if (take_group(args, &topic, &group) != EXIT_OK || args_end(args) != EXIT_OK)
+		return EXIT_SYNTAX;
+	return AGENT_REQUEST(AGENT_XOSD, sctl_group_delete, NULL, NULL, .topic = topic,
+			     .group = group);
+}
