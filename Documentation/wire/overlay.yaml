@@ -605,6 +605,7 @@ messages:
         max-len: key-len
         required: true
         doc: First key wanted.
+      - { name: changes, type: u64, doc: "The sender can apply changes, so the range need not be frozen yet. The value is that of the last chunk that it has stored, at first 0." }
   - name: ring-chunk
     doc: Items of an arc that is being transferred.
     attributes:
@@ -631,6 +632,9 @@ messages:
         type: binary
         max-len: key-len
         doc: First key that is not here; absent when all are.
+      - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
+      - { name: changes, type: u64, doc: "Position in the sender's log of changed keys after this chunk. If it has advanced, the items are changes, in any order, and an empty record removes its key." }
+      - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
   - name: ring-commit
     doc: The joiner has all items durable and asks for the arc.
     attributes:
@@ -795,6 +799,7 @@ messages:
         max-len: key-len
         required: true
         doc: First key wanted.
+      - { name: takes-horizon, type: flag, doc: "The sender understands the collection horizon." }
   - name: ring-fetch-answer
     doc: Answer to ring-fetch.
     attributes:
@@ -825,6 +830,7 @@ messages:
         type: binary
         max-len: key-len
         doc: First key that is not covered; absent when all are, to the end of the class.
+      - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is

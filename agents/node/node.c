@@ -6,6 +6,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
+#include <kv/gc/gc.h>
 #include <kv/txn/node_txn.h>
 
 /* Defaults of struct node_config. */
@@ -27,6 +28,11 @@
 #define ASK_NS	     (1000 * ENV_MS)
 #define REPAIR_NS    (3600 * ENV_SEC)
 #define REPAIR_RATE  (4 * 1024 * 1024)
+#define COLLECT_NS   (30 * ENV_SEC)
+#define IDS_NS	     (600 * ENV_SEC)
+/* Zones of the zone map: small configurations get few. */
+#define ZONES_SMALL  128
+#define ZONES_LARGE  4096
 
 struct node {
 	struct env *env;
@@ -36,6 +42,7 @@ struct node {
 	struct witness *witness;
 	struct dht *dht;
 	struct txns *txns;
+	struct gc *gc;
 	struct pubsub *pubsub;
 	uint64_t received;
 	uint64_t refused;
@@ -121,18 +128,31 @@ static struct pubsub_config pubsub_config_fill(const struct node_config *cfg)
 	};
 }
 
+static struct gc_config gc_config_fill(const struct node_config *cfg)
+{
+	return (struct gc_config){
+		.zones_max = cfg->ops_max && cfg->ops_max <= 32 ? ZONES_SMALL : ZONES_LARGE,
+		.grace_ns = cfg->collect_off ? 0 :
+			    cfg->collect_ns  ? cfg->collect_ns :
+					       COLLECT_NS,
+		.ids_ns = cfg->ids_ns ? cfg->ids_ns : IDS_NS,
+	};
+}
+
 size_t node_arena_size(const struct node_config *cfg)
 {
 	struct pubsub_config pubsub = pubsub_config_fill(cfg);
 	struct dht_config dht = dht_config_fill(cfg);
 	struct txn_config txn = txn_config_fill(cfg);
+	struct gc_config gc = gc_config_fill(cfg);
 	struct ring_config ring;
 
 	ring_config_fill(&ring, cfg);
 	xassert(ring.known_max);
 	return sizeof(struct node) + SUSPECT_WATCH_MAX * sizeof(struct suspect_watch) +
 	       RING_LINK_ARENA_SIZE + ring_arena_size(&ring) + dht_arena_size(&dht) +
-	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + witness_arena_size() + 256;
+	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + witness_arena_size() +
+	       gc_arena_size(&gc) + 256;
 }
 
 static bool name_ok(const char *name)
@@ -169,6 +189,7 @@ static void services_start(void *ctx)
 	txns_start(node->txns);
 	pubsub_start(node->pubsub);
 	dht_start(node->dht);
+	gc_start(node->gc);
 }
 
 static uint64_t node_writes(void *ctx)
@@ -186,6 +207,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 					  .accept_copy = cfg->accept_copy,
 					  .started = services_start,
 					  .writes = node_writes };
+	struct gc_config gc = gc_config_fill(cfg);
 	struct dht_config dht;
 	struct txn_config txn;
 	struct pubsub_config pubsub;
@@ -206,6 +228,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	dht = dht_config_fill(cfg);
 	node = arena_alloc(arena, sizeof(*node));
 	node->env = env;
+	node->gc = gc_init(arena, &store, &gc);
 	suspect_init(&node->suspect, arena, env, cfg->ping_ns ? cfg->ping_ns : PING_NS,
 		     SUSPECT_WATCH_MAX);
 	ring_link_init(&node->link, arena, env, &self);
@@ -220,6 +243,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	home = (struct txn_home){ env, store, node->ring, &node->link, node->dht };
 	txn = txn_config_fill(cfg);
 	node->txns = txns_init(arena, &home, &txn);
+	gc_attach(node->gc, &home, node->txns);
 	topics = (struct pubsub_home){ env, node->ring, &node->link, node->dht, node->txns };
 	pubsub = pubsub_config_fill(cfg);
 	node->pubsub = pubsub_init(arena, &topics, &pubsub);
@@ -262,7 +286,8 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 		return;
 	if (ring_recv(node->ring, from, &h))
 		witness_received(node->witness, from);
-	else if (!suspect_recv(&node->suspect, from, &h) && !pubsub_recv(node->pubsub, from, &h))
+	else if (!suspect_recv(&node->suspect, from, &h) && !pubsub_recv(node->pubsub, from, &h) &&
+		 !gc_recv(node->gc, from, &h))
 		node->unknown++;
 }
 
@@ -371,6 +396,11 @@ struct txns *node_txns(struct node *node)
 {
 	xassert(node);
 	return node->txns;
+}
+
+struct gc *node_gc(struct node *node)
+{
+	return node->gc;
 }
 
 const struct ring *node_ring(const struct node *node)
@@ -497,6 +527,18 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_disagreed", c->disagreed);
 }
 
+static void gc_counters_show(const struct gc_counters *c, node_counter_fn visit, void *ctx)
+{
+	SHOW("gc_rounds", c->rounds);
+	SHOW("gc_rounds_failed", c->rounds_failed);
+	SHOW("gc_removed", c->removed);
+	SHOW("gc_deferred", c->deferred);
+	SHOW("gc_refused", c->refused);
+	SHOW("gc_ids_forgotten", c->ids_forgotten);
+	SHOW("gc_scanned", c->scanned);
+	SHOW("gc_malformed", c->malformed);
+}
+
 static void pubsub_counters_show(const struct pubsub_counters *c, node_counter_fn visit, void *ctx)
 {
 	xassert(visit);
@@ -535,5 +577,6 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	witness_counters_show(witness_counters(node->witness), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	txn_counters_show(txns_counters(node->txns), visit, ctx);
+	gc_counters_show(gc_counters(node->gc), visit, ctx);
 	pubsub_counters_show(pubsub_counters(node->pubsub), visit, ctx);
 }

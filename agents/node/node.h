@@ -51,6 +51,9 @@ struct node;
  * @repair_every_ns: time between two comparisons of the node's items with the other classes, 0: 1 h
  * @repair_rate: bytes a second that these may send and receive, 0: 4 MiB
  * @repair_off: there are none
+ * @collect_ns: how long a tombstone stays before it is collected, 0 for the default (30 s)
+ * @collect_off: collect no tombstones
+ * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: the operator has declared the store valid, although it may be a copy
  */
@@ -83,6 +86,9 @@ struct node_config {
 	uint64_t repair_every_ns;
 	uint64_t repair_rate;
 	bool repair_off;
+	uint64_t collect_ns;
+	bool collect_off;
+	uint64_t ids_ns;
 	uint64_t listen_ns;
 	bool accept_copy;
 };
@@ -270,6 +276,9 @@ void node_lookup_cancel(struct node *node, struct dht_lookup *lookup);
  * Return: what txn_begin(), txn_run_start() and txn_outcome_start() want.
  */
 struct txns *node_txns(struct node *node);
+
+/* The garbage collector (kv/gc/gc.h). */
+struct gc *node_gc(struct node *node);
 
 /**
  * node_ring() - the node's place in the ring, to look at

@@ -59,6 +59,12 @@ const struct config_option xosd_options[] = {
 	O("grid", "repair-minutes", CONFIG_MINUTES, repair_minutes, "60", 1, 100000, NULL,
 	  "interval between repair passes, which compare this node's items with the other"
 	  " replicas; a pass also runs after an outage"),
+	O("grid", "collect-seconds", CONFIG_SECONDS, collect_seconds, "30", 0, 2592000, NULL,
+	  "time after which the tombstone of a deleted key is removed; 0 disables collection"),
+	O("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
+	  NULL,
+	  "time for which the outcome of a transaction with an idempotency ID is kept; use the"
+	  " same value on all nodes"),
 	O("grid", "repair-kib", CONFIG_KIB, repair_kib, "4096", 0, 16777216, NULL,
 	  "rate limit in KiB/s for repair traffic; 0 disables repair"),
 	O("grid", "credentials", CONFIG_STRING, agent.credentials, NULL, 0, 0, NULL,

@@ -55,6 +55,8 @@
  * @balance_items: items that a neighbour has less before it is given some, 0: never
  * @balance_load: items that one request a second weighs
  * @move_kib: KiB a second that are copied when keys are handed over
+ * @collect_seconds: time for which a tombstone stays
+ * @idempotency_minutes: time for which an idempotency record stays
  * @repair_minutes: time between two comparisons with the other replicas
  * @repair_kib: KiB a second for them, 0: there are none
  * @ops_max: operations of clients at once
@@ -108,6 +110,8 @@ struct xosd_config {
 	uint64_t balance_items;
 	uint64_t balance_load;
 	uint64_t move_kib;
+	uint64_t collect_seconds;
+	uint64_t idempotency_minutes;
 	uint64_t repair_minutes;
 	uint64_t repair_kib;
 	uint64_t ops_max;

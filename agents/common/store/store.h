@@ -48,6 +48,7 @@ struct store_op {
  * @ctx: argument of @done
  * @lazy: of the caller: nobody waits for it, so that it may become durable a few
  *	milliseconds later, together with others
+ * @grows: of the caller: the batch adds data, so that a store with little space left refuses it
  * @node: of the implementation
  * @seq: of the implementation
  */
@@ -55,6 +56,7 @@ struct store_ticket {
 	void (*done)(void *ctx, int status);
 	void *ctx;
 	bool lazy;
+	bool grows;
 	struct cds_list_head node;
 	uint64_t seq;
 };

@@ -7,6 +7,8 @@
 #include <kv/dht/pin.h>
 
 #include <common/base/be.h>
+#include <kv/dht/stale.h>
+#include <overlay/ring/items/horizon.h>
 
 /* Store keys: this letter, the number of the pin, the key. */
 #define KEPT_PREFIX  'k'
@@ -168,6 +170,11 @@ void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 	struct wire_dht_record kept;
 	uint8_t mem[KEPT_KEY_MAX];
 
+	/* A later tombstone may be gone. A later version tells the reader to use other owners. */
+	if (ring_horizon_removed(dht->ring, at)) {
+		*item = (struct wire_dht_record){ .counter = at + 1, .tombstone = true };
+		return;
+	}
 	if (!p)
 		return;
 	pin_renew(dht, p);
@@ -231,6 +238,17 @@ uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 			fence = p->at;
 	}
 	return fence;
+}
+
+bool dht_pins_before(struct dht *dht, uint64_t counter)
+{
+	const struct dht_pins *all = pins_now(dht);
+
+	for (uint32_t i = 0; i < all->n; i++) {
+		if (all->pin[i].at < counter)
+			return true;
+	}
+	return false;
 }
 
 /* --- tidying up ------------------------------------------------------------------ */

@@ -383,6 +383,7 @@ static void repair_fetch(struct dht_repair *r)
 	if (l.more)
 		m.to = ring_key_bytes(&r->next);
 	m.has_to = l.more || !open;
+	ring_key_set(&r->to, m.has_to ? m.to : bytes_of(NULL, 0));
 	m.seen.n = l.n;
 	m.op = r->op = env_random(dht->env) | 0xffff;
 	r->debt += l.keys.len + l.n * KEY_OVERHEAD;
@@ -557,6 +558,8 @@ bool repair_recv(struct dht *dht, const struct env_peer *from, const struct wire
 			dht->count.strange++;
 		else if (asked && r->state == REPAIR_FETCH && m.newer.op == r->op)
 			repair_may(r) ? repair_fetched(r, &m.newer) : repair_again(r);
+		else
+			repair_probe_answer(dht, &m.newer);
 		return true;
 	}
 	/* Numbers of operations of clients never end like those of a repair. */

@@ -63,6 +63,20 @@ struct repair_level {
 };
 
 /**
+ * struct repair_probe - a single key that is fetched outside of a pass (stale.c)
+ * @op: number of the request
+ * @until_ns: its answers count until then
+ * @changes: state of the arc when it was sent
+ * @key: the key
+ */
+struct repair_probe {
+	uint64_t op;
+	uint64_t until_ns;
+	uint64_t changes;
+	struct ring_key key;
+};
+
+/**
  * struct dht_repair - the node's comparison of its arc with the other classes
  * @dht: dht
  * @timer: what @state says, or the end of the time for an answer
@@ -80,11 +94,13 @@ struct repair_level {
  * @depth: level that it is at; 0 has a root, one after the other along the arc
  * @level: the way down: each has the children of the first part that differs in the one before
  * @from: first key of what is fetched
+ * @to: its end; empty for the end of the class
  * @more: ... there is more behind what was fetched, from @next on
  * @next: see @more
  * @writes: items that are being stored
  * @debt: bytes sent and received since the last pause
  * @keys: REPAIR_KEYS_ROOM bytes
+ * @probe: fetch of a single key
  */
 struct dht_repair {
 	struct dht *dht;
@@ -103,11 +119,13 @@ struct dht_repair {
 	uint32_t depth;
 	struct repair_level level[REPAIR_LEVELS];
 	struct ring_key from;
+	struct ring_key to;
 	bool more;
 	struct ring_key next;
 	uint32_t writes;
 	uint64_t debt;
 	uint8_t *keys;
+	struct repair_probe probe;
 };
 
 /* Memory that repair_init() takes. */
@@ -135,6 +153,10 @@ void repair_start(struct dht *dht);
  * Return: true when it was one.
  */
 bool repair_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
+
+/* stale.c */
+void repair_probe_answer(struct dht *dht, const struct wire_dht_newer_answer *a);
+bool repair_vouches(struct dht *dht, const struct env_peer *from, const struct wire_dht_write *q);
 
 /* compare.c */
 

@@ -4,6 +4,10 @@
 
 #include <kv/dht/line.h>
 #include <kv/dht/pin.h>
+#include <kv/dht/repair.h>
+#include <kv/dht/stale.h>
+#include <overlay/ring/items/horizon.h>
+#include <overlay/ring/items/zones.h>
 #include <overlay/ring/transfer/page.h>
 
 /* Store key of a batch that only waits for those before it. */
@@ -214,6 +218,10 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 		return err;
 	if (!fresh)
 		old = (struct dht_version){ r.counter, r.writer };
+	if (!repair_vouches(dht, from, q) && !q->record.tombstone &&
+	    dht_version_cmp(&new, &old) > 0 && !MUTANT(gc_late_write_back) &&
+	    dht_value_stale(dht, q->key, &r, new.counter))
+		return -ESTALE;
 	dht_pins_offer(dht, q->key, &r, &new);
 	if (dht_version_cmp(&new, &old) <= 0 && !MUTANT(dht_older_write_wins)) {
 		if (!dht->bucket[bucket]) {
@@ -290,7 +298,10 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 	}
 
 	xassert(a->status == WIRE_DHT_STATUS_OK);
-	if (page_fill(p, dht->store, q->class, q->from, to, open, limit, q->room))
+	/* A snapshot needs the tombstones. Other readers read a key singly if only some pages have it. */
+	if ((q->at && ring_horizon_removed(dht->ring, q->at)) ||
+	    page_fill(p, q->at ? dht->store : zones_view(dht->store, ZONE_VISIBLE), q->class,
+		      q->from, to, open, limit, q->room))
 		return -EIO;
 	for (uint32_t i = 0; i < p->n; i++) {
 		struct wire_dht_stored s;

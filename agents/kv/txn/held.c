@@ -6,6 +6,7 @@
  */
 #include <common/base/crc32c.h>
 #include <kv/txn/txn_priv.h>
+#include <overlay/ring/items/zones.h>
 
 /* Who waits for an old vote makes its owner take over sooner. */
 #define DOUBT_NS (400 * ENV_MS)
@@ -184,8 +185,8 @@ void txn_held_sync(struct txns *t)
 		to[1] = (uint8_t)(a->class + 1);
 		last.len = 2;
 	}
-	if (store_scan(t->store, page_key(a->class, ring_key_bytes(&a->start), from), last,
-		       held_visit, t))
+	if (store_scan(zones_view(t->store, ZONE_VOTES),
+		       page_key(a->class, ring_key_bytes(&a->start), from), last, held_visit, t))
 		t->held_full = true;
 	for (uint32_t i = t->held_n; i--;) {
 		if (t->held[i].reading == t->held_reading)

@@ -175,6 +175,10 @@ static void decide_step(struct txn *txn)
 		/* To abort is to forget: it does not matter who knew what when. */
 		uint32_t done = txn->abort ? answered(txn, i) : tally_of(txn, i).done;
 
+		/* A majority had the vote or the value. If one has neither, the key was collected. */
+		if (txn->settler && !txn->abort &&
+		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= majority(txn))
+			done = answered(txn, i);
 		all &= done == classes(txn);
 		enough &= done >= majority(txn);
 	}

@@ -8,6 +8,8 @@
 #include <common/base/siphash.h>
 #include <kv/dht/line.h>
 #include <kv/dht/snapshot.h>
+#include <kv/dht/stale.h>
+#include <overlay/ring/items/zones.h>
 
 /* Digest of the items of a range: order matters, so each goes on from the one before. */
 uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v)
@@ -53,7 +55,8 @@ static bool range_same(struct txns *t, const struct wire_txn_ask *q, struct wire
 		to[1] = (uint8_t)(q->class + 1);
 		last.len = 2;
 	}
-	if (store_scan(t->store, page_key(q->class, q->key, from), last, digest_visit, &sum))
+	if (store_scan(zones_view(t->store, ZONE_VISIBLE), page_key(q->class, q->key, from), last,
+		       digest_visit, &sum))
 		return false;
 	xassert(q->range);
 	a->given_up |= sum.given_up;
@@ -479,6 +482,9 @@ static bool owner_apply(struct txns *t, const struct wire_txn_ask *q, const stru
 	if (txn_version_cmp(&have, &id) >= 0 && !MUTANT(txn_older_write_wins))
 		return true;
 	if (!from_vote && !q->tombstone && !q->has_value)
+		return false;
+	if (!from_vote && !q->tombstone && !MUTANT(gc_late_decision) &&
+	    dht_value_stale(t->dht, r->key, &r->item, id.counter))
 		return false;
 	r->item.counter = id.counter;
 	r->item.writer = id.writer;

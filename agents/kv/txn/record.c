@@ -3,6 +3,7 @@
 #include <kv/txn/txn_priv.h>
 
 #include <common/base/be.h>
+#include <overlay/ring/items/horizon.h>
 
 /* Take the identities of aborted transactions apart. */
 static int ended_parse(struct txn_record *r)
@@ -72,7 +73,11 @@ int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_
 	err = store_get(t->store, page_key(class, key, mem), &b);
 	if (err && err != -ENOENT)
 		return -EIO;
-	return txn_record_parse(r, err ? bytes_of(NULL, 0) : buf_bytes(&b));
+	err = txn_record_parse(r, err ? bytes_of(NULL, 0) : buf_bytes(&b));
+	/* The horizon stands in for the versions and watermarks of collected records. */
+	if (r->item.floor < ring_horizon(t->ring)->floor && !MUTANT(gc_late_vote))
+		r->item.floor = ring_horizon(t->ring)->floor;
+	return err;
 }
 
 static void record_stored(void *ctx, int status)

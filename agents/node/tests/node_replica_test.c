@@ -113,10 +113,17 @@ static void test_snapshot_waits_for_decision(void **state)
 }
 
 /* The lagging node is alone in its class; both other classes have two arcs. */
+/* Collection spreads tombstones too. */
+static void without_collection(struct node_config *cfg, uint32_t i)
+{
+	cfg->collect_off = true;
+}
+
 static void test_repair_covers_all_arcs_and_deletes(void **state)
 {
 	uint32_t lagging = 0;
 
+	script.g->configure = without_collection;
 	start(5);
 	while (class_of(lagging) == class_of(3) || class_of(lagging) == class_of(4))
 		lagging++;

@@ -60,6 +60,27 @@ static void test_write_during_join_is_kept(void **state)
 	assert_reads(1, KEY, "acknowledged");
 }
 
+/* The only replica takes writes during the copy, to keys that were sent already and to others. */
+static void test_writes_during_copy(void **state)
+{
+	start_one_class(1);
+	delay(ALL, ALL, WIRE_RING_CHUNK);
+	boot(script.g, 1);
+	for (int chunk = 0; chunk < 3; chunk++) {
+		deliver_delayed();
+		WAIT_UNTIL(script.delayed);
+	}
+	assert_true(view_of(0).moving);
+	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
+		put(0, key, "during");
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(serves(1, 0, KEY));
+	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
+		assert_reads(1, key, "during");
+	assert_int_equal(ring_counters(node_ring(node_at(0)))->transfers_aborted, 0);
+}
+
 static void test_source_crashes_before_grant_is_durable(void **state)
 {
 	join_until_commit();
@@ -117,6 +138,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_join_moves_all_items),
 		SCENARIO(test_write_during_join_is_kept),
+		SCENARIO(test_writes_during_copy),
 		SCENARIO(test_source_crashes_before_grant_is_durable),
 		SCENARIO(test_epochs_move_with_keys),
 		SCENARIO(test_leave_with_lost_commit),

@@ -148,29 +148,33 @@ static bool median_visit(void *ctx, struct bytes key, struct bytes value)
 	return false;
 }
 
-int ring_arc_scan(struct ring *ring, store_visit_fn visit, void *ctx)
+/* The store keys of the node's arc. */
+static void arc_bounds(const struct ring *ring, uint8_t mem[2][PAGE_KEY_MAX], struct bytes out[2])
 {
 	const struct ring_arc *a = &ring->hard.arc;
-	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
-	struct bytes last = page_key(a->class, ring_key_bytes(&a->end), to);
 
 	xassert(ring->hard.has_arc);
+	out[0] = page_key(a->class, ring_key_bytes(&a->start), mem[0]);
+	out[1] = page_key(a->class, ring_key_bytes(&a->end), mem[1]);
 	if (a->open) {
-		to[1] = (uint8_t)(a->class + 1);
-		last.len = 2;
+		mem[1][1] = (uint8_t)(a->class + 1);
+		out[1].len = 2;
 	}
-	return store_scan(ring->store, page_key(a->class, ring_key_bytes(&a->start), from), last,
-			  visit, ctx);
 }
 
 /* The shortest key that has the first @n items of the node's arc before it, and others behind it. */
 bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at)
 {
 	const struct ring_arc *a = &ring->hard.arc;
-	struct median m = { .left = n };
+	uint8_t mem[2][PAGE_KEY_MAX];
+	struct median m = { 0 };
+	struct bytes range[2];
 
-	xassert(ring->hard.has_arc && n);
-	return !ring_arc_scan(ring, median_visit, &m) && m.found &&
+	xassert(n);
+	arc_bounds(ring, mem, range);
+	m.left = n - zones_skip(ring->store, &range[0], n - 1);
+	return bytes_cmp(range[0], range[1]) < 0 &&
+	       !store_scan(ring->store, range[0], range[1], median_visit, &m) && m.found &&
 	       shorten(a, ring_key_bytes(&m.prev), ring_key_bytes(&m.key), at) &&
 	       bytes_cmp(ring_key_bytes(at), ring_key_bytes(&a->start)) > 0;
 }
@@ -198,21 +202,25 @@ bool ring_arc_split(struct ring *ring, struct ring_key *at)
 	return middle(a, &a->start, &a->end, a->open, at);
 }
 
-static bool count_visit(void *ctx, struct bytes key, struct bytes value)
+/* Items in the node's arc, before @end unless that is NULL. */
+uint64_t ring_arc_rank(struct ring *ring, const struct bytes *end)
 {
-	uint64_t *n = ctx;
+	uint8_t mem[2][PAGE_KEY_MAX];
+	uint64_t n[ZONE_KINDS] = { 0 };
+	struct bytes range[2];
 
-	xassert(key.len >= 2);
-	++*n;
-	return true;
+	arc_bounds(ring, mem, range);
+	if (end)
+		range[1] = page_key(ring->hard.arc.class, *end, mem[1]);
+	if (bytes_cmp(range[0], range[1]) < 0 && zones_count(ring->store, range[0], range[1], n))
+		ring_fail(ring, "cannot read the store");
+	return n[ZONE_ANY];
 }
 
 /* Items in the node's arc, counted in the store. */
 uint64_t ring_arc_count(struct ring *ring)
 {
-	uint64_t n = 0;
-
-	if (ring->hard.has_arc && ring_arc_scan(ring, count_visit, &n))
-		ring_fail(ring, "cannot read the store");
-	return n;
+	/* After a read error the count scans, and meets the error again if it is in the arc. */
+	zones_load(ring->store);
+	return ring->hard.has_arc ? ring_arc_rank(ring, NULL) : 0;
 }

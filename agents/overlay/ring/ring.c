@@ -10,7 +10,7 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	/* A few bytes an allocation for alignment; the pool of walks is measured by its user. */
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_walk_size() +
-	       ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM + 256;
+	       ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM + RING_LIVE_LOG_MAX + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -75,6 +75,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring->ops = arena_alloc(arena, PAGE_ITEMS_MAX * sizeof(*ring->ops));
 	ring->record = arena_alloc(arena, RING_RECORD_MAX);
 	ring->merge_mem = arena_alloc(arena, PAGE_RECORD_MAX + PAGE_ROOM);
+	ring->live_mem = arena_alloc(arena, RING_LIVE_LOG_MAX);
 	page_init(&ring->page, arena);
 	CDS_INIT_LIST_HEAD(&ring->calls);
 	/* Numbers of questions of an earlier life are not met again. */
@@ -93,7 +94,9 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring_claim_init(ring);
 	ring_shift_init(ring);
 	err = ring_load(ring);
-	if (err && err != -ENOENT)
+	if (!err || err == -ENOENT)
+		err = ring_horizon_load(ring);
+	if (err)
 		return err;
 	ring->hard.id = cfg->id;
 	ring_known_load(ring);
@@ -208,8 +211,9 @@ enum ring_access ring_access(const struct ring *ring, uint8_t class, struct byte
 			       RING_ACCESS_RECOVERING;
 	if (a->class != class || !ring_arc_has(a, key))
 		return RING_ACCESS_NOT_OWNER;
-	if (write && ring->give.active && ring->give.t.arc.class == class &&
-	    ring_arc_has(&ring->give.t.arc, key) && !MUTANT(ring_writes_while_frozen))
+	if (write && ring->give.active && ring->give.live.frozen &&
+	    ring->give.t.arc.class == class && ring_arc_has(&ring->give.t.arc, key) &&
+	    !MUTANT(ring_writes_while_frozen))
 		return RING_ACCESS_MOVING;
 	/* The rest of the arc may have lost its own. */
 	if (!ring_leased_key(ring, key))
@@ -365,7 +369,8 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
 	ring_key_set(&all.end, to);
 	if (!ring_leased_range(ring, &all))
 		return RING_ACCESS_NO_LEASE;
-	if (ring->give.active && moving->class == class && ring_arc_cut(&all, moving, &both))
+	if (ring->give.active && ring->give.live.frozen && moving->class == class &&
+	    ring_arc_cut(&all, moving, &both))
 		return RING_ACCESS_MOVING;
 	return RING_ACCESS_OK;
 }

@@ -12,8 +12,11 @@
 #include <overlay/ring/drift.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/transfer/page.h>
+#include <overlay/ring/items/horizon.h>
+#include <overlay/ring/items/zones.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
+#include <overlay/ring/transfer/live.h>
 #include <overlay/ring/witness/clock.h>
 #include <common/store/store.h>
 #include <common/suspect/suspect.h>
@@ -111,6 +114,7 @@ struct ring_save {
  * @granting: its record is being written: nothing stops it any more
  * @t: the transfer
  * @sent: items that the other side was sent
+ * @live: what changes during the copy
  * @commit_id: query to answer when the record is durable
  * @timer: gives up a joiner that is silent
  * @save: write of the record
@@ -122,6 +126,7 @@ struct ring_give {
 	bool granting;
 	struct ring_transfer t;
 	uint64_t sent;
+	struct ring_live live;
 	uint64_t commit_id;
 	struct env_timer timer;
 	struct ring_save save;
@@ -421,6 +426,10 @@ struct ring_join {
 	struct ring_transfer t;
 	struct ring_key from;
 	bool more;
+	/* Of ring-pull; when the last one was sent; whether its answer asked for a pause. */
+	uint64_t changes;
+	uint64_t pulled_ns;
+	bool yield;
 	uint64_t heard_ns;
 	struct ring_route route;
 	bool elsewhere;
@@ -433,6 +442,8 @@ struct ring_join {
  * @active: there may be more
  * @timer: tries again when the store has no room
  * @done: called at the end; may be NULL
+ * @at_len: bytes of @at
+ * @at: nothing is left to remove before this store key
  */
 struct ring_purge {
 	struct store_ticket ticket;
@@ -440,6 +451,8 @@ struct ring_purge {
 	bool active;
 	struct env_timer timer;
 	void (*done)(struct ring *ring);
+	size_t at_len;
+	uint8_t at[PAGE_KEY_MAX];
 };
 
 /**
@@ -505,6 +518,8 @@ struct ring {
 		     struct buf *out);
 	void *merge_ctx;
 	uint8_t *merge_mem;
+	uint8_t *live_mem;
+	struct ring_horizons horizon;
 
 	bool has_pred;
 	uint64_t pred_ns;
@@ -605,7 +620,7 @@ void ring_arc_get(struct ring_arc *out, const struct wire_ring_arc *in);
 uint64_t ring_arc_width(const struct ring_arc *a);
 bool ring_arc_without(struct ring_arc *a, const struct ring_arc *part);
 bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at);
-int ring_arc_scan(struct ring *ring, store_visit_fn visit, void *ctx);
+uint64_t ring_arc_rank(struct ring *ring, const struct bytes *end);
 bool ring_arc_split(struct ring *ring, struct ring_key *at);
 uint64_t ring_arc_count(struct ring *ring);
 

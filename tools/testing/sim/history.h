@@ -108,6 +108,8 @@ struct history {
 	} keys[PLAN_KEYS_MAX];
 	uint32_t key_count;
 	struct dht_version acked[PLAN_KEYS_MAX];
+	/* The newest tombstone of each key that an owner has removed. */
+	struct dht_version collected[PLAN_KEYS_MAX];
 	struct history_op *ops;
 	size_t count;
 	size_t cap;

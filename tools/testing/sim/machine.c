@@ -195,6 +195,12 @@ void machine_exit(struct machine *m)
 	storage_exit(&m->disk);
 }
 
+/* In some runs only repair spreads tombstones. */
+bool machine_collects(const struct sim *s)
+{
+	return s->plan.seed % 8 != 7;
+}
+
 static void config_make(struct machine *m, struct node_config *cfg)
 {
 	const struct plan *p = &m->sim->plan;
@@ -214,6 +220,11 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.balance_load = p->node.balance_load,
 		.balance_off = !p->node.balance_min,
 		.repair_every_ns = MACHINE_REPAIR_NS,
+		/* Shorter than delays and pauses, because safety must not depend on it. */
+		.collect_ns = 500 * ENV_MS,
+		.collect_off = !machine_collects(m->sim),
+		/* Clients ask for outcomes at the end of a run. */
+		.ids_ns = 86400 * ENV_SEC,
 	};
 	/*
 	 * Identities in certificates begin with a bit 0. A certificate outlives the disk:

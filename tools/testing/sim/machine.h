@@ -192,4 +192,7 @@ void machine_enter(struct machine *m);
  */
 void machine_leave(struct machine *m);
 
+/* Do the nodes of this run collect tombstones? */
+bool machine_collects(const struct sim *s);
+
 #endif

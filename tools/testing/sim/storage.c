@@ -8,6 +8,7 @@
 
 #include "chance.h"
 #include "faults.h"
+#include "checkers/check.h"
 #include "machine.h"
 
 /* A torn record has lost so many bytes at most of what was written of it. */
@@ -152,6 +153,7 @@ static int seen_scan(struct store *seen, struct bytes from, struct bytes to, sto
 static int seen_submit(struct store *seen, const struct store_op *ops, uint32_t n,
 		       struct store_ticket *ticket)
 {
+	check_stored(caa_container_of(storage_of(seen), struct machine, disk), ops, n);
 	return store_submit(storage_store(storage_of(seen)), ops, n, ticket);
 }
 

@@ -1307,12 +1307,19 @@ static const struct wire_field ring_pull_fields[] = {
 		.offset = offsetof(struct wire_ring_pull, from),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "changes",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_pull, changes),
+		.has = offsetof(struct wire_ring_pull, has_changes),
+	},
 };
 
 const struct wire_set wire_ring_pull_set = {
 	.name = "ring-pull",
 	.fields = ring_pull_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_pull),
 };
@@ -1360,12 +1367,32 @@ static const struct wire_field ring_chunk_fields[] = {
 		.offset = offsetof(struct wire_ring_chunk, next),
 		.has = offsetof(struct wire_ring_chunk, has_next),
 	},
+	[5] = {
+		.name = "horizon",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_ring_chunk, horizon),
+		.has = offsetof(struct wire_ring_chunk, has_horizon),
+	},
+	[6] = {
+		.name = "changes",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_chunk, changes),
+		.has = offsetof(struct wire_ring_chunk, has_changes),
+	},
+	[7] = {
+		.name = "busy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_chunk, busy),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_chunk_set = {
 	.name = "ring-chunk",
 	.fields = ring_chunk_fields,
-	.n = 5,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_chunk),
 };
@@ -1695,12 +1722,18 @@ static const struct wire_field ring_fetch_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch, from),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "takes-horizon",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_fetch, takes_horizon),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_fetch_set = {
 	.name = "ring-fetch",
 	.fields = ring_fetch_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ring_fetch),
 };
@@ -1755,12 +1788,19 @@ static const struct wire_field ring_fetch_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch_answer, next),
 		.has = offsetof(struct wire_ring_fetch_answer, has_next),
 	},
+	[6] = {
+		.name = "horizon",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_ring_fetch_answer, horizon),
+		.has = offsetof(struct wire_ring_fetch_answer, has_horizon),
+	},
 };
 
 const struct wire_set wire_ring_fetch_answer_set = {
 	.name = "ring-fetch-answer",
 	.fields = ring_fetch_answer_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_fetch_answer),
 };

@@ -820,17 +820,23 @@ extern const struct wire_set wire_ring_join_answer_set;
  * @query_id: Chosen by who asks, returned in the answer
  * @transfer: Number of the transfer, drawn by the giver
  * @from: First key wanted (at most 1024 bytes)
+ * @changes: The sender can apply changes, so the range need not be frozen yet. The value
+ *   is that of the last chunk that it has stored, at first 0
+ * @has_changes: is @changes there?
  */
 struct wire_ring_pull {
 	uint64_t query_id;
 	uint64_t transfer;
 	struct bytes from;
+	uint64_t changes;
+	bool has_changes;
 };
 
 extern const struct wire_set wire_ring_pull_set;
 
 #define WIRE_RING_CHUNK_ITEMS_COUNT_MAX 1024
 #define WIRE_RING_CHUNK_NEXT_LEN_MAX	1024
+#define WIRE_RING_CHUNK_HORIZON_LEN_MAX 256
 
 /**
  * struct wire_ring_chunk - Items of an arc that is being transferred
@@ -839,7 +845,13 @@ extern const struct wire_set wire_ring_pull_set;
  * @status: Whether the transfer goes on (enum wire_ring_status)
  * @items: Items in the order of their keys (at most 1024 elements)
  * @next: First key that is not here; absent when all are (at most 1024 bytes)
+ * @horizon: The sender's collection horizon (at most 256 bytes)
+ * @changes: Position in the sender's log of changed keys after this chunk. If it has
+ *   advanced, the items are changes, in any order, and an empty record removes its key
+ * @busy: Clients are using the sender; pause before the next request
  * @has_next: is @next there?
+ * @has_horizon: is @horizon there?
+ * @has_changes: is @changes there?
  */
 struct wire_ring_chunk {
 	uint64_t query_id;
@@ -847,7 +859,12 @@ struct wire_ring_chunk {
 	uint8_t status;
 	struct wire_ring_item_list items;
 	struct bytes next;
+	struct bytes horizon;
+	uint64_t changes;
+	bool busy;
 	bool has_next;
+	bool has_horizon;
+	bool has_changes;
 };
 
 extern const struct wire_set wire_ring_chunk_set;
@@ -995,12 +1012,14 @@ extern const struct wire_set wire_ring_renew_answer_set;
  * @query_id: Chosen by who asks, returned in the answer
  * @arc: What is taken over, with its new epoch
  * @from: First key wanted (at most 1024 bytes)
+ * @takes_horizon: The sender understands the collection horizon
  */
 struct wire_ring_fetch {
 	uint64_t grid;
 	uint64_t query_id;
 	struct wire_ring_arc arc;
 	struct bytes from;
+	bool takes_horizon;
 };
 
 extern const struct wire_set wire_ring_fetch_set;
@@ -1008,6 +1027,7 @@ extern const struct wire_set wire_ring_fetch_set;
 #define WIRE_RING_FETCH_ANSWER_EPOCHS_LEN_MAX  56
 #define WIRE_RING_FETCH_ANSWER_ITEMS_COUNT_MAX 1024
 #define WIRE_RING_FETCH_ANSWER_NEXT_LEN_MAX    1024
+#define WIRE_RING_FETCH_ANSWER_HORIZON_LEN_MAX 256
 
 /**
  * struct wire_ring_fetch_answer - Answer to ring-fetch
@@ -1020,8 +1040,10 @@ extern const struct wire_set wire_ring_fetch_set;
  * @items: Items in the order of their keys (at most 1024 elements)
  * @next: First key that is not covered; absent when all are, to the end of the class (at
  *   most 1024 bytes)
+ * @horizon: The sender's collection horizon (at most 256 bytes)
  * @has_epochs: is @epochs there?
  * @has_next: is @next there?
+ * @has_horizon: is @horizon there?
  */
 struct wire_ring_fetch_answer {
 	uint64_t grid;
@@ -1030,8 +1052,10 @@ struct wire_ring_fetch_answer {
 	struct bytes epochs;
 	struct wire_ring_item_list items;
 	struct bytes next;
+	struct bytes horizon;
 	bool has_epochs;
 	bool has_next;
+	bool has_horizon;
 };
 
 extern const struct wire_set wire_ring_fetch_answer_set;
@@ -1497,7 +1521,7 @@ static inline int wire_ring_join_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-pull message is never longer. */
-#define WIRE_RING_PULL_SIZE_MAX 1074
+#define WIRE_RING_PULL_SIZE_MAX 1088
 
 extern const struct wire_msg wire_ring_pull_msg;
 
@@ -1841,7 +1865,7 @@ static inline int wire_ring_renew_answer_body_decode(const struct wire_header *h
 }
 
 /* A whole ring-fetch message is never longer. */
-#define WIRE_RING_FETCH_SIZE_MAX 3161
+#define WIRE_RING_FETCH_SIZE_MAX 3167
 
 extern const struct wire_msg wire_ring_fetch_msg;
 

@@ -11,6 +11,7 @@
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/directory.h>
 #include <common/wire/generated/dserver.h>
+#include <common/wire/generated/gc.h>
 #include <common/wire/generated/hctl.h>
 #include <common/wire/generated/lookup.h>
 #include <common/wire/generated/mip6.h>
@@ -601,6 +602,14 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_sctl_group_msg;
 	case WIRE_SCTL_GROUP_DELETE:
 		return &wire_sctl_group_delete_msg;
+	case WIRE_GC_COLLECT:
+		return &wire_gc_collect_msg;
+	case WIRE_GC_COLLECTED:
+		return &wire_gc_collected_msg;
+	case WIRE_GC_COUNT:
+		return &wire_gc_count_msg;
+	case WIRE_GC_COUNTED:
+		return &wire_gc_counted_msg;
 	default:
 		return NULL;
 	}

@@ -352,6 +352,11 @@
  * @WIRE_SCTL_GROUP_LIST: List the groups of a topic
  * @WIRE_SCTL_GROUP: A consumer group
  * @WIRE_SCTL_GROUP_DELETE: Remove a consumer group
+ * @WIRE_GC_COLLECT: One phase of a round
+ * @WIRE_GC_COLLECTED: Answer to gc-collect, sent when its effects are durable
+ * @WIRE_GC_COUNT: Count the keys with a value in a range, as far as the arc of the
+ *   receiver reaches
+ * @WIRE_GC_COUNTED: Answer to gc-count
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -640,6 +645,10 @@ enum wire_type {
 	WIRE_SCTL_GROUP_LIST = 0x1a09,
 	WIRE_SCTL_GROUP = 0x1a0a,
 	WIRE_SCTL_GROUP_DELETE = 0x1a0b,
+	WIRE_GC_COLLECT = 0x1d01,
+	WIRE_GC_COLLECTED = 0x1d02,
+	WIRE_GC_COUNT = 0x1d03,
+	WIRE_GC_COUNTED = 0x1d04,
 };
 
 #endif

@@ -2,7 +2,7 @@
 /*
  * Neighbours of one class move the border between them until they weigh about the same, by
  * items and by requests: the heavier one hands over a part, by the transfer of a leave. Little
- * at a time, for what moves takes no writes in its class. One weight for both, so that neither
+ * at a time, so that loads are measured again in between. One weight for both, so that neither
  * undoes what the other has done.
  */
 #include <overlay/ring/ring_priv.h>
@@ -38,50 +38,43 @@ static uint64_t balance_excess(const struct ring *ring, const struct ring_load *
 	return (mine - theirs) / 2;
 }
 
-/**
- * struct scale - a scan that weighs the items of the arc, from the first one on
- * @most: it ends before the item that makes them heavier than this
- * @load: weight of all requests
- * @items: result: items before that one
- * @passed: samples up to there
- * @n: samples
- * @sample: keys of requests, in order
+/*
+ * How many of the first items weigh no more than @most? Each sampled request adds its share of
+ * @load to the first item from its key on. A binary search finds the sample at which the limit is reached.
  */
-struct scale {
-	uint64_t most;
-	uint64_t load;
-	uint64_t items;
-	uint32_t passed;
-	uint32_t n;
-	struct bytes sample[RING_SAMPLES];
-};
-
-static bool scale_visit(void *ctx, struct bytes key, struct bytes value)
+static uint64_t items_within(struct ring *ring, uint64_t most, uint64_t load)
 {
-	struct scale *s = ctx;
+	struct bytes sample[RING_SAMPLES];
+	uint32_t n = ring_demand_sorted(ring, sample), low = 0, high = n;
+	uint64_t before = 0, used;
 
-	key = bytes_of(key.data + 2, key.len - 2);
-	while (s->passed < s->n && bytes_cmp(s->sample[s->passed], key) <= 0)
-		s->passed++;
-	if (s->items + 1 + s->load * s->passed / s->n > s->most)
-		return false;
-	s->items++;
-	return true;
+	xassert(n);
+	while (low < high) {
+		uint32_t mid = (low + high) / 2;
+		uint64_t rank = ring_arc_rank(ring, &sample[mid]);
+
+		if (rank + load * mid / n > most) {
+			high = mid;
+		} else {
+			low = mid + 1;
+			before = rank;
+		}
+	}
+	used = load * low / n;
+	return most > used + before ? most - used : before;
 }
 
 /* How many of the first items, or of the last, weigh no more than this? A hot key is not passed to and fro. */
 static uint64_t items_weighing(struct ring *ring, uint64_t weight, bool first)
 {
-	struct scale s = { .load = load_weight(ring, ring->demand.rate) };
+	uint64_t load = load_weight(ring, ring->demand.rate), items;
 
-	if (!s.load)
+	if (!load)
 		return weight;
-	s.n = ring_demand_sorted(ring, s.sample);
-	s.most = first ? weight : ring->items + s.load - weight;
-	xassert(s.n);
-	if (ring_arc_scan(ring, scale_visit, &s) || s.items >= ring->items)
+	items = items_within(ring, first ? weight : ring->items + load - weight, load);
+	if (items >= ring->items)
 		return 0;
-	return first ? s.items : ring->items - s.items - 1;
+	return first ? items : ring->items - items - 1;
 }
 
 /* Hand the first items to the node before this one, or the last ones to the one behind it. */

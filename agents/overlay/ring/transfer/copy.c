@@ -8,9 +8,12 @@
 #include <overlay/ring/ring_priv.h>
 
 /* Time for one answer of the giver, and the pause before the next question. */
-#define PULL_NS	  (1000 * ENV_MS)
-#define COMMIT_NS (500 * ENV_MS)
-#define AGAIN_NS  (300 * ENV_MS)
+#define PULL_NS	    (1000 * ENV_MS)
+#define COMMIT_NS   (500 * ENV_MS)
+#define AGAIN_NS    (300 * ENV_MS)
+/* For a busy source the pause is so many times as long as the last chunk took, up to a limit. */
+#define YIELD_TIMES 2
+#define YIELD_NS    (50 * ENV_MS)
 
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */
 static bool copying(const struct ring *ring)
@@ -56,6 +59,9 @@ static void copy_pull(struct ring *ring)
 	struct wire_ring_pull m = { .transfer = j->t.id, .from = ring_key_bytes(&j->from) };
 
 	xassert(copying(ring) && j->more);
+	m.changes = j->changes;
+	m.has_changes = true;
+	j->pulled_ns = env_now(ring->env);
 	m.query_id = ring_call_start(&ring->copy_call, WIRE_RING_CHUNK, PULL_NS);
 	ring_link_send(ring->link, &wire_ring_pull_msg, &m, &j->t.peer, true);
 }
@@ -122,6 +128,10 @@ static void chunk_next(struct ring *ring)
 	} else if (wait_ns) {
 		ring->count.move_waits++;
 		env_timer_set(ring->env, &j->timer, wait_ns);
+	} else if (j->yield) {
+		wait_ns = YIELD_TIMES * (env_now(ring->env) - j->pulled_ns);
+		j->yield = false;
+		env_timer_set(ring->env, &j->timer, wait_ns < YIELD_NS ? wait_ns : YIELD_NS);
 	} else {
 		copy_pull(ring);
 	}
@@ -165,7 +175,8 @@ static uint32_t chunk_ops(struct ring *ring, const struct wire_ring_chunk *a)
 			break;
 		}
 		ring->ops[n++] = (struct store_op){ .key = page_key(j->t.arc.class, item.key, mem),
-						    .value = item.record };
+						    .value = item.record,
+						    .del = !item.record.len };
 	}
 	xassert(n <= PAGE_ITEMS_MAX);
 	return n;
@@ -180,13 +191,11 @@ static void copy_chunk(struct ring *ring, const struct wire_ring_chunk *a)
 
 	xassert(!j->chunk_busy);
 	j->heard_ns = env_now(ring->env);
-	if (!n) {
-		chunk_next(ring);
-		return;
-	}
 	j->chunk.done = chunk_stored;
 	j->chunk.ctx = ring;
-	err = store_submit(ring->store, ring->ops, n, &j->chunk);
+	err = ring_horizon_adopt(ring, a->horizon);
+	if (!err && n)
+		err = store_submit(ring->store, ring->ops, n, &j->chunk);
 	if (err == -ENOSPC) {
 		j->from = from;
 		j->more = true;
@@ -195,6 +204,12 @@ static void copy_chunk(struct ring *ring, const struct wire_ring_chunk *a)
 	}
 	if (err) {
 		ring_fail(ring, "the store refuses copied items");
+		return;
+	}
+	j->changes = a->changes;
+	j->yield = a->busy;
+	if (!n) {
+		chunk_next(ring);
 		return;
 	}
 	j->chunk_busy = true;
@@ -376,6 +391,8 @@ void ring_copy_start(struct ring *ring)
 	else
 		ring->state = RING_COPYING;
 	j->from = j->t.arc.start;
+	j->changes = 0;
+	j->yield = false;
 	j->more = true;
 	j->heard_ns = env_now(ring->env);
 	copy_pull(ring);

@@ -61,6 +61,9 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 	/* A restart must not forget what this node knows when it hands out the copy. */
 	if (ring->map_synced != ring->map_ver && !MUTANT(ring_epoch_unsynced))
 		return WIRE_RING_STATUS_BUSY;
+	/* A node of an older release may be a replaced owner with collected items, and cannot tell. */
+	if (!q->takes_horizon && ring->horizon.latest.epoch[arc.class] > RING_EPOCH_FIRST)
+		return WIRE_RING_STATUS_BUSY;
 	/* A vote for a range that lies with a key before the arc would stay behind. */
 	if (bytes_eq(q->from, q->arc.start) && ring->guard && ring->guard(ring->guard_ctx, q->from))
 		return WIRE_RING_STATUS_BUSY;
@@ -72,7 +75,7 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 {
 	struct wire_ring_fetch_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
 	struct wire_ring_item items[PAGE_ITEMS_MAX];
-	uint8_t mem[RING_EPOCHS_LEN];
+	uint8_t mem[RING_EPOCHS_LEN], horizon[RING_HORIZON_LEN];
 	struct ring_epochs epochs;
 	struct ring_arc part;
 
@@ -83,6 +86,8 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 		ring_epochs(ring, q->from, &epochs);
 		a.has_epochs = true;
 		a.epochs = ring_epochs_put(&epochs, mem);
+		a.has_horizon = true;
+		a.horizon = ring_horizon_wire(ring, horizon);
 		fetch_fill(ring, q, &part, items, &a);
 	}
 	ring_link_send(ring->link, &wire_ring_fetch_answer_msg, &a, from, true);
@@ -188,6 +193,19 @@ static int page_ops(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	return (int)n;
 }
 
+/*
+ * A node that takes its own arc back keeps its items. If a later owner has taken part in a
+ * collection, some of them may be deleted keys whose tombstones are gone.
+ */
+static bool items_outdated(const struct ring *ring, const struct wire_ring_fetch_answer *a)
+{
+	const struct ring_hard *h = &ring->hard;
+
+	return ring->claim.own && h->has_arc && !MUTANT(gc_stale_disk_merged) &&
+	       ring_horizon_decode(a->horizon).epoch[h->arc.class] >
+		       (h->has_was ? h->was.epoch : h->arc.epoch);
+}
+
 /* A page has come. */
 void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 {
@@ -196,6 +214,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	int n;
 
 	xassert(p->active);
+	ring->claim.parting |= items_outdated(ring, a);
 	part.start = p->at;
 	if (a->has_next && ring_arc_has(&part, a->next)) {
 		part.open = false;
@@ -209,7 +228,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	}
 	p->next_open = !a->has_next;
 	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
-	n = ring->claim.parting ? 0 : page_ops(p, a);
+	n = ring->claim.parting ? 0 : ring_horizon_adopt(ring, a->horizon) ?: page_ops(p, a);
 	if (!n) {
 		ring_pass_on(p, p->next_open, &p->next);
 		return;

@@ -29,8 +29,8 @@ static void give_fire(void *ctx)
 }
 
 /*
- * Let another node have a part of what this one holds, or all of it: it is frozen from now
- * on, and stays this node's until the other one has copied it and that is written down.
+ * Let another node have a part of what this one holds, or all of it: it is frozen until
+ * the copy starts (live.c), and stays this node's until the other one has copied it and that is written down.
  */
 void ring_give_offer(struct ring *ring, const struct env_peer *to, const struct ring_arc *arc)
 {
@@ -40,6 +40,7 @@ void ring_give_offer(struct ring *ring, const struct env_peer *to, const struct 
 	g->active = true;
 	g->granting = false;
 	g->sent = 0;
+	ring_live_offer(ring);
 	g->t = (struct ring_transfer){ .peer = *to, .arc = *arc };
 	while (!g->t.id)
 		g->t.id = env_random(ring->env);
@@ -169,7 +170,9 @@ static void give_pull(struct ring *ring, const struct env_peer *from,
 	struct wire_ring_chunk a = { .query_id = q->query_id, .transfer = q->transfer };
 	const struct ring_arc *arc = &ring->give.t.arc;
 	struct wire_ring_item items[PAGE_ITEMS_MAX];
+	uint8_t horizon[RING_HORIZON_LEN];
 	struct page *p = &ring->page;
+	int err;
 
 	xassert(from);
 	if (ring->state != RING_OWNER)
@@ -178,18 +181,19 @@ static void give_pull(struct ring *ring, const struct env_peer *from,
 	if (!give_matches(ring, from, q->transfer) || ring->give.granting ||
 	    !ring_arc_has(arc, q->from)) {
 		a.status = WIRE_RING_STATUS_UNKNOWN;
-	} else if (page_fill(p, ring->store, arc->class, q->from, ring_key_bytes(&arc->end),
-			     arc->open, 0, ring->cfg.chunk_max)) {
-		ring_fail(ring, "cannot read the store");
-		return;
 	} else {
+		err = ring_live_chunk(ring, q, &a);
+		if (err == -EIO)
+			ring_fail(ring, "cannot read the store");
+		if (err)
+			return;
 		env_timer_set(ring->env, &ring->give.timer, RING_GIVE_NS);
 		for (uint32_t i = 0; i < p->n; i++)
 			items[i] = (struct wire_ring_item){ .key = p->item[i].key,
 							    .record = p->item[i].record };
 		a.items.n = p->n;
-		a.has_next = p->more;
-		a.next = ring_key_bytes(&p->next);
+		a.horizon = ring_horizon_wire(ring, horizon);
+		a.has_horizon = true;
 		ring->count.items_sent += p->n;
 		ring->give.sent += p->n;
 	}
@@ -273,6 +277,7 @@ static void give_grant(struct ring *ring, uint64_t query_id)
 	xassert(g->active && !g->granting && h->granted_n < RING_GRANTED_MAX);
 	if (g->save.busy)
 		return;
+	g->live.frozen = g->live.closed = true;
 	old = *h;
 	h->granted[h->granted_n++] = g->t;
 	if (h->custody & (1u << g->t.arc.class)) {

@@ -66,6 +66,7 @@ static void pass_fetch(struct ring_pass *p)
 		.grid = c->ring->hard.grid,
 		.arc = ring_arc_wire(&c->arc),
 		.from = ring_key_bytes(&p->at),
+		.takes_horizon = true,
 	};
 
 	xassert(c->what == COVER_FETCH);

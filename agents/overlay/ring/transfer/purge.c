@@ -5,8 +5,18 @@
 /* Delay when the store has no room. */
 #define PURGE_AGAIN_NS (50 * ENV_MS)
 
+/* Pause between two batches while clients keep the node busy. */
+#define PURGE_YIELD_NS (5 * ENV_MS)
+
+/* A scan from the start would step over all earlier removals that the store still has in memory. */
 static int purge_range(struct ring *ring, struct bytes from, struct bytes to)
 {
+	struct bytes at = bytes_of(ring->purge.at, ring->purge.at_len);
+
+	if (bytes_cmp(at, from) > 0)
+		from = at;
+	if (bytes_cmp(from, to) >= 0)
+		return 0;
 	return page_removals(ring->store, from, to, buf_of(ring->page.mem, PAGE_ROOM), ring->ops);
 }
 
@@ -59,6 +69,8 @@ static void purge_step(struct ring *ring)
 		ring_fail(ring, "the store refuses a removal");
 	} else {
 		purge->busy = true;
+		purge->at_len = ring->ops[n - 1].key.len;
+		memcpy(purge->at, ring->ops[n - 1].key.data, purge->at_len);
 		ring->count.items_purged += (uint32_t)n;
 	}
 }
@@ -67,8 +79,7 @@ static void purge_fire(void *ctx)
 {
 	struct ring *ring = ctx;
 
-	xassert(ring->purge.active);
-	if (!ring->purge.busy)
+	if (ring->purge.active && !ring->purge.busy)
 		purge_step(ring);
 }
 
@@ -80,6 +91,8 @@ static void purge_stored(void *ctx, int status)
 	ring->purge.busy = false;
 	if (status)
 		ring_fail(ring, "a removal could not be stored");
+	else if (ring->hard.has_arc && ring->demand.rate >= RING_LIVE_BUSY)
+		env_timer_set(ring->env, &ring->purge.timer, PURGE_YIELD_NS);
 	else
 		purge_step(ring);
 }
@@ -104,6 +117,7 @@ void ring_purge_start(struct ring *ring, void (*done)(struct ring *ring))
 	if (done || !p->active)
 		p->done = done;
 	p->active = true;
+	p->at_len = 0;
 	if (!p->busy)
 		env_timer_set(ring->env, &p->timer, 0);
 }

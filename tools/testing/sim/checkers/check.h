@@ -169,4 +169,11 @@ void check_unchanged(struct sim *s, const uint64_t *expected);
  */
 void check_tell_key(struct sim *s, const char *checker, uint32_t key, const char *what);
 
+/* A machine submits a batch: note collected tombstones, and check that no deleted value returns. */
+struct store_op;
+void check_stored(struct machine *m, const struct store_op *ops, uint32_t n);
+
+/* No owner serves a value of the key that is older than a tombstone that has been collected. */
+void check_revived(struct sim *s, uint32_t key);
+
 #endif

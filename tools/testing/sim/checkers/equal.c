@@ -15,10 +15,12 @@
 /**
  * struct equal - a comparison of a machine's items with those of the other classes
  * @m: machine
+ * @until_us: the earliest clock when the check began
  * @why: what is not the same, empty when all is
  */
 struct equal {
 	struct machine *m;
+	uint64_t until_us;
 	char why[SIM_REASON_MAX];
 };
 
@@ -47,6 +49,21 @@ static struct dht_version version_in(struct machine *m, uint8_t class, struct by
 	return (struct dht_version){ r.counter, r.writer };
 }
 
+/* The clients have stopped, so the tombstones of their keys must go, unless a clock was far ahead. */
+static bool tombstone_may_stay(struct equal *e, struct bytes key, const struct wire_dht_record *r)
+{
+	const struct history *h = &e->m->sim->history;
+
+	for (uint32_t i = 0; i < h->key_count; i++) {
+		if (!bytes_eq(history_key(h, i), key) || r->counter > e->until_us)
+			continue;
+		snprintf(e->why, sizeof(e->why), "n%02u has not collected the tombstone of key %u",
+			 e->m->index, i);
+		return false;
+	}
+	return true;
+}
+
 static bool equal_visit(void *ctx, struct bytes key, struct bytes value)
 {
 	struct equal *e = ctx;
@@ -56,6 +73,8 @@ static bool equal_visit(void *ctx, struct bytes key, struct bytes value)
 	key = bytes_of(key.data + 2, key.len - 2);
 	if (wire_set_decode(&wire_dht_record_set, value, &r) || !r.counter)
 		return true;
+	if (r.tombstone && machine_collects(s))
+		return tombstone_may_stay(e, key, &r);
 	for (uint8_t c = 0; c < s->plan.replicas; c++) {
 		struct machine *m = owner_of(s, c, key);
 		struct dht_version v;
@@ -101,8 +120,14 @@ static bool equal_now(struct sim *s, struct equal *e)
 void check_equal(struct sim *s)
 {
 	uint64_t until = s->now_ns + EQUAL_TIME_NS;
-	struct equal e = { 0 };
+	struct equal e = { .until_us = UINT64_MAX };
 
+	for (uint32_t i = 0; i < s->plan.nodes; i++) {
+		const struct node *node = s->machines[i].node;
+
+		if (node && ring_time_us(node_ring(node)) < e.until_us)
+			e.until_us = ring_time_us(node_ring(node));
+	}
 	while (!s->failed && !equal_now(s, &e)) {
 		if (s->now_ns >= until) {
 			sim_fail(s, "equal", "%s", e.why);

@@ -16,6 +16,11 @@ static bool has(const struct machine *m, uint8_t class, struct bytes key,
 	struct wire_dht_vote vote;
 	size_t pos = 0;
 
+	for (uint32_t i = 0; i < m->sim->history.key_count; i++) {
+		if (bytes_eq(history_key(&m->sim->history, i), key) &&
+		    v->counter <= m->sim->history.collected[i].counter)
+			return true;
+	}
 	if (store_get(storage_store(&m->disk), page_key(class, key, at), &b) ||
 	    wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), &r))
 		return false;
@@ -35,6 +40,7 @@ void check_held(struct sim *s, uint32_t key)
 	static struct ring_view view;
 	uint32_t without = 0;
 
+	check_revived(s, key);
 	if (!v->counter || s->failed)
 		return;
 	for (uint32_t i = 0; i < s->plan.nodes; i++) {

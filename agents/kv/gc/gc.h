@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Garbage collection: removes tombstones from all replicas, deletes old idempotency records, finds
+ * expired values for the front end that owns their format, and counts keys. The protocol and its
+ * safety argument are in Documentation/design/gc.rst.
+ */
+#ifndef _XOS_GC_GC_H
+#define _XOS_GC_GC_H
+
+#include <kv/txn/node_txn.h>
+
+struct gc;
+
+/**
+ * struct gc_config - limits and times
+ * @zones_max: zones of the store's zone map
+ * @grace_ns: how long a tombstone stays; 0: this node collects none and confirms none
+ * @ids_ns: how long an idempotency record stays
+ */
+struct gc_config {
+	uint32_t zones_max;
+	uint64_t grace_ns;
+	uint64_t ids_ns;
+};
+
+/**
+ * struct gc_counters - what has happened since start
+ * @rounds: collection rounds that this node completed
+ * @rounds_failed: collection rounds abandoned because a replica was not available
+ * @removed: deleted records removed from this node's store
+ * @deferred: deleted records left for a later round because a replica differed or had votes
+ * @refused: collection requests refused by this node
+ * @ids_forgotten: idempotency records deleted after their retention time
+ * @scanned: records read in vain while searching for garbage
+ * @malformed: collection messages that could not be decoded
+ */
+struct gc_counters {
+	uint64_t rounds;
+	uint64_t rounds_failed;
+	uint64_t removed;
+	uint64_t deferred;
+	uint64_t refused;
+	uint64_t ids_forgotten;
+	uint64_t scanned;
+	uint64_t malformed;
+};
+
+/**
+ * struct gc_count - count the keys of a range, in memory of the caller
+ * @done: called once, never from inside gc_count_start()
+ * @ctx: of the caller
+ * @from: first key; borrowed until @done
+ * @to: first key after the range, not empty; borrowed until @done
+ * @status: 0, or -EAGAIN if the replicas differ or do not reply: read the range instead
+ * @keys: result, without the grid's internal keys. It is exact if no key is created or deleted
+ *	meanwhile and a majority of the replicas is up to date.
+ * @node: private
+ */
+struct gc_count {
+	void (*done)(struct gc_count *count);
+	void *ctx;
+	struct bytes from;
+	struct bytes to;
+	int status;
+	uint64_t keys;
+	struct cds_list_head node;
+};
+
+/* When a value expires, in microseconds since 1970; 0: never. */
+typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value);
+
+size_t gc_arena_size(const struct gc_config *cfg);
+
+/* The first step, before anything else uses the store. Replaces *@store with the one to use. */
+struct gc *gc_init(struct arena *arena, struct store **store, const struct gc_config *cfg);
+
+/* The second step, when the layers below exist. */
+void gc_attach(struct gc *gc, const struct txn_home *home, struct txns *txns);
+
+/* Start the background work. */
+void gc_start(struct gc *gc);
+
+/* Return: true if the message belongs to this family. */
+bool gc_recv(struct gc *gc, const struct env_peer *from, const struct wire_header *h);
+
+void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry);
+
+/**
+ * gc_expired() - find the next expired keys of this node's arc
+ * @gc: collector
+ * @take: sees each key, and returns false if it has no space for it; must not call the node
+ * @ctx: argument of @take
+ *
+ * Each replica is the first to report its share of the keys; the others report them some seconds
+ * later. A key that is not deleted is reported again.
+ *
+ * Return: nanoseconds to wait before the next call, which keeps the search to a few percent of a CPU.
+ */
+uint64_t gc_expired(struct gc *gc, bool (*take)(void *ctx, struct bytes key), void *ctx);
+
+void gc_count_start(struct gc *gc, struct gc_count *count);
+
+/* Cancel a count that was started and is not done. */
+void gc_count_stop(struct gc *gc, struct gc_count *count);
+
+const struct gc_counters *gc_counters(const struct gc *gc);
+
+#endif

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Summaries of stored records. Every read and write of a record passes through here, so the few
+ * attributes that matter are picked out directly; the full decoder costs several times as much.
+ * tests/gc_record_test.c compares the two.
+ */
+#include <kv/gc/gc_priv.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+#include <kv/dht/votes.h>
+
+/* Delay between the replicas of a key in reporting that it has expired. */
+#define EXPIRY_STAGGER_US (5 * 1000000ULL)
+
+/* Attribute numbers of dht-stored and dht-vote, which never change. */
+enum { S_COUNTER = 1, S_WRITER, S_TOMBSTONE, S_VALUE, S_FLOOR, S_LOST, S_VOTES, S_ABORTED, S_GIVEN_UP };
+enum { V_STATE = 3, V_WRITE = 10, V_TOMBSTONE, V_VALUE };
+
+/* Return: the number of the next attribute; 0 at the end, or if it is malformed. */
+static uint16_t attr_next(struct bytes *in, struct bytes *value)
+{
+	const uint8_t *at = in->data;
+
+	if (in->len < 6 || be32_load(at + 2) > in->len - 6 || !be16_load(at))
+		return 0;
+	*value = bytes_of(at + 6, be32_load(at + 2));
+	*in = bytes_of(value->data + value->len, in->len - 6 - value->len);
+	return be16_load(at);
+}
+
+/* @changes: gets bit 0 if the vote may still delete the key, bit 1 if it may set it. */
+static void vote_parse(struct bytes in, struct gc_record *r, uint32_t *changes)
+{
+	bool holds = false, write = false, tombstone = false;
+	struct bytes v;
+	uint16_t attr;
+
+	while ((attr = attr_next(&in, &v))) {
+		holds |= attr == V_STATE && v.len && dht_vote_holds(v.data[0]);
+		write |= attr == V_WRITE;
+		tombstone |= attr == V_TOMBSTONE;
+		if (attr == V_VALUE && v.len >= r->size)
+			r->size = (uint32_t)v.len + 1;
+	}
+	r->votes = true;
+	if (holds && write)
+		*changes |= tombstone ? 1 : 2;
+}
+
+static uint64_t counter_note(struct gc_record *r, struct bytes v)
+{
+	uint64_t counter = v.len >= 8 ? be64_load(v.data) : 0;
+
+	if (counter > r->latest)
+		r->latest = counter;
+	return counter;
+}
+
+/* Return: false if the record is malformed. */
+bool gc_record_parse(struct bytes in, struct gc_record *r)
+{
+	uint64_t given_up = 0;
+	bool tombstone = false;
+	uint32_t changes = 0;
+	struct bytes v;
+	uint16_t attr;
+
+	*r = (struct gc_record){ 0 };
+	while ((attr = attr_next(&in, &v))) {
+		switch (attr) {
+		case S_COUNTER:
+			r->version.counter = counter_note(r, v);
+			break;
+		case S_WRITER:
+			r->version.writer = v.len == 8 ? be64_load(v.data) : 0;
+			break;
+		case S_TOMBSTONE:
+			tombstone = true;
+			break;
+		case S_VALUE:
+			r->value = v;
+			break;
+		case S_FLOOR:
+		case S_LOST:
+			counter_note(r, v);
+			break;
+		case S_VOTES:
+			vote_parse(v, r, &changes);
+			break;
+		case S_ABORTED:
+			for (size_t at = 0; at < v.len; at += 16)
+				counter_note(r, bytes_of(v.data + at, v.len - at));
+			break;
+		case S_GIVEN_UP:
+			given_up = counter_note(r, v);
+			break;
+		default:
+			break;
+		}
+	}
+	r->live = r->version.counter && !tombstone;
+	r->doubt = changes & (r->live ? 1 : 2);
+	r->given_up = given_up > r->version.counter;
+	if (r->live && r->value.len >= r->size)
+		r->size = (uint32_t)r->value.len + 1;
+	return !in.len;
+}
+
+static uint64_t later(uint64_t us, uint64_t by_us)
+{
+	return us < ZONE_NEVER - by_us ? us + by_us : ZONE_NEVER;
+}
+
+static uint64_t expiry_due(const struct gc *gc, struct bytes stored, struct bytes value)
+{
+	struct bytes key = gc_item_key(stored);
+	uint64_t us = gc->expiry ? gc->expiry(key, value) : 0;
+	uint32_t replicas;
+
+	if (!us)
+		return ZONE_NEVER;
+	replicas = ring_replicas(gc->home.ring);
+	if (!replicas)
+		return us;
+	return later(us, (crc32c(0, key.data, key.len) % replicas + stored.data[1]) % replicas *
+				 EXPIRY_STAGGER_US);
+}
+
+/* The owner in class 0 acts first. The others find work only if it has missed a record. */
+void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out)
+{
+	static const char id_prefix[] = GC_ID_PREFIX;
+	const struct gc *gc = ctx;
+	uint64_t grace_us = gc->cfg.grace_ns / 1000, class = key.data[1];
+	struct gc_record r;
+
+	/* Whoever reads a damaged record must notice it. */
+	if (!gc_record_parse(record, &r)) {
+		out->kinds |= 1U << ZONE_VISIBLE | 1U << ZONE_VOTES;
+		return;
+	}
+	out->kinds |= (uint32_t)(r.live || r.votes || r.given_up) << ZONE_VISIBLE |
+		      (uint32_t)r.live << ZONE_LIVE | (uint32_t)r.votes << ZONE_VOTES |
+		      (uint32_t)r.doubt << ZONE_DOUBT;
+	/* Deleting a collection creates such a marker, which a full disk must accept. */
+	out->size = key.len > 3 && key.data[2] == 0xff && key.data[3] == 'g' ? 0 : r.size;
+	if (r.votes)
+		return;
+	if (!r.live)
+		out->due_us[ZONE_COLLECT] = later(r.latest, (class + 1) * grace_us);
+	else if (bytes_has_prefix(gc_item_key(key), bytes_of(id_prefix, sizeof(id_prefix) - 1)))
+		out->due_us[ZONE_FORGET] =
+			later(r.version.counter, gc->cfg.ids_ns / 1000 + class * grace_us);
+	else
+		out->due_us[ZONE_EXPIRE] = expiry_due(gc, key, r.value);
+}

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The store in front of the store: it keeps the counts of the zones exact as records change. */
+#include <overlay/ring/items/zones_priv.h>
+
+#include <common/base/crc32c.h>
+
+#define SLOTS_MAX (2 * STORE_BATCH_MAX)
+
+static const struct store_ops zones_ops;
+
+/* Return: NULL for a store without a map. */
+struct zones *zones_of(struct store *store)
+{
+	return store->ops == &zones_ops ? caa_container_of(store, struct zones, store) : NULL;
+}
+
+/* The last zone that starts at or before @key. */
+uint32_t zone_find(const struct zones *z, struct bytes key)
+{
+	uint32_t low = 0, high = z->n;
+
+	while (high - low > 1) {
+		uint32_t mid = (low + high) / 2;
+
+		if (bytes_cmp(zone_start(z, mid), key) <= 0)
+			low = mid;
+		else
+			high = mid;
+	}
+	return low;
+}
+
+static bool is_item(struct bytes key)
+{
+	return key.len >= 2 && key.data[0] == PAGE_PREFIX;
+}
+
+static void recent_set(struct zones *z, uint32_t hash, struct bytes key, struct zone_state state)
+{
+	struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
+
+	if (key.len > ZONE_RECENT_KEY)
+		return;
+	r->state = state;
+	r->len = (uint8_t)key.len;
+	memcpy(r->key, key.data, key.len);
+}
+
+static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
+{
+	size_t had = value->len;
+	int err = store_get(z->base, key, value);
+	struct zone_facts f = { 0 };
+
+	if (!err)
+		zone_classify(z, key, bytes_of(value->data + had, value->len - had), &f);
+	*out = (struct zone_state){ f.kinds, f.size };
+	return err;
+}
+
+/* A record is nearly always read just before it is written, which saves reading it again. */
+static int zones_get(struct store *store, struct bytes key, struct buf *value)
+{
+	struct zones *z = zones_of(store);
+	struct zone_state state;
+	int err;
+
+	if (!is_item(key))
+		return store_get(z->base, key, value);
+	err = state_read(z, key, value, &state);
+	if (!err || err == -ENOENT)
+		recent_set(z, crc32c(0, key.data, key.len), key, state);
+	return err;
+}
+
+static int zones_scan(struct store *store, struct bytes from, struct bytes to, store_visit_fn visit,
+		      void *ctx)
+{
+	return store_scan(zones_of(store)->base, from, to, visit, ctx);
+}
+
+static struct zone_state state_before(struct zones *z, struct bytes key, uint32_t hash)
+{
+	const struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
+	struct buf b = buf_of(z->record, PAGE_RECORD_MAX);
+	struct zone_state state;
+	int err;
+
+	if (bytes_eq(bytes_of(r->key, r->len), key))
+		return r->state;
+	err = state_read(z, key, &b, &state);
+	if (err && err != -ENOENT)
+		z->loaded = false;
+	return state;
+}
+
+/* Fill in z->change. Return: true if the batch needs more disk space. */
+static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t n)
+{
+	uint32_t slots = 2 * n;
+	bool grows = false;
+
+	memset(z->slot, 0, slots * sizeof(*z->slot));
+	for (uint32_t i = 0; i < n; i++) {
+		struct zone_change *c = &z->change[i];
+		uint32_t at;
+
+		if (!is_item(ops[i].key))
+			continue;
+		c->hash = crc32c(0, ops[i].key.data, ops[i].key.len);
+		at = c->hash % slots;
+		while (z->slot[at] && !bytes_eq(ops[z->slot[at] - 1].key, ops[i].key))
+			at = (at + 1) % slots;
+		if (z->slot[at])
+			c->old = (struct zone_state){ z->change[z->slot[at] - 1].new.kinds,
+						      z->change[z->slot[at] - 1].new.size };
+		else
+			c->old = state_before(z, ops[i].key, c->hash);
+		z->slot[at] = (uint16_t)(i + 1);
+		if (ops[i].del)
+			c->new = (struct zone_facts){ 0 };
+		else
+			zone_classify(z, ops[i].key, ops[i].value, &c->new);
+		grows |= c->new.size > c->old.size;
+	}
+	return grows;
+}
+
+static bool zone_oversized(const struct zones *z, const struct zone *zone)
+{
+	return zone->sum.n[ZONE_ANY] > 2 * zone_target(z) &&
+	       zone->sum.n[ZONE_ANY] > 2 * zone->unsplit;
+}
+
+/* Return: true if the zone has become too large. */
+static bool change_apply(struct zones *z, struct bytes key, const struct zone_change *c)
+{
+	struct zone *zone;
+
+	recent_set(z, c->hash, key, (struct zone_state){ c->new.kinds, c->new.size });
+	if (z->written)
+		z->written(z->written_ctx, key);
+	if (!z->loaded)
+		return false;
+	zone = &z->zone[zone_find(z, key)];
+	if (c->new.kinds)
+		zone_sum_add(&zone->sum, &c->new);
+	for (uint32_t k = 0; k < ZONE_KINDS; k++)
+		zone->sum.n[k] -= c->old.kinds >> k & 1;
+	z->records += c->new.kinds != 0;
+	z->records -= c->old.kinds != 0;
+	return !c->old.kinds && zone_oversized(z, zone);
+}
+
+static int zones_submit(struct store *store, const struct store_op *ops, uint32_t n,
+			struct store_ticket *ticket)
+{
+	struct zones *z = zones_of(store);
+	uint32_t large = n;
+	int err;
+
+	if (!n || n > STORE_BATCH_MAX)
+		return -EINVAL;
+	ticket->grows = batch_examine(z, ops, n);
+	err = store_submit(z->base, ops, n, ticket);
+	if (err)
+		return err;
+	for (uint32_t i = 0; i < n; i++) {
+		if (is_item(ops[i].key) && change_apply(z, ops[i].key, &z->change[i]))
+			large = i;
+	}
+	/* One zone for each batch bounds the delay; the others follow with later writes. */
+	if (large < n)
+		zone_split(z, ops[large].key);
+	return 0;
+}
+
+static const struct store_ops zones_ops = {
+	.get = zones_get,
+	.scan = zones_scan,
+	.submit = zones_submit,
+};
+
+size_t zones_arena_size(uint32_t zones_max)
+{
+	return sizeof(struct zones) + zones_max * sizeof(struct zone) +
+	       STORE_BATCH_MAX * sizeof(struct zone_change) + (size_t)SLOTS_MAX * sizeof(uint16_t) +
+	       PAGE_RECORD_MAX + 128;
+}
+
+struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones_max,
+			 zone_classify_fn classify, void *ctx)
+{
+	struct zones *z = arena_alloc(arena, sizeof(*z));
+
+	xassert(zones_max >= ZONES_MIN);
+	z->store.ops = &zones_ops;
+	z->base = base;
+	z->visible = (struct zone_view){ { &zones_view_ops }, z, ZONE_VISIBLE };
+	z->votes = (struct zone_view){ { &zones_view_ops }, z, ZONE_VOTES };
+	z->classify = classify;
+	z->ctx = ctx;
+	z->max = zones_max;
+	z->zone = arena_alloc(arena, zones_max * sizeof(*z->zone));
+	z->change = arena_alloc(arena, STORE_BATCH_MAX * sizeof(*z->change));
+	z->slot = arena_alloc(arena, (size_t)SLOTS_MAX * sizeof(*z->slot));
+	z->record = arena_alloc(arena, PAGE_RECORD_MAX);
+	return &z->store;
+}
+
+bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx)
+{
+	struct zones *z = zones_of(store);
+
+	if (!z)
+		return false;
+	z->written = written;
+	z->written_ctx = ctx;
+	return true;
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A zone map over the item records of a store. The key space is divided into a bounded number of
+ * zones. Each zone counts its records by kind and knows when the first of them needs attention.
+ * Counting, splitting an arc, skipping tombstones and finding garbage then read a few zones
+ * instead of the whole arc.
+ *
+ * The map is a layer in front of the store, so it sees every write. It is kept in memory and is
+ * built by one scan at start. The functions that take a store also accept one without a map, and
+ * then scan. All keys are store keys (page_key()).
+ */
+#ifndef _XOS_OVERLAY_ZONES_H
+#define _XOS_OVERLAY_ZONES_H
+
+#include <overlay/ring/transfer/page.h>
+
+/**
+ * enum zone_kind - what is counted; a record can be of several kinds
+ * @ZONE_ANY: every record
+ * @ZONE_VISIBLE: a range read must see it
+ * @ZONE_LIVE: it has a value
+ * @ZONE_VOTES: it has votes
+ * @ZONE_DOUBT: an undecided transaction creates or deletes the key
+ */
+enum zone_kind { ZONE_ANY, ZONE_VISIBLE, ZONE_LIVE, ZONE_VOTES, ZONE_DOUBT, ZONE_KINDS };
+
+/**
+ * enum zone_job - why a record may need attention later
+ * @ZONE_COLLECT: it has no value and can be removed
+ * @ZONE_FORGET: it is an idempotency record that is no longer needed
+ * @ZONE_EXPIRE: its value has expired
+ */
+enum zone_job { ZONE_COLLECT, ZONE_FORGET, ZONE_EXPIRE, ZONE_JOBS };
+
+#define ZONE_NEVER UINT64_MAX
+#define ZONES_MIN  128
+
+/**
+ * struct zone_facts - summary of a record
+ * @kinds: a bit for each enum zone_kind
+ * @size: a write that increases this needs more disk space; see struct store_ticket
+ * @due_us: when each job is due, or ZONE_NEVER
+ */
+struct zone_facts {
+	uint32_t kinds;
+	uint32_t size;
+	uint64_t due_us[ZONE_JOBS];
+};
+
+/* @out is preset for a record of ZONE_ANY only. @kinds must depend on nothing but @record. */
+typedef void (*zone_classify_fn)(void *ctx, struct bytes key, struct bytes record,
+				 struct zone_facts *out);
+
+/**
+ * struct zone_sweep - a pass over the records for which a job is due
+ * @job: the job
+ * @visit: sees each such record; returns false to see it again in the next step
+ * @ctx: argument of @visit
+ * @idle: result of a step: records read for which the job was not due
+ * @len: bytes of @at; 0 before and after a pass
+ * @at: where the next step starts
+ */
+struct zone_sweep {
+	enum zone_job job;
+	store_visit_fn visit;
+	void *ctx;
+	uint32_t idle;
+	size_t len;
+	uint8_t at[PAGE_KEY_MAX];
+};
+
+size_t zones_arena_size(uint32_t zones_max);
+
+/* Return: a store that forwards to @base. Nothing else may write items to @base from then on. */
+struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones_max,
+			 zone_classify_fn classify, void *ctx);
+
+/* Build the map if it is missing: at start, and after a read error. Return: 0 or -EIO. */
+int zones_load(struct store *store);
+
+/*
+ * Return: a store for scans only that may leave out records that are not of @kind, which is
+ * ZONE_VISIBLE or ZONE_VOTES. A visitor must still handle such records.
+ */
+struct store *zones_view(struct store *store, enum zone_kind kind);
+
+/* Count the records of each kind in [@from, @to). Without a map only ZONE_ANY. Return: 0 or -EIO. */
+int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_t n[ZONE_KINDS]);
+
+/*
+ * Advance @from past at most @most records without reading more than one zone. The new key is
+ * valid until the next call of the store. Return: the number of records passed.
+ */
+uint64_t zones_skip(struct store *store, struct bytes *from, uint64_t most);
+
+/*
+ * One bounded step of a pass. A record that was visited is due again at @again_us if it is still
+ * there. Return: 0 or -EIO.
+ */
+int zones_sweep(struct store *store, struct zone_sweep *s, uint64_t now_us, uint64_t again_us);
+
+/* The due times of @job have changed: the next pass reads all zones. */
+void zones_review(struct store *store, enum zone_job job);
+
+/* Call @written for each item key that is written or removed. Return: false without a map. */
+bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx);
+
+#endif

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Shared by zones.c (writes), zones_split.c (boundaries) and zones_read.c (queries). */
+#ifndef _XOS_OVERLAY_ZONES_PRIV_H
+#define _XOS_OVERLAY_ZONES_PRIV_H
+
+#include <errno.h>
+
+#include <overlay/ring/items/zones.h>
+
+/* Longest boundary. Keys that agree in so many bytes stay in one zone. */
+#define ZONE_KEY_MAX	 127
+/* Consecutive invisible records that get a zone of their own, which scans then skip. */
+#define ZONE_RUN	 32
+/* Summaries of recently read records, and the longest key that is cached. */
+#define ZONE_RECENT	 128
+#define ZONE_RECENT_KEY 111
+
+struct zone_key {
+	uint8_t len;
+	uint8_t b[ZONE_KEY_MAX];
+};
+
+/* @due_us are lower bounds; the counts are exact. */
+struct zone_sum {
+	uint64_t n[ZONE_KINDS];
+	uint64_t due_us[ZONE_JOBS];
+};
+
+/* @unsplit: records when the last attempt to split it found no boundary. */
+struct zone {
+	struct zone_sum sum;
+	uint64_t unsplit;
+	struct zone_key start;
+};
+
+/* @kinds is 0 if there is no record. */
+struct zone_state {
+	uint32_t kinds;
+	uint32_t size;
+};
+
+struct zone_recent {
+	struct zone_state state;
+	uint8_t len;
+	uint8_t key[ZONE_RECENT_KEY];
+};
+
+/* What one operation of a batch does. */
+struct zone_change {
+	struct zone_state old;
+	struct zone_facts new;
+	uint32_t hash;
+};
+
+struct zone_view {
+	struct store store;
+	struct zones *zones;
+	enum zone_kind kind;
+};
+
+struct zones {
+	struct store store;
+	struct store *base;
+	struct zone_view visible;
+	struct zone_view votes;
+	zone_classify_fn classify;
+	void *ctx;
+	void (*written)(void *ctx, struct bytes key);
+	void *written_ctx;
+	/* False: the zones are not valid, and all queries scan. */
+	bool loaded;
+	uint64_t records;
+	uint32_t n;
+	uint32_t max;
+	struct zone *zone;
+	struct zone_recent recent[ZONE_RECENT];
+	struct zone_change *change;
+	/* Hash table of the operations of a batch, to find a key that occurs twice. */
+	uint16_t *slot;
+	uint8_t *record;
+};
+
+extern const struct store_ops zones_view_ops;
+
+static inline struct bytes zone_start(const struct zones *z, uint32_t i)
+{
+	static const uint8_t end = PAGE_PREFIX + 1;
+
+	return i < z->n ? bytes_of(z->zone[i].start.b, z->zone[i].start.len) : bytes_of(&end, 1);
+}
+
+static inline void zone_classify(const struct zones *z, struct bytes key, struct bytes record,
+				 struct zone_facts *f)
+{
+	*f = (struct zone_facts){ .kinds = 1U << ZONE_ANY,
+				  .due_us = { ZONE_NEVER, ZONE_NEVER, ZONE_NEVER } };
+	z->classify(z->ctx, key, record, f);
+}
+
+static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f)
+{
+	for (uint32_t k = 0; k < ZONE_KINDS; k++)
+		sum->n[k] += f->kinds >> k & 1;
+	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
+		if (f->due_us[j] < sum->due_us[j])
+			sum->due_us[j] = f->due_us[j];
+	}
+}
+
+/* zones.c */
+struct zones *zones_of(struct store *store);
+uint32_t zone_find(const struct zones *z, struct bytes key);
+
+/* zones_split.c */
+uint64_t zone_target(const struct zones *z);
+void zone_split(struct zones *z, struct bytes key);
+
+#endif

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The boundaries of zones: large zones and runs of tombstones are split off, small ones merged. */
+#include <overlay/ring/items/zones_priv.h>
+
+/* Smallest target size of a zone, in records. */
+#define ZONE_RECORDS_MIN 256
+/* Free slots below which zones are merged. */
+#define ZONE_SPARE	 32
+
+static const struct zone_sum empty = { .due_us = { ZONE_NEVER, ZONE_NEVER, ZONE_NEVER } };
+
+/**
+ * struct splitter - a scan that cuts pieces off the front of a zone
+ * @z: the map
+ * @at: the zone, which is what remains after the cuts
+ * @loading: the counts of that zone are not known yet
+ * @left: records that may still be read
+ * @stopped: the scan did not reach the end of the zone
+ * @piece: records since the last cut, without @run
+ * @run: invisible records directly before the current one
+ * @run_start: boundary before @run; empty if there is none
+ * @prev: start of the previous key
+ */
+struct splitter {
+	struct zones *z;
+	uint32_t at;
+	bool loading;
+	uint64_t left;
+	bool stopped;
+	struct zone_sum piece;
+	struct zone_sum run;
+	struct zone_key run_start;
+	struct zone_key prev;
+};
+
+/* With zones of this size, half of the slots are in use. */
+uint64_t zone_target(const struct zones *z)
+{
+	uint64_t n = 2 * z->records / z->max;
+
+	return n > ZONE_RECORDS_MIN ? n : ZONE_RECORDS_MIN;
+}
+
+static void sum_fold(struct zone_sum *into, struct zone_sum *from)
+{
+	for (uint32_t k = 0; k < ZONE_KINDS; k++)
+		into->n[k] += from->n[k];
+	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
+		if (from->due_us[j] < into->due_us[j])
+			into->due_us[j] = from->due_us[j];
+	}
+	*from = empty;
+}
+
+/*
+ * Merge neighbours among the first @n zones that together have at most twice the average of such
+ * a pair. At least half of the pairs do, so this frees a quarter of the slots.
+ */
+static void zones_merge(struct zones *z, uint32_t n)
+{
+	uint64_t most = 4 * z->records / n;
+	uint32_t kept = 0;
+
+	for (uint32_t i = 1; i < z->n; i++) {
+		struct zone *last = &z->zone[kept];
+
+		if (i < n && last->sum.n[ZONE_ANY] + z->zone[i].sum.n[ZONE_ANY] <= most)
+			sum_fold(&last->sum, &z->zone[i].sum);
+		else
+			z->zone[++kept] = z->zone[i];
+	}
+	z->n = kept + 1;
+}
+
+/* The shortest prefix of @key above the previous key; empty if that is too long. */
+static struct zone_key boundary(const struct zone_key *prev, struct bytes key)
+{
+	struct zone_key at = { 0 };
+	size_t same = 0;
+
+	while (same < prev->len && same < key.len && prev->b[same] == key.data[same])
+		same++;
+	if (prev->len && same < ZONE_KEY_MAX && same < key.len) {
+		at.len = (uint8_t)(same + 1);
+		memcpy(at.b, key.data, at.len);
+	}
+	return at;
+}
+
+/* Make a zone of @s->piece, whose records are those before @end. */
+static void piece_cut(struct splitter *s, const struct zone_key *end)
+{
+	struct zones *z = s->z;
+	struct zone *zone = &z->zone[s->at], *rest = zone + 1;
+
+	if (!end->len || !s->piece.n[ZONE_ANY] || z->n == z->max)
+		return;
+	memmove(rest, zone, (z->n - s->at) * sizeof(*zone));
+	z->n++;
+	s->at++;
+	rest->start = *end;
+	rest->unsplit = zone->unsplit = 0;
+	for (uint32_t k = 0; k < ZONE_KINDS && !s->loading; k++)
+		rest->sum.n[k] -= s->piece.n[k];
+	zone->sum = s->piece;
+	s->piece = empty;
+	if (s->loading && z->n + ZONE_SPARE > z->max) {
+		zones_merge(z, z->n - 1);
+		s->at = z->n - 1;
+	}
+}
+
+/* Return: true if the run was long enough for a zone of its own. */
+static bool run_end(struct splitter *s)
+{
+	bool own = s->run.n[ZONE_ANY] >= ZONE_RUN;
+
+	if (own)
+		piece_cut(s, &s->run_start);
+	sum_fold(&s->piece, &s->run);
+	return own;
+}
+
+static bool split_visit(void *ctx, struct bytes key, struct bytes record)
+{
+	struct splitter *s = ctx;
+	bool cut = s->piece.n[ZONE_ANY] + s->run.n[ZONE_ANY] >= zone_target(s->z), visible;
+	struct zone_facts f;
+
+	if (!s->loading && (!s->left-- || s->z->n == s->z->max)) {
+		s->stopped = true;
+		return false;
+	}
+	zone_classify(s->z, key, record, &f);
+	visible = f.kinds >> ZONE_VISIBLE & 1;
+	if (cut || (visible && s->run.n[ZONE_ANY]))
+		cut |= run_end(s);
+	if (cut) {
+		struct zone_key end = boundary(&s->prev, key);
+
+		piece_cut(s, &end);
+	}
+	if (!visible && !s->run.n[ZONE_ANY])
+		s->run_start = boundary(&s->prev, key);
+	zone_sum_add(visible ? &s->piece : &s->run, &f);
+	s->z->records += s->loading;
+	s->prev.len = (uint8_t)(key.len < ZONE_KEY_MAX ? key.len : ZONE_KEY_MAX);
+	memcpy(s->prev.b, key.data, s->prev.len);
+	return true;
+}
+
+static int split_scan(struct splitter *s)
+{
+	struct zones *z = s->z;
+	/* The zones move during the scan. */
+	struct zone_key from = z->zone[s->at].start, to = { 0 };
+	struct bytes end = zone_start(z, s->at + 1);
+	int err;
+
+	to.len = (uint8_t)end.len;
+	memcpy(to.b, end.data, end.len);
+	s->piece = s->run = empty;
+	err = store_scan(z->base, bytes_of(from.b, from.len), bytes_of(to.b, to.len), split_visit,
+			 s);
+	if (err || s->stopped)
+		return err;
+	run_end(s);
+	z->zone[s->at].sum = s->piece;
+	return 0;
+}
+
+/* Read the front of the zone of @key, and split it. */
+void zone_split(struct zones *z, struct bytes key)
+{
+	struct splitter s = { .z = z, .left = 4 * zone_target(z) };
+	uint32_t first;
+
+	if (z->n + ZONE_SPARE > z->max)
+		zones_merge(z, z->n);
+	first = s.at = zone_find(z, key);
+	if (split_scan(&s))
+		z->loaded = false;
+	if (s.at == first)
+		z->zone[first].unsplit = z->zone[first].sum.n[ZONE_ANY];
+}
+
+int zones_load(struct store *store)
+{
+	struct zones *z = zones_of(store);
+	struct splitter s = { .z = z, .loading = true };
+	int err;
+
+	if (!z || z->loaded)
+		return 0;
+	z->n = 1;
+	z->records = 0;
+	z->zone[0] = (struct zone){ .sum = empty, .start = { 1, { PAGE_PREFIX } } };
+	err = split_scan(&s);
+	z->loaded = !err;
+	return err;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A transfer source keeps accepting writes while the target copies. Private to the ring. */
+#ifndef _XOS_OVERLAY_LIVE_H
+#define _XOS_OVERLAY_LIVE_H
+
+#include <common/wire/generated/overlay.h>
+#include <overlay/ring/ring.h>
+
+/* Bytes of changed keys. At half of this the range is frozen; beyond it the transfer is aborted. */
+#define RING_LIVE_LOG_MAX (512UL * 1024)
+/* Requests a second from which a node counts as busy, and copies and purges leave it time. */
+#define RING_LIVE_BUSY	  100
+
+/**
+ * struct ring_live - the changes to a range that is being transferred
+ * @on: the target takes changes
+ * @frozen: the range accepts no writes
+ * @closed: the last page was sent: it stays frozen
+ * @changes_last: the last chunk had changes
+ * @applied: bytes of the log that the target has stored, and that were discarded
+ * @log: the rest of the log
+ * @sent: keys from here on have not been sent yet, and need no log entry
+ */
+struct ring_live {
+	bool on;
+	bool frozen;
+	bool closed;
+	bool changes_last;
+	uint64_t applied;
+	struct buf log;
+	struct ring_key sent;
+};
+
+void ring_live_offer(struct ring *ring);
+int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wire_ring_chunk *a);
+
+#endif
