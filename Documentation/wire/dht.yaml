@@ -560,3 +560,25 @@ messages:
     attributes:
       - { name: grid, type: u64, required: true, doc: Identity of the grid. }
       - { name: at, type: u64, required: true, doc: "Time of the snapshot, as the counter of a version." }
+  - name: dht-watch
+    doc: Send one dht-changed if the key has a newer version now or within 6 seconds.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: key, type: binary, min-len: 1, max-len: key-len, required: true, doc: Key. }
+      - { name: counter, type: u64, required: true, doc: Counter of the version that the sender knows. }
+      - { name: writer, type: u64, required: true, doc: Writer of that version. }
+      - { name: absent, type: flag, doc: "The key does not exist in that version, so a stored tombstone is no change." }
+  - name: dht-changed
+    doc: A watched key has a newer committed version. There is no response.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: key, type: binary, min-len: 1, max-len: key-len, required: true, doc: Key. }
+      - { name: counter, type: u64, required: true, doc: Counter of the new version. }
+      - { name: writer, type: u64, required: true, doc: Writer of the new version. }
+  - name: dht-guard
+    doc: For one second, delay the reads by which younger transactions prepare to write a key. There is no response.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: key, type: binary, min-len: 1, max-len: key-len, required: true, doc: Key. }
+      - { name: age, type: u64, required: true, doc: Age of the guarded transaction. }
+      - { name: release, type: flag, doc: End the guard instead. }

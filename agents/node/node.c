@@ -487,6 +487,10 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_replica_scans", c->replica_scans);
 	SHOW("dht_replica_doubts", c->replica_doubts);
 	SHOW("dht_line_waits", c->line_waits);
+	SHOW("dht_guard_waits", c->guard_waits);
+	SHOW("dht_watch_notices", c->watch_notices);
+	SHOW("dht_hints_full", c->hints_full);
+	SHOW("dht_peeks", c->peeks);
 	SHOW("dht_line_full", c->line_full);
 	SHOW("dht_turns_unused", c->turns_unused);
 	SHOW("dht_replica_refused", c->replica_refused);

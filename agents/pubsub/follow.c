@@ -8,6 +8,7 @@
 
 #include <common/base/siphash.h>
 #include <common/net/resp/resp.h>
+#include <pubsub/staged.h>
 
 /* A topic that only patterns want is forgotten when nothing has come for so long. */
 #define QUIET_NS (60 * ENV_SEC)
@@ -27,6 +28,13 @@ static struct pubsub_feed *feed_find(struct pubsub *p, struct bytes name, bool p
 			return f;
 	}
 	return NULL;
+}
+
+uint32_t feed_subscribers(struct pubsub *p, struct bytes name, bool pattern)
+{
+	const struct pubsub_feed *f = feed_find(p, name, pattern);
+
+	return f ? f->subs_n : 0;
 }
 
 static struct pubsub_feed *feed_new(struct pubsub *p, struct bytes name, bool pattern)
@@ -72,7 +80,7 @@ static void give_patterns(struct pubsub *p, const struct pubsub_message *m)
 	struct pubsub_feed *f;
 
 	cds_list_for_each_entry(f, &p->patterns, node) {
-		if (resp_glob(name_bytes(&f->name), m->topic))
+		if (!pubsub_is_exact(m->topic) && resp_glob(name_bytes(&f->name), m->topic))
 			give(p, f, m);
 	}
 }
@@ -113,7 +121,7 @@ static bool wanted_by_pattern(struct pubsub *p, struct bytes topic)
 	struct pubsub_feed *f;
 
 	cds_list_for_each_entry(f, &p->patterns, node) {
-		if (resp_glob(name_bytes(&f->name), topic))
+		if (!pubsub_is_exact(topic) && resp_glob(name_bytes(&f->name), topic))
 			return true;
 	}
 	return false;
@@ -157,16 +165,21 @@ static void sub_drop(struct pubsub_feed *f, struct pubsub_sub *sub)
 	f->subs_n--;
 }
 
-/* Tell those who wait that it has begun, or that it cannot. They may subscribe anew. */
-static void subs_ready(struct pubsub_feed *f, int status, uint64_t from)
+/*
+ * Tell those who wait that it has begun, or that it cannot. They may subscribe anew.
+ * A counted subscription waits unless it is among the first @listed.
+ */
+static void subs_ready(struct pubsub_feed *f, int status, uint64_t from, uint32_t listed)
 {
 	struct pubsub_sub *sub;
 	bool again = true;
 
 	while (again) {
+		uint32_t at = 0;
+
 		again = false;
 		cds_list_for_each_entry(sub, &f->subs, node) {
-			if (sub->begun)
+			if ((at++ >= listed && sub->counted) || sub->begun)
 				continue;
 			sub->begun = true;
 			sub->from = from;
@@ -198,9 +211,9 @@ void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct
 		f->next = k->head.next;
 	}
 	if (status && !f->said)
-		subs_ready(f, status, 0);
+		subs_ready(f, status, 0, UINT32_MAX);
 	else if (has_begun(f))
-		subs_ready(f, 0, from);
+		subs_ready(f, 0, from, status ? UINT32_MAX : f->said);
 }
 
 /* What is to be done for a feed now. Returns false when it is not needed any more. */
@@ -212,7 +225,7 @@ static bool feed_tend(struct pubsub *p, struct pubsub_feed *f)
 	if (f->chore)
 		return true;
 	if (has_begun(f) || MUTANT(pubsub_begins_early))
-		subs_ready(f, 0, 0);
+		subs_ready(f, 0, 0, has_begun(f) ? f->said : UINT32_MAX);
 	if (f->subs_n != f->said || renew)
 		chore_start(p, f);
 	else if (!f->subs_n && (f->pattern || now - f->heard_ns > QUIET_NS ||
@@ -284,6 +297,10 @@ int pubsub_follow(struct pubsub *p, struct pubsub_sub *sub)
 
 void pubsub_leave(struct pubsub *p, struct pubsub_sub *sub)
 {
-	if (sub->feed)
-		sub_drop(sub->feed, sub);
+	if (!sub->feed)
+		return;
+	sub_drop(sub->feed, sub);
+	/* Other nodes count it until the list has changed. */
+	if (sub->counted)
+		env_timer_set(p->home.env, &p->tick, 0);
 }

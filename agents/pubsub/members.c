@@ -7,6 +7,7 @@
 #include <pubsub/pubsub_priv.h>
 
 #include <common/net/resp/resp.h>
+#include <pubsub/staged.h>
 
 #define LEASE_US (LEASE_NS / 1000)
 
@@ -106,6 +107,15 @@ static uint32_t told_add(struct pubsub *p, uint32_t n, const struct wire_pubsub_
 	return n + 1;
 }
 
+/* This node knows of its own subscribers before the list does. */
+static uint32_t member_count(struct pubsub *p, const struct wire_pubsub_member *m,
+			     struct bytes topic)
+{
+	if (!xos_id_eq(&m->id, &p->home.link->self.id))
+		return m->count;
+	return feed_subscribers(p, m->has_pattern ? m->pattern : topic, m->has_pattern);
+}
+
 uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members,
 		      struct bytes patterns, uint32_t *nodes)
 {
@@ -115,7 +125,7 @@ uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members
 	struct wire_pubsub_member m;
 	uint32_t n = 0, subs = 0;
 
-	for (int i = 0; i < 2; i++) {
+	for (int i = 0; i < (pubsub_is_exact(topic) ? 1 : 2); i++) {
 		size_t pos = 0;
 
 		if (wire_set_decode(&wire_pubsub_members_set, lists[i], &all))
@@ -123,12 +133,36 @@ uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members
 		while (wire_pubsub_member_list_next(&all.members, &pos, &m)) {
 			if (m.until <= now || (i && !resp_glob(m.pattern, topic)))
 				continue;
-			subs += m.count;
+			subs += member_count(p, &m, topic);
 			n = told_add(p, n, &m);
 		}
 	}
 	*nodes = n;
 	return subs;
+}
+
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
+			    struct bytes patterns)
+{
+	uint32_t nodes;
+
+	return members_find(p, topic, members, patterns, &nodes);
+}
+
+bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			 struct bytes *pattern)
+{
+	struct wire_pubsub_members all;
+	struct wire_pubsub_member m;
+
+	if (wire_set_decode(&wire_pubsub_members_set, patterns, &all))
+		return false;
+	while (wire_pubsub_member_list_next(&all.members, pos, &m)) {
+		*pattern = m.pattern;
+		if (m.until > txn_now(p->home.txns) && member_count(p, &m, m.pattern))
+			return true;
+	}
+	return false;
 }
 
 void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint32_t nodes)

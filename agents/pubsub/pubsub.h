@@ -97,6 +97,7 @@ struct pubsub_post {
  * @ctx: of the caller
  * @topic: topic, or pattern (resp_glob()); borrowed until the end
  * @pattern: @topic is a pattern
+ * @counted: it begins only when other nodes count it as a subscriber
  * @node: private
  * @feed: private
  * @from: private: number of the first message for it
@@ -108,6 +109,7 @@ struct pubsub_sub {
 	void *ctx;
 	struct bytes topic;
 	bool pattern;
+	bool counted;
 	struct cds_list_head node;
 	struct pubsub_feed *feed;
 	uint64_t from;

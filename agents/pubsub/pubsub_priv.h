@@ -404,6 +404,7 @@ void outboxes_init(struct pubsub *p, struct arena *arena);
 
 /* --- follow.c ----------------------------------------------------------------------- */
 void feeds_init(struct pubsub *p, struct arena *arena);
+uint32_t feed_subscribers(struct pubsub *p, struct bytes name, bool pattern);
 /* This node was told of messages. */
 void feeds_take(struct pubsub *p, struct bytes topic, const struct wire_pubsub_batch *b);
 /*

@@ -10,6 +10,15 @@
 #include <common/base/buf.h>
 #include <pubsub/pubsub.h>
 
+/* Patterns do not match topics with this prefix. */
+#define PUBSUB_EXACT	 "\0xos\0="
+#define PUBSUB_EXACT_LEN 6
+
+static inline bool pubsub_is_exact(struct bytes topic)
+{
+	return bytes_has_prefix(topic, bytes_of(PUBSUB_EXACT, PUBSUB_EXACT_LEN));
+}
+
 /* Bytes that pubsub_stage() needs in addition to the length of the message. */
 #define PUBSUB_STAGE_MEM (PUBSUB_KEY_MAX + 256)
 
@@ -42,5 +51,13 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem);
 
 /* After the commit: notify the nodes that have subscribers. */
 void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s);
+
+/* The subscribers of a topic in the whole grid, from its item 'm' and the item 'p' or nothing. */
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
+			    struct bytes patterns);
+
+/* The next pattern with subscribers in the item 'p', once for each node. @pos is 0 at first. */
+bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			 struct bytes *pattern);
 
 #endif

@@ -123,6 +123,8 @@ const struct config_option xosd_options[] = {
 	  " loopback address"),
 	O("redis", "clients", CONFIG_UINT, redis_clients, "1000", 1, 60000, NULL,
 	  "maximum number of Redis connections"),
+	O("redis", "sentinel-name", CONFIG_STRING, redis_sentinel_name, "mymaster", 0, 0, NULL,
+	  "name of the master that Redis Sentinel clients are configured with"),
 	O("redis", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
 	  "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
 	  " clients are the user default"),

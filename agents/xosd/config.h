@@ -28,6 +28,7 @@
  * @redis_port: port for it
  * @redis_tls_listen: address for it with TLS; empty: none
  * @redis_tls_port: port for that
+ * @redis_sentinel_name: the master's name for Sentinel clients
  * @redis_password: file of its password; empty: none is needed
  * @redis_clients: clients of it at once
  * @user_connections: of each user at once; 0: no limit
@@ -84,6 +85,7 @@ struct xosd_config {
 	char redis_tls_listen[CONFIG_TEXT_MAX];
 	uint64_t redis_tls_port;
 	char redis_password[CONFIG_TEXT_MAX];
+	char redis_sentinel_name[CONFIG_TEXT_MAX];
 	uint64_t redis_clients;
 	uint64_t user_connections;
 	uint64_t user_requests;

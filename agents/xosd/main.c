@@ -449,6 +449,7 @@ static int setup_redis(struct xosd *x)
 							    (uint32_t)config->user_connections,
 						    .requests = config->user_requests,
 						    .bytes = config->user_bytes },
+					 .sentinel_name = config->redis_sentinel_name,
 					 .operations = (uint32_t)config->ops_max,
 					 .password_file = config->redis_password };
 	char reason[REDIS_REASON_MAX];

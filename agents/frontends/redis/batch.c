@@ -31,7 +31,8 @@ bool cmd_shares(const struct cmd *cmd)
 		if (!cmd_shares(sub))
 			return false;
 	}
-	return !(cmd->def->flags & CMD_LOOSE) && cmd->def->exec != cmd_watch;
+	return !(cmd->def->flags & CMD_LOOSE) &&
+	       (!(cmd->def->flags & CMD_BARRIER) || cmd->def->exec == cmd_exec);
 }
 
 void batch_size_add(struct batch_size *size, const struct cmd *cmd)

@@ -147,130 +147,6 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 	return refuse_rights(c, cmd);
 }
 
-/* Keep a command for EXEC; another one says so to the client. */
-static void queue_command(struct redis_client *c, struct cmd *cmd)
-{
-	size_t bytes = cmd->bytes + cmd->argc * sizeof(struct bytes) + sizeof(*cmd);
-	size_t max = c->r->config.limits.multi_bytes_max;
-	struct cmd *copy;
-	uint8_t *mem;
-	size_t mem_cap;
-
-	if (c->multi_bytes + bytes > max || c->r->multi_bytes + bytes > MULTI_ALL_TIMES * max) {
-		c->r->counters.multi_full++;
-		c->multi_bad = true;
-		resp_error(
-			&cmd->reply,
-			"ERR the transaction is too long: queued commands may take %zu KiB for one client and %zu KiB for all",
-			max >> 10, MULTI_ALL_TIMES * max >> 10);
-		return;
-	}
-	copy = cmd_new(c->r, 0, NULL, NULL);
-	if (!copy) {
-		c->multi_bad = true;
-		resp_error(&cmd->reply, "ERR out of memory");
-		return;
-	}
-	c->multi_bytes += bytes;
-	c->r->multi_bytes += bytes;
-	c->multi_n++;
-	copy->def = cmd->def;
-	copy->db = cmd->db;
-	copy->bytes = cmd->bytes;
-	copy->argc = cmd->argc;
-	copy->argv = cmd->argv;
-	/* One that was used before brings memory of its own: it is kept in exchange. */
-	mem = copy->mem;
-	mem_cap = copy->mem_cap;
-	copy->mem = cmd->mem;
-	copy->mem_cap = cmd->mem_cap;
-	copy->client = c;
-	cmd->mem = mem;
-	cmd->mem_cap = mem_cap;
-	cmd->argc = 0;
-	cds_list_add_tail(&copy->node, &c->multi);
-	resp_simple(&cmd->reply, "QUEUED");
-}
-
-void client_unwatch(struct redis_client *c)
-{
-	watches_free(c->watch, c->watches_n);
-	c->watch = NULL;
-	c->watches_n = 0;
-	c->watch_refused = false;
-}
-
-/* A pipelining client sends EXEC before it reads the reply to WATCH: remember a failure. */
-static void watch_ended(struct redis_client *c, const struct cmd *cmd)
-{
-	if (cmd->def && cmd->def->exec == cmd_watch && cmd->argc > 1 && !c->in_multi &&
-	    !bytes_has_prefix(bytes_of(cmd->reply.data, cmd->reply.len), bytes_str("+OK")))
-		c->watch_refused = true;
-}
-
-void client_multi_drop(struct redis_client *c)
-{
-	struct cmd *cmd, *next;
-
-	cds_list_for_each_entry_safe(cmd, next, &c->multi, node)
-		cmd_free(cmd);
-	CDS_INIT_LIST_HEAD(&c->multi);
-	c->in_multi = false;
-	c->multi_bad = false;
-	c->multi_n = 0;
-	c->r->multi_bytes -= c->multi_bytes;
-	c->multi_bytes = 0;
-}
-
-/* Write the reply and return true if the queued commands must not run. */
-static bool exec_refused(struct redis_client *c, struct cmd *cmd)
-{
-	struct cmd *sub;
-
-	if (c->multi_bad) {
-		resp_error(&cmd->reply,
-			   "EXECABORT Transaction discarded because of previous errors.");
-		return true;
-	}
-	if (c->watch_refused) {
-		resp_error(&cmd->reply, EXEC_ABORTED "a previous WATCH failed");
-		return true;
-	}
-	/* Permissions and quotas may have changed since the commands were queued. */
-	cds_list_for_each_entry(sub, &c->multi, node) {
-		if (!refuse_rights(c, sub))
-			continue;
-		/* The error without its '-' and line end. */
-		resp_error(&cmd->reply, EXEC_ABORTED "%.*s",
-			   sub->reply.full ? 0 : (int)sub->reply.len - 3,
-			   sub->reply.full ? "" : (const char *)sub->reply.data + 1);
-		return true;
-	}
-	return false;
-}
-
-/* EXEC takes the queue and the watched keys over; the reply is written when it cannot. */
-static bool exec_prepare(struct redis_client *c, struct cmd *cmd)
-{
-	if (!c->in_multi) {
-		resp_error(&cmd->reply, "ERR EXEC without MULTI");
-		return false;
-	}
-	if (exec_refused(c, cmd)) {
-		client_multi_drop(c);
-		client_unwatch(c);
-		return false;
-	}
-	cds_list_splice(&c->multi, &cmd->queue);
-	CDS_INIT_LIST_HEAD(&c->multi);
-	client_multi_drop(c);
-	cmd->watch = c->watch;
-	cmd->watches_n = c->watches_n;
-	c->watch = NULL;
-	c->watches_n = 0;
-	return true;
-}
-
 static void batch_add(struct redis_client *c, struct cmd *cmd)
 {
 	if (c->batch) {
@@ -288,6 +164,9 @@ static void start(struct redis_client *c, struct cmd *cmd)
 {
 	cmd->db = c->db;
 	cmd->db_after = c->db;
+	cmd->silent = c->replies_off || c->reply_skip;
+	c->reply_skip = false;
+	c->last_command = cmd->def ? cmd->def->name : NULL;
 	c->r->counters.commands++;
 	quota_spend(&c->r->users, c->user, 1, cmd->bytes);
 	cmd->reply.proto = c->proto;
@@ -298,7 +177,7 @@ static void start(struct redis_client *c, struct cmd *cmd)
 		return;
 	}
 	if (c->in_multi && !(cmd->def->flags & CMD_NOQUEUE)) {
-		queue_command(c, cmd);
+		multi_queue(c, cmd);
 		return;
 	}
 	if (is_exec(cmd) && !exec_prepare(c, cmd))
@@ -331,7 +210,7 @@ static void hold(struct redis_client *c, struct cmd *cmd, size_t bytes)
 /* Return: false if the client has paused before the end of the reply. */
 static bool reply_send(struct redis_client *c, struct cmd *cmd)
 {
-	while (cmd->sent < cmd->reply.len) {
+	while (cmd->sent < cmd->reply.len && !cmd->silent) {
 		size_t n = cmd->reply.len - cmd->sent;
 
 		/* A message for a subscriber must not land inside the reply. */
@@ -441,8 +320,11 @@ void client_cmd_ready(struct cmd *cmd)
 		cmd_free(cmd);
 		return;
 	}
+	block_free(cmd);
 	cmd->state = CMD_READY;
 	hold(c, cmd, cmd->bytes + cmd->reply.len);
+	if (is_exec(cmd))
+		c->db = cmd->db_after;
 	if (!(cmd->def->flags & CMD_LOCAL))
 		c->running--;
 	else if (cmd->def->flags & CMD_BEHIND)
@@ -527,6 +409,7 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 	size_t at = 0, used;
 
 	c->feeding = true;
+	c->active_ns = env_now(c->r->config.env);
 	while (at < len && room(c)) {
 		enum resp_result res;
 		bool whole;
@@ -556,6 +439,11 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 void redis_client_end(struct redis_client *c)
 {
 	c->closing = true;
+	/* It must not take an element that it will probably never read. */
+	if (c->blocked_cmd) {
+		client_drop_unstarted(c);
+		block_end(c->blocked_cmd, "");
+	}
 }
 
 bool redis_client_authenticated(const struct redis_client *c)
@@ -571,6 +459,16 @@ bool redis_client_blocked(const struct redis_client *c)
 bool redis_client_closing(const struct redis_client *c)
 {
 	return c->closing && !c->cmds_n;
+}
+
+bool redis_client_killed(const struct redis_client *c)
+{
+	return c->killed;
+}
+
+void redis_client_local(struct redis_client *c, const char *addr)
+{
+	snprintf(c->local, sizeof(c->local), "%s", addr);
 }
 
 void redis_client_pause(struct redis_client *c, bool paused)
@@ -605,6 +503,7 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
 	c->id = ++r->client_ids;
 	snprintf(c->addr, sizeof(c->addr), "%s", addr);
 	c->since_ns = env_now(r->config.env);
+	c->active_ns = c->since_ns;
 	c->pace = (struct env_timer){ .fire = pace_over, .ctx = c };
 	c->proto = 2;
 	c->must_log_in = must_log_in || r->config.password[0];
@@ -647,7 +546,7 @@ void redis_client_free(struct redis_client *c)
 		cmd->client = NULL;
 		cds_list_for_each_entry(sub, &cmd->queue, node)
 			sub->client = NULL;
-		if (cmd->state != CMD_RUNNING)
+		if (cmd->state != CMD_RUNNING || block_idle(cmd))
 			cmd_free(cmd);
 	}
 	client_multi_drop(c);

@@ -79,6 +79,31 @@ struct cmd *cmd_new(struct redis *r, uint32_t argc, const struct resp_arg *args,
 	return cmd;
 }
 
+bool cmd_args_own(struct cmd *cmd)
+{
+	size_t need = cmd->argc * sizeof(struct bytes), at = need;
+	struct bytes *argv;
+	uint8_t *mem;
+
+	for (uint32_t i = 0; i < cmd->argc; i++)
+		need += cmd->argv[i].len;
+	mem = malloc(need + 1);
+	if (!mem)
+		return false;
+	argv = (struct bytes *)mem;
+	for (uint32_t i = 0; i < cmd->argc; i++) {
+		argv[i] = bytes_of(mem + at, cmd->argv[i].len);
+		if (argv[i].len)
+			memcpy(mem + at, cmd->argv[i].data, argv[i].len);
+		at += argv[i].len;
+	}
+	free(cmd->mem);
+	cmd->mem = mem;
+	cmd->mem_cap = need;
+	cmd->argv = argv;
+	return true;
+}
+
 void watches_free(struct watch *watch, uint32_t n)
 {
 	for (uint32_t i = 0; i < n; i++)
@@ -93,6 +118,7 @@ void cmd_free(struct cmd *cmd)
 
 	cds_list_for_each_entry_safe(sub, next, &cmd->queue, node)
 		cmd_free(sub);
+	block_free(cmd);
 	watches_free(cmd->watch, cmd->watches_n);
 	if (r->spare_n == SPARE_MAX || cmd->mem_cap > KEEP_MAX || cmd->reply.cap > KEEP_MAX) {
 		free(cmd->mem);
@@ -108,6 +134,7 @@ void cmd_free(struct cmd *cmd)
 	cmd->state = CMD_NEW;
 	cmd->next = NULL;
 	cmd->sent = 0;
+	cmd->silent = false;
 	cmd->db = 0;
 	cmd->waits = 0;
 	cmd->blocks = NULL;

@@ -6,7 +6,8 @@
  * more: when none has changed, all of them were there at one moment in between.
  *
  * That does not tell of a key which came and went between the two readings. The
- * elements of a collection cannot, since the collection's own key changes with them.
+ * elements of a collection cannot, since the collection's own key changes with them; a
+ * range of elements is therefore not read again at all.
  * Walks over the keys of clients are read again inside the transaction instead: the
  * owners of those keys then vote on what was read, and hold it (txn/range.c).
  */
@@ -229,7 +230,7 @@ void work_commit(struct work *w)
 	}
 	cds_list_for_each_entry(s, &w->spans, node) {
 		walks = walks || (is_walk(s) && !s->advisory);
-		reads += !s->advisory;
+		reads++;
 	}
 	w->commit.version = (struct dht_version){ 0 };
 	if (dirty || (walks && strict))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Keys of clients, their types, their elements; errors that many commands give. */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 #include <strings.h>
 
@@ -63,7 +63,14 @@ enum call_result key_check(struct call *c, struct bytes key)
 		return call_refuse(c, "ERR the key is empty");
 	if (key.len > DHT_KEY_MAX)
 		return call_refuse(c, "ERR the key is longer than 1024 bytes");
-	if (key.data[0] == REDIS_HIDDEN || dht_key_reserved(key))
+	if (c->db && key.len > DB_KEY_MAX)
+		return call_refuse(
+			c,
+			"ERR the key is longer than 1015 bytes, the limit outside of database 0");
+	/* The node's own commands work on stored keys. */
+	if (key.data[0] == REDIS_HIDDEN || dht_key_reserved(key) ||
+	    (bytes_has_prefix(key, bytes_of(DB_PREFIX, DB_PREFIX_LEN)) &&
+	     !(c->cmd->def->flags & CMD_INTERNAL)))
 		return call_refuse(c, "ERR keys that begin with this byte are reserved");
 	return CALL_DONE;
 }
@@ -71,12 +78,13 @@ enum call_result key_check(struct call *c, struct bytes key)
 enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v)
 {
 	enum call_result res = key_check(c, key);
+	uint8_t room[DHT_KEY_MAX];
 	struct work *w = c->work;
 	struct item *item;
 
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	if (!res)
-		res = work_get(w, key, &item);
+		res = work_get(w, db_key(c->db, key, room), &item);
 	if (res || !item->exists)
 		return res;
 	redis_value_decode(item->now, v);
@@ -87,6 +95,7 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 		return CALL_DONE;
 	/* Its time is over when this commits, and it goes with it: all others see the same. */
 	w->expired++;
+	call_notify(c, NOTIFY_EXPIRED, "expired", key);
 	res = key_remove(c, key, v);
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	return res;
@@ -108,24 +117,35 @@ enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type t
 enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v)
 {
 	size_t len = redis_value_len(v);
-	uint8_t *raw;
+	uint8_t room[DHT_KEY_MAX], *raw;
+	const struct item *item;
 
+	if (key_check(c, key))
+		return CALL_FAILED;
 	if (len > DHT_VALUE_MAX || (v->type == REDIS_STRING && v->str.len > REDIS_STRING_MAX))
 		return call_refuse(c, "ERR the value is longer than 65523 bytes");
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
-		return work_del(c->work, key);
+		return work_del(c->work, db_key(c->db, key, room));
+	item = work_item(c->work, db_key(c->db, key, room));
+	if (!item)
+		return CALL_WAIT;
+	if (!item->exists && key_may_add(c, key))
+		return CALL_FAILED;
+	if (!item->exists && item->known && !item->dirty)
+		call_notify(c, NOTIFY_NEW, "new", key);
 	raw = work_mem(c->work, &c->work->pass, len);
 	if (!raw)
 		return CALL_WAIT;
 	redis_value_encode(v, raw);
-	return work_put(c->work, key, bytes_of(raw, len));
+	return work_put(c->work, item->key, bytes_of(raw, len));
 }
 
 enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v)
 {
 	uint8_t hidden[REDIS_ELEM_PREFIX] = { REDIS_HIDDEN, REDIS_GARBAGE },
 		type = (uint8_t)v->type;
+	uint8_t room[DHT_KEY_MAX];
 	struct work *w = c->work;
 
 	if (v->type == REDIS_NONE)
@@ -138,7 +158,7 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 		if (work_put(w, bytes_of(hidden, sizeof(hidden)), bytes_of(&type, 1)))
 			return CALL_WAIT;
 	}
-	return work_del(w, key);
+	return work_del(w, db_key(c->db, key, room));
 }
 
 /* The id is the same in each pass of an attempt, or its elements would never be known. */

@@ -5,6 +5,8 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <kv/dht/watch.h>
+
 /* The chunks of an arena double from the first size to the last. */
 #define CHUNK_FIRST 960UL
 #define CHUNK_LAST  (256UL * 1024)
@@ -109,6 +111,26 @@ enum call_result work_get_advisory(struct work *w, struct bytes key, struct item
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
 
+/* Take an item from this node's replica. work_commit() validates it. */
+static void item_guess(struct work *w, struct item *item)
+{
+	struct dht_item found;
+	int err;
+
+	w->guesses--;
+	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->age : 0, &found);
+	if (err == -EAGAIN || (!err && !work_copy(w, &w->keep, found.value, &item->old)))
+		return;
+	item->known = true;
+	item->guessed = true;
+	item->found = !err;
+	item->version = found.version;
+	if (!item->dirty) {
+		item->exists = item->found;
+		item->now = item->old;
+	}
+}
+
 enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 {
 	struct item *item = work_item(w, key);
@@ -116,6 +138,8 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 	if (!item)
 		return CALL_WAIT;
 	*out = item;
+	if (!item->wanted && w->guesses)
+		item_guess(w, item);
 	item->wanted = true;
 	item->advisory = false;
 	return item->known ? CALL_DONE : CALL_WAIT;
@@ -174,6 +198,9 @@ enum call_result work_range(struct work *w, struct bytes from, struct bytes to, 
 	}
 	s->work = w;
 	s->limit = limit;
+	/* The collection's own key changes with every element, and is validated. */
+	s->advisory = from.len >= REDIS_ELEM_PREFIX && from.data[0] == REDIS_HIDDEN &&
+		      from.data[1] == REDIS_ELEM;
 	cds_list_add_tail(&s->node, &w->spans);
 	cds_list_add_tail(&s->unread, &w->unread);
 	index_add(&w->span_index, &s->index, hash);

@@ -7,6 +7,129 @@
  */
 #include <frontends/redis/call.h>
 
+/* Keep a command for EXEC; another one says so to the client. */
+void multi_queue(struct redis_client *c, struct cmd *cmd)
+{
+	size_t bytes = cmd->bytes + cmd->argc * sizeof(struct bytes) + sizeof(*cmd);
+	size_t max = c->r->config.limits.multi_bytes_max;
+	struct cmd *copy;
+	uint8_t *mem;
+	size_t mem_cap;
+
+	if (c->multi_bytes + bytes > max || c->r->multi_bytes + bytes > MULTI_ALL_TIMES * max) {
+		c->r->counters.multi_full++;
+		c->multi_bad = true;
+		resp_error(
+			&cmd->reply,
+			"ERR the transaction is too long: queued commands may take %zu KiB for one client and %zu KiB for all",
+			max >> 10, MULTI_ALL_TIMES * max >> 10);
+		return;
+	}
+	copy = cmd_new(c->r, 0, NULL, NULL);
+	if (!copy) {
+		c->multi_bad = true;
+		resp_error(&cmd->reply, "ERR out of memory");
+		return;
+	}
+	c->multi_bytes += bytes;
+	c->r->multi_bytes += bytes;
+	c->multi_n++;
+	copy->def = cmd->def;
+	copy->db = cmd->db;
+	copy->bytes = cmd->bytes;
+	copy->argc = cmd->argc;
+	copy->argv = cmd->argv;
+	/* One that was used before brings memory of its own: it is kept in exchange. */
+	mem = copy->mem;
+	mem_cap = copy->mem_cap;
+	copy->mem = cmd->mem;
+	copy->mem_cap = cmd->mem_cap;
+	copy->client = c;
+	cmd->mem = mem;
+	cmd->mem_cap = mem_cap;
+	cmd->argc = 0;
+	cds_list_add_tail(&copy->node, &c->multi);
+	resp_simple(&cmd->reply, "QUEUED");
+}
+
+void client_unwatch(struct redis_client *c)
+{
+	watches_free(c->watch, c->watches_n);
+	c->watch = NULL;
+	c->watches_n = 0;
+	c->watch_refused = false;
+}
+
+/* A pipelining client sends EXEC before it reads the reply to WATCH: remember a failure. */
+void watch_ended(struct redis_client *c, const struct cmd *cmd)
+{
+	if (cmd->def && cmd->def->exec == cmd_watch && cmd->argc > 1 && !c->in_multi &&
+	    !bytes_has_prefix(bytes_of(cmd->reply.data, cmd->reply.len), bytes_str("+OK")))
+		c->watch_refused = true;
+}
+
+void client_multi_drop(struct redis_client *c)
+{
+	struct cmd *cmd, *next;
+
+	cds_list_for_each_entry_safe(cmd, next, &c->multi, node)
+		cmd_free(cmd);
+	CDS_INIT_LIST_HEAD(&c->multi);
+	c->in_multi = false;
+	c->multi_bad = false;
+	c->multi_n = 0;
+	c->r->multi_bytes -= c->multi_bytes;
+	c->multi_bytes = 0;
+}
+
+/* Write the reply and return true if the queued commands must not run. */
+static bool exec_refused(struct redis_client *c, struct cmd *cmd)
+{
+	struct cmd *sub;
+
+	if (c->multi_bad) {
+		resp_error(&cmd->reply,
+			   "EXECABORT Transaction discarded because of previous errors.");
+		return true;
+	}
+	if (c->watch_refused) {
+		resp_error(&cmd->reply, EXEC_ABORTED "a previous WATCH failed");
+		return true;
+	}
+	/* Permissions and quotas may have changed since the commands were queued. */
+	cds_list_for_each_entry(sub, &c->multi, node) {
+		const char *denied = cmd_denied(c, sub);
+
+		if (!denied)
+			continue;
+		resp_error(&cmd->reply, EXEC_ABORTED "%s", denied);
+		return true;
+	}
+	return false;
+}
+
+/* EXEC takes the queue and the watched keys over; the reply is written when it cannot. */
+bool exec_prepare(struct redis_client *c, struct cmd *cmd)
+{
+	if (!c->in_multi) {
+		resp_error(&cmd->reply, "ERR EXEC without MULTI");
+		return false;
+	}
+	if (exec_refused(c, cmd)) {
+		client_multi_drop(c);
+		client_unwatch(c);
+		return false;
+	}
+	cds_list_splice(&c->multi, &cmd->queue);
+	CDS_INIT_LIST_HEAD(&c->multi);
+	client_multi_drop(c);
+	cmd->watch = c->watch;
+	cmd->watches_n = c->watches_n;
+	c->watch = NULL;
+	c->watches_n = 0;
+	return true;
+}
+
 enum call_result cmd_multi(struct call *c)
 {
 	struct redis_client *client = c->cmd->client;
@@ -32,7 +155,7 @@ enum call_result cmd_discard(struct call *c)
 
 enum call_result cmd_unwatch(struct call *c)
 {
-	if (c->cmd->client)
+	if (c->cmd->client && !c->nested)
 		client_unwatch(c->cmd->client);
 	resp_simple(c->reply, "OK");
 	return CALL_DONE;
@@ -79,6 +202,7 @@ enum call_result cmd_watch(struct call *c)
 {
 	struct redis_client *client = c->cmd->client;
 	enum call_result res = CALL_DONE;
+	uint8_t room[DHT_KEY_MAX];
 	struct item *item;
 
 	if (client && client->in_multi)
@@ -86,13 +210,13 @@ enum call_result cmd_watch(struct call *c)
 	for (uint32_t i = 1; i < c->argc; i++) {
 		if (key_check(c, c->argv[i]))
 			return CALL_FAILED;
-		if (work_get(c->work, c->argv[i], &item))
+		if (work_get(c->work, db_key(c->db, c->argv[i], room), &item))
 			res = CALL_WAIT;
 	}
 	for (uint32_t i = 1; i < c->argc && !res && client; i++) {
-		res = work_get(c->work, c->argv[i], &item);
-		if (!res && !watch_add(client, c->argv[i], &item->version, is_over(c->work, item)))
-			return call_refuse(c, "ERR too many keys are watched");
+		res = work_get(c->work, db_key(c->db, c->argv[i], room), &item);
+		if (!res && !watch_add(client, item->key, &item->version, is_over(c->work, item)))
+			return call_refuse(c, "ERR too many keys are watched: the limit is 4096");
 	}
 	if (!res)
 		resp_simple(c->reply, "OK");

@@ -132,7 +132,7 @@ static int item_read(struct item *item)
 		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
 	};
 	/* A transaction that writes, or has lost before, enters the key's wait queue. */
-	if ((w->writes || w->tries) && !item->advisory)
+	if ((w->writes || (w->tries && !w->guard)) && !item->advisory)
 		item->op.age = w->age;
 	err = read_start(w, &item->op);
 	item->reading = !err;
@@ -212,7 +212,7 @@ static void span_done(struct dht_op *op)
 		span_take(s, op);
 	if (w->checking ? !s->checked && !w->changed : !s->known)
 		cds_list_add_tail(&s->unread, &w->unread);
-	if (!w->tries && op->more)
+	if (w->tries < 2 && op->more)
 		w->deadline_ns += PAGE_NS;
 	read_done(w);
 }
@@ -228,7 +228,7 @@ static int span_read(struct span *s)
 				 .kind = DHT_RANGE,
 				 .key = w->checking ? s->next : s->resume,
 				 .to = w->checking ? span_end(s) : s->to,
-				 .own = s->advisory && dht_key_reserved(s->from),
+				 .own = s->own,
 				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
 	err = read_start(w, &s->op);
 	s->reading = !err;

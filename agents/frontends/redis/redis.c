@@ -26,9 +26,11 @@ int redis_create(const struct redis_config *config, struct redis **out)
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
 	}
-	/* A cursor of another node, or of an earlier life, is none here; clients take 53 bits. */
-	r->cursors = env_random(config->env) >> 12;
+	if (!config->sentinel_name)
+		r->config.sentinel_name = REDIS_SENTINEL_NAME;
+	cursors_init(r);
 	r->started_ns = env_now(config->env);
+	blocks_init(r);
 	garbage_start(r);
 	reap_start(r, REAP_STEP_NS);
 	*out = r;
@@ -48,11 +50,13 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->garbage_timer);
 	env_timer_cancel(r->config.env, &r->reap_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
+	env_timer_cancel(r->config.env, &r->cursor_timer);
 	cds_list_for_each_entry_safe(w, next, &r->works, node)
 		work_give_up(w);
 	posts_free(r);
 	free(r->push.data);
 	batches_free(r);
+	blocks_exit(r);
 	env_timer_cancel(r->config.env, &r->read_queue.timer);
 	env_timer_cancel(r->config.env, &r->commit_queue.timer);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {

@@ -31,6 +31,8 @@
 struct redis;
 struct redis_client;
 
+#define REDIS_SENTINEL_NAME "mymaster"
+
 /* Longest password, terminator included. */
 #define REDIS_PASSWORD_MAX 256
 
@@ -57,6 +59,16 @@ struct redis_limits {
 };
 
 /**
+ * struct redis_node_state - what the node reports to Sentinel clients and to WAIT
+ * @serving: commands are likely to succeed here
+ * @replicas: copies of each key
+ */
+struct redis_node_state {
+	bool serving;
+	uint8_t replicas;
+};
+
+/**
  * struct redis_config - what commands stand on
  * @env: environment
  * @dht: reads
@@ -68,6 +80,9 @@ struct redis_limits {
  * @quota: what each user may take
  * @password: what AUTH wants; empty: no client needs it. Copied
  * @version: of this program, static
+ * @sentinel_name: the master's name in SENTINEL MASTERS; must outlive the result. NULL: the default
+ * @node_state: fills in the state; may be NULL
+ * @node_ctx: its argument
  */
 struct redis_config {
 	struct env *env;
@@ -79,6 +94,9 @@ struct redis_config {
 	struct quota quota;
 	char password[REDIS_PASSWORD_MAX];
 	const char *version;
+	const char *sentinel_name;
+	void (*node_state)(void *ctx, struct redis_node_state *state);
+	void *node_ctx;
 };
 
 /**
@@ -102,6 +120,9 @@ struct redis_config {
  * @node_full: reads and commits that waited because the node had no room
  * @combined: commands that shared a transaction with one before them
  * @conflicts: attempts that lost against another transaction
+ * @guards: transactions that kept younger writers waiting after they had lost
+ * @blocked: commands that blocked because there was nothing to return
+ * @wakeups: times that a blocked command ran again
  * @gave_up: commands that lost until their time was over
  * @too_large: commands refused because they read or write too much
  * @multi_full: transactions refused because too much was queued
@@ -132,6 +153,9 @@ struct redis_counters {
 	uint64_t node_full;
 	uint64_t combined;
 	uint64_t conflicts;
+	uint64_t guards;
+	uint64_t blocked;
+	uint64_t wakeups;
 	uint64_t gave_up;
 	uint64_t too_large;
 	uint64_t multi_full;
@@ -263,6 +287,21 @@ bool redis_client_blocked(const struct redis_client *c);
  * Return: true when no reply follows any more.
  */
 bool redis_client_closing(const struct redis_client *c);
+
+/**
+ * redis_client_killed() - has another client asked for its connection to be closed at once?
+ * @c: client; struct redis_owner.ready is called when this becomes true
+ *
+ * Return: true after CLIENT KILL.
+ */
+bool redis_client_killed(const struct redis_client *c);
+
+/**
+ * redis_client_local() - set the address that the client has connected to
+ * @c: client
+ * @addr: with the port; copied
+ */
+void redis_client_local(struct redis_client *c, const char *addr);
 
 /**
  * redis_client_pause() - the client does not read its replies

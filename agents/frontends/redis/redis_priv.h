@@ -9,6 +9,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <frontends/redis/index.h>
+#include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/work.h>
@@ -57,13 +58,13 @@
 #define SUBS_MAX	   1024
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
-#define WATCH_MAX	   64
+#define WATCH_MAX	   4096
 #define REDIS_DATABASES	   16
 #define NOPERM_KEYS \
 	"NOPERM this user has no permissions to access one of the keys used as arguments"
 /* Precedes the error that aborted a transaction. */
 #define EXEC_ABORTED	"EXECABORT Transaction discarded because of: "
-#define CLIENT_NAME_MAX 64
+#define CLIENT_NAME_MAX 256
 #define CLIENT_ADDR_MAX 64
 #define CLIENT_USER_MAX 64
 
@@ -107,6 +108,7 @@ struct call {
 #define CMD_NOSCRIPT 0x4000 /* not inside a script */
 #define CMD_TO_FIRST 0x1000000 /* writes only its first key, and reads the others */
 #define CMD_TO_LAST  0x2000000 /* the same for its last key */
+#define CMD_SETTING  0x100000 /* may change a setting of the grid */
 #define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
 /**
@@ -185,8 +187,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @resume: of a command that reads in pieces: where to go on
  * @resume_room: DHT_KEY_MAX bytes for @resume, lent by its transaction
  * @sum: of a command that reads in pieces: what came together so far
- * @expires: of a count of keys: those with an expiry time
- * @ttl_ms: the sum of their times to live
+ * @silent: CLIENT REPLY has turned its reply off
  */
 struct cmd {
 	struct cds_list_head node;
@@ -216,8 +217,7 @@ struct cmd {
 	struct bytes resume;
 	uint8_t *resume_room;
 	uint64_t sum;
-	uint64_t expires;
-	double ttl_ms;
+	bool silent;
 };
 
 /**
@@ -230,6 +230,22 @@ struct cursor {
 	uint64_t number;
 	uint16_t len;
 	uint8_t key[DHT_KEY_MAX];
+};
+
+/**
+ * struct redis_blocks - the keys that commands wait for (block.c)
+ * @by_key: their queues
+ * @all: the same as a list
+ * @touched: queues whose commands may have to run
+ * @serve: looks at these
+ * @renew: renews the watches
+ */
+struct redis_blocks {
+	struct index by_key;
+	struct cds_list_head all;
+	struct cds_list_head touched;
+	struct env_timer serve;
+	struct env_timer renew;
 };
 
 /**
@@ -255,9 +271,14 @@ struct cursor {
  * @spare: commands kept for the next ones
  * @spare_n: how many
  * @reserved: keys that transactions are going to write, see batch.c
+ * @blocks: blocked commands
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
- * @cursors: given so far
+ * @cursor_timer: next removal of old cursors
+ * @cursor_sweeps: removals until this node's cursors have gone
+ * @notify_flags: cached notify-keyspace-events
+ * @notify_since_us: hybrid time at which it was read, or changed here
+ * @notify_until_us: hybrid time at which it has to be read again
  * @garbage_timer: next look for collections without key
  * @reap_timer: next step of the search for keys that have expired
  * @reap_all: it is not only of the node's arc
@@ -273,6 +294,7 @@ struct cursor {
  * @started_ns: env_now() at start
  * @run_id: random, for INFO
  * @counters: counters
+ * @counters_reset: their values at CONFIG RESETSTAT
  */
 struct redis {
 	struct redis_config config;
@@ -296,9 +318,14 @@ struct redis {
 	struct cds_list_head spare;
 	uint32_t spare_n;
 	struct index reserved;
+	struct redis_blocks blocks;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
-	uint64_t cursors;
+	struct env_timer cursor_timer;
+	uint32_t cursor_sweeps;
+	uint32_t notify_flags;
+	uint64_t notify_since_us;
+	uint64_t notify_until_us;
 	struct env_timer garbage_timer;
 	struct env_timer reap_timer;
 	bool reap_all;
@@ -314,7 +341,11 @@ struct redis {
 	uint64_t started_ns;
 	uint64_t run_id[2];
 	struct redis_counters counters;
+	struct redis_counters counters_reset;
 };
+
+/* What a client subscribes to. Shard channels are a name space that no pattern matches. */
+enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
 
 /**
  * struct redis_client - a client
@@ -323,7 +354,13 @@ struct redis {
  * @owner: what it calls
  * @id: number
  * @addr: where from
+ * @local: the address that it has connected to
  * @name: CLIENT SETNAME
+ * @last_command: name of the command that began last
+ * @active_ns: env_now() when it last sent something
+ * @killed: CLIENT KILL
+ * @replies_off: CLIENT REPLY OFF
+ * @reply_skip: CLIENT REPLY SKIP
  * @since_ns: env_now() when it connected
  * @proto: version of the protocol
  * @known_as: who it is without a password, "" when nobody has found out
@@ -349,6 +386,7 @@ struct redis {
  * @subs_n: how many
  * @subs_told: ... of which the client knows that they have begun
  * @subs_wait: ... that have not begun, of those that @subscribing waits for
+ * @subs_confirmed: arguments of @subscribing that have been confirmed
  * @subscribing: SUBSCRIBE or PSUBSCRIBE under way
  * @parser: of requests
  * @cmds: commands, in order
@@ -361,6 +399,7 @@ struct redis {
  * @batch: first command of the batch that is being put together
  * @batch_last: its last command
  * @batch_size: its size
+ * @blocked_cmd: its command that has blocked, or NULL
  * @db: selected database
  */
 struct redis_client {
@@ -369,7 +408,13 @@ struct redis_client {
 	struct redis_owner owner;
 	uint64_t id;
 	char addr[CLIENT_ADDR_MAX];
+	char local[CLIENT_ADDR_MAX];
 	char name[CLIENT_NAME_MAX];
+	const char *last_command;
+	uint64_t active_ns;
+	bool killed;
+	bool replies_off;
+	bool reply_skip;
 	uint64_t since_ns;
 	uint8_t proto;
 	char known_as[CLIENT_USER_MAX];
@@ -393,8 +438,9 @@ struct redis_client {
 	bool watch_refused;
 	struct cds_list_head subs;
 	uint32_t subs_n;
-	uint32_t subs_told;
+	uint32_t subs_told[SUB_KINDS];
 	uint32_t subs_wait;
+	uint32_t subs_confirmed;
 	struct cmd *subscribing;
 	struct resp_parser parser;
 	struct cds_list_head cmds;
@@ -407,6 +453,7 @@ struct redis_client {
 	struct cmd *batch;
 	struct cmd *batch_last;
 	struct batch_size batch_size;
+	struct cmd *blocked_cmd;
 	uint8_t db;
 };
 
@@ -414,6 +461,8 @@ struct redis_client {
 struct cmd *cmd_new(struct redis *r, uint32_t argc, const struct resp_arg *args,
 		    const uint8_t *data);
 void cmd_free(struct cmd *cmd);
+/* Copy the arguments into new memory of the command, after some were replaced. */
+bool cmd_args_own(struct cmd *cmd);
 uint64_t cmd_hash(const struct redis *r, struct bytes key);
 struct call cmd_call(struct cmd *cmd, struct work *w);
 bool cmd_arity_ok(const struct cmd *cmd);
@@ -423,9 +472,29 @@ void watches_free(struct watch *watch, uint32_t n);
 
 void reply_grow(struct resp_reply *reply, size_t need);
 
+/* block.c */
+void blocks_init(struct redis *r);
+void blocks_exit(struct redis *r);
+/* A transaction has ended: wake waiters, and replace its commands that block with NULL. */
+void blocks_follow(struct work *w, int status);
+/* End the wait with @error; NULL: as a timeout; "": without a reply. The command may be freed. */
+void block_end(struct cmd *cmd, const char *error);
+void block_free(struct cmd *cmd);
+/* Is it waiting, outside of any transaction? */
+bool block_idle(const struct cmd *cmd);
+/* Has its client disconnected? */
+bool block_ended(const struct cmd *cmd);
+
 /* topic.c */
 /* What all keys or channels begin with that a pattern matches. */
 struct bytes glob_start(struct bytes pattern);
+/* The topic of a channel, in @room if it differs. Return: 0, -EINVAL, -EMSGSIZE or -EPERM. */
+int channel_topic(enum sub_kind kind, struct bytes name, uint8_t room[static PUBSUB_TOPIC_MAX],
+		  struct bytes *topic);
+/* The reverse. */
+enum sub_kind topic_channel(struct bytes topic, struct bytes *name);
+/* Publish with the transaction if the topic has subscribers. Return: CALL_DONE or CALL_WAIT. */
+enum call_result topic_notify(struct call *c, struct bytes topic, struct bytes data);
 void client_subs_drop(struct redis_client *c);
 void posts_free(struct redis *r);
 /* The transaction was committed: notify the subscribers of what it published. */
@@ -444,6 +513,8 @@ void client_drop_unstarted(struct redis_client *c);
 bool cmd_rights_pending(struct redis_client *c, const struct cmd *cmd);
 /* The error, as static text, if the user may not run the command; otherwise NULL. */
 const char *cmd_denied(struct redis_client *c, const struct cmd *cmd);
+/* Refuse to create a key where the user's quota would not count it. */
+enum call_result key_may_add(struct call *c, struct bytes key);
 /* Who a client is: its certificate's name, or "default". */
 const char *client_user(const struct redis_client *c);
 /* It wanted what its user may not do: counted, and worth a line, but not one for each attempt. */
@@ -466,6 +537,10 @@ bool client_may(const struct redis_client *c, enum acl_right right, struct bytes
 /* May it read all keys from one to another? */
 bool client_may_range(const struct redis_client *c, struct bytes from, struct bytes to);
 
+/* multi.c */
+void multi_queue(struct redis_client *c, struct cmd *cmd);
+void watch_ended(struct redis_client *c, const struct cmd *cmd);
+bool exec_prepare(struct redis_client *c, struct cmd *cmd);
 void client_unwatch(struct redis_client *c);
 void client_multi_drop(struct redis_client *c);
 
@@ -516,10 +591,15 @@ enum call_result call_arguments(struct call *c);
 bool arg_is(struct bytes arg, const char *word);
 
 /* scan.c */
-uint64_t cursor_new(struct redis *r, struct bytes key);
-bool cursor_find(struct redis *r, struct bytes arg, struct bytes *key);
-/* Count all keys into the command's sum, expires and ttl_ms. */
-enum call_result keys_count(struct call *c);
+struct db_count {
+	uint64_t keys;
+	uint64_t expires;
+	double ttl_ms;
+};
+
+/* Count the keys of databases @first to @last. *@count is indexed by database. */
+enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
+			    const struct db_count **count);
 void garbage_done(struct cmd *cmd);
 void garbage_add(struct redis *r, const struct redis_id *id);
 void garbage_start(struct redis *r);
@@ -533,16 +613,11 @@ void reap_start(struct redis *r, uint64_t ns);
 #define DECLARE(name) enum call_result cmd_##name(struct call *c)
 DECLARE(ping);
 DECLARE(echo);
-DECLARE(select);
 DECLARE(quit);
 DECLARE(reset);
 DECLARE(auth);
 DECLARE(hello);
 DECLARE(acl);
-DECLARE(client);
-DECLARE(command);
-DECLARE(config);
-DECLARE(info);
 DECLARE(info_keyspace);
 DECLARE(memory);
 DECLARE(multi);
@@ -552,6 +627,7 @@ DECLARE(watch);
 DECLARE(unwatch);
 DECLARE(scan);
 DECLARE(keys);
+DECLARE(randomkey);
 DECLARE(range);
 DECLARE(dbsize);
 DECLARE(collect);
@@ -562,7 +638,8 @@ DECLARE(psubscribe);
 DECLARE(unsubscribe);
 DECLARE(punsubscribe);
 DECLARE(publish);
-DECLARE(pubsub);
+DECLARE(ssubscribe);
+DECLARE(sunsubscribe);
 #undef DECLARE
 
 #endif

@@ -12,7 +12,7 @@ static bool needs_rights(const struct redis_client *c, const struct cmd *cmd)
 {
 	return cmd->def && !c->admin &&
 	       (cmd->def->first || cmd->def->more_keys ||
-		cmd->def->flags & (CMD_LOOSE | CMD_TOPIC | CMD_SCRIPT));
+		cmd->def->flags & (CMD_WRITE | CMD_SETTING | CMD_LOOSE | CMD_TOPIC | CMD_SCRIPT));
 }
 
 bool client_may(const struct redis_client *c, enum acl_right right, struct bytes key)
@@ -93,6 +93,22 @@ static const char *items_denied(struct redis_client *c, const struct cmd *cmd)
 	default:
 		return "TRYAGAIN the items of this user cannot be counted";
 	}
+}
+
+/* Quotas count the items of database 0. */
+static bool has_quota(const struct redis_client *c, struct bytes key)
+{
+	uint32_t at = 0;
+
+	return !c->admin && acl_quota(c->r->config.acl, client_user(c), key, &at);
+}
+
+enum call_result key_may_add(struct call *c, struct bytes key)
+{
+	if (!c->db || !c->cmd->client || !has_quota(c->cmd->client, key))
+		return CALL_DONE;
+	return call_refuse(c,
+			   "QUOTA a user with a quota of items can create keys only in database 0");
 }
 
 /* Scans check the keys that they find themselves. */

@@ -2,44 +2,13 @@
 /* Walks over the keys, and the removal of elements whose key is gone. */
 #include <frontends/redis/redis_priv.h>
 
-#include <stdio.h>
+#include <common/base/rng.h>
 
+/* Keys among which RANDOMKEY chooses. */
+#define RANDOM_PAGE	128
 #define SCAN_COUNT	10
 /* Pause between two looks for collections without key, and as much again at most, drawn. */
 #define GARBAGE_LOOK_NS (30 * ENV_SEC)
-
-/* Behind the last key of a client. */
-static const uint8_t keys_end[] = { REDIS_HIDDEN };
-
-/* --- cursors --------------------------------------------------------------------- */
-
-/* A number for "go on at this key"; the oldest one is forgotten for it. */
-uint64_t cursor_new(struct redis *r, struct bytes key)
-{
-	uint64_t number = ++r->cursors;
-	struct cursor *c = &r->cursor[number & (CURSORS - 1)];
-
-	c->number = number;
-	c->len = (uint16_t)key.len;
-	memcpy(c->key, key.data, key.len);
-	return number;
-}
-
-bool cursor_find(struct redis *r, struct bytes arg, struct bytes *key)
-{
-	const struct cursor *c;
-	int64_t number;
-
-	*key = bytes_of(NULL, 0);
-	if (!resp_number(arg, &number) || number < 0)
-		return false;
-	c = &r->cursor[number & (CURSORS - 1)];
-	if (number && c->number != (uint64_t)number)
-		return false;
-	if (number)
-		*key = bytes_of(c->key, c->len);
-	return true;
-}
 
 /* --- SCAN ------------------------------------------------------------------------- */
 
@@ -89,97 +58,157 @@ static enum call_result scan_options(struct call *c, struct scan *scan)
 	return CALL_DONE;
 }
 
+/* The client's key of an item of its database. */
+static struct bytes key_of(const struct call *c, struct bytes stored)
+{
+	size_t head = db_start(c->db).len;
+
+	return bytes_of(stored.data + head, stored.len - head);
+}
+
 static bool scan_shows(const struct call *c, const struct scan *scan, const struct dht_item *item)
 {
+	struct bytes key = key_of(c, item->key);
 	struct redis_value v;
 
 	/* Nobody sees the reply to a client that is gone. */
-	if (c->cmd->client && !client_may(c->cmd->client, ACL_READ, item->key))
+	if (c->cmd->client && !client_may(c->cmd->client, ACL_READ, key))
 		return false;
 	redis_value_decode(item->value, &v);
-	return !work_expired(c->work, &v) && !(scan->type && scan->type != v.type) &&
-	       !(scan->match.data && !resp_glob(scan->match, item->key));
+	return !(scan->match.data && !resp_glob(scan->match, key)) &&
+	       !(scan->type && scan->type != v.type) && !work_expired(c->work, &v);
+}
+
+/* A client's key as the bound of a range. It is cut to the longest key, and stays in the database. */
+static struct bytes bound_of(const struct call *c, struct bytes key,
+			     uint8_t room[static DHT_KEY_MAX])
+{
+	size_t max = c->db ? DB_KEY_MAX : DHT_KEY_MAX;
+
+	key = db_key(c->db, bytes_of(key.data, key.len < max ? key.len : max), room);
+	return bytes_cmp(key, db_end(c->db)) < 0 ? key : db_end(c->db);
+}
+
+/* Read the keys from @position on that begin with the literal start of the pattern. */
+static enum call_result scan_read(struct call *c, const struct scan *scan, struct bytes position,
+				  struct span **out)
+{
+	struct bytes start = glob_start(scan->match), from, to = db_end(c->db);
+	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
+
+	from = bound_of(c, start, low);
+	for (size_t len = from.len; len > db_start(c->db).len; len--) {
+		if (from.data[len - 1] == 0xff)
+			continue;
+		memcpy(high, from.data, len);
+		high[len - 1]++;
+		if (bytes_cmp(bytes_of(high, len), to) < 0)
+			to = bytes_of(high, len);
+		break;
+	}
+	if (bytes_cmp(position, start) > 0)
+		from = bound_of(c, position, low);
+	return work_range(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
+}
+
+static void scan_reply(struct call *c, const struct scan *scan, const struct span *s)
+{
+	struct span_walk walk = { 0 };
+	struct dht_item item;
+	size_t n = 0;
+
+	while (work_range_next(c->work, s, &walk, &item))
+		n += scan_shows(c, scan, &item);
+	resp_array(c->reply, n);
+	walk = (struct span_walk){ 0 };
+	while (work_range_next(c->work, s, &walk, &item)) {
+		if (scan_shows(c, scan, &item))
+			resp_bulk(c->reply, key_of(c, item.key));
+	}
 }
 
 enum call_result cmd_scan(struct call *c)
 {
-	struct span_walk walk = { 0 };
-	struct dht_item item;
-	enum call_result res;
+	char text[CURSOR_TEXT_MAX] = "0";
 	struct bytes from;
 	struct scan scan;
 	struct span *s;
-	char text[24];
-	int64_t cursor;
-	size_t n = 0;
+	enum call_result res = cursor_find(c, c->argv[1], &from);
 
-	if (!resp_number(c->argv[1], &cursor))
-		return call_error(c, "ERR invalid cursor");
-	if (!cursor_find(c->r, c->argv[1], &from))
-		return call_refuse(c, "ERR invalid cursor");
-	res = scan_options(c, &scan);
 	if (!res)
-		res = work_range(c->work, from, bytes_of(keys_end, 1), scan.count, &s);
+		res = scan_options(c, &scan);
+	if (!res)
+		res = scan_read(c, &scan, from, &s);
+	if (!res && s->more && bytes_cmp(s->resume, s->to) < 0)
+		res = cursor_make(c, key_of(c, s->resume), text);
 	if (res)
 		return res;
-	snprintf(text, sizeof(text), "%llu",
-		 s->more ? (unsigned long long)cursor_new(c->r, s->resume) : 0);
-	while (work_range_next(c->work, s, &walk, &item))
-		n += scan_shows(c, &scan, &item);
 	resp_array(c->reply, 2);
 	resp_text(c->reply, text);
-	resp_array(c->reply, n);
-	walk = (struct span_walk){ 0 };
-	while (work_range_next(c->work, s, &walk, &item)) {
-		if (scan_shows(c, &scan, &item))
-			resp_bulk(c->reply, item.key);
-	}
+	scan_reply(c, &scan, s);
 	return CALL_DONE;
 }
 
-/* Keys that match, in all pages where they can be; with @show they are the reply. */
-static enum call_result keys_walk(struct call *c, const struct scan *scan, bool show, size_t *n)
-{
-	struct bytes start = glob_start(scan->match), from = start, end = bytes_of(keys_end, 1);
-	struct dht_item item;
-	enum call_result res;
-	struct span *s;
-
-	for (*n = 0; bytes_cmp(from, end) < 0; from = s->resume) {
-		struct span_walk walk = { 0 };
-
-		res = work_range(c->work, from, end, DHT_PAGE_ITEMS_MAX, &s);
-		if (res)
-			return res;
-		while (work_range_next(c->work, s, &walk, &item)) {
-			if (!bytes_has_prefix(item.key, start))
-				return CALL_DONE;
-			if (!scan_shows(c, scan, &item))
-				continue;
-			++*n;
-			if (show)
-				resp_bulk(c->reply, item.key);
-		}
-		if (!s->more)
-			break;
-	}
-	return CALL_DONE;
-}
-
-/* Pages stay until the end, for the number of keys stands before them. */
 enum call_result cmd_keys(struct call *c)
 {
 	const struct scan scan = { .match = c->argv[1] };
-	enum call_result res;
-	size_t n;
+	struct span *s;
 
 	if (scan.match.len > DHT_KEY_MAX)
 		return call_refuse(c, "ERR the key is longer than 1024 bytes");
-	res = keys_walk(c, &scan, false, &n);
-	if (res)
-		return res;
-	resp_array(c->reply, n);
-	return keys_walk(c, &scan, true, &n);
+	if (scan_read(c, &scan, bytes_of(NULL, 0), &s))
+		return CALL_WAIT;
+	scan_reply(c, &scan, s);
+	return CALL_DONE;
+}
+
+/* Choose one of the visible keys of a span. Return: false if it has none. */
+static bool random_of(struct call *c, const struct span *s, struct rng *rng, struct bytes *key)
+{
+	static const struct scan all;
+	struct span_walk walk = { 0 };
+	struct dht_item item;
+	uint64_t n = 0;
+
+	while (work_range_next(c->work, s, &walk, &item)) {
+		if (scan_shows(c, &all, &item) && rng_next(rng) % ++n == 0)
+			*key = key_of(c, item.key);
+	}
+	return n;
+}
+
+/*
+ * Keys are in order, not in buckets. In a database of more than one page, the choice is among the
+ * keys after a random variation of one of the first keys, which is not uniform.
+ */
+enum call_result cmd_randomkey(struct call *c)
+{
+	const struct scan page = { .count = RANDOM_PAGE };
+	struct bytes key = { 0 }, from = { 0 };
+	uint8_t probe[DHT_KEY_MAX];
+	struct span *s;
+	struct rng rng;
+
+	rng_seed(&rng, c->work->id_base[0] + c->work->ids++);
+	do {
+		if (scan_read(c, &page, from, &s))
+			return CALL_WAIT;
+		from = s->more ? key_of(c, s->resume) : from;
+	} while (!random_of(c, s, &rng, &key) && s->more);
+	if (s->more && key.len) {
+		size_t len = rng_next(&rng) % key.len;
+
+		memcpy(probe, key.data, len + 1);
+		probe[len] += (uint8_t)(rng_next(&rng) % 16);
+		if (scan_read(c, &page, bytes_of(probe, len + 1), &s))
+			return CALL_WAIT;
+		random_of(c, s, &rng, &key);
+	}
+	if (key.data)
+		resp_bulk(c->reply, key);
+	else
+		resp_null(c->reply);
+	return CALL_DONE;
 }
 
 /* The reply is written when the client may not read all of this. */
@@ -195,7 +224,8 @@ static bool range_denied(struct call *c, struct bytes from, struct bytes to)
 /* XOS.RANGE FROM TO [COUNT N]: strings with their values, in order, and where to go on. */
 enum call_result cmd_range(struct call *c)
 {
-	struct bytes end = bytes_of(keys_end, 1), to = c->argv[2];
+	struct bytes end = db_end(0), to = c->argv[2];
+	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
 	const struct scan all = { .type = REDIS_STRING };
 	struct span_walk walk = { 0 };
 	struct redis_value v;
@@ -218,14 +248,15 @@ enum call_result cmd_range(struct call *c)
 		return call_error(c, "ERR the range ends before it begins");
 	if (range_denied(c, c->argv[1], to))
 		return CALL_FAILED;
-	res = work_range(c->work, c->argv[1], to, (uint32_t)count, &s);
+	res = work_range(c->work, bound_of(c, c->argv[1], low), bound_of(c, to, high),
+			 (uint32_t)count, &s);
 	if (res)
 		return res;
 	while (work_range_next(c->work, s, &walk, &item))
 		n += scan_shows(c, &all, &item);
 	resp_array(c->reply, 2);
 	if (s->more)
-		resp_bulk(c->reply, s->resume);
+		resp_bulk(c->reply, key_of(c, s->resume));
 	else
 		resp_null(c->reply);
 	resp_map(c->reply, n);
@@ -234,24 +265,28 @@ enum call_result cmd_range(struct call *c)
 		if (!scan_shows(c, &all, &item))
 			continue;
 		redis_value_decode(item.value, &v);
-		resp_bulk(c->reply, item.key);
+		resp_bulk(c->reply, key_of(c, item.key));
 		resp_bulk(c->reply, v.str);
 	}
 	return CALL_DONE;
 }
 
-static void count_page(struct call *c, const struct span *s)
+static void count_page(struct work *w, const struct span *s)
 {
 	struct span_walk walk = { 0 };
 	struct redis_value v;
 	struct dht_item item;
+	struct bytes key;
+	uint8_t db;
 
-	while (work_range_next(c->work, s, &walk, &item)) {
+	while (work_range_next(w, s, &walk, &item)) {
+		if (!db_key_split(item.key, &db, &key))
+			continue;
 		redis_value_decode(item.value, &v);
-		c->cmd->sum++;
-		c->cmd->expires += v.expire_ms != 0;
-		if (v.expire_ms > c->work->now_ms)
-			c->cmd->ttl_ms += (double)(v.expire_ms - c->work->now_ms);
+		w->counts[db].keys++;
+		w->counts[db].expires += v.expire_ms != 0;
+		if (v.expire_ms > w->now_ms)
+			w->counts[db].ttl_ms += (double)(v.expire_ms - w->now_ms);
 	}
 }
 
@@ -259,37 +294,43 @@ static void count_page(struct call *c, const struct span *s)
  * Inside a transaction all pages stay, so that the commit can validate them, and each pass counts
  * from the start. Otherwise a page is freed once it is counted.
  */
-enum call_result keys_count(struct call *c)
+enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
+			    const struct db_count **count)
 {
-	bool strict = work_strict(c->work);
+	const size_t size = REDIS_DATABASES * sizeof(**count);
+	struct work *w = c->work;
+	bool strict = work_strict(w);
 	struct cmd *cmd = c->cmd;
 	struct span *s;
 
-	if (strict || !cmd->resume.len) {
-		cmd->resume.len = 0;
-		cmd->sum = 0;
-		cmd->expires = 0;
-		cmd->ttl_ms = 0;
+	if (strict || !w->counts) {
+		w->counts = w->counts ? w->counts : work_mem(w, &w->keep, size);
+		if (!w->counts)
+			return CALL_WAIT;
+		memset(w->counts, 0, size);
+		cmd->resume = db_start(first);
 	}
-	while (!work_range(c->work, cmd->resume, bytes_of(keys_end, 1), DHT_PAGE_ITEMS_MAX, &s)) {
-		count_page(c, s);
+	*count = w->counts;
+	while (!work_range(w, cmd->resume, db_end(last), strict ? 0 : DHT_PAGE_ITEMS_MAX, &s)) {
+		count_page(w, s);
 		if (!s->more)
 			return CALL_DONE;
 		memcpy(cmd->resume_room, s->resume.data, s->resume.len);
 		cmd->resume = bytes_of(cmd->resume_room, s->resume.len);
-		if (!strict)
-			work_forget(c->work, s);
+		work_forget(w, s);
 	}
 	return CALL_WAIT;
 }
 
 enum call_result cmd_dbsize(struct call *c)
 {
-	if (range_denied(c, bytes_of(NULL, 0), bytes_of(keys_end, 1)))
+	const struct db_count *count;
+
+	if (range_denied(c, db_start(0), db_end(0)))
 		return CALL_FAILED;
-	if (keys_count(c))
+	if (keys_count(c, c->db, c->db, &count))
 		return CALL_WAIT;
-	resp_int(c->reply, (int64_t)c->cmd->sum);
+	resp_int(c->reply, (int64_t)count[c->db].keys);
 	return CALL_DONE;
 }
 

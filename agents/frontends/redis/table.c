@@ -15,6 +15,7 @@
 static const struct command commands[] = {
 	C(scan, -2, B | CMD_LOOSE, 0, 0, 0),
 	C(keys, 2, B | CMD_LOOSE, 0, 0, 0),
+	C(randomkey, 1, B | CMD_LOOSE, 0, 0, 0),
 	C(range, -3, B | CMD_LOOSE, 0, 0, 0),
 	C(dbsize, 1, B | CMD_LOOSE, 0, 0, 0),
 	C(memory, -2, 0, 2, 2, 1),
@@ -23,7 +24,9 @@ static const struct command commands[] = {
 	C(unsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
 	C(punsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
 	C(publish, 3, L | T | CMD_BEHIND, 0, 0, 0),
-	C(pubsub, -2, L | CMD_CLIENT, 0, 0, 0),
+	C(ssubscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
+	C(sunsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
+	{ .name = "spublish", .exec = cmd_publish, .arity = 3, .flags = L | T | CMD_BEHIND },
 	C(multi, 1, L | B | NQ, 0, 0, 0),
 	C(exec, 1, B | NQ, 0, 0, 0),
 	C(discard, 1, L | B | NQ, 0, 0, 0),
@@ -31,21 +34,23 @@ static const struct command commands[] = {
 	C(unwatch, 1, L | B | CMD_NOSCRIPT, 0, 0, 0),
 	C(ping, -1, L | S, 0, 0, 0),
 	C(echo, 2, L, 0, 0, 0),
-	C(select, 2, L, 0, 0, 0),
 	C(quit, -1, L | B | NQ | NA | S, 0, 0, 0),
 	C(reset, 1, L | B | NQ | NA | S, 0, 0, 0),
 	C(auth, -2, L | B | NQ | NA, 0, 0, 0),
 	C(hello, -1, L | B | NQ | NA, 0, 0, 0),
 	C(acl, -2, L | CL, 0, 0, 0),
-	C(client, -2, L | B | CL, 0, 0, 0),
-	C(command, -1, L, 0, 0, 0),
-	C(config, -2, L | CMD_NOSCRIPT, 0, 0, 0),
-	C(info, -1, L, 0, 0, 0),
 };
 COMMAND_GROUP(server, commands);
 
 /* clang-format off */
 #define GROUPS(X) \
+	X(channels) \
+	X(clients) \
+	X(command) \
+	X(config) \
+	X(db) \
+	X(info) \
+	X(sentinel) \
 	X(server) \
 	X(generic) \
 	X(expire) \

@@ -17,16 +17,18 @@
  * struct redis_sub - a channel or pattern of a client
  * @node: in the client's
  * @client: whose
+ * @kind: what it is
  * @told: the client knows that it has begun
- * @again: how often it was asked for again before that
+ * @begun: it has, but its confirmation may wait for those of earlier arguments
  * @sub: the subscription
  * @name: bytes of the channel
  */
 struct redis_sub {
 	struct cds_list_head node;
 	struct redis_client *client;
+	enum sub_kind kind;
 	bool told;
-	uint32_t again;
+	bool begun;
 	struct pubsub_sub sub;
 	uint8_t name[];
 };
@@ -36,12 +38,58 @@ struct redis_sub {
  * @node: in struct redis.posts
  * @cmd: the command, whose memory the message lies in
  * @post: message
+ * @topic: room for its topic
  */
 struct redis_post {
 	struct cds_list_head node;
 	struct cmd *cmd;
 	struct pubsub_post post;
+	uint8_t topic[PUBSUB_TOPIC_MAX];
 };
+
+static const struct {
+	const char *subscribe;
+	const char *unsubscribe;
+	const char *message;
+} words[SUB_KINDS] = {
+	[SUB_CHANNEL] = { "subscribe", "unsubscribe", "message" },
+	[SUB_PATTERN] = { "psubscribe", "punsubscribe", "pmessage" },
+	[SUB_SHARD] = { "ssubscribe", "sunsubscribe", "smessage" },
+};
+
+int channel_topic(enum sub_kind kind, struct bytes name, uint8_t room[static PUBSUB_TOPIC_MAX],
+		  struct bytes *topic)
+{
+	size_t head = kind == SUB_SHARD ? PUBSUB_EXACT_LEN : 0;
+
+	*topic = name;
+	if (!name.len)
+		return -EINVAL;
+	if (head + name.len > PUBSUB_TOPIC_MAX)
+		return -EMSGSIZE;
+	if (!head)
+		return pubsub_is_exact(name) ? -EPERM : 0;
+	memcpy(room, PUBSUB_EXACT, head);
+	memcpy(room + head, name.data, name.len);
+	*topic = bytes_of(room, head + name.len);
+	return 0;
+}
+
+enum sub_kind topic_channel(struct bytes topic, struct bytes *name)
+{
+	size_t head = pubsub_is_exact(topic) ? PUBSUB_EXACT_LEN : 0;
+
+	*name = bytes_of(topic.data + head, topic.len - head);
+	return head ? SUB_SHARD : SUB_CHANNEL;
+}
+
+static struct bytes sub_name(const struct redis_sub *s)
+{
+	struct bytes name;
+
+	topic_channel(s->sub.topic, &name);
+	return name;
+}
 
 /* --- what a client is told ------------------------------------------------------------- */
 
@@ -67,17 +115,19 @@ static struct resp_reply *room_for(struct redis_client *c)
 }
 
 /* (p)subscribe or (p)unsubscribe, the channel, and how many the client has now. */
-static void say_change(struct redis_client *c, const char *what, const struct bytes *name)
+static void say_change(struct redis_client *c, enum sub_kind kind, bool on,
+		       const struct bytes *name)
 {
 	struct resp_reply *reply = room_for(c);
 
 	resp_push(reply, 3);
-	resp_text(reply, what);
+	resp_text(reply, on ? words[kind].subscribe : words[kind].unsubscribe);
 	if (name)
 		resp_bulk(reply, *name);
 	else
 		resp_null(reply);
-	resp_int(reply, c->subs_told);
+	resp_int(reply, kind == SUB_SHARD ? c->subs_told[SUB_SHARD] :
+					    c->subs_told[SUB_CHANNEL] + c->subs_told[SUB_PATTERN]);
 	say(c, reply);
 }
 
@@ -86,11 +136,14 @@ static void message(struct pubsub_sub *sub, const struct pubsub_message *m)
 	struct redis_sub *s = sub->ctx;
 	struct resp_reply *reply = room_for(s->client);
 
+	/* It was published before the confirmation. */
+	if (!s->told)
+		return;
 	resp_push(reply, sub->pattern ? 4 : 3);
-	resp_text(reply, sub->pattern ? "pmessage" : "message");
+	resp_text(reply, words[s->kind].message);
 	if (sub->pattern)
 		resp_bulk(reply, sub->topic);
-	resp_bulk(reply, m->topic);
+	resp_bulk(reply, sub->pattern ? m->topic : sub_name(s));
 	resp_bulk(reply, m->data);
 	s->client->r->counters.messages++;
 	say(s->client, reply);
@@ -103,76 +156,84 @@ static void sub_free(struct redis_sub *s)
 	pubsub_leave(s->client->r->config.pubsub, &s->sub);
 	cds_list_del(&s->node);
 	s->client->subs_n--;
-	s->client->subs_told -= s->told;
+	s->client->subs_told[s->kind] -= s->told;
 	free(s);
 }
 
 /* The name is needed to say so, which counts without it. */
 static void sub_end(struct redis_sub *s)
 {
-	s->client->subs_told -= s->told;
+	struct bytes name = sub_name(s);
+
+	s->client->subs_told[s->kind] -= s->told;
 	s->told = false;
-	say_change(s->client, s->sub.pattern ? "punsubscribe" : "unsubscribe", &s->sub.topic);
+	say_change(s->client, s->kind, false, &name);
 	sub_free(s);
 }
 
-/* One less to wait for: the command is over with the last one. */
-static void subscribed(struct redis_client *c)
-{
-	struct cmd *cmd = c->subscribing;
+static void subs_confirm(struct redis_client *c, const struct cmd *cmd, enum sub_kind kind);
 
-	if (--c->subs_wait)
-		return;
-	c->subscribing = NULL;
-	client_cmd_ready(cmd);
+static enum sub_kind kind_of(const struct cmd *cmd)
+{
+	if (cmd->def->exec == cmd_psubscribe)
+		return SUB_PATTERN;
+	return cmd->def->exec == cmd_ssubscribe || !strcmp(cmd->def->name, "spublish") ?
+		       SUB_SHARD :
+		       SUB_CHANNEL;
 }
 
 static void ready(struct pubsub_sub *sub, int status)
 {
 	struct redis_sub *s = sub->ctx;
 	struct redis_client *c = s->client;
+	struct cmd *cmd = c->subscribing;
 
 	if (status) {
-		struct resp_reply *reply = room_for(c);
-
 		sub_free(s);
-		work_error(reply, status);
-		say(c, reply);
+		work_error(&cmd->reply, status);
 	} else {
-		s->told = true;
-		c->subs_told++;
-		for (uint32_t i = 0; i <= s->again; i++)
-			say_change(c, sub->pattern ? "psubscribe" : "subscribe", &sub->topic);
+		s->begun = true;
 	}
-	subscribed(c);
+	subs_confirm(c, cmd, kind_of(cmd));
+	if (--c->subs_wait)
+		return;
+	c->subscribing = NULL;
+	client_cmd_ready(cmd);
 }
 
-static struct redis_sub *sub_find(struct redis_client *c, struct bytes name, bool pattern)
+static struct redis_sub *sub_find(struct redis_client *c, struct bytes name, enum sub_kind kind)
 {
 	struct redis_sub *s;
 
 	cds_list_for_each_entry(s, &c->subs, node) {
-		if (s->sub.pattern == pattern && bytes_eq(s->sub.topic, name))
+		if (s->kind == kind && bytes_eq(sub_name(s), name))
 			return s;
 	}
 	return NULL;
 }
 
 /* Returns 0 when it will be told of; otherwise why not. */
-static int sub_new(struct redis_client *c, struct bytes name, bool pattern)
+static int sub_new(struct redis_client *c, struct bytes name, enum sub_kind kind)
 {
-	struct redis_sub *s = c->subs_n < SUBS_MAX ? calloc(1, sizeof(*s) + name.len) : NULL;
-	int err;
+	uint8_t room[PUBSUB_TOPIC_MAX];
+	struct redis_sub *s;
+	struct bytes topic;
+	int err = channel_topic(kind, name, room, &topic);
 
+	if (err)
+		return err;
+	s = c->subs_n < SUBS_MAX ? calloc(1, sizeof(*s) + topic.len) : NULL;
 	if (!s)
 		return -ENOBUFS;
 	s->client = c;
-	memcpy(s->name, name.data, name.len);
+	s->kind = kind;
+	memcpy(s->name, topic.data, topic.len);
 	s->sub = (struct pubsub_sub){ .ready = ready,
 				      .message = message,
 				      .ctx = s,
-				      .topic = bytes_of(s->name, name.len),
-				      .pattern = pattern };
+				      .topic = bytes_of(s->name, topic.len),
+				      .pattern = kind == SUB_PATTERN,
+				      .counted = true };
 	err = pubsub_follow(c->r->config.pubsub, &s->sub);
 	if (err) {
 		free(s);
@@ -185,77 +246,96 @@ static int sub_new(struct redis_client *c, struct bytes name, bool pattern)
 	return 0;
 }
 
-static enum call_result subscribe(struct call *c, bool pattern)
+/* Confirm subscriptions in the order of the command's arguments, as far as they have begun. */
+static void subs_confirm(struct redis_client *c, const struct cmd *cmd, enum sub_kind kind)
+{
+	for (; c->subs_confirmed < cmd->argc; c->subs_confirmed++) {
+		const struct bytes *name = &cmd->argv[c->subs_confirmed];
+		struct redis_sub *s = sub_find(c, *name, kind);
+
+		if (s && !s->begun)
+			return;
+		if (!s)
+			continue;
+		c->subs_told[kind] += !s->told;
+		s->told = true;
+		say_change(c, kind, true, name);
+	}
+}
+
+static enum call_result subscribe(struct call *c, enum sub_kind kind)
 {
 	struct redis_client *client = c->cmd->client;
-	struct redis_sub *s;
 
-	client->subs_wait = 1;
-	client->subscribing = c->cmd;
+	client->subs_wait = 0;
+	client->subs_confirmed = 1;
 	for (uint32_t i = 1; i < c->argc; i++) {
 		int err;
 
-		s = sub_find(client, c->argv[i], pattern);
-		if (s && s->told)
-			say_change(client, pattern ? "psubscribe" : "subscribe", &c->argv[i]);
-		else if (s)
-			s->again++;
-		if (s)
+		if (sub_find(client, c->argv[i], kind))
 			continue;
-		err = sub_new(client, c->argv[i], pattern);
+		err = sub_new(client, c->argv[i], kind);
 		if (err)
 			work_error(c->reply, err);
 		else
 			client->subs_wait++;
 	}
-	if (--client->subs_wait)
-		return CALL_WAIT;
-	client->subscribing = NULL;
-	return CALL_DONE;
+	subs_confirm(client, c->cmd, kind);
+	client->subscribing = client->subs_wait ? c->cmd : NULL;
+	return client->subs_wait ? CALL_WAIT : CALL_DONE;
 }
 
 enum call_result cmd_subscribe(struct call *c)
 {
-	return subscribe(c, false);
+	return subscribe(c, SUB_CHANNEL);
 }
 
 enum call_result cmd_psubscribe(struct call *c)
 {
-	return subscribe(c, true);
+	return subscribe(c, SUB_PATTERN);
 }
 
-static enum call_result unsubscribe(struct call *c, bool pattern)
+enum call_result cmd_ssubscribe(struct call *c)
 {
-	const char *what = pattern ? "punsubscribe" : "unsubscribe";
+	return subscribe(c, SUB_SHARD);
+}
+
+static enum call_result unsubscribe(struct call *c, enum sub_kind kind)
+{
 	struct redis_client *client = c->cmd->client;
 	struct redis_sub *s, *next;
 	uint32_t had = client->subs_n;
 
 	for (uint32_t i = 1; i < c->argc; i++) {
-		s = sub_find(client, c->argv[i], pattern);
+		s = sub_find(client, c->argv[i], kind);
 		if (s)
 			sub_free(s);
-		say_change(client, what, &c->argv[i]);
+		say_change(client, kind, false, &c->argv[i]);
 	}
 	if (c->argc > 1)
 		return CALL_DONE;
 	cds_list_for_each_entry_safe(s, next, &client->subs, node) {
-		if (s->sub.pattern == pattern)
+		if (s->kind == kind)
 			sub_end(s);
 	}
 	if (had == client->subs_n)
-		say_change(client, what, NULL);
+		say_change(client, kind, false, NULL);
 	return CALL_DONE;
 }
 
 enum call_result cmd_unsubscribe(struct call *c)
 {
-	return unsubscribe(c, false);
+	return unsubscribe(c, SUB_CHANNEL);
 }
 
 enum call_result cmd_punsubscribe(struct call *c)
 {
-	return unsubscribe(c, true);
+	return unsubscribe(c, SUB_PATTERN);
+}
+
+enum call_result cmd_sunsubscribe(struct call *c)
+{
+	return unsubscribe(c, SUB_SHARD);
 }
 
 void client_subs_drop(struct redis_client *c)
@@ -302,7 +382,7 @@ static void client_subs_look(struct redis_client *c)
 	struct redis_sub *s, *next;
 
 	cds_list_for_each_entry_safe(s, next, &c->subs, node) {
-		if (!s->told || may_subscribe(c, s->sub.topic, s->sub.pattern))
+		if (!s->told || may_subscribe(c, sub_name(s), s->sub.pattern))
 			continue;
 		client_denied(c, "subscribe");
 		sub_end(s);
@@ -322,96 +402,6 @@ void subs_look(void *ctx)
 	}
 	if (any)
 		env_timer_set(r->config.env, &r->subs_timer, SUBS_LOOK_NS);
-}
-
-/* --- who listens --------------------------------------------------------------------------- */
-
-static int name_cmp(const void *a, const void *b)
-{
-	return bytes_cmp(*(const struct bytes *)a, *(const struct bytes *)b);
-}
-
-/*
- * What the clients of this node listen to, in order, once for each of them; to be freed. Who asks
- * sees only what it may listen to itself. NULL: there is no memory.
- */
-static struct bytes *heard(const struct redis_client *asks, bool pattern, uint32_t *n)
-{
-	struct redis *r = asks->r;
-	struct redis_client *c;
-	struct redis_sub *s;
-	struct bytes *v;
-	size_t room = 1;
-
-	cds_list_for_each_entry(c, &r->clients, node)
-		room += c->subs_n;
-	v = malloc(room * sizeof(*v));
-	*n = 0;
-	if (!v)
-		return NULL;
-	cds_list_for_each_entry(c, &r->clients, node) {
-		cds_list_for_each_entry(s, &c->subs, node) {
-			if (s->told && s->sub.pattern == pattern &&
-			    may_subscribe(asks, s->sub.topic, pattern))
-				v[(*n)++] = s->sub.topic;
-		}
-	}
-	qsort(v, *n, sizeof(*v), name_cmp);
-	return v;
-}
-
-/* Leave each name once that the glob matches. Return: how many are left. */
-static uint32_t distinct(struct bytes *v, uint32_t n, struct bytes glob)
-{
-	uint32_t k = 0;
-
-	for (uint32_t i = 0; i < n; i++) {
-		if ((!k || !bytes_eq(v[k - 1], v[i])) && resp_glob(glob, v[i]))
-			v[k++] = v[i];
-	}
-	return k;
-}
-
-/* Each channel asked for, and how many have it. */
-static void say_listeners(const struct call *c, const struct bytes *v, uint32_t n)
-{
-	resp_array(c->reply, 2 * (c->argc - 2));
-	for (uint32_t i = 2; i < c->argc; i++) {
-		int64_t count = 0;
-
-		for (uint32_t k = 0; k < n; k++)
-			count += bytes_eq(v[k], c->argv[i]);
-		resp_bulk(c->reply, c->argv[i]);
-		resp_int(c->reply, count);
-	}
-}
-
-/* As a node of Redis Cluster does: about its own clients. */
-enum call_result cmd_pubsub(struct call *c)
-{
-	bool channels = arg_is(c->argv[1], "channels") && c->argc <= 3;
-	bool patterns = arg_is(c->argv[1], "numpat") && c->argc == 2;
-	struct bytes *v;
-	uint32_t n;
-
-	if (!channels && !patterns && !arg_is(c->argv[1], "numsub"))
-		return call_refuse(c, "ERR unknown subcommand or wrong number of arguments. Try "
-				      "PUBSUB CHANNELS, NUMSUB or NUMPAT.");
-	v = heard(c->cmd->client, patterns, &n);
-	if (!v)
-		return call_refuse(c, "ERR out of memory");
-	if (channels) {
-		n = distinct(v, n, c->argc == 3 ? c->argv[2] : bytes_str("*"));
-		resp_array(c->reply, n);
-		for (uint32_t i = 0; i < n; i++)
-			resp_bulk(c->reply, v[i]);
-	} else if (patterns) {
-		resp_int(c->reply, distinct(v, n, bytes_str("*")));
-	} else {
-		say_listeners(c, v, n);
-	}
-	free(v);
-	return CALL_DONE;
 }
 
 /* --- messages ------------------------------------------------------------------------------- */
@@ -452,41 +442,71 @@ static enum call_result topic_item(struct call *c, char letter, struct bytes top
 	return CALL_DONE;
 }
 
-/* Inside EXEC the message is stored by the same transaction as the keys. */
-static enum call_result publish_staged(struct call *c)
+static enum call_result topic_lists(struct call *c, struct pubsub_staged *m)
 {
-	struct pubsub_staged m = { .topic = c->argv[1],
-				   .data = c->argv[2],
-				   .now_us = c->work->now_us };
-	size_t size = PUBSUB_STAGE_MEM + m.data.len;
+	enum call_result wait = topic_item(c, 'm', m->topic, &m->members);
+
+	return topic_item(c, 'p', bytes_of(NULL, 0), &m->patterns) ? CALL_WAIT : wait;
+}
+
+/* Store a message with the transaction. Return: CALL_FAILED, without a reply, for a damaged topic. */
+static enum call_result topic_stage(struct call *c, struct pubsub_staged *m)
+{
+	size_t size = PUBSUB_STAGE_MEM + m->data.len;
 	uint8_t key[PUBSUB_KEY_MAX];
 	struct work *w = c->work;
 	struct redis_staged *s;
-	enum call_result wait;
 	struct buf mem;
 
-	if (!m.topic.len)
-		return call_refuse(c, "ERR a channel needs a name");
-	if (m.topic.len > PUBSUB_TOPIC_MAX || m.data.len > PUBSUB_MESSAGE_MAX)
-		return call_refuse(c, "ERR this is too long for a channel");
-	if (topic_item(c, 't', m.topic, &m.head))
-		return CALL_WAIT;
-	wait = topic_item(c, 'm', m.topic, &m.members);
-	if (topic_item(c, 'p', bytes_of(NULL, 0), &m.patterns) || wait)
+	m->now_us = w->now_us;
+	if (topic_item(c, 't', m->topic, &m->head) || topic_lists(c, m))
 		return CALL_WAIT;
 	s = work_mem(w, &w->pass, sizeof(*s) + size);
-	if (!s)
+	if (!s || !work_copy(w, &w->pass, m->topic, &m->topic) ||
+	    !work_copy(w, &w->pass, m->data, &m->data))
 		return CALL_WAIT;
 	mem = buf_of(s->mem, size);
-	if (pubsub_stage(c->r->config.pubsub, &m, &mem))
-		return call_refuse(c, "ERR the stored state of the channel is damaged");
-	if (work_put(w, pubsub_key(key, 't', m.topic, bytes_of(NULL, 0)), m.head) ||
-	    work_put(w, m.batch_key, m.batch))
+	if (pubsub_stage(c->r->config.pubsub, m, &mem))
+		return CALL_FAILED;
+	if (work_put(w, pubsub_key(key, 't', m->topic, bytes_of(NULL, 0)), m->head) ||
+	    work_put(w, m->batch_key, m->batch))
 		return CALL_WAIT;
-	s->message = m;
+	s->message = *m;
 	cds_list_add_tail(&s->node, &w->staged);
-	resp_int(c->reply, m.receivers);
 	return CALL_DONE;
+}
+
+enum call_result topic_notify(struct call *c, struct bytes topic, struct bytes data)
+{
+	struct pubsub_staged m = { .topic = topic, .data = data };
+
+	if (topic_lists(c, &m))
+		return CALL_WAIT;
+	if (!pubsub_subscribers(c->r->config.pubsub, topic, m.members, m.patterns))
+		return CALL_DONE;
+	return topic_stage(c, &m) == CALL_WAIT ? CALL_WAIT : CALL_DONE;
+}
+
+/* Inside EXEC the message is stored by the same transaction as the keys. */
+static enum call_result publish_staged(struct call *c)
+{
+	struct pubsub_staged m = { .data = c->argv[2] };
+	uint8_t room[PUBSUB_TOPIC_MAX];
+	int err = channel_topic(kind_of(c->cmd), c->argv[1], room, &m.topic);
+	enum call_result res;
+
+	if (err == -EINVAL)
+		return call_refuse(c, "ERR a channel needs a name");
+	if (err == -EPERM)
+		return call_refuse(c, "ERR channels that begin with these bytes are reserved");
+	if (err || m.data.len > PUBSUB_MESSAGE_MAX)
+		return call_refuse(c, "ERR this is too long for a channel");
+	res = topic_stage(c, &m);
+	if (res == CALL_FAILED)
+		return call_refuse(c, "ERR the stored state of the channel is damaged");
+	if (!res)
+		resp_int(c->reply, m.receivers);
+	return res;
 }
 
 void staged_announce(struct work *w)
@@ -507,10 +527,10 @@ enum call_result cmd_publish(struct call *c)
 	p = calloc(1, sizeof(*p));
 	if (p) {
 		p->cmd = c->cmd;
-		p->post = (struct pubsub_post){
-			.done = published, .ctx = p, .topic = c->argv[1], .data = c->argv[2]
-		};
-		err = pubsub_publish(c->r->config.pubsub, &p->post);
+		p->post = (struct pubsub_post){ .done = published, .ctx = p, .data = c->argv[2] };
+		err = channel_topic(kind_of(c->cmd), c->argv[1], p->topic, &p->post.topic);
+		if (!err)
+			err = pubsub_publish(c->r->config.pubsub, &p->post);
 	}
 	if (err) {
 		free(p);

@@ -18,6 +18,8 @@
 
 /* Commands that share a transaction are split after losing this often. */
 #define SPLIT_TRIES 3
+/* Items that one pass reads from this node's replica, which blocks the event loop. */
+#define GUESSES_MAX 2048
 
 static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
@@ -39,6 +41,7 @@ static void work_clear(struct work *w)
 	w->checking = false;
 	w->r->works_large -= w->large;
 	w->large = false;
+	w->counts = NULL;
 	index_clear(&w->items);
 	index_clear(&w->span_index);
 	work_mem_free(w, &w->keep);
@@ -67,6 +70,7 @@ struct work *work_new(struct redis *r)
 void work_give_up(struct work *w)
 {
 	work_clear(w);
+	guard_end(w);
 	for (uint32_t i = 0; i < w->cmds_all; i++)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
@@ -95,6 +99,7 @@ void work_start(struct work *w)
 static void work_split(struct work *w, uint32_t n)
 {
 	work_clear(w);
+	guard_end(w);
 	work_select(w, n);
 	w->timer.fire = work_attempt;
 	env_timer_set(w->r->config.env, &w->timer, 0);
@@ -132,6 +137,9 @@ void work_error(struct resp_reply *reply, int status)
 	case -EMSGSIZE:
 		resp_error(reply, "ERR this is too long for a channel");
 		break;
+	case -EPERM:
+		resp_error(reply, "ERR channels that begin with these bytes are reserved");
+		break;
 	case -ENOBUFS:
 		resp_error(reply, "TRYAGAIN there is too much under way at this node");
 		break;
@@ -151,6 +159,7 @@ static void work_reply(struct cmd *cmd, int status)
 		client_cmd_ready(cmd);
 		return;
 	}
+	cmd->db_after = cmd->db;
 	cmd->reply.len = 0;
 	cmd->reply.full = false;
 	if (!status || status == -E2BIG)
@@ -173,24 +182,57 @@ static void work_committed(struct work *w)
 		garbage_add(r, &w->garbage[i]);
 }
 
+void work_continue(struct work *w, struct bytes position)
+{
+	xassert(!work_strict(w) && position.len && position.len <= DHT_KEY_MAX);
+	w->position_next = position;
+}
+
+/* Return: true if the commands run once more instead of replying. */
+static bool work_repeats(struct work *w, int status)
+{
+	uint32_t n = w->cmds_n;
+
+	if (!status && w->position_next.len) {
+		work_committed(w);
+		blocks_follow(w, 0);
+		memcpy(w->position_room, w->position_next.data, w->position_next.len);
+		w->position = bytes_of(w->position_room, w->position_next.len);
+	} else if (status == -ENOSPC && w->optional_writes && !w->disk_full) {
+		w->disk_full = true;
+	} else if ((status == -E2BIG || status == -ENOSPC) && n > 1) {
+		n /= 2;
+	} else {
+		return false;
+	}
+	work_split(w, n);
+	return true;
+}
+
 /* The end of all attempts of the current commands. The caller must not use the work again. */
 void work_end(struct work *w, int status)
 {
 	struct redis *r = w->r;
 	uint32_t n = w->cmds_n;
 
-	if ((status == -E2BIG || status == -ENOSPC) && n > 1) {
-		work_split(w, n / 2);
-		return;
+	/* After a timeout the change may have happened too. */
+	if (w->sets_notify) {
+		r->notify_since_us = txn_now(r->config.txns);
+		r->notify_until_us = 0;
 	}
+	if (work_repeats(w, status))
+		return;
 	batches_plug(r);
 	if (!status)
 		work_committed(w);
+	blocks_follow(w, status);
 	w->cmds_all -= n;
 	if (!w->cmds_all)
 		batches_release(w);
-	for (uint32_t i = 0; i < n; i++)
-		work_reply(w->cmd[i], status);
+	for (uint32_t i = 0; i < n; i++) {
+		if (w->cmd[i])
+			work_reply(w->cmd[i], status);
+	}
 	memmove(w->cmd, w->cmd + n, w->cmds_all * sizeof(struct cmd *));
 	if (w->cmds_all)
 		work_split(w, status ? w->cmds_all : 2 * n);
@@ -223,6 +265,8 @@ static void work_undo(struct work *w)
 	CDS_INIT_LIST_HEAD(&w->staged);
 	w->expired = 0;
 	w->garbage_n = 0;
+	w->position_next.len = 0;
+	w->sets_notify = false;
 	w->sorted = NULL;
 	w->unsorted = NULL;
 	for (uint32_t i = 0; i < w->items_n; i++) {
@@ -261,6 +305,19 @@ static void pass_again(void *ctx)
 	work_pass(ctx);
 }
 
+/*
+ * Reading from this node's replica saves a round trip when the version is going to be validated
+ * anyway. That is not so for GET and its kin, and WATCH keeps the version beyond the transaction.
+ */
+static uint32_t work_guesses(const struct work *w)
+{
+	const struct cmd *cmd = w->cmd[0];
+
+	if (w->tries || !cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
+		return 0;
+	return GUESSES_MAX;
+}
+
 /* Return: the bytes of the reply. */
 static size_t work_call(struct work *w, struct cmd *cmd)
 {
@@ -271,7 +328,7 @@ static size_t work_call(struct work *w, struct cmd *cmd)
 	cmd->blocks = NULL;
 	cmd->resume_room = w->resume_room;
 	/* It would take an element that no client receives. */
-	if (cmd->def->flags & CMD_BLOCKS && !cmd->client)
+	if (cmd->def->flags & CMD_BLOCKS && (!cmd->client || block_ended(cmd)))
 		return 0;
 	if (cmd->def->exec(&call) == CALL_WAIT)
 		w->wait = true;
@@ -291,6 +348,7 @@ void work_pass(struct work *w)
 	w->refusal = NULL;
 	w->damaged = false;
 	w->wait = false;
+	w->guesses = work_guesses(w);
 	for (w->at = 0; w->at < w->cmds_n && !w->status && replies <= max; w->at++) {
 		replies += work_call(w, w->cmd[w->at]);
 		if (w->refusal && !w->wait)
@@ -376,6 +434,7 @@ static bool work_again(struct work *w)
 		work_split(w, w->cmds_n / 2);
 		return false;
 	}
+	guard_begin(w);
 	if (env_now(w->r->config.env) < w->deadline_ns)
 		return true;
 	w->r->counters.gave_up++;

@@ -117,6 +117,7 @@ struct item {
  * @next: where to read again
  * @step: reading again inside the transaction
  * @advisory: the commit does not depend on it
+ * @own: it shows the grid's own keys; set by the command before it is read, with @advisory
  * @bytes: of its keys and values
  * @index: in struct work.span_index
  * @unread: in struct work.unread while its next page is to be requested
@@ -141,6 +142,7 @@ struct span {
 	struct bytes next;
 	struct txn_step step;
 	bool advisory;
+	bool own;
 	size_t bytes;
 	struct index_node index;
 	struct cds_list_head unread;
@@ -174,6 +176,7 @@ struct watch {
  * @writes: a command is declared to write a key
  * @woken: it serves a client that was blocked
  * @large: it is one of the WORKS_LARGE_MAX
+ * @guard: keys that it guards against younger writers, or NULL
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
  * @waiting: batches that wait for these
@@ -216,9 +219,16 @@ struct watch {
  * @ids: ids of new collections that were made of it, in this pass
  * @expired: keys removed because their time was over, in this pass
  * @staged: messages that an EXEC publishes in this pass
+ * @sets_notify: it changes notify-keyspace-events
+ * @optional_writes: it stores a cursor, and can do without
+ * @disk_full: it is doing without
+ * @counts: see keys_count(); in @keep
+ * @position: where the command continues, see work_continue(); empty at first
+ * @position_next: the same after this pass
  * @garbage_n: collections removed in this pass
  * @garbage: their ids; this and what follows is not zeroed
  * @resume_room: see struct cmd
+ * @position_room: for @position
  */
 struct work {
 	struct redis *r;
@@ -235,6 +245,7 @@ struct work {
 	bool writes;
 	bool woken;
 	bool large;
+	struct guard *guard;
 	struct reservation *reservations;
 	uint32_t reservations_n;
 	struct cds_list_head waiting;
@@ -275,9 +286,16 @@ struct work {
 	uint32_t ids;
 	uint32_t expired;
 	struct cds_list_head staged;
+	bool sets_notify;
+	bool optional_writes;
+	bool disk_full;
+	struct db_count *counts;
+	struct bytes position;
+	struct bytes position_next;
 	uint32_t garbage_n;
 	struct redis_id garbage[GARBAGE_ITEMS];
 	uint8_t resume_room[DHT_KEY_MAX];
+	uint8_t position_room[DHT_KEY_MAX];
 };
 
 /* batch.c: which commands share a transaction */
@@ -306,6 +324,11 @@ void work_queue_init(struct work_queue *q, struct redis *r);
 void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struct work *w));
 void work_queue_run(struct work_queue *q);
 
+/* guard.c */
+/* An attempt has lost: guard its keys if it is likely to lose again. */
+void guard_begin(struct work *w);
+void guard_end(struct work *w);
+
 /* work.c: the life of a transaction */
 struct work *work_new(struct redis *r);
 void work_start(struct work *w);
@@ -315,6 +338,8 @@ void work_step(struct work *w);
 /* The node has no room: go on with @again a little later. */
 void work_stall(struct work *w, void (*again)(void *ctx));
 void work_end(struct work *w, int status);
+/* After the commit, run the loose command again in a new transaction, with this position. */
+void work_continue(struct work *w, struct bytes position);
 void work_lost(struct work *w);
 void work_give_up(struct work *w);
 /* Why the grid did not do something. */

@@ -3,6 +3,7 @@
 
 #include <kv/dht/dht_priv.h>
 #include <kv/dht/line.h>
+#include <kv/dht/watch.h>
 #include <kv/dht/pin.h>
 #include <kv/dht/repair.h>
 
@@ -18,7 +19,8 @@ static uint32_t tasks_of(const struct dht_config *cfg)
 size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
-	return sizeof(struct dht) + tasks_of(cfg) * (sizeof(struct dht_task) + DHT_VALUE_MAX) +
+	return sizeof(struct dht) + hints_size(cfg) +
+	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_VALUE_MAX) +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
 	       cfg->cache_max * sizeof(struct dht_cached) + 2 * PAGE_RECORD_MAX +
@@ -52,6 +54,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	repair_init(dht, arena);
 	pins_init(dht, arena);
 	line_init(dht, arena);
+	hints_init(dht, arena);
 	return dht;
 }
 
@@ -213,7 +216,7 @@ bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_he
 	if (h->type >> 8 != WIRE_DHT_READ >> 8)
 		return false;
 	if (!dht_replica_recv(dht, from, h) && !repair_recv(dht, from, h) &&
-	    !dht_leg_recv(dht, from, h))
+	    !dht_leg_recv(dht, from, h) && !hints_recv(dht, from, h))
 		dht->count.strange++;
 	return true;
 }

@@ -214,7 +214,11 @@ struct dht_config {
  * @replica_scans: scans answered as a replica
  * @replica_doubts: reads that met a transaction about to write
  * @line_waits: reads that waited here until a key was free, or it was their turn
- * @line_full: ... that could not, because too many did
+ * @guard_waits: reads that were delayed because an older transaction guarded the key
+ * @watch_notices: notifications sent to nodes that watch a key
+ * @hints_full: watches and guards dropped because the table was full
+ * @peeks: keys read from this node's own replica and validated later
+ * @line_full: reads that could not wait at a key because too many did
  * @turns_unused: times that a key was kept for somebody who did not write it
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
  * @writes_refused: writes refused because too many waited for the store
@@ -241,6 +245,10 @@ struct dht_counters {
 	uint64_t replica_scans;
 	uint64_t replica_doubts;
 	uint64_t line_waits;
+	uint64_t guard_waits;
+	uint64_t watch_notices;
+	uint64_t hints_full;
+	uint64_t peeks;
 	uint64_t line_full;
 	uint64_t turns_unused;
 	uint64_t replica_refused;

@@ -243,6 +243,7 @@ struct dht {
 	struct dht_repair *repair;
 	struct dht_pins *pins;
 	struct dht_line *line;
+	struct dht_hints *hints;
 	struct dht_counters count;
 };
 

@@ -5,6 +5,7 @@
  * reader then gets the later version, and knows by it that this owner is of no use.
  */
 #include <kv/dht/pin.h>
+#include <kv/dht/watch.h>
 
 #include <common/base/be.h>
 #include <kv/dht/stale.h>
@@ -212,6 +213,7 @@ void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_sto
 	struct dht_pins *all = pins_now(dht);
 	uint8_t mem[KEPT_KEY_MAX];
 
+	hints_offer(dht, key, version);
 	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
 		bool later = version->counter > p->at;
 		struct bytes kept;

@@ -8,6 +8,7 @@
 #include <kv/dht/stale.h>
 #include <overlay/ring/items/horizon.h>
 #include <overlay/ring/items/zones.h>
+#include <kv/dht/watch.h>
 #include <overlay/ring/transfer/page.h>
 
 /* Store key of a batch that only waits for those before it. */
@@ -109,6 +110,38 @@ static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct 
 	return wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r) ? -EIO : 0;
 }
 
+int dht_replica_own(struct dht *dht, struct bytes key, struct wire_dht_stored *r)
+{
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	uint64_t epoch;
+	int err;
+
+	if (!arc || ring_access(dht->ring, arc->class, key, false, &epoch) != RING_ACCESS_OK)
+		return -EAGAIN;
+	err = replica_get(dht, arc->class, key, r);
+	return err && err != -ENOENT ? -EAGAIN : err;
+}
+
+int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
+{
+	struct wire_dht_stored s;
+	int err = dht_replica_own(dht, key, &s);
+
+	if (err == -EAGAIN || (!err && (stored_doubt(&s, 0) || dht_given_up(&s))) ||
+	    (age && (dht_line_taken(dht, key, age) || hints_guarded(dht, key, age))))
+		return -EAGAIN;
+	/* The length of the head of a value that is stored in chunks. */
+	if (!err && s.value.len == 276)
+		return -EAGAIN;
+	dht->count.peeks++;
+	*item = (struct dht_item){ .key = key };
+	if (err)
+		return err;
+	item->version = (struct dht_version){ s.counter, s.writer };
+	item->value = s.value;
+	return s.counter && !s.tombstone ? 0 : -ENOENT;
+}
+
 void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q)
 {
 	struct wire_dht_read_answer a = { .op = q->op, .class = q->class };
@@ -127,6 +160,11 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 		}
 		if (line_join(dht, from, q, a.in_doubt))
 			return;
+		/* The reader retries, as it does while a write is undecided. */
+		if (!a.in_doubt && hints_guarded(dht, q->key, q->age)) {
+			dht->count.guard_waits++;
+			a.in_doubt = true;
+		}
 		dht->count.replica_reads++;
 		ring_requested(dht->ring, q->key);
 		a.unsynced = is_unsynced(dht, q->key);

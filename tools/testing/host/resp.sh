@@ -21,7 +21,7 @@ cli() { # node, arguments
 }
 
 # A server to compare with, on an address of ours and with no disk.
-spawn redis-server --bind "$host" --port 8399 --databases 1 --save '' --appendonly no \
+spawn redis-server --bind "$host" --port 8399 --save '' --appendonly no \
 	--daemonize no --dir "$XOS_TMP" --logfile "$XOS_TMP/redis.log"
 wait_until 20 redis-cli -h "$host" -p 8399 ping || bail "redis-server does not answer"
 
@@ -36,7 +36,7 @@ cat >"$XOS_TMP/commands" <<-'END'
 	PUBSUB NUMSUB a b
 	PUBSUB NUMPAT
 	SELECT 0
-	SELECT 1
+	SELECT 16
 	SET k v
 	GET k
 	GET nothing

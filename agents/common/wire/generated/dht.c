@@ -1081,6 +1081,142 @@ const struct wire_set wire_dht_pin_set = {
 	.size = sizeof(struct wire_dht_pin),
 };
 
+static const struct wire_field dht_watch_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_watch, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_watch, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "counter",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_watch, counter),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "writer",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_watch, writer),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "absent",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_watch, absent),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dht_watch_set = {
+	.name = "dht-watch",
+	.fields = dht_watch_fields,
+	.n = 5,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_dht_watch),
+};
+
+static const struct wire_field dht_changed_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_changed, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_changed, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "counter",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_changed, counter),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "writer",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_changed, writer),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dht_changed_set = {
+	.name = "dht-changed",
+	.fields = dht_changed_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_dht_changed),
+};
+
+static const struct wire_field dht_guard_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_guard, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_guard, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "age",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_guard, age),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "release",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_guard, release),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dht_guard_set = {
+	.name = "dht-guard",
+	.fields = dht_guard_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_dht_guard),
+};
+
 const struct wire_msg wire_dht_read_msg = {
 	.name = "dht-read",
 	.doc = "Read one replica of a key",
@@ -1156,4 +1292,25 @@ const struct wire_msg wire_dht_pin_msg = {
 	.doc = "For the next 30 seconds, keep items up to a time when later ones replace them",
 	.set = &wire_dht_pin_set,
 	.type = WIRE_DHT_PIN,
+};
+
+const struct wire_msg wire_dht_watch_msg = {
+	.name = "dht-watch",
+	.doc = "Send one dht-changed if the key has a newer version now or within 6 seconds",
+	.set = &wire_dht_watch_set,
+	.type = WIRE_DHT_WATCH,
+};
+
+const struct wire_msg wire_dht_changed_msg = {
+	.name = "dht-changed",
+	.doc = "A watched key has a newer committed version",
+	.set = &wire_dht_changed_set,
+	.type = WIRE_DHT_CHANGED,
+};
+
+const struct wire_msg wire_dht_guard_msg = {
+	.name = "dht-guard",
+	.doc = "For one second, delay the reads by which younger transactions prepare to write a key",
+	.set = &wire_dht_guard_set,
+	.type = WIRE_DHT_GUARD,
 };

@@ -682,6 +682,64 @@ struct wire_dht_pin {
 
 extern const struct wire_set wire_dht_pin_set;
 
+#define WIRE_DHT_WATCH_KEY_LEN_MAX 1024
+
+/**
+ * struct wire_dht_watch - Send one dht-changed if the key has a newer version now or
+ *   within 6 seconds
+ * @grid: Identity of the grid
+ * @key: Key (1 to 1024 bytes)
+ * @counter: Counter of the version that the sender knows
+ * @writer: Writer of that version
+ * @absent: The key does not exist in that version, so a stored tombstone is no change
+ */
+struct wire_dht_watch {
+	uint64_t grid;
+	struct bytes key;
+	uint64_t counter;
+	uint64_t writer;
+	bool absent;
+};
+
+extern const struct wire_set wire_dht_watch_set;
+
+#define WIRE_DHT_CHANGED_KEY_LEN_MAX 1024
+
+/**
+ * struct wire_dht_changed - A watched key has a newer committed version
+ * @grid: Identity of the grid
+ * @key: Key (1 to 1024 bytes)
+ * @counter: Counter of the new version
+ * @writer: Writer of the new version
+ */
+struct wire_dht_changed {
+	uint64_t grid;
+	struct bytes key;
+	uint64_t counter;
+	uint64_t writer;
+};
+
+extern const struct wire_set wire_dht_changed_set;
+
+#define WIRE_DHT_GUARD_KEY_LEN_MAX 1024
+
+/**
+ * struct wire_dht_guard - For one second, delay the reads by which younger transactions
+ *   prepare to write a key
+ * @grid: Identity of the grid
+ * @key: Key (1 to 1024 bytes)
+ * @age: Age of the guarded transaction
+ * @release: End the guard instead
+ */
+struct wire_dht_guard {
+	uint64_t grid;
+	struct bytes key;
+	uint64_t age;
+	bool release;
+};
+
+extern const struct wire_set wire_dht_guard_set;
+
 /* A whole dht-read message is never longer. */
 #define WIRE_DHT_READ_SIZE_MAX 1135
 
@@ -1145,6 +1203,133 @@ static inline int wire_dht_pin_decode(struct bytes in, struct wire_dht_pin *m)
 static inline int wire_dht_pin_body_decode(const struct wire_header *h, struct wire_dht_pin *m)
 {
 	return wire_body_decode(&wire_dht_pin_msg, h, m);
+}
+
+/* A whole dht-watch message is never longer. */
+#define WIRE_DHT_WATCH_SIZE_MAX 1094
+
+extern const struct wire_msg wire_dht_watch_msg;
+
+/**
+ * wire_dht_watch_encode() - append a whole message: Send one dht-changed if the key has a
+ *   newer version now or within 6 seconds
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_watch_encode(const struct wire_dht_watch *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_watch_msg, m, out);
+}
+
+/**
+ * wire_dht_watch_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_watch_decode(struct bytes in, struct wire_dht_watch *m)
+{
+	return wire_decode(&wire_dht_watch_msg, in, m);
+}
+
+/**
+ * wire_dht_watch_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_watch_body_decode(const struct wire_header *h, struct wire_dht_watch *m)
+{
+	return wire_body_decode(&wire_dht_watch_msg, h, m);
+}
+
+/* A whole dht-changed message is never longer. */
+#define WIRE_DHT_CHANGED_SIZE_MAX 1088
+
+extern const struct wire_msg wire_dht_changed_msg;
+
+/**
+ * wire_dht_changed_encode() - append a whole message: A watched key has a newer committed
+ *   version
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_changed_encode(const struct wire_dht_changed *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_changed_msg, m, out);
+}
+
+/**
+ * wire_dht_changed_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_changed_decode(struct bytes in, struct wire_dht_changed *m)
+{
+	return wire_decode(&wire_dht_changed_msg, in, m);
+}
+
+/**
+ * wire_dht_changed_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_changed_body_decode(const struct wire_header *h,
+					       struct wire_dht_changed *m)
+{
+	return wire_body_decode(&wire_dht_changed_msg, h, m);
+}
+
+/* A whole dht-guard message is never longer. */
+#define WIRE_DHT_GUARD_SIZE_MAX 1080
+
+extern const struct wire_msg wire_dht_guard_msg;
+
+/**
+ * wire_dht_guard_encode() - append a whole message: For one second, delay the reads by
+ *   which younger transactions prepare to write a key
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_guard_encode(const struct wire_dht_guard *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_guard_msg, m, out);
+}
+
+/**
+ * wire_dht_guard_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_guard_decode(struct bytes in, struct wire_dht_guard *m)
+{
+	return wire_decode(&wire_dht_guard_msg, in, m);
+}
+
+/**
+ * wire_dht_guard_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_guard_body_decode(const struct wire_header *h, struct wire_dht_guard *m)
+{
+	return wire_body_decode(&wire_dht_guard_msg, h, m);
 }
 
 #endif

@@ -116,6 +116,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dht_newer_answer_msg;
 	case WIRE_DHT_PIN:
 		return &wire_dht_pin_msg;
+	case WIRE_DHT_WATCH:
+		return &wire_dht_watch_msg;
+	case WIRE_DHT_CHANGED:
+		return &wire_dht_changed_msg;
+	case WIRE_DHT_GUARD:
+		return &wire_dht_guard_msg;
 	case WIRE_LOOKUP_QUERY:
 		return &wire_lookup_query_msg;
 	case WIRE_LOOKUP_ANSWER:

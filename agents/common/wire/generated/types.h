@@ -76,6 +76,11 @@
  * @WIRE_DHT_NEWER_ANSWER: Answer to dht-newer
  * @WIRE_DHT_PIN: For the next 30 seconds, keep items up to a time when later ones replace
  *   them
+ * @WIRE_DHT_WATCH: Send one dht-changed if the key has a newer version now or within 6
+ *   seconds
+ * @WIRE_DHT_CHANGED: A watched key has a newer committed version
+ * @WIRE_DHT_GUARD: For one second, delay the reads by which younger transactions prepare
+ *   to write a key
  * @WIRE_LOOKUP_QUERY: Ask who owns a key
  * @WIRE_LOOKUP_ANSWER: Who owns the key, in the order of the replica classes
  * @WIRE_CTL_DONE: The end of an answer
@@ -402,6 +407,9 @@ enum wire_type {
 	WIRE_DHT_NEWER = 0x0409,
 	WIRE_DHT_NEWER_ANSWER = 0x040a,
 	WIRE_DHT_PIN = 0x040b,
+	WIRE_DHT_WATCH = 0x040c,
+	WIRE_DHT_CHANGED = 0x040d,
+	WIRE_DHT_GUARD = 0x040e,
 	WIRE_LOOKUP_QUERY = 0x0701,
 	WIRE_LOOKUP_ANSWER = 0x0702,
 	WIRE_CTL_DONE = 0x0801,

@@ -402,7 +402,8 @@ static void peer_ready(void *ctx, int events)
 	/* All whole requests are taken. */
 	if (p->ended && !peer_stopped(p))
 		redis_client_end(p->client);
-	if (p->dead || (redis_client_closing(p->client) && !has_output(p))) {
+	if (p->dead || redis_client_killed(p->client) ||
+	    (redis_client_closing(p->client) && !has_output(p))) {
 		peer_close(p);
 		return;
 	}
@@ -437,6 +438,20 @@ static bool peer_begin_tls(struct redis_peer *p, const struct xos_addr *from)
 	return true;
 }
 
+static void peer_local(struct redis_peer *p)
+{
+	struct sockaddr_in6 sin = { 0 };
+	socklen_t len = sizeof(sin);
+	char text[XOS_ADDR_STR_MAX];
+	struct xos_addr addr = { 0 };
+
+	if (getsockname(p->fd, (struct sockaddr *)&sin, &len))
+		return;
+	memcpy(addr.ip, &sin.sin6_addr, sizeof(addr.ip));
+	addr.port = ntohs(sin.sin6_port);
+	redis_client_local(p->client, xos_addr_format(&addr, text));
+}
+
 void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from, bool tls)
 {
 	struct redis_peer *p = calloc(1, sizeof(*p));
@@ -455,6 +470,7 @@ void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from,
 	p->fd = fd;
 	p->turn = (struct env_timer){ .fire = peer_turn, .ctx = p };
 	cds_list_add_tail(&p->node, &s->peers);
+	peer_local(p);
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
 	if (!tls)
 		peer_time(p, login_late, REDIS_LOGIN_NS);

@@ -75,6 +75,16 @@ static void rights_ready(void *ctx)
 	redis_rights_ready(((struct redis_server *)ctx)->redis);
 }
 
+/* A node that has an arc and no lease for it is cut off from the others. */
+static void state_get(void *ctx, struct redis_node_state *state)
+{
+	struct node *node = ctx;
+
+	state->serving = !txn_time_status(node_txns(node)) && ring_complete(node_ring(node)) &&
+			 (!dht_arc(node_dht(node)) || node_leased(node));
+	state->replicas = ring_replicas(node_ring(node));
+}
+
 static int make_acl(struct redis_server *s, struct redis_config *c)
 {
 	struct acl_config config = { .env = c->env, .dht = c->dht, .ready = rights_ready, .ctx = s };
@@ -106,6 +116,9 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 			    .reads_max = config->operations - config->operations / 4 },
 		.quota = config->quota,
 		.version = XOS_VERSION,
+		.sentinel_name = config->sentinel_name,
+		.node_state = state_get,
+		.node_ctx = config->node,
 	};
 	struct redis_server *s = calloc(1, sizeof(*s));
 	int err = s ? 0 : complain(reason, -ENOMEM, "redis");

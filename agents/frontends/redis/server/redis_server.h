@@ -47,6 +47,7 @@ struct redis_server;
  * @tls_addr: the same with TLS
  * @clients_max: clients at once
  * @operations: reads that the node can have in flight; commands use three quarters
+ * @sentinel_name: see struct redis_config
  * @quota: what each user may take
  * @password_file: file of the password, mode 0600; empty: nobody needs one,
  *	which is allowed on a loopback address only, or with TLS and a certificate
@@ -59,6 +60,7 @@ struct redis_server_config {
 	struct xos_addr tls_addr;
 	uint32_t clients_max;
 	uint32_t operations;
+	const char *sentinel_name;
 	struct quota quota;
 	const char *password_file;
 };

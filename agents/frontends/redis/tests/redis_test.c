@@ -207,18 +207,38 @@ static void test_quota_items(void **state)
 	grid_quota.right = ACL_NONE;
 }
 
-/* A cursor is of this node and this life alone. */
+/* Scan the first two keys, and return the cursor. */
+static unsigned long long scan_two(void)
+{
+	const char *answer;
+
+	grid_say("SCAN 0 COUNT 2");
+	answer = grid_answer();
+	assert_non_null(strstr(answer, "*2\r\n$1\r\na\r\n$1\r\nb\r\n"));
+	return strtoull(strchr(strchr(answer, '$'), '\n'), NULL, 10);
+}
+
+/* A cursor lasts for two hours, also without this node's cache, and is removed afterwards. */
 static void test_cursors(void **state)
 {
-	uint64_t first = grid.r->cursors + 1;
+	static const char rest[] = "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nc\r\n";
+	unsigned long long cursor;
 	char text[96];
 
-	assert_true(first > 1 && first < 1ULL << 53);
 	grid_answers("MSET a 1 b 2 c 3", "+OK\r\n");
-	snprintf(text, sizeof(text), "*2\r\n$%d\r\n%llu\r\n*1\r\n$1\r\na\r\n",
-		 snprintf(NULL, 0, "%llu", (unsigned long long)first), (unsigned long long)first);
-	grid_answers("SCAN 0 COUNT 1", text);
 	grid_answers("SCAN 1", "-ERR invalid cursor\r\n");
+	grid.status = -ENOSPC;
+	cursor = scan_two();
+	assert_true(cursor > 1 && cursor < 1ULL << 53);
+	snprintf(text, sizeof(text), "SCAN %llu", cursor);
+	grid_answers(text, rest);
+	grid.status = 0;
+	assert_int_equal(scan_two(), cursor);
+	memset(grid.r->cursor, 0, sizeof(grid.r->cursor));
+	grid_run(2 * 3600 * ENV_SEC);
+	grid_answers(text, rest);
+	grid_run(2 * 3600 * ENV_SEC);
+	grid_answers(text, "-ERR invalid cursor\r\n");
 }
 
 static void test_walks(void **state)
@@ -227,9 +247,6 @@ static void test_walks(void **state)
 		{ "MSET a 1 b 2 c 3 d 4 e 5", "+OK\r\n" },
 		{ "SADD s x", ":1\r\n" },
 		{ "DBSIZE", ":6\r\n" },
-		{ "SCAN 0 COUNT 2", "*2\r\n$1\r\n1\r\n*2\r\n$1\r\na\r\n$1\r\nb\r\n" },
-		{ "SCAN 1 COUNT 10", "*2\r\n$1\r\n0\r\n*4\r\n$1\r\nc\r\n$1\r\nd\r\n$1\r\ne\r\n"
-				     "$1\r\ns\r\n" },
 		{ "SCAN 0 MATCH [bc] COUNT 99", "*2\r\n$1\r\n0\r\n*2\r\n$1\r\nb\r\n$1\r\nc\r\n" },
 		{ "SCAN 0 TYPE set COUNT 99", "*2\r\n$1\r\n0\r\n*1\r\n$1\r\ns\r\n" },
 		{ "SCAN x", "-ERR invalid cursor\r\n" },
@@ -240,7 +257,6 @@ static void test_walks(void **state)
 		{ NULL, NULL },
 	};
 
-	grid.r->cursors = 0;
 	play(says);
 }
 
@@ -250,8 +266,8 @@ static void test_info_keyspace(void **state)
 	grid_answers("INFO keyspace", "$12\r\n# Keyspace\r\n\r\n");
 	grid_answers("MSET a 1 b 2 c 3\nSADD s x y\nSET t v EX 101", "+OK\r\n:2\r\n+OK\r\n");
 	grid_say("INFO server KEYSPACE");
-	assert_non_null(strstr(grid_answer(),
-			       "role:master\r\n\r\n# Keyspace\r\ndb0:keys=5,expires=1,avg_ttl=10"));
+	assert_non_null(
+		strstr(grid_answer(), "\r\n\r\n# Keyspace\r\ndb0:keys=5,expires=1,avg_ttl=10"));
 	grid_say("MULTI\nDEL a\nINFO keyspace\nEXEC");
 	assert_non_null(strstr(grid_answer(), "db0:keys=4,expires=1,"));
 }
@@ -373,7 +389,7 @@ static void test_connection(void **state)
 			      "default user. Are you sure your configuration is correct?\r\n" },
 		{ "ECHO \"a b\"", "$3\r\na b\r\n" },
 		{ "SELECT 0", "+OK\r\n" },
-		{ "SELECT 1", "-ERR DB index is out of range\r\n" },
+		{ "SELECT 16", "-ERR DB index is out of range\r\n" },
 		{ "GET", "-ERR wrong number of arguments for 'get' command\r\n" },
 		{ "GET \"\"", "-ERR the key is empty\r\n" },
 		{ "COLLECT x",

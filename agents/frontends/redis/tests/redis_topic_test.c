@@ -57,26 +57,6 @@ static void test_patterns(void **state)
 	grid_answers("PUNSUBSCRIBE", ">3\r\n$12\r\npunsubscribe\r\n$3\r\nn*s\r\n:1\r\n");
 }
 
-/* Who listens at this node. */
-static void test_listeners(void **state)
-{
-	struct redis_client *other = grid_client(), *third = grid_client();
-
-	grid_answers("PUBSUB CHANNELS\nPUBSUB NUMPAT", "*0\r\n:0\r\n");
-	grid_say_as(other, "SUBSCRIBE news weather\nPSUBSCRIBE n* w*");
-	grid_say_as(third, "SUBSCRIBE news\nPSUBSCRIBE n*");
-	grid_answer();
-	grid_answers("PUBSUB CHANNELS", "*2\r\n$4\r\nnews\r\n$7\r\nweather\r\n");
-	grid_answers("PUBSUB CHANNELS w*", "*1\r\n$7\r\nweather\r\n");
-	grid_answers("PUBSUB NUMPAT", ":2\r\n");
-	grid_answers("PUBSUB NUMSUB news none", "*4\r\n$4\r\nnews\r\n:2\r\n$4\r\nnone\r\n:0\r\n");
-	grid_answers("PUBSUB NUMSUB", "*0\r\n");
-	grid_answers("PUBSUB NUMPAT x", "-ERR unknown subcommand or wrong number of arguments. Try "
-					"PUBSUB CHANNELS, NUMSUB or NUMPAT.\r\n");
-	redis_client_free(other);
-	redis_client_free(third);
-}
-
 /* A subscriber of version 2 can only be told arrays, and takes few commands. */
 static void test_mode(void **state)
 {
@@ -158,9 +138,10 @@ static void test_rights_end(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_publish_behind), TEST(test_subscribe_twice), TEST(test_subscribe),
-		TEST(test_patterns),	   TEST(test_listeners),       TEST(test_mode),
-		TEST(test_refused),	   TEST(test_channel_rights),  TEST(test_rights_end),
+		TEST(test_publish_behind), TEST(test_subscribe_twice),
+		TEST(test_subscribe),	   TEST(test_patterns),
+		TEST(test_mode),	   TEST(test_refused),
+		TEST(test_channel_rights), TEST(test_rights_end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

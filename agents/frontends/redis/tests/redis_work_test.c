@@ -150,6 +150,7 @@ static void test_phantom_watch(void **state)
 /* Both fields of a hash become 2 at one moment. */
 static void set_both(void)
 {
+	grid_find(bytes_str("h"))->version = ++grid.version;
 	for (uint32_t i = 0; i < grid.n; i++) {
 		if (grid.item[i].key_len == REDIS_ELEM_PREFIX + 1)
 			grid_set(grid_key(&grid.item[i]), bytes_str("2"));

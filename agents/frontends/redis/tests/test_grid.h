@@ -15,6 +15,7 @@
 #include <cmocka.h>
 
 #include <frontends/redis/redis_priv.h>
+#include <kv/dht/watch.h>
 #include <pubsub/staged.h>
 
 #define GRID_KEYS    512
@@ -295,6 +296,24 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
 	return grid_item_at(op->key, op->to, op->count, pos, item);
 }
 
+/* This node has no replica, and no other node writes. redis_grid_test.c has real nodes. */
+int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
+{
+	return -EAGAIN;
+}
+
+void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
+{
+}
+
+void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *version, bool absent)
+{
+}
+
+void dht_guard(struct dht *dht, struct bytes key, uint64_t age, bool on)
+{
+}
+
 uint64_t txn_now(const struct txns *txns)
 {
 	return grid.wall_ms * 1000;
@@ -449,6 +468,18 @@ void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
 	grid.announced++;
 }
 
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
+			    struct bytes patterns)
+{
+	return 0;
+}
+
+bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			 struct bytes *pattern)
+{
+	return false;
+}
+
 static void grid_follow_end(struct pubsub_sub *sub)
 {
 	sub->begun = true;
@@ -539,6 +570,7 @@ static void grid_commit_end(struct txn *txn, struct txn_commit *commit)
 		else if (s->kind == TXN_DELETE)
 			grid_set(s->key, bytes_of(NULL, 0));
 	}
+	commit->version = (struct dht_version){ grid.version, 0 };
 	grid.applied += !commit->status;
 	free(txn);
 	commit->done(commit);

@@ -51,10 +51,10 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	static const uint8_t members[] = { ZSET_MEMBER, ZSET_MEMBER + 1 };
 	struct bytes from, to = NO_BYTES, match = NO_BYTES;
 	int64_t count = SCAN_COUNT, cursor;
-	char text[INT_TEXT_MAX];
+	char text[CURSOR_TEXT_MAX] = "0";
 	struct entries e = { 0 };
 	enum call_result res;
-	uint64_t limit, next = 0;
+	uint64_t limit;
 	struct coll k;
 
 	if (!resp_number(c->argv[2], &cursor))
@@ -62,9 +62,10 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	res = coll_open(c, c->argv[1], type, &k);
 	if (!res && k.v.type)
 		res = options_parse(c, &match, &count);
+	res = res ?: cursor_find(c, c->argv[2], &from);
 	if (res)
 		return res;
-	if (!cursor_find(c->r, c->argv[2], &from) || from.len > REDIS_FIELD_MAX)
+	if (from.len > REDIS_FIELD_MAX)
 		return call_refuse(c, "ERR invalid cursor");
 	if (type == REDIS_ZSET) {
 		from = from.len && from.data[0] == ZSET_MEMBER ? from : bytes_of(members, 1);
@@ -73,12 +74,12 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	limit = k.v.count <= SCAN_WHOLE ? SCAN_WHOLE : (uint64_t)count;
 	res = coll_range(&k, from, to, limit + 1, &e);
 	if (!res && e.n > limit)
-		next = cursor_new(c->r, e.at[--e.n].key);
+		res = cursor_make(c, e.at[--e.n].key, text);
 	res = res ?: elements_match(&k, &e, match);
 	if (res)
 		return res;
 	resp_array(c->reply, 2);
-	resp_bulk(c->reply, int_text(text, (int64_t)next));
+	resp_text(c->reply, text);
 	resp_array(c->reply, type == REDIS_SET ? e.n : 2 * e.n);
 	for (size_t i = 0; i < e.n; i++) {
 		resp_bulk(c->reply, e.at[i].key);

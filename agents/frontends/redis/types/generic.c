@@ -232,24 +232,6 @@ static enum call_result cmd_object(struct call *c)
 	return which == ENCODING ? reply_encoding(&k) : reply_int(c, which == REFCOUNT);
 }
 
-/* MEMORY USAGE: bytes of the key and its own item; elements are not counted. */
-enum call_result cmd_memory(struct call *c)
-{
-	struct redis_value v;
-	enum call_result res;
-
-	if (!arg_is(c->argv[1], "usage") || c->argc < 3)
-		return call_subcommand(c, "MEMORY");
-	res = key_load(c, c->argv[2], &v);
-	if (res)
-		return res;
-	if (v.type)
-		resp_int(c->reply, (int64_t)(c->argv[2].len + redis_value_len(&v)));
-	else
-		resp_null(c->reply);
-	return CALL_DONE;
-}
-
 static const struct command commands[] = {
 	COMMAND(del, -2, CMD_WRITE, 1, -1, 1),
 	COMMAND(unlink, -2, CMD_WRITE, 1, -1, 1),

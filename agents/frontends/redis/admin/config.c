@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* CONFIG: the parameters of Redis that programs ask for. xosd.conf has the real configuration. */
+#include <frontends/redis/admin/admin.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define VALUE_TEXT_MAX 24
+#define NOTIFY_NAME    "notify-keyspace-events"
+
+/**
+ * enum parameter_kind - where a value comes from
+ * @FIXED: describes XOS; it can be set only to that value
+ * @ENCODING: chooses one of Redis's encodings in memory. No reply depends on it in Redis either,
+ *	so any number is accepted, and has no effect
+ * @CLIENTS: the limit of clients
+ * @NOTIFY: notify-keyspace-events
+ */
+enum parameter_kind { FIXED, ENCODING, CLIENTS, NOTIFY };
+
+static const struct parameter {
+	const char *name;
+	enum parameter_kind kind;
+	const char *value;
+} parameters[] = {
+	{ "save", FIXED, "" },
+	{ "appendonly", FIXED, "yes" },
+	{ "appendfsync", FIXED, "always" },
+	{ "databases", FIXED, "16" },
+	{ "maxmemory", FIXED, "0" },
+	{ "maxmemory-policy", FIXED, "noeviction" },
+	{ "timeout", FIXED, "0" },
+	{ "cluster-enabled", FIXED, "no" },
+	{ "proto-max-bulk-len", FIXED, "16777216" },
+	{ "maxclients", CLIENTS, NULL },
+	{ NOTIFY_NAME, NOTIFY, NULL },
+	{ "hash-max-listpack-entries", ENCODING, "128" },
+	{ "hash-max-listpack-value", ENCODING, "64" },
+	{ "hash-max-ziplist-entries", ENCODING, "128" },
+	{ "hash-max-ziplist-value", ENCODING, "64" },
+	{ "list-compress-depth", ENCODING, "0" },
+	{ "list-max-listpack-size", ENCODING, "-2" },
+	{ "list-max-ziplist-size", ENCODING, "-2" },
+	{ "set-max-intset-entries", ENCODING, "512" },
+	{ "zset-max-listpack-entries", ENCODING, "128" },
+	{ "zset-max-listpack-value", ENCODING, "64" },
+	{ "zset-max-ziplist-entries", ENCODING, "128" },
+	{ "zset-max-ziplist-value", ENCODING, "64" },
+	{ "stream-node-max-bytes", ENCODING, "4096" },
+	{ "stream-node-max-entries", ENCODING, "100" },
+	{ "hll-sparse-max-bytes", ENCODING, "3000" },
+};
+#define PARAMETERS (sizeof(parameters) / sizeof(*parameters))
+
+static bool is_requested(const struct call *c, const struct parameter *p)
+{
+	for (uint32_t i = 2; i < c->argc; i++) {
+		if (arg_is(c->argv[i], p->name) || resp_glob(c->argv[i], bytes_str(p->name)))
+			return true;
+	}
+	return false;
+}
+
+static enum call_result value_reply(struct call *c, const struct parameter *p)
+{
+	char text[VALUE_TEXT_MAX];
+	uint32_t flags;
+
+	if (p->kind == NOTIFY) {
+		if (notify_setting_get(c, &flags))
+			return CALL_WAIT;
+		notify_format(flags, text);
+	} else if (p->kind == CLIENTS) {
+		snprintf(text, sizeof(text), "%u", c->r->config.limits.clients_max);
+	}
+	resp_text(c->reply, p->value ? p->value : text);
+	return CALL_DONE;
+}
+
+static enum call_result config_get(struct call *c)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < PARAMETERS; i++)
+		n += is_requested(c, &parameters[i]);
+	resp_map(c->reply, n);
+	for (size_t i = 0; i < PARAMETERS; i++) {
+		if (!is_requested(c, &parameters[i]))
+			continue;
+		resp_text(c->reply, parameters[i].name);
+		if (value_reply(c, &parameters[i]))
+			return CALL_WAIT;
+	}
+	return CALL_DONE;
+}
+
+static enum call_result set_one(struct call *c, struct bytes name, struct bytes value)
+{
+	const struct parameter *p = parameters;
+	uint32_t flags;
+	int64_t n;
+
+	while (p < parameters + PARAMETERS && !arg_is(name, p->name))
+		p++;
+	if (p == parameters + PARAMETERS)
+		return call_refuse(c, "ERR Unknown option or number of arguments for CONFIG SET");
+	if (p->kind == ENCODING && !resp_number(value, &n))
+		return call_refuse(c, "ERR CONFIG SET failed - argument couldn't be parsed into an "
+				      "integer");
+	if (p->kind == CLIENTS || (p->kind == FIXED && !arg_is(value, p->value)))
+		return call_refuse(c, "ERR CONFIG SET failed - XOS cannot change this parameter");
+	if (p->kind != NOTIFY)
+		return CALL_DONE;
+	if (!notify_parse(value, &flags))
+		return call_refuse(
+			c, "ERR CONFIG SET failed (possibly related to argument '" NOTIFY_NAME
+			   "') - Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+	/* It affects the writes of all users. */
+	return call_may(c, ACL_WRITE, bytes_str("")) ? CALL_FAILED : notify_setting_set(c, flags);
+}
+
+static enum call_result config_set(struct call *c)
+{
+	enum call_result res = c->argc % 2 ? call_syntax(c) : CALL_DONE;
+
+	for (uint32_t i = 2; i < c->argc && !res; i += 2)
+		res = set_one(c, c->argv[i], c->argv[i + 1]);
+	return res ? res : admin_ok(c);
+}
+
+/* Only for INFO: the counters of xosctl and of the metrics never decrease. */
+static enum call_result config_resetstat(struct call *c)
+{
+	c->r->counters_reset = c->r->counters;
+	return admin_ok(c);
+}
+
+static enum call_result cmd_config(struct call *c)
+{
+	static const struct subcommand table[] = {
+		{ "get", config_get, -3, "GET <pattern> ..." },
+		{ "set", config_set, -4, "SET <parameter> <value> ..." },
+		{ "resetstat", config_resetstat, 2, "RESETSTAT" },
+		{ 0 },
+	};
+
+	return subcommand_run(c, "CONFIG", table);
+}
+
+static const struct command commands[] = {
+	COMMAND(config, -2, CMD_BARRIER | CMD_NOSCRIPT | CMD_SETTING, 0, 0, 0),
+};
+COMMAND_GROUP(config, commands);

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* INFO and TIME. The keyspace is that of the grid; the other sections are about this node. */
+#include <frontends/redis/admin/admin.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define SINCE_RESET(r, field) ((r)->counters.field - (r)->counters_reset.field)
+
+void run_id_text(const struct redis *r, char text[static RUN_ID_TEXT_MAX])
+{
+	snprintf(text, RUN_ID_TEXT_MAX, "%016" PRIx64 "%016" PRIx64, r->run_id[0], r->run_id[1]);
+}
+
+static void info_server(struct resp_reply *text, struct redis *r)
+{
+	uint64_t up = (env_now(r->config.env) - r->started_ns) / ENV_SEC;
+	char run_id[RUN_ID_TEXT_MAX];
+
+	run_id_text(r, run_id);
+	text_add(text,
+		 "redis_version:%s\r\nredis_mode:standalone\r\nxos_version:%s\r\nos:Linux\r\n"
+		 "arch_bits:%zu\r\nrun_id:%s\r\nuptime_in_seconds:%" PRIu64
+		 "\r\nuptime_in_days:%" PRIu64 "\r\n",
+		 REDIS_VERSION, r->config.version, 8 * sizeof(void *), run_id, up, up / 86400);
+}
+
+static void info_clients(struct resp_reply *text, struct redis *r)
+{
+	const struct redis_client *c;
+	uint32_t blocked = 0;
+
+	cds_list_for_each_entry(c, &r->clients, node)
+		blocked += c->blocked_cmd != NULL;
+	text_add(text, "connected_clients:%u\r\nmaxclients:%u\r\nblocked_clients:%u\r\n",
+		 r->clients_n, r->config.limits.clients_max, blocked);
+}
+
+/* Keys are on disk; only commands and replies take memory. */
+static void info_memory(struct resp_reply *text, struct redis *r)
+{
+	size_t used = sizeof(*r) + r->held + r->multi_bytes;
+	const struct work *w;
+
+	cds_list_for_each_entry(w, &r->works, node)
+		used += w->mem_used;
+	text_add(text,
+		 "used_memory:%zu\r\nused_memory_human:%zuK\r\nmaxmemory:0\r\n"
+		 "maxmemory_policy:noeviction\r\n",
+		 used, used >> 10);
+}
+
+static void info_persistence(struct resp_reply *text, struct redis *r)
+{
+	text_add(text, "loading:0\r\nrdb_bgsave_in_progress:0\r\naof_enabled:1\r\n"
+		       "aof_rewrite_in_progress:0\r\n");
+}
+
+static void info_stats(struct resp_reply *text, struct redis *r)
+{
+	text_add(text,
+		 "total_connections_received:%" PRIu64 "\r\ntotal_commands_processed:%" PRIu64
+		 "\r\nrejected_connections:%" PRIu64 "\r\nexpired_keys:%" PRIu64
+		 "\r\nevicted_keys:0\r\n",
+		 SINCE_RESET(r, clients), SINCE_RESET(r, commands), SINCE_RESET(r, clients_refused),
+		 SINCE_RESET(r, expired));
+}
+
+static void info_replication(struct resp_reply *text, struct redis *r)
+{
+	text_add(text, "role:master\r\nconnected_slaves:0\r\n");
+}
+
+static void info_cluster(struct resp_reply *text, struct redis *r)
+{
+	text_add(text, "cluster_enabled:0\r\n");
+}
+
+static bool is_requested(const struct call *c, const char *section)
+{
+	for (uint32_t i = 1; i < c->argc; i++) {
+		if (arg_is(c->argv[i], section) || arg_is(c->argv[i], "default") ||
+		    arg_is(c->argv[i], "all") || arg_is(c->argv[i], "everything"))
+			return true;
+	}
+	return c->argc == 1;
+}
+
+static void node_sections(struct call *c, struct resp_reply *text)
+{
+	static const struct {
+		const char *name;
+		void (*write)(struct resp_reply *text, struct redis *r);
+	} sections[] = {
+		{ "Server", info_server },   { "Clients", info_clients },
+		{ "Memory", info_memory },   { "Persistence", info_persistence },
+		{ "Stats", info_stats },     { "Replication", info_replication },
+		{ "Cluster", info_cluster },
+	};
+
+	for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
+		if (!is_requested(c, sections[i].name))
+			continue;
+		text_add(text, "%s# %s\r\n", text->len ? "\r\n" : "", sections[i].name);
+		sections[i].write(text, c->r);
+	}
+}
+
+static enum call_result cmd_info(struct call *c)
+{
+	struct resp_reply text = { .grow = reply_grow };
+
+	node_sections(c, &text);
+	return text_reply(c, &text);
+}
+
+/* A user who may not count all keys gets an empty section. */
+enum call_result cmd_info_keyspace(struct call *c)
+{
+	struct resp_reply text = { .grow = reply_grow };
+	const struct db_count *count = NULL;
+
+	if (c->cmd->client && client_may_range(c->cmd->client, db_start(0), db_end(0)) &&
+	    keys_count(c, 0, REDIS_DATABASES - 1, &count))
+		return CALL_WAIT;
+	node_sections(c, &text);
+	text_add(&text, "%s# Keyspace\r\n", text.len ? "\r\n" : "");
+	for (uint32_t db = 0; count && db < REDIS_DATABASES; db++, count++) {
+		if (count->keys)
+			text_add(&text,
+				 "db%u:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%.0f\r\n", db,
+				 count->keys, count->expires,
+				 count->expires ? count->ttl_ms / (double)count->expires : 0);
+	}
+	return text_reply(c, &text);
+}
+
+/* Inside a transaction, the time by which it judges expiry. */
+static enum call_result cmd_time(struct call *c)
+{
+	uint64_t now_us = c->work ? c->work->now_us : txn_now(c->r->config.txns);
+	char text[24];
+
+	resp_array(c->reply, 2);
+	snprintf(text, sizeof(text), "%" PRIu64, now_us / 1000000);
+	resp_text(c->reply, text);
+	snprintf(text, sizeof(text), "%" PRIu64, now_us % 1000000);
+	resp_text(c->reply, text);
+	return CALL_DONE;
+}
+
+static const struct command commands[] = {
+	COMMAND(info, -1, CMD_LOCAL, 0, 0, 0),
+	COMMAND(time, 1, CMD_LOCAL, 0, 0, 0),
+};
+COMMAND_GROUP(info, commands);

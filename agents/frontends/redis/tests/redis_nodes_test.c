@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Three nodes answer as one server: order, load, databases, cursors and channels. */
+#include <frontends/redis/tests/test_nodes.h>
+
+/* A reader of the flag and then of the data, pipelined too, never sees the flag first. */
+static void test_pipeline_order(void **state)
+{
+	struct conn *w = conn_to(0), *r = conn_to(1);
+
+	for (int round = 1; round <= 5; round++) {
+		long flag;
+
+		for (int i = 0; i < 20; i++)
+			say(w, "RPUSH data x");
+		say(w, "SET flag %d", round);
+		do {
+			flag = strtol(call(r, "GET flag\nLLEN data"), NULL, 10);
+			assert_true(strtol(reply(r), NULL, 10) >= 20 * flag);
+		} while (flag < round);
+		for (int i = 0; i < 21; i++)
+			reply(w);
+	}
+	assert_true(redis_counters(net.redis[0])->combined >= 5 * 20UL);
+}
+
+/* Commands that share a transaction do not share a refusal. */
+static void test_batch_refusal(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	check(c, "INCR a\nINCR a\nMSET b 1 \"\" 2\nINCR a\nGET b", "1");
+	assert_string_equal(reply(c), "2");
+	assert_string_equal(reply(c), "ERR the key is empty");
+	assert_string_equal(reply(c), "3");
+	assert_string_equal(reply(c), "nil");
+}
+
+/* Both EXECs wait for the key and then share a transaction; the first invalidates the second. */
+static void test_watch_in_shared_transaction(void **state)
+{
+	struct conn *holder = conn_to(0), *c[2] = { conn_to(0), conn_to(0) };
+
+	for (int i = 0; i < 2; i++) {
+		check(c[i], "WATCH w", "OK");
+		check(c[i], "MULTI", "OK");
+		check(c[i], "INCR w", "QUEUED");
+		check(c[i], "INCR hot", "QUEUED");
+	}
+	say(holder, "INCR hot");
+	say(c[0], "EXEC");
+	check(c[1], "EXEC", "nil");
+	assert_string_equal(reply(c[0]), "[1 2]");
+	assert_int_equal(redis_counters(net.redis[0])->combined, 1);
+}
+
+static bool cut_off_node_0(const struct letter *l)
+{
+	return l->to == 0 && l->channel == ENV_STREAM && l->from == 1;
+}
+
+/* Node 0 misses a write, and reads its own replica first. */
+static void test_stale_replica_is_not_believed(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1);
+	uint64_t peeks;
+
+	check(b, "MSET k 1 j 1", "OK");
+	net_run(100 * ENV_MS);
+	net.g.lost = cut_off_node_0;
+	check(b, "MSET k 5 j 5 n 5", "OK");
+	net.g.lost = NULL;
+	peeks = dht_counters(node_dht(net.g.peer[0].node))->peeks;
+	check(a, "SETNX j 9", "0");
+	check(a, "EXISTS n n", "2");
+	check(a, "INCR k", "6");
+	assert_true(dht_counters(node_dht(net.g.peer[0].node))->peeks >= peeks + 3);
+}
+
+/* Far more reads than the node has slots for: all are answered, and none overtakes for long. */
+static void test_overload(void **state)
+{
+	struct conn *c[40];
+
+	for (int i = 0; i < 40; i++) {
+		c[i] = conn_to(0);
+		for (int k = 0; k < 16; k++)
+			say(c[i], "GET k%d.%d", i, k);
+	}
+	for (int i = 0; i < 40 * 16; i++)
+		assert_string_equal(reply(c[i / 16]), "nil");
+	assert_true(redis_counters(net.redis[0])->node_full > 0);
+}
+
+static void test_reader_is_not_starved(void **state)
+{
+	struct conn *r = conn_to(0), *w[2] = { conn_to(1), conn_to(2) };
+	uint32_t writes = 0;
+
+	for (int i = 0; i < 1000; i++)
+		say(r, "HSET h f%04d 0", i);
+	for (int i = 0; i < 1000; i++)
+		assert_string_equal(reply(r), "1");
+	for (int round = 0; round < 3; round++) {
+		const char *all;
+
+		for (int i = 0; i < 2; i++)
+			say(w[i], "HSET h f0000 0 f0999 0");
+		for (say(r, "HVALS h"); !has_reply(r); net_step()) {
+			for (int i = 0; i < 2; i++) {
+				if (!has_reply(w[i]))
+					continue;
+				assert_string_equal(reply(w[i]), "0");
+				writes++;
+				say(w[i], "HSET h f0000 %u f0999 %u", writes, writes);
+			}
+		}
+		all = reply(r);
+		assert_int_equal(*all, '[');
+		assert_int_equal(strtol(all + 1, NULL, 10), strtol(strrchr(all, ' '), NULL, 10));
+		for (int i = 0; i < 2; i++)
+			assert_string_equal(reply(w[i]), "0");
+	}
+	assert_true(redis_counters(net.redis[0])->guards > 0);
+}
+
+static void test_request_too_large(void **state)
+{
+	struct conn *c = conn_to(0);
+	static const char head[] = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$70000\r\n";
+
+	append(&c->in, head, strlen(head));
+	for (int i = 0; i < 7000; i++) {
+		append(&c->in, "0123456789", 10);
+		conn_feed(c);
+	}
+	check(c, "\r\nEXISTS k",
+	      "ERR the command is too large: the limits are 4096 arguments and 64 KiB");
+	assert_string_equal(reply(c), "0");
+}
+
+static void test_databases(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1);
+
+	check(a, "SET k zero", "OK");
+	check(b, "SELECT 3", "OK");
+	check(b, "GET k", "nil");
+	check(b, "HSET k f three", "1");
+	check(b, "SET gone 1 PX 100", "OK");
+	net_run(120 * ENV_SEC);
+	check(a, "KEYS *", "[k]");
+	check(b, "SCAN 0", "[0 [k]]");
+	check(b, "DBSIZE", "1");
+	check(b, "RANDOMKEY", "k");
+	check(b, "MEMORY USAGE k", "70");
+	assert_string_equal(ask(&net.g, 2, DHT_GET, "k", NULL).value, "zero");
+	check(a, "WATCH k", "OK");
+	check(b, "SWAPDB 0 3", "OK");
+	check(a, "MULTI\nEXEC", "OK");
+	assert_string_equal(reply(a), "nil");
+	check(a, "HGET k f", "three");
+	check(b, "GET k", "zero");
+	check(a, "MULTI\nSELECT 3\nGET k\nEXEC", "OK");
+	reply(a);
+	reply(a);
+	assert_string_equal(reply(a), "[OK zero]");
+	check(a, "GET k", "zero");
+	check(a, "FLUSHDB", "OK");
+	check(b, "DBSIZE", "0");
+	check(b, "SELECT 0", "OK");
+	check(b, "DBSIZE", "1");
+	for (int i = 0; i < 1100; i++)
+		say(a, "SET k%d v", i);
+	for (int i = 0; i < 1100; i++)
+		reply(a);
+	assert_int_equal(*call(a, "RANDOMKEY"), 'k');
+	check(b, "FLUSHALL", "OK");
+	check(a, "KEYS *", "[]");
+	check(b, "KEYS *", "[]");
+	check(b, "SELECT 16", "ERR DB index is out of range");
+}
+
+/* Each page is requested from another node than the one that returned the cursor. */
+static void test_cursor_on_any_node(void **state)
+{
+	struct conn *c[NODES] = { conn_to(0), conn_to(1), conn_to(2) };
+	char cursor[CURSOR_TEXT_MAX] = "0", first[CURSOR_TEXT_MAX], keys[64] = "";
+
+	check(c[0], "MSET a 1 b 1 c 1 d 1 e 1", "OK");
+	for (uint32_t i = 0; !i || strcmp(cursor, "0"); i++) {
+		const char *page = call(c[i % NODES], "SCAN %s COUNT 2", cursor);
+
+		assert_int_equal(sscanf(page, "[%23s [%8[^]]", cursor, keys + strlen(keys)), 2);
+		if (!i)
+			memcpy(first, cursor, sizeof(first));
+	}
+	assert_string_equal(keys, "a bc de");
+	assert_non_null(strstr(call(c[2], "SCAN %s COUNT 2", first), "[c d]"));
+}
+
+static void test_subscribers_of_all_nodes(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1), *second = conn_to(1), *c = conn_to(2);
+
+	check(a, "SUBSCRIBE x", "[subscribe x 1]");
+	check(b, "SUBSCRIBE y x", "[subscribe y 1]");
+	assert_string_equal(reply(b), "[subscribe x 2]");
+	check(second, "SUBSCRIBE x", "[subscribe x 1]");
+	check(c, "PUBSUB NUMSUB x y z", "[x 3 y 1 z 0]");
+	check(c, "PUBSUB CHANNELS", "[x y]");
+	check(c, "PUBSUB CHANNELS y*", "[y]");
+	check(a, "PSUBSCRIBE *", "[psubscribe * 2]");
+	check(b, "PSUBSCRIBE *", "[psubscribe * 3]");
+	check(c, "PUBSUB NUMPAT", "1");
+	check(second, "SSUBSCRIBE x", "[ssubscribe x 1]");
+	check(c, "PUBSUB SHARDNUMSUB x", "[x 1]");
+	check(c, "PUBSUB SHARDCHANNELS", "[x]");
+	check(c, "SPUBLISH x shard", "1");
+	check(c, "PUBLISH x plain", "5");
+	assert_string_equal(reply(second), "[smessage x shard]");
+	assert_string_equal(reply(a), "[message x plain]");
+	assert_string_equal(reply(a), "[pmessage * x plain]");
+	conn_close(b);
+	net_run(200 * ENV_MS);
+	check(c, "PUBSUB NUMSUB x y", "[x 2 y 0]");
+}
+
+static void test_notifications(void **state)
+{
+	struct conn *sub = conn_to(0), *admin = conn_to(1), *w = conn_to(2);
+
+	check(w, "SELECT 2", "OK");
+	check(sub, "SUBSCRIBE __keyevent@2__:expired", "[subscribe __keyevent@2__:expired 1]");
+	check(admin, "CONFIG SET notify-keyspace-events Ex", "OK");
+	check(w, "CONFIG GET notify*", "[notify-keyspace-events xE]");
+	check(w, "SET k v PX 1500", "OK");
+	net_run(60 * ENV_SEC);
+	assert_string_equal(reply(sub), "[message __keyevent@2__:expired k]");
+	assert_false(has_reply(sub));
+}
+
+static void test_clients(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(0);
+
+	redis_client_local(a->client, "[fd00::1]:6379");
+	check(a, "SENTINEL GET-MASTER-ADDR-BY-NAME any", "[fd00::1 6379]");
+	check(b, "CLIENT SETNAME worker", "OK");
+	assert_non_null(strstr(call(a, "CLIENT LIST"), " name=worker "));
+	check(a, "CLIENT REPLY SKIP\nECHO one\nECHO two", "two");
+	check(a, "CLIENT KILL TYPE normal", "1");
+	assert_true(redis_client_killed(b->client));
+	assert_false(redis_client_killed(a->client));
+	check(a, "COMMAND GETKEYS MSET a 1 b 2", "[a b]");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		NET_TEST(test_pipeline_order),
+		NET_TEST(test_batch_refusal),
+		NET_TEST(test_watch_in_shared_transaction),
+		NET_TEST(test_stale_replica_is_not_believed),
+		NET_TEST(test_overload),
+		NET_TEST(test_reader_is_not_starved),
+		NET_TEST(test_request_too_large),
+		NET_TEST(test_databases),
+		NET_TEST(test_cursor_on_any_node),
+		NET_TEST(test_subscribers_of_all_nodes),
+		NET_TEST(test_notifications),
+		NET_TEST(test_clients),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
