@@ -96,6 +96,10 @@ SAMPLE_SRC := $(wildcard tools/samples/*.c)
 SAMPLES    := $(patsubst tools/samples/%.c,$(O)/bin/%,$(SAMPLE_SRC))
 # Services of virtual nodes; vn-NAME.c may say "Links: -lLIBRARY" in a comment.
 SERVICE_SRC := $(wildcard tools/samples/vnode/*.c)
+# A sample's own library is not a build requirement.
+ifneq ($(shell pkg-config --exists tokyocabinet 2>/dev/null && echo yes),yes)
+SERVICE_SRC := $(filter-out %/vn-tokyo.c,$(SERVICE_SRC))
+endif
 SERVICES    := $(patsubst tools/samples/vnode/%.c,$(O)/lib/%.so,$(SERVICE_SRC))
 SIM_SRC    := $(wildcard tools/testing/sim/*.c tools/testing/sim/*/*.c)
 SCALE_SRC  := $(wildcard tools/testing/scale/*.c)
@@ -138,6 +142,14 @@ $(HELP_H): $(COUNTED) scripts/counter-help
 	$(Q)scripts/counter-help $(COUNTED) >$@.tmp && mv $@.tmp $@
 $(O)/agents/common/daemon/metrics.o $(BUILD)/fuzz/obj/agents/common/daemon/metrics.o: $(HELP_H)
 
+# The web console's files, as initialisers of byte arrays.
+CONSOLE_INC := $(BUILD)/gen/console.js.inc $(BUILD)/gen/console.css.inc
+$(CONSOLE_INC): $(BUILD)/gen/%.inc: agents/frontends/http/console/%
+	@mkdir -p $(@D)
+	$(Q)od -An -v -tu1 $< | sed 's/[0-9]\+/&,/g' >$@.$$$$ && mv $@.$$$$ $@
+$(O)/agents/frontends/http/console/assets.o: $(CONSOLE_INC)
+$(HELP_H): | $(CONSOLE_INC)
+
 # Kernel sources compiled in userspace see the shim headers first.
 CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I.
 CFLAGS_tools_testing_sim  := -Itools/testing/sim
@@ -156,6 +168,7 @@ CFLAGS_tools_testing_sim_scenarios := -Itools/testing/sim
 CFLAGS_tools_testing_sim_order := -Itools/testing/sim
 CFLAGS_tools_testing_chaos := -Itools/testing/sim
 CFLAGS_tools_xosctl       := -Itools/xosctl
+CFLAGS_tools_xosctl_admin := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_samples      := -Iagents/libxos

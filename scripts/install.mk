@@ -5,6 +5,8 @@
 pkgconfigdir ?= $(libdir)/pkgconfig
 sysusersdir  ?= $(prefix)/lib/sysusers.d
 vnodedir     ?= $(prefix)/lib/xos
+datadir      ?= $(prefix)/share
+MAN8         := $(wildcard Documentation/man/*.8)
 D            := $(DESTDIR)
 INSTALL_DATA := install -D -m 0644
 INSTALL_BIN  := install -D -m 0755
@@ -40,6 +42,13 @@ install-agents: agents
 		  $(O)/bin/$$p --print-config | sed 's,/usr/lib/xos,$(vnodedir),' \
 			>$(D)$(sysconfdir)/xos/$$p.conf; } || exit 1; \
 	done
+	install -d $(D)$(mandir)/man5
+	for p in $(PROGRAMS); do \
+		$(O)/bin/$$p --print-config | scripts/config-man -v agent=$$p \
+			>$(D)$(mandir)/man5/$$p.conf.5 || exit 1; \
+	done
+	install -m 0644 $(MAN8) $(D)$(mandir)/man8/
+	$(INSTALL_DATA) tools/monitoring/alerts.yml $(D)$(datadir)/xos/alerts.yml
 	$(INSTALL_DATA) agents/xosd/xos.sysusers $(D)$(sysusersdir)/xos.conf
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
 	$(INSTALL_DATA) agents/xosd/xos-probe.timer $(D)$(unitdir)/xos-probe.timer
@@ -58,4 +67,6 @@ uninstall:
 	rm -f $(D)$(compdir)/xosctl $(D)$(mandir)/man8/xosctl.8 $(D)$(mandir)/man3/libxos.3 $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
+	rm -f $(addprefix $(D)$(mandir)/man8/,$(notdir $(MAN8))) $(PROGRAMS:%=$(D)$(mandir)/man5/%.conf.5)
+	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko

@@ -111,6 +111,7 @@ messages:
     doc: Ask for all nodes of the ring, in order. Answered by ctl-ring-node items.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: all, type: flag, doc: "Also list the members that are down or joining." }
 
   - name: ctl-ring-node
     doc: A node of the ring and the arc that it holds.
@@ -131,6 +132,9 @@ messages:
       - { name: claiming, type: flag, doc: It is taking over keys whose owner has failed. }
       - { name: behind, type: flag, doc: "It may lack newer versions of its keys, and compares them with the other replicas." }
       - { name: requests, type: u64, doc: "Requests that its arc gets in a second." }
+      - { name: missing, type: u64, doc: "When it stopped responding, in seconds since 1970." }
+      - { name: joining, type: flag, doc: "It runs, but owns no arc." }
+      - { name: detail, type: binary, max-len: 16384, doc: "With all - the roster-detail that it has sent." }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.
@@ -512,3 +516,9 @@ messages:
       - { name: name, type: string, max-len: ctl-name-max, required: true, doc: "Stable name, such as disk_full." }
       - { name: text, type: string, max-len: 512, required: true, doc: What is wrong and what to do. }
       - { name: critical, type: flag, doc: The agent cannot do its job. }
+
+  - name: ctl-node-remove
+    doc: Retire a member that is down.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: node, type: string, max-len: ctl-name-max, required: true, doc: "Its machine, its address, or the start of its identity." }

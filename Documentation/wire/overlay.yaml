@@ -328,6 +328,55 @@ attribute-sets:
         nested-attributes: ring-witnessed
         doc: The nodes that report to it.
 
+  - name: roster-entry
+    doc: A present or former member of the grid.
+    attributes:
+      - { name: id, type: id, required: true, doc: "Identity." }
+      - { name: addr, type: addr, required: true, doc: "Address of its peer socket." }
+      - { name: machine, type: string, max-len: 63, required: true, doc: "Its machine; may be empty." }
+      - { name: rack, type: string, max-len: 63, required: true, doc: "Its rack; may be empty." }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: "Its last replica class." }
+      - { name: missing, type: u64, doc: "When it stopped responding, in seconds since 1970." }
+      - { name: retired, type: flag, doc: "It has left the grid or was removed." }
+  - name: roster-record
+    doc: The stored list of members.
+    attributes:
+      - { name: entries, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 1024, doc: "Members." }
+  - name: roster-query
+    doc: The detail of a ring-describe.
+    attributes:
+      - { name: sender, type: nest, nested-attributes: roster-entry, doc: "The sender; absent for a client." }
+      - { name: owner, type: flag, doc: "The sender owns an arc." }
+      - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 4, doc: "Members that are down, or were just retired." }
+      - { name: services, type: flag, doc: "Asks for the services and problems of the machine's other agents." }
+  - name: roster-problem
+    doc: A problem that a node reports about itself.
+    attributes:
+      - { name: name, type: string, max-len: 63, required: true, doc: "Stable name." }
+      - { name: text, type: string, max-len: 512, required: true, doc: "What is wrong and what to do." }
+      - { name: critical, type: flag, doc: "The node cannot do its job." }
+      - { name: agent, type: string, max-len: 15, doc: "The agent that reports it; absent for xosd." }
+  - name: roster-service
+    doc: A virtual node or a distributed server on a node's machine.
+    attributes:
+      - { name: name, type: string, max-len: 127, required: true, doc: "Its name or address." }
+      - { name: state, type: string, max-len: 127, required: true, doc: "Its state there, as text." }
+      - { name: vnode, type: flag, doc: "It is a virtual node." }
+      - { name: good, type: flag, doc: "It needs no attention." }
+  - name: roster-detail
+    doc: The detail of a ring-describe-answer.
+    attributes:
+      - { name: version, type: string, max-len: 63, required: true, doc: "Version of xosd." }
+      - { name: uptime-ms, type: u64, required: true, doc: "Time since its start." }
+      - { name: disk-free, type: u64, required: true, doc: "Bytes available in the data directory." }
+      - { name: disk-size, type: u64, required: true, doc: "Size of that file system; 0 if unknown." }
+      - { name: expires, type: u64, doc: "Earliest expiry in its certificate chain, in seconds since 1970." }
+      - { name: reads, type: binary, max-len: 256, doc: "Latency of reads, as the low 32 bits of each bucket's count." }
+      - { name: commits, type: binary, max-len: 256, doc: "Latency of commits, likewise." }
+      - { name: problems, type: nest, nested-attributes: roster-problem, multi-attr: true, max-count: 4, doc: "Its own problems." }
+      - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 8, doc: "Members that are down, and those of the query that are retired." }
+      - { name: services, type: nest, nested-attributes: roster-service, multi-attr: true, max-count: 32, doc: "If the query asks for them." }
+      - { name: omitted, type: u32, doc: "Services that did not fit." }
 messages:
   - name: ring-find
     doc: Who owns a position, or who is the last before it?
@@ -507,6 +556,7 @@ messages:
         type: nest
         nested-attributes: ring-place
         doc: With report - a node with the receiver's identity is starting there.
+      - { name: detail, type: binary, max-len: 6144, doc: "A roster-query; asks for a detail in the answer." }
   - name: ring-describe-answer
     doc: Answer to ring-describe.
     attributes:
@@ -545,6 +595,7 @@ messages:
       - name: remembered
         type: flag
         doc: With report - the sender's grid has had a member at the requester's address.
+      - { name: detail, type: binary, max-len: 16384, doc: "A roster-detail." }
   - name: ring-join
     doc: Ask the owner of an arc for a part of it.
     attributes:

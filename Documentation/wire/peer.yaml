@@ -156,6 +156,9 @@ messages:
         type: binary
         exact-len: 64
         doc: Ed25519 signature.
+      - name: reusable
+        type: flag
+        doc: The token yields any number of certificates until it expires.
 
   - name: peer-join
     doc: >-
@@ -227,3 +230,9 @@ messages:
       - name: server
         type: flag
         doc: The reply is to a request for a server certificate.
+      - name: browser-chain
+        type: binary
+        max-len: peer-cert-len
+        multi-attr: true
+        max-count: 2
+        doc: With server - a certificate for the same key with an ECDSA signature, and its root.

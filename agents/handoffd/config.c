@@ -92,6 +92,9 @@ const struct config_option handoffd_options[] = {
 	  "name of this node as a member; if empty, the host name"),
 	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, config_check_address,
 	  "address at which other agents reach this one; also its care-of address"),
+	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address,
+	  "address at which other agents reach this one, if listen is a wildcard or is translated"
+	  " one-to-one by NAT; if empty, the listen address"),
 	O("node", "port", CONFIG_UINT, agent.port, "7410", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-handoff", 1, 0, NULL,
 	  "directory of the store"),
@@ -113,6 +116,14 @@ const struct config_option handoffd_options[] = {
 	O("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
 	  "return path of replies: direct; tunnel (through the contact node, for networks that"
 	  " filter source addresses); or auto (detect it)"),
+	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
+	  "loopback address for the metrics without TLS"),
+	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
+	  "port for HTTP without TLS; 0 disables the listener"),
+	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
+	  "address for the metrics with TLS; clients need a certificate (role client or admin)"),
+	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
+	  "port for HTTP with TLS; 0 disables the listener"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
@@ -124,7 +135,9 @@ static void resolve_names(struct args *a, struct handoffd_config *c)
 	char host[3][CONFIG_TEXT_MAX];
 
 	conf_resolve_listen(a, c->agent.listen, true);
-	preflight_advertised(a, c->agent.listen);
+	conf_resolve_listen(a, c->http_listen, false);
+	conf_resolve_listen(a, c->http_tls_listen, false);
+	preflight_advertised(a, &c->agent, true);
 	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
 		int n = vip_split(c->vip.v[i], host);
 
@@ -149,6 +162,10 @@ static void preflight(struct args *a, const struct handoffd_config *c)
 	if (!front_parse(c->contact_address, &front) && !if_nametoindex(front.dev))
 		args_refuse_option(a, c->contact_address, "there is no interface '%s'", front.dev);
 	preflight_agent(&p);
+	if (c->http_port)
+		preflight_listener(&p, c->http_listen, &c->http_port, PREFLIGHT_LOOPBACK);
+	if (c->http_tls_port)
+		preflight_listener(&p, c->http_tls_listen, &c->http_tls_port, PREFLIGHT_TLS);
 }
 
 int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const char **path)
@@ -177,5 +194,5 @@ int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		preflight(&a, c);
-	return args_end(&a);
+	return args_finish(&a);
 }

@@ -17,6 +17,10 @@
  * @optimise: packets go directly to and from clients that know Mobile IPv6
  * @replies: how answers leave, see ways_rule_parse()
  * @vip: addresses that this node takes part in
+ * @http_listen: address for the metrics
+ * @http_port: port for them; 0: none
+ * @http_tls_listen: address for them with TLS
+ * @http_tls_port: port for that; 0: none
  */
 struct handoffd_config {
 	struct agent_config agent;
@@ -25,6 +29,10 @@ struct handoffd_config {
 	bool optimise;
 	char replies[CONFIG_TEXT_MAX];
 	struct config_list vip;
+	char http_listen[CONFIG_TEXT_MAX];
+	uint64_t http_port;
+	char http_tls_listen[CONFIG_TEXT_MAX];
+	uint64_t http_tls_port;
 };
 
 extern const struct config_option handoffd_options[];

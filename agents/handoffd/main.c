@@ -22,6 +22,7 @@
 #include "hctl.h"
 #include "kernel.h"
 #include "mip.h"
+#include "monitor.h"
 #include "ways.h"
 
 #define PROGRAM	   "handoffd " XOS_VERSION
@@ -43,6 +44,7 @@ struct handoffd {
 	struct ways ways;
 	struct echo echo;
 	struct hctl hctl;
+	struct monitor monitor;
 	struct rights *rights;
 	struct control_server *control;
 	char control_path[AGENT_PATH_MAX];
@@ -433,6 +435,7 @@ static void read_again(void *ctx)
 
 static void teardown(struct handoffd *h)
 {
+	pages_destroy(h->monitor.pages);
 	rights_destroy(h->rights);
 	control_server_destroy(h->control);
 	if (h->control)
@@ -463,10 +466,12 @@ int main(int argc, char **argv)
 		return status;
 	}
 	status = 1;
+	h->monitor = (struct monitor){ .agent = a, .hctl = &h->hctl };
 	agent_begin(a, &h->config.agent, PROGRAM);
 	if (!setup_identity(h) && !agent_network(a, 0) && !setup_kernel(h) && !agent_store(a) &&
 	    !setup_sockets(h) && !setup_echo(h) && !setup_core(h) && !setup_events(h) &&
-	    !setup_mip(h) && !agent_signals(a, read_again, h) && !agent_sandbox()) {
+	    !setup_mip(h) && !monitor_open(&h->monitor, &h->config) &&
+	    !agent_signals(a, read_again, h) && !agent_sandbox()) {
 		h->hctl.core = h->core;
 		log_say(ENV_INFO, PROGRAM ", grid %s, node %s, writer generation %llu",
 			h->config.agent.grid, h->config.name,

@@ -403,7 +403,7 @@ struct gc *node_gc(struct node *node)
 	return node->gc;
 }
 
-const struct ring *node_ring(const struct node *node)
+struct ring *node_ring(const struct node *node)
 {
 	xassert(node);
 	return node->ring;

@@ -286,7 +286,7 @@ struct gc *node_gc(struct node *node);
  *
  * Return: the ring, as long as the node.
  */
-const struct ring *node_ring(const struct node *node);
+struct ring *node_ring(const struct node *node);
 
 /**
  * node_witness() - the checks of the node's clock and identity, to look at

@@ -46,6 +46,7 @@
  * @sent_to: leader that it was sent on to
  * @sent: it was
  * @tries: how often, where the virtual node has no replica here
+ * @started_ns: when it arrived
  * @since_ns: when it began
  * @timer: tries again
  * @memory: operation and arguments
@@ -75,6 +76,7 @@ struct call {
 	bool sent;
 	uint32_t tries;
 	uint64_t since_ns;
+	uint64_t started_ns;
 	struct env_timer timer;
 	uint8_t memory[];
 };
@@ -125,6 +127,7 @@ static struct call *call_new(struct vnoded *d, const struct call_request *q)
 	/* never the number of a call of an earlier life of this or of another vnoded */
 	c->ticket = env_random(env_uv_env(d->agent.env)) | 1;
 	c->since_ns = env_now(env_of(c));
+	c->started_ns = c->since_ns;
 	c->timer.fire = call_try;
 	c->timer.ctx = c;
 	c->first = q->session & ORDER_KEY ? applied(c) : 0;
@@ -180,6 +183,8 @@ static void call_end(struct call *c, const struct wire_vn_answer *a)
 	struct wire_vn_answer to_peer = *a;
 
 	to_peer.ticket = c->peer_ticket;
+	if (c->done)
+		histogram_add(&c->d->call_latency, env_now(env_of(c)) - c->started_ns);
 	if (c->done)
 		c->done(c->ctx, a);
 	else

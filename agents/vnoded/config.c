@@ -34,6 +34,9 @@ const struct config_option vnoded_options[] = {
 	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
 	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, config_check_address,
 	  "address at which other agents reach this one"),
+	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address,
+	  "address at which other agents reach this one, if listen is a wildcard or is translated"
+	  " one-to-one by NAT; if empty, the listen address"),
 	O("node", "port", CONFIG_UINT, agent.port, "7430", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-vnode", 1, 0, NULL,
 	  "directory of the logs and snapshots"),
@@ -106,7 +109,7 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 	conf_resolve_listen(a, c->http_listen, false);
 	conf_resolve_listen(a, c->http_tls_listen, false);
 	conf_resolve_v6(a, c->http_vip, c->http_vip);
-	preflight_advertised(a, c->agent.listen);
+	preflight_advertised(a, &c->agent, false);
 }
 
 static void preflight(struct args *a, const struct vnoded_config *c)
@@ -156,5 +159,5 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		preflight(&a, c);
-	return args_end(&a);
+	return args_finish(&a);
 }

@@ -286,43 +286,42 @@ static void restore(struct vnoded *d, struct control_client *client,
 	restore_from_client(d, client, m);
 }
 
-static void say_counter(struct control_client *client, uint32_t seq, const char *name,
-			uint64_t value)
+static void say_counter(const struct counter_sink *to, const char *name, uint64_t value)
 {
-	CONTROL_SAY(client, seq, ctl_counter, .name = bytes_str(name), .value = value);
+	to->visit(to->ctx, name, value);
 }
 
-#define SAY(client, seq, part, from, name) say_counter(client, seq, part "_" #name, (from)->name)
+#define SAY(to, part, from, name) say_counter(to, part "_" #name, (from)->name)
 
-static void counters_http(struct vnoded *d, struct control_client *client, uint32_t seq)
+static void counters_http(struct vnoded *d, const struct counter_sink *to)
 {
 	const struct http_counters *c = &d->http->counters;
 
-	SAY(client, seq, "http", c, accepted);
-	SAY(client, seq, "http", c, clients_full);
-	SAY(client, seq, "http", c, accept_failed);
-	SAY(client, seq, "http", c, handshake_late);
-	SAY(client, seq, "http", c, request_late);
-	SAY(client, seq, "http", c, reply_late);
-	SAY(client, seq, "http", c, idle);
-	SAY(client, seq, "http", c, gone);
-	SAY(client, seq, "http", c, requests);
-	SAY(client, seq, "http", c, malformed);
-	SAY(client, seq, "http", c, refused);
-	SAY(client, seq, "http", c, anonymous);
-	SAY(client, seq, "http", c, quota_connections);
-	SAY(client, seq, "http", c, quota_waits);
-	SAY(client, seq, "http", c, keyed);
-	SAY(client, seq, "http", c, answered);
-	SAY(client, seq, "http", c, failed);
-	SAY(client, seq, "http", c, copies);
-	SAY(client, seq, "http", c, uncopied);
-	SAY(client, seq, "http", c, rescued);
-	SAY(client, seq, "http", c, lost);
+	SAY(to, "http", c, accepted);
+	SAY(to, "http", c, clients_full);
+	SAY(to, "http", c, accept_failed);
+	SAY(to, "http", c, handshake_late);
+	SAY(to, "http", c, request_late);
+	SAY(to, "http", c, reply_late);
+	SAY(to, "http", c, idle);
+	SAY(to, "http", c, gone);
+	SAY(to, "http", c, requests);
+	SAY(to, "http", c, malformed);
+	SAY(to, "http", c, refused);
+	SAY(to, "http", c, anonymous);
+	SAY(to, "http", c, quota_connections);
+	SAY(to, "http", c, quota_waits);
+	SAY(to, "http", c, keyed);
+	SAY(to, "http", c, answered);
+	SAY(to, "http", c, failed);
+	SAY(to, "http", c, copies);
+	SAY(to, "http", c, uncopied);
+	SAY(to, "http", c, rescued);
+	SAY(to, "http", c, lost);
 }
 
 /* Sums over all replicas here. */
-static void counters_replicas(struct vnoded *d, struct control_client *client, uint32_t seq)
+static void counters_replicas(struct vnoded *d, const struct counter_sink *to)
 {
 	struct vnode_stats sum = { 0 };
 	struct replica *r;
@@ -340,40 +339,59 @@ static void counters_replicas(struct vnoded *d, struct control_client *client, u
 		sum.unreplayable += s->unreplayable;
 		sum.undecided += s->undecided;
 	}
-	say_counter(client, seq, "nested_calls", sum.calls);
-	say_counter(client, seq, "nested_known", sum.calls_again);
-	SAY(client, seq, "requests", &sum, compared);
-	SAY(client, seq, "requests", &sum, uncompared);
-	SAY(client, seq, "requests", &sum, diverged);
-	SAY(client, seq, "requests", &sum, unreplayable);
-	SAY(client, seq, "requests", &sum, undecided);
-	SAY(client, seq, "replies", &sum, held);
-	SAY(client, seq, "replies", &sum, held_full);
+	say_counter(to, "nested_calls", sum.calls);
+	say_counter(to, "nested_known", sum.calls_again);
+	SAY(to, "requests", &sum, compared);
+	SAY(to, "requests", &sum, uncompared);
+	SAY(to, "requests", &sum, diverged);
+	SAY(to, "requests", &sum, unreplayable);
+	SAY(to, "requests", &sum, undecided);
+	SAY(to, "replies", &sum, held);
+	SAY(to, "replies", &sum, held_full);
+}
+
+void vnoded_counters(struct vnoded *d, const struct counter_sink *to)
+{
+	const struct order_stats *o = order_stats(d->order);
+
+	SAY(to, "order", o, proposed);
+	SAY(to, "order", o, duplicates);
+	SAY(to, "order", o, evicted);
+	SAY(to, "order", o, reads);
+	SAY(to, "order", o, refused);
+	SAY(to, "order", o, log_full);
+	SAY(to, "order", o, campaigns);
+	SAY(to, "order", o, won);
+	SAY(to, "order", o, snapshots);
+	SAY(to, "order", o, installed);
+	say_counter(to, "calls_full", d->calls_full);
+	say_counter(to, "monitors_full", d->monitors_full);
+	SAY(to, "machines", d, suspected);
+	SAY(to, "machines", d, failed);
+	SAY(to, "machines", d, unwatched);
+	say_counter(to, "members_replaced", d->replaced);
+	counters_replicas(d, to);
+	if (d->http)
+		counters_http(d, to);
+}
+
+struct counters_request {
+	struct control_client *client;
+	uint32_t seq;
+};
+
+static void send_counter(void *ctx, const char *name, uint64_t value)
+{
+	const struct counters_request *r = ctx;
+
+	CONTROL_SAY(r->client, r->seq, ctl_counter, .name = bytes_str(name), .value = value);
 }
 
 static void counters(struct vnoded *d, struct control_client *client, uint32_t seq)
 {
-	const struct order_stats *o = order_stats(d->order);
+	struct counters_request request = { client, seq };
 
-	SAY(client, seq, "order", o, proposed);
-	SAY(client, seq, "order", o, duplicates);
-	SAY(client, seq, "order", o, evicted);
-	SAY(client, seq, "order", o, reads);
-	SAY(client, seq, "order", o, refused);
-	SAY(client, seq, "order", o, log_full);
-	SAY(client, seq, "order", o, campaigns);
-	SAY(client, seq, "order", o, won);
-	SAY(client, seq, "order", o, snapshots);
-	SAY(client, seq, "order", o, installed);
-	say_counter(client, seq, "calls_full", d->calls_full);
-	say_counter(client, seq, "monitors_full", d->monitors_full);
-	SAY(client, seq, "machines", d, suspected);
-	SAY(client, seq, "machines", d, failed);
-	SAY(client, seq, "machines", d, unwatched);
-	say_counter(client, seq, "members_replaced", d->replaced);
-	counters_replicas(d, client, seq);
-	if (d->http)
-		counters_http(d, client, seq);
+	vnoded_counters(d, &(struct counter_sink){ send_counter, &request });
 	control_done(client, seq, 0, NULL);
 }
 

@@ -3,6 +3,7 @@
 #ifndef _XOS_VNODED_VNODED_H
 #define _XOS_VNODED_VNODED_H
 
+#include <common/base/histogram.h>
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/daemon/rights.h>
@@ -160,6 +161,7 @@ struct vnoded {
 	struct cds_list_head peer_buckets[VNODED_BUCKETS];
 	uint32_t call_count;
 	uint64_t calls_full;
+	struct histogram call_latency;
 	uint64_t last_ticket;
 	bool disk_failed;
 	struct cds_list_head creates;
@@ -505,5 +507,13 @@ void vctl_closed(void *ctx, struct control_client *client);
 
 /* See struct rights_config. */
 bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need);
+
+/* Receives each counter with its name. */
+struct counter_sink {
+	void (*visit)(void *ctx, const char *name, uint64_t value);
+	void *ctx;
+};
+
+void vnoded_counters(struct vnoded *d, const struct counter_sink *to);
 
 #endif

@@ -97,6 +97,9 @@ const struct config_option xosd_options[] = {
 	O("node", "listen", CONFIG_STRING, agent.listen, NULL, 0, 0, config_check_address,
 	  "address at which other agents reach this one; if empty, the local address that routes"
 	  " to the first seed node, or ::1 without a seed node"),
+	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address,
+	  "address at which other agents reach this one, if listen is a wildcard or is translated"
+	  " one-to-one by NAT; if empty, the listen address"),
 	O("node", "port", CONFIG_UINT, agent.port, "7400", 0, 65535, NULL,
 	  "UDP and TCP port for other agents; 0 for any free port"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos", 1, 0, NULL,
@@ -286,7 +289,7 @@ static void resolve_names(struct args *a, struct xosd_config *c)
 	conf_resolve_listen(a, c->redis_tls_listen, false);
 	conf_resolve_listen(a, c->http_listen, false);
 	conf_resolve_listen(a, c->http_tls_listen, false);
-	preflight_advertised(a, c->agent.listen);
+	preflight_advertised(a, &c->agent, false);
 }
 
 int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **path)
@@ -331,5 +334,5 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		xosd_preflight(&a, c);
-	return args_end(&a);
+	return args_finish(&a);
 }

@@ -54,6 +54,7 @@ struct xosd {
 	struct node_config node_config;
 	struct node *node;
 	struct membership membership;
+	struct roster *roster;
 	struct claims claims;
 	struct lookup_service lookup;
 	struct select *select;
@@ -320,6 +321,22 @@ static void services_run(void *ctx)
 	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config,
 		      select_attributes(x->select));
 	kernel_lookup_start(&x->kernel, x->node);
+	roster_start(x->roster);
+}
+
+static int setup_roster(struct xosd *x)
+{
+	const struct roster_config c = { .env = x->agent.env,
+					 .node = x->node,
+					 .node_config = &x->node_config,
+					 .store = store_disk_store(x->agent.disk),
+					 .secure = x->agent.secure,
+					 .data_dir = x->config.agent.data_dir,
+					 .run_dir = x->config.agent.run_dir };
+
+	x->roster = roster_create(&c);
+	x->requests.roster = x->roster;
+	return x->roster ? 0 : agent_fail_errno("memory", -ENOMEM);
 }
 
 static int setup_node(struct xosd *x)
@@ -503,7 +520,9 @@ static void teardown(struct xosd *x)
 	kernel_lookup_detach(&x->kernel);
 	claims_exit(&x->claims);
 	claim_file_close(&x->claim_file);
+	roster_stop(x->roster);
 	agent_end(&x->agent);
+	roster_destroy(x->roster);
 	secure_blob_wipe(&x->token);
 	if (x->memory)
 		munmap(x->memory, x->memory_size);
@@ -518,7 +537,7 @@ static int run(struct xosd *x)
 	agent_begin(&x->agent, &x->config.agent, PROGRAM);
 	if (setup_identity(x) || setup_network(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) ||
-	    setup_node(x) ||
+	    setup_node(x) || setup_roster(x) ||
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
 	x->socket_group = privs_socket_group(x->config.agent.group);

@@ -61,6 +61,7 @@ bool tls_names_add(struct xosd_config *c, const char *text)
 void tls_names_add_listeners(struct xosd_config *c)
 {
 	tls_names_add(c, c->agent.listen);
+	tls_names_add(c, c->agent.advertise);
 	tls_names_add(c, c->redis_tls_listen);
 	if (c->http_tls_port)
 		tls_names_add(c, c->http_tls_listen);

@@ -9,8 +9,10 @@
 
 #include <common/net/resolve.h>
 
+#include "cmd/cmd.h"
 #include "options.h"
 #include "usage.h"
+#include "progress.h"
 
 /* Words that people try, and the commands that they stand for if an object has no such command. */
 static const struct {
@@ -100,6 +102,7 @@ int fail(int status, const char *fmt, ...)
 	va_end(args);
 	if (len < 0)
 		abort();
+	progress_clear();
 	fflush(stdout);
 	if (print_options.json)
 		print_json_error(text, status, xosctl.batch, xosctl.batch_line);
@@ -120,7 +123,7 @@ static const struct object *find_object(const char *name)
 		/* Also the plural: "xosctl nodes". */
 		if (!strncasecmp((*o)->name, name, n) && (!name[n] || !strcasecmp(name + n, "s")))
 			return *o;
-		if (!strncasecmp((*o)->name, name, len)) {
+		if (!(*o)->exact && !strncasecmp((*o)->name, name, len)) {
 			found = *o;
 			matches++;
 		}
@@ -228,6 +231,8 @@ void help_all(bool error)
 int complete_words(int argc, char **argv)
 {
 	const struct object *object = argc > 0 ? find_object(argv[0]) : NULL;
+	const struct command *command;
+	int used;
 
 	if (argc <= 1 && (!object || strcmp(object->name, argv[0]))) {
 		for (const struct object *const *o = objects; *o; o++)
@@ -235,12 +240,18 @@ int complete_words(int argc, char **argv)
 		puts("help");
 		return EXIT_OK;
 	}
-	/* What stands behind a command is its own. */
-	if (!object || object->direct || argc > 1)
+	if (!object)
 		return EXIT_OK;
-	for (const struct command *c = object->commands; c->name; c++)
-		puts(c->name);
-	puts("help");
+	used = object->direct ? 1 : 2;
+	if (argc < used) {
+		for (const struct command *c = object->commands; c->name; c++)
+			puts(c->name);
+		puts("help");
+		return EXIT_OK;
+	}
+	command = object->direct ? object->commands : find_command(object, argv[1]);
+	if (command)
+		complete_arguments(object, command->usage, argc - used, argv + used);
 	return EXIT_OK;
 }
 
@@ -297,6 +308,10 @@ int run_line(int argc, char **argv)
 	object = find_object(word);
 	if (!object)
 		return refuse_unknown(NULL, word, &args);
+	/* In release 0.1.0, "top" was short for "topic". */
+	if (object == &object_top && args.argc && **args.argv &&
+	    find_command(&object_topic, *args.argv))
+		object = &object_topic;
 	if (object->direct)
 		return run_command(object, object->commands, &args);
 	status = options_leading(&args);

@@ -8,6 +8,8 @@
 
 #include <common/base/textfile.h>
 
+#include "progress.h"
+
 #define DEPTH_MAX 16
 
 struct print_options print_options;
@@ -115,6 +117,7 @@ static void json_close(char bracket)
 
 void print_open_object(const char *key)
 {
+	progress_clear();
 	if (print_options.json)
 		json_open(key, '{');
 }

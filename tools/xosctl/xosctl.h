@@ -57,12 +57,14 @@ struct command {
  * @commands: table, ended by an entry without name; the first one is what
  *	the object alone means
  * @direct: the words after the object are arguments of the only command
+ * @exact: the name cannot be abbreviated, because released abbreviations mean other objects
  */
 struct object {
 	const char *name;
 	const char *help;
 	const struct command *commands;
 	bool direct;
+	bool exact;
 };
 
 extern const struct object *const objects[];
@@ -145,5 +147,8 @@ int run_line(int argc, char **argv);
 void help_all(bool error);
 void help_object(const struct object *object, bool error);
 int complete_words(int argc, char **argv);
+
+/* Print what may follow the arguments of a command; "<file>" stands for any path. */
+void complete_arguments(const struct object *object, const char *usage, int argc, char **argv);
 
 #endif

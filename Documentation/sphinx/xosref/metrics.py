@@ -17,6 +17,9 @@ def declared_help() -> dict[str, str]:
 
 def counter_names(agent: str) -> set[str]:
     """Return the names that an agent passes to its counter callbacks."""
+    if agent == "handoffd":
+        return {name for name in declared_help()
+                if re.match("(kernel_)?handoff_|kernel_lookup_", name)} - counter_names("xosd")
     names: set[str] = set()
     for path in csource.files("agents/**/*.c", r"node_counter_fn|say_counter\("):
         if path.startswith("agents/vnoded/") == (agent == "vnoded"):
@@ -26,7 +29,7 @@ def counter_names(agent: str) -> set[str]:
 
 
 def counters(agent: str, extra: list[str]) -> str:
-    """Return a table of the counters of xosd or vnoded.
+    """Return a table of the counters of an agent.
 
     extra has lines "name: text" for the counters that are not in a struct *_counters.
     """
@@ -41,11 +44,12 @@ def counters(agent: str, extra: list[str]) -> str:
 
 
 def gauges() -> str:
-    """Return the metrics of xosd that are not counters of a subsystem."""
+    """Return the metrics that are not counters of a subsystem."""
     rows = []
     for path in csource.files("agents/**/*.c", r"\b(metrics_gauge|metrics_info)\("):
         text = csource.read(path)
         for function, form in (("metrics_gauge", "xos_{}"), ("metrics_info", "xos_{}_info"),
+                               ("metrics_gauge_family", "xos_{}"), ("metrics_histogram", "xos_{}"),
                                ("put_head", "{}")):
             for _, name, *more in csource.calls(text, function):
                 texts = list(filter(None, map(csource.string, more)))

@@ -142,6 +142,8 @@ int agent_network(struct agent *a, uint32_t conns_max)
 		secure_config.renewal.node_days = LIFETIME_CLIENT_DAYS;
 	more_files();
 	xassert(!xos_addr_parse(c->listen, (uint16_t)c->port, &env_config.listen));
+	if (*c->advertise)
+		xassert(!xos_addr_parse(c->advertise, 0, &env_config.advertise));
 	err = env_uv_create(&env_config, &a->env);
 	if (err)
 		return agent_fail_errno("event loop", err);

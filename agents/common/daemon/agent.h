@@ -28,6 +28,7 @@
  * @group_key: its file
  * @peers: names of the nodes that this agent has to do with; empty: all
  * @listen: address to listen on
+ * @advertise: address that other agents are given; empty: @listen
  * @port: port to listen on, datagrams and streams
  * @data_dir: folder of what the agent keeps
  * @run_dir: folder of its sockets
@@ -43,6 +44,7 @@ struct agent_config {
 	char group_key[CONFIG_TEXT_MAX];
 	char peers[CONFIG_TEXT_MAX];
 	char listen[CONFIG_TEXT_MAX];
+	char advertise[CONFIG_TEXT_MAX];
 	uint64_t port;
 	char data_dir[CONFIG_TEXT_MAX];
 	char run_dir[CONFIG_TEXT_MAX];

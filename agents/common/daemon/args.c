@@ -168,7 +168,7 @@ void args_warn_option(struct args *a, const void *field, const char *fmt, ...)
 	fputc('\n', stderr);
 }
 
-int args_end(const struct args *a)
+int args_finish(const struct args *a)
 {
 	if (a->refused)
 		return ARGS_EXIT_CONFIG;

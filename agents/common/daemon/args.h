@@ -108,11 +108,11 @@ __attribute__((format(printf, 3, 4))) void args_warn_option(struct args *a, cons
 							    const char *fmt, ...);
 
 /**
- * args_end() - all checks are done
+ * args_finish() - all checks are done
  * @a: arguments
  *
  * Return: -1 to start the agent, otherwise the exit status.
  */
-int args_end(const struct args *a);
+int args_finish(const struct args *a);
 
 #endif

@@ -49,12 +49,12 @@ static void answer_ready(void *ctx, int events)
 		a->item(a->ctx, h.type, msg);
 }
 
-static int connect_to(const char *run_dir)
+static int connect_to(const char *run_dir, const char *agent)
 {
 	struct sockaddr_un sun = { .sun_family = AF_UNIX };
 	int fd, err;
 
-	if (snprintf(sun.sun_path, sizeof(sun.sun_path), "%s/xosd.sock", run_dir) >=
+	if (snprintf(sun.sun_path, sizeof(sun.sun_path), "%s/%s.sock", run_dir, agent) >=
 	    (int)sizeof(sun.sun_path))
 		return -ENAMETOOLONG;
 	fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -71,7 +71,7 @@ int ask_begin(struct ask *a, const char *run_dir, struct bytes request)
 {
 	int err = 0;
 
-	a->fd = connect_to(run_dir);
+	a->fd = connect_to(run_dir, a->agent ? a->agent : "xosd");
 	if (a->fd < 0)
 		return a->fd;
 	if (send(a->fd, request.data, request.len, MSG_NOSIGNAL) < 0)

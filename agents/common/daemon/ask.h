@@ -17,6 +17,7 @@
 /**
  * struct ask - a question
  * @env: event loop
+ * @agent: the agent to ask; NULL for xosd
  * @item: a message of the answer came; NULL when there are none but the last
  * @done: the answer is complete, or will not come: 0 or a negative errno, and why, for people. Never
  *	from inside of ask_begin(); the next question may begin there
@@ -28,6 +29,7 @@
  */
 struct ask {
 	struct env_uv *env;
+	const char *agent;
 	void (*item)(void *ctx, uint16_t type, struct bytes msg);
 	void (*done)(void *ctx, int err, struct bytes text);
 	void *ctx;

@@ -51,6 +51,15 @@ const struct health_problem *health_get(enum health_id id)
 	return &problems[id];
 }
 
+bool health_problem_of(enum health_id id, const char *agent, struct problem *out)
+{
+	const struct health_problem *p = &problems[id];
+
+	*out = (struct problem){ bytes_str(agent), bytes_str(p->name), bytes_str(p->text),
+				 p->level == HEALTH_CRITICAL };
+	return p->level != HEALTH_OK;
+}
+
 const struct health_problem *health_critical(void)
 {
 	for (int id = 0; id < HEALTH_COUNT; id++) {

@@ -9,6 +9,8 @@
 
 #include <stdbool.h>
 
+#include <common/daemon/problem.h>
+
 #define HEALTH_TEXT_MAX 512
 
 /**
@@ -70,6 +72,9 @@ void health_clear(enum health_id id, const char *text);
  * Return: its entry, which changes with later reports.
  */
 const struct health_problem *health_get(enum health_id id);
+
+/* Describe a problem of this process, which is @agent; false if the problem is absent. */
+bool health_problem_of(enum health_id id, const char *agent, struct problem *out);
 
 /**
  * health_critical() - find a reason why the agent cannot do its job

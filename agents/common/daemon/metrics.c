@@ -7,6 +7,8 @@
 #include <sys/resource.h>
 
 #include <common/daemon/health.h>
+#include <common/net/pages.h>
+#include <common/nl/nl_attr.h>
 
 /* Longest name of a counter. */
 #define NAME_MAX_LEN 96
@@ -117,7 +119,63 @@ void metrics_info(FILE *f, const char *name, const char *help, const char *const
 	fputs(" 1\n", f);
 }
 
-void metrics_problems(FILE *f)
+void metrics_histogram(FILE *f, const char *name, const char *help, const struct histogram *h)
+{
+	char family[NAME_MAX_LEN];
+	uint64_t count = 0;
+
+	snprintf(family, sizeof(family), "xos_%s", name);
+	put_head(f, family, "histogram", "seconds", help);
+	for (int i = 0; i < HISTOGRAM_BUCKETS - 1; i++) {
+		uint64_t ns = histogram_bound_ns(i);
+
+		count += h->bucket[i];
+		/* The canonical form of a whole number is "1.0". */
+		fprintf(f, "%s_bucket{le=\"%g%s\"} %" PRIu64 "\n", family, (double)ns / 1e9,
+			ns % ENV_SEC ? "" : ".0", count);
+	}
+	count += h->bucket[HISTOGRAM_BUCKETS - 1];
+	fprintf(f, "%s_bucket{le=\"+Inf\"} %" PRIu64 "\n", family, count);
+	fprintf(f, "%s_count %" PRIu64 "\n", family, count);
+	fprintf(f, "%s_sum %.9f\n", family, (double)h->sum_ns / 1e9);
+}
+
+static bool read_counter(const struct xnl_field *field, const void *stats, uint64_t *out)
+{
+	if (field->kind != XNL_K_INT || field->size != sizeof(*out))
+		return false;
+	memcpy(out, (const uint8_t *)stats + field->offset, sizeof(*out));
+	return true;
+}
+
+void metrics_netlink(FILE *f, const char *prefix, const struct xnl_set *set, const void *stats)
+{
+	char name[NAME_MAX_LEN - sizeof("xos_")];
+	uint64_t value;
+
+	for (uint16_t i = 0; i < set->n; i++) {
+		if (!read_counter(&set->fields[i], stats, &value))
+			continue;
+		snprintf(name, sizeof(name), "%s_%s", prefix, set->fields[i].name);
+		for (char *c = name; (c = strchr(c, '-'));)
+			*c = '_';
+		metrics_counter(f, name, value);
+	}
+}
+
+void metrics_netlink_add(const struct xnl_set *set, void *sum, const void *stats)
+{
+	uint64_t total, value;
+
+	for (const struct xnl_field *field = set->fields; field < set->fields + set->n; field++) {
+		if (!read_counter(field, sum, &total) || !read_counter(field, stats, &value))
+			continue;
+		total += value;
+		memcpy((uint8_t *)sum + field->offset, &total, sizeof(total));
+	}
+}
+
+static void metrics_problems(FILE *f)
 {
 	char name[NAME_MAX_LEN - sizeof("xos_")], help[HEALTH_TEXT_MAX];
 
@@ -135,7 +193,7 @@ static double seconds(const struct timeval *t)
 	return (double)t->tv_sec + (double)t->tv_usec / 1e6;
 }
 
-void metrics_end(FILE *f, double started_s)
+static void metrics_end(FILE *f, double started_s)
 {
 	struct rusage r;
 
@@ -161,7 +219,7 @@ static const char *convert_type(FILE *f, const char *name, const char *type)
 	return suffix;
 }
 
-void metrics_as_prometheus(FILE *f, struct bytes text)
+static void metrics_as_prometheus(FILE *f, struct bytes text)
 {
 	const char *suffix = "";
 
@@ -180,4 +238,43 @@ void metrics_as_prometheus(FILE *f, struct bytes text)
 			fwrite(text.data, 1, (size_t)len, f);
 		text = bytes_of(text.data + len, text.len - (size_t)len);
 	}
+}
+
+char *metrics_render(bool open, metrics_fn put, const void *ctx, double started_s)
+{
+	char *text = NULL, *converted = NULL;
+	size_t len = 0, converted_len = 0;
+	FILE *f = open_memstream(&text, &len);
+
+	if (!f)
+		return NULL;
+	put(f, ctx);
+	metrics_problems(f);
+	metrics_end(f, started_s);
+	if (fclose(f)) {
+		free(text);
+		return NULL;
+	}
+	if (open)
+		return text;
+	f = open_memstream(&converted, &converted_len);
+	if (f)
+		metrics_as_prometheus(f, bytes_of(text, len));
+	free(text);
+	if (f && !fclose(f))
+		return converted;
+	free(converted);
+	return NULL;
+}
+
+void metrics_show(struct page *page, metrics_fn put, const void *ctx, double started_s)
+{
+	bool open = page_prefers(page, PAGE_OPENMETRICS, PAGE_PROMETHEUS);
+	char *text = metrics_render(open, put, ctx, started_s);
+
+	if (text)
+		page_show(page, 200, open ? PAGE_OPENMETRICS : PAGE_PROMETHEUS, bytes_str(text));
+	else
+		page_refuse(page, 507, "out of memory");
+	free(text);
 }

@@ -13,6 +13,10 @@
 #include <stdio.h>
 
 #include <common/base/bytes.h>
+#include <common/base/histogram.h>
+
+struct page;
+struct xnl_set;
 
 /**
  * metrics_counter() - write a counter
@@ -60,27 +64,30 @@ void metrics_gauge_sample(FILE *f, const char *name, const char *const *labels, 
  */
 void metrics_info(FILE *f, const char *name, const char *help, const char *const *labels);
 
-/**
- * metrics_problems() - write a gauge for each problem of health.h
- * @f: output
- */
-void metrics_problems(FILE *f);
+/* Write a histogram; @name ends with "_seconds". */
+void metrics_histogram(FILE *f, const char *name, const char *help, const struct histogram *h);
+
+/* Write each 64-bit attribute of a module's statistics as the counter PREFIX_ATTRIBUTE. */
+void metrics_netlink(FILE *f, const char *prefix, const struct xnl_set *set, const void *stats);
+
+/* Add the 64-bit attributes of @stats to those of @sum. */
+void metrics_netlink_add(const struct xnl_set *set, void *sum, const void *stats);
+
+/* Writes the metrics of an agent. */
+typedef void (*metrics_fn)(FILE *f, const void *ctx);
 
 /**
- * metrics_end() - write what every process measures of itself, and the end
- * @f: where to
- * @started_s: when the process has started, in seconds since 1970
- */
-void metrics_end(FILE *f, double started_s);
-
-/**
- * metrics_as_prometheus() - convert to the Prometheus text format 0.0.4
- * @f: where to
- * @text: OpenMetrics from the functions above
+ * metrics_render() - an agent's metrics, followed by its problems and its process
+ * @open: OpenMetrics; otherwise the Prometheus text format 0.0.4, with the same samples
+ * @put: writes the agent's own
+ * @ctx: its argument
+ * @started_s: when the process started, in seconds since 1970
  *
- * The samples stay as they are. That format has no units and no type "info", and names a
- * family exactly like its samples.
+ * Return: the text, to be freed; NULL without memory.
  */
-void metrics_as_prometheus(FILE *f, struct bytes text);
+char *metrics_render(bool open, metrics_fn put, const void *ctx, double started_s);
+
+/* Respond with metrics_render() in the format that the request prefers. */
+void metrics_show(struct page *page, metrics_fn put, const void *ctx, double started_s);
 
 #endif

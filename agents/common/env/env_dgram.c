@@ -101,11 +101,63 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 		env_uv_deliver(e, &from, ENV_DGRAM, msg);
 }
 
+/*
+ * Peers take the source of a datagram for the sender's address. On a wildcard socket it must
+ * therefore be the advertised address, unless NAT provides that one.
+ */
+static void choose_source(struct env_uv *e)
+{
+	struct xos_addr advertised = e->config.advertise;
+	struct sockaddr_in6 sa;
+	int fd;
+
+	e->source = e->config.listen;
+	if (!socket_is_wildcard(&e->source) || socket_is_wildcard(&advertised))
+		return;
+	advertised.port = 0;
+	env_addr_to_sock(&advertised, &sa);
+	fd = socket_dual_stack(SOCK_DGRAM);
+	if (fd < 0)
+		return;
+	if (!bind(fd, (struct sockaddr *)&sa, sizeof(sa)))
+		e->source = advertised;
+	close(fd);
+}
+
+/* Return: as uv_udp_try_send(). */
+static int send_from_source(struct env_uv *e, struct sockaddr_in6 *to, const uv_buf_t *buf)
+{
+	union {
+		struct cmsghdr head;
+		uint8_t mem[CMSG_SPACE(sizeof(struct in6_pktinfo))];
+	} control = { .head = { .cmsg_len = CMSG_LEN(sizeof(struct in6_pktinfo)),
+				.cmsg_level = IPPROTO_IPV6,
+				.cmsg_type = IPV6_PKTINFO } };
+	struct iovec iov = { buf->base, buf->len };
+	const struct msghdr msg = { .msg_name = to,
+				    .msg_namelen = sizeof(*to),
+				    .msg_iov = &iov,
+				    .msg_iovlen = 1,
+				    .msg_control = &control,
+				    .msg_controllen = sizeof(control) };
+	struct in6_pktinfo info = { .ipi6_ifindex = 0 };
+	int fd = -1;
+
+	memcpy(&info.ipi6_addr, e->source.ip, sizeof(e->source.ip));
+	/* A peer of the other address family cannot be reached from that address. */
+	if (!IN6_IS_ADDR_V4MAPPED(&info.ipi6_addr) != !IN6_IS_ADDR_V4MAPPED(&to->sin6_addr))
+		return uv_udp_try_send(&e->udp, buf, 1, (struct sockaddr *)to);
+	memcpy(CMSG_DATA(&control.head), &info, sizeof(info));
+	uv_fileno((uv_handle_t *)&e->udp, &fd);
+	return sendmsg(fd, &msg, MSG_DONTWAIT) < 0 ? -errno : 0;
+}
+
 int env_dgram_open(struct env_uv *e, const struct xos_addr *addr)
 {
 	int err, fd = -1, room = ENV_DGRAM_ROOM;
 	struct sockaddr_in6 sa;
 
+	choose_source(e);
 	env_addr_to_sock(addr, &sa);
 	err = uv_udp_init_ex(&e->loop, &e->udp, AF_INET6);
 	if (err)
@@ -139,7 +191,10 @@ int env_dgram_send(struct env_uv *e, const struct env_peer *to, struct bytes msg
 		return ret;
 	env_addr_to_sock(&to->addr, &sa);
 	buf = uv_buf_init((char *)mem, (unsigned int)out.len);
-	ret = uv_udp_try_send(&e->udp, &buf, 1, (struct sockaddr *)&sa);
+	if (xos_addr_eq(&e->source, &e->config.listen))
+		ret = uv_udp_try_send(&e->udp, &buf, 1, (struct sockaddr *)&sa);
+	else
+		ret = send_from_source(e, &sa, &buf);
 	if (ret >= 0) {
 		e->counters.dgrams_out++;
 		return 0;

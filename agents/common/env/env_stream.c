@@ -560,7 +560,7 @@ static struct net_conn *conn_open(struct env_uv *e, struct net_peer *p)
 	c->addr = p->addr;
 	c->slot = p;
 	p->conn = c;
-	conn_leave_from(c, &e->config.listen);
+	conn_leave_from(c, &e->source);
 	env_addr_to_sock(&p->addr, &sa);
 	c->connect.data = c;
 	err = uv_tcp_connect(&c->connect, &c->tcp, (struct sockaddr *)&sa, conn_connected);

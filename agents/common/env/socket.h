@@ -6,6 +6,8 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include <common/base/addr.h>
+
 /**
  * socket_allow_v4() - accept IPv4-mapped addresses even if net.ipv6.bindv6only is set
  * @fd: an IPv6 socket that is not bound yet, or -1
@@ -30,6 +32,14 @@ static inline int socket_allow_v4(int fd)
 static inline int socket_dual_stack(int type)
 {
 	return socket_allow_v4(socket(AF_INET6, type | SOCK_CLOEXEC, 0));
+}
+
+/* Is this :: or 0.0.0.0? */
+static inline bool socket_is_wildcard(const struct xos_addr *a)
+{
+	static const uint8_t any4[16] = { [10] = 0xff, [11] = 0xff }, any6[16];
+
+	return !memcmp(a->ip, any4, sizeof(any4)) || !memcmp(a->ip, any6, sizeof(any6));
 }
 
 #endif

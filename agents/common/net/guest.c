@@ -47,6 +47,23 @@ static int output(void *ctx, struct bytes data)
 	return g->owner.output(g->owner.ctx, data);
 }
 
+static int choose_chain(gnutls_session_t tls, unsigned int type, unsigned int when,
+			unsigned int incoming, const gnutls_datum_t *hello)
+{
+	struct guest *g = ((struct tls_io *)gnutls_transport_get_ptr(tls))->ctx;
+	struct member_keys *keys;
+	int err;
+
+	if (!browser_hello(hello))
+		return 0;
+	keys = server_keys_get(g->secure, true);
+	err = gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE, keys->tls);
+	member_keys_put(err ? keys : g->keys);
+	if (!err)
+		g->keys = keys;
+	return err;
+}
+
 int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
 	      struct guest **out)
 {
@@ -61,7 +78,7 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 	g->secure = s;
 	g->from = *from;
 	g->owner = *owner;
-	g->keys = server_keys_get(s);
+	g->keys = server_keys_get(s, false);
 	cds_list_add(&g->node, &s->member->guests);
 	g->io = (struct tls_io){ .output = output, .ctx = g };
 	err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, s->member->server.priority);
@@ -71,6 +88,8 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 		guest_free(g);
 		return err;
 	}
+	gnutls_handshake_set_hook_function(g->io.tls, GNUTLS_HANDSHAKE_CLIENT_HELLO,
+					   GNUTLS_HOOK_PRE, choose_chain);
 	gnutls_certificate_server_set_request(g->io.tls, GNUTLS_CERT_REQUEST);
 	*out = g;
 	return 0;

@@ -15,8 +15,10 @@
 #include <common/net/http/web.h>
 
 #define READ_SIZE 4096
-/* What the contents of a page may load: nothing; its style is its own. */
-#define POLICY	  "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"
+/* A page may load nothing from elsewhere, and runs no inline script. */
+#define POLICY                                                                          \
+	"default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; " \
+	"frame-ancestors 'none'"
 
 struct pages {
 	struct pages_config config;

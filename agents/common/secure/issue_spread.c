@@ -53,7 +53,7 @@ int issued_send(struct env_session *session, gnutls_x509_crt_t crt, enum issued_
 	const struct credentials *c = &session->secure->member->credentials;
 	gnutls_datum_t der[CERT_CHAIN_MAX + TRUST_AUTHORITIES_MAX] = { { NULL, 0 } };
 	struct bytes chain[CERT_CHAIN_MAX], authorities[TRUST_AUTHORITIES_MAX];
-	struct wire_peer_issued m = { .server = kind == ISSUED_SERVER };
+	struct wire_peer_issued m = { .error = 0 };
 	int err;
 
 	err = put_crt(crt, &m.chain, chain, &der[0]);
@@ -211,7 +211,7 @@ int join_recv(struct env_session *session, struct bytes msg)
 	claim = claim_new(session, msg, &err, why);
 	if (!claim)
 		return refuse_join(session, err, why);
-	if (m->claim) {
+	if (m->claim && !claim->token.reusable) {
 		m->claim(m->claim_ctx, claim, &claim->token.id);
 		return 0;
 	}

@@ -309,7 +309,7 @@ void join_session_exit(struct env_session *session);
 /* The guard goes, and what waits for claims with it. */
 void joins_destroy(struct member *m);
 
-enum issued_kind { ISSUED_JOIN, ISSUED_RENEWAL, ISSUED_SERVER };
+enum issued_kind { ISSUED_JOIN, ISSUED_RENEWAL };
 
 /* Send a PEER_ISSUED with a certificate of this issuer, or with a refusal: 0 or a negative errno. */
 int issued_send(struct env_session *session, gnutls_x509_crt_t crt, enum issued_kind kind);

@@ -214,6 +214,8 @@ static void acceptor_live(struct move *m)
 	buf_free(m);
 	m->state = ACC_LIVE;
 	d->stats.moves_in++;
+	if (m->held_ns)
+		histogram_add(&d->stats.pause, env_now(d->c.env) - m->held_ns);
 	/* Not waited for: a later life that misses it finds the socket at the application. */
 	if (!m->syncing)
 		record_put(m, RECORD_LIVE);

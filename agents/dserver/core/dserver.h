@@ -28,6 +28,7 @@
 #ifndef _XOS_DSERVER_DSERVER_H
 #define _XOS_DSERVER_DSERVER_H
 
+#include <common/base/histogram.h>
 #include <common/base/arena.h>
 #include <dserver/core/group.h>
 #include <common/env/env.h>
@@ -271,6 +272,7 @@ struct dserver_config {
  * @rescued: connections of members that died that go on here
  * @unrescued: those of which there was a copy here, in vain
  * @fenced: connections that others went on with while this node was thought dead
+ * @pause: for how long packets were held in each move to this node
  */
 struct dserver_stats {
 	uint64_t moves_out;
@@ -288,6 +290,7 @@ struct dserver_stats {
 	uint64_t rescued;
 	uint64_t unrescued;
 	uint64_t fenced;
+	struct histogram pause;
 };
 
 /**

@@ -13,6 +13,7 @@ static const struct {
 } handlers[] = {
 	{ WIRE_CTL_STATUS, handle_status },
 	{ WIRE_CTL_RING_SHOW, handle_ring_show },
+	{ WIRE_CTL_NODE_REMOVE, handle_node_remove },
 	{ WIRE_CTL_MONITOR, handle_monitor },
 	{ WIRE_CTL_KEY_GET, handle_key_get },
 	{ WIRE_CTL_KEY_PUT, handle_key_put },

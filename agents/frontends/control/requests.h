@@ -17,6 +17,7 @@
 #include <common/store/store_disk.h>
 #include <common/wire/generated/control.h>
 
+#include <frontends/roster/roster.h>
 #include <node/kernel_lookup.h>
 #include <node/node.h>
 #include <node/node_lookup.h>
@@ -28,6 +29,7 @@
  * struct requests - what requests need, filled by main
  * @env: event loop
  * @node: ring node
+ * @roster: members of the grid
  * @lookup: lookups over the network
  * @select: selection of machines
  * @directory: directory
@@ -50,6 +52,7 @@
 struct requests {
 	struct env_uv *env;
 	struct node *node;
+	struct roster *roster;
 	struct lookup_service *lookup;
 	struct select *select;
 	struct directory *directory;

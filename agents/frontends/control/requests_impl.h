@@ -88,9 +88,20 @@ int request_dir_start(struct request *req, struct directory_op *op, char text[CO
 struct wire_dctl_item request_dir_item(const struct directory_item *item);
 void request_dir_send(struct request *req, struct wire_dctl_item *m);
 
+/* Why a walk of the ring failed; NULL for what the errno says. */
+const char *request_walk_text(int status);
+
+/* Send a ctl-ring-node; @listed is the node's entry in the roster, or NULL. */
+void request_say_node(struct request *req, const struct ring_member *m,
+		      const struct roster_member *listed);
+
+/* Answer a ctl-ring-show that asks for all members. */
+void request_members(struct requests *all, struct control_client *client, uint32_t seq);
+
 /* Handlers, one a message; @msg is of the type they are for. */
 void handle_status(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_monitor(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg);

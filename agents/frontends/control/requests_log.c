@@ -204,6 +204,9 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	const struct counters_request req = { visit, ctx };
 
 	node_counters(all->node, visit, ctx);
+	SAY(&req, "roster", &all->roster->count, walks);
+	SAY(&req, "roster", &all->roster->count, malformed);
+	SAY(&req, "roster", &all->roster->count, full);
 	SAY(&req, "lookup", all->lookup, answered);
 	SAY(&req, "lookup", all->lookup, unknown);
 	SAY(&req, "lookup", all->lookup, malformed);

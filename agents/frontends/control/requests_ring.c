@@ -44,10 +44,6 @@ static void walk_start(struct requests *all, struct control_client *client, uint
 		request_end(&w->req, err, NULL);
 }
 
-static void member_counted(struct ring_walk *walk, const struct ring_member *m)
-{
-}
-
 /* A walk tells who is up; a node that has not joined yet has nobody to walk to. */
 void requests_status(const struct requests *all, const struct ring_walk *walk,
 		     struct wire_ctl_status_item *out)
@@ -56,10 +52,10 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 	struct ring_view view;
 	uint64_t now = env_now(env_uv_env(all->env));
 	const char *state;
-	uint32_t known;
+	uint32_t known, up = walk->count ? walk->count : 1;
 
 	node_view(all->node, &view);
-	known = view.known_n + !all->config->client;
+	known = all->roster->n - roster_count(all->roster, ROSTER_RETIRED);
 	state = state_names[view.state];
 	if (view.state == RING_OWNER && !view.complete)
 		state = "waiting for machines";
@@ -72,63 +68,65 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 	if (store_disk_full(all->store))
 		state = view.state == RING_OWNER ? "read-only, the disk is full" :
 						   "waiting, the disk is full";
-	*out = (struct wire_ctl_status_item){
-		.program = bytes_str("xosd"),
-		.version = bytes_str(XOS_VERSION),
-		.grid = bytes_str(all->config->grid),
-		.id = *node_id(all->node),
-		.addr = env_uv_self(all->env)->addr,
-		.machine = bytes_str(all->config->machine),
-		.state = bytes_str(state),
-		.replicas = view.replicas,
-		.class = view.arc.class,
-		.uptime_ms = (now - all->started_ns) / ENV_MS,
-		.nodes_known = known > walk->count ? known : walk->count,
-		.nodes_up = walk->count ? walk->count : 1,
-		.items = node_items(all->node),
-		.kernel_lookup = all->kernel->sock != NULL,
-		.insecure = !who,
-		.credentials_until = who ? (uint64_t)who->not_after : 0,
-		.has_credentials_until = who
-	};
+	*out = (struct wire_ctl_status_item){ .program = bytes_str("xosd"),
+					      .version = bytes_str(XOS_VERSION),
+					      .grid = bytes_str(all->config->grid),
+					      .id = *node_id(all->node),
+					      .addr = env_uv_self(all->env)->addr,
+					      .machine = bytes_str(all->config->machine),
+					      .state = bytes_str(state),
+					      .replicas = view.replicas,
+					      .class = view.arc.class,
+					      .uptime_ms = (now - all->started_ns) / ENV_MS,
+					      .nodes_known = known > up ? known : up,
+					      .nodes_up = up,
+					      .items = node_items(all->node),
+					      .kernel_lookup = all->kernel->sock != NULL,
+					      .insecure = !who,
+					      .credentials_until = who ? (uint64_t)who->not_after :
+									 0,
+					      .has_credentials_until = who };
 }
 
-static void status_walked(struct ring_walk *walk)
+void request_say_node(struct request *req, const struct ring_member *m,
+		      const struct roster_member *listed)
 {
-	struct walk_request *w = walk->ctx;
-	struct wire_ctl_status_item m;
-	struct buf b = control_room();
+	const struct ring_member *names = listed ? &listed->ring : m;
+	bool joining = listed && listed->state == ROSTER_JOINING;
+	bool suspect = joining || (listed && listed->state == ROSTER_SUSPECT);
 
-	requests_status(w->req.all, walk, &m);
-	m.seq = w->req.seq;
-	if (!wire_ctl_status_item_encode(&m, &b))
-		control_send(w->req.client, buf_bytes(&b));
-	request_end(&w->req, 0, NULL);
-}
-
-void handle_status(struct requests *all, struct control_client *client, struct bytes msg)
-{
-	struct wire_ctl_status m;
-
-	if (wire_ctl_status_decode(msg, &m))
-		control_undecoded(client, msg);
-	else
-		walk_start(all, client, m.seq, member_counted, status_walked);
+	if (m->reachable)
+		names = m;
+	REQUEST_SAY(req, ctl_ring_node, .id = m->id, .addr = m->addr,
+		    .machine = bytes_str(names->machine), .rack = bytes_str(names->rack),
+		    .class = m->arc.class,
+		    .level = m->reachable ? 0 :
+			     suspect	  ? 1 :
+					    2,
+		    .self = xos_id_eq(&m->id, node_id(req->all->node)),
+		    .start = ring_key_bytes(&m->arc.start), .has_start = m->arc.start.len,
+		    .end = ring_key_bytes(&m->arc.end), .has_end = m->reachable && !m->arc.open,
+		    .epoch = m->arc.epoch, .items = m->items, .requests = m->requests,
+		    .has_requests = m->reachable, .no_lease = m->reachable && !m->leased,
+		    .claiming = m->reachable && m->claiming, .behind = m->reachable && m->behind,
+		    .missing = listed ? listed->missing_s : 0,
+		    .has_missing = !m->reachable && listed && listed->missing_s,
+		    .joining = joining && !m->reachable, .detail = m->detail,
+		    .has_detail = m->detail.len);
 }
 
 static void member_shown(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct walk_request *w = walk->ctx;
 
-	REQUEST_SAY(&w->req, ctl_ring_node, .id = m->id, .addr = m->addr,
-		    .machine = bytes_str(m->machine), .rack = bytes_str(m->rack),
-		    .class = m->arc.class, .level = m->reachable ? 0 : 2,
-		    .self = xos_id_eq(&m->id, node_id(w->req.all->node)),
-		    .start = ring_key_bytes(&m->arc.start), .has_start = m->arc.start.len,
-		    .end = ring_key_bytes(&m->arc.end), .has_end = m->reachable && !m->arc.open,
-		    .epoch = m->arc.epoch, .items = m->items, .requests = m->requests,
-		    .has_requests = m->reachable, .no_lease = m->reachable && !m->leased,
-		    .claiming = m->claiming, .behind = m->behind);
+	request_say_node(&w->req, m, m->reachable ? NULL : roster_find(w->req.all->roster, &m->id));
+}
+
+const char *request_walk_text(int status)
+{
+	return status == -EHOSTUNREACH ?
+		       "this node cannot reach all other nodes of its grid; see \"xosctl status\"" :
+		       NULL;
 }
 
 static void ring_shown(struct ring_walk *walk)
@@ -138,9 +136,7 @@ static void ring_shown(struct ring_walk *walk)
 	if (!walk->status)
 		REQUEST_SAY(&w->req, ctl_ring_summary, .nodes = walk->count,
 			    .replicas = walk->replicas, .complete = walk->complete);
-	request_end(&w->req, walk->status,
-		    walk->status == -EHOSTUNREACH ? "this node knows no other of its grid yet" :
-						    NULL);
+	request_end(&w->req, walk->status, request_walk_text(walk->status));
 }
 
 void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg)
@@ -149,6 +145,8 @@ void handle_ring_show(struct requests *all, struct control_client *client, struc
 
 	if (wire_ctl_ring_show_decode(msg, &m))
 		control_undecoded(client, msg);
+	else if (m.all)
+		request_members(all, client, m.seq);
 	else
 		walk_start(all, client, m.seq, member_shown, ring_shown);
 }
@@ -249,7 +247,9 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 	node_view(all->node, &view);
 	if (!err)
 		REQUEST_SAY(req, ctl_ring_leaving, .items = node_items(all->node),
-			    .sent = view.sent, .left = node_has_left(all->node));
+			    .sent = view.sent,
+			    .left = node_has_left(all->node) &&
+				    (all->roster->farewell || all->config->client));
 	request_end(req, err,
 		    err == -EBUSY  ? "no other node of its replica class is there; add one first" :
 		    err == -EAGAIN ? "the node holds nothing, or the grid is not complete" :

@@ -6,6 +6,10 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
+#include <common/nl/generated/xos_lookup_user.h>
+#include <kv/txn/node_txn.h>
+
+#include "console/console.h"
 
 /**
  * struct status_page - a page that waits for a walk of the ring
@@ -14,93 +18,42 @@
  * @write: writes it
  * @type: its media type
  * @walk: the walk
- * @members: nodes found; from the heap
- * @n: how many
- * @cap: room in @members
  */
 struct status_page {
 	struct page *page;
 	const struct requests *all;
 	void (*write)(FILE *f, const struct status_view *v);
 	const char *type;
-	struct ring_walk walk;
-	struct ring_member *members;
-	uint32_t n;
-	uint32_t cap;
+	struct roster_walk walk;
 };
 
-const char *status_member_state(const struct ring_member *m)
-{
-	if (!m->reachable)
-		return "does not answer";
-	if (m->claiming)
-		return "takes keys over";
-	if (!m->leased)
-		return "no lease";
-	return m->moving ? "hands keys on" : "serving";
-}
-
-/* Text in memory becomes a page. */
-static void show(struct page *page, const char *type, FILE *f, char **text, const size_t *len)
-{
-	if (fclose(f))
-		page_refuse(page, 507, "there is no memory for the page");
-	else
-		page_show(page, 200, type, bytes_of(*text, *len));
-	free(*text);
-}
-
 /* --- pages that walk the ring ------------------------------------------------------------ */
-
-static void status_free(struct status_page *s)
-{
-	free(s->members);
-	free(s);
-}
 
 static void cancelled(void *ctx)
 {
 	struct status_page *s = ctx;
 
-	if (s->walk.state)
-		node_walk_cancel(s->all->node, &s->walk);
-	status_free(s);
+	roster_walk_cancel(&s->walk);
+	free(s);
 }
 
-static void member_found(struct ring_walk *walk, const struct ring_member *m)
+static void walked(struct roster_walk *walk)
 {
 	struct status_page *s = walk->ctx;
-	uint32_t cap = s->cap ? s->cap * 2 : 16;
-	struct ring_member *members;
-
-	if (s->n == STATUS_NODES_MAX)
-		return;
-	if (s->n == s->cap) {
-		members = realloc(s->members, cap * sizeof(*members));
-		if (!members)
-			return;
-		s->members = members;
-		s->cap = cap;
-	}
-	s->members[s->n++] = *m;
-}
-
-static void walked(struct ring_walk *walk)
-{
-	struct status_page *s = walk->ctx;
-	struct status_view v = { .walk = walk, .members = s->members, .n = s->n };
+	struct status_view v = { .walk = &walk->ring, .roster = s->all->roster };
 	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
 
-	requests_status(s->all, walk, &v.node);
-	if (f) {
+	requests_status(s->all, &walk->ring, &v.node);
+	if (f)
 		s->write(f, &v);
-		show(s->page, s->type, f, &text, &len);
-	} else {
-		page_refuse(s->page, 507, "there is no memory for the page");
-	}
-	status_free(s);
+	if (!f || fclose(f))
+		page_refuse(s->page, 507, "out of memory");
+	else
+		page_show(s->page, 200, s->type, bytes_of(text, len));
+	free(text);
+	free(s);
 }
 
 static void show_ring(const struct requests *all, struct page *page, const char *type,
@@ -109,14 +62,15 @@ static void show_ring(const struct requests *all, struct page *page, const char 
 	struct status_page *s = calloc(1, sizeof(*s));
 
 	if (!s) {
-		page_refuse(page, 507, "there is no memory for the page");
+		page_refuse(page, 507, "out of memory");
 		return;
 	}
 	*s = (struct status_page){ .page = page, .all = all, .write = write, .type = type };
-	s->walk = (struct ring_walk){ .member = member_found, .done = walked, .ctx = s };
-	if (node_walk(all->node, &s->walk)) {
-		page_refuse(page, 503, "too many ask about the ring at once");
-		status_free(s);
+	s->walk =
+		(struct roster_walk){ .done = walked, .ctx = s, .services = write == console_page };
+	if (roster_walk_start(all->roster, &s->walk)) {
+		page_refuse(page, 503, "too many status requests are in flight; try again");
+		free(s);
 		return;
 	}
 	page_later(page, cancelled, s);
@@ -138,6 +92,8 @@ static void put_gauges(FILE *f, const struct requests *all)
 	node_view(all->node, &v);
 	metrics_gauge(f, "ring_serving", NULL, "1 when the node serves the keys of its arc.",
 		      node_serving(all->node));
+	metrics_gauge(f, "ring_client", NULL, "1 when the node is configured to store no keys.",
+		      all->config->client);
 	metrics_gauge(f, "ring_complete", NULL,
 		      "1 when the grid has a machine for each copy of a key.", v.complete);
 	metrics_gauge(f, "ring_leased", NULL, "1 when the node holds a lease for all of its arc.",
@@ -187,45 +143,89 @@ static void put_clocks(FILE *f, const struct requests *all)
 	}
 }
 
-static void show_prometheus(struct page *page, FILE *open, char **metrics, const size_t *size)
+static void put_roster(FILE *f, struct roster *r)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = fclose(open) ? NULL : open_memstream(&text, &len);
+	char addr[XOS_ADDR_STR_MAX];
+	bool any = false;
 
-	if (f) {
-		metrics_as_prometheus(f, bytes_of(*metrics, *size));
-		show(page, PAGE_PROMETHEUS, f, &text, &len);
-	} else {
-		page_refuse(page, 507, "there is no memory for the page");
+	roster_measure_disk(r);
+	metrics_gauge(f, "disk_free_bytes", "bytes", "Space available in the data directory.",
+		      (double)r->disk_free);
+	metrics_gauge(f, "disk_size_bytes", "bytes", "Size of the data directory's file system.",
+		      (double)r->disk_size);
+	metrics_gauge(f, "grid_nodes", NULL, "Members of the grid, whether they respond or not.",
+		      r->n - roster_count(r, ROSTER_RETIRED));
+	metrics_gauge(f, "grid_nodes_up", NULL, "Members that own an arc and respond to this node.",
+		      roster_count(r, ROSTER_UP));
+	metrics_gauge(f, "grid_under_replicated_ranges", NULL,
+		      "Key ranges that have fewer running replicas than configured.",
+		      r->ranges ? r->ranges->n : 0);
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct ring_member *m = &r->members[i]->ring;
+		const char *const labels[] = { "machine", m->machine, "address",
+					       xos_addr_format(&m->addr, addr), NULL };
+
+		if (r->members[i]->state != ROSTER_DOWN)
+			continue;
+		if (!any)
+			metrics_gauge_family(
+				f, "peer_down", NULL,
+				"1 for each member that does not respond to this node.");
+		any = true;
+		metrics_gauge_sample(f, "peer_down", labels, 1);
 	}
-	free(*metrics);
+}
+
+struct module_stats {
+	const struct xos_id *id;
+	struct xos_lookup_stats stats;
+};
+
+static int find_responder(void *arg, const struct xos_lookup_responder *r)
+{
+	struct module_stats *m = arg;
+
+	if (r && !memcmp(r->node_id, m->id->b, XOS_ID_LEN))
+		m->stats = r->stats;
+	return 0;
+}
+
+static void put_module(FILE *f, const struct requests *all)
+{
+	struct module_stats m = { .id = node_id(all->node) };
+
+	if (all->kernel->sock &&
+	    !xos_lookup_responder_get_dump(all->kernel->sock, find_responder, &m))
+		metrics_netlink(f, "kernel_lookup", &xos_lookup_stats_attrs, &m.stats);
+}
+
+static void put_metrics(FILE *f, const void *ctx)
+{
+	const struct requests *all = ctx;
+	const char *const labels[] = { "version", XOS_VERSION,		"grid", all->config->grid,
+				       "machine", all->config->machine, "rack", all->config->rack,
+				       NULL };
+
+	metrics_info(f, "node", "Version, grid, machine and rack.", labels);
+	put_gauges(f, all);
+	put_clocks(f, all);
+	put_roster(f, all->roster);
+	put_module(f, all);
+	metrics_histogram(f, "read_duration_seconds",
+			  "Duration of the quorum reads of single keys that this node coordinates.",
+			  dht_latency(node_dht(all->node)));
+	metrics_histogram(f, "transaction_duration_seconds",
+			  "Time from the start of a transaction to the outcome of its commit.",
+			  txns_latency(node_txns(all->node)));
+	requests_counters(all, counter, f);
 }
 
 static void show_metrics(const struct requests *all, struct page *page)
 {
 	struct env *env = env_uv_env(all->env);
-	const char *const labels[] = { "version", XOS_VERSION,		"grid", all->config->grid,
-				       "machine", all->config->machine, "rack", all->config->rack,
-				       NULL };
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
 
-	if (!f) {
-		page_refuse(page, 507, "there is no memory for the page");
-		return;
-	}
-	metrics_info(f, "node", "Version, grid, machine and rack.", labels);
-	put_gauges(f, all);
-	put_clocks(f, all);
-	metrics_problems(f);
-	requests_counters(all, counter, f);
-	metrics_end(f, ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
-	if (page_prefers(page, PAGE_OPENMETRICS, PAGE_PROMETHEUS))
-		show(page, PAGE_OPENMETRICS, f, &text, &len);
-	else
-		show_prometheus(page, f, &text, &len);
+	metrics_show(page, put_metrics, all,
+		     ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
 }
 
 static void show_health(const struct requests *all, struct page *page)
@@ -247,9 +247,13 @@ static void show_health(const struct requests *all, struct page *page)
 void status_show(void *ctx, struct page *page, struct bytes path)
 {
 	const struct requests *all = ctx;
+	struct bytes asset;
+	const char *type = console_asset(path, &asset);
 
-	if (bytes_eq(path, bytes_str("/")))
-		show_ring(all, page, PAGE_HTML, status_html);
+	if (type)
+		page_show(page, 200, type, asset);
+	else if (bytes_eq(path, bytes_str("/")))
+		show_ring(all, page, PAGE_HTML, console_page);
 	else if (bytes_eq(path, bytes_str("/status.json")))
 		show_ring(all, page, PAGE_JSON, status_json);
 	else if (bytes_eq(path, bytes_str("/metrics")))
@@ -257,5 +261,6 @@ void status_show(void *ctx, struct page *page, struct bytes path)
 	else if (bytes_eq(path, bytes_str(PAGES_HEALTH)))
 		show_health(all, page);
 	else
-		page_refuse(page, 404, "there are /, /status.json, /metrics and " PAGES_HEALTH);
+		page_refuse(page, 404,
+			    "no such page; try /, /status.json, /metrics and " PAGES_HEALTH);
 }

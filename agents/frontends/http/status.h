@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What xosd shows over HTTP (daemon/pages.h):
+ * What xosd shows over HTTP (net/pages.h):
  *
- *   /             how the node and its grid are, for people
- *   /status.json  the same for programs, with the keys of "xosctl -j status" and "ring show"
- *   /metrics      OpenMetrics, of this node alone
+ *   /             the web console (console/)
+ *   /status.json  for programs, with the keys of "xosctl -j status" and "ring show"
+ *   /metrics      of this node and its module xos_lookup
  *   /healthz      200 when the node serves its keys and has no critical problem, else 503
  */
 #ifndef _XOS_XOSD_STATUS_H
@@ -16,21 +16,19 @@
 
 #include <frontends/control/requests.h>
 
-/* Nodes of the ring that are shown; further ones are only counted. */
-#define STATUS_NODES_MAX 4096
+/* A key as text: four characters for the oddest of bytes, and a NUL. */
+#define STATUS_KEY_TEXT_MAX (4 * RING_KEY_MAX + 1)
 
 /**
- * struct status_view - what a page tells
+ * struct status_view - what a page shows
  * @node: this node
- * @walk: the walk of the ring that found the others, ended
- * @members: nodes of the ring, in order
- * @n: how many
+ * @walk: the walk of the ring that has just ended
+ * @roster: the members of the grid after that walk
  */
 struct status_view {
 	struct wire_ctl_status_item node;
 	const struct ring_walk *walk;
-	const struct ring_member *members;
-	uint32_t n;
+	const struct roster *roster;
 };
 
 /**
@@ -41,20 +39,8 @@ struct status_view {
  */
 void status_show(void *ctx, struct page *page, struct bytes path);
 
-/**
- * status_member_state() - how a node is, in a few words
- * @m: node
- *
- * Return: text.
- */
-const char *status_member_state(const struct ring_member *m);
-
-/**
- * status_html() - write the page for people
- * @f: where to
- * @v: what it tells
- */
-void status_html(FILE *f, const struct status_view *v);
+/* Escape a key as xosctl does; returns @text. */
+const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_MAX]);
 
 /**
  * status_json() - write the page for programs

@@ -13,6 +13,7 @@
 #ifndef _XOS_DHT_DHT_H
 #define _XOS_DHT_DHT_H
 
+#include <common/base/histogram.h>
 #include <common/base/arena.h>
 #include <common/base/bytes.h>
 #include <common/env/env.h>
@@ -396,5 +397,8 @@ const struct ring_arc *dht_arc(const struct dht *dht);
  * Return: the counters.
  */
 const struct dht_counters *dht_counters(const struct dht *dht);
+
+/* Durations of the quorum reads of single keys that this node has coordinated. */
+const struct histogram *dht_latency(const struct dht *dht);
 
 #endif

@@ -143,6 +143,7 @@ struct dht_entry {
  * @lookup: the lookup, or NULL
  * @key: the key; for a range: where the subrange begins
  * @timer: earliest of the deadlines
+ * @started_ns: when the slot was taken
  * @deadline_ns: end of the time allowed
  * @status: with @dead: how it ended before it began
  * @dead: ends at the next firing of the timer
@@ -169,6 +170,7 @@ struct dht_task {
 	struct dht_lookup *lookup;
 	struct bytes key;
 	struct env_timer timer;
+	uint64_t started_ns;
 	uint64_t deadline_ns;
 	int status;
 	bool dead;
@@ -245,6 +247,7 @@ struct dht {
 	struct dht_line *line;
 	struct dht_hints *hints;
 	struct dht_counters count;
+	struct histogram latency;
 };
 
 static inline int dht_version_cmp(const struct dht_version *a, const struct dht_version *b)

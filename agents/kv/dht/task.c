@@ -77,6 +77,7 @@ struct dht_task *dht_task_get(struct dht *dht, bool inner)
 		task->mem = mem;
 		task->slot = i;
 		task->used = true;
+		task->started_ns = env_now(dht->env);
 		task->timer.fire = task_fire;
 		task->timer.ctx = task;
 		return task;
@@ -111,6 +112,8 @@ void dht_task_end(struct dht_task *task, int status)
 		dht_op_stop(dht, &range->sub);
 	if (status && status != -ENOENT)
 		dht->count.ops_failed++;
+	if (op && !range && !task->wrote)
+		histogram_add(&dht->latency, env_now(dht->env) - task->started_ns);
 	dht_task_put(task);
 	if (lookup) {
 		lookup->status = status;
@@ -184,4 +187,9 @@ bool dht_task_agreed(struct dht_task *task)
 			dht_leg_again(&task->leg[i]);
 	}
 	return false;
+}
+
+const struct histogram *dht_latency(const struct dht *dht)
+{
+	return &dht->latency;
 }

@@ -127,4 +127,7 @@ void txn_put_stop(struct txns *t, struct dht_op *op);
  */
 const struct txn_counters *txns_counters(const struct txns *t);
 
+/* Durations of this node's transactions, from their beginning to the outcome of the commit. */
+const struct histogram *txns_latency(const struct txns *t);
+
 #endif

@@ -150,6 +150,7 @@ struct txn *txn_get(struct txns *t, bool settler)
 	free->txns = t;
 	free->slot = (uint32_t)(free - t->txn);
 	free->used = true;
+	free->started_ns = env_now(t->env);
 	free->settler = settler;
 	free->timer.fire = txn_fire;
 	free->timer.ctx = free;
@@ -179,12 +180,18 @@ void txn_tell(struct txn *txn, int status)
 	txn->commit = NULL;
 	if (!commit)
 		return;
+	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
 	n->committed += !status;
 	n->conflicts += status == -ECANCELED;
 	n->unknown += status == -ETIMEDOUT;
 	commit->status = status;
 	commit->version = txn->id;
 	commit->done(commit);
+}
+
+const struct histogram *txns_latency(const struct txns *t)
+{
+	return &t->latency;
 }
 
 void txn_end(struct txn *txn, int status)

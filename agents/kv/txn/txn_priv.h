@@ -247,6 +247,7 @@ enum txn_phase {
  * @proposer: ballot
  * @seen: greatest counter that it must go above
  * @until: and this one it must stay below; 0: none
+ * @started_ns: when the slot was taken
  * @deadline_ns: end of the time allowed
  * @phase_ns: when the phase began
  * @prepare_ns: when it first asked for votes
@@ -288,6 +289,7 @@ struct txn {
 	uint64_t proposer;
 	uint64_t seen;
 	uint64_t until;
+	uint64_t started_ns;
 	uint64_t deadline_ns;
 	uint64_t phase_ns;
 	uint64_t prepare_ns;
@@ -441,6 +443,7 @@ struct txns {
 	struct txn_record record;
 	struct txn_record other;
 	struct txn_counters count;
+	struct histogram latency;
 };
 
 static inline bool txn_id_eq(const struct dht_version *a, const struct dht_version *b)

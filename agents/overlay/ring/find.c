@@ -88,7 +88,20 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		};
 		a.succ.n = ring_succ_wire(ring, succ);
 	}
+	if (q->has_detail && ring->detail) {
+		a.detail = ring->detail(ring->detail_ctx, from, q->detail);
+		a.has_detail = a.detail.len;
+	}
 	ring_link_send(ring->link, &wire_ring_describe_answer_msg, &a, from, false);
+}
+
+void ring_detail_set(struct ring *ring,
+		     struct bytes (*respond)(void *ctx, const struct env_peer *from,
+					     struct bytes query),
+		     void *ctx)
+{
+	ring->detail = respond;
+	ring->detail_ctx = ctx;
 }
 
 bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)

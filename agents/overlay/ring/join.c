@@ -156,6 +156,7 @@ static bool join_claim(struct ring *ring, const struct ring_walk *walk)
 		return false;
 	ring_map_anew(ring, walk->replicas);
 	all.class = (uint8_t) class;
+	j->obstacle = alive > walk->replicas / 2u ? RING_OBSTACLE_BUSY : RING_OBSTACLE_MAJORITY;
 	/* A place elsewhere would leave the class without a node: rather wait. */
 	if (alive > walk->replicas / 2u && ring_claim_start(ring, &all))
 		ring->state = RING_COPYING;
@@ -175,6 +176,7 @@ static void client_walked(struct ring_walk *walk)
 		ring->hard.grid = walk->grid;
 		ring_map_anew(ring, walk->replicas);
 	}
+	ring->join.obstacle = walk->count ? RING_OBSTACLE_INCOMPLETE : RING_OBSTACLE_NO_CONTACT;
 	if (ring->hard.complete)
 		ring->state = RING_LEFT;
 	else
@@ -193,6 +195,9 @@ static void join_walked(struct ring_walk *walk)
 	if (join_claim(ring, walk))
 		return;
 	if (class < 0) {
+		j->obstacle = !walk->count			     ? RING_OBSTACLE_NO_CONTACT :
+			      !walk->status && j->machine_class >= 0 ? RING_OBSTACLE_MACHINE :
+								       RING_OBSTACLE_BUSY;
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
@@ -237,7 +242,10 @@ static void join_refused(struct ring *ring, uint8_t status)
 		return;
 	}
 	j->asked = 0;
+	j->obstacle = RING_OBSTACLE_BUSY;
 	if (status == WIRE_RING_STATUS_WRONG_GRID || status == WIRE_RING_STATUS_MEMBER) {
+		j->obstacle = status == WIRE_RING_STATUS_MEMBER ? RING_OBSTACLE_IDENTITY :
+								  RING_OBSTACLE_GRID_NAME;
 		env_log(ring->env, ENV_ERR, ENV_SUB_OVERLAY, "cannot join: %s",
 			status == WIRE_RING_STATUS_MEMBER ?
 				"the grid has a member with this identity, or remembers one" :
@@ -267,6 +275,7 @@ static void join_answered(struct ring_call *call, const struct env_peer *from, c
 		join_refused(ring, WIRE_RING_STATUS_UNKNOWN);
 		return;
 	}
+	j->obstacle = RING_OBSTACLE_NONE;
 	ring->hard.grid = a->grid;
 	ring_map_anew(ring, a->replicas);
 	memset(&j->t, 0, sizeof(j->t));

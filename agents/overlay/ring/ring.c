@@ -191,6 +191,7 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 	out->pred = ring->has_pred ? ring->pred.addr : nowhere;
 	out->succ = ring->succ_n ? ring->succ[0].addr : nowhere;
 	out->known_n = ring->known_n;
+	out->obstacle = ring->join.obstacle;
 }
 
 enum ring_access ring_access(const struct ring *ring, uint8_t class, struct bytes key, bool write,

@@ -52,6 +52,28 @@ enum ring_state {
 };
 
 /**
+ * enum ring_obstacle - why the last attempt to join failed
+ * @RING_OBSTACLE_NONE: no attempt has failed
+ * @RING_OBSTACLE_NO_CONTACT: no member responded
+ * @RING_OBSTACLE_MACHINE: the grid needs more machines and has one of this name already
+ * @RING_OBSTACLE_MAJORITY: a replica class is vacant, and too few others are up to rebuild it
+ * @RING_OBSTACLE_GRID_NAME: the grid has another name
+ * @RING_OBSTACLE_IDENTITY: the grid has a member with this identity
+ * @RING_OBSTACLE_INCOMPLETE: this node is a client, and the grid does not serve yet
+ * @RING_OBSTACLE_BUSY: no member could transfer keys
+ */
+enum ring_obstacle {
+	RING_OBSTACLE_NONE,
+	RING_OBSTACLE_NO_CONTACT,
+	RING_OBSTACLE_MACHINE,
+	RING_OBSTACLE_MAJORITY,
+	RING_OBSTACLE_GRID_NAME,
+	RING_OBSTACLE_IDENTITY,
+	RING_OBSTACLE_INCOMPLETE,
+	RING_OBSTACLE_BUSY,
+};
+
+/**
  * struct ring_peer - a node, its address and its position
  * @id: identity
  * @addr: where it listens
@@ -82,6 +104,7 @@ struct ring_peer {
  * @pred: address of the predecessor, all zero when there is none
  * @succ: of the nearest successor
  * @known_n: members remembered, alive or not
+ * @obstacle: in RING_SEEKING, why the node has not joined
  */
 struct ring_view {
 	enum ring_state state;
@@ -99,6 +122,7 @@ struct ring_view {
 	struct xos_addr pred;
 	struct xos_addr succ;
 	uint32_t known_n;
+	enum ring_obstacle obstacle;
 };
 
 /**
@@ -117,6 +141,7 @@ struct ring_view {
  * @claiming: it is taking over keys whose owner has failed
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
+ * @detail: its response to ring_walk.detail, if any; valid during the callback
  */
 struct ring_member {
 	struct xos_id id;
@@ -133,6 +158,7 @@ struct ring_member {
 	bool claiming;
 	bool behind;
 	bool reachable;
+	struct bytes detail;
 };
 
 /**
@@ -140,6 +166,7 @@ struct ring_member {
  * @member: called for each node; of the caller
  * @done: called once at the end; of the caller
  * @ctx: of the caller
+ * @detail: of the caller; unless empty, passed to each node's ring_detail_set() function
  * @status: 0, or a negative errno when the walk was given up: -ETIMEDOUT,
  *	-EHOSTUNREACH (no node of the ring is known)
  * @count: nodes that answered
@@ -156,6 +183,7 @@ struct ring_walk {
 	void (*member)(struct ring_walk *walk, const struct ring_member *member);
 	void (*done)(struct ring_walk *walk);
 	void *ctx;
+	struct bytes detail;
 	int status;
 	uint32_t count;
 	bool complete;
@@ -592,6 +620,18 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
  * @ctx: argument of @held
  */
 void ring_guard_set(struct ring *ring, bool (*held)(void *ctx, struct bytes key), void *ctx);
+
+/**
+ * ring_detail_set() - let a higher layer exchange its own data during walks
+ * @ring: the ring
+ * @respond: gets the detail of a walk and its sender; returns the response, which must stay
+ *	valid until the next call
+ * @ctx: argument of @respond
+ */
+void ring_detail_set(struct ring *ring,
+		     struct bytes (*respond)(void *ctx, const struct env_peer *from,
+					     struct bytes query),
+		     void *ctx);
 
 /**
  * ring_page() - the node's page, for one scan that is used up before the call returns

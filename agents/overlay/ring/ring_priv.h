@@ -409,6 +409,7 @@ struct ring_class {
  * @heard_ns: last progress
  * @route: search for the owner of what a silent giver was to hand over
  * @elsewhere: ... which is a third node
+ * @obstacle: why the last attempt failed
  */
 struct ring_join {
 	struct ring_walk walk;
@@ -433,6 +434,7 @@ struct ring_join {
 	uint64_t heard_ns;
 	struct ring_route route;
 	bool elsewhere;
+	enum ring_obstacle obstacle;
 };
 
 /**
@@ -537,6 +539,8 @@ struct ring {
 	struct ring_grave grave[RING_GRAVES_MAX];
 	uint32_t grave_next;
 	uint32_t known_n;
+	struct bytes (*detail)(void *ctx, const struct env_peer *from, struct bytes query);
+	void *detail_ctx;
 	struct ring_known *known;
 	bool known_dirty;
 	uint64_t known_saved_ns;

@@ -102,6 +102,8 @@ static void walk_step(struct walk *w)
 		return;
 	}
 	xassert(w->next_n <= RING_SUCC_MAX);
+	m.detail = w->pub->detail;
+	m.has_detail = m.detail.len;
 	m.query_id = ring_call_start(&w->call, WIRE_RING_DESCRIBE_ANSWER, w->ring->cfg.hop_ns);
 	ring_link_send(w->ring->link, &wire_ring_describe_msg, &m,
 		       &(struct env_peer){ w->next[w->at].id, w->next[w->at].addr }, false);
@@ -148,6 +150,8 @@ static void walk_answered(struct ring_call *call, const struct env_peer *from, c
 		return;
 	}
 	member_fill(&m, &a->member);
+	if (a->has_detail)
+		m.detail = a->detail;
 	ring_peer_get(&w->next[w->at], &a->member.peer);
 	/* It has moved since the last node heard of it. */
 	if (!walk_ahead(w, &w->next[w->at])) {

@@ -18,22 +18,37 @@ static void write_health(FILE *f, struct web_reply *reply)
 	fprintf(f, "%s\n", problem ? problem->text : "serving");
 }
 
-static void write_metrics(FILE *out, struct web_reply *reply, const struct agent *agent,
-			  const struct web_request *q)
+static void put_counter(void *ctx, const char *name, uint64_t value)
+{
+	metrics_counter(ctx, name, value);
+}
+
+static void put_metrics(FILE *f, const void *ctx)
+{
+	struct vnoded *d = ((const struct http_call *)ctx)->s->d;
+	const struct replica *r;
+	uint32_t replicas = 0;
+
+	cds_list_for_each_entry(r, &d->replicas, node)
+		replicas++;
+	metrics_gauge(f, "vnode_replicas", NULL, "Replicas of virtual nodes on this machine.",
+		      replicas);
+	metrics_gauge(f, "vnode_calls", NULL, "Calls of virtual nodes in flight.", d->call_count);
+	metrics_histogram(f, "vnode_call_duration_seconds",
+			  "Duration of the calls that clients make through this vnoded.",
+			  &d->call_latency);
+	vnoded_counters(d, &(struct counter_sink){ put_counter, f });
+}
+
+static void write_metrics(FILE *out, struct http_call *c, const struct web_request *q)
 {
 	bool open = web_prefers(q, PAGE_OPENMETRICS, PAGE_PROMETHEUS);
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open ? out : open_memstream(&text, &len);
+	char *text = metrics_render(open, put_metrics, c, (double)c->s->d->agent.started_s);
 
-	reply->status = f ? 200 : 507;
-	reply->type = open ? PAGE_OPENMETRICS : PAGE_PROMETHEUS;
-	if (!f)
-		return;
-	metrics_problems(f);
-	metrics_end(f, (double)agent->started_s);
-	if (!open && !fclose(f))
-		metrics_as_prometheus(out, bytes_of(text, len));
+	c->reply.status = text ? 200 : 507;
+	c->reply.type = open ? PAGE_OPENMETRICS : PAGE_PROMETHEUS;
+	if (text)
+		fputs(text, out);
 	free(text);
 }
 
@@ -59,7 +74,7 @@ bool http_status_serve(struct http_call *c, const struct web_request *q, const c
 	if (health)
 		write_health(f, &c->reply);
 	else
-		write_metrics(f, &c->reply, &c->s->d->agent, q);
+		write_metrics(f, c, q);
 	c->reply.data = bytes_of(page, (size_t)ftell(f));
 	fclose(f);
 	web_reply_write(&c->reply, &out);

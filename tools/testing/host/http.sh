@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 48
+plan 52
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -45,6 +45,12 @@ EOF
 begun=$(metric 0 xos_txn_committed_total)
 for i in 1 2 3; do ctl 0 key put "k$i" v; done
 is "$(metric 0 xos_txn_committed_total)" $((begun + 3)) "they count"
+run_ok "and are timed" test "$(metric 0 xos_transaction_duration_seconds_count)" -ge 3
+run_ok "the alert rules pass their tests" promtool test rules "$top/tools/monitoring/alerts_test.yml"
+# xos_peer_down exists only while a node is down; see members.sh.
+is "$(grep -oE 'xos_[a-z_]*[a-z]\b' "$top/tools/monitoring/alerts.yml" | sort -u | grep -vxFf <(samples))" \
+	xos_peer_down "and name metrics that exist"
+is "$(ctl 0 -j top count 1 | jq '[.nodes[].commits."per-second" | numbers] | length')" 4 "top has the rates of all nodes"
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
 run_ok "a certificate's end is told" test "$(metric 0 xos_credentials_expiry_seconds | cut -d. -f1)" -gt "$(date +%s)"
 is "$(web 1 /metrics -H "$open" | grep -c '^# HELP xos_ring_finds ring-find answered$')" 1 "comments of the source are the help"
@@ -62,24 +68,24 @@ wait_until 60 repaired
 steady='.nodes[].requests |= type'
 is "$(web 0 /status.json | jq -S ".ring | $steady")" "$(ctl 0 -j ring show | jq -S "$steady")" "and ring show"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"
-matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the page for people may load nothing"
+matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the console may load nothing from elsewhere"
 is "$(grep -c '<tr><th scope="row">' "$XOS_TMP/page")" 4 "it has a row a node"
-is "$(grep -oE '(src|href)="[^"]*"' "$XOS_TMP/page" | grep -cv 'href="/')" 0 "and leads nowhere else"
-is "$(grep -c '<script' "$XOS_TMP/page")" 0 "nor has it scripts"
+is "$(grep -oE '(src|href)="[^"]*"' "$XOS_TMP/page" | grep -cv '="/[a-z]')" 0 "and leads nowhere else"
+is "$(grep -o '<script[^>]*>' "$XOS_TMP/page")" '<script src="/console.js">' "nor has it inline scripts"
 run_ok "and is well-formed" python3 -c '
 import sys
 from html.parser import HTMLParser
 class Check(HTMLParser):
     open = []
     def handle_starttag(self, tag, attrs):
-        if tag != "meta":
+        if tag not in ("meta", "link"):
             self.open.append(tag)
     def handle_endtag(self, tag):
         assert self.open.pop() == tag
 c = Check()
 c.feed(open(sys.argv[1]).read())
 assert not c.open' "$XOS_TMP/page"
-is "$(web 0 / -I | tr -d '\r' | sed -n 's/^Content-Length: //p')" "$(web 0 / | wc -c)" "HEAD tells the length"
+is "$(web 0 /console.js -I | tr -d '\r' | sed -n 's/^Content-Length: //p')" "$(web 0 /console.js | wc -c)" "HEAD tells the length"
 
 # --- who and what is refused ------------------------------------------------------------------
 is "$(status 0 /nothing)" 404 "there are no other pages"

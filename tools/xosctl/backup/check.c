@@ -7,6 +7,8 @@
 
 #include <common/base/be.h>
 
+#include "progress.h"
+
 /* Incomplete objects that are named; -d names all. */
 #define NAMED_MAX 20
 
@@ -14,6 +16,7 @@ void backup_notice(const char *fmt, ...)
 {
 	va_list args;
 
+	progress_clear();
 	fputs("xosctl: ", stderr);
 	va_start(args, fmt);
 	vfprintf(stderr, fmt, args);

@@ -14,6 +14,8 @@
 
 #include <common/base/be.h>
 
+#include "progress.h"
+
 /* The last writes of a collection: header, garbage mark, removal of the unfinished mark. */
 #define SWITCH_STEPS	 3
 #define SWITCH_KEY_BYTES (WIRE_CTL_KEY_MAX + 2UL * (UNFINISHED_PREFIX_LEN + REDIS_ID_LEN))
@@ -153,6 +155,7 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	}
 	grid_put(&r->grid, key, item->value);
 	r->written++;
+	progress_show("restore: %llu keys written", (unsigned long long)r->written);
 }
 
 /* The backup has no such item. */

@@ -24,6 +24,7 @@
 #include "backup/check.h"
 #include "backup/grid.h"
 #include "vnode_backup.h"
+#include "progress.h"
 
 #define PART_ITEMS    256
 /* How often all is read, at most; then the file tells of no single moment. */
@@ -78,6 +79,7 @@ struct collection {
  * @len: bytes of them
  * @cap: room in @data
  * @items: how many
+ * @total: items read in all parts and passes
  * @sum: see struct part
  * @last: last key
  * @value: its value, in @data
@@ -97,6 +99,7 @@ struct reading {
 	size_t len;
 	size_t cap;
 	uint64_t items;
+	uint64_t total;
 	uint64_t sum;
 	struct backup_key last;
 	struct bytes value;
@@ -159,6 +162,7 @@ static int item_read(void *ctx, uint16_t type, struct bytes msg)
 			    m.value.len);
 	r->len += msg.len;
 	r->items++;
+	progress_show("backup: %" PRIu64 " items read", ++r->total);
 	be64_store(version, m.version);
 	sum_add(r, m.key);
 	sum_add(r, bytes_of(version, sizeof(version)));

@@ -27,6 +27,11 @@ extern const struct object object_log;
 extern const struct object object_monitor;
 extern const struct object object_vo;
 extern const struct object object_acl;
+extern const struct object object_init;
+extern const struct object object_join;
+extern const struct object object_invite;
+extern const struct object object_doctor;
+extern const struct object object_top;
 
 /**
  * monitor_agent() - print the events of an agent until the program is interrupted

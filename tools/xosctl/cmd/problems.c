@@ -15,35 +15,47 @@
 
 struct problems {
 	const char *agent;
-	bool after_status;
-	unsigned int count;
+	void (*visit)(void *ctx, const struct problem *p);
+	void *ctx;
 };
 
-static void print_problem(struct problems *p, const char *name, const char *text, bool critical)
+void problem_print(struct problem_list *list, const struct problem *p)
 {
-	if (p->after_status || p->count)
+	char text[CLIENT_TEXT_MAX + 1];
+	struct bytes value;
+
+	if (list->after_line || list->count)
 		print_break();
-	if (!p->count++)
+	if (!list->count++)
 		print_open_array("problems");
+	print_color_string(PRINT_TEXT, p->critical ? COLOR_BAD : COLOR_WARN, NULL, "%s",
+			   problem_label(p));
+	print_string(PRINT_TEXT, NULL, " %s", text_of(p->agent, text, sizeof(text)));
+	print_string(PRINT_TEXT, NULL, ": %s", text_of(p->text, text, sizeof(text)));
 	print_open_object(NULL);
-	print_color_string(PRINT_TEXT, critical ? COLOR_BAD : COLOR_WARN, NULL, "%s",
-			   critical ? "CRITICAL" : "WARNING");
-	print_string(PRINT_ANY, "agent", " %s", p->agent);
-	print_string(PRINT_JSON, "name", NULL, name);
-	print_string(PRINT_ANY, "text", ": %s", text);
-	print_bool(PRINT_JSON, "critical", NULL, critical);
+	for (int i = 0; i < PROBLEM_FIELDS; i++) {
+		const char *key = problem_field(p, i, &value);
+
+		print_string(PRINT_JSON, key, NULL, text_of(value, text, sizeof(text)));
+	}
+	print_bool(PRINT_JSON, PROBLEM_KEY_CRITICAL, NULL, p->critical);
 	print_close_object();
+}
+
+void problem_list_end(const struct problem_list *list)
+{
+	if (list->count)
+		print_close_array();
 }
 
 static int problem_item(void *ctx, uint16_t type, struct bytes msg)
 {
-	char name[CLIENT_TEXT_MAX], text[CLIENT_TEXT_MAX];
+	const struct problems *p = ctx;
 	struct wire_ctl_problem m;
 
 	if (type != WIRE_CTL_PROBLEM || wire_ctl_problem_decode(msg, &m))
 		return -EPROTO;
-	print_problem(ctx, text_of(m.name, name, sizeof(name)), text_of(m.text, text, sizeof(text)),
-		      m.critical);
+	p->visit(p->ctx, &(struct problem){ bytes_str(p->agent), m.name, m.text, m.critical });
 	return 0;
 }
 
@@ -51,6 +63,10 @@ static int problem_item(void *ctx, uint16_t type, struct bytes msg)
 static void query_agent(struct problems *p, const char *agent)
 {
 	struct buf request = buf_of(agent_request, sizeof(agent_request));
+	const struct problem silent = {
+		bytes_str(agent), bytes_str("not_responding"),
+		bytes_str("the agent does not respond on its control socket; check its log"), true
+	};
 	struct wire_ctl_problems m;
 	struct client client;
 
@@ -60,21 +76,30 @@ static void query_agent(struct problems *p, const char *agent)
 	m = (struct wire_ctl_problems){ .seq = client_next_seq(&client) };
 	if (!wire_ctl_problems_encode(&m, &request) &&
 	    client_call(&client, buf_bytes(&request), problem_item, p) == -ETIMEDOUT)
-		print_problem(p, "not_responding",
-			      "the agent does not respond on its control socket; check its log",
-			      true);
+		p->visit(p->ctx, &silent);
 	client_close(&client);
 }
 
-unsigned int problems_show(bool with_xosd)
+void problems_visit(bool with_xosd, void (*visit)(void *ctx, const struct problem *p), void *ctx)
 {
-	struct problems p = { .after_status = with_xosd };
+	struct problems p = { .visit = visit, .ctx = ctx };
 
 	if (with_xosd)
 		query_agent(&p, AGENT_XOSD);
 	query_agent(&p, AGENT_VNODED);
 	query_agent(&p, AGENT_HANDOFFD);
-	if (p.count)
-		print_close_array();
-	return p.count;
+}
+
+static void print_one(void *ctx, const struct problem *p)
+{
+	problem_print(ctx, p);
+}
+
+unsigned int problems_show(bool with_xosd)
+{
+	struct problem_list list = { .count = 0 };
+
+	problems_visit(with_xosd, print_one, &list);
+	problem_list_end(&list);
+	return list.count;
 }

@@ -1,18 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The problems that the agents of this machine report, as a part of "xosctl status". */
-#ifndef _XOS_XOSCTL_CMD_PROBLEMS_H
-#define _XOS_XOSCTL_CMD_PROBLEMS_H
+/* The problems that the agents of this machine report. */
+#ifndef _XOS_XOSCTL_PROBLEMS_H
+#define _XOS_XOSCTL_PROBLEMS_H
 
-#include <stdbool.h>
+#include <common/daemon/problem.h>
 
 /**
- * problems_show() - print one line for each problem of each running agent
- * @with_xosd: xosd has responded and its status was printed
- *
- * In JSON they form the array "problems", which is absent when there are none.
- *
- * Return: the number of problems.
+ * struct problem_list - problems being printed, as lines or as the JSON array "problems"
+ * @after_line: the first one follows a line that has not been ended
+ * @count: printed so far
  */
+struct problem_list {
+	bool after_line;
+	unsigned int count;
+};
+
+void problem_print(struct problem_list *list, const struct problem *p);
+void problem_list_end(const struct problem_list *list);
+
+/* Call @visit for each problem of vnoded, handoffd and, if @with_xosd, xosd. */
+void problems_visit(bool with_xosd, void (*visit)(void *ctx, const struct problem *p), void *ctx);
+
+/* Print those problems without ending the last line, and return their number. */
 unsigned int problems_show(bool with_xosd);
 
 #endif

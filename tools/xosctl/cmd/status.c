@@ -49,12 +49,17 @@ static int show_node(const struct wire_ctl_status_item *m)
 	return 0;
 }
 
+/* Problems are printed first but requested second: the status request brings them up to date. */
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_ctl_status_item m;
+	bool *shown = ctx;
 
 	if (type != WIRE_CTL_STATUS_ITEM || wire_ctl_status_item_decode(msg, &m))
 		return -EPROTO;
+	if (problems_show(true))
+		print_text("%s", print_options.oneline ? "\\" : "\n");
+	*shown = true;
 	return show_node(&m);
 }
 
@@ -77,20 +82,21 @@ int counter_item(void *ctx, uint16_t type, struct bytes msg)
 static int show(struct args *args)
 {
 	int status = args_end(args);
-	unsigned int lines;
+	bool shown = false;
 
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
-	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, NULL);
-	lines = problems_show(status == EXIT_OK);
+	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &shown);
+	if (!shown)
+		shown = problems_show(false);
 	if (status == EXIT_OK && print_options.statistics) {
 		print_open_object("counters");
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_counters, counter_item, NULL);
 		print_close_object();
 	}
 	print_close_object();
-	if (status == EXIT_OK || lines)
+	if (shown)
 		print_nl();
 	return status;
 }

@@ -3,17 +3,19 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/token.h>
 
-#include "passphrase.h"
+#include "vo.h"
 #include "vo_bundle.h"
 
 #define DAYS_MAX	  3650
@@ -36,7 +38,7 @@ struct vo_args {
 	bool (*more)(struct args *args, struct vo_args *v, int *status);
 };
 
-static int default_dir(char *dir)
+int vo_default_dir(char *dir)
 {
 	const char *home = getenv("HOME");
 	char base[SECURE_PATH_MAX];
@@ -97,7 +99,20 @@ static int parse_words(struct args *args, struct vo_args *v)
 		}
 	}
 	if (status == EXIT_OK && !*v->dir)
-		status = default_dir(v->dir);
+		status = vo_default_dir(v->dir);
+	return status;
+}
+
+static int get_passphrase(const struct vo_args *v, char *out)
+{
+	char path[SECURE_PATH_MAX];
+	int fd = -1, status;
+
+	if (v->passphrase_fd < 0)
+		fd = open(secure_path(path, v->dir, VO_PASSPHRASE_FILE), O_RDONLY | O_CLOEXEC);
+	status = passphrase_get(fd < 0 ? v->passphrase_fd : fd, false, out);
+	if (fd >= 0)
+		close(fd);
 	return status;
 }
 
@@ -107,7 +122,7 @@ static int open_folder(const struct vo_args *v, bool with_key, struct authority 
 {
 	char reason[SECURE_REASON_MAX];
 	char raw[AUTHORITY_PASSPHRASE_MAX] = "";
-	int err, status = with_key ? passphrase_get(v->passphrase_fd, false, raw) : EXIT_OK;
+	int err, status = with_key ? get_passphrase(v, raw) : EXIT_OK;
 	bool cleaned = false;
 
 	if (status == EXIT_OK && with_key) {
@@ -124,6 +139,18 @@ static int open_folder(const struct vo_args *v, bool with_key, struct authority 
 		status = err ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
 	}
 	explicit_bzero(raw, sizeof(raw));
+	return status;
+}
+
+int vo_open(const char *dir, int passphrase_fd, struct authority *a)
+{
+	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "";
+	struct vo_args v = { .passphrase_fd = passphrase_fd };
+	int status;
+
+	snprintf(v.dir, sizeof(v.dir), "%s", dir);
+	status = open_folder(&v, true, a, passphrase);
+	explicit_bzero(passphrase, sizeof(passphrase));
 	return status;
 }
 
@@ -195,7 +222,7 @@ static int issue(struct args *args)
 	return status;
 }
 
-static int revoke(struct args *args)
+static int revoke_member(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
 	struct vo_args v = { .passphrase_fd = -1 };
@@ -453,7 +480,7 @@ static const struct command commands[] = {
 	  "a token that gets one certificate from an issuer (xosd --join ADDRESS --token-file FILE)",
 	  token },
 	{ "revoke", "{ NAME | ID } " WHERE, "revoke all certificates of somebody, for ever",
-	  revoke },
+	  revoke_member },
 	{ "rotate", WHERE, "make a new authority; the old ones stay trusted", rotate },
 	{ "retire", WHERE, "trust the newest authority only", retire },
 	{ "renew",

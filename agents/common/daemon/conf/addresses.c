@@ -64,6 +64,22 @@ void conf_resolve_listen(struct args *a, char *field, bool v6)
 			   field, xos_addr_format(&r.v[0], text));
 }
 
+void conf_resolve_advertised(struct args *a, char *field, const char *listen, bool v6)
+{
+	struct xos_addr self;
+	struct resolved r;
+
+	if (!lookup(a, field, field, &r))
+		return;
+	resolve_prefer(&r, !v6 && (xos_addr_parse(listen, 0, &self) || resolve_is_v4(&self)));
+	if (xos_addr_is_loopback(&r.v[0]) && !strcasestr(field, "localhost"))
+		args_warn_option(a, field,
+				 "'%s' resolves to a loopback address, which other machines "
+				 "cannot reach; check /etc/hosts",
+				 field);
+	xos_addr_format(&r.v[0], field);
+}
+
 void conf_resolve_v6(struct args *a, const void *field, char *text)
 {
 	struct resolved r;

@@ -23,6 +23,15 @@ int conf_bind_error(const struct xos_addr *addr);
 void conf_resolve_listen(struct args *a, char *field, bool v6);
 
 /**
+ * conf_resolve_advertised() - resolve the address that other agents are given
+ * @a: arguments; a failure is reported with args_refuse_option()
+ * @field: the option's field; may be empty. Behind NAT it is not an address of this machine
+ * @listen: the numeric listen address, whose family is preferred; may be empty
+ * @v6: prefer IPv6 in any case
+ */
+void conf_resolve_advertised(struct args *a, char *field, const char *listen, bool v6);
+
+/**
  * conf_resolve_v6() - resolve one address that has to be IPv6 if it is given by name
  * @a: arguments; a failure is reported with args_refuse_option()
  * @field: the option's field

@@ -14,30 +14,27 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/datadir.h>
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 
-#define WILDCARD                                                                              \
-	"other agents are given this address and cannot reach a wildcard; use an address or " \
-	"the host name of this machine"
+#define WILDCARD                                                                      \
+	"other agents cannot reach a wildcard; set 'advertise' to an address or the " \
+	"host name of this machine"
 
-static bool is_wildcard(const struct xos_addr *a)
-{
-	static const uint8_t zero[16];
-	size_t skip = resolve_is_v4(a) ? 12 : 0;
-
-	return !memcmp(a->ip + skip, zero, sizeof(zero) - skip);
-}
-
-void preflight_advertised(struct args *a, const char *listen)
+void preflight_advertised(struct args *a, struct agent_config *c, bool v6)
 {
 	struct xos_addr addr;
 
-	if (xos_addr_parse(listen, 0, &addr) || !is_wildcard(&addr))
+	conf_resolve_advertised(a, c->advertise, c->listen, v6);
+	if (xos_addr_parse(*c->advertise ? c->advertise : c->listen, 0, &addr) ||
+	    !socket_is_wildcard(&addr))
 		return;
-	if (a->check)
-		args_refuse_option(a, listen, WILDCARD);
+	if (*c->advertise)
+		args_refuse_option(a, c->advertise, WILDCARD);
+	else if (a->check)
+		args_refuse_option(a, c->listen, WILDCARD);
 	else
-		args_warn_option(a, listen, WILDCARD);
+		args_warn_option(a, c->listen, WILDCARD);
 }
 
 /* The directory has to be writable, or else the nearest parent that exists. */
@@ -166,7 +163,7 @@ void preflight_agent(struct preflight *p)
 
 static bool covers(const struct xos_addr *a, const struct xos_addr *b)
 {
-	return is_wildcard(a) && (!resolve_is_v4(a) || resolve_is_v4(b));
+	return socket_is_wildcard(a) && (!resolve_is_v4(a) || resolve_is_v4(b));
 }
 
 static bool is_taken(const struct preflight *p, const struct xos_addr *a)

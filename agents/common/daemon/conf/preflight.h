@@ -64,10 +64,14 @@ void preflight_listener(struct preflight *p, const char *listen, const uint64_t 
 			enum preflight_port kind);
 
 /**
- * preflight_advertised() - warn about a wildcard as the agent's own address; refuse it in a check
+ * preflight_advertised() - resolve and check the address that other agents are given
  * @a: arguments
- * @listen: the field with the numeric address; may be empty
+ * @c: configuration; its listen address is numeric or empty
+ * @v6: prefer IPv6
+ *
+ * A wildcard listen address without an advertised one is refused in a check, and otherwise
+ * causes a warning.
  */
-void preflight_advertised(struct args *a, const char *listen);
+void preflight_advertised(struct args *a, struct agent_config *c, bool v6);
 
 #endif

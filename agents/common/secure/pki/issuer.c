@@ -145,7 +145,7 @@ int issuer_redeem(const struct credentials *c, const struct token *token, const 
 		return -EACCES;
 	}
 	/* Used up first: a crash costs a token, never a second certificate. */
-	err = use_up(c, token, now_s, why);
+	err = token->reusable ? 0 : use_up(c, token, now_s, why);
 	if (err)
 		return err;
 	if (token->role == SECURE_ROLE_CLIENT && !*token->name)

@@ -292,8 +292,9 @@ static int set_names(gnutls_x509_crt_t crt, const char *names)
 	return err;
 }
 
-static int fill_server(gnutls_x509_crt_t crt, const struct cert_who *who, const char *names,
-		       const gnutls_datum_t *spki)
+/* What the certificates without a role have in common. */
+static int fill_ecdsa(gnutls_x509_crt_t crt, const struct cert_who *who, const char *unit,
+		      const gnutls_datum_t *spki)
 {
 	unsigned int bits = 0;
 	uint8_t serial[16];
@@ -308,27 +309,54 @@ static int fill_server(gnutls_x509_crt_t crt, const struct cert_who *who, const 
 	    gnutls_x509_crt_set_serial(crt, serial, sizeof(serial)) ||
 	    gnutls_x509_crt_set_activation_time(crt, who->not_before) ||
 	    gnutls_x509_crt_set_expiration_time(crt, who->not_after) ||
-	    set_subject(crt, who, "server") || gnutls_x509_crt_set_basic_constraints(crt, 0, -1) ||
-	    gnutls_x509_crt_set_key_usage(crt, GNUTLS_KEY_DIGITAL_SIGNATURE) ||
+	    set_subject(crt, who, unit) ||
 	    gnutls_x509_crt_set_key_purpose_oid(crt, GNUTLS_KP_TLS_WWW_SERVER, 0))
 		return -EIO;
-	return set_names(crt, names);
+	return 0;
 }
 
 int sign_server(const struct cert_who *who, const char *names, const gnutls_datum_t *spki,
 		gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out)
 {
+	bool ecdsa = gnutls_privkey_get_pk_algorithm(key, NULL) == GNUTLS_PK_ECDSA;
 	gnutls_x509_crt_t crt;
 	int err;
 
 	if (gnutls_x509_crt_init(&crt))
 		return -ENOMEM;
-	err = fill_server(crt, who, names, spki);
-	if (!err && (set_issuer_key_id(crt, issuer) ||
-		     gnutls_x509_crt_privkey_sign(crt, issuer, key, GNUTLS_DIG_SHA512, 0)))
+	err = fill_ecdsa(crt, who, "server", spki);
+	if (!err)
+		err = set_names(crt, names);
+	if (!err && (gnutls_x509_crt_set_basic_constraints(crt, 0, -1) ||
+		     gnutls_x509_crt_set_key_usage(crt, GNUTLS_KEY_DIGITAL_SIGNATURE) ||
+		     set_issuer_key_id(crt, issuer) ||
+		     gnutls_x509_crt_privkey_sign(
+			     crt, issuer, key, ecdsa ? GNUTLS_DIG_SHA256 : GNUTLS_DIG_SHA512, 0)))
 		err = -EIO;
 	if (!err)
 		err = sign_crt_copy(crt, out);
+	gnutls_x509_crt_deinit(crt);
+	return err;
+}
+
+int sign_browser_root(const struct cert_who *who, gnutls_x509_privkey_t key, gnutls_x509_crt_t *out)
+{
+	gnutls_datum_t spki = { NULL, 0 };
+	gnutls_x509_crt_t crt;
+	int err;
+
+	if (gnutls_x509_crt_init(&crt))
+		return -ENOMEM;
+	err = sign_key_spki(key, &spki);
+	if (!err)
+		err = fill_ecdsa(crt, who, "browser root", &spki);
+	if (!err && (gnutls_x509_crt_set_basic_constraints(crt, 1, 0) ||
+		     gnutls_x509_crt_set_key_usage(crt, GNUTLS_KEY_KEY_CERT_SIGN) ||
+		     gnutls_x509_crt_sign2(crt, crt, key, GNUTLS_DIG_SHA256, 0)))
+		err = -EIO;
+	if (!err)
+		err = sign_crt_copy(crt, out);
+	gnutls_free(spki.data);
 	gnutls_x509_crt_deinit(crt);
 	return err;
 }

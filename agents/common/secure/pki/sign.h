@@ -90,6 +90,10 @@ bool sign_server_covers(gnutls_x509_crt_t crt, const char *names);
 int sign_server(const struct cert_who *who, const char *names, const gnutls_datum_t *spki,
 		gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out);
 
+/* Make a self-signed ECDSA root for sign_server(); cert_read() refuses it. 0 or a negative errno. */
+int sign_browser_root(const struct cert_who *who, gnutls_x509_privkey_t key,
+		      gnutls_x509_crt_t *out);
+
 /**
  * sign_list() - make a revocation list
  * @entries: what is revoked

@@ -17,6 +17,7 @@ static void message_of(const struct token *t, struct wire_peer_token *m)
 		.expires = (uint64_t)t->expires,
 		.name = bytes_str(t->name),
 		.has_name = *t->name,
+		.reusable = t->reusable,
 	};
 }
 
@@ -55,15 +56,14 @@ static int sign(struct authority *a, struct token *t)
 	return err;
 }
 
-static int make_pem(struct authority *a, enum secure_role role, const char *name, int64_t expires,
-		    gnutls_datum_t *pem)
+static int make_pem(struct authority *a, const struct token *terms, gnutls_datum_t *pem)
 {
-	struct token t = { .id = authority_new_id(), .role = role, .expires = expires };
+	struct token t = *terms;
 	gnutls_datum_t raw;
 	int err;
 
 	strcpy(t.vo, a->self.vo);
-	strcpy(t.name, name);
+	t.id = authority_new_id();
 	err = sign(a, &t);
 	raw = (gnutls_datum_t){ t.raw, (unsigned int)t.raw_len };
 	if (!err && gnutls_pem_base64_encode2(PEM_NAME, &raw, pem))
@@ -87,17 +87,12 @@ static int print_list(const struct trust *t, gnutls_datum_t *pem)
 	return newest && gnutls_pem_base64_encode2("X509 CRL", &newest->der, pem) ? -ENOMEM : 0;
 }
 
-int token_make(struct authority *a, enum secure_role role, const char *name, int64_t expires,
-	       gnutls_datum_t *out)
+static int make_file(struct authority *a, const struct token *terms, gnutls_datum_t *out)
 {
 	gnutls_datum_t parts[3] = { { NULL, 0 } };
 	size_t len = 0;
-	int err;
+	int err = a->key ? make_pem(a, terms, &parts[0]) : -EINVAL;
 
-	if (!a->key || (*name && !cert_name_good(name)) ||
-	    (role != SECURE_ROLE_NODE && role != SECURE_ROLE_CLIENT))
-		return -EINVAL;
-	err = make_pem(a, role, name, expires, &parts[0]);
 	if (!err)
 		err = trust_print(&a->trust, false, &parts[1]);
 	if (!err)
@@ -119,6 +114,27 @@ int token_make(struct authority *a, enum secure_role role, const char *name, int
 	return err ? err : out->data ? 0 : -ENOMEM;
 }
 
+int token_make(struct authority *a, enum secure_role role, const char *name, int64_t expires,
+	       gnutls_datum_t *out)
+{
+	struct token terms = { .role = role, .expires = expires };
+
+	if ((*name && !cert_name_good(name)) ||
+	    (role != SECURE_ROLE_NODE && role != SECURE_ROLE_CLIENT))
+		return -EINVAL;
+	memcpy(terms.name, name, strlen(name) + 1);
+	return make_file(a, &terms, out);
+}
+
+int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *out)
+{
+	const struct token terms = { .role = SECURE_ROLE_NODE,
+				     .expires = expires,
+				     .reusable = true };
+
+	return make_file(a, &terms, out);
+}
+
 static int take_name(struct bytes in, char out[CERT_NAME_MAX])
 {
 	if (in.len >= CERT_NAME_MAX)
@@ -137,6 +153,7 @@ int token_read(struct bytes raw, struct token *out)
 	    take_name(m.vo, out->vo) || (m.has_name && take_name(m.name, out->name)))
 		return -EBADMSG;
 	out->id = m.token;
+	out->reusable = m.reusable;
 	out->role = m.role < SECURE_ROLE_COUNT ? (enum secure_role)m.role : SECURE_ROLE_NONE;
 	out->expires = m.expires > INT64_MAX ? 0 : (int64_t)m.expires;
 	memcpy(out->raw, raw.data, raw.len);

@@ -22,6 +22,7 @@
  * @role: role of the certificate
  * @expires: seconds since 1970
  * @name: of the holder; "" when it may choose, see issuer_redeem()
+ * @reusable: it yields any number of certificates until it expires
  * @raw: the whole message
  * @raw_len: its length
  */
@@ -31,6 +32,7 @@ struct token {
 	enum secure_role role;
 	int64_t expires;
 	char name[CERT_NAME_MAX];
+	bool reusable;
 	uint8_t raw[TOKEN_MAX];
 	size_t raw_len;
 };
@@ -47,6 +49,9 @@ struct token {
  */
 int token_make(struct authority *a, enum secure_role role, const char *name, int64_t expires,
 	       gnutls_datum_t *out);
+
+/* As token_make(), for a node token without a name that works until it expires. */
+int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *out);
 
 /**
  * token_read() - read a token; the signature is not checked

@@ -11,17 +11,48 @@
 /* Time between requests that brought no certificate. */
 #define ASK_AGAIN_S  30
 #define DIAL_AGAIN_S 600
-/* A key and two certificates as PEM. */
-#define PEM_MAX	     (6 * CERT_DER_MAX)
+/* A key and four certificates as PEM. */
+#define PEM_MAX	     (9 * CERT_DER_MAX)
 
 _Static_assert(SECURE_NAMES_MAX <= WIRE_PEER_NAMES_LEN + 1, "the names must fit a request");
 
 /* --- the issuer ---------------------------------------------------------------------------- */
 
-static int sign(struct secure *s, const struct cert_who *node, const char *names,
-		const gnutls_datum_t *spki, gnutls_x509_crt_t *out)
+/* Both chains as DER; those for browsers may be absent. */
+struct chains {
+	uint32_t n;
+	gnutls_datum_t der[SERVER_CHAINS_MAX];
+};
+
+static void chains_free(struct chains *c)
+{
+	for (int i = 0; i < SERVER_CHAINS_MAX; i++)
+		gnutls_free(c->der[i].data);
+}
+
+static int sign_both(struct secure *s, const struct server_order *order, struct chains *out)
 {
 	const struct credentials *c = &s->member->credentials;
+	gnutls_x509_crt_t crt;
+	int err =
+		sign_server(&order->who, order->names, order->spki, c->issuer, c->issuer_key, &crt);
+
+	if (err)
+		return err;
+	if (gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_DER, &out->der[0]) ||
+	    gnutls_x509_crt_export2(c->issuer, GNUTLS_X509_FMT_DER, &out->der[1]))
+		err = -ENOMEM;
+	else
+		out->n = browser_sign(s, order, out->der + CERT_CHAIN_MAX) ? SERVER_CHAINS_MAX :
+									     CERT_CHAIN_MAX;
+	gnutls_x509_crt_deinit(crt);
+	return err;
+}
+
+/* @out is zeroed before, and to be given to chains_free() in any case. */
+static int sign(struct secure *s, const struct cert_who *node, const char *names,
+		const gnutls_datum_t *spki, struct chains *out)
+{
 	const struct renewal *r = &s->member->renewal;
 	uint32_t days = r->config.node_days;
 	struct cert_who who = *node;
@@ -37,30 +68,34 @@ static int sign(struct secure *s, const struct cert_who *node, const char *names
 	who.not_before = secure_wall_s(s) - CERT_SKEW_S;
 	if (who.not_after <= secure_wall_s(s))
 		return -EACCES;
-	return sign_server(&who, names, spki, c->issuer, c->issuer_key, out);
+	return sign_both(s, &(struct server_order){ who, names, spki }, out);
 }
 
 int server_request_recv(struct env_session *session, const struct wire_peer_renew *m)
 {
 	const gnutls_datum_t spki = { (unsigned char *)m->server_key.data,
 				      (unsigned int)m->server_key.len };
-	struct wire_peer_issued refusal = { .server = true };
+	struct wire_peer_issued reply = { .server = true };
 	char names[WIRE_PEER_NAMES_LEN + 1] = "";
+	struct bytes der[SERVER_CHAINS_MAX];
 	struct secure *s = session->secure;
-	gnutls_x509_crt_t crt;
+	struct chains chains = { .n = 0 };
 	int err;
 
 	if (m->has_server_names)
 		memcpy(names, m->server_names.data, m->server_names.len);
-	err = sign(s, &session->who, names, &spki, &crt);
-	if (err) {
-		refusal.error = (uint32_t)-err;
-		return issued_send_message(session, &refusal);
+	reply.error = (uint32_t)-sign(s, &session->who, names, &spki, &chains);
+	for (uint32_t i = 0; i < chains.n; i++)
+		der[i] = bytes_of(chains.der[i].data, chains.der[i].size);
+	if (!reply.error) {
+		reply.chain = (struct wire_bytes_list){ .v = der, .n = CERT_CHAIN_MAX };
+		reply.browser_chain = (struct wire_bytes_list){ .v = der + CERT_CHAIN_MAX,
+								.n = chains.n - CERT_CHAIN_MAX };
+		env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s has a server certificate for %s",
+			session->who.name, names);
 	}
-	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s has a server certificate for %s",
-		session->who.name, names);
-	err = issued_send(session, crt, ISSUED_SERVER);
-	gnutls_x509_crt_deinit(crt);
+	err = issued_send_message(session, &reply);
+	chains_free(&chains);
 	return err;
 }
 
@@ -77,18 +112,20 @@ static bool append(char *text, size_t *len, const char *what, const gnutls_datum
 }
 
 /* As with a node certificate, a disk that cannot be written is no reason not to use it. */
-static void take(struct secure *s, const gnutls_datum_t *chain)
+static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 {
 	char text[PEM_MAX], path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX] = "it is too long";
 	struct server *server = &s->member->server;
 	gnutls_datum_t pem = { (unsigned char *)text, 0 };
-	size_t len = sizeof(text);
+	size_t len = sizeof(text), last = 0;
 	bool good;
 
 	good = !gnutls_x509_privkey_export_pkcs8(server->key, GNUTLS_X509_FMT_PEM, NULL,
-						 GNUTLS_PKCS_PLAIN, text, &len) &&
-	       append(text, &len, "CERTIFICATE", &chain[0]) &&
-	       append(text, &len, "CERTIFICATE", &chain[1]);
+						 GNUTLS_PKCS_PLAIN, text, &len);
+	for (uint32_t i = 0; i < n && good; i++) {
+		last = len;
+		good = append(text, &len, "CERTIFICATE", &chain[i]);
+	}
 	pem.size = (unsigned int)len;
 	if (!good || server_use_issued(s, &pem, reason)) {
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "the new server certificate is ignored: %s",
@@ -98,41 +135,47 @@ static void take(struct secure *s, const gnutls_datum_t *chain)
 		gnutls_x509_privkey_deinit(server->key);
 		server->key = NULL;
 		secure_path(path, s->member->credentials.dir, SERVER_FILE);
-		if (secure_file_write(path, 0600, text, len, reason))
+		if (secure_file_write(path, 0600, text, len, reason) ||
+		    (n == SERVER_CHAINS_MAX &&
+		     secure_file_write(secure_path(path, s->member->credentials.dir,
+						   SERVER_BROWSER_FILE),
+				       0644, text + last, len - last, reason)))
 			env_log(s->env, ENV_WARN, ENV_SUB_NET,
 				"the new server certificate is in memory only: %s", reason);
 	}
 	explicit_bzero(text, sizeof(text));
 }
 
-void server_issued_recv(struct secure *s, const struct wire_peer_issued *m)
+static uint32_t chain_get(const struct wire_bytes_list *list, gnutls_datum_t *chain)
 {
-	gnutls_datum_t chain[CERT_CHAIN_MAX];
 	struct bytes der;
 	size_t pos = 0;
 	uint32_t n = 0;
 
-	while (n < CERT_CHAIN_MAX && wire_bytes_list_next(&m->chain, &pos, &der))
+	while (n < CERT_CHAIN_MAX && wire_bytes_list_next(list, &pos, &der))
 		chain[n++] = (gnutls_datum_t){ (unsigned char *)der.data, (unsigned int)der.len };
-	if (!m->error && n == CERT_CHAIN_MAX && s->member->server.key)
-		take(s, chain);
+	return n;
+}
+
+void server_issued_recv(struct secure *s, const struct wire_peer_issued *m)
+{
+	gnutls_datum_t chain[SERVER_CHAINS_MAX];
+
+	if (!m->error && chain_get(&m->chain, chain) == CERT_CHAIN_MAX && s->member->server.key)
+		take(s, chain,
+		     CERT_CHAIN_MAX + chain_get(&m->browser_chain, chain + CERT_CHAIN_MAX));
 }
 
 static bool sign_locally(struct secure *s, const gnutls_datum_t *spki)
 {
-	gnutls_datum_t chain[CERT_CHAIN_MAX] = { { NULL, 0 } };
-	const struct credentials *c = &s->member->credentials;
-	gnutls_x509_crt_t crt;
+	struct chains chains = { .n = 0 };
+	int err =
+		sign(s, &s->member->credentials.who, s->member->server.config.names, spki, &chains);
 
-	if (sign(s, &c->who, s->member->server.config.names, spki, &crt))
-		return false;
-	if (!gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_DER, &chain[0]) &&
-	    !gnutls_x509_crt_export2(c->issuer, GNUTLS_X509_FMT_DER, &chain[1]))
-		take(s, chain);
-	gnutls_free(chain[0].data);
-	gnutls_free(chain[1].data);
-	gnutls_x509_crt_deinit(crt);
-	return true;
+	if (!err)
+		take(s, chains.der, chains.n);
+	chains_free(&chains);
+	return !err;
 }
 
 static void send_request(struct secure *s, struct env_session *issuer, const gnutls_datum_t *spki)

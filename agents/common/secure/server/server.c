@@ -35,6 +35,7 @@ void server_exit(struct server *server)
 {
 	cert_exit(&server->own);
 	cert_exit(&server->issued);
+	cert_exit(&server->browser);
 	if (server->key)
 		gnutls_x509_privkey_deinit(server->key);
 	if (server->priority)
@@ -162,13 +163,16 @@ static void own_reload(struct secure *s)
 int server_use_issued(struct secure *s, const gnutls_datum_t *pem, char *reason)
 {
 	struct server *server = &s->member->server;
-	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
-	uint32_t n = chain_import(pem, chain, CERT_CHAIN_MAX);
+	gnutls_x509_crt_t chain[SERVER_CHAINS_MAX];
+	uint32_t n = chain_import(pem, chain, SERVER_CHAINS_MAX);
 	struct cert_who signer, anchor;
-	bool good = n == CERT_CHAIN_MAX && !cert_read(chain[1], &signer) &&
-		    trust_anchor(&s->member->credentials.trust, chain, n, &anchor) &&
-		    !cert_set(&server->issued, chain, n, pem);
+	bool good = n >= CERT_CHAIN_MAX && !cert_read(chain[1], &signer) &&
+		    trust_anchor(&s->member->credentials.trust, chain, CERT_CHAIN_MAX, &anchor) &&
+		    !cert_set(&server->issued, chain, CERT_CHAIN_MAX, pem);
 
+	if (good &&
+	    (n < SERVER_CHAINS_MAX || cert_set(&server->browser, chain + CERT_CHAIN_MAX, 1, pem)))
+		cert_exit(&server->browser);
 	chain_free(chain, n);
 	if (!good) {
 		snprintf(reason, SECURE_REASON_MAX,
@@ -256,13 +260,13 @@ int secure_serve(struct secure *s, const struct secure_server_config *config, ch
 	return 0;
 }
 
-struct member_keys *server_keys_get(struct secure *s)
+struct member_keys *server_keys_get(struct secure *s, bool browser)
 {
 	struct server *server = &s->member->server;
 	struct member_keys *keys = server->own.keys;
 
 	if (!keys && server_issued_valid(s))
-		keys = server->issued.keys;
+		keys = browser && server->browser.keys ? server->browser.keys : server->issued.keys;
 	if (!keys)
 		return member_keys_get(s->member);
 	keys->refs++;

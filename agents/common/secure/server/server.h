@@ -16,8 +16,12 @@
 
 #include <common/secure/secure.h>
 
-/* In the credentials: private key, certificate and issuer as PEM; mode 0600. */
-#define SERVER_FILE "server.pem"
+/* In the credentials: private key, certificate, issuer and the chain for browsers; mode 0600. */
+#define SERVER_FILE	    "server.pem"
+/* The root of that chain, for administrators to import into a browser. */
+#define SERVER_BROWSER_FILE "browser-authority.pem"
+/* Certificates in SERVER_FILE. */
+#define SERVER_CHAINS_MAX   (2 * CERT_CHAIN_MAX)
 
 struct member_keys;
 
@@ -40,6 +44,7 @@ struct server_cert {
  * @own: the administrator's certificate
  * @own_error: why its files could not be read again; empty if they could
  * @issued: the certificate from an issuer
+ * @browser: the same key under that issuer's ECDSA root; may be absent
  * @signer: that issuer
  * @anchor: its authority
  * @key: key of the certificate that is being requested
@@ -52,6 +57,7 @@ struct server {
 	struct server_cert own;
 	char own_error[SECURE_REASON_MAX];
 	struct server_cert issued;
+	struct server_cert browser;
 	struct cert_who signer;
 	struct cert_who anchor;
 	gnutls_x509_privkey_t key;
@@ -67,7 +73,20 @@ void server_exit(struct server *server);
 void server_reload(struct secure *s);
 
 /* What to present to a new client; to be given to member_keys_put(). */
-struct member_keys *server_keys_get(struct secure *s);
+struct member_keys *server_keys_get(struct secure *s, bool browser);
+
+/* What a server certificate is to say: as the arguments of sign_server(). */
+struct server_order {
+	struct cert_who who;
+	const char *names;
+	const gnutls_datum_t *spki;
+};
+
+/* On an issuer: sign for browsers. The caller frees certificate and root in @der in any case. */
+bool browser_sign(struct secure *s, const struct server_order *order, gnutls_datum_t der[2]);
+
+/* Is this ClientHello from a client that cannot verify Ed25519 signatures? */
+bool browser_hello(const gnutls_datum_t *hello);
 
 /* Is there an issued certificate that has not expired and whose signers are not revoked? */
 bool server_issued_valid(const struct secure *s);

@@ -343,12 +343,18 @@ static const struct wire_field ctl_ring_show_fields[] = {
 		.offset = offsetof(struct wire_ctl_ring_show, seq),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "all",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_ring_show, all),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ctl_ring_show_set = {
 	.name = "ctl-ring-show",
 	.fields = ctl_ring_show_fields,
-	.n = 1,
+	.n = 2,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_ctl_ring_show),
 };
@@ -469,12 +475,32 @@ static const struct wire_field ctl_ring_node_fields[] = {
 		.offset = offsetof(struct wire_ctl_ring_node, requests),
 		.has = offsetof(struct wire_ctl_ring_node, has_requests),
 	},
+	[16] = {
+		.name = "missing",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_ring_node, missing),
+		.has = offsetof(struct wire_ctl_ring_node, has_missing),
+	},
+	[17] = {
+		.name = "joining",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_ring_node, joining),
+		.has = WIRE_HAS_NONE,
+	},
+	[18] = {
+		.name = "detail",
+		.kind = WIRE_K_BYTES,
+		.max = 16384ULL,
+		.offset = offsetof(struct wire_ctl_ring_node, detail),
+		.has = offsetof(struct wire_ctl_ring_node, has_detail),
+	},
 };
 
 const struct wire_set wire_ctl_ring_node_set = {
 	.name = "ctl-ring-node",
 	.fields = ctl_ring_node_fields,
-	.n = 16,
+	.n = 19,
 	.required = 0xc7fULL,
 	.size = sizeof(struct wire_ctl_ring_node),
 };
@@ -2330,6 +2356,33 @@ const struct wire_set wire_ctl_problem_set = {
 	.size = sizeof(struct wire_ctl_problem),
 };
 
+static const struct wire_field ctl_node_remove_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_node_remove, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "node",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_ctl_node_remove, node),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_node_remove_set = {
+	.name = "ctl-node-remove",
+	.fields = ctl_node_remove_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ctl_node_remove),
+};
+
 const struct wire_msg wire_ctl_done_msg = {
 	.name = "ctl-done",
 	.doc = "The end of an answer",
@@ -2699,4 +2752,11 @@ const struct wire_msg wire_ctl_problem_msg = {
 	.doc = "A problem that an administrator must see",
 	.set = &wire_ctl_problem_set,
 	.type = WIRE_CTL_PROBLEM,
+};
+
+const struct wire_msg wire_ctl_node_remove_msg = {
+	.name = "ctl-node-remove",
+	.doc = "Retire a member that is down",
+	.set = &wire_ctl_node_remove_set,
+	.type = WIRE_CTL_NODE_REMOVE,
 };

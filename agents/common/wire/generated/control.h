@@ -278,9 +278,11 @@ extern const struct wire_set wire_ctl_status_item_set;
 /**
  * struct wire_ctl_ring_show - Ask for all nodes of the ring, in order
  * @seq: Number of the request
+ * @all: Also list the members that are down or joining
  */
 struct wire_ctl_ring_show {
 	uint32_t seq;
+	bool all;
 };
 
 extern const struct wire_set wire_ctl_ring_show_set;
@@ -289,6 +291,7 @@ extern const struct wire_set wire_ctl_ring_show_set;
 #define WIRE_CTL_RING_NODE_RACK_LEN_MAX	   64
 #define WIRE_CTL_RING_NODE_START_LEN_MAX   1024
 #define WIRE_CTL_RING_NODE_END_LEN_MAX	   1024
+#define WIRE_CTL_RING_NODE_DETAIL_LEN_MAX  16384
 
 /**
  * struct wire_ctl_ring_node - A node of the ring and the arc that it holds
@@ -309,9 +312,14 @@ extern const struct wire_set wire_ctl_ring_show_set;
  * @behind: It may lack newer versions of its keys, and compares them with the other
  *   replicas
  * @requests: Requests that its arc gets in a second
+ * @missing: When it stopped responding, in seconds since 1970
+ * @joining: It runs, but owns no arc
+ * @detail: With all - the roster-detail that it has sent (at most 16384 bytes)
  * @has_start: is @start there?
  * @has_end: is @end there?
  * @has_requests: is @requests there?
+ * @has_missing: is @missing there?
+ * @has_detail: is @detail there?
  */
 struct wire_ctl_ring_node {
 	uint32_t seq;
@@ -330,9 +338,14 @@ struct wire_ctl_ring_node {
 	bool claiming;
 	bool behind;
 	uint64_t requests;
+	uint64_t missing;
+	bool joining;
+	struct bytes detail;
 	bool has_start;
 	bool has_end;
 	bool has_requests;
+	bool has_missing;
+	bool has_detail;
 };
 
 extern const struct wire_set wire_ctl_ring_node_set;
@@ -1210,6 +1223,20 @@ struct wire_ctl_problem {
 
 extern const struct wire_set wire_ctl_problem_set;
 
+#define WIRE_CTL_NODE_REMOVE_NODE_LEN_MAX 64
+
+/**
+ * struct wire_ctl_node_remove - Retire a member that is down
+ * @seq: Number of the request
+ * @node: Its machine, its address, or the start of its identity (at most 64 bytes, UTF-8)
+ */
+struct wire_ctl_node_remove {
+	uint32_t seq;
+	struct bytes node;
+};
+
+extern const struct wire_set wire_ctl_node_remove_set;
+
 /* A whole ctl-done message is never longer. */
 #define WIRE_CTL_DONE_SIZE_MAX 554
 
@@ -1336,7 +1363,7 @@ static inline int wire_ctl_status_item_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-ring-show message is never longer. */
-#define WIRE_CTL_RING_SHOW_SIZE_MAX 26
+#define WIRE_CTL_RING_SHOW_SIZE_MAX 32
 
 extern const struct wire_msg wire_ctl_ring_show_msg;
 
@@ -1379,7 +1406,7 @@ static inline int wire_ctl_ring_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-ring-node message is never longer. */
-#define WIRE_CTL_RING_NODE_SIZE_MAX 2352
+#define WIRE_CTL_RING_NODE_SIZE_MAX 18762
 
 extern const struct wire_msg wire_ctl_ring_node_msg;
 
@@ -3462,6 +3489,48 @@ static inline int wire_ctl_problem_body_decode(const struct wire_header *h,
 					       struct wire_ctl_problem *m)
 {
 	return wire_body_decode(&wire_ctl_problem_msg, h, m);
+}
+
+/* A whole ctl-node-remove message is never longer. */
+#define WIRE_CTL_NODE_REMOVE_SIZE_MAX 96
+
+extern const struct wire_msg wire_ctl_node_remove_msg;
+
+/**
+ * wire_ctl_node_remove_encode() - append a whole message: Retire a member that is down
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_node_remove_encode(const struct wire_ctl_node_remove *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_node_remove_msg, m, out);
+}
+
+/**
+ * wire_ctl_node_remove_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_node_remove_decode(struct bytes in, struct wire_ctl_node_remove *m)
+{
+	return wire_decode(&wire_ctl_node_remove_msg, in, m);
+}
+
+/**
+ * wire_ctl_node_remove_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_node_remove_body_decode(const struct wire_header *h,
+						   struct wire_ctl_node_remove *m)
+{
+	return wire_body_decode(&wire_ctl_node_remove_msg, h, m);
 }
 
 #endif

@@ -716,6 +716,307 @@ const struct wire_set wire_ring_witness_record_set = {
 	.size = sizeof(struct wire_ring_witness_record),
 };
 
+static const struct wire_field roster_entry_fields[] = {
+	[0] = {
+		.name = "id",
+		.kind = WIRE_K_ID,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_roster_entry, id),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "addr",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_roster_entry, addr),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "machine",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_roster_entry, machine),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "rack",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_roster_entry, rack),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "class",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_roster_entry, class),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "missing",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_entry, missing),
+		.has = offsetof(struct wire_roster_entry, has_missing),
+	},
+	[6] = {
+		.name = "retired",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_entry, retired),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_roster_entry_set = {
+	.name = "roster-entry",
+	.fields = roster_entry_fields,
+	.n = 7,
+	.required = 0x1fULL,
+	.size = sizeof(struct wire_roster_entry),
+};
+
+static const struct wire_field roster_record_fields[] = {
+	[0] = {
+		.name = "entries",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_entry_set,
+		.offset = offsetof(struct wire_roster_record, entries),
+		.has = WIRE_HAS_NONE,
+		.count_max = 1024,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_roster_record_set = {
+	.name = "roster-record",
+	.fields = roster_record_fields,
+	.n = 1,
+	.size = sizeof(struct wire_roster_record),
+};
+
+static const struct wire_field roster_query_fields[] = {
+	[0] = {
+		.name = "sender",
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_entry_set,
+		.offset = offsetof(struct wire_roster_query, sender),
+		.has = offsetof(struct wire_roster_query, has_sender),
+	},
+	[1] = {
+		.name = "owner",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_query, owner),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "absent",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_entry_set,
+		.offset = offsetof(struct wire_roster_query, absent),
+		.has = WIRE_HAS_NONE,
+		.count_max = 4,
+		.list = 0,
+	},
+	[3] = {
+		.name = "services",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_query, services),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_roster_query_set = {
+	.name = "roster-query",
+	.fields = roster_query_fields,
+	.n = 4,
+	.size = sizeof(struct wire_roster_query),
+};
+
+static const struct wire_field roster_problem_fields[] = {
+	[0] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_roster_problem, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "text",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_roster_problem, text),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "critical",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_problem, critical),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "agent",
+		.kind = WIRE_K_STRING,
+		.max = 15ULL,
+		.offset = offsetof(struct wire_roster_problem, agent),
+		.has = offsetof(struct wire_roster_problem, has_agent),
+	},
+};
+
+const struct wire_set wire_roster_problem_set = {
+	.name = "roster-problem",
+	.fields = roster_problem_fields,
+	.n = 4,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_roster_problem),
+};
+
+static const struct wire_field roster_service_fields[] = {
+	[0] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 127ULL,
+		.offset = offsetof(struct wire_roster_service, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "state",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 127ULL,
+		.offset = offsetof(struct wire_roster_service, state),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "vnode",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_service, vnode),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "good",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_service, good),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_roster_service_set = {
+	.name = "roster-service",
+	.fields = roster_service_fields,
+	.n = 4,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_roster_service),
+};
+
+static const struct wire_field roster_detail_fields[] = {
+	[0] = {
+		.name = "version",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_roster_detail, version),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "uptime-ms",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_detail, uptime_ms),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "disk-free",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_detail, disk_free),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "disk-size",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_detail, disk_size),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "expires",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_detail, expires),
+		.has = offsetof(struct wire_roster_detail, has_expires),
+	},
+	[5] = {
+		.name = "reads",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_roster_detail, reads),
+		.has = offsetof(struct wire_roster_detail, has_reads),
+	},
+	[6] = {
+		.name = "commits",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_roster_detail, commits),
+		.has = offsetof(struct wire_roster_detail, has_commits),
+	},
+	[7] = {
+		.name = "problems",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_problem_set,
+		.offset = offsetof(struct wire_roster_detail, problems),
+		.has = WIRE_HAS_NONE,
+		.count_max = 4,
+		.list = 0,
+	},
+	[8] = {
+		.name = "absent",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_entry_set,
+		.offset = offsetof(struct wire_roster_detail, absent),
+		.has = WIRE_HAS_NONE,
+		.count_max = 8,
+		.list = 1,
+	},
+	[9] = {
+		.name = "services",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_service_set,
+		.offset = offsetof(struct wire_roster_detail, services),
+		.has = WIRE_HAS_NONE,
+		.count_max = 32,
+		.list = 2,
+	},
+	[10] = {
+		.name = "omitted",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_roster_detail, omitted),
+		.has = offsetof(struct wire_roster_detail, has_omitted),
+	},
+};
+
+const struct wire_set wire_roster_detail_set = {
+	.name = "roster-detail",
+	.fields = roster_detail_fields,
+	.n = 11,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_roster_detail),
+};
+
 static const struct wire_field ring_find_fields[] = {
 	[0] = {
 		.name = "grid",
@@ -1093,12 +1394,19 @@ static const struct wire_field ring_describe_fields[] = {
 		.offset = offsetof(struct wire_ring_describe, copy),
 		.has = offsetof(struct wire_ring_describe, has_copy),
 	},
+	[5] = {
+		.name = "detail",
+		.kind = WIRE_K_BYTES,
+		.max = 6144ULL,
+		.offset = offsetof(struct wire_ring_describe, detail),
+		.has = offsetof(struct wire_ring_describe, has_detail),
+	},
 };
 
 const struct wire_set wire_ring_describe_set = {
 	.name = "ring-describe",
 	.fields = ring_describe_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ring_describe),
 };
@@ -1180,12 +1488,19 @@ static const struct wire_field ring_describe_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_describe_answer, remembered),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "detail",
+		.kind = WIRE_K_BYTES,
+		.max = 16384ULL,
+		.offset = offsetof(struct wire_ring_describe_answer, detail),
+		.has = offsetof(struct wire_ring_describe_answer, has_detail),
+	},
 };
 
 const struct wire_set wire_ring_describe_answer_set = {
 	.name = "ring-describe-answer",
 	.fields = ring_describe_answer_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_describe_answer),
 };

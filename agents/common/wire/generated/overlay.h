@@ -553,6 +553,251 @@ struct wire_ring_witness_record {
 
 extern const struct wire_set wire_ring_witness_record_set;
 
+#define WIRE_ROSTER_ENTRY_MACHINE_LEN_MAX 63
+#define WIRE_ROSTER_ENTRY_RACK_LEN_MAX	  63
+
+/**
+ * struct wire_roster_entry - A present or former member of the grid
+ * @id: Identity
+ * @addr: Address of its peer socket
+ * @machine: Its machine; may be empty (at most 63 bytes, UTF-8)
+ * @rack: Its rack; may be empty (at most 63 bytes, UTF-8)
+ * @class: Its last replica class (0 to 6)
+ * @missing: When it stopped responding, in seconds since 1970
+ * @retired: It has left the grid or was removed
+ * @has_missing: is @missing there?
+ */
+struct wire_roster_entry {
+	struct xos_id id;
+	struct xos_addr addr;
+	struct bytes machine;
+	struct bytes rack;
+	uint8_t class;
+	uint64_t missing;
+	bool retired;
+	bool has_missing;
+};
+
+extern const struct wire_set wire_roster_entry_set;
+
+/**
+ * struct wire_roster_entry_list - list of struct wire_roster_entry
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_roster_entry_list {
+	const struct wire_roster_entry *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_roster_entry_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_roster_entry_list_next(const struct wire_roster_entry_list *l, size_t *pos,
+					       struct wire_roster_entry *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_entry_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_ROSTER_RECORD_ENTRIES_COUNT_MAX 1024
+
+/**
+ * struct wire_roster_record - The stored list of members
+ * @entries: Members (at most 1024 elements)
+ */
+struct wire_roster_record {
+	struct wire_roster_entry_list entries;
+};
+
+extern const struct wire_set wire_roster_record_set;
+
+#define WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX 4
+
+/**
+ * struct wire_roster_query - The detail of a ring-describe
+ * @sender: The sender; absent for a client
+ * @owner: The sender owns an arc
+ * @absent: Members that are down, or were just retired (at most 4 elements)
+ * @services: Asks for the services and problems of the machine's other agents
+ * @has_sender: is @sender there?
+ */
+struct wire_roster_query {
+	struct wire_roster_entry sender;
+	bool owner;
+	struct wire_roster_entry_list absent;
+	bool services;
+	bool has_sender;
+};
+
+extern const struct wire_set wire_roster_query_set;
+
+#define WIRE_ROSTER_PROBLEM_NAME_LEN_MAX  63
+#define WIRE_ROSTER_PROBLEM_TEXT_LEN_MAX  512
+#define WIRE_ROSTER_PROBLEM_AGENT_LEN_MAX 15
+
+/**
+ * struct wire_roster_problem - A problem that a node reports about itself
+ * @name: Stable name (at most 63 bytes, UTF-8)
+ * @text: What is wrong and what to do (at most 512 bytes, UTF-8)
+ * @critical: The node cannot do its job
+ * @agent: The agent that reports it; absent for xosd (at most 15 bytes, UTF-8)
+ * @has_agent: is @agent there?
+ */
+struct wire_roster_problem {
+	struct bytes name;
+	struct bytes text;
+	bool critical;
+	struct bytes agent;
+	bool has_agent;
+};
+
+extern const struct wire_set wire_roster_problem_set;
+
+/**
+ * struct wire_roster_problem_list - list of struct wire_roster_problem
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_roster_problem_list {
+	const struct wire_roster_problem *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_roster_problem_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_roster_problem_list_next(const struct wire_roster_problem_list *l,
+						 size_t *pos, struct wire_roster_problem *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_problem_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_ROSTER_SERVICE_NAME_LEN_MAX  127
+#define WIRE_ROSTER_SERVICE_STATE_LEN_MAX 127
+
+/**
+ * struct wire_roster_service - A virtual node or a distributed server on a node's machine
+ * @name: Its name or address (at most 127 bytes, UTF-8)
+ * @state: Its state there, as text (at most 127 bytes, UTF-8)
+ * @vnode: It is a virtual node
+ * @good: It needs no attention
+ */
+struct wire_roster_service {
+	struct bytes name;
+	struct bytes state;
+	bool vnode;
+	bool good;
+};
+
+extern const struct wire_set wire_roster_service_set;
+
+/**
+ * struct wire_roster_service_list - list of struct wire_roster_service
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_roster_service_list {
+	const struct wire_roster_service *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_roster_service_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_roster_service_list_next(const struct wire_roster_service_list *l,
+						 size_t *pos, struct wire_roster_service *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_service_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_ROSTER_DETAIL_VERSION_LEN_MAX    63
+#define WIRE_ROSTER_DETAIL_READS_LEN_MAX      256
+#define WIRE_ROSTER_DETAIL_COMMITS_LEN_MAX    256
+#define WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX 4
+#define WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX   8
+#define WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX 32
+
+/**
+ * struct wire_roster_detail - The detail of a ring-describe-answer
+ * @version: Version of xosd (at most 63 bytes, UTF-8)
+ * @uptime_ms: Time since its start
+ * @disk_free: Bytes available in the data directory
+ * @disk_size: Size of that file system; 0 if unknown
+ * @expires: Earliest expiry in its certificate chain, in seconds since 1970
+ * @reads: Latency of reads, as the low 32 bits of each bucket's count (at most 256 bytes)
+ * @commits: Latency of commits, likewise (at most 256 bytes)
+ * @problems: Its own problems (at most 4 elements)
+ * @absent: Members that are down, and those of the query that are retired (at most 8
+ *   elements)
+ * @services: If the query asks for them (at most 32 elements)
+ * @omitted: Services that did not fit
+ * @has_expires: is @expires there?
+ * @has_reads: is @reads there?
+ * @has_commits: is @commits there?
+ * @has_omitted: is @omitted there?
+ */
+struct wire_roster_detail {
+	struct bytes version;
+	uint64_t uptime_ms;
+	uint64_t disk_free;
+	uint64_t disk_size;
+	uint64_t expires;
+	struct bytes reads;
+	struct bytes commits;
+	struct wire_roster_problem_list problems;
+	struct wire_roster_entry_list absent;
+	struct wire_roster_service_list services;
+	uint32_t omitted;
+	bool has_expires;
+	bool has_reads;
+	bool has_commits;
+	bool has_omitted;
+};
+
+extern const struct wire_set wire_roster_detail_set;
+
 #define WIRE_RING_FIND_KEY_LEN_MAX 1024
 
 /**
@@ -705,6 +950,8 @@ struct wire_ring_finger_answer {
 
 extern const struct wire_set wire_ring_finger_answer_set;
 
+#define WIRE_RING_DESCRIBE_DETAIL_LEN_MAX 6144
+
 /**
  * struct wire_ring_describe - Ask a node for itself and its neighbours
  * @grid: Identity of the grid, drawn by its founder; 0 when the sender does not know it
@@ -714,8 +961,10 @@ extern const struct wire_set wire_ring_finger_answer_set;
  * @report: Asks for a report and a verdict instead of the neighbours. Valid on streams
  *   only
  * @copy: With report - a node with the receiver's identity is starting there
+ * @detail: A roster-query; asks for a detail in the answer (at most 6144 bytes)
  * @has_report: is @report there?
  * @has_copy: is @copy there?
+ * @has_detail: is @detail there?
  */
 struct wire_ring_describe {
 	uint64_t grid;
@@ -723,13 +972,16 @@ struct wire_ring_describe {
 	bool client;
 	struct wire_ring_report report;
 	struct wire_ring_place copy;
+	struct bytes detail;
 	bool has_report;
 	bool has_copy;
+	bool has_detail;
 };
 
 extern const struct wire_set wire_ring_describe_set;
 
 #define WIRE_RING_DESCRIBE_ANSWER_SUCC_COUNT_MAX 8
+#define WIRE_RING_DESCRIBE_ANSWER_DETAIL_LEN_MAX 16384
 
 /**
  * struct wire_ring_describe_answer - Answer to ring-describe
@@ -745,10 +997,12 @@ extern const struct wire_set wire_ring_describe_set;
  * @original: With the verdicts stale and duplicate - where the original runs or ran
  * @remembered: With report - the sender's grid has had a member at the requester's
  *   address
+ * @detail: A roster-detail (at most 16384 bytes)
  * @has_member: is @member there?
  * @has_report: is @report there?
  * @has_verdict: is @verdict there?
  * @has_original: is @original there?
+ * @has_detail: is @detail there?
  */
 struct wire_ring_describe_answer {
 	uint64_t grid;
@@ -761,10 +1015,12 @@ struct wire_ring_describe_answer {
 	uint8_t verdict;
 	struct wire_ring_place original;
 	bool remembered;
+	struct bytes detail;
 	bool has_member;
 	bool has_report;
 	bool has_verdict;
 	bool has_original;
+	bool has_detail;
 };
 
 extern const struct wire_set wire_ring_describe_answer_set;
@@ -1349,7 +1605,7 @@ static inline int wire_ring_finger_answer_body_decode(const struct wire_header *
 }
 
 /* A whole ring-describe message is never longer. */
-#define WIRE_RING_DESCRIBE_SIZE_MAX 500
+#define WIRE_RING_DESCRIBE_SIZE_MAX 6650
 
 extern const struct wire_msg wire_ring_describe_msg;
 
@@ -1392,7 +1648,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 12625
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29015
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

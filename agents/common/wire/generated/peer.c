@@ -228,12 +228,18 @@ static const struct wire_field peer_token_fields[] = {
 		.offset = offsetof(struct wire_peer_token, signature),
 		.has = offsetof(struct wire_peer_token, has_signature),
 	},
+	[6] = {
+		.name = "reusable",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_peer_token, reusable),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_peer_token_set = {
 	.name = "peer-token",
 	.fields = peer_token_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_peer_token),
 };
@@ -358,12 +364,22 @@ static const struct wire_field peer_issued_fields[] = {
 		.offset = offsetof(struct wire_peer_issued, server),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "browser-chain",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_LIST,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_peer_issued, browser_chain),
+		.has = WIRE_HAS_NONE,
+		.count_max = 2,
+		.list = 2,
+	},
 };
 
 const struct wire_set wire_peer_issued_set = {
 	.name = "peer-issued",
 	.fields = peer_issued_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_peer_issued),
 };

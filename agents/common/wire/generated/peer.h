@@ -168,6 +168,7 @@ extern const struct wire_set wire_peer_keys_set;
  * @name: Name of the holder; absent when the holder may choose it (at most 63 bytes,
  *   UTF-8)
  * @signature: Ed25519 signature (64 bytes)
+ * @reusable: The token yields any number of certificates until it expires
  * @has_name: is @name there?
  * @has_signature: is @signature there?
  */
@@ -178,6 +179,7 @@ struct wire_peer_token {
 	uint64_t expires;
 	struct bytes name;
 	struct bytes signature;
+	bool reusable;
 	bool has_name;
 	bool has_signature;
 };
@@ -228,12 +230,14 @@ struct wire_peer_renew {
 
 extern const struct wire_set wire_peer_renew_set;
 
-#define WIRE_PEER_ISSUED_TEXT_LEN_MAX	       128
-#define WIRE_PEER_ISSUED_CHAIN_LEN_MAX	       2048
-#define WIRE_PEER_ISSUED_CHAIN_COUNT_MAX       2
-#define WIRE_PEER_ISSUED_AUTHORITIES_LEN_MAX   2048
-#define WIRE_PEER_ISSUED_AUTHORITIES_COUNT_MAX 8
-#define WIRE_PEER_ISSUED_SEED_LEN_MAX	       32
+#define WIRE_PEER_ISSUED_TEXT_LEN_MAX		 128
+#define WIRE_PEER_ISSUED_CHAIN_LEN_MAX		 2048
+#define WIRE_PEER_ISSUED_CHAIN_COUNT_MAX	 2
+#define WIRE_PEER_ISSUED_AUTHORITIES_LEN_MAX	 2048
+#define WIRE_PEER_ISSUED_AUTHORITIES_COUNT_MAX	 8
+#define WIRE_PEER_ISSUED_SEED_LEN_MAX		 32
+#define WIRE_PEER_ISSUED_BROWSER_CHAIN_LEN_MAX	 2048
+#define WIRE_PEER_ISSUED_BROWSER_CHAIN_COUNT_MAX 2
 
 /**
  * struct wire_peer_issued - Answer to peer-join and peer-renew
@@ -244,6 +248,8 @@ extern const struct wire_set wire_peer_renew_set;
  * @authorities: Authorities as DER (at most 2048 bytes, at most 8 elements)
  * @seed: What nodes hash with (32 bytes)
  * @server: The reply is to a request for a server certificate
+ * @browser_chain: With server - a certificate for the same key with an ECDSA signature,
+ *   and its root (at most 2048 bytes, at most 2 elements)
  * @has_text: is @text there?
  * @has_seed: is @seed there?
  */
@@ -254,6 +260,7 @@ struct wire_peer_issued {
 	struct wire_bytes_list authorities;
 	struct bytes seed;
 	bool server;
+	struct wire_bytes_list browser_chain;
 	bool has_text;
 	bool has_seed;
 };
@@ -431,7 +438,7 @@ static inline int wire_peer_keys_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole peer-token message is never longer. */
-#define WIRE_PEER_TOKEN_SIZE_MAX 267
+#define WIRE_PEER_TOKEN_SIZE_MAX 273
 
 extern const struct wire_msg wire_peer_token_msg;
 
@@ -559,7 +566,7 @@ static inline int wire_peer_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole peer-issued message is never longer. */
-#define WIRE_PEER_ISSUED_SIZE_MAX 20744
+#define WIRE_PEER_ISSUED_SIZE_MAX 24852
 
 extern const struct wire_msg wire_peer_issued_msg;
 

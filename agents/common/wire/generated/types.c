@@ -232,6 +232,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ctl_problems_msg;
 	case WIRE_CTL_PROBLEM:
 		return &wire_ctl_problem_msg;
+	case WIRE_CTL_NODE_REMOVE:
+		return &wire_ctl_node_remove_msg;
 	case WIRE_HCTL_STATUS:
 		return &wire_hctl_status_msg;
 	case WIRE_HCTL_STATUS_ITEM:

@@ -140,6 +140,7 @@
  * @WIRE_CTL_KEY_PINNED: A snapshot can be read
  * @WIRE_CTL_PROBLEMS: Request the current problems of an agent
  * @WIRE_CTL_PROBLEM: A problem that an administrator must see
+ * @WIRE_CTL_NODE_REMOVE: Retire a member that is down
  * @WIRE_HCTL_STATUS: Ask how the agent is
  * @WIRE_HCTL_STATUS_ITEM: How the agent is
  * @WIRE_HCTL_VIP_SHOW: Ask for the addresses
@@ -465,6 +466,7 @@ enum wire_type {
 	WIRE_CTL_KEY_PINNED = 0x0833,
 	WIRE_CTL_PROBLEMS = 0x0834,
 	WIRE_CTL_PROBLEM = 0x0835,
+	WIRE_CTL_NODE_REMOVE = 0x0836,
 	WIRE_HCTL_STATUS = 0x0901,
 	WIRE_HCTL_STATUS_ITEM = 0x0902,
 	WIRE_HCTL_VIP_SHOW = 0x0903,

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Server certificates for browsers, which cannot verify the Ed25519 signatures of a virtual
+ * organisation. An issuer signs each server key a second time, under an ECDSA root of its own that
+ * no agent trusts. A node presents that chain to the clients that do not offer Ed25519.
+ */
+#include <common/secure/pki/authority.h>
+#include <common/secure/pki/lifetime.h>
+#include <common/secure/pki/sign.h>
+#include <common/secure/secure_impl.h>
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <common/base/be.h>
+
+/* In an issuer's credentials: private key and certificate of the root as PEM; mode 0600. */
+#define ROOT_FILE		 "browser-issuer.pem"
+/* RFC 8446, sections 4.2 and 4.2.3. */
+#define EXT_SIGNATURE_ALGORITHMS 13
+#define SIGNATURE_ED25519	 0x0807
+
+static int root_create(const struct secure *s, const char *path, char *reason)
+{
+	struct cert_who who = s->member->renewal.held;
+	gnutls_datum_t key_pem = { NULL, 0 }, crt_pem = { NULL, 0 };
+	char text[4 * CERT_DER_MAX];
+	gnutls_x509_privkey_t key;
+	gnutls_x509_crt_t crt = NULL;
+	int err = sign_key_new_ecdsa(&key);
+
+	if (err)
+		return err;
+	who.not_before = secure_wall_s(s) - CERT_SKEW_S;
+	who.not_after = secure_wall_s(s) + (int64_t)AUTHORITY_DAYS * LIFETIME_DAY_S;
+	if (sign_browser_root(&who, key, &crt) ||
+	    gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN,
+					      &key_pem) ||
+	    gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &crt_pem))
+		err = -EIO;
+	if (!err) {
+		snprintf(text, sizeof(text), "%s%s", key_pem.data, crt_pem.data);
+		err = secure_file_write(path, 0600, text, strlen(text), reason);
+		explicit_bzero(text, sizeof(text));
+	}
+	if (key_pem.data)
+		explicit_bzero(key_pem.data, key_pem.size);
+	gnutls_free(key_pem.data);
+	gnutls_free(crt_pem.data);
+	gnutls_x509_crt_deinit(crt);
+	gnutls_x509_privkey_deinit(key);
+	return err;
+}
+
+/* Return: -ESTALE if the root expires before the certificate would. */
+static int root_sign(const char *path, const struct server_order *order, gnutls_datum_t der[2],
+		     char *reason)
+{
+	gnutls_x509_crt_t root = NULL, leaf = NULL;
+	gnutls_privkey_t key = NULL;
+	struct secure_blob text;
+	gnutls_datum_t pem;
+	int err = secure_file_read(path, true, &text, reason);
+
+	if (err)
+		return err;
+	pem = (gnutls_datum_t){ text.data, (unsigned int)text.len };
+	if (gnutls_x509_crt_init(&root) || gnutls_privkey_init(&key) ||
+	    gnutls_x509_crt_import(root, &pem, GNUTLS_X509_FMT_PEM) ||
+	    gnutls_privkey_import_x509_raw(key, &pem, GNUTLS_X509_FMT_PEM, NULL, 0))
+		err = -EBADMSG;
+	else if (gnutls_x509_crt_get_expiration_time(root) < order->who.not_after)
+		err = -ESTALE;
+	else if (sign_server(&order->who, order->names, order->spki, root, key, &leaf) ||
+		 gnutls_x509_crt_export2(leaf, GNUTLS_X509_FMT_DER, &der[0]) ||
+		 gnutls_x509_crt_export2(root, GNUTLS_X509_FMT_DER, &der[1]))
+		err = -EIO;
+	gnutls_x509_crt_deinit(leaf);
+	gnutls_x509_crt_deinit(root);
+	gnutls_privkey_deinit(key);
+	secure_blob_wipe(&text);
+	return err;
+}
+
+bool browser_sign(struct secure *s, const struct server_order *order, gnutls_datum_t der[2])
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX] = "";
+	int err;
+
+	if (!*s->member->credentials.dir)
+		return false;
+	secure_path(path, s->member->credentials.dir, ROOT_FILE);
+	err = root_sign(path, order, der, reason);
+	if (err == -ENOENT || err == -ESTALE) {
+		*reason = 0;
+		err = root_create(s, path, reason);
+		if (!err)
+			err = root_sign(path, order, der, reason);
+	}
+	if (err)
+		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot sign a certificate for browsers: %s",
+			*reason ? reason : ROOT_FILE " is unusable; remove it");
+	return !err;
+}
+
+static int find_ed25519(void *ctx, unsigned int extension, const unsigned char *data,
+			unsigned int len)
+{
+	bool *offered = ctx;
+
+	for (unsigned int at = 2; extension == EXT_SIGNATURE_ALGORITHMS && at + 2 <= len; at += 2)
+		*offered |= be16_load(data + at) == SIGNATURE_ED25519;
+	return 0;
+}
+
+bool browser_hello(const gnutls_datum_t *hello)
+{
+	bool offered = false;
+
+	return !gnutls_ext_raw_parse(&offered, find_ed25519, hello,
+				     GNUTLS_EXT_RAW_FLAG_TLS_CLIENT_HELLO) &&
+	       !offered;
+}

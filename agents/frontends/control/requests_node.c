@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests that the roster answers: status, node show and node remove. */
+#include "requests_impl.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+struct roster_request {
+	struct request req;
+	struct roster_walk walk;
+	char name[WIRE_CTL_NAME_MAX + 1];
+};
+
+static void cancel(struct request *req)
+{
+	roster_walk_cancel(&((struct roster_request *)req)->walk);
+}
+
+static void walk_then(struct roster_request *r, void (*done)(struct roster_walk *walk))
+{
+	int err;
+
+	r->walk.done = done;
+	r->walk.ctx = r;
+	err = roster_walk_start(r->req.all->roster, &r->walk);
+	if (err)
+		request_end(&r->req, err, NULL);
+}
+
+static void status_walked(struct roster_walk *walk)
+{
+	struct roster_request *r = walk->ctx;
+	struct wire_ctl_status_item m;
+	struct buf b = control_room();
+
+	requests_status(r->req.all, &walk->ring, &m);
+	m.seq = r->req.seq;
+	if (!wire_ctl_status_item_encode(&m, &b))
+		control_send(r->req.client, buf_bytes(&b));
+	request_end(&r->req, 0, NULL);
+}
+
+void handle_status(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct roster_request *r;
+	struct wire_ctl_status m;
+
+	if (wire_ctl_status_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	r = request_start(all, client, m.seq, sizeof(*r), cancel);
+	if (r)
+		walk_then(r, status_walked);
+}
+
+static void members_walked(struct roster_walk *walk)
+{
+	struct roster_request *r = walk->ctx;
+	const struct roster *roster = r->req.all->roster;
+
+	for (uint32_t i = 0; i < roster->n; i++) {
+		if (roster->members[i]->state != ROSTER_RETIRED)
+			request_say_node(&r->req, &roster->members[i]->ring, roster->members[i]);
+	}
+	if (roster->n)
+		request_end(&r->req, 0, NULL);
+	else
+		request_end(&r->req, walk->ring.status, request_walk_text(walk->ring.status));
+}
+
+void request_members(struct requests *all, struct control_client *client, uint32_t seq)
+{
+	struct roster_request *r = request_start(all, client, seq, sizeof(*r), cancel);
+
+	if (!r)
+		return;
+	r->walk.services = true;
+	walk_then(r, members_walked);
+}
+
+static void removal_spread(struct roster_walk *walk)
+{
+	struct roster_request *r = walk->ctx;
+
+	request_end(&r->req, 0, NULL);
+}
+
+static void removal_checked(struct roster_walk *walk)
+{
+	struct roster_request *r = walk->ctx;
+	int err = roster_remove(r->req.all->roster, r->name);
+
+	if (!err)
+		walk_then(r, removal_spread);
+	else if (err == -EBUSY)
+		request_end(&r->req, err,
+			    "that node is running; to retire it, run \"xosctl ring leave\" on it");
+	else if (err == -ENOTUNIQ)
+		request_end(&r->req, err,
+			    "several nodes match; give the identity from \"xosctl node show\"");
+	else
+		request_end(&r->req, err, "the grid has no such node; see \"xosctl node show\"");
+}
+
+void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	struct wire_ctl_node_remove m;
+	struct roster_request *r;
+
+	if (wire_ctl_node_remove_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	if (!request_admin(all, client, m.seq, "node-remove"))
+		return;
+	r = request_start(all, client, m.seq, sizeof(*r), cancel);
+	if (!r)
+		return;
+	if (m.node.len)
+		memcpy(r->name, m.node.data, m.node.len);
+	walk_then(r, removal_checked);
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The console's script and style sheet; the Makefile turns each file into a list of bytes. */
+#include "console.h"
+
+static const uint8_t script[] = {
+#include "console.js.inc"
+};
+
+static const uint8_t style[] = {
+#include "console.css.inc"
+};
+
+const char *console_asset(struct bytes path, struct bytes *data)
+{
+	if (bytes_eq(path, bytes_str(CONSOLE_SCRIPT))) {
+		*data = bytes_of(script, sizeof(script));
+		return "text/javascript; charset=utf-8";
+	}
+	if (bytes_eq(path, bytes_str(CONSOLE_STYLE))) {
+		*data = bytes_of(style, sizeof(style));
+		return "text/css; charset=utf-8";
+	}
+	return NULL;
+}

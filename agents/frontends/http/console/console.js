@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Refreshes the page that xosd renders, draws the graphs, and uses the HTTP API for topics and
+// selections. Text from the grid enters the document only through textContent.
+'use strict';
+
+const REFRESH_MS = 2000;
+const HISTORY_MS = 5 * 60 * 1000;
+const TIMEOUT_MS = 15000;
+const KINDS = ['reads', 'commits'];
+const CHART = { width: 520, height: 150, left: 52, top: 8, bottom: 20 };
+
+const byId = id => document.getElementById(id);
+const numbers = text => text.split(',').map(Number);
+const boundsMs = numbers(document.body.dataset.bounds).map(us => us / 1000);
+const points = [];
+let previous = new Map();
+
+function element(tag, text) {
+	const e = document.createElement(tag);
+
+	e.textContent = text;
+	return e;
+}
+
+function svgElement(tag, attributes, text = '') {
+	const e = document.createElementNS('http://www.w3.org/2000/svg', tag);
+
+	for (const [name, value] of Object.entries(attributes))
+		e.setAttribute(name, value);
+	e.textContent = text;
+	return e;
+}
+
+function table(heads, rows) {
+	const t = document.createElement('table');
+	const body = t.createTBody();
+
+	t.createTHead().insertRow().append(...heads.map(head => element('th', head)));
+	for (const row of rows)
+		body.insertRow().append(...row.map(cell => element('td', cell)));
+	return t;
+}
+
+// Interpolates within the bucket, as histogram_quantile() of Prometheus does.
+function percentile(buckets, fraction) {
+	let rank = fraction * buckets.reduce((a, b) => a + b, 0);
+
+	if (!rank)
+		return null;
+	for (const [i, bound] of boundsMs.entries()) {
+		const lower = i ? boundsMs[i - 1] : 0;
+
+		if (rank <= buckets[i])
+			return lower + (bound - lower) * rank / buckets[i];
+		rank -= buckets[i];
+	}
+	return boundsMs.at(-1);
+}
+
+// Add a point from the histograms of all nodes. Counts wrap at 2^32, and a restart resets them.
+function sample() {
+	const nodes = [...document.querySelectorAll('[data-node]')].map(cell => cell.dataset);
+	const point = { time: Date.now() };
+
+	for (const kind of KINDS) {
+		const rates = new Array(boundsMs.length + 1).fill(0);
+
+		for (const now of nodes) {
+			const before = previous.get(now.node);
+			const seconds = before ? (now.uptime - before.uptime) / 1000 : 0;
+
+			if (seconds <= 0)
+				continue;
+			const old = numbers(before[kind]);
+
+			numbers(now[kind]).forEach((n, i) => rates[i] += ((n - old[i]) >>> 0) / seconds);
+		}
+		point[kind] = { rate: rates.reduce((a, b) => a + b, 0), p99: percentile(rates, 0.99) };
+	}
+	if (previous.size)
+		points.push(point);
+	previous = new Map(nodes.map(node => [node.node, { ...node }]));
+	while (points.length && points[0].time < point.time - HISTORY_MS)
+		points.shift();
+}
+
+const format = value => value.toLocaleString('en', { maximumSignificantDigits: 3 });
+
+function draw(field, unit) {
+	const { width, height, left, top, bottom } = CHART;
+	const peak = Math.max(1, ...points.flatMap(p => KINDS.map(kind => p[kind][field] ?? 0)));
+	const step = 10 ** Math.floor(Math.log10(peak));
+	const max = Math.ceil(peak / step) * step;
+	const end = points.at(-1).time;
+	const span = Math.max(end - points[0].time, 5 * REFRESH_MS);
+	const x = time => width - 2 - (end - time) / span * (width - 2 - left);
+	const y = value => top + (1 - value / max) * (height - top - bottom);
+	const parts = [0, max / 2, max].flatMap(v => [
+		svgElement('line', { x1: left, x2: width, y1: y(v), y2: y(v) }),
+		svgElement('text', { x: left - 6, y: y(v) + 4, 'text-anchor': 'end' }, format(v)),
+	]);
+
+	parts.push(svgElement('text', { x: left, y: height - 4 }, `${Math.round(span / 1000)} s ago`),
+		   svgElement('text', { x: width, y: height - 4, 'text-anchor': 'end' }, 'now'));
+	for (const kind of KINDS) {
+		const values = points.map(p => p[kind][field]);
+		const d = values.map((v, i) => v === null ? '' :
+			`${(values[i - 1] ?? null) === null ? 'M' : 'L'}${x(points[i].time)} ${y(v)}h0`);
+		const last = values.at(-1);
+
+		parts.push(svgElement('path', { class: kind, d: d.join('') }));
+		byId(`${field}-${kind}`).textContent = last === null ? 'idle' : format(last) + unit;
+	}
+	byId(field).setAttribute('viewBox', `0 0 ${width} ${height}`);
+	byId(field).replaceChildren(...parts);
+}
+
+const request = (path, options) => fetch(path, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options });
+
+async function refreshPage() {
+	const response = await request('/');
+
+	if (!response.ok)
+		throw new Error((await response.text()).trim());
+	const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+
+	document.title = page.title;
+	for (const part of page.querySelectorAll('.live')) {
+		const shown = byId(part.id);
+
+		// Replacing a part would drop the user's selection in it.
+		if (getSelection().isCollapsed || !getSelection().containsNode(shown, true))
+			shown.replaceWith(part);
+	}
+}
+
+async function refresh() {
+	try {
+		if (!document.hidden) {
+			await refreshPage();
+			sample();
+			if (points.length) {
+				draw('rate', '/s');
+				draw('p99', ' ms');
+			}
+			byId('stale').hidden = true;
+		}
+	} catch (error) {
+		byId('stale').textContent =
+			`This node does not respond (${error.message}). The page below is out of date.`;
+		byId('stale').hidden = false;
+	}
+	setTimeout(refresh, REFRESH_MS);
+}
+
+for (const part of document.querySelectorAll('.scripted'))
+	part.hidden = false;
+sample();
+setTimeout(refresh, REFRESH_MS / 2);

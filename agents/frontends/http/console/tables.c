@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The tables of the console. */
+#include "console.h"
+
+#include <inttypes.h>
+#include <time.h>
+
+#include <frontends/roster/detail.h>
+
+const char *console_member_class(const struct roster_member *m)
+{
+	if (m->state == ROSTER_DOWN)
+		return "bad";
+	return m->state == ROSTER_UP && m->ring.leased && !m->ring.claiming ? "good" : "warn";
+}
+
+const char *console_member_state(const struct roster_member *m)
+{
+	if (m->state != ROSTER_UP)
+		return roster_state_name(m->state);
+	if (m->ring.claiming)
+		return "taking over";
+	if (!m->ring.leased)
+		return "no lease";
+	return m->ring.moving ? "moving keys" : "serving";
+}
+
+/* @heads ends with NULL. */
+static void table_begin(FILE *f, const char *id, const char *title, const char *const *heads)
+{
+	fprintf(f, "<section id=\"%s\"><h2>%s</h2><table><thead><tr>", id, title);
+	for (; *heads; heads++)
+		fprintf(f, "<th scope=\"col\">%s</th>", *heads);
+	fputs("</tr></thead><tbody>\n", f);
+}
+
+static void table_end(FILE *f, const char *note)
+{
+	fprintf(f, "</tbody></table>%s%s%s</section>\n", note ? "<p class=\"dim\">" : "",
+		note ? note : "", note ? "</p>" : "");
+}
+
+static void put_cell(FILE *f, const char *class, struct bytes text)
+{
+	fprintf(f, "<td class=\"%s\">", class);
+	console_text(f, text);
+	fputs("</td>", f);
+}
+
+static void put_key(FILE *f, const struct ring_key *key, const char *none)
+{
+	char text[STATUS_KEY_TEXT_MAX];
+
+	fputs("<td><code>", f);
+	console_text(f, bytes_str(key->len ? status_key_text(key, text) : none));
+	fputs("</code></td>", f);
+}
+
+void console_ranges(FILE *f, const struct status_view *v)
+{
+	static const char *const heads[] = { "From key", "Up to key", "Replicas up", "State",
+					     NULL };
+	const struct ranges *r = v->roster->ranges;
+
+	if (!r || !r->n)
+		return;
+	table_begin(f, "ranges", "Under-replicated ranges", heads);
+	for (const struct range *range = r->v; range < r->v + r->n; range++) {
+		bool quorum = range->up > v->walk->replicas / 2 &&
+			      ring_complete(node_ring(v->roster->config.node));
+
+		fputs("<tr>", f);
+		put_key(f, &range->keys.start, "(first)");
+		put_key(f, &range->keys.end, "(last)");
+		fprintf(f, "<td>%u of %u</td><td class=\"state %s\">%s</td></tr>\n", range->up,
+			v->walk->replicas, quorum ? "warn" : "bad",
+			quorum ? "available" : "unavailable");
+	}
+	table_end(f, r->truncated ? "There are more ranges than are listed." : NULL);
+}
+
+static void put_histogram(FILE *f, const char *name, struct bytes packed)
+{
+	fprintf(f, " data-%s=\"", name);
+	for (size_t i = 0; i < HISTOGRAM_BUCKETS; i++)
+		fprintf(f, "%s%u", i ? "," : "", detail_bucket(packed, i));
+	fputc('"', f);
+}
+
+static void put_detail(FILE *f, const struct roster_member *m, const struct wire_roster_detail *d)
+{
+	long days = detail_days_left(d, time(NULL));
+
+	fprintf(f, "<td class=\"%s\">%.1f of %.0f GiB</td>", detail_disk_low(d) ? "state warn" : "",
+		(double)d->disk_free / (1 << 30), (double)d->disk_size / (1 << 30));
+	if (!d->has_expires)
+		fputs("<td>none</td>", f);
+	else if (days < 0)
+		fputs("<td class=\"state bad\">expired</td>", f);
+	else
+		fprintf(f, "<td class=\"%s\">%ld days</td>",
+			days < DETAIL_EXPIRY_DAYS ? "state warn" : "", days);
+	fputs("<td data-node=\"", f);
+	for (int i = 0; i < XOS_ID_LEN; i++)
+		fprintf(f, "%02x", m->ring.id.b[i]);
+	fprintf(f, "\" data-uptime=\"%" PRIu64 "\"", d->uptime_ms);
+	put_histogram(f, "reads", d->reads);
+	put_histogram(f, "commits", d->commits);
+	fputc('>', f);
+	console_text(f, d->version);
+	fputs("</td>", f);
+}
+
+static void put_node(FILE *f, const struct roster_member *m)
+{
+	char addr[XOS_ADDR_STR_MAX], since[32];
+	time_t missing = (time_t)m->missing_s;
+	struct wire_roster_detail d;
+	struct tm tm;
+
+	fputs("<tr><th scope=\"row\">", f);
+	console_text(f, bytes_str(*m->ring.machine ? m->ring.machine : "(unknown)"));
+	fprintf(f, "</th><td class=\"state %s\">%s</td><td><code>%s</code></td>",
+		console_member_class(m), console_member_state(m),
+		xos_addr_format(&m->ring.addr, addr));
+	put_cell(f, "", bytes_str(m->ring.rack));
+	fprintf(f, "<td>%u</td>", m->ring.arc.class);
+	if (m->state != ROSTER_UP) {
+		fputs("<td colspan=\"5\" class=\"dim\">", f);
+		if (missing && gmtime_r(&missing, &tm) &&
+		    strftime(since, sizeof(since), "%F %T", &tm))
+			fprintf(f, "no response since %s UTC", since);
+		fputs("</td></tr>\n", f);
+		return;
+	}
+	put_key(f, &m->ring.arc.start, "(first)");
+	fprintf(f, "<td>%" PRIu64 "</td>", m->ring.items);
+	if (roster_detail_of(m, &d))
+		put_detail(f, m, &d);
+	else
+		fputs("<td colspan=\"3\" class=\"dim\">runs an earlier release</td>", f);
+	fputs("</tr>\n", f);
+}
+
+void console_nodes(FILE *f, const struct status_view *v)
+{
+	static const char *const heads[] = { "Machine",	    "State",	 "Address", "Rack",
+					     "Class",	    "Keys from", "Items",   "Disk free",
+					     "Certificate", "Version",	 NULL };
+
+	table_begin(f, "nodes", "Nodes", heads);
+	/* Those that need attention come first. */
+	for (int state = ROSTER_DOWN; state >= ROSTER_UP; state--) {
+		for (uint32_t i = 0; i < v->roster->n; i++) {
+			if ((int)v->roster->members[i]->state == state)
+				put_node(f, v->roster->members[i]);
+		}
+	}
+	table_end(f, NULL);
+}
+
+void console_services(FILE *f, const struct status_view *v, bool vnodes)
+{
+	const char *const heads[] = { vnodes ? "Name" : "Address", "Machine", "State", NULL };
+	const char *note = "None runs on the machines that respond.";
+	struct wire_roster_service s;
+	struct wire_roster_detail d;
+	bool omitted = false;
+
+	table_begin(f, vnodes ? "vnodes" : "servers",
+		    vnodes ? "Virtual nodes" : "Distributed servers", heads);
+	for (uint32_t i = 0; i < v->roster->n; i++) {
+		const struct roster_member *m = v->roster->members[i];
+		size_t pos = 0;
+
+		if (!roster_detail_of(m, &d))
+			continue;
+		while (wire_roster_service_list_next(&d.services, &pos, &s)) {
+			if (s.vnode != vnodes)
+				continue;
+			fputs("<tr>", f);
+			put_cell(f, "state", s.name);
+			put_cell(f, "", bytes_str(m->ring.machine));
+			put_cell(f, s.good ? "" : "state warn", s.state);
+			fputs("</tr>\n", f);
+			omitted |= d.omitted != 0;
+			note = NULL;
+		}
+	}
+	table_end(f, omitted ? "Some machines run more than are listed; use xosctl there." : note);
+}

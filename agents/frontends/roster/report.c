@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The problems that the roster reports: absent members, missing replicas, and a failing join. */
+#include "roster_priv.h"
+
+#include <stdio.h>
+
+#include <common/base/escape.h>
+#include <common/daemon/health.h>
+#include <common/daemon/place.h>
+
+/* Absent members that the problem names; the rest are counted. */
+#define NAMED_MAX    3
+/* A transfer leaves a gap between two arcs for a moment. */
+#define RANGES_NS    (2 * ENV_SEC)
+/* Joining normally takes less than this. */
+#define JOIN_NS	     (4 * ENV_SEC)
+#define JOIN_BUSY_NS (60 * ENV_SEC)
+/* Bytes of a key that a message quotes. */
+#define QUOTED_MAX   24
+#define QUOTED_SIZE  (4 * QUOTED_MAX + 8)
+
+static void report_absent(const struct roster *r)
+{
+	char text[HEALTH_TEXT_MAX], place[PLACE_TEXT_MAX];
+	uint32_t n = 0;
+	size_t len = 0;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct roster_member *m = r->members[i];
+
+		/* One walk can miss a node while the ring changes. */
+		if (m->state != ROSTER_DOWN && (m->state != ROSTER_SUSPECT || m->misses < 2))
+			continue;
+		if (n++ < NAMED_MAX && len < sizeof(text))
+			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s%s is %s",
+						len ? ", " : "",
+						place_text(m->ring.machine, &m->ring.addr, place),
+						roster_state_name(m->state));
+	}
+	if (!n) {
+		health_clear(HEALTH_node_down, "all members of the grid respond");
+		return;
+	}
+	if (n > NAMED_MAX && len < sizeof(text))
+		snprintf(text + len, sizeof(text) - len, ", and %u more (\"xosctl node show\")",
+			 n - NAMED_MAX);
+	health_report(
+		HEALTH_node_down, HEALTH_WARNING,
+		"%.380s; check xosd and the network there, or run \"xosctl node remove NAME\" "
+		"if the machine will not return",
+		text);
+}
+
+static const char *quote(const struct ring_key *key, const char *none, char out[QUOTED_SIZE])
+{
+	struct buf b = buf_of(out + 1, QUOTED_SIZE - 6);
+
+	if (!key->len)
+		return none;
+	out[0] = '\'';
+	escape_put(bytes_of(key->b, key->len < QUOTED_MAX ? key->len : QUOTED_MAX), &b);
+	snprintf(out + 1 + b.len, 5, "%s'", key->len > QUOTED_MAX ? "..." : "");
+	return out;
+}
+
+static const char *consequence(uint8_t up, uint8_t replicas)
+{
+	if (up <= replicas / 2)
+		return "they are unavailable until a majority is back; start the missing nodes";
+	return "start the missing nodes or add machines, unless another node is already taking "
+	       "them over (\"xosctl ring show\")";
+}
+
+static void report_ranges(const struct roster *r, uint8_t replicas)
+{
+	char from[QUOTED_SIZE], to[QUOTED_SIZE], more[64] = "";
+	char keys[2 * QUOTED_SIZE + 32] = "all keys";
+	const struct range *worst = r->ranges->v;
+
+	if (!ring_complete(node_ring(r->config.node))) {
+		health_report(HEALTH_under_replicated, HEALTH_WARNING,
+			      "the grid has %u of the %u machines that it needs before it serves "
+			      "keys; join more machines",
+			      worst->up, replicas);
+		return;
+	}
+	for (uint32_t i = 1; i < r->ranges->n; i++) {
+		if (r->ranges->v[i].up < worst->up)
+			worst = &r->ranges->v[i];
+	}
+	if (r->ranges->n > 1)
+		snprintf(more, sizeof(more), " (the worst of %s%u ranges)",
+			 r->ranges->truncated ? "more than " : "", r->ranges->n);
+	if (worst->keys.start.len || !worst->keys.open)
+		snprintf(keys, sizeof(keys), "the keys from %s to %s",
+			 quote(&worst->keys.start, "the first", from),
+			 quote(&worst->keys.end, "the last", to));
+	health_report(HEALTH_under_replicated, HEALTH_WARNING, "%s have %u of %u replicas%s; %s",
+		      keys, worst->up, replicas, more, consequence(worst->up, replicas));
+}
+
+void roster_report_grid(struct roster *r, const struct ring_walk *walk)
+{
+	uint64_t now = env_now(roster_env(r));
+
+	report_absent(r);
+	if (!r->ranges)
+		return;
+	if (!r->ranges->n) {
+		r->ranges_ns = 0;
+		health_clear(HEALTH_under_replicated, "every key has all its replicas");
+		return;
+	}
+	if (!r->ranges_ns)
+		r->ranges_ns = now;
+	if (now - r->ranges_ns >= RANGES_NS)
+		report_ranges(r, walk->replicas);
+}
+
+static void explain_no_contact(const struct roster *r, char *text, size_t size)
+{
+	const struct secure_counters *s = secure_counters(r->config.secure);
+	const struct node_config *c = r->config.node_config;
+	char addr[XOS_ADDR_STR_MAX];
+	const char *advice =
+		"check that xosd runs there, and that its port is open for TCP and UDP in both "
+		"directions";
+
+	if (s->stream_authority || s->stream_vo || s->stream_revoked)
+		advice = "a certificate was refused, so check that both nodes have credentials of "
+			 "the same virtual organisation (see the log)";
+	else if (s->stream_expired || s->stream_not_yet)
+		advice = "a certificate is expired or not valid yet, so check the clocks";
+	else if (s->stream_auth || s->stream_hello)
+		advice = "authentication fails, so check the credentials or the group key, and the "
+			 "grid's name (see the log)";
+	else if (c->seeds_n && xos_addr_is_loopback(&c->addr) && !xos_addr_is_loopback(c->seeds))
+		advice = "this node listens on a loopback address, so set \"listen\" in xosd.conf";
+	if (c->seeds_n)
+		snprintf(text, size, "no member responds at %s%s; %s",
+			 xos_addr_format(c->seeds, addr),
+			 c->seeds_n > 1 ? " or the other seed addresses" : "", advice);
+	else
+		snprintf(text, size,
+			 "no seed node is configured and no member is in contact; run \"xosctl "
+			 "join\", or \"xosctl init\" on the first machine");
+}
+
+static void explain(const struct roster *r, enum ring_obstacle obstacle, char *text, size_t size)
+{
+	static const char *const texts[] = {
+		[RING_OBSTACLE_MAJORITY] = "a majority of the replicas is down; start those nodes",
+		[RING_OBSTACLE_GRID_NAME] =
+			"the grid has another name; correct [grid] name in xosd.conf",
+		[RING_OBSTACLE_IDENTITY] =
+			"the grid already has a member with this identity; if the credentials were "
+			"copied or the data directory was lost, join with a new token",
+		[RING_OBSTACLE_INCOMPLETE] = "the grid has fewer machines than replicas; join more "
+					     "machines that store keys",
+		[RING_OBSTACLE_BUSY] = "no member has been able to transfer keys for a minute; "
+				       "check \"xosctl status\" on the other nodes",
+	};
+
+	if (obstacle <= RING_OBSTACLE_NO_CONTACT)
+		explain_no_contact(r, text, size);
+	else if (obstacle == RING_OBSTACLE_MACHINE)
+		snprintf(text, size,
+			 "a member already has the machine name \"%s\", and replicas must be on "
+			 "different machines; set a unique [node] machine in xosd.conf, or change "
+			 "the host name, and restart xosd",
+			 r->config.node_config->machine);
+	else
+		snprintf(text, size, "%s", texts[obstacle]);
+}
+
+void roster_report_join(struct roster *r, const struct ring_view *view)
+{
+	bool busy = view->obstacle == RING_OBSTACLE_BUSY || view->obstacle == RING_OBSTACLE_NONE;
+	uint64_t now = env_now(roster_env(r));
+	char text[HEALTH_TEXT_MAX];
+
+	if (view->state != RING_SEEKING) {
+		r->seeking_ns = 0;
+		health_clear(HEALTH_cannot_join, "this node is joining the grid");
+		return;
+	}
+	if (!r->seeking_ns)
+		r->seeking_ns = now;
+	if (now - r->seeking_ns < (busy ? JOIN_BUSY_NS : JOIN_NS))
+		return;
+	explain(r, view->obstacle, text, sizeof(text));
+	health_report(HEALTH_cannot_join, HEALTH_WARNING, "this node cannot join: %.480s", text);
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Walks of the ring: on request, periodically, and when the ring changes. */
+#include "roster_priv.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#define POLL_NS	    (250 * ENV_MS)
+/* Least time between two walks that no client has requested, in a small grid. */
+#define GAP_MIN_NS  ENV_SEC
+/* Times the square of the number of members: all nodes together send at most 500 queries/s. */
+#define GAP_EACH_NS (2 * ENV_MS)
+/* Gaps between two walks while nothing changes. */
+#define IDLE_GAPS   10
+
+static uint64_t gap_ns(const struct roster *r)
+{
+	uint64_t n = r->n - roster_count(r, ROSTER_RETIRED);
+
+	return n * n * GAP_EACH_NS > GAP_MIN_NS ? n * n * GAP_EACH_NS : GAP_MIN_NS;
+}
+
+static void member_found(struct ring_walk *ring, const struct ring_member *found)
+{
+	struct roster_walk *walk = ring->ctx;
+	struct roster_member *m = roster_seen(walk->roster, found, walk->services);
+
+	if (!found->reachable) {
+		/* It has ignored several queries, which weighs as much as a walk that missed it. */
+		if (m && m->seen_ns < walk->started_ns)
+			roster_missed(walk->roster, m, walk->started_ns);
+		return;
+	}
+	ranges_add(walk->ranges, &found->arc);
+	if (found->detail.len && !roster_is_self(walk->roster, &found->id))
+		roster_learn(walk->roster, found->detail);
+}
+
+static void note_missing(struct roster *r, const struct roster_walk *walk)
+{
+	/* A node without an arc walks after each gap; it is joining while its queries arrive. */
+	uint64_t grace_ns = 3 * gap_ns(r);
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		struct roster_member *m = r->members[i];
+
+		if (m->seen_ns >= walk->started_ns ||
+		    (m->heard_ns && m->heard_ns + grace_ns > walk->started_ns))
+			continue;
+		if (roster_is_self(r, &m->ring.id))
+			roster_set_state(r, m, walk->leaving ? ROSTER_RETIRED : ROSTER_JOINING);
+		else
+			roster_missed(r, m, walk->started_ns);
+	}
+}
+
+static void walked(struct ring_walk *ring)
+{
+	struct roster_walk *walk = ring->ctx;
+	struct roster *r = walk->roster;
+
+	r->count.walks++;
+	r->walked_ns = env_now(roster_env(r));
+	r->farewell = walk->leaving && ring->count;
+	note_missing(r, walk);
+	roster_sort(r);
+	free(r->ranges);
+	r->ranges = NULL;
+	if (ring->count) {
+		ranges_end(walk->ranges, ring->replicas);
+		r->ranges = walk->ranges;
+	} else {
+		free(walk->ranges);
+	}
+	walk->ranges = NULL;
+	roster_report_grid(r, ring);
+	if (walk->done)
+		walk->done(walk);
+}
+
+int roster_walk_start(struct roster *r, struct roster_walk *walk)
+{
+	int err;
+
+	walk->roster = r;
+	walk->started_ns = env_now(roster_env(r));
+	walk->ring = (struct ring_walk){ .member = member_found, .done = walked, .ctx = walk };
+	walk->ring.detail = roster_query(r, walk);
+	walk->ranges = calloc(1, sizeof(*walk->ranges));
+	err = walk->ranges ? node_walk(r->config.node, &walk->ring) : -ENOMEM;
+	if (err)
+		roster_walk_cancel(walk);
+	return err;
+}
+
+void roster_walk_cancel(struct roster_walk *walk)
+{
+	if (walk->ring.state)
+		node_walk_cancel(walk->roster->config.node, &walk->ring);
+	free(walk->ranges);
+	walk->ranges = NULL;
+}
+
+static bool walk_is_due(struct roster *r, const struct ring_view *view)
+{
+	const struct roster_member *self = roster_find(r, node_id(r->config.node));
+	const struct ring *ring = node_ring(r->config.node);
+	uint64_t events = ring_counters(ring)->failures + ring_changes(ring) + view->state;
+	uint64_t idle_ns = env_now(roster_env(r)) - r->walked_ns, gap = gap_ns(r);
+	bool unsettled = roster_count(r, ROSTER_SUSPECT) || roster_count(r, ROSTER_JOINING) ||
+			 r->ranges_ns;
+
+	/* The walk introduces a new member to the others, or takes its leave: no gap applies. */
+	if ((view->state == RING_OWNER && !self && !r->count.full) ||
+	    (!r->config.node_config->client && node_has_left(r->config.node) && !r->farewell))
+		return true;
+	if (!r->n && view->state != RING_LEFT)
+		return false;
+	r->urgent |= events != r->events;
+	r->events = events;
+	return idle_ns >= (r->urgent || unsettled ? gap : IDLE_GAPS * gap);
+}
+
+static void poll_node(void *ctx)
+{
+	struct roster *r = ctx;
+	struct ring_view view;
+
+	node_view(r->config.node, &view);
+	if (view.state != RING_FAILED && view.state != RING_IDLE) {
+		roster_report_join(r, &view);
+		if (!r->walk.ring.state && walk_is_due(r, &view) && !roster_walk_start(r, &r->walk))
+			r->urgent = false;
+		roster_save(r);
+	}
+	env_timer_set(roster_env(r), &r->timer, POLL_NS);
+}
+
+struct roster *roster_create(const struct roster_config *config)
+{
+	struct roster *r = calloc(1, sizeof(*r));
+
+	if (!r)
+		return NULL;
+	r->config = *config;
+	r->started_ns = env_now(roster_env(r));
+	r->timer = (struct env_timer){ .fire = poll_node, .ctx = r };
+	roster_load(r);
+	ring_detail_set(node_ring(config->node), roster_respond, r);
+	return r;
+}
+
+void roster_start(struct roster *r)
+{
+	env_timer_set(roster_env(r), &r->timer, POLL_NS);
+	roster_agents_start(r);
+}
+
+void roster_destroy(struct roster *r)
+{
+	if (!r)
+		return;
+	for (uint32_t i = 0; i < r->n; i++) {
+		free((void *)r->members[i]->ring.detail.data);
+		free(r->members[i]);
+	}
+	free(r->walk.ranges);
+	free(r->ranges);
+	free(r);
+}

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The roster: the members of the grid as an administrator counts them, including those that are
+ * down. The ring drops a failed node within seconds; the roster keeps it until it returns, is
+ * replaced at its address, or is removed.
+ *
+ * Each node keeps its own roster, from walks of the ring, so that it needs no quorum. The walks
+ * also spread who has joined, left or been removed. No protocol depends on the roster.
+ */
+#ifndef _XOS_ROSTER_H
+#define _XOS_ROSTER_H
+
+#include <common/base/list.h>
+#include <common/env/env_uv.h>
+#include <common/secure/secure.h>
+#include <common/wire/generated/overlay.h>
+#include <node/node.h>
+
+#include "ranges.h"
+
+/* Members that are listed; retired ones are evicted first. */
+#define ROSTER_MAX	  4096
+/* A member that does not respond is suspect at first, and down after this time. */
+#define ROSTER_DOWN_NS	  (4 * ENV_SEC)
+/* Encoded size of a roster-detail. */
+#define ROSTER_DETAIL_MAX WIRE_RING_DESCRIBE_ANSWER_DETAIL_LEN_MAX
+/* vnoded and handoffd. */
+#define ROSTER_AGENTS	  2
+
+/**
+ * enum roster_state - how a member is
+ * @ROSTER_UP: it owns an arc and responded to the last walk
+ * @ROSTER_JOINING: it runs, but owns no arc
+ * @ROSTER_SUSPECT: it did not respond to the last walk
+ * @ROSTER_DOWN: it has not responded for ROSTER_DOWN_NS
+ * @ROSTER_RETIRED: it has left or was removed; kept only to inform other nodes
+ */
+enum roster_state { ROSTER_UP, ROSTER_JOINING, ROSTER_SUSPECT, ROSTER_DOWN, ROSTER_RETIRED };
+
+/**
+ * struct roster_member - one member
+ * @ring: what it last said about itself; @ring.detail is its roster-detail, on the heap
+ * @state: how it is
+ * @missing_s: when it stopped responding, in seconds since 1970; 0 while it responds
+ * @seen_ns: its last response to a walk
+ * @heard_ns: its last query as a node without an arc
+ * @first_miss_ns: start of the first walk that missed it since it was seen
+ * @misses: walks that missed it since then
+ */
+struct roster_member {
+	struct ring_member ring;
+	enum roster_state state;
+	uint64_t missing_s;
+	uint64_t seen_ns;
+	uint64_t heard_ns;
+	uint64_t first_miss_ns;
+	uint32_t misses;
+};
+
+/**
+ * struct roster_config - what the roster uses
+ * @env: event loop
+ * @node: this node
+ * @node_config: its configuration
+ * @store: its store
+ * @secure: its certificates
+ * @data_dir: its data directory
+ * @run_dir: directory of the control sockets of the machine's agents
+ */
+struct roster_config {
+	struct env_uv *env;
+	struct node *node;
+	const struct node_config *node_config;
+	struct store *store;
+	struct secure *secure;
+	const char *data_dir;
+	const char *run_dir;
+};
+
+/**
+ * struct roster_counters - events since the start
+ * @walks: Walks of the ring that updated the list of members.
+ * @malformed: Member lists and node details that could not be decoded.
+ * @full: Members that were not listed because the list was full.
+ */
+struct roster_counters {
+	uint64_t walks;
+	uint64_t malformed;
+	uint64_t full;
+};
+
+/**
+ * struct roster_walk - a walk of the ring that updates the roster
+ * @done: set by the caller; called once, unless the walk is cancelled
+ * @ctx: set by the caller
+ * @services: set by the caller: collect each member's detail, with that of its other agents
+ * @ring: the walk; its results are valid in @done
+ * @roster: private
+ * @started_ns: private
+ * @leaving: private: the query announces that this node has left
+ * @ranges: private
+ * @query: private
+ */
+struct roster_walk {
+	void (*done)(struct roster_walk *walk);
+	void *ctx;
+	bool services;
+	struct ring_walk ring;
+	struct roster *roster;
+	uint64_t started_ns;
+	bool leaving;
+	struct ranges *ranges;
+	uint8_t query[ENV_DGRAM_MSG_MAX * 2];
+};
+
+/**
+ * struct roster - others may read the fields up to @count, @farewell and those of the disk
+ * @config: from roster_create()
+ * @n: entries in @members
+ * @members: in the order of the ring as of the last walk
+ * @ranges: under-replicated ranges according to the last walk; NULL if it reached no node
+ * @count: counters
+ * @timer: polls the node
+ * @walk: the periodic walk
+ * @walked_ns: end of the last walk
+ * @started_ns: creation of the roster
+ * @ranges_ns: since when all walks have found under-replicated ranges; 0 if the last did not
+ * @seeking_ns: since when the node has been trying to join; 0 if it is not
+ * @events: sum of the node's event counters at the last periodic walk
+ * @urgent: the next periodic walk should start as soon as it may
+ * @farewell: other nodes have been informed that this one has left
+ * @retired: the member that was removed last
+ * @rotation: index at which the next list of absent members starts
+ * @dirty: the stored list is out of date
+ * @saving: @ticket is in flight
+ * @ticket: write of the stored list
+ * @disk_ns: when @disk_free and @disk_size were measured
+ * @disk_free: bytes available in the data directory
+ * @disk_size: size of its file system
+ * @agents: pollers of the machine's other agents
+ * @detail: the response to the last query
+ */
+struct roster {
+	struct roster_config config;
+	uint32_t n;
+	struct roster_member *members[ROSTER_MAX];
+	struct ranges *ranges;
+	struct roster_counters count;
+
+	struct env_timer timer;
+	struct roster_walk walk;
+	uint64_t walked_ns;
+	uint64_t started_ns;
+	uint64_t ranges_ns;
+	uint64_t seeking_ns;
+	uint64_t events;
+	bool urgent;
+	bool farewell;
+	struct xos_id retired;
+	uint32_t rotation;
+	bool dirty;
+	bool saving;
+	struct store_ticket ticket;
+	uint64_t disk_ns;
+	uint64_t disk_free;
+	uint64_t disk_size;
+	struct roster_agent *agents[ROSTER_AGENTS];
+	uint8_t detail[ROSTER_DETAIL_MAX];
+};
+
+/* Load the stored list and answer queries; sends nothing. Returns NULL without memory. */
+struct roster *roster_create(const struct roster_config *config);
+
+/* Begin the periodic walks, once the node may send. */
+void roster_start(struct roster *r);
+
+/* Stop polling, before the event loop is destroyed. NULL is ignored. */
+void roster_stop(struct roster *r);
+
+/* Free the roster after the event loop and the store are gone. NULL is ignored. */
+void roster_destroy(struct roster *r);
+
+/* Start a walk: 0 (then @walk->done follows, later), -ENOBUFS or -ENOMEM. */
+int roster_walk_start(struct roster *r, struct roster_walk *walk);
+
+/* Cancel a walk; harmless if it has ended. */
+void roster_walk_cancel(struct roster_walk *walk);
+
+/* Update @r->disk_free and @r->disk_size, unless they are recent. */
+void roster_measure_disk(struct roster *r);
+
+/* The member with this identity, or NULL. */
+struct roster_member *roster_find(const struct roster *r, const struct xos_id *id);
+
+/* The number of members in a state. */
+uint32_t roster_count(const struct roster *r, enum roster_state state);
+
+/* "up", "joining", "suspect", "down" or "retired". */
+const char *roster_state_name(enum roster_state state);
+
+/* Decode what a member said about its health. False if it is down or runs an earlier release. */
+bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out);
+
+/**
+ * roster_remove() - retire a member that does not respond
+ * @r: roster
+ * @name: its machine, its address, or at least 4 hexadecimal digits of its identity
+ *
+ * The next walk informs the other nodes.
+ *
+ * Return: 0; -ENOENT; -EBUSY if it responds; -ENOTUNIQ if several absent members match.
+ */
+int roster_remove(struct roster *r, const char *name);
+
+#endif

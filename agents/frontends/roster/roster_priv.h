@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the files of the roster share. */
+#ifndef _XOS_ROSTER_PRIV_H
+#define _XOS_ROSTER_PRIV_H
+
+#include "roster.h"
+
+static inline struct env *roster_env(const struct roster *r)
+{
+	return env_uv_env(r->config.env);
+}
+
+static inline bool roster_is_self(const struct roster *r, const struct xos_id *id)
+{
+	return xos_id_eq(id, node_id(r->config.node));
+}
+
+static inline bool roster_is_absent(const struct roster_member *m)
+{
+	return m->state == ROSTER_SUSPECT || m->state == ROSTER_DOWN;
+}
+
+/* members.c */
+struct roster_member *roster_add(struct roster *r, const struct wire_roster_entry *e,
+				 enum roster_state state);
+struct wire_roster_entry roster_entry_of(const struct roster_member *m);
+void roster_set_state(struct roster *r, struct roster_member *m, enum roster_state state);
+struct roster_member *roster_seen(struct roster *r, const struct ring_member *ring,
+				  bool keep_detail);
+void roster_missed(struct roster *r, struct roster_member *m, uint64_t started_ns);
+void roster_sort(struct roster *r);
+void roster_load(struct roster *r);
+void roster_save(struct roster *r);
+
+/* exchange.c */
+struct bytes roster_query(struct roster *r, struct roster_walk *walk);
+struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query);
+void roster_learn(struct roster *r, struct bytes detail);
+
+/* agents.c */
+void roster_agents_start(struct roster *r);
+void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
+			struct wire_roster_service *services, struct wire_roster_problem *problems);
+
+/* report.c */
+void roster_report_grid(struct roster *r, const struct ring_walk *walk);
+void roster_report_join(struct roster *r, const struct ring_view *view);
+
+#endif

@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Drive the web console in Chromium for console.sh: console.py HOST GRID-DIRECTORY GRID-SCRIPT."""
+import os
+import re
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+from selenium import webdriver
+from selenium.common.exceptions import WebDriverException
+from selenium.webdriver.chrome.service import Service
+
+HOST, GRID, SCRIPT = sys.argv[1:]
+URL = f"https://{HOST}:9501"
+MARKUP = "<img/src=x/onerror=alert(1)>"
+PATIENCE_S = 120
+
+
+def xosctl(*words, node=0, stdin=None):
+    command = [f"{os.environ['XOS_BIN']}/xosctl", "-r", f"{GRID}/{node}/run", *words]
+    return subprocess.run(command, input=stdin, text=True, capture_output=True).returncode == 0
+
+
+def grid(*words):
+    subprocess.run([SCRIPT, *words, "--dir", GRID], stdout=subprocess.DEVNULL, check=True)
+
+
+def start_browser():
+    options = webdriver.ChromeOptions()
+    for flag in ("headless", "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
+                 "no-proxy-server", "disable-background-networking", "disable-component-update",
+                 "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*", "window-size=1240,1300",
+                 f"user-data-dir={os.environ['XOS_TMP']}/profile"):
+        options.add_argument("--" + flag)
+    # Stands in for the user who confirms the client certificate.
+    options.add_experimental_option("prefs", {
+        "profile.content_settings.exceptions.auto_select_certificate":
+            {f"{URL},*": {"setting": {"filters": [{}]}}}})
+    options.set_capability("acceptInsecureCerts", False)
+    options.set_capability("goog:loggingPrefs", {"browser": "SEVERE"})
+    return webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
+
+
+def text(selector):
+    return browser.execute_script(
+        "const e = document.querySelector(arguments[0]); return e?.checkVisibility() ? e.innerText : ''",
+        selector)
+
+
+def check(description, good, seen=""):
+    print("ok" if good else "not ok", description, flush=True)
+    if not good:
+        print("#", repr(seen)[:1000])
+    return good
+
+
+def shows(description, selector, pattern, step=lambda: None):
+    """Wait until an element matches; step() runs before each look."""
+    end, seen = time.monotonic() + PATIENCE_S, ""
+    while time.monotonic() < end:
+        try:
+            step()
+            seen = text(selector)
+        except WebDriverException as error:
+            seen = error.msg
+        if re.search(pattern, seen, re.S):
+            return check(description, True)
+        time.sleep(0.5)
+    return check(description, False, seen or text("body"))
+
+
+def load(count=1):
+    xosctl("-b", "-", stdin="".join(f"key put k{i} v\nkey get k{i}\n" for i in range(count)))
+
+
+def screenshot(path):
+    for second in range(40):
+        load(30 + 10 * (second // 5 % 4))
+        time.sleep(0.3)
+    browser.set_window_size(1240, browser.execute_script("return document.body.offsetHeight") + 150)
+    browser.save_screenshot(path)
+
+
+def main():
+    if not shows("Chromium verifies a joined node", "h1", "^Grid ", lambda: browser.get(URL)):
+        return
+    browser.execute_script("window.sameDocument = true")
+    shows("all nodes are listed with disk and certificate", "#nodes",
+          r"(m\d\s+serving.*?GiB\s+\d+ days.*?){3}")
+    shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+leader")
+    shows("the throughput graph follows the load", "#rate-commits", r"[1-9].*/s", load)
+    shows("so does the latency graph", "#p99-commits", r"\d ms", load)
+
+    grid("kill", "2")
+    shows("a dead node appears under problems", "#problems", r"machine m2 .* is down")
+    shows("with the range that lacks a replica", "#ranges", r"2 of 3\s+available")
+    if os.environ.get("XOS_SCREENSHOT"):
+        screenshot(os.environ["XOS_SCREENSHOT"])
+
+    conf = Path(GRID, "2/xosd.conf")
+    conf.write_text(conf.read_text().replace("rack = r2", f"rack = {MARKUP}"))
+    grid("start", "2")
+    shows("markup in a name stays text", "#nodes", re.escape(MARKUP))
+    check("and makes no element", not browser.find_elements("css selector", "img"))
+    loaded = browser.execute_script("return performance.getEntriesByType('resource').map(e => e.name)")
+    check("nothing is loaded from elsewhere", loaded and all(u.startswith(URL) for u in loaded), loaded)
+    errors = [e for e in browser.get_log("browser") if e["source"] != "network"]
+    check("no script or policy error", not errors, errors)
+    check("the page was never reloaded", browser.execute_script("return window.sameDocument"))
+    grid("kill", "1")
+    shows("the page says when its node is gone", "#stale", "out of date")
+
+
+browser = start_browser()
+try:
+    main()
+finally:
+    browser.quit()

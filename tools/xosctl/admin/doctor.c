@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* doctor: check this machine and its grid, and say what to do. */
+#include "members.h"
+
+#include <errno.h>
+#include <netinet/in.h>
+#include <stdarg.h>
+#include <sys/timex.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <common/env/socket.h>
+
+#include "agent.h"
+#include "cmd/cmd.h"
+#include "cmd/problems.h"
+#include "cmd/text.h"
+#include "machine.h"
+
+#define CONNECT_S 2
+
+enum verdict { GOOD, NOTE, WARN, FAIL };
+
+struct doctor {
+	struct grid_members members;
+	/* Findings above NOTE in the current check. */
+	unsigned int findings;
+	bool failed;
+};
+
+__attribute__((format(printf, 4, 5))) static void report(struct doctor *d, enum verdict v,
+							 const char *check, const char *fmt, ...)
+{
+	static const char *const names[] = { "ok", "note", "warning", "failed" };
+	static const enum print_color colors[] = { COLOR_GOOD, COLOR_NONE, COLOR_WARN, COLOR_BAD };
+	char text[2 * CLIENT_TEXT_MAX];
+	va_list args;
+
+	va_start(args, fmt);
+	vsnprintf(text, sizeof(text), fmt, args);
+	va_end(args);
+	d->findings += v > NOTE;
+	d->failed |= v == FAIL;
+	print_open_object(NULL);
+	print_color_string(PRINT_ANY, colors[v], "result", "%-8s", names[v]);
+	print_string(PRINT_ANY, "check", "%-13s", check);
+	print_string(PRINT_ANY, "text", "%s", text);
+	print_close_object();
+	print_nl();
+}
+
+/* Run a check on each member, and print @good if it has found nothing. */
+static void check_members(struct doctor *d, const char *check, const char *good,
+			  void (*one)(struct doctor *d, const struct grid_member *m))
+{
+	d->findings = 0;
+	for (uint32_t i = 0; i < d->members.n; i++)
+		one(d, &d->members.v[i]);
+	if (!d->findings && d->members.n)
+		report(d, GOOD, check, "%s", good);
+}
+
+static int tcp_error(const struct xos_addr *addr)
+{
+	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
+	const struct timeval limit = { .tv_sec = CONNECT_S };
+	int fd = socket_dual_stack(SOCK_STREAM), err = 0;
+
+	if (fd < 0)
+		return errno;
+	memcpy(&sa.sin6_addr, addr->ip, sizeof(addr->ip));
+	if (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) ||
+	    connect(fd, (struct sockaddr *)&sa, sizeof(sa)))
+		err = errno == EINPROGRESS ? ETIMEDOUT : errno;
+	close(fd);
+	return err;
+}
+
+static void check_port(struct doctor *d, const struct grid_member *m)
+{
+	bool silent = m->node.level && !m->node.joining;
+	int err = m->node.self ? 0 : tcp_error(&m->node.addr);
+	char addr[XOS_ADDR_STR_MAX];
+
+	xos_addr_format(&m->node.addr, addr);
+	if (err == ECONNREFUSED && silent)
+		report(d, FAIL, "ports", "%s refuses connections at %s; start xosd there",
+		       m->machine, addr);
+	else if (err)
+		report(d, FAIL, "ports", "%s is not reachable by TCP at %s (%s); check %s",
+		       m->machine, addr, strerror(err),
+		       silent ? "the machine, the route and the firewall" : "the firewall");
+	else if (silent)
+		report(d, FAIL, "ports",
+		       "%s accepts TCP at %s but does not respond; open that port for UDP in both "
+		       "directions, and check the log of xosd there",
+		       m->machine, addr);
+}
+
+static void check_certificate(struct doctor *d, const struct grid_member *m)
+{
+	long days = detail_days_left(&m->detail, time(NULL));
+
+	if (m->has_detail && m->detail.has_expires && days < DETAIL_EXPIRY_DAYS)
+		report(d, days < 0 ? FAIL : WARN, "certificates",
+		       "a certificate of %s has %ld days left; run \"xosctl status\" there to see "
+		       "which one to renew",
+		       m->machine, days < 0 ? 0 : days);
+	else if (m->has_detail && !m->detail.has_expires && m->node.self)
+		report(d, WARN, "certificates",
+		       "the grid runs with insecure = yes; use \"xosctl init\" for real data");
+}
+
+static void check_disk(struct doctor *d, const struct grid_member *m)
+{
+	if (m->has_detail && detail_disk_low(&m->detail))
+		report(d, WARN, "disks",
+		       "%s has %llu MiB free, less than %d%% of its disk; free space or add machines",
+		       m->machine, (unsigned long long)m->detail.disk_free >> 20,
+		       DETAIL_DISK_LOW_PERCENT);
+}
+
+static void check_version(struct doctor *d, const struct grid_member *m)
+{
+	char text[CLIENT_TEXT_MAX] = "an earlier release";
+
+	if (m->has_detail)
+		text_of(m->detail.version, text, sizeof(text));
+	if (!m->node.level && strcmp(text, XOS_VERSION) != 0)
+		report(d, WARN, "versions",
+		       "%s runs %s, and this xosctl is " XOS_VERSION
+		       "; finish the upgrade and restart xosd",
+		       m->machine, text);
+}
+
+static void report_problem(struct doctor *d, const char *where, const struct problem *p)
+{
+	bool serious = p->critical || bytes_eq(p->name, bytes_str("cannot_join"));
+	bool clock = memmem(p->name.data, p->name.len, "clock", strlen("clock"));
+
+	report(d, serious ? FAIL : WARN, clock ? "clocks" : "problems", "%.*s on %s: %.*s",
+	       (int)p->agent.len, (const char *)p->agent.data, where, (int)p->text.len,
+	       (const char *)p->text.data);
+}
+
+static void local_problem(void *ctx, const struct problem *p)
+{
+	report_problem(ctx, "this machine", p);
+}
+
+static void check_problems(struct doctor *d)
+{
+	struct problem p;
+
+	d->findings = 0;
+	problems_visit(true, local_problem, d);
+	for (uint32_t i = 0; i < d->members.n; i++) {
+		const struct grid_member *m = &d->members.v[i];
+		size_t pos = 0;
+
+		while (m->has_detail && !m->node.self && detail_problem_next(&m->detail, &pos, &p))
+			report_problem(d, m->machine, &p);
+	}
+	if (!d->findings && d->members.n)
+		report(d, GOOD, "problems", "no agent reports a problem or a wrong clock");
+}
+
+static void check_clock(struct doctor *d)
+{
+	struct timex state = { .modes = 0 };
+
+	if (adjtimex(&state) < 0 || state.status & STA_UNSYNC)
+		report(d, WARN, "clocks",
+		       "this machine's clock is not synchronized; run systemd-timesyncd or chrony");
+	else
+		report(d, GOOD, "clocks", "this machine's clock is synchronized");
+}
+
+static void check_module(struct doctor *d, const char *name, const char *without)
+{
+	char path[64];
+
+	snprintf(path, sizeof(path), "/sys/module/%s", name);
+	if (access(path, F_OK))
+		report(d, NOTE, "modules",
+		       "%s is not loaded, so %s; to use it, install xos-dkms and the kernel headers",
+		       name, without);
+	else
+		report(d, GOOD, "modules", "%s is loaded", name);
+}
+
+static void check_agent(struct doctor *d, const char *config)
+{
+	const char *const argv[] = { "xosd", "--check-config", "--config", config, NULL };
+	char output[CLIENT_TEXT_MAX];
+	struct client client;
+	int err = agent_connect(AGENT_XOSD, xosctl.timeout_ms, &client);
+
+	if (!err) {
+		client_close(&client);
+		if (members_get(&d->members) == EXIT_OK)
+			report(d, GOOD, "agent", "xosd is running");
+		else
+			report(d, FAIL, "agent",
+			       "xosd runs but cannot list the members of its grid");
+	} else if (err == -EACCES) {
+		report(d, FAIL, "agent", "no access to xosd; run as root or join the group xos");
+	} else if (machine_run(argv, output, sizeof(output))) {
+		report(d, FAIL, "agent",
+		       "xosd is not running and cannot start (on a new machine, run \"xosctl init\" "
+		       "or \"xosctl join\"): %s",
+		       output);
+	} else {
+		report(d, FAIL, "agent",
+		       "xosd is not running; run \"systemctl start xosd\" and check \"journalctl -u "
+		       "xosd\"");
+	}
+}
+
+static int doctor(struct args *args)
+{
+	const char *config = args_match(args, "config") ? args_next(args) : XOSD_CONFIG_PATH;
+	struct doctor d = { .failed = false };
+	int status = config ? args_end(args) : fail(EXIT_SYNTAX, "config: a file is expected");
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	check_agent(&d, config);
+	check_problems(&d);
+	check_members(&d, "ports", "all members respond", check_port);
+	check_clock(&d);
+	check_members(&d, "certificates", "no node's certificates expire soon", check_certificate);
+	check_members(&d, "disks", "all nodes have enough free space", check_disk);
+	check_members(&d, "versions", "all nodes run " XOS_VERSION, check_version);
+	check_module(&d, "xos_lookup", "xosd answers lookups itself");
+	check_module(&d, "xos_handoff", "distributed servers are not available");
+	print_close_array();
+	members_free(&d.members);
+	return d.failed ? EXIT_REFUSED : EXIT_OK;
+}
+
+static const struct command commands[] = {
+	{ "run", "[ config FILE ]",
+	  "check ports, clocks, certificates, disks, versions and modules; exits 2 if a check fails",
+	  doctor },
+	{ 0 },
+};
+
+const struct object object_doctor = {
+	.name = "doctor",
+	.help = "find what is wrong with this machine or its grid",
+	.commands = commands,
+	.direct = true,
+	.exact = true,
+};

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The word is PREFIX and, for each PEM block, a dot, a letter for its type, and its base64. */
+#include "invitation.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "xosctl.h"
+
+#define PREFIX "xos1"
+#define BEGIN  "-----BEGIN "
+
+static const char letters[] = "tcr";
+static const char *const labels[] = { "XOS TOKEN", "CERTIFICATE", "X509 CRL" };
+
+void invitation_write(FILE *f, const char *pem)
+{
+	fputs(PREFIX, f);
+	while ((pem = strstr(pem, BEGIN))) {
+		pem += strlen(BEGIN);
+		for (size_t i = 0; letters[i]; i++) {
+			if (!strncmp(pem, labels[i], strlen(labels[i])))
+				fprintf(f, ".%c", letters[i]);
+		}
+		for (pem += strcspn(pem, "\n"); *pem && *pem != '-'; pem++) {
+			if (*pem != '\n')
+				fputc(*pem, f);
+		}
+	}
+}
+
+static bool expand(FILE *f, const char *word)
+{
+	while (*word == '.') {
+		const char *letter = word[1] ? strchr(letters, word[1]) : NULL;
+		const char *label = letter ? labels[letter - letters] : NULL;
+		size_t len = label ? strcspn(word + 2, ".\"'") : 0;
+
+		if (!len)
+			return false;
+		fprintf(f, BEGIN "%s-----\n%.*s\n-----END %s-----\n", label, (int)len, word + 2,
+			label);
+		word += 2 + len;
+	}
+	return true;
+}
+
+int invitation_read(struct secure_blob *out)
+{
+	char *text = calloc(1, SECURE_FILE_MAX + 1), *pem = NULL;
+	const char *word;
+	size_t len = 0;
+	bool good;
+	FILE *f;
+
+	if (!text)
+		return fail(EXIT_REFUSED, "out of memory");
+	if (isatty(STDIN_FILENO)) {
+		fputs("Token from \"xosctl invite\": ", stderr);
+		good = fgets(text, SECURE_FILE_MAX, stdin);
+	} else {
+		good = fread(text, 1, SECURE_FILE_MAX, stdin);
+	}
+	f = good ? open_memstream(&pem, &len) : NULL;
+	word = strstr(text, PREFIX ".");
+	if (f && word)
+		good = expand(f, word + strlen(PREFIX));
+	else if (f)
+		good = strstr(text, BEGIN) && fputs(text, f) >= 0;
+	good = f && !fclose(f) && good;
+	explicit_bzero(text, SECURE_FILE_MAX);
+	free(text);
+	*out = (struct secure_blob){ (uint8_t *)pem, len };
+	if (good)
+		return EXIT_OK;
+	secure_blob_wipe(out);
+	return fail(EXIT_SYNTAX, "standard input has no token; paste the whole line that \"xosctl "
+				 "invite\" prints on the first machine");
+}

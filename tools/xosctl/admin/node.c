@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* node: list the members of the grid, and retire dead ones. */
+#include "members.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "agent.h"
+#include "cmd/cmd.h"
+#include "cmd/problems.h"
+#include "cmd/text.h"
+
+static int member_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct grid_members *members = ctx;
+	struct grid_member *m;
+
+	if (type == WIRE_CTL_RING_SUMMARY)
+		return 0;
+	m = realloc(members->v, (members->n + 1) * sizeof(*m));
+	if (!m)
+		return -ENOMEM;
+	members->v = m;
+	m += members->n;
+	*m = (struct grid_member){ .message = malloc(msg.len) };
+	if (!m->message)
+		return -ENOMEM;
+	memcpy(m->message, msg.data, msg.len);
+	if (type != WIRE_CTL_RING_NODE ||
+	    wire_ctl_ring_node_decode(bytes_of(m->message, msg.len), &m->node)) {
+		free(m->message);
+		return -EPROTO;
+	}
+	text_of(m->node.machine, m->machine, sizeof(m->machine));
+	m->has_detail = m->node.has_detail &&
+			!wire_set_decode(&wire_roster_detail_set, m->node.detail, &m->detail);
+	members->n++;
+	return 0;
+}
+
+int members_get(struct grid_members *out)
+{
+	*out = (struct grid_members){ .n = 0 };
+	return AGENT_REQUEST(AGENT_XOSD, ctl_ring_show, member_item, out, .all = true);
+}
+
+void members_free(struct grid_members *members)
+{
+	for (uint32_t i = 0; i < members->n; i++)
+		free(members->v[i].message);
+	free(members->v);
+	*members = (struct grid_members){ .n = 0 };
+}
+
+const char *member_level(const struct grid_member *m)
+{
+	return m->node.level == 0 ? "up" : m->node.level == 1 ? "suspect" : "failed";
+}
+
+enum print_color member_color(const struct grid_member *m)
+{
+	return m->node.level == 0 ? COLOR_GOOD : m->node.level == 1 ? COLOR_WARN : COLOR_BAD;
+}
+
+static void show_detail(const struct wire_roster_detail *d)
+{
+	enum print_type where = print_options.details ? PRINT_ANY : PRINT_JSON;
+	struct problem_list problems = { .after_line = true };
+	char text[CLIENT_TEXT_MAX];
+	struct problem p;
+	size_t pos = 0;
+
+	print_string(where, "version", "  version %s", text_of(d->version, text, sizeof(text)));
+	print_uint(PRINT_JSON, "uptime-ms", NULL, d->uptime_ms);
+	print_uint(PRINT_JSON, "disk-free", NULL, d->disk_free);
+	print_uint(PRINT_JSON, "disk-size", NULL, d->disk_size);
+	if (d->has_expires)
+		print_uint(PRINT_JSON, "chain-until", NULL, d->expires);
+	if (print_options.details)
+		print_text("  free %.1f GiB", (double)d->disk_free / (1 << 30));
+	if (print_options.details && d->has_expires)
+		print_text("  certificate %ld days", detail_days_left(d, time(NULL)));
+	while ((print_options.details || print_options.json) && detail_problem_next(d, &pos, &p))
+		problem_print(&problems, &p);
+	problem_list_end(&problems);
+}
+
+static void show_member(const struct grid_member *m)
+{
+	time_t missing = (time_t)m->node.missing;
+	char text[CLIENT_TEXT_MAX];
+	struct tm tm;
+
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "machine", "%-12s", m->machine);
+	print_id(PRINT_ANY, "id", "  %s", &m->node.id);
+	print_addr(PRINT_ANY, "addr", "  %-26s", &m->node.addr);
+	print_color_string(PRINT_ANY, member_color(m), "level", "  %s", member_level(m));
+	if (m->node.rack.len || print_options.json)
+		print_string(PRINT_ANY, "rack", "  rack %s",
+			     text_of(m->node.rack, text, sizeof(text)));
+	if (m->node.joining) {
+		print_text("  joining");
+		print_bool(PRINT_JSON, "joining", NULL, true);
+	}
+	if (m->node.has_missing && localtime_r(&missing, &tm)) {
+		strftime(text, sizeof(text), "%F %T", &tm);
+		print_text("  since %s", text);
+		print_uint(PRINT_JSON, "missing-since", NULL, m->node.missing);
+	}
+	if (m->has_detail)
+		show_detail(&m->detail);
+	print_close_object();
+	print_nl();
+}
+
+static int show(struct args *args)
+{
+	struct grid_members members;
+	int status = args_end(args);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	status = members_get(&members);
+	for (uint32_t i = 0; i < members.n; i++)
+		show_member(&members.v[i]);
+	print_close_array();
+	members_free(&members);
+	return status;
+}
+
+static int remove_member(struct args *args)
+{
+	const char *name = args_next(args);
+	int status;
+
+	if (!name)
+		return fail(EXIT_SYNTAX, "the node is missing: its machine, address or identity");
+	status = args_end(args);
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_XOSD, ctl_node_remove, NULL, NULL,
+				       .node = bytes_str(name));
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "removed", "%s no longer counts as a member", name);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
+static const struct command commands[] = {
+	{ "show", "", "all members, including failed ones; -d adds version, disk and problems",
+	  show },
+	{ "remove", "NODE", "retire a failed node, given by machine, address or identity",
+	  remove_member },
+	{ 0 },
+};
+
+const struct object object_node = {
+	.name = "node",
+	.help = "the nodes of the grid",
+	.commands = commands,
+};

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Access to the authority's directory for other commands. Both return an enum xosctl_exit. */
+#ifndef _XOS_XOSCTL_VO_H
+#define _XOS_XOSCTL_VO_H
+
+#include "passphrase.h"
+
+/* If the authority's directory has this file, it is read instead of asking for the passphrase. */
+#define VO_PASSPHRASE_FILE "passphrase"
+
+/* Write ~/.xos/vo into SECURE_PATH_MAX bytes, and create its parent. */
+int vo_default_dir(char *dir);
+
+/* Open a directory with its key; @passphrase_fd is -1 if none was given. */
+int vo_open(const char *dir, int passphrase_fd, struct authority *a);
+
+#endif
