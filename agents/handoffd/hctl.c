@@ -207,7 +207,7 @@ static const char *member_text(int err)
 	case -ENOSPC:
 		return "the group has too many members";
 	case -EBUSY:
-		return "the contact node stays in its group";
+		return "the contact node cannot be removed from its group";
 	default:
 		return NULL;
 	}
@@ -247,9 +247,9 @@ static const char *move_text(int err)
 	case -ENOENT:
 		return "there is no such address or member";
 	case -EALREADY:
-		return "the connection moves already";
+		return "the connection is already moving";
 	case -EINVAL:
-		return "the connection is there already";
+		return "the connection is already on that member";
 	case -EHOSTDOWN:
 		return "that member is down";
 	case -ESRCH:
@@ -297,7 +297,7 @@ static void move(struct hctl *h, struct control_client *client, const struct wir
 	}
 	w = h->count < HCTL_MOVES_MAX ? calloc(1, sizeof(*w)) : NULL;
 	if (!w) {
-		control_done(client, m->seq, -ENOBUFS, "too many moves are waited for");
+		control_done(client, m->seq, -ENOBUFS, "too many moves are pending; try again");
 		return;
 	}
 	snprintf(what, sizeof(what), "move the connection of %s to member",

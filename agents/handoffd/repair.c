@@ -124,7 +124,7 @@ int repair_check(int fd, struct repair_why *why)
 	if (err)
 		return fail(why, err, "TCP_INFO");
 	if (!movable(info.tcpi_state))
-		return refuse(why, -ENOTCONN, "it is not open in any direction");
+		return refuse(why, -ENOTCONN, "the connection is closed in both directions");
 	if (poll(&p, 1, 0) > 0 && (p.revents & POLLPRI))
 		return refuse(why, -EAGAIN, "urgent data is waiting");
 	return 0;
@@ -494,7 +494,7 @@ int repair_restore(const struct wire_ds_tcp *r, int *out, struct repair_why *why
 	if (r->format != RECORD_FORMAT)
 		return refuse(why, -EPROTONOSUPPORT, "record of a newer version");
 	if (!movable(r->state) || r->unsent > r->snd_queue.len)
-		return refuse(why, -EBADMSG, "record makes no sense");
+		return refuse(why, -EBADMSG, "invalid record");
 	fd = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
 	if (fd < 0)
 		return fail(why, -errno, "socket");

@@ -67,10 +67,11 @@ static struct way *way_of(struct ways *w, const struct xos_addr *vip)
 static void say(struct ways *w, const struct xos_addr *vip, enum way_state state)
 {
 	static const char *const text[] = {
-		[WAY_DIRECT] = "answers go directly to the clients again",
-		[WAY_TRIAL] = "no answer gets through: trying the way by the contact node",
+		[WAY_DIRECT] = "replies go directly to the clients again",
+		[WAY_TRIAL] =
+			"replies do not reach the clients; trying the tunnel through the contact node",
 		[WAY_TUNNEL] =
-			"answers go by the contact node, as something on the direct way drops them",
+			"replies go through the contact node, because the direct path drops them",
 	};
 	char name[XOS_ADDR_STR_MAX];
 

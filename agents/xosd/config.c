@@ -95,7 +95,7 @@ const struct config_option xosd_options[] = {
 	O("node", "rack", CONFIG_STRING, rack, NULL, 0, NAME_LEN, NULL, "rack of the machine"),
 	O("node", "dc", CONFIG_STRING, dc, NULL, 0, NAME_LEN, NULL, "data centre of the machine"),
 	O("node", "listen", CONFIG_STRING, agent.listen, NULL, 0, 0, config_check_address,
-	  "address at which other agents reach this one; if empty, the local address that routes"
+	  "address to listen on for other agents; if empty, the local address that routes"
 	  " to the first seed node, or ::1 without a seed node"),
 	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address,
 	  "address at which other agents reach this one, if listen is a wildcard or is translated"
@@ -204,10 +204,9 @@ static const struct option more_options[] = {
 
 static const char more_usage[] =
 	"      --init           found a new grid in the data directory and exit\n"
-	"      --create         create the grid, on its first node\n"
-	"      --join ADDRESS   a node to join through; may be given several times\n"
-	"      --token-file FILE  without credentials yet: get them with this token from one of\n"
-	"                       the nodes to join through (xosctl vo token)\n";
+	"      --create         found a grid if the data directory is empty, and keep running\n"
+	"      --join ADDRESS   join through this node; may be repeated\n"
+	"      --token-file FILE  if the node has no credentials, exchange this token for them\n";
 
 /* What the options asked for besides values of the file. */
 struct asked {

@@ -89,9 +89,9 @@ int damage_open(struct damage *d, struct agent *a, uint64_t table_max)
 static const char *hindrance(const struct damage *d)
 {
 	if (!d->replicated)
-		return "with fewer than three replicas nobody can take its keys over";
+		return "with fewer than three replicas, no other node can take its keys over";
 	if (exists(d, SET_ASIDE))
-		return "so was the one before; check the disk, then remove the folder '" SET_ASIDE
+		return "so was the one before; check the disk, then remove the directory '" SET_ASIDE
 		       "'";
 	return NULL;
 }
@@ -110,7 +110,7 @@ static void look(void *ctx)
 		return;
 	why = hindrance(d);
 	if (!why && view.state == RING_OWNER && view.leases <= view.replicas / 2)
-		why = "too few of the other replicas are there to copy from";
+		why = "too few other replicas are running to copy from";
 	if (!why)
 		env_uv_stop(d->agent->env, 1);
 	else if (!d->stays)
@@ -133,7 +133,7 @@ void damage_failed(struct damage *d)
 		return;
 	why = hindrance(d);
 	if (!why && !make(d, GIVEN_UP))
-		why = "its folder cannot be written";
+		why = "its directory is not writable";
 	log_say(ENV_ERR, "the store is damaged: %s",
 		why ?: "the next start replaces it with copies from the others");
 }

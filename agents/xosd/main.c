@@ -95,7 +95,7 @@ static int join_with_token(struct xosd *x)
 	if (join_grid(&x->token, addrs, l->n, x->config.machine, x->config.agent.credentials,
 		      time(NULL), reason))
 		return agent_fail("token", reason);
-	log_say(ENV_INFO, "credentials were got with the token");
+	log_say(ENV_INFO, "exchanged the token for credentials");
 	return 0;
 }
 
@@ -150,7 +150,8 @@ static int find_address(struct xosd *x)
 	xassert(!xos_addr_parse(join->n ? join->v[0] : "::1", XOSD_PORT, &to));
 	err = env_uv_source(&to, &self);
 	if (err)
-		return agent_fail_errno("listen: no address leads to the node to join", err);
+		return agent_fail_errno("listen: no local address has a route to the seed node",
+					err);
 	xos_addr_format(&self, listen);
 	return 0;
 }
@@ -451,7 +452,7 @@ static void redis_where(const char *listen, uint64_t port, const char *how, stru
 	if (!*listen)
 		return;
 	xassert(!xos_addr_parse(listen, (uint16_t)port, out));
-	log_say(ENV_INFO, "the Redis protocol is spoken at %s%s", xos_addr_format(out, text), how);
+	log_say(ENV_INFO, "listening for Redis clients on %s%s", xos_addr_format(out, text), how);
 }
 
 /* Clients of the Redis protocol, when the configuration wants them. */

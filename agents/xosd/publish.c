@@ -86,7 +86,8 @@ static void published(struct directory_op *op)
 
 	p->busy = false;
 	if (op->status)
-		env_log(p->env, ENV_DEBUG, ENV_SUB_DHT, "the machine's record was not taken: %s",
+		env_log(p->env, ENV_DEBUG, ENV_SUB_DHT,
+			"cannot publish this machine's record in the directory: %s",
 			strerror(-op->status));
 }
 

@@ -71,9 +71,11 @@ int agent_verdict(struct client *c, int err)
 	}
 	if (err == -ECONNRESET || err == -EPIPE || err == -EPROTO) {
 		agent_forget(c);
-		return fail(EXIT_UNREACHABLE, "%s",
-			    err == -EPROTO ? "the answer is not understood" :
-					     "the agent went away");
+		return fail(
+			EXIT_UNREACHABLE, "%s",
+			err == -EPROTO ?
+				"cannot decode the agent's response; check that the versions match" :
+				"the agent closed the connection; check its log");
 	}
 	return fail(EXIT_REFUSED, "%s", strerror(-err));
 }

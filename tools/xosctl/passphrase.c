@@ -55,7 +55,9 @@ static int ask_terminal(bool twice, char *out)
 	int tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY), err;
 
 	if (tty < 0)
-		return fail(EXIT_SYNTAX, "there is no terminal; give passphrase-fd");
+		return fail(
+			EXIT_SYNTAX,
+			"there is no terminal to read the passphrase from; add 'passphrase-fd N'");
 	err = ask(tty, "Passphrase of the authority: ", out);
 	if (!err && twice)
 		err = ask(tty, "Once more: ", again);

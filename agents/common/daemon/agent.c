@@ -55,7 +55,7 @@ int agent_as_root(struct agent *a)
 		return agent_fail("group key", reason);
 	if (datadir_make(c->data_dir, 0700, &a->privs, reason) ||
 	    datadir_make(c->run_dir, 0755, &a->privs, reason))
-		return agent_fail("folder", reason);
+		return agent_fail("directory", reason);
 	return 0;
 }
 
@@ -75,8 +75,9 @@ static int load_credentials(struct agent *a)
 	if (credentials_load_node(c->credentials, time(NULL), &a->credentials, reason))
 		return agent_fail("credentials", reason);
 	if (*c->grid && strcmp(c->grid, who->vo))
-		return agent_fail("credentials", "they are of another virtual organisation than "
-						 "[grid] name says");
+		return agent_fail(
+			"credentials",
+			"their virtual organisation differs from [grid] name; correct or remove that option");
 	strcpy(c->grid, who->vo);
 	a->id = who->id;
 	return 0;
@@ -104,7 +105,7 @@ static void more_files(void)
 		return;
 	files.rlim_cur = files.rlim_max < FILES_MAX ? files.rlim_max : FILES_MAX;
 	if (setrlimit(RLIMIT_NOFILE, &files))
-		log_say(ENV_WARN, "the limit of descriptors stays: %s", strerror(errno));
+		log_say(ENV_WARN, "cannot raise the limit of open files: %s", strerror(errno));
 }
 
 /* All that the loop has done since it waited shares a sync. */
@@ -153,7 +154,8 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	if (err)
 		return agent_fail_errno("authentication", err);
 	if (c->insecure)
-		log_say(ENV_WARN, "INSECURE: whoever has the group key is a member of this grid");
+		log_say(ENV_WARN,
+			"INSECURE: anyone who has the group key is a member of this grid");
 	err = env_uv_listen(a->env, secure_guard(a->secure), &a->id);
 	if (err)
 		return agent_fail_errno(c->listen, err);
@@ -271,7 +273,9 @@ void agent_read_again(struct agent *a, const struct config_option *options, cons
 
 	config_defaults(options, fresh);
 	if (config_load(options, path, fresh, NULL, reason)) {
-		log_say(ENV_WARN, "log levels stay as they are: %s", reason);
+		log_say(ENV_WARN,
+			"cannot reload the configuration, so the log levels are unchanged: %s",
+			reason);
 		return;
 	}
 	secure_reload(a->secure);
@@ -310,13 +314,12 @@ static void check_expiry(void *ctx)
 	struct secure_expiry e;
 
 	secure_expiry(a->secure, &e);
-	publish_notice(HEALTH_certificate, &e.node, "this node's certificate chain is in order");
-	publish_notice(HEALTH_issuer_certificate, &e.issuer,
-		       "the issuer's certificate is in order");
+	publish_notice(HEALTH_certificate, &e.node, "this node's certificate chain is valid");
+	publish_notice(HEALTH_issuer_certificate, &e.issuer, "the issuer's certificate is valid");
 	publish_notice(HEALTH_client_certificate, &e.user,
 		       "no client with an expiring certificate is known");
 	publish_notice(HEALTH_server_certificate, &e.server,
-		       "the certificate of the client ports is in order");
+		       "the certificate of the client ports is valid");
 	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
 }
 

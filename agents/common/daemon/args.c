@@ -26,10 +26,10 @@ static void usage(const struct args_program *p, FILE *to)
 		"  -c, --config FILE    configuration (%s)\n"
 		"%s"
 		"      --check-config   check that the agent can start on this machine, and exit\n"
-		"      --print-config   print all options with their defaults, and end\n"
-		"  -V, --version        print the version, and end\n"
-		"  -h, --help           this\n"
-		"Exit status: 0 stopped by a signal, 1 failed, 2 wrong configuration\n",
+		"      --print-config   print all options with their defaults, and exit\n"
+		"  -V, --version        print the version, and exit\n"
+		"  -h, --help           print this help, and exit\n"
+		"Exit status: 0 stopped by a signal, 1 failed, 2 invalid configuration\n",
 		p->name, p->path, p->more_usage);
 }
 
@@ -175,6 +175,6 @@ int args_finish(const struct args *a)
 	if (!a->check)
 		return -1;
 	printf("%s: %s\n", a->path,
-	       access(a->path, F_OK) ? "not there, all options have their defaults" : "good");
+	       access(a->path, F_OK) ? "not found; all options have their defaults" : "good");
 	return 0;
 }

@@ -27,7 +27,7 @@ static void answered(struct ask *a, int err, struct bytes text)
 
 static void too_late(void *ctx)
 {
-	answered(ctx, -ETIMEDOUT, bytes_str("xosd does not answer"));
+	answered(ctx, -ETIMEDOUT, bytes_str("xosd does not respond"));
 }
 
 static void answer_ready(void *ctx, int events)
@@ -42,7 +42,7 @@ static void answer_ready(void *ctx, int events)
 		return;
 	msg = bytes_of(a->message, n > 0 ? (size_t)n : 0);
 	if (n <= 0 || wire_header_decode(msg, &h))
-		answered(a, -ECONNRESET, bytes_str("xosd went away"));
+		answered(a, -ECONNRESET, bytes_str("xosd closed the connection"));
 	else if (h.type == WIRE_CTL_DONE && !wire_ctl_done_decode(msg, &m))
 		answered(a, -(int)m.error, m.text);
 	else if (a->item)

@@ -518,7 +518,7 @@ static void server_ready(void *ctx, int events)
 	}
 	if (!may_connect(s, fd, &cred)) {
 		s->counters.refused_credentials++;
-		say_refused(s, &cred, "it is not in the group of the socket");
+		say_refused(s, &cred, "the user is not in the socket's group");
 	} else if (s->count == CONTROL_CLIENTS_MAX) {
 		s->counters.refused_limit++;
 		say_refused(s, &cred, "there are too many clients");

@@ -62,7 +62,12 @@ static int lock_dir(const char *path, int *lock_fd, char *reason)
 	if (flock(fd, LOCK_EX | LOCK_NB)) {
 		err = errno == EWOULDBLOCK ? -EBUSY : -errno;
 		close(fd);
-		return complain(reason, path, err == -EBUSY ? "another agent uses it" : NULL, err);
+		return complain(
+			reason, path,
+			err == -EBUSY ?
+				"another agent uses it; stop that one, or choose another data-dir" :
+				NULL,
+			err);
 	}
 	*lock_fd = fd;
 	return 0;
@@ -91,13 +96,18 @@ static int read_identity(FILE *f, const char *file, const char *grid, struct xos
 	    strlen(hex) != 2 * XOS_ID_LEN || parse_id(hex, id))
 		return complain(reason, file, "is damaged", -EBADMSG);
 	if (format != DATADIR_FORMAT)
-		return complain(reason, file, "is of a format that this version does not know",
-				-EPROTO);
+		return complain(
+			reason, file,
+			"has a format that this version cannot read; install a later release",
+			-EPROTO);
 	if (strcmp(name, grid))
 		return complain(reason, file, "belongs to a node of another grid", -EEXIST);
 	if (!xos_id_is_zero(&wanted) && !xos_id_eq(&wanted, id))
-		return complain(reason, file, "belongs to another node than the credentials",
-				-EEXIST);
+		return complain(
+			reason, file,
+			"belongs to another node than the credentials; restore that node's credentials, "
+			"or move the directory away",
+			-EEXIST);
 	return 0;
 }
 

@@ -106,7 +106,7 @@ int log_set(struct env *env, const char *subsys, const char *level)
 
 const char *log_level_check(const char *value)
 {
-	return log_level_parse(value) < 0 ? "no level (err, warn, info, debug)" : NULL;
+	return log_level_parse(value) < 0 ? "not a log level (err, warn, info, debug)" : NULL;
 }
 
 const char *log_pairs_bad(const struct config_pairs *pairs)

@@ -57,7 +57,7 @@ int privs_become(const struct privs *p, const int *caps, char *reason)
 	else if (!getuid())
 		err = capng_apply(CAPNG_SELECT_BOTH);
 	if (err) {
-		snprintf(reason, PRIVS_REASON_MAX, "privileges could not be dropped (%d)", err);
+		snprintf(reason, PRIVS_REASON_MAX, "cannot drop privileges (error %d)", err);
 		return -EPERM;
 	}
 	if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) || prctl(PR_SET_DUMPABLE, DUMPABLE, 0, 0, 0) ||

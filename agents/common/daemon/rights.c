@@ -73,7 +73,7 @@ static void refuse(struct rights *r, struct waiting *w, int err, struct bytes te
 			     text.len ? (const char *)text.data : "");
 	else
 		control_done(w->client, need.seq, err,
-			     "xosd of this machine knows who may do that, and cannot say: %.*s",
+			     "cannot check the permission with this machine's xosd: %.*s",
 			     (int)text.len, text.len ? (const char *)text.data : "");
 }
 
@@ -137,7 +137,8 @@ void rights_request(void *ctx, struct control_client *client, uint16_t type, str
 		close(fd);
 	w = r->count < RIGHTS_WAITING_MAX ? malloc(sizeof(*w) + msg.len) : NULL;
 	if (!w) {
-		control_done(client, need.seq, -ENOBUFS, "too many requests wait for xosd");
+		control_done(client, need.seq, -ENOBUFS,
+			     "too many permission checks are waiting for xosd; try again");
 		return;
 	}
 	w->client = control_client_get(client);

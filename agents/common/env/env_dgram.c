@@ -69,7 +69,7 @@ void env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level le
 	if (!ratelimit_ok(limit, env_now(&e->env), &suppressed))
 		return;
 	if (suppressed)
-		env_log(&e->env, level, ENV_SUB_NET, "%u lines about peers were left out",
+		env_log(&e->env, level, ENV_SUB_NET, "%u messages about peers were suppressed",
 			suppressed);
 	env_log(&e->env, level, ENV_SUB_NET, "%s: %s%s%s", xos_addr_format(addr, text), what,
 		err ? ": " : "", err ? strerror(-err) : "");

@@ -238,8 +238,8 @@ static void conn_timer(void *ctx)
 	if (c->state != NET_OPEN) {
 		c->e->counters.timeouts++;
 		conn_fail(c,
-			  c->state == NET_CONNECTING ? "connecting took too long" :
-						       "authentication took too long",
+			  c->state == NET_CONNECTING ? "the connection attempt timed out" :
+						       "authentication timed out",
 			  0);
 		return;
 	}
@@ -363,7 +363,7 @@ static int on_input(void *ctx, struct bytes msg)
 
 static void on_end(void *ctx)
 {
-	conn_fail(ctx, "closed by the guard", -EACCES);
+	conn_fail(ctx, "closed by the security layer", -EACCES);
 }
 
 static void conn_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)

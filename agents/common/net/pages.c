@@ -177,7 +177,7 @@ void page_show(struct page *page, int status, const char *type, struct bytes dat
 	struct buf b = buf_of(room, WEB_REPLY_MAX + data.len);
 
 	if (!room) {
-		page_refuse(page, 507, "there is no room for the page");
+		page_refuse(page, 507, "the page is too large");
 		return;
 	}
 	web_reply_write(&reply, &b);
@@ -209,7 +209,7 @@ static void page_asked(struct page *p, const struct web_request *q)
 	if (!web_page_of(q, !p->guest, &path, &f))
 		page_refuse(p, f.status, f.why);
 	else if (p->guest && !guest_who(p->guest) && !bytes_eq(path, bytes_str(PAGES_HEALTH)))
-		page_refuse(p, 403, "a certificate is needed");
+		page_refuse(p, 403, "a client certificate is required");
 	else
 		c->show(c->ctx, p, path);
 }
@@ -284,7 +284,7 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 	if (!p || !p->reader) {
 		s->counters.full++;
 		ratelimit_refused(&s->limit, env_uv_env(s->config.env), xos_addr_format(from, text),
-				  "there are too many clients of the status pages");
+				  "too many HTTP connections");
 		close(fd);
 		free(p);
 		return;

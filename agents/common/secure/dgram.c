@@ -277,7 +277,7 @@ int secure_dgram_open(struct env_guard *guard, struct bytes dgram, struct xos_id
 	memcpy(id.b, at + 16, XOS_ID_LEN);
 	err = key_from(s, at, &id, &key);
 	if (err) {
-		secure_refuse(s, &c->dgram_key_id, "datagram", "sealed with another key");
+		secure_refuse(s, &c->dgram_key_id, "datagram", "encrypted with an unknown key");
 		return err;
 	}
 	authentic = open_body(s, &key, dgram, &inner);
@@ -287,11 +287,12 @@ int secure_dgram_open(struct env_guard *guard, struct bytes dgram, struct xos_id
 		return -EACCES;
 	}
 	if (xos_id_eq(&id, &s->id) && !MUTANT(secure_own_taken)) {
-		secure_refuse(s, &c->dgram_self, "datagram", "it is this node's own");
+		secure_refuse(s, &c->dgram_self, "datagram", "it comes from this node itself");
 		return -EACCES;
 	}
 	if (!is_strong_enough(s, key.kind, inner)) {
-		secure_refuse(s, &c->dgram_weak, "datagram", "needs another kind of key");
+		secure_refuse(s, &c->dgram_weak, "datagram",
+			      "its message type requires a different kind of key");
 		return -EACCES;
 	}
 	if (!is_fresh(s, &key, &id, be64_load(at + 8), inner)) {

@@ -164,7 +164,8 @@ void secure_claimed(struct secure_claim *claim, int status)
 	else if (session && status == -EEXIST)
 		refuse_join(session, status, "the token was used before");
 	else if (session)
-		refuse_join(session, status, "the grid cannot say whether the token was used");
+		refuse_join(session, status,
+			    "the grid is unavailable, so the token cannot be checked; try again");
 	claim_free(claim);
 }
 
@@ -199,7 +200,7 @@ static struct secure_claim *claim_new(struct env_session *session, struct bytes 
 
 int join_recv(struct env_session *session, struct bytes msg)
 {
-	char why[SECURE_REASON_MAX] = "the request cannot be read";
+	char why[SECURE_REASON_MAX] = "the request is malformed";
 	const struct member *m = session->secure->member;
 	struct secure_claim *claim;
 	int err;

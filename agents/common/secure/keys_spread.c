@@ -61,7 +61,7 @@ static void make(struct secure *s)
 	int ret = keyring_make(&s->member->keyring, secure_wall_s(s), secure_up_s(s));
 
 	if (ret < 0) {
-		env_log(s->env, ENV_ERR, ENV_SUB_NET, "a key of datagrams cannot be made");
+		env_log(s->env, ENV_ERR, ENV_SUB_NET, "cannot generate a datagram key");
 		return;
 	}
 	s->counters.keys_made++;
@@ -101,8 +101,8 @@ int keys_recv(struct env_session *session, struct bytes msg)
 		ret = keyring_add(&s->member->keyring, &key, secure_wall_s(s));
 		explicit_bzero(&key, sizeof(key));
 		if (ret < 0)
-			secure_refuse(s, &s->counters.keys_refused, "key of datagrams",
-				      "it is from the future");
+			secure_refuse(s, &s->counters.keys_refused, "datagram key",
+				      "its timestamp is in the future; check the clocks");
 		fresh = fresh || ret > 0;
 	}
 	if (fresh) {

@@ -516,7 +516,7 @@ int member_session_claim(struct env_session *session, const struct env_peer *cla
 
 	if (!xos_id_eq(&claimed->id, &session->who.id)) {
 		secure_refuse(s, &s->counters.stream_name, "stream",
-			      "the greeting claims another identity than the certificate");
+			      "the identity in the greeting differs from the certificate's");
 		member_alert(session->io.tls, TRUST_ROLE);
 		return -EACCES;
 	}

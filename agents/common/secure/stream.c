@@ -132,11 +132,12 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 	int err;
 
 	if (wire_peer_hello_decode(msg, &hello) || xos_id_is_zero(&hello.id)) {
-		secure_refuse(sec, &sec->counters.stream_hello, "stream", "no proper greeting");
+		secure_refuse(sec, &sec->counters.stream_hello, "stream", "invalid greeting");
 		return -EPROTO;
 	}
 	if (xos_id_eq(&hello.id, &sec->id)) {
-		secure_refuse(sec, &sec->counters.stream_self, "stream", "it is this node's own");
+		secure_refuse(sec, &sec->counters.stream_self, "stream",
+			      "it comes from this node itself");
 		twin_report(s, &hello);
 		return -EACCES;
 	}
@@ -176,7 +177,8 @@ static int handshake(struct env_session *s)
 	}
 	if (gnutls_protocol_get_version(s->io.tls) != GNUTLS_TLS1_3 ||
 	    (!sec->member && gnutls_auth_get_type(s->io.tls) != GNUTLS_CRD_PSK)) {
-		secure_refuse(sec, &sec->counters.stream_auth, "stream", "not by group key");
+		secure_refuse(sec, &sec->counters.stream_auth, "stream",
+			      "the peer does not use the group key");
 		return -EACCES;
 	}
 	err = sec->member ? member_session_check(s) : 0;
@@ -351,7 +353,7 @@ void secure_session_cut(struct env_session *s)
 		sec->counters.stream_cut++;
 	else if (!s->ended)
 		secure_refuse(sec, &sec->counters.stream_cut, "stream",
-			      "cut off, the other end did not say that it ends");
+			      "the peer closed the connection without a TLS close_notify");
 }
 
 int secure_session_write(struct env_session *s, struct bytes msgs)

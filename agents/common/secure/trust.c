@@ -23,13 +23,13 @@
 
 static const char *const verdict_texts[TRUST_VERDICTS] = {
 	[TRUST_GOOD] = "good",
-	[TRUST_MALFORMED] = "no certificate of a virtual organisation",
+	[TRUST_MALFORMED] = "not a certificate of a virtual organisation",
 	[TRUST_AUTHORITY] = "not signed by an authority of the virtual organisation",
 	[TRUST_NOT_YET] = "the certificate is not valid yet",
 	[TRUST_EXPIRED] = "the certificate has expired",
 	[TRUST_REVOKED] = "the certificate is revoked",
-	[TRUST_VO] = "of another virtual organisation",
-	[TRUST_ROLE] = "its role may not do this",
+	[TRUST_VO] = "the certificate belongs to another virtual organisation",
+	[TRUST_ROLE] = "the certificate's role is not allowed here",
 };
 
 const char *trust_verdict_text(enum trust_verdict verdict)

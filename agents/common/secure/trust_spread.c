@@ -92,7 +92,8 @@ void trust_changed(struct secure *s, const struct env_session *from)
 	renewal_survey(s);
 	if (*m->credentials.dir &&
 	    credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "what peers told is kept in memory only: %s",
+		env_log(s->env, ENV_WARN, ENV_SUB_NET,
+			"cannot store the authorities and revocation lists received from peers: %s",
 			reason);
 	/* The stamp stays old: another file may have changed meanwhile, and a reload finds it. */
 	member_forget_tickets(s);
@@ -125,7 +126,7 @@ int trust_recv(struct env_session *session, uint16_t type, struct bytes msg)
 	}
 	if (ret < 0) {
 		secure_refuse(s, &s->counters.trust_refused, "authority or revocation list",
-			      "no authority that is trusted signed it");
+			      "it is not signed by a trusted authority");
 	} else if (ret) {
 		s->counters.trust_taken++;
 		env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s learnt from node %s",
@@ -154,13 +155,14 @@ void secure_reload(struct secure *s)
 		err = member_replace(s, &fresh);
 		snprintf(reason, sizeof(reason), "%s",
 			 err == -ESTALE ? "the certificate has expired" :
-					  "they are of another node");
+					  "they belong to another node");
 		credentials_exit(&fresh);
 	}
 	m->stamp = stamp;
 	if (err) {
 		s->counters.reload_failed++;
-		env_log(s->env, ENV_ERR, ENV_SUB_NET, "credentials stay as they are: %s", reason);
+		env_log(s->env, ENV_ERR, ENV_SUB_NET, "the credentials were not reloaded: %s",
+			reason);
 		return;
 	}
 	s->counters.reloads++;
@@ -184,7 +186,7 @@ static void check_lists(struct secure *s)
 	s->counters.trust_stale++;
 	if (!s->member->list_reported)
 		env_log(s->env, ENV_INFO, ENV_SUB_NET,
-			"revocation list: it is old, but is used; it needs no renewal");
+			"the revocation list is past its nominal expiry and stays in force; no action is needed");
 	s->member->list_reported = true;
 }
 

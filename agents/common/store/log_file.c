@@ -608,7 +608,7 @@ static int check_segments(struct store_log_file *l, const char *path, char *reas
 		segment_name(l->firsts[i], name);
 		snprintf(reason, STORE_LOG_REASON_MAX, "%s/%s: %s", path, name,
 			 err == -EBADMSG ? "the header is damaged" :
-			 err == -EPROTO	 ? "not of the format of this program" :
+			 err == -EPROTO	 ? "unsupported format" :
 					   strerror(-err));
 		return err;
 	}

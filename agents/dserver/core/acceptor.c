@@ -83,18 +83,18 @@ static int prepare_check(struct dserver *d, const struct env_peer *from,
 	if (!v || memcmp(p->vip.ip, p->server.ip, 16) ||
 	    (p->vip.port && p->vip.port != p->server.port))
 		return -ENOENT;
-	*why = "the donor is no member of the group that this node knows";
+	*why = "the donor is not a known member of the group";
 	donor = group_find_addr(&v->group, &from->addr);
 	if (!donor)
 		return -EPERM;
-	*why = "the donor was given up, or one of the two does not know the group yet";
+	*why = "the donor was declared failed, or one of the two nodes has not received the group yet";
 	if (p->has_epoch && p->epoch != donor->epoch)
 		return -ESTALE;
-	*why = "this node is no member of the group";
+	*why = "this node is not a member of the group";
 	self = group_find_addr(&v->group, &d->c.self);
 	if (!self)
 		return -EPERM;
-	*why = "this node was given up, and does not know the group yet";
+	*why = "this node was declared failed and has not received the group again yet";
 	if (p->acceptor_epoch > self->epoch)
 		return -ESTALE;
 	*why = "no application serves that port here";
@@ -118,7 +118,7 @@ void acceptor_prepare(struct dserver *d, const struct env_peer *from,
 	if (!err && move_room(d))
 		buf = pool_get(&d->bufs);
 	if (!err && !buf) {
-		why = "too many connections move at the same time";
+		why = "too many connections are moving at once";
 		err = -EBUSY;
 		d->stats.refused++;
 	}
@@ -140,7 +140,7 @@ void acceptor_prepare(struct dserver *d, const struct env_peer *from,
 	m->state = ACC_STORE;
 	err = record_put(m, RECORD_BEGUN);
 	if (err)
-		acceptor_abort(m, err, "the move could not be written down");
+		acceptor_abort(m, err, "the move could not be stored");
 }
 
 static void acceptor_hold(struct move *m)
@@ -259,7 +259,7 @@ void acceptor_stored(struct move *m, int err)
 {
 	if (m->state == ACC_STORE) {
 		if (err)
-			acceptor_abort(m, err, "the move could not be written down");
+			acceptor_abort(m, err, "the move could not be stored");
 		else
 			acceptor_hold(m);
 		return;
@@ -292,7 +292,7 @@ void acceptor_query(struct dserver *d, const struct env_peer *from, const struct
 		send_tx(d, &m->peer, WIRE_DS_COMMITTED, &m->tx);
 		break;
 	case ACC_HOLD:
-		acceptor_abort(m, -ECONNRESET, "the state was lost on the way");
+		acceptor_abort(m, -ECONNRESET, "the state was lost in transit");
 		break;
 	case ACC_ABORT:
 	case ACC_LINGER:
@@ -362,10 +362,10 @@ void acceptor_timer(struct move *m)
 
 	switch (m->state) {
 	case ACC_HOLD:
-		acceptor_abort(m, -ETIMEDOUT, "the donor fell silent");
+		acceptor_abort(m, -ETIMEDOUT, "the donor stopped responding");
 		break;
 	case ACC_PARK:
-		acceptor_abort(m, -ETIMEDOUT, "the application did not answer");
+		acceptor_abort(m, -ETIMEDOUT, "the application did not respond");
 		break;
 	case ACC_ABORT:
 		send_abort(d, &m->peer, &m->tx, m->error, m->why.text);

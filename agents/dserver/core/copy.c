@@ -344,7 +344,8 @@ static void copy_fence(struct copy *c)
 
 	if (err)
 		env_log(d->c.env, ENV_ERR, ENV_SUB_DSERVER,
-			"a connection that others have cannot be silenced: error %d", -err);
+			"cannot fence a connection that another member has resumed: error %d",
+			-err);
 	d->stats.fenced++;
 	c->state = COPY_FENCED;
 	copy_timer(c, DSERVER_LINGER_NS);

@@ -116,7 +116,7 @@ void donor_ready(struct move *m)
 	m->state = DONOR_STORE;
 	err = record_put(m, RECORD_BEGUN);
 	if (err)
-		donor_cancel(m, err, "the move could not be written down");
+		donor_cancel(m, err, "the move could not be stored");
 }
 
 static void donor_release(struct move *m)
@@ -128,7 +128,7 @@ static void donor_release(struct move *m)
 	move_timer(m, DSERVER_PREPARE_NS);
 	err = OPS(d, release, &m->tx, &m->conn, &m->peer);
 	if (err)
-		donor_cancel(m, err, "no application gave the connection up");
+		donor_cancel(m, err, "no application released the connection");
 }
 
 void donor_stored(struct move *m, int err)
@@ -138,7 +138,7 @@ void donor_stored(struct move *m, int err)
 	if (m->state != DONOR_STORE)
 		return;
 	if (err)
-		donor_cancel(m, err, "the move could not be written down");
+		donor_cancel(m, err, "the move could not be stored");
 	else
 		donor_release(m);
 }
@@ -302,10 +302,10 @@ void donor_timer(struct move *m)
 
 	switch (m->state) {
 	case DONOR_PREPARE:
-		donor_cancel(m, -ETIMEDOUT, "the acceptor did not answer");
+		donor_cancel(m, -ETIMEDOUT, "the acceptor did not respond");
 		break;
 	case DONOR_RELEASE:
-		donor_cancel(m, -ETIMEDOUT, "the application did not let go of the connection");
+		donor_cancel(m, -ETIMEDOUT, "the application did not release the connection");
 		break;
 	case DONOR_SENT:
 		if (MUTANT(dserver_timeout_opens)) {

@@ -241,7 +241,7 @@ void rescue_timer(struct copy *c)
 			d->rescues--;
 			rescue_begin(c);
 		} else if (env_now(d->c.env) >= c->until_ns) {
-			rescue_fail(c, "the contact node does not answer");
+			rescue_fail(c, "the contact node does not respond");
 		} else {
 			send_claim(c);
 		}
@@ -250,7 +250,7 @@ void rescue_timer(struct copy *c)
 		rescue_look(c);
 		break;
 	case COPY_HAND:
-		rescue_fail(c, "the application did not answer");
+		rescue_fail(c, "the application did not respond");
 		break;
 	case COPY_DONE:
 		rescue_clear(c);

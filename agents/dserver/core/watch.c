@@ -18,8 +18,8 @@ static void watch_set(struct vip *v, struct group_member *m, uint32_t life)
 {
 	static const char *const text[] = {
 		[WIRE_DS_MEMBER_LIFE_ALIVE] = "is back",
-		[WIRE_DS_MEMBER_LIFE_SUSPECTED] = "is silent: it gets no new clients",
-		[WIRE_DS_MEMBER_LIFE_FAILED] = "and its host are silent: it is given up",
+		[WIRE_DS_MEMBER_LIFE_SUSPECTED] = "does not respond and gets no new clients",
+		[WIRE_DS_MEMBER_LIFE_FAILED] = "and its host do not respond; it is declared failed",
 	};
 	struct dserver *d = v->d;
 

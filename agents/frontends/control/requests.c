@@ -75,7 +75,8 @@ void requests_handle(void *ctx, struct control_client *client, uint16_t type, st
 		}
 	}
 	control_done(client, control_number(msg), -EOPNOTSUPP,
-		     "xosd does not know requests of type 0x%04x", type);
+		     "xosd does not know requests of type 0x%04x; it may be older than this client",
+		     type);
 }
 
 bool request_admin(struct requests *all, struct control_client *client, uint32_t seq,

@@ -84,7 +84,7 @@ static void set_done(struct txn_run *run)
 	struct acl_request *a = run->ctx;
 
 	request_end(&a->req, run->status,
-		    run->status == -EEXIST ? "somebody else has just changed the rules" :
+		    run->status == -EEXIST ? "the rules were changed concurrently; try again" :
 					     request_txn_text(run->status));
 }
 
@@ -97,7 +97,7 @@ static int acl_check(struct control_client *client, uint32_t seq, struct bytes t
 
 	free(rules);
 	if (err == -EINVAL)
-		control_done(client, seq, err, "line %u is no rule", line);
+		control_done(client, seq, err, "line %u is not a valid rule", line);
 	else if (err)
 		control_done(client, seq, err, "there are too many rules");
 	return err;
@@ -159,8 +159,9 @@ static void may_done(struct txn_run *run)
 	else if (status == -ENOENT)
 		status = 0;
 	request_end(&a->req, status,
-		    status == -EPERM ? "the rules of the grid do not let you (xosctl acl)" :
-				       request_txn_text(status));
+		    status == -EPERM ?
+			    "the rules of the grid do not allow this; see 'xosctl acl show'" :
+			    request_txn_text(status));
 }
 
 void handle_may(struct requests *all, struct control_client *client, struct bytes msg)

@@ -36,15 +36,15 @@ static const char *op_text(int status)
 	case -ENOENT:
 		return "there is no such key";
 	case -EAGAIN:
-		return "the grid does not serve yet: it has fewer machines than replica classes";
+		return "the grid does not serve yet: it needs one machine for each replica; join more machines";
 	case -EHOSTUNREACH:
-		return "no majority of the key's replicas answers";
+		return "no majority of the key's replicas responds; see 'xosctl status'";
 	case -ETIME:
 		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:
-		return "no answer in time; a write may or may not take effect";
+		return "timed out; a write may or may not take effect";
 	case -EINVAL:
-		return "the key is empty, or begins as those that are the grid's own";
+		return "the key is empty or starts with a reserved prefix";
 	case -EMSGSIZE:
 		return "the key or the value is too long";
 	case -ESTALE:

@@ -177,7 +177,7 @@ static void asked(struct lookup_ask *ask)
 		REQUEST_SAY(&l->req, ctl_lookup_owner, .class = ask->owners[i].class,
 			    .id = ask->owners[i].id, .addr = ask->owners[i].addr,
 			    .epoch = ask->epoch);
-	request_end(&l->req, ask->status, ask->status ? "the node does not answer" : NULL);
+	request_end(&l->req, ask->status, ask->status ? "the node does not respond" : NULL);
 }
 
 static void looked_up(struct dht_lookup *own)
@@ -250,8 +250,10 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 			    .sent = view.sent,
 			    .left = node_has_left(all->node) &&
 				    (all->roster->farewell || all->config->client));
-	request_end(req, err,
-		    err == -EBUSY  ? "no other node of its replica class is there; add one first" :
-		    err == -EAGAIN ? "the node holds nothing, or the grid is not complete" :
-				     NULL);
+	request_end(
+		req, err,
+		err == -EBUSY ?
+			"this is the only node of its replica class; join another machine first" :
+		err == -EAGAIN ? "the node stores no keys, or the grid is not complete" :
+				 NULL);
 }

@@ -57,7 +57,8 @@ static struct topic_request *topic_start(struct requests *all, struct control_cl
 
 static void refuse(struct topic_request *t, int err)
 {
-	request_end(&t->req, err, err == -ENOBUFS ? "there is too much under way" : NULL);
+	request_end(&t->req, err,
+		    err == -ENOBUFS ? "too many operations are in flight; try again" : NULL);
 }
 
 static void published(struct pubsub_post *post)

@@ -34,24 +34,24 @@ const char *request_txn_text(int status)
 {
 	switch (status) {
 	case -ECANCELED:
-		return "other transactions came first, or a key has another version than expected; "
+		return "conflict with another transaction, or a key has another version than expected; "
 		       "nothing was done";
 	case -EAGAIN:
-		return "the grid does not serve yet: it has fewer machines than replica classes";
+		return "the grid does not serve yet: it needs one machine for each replica; join more machines";
 	case -EHOSTUNREACH:
-		return "no majority of a key's replicas answers; nothing was done";
+		return "no majority of a key's replicas responds; nothing was done; see 'xosctl status'";
 	case -ETIME:
 		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:
-		return "no answer in time; what was written may or may not take effect";
+		return "timed out; the writes may or may not take effect";
 	case -EPERM:
-		return "somebody asked for the outcome of this id before, and was told that it would never be";
+		return "this ID was aborted by an earlier query for its outcome; use a new ID";
 	case -E2BIG:
 		return "the transaction has too many keys or bytes";
 	case -EEXIST:
 		return "a key has another value than the transaction expects";
 	case -EINVAL:
-		return "a step cannot be done: an empty key, or a value that is no number or no list";
+		return "invalid step: the key is empty, or the value is not a number or not a list";
 	case -EALREADY:
 		return "the message is not pending in this consumer group: it was acknowledged already, or never delivered; nothing was done";
 	case -EACCES:

@@ -274,6 +274,6 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 		select_cancel(all->select, &w->select);
 		where_end(w, -EINVAL,
 			  w->select.claims ? "'claim' does not go together with 'from'" :
-					     "'count' and 'explain' go behind 'where'");
+					     "'count' and 'explain' must follow 'where'");
 	}
 }

@@ -236,7 +236,7 @@ static void claim_step(struct ring *ring)
 			break;
 		}
 		env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY,
-			"takes over keys of class %u, epoch %llu", c->arc.class,
+			"taking over keys of class %u, epoch %llu", c->arc.class,
 			(unsigned long long)(c->arc.epoch >> 32));
 		c->phase = CLAIM_COPY;
 		c->restarts = 0;

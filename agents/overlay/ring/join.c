@@ -248,7 +248,7 @@ static void join_refused(struct ring *ring, uint8_t status)
 								  RING_OBSTACLE_GRID_NAME;
 		env_log(ring->env, ENV_ERR, ENV_SUB_OVERLAY, "cannot join: %s",
 			status == WIRE_RING_STATUS_MEMBER ?
-				"the grid has a member with this identity, or remembers one" :
+				"the grid has, or had, a member with this identity" :
 				"the grid has another name");
 		ring_join_again(ring, REFUSED_NS);
 		return;

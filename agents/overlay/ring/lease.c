@@ -696,7 +696,7 @@ static void disown_purged(struct ring *ring)
 void ring_disown(struct ring *ring)
 {
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-		"the arc of class %u was taken over while this node was away: joins anew",
+		"the arc of class %u was taken over while this node was away; joining again",
 		ring->hard.arc.class);
 	ring->count.passed++;
 	ring_rejoin(ring);

@@ -50,7 +50,7 @@ bad "an unknown option" "section \[node\] has no option 'colour'" "colour = red"
 bad "a number that is none" "port: given twice" "port = many"
 bad "a limit" "operations: a number from 1 to 65536" "[limits]" "operations = 0"
 bad "an address" "join: '10.0.0.256' is not an IP address or a host name" "[grid]" "join = 10.0.0.256"
-bad "a log level" "all: 'loud' is no level" "[log]" "all = loud"
+bad "a log level" "all: 'loud' is not a log level" "[log]" "all = loud"
 bad "a line that is none" "" "nonsense without an equals sign"
 write_conf
 is "$("$bin/xosd" --config "$conf" --check-config)" "$conf: good" "a good configuration is called so"

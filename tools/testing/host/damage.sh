@@ -66,5 +66,5 @@ stop 0
 rot "$g/0/data/store.db"
 starts_in_vain 0
 starts_in_vain 0
-run_ok "its damage is told" said 0 'nobody can take its keys over'
+run_ok "its damage is told" said 0 'no other node can take its keys over'
 run_ok "and the only copy stays where it is" test ! -e "$g/0/data/damaged"

@@ -92,7 +92,7 @@ run_fail_with 'token' "a forged token is none" \
 	timeout 60 "$XOS_BIN/xosd" --config "$XOS_TMP/thief/conf" --token-file "$XOS_TMP/forged"
 vo token node out "$XOS_TMP/token"
 sed -i 's/^join = .*/join = '"$addr"':7401/' "$XOS_TMP/thief/conf"
-run_fail_with 'no issuer' "a node that is no issuer gives nothing for a token" \
+run_fail_with 'not an issuer' "a node that is no issuer gives nothing for a token" \
 	timeout 60 "$XOS_BIN/xosd" --config "$XOS_TMP/thief/conf" --token-file "$XOS_TMP/token"
 chmod 644 "$XOS_TMP/token"
 run_fail_with 'mode 0644' "a token that others can read is refused" \
@@ -106,7 +106,7 @@ newcomer there
 sed -i 's/^listen = .*/listen = 192.0.2.77/' "$XOS_TMP/here/conf" "$XOS_TMP/there/conf"
 sed -i /^join/d "$XOS_TMP/there/conf"
 vo token node out "$XOS_TMP/both"
-run_fail_with 'credentials were got' "a token is redeemed at one issuer" \
+run_fail_with 'exchanged the token' "a token is redeemed at one issuer" \
 	timeout 60 "$XOS_BIN/xosd" --config "$XOS_TMP/here/conf" --token-file "$XOS_TMP/both"
 run_fail_with 'used before' "and then not at another one" \
 	timeout 60 "$XOS_BIN/xosd" --config "$XOS_TMP/there/conf" --join "$addr:7401" --token-file "$XOS_TMP/both"

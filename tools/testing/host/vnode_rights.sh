@@ -46,19 +46,19 @@ make_one() { # number, name
 	operator "$1" vnode create "$2" service vn-counter.so members "$members"
 }
 
-run_fail_with 'xosd of this machine knows who may do that, and cannot say' \
+run_fail_with 'cannot check the permission' \
 	"without xosd an operator may change nothing" make_one 12345 web-1
 run_ok "root may" create root-1 vn-counter.so
 holds "xosd starts" xosd
 run_ok "without a rule operators may" make_one 12345 web-1
 run_ok "a rule lets one of them place some" ctl 1 acl add @12345 place web-
 run_ok "which it does" make_one 12345 web-2
-run_fail_with 'rules of the grid do not let you' "but no others" make_one 12345 mail-1
-run_fail_with 'rules of the grid do not let you' "nor does it delete them" operator 12345 vnode delete root-1
+run_fail_with 'rules of the grid do not allow' "but no others" make_one 12345 mail-1
+run_fail_with 'rules of the grid do not allow' "nor does it delete them" operator 12345 vnode delete root-1
 run_ok "calling is no change" wait_until 30 operator 12345 vnode call root-1 get
 run_ok "who is not named may all" make_one 12346 mail-1
 run_ok "until a rule is for all" ctl 1 acl add @operator place none
-run_fail_with 'rules of the grid do not let you' "then nothing" make_one 12346 mail-2
+run_fail_with 'rules of the grid do not allow' "then nothing" make_one 12346 mail-2
 run_ok "the log says who was refused" \
 	grep -qE 'audit: user 12346, process [0-9]+: right to place mail-2, refused$' "$d/1/log"
 run_fail_with 'place and handoff are for operators' "a user of the grid has no such right" ctl 1 acl add alice place web-

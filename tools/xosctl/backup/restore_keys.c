@@ -274,11 +274,11 @@ void restore_keys_check(struct restore *r)
 	grid_scan_begin(&scan, &r->grid, &r->want, false);
 	while (!r->replace && grid_scan_next(&scan)) {
 		if (collection_part(scan.key, scan.value, &id) == PART_NONE)
-			r->status =
-				fail(EXIT_REFUSED,
-				     "there are keys already, such as '%s'; 'replace' makes them "
-				     "what they are in the backup, and removes others",
-				     key_text(scan.key, text));
+			r->status = fail(
+				EXIT_REFUSED,
+				"there are keys already, such as '%s'; add 'replace' to overwrite them and delete"
+				" those that the backup lacks",
+				key_text(scan.key, text));
 	}
 	grid_scan_end(&scan);
 }

@@ -78,7 +78,7 @@ static int show(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	if (acl_parse(&rules, have_text(), &line))
-		return fail(EXIT_REFUSED, "line %u of the rules is not understood", line);
+		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
 	print_open_array(NULL);
 	for (uint32_t i = 0; i < rules.n; i++) {
 		if (!who || bytes_eq(rules.v[i].who, bytes_str(who)))
@@ -103,7 +103,8 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 	if (!rule->right && (right || whole))
 		return fail(
 			EXIT_SYNTAX,
-			"the right is read, write, publish, subscribe, or the quota items=N; an operator's place or handoff");
+			"the permission must be read, write, publish, subscribe or items=N; for an "
+			"operator, place or handoff");
 	if (prefix && text_unescape(prefix, &rule->prefix))
 		return fail(EXIT_SYNTAX, "the prefix: a backslash starts \\\\ or \\xHH");
 	return args_end(args);
@@ -143,16 +144,18 @@ static int change(const struct acl_rule *rule, bool add)
 			return status;
 		err = add ? acl_add(have_text(), rule, &out) : acl_del(have_text(), rule, &out);
 		if (err == -EINVAL)
-			return fail(EXIT_SYNTAX,
-				    "a name has letters, digits, '.', '-' and '_'; "
-				    "place and handoff are for operators, all else for users");
+			return fail(
+				EXIT_SYNTAX,
+				"a name must consist of letters, digits, '.', '-' and '_'; place and handoff are "
+				"for operators, the other permissions for users");
 		if (err < 0)
 			return fail(EXIT_REFUSED, "there are too many rules");
 		if (!add && !err)
 			return fail(EXIT_REFUSED, "there is no such rule");
 		status = write_text(buf_bytes(&out), &again);
 	}
-	return again ? fail(EXIT_REFUSED, "the rules are being changed all the time") : status;
+	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
+		       status;
 }
 
 static int add(struct args *args)
@@ -176,15 +179,17 @@ static int del(struct args *args)
 
 static const struct command commands[] = {
 	{ "show", "[ USER ]",
-	  "rules: what users may do with keys and topics, operators with services", show },
+	  "list the permissions of users on keys and topics, and of operators on services", show },
 	{ "add", WHO " " RIGHTS " [ PREFIX ]",
-	  "allow it, or so many items, with what begins with PREFIX, or with all", add },
+	  "grant a permission or set a quota for the names that start with PREFIX; by "
+	  "default for all",
+	  add },
 	{ "del", WHO " [ " RIGHTS " [ PREFIX ] ]", "remove one rule, or all of a user", del },
 	{ 0 },
 };
 
 const struct object object_acl = {
 	.name = "acl",
-	.help = "what users of the grid and operators of its machines may do",
+	.help = "permissions of users and operators",
 	.commands = commands,
 };

@@ -538,7 +538,7 @@ static const struct command commands[] = {
 
 const struct object object_backup = {
 	.name = "backup",
-	.help = "the keys of the grid into a file, while it serves",
+	.help = "write a backup while the grid serves",
 	.commands = commands,
 	.direct = true,
 };

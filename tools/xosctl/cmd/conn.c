@@ -140,8 +140,7 @@ static int handoff(struct args *args)
 
 static const struct command commands[] = {
 	{ "show", "",
-	  "clients that the kernel steers from here, gates of connections that move, and clients that"
-	  " are sent to directly (bindings)",
+	  "list this node's steered clients, gates of moving connections, and Mobile IPv6 bindings",
 	  show },
 	{ "handoff", "SERVER client CLIENT to MEMBER",
 	  "move a live connection that is served here; ends have the form [ADDRESS]:PORT",

@@ -252,18 +252,18 @@ static int trace(struct args *args)
 
 static const struct command commands[] = {
 	{ "range", "[ from KEY ] [ to KEY ] [ prefix KEY ] [ limit N ]",
-	  "items in the order of their keys; 'to' is not included", range },
+	  "list items in key order; 'to' is exclusive", range },
 	{ "get", "KEY [ raw ]", "the value of a key; 'raw' writes its bytes as they are", get },
 	{ "put", "KEY { VALUE | - }", "write a key; '-' reads the value from standard input", put },
 	{ "del", "KEY", "remove a key", del },
 	{ "watch", "[ from KEY ] [ to KEY ] [ prefix KEY ] [ every SECONDS ]",
-	  "print what changes, as it is seen once a second; ends when it is stopped", watch },
-	{ "trace", "KEY", "what each replica has of a key, as it is now", trace },
+	  "print changes until interrupted; polls once a second by default", watch },
+	{ "trace", "KEY", "show the current state of a key on each replica", trace },
 	{ 0 },
 };
 
 const struct object object_key = {
 	.name = "key",
-	.help = "keys and values; bytes that are no text are written \\xHH",
+	.help = "keys and values; non-text bytes are written \\xHH",
 	.commands = commands,
 };

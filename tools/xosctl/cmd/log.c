@@ -49,15 +49,15 @@ static int set(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "show", "", "how much each part of the agent logs", show },
-	{ "set", "{ SUBSYSTEM | all } { err | warn | info | debug }", "change it, until a restart",
-	  set },
+	{ "show", "", "show the log level of each subsystem", show },
+	{ "set", "{ SUBSYSTEM | all } { err | warn | info | debug }",
+	  "set a log level until the next restart", set },
 	{ 0 },
 };
 
 const struct object object_log = {
 	.name = "log",
-	.help = "how much the agent logs",
+	.help = "log levels",
 	.commands = commands,
 };
 
@@ -108,14 +108,14 @@ static int monitor(struct args *args)
 }
 
 static const struct command monitor_commands[] = {
-	{ "monitor", "", "what exists, then every change, until interrupted; -t for times",
-	  monitor },
+	{ "monitor", "",
+	  "print the current state, then each change until interrupted; -t adds times", monitor },
 	{ 0 },
 };
 
 const struct object object_monitor = {
 	.name = "monitor",
-	.help = "watch what happens",
+	.help = "watch the grid's events",
 	.commands = monitor_commands,
 	.direct = true,
 };

@@ -113,15 +113,14 @@ static int show(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "show", "", "sockets that xos_lookup answers on; -s for its counters", show },
+	{ "show", "", "list the sockets attached to xos_lookup; -s adds counters", show },
 	{ "get", "KEY [ via ADDRESS ]",
-	  "who owns a key; via: ask that node over the network (its kernel or its agent answers)",
-	  get },
+	  "show the owners of a key; 'via' queries that node over the network", get },
 	{ 0 },
 };
 
 const struct object object_lookup = {
 	.name = "lookup",
-	.help = "who owns a key",
+	.help = "find the nodes that own a key",
 	.commands = commands,
 };

@@ -100,7 +100,7 @@ static const struct command commands[] = {
 
 const struct object object_restore = {
 	.name = "restore",
-	.help = "keys from such a file into the grid",
+	.help = "restore a backup",
 	.commands = commands,
 	.direct = true,
 };

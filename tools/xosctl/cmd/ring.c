@@ -138,16 +138,15 @@ static int leave(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "show", "", "all nodes in the order of the ring, with the arcs they hold", show },
-	{ "balance", "", "how evenly the items lie on the nodes", ring_balance },
-	{ "graph", "", "the ring as a drawing, for dot(1) of Graphviz", ring_graph },
-	{ "leave", "", "hand over what this agent's node holds, and take it out of the ring",
-	  leave },
+	{ "show", "", "list the nodes in ring order, with their key ranges", show },
+	{ "balance", "", "show how evenly the items are distributed", ring_balance },
+	{ "graph", "", "print the ring in Graphviz format", ring_graph },
+	{ "leave", "", "transfer this node's keys to a neighbour and leave the ring", leave },
 	{ 0 },
 };
 
 const struct object object_ring = {
 	.name = "ring",
-	.help = "who holds which keys",
+	.help = "the assignment of keys to nodes",
 	.commands = commands,
 };

@@ -189,7 +189,7 @@ static int take_folder(struct salvage *s, const char *dir)
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
 	fd = open(lock, O_RDWR | O_CLOEXEC);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB))
-		return fail(EXIT_REFUSED, "%s: an agent uses it", dir);
+		return fail(EXIT_REFUSED, "%s: an agent uses it; stop the agent first", dir);
 	if (store_disk_open(&config, &disk, reason)) {
 		close(fd);
 		return fail(EXIT_REFUSED, "%s", reason);
@@ -317,10 +317,10 @@ static int salvage(struct args *args)
 	s.header.partial = args->argc && !strcmp(args->argv[args->argc - 1], "partial");
 	args->argc -= s.header.partial;
 	if (!path || !args->argc)
-		return fail(EXIT_SYNTAX, "a file and data folders are expected");
+		return fail(EXIT_SYNTAX, "a file and data directories are expected");
 	memory = calloc(1, PAGE_ARENA_SIZE);
 	if (!memory)
-		return fail(EXIT_REFUSED, "there is no memory");
+		return fail(EXIT_REFUSED, "out of memory");
 	arena_init(&arena, memory, PAGE_ARENA_SIZE);
 	page_init(&s.page, &arena);
 	sem_init(&s.woken, 0, 0);
@@ -353,7 +353,7 @@ static const struct command commands[] = {
 
 const struct object object_salvage = {
 	.name = "salvage",
-	.help = "keys of a grid that lost too many machines, into such a file",
+	.help = "make a backup from the data directories of a failed grid",
 	.commands = commands,
 	.direct = true,
 };

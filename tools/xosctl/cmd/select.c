@@ -166,7 +166,7 @@ static const struct command commands[] = {
 	  "           [ after CURSOR ] [ fresh TIME ] [ deadline TIME ]\n"
 	  "           [ claim TIME as JOB [ take ATTRIBUTE = AMOUNT, .. ] ]\n"
 	  "           [ [ from NAMESPACE ] where EXPRESSION over dynamic and static attributes, with clauses ]",
-	  "machines whose attributes match, each answering for itself", run },
+	  "list the machines whose attributes match the query", run },
 	{ 0 },
 };
 
@@ -236,14 +236,14 @@ static int attr_delete(struct args *args)
 
 static const struct command attr_commands[] = {
 	{ "show", "", "the attributes of this machine", attr_show },
-	{ "set", "NAME VALUE",
-	  "give it an attribute, such as disk-class ssd; it is kept over a restart", attr_set },
-	{ "delete", "NAME", "take back what 'set' gave", attr_delete },
+	{ "set", "NAME VALUE", "set an attribute, such as disk-class ssd; it survives a restart",
+	  attr_set },
+	{ "delete", "NAME", "remove an attribute that 'set' added", attr_delete },
 	{ 0 },
 };
 
 const struct object object_attr = {
 	.name = "attr",
-	.help = "the attributes that select looks at",
+	.help = "this machine's attributes for select",
 	.commands = attr_commands,
 };

@@ -92,7 +92,7 @@ int select_list_run(enum select_list kind, char query[QUERY_MAX], size_t len)
 	int status;
 
 	if (print_options.json)
-		return fail(EXIT_SYNTAX, "a list for other programs is not JSON");
+		return fail(EXIT_SYNTAX, "'as' cannot be combined with -j");
 	if (kind == LIST_HOSTFILE) {
 		if (len + sizeof(cores) > QUERY_MAX)
 			return fail(EXIT_SYNTAX, "the query is longer than %d bytes",

@@ -38,8 +38,9 @@ static int show_node(const struct wire_ctl_status_item *m)
 	if (m->insecure) {
 		print_bool(PRINT_JSON, "insecure", NULL, true);
 		print_break();
-		print_color_string(PRINT_TEXT, COLOR_BAD, NULL, "%s",
-				   "INSECURE: whoever has the group key is a member of this grid");
+		print_color_string(
+			PRINT_TEXT, COLOR_BAD, NULL, "%s",
+			"INSECURE: anyone who has the group key is a member of this grid");
 		print_break();
 	}
 	if (m->has_credentials_until)
@@ -102,13 +103,13 @@ static int show(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "show", "", "how the agent and its grid are; -s for counters, -s -s for all of them",
+	{ "show", "", "show problems and the node's state; -s adds non-zero counters, -s -s all",
 	  show },
 	{ 0 },
 };
 
 const struct object object_status = {
 	.name = "status",
-	.help = "how the agent and its grid are",
+	.help = "problems and the state of this node",
 	.commands = commands,
 };

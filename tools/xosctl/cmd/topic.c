@@ -180,11 +180,12 @@ static int del(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "list", "", "topics, with the messages that they keep", list },
+	{ "list", "", "list the topics and their retained messages", list },
 	{ "show", "TOPIC", "one topic", show },
 	{ "publish", "TOPIC MESSAGE", "publish a message", publish },
 	{ "subscribe", "TOPIC [ as NAME ] [ oldest ] [ count N ]",
-	  "messages as they come; with a name, from where it was the last time", subscribe },
+	  "print messages as they arrive; a named subscriber resumes at its last position",
+	  subscribe },
 	{ "fetch", "TOPIC GROUP [ count N ] [ wait TIME ] [ redeliver TIME ] [ latest ]",
 	  "take messages for a consumer group: number, deliveries, message", topic_fetch },
 	{ "ack", "TOPIC GROUP NUMBER ..", "acknowledge messages that were fetched", topic_ack },
@@ -192,7 +193,8 @@ static const struct command commands[] = {
 	  "have them redelivered now, or after a time", topic_retry },
 	{ "groups", "TOPIC", "its consumer groups", topic_groups },
 	{ "ungroup", "TOPIC GROUP", "remove a consumer group", topic_ungroup },
-	{ "delete", "TOPIC", "remove its messages, and it when nobody has subscribed", del },
+	{ "delete", "TOPIC",
+	  "delete a topic's messages, and the topic itself if it has no subscribers", del },
 	{ 0 },
 };
 

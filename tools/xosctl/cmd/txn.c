@@ -80,21 +80,21 @@ static const char *step_fill(struct wire_ctl_txn_step *s, const struct verb *v, 
 	switch (v->kind) {
 	case WIRE_CTL_TXN_KIND_ADD:
 		s->has_number = true;
-		return number_of(word[1], true, &s->number) ? NULL : "a number is wanted";
+		return number_of(word[1], true, &s->number) ? NULL : "a number is expected";
 	case WIRE_CTL_TXN_KIND_ACK:
 		s->value = arg[1];
 		s->has_value = s->has_number = true;
-		return number_of(word[2], false, &s->number) ? NULL : "a number is wanted";
+		return number_of(word[2], false, &s->number) ? NULL : "a number is expected";
 	case WIRE_CTL_TXN_KIND_EXPECT:
 		s->has_counter = s->has_writer = true;
 		ok = number_of(word[1], false, &s->counter) &&
 		     number_of(word[2], false, &s->writer);
-		return ok ? NULL : "a version is two numbers";
+		return ok ? NULL : "a version must be two numbers";
 	case WIRE_CTL_TXN_KIND_RANGE:
 		s->to = arg[1];
 		s->has_to = s->to.len != 0;
 		if (n == 3 && (!number_of(word[2], false, &limit) || limit > UINT32_MAX))
-			return "a number is wanted";
+			return "a number is expected";
 		s->limit = (uint32_t)limit;
 		s->has_limit = true;
 		return NULL;
@@ -274,7 +274,7 @@ static int run(struct args *args)
 		if (args_match(args, "id")) {
 			word = args_next(args);
 			if (!word || text_unescape(word, &id) || !id.len || id.len > 64)
-				status = fail(EXIT_SYNTAX, "an id has 1 to 64 bytes");
+				status = fail(EXIT_SYNTAX, "an ID must have 1 to 64 bytes");
 		} else if (args_match(args, "timeout")) {
 			status = args_uint(args, "timeout", 1UL << 31, &ms);
 		} else if (args_match(args, "lenient")) {
@@ -306,7 +306,7 @@ static int outcome(struct args *args)
 	int status;
 
 	if (!word || text_unescape(word, &id) || !id.len || id.len > 64)
-		return fail(EXIT_SYNTAX, "an id has 1 to 64 bytes");
+		return fail(EXIT_SYNTAX, "an ID must have 1 to 64 bytes");
 	status = args_end(args);
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_txn_outcome, NULL, NULL, .id = id);
@@ -324,7 +324,7 @@ static const struct command commands[] = {
 	  "run a script of steps and commit: read, write, delete, swap, create, add, append, "
 	  "remove, range, expect, publish, ack; all or nothing, 'lenient' leaves out steps that fail",
 	  run },
-	{ "outcome", "ID", "what became of the transaction with this id", outcome },
+	{ "outcome", "ID", "show the outcome of the transaction with this ID", outcome },
 	{ 0 },
 };
 

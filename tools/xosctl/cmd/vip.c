@@ -115,9 +115,9 @@ static int vip_agent(struct args *args)
 }
 
 static const struct command vip_commands[] = {
-	{ "show", "", "addresses that this node takes part in", vip_show },
-	{ "agent", "", "how handoffd of this node is", vip_agent },
-	{ "kernel", "", "what the module has here; with -s what it has counted", vip_kernel },
+	{ "show", "", "list the addresses that this node serves", vip_show },
+	{ "agent", "", "show the state and the counters of handoffd", vip_agent },
+	{ "kernel", "", "show the tables of xos_handoff; -s adds counters", vip_kernel },
 	{ 0 },
 };
 
@@ -247,9 +247,9 @@ static const struct command member_commands[] = {
 	  member_set },
 	{ "set", "NAME vip ADDRESS [ addr ADDRESS ] [ weight N ]",
 	  "change a member; at the contact node", member_set },
-	{ "drain", "NAME vip ADDRESS", "give it no new connections; those that it has move away",
-	  member_drain },
-	{ "undrain", "NAME vip ADDRESS", "give it new connections again", member_undrain },
+	{ "drain", "NAME vip ADDRESS",
+	  "send a member no new connections, and move its existing ones away", member_drain },
+	{ "undrain", "NAME vip ADDRESS", "send a member new connections again", member_undrain },
 	{ "del", "NAME vip ADDRESS", "remove a member; at the contact node", member_del },
 	{ 0 },
 };

@@ -44,7 +44,7 @@ int vo_default_dir(char *dir)
 	char base[SECURE_PATH_MAX];
 
 	if (!home || strlen(home) > SECURE_PATH_MAX - 64)
-		return fail(EXIT_SYNTAX, "HOME is not set; give dir");
+		return fail(EXIT_SYNTAX, "HOME is not set; add 'dir DIRECTORY'");
 	secure_path(base, home, ".xos");
 	if (mkdir(base, 0700) && errno != EEXIST)
 		return fail(EXIT_REFUSED, "%s: %s", base, strerror(errno));
@@ -73,12 +73,12 @@ static int parse_words(struct args *args, struct vo_args *v)
 		if (args_match(args, "dir")) {
 			word = args_next(args);
 			if (!word || strlen(word) >= SECURE_PATH_MAX - 64)
-				return fail(EXIT_SYNTAX, "dir: a folder is expected");
+				return fail(EXIT_SYNTAX, "dir: a directory is expected");
 			strcpy(v->dir, word);
 		} else if (args_match(args, "out")) {
 			v->out = args_next(args);
 			if (!v->out)
-				return fail(EXIT_SYNTAX, "out: a folder is expected");
+				return fail(EXIT_SYNTAX, "out: a directory is expected");
 		} else if (args_match(args, "pkcs11")) {
 			v->token = args_next(args);
 			if (!v->token)
@@ -283,7 +283,7 @@ static int write_token(struct authority *a, const struct vo_args *v, const char 
 	int status = EXIT_OK;
 
 	if (token_make(a, v->request.who.role, name, time(NULL) + (int64_t)v->minutes * 60, &text))
-		return fail(EXIT_REFUSED, "the token cannot be made");
+		return fail(EXIT_REFUSED, "cannot sign the token");
 	if (v->out && secure_file_write(v->out, 0600, text.data, text.size, reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
 	else if (!v->out && fwrite(text.data, 1, text.size, stdout) != text.size)
@@ -466,22 +466,22 @@ static int renew(struct args *args)
 	return status;
 }
 
-#define WHERE "[ dir FOLDER ] [ passphrase-fd N ]"
+#define WHERE "[ dir DIRECTORY ] [ passphrase-fd N ]"
 
 static const struct command commands[] = {
-	{ "show", "[ dir FOLDER ]", "authorities, and whom certificates were made for", show },
+	{ "show", "[ dir DIRECTORY ]",
+	  "list the authorities and the certificates that they have issued", show },
 	{ "init", "NAME [ pkcs11 URI ] " WHERE,
-	  "found a virtual organisation, in the folder ~/.xos/vo", init },
+	  "create a virtual organisation, by default in ~/.xos/vo", init },
 	{ "issue",
-	  "{ node | client | admin | issuer } NAME [ out FOLDER ] [ days N ] [ addr ADDRESS ]... "
+	  "{ node | client | admin | issuer } NAME [ out DIRECTORY ] [ days N ] [ addr ADDRESS ]... "
 	  "\n           [ id ID ] [ ecdsa ] " WHERE,
-	  "make credentials, in the folder NAME; addr: good at these addresses only", issue },
+	  "issue credentials into the directory NAME; 'addr' binds them to addresses", issue },
 	{ "token", "{ node | client } [ name NAME ] [ out FILE ] [ minutes N ] " WHERE,
-	  "a token that gets one certificate from an issuer (xosd --join ADDRESS --token-file FILE)",
-	  token },
-	{ "revoke", "{ NAME | ID } " WHERE, "revoke all certificates of somebody, for ever",
-	  revoke_member },
-	{ "rotate", WHERE, "make a new authority; the old ones stay trusted", rotate },
+	  "create a token for one certificate (xosd --join ADDRESS --token-file FILE)", token },
+	{ "revoke", "{ NAME | ID } " WHERE,
+	  "revoke all present and future certificates of an identity", revoke_member },
+	{ "rotate", WHERE, "create a new authority; the old ones stay trusted", rotate },
 	{ "retire", WHERE, "trust the newest authority only", retire },
 	{ "renew",
 	  "[ credentials DIRECTORY | request { FILE | - } [ out FILE ] ] [ days N ] "

@@ -70,7 +70,7 @@ static int make_self(const char *vo, uint32_t generation, int64_t now_s, gnutls_
 	snprintf(request.who.name, CERT_NAME_MAX, "authority-%u", generation);
 	err = sign_key_new(key);
 	if (err)
-		return authority_complain(reason, "key cannot be made", err);
+		return authority_complain(reason, "cannot generate a key", err);
 	err = sign_key_public(*key, public);
 	if (!err && gnutls_privkey_init(&signer))
 		err = -ENOMEM;
@@ -82,8 +82,7 @@ static int make_self(const char *vo, uint32_t generation, int64_t now_s, gnutls_
 	}
 	if (err) {
 		gnutls_x509_privkey_deinit(*key);
-		return authority_complain(reason, "certificate of the authority cannot be made",
-					  err);
+		return authority_complain(reason, "cannot create the authority's certificate", err);
 	}
 	return 0;
 }
@@ -97,7 +96,7 @@ static int check_passphrase(const char *passphrase, const char *token, char *rea
 		return 0;
 	if (len >= AUTHORITY_PASSPHRASE_MIN && len < AUTHORITY_PASSPHRASE_MAX)
 		return 0;
-	snprintf(reason, SECURE_REASON_MAX, "a passphrase has %d to %d characters",
+	snprintf(reason, SECURE_REASON_MAX, "the passphrase must have %d to %d characters",
 		 AUTHORITY_PASSPHRASE_MIN, AUTHORITY_PASSPHRASE_MAX - 1);
 	return -EINVAL;
 }
@@ -124,7 +123,7 @@ static int make_seed(const char *dir, char *reason)
 	int err;
 
 	if (gnutls_rnd(GNUTLS_RND_KEY, seed.b, SECURE_KEY_LEN))
-		return authority_complain(reason, "no randomness", -EIO);
+		return authority_complain(reason, "cannot get random bytes", -EIO);
 	err = secure_key_store(secure_path(path, dir, CREDENTIALS_SEED), &seed, reason);
 	secure_key_wipe(&seed);
 	return err;
@@ -146,7 +145,8 @@ int authority_create_on(const char *dir, const char *vo, const char *passphrase,
 
 	if (!cert_name_good(vo))
 		return authority_complain(
-			reason, "a name has 1 to 63 letters, digits, '.', '-' and '_'", -EINVAL);
+			reason, "a name must consist of 1 to 63 letters, digits, '.', '-' and '_'",
+			-EINVAL);
 	if (strlen(token) >= AUTHORITY_TOKEN_MAX)
 		return authority_complain(reason, "the URI of the token is too long", -EINVAL);
 	err = check_passphrase(passphrase, token, reason);
@@ -158,7 +158,7 @@ int authority_create_on(const char *dir, const char *vo, const char *passphrase,
 		return err;
 	}
 	if (!access(secure_path(path, dir, "authority.pem"), F_OK))
-		return authority_complain(reason, "there is an authority in this folder already",
+		return authority_complain(reason, "there is an authority in this directory already",
 					  -EEXIST);
 	err = make_self(vo, 1, now_s, &key, &a.crt, reason);
 	if (err)
@@ -197,8 +197,8 @@ static int open_crt(struct authority *a, char *reason)
 	err = gnutls_x509_crt_init(&a->crt) ? -ENOMEM : 0;
 	if (!err && (gnutls_x509_crt_import(a->crt, &in, GNUTLS_X509_FMT_PEM) ||
 		     cert_read(a->crt, &a->self) || a->self.role != SECURE_ROLE_AUTHORITY))
-		err = authority_complain(reason, "authority.pem is no certificate of an authority",
-					 -EBADMSG);
+		err = authority_complain(
+			reason, "authority.pem is not the certificate of an authority", -EBADMSG);
 	secure_blob_wipe(&pem);
 	return err;
 }
@@ -234,7 +234,7 @@ int authority_open(const char *dir, const char *passphrase, int64_t now_s, struc
 
 	memset(a, 0, sizeof(*a));
 	if (strlen(dir) >= SECURE_PATH_MAX - 32)
-		return authority_complain(reason, "the name of the folder is too long",
+		return authority_complain(reason, "the directory's path is too long",
 					  -ENAMETOOLONG);
 	strcpy(a->dir, dir);
 	err = open_crt(a, reason);

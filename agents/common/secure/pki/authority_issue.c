@@ -138,7 +138,8 @@ int authority_record(struct authority *a, struct cert_who *who, uint32_t days, i
 
 	if (!cert_name_good(who->name))
 		return authority_complain(
-			reason, "a name has 1 to 63 letters, digits, '.', '-' and '_'", -EINVAL);
+			reason, "a name must consist of 1 to 63 letters, digits, '.', '-' and '_'",
+			-EINVAL);
 	if (!r && a->issued_n == AUTHORITY_ISSUED_MAX)
 		return authority_complain(reason, "too many certificates", -ENOSPC);
 	if (r && r->who.role != who->role)
@@ -148,7 +149,8 @@ int authority_record(struct authority *a, struct cert_who *who, uint32_t days, i
 	if (r && r->who.seq > who->seq)
 		who->seq = r->who.seq;
 	if (who->id.b[0] & 0x80 || who->seq >= CERT_SEQ_ALL - 1)
-		return authority_complain(reason, "no certificate can have this identity", -EINVAL);
+		return authority_complain(reason, "this identity is not valid in a certificate",
+					  -EINVAL);
 	if (trust_revoked(&a->trust, &who->id, ++who->seq))
 		return authority_complain(reason, "this identity is revoked", -EACCES);
 	memcpy(who->vo, a->self.vo, CERT_NAME_MAX);
@@ -259,7 +261,7 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 	}
 	err = request->ecdsa ? sign_key_new_ecdsa(&key) : sign_key_new(&key);
 	if (err)
-		return authority_complain(reason, "key cannot be made", err);
+		return authority_complain(reason, "cannot generate a key", err);
 	err = sign_key_spki(key, &request->spki);
 	if (!err)
 		err = sign_certificate(request, NULL, a->crt, a->key, &crt);
@@ -341,8 +343,8 @@ int authority_revoke(struct authority *a, const char *name, int64_t now_s, char 
 	if (!n)
 		return authority_complain(
 			reason,
-			"nobody of this name has a certificate of the authority; of "
-			"others the identity is wanted",
+			"the authority has issued no certificate with this name; for a node that joined "
+			"with a token, give its identity (xosctl -j node show)",
 			-ENOENT);
 	err = authority_write_list(a, more, n, now_s, reason);
 	for (uint32_t i = 0; i < a->issued_n && !err; i++)

@@ -64,7 +64,7 @@ static int write_to_token(const char *dir, gnutls_x509_privkey_t key, const stru
 
 	label_of(who, label);
 	if (gnutls_x509_privkey_get_key_id(key, 0, id, &id_len))
-		return authority_complain(reason, "key has no number", -EIO);
+		return authority_complain(reason, "cannot compute the key's ID", -EIO);
 	gnutls_pkcs11_set_pin_function(tell_pin, (void *)passphrase);
 	err = gnutls_pkcs11_copy_x509_privkey2(token, key, label,
 					       &(gnutls_datum_t){ id, (unsigned int)id_len },
@@ -150,7 +150,9 @@ static int check_pair(const struct authority *a, char *reason)
 	       gnutls_pubkey_verify_data2(pubkey, GNUTLS_SIGN_EDDSA_ED25519, 0, &text, &sig) >= 0;
 	gnutls_free(sig.data);
 	gnutls_pubkey_deinit(pubkey);
-	return same ? 0 : authority_complain(reason, "key and certificate do not fit", -EBADMSG);
+	return same ? 0 :
+		      authority_complain(reason, "the key does not match the certificate",
+					 -EBADMSG);
 }
 
 int authority_key_open(struct authority *a, const char *passphrase, char *reason)

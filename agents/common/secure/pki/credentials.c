@@ -30,7 +30,7 @@ static int load_chain(struct credentials *c, char *reason)
 	else
 		c->chain_n = n;
 	if (!err && cert_read(c->chain[0], &c->who))
-		err = damaged(reason, path, "no certificate of a virtual organisation");
+		err = damaged(reason, path, "not a certificate of a virtual organisation");
 	secure_blob_wipe(&pem);
 	return err;
 }
@@ -60,7 +60,7 @@ static int load_key(struct credentials *c, char *reason)
 	else if (gnutls_x509_privkey_import2(c->key, &in, GNUTLS_X509_FMT_PEM, NULL, 0))
 		err = damaged(reason, path, "no private key");
 	else if (!fits(c->key, c->chain[0]))
-		err = damaged(reason, path, "does not fit the certificate");
+		err = damaged(reason, path, "does not match the certificate");
 	secure_blob_wipe(&pem);
 	return err;
 }
@@ -83,7 +83,8 @@ int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struc
 		err = trust_load(t, pem.data, pem.len, now_s);
 		secure_blob_wipe(&pem);
 		if (err < 0)
-			return damaged(reason, path, "is damaged, or of others");
+			return damaged(reason, path,
+				       "is damaged, or belongs to another virtual organisation");
 	}
 	return 0;
 }
@@ -104,7 +105,7 @@ static int load_issuer(struct credentials *c, char *reason)
 		err = -ENOMEM;
 	else if (gnutls_x509_crt_import(c->issuer, &in, GNUTLS_X509_FMT_PEM) ||
 		 cert_read(c->issuer, &who) || who.role != SECURE_ROLE_ISSUER)
-		err = damaged(reason, path, "no certificate of an issuer");
+		err = damaged(reason, path, "not the certificate of an issuer");
 	secure_blob_wipe(&pem);
 	if (err)
 		return err;
@@ -143,7 +144,7 @@ static int load(const char *dir, enum secure_role role, int64_t now_s, int64_t c
 
 	memset(c, 0, sizeof(*c));
 	if (strlen(dir) >= SECURE_PATH_MAX - 32) {
-		snprintf(reason, SECURE_REASON_MAX, "the name of the folder is too long");
+		snprintf(reason, SECURE_REASON_MAX, "the directory's path is too long");
 		return -ENAMETOOLONG;
 	}
 	strcpy(c->dir, dir);
@@ -272,7 +273,7 @@ int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
 		v = TRUST_ROLE;
 	if (v == TRUST_GOOD)
 		return 0;
-	snprintf(reason, SECURE_REASON_MAX, "the issuer's answer: %s", trust_verdict_text(v));
+	snprintf(reason, SECURE_REASON_MAX, "the issuer's response: %s", trust_verdict_text(v));
 	while (n)
 		gnutls_x509_crt_deinit(chain[--n]);
 	return err ? err : -EACCES;

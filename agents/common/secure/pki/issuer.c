@@ -98,15 +98,15 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
 
 	if (!may_sign(c, now_s)) {
 		snprintf(why, SECURE_REASON_MAX,
-			 "the issuer's own certificate is not good any more");
+			 "the issuer's own certificate has expired or is revoked");
 		return -EACCES;
 	}
 	err = token_check(token, &c->trust, now_s);
 	if (err) {
 		snprintf(why, SECURE_REASON_MAX, "%s",
 			 err == -ESTALE ? "the token has expired" :
-			 err == -EXDEV	? "the token is of another virtual organisation" :
-			 err == -EPERM	? "the token's role is not for issuers to give" :
+			 err == -EXDEV	? "the token belongs to another virtual organisation" :
+			 err == -EPERM	? "an issuer cannot grant the token's role" :
 					  "no authority signed the token");
 		return err;
 	}
@@ -114,7 +114,7 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
 		*name = token->name;
 	if (cert_name_good(*name))
 		return 0;
-	snprintf(why, SECURE_REASON_MAX, "the name cannot be");
+	snprintf(why, SECURE_REASON_MAX, "the name is invalid");
 	return -EINVAL;
 }
 

@@ -108,7 +108,7 @@ static int send_request(struct join *j, gnutls_session_t tls)
 	struct buf out = buf_of(mem, sizeof(mem));
 
 	if (sign_key_public(j->key, public) || wire_peer_join_encode(&m, &out))
-		return complain(j, -EIO, "the request cannot be made");
+		return complain(j, -EIO, "cannot encode the request");
 	if (gnutls_record_send(tls, out.data, out.len) != (ssize_t)out.len)
 		return complain(j, -EIO, "the request cannot be sent");
 	explicit_bzero(mem, sizeof(mem));
@@ -138,7 +138,8 @@ static int read_answer(struct join *j, gnutls_session_t tls, uint8_t *mem, size_
 			continue;
 		if (n <= 0)
 			return complain(j, -ECONNRESET,
-					n ? gnutls_strerror((int)n) : "the node gave no answer");
+					n ? gnutls_strerror((int)n) :
+					    "the node closed the connection without a response");
 		have += (size_t)n;
 		err = wire_frame_len(bytes_of(mem, have), &want);
 		if (!err && want <= have) {
@@ -146,7 +147,7 @@ static int read_answer(struct join *j, gnutls_session_t tls, uint8_t *mem, size_
 			return 0;
 		}
 		if ((err && err != -EAGAIN) || have == cap)
-			return complain(j, -EBADMSG, "the answer cannot be read");
+			return complain(j, -EBADMSG, "the response is malformed");
 	}
 }
 
@@ -212,7 +213,7 @@ static int talk(struct join *j, gnutls_session_t tls)
 	if (!err)
 		err = read_answer(j, tls, mem, WIRE_PEER_ISSUED_SIZE_MAX, &len);
 	if (!err && wire_peer_issued_decode(bytes_of(mem, len), &m))
-		err = complain(j, -EBADMSG, "the answer cannot be read");
+		err = complain(j, -EBADMSG, "the response is malformed");
 	if (!err && m.error) {
 		snprintf(j->reason, SECURE_REASON_MAX, "refused: %.*s", (int)m.text.len,
 			 m.has_text ? (const char *)m.text.data : "");
@@ -242,7 +243,7 @@ static int with_session(struct join *j, int fd, gnutls_session_t tls,
 		err = gnutls_handshake(tls);
 	} while (err < 0 && !gnutls_error_is_fatal(err) && err != GNUTLS_E_AGAIN);
 	if (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED)
-		return complain(j, -EACCES, "the node is no issuer");
+		return complain(j, -EACCES, "the node is not an issuer; use the address of one");
 	if (err < 0)
 		return complain(j, -ECONNRESET, gnutls_strerror(err));
 	return talk(j, tls);
@@ -282,7 +283,7 @@ int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs
 
 	if (token_load(token_text, now_s, &j.token, &j.trust))
 		return complain(&j, -EBADMSG, "the token file is damaged");
-	err = n ? sign_key_new(&j.key) : complain(&j, -EINVAL, "there is no node to ask");
+	err = n ? sign_key_new(&j.key) : complain(&j, -EINVAL, "no seed node is configured");
 	for (uint32_t i = 0; i < n && j.key; i++) {
 		err = ask(&j, &addrs[i]);
 		if (!err)

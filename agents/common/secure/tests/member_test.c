@@ -103,7 +103,7 @@ static void test_wrong_role(void **state)
 	for (int i = 0; i < 2; i++) {
 		issue(&vo, roles[i], "r", 10, NULL);
 		s = make_as("r", roles[i]);
-		REFUSED(s, stream_role, "its role may not do this");
+		REFUSED(s, stream_role, "role is not allowed here");
 		secure_destroy(s);
 	}
 }
@@ -309,7 +309,7 @@ static void test_cut_off(void **state)
 	open_between(a, b);
 	server.guard->ops->session_cut(server.session);
 	assert_int_equal(c->stream_cut, 1);
-	assert_non_null(strstr(fake.lines, "cut off"));
+	assert_non_null(strstr(fake.lines, "close_notify"));
 	close_both();
 	/* In the middle of a message; nothing of it counts. */
 	open_between(a, b);
@@ -385,7 +385,7 @@ static void test_old_list(void **state)
 	fake.now_s = NOW + (AUTHORITY_LIST_DAYS + 1) * DAY;
 	tick(a);
 	assert_int_equal(secure_counters(a)->trust_stale, 1);
-	assert_non_null(strstr(fake.lines, "it is old, but is used"));
+	assert_non_null(strstr(fake.lines, "stays in force"));
 	REFUSED(c, stream_revoked, "is revoked");
 	secure_destroy(c);
 }
@@ -440,7 +440,7 @@ static void test_renewed(void **state)
 	fclose(f);
 	tick(a);
 	assert_int_equal(secure_counters(a)->reload_failed, 1);
-	assert_non_null(strstr(fake.lines, "stay as they are"));
+	assert_non_null(strstr(fake.lines, "were not reloaded"));
 	tick(a);
 	assert_int_equal(secure_counters(a)->reload_failed, 1);
 }
@@ -451,7 +451,7 @@ static void test_renewed_other(void **state)
 	issue_to(&vo, SECURE_ROLE_NODE, "z", 10, "a");
 	tick(a);
 	assert_int_equal(secure_counters(a)->reload_failed, 1);
-	assert_non_null(strstr(fake.lines, "stay as they are: they are of another node"));
+	assert_non_null(strstr(fake.lines, "not reloaded: they belong to another node"));
 }
 
 /* Rotation: who has not got a new file learns of the new authority from a peer. */

@@ -331,7 +331,7 @@ static void copy_forsaken(struct ring *ring)
 	struct ring_hard *h = &ring->hard;
 
 	xassert(h->has_taken);
-	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY, "the giver of an arc is gone");
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY, "the source of a key transfer has failed");
 	h->has_taken = false;
 	if (!ring_save_start(ring, &ring->join.save, copy_disowned))
 		return;

@@ -24,7 +24,7 @@ static void give_fire(void *ctx)
 	if (ring->give.granting)
 		return;
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-		"a node fell silent: the transfer to it is given up");
+		"a node stopped responding; the key transfer to it is aborted");
 	ring_give_abort(ring);
 }
 

@@ -44,8 +44,8 @@ def start_browser():
 
 def text(selector):
     return browser.execute_script(
-        "const e = document.querySelector(arguments[0]); return e?.checkVisibility() ? e.innerText : ''",
-        selector)
+        "const e = document.querySelector(arguments[0]);"
+        "return e?.checkVisibility() ? e.innerText : ''", selector)
 
 
 def check(description, good, seen=""):
@@ -103,8 +103,10 @@ def main():
     grid("start", "2")
     shows("markup in a name stays text", "#nodes", re.escape(MARKUP))
     check("and makes no element", not browser.find_elements("css selector", "img"))
-    loaded = browser.execute_script("return performance.getEntriesByType('resource').map(e => e.name)")
-    check("nothing is loaded from elsewhere", loaded and all(u.startswith(URL) for u in loaded), loaded)
+    loaded = browser.execute_script(
+        "return performance.getEntriesByType('resource').map(e => e.name)")
+    check("nothing is loaded from elsewhere",
+          loaded and all(u.startswith(URL) for u in loaded), loaded)
     errors = [e for e in browser.get_log("browser") if e["source"] != "network"]
     check("no script or policy error", not errors, errors)
     check("the page was never reloaded", browser.execute_script("return window.sameDocument"))
