@@ -46,7 +46,8 @@ static void report_full(const struct disk_watch *w, int err)
 	else if (err == -EFBIG)
 		cause = "the log has reached its limit";
 	health_report(HEALTH_disk_full, HEALTH_WARNING,
-		      "%s: nothing is written to %s until there is space", cause, w->directory);
+		      "%s: nothing is written to %s until there is space%s", cause, w->directory,
+		      w->disk && !store_disk_refuses_all(w->disk) ? ", except to delete keys" : "");
 }
 
 static void report_stalled(const struct disk_watch *w, uint32_t polls)

@@ -44,8 +44,10 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * struct store_journal - the store
  * @store: interface
  * @config: as opened, defaults filled in
+ * @move_bytes: size of @table at which a move begins
+ * @log_bytes: the same for @logged
  * @table: what came since the last move began
- * @old: what is being moved; once it was, it stays until the next move, for reads
+ * @old: what is being moved; once it was, it stays until the next move, for reads, unless it is large
  * @batches: on their way to the log
  * @spare: batches that have been there, for the next ones
  * @appended: last record of the log
@@ -68,6 +70,8 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
 struct store_journal {
 	struct store store;
 	struct store_journal_config config;
+	uint64_t move_bytes;
+	uint64_t log_bytes;
 	struct store_map table;
 	struct store_map old;
 	struct cds_list_head batches;
@@ -123,6 +127,8 @@ static void batch_moved(void *ctx, int status)
 		j->stats.moves++;
 		j->trimmed = j->upto;
 		store_log_trim(j->config.log, j->upto);
+		if (map_bytes(&j->old) > 2 * j->config.move_bytes)
+			store_map_clear(&j->old);
 	}
 	move_on(j);
 }
@@ -178,8 +184,8 @@ static void move_on(struct store_journal *j)
 	uint32_t n;
 	int err;
 
-	if (j->move == MOVE_NONE && (map_bytes(&j->table) >= j->config.move_bytes ||
-				     j->logged >= LOG_MOVES * j->config.move_bytes))
+	if (j->move == MOVE_NONE &&
+	    (map_bytes(&j->table) >= j->move_bytes || j->logged >= j->log_bytes))
 		move_begin(j);
 	if (j->move == MOVE_WAITS &&
 	    (j->durable >= j->upto || MUTANT(store_journal_moves_unsynced))) {
@@ -280,7 +286,7 @@ static int batch_items(struct store_journal *j, const struct store_op *ops, uint
 	return 0;
 }
 
-static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n)
+static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n, bool grows)
 {
 	uint64_t bytes;
 	int err = j->failed ? -EIO : store_batch_check(ops, n, &bytes);
@@ -290,6 +296,8 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 	j->scratch.len = 0;
 	if (store_batch_encode(ops, n, &j->scratch))
 		return -EINVAL;
+	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
+		return -ENOSPC;
 	return j->stats.shut || map_bytes(&j->table) + bytes > j->config.table_max ? -ENOSPC : 0;
 }
 
@@ -331,7 +339,7 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 			  struct store_ticket *ticket)
 {
 	struct store_journal *j = journal_of(store);
-	int err = batch_check(j, ops, n);
+	int err = batch_check(j, ops, n, ticket->grows);
 	struct store_item *old = NULL;
 
 	/* Mostly it is a single key that was read just now. */
@@ -449,6 +457,7 @@ int store_journal_open(const struct store_journal_config *config, struct store_j
 	if (!j->config.table_max)
 		j->config.table_max =
 			TABLE_MAX_MOVES * j->config.move_bytes + 2 * STORE_JOURNAL_BATCH_MAX;
+	store_journal_move_at(j, j->config.move_bytes);
 	j->ticket = (struct store_ticket){ .done = batch_moved, .ctx = j };
 	j->ops = calloc(MOVE_ITEMS + 1, sizeof(*j->ops));
 	j->items = calloc(STORE_BATCH_MAX, sizeof(struct store_item *));
@@ -492,8 +501,24 @@ void store_journal_shut(struct store_journal *j, bool shut)
 	j->stats.shut = shut;
 }
 
+void store_journal_move_at(struct store_journal *j, uint64_t bytes)
+{
+	j->move_bytes = bytes;
+	j->log_bytes = LOG_MOVES * (bytes < j->config.move_bytes ? bytes : j->config.move_bytes);
+	if (j->log_bytes < LOG_MOVES / 2 * bytes)
+		j->log_bytes = LOG_MOVES / 2 * bytes;
+}
+
+void store_journal_move(struct store_journal *j)
+{
+	if (j->move == MOVE_NONE && j->table.n)
+		move_begin(j);
+	move_on(j);
+}
+
 void store_journal_stats(const struct store_journal *j, struct store_journal_stats *out)
 {
 	*out = j->stats;
 	out->bytes = map_bytes(&j->table) + map_bytes(&j->old);
+	out->unmoved = j->move == MOVE_NONE ? map_bytes(&j->table) : out->bytes;
 }

@@ -34,12 +34,16 @@ struct store_journal;
  *	0: 8 MiB
  * @table_max: bytes that are not in the base, more is refused; the largest batch must fit; 0: eight
  *	times @move_bytes and two of these
+ * @may_grow: is there disk space for a batch that adds data (struct store_ticket)? NULL: always
+ * @ctx: argument of @may_grow
  */
 struct store_journal_config {
 	struct store *base;
 	struct store_log *log;
 	uint64_t move_bytes;
 	uint64_t table_max;
+	bool (*may_grow)(void *ctx, uint64_t bytes);
+	void *ctx;
 };
 
 /**
@@ -50,6 +54,7 @@ struct store_journal_config {
  * @moved: items written to the base
  * @moves: tables that were moved
  * @bytes: in memory now, an estimate
+ * @unmoved: ... of which the base may not have these
  * @shut: store_journal_shut() was called
  */
 struct store_journal_stats {
@@ -59,6 +64,7 @@ struct store_journal_stats {
 	uint64_t moved;
 	uint64_t moves;
 	uint64_t bytes;
+	uint64_t unmoved;
 	bool shut;
 };
 
@@ -98,6 +104,20 @@ struct store *store_journal_store(struct store_journal *j);
  * @shut: refuse
  */
 void store_journal_shut(struct store_journal *j, bool shut);
+
+/**
+ * store_journal_move_at() - change struct store_journal_config.move_bytes
+ * @j: journal
+ * @bytes: the new size; the log may hold three times as much, and no less than at the opening
+ *	unless @bytes is smaller than it was then
+ */
+void store_journal_move_at(struct store_journal *j, uint64_t bytes);
+
+/**
+ * store_journal_move() - start to move the table now, unless it is empty or a move is running
+ * @j: journal
+ */
+void store_journal_move(struct store_journal *j);
 
 /**
  * store_journal_stats() - counters

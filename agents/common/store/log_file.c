@@ -58,6 +58,7 @@ struct log_job {
  * @room: bytes that can be written without asking the disk for more; the
  *	writer sets it, the loop reads it
  * @spare_err: why there is no spare segment, 0: there is one, or none was wanted; in the same way
+ * @shed: keep no trimmed segments for later; the loop sets it
  * @trim_seq: records up to this one are no longer needed; the loop sets it
  * @segments_n: for the counters; the writer sets it
  * @recycled: for the counters; the writer sets it
@@ -91,6 +92,7 @@ struct store_log_file {
 	uint32_t spare_jobs_n;
 	_Atomic uint64_t room;
 	_Atomic int spare_err;
+	_Atomic bool shed;
 	_Atomic uint64_t trim_seq;
 	_Atomic uint64_t segments_n;
 	_Atomic uint64_t recycled;
@@ -252,6 +254,8 @@ static void trim_segments(struct store_log_file *l)
 	uint64_t seq = atomic_load(&l->trim_seq);
 	size_t old = 0, n;
 
+	if (atomic_load(&l->shed))
+		kept = 0;
 	while (old + 1 < l->firsts_n && l->firsts[old + 1] <= seq + 1)
 		old++;
 	for (n = 0; n < old && !(l->spare && old - n <= kept); n++) {
@@ -784,4 +788,10 @@ void store_log_file_stats(struct store_log_file *l, struct store_log_file_stats 
 		.segments = atomic_load(&l->segments_n),
 		.recycled = atomic_load(&l->recycled),
 	};
+}
+
+void store_log_file_shed(struct store_log_file *l, bool shed)
+{
+	if (atomic_exchange(&l->shed, shed) != shed && shed && l->replayed)
+		store_writer_kick(&l->writer);
 }

@@ -147,4 +147,11 @@ uint32_t store_log_file_stalled(struct store_log_file *l);
  */
 void store_log_file_stats(struct store_log_file *l, struct store_log_file_stats *out);
 
+/**
+ * store_log_file_shed() - give trimmed segments back to the file system, or keep them for reuse
+ * @l: log
+ * @shed: give them back, from now on
+ */
+void store_log_file_shed(struct store_log_file *l, bool shed);
+
 #endif

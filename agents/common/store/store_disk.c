@@ -15,13 +15,96 @@
 /* What is being moved must fit beside what comes meanwhile, in the table and six times in the log. */
 #define MOVES_OF_A_TABLE 8
 #define MOVE_BYTES_MAX	 (LOG_BYTES_MAX / 16)
+/* Free space that only deletes may use: a quarter of the file system, up to this. */
+#define RESERVE_MAX	 (64ULL * 1024 * 1024)
+/* A byte that is written takes space in the log, the write-ahead log and the database. */
+#define COPIES		 3
+/* Size of a move while space is low, which keeps the log short. */
+#define MOVE_BYTES_LOW	 (512ULL * 1024)
+/* The store is idle after so many looks with so few batches each. */
+#define IDLE_LOOKS	 6
+#define IDLE_BATCHES	 8
+/* Changes reach the database within so many looks; in an idle store at once from this size on. */
+#define MOVE_LOOKS	 600
+#define MOVE_BYTES_IDLE	 4096
 
+/**
+ * struct store_disk - the store
+ * @base: database
+ * @log: log
+ * @journal: the journal over both
+ * @move_min: size of a move into a small database
+ * @move_max: and into a large one
+ * @credit: disk space that added data may take before the free space is measured again
+ * @low: space is so low that the files are kept as small as possible
+ * @batches: accepted until the last look
+ * @moves: completed until then
+ * @idle: consecutive looks that found few new batches
+ * @unmoved: looks since the last move
+ * @folder: the directory
+ */
 struct store_disk {
 	struct store_sqlite *base;
 	struct store_log_file *log;
 	struct store_journal *journal;
+	uint64_t move_min;
+	uint64_t move_max;
+	uint64_t credit;
+	bool low;
+	uint64_t batches;
+	uint64_t moves;
+	uint32_t idle;
+	uint32_t unmoved;
 	char folder[PATH_BYTES_MAX];
 };
+
+/*
+ * A move rewrites each page that it changes, however few of its keys. Larger moves into a larger
+ * database put several changes on each page.
+ */
+static void move_size_set(struct store_disk *d)
+{
+	uint64_t bytes = store_sqlite_bytes(d->base) / 4;
+
+	bytes = bytes < d->move_min ? d->move_min : bytes > d->move_max ? d->move_max : bytes;
+	store_journal_move_at(d->journal,
+			      d->low && bytes > MOVE_BYTES_LOW ? MOVE_BYTES_LOW : bytes);
+}
+
+static void space_measure(struct store_disk *d)
+{
+	struct store_journal_stats stats;
+	uint64_t free, reserve;
+	struct statvfs s;
+
+	if (statvfs(d->folder, &s) || !s.f_blocks) {
+		d->credit = RESERVE_MAX;
+		return;
+	}
+	free = (uint64_t)s.f_bavail * s.f_frsize;
+	reserve = (uint64_t)s.f_blocks * s.f_frsize / 4;
+	reserve = reserve < RESERVE_MAX ? reserve : RESERVE_MAX;
+	store_journal_shut(d->journal, free < STORE_DISK_ROOM_MIN);
+	store_journal_stats(d->journal, &stats);
+	/* What is only in the log will take space in the database. */
+	free -= stats.unmoved < free ? stats.unmoved : free;
+	d->credit = free > reserve ? free - reserve : 0;
+	d->low = d->credit < reserve;
+	move_size_set(d);
+	store_log_file_shed(d->log, d->low || d->idle >= IDLE_LOOKS);
+}
+
+static bool may_grow(void *ctx, uint64_t bytes)
+{
+	struct store_disk *d = ctx;
+
+	if (d->credit < COPIES * bytes + STORE_DISK_ROOM_MIN)
+		space_measure(d);
+	if (d->credit < STORE_DISK_ROOM_MIN)
+		return false;
+	d->credit -= COPIES * bytes < d->credit ? COPIES * bytes : d->credit;
+	return true;
+}
 
 static int open_base(struct store_disk *d, const struct store_disk_config *config, char *reason)
 {
@@ -58,12 +141,18 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 		.log = store_log_file_log(d->log),
 		.move_bytes = table_max / MOVES_OF_A_TABLE,
 		.table_max = table_max,
+		.may_grow = may_grow,
+		.ctx = d,
 	};
 	int err;
 
 	if (c.move_bytes > MOVE_BYTES_MAX)
 		c.move_bytes = MOVE_BYTES_MAX;
+	d->move_min = c.move_bytes;
+	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
 	err = store_journal_open(&c, &d->journal);
+	if (!err)
+		space_measure(d);
 	if (err && store_sqlite_damaged(d->base))
 		err = -EBADMSG;
 	if (err)
@@ -134,11 +223,21 @@ bool store_disk_damaged(struct store_disk *d)
 
 void store_disk_look(struct store_disk *d)
 {
-	struct statvfs s;
+	struct store_journal_stats stats;
+	bool eager;
 
+	store_journal_stats(d->journal, &stats);
+	d->idle = stats.batches - d->batches < IDLE_BATCHES ? d->idle + 1 : 0;
+	d->unmoved = stats.moves == d->moves ? d->unmoved + 1 : 0;
+	d->batches = stats.batches;
+	d->moves = stats.moves;
 	store_log_file_retry(d->log);
-	if (!statvfs(d->folder, &s))
-		store_journal_shut(d->journal, s.f_bavail * s.f_frsize < STORE_DISK_ROOM_MIN);
+	space_measure(d);
+	/* Deletes free nothing before they have reached the database. */
+	eager = d->low || d->idle >= IDLE_LOOKS;
+	if ((eager && stats.unmoved >= MOVE_BYTES_IDLE) || d->unmoved >= MOVE_LOOKS)
+		store_journal_move(d->journal);
+	store_sqlite_shrink(d->base, eager);
 }
 
 uint32_t store_disk_stalled(struct store_disk *d)
@@ -148,10 +247,15 @@ uint32_t store_disk_stalled(struct store_disk *d)
 	return log > base ? log : base;
 }
 
-int store_disk_full(struct store_disk *d)
+int store_disk_refuses_all(struct store_disk *d)
 {
 	struct store_journal_stats stats;
 
 	store_journal_stats(d->journal, &stats);
 	return stats.shut || store_sqlite_full(d->base) ? -ENOSPC : store_log_file_full(d->log);
+}
+
+int store_disk_full(struct store_disk *d)
+{
+	return store_disk_refuses_all(d) ?: d->credit < STORE_DISK_ROOM_MIN ? -ENOSPC : 0;
 }

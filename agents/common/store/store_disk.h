@@ -91,7 +91,7 @@ bool store_disk_failed(struct store_disk *d);
 bool store_disk_damaged(struct store_disk *d);
 
 /**
- * store_disk_look() - see how much room the disk has, which decides about further writes
+ * store_disk_look() - measure the free space, and give space that is not in use back
  * @d: store; the owner calls this about twice a second
  */
 void store_disk_look(struct store_disk *d);
@@ -105,7 +105,18 @@ void store_disk_look(struct store_disk *d);
 uint32_t store_disk_stalled(struct store_disk *d);
 
 /**
- * store_disk_full() - is the disk full?
+ * store_disk_full() - is the disk too full for batches that add data?
+ * @d: store
+ *
+ * The last quarter of the file system, at most 64 MiB, is reserved for the others, so that keys can
+ * be deleted.
+ *
+ * Return: as store_disk_refuses_all().
+ */
+int store_disk_full(struct store_disk *d);
+
+/**
+ * store_disk_refuses_all() - is the disk too full for any batch?
  * @d: store
  *
  * With less than STORE_DISK_ROOM_MIN nothing more is accepted (-ENOSPC), until there is more, nor
@@ -113,6 +124,6 @@ uint32_t store_disk_stalled(struct store_disk *d);
  *
  * Return: 0 when it is not; -ENOSPC, or another reason of store_log_file_full().
  */
-int store_disk_full(struct store_disk *d);
+int store_disk_refuses_all(struct store_disk *d);
 
 #endif

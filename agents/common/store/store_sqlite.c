@@ -14,6 +14,7 @@
 #include <common/store/map.h>
 #include <common/store/merge.h>
 #include <common/store/page_sum.h>
+#include <common/store/shrink.h>
 #include <common/store/writer.h>
 
 #define PENDING_BYTES_MAX (16ULL * 1024 * 1024)
@@ -25,6 +26,8 @@
 #define FORMAT_SUMMED	  3
 #define READER_BUSY_MS	  1000
 #define WRITER_BUSY_MS	  10000
+/* Calls of store_sqlite_shrink() that are ignored after a failed attempt. */
+#define SHRINK_BACKOFF	  60
 
 /* A batch: its items are shared with the map of what is not committed. */
 struct sqlite_batch {
@@ -37,7 +40,8 @@ struct sqlite_batch {
 /*
  * @reader and @pending belong to the loop's thread, @db and its statements to the writer's. @turn ends
  * the transaction that reads of one turn of the loop share: it is @reading while that is open. Either
- * thread may find it @damaged.
+ * thread may find it @damaged. The writer publishes @used_bytes, and whether shrinking is @wanted, is
+ * @useful at all, or must wait for @backoff more calls.
  */
 struct store_sqlite {
 	struct store store;
@@ -49,6 +53,11 @@ struct store_sqlite {
 	struct env_timer turn;
 	bool reading;
 	_Atomic bool damaged;
+	_Atomic uint64_t used_bytes;
+	_Atomic bool wanted;
+	_Atomic bool useful;
+	_Atomic uint32_t backoff;
+	bool shrinks;
 	sqlite3_stmt *read;
 	sqlite3_stmt *read_end;
 	sqlite3_stmt *get;
@@ -135,11 +144,31 @@ static int commit_jobs(struct store_sqlite *s, struct cds_list_head *jobs)
 	return err ? err : step_done(s->commit);
 }
 
+static void size_publish(struct store_sqlite *s, bool wal_used)
+{
+	struct shrink_size size = shrink_measure(s->db);
+
+	s->used_bytes = size.used;
+	s->wanted = shrink_wanted(&size, false);
+	s->useful = wal_used || shrink_wanted(&size, true);
+}
+
+/* The writer was woken without jobs. */
+static int sqlite_shrink(struct store_sqlite *s)
+{
+	if (!shrink_step(s->db, false))
+		s->backoff = SHRINK_BACKOFF;
+	size_publish(s, false);
+	return 0;
+}
+
 static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 {
 	struct store_sqlite *s = ctx;
-	int err = cds_list_empty(jobs) ? 0 : commit_jobs(s, jobs);
+	int err = cds_list_empty(jobs) ? sqlite_shrink(s) : commit_jobs(s, jobs);
 
+	if (!err && !cds_list_empty(jobs) && s->shrinks)
+		size_publish(s, true);
 	if (err == -EIO)
 		return io_error(s, db_damaged(s->db));
 	/* With no room for all of it the database is as it was. */
@@ -441,7 +470,7 @@ static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *co
 				      "PRAGMA secure_delete = FAST;"
 				      "PRAGMA synchronous = FULL;"
 				      "PRAGMA wal_autocheckpoint = 4096;"
-				      "PRAGMA cache_size = -16384;"
+				      "PRAGMA cache_size = -4096;"
 				      "PRAGMA journal_size_limit = 67108864;";
 	int err = db_open(config, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &s->db, reason);
 	struct stat file;
@@ -450,9 +479,19 @@ static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *co
 		return err;
 	if (config->journal && !config->vfs && !stat(config->path, &file) && !file.st_size)
 		db_reserve(s->db, PAGE_SUM_LEN);
+	/* This takes effect only before the first page is written; shrink.c converts older files. */
+	s->shrinks = config->journal;
+	if (s->shrinks && !stat(config->path, &file) && !file.st_size &&
+	    sqlite3_exec(s->db, "PRAGMA auto_vacuum = INCREMENTAL", NULL, NULL, NULL))
+		return db_fail(s->db, config->path, reason);
 	if (sqlite3_exec(s->db, pragmas, NULL, NULL, NULL))
 		return db_fail(s->db, config->path, reason);
 	err = db_format(s->db, config, reason);
+	if (!err && s->shrinks) {
+		size_publish(s, true);
+		if (s->used_bytes > SHRINK_COPY_MAX)
+			shrink_step(s->db, true);
+	}
 	if (!err)
 		err = db_open(config, SQLITE_OPEN_READWRITE, &s->reader, reason);
 	if (!err && sqlite3_exec(s->reader, "PRAGMA query_only = ON", NULL, NULL, NULL))
@@ -554,6 +593,19 @@ bool store_sqlite_damaged(struct store_sqlite *s)
 bool store_sqlite_full(struct store_sqlite *s)
 {
 	return store_writer_full(&s->writer);
+}
+
+void store_sqlite_shrink(struct store_sqlite *s, bool eager)
+{
+	if (s->backoff)
+		s->backoff--;
+	else if ((s->wanted || (eager && s->useful)) && !store_writer_full(&s->writer))
+		store_writer_kick(&s->writer);
+}
+
+uint64_t store_sqlite_bytes(struct store_sqlite *s)
+{
+	return s->used_bytes;
 }
 
 uint32_t store_sqlite_stalled(struct store_sqlite *s)

@@ -101,6 +101,21 @@ bool store_sqlite_damaged(struct store_sqlite *s);
 bool store_sqlite_full(struct store_sqlite *s);
 
 /**
+ * store_sqlite_shrink() - let the writer give free pages back to the file system, one step
+ * @s: store with struct store_sqlite_config.journal
+ * @eager: also if they are less than a quarter of the file, and the write-ahead log too
+ */
+void store_sqlite_shrink(struct store_sqlite *s, bool eager);
+
+/**
+ * store_sqlite_bytes() - size of the pages in use
+ * @s: store with struct store_sqlite_config.journal
+ *
+ * Return: bytes, as of the last commit.
+ */
+uint64_t store_sqlite_bytes(struct store_sqlite *s);
+
+/**
  * store_sqlite_stalled() - sample the writer's progress; see store_writer_stalled()
  * @s: store
  *

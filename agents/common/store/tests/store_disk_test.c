@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <signal.h>
+#include <sqlite3.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 
+#include <common/store/page_sum.h>
 #include <common/store/store_disk.h>
 
 #include "test_disk.h"
@@ -170,6 +173,64 @@ static void test_wrong_key(void **state)
 	assert_true(store_disk_damaged(disk));
 }
 
+static off_t db_size(void)
+{
+	struct stat s;
+
+	assert_int_equal(stat(path, &s), 0);
+	return s.st_size;
+}
+
+/* Look as the daemon does, until the idle store has brought the file to a size in this range. */
+static void wait_for_size(off_t least, off_t most)
+{
+	for (int i = 0; i < 60000 && (db_size() < least || db_size() > most); i++) {
+		store_disk_look(disk);
+		store_disk_poll(disk);
+		usleep(1000);
+	}
+	assert_in_range(db_size(), least, most);
+}
+
+static void assert_shrinks(bool older_file)
+{
+	static char value[20001];
+	sqlite3 *db;
+
+	memset(value, 'v', sizeof(value) - 1);
+	reopen();
+	if (older_file) {
+		store_disk_close(disk);
+		disk = NULL;
+		assert_int_equal(sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE, page_sum_vfs()),
+				 0);
+		assert_int_equal(
+			sqlite3_exec(db, "PRAGMA auto_vacuum = NONE; VACUUM", NULL, NULL, NULL), 0);
+		sqlite3_close(db);
+		reopen();
+	}
+	for (int i = 0; i < 100; i++)
+		set(i, value);
+	wait_for_size(1900000, 4000000);
+	for (int i = 0; i < 100; i++)
+		set(i, "short");
+	wait_for_size(1, 400000);
+	reopen();
+	for (int i = 0; i < 100; i++)
+		assert_value(i, "short");
+	assert_false(store_disk_damaged(disk));
+}
+
+static void test_shrinks(void **state)
+{
+	assert_shrinks(false);
+}
+
+static void test_older_file_shrinks(void **state)
+{
+	assert_shrinks(true);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -177,6 +238,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_upgrade, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_shrinks, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
