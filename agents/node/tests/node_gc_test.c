@@ -263,12 +263,12 @@ static void test_late_fetch(void **state)
 	script.rule_n--;
 	del(0, "k");
 	pass(10 * ENV_MS);
-	for (uint8_t phase = WIRE_GC_PHASE_FENCE; phase <= WIRE_GC_PHASE_REMOVE; phase++) {
+	for (int phase = WIRE_GC_PHASE_FENCE; phase <= WIRE_GC_PHASE_REMOVE; phase++) {
 		struct wire_dht_stored at = record_at(0, "k");
 		struct wire_dht_seen seen = { bytes_str("k"), at.counter, at.writer };
 		struct wire_gc_collect m = { .grid = ring_grid(node_ring(node_at(0))),
 					     .class = class_of(2),
-					     .phase = phase,
+					     .phase = (uint8_t)phase,
 					     .horizon = at.counter,
 					     .from = seen.key,
 					     .records = { .v = &seen, .n = 1 } };
