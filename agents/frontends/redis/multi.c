@@ -173,7 +173,7 @@ static bool is_over(struct work *w, const struct item *item)
 }
 
 /* Remember the version of a key; of a key that is watched already that of the first time. */
-static bool watch_add(struct redis_client *client, struct bytes key, const struct dht_version *v,
+static bool watch_add(struct redis_client *client, struct bytes key, const struct item *item,
 		      bool over)
 {
 	struct watch *grown;
@@ -193,8 +193,10 @@ static bool watch_add(struct redis_client *client, struct bytes key, const struc
 	if (!copy)
 		return false;
 	memcpy(copy, key.data, key.len);
-	client->watch[client->watches_n++] =
-		(struct watch){ .key = bytes_of(copy, key.len), .over = over, .version = *v };
+	client->watch[client->watches_n++] = (struct watch){ .key = bytes_of(copy, key.len),
+							     .over = over,
+							     .absent = !item->found,
+							     .version = item->version };
 	return true;
 }
 
@@ -215,7 +217,7 @@ enum call_result cmd_watch(struct call *c)
 	}
 	for (uint32_t i = 1; i < c->argc && !res && client; i++) {
 		res = work_get(c->work, db_key(c->db, c->argv[i], room), &item);
-		if (!res && !watch_add(client, item->key, &item->version, is_over(c->work, item)))
+		if (!res && !watch_add(client, item->key, item, is_over(c->work, item)))
 			return call_refuse(c, "ERR too many keys are watched: the limit is 4096");
 	}
 	if (!res)
@@ -229,6 +231,9 @@ static bool watch_changed(struct work *w, const struct watch *watch, const struc
 	/* By a command before this one that shares the transaction. */
 	if (item->dirty)
 		return !watch->over || item->exists;
+	/* Its tombstone has been collected. */
+	if (watch->absent && !item->version.counter)
+		return false;
 	if (item->version.counter != watch->version.counter ||
 	    item->version.writer != watch->version.writer)
 		return !watch->over || item->found;

@@ -2,7 +2,7 @@
 /*
  * Keys that have expired and that nobody asks for: each node goes through the keys of its arc in
  * small steps, one transaction each, and removes some of them. Seldom it goes through all keys,
- * for the nodes that do not speak this protocol.
+ * for the nodes that do not speak this protocol. With a zone map, keyspace/expire.c covers the arc.
  */
 #include <frontends/redis/redis_priv.h>
 
@@ -11,7 +11,7 @@ static bool reap_own(const struct redis *r, struct bytes *from, struct bytes *to
 {
 	const struct ring_arc *arc = dht_arc(r->config.dht);
 
-	if (!arc)
+	if (!arc || r->config.gc)
 		return false;
 	if (bytes_cmp(*from, ring_key_bytes(&arc->start)) < 0)
 		*from = ring_key_bytes(&arc->start);

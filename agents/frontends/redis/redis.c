@@ -32,6 +32,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->started_ns = env_now(config->env);
 	blocks_init(r);
 	garbage_start(r);
+	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
 	*out = r;
 	return 0;
@@ -49,6 +50,7 @@ void redis_destroy(struct redis *r)
 	holds_free(r);
 	env_timer_cancel(r->config.env, &r->garbage_timer);
 	env_timer_cancel(r->config.env, &r->reap_timer);
+	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);
 	cds_list_for_each_entry_safe(w, next, &r->works, node)

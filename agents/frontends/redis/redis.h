@@ -74,6 +74,7 @@ struct redis_node_state {
  * @dht: reads
  * @txns: transactions
  * @pubsub: channels
+ * @gc: finds expired keys and counts keys; NULL: both are done by reading ranges
  * @acl: what users may do; redis_rights_ready() is to be called by its struct
  *	acl_config.ready
  * @limits: limits
@@ -89,6 +90,7 @@ struct redis_config {
 	struct dht *dht;
 	struct txns *txns;
 	struct pubsub *pubsub;
+	struct gc *gc;
 	struct acl *acl;
 	struct redis_limits limits;
 	struct quota quota;

@@ -280,6 +280,8 @@ struct redis_blocks {
  * @notify_since_us: hybrid time at which it was read, or changed here
  * @notify_until_us: hybrid time at which it has to be read again
  * @garbage_timer: next look for collections without key
+ * @expire_timer: next search for expired keys in the zone map
+ * @expiring: weight of the transactions that delete them
  * @reap_timer: next step of the search for keys that have expired
  * @reap_all: it is not only of the node's arc
  * @reap_len: bytes of @reap_from
@@ -327,6 +329,8 @@ struct redis {
 	uint64_t notify_since_us;
 	uint64_t notify_until_us;
 	struct env_timer garbage_timer;
+	struct env_timer expire_timer;
+	uint32_t expiring;
 	struct env_timer reap_timer;
 	bool reap_all;
 	size_t reap_len;

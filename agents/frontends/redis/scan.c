@@ -324,13 +324,16 @@ enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
 
 enum call_result cmd_dbsize(struct call *c)
 {
-	const struct db_count *count;
+	const struct db_count *count = NULL;
+	enum call_result res;
+	uint64_t keys = 0;
 
 	if (range_denied(c, db_start(0), db_end(0)))
 		return CALL_FAILED;
-	if (keys_count(c, c->db, c->db, &count))
+	res = db_size(c, &keys);
+	if (res == CALL_WAIT || (res && keys_count(c, c->db, c->db, &count)))
 		return CALL_WAIT;
-	resp_int(c->reply, (int64_t)count[c->db].keys);
+	resp_int(c->reply, (int64_t)(res ? count[c->db].keys : keys));
 	return CALL_DONE;
 }
 
@@ -445,6 +448,7 @@ void garbage_done(struct cmd *cmd)
 {
 	struct redis *r = cmd->r;
 
+	expire_done(cmd);
 	if (cmd->def == &command_reap)
 		reap_done(cmd);
 	if (cmd->def != &command_collect)

@@ -30,6 +30,7 @@ static void work_clear(struct work *w)
 
 	env_timer_cancel(w->r->config.env, &w->timer);
 	work_reads_stop(w);
+	db_size_stop(w);
 	cds_list_for_each_entry_safe(s, next, &w->spans, node)
 		work_forget(w, s);
 	if (w->txn)
@@ -354,6 +355,8 @@ void work_pass(struct work *w)
 		if (w->refusal && !w->wait)
 			break;
 	}
+	if (w->sizing)
+		return;
 	if (w->status)
 		work_end(w, w->status);
 	else if (w->wait && work_has_unread(w))

@@ -152,11 +152,13 @@ struct span {
  * struct watch - a key that a client watches
  * @key: in memory of its own
  * @version: seen by WATCH
+ * @absent: the key did not exist
  * @over: its time was over by then
  */
 struct watch {
 	struct bytes key;
 	bool over;
+	bool absent;
 	struct dht_version version;
 };
 
@@ -290,6 +292,9 @@ struct work {
 	bool optional_writes;
 	bool disk_full;
 	struct db_count *counts;
+	/* DBSIZE: the count by the replicas, and whether it is in flight. */
+	struct gc_count *size_count;
+	bool sizing;
 	struct bytes position;
 	struct bytes position_next;
 	uint32_t garbage_n;

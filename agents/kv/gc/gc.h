@@ -66,8 +66,8 @@ struct gc_count {
 	struct cds_list_head node;
 };
 
-/* When a value expires, in microseconds since 1970; 0: never. */
-typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value);
+/* When a value expires, in microseconds since 1970; 0: never. Of a large one only the start is passed. */
+typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value, uint64_t written_us);
 
 size_t gc_arena_size(const struct gc_config *cfg);
 

@@ -14,7 +14,17 @@
 #define EXPIRY_STAGGER_US (5 * 1000000ULL)
 
 /* Attribute numbers of dht-stored and dht-vote, which never change. */
-enum { S_COUNTER = 1, S_WRITER, S_TOMBSTONE, S_VALUE, S_FLOOR, S_LOST, S_VOTES, S_ABORTED, S_GIVEN_UP };
+enum {
+	S_COUNTER = 1,
+	S_WRITER,
+	S_TOMBSTONE,
+	S_VALUE,
+	S_FLOOR,
+	S_LOST,
+	S_VOTES,
+	S_ABORTED,
+	S_GIVEN_UP
+};
 enum { V_STATE = 3, V_WRITE = 10, V_TOMBSTONE, V_VALUE };
 
 /* Return: the number of the next attribute; 0 at the end, or if it is malformed. */
@@ -112,10 +122,10 @@ static uint64_t later(uint64_t us, uint64_t by_us)
 	return us < ZONE_NEVER - by_us ? us + by_us : ZONE_NEVER;
 }
 
-static uint64_t expiry_due(const struct gc *gc, struct bytes stored, struct bytes value)
+static uint64_t expiry_due(const struct gc *gc, struct bytes stored, const struct gc_record *r)
 {
-	struct bytes key = gc_item_key(stored);
-	uint64_t us = gc->expiry ? gc->expiry(key, value) : 0;
+	struct bytes key = gc_item_key(stored), value = r->value;
+	uint64_t us = gc->expiry ? gc->expiry(key, value, r->version.counter) : 0;
 	uint32_t replicas;
 
 	if (!us)
@@ -153,5 +163,5 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 		out->due_us[ZONE_FORGET] =
 			later(r.version.counter, gc->cfg.ids_ns / 1000 + class * grace_us);
 	else
-		out->due_us[ZONE_EXPIRE] = expiry_due(gc, key, r.value);
+		out->due_us[ZONE_EXPIRE] = expiry_due(gc, key, &r);
 }

@@ -26,6 +26,14 @@ bool db_key_split(struct bytes stored, uint8_t *db, struct bytes *key);
 struct bytes db_start(uint8_t db);
 struct bytes db_end(uint8_t db);
 
+/* Count the keys of the call's database. Return: CALL_FAILED, without a reply, if they must be read. */
+enum call_result db_size(struct call *c, uint64_t *keys);
+void db_size_stop(struct work *w);
+
+/* Background deletion of expired keys. expire_done() sees every command of the node that ends. */
+void expire_start(struct redis *r);
+void expire_done(struct cmd *cmd);
+
 /*
  * A cursor is a number that stands for a position of up to DHT_KEY_MAX bytes. It is stored in the
  * grid with the command's transaction, so every node can resolve it.

@@ -107,6 +107,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.dht = node_dht(config->node),
 		.txns = node_txns(config->node),
 		.pubsub = node_pubsub(config->node),
+		.gc = node_gc(config->node),
 		.limits = { .clients_max = config->clients_max,
 			    .pipeline_max = PIPELINE_MAX,
 			    .works_max = WORKS_MAX,

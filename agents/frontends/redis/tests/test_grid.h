@@ -15,6 +15,7 @@
 #include <cmocka.h>
 
 #include <frontends/redis/redis_priv.h>
+#include <kv/gc/gc.h>
 #include <kv/dht/watch.h>
 #include <pubsub/staged.h>
 
@@ -373,6 +374,28 @@ void txn_abort(struct txn *txn)
 bool txn_step_item(const struct txn_step *step, size_t *pos, struct dht_item *item)
 {
 	return grid_item_at(step->key, step->to, step->count, pos, item);
+}
+
+/* This grid has no zone map (struct redis_config.gc). */
+void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry)
+{
+	fail();
+}
+
+uint64_t gc_expired(struct gc *gc, bool (*take)(void *ctx, struct bytes key), void *ctx)
+{
+	fail();
+	return 0;
+}
+
+void gc_count_start(struct gc *gc, struct gc_count *count)
+{
+	fail();
+}
+
+void gc_count_stop(struct gc *gc, struct gc_count *count)
+{
+	fail();
 }
 
 enum acl_state acl_state(struct acl *a)

@@ -164,6 +164,7 @@ static inline void redis_up(uint32_t i)
 				       .dht = node_dht(node),
 				       .txns = node_txns(node),
 				       .pubsub = node_pubsub(node),
+				       .gc = node_gc(node),
 				       .limits = { .clients_max = CONNS_MAX,
 						   .pipeline_max = 1024,
 						   .works_max = 32,

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Background deletion of expired keys, and of the elements of deleted collections. The node's zone
+ * map finds them in its own arc. Several transactions run at once, and the next starts as soon as
+ * one ends, so the deletions keep pace with the writes that cause them.
+ */
+#include <frontends/redis/call.h>
+
+#include <frontends/redis/keyspace/keyspace.h>
+#include <kv/gc/gc.h>
+
+/* Keys in one transaction; each may add the marker of a collection. */
+#define EXPIRE_KEYS	 60
+#define EXPIRE_KEY_BYTES (6UL * 1024)
+/* Markers in one transaction. Each needs a range read, so such a transaction counts several times. */
+#define EXPIRE_MARKS	 8
+#define MARKS_WEIGHT	 4
+#define RUNNING_MAX	 8
+/* The node that deleted a collection has this long to remove the elements itself. */
+#define MARK_DELAY_US	 (2 * 1000000ULL)
+/* Pause after a transaction that failed. */
+#define FAILED_NS	 (100 * ENV_MS)
+
+/* Keys or markers, as the arguments of a command. */
+struct expire_batch {
+	bool marks;
+	uint32_t n;
+	size_t len;
+	struct resp_arg arg[1 + EXPIRE_KEYS];
+	uint8_t data[EXPIRE_KEY_BYTES];
+};
+
+static bool is_mark(struct bytes key)
+{
+	return key.len == REDIS_ELEM_PREFIX && key.data[0] == REDIS_HIDDEN &&
+	       key.data[1] == REDIS_GARBAGE;
+}
+
+static uint64_t value_expiry(struct bytes key, struct bytes value, uint64_t written_us)
+{
+	struct redis_value v;
+
+	if (is_mark(key))
+		return written_us + MARK_DELAY_US;
+	if (!key.len || key.data[0] == REDIS_HIDDEN || dht_key_reserved(key))
+		return 0;
+	redis_value_decode(value, &v);
+	return v.expire_ms < UINT64_MAX / US_IN_MS ? v.expire_ms * US_IN_MS : 0;
+}
+
+/* Loading a key deletes it if it has expired, and leaves it if a client has set it again. */
+static enum call_result cmd_expire_keys(struct call *c)
+{
+	enum call_result res = CALL_DONE;
+
+	for (uint32_t i = 1; i < c->argc; i++) {
+		struct call in_db = *c;
+		struct redis_value v;
+		struct bytes key;
+
+		if (db_key_split(c->argv[i], &in_db.db, &key) &&
+		    key_load(&in_db, key, &v) == CALL_WAIT)
+			res = CALL_WAIT;
+	}
+	if (!res)
+		resp_int(c->reply, 0);
+	return res;
+}
+
+static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t *keys)
+{
+	uint8_t from[REDIS_ELEM_PREFIX], to[REDIS_ELEM_PREFIX];
+	enum call_result res;
+	struct item *marked;
+	struct span *s;
+
+	memcpy(from, mark.data, sizeof(from));
+	from[1] = REDIS_ELEM;
+	memcpy(to, from, sizeof(to));
+	for (size_t i = sizeof(to); i-- > 1 && !++to[i];)
+		;
+	res = work_get(c->work, mark, &marked);
+	if (work_range(c->work, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
+		       GARBAGE_ITEMS, &s) ||
+	    res)
+		return CALL_WAIT;
+	/* Without the marker, a restore may have used the id again. */
+	if (!marked->exists || *keys + s->n > TXN_KEYS_MAX)
+		return CALL_DONE;
+	/* A large collection is removed step by step after the commit. */
+	if (s->more) {
+		memcpy(c->work->garbage[c->work->garbage_n++].b, mark.data + 2, REDIS_ID_LEN);
+		return CALL_DONE;
+	}
+	*keys += s->n;
+	for (uint32_t i = 0; i < s->n && !res; i++)
+		res = work_del(c->work, s->items[i].key);
+	return res ? res : work_del(c->work, mark);
+}
+
+static enum call_result cmd_expire_marks(struct call *c)
+{
+	enum call_result res = CALL_DONE;
+	uint32_t keys = c->argc;
+
+	for (uint32_t i = 1; i < c->argc; i++) {
+		if (mark_collect(c, c->argv[i], &keys))
+			res = CALL_WAIT;
+	}
+	c->cmd->sum = keys - c->argc;
+	if (!res)
+		resp_int(c->reply, 0);
+	return res;
+}
+
+#define INTERNAL (CMD_WRITE | CMD_LOOSE | CMD_INTERNAL)
+
+static const struct command command_keys = {
+	.name = "expire-keys", .exec = cmd_expire_keys, .arity = -2, .flags = INTERNAL
+};
+static const struct command command_marks = {
+	.name = "expire-marks", .exec = cmd_expire_marks, .arity = -2, .flags = INTERNAL
+};
+
+static bool batch_take(void *ctx, struct bytes key)
+{
+	struct expire_batch *b = ctx;
+
+	if (b->n && (is_mark(key) != b->marks || b->n == (b->marks ? EXPIRE_MARKS : EXPIRE_KEYS) ||
+		     b->len + key.len > sizeof(b->data)))
+		return false;
+	b->marks = is_mark(key);
+	b->arg[++b->n] = (struct resp_arg){ (uint32_t)b->len, (uint32_t)key.len };
+	memcpy(b->data + b->len, key.data, key.len);
+	b->len += key.len;
+	return true;
+}
+
+static void expire_step(void *ctx)
+{
+	struct redis *r = ctx;
+	struct expire_batch b = { 0 };
+	struct cmd *cmd;
+
+	if (r->expiring >= RUNNING_MAX)
+		return;
+	env_timer_set(r->config.env, &r->expire_timer, gc_expired(r->config.gc, batch_take, &b));
+	cmd = b.n ? cmd_new(r, 1 + b.n, b.arg, b.data) : NULL;
+	if (!cmd)
+		return;
+	cmd->def = b.marks ? &command_marks : &command_keys;
+	cmd->state = CMD_RUNNING;
+	r->expiring += b.marks ? MARKS_WEIGHT : 1;
+	work_submit(cmd);
+}
+
+void expire_done(struct cmd *cmd)
+{
+	struct redis *r = cmd->r;
+	bool failed = !cmd->reply.len || cmd->reply.data[0] == '-';
+
+	if (cmd->def != &command_keys && cmd->def != &command_marks)
+		return;
+	r->expiring -= cmd->def == &command_marks ? MARKS_WEIGHT : 1;
+	r->counters.collected += failed ? 0 : cmd->sum;
+	if (!env_timer_armed(&r->expire_timer))
+		env_timer_set(r->config.env, &r->expire_timer, failed ? FAILED_NS : 0);
+}
+
+void expire_start(struct redis *r)
+{
+	r->expire_timer = (struct env_timer){ .fire = expire_step, .ctx = r };
+	if (!r->config.gc)
+		return;
+	gc_expiry_set(r->config.gc, value_expiry);
+	env_timer_set(r->config.env, &r->expire_timer, 0);
+}

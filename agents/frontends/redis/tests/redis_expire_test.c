@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Expired keys and the elements of deleted collections leave the stores of whole nodes. */
+#include <frontends/redis/tests/test_nodes.h>
+
+#define KEYS 1500
+
+static uint64_t range_reads(void)
+{
+	uint64_t n = 0;
+
+	for (uint32_t i = 0; i < NODES; i++)
+		n += dht_counters(node_dht(net.g.peer[i].node))->replica_scans;
+	return n;
+}
+
+static void expect(struct conn *c, const char *command, const char *want)
+{
+	say(c, "%s", command);
+	assert_string_equal(reply(c), want);
+}
+
+static void test_expired_keys_go(void **state)
+{
+	struct conn *c = conn_to(0), *other = conn_to(1);
+	uint64_t reads;
+
+	expect(other, "SELECT 3", "OK");
+	expect(other, "SET short v PX 3000", "OK");
+	expect(c, "SET stays v", "OK");
+	expect(c, "SET later v EX 1000", "OK");
+	for (uint32_t i = 0; i < KEYS; i++)
+		say(c, "SET key%u v PX 3000", i);
+	for (uint32_t i = 0; i < KEYS; i++)
+		assert_string_equal(reply(c), "OK");
+	reads = range_reads();
+	expect(c, "DBSIZE", "1502");
+	expect(other, "DBSIZE", "1");
+	assert_int_equal(range_reads(), reads);
+	expect(c, "PERSIST key7", "1");
+	net_run(5 * ENV_SEC);
+	expect(c, "DBSIZE", "3");
+	expect(other, "DBSIZE", "0");
+	net_run(40 * ENV_SEC);
+	for (uint32_t i = 0; i < NODES; i++)
+		assert_int_equal(node_items(net.g.peer[i].node), 3);
+}
+
+/* More collections at once than a node can remember. */
+static void test_elements_go(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	for (uint32_t i = 0; i < KEYS; i++)
+		say(c, "HSET h%u a 1 b 2\nPEXPIRE h%u 3000", i, i);
+	for (uint32_t i = 0; i < 2 * KEYS; i++)
+		assert_string_equal(reply(c), i % 2 ? "1" : "2");
+	expect(c, "HSET stays a 1", "1");
+	net_run(55 * ENV_SEC);
+	for (uint32_t i = 0; i < NODES; i++)
+		assert_int_equal(node_items(net.g.peer[i].node), 2);
+}
+
+static void test_watch_survives_collection(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	expect(c, "SET k v", "OK");
+	expect(c, "DEL k", "1");
+	expect(c, "WATCH k", "OK");
+	net_run(40 * ENV_SEC);
+	assert_int_equal(node_items(net.g.peer[0].node), 0);
+	expect(c, "MULTI", "OK");
+	expect(c, "SET k w", "QUEUED");
+	expect(c, "EXEC", "[OK]");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, net_up, net_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(test_expired_keys_go),
+		TEST(test_elements_go),
+		TEST(test_watch_survives_collection),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
