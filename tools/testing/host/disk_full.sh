@@ -24,28 +24,26 @@ grid start 0 >/dev/null
 
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 value=$(head -c 60000 /dev/zero | tr '\0' v)
-keys=0
 redis() { redis-cli -h "$host" -p 8400 "$@"; }
 is_full() { ctl 0 status | grep 'the disk is full'; }
-# The node refuses writes for a moment whenever the log and the database both hold the same data.
+# The node also refuses writes for a moment when the log and the database hold the same data.
 fill() {
-	local n
-	for ((n = 0; n < 50; n++)); do
-		echo "SET k$((keys + n)) $value"
-	done | timeout 3 redis-cli -h "$host" -p 8400 >"$XOS_TMP/replies"
-	keys=$((keys + $(grep -c '^OK' "$XOS_TMP/replies")))
-	! grep -q '^OK' "$XOS_TMP/replies" && is_full
+	local n keys
+	keys=$(redis dbsize)
+	for ((n = keys; n < keys + 50; n++)); do
+		echo "SET k$n $value"
+	done | timeout 3 redis-cli -h "$host" -p 8400 >/dev/null
+	[ "$keys" -gt 200 ] && [ "$(redis dbsize)" = "$keys" ] && is_full
 }
 delete_all() {
-	seq -f 'DEL k%g' 0 $((keys + 50)) | redis >/dev/null
+	seq -f 'k%g' 0 999 | xargs -n 20 echo DEL | redis >/dev/null
 	[ "$(redis dbsize)" = 0 ]
 }
 small() { [ "$(stat -c %s "$disk/store.db")" -lt 2000000 ]; }
 not_full() { ! is_full; }
 
 run_ok "the node serves" wait_until 60 ctl 0 key put k0 1
-run_ok "its keys fill the disk" wait_until 180 fill
-run_ok "with more than 12 MB" test "$keys" -gt 200
+run_ok "more than 12 MB of its keys fill the disk" wait_until 180 fill
 grid kill 0
 grid start 0 >/dev/null
 run_ok "after a restart it accepts deletes" wait_until 120 delete_all
