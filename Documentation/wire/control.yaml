@@ -15,7 +15,19 @@ definitions:
   - name: ctl-value-max
     type: const
     value: 65536
-    doc: Longest value, in bytes.
+    doc: Longest value that is one item of the store, in bytes.
+  - name: ctl-large-max
+    type: const
+    value: 16781312
+    doc: Longest value, in bytes; 16 MiB and a header of a front end.
+  - name: ctl-fragment-max
+    type: const
+    value: 98304
+    doc: Bytes of a message in one ctl-fragment.
+  - name: ctl-message-max
+    type: const
+    value: 58720256
+    doc: Longest message that is sent in fragments, in bytes.
   - name: ctl-text-max
     type: const
     value: 512
@@ -36,6 +48,10 @@ definitions:
   - name: ctl-txn-steps
     type: const
     value: 1024
+    doc: Most steps of one transaction that every release takes.
+  - name: ctl-large-steps
+    type: const
+    value: 200000
     doc: Most steps of one transaction.
   - name: ctl-txn-kind
     type: enum
@@ -59,8 +75,8 @@ attribute-sets:
     attributes:
       - { name: kind, type: u8, enum: ctl-txn-kind, required: true, doc: What it does. }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: "Key, or where a range begins." }
-      - { name: value, type: binary, max-len: ctl-value-max, doc: Value or element. }
-      - { name: expect, type: binary, max-len: ctl-value-max, doc: "Test-set: value that must be there; absent: the key must not exist." }
+      - { name: value, type: binary, max-len: ctl-large-max, doc: Value or element. }
+      - { name: expect, type: binary, max-len: ctl-large-max, doc: "Test-set: value that must be there; absent: the key must not exist." }
       - { name: number, type: u64, doc: "Add: what to add, in two's complement. Ack: the message." }
       - { name: to, type: binary, max-len: ctl-key-max, doc: "Range: key behind the last; absent for no end." }
       - { name: limit, type: u32, doc: "Range: items at most." }
@@ -155,7 +171,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: key, type: binary, min-len: 1, max-len: ctl-key-max, required: true, doc: Key. }
-      - { name: value, type: binary, max-len: ctl-value-max, required: true, doc: Value. }
+      - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
 
   - name: ctl-key-del
     doc: Remove a key.
@@ -172,13 +188,14 @@ messages:
       - { name: limit, type: u64, required: true, doc: "At most so many items, 0 for all." }
       - { name: at, type: u64, doc: "Read this snapshot (ctl-key-pin); ESTALE when it was not kept." }
       - { name: system, type: flag, doc: "Include the reserved keys of permissions, namespaces and topics." }
+      - { name: bytes, type: u32, doc: "End with the item that brings keys and values to this many bytes." }
 
   - name: ctl-key-item
     doc: An item.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
-      - { name: value, type: binary, max-len: ctl-value-max, required: true, doc: Value. }
+      - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
       - { name: version, type: u64, required: true, doc: Version counter of the value. }
 
   - name: ctl-select
@@ -300,7 +317,7 @@ messages:
       - { name: id, type: binary, max-len: 64, doc: "Idempotency id: what was committed under it is not done again." }
       - { name: timeout-ms, type: u32, doc: "Time allowed; the node's default when absent." }
       - { name: strict, type: flag, doc: A step that fails ends the whole; otherwise it is left out. }
-      - { name: steps, type: nest, multi-attr: true, max-count: ctl-txn-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
+      - { name: steps, type: nest, multi-attr: true, max-count: ctl-large-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
       - { name: system, type: flag, doc: "All keys are reserved keys of topics. Only an administrator may write them." }
 
   - name: ctl-txn-outcome
@@ -319,7 +336,7 @@ messages:
       - { name: kind, type: u8, enum: ctl-txn-kind, required: true, doc: What it does. }
       - { name: error, type: u32, required: true, doc: "0, or a positive errno." }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
-      - { name: value, type: binary, max-len: ctl-value-max, doc: "Value found, or the list as it is now." }
+      - { name: value, type: binary, max-len: ctl-large-max, doc: "Value found, or the list as it is now." }
       - { name: number, type: u64, doc: "Add: the sum, in two's complement. Publish: number of the message." }
       - { name: counter, type: u64, required: true, doc: "Version found, its first part." }
       - { name: writer, type: u64, required: true, doc: "Version found, its second part." }
@@ -332,7 +349,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: step, type: u32, required: true, doc: Number of the step. }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
-      - { name: value, type: binary, max-len: ctl-value-max, required: true, doc: Value. }
+      - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
 
   - name: ctl-txn-end
     doc: Last item of the answer to a transaction that was committed.
@@ -522,3 +539,13 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: node, type: string, max-len: ctl-name-max, required: true, doc: "Its machine, its address, or the start of its identity." }
+
+  - name: ctl-fragment
+    doc: >-
+      A part of a message that is longer than a packet (128 KiB), in either direction. The fragments of a
+      message follow each other in order.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: total, type: u32, required: true, doc: Length of the whole message. }
+      - { name: offset, type: u32, required: true, doc: Where this part begins in it. }
+      - { name: data, type: binary, min-len: 1, max-len: ctl-fragment-max, required: true, doc: The part. }

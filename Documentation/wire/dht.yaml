@@ -267,6 +267,8 @@ messages:
       - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
       - { name: waits, type: flag, doc: "Rather an answer a little later than one in doubt." }
       - { name: age, type: u64, doc: "With waits: of the transaction that reads in order to write; these take turns." }
+      - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks. Without it the replica refuses the head of such a value." }
+      - { name: value-max, type: u32, doc: "Leave the value out if it is longer; another replica is asked for it." }
   - name: dht-read-answer
     doc: Answer to dht-read.
     attributes:
@@ -410,6 +412,7 @@ messages:
         required: true
         doc: Bytes of items wanted at most; one item comes in any case.
       - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
+      - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks." }
   - name: dht-scan-answer
     doc: Answer to dht-scan.
     attributes:

@@ -138,6 +138,7 @@ attribute-sets:
         doc: It may lack newer versions of its keys, and compares them with the other classes.
       - { name: clock, type: u64, doc: "Its wall clock, in microseconds." }
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
+      - { name: level, type: u8, doc: "Feature level of its software; absent: 0." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the

@@ -11,7 +11,7 @@ definitions:
   - name: txn-keys
     type: const
     value: 128
-    doc: Greatest number of parts of one transaction.
+    doc: Greatest number of keys in the scope of a vote.
   - name: txn-what
     type: enum
     doc: What an owner is asked for.
@@ -171,6 +171,8 @@ messages:
           Decide, without abort - nothing follows. The owner writes what it has voted for, forgets the
           vote and does not answer. Only for who has said that it takes this.
       - { name: managed, type: flag, doc: "Decide - it is the manager that says so." }
+      - { name: clears, type: u16, doc: "Prepare - the transaction replaces or deletes this many chunks of the key's value. The owner does not vote if its value has more." }
+      - { name: release, type: flag, doc: "Decide, for a key of an anchored transaction - apply the decision and delete the vote." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:
@@ -249,3 +251,15 @@ messages:
         type: flag
         doc: Prepared - the sender understands a final decision.
       - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }
+      - { name: chunks, type: u16, doc: "Behind - the value here has this many chunks, more than the request clears." }
+  - name: txn-probe
+    doc: An owner asks the manager of an anchored transaction whether it is still working on it.
+    attributes:
+      - { name: counter, type: u64, required: true, doc: "First part of the transaction's identity." }
+      - { name: writer, type: u64, required: true, doc: Second part. }
+  - name: txn-probe-answer
+    doc: Answer to txn-probe.
+    attributes:
+      - { name: counter, type: u64, required: true, doc: "First part of the transaction's identity." }
+      - { name: writer, type: u64, required: true, doc: Second part. }
+      - { name: active, type: flag, doc: The manager is still working on it. }

@@ -14,7 +14,7 @@
 #define BACKOFF_NS    ENV_MS
 #define BACKOFF_TRIES 50
 
-_Static_assert(WRITE_BATCH *WRITE_STEPS + 1 <= TXN_KEYS_MAX, "a batch fits in a transaction");
+_Static_assert(WRITE_BATCH *WRITE_STEPS + 1 <= TXN_SMALL_KEYS, "a batch fits in a transaction");
 
 static void schedule(struct directory *d)
 {
@@ -266,7 +266,7 @@ static bool fits(const struct dir_writer *w, const struct dir_write *m)
 		bytes += (size_t)WRITE_STEPS * (o->key_len + 64u) +
 			 (size_t)2 * w->space.index_n * INDEX_EXTRA;
 	}
-	return bytes <= TXN_KEY_BYTES_MAX;
+	return bytes <= TXN_SMALL_KEY_BYTES;
 }
 
 /* A free writer, unless one is already busy with this namespace. */

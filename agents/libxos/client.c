@@ -11,7 +11,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/base/be.h>
+#include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
+
+/* The agent may be silent for one millisecond longer for each of this many bytes of a large request. */
+#define LARGE_BYTES_PER_MS 128
 
 static uint64_t now_ms(void)
 {
@@ -92,26 +97,59 @@ void client_close(struct client *c)
 	if (c->fd >= 0)
 		close(c->fd);
 	free(c->buf);
+	fragments_drop(&c->arriving);
 	c->fd = -1;
 	c->buf = NULL;
 }
 
-/* The request is heard of: it is the last one whose time is over. */
-static void renew(struct client *c, struct client_request *req)
+/* The request is heard of. The list stays in the order of the deadlines. */
+static void renew(struct client *c, struct client_request *req, uint64_t extra_ms)
 {
-	req->until_ms = now_ms() + c->timeout_ms;
-	cds_list_add_tail(&req->node, &c->calls);
+	struct cds_list_head *after = c->calls.prev;
+
+	req->until_ms = now_ms() + c->timeout_ms + extra_ms;
+	while (after != &c->calls &&
+	       cds_list_entry(after, struct client_request, node)->until_ms > req->until_ms)
+		after = after->prev;
+	cds_list_add(&req->node, after);
+}
+
+static int send_packet(struct client *c, struct bytes packet, bool wait)
+{
+	if (send(c->fd, packet.data, packet.len, MSG_NOSIGNAL | (wait ? 0 : MSG_DONTWAIT)) >= 0)
+		return 0;
+	return wait && errno == EAGAIN ? -ETIMEDOUT : -errno;
+}
+
+/* Once the first fragment has gone, the others are waited for: the agent reads without pause. */
+static int send_fragments(struct client *c, struct bytes msg, bool wait)
+{
+	uint8_t *mem = malloc(FRAGMENT_LEN_MAX);
+	int err = mem ? 0 : -ENOMEM;
+
+	for (size_t at = 0; !err && at < msg.len; wait = true) {
+		struct bytes fragment = fragment_encode(msg, &at, mem);
+
+		do
+			err = send_packet(c, fragment, wait);
+		while (err == -EINTR);
+	}
+	free(mem);
+	return err;
 }
 
 int client_begin(struct client *c, struct client_request *req, struct bytes msg, bool wait)
 {
-	if (c->error)
-		return c->error;
-	if (send(c->fd, msg.data, msg.len, MSG_NOSIGNAL | (wait ? 0 : MSG_DONTWAIT)) < 0)
-		return wait && errno == EAGAIN ? -ETIMEDOUT : -errno;
+	bool large = msg.len > CLIENT_MSG_MAX;
+	int err = c->error;
+
+	if (!err)
+		err = large ? send_fragments(c, msg, wait) : send_packet(c, msg, wait);
+	if (err)
+		return err;
 	req->seq = c->seq;
 	c->under_way++;
-	renew(c, req);
+	renew(c, req, large ? msg.len / LARGE_BYTES_PER_MS : 0);
 	return 0;
 }
 
@@ -157,13 +195,26 @@ static void hand_on(struct client *c, struct bytes msg)
 		return;
 	}
 	cds_list_del(&req->node);
-	renew(c, req);
+	renew(c, req, 0);
 	c->inside = true;
 	if (req->item)
 		err = req->item(req->ctx, h.type, msg);
 	c->inside = false;
 	if (err)
 		request_over(c, req, err);
+}
+
+static void take_fragment(struct client *c, struct bytes msg)
+{
+	struct wire_ctl_fragment m;
+	int res = wire_ctl_fragment_decode(msg, &m) ? -EBADMSG : fragment_add(&c->arriving, &m);
+
+	if (res < 0)
+		client_fail(c, res == -ENOMEM ? res : -EPROTO);
+	if (res > 0)
+		hand_on(c, buf_bytes(&c->arriving));
+	if (res)
+		fragments_drop(&c->arriving);
 }
 
 /* One packet may hold several messages. */
@@ -176,7 +227,10 @@ static void hand_all_on(struct client *c, size_t have)
 			client_fail(c, -EPROTO);
 			return;
 		}
-		hand_on(c, bytes_of(c->buf + at, len));
+		if (be16_load(c->buf + at + WIRE_OFF_TYPE) == WIRE_CTL_FRAGMENT)
+			take_fragment(c, bytes_of(c->buf + at, len));
+		else
+			hand_on(c, bytes_of(c->buf + at, len));
 		at += len;
 	}
 }

@@ -10,10 +10,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <common/base/buf.h>
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 
-/* Largest message on a control socket: a value, a key and their envelope. */
+/* Largest packet on a control socket; a longer message is sent in fragments. */
 #define CLIENT_MSG_MAX	(128 * 1024)
 #define CLIENT_TEXT_MAX 512
 
@@ -30,6 +31,7 @@
  * @calls: requests under way, the one that has been silent for longest first
  * @text: the agent's words about the request that ended last
  * @buf: the message being looked at
+ * @arriving: a message of which only some fragments have come
  */
 struct client {
 	int fd;
@@ -43,6 +45,7 @@ struct client {
 	struct cds_list_head calls;
 	char text[CLIENT_TEXT_MAX];
 	uint8_t *buf;
+	struct buf arriving;
 };
 
 /**

@@ -18,8 +18,11 @@
 extern "C" {
 #endif
 
-#define XOS_KEY_MAX   1024
-#define XOS_VALUE_MAX 65536
+#define XOS_KEY_MAX	    1024
+/* Longest value that every release stores, and a convenient size of a buffer. */
+#define XOS_VALUE_MAX	    65536
+/* Longest value. */
+#define XOS_LARGE_VALUE_MAX 16777216
 
 struct xos;
 
@@ -70,7 +73,7 @@ int xos_get(struct xos *x, const void *key, size_t key_len, void *value, size_t 
  * @key: key
  * @key_len: its bytes, 1 to XOS_KEY_MAX
  * @value: value; may be NULL when @value_len is 0
- * @value_len: its bytes, at most XOS_VALUE_MAX
+ * @value_len: its bytes, at most XOS_LARGE_VALUE_MAX
  *
  * Return: 0; on -ETIMEDOUT and -EHOSTUNREACH the write may or may not happen.
  */
@@ -119,8 +122,12 @@ int xos_range(struct xos *x, const void *from, size_t from_len, const void *to, 
 	      uint64_t limit, xos_item_fn item, void *ctx);
 
 /* Steps of one transaction, and the longest idempotency id. */
-#define XOS_STEPS_MAX  1024
-#define XOS_TXN_ID_MAX 64
+#define XOS_STEPS_MAX	  1024
+/* Limits of a transaction; an agent of an older release takes only XOS_STEPS_MAX steps on 128 keys. */
+#define XOS_TXN_STEPS_MAX 200000
+#define XOS_TXN_KEYS_MAX  100000
+#define XOS_TXN_BYTES_MAX 33554432
+#define XOS_TXN_ID_MAX	  64
 
 /**
  * enum xos_step_kind - what a step of a transaction does
@@ -219,7 +226,7 @@ struct xos_txn {
  * @x: handle
  * @txn: options and result; NULL for none
  * @steps: steps, done in this order as far as anybody can tell
- * @n: how many, 1 to XOS_STEPS_MAX
+ * @n: how many, 1 to XOS_TXN_STEPS_MAX
  *
  * When another transaction comes first, the agent runs it again until its time
  * is over. On success it is durable, and seen by whoever reads from then on.

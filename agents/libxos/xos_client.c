@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/wire/generated/control.h>
+
 #include "run_dir.h"
 #include "xos_impl.h"
 
@@ -115,6 +117,29 @@ int xos_op_begin(struct xos *x, struct xos_op *op, int unfit, const struct buf *
 		err = client_begin(&x->client, &op->req, buf_bytes(b), blocks);
 	if (err)
 		free(op);
+	return err;
+}
+
+int xos_op_send(struct xos *x, struct xos_op *op, const struct wire_msg *type, const void *m)
+{
+	struct buf b = buf_of(x->request, sizeof(x->request));
+	int err = wire_encode(type, m, &b);
+	uint8_t *large = NULL;
+
+	if (err == -EMSGSIZE) {
+		/* Only the pages that are written take memory. */
+		large = malloc(WIRE_CTL_MESSAGE_MAX);
+		b = buf_of(large, large ? WIRE_CTL_MESSAGE_MAX : 0);
+		err = large ? wire_encode(type, m, &b) : -ENOMEM;
+	}
+	err = xos_op_begin(x, op, err, &b);
+	free(large);
+	return err;
+}
+
+int xos_refuse(struct xos *x, int err, const char *text)
+{
+	snprintf(x->client.text, sizeof(x->client.text), "%s", text);
 	return err;
 }
 

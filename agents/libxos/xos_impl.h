@@ -70,6 +70,21 @@ void *xos_op_new(size_t size, client_item_fn item, xos_done_fn done, void *ctx);
  */
 int xos_op_begin(struct xos *x, struct xos_op *op, int unfit, const struct buf *b);
 
+/**
+ * xos_op_send() - encode a request of any length, and send it
+ * @x: handle
+ * @op: call; freed at its end, or here when this fails
+ * @type: type of the message
+ * @m: its struct
+ *
+ * Return: as xos_op_begin().
+ */
+struct wire_msg;
+int xos_op_send(struct xos *x, struct xos_op *op, const struct wire_msg *type, const void *m);
+
+/* Refuse a call that is over a limit. Return: @err. */
+int xos_refuse(struct xos *x, int err, const char *text);
+
 /* Of a call that blocks: see struct xos_waited. */
 void xos_waited_done(void *ctx, int err);
 

@@ -65,15 +65,17 @@ int xos_get(struct xos *x, const void *key, size_t key_len, void *value, size_t 
 int xos_put_async(struct xos *x, const void *key, size_t key_len, const void *value,
 		  size_t value_len, xos_done_fn done, void *ctx)
 {
-	struct xos_op *op = xos_op_new(sizeof(*op), NULL, done, ctx);
-	struct buf b = buf_of(x->request, sizeof(x->request));
 	struct wire_ctl_key_put m = {
 		.seq = client_next_seq(&x->client),
 		.key = bytes_of(key, key_len),
 		.value = bytes_of(value, value_len),
 	};
+	struct xos_op *op;
 
-	return op ? xos_op_begin(x, op, wire_ctl_key_put_encode(&m, &b), &b) : -ENOMEM;
+	if (value_len > XOS_LARGE_VALUE_MAX)
+		return xos_refuse(x, -EMSGSIZE, "the value is longer than 16 MiB");
+	op = xos_op_new(sizeof(*op), NULL, done, ctx);
+	return op ? xos_op_send(x, op, &wire_ctl_key_put_msg, &m) : -ENOMEM;
 }
 
 int xos_put(struct xos *x, const void *key, size_t key_len, const void *value, size_t value_len)

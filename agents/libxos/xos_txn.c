@@ -10,7 +10,7 @@
 
 _Static_assert((int)XOS_EXPECT == (int)WIRE_CTL_TXN_KIND_EXPECT &&
 		       (int)XOS_ACK == (int)WIRE_CTL_TXN_KIND_ACK &&
-		       XOS_STEPS_MAX == WIRE_CTL_TXN_STEPS,
+		       XOS_TXN_STEPS_MAX == WIRE_CTL_LARGE_STEPS,
 	       "the kinds of steps are those of the control protocol");
 
 /**
@@ -119,11 +119,11 @@ static int txn_verdict(const struct xos_op *op, int err)
 }
 
 /* All steps as the agent reads them; what the caller's have as results is forgotten. */
-static int steps_encode(const struct txn_op *c, uint32_t seq, struct buf *b)
+static int steps_send(struct xos *x, struct txn_op *c)
 {
 	struct wire_ctl_txn_step *wire = calloc(c->n, sizeof(*wire));
 	struct wire_ctl_txn m = {
-		.seq = seq,
+		.seq = client_next_seq(&x->client),
 		.id = bytes_of(c->txn->id, c->txn->id_len),
 		.has_id = c->txn->id_len != 0,
 		.timeout_ms = c->txn->timeout_ms,
@@ -133,28 +133,52 @@ static int steps_encode(const struct txn_op *c, uint32_t seq, struct buf *b)
 	};
 	int err;
 
-	if (!wire)
+	if (!wire) {
+		free(c);
 		return -ENOMEM;
+	}
 	for (size_t i = 0; i < c->n; i++) {
 		c->steps[i].status = 0;
 		c->steps[i].result = NULL;
 		c->steps[i].result_len = 0;
 		wire[i] = step_wire(&c->steps[i]);
 	}
-	err = wire_ctl_txn_encode(&m, b);
+	err = xos_op_send(x, &c->op, &wire_ctl_txn_msg, &m);
 	free(wire);
 	return err;
+}
+
+/* The agent counts the keys, and what is read. */
+static int steps_check(struct xos *x, const struct xos_step *steps, size_t n)
+{
+	size_t bytes = 0;
+
+	if (n > XOS_TXN_STEPS_MAX)
+		return xos_refuse(x, -E2BIG, "the transaction has more than 200000 steps");
+	for (size_t i = 0; i < n; i++) {
+		struct wire_ctl_txn_step s = step_wire(&steps[i]);
+		size_t value = s.has_value ? s.value.len : 0,
+		       expect = s.has_expect ? s.expect.len : 0;
+
+		if (value > XOS_LARGE_VALUE_MAX || expect > XOS_LARGE_VALUE_MAX)
+			return xos_refuse(x, -EMSGSIZE, "a value is longer than 16 MiB");
+		bytes += s.key.len + value + expect;
+	}
+	if (bytes > XOS_TXN_BYTES_MAX + XOS_VALUE_MAX)
+		return xos_refuse(x, -E2BIG, "the steps have more than 32 MiB of keys and values");
+	return n ? 0 : -EINVAL;
 }
 
 int xos_txn_run_async(struct xos *x, struct xos_txn *txn, struct xos_step *steps, size_t n,
 		      xos_done_fn done, void *ctx)
 {
-	struct buf b = buf_of(x->request, sizeof(x->request));
 	struct txn_op *c;
+	int err;
 
 	x->client.text[0] = 0;
-	if (!n || n > XOS_STEPS_MAX)
-		return !n ? -EINVAL : -E2BIG;
+	err = steps_check(x, steps, n);
+	if (err)
+		return err;
 	c = xos_op_new(sizeof(*c), txn_item, done, ctx);
 	if (!c)
 		return -ENOMEM;
@@ -163,7 +187,7 @@ int xos_txn_run_async(struct xos *x, struct xos_txn *txn, struct xos_step *steps
 	c->steps = steps;
 	c->n = n;
 	c->txn->repeated = 0;
-	return xos_op_begin(x, &c->op, steps_encode(c, client_next_seq(&x->client), &b), &b);
+	return steps_send(x, c);
 }
 
 int xos_txn_run(struct xos *x, struct xos_txn *txn, struct xos_step *steps, size_t n)

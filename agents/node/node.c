@@ -16,8 +16,9 @@
 #define STABILIZE_NS (500 * ENV_MS)
 #define OP_NS	     (5 * ENV_SEC)
 #define CHUNK_MAX    (64 * 1024)
-/* Votes of a node that are kept in memory. */
-#define VOTES_MAX    1024
+/* Votes of a node that are kept in memory; with fewer than OPS_MAX operations. */
+#define VOTES_MAX    8192
+#define VOTES_FEW    1024
 /* Time for one question to a node that should be there. */
 #define HOP_NS	     (400 * ENV_MS)
 #define LEASE_NS     (3 * ENV_SEC)
@@ -91,6 +92,9 @@ static struct dht_config dht_config_fill(const struct node_config *cfg)
 		.repair_rate = cfg->repair_off	? 0 :
 			       cfg->repair_rate ? cfg->repair_rate :
 						  REPAIR_RATE,
+		.heap_bytes = cfg->large_bytes ?:
+						 NODE_LARGE_PER_OP * (ops < OPS_MAX ? ops : OPS_MAX),
+		.discard = cfg->discard,
 	};
 }
 
@@ -102,9 +106,9 @@ static struct txn_config txn_config_fill(const struct node_config *cfg)
 	return (struct txn_config){
 		.txns_max = ops < 16 ? 16 : ops,
 		.steps_max = ops * 8,
-		.legs_max = ops * 16 < 512 ? 512 : ops * 16,
-		.votes_max = VOTES_MAX,
-		.writes_max = ops * 8 < 64 ? 64 : ops * 8,
+		.legs_max = ops * 64 < 512 ? 512 : ops * 64,
+		.votes_max = ops < OPS_MAX ? VOTES_FEW : VOTES_MAX,
+		.writes_max = ops < OPS_MAX ? (ops < 8 ? 64 : ops * 8) : ops * 32,
 		.txn_ns = cfg->op_timeout_ns ? cfg->op_timeout_ns : OP_NS,
 		.ask_ns = ASK_NS,
 	};
@@ -495,6 +499,10 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_turns_unused", c->turns_unused);
 	SHOW("dht_replica_refused", c->replica_refused);
 	SHOW("dht_writes_refused", c->writes_refused);
+	SHOW("dht_large_reads", c->large_reads);
+	SHOW("dht_chunk_restarts", c->chunk_restarts);
+	SHOW("dht_chunks_missing", c->chunks_missing);
+	SHOW("dht_value_refetches", c->value_refetches);
 	SHOW("dht_disagreed", c->disagreed);
 	SHOW("dht_pins_kept", c->pins_kept);
 	SHOW("dht_pins_lost", c->pins_lost);
@@ -528,6 +536,11 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_late", c->late);
 	SHOW("txn_unsure", c->unsure);
 	SHOW("txn_aborts_lost", c->aborts_lost);
+	SHOW("txn_large", c->large);
+	SHOW("txn_too_large", c->too_large);
+	SHOW("txn_memory_refused", c->memory_refused);
+	SHOW("txn_level_refused", c->level_refused);
+	SHOW("txn_shields", c->shields);
 	SHOW("txn_disagreed", c->disagreed);
 }
 

@@ -19,7 +19,8 @@
 struct node;
 
 /* Members that a node can be made to remember; a grid may have more. */
-#define NODE_KNOWN_MAX 1024
+#define NODE_KNOWN_MAX	  1024
+#define NODE_LARGE_PER_OP ((size_t)4 * 1024 * 1024)
 
 /**
  * struct node_config - what a node is told at start
@@ -34,6 +35,9 @@ struct node;
  * @seeds_n: addresses in @seeds
  * @seeds: nodes to join through
  * @ops_max: operations of clients at once, 0: 128
+ * @large_bytes: memory for large values and large transactions, 0: NODE_LARGE_PER_OP for each
+ *	operation, up to 512 MiB
+ * @discard: returns freed parts of that memory to the system; may be NULL
  * @known_max: members remembered, 0: 256
  * @ping_ns: time between two pings to a watched node, 0: 250 ms
  * @stabilize_ns: time between two rounds of ring maintenance, 0: 500 ms
@@ -69,6 +73,8 @@ struct node_config {
 	uint32_t seeds_n;
 	struct xos_addr seeds[RING_SEEDS_MAX];
 	uint32_t ops_max;
+	size_t large_bytes;
+	heap_discard_fn discard;
 	uint32_t known_max;
 	uint64_t ping_ns;
 	uint64_t stabilize_ns;

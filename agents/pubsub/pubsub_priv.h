@@ -34,7 +34,7 @@
 /* Changes of subscriptions at once. */
 #define CHORES_MAX     4
 /* Bytes of a list of nodes. */
-#define MEMBERS_ROOM   (DHT_VALUE_MAX)
+#define MEMBERS_ROOM   (DHT_INLINE_MAX)
 
 /**
  * struct change - a transaction that reads some of the grid's items and writes others,
@@ -130,7 +130,7 @@ struct outbox {
 	uint8_t key[PUBSUB_KEY_MAX];
 	struct wire_pubsub_topic head;
 	uint8_t text[128];
-	uint8_t batch[DHT_VALUE_MAX];
+	uint8_t batch[DHT_INLINE_MAX];
 	size_t batch_len;
 	uint8_t members[MEMBERS_ROOM];
 	size_t members_len;

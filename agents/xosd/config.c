@@ -187,6 +187,8 @@ const struct config_option xosd_options[] = {
 	  "maximum number of grid members that this node tracks"),
 	O("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
 	  "maximum number of connections to other agents"),
+	O("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,
+	  "maximum memory for large values and large transactions in flight, in MiB"),
 	O("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
 	  "maximum size of the writes held in memory until they reach the database, in MiB"),
 	{ 0 },

@@ -63,6 +63,7 @@
  * @ops_max: operations of clients at once
  * @known_max: members of the grid remembered
  * @conns_max: connections of peers at once
+ * @large_mib: memory for large values and large transactions, in MiB
  * @pending_mib: data of the store that is not yet in its database, in MiB
  */
 struct xosd_config {
@@ -119,6 +120,7 @@ struct xosd_config {
 	uint64_t ops_max;
 	uint64_t known_max;
 	uint64_t conns_max;
+	uint64_t large_mib;
 	uint64_t pending_mib;
 };
 

@@ -340,12 +340,14 @@ static int setup_roster(struct xosd *x)
 	return x->roster ? 0 : agent_fail_errno("memory", -ENOMEM);
 }
 
-static int setup_node(struct xosd *x)
+static void discard(void *mem, size_t len)
+{
+	madvise(mem, len, MADV_DONTNEED);
+}
+
+static void configure_node(struct xosd *x)
 {
 	struct node_config *c = &x->node_config;
-	struct env *env = env_uv_env(x->agent.env);
-	size_t size;
-	int err;
 
 	*c = (struct node_config){
 		.id = x->agent.id,
@@ -368,6 +370,8 @@ static int setup_node(struct xosd *x)
 		.collect_off = !x->config.collect_seconds,
 		.ids_ns = x->config.idempotency_minutes * 60 * ENV_SEC,
 		.ops_max = (uint32_t)x->config.ops_max,
+		.large_bytes = x->config.large_mib << 20,
+		.discard = discard,
 		.known_max = (uint32_t)x->config.known_max,
 		.keep_messages = x->config.topic_messages,
 		.keep_bytes = x->config.topic_mib << 20,
@@ -378,6 +382,16 @@ static int setup_node(struct xosd *x)
 	snprintf(c->rack, sizeof(c->rack), "%.63s", x->config.rack);
 	for (uint32_t i = 0; i < x->config.join.n; i++)
 		xassert(!xos_addr_parse(x->config.join.v[i], XOSD_PORT, &c->seeds[c->seeds_n++]));
+}
+
+static int setup_node(struct xosd *x)
+{
+	struct node_config *c = &x->node_config;
+	struct env *env = env_uv_env(x->agent.env);
+	size_t size;
+	int err;
+
+	configure_node(x);
 	x->membership = (struct membership){
 		.agent = &x->agent, .config = &x->config, .admitted = services_run, .ctx = x
 	};
@@ -396,7 +410,8 @@ static int setup_node(struct xosd *x)
 		directory_arena_size(&x->directory_config) + 63) &
 	       ~(size_t)63;
 	/* Zero, and taken from the system only where it is touched: most of it is for the worst case. */
-	x->memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	x->memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
+			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	if (x->memory == MAP_FAILED) {
 		x->memory = NULL;
 		return agent_fail_errno("memory", -errno);

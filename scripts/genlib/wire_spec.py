@@ -161,7 +161,8 @@ def load_limits(wire, where, data, attr):
             attr.min, attr.max = lens.get("min-len", 0), lens["max-len"]
         else:
             raise SpecError(f"{where}: {attr.type} needs 'max-len' or 'exact-len'")
-        if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN:
+        # Only the control socket can send a message in fragments.
+        if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN and "control.yaml" not in where:
             raise SpecError(f"{where}: longer than a message")
     elif lens or checks:
         raise SpecError(f"{where}: type {attr.type} takes no limits")
@@ -192,8 +193,8 @@ def load_attr(wire, where, data, num):
         raise SpecError(f"{where}: 'multi-attr' and 'max-count' go together")
     if attr.multi:
         attr.count_max = number(wire, where, data["max-count"])
-        if not 1 <= attr.count_max <= 65535:
-            raise SpecError(f"{where}: 'max-count' is not in 1..65535")
+        if not 1 <= attr.count_max <= MSG_LEN_MAX:
+            raise SpecError(f"{where}: 'max-count' is not in 1..{MSG_LEN_MAX}")
     load_limits(wire, where, data, attr)
     return attr
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-uint8_t agent_request[CLIENT_MSG_MAX];
+uint8_t agent_request[WIRE_CTL_MESSAGE_MAX];
 
 static struct agent {
 	const char *name;

@@ -3,6 +3,7 @@
 #ifndef _XOS_XOSCTL_AGENT_H
 #define _XOS_XOSCTL_AGENT_H
 
+#include <common/wire/generated/control.h>
 #include <libxos/client.h>
 
 #include "xosctl.h"
@@ -51,7 +52,7 @@ int agent_call(struct client *c, struct bytes request, client_item_fn item, void
 int agent_verdict(struct client *c, int err);
 
 /* Room for one request. */
-extern uint8_t agent_request[CLIENT_MSG_MAX];
+extern uint8_t agent_request[WIRE_CTL_MESSAGE_MAX];
 
 /**
  * AGENT_REQUEST() - encode a request and send it

@@ -16,6 +16,7 @@
 #include <common/base/list.h>
 #include <common/daemon/health.h>
 #include <common/env/ratelimit.h>
+#include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
 
 #define GROUPS_MAX 256
@@ -43,6 +44,8 @@ struct control_client {
 	struct env_timer turn;
 	size_t packed;
 	uint8_t *pack;
+	bool large;
+	struct buf arriving;
 };
 
 struct control_server {
@@ -55,6 +58,7 @@ struct control_server {
 	struct control_counters counters;
 	struct ratelimit limit;
 	unsigned int count;
+	size_t arriving;
 	int fd;
 	uint8_t room[CONTROL_MSG_MAX];
 };
@@ -101,6 +105,12 @@ static void client_drained(struct control_client *c)
 	}
 }
 
+static void arriving_drop(struct control_client *c)
+{
+	c->server->arriving -= c->arriving.cap;
+	fragments_drop(&c->arriving);
+}
+
 static void client_close(struct control_client *c)
 {
 	struct queued *q, *next;
@@ -118,6 +128,7 @@ static void client_close(struct control_client *c)
 		free(q);
 	}
 	c->queued = 0;
+	arriving_drop(c);
 	c->server->count--;
 	cds_list_del(&c->node);
 	client_drained(c);
@@ -148,6 +159,7 @@ static void client_flush(struct control_client *c)
 		cds_list_del(&q->node);
 		free(q);
 	}
+	c->large = false;
 	client_watch(c);
 	client_drained(c);
 }
@@ -156,7 +168,7 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 {
 	struct queued *q = NULL;
 
-	if (c->queued + msg.len <= CONTROL_QUEUE_MAX)
+	if (c->queued + msg.len <= (c->large ? CONTROL_LARGE_MAX : CONTROL_QUEUE_MAX))
 		q = malloc(sizeof(*q) + msg.len);
 	if (!q) {
 		c->server->counters.overflow++;
@@ -172,7 +184,7 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 
 struct buf control_room(void)
 {
-	static uint8_t room[CONTROL_MSG_MAX];
+	static uint8_t room[CONTROL_MSG_MAX + WIRE_CTL_LARGE_MAX];
 
 	return buf_of(room, sizeof(room));
 }
@@ -204,6 +216,22 @@ static void pack_turn(void *ctx)
 	pack_send(ctx);
 }
 
+void control_large_answer(struct control_client *c)
+{
+	c->large = true;
+}
+
+static int send_fragments(struct control_client *c, struct bytes msg)
+{
+	static uint8_t mem[FRAGMENT_LEN_MAX];
+	int err = 0;
+
+	control_large_answer(c);
+	for (size_t at = 0; !err && at < msg.len;)
+		err = client_send(c, fragment_encode(msg, &at, mem));
+	return err;
+}
+
 int control_send(struct control_client *c, struct bytes msg)
 {
 	int err = 0;
@@ -212,6 +240,8 @@ int control_send(struct control_client *c, struct bytes msg)
 		return -ECONNRESET;
 	if (c->packed + msg.len > PACK_MAX)
 		err = pack_send(c);
+	if (!err && msg.len > CONTROL_MSG_MAX)
+		return send_fragments(c, msg);
 	if (err || !c->packs || msg.len > PACK_MAX)
 		return err ? err : client_send(c, msg);
 	memcpy(c->pack + c->packed, msg.data, msg.len);
@@ -360,6 +390,56 @@ static void send_problems(struct control_client *c, struct bytes msg)
 	control_done(c, seq, 0, NULL);
 }
 
+/* Return: 1 if @c->arriving is now a whole request, 0 if not, or -EBADMSG. */
+static int fragment_take(struct control_client *c, struct bytes msg)
+{
+	struct control_server *s = c->server;
+	struct wire_ctl_fragment m;
+	int res;
+
+	if (wire_ctl_fragment_decode(msg, &m))
+		return -EBADMSG;
+	/* The rest of a request that was refused. */
+	if (m.offset && !c->arriving.data)
+		return 0;
+	s->arriving -= c->arriving.cap;
+	if (!m.offset)
+		fragments_drop(&c->arriving);
+	if (!m.offset && m.total <= WIRE_CTL_MESSAGE_MAX &&
+	    s->arriving + m.total > CONTROL_LARGE_MAX)
+		res = -ENOMEM;
+	else
+		res = fragment_add(&c->arriving, &m);
+	s->arriving += c->arriving.cap;
+	if (res != -ENOMEM)
+		return res;
+	s->counters.overflow++;
+	control_done(c, m.seq, -ENOBUFS, "too many large requests are arriving at once; try again");
+	return 0;
+}
+
+static void fragment_read(struct control_client *c, struct bytes msg)
+{
+	struct control_server *s = c->server;
+	int res = fragment_take(c, msg);
+	struct buf whole = c->arriving;
+	struct wire_header h;
+
+	if (!res)
+		return;
+	if (res < 0 || wire_header_decode(buf_bytes(&whole), &h)) {
+		s->counters.malformed++;
+		client_close(c);
+		return;
+	}
+	/* The handler may close the client. */
+	s->arriving -= whole.cap;
+	c->arriving = (struct buf){ 0 };
+	s->counters.requests++;
+	s->config.request(s->config.ctx, c, h.type, buf_bytes(&whole), -1);
+	fragments_drop(&whole);
+}
+
 static void client_read(struct control_client *c)
 {
 	struct control_server *s = c->server;
@@ -381,6 +461,10 @@ static void client_read(struct control_client *c)
 	}
 	if (h.type == WIRE_CTL_PACKS) {
 		client_packs(c);
+		return;
+	}
+	if (h.type == WIRE_CTL_FRAGMENT && fd < 0) {
+		fragment_read(c, msg);
 		return;
 	}
 	s->counters.requests++;

@@ -28,6 +28,8 @@
 #define CONTROL_MSG_MAX	    (128 * 1024)
 /* Bytes queued to a client that does not read; then it is closed and counted. */
 #define CONTROL_QUEUE_MAX   (4 * 1024 * 1024)
+/* The same while a large answer is being sent; also the memory for all large requests that are arriving. */
+#define CONTROL_LARGE_MAX   ((size_t)256 * 1024 * 1024)
 /* Longest text of a ctl-done. */
 #define CONTROL_TEXT_MAX    512
 
@@ -166,11 +168,17 @@ void control_audit(struct env *env, const struct control_client *c, const char *
 int control_send(struct control_client *c, struct bytes msg);
 
 /**
+ * control_large_answer() - a large answer follows all at once
+ * @c: client; until it has read everything, CONTROL_LARGE_MAX bytes may wait for it
+ */
+void control_large_answer(struct control_client *c);
+
+/**
  * control_room() - room to encode a message in, valid until it is asked for again
  *
  * For the thread of the event loop.
  *
- * Return: an empty buffer of CONTROL_MSG_MAX bytes.
+ * Return: an empty buffer that fits a message with a value of the greatest length.
  */
 struct buf control_room(void);
 

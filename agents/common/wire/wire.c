@@ -6,6 +6,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/wire/generated/control.h>
 
 #define ADDR_LEN 18
 
@@ -483,6 +484,11 @@ static uint32_t msg_crc(const uint8_t *msg, size_t len)
 		      len - sizeof(header));
 }
 
+static size_t len_max(uint16_t type)
+{
+	return type >> 8 == WIRE_CTL_FRAGMENT >> 8 ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
+}
+
 int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 {
 	size_t start = out->len, len;
@@ -495,7 +501,7 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 	memset(p, 0, WIRE_HEADER_LEN);
 	err = set_encode(msg->set, in, out, 0);
 	len = out->len - start;
-	if (!err && len > WIRE_MSG_LEN_MAX)
+	if (!err && len > len_max(msg->type))
 		err = -EMSGSIZE;
 	if (err) {
 		out->len = start;
@@ -510,7 +516,7 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 	return 0;
 }
 
-int wire_frame_len(struct bytes in, size_t *len)
+int wire_local_frame_len(struct bytes in, size_t *len)
 {
 	uint32_t n;
 
@@ -518,17 +524,24 @@ int wire_frame_len(struct bytes in, size_t *len)
 		return -EAGAIN;
 	n = be32_load(in.data + WIRE_OFF_LEN);
 	if (be16_load(in.data + WIRE_OFF_MAGIC) != WIRE_MAGIC || !in.data[WIRE_OFF_VERSION] ||
-	    n < WIRE_HEADER_LEN || n > WIRE_MSG_LEN_MAX)
+	    n < WIRE_HEADER_LEN || n > len_max(be16_load(in.data + WIRE_OFF_TYPE)))
 		return -EBADMSG;
 	*len = n;
 	return 0;
+}
+
+int wire_frame_len(struct bytes in, size_t *len)
+{
+	if (in.len >= WIRE_HEADER_LEN && be32_load(in.data + WIRE_OFF_LEN) > WIRE_MSG_LEN_MAX)
+		return -EBADMSG;
+	return wire_local_frame_len(in, len);
 }
 
 int wire_header_decode(struct bytes in, struct wire_header *h)
 {
 	size_t len;
 
-	if (wire_frame_len(in, &len) || len != in.len)
+	if (wire_local_frame_len(in, &len) || len != in.len)
 		return -EBADMSG;
 	if (be32_load(in.data + WIRE_OFF_CRC) != msg_crc(in.data, len))
 		return -EBADMSG;

@@ -85,7 +85,7 @@ struct wire_field {
 	uint64_t max;
 	uint16_t offset;
 	uint16_t has;
-	uint16_t count_max;
+	uint32_t count_max;
 	uint8_t kind;
 	uint8_t flags;
 	uint8_t list;
@@ -153,6 +153,17 @@ int wire_header_decode(struct bytes in, struct wire_header *h);
  * message can start like this (the stream is lost then).
  */
 int wire_frame_len(struct bytes in, size_t *len);
+
+/**
+ * wire_local_frame_len() - as wire_frame_len(), for what is not from the network
+ * @in: start of a message
+ * @len: its length
+ *
+ * A message of the control family may be longer than WIRE_MSG_LEN_MAX (fragment.h).
+ *
+ * Return: as wire_frame_len().
+ */
+int wire_local_frame_len(struct bytes in, size_t *len);
 
 /**
  * wire_encode() - append a whole message

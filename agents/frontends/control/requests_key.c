@@ -22,6 +22,7 @@ struct key_request {
 	uint64_t room_ns;
 	uint64_t left;
 	bool limited;
+	int64_t bytes_left;
 	uint16_t to_len;
 	uint16_t resume_len;
 	uint8_t *key;
@@ -46,11 +47,14 @@ static const char *op_text(int status)
 	case -EINVAL:
 		return "the key is empty or starts with a reserved prefix";
 	case -EMSGSIZE:
-		return "the key or the value is too long";
+		return "the key or the value is too long: the limits are 1024 bytes and 16 MiB";
+	case -EPROTONOSUPPORT:
+	case -EIO:
+		return request_txn_text(status);
 	case -ESTALE:
 		return "too few replicas have kept the snapshot";
 	case -ENOBUFS:
-		return "the node has too many operations in flight";
+		return "the node has too many operations in flight, or limits.large-mib is used up";
 	default:
 		return NULL;
 	}
@@ -214,14 +218,15 @@ static void range_done(struct dht_op *op)
 		key_end(k, op->status);
 		return;
 	}
-	while ((!k->limited || k->left) && dht_op_item(op, &pos, &item)) {
+	while ((!k->limited || k->left) && k->bytes_left > 0 && dht_op_item(op, &pos, &item)) {
 		if (!key_in_backup(item.key))
 			continue;
 		REQUEST_SAY(&k->req, ctl_key_item, .key = item.key, .value = item.value,
 			    .version = item.version.counter);
 		k->left -= k->limited;
+		k->bytes_left -= (int64_t)(item.key.len + item.value.len);
 	}
-	if (!op->more || (k->limited && !k->left)) {
+	if (!op->more || (k->limited && !k->left) || k->bytes_left <= 0) {
 		request_end(&k->req, 0, NULL);
 		return;
 	}
@@ -253,6 +258,7 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 	k->op.done = range_done;
 	k->limited = m.limit;
 	k->left = m.limit;
+	k->bytes_left = m.bytes ? m.bytes : INT64_MAX;
 	range_page(k);
 }
 

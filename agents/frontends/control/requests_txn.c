@@ -47,7 +47,13 @@ const char *request_txn_text(int status)
 	case -EPERM:
 		return "this ID was aborted by an earlier query for its outcome; use a new ID";
 	case -E2BIG:
-		return "the transaction has too many keys or bytes";
+		return "the transaction is too large: the limits are 100000 keys, 32 MiB written, 32 MiB read, "
+		       "and 512 ranges if it writes; nothing was done";
+	case -EPROTONOSUPPORT:
+		return "values above 64 KiB and transactions above 128 keys or 512 KiB need all nodes "
+		       "upgraded, and a node runs an older release; nothing was done";
+	case -EIO:
+		return "a part of a large value is missing; write or delete the key, or restore it";
 	case -EEXIST:
 		return "a key has another value than the transaction expects";
 	case -EINVAL:
@@ -59,9 +65,9 @@ const char *request_txn_text(int status)
 	case -ERANGE:
 		return "a sum does not fit into 64 bits";
 	case -EMSGSIZE:
-		return "a key or a value is too long";
+		return "a key or a value is too long: the limits are 1024 bytes and 16 MiB";
 	case -ENOBUFS:
-		return "the node has too many transactions in flight";
+		return "the node has too many transactions in flight, or limits.large-mib is used up";
 	default:
 		return NULL;
 	}
@@ -164,6 +170,8 @@ static void run_done(struct txn_run *run)
 	uint32_t failed = failed_step(run);
 	char where[CONTROL_TEXT_MAX];
 
+	if (!run->status)
+		control_large_answer(t->req.client);
 	if (failed) {
 		snprintf(where, sizeof(where), "step %u: %s", failed, text);
 		text = where;
@@ -180,6 +188,9 @@ static void run_done(struct txn_run *run)
 _Static_assert((int)WIRE_CTL_TXN_KIND_EXPECT == (int)TXN_EXPECT &&
 		       (int)WIRE_CTL_TXN_KIND_RANGE == (int)TXN_RANGE,
 	       "kinds of steps");
+
+_Static_assert(WIRE_CTL_LARGE_MAX == DHT_VALUE_MAX && WIRE_CTL_LARGE_STEPS == TXN_STEPS_MAX,
+	       "limits");
 
 static struct txn_step step_of(const struct wire_ctl_txn_step *in)
 {

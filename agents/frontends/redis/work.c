@@ -132,6 +132,12 @@ void work_error(struct resp_reply *reply, int status)
 			   (unsigned int)TXN_KEYS_MAX, (unsigned int)(TXN_BYTES_MAX >> 10),
 			   WORK_MEM_MAX >> 20);
 		break;
+	case -EPROTONOSUPPORT:
+		resp_error(
+			reply,
+			"ERR values above 64 KiB and transactions above 128 items or 512 KiB need all "
+			"nodes upgraded, and a node runs an older release");
+		break;
 	case -EINVAL:
 		resp_error(reply, "ERR a channel needs a name");
 		break;
@@ -201,7 +207,7 @@ static bool work_repeats(struct work *w, int status)
 		w->position = bytes_of(w->position_room, w->position_next.len);
 	} else if (status == -ENOSPC && w->optional_writes && !w->disk_full) {
 		w->disk_full = true;
-	} else if ((status == -E2BIG || status == -ENOSPC) && n > 1) {
+	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT) && n > 1) {
 		n /= 2;
 	} else {
 		return false;

@@ -45,7 +45,7 @@ void dht_copies_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a
 				.in_doubt = a->in_doubt };
 	if (a->has_record) {
 		c->version = (struct dht_version){ a->record.counter, a->record.writer };
-		c->len = (uint32_t)a->record.value.len;
+		c->len = dht_head_len(a->record.value) ?: (uint32_t)a->record.value.len;
 		c->tombstone = a->record.tombstone;
 		c->unsynced = a->unsynced;
 	}

@@ -10,7 +10,7 @@
 /* Their numbers have 16 bits. */
 static uint32_t tasks_of(const struct dht_config *cfg)
 {
-	uint32_t n = cfg->ops_max + cfg->ranges_max;
+	uint32_t n = cfg->ops_max + cfg->ranges_max + DHT_CHUNK_READS;
 
 	xassert(cfg->ops_max && cfg->ops_max <= UINT16_MAX);
 	return n < UINT16_MAX ? n : UINT16_MAX;
@@ -20,11 +20,12 @@ size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
 	return sizeof(struct dht) + hints_size(cfg) +
-	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_VALUE_MAX) +
+	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_INLINE_MAX) +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
 	       cfg->cache_max * sizeof(struct dht_cached) + 2 * PAGE_RECORD_MAX +
-	       REPAIR_ARENA_SIZE + pins_size(cfg) + line_size() + 256;
+	       REPAIR_ARENA_SIZE + pins_size(cfg) + line_size() + heap_arena_size(cfg->heap_bytes) +
+	       256;
 }
 
 struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, struct ring *ring,
@@ -41,9 +42,9 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->cfg = *cfg;
 	dht->task_n = tasks_of(cfg);
 	dht->task = arena_alloc(arena, dht->task_n * sizeof(*dht->task));
-	mem = arena_alloc(arena, (size_t)dht->task_n * DHT_VALUE_MAX);
+	mem = arena_alloc(arena, (size_t)dht->task_n * DHT_INLINE_MAX);
 	for (uint32_t i = 0; i < dht->task_n; i++)
-		dht->task[i].mem = mem + (size_t)i * DHT_VALUE_MAX;
+		dht->task[i].mem = mem + (size_t)i * DHT_INLINE_MAX;
 	/* Numbers of questions of an earlier life are not met again. */
 	dht->gen = env_random(env) >> 20;
 	pool_init(&dht->ranges, arena, sizeof(struct dht_range), cfg->ranges_max + 1);
@@ -51,6 +52,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->cached = arena_alloc(arena, cfg->cache_max * sizeof(*dht->cached));
 	dht->record = arena_alloc(arena, PAGE_RECORD_MAX);
 	dht->stored = arena_alloc(arena, PAGE_RECORD_MAX);
+	heap_init(&dht->heap, arena, cfg->heap_bytes, cfg->discard);
 	repair_init(dht, arena);
 	pins_init(dht, arena);
 	line_init(dht, arena);
@@ -99,17 +101,17 @@ static struct dht_range *range_new(struct dht *dht)
 								       NULL;
 }
 
-/* @inner: read inside of a range that is under way */
-int dht_op_begin(struct dht *dht, struct dht_op *op, bool inner)
+int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots)
 {
 	struct dht_task *task;
 	int err = op_check(op);
 
 	if (err)
 		return err;
-	task = dht_task_get(dht, inner);
+	task = dht_task_get(dht, slots);
 	if (!task)
 		return -ENOBUFS;
+	op->len = 0;
 	op->count = 0;
 	op->more = false;
 	op->resume = bytes_of(NULL, 0);
@@ -142,7 +144,7 @@ int dht_op_begin(struct dht *dht, struct dht_op *op, bool inner)
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
 	xassert(op);
-	return dht_op_begin(dht, op, false);
+	return dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
 }
 
 static struct dht_task *task_find(struct dht *dht, const void *op, const void *lookup)
@@ -180,7 +182,7 @@ int dht_lookup_start(struct dht *dht, struct dht_lookup *lookup)
 	xassert(lookup->done);
 	if (lookup->key.len > DHT_KEY_MAX)
 		return -EMSGSIZE;
-	task = dht_task_get(dht, false);
+	task = dht_task_get(dht, DHT_SLOTS_CLIENTS);
 	if (!task)
 		return -ENOBUFS;
 	task->lookup = lookup;
@@ -224,6 +226,11 @@ bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_he
 const struct ring_arc *dht_arc(const struct dht *dht)
 {
 	return ring_arc(dht->ring);
+}
+
+struct heap *dht_heap(struct dht *dht)
+{
+	return &dht->heap;
 }
 
 const struct dht_counters *dht_counters(const struct dht *dht)

@@ -16,6 +16,7 @@
 #include <common/base/histogram.h>
 #include <common/base/arena.h>
 #include <common/base/bytes.h>
+#include <common/base/heap.h>
 #include <common/env/env.h>
 #include <overlay/ring/key.h>
 #include <overlay/ring/ring.h>
@@ -24,7 +25,12 @@ struct dht;
 struct wire_ring_arc;
 
 #define DHT_KEY_MAX	   RING_KEY_MAX
-#define DHT_VALUE_MAX	   (64 * 1024)
+/* Longest value: 16 MiB, and space for a header that a front end stores with it. */
+#define DHT_VALUE_MAX	   (16 * 1024 * 1024 + 4096)
+/* Longest value that is one item. Longer ones are stored in chunks (dht/chunk.h). */
+#define DHT_INLINE_MAX	   (64 * 1024)
+/* Bytes of a longer value that a brief read returns. */
+#define DHT_BRIEF_LEN	   256
 /* Keys that begin with this are the grid's own: no range of a client shows them. */
 #define DHT_RESERVED	   "\0xos\0"
 #define DHT_RESERVED_LEN   5
@@ -64,11 +70,13 @@ enum dht_kind { DHT_GET, DHT_PUT, DHT_DEL, DHT_RANGE };
  * @key: key
  * @value: value
  * @version: version of the value
+ * @len: length of the whole value; above that of @value only after a brief read
  */
 struct dht_item {
 	struct bytes key;
 	struct bytes value;
 	struct dht_version version;
+	uint32_t len;
 };
 
 /**
@@ -85,6 +93,8 @@ struct dht_item {
  * @age: get: the key is read in order to write it, by a transaction of this age, which
  *	takes turns with others (dht/line.h); 0: it is only read
  * @own: range: show the grid's own keys (DHT_RESERVED) too; never for a client
+ * @brief: get, range: of a value above DHT_INLINE_MAX return only the first DHT_BRIEF_LEN bytes.
+ *	Without it such a value is alone on its page, and extends the time allowed
  * @status: result:
  *	0;
  *	-ENOENT: get: there is no such key;
@@ -92,11 +102,15 @@ struct dht_item {
  *	given out. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners did not answer. Nothing was done;
  *	-ESTALE: too few owners have kept the snapshot;
+ *	-EIO: a chunk of a large value is missing;
+ *	-ENOBUFS: no memory for a large value became free in time;
+ *	-EPROTONOSUPPORT: put: see struct txn_commit;
  *	-ETIMEDOUT: put and del: the time was over after the first replica was asked
  *	to write: the write may, or may not, take effect, now or later.
  *	get and range: the time was over. A range that has got anywhere by then ends
  *	well instead, with @more
  * @version: result: version read or written
+ * @len: get: length of the whole value
  * @count: range: items in the page, read with dht_op_item() during @done
  * @more: range: there may be more items, at @resume and behind; valid during @done
  * @resume: range: where to go on; valid during @done
@@ -116,8 +130,10 @@ struct dht_op {
 	uint64_t at;
 	uint64_t age;
 	bool own;
+	bool brief;
 	int status;
 	struct dht_version version;
+	uint32_t len;
 	uint32_t count;
 	bool more;
 	struct bytes resume;
@@ -189,6 +205,8 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item);
  * @ask_ns: time for one answer of a replica
  * @repair_every_ns: time between two passes of repair; 0: there is none
  * @repair_rate: bytes a second that it may send and receive; 0: there is none
+ * @heap_bytes: memory for large values and large transactions
+ * @discard: returns freed parts of it to the system; may be NULL
  */
 struct dht_config {
 	uint32_t ops_max;
@@ -199,6 +217,8 @@ struct dht_config {
 	uint64_t ask_ns;
 	uint64_t repair_every_ns;
 	uint64_t repair_rate;
+	size_t heap_bytes;
+	heap_discard_fn discard;
 };
 
 /**
@@ -223,6 +243,10 @@ struct dht_config {
  * @turns_unused: times that a key was kept for somebody who did not write it
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
  * @writes_refused: writes refused because too many waited for the store
+ * @large_reads: reads of values that are stored in chunks
+ * @chunk_restarts: times that a large value was replaced while it was being read
+ * @chunks_missing: reads that failed because a chunk of a large value was missing
+ * @value_refetches: reads that had to request the value from a second replica
  * @disagreed: times that enough replicas had answered and their epochs did not agree
  * @pins_kept: items that were kept for a snapshot
  * @pins_lost: snapshots not kept: too many, no room, a wrong clock, or the arc has changed
@@ -254,6 +278,10 @@ struct dht_counters {
 	uint64_t turns_unused;
 	uint64_t replica_refused;
 	uint64_t writes_refused;
+	uint64_t large_reads;
+	uint64_t chunk_restarts;
+	uint64_t chunks_missing;
+	uint64_t value_refetches;
 	uint64_t disagreed;
 	uint64_t pins_kept;
 	uint64_t pins_lost;
@@ -389,6 +417,14 @@ bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_he
  * Return: its arc, valid until the node goes on; NULL when it has none.
  */
 const struct ring_arc *dht_arc(const struct dht *dht);
+
+/**
+ * dht_heap() - memory for large values and large transactions
+ * @dht: dht
+ *
+ * Return: the heap.
+ */
+struct heap *dht_heap(struct dht *dht);
 
 /**
  * dht_counters() - what has happened since start

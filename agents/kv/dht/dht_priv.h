@@ -7,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
+#include <kv/dht/chunk.h>
 #include <kv/dht/dht.h>
 #include <kv/dht/votes.h>
 #include <overlay/ring/call.h>
@@ -23,9 +24,22 @@
 /* First pause before a replica in doubt is asked again; it doubles up to the one above. */
 #define DHT_DOUBT_NS   (2 * ENV_MS)
 /* Keys and records of a scan's answer, in bytes: any single item fits. */
-#define DHT_PAGE_ROOM  (DHT_VALUE_MAX + RING_KEY_MAX + 4096)
+#define DHT_PAGE_ROOM  (DHT_INLINE_MAX + RING_KEY_MAX + 4096)
 /* Time of a lookup. */
 #define DHT_LOOKUP_NS  (2 * ENV_SEC)
+
+/* Chunks of large values that a node reads at once. */
+#define DHT_CHUNK_READS 32
+/* A value up to this length comes from every replica; that is cheaper than a second request. */
+#define DHT_EAGER_MAX	1024
+
+/**
+ * enum dht_slots - which slots a task may take; nested reads have their own, so that they cannot deadlock
+ * @DHT_SLOTS_CLIENTS: operations and lookups
+ * @DHT_SLOTS_RANGES: single-key reads within a range read
+ * @DHT_SLOTS_CHUNKS: reads of chunks
+ */
+enum dht_slots { DHT_SLOTS_CLIENTS, DHT_SLOTS_RANGES, DHT_SLOTS_CHUNKS };
 
 /**
  * enum dht_leg_state - how far the question to one replica class is
@@ -50,6 +64,7 @@ enum dht_leg_state { LEG_IDLE, LEG_ROUTING, LEG_ASKED, LEG_WAIT, LEG_DONE };
  * @version: what it has answered, read phase
  * @unsynced: it said that this is not durable yet
  * @given_up: it has said so, see dht_given_up()
+ * @fetch: this replica is asked for the value, whatever its length
  * @doubts: how often it was in doubt
  * @epochs: epochs that it knew when it answered
  */
@@ -65,6 +80,7 @@ struct dht_leg {
 	struct dht_version version;
 	bool unsynced;
 	bool given_up;
+	bool fetch;
 	uint32_t doubts;
 	struct ring_epochs epochs;
 };
@@ -106,6 +122,7 @@ struct dht_page_leg {
  * @sub: read of a key that the pages disagree about
  * @sub_key: that key
  * @busy: @sub is under way
+ * @large: the only item of the result, if it is too long for @out
  * @out_len: bytes in @out
  * @out: entries of the result
  */
@@ -117,6 +134,7 @@ struct dht_range {
 	struct dht_op sub;
 	struct ring_key sub_key;
 	bool busy;
+	struct dht_item large;
 	size_t out_len;
 	uint8_t out[DHT_PAGE_ROOM];
 };
@@ -156,7 +174,12 @@ struct dht_entry {
  * @best: greatest version read
  * @tombstone: ... is a tombstone
  * @value: value of @best, or the value to write
- * @mem: DHT_VALUE_MAX bytes of the slot
+ * @bare: no replica has sent the value of @best yet
+ * @mem: DHT_INLINE_MAX bytes of the slot
+ * @gather: the chunks of a large value are being read
+ * @large: buffer for that value, from the heap
+ * @missed: version of a head of which a chunk was not found
+ * @extended: chunks for which the deadline has been extended
  * @range: for a range
  * @step: called after each answer
  */
@@ -183,7 +206,12 @@ struct dht_task {
 	struct dht_version best;
 	bool tombstone;
 	struct bytes value;
+	bool bare;
 	uint8_t *mem;
+	struct dht_gather *gather;
+	uint8_t *large;
+	struct dht_version missed;
+	uint32_t extended;
 	struct dht_range *range;
 	void (*step)(struct dht_task *task);
 };
@@ -228,6 +256,7 @@ struct dht {
 	uint32_t task_n;
 	struct dht_task *task;
 	uint64_t gen;
+	struct heap heap;
 	struct pool ranges;
 	uint32_t telling;
 	struct pool writes;
@@ -271,10 +300,14 @@ static inline bool dht_task_past(const struct dht_task *task, uint64_t counter)
 }
 
 /* dht.c */
-int dht_op_begin(struct dht *dht, struct dht_op *op, bool inner);
+int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots);
+
+/* gather.c */
+void dht_gather_begin(struct dht_task *task, uint32_t len);
+void dht_gather_stop(struct dht_task *task);
 
 /* task.c */
-struct dht_task *dht_task_get(struct dht *dht, bool inner);
+struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots);
 void dht_task_put(struct dht_task *task);
 void dht_task_end(struct dht_task *task, int status);
 void dht_task_phase(struct dht_task *task, enum dht_phase phase,

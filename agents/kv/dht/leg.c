@@ -32,6 +32,9 @@ static void leg_send_read(struct dht_leg *leg)
 		.at = dht_task_at(task),
 		.has_at = dht_task_at(task),
 		.waits = task->phase == PHASE_READ && !dht_task_at(task),
+		.chunks = true,
+		.value_max = DHT_EAGER_MAX,
+		.has_value_max = task->phase == PHASE_READ && !leg->fetch,
 	};
 
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
@@ -78,6 +81,7 @@ static void leg_send_scan(struct dht_leg *leg)
 		/* One more than wanted, for tombstones and for what lies behind. */
 		.limit = task->op->limit - task->op->count + 16,
 		.room = DHT_PAGE_ROOM - 2048,
+		.chunks = true,
 	};
 
 	xassert(task->phase == PHASE_SCAN);

@@ -7,20 +7,33 @@
  */
 #include <kv/dht/dht_priv.h>
 
+/* The version and the item are known. */
+static void get_end(struct dht_task *task)
+{
+	bool found = task->best.counter && !task->tombstone;
+	struct dht_op *op = task->op;
+	uint32_t large = found && !dht_key_internal(op->key) ? dht_head_len(task->value) : 0;
+
+	if (large && !op->brief) {
+		dht_gather_begin(task, large);
+		return;
+	}
+	op->version = task->best;
+	op->value = found ? task->value : bytes_of(NULL, 0);
+	op->len = large ? large : (uint32_t)op->value.len;
+	if (large)
+		op->value = dht_head_brief(op->value);
+	dht_task_end(task, found ? 0 : -ENOENT);
+}
+
 static void write_step(struct dht_task *task)
 {
-	bool gone;
-
 	xassert(task->phase == PHASE_WRITE);
 	if (!dht_task_agreed(task)) {
 		dht_task_arm(task);
 		return;
 	}
-	gone = task->tombstone;
-	task->op->version = task->best;
-	if (!gone)
-		task->op->value = task->value;
-	dht_task_end(task, gone ? -ENOENT : 0);
+	get_end(task);
 }
 
 /* Store @best at a majority; a leg that is done holds it durably already. */
@@ -61,8 +74,6 @@ static bool read_agreed(struct dht_task *task, bool demote)
 
 static void get_decide(struct dht_task *task)
 {
-	bool found = task->best.counter && !task->tombstone;
-
 	xassert(task->op->kind == DHT_GET);
 	/* A majority that is known is always faster than the search for one more owner. */
 	for (uint32_t i = 0; i < task->replicas; i++) {
@@ -71,14 +82,33 @@ static void get_decide(struct dht_task *task)
 	}
 	/* What is read of a snapshot may be replaced already: it is not written back. */
 	if (dht_task_at(task) || read_agreed(task, false)) {
-		task->op->version = task->best;
-		task->op->value = found ? task->value : bytes_of(NULL, 0);
-		dht_task_end(task, found ? 0 : -ENOENT);
+		get_end(task);
 		return;
 	}
 	task->dht->count.write_backs++;
 	read_agreed(task, true);
 	write_begin(task);
+}
+
+/* A majority has replied, but not the replica that was asked for the value. */
+static void value_fetch(struct dht_task *task)
+{
+	task->dht->count.value_refetches++;
+	for (uint32_t i = 0; i < task->replicas; i++) {
+		struct dht_leg *leg = &task->leg[i];
+
+		if (leg->state != LEG_DONE || dht_version_cmp(&leg->version, &task->best))
+			continue;
+		leg->fetch = true;
+		dht_leg_start(leg);
+		dht_task_arm(task);
+		return;
+	}
+	for (uint32_t i = 0; i < task->replicas; i++)
+		task->leg[i].fetch = true;
+	task->best = (struct dht_version){ 0 };
+	task->bare = false;
+	dht_read_begin(task);
 }
 
 static void read_step(struct dht_task *task)
@@ -90,6 +120,8 @@ static void read_step(struct dht_task *task)
 		dht_task_arm(task);
 	else if (task->reread)
 		dht_read_begin(task);
+	else if (task->bare)
+		value_fetch(task);
 	else
 		get_decide(task);
 }
@@ -112,8 +144,9 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	}
 	leg->version.counter = a->record.counter;
 	leg->version.writer = a->record.writer;
-	if (dht_version_cmp(&leg->version, &task->best) <= 0)
+	if (dht_version_cmp(&leg->version, &task->best) < (task->bare ? 0 : 1))
 		return;
+	task->bare = !a->record.tombstone && !a->record.has_value;
 	task->best = leg->version;
 	task->tombstone = a->record.tombstone;
 	task->value = bytes_of(task->mem, a->record.value.len);
@@ -123,11 +156,19 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 
 void dht_read_begin(struct dht_task *task)
 {
+	const struct ring_arc *own;
+
 	xassert(task->op);
 	task->key = task->op->key;
 	task->reread = false;
 	task->unkept = 0;
 	dht_task_phase(task, PHASE_READ, read_step);
+	/* The value comes from this node if it is a replica; otherwise the classes share the load. */
+	own = ring_arc(task->dht->ring);
+	if (own && ring_arc_has(own, task->key))
+		task->leg[own->class].fetch = true;
+	else
+		task->leg[task->dht->gen % task->replicas].fetch = true;
 	for (uint32_t i = 0; i < task->replicas; i++)
 		dht_leg_start(&task->leg[i]);
 	dht_task_arm(task);

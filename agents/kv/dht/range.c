@@ -58,15 +58,27 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
 	struct dht_entry e;
 
 	xassert(op->kind == DHT_RANGE);
-	if (!r || r->task || *pos >= r->out_len)
+	if (!r || r->task || *pos >= r->out_len + (r->large.len != 0))
 		return false;
+	if (r->large.len) {
+		*item = r->large;
+		++*pos;
+		return true;
+	}
 	*pos = entry_get(r->out, *pos, &e);
 	*item = (struct dht_item){ .key = e.key, .value = e.value, .version = e.version };
+	item->len = op->brief ? dht_head_len(e.value) : 0;
+	if (item->len)
+		item->value = dht_head_brief(e.value);
+	else
+		item->len = (uint32_t)e.value.len;
 	return true;
 }
 
 static void range_step(struct dht_task *task);
 static void range_merge(struct dht_range *r);
+static bool range_bound(const struct dht_range *r, struct bytes *bound);
+static bool range_smallest(struct dht_range *r, bool open, struct bytes bound, struct bytes *key);
 
 /* Ask for the subrange that begins at the cursor. */
 static void range_ask(struct dht_range *r)
@@ -75,6 +87,8 @@ static void range_ask(struct dht_range *r)
 
 	xassert(!r->busy);
 	r->page_n = 0;
+	if (dht_key_internal(ring_key_bytes(&r->cursor)))
+		ring_key_set(&r->cursor, bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN));
 	task->key = ring_key_bytes(&r->cursor);
 	dht_task_phase(task, PHASE_SCAN, range_step);
 	for (uint32_t i = 0; i < task->replicas; i++) {
@@ -97,6 +111,15 @@ static void range_end(struct dht_range *r, int status, bool more, struct bytes r
 	dht_task_end(r->task, status);
 }
 
+/* The time is over at key @at: what was found so far is a page, if it is anything. */
+static void range_late(struct dht_range *r, struct bytes at, int status)
+{
+	if (bytes_cmp(at, r->task->op->key) > 0)
+		range_end(r, 0, true, at);
+	else
+		dht_task_end(r->task, status);
+}
+
 /* Add an item to the result. Return: false when the page is full and the range has ended. */
 static bool range_add(struct dht_range *r, const struct dht_entry *e)
 {
@@ -115,7 +138,22 @@ static bool range_add(struct dht_range *r, const struct dht_entry *e)
 static bool range_hides(const struct dht_range *r, struct bytes key)
 {
 	xassert(r->task);
-	return !r->task->op->own && dht_key_reserved(key);
+	return r->task->op->own ? dht_key_internal(key) : dht_key_reserved(key);
+}
+
+/* End the page with its only item: a value that is too long to copy, and is valid only during this call. */
+static void range_end_large(struct dht_range *r, const struct dht_entry *e)
+{
+	struct dht_op *op = r->task->op;
+	struct bytes next = { 0 };
+	bool open = range_bound(r, &next);
+	bool more = range_smallest(r, open, next, &next) ||
+		    (!open && (!op->to.len || bytes_cmp(next, op->to) < 0));
+
+	xassert(!op->count);
+	r->large = (struct dht_item){ e->key, e->value, e->version, (uint32_t)e->value.len };
+	op->count = 1;
+	range_end(r, 0, more, more ? next : bytes_of(NULL, 0));
 }
 
 static void range_sub_done(struct dht_op *sub)
@@ -127,10 +165,20 @@ static void range_sub_done(struct dht_op *sub)
 	r->busy = false;
 	e.key = ring_key_bytes(&r->sub_key);
 	if (sub->status && sub->status != -ENOENT) {
-		dht_task_end(r->task, sub->status);
+		if (env_now(r->task->dht->env) >= r->task->deadline_ns)
+			range_late(r, e.key, sub->status);
+		else
+			dht_task_end(r->task, sub->status);
 		return;
 	}
-	if (sub->status == -ENOENT || range_hides(r, e.key) || range_add(r, &e))
+	dht_task_arm(r->task);
+	if (!sub->status && sub->len > sub->value.len)
+		e.value = dht_head_of_brief(sub->value);
+	if (!sub->status && e.value.len > DHT_INLINE_MAX && !r->task->op->count) {
+		range_end_large(r, &e);
+		return;
+	}
+	if (sub->status == -ENOENT || range_add(r, &e))
 		range_merge(r);
 }
 
@@ -146,9 +194,10 @@ static void range_read(struct dht_range *r, struct bytes key)
 	r->sub = (struct dht_op){ .done = range_sub_done, .ctx = r, .kind = DHT_GET };
 	r->sub.key = ring_key_bytes(&r->sub_key);
 	r->sub.at = task->op->at;
+	r->sub.brief = task->op->brief;
 	r->sub.timeout_ns = task->deadline_ns > now ? task->deadline_ns - now : 1;
 	r->busy = true;
-	err = dht_op_begin(task->dht, &r->sub, true);
+	err = dht_op_begin(task->dht, &r->sub, DHT_SLOTS_RANGES);
 	if (err) {
 		r->busy = false;
 		dht_task_end(task, -ETIMEDOUT);
@@ -229,11 +278,20 @@ static void range_merge(struct dht_range *r)
 
 	xassert(!r->busy);
 	while (range_smallest(r, open, bound, &key)) {
-		if (!range_take(r, key, &e)) {
+		bool agreed = range_take(r, key, &e);
+		bool large = !op->brief && dht_head_len(e.value);
+
+		if (range_hides(r, key))
+			continue;
+		if (large && op->count) {
+			range_end(r, 0, true, key);
+			return;
+		}
+		if (large || !agreed) {
 			range_read(r, key);
 			return;
 		}
-		if (!e.tombstone && !range_hides(r, e.key) && !range_add(r, &e))
+		if (!e.tombstone && !range_add(r, &e))
 			return;
 	}
 	if (open || (op->to.len && bytes_cmp(bound, op->to) >= 0) ||
@@ -302,17 +360,12 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 	}
 }
 
-/* The time is over: what was found so far is a page, if it is anything. */
 void dht_range_late(struct dht_task *task, int status)
 {
 	struct dht_range *r = task->range;
-	struct bytes at = ring_key_bytes(r->busy ? &r->sub_key : &r->cursor);
 
-	xassert(r->task == task);
-	if (bytes_cmp(at, task->op->key) > 0)
-		range_end(r, 0, true, at);
-	else
-		dht_task_end(task, status);
+	xassert(r->task == task && !r->busy);
+	range_late(r, ring_key_bytes(&r->cursor), status);
 }
 
 void dht_range_begin(struct dht_task *task)
@@ -322,6 +375,7 @@ void dht_range_begin(struct dht_task *task)
 	xassert(r && task->op->kind == DHT_RANGE);
 	r->task = task;
 	r->out_len = 0;
+	r->large.len = 0;
 	r->busy = false;
 	ring_key_set(&r->cursor, task->op->key);
 	range_ask(r);

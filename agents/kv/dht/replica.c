@@ -130,8 +130,7 @@ int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *i
 	if (err == -EAGAIN || (!err && (stored_doubt(&s, 0) || dht_given_up(&s))) ||
 	    (age && (dht_line_taken(dht, key, age) || hints_guarded(dht, key, age))))
 		return -EAGAIN;
-	/* The length of the head of a value that is stored in chunks. */
-	if (!err && s.value.len == 276)
+	if (!err && dht_head_len(s.value))
 		return -EAGAIN;
 	dht->count.peeks++;
 	*item = (struct dht_item){ .key = key };
@@ -179,12 +178,14 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 	} else if (a.status == WIRE_DHT_STATUS_NOT_OWNER) {
 		a.has_hint = ring_hint(dht->ring, q->class, q->key, &a.hint);
 	}
-	if (err == -EIO) {
+	/* An older node would take the head of a large value for the value. */
+	if (err == -EIO || (!q->chunks && dht_head_len(a.record.value))) {
 		/* A record that cannot be read is no record that does not exist. */
 		a.has_record = false;
 		a.status = WIRE_DHT_STATUS_BUSY;
 	}
-	if (q->version_only && a.has_record) {
+	if (a.has_record &&
+	    (q->version_only || (q->has_value_max && a.record.value.len > q->value_max))) {
 		a.record.has_value = false;
 		a.record.value = bytes_of(NULL, 0);
 	}
@@ -350,6 +351,8 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 		items[n].record = dht_stored_item(&s);
 		if (q->at)
 			pin_read(dht, q->at, p->item[i].key, &kept, &items[n].record);
+		if (!q->chunks && dht_head_len(items[n].record.value))
+			return -EIO;
 		/* A key that only has votes is no item, but it may become one. */
 		if (!items[n].record.counter && !items[n].in_doubt)
 			continue;

@@ -9,6 +9,8 @@
 static int late_status(const struct dht_task *task)
 {
 	xassert(task->op);
+	if (task->gather)
+		return task->large ? -ETIMEDOUT : -ENOBUFS;
 	if (task->unkept)
 		return -ESTALE;
 	if (task->wrote)
@@ -31,6 +33,9 @@ static void task_fire(void *ctx)
 	if (now >= task->deadline_ns) {
 		if (task->lookup)
 			dht_owners_late(task);
+		else if (task->range && task->range->busy)
+			/* The read of a single key has a deadline too, which a large value extends. */
+			return;
 		else if (task->range)
 			dht_range_late(task, late_status(task));
 		else
@@ -61,11 +66,12 @@ void dht_task_arm(struct dht_task *task)
 	env_timer_set(task->dht->env, &task->timer, due > now ? due - now : 0);
 }
 
-struct dht_task *dht_task_get(struct dht *dht, bool inner)
+struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
 {
-	uint32_t end = inner ? dht->task_n : dht->cfg.ops_max;
+	uint32_t chunks = dht->task_n - DHT_CHUNK_READS;
+	const uint32_t first[] = { 0, chunks - dht->cfg.ranges_max, chunks, dht->task_n };
 
-	for (uint32_t i = inner ? dht->cfg.ops_max : 0; i < end; i++) {
+	for (uint32_t i = first[slots]; i < first[slots + 1]; i++) {
 		struct dht_task *task = &dht->task[i];
 		uint8_t *mem = task->mem;
 
@@ -82,7 +88,7 @@ struct dht_task *dht_task_get(struct dht *dht, bool inner)
 		task->timer.ctx = task;
 		return task;
 	}
-	dht->count.ops_refused++;
+	dht->count.ops_refused += slots != DHT_SLOTS_CHUNKS;
 	return NULL;
 }
 
@@ -92,6 +98,9 @@ void dht_task_put(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++)
 		ring_route_stop(&task->leg[i].route);
 	env_timer_cancel(task->dht->env, &task->timer);
+	if (task->gather)
+		dht_gather_stop(task);
+	heap_free(&task->dht->heap, task->large);
 	if (task->op)
 		task->op->state = NULL;
 	if (task->lookup)
@@ -106,8 +115,10 @@ void dht_task_end(struct dht_task *task, int status)
 	struct dht_lookup *lookup = task->lookup;
 	struct dht_op *op = task->op;
 	struct dht *dht = task->dht;
+	uint8_t *large = task->large;
 
 	xassert(!op != !lookup);
+	task->large = NULL;
 	if (range && range->busy)
 		dht_op_stop(dht, &range->sub);
 	if (status && status != -ENOENT)
@@ -123,6 +134,7 @@ void dht_task_end(struct dht_task *task, int status)
 	op->status = status;
 	if (!range) {
 		op->done(op);
+		heap_free(&dht->heap, large);
 		return;
 	}
 	range->task = NULL;

@@ -8,6 +8,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <kv/dht/chunk.h>
 #include <kv/dht/votes.h>
 
 /* Delay between the replicas of a key in reporting that it has expired. */
@@ -124,7 +125,8 @@ static uint64_t later(uint64_t us, uint64_t by_us)
 
 static uint64_t expiry_due(const struct gc *gc, struct bytes stored, const struct gc_record *r)
 {
-	struct bytes key = gc_item_key(stored), value = r->value;
+	struct bytes key = gc_item_key(stored);
+	struct bytes value = dht_head_len(r->value) ? dht_head_brief(r->value) : r->value;
 	uint64_t us = gc->expiry ? gc->expiry(key, value, r->version.counter) : 0;
 	uint32_t replicas;
 
@@ -155,6 +157,9 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 		      (uint32_t)r.doubt << ZONE_DOUBT;
 	/* Deleting a collection creates such a marker, which a full disk must accept. */
 	out->size = key.len > 3 && key.data[2] == 0xff && key.data[3] == 'g' ? 0 : r.size;
+	/* Likewise, deleting many keys at once writes an anchor. */
+	if (bytes_has_prefix(gc_item_key(key), bytes_of(DHT_ANCHOR, sizeof(DHT_ANCHOR) - 1)))
+		out->size = 0;
 	if (r.votes)
 		return;
 	if (!r.live)

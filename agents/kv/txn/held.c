@@ -31,6 +31,21 @@ static bool held_at(const struct txns *t, uint32_t i, uint32_t mark, struct byte
 	return t->held_mark[i] == mark && bytes_eq(ring_key_bytes(&t->held[i].key), key);
 }
 
+/* Votes whose keys share a bucket are chained. A link is the position of a vote plus 1, or 0. */
+static uint32_t *held_bucket(const struct txns *t, uint32_t mark)
+{
+	return &t->held_bucket[mark % TXN_HELD_BUCKETS];
+}
+
+static uint32_t *held_link(const struct txns *t, uint32_t i)
+{
+	uint32_t *link = held_bucket(t, t->held_mark[i]);
+
+	while (*link != i + 1)
+		link = &t->held_next[*link - 1];
+	return link;
+}
+
 static void held_fill(struct txns *t, struct txn_held *h, const struct wire_dht_vote *v)
 {
 	xassert(v->counter == h->id.counter);
@@ -55,6 +70,8 @@ static void held_add(struct txns *t, struct bytes key, const struct wire_dht_vot
 		return;
 	}
 	t->held_mark[t->held_n] = mark_of(key);
+	t->held_next[t->held_n] = *held_bucket(t, t->held_mark[t->held_n]);
+	*held_bucket(t, t->held_mark[t->held_n]) = t->held_n + 1;
 	h = &t->held[t->held_n++];
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
@@ -70,13 +87,23 @@ static void held_remove(struct txns *t, uint32_t i)
 
 	xassert(i < t->held_n);
 	t->held_ranges -= h->range;
-	t->held_mark[i] = t->held_mark[--t->held_n];
+	*held_link(t, i) = t->held_next[i];
+	t->held_n--;
 	if (h == last)
 		return;
+	*held_link(t, t->held_n) = i + 1;
+	t->held_next[i] = t->held_next[t->held_n];
+	t->held_mark[i] = t->held_mark[t->held_n];
 	/* Of the keys only what is in use. */
 	memcpy(h, last, offsetof(struct txn_held, key));
 	ring_key_set(&h->key, ring_key_bytes(&last->key));
 	ring_key_set(&h->end, ring_key_bytes(&last->end));
+}
+
+/* Anchored votes are only counted (anchored.c), except that a range needs an entry to lock its keys. */
+static bool held_alone(struct bytes key, const struct wire_dht_vote *v)
+{
+	return v->range || !txn_scope_anchored(key, v->scope);
 }
 
 /* The record of a key goes to the store as it is now: remember the votes in it, and no other ones. */
@@ -85,9 +112,11 @@ void txn_held_follow(struct txns *t, struct txn_record *r)
 	uint32_t had = t->held_n, known = 0, mark = mark_of(r->key);
 
 	_Static_assert(WIRE_DHT_VOTES <= 32, "a bit for each vote");
-	for (uint32_t i = t->held_n; i--;) {
+	for (uint32_t at = *held_bucket(t, mark); at;) {
 		struct wire_dht_vote *v;
+		uint32_t i = at - 1;
 
+		at = t->held_next[i];
 		if (!held_at(t, i, mark, r->key))
 			continue;
 		v = txn_record_vote(r, &t->held[i].id);
@@ -95,6 +124,8 @@ void txn_held_follow(struct txns *t, struct txn_record *r)
 			held_fill(t, &t->held[i], v);
 			known |= 1u << (v - r->vote);
 		} else {
+			/* The last vote moves to this position. */
+			at = at == t->held_n ? i + 1 : at;
 			held_remove(t, i);
 		}
 	}
@@ -102,7 +133,7 @@ void txn_held_follow(struct txns *t, struct txn_record *r)
 	if (t->held_full && t->held_n < had)
 		t->held_for = false;
 	for (uint32_t i = 0; i < r->vote_n; i++) {
-		if (!(known >> i & 1))
+		if (!(known >> i & 1) && held_alone(r->key, &r->vote[i]))
 			held_add(t, r->key, &r->vote[i]);
 	}
 	xassert(t->held_n <= t->cfg.votes_max);
@@ -134,10 +165,10 @@ static void held_meet(struct txns *t, struct bytes key, uint32_t mark,
 	struct dht_version id = { v->counter, v->writer };
 
 	xassert(t->held_n <= t->cfg.votes_max);
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		struct txn_held *h = &t->held[i];
+	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
+		struct txn_held *h = &t->held[at - 1];
 
-		if (!held_at(t, i, mark, key) || !txn_id_eq(&h->id, &id))
+		if (!held_at(t, at - 1, mark, key) || !txn_id_eq(&h->id, &id))
 			continue;
 		h->reading = t->held_reading;
 		held_fill(t, h, v);
@@ -158,8 +189,13 @@ static bool held_visit(void *ctx, struct bytes key, struct bytes value)
 	/* A damaged record is refused when it is asked for. */
 	if (wire_set_decode(&wire_dht_stored_set, value, &s))
 		return true;
-	while (wire_dht_vote_list_next(&s.votes, &pos, &v))
-		held_meet(t, client, mark_of(client), &v);
+	while (wire_dht_vote_list_next(&s.votes, &pos, &v)) {
+		if (txn_scope_anchored(client, v.scope))
+			txn_group_add(t, client, &(struct dht_version){ v.counter, v.writer },
+				      v.age, NULL);
+		if (held_alone(client, &v))
+			held_meet(t, client, mark_of(client), &v);
+	}
 	return true;
 }
 
@@ -172,7 +208,9 @@ void txn_held_sync(struct txns *t)
 	bool gone = false;
 
 	if (!a) {
-		t->held_n = t->held_ranges = 0;
+		while (t->held_n)
+			held_remove(t, t->held_n - 1);
+		t->group_n = 0;
 		t->held_for = false;
 		return;
 	}
@@ -180,6 +218,7 @@ void txn_held_sync(struct txns *t)
 		return;
 	t->held_reading++;
 	t->held_full = false;
+	txn_groups_reset(t);
 	last = page_key(a->class, ring_key_bytes(&a->end), to);
 	if (a->open) {
 		to[1] = (uint8_t)(a->class + 1);
@@ -196,6 +235,7 @@ void txn_held_sync(struct txns *t)
 	}
 	/* Those that are gone may have taken the room of others. */
 	t->held_for = !t->held_full || !gone;
+	txn_groups_prune(t);
 	t->held_changes = ring_changes(t->ring);
 	t->held_class = a->class;
 	xassert(t->held_n <= t->cfg.votes_max);
@@ -214,7 +254,7 @@ static bool before_end(struct bytes key, struct bytes end)
 const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q)
 {
 	xassert(q->write || q->range || q->read);
-	if (!q->range && !t->held_ranges)
+	if (!q->range && (!t->held_ranges || dht_key_internal(q->key)))
 		return NULL;
 	for (uint32_t i = 0; i < t->held_n; i++) {
 		const struct txn_held *h = &t->held[i];
@@ -226,7 +266,8 @@ const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire
 		if (h->range && q->write && bytes_cmp(q->key, at) >= 0 &&
 		    before_end(q->key, ring_key_bytes(&h->end)))
 			return h;
-		if (h->write && q->range && bytes_cmp(at, q->key) >= 0 && before_end(at, q->end))
+		if (h->write && q->range && bytes_cmp(at, q->key) >= 0 && before_end(at, q->end) &&
+		    !dht_key_internal(at))
 			return h;
 	}
 	return NULL;
@@ -240,10 +281,10 @@ void txn_held_doubt(void *ctx, struct bytes key)
 	uint32_t mark = mark_of(key);
 
 	xassert(t->held_n <= t->cfg.votes_max);
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		struct txn_held *h = &t->held[i];
+	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
+		struct txn_held *h = &t->held[at - 1];
 
-		if (held_at(t, i, mark, key) && h->state != WIRE_DHT_VOTE_STATE_COMMITTED &&
+		if (held_at(t, at - 1, mark, key) && h->state != WIRE_DHT_VOTE_STATE_COMMITTED &&
 		    h->state != WIRE_DHT_VOTE_STATE_ABORTED && h->due_ns > sooner)
 			h->due_ns = sooner;
 	}
@@ -286,6 +327,7 @@ static void held_sweep(void *ctx)
 	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
 	if (!ring_complete(t->ring) || MUTANT(txn_never_settles))
 		return;
+	txn_groups_sweep(t);
 	for (uint32_t i = 0; i < t->held_n; i++) {
 		struct txn_held *h = &t->held[i];
 		struct wire_dht_vote *v;
@@ -299,7 +341,7 @@ static void held_sweep(void *ctx)
 			continue;
 		v = txn_record_vote(&t->record, &h->id);
 		xassert(!v || v->state == h->state);
-		if (v)
+		if (v && !txn_scope_anchored(t->record.key, v->scope))
 			txn_settle(t, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
 	}
 }

@@ -28,7 +28,7 @@ int txn_legs_get(struct txn *txn)
 
 void txn_legs_put(struct txn *txn)
 {
-	xassert(txn->part_n <= TXN_KEYS_MAX);
+	xassert(txn->part_n <= TXN_SMALL_KEYS);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
@@ -43,7 +43,7 @@ void txn_legs_put(struct txn *txn)
 }
 
 /* What an owner is told of its part. */
-static void ask_part(struct wire_txn_ask *m, const struct txn_part *p)
+static void ask_part(struct txns *t, struct wire_txn_ask *m, const struct txn_part *p)
 {
 	xassert(m->counter);
 	m->read = p->read;
@@ -52,13 +52,23 @@ static void ask_part(struct wire_txn_ask *m, const struct txn_part *p)
 	m->has_want_counter = m->has_want_writer = p->read;
 	m->write = p->write;
 	m->tombstone = p->tombstone;
-	m->value = p->value;
+	m->value = txn_part_item(t, p);
+	m->clears = p->clears;
+	m->has_clears = p->write;
 	m->has_value = p->write && !p->tombstone;
 	m->range = p->range;
 	m->end = p->end;
 	m->has_end = p->range && p->end.len;
 	m->digest = p->digest;
 	m->has_digest = p->range;
+}
+
+/* An owner that has voted has the value. Votes for batches are not remembered: the owner reports it. */
+static bool leg_lacks_value(const struct txn_leg *leg)
+{
+	if (leg->txn->batching)
+		return leg->vote == WIRE_TXN_STATE_BEHIND;
+	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->epoch;
 }
 
 static int leg_send(struct txn_leg *leg, bool final)
@@ -83,18 +93,24 @@ static int leg_send(struct txn_leg *leg, bool final)
 
 	xassert(leg->owner.addr.port);
 	if (leg->what == WIRE_TXN_WHAT_CHECK || leg->what == WIRE_TXN_WHAT_PREPARE)
-		ask_part(&m, p);
+		ask_part(txn->txns, &m, p);
+	if (txn->shield)
+		m.read = m.has_digest = false;
 	if (leg->what == WIRE_TXN_WHAT_DECIDE) {
 		m.write = p->write;
 		m.round = txn->abort && p->balloted ? txn->round : 0;
 		m.has_round = m.round != 0;
 		m.barren = txn->abort && txn->barren;
 		m.managed = !txn->settler && !final;
-		/* Who has voted has what is written; a settler never had it. */
-		if (!txn->abort && p->write && !txn->settler &&
-		    (leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->epoch)) {
+		m.release = txn->batching;
+		/* An abort by recovery may hit a commit that is forgotten; see dht_given_up(). */
+		if (txn->batching && txn->abort && txn->settler) {
+			m.round = txn->round;
+			m.has_round = true;
+		}
+		if (!txn->abort && p->write && !txn->settler && leg_lacks_value(leg)) {
 			m.tombstone = p->tombstone;
-			m.value = p->value;
+			m.value = txn_part_item(txn->txns, p);
 			m.has_value = !p->tombstone;
 		}
 	}
@@ -150,7 +166,9 @@ static void leg_ask_owner(struct txn_leg *leg)
 	leg->state = TLEG_ASKED;
 	leg->due_ns = env_now(t->env) + t->cfg.ask_ns;
 	leg->tries++;
-	leg_send(leg, false);
+	/* A full queue drains soon, and says nothing about the owner. */
+	if (leg_send(leg, false) == -ENOBUFS)
+		leg_again(leg);
 }
 
 static void leg_routed(struct ring_route *route, int status, const struct env_peer *from,
@@ -227,6 +245,7 @@ void txn_leg_ask(struct txn_leg *leg, uint8_t what)
 	leg->what = what;
 	leg->tries = 0;
 	leg->locked = 0;
+	leg->txn->awaited++;
 	leg->txn->part[leg->part].balloted |= what == WIRE_TXN_WHAT_PROMISE ||
 					      what == WIRE_TXN_WHAT_ACCEPT;
 	leg_start(leg);
@@ -301,6 +320,24 @@ static bool leg_waits(const struct txn_leg *leg, const struct wire_txn_answer *a
 	return txn->id.writer < a->holder_writer;
 }
 
+/* The owner lacks something that the manager can supply. Return: true if the request was repeated. */
+static bool leg_behind(struct txn_leg *leg, const struct wire_txn_answer *a)
+{
+	struct txn *txn = leg->txn;
+	struct txn_part *p = &txn->part[leg->part];
+
+	if (a->has_chunks && a->chunks > p->old_chunks && a->chunks <= DHT_CHUNKS_MAX) {
+		p->old_chunks = a->chunks;
+		txn->regrow = true;
+	}
+	if (!txn->batching || txn->settler || leg->what != WIRE_TXN_WHAT_DECIDE ||
+	    leg_lacks_value(leg))
+		return false;
+	leg->vote = WIRE_TXN_STATE_BEHIND;
+	leg_ask_owner(leg);
+	return true;
+}
+
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a)
 {
 	struct txn_leg *leg = leg_find(t, from, a);
@@ -324,10 +361,15 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		txn_arm(txn);
 		return;
 	}
+	if (a->state == WIRE_TXN_STATE_BEHIND && leg_behind(leg, a)) {
+		txn_replied(txn);
+		return;
+	}
+	txn->conflict |= a->state == WIRE_TXN_STATE_LOCKED;
 	if (a->state == WIRE_TXN_STATE_LOCKED && leg_waits(leg, a)) {
 		leg_wait(leg, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
 		leg->locked++;
-		txn_step_on(txn);
+		txn_replied(txn);
 		return;
 	}
 	leg->state = TLEG_DONE;
@@ -350,5 +392,6 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	}
 	if (a->state == WIRE_TXN_STATE_OVERTAKEN && a->has_round && a->round > txn->round)
 		txn->round = a->round;
-	txn_step_on(txn);
+	txn->awaited--;
+	txn_replied(txn);
 }

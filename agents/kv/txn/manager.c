@@ -10,6 +10,16 @@
  */
 #include <kv/txn/txn_priv.h>
 
+/* With more keys than this, replies are evaluated together, when all have come or after this time. */
+#define EAGER_KEYS	 8
+#define REPLIES_NS	 (1 * ENV_MS)
+/* Times that a validation finds a key locked before its run tries again. */
+#define CHECK_LOCKED_MAX 5
+/* Pause while the feature level of the grid is being checked. */
+#define LEVEL_NS	 (5 * ENV_MS)
+/* How long the last owners of a range are searched for; they may be down. */
+#define LOCATE_NS	 (50 * ENV_MS)
+
 static uint32_t classes(const struct txn *txn)
 {
 	return ring_replicas(txn->txns->ring);
@@ -77,9 +87,11 @@ void txn_phase_set(struct txn *txn, enum txn_phase phase)
 	txn->op = ++t->gen << 16 | txn->slot;
 	txn->phase_ns = env_now(t->env);
 	txn->grace_ns = 0;
+	txn->soon_ns = 0;
+	txn->awaited = 0;
 }
 
-static void ask_all(struct txn *txn, uint8_t what)
+void txn_ask_all(struct txn *txn, uint8_t what)
 {
 	xassert(txn->part_n);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
@@ -97,8 +109,10 @@ void txn_arm(struct txn *txn)
 	xassert(txn->used);
 	if (txn->grace_ns && txn->grace_ns < due)
 		due = txn->grace_ns;
-	if (txn->phase == TXN_PREPARE && txn->phase_ns + TXN_PATIENCE_NS < due)
-		due = txn->phase_ns + TXN_PATIENCE_NS;
+	if (txn->soon_ns && txn->soon_ns < due)
+		due = txn->soon_ns;
+	if (txn->phase == TXN_PREPARE && txn->phase_ns + txn->patience_ns < due)
+		due = txn->phase_ns + txn->patience_ns;
 	for (uint32_t i = 0; txn->phase != TXN_OPEN && i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < replicas; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
@@ -155,7 +169,7 @@ static void send_forget(struct txn *txn)
 }
 
 /* Owners of a key that have answered. */
-static uint32_t answered(const struct txn *txn, uint32_t part)
+uint32_t txn_answered(const struct txn *txn, uint32_t part)
 {
 	uint32_t n = 0;
 
@@ -163,6 +177,30 @@ static uint32_t answered(const struct txn *txn, uint32_t part)
 	for (uint32_t c = 0; c < classes(txn); c++)
 		n += txn->part[part].leg[c]->state == TLEG_DONE;
 	return n;
+}
+
+/* Commit again, under a new identity, now also deleting the chunks that owners have reported. */
+static void commit_again(struct txn *txn)
+{
+	txn_legs_put(txn);
+	for (uint32_t i = 0; i < txn->part_n; i++)
+		txn->part[i].chosen = txn->part[i].balloted = txn->part[i].refused = false;
+	txn->abort = txn->barren = txn->regrow = false;
+	txn->round = 0;
+	txn->deadline_ns = txn->limit_ns;
+	txn_phase_set(txn, TXN_OPEN);
+	txn_commit_on(txn);
+}
+
+/* The owners have the decision, or are no longer waited for. */
+static void decide_end(struct txn *txn)
+{
+	if (txn->large)
+		txn_large_release(txn, txn->status);
+	else if (txn->commit)
+		commit_again(txn);
+	else
+		txn_put(txn);
 }
 
 static void decide_step(struct txn *txn)
@@ -173,12 +211,13 @@ static void decide_step(struct txn *txn)
 	xassert(txn->phase == TXN_DECIDE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		/* To abort is to forget: it does not matter who knew what when. */
-		uint32_t done = txn->abort ? answered(txn, i) : tally_of(txn, i).done;
+		bool any = txn->abort || (txn->batching && txn->settler);
+		uint32_t done = any ? txn_answered(txn, i) : tally_of(txn, i).done;
 
 		/* A majority had the vote or the value. If one has neither, the key was collected. */
 		if (txn->settler && !txn->abort &&
 		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= majority(txn))
-			done = answered(txn, i);
+			done = txn_answered(txn, i);
 		all &= done == classes(txn);
 		enough &= done >= majority(txn);
 	}
@@ -186,15 +225,19 @@ static void decide_step(struct txn *txn)
 		txn->grace_ns = 0;
 	else if (!txn->grace_ns)
 		txn->grace_ns = now + 2 * (now - txn->phase_ns) +
-				(txn->settler ? TXN_PATIENCE_NS : TXN_GRACE_NS);
+				(txn->settler && !txn->large ? TXN_PATIENCE_NS : txn->slack_ns);
 	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
 	    !(enough && now >= txn->grace_ns)) {
 		txn_arm(txn);
 		return;
 	}
+	if (txn->batching) {
+		txn_large_batch_done(txn);
+		return;
+	}
 	/* Enough owners of every key have it: the others find it there. */
 	send_forget(txn);
-	txn_put(txn);
+	decide_end(txn);
 }
 
 /* The decision: tell the client, then the owners, until enough of them have it. */
@@ -209,6 +252,8 @@ void txn_decide(struct txn *txn, bool abort)
 	txn->abort = abort;
 	t->count.settled += txn->settler;
 	txn_phase_set(txn, TXN_DECIDE);
+	txn->status = status;
+	txn->limit_ns = txn->deadline_ns;
 	txn->deadline_ns = now + TXN_DECIDE_NS;
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < classes(txn); c++) {
@@ -225,7 +270,8 @@ void txn_decide(struct txn *txn, bool abort)
 		}
 	}
 	txn_arm(txn);
-	txn_tell(txn, status);
+	if (!txn->large && !(txn->regrow && status == -ECANCELED))
+		txn_tell(txn, status);
 	if (txn->used && txn->phase == TXN_DECIDE && abort)
 		decide_step(txn);
 }
@@ -237,7 +283,7 @@ void txn_decide(struct txn *txn, bool abort)
 static bool prepare_short(struct txn *txn, uint32_t *bad)
 {
 	uint64_t now = env_now(txn->txns->env);
-	bool late = now >= txn->phase_ns + TXN_PATIENCE_NS, enough = true, last = true;
+	bool late = now >= txn->phase_ns + txn->patience_ns, enough = true, last = true;
 	bool split = false;
 	uint32_t least = UINT32_MAX;
 
@@ -267,7 +313,7 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		return late;
 	}
 	if (!txn->grace_ns)
-		txn->grace_ns = now + (now - txn->phase_ns) + TXN_GRACE_NS;
+		txn->grace_ns = now + (now - txn->phase_ns) + txn->slack_ns;
 	if (enough)
 		*bad = UINT32_MAX;
 	return last || now >= txn->grace_ns || late;
@@ -290,10 +336,25 @@ static void prepared_all(struct txn *txn)
 	}
 	for (uint32_t c = 0; c < classes(txn) && final; c++)
 		final = !txn_leg_final(txn->part->leg[c]);
-	if (final)
+	if (final && txn->large)
+		txn_large_release(txn, 0);
+	else if (final)
 		txn_end(txn, 0);
 	else
 		txn_decide(txn, false);
+}
+
+/* The keys of a batch need only be locked at a majority: no ballot is ever held about them. */
+static void lock_step(struct txn *txn)
+{
+	uint32_t bad = 0;
+
+	if (!prepare_short(txn, &bad))
+		txn_arm(txn);
+	else if (bad == UINT32_MAX)
+		txn_large_batch_done(txn);
+	else
+		txn_large_refused(txn, bad);
 }
 
 static void prepare_step(struct txn *txn)
@@ -332,6 +393,16 @@ static void prepare_step(struct txn *txn)
 		txn_arm(txn);
 }
 
+/* A run that only reads does not wait long for a key that writers pass to each other: it has a shield. */
+static bool check_starves(const struct txn *txn, uint32_t part)
+{
+	bool starves = false;
+
+	for (uint32_t c = 0; c < classes(txn); c++)
+		starves |= txn->part[part].leg[c]->locked >= CHECK_LOCKED_MAX;
+	return starves && txn->reads_only;
+}
+
 static void check_step(struct txn *txn)
 {
 	bool all = true;
@@ -340,8 +411,9 @@ static void check_step(struct txn *txn)
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		struct tally n = tally_of(txn, i);
 
-		if (n.refused || n.against > classes(txn) - majority(txn)) {
-			txn_end(txn, -ECANCELED);
+		if (n.refused || n.against > classes(txn) - majority(txn) ||
+		    (n.prepared < majority(txn) && check_starves(txn, i))) {
+			txn_check_lost(txn);
 			return;
 		}
 		all &= n.prepared >= majority(txn);
@@ -349,9 +421,11 @@ static void check_step(struct txn *txn)
 	if (all && txn->recheck) {
 		txn->recheck = all = false;
 		txn_phase_set(txn, TXN_CHECK);
-		ask_all(txn, WIRE_TXN_WHAT_CHECK);
+		txn_ask_all(txn, WIRE_TXN_WHAT_CHECK);
 	}
-	if (all || MUTANT(txn_reads_unchecked))
+	if (all && txn->batching)
+		txn_large_batch_done(txn);
+	else if (all || MUTANT(txn_reads_unchecked))
 		txn_end(txn, 0);
 	else
 		txn_arm(txn);
@@ -359,21 +433,31 @@ static void check_step(struct txn *txn)
 
 static void begin_votes(struct txn *txn)
 {
-	bool writes = false;
-	int err;
+	bool writes = false, small = txn_is_small(txn);
+	int err = 0;
 
-	for (uint32_t i = 0; i < txn->part_n; i++)
-		writes |= txn->part[i].write;
-	err = txn_scope_make(txn);
-	if (!err)
-		err = txn_legs_get(txn);
-	if (err) {
-		txn_end_soon(txn, err);
+	for (uint32_t i = 0; i < txn->key_n && !writes; i++)
+		writes = txn_part_at(txn, i)->write;
+	if (writes && (txn->chunked || !small))
+		err = txn_large_status(txn->txns);
+	if (err == -EINPROGRESS) {
+		txn_legs_put(txn);
+		txn_phase_set(txn, TXN_PAUSED);
+		env_timer_set(txn->txns->env, &txn->timer, LEVEL_NS);
 		return;
 	}
+	txn->txns->count.level_refused += err != 0;
+	if (!err && !small)
+		err = txn_large_start(txn, writes);
+	else if (!err)
+		err = txn_scope_make(txn) ?: txn_legs_get(txn);
+	if (err)
+		txn_end_soon(txn, txn_mem_status(txn, err));
+	if (err || !small)
+		return;
 	txn_phase_set(txn, writes ? TXN_PREPARE : TXN_CHECK);
 	txn->prepare_ns = txn->phase_ns;
-	ask_all(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
+	txn_ask_all(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
 	xassert(txn->used);
 	txn_arm(txn);
 }
@@ -381,16 +465,19 @@ static void begin_votes(struct txn *txn)
 /* Where do the arcs of a range's owners end? Cut it there, so that each part has one owner a class. */
 static void locate_step(struct txn *txn)
 {
+	uint64_t now = env_now(txn->txns->env);
+	uint32_t least = classes(txn);
+
 	xassert(txn->phase == TXN_LOCATE);
-	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
-			if (txn->part[i].leg[c]->state != TLEG_DONE) {
-				txn_arm(txn);
-				return;
-			}
-		}
+	for (uint32_t i = 0; i < txn->part_n; i++)
+		least = txn_answered(txn, i) < least ? txn_answered(txn, i) : least;
+	if (least >= majority(txn) && !txn->grace_ns)
+		txn->grace_ns = now + 2 * (now - txn->phase_ns) + LOCATE_NS;
+	if (least < classes(txn) && (!txn->grace_ns || now < txn->grace_ns)) {
+		txn_arm(txn);
+		return;
 	}
-	if (!txn_ranges_cut(txn)) {
+	if (!txn_ranges_cut(txn) || !txn_is_small(txn)) {
 		/* Pieces of two ranges may have met only now, and not agree. */
 		if (txn->doomed)
 			txn_end_soon(txn, -ECANCELED);
@@ -410,7 +497,7 @@ void txn_locate(struct txn *txn)
 {
 	xassert(txn->part_n);
 	txn_phase_set(txn, TXN_LOCATE);
-	ask_all(txn, WIRE_TXN_WHAT_CHECK);
+	txn_ask_all(txn, WIRE_TXN_WHAT_CHECK);
 	locate_step(txn);
 }
 
@@ -418,19 +505,26 @@ void txn_locate(struct txn *txn)
 void txn_manage(struct txn *txn)
 {
 	struct txns *t = txn->txns;
-	bool ranges = false;
+	bool ranges;
+	int err = 0;
 
-	xassert(txn->phase == TXN_OPEN && txn->part_n);
+	xassert(txn->phase == TXN_OPEN && txn->key_n);
+	for (uint32_t i = 0; i < txn->key_n && !err; i++)
+		err = txn_part_split(txn, txn_part_at(txn, i));
+	/* The limits are for the client's keys, not for the pieces that ranges are cut into. */
+	txn->keys_max = UINT32_MAX;
+	txn->bytes_max = SIZE_MAX;
+	ranges = txn->piece_n && txn_is_small(txn);
 	txn->id.counter = txn->seen < UINT64_MAX ? txn_clock(t, txn->seen) : 0;
 	txn->id.writer = env_random(t->env) | 1;
-	for (uint32_t i = 0; i < txn->part_n; i++)
-		ranges |= txn->part[i].range;
+	if (err)
+		txn_end_soon(txn, txn_mem_status(txn, err));
 	/* Nothing is above the greatest counter there is. */
-	if (!txn->id.counter ||
-	    (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
+	else if (!txn->id.counter ||
+		 (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
 		txn_end_soon(txn, -ECANCELED);
 	/* A single key that was read was true when it was read. */
-	else if (txn->part_n == 1 && txn->part->seen && !txn->part->write && !ranges)
+	else if (txn->key_n == 1 && txn->part->seen && !txn->part->write && !ranges)
 		txn_end_soon(txn, 0);
 	else if (ranges && txn_legs_get(txn))
 		txn_end_soon(txn, -ENOBUFS);
@@ -453,7 +547,10 @@ void txn_step_on(struct txn *txn)
 		check_step(txn);
 		break;
 	case TXN_PREPARE:
-		prepare_step(txn);
+		if (txn->batching)
+			lock_step(txn);
+		else
+			prepare_step(txn);
 		break;
 	case TXN_ACCEPT:
 		txn_accept_step(txn);
@@ -466,6 +563,17 @@ void txn_step_on(struct txn *txn)
 		break;
 	default:
 		break;
+	}
+}
+
+/* An owner has replied. Evaluating looks at every key, so with many keys it is not done each time. */
+void txn_replied(struct txn *txn)
+{
+	if (txn->part_n <= EAGER_KEYS || txn->awaited <= 0) {
+		txn_step_on(txn);
+	} else if (!txn->soon_ns) {
+		txn->soon_ns = env_now(txn->txns->env) + REPLIES_NS;
+		env_timer_set(txn->txns->env, &txn->timer, REPLIES_NS);
 	}
 }
 
@@ -497,8 +605,22 @@ void txn_fire(void *ctx)
 		txn_end(txn, txn->status);
 		return;
 	}
+	if (txn->phase == TXN_PAUSED && txn->large) {
+		txn_large_resume(txn);
+		return;
+	}
+	if (txn->phase == TXN_PAUSED) {
+		txn_phase_set(txn, TXN_OPEN);
+		txn_commit_on(txn);
+		return;
+	}
+	txn->soon_ns = 0;
 	if (now >= txn->deadline_ns) {
-		if (txn->phase == TXN_DECIDE || txn->settler)
+		if (txn->batching)
+			txn_large_late(txn);
+		else if (txn->phase == TXN_DECIDE)
+			decide_end(txn);
+		else if (txn->settler)
 			txn_put(txn);
 		else
 			manager_late(txn);

@@ -27,6 +27,11 @@
  * @late: answers that nobody waited for
  * @unsure: votes copied in a takeover that others may have forgotten to be aborted
  * @aborts_lost: transactions whose abort was forgotten before all owners knew
+ * @large: transactions that were committed or validated in batches
+ * @too_large: steps and commits refused because they exceeded a limit of one transaction
+ * @memory_refused: steps and commits put off because limits.large-mib was used up
+ * @level_refused: large transactions refused because a node runs an older release
+ * @shields: read-only transactions that locked out writers after repeated conflicts
  * @disagreed: answers asked for again because epochs did not agree
  */
 struct txn_counters {
@@ -49,6 +54,11 @@ struct txn_counters {
 	uint64_t late;
 	uint64_t unsure;
 	uint64_t aborts_lost;
+	uint64_t large;
+	uint64_t too_large;
+	uint64_t memory_refused;
+	uint64_t level_refused;
+	uint64_t shields;
 	uint64_t disagreed;
 };
 

@@ -5,63 +5,9 @@
  */
 #include <kv/txn/txn_priv.h>
 
-#include <common/base/siphash.h>
 #include <kv/dht/line.h>
 #include <kv/dht/snapshot.h>
 #include <kv/dht/stale.h>
-#include <overlay/ring/items/zones.h>
-
-/* Digest of the items of a range: order matters, so each goes on from the one before. */
-uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v)
-{
-	uint64_t k[2] = { v->counter, v->writer ^ digest };
-
-	xassert(v->counter);
-	return siphash(k, key.data, key.len) ^ digest << 1;
-}
-
-/* What a range has: the digest of its items, and whether dht_given_up() holds for one of its keys. */
-struct range_sum {
-	uint64_t digest;
-	bool given_up;
-};
-
-static bool digest_visit(void *ctx, struct bytes key, struct bytes value)
-{
-	struct range_sum *sum = ctx;
-	struct wire_dht_stored r;
-
-	xassert(key.len >= 2);
-	if (wire_set_decode(&wire_dht_stored_set, value, &r)) {
-		sum->digest ^= 1;
-		return true;
-	}
-	sum->given_up |= dht_given_up(&r);
-	key = bytes_of(key.data + 2, key.len - 2);
-	if (r.counter && !r.tombstone && !dht_key_reserved(key))
-		sum->digest = txn_digest_add(sum->digest, key,
-					     &(struct dht_version){ r.counter, r.writer });
-	return true;
-}
-
-/* Are the items of the range those that the transaction has read? */
-static bool range_same(struct txns *t, const struct wire_txn_ask *q, struct wire_txn_answer *a)
-{
-	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
-	struct bytes last = page_key(q->class, q->end, to);
-	struct range_sum sum = { 0 };
-
-	if (!q->has_end) {
-		to[1] = (uint8_t)(q->class + 1);
-		last.len = 2;
-	}
-	if (store_scan(zones_view(t->store, ZONE_VISIBLE), page_key(q->class, q->key, from), last,
-		       digest_visit, &sum))
-		return false;
-	xassert(q->range);
-	a->given_up |= sum.given_up;
-	return sum.digest == q->digest || MUTANT(txn_range_not_validated);
-}
 
 /* The vote that holds the key against what is asked. */
 static const struct wire_dht_vote *record_conflict(const struct txn_record *r,
@@ -90,6 +36,21 @@ static uint8_t say_locked(struct txns *t, struct wire_txn_answer *a, uint64_t ag
 	return WIRE_TXN_STATE_LOCKED;
 }
 
+/* Are the items of the range those that the transaction has read? Return: enum wire_txn_state. */
+static uint8_t range_judge(struct txns *t, const struct wire_txn_ask *q, struct wire_txn_answer *a)
+{
+	struct txn_range_sum sum;
+
+	if (txn_range_sum(t, q, &sum))
+		return WIRE_TXN_STATE_BEHIND;
+	if (sum.locked)
+		return say_locked(t, a, sum.holder_age, sum.holder_writer);
+	a->given_up |= sum.given_up;
+	return sum.digest == q->digest || MUTANT(txn_range_not_validated) ?
+		       WIRE_TXN_STATE_PREPARED :
+		       WIRE_TXN_STATE_BEHIND;
+}
+
 /* Can the owner do its part? Return: enum wire_txn_state. */
 static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
 			   struct wire_txn_answer *a)
@@ -103,6 +64,9 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	int cmp;
 
 	xassert(id.counter);
+	/* A shield (large.c) claims nothing about the key. It only keeps later writers out. */
+	if (!q->read && !q->write && !q->has_digest)
+		return WIRE_TXN_STATE_PREPARED;
 	a->seen = have.counter > r->item.floor ? have.counter : r->item.floor;
 	a->has_seen = true;
 	a->given_up = dht_given_up(&r->item);
@@ -130,9 +94,12 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
 	if (q->write && !q->read && dht_line_taken(t->dht, q->key, q->age))
 		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
-	if (q->range && !range_same(t, q, a))
+	/* The chunks of a large value must go with it. */
+	a->chunks = dht_chunks(dht_head_len(r->item.value));
+	a->has_chunks = q->has_clears && a->chunks > q->clears && !MUTANT(txn_chunks_left);
+	if (a->has_chunks)
 		return WIRE_TXN_STATE_BEHIND;
-	return WIRE_TXN_STATE_PREPARED;
+	return q->range ? range_judge(t, q, a) : WIRE_TXN_STATE_PREPARED;
 }
 
 static void owner_say(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
@@ -160,7 +127,8 @@ static int owner_store(struct txns *t, const struct env_peer *to, struct wire_tx
 		       uint8_t state, bool silent)
 {
 	/* The client has its answer when the votes are durable; what follows only tidies up. */
-	bool lazy = a->what == WIRE_TXN_WHAT_DECIDE || a->what == WIRE_TXN_WHAT_FORGET;
+	bool lazy = (a->what == WIRE_TXN_WHAT_DECIDE && !t->record.awaited) ||
+		    a->what == WIRE_TXN_WHAT_FORGET;
 	struct txn_write *w = pool_get(&t->writes);
 	int err;
 
@@ -301,6 +269,7 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 	struct txn_record *r = &t->record;
 	struct wire_dht_vote *v = txn_record_vote(r, &id);
 	bool voted = v && v->state == WIRE_DHT_VOTE_STATE_PREPARED;
+	bool grouped = !v && txn_scope_anchored(q->key, q->scope);
 	uint8_t state;
 	int err;
 
@@ -324,7 +293,8 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 			owner_say(t, from, a, state);
 			return;
 		}
-		if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS) {
+		if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS &&
+		    !(grouped && txn_groups_full(t, &id))) {
 			v = txn_record_add(r, &id);
 			r->spare = TXN_SPARE_VOTE;
 		}
@@ -345,6 +315,8 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 		owner_busy(t, from, a);
 	else
 		t->count.votes += !voted;
+	if (!err && grouped)
+		txn_group_add(t, q->key, &id, q->age, from);
 }
 
 /* The vote that a ballot is about, with that ballot promised; NULL: answered already. */
@@ -559,6 +531,41 @@ static void abort_keep(struct txns *t, struct txn_record *r, struct wire_dht_vot
 	txn_record_lose(r, oldest);
 }
 
+/* Recovery has aborted a write that this owner holds; see dht_given_up(). */
+static void vote_give_up(struct txn_record *r, const struct wire_txn_ask *q,
+			 const struct wire_dht_vote *v)
+{
+	if (v && v->write && dht_vote_holds(v->state) && q->round > 1 &&
+	    q->counter > r->item.given_up) {
+		r->item.given_up = q->counter;
+		r->item.has_given_up = true;
+	}
+}
+
+/* The decision for a key of an anchored transaction. The anchor remembers it, so the vote can go. */
+static void owner_release(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct txn_record *r = &t->record;
+	struct wire_dht_vote *v = txn_record_vote(r, &id);
+	bool known = q->abort || owner_apply(t, q, v);
+
+	if (!v && (q->abort || !q->write || !known)) {
+		owner_say(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND);
+		return;
+	}
+	if (q->abort)
+		vote_give_up(r, q, v);
+	if (v)
+		txn_record_drop(r, v);
+	r->awaited = true;
+	if (owner_store(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND, false))
+		owner_busy(t, from, a);
+	else if (v)
+		txn_group_drop(t, &id);
+}
+
 static void owner_abort(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
 			struct wire_txn_answer *a)
 {
@@ -577,11 +584,7 @@ static void owner_abort(struct txns *t, const struct env_peer *from, const struc
 		owner_say(t, from, a, WIRE_TXN_STATE_DONE);
 		return;
 	}
-	if (v && v->write && dht_vote_holds(v->state) && q->round > 1 &&
-	    id.counter > r->item.given_up) {
-		r->item.given_up = id.counter;
-		r->item.has_given_up = true;
-	}
+	vote_give_up(r, q, v);
 	/* Of one that no ballot has proposed to commit nobody can have accepted that. */
 	if (v && v->round && !q->barren) {
 		abort_keep(t, r, v);
@@ -662,6 +665,8 @@ static void owner_act(struct txns *t, const struct env_peer *from, const struct 
 	case WIRE_TXN_WHAT_DECIDE:
 		if (q->final)
 			owner_final(t, from, q, a);
+		else if (q->release)
+			owner_release(t, from, q, a);
 		else if (q->abort)
 			owner_abort(t, from, q, a);
 		else
@@ -682,7 +687,8 @@ static bool ask_ok(const struct wire_txn_ask *q)
 	xassert(!votes || !ballot);
 	if (q->what > WIRE_TXN_WHAT_FORGET || !q->counter)
 		return false;
-	if (votes && !q->read && !q->write && !q->range)
+	if (votes && !q->read && !q->write && !q->has_digest &&
+	    !txn_scope_anchored(q->key, q->scope))
 		return false;
 	if (votes && q->has_end && bytes_cmp(q->key, q->end) >= 0)
 		return false;

@@ -53,6 +53,7 @@ static int piece_add(struct txn *txn, struct txn_range *r, struct bytes from, st
 	if (cmp >= 0)
 		return 0;
 	xassert(before_end(from, end));
+	txn->piece_n += !p->range;
 	p->range = true;
 	p->of = r;
 	p->end = end;
@@ -64,9 +65,11 @@ static int item_copy(struct txn *txn, const struct dht_item *from, struct dht_it
 {
 	xassert(from->version.counter);
 	to->version = from->version;
+	to->len = from->len;
 	if (from->version.counter > txn->seen)
 		txn->seen = from->version.counter;
-	if (txn_copy(txn, from->key, &to->key) || txn_copy(txn, from->value, &to->value))
+	if (txn_charge(txn, &txn->read_bytes, from->key.len + from->value.len) ||
+	    txn_copy(txn, from->key, &to->key) || txn_copy(txn, from->value, &to->value))
 		return -E2BIG;
 	return 0;
 }
@@ -81,62 +84,75 @@ static struct txn_items *items_alloc(struct txn *txn, uint32_t n)
 	return items;
 }
 
-/* The next key that the transaction itself writes in the range, above @above (NULL: any). */
-static const struct txn_part *own_next(const struct txn *txn, const struct txn_range *r,
-				       const struct bytes *above)
+static bool own_write(const struct txn_part *p, const struct txn_range *r)
 {
-	const struct txn_part *best = NULL;
-
-	xassert(txn->part_n <= TXN_KEYS_MAX);
-	for (uint32_t i = 0; i < txn->part_n; i++) {
-		const struct txn_part *p = &txn->part[i];
-
-		if (!p->write || bytes_cmp(p->key, r->from) < 0 || !before_end(p->key, r->end) ||
-		    dht_key_reserved(p->key) || (above && bytes_cmp(p->key, *above) <= 0) ||
-		    (best && bytes_cmp(p->key, best->key) >= 0))
-			continue;
-		best = p;
-	}
-	return best;
+	return p->write && bytes_cmp(p->key, r->from) >= 0 && before_end(p->key, r->end) &&
+	       !dht_key_reserved(p->key);
 }
 
-static uint32_t own_count(const struct txn *txn)
+static void sift_down(struct dht_item *v, uint32_t at, uint32_t n)
 {
-	uint32_t n = 0;
+	struct dht_item item = v[at];
 
-	xassert(txn->used);
-	for (uint32_t i = 0; i < txn->part_n; i++)
-		n += txn->part[i].write;
-	return n;
+	for (uint32_t child; (child = 2 * at + 1) < n; at = child) {
+		if (child + 1 < n && bytes_cmp(v[child].key, v[child + 1].key) < 0)
+			child++;
+		if (bytes_cmp(item.key, v[child].key) >= 0)
+			break;
+		v[at] = v[child];
+	}
+	v[at] = item;
+}
+
+/* Heapsort by key; the C library's sort may allocate memory. */
+static void items_sort(struct dht_item *v, uint32_t n)
+{
+	for (uint32_t i = n / 2; i--;)
+		sift_down(v, i, n);
+	while (n > 1) {
+		struct dht_item top = v[0];
+
+		v[0] = v[--n];
+		v[n] = top;
+		sift_down(v, 0, n);
+	}
 }
 
 /* What was read, with what the transaction has written itself. Return: NULL without memory. */
 static struct txn_items *items_merge(struct txn *txn, const struct txn_range *r)
 {
-	const struct txn_part *own = own_next(txn, r, NULL);
+	uint32_t own_n = 0, i = 0, k = 0;
 	struct txn_items *out;
-	uint32_t i = 0;
+	struct dht_item *own;
 
-	if (!own)
+	for (uint32_t at = 0; at < txn->key_n; at++)
+		own_n += own_write(txn_part_at(txn, at), r);
+	if (!own_n)
 		return r->items;
-	out = items_alloc(txn, r->items->n + own_count(txn));
-	while (out && (own || i < r->items->n)) {
-		const struct dht_item *item = i < r->items->n ? &r->items->v[i] : NULL;
-		int cmp = !own ? -1 : !item ? 1 : bytes_cmp(item->key, own->key);
+	out = items_alloc(txn, r->items->n + own_n);
+	if (!out)
+		return NULL;
+	/* They are sorted at the end of the result, which never overtakes them. */
+	own = out->v + r->items->n;
+	for (uint32_t at = 0, n = 0; n < own_n; at++) {
+		const struct txn_part *p = txn_part_at(txn, at);
 
-		if (cmp < 0) {
-			out->v[out->n++] = *item;
-			i++;
-			continue;
-		}
-		i += cmp == 0;
-		if (!own->tombstone)
-			out->v[out->n++] = (struct dht_item){ .key = own->key,
-							      .value = own->value,
-							      .version = own->want };
-		own = own_next(txn, r, &own->key);
+		if (own_write(p, r))
+			own[n++] = (struct dht_item){ p->key, p->value, p->want,
+						      (uint32_t)p->value.len };
 	}
-	xassert(!out || out->n <= r->items->n + own_count(txn));
+	items_sort(own, own_n);
+	while (k < own_n || i < r->items->n) {
+		int cmp = k == own_n	   ? -1 :
+			  i == r->items->n ? 1 :
+					     bytes_cmp(r->items->v[i].key, own[k].key);
+		struct dht_item item = cmp < 0 ? r->items->v[i] : own[k++];
+
+		i += cmp <= 0;
+		/* A key that it has deleted has no data. */
+		if (item.value.data)
+			out->v[out->n++] = item;
+	}
 	return out;
 }
 
@@ -217,11 +233,12 @@ static bool piece_cut(struct txn *txn, const struct txn_part *p, struct bytes *c
 /* Cut ranges where arcs end. Return: true when there are new pieces, whose owners are not known yet. */
 bool txn_ranges_cut(struct txn *txn)
 {
-	uint32_t n = txn->part_n;
+	uint32_t n = txn->key_n;
+	bool any = false;
 
 	xassert(n);
 	for (uint32_t i = 0; i < n; i++) {
-		struct txn_part *p = &txn->part[i];
+		struct txn_part *p = txn_part_at(txn, i);
 		struct bytes cut, end = p->end;
 
 		if (!p->range || !piece_cut(txn, p, &cut))
@@ -232,6 +249,7 @@ bool txn_ranges_cut(struct txn *txn)
 		}
 		p->end = cut;
 		p->digest = range_digest(p->of, p->key, cut);
+		any = true;
 	}
-	return txn->part_n > n;
+	return any;
 }

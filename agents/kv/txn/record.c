@@ -31,6 +31,7 @@ int txn_record_parse(struct txn_record *r, struct bytes in)
 	r->vote_n = 0;
 	r->ended_n = 0;
 	r->spare = 0;
+	r->awaited = false;
 	r->exists = in.len != 0;
 	if (!in.len) {
 		memset(&r->item, 0, sizeof(r->item));

@@ -22,6 +22,10 @@
 #define BATCH_MAX	64
 #define BATCH_LISTS_MAX 4
 #define BATCH_BYTES_MAX (128 * 1024)
+/* Attempts that a run which only reads loses before it locks out writers. */
+#define SHIELD_TRIES	2
+/* Steps of one run that are in flight at once. */
+#define STEPS_AHEAD	(2 * TXN_READS_MAX)
 
 /**
  * struct txn_runner - a run under way
@@ -36,6 +40,8 @@
  * @age: when the first one began
  * @seen: greatest counter that one of them met
  * @deadline_ns: end of the time allowed
+ * @shield: identity of an earlier attempt that still holds locks for it
+ * @extended_ns: what has been added to that because of the run's size
  * @own: the node's own: it may touch reserved keys
  * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
  * @node: in the list of leaders, or in @queue or @batch of its leader
@@ -63,6 +69,8 @@ struct txn_runner {
 	uint64_t age;
 	uint64_t seen;
 	uint64_t deadline_ns;
+	struct dht_version shield;
+	uint64_t extended_ns;
 	bool own;
 	bool asking;
 	int failed;
@@ -88,10 +96,20 @@ size_t txn_run_size(void)
 	return sizeof(struct txn_runner);
 }
 
+static void shield_drop(struct txn_runner *r)
+{
+	struct txn *txn = r->shield.counter ? txn_find(r->txns, &r->shield) : NULL;
+
+	r->shield.counter = 0;
+	if (txn && txn->shield)
+		txn_abort(txn);
+}
+
 /* The run is its caller's again. */
 static void run_leave(struct txn_runner *r)
 {
 	xassert(r->run);
+	shield_drop(r);
 	env_timer_cancel(r->txns->env, &r->timer);
 	r->run->state = NULL;
 	r->run = NULL;
@@ -260,22 +278,38 @@ static void run_drop(struct txn_runner *r, int status)
 	txn_abort(txn);
 }
 
+/* The attempt has ended without effect. Return: true if another one follows. */
+static bool run_again(struct txn_runner *r, const struct txn *txn)
+{
+	struct txns *t = r->txns;
+	uint32_t shift = r->tries < 6 ? r->tries : 6;
+
+	r->seen = txn->seen > r->seen ? txn->seen : r->seen;
+	if (txn->extended_ns > r->extended_ns) {
+		r->deadline_ns += txn->extended_ns - r->extended_ns;
+		r->extended_ns = txn->extended_ns;
+	}
+	if (env_now(t->env) >= r->deadline_ns)
+		return false;
+	t->count.reruns++;
+	env_timer_set(t->env, &r->timer, env_random_below(t->env, RERUN_NS << shift));
+	return true;
+}
+
 static void run_committed(struct txn_commit *commit)
 {
 	struct txn_runner *r = commit->ctx;
-	struct txns *t = r->txns;
-	uint64_t now = env_now(t->env);
-	uint32_t shift = r->tries < 6 ? r->tries : 6;
+	const struct txn *txn = r->txn;
+	bool again = commit->status == -ECANCELED || commit->status == -ENOBUFS;
 
-	xassert(r->txn);
-	r->seen = r->txn->seen > r->seen ? r->txn->seen : r->seen;
+	xassert(txn);
 	r->txn = NULL;
-	if (commit->status != -ECANCELED || now >= r->deadline_ns) {
-		run_end(r, commit->status);
-		return;
+	if (txn->shield) {
+		shield_drop(r);
+		r->shield = txn->id;
 	}
-	t->count.reruns++;
-	env_timer_set(t->env, &r->timer, env_random_below(t->env, RERUN_NS << shift));
+	if (!again || !run_again(r, txn))
+		run_end(r, commit->status);
 }
 
 /* Could a step not read? */
@@ -287,7 +321,8 @@ static bool step_blind(int status)
 /* Is there no use in going on without the step? */
 static bool step_fatal(int status)
 {
-	return step_blind(status) || status == -E2BIG || status == -ECANCELED;
+	return step_blind(status) || status == -E2BIG || status == -ECANCELED ||
+	       status == -ENOBUFS || status == -EIO;
 }
 
 /* The key of an idempotency id. */
@@ -364,7 +399,11 @@ static void run_step_done(struct txn_step *step)
 	r->done++;
 	if (r->asking)
 		return;
-	if (!step_fatal(step->status) && !(failed && ends && !r->batch_n)) {
+	if (step->status == -ENOBUFS && run_again(r, r->txn)) {
+		/* Freeing its memory lets another large transaction finish. */
+		txn_abort(r->txn);
+		r->txn = NULL;
+	} else if (!step_fatal(step->status) && !(failed && ends && !r->batch_n)) {
 		run_steps(r);
 	} else if (r->run->options.id.len && !step_blind(step->status)) {
 		r->asking = true;
@@ -381,7 +420,7 @@ static void run_steps(struct txn_runner *r)
 	uint32_t n = r->run->steps_n + r->batch_n;
 
 	xassert(r->done <= n);
-	while (r->next < n) {
+	while (r->next < n && r->next - r->done < STEPS_AHEAD) {
 		struct txn_step *s = run_step(r, r->next);
 
 		/* The sum has replaced what an attempt before was to add. */
@@ -445,12 +484,16 @@ static void run_attempt(void *ctx)
 		return;
 	}
 	r->txn->own = r->own;
+	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
+	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	r->txn->seen = r->seen;
 	/* The same client comes again: it does not lose its turn. */
 	r->txn->again = r->tries != 0;
 	r->txn->reads_first = r->leads && run_contended(r, now);
 	r->txn->takes_turns = run_writes(r->run);
 	r->tries++;
+	r->txn->reads_only = !r->txn->takes_turns;
+	r->txn->may_shield = r->txn->reads_only && r->tries >= SHIELD_TRIES;
 	r->age = r->txn->age;
 	r->next = 0;
 	r->done = 0;
@@ -614,6 +657,28 @@ void txn_put_stop(struct txns *t, struct dht_op *op)
 		return;
 	op->state = NULL;
 	runner_stop(r);
+}
+
+static void hidden_deleted(struct txn_run *run)
+{
+}
+
+/* Delete one of the transactions' own keys, whose version is @above. No caller waits for that. */
+void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above)
+{
+	struct txn_runner *r = run_new(t, &(struct txn_run){ .done = hidden_deleted });
+
+	if (!r)
+		return;
+	xassert(key.len <= sizeof(r->key));
+	memcpy(r->key, key.data, key.len);
+	r->step = (struct txn_step){ .kind = TXN_DELETE, .key = bytes_of(r->key, key.len) };
+	r->mine = (struct txn_run){
+		.done = hidden_deleted, .steps = &r->step, .steps_n = 1, .state = r
+	};
+	r->run = &r->mine;
+	r->own = true;
+	r->seen = above;
 }
 
 static void outcome_done(struct txn_run *run)

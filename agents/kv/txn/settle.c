@@ -221,7 +221,7 @@ static int settle_parts(struct txn *txn, const struct wire_dht_vote *v)
 	txn->scope = bytes_of(mem, v->scope.len);
 	if (wire_set_decode(&wire_txn_scope_set, txn->scope, &scope))
 		return -EBADMSG;
-	while (txn->part_n < TXN_KEYS_MAX && wire_txn_part_list_next(&scope.parts, &pos, &part)) {
+	while (txn->part_n < TXN_SMALL_KEYS && wire_txn_part_list_next(&scope.parts, &pos, &part)) {
 		struct txn_part *p = &txn->part[txn->part_n++];
 
 		*p = (struct txn_part){ .key = part.key, .write = part.write, .balloted = true };
@@ -229,24 +229,28 @@ static int settle_parts(struct txn *txn, const struct wire_dht_vote *v)
 	return txn->part_n ? txn_legs_get(txn) : -EBADMSG;
 }
 
+/* A slot to recover a transaction in. Return: NULL if this node is working on it already, or has none. */
+struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age)
+{
+	struct txn *txn = txn_find(t, id) ? NULL : txn_get(t, true);
+
+	if (!txn)
+		return NULL;
+	txn->id = *id;
+	txn->age = age;
+	txn->deadline_ns = env_now(t->env) + TXN_CLAIM_NS;
+	return txn;
+}
+
 /* Settle the transaction that a vote of this node belongs to, if nobody else does. */
 void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget)
 {
-	struct dht_version id = { v->counter, v->writer };
-	struct txn *txn;
+	struct txn *txn =
+		txn_settler_get(t, &(struct dht_version){ v->counter, v->writer }, v->age);
 
-	for (uint32_t i = 0; i < t->cfg.txns_max; i++) {
-		txn = &t->txn[i];
-		if (txn->used && txn_id_eq(&txn->id, &id))
-			return;
-	}
-	txn = txn_get(t, true);
 	if (!txn)
 		return;
-	txn->id = id;
-	txn->age = v->age;
 	txn->forget = forget;
-	txn->deadline_ns = env_now(t->env) + TXN_CLAIM_NS;
 	if (settle_parts(txn, v)) {
 		txn_put(txn);
 		return;

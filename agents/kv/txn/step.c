@@ -8,62 +8,10 @@
 /* Pause before a read is tried again for which the node had no room. */
 #define ROOM_NS (2 * ENV_MS)
 
+/* Steps whose callers are told before other events get their turn. */
+#define TELL_MAX 256
+
 static void ops_fire(void *ctx);
-
-/* Memory of the transaction, aligned to 16. Return: NULL when there is no more. */
-void *txn_mem(struct txn *txn, size_t len)
-{
-	struct buf *b = &txn->mem;
-	size_t pad = (16 - b->len % 16) % 16;
-
-	xassert(b->len <= b->cap);
-	if (pad + len > b->cap - b->len)
-		return NULL;
-	b->len += pad;
-	return buf_reserve(b, len);
-}
-
-/* Copy bytes into the memory of the transaction; what is there has a data pointer. */
-int txn_copy(struct txn *txn, struct bytes from, struct bytes *to)
-{
-	uint8_t *mem = buf_reserve(&txn->mem, from.len + 1);
-
-	xassert(to);
-	if (!mem)
-		return -E2BIG;
-	if (from.len)
-		memcpy(mem, from.data, from.len);
-	*to = bytes_of(mem, from.len);
-	return 0;
-}
-
-struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
-{
-	xassert(txn->part_n <= TXN_KEYS_MAX);
-	for (uint32_t i = 0; i < txn->part_n; i++) {
-		if (bytes_eq(txn->part[i].key, key))
-			return &txn->part[i];
-	}
-	return NULL;
-}
-
-/* The part of a key, a new one when it has none. Return: NULL over a limit. */
-struct txn_part *txn_part_get(struct txn *txn, struct bytes key)
-{
-	struct txn_part *p = txn_part_find(txn, key);
-	struct bytes copy;
-
-	xassert(key.len <= DHT_KEY_MAX);
-	if (p)
-		return p;
-	if (txn->part_n == TXN_KEYS_MAX || txn->key_bytes + key.len + 16 > TXN_KEY_BYTES_MAX ||
-	    txn_copy(txn, key, &copy))
-		return NULL;
-	txn->key_bytes += key.len + 16;
-	p = &txn->part[txn->part_n++];
-	*p = (struct txn_part){ .key = copy };
-	return p;
-}
 
 /* The value as the transaction sees it: data is NULL when there is none. */
 static struct bytes part_value(const struct txn_part *p)
@@ -89,18 +37,25 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 	return txn->reads_first || (s->kind != TXN_WRITE && s->kind != TXN_DELETE);
 }
 
+/* Write a value that lies in the memory of the transaction. Return: 0 or -E2BIG. */
+static int part_write(struct txn *txn, struct txn_part *p, struct bytes value)
+{
+	if (value.len < p->value.len)
+		txn->write_bytes -= p->value.len - value.len;
+	else if (txn_charge(txn, &txn->write_bytes, value.len - p->value.len))
+		return -E2BIG;
+	p->value = value;
+	p->write = true;
+	p->tombstone = !value.data;
+	return 0;
+}
+
 static int part_set(struct txn *txn, struct txn_part *p, struct bytes value)
 {
 	struct bytes copy;
-	int err = txn_copy(txn, value, &copy);
 
 	xassert(p->key.len);
-	if (err)
-		return err;
-	p->value = copy;
-	p->write = true;
-	p->tombstone = false;
-	return 0;
+	return txn_copy(txn, value, &copy) ?: part_write(txn, p, copy);
 }
 
 /* The version that was seen must be the one when the transaction commits. */
@@ -154,9 +109,7 @@ static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
 	case TXN_WRITE:
 		return part_set(txn, p, s->value);
 	case TXN_DELETE:
-		p->write = true;
-		p->tombstone = true;
-		return 0;
+		return part_write(txn, p, bytes_of(NULL, 0));
 	case TXN_TEST_SET:
 		return step_test_set(txn, p, s);
 	case TXN_ADD:
@@ -174,18 +127,21 @@ static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
 		return err;
 	if (s->kind != TXN_ADD)
 		s->result = out;
-	p->value = out;
-	p->write = true;
-	p->tombstone = false;
-	return 0;
+	return part_write(txn, p, out);
 }
 
 static void op_ready(struct txn_op *op, int status)
 {
+	struct txn *txn = op->txn;
+
 	xassert(op->state != TOP_READY);
-	op->step->status = status;
+	op->step->status = txn_mem_status(txn, status);
+	txn->reading -= op->state == TOP_READING;
 	op->state = TOP_READY;
-	env_timer_set(op->txn->txns->env, &op->txn->ops_timer, 0);
+	if (cds_list_empty(&txn->ready))
+		env_timer_set(txn->txns->env, &txn->ops_timer, 0);
+	cds_list_del(&op->node);
+	cds_list_add_tail(&op->node, &txn->ready);
 }
 
 static void op_read(struct dht_op *get)
@@ -210,7 +166,8 @@ static void op_read(struct dht_op *get)
 		op_ready(op, step_expect(txn, p, op->step, &get->version));
 		return;
 	}
-	if (!p || (!status && txn_copy(txn, get->value, &p->old))) {
+	if (!p || (!status && (txn_charge(txn, &txn->read_bytes, get->value.len) ||
+			       txn_copy(txn, get->value, &p->old)))) {
 		op_ready(op, -E2BIG);
 		return;
 	}
@@ -235,16 +192,19 @@ static bool op_start_read(struct txn_op *op)
 		.key = s->key,
 		.to = s->to,
 		.limit = s->limit,
+		.brief = s->kind == TXN_EXPECT,
 		.age = op->txn->takes_turns ? op->txn->age : 0,
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
 	};
 	err = dht_op_start(t->dht, &op->get);
 	if (err == -ENOBUFS)
 		return false;
-	if (err)
+	if (err) {
 		op_ready(op, err);
-	else
-		op->state = TOP_READING;
+		return true;
+	}
+	op->state = TOP_READING;
+	op->txn->reading++;
 	return true;
 }
 
@@ -256,9 +216,8 @@ static bool op_blocked(const struct txn_op *op)
 	cds_list_for_each_entry(o, &op->txn->ops, node) {
 		if (o == op)
 			return false;
-		if (o->state != TOP_READY &&
-		    (o->step->kind == TXN_RANGE || op->step->kind == TXN_RANGE ||
-		     bytes_eq(o->step->key, op->step->key)))
+		if (o->step->kind == TXN_RANGE || op->step->kind == TXN_RANGE ||
+		    bytes_eq(o->step->key, op->step->key))
 			return true;
 	}
 	xassert(false);
@@ -292,10 +251,12 @@ static bool op_start(struct txn_op *op)
 
 static void ops_start(struct txn *txn)
 {
-	struct txn_op *op;
+	struct txn_op *op, *next;
 
 	xassert(txn->used);
-	cds_list_for_each_entry(op, &txn->ops, node) {
+	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
+		if (txn->reading == TXN_READS_MAX)
+			return;
 		if (op->state != TOP_QUEUED || op_blocked(op))
 			continue;
 		if (op_start(op))
@@ -306,29 +267,27 @@ static void ops_start(struct txn *txn)
 	}
 }
 
-/* Tell the callers of steps that are done, in the order of the steps; then start others. */
+/* Start the steps that can start, and tell the callers of those that are done. */
 static void ops_fire(void *ctx)
 {
 	struct txn *txn = ctx;
-	struct txn_op *op, *next;
 	struct txns *t = txn->txns;
 	uint64_t op_id = txn->op;
 
 	ops_start(txn);
-	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
+	for (uint32_t n = 0; n < TELL_MAX && !cds_list_empty(&txn->ready); n++) {
+		struct txn_op *op = cds_list_first_entry(&txn->ready, struct txn_op, node);
 		struct txn_step *step = op->step;
 
-		if (op->state != TOP_READY)
-			continue;
 		cds_list_del(&op->node);
 		pool_put(&t->ops, op);
-		/* Go on later: the caller may do anything with the transaction. */
-		if (!cds_list_empty(&txn->ops))
-			env_timer_set(t->env, &txn->ops_timer, 0);
 		step->done(step);
-		return;
+		/* The caller may have done anything with the transaction. */
+		if (!txn->used || txn->op != op_id)
+			return;
 	}
-	xassert(txn->op == op_id);
+	if (!cds_list_empty(&txn->ready))
+		env_timer_set(t->env, &txn->ops_timer, 0);
 }
 
 static int step_check(const struct txn_step *s)
@@ -350,7 +309,9 @@ int txn_step_add(struct txn *txn, struct txn_step *step)
 
 	if (!op)
 		return -ENOBUFS;
-	if (!txn->own && step != &txn->id_step && dht_key_reserved(step->key))
+	if (txn->own || step == &txn->id_step ?
+		    dht_key_internal(step->key) && step->kind != TXN_DELETE :
+		    dht_key_reserved(step->key))
 		err = -EINVAL;
 	op->txn = txn;
 	op->step = step;
@@ -377,6 +338,8 @@ void txn_steps_stop(struct txn *txn)
 	xassert(txn->used);
 	if (!txn->ops.next)
 		return;
+	cds_list_splice(&txn->ready, &txn->ops);
+	CDS_INIT_LIST_HEAD(&txn->ready);
 	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
 		if (op->state == TOP_READING)
 			dht_op_stop(txn->txns->dht, &op->get);

@@ -11,20 +11,20 @@ size_t txn_arena_size(const struct txn_config *cfg)
 {
 	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
 	return sizeof(struct txns) +
-	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + TXN_BYTES_MAX) +
+	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + TXN_SLOT_BYTES) +
+	       TXN_GROUPS_MAX * sizeof(struct txn_group) + DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + 16) +
 	       cfg->steps_max * (sizeof(struct txn_op) + 16) +
 	       4 * cfg->txns_max * (txn_run_size() + 16) +
 	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
-	       cfg->votes_max * (sizeof(struct txn_held) + sizeof(uint32_t)) + 2 * PAGE_RECORD_MAX +
-	       512;
+	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
+	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512;
 }
 
 struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 		       const struct txn_config *cfg)
 {
 	struct txns *t = arena_alloc(arena, sizeof(*t));
-	uint8_t *mem;
 
 	xassert(cfg->txns_max && cfg->txns_max <= UINT16_MAX);
 	t->env = home->env;
@@ -34,14 +34,15 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->dht = home->dht;
 	t->cfg = *cfg;
 	t->txn = arena_alloc(arena, cfg->txns_max * sizeof(*t->txn));
-	mem = arena_alloc(arena, (size_t)cfg->txns_max * TXN_BYTES_MAX);
+	t->slot_mem = arena_alloc(arena, cfg->txns_max * TXN_SLOT_BYTES);
 	t->spare = arena_alloc(arena, cfg->txns_max * sizeof(*t->spare));
-	for (uint32_t i = 0; i < cfg->txns_max; i++) {
-		t->txn[i].mem = buf_of(mem + (size_t)i * TXN_BYTES_MAX, TXN_BYTES_MAX);
+	for (uint32_t i = 0; i < cfg->txns_max; i++)
 		t->spare[t->spare_n++] = (uint16_t)(cfg->txns_max - 1 - i);
-	}
 	/* Numbers of questions of an earlier life are not met again. */
-	t->gen = env_random(t->env) >> 20;
+	t->hash_key[0] = env_random(t->env);
+	t->gen = t->hash_key[0] >> 20;
+	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
+	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
 	pool_init(&t->ops, arena, sizeof(struct txn_op), cfg->steps_max);
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
@@ -50,6 +51,8 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);
 	t->held = arena_alloc(arena, cfg->votes_max * sizeof(*t->held));
 	t->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_mark));
+	t->held_next = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_next));
+	t->held_bucket = arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(*t->held_bucket));
 	t->in = arena_alloc(arena, PAGE_RECORD_MAX);
 	t->out = arena_alloc(arena, PAGE_RECORD_MAX);
 	txn_held_init(t);
@@ -60,6 +63,22 @@ void txns_start(struct txns *t)
 {
 	xassert(t->sweep.fire);
 	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
+}
+
+static bool probe_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_txn_probe_answer a;
+	struct wire_txn_probe q;
+
+	if (h->type != WIRE_TXN_PROBE && h->type != WIRE_TXN_PROBE_ANSWER)
+		return false;
+	if (!wire_txn_probe_body_decode(h, &q))
+		txn_probe_recv(t, from, &q);
+	else if (!wire_txn_probe_answer_body_decode(h, &a))
+		txn_probe_answered(t, &a);
+	else
+		t->count.strange++;
+	return true;
 }
 
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
@@ -82,7 +101,7 @@ bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_he
 			txn_leg_answer(t, from, &a);
 		return true;
 	}
-	return false;
+	return probe_recv(t, from, h);
 }
 
 bool txn_clock_near(const struct txns *t, uint64_t counter)
@@ -135,28 +154,41 @@ struct txn *txn_get(struct txns *t, bool settler)
 	/* What others have left behind must be settled though clients take all they can. */
 	uint32_t spare = settler ? 0 : t->cfg.txns_max / 8;
 	struct txn *free;
-	struct buf mem;
 
 	if (t->spare_n <= spare) {
 		t->count.refused++;
 		return NULL;
 	}
 	free = &t->txn[t->spare[--t->spare_n]];
-	mem = free->mem;
 	xassert(!free->used);
 	xassert(!env_timer_armed(&free->timer) && !env_timer_armed(&free->ops_timer));
 	memset(free, 0, offsetof(struct txn, part));
-	free->mem = buf_of(mem.data, mem.cap);
 	free->txns = t;
 	free->slot = (uint32_t)(free - t->txn);
+	free->mem = buf_of(t->slot_mem + free->slot * TXN_SLOT_BYTES, TXN_SLOT_BYTES);
+	free->heap = dht_heap(t->dht);
+	free->keys_max = TXN_ITEMS_MAX;
+	free->bytes_max = (size_t)TXN_ITEM_BYTES_MAX;
+	free->slack_ns = TXN_GRACE_NS;
+	free->patience_ns = TXN_PATIENCE_NS;
 	free->used = true;
 	free->started_ns = env_now(t->env);
 	free->settler = settler;
 	free->timer.fire = txn_fire;
 	free->timer.ctx = free;
 	CDS_INIT_LIST_HEAD(&free->ops);
+	CDS_INIT_LIST_HEAD(&free->ready);
 	txn_phase_set(free, TXN_OPEN);
 	return free;
+}
+
+struct txn *txn_find(struct txns *t, const struct dht_version *id)
+{
+	for (uint32_t i = 0; i < t->cfg.txns_max; i++) {
+		if (t->txn[i].used && txn_id_eq(&t->txn[i].id, id))
+			return &t->txn[i];
+	}
+	return NULL;
 }
 
 void txn_put(struct txn *txn)
@@ -166,6 +198,8 @@ void txn_put(struct txn *txn)
 	txn_legs_put(txn);
 	env_timer_cancel(txn->txns->env, &txn->timer);
 	env_timer_cancel(txn->txns->env, &txn->ops_timer);
+	txn_mem_free(txn);
+	txn->txns->large_n -= txn->large != NULL;
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
 }
@@ -204,18 +238,18 @@ void txn_end(struct txn *txn, int status)
 /* What each vote is stored with. Return: 0 or -E2BIG. */
 int txn_scope_make(struct txn *txn)
 {
-	struct wire_txn_part parts[TXN_KEYS_MAX];
+	struct wire_txn_part parts[TXN_SMALL_KEYS];
 	struct wire_txn_scope scope = { .parts = { .v = parts, .n = txn->part_n } };
 	size_t room = SCOPE_SET_ROOM;
 	struct buf b;
 
-	xassert(txn->part_n && txn->part_n <= TXN_KEYS_MAX);
+	xassert(txn->part_n && txn->part_n <= TXN_SMALL_KEYS);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		parts[i] = (struct wire_txn_part){ .key = txn->part[i].key,
 						   .write = txn->part[i].write };
 		room += parts[i].key.len + SCOPE_SET_ROOM;
 	}
-	b = buf_of(buf_reserve(&txn->mem, room), room);
+	b = buf_of(txn_mem(txn, room), room);
 	if (!b.data || wire_set_encode(&wire_txn_scope_set, &scope, &b) ||
 	    b.len > WIRE_DHT_SCOPE_LEN)
 		return -E2BIG;
@@ -327,7 +361,7 @@ void txn_commit_on(struct txn *txn)
 		txn_end_soon(txn, txn_time_status(t) == -ETIME ? -ETIME : -ECANCELED);
 	} else if (txn->doomed || env_now(t->env) >= txn->deadline_ns) {
 		txn_end_soon(txn, -ECANCELED);
-	} else if (!txn->part_n) {
+	} else if (!txn->key_n) {
 		txn_end_soon(txn, 0);
 	} else {
 		txn_manage(txn);
@@ -341,6 +375,8 @@ int txn_commit(struct txn *txn, struct txn_commit *commit)
 
 	xassert(txn->used && txn->phase == TXN_OPEN && !txn->commit && commit->done);
 	cds_list_for_each_entry(op, &txn->ops, node)
+		busy += op->step != &txn->id_step;
+	cds_list_for_each_entry(op, &txn->ready, node)
 		busy += op->step != &txn->id_step;
 	if (busy)
 		return -EBUSY;
@@ -358,7 +394,9 @@ void txn_abort(struct txn *txn)
 	xassert(txn->used);
 	txn->commit = NULL;
 	/* A decision under way goes on by itself. */
-	if (txn->phase != TXN_DECIDE)
+	if (txn->large && txn->phase != TXN_DEAD)
+		txn_large_abandon(txn);
+	else if (txn->phase != TXN_DECIDE)
 		txn_put(txn);
 }
 

@@ -23,16 +23,30 @@
 struct txns;
 struct txn;
 
-/* Keys of one transaction: read, written, and subranges read. */
-#define TXN_KEYS_MAX	  128
-/* The same keys, in bytes, each counted with 16 more. */
-#define TXN_KEY_BYTES_MAX (16 * 1024)
-/* What one transaction reads and writes, keys and values, in bytes. */
-#define TXN_BYTES_MAX	  (512 * 1024)
+/* Keys of one run: read, written, and subranges read. */
+#define TXN_KEYS_MAX	    100000
+/* Keys and values that one run writes, in bytes; the same again for what it reads. */
+#define TXN_BYTES_MAX	    (32 * 1024 * 1024)
 /* Steps of one run. */
-#define TXN_STEPS_MAX	  1024
+#define TXN_STEPS_MAX	    (2 * TXN_KEYS_MAX)
+/*
+ * The same limits for txn_begin(). They are higher because a front end stores keys and headers of its
+ * own for each key of its client.
+ */
+#define TXN_ITEMS_MAX	    (4 * TXN_KEYS_MAX)
+#define TXN_ITEM_BYTES_MAX  (2 * TXN_BYTES_MAX)
+/* Range pages that a transaction which also writes may read. */
+#define TXN_RANGES_MAX	    512
+/*
+ * A small transaction commits in one round trip, and also in a grid that has nodes of feature level 0.
+ * It has at most these keys, these bytes of keys (each counted with 16 more), and these bytes of written
+ * values, none of which is above DHT_INLINE_MAX. See txn_large_status().
+ */
+#define TXN_SMALL_KEYS	    128
+#define TXN_SMALL_KEY_BYTES (16 * 1024)
+#define TXN_SMALL_BYTES	    (512 * 1024)
 /* Longest idempotency id. */
-#define TXN_ID_MAX	  64
+#define TXN_ID_MAX	    64
 
 /**
  * enum txn_kind - what a step does
@@ -85,6 +99,7 @@ enum txn_kind {
  *	the value is not a list; any: a bad argument;
  *	-ERANGE: add: the sum does not fit;
  *	-EMSGSIZE: key or value too long; -E2BIG: over a limit of one transaction;
+ *	-ENOBUFS: other requests have used up the node's memory for large ones; begin again later;
  *	-ECANCELED: expect: the key was read and has another version; the commit will fail;
  *	-EAGAIN, -EHOSTUNREACH, -ETIMEDOUT: could not read, see struct dht_op.
  *	A step that failed has changed nothing, and the transaction goes on
@@ -124,7 +139,8 @@ struct txn_step {
  * struct txn_options - what a transaction is told when it begins
  * @id: idempotency id, 1 to TXN_ID_MAX bytes, or empty. A transaction whose id
  *	was committed before does nothing and says so. Copied
- * @timeout_ns: time allowed from begin to commit, 0 for the default (5 s)
+ * @timeout_ns: time allowed from begin to commit, 0 for the default (5 s). A transaction
+ *	that is not small gets more, in proportion to its size, and commits for as long as it makes progress
  * @from: the counter of its version is at least this; at most txn_now() then
  * @until: and below this, or the commit ends with -ECANCELED; 0: no bound. What
  *	holds for a time only is thus judged by the time at which it commits.
@@ -149,6 +165,8 @@ struct txn_options {
  *	-EAGAIN: the grid does not serve. Nothing was done;
  *	-ETIME: the wall clock of this node is wrong. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners of a key did not answer. Nothing was done;
+ *	-EPROTONOSUPPORT: it writes and is not small, and a node runs an older release. Nothing was done;
+ *	-E2BIG, -ENOBUFS: as for a step. Nothing was done;
  *	-ETIMEDOUT: the outcome is not known; it is decided by others, now or later.
  *	With an idempotency id it can be asked for, or the whole be repeated
  * @repeated: with status 0: the id was committed before, and nothing was done now
@@ -232,6 +250,16 @@ uint64_t txn_now(const struct txns *txns);
 int txn_time_status(const struct txns *txns);
 
 /**
+ * txn_large_status() - may a transaction that is not small (TXN_SMALL_KEYS) write?
+ * @txns: transactions of the node
+ *
+ * For a caller that combines independent requests. txn_commit() checks this by itself.
+ *
+ * Return: 0; -EPROTONOSUPPORT a node runs an older release; -EINPROGRESS this is being checked.
+ */
+int txn_large_status(struct txns *txns);
+
+/**
  * txn_age() - the age of a transaction that begins now
  * @txns: transactions
  *
@@ -268,7 +296,8 @@ int txn_own_begin(struct txns *txns, const struct txn_options *options, struct t
  * Steps may be started without waiting for the ones before: those of
  * different keys then go on at once, those of one key in their order.
  *
- * Return: 0 (then @step->done follows, later); -ENOBUFS too many steps at once.
+ * Return: 0 (then @step->done follows, later); -ENOBUFS too many steps at once: a caller with
+ * many steps keeps some dozens in flight, and starts the next one when one ends.
  */
 int txn_do(struct txn *txn, struct txn_step *step);
 

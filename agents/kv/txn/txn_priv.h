@@ -8,6 +8,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/base/mutant.h>
+#include <kv/dht/chunk.h>
 #include <kv/dht/votes.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/transfer/page.h>
@@ -17,48 +18,63 @@
 #include <common/wire/generated/txn.h>
 
 /* Pause before an owner that could not answer is asked again. */
-#define TXN_AGAIN_NS	(60 * ENV_MS)
+#define TXN_AGAIN_NS	 (60 * ENV_MS)
 /* First pause before a locked key is asked for again; it doubles five times. */
-#define TXN_LOCKED_NS	(2 * ENV_MS)
+#define TXN_LOCKED_NS	 (2 * ENV_MS)
 /* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
-#define TXN_TAKEOVER_NS (1500 * ENV_MS)
+#define TXN_TAKEOVER_NS	 (1500 * ENV_MS)
 /*
  * A manager that has not decided so long after it began to ask for votes no
  * longer says that nothing was done; and an owner keeps what it knows of a
  * decision that it did not hear of its manager for longer than that, by any clock.
  */
-#define TXN_CLAIM_NS	(5 * ENV_SEC)
-#define TXN_RETAIN_NS	(20 * ENV_SEC)
+#define TXN_CLAIM_NS	 (5 * ENV_SEC)
+#define TXN_RETAIN_NS	 (20 * ENV_SEC)
 /* Votes that are not there in this time are no longer waited for: the manager aborts. */
-#define TXN_PATIENCE_NS (2 * ENV_SEC)
+#define TXN_PATIENCE_NS	 (2 * ENV_SEC)
 /* How long the decision is repeated for those who have not confirmed it. */
-#define TXN_DECIDE_NS	(5 * ENV_SEC)
+#define TXN_DECIDE_NS	 (5 * ENV_SEC)
 /* The last owner may take as long as the others took, and this much. */
-#define TXN_GRACE_NS	(5 * ENV_MS)
+#define TXN_GRACE_NS	 (5 * ENV_MS)
 /* Aborted transactions that the record of a key remembers until all owners know... */
-#define TXN_ABORTED_MAX 8
+#define TXN_ABORTED_MAX	 8
 /* ... and of which it remembers nothing but their identity. */
-#define TXN_ENDED_MAX	32
+#define TXN_ENDED_MAX	 32
 /*
  * Votes of a key that only ballots may add, and an eighth of those in memory: a transaction
  * cannot be aborted, either, where nobody has room to say so.
  */
-#define TXN_BALLOTS	8
+#define TXN_BALLOTS	 8
 /* What a new vote leaves free of a record: for later ballots of the votes that are there... */
-#define TXN_SPARE	2048
+#define TXN_SPARE	 2048
 /* ... and, when it is one of the first round, for a vote that a ballot adds. */
-#define TXN_SPARE_VOTE	(TXN_SPARE + WIRE_DHT_SCOPE_LEN)
+#define TXN_SPARE_VOTE	 (TXN_SPARE + WIRE_DHT_SCOPE_LEN)
 /* How often votes are looked through. */
-#define TXN_SWEEP_NS	(200 * ENV_MS)
+#define TXN_SWEEP_NS	 (200 * ENV_MS)
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
-#define TXN_LEADS	64
+#define TXN_LEADS	 64
 /* Keys of the transactions themselves, which clients neither see nor touch. */
-#define TXN_OWN_ID	DHT_RESERVED "txn/"
+#define TXN_OWN_ID	 DHT_RESERVED "txn/"
 /* Value of the key of an idempotency id: it was committed, or never will be. */
-#define TXN_ID_DONE	"done"
-#define TXN_ID_NEVER	"never"
+#define TXN_ID_DONE	 "done"
+#define TXN_ID_NEVER	 "never"
+/* Key of the anchor of a large transaction: this, and the transaction's identity. */
+#define TXN_ANCHOR	 DHT_ANCHOR
+#define TXN_ANCHOR_LEN	 (sizeof(TXN_ANCHOR) - 1 + 16)
+/* Buckets of the index of votes by key. */
+#define TXN_HELD_BUCKETS 4096
+/* Anchored transactions that an owner has votes for at once. */
+#define TXN_GROUPS_MAX	 256
+/* Memory in the slot of a transaction, and what it may take from the heap besides. */
+#define TXN_SLOT_BYTES	 ((size_t)512 * 1024)
+#define TXN_MEMORY_MAX	 ((size_t)256 * 1024 * 1024)
+/* What a run may exceed TXN_BYTES_MAX by, so that two values of the greatest length fit. */
+#define TXN_BYTES_SLACK	 (64 * 1024)
+/* Reads of one transaction that are in flight at once. */
+#define TXN_READS_MAX	 32
 
 struct txn_part;
+struct txn_vote_scan;
 
 /**
  * struct txn_items - what a range has found
@@ -181,6 +197,11 @@ struct txn_leg {
  * @chosen: its vote is decided
  * @refused: a majority of its owners will never accept to commit
  * @balloted: its owners may have promised or accepted something
+ * @split: its value, if that is large, has been replaced by a head (split.c)
+ * @clears: chunks of its value that the transaction writes or deletes
+ * @old_chunks: chunks of the value that it replaces, as far as that is known
+ * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
+ * @chain: next part in its bucket of the index, plus 1
  * @want: version read
  * @old: value read; data NULL: there was none
  * @value: value to write
@@ -199,6 +220,11 @@ struct txn_part {
 	bool chosen;
 	bool balloted;
 	bool refused;
+	bool split;
+	uint16_t clears;
+	uint16_t old_chunks;
+	uint32_t chunk_of;
+	uint32_t chain;
 	struct dht_version want;
 	struct bytes old;
 	struct bytes value;
@@ -211,6 +237,7 @@ struct txn_part {
 /**
  * enum txn_phase - how far a transaction is
  * @TXN_OPEN: its client adds steps
+ * @TXN_PAUSED: its commit goes on at the next firing of the timer
  * @TXN_LOCATE: finds where its ranges have to be cut
  * @TXN_CHECK: only read: is it all still true?
  * @TXN_PREPARE: waits for votes
@@ -221,6 +248,7 @@ struct txn_part {
  */
 enum txn_phase {
 	TXN_OPEN,
+	TXN_PAUSED,
 	TXN_LOCATE,
 	TXN_CHECK,
 	TXN_PREPARE,
@@ -252,7 +280,13 @@ enum txn_phase {
  * @phase_ns: when the phase began
  * @prepare_ns: when it first asked for votes
  * @grace_ns: until when the last owners are waited for, 0: not yet
- * @status: TXN_DEAD: how it ended
+ * @slack_ns: time that the last owners get, besides what the others took
+ * @patience_ns: time after which missing votes are no longer waited for
+ * @limit_ns: the client's deadline, while @deadline_ns is that of the decision
+ * @extended_ns: time added to the deadline because of the transaction's size
+ * @soon_ns: when to evaluate the replies that have come; 0: there are none
+ * @awaited: replies that are outstanding in this phase, an estimate
+ * @status: TXN_DEAD, TXN_DECIDE: how it ended
  * @timer: earliest deadline
  * @own: the node's own: it may touch reserved keys
  * @doomed: it has seen what cannot be true at one moment
@@ -260,18 +294,42 @@ enum txn_phase {
  * @again: attempt of a run after the first one
  * @takes_turns: it is going to write: its reads stand in line (dht/line.h)
  * @reads_first: to stand there, it also reads a key that it only writes
- * @ops: steps under way, in their order
+ * @chunked: it writes or deletes chunks
+ * @regrow: an owner has reported more chunks than a part clears
+ * @conflict: an owner has reported a lock of another transaction
+ * @starved: the heap had no memory for it
+ * @reads_only: it is an attempt of a run that writes nothing
+ * @may_shield: ... which has lost often enough to lock out writers (large.c)
+ * @shield: it does so now
+ * @batching: @part holds a batch of the keys of a large transaction
+ * @large: it is not small (large.c); NULL before its commit
+ * @ops: steps that are queued or reading, in their order
+ * @ready: steps whose callers are still to be told
+ * @reading: steps that are reading
  * @ops_timer: tells callers of steps that are ready
  * @commit: the client, until it has been told
  * @id_step: sees that the idempotency id is new
  * @id_busy: ... is under way
  * @id_key: key of the idempotency id
  * @scope: encoded keys
- * @key_bytes: what they count towards TXN_KEY_BYTES_MAX
- * @mem: keys and values
+ * @keys_max: limit of @key_n
+ * @bytes_max: limit of @key_bytes together with @read_bytes, and with @write_bytes
+ * @key_bytes: bytes of the keys
+ * @read_bytes: bytes that were read
+ * @write_bytes: bytes of the values that it writes
+ * @mem: keys and values: the block that is being filled
+ * @heap: where further blocks come from; NULL: nowhere
+ * @blocks: those blocks
+ * @heap_len: their bytes
+ * @key_n: parts in the table of keys, see txn_part_at()
+ * @piece_n: ranges among them
+ * @pages: the table, in pages of TXN_SMALL_KEYS parts; NULL: @part is all of it
+ * @page_n: capacity of @pages
+ * @bucket: hash index of the table: first part of each bucket, plus 1
+ * @bucket_n: buckets, a power of two; 0: there is no index
  * @ranges: ranges read, newest first
- * @part_n: parts
- * @part: parts; last, as most transactions have few
+ * @part_n: parts in @part
+ * @part: the parts that owners are asked about; last, as most transactions have few
  */
 struct txn {
 	struct txns *txns;
@@ -294,6 +352,12 @@ struct txn {
 	uint64_t phase_ns;
 	uint64_t prepare_ns;
 	uint64_t grace_ns;
+	uint64_t slack_ns;
+	uint64_t patience_ns;
+	uint64_t limit_ns;
+	uint64_t extended_ns;
+	uint64_t soon_ns;
+	int32_t awaited;
 	int status;
 	struct env_timer timer;
 	bool doomed;
@@ -302,18 +366,42 @@ struct txn {
 	bool takes_turns;
 	bool reads_first;
 	bool own;
+	bool chunked;
+	bool regrow;
+	bool conflict;
+	bool starved;
+	bool reads_only;
+	bool may_shield;
+	bool shield;
+	bool batching;
+	struct txn_large *large;
 	struct cds_list_head ops;
+	struct cds_list_head ready;
+	uint32_t reading;
 	struct env_timer ops_timer;
 	struct txn_commit *commit;
 	struct txn_step id_step;
 	bool id_busy;
 	uint8_t id_key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
 	struct bytes scope;
+	uint32_t keys_max;
+	size_t bytes_max;
 	size_t key_bytes;
+	size_t read_bytes;
+	size_t write_bytes;
 	struct buf mem;
+	struct heap *heap;
+	struct txn_block *blocks;
+	size_t heap_len;
+	uint32_t key_n;
+	uint32_t piece_n;
+	struct txn_part **pages;
+	uint32_t page_n;
+	uint32_t *bucket;
+	uint32_t bucket_n;
 	struct txn_range *ranges;
 	uint32_t part_n;
-	struct txn_part part[TXN_KEYS_MAX];
+	struct txn_part part[TXN_SMALL_KEYS];
 };
 
 /**
@@ -339,6 +427,7 @@ struct txn_write {
  * @class: replica class
  * @key: key
  * @exists: it is in the store
+ * @awaited: a client waits for this change, although it applies a decision
  * @spare: bytes that a vote which was added has to leave free; 0: none was added
  * @item: item and floor; its votes are in @vote
  * @vote_n: votes
@@ -350,6 +439,7 @@ struct txn_record {
 	uint8_t class;
 	struct bytes key;
 	bool exists;
+	bool awaited;
 	size_t spare;
 	struct wire_dht_stored item;
 	uint32_t vote_n;
@@ -401,12 +491,68 @@ struct txn_held {
 };
 
 /**
+ * struct txn_range_sum - what an owner has in a range
+ * @id: the transaction that asks
+ * @digest: of the items
+ * @given_up: dht_given_up() holds for one of its keys
+ * @locked: another transaction is about to write one of them; @digest is then incomplete
+ * @holder_age: age of that transaction
+ * @holder_writer: second part of its identity
+ */
+struct txn_range_sum {
+	struct dht_version id;
+	uint64_t digest;
+	bool given_up;
+	bool locked;
+	uint64_t holder_age;
+	uint64_t holder_writer;
+};
+
+/**
  * struct txn_hot - a key that other nodes write, too
  * @mark: its checksum
  * @until_ns: as long as that is assumed
  */
 struct txn_hot {
 	uint32_t mark;
+	uint64_t until_ns;
+};
+
+/**
+ * struct txn_group - this node's votes for one anchored transaction
+ * @id: transaction
+ * @age: when its client began
+ * @votes: number of votes
+ * @due_ns: when to probe the manager, or to begin recovery
+ * @may_probe: @manager is known, and has replied to the last probe
+ * @manager: the node that requested the votes
+ * @first: no vote has a lower key
+ * @last: no vote has a higher key
+ */
+struct txn_group {
+	struct dht_version id;
+	uint64_t age;
+	uint32_t votes;
+	uint64_t due_ns;
+	bool may_probe;
+	struct env_peer manager;
+	struct ring_key first;
+	struct ring_key last;
+};
+
+/**
+ * struct txn_level - what is known about the feature level of the other nodes
+ * @env: environment
+ * @walk: visits them
+ * @met_old: it has met a node of level 0
+ * @status: result of the last walk
+ * @until_ns: when that expires; 0: there is none
+ */
+struct txn_level {
+	struct env *env;
+	struct ring_walk walk;
+	bool met_old;
+	int status;
 	uint64_t until_ns;
 };
 
@@ -418,6 +564,14 @@ struct txns {
 	struct dht *dht;
 	struct txn_config cfg;
 	struct txn *txn;
+	uint8_t *slot_mem;
+	uint64_t hash_key[2];
+	uint8_t *chunk;
+	uint32_t large_n;
+	struct txn_level level;
+	struct txn_group *group;
+	uint32_t group_n;
+	bool groups_full;
 	uint16_t *spare;
 	uint32_t spare_n;
 	uint64_t gen;
@@ -430,6 +584,8 @@ struct txns {
 	struct pool writes;
 	struct txn_held *held;
 	uint32_t *held_mark;
+	uint32_t *held_next;
+	uint32_t *held_bucket;
 	uint32_t held_n;
 	uint32_t held_ranges;
 	uint32_t held_reading;
@@ -456,6 +612,11 @@ static inline int txn_version_cmp(const struct dht_version *a, const struct dht_
 	if (a->counter != b->counter)
 		return a->counter < b->counter ? -1 : 1;
 	return a->writer < b->writer ? -1 : a->writer > b->writer;
+}
+
+static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
+{
+	return txn->pages ? &txn->pages[i / TXN_SMALL_KEYS][i % TXN_SMALL_KEYS] : &txn->part[i];
 }
 
 /* record.c */
@@ -490,6 +651,9 @@ void txn_held_doubt(void *ctx, struct bytes key);
 
 /* owner.c */
 void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q);
+
+/* digest.c */
+int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum);
 uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v);
 
 /* leg.c */
@@ -518,8 +682,41 @@ void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget);
 void txn_phase_set(struct txn *txn, enum txn_phase phase);
 void txn_arm(struct txn *txn);
 void txn_decide(struct txn *txn, bool abort);
+void txn_ask_all(struct txn *txn, uint8_t what);
+uint32_t txn_answered(const struct txn *txn, uint32_t part);
+void txn_replied(struct txn *txn);
+
+/* large.c */
+int txn_large_start(struct txn *txn, bool writes);
+void txn_large_resume(struct txn *txn);
+void txn_large_batch_done(struct txn *txn);
+void txn_large_refused(struct txn *txn, uint32_t bad);
+void txn_large_release(struct txn *txn, int status);
+void txn_check_lost(struct txn *txn);
+void txn_large_late(struct txn *txn);
+void txn_large_abandon(struct txn *txn);
+void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last);
+
+/* anchored.c */
+bool txn_scope_anchored(struct bytes key, struct bytes encoded);
+bool txn_groups_full(struct txns *t, const struct dht_version *id);
+void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *id, uint64_t age,
+		   const struct env_peer *manager);
+void txn_group_drop(struct txns *t, const struct dht_version *id);
+void txn_groups_reset(struct txns *t);
+void txn_groups_prune(struct txns *t);
+void txn_groups_sweep(struct txns *t);
+void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q);
+void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);
+struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last);
+bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
+
+/* split.c */
+int txn_part_split(struct txn *txn, struct txn_part *p);
+struct bytes txn_part_item(struct txns *t, const struct txn_part *p);
 
 /* settle.c */
+struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age);
 void txn_promise(struct txn *txn, uint64_t round);
 void txn_promise_step(struct txn *txn);
 void txn_accept(struct txn *txn, bool abort, uint32_t part);
@@ -528,6 +725,14 @@ void txn_accept_step(struct txn *txn);
 /* step.c */
 int txn_step_add(struct txn *txn, struct txn_step *step);
 void txn_steps_stop(struct txn *txn);
+
+/* parts.c */
+struct txn_part *txn_part_add(struct txn *txn, struct bytes key);
+int txn_parts_detach(struct txn *txn);
+bool txn_is_small(const struct txn *txn);
+int txn_charge(struct txn *txn, size_t *total, size_t len);
+int txn_mem_status(struct txn *txn, int status);
+void txn_mem_free(struct txn *txn);
 struct txn_part *txn_part_find(struct txn *txn, struct bytes key);
 struct txn_part *txn_part_get(struct txn *txn, struct bytes key);
 void *txn_mem(struct txn *txn, size_t len);
@@ -544,6 +749,7 @@ bool txn_ranges_cut(struct txn *txn);
 
 /* run.c */
 size_t txn_run_size(void);
+void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above);
 
 /* txn.c */
 void txn_commit_on(struct txn *txn);
@@ -553,6 +759,7 @@ uint64_t txn_clock(struct txns *t, uint64_t above);
 int txn_scope_make(struct txn *txn);
 void txn_tell(struct txn *txn, int status);
 struct txn *txn_get(struct txns *t, bool settler);
+struct txn *txn_find(struct txns *t, const struct dht_version *id);
 void txn_put(struct txn *txn);
 void txn_end(struct txn *txn, int status);
 void txn_end_soon(struct txn *txn, int status);

@@ -44,7 +44,7 @@ static void test_limits(void **state)
 /* The greatest key and value there are go through every message on the way. */
 static void test_greatest(void **state)
 {
-	static uint8_t key[DHT_KEY_MAX], value[DHT_VALUE_MAX];
+	static uint8_t key[DHT_KEY_MAX], value[DHT_INLINE_MAX];
 	struct grid *g = grid_new(3);
 	struct asked a = { .op = { .done = on_done, .kind = DHT_PUT } };
 

@@ -14,7 +14,7 @@
 /* Longest message that a ring node sends. */
 #define RING_LINK_MSG_MAX  (256 * 1024)
 /* Messages to itself that wait, in bytes. */
-#define RING_LINK_LOOP_MAX (768 * 1024)
+#define RING_LINK_LOOP_MAX (4 * 1024 * 1024)
 
 /**
  * struct ring_link - sending side of a node

@@ -28,6 +28,8 @@ struct wire_ring_peer;
 #define RING_FINGER_MAX 32
 /* Addresses to join through. */
 #define RING_SEEDS_MAX	16
+/* Feature level that this node reports. 1: values in chunks, anchored transactions. */
+#define RING_LEVEL	1
 /* Longest name of a grid, machine or rack, with its NUL. */
 #define RING_NAME_MAX	64
 
@@ -140,6 +142,7 @@ struct ring_view {
  * @leased: it holds a lease for all of its arc
  * @claiming: it is taking over keys whose owner has failed
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
+ * @level: its RING_LEVEL
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
  * @detail: its response to ring_walk.detail, if any; valid during the callback
  */
@@ -157,6 +160,7 @@ struct ring_member {
 	bool leased;
 	bool claiming;
 	bool behind;
+	uint8_t level;
 	bool reachable;
 	struct bytes detail;
 };

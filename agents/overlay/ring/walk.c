@@ -78,6 +78,7 @@ static void member_fill(struct ring_member *m, const struct wire_ring_member *in
 	m->leased = in->leased;
 	m->claiming = in->claiming;
 	m->behind = in->behind;
+	m->level = in->level;
 	m->reachable = true;
 }
 

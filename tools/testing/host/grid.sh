@@ -54,7 +54,7 @@ kill $watcher
 is "$(status_of ctl 0 key get order/3)" 2 "a missing key is a refusal"
 is "$(status_of ctl 0 key fetch x)" 1 "an unknown command is bad syntax"
 is "$(status_of "$XOS_BIN/xosctl" -r "$XOS_TMP" status)" 3 "no agent is not reachable"
-is "$(status_of ctl 0 key put large2 - < <(head -c 70000 /dev/zero))" 1 "a value that is too long costs nothing"
+is "$(status_of ctl 0 key put large2 - < <(head -c 16777217 /dev/zero))" 1 "a value that is too long costs nothing"
 matches "$(ctl 0 select 'cores >' 2>&1)" '^Error: column 8: ' "a wrong query says where"
 
 # A crash.

@@ -211,6 +211,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.replicas = (uint8_t)p->replicas,
 		.create = m->index == 0 && (!m->losses || m->sim->operator.refounding),
 		.ops_max = MACHINE_OPS_MAX,
+		.large_bytes = (size_t)8 * 1024 * 1024,
 		.known_max = 2 * p->nodes + 8 < NODE_KNOWN_MAX ? 2 * p->nodes + 8 : NODE_KNOWN_MAX,
 		/* Small, so that the few items of a test fill more than one. */
 		.chunk_max = 512,

@@ -11,9 +11,12 @@
 #include "chance.h"
 #include "machine.h"
 
-#define PERCENT	 (CHANCE_CERTAIN / 100)
-#define PATIENCE 4
-#define MARK	 "\x01txn"
+#define PERCENT	  (CHANCE_CERTAIN / 100)
+#define PATIENCE  4
+#define MARK	  "\x01txn"
+/* Further keys that make a transaction large, and how many transactions get them. */
+#define FILLERS	  TXN_SMALL_KEYS
+#define LARGE_PPM (PERCENT / 2)
 
 /**
  * struct txnwork_client - a client, with one transaction at a time
@@ -38,6 +41,8 @@
  * @step: steps
  * @list: lists of the steps
  * @step_n: how many
+ * @filler_n: steps after those, which only make the transaction large
+ * @filler: their keys
  * @done_n: how many are over
  * @key: keys of the steps
  * @to: ends of ranges
@@ -62,7 +67,9 @@ struct txnwork_client {
 	bool asking;
 	char id[24];
 	size_t id_len;
-	struct txn_step step[TXNWORK_ACCOUNTS];
+	struct txn_step step[TXNWORK_ACCOUNTS + FILLERS];
+	uint32_t filler_n;
+	uint8_t filler[FILLERS][TXNWORK_KEY_MAX];
 	uint32_t list[TXNWORK_STEPS];
 	uint32_t step_n;
 	uint32_t done_n;
@@ -359,7 +366,7 @@ static void client_submit(struct txnwork_client *c)
 				   .ctx = c,
 				   .options = o,
 				   .steps = c->step,
-				   .steps_n = c->step_n,
+				   .steps_n = c->step_n + c->filler_n,
 				   .strict = true };
 	machine_enter(c->machine);
 	err = c->alone ? begin_alone(c, &o) : txn_run_start(node_txns(c->machine->node), &c->run);
@@ -517,6 +524,18 @@ static void txn_make(struct txnwork_client *c, enum txnwork_kind kind)
 	}
 }
 
+/* Make it a transaction that is anchored, or validated in batches. The further keys are never written. */
+static void fillers_add(struct txnwork_client *c)
+{
+	c->filler_n = FILLERS;
+	for (uint32_t i = 0; i < FILLERS; i++) {
+		c->step[c->step_n + i] = (struct txn_step){
+			.kind = TXN_EXPECT,
+			.key = txnwork_key(c->filler[i], i % TXNWORK_GROUPS, 'f', i),
+		};
+	}
+}
+
 static enum txnwork_kind pick_kind(struct txnwork_client *c)
 {
 	uint64_t at = rng_below(&c->rng, 100);
@@ -553,6 +572,9 @@ static void client_work(void *ctx, uint64_t calls)
 	if (chance_hit(&c->rng, 25 * PERCENT))
 		c->id_len = (size_t)snprintf(c->id, sizeof(c->id), "%zu", c->at);
 	c->alone = !c->id_len && kind == TXNWORK_LIST && chance_hit(&c->rng, 40 * PERCENT);
+	c->filler_n = 0;
+	if (!c->alone && chance_hit(&c->rng, LARGE_PPM))
+		fillers_add(c);
 	sim_fold(s, c->at << 8 | kind);
 	sim_say(s, (int)m->index, "txn %zu by client %u: kind %d, %u steps%s%s", c->at, c->index,
 		(int)kind, c->step_n, c->id_len ? ", with id" : "", c->alone ? ", alone" : "");

@@ -8,6 +8,7 @@
 #include "agent.h"
 
 #define PAGE_ITEMS     256
+#define PAGE_BYTES     (32 * 1024 * 1024)
 /* How long a request is repeated once the restore has changed the grid. */
 #define RETRY_S	       30
 #define RETRY_PAUSE_NS (200 * 1000000L)
@@ -116,19 +117,23 @@ static struct bytes copy(struct grid *g, struct bytes from)
 
 static void add_step(struct grid *g, uint8_t kind, struct bytes key, struct bytes value)
 {
+	bool large = value.len > WIRE_CTL_VALUE_MAX;
 	struct wire_ctl_txn_step *s;
 
 	_Static_assert(WIRE_CTL_KEY_MAX + WIRE_CTL_VALUE_MAX <= BATCH_BYTES_MAX, "any item fits");
 	if (g->system != dht_key_reserved(key))
 		grid_flush(g);
-	grid_reserve(g, 1, key.len, key.len + value.len);
+	grid_reserve(g, 1, key.len, key.len + (large ? 0 : value.len));
 	s = &g->steps[g->n++];
 	*s = (struct wire_ctl_txn_step){ .kind = kind,
 					 .has_value = kind == WIRE_CTL_TXN_KIND_WRITE };
 	s->key = copy(g, key);
-	s->value = copy(g, value);
+	s->value = large ? value : copy(g, value);
 	g->key_bytes += key.len;
 	g->system = dht_key_reserved(key);
+	/* It was not copied. */
+	if (large)
+		grid_flush(g);
 }
 
 void grid_put(struct grid *g, struct bytes key, struct bytes value)
@@ -177,6 +182,8 @@ static int page_request(struct grid_scan *s, struct client *c)
 					.from = backup_key_of(&s->left.from),
 					.to = backup_key_of(&s->left.to),
 					.limit = PAGE_ITEMS,
+					.bytes = PAGE_BYTES,
+					.has_bytes = true,
 					.system = s->system };
 
 	s->len = 0;
@@ -199,7 +206,7 @@ static void page_read(struct grid_scan *s)
 		err = page_request(s, c);
 	while (retry(s->grid, err, began));
 	*s->grid->status = agent_verdict(c, err);
-	s->more = s->n == PAGE_ITEMS;
+	s->more = s->n == PAGE_ITEMS || s->len >= PAGE_BYTES;
 }
 
 bool grid_scan_next(struct grid_scan *s)
@@ -211,7 +218,7 @@ bool grid_scan_next(struct grid_scan *s)
 		page_read(s);
 	if (*s->grid->status || s->at == s->len)
 		return false;
-	if (wire_frame_len(bytes_of(s->page + s->at, s->len - s->at), &len) ||
+	if (wire_local_frame_len(bytes_of(s->page + s->at, s->len - s->at), &len) ||
 	    wire_ctl_key_item_decode(bytes_of(s->page + s->at, len), &m)) {
 		*s->grid->status = fail(EXIT_UNREACHABLE, "cannot decode a response of xosd");
 		return false;
@@ -235,6 +242,12 @@ bool grid_get(struct grid *g, struct bytes key, struct backup_item *item, uint64
 	range_of_key(&r, key);
 	grid_scan_begin(&s, g, &r, true);
 	found = grid_scan_next(&s);
+	if (s.value.len > sizeof(item->data)) {
+		*g->status = fail(EXIT_REFUSED,
+				  "a setting or topic in the grid is damaged: it is too long");
+		s.value.len = 0;
+		found = false;
+	}
 	if (s.value.len)
 		memcpy(item->data, s.value.data, s.value.len);
 	item->value = bytes_of(item->data, s.value.len);

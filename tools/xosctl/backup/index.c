@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <sqlite3.h>
 #include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <common/base/crc32c.h>
@@ -157,7 +159,30 @@ void index_close(struct backup_index *ix)
 	sqlite3_close(ix->db);
 	if (ix->file.f)
 		fclose(ix->file.f);
+	if (ix->map.data)
+		munmap((void *)ix->map.data, ix->map.len);
 	free(ix->header.gaps);
+}
+
+static bool value_read(struct backup_index *ix, off_t at, size_t len, struct backup_item *item)
+{
+	int fd = fileno(ix->file.f);
+	struct stat st;
+
+	item->value = bytes_of(item->data, len);
+	if (len <= sizeof(item->data))
+		return pread(fd, item->data, len, at) == (ssize_t)len;
+	if (fstat(fd, &st) || st.st_size < at + (off_t)len)
+		return false;
+	if (!ix->map.data) {
+		void *map = mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_SHARED, fd, 0);
+
+		if (map == MAP_FAILED)
+			return false;
+		ix->map = bytes_of(map, (size_t)st.st_size);
+	}
+	item->value.data = ix->map.data + at;
+	return (size_t)at + len <= ix->map.len;
 }
 
 static bool seek(struct backup_index *ix, struct bytes from, const struct backup_range *r,
@@ -175,10 +200,8 @@ static bool seek(struct backup_index *ix, struct bytes from, const struct backup
 		return false;
 	backup_key_set(&item->key, key);
 	len = (size_t)sqlite3_column_int(q, 2);
-	item->value = bytes_of(item->data, len);
-	if (pread(fileno(ix->file.f), item->data, len, sqlite3_column_int64(q, 1)) ==
-		    (ssize_t)len &&
-	    crc32c(0, item->data, len) == sqlite3_column_int64(q, 3))
+	if (value_read(ix, sqlite3_column_int64(q, 1), len, item) &&
+	    crc32c(0, item->value.data, len) == sqlite3_column_int64(q, 3))
 		return true;
 	*ix->status = fail(EXIT_REFUSED, "%s: the file changed or became unreadable", ix->name);
 	return false;

@@ -19,6 +19,7 @@ enum index_query { QUERY_PUT, QUERY_CLEAR, QUERY_SEEK, QUERY_ADD_ID, QUERY_HAS_I
  * @header: of the file
  * @moment: all items are from one moment
  * @file: the file
+ * @map: the file, mapped once a value above WIRE_CTL_VALUE_MAX is read
  * @db: the index
  * @query: its prepared statements
  */
@@ -28,11 +29,12 @@ struct backup_index {
 	struct backup_header header;
 	bool moment;
 	struct backup_file file;
+	struct bytes map;
 	struct sqlite3 *db;
 	struct sqlite3_stmt *query[QUERIES];
 };
 
-/* A copy of an item. @value points into @data. */
+/* A copy of an item. @value points into @data, or into the mapped file if it is longer. */
 struct backup_item {
 	struct backup_key key;
 	struct bytes value;

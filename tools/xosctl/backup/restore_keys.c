@@ -150,7 +150,8 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	}
 	if (had) {
 		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES,
-			     SWITCH_BYTES + item->value.len);
+			     SWITCH_BYTES +
+				     (item->value.len > WIRE_CTL_VALUE_MAX ? 0 : item->value.len));
 		mark_garbage(&r->grid, &old.id, old.type);
 	}
 	grid_put(&r->grid, key, item->value);

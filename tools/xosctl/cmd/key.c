@@ -82,6 +82,8 @@ static int get(struct args *args)
 	return AGENT_REQUEST(AGENT_XOSD, ctl_key_get, key_item, &shown, .key = key);
 }
 
+#define VALUE_MAX (16 * 1024 * 1024)
+
 /* The value is a word, or with '-' all of standard input. */
 static int take_value(struct args *args, uint8_t *room, struct bytes *out)
 {
@@ -95,20 +97,20 @@ static int take_value(struct args *args, uint8_t *room, struct bytes *out)
 		if (text_unescape(word, out))
 			return fail(EXIT_SYNTAX, "the value: a backslash starts \\\\ or \\xHH");
 	} else {
-		while ((n = read(STDIN_FILENO, room + len, WIRE_CTL_VALUE_MAX + 1 - len)) > 0)
+		while ((n = read(STDIN_FILENO, room + len, VALUE_MAX + 1 - len)) > 0)
 			len += (size_t)n;
 		if (n < 0)
 			return fail(EXIT_SYNTAX, "standard input: %s", strerror(errno));
 		*out = bytes_of(room, len);
 	}
-	if (out->len > WIRE_CTL_VALUE_MAX)
-		return fail(EXIT_SYNTAX, "the value is longer than %d bytes", WIRE_CTL_VALUE_MAX);
+	if (out->len > VALUE_MAX)
+		return fail(EXIT_SYNTAX, "the value is longer than %d bytes", VALUE_MAX);
 	return EXIT_OK;
 }
 
 static int put(struct args *args)
 {
-	static uint8_t room[WIRE_CTL_VALUE_MAX + 1];
+	static uint8_t room[VALUE_MAX + 1];
 	struct bytes key, value;
 	int status;
 

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #include <common/base/be.h>
-#include <kv/dht/dht.h>
+#include <kv/dht/chunk.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
 #include <common/store/store_sqlite.h>
@@ -41,6 +41,8 @@
  * @status: how it went
  * @page: items that are being read
  * @doubts: keys with a transaction whose end is not known here
+ * @large: key of a value in chunks at which the scan of @merged has stopped; empty: none
+ * @large_lost: such values that could not be put together
  * @unreadable: the store of the current data directory could not be read to its end
  * @coverage: ranges that the data directories have a copy of
  * @header: of the backup
@@ -55,6 +57,8 @@ struct salvage {
 	int status;
 	struct page page;
 	uint64_t doubts;
+	struct backup_key large;
+	uint64_t large_lost;
 	bool unreadable;
 	struct coverage coverage;
 	struct backup_header header;
@@ -79,7 +83,7 @@ static void synced(void *ctx, int status)
 static int newest(struct salvage *s, struct bytes key, const struct wire_dht_stored *r,
 		  struct store_op *op)
 {
-	static uint8_t have[HEAD_LEN + DHT_VALUE_MAX];
+	static uint8_t have[HEAD_LEN + DHT_INLINE_MAX];
 	struct buf old = buf_of(have, sizeof(have));
 	int err = store_get(s->store, key, &old);
 	uint8_t version[16], *fresh;
@@ -125,7 +129,7 @@ static int take_page(struct salvage *s)
 		const struct page_item *item = &s->page.item[i];
 		struct wire_dht_stored r = { 0 };
 
-		if (!key_in_backup(item->key))
+		if (!key_in_backup(item->key) && !dht_key_internal(item->key))
 			continue;
 		if (wire_set_decode(&wire_dht_stored_set, item->record, &r)) {
 			err = -EBADMSG;
@@ -205,20 +209,74 @@ static int take_folder(struct salvage *s, const char *dir)
 
 /* --- the backup --------------------------------------------------------------------------- */
 
-static bool put_item(void *ctx, struct bytes key, struct bytes value)
+static int put_value(struct salvage *s, struct bytes key, struct bytes value, uint64_t version)
 {
 	struct buf b = buf_of(agent_request, sizeof(agent_request));
-	struct wire_ctl_key_item m = { .key = key,
-				       .value = bytes_of(value.data + HEAD_LEN,
-							 value.len - HEAD_LEN),
-				       .version = be64_load(value.data) };
+	struct wire_ctl_key_item m = { .key = key, .value = value, .version = version };
+
+	return wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE : backup_put(&s->file, buf_bytes(&b));
+}
+
+/* Put a value together from its chunks, which must all be of one write. */
+static int put_large(struct salvage *s, struct bytes key)
+{
+	static uint8_t value[DHT_VALUE_MAX], record[HEAD_LEN + DHT_INLINE_MAX];
+	uint8_t name[DHT_CHUNK_KEY_LEN], version[16];
+	char text[KEY_TEXT_MAX];
+	uint32_t len = 1;
+
+	for (uint16_t i = 0; i < dht_chunks(len); i++) {
+		struct buf b = buf_of(record, sizeof(record));
+		int err = store_get(s->store, dht_chunk_key(key, i, name), &b);
+		struct bytes data;
+
+		if (err && err != -ENOENT)
+			return err;
+		len = err ? 0 :
+			    dht_chunk_parse(bytes_of(record + HEAD_LEN, b.len - HEAD_LEN), i,
+					    &data);
+		if (!len || (i && memcmp(version, record, sizeof(version)) != 0)) {
+			backup_notice("%s: a part of this large value is missing",
+				      key_text(key, text));
+			s->large_lost++;
+			return 0;
+		}
+		memcpy(version, record, sizeof(version));
+		memcpy(value + i * DHT_CHUNK_LEN, data.data, data.len);
+	}
+	return put_value(s, key, bytes_of(value, len), be64_load(version));
+}
+
+static bool put_item(void *ctx, struct bytes key, struct bytes record)
+{
+	struct bytes value = bytes_of(record.data + HEAD_LEN, record.len - HEAD_LEN);
 	struct salvage *s = ctx;
 
-	if (value.data[16])
+	if (record.data[16] || dht_key_internal(key))
 		return true;
-	s->status = wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE :
-						       backup_put(&s->file, buf_bytes(&b));
+	/* The store cannot be read from inside its scan. */
+	if (dht_head_len(value)) {
+		backup_key_set(&s->large, key);
+		return false;
+	}
+	s->status = put_value(s, key, value, be64_load(record.data));
 	return !s->status;
+}
+
+static int put_items(struct salvage *s)
+{
+	struct backup_key from = { .len = 0 };
+	int err;
+
+	do {
+		s->large.len = 0;
+		err = store_scan(s->store, backup_key_of(&from), bytes_of(NULL, 0), put_item, s);
+		err = err ? err : s->status;
+		from = s->large;
+		if (!err && from.len)
+			err = put_large(s, backup_key_of(&from));
+	} while (!err && from.len && key_advance(&from));
+	return err;
 }
 
 /* One part with everything in it. */
@@ -228,8 +286,7 @@ static int put_all(struct salvage *s)
 
 	err = err ? err : format_write_header(&s->file, &s->header);
 	err = err ? err : format_write_range(&s->file, &s->header.range);
-	err = err ? err : store_scan(s->store, bytes_of(NULL, 0), bytes_of(NULL, 0), put_item, s);
-	err = err ? err : s->status;
+	err = err ? err : put_items(s);
 	err = err ? err : format_write_end(&s->file, false);
 	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
 }
@@ -242,6 +299,7 @@ static int check_file(struct salvage *s, const char *path)
 	index_open(&ix, backup_part_path(path));
 	backup_check(&ix, &s->header.range, true, &s->report);
 	index_close(&ix);
+	s->report.incomplete += s->large_lost;
 	if (status != EXIT_OK || s->header.partial || (!s->report.gaps && !s->report.incomplete))
 		return status;
 	return fail(EXIT_REFUSED,

@@ -16,7 +16,7 @@
 #include "lines.h"
 #include "text.h"
 
-#define SCRIPT_MAX (120 * 1024)
+#define SCRIPT_MAX (40 * 1024 * 1024)
 #define WORDS_MAX  6
 
 /**
@@ -28,7 +28,7 @@
  */
 struct script {
 	uint32_t n;
-	struct wire_ctl_txn_step steps[WIRE_CTL_TXN_STEPS];
+	struct wire_ctl_txn_step steps[WIRE_CTL_LARGE_STEPS];
 	size_t used;
 	char text[SCRIPT_MAX + 1];
 };
@@ -126,11 +126,13 @@ static int step_read(struct script *script, char **word, int n, const char *wher
 	struct suggestion s = { .typed = word[0] };
 	const char *wrong;
 
-	if (script->n == WIRE_CTL_TXN_STEPS)
-		return fail(EXIT_SYNTAX, "%s: more than %d steps", where, WIRE_CTL_TXN_STEPS);
+	if (script->n == WIRE_CTL_LARGE_STEPS)
+		return fail(EXIT_SYNTAX, "%s: more than %d steps", where, WIRE_CTL_LARGE_STEPS);
 	if (!words_keep(script, word, n))
-		return fail(EXIT_SYNTAX, "%s: the script is longer than %d bytes", where,
-			    SCRIPT_MAX);
+		return fail(
+			EXIT_SYNTAX,
+			"%s: the script is longer than %d bytes; a transaction writes at most 32 MiB",
+			where, SCRIPT_MAX);
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++) {
 		const struct verb *v = &verbs[i];
 
@@ -142,7 +144,9 @@ static int step_read(struct script *script, char **word, int n, const char *wher
 				    "%s: %s %s is expected; quote words that contain "
 				    "blanks or start with '#'",
 				    where, v->name, v->usage);
-		wrong = step_fill(&script->steps[script->n++], v, word + 1, n - 1);
+		wrong = step_fill(&script->steps[script->n], v, word + 1, n - 1);
+		if (!wrong && script->steps[script->n++].value.len > WIRE_CTL_LARGE_MAX)
+			wrong = "the value is longer than 16 MiB";
 		return wrong ? fail(EXIT_SYNTAX, "%s: %s", where, wrong) : EXIT_OK;
 	}
 	if (*s.best)

@@ -56,14 +56,14 @@ static const struct wire_field ctl_txn_step_fields[] = {
 	[2] = {
 		.name = "value",
 		.kind = WIRE_K_BYTES,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_txn_step, value),
 		.has = offsetof(struct wire_ctl_txn_step, has_value),
 	},
 	[3] = {
 		.name = "expect",
 		.kind = WIRE_K_BYTES,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_txn_step, expect),
 		.has = offsetof(struct wire_ctl_txn_step, has_expect),
 	},
@@ -598,7 +598,7 @@ static const struct wire_field ctl_key_put_fields[] = {
 		.name = "value",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_key_put, value),
 		.has = WIRE_HAS_NONE,
 	},
@@ -686,12 +686,19 @@ static const struct wire_field ctl_key_range_fields[] = {
 		.offset = offsetof(struct wire_ctl_key_range, system),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "bytes",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_key_range, bytes),
+		.has = offsetof(struct wire_ctl_key_range, has_bytes),
+	},
 };
 
 const struct wire_set wire_ctl_key_range_set = {
 	.name = "ctl-key-range",
 	.fields = ctl_key_range_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ctl_key_range),
 };
@@ -717,7 +724,7 @@ static const struct wire_field ctl_key_item_fields[] = {
 		.name = "value",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_key_item, value),
 		.has = WIRE_HAS_NONE,
 	},
@@ -1309,7 +1316,7 @@ static const struct wire_field ctl_txn_fields[] = {
 		.set = &wire_ctl_txn_step_set,
 		.offset = offsetof(struct wire_ctl_txn, steps),
 		.has = WIRE_HAS_NONE,
-		.count_max = 1024,
+		.count_max = 200000,
 		.list = 0,
 	},
 	[5] = {
@@ -1401,7 +1408,7 @@ static const struct wire_field ctl_txn_result_fields[] = {
 	[5] = {
 		.name = "value",
 		.kind = WIRE_K_BYTES,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_txn_result, value),
 		.has = offsetof(struct wire_ctl_txn_result, has_value),
 	},
@@ -1482,7 +1489,7 @@ static const struct wire_field ctl_txn_item_fields[] = {
 		.name = "value",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 65536ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_txn_item, value),
 		.has = WIRE_HAS_NONE,
 	},
@@ -2383,6 +2390,50 @@ const struct wire_set wire_ctl_node_remove_set = {
 	.size = sizeof(struct wire_ctl_node_remove),
 };
 
+static const struct wire_field ctl_fragment_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_fragment, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "total",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_fragment, total),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "offset",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_fragment, offset),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "data",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 98304ULL,
+		.offset = offsetof(struct wire_ctl_fragment, data),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_fragment_set = {
+	.name = "ctl-fragment",
+	.fields = ctl_fragment_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_ctl_fragment),
+};
+
 const struct wire_msg wire_ctl_done_msg = {
 	.name = "ctl-done",
 	.doc = "The end of an answer",
@@ -2759,4 +2810,11 @@ const struct wire_msg wire_ctl_node_remove_msg = {
 	.doc = "Retire a member that is down",
 	.set = &wire_ctl_node_remove_set,
 	.type = WIRE_CTL_NODE_REMOVE,
+};
+
+const struct wire_msg wire_ctl_fragment_msg = {
+	.name = "ctl-fragment",
+	.doc = "A part of a message that is longer than a packet (128 KiB), in either direction",
+	.set = &wire_ctl_fragment_set,
+	.type = WIRE_CTL_FRAGMENT,
 };

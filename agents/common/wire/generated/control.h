@@ -15,8 +15,17 @@
 /* Longest key, in bytes. */
 #define WIRE_CTL_KEY_MAX 1024
 
-/* Longest value, in bytes. */
+/* Longest value that is one item of the store, in bytes. */
 #define WIRE_CTL_VALUE_MAX 65536
+
+/* Longest value, in bytes; 16 MiB and a header of a front end. */
+#define WIRE_CTL_LARGE_MAX 0x1001000
+
+/* Bytes of a message in one ctl-fragment. */
+#define WIRE_CTL_FRAGMENT_MAX 98304
+
+/* Longest message that is sent in fragments, in bytes. */
+#define WIRE_CTL_MESSAGE_MAX 0x3800000
 
 /* Longest piece of text for people, in bytes. */
 #define WIRE_CTL_TEXT_MAX 512
@@ -30,8 +39,11 @@
 /* Longest text of all rules, in bytes. */
 #define WIRE_CTL_ACL_MAX 32768
 
-/* Most steps of one transaction. */
+/* Most steps of one transaction that every release takes. */
 #define WIRE_CTL_TXN_STEPS 1024
+
+/* Most steps of one transaction. */
+#define WIRE_CTL_LARGE_STEPS 200000
 
 /**
  * enum wire_ctl_txn_kind - What a step of a transaction does
@@ -71,17 +83,17 @@ enum wire_ctl_txn_kind {
 const char *wire_ctl_txn_kind_name(uint64_t value);
 
 #define WIRE_CTL_TXN_STEP_KEY_LEN_MAX	 1024
-#define WIRE_CTL_TXN_STEP_VALUE_LEN_MAX	 65536
-#define WIRE_CTL_TXN_STEP_EXPECT_LEN_MAX 65536
+#define WIRE_CTL_TXN_STEP_VALUE_LEN_MAX	 16781312
+#define WIRE_CTL_TXN_STEP_EXPECT_LEN_MAX 16781312
 #define WIRE_CTL_TXN_STEP_TO_LEN_MAX	 1024
 
 /**
  * struct wire_ctl_txn_step - A step of a transaction
  * @kind: What it does (enum wire_ctl_txn_kind)
  * @key: Key, or where a range begins (at most 1024 bytes)
- * @value: Value or element (at most 65536 bytes)
+ * @value: Value or element (at most 16781312 bytes)
  * @expect: Test-set: value that must be there; absent: the key must not exist (at most
- *   65536 bytes)
+ *   16781312 bytes)
  * @number: Add: what to add, in two's complement. Ack: the message
  * @to: Range: key behind the last; absent for no end (at most 1024 bytes)
  * @limit: Range: items at most
@@ -381,13 +393,13 @@ struct wire_ctl_key_get {
 extern const struct wire_set wire_ctl_key_get_set;
 
 #define WIRE_CTL_KEY_PUT_KEY_LEN_MAX   1024
-#define WIRE_CTL_KEY_PUT_VALUE_LEN_MAX 65536
+#define WIRE_CTL_KEY_PUT_VALUE_LEN_MAX 16781312
 
 /**
  * struct wire_ctl_key_put - Write a key
  * @seq: Number of the request
  * @key: Key (1 to 1024 bytes)
- * @value: Value (at most 65536 bytes)
+ * @value: Value (at most 16781312 bytes)
  */
 struct wire_ctl_key_put {
 	uint32_t seq;
@@ -422,7 +434,9 @@ extern const struct wire_set wire_ctl_key_del_set;
  * @limit: At most so many items, 0 for all
  * @at: Read this snapshot (ctl-key-pin); ESTALE when it was not kept
  * @system: Include the reserved keys of permissions, namespaces and topics
+ * @bytes: End with the item that brings keys and values to this many bytes
  * @has_at: is @at there?
+ * @has_bytes: is @bytes there?
  */
 struct wire_ctl_key_range {
 	uint32_t seq;
@@ -431,19 +445,21 @@ struct wire_ctl_key_range {
 	uint64_t limit;
 	uint64_t at;
 	bool system;
+	uint32_t bytes;
 	bool has_at;
+	bool has_bytes;
 };
 
 extern const struct wire_set wire_ctl_key_range_set;
 
 #define WIRE_CTL_KEY_ITEM_KEY_LEN_MAX	1024
-#define WIRE_CTL_KEY_ITEM_VALUE_LEN_MAX 65536
+#define WIRE_CTL_KEY_ITEM_VALUE_LEN_MAX 16781312
 
 /**
  * struct wire_ctl_key_item - An item
  * @seq: Number of the request
  * @key: Key (at most 1024 bytes)
- * @value: Value (at most 65536 bytes)
+ * @value: Value (at most 16781312 bytes)
  * @version: Version counter of the value
  */
 struct wire_ctl_key_item {
@@ -717,7 +733,7 @@ struct wire_ctl_event {
 extern const struct wire_set wire_ctl_event_set;
 
 #define WIRE_CTL_TXN_ID_LEN_MAX	     64
-#define WIRE_CTL_TXN_STEPS_COUNT_MAX 1024
+#define WIRE_CTL_TXN_STEPS_COUNT_MAX 200000
 
 /**
  * struct wire_ctl_txn - Run a transaction
@@ -725,7 +741,7 @@ extern const struct wire_set wire_ctl_event_set;
  * @id: Idempotency id: what was committed under it is not done again (at most 64 bytes)
  * @timeout_ms: Time allowed; the node's default when absent
  * @strict: A step that fails ends the whole; otherwise it is left out
- * @steps: Steps (at most 1024 elements)
+ * @steps: Steps (at most 200000 elements)
  * @system: All keys are reserved keys of topics. Only an administrator may write them
  * @has_id: is @id there?
  * @has_timeout_ms: is @timeout_ms there?
@@ -758,7 +774,7 @@ struct wire_ctl_txn_outcome {
 extern const struct wire_set wire_ctl_txn_outcome_set;
 
 #define WIRE_CTL_TXN_RESULT_KEY_LEN_MAX	   1024
-#define WIRE_CTL_TXN_RESULT_VALUE_LEN_MAX  65536
+#define WIRE_CTL_TXN_RESULT_VALUE_LEN_MAX  16781312
 #define WIRE_CTL_TXN_RESULT_RESUME_LEN_MAX 1024
 
 /**
@@ -768,7 +784,7 @@ extern const struct wire_set wire_ctl_txn_outcome_set;
  * @kind: What it does (enum wire_ctl_txn_kind)
  * @error: 0, or a positive errno
  * @key: Key (at most 1024 bytes)
- * @value: Value found, or the list as it is now (at most 65536 bytes)
+ * @value: Value found, or the list as it is now (at most 16781312 bytes)
  * @number: Add: the sum, in two's complement. Publish: number of the message
  * @counter: Version found, its first part
  * @writer: Version found, its second part
@@ -798,14 +814,14 @@ struct wire_ctl_txn_result {
 extern const struct wire_set wire_ctl_txn_result_set;
 
 #define WIRE_CTL_TXN_ITEM_KEY_LEN_MAX	1024
-#define WIRE_CTL_TXN_ITEM_VALUE_LEN_MAX 65536
+#define WIRE_CTL_TXN_ITEM_VALUE_LEN_MAX 16781312
 
 /**
  * struct wire_ctl_txn_item - An item of a range in a transaction
  * @seq: Number of the request
  * @step: Number of the step
  * @key: Key (at most 1024 bytes)
- * @value: Value (at most 65536 bytes)
+ * @value: Value (at most 16781312 bytes)
  */
 struct wire_ctl_txn_item {
 	uint32_t seq;
@@ -1237,6 +1253,25 @@ struct wire_ctl_node_remove {
 
 extern const struct wire_set wire_ctl_node_remove_set;
 
+#define WIRE_CTL_FRAGMENT_DATA_LEN_MAX 98304
+
+/**
+ * struct wire_ctl_fragment - A part of a message that is longer than a packet (128 KiB),
+ *   in either direction
+ * @seq: Number of the request
+ * @total: Length of the whole message
+ * @offset: Where this part begins in it
+ * @data: The part (1 to 98304 bytes)
+ */
+struct wire_ctl_fragment {
+	uint32_t seq;
+	uint32_t total;
+	uint32_t offset;
+	struct bytes data;
+};
+
+extern const struct wire_set wire_ctl_fragment_set;
+
 /* A whole ctl-done message is never longer. */
 #define WIRE_CTL_DONE_SIZE_MAX 554
 
@@ -1535,7 +1570,7 @@ static inline int wire_ctl_key_get_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-key-put message is never longer. */
-#define WIRE_CTL_KEY_PUT_SIZE_MAX 66598
+#define WIRE_CTL_KEY_PUT_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_key_put_msg;
 
@@ -1619,7 +1654,7 @@ static inline int wire_ctl_key_del_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-key-range message is never longer. */
-#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2120
+#define WIRE_CTL_KEY_RANGE_SIZE_MAX 2130
 
 extern const struct wire_msg wire_ctl_key_range_msg;
 
@@ -1661,7 +1696,7 @@ static inline int wire_ctl_key_range_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-key-item message is never longer. */
-#define WIRE_CTL_KEY_ITEM_SIZE_MAX 66612
+#define WIRE_CTL_KEY_ITEM_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_key_item_msg;
 
@@ -2381,7 +2416,7 @@ static inline int wire_ctl_txn_outcome_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-txn-result message is never longer. */
-#define WIRE_CTL_TXN_RESULT_SIZE_MAX 67707
+#define WIRE_CTL_TXN_RESULT_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_txn_result_msg;
 
@@ -2423,7 +2458,7 @@ static inline int wire_ctl_txn_result_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-txn-item message is never longer. */
-#define WIRE_CTL_TXN_ITEM_SIZE_MAX 66608
+#define WIRE_CTL_TXN_ITEM_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_txn_item_msg;
 
@@ -3531,6 +3566,49 @@ static inline int wire_ctl_node_remove_body_decode(const struct wire_header *h,
 						   struct wire_ctl_node_remove *m)
 {
 	return wire_body_decode(&wire_ctl_node_remove_msg, h, m);
+}
+
+/* A whole ctl-fragment message is never longer. */
+#define WIRE_CTL_FRAGMENT_SIZE_MAX 98356
+
+extern const struct wire_msg wire_ctl_fragment_msg;
+
+/**
+ * wire_ctl_fragment_encode() - append a whole message: A part of a message that is longer
+ *   than a packet (128 KiB), in either direction
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_fragment_encode(const struct wire_ctl_fragment *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_fragment_msg, m, out);
+}
+
+/**
+ * wire_ctl_fragment_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_fragment_decode(struct bytes in, struct wire_ctl_fragment *m)
+{
+	return wire_decode(&wire_ctl_fragment_msg, in, m);
+}
+
+/**
+ * wire_ctl_fragment_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_fragment_body_decode(const struct wire_header *h,
+						struct wire_ctl_fragment *m)
+{
+	return wire_body_decode(&wire_ctl_fragment_msg, h, m);
 }
 
 #endif

@@ -478,12 +478,25 @@ static const struct wire_field dht_read_fields[] = {
 		.offset = offsetof(struct wire_dht_read, age),
 		.has = offsetof(struct wire_dht_read, has_age),
 	},
+	[9] = {
+		.name = "chunks",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_read, chunks),
+		.has = WIRE_HAS_NONE,
+	},
+	[10] = {
+		.name = "value-max",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_dht_read, value_max),
+		.has = offsetof(struct wire_dht_read, has_value_max),
+	},
 };
 
 const struct wire_set wire_dht_read_set = {
 	.name = "dht-read",
 	.fields = dht_read_fields,
-	.n = 9,
+	.n = 11,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_read),
 };
@@ -759,12 +772,18 @@ static const struct wire_field dht_scan_fields[] = {
 		.offset = offsetof(struct wire_dht_scan, at),
 		.has = offsetof(struct wire_dht_scan, has_at),
 	},
+	[9] = {
+		.name = "chunks",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_scan, chunks),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_scan_set = {
 	.name = "dht-scan",
 	.fields = dht_scan_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0xdfULL,
 	.size = sizeof(struct wire_dht_scan),
 };

@@ -401,8 +401,12 @@ static inline bool wire_dht_seen_list_next(const struct wire_dht_seen_list *l, s
  * @at: Time of a snapshot: what was there then, as far as it was kept
  * @waits: Rather an answer a little later than one in doubt
  * @age: With waits: of the transaction that reads in order to write; these take turns
+ * @chunks: The sender can read values that are stored in chunks. Without it the replica
+ *   refuses the head of such a value
+ * @value_max: Leave the value out if it is longer; another replica is asked for it
  * @has_at: is @at there?
  * @has_age: is @age there?
+ * @has_value_max: is @value_max there?
  */
 struct wire_dht_read {
 	uint64_t grid;
@@ -414,8 +418,11 @@ struct wire_dht_read {
 	uint64_t at;
 	bool waits;
 	uint64_t age;
+	bool chunks;
+	uint32_t value_max;
 	bool has_at;
 	bool has_age;
+	bool has_value_max;
 };
 
 extern const struct wire_set wire_dht_read_set;
@@ -524,6 +531,7 @@ extern const struct wire_set wire_dht_write_answer_set;
  * @limit: Items wanted at most
  * @room: Bytes of items wanted at most; one item comes in any case
  * @at: Time of a snapshot: what was there then, as far as it was kept
+ * @chunks: The sender can read values that are stored in chunks
  * @has_to: is @to there?
  * @has_at: is @at there?
  */
@@ -537,6 +545,7 @@ struct wire_dht_scan {
 	uint32_t limit;
 	uint32_t room;
 	uint64_t at;
+	bool chunks;
 	bool has_to;
 	bool has_at;
 };
@@ -741,7 +750,7 @@ struct wire_dht_guard {
 extern const struct wire_set wire_dht_guard_set;
 
 /* A whole dht-read message is never longer. */
-#define WIRE_DHT_READ_SIZE_MAX 1135
+#define WIRE_DHT_READ_SIZE_MAX 1151
 
 extern const struct wire_msg wire_dht_read_msg;
 
@@ -910,7 +919,7 @@ static inline int wire_dht_write_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-scan message is never longer. */
-#define WIRE_DHT_SCAN_SIZE_MAX 2159
+#define WIRE_DHT_SCAN_SIZE_MAX 2165
 
 extern const struct wire_msg wire_dht_scan_msg;
 

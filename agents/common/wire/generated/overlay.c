@@ -219,12 +219,19 @@ static const struct wire_field ring_member_fields[] = {
 		.offset = offsetof(struct wire_ring_member, requests),
 		.has = offsetof(struct wire_ring_member, has_requests),
 	},
+	[12] = {
+		.name = "level",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ring_member, level),
+		.has = offsetof(struct wire_ring_member, has_level),
+	},
 };
 
 const struct wire_set wire_ring_member_set = {
 	.name = "ring-member",
 	.fields = ring_member_fields,
-	.n = 12,
+	.n = 13,
 	.required = 0x27ULL,
 	.size = sizeof(struct wire_ring_member),
 };

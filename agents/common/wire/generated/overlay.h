@@ -176,10 +176,12 @@ extern const struct wire_set wire_ring_arc_set;
  *   classes
  * @clock: Its wall clock, in microseconds
  * @requests: Requests that the arc gets in a second
+ * @level: Feature level of its software; absent: 0
  * @has_machine: is @machine there?
  * @has_rack: is @rack there?
  * @has_clock: is @clock there?
  * @has_requests: is @requests there?
+ * @has_level: is @level there?
  */
 struct wire_ring_member {
 	struct wire_ring_peer peer;
@@ -194,10 +196,12 @@ struct wire_ring_member {
 	bool behind;
 	uint64_t clock;
 	uint64_t requests;
+	uint8_t level;
 	bool has_machine;
 	bool has_rack;
 	bool has_clock;
 	bool has_requests;
+	bool has_level;
 };
 
 extern const struct wire_set wire_ring_member_set;
@@ -1648,7 +1652,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29015
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29022
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

@@ -282,12 +282,25 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, managed),
 		.has = WIRE_HAS_NONE,
 	},
+	[26] = {
+		.name = "clears",
+		.kind = WIRE_K_U16,
+		.max = 65535ULL,
+		.offset = offsetof(struct wire_txn_ask, clears),
+		.has = offsetof(struct wire_txn_ask, has_clears),
+	},
+	[27] = {
+		.name = "release",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_ask, release),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_txn_ask_set = {
 	.name = "txn-ask",
 	.fields = txn_ask_fields,
-	.n = 26,
+	.n = 28,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };
@@ -438,14 +451,81 @@ static const struct wire_field txn_answer_fields[] = {
 		.offset = offsetof(struct wire_txn_answer, given_up),
 		.has = WIRE_HAS_NONE,
 	},
+	[20] = {
+		.name = "chunks",
+		.kind = WIRE_K_U16,
+		.max = 65535ULL,
+		.offset = offsetof(struct wire_txn_answer, chunks),
+		.has = offsetof(struct wire_txn_answer, has_chunks),
+	},
 };
 
 const struct wire_set wire_txn_answer_set = {
 	.name = "txn-answer",
 	.fields = txn_answer_fields,
-	.n = 20,
+	.n = 21,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_txn_answer),
+};
+
+static const struct wire_field txn_probe_fields[] = {
+	[0] = {
+		.name = "counter",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_probe, counter),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "writer",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_probe, writer),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_txn_probe_set = {
+	.name = "txn-probe",
+	.fields = txn_probe_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_txn_probe),
+};
+
+static const struct wire_field txn_probe_answer_fields[] = {
+	[0] = {
+		.name = "counter",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_probe_answer, counter),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "writer",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_probe_answer, writer),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "active",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_probe_answer, active),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_txn_probe_answer_set = {
+	.name = "txn-probe-answer",
+	.fields = txn_probe_answer_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_txn_probe_answer),
 };
 
 const struct wire_msg wire_txn_ask_msg = {
@@ -460,4 +540,18 @@ const struct wire_msg wire_txn_answer_msg = {
 	.doc = "Answer to txn-ask; what it says is durable",
 	.set = &wire_txn_answer_set,
 	.type = WIRE_TXN_ANSWER,
+};
+
+const struct wire_msg wire_txn_probe_msg = {
+	.name = "txn-probe",
+	.doc = "An owner asks the manager of an anchored transaction whether it is still working on it",
+	.set = &wire_txn_probe_set,
+	.type = WIRE_TXN_PROBE,
+};
+
+const struct wire_msg wire_txn_probe_answer_msg = {
+	.name = "txn-probe-answer",
+	.doc = "Answer to txn-probe",
+	.set = &wire_txn_probe_answer_set,
+	.type = WIRE_TXN_PROBE_ANSWER,
 };

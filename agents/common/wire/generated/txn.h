@@ -14,7 +14,7 @@
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/dht.h>
 
-/* Greatest number of parts of one transaction. */
+/* Greatest number of keys in the scope of a vote. */
 #define WIRE_TXN_KEYS 128
 
 /**
@@ -169,6 +169,10 @@ extern const struct wire_set wire_txn_scope_set;
  * @final: Decide, without abort - nothing follows. The owner writes what it has voted
  *   for, forgets the vote and does not answer. Only for who has said that it takes this
  * @managed: Decide - it is the manager that says so
+ * @clears: Prepare - the transaction replaces or deletes this many chunks of the key's
+ *   value. The owner does not vote if its value has more
+ * @release: Decide, for a key of an anchored transaction - apply the decision and delete
+ *   the vote
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -178,6 +182,7 @@ extern const struct wire_set wire_txn_scope_set;
  * @has_end: is @end there?
  * @has_digest: is @digest there?
  * @has_scope: is @scope there?
+ * @has_clears: is @clears there?
  */
 struct wire_txn_ask {
 	uint64_t grid;
@@ -206,6 +211,8 @@ struct wire_txn_ask {
 	bool barren;
 	bool final;
 	bool managed;
+	uint16_t clears;
+	bool release;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -215,6 +222,7 @@ struct wire_txn_ask {
 	bool has_end;
 	bool has_digest;
 	bool has_scope;
+	bool has_clears;
 };
 
 extern const struct wire_set wire_txn_ask_set;
@@ -247,6 +255,7 @@ extern const struct wire_set wire_txn_ask_set;
  * @takes_final: Prepared - the sender understands a final decision
  * @given_up: It has given up a newer write than it has; this answer counts only with
  *   those to later questions
+ * @chunks: Behind - the value here has this many chunks, more than the request clears
  * @has_seen: is @seen there?
  * @has_holder_age: is @holder_age there?
  * @has_holder_writer: is @holder_writer there?
@@ -255,6 +264,7 @@ extern const struct wire_set wire_txn_ask_set;
  * @has_accepted_proposer: is @accepted_proposer there?
  * @has_hint: is @hint there?
  * @has_epochs: is @epochs there?
+ * @has_chunks: is @chunks there?
  */
 struct wire_txn_answer {
 	uint64_t op;
@@ -277,6 +287,7 @@ struct wire_txn_answer {
 	bool unvoted;
 	bool takes_final;
 	bool given_up;
+	uint16_t chunks;
 	bool has_seen;
 	bool has_holder_age;
 	bool has_holder_writer;
@@ -285,12 +296,40 @@ struct wire_txn_answer {
 	bool has_accepted_proposer;
 	bool has_hint;
 	bool has_epochs;
+	bool has_chunks;
 };
 
 extern const struct wire_set wire_txn_answer_set;
 
+/**
+ * struct wire_txn_probe - An owner asks the manager of an anchored transaction whether it
+ *   is still working on it
+ * @counter: First part of the transaction's identity
+ * @writer: Second part
+ */
+struct wire_txn_probe {
+	uint64_t counter;
+	uint64_t writer;
+};
+
+extern const struct wire_set wire_txn_probe_set;
+
+/**
+ * struct wire_txn_probe_answer - Answer to txn-probe
+ * @counter: First part of the transaction's identity
+ * @writer: Second part
+ * @active: The manager is still working on it
+ */
+struct wire_txn_probe_answer {
+	uint64_t counter;
+	uint64_t writer;
+	bool active;
+};
+
+extern const struct wire_set wire_txn_probe_answer_set;
+
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 92424
+#define WIRE_TXN_ASK_SIZE_MAX 92438
 
 extern const struct wire_msg wire_txn_ask_msg;
 
@@ -332,7 +371,7 @@ static inline int wire_txn_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole txn-answer message is never longer. */
-#define WIRE_TXN_ANSWER_SIZE_MAX 1345
+#define WIRE_TXN_ANSWER_SIZE_MAX 1353
 
 extern const struct wire_msg wire_txn_answer_msg;
 
@@ -372,6 +411,91 @@ static inline int wire_txn_answer_body_decode(const struct wire_header *h,
 					      struct wire_txn_answer *m)
 {
 	return wire_body_decode(&wire_txn_answer_msg, h, m);
+}
+
+/* A whole txn-probe message is never longer. */
+#define WIRE_TXN_PROBE_SIZE_MAX 44
+
+extern const struct wire_msg wire_txn_probe_msg;
+
+/**
+ * wire_txn_probe_encode() - append a whole message: An owner asks the manager of an
+ *   anchored transaction whether it is still working on it
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_txn_probe_encode(const struct wire_txn_probe *m, struct buf *out)
+{
+	return wire_encode(&wire_txn_probe_msg, m, out);
+}
+
+/**
+ * wire_txn_probe_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_probe_decode(struct bytes in, struct wire_txn_probe *m)
+{
+	return wire_decode(&wire_txn_probe_msg, in, m);
+}
+
+/**
+ * wire_txn_probe_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_probe_body_decode(const struct wire_header *h, struct wire_txn_probe *m)
+{
+	return wire_body_decode(&wire_txn_probe_msg, h, m);
+}
+
+/* A whole txn-probe-answer message is never longer. */
+#define WIRE_TXN_PROBE_ANSWER_SIZE_MAX 50
+
+extern const struct wire_msg wire_txn_probe_answer_msg;
+
+/**
+ * wire_txn_probe_answer_encode() - append a whole message: Answer to txn-probe
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_txn_probe_answer_encode(const struct wire_txn_probe_answer *m,
+					       struct buf *out)
+{
+	return wire_encode(&wire_txn_probe_answer_msg, m, out);
+}
+
+/**
+ * wire_txn_probe_answer_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_probe_answer_decode(struct bytes in, struct wire_txn_probe_answer *m)
+{
+	return wire_decode(&wire_txn_probe_answer_msg, in, m);
+}
+
+/**
+ * wire_txn_probe_answer_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_probe_answer_body_decode(const struct wire_header *h,
+						    struct wire_txn_probe_answer *m)
+{
+	return wire_body_decode(&wire_txn_probe_answer_msg, h, m);
 }
 
 #endif

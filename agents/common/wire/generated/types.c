@@ -234,6 +234,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ctl_problem_msg;
 	case WIRE_CTL_NODE_REMOVE:
 		return &wire_ctl_node_remove_msg;
+	case WIRE_CTL_FRAGMENT:
+		return &wire_ctl_fragment_msg;
 	case WIRE_HCTL_STATUS:
 		return &wire_hctl_status_msg;
 	case WIRE_HCTL_STATUS_ITEM:
@@ -346,6 +348,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_txn_ask_msg;
 	case WIRE_TXN_ANSWER:
 		return &wire_txn_answer_msg;
+	case WIRE_TXN_PROBE:
+		return &wire_txn_probe_msg;
+	case WIRE_TXN_PROBE_ANSWER:
+		return &wire_txn_probe_answer_msg;
 	case WIRE_ORDER_BEAT:
 		return &wire_order_beat_msg;
 	case WIRE_ORDER_BEAT_ANSWER:

@@ -141,6 +141,8 @@
  * @WIRE_CTL_PROBLEMS: Request the current problems of an agent
  * @WIRE_CTL_PROBLEM: A problem that an administrator must see
  * @WIRE_CTL_NODE_REMOVE: Retire a member that is down
+ * @WIRE_CTL_FRAGMENT: A part of a message that is longer than a packet (128 KiB), in
+ *   either direction
  * @WIRE_HCTL_STATUS: Ask how the agent is
  * @WIRE_HCTL_STATUS_ITEM: How the agent is
  * @WIRE_HCTL_VIP_SHOW: Ask for the addresses
@@ -202,6 +204,9 @@
  * @WIRE_SELECT_CLAIM_FILE: Stored as the file "claims" of the data directory; never sent
  * @WIRE_TXN_ASK: Ask an owner for its share in the decision of a transaction
  * @WIRE_TXN_ANSWER: Answer to txn-ask; what it says is durable
+ * @WIRE_TXN_PROBE: An owner asks the manager of an anchored transaction whether it is
+ *   still working on it
+ * @WIRE_TXN_PROBE_ANSWER: Answer to txn-probe
  * @WIRE_ORDER_BEAT: Heartbeats of the leaders of several groups on one node
  * @WIRE_ORDER_BEAT_ANSWER: Answers to heartbeats
  * @WIRE_ORDER_VOTE: May the sender lead? Datagram
@@ -467,6 +472,7 @@ enum wire_type {
 	WIRE_CTL_PROBLEMS = 0x0834,
 	WIRE_CTL_PROBLEM = 0x0835,
 	WIRE_CTL_NODE_REMOVE = 0x0836,
+	WIRE_CTL_FRAGMENT = 0x0837,
 	WIRE_HCTL_STATUS = 0x0901,
 	WIRE_HCTL_STATUS_ITEM = 0x0902,
 	WIRE_HCTL_VIP_SHOW = 0x0903,
@@ -523,6 +529,8 @@ enum wire_type {
 	WIRE_SELECT_CLAIM_FILE = 0x0c0a,
 	WIRE_TXN_ASK = 0x0d01,
 	WIRE_TXN_ANSWER = 0x0d02,
+	WIRE_TXN_PROBE = 0x0d03,
+	WIRE_TXN_PROBE_ANSWER = 0x0d04,
 	WIRE_ORDER_BEAT = 0x0f01,
 	WIRE_ORDER_BEAT_ANSWER = 0x0f02,
 	WIRE_ORDER_VOTE = 0x0f03,

@@ -2,8 +2,8 @@
 /* Numbered databases, and the commands on whole databases. */
 #include <frontends/redis/call.h>
 
-/* Keys that FLUSHDB deletes in one transaction. A collection takes two items. */
-#define FLUSH_KEYS (TXN_KEYS_MAX / 4 < DHT_PAGE_ITEMS_MAX ? TXN_KEYS_MAX / 4 : DHT_PAGE_ITEMS_MAX)
+/* Keys that FLUSHDB deletes in one transaction, which every release takes. A collection takes two items. */
+#define FLUSH_KEYS (TXN_SMALL_KEYS / 4)
 
 #define BOUND(n)                                                  \
 	{                                                         \

@@ -85,7 +85,7 @@ static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t
 	    res)
 		return CALL_WAIT;
 	/* Without the marker, a restore may have used the id again. */
-	if (!marked->exists || *keys + s->n > TXN_KEYS_MAX)
+	if (!marked->exists || *keys + s->n > TXN_SMALL_KEYS)
 		return CALL_DONE;
 	/* A large collection is removed step by step after the commit. */
 	if (s->more) {

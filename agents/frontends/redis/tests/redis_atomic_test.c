@@ -15,7 +15,7 @@ static void assert_begins(const char *text, const char *start)
 /* Send a command. The word "@N" stands for an argument of N bytes. */
 static void send_command(const char *line)
 {
-	static char request[2 * LONG];
+	static char request[2 * LONG + DHT_VALUE_MAX];
 	char words[256], *save = NULL;
 	size_t len = 0, argc = 1;
 
@@ -45,8 +45,8 @@ static int setup(void **state)
 {
 	grid_up(state);
 	grid_put("future", "\xf5xR\x02 of a later release");
-	grid.r->config.limits.request_max = 2 * LONG;
-	grid.r->config.limits.multi_bytes_max = 16 * 1024 * 1024;
+	grid.r->config.limits.request_max = 2 * LONG + DHT_VALUE_MAX;
+	grid.r->config.limits.multi_bytes_max = 32 * 1024 * 1024;
 	grid_answers("SET old 1\nHSET h f 1 g 2\nRPUSH l a b\nSADD s x y",
 		     "+OK\r\n:2\r\n:2\r\n:2\r\n");
 	return 0;
@@ -55,13 +55,13 @@ static int setup(void **state)
 static void test_exec_limits(void **state)
 {
 	static const char *const refused[] = {
-		"SET new @70000",
-		"SET h @70000",
-		"MSET a 1 b @70000",
-		"APPEND s2 @70000",
-		"HSET h f @70000",
+		"SET new @16800000",
+		"SET h @16800000",
+		"MSET a 1 b @16800000",
+		"APPEND s2 @16800000",
+		"HSET h f @16800000",
 		"HSET h @1007 v",
-		"RPUSH l @70000",
+		"RPUSH l @16800000",
 		"SADD s @1007",
 		"SET @1025 v",
 		"GET @1025",

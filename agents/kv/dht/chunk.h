@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Stored format of a value above DHT_INLINE_MAX. The item of its key is a head: a magic number, the
+ * length and the first DHT_BRIEF_LEN bytes. The value itself is in chunks, which are items of hidden
+ * keys. One transaction writes the head and all chunks, so they have the same version, and repair,
+ * transfers and snapshots treat them like any other item.
+ *
+ * A client's value that looks like a head is stored in chunks too, so a stored head is never ambiguous.
+ */
+#ifndef _XOS_DHT_CHUNK_H
+#define _XOS_DHT_CHUNK_H
+
+#include <kv/dht/dht.h>
+
+/* Hidden keys of large values and large transactions, and the first key after them. */
+#define DHT_INTERNAL	  DHT_RESERVED "big/"
+#define DHT_INTERNAL_END  DHT_RESERVED "big0"
+#define DHT_INTERNAL_LEN  (DHT_RESERVED_LEN + 4)
+/* Start of the key of an anchor (txn/large.c). */
+#define DHT_ANCHOR	  DHT_INTERNAL "a"
+/* Key of a chunk: DHT_INTERNAL, 'v', 20 bytes of the SHA-256 of the value's key, the chunk's index. */
+#define DHT_CHUNK_KEY_LEN (DHT_INTERNAL_LEN + 1 + 20 + 2)
+/* Item of a chunk: the length of the whole value (big-endian), then up to DHT_CHUNK_LEN bytes. */
+#define DHT_CHUNK_HEADER  4
+#define DHT_CHUNK_LEN	  ((size_t)60 * 1024)
+#define DHT_CHUNKS_MAX	  ((DHT_VALUE_MAX + DHT_CHUNK_LEN - 1) / DHT_CHUNK_LEN)
+#define DHT_HEAD_LEN	  (16 + 4 + DHT_BRIEF_LEN)
+
+static inline bool dht_key_internal(struct bytes key)
+{
+	return bytes_has_prefix(key, bytes_of(DHT_INTERNAL, DHT_INTERNAL_LEN));
+}
+
+/* Number of chunks for a value of @len bytes. */
+static inline uint16_t dht_chunks(size_t len)
+{
+	return (uint16_t)((len + DHT_CHUNK_LEN - 1) / DHT_CHUNK_LEN);
+}
+
+/* Bytes of such a value that are in chunk @index. */
+static inline size_t dht_chunk_len(size_t len, uint32_t index)
+{
+	size_t left = len - index * DHT_CHUNK_LEN;
+
+	return left < DHT_CHUNK_LEN ? left : DHT_CHUNK_LEN;
+}
+
+/**
+ * dht_head_len() - is a stored item a head?
+ * @item: value of the item
+ *
+ * Return: the length of the value that it stands for; 0 if it is an ordinary value.
+ */
+uint32_t dht_head_len(struct bytes item);
+
+/* The start of the value, from its head. */
+static inline struct bytes dht_head_brief(struct bytes head)
+{
+	return bytes_of(head.data + DHT_HEAD_LEN - DHT_BRIEF_LEN, DHT_BRIEF_LEN);
+}
+
+/* The head that dht_head_brief() was called for. */
+static inline struct bytes dht_head_of_brief(struct bytes brief)
+{
+	return bytes_of(brief.data + DHT_BRIEF_LEN - DHT_HEAD_LEN, DHT_HEAD_LEN);
+}
+
+/* Is a client's value stored in chunks? */
+static inline bool dht_value_chunked(struct bytes value)
+{
+	return value.len > DHT_INLINE_MAX || (value.len == DHT_HEAD_LEN && dht_head_len(value));
+}
+
+/**
+ * dht_head_make() - encode the head of a value
+ * @value: a value for which dht_value_chunked() holds
+ * @mem: DHT_HEAD_LEN bytes
+ *
+ * Return: the head, in @mem.
+ */
+struct bytes dht_head_make(struct bytes value, uint8_t *mem);
+
+/**
+ * dht_chunk_key() - the hidden key of a chunk
+ * @key: key of the value
+ * @index: number of the chunk, from 0
+ * @mem: DHT_CHUNK_KEY_LEN bytes
+ *
+ * Return: the key, in @mem.
+ */
+struct bytes dht_chunk_key(struct bytes key, uint16_t index, uint8_t *mem);
+
+/**
+ * dht_chunk_parse() - check and take apart the item of a chunk
+ * @item: value of the item
+ * @index: number of the chunk
+ * @data: result: its part of the value
+ *
+ * Return: the length of the whole value; 0 if the item is malformed.
+ */
+uint32_t dht_chunk_parse(struct bytes item, uint32_t index, struct bytes *data);
+
+#endif
