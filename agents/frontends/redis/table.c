@@ -64,6 +64,13 @@ COMMAND_GROUP(server, commands);
 	X(zset) \
 	X(zset_range) \
 	X(algebra) \
+	X(geo) \
+	X(dump) \
+	X(restore) \
+	X(xadd) \
+	X(xread) \
+	X(xgroup) \
+	X(xpending) \
 	X(list_search) \
 	X(hash) \
 	X(list)

@@ -27,11 +27,16 @@
 #define GRID_OUTPUT  (64 * 1024)
 #define GRID_SUBS    16
 
+#ifndef GRID_KEY_MAX
+#define GRID_KEY_MAX   64
+#define GRID_VALUE_MAX 128
+#endif
+
 /* An item; without a value it was deleted. */
 struct grid_item {
-	char key[64];
+	char key[GRID_KEY_MAX];
 	size_t key_len;
-	char value[128];
+	char value[GRID_VALUE_MAX];
 	size_t value_len;
 	bool there;
 	uint64_t version;

@@ -139,9 +139,8 @@ struct bytes float_text(char text[static FLOAT_TEXT_MAX], long double n)
 		len--;
 	if (text[len - 1] == '.')
 		len--;
-	if (len == 2 && !memcmp(text, "-0", 2))
-		return bytes_str("0");
-	return bytes_of(text, len);
+	text[len] = 0;
+	return bytes_str(strcmp(text, "-0") ? text : "0");
 }
 
 uint64_t index_range(int64_t start, int64_t stop, uint64_t count, uint64_t *first)

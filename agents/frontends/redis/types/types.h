@@ -71,7 +71,7 @@ bool double_parse_loose(struct bytes text, double *out);
 bool double_parse(struct bytes text, double *out);
 struct bytes int_text(char text[static INT_TEXT_MAX], int64_t n);
 const char *double_text(char text[static DOUBLE_TEXT_MAX], double n);
-/* With up to 17 decimals and no exponent. */
+/* With up to 17 decimals and no exponent. A zero byte follows the result. */
 struct bytes float_text(char text[static FLOAT_TEXT_MAX], long double n);
 /* Convert inclusive indexes, negative ones from the end, to ranks. Return: how many. */
 uint64_t index_range(int64_t start, int64_t stop, uint64_t count, uint64_t *first);

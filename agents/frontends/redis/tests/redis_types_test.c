@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a comparison with Redis cannot show: costs, stored items, permissions and bad data. */
+#define GRID_KEY_MAX   256
+#define GRID_VALUE_MAX 2560
+#include "test_grid.h"
+
+#include <frontends/redis/rdb/rdb.h>
+
+#define MEMBERS 350
+#define ENTRIES 1500
+
+static unsigned int requests;
+
+static void count_request(void)
+{
+	requests++;
+}
+
+static __attribute__((format(printf, 1, 2))) const char *run(const char *format, ...)
+{
+	char line[1024];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(line, sizeof(line), format, args);
+	va_end(args);
+	requests = 0;
+	grid.between = count_request;
+	grid_say(line);
+	return grid_answer();
+}
+
+static void assert_begins(const char *text, const char *start)
+{
+	if (!bytes_has_prefix(bytes_str(text), bytes_str(start)))
+		fail_msg("expected '%s...', got '%.200s'", start, text);
+}
+
+/* Items of collections in the grid; with @kind, only those whose field starts with it. */
+static unsigned int elements(uint8_t kind)
+{
+	unsigned int n = 0;
+
+	for (uint32_t i = 0; i < grid.n; i++) {
+		struct bytes key = grid_key(&grid.item[i]);
+
+		n += grid.item[i].there && key.len > REDIS_ELEM_PREFIX &&
+		     key.data[1] == REDIS_ELEM && (!kind || key.data[REDIS_ELEM_PREFIX] == kind);
+	}
+	return n;
+}
+
+/* Members share a long prefix, so the keys of inner pages are long, and the tree is deep. */
+static void zset_fill(void)
+{
+	for (int i = 0; i < MEMBERS; i++)
+		assert_string_equal(run("ZADD z 1 %0200d", i * 37 % MEMBERS), ":1\r\n");
+	assert_true(elements(TREE_PAGE) > 40);
+}
+
+static void test_zset_reads_a_path(void **state)
+{
+	zset_fill();
+	assert_string_equal(run("ZRANK z %0200d", 321), ":321\r\n");
+	assert_in_range(requests, 4, 14);
+	assert_string_equal(run("ZLEXCOUNT z - (%0200d", 300), ":300\r\n");
+	assert_in_range(requests, 4, 18);
+	assert_begins(run("ZREVRANGEBYSCORE z 5 0 LIMIT 100 1"), "*1\r\n$200");
+	assert_in_range(requests, 4, 22);
+	assert_string_equal(run("ZADD z 0.5 new"), ":1\r\n");
+	assert_in_range(requests, 4, 28);
+}
+
+static void test_zset_leaves_nothing(void **state)
+{
+	zset_fill();
+	for (int left = MEMBERS; left > 50; left -= 25)
+		assert_string_equal(run("ZREMRANGEBYRANK z %d %d", left / 3, left / 3 + 24),
+				    ":25\r\n");
+	assert_int_equal(elements(ZSET_MEMBER), 50);
+	for (int i = 0; i < 50; i++)
+		assert_begins(run(i % 2 ? "ZPOPMIN z" : "ZPOPMAX z"), "*2\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+static void test_missing_page(void **state)
+{
+	struct grid_item *last = NULL;
+
+	zset_fill();
+	for (uint32_t i = 0; i < grid.n; i++) {
+		if (grid_key(&grid.item[i]).len == REDIS_ELEM_PREFIX + 17)
+			last = &grid.item[i];
+	}
+	assert_non_null(last);
+	last->there = false;
+	assert_begins(run("ZRANGE z 0 -1"), "-ERR the key is damaged");
+	assert_string_equal(run("DEL z"), ":1\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+static void test_stream_stays_small(void **state)
+{
+	run("XGROUP CREATE s g 0 MKSTREAM");
+	for (int i = 1; i <= ENTRIES; i++) {
+		assert_begins(run("XADD s MAXLEN 1000 %d field %040d", i, i), "$");
+		assert_in_range(requests, 4, 30);
+		if (i % 50)
+			continue;
+		assert_begins(run("XREADGROUP GROUP g c STREAMS s >"), "*1\r\n");
+		assert_string_equal(run("XGROUP DELCONSUMER s g c"), ":50\r\n");
+	}
+	assert_in_range(elements(TREE_PAGE), 30, 45);
+	assert_begins(run("XRANGE s 1200 + COUNT 1"), "*1\r\n*2\r\n$6\r\n1200-0");
+	assert_in_range(requests, 3, 8);
+	run("XREADGROUP GROUP g c STREAMS s 0");
+	assert_string_equal(run("XGROUP DESTROY s g\nXTRIM s MAXLEN 0"), ":1\r\n:1000\r\n");
+	assert_int_equal(elements(0), 1);
+	assert_string_equal(run("DEL s"), ":1\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+static void test_large_set_is_sampled(void **state)
+{
+	bool seen[MEMBERS] = { 0 };
+	int different = 0;
+
+	grid.page = DHT_PAGE_ITEMS_MAX;
+	for (int i = 0; i < MEMBERS; i++)
+		run("SADD s user:%03d", i);
+	for (int i = 0; i < 400; i++) {
+		const char *reply = run("SRANDMEMBER s");
+		long n = strtol(reply + strlen("$8\r\nuser:"), NULL, 10);
+
+		assert_begins(reply, "$8\r\nuser:");
+		different += !seen[n];
+		seen[n] = true;
+	}
+	assert_true(different > MEMBERS / 3);
+	for (int left = MEMBERS; left; left -= 5)
+		assert_begins(run("SPOP s 5"), "*5\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+static void test_permissions(void **state)
+{
+	static const char *const reads[] = {
+		"ZUNION 2 free z",	     "ZUNIONSTORE free2 2 free z", "SINTERCARD 1 z",
+		"XREAD COUNT 1 STREAMS z 0", "SORT_RO free BY *",	   "SORT free ALPHA GET *",
+	};
+	static const char *const writes[] = {
+		"ZUNIONSTORE z 1 free",	   "LMPOP 2 free2 z LEFT",
+		"SORT free ALPHA STORE z", "COPY free z REPLACE",
+		"BITOP NOT z free2",	   "GEORADIUS free 0 0 1 m STORE z",
+		"RENAME z free2",	   "XREADGROUP GROUP streams c STREAMS z >",
+	};
+
+	run("ZADD z 1 a\nZADD free 1 z");
+	grid.deny = ACL_READ;
+	for (size_t i = 0; i < sizeof(reads) / sizeof(*reads); i++)
+		assert_begins(run("%s", reads[i]), "-NOPERM");
+	grid.deny = ACL_WRITE;
+	for (size_t i = 0; i < sizeof(writes) / sizeof(*writes); i++)
+		assert_begins(run("%s", writes[i]), "-NOPERM");
+	assert_string_equal(run("ZUNIONSTORE free2 2 free z\nCOPY z free3"), ":2\r\n:1\r\n");
+}
+
+/* Send a payload with a valid checksum. */
+static const char *restore(const uint8_t *payload, size_t len)
+{
+	uint8_t request[1024], *at = request;
+
+	at += snprintf((char *)request, sizeof(request),
+		       "*5\r\n$7\r\nRESTORE\r\n$1\r\nk\r\n$1\r\n0\r\n$%zu\r\n", len);
+	at = bytes_put(at, bytes_of(payload, len - 8));
+	be64_store(at, __builtin_bswap64(rdb_crc(bytes_of(payload, len - 8))));
+	at = bytes_put(at + 8, bytes_str("\r\n$7\r\nREPLACE\r\n"));
+	redis_client_feed(grid.c, request, (size_t)(at - request));
+	return grid_answer();
+}
+
+/* Each payload with one wrong byte is either a valid value, or changes nothing. */
+static void test_damaged_payloads(void **state)
+{
+	static const uint8_t wrong[] = { 0, 0x0e, 0x12, 0x7f, 0x81, 0xc3, 0xf0, 0xff };
+	uint8_t payload[512];
+	unsigned int refused = 0;
+	char *body;
+	size_t len;
+
+	run("XADD s 1-1 a b\nXADD s 2-1 c d\nXGROUP CREATE s g 0\nXREADGROUP GROUP g c STREAMS s >");
+	len = strtoul(run("DUMP s") + 1, &body, 10);
+	assert_in_range(len, 100, sizeof(payload));
+	memcpy(payload, body + 2, len);
+	for (size_t i = 0; i < (len - RDB_FOOTER_LEN) * sizeof(wrong); i++) {
+		uint8_t *byte = &payload[i / sizeof(wrong)], right = *byte;
+		const char *reply;
+
+		grid.n = 0;
+		grid_put("k", "old");
+		*byte = wrong[i % sizeof(wrong)];
+		reply = restore(payload, len);
+		*byte = right;
+		if (!strcmp(reply, "+OK\r\n")) {
+			assert_begins(run("DUMP k"), "$");
+			continue;
+		}
+		assert_string_equal(reply, "-ERR Bad data format\r\n");
+		assert_string_equal(run("GET k"), "$3\r\nold\r\n");
+		assert_int_equal(elements(0), 0);
+		refused++;
+	}
+	assert_true(refused > len);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, grid_up, grid_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(test_zset_reads_a_path),	 TEST(test_zset_leaves_nothing),
+		TEST(test_missing_page),	 TEST(test_stream_stays_small),
+		TEST(test_large_set_is_sampled), TEST(test_permissions),
+		TEST(test_damaged_payloads),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
