@@ -171,6 +171,7 @@ CFLAGS_tools_xosctl       := -Itools/xosctl
 CFLAGS_tools_xosctl_admin := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
+CFLAGS_tools_xosctl_import := -Itools/xosctl
 CFLAGS_tools_samples      := -Iagents/libxos
 CFLAGS_tools_samples_vnode := -Iagents/libxos
 CFLAGS_tools_testing_bench := -Iagents/libxos
@@ -206,14 +207,13 @@ $(O)/bin/xos-vnhost: $(call obj,$(VNHOST_SRC)) $(VNHOST_LIBS) $(VNHOST_SHOWS)
 $(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
-	$(call link,$(filter %.o,$^))
+	$(call link,$(filter %.o,$^) -lhiredis)
 
 $(O)/bin/xos-sim: $(call obj,$(SIM_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(call link,$(filter %.o,$^))
 
-# Needs libhiredis (scripts/packages/check.txt).
 CHAOS_SRC := $(wildcard tools/testing/chaos/*.c) $(filter-out tools/testing/sim/main.c,$(SIM_SRC))
 $(O)/bin/xos-chaos: $(call obj,$(CHAOS_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copying the keys of a running Redis server to a node's Redis port. */
+#ifndef _XOS_XOSCTL_IMPORT_IMPORT_H
+#define _XOS_XOSCTL_IMPORT_IMPORT_H
+
+#include <hiredis/hiredis.h>
+
+#include "xosctl.h"
+
+#define IMPORT_ERROR_MAX 256
+
+/**
+ * struct server - a connection to one of the two servers
+ * @role: its name in messages
+ * @addr: where it is
+ * @user: user to log in as, or NULL
+ * @password_file: file whose first line is the password, or NULL
+ * @context: the connection
+ */
+struct server {
+	const char *role;
+	struct xos_addr addr;
+	const char *user;
+	const char *password_file;
+	redisContext *context;
+};
+
+/**
+ * struct import - an import
+ * @from: the Redis server
+ * @to: the node
+ * @replace: overwrite keys that the grid has
+ * @error: the last error; "" if there was none
+ */
+struct import {
+	struct server from;
+	struct server to;
+	bool replace;
+	char error[IMPORT_ERROR_MAX];
+};
+
+enum key_result { KEY_COPIED, KEY_EXISTS, KEY_GONE, KEY_FAILED, KEY_RESULTS };
+
+/* The arguments of hiredis's "%b" for a string reply. */
+#define REPLY_BYTES(reply) (reply)->str, (size_t)(reply)->len
+
+/* server.c */
+/* Return: an exit status. */
+int server_connect(struct import *im, struct server *s);
+/* The next reply. An error reply or a lost connection gives NULL, and sets @im->error. */
+redisReply *server_reply(struct import *im, struct server *s);
+/* Send a command in hiredis's format, and return server_reply(). */
+redisReply *server_call(struct import *im, struct server *s, const char *format, ...);
+/* Free a reply. Return: whether there was one. */
+bool reply_consume(redisReply *reply);
+bool import_connected(const struct import *im);
+
+/* pieces.c */
+/* Copy a key with the commands of its type, under another name until it is complete. */
+enum key_result key_copy_in_pieces(struct import *im, const redisReply *key, const char *type);
+
+#endif

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The connections of an import. */
+#include "import/import.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#define PASSWORD_MAX	1024
+/* Seconds that a server may take for one reply. */
+#define REPLY_TIMEOUT_S 120
+
+redisReply *server_reply(struct import *im, struct server *s)
+{
+	void *raw = NULL;
+	redisReply *reply;
+
+	if (redisGetReply(s->context, &raw) != REDIS_OK || !raw) {
+		snprintf(im->error, sizeof(im->error), "%s: %s", s->role, s->context->errstr);
+		return NULL;
+	}
+	reply = raw;
+	if (reply->type != REDIS_REPLY_ERROR)
+		return reply;
+	snprintf(im->error, sizeof(im->error), "%s: %s", s->role, reply->str);
+	freeReplyObject(reply);
+	return NULL;
+}
+
+redisReply *server_call(struct import *im, struct server *s, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	redisvAppendCommand(s->context, format, args);
+	va_end(args);
+	return server_reply(im, s);
+}
+
+bool reply_consume(redisReply *reply)
+{
+	bool there = reply;
+
+	freeReplyObject(reply);
+	return there;
+}
+
+bool import_connected(const struct import *im)
+{
+	return !im->from.context->err && !im->to.context->err;
+}
+
+static int log_in(struct import *im, struct server *s)
+{
+	FILE *file = fopen(s->password_file, "re");
+	char password[PASSWORD_MAX] = "";
+	bool ok;
+
+	if (!file)
+		return fail(EXIT_SYNTAX, "cannot read %s: %s", s->password_file, strerror(errno));
+	ok = fgets(password, sizeof(password), file);
+	fclose(file);
+	if (!ok)
+		return fail(EXIT_SYNTAX, "%s contains no password", s->password_file);
+	password[strcspn(password, "\r\n")] = 0;
+	ok = reply_consume(s->user ? server_call(im, s, "AUTH %s %s", s->user, password) :
+				     server_call(im, s, "AUTH %s", password));
+	explicit_bzero(password, sizeof(password));
+	return ok ? EXIT_OK : fail(EXIT_REFUSED, "cannot log in to the %s", im->error);
+}
+
+int server_connect(struct import *im, struct server *s)
+{
+	struct timeval limit = { xosctl.timeout_ms / 1000, xosctl.timeout_ms % 1000 * 1000L };
+	char text[XOS_ADDR_STR_MAX], host[XOS_ADDR_STR_MAX];
+	const char *start = xos_addr_format(&s->addr, text), *port = strrchr(text, ':');
+	int brackets = *start == '[', status = EXIT_OK;
+
+	snprintf(host, sizeof(host), "%.*s", (int)(port - start) - 2 * brackets, start + brackets);
+	s->context = redisConnectWithTimeout(host, s->addr.port, limit);
+	if (!s->context || s->context->err)
+		return fail(EXIT_UNREACHABLE, "cannot connect to the %s at %s: %s", s->role, text,
+			    s->context ? s->context->errstr : "out of memory");
+	redisSetTimeout(s->context, (struct timeval){ .tv_sec = REPLY_TIMEOUT_S });
+	if (s->password_file)
+		status = log_in(im, s);
+	if (!status && !reply_consume(server_call(im, s, "PING")))
+		return fail(EXIT_REFUSED, "no service from the %s", im->error);
+	return status;
+}
