@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# scripts/gen writes redis-commands.rst from this file and the command tables in the source.
+
+# A command belongs to the first group whose pattern is found in "FILE:COMMAND".
+groups:
+  Keys: generic|expire|sort|rdb/|:(scan|keys|randomkey|range|dbsize|memory)$
+  Strings: string|lcs
+  Bitmaps: bitmap
+  HyperLogLog: hyperloglog
+  Hashes: hash\.c|:hscan
+  Lists: types/list
+  Sorted sets: zset|:z
+  Sets: types/set|algebra|:sscan
+  Geospatial indexes: geo
+  Streams: stream/
+  Channels: channels|subscribe|publish
+  Transactions and scripts: :(multi|exec|discard|watch|unwatch|eval.*|script)$
+  Connections and the server: .
+
+differences:
+  range: An extension that returns keys and values in order.
+  scan hscan sscan zscan: Keys, fields and members come in the order of their bytes.
+  hgetall hkeys hvals smembers sunion sinter sdiff: The reply is in the order of the names' bytes.
+  hset hmset hsetnx hincrby hincrbyfloat: A field has at most 1,006 bytes.
+  sadd smove: A member has at most 1,006 bytes.
+  spop srandmember hrandfield: >-
+    Above 256 elements, the choice is uniform only if at least 1/32 of them are requested.
+    Otherwise it depends on how the names are distributed.
+  randomkey: Not uniform above 128 keys.
+  linsert lrem: >-
+    The elements between the change and the nearer end are rewritten, and count against the
+    transaction's limits.
+  sintercard zintercard: "``LIMIT`` does not shorten the work."
+  sort sort_ro: >-
+    ``ALPHA`` compares bytes, whatever the locale. ``BY`` and ``GET`` need read permission for each
+    key that they reach. ``SORT`` needs write permission for its key, or with ``STORE`` for the
+    destination.
+  lcs: The product of the two lengths is at most 16,777,216.
+  object: >-
+    ``ENCODING`` reports what Redis would probably use. ``REFCOUNT`` is 1 and ``IDLETIME`` 0.
+  touch: No time of last access is kept.
+  dump: Redis 7.0 restores the payload, but its bytes differ from Redis's.
+  restore: >-
+    Takes payloads of RDB versions up to 10, except module types and zipmaps. ``IDLETIME`` and
+    ``FREQ`` have no effect. ``Bad data format`` aborts the whole transaction.
+  append setrange setbit bitfield: The whole string is rewritten.
+  pfcount: It never writes; the count is not cached.
+  georadius georadiusbymember georadius_ro georadiusbymember_ro geosearch geosearchstore: >-
+    Unsorted results are in the order of their scores. ``ANY`` does not shorten the work.
+  xadd xtrim: >-
+    ``~`` trims in multiples of 100 entries, or as many as ``LIMIT`` allows. An automatic ID has
+    the time of the grid's hybrid clock.
+  xinfo: "``radix-tree-keys`` and ``radix-tree-nodes`` are derived from the length."
+  xreadgroup xack xclaim xautoclaim xgroup: A change of a group counts as a change of the key for ``WATCH``.
+  acl: Only ``WHOAMI``. Permissions are set with ``xosctl acl``.
+  config: "``SET`` changes only ``notify-keyspace-events``."
+  client: Concerns one node. No ``PAUSE`` or ``TRACKING``.
+  flushdb flushall: Atomic only inside ``MULTI``.
+  swapdb: Limited to the size of a transaction.
