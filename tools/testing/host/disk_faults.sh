@@ -75,7 +75,7 @@ writer_start hang
 run_ok "a sync that hangs is reported" wait_until 60 has_problem disk_stalled
 matches "$(ctl 0 status)" "CRITICAL xosd: a disk sync in $g/0/data has not completed" "by xosctl status"
 run_ok "in the log, after 5 s" grep -q 'has not completed for 5 s' "$g/0/log"
-matches "$(curl -s "http://$addr:9400/")" 'Critical:</span> a disk sync' "on the status page"
+matches "$(curl -s "http://$addr:9400/")" '>CRITICAL</span> [^/]*xosd on m0:</span> a disk sync' "on the status page"
 is "$(curl -s "http://$addr:9400/status.json" | jq -r '.problems[0].name')" disk_stalled "in status.json"
 is "$(healthz) $(metric xos_problem_disk_stalled)" "503 2" "by /healthz and the metrics"
 rm "$XOS_BAD_DISK/hang"
