@@ -107,6 +107,8 @@ static void read_start(struct acl *a)
 	a->op = (struct dht_op){
 		.done = read_done, .ctx = a, .kind = DHT_GET, .key = bytes_of(ACL_KEY, ACL_KEY_LEN)
 	};
+	/* The clients that wait for the rules must not keep them from being read. */
+	a->op.own = true;
 	/* A refresh ends before the cached rules get old, so that no client waits for it. */
 	if (a->known)
 		a->op.timeout_ns = ACL_OLD_NS - ACL_FRESH_NS;

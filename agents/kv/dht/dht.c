@@ -10,7 +10,7 @@
 /* Their numbers have 16 bits. */
 static uint32_t tasks_of(const struct dht_config *cfg)
 {
-	uint32_t n = cfg->ops_max + cfg->ranges_max + DHT_CHUNK_READS;
+	uint32_t n = cfg->ops_max + cfg->ranges_max + DHT_CHUNK_READS + DHT_OWN_READS;
 
 	xassert(cfg->ops_max && cfg->ops_max <= UINT16_MAX);
 	return n < UINT16_MAX ? n : UINT16_MAX;
@@ -143,8 +143,11 @@ int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots)
 
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
-	xassert(op);
-	return dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
+	int err = dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
+
+	if (err == -ENOBUFS && op->kind == DHT_GET && op->own)
+		err = dht_op_begin(dht, op, DHT_SLOTS_OWN);
+	return err;
 }
 
 static struct dht_task *task_find(struct dht *dht, const void *op, const void *lookup)

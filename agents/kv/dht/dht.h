@@ -92,7 +92,7 @@ struct dht_item {
  * @at: get, range: read the snapshot of this time (dht/snapshot.h); 0: what is there now
  * @age: get: the key is read in order to write it, by a transaction of this age, which
  *	takes turns with others (dht/line.h); 0: it is only read
- * @own: range: show the grid's own keys (DHT_RESERVED) too; never for a client
+ * @own: range: show the grid's own keys (DHT_RESERVED) too; get: may use a reserved slot. Not for clients
  * @brief: get, range: of a value above DHT_INLINE_MAX return only the first DHT_BRIEF_LEN bytes.
  *	Without it such a value is alone on its page, and extends the time allowed
  * @status: result:

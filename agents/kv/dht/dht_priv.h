@@ -30,6 +30,8 @@
 
 /* Chunks of large values that a node reads at once. */
 #define DHT_CHUNK_READS 32
+/* Reads of the node itself that start although clients use all their slots. */
+#define DHT_OWN_READS	4
 /* A value up to this length comes from every replica; that is cheaper than a second request. */
 #define DHT_EAGER_MAX	1024
 
@@ -38,8 +40,9 @@
  * @DHT_SLOTS_CLIENTS: operations and lookups
  * @DHT_SLOTS_RANGES: single-key reads within a range read
  * @DHT_SLOTS_CHUNKS: reads of chunks
+ * @DHT_SLOTS_OWN: reads with struct dht_op.own, when the clients' slots are in use
  */
-enum dht_slots { DHT_SLOTS_CLIENTS, DHT_SLOTS_RANGES, DHT_SLOTS_CHUNKS };
+enum dht_slots { DHT_SLOTS_CLIENTS, DHT_SLOTS_RANGES, DHT_SLOTS_CHUNKS, DHT_SLOTS_OWN };
 
 /**
  * enum dht_leg_state - how far the question to one replica class is

@@ -68,8 +68,8 @@ void dht_task_arm(struct dht_task *task)
 
 struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
 {
-	uint32_t chunks = dht->task_n - DHT_CHUNK_READS;
-	const uint32_t first[] = { 0, chunks - dht->cfg.ranges_max, chunks, dht->task_n };
+	uint32_t own = dht->task_n - DHT_OWN_READS, chunks = own - DHT_CHUNK_READS;
+	const uint32_t first[] = { 0, chunks - dht->cfg.ranges_max, chunks, own, dht->task_n };
 
 	for (uint32_t i = first[slots]; i < first[slots + 1]; i++) {
 		struct dht_task *task = &dht->task[i];

@@ -137,6 +137,28 @@ static void test_repair_covers_all_arcs_and_deletes(void **state)
 	WAIT_UNTIL(record_at(lagging, "a").tombstone && stores(lagging, "z", "new"));
 }
 
+/* The permissions are read in this way. */
+static void test_own_read_has_a_slot(void **state)
+{
+	static struct asked clients[9], own;
+
+	start_with_key();
+	delay(ALL, ALL, WIRE_DHT_READ);
+	for (uint32_t i = 0; i < 9; i++) {
+		clients[i].op = (struct dht_op){ .done = on_done,
+						 .ctx = &clients[i],
+						 .key = bytes_str("k") };
+		assert_int_equal(node_op(node_at(0), &clients[i].op), i < 8 ? 0 : -ENOBUFS);
+	}
+	own.op =
+		(struct dht_op){ .done = on_done, .ctx = &own, .key = bytes_str("k"), .own = true };
+	assert_int_equal(node_op(node_at(0), &own.op), 0);
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(own.done);
+	assert_string_equal(own.value, "old");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -147,6 +169,7 @@ int main(void)
 		SCENARIO(test_range_prefers_tombstone),
 		SCENARIO(test_snapshot_waits_for_decision),
 		SCENARIO(test_repair_covers_all_arcs_and_deletes),
+		SCENARIO(test_own_read_has_a_slot),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
