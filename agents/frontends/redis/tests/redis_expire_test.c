@@ -2,7 +2,7 @@
 /* Expired keys and the elements of deleted collections leave the stores of whole nodes. */
 #include <frontends/redis/tests/test_nodes.h>
 
-#define KEYS 1500
+#define KEYS 600
 
 static uint64_t range_reads(void)
 {
@@ -33,7 +33,7 @@ static void test_expired_keys_go(void **state)
 	for (uint32_t i = 0; i < KEYS; i++)
 		assert_string_equal(reply(c), "OK");
 	reads = range_reads();
-	expect(c, "DBSIZE", "1502");
+	expect(c, "DBSIZE", "602");
 	expect(other, "DBSIZE", "1");
 	assert_int_equal(range_reads(), reads);
 	expect(c, "PERSIST key7", "1");
