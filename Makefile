@@ -53,7 +53,7 @@ PKGS    := libmnl libuv gnutls nettle sqlite3 liburcu libcap-ng libseccomp
 ifneq ($(MAKECMDGOALS),help)
 PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
 # http-parser has no .pc file, and only vnoded uses it.
-PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -Wl,--no-as-needed
+PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson -Wl,--no-as-needed
 endif
 
 WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \

@@ -135,6 +135,7 @@ messages:
       - { name: query, type: string, max-len: 4096, required: true, doc: "Expression over the attributes of machines." }
       - { name: space, type: string, max-len: dctl-space-max, required: true, doc: Namespace. }
       - { name: where, type: string, max-len: 4096, required: true, doc: "Expression and clauses over their records." }
+      - { name: user, type: string, max-len: 63, doc: "Check permissions for this user instead of the client; only administrators may set it." }
 
   - name: dctl-update
     doc: >-

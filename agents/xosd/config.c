@@ -140,6 +140,8 @@ const struct config_option xosd_options[] = {
 	  "loopback address for the status pages and metrics without TLS"),
 	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
 	  "port for HTTP without TLS; 0 disables the listener"),
+	O("http", "plain-api", CONFIG_BOOL, http_plain_api, "no", 0, 0, NULL,
+	  "let every local user use the HTTP API without TLS, as the user default; implied if the Redis port has no password"),
 	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
 	  "address for the status pages and metrics with TLS; clients need a certificate (role"
 	  " client or admin)"),

@@ -36,6 +36,7 @@
  * @user_bytes: of its requests and replies a second; 0: no limit
  * @http_listen: address of the status pages
  * @http_port: port for them; 0: there are none
+ * @http_plain_api: serve the whole API on that port
  * @tls_names: further names for the server certificate
  * @http_tls_listen: address of them with TLS
  * @http_tls_port: port for that; 0: there are none
@@ -93,6 +94,7 @@ struct xosd_config {
 	uint64_t user_bytes;
 	char http_listen[CONFIG_TEXT_MAX];
 	uint64_t http_port;
+	bool http_plain_api;
 	struct config_list tls_names;
 	char http_tls_listen[CONFIG_TEXT_MAX];
 	uint64_t http_tls_port;

@@ -32,6 +32,7 @@
 #include "tls_names.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
+#include <frontends/http/api/api.h>
 #include <frontends/http/status.h>
 
 /* The attributes of the machine are read again so often. */
@@ -70,6 +71,7 @@ struct xosd {
 	struct control_server *control;
 	struct redis_server *redis;
 	struct pages *pages;
+	struct api *api;
 	char control_path[AGENT_PATH_MAX];
 };
 
@@ -497,6 +499,20 @@ static int setup_redis(struct xosd *x)
 	return 0;
 }
 
+static struct api *create_api(struct xosd *x)
+{
+	const struct xosd_config *config = &x->config;
+	/* Such a port already gives every local user the permissions of "default". */
+	bool open_redis = *config->redis_listen && config->redis_port && !*config->redis_password;
+	const struct api_config c = { .requests = &x->requests,
+				      .plain = config->http_plain_api || open_redis,
+				      .quota = { .connections = (uint32_t)config->user_connections,
+						 .requests = config->user_requests,
+						 .bytes = config->user_bytes } };
+
+	return api_create(&c);
+}
+
 /* The status pages and metrics, when the configuration wants them. */
 static int setup_pages(struct xosd *x)
 {
@@ -512,6 +528,11 @@ static int setup_pages(struct xosd *x)
 	xassert(!xos_addr_parse(config->http_listen, (uint16_t)config->http_port, &c.addr));
 	xassert(!xos_addr_parse(config->http_tls_listen, (uint16_t)config->http_tls_port,
 				&c.tls_addr));
+	x->api = create_api(x);
+	if (!x->api)
+		return agent_fail_errno("http", -ENOMEM);
+	c.api = api_serve;
+	c.api_ctx = x->api;
 	if (pages_create(&c, &x->pages, reason))
 		return agent_fail("http", reason);
 	x->requests.pages = x->pages;
@@ -529,6 +550,7 @@ static void read_again(void *ctx)
 static void teardown(struct xosd *x)
 {
 	pages_destroy(x->pages);
+	api_destroy(x->api);
 	redis_server_destroy(x->redis);
 	if (x->control)
 		requests_exit(&x->requests);

@@ -46,6 +46,8 @@ struct control_client {
 	uint8_t *pack;
 	bool large;
 	struct buf arriving;
+	void (*sink)(void *ctx, struct bytes msg);
+	void *sink_ctx;
 };
 
 struct control_server {
@@ -80,7 +82,7 @@ void control_client_put(struct control_client *c)
 
 bool control_client_open(const struct control_client *c)
 {
-	return c->fd >= 0;
+	return c->fd >= 0 || c->sink;
 }
 
 void control_wait_stop(struct control_wait *w)
@@ -236,6 +238,10 @@ int control_send(struct control_client *c, struct bytes msg)
 {
 	int err = 0;
 
+	if (c->sink) {
+		c->sink(c->sink_ctx, msg);
+		return 0;
+	}
 	if (c->fd < 0)
 		return -ECONNRESET;
 	if (c->packed + msg.len > PACK_MAX)
@@ -334,7 +340,7 @@ void control_on_drain(struct control_client *c, struct control_wait *w)
 {
 	xassert(!w->node.next);
 	cds_list_add_tail(&w->node, &c->waits);
-	if (c->fd < 0)
+	if (!control_client_open(c))
 		client_drained(c);
 	else if (!c->queued)
 		env_uv_async_send(c->server->wake);
@@ -576,6 +582,40 @@ static int client_create(struct control_server *s, int fd, const struct ucred *c
 	s->count++;
 	s->counters.accepted++;
 	return 0;
+}
+
+struct control_client *control_local_open(struct control_server *s,
+					  void (*sink)(void *ctx, struct bytes msg), void *ctx)
+{
+	struct control_client *c = malloc(sizeof(*c));
+
+	if (!c)
+		return NULL;
+	*c = (struct control_client){ .server = s,
+				      .refs = 1,
+				      .cred = { .pid = getpid(), .uid = geteuid() },
+				      .fd = -1,
+				      .sink = sink,
+				      .sink_ctx = ctx };
+	CDS_INIT_LIST_HEAD(&c->queue);
+	CDS_INIT_LIST_HEAD(&c->waits);
+	cds_list_add_tail(&c->node, &s->clients);
+	return c;
+}
+
+void control_local_pause(struct control_client *c, bool paused)
+{
+	c->queued = paused;
+	if (!paused && !cds_list_empty(&c->waits))
+		env_uv_async_send(c->server->wake);
+}
+
+void control_local_close(struct control_client *c)
+{
+	c->sink = NULL;
+	cds_list_del(&c->node);
+	client_drained(c);
+	control_client_put(c);
 }
 
 static void listen_again(void *ctx)

@@ -110,6 +110,26 @@ void control_server_destroy(struct control_server *s);
 const struct control_counters *control_counters(const struct control_server *s);
 
 /**
+ * control_local_open() - a client inside the agent, such as a front end for another protocol
+ * @s: server
+ * @sink: gets each message that is sent to the client; must not close it
+ * @ctx: its argument
+ *
+ * It is an administrator, so the front end checks permissions. It passes requests to the
+ * agent's handler itself.
+ *
+ * Return: the client, until control_local_close(); NULL without memory.
+ */
+struct control_client *control_local_open(struct control_server *s,
+					  void (*sink)(void *ctx, struct bytes msg), void *ctx);
+
+/* While a local client is paused, control_on_drain() waits. */
+void control_local_pause(struct control_client *c, bool paused);
+
+/* Disconnect a local client, before its server is destroyed. */
+void control_local_close(struct control_client *c);
+
+/**
  * control_client_get() - keep a client beyond the call
  * @c: client
  *

@@ -5,16 +5,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <common/base/list.h>
 #include <common/net/listener.h>
 #include <common/env/ratelimit.h>
-#include <common/net/guest.h>
+#include <common/net/conn.h>
 #include <common/net/http/web.h>
 
-#define READ_SIZE 4096
 /* A page may load nothing from elsewhere, and runs no inline script. */
 #define POLICY                                                                          \
 	"default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; " \
@@ -25,48 +23,44 @@ struct pages {
 	struct listener listener;
 	struct cds_list_head open;
 	uint32_t count;
+	uint32_t api_count;
+	size_t input;
 	struct pages_counters counters;
 	struct ratelimit limit;
 };
 
 /**
- * struct page - a connection, and the page that it is for
+ * struct page - a connection, and its current request
  * @node: in struct pages.open
  * @s: all pages
- * @guest: TLS; NULL without
- * @poll: watches @fd
- * @timer: ends it
- * @fd: socket
- * @reader: takes the request apart
- * @cancel: gives up what is under way for it; NULL: nothing is
- * @ctx: its argument
+ * @timer: closes it when the client takes too long
+ * @reader: takes requests apart
+ * @cancel: gives up what is under way for the request; NULL: nothing is
+ * @drained: of a stream; else NULL
+ * @ctx: argument of both
+ * @input: bytes of the current request; they count in @s->input
+ * @api: it has made a request of the API, and counts in @s->api_count
+ * @keep: another request may follow this one
  * @bare: only the head of the reply is wanted
- * @asked: the request has come; what follows is not looked at
- * @answered: its reply is in @out
- * @ended: the reply is sent
- * @dead: to be closed now
- * @out: what is to be sent; from the heap
- * @out_at: bytes sent
- * @out_len: bytes there are
+ * @asked: the request has come; what follows waits
+ * @answered: its whole reply is in the output
+ * @conn: socket and TLS
  */
 struct page {
 	struct cds_list_head node;
 	struct pages *s;
-	struct guest *guest;
-	struct env_uv_poll *poll;
 	struct env_timer timer;
-	int fd;
 	struct web_reader *reader;
 	void (*cancel)(void *ctx);
+	void (*drained)(void *ctx);
 	void *ctx;
+	size_t input;
+	bool api;
+	bool keep;
 	bool bare;
 	bool asked;
 	bool answered;
-	bool ended;
-	bool dead;
-	uint8_t *out;
-	size_t out_at;
-	size_t out_len;
+	struct conn conn;
 };
 
 static struct env *env_of(const struct page *p)
@@ -76,85 +70,106 @@ static struct env *env_of(const struct page *p)
 
 static void page_close(struct page *p)
 {
-	env_timer_cancel(env_of(p), &p->timer);
-	env_uv_poll_del(p->poll);
-	close(p->fd);
 	if (p->cancel)
 		p->cancel(p->ctx);
-	guest_free(p->guest);
+	env_timer_cancel(env_of(p), &p->timer);
+	conn_exit(&p->conn);
+	close(p->conn.fd);
 	web_reader_free(p->reader);
+	p->s->input -= p->input;
 	cds_list_del(&p->node);
-	p->s->count--;
-	free(p->out);
+	--*(p->api ? &p->s->api_count : &p->s->count);
 	free(p);
-}
-
-/* The loop looks at it again. */
-static void page_wake(struct page *p)
-{
-	env_uv_poll_events(p->poll, ENV_UV_READ | ENV_UV_WRITE);
-}
-
-static void page_gone(void *ctx)
-{
-	struct page *p = ctx;
-
-	p->dead = true;
-	page_wake(p);
 }
 
 static void page_late(void *ctx)
 {
 	struct page *p = ctx;
+	bool idle = p->api && !p->asked && !web_begun(p->reader);
 
-	p->s->counters.late += !p->ended;
-	page_gone(p);
+	p->s->counters.late += !p->conn.ended && !idle;
+	conn_kill(&p->conn);
 }
 
 /* --- output ---------------------------------------------------------------------------- */
 
-static int out_add(void *ctx, struct bytes data)
+static void page_write(struct page *p, struct bytes data)
 {
-	struct page *p = ctx;
-	uint8_t *out = realloc(p->out, p->out_len + data.len);
-
-	if (!out)
-		return -ENOMEM;
-	memcpy(out + p->out_len, data.data, data.len);
-	p->out = out;
-	p->out_len += data.len;
-	return 0;
-}
-
-static void page_flush(struct page *p)
-{
-	while (p->out_at < p->out_len) {
-		ssize_t n = send(p->fd, p->out + p->out_at, p->out_len - p->out_at,
-				 MSG_NOSIGNAL | MSG_DONTWAIT);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0) {
-			p->dead = p->dead || errno != EAGAIN;
-			return;
-		}
-		p->out_at += (size_t)n;
-	}
-	/* To close it while its client still sends would take the reply away (RFC 9112, 9.6). */
-	if (p->answered && !p->ended) {
-		p->ended = true;
-		shutdown(p->fd, SHUT_WR);
-	}
+	conn_write(&p->conn, data);
+	conn_wake(&p->conn);
+	if (!env_timer_armed(&p->timer))
+		env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
 }
 
 static void page_say(struct page *p, struct bytes data)
 {
-	int err = p->guest ? guest_write(p->guest, data) : out_add(p, data);
-
+	page_write(p, data);
 	p->cancel = NULL;
+	p->drained = NULL;
 	p->answered = true;
-	p->dead = p->dead || err;
-	page_wake(p);
+}
+
+const struct web_request *page_request(const struct page *page)
+{
+	return web_request(page->reader);
+}
+
+const struct cert_who *page_who(const struct page *page)
+{
+	return page->conn.guest ? guest_who(page->conn.guest) : NULL;
+}
+
+void page_respond(struct page *page, int status, const char *type, struct bytes data)
+{
+	const struct web_reply reply = { .status = status,
+					 .type = type,
+					 .data = data,
+					 .keep = page->keep,
+					 .bare = true,
+					 .retry = status == 429 || status == 503 };
+	uint8_t head[WEB_REPLY_MAX];
+	struct buf b = buf_of(head, sizeof(head));
+
+	web_reply_write(&reply, &b);
+	if (!page->bare)
+		page_write(page, buf_bytes(&b));
+	page_say(page, page->bare ? buf_bytes(&b) : data);
+}
+
+void page_stream_begin(struct page *page, const char *type, void (*drained)(void *ctx))
+{
+	char head[WEB_REPLY_MAX];
+
+	snprintf(head, sizeof(head),
+		 "HTTP/1.1 200 OK\r\nContent-Type: %s\r\nTransfer-Encoding: chunked\r\n"
+		 "Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n"
+		 "Connection: close\r\n\r\n",
+		 type);
+	page->keep = false;
+	page->drained = drained;
+	page_write(page, bytes_str(head));
+}
+
+void page_stream_write(struct page *page, struct bytes data)
+{
+	char size[24];
+
+	if (!data.len)
+		return;
+	snprintf(size, sizeof(size), "%zx\r\n", data.len);
+	page_write(page, bytes_str(size));
+	page_write(page, data);
+	page_write(page, bytes_str("\r\n"));
+}
+
+bool page_stream_busy(const struct page *page)
+{
+	return conn_output(&page->conn).len;
+}
+
+void page_stream_end(struct page *page)
+{
+	page_say(page, bytes_str("0\r\n\r\n"));
 }
 
 void page_later(struct page *page, void (*cancel)(void *ctx), void *ctx)
@@ -193,82 +208,128 @@ void page_refuse(struct page *page, int status, const char *why)
 	struct buf b = buf_of(room, sizeof(room));
 
 	page->s->counters.refused++;
+	page->keep = false;
 	web_fault_write(&reply, &fault, &b);
 	page_say(page, buf_bytes(&b));
 }
 
 /* --- input ----------------------------------------------------------------------------- */
 
+/* Long polls and streams of the API must not use up the connections that monitoring needs. */
+static void api_asked(struct page *p, const struct web_request *q, struct bytes path)
+{
+	struct pages *s = p->s;
+
+	if (!p->api && s->api_count == PAGES_API_CLIENTS_MAX) {
+		s->counters.full++;
+		page_refuse(p, 503, "the API has too many connections; use another node");
+		return;
+	}
+	s->count -= !p->api;
+	s->api_count += !p->api;
+	p->api = true;
+	p->keep = q->keep;
+	env_timer_cancel(env_of(p), &p->timer);
+	s->config.api(s->config.api_ctx, p, path);
+}
+
 static void page_asked(struct page *p, const struct web_request *q)
 {
 	const struct pages_config *c = &p->s->config;
+	bool tls = p->conn.guest, api;
 	struct web_fault f;
 	struct bytes path;
 
 	p->bare = q->verb == WEB_HEAD;
-	if (!web_page_of(q, !p->guest, &path, &f))
+	p->keep = false;
+	api = c->api && bytes_has_prefix(q->target, bytes_str(PAGES_API));
+	if (api ? !web_api_of(q, tls, &path, &f) : !web_page_of(q, !tls, &path, &f))
 		page_refuse(p, f.status, f.why);
-	else if (p->guest && !guest_who(p->guest) && !bytes_eq(path, bytes_str(PAGES_HEALTH)))
+	else if (tls && !page_who(p) && !bytes_eq(path, bytes_str(PAGES_HEALTH)))
 		page_refuse(p, 403, "a client certificate is required");
+	else if (api)
+		api_asked(p, q, path);
 	else
 		c->show(c->ctx, p, path);
 }
 
-static int page_input(void *ctx, struct bytes data)
+/* Short requests are always served. Return: true if this one was refused for its size. */
+static bool is_excessive(struct page *p, size_t more)
 {
-	struct page *p = ctx;
-	enum web_result state;
-	size_t used;
-
-	if (p->asked)
-		return 0;
-	state = web_read(p->reader, data, &used);
-	if (state == WEB_MORE)
-		return 0;
-	p->asked = true;
-	if (state == WEB_READY)
-		page_asked(p, web_request(p->reader));
-	else
-		page_refuse(p, web_reader_fault(p->reader)->status,
-			    web_reader_fault(p->reader)->why);
-	return 0;
+	p->input += more;
+	p->s->input += more;
+	if (p->input <= PAGES_ANONYMOUS_MAX)
+		return false;
+	if (p->conn.guest && !page_who(p))
+		page_refuse(p, 403, "a client certificate is required");
+	else if (p->s->input > PAGES_INPUT_MAX)
+		page_refuse(p, 503, "too many large requests are in progress; try again");
+	p->asked = p->answered;
+	return p->answered;
 }
 
-static void page_read(struct page *p)
+static void page_input(struct page *p)
 {
-	uint8_t data[READ_SIZE];
-	ssize_t n = recv(p->fd, data, sizeof(data), MSG_DONTWAIT);
+	size_t used;
+	enum web_result state = web_read(p->reader, conn_input(&p->conn), &used);
 
-	if (n < 0 && (errno == EAGAIN || errno == EINTR))
+	conn_consume(&p->conn, used);
+	if (is_excessive(p, used))
 		return;
-	if (n <= 0)
-		p->dead = true;
-	else if (!p->guest)
-		page_input(p, bytes_of(data, (size_t)n));
-	else if (!p->ended && guest_feed(p->guest, bytes_of(data, (size_t)n)))
-		p->dead = true;
+	p->asked = state != WEB_MORE;
+	if (state == WEB_READY)
+		page_asked(p, web_request(p->reader));
+	else if (state == WEB_BAD)
+		page_refuse(p, web_reader_fault(p->reader)->status,
+			    web_reader_fault(p->reader)->why);
+	else if (web_expects(p->reader))
+		page_write(p, bytes_str("HTTP/1.1 100 Continue\r\n\r\n"));
+}
+
+static void page_flush(struct page *p)
+{
+	size_t before = conn_output(&p->conn).len;
+
+	conn_flush(&p->conn);
+	if (p->conn.dead || conn_output(&p->conn).len == before)
+		return;
+	if (p->api && p->asked)
+		env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
+	if (conn_output(&p->conn).len)
+		return;
+	if (p->api && p->asked && !p->answered)
+		env_timer_cancel(env_of(p), &p->timer);
+	if (p->drained) {
+		p->drained(p->ctx);
+	} else if (p->answered && p->keep) {
+		p->asked = false;
+		p->answered = false;
+		p->s->input -= p->input;
+		p->input = 0;
+		web_next(p->reader);
+	} else if (p->answered) {
+		conn_end(&p->conn);
+	}
 }
 
 static void page_ready(void *ctx, int events)
 {
 	struct page *p = ctx;
+	struct conn *c = &p->conn;
 
-	if (events & ENV_UV_READ)
-		page_read(p);
-	/* Also when it is refused: an alert of TLS may say why. */
+	if (events & ENV_UV_READ && conn_can_read(c))
+		conn_read(c);
+	if (!p->asked && !c->dead && conn_input(c).len)
+		page_input(p);
 	page_flush(p);
-	if (p->dead)
+	if (c->dead) {
 		page_close(p);
-	else
-		env_uv_poll_events(p->poll, p->out_at < p->out_len ? ENV_UV_READ | ENV_UV_WRITE :
-								     ENV_UV_READ);
-}
-
-static int page_begin_tls(struct page *p, const struct xos_addr *from)
-{
-	const struct guest_owner owner = { out_add, page_input, page_gone, p };
-
-	return guest_new(p->s->config.secure, from, &owner, &p->guest);
+		return;
+	}
+	conn_watch(c, conn_can_read(c), conn_output(c).len);
+	/* The next request has arrived already. */
+	if (!p->asked && conn_input(c).len)
+		conn_wake(c);
 }
 
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
@@ -280,7 +341,7 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 	if (s->count < PAGES_CLIENTS_MAX)
 		p = calloc(1, sizeof(*p));
 	if (p)
-		p->reader = web_reader_new(0);
+		p->reader = web_reader_new(s->config.api ? PAGES_BODY_MAX : 0);
 	if (!p || !p->reader) {
 		s->counters.full++;
 		ratelimit_refused(&s->limit, env_uv_env(s->config.env), xos_addr_format(from, text),
@@ -290,13 +351,12 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 		return;
 	}
 	p->s = s;
-	p->fd = fd;
+	conn_init(&p->conn, s->config.env, fd, PAGES_OUTPUT_MAX, page_ready, p);
 	p->timer = (struct env_timer){ .fire = page_late, .ctx = p };
 	cds_list_add_tail(&p->node, &s->open);
 	s->count++;
 	env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
-	if ((tls && page_begin_tls(p, from)) ||
-	    env_uv_poll_add(s->config.env, fd, ENV_UV_READ, page_ready, p, &p->poll))
+	if ((tls && conn_tls(&p->conn, s->config.secure, from)) || conn_start(&p->conn))
 		page_close(p);
 	else
 		s->counters.accepted++;

@@ -6,6 +6,9 @@
  * only, and one with TLS, where a client shows a certificate of the role client or admin.
  * Without one it is told PAGES_HEALTH and nothing else, so that a load balancer can ask.
  * A connection has one request, GET or HEAD, and is closed when it was answered.
+ *
+ * An agent may also have an API below PAGES_API. Its requests may be POST, its responses may be
+ * streams, and its connections stay open. Browsers can reach it only from the agent's own pages.
  */
 #ifndef _XOS_DAEMON_PAGES_H
 #define _XOS_DAEMON_PAGES_H
@@ -13,19 +16,32 @@
 #include <common/base/addr.h>
 #include <common/base/bytes.h>
 #include <common/env/env_uv.h>
+#include <common/net/http/web.h>
+#include <common/secure/pki/cert.h>
 #include <common/secure/secure.h>
 
 /* Connections at once; further ones are closed. */
-#define PAGES_CLIENTS_MAX 64
+#define PAGES_CLIENTS_MAX     64
 /* A connection lasts at most so long, handshake, answer and all. */
-#define PAGES_TIME_NS	  (20 * ENV_SEC)
+#define PAGES_TIME_NS	      (20 * ENV_SEC)
 /* Bytes of a page. */
-#define PAGES_SIZE_MAX	  (4 * 1024 * 1024)
-#define PAGES_REASON_MAX  256
-#define PAGES_HEALTH	  "/healthz"
+#define PAGES_SIZE_MAX	      (4 * 1024 * 1024)
+/* Connections of the API; they do not count against PAGES_CLIENTS_MAX. */
+#define PAGES_API_CLIENTS_MAX 128
+/* Bytes of a request to the API, of all requests together, and of one without credentials. */
+#define PAGES_BODY_MAX	      (24UL * 1024 * 1024)
+#define PAGES_INPUT_MAX	      (96UL * 1024 * 1024)
+#define PAGES_ANONYMOUS_MAX   (64UL * 1024)
+/* Bytes of the output that waits for one client. */
+#define PAGES_OUTPUT_MAX      (256UL * 1024 * 1024)
+#define PAGES_API	      "/v1/"
+#define PAGES_REASON_MAX      256
+#define PAGES_HEALTH	      "/healthz"
 
 #define PAGE_HTML	 "text/html; charset=utf-8"
 #define PAGE_JSON	 "application/json"
+#define PAGE_NDJSON	 "application/x-ndjson"
+#define PAGE_PROBLEM	 "application/problem+json"
 #define PAGE_TEXT	 "text/plain; charset=utf-8"
 #define PAGE_OPENMETRICS "application/openmetrics-text; version=1.0.0; charset=utf-8"
 #define PAGE_PROMETHEUS	 "text/plain; version=0.0.4; charset=utf-8"
@@ -42,6 +58,8 @@ struct page;
  * @show: asked for the page of a path ("/metrics"), which is valid during the call; answers
  *	with page_show() or page_refuse(), at once or later
  * @ctx: its argument
+ * @api: as @show, for paths below PAGES_API; it has no time limit. NULL: there is no API
+ * @api_ctx: its argument
  */
 struct pages_config {
 	struct env_uv *env;
@@ -50,6 +68,8 @@ struct pages_config {
 	struct xos_addr tls_addr;
 	void (*show)(void *ctx, struct page *page, struct bytes path);
 	void *ctx;
+	void (*api)(void *ctx, struct page *page, struct bytes path);
+	void *api_ctx;
 };
 
 /**
@@ -126,5 +146,32 @@ void page_show(struct page *page, int status, const char *type, struct bytes dat
  * @why: for people
  */
 void page_refuse(struct page *page, int status, const char *why);
+
+/* The request, valid until it is answered. */
+const struct web_request *page_request(const struct page *page);
+
+/* The client's certificate; NULL on the port without TLS. */
+const struct cert_who *page_who(const struct page *page);
+
+/* As page_show(), for the API: without its limit of size. */
+void page_respond(struct page *page, int status, const char *type, struct bytes data);
+
+/**
+ * page_stream_begin() - respond with status 200 and a body of unknown length
+ * @page: request of the API, after page_later()
+ * @type: media type
+ * @drained: called with the argument of page_later() whenever all output has been sent
+ *
+ * A client that takes no output for PAGES_TIME_NS is disconnected.
+ */
+void page_stream_begin(struct page *page, const char *type, void (*drained)(void *ctx));
+
+void page_stream_write(struct page *page, struct bytes data);
+
+/* Is output waiting for the client? */
+bool page_stream_busy(const struct page *page);
+
+/* End the body; @page is not to be used any more. */
+void page_stream_end(struct page *page);
 
 #endif

@@ -26,6 +26,20 @@
 #define REQUESTS_MAX 256
 
 /**
+ * struct api_counters - of the HTTP API, since start
+ * @requests: Requests to the HTTP API.
+ * @failed: Requests to the HTTP API that ended with an error.
+ * @denied: Requests to the HTTP API that the user's permissions did not allow.
+ * @throttled: Requests to the HTTP API refused because of the user's quota.
+ */
+struct api_counters {
+	uint64_t requests;
+	uint64_t failed;
+	uint64_t denied;
+	uint64_t throttled;
+};
+
+/**
  * struct requests - what requests need, filled by main
  * @env: event loop
  * @node: ring node
@@ -38,6 +52,7 @@
  * @store: store of the node
  * @redis: server of the Redis protocol; NULL: none
  * @pages: status pages; NULL: none
+ * @api: counters of the HTTP API
  * @control: control socket, for its counters; set after it was made
  * @config: configuration of the node
  * @attributes: folder of attributes that were given to the node
@@ -62,6 +77,7 @@ struct requests {
 	struct control_server *control;
 	struct redis_server *redis;
 	struct pages *pages;
+	struct api_counters api;
 	const struct node_config *config;
 	char attributes[SECURE_PATH_MAX];
 	void (*attributes_changed)(void *ctx);
@@ -106,6 +122,12 @@ void requests_counters(const struct requests *r, node_counter_fn visit, void *ct
  */
 void requests_status(const struct requests *r, const struct ring_walk *walk,
 		     struct wire_ctl_status_item *out);
+
+#define WHERE_TEXT_MAX (2 * QUERY_TEXT_MAX + 8)
+struct wire_dctl_select;
+
+/* Both steps of a dctl-select as one query, in @out. */
+struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WHERE_TEXT_MAX]);
 
 /**
  * requests_exit() - give all requests up, before the node and the control socket go

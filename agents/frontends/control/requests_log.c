@@ -207,6 +207,10 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "roster", &all->roster->count, walks);
 	SAY(&req, "roster", &all->roster->count, malformed);
 	SAY(&req, "roster", &all->roster->count, full);
+	SAY(&req, "api", &all->api, requests);
+	SAY(&req, "api", &all->api, failed);
+	SAY(&req, "api", &all->api, denied);
+	SAY(&req, "api", &all->api, throttled);
 	SAY(&req, "lookup", all->lookup, answered);
 	SAY(&req, "lookup", all->lookup, unknown);
 	SAY(&req, "lookup", all->lookup, malformed);

@@ -18,24 +18,19 @@
 #include <common/base/assert.h>
 #include <directory/directory.h>
 
-/* A machine that the first step found, and what it showed of itself. */
-struct candidate {
-	struct env_peer peer;
-	char name[FORWARD_NAME_MAX];
-	uint8_t show_len;
-	char show[FOUND_SHOW_MAX];
-	bool given;
-};
+#include "where_join.h"
 
 struct where_request {
 	struct request req;
 	struct select_op select;
 	struct directory_op op;
+	struct where_join join;
 	struct bytes query;
 	bool looking;
 	uint32_t where_at;
-	struct buf joined;
-	uint8_t joined_text[2 * QUERY_TEXT_MAX + 8];
+	struct bytes joined;
+	uint8_t joined_text[WHERE_TEXT_MAX];
+	char user[DIR_USER_MAX + 1];
 	struct candidate *v;
 	uint32_t n;
 	uint32_t room;
@@ -47,7 +42,9 @@ static void cancel_where(struct request *req)
 {
 	struct where_request *w = (struct where_request *)req;
 
-	if (w->looking)
+	if (w->join.state)
+		where_join_stop(&w->join);
+	else if (w->looking)
 		directory_cancel(req->all->directory, &w->op);
 	else
 		select_cancel(req->all->select, &w->select);
@@ -66,13 +63,6 @@ static int by_identity(const void *a, const void *b)
 {
 	return xos_id_cmp(&((const struct candidate *)a)->peer.id,
 			  &((const struct candidate *)b)->peer.id);
-}
-
-static struct candidate *find(struct where_request *w, const struct xos_id *id)
-{
-	struct candidate key = { .peer.id = *id };
-
-	return w->n ? bsearch(&key, w->v, w->n, sizeof(*w->v), by_identity) : NULL;
 }
 
 static void machine_found(struct select_op *op, const struct found *f)
@@ -101,16 +91,17 @@ static void machine_found(struct select_op *op, const struct found *f)
 
 static bool wanted(struct directory_op *op, const struct xos_id *provider)
 {
-	return find(op->ctx, provider) != NULL;
+	struct where_request *w = op->ctx;
+
+	return candidate_find(w->v, w->n, provider) != NULL;
 }
 
 /* What the machine shows of itself, then what the directory does, as far as there is room. */
-static void record_found(struct directory_op *op, const struct directory_item *item)
+static void say_machine(struct directory_op *op, struct candidate *c, const struct attr_set *more)
 {
 	struct wire_ctl_shown shown[QUERY_SHOW_MAX];
 	char text[QUERY_SHOW_MAX][DIR_VALUE_MAX + 1];
 	struct where_request *w = op->ctx;
-	struct candidate *c = find(w, &item->provider);
 	const char *value = c->show, *end = c->show + c->show_len;
 	uint32_t n = 0;
 
@@ -125,15 +116,23 @@ static void record_found(struct directory_op *op, const struct directory_item *i
 						    .value = bytes_of(value, len) };
 		value += value + len < end ? len + 1 : len;
 	}
-	for (uint32_t i = 0; op->shows && i < item->attrs->n && n < QUERY_SHOW_MAX; i++, n++) {
+	for (uint32_t i = 0; more && i < more->n && n < QUERY_SHOW_MAX; i++, n++) {
 		struct attr a;
 
-		attr_set_at(item->attrs, i, &a);
+		attr_set_at(more, i, &a);
 		shown[n].name = a.name;
 		shown[n].value = bytes_of(text[n], attr_format(&a, text[n], sizeof(text[n])));
 	}
 	REQUEST_SAY(&w->req, ctl_select_item, .id = c->peer.id, .addr = c->peer.addr,
 		    .machine = bytes_str(c->name), .shown = { .v = shown, .n = n });
+}
+
+static void record_found(struct directory_op *op, const struct directory_item *item)
+{
+	struct where_request *w = op->ctx;
+
+	say_machine(op, candidate_find(w->v, w->n, &item->provider),
+		    op->shows ? item->attrs : NULL);
 }
 
 /* The warnings of both steps. */
@@ -154,6 +153,9 @@ static void records_done(struct directory_op *op)
 	char text[2 * NOTES_TEXT_MAX];
 	struct bytes warnings = warnings_of(w, text);
 
+	/* "count" gives no machines. */
+	if (!w->given && !op->status)
+		w->given = op->count;
 	if (!op->status || op->status == -ENOENT)
 		REQUEST_SAY(&w->req, ctl_select_summary,
 			    .outcome = bytes_str(partial ? "partial" :
@@ -163,13 +165,13 @@ static void records_done(struct directory_op *op)
 			    .missing = w->select.missing, .has_missing = true,
 			    .matched = op->matched, .has_matched = op->matched != w->given,
 			    .warnings = warnings, .has_warnings = warnings.len != 0);
-	where_end(w, op->status, request_dir_text(op->status));
+	where_end(w, op->status, *w->join.error ? w->join.error : request_dir_text(op->status));
 }
 
 /* Continue as one query. */
 static void run_joined(struct where_request *w)
 {
-	request_select(w->req.all, w->req.client, w->req.seq, buf_bytes(&w->joined), w->where_at);
+	request_select(w->req.all, w->req.client, w->req.seq, w->joined, w->where_at);
 	free(w->v);
 	request_free(&w->req);
 }
@@ -183,35 +185,57 @@ static bool chooses(struct bytes text, struct query *q)
 	       (q->limit || q->min || q->orders_n || q->prefers_n || q->spread.len || q->same.len);
 }
 
+struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WHERE_TEXT_MAX])
+{
+	struct buf b = buf_of(out, WHERE_TEXT_MAX);
+
+	buf_append(&b, m->query.data, m->query.len);
+	buf_append(&b, " where ", strlen(" where "));
+	buf_append(&b, m->where.data, m->where.len);
+	return buf_bytes(&b);
+}
+
 /* Set @w->joined if the steps can be one query. Return: true if they cannot be two. */
 static bool join(struct where_request *w, const struct wire_dctl_select *m)
 {
-	struct buf b = buf_of(w->joined_text, sizeof(w->joined_text));
+	struct bytes text = request_where_text(m, w->joined_text);
 	struct query_error why;
 	struct query q;
 	bool only;
 
 	if (!bytes_eq(m->space, bytes_str(DIR_NODES)))
 		return false;
-	buf_append(&b, m->query.data, m->query.len);
-	buf_append(&b, " where ", strlen(" where "));
-	for (size_t i = 0; i < b.len; i++)
-		w->where_at += (b.data[i] & 0xc0) != 0x80;
-	buf_append(&b, m->where.data, m->where.len);
-	only = !query_parse(buf_bytes(&b), &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN);
+	for (size_t i = 0; i < text.len - m->where.len; i++)
+		w->where_at += (text.data[i] & 0xc0) != 0x80;
+	only = !query_parse(text, &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN);
 	only = only || (!query_parse(m->query, &q, &why) && q.mode != QUERY_FIND);
 	if (only || !chooses(m->query, &q))
-		w->joined = b;
+		w->joined = text;
 	return only;
+}
+
+static void query_records(struct directory_op *op)
+{
+	struct where_request *w = op->ctx;
+	char text[QUERY_ERROR_MAX + 32];
+	struct query_error why;
+	int err;
+
+	w->looking = true;
+	err = directory_start(w->req.all->directory, op, &why);
+	if (err == -EINVAL) {
+		memcpy(text, "where: ", 7);
+		query_error_format(&why, text + 7, sizeof(text) - 7);
+		where_end(w, err, text);
+	} else if (err) {
+		where_end(w, err, "the directory has too many operations in flight");
+	}
 }
 
 /* The second step. */
 static void machines_done(struct select_op *op)
 {
 	struct where_request *w = op->ctx;
-	char text[QUERY_ERROR_MAX + 32];
-	struct query_error why;
-	int err;
 
 	if (op->status) {
 		where_end(w, op->status, "fewer machines match, or are free, than are needed");
@@ -223,15 +247,14 @@ static void machines_done(struct select_op *op)
 	}
 	if (w->n)
 		qsort(w->v, w->n, sizeof(*w->v), by_identity);
-	w->looking = true;
-	err = directory_start(w->req.all->directory, &w->op, &why);
-	if (err == -EINVAL) {
-		memcpy(text, "where: ", 7);
-		query_error_format(&why, text + 7, sizeof(text) - 7);
-		where_end(w, err, text);
-	} else if (err) {
-		where_end(w, err, "the directory has too many operations in flight");
-	}
+	w->join = (struct where_join){ .all = w->req.all,
+				       .first = w->query,
+				       .op = &w->op,
+				       .v = w->v,
+				       .n = w->n,
+				       .found = say_machine,
+				       .needless = query_records };
+	where_join_start(&w->join);
 }
 
 void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg)
@@ -259,6 +282,8 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 				       .space = m.space,
 				       .text = m.where };
 	w->query = m.query;
+	if (!request_dir_user(&w->req, m.user, w->user, &w->op))
+		return;
 	if (join(w, &m)) {
 		run_joined(w);
 		return;
@@ -272,8 +297,10 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 		where_end(w, err, NULL);
 	} else if (w->select.mode != QUERY_FIND || w->select.claims) {
 		select_cancel(all->select, &w->select);
-		where_end(w, -EINVAL,
-			  w->select.claims ? "'claim' does not go together with 'from'" :
-					     "'count' and 'explain' must follow 'where'");
+		where_end(
+			w, -EINVAL,
+			w->select.claims ?
+				"'claim' does not go together with 'from'; provide the records in the namespace nodes, or claim the result with 'machine in (...)'" :
+				"'count' and 'explain' must follow 'where'");
 	}
 }

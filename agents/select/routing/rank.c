@@ -164,6 +164,19 @@ bool rank_group(const struct query *q, const struct attr_set *set, const struct 
 	return true;
 }
 
+void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e)
+{
+	struct attr a;
+
+	for (uint32_t i = 0; i < q->show_n; i++) {
+		size_t room = sizeof(e->show) - e->show_len - (q->show_n - 1 - i);
+
+		if (attr_set_get(set, query_word(q, &q->show[i]), &a))
+			e->show_len += attr_format(&a, e->show + e->show_len, room);
+		e->show[e->show_len++] = 0;
+	}
+}
+
 /* --- order ---------------------------------------------------------------------------- */
 
 int rank_cmp(const struct found *a, const struct found *b)

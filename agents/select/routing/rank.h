@@ -64,6 +64,9 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 bool rank_group(const struct query *q, const struct attr_set *set, const struct query_word *w,
 		uint64_t *out);
 
+/* Append the values after "show" to @e->show, each with a NUL, cut to fit. */
+void rank_show(const struct query *q, const struct attr_set *set, struct found_extra *e);
+
 /**
  * rank_cmp() - order of two machines: by key, then by identity
  * @a: machine

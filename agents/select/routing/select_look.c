@@ -80,19 +80,6 @@ static bool accepts(struct select *s, const struct query *q)
 	return false;
 }
 
-static void show(const struct query *q, const struct attr_set *set, struct found_extra *e)
-{
-	struct attr a;
-
-	for (uint32_t i = 0; i < q->show_n; i++) {
-		size_t room = sizeof(e->show) - e->show_len - (q->show_n - 1 - i);
-
-		if (attr_set_get(set, query_word(q, &q->show[i]), &a))
-			e->show_len += attr_format(&a, e->show + e->show_len, room);
-		e->show[e->show_len++] = 0;
-	}
-}
-
 /* Is this machine behind the one where the last answer ended? */
 static bool behind(const struct query *q, const struct found *self)
 {
@@ -148,7 +135,7 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 	self.extra = &e;
 	if (!behind(q, &self))
 		return true;
-	show(q, set, &e);
+	rank_show(q, set, &e);
 	if (attr_set_get(&s->attributes, bytes_str("machine"), &a) && a.type == ATTR_STRING &&
 	    a.text.len < FORWARD_NAME_MAX)
 		memcpy(self.name, a.text.data, a.text.len);

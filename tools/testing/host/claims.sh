@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 37
+plan 39
 
 grid_built
 
@@ -34,6 +34,11 @@ wait_until 60 whole
 
 gives "m1 m2" "'where' sees static and dynamic attributes" hosts true where 'queue / speed <= 1 and load1 >= 0'
 gives "m1 m2" "so does the order, in one argument" hosts 'has slots where true order by queue / speed limit 2'
+wait_until 30 ctl 0 dir namespace add offers backend ring
+for i in 0 1 2; do wait_until 30 ctl $i dir provide offers o price=$((i == 1 ? 50 : 40)); done
+gives "m1 m2" "records of any namespace are combined with static attributes" \
+	hosts true from offers where 'price / speed < 3 and kernel > 2.6'
+gives "m2" "also in the clauses" hosts 'has slots' from offers where 'order by price / speed spread rack max 1 limit 1'
 gives "m2" "and the result can be claimed" hosts true where 'queue < 25 order by queue spread rack max 1 limit 1 claim 1h as best'
 gives "m2" "a repeated claim keeps its machine, even if another is better" \
 	hosts true where 'queue > 25 order by speed limit 1 claim 1h as best'

@@ -179,3 +179,31 @@ bool web_page_of(const struct web_request *q, bool local, struct bytes *path, st
 	*path = part_of(q->target, &u, UF_PATH);
 	return true;
 }
+
+static bool is_same_origin(const struct web_request *q, bool tls)
+{
+	struct bytes scheme = bytes_str(tls ? "https://" : "http://"),
+		     origin = q->field[WEB_ORIGIN];
+
+	return bytes_has_prefix(origin, scheme) &&
+	       bytes_eq(bytes_of(origin.data + scheme.len, origin.len - scheme.len),
+			q->field[WEB_HOST]);
+}
+
+bool web_api_of(const struct web_request *q, bool tls, struct bytes *path, struct web_fault *f)
+{
+	struct web_request page = *q;
+
+	page.verb = WEB_GET;
+	page.has[WEB_ORIGIN] = q->has[WEB_ORIGIN] && !is_same_origin(q, tls);
+	if (browses(&page, !tls))
+		return wrong(
+			f, 403,
+			"a page of another origin may not use the API; without TLS, the host must be an address or localhost");
+	return web_page_of(&page, !tls, path, f);
+}
+
+bool web_has_type(const struct web_request *q, const char *type)
+{
+	return is_type(q->field[WEB_CONTENT_TYPE], type);
+}

@@ -218,6 +218,22 @@ bool web_prefers(const struct web_request *q, const char *type, const char *fall
 bool web_page_of(const struct web_request *q, bool local, struct bytes *path, struct web_fault *f);
 
 /**
+ * web_api_of() - which operation of an API is requested
+ * @q: request
+ * @tls: it came over TLS; otherwise Host must be an address or "localhost"
+ * @path: result: path of the target, without the query
+ * @f: result: what is wrong
+ *
+ * A browser may send it only from a page of the same origin.
+ *
+ * Return: true; false with @f.
+ */
+bool web_api_of(const struct web_request *q, bool tls, struct bytes *path, struct web_fault *f);
+
+/* Does the body have this media type, whatever its parameters? */
+bool web_has_type(const struct web_request *q, const char *type);
+
+/**
  * struct web_reply - a reply
  * @status: of HTTP
  * @form: of its data

@@ -493,12 +493,19 @@ static const struct wire_field dctl_select_fields[] = {
 		.offset = offsetof(struct wire_dctl_select, where),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "user",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_dctl_select, user),
+		.has = offsetof(struct wire_dctl_select, has_user),
+	},
 };
 
 const struct wire_set wire_dctl_select_set = {
 	.name = "dctl-select",
 	.fields = dctl_select_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_dctl_select),
 };

@@ -267,6 +267,7 @@ extern const struct wire_set wire_dctl_summary_set;
 #define WIRE_DCTL_SELECT_QUERY_LEN_MAX 4096
 #define WIRE_DCTL_SELECT_SPACE_LEN_MAX 32
 #define WIRE_DCTL_SELECT_WHERE_LEN_MAX 4096
+#define WIRE_DCTL_SELECT_USER_LEN_MAX  63
 
 /**
  * struct wire_dctl_select - Find machines by what they say of themselves, then by what
@@ -275,12 +276,17 @@ extern const struct wire_set wire_dctl_summary_set;
  * @query: Expression over the attributes of machines (at most 4096 bytes, UTF-8)
  * @space: Namespace (at most 32 bytes, UTF-8)
  * @where: Expression and clauses over their records (at most 4096 bytes, UTF-8)
+ * @user: Check permissions for this user instead of the client; only administrators may
+ *   set it (at most 63 bytes, UTF-8)
+ * @has_user: is @user there?
  */
 struct wire_dctl_select {
 	uint32_t seq;
 	struct bytes query;
 	struct bytes space;
 	struct bytes where;
+	struct bytes user;
+	bool has_user;
 };
 
 extern const struct wire_set wire_dctl_select_set;
@@ -782,7 +788,7 @@ static inline int wire_dctl_summary_body_decode(const struct wire_header *h,
 }
 
 /* A whole dctl-select message is never longer. */
-#define WIRE_DCTL_SELECT_SIZE_MAX 8268
+#define WIRE_DCTL_SELECT_SIZE_MAX 8337
 
 extern const struct wire_msg wire_dctl_select_msg;
 

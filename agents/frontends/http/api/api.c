@@ -1,0 +1,457 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A call of the API, from its HTTP request to its response. */
+#include "api_priv.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <common/env/ratelimit.h>
+
+#define FOLLOW_WAIT_MS 15000
+/* A message is at most this many times as long as its JSON, plus what is added here. */
+#define WIRE_GROWTH    8
+#define WIRE_FIXED     4096
+/* Each call has a control client of its own, so one number is enough. */
+#define SEQ	       1
+
+struct api {
+	struct api_config config;
+	struct env *env;
+	void *acl_memory;
+	struct acl *acl;
+	struct cds_list_head waiting;
+	struct quota_users users;
+	struct ratelimit refusals;
+};
+
+/**
+ * struct call - a request in progress
+ * @node: in api.waiting while the permissions are being read
+ * @api: owner
+ * @page: the HTTP request
+ * @route: the operation
+ * @body: the request, parsed
+ * @request: the request, translated
+ * @user: whose quota it uses; NULL for an administrator
+ * @client: stands for the HTTP client before the handlers
+ * @timer: continues after a ctl-done, outside the handler that sent it
+ * @response: collects the items, unless they are streamed
+ * @size: bytes of those items
+ * @status: of the ctl-done, or of a failure here
+ * @streaming: the head of a stream was sent
+ * @blocked: the next request of the stream waits until the client has read the output
+ */
+struct call {
+	struct cds_list_head node;
+	struct api *api;
+	struct page *page;
+	const struct api_route *route;
+	json_t *body;
+	struct api_request request;
+	struct quota_user *user;
+	struct control_client *client;
+	struct env_timer timer;
+	json_t *response;
+	size_t size;
+	int status;
+	bool streaming;
+	bool blocked;
+};
+
+static struct api_counters *counters(const struct api *api)
+{
+	return &api->config.requests->api;
+}
+
+static int http_status(int error)
+{
+	switch (error) {
+	case ENODEV:
+	case ENXIO:
+	case ESRCH:
+		return 404;
+	case EPROTOTYPE:
+		return 405;
+	case ECANCELED:
+	case EALREADY:
+		return 409;
+	case ESTALE:
+		return 410;
+	case E2BIG:
+	case EMSGSIZE:
+		return 413;
+	case EMEDIUMTYPE:
+		return 415;
+	case EUSERS:
+		return 429;
+	case EAGAIN:
+	case EBUSY:
+	case EHOSTUNREACH:
+	case ENOBUFS:
+	case ENOMEM:
+	case ESHUTDOWN:
+	case ETIME:
+		return 503;
+	case EDQUOT:
+		return 507;
+	default:
+		return web_status_of(error);
+	}
+}
+
+static void call_free(void *ctx)
+{
+	struct call *c = ctx;
+
+	if (c->client)
+		control_local_close(c->client);
+	env_timer_cancel(c->api->env, &c->timer);
+	cds_list_del(&c->node);
+	quota_put(&c->api->users, c->user);
+	api_request_free(&c->request);
+	json_decref(c->body);
+	json_decref(c->response);
+	free(c);
+}
+
+/* Serialise and release @v. Return: a line from the heap, or no data without memory. */
+static struct bytes line_of(struct call *c, json_t *v)
+{
+	char *text = v ? json_dumps(v, JSON_COMPACT) : NULL;
+	size_t len = text ? strlen(text) + 1 : 0;
+
+	json_decref(v);
+	if (text)
+		text[len - 1] = '\n';
+	quota_spend(&c->api->users, c->user, 0, len);
+	return bytes_of(text, len);
+}
+
+static void respond(struct call *c, int status, const char *type, json_t *v)
+{
+	struct bytes line = line_of(c, v);
+
+	if (c->streaming) {
+		page_stream_write(c->page, line);
+		page_stream_end(c->page);
+	} else if (line.data) {
+		page_respond(c->page, status, type, line);
+	} else {
+		page_refuse(c->page, 503, "out of memory");
+	}
+	free((void *)line.data);
+	call_free(c);
+}
+
+static void fail(struct call *c, int err)
+{
+	const char *detail = *c->request.error ? c->request.error : strerror(-err);
+	int status = http_status(-err);
+
+	counters(c->api)->failed++;
+	respond(c, status, PAGE_PROBLEM,
+		json_pack("{ss* si ss so}", "type", c->streaming ? "error" : NULL, "status", status,
+			  "error", api_errno_name(-err), "detail", api_text(bytes_str(detail))));
+}
+
+/* --- the response of the handler -------------------------------------------------------- */
+
+static void stream_drained(void *ctx)
+{
+	struct call *c = ctx;
+
+	control_local_pause(c->client, false);
+	if (c->blocked)
+		env_timer_set(c->api->env, &c->timer, quota_wait_ns(&c->api->users, c->user));
+	c->blocked = false;
+}
+
+static int stream_item(struct call *c, const struct api_item *item, struct bytes msg)
+{
+	struct wire_ctl_topic_read *read = c->request.m;
+	json_t *object = json_pack("{ss}", "type", item->name);
+	int err = api_to_json(item->msg, msg, object);
+	struct bytes line = line_of(c, object);
+	struct wire_ctl_topic_next position;
+
+	if (!err && line.data) {
+		if (!c->streaming)
+			page_stream_begin(c->page, PAGE_NDJSON, stream_drained);
+		c->streaming = true;
+		page_stream_write(c->page, line);
+		control_local_pause(c->client, true);
+	}
+	free((void *)line.data);
+	if (c->route->stream == API_FOLLOW && !wire_ctl_topic_next_decode(msg, &position)) {
+		read->confirm = position.next;
+		read->has_confirm = true;
+		read->wait_ms = FOLLOW_WAIT_MS;
+	}
+	return line.len ? err : -ENOMEM;
+}
+
+static int collect_item(struct call *c, const struct api_item *item, struct bytes msg)
+{
+	json_t *object = item->name ? json_object() : c->response;
+
+	c->size += msg.len;
+	if (item->name && json_array_append_new(json_object_get(c->response, item->name), object))
+		return -ENOMEM;
+	if (c->size > API_RESPONSE_MAX)
+		return api_fail(
+			&c->request, -E2BIG,
+			"the response is larger than 32 MiB; request fewer items at a time");
+	return api_to_json(item->msg, msg, object);
+}
+
+static void received(void *ctx, struct bytes msg)
+{
+	struct call *c = ctx;
+	const struct api_item *item = c->route->items, *end = item + API_ITEMS_MAX;
+	struct wire_ctl_done done;
+	struct wire_header h;
+
+	if (c->status || wire_header_decode(msg, &h))
+		return;
+	if (h.type == WIRE_CTL_DONE && !wire_ctl_done_decode(msg, &done)) {
+		c->status = api_fail(&c->request, -(int)done.error, "%.*s", (int)done.text.len,
+				     done.text.len ? (const char *)done.text.data : "");
+		env_timer_set(c->api->env, &c->timer, 0);
+		return;
+	}
+	while (item < end && item->msg && item->msg->type != h.type)
+		item++;
+	if (item == end || !item->msg)
+		return;
+	c->status = c->route->stream ? stream_item(c, item, msg) : collect_item(c, item, msg);
+	if (c->status)
+		env_timer_set(c->api->env, &c->timer, 0);
+}
+
+static void send_request(struct call *c)
+{
+	const struct wire_msg *type = c->route->msg;
+	size_t size = WIRE_GROWTH * page_request(c->page)->body.len + WIRE_FIXED;
+	struct buf b = buf_of(malloc(size), size);
+	int err;
+
+	*(uint32_t *)((uint8_t *)c->request.m + type->set->fields->offset) = SEQ;
+	err = b.data ? wire_encode(type, c->request.m, &b) : -ENOMEM;
+	if (!err)
+		requests_handle(c->api->config.requests, c->client, type->type, buf_bytes(&b), -1);
+	free(b.data);
+	if (err == -EINVAL)
+		api_fail(&c->request, err, "a name or query contains a zero byte");
+	if (err)
+		fail(c, err);
+}
+
+/* --- the request ------------------------------------------------------------------------- */
+
+static void deny(struct call *c, int err)
+{
+	uint32_t more;
+
+	counters(c->api)->denied++;
+	if (ratelimit_ok(&c->api->refusals, env_now(c->api->env), &more))
+		env_log(c->api->env, ENV_WARN, ENV_SUB_CONTROL,
+			"audit: user %s over HTTP: %s, refused; %u more before", c->request.user,
+			c->route->path, more);
+	fail(c, err);
+}
+
+/* A stream is checked again before each of its requests, so a revoked permission ends it. */
+static void check_and_send(struct call *c)
+{
+	struct api_request *r = &c->request;
+	enum acl_state state = r->admin ? ACL_READY : acl_state(c->api->acl);
+	int err = 0;
+
+	if (state == ACL_WAIT) {
+		cds_list_add_tail(&c->node, &c->api->waiting);
+		return;
+	}
+	if (state == ACL_FAILED) {
+		fail(c, api_fail(r, -EAGAIN,
+				 "the permissions cannot be read from the grid; try again"));
+		return;
+	}
+	if (!r->admin)
+		err = c->route->permit ? c->route->permit(r) :
+					 api_fail(r, -EACCES, "only administrators may do this");
+	if (err) {
+		deny(c, err);
+		return;
+	}
+	r->error[0] = 0;
+	send_request(c);
+}
+
+static void permissions_read(void *ctx)
+{
+	struct api *api = ctx;
+	CDS_LIST_HEAD(calls);
+
+	cds_list_splice(&api->waiting, &calls);
+	CDS_INIT_LIST_HEAD(&api->waiting);
+	while (!cds_list_empty(&calls)) {
+		struct call *c = cds_list_first_entry(&calls, struct call, node);
+
+		cds_list_del_init(&c->node);
+		check_and_send(c);
+	}
+}
+
+static void handled(void *ctx)
+{
+	struct call *c = ctx;
+
+	if (c->status)
+		fail(c, c->status);
+	else if (c->route->stream != API_FOLLOW)
+		respond(c, 200, PAGE_JSON, json_incref(c->response));
+	else if (page_stream_busy(c->page))
+		c->blocked = true;
+	else
+		check_and_send(c);
+}
+
+static int parse_body(struct call *c, const struct web_request *q)
+{
+	struct api_request *r = &c->request;
+	json_error_t why;
+
+	/* A browser sends this type to another origin only after a preflight, which is refused. */
+	if (!web_has_type(q, PAGE_JSON))
+		return api_fail(r, -EMEDIUMTYPE, "send the header 'Content-Type: " PAGE_JSON "'");
+	c->body = q->body.len ? json_loadb((const char *)q->body.data, q->body.len,
+					   JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &why) :
+				json_object();
+	if (!c->body && q->body.len)
+		return api_fail(r, -EINVAL, "the body is not JSON: line %d, column %d: %s",
+				why.line, why.column, why.text);
+	if (!json_is_object(c->body))
+		return api_fail(r, -EINVAL, "the body must be a JSON object");
+	return api_from_json(r, c->route, c->body);
+}
+
+static int take_quota(struct call *c, size_t bytes)
+{
+	struct api *api = c->api;
+
+	if (c->request.admin)
+		return 0;
+	c->user = quota_get(&api->users, c->request.user);
+	if (c->user && !quota_wait_ns(&api->users, c->user)) {
+		quota_spend(&api->users, c->user, 1, bytes);
+		return 0;
+	}
+	counters(api)->throttled += c->user != NULL;
+	return api_fail(&c->request, -EUSERS, "user %s has exceeded its quota; try again later",
+			c->request.user);
+}
+
+static int prepare(struct call *c)
+{
+	const struct web_request *q = page_request(c->page);
+	int err = take_quota(c, q->body.len);
+
+	if (!err)
+		err = parse_body(c, q);
+	if (err)
+		return err;
+	if (!page_who(c->page) && !c->api->config.plain && !api_only_looks(c->route, &c->request))
+		return api_fail(
+			&c->request, -EPERM,
+			"without TLS this node only answers queries for machines; use a client certificate, or set 'plain-api = yes' under [http]");
+	c->response = json_object();
+	for (const struct api_item *i = c->route->items; i < c->route->items + API_ITEMS_MAX; i++) {
+		if (i->name && !c->route->stream)
+			json_object_set_new(c->response, i->name, json_array());
+	}
+	c->client = control_local_open(c->api->config.requests->control, received, c);
+	return c->client && c->response ? 0 : -ENOMEM;
+}
+
+static const struct api_route *route_of(struct bytes name)
+{
+	for (const struct api_route *route = api_routes; route->path; route++) {
+		if (bytes_eq(name, bytes_str(route->path)))
+			return route;
+	}
+	return NULL;
+}
+
+void api_serve(void *ctx, struct page *page, struct bytes path)
+{
+	struct bytes name = bytes_of(path.data + strlen(PAGES_API), path.len - strlen(PAGES_API));
+	const struct cert_who *who = page_who(page);
+	struct call *c = calloc(1, sizeof(*c));
+	struct api *api = ctx;
+	int err;
+
+	if (!c) {
+		page_refuse(page, 503, "out of memory");
+		return;
+	}
+	counters(api)->requests++;
+	*c = (struct call){ .api = api, .page = page, .route = route_of(name) };
+	c->timer = (struct env_timer){ .fire = handled, .ctx = c };
+	c->request = (struct api_request){ .acl = api->acl,
+					   .user = who ? who->name : "default",
+					   .admin = who && who->role == SECURE_ROLE_ADMIN };
+	CDS_INIT_LIST_HEAD(&c->node);
+	page_later(page, call_free, c);
+	if (bytes_eq(name, bytes_str("openapi.json"))) {
+		respond(c, 200, PAGE_JSON, api_describe());
+	} else if (!c->route) {
+		fail(c, api_fail(&c->request, -ENXIO,
+				 "no such operation; /v1/openapi.json lists them"));
+	} else if (page_request(page)->verb != WEB_POST) {
+		fail(c, api_fail(&c->request, -EPROTOTYPE, "send a POST with a JSON object"));
+	} else {
+		err = prepare(c);
+		if (err)
+			fail(c, err);
+		else
+			check_and_send(c);
+	}
+}
+
+struct api *api_create(const struct api_config *config)
+{
+	struct acl_config acl = { .env = env_uv_env(config->requests->env),
+				  .dht = node_dht(config->requests->node),
+				  .ready = permissions_read };
+	struct api *api = calloc(1, sizeof(*api));
+	void *memory = calloc(1, acl_arena_size());
+	struct arena arena;
+
+	if (!api || !memory) {
+		free(api);
+		free(memory);
+		return NULL;
+	}
+	*api = (struct api){ .config = *config, .env = acl.env, .acl_memory = memory };
+	acl.ctx = api;
+	arena_init(&arena, memory, acl_arena_size());
+	api->acl = acl_init(&arena, &acl);
+	CDS_INIT_LIST_HEAD(&api->waiting);
+	quota_init(&api->users, api->env, &config->quota, &api->refusals,
+		   &counters(api)->throttled);
+	/* Jansson would read /dev/urandom, which the sandbox forbids. */
+	json_object_seed((size_t)env_random(api->env) | 1);
+	return api;
+}
+
+void api_destroy(struct api *api)
+{
+	if (!api)
+		return;
+	acl_stop(api->acl);
+	quota_exit(&api->users);
+	free(api->acl_memory);
+	free(api);
+}

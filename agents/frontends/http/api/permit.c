@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The permissions that each operation needs: the rules of "xosctl acl", as for Redis clients. */
+#include "api_priv.h"
+
+#include <errno.h>
+#include <nettle/sha2.h>
+#include <string.h>
+
+#include <common/wire/generated/dctl.h>
+#include <common/wire/generated/sctl.h>
+
+/* The claims of a job need the permission to write this prefix followed by its name. */
+#define CLAIM_PREFIX "claim/"
+/* Of a name in an error message. */
+#define SHOWN_MAX    128
+
+static int need(struct api_request *r, enum acl_right right, struct bytes name)
+{
+	const struct acl_rule rule = { .right = right };
+	char text[ACL_RIGHT_MAX];
+
+	if (acl_allows(r->acl, r->user, right, name))
+		return 0;
+	return api_fail(
+		r, -EACCES,
+		"user %s lacks the permission '%s' for '%.*s'; an administrator can grant it with 'xosctl acl'",
+		r->user, acl_right_text(&rule, text),
+		(int)(name.len < SHOWN_MAX ? name.len : SHOWN_MAX),
+		name.len ? (const char *)name.data : "");
+}
+
+/* Only the Redis front end counts items, so the API must not be a way around a quota. */
+static int need_add(struct api_request *r, struct bytes key)
+{
+	uint32_t at = 0;
+
+	if (need(r, ACL_WRITE, key))
+		return -EACCES;
+	if (!acl_quota(r->acl, r->user, key, &at))
+		return 0;
+	return api_fail(r, -EACCES,
+			"user %s has an item quota for this key; write it through the Redis port",
+			r->user);
+}
+
+static int need_range(struct api_request *r, struct bytes from, struct bytes to)
+{
+	if (to.len ? acl_allows_range(r->acl, r->user, from, to) :
+		     acl_allows(r->acl, r->user, ACL_READ, to))
+		return 0;
+	return api_fail(
+		r, -EACCES,
+		"user %s may not read the whole range; keep 'from' and 'to' within one permitted prefix",
+		r->user);
+}
+
+static int need_job(struct api_request *r, struct bytes job)
+{
+	uint8_t key[sizeof(CLAIM_PREFIX) + QUERY_JOB_MAX];
+	struct buf b = buf_of(key, sizeof(key));
+
+	buf_append(&b, CLAIM_PREFIX, strlen(CLAIM_PREFIX));
+	buf_append(&b, job.data, job.len);
+	return need(r, ACL_WRITE, buf_bytes(&b));
+}
+
+/* Each user has its own idempotency ids, and cannot use up or inspect those of another. */
+static int own_id(struct api_request *r, struct bytes *id)
+{
+	uint8_t *digest = api_alloc(r, SHA256_DIGEST_SIZE);
+	struct sha256_ctx ctx;
+
+	if (!digest)
+		return -ENOMEM;
+	sha256_init(&ctx);
+	sha256_update(&ctx, strlen(r->user) + 1, (const uint8_t *)r->user);
+	sha256_update(&ctx, id->len, id->data);
+	sha256_digest(&ctx, SHA256_DIGEST_SIZE, digest);
+	*id = bytes_of(digest, SHA256_DIGEST_SIZE);
+	return 0;
+}
+
+int permit_all(struct api_request *r)
+{
+	return 0;
+}
+
+int permit_key_get(struct api_request *r)
+{
+	return need(r, ACL_READ, ((const struct wire_ctl_key_get *)r->m)->key);
+}
+
+int permit_key_put(struct api_request *r)
+{
+	return need_add(r, ((const struct wire_ctl_key_put *)r->m)->key);
+}
+
+int permit_key_del(struct api_request *r)
+{
+	return need(r, ACL_WRITE, ((const struct wire_ctl_key_del *)r->m)->key);
+}
+
+int permit_key_range(struct api_request *r)
+{
+	const struct wire_ctl_key_range *m = r->m;
+
+	return need_range(r, m->from, m->to);
+}
+
+static int permit_step(struct api_request *r, const struct wire_ctl_txn_step *s)
+{
+	switch (s->kind) {
+	case WIRE_CTL_TXN_KIND_READ:
+	case WIRE_CTL_TXN_KIND_EXPECT:
+		return need(r, ACL_READ, s->key);
+	case WIRE_CTL_TXN_KIND_RANGE:
+		return need_range(r, s->key, s->to);
+	case WIRE_CTL_TXN_KIND_DELETE:
+	case WIRE_CTL_TXN_KIND_REMOVE:
+		return need(r, ACL_WRITE, s->key);
+	case WIRE_CTL_TXN_KIND_WRITE:
+	case WIRE_CTL_TXN_KIND_TEST_SET:
+	case WIRE_CTL_TXN_KIND_ADD:
+	case WIRE_CTL_TXN_KIND_APPEND:
+		return need_add(r, s->key);
+	case WIRE_CTL_TXN_KIND_PUBLISH:
+		return need(r, ACL_PUBLISH, s->key);
+	case WIRE_CTL_TXN_KIND_ACK:
+		return need(r, ACL_SUBSCRIBE, s->key);
+	default:
+		return api_fail(r, -EACCES, "only administrators may use this kind of step");
+	}
+}
+
+int permit_txn(struct api_request *r)
+{
+	struct wire_ctl_txn *m = r->m;
+
+	for (uint32_t i = 0; i < m->steps.n; i++) {
+		if (permit_step(r, &m->steps.v[i]))
+			return -EACCES;
+	}
+	return m->id.len ? own_id(r, &m->id) : 0;
+}
+
+int permit_txn_outcome(struct api_request *r)
+{
+	return own_id(r, &((struct wire_ctl_txn_outcome *)r->m)->id);
+}
+
+/* A text that does not parse changes nothing; the handler reports the error. */
+static bool changes_claims(struct bytes text, struct query *q)
+{
+	struct query_error why;
+
+	return !query_parse(text, q, &why) && q->claim && q->claim != QUERY_CLAIM_LIST;
+}
+
+int permit_select(struct api_request *r)
+{
+	const struct wire_ctl_select *m = r->m;
+	struct query q;
+
+	return changes_claims(m->query, &q) ? need_job(r, query_text(&q, &q.node[q.job])) : 0;
+}
+
+/* The directory has its own readers and writers; it is told who the user is. */
+int permit_directory(struct api_request *r)
+{
+	const struct wire_field *user = api_attr(r->type->set, "user");
+	uint8_t *m = r->m;
+
+	*(struct bytes *)(m + user->offset) = bytes_str(r->user);
+	*(bool *)(m + user->has) = true;
+	return 0;
+}
+
+int permit_select_from(struct api_request *r)
+{
+	const struct wire_dctl_select *m = r->m;
+	uint8_t text[WHERE_TEXT_MAX];
+	struct query q;
+
+	if (changes_claims(request_where_text(m, text), &q) &&
+	    need_job(r, query_text(&q, &q.node[q.job])))
+		return -EACCES;
+	return permit_directory(r);
+}
+
+bool api_only_looks(const struct api_route *route, const struct api_request *r)
+{
+	const struct wire_ctl_select *m = r->m;
+	struct query q;
+
+	return route->msg == &wire_ctl_select_msg && !changes_claims(m->query, &q);
+}
+
+int permit_claim_renew(struct api_request *r)
+{
+	return need_job(r, ((const struct wire_sctl_claim_renew *)r->m)->job);
+}
+
+int permit_claim_release(struct api_request *r)
+{
+	return need_job(r, ((const struct wire_sctl_claim_release *)r->m)->job);
+}
+
+int permit_topic_list(struct api_request *r)
+{
+	const struct wire_ctl_topic_list *m = r->m;
+
+	return need(r, ACL_PUBLISH, m->topic) ? need(r, ACL_SUBSCRIBE, m->topic) : 0;
+}
+
+int permit_topic_publish(struct api_request *r)
+{
+	return need(r, ACL_PUBLISH, ((const struct wire_ctl_topic_publish *)r->m)->topic);
+}
+
+int permit_topic_read(struct api_request *r)
+{
+	return need(r, ACL_SUBSCRIBE, ((const struct wire_ctl_topic_read *)r->m)->topic);
+}
+
+int permit_topic_delete(struct api_request *r)
+{
+	const struct wire_ctl_topic_delete *m = r->m;
+
+	return need(r, ACL_PUBLISH, m->topic) ? -EACCES : need(r, ACL_SUBSCRIBE, m->topic);
+}
+
+int permit_group_fetch(struct api_request *r)
+{
+	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_fetch *)r->m)->topic);
+}
+
+int permit_group_ack(struct api_request *r)
+{
+	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_ack *)r->m)->topic);
+}
+
+int permit_group_list(struct api_request *r)
+{
+	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_list *)r->m)->topic);
+}
+
+int permit_group_delete(struct api_request *r)
+{
+	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_delete *)r->m)->topic);
+}

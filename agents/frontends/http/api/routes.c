@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The operations of the API. The server and the OpenAPI description both come from this table. */
+#include "api_priv.h"
+
+#include <common/wire/generated/dctl.h>
+#include <common/wire/generated/sctl.h>
+
+#define FIELDS(...) ((const struct api_field[]){ __VA_ARGS__, { .name = NULL } })
+#define MUST(n, text)                                        \
+	{                                                    \
+		.name = (n), .doc = (text), .required = true \
+	}
+#define MAY(n, text)                       \
+	{                                  \
+		.name = (n), .doc = (text) \
+	}
+#define ALIAS(n, a, text)                               \
+	{                                               \
+		.name = (n), .doc = (text), .attr = (a) \
+	}
+#define LIST(m, array)                                  \
+	{                                               \
+		.msg = &wire_##m##_msg, .name = (array) \
+	}
+#define MERGE(m)                       \
+	{                              \
+		.msg = &wire_##m##_msg \
+	}
+
+#define KEY    MUST("key", "The key.")
+#define TOPIC  MUST("topic", "The topic.")
+#define GROUP  MUST("group", "The consumer group.")
+#define JOB    MUST("job", "The job, as after 'claim TIME as'.")
+#define WAIT   MAY("wait_ms", "How long to wait if there is no message; at most 30000.")
+#define OLDEST MAY("oldest", "Start with the oldest message instead of the next one.")
+#define SPACE  MUST("space", "The namespace.")
+#define RECORD MUST("key", "The key of the record.")
+#define OWNED \
+	MAY("owned", "The record belongs to the user instead of the node. Needs backend ring.")
+#define IF_VERSION        \
+	MAY("if_version", \
+	    "Fail with EEXIST unless the record has this version; 0: unless it is new.")
+#define OWNER	 MAY("owner", "For administrators: the record belongs to this user.")
+#define MACHINES LIST(ctl_select_item, "machines"), MERGE(ctl_select_summary)
+
+static const struct api_field step_fields[] = {
+	MUST("kind", "What the step does."),
+	MAY("key", "The key; of a range, the first key."),
+	MAY("value", "write, test-set: the new value. append, remove: the element."),
+	MAY("expect", "test-set: the current value. Without it the key must not exist."),
+	MAY("number", "add: the increment. ack: the number of the message."),
+	MAY("to", "range: the first key after the range."),
+	MAY("limit", "range: the most items to return."),
+	MAY("counter", "expect: the version's counter, from an earlier read."),
+	MAY("writer", "expect: the version's writer, from an earlier read."),
+	ALIAS("topic", "key", "publish, ack: the topic."),
+	ALIAS("message", "value", "publish: the message."),
+	ALIAS("group", "value", "ack: the consumer group."),
+	{ .name = NULL },
+};
+
+/* The handler would take the agent's own user for the owner. */
+static void name_owner(struct api_request *r)
+{
+	struct wire_dctl_update *m = r->m;
+
+	if (m->owned && !m->owner.len) {
+		m->owner = bytes_str(r->user);
+		m->has_owner = true;
+	}
+}
+
+const struct api_route api_routes[] = {
+	{ .path = "keys/get",
+	  .doc = "Read a key. Fails with ENOENT if it does not exist.",
+	  .msg = &wire_ctl_key_get_msg,
+	  .fields = FIELDS(KEY),
+	  .permit = permit_key_get,
+	  .items = { MERGE(ctl_key_item) } },
+	{ .path = "keys/put",
+	  .doc = "Write a key.",
+	  .msg = &wire_ctl_key_put_msg,
+	  .fields = FIELDS(KEY, MUST("value", "The value.")),
+	  .permit = permit_key_put },
+	{ .path = "keys/delete",
+	  .doc = "Delete a key.",
+	  .msg = &wire_ctl_key_del_msg,
+	  .fields = FIELDS(KEY),
+	  .permit = permit_key_del },
+	{ .path = "keys/range",
+	  .doc = "Read keys in order. If 'limit' items are returned, continue from the last key followed by a zero byte.",
+	  .msg = &wire_ctl_key_range_msg,
+	  .fields = FIELDS(MAY("from", "The first key."),
+			   MAY("to", "The first key after the range."),
+			   MAY("limit", "The most items to return; 0 for all.")),
+	  .defaults = "{\"limit\": 1000}",
+	  .permit = permit_key_range,
+	  .items = { LIST(ctl_key_item, "items") } },
+	{ .path = "txn/run",
+	  .doc = "Run steps on keys and topics as one transaction.",
+	  .msg = &wire_ctl_txn_msg,
+	  .fields = FIELDS(
+		  { .name = "steps",
+		    .doc = "The steps, in order.",
+		    .required = true,
+		    .members = step_fields },
+		  MAY("id", "Idempotency id: a repetition does nothing and returns 'repeated'."),
+		  MAY("timeout_ms", "Time limit."),
+		  MAY("strict",
+		      "A step that fails aborts the transaction. If false, it is skipped.")),
+	  .defaults = "{\"strict\": true}",
+	  .permit = permit_txn,
+	  .items = { LIST(ctl_txn_result, "results"), LIST(ctl_txn_item, "items"),
+		     MERGE(ctl_txn_end) } },
+	{ .path = "txn/outcome",
+	  .doc = "Succeeds if the transaction was committed. ENOENT means that it was not and never will be.",
+	  .msg = &wire_ctl_txn_outcome_msg,
+	  .fields = FIELDS(MUST("id", "Its idempotency id.")),
+	  .permit = permit_txn_outcome },
+	{ .path = "select",
+	  .doc = "Find machines, and claim them if the query has 'claim'. Fails with ENOENT if there are fewer than 'min'.",
+	  .msg = &wire_ctl_select_msg,
+	  .fields =
+		  FIELDS(MUST("query", "A query; after 'where' it also sees dynamic attributes.")),
+	  .permit = permit_select,
+	  .items = { MACHINES, LIST(ctl_select_clause, "conditions"),
+		     LIST(sctl_claim, "claims") } },
+	{ .path = "select/from",
+	  .doc = "Find machines by their attributes and their records in a namespace.",
+	  .msg = &wire_dctl_select_msg,
+	  .fields = FIELDS(MAY("query", "An expression over static attributes."), SPACE,
+			   MUST("where", "An expression and clauses over the records.")),
+	  .permit = permit_select_from,
+	  .items = { MACHINES, LIST(ctl_select_clause, "conditions") } },
+	{ .path = "claims/list",
+	  .doc = "List claims. If the outcome is 'partial', some machines did not respond.",
+	  .msg = &wire_sctl_claim_list_msg,
+	  .fields = FIELDS(MAY("job", "Only the claims of this job.")),
+	  .permit = permit_all,
+	  .items = { LIST(sctl_claim, "claims"), MERGE(ctl_select_summary) } },
+	{ .path = "claims/renew",
+	  .doc = "Extend the claims of a job. It never takes another machine.",
+	  .msg = &wire_sctl_claim_renew_msg,
+	  .fields = FIELDS(JOB, MUST("ttl_ms", "The new lifetime, from 1 second to 1 day."),
+			   MAY("min", "Fail with ENOENT if the job holds fewer machines.")),
+	  .defaults = "{\"min\": 1}",
+	  .permit = permit_claim_renew,
+	  .items = { MACHINES } },
+	{ .path = "claims/release",
+	  .doc = "End the claims of a job. Fails with ENOENT if it has none.",
+	  .msg = &wire_sctl_claim_release_msg,
+	  .fields = FIELDS(JOB, MAY("machine", "Only on this machine.")),
+	  .permit = permit_claim_release,
+	  .items = { MACHINES } },
+	{ .path = "directory/provide",
+	  .doc = "Create a record, or replace all of its attributes.",
+	  .msg = &wire_dctl_update_msg,
+	  .fields = FIELDS(SPACE, RECORD,
+			   MAY("attrs", "Its attributes. Numbers and booleans are accepted too."),
+			   MAY("ttl_ms", "Its lifetime; the default is that of the namespace."),
+			   MAY("permanent", "It does not expire. Needs backend ring."), OWNED,
+			   OWNER, IF_VERSION),
+	  .permit = permit_directory,
+	  .prepare = name_owner,
+	  .items = { MERGE(dctl_provided) } },
+	{ .path = "directory/withdraw",
+	  .doc = "Delete a record. Fails with ESRCH if this node or owner has no such record.",
+	  .msg = &wire_dctl_update_msg,
+	  .fields = FIELDS(SPACE, RECORD, OWNED, OWNER, IF_VERSION),
+	  .defaults = "{\"withdraw\": true}",
+	  .permit = permit_directory,
+	  .prepare = name_owner },
+	{ .path = "directory/query",
+	  .doc = "Find records. If the response has a cursor, more of them match.",
+	  .msg = &wire_dctl_query_msg,
+	  .fields = FIELDS(SPACE, MAY("key", "Only records with this key."),
+			   MAY("query", "An expression and clauses."),
+			   MAY("after", "The cursor of the previous response.")),
+	  .permit = permit_directory,
+	  .items = { LIST(dctl_item, "records"), MERGE(dctl_summary) } },
+	{ .path = "directory/watch",
+	  .doc = "Stream the matching records, a 'progress' line with 'synced', and then every change.",
+	  .msg = &wire_dctl_watch_msg,
+	  .fields = FIELDS(SPACE, MAY("query", "An expression."),
+			   MAY("after", "Resume after this position. Needs backend ring.")),
+	  .permit = permit_directory,
+	  .items = { LIST(dctl_item, "record"), LIST(dctl_progress, "progress") },
+	  .stream = API_STREAM },
+	{ .path = "directory/namespaces",
+	  .doc = "Read the definitions of the namespaces, one per line.",
+	  .msg = &wire_dctl_spaces_show_msg,
+	  .fields = (const struct api_field[]){ { .name = NULL } },
+	  .permit = permit_all,
+	  .items = { MERGE(dctl_spaces) } },
+	{ .path = "topics/list",
+	  .doc = "List topics.",
+	  .msg = &wire_ctl_topic_list_msg,
+	  .fields = FIELDS(MAY("topic", "Only this topic.")),
+	  .permit = permit_topic_list,
+	  .items = { LIST(ctl_topic_item, "topics") } },
+	{ .path = "topics/publish",
+	  .doc = "Publish a message. To publish exactly once, use txn/run with an id.",
+	  .msg = &wire_ctl_topic_publish_msg,
+	  .fields = FIELDS(TOPIC, MUST("message", "The message.")),
+	  .permit = permit_topic_publish,
+	  .items = { MERGE(ctl_topic_published) } },
+	{ .path = "topics/read",
+	  .doc = "Read the next messages. 'lost' is true if retention has removed some.",
+	  .msg = &wire_ctl_topic_read_msg,
+	  .fields = FIELDS(TOPIC, MAY("name", "A subscriber whose position the grid stores."),
+			   MAY("confirm",
+			       "'next' of the previous response: earlier messages are done."),
+			   OLDEST, WAIT),
+	  .permit = permit_topic_read,
+	  .items = { LIST(ctl_topic_message, "messages"), MERGE(ctl_topic_next) } },
+	{ .path = "topics/subscribe",
+	  .doc = "Stream messages. A 'position' line follows each batch and every 15 idle seconds; its 'lost' is true if retention has removed messages.",
+	  .msg = &wire_ctl_topic_read_msg,
+	  .fields = FIELDS(TOPIC,
+			   ALIAS("from", "confirm", "The number of the first message, to resume."),
+			   OLDEST),
+	  .permit = permit_topic_read,
+	  .items = { LIST(ctl_topic_message, "message"), LIST(ctl_topic_next, "position") },
+	  .stream = API_FOLLOW },
+	{ .path = "topics/delete",
+	  .doc = "Remove all messages of a topic, and the topic if it has no subscribers.",
+	  .msg = &wire_ctl_topic_delete_msg,
+	  .fields = FIELDS(TOPIC),
+	  .permit = permit_topic_delete },
+	{ .path = "groups/fetch",
+	  .doc = "Take messages for a consumer group, which is created if necessary. 'lost' is true if retention has removed unacknowledged messages.",
+	  .msg = &wire_sctl_group_fetch_msg,
+	  .fields = FIELDS(
+		  TOPIC, GROUP, MAY("count", "The most messages to take, up to 256."), WAIT,
+		  MAY("ack_ms", "Time until an unacknowledged message is redelivered."),
+		  MAY("latest", "A new group starts with the next message instead of the oldest.")),
+	  .defaults = "{\"count\": 1, \"ack_ms\": 30000}",
+	  .permit = permit_group_fetch,
+	  .items = { LIST(sctl_group_message, "messages"), MERGE(sctl_group_fetched) } },
+	{ .path = "groups/ack",
+	  .doc = "Acknowledge messages. Fails with EALREADY, and changes nothing, if one is not pending.",
+	  .msg = &wire_sctl_group_ack_msg,
+	  .fields = FIELDS(TOPIC, GROUP, MUST("numbers", "The messages."),
+			   MAY("retry_ms",
+			       "Do not acknowledge them: redeliver them after this time.")),
+	  .permit = permit_group_ack },
+	{ .path = "groups/list",
+	  .doc = "List the consumer groups of a topic.",
+	  .msg = &wire_sctl_group_list_msg,
+	  .fields = FIELDS(TOPIC),
+	  .permit = permit_group_list,
+	  .items = { LIST(sctl_group, "groups") } },
+	{ .path = "groups/delete",
+	  .doc = "Remove a consumer group.",
+	  .msg = &wire_sctl_group_delete_msg,
+	  .fields = FIELDS(TOPIC, GROUP),
+	  .permit = permit_group_delete },
+	{ .path = NULL },
+};
