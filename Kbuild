@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
+# The out-of-tree build. "make modules CONFIG_XOS_LOOKUP=n" leaves a module out.
 CONFIG_XOS_HANDOFF ?= m
 CONFIG_XOS_LOOKUP ?= m
 export CONFIG_XOS_HANDOFF CONFIG_XOS_LOOKUP
 
-obj-$(CONFIG_XOS_HANDOFF) += kernel/handoff/
-obj-$(CONFIG_XOS_LOOKUP) += kernel/lookup/
+subdir-ccflags-y := -I$(src)/include/uapi
+
+obj-m += kernel/

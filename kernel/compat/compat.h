@@ -13,22 +13,42 @@
 #error "Linux 6.1 is the oldest kernel that the modules support"
 #endif
 
+#include <net/genetlink.h>
 #include <net/inet6_hashtables.h>
 #include <net/net_namespace.h>
 #include <net/tcp.h>
 
+/* Split from skbuff.h in 6.5, and in stable releases of 6.4. */
+#if __has_include(<net/gso.h>)
+#include <net/gso.h>
+#endif
+
+#if LINUX_VERSION_CODE < KERNEL_VERSION(6, 2, 0)
+#define genl_split_ops genl_ops
+#endif
+
 /**
- * xos_tcp_hashinfo() - the table of TCP sockets of a network namespace
- * @net: the network namespace
+ * xos_genl_dump_attrs() - the attributes of the request that started a dump
+ * @cb: the dump
  *
- * A namespace can have a table of its own since 6.1.
- *
- * Return: the table; lives as long as @net.
+ * Return: the parsed attributes.
  */
-static inline struct inet_hashinfo *xos_tcp_hashinfo(struct net *net)
+static inline struct nlattr **xos_genl_dump_attrs(struct netlink_callback *cb)
 {
-	return net->ipv4.tcp_death_row.hashinfo;
+#if LINUX_VERSION_CODE < KERNEL_VERSION(6, 6, 0)
+	return genl_dumpit_info(cb)->attrs;
+#else
+	return genl_info_dump(cb)->attrs;
+#endif
 }
+
+/* The socket lookups take the namespace's table as an argument of its own before 6.18. */
+#if LINUX_VERSION_CODE < KERNEL_VERSION(6, 18, 0)
+#define __inet6_lookup_established(net, ...) \
+	__inet6_lookup_established(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
+#define inet6_lookup_listener(net, ...) \
+	inet6_lookup_listener(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
+#endif
 
 /**
  * xos_tcp_cookie_check() - does a segment acknowledge a SYN cookie of this host?

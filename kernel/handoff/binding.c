@@ -15,6 +15,7 @@
 #include <net/dst.h>
 #include <net/ipv6.h>
 
+#include "../compat/compat.h"
 #include "header.h"
 #include "member.h"
 #include "net.h"

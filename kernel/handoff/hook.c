@@ -11,7 +11,7 @@
 #include <linux/xos_handoff.h>
 
 #include "binding.h"
-#include "compat/compat.h"
+#include "../compat/compat.h"
 #include "gate.h"
 #include "header.h"
 #include "member.h"
@@ -55,8 +55,8 @@ static bool hook_is_cookie(const struct xosh_net *xn, const struct sk_buff *skb,
 	struct tcphdr _th;
 	struct sock *sk;
 
-	sk = inet6_lookup_listener(xn->net, xos_tcp_hashinfo(xn->net), NULL, 0, &t->client,
-				   t->client_port, &t->addr, ntohs(t->port), skb->dev->ifindex, 0);
+	sk = inet6_lookup_listener(xn->net, NULL, 0, &t->client, t->client_port, &t->addr,
+				   ntohs(t->port), skb->dev->ifindex, 0);
 	if (!sk || tcp_synq_no_recent_overflow(sk))
 		return false;
 	th = hook_tcp(skb, &_th);
@@ -85,9 +85,8 @@ static bool hook_has_socket(const struct xosh_net *xn, const struct sk_buff *skb
 	struct sock *sk;
 	bool fits;
 
-	sk = __inet6_lookup_established(xn->net, xos_tcp_hashinfo(xn->net), &t->client,
-					t->client_port, &t->addr, ntohs(t->port), skb->dev->ifindex,
-					0);
+	sk = __inet6_lookup_established(xn->net, &t->client, t->client_port, &t->addr,
+					ntohs(t->port), skb->dev->ifindex, 0);
 	if (!sk)
 		return hook_is_cookie(xn, skb, t);
 	fits = hook_fits(sk, skb);

@@ -5,6 +5,7 @@
 #include <linux/notifier.h>
 #include <net/sock.h>
 
+#include "../compat/compat.h"
 #include "net.h"
 #include "vip.h"
 
@@ -75,7 +76,8 @@ static int nl_check_writer(const struct xosh_writer *w, const struct genl_info *
 }
 
 /* Requests of a network namespace are handled one at a time. */
-static int nl_pre_doit(const struct genl_ops *ops, struct sk_buff *skb, struct genl_info *info)
+static int nl_pre_doit(const struct genl_split_ops *ops, struct sk_buff *skb,
+		       struct genl_info *info)
 {
 	struct xosh_net *xn = xosh_net_get(genl_info_net(info));
 	int err = 0;
@@ -91,7 +93,8 @@ static int nl_pre_doit(const struct genl_ops *ops, struct sk_buff *skb, struct g
 	return err;
 }
 
-static void nl_post_doit(const struct genl_ops *ops, struct sk_buff *skb, struct genl_info *info)
+static void nl_post_doit(const struct genl_split_ops *ops, struct sk_buff *skb,
+			 struct genl_info *info)
 {
 	mutex_unlock(&xosh_nl_net(info)->lock);
 }
@@ -287,7 +290,7 @@ int xosh_nl_dump_one(struct sk_buff *skb, struct netlink_callback *cb, u8 cmd,
 bool xosh_nl_dump_wants(struct netlink_callback *cb, struct xosh_nl_vip_attrs attrs,
 			const struct xosh_vip *vip)
 {
-	struct nlattr **a = genl_dumpit_info(cb)->attrs;
+	struct nlattr **a = xos_genl_dump_attrs(cb);
 
 	if (a[attrs.addr] && memcmp(nla_data(a[attrs.addr]), &vip->addr, sizeof(vip->addr)))
 		return false;

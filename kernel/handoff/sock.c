@@ -6,7 +6,7 @@
 #include <net/inet6_hashtables.h>
 #include <net/tcp.h>
 
-#include "compat/compat.h"
+#include "../compat/compat.h"
 #include "net.h"
 #include "sock.h"
 #include "vip.h"
@@ -54,8 +54,7 @@ static struct sock *sock_find(struct net *net, const struct genl_info *info)
 	struct sock *sk;
 
 	local_bh_disable();
-	sk = __inet6_lookup_established(net, xos_tcp_hashinfo(net),
-					nla_data(a[XOS_HANDOFF_A_SOCK_CLIENT_ADDR]),
+	sk = __inet6_lookup_established(net, nla_data(a[XOS_HANDOFF_A_SOCK_CLIENT_ADDR]),
 					htons(nla_get_u16(a[XOS_HANDOFF_A_SOCK_CLIENT_PORT])),
 					nla_data(a[XOS_HANDOFF_A_SOCK_ADDR]),
 					nla_get_u16(a[XOS_HANDOFF_A_SOCK_PORT]), 0, 0);
@@ -86,7 +85,7 @@ static int sock_apply(struct sock *sk, struct sock_tune *t)
 	if (!dst)
 		goto out_release;
 	t->mtu = dst_mtu(dst);
-	t->mss = tcp_sync_mss(sk, t->mtu);
+	t->mss = inet_csk(sk)->icsk_sync_mss(sk, t->mtu);
 	if (t->cwnd)
 		tcp_snd_cwnd_set(tp, min(t->cwnd, tp->snd_cwnd_clamp));
 	if (t->ssthresh)

@@ -11,6 +11,7 @@
 #include <net/ip_tunnels.h>
 #include <net/ipv6.h>
 
+#include "../compat/compat.h"
 #include "member.h"
 #include "net.h"
 #include "packet.h"

@@ -11,6 +11,7 @@
 #include <net/ip6_route.h>
 #include <net/ipv6.h>
 
+#include "../compat/bytes.h"
 #include "message.h"
 #include "responder.h"
 

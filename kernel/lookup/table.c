@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "table.h"
 
-#include <asm/unaligned.h>
 #include <linux/errno.h>
 #include <linux/minmax.h>
 #include <linux/mm.h>
 #include <linux/slab.h>
 #include <linux/string.h>
+
+#include "../compat/bytes.h"
 
 #define ARC_ROOM_MIN   64
 #define BYTES_ROOM_MIN 1024

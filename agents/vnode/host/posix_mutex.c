@@ -10,7 +10,12 @@
 #include <errno.h>
 #include <time.h>
 
+/* Architectures that were added to the C library after 2.3.2 have one version only. */
+#if defined(__x86_64__) || defined(__i386__)
 #define COND_VERSION "GLIBC_2.3.2"
+#else
+#define COND_VERSION NULL
+#endif
 
 int pthread_mutex_init(pthread_mutex_t *m, const pthread_mutexattr_t *attr)
 {

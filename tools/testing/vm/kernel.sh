@@ -3,7 +3,7 @@
 #
 # Which kernel a VM boots. Sourced by the other scripts here.
 #
-# vm_kernel NAME sets, for NAME stock, 6.12 or debug:
+# vm_kernel NAME sets, for NAME stock, 6.12, debug or builtin:
 #   vm_image    the kernel image
 #   vm_release  its release (uname -r)
 #   vm_kdir     where modules for it are built against
@@ -26,12 +26,12 @@ vm_kernel_debian() { # [series]
 	vm_kdir=/usr/src/linux-headers-$vm_release
 }
 
-vm_kernel_debug() {
+vm_kernel_built() { # name
 	local dir
 
-	dir=$("$vm_here/build-debug-kernel" --dir) || exit 125
+	dir=$("$vm_here/build-kernel" "$1" --dir) || exit 125
 	[ -e "$dir/complete" ] ||
-		vm_die "the debug kernel is not built (tools/testing/vm/build-debug-kernel)"
+		vm_die "the $1 kernel is not built (tools/testing/vm/build-kernel $1)"
 	vm_image=$dir/bzImage
 	vm_release=$(cat "$dir/release")
 	vm_modules=$dir/root/lib/modules/$vm_release
@@ -42,7 +42,7 @@ vm_kernel() {
 	case $1 in
 	stock) vm_kernel_debian ;;
 	[0-9]*.[0-9]*) vm_kernel_debian "$1" ;;
-	debug) vm_kernel_debug ;;
-	*) vm_die "unknown kernel '$1': stock, 6.12 or debug" ;;
+	debug | builtin) vm_kernel_built "$1" ;;
+	*) vm_die "unknown kernel '$1': stock, 6.12, debug or builtin" ;;
 	esac
 }

@@ -92,4 +92,4 @@ is "$(cut -d ' ' -f 1 <"$XOS_TMP/load" | tail -n 1)" $((conns - lost)) \
 	"all others are whole: $(tail -n 1 "$XOS_TMP/load")"
 [ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log "$XOS_TMP/lost" | sort | uniq -c | tail -n 30 | diag
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff

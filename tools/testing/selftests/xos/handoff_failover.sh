@@ -82,4 +82,4 @@ is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
 }
 ns rt ip link set vn2 up
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff

@@ -194,5 +194,5 @@ is "$(cat "$XOS_TMP/same")" 8 "eight clients got back what they sent, one on the
 run_ok "although allocations failed ($((times - left)))" test "$left" -lt $times
 run_ok "segments had an option" test "$(ns s1 "$tool" <<<paths | cut -d' ' -f1)" -gt 0
 run_ok "or a routing header" test "$(ns s1 "$tool" <<<paths | cut -d' ' -f2)" -gt 0
-run_ok "the module goes" mod_unload xos_handoff
+run_unload "the module goes" xos_handoff
 true

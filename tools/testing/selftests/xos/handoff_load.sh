@@ -119,4 +119,4 @@ run_ok "with no more than one move each" test $moved -gt 0 -a $moved -le "$many"
 [ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log | sort | uniq -c | tail -n 20 | diag
 is "$(ns n "$XOS_BIN/xosctl" -j conn show | jq '.gates | length')" 0 "the contact node has no gates"
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff

@@ -115,7 +115,7 @@ at=$(where)
 holds "the client accepts a binding to $at" wait_until 60 bound_to "$at"
 acked() { ns "$at" ss -Htin6 state established "( sport = :$port )" | grep -o 'bytes_acked:[0-9]*' | awk -F: '{ n += $2 } END { print n + 0 }'; }
 goes_on() {
-	test "$(acked)" -gt $((before + 100000)) && { [ "$XOS_KERNEL" != stock ] || more "$at" sent $((direct + 20)); }
+	test "$(acked)" -gt $((before + 100000)) && { [ "$XOS_KERNEL" = debug ] || more "$at" sent $((direct + 20)); }
 }
 ns rt ip link set vcl mtu 1300
 ns cl ip link set eth0 mtu 1300
@@ -176,4 +176,4 @@ fi
 
 [ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log "$XOS_TMP/peer" | tail -n 60 | diag
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff

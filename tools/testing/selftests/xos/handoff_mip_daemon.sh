@@ -68,4 +68,4 @@ is "$(resets)" 0 "no member sent a reset"
 [ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log | tail -n 60 | diag
 stop "$mip6d"
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff

@@ -87,5 +87,5 @@ run_ok "TCP leaves room for the tunnel: $frags fragments" test "$frags" -lt 200
 	sort "$XOS_TMP"/*.log | uniq -c | tail -n 40 | diag
 }
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff
 true

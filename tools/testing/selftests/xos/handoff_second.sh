@@ -172,5 +172,5 @@ is "$(ns s2 nstat -asz TcpExtSyncookiesRecv | awk '/Syncookies/ { print $2 }')" 
 is "$(alive)" "$count 0" "and those at s1 still live"
 
 # The end.
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff
 true

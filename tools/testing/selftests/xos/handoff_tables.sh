@@ -228,25 +228,29 @@ done | sed '1i claim' | ns s2 "$tool" >/dev/null
 is "$(ns s2 "$tool" <<<gates)" 0 "gates are gone when they are removed"
 
 # Who removes the module takes the connections with it that gates lead.
-printf 'claim\ngate %s %s 2001:db8:c::9 1 drop drop\n' $vip $port | ns s2 "$tool" >/dev/null
-if rmmod xos_handoff 2>"$XOS_TMP/refused"; then
-	not_ok "the module stays while there is a gate"
+if mod_builtin xos_handoff; then
+	for _ in 1 2 3 4; do skip "a gate pins the module" "xos_handoff is built in"; done
 else
-	ok "the module stays while there is a gate: $(tr '\n' ' ' <"$XOS_TMP/refused")"
+	printf 'claim\ngate %s %s 2001:db8:c::9 1 drop drop\n' $vip $port | ns s2 "$tool" >/dev/null
+	if rmmod xos_handoff 2>"$XOS_TMP/refused"; then
+		not_ok "the module stays while there is a gate"
+	else
+		ok "the module stays while there is a gate: $(tr '\n' ' ' <"$XOS_TMP/refused")"
+	fi
+	echo 1 >/sys/module/xos_handoff/parameters/unload_always
+	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "but for who insists"
+	echo 0 >/sys/module/xos_handoff/parameters/unload_always
+	is "$(cat /sys/module/xos_handoff/refcnt)" 1 "and changes his mind"
+	printf 'claim\ngate-del %s %s 2001:db8:c::9 1\n' $vip $port | ns s2 "$tool" >/dev/null
+	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "it may go when the gate is gone"
 fi
-echo 1 >/sys/module/xos_handoff/parameters/unload_always
-is "$(cat /sys/module/xos_handoff/refcnt)" 0 "but for who insists"
-echo 0 >/sys/module/xos_handoff/parameters/unload_always
-is "$(cat /sys/module/xos_handoff/refcnt)" 1 "and changes his mind"
-printf 'claim\ngate-del %s %s 2001:db8:c::9 1\n' $vip $port | ns s2 "$tool" >/dev/null
-is "$(cat /sys/module/xos_handoff/refcnt)" 0 "it may go when the gate is gone"
 is "$(ns cl "$XOS_BIN/xosctl" -j conn show | jq -c .)" '{"clients":[],"gates":[],"bindings":[]}' "another namespace sees nothing of it"
 
 # The end.
 # shellcheck disable=SC2046,SC2016
 spawn ip netns exec "$(ns_name cl)" bash -c 'while :; do (exec 3<>"/dev/tcp/$0/$1") 2>/dev/null; done' $vip $port
 writer_stop
-run_ok "the module can be removed under traffic" mod_unload xos_handoff
+run_unload "the module can be removed under traffic" xos_handoff
 run_ok "and loaded again" mod_load xos_handoff
-run_ok "and removed" mod_unload xos_handoff
+run_unload "and removed" xos_handoff
 true

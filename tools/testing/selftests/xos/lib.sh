@@ -17,7 +17,7 @@
 # Environment (set by the runners, with defaults for a run by hand):
 #   XOS_TOP      top of the tree            XOS_BIN      programs
 #   XOS_HELPERS  programs of the selftests  XOS_MODULES  build tree of the modules
-#   XOS_KERNEL   stock, debug or host       XOS_DATA     directory on a real disk
+#   XOS_KERNEL   the VM's kernel, or host   XOS_DATA     directory on a real disk
 #   XOS_SCALE    load in percent: 100 on the stock kernel, 10 on the debug one
 # XOS_TMP is a scratch directory of this test alone.
 
@@ -289,11 +289,17 @@ mod_loaded() {
 	[ -d "/sys/module/$1" ]
 }
 
+# mod_builtin NAME: it is part of the kernel image.
+mod_builtin() {
+	mod_loaded "$1" && [ ! -e "/sys/module/$1/initstate" ]
+}
+
 # mod_load NAME [PARAMETER...]: insmod, with what it depends on.
 mod_load() {
 	local name=$1 path depends
 
 	shift
+	! mod_builtin "$name" || return 0
 	path=$(mod_path "$name") || {
 		echo "no $name.ko below $XOS_MODULES"
 		return 1
@@ -322,6 +328,15 @@ mod_unload() {
 	for i in "${!_modules[@]}"; do
 		[ "${_modules[$i]}" != "$1" ] || unset "_modules[$i]"
 	done
+}
+
+# run_unload DESCRIPTION NAME: mod_unload as a result, skipped for a built-in driver.
+run_unload() {
+	if mod_builtin "$2"; then
+		skip "$1" "$2 is built in"
+	else
+		run_ok "$1" mod_unload "$2"
+	fi
 }
 
 # kmsg_mark; kmsg_since: what the kernel logged after the mark.

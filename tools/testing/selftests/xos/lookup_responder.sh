@@ -140,5 +140,5 @@ tell attach >/dev/null
 tell key >/dev/null
 tell table >/dev/null
 spawn ip netns exec "$(ns_name b)" "$tool" ask "$addr" "$key" apple good 100000
-run_ok "the module can be removed under load" mod_unload xos_lookup
+run_unload "the module can be removed under load" xos_lookup
 server_stop || true

@@ -65,5 +65,5 @@ holds "three agents make a grid" grid_start
 is "$("$XOS_BIN/xosctl" -j lookup show | jq length)" 3 "each has lent its socket to the module"
 holds "the module comes to answer by itself" wait_until 60 kernel_answers
 is "$(jq length <<<"$by_kernel")" 3 "it says that a key has three owners"
-run_ok "the module can be removed" mod_unload xos_lookup
+run_unload "the module can be removed" xos_lookup
 is "$(owners)" "$by_kernel" "the agent says the same"

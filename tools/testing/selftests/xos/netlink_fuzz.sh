@@ -116,5 +116,5 @@ run_ok "xos_lookup answers $requests requests" fuzz xos_lookup 2001:db8:5::10
 run_ok "the traffic went on" kill -0 "$traffic"
 stop "$traffic"
 run_ok "what is left is shown" ns a "$XOS_BIN/xosctl" -j conn show
-run_ok "xos_handoff can be removed as it is" mod_unload xos_handoff
-run_ok "and xos_lookup" mod_unload xos_lookup
+run_unload "xos_handoff can be removed as it is" xos_handoff
+run_unload "and xos_lookup" xos_lookup

@@ -50,7 +50,9 @@ run_ok "Mobile IPv6 transformations are there" ns a ip xfrm state add src 2001:d
 	dst 2001:db8::2 proto hao mode ro coa 2001:db8::3
 run_ok "TCP_REPAIR is there" tcp_repair
 for module in xos_handoff xos_lookup; do
-	if mod_path $module >/dev/null; then
+	if [ "$XOS_KERNEL" = builtin ]; then
+		run_ok "$module is built in" mod_builtin $module
+	elif mod_path $module >/dev/null; then
 		run_ok "$module loads and unloads" load_unload $module
 	else
 		not_ok "$module loads and unloads" "no such module below $XOS_MODULES"

@@ -16,4 +16,4 @@ run_ok "xos_handoff loads" mod_load xos_handoff
 holds "the agents form a group" grid_start
 vnode_vip
 grid_stop
-run_ok "the module can be removed" mod_unload xos_handoff
+run_unload "the module can be removed" xos_handoff
