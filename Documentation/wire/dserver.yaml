@@ -12,6 +12,14 @@ definitions:
     type: const
     value: 64
     doc: Longest name of a member or a vip, in bytes.
+  - name: ds-listening-max
+    type: const
+    value: 128
+    doc: Bytes of a member's list of listening ports.
+  - name: ds-served-max
+    type: const
+    value: 32
+    doc: Bytes of a member's list of served ports.
   - name: ds-member-max
     type: const
     value: 128
@@ -75,6 +83,7 @@ attribute-sets:
       - { name: epoch, type: u32, doc: "How often it was given up; what it had under an earlier one is not its own any more." }
       - { name: since, type: u64, doc: "Version of the group since which it can keep copies; it may have missed earlier ones." }
       - { name: boot, type: u64, doc: "As in ds-join." }
+      - { name: unhealthy, type: flag, doc: "Its server is down; it gets no new clients while another member can take them." }
 
   - name: ds-client
     doc: An entry of the contact node's client table.
@@ -100,6 +109,9 @@ messages:
       - { name: moved, type: u64, doc: Connections that it has moved away since it drains. }
       - { name: rate, type: u32, doc: "Of these in a second, until the last one." }
       - { name: boot, type: u64, doc: "Drawn at random when the agent started. Copies that were kept by one with another number are lost." }
+      - { name: listening, type: binary, max-len: ds-listening-max, doc: "Ports of the vip that have a listener, two bytes each. Absent when not known." }
+      - { name: served, type: binary, max-len: ds-served-max, doc: "Ports of the vip on which it has accepted connections, two bytes each." }
+      - { name: failing, type: flag, doc: A configured health check fails. }
 
   - name: ds-group
     doc: >-
@@ -340,3 +352,16 @@ messages:
       - { name: server, type: addr, required: true, doc: Address and port of the server end. }
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
       - { name: error, type: u32, doc: Positive errno when it is refused. }
+
+  - name: ds-probe
+    doc: >-
+      Standby to member, when the contact node is silent; the member forwards it to the contact
+      node. Each recipient answers with ds-alive.
+    attributes:
+      - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
+
+  - name: ds-alive
+    doc: Answer to ds-probe. A member forwards the contact node's answer to the standby.
+    attributes:
+      - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
+      - { name: contact, type: flag, doc: The contact node has answered. }

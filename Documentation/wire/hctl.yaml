@@ -43,6 +43,8 @@ messages:
       - { name: fenced, type: u64, doc: Connections that others went on with while this node was thought dead. }
       - { name: refused, type: u64, doc: Moves and copies refused as a table was full. }
       - { name: dropped, type: u64, doc: Messages that were malformed or from strangers. }
+      - { name: isolated, type: u64, doc: Times that this contact node or standby heard no other node and no router. }
+      - { name: unhealthy, type: u64, doc: Times that this contact node found a member's server to be down. }
 
   - name: hctl-vip-show
     doc: Ask for the addresses. Answered by hctl-vip items.

@@ -12,6 +12,7 @@
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/log.h>
 #include <common/net/resolve.h>
+#include <handoffd/check.h>
 #include <handoffd/front.h>
 #include <handoffd/ways.h>
 #include <common/wire/generated/dserver.h>
@@ -70,6 +71,13 @@ static const char *check_replies(const char *value)
 	return ways_rule_parse(value, &rule) ? "not 'auto', 'direct' or 'tunnel'" : NULL;
 }
 
+static const char *check_url(const char *value)
+{
+	struct check_url url;
+
+	return check_url_parse(value, &url);
+}
+
 #define O(section, name, type, field, def, min, max, check, doc)                             \
 	{                                                                                    \
 		section, name, type, offsetof(struct handoffd_config, field), def, min, max, \
@@ -124,6 +132,15 @@ const struct config_option handoffd_options[] = {
 	  "address for the metrics with TLS; clients need a certificate (role client or admin)"),
 	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
 	  "port for HTTP with TLS; 0 disables the listener"),
+	O("check", "url", CONFIG_LIST, check, NULL, 1, 0, check_url,
+	  "health check of this member: tcp://HOST:PORT must accept a connection, and"
+	  " http://HOST:PORT/PATH must return a status of 200 to 399; may be repeated"),
+	O("check", "interval-ms", CONFIG_UINT, check_interval_ms, "1000", 50, 3600000, NULL,
+	  "time between health checks, in milliseconds"),
+	O("check", "timeout-ms", CONFIG_UINT, check_timeout_ms, "2000", 50, 3600000, NULL,
+	  "time after which a health check has failed, in milliseconds"),
+	O("check", "fall", CONFIG_UINT, check_fall, "2", 1, 1000, NULL,
+	  "consecutive failed health checks after which this member gets no new clients"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },

@@ -33,6 +33,10 @@ struct handoffd_config {
 	uint64_t http_port;
 	char http_tls_listen[CONFIG_TEXT_MAX];
 	uint64_t http_tls_port;
+	struct config_list check;
+	uint64_t check_interval_ms;
+	uint64_t check_timeout_ms;
+	uint64_t check_fall;
 };
 
 extern const struct config_option handoffd_options[];

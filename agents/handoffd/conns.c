@@ -32,13 +32,19 @@ struct dump {
 	void *arg;
 };
 
+static bool is_for(const struct inet_diag_msg *m, const struct xos_addr *vip)
+{
+	return !memcmp(m->id.idiag_src, vip->ip, sizeof(vip->ip)) ||
+	       (m->idiag_state == TCP_LISTEN &&
+		!memcmp(m->id.idiag_src, &in6addr_any, sizeof(in6addr_any)));
+}
+
 static int see(const struct nlmsghdr *h, void *arg)
 {
 	const struct inet_diag_msg *m = mnl_nlmsg_get_payload(h);
 	const struct dump *d = arg;
 
-	if (mnl_nlmsg_get_payload_len(h) >= sizeof(*m) &&
-	    !memcmp(m->id.idiag_src, d->vip->ip, sizeof(d->vip->ip)) &&
+	if (mnl_nlmsg_get_payload_len(h) >= sizeof(*m) && is_for(m, d->vip) &&
 	    (!d->vip->port || d->vip->port == ntohs(m->id.idiag_sport)))
 		d->see(d->arg, m);
 	return MNL_CB_OK;
@@ -136,6 +142,29 @@ int conns_list(const struct xos_addr *vip, dserver_conn_fn fn, void *arg)
 	struct list l = { fn, arg };
 
 	return conns_watch(vip, list_one, &l);
+}
+
+static void listener_one(void *arg, const struct inet_diag_msg *m)
+{
+	uint16_t port = ntohs(m->id.idiag_sport);
+	struct group_health *h = arg;
+	uint32_t i = 0;
+
+	while (i < GROUP_LISTENING_MAX && h->listening[i] && h->listening[i] != port)
+		i++;
+	if (i < GROUP_LISTENING_MAX)
+		h->listening[i] = port;
+	else
+		h->known = false;
+}
+
+void conns_listening(const struct xos_addr *vip, struct group_health *out)
+{
+	struct dump d = { .vip = vip, .states = STATE(TCP_LISTEN), .see = listener_one, .arg = out };
+
+	out->known = true;
+	if (dump(&d))
+		out->known = false;
 }
 
 /* Who wants to know whether answers get through. */

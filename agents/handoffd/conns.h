@@ -50,4 +50,11 @@ int conns_watch(const struct xos_addr *vip, conns_watch_fn fn, void *arg);
 int conns_way(const struct xos_addr *vip, bool (*skip)(void *arg, const void *client), void *arg,
 	      struct way_seen *seen);
 
+/**
+ * conns_listening() - the ports on which a connection to a vip would reach a listener
+ * @vip: address, and port or 0 for all ports
+ * @out: zeroed; its listening ports are set, and whether that list is complete
+ */
+void conns_listening(const struct xos_addr *vip, struct group_health *out);
+
 #endif

@@ -14,12 +14,13 @@
 /**
  * struct echo - requests and answers
  * @env: environment
- * @answered: called with the address of a host that answered, 16 bytes
+ * @answered: called with the address of a host that answered, 16 bytes; NULL for a router
  * @ctx: first argument of @answered
  * @fd: raw socket, -1 when closed
  * @poll: watches @fd
  * @cookie: in each request, so that only who saw one can answer
  * @seq: of the last request
+ * @interface: of the link whose routers are probed; 0 if it is not known
  */
 struct echo {
 	struct env_uv *env;
@@ -29,6 +30,7 @@ struct echo {
 	struct env_uv_poll *poll;
 	uint8_t cookie[ECHO_COOKIE_LEN];
 	uint16_t seq;
+	unsigned int interface;
 };
 
 /**
@@ -48,7 +50,7 @@ void echo_close(struct echo *e);
 /**
  * echo_ask() - ask a host
  * @e: open echo
- * @host: its address; the port does not count
+ * @host: its address; the port does not count. NULL: all routers of the link
  *
  * A request may get lost, or be refused by the network: ask again.
  */

@@ -2,7 +2,9 @@
 #include "kernel.h"
 
 #include <errno.h>
+#include <netinet/tcp.h>
 
+#include <common/base/be.h>
 #include <common/nl/generated/xos_handoff_user.h>
 
 static int said(struct kernel *k, int err, const char *what)
@@ -311,7 +313,20 @@ void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes
 		xos_handoff_sock_put_cwnd(&req, tcp.cwnd);
 	if (tcp.ssthresh >= 2)
 		xos_handoff_sock_put_ssthresh(&req, tcp.ssthresh);
+	req.ecn = tcp.options & TCPI_OPT_ECN;
 	said(k, xos_handoff_sock_tune(k->sock, &req, &rep), "socket");
+}
+
+void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_health *out)
+{
+	struct xos_handoff_vip req = { .generation = 0 }, rep;
+
+	xos_handoff_vip_put_addr(&req, vip->ip);
+	xos_handoff_vip_put_port(&req, vip->port);
+	if (xos_handoff_vip_get(k->sock, &req, &rep))
+		return;
+	for (size_t i = 0; i < rep.served_ports.len / 2 && i < GROUP_SERVED_MAX; i++)
+		out->served[i] = be16_load(rep.served_ports.data + 2 * i);
 }
 
 static void put_binding(struct kernel *k, struct xos_handoff_binding *m, const struct xos_addr *vip,

@@ -132,6 +132,14 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg);
 void kernel_group(struct kernel *k, const struct group *group, bool tunnel);
 
 /**
+ * kernel_served() - the ports of a vip on which connections have reached a listener
+ * @k: kernel
+ * @vip: address and port of the vip
+ * @out: its served ports are set; unchanged if the module does not know the vip
+ */
+void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_health *out);
+
+/**
  * kernel_tune() - let TCP compute anew what a restored socket has forgotten
  * @k: kernel
  * @conn: connection

@@ -15,6 +15,7 @@
 #include <common/daemon/log.h>
 
 #include "apps.h"
+#include "check.h"
 #include "config.h"
 #include "conns.h"
 #include "echo.h"
@@ -26,6 +27,8 @@
 #include "ways.h"
 
 #define PROGRAM	   "handoffd " XOS_VERSION
+/* Interval at which the listeners are listed. */
+#define HEALTH_NS  (250 * ENV_MS)
 #define SEED_LABEL "xos handoff seed v1"
 
 /**
@@ -43,6 +46,8 @@ struct handoffd {
 	struct mip mip;
 	struct ways ways;
 	struct echo echo;
+	struct checks checks;
+	struct env_timer health;
 	struct hctl hctl;
 	struct monitor monitor;
 	struct rights *rights;
@@ -425,6 +430,47 @@ static int setup_mip(struct handoffd *h)
 	return err ? agent_fail_errno("route optimisation", err) : 0;
 }
 
+static void report_health(void *ctx)
+{
+	struct handoffd *h = ctx;
+	const struct group *g;
+	uint32_t pos = 0;
+
+	env_timer_set(env_uv_env(h->agent.env), &h->health, HEALTH_NS);
+	while ((g = dserver_vip_next(h->core, &pos))) {
+		const struct group_member *self = group_find_addr(g, &h->kernel.self);
+		struct group_health health = { .failing = checks_failing(&h->checks) };
+
+		if (!self || !self->weight)
+			continue;
+		conns_listening(&g->vip, &health);
+		if (g->vip.port)
+			health.served[0] = g->vip.port;
+		else
+			kernel_served(&h->kernel, &g->vip, &health);
+		dserver_health_set(h->core, &g->vip, &health);
+	}
+}
+
+static int setup_health(struct handoffd *h)
+{
+	struct checks *c = &h->checks;
+
+	c->env = h->agent.env;
+	c->interval_ns = h->config.check_interval_ms * ENV_MS;
+	c->timeout_ns = h->config.check_timeout_ms * ENV_MS;
+	c->fall = (uint32_t)h->config.check_fall;
+	for (uint32_t i = 0; i < h->config.check.n; i++) {
+		const char *why = checks_add(c, h->config.check.v[i]);
+
+		if (why)
+			return agent_fail(h->config.check.v[i], why);
+	}
+	h->health = (struct env_timer){ .fire = report_health, .ctx = h };
+	report_health(h);
+	return 0;
+}
+
 static void read_again(void *ctx)
 {
 	struct handoffd_config fresh = { .name = "" };
@@ -440,6 +486,7 @@ static void teardown(struct handoffd *h)
 	control_server_destroy(h->control);
 	if (h->control)
 		hctl_exit(&h->hctl);
+	checks_close(&h->checks);
 	ways_close(&h->ways);
 	mip_close(&h->mip);
 	echo_close(&h->echo);
@@ -470,7 +517,7 @@ int main(int argc, char **argv)
 	agent_begin(a, &h->config.agent, PROGRAM);
 	if (!setup_identity(h) && !agent_network(a, 0) && !setup_kernel(h) && !agent_store(a) &&
 	    !setup_sockets(h) && !setup_echo(h) && !setup_core(h) && !setup_events(h) &&
-	    !setup_mip(h) && !monitor_open(&h->monitor, &h->config) &&
+	    !setup_mip(h) && !setup_health(h) && !monitor_open(&h->monitor, &h->config) &&
 	    !agent_signals(a, read_again, h) && !agent_sandbox()) {
 		h->hctl.core = h->core;
 		log_say(ENV_INFO, PROGRAM ", grid %s, node %s, writer generation %llu",

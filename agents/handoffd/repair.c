@@ -391,9 +391,11 @@ static int restore_negotiated(int fd, const struct wire_ds_tcp *r)
 	struct tcp_repair_opt opt[4];
 	int n = 0;
 
-	if (r->options & TCPI_OPT_WSCALE)
-		opt[n++] = (struct tcp_repair_opt){ KIND_WSCALE,
-						    r->snd_wscale | (uint32_t)r->rcv_wscale << 16 };
+	/* Also without scaling: connect() has chosen a shift, which 0 must replace. */
+	opt[n++] = (struct tcp_repair_opt){ KIND_WSCALE,
+					    r->options & TCPI_OPT_WSCALE ?
+						    r->snd_wscale | (uint32_t)r->rcv_wscale << 16 :
+						    0 };
 	if (r->options & TCPI_OPT_SACK)
 		opt[n++] = (struct tcp_repair_opt){ KIND_SACK_PERM, 0 };
 	if (r->options & TCPI_OPT_TIMESTAMPS)

@@ -23,6 +23,10 @@
 #include <net/gso.h>
 #endif
 
+#ifndef TCP_ECN_MODE_RFC3168
+#define TCP_ECN_MODE_RFC3168 TCP_ECN_OK
+#endif
+
 #if LINUX_VERSION_CODE < KERNEL_VERSION(6, 2, 0)
 #define genl_split_ops genl_ops
 #endif

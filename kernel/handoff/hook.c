@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "hook.h"
 
+#include <linux/hash.h>
 #include <linux/netdevice.h>
 #include <linux/netfilter.h>
 #include <linux/netfilter_ipv6.h>
@@ -116,12 +117,26 @@ static bool hook_is_mine(const struct xosh_net *xn, const struct xosh_vip *vip,
 	       set->local && READ_ONCE(set->local->state) == XOS_HANDOFF_MEMBER_STATE_ACTIVE;
 }
 
+/* Record the ports that clients use, so that the agent knows which listeners matter. */
+static void hook_note_served(const struct xosh_net *xn, struct xosh_vip *vip,
+			     const struct sk_buff *skb, const struct xosh_tuple *t)
+{
+	__be16 *slot = &vip->served[hash_32(ntohs(t->port), XOSH_SERVED_BITS)];
+
+	if (READ_ONCE(*slot) != t->port &&
+	    inet6_lookup_listener(xn->net, NULL, 0, &t->client, t->client_port, &t->addr,
+				  ntohs(t->port), skb->dev->ifindex, 0))
+		WRITE_ONCE(*slot, t->port);
+}
+
 /* The packet is for this node: what remains is the gate of its connection. */
 static unsigned int hook_local(struct xosh_net *xn, struct xosh_vip *vip, struct sk_buff *skb,
 			       const struct xosh_packet *p, const struct nf_hook_state *state)
 {
 	if (!xosh_gate_in(xn, skb, &p->tuple, state))
 		return NF_STOLEN;
+	if (p->kind == XOSH_KIND_TCP && p->tcp & XOSH_TCP_SYN)
+		hook_note_served(xn, vip, skb, &p->tuple);
 	xosh_count(vip->counters, XOSH_VIP_LOCAL_PACKETS, 1);
 	return NF_ACCEPT;
 }

@@ -146,7 +146,7 @@ static const struct nla_policy xosh_nl_gate_get_policy[XOS_HANDOFF_A_GATE_CLIENT
 	[XOS_HANDOFF_A_GATE_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_sock_tune_policy[XOS_HANDOFF_A_SOCK_SSTHRESH + 1] = {
+static const struct nla_policy xosh_nl_sock_tune_policy[XOS_HANDOFF_A_SOCK_ECN + 1] = {
 	[XOS_HANDOFF_A_SOCK_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_SOCK_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_SOCK_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
@@ -154,6 +154,7 @@ static const struct nla_policy xosh_nl_sock_tune_policy[XOS_HANDOFF_A_SOCK_SSTHR
 	[XOS_HANDOFF_A_SOCK_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 	[XOS_HANDOFF_A_SOCK_CWND] = NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_sock_cwnd_range),
 	[XOS_HANDOFF_A_SOCK_SSTHRESH] = NLA_POLICY_MIN(NLA_U32, 2),
+	[XOS_HANDOFF_A_SOCK_ECN] = { .type = NLA_FLAG },
 };
 
 static const struct nla_policy xosh_nl_binding_set_policy[XOS_HANDOFF_A_BINDING_LIFETIME_MS + 1] = {

@@ -15,6 +15,18 @@ static const struct xosh_nl_vip_attrs vip_attrs = {
 	.port = XOS_HANDOFF_A_VIP_PORT,
 };
 
+static int vip_put_served(struct sk_buff *skb, const struct xosh_vip *vip)
+{
+	__be16 ports[ARRAY_SIZE(vip->served)];
+	unsigned int i, n = 0;
+
+	for (i = 0; i < ARRAY_SIZE(ports); i++) {
+		ports[n] = READ_ONCE(vip->served[i]);
+		n += !!ports[n];
+	}
+	return nla_put(skb, XOS_HANDOFF_A_VIP_SERVED_PORTS, n * sizeof(*ports), ports);
+}
+
 /**
  * xosh_nl_fill_vip() - put the attributes of a vip
  * @skb: message
@@ -35,7 +47,8 @@ int xosh_nl_fill_vip(struct sk_buff *skb, const void *arg)
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_CLIENTS, atomic_read(&vip->clients_n)) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_GATES, vip->gates_n) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_CONTACT_ID, vip->contact_id) ||
-	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_BINDINGS, vip->bindings_n))
+	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_BINDINGS, vip->bindings_n) ||
+	    vip_put_served(skb, vip))
 		return -EMSGSIZE;
 	return xosh_nl_put_counters(skb, XOS_HANDOFF_A_VIP_STATS, XOS_HANDOFF_A_VIP_STATS_PAD,
 				    vip->counters, XOSH_VIP_STATS_N);

@@ -37,12 +37,14 @@ void xosh_sock_make_room(const struct sk_buff *skb, u16 len)
  * struct sock_tune - what is set, and what came of it
  * @cwnd: congestion window, in segments; 0 leaves it
  * @ssthresh: slow start threshold, in segments; 0 leaves it
+ * @ecn: the connection had negotiated ECN
  * @mss: segment size now, in bytes
  * @mtu: path MTU that it comes from, in bytes
  */
 struct sock_tune {
 	u32 cwnd;
 	u32 ssthresh;
+	bool ecn;
 	u32 mss;
 	u32 mtu;
 };
@@ -90,6 +92,8 @@ static int sock_apply(struct sock *sk, struct sock_tune *t)
 		tcp_snd_cwnd_set(tp, min(t->cwnd, tp->snd_cwnd_clamp));
 	if (t->ssthresh)
 		tp->snd_ssthresh = t->ssthresh;
+	if (t->ecn)
+		tp->ecn_flags |= TCP_ECN_MODE_RFC3168;
 	err = 0;
 out_release:
 	release_sock(sk);
@@ -128,6 +132,7 @@ int xosh_nl_sock_tune_doit(struct sk_buff *skb, struct genl_info *info)
 		t.cwnd = nla_get_u32(a[XOS_HANDOFF_A_SOCK_CWND]);
 	if (a[XOS_HANDOFF_A_SOCK_SSTHRESH])
 		t.ssthresh = nla_get_u32(a[XOS_HANDOFF_A_SOCK_SSTHRESH]);
+	t.ecn = nla_get_flag(a[XOS_HANDOFF_A_SOCK_ECN]);
 	sk = sock_find(xn->net, info);
 	if (!sk)
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_SOCK_CLIENT_ADDR, -ENOENT,

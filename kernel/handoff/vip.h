@@ -15,6 +15,7 @@ struct xosh_net;
 struct xosh_set;
 
 #define XOSH_CLIENT_TIMEOUT_DEFAULT_S 7440
+#define XOSH_SERVED_BITS	      4
 
 /**
  * struct xosh_vip - a distributed server's address, seen from this namespace
@@ -31,6 +32,7 @@ struct xosh_set;
  * @gates_n: gates; under xosh_net.lock
  * @bindings_n: bindings; under xosh_net.lock
  * @contact_id: number of the member that is the contact node, or 0; like @flags
+ * @served: ports on which a SYN has reached a listener, by hash; written without a lock
  * @counters: enum xosh_vip_stat
  *
  * Made and freed under xosh_net.lock; freed after a grace period and when
@@ -50,6 +52,7 @@ struct xosh_vip {
 	unsigned int gates_n;
 	unsigned int bindings_n;
 	u32 contact_id;
+	__be16 served[1 << XOSH_SERVED_BITS];
 	struct xosh_counters __percpu *counters;
 };
 

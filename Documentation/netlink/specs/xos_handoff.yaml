@@ -220,6 +220,14 @@ attribute-sets:
         name: bindings
         type: u32
         doc: Number of bindings.
+      -
+        name: served-ports
+        type: binary
+        checks:
+          max-len: 32
+        doc: |
+          Ports on which a SYN for the vip has reached a listener here, two bytes each
+          in network order. A port may displace an earlier one.
   -
     name: vip-stats
     attributes:
@@ -571,6 +579,10 @@ attribute-sets:
         name: mtu
         type: u32
         doc: Path MTU that it was computed from, in bytes.
+      -
+        name: ecn
+        type: flag
+        doc: The connection had negotiated ECN (RFC 3168), which TCP_REPAIR does not restore.
   -
     name: stats
     attributes:
@@ -832,6 +844,7 @@ operations:
             - stats
             - contact-id
             - bindings
+            - served-ports
       dump:
         reply: *vip-reply
     -
@@ -1018,6 +1031,7 @@ operations:
             - client-port
             - cwnd
             - ssthresh
+            - ecn
         reply:
           attributes: [mss, mtu]
     -

@@ -250,10 +250,10 @@ static uint32_t owner_term(struct dserver *d, const struct dserver_conn *conn)
 	return kept && kept->term >= term ? kept->term + 1 : term;
 }
 
-/* Of copies by whom the connection moves to. */
+/* Of copies by whom the connection moves to. The donor may make its first copy during the move. */
 uint32_t copy_next_term(struct dserver *d, const struct dserver_conn *conn)
 {
-	return owner_term(d, conn) + (copy_find(d, conn, true) != NULL);
+	return owner_term(d, conn) + 1;
 }
 
 /* What this node says as the owner of a connection, also in a new life; NULL without room. */

@@ -57,10 +57,12 @@ static void drain_one(struct vip *v, const struct dserver_conn *conn)
 	const struct group_member *to = choose(v);
 	struct drain *r = &v->drain;
 	struct move *m;
+	int err = to ? donor_begin(v->d, conn, to, &m) : -EHOSTDOWN;
 
-	if (!to || donor_begin(v->d, conn, to, &m)) {
+	if (err) {
 		r->failed++;
-		r->info.failed++;
+		/* Without an acceptor, or a program that can release it, the drain only waits. */
+		r->info.failed += err != -EHOSTDOWN && err != -ESRCH;
 		return;
 	}
 	m->drain = true;

@@ -12,6 +12,7 @@ struct dserver *dserver_init(const struct dserver_config *c)
 	xassert(strlen(c->name) && strlen(c->name) <= GROUP_NAME_MAX);
 	d->c = *c;
 	d->boot = env_random(c->env) | 1;
+	d->heard_ns = env_now(c->env);
 	moves_init(d);
 	d->vip = arena_alloc(c->arena, DSERVER_VIP_MAX * sizeof(*d->vip));
 	for (uint32_t i = 0; i < DSERVER_VIP_MAX; i++)

@@ -167,8 +167,8 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  *	with port 0
  * @front: the vip's packets come to this node from now on, or do not any more; the
  *	contact node of a pair repeats it
- * @probe: (contact node) ask the host of an agent whether it lives; when it does,
- *	dserver_host_answers() follows
+ * @probe: ask the host of an agent whether it lives, or with NULL the routers of this
+ *	node's link; when one does, dserver_host_answers() follows
  * @conns: tell all connections of a vip that have a socket here, by any program
  * @serves: is there an application that can take over this connection?
  * @release: ask the application for the socket of a connection; when 0,
@@ -273,6 +273,8 @@ struct dserver_config {
  * @unrescued: those of which there was a copy here, in vain
  * @fenced: connections that others went on with while this node was thought dead
  * @pause: for how long packets were held in each move to this node
+ * @isolated: times that this contact node or standby heard no other node and no router
+ * @unhealthy: (contact node) times that a member's server was found to be down
  */
 struct dserver_stats {
 	uint64_t moves_out;
@@ -291,6 +293,8 @@ struct dserver_stats {
 	uint64_t unrescued;
 	uint64_t fenced;
 	struct histogram pause;
+	uint64_t isolated;
+	uint64_t unhealthy;
 };
 
 /**
@@ -298,7 +302,7 @@ struct dserver_stats {
  * @on: it drains
  * @left: connections that it still has
  * @moved: connections moved away since it began
- * @failed: moves that did not happen since; they are tried again
+ * @failed: moves that were tried and did not happen since; they are tried again
  * @rate: connections moved in a second, from the beginning until the last one
  */
 struct dserver_drain {
@@ -328,7 +332,7 @@ struct dserver_move_info {
 struct dserver;
 
 /* Bytes that dserver_init() takes from the arena, at most. */
-#define DSERVER_ARENA_LEN (84UL << 20)
+#define DSERVER_ARENA_LEN (86UL << 20)
 
 /**
  * dserver_init() - a core without vips
@@ -400,11 +404,20 @@ const struct group *dserver_vip_next(const struct dserver *d, uint32_t *pos);
 /**
  * dserver_host_answers() - the host of an agent lives
  * @d: core
- * @ip: its address, 16 bytes
+ * @ip: its address, 16 bytes; NULL for a router
  *
  * The answer to the probe operation.
  */
 void dserver_host_answers(struct dserver *d, const uint8_t *ip);
+
+/**
+ * dserver_health_set() - report the state of this node's servers
+ * @d: core
+ * @vip: address and port of the vip
+ * @health: the state; a change goes to the contact node at once
+ */
+void dserver_health_set(struct dserver *d, const struct xos_addr *vip,
+			const struct group_health *health);
 
 /**
  * dserver_member_set() - (contact node) add or change a member

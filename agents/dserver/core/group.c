@@ -31,12 +31,13 @@ const struct group_member *group_find_number(const struct group *g, uint32_t num
 }
 
 /* Is there anybody for new clients of whom nothing bad is known? */
-static bool has_alive(const struct group *g)
+static bool has_alive(const struct group *g, bool healthy)
 {
 	for (uint32_t i = 0; i < g->n; i++) {
 		const struct group_member *m = &g->member[i];
 
-		if (group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE)
+		if (group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE &&
+		    !(healthy && m->unhealthy))
 			return true;
 	}
 	return false;
@@ -45,12 +46,12 @@ static bool has_alive(const struct group *g)
 uint32_t group_given(const struct group *g, const struct group_member *m)
 {
 	/* While others take over what it had, its clients get no reset. */
-	if (m->life == WIRE_DS_MEMBER_LIFE_FAILED && m->grace_ns && has_alive(g))
+	if (m->life == WIRE_DS_MEMBER_LIFE_FAILED && m->grace_ns && has_alive(g, false))
 		return WIRE_DS_MEMBER_STATE_DRAINING;
 	if (m->life == WIRE_DS_MEMBER_LIFE_FAILED)
 		return WIRE_DS_MEMBER_STATE_DOWN;
-	if (m->life == WIRE_DS_MEMBER_LIFE_SUSPECTED && m->state == WIRE_DS_MEMBER_STATE_ACTIVE &&
-	    has_alive(g))
+	if ((m->life == WIRE_DS_MEMBER_LIFE_SUSPECTED || m->unhealthy) &&
+	    m->state == WIRE_DS_MEMBER_STATE_ACTIVE && has_alive(g, true))
 		return WIRE_DS_MEMBER_STATE_DRAINING;
 	return m->state;
 }
@@ -157,6 +158,7 @@ int group_encode(const struct group *g, struct buf *out)
 			.has_since = gm->since != 0,
 			.boot = gm->boot,
 			.has_boot = gm->boot != 0,
+			.unhealthy = gm->unhealthy,
 		};
 	}
 	return wire_ds_group_encode(&m, out);
@@ -190,6 +192,7 @@ static bool members_decode(struct group *g, const struct wire_ds_group *m)
 			.epoch = wm.epoch,
 			.since = wm.since,
 			.boot = wm.boot,
+			.unhealthy = wm.unhealthy,
 		};
 		memcpy(gm->name, wm.name.data, wm.name.len);
 		g->n++;

@@ -18,6 +18,23 @@
 #define GROUP_SET_WEIGHT 0x2
 #define GROUP_SET_STATE	 0x4
 
+#define GROUP_LISTENING_MAX (WIRE_DS_LISTENING_MAX / 2)
+#define GROUP_SERVED_MAX    (WIRE_DS_SERVED_MAX / 2)
+
+/**
+ * struct group_health - what a member reports about its servers; unused ports are 0
+ * @known: @listening is complete
+ * @failing: a configured health check fails
+ * @listening: ports of the vip that have a listener
+ * @served: ports of the vip on which it has accepted connections
+ */
+struct group_health {
+	bool known;
+	bool failing;
+	uint16_t listening[GROUP_LISTENING_MAX];
+	uint16_t served[GROUP_SERVED_MAX];
+};
+
 /**
  * struct group_member - a member
  * @number: its number in the kernel's tables, never given away again
@@ -39,6 +56,9 @@
  * @since: version in which it was last found alive, and given clients: it may lack copies made before
  * @boot: life of its agent, 0 when not known
  * @grace_ns: (contact node) until then others take over what it had; not part of the group
+ * @unhealthy: its server is down, as the contact node judges
+ * @reported: (contact node) @health has been received; not part of the group
+ * @health: (contact node) its last report; not part of the group
  */
 struct group_member {
 	uint32_t number;
@@ -60,6 +80,9 @@ struct group_member {
 	uint64_t since;
 	uint64_t boot;
 	uint64_t grace_ns;
+	bool unhealthy;
+	bool reported;
+	struct group_health health;
 };
 
 /**
@@ -93,7 +116,7 @@ static inline struct bytes group_member_name(const struct group_member *m)
  * @m: member of it
  *
  * What an administrator wants, and not more than a silent member can take. New clients
- * go to one that is suspected when there is nobody else.
+ * go to one that is suspected or unhealthy when there is nobody else.
  *
  * Return: enum wire_ds_member_state.
  */

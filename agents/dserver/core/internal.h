@@ -160,7 +160,11 @@ struct drain {
  * @pair: there is a standby
  * @ours: this node is one of the two
  * @waiting: it was started and listens whether the other one is the contact node
+ * @inherited: (contact node) it had the whole table when it took the role
  * @heard_ns: when the other one was heard last
+ * @excused_ns: when there was last a reason not to take over, other than hearing the other one
+ * @patient_ns: until then it is such a reason that the other one's host answers
+ * @contact_ns: when this node last became the contact node
  * @looked_ns: when @timer fired last
  * @synced: the whole table has travelled in this life of the contact node
  * @timer: next look at all this
@@ -178,7 +182,11 @@ struct front {
 	bool ours;
 	bool waiting;
 	bool synced;
+	bool inherited;
 	uint64_t heard_ns;
+	uint64_t excused_ns;
+	uint64_t patient_ns;
+	uint64_t contact_ns;
 	uint64_t looked_ns;
 	struct env_timer timer;
 	struct env_timer flush;
@@ -204,6 +212,8 @@ struct front {
  * @front: of the contact node and its standby
  * @watch: (contact node) next look at the members
  * @watched_ns: (contact node) when the last one was
+ * @isolated_ns: since when this node has been isolated; 0 if it is not
+ * @health: of this node's servers
  */
 struct vip {
 	struct dserver *d;
@@ -217,6 +227,8 @@ struct vip {
 	struct front front;
 	struct env_timer watch;
 	uint64_t watched_ns;
+	uint64_t isolated_ns;
+	struct group_health health;
 };
 
 /* Copies lie in pieces of this size. */
@@ -332,6 +344,9 @@ struct claim {
  * @c: configuration
  * @stats: counters
  * @boot: drawn at random: this life, in which nothing is known of copies that a former one kept
+ * @heard_ns: when any other agent, host or router was last heard
+ * @router_asked_ns: when the routers were last probed
+ * @router_known: a router has answered in this life
  * @move: slots
  * @moves_top: slots that were ever used
  * @moves_free: numbers of free slots below @moves_top
@@ -359,6 +374,9 @@ struct dserver {
 	struct dserver_config c;
 	struct dserver_stats stats;
 	uint64_t boot;
+	uint64_t heard_ns;
+	uint64_t router_asked_ns;
+	bool router_known;
 	struct move *move;
 	uint32_t moves_top;
 	uint32_t *moves_free;
@@ -417,6 +435,7 @@ void record_group_get(struct vip *v);
 /* vip.c */
 int vip_changed(struct vip *v);
 void vip_apply(struct vip *v);
+void vip_report(struct vip *v);
 
 /* standby.c */
 void front_init(struct vip *v, const struct xos_addr *contact, const struct xos_addr *standby);
@@ -435,6 +454,18 @@ void front_loaded(struct vip *v);
 void front_here(struct vip *v, uint64_t version);
 void front_entries(struct vip *v, uint64_t entries);
 void front_clients(struct vip *v, const struct xos_addr *from, const struct wire_ds_clients *m);
+bool front_steps_down(struct vip *v, uint64_t version);
+
+/* reach.c */
+void reach_probe_routers(struct dserver *d);
+bool reach_isolated(struct vip *v);
+void reach_contact_silent(struct vip *v, const struct xos_addr *contact);
+bool reach_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
+
+/* health.c */
+void health_write(const struct vip *v, struct wire_ds_join *j, uint8_t *listening, uint8_t *served);
+bool health_read(struct vip *v, struct group_member *m, const struct wire_ds_join *j);
+bool health_judge(struct vip *v);
 
 /* watch.c */
 void watch_group_changed(struct vip *v);

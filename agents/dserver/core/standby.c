@@ -121,6 +121,8 @@ static void become_contact(struct vip *v)
 	g->self_contact = true;
 	v->front.waiting = false;
 	v->front.synced = false;
+	v->front.inherited = complete;
+	v->front.contact_ns = env_now(d->c.env);
 	memset(d->steered, 0, REPOINTS_MAX * sizeof(*d->steered));
 	/* The kernel steers before packets come here. */
 	vip_changed(v);
@@ -142,8 +144,31 @@ static void report_fire(void *ctx)
  */
 void front_again(struct vip *v)
 {
-	if (v->front.pair)
+	if (v->front.pair && !v->isolated_ns)
 		front_on(v);
+}
+
+/*
+ * (contact node) A member has a group of a later term. Unless this node has only just taken the
+ * role, the other one has replaced it meanwhile and has the better table. Wait for its word as
+ * after a restart. Return: whether this node gave up the role.
+ */
+bool front_steps_down(struct vip *v, uint64_t version)
+{
+	struct front *f = &v->front;
+	uint64_t now = env_now(v->d->c.env);
+
+	if (!f->pair || version >> TERM_SHIFT <= v->group.version >> TERM_SHIFT ||
+	    now - f->contact_ns < DSERVER_TAKEOVER_NS || MUTANT(dserver_replaced_contact_wins))
+		return false;
+	env_log(v->d->c.env, ENV_WARN, ENV_SUB_DSERVER,
+		"the standby has taken over: this node stops being the contact node");
+	v->group.self_contact = false;
+	f->waiting = true;
+	f->synced = false;
+	f->heard_ns = now;
+	OPS(v->d, front, &v->group.vip, false);
+	return true;
 }
 
 /* The group that an earlier life left names the contact node. */
@@ -217,7 +242,13 @@ static void front_fire(void *ctx)
 	f->heard_ns = suspect_excuse(f->heard_ns, late, now);
 	if (v->group.self_contact)
 		return;
-	if (!other_lives(v) && may_take_over(v)) {
+	v->d->heard_ns = suspect_excuse(v->d->heard_ns, late, now);
+	reach_probe_routers(v->d);
+	if (now - f->heard_ns >= DSERVER_SUSPECT_NS / 2)
+		reach_contact_silent(v, other(v));
+	else
+		reach_isolated(v);
+	if (!other_lives(v) && now >= f->excused_ns + DSERVER_TAKEOVER_NS && may_take_over(v)) {
 		take_over(v);
 		return;
 	}
@@ -377,7 +408,8 @@ static void member_says(struct vip *v, const struct dserver_conn *conn,
 {
 	uint64_t hash, *steered = front_steered(v->d, conn, &hash);
 
-	if (*steered == hash)
+	/* A complete table already has the outcome of a move that its donor is in doubt about. */
+	if (*steered == hash || (c->doubt && v->front.inherited))
 		return;
 	if (!c->doubt)
 		*steered = hash;

@@ -61,6 +61,7 @@ static void tell_all(struct vip *v)
 static void ask(struct vip *v, const struct xos_addr *contact)
 {
 	struct buf out = buf_of(v->d->msg, MSG_BUF_LEN);
+	uint8_t listening[WIRE_DS_LISTENING_MAX], served[WIRE_DS_SERVED_MAX];
 	struct wire_ds_join j = {
 		.vip = v->group.vip,
 		.name = bytes_str(v->d->c.name),
@@ -80,8 +81,15 @@ static void ask(struct vip *v, const struct xos_addr *contact)
 	/* A contact node that waits for news of its standby has nobody to ask. */
 	if (xos_addr_eq(contact, &v->d->c.self))
 		return;
+	health_write(v, &j, listening, served);
 	if (!wire_ds_join_encode(&j, &out))
 		env_send(v->d->c.env, contact, ENV_STREAM, buf_bytes(&out));
+}
+
+/* Send the heartbeat now, because its content has changed. */
+void vip_report(struct vip *v)
+{
+	ask(v, &v->group.contact);
 }
 
 static void vip_fire(void *ctx)
@@ -110,6 +118,7 @@ void vip_apply(struct vip *v)
 /* This node changed the group of which it is the contact node. */
 int vip_changed(struct vip *v)
 {
+	health_judge(v);
 	vip_apply(v);
 	tell_all(v);
 	return record_group_put(v);
@@ -250,10 +259,14 @@ static void recv_join(struct dserver *d, const struct env_peer *from, const stru
 		d->stats.dropped++;
 		return;
 	}
-	if (!j->standby)
+	if (front_steps_down(v, j->version))
+		return;
+	if (!j->standby) {
 		changed = member_says(v, m, j);
-	else if (front_is_peer(v, &from->addr))
+		changed |= health_read(v, m, j);
+	} else if (front_is_peer(v, &from->addr)) {
 		front_asked(v, j);
+	}
 	changed |= watch_heard(v, m);
 	if (changed)
 		vip_changed(v);
@@ -303,7 +316,9 @@ static void recv_repoint(struct dserver *d, const struct env_peer *from,
 		uint64_t *steered = front_steered(d, &conn, &hash);
 
 		*seen = r->tx;
-		*steered = hash;
+		/* A repeated request sets no entry, so it must not outrank the member's list. */
+		if (fresh)
+			*steered = hash;
 		if (front_relay(v, to, r, fresh))
 			return;
 	}
@@ -355,7 +370,7 @@ static bool recv_vip(struct dserver *d, const struct env_peer *from, const struc
 		recv_repoint(d, from, &repoint);
 		return true;
 	default:
-		return copies_recv(d, from, h);
+		return reach_recv(d, from, h) || copies_recv(d, from, h);
 	}
 }
 
@@ -437,6 +452,7 @@ void dserver_recv(struct dserver *d, const struct env_peer *from, struct bytes m
 		d->stats.dropped++;
 		return;
 	}
+	d->heard_ns = env_now(d->c.env);
 	switch (h.type) {
 	case WIRE_DS_READY:
 	case WIRE_DS_COMMITTED:

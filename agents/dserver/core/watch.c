@@ -77,12 +77,15 @@ static void watch_fire(void *ctx)
 {
 	struct vip *v = ctx;
 	uint64_t now = env_now(v->d->c.env), late;
-	bool changed = false;
+	bool changed = false, isolated;
 
 	if (!v->group.self_contact)
 		return;
 	env_timer_set(v->d->c.env, &v->watch, DSERVER_BEAT_NS);
 	late = suspect_overslept(&v->watched_ns, DSERVER_BEAT_NS, now);
+	v->d->heard_ns = suspect_excuse(v->d->heard_ns, late, now);
+	reach_probe_routers(v->d);
+	isolated = reach_isolated(v);
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		struct group_member *m = watch_member(v, i);
 
@@ -93,6 +96,11 @@ static void watch_fire(void *ctx)
 			m->heard_ns = m->host_ns = now;
 		m->heard_ns = suspect_excuse(m->heard_ns, late, now);
 		m->host_ns = suspect_excuse(m->host_ns, late, now);
+		/* Silence says nothing about a member while this node hears no one at all. */
+		if (isolated) {
+			m->heard_ns = m->host_ns = now;
+			OPS(v->d, probe, &m->addr);
+		}
 		changed |= watch_judge(v, m, now);
 	}
 	if (changed)
@@ -132,7 +140,9 @@ bool watch_heard(struct vip *v, struct group_member *m)
 
 void dserver_host_answers(struct dserver *d, const uint8_t *ip)
 {
-	for (uint32_t i = 0; i < DSERVER_VIP_MAX; i++) {
+	d->heard_ns = env_now(d->c.env);
+	d->router_known |= !ip;
+	for (uint32_t i = 0; ip && i < DSERVER_VIP_MAX; i++) {
 		struct vip *v = &d->vip[i];
 
 		for (uint32_t j = 0; v->used && j < v->group.n; j++) {

@@ -235,10 +235,29 @@ static void what_does_not_fit_ends_the_connection(void **state)
 	close(server);
 }
 
+static void no_window_scaling_stays_so(void **state)
+{
+	struct wire_ds_tcp r;
+	struct repair_why why;
+	int client, server;
+
+	connect_pair(&client, &server);
+	dump(server, &r);
+	close(server);
+	r.options &= ~TCPI_OPT_WSCALE;
+	assert_int_equal(repair_restore(&r, &server, &why), 0);
+	dump(server, &r);
+	assert_true(r.options & TCPI_OPT_WSCALE);
+	assert_int_equal(r.rcv_wscale, 0);
+	close(server);
+	close(client);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_copy_is_of_one_moment),
+		cmocka_unit_test(no_window_scaling_stays_so),
 		cmocka_unit_test(who_was_asked_gets_a_reset),
 		cmocka_unit_test(what_was_never_sent_moves_whole),
 		cmocka_unit_test(what_does_not_fit_ends_the_connection),

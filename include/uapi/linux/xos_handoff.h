@@ -151,6 +151,8 @@ enum xos_handoff_writer_attr {
  *   by default. A member sends to it what came to it directly and is for no connection
  *   that it has.
  * @XOS_HANDOFF_A_VIP_BINDINGS: (u32) Number of bindings.
+ * @XOS_HANDOFF_A_VIP_SERVED_PORTS: (binary) Ports on which a SYN for the vip has reached
+ *   a listener here, two bytes each in network order. A port may displace an earlier one.
  * @__XOS_HANDOFF_A_VIP_MAX: One more than the last.
  * @XOS_HANDOFF_A_VIP_MAX: The last.
  */
@@ -167,6 +169,7 @@ enum xos_handoff_vip_attr {
 	XOS_HANDOFF_A_VIP_STATS = 10,
 	XOS_HANDOFF_A_VIP_CONTACT_ID = 11,
 	XOS_HANDOFF_A_VIP_BINDINGS = 12,
+	XOS_HANDOFF_A_VIP_SERVED_PORTS = 13,
 	__XOS_HANDOFF_A_VIP_MAX,
 	XOS_HANDOFF_A_VIP_MAX = (__XOS_HANDOFF_A_VIP_MAX - 1)
 };
@@ -385,6 +388,8 @@ enum xos_handoff_gate_stats_attr {
  * @XOS_HANDOFF_A_SOCK_SSTHRESH: (u32) Slow start threshold to set, in segments.
  * @XOS_HANDOFF_A_SOCK_MSS: (u32) Segment size that TCP uses now, in bytes.
  * @XOS_HANDOFF_A_SOCK_MTU: (u32) Path MTU that it was computed from, in bytes.
+ * @XOS_HANDOFF_A_SOCK_ECN: (flag) The connection had negotiated ECN (RFC 3168), which
+ *   TCP_REPAIR does not restore.
  * @__XOS_HANDOFF_A_SOCK_MAX: One more than the last.
  * @XOS_HANDOFF_A_SOCK_MAX: The last.
  */
@@ -398,6 +403,7 @@ enum xos_handoff_sock_attr {
 	XOS_HANDOFF_A_SOCK_SSTHRESH = 7,
 	XOS_HANDOFF_A_SOCK_MSS = 8,
 	XOS_HANDOFF_A_SOCK_MTU = 9,
+	XOS_HANDOFF_A_SOCK_ECN = 10,
 	__XOS_HANDOFF_A_SOCK_MAX,
 	XOS_HANDOFF_A_SOCK_MAX = (__XOS_HANDOFF_A_SOCK_MAX - 1)
 };

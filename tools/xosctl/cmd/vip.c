@@ -90,6 +90,10 @@ static int agent_item(void *ctx, uint16_t type, struct bytes msg)
 		print_uint(PRINT_ANY, "rescued", "  rescued %s", m.rescued);
 		print_uint(PRINT_ANY, "unrescued", "  in vain %s", m.unrescued);
 		print_uint(PRINT_ANY, "fenced", "  fenced %s", m.fenced);
+		if (m.has_isolated)
+			print_uint(PRINT_ANY, "isolated", "  isolated %s", m.isolated);
+		if (m.has_unhealthy)
+			print_uint(PRINT_ANY, "unhealthy", "  unhealthy %s", m.unhealthy);
 	}
 	if (m.has_optimised) {
 		print_break();
@@ -145,6 +149,8 @@ static int member_item(void *ctx, uint16_t type, struct bytes msg)
 	print_color_string(PRINT_ANY, state_colors[state], "state", "  %s", state_names[state]);
 	if (m.member.has_life)
 		print_color_string(PRINT_ANY, state_colors[life], "life", "  %s", life_names[life]);
+	print_text("%s", m.member.unhealthy ? "  unhealthy" : "");
+	print_bool(PRINT_JSON, "healthy", NULL, !m.member.unhealthy);
 	if (m.has_left)
 		print_uint(PRINT_ANY, "left", "  %s left", m.left);
 	if (m.has_moved && m.has_rate) {

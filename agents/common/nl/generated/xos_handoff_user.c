@@ -295,13 +295,20 @@ static const struct xnl_field vip_fields[] = {
 		.offset = offsetof(struct xos_handoff_vip, bindings),
 		.has = offsetof(struct xos_handoff_vip, has_bindings),
 	},
+	[12] = {
+		.name = "served-ports",
+		.kind = XNL_K_BYTES,
+		.len_max = 32,
+		.offset = offsetof(struct xos_handoff_vip, served_ports),
+		.has = offsetof(struct xos_handoff_vip, has_served_ports),
+	},
 };
 
 const struct xnl_set xos_handoff_vip_attrs = {
 	.name = "vip",
 	.fields = vip_fields,
 	.size = sizeof(struct xos_handoff_vip),
-	.n = 12,
+	.n = 13,
 };
 
 static const struct xnl_field member_stats_fields[] = {
@@ -739,13 +746,19 @@ static const struct xnl_field sock_fields[] = {
 		.offset = offsetof(struct xos_handoff_sock, mtu),
 		.has = offsetof(struct xos_handoff_sock, has_mtu),
 	},
+	[9] = {
+		.name = "ecn",
+		.kind = XNL_K_FLAG,
+		.offset = offsetof(struct xos_handoff_sock, ecn),
+		.has = XNL_HAS_NONE,
+	},
 };
 
 const struct xnl_set xos_handoff_sock_attrs = {
 	.name = "sock",
 	.fields = sock_fields,
 	.size = sizeof(struct xos_handoff_sock),
-	.n = 9,
+	.n = 10,
 };
 
 static const struct xnl_field stats_fields[] = {

@@ -169,6 +169,8 @@ extern const struct xnl_set xos_handoff_vip_stats_attrs;
  * @contact_id: Number of the member that is the contact node, 0 by default. A member
  *   sends to it what came to it directly and is for no connection that it has
  * @bindings: Number of bindings
+ * @served_ports: Ports on which a SYN for the vip has reached a listener here, two bytes
+ *   each in network order. A port may displace an earlier one
  * @has_generation: is @generation there?
  * @has_addr: is @addr there?
  * @has_port: is @port there?
@@ -181,6 +183,7 @@ extern const struct xnl_set xos_handoff_vip_stats_attrs;
  * @has_stats: is @stats there?
  * @has_contact_id: is @contact_id there?
  * @has_bindings: is @bindings there?
+ * @has_served_ports: is @served_ports there?
  */
 struct xos_handoff_vip {
 	uint64_t generation;
@@ -195,6 +198,7 @@ struct xos_handoff_vip {
 	struct xos_handoff_vip_stats stats;
 	uint32_t contact_id;
 	uint32_t bindings;
+	struct bytes served_ports;
 	bool has_generation;
 	bool has_addr;
 	bool has_port;
@@ -207,6 +211,7 @@ struct xos_handoff_vip {
 	bool has_stats;
 	bool has_contact_id;
 	bool has_bindings;
+	bool has_served_ports;
 };
 
 extern const struct xnl_set xos_handoff_vip_attrs;
@@ -654,6 +659,7 @@ static inline void xos_handoff_gate_put_member_id(struct xos_handoff_gate *m, ui
  * @ssthresh: Slow start threshold to set, in segments
  * @mss: Segment size that TCP uses now, in bytes
  * @mtu: Path MTU that it was computed from, in bytes
+ * @ecn: The connection had negotiated ECN (RFC 3168), which TCP_REPAIR does not restore
  * @has_generation: is @generation there?
  * @has_addr: is @addr there?
  * @has_port: is @port there?
@@ -674,6 +680,7 @@ struct xos_handoff_sock {
 	uint32_t ssthresh;
 	uint32_t mss;
 	uint32_t mtu;
+	bool ecn;
 	bool has_generation;
 	bool has_addr;
 	bool has_port;
@@ -1029,7 +1036,7 @@ static inline int xos_handoff_vip_del(struct xnl_sock *s, const struct xos_hando
  * @s: socket of the family
  * @req: attributes of the request: addr, port
  * @rep: reply; borrows the socket until the next request. Attributes: addr, port, flags,
- *   client-timeout, members, clients, gates, stats, contact-id, bindings
+ *   client-timeout, members, clients, gates, stats, contact-id, bindings, served-ports
  *
  * Return: as xnl_do().
  */
@@ -1309,7 +1316,7 @@ static inline int xos_handoff_gate_overflow_ntf_parse(const struct xnl_event *ev
  *   after it was restored; optionally set congestion window and threshold
  * @s: socket of the family
  * @req: attributes of the request: generation, addr, port, client-addr, client-port,
- *   cwnd, ssthresh
+ *   cwnd, ssthresh, ecn
  * @rep: reply; borrows the socket until the next request. Attributes: mss, mtu
  *
  * Return: as xnl_do().

@@ -111,12 +111,18 @@ static const struct wire_field ds_member_fields[] = {
 		.offset = offsetof(struct wire_ds_member, boot),
 		.has = offsetof(struct wire_ds_member, has_boot),
 	},
+	[10] = {
+		.name = "unhealthy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_member, unhealthy),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ds_member_set = {
 	.name = "ds-member",
 	.fields = ds_member_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_ds_member),
 };
@@ -232,12 +238,32 @@ static const struct wire_field ds_join_fields[] = {
 		.offset = offsetof(struct wire_ds_join, boot),
 		.has = offsetof(struct wire_ds_join, has_boot),
 	},
+	[10] = {
+		.name = "listening",
+		.kind = WIRE_K_BYTES,
+		.max = 128ULL,
+		.offset = offsetof(struct wire_ds_join, listening),
+		.has = offsetof(struct wire_ds_join, has_listening),
+	},
+	[11] = {
+		.name = "served",
+		.kind = WIRE_K_BYTES,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_ds_join, served),
+		.has = offsetof(struct wire_ds_join, has_served),
+	},
+	[12] = {
+		.name = "failing",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_join, failing),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ds_join_set = {
 	.name = "ds-join",
 	.fields = ds_join_fields,
-	.n = 10,
+	.n = 13,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_join),
 };
@@ -1301,6 +1327,48 @@ const struct wire_set wire_ds_claimed_set = {
 	.size = sizeof(struct wire_ds_claimed),
 };
 
+static const struct wire_field ds_probe_fields[] = {
+	[0] = {
+		.name = "vip",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ds_probe, vip),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ds_probe_set = {
+	.name = "ds-probe",
+	.fields = ds_probe_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ds_probe),
+};
+
+static const struct wire_field ds_alive_fields[] = {
+	[0] = {
+		.name = "vip",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ds_alive, vip),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "contact",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_alive, contact),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ds_alive_set = {
+	.name = "ds-alive",
+	.fields = ds_alive_fields,
+	.n = 2,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ds_alive),
+};
+
 const struct wire_msg wire_ds_join_msg = {
 	.name = "ds-join",
 	.doc = "A member asks the contact node for the group of a vip",
@@ -1460,4 +1528,18 @@ const struct wire_msg wire_ds_claimed_msg = {
 	.doc = "Contact node to keeper",
 	.set = &wire_ds_claimed_set,
 	.type = WIRE_DS_CLAIMED,
+};
+
+const struct wire_msg wire_ds_probe_msg = {
+	.name = "ds-probe",
+	.doc = "Standby to member, when the contact node is silent; the member forwards it to the contact node",
+	.set = &wire_ds_probe_set,
+	.type = WIRE_DS_PROBE,
+};
+
+const struct wire_msg wire_ds_alive_msg = {
+	.name = "ds-alive",
+	.doc = "Answer to ds-probe",
+	.set = &wire_ds_alive_set,
+	.type = WIRE_DS_ALIVE,
 };

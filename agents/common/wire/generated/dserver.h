@@ -16,6 +16,12 @@
 /* Longest name of a member or a vip, in bytes. */
 #define WIRE_DS_NAME_MAX 64
 
+/* Bytes of a member's list of listening ports. */
+#define WIRE_DS_LISTENING_MAX 128
+
+/* Bytes of a member's list of served ports. */
+#define WIRE_DS_SERVED_MAX 32
+
 /* Largest number of members of a group, the contact node included. */
 #define WIRE_DS_MEMBER_MAX 128
 
@@ -94,6 +100,8 @@ const char *wire_ds_member_life_name(uint64_t value);
  * @since: Version of the group since which it can keep copies; it may have missed earlier
  *   ones
  * @boot: As in ds-join
+ * @unhealthy: Its server is down; it gets no new clients while another member can take
+ *   them
  * @has_life: is @life there?
  * @has_epoch: is @epoch there?
  * @has_since: is @since there?
@@ -110,6 +118,7 @@ struct wire_ds_member {
 	uint32_t epoch;
 	uint64_t since;
 	uint64_t boot;
+	bool unhealthy;
 	bool has_life;
 	bool has_epoch;
 	bool has_since;
@@ -201,7 +210,9 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
 	return wire_list_next(l, pos, &elem, out);
 }
 
-#define WIRE_DS_JOIN_NAME_LEN_MAX 64
+#define WIRE_DS_JOIN_NAME_LEN_MAX      64
+#define WIRE_DS_JOIN_LISTENING_LEN_MAX 128
+#define WIRE_DS_JOIN_SERVED_LEN_MAX    32
 
 /**
  * struct wire_ds_join - A member asks the contact node for the group of a vip
@@ -217,11 +228,18 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @rate: Of these in a second, until the last one
  * @boot: Drawn at random when the agent started. Copies that were kept by one with
  *   another number are lost
+ * @listening: Ports of the vip that have a listener, two bytes each. Absent when not
+ *   known (at most 128 bytes)
+ * @served: Ports of the vip on which it has accepted connections, two bytes each (at most
+ *   32 bytes)
+ * @failing: A configured health check fails
  * @has_left: is @left there?
  * @has_copies: is @copies there?
  * @has_moved: is @moved there?
  * @has_rate: is @rate there?
  * @has_boot: is @boot there?
+ * @has_listening: is @listening there?
+ * @has_served: is @served there?
  */
 struct wire_ds_join {
 	struct xos_addr vip;
@@ -234,11 +252,16 @@ struct wire_ds_join {
 	uint64_t moved;
 	uint32_t rate;
 	uint64_t boot;
+	struct bytes listening;
+	struct bytes served;
+	bool failing;
 	bool has_left;
 	bool has_copies;
 	bool has_moved;
 	bool has_rate;
 	bool has_boot;
+	bool has_listening;
+	bool has_served;
 };
 
 extern const struct wire_set wire_ds_join_set;
@@ -714,8 +737,31 @@ struct wire_ds_claimed {
 
 extern const struct wire_set wire_ds_claimed_set;
 
+/**
+ * struct wire_ds_probe - Standby to member, when the contact node is silent; the member
+ *   forwards it to the contact node
+ * @vip: Address and port of the vip
+ */
+struct wire_ds_probe {
+	struct xos_addr vip;
+};
+
+extern const struct wire_set wire_ds_probe_set;
+
+/**
+ * struct wire_ds_alive - Answer to ds-probe
+ * @vip: Address and port of the vip
+ * @contact: The contact node has answered
+ */
+struct wire_ds_alive {
+	struct xos_addr vip;
+	bool contact;
+};
+
+extern const struct wire_set wire_ds_alive_set;
+
 /* A whole ds-join message is never longer. */
-#define WIRE_DS_JOIN_SIZE_MAX 194
+#define WIRE_DS_JOIN_SIZE_MAX 372
 
 extern const struct wire_msg wire_ds_join_msg;
 
@@ -757,7 +803,7 @@ static inline int wire_ds_join_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole ds-group message is never longer. */
-#define WIRE_DS_GROUP_SIZE_MAX 23616
+#define WIRE_DS_GROUP_SIZE_MAX 24384
 
 extern const struct wire_msg wire_ds_group_msg;
 
@@ -1674,6 +1720,89 @@ static inline int wire_ds_claimed_body_decode(const struct wire_header *h,
 					      struct wire_ds_claimed *m)
 {
 	return wire_body_decode(&wire_ds_claimed_msg, h, m);
+}
+
+/* A whole ds-probe message is never longer. */
+#define WIRE_DS_PROBE_SIZE_MAX 40
+
+extern const struct wire_msg wire_ds_probe_msg;
+
+/**
+ * wire_ds_probe_encode() - append a whole message: Standby to member, when the contact
+ *   node is silent; the member forwards it to the contact node
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ds_probe_encode(const struct wire_ds_probe *m, struct buf *out)
+{
+	return wire_encode(&wire_ds_probe_msg, m, out);
+}
+
+/**
+ * wire_ds_probe_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_probe_decode(struct bytes in, struct wire_ds_probe *m)
+{
+	return wire_decode(&wire_ds_probe_msg, in, m);
+}
+
+/**
+ * wire_ds_probe_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_probe_body_decode(const struct wire_header *h, struct wire_ds_probe *m)
+{
+	return wire_body_decode(&wire_ds_probe_msg, h, m);
+}
+
+/* A whole ds-alive message is never longer. */
+#define WIRE_DS_ALIVE_SIZE_MAX 46
+
+extern const struct wire_msg wire_ds_alive_msg;
+
+/**
+ * wire_ds_alive_encode() - append a whole message: Answer to ds-probe
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ds_alive_encode(const struct wire_ds_alive *m, struct buf *out)
+{
+	return wire_encode(&wire_ds_alive_msg, m, out);
+}
+
+/**
+ * wire_ds_alive_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_alive_decode(struct bytes in, struct wire_ds_alive *m)
+{
+	return wire_decode(&wire_ds_alive_msg, in, m);
+}
+
+/**
+ * wire_ds_alive_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_alive_body_decode(const struct wire_header *h, struct wire_ds_alive *m)
+{
+	return wire_body_decode(&wire_ds_alive_msg, h, m);
 }
 
 #endif

@@ -228,12 +228,26 @@ static const struct wire_field hctl_status_item_fields[] = {
 		.offset = offsetof(struct wire_hctl_status_item, dropped),
 		.has = offsetof(struct wire_hctl_status_item, has_dropped),
 	},
+	[27] = {
+		.name = "isolated",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_status_item, isolated),
+		.has = offsetof(struct wire_hctl_status_item, has_isolated),
+	},
+	[28] = {
+		.name = "unhealthy",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_status_item, unhealthy),
+		.has = offsetof(struct wire_hctl_status_item, has_unhealthy),
+	},
 };
 
 const struct wire_set wire_hctl_status_item_set = {
 	.name = "hctl-status-item",
 	.fields = hctl_status_item_fields,
-	.n = 27,
+	.n = 29,
 	.required = 0x7fffULL,
 	.size = sizeof(struct wire_hctl_status_item),
 };

@@ -55,6 +55,8 @@ extern const struct wire_set wire_hctl_status_set;
  * @fenced: Connections that others went on with while this node was thought dead
  * @refused: Moves and copies refused as a table was full
  * @dropped: Messages that were malformed or from strangers
+ * @isolated: Times that this contact node or standby heard no other node and no router
+ * @unhealthy: Times that this contact node found a member's server to be down
  * @has_optimised: is @optimised there?
  * @has_optimised_ever: is @optimised_ever there?
  * @has_unable: is @unable there?
@@ -67,6 +69,8 @@ extern const struct wire_set wire_hctl_status_set;
  * @has_fenced: is @fenced there?
  * @has_refused: is @refused there?
  * @has_dropped: is @dropped there?
+ * @has_isolated: is @isolated there?
+ * @has_unhealthy: is @unhealthy there?
  */
 struct wire_hctl_status_item {
 	uint32_t seq;
@@ -96,6 +100,8 @@ struct wire_hctl_status_item {
 	uint64_t fenced;
 	uint64_t refused;
 	uint64_t dropped;
+	uint64_t isolated;
+	uint64_t unhealthy;
 	bool has_optimised;
 	bool has_optimised_ever;
 	bool has_unable;
@@ -108,6 +114,8 @@ struct wire_hctl_status_item {
 	bool has_fenced;
 	bool has_refused;
 	bool has_dropped;
+	bool has_isolated;
+	bool has_unhealthy;
 };
 
 extern const struct wire_set wire_hctl_status_item_set;
@@ -293,7 +301,7 @@ static inline int wire_hctl_status_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-status-item message is never longer. */
-#define WIRE_HCTL_STATUS_ITEM_SIZE_MAX 492
+#define WIRE_HCTL_STATUS_ITEM_SIZE_MAX 520
 
 extern const struct wire_msg wire_hctl_status_item_msg;
 
@@ -463,7 +471,7 @@ static inline int wire_hctl_member_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-member message is never longer. */
-#define WIRE_HCTL_MEMBER_SIZE_MAX 268
+#define WIRE_HCTL_MEMBER_SIZE_MAX 274
 
 extern const struct wire_msg wire_hctl_member_msg;
 

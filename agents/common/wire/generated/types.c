@@ -300,6 +300,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ds_claim_msg;
 	case WIRE_DS_CLAIMED:
 		return &wire_ds_claimed_msg;
+	case WIRE_DS_PROBE:
+		return &wire_ds_probe_msg;
+	case WIRE_DS_ALIVE:
+		return &wire_ds_alive_msg;
 	case WIRE_SVC_LISTEN:
 		return &wire_svc_listen_msg;
 	case WIRE_SVC_WELCOME:

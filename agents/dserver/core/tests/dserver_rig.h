@@ -336,6 +336,16 @@ static inline void pass(uint64_t ns)
 	rig.now_ns = end;
 }
 
+/* As pass(), while a router answers: this node is not isolated. */
+static inline void pass_with_router(uint64_t ns)
+{
+	for (uint64_t step; ns; ns -= step) {
+		step = ns < DSERVER_BEAT_NS ? ns : DSERVER_BEAT_NS;
+		dserver_host_answers(rig.d, NULL);
+		pass(step);
+	}
+}
+
 /* Time goes by and the agent does not run. */
 static inline void oversleep(uint64_t ns)
 {

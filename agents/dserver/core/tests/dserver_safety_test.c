@@ -132,6 +132,27 @@ static void test_gate_closes_before_dump(void **state)
 	assert_true(rig.gated_at_dump);
 }
 
+/* Otherwise the donor, as the acceptor's backup, would fence the only live socket. */
+static void test_acceptor_outranks_copy_made_during_move(void **state)
+{
+	struct dserver_conn c = conn(0);
+	struct wire_ds_prepare prepare;
+	struct wire_ds_copy copy;
+	const struct message *m;
+	struct xos_id tx;
+
+	start(SELF, 1, NULL);
+	say_group(10, 1, 4, 0);
+	assert_int_equal(dserver_move(rig.d, &c, bytes_str("n2"), &tx), 0);
+	assert_int_equal(dserver_copy(rig.d, &c, 1, bytes_str("record"), bytes_str(""), &rig.kept),
+			 0);
+	m = latest(WIRE_DS_PREPARE, NULL);
+	assert_int_equal(wire_ds_prepare_decode(bytes_of(m->data, m->len), &prepare), 0);
+	m = latest(WIRE_DS_COPY, NULL);
+	assert_int_equal(wire_ds_copy_decode(bytes_of(m->data, m->len), &copy), 0);
+	assert_true(prepare.term > copy.term);
+}
+
 /* Packets that the contact node steered here earlier may still be on their way. */
 static void test_donor_diverts_after_finish(void **state)
 {
@@ -271,7 +292,7 @@ static void test_copy_from_before_suspicion_is_refused(void **state)
 {
 	uint64_t before = boot_contact_node(), after;
 
-	pass(DSERVER_SUSPECT_NS + 2 * DSERVER_BEAT_NS);
+	pass_with_router(DSERVER_SUSPECT_NS + 2 * DSERVER_BEAT_NS);
 	after = join(2, "n2", 1);
 	for (uint64_t ns = 0; ns < DSERVER_FAIL_NS; ns += DSERVER_BEAT_NS) {
 		pass(DSERVER_BEAT_NS);
@@ -298,6 +319,7 @@ int main(void)
 		TEST(test_copy_is_safe_after_reply),
 		TEST(test_takeover_waits_for_client),
 		TEST(test_contact_node_steers_before_reply),
+		TEST(test_acceptor_outranks_copy_made_during_move),
 		TEST(test_silent_agent_is_not_a_failed_host),
 		TEST(test_copy_from_before_suspicion_is_refused),
 	};

@@ -271,13 +271,13 @@ static void who_oversleeps_blames_nobody(void **state)
 	oversleep(2 * DSERVER_TAKEOVER_NS);
 	assert_false(rig.front);
 	while (!rig.front && rig.now_ns < START_NS + 60 * ENV_SEC)
-		pass(ENV_MS);
+		pass_with_router(ENV_MS);
 	assert_true(rig.front);
 	/* Before it has looked at the members for the first time, and later. */
 	oversleep(2 * DSERVER_FAIL_NS);
 	oversleep(2 * DSERVER_FAIL_NS);
 	assert_int_equal(dserver_stats(rig.d)->suspected + dserver_stats(rig.d)->failed, 0);
-	pass(2 * DSERVER_FAIL_NS);
+	pass_with_router(2 * DSERVER_FAIL_NS);
 	assert_int_equal(dserver_stats(rig.d)->failed, 2);
 }
 
@@ -290,7 +290,7 @@ static void who_takes_over_lives(void **state)
 	say_group(10, 1, 3, 2);
 	SAY(0, clients, .vip = vip(0), .first = true);
 	while (!rig.front && rig.now_ns < START_NS + 60 * ENV_SEC)
-		pass(ENV_MS);
+		pass_with_router(ENV_MS);
 	assert_true(rig.front);
 	assert_int_equal(group_find_addr(dserver_group(rig.d, &v), &standby)->life,
 			 WIRE_DS_MEMBER_LIFE_ALIVE);

@@ -1,16 +1,17 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 240
+# time-limit: 360
 #
 # The contact node of a vip dies under load: its standby has the client table,
 # takes the address over, and no living connection notices. Then the first one
-# comes back, is the standby, and takes over in turn.
+# comes back, is the standby, and takes over in turn. A standby that loses its own link
+# changes nothing, and a member whose server is down gets no new clients.
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 20
+plan 28
 
 conns=$(scaled 20)
 front=2001:db8:5::99
@@ -48,6 +49,16 @@ run_ok "the log says who changed that" \
 	grep -qE 'audit: user 0, process [0-9]+: set member s2$' "$XOS_TMP/n.log"
 rsts=$(resets)
 
+agent_counts() { ctl "$1" -j vip agent | jq -e "$2"; }
+all_alive() { ctl n -j member show | jq -e 'all(.life == "alive")'; }
+ns rt ip link set vn2 down
+run_ok "a standby notices that its link is down" wait_until 30 agent_counts n2 '.isolated > 0'
+wait_until 30 agent_counts n '.failed > 0'
+ns rt ip link set vn2 up
+run_ok "it comes back" wait_until 60 all_alive
+run_ok "and has not taken over" agent_counts n2 '.takeovers == 0'
+wait_until 20 same_tables
+
 agent_stop n KILL
 ns rt ip link set vn down
 run_ok "the contact node dies, the standby takes the address" wait_until 30 has_front n2
@@ -76,6 +87,24 @@ sleep 2
 kill -USR1 "$load_pid"
 wait "$load_pid"
 is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
+
+unhealthy() { [ "$(ctl n -j member show | jq -r 'map(select(.healthy | not).name) | join(" ")')" = "$1" ]; }
+# shellcheck disable=SC2046
+all_served() { ns cl "$XOS_HELPERS/handoff_load" client $vip $port 8 1000 1 $(grid_clients 8); }
+# shellcheck disable=SC2154 # set by grid_serve
+stop "$service_s2" KILL
+run_ok "a member whose server has died is unhealthy" wait_until 30 unhealthy s2
+run_ok "and the others serve all clients" all_served
+grid_serve s2 "$XOS_HELPERS/handoff_load" server $vip $port
+run_ok "it is healthy when its server is back" wait_until 30 unhealthy ""
+mkdir "$XOS_TMP/www"
+spawn ip netns exec "$(ns_name s1)" busybox httpd -f -p '[::1]:8080' -h "$XOS_TMP/www"
+agent_stop s1 TERM
+more_conf=$'[check]\nurl = http://[::1]:8080/ok\ninterval-ms = 200' grid_agent s1
+check_fails() { unhealthy s1 && grep -q 'fails: status 404' "$XOS_TMP/s1.log"; }
+run_ok "an HTTP check that gets 404 makes a member unhealthy" wait_until 30 check_fails
+echo ok >"$XOS_TMP/www/ok"
+run_ok "until it gets 200" wait_until 30 unhealthy ""
 [ "$_failed" -eq 0 ] || {
 	evidence
 	cat "$XOS_TMP/load" "$XOS_TMP"/*.log | sort | uniq -c | tail -n 40 | diag

@@ -120,6 +120,7 @@ grid_agent() { # namespace
 	case $1 in
 	n | n2) [ -z "$front" ] || echo "contact-address = $front/64 dev eth0" >>"$XOS_TMP/$1.conf" ;;
 	esac
+	echo "${more_conf:-}" >>"$XOS_TMP/$1.conf"
 	spawn ip netns exec "$(ns_name "$1")" "$handoffd" --config "$XOS_TMP/$1.conf" </dev/null 2>>"$XOS_TMP/$1.log"
 	eval "agent_$1=$!"
 }

@@ -156,6 +156,8 @@ slow_ends() {
 	is "$(cat "$XOS_TMP/slow")" "0 1" "the connection is with s2, which answered first"
 	is "$(weights n 0 1)" " 3 ok" "s2 has new clients again"
 }
+# The delays below assume exponential backoff; from Linux 6.5 on the first SYNs repeat each second.
+ns cl sysctl -qwe net.ipv4.tcp_syn_linear_timeouts=0
 slow_begins 2500ms
 slow_ends
 run_fail "and s1 was not asked" half_open s1

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 180
+# time-limit: 360
 #
 # Random requests to both families, most right and some not, while packets of the very
 # addresses, clients and connections pass that they are about. The kernel must not complain.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Hosts live or do not, and the contact node is to know which. */
+#include "chance.h"
 #include "ds.h"
 
 /* A host that was silent so long must have been given up. */
@@ -29,7 +30,9 @@ void ds_probe(void *ctx, const struct xos_addr *member)
 {
 	struct ds_node *n = ctx;
 
-	ds_after(n->w, ds_delay(n->w), request_arrives, n, (uint64_t)member->ip[15] - 1);
+	/* There is no router in this world. */
+	if (member && !n->dead)
+		ds_after(n->w, ds_delay(n->w), request_arrives, n, (uint64_t)member->ip[15] - 1);
 }
 
 /* What a contact node thinks of a member. */
@@ -71,6 +74,45 @@ static void check_lives(struct ds_world *w, uint32_t dead)
 	}
 }
 
+static void cut(struct ds_world *w, uint32_t a, uint32_t b, uint64_t for_ns)
+{
+	w->link[a][b].cut_until_ns = w->link[b][a].cut_until_ns = w->now_ns + for_ns;
+}
+
+static uint64_t takeovers(const struct ds_world *w)
+{
+	return dserver_stats(w->node[0].core)->takeovers +
+	       dserver_stats(w->node[DS_STANDBY].core)->takeovers;
+}
+
+/*
+ * Partition the contact node and its standby from each other, or one of them from all nodes.
+ * Only the isolation of the contact node may move the role, and only once.
+ */
+static void partition_pair(struct ds_world *w)
+{
+	uint64_t for_ns = chance_between(&w->rng, GIVEN_UP_NS, 3 * GIVEN_UP_NS);
+	uint32_t contact = w->front, standby = contact ? 0 : DS_STANDBY;
+	uint32_t victim = rng_below(&w->rng, 2) ? contact : standby;
+	bool isolate = rng_below(&w->rng, 3);
+	uint32_t wanted = isolate && victim == contact ? standby : contact;
+	uint64_t before = takeovers(w);
+
+	ds_say(w, "n%u is cut off from %s", victim, isolate ? "all nodes" : "its peer");
+	cut(w, contact, standby, for_ns);
+	for (uint32_t i = 0; isolate && i < DS_NODES; i++)
+		cut(w, victim, i, for_ns);
+	w->node[victim].dead = isolate;
+	w->node[victim].died |= isolate;
+	ds_run_until(w, w->now_ns + for_ns);
+	w->node[victim].dead = false;
+	ds_run_until(w, w->now_ns + BACK_NS);
+	if (w->front != wanted || takeovers(w) - before != (wanted != contact))
+		ds_fail(w, "ds-front", "n%u has the address after %llu takeovers; n%u should",
+			w->front, (unsigned long long)(takeovers(w) - before), wanted);
+	check_lives(w, DS_NODES);
+}
+
 /* In the end one host dies, and comes back. */
 void ds_last_act(struct ds_world *w)
 {
@@ -80,6 +122,8 @@ void ds_last_act(struct ds_world *w)
 	w->delay_max_ns = DSERVER_BEAT_NS / 2;
 	ds_run_until(w, w->now_ns + BACK_NS);
 	check_lives(w, DS_NODES);
+	if (!w->failed)
+		partition_pair(w);
 	if (w->failed)
 		return;
 	ds_say(w, "the host of n%u dies", n->index);
