@@ -50,10 +50,14 @@ say = @printf '  %-7s %s\n' $(1) $(2)
 endif
 
 PKGS    := libmnl libuv gnutls nettle sqlite3 liburcu libcap-ng libseccomp
+# For Redis scripts; only xosd uses them.
+LUA_PKGS := lua5.1 lua5.1-cjson lua5.1-bitop mpack
 ifneq ($(MAKECMDGOALS),help)
 PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
-# http-parser has no .pc file, and only vnoded uses it.
-PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson -Wl,--no-as-needed
+# Not every program uses all of these.
+PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson \
+	      $(shell pkg-config --libs $(LUA_PKGS) 2>/dev/null) -Wl,--no-as-needed
+LUA_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(LUA_PKGS) 2>/dev/null))
 endif
 
 WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
@@ -172,6 +176,7 @@ CFLAGS_tools_xosctl_admin := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
+CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos
 CFLAGS_tools_samples_vnode := -Iagents/libxos
 CFLAGS_tools_testing_bench := -Iagents/libxos

@@ -26,6 +26,8 @@ static void put_agent(FILE *f, struct hctl *h)
 	metrics_counter(f, "handoff_rescued", s->rescued);
 	metrics_counter(f, "handoff_unrescued", s->unrescued);
 	metrics_counter(f, "handoff_fenced", s->fenced);
+	metrics_counter(f, "handoff_isolated", s->isolated);
+	metrics_counter(f, "handoff_unhealthy", s->unhealthy);
 	metrics_counter(f, "handoff_refused", s->refused);
 	metrics_counter(f, "handoff_dropped", s->dropped);
 	metrics_histogram(f, "handoff_pause_seconds",

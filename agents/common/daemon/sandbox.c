@@ -83,6 +83,8 @@ static const char *const common[] = {
 	"restart_syscall",
 	"select",
 	"time",
+	"timer_create",
+	"timer_settime",
 	"timerfd_create",
 	"timerfd_gettime",
 	"timerfd_settime",

@@ -154,6 +154,9 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, messages_lost);
 	SAY(req, "redis", c, expired);
 	SAY(req, "redis", c, collected);
+	SAY(req, "redis", c, scripts_stopped);
+	SAY(req, "redis", c, scripts_evicted);
+	SAY(req, "redis", c, scripts_unstored);
 	SAY(req, "acl", a, reads);
 	SAY(req, "acl", a, failed);
 	SAY(req, "acl", a, bad);

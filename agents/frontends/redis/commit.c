@@ -163,9 +163,10 @@ static bool commit_begin(struct work *w)
 
 	if (now < w->deadline_ns)
 		options.timeout_ns = w->deadline_ns - now;
-	/* Topics are reserved keys. Those of clients have passed key_check(). */
-	if (cds_list_empty(&w->staged) ? txn_begin(w->r->config.txns, &options, &w->txn) :
-					 txn_own_begin(w->r->config.txns, &options, &w->txn)) {
+	/* Topics and stored scripts are reserved keys. Those of clients have passed key_check(). */
+	if (cds_list_empty(&w->staged) && !w->stored_scripts ?
+		    txn_begin(w->r->config.txns, &options, &w->txn) :
+		    txn_own_begin(w->r->config.txns, &options, &w->txn)) {
 		w->txn = NULL;
 		return false;
 	}

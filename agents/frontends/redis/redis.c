@@ -56,6 +56,7 @@ void redis_destroy(struct redis *r)
 	cds_list_for_each_entry_safe(w, next, &r->works, node)
 		work_give_up(w);
 	posts_free(r);
+	scripts_free(r);
 	free(r->push.data);
 	batches_free(r);
 	blocks_exit(r);

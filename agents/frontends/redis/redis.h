@@ -84,6 +84,8 @@ struct redis_node_state {
  * @sentinel_name: the master's name in SENTINEL MASTERS; must outlive the result. NULL: the default
  * @node_state: fills in the state; may be NULL
  * @node_ctx: its argument
+ * @watchdog: have @expired called from a signal handler when this thread has used @ns more of CPU
+ *	time, or never with 0; returns what was left of the time set before. May be NULL
  */
 struct redis_config {
 	struct env *env;
@@ -99,6 +101,7 @@ struct redis_config {
 	const char *sentinel_name;
 	void (*node_state)(void *ctx, struct redis_node_state *state);
 	void *node_ctx;
+	uint64_t (*watchdog)(uint64_t ns, void (*expired)(void));
 };
 
 /**
@@ -134,6 +137,9 @@ struct redis_config {
  * @messages_lost: ... that could not be, for want of memory
  * @expired: keys removed because their time was over
  * @collected: elements removed whose key had gone
+ * @scripts_stopped: Scripts stopped at the limit of CPU time or memory.
+ * @scripts_evicted: Scripts evicted from this node's script cache.
+ * @scripts_unstored: Scripts that SCRIPT LOAD only cached, because the grid's script store was full.
  */
 struct redis_counters {
 	uint64_t clients;
@@ -167,6 +173,9 @@ struct redis_counters {
 	uint64_t messages_lost;
 	uint64_t expired;
 	uint64_t collected;
+	uint64_t scripts_stopped;
+	uint64_t scripts_evicted;
+	uint64_t scripts_unstored;
 };
 
 /**

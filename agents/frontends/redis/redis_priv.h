@@ -291,6 +291,7 @@ struct redis_blocks {
  * @collecting: one of them is under way
  * @posts: messages being published
  * @subs_timer: next look at the rights of subscribers, when there are any
+ * @scripts: the Lua interpreter; NULL until the first script
  * @push: room for what clients are told between replies
  * @denials: for lines about what was refused to users
  * @started_ns: env_now() at start
@@ -341,6 +342,7 @@ struct redis {
 	struct cds_list_head posts;
 	struct env_timer subs_timer;
 	struct resp_reply push;
+	struct script_vm *scripts;
 	struct ratelimit denials;
 	uint64_t started_ns;
 	uint64_t run_id[2];
@@ -645,5 +647,8 @@ DECLARE(publish);
 DECLARE(ssubscribe);
 DECLARE(sunsubscribe);
 #undef DECLARE
+
+/* script/vm.c */
+void scripts_free(struct redis *r);
 
 #endif

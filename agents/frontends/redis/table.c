@@ -51,6 +51,7 @@ COMMAND_GROUP(server, commands);
 	X(db) \
 	X(info) \
 	X(sentinel) \
+	X(script) \
 	X(server) \
 	X(generic) \
 	X(expire) \

@@ -351,6 +351,8 @@ void work_pass(struct work *w)
 	work_mem_free(w, &w->pass);
 	work_undo(w);
 	w->ids = 0;
+	w->scripts = 0;
+	w->script_ns = 0;
 	w->until_ms = 0;
 	w->refusal = NULL;
 	w->damaged = false;

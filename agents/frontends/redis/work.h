@@ -219,6 +219,9 @@ struct watch {
  * @commit: its end
  * @id_base: random number of the attempt
  * @ids: ids of new collections that were made of it, in this pass
+ * @scripts: scripts that have run in this pass
+ * @stored_scripts: it has used the scripts that are stored in the grid
+ * @script_ns: their CPU time
  * @expired: keys removed because their time was over, in this pass
  * @staged: messages that an EXEC publishes in this pass
  * @sets_notify: it changes notify-keyspace-events
@@ -286,6 +289,9 @@ struct work {
 	struct txn_commit commit;
 	uint64_t id_base[2];
 	uint32_t ids;
+	uint32_t scripts;
+	bool stored_scripts;
+	uint64_t script_ns;
 	uint32_t expired;
 	struct cds_list_head staged;
 	bool sets_notify;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "redis_peer.h"
+#include <frontends/redis/server/redis_peer.h>
+#include <frontends/redis/server/watchdog.h>
 
 #include <errno.h>
 #include <stdio.h>
@@ -120,6 +121,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.sentinel_name = config->sentinel_name,
 		.node_state = state_get,
 		.node_ctx = config->node,
+		.watchdog = watchdog_set,
 	};
 	struct redis_server *s = calloc(1, sizeof(*s));
 	int err = s ? 0 : complain(reason, -ENOMEM, "redis");
@@ -130,7 +132,10 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 	s->secure = config->secure;
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->peers);
-	if (config->password_file[0])
+	err = watchdog_open();
+	if (err)
+		complain(reason, err, "timer for scripts");
+	if (!err && config->password_file[0])
 		err = redis_password_read(config->password_file, c.password, reason);
 	if (!err && (make_acl(s, &c) || redis_create(&c, &s->redis)))
 		err = complain(reason, -ENOMEM, "redis");

@@ -113,6 +113,10 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
 {
 }
 
+void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_health *out)
+{
+}
+
 void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes record)
 {
 }

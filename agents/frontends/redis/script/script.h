@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Lua scripts. A script is a command handler: it runs again from the start until everything that
+ * it reads is known, and only the last run counts (see ../call.h).
+ *
+ * All scripts of a node share one interpreter, on the event loop. A script that exceeds a limit is
+ * left with longjmp(), possibly from a signal handler, and the interpreter is discarded block by
+ * block. Code that uses any other state therefore runs between vm_enter() and vm_leave().
+ */
+#ifndef _XOS_REDIS_SCRIPT_SCRIPT_H
+#define _XOS_REDIS_SCRIPT_SCRIPT_H
+
+#include <lauxlib.h>
+#include <lua.h>
+#include <setjmp.h>
+#include <signal.h>
+
+#include <frontends/redis/call.h>
+
+#define SCRIPT_SHA_LEN	  40
+/* CPU time for all scripts of one transaction; well below a lease. */
+#define SCRIPT_TIME_NS	  (150 * ENV_MS)
+#define SCRIPT_MEMORY_MAX (128UL << 20)
+#define SCRIPT_SOURCE_MAX (1024 * 1024UL)
+/* Scripts in the cache of one node, and their bytes. */
+#define SCRIPT_CACHE_MAX  512
+#define SCRIPT_CACHE_SIZE (16UL << 20)
+/* Nesting of tables in replies and in encoded values. */
+#define SCRIPT_DEPTH_MAX  1000
+
+/* Estimated CPU time. It makes the limit deterministic, and covers code that is not interrupted. */
+#define COST_INSTRUCTION_NS 4
+#define COST_VALUE_NS	    50
+#define COST_BYTE_NS	    4
+#define COST_CALL_NS	    500
+
+/**
+ * struct script - a script in the cache
+ * @node: in struct script_vm.cache, most recently used first
+ * @index: in struct script_vm.by_sha
+ * @sha: SHA-1 of the source, in lower case
+ * @len: bytes of @source
+ * @source: the text
+ */
+struct script {
+	struct cds_list_head node;
+	struct index_node index;
+	char sha[SCRIPT_SHA_LEN + 1];
+	size_t len;
+	char source[];
+};
+
+/**
+ * struct script_run - one run of a script
+ * @call: the command
+ * @script: what runs
+ * @keys: number of KEYS; they start at argument 3, and ARGV follows
+ * @compile_only: do not run it
+ * @read_only: it may not call commands that write
+ * @proto: protocol version of the replies that it gets (redis.setresp)
+ * @waits: calls whose reply is not known yet. The run goes on only to find further reads
+ * @failed: the reply is an error
+ * @cost_ns: estimated CPU time so far
+ * @limit_ns: CPU time that it may use
+ * @lookahead_ns: @cost_ns at which a run with @waits ends
+ * @random: state of math.random
+ * @line: line of the last error
+ */
+struct script_run {
+	struct call *call;
+	const struct script *script;
+	uint32_t keys;
+	bool compile_only;
+	bool read_only;
+	uint8_t proto;
+	uint32_t waits;
+	bool failed;
+	uint64_t cost_ns;
+	uint64_t limit_ns;
+	uint64_t lookahead_ns;
+	uint64_t random;
+	int line;
+};
+
+/**
+ * struct script_vm - the interpreter and the script cache of a node
+ * @r: the node's Redis engine
+ * @lua: the interpreter; NULL until it is needed
+ * @blocks: its memory
+ * @memory: bytes of @blocks
+ * @tainted: a script has changed a setting, so the interpreter is discarded after the run
+ * @run: the current run
+ * @escape: where vm_abort() continues
+ * @entered: depth of vm_enter()
+ * @exceeded: the limit that the run has exceeded, as an error reply; or NULL
+ * @busy_ns: CPU time of scripts since the event loop last had a turn
+ * @turn: resets @busy_ns
+ * @reply: reply of the nested command
+ * @cache: struct script
+ * @by_sha: the same by hash
+ * @cache_size: their bytes
+ * @stale: scripts that have left the cache and are still compiled
+ */
+struct script_vm {
+	struct redis *r;
+	lua_State *lua;
+	struct cds_list_head blocks;
+	size_t memory;
+	bool tainted;
+	struct script_run run;
+	jmp_buf escape;
+	volatile sig_atomic_t entered;
+	const char *volatile exceeded;
+	uint64_t busy_ns;
+	struct env_timer turn;
+	struct resp_reply reply;
+	struct cds_list_head cache;
+	struct index by_sha;
+	size_t cache_size;
+	uint32_t stale;
+};
+
+/* vm.c */
+/* Return: the node's interpreter, or NULL without memory. */
+struct script_vm *vm_get(struct redis *r);
+struct script_vm *vm_of(lua_State *lua);
+/* Compile and run. Return: as a handler, but CALL_FAILED may follow writes, as in Redis. */
+enum call_result vm_run(struct script_vm *vm, const struct script_run *run);
+void vm_enter(struct script_vm *vm);
+/* These two do not return if the script has exceeded a limit. */
+void vm_leave(struct script_vm *vm);
+void vm_charge(struct script_vm *vm, uint64_t ns);
+
+/* cache.c */
+void script_sha(struct bytes source, char sha[SCRIPT_SHA_LEN + 1]);
+struct script *cache_find(struct script_vm *vm, const char *sha);
+/* Return: the script, which is valid until the next call; NULL without memory. */
+struct script *cache_add(struct script_vm *vm, struct bytes source);
+void cache_remove(struct script_vm *vm, struct script *s);
+void cache_clear(struct script_vm *vm);
+
+/* sandbox.c */
+void sandbox_open(lua_State *lua);
+/* Push a new table of global variables. */
+void sandbox_push_globals(lua_State *lua);
+/* Load text, never bytecode. Return: as luaL_loadbuffer(). */
+int sandbox_load(lua_State *lua, const char *text, size_t len, const char *name);
+
+/* Each of these pushes the table of a library. */
+void api_open(lua_State *lua);
+void json_open(lua_State *lua);
+void msgpack_open(lua_State *lua);
+void struct_open(lua_State *lua);
+
+/* convert.c */
+/* Push the reply that starts at @at. Return: the first byte after it. */
+const uint8_t *convert_reply(lua_State *lua, const uint8_t *at);
+/* Pop a value and write it as a reply; between vm_enter() and vm_leave(). */
+void convert_value(lua_State *lua, struct resp_reply *reply, int depth);
+/* Push a field of the table at @index, without metamethods. Return: its type. */
+int convert_field(lua_State *lua, int index, const char *name);
+
+#endif

@@ -1,0 +1,326 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The interpreter: its memory, its limits, and one run of a script. */
+#include <stddef.h>
+#include <string.h>
+
+#include <frontends/redis/script/script.h>
+
+#define HOOK_INSTRUCTIONS 1000
+/* A larger heap is discarded after the run. */
+#define MEMORY_KEPT	  (16UL << 20)
+#define REPLY_KEPT	  (64 * 1024UL)
+#define COMPILED	  "compiled"
+#define CHUNK_NAME	  "@user_script"
+
+#define TOO_SLOW  "ERR the script exceeded its limit of 150 ms of CPU time; nothing was changed"
+#define TOO_LARGE "ERR the script exceeded its limit of 128 MiB of memory; nothing was changed"
+
+struct block {
+	struct cds_list_head node;
+	max_align_t data[];
+};
+
+/* For the watchdog's signal handler. */
+static _Thread_local struct script_vm *volatile running;
+
+static _Noreturn void vm_abort(struct script_vm *vm, const char *why)
+{
+	vm->entered++;
+	vm->exceeded = why;
+	longjmp(vm->escape, 1);
+}
+
+static void vm_interrupt(void)
+{
+	struct script_vm *vm = running;
+
+	if (vm && !vm->entered)
+		vm_abort(vm, TOO_SLOW);
+	else if (vm)
+		vm->exceeded = TOO_SLOW;
+}
+
+void vm_enter(struct script_vm *vm)
+{
+	vm->entered++;
+}
+
+void vm_leave(struct script_vm *vm)
+{
+	if (!--vm->entered && vm->exceeded)
+		vm_abort(vm, vm->exceeded);
+}
+
+void vm_charge(struct script_vm *vm, uint64_t ns)
+{
+	vm->run.cost_ns += ns;
+	if (vm->run.cost_ns > vm->run.limit_ns)
+		vm_abort(vm, TOO_SLOW);
+	if (vm->exceeded)
+		vm_abort(vm, vm->exceeded);
+}
+
+static void *block_resize(struct script_vm *vm, struct block *b, size_t size)
+{
+	struct block *resized = NULL;
+
+	if (b)
+		cds_list_del(&b->node);
+	if (size)
+		resized = realloc(b, sizeof(*b) + size);
+	else
+		free(b);
+	if (size && !resized)
+		vm->exceeded = TOO_LARGE;
+	if (resized)
+		b = resized;
+	if (size && b)
+		cds_list_add(&b->node, &vm->blocks);
+	return resized ? resized->data : NULL;
+}
+
+/* Inside vm_enter() the limit takes effect only at vm_leave(); such code bounds its own needs. */
+static void *vm_alloc(void *ctx, void *old, size_t old_size, size_t size)
+{
+	struct script_vm *vm = ctx;
+	void *data;
+
+	if (size > old_size && vm->memory + (size - old_size) > SCRIPT_MEMORY_MAX) {
+		if (!vm->entered)
+			vm_abort(vm, TOO_LARGE);
+		vm->exceeded = TOO_LARGE;
+	}
+	vm_enter(vm);
+	data = block_resize(vm, old ? (struct block *)old - 1 : NULL, size);
+	vm->memory += size - old_size;
+	vm_leave(vm);
+	return data;
+}
+
+/* No object of the interpreter owns anything but its blocks, so no finalizer has to run. */
+static void vm_discard(struct script_vm *vm)
+{
+	struct block *b, *next;
+
+	cds_list_for_each_entry_safe(b, next, &vm->blocks, node)
+		free(b);
+	CDS_INIT_LIST_HEAD(&vm->blocks);
+	vm->lua = NULL;
+	vm->memory = 0;
+	vm->tainted = false;
+	vm->stale = 0;
+}
+
+struct script_vm *vm_of(lua_State *lua)
+{
+	void *vm;
+
+	lua_getallocf(lua, &vm);
+	return vm;
+}
+
+static void count_hook(lua_State *lua, lua_Debug *where)
+{
+	struct script_vm *vm = vm_of(lua);
+
+	vm_charge(vm, (uint64_t)HOOK_INSTRUCTIONS * COST_INSTRUCTION_NS);
+	if (vm->run.waits && vm->run.cost_ns > vm->run.lookahead_ns)
+		luaL_error(lua, "waiting for a read");
+}
+
+/* Push the compiled script, or reply with an error. */
+static bool push_function(lua_State *lua, struct script_run *run)
+{
+	const struct script *s = run->script;
+	/* Lua does not know the line with the script's flags. */
+	const char *end =
+		s->len > 1 && !memcmp(s->source, "#!", 2) ? memchr(s->source, '\n', s->len) : NULL;
+	size_t skip = end ? (size_t)(end - s->source) : 0;
+
+	luaL_findtable(lua, LUA_REGISTRYINDEX, COMPILED, 0);
+	lua_getfield(lua, -1, s->sha);
+	if (lua_isfunction(lua, -1))
+		return true;
+	lua_pop(lua, 1);
+	if (sandbox_load(lua, s->source + skip, s->len - skip, CHUNK_NAME)) {
+		const char *why = lua_tostring(lua, -1);
+
+		vm_enter(vm_of(lua));
+		resp_error(run->call->reply, "ERR Error compiling script (new function): %s", why);
+		run->failed = true;
+		return false;
+	}
+	lua_pushvalue(lua, -1);
+	lua_setfield(lua, -3, s->sha);
+	return true;
+}
+
+static void set_arguments(lua_State *lua, const char *name, const struct bytes *argv, uint32_t n)
+{
+	lua_pushstring(lua, name);
+	lua_createtable(lua, (int)n, 0);
+	for (uint32_t i = 0; i < n; i++) {
+		lua_pushlstring(lua, (const char *)argv[i].data, argv[i].len);
+		lua_rawseti(lua, -2, (int)i + 1);
+	}
+	lua_rawset(lua, -3);
+}
+
+static int note_line(lua_State *lua)
+{
+	lua_Debug frame;
+
+	for (int level = 1; lua_getstack(lua, level, &frame); level++) {
+		lua_getinfo(lua, "l", &frame);
+		if (frame.currentline > 0) {
+			vm_of(lua)->run.line = frame.currentline;
+			break;
+		}
+	}
+	return 1;
+}
+
+static void reply_error(lua_State *lua, struct script_run *run)
+{
+	bool coded = lua_istable(lua, -1) && convert_field(lua, -1, "err") == LUA_TSTRING;
+	const char *text = lua_tostring(lua, -1);
+
+	run->failed = true;
+	resp_error(run->call->reply, "%s%.300s script: %s, on " CHUNK_NAME ":%d.",
+		   coded ? "" : "ERR ", text ? text : "unknown error", run->script->sha, run->line);
+}
+
+/* Returns inside vm_enter(). */
+static int run_protected(lua_State *lua)
+{
+	struct script_vm *vm = vm_of(lua);
+	struct script_run *run = &vm->run;
+	struct call *c = run->call;
+	int err;
+
+	lua_pushcfunction(lua, note_line);
+	if (!push_function(lua, run))
+		return 0;
+	if (run->compile_only) {
+		vm_enter(vm);
+		return 0;
+	}
+	sandbox_push_globals(lua);
+	set_arguments(lua, "KEYS", c->argv + 3, run->keys);
+	set_arguments(lua, "ARGV", c->argv + 3 + run->keys, c->argc - 3 - run->keys);
+	lua_setfenv(lua, -2);
+	lua_sethook(lua, count_hook, LUA_MASKCOUNT, HOOK_INSTRUCTIONS);
+	err = lua_pcall(lua, 0, 1, 2);
+	vm_enter(vm);
+	if (err)
+		reply_error(lua, run);
+	else if (!run->waits)
+		convert_value(lua, c->reply, 0);
+	return 0;
+}
+
+static int open_protected(lua_State *lua)
+{
+	sandbox_open(lua);
+	return 0;
+}
+
+static void run_guarded(struct script_vm *vm)
+{
+	if (setjmp(vm->escape))
+		return;
+	if (!vm->lua) {
+		vm->lua = lua_newstate(vm_alloc, vm);
+		if (!vm->lua || lua_cpcall(vm->lua, open_protected, NULL))
+			vm_abort(vm, TOO_LARGE);
+	}
+	vm_leave(vm);
+	if (lua_cpcall(vm->lua, run_protected, NULL))
+		vm_abort(vm, TOO_LARGE);
+}
+
+static void turn_ended(void *ctx)
+{
+	((struct script_vm *)ctx)->busy_ns = 0;
+}
+
+static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
+{
+	w->script_ns += used_ns;
+	vm->busy_ns += used_ns;
+	if (!env_timer_armed(&vm->turn))
+		env_timer_set(vm->r->config.env, &vm->turn, ENV_MS);
+	if (vm->exceeded || vm->tainted || vm->memory > MEMORY_KEPT || vm->stale > SCRIPT_CACHE_MAX)
+		vm_discard(vm);
+	if (vm->reply.cap > REPLY_KEPT) {
+		free(vm->reply.data);
+		vm->reply.data = NULL;
+		vm->reply.cap = 0;
+	}
+}
+
+enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
+{
+	uint64_t (*watchdog)(uint64_t ns, void (*expired)(void)) = vm->r->config.watchdog;
+	struct call *c = run->call;
+	struct work *w = c->work;
+	size_t reply_len = c->reply->len;
+	uint64_t used_ns = 0;
+
+	/* Scripts of many clients must not add up to a long pause of the event loop either. */
+	if (!w->script_ns && vm->busy_ns >= SCRIPT_TIME_NS / 4)
+		return CALL_WAIT;
+	if (w->script_ns >= SCRIPT_TIME_NS)
+		return call_refuse(c, TOO_SLOW);
+	vm->run = *run;
+	vm->run.cost_ns = COST_CALL_NS;
+	vm->run.limit_ns = SCRIPT_TIME_NS - w->script_ns;
+	vm->exceeded = NULL;
+	vm->entered = 1;
+	running = vm;
+	if (watchdog)
+		watchdog(vm->run.limit_ns, vm_interrupt);
+	run_guarded(vm);
+	running = NULL;
+	if (watchdog)
+		used_ns = vm->run.limit_ns - watchdog(0, NULL);
+	account(vm, w, used_ns > vm->run.cost_ns ? used_ns : vm->run.cost_ns);
+	if (vm->run.waits)
+		return CALL_WAIT;
+	if (!vm->exceeded)
+		return vm->run.failed ? CALL_FAILED : CALL_DONE;
+	vm->r->counters.scripts_stopped++;
+	c->reply->len = reply_len;
+	return call_refuse(c, vm->exceeded);
+}
+
+struct script_vm *vm_get(struct redis *r)
+{
+	struct script_vm *vm = r->scripts;
+
+	if (vm)
+		return vm;
+	vm = calloc(1, sizeof(*vm));
+	if (!vm)
+		return NULL;
+	vm->r = r;
+	vm->reply.grow = reply_grow;
+	vm->turn = (struct env_timer){ .fire = turn_ended, .ctx = vm };
+	CDS_INIT_LIST_HEAD(&vm->blocks);
+	CDS_INIT_LIST_HEAD(&vm->cache);
+	r->scripts = vm;
+	return vm;
+}
+
+void scripts_free(struct redis *r)
+{
+	struct script_vm *vm = r->scripts;
+
+	if (!vm)
+		return;
+	env_timer_cancel(r->config.env, &vm->turn);
+	cache_clear(vm);
+	vm_discard(vm);
+	free(vm->reply.data);
+	free(vm);
+}

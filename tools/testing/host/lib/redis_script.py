@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The client of redis_script.sh: redis_script.py GRID-ADDRESS PEER-SOCKET"""
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import redis
+
+NODES = [redis.Redis(sys.argv[1], 8400 + i) for i in range(3)]
+PEER = redis.Redis(unix_socket_path=sys.argv[2])
+
+# Each runs with KEYS a and b and with ARGV 7 and x, in this order, on both servers.
+SAME = [
+    "return {KEYS[1], KEYS[2], ARGV[1], ARGV[2], 3.99, -3.99, true, false, {1, {2}}, nil, 5}",
+    "return {ok='fine'}",
+    "return {err='BAD thing'}",
+    "return redis.error_reply('short')",
+    "return redis.status_reply('yes')",
+    "return redis.call('set', KEYS[1], 0.1)",
+    "return {redis.call('get', KEYS[1]), redis.call('get', 'none'), redis.call('del', 'a')}",
+    "redis.call('rpush', KEYS[1], 1, 2, 3) return redis.call('lrange', KEYS[1], 0, -1)",
+    "return redis.call('incr', KEYS[1])",
+    "return redis.pcall('incr', KEYS[1]).err",
+    "return {pcall(redis.call, 'incr', KEYS[1])}",
+    "redis.call('set', KEYS[2], 'kept') error('late')",
+    "return redis.call('get', KEYS[2])",
+    "return redis.call('nosuch')",
+    "return redis.call('multi')",
+    "return redis.call('get', {})",
+    "return redis.call()",
+    "redis.call('select', 1) return redis.call('get', KEYS[2])",
+    "return redis.call('get', KEYS[2])",
+    "local k = redis.call('keys', '*') table.sort(k) return k",
+    "redis.call('hset', 'h', 'f', 'v') redis.setresp(3) return redis.call('hgetall', 'h').map.f",
+    "redis.call('zadd', 'z', 1.5, 'm') redis.setresp(3) return redis.call('zscore', 'z', 'm')",
+    "return {map={a=1}}",
+    "for i = 1, 50 do redis.call('set', 'n' .. i, i + 1) end",
+    "local i = 1 while i and i < 50 do i = tonumber(redis.call('get', 'n' .. i)) end return i",
+    "return nosuch",
+    "x = 1",
+    "redis.call = 1",
+    "return (",
+    "return loadstring('return KEYS[1]')()",
+    "return redis.sha1hex('abc')",
+    "return cjson.encode({1, 'a', {b=cjson.null}, 1.5})",
+    "return cjson.decode('{\"a\": [1, \"\\\\u00e9\"]}').a",
+    "return cmsgpack.pack(1, -1, 300, -40000, 2^40, 0.5, 0.1, 'ab', true, {1, 2}, {a={}})",
+    "return {cmsgpack.unpack(cmsgpack.pack({1, {'x'}}, -129, 2^33, string.rep('y', 40)))}",
+    "local t = {} for i = 0, 52 do for d = -1, 1 do local n = cmsgpack.pack(d - 2^i, d + 2^i)"
+    " table.insert(t, {n, cmsgpack.unpack(n)}) end end return t",
+    "return {cmsgpack.unpack_limit(cmsgpack.pack(1, 2, 3), 2)}",
+    "return struct.pack('>I2<i3bsc2!4dxf', 258, -2, -1, 'ab', 'xyz', 0.1, 2)",
+    "return {struct.unpack('>hBc0s', '\\255\\254\\002abcd\\0')}",
+    "return {struct.size('!4bi'), bit.band(0xff, 0x1f), bit.tohex(255), string.format('%5s', 1)}",
+    "return coroutine.wrap(function() coroutine.yield(redis.call('get', KEYS[2])) end)()",
+    "#!lua flags=no-writes\nreturn redis.call('del', KEYS[2])",
+]
+
+UNREACHABLE = [
+    "return os.time()", "return io.open('/etc/passwd')", "return dofile('/etc/passwd')",
+    "return require('os')", "return debug.sethook()", "return getfenv(0)", "return newproxy()",
+    "return loadstring(string.dump(function() return 1 end))()", "return loadstring('return io')()",
+    "rawset(string, 'len', 1)", "table.insert(math, 1)", "getmetatable('').__index.len = 1",
+    "setmetatable(_G, {})", "#!js\nreturn 1",
+]
+
+EXCESSIVE = [
+    "while true do end",
+    "while true do pcall(function() while true do end end) end",
+    "xpcall(error, function() while true do end end)",
+    "coroutine.wrap(function() while true do end end)()",
+    "return string.find(string.rep('a', 100000), '.-.-.-.-b')",
+    "local s = 'x' while true do s = s .. s end",
+    "local t = {} for i = 1, 60 do t = {t, t} end return cjson.encode(t)",
+    "local t = {} for i = 1, 60 do t = {t, t} end return t",
+    "while true do redis.call('incr', 'forever') end",
+]
+
+TRANSFER = """
+local from = tonumber(redis.call('get', KEYS[1]))
+local to = tonumber(redis.call('get', KEYS[2]))
+redis.call('mset', KEYS[1], from - 1, KEYS[2], to + 1)
+return from + to
+"""
+
+failed = False
+
+
+def check(good, what):
+    global failed
+    failed |= not good
+    print("ok" if good else "not ok", what.replace("\n", " ").replace("#", ""), flush=True)
+
+
+def call(server, *words):
+    """The reply or the error. Repeats what a busy machine has refused without any effect."""
+    for _ in range(200):
+        try:
+            return server.execute_command(*words)
+        except redis.RedisError as error:
+            text = f"error: {error}"
+        if not any(word in text for word in ("TRYAGAIN", "majority", "does not serve")):
+            break
+        time.sleep(0.1)
+    return text
+
+
+def compare_with_peer():
+    for script in SAME:
+        got, wanted = (call(s, "eval", script, 2, "a", "b", 7, "x") for s in (NODES[0], PEER))
+        check(got == wanted, script if got == wanted else f"{script}: {got!r}, not {wanted!r}")
+
+
+def confine():
+    for script in UNREACHABLE:
+        check(str(call(NODES[0], "eval", script, 0)).startswith("error"), f"fails: {script}")
+    call(NODES[0], "eval", "rawset(_G, 'left', 1) cjson.encode_number_precision(1)", 0)
+    got = call(NODES[0], "eval", "return {cjson.encode(123), rawget(_G, 'left')}", 0)
+    check(got == [b"123"], "a script leaves nothing for the next one")
+    for script in EXCESSIVE:
+        got = call(NODES[0], "eval", "redis.call('set', 'half', 1) " + script, 0)
+        check("exceeded its limit" in str(got) and not call(NODES[0], "exists", "half"),
+              f"is stopped without effect: {script}")
+
+
+def share():
+    sha = call(NODES[0], "script load", TRANSFER)
+    call(NODES[0], "mset", "0left", 1000, "zright", 0)
+
+    def transfer(i):
+        return [call(NODES[i % 3], "evalsha", sha, 2, "0left", "zright") for _ in range(15)]
+
+    with ThreadPoolExecutor(6) as pool:
+        replies = sum(pool.map(transfer, range(6)), [])
+    unknown = sum("TIMEOUT" in str(reply) for reply in replies)
+    check(replies.count(1000) + unknown == 90,
+          f"every node runs a script that one has loaded: {set(replies)}")
+    check(90 - unknown <= int(call(NODES[1], "get", "zright")) <= 90, "and no update is lost")
+    call(NODES[0], "script flush")
+    check(call(NODES[0], "script exists", sha) == [False], "SCRIPT FLUSH removes it")
+
+
+compare_with_peer()
+confine()
+share()
+sys.exit(failed)
