@@ -105,8 +105,7 @@ static int read_identity(FILE *f, const char *file, const char *grid, struct xos
 	if (!xos_id_is_zero(&wanted) && !xos_id_eq(&wanted, id))
 		return complain(
 			reason, file,
-			"belongs to another node than the credentials; restore that node's credentials, "
-			"or move the directory away",
+			"belongs to another node than the credentials; restore them or move the directory away",
 			-EEXIST);
 	return 0;
 }

@@ -175,14 +175,17 @@ static void test_range_sees_anchored_lock(void **state)
 	struct txn *txn;
 
 	start(3);
-	range.key = bytes_str(LAST_KEY);
+	range.key = bytes_str("k0298~");
 	assert_int_equal(txn_begin(node_txns(node_at(1)), NULL, &txn), 0);
 	assert_int_equal(txn_do(txn, &range), 0);
 	WAIT_UNTIL(read);
 	bulk_make(&bulk, TXN_WRITE, KEYS, "new");
 	bulk_start(&bulk, 0);
 	WAIT_UNTIL(stores(1, "k0000", "new"));
+	drop(NODE(0), OTHERS, TXN(DECIDE));
 	assert_int_equal(txn_commit(txn, &commit), 0);
+	pass(200 * ENV_MS);
+	heal();
 	WAIT_UNTIL(over);
 	assert_int_equal(commit.status, -ECANCELED);
 }

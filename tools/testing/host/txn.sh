@@ -31,7 +31,7 @@ is "$(txn 1 'write x 1\nread x\ndelete x\nread x\n' | cut -f1,3 | tr '\n\t' '; '
 is "$(status_of txn 0 'swap bob 6 7\nwrite y 1\n')" 2 "a swap of another value is refused"
 is "$(status_of ctl 0 key get y)" 2 "and nothing of it is done"
 matches "$(txn 0 'swap bob 6 7\nwrite y 1\n' lenient | tail -n 1)" '^committed' "but for a lenient one"
-is "$(status_of txn 0 "write half 1\nappend long $(printf %040000d 0)\nappend long $(printf %040000d 0)\n" lenient) $(status_of ctl 0 key get half)" \
+is "$(status_of txn 0 "write half 1\nappend long $(printf %09000000d 0)\nappend long $(printf %09000000d 0)\n" lenient) $(status_of ctl 0 key get half)" \
 	"2 2" "a size limit aborts even that"
 is "$(status_of txn 0 'add log 1\n')" 2 "a list is no number"
 matches "$(txn 0 'write y 1\nadd log 1\n' 2>&1)" 'step 2: ' "it says at which step"
