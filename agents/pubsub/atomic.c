@@ -12,9 +12,6 @@
 
 static void read_items(void *ctx);
 
-#define for_each_action(t, a) \
-	for (struct pubsub_action *a = (t)->actions; a < (t)->actions + (t)->actions_n; a++)
-
 static bool same_item(const struct pubsub_action *a, const struct pubsub_action *b)
 {
 	if (a->verb == PUBSUB_PUBLISH || b->verb == PUBSUB_PUBLISH)
@@ -40,8 +37,7 @@ size_t pubsub_txn_size(const struct pubsub_txn *t)
 {
 	size_t size = steps_size(t) + sizeof(struct group) + PUBSUB_KEY_MAX + MEMBERS_ROOM;
 
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH)
 			size += PUBSUB_STAGE_MEM + a->data.len;
 		if (first_of(t, a) == a)
@@ -108,8 +104,7 @@ static void committed(struct txn_run *run)
 		failed(t, run->status);
 		return;
 	}
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH && !run->repeated)
 			pubsub_announce(t->priv.p, &a->staged);
 	}
@@ -124,8 +119,7 @@ static void commit(struct pubsub_txn *t)
 
 	for (uint32_t i = 0; i < t->run->steps_n; i++)
 		*s++ = t->run->steps[i];
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH)
 			*s++ = (struct txn_step){ .kind = TXN_WRITE,
 						  .key = a->staged.batch_key,
@@ -180,8 +174,7 @@ static int stage_topic(struct pubsub_txn *t, struct pubsub_action *first,
 				   .head = read->status ? bytes_of(NULL, 0) : read->result };
 	struct wire_pubsub_topic head;
 
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->first != first)
 			continue;
 		s.data = a->data;
@@ -204,8 +197,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 	g->n = 0;
 	if (!read->status && group_decode(g, read->result))
 		return -EBADMSG;
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		struct group_pending *p;
 
 		if (a->first != first)
@@ -237,8 +229,7 @@ static void items_read(struct txn_run *run)
 	}
 	if (read->key.data[PUBSUB_PREFIX_LEN] == 'p')
 		patterns = keep(t, read++);
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->first != a || err)
 			continue;
 		changed = changed || a->version.counter != read->version.counter ||
@@ -271,13 +262,11 @@ static void read_items(void *ctx)
 
 	t->priv.mem.len = t->priv.kept;
 	t->priv.doomed = 0;
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH && s == t->mem)
 			*s++ = read_of(t, 'p', bytes_of(NULL, 0));
 	}
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->first != a)
 			continue;
 		*s++ = (struct txn_step){ .kind = TXN_READ, .key = a->key };
@@ -313,8 +302,7 @@ int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t)
 	}
 	t->priv.group = (void *)((uint8_t *)t->mem + steps_size(t));
 	t->priv.mem = buf_of((uint8_t *)t->mem + head, pubsub_txn_size(t) - head);
-	for_each_action(t, a)
-	{
+	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		uint8_t *key;
 
 		a->status = action_check(a);
