@@ -53,7 +53,8 @@ differences:
   xinfo: "``radix-tree-keys`` and ``radix-tree-nodes`` are derived from the length."
   xreadgroup xack xclaim xautoclaim xgroup: A change of a group counts as a change of the key for ``WATCH``.
   acl: Only ``WHOAMI``. Permissions are set with ``xosctl acl``.
-  config: "``SET`` changes only ``notify-keyspace-events``."
+  config: "``SET`` changes only ``notify-keyspace-events`` and ``maxmemory``."
+  function: Only ``LIST`` and ``FLUSH``. No library can be loaded.
   client: Concerns one node. No ``PAUSE`` or ``TRACKING``.
   flushdb flushall: Atomic only inside ``MULTI``.
   swapdb: Limited to the size of a transaction.

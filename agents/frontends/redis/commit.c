@@ -176,11 +176,18 @@ static bool commit_begin(struct work *w)
 
 static void commit_write(struct work *w)
 {
+	size_t steps = 0, bytes = 0;
 	struct span *s;
 
-	w->steps = work_mem(w, &w->pass, 2 * (size_t)w->items_n * sizeof(*w->steps));
-	if (!w->steps) {
-		work_end(w, w->status);
+	for (uint32_t i = 0; i < w->items_n; i++) {
+		const struct item *item = w->item[i];
+
+		steps += (size_t)item->known + item->dirty;
+		bytes += item->dirty && item->exists ? item->key.len + item->now.len : 0;
+	}
+	w->steps = work_mem(w, &w->pass, steps * sizeof(*w->steps));
+	if (!w->steps || bytes > TXN_ITEM_BYTES_MAX) {
+		work_end(w, -E2BIG);
 		return;
 	}
 	w->steps_n = steps_make(w);

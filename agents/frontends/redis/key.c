@@ -91,7 +91,8 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 	if (v->type == REDIS_UNKNOWN)
 		return call_refuse(c, "ERR the value has an unknown format, probably from a newer "
 				      "version; upgrade this node, or use xosctl key get or del");
-	if (!work_expired(w, v))
+	/* An expiry time that this transaction has set puts no limit on when it commits. */
+	if (item->dirty ? !v->expire_ms || v->expire_ms > w->now_ms : !work_expired(w, v))
 		return CALL_DONE;
 	/* Its time is over when this commits, and it goes with it: all others see the same. */
 	w->expired++;

@@ -82,7 +82,9 @@ struct item *work_item(struct work *w, struct bytes key)
 		if (bytes_eq(item->key, key))
 			return item;
 	}
-	if (w->items_n == TXN_KEYS_MAX || (w->items_n == w->items_cap && !items_grow(w))) {
+	w->keys_n += key.len && key.data[0] != REDIS_HIDDEN && !dht_key_reserved(key);
+	if (w->keys_n > TXN_KEYS_MAX || w->items_n == TXN_ITEMS_MAX ||
+	    (w->items_n == w->items_cap && !items_grow(w))) {
 		w->status = -E2BIG;
 		return NULL;
 	}
@@ -111,13 +113,13 @@ enum call_result work_get_advisory(struct work *w, struct bytes key, struct item
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
 
-/* Take an item from this node's replica. work_commit() validates it. */
-static void item_guess(struct work *w, struct item *item)
+void item_guess(struct work *w, struct item *item)
 {
 	struct dht_item found;
 	int err;
 
 	w->guesses--;
+	item->peeked = true;
 	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->age : 0, &found);
 	if (err == -EAGAIN || (!err && !work_copy(w, &w->keep, found.value, &item->old)))
 		return;
@@ -138,7 +140,7 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 	if (!item)
 		return CALL_WAIT;
 	*out = item;
-	if (!item->wanted && w->guesses)
+	if (!item->known && !item->peeked && w->guesses)
 		item_guess(w, item);
 	item->wanted = true;
 	item->advisory = false;

@@ -173,6 +173,7 @@ static void span_take(struct span *s, const struct dht_op *op)
 		    !work_copy(w, &s->mem, item.value, &to->value))
 			return;
 		to->version = item.version;
+		to->len = item.len;
 		s->bytes += item.key.len + item.value.len;
 		s->n++;
 	}
@@ -229,6 +230,7 @@ static int span_read(struct span *s)
 				 .key = w->checking ? s->next : s->resume,
 				 .to = w->checking ? span_end(s) : s->to,
 				 .own = s->own,
+				 .brief = !s->advisory,
 				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
 	err = read_start(w, &s->op);
 	s->reading = !err;

@@ -71,6 +71,16 @@ void redis_destroy(struct redis *r)
 	free(r);
 }
 
+size_t memory_used(const struct redis *r)
+{
+	size_t used = sizeof(*r) + r->held + r->multi_bytes;
+	const struct work *w;
+
+	cds_list_for_each_entry(w, &r->works, node)
+		used += w->mem_used;
+	return used;
+}
+
 const struct redis_counters *redis_counters(const struct redis *r)
 {
 	return &r->counters;

@@ -272,6 +272,7 @@ struct redis_blocks {
  * @spare_n: how many
  * @reserved: keys that transactions are going to write, see batch.c
  * @blocks: blocked commands
+ * @maxmemory: CONFIG SET maxmemory; 0: none
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @cursor_timer: next removal of old cursors
@@ -322,6 +323,7 @@ struct redis {
 	uint32_t spare_n;
 	struct index reserved;
 	struct redis_blocks blocks;
+	uint64_t maxmemory;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	struct env_timer cursor_timer;
@@ -513,6 +515,10 @@ bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);
 void client_cmd_ready(struct cmd *cmd);
 /* Discard the commands whose turn has not come. */
 void client_drop_unstarted(struct redis_client *c);
+
+/* redis.c */
+/* Memory of commands, transactions and replies. Keys are on disk. */
+size_t memory_used(const struct redis *r);
 
 /* rights.c */
 /* Are the permissions or item counts that a command needs still being read? */

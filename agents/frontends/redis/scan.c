@@ -221,6 +221,22 @@ static bool range_denied(struct call *c, struct bytes from, struct bytes to)
 	return true;
 }
 
+/* A span has only the start of a large value. If that has changed since, the command starts again. */
+static enum call_result value_whole(struct call *c, struct dht_item *found)
+{
+	struct item *item;
+
+	if (work_get(c->work, found->key, &item))
+		return CALL_WAIT;
+	if (item->version.counter != found->version.counter ||
+	    item->version.writer != found->version.writer) {
+		c->work->status = -ECANCELED;
+		return CALL_WAIT;
+	}
+	found->value = item->now;
+	return CALL_DONE;
+}
+
 /* XOS.RANGE FROM TO [COUNT N]: strings with their values, in order, and where to go on. */
 enum call_result cmd_range(struct call *c)
 {
@@ -264,11 +280,13 @@ enum call_result cmd_range(struct call *c)
 	while (work_range_next(c->work, s, &walk, &item)) {
 		if (!scan_shows(c, &all, &item))
 			continue;
+		if (item.len > item.value.len)
+			res = value_whole(c, &item) ? CALL_WAIT : res;
 		redis_value_decode(item.value, &v);
 		resp_bulk(c->reply, key_of(c, item.key));
 		resp_bulk(c->reply, v.str);
 	}
-	return CALL_DONE;
+	return res;
 }
 
 static void count_page(struct work *w, const struct span *s)

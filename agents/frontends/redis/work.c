@@ -37,6 +37,7 @@ static void work_clear(struct work *w)
 		txn_abort(w->txn);
 	w->txn = NULL;
 	w->items_n = 0;
+	w->keys_n = 0;
 	w->pending = 0;
 	w->status = 0;
 	w->checking = false;
@@ -127,9 +128,9 @@ void work_error(struct resp_reply *reply, int status)
 		break;
 	case -E2BIG:
 		resp_error(reply,
-			   "ERR this is too large for one transaction: the limits are %u keys and "
-			   "elements, %u KiB written and %lu MiB read",
-			   (unsigned int)TXN_KEYS_MAX, (unsigned int)(TXN_BYTES_MAX >> 10),
+			   "ERR this is too large for one transaction: the limits are %d keys, %d "
+			   "stored items with elements, %d MiB written and %lu MiB read",
+			   TXN_KEYS_MAX, TXN_ITEMS_MAX, TXN_ITEM_BYTES_MAX >> 20,
 			   WORK_MEM_MAX >> 20);
 		break;
 	case -EPROTONOSUPPORT:
@@ -180,6 +181,8 @@ static void work_committed(struct work *w)
 {
 	struct redis *r = w->r;
 
+	if (w->sets_maxmemory)
+		r->maxmemory = w->maxmemory;
 	holds_added(w);
 	staged_announce(w);
 	r->counters.aborted += w->refusal != NULL;
@@ -274,6 +277,7 @@ static void work_undo(struct work *w)
 	w->garbage_n = 0;
 	w->position_next.len = 0;
 	w->sets_notify = false;
+	w->sets_maxmemory = false;
 	w->sorted = NULL;
 	w->unsorted = NULL;
 	for (uint32_t i = 0; i < w->items_n; i++) {
@@ -325,6 +329,39 @@ static uint32_t work_guesses(const struct work *w)
 	return GUESSES_MAX;
 }
 
+/* A pass has requested more items than it may guess: go on in slices, between other events. */
+static void guess_more(void *ctx)
+{
+	struct work *w = ctx;
+
+	for (w->guesses = GUESSES_MAX; w->guesses && w->read_at < w->items_n; w->read_at++) {
+		struct item *item = w->item[w->read_at];
+
+		if (item->wanted && !item->known && !item->peeked && !item->advisory)
+			item_guess(w, item);
+	}
+	w->timer.fire = guess_more;
+	if (w->read_at < w->items_n)
+		env_timer_set(w->r->config.env, &w->timer, 0);
+	else if (work_has_unread(w))
+		work_read(w);
+	else
+		work_step(w);
+}
+
+/* Read what the pass has requested. It may also wait for something else, such as permissions. */
+static void work_wait(struct work *w)
+{
+	if (!work_has_unread(w)) {
+		work_stall(w, pass_again);
+	} else if (!w->guesses && work_guesses(w)) {
+		w->timer.fire = guess_more;
+		env_timer_set(w->r->config.env, &w->timer, 0);
+	} else {
+		work_read(w);
+	}
+}
+
 /* Return: the bytes of the reply. */
 static size_t work_call(struct work *w, struct cmd *cmd)
 {
@@ -365,12 +402,12 @@ void work_pass(struct work *w)
 	}
 	if (w->sizing)
 		return;
-	if (w->status)
+	if (w->status == -ECANCELED)
+		work_lost(w);
+	else if (w->status)
 		work_end(w, w->status);
-	else if (w->wait && work_has_unread(w))
-		work_read(w);
 	else if (w->wait)
-		work_stall(w, pass_again);
+		work_wait(w);
 	else if (w->refusal)
 		work_refuse(w);
 	else if (replies > max)

@@ -70,6 +70,7 @@ struct work_queue {
  * @version: of what is on the grid, or was
  * @op: the reading
  * @guessed: it was taken from this node's replica, and counts only once it is validated
+ * @peeked: that was tried
  * @writer: index of the command that changed it last
  * @index: in struct work.items
  * @next_dirty: in struct work.unsorted
@@ -91,6 +92,7 @@ struct item {
 	struct dht_version version;
 	struct dht_op op;
 	bool guessed;
+	bool peeked;
 	uint32_t writer;
 	struct index_node index;
 	struct item *next_dirty;
@@ -109,7 +111,8 @@ struct item {
  * @mem: memory of the items
  * @n: items
  * @cap: room for items
- * @items: they, without the changes of this transaction
+ * @items: they, without the changes of this transaction; unless it is @advisory, a large value
+ *	is cut to DHT_BRIEF_LEN bytes
  * @more: there may be more, at @resume and behind
  * @op: the reading
  * @checked: it was read again
@@ -187,6 +190,7 @@ struct watch {
  * @mem_used: bytes of both, and of the spans
  * @item: its keys
  * @items_n: how many
+ * @keys_n: those of them that are keys of clients
  * @items_cap: capacity of @item
  * @items: the same by hash
  * @sorted: changed items in key order, a treap
@@ -225,6 +229,8 @@ struct watch {
  * @expired: keys removed because their time was over, in this pass
  * @staged: messages that an EXEC publishes in this pass
  * @sets_notify: it changes notify-keyspace-events
+ * @sets_maxmemory: it changes struct redis.maxmemory to @maxmemory
+ * @maxmemory: see @sets_maxmemory
  * @optional_writes: it stores a cursor, and can do without
  * @disk_full: it is doing without
  * @counts: see keys_count(); in @keep
@@ -259,6 +265,7 @@ struct work {
 	size_t mem_used;
 	struct item **item;
 	uint32_t items_n;
+	uint32_t keys_n;
 	uint32_t items_cap;
 	struct index items;
 	struct item *sorted;
@@ -295,6 +302,8 @@ struct work {
 	uint32_t expired;
 	struct cds_list_head staged;
 	bool sets_notify;
+	bool sets_maxmemory;
+	uint64_t maxmemory;
 	bool optional_writes;
 	bool disk_full;
 	struct db_count *counts;
@@ -364,6 +373,8 @@ void *work_mem(struct work *w, struct chunk **mem, size_t len);
 bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct bytes *to);
 void work_mem_free(struct work *w, struct chunk **mem);
 struct item *work_item(struct work *w, struct bytes key);
+/* Take an item from this node's replica, if possible. work_commit() validates it. */
+void item_guess(struct work *w, struct item *item);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);
 /* The same for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);

@@ -14,9 +14,10 @@
  * @ENCODING: chooses one of Redis's encodings in memory. No reply depends on it in Redis either,
  *	so any number is accepted, and has no effect
  * @CLIENTS: the limit of clients
+ * @MAXMEMORY: a limit of memory_used() on this node, until it restarts
  * @NOTIFY: notify-keyspace-events
  */
-enum parameter_kind { FIXED, ENCODING, CLIENTS, NOTIFY };
+enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, NOTIFY };
 
 static const struct parameter {
 	const char *name;
@@ -27,7 +28,7 @@ static const struct parameter {
 	{ "appendonly", FIXED, "yes" },
 	{ "appendfsync", FIXED, "always" },
 	{ "databases", FIXED, "16" },
-	{ "maxmemory", FIXED, "0" },
+	{ "maxmemory", MAXMEMORY, NULL },
 	{ "maxmemory-policy", FIXED, "noeviction" },
 	{ "timeout", FIXED, "0" },
 	{ "cluster-enabled", FIXED, "no" },
@@ -72,6 +73,8 @@ static enum call_result value_reply(struct call *c, const struct parameter *p)
 		notify_format(flags, text);
 	} else if (p->kind == CLIENTS) {
 		snprintf(text, sizeof(text), "%u", c->r->config.limits.clients_max);
+	} else if (p->kind == MAXMEMORY) {
+		snprintf(text, sizeof(text), "%" PRIu64, c->r->maxmemory);
 	}
 	resp_text(c->reply, p->value ? p->value : text);
 	return CALL_DONE;
@@ -94,37 +97,72 @@ static enum call_result config_get(struct call *c)
 	return CALL_DONE;
 }
 
-static enum call_result set_one(struct call *c, struct bytes name, struct bytes value)
+/* A number with an optional unit: k is 1000 and kb is 1024. */
+static bool size_parse(struct bytes text, int64_t *out)
+{
+	static const struct {
+		const char *name;
+		int64_t factor;
+	} units[] = { { "", 1 },	{ "b", 1 },	   { "k", 1000 },	{ "kb", 1 << 10 },
+		      { "m", 1000000 }, { "mb", 1 << 20 }, { "g", 1000000000 }, { "gb", 1 << 30 } };
+	size_t digits = 0;
+
+	while (digits < text.len && text.data[digits] <= '9')
+		digits++;
+	for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++) {
+		if (arg_is(bytes_of(text.data + digits, text.len - digits), units[i].name))
+			return resp_number(bytes_of(text.data, digits), out) &&
+			       !__builtin_mul_overflow(*out, units[i].factor, out);
+	}
+	return false;
+}
+
+static enum call_result set_invalid(struct call *c, const struct parameter *p, const char *why)
+{
+	resp_error(c->reply, "ERR CONFIG SET failed (possibly related to argument '%s') - %s",
+		   p->name, why);
+	return CALL_FAILED;
+}
+
+/* Without @apply the value is only checked. */
+static enum call_result set_one(struct call *c, struct bytes name, struct bytes value, bool apply)
 {
 	const struct parameter *p = parameters;
-	uint32_t flags;
-	int64_t n;
+	uint32_t flags = 0;
+	int64_t n = 0;
 
 	while (p < parameters + PARAMETERS && !arg_is(name, p->name))
 		p++;
 	if (p == parameters + PARAMETERS)
 		return call_refuse(c, "ERR Unknown option or number of arguments for CONFIG SET");
-	if (p->kind == ENCODING && !resp_number(value, &n))
-		return call_refuse(c, "ERR CONFIG SET failed - argument couldn't be parsed into an "
-				      "integer");
 	if (p->kind == CLIENTS || (p->kind == FIXED && !arg_is(value, p->value)))
 		return call_refuse(c, "ERR CONFIG SET failed - XOS cannot change this parameter");
-	if (p->kind != NOTIFY)
+	if (p->kind == ENCODING && !size_parse(value, &n))
+		return set_invalid(c, p, "argument couldn't be parsed into an integer");
+	if (p->kind == MAXMEMORY && (!size_parse(value, &n) || n < 0))
+		return set_invalid(c, p, "argument must be a memory value");
+	if (p->kind == NOTIFY && !notify_parse(value, &flags))
+		return set_invalid(c, p, "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+	if (p->kind != NOTIFY && p->kind != MAXMEMORY)
 		return CALL_DONE;
-	if (!notify_parse(value, &flags))
-		return call_refuse(
-			c, "ERR CONFIG SET failed (possibly related to argument '" NOTIFY_NAME
-			   "') - Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
-	/* It affects the writes of all users. */
-	return call_may(c, ACL_WRITE, bytes_str("")) ? CALL_FAILED : notify_setting_set(c, flags);
+	/* These affect the writes of all users. */
+	if (!apply)
+		return call_may(c, ACL_WRITE, bytes_str(""));
+	if (p->kind == NOTIFY)
+		return notify_setting_set(c, flags);
+	c->work->sets_maxmemory = true;
+	c->work->maxmemory = (uint64_t)n;
+	return CALL_DONE;
 }
 
 static enum call_result config_set(struct call *c)
 {
 	enum call_result res = c->argc % 2 ? call_syntax(c) : CALL_DONE;
 
-	for (uint32_t i = 2; i < c->argc && !res; i += 2)
-		res = set_one(c, c->argv[i], c->argv[i + 1]);
+	for (int apply = 0; apply < 2; apply++) {
+		for (uint32_t i = 2; i < c->argc && !res; i += 2)
+			res = set_one(c, c->argv[i], c->argv[i + 1], apply);
+	}
 	return res ? res : admin_ok(c);
 }
 

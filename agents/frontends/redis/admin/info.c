@@ -36,18 +36,14 @@ static void info_clients(struct resp_reply *text, struct redis *r)
 		 r->clients_n, r->config.limits.clients_max, blocked);
 }
 
-/* Keys are on disk; only commands and replies take memory. */
 static void info_memory(struct resp_reply *text, struct redis *r)
 {
-	size_t used = sizeof(*r) + r->held + r->multi_bytes;
-	const struct work *w;
+	size_t used = memory_used(r);
 
-	cds_list_for_each_entry(w, &r->works, node)
-		used += w->mem_used;
 	text_add(text,
-		 "used_memory:%zu\r\nused_memory_human:%zuK\r\nmaxmemory:0\r\n"
+		 "used_memory:%zu\r\nused_memory_human:%zuK\r\nmaxmemory:%" PRIu64 "\r\n"
 		 "maxmemory_policy:noeviction\r\n",
-		 used, used >> 10);
+		 used, used >> 10, r->maxmemory);
 }
 
 static void info_persistence(struct resp_reply *text, struct redis *r)

@@ -76,6 +76,65 @@ static void test_stale_replica_is_not_believed(void **state)
 	assert_true(dht_counters(node_dht(net.g.peer[0].node))->peeks >= peeks + 3);
 }
 
+/* The key's time to live is shorter than the reads of the transaction that sets it. */
+static void test_short_expiry_in_batch(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	check(c, "SET k v PX 1\nGET k\nEXISTS a b c d", "OK");
+	assert_string_equal(reply(c), "v");
+	assert_string_equal(reply(c), "0");
+	assert_int_equal(redis_counters(net.redis[0])->conflicts, 0);
+}
+
+static bool lose_some(const struct letter *l)
+{
+	return rng_next(&net.g.rng) % 100 == 0;
+}
+
+/* Return: false if the transaction failed. */
+static bool exec_reply(struct conn *c, uint32_t queued, const char **text)
+{
+	for (uint32_t i = 0; i <= queued; i++)
+		reply(c);
+	*text = reply(c);
+	return **text == '[';
+}
+
+/*
+ * Each transfer also counts itself. While messages are lost, an audit on any node sees a constant
+ * sum, and all transfers that were acknowledged before it began.
+ */
+static void test_transfers_are_serialisable(void **state)
+{
+	struct conn *w[NODES] = { conn_to(0), conn_to(1), conn_to(2) };
+	struct conn *r[NODES] = { conn_to(0), conn_to(1), conn_to(2) };
+	long acked = 0, audits = 0, sum, count;
+	const char *text;
+	char *at;
+
+	check(w[0], "HSET bank a 100 b 100", "2");
+	check(w[0], "MSET c 100 count 0", "OK");
+	net.g.lost = lose_some;
+	for (uint32_t round = 0; round < 40; round++) {
+		for (uint32_t i = 0; i < NODES; i++)
+			say(w[i], "MULTI\nHINCRBY bank %c -%u\nINCRBY c %u\nINCR count\nEXEC",
+			    'a' + (round + i) % 2, i + 1, i + 1);
+		say(r[round % NODES], "MULTI\nGET count\nGET c\nHGET bank a\nHGET bank b\nEXEC");
+		if (exec_reply(r[round % NODES], 4, &text)) {
+			count = strtol(text + 1, &at, 10);
+			for (sum = 0; *at == ' ';)
+				sum += strtol(at, &at, 10);
+			assert_int_equal(sum, 300);
+			assert_in_range(count, acked, (round + 1) * NODES);
+			audits++;
+		}
+		for (uint32_t i = 0; i < NODES; i++)
+			acked += exec_reply(w[i], 3, &text);
+	}
+	assert_true(audits > 20 && acked > 60);
+}
+
 /* Far more reads than the node has slots for: all are answered, and none overtakes for long. */
 static void test_overload(void **state)
 {
@@ -136,6 +195,25 @@ static void test_request_too_large(void **state)
 	check(c, "\r\nEXISTS k",
 	      "ERR the command is too large: the limits are 4096 arguments and 64 KiB");
 	assert_string_equal(reply(c), "0");
+}
+
+/* More keys than a pass guesses, and a value that is stored in chunks. */
+static void test_large(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1);
+
+	check(a, "MULTI", "OK");
+	for (int i = 0; i < 2100; i++)
+		say(a, "INCR k%d", i);
+	for (int i = 0; i < 2100; i++)
+		reply(a);
+	assert_int_equal(strlen(call(a, "EXEC")), 2 * 2100 + 1);
+	check(b, "GET k2099", "1");
+	check(a, "SETRANGE large 99999 x", "100000");
+	check(b, "KEYS l*", "[large]");
+	call(b, "RANGE l m");
+	assert_int_equal(b->text.len, strlen("[nil [large ]]") + 100000);
+	check(b, "APPEND large y", "100001");
 }
 
 static void test_databases(void **state)
@@ -251,6 +329,9 @@ static void test_clients(void **state)
 	check(a, "CLIENT KILL TYPE normal", "1");
 	assert_true(redis_client_killed(b->client));
 	assert_false(redis_client_killed(a->client));
+	check(a, "CONFIG SET maxmemory 1kb", "OK");
+	check(a, "SET k v", "OOM command not allowed when used memory > 'maxmemory'.");
+	check(a, "DEL k", "0");
 	check(a, "COMMAND GETKEYS MSET a 1 b 2", "[a b]");
 }
 
@@ -261,9 +342,12 @@ int main(void)
 		NET_TEST(test_batch_refusal),
 		NET_TEST(test_watch_in_shared_transaction),
 		NET_TEST(test_stale_replica_is_not_believed),
+		NET_TEST(test_short_expiry_in_batch),
+		NET_TEST(test_transfers_are_serialisable),
 		NET_TEST(test_overload),
 		NET_TEST(test_reader_is_not_starved),
 		NET_TEST(test_request_too_large),
+		NET_TEST(test_large),
 		NET_TEST(test_databases),
 		NET_TEST(test_cursor_on_any_node),
 		NET_TEST(test_subscribers_of_all_nodes),
