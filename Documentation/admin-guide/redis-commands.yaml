@@ -23,6 +23,7 @@ differences:
   hgetall hkeys hvals smembers sunion sinter sdiff: The reply is in the order of the names' bytes.
   hset hmset hsetnx hincrby hincrbyfloat: A field has at most 1,006 bytes.
   sadd smove: A member has at most 1,006 bytes.
+  zadd zincrby geoadd: A member has at most 1,048,568 bytes (1 MiB minus 8).
   spop srandmember hrandfield: >-
     Above 256 elements, the choice is uniform only if at least 1/32 of them are requested.
     Otherwise it depends on how the names are distributed.

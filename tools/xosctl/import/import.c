@@ -151,10 +151,10 @@ static int copy_all(struct job *job)
 	}
 	freeReplyObject(info);
 	print_open_object(NULL);
-	print_uint(PRINT_ANY, "copied", "copied %lu", job->keys[KEY_COPIED]);
-	print_uint(PRINT_ANY, "existing", " existing %lu", job->keys[KEY_EXISTS]);
-	print_uint(PRINT_ANY, "vanished", " vanished %lu", job->keys[KEY_GONE]);
-	print_uint(PRINT_ANY, "failed", " failed %lu", job->keys[KEY_FAILED]);
+	print_uint(PRINT_ANY, "copied", "copied %s", job->keys[KEY_COPIED]);
+	print_uint(PRINT_ANY, "existing", " existing %s", job->keys[KEY_EXISTS]);
+	print_uint(PRINT_ANY, "vanished", " vanished %s", job->keys[KEY_GONE]);
+	print_uint(PRINT_ANY, "failed", " failed %s", job->keys[KEY_FAILED]);
 	print_close_object();
 	print_nl();
 	if (!ok)

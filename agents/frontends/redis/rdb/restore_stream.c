@@ -126,7 +126,7 @@ static enum call_result consumers_restore(struct reader *r, const struct group *
 enum call_result stream_restore(struct reader *r, enum rdb_type type, struct stream *s)
 {
 	enum call_result res = CALL_DONE;
-	stream_id top;
+	stream_id top, first;
 
 	for (uint64_t left = rdb_count(r); left && !r->bad && !res; left--)
 		res = node_restore(r, s);
@@ -148,6 +148,11 @@ enum call_result stream_restore(struct reader *r, enum rdb_type type, struct str
 		g.last = read_id_lengths(r);
 		g.read = type == RDB_STREAM ? (int64_t)rdb_length(r) : READ_UNKNOWN;
 		r->bad = r->bad || found;
+		/* The old format lacks the number of entries read; it often follows from the ID. */
+		if (!res && type == RDB_STREAM_OLD) {
+			res = stream_first(s, &first);
+			xgroup_advance(&g, g.last, first);
+		}
 		res = res ?: xgroup_create(&g) ?: consumers_restore(r, &g);
 	}
 	return res ?: stream_save(s, NULL);

@@ -165,6 +165,27 @@ static void test_permissions(void **state)
 	assert_string_equal(run("ZUNIONSTORE free2 2 free z\nCOPY z free3"), ":2\r\n:1\r\n");
 }
 
+static void test_older_node(void **state)
+{
+	static const char *const refused[] = {
+		"ZADD new 1 a",
+		"GEOADD new 0 0 a",
+		"ZUNIONSTORE set 1 set",
+		"XADD new * a b",
+		"XGROUP CREATE new g 0 MKSTREAM",
+	};
+
+	grid.level = -EPROTONOSUPPORT;
+	assert_string_equal(run("SADD set a"), ":1\r\n");
+	for (size_t i = 0; i < sizeof(refused) / sizeof(*refused); i++)
+		assert_begins(run("%s", refused[i]), "-ERR sorted sets and streams need all nodes");
+	assert_string_equal(run("EXISTS new\nTYPE set"), ":0\r\n+set\r\n");
+	grid.level = -EINPROGRESS;
+	assert_string_equal(run("ZADD new 1 a"), "");
+	grid.level = 0;
+	assert_string_equal(grid_answer(), ":1\r\n");
+}
+
 /* Send a payload with a valid checksum. */
 static const char *restore(const uint8_t *payload, size_t len)
 {
@@ -221,7 +242,7 @@ int main(void)
 		TEST(test_zset_reads_a_path),	 TEST(test_zset_leaves_nothing),
 		TEST(test_missing_page),	 TEST(test_stream_stays_small),
 		TEST(test_large_set_is_sampled), TEST(test_permissions),
-		TEST(test_damaged_payloads),
+		TEST(test_damaged_payloads),	 TEST(test_older_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,7 +14,7 @@
 #include <frontends/redis/types/types.h>
 
 /* An inner page with four keys must fit in an item. */
-#define TREE_KEY_MAX (DHT_INLINE_MAX / 8)
+#define TREE_KEY_MAX (1024UL * 1024)
 
 /* Tree @number of collection @k. A tree without entries has no pages. */
 struct tree {
