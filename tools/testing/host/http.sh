@@ -78,7 +78,7 @@ from html.parser import HTMLParser
 class Check(HTMLParser):
     open = []
     def handle_starttag(self, tag, attrs):
-        if tag not in ("meta", "link"):
+        if tag not in ("meta", "link", "input"):
             self.open.append(tag)
     def handle_endtag(self, tag):
         assert self.open.pop() == tag

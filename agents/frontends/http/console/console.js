@@ -5,6 +5,8 @@
 
 const REFRESH_MS = 2000;
 const HISTORY_MS = 5 * 60 * 1000;
+const TOPICS_MS = 5000;
+const ROWS_MAX = 200;
 const TIMEOUT_MS = 15000;
 const KINDS = ['reads', 'commits'];
 const CHART = { width: 520, height: 150, left: 52, top: 8, bottom: 20 };
@@ -117,6 +119,70 @@ function draw(field, unit) {
 
 const request = (path, options) => fetch(path, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options });
 
+async function api(operation, body) {
+	const response = await request(`/v1/${operation}`, {
+		method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body),
+	});
+	const result = await response.json();
+
+	if (!response.ok)
+		throw new Error(result.detail);
+	return result;
+}
+
+function note(text, style = 'dim') {
+	const p = element('p', text);
+
+	p.className = style;
+	return p;
+}
+
+async function refreshTopics() {
+	let parts;
+
+	try {
+		const topics = (await api('topics/list', {})).topics ?? [];
+		const rows = topics.slice(0, ROWS_MAX).map(t => [
+			t.topic ?? `base64:${t.topic_base64}`, t.next - t.first, t.bytes,
+			t.time ? new Date(t.time / 1000).toLocaleString() : '',
+		]);
+
+		parts = [table(['Topic', 'Messages', 'Bytes', 'Last published'], rows)];
+		if (!rows.length || topics.length > rows.length)
+			parts.push(note(`${rows.length} of ${topics.length} topics are shown.`));
+	} catch (error) {
+		parts = [note(`Topics cannot be listed: ${error.message}`)];
+	}
+	byId('topic-list').replaceChildren(...parts);
+	setTimeout(refreshTopics, TOPICS_MS);
+}
+
+function selection(result) {
+	const shown = m => Object.entries(m.shown ?? {});
+	const machines = (result.machines ?? []).slice(0, ROWS_MAX);
+	const parts = [note(`${result.found} found; the result is ${result.outcome}.`)];
+
+	if (result.warnings)
+		parts.push(note(result.warnings, 'warn'));
+	if (machines.length)
+		parts.push(table(['Machine', 'Address', ...shown(machines[0]).map(([name]) => name)],
+				 machines.map(m => [m.machine, m.addr, ...shown(m).map(([, v]) => v)])));
+	if (result.conditions?.length)
+		parts.push(table(['Condition', 'Machines removed'],
+				 result.conditions.map(c => [c.text, c.removed])));
+	return parts;
+}
+
+async function runQuery(event) {
+	event.preventDefault();
+	byId('machines').replaceChildren(note('Running...'));
+	try {
+		byId('machines').replaceChildren(...selection(await api('select', { query: byId('query').value })));
+	} catch (error) {
+		byId('machines').replaceChildren(note(error.message, 'bad'));
+	}
+}
+
 async function refreshPage() {
 	const response = await request('/');
 
@@ -155,5 +221,7 @@ async function refresh() {
 
 for (const part of document.querySelectorAll('.scripted'))
 	part.hidden = false;
+byId('select').addEventListener('submit', runQuery);
 sample();
+refreshTopics();
 setTimeout(refresh, REFRESH_MS / 2);

@@ -16,6 +16,13 @@
 static const char charts[] = "<div class=\"pair scripted\" hidden>" CHART("rate", "Throughput")
 	CHART("p99", "Latency, 99th percentile (ms)") "</div>\n";
 
+static const char api_parts[] =
+	"<div class=\"pair scripted\" hidden><section><h2>Topics</h2><div id=\"topic-list\"></div>"
+	"</section><section><h2>Select machines</h2><form id=\"select\"><input id=\"query\" "
+	"aria-label=\"Query\" spellcheck=\"false\" placeholder=\"cores >= 4 show memory\">"
+	"<button>Run</button></form><div id=\"machines\" aria-live=\"polite\"></div></section>"
+	"</div>\n";
+
 static const char footer[] =
 	"<footer>xosd " XOS_VERSION ". For programs: <a href=\"/status.json\">status.json</a>, "
 	"<a href=\"/metrics\">metrics</a>, <a href=\"" PAGES_HEALTH "\">health</a></footer></main>"
@@ -172,5 +179,5 @@ void console_page(FILE *f, const struct status_view *v)
 	fprintf(f, "</div>%s<div class=\"live pair\" id=\"services\">", charts);
 	console_services(f, v, true);
 	console_services(f, v, false);
-	fprintf(f, "</div>%s", footer);
+	fprintf(f, "</div>%s%s", api_parts, footer);
 }

@@ -74,9 +74,18 @@ def load(count=1):
     xosctl("-b", "-", stdin="".join(f"key put k{i} v\nkey get k{i}\n" for i in range(count)))
 
 
+def query(words):
+    box = browser.find_element("id", "query")
+    box.clear()
+    box.send_keys(words + "\n")
+    end = time.monotonic() + 30
+    while text("#machines").startswith("Running") and time.monotonic() < end:
+        time.sleep(0.2)
+
+
 def screenshot(path):
-    for second in range(40):
-        load(30 + 10 * (second // 5 % 4))
+    for second in range(20):
+        load(30 + 10 * (second // 3 % 4))
         time.sleep(0.3)
     browser.set_window_size(1240, browser.execute_script("return document.body.offsetHeight") + 150)
     browser.save_screenshot(path)
@@ -91,6 +100,11 @@ def main():
     shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+leader")
     shows("the throughput graph follows the load", "#rate-commits", r"[1-9].*/s", load)
     shows("so does the latency graph", "#p99-commits", r"\d ms", load)
+    shows("topics are listed", "#topic-list", r"news\s+\d+\s+\d+",
+          lambda: xosctl("topic", "publish", "news", "hello"))
+    shows("a wrong query is explained", "#machines", "column", lambda: query("cores >"))
+    shows("a query finds machines", "#machines", r"1 found.*m1\s+\S+\s+r1",
+          lambda: query("rack == r1 show rack"))
 
     grid("kill", "2")
     shows("a dead node appears under problems", "#problems", r"machine m2 .* is down")
@@ -102,6 +116,8 @@ def main():
     conf.write_text(conf.read_text().replace("rack = r2", f"rack = {MARKUP}"))
     grid("start", "2")
     shows("markup in a name stays text", "#nodes", re.escape(MARKUP))
+    shows("also in a topic", "#topic-list", re.escape(MARKUP),
+          lambda: xosctl("topic", "publish", MARKUP, "hello"))
     check("and makes no element", not browser.find_elements("css selector", "img"))
     loaded = browser.execute_script(
         "return performance.getEntriesByType('resource').map(e => e.name)")
