@@ -190,7 +190,7 @@ static int init(struct args *args)
 {
 	static struct setup s;
 	int status = setup_begin(&s, args, INIT_USAGE);
-	const struct setting settings[] = { { "grid", "replicas", s.replicas }, { NULL } };
+	const struct setting settings[] = { { "grid", "replicas", s.replicas }, { 0 } };
 	unsigned long replicas;
 	struct authority a;
 	struct signing g;

@@ -60,7 +60,7 @@ static bool is_foreign(const struct setup *s, const struct secure_blob *text)
 static int join_with(struct setup *s, const struct secure_blob *token, const char *seed,
 		     const struct resolved *r)
 {
-	const struct setting settings[] = { { "grid", "join", seed }, { NULL } };
+	const struct setting settings[] = { { "grid", "join", seed }, { 0 } };
 	char path[SECURE_PATH_MAX];
 	bool member = !access(
 		secure_path(path, s->config.agent.credentials, CREDENTIALS_CERTIFICATE), F_OK);

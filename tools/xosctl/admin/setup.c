@@ -107,7 +107,7 @@ static int configure_others(const struct setup *s)
 	const struct setting settings[] = {
 		{ "node", "listen", c->listen },
 		{ "node", "advertise", *c->advertise ? c->advertise : NULL },
-		{ NULL },
+		{ 0 },
 	};
 	struct xos_addr addr;
 	int status = EXIT_OK;
@@ -134,7 +134,7 @@ int setup_configure(struct setup *s, const struct xos_addr *seed, const struct s
 		{ "node", "rack", s->rack },
 		{ "http", "tls-listen", https ? "::" : NULL },
 		{ "http", "tls-port", https ? HTTPS_PORT : NULL },
-		{ NULL },
+		{ 0 },
 	};
 	int status = check_words(s);
 	struct xos_addr self;
