@@ -312,6 +312,6 @@ clean: modules-clean
 	rm -rf $(BUILD)
 
 -include $(wildcard scripts/*.mk)
--include $(shell test -d $(BUILD) && find $(BUILD) -name '*.d')
+-include $(shell test -d $(BUILD) && find $(BUILD) -path '$(BUILD)/deb*' -prune -o -name '*.d' -print)
 
 .SECONDARY:

@@ -3,7 +3,7 @@
 # time-limit: 600
 #
 # xosctl init, invite and join without systemd, and the manual's way from one node to three
-# replicas. The selftest "packages" runs the same commands under systemd.
+# replicas. packages.sh runs the same commands as root, from the Debian packages.
 
 . "$(dirname "$0")/lib/grid.sh"
 
