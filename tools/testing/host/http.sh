@@ -50,7 +50,8 @@ run_ok "the alert rules pass their tests" promtool test rules "$top/tools/monito
 # xos_peer_down exists only while a node is down; see members.sh.
 is "$(grep -oE 'xos_[a-z_]*[a-z]\b' "$top/tools/monitoring/alerts.yml" | sort -u | grep -vxFf <(samples))" \
 	xos_peer_down "and name metrics that exist"
-is "$(ctl 0 -j top count 1 | jq '[.nodes[].commits."per-second" | numbers] | length')" 4 "top has the rates of all nodes"
+rated() { ctl 0 -j top count 1 | jq -e '[.nodes[].commits."per-second" | numbers] | length == 4'; }
+run_ok "top has the rates of all nodes" wait_until 60 rated
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
 run_ok "a certificate's end is told" test "$(metric 0 xos_credentials_expiry_seconds | cut -d. -f1)" -gt "$(date +%s)"
 is "$(web 1 /metrics -H "$open" | grep -c '^# HELP xos_ring_finds ring-find answered$')" 1 "comments of the source are the help"

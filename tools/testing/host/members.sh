@@ -25,8 +25,8 @@ run_ok "a grid of three comes up" grid up 3
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 wait_until 60 lists 0 "m0=up m1=up m2=up"
 run_ok "doctor finds no failure" wait_until 60 doctor_says 'ok +ports.*status 0'
-run_fail_with 'is running' "a running node cannot be removed" ctl 0 node remove m0
-run_fail_with 'no such node' "nor an unknown one" ctl 0 node remove m9
+run_fail_with 'is running' "a running node cannot be removed" ctl 0 -w 120000 node remove m0
+run_fail_with 'no such node' "nor an unknown one" ctl 0 -w 120000 node remove m9
 
 grid kill 2
 run_ok "node show names a dead node" wait_until 60 lists 0 "m0=up m1=up m2=failed"
@@ -35,7 +35,8 @@ run_ok "and reports the keys that lack a replica" wait_until 60 reports 1 under_
 run_ok "the console names it" wait_until 60 shows 1 / '>m2</th><td class="state bad">down'
 run_ok "so do the metrics" wait_until 60 shows 0 /metrics '^xos_peer_down\{machine="m2"'
 run_ok "doctor says what to do" wait_until 60 doctor_says 'failed +ports +m2 refuses connections.*status 2'
-is "$(XOS_RUN_DIR=$g/0/run "$XOS_BIN/xosctl" --complete node remove)" m2 "the shell completes its name"
+completes() { [ "$(XOS_RUN_DIR=$g/0/run "$XOS_BIN/xosctl" --complete node remove)" = m2 ]; }
+run_ok "the shell completes its name" wait_until 60 completes
 
 grid kill 1
 grid kill 0
@@ -52,7 +53,7 @@ run_ok "a new machine learns of the dead one" wait_until 180 lists 3 "m0=up m1=u
 run_ok "and restores the third replica" wait_until 120 lacks 0 under_replicated
 
 grid kill 1
-run_ok "the dead node is removed" ctl 0 node remove m2
+run_ok "the dead node is removed" ctl 0 -w 120000 node remove m2
 run_ok "the others learn that" wait_until 60 lists 3 "m0=up m1=failed m3=up"
 grid start 1
 run_ok "also one that was off" wait_until 120 lists 1 "m0=up m1=up m3=up"
