@@ -179,6 +179,7 @@ CFLAGS_tools_xosctl_import := -Itools/xosctl
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos
 CFLAGS_tools_samples_vnode := -Iagents/libxos
+CFLAGS_tools_samples_vnode_sqlite := -Iagents/libxos
 CFLAGS_tools_testing_bench := -Iagents/libxos
 
 define layer_rule
@@ -244,8 +245,9 @@ $(SAMPLES): $(O)/bin/%: $(O)/tools/samples/%.o $(ALL_LIBS)
 $(SERVICES): $(O)/lib/%.so: $(O)/tools/samples/vnode/%.o
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
-	$(Q)$(CC) $(LDFLAGS_ALL) -shared -o $@ $< \
+	$(Q)$(CC) $(LDFLAGS_ALL) -shared -o $@ $(filter %.o,$^) \
 		$(shell sed -n 's/^ \* Links: //p' tools/samples/vnode/$*.c)
+$(O)/lib/vn-sqlite.so: $(call obj,$(wildcard tools/samples/vnode/sqlite/*.c))
 
 $(BENCHES): $(O)/bench/%: $(O)/tools/testing/bench/%.o $(ALL_LIBS)
 	@mkdir -p $(@D)

@@ -52,7 +52,7 @@ definitions:
     doc: Most bytes that the requests of one update may change (hot).
   - name: vh-pending-max
     type: const
-    value: 66560
+    value: 102400
     doc: Longest request with its header, in bytes.
   - name: vh-callers-max
     type: const
@@ -70,6 +70,26 @@ definitions:
     type: const
     value: 1073741824
     doc: Added to a cut whose last operation is a condition wait. The request unlocks the mutex instead of waiting, and ends.
+  - name: vh-body-max
+    type: const
+    value: 16777216
+    doc: Longest body of an HTTP request or response, in bytes.
+  - name: vh-http-max
+    type: const
+    value: 33792
+    doc: Longest encoded vh-http, in bytes.
+  - name: vh-headers-max
+    type: const
+    value: 8192
+    doc: Longest header lines of an HTTP response, in bytes.
+  - name: vh-long-reply-max
+    type: const
+    value: 16793600
+    doc: Longest reply to an HTTP request with its vh-response, in bytes.
+  - name: vh-error-response
+    type: const
+    value: 1073741824
+    doc: Added to the error of a reply whose data begins with a vh-response.
 
 attribute-sets:
   - name: vh-outcome
@@ -85,6 +105,7 @@ attribute-sets:
       - { name: name, type: string, min-len: 1, max-len: vh-op-max, required: true, doc: Its name. }
       - { name: read-only, type: flag, doc: It changes nothing. }
       - { name: observes, type: flag, doc: "Its clocks and random numbers are what the leader's machine has, whatever the policy." }
+      - { name: reads-on-get, type: flag, doc: It changes nothing if the HTTP method is GET or HEAD. }
 
   - name: vh-caller
     doc: A nested call of a request.
@@ -118,6 +139,7 @@ messages:
     attributes:
       - { name: name, type: string, max-len: vh-op-max, required: true, doc: What the service calls itself. }
       - { name: operations, type: nest, nested-attributes: vh-operation, multi-attr: true, max-count: vh-operations-max, doc: What it says about its operations. }
+      - { name: http, type: flag, doc: An operation ends at the first slash of the path. }
 
   - name: vh-failed
     doc: From the host - the service does not run; the host ends.
@@ -134,6 +156,9 @@ messages:
       - { name: cut, type: u32, doc: The request ends after this many operations; it failed then. }
       - { name: back, type: flag, doc: "A call-back: a request before it waits until this one has ended." }
       - { name: final, type: flag, doc: "The request can no longer be skipped, so the memory limit does not apply." }
+      - { name: http, type: binary, max-len: vh-http-max, doc: A vh-http if the request came over HTTP. }
+      - { name: length, type: u32, doc: The arguments are the preceding vh-piece messages and have this length. }
+      - { name: quiet, type: flag, doc: Discard the output of the request. Another execution has logged it. }
 
   - name: vh-reply
     doc: From the host - a request ended.
@@ -206,6 +231,7 @@ messages:
       - { name: time-ns, type: u64, required: true, doc: Time of the log. }
       - { name: operation, type: string, max-len: vh-op-max, required: true, doc: What to do. }
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: Arguments. }
+      - { name: http, type: binary, max-len: vh-http-max, doc: A vh-http if the request came over HTTP. }
 
   - name: vh-result
     doc: From the host - a read-only request ended.
@@ -262,3 +288,38 @@ messages:
     attributes:
       - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, required: true, doc: Key of the random number generator. }
       - { name: since, type: u64, required: true, doc: "Log index after which it applies; 0: also to start, restore and snapshot." }
+
+  - name: vh-piece
+    doc: In either direction - part of the data of the vh-request, vh-reply or vh-result that follows the last piece.
+    attributes:
+      - { name: data, type: binary, max-len: vh-chunk-max, required: true, doc: Bytes. }
+
+  - name: vh-http
+    doc: Not sent by itself - the head of an HTTP request.
+    attributes:
+      - { name: method, type: binary, min-len: 1, max-len: 16, required: true, doc: Request method. }
+      - { name: path, type: binary, max-len: 8192, required: true, doc: "Path after the name of the virtual node, not decoded." }
+      - { name: query, type: binary, max-len: 8192, doc: "Query without the question mark, not decoded." }
+      - { name: headers, type: binary, max-len: 24576, required: true, doc: "Names and values in turn, each ended by NUL." }
+      - { name: user, type: binary, max-len: 256, doc: Name in the client's certificate. }
+      - { name: long-path, type: flag, doc: The operation is only the first segment of the path because all of it is too long. }
+
+  - name: vh-response
+    doc: Not sent by itself - the head of an HTTP response. The body follows it in the data of the reply.
+    attributes:
+      - { name: status, type: u32, required: true, checks: {max: 599}, doc: "Status code; 0: derive it from the error." }
+      - { name: headers, type: binary, max-len: vh-headers-max, required: true, doc: "Header lines, each ended by CRLF." }
+      - { name: refused, type: flag, doc: The service was not invoked. The body is the reason. }
+
+  - name: vh-audit
+    doc: To the host, which has no request - hash the state. Answered by vh-state.
+    attributes:
+      - { name: index, type: u64, required: true, doc: Log index of the vn-audit. }
+
+  - name: vh-state
+    doc: From the host - the hash of the state.
+    attributes:
+      - { name: index, type: u64, required: true, doc: As in the vh-audit. }
+      - { name: hash, type: u64, doc: Absent if the service cannot write its state. }
+      - { name: cpu-ns, type: u64, required: true, doc: CPU time that hashing took. }
+      - { name: canonical, type: flag, doc: The service's interface version requires equal states to have equal hashes. }

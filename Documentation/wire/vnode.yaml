@@ -99,6 +99,9 @@ messages:
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: Arguments. }
       - { name: callers, type: nest, nested-attributes: vh-caller, multi-attr: true, max-count: vh-callers-max, doc: "Nested calls that it is made below, the outermost first; the last one is its identity." }
       - { name: ended-before, type: u64, doc: Requests of its caller's log before this one call no more. }
+      - { name: http, type: binary, max-len: vh-http-max, doc: A vh-http if the request came over HTTP. }
+      - { name: upload, type: u64, doc: The arguments are the vn-piece entries with this identifier. }
+      - { name: length, type: u32, doc: Total length of these pieces. }
 
   - name: vn-wake
     doc: Entry - the time of a waiting thread is up.
@@ -168,7 +171,7 @@ messages:
     attributes:
       - { name: result, type: u32, enum: vn-result, required: true, doc: What became of it. }
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service. }
-      - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
+      - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: "Reply. Empty if it is longer: it then follows the message, and is not remembered." }
 
   - name: vn-ask
     doc: Whoever creates a virtual node asks a vnoded to take part. Answered by vn-offer.
@@ -202,13 +205,17 @@ messages:
     attributes:
       - { name: ticket, type: u64, required: true, doc: Number of the call at its sender. }
       - { name: group, type: u64, required: true, doc: Identity of the group. }
-      - { name: kind, type: u32, required: true, doc: "0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a request if its operation changes nothing." }
+      - { name: kind, type: u32, required: true, doc: "0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a request if its operation changes nothing, 5 a request that only revision 2 can execute." }
       - { name: session, type: u64, required: true, doc: "Session, 0 for none." }
       - { name: number, type: u64, required: true, doc: Number of the request in its session. }
       - { name: operation, type: string, max-len: vh-op-max, required: true, doc: What to do. }
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: "Arguments, or the entry." }
       - { name: callers, type: nest, nested-attributes: vh-caller, multi-attr: true, max-count: vh-callers-max, doc: As of vn-request. }
       - { name: ended-before, type: u64, doc: As of vn-request. }
+      - { name: http, type: binary, max-len: vh-http-max, doc: As of vn-request. }
+      - { name: length, type: u32, doc: Length of the arguments if args is only their start. The receiver gets the rest with vn-fetch. }
+      - { name: relay, type: u64, doc: "The sender has no replica, so the receiver forwards the call to the leader. The value is a log index from before the first attempt." }
+      - { name: repeated, type: flag, doc: An earlier attempt to relay the call may have been executed. }
 
   - name: vn-answer
     doc: What became of a vn-call.
@@ -218,6 +225,7 @@ messages:
       - { name: result, type: u32, enum: vn-result, required: true, doc: What became of it. }
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service. }
       - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
+      - { name: length, type: u32, doc: Length of the reply if data is only its start. The receiver gets the rest with vn-fetch. }
 
   - name: vn-change
     doc: Content of a vn-call - change the replicas.
@@ -283,6 +291,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: members, type: nest, nested-attributes: vn-member, multi-attr: true, max-count: vn-members-max, doc: Its replicas. }
+      - { name: applied, type: u64, doc: Last entry that the sender has applied. }
 
   - name: vn-http
     doc: >-
@@ -317,7 +326,7 @@ messages:
       - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, required: true, doc: Key of the random number generator of the group. }
 
   - name: vn-probe
-    doc: The leader of a group without a secret asks a member for its revision. Answered by vn-probed; revision 1 does not answer.
+    doc: Asks a member for its revision and whether its service has started. Answered by vn-probed; revision 1 does not answer.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
 
@@ -326,3 +335,37 @@ messages:
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: revision, type: u32, required: true, doc: The vn-revision of the sender. }
+      - { name: started, type: flag, doc: "The service has started here, or the policy runs none here." }
+      - { name: failure, type: string, max-len: 256, doc: Why the service does not start. }
+
+  - name: vn-piece
+    doc: Entry - part of the arguments of a later vn-request. Offset 0 abandons any unfinished upload.
+    attributes:
+      - { name: upload, type: u64, required: true, doc: Identifier of the upload. }
+      - { name: offset, type: u32, required: true, doc: Position in the arguments. }
+      - { name: data, type: binary, max-len: vh-chunk-max, required: true, doc: Bytes. }
+
+  - name: vn-audit
+    doc: Entry - replicas hash their state after the requests before this entry.
+    attributes: []
+
+  - name: vn-state
+    doc: Entry - the leader's hash for a vn-audit.
+    attributes:
+      - { name: index, type: u64, required: true, doc: Log index of the vn-audit. }
+      - { name: hash, type: u64, doc: Absent if the leader has none. }
+
+  - name: vn-fetch
+    doc: Requests more of the long arguments of a vn-call, or of the long reply to it. Answered by vn-part.
+    attributes:
+      - { name: ticket, type: u64, required: true, doc: Number of the call at the sender of the vn-call. }
+      - { name: offset, type: u32, required: true, doc: First byte that is missing. }
+      - { name: reply, type: flag, doc: Of the reply. }
+
+  - name: vn-part
+    doc: Part of long arguments or of a long reply.
+    attributes:
+      - { name: ticket, type: u64, required: true, doc: As in the vn-fetch. }
+      - { name: offset, type: u32, required: true, doc: As in the vn-fetch. }
+      - { name: reply, type: flag, doc: As in the vn-fetch. }
+      - { name: data, type: binary, max-len: 262144, required: true, doc: Bytes. }

@@ -20,10 +20,40 @@
 extern "C" {
 #endif
 
-/* Version of this interface. Services that were made for version 2 run, too. */
-#define XOS_VNODE_ABI	    3
-/* Longest reply, in bytes. */
+/* Version of this interface. Services that were built for versions 2 and 3 run, too. */
+#define XOS_VNODE_ABI	    4
+/* Longest reply, in bytes, unless the request came over HTTP. */
 #define XOS_VNODE_REPLY_MAX 61440
+/* Longest body of an HTTP request or response, in bytes. */
+#define XOS_VNODE_BODY_MAX  16777216
+
+/**
+ * struct xos_vnode_field - a header field of an HTTP request
+ * @name: as the client sent it
+ * @value: its value
+ */
+struct xos_vnode_field {
+	const char *name;
+	const char *value;
+};
+
+/**
+ * struct xos_vnode_http - the head of an HTTP request
+ * @method: "GET", "PUT" and so on
+ * @path: the path after the name of the virtual node, not decoded: "/item/7" for /shop/item/7
+ * @query: the query without its question mark, not decoded; NULL if there is none
+ * @user: name in the client's certificate; NULL if it has none
+ * @fields: header fields, in the order in which they were sent
+ * @field_count: number of @fields
+ */
+struct xos_vnode_http {
+	const char *method;
+	const char *path;
+	const char *query;
+	const char *user;
+	const struct xos_vnode_field *fields;
+	size_t field_count;
+};
 
 /**
  * struct xos_vnode_request - a request
@@ -31,12 +61,14 @@ extern "C" {
  * @operation: name of what is asked for
  * @args: arguments; may be NULL when @len is 0
  * @len: bytes of @args
+ * @http: NULL unless the request came over HTTP
  */
 struct xos_vnode_request {
 	uint64_t index;
 	const char *operation;
 	const void *args;
 	size_t len;
+	const struct xos_vnode_http *http;
 };
 
 /*
@@ -55,11 +87,21 @@ struct xos_vnode_request {
  * xos_vnode_no_more_locks(), and nothing that it uses does anybody else change.
  */
 #define XOS_VNODE_PARALLEL	   4U
+/* Like XOS_VNODE_READ_ONLY, but only for the HTTP methods GET and HEAD. */
+#define XOS_VNODE_READS_ON_GET	   8U
+
+/*
+ * Flag of a service: it looks at the method, path and query of HTTP requests. It then receives
+ * every method, and the operation is the first segment of the path. Without this flag the
+ * requests whose meaning the service would miss are refused: PUT, or POST with a query.
+ */
+#define XOS_VNODE_HTTP 1U
 
 /**
  * struct xos_vnode_operation - what is known about an operation
  * @name: its name; NULL ends the list
- * @flags: any of XOS_VNODE_READ_ONLY, XOS_VNODE_NONDETERMINISTIC, XOS_VNODE_PARALLEL
+ * @flags: any of XOS_VNODE_READ_ONLY, XOS_VNODE_NONDETERMINISTIC, XOS_VNODE_PARALLEL,
+ *	XOS_VNODE_READS_ON_GET
  */
 struct xos_vnode_operation {
 	const char *name;
@@ -91,6 +133,9 @@ typedef long (*xos_vnode_read_fn)(void *ctx, void *data, size_t len);
  * @changes: write what has changed since it, @apply or @restore was called last; no request
  *	runs meanwhile. Only the policy hot asks. NULL: it takes a whole snapshot each time
  * @apply: read what @changes of another replica wrote, and change the state so
+ * @flags: 0 or XOS_VNODE_HTTP
+ * @fingerprint: write the state so that equal states give equal bytes; no request runs meanwhile.
+ *	Replicas regularly compare a hash of these bytes. NULL: @snapshot does that
  *
  * Nothing of the result of a request may depend on addresses, on the order of
  * threads outside of locks, on files, or on the machine.
@@ -107,6 +152,8 @@ struct xos_vnode_service {
 	const struct xos_vnode_operation *operations;
 	int (*changes)(void *state, xos_vnode_write_fn write, void *ctx);
 	int (*apply)(void *state, xos_vnode_read_fn read, void *ctx);
+	uint32_t flags;
+	int (*fingerprint)(void *state, xos_vnode_write_fn write, void *ctx);
 };
 
 /* The symbol that the host looks for. */
@@ -117,9 +164,43 @@ extern const struct xos_vnode_service xos_vnode_service;
  * @data: bytes, copied
  * @len: how many
  *
- * Return: 0; -EMSGSIZE over XOS_VNODE_REPLY_MAX; -EINVAL outside of a request.
+ * The limit is XOS_VNODE_BODY_MAX for an HTTP request, and XOS_VNODE_REPLY_MAX for any other and
+ * for requests that the policy hot executes.
+ *
+ * Return: 0; -EMSGSIZE over the limit; -EINVAL outside of a request.
  */
 int xos_vnode_reply(const void *data, size_t len);
+
+/**
+ * xos_vnode_header() - a header field of the HTTP request that this thread works on
+ * @name: name of the field, in any case
+ *
+ * Return: the value of the first such field, valid until the request ends, or NULL.
+ */
+const char *xos_vnode_header(const char *name);
+
+/**
+ * xos_vnode_set_status() - set the status code of the HTTP response
+ * @status: 200 to 599; it replaces the one that follows from the result of @invoke
+ *
+ * Does nothing if the request did not come over HTTP.
+ *
+ * Return: 0; -EINVAL for another status, or outside of a request; -EMSGSIZE.
+ */
+int xos_vnode_set_status(int status);
+
+/**
+ * xos_vnode_set_header() - add a header field to the HTTP response
+ * @name: name of the field, such as "Content-Type"
+ * @value: its value, without control characters
+ *
+ * Does nothing if the request did not come over HTTP.
+ *
+ * Return: 0; -EINVAL for a malformed field, or outside of a request; -EPERM for a field that the
+ * gateway sets (Content-Length, Transfer-Encoding, Connection, Keep-Alive, Upgrade, Trailer,
+ * Xos-*); -EMSGSIZE if the fields exceed 8 KiB together.
+ */
+int xos_vnode_set_header(const char *name, const char *value);
 
 /**
  * xos_vnode_digest() - have a piece of the state compared between the replicas
@@ -127,8 +208,8 @@ int xos_vnode_reply(const void *data, size_t len);
  * @len: how many
  *
  * They go into the state hash of this request. A replica whose hash differs from the
- * leader's is stopped and rebuilt. Without it a wrong state is found when it shows in a
- * reply or in the order of locks. Does nothing outside of a request of the log.
+ * leader's is stopped and rebuilt. Without it a wrong state is found by the next comparison
+ * of the whole state. Does nothing outside of a request of the log.
  */
 void xos_vnode_digest(const void *data, size_t len);
 

@@ -59,7 +59,8 @@ void advise_client(struct replica *r, struct control_client *client, uint32_t se
 	free(p);
 	free(mem);
 	if (!requests) {
-		control_done(client, seq, -ENODATA, "the service has done no requests here");
+		control_done(client, seq, -ENODATA,
+			     "the service has executed no requests at this replica");
 		return;
 	}
 	best = advise_best(a, about->scheduler);

@@ -36,8 +36,9 @@ void backup_from_client(struct replica *r, struct control_client *client,
 	enum order_status status;
 
 	if (known && r->role != ORDER_LEADER && !m->here) {
-		control_done(client, m->seq, -EAGAIN,
-			     "another replica leads; ask where it is (vnode show)");
+		control_done(
+			client, m->seq, -EAGAIN,
+			"another replica leads; run the command there (see 'xosctl vnode show')");
 		return;
 	}
 	/* Without a leader the latest requests never become final, which a snapshot waits for. */
@@ -74,9 +75,11 @@ void restore_from_client(struct vnoded *d, struct control_client *client,
 	int err = replica_by_name(d, m->name) ? -EEXIST : replica_restore(d, group, m->name, &from);
 
 	if (err) {
-		control_done(client, m->seq, err,
-			     err == -EEXIST ? "there is one of that name" :
-					      "the replica cannot be made: no room, or a bad file");
+		control_done(
+			client, m->seq, err,
+			err == -EEXIST ?
+				"a virtual node of that name exists already" :
+				"cannot create the replica: groups-max is reached, or the backup is invalid");
 		return;
 	}
 	CONTROL_SAY(client, m->seq, vctl_restored, .group = group);
@@ -90,7 +93,8 @@ static void restore_done(struct control_client *client, uint32_t seq, enum order
 	else if (status == ORDER_BUSY)
 		control_done(client, seq, -EAGAIN, "not yet");
 	else
-		control_done(client, seq, -EBADMSG, "it is not what the snapshot was");
+		control_done(client, seq, -EBADMSG,
+			     "the data does not match the backup's checksum");
 }
 
 void restore_chunk_from_client(struct vnoded *d, struct control_client *client,

@@ -5,7 +5,7 @@
  * done, or always with a session, whose requests take effect once. A key does the
  * same until the log may have forgotten it.
  */
-#include "vnoded.h"
+#include "call_impl.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -13,80 +13,7 @@
 
 #include <common/base/assert.h>
 
-/* How often a call that got nowhere, or heard nothing, is tried again. */
-#define RETRY_NS   (20 * ENV_MS)
-#define AGAIN_NS   (500 * ENV_MS)
-/* After this a call that found no leader is given up. */
-#define GIVE_UP_NS (20 * ENV_SEC)
-/* So often all replicas are asked before they are looked for anew, where there is none here. */
-#define ROUNDS	   8
-
-/**
- * struct call - a call under way
- * @node: in the list of all
- * @bucket: in one of those by ticket
- * @peer_bucket: in one of those by the ticket of the peer
- * @d: daemon
- * @q: what is asked; borrows @memory
- * @ticket: its number here
- * @done: told of the end, NULL for a peer
- * @ctx: its argument
- * @client: who asked, when it was by the control socket
- * @seq: number of the client's request
- * @peer: the vnoded that asked
- * @peer_ticket: its number there
- * @op: at the log
- * @ordered: @op is under way
- * @maybe: an earlier try may be ordered, now or later
- * @lost: nobody here answers it any more
- * @first: last entry that was applied here when a call with a key began
- * @term: of a nested call: term in which it was ordered here, 0 before
- * @read_only: the operation changes nothing: to do it again harms nobody
- * @by_log: it was tried outside of the log
- * @sent_to: leader that it was sent on to
- * @sent: it was
- * @tries: how often, where the virtual node has no replica here
- * @started_ns: when it arrived
- * @since_ns: when it began
- * @timer: tries again
- * @memory: operation and arguments
- */
-struct call {
-	struct cds_list_head node;
-	struct cds_list_head bucket;
-	struct cds_list_head peer_bucket;
-	struct vnoded *d;
-	struct call_request q;
-	uint64_t ticket;
-	call_done_fn done;
-	void *ctx;
-	struct control_client *client;
-	uint32_t seq;
-	struct env_peer peer;
-	uint64_t peer_ticket;
-	struct order_op op;
-	bool ordered;
-	bool maybe;
-	bool lost;
-	uint64_t first;
-	uint64_t term;
-	bool read_only;
-	bool by_log;
-	struct xos_addr sent_to;
-	bool sent;
-	uint32_t tries;
-	uint64_t since_ns;
-	uint64_t started_ns;
-	struct env_timer timer;
-	uint8_t memory[];
-};
-
 static void call_try(void *ctx);
-
-static struct env *env_of(const struct call *c)
-{
-	return env_uv_env(c->d->agent.env);
-}
 
 /* Tickets are random: their last bits will do. */
 static struct cds_list_head *bucket_of(struct vnoded *d, uint64_t ticket)
@@ -107,10 +34,23 @@ static uint64_t applied(const struct call *c)
 	return r ? replica_applied(r) : 0;
 }
 
-static struct call *call_new(struct vnoded *d, const struct call_request *q)
+static uint8_t *keep(uint8_t *at, struct bytes *text, size_t missing)
 {
-	size_t len = q->operation.len + q->args.len;
-	struct call *c = d->call_count < VNODED_CALLS_MAX ? calloc(1, sizeof(*c) + len) : NULL;
+	if (text->len)
+		memcpy(at, text->data, text->len);
+	*text = bytes_of(at, text->len + missing);
+	return at + text->len;
+}
+
+/* @missing: bytes of the arguments that a peer has yet to send. */
+static struct call *call_new(struct vnoded *d, const struct call_request *q, size_t missing)
+{
+	size_t args = q->args.len + missing, large = args > WIRE_VH_ARGS_MAX ? args : 0;
+	size_t len = args + q->operation.len + q->http.len + q->name.len;
+	bool fits = d->call_count < VNODED_CALLS_MAX &&
+		    d->call_bytes + large <= VNODED_CALL_BYTES_MAX;
+	struct call *c = fits ? calloc(1, sizeof(*c) + len) : NULL;
+	uint8_t *at;
 
 	if (!c) {
 		d->calls_full++;
@@ -118,12 +58,13 @@ static struct call *call_new(struct vnoded *d, const struct call_request *q)
 	}
 	c->d = d;
 	c->q = *q;
-	if (q->operation.len)
-		memcpy(c->memory, q->operation.data, q->operation.len);
-	if (q->args.len)
-		memcpy(c->memory + q->operation.len, q->args.data, q->args.len);
-	c->q.operation.data = c->memory;
-	c->q.args.data = c->memory + q->operation.len;
+	c->q.extended = q->extended || large;
+	at = keep(keep(c->memory, &c->q.args, missing), &c->q.operation, 0);
+	keep(keep(at, &c->q.http, 0), &c->q.name, 0);
+	c->large = (struct call_large){ .bytes = large,
+					.missing = missing,
+					.progress_ns = env_now(env_of(c)) };
+	d->call_bytes += large;
 	/* never the number of a call of an earlier life of this or of another vnoded */
 	c->ticket = env_random(env_uv_env(d->agent.env)) | 1;
 	c->since_ns = env_now(env_of(c));
@@ -138,7 +79,7 @@ static struct call *call_new(struct vnoded *d, const struct call_request *q)
 	return c;
 }
 
-static void call_free(struct call *c)
+void call_free(struct call *c)
 {
 	env_timer_cancel(env_of(c), &c->timer);
 	if (c->ordered)
@@ -149,6 +90,8 @@ static void call_free(struct call *c)
 	cds_list_del(&c->bucket);
 	cds_list_del(&c->peer_bucket);
 	c->d->call_count--;
+	c->d->call_bytes -= c->large.bytes;
+	call_drop_reply(c);
 	free(c);
 }
 
@@ -164,13 +107,22 @@ static void answer_client(void *ctx, const struct wire_vn_answer *a)
 				     .error = a->error,
 				     .data = a->data };
 
+	if (a->result == WIRE_VN_RESULT_NO_GROUP && c->q.name.len) {
+		control_done(c->client, c->seq, -ENOENT, VNODED_NOT_FOUND);
+		return;
+	}
+	/* An HTTP client may have used the same key first. */
+	call_response(&m.error, &m.data, &(struct wire_vh_response){ .status = 0 });
+	if (m.data.len > WIRE_VH_REPLY_MAX) {
+		m.data.len = 0;
+		m.error = EMSGSIZE;
+	}
 	xassert(!wire_vctl_reply_encode(&m, &b));
 	if (!control_send(c->client, buf_bytes(&b)))
 		control_done(c->client, c->seq, 0, NULL);
 }
 
-static void answer_peer(struct vnoded *d, const struct env_peer *peer,
-			const struct wire_vn_answer *a)
+void call_answer_peer(struct vnoded *d, const struct env_peer *peer, const struct wire_vn_answer *a)
 {
 	struct buf b = buf_of(answer_room, sizeof(answer_room));
 
@@ -182,17 +134,22 @@ static void call_end(struct call *c, const struct wire_vn_answer *a)
 {
 	struct wire_vn_answer to_peer = *a;
 
+	if (!c->done && a->data.len > WIRE_VH_REPLY_MAX) {
+		if (call_offer_reply(c, a))
+			return;
+		to_peer = (struct wire_vn_answer){ .index = a->index, .error = ENOBUFS };
+	}
 	to_peer.ticket = c->peer_ticket;
 	if (c->done)
 		histogram_add(&c->d->call_latency, env_now(env_of(c)) - c->started_ns);
 	if (c->done)
 		c->done(c->ctx, a);
 	else
-		answer_peer(c->d, &c->peer, &to_peer);
+		call_answer_peer(c->d, &c->peer, &to_peer);
 	call_free(c);
 }
 
-static void call_result(struct call *c, enum wire_vn_result result)
+void call_result(struct call *c, enum wire_vn_result result)
 {
 	struct wire_vn_answer a = { .result = result };
 
@@ -223,18 +180,6 @@ static enum wire_vn_result result_of(enum order_status s)
 	}
 }
 
-static bool is_request(const struct call *c)
-{
-	return c->q.kind == CALL_REQUEST || c->q.kind == CALL_READ;
-}
-
-/* Does it do no harm to do it twice? */
-static bool repeatable(const struct call *c)
-{
-	return c->q.session || c->q.chain.n || c->read_only || c->q.kind == CALL_CHANGE ||
-	       c->q.kind == CALL_READ;
-}
-
 /* Each key that is forgotten took an entry; half of them are for what was not heard of here. */
 bool call_key_kept(const struct vnoded *d, uint64_t before, uint64_t now)
 {
@@ -246,7 +191,7 @@ static bool safe(const struct call *c)
 {
 	bool forgotten = c->q.session & ORDER_KEY && !call_key_kept(c->d, c->first, applied(c));
 
-	return repeatable(c) && !forgotten;
+	return call_repeatable(c) && !forgotten;
 }
 
 /* This try did nothing. */
@@ -265,7 +210,7 @@ static void found_leader(struct call *c)
 /* Is it safe, and of use, to try again? */
 static bool again(const struct call *c, enum wire_vn_result result)
 {
-	if (!c->done || env_now(env_of(c)) - c->since_ns > GIVE_UP_NS)
+	if ((!c->done && !c->relayed) || env_now(env_of(c)) - c->since_ns > GIVE_UP_NS)
 		return false;
 	/* A leader that has removed its own replica: the one here will hear of the next. */
 	if (result == WIRE_VN_RESULT_NO_GROUP && replica_by_id(c->d, c->q.group))
@@ -273,11 +218,12 @@ static bool again(const struct call *c, enum wire_vn_result result)
 	return (in_vain(result) || result == WIRE_VN_RESULT_UNKNOWN) && (!c->maybe || safe(c));
 }
 
-static void call_settle(struct call *c, const struct wire_vn_answer *a)
+void call_settle(struct call *c, const struct wire_vn_answer *a)
 {
 	struct wire_vn_answer last = *a;
 
 	c->sent = false;
+	c->large.term = 0;
 	c->maybe = c->maybe || a->result == WIRE_VN_RESULT_UNKNOWN;
 	if (again(c, a->result)) {
 		env_timer_set(env_of(c), &c->timer, RETRY_NS);
@@ -318,19 +264,21 @@ static void ordered(struct order_op *op, enum order_status status, uint64_t inde
 	struct wire_vn_answer a = { .index = index, .result = result_of(status) };
 	struct call *c = op->ctx;
 	struct wire_vn_reply m;
+	size_t len;
 
 	c->ordered = false;
 	/* it is ordered; call_replied() has the rest */
-	if (status == ORDER_OK && is_request(c) && !c->q.session) {
+	if (status == ORDER_OK && call_is_request(c) && !c->q.session) {
 		nested_ordered(c);
 		return;
 	}
 	if (status == ORDER_FORGOTTEN)
 		a.error = EMSGSIZE;
-	if (status == ORDER_OK && is_request(c) && !wire_vn_reply_decode(reply, &m)) {
+	if (status == ORDER_OK && call_is_request(c) && !wire_frame_len(reply, &len) &&
+	    len <= reply.len && !wire_vn_reply_decode(bytes_of(reply.data, len), &m)) {
 		a.result = m.result;
 		a.error = m.error;
-		a.data = m.data;
+		a.data = len < reply.len ? bytes_of(reply.data + len, reply.len - len) : m.data;
 	}
 	call_settle(c, &a);
 }
@@ -345,28 +293,48 @@ static bool calls_back(const struct call *c)
 	return false;
 }
 
+/* Members of revision 1 would ignore the head. */
+static struct bytes http_of(const struct call *c, const struct replica *r)
+{
+	return vnode_keyed(r->core) ? c->q.http : bytes_of(NULL, 0);
+}
+
+static bool is_get(const struct call *c, const struct replica *r)
+{
+	return c->q.kind == CALL_READ && http_of(c, r).len;
+}
+
 static enum order_status call_order(struct call *c, struct replica *r)
 {
+	enum order_status status = c->large.bytes ? call_upload(c, r) : ORDER_OK;
 	struct wire_vn_request m = { .ticket = c->ticket,
 				     .operation = c->q.operation,
-				     .args = c->q.args,
+				     .args = c->large.bytes ? bytes_of(NULL, 0) : c->q.args,
+				     .http = http_of(c, r),
+				     .has_http = http_of(c, r).len != 0,
+				     .upload = c->large.upload,
+				     .has_upload = c->large.bytes != 0,
+				     .length = (uint32_t)c->q.args.len,
+				     .has_length = c->large.bytes != 0,
 				     .callers = { .v = c->q.chain.v, .n = c->q.chain.n },
 				     .has_ended_before = c->q.chain.n,
 				     .ended_before = c->q.chain.ended_before };
-	static uint8_t room[WIRE_VH_ARGS_MAX + 1024];
+	static uint8_t room[WIRE_VH_PENDING_MAX];
 	struct buf b = buf_of(room, sizeof(room));
 	struct order_request q = { .session = c->q.session,
 				   .seq = c->q.number,
 				   .data = c->q.args,
 				   .room = calls_back(c) ? ORDER_ROOM_INNER : ORDER_ROOM_NEW };
 
+	if (status != ORDER_OK)
+		return status;
 	memset(&c->op, 0, sizeof(c->op));
 	c->op.done = ordered;
 	c->op.ctx = c;
 	if (c->q.kind == CALL_SESSION)
 		return order_session_open(r->group, &c->op);
-	if (is_request(c)) {
-		if (!vnode_admit(r->core))
+	if (call_is_request(c)) {
+		if (!c->large.bytes && !vnode_admit(r->core))
 			return ORDER_BUSY;
 		if (wire_vn_request_encode(&m, &b))
 			return ORDER_TOO_LARGE;
@@ -375,7 +343,7 @@ static enum order_status call_order(struct call *c, struct replica *r)
 	return order_propose(r->group, &q, &c->op);
 }
 
-static struct call *call_find(struct vnoded *d, uint64_t ticket)
+struct call *call_find(struct vnoded *d, uint64_t ticket)
 {
 	struct call *c;
 
@@ -393,7 +361,7 @@ void call_replied(struct vnoded *d, const struct vnode_answer *a)
 	};
 	struct call *c = call_find(d, a->ticket);
 
-	if (c)
+	if (c && !c->large.reply)
 		call_end(c, &m);
 }
 
@@ -412,7 +380,7 @@ static void read_ready(struct order_op *op, enum order_status status, uint64_t i
 		call_settle(c, &a);
 		return;
 	}
-	if (vnode_read(r->core, c->ticket, c->q.operation)) {
+	if (vnode_read(r->core, c->ticket, c->q.operation, is_get(c, r))) {
 		hostio_hurry(&r->host);
 		return;
 	}
@@ -423,10 +391,11 @@ static void read_ready(struct order_op *op, enum order_status status, uint64_t i
 /* Return: true when it is tried here. */
 static bool call_read(struct call *c, struct replica *r)
 {
-	if (!is_request(c) || c->q.session)
+	if (!call_is_request(c) || c->q.session)
 		return false;
-	c->read_only = vnode_read_only(r->core, c->q.operation);
-	if (c->by_log || c->sent || !vnode_reads(r->core, c->q.operation))
+	c->read_only = vnode_read_only(r->core, c->q.operation, is_get(c, r));
+	if (c->by_log || c->sent || c->q.extended ||
+	    !vnode_reads(r->core, c->q.operation, is_get(c, r)))
 		return false;
 	memset(&c->op, 0, sizeof(c->op));
 	c->op.done = read_ready;
@@ -435,14 +404,14 @@ static bool call_read(struct call *c, struct replica *r)
 	return c->ordered;
 }
 
-bool call_read_get(struct vnoded *d, uint64_t ticket, struct bytes *operation, struct bytes *args)
+bool call_read_get(struct vnoded *d, uint64_t ticket, struct vnode_query *query)
 {
 	struct call *c = call_find(d, ticket);
 
 	if (!c)
 		return false;
-	*operation = c->q.operation;
-	*args = c->q.args;
+	*query = (struct vnode_query){ c->q.operation, c->q.args,
+				       http_of(c, replica_by_id(d, c->q.group)) };
 	return true;
 }
 
@@ -463,21 +432,28 @@ void call_read_done(struct vnoded *d, const struct vnode_answer *a)
 
 /* --- on the way to the leader ----------------------------------------------------------- */
 
-static void call_send(struct call *c, const struct xos_addr *to)
+void call_send(struct call *c, const struct xos_addr *to)
 {
 	struct wire_vn_call m = {
 		.ticket = c->ticket,
 		.group = c->q.group,
-		.kind = c->q.kind,
+		.kind = c->q.extended && c->q.kind == CALL_REQUEST ? CALL_EXTENDED : c->q.kind,
 		.session = c->q.session,
 		.number = c->q.number,
 		.operation = c->q.operation,
-		.args = c->q.args,
+		.args = bytes_of(c->q.args.data, c->large.bytes ? WIRE_VH_ARGS_MAX : c->q.args.len),
+		.length = (uint32_t)c->q.args.len,
+		.has_length = c->large.bytes != 0,
+		.http = c->q.http,
+		.has_http = c->q.http.len != 0,
+		.relay = c->first,
+		.has_relay = c->q.name.len != 0,
+		.repeated = c->q.name.len && c->maybe,
 		.callers = { .v = c->q.chain.v, .n = c->q.chain.n },
 		.has_ended_before = c->q.chain.n,
 		.ended_before = c->q.chain.ended_before,
 	};
-	static uint8_t room[WIRE_VH_ARGS_MAX + 1024];
+	static uint8_t room[WIRE_VH_PENDING_MAX];
 	struct buf b = buf_of(room, sizeof(room));
 
 	if (wire_vn_call_encode(&m, &b)) {
@@ -490,7 +466,7 @@ static void call_send(struct call *c, const struct xos_addr *to)
 }
 
 /* To send it again could have it done again; whoever has it says when it is not there. */
-static void ask_whether(struct call *c)
+void call_ask_whether(struct call *c)
 {
 	struct wire_vn_check m = { .ticket = c->ticket };
 	uint8_t room[64];
@@ -510,7 +486,7 @@ static bool call_waits(struct call *c, const struct order_member *leader, bool k
 		return false;
 	if (same && (!safe(c) || c->q.kind == CALL_CHANGE)) {
 		found_leader(c);
-		ask_whether(c);
+		call_ask_whether(c);
 		return true;
 	}
 	c->maybe = true;
@@ -519,23 +495,6 @@ static bool call_waits(struct call *c, const struct order_member *leader, bool k
 	/* another one leads, and nobody knows what the first one did */
 	call_result(c, WIRE_VN_RESULT_UNKNOWN);
 	return true;
-}
-
-/* There is no replica here: go round among those that there are. */
-static void call_abroad(struct call *c)
-{
-	struct place *p = place_by_group(c->d, c->q.group);
-
-	if (p && c->tries && xos_addr_eq(&p->member[p->at], &c->sent_to))
-		p->at = (p->at + 1) % p->n;
-	if (p && c->tries++ >= ROUNDS * p->n) {
-		place_forget(c->d, p);
-		p = NULL;
-	}
-	if (p)
-		call_send(c, &p->member[p->at]);
-	else
-		call_result(c, WIRE_VN_RESULT_NO_GROUP);
 }
 
 static void call_change(struct call *c, struct replica *r)
@@ -560,11 +519,26 @@ static bool call_changes(struct call *c, struct replica *r)
 {
 	struct wire_vn_answer a = { .result = WIRE_VN_RESULT_BUSY };
 
-	if (c->q.kind != CALL_READ || vnode_read_only(r->core, c->q.operation))
+	if (c->q.kind != CALL_READ || vnode_read_only(r->core, c->q.operation, is_get(c, r)))
 		return false;
 	if (vnode_described(r->core))
 		a.result = WIRE_VN_RESULT_CHANGES;
 	call_settle(c, &a);
+	return true;
+}
+
+/* Return: true if the group cannot take the HTTP head, or its leader does not know that yet. */
+static bool call_too_new(struct call *c, struct replica *r)
+{
+	struct wire_vn_answer a = { .result = WIRE_VN_RESULT_BAD, .error = EPROTO };
+	bool known;
+
+	if ((!c->q.http.len && !c->q.extended) || vnode_keyed(r->core))
+		return false;
+	known = vnode_about(r->core) && replica_current(r);
+	if (known && !c->q.extended)
+		return false;
+	call_settle(c, known ? &a : &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY });
 	return true;
 }
 
@@ -577,6 +551,8 @@ static void call_try(void *ctx)
 	enum order_status s;
 	bool known;
 
+	if (call_transfer(c))
+		return;
 	if (c->lost) {
 		c->lost = false;
 		a.result = WIRE_VN_RESULT_UNKNOWN;
@@ -584,7 +560,7 @@ static void call_try(void *ctx)
 		return;
 	}
 	if (!r) {
-		call_abroad(c);
+		call_remote(c);
 		return;
 	}
 	if (nested_waits(c, r))
@@ -592,7 +568,7 @@ static void call_try(void *ctx)
 	known = order_leader(r->group, &leader);
 	if (call_waits(c, &leader, known) || call_read(c, r))
 		return;
-	if (r->role != ORDER_LEADER && c->done && known) {
+	if (r->role != ORDER_LEADER && (c->done || c->relayed) && known) {
 		call_send(c, &leader.addr);
 		return;
 	}
@@ -600,24 +576,26 @@ static void call_try(void *ctx)
 		call_change(c, r);
 		return;
 	}
-	if (r->role == ORDER_LEADER && call_changes(c, r))
+	if (r->role == ORDER_LEADER && (call_too_new(c, r) || call_changes(c, r)))
 		return;
 	s = call_order(c, r);
 	c->ordered = s == ORDER_OK;
 	/* what was asked of a leader before is of no interest any more: nothing may begin it again */
 	c->sent = false;
 	a.result = result_of(s);
-	if (!c->ordered)
+	if (c->ordered)
+		c->large.term = 0;
+	else if (!c->large.bytes || s != ORDER_BUSY || !call_upload_waits(c))
 		call_settle(c, &a);
 }
 
 void call_from_client(struct vnoded *d, struct control_client *client, uint32_t seq,
 		      const struct call_request *q)
 {
-	struct call *c = call_new(d, q);
+	struct call *c = call_new(d, q, 0);
 
 	if (!c) {
-		control_done(client, seq, -ENOBUFS, "too many calls are under way");
+		control_done(client, seq, -ENOBUFS, "too many calls are in progress; try again");
 		return;
 	}
 	c->done = answer_client;
@@ -631,7 +609,7 @@ struct call *call_begin(struct vnoded *d, const struct call_request *q, call_don
 			void *ctx)
 {
 	struct wire_vn_answer busy = { .result = WIRE_VN_RESULT_BUSY };
-	struct call *c = call_new(d, q);
+	struct call *c = call_new(d, q, 0);
 	uint64_t ticket;
 
 	if (!c) {
@@ -650,8 +628,7 @@ void call_cancel(struct call *c)
 	call_free(c);
 }
 
-/* The call of a peer that has this number there, while it is being done. */
-static struct call *call_of_peer(struct vnoded *d, const struct env_peer *from, uint64_t ticket)
+struct call *call_of_peer(struct vnoded *d, const struct env_peer *from, uint64_t ticket)
 {
 	struct call *c;
 
@@ -665,47 +642,70 @@ static struct call *call_of_peer(struct vnoded *d, const struct env_peer *from, 
 void call_check(struct vnoded *d, const struct env_peer *from, const struct wire_vn_check *m)
 {
 	struct wire_vn_answer unknown = { .ticket = m->ticket, .result = WIRE_VN_RESULT_UNKNOWN };
+	struct call *c = call_of_peer(d, from, m->ticket);
 
-	if (!call_of_peer(d, from, m->ticket))
-		answer_peer(d, from, &unknown);
+	if (c)
+		call_offer_again(c);
+	else
+		call_answer_peer(d, from, &unknown);
 }
 
 void call_from_peer(struct vnoded *d, const struct env_peer *from, const struct wire_vn_call *m)
 {
-	struct call_request q = { .kind = m->kind,
+	struct call_request q = { .kind = m->kind == CALL_EXTENDED ? CALL_REQUEST : m->kind,
+				  .extended = m->kind == CALL_EXTENDED,
+				  .http = m->http,
 				  .group = m->group,
 				  .session = m->session,
 				  .number = m->number,
 				  .operation = m->operation,
 				  .args = m->args };
 	struct wire_vn_answer busy = { .ticket = m->ticket, .result = WIRE_VN_RESULT_BUSY };
-	struct call *c;
-	size_t pos = 0;
+	size_t missing = m->length > m->args.len ? m->length - m->args.len : 0, pos = 0;
+	struct call *c = call_of_peer(d, from, m->ticket);
 
 	/* It is sent again while nothing comes back. */
-	if (call_of_peer(d, from, m->ticket))
+	if (c) {
+		call_offer_again(c);
 		return;
+	}
 	while (q.chain.n < WIRE_VH_CALLERS_MAX &&
 	       wire_vh_caller_list_next(&m->callers, &pos, &q.chain.v[q.chain.n]))
 		q.chain.n++;
 	q.chain.ended_before = m->ended_before;
-	c = m->kind <= CALL_READ ? call_new(d, &q) : NULL;
+	if (m->kind <= CALL_EXTENDED &&
+	    m->length <= (m->kind == CALL_EXTENDED ? WIRE_VH_BODY_MAX : 0))
+		c = call_new(d, &q, missing);
 	if (!c) {
-		answer_peer(d, from, &busy);
+		call_answer_peer(d, from, &busy);
 		return;
 	}
 	c->peer = *from;
 	c->peer_ticket = m->ticket;
 	cds_list_add(&c->peer_bucket, peer_bucket_of(d, m->ticket));
-	call_try(c);
+	c->relayed = m->has_relay;
+	c->maybe = m->repeated;
+	c->first = m->repeated ? m->relay : c->first;
+	if (c->maybe && !safe(c))
+		call_result(c, WIRE_VN_RESULT_UNKNOWN);
+	else
+		call_try(c);
 }
 
 void call_answered(struct vnoded *d, const struct wire_vn_answer *m)
 {
 	struct call *c = call_find(d, m->ticket);
+	struct wire_vn_answer a = *m;
 
-	if (c && c->sent)
-		call_settle(c, m);
+	if (!c || !c->sent)
+		return;
+	if (m->has_length) {
+		call_fetch_reply(c, m);
+		return;
+	}
+	call_drop_reply(c);
+	call_remote_answered(c, &a);
+	call_settle(c, &a);
 }
 
 void calls_of_client_end(struct vnoded *d, struct control_client *client)

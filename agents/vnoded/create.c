@@ -16,6 +16,8 @@
 #include <common/base/assert.h>
 
 #define CREATE_NS (5 * ENV_SEC)
+/* Interval at which members are asked whether the service has started. */
+#define PROBE_NS  (20 * ENV_MS)
 
 /**
  * struct create - a creation under way
@@ -29,6 +31,8 @@
  * @offered: bit of each that made an offer
  * @founded: bit of each that has its replica
  * @revision: lowest one among those that made an offer
+ * @started: bit of each whose service has started
+ * @wait_until_ns: the client waits for the service until then; 0: it does not
  * @timer: gives up
  */
 struct create {
@@ -42,6 +46,8 @@ struct create {
 	uint32_t offered;
 	uint32_t founded;
 	uint32_t revision;
+	uint32_t started;
+	uint64_t wait_until_ns;
 	struct env_timer timer;
 };
 
@@ -102,7 +108,8 @@ static void too_late(void *ctx)
 
 	while (there & 1U << i)
 		i++;
-	create_fail(c, -ETIMEDOUT, &c->members.v[i].addr, "does not answer");
+	create_fail(c, -ETIMEDOUT, &c->members.v[i].addr,
+		    "does not respond; check that its vnoded is running and reachable");
 }
 
 static struct create *create_find(struct vnoded *d, uint64_t group)
@@ -182,6 +189,67 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 		found_all(c);
 }
 
+static void create_done(struct create *c, int err, const char *text)
+{
+	if (!replica_by_id(c->d, c->group))
+		place_note(c->d, bytes_str(c->about.name), c->group, &c->members);
+	if (err)
+		control_done(c->client, c->seq, err, "%s", text);
+	else
+		control_done(c->client, c->seq, 0, NULL);
+	create_free(c);
+}
+
+/* Return: false if the creation has ended. */
+static bool member_started(struct create *c, uint32_t i, bool started, struct bytes failure)
+{
+	char text[CONTROL_TEXT_MAX];
+
+	if (failure.len) {
+		snprintf(text, sizeof(text),
+			 "cannot start the service, so the virtual node was not created: %.*s",
+			 (int)failure.len, (const char *)failure.data);
+		create_fail(c, -ENOEXEC, &c->members.v[i].addr, text);
+		return false;
+	}
+	c->started |= (uint32_t)started << i;
+	if (c->started != all_of(c))
+		return true;
+	create_done(c, 0, NULL);
+	return false;
+}
+
+void create_probed(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probed *m)
+{
+	struct create *c = create_find(d, m->group);
+	int i = c && c->founded == all_of(c) ? member_at(c, &from->addr) : -1;
+
+	if (i >= 0)
+		member_started(c, (uint32_t)i, m->started, m->failure);
+}
+
+static void await_service(void *ctx)
+{
+	struct create *c = ctx;
+	struct env *env = env_uv_env(c->d->agent.env);
+	const struct replica *r = replica_by_id(c->d, c->group);
+	int self = member_at(c, &env_uv_self(c->d->agent.env)->addr);
+	const char *failure = "";
+	bool started = r && replica_started(r, &failure);
+
+	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
+		return;
+	if (env_now(env) >= c->wait_until_ns) {
+		create_done(c, -EINPROGRESS, "the service is still starting");
+		return;
+	}
+	for (uint32_t i = 0; i < c->members.n; i++) {
+		if ((int)i != self && !(c->started & 1U << i))
+			SAY(c->d, &c->members.v[i].addr, vn_probe, .group = c->group);
+	}
+	env_timer_set(env, &c->timer, PROBE_NS);
+}
+
 static void take_founded(struct vnoded *d, const struct env_peer *from,
 			 const struct wire_vn_founded *m)
 {
@@ -192,14 +260,20 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 		return;
 	if (m->error) {
 		create_fail(c, -(int)m->error, &from->addr,
-			    m->error == ENOSPC ? "has no room" : "cannot found its replica");
+			    m->error == ENOSPC ? "has reached its groups-max" :
+						 "cannot create its replica; see its log");
 		return;
 	}
 	c->founded |= 1U << i;
 	if (c->founded != all_of(c))
 		return;
-	control_done(c->client, c->seq, 0, NULL);
-	create_free(c);
+	/* Members of revision 1 do not report on their service. */
+	if (!c->wait_until_ns || c->revision < WIRE_VN_REVISION) {
+		create_done(c, 0, NULL);
+		return;
+	}
+	c->timer.fire = await_service;
+	env_timer_set(env_uv_env(d->agent.env), &c->timer, PROBE_NS);
 }
 
 /* A tag is drawn anew for each question: only the last offer can be founded. */
@@ -278,6 +352,8 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 	c->client = control_client_get(client);
 	c->seq = m->seq;
 	c->revision = WIRE_VN_REVISION;
+	if (m->wait_ms)
+		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
 	vnode_about_read(&m->about, &c->about);
 	c->timer.fire = too_late;
@@ -337,13 +413,18 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 	} else if (named_twice(&m->members)) {
 		control_done(client, m->seq, -EINVAL, "a member is named twice");
 	} else if (memchr(m->about.path.data, '/', m->about.path.len)) {
-		control_done(client, m->seq, -EINVAL, "only files of the services' folder can run");
+		control_done(
+			client, m->seq, -EINVAL,
+			"a service must be a file name without a directory; see [vnode] services");
 	} else if (is_member(d, &m->members) && !service_there(d, m->about.path)) {
 		control_done(client, m->seq, -ENOENT, "there is no service %.*s in %s",
 			     (int)m->about.path.len, (const char *)m->about.path.data,
 			     d->config.services);
-	} else if (d->create_count == VNODED_CREATES_MAX || replica_by_name(d, m->about.name)) {
-		control_done(client, m->seq, -EEXIST, "there is one of that name, or no room");
+	} else if (replica_by_name(d, m->about.name)) {
+		control_done(client, m->seq, -EEXIST, "a virtual node of that name exists already");
+	} else if (d->create_count == VNODED_CREATES_MAX) {
+		control_done(client, m->seq, -EBUSY,
+			     "%d virtual nodes are being created; try again", VNODED_CREATES_MAX);
 	} else {
 		ask_all(create_new(d, client, m), m->about.name);
 	}

@@ -78,7 +78,7 @@ static void removal_end(struct removal *x)
 	if (len)
 		control_done(
 			client, seq, -ETIMEDOUT,
-			"deleted, but for the replicas that do not answer: delete them there:%s",
+			"deleted, except for the replicas that do not respond; run 'vnode delete NAME here' at:%s",
 			text);
 	else
 		control_done(client, seq, 0, NULL);
@@ -181,7 +181,7 @@ static void take_deleted(struct vnoded *d, const struct env_peer *from,
 	if (m->error) {
 		control_done(
 			x->client, x->seq, -(int)m->error,
-			"%s says that the replica here is no member any more: say here to delete only that",
+			"%s reports that the local replica is no longer a member; add 'here' to delete only it",
 			xos_addr_format(&from->addr, addr));
 		removal_free(x);
 		return;

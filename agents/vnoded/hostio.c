@@ -27,6 +27,7 @@ static void lost(void *ctx)
 {
 	struct hostio *h = ctx;
 
+	output_end(&h->output);
 	h->gone(h->ctx);
 }
 
@@ -66,7 +67,8 @@ static void deliver(struct hostio *h)
 		if (len > HOSTIO_MSG_MAX ||
 		    wire_header_decode(bytes_of(h->room + at, len), &header) ||
 		    !h->message(h->ctx, &header)) {
-			log_say(ENV_ERR, "a host of a service says what is not understood");
+			log_say(ENV_ERR, "%s: cannot decode a message of xos-vnhost; restarting it",
+				h->name(h->ctx));
 			lose(h);
 			return;
 		}
@@ -105,6 +107,8 @@ static int begin(struct hostio *h)
 
 	if (err)
 		return err;
+	output_begin(&h->output, h->env, ends.output, h->name(h->ctx));
+	ends.output = -1;
 	err = process_attach(&h->process, &ends);
 	if (err) {
 		keeper_stop(h->keeper, ends.pid);
@@ -126,7 +130,8 @@ void hostio_begin(struct hostio *h)
 	h->turn.ctx = h;
 	err = begin(h);
 	if (err && err != h->err)
-		log_say(ENV_ERR, "a host of a service cannot be begun: %s", strerror(-err));
+		log_say(ENV_ERR, "%s: cannot start xos-vnhost: %s", h->name(h->ctx),
+			strerror(-err));
 	h->err = err;
 	if (err)
 		lose(h);
@@ -141,7 +146,8 @@ static bool queue(struct hostio *h, struct bytes msg)
 	if (!h->poll)
 		return false;
 	if (h->out_len + msg.len > HOSTIO_QUEUE_MAX) {
-		log_say(ENV_ERR, "a host of a service does not read");
+		log_say(ENV_ERR, "%s: xos-vnhost does not read its requests; restarting it",
+			h->name(h->ctx));
 		lose(h);
 		return false;
 	}
@@ -197,6 +203,8 @@ void hostio_end(struct hostio *h)
 	if (h->process.pid)
 		keeper_stop(h->keeper, h->process.pid);
 	process_detach(&h->process);
+	output_end(&h->output);
+	h->output.last_words[0] = '\0';
 	free(h->out);
 	h->out = NULL;
 	h->out_len = h->out_cap = h->out_sent = 0;

@@ -7,6 +7,7 @@
 #include <common/wire/wire.h>
 
 #include "keeper.h"
+#include "output.h"
 #include "process.h"
 
 /* Bytes queued to a host that does not read; then it is ended. */
@@ -18,6 +19,7 @@
  * @env: event loop
  * @keeper: begins and ends it
  * @process: process
+ * @output: what it prints
  * @poll: watch of its socket
  * @out: queue
  * @out_len: bytes in it
@@ -29,6 +31,7 @@
  * @message: a message arrived; false: not understood, the host is ended
  * @taken: it has taken all that it was sent
  * @gone: it died, or could not be begun; process is still there to be looked at
+ * @name: the name under which its output is logged
  * @ctx: argument of these
  * @lost: fires when @gone is to be called
  * @turn: sends what this turn of the loop has brought, in one call
@@ -39,6 +42,7 @@ struct hostio {
 	struct env_uv *env;
 	struct keeper *keeper;
 	struct process process;
+	struct output output;
 	struct env_uv_poll *poll;
 	uint8_t *out;
 	size_t out_len;
@@ -50,6 +54,7 @@ struct hostio {
 	bool (*message)(void *ctx, const struct wire_header *h);
 	void (*taken)(void *ctx);
 	void (*gone)(void *ctx);
+	const char *(*name)(void *ctx);
 	void *ctx;
 	struct env_timer lost;
 	struct env_timer turn;

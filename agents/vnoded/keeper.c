@@ -14,10 +14,13 @@
 
 #include <common/base/be.h>
 #include <common/daemon/landlock.h>
+#include <common/daemon/log.h>
 #include <common/daemon/privs.h>
 #include <common/daemon/sandbox.h>
 
 #define MSG_LEN 8
+/* Descriptors of a host: see struct process_ends. */
+#define FDS	3
 
 enum question { KEEPER_START = 1, KEEPER_STOP = 2 };
 
@@ -30,12 +33,12 @@ struct hosts {
 
 /* --- messages ------------------------------------------------------------------------- */
 
-/* @fds: none, or two. */
+/* @fds: none, or FDS. */
 static int send_to(int fd, uint32_t what, uint32_t value, const int *fds)
 {
 	union {
 		struct cmsghdr head;
-		char room[CMSG_SPACE(2 * sizeof(int))];
+		char room[CMSG_SPACE(FDS * sizeof(int))];
 	} control = { .room = { 0 } };
 	uint8_t text[MSG_LEN];
 	struct iovec io = { text, sizeof(text) };
@@ -48,8 +51,8 @@ static int send_to(int fd, uint32_t what, uint32_t value, const int *fds)
 		m.msg_controllen = sizeof(control.room);
 		control.head.cmsg_level = SOL_SOCKET;
 		control.head.cmsg_type = SCM_RIGHTS;
-		control.head.cmsg_len = CMSG_LEN(2 * sizeof(int));
-		memcpy(CMSG_DATA(&control.head), fds, 2 * sizeof(int));
+		control.head.cmsg_len = CMSG_LEN(FDS * sizeof(int));
+		memcpy(CMSG_DATA(&control.head), fds, FDS * sizeof(int));
 	}
 	while (sendmsg(fd, &m, MSG_NOSIGNAL) < 0) {
 		if (errno != EINTR)
@@ -68,12 +71,12 @@ static bool again(int fd)
 	return errno == EAGAIN || errno == EINTR;
 }
 
-/* @fds: two, -1 without any. */
+/* @fds: FDS, -1 without any. */
 static int recv_from(int fd, uint32_t *what, uint32_t *value, int *fds)
 {
 	union {
 		struct cmsghdr head;
-		char room[CMSG_SPACE(2 * sizeof(int))];
+		char room[CMSG_SPACE(FDS * sizeof(int))];
 	} control;
 	uint8_t text[MSG_LEN];
 	struct iovec io = { text, sizeof(text) };
@@ -87,10 +90,10 @@ static int recv_from(int fd, uint32_t *what, uint32_t *value, int *fds)
 	do
 		n = recvmsg(fd, &m, MSG_CMSG_CLOEXEC);
 	while (n < 0 && again(fd));
-	fds[0] = fds[1] = -1;
+	fds[0] = fds[1] = fds[2] = -1;
 	head = n > 0 ? CMSG_FIRSTHDR(&m) : NULL;
-	if (head && head->cmsg_type == SCM_RIGHTS && head->cmsg_len == CMSG_LEN(2 * sizeof(int)))
-		memcpy(fds, CMSG_DATA(head), 2 * sizeof(int));
+	if (head && head->cmsg_type == SCM_RIGHTS && head->cmsg_len == CMSG_LEN(FDS * sizeof(int)))
+		memcpy(fds, CMSG_DATA(head), FDS * sizeof(int));
 	if (n != MSG_LEN)
 		return n < 0 ? -errno : -EPIPE;
 	*what = be32_load(text);
@@ -103,12 +106,12 @@ static int recv_from(int fd, uint32_t *what, uint32_t *value, int *fds)
 static int start(struct hosts *h, int fd)
 {
 	struct process_ends ends;
-	int err = h->n == KEEPER_HOSTS_MAX ? -EUSERS : process_start(h->program, &ends);
+	int err = h->n == KEEPER_HOSTS_MAX ? -EUSERS : process_start(h->program, true, &ends);
 
 	if (err)
 		return send_to(fd, (uint32_t)-err, 0, NULL);
 	h->pids[h->n++] = ends.pid;
-	err = send_to(fd, 0, (uint32_t)ends.pid, (int[]){ ends.link, ends.memory });
+	err = send_to(fd, 0, (uint32_t)ends.pid, (int[]){ ends.link, ends.memory, ends.output });
 	process_close(&ends);
 	return err;
 }
@@ -129,7 +132,7 @@ static int stop(struct hosts *h, int fd, pid_t pid)
 static void serve(struct hosts *h, int fd)
 {
 	uint32_t what, value;
-	int fds[2], err = 0;
+	int fds[FDS], err = 0;
 
 	while (!err && !recv_from(fd, &what, &value, fds)) {
 		if (what == KEEPER_START)
@@ -201,6 +204,12 @@ static __attribute__((noreturn)) void be_keeper(const struct keeper_config *c, i
 	signal(SIGINT, SIG_IGN);
 	signal(SIGHUP, SIG_IGN);
 	prctl(PR_SET_NAME, "vnoded-keeper");
+	err = process_fix_addresses();
+	if (err)
+		log_say(ENV_WARN,
+			"cannot turn off address randomisation for services (%s), so libraries such"
+			" as Lua will diverge; allow the system call personality(ADDR_NO_RANDOMIZE)",
+			strerror(-err));
 	err = drop(c, reason);
 	if (send_to(fd, (uint32_t)-err, 0, NULL) || send(fd, reason, sizeof(reason), 0) < 0 || err)
 		_exit(1);
@@ -214,7 +223,7 @@ static __attribute__((noreturn)) void be_keeper(const struct keeper_config *c, i
 int keeper_begin(struct keeper *k, const struct keeper_config *c, char *reason)
 {
 	uint32_t what, value;
-	int fds[2], none[2], err;
+	int fds[2], none[FDS], err;
 
 	*k = (struct keeper){ .fd = -1 };
 	*reason = '\0';
@@ -273,18 +282,18 @@ static int ask(struct keeper *k, enum question q, pid_t pid, uint32_t *value, in
 int keeper_start(struct keeper *k, struct process_ends *out)
 {
 	uint32_t pid;
-	int fds[2], err = ask(k, KEEPER_START, 0, &pid, fds);
+	int fds[FDS], err = ask(k, KEEPER_START, 0, &pid, fds);
 
 	if (err)
 		return err;
-	*out = (struct process_ends){ (pid_t)pid, fds[0], fds[1] };
+	*out = (struct process_ends){ (pid_t)pid, fds[0], fds[1], fds[2] };
 	return fds[0] < 0 ? -EPROTO : 0;
 }
 
 int keeper_stop(struct keeper *k, pid_t pid)
 {
 	uint32_t status;
-	int none[2];
+	int none[FDS];
 
 	return ask(k, KEEPER_STOP, pid, &status, none);
 }

@@ -7,7 +7,7 @@
  * file (sandbox.h). Hosts inherit all that: a service is somebody else's code.
  *
  * On a socket of both, one question of 8 bytes at a time and an answer of 8, big-endian:
- *	u32 1, u32 0: begin a host	-> u32 error number, u32 pid; two descriptors
+ *	u32 1, u32 0: begin a host	-> u32 error number, u32 pid; three descriptors
  *	u32 2, u32 pid: end it		-> u32 error number, u32 status of waitpid(2)
  * The keeper ends, and all hosts with it, when vnoded does.
  */

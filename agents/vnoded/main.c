@@ -43,9 +43,11 @@ static int setup_keeper(struct vnoded *d)
 	int err = keeper_begin(&d->keeper, &c, reason);
 
 	if (err)
-		return agent_fail("keeper of services", *reason ? reason : strerror(-err));
+		return agent_fail("service spawner", *reason ? reason : strerror(-err));
 	if (*reason)
-		log_say(ENV_WARN, "services can read what the user of this agent can: %s", reason);
+		log_say(ENV_WARN,
+			"services are not confined and can read the files of this agent's user: %s",
+			reason);
 	return 0;
 }
 
@@ -71,7 +73,7 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	if (!d->detector || wire_header_decode(msg, &h) || detector_recv(d, from, &h) ||
 	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
 	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h) ||
-	    revision_recv(d, from, &h))
+	    revision_recv(d, from, &h) || call_part_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);
@@ -220,7 +222,7 @@ static void http_where(const char *listen, uint64_t port, const char *how, struc
 	if (!port)
 		return;
 	xassert(!xos_addr_parse(listen, (uint16_t)port, out));
-	log_say(ENV_INFO, "HTTP is spoken at %s%s", xos_addr_format(out, text), how);
+	log_say(ENV_INFO, "serving HTTP at %s%s", xos_addr_format(out, text), how);
 }
 
 /* Clients of HTTP, when the configuration wants them. */
@@ -243,7 +245,7 @@ static int setup_http(struct vnoded *d)
 	if (!c.addr.port && !c.tls_addr.port && !*c.vip)
 		return 0;
 	if (*c.vip)
-		log_say(ENV_INFO, "HTTP is spoken at %s, port %u, which others share", c.vip,
+		log_say(ENV_INFO, "serving HTTP at the distributed server %s, port %u", c.vip,
 			c.vip_port);
 	return http_server_create(&c, &d->http, reason) ? agent_fail("http", reason) : 0;
 }
@@ -255,7 +257,7 @@ static void keeper_ready(void *ctx, int events)
 
 	if (!keeper_gone(&d->keeper))
 		return;
-	log_say(ENV_ERR, "the keeper of services died; stopping");
+	log_say(ENV_ERR, "the process that starts services (vnoded-keeper) died; stopping");
 	env_uv_poll_del(d->keeper_watch);
 	d->keeper_watch = NULL;
 	env_uv_stop(d->agent.env, 1);
@@ -266,7 +268,7 @@ static int setup_keeper_watch(struct vnoded *d)
 	int err = env_uv_poll_add(d->agent.env, d->keeper.fd, ENV_UV_READ, keeper_ready, d,
 				  &d->keeper_watch);
 
-	return err ? agent_fail_errno("keeper of services", err) : 0;
+	return err ? agent_fail_errno("service spawner", err) : 0;
 }
 
 static int setup_spares(struct vnoded *d)

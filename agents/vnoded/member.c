@@ -9,6 +9,7 @@
 #include "vnoded.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -34,6 +35,7 @@
  * @since_ns: when it began
  * @asked_ns: when the new node was asked last
  * @heard: the new node has answered
+ * @moved: the replica stays, at a new address
  * @timer: next step
  */
 struct change {
@@ -49,6 +51,7 @@ struct change {
 	uint64_t since_ns;
 	uint64_t asked_ns;
 	bool heard;
+	bool moved;
 	struct env_timer timer;
 };
 
@@ -105,7 +108,11 @@ void change_abandon(struct replica *r)
 /* The change that removed the replica here is committed. */
 static void replica_leave(struct replica *r)
 {
+	struct order_info info;
+
 	log_say(ENV_INFO, "%s: the replica here was removed", replica_name(r));
+	order_group_info(r->group, &info);
+	place_note(r->d, bytes_str(replica_name(r)), r->id, &info.members);
 	replica_close(r, true);
 }
 
@@ -166,7 +173,9 @@ static void ask_new(struct change *c)
 	struct buf b = buf_of(room, sizeof(room));
 
 	if (!c->heard && now - c->since_ns > SILENCE_NS) {
-		change_end(c, WIRE_VN_RESULT_OK, ETIMEDOUT, "the new node does not answer");
+		change_end(
+			c, WIRE_VN_RESULT_OK, ETIMEDOUT,
+			"the new node does not respond; check that its vnoded is running and reachable");
 		return;
 	}
 	if (!c->asked_ns || now - c->asked_ns >= JOIN_NS) {
@@ -187,6 +196,13 @@ static void swap(struct change *c, struct order_members *m, int add, int remove)
 	order_it(c, m);
 }
 
+static void move(struct change *c, struct order_members *m, int member)
+{
+	c->moved = true;
+	m->v[member].addr = c->add;
+	order_it(c, m);
+}
+
 static void step(void *ctx)
 {
 	struct change *c = ctx;
@@ -200,19 +216,24 @@ static void step(void *ctx)
 		c->left = info.members.v[remove];
 	if ((!c->has_add || (add >= 0 && info.members.v[add].roles & ORDER_VOTER)) && remove < 0 &&
 	    !info.changing) {
-		if (c->left.tag)
+		if (c->left.tag && !c->moved)
 			leave_done(c);
 		else
 			change_end(c, WIRE_VN_RESULT_OK, 0, "");
 	} else if (c->r->role != ORDER_LEADER) {
 		change_end(c, WIRE_VN_RESULT_NOT_LEADER, 0, "");
 	} else if (env_now(env_of(c)) - c->since_ns > GIVE_UP_NS) {
-		change_end(c, WIRE_VN_RESULT_OK, ETIMEDOUT, "the new replica does not catch up");
+		change_end(
+			c, WIRE_VN_RESULT_OK, ETIMEDOUT,
+			"the new replica has not caught up within 10 minutes; raise log-scale or reduce the load");
 	} else if (info.changing) {
 		env_timer_set(env_of(c), &c->timer, STEP_NS);
 	} else if (!c->has_add && info.members.n == 1) {
 		change_end(c, WIRE_VN_RESULT_OK, EINVAL,
 			   "it is the last replica: delete the virtual node");
+	} else if (c->has_add && add < 0 && remove >= 0 && c->left.tag == info.tag &&
+		   xos_addr_eq(&c->add, &env_uv_self(c->r->d->agent.env)->addr)) {
+		move(c, &info.members, remove);
 	} else if (c->has_add && add < 0) {
 		ask_new(c);
 	} else {
@@ -225,7 +246,7 @@ void change_begin(struct replica *r, uint64_t ticket, const struct wire_vn_chang
 	struct vnode_answer busy = {
 		.ticket = ticket,
 		.error = EBUSY,
-		.data = bytes_str("another change of the replicas is under way"),
+		.data = bytes_str("another change of the replicas is in progress"),
 	};
 	struct change *c = r->change;
 
@@ -288,6 +309,36 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 	send_to(d, &from->addr, &b);
 }
 
+/*
+ * The new node may be a member at its old address. If it still has that replica, only the address
+ * changes. Otherwise the old one is removed first, because a node cannot be a member twice.
+ * Return: false if it is no member.
+ */
+static bool known_node(struct change *c, struct order_members *members, const struct env_peer *from,
+		       const struct wire_vn_joined *m)
+{
+	char text[XOS_ADDR_STR_MAX + 128], addr[XOS_ADDR_STR_MAX];
+	uint32_t i = 0;
+
+	while (i < members->n && !xos_id_eq(&members->v[i].id, &from->id))
+		i++;
+	if (i == members->n)
+		return false;
+	if (!c->has_remove || !xos_addr_eq(&members->v[i].addr, &c->remove)) {
+		snprintf(text, sizeof(text),
+			 "that node is a member at %s; use 'replica replace' to change its address",
+			 xos_addr_format(&members->v[i].addr, addr));
+		change_end(c, WIRE_VN_RESULT_OK, EEXIST, text);
+	} else if (m->tag == members->v[i].tag) {
+		move(c, members, (int)i);
+	} else if (!m->error) {
+		swap(c, members, -1, (int)i);
+	} else {
+		return false;
+	}
+	return true;
+}
+
 static void take_joined(struct vnoded *d, const struct env_peer *from,
 			const struct wire_vn_joined *m)
 {
@@ -308,12 +359,14 @@ static void take_joined(struct vnoded *d, const struct env_peer *from,
 			"the new node runs an older vnoded than the other replicas: upgrade it first");
 		return;
 	}
+	if (known_node(c, &info.members, from, m))
+		return;
 	if (m->error || info.members.n == ORDER_MEMBERS_MAX) {
 		change_end(
 			c, WIRE_VN_RESULT_OK, m->error ? (int)m->error : ENOSPC,
 			m->error == EEXIST ?
 				"the new node has an old replica, or one of that name: delete it there" :
-				"the new node has no room, or the group has too many members");
+				"the new node has reached its groups-max, or the group has too many members");
 		return;
 	}
 	info.members.v[info.members.n++] =

@@ -80,7 +80,7 @@ void monitor_from_client(struct vnoded *d, struct control_client *client, uint32
 		m++;
 	if (m == d->monitors + VNODED_MONITORS_MAX) {
 		d->monitors_full++;
-		control_done(client, seq, -ENOBUFS, "%d clients monitor already",
+		control_done(client, seq, -ENOBUFS, "too many monitors; the limit is %d",
 			     VNODED_MONITORS_MAX);
 		return;
 	}

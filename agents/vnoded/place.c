@@ -2,7 +2,7 @@
 /*
  * Where virtual nodes are that have no replica here. Nobody keeps a list: the
  * vnodeds that share a virtual node with this one, and those of the configuration, are
- * asked when a service wants to call one, and who has a replica of it says where all are.
+ * asked when a service or a client calls one, and who has a replica of it says where all are.
  */
 #include "vnoded.h"
 
@@ -20,6 +20,14 @@
 		xassert(!wire_##msg##_encode(&_m, &_b));                                \
 		env_send(env_uv_env((d)->agent.env), (to), ENV_STREAM, buf_bytes(&_b)); \
 	} while (0)
+
+bool place_name_valid(struct bytes name)
+{
+	uint8_t message[256];
+	struct buf b = buf_of(message, sizeof(message));
+
+	return !wire_vn_find_encode(&(struct wire_vn_find){ .name = name }, &b);
+}
 
 struct place *place_by_name(struct vnoded *d, struct bytes name)
 {
@@ -60,7 +68,7 @@ void places_end(struct vnoded *d)
 
 /* --- questions --------------------------------------------------------------------------- */
 
-static void ask_members(struct vnoded *d, const struct replica *r, struct bytes name)
+static uint32_t ask_members(struct vnoded *d, const struct replica *r, struct bytes name)
 {
 	struct order_info info;
 
@@ -69,20 +77,34 @@ static void ask_members(struct vnoded *d, const struct replica *r, struct bytes 
 		if (info.members.v[i].tag != info.tag)
 			SAY(d, &info.members.v[i].addr, vn_find, .name = name);
 	}
+	return info.members.n > 1;
 }
 
-void place_ask(struct vnoded *d, struct bytes name)
+uint32_t place_ask(struct vnoded *d, struct bytes name)
 {
 	const struct config_list *more = &d->config.neighbour;
+	struct place *p = place_by_name(d, name);
+	uint32_t asked = more->n;
 	struct xos_addr addr;
 	struct replica *r;
 
+	if (p) {
+		p->asked_ns = env_now(env_uv_env(d->agent.env));
+		for (uint32_t i = 0; i < p->n; i++, asked++)
+			SAY(d, &p->member[i], vn_find, .name = name);
+		/* While one of them responds, it reports any change of the members. */
+		for (uint32_t i = 0; i < p->n; i++) {
+			if (p->heard_ns[i] && p->asked_ns - p->heard_ns[i] < ENV_SEC)
+				return asked;
+		}
+	}
 	cds_list_for_each_entry(r, &d->replicas, node)
-		ask_members(d, r, name);
+		asked += ask_members(d, r, name);
 	for (uint32_t i = 0; i < more->n; i++) {
 		xassert(!xos_addr_parse(more->v[i], VNODED_PORT, &addr));
 		SAY(d, &addr, vn_find, .name = name);
 	}
+	return asked;
 }
 
 /* --- answers ----------------------------------------------------------------------------- */
@@ -107,29 +129,73 @@ static void take_find(struct vnoded *d, const struct env_peer *from, const struc
 	}
 	if (n)
 		SAY(d, &from->addr, vn_place, .name = m->name, .group = r->id,
-		    .members = { .v = v, .n = n });
+		    .members = { .v = v, .n = n }, .applied = info.applied, .has_applied = true);
 }
 
-static void take_place(struct vnoded *d, const struct wire_vn_place *m)
+static struct place *place_new(struct vnoded *d, struct bytes name, uint64_t group)
 {
-	struct place *p = place_by_name(d, m->name);
-	struct wire_vn_member v;
-	size_t pos = 0;
+	struct place *p = calloc(1, sizeof(*p));
 
-	if (p && p->group == m->group)
-		return;
-	if (p)
-		place_forget(d, p);
+	xassert(p);
 	if (d->place_count == VNODED_PLACES_MAX)
 		place_forget(d, cds_list_first_entry(&d->places, struct place, node));
-	p = calloc(1, sizeof(*p));
-	xassert(p);
-	memcpy(p->name, m->name.data, m->name.len);
-	p->group = m->group;
-	while (wire_vn_member_list_next(&m->members, &pos, &v))
-		p->member[p->n++] = v.addr;
+	memcpy(p->name, name.data, name.len);
+	p->group = group;
 	cds_list_add_tail(&p->node, &d->places);
 	d->place_count++;
+	return p;
+}
+
+struct place *place_note(struct vnoded *d, struct bytes name, uint64_t group,
+			 const struct order_members *members)
+{
+	struct place *p = place_by_name(d, name), before;
+
+	if (p && p->group != group) {
+		place_forget(d, p);
+		p = NULL;
+	}
+	if (!p)
+		p = place_new(d, name, group);
+	before = *p;
+	p->n = 0;
+	for (uint32_t i = 0; i < members->n && p->n < WIRE_VN_MEMBERS_MAX; i++) {
+		if (!(members->v[i].roles & ORDER_VOTER))
+			continue;
+		p->member[p->n] = members->v[i].addr;
+		p->heard_ns[p->n] = 0;
+		for (uint32_t j = 0; j < before.n; j++) {
+			if (xos_addr_eq(&before.member[j], &p->member[p->n]))
+				p->heard_ns[p->n] = before.heard_ns[j];
+		}
+		p->n++;
+	}
+	if (!p->n) {
+		place_forget(d, p);
+		return NULL;
+	}
+	p->at %= p->n;
+	return p;
+}
+
+static void take_place(struct vnoded *d, const struct env_peer *from, const struct wire_vn_place *m)
+{
+	struct order_members members = { .n = 0 };
+	struct wire_vn_member v;
+	struct place *p;
+	size_t pos = 0;
+
+	while (wire_vn_member_list_next(&m->members, &pos, &v))
+		members.v[members.n++] =
+			(struct order_member){ .addr = v.addr, .roles = ORDER_VOTER };
+	p = place_note(d, m->name, m->group, &members);
+	if (!p)
+		return;
+	p->applied = m->applied > p->applied ? m->applied : p->applied;
+	for (uint32_t i = 0; i < p->n; i++) {
+		if (xos_addr_eq(&p->member[i], &from->addr))
+			p->heard_ns[i] = env_now(env_uv_env(d->agent.env));
+	}
 }
 
 bool place_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h)
@@ -143,7 +209,7 @@ bool place_recv(struct vnoded *d, const struct env_peer *from, const struct wire
 		take_find(d, from, &m.find);
 	else if (h->type == WIRE_VN_PLACE && !wire_vn_place_body_decode(h, &m.place) &&
 		 m.place.members.raw.len)
-		take_place(d, &m.place);
+		take_place(d, from, &m.place);
 	else
 		return false;
 	return true;

@@ -7,6 +7,7 @@
 #include <spawn.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/personality.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,7 +15,7 @@
 #define HOST_LINK_FD	 3
 #define HOST_PROGRESS_FD 4
 
-static int spawn(const char *program, int link, int memory, pid_t *pid)
+static int spawn(const char *program, int link, int memory, int output, pid_t *pid)
 {
 	static char *const environment[] = { "TZ=UTC", "LC_ALL=C", "PATH=/usr/bin:/bin", NULL };
 	char *argv[] = { (char *)"xos-vnhost", NULL };
@@ -33,6 +34,8 @@ static int spawn(const char *program, int link, int memory, pid_t *pid)
 	posix_spawnattr_setsigdefault(&attr, &defaults);
 	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
 	posix_spawn_file_actions_init(&actions);
+	for (int fd = STDOUT_FILENO; output >= 0 && fd <= STDERR_FILENO; fd++)
+		posix_spawn_file_actions_adddup2(&actions, output, fd);
 	posix_spawn_file_actions_adddup2(&actions, link, HOST_LINK_FD);
 	posix_spawn_file_actions_adddup2(&actions, memory, HOST_PROGRESS_FD);
 	posix_spawn_file_actions_addclosefrom_np(&actions, HOST_PROGRESS_FD + 1);
@@ -51,11 +54,18 @@ static int raise_fd(int fd)
 	return high;
 }
 
-int process_start(const char *program, struct process_ends *out)
+int process_fix_addresses(void)
 {
-	int fds[2], err;
+	int now = personality(0xffffffff);
 
-	*out = (struct process_ends){ .link = -1, .memory = -1 };
+	return now < 0 || personality((unsigned long)now | ADDR_NO_RANDOMIZE) < 0 ? -errno : 0;
+}
+
+int process_start(const char *program, bool piped, struct process_ends *out)
+{
+	int fds[2], output[2] = { -1, -1 }, err;
+
+	*out = (struct process_ends){ .link = -1, .memory = -1, .output = -1 };
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds))
 		return -errno;
 	fds[1] = raise_fd(fds[1]);
@@ -63,8 +73,13 @@ int process_start(const char *program, struct process_ends *out)
 	out->memory = raise_fd(memfd_create("vnode-progress", MFD_CLOEXEC));
 	if (out->memory < 0 || ftruncate(out->memory, sizeof(struct progress)))
 		err = ENOMEM;
+	else if (piped && pipe2(output, O_CLOEXEC))
+		err = errno;
 	else
-		err = spawn(program, fds[1], out->memory, &out->pid);
+		err = spawn(program, fds[1], out->memory, output[1], &out->pid);
+	out->output = output[0];
+	if (output[1] >= 0)
+		close(output[1]);
 	close(fds[1]);
 	if (err)
 		process_close(out);
@@ -77,7 +92,9 @@ void process_close(struct process_ends *ends)
 		close(ends->link);
 	if (ends->memory >= 0)
 		close(ends->memory);
-	*ends = (struct process_ends){ .link = -1, .memory = -1 };
+	if (ends->output >= 0)
+		close(ends->output);
+	*ends = (struct process_ends){ .link = -1, .memory = -1, .output = -1 };
 }
 
 int process_stop(pid_t pid)

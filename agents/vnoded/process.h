@@ -3,6 +3,7 @@
 #ifndef _XOS_VNODED_PROCESS_H
 #define _XOS_VNODED_PROCESS_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 #include <vnode/container/progress.h>
@@ -12,11 +13,13 @@
  * @pid: process
  * @link: socket to it, non-blocking for neither side; -1 for none
  * @memory: a struct progress that it has mapped, too; -1 for none
+ * @output: pipe with its standard output and error; -1 for none
  */
 struct process_ends {
 	pid_t pid;
 	int link;
 	int memory;
+	int output;
 };
 
 /**
@@ -34,6 +37,7 @@ struct process {
 /**
  * process_start() - begin a host
  * @program: path of xos-vnhost
+ * @piped: its output goes to a pipe instead of that of the caller
  * @out: result
  *
  * It is spawned, not forked: no thread of this process exists half in it. Its
@@ -41,7 +45,16 @@ struct process {
  *
  * Return: 0 or a negative errno.
  */
-int process_start(const char *program, struct process_ends *out);
+int process_start(const char *program, bool piped, struct process_ends *out);
+
+/**
+ * process_fix_addresses() - turn off address randomisation for the hosts that are started later
+ *
+ * Libraries such as Lua seed their hash functions with addresses.
+ *
+ * Return: 0 or a negative errno.
+ */
+int process_fix_addresses(void);
 
 /**
  * process_stop() - end a host that this process began, at once, and wait for it

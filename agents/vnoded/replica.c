@@ -41,17 +41,13 @@ static void proposed(struct order_op *op, enum order_status status, uint64_t ind
 	free(p);
 }
 
-static bool op_propose(void *ctx, struct bytes entry)
+bool replica_propose(struct replica *r, struct bytes entry, enum order_room room)
 {
-	struct order_request q = { .data = entry, .room = ORDER_ROOM_INNER };
-	struct replica *r = ctx;
-	struct wire_header h;
+	struct order_request q = { .data = entry, .room = room };
 	struct proposal *p;
 
 	if (r->role != ORDER_LEADER)
 		return false;
-	if (!wire_header_decode(entry, &h) && h.type == WIRE_VN_SKIP)
-		q.room = ORDER_ROOM_LAST;
 	p = calloc(1, sizeof(*p));
 	if (!p)
 		return false;
@@ -65,6 +61,14 @@ static bool op_propose(void *ctx, struct bytes entry)
 	return true;
 }
 
+static bool op_propose(void *ctx, struct bytes entry)
+{
+	struct wire_header h;
+	bool skip = !wire_header_decode(entry, &h) && h.type == WIRE_VN_SKIP;
+
+	return replica_propose(ctx, entry, skip ? ORDER_ROOM_LAST : ORDER_ROOM_INNER);
+}
+
 static bool op_roomy(void *ctx)
 {
 	struct replica *r = ctx;
@@ -72,21 +76,33 @@ static bool op_roomy(void *ctx)
 	return order_roomy(r->group);
 }
 
+/* A long reply follows its message, and is too long to be remembered. */
+static void reply_in_session(struct replica *r, const struct vnode_answer *a)
+{
+	size_t tail = a->data.len > WIRE_VH_REPLY_MAX ? a->data.len : 0;
+	struct wire_vn_reply m = { .result = a->result,
+				   .error = a->error,
+				   .data = bytes_of(a->data.data, a->data.len - tail) };
+	static uint8_t room[ENTRY_MAX];
+	uint8_t *memory = tail ? malloc(sizeof(room) + tail) : room;
+	struct buf b = buf_of(memory, sizeof(room) + tail);
+
+	xassert(memory && !wire_vn_reply_encode(&m, &b) && !buf_append(&b, a->data.data, tail));
+	order_reply(r->group, a->session, a->seq, buf_bytes(&b));
+	if (tail)
+		free(memory);
+}
+
 static void op_answer(void *ctx, const struct vnode_answer *a)
 {
-	struct wire_vn_reply m = { .result = a->result, .error = a->error, .data = a->data };
-	static uint8_t room[ENTRY_MAX];
-	struct buf b = buf_of(room, sizeof(room));
 	struct replica *r = ctx;
 
 	if (a->early)
 		replied_early(&r->replied, a->index);
-	if (a->session) {
-		xassert(!wire_vn_reply_encode(&m, &b));
-		order_reply(r->group, a->session, a->seq, buf_bytes(&b));
-	} else {
+	if (a->session)
+		reply_in_session(r, a);
+	else
 		call_replied(r->d, a);
-	}
 }
 
 static void op_call(void *ctx, const struct vnode_call *c)
@@ -96,11 +112,11 @@ static void op_call(void *ctx, const struct vnode_call *c)
 	nested_begin(r->d, r->id, c);
 }
 
-static bool op_read_get(void *ctx, uint64_t ticket, struct bytes *operation, struct bytes *args)
+static bool op_read_get(void *ctx, uint64_t ticket, struct vnode_query *query)
 {
 	struct replica *r = ctx;
 
-	return call_read_get(r->d, ticket, operation, args);
+	return call_read_get(r->d, ticket, query);
 }
 
 static void op_read_done(void *ctx, const struct vnode_answer *a)
@@ -122,7 +138,7 @@ static void op_unfit(void *ctx)
 	struct replica *r = ctx;
 
 	if (order_transfer(r->group, 0) == ORDER_OK && !r->unfit) {
-		log_say(ENV_WARN, "%s: the service does not run here; another replica shall lead",
+		log_say(ENV_WARN, "%s: the service does not run here; transferring the leadership",
 			replica_name(r));
 		r->unfit = true;
 	}
@@ -206,6 +222,11 @@ static const struct progress *op_progress(void *ctx)
 	struct replica *r = ctx;
 
 	return r->host.process.progress;
+}
+
+static const char *op_last_words(void *ctx)
+{
+	return ((struct replica *)ctx)->host.output.last_words;
 }
 
 static struct bytes op_image_read(void *ctx, uint64_t *pos)
@@ -334,6 +355,7 @@ static const struct vnode_ops core_ops = {
 	.host_send = op_host_send,
 	.host_end = op_host_end,
 	.progress = op_progress,
+	.last_words = op_last_words,
 	.image_read = op_image_read,
 	.image_begin = op_image_begin,
 	.image_write = op_image_write,
@@ -492,6 +514,11 @@ static bool host_message(void *ctx, const struct wire_header *h)
 	return vnode_host_message(r->core, h);
 }
 
+static const char *host_name(void *ctx)
+{
+	return replica_name(ctx);
+}
+
 static void host_taken(void *ctx)
 {
 	vnode_host_room(((struct replica *)ctx)->core);
@@ -535,6 +562,7 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 	r->host.message = host_message;
 	r->host.taken = host_taken;
 	r->host.gone = host_gone;
+	r->host.name = host_name;
 	r->host.ctx = r;
 	r->resume.fire = resume;
 	r->resume.ctx = r;
@@ -675,6 +703,15 @@ const char *replica_name(const struct replica *r)
 	const struct vnode_about *a = vnode_about(r->core);
 
 	return a ? a->name : r->about.name;
+}
+
+bool replica_started(const struct replica *r, const char **failure)
+{
+	const struct vnode_about *a = vnode_about(r->core);
+
+	*failure = vnode_described(r->core) ? "" : vnode_failure(r->core);
+	return vnode_described(r->core) ||
+	       (a && a->policy == WIRE_VN_POLICY_COLD && r->role != ORDER_LEADER && !**failure);
 }
 
 uint64_t replica_applied(const struct replica *r)

@@ -81,9 +81,14 @@ bool revision_admits(const struct replica *r, uint32_t revision)
 static void take_probe(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probe *m)
 {
 	struct wire_vn_probed answer = { .group = m->group, .revision = WIRE_VN_REVISION };
-	uint8_t room[64];
+	const struct replica *r = replica_by_id(d, m->group);
+	const char *failure = "";
+	uint8_t room[512];
 	struct buf b = buf_of(room, sizeof(room));
 
+	answer.started = r && replica_started(r, &failure);
+	answer.failure = bytes_str(failure);
+	answer.has_failure = answer.failure.len != 0;
 	xassert(!wire_vn_probed_encode(&answer, &b));
 	env_send(env_uv_env(d->agent.env), &from->addr, ENV_STREAM, buf_bytes(&b));
 }
@@ -91,8 +96,10 @@ static void take_probe(struct vnoded *d, const struct env_peer *from, const stru
 static void take_probed(struct vnoded *d, const struct env_peer *from,
 			const struct wire_vn_probed *m)
 {
-	struct replica *r = replica_by_id(d, m->group);
+	struct replica *r;
 
+	create_probed(d, from, m);
+	r = replica_by_id(d, m->group);
 	if (!r || m->revision < WIRE_VN_REVISION || upgraded(r, &from->id) ||
 	    r->upgraded_n == ORDER_MEMBERS_MAX)
 		return;

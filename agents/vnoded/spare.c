@@ -151,14 +151,14 @@ static void replace(struct spares *s)
 		return;
 	spare = choose(s);
 	if (!spare) {
-		log_say(ENV_WARN, "%s: no machine can take the replica of %s", replica_name(r),
-			xos_addr_format(&s->dead, dead));
+		log_say(ENV_WARN, "%s: no spare machine can replace the replica at %s",
+			replica_name(r), xos_addr_format(&s->dead, dead));
 		return;
 	}
 	m.add = *spare;
 	/* vnoded listens at one port on all machines */
 	m.add.port = env_uv_self(s->d->agent.env)->addr.port;
-	log_say(ENV_WARN, "%s: %s is silent for %llu s; its replica is replaced by one at %s",
+	log_say(ENV_WARN, "%s: %s has been silent for %llu s; replacing its replica with one at %s",
 		replica_name(r), xos_addr_format(&s->dead, dead), (unsigned long long)s->silent_s,
 		xos_addr_format(&m.add, text));
 	s->d->replaced++;
@@ -206,7 +206,7 @@ static void select_done(void *ctx, int err, struct bytes text)
 	struct spares *s = ctx;
 
 	if (err) {
-		log_say(ENV_WARN, "spares: xosd says: %.*s", (int)text.len,
+		log_say(ENV_WARN, "spares: the query to xosd failed: %.*s", (int)text.len,
 			text.len ? (const char *)text.data : "");
 		look_later(s);
 		return;
@@ -271,7 +271,7 @@ static void look(void *ctx)
 			continue;
 		err = ask(s);
 		if (err) {
-			log_say(ENV_WARN, "spares: xosd cannot be asked: %s", strerror(-err));
+			log_say(ENV_WARN, "spares: cannot query xosd: %s", strerror(-err));
 			look_later(s);
 		} else {
 			env_timer_cancel(env_of(s), &s->timer);

@@ -128,7 +128,7 @@ static void op_answer(void *ctx, const struct vnode_answer *a)
 		bsearch(&a->index, t->told, t->told_n, sizeof(t->told[0]), told_cmp);
 
 	if (was && was->hash != vnode_answer_hash(a))
-		fail(t, "it answers request %llu otherwise", (unsigned long long)a->index);
+		fail(t, "its reply to request %llu differs", (unsigned long long)a->index);
 }
 
 /* Only a leader makes calls, and has reads. */
@@ -136,7 +136,7 @@ static void op_call(void *ctx, const struct vnode_call *c)
 {
 }
 
-static bool op_read_get(void *ctx, uint64_t ticket, struct bytes *operation, struct bytes *args)
+static bool op_read_get(void *ctx, uint64_t ticket, struct vnode_query *query)
 {
 	return false;
 }
@@ -201,7 +201,7 @@ static void op_carry_begin(void *ctx)
 	struct trial *t = ctx;
 
 	if (image_begin(&t->carried))
-		fail(t, "there is no room for its state");
+		fail(t, "cannot store its state; check the free space in data-dir");
 }
 
 static void op_carry_write(void *ctx, struct bytes msg)
@@ -209,7 +209,7 @@ static void op_carry_write(void *ctx, struct bytes msg)
 	struct trial *t = ctx;
 
 	if (!t->why[0] && image_write(&t->carried, msg))
-		fail(t, "there is no room for its state");
+		fail(t, "cannot store its state; check the free space in data-dir");
 }
 
 static struct bytes op_carry_read(void *ctx, uint64_t *pos)
@@ -247,6 +247,11 @@ static const struct vnode_ops trial_ops = {
 static bool host_message(void *ctx, const struct wire_header *h)
 {
 	return vnode_host_message(((struct trial *)ctx)->core, h);
+}
+
+static const char *host_name(void *ctx)
+{
+	return ((struct trial *)ctx)->path;
 }
 
 static void host_taken(void *ctx)
@@ -306,9 +311,10 @@ void trial_abandon(struct replica *r)
 static void trial_end(struct trial *t)
 {
 	if (t->why[0]) {
-		log_say(ENV_WARN, "%s: %s was tried, and is not run: %s", replica_name(t->r),
-			t->path, t->why);
-		control_done(t->client, t->seq, -EINVAL, "%s was tried: %s", t->path, t->why);
+		log_say(ENV_WARN, "%s: not upgrading, because the trial of %s failed: %s",
+			replica_name(t->r), t->path, t->why);
+		control_done(t->client, t->seq, -EINVAL, "the trial of %s failed: %s", t->path,
+			     t->why);
 	} else {
 		CONTROL_SAY(t->client, t->seq, vctl_tried, .requests = t->told_n,
 			    .bytes = t->new.len);
@@ -327,7 +333,8 @@ static void look(void *ctx)
 		fail(t, "its state differs: %llu bytes, %llu before",
 		     (unsigned long long)t->new.len, (unsigned long long)t->old.len);
 	if (env_now(env_of(t)) >= t->until_ns)
-		fail(t, t->core ? "it takes too long" : "no moment without requests came");
+		fail(t, t->core ? "it takes too long" :
+				  "no snapshot was possible, because requests kept running");
 	if (t->why[0] || (t->new.whole && t->old.whole)) {
 		trial_end(t);
 		return;
@@ -359,7 +366,7 @@ void trial_snapshot_begins(struct replica *r)
 			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	if (t->memory == MAP_FAILED || image_share(&t->image, &r->image)) {
 		t->memory = t->memory == MAP_FAILED ? NULL : t->memory;
-		fail(t, "there is no memory for it");
+		fail(t, "out of memory");
 		return;
 	}
 	arena_init(&arena, t->memory, size);
@@ -368,9 +375,10 @@ void trial_snapshot_begins(struct replica *r)
 	t->until_ns = env_now(env_of(t)) + TRIAL_NS;
 	err = vnode_repeat(r->core, t->core, t->path, answered, t);
 	if (err)
-		fail(t, err == -EOPNOTSUPP ?
-				"not under the policy hot: change that, or say untried" :
-				"too much was changed just now, try again");
+		fail(t,
+		     err == -EOPNOTSUPP ?
+			     "there is no trial under the policy hot; change the policy, or add 'untried'" :
+			     "the log has a recent upgrade or an unfinished upload; try again");
 }
 
 void trial_snapshot_piece(struct replica *r, struct bytes msg)
@@ -407,6 +415,7 @@ static void trial_begin(struct replica *r, struct control_client *client, uint32
 				   .message = host_message,
 				   .taken = host_taken,
 				   .gone = host_gone,
+				   .name = host_name,
 				   .ctx = t };
 	image_init(&t->image, r->d->config.agent.data_dir, r->id);
 	image_init(&t->carried, r->d->config.agent.data_dir, r->id);
@@ -424,14 +433,17 @@ void upgrade_from_client(struct replica *r, struct control_client *client,
 
 	memcpy(path, m->path.data, m->path.len);
 	if (!vnode_about(r->core))
-		control_done(client, m->seq, -EAGAIN, "it is not known yet what it is");
+		control_done(client, m->seq, -EAGAIN,
+			     "the replica has not received its definition yet; try again");
 	else if (strchr(path, '/'))
-		control_done(client, m->seq, -EINVAL, "only files of the services' folder can run");
+		control_done(
+			client, m->seq, -EINVAL,
+			"a service must be a file name without a directory; see [vnode] services");
 	else if (!service_there(r->d, m->path))
 		control_done(client, m->seq, -ENOENT, "there is no service %s in %s", path,
 			     r->d->config.services);
 	else if (r->trial)
-		control_done(client, m->seq, -EBUSY, "another file is being tried");
+		control_done(client, m->seq, -EBUSY, "another upgrade is in progress");
 	else if (m->untried)
 		upgrade_order(r, client, m->seq, path);
 	else

@@ -83,43 +83,46 @@ static struct replica *need(struct vnoded *d, struct control_client *client, uin
 	return r;
 }
 
+/* Without a replica here the call is relayed. */
+static void call_named(struct vnoded *d, struct control_client *client, uint32_t seq,
+		       struct bytes name, struct call_request *q)
+{
+	struct replica *r = replica_by_name(d, name);
+
+	if (!r && replica_unnamed(d) && !need(d, client, seq, name))
+		return;
+	if (r)
+		q->group = r->id;
+	else
+		q->name = name;
+	call_from_client(d, client, seq, q);
+}
+
 static void call(struct vnoded *d, struct control_client *client, const struct wire_vctl_call *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_REQUEST,
 				  .session = m->has_session ? m->session : 0,
 				  .number = m->has_number ? m->number : 0,
 				  .operation = m->operation,
 				  .args = m->args };
 
-	if (!r)
-		return;
-	q.group = r->id;
-	call_from_client(d, client, m->seq, &q);
+	call_named(d, client, m->seq, m->name, &q);
 }
 
 static void read_only(struct vnoded *d, struct control_client *client,
 		      const struct wire_vctl_read *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_READ, .operation = m->operation, .args = m->args };
 
-	if (!r)
-		return;
-	q.group = r->id;
-	call_from_client(d, client, m->seq, &q);
+	call_named(d, client, m->seq, m->name, &q);
 }
 
 static void session(struct vnoded *d, struct control_client *client,
 		    const struct wire_vctl_session *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_SESSION };
 
-	if (!r)
-		return;
-	q.group = r->id;
-	call_from_client(d, client, m->seq, &q);
+	call_named(d, client, m->seq, m->name, &q);
 }
 
 static void change(struct vnoded *d, struct control_client *client,
@@ -299,6 +302,7 @@ static void counters_http(struct vnoded *d, const struct counter_sink *to)
 
 	SAY(to, "http", c, accepted);
 	SAY(to, "http", c, clients_full);
+	SAY(to, "http", c, buffers_full);
 	SAY(to, "http", c, accept_failed);
 	SAY(to, "http", c, handshake_late);
 	SAY(to, "http", c, request_late);
@@ -324,6 +328,7 @@ static void counters_http(struct vnoded *d, const struct counter_sink *to)
 static void counters_replicas(struct vnoded *d, const struct counter_sink *to)
 {
 	struct vnode_stats sum = { 0 };
+	uint64_t dropped = 0;
 	struct replica *r;
 
 	cds_list_for_each_entry(r, &d->replicas, node) {
@@ -338,6 +343,10 @@ static void counters_replicas(struct vnoded *d, const struct counter_sink *to)
 		sum.held_full += s->held_full;
 		sum.unreplayable += s->unreplayable;
 		sum.undecided += s->undecided;
+		sum.states_compared += s->states_compared;
+		sum.states_differed += s->states_differed;
+		sum.states_uncompared += s->states_uncompared;
+		dropped += r->host.output.dropped;
 	}
 	say_counter(to, "nested_calls", sum.calls);
 	say_counter(to, "nested_known", sum.calls_again);
@@ -348,6 +357,10 @@ static void counters_replicas(struct vnoded *d, const struct counter_sink *to)
 	SAY(to, "requests", &sum, undecided);
 	SAY(to, "replies", &sum, held);
 	SAY(to, "replies", &sum, held_full);
+	say_counter(to, "states_compared", sum.states_compared);
+	say_counter(to, "states_differed", sum.states_differed);
+	say_counter(to, "states_uncompared", sum.states_uncompared);
+	say_counter(to, "output_dropped", dropped);
 }
 
 void vnoded_counters(struct vnoded *d, const struct counter_sink *to)

@@ -23,20 +23,24 @@
 #include "usage.h"
 
 /* Calls of clients at once; further ones are refused. */
-#define VNODED_CALLS_MAX    4096
+#define VNODED_CALLS_MAX      4096
+/* Bytes of long arguments and replies that calls hold at once; further ones are refused. */
+#define VNODED_CALL_BYTES_MAX (256 * 1024 * 1024)
 /* Lists that calls are found in by their ticket; a power of two. */
-#define VNODED_BUCKETS	    4096
+#define VNODED_BUCKETS	      4096
 /* Virtual nodes that are being created at once. */
-#define VNODED_CREATES_MAX  16
+#define VNODED_CREATES_MAX    16
 /* Virtual nodes without a replica here whose places are known; one more makes the oldest forgotten. */
-#define VNODED_PLACES_MAX   256
+#define VNODED_PLACES_MAX     256
 /* Machines that are considered for a replica; what xosd finds beyond is not looked at. */
-#define SPARES_MAX	    64
+#define SPARES_MAX	      64
 /* Machines that the failure detector watches; of further ones only the log misses heartbeats. */
-#define VNODED_WATCHED_MAX  256
+#define VNODED_WATCHED_MAX    256
 /* Clients of xosctl vnode monitor at once; further ones are refused. */
-#define VNODED_MONITORS_MAX 16
-#define VNODED_PROGRAM	    "vnoded " XOS_VERSION
+#define VNODED_MONITORS_MAX   16
+#define VNODED_NOT_FOUND \
+	"no replica of that virtual node is here or at a vnoded that this one can reach"
+#define VNODED_PROGRAM "vnoded " XOS_VERSION
 
 struct vnoded;
 struct change;
@@ -76,6 +80,7 @@ struct http_server;
  * @carried: state that one host gives the next, which runs another file
  * @trial: of another file of the service, NULL for none
  * @removal: the virtual node is being deleted, NULL: not
+ * @uploader: ticket of the call whose long arguments are being appended, if it still exists
  * @exporting: a snapshot is handed to the log
  * @export_pos: how far
  * @described: hash of what monitors were told of it last, 0 for nothing
@@ -109,6 +114,7 @@ struct replica {
 	struct image carried;
 	struct trial *trial;
 	struct removal *removal;
+	uint64_t uploader;
 	bool exporting;
 	uint64_t export_pos;
 	uint32_t described;
@@ -160,6 +166,7 @@ struct vnoded {
 	struct cds_list_head buckets[VNODED_BUCKETS];
 	struct cds_list_head peer_buckets[VNODED_BUCKETS];
 	uint32_t call_count;
+	size_t call_bytes;
 	uint64_t calls_full;
 	struct histogram call_latency;
 	uint64_t last_ticket;
@@ -236,6 +243,12 @@ uint64_t replica_applied(const struct replica *r);
 /* Has the leader applied all entries of earlier terms? */
 bool replica_current(const struct replica *r);
 
+/* Append an entry that no call waits for. Return: false: not now. */
+bool replica_propose(struct replica *r, struct bytes entry, enum order_room room);
+
+/* Has the service started, or does the policy run none here? @failure: why not, or "". */
+bool replica_started(const struct replica *r, const char **failure);
+
 /* Its name, "" while it is not known. */
 const char *replica_name(const struct replica *r);
 
@@ -248,7 +261,9 @@ enum call_kind {
 	CALL_ENTRY,
 	CALL_CHANGE,
 	/** @CALL_READ: as CALL_REQUEST, but only if the operation changes nothing */
-	CALL_READ
+	CALL_READ,
+	/** @CALL_EXTENDED: only in vn-call: a CALL_REQUEST with call_request.extended */
+	CALL_EXTENDED
 };
 
 /**
@@ -272,6 +287,9 @@ struct call_chain {
  * @operation: of CALL_REQUEST, CALL_READ
  * @args: of these, or the entry
  * @chain: of a nested call
+ * @http: encoded vh-http, or empty
+ * @extended: @operation and @args alone would not have the meaning of the request
+ * @name: of the virtual node if it has no replica here; @group is then 0
  */
 struct call_request {
 	enum call_kind kind;
@@ -281,6 +299,9 @@ struct call_request {
 	struct bytes operation;
 	struct bytes args;
 	struct call_chain chain;
+	struct bytes http;
+	bool extended;
+	struct bytes name;
 };
 
 /* A client asks; it is answered by vctl-reply and ctl-done with number @seq. */
@@ -312,6 +333,9 @@ bool call_key_kept(const struct vnoded *d, uint64_t before, uint64_t now);
 struct call *call_begin(struct vnoded *d, const struct call_request *q, call_done_fn done,
 			void *ctx);
 
+/* Split the head of an HTTP response off a reply. @head is zeroed if there is none. */
+void call_response(uint32_t *error, struct bytes *data, struct wire_vh_response *head);
+
 /* Nobody waits for the call any more. */
 void call_cancel(struct call *c);
 
@@ -324,11 +348,14 @@ void call_answered(struct vnoded *d, const struct wire_vn_answer *m);
 /* Another vnoded asks whether its call is still being done. */
 void call_check(struct vnoded *d, const struct env_peer *from, const struct wire_vn_check *m);
 
+/* A message of another vnoded about long arguments or replies. Return: false when it is none. */
+bool call_part_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
 /* The replica here has a reply to a request without a session. */
 void call_replied(struct vnoded *d, const struct vnode_answer *a);
 
 /* What a read asks for; false: its client went away. See vnode_ops.read_get. */
-bool call_read_get(struct vnoded *d, uint64_t ticket, struct bytes *operation, struct bytes *args);
+bool call_read_get(struct vnoded *d, uint64_t ticket, struct vnode_query *query);
 
 /* The replica here has done a read, or could not. */
 void call_read_done(struct vnoded *d, const struct vnode_answer *a);
@@ -365,6 +392,9 @@ void nested_end_all(struct vnoded *d);
  * @member: where the vnodeds of its replicas listen
  * @n: how many
  * @at: the one that is asked: the leader, as far as is known
+ * @heard_ns: when each last confirmed that it has a replica, 0 for never
+ * @asked_ns: when they were last asked
+ * @applied: highest log index that one of them has reported
  */
 struct place {
 	struct cds_list_head node;
@@ -373,13 +403,23 @@ struct place {
 	struct xos_addr member[WIRE_VN_MEMBERS_MAX];
 	uint32_t n;
 	uint32_t at;
+	uint64_t heard_ns[WIRE_VN_MEMBERS_MAX];
+	uint64_t asked_ns;
+	uint64_t applied;
 };
+
+/* Can a virtual node have this name? */
+bool place_name_valid(struct bytes name);
 
 struct place *place_by_name(struct vnoded *d, struct bytes name);
 struct place *place_by_group(struct vnoded *d, uint64_t group);
 
-/* Ask all vnodeds that are known; who has a replica says so. */
-void place_ask(struct vnoded *d, struct bytes name);
+/* Ask all vnodeds that are known; who has a replica says so. Return: how many. */
+uint32_t place_ask(struct vnoded *d, struct bytes name);
+
+/* Record the voters of a virtual node that has no replica here, or is about to lose it. */
+struct place *place_note(struct vnoded *d, struct bytes name, uint64_t group,
+			 const struct order_members *members);
 
 /* A message about places. Return: false when it is none. */
 bool place_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
@@ -398,6 +438,9 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 
 /* A message of another vnoded about a creation. Return: false when it is none. */
 bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
+/* A member reports whether its service has started. */
+void create_probed(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probed *m);
 
 void creates_end(struct vnoded *d);
 

@@ -46,6 +46,17 @@ static struct bytes operation_of(struct vnode *v, const struct kept *k)
 	return m.operation;
 }
 
+/* What the host reported before it died, if anything. */
+static void put_last_words(struct vnode *v, struct buf *b)
+{
+	struct bytes words = bytes_str(v->ops->last_words ? v->ops->last_words(v->ctx) : "");
+
+	if (!words.len)
+		return;
+	put(b, ": ");
+	buf_append(b, words.data, words.len < b->cap - b->len ? words.len : b->cap - b->len);
+}
+
 static void put_request(struct vnode *v, struct buf *b, const struct kept *k, const char *why)
 {
 	struct bytes operation = operation_of(v, k);
@@ -80,7 +91,9 @@ static void propose_skip(struct vnode *v, struct kept *k, const char *why)
 	buf_append(&b, operation.data, operation.len);
 	put(&b, " ");
 	put(&b, why);
+	put_last_words(v, &b);
 	v->failure[b.len] = '\0';
+	failure_clean(v);
 	complain(v, "%s: request %llu is skipped: %s", v->about.name, (unsigned long long)k->index,
 		 v->failure);
 	host_stop(v);
@@ -154,12 +167,8 @@ static void cannot_replay(struct vnode *v, const struct kept *k, const char *why
 	}
 	put(&b, "; asking another replica for a snapshot. If all fail, repair the service");
 	service_broken(v, buf_bytes(&b));
-	env_timer_set(v->env, &v->again, (waits > 1 ? waits - 1 : 1) * BROKEN_NS);
 	v->stats.unreplayable++;
-	v->rebuilding = true;
-	v->ops->rebuild(v->ctx);
-	/* the log gives no snapshot while it waits for this replica */
-	unblock(v);
+	service_rebuild(v, (waits > 1 ? waits - 1 : 1) * BROKEN_NS);
 }
 
 /* Being broken moves the leadership on: the replica that ordered the request knows more. */
@@ -268,7 +277,12 @@ void vnode_host_gone(struct vnode *v)
 
 	v->stats.crashes++;
 	if (dies_loading(v)) {
-		service_broken(v, bytes_str("it crashes while it is loaded"));
+		char text[VNODE_TEXT_MAX];
+		struct buf b = buf_of(text, sizeof(text));
+
+		put(&b, "it crashes while it is loaded");
+		put_last_words(v, &b);
+		service_broken(v, buf_bytes(&b));
 		return;
 	}
 	k = kept_find(v, culprit ? culprit : repeated_suspect(v, p));

@@ -18,9 +18,13 @@ static void send_request(struct vnode *v, struct kept *k)
 	xassert(!wire_vn_request_decode(kept_message(v, k), &m));
 	v->running++;
 	secret_send(v);
+	pieces_send(v, k);
 	HOST_SEND(v, vh_request, .index = k->index, .time_ns = k->time_ns, .operation = m.operation,
 		  .args = m.args, .cut = k->cut, .has_cut = k->skipped, .back = k->about != 0,
-		  .final = irrevocable(k));
+		  .final = irrevocable(k), .http = m.http, .has_http = m.has_http,
+		  .length = m.length, .has_length = m.has_upload,
+		  .quiet = k->printed || !(k->owned || (k->hot && v->leader)));
+	k->printed = true;
 }
 
 static void send_decisions(struct vnode *v, struct kept *k)
@@ -140,6 +144,7 @@ bool fed_all(const struct vnode *v, uint64_t up_to)
  * @waits: requests without an outcome are before
  * @all: nothing else is held back
  * @again: the host got an update that the barrier, or requests, may have waited for
+ * @stop: an audit holds back all further entries
  */
 struct feeding {
 	const struct kept *barrier;
@@ -147,6 +152,7 @@ struct feeding {
 	bool waits;
 	bool all;
 	bool again;
+	bool stop;
 };
 
 static void feed_entry(struct vnode *v, struct kept *k, struct feeding *f)
@@ -158,6 +164,8 @@ static void feed_entry(struct vnode *v, struct kept *k, struct feeding *f)
 		f->all = f->all && k->type != WIRE_VN_DECISIONS;
 	} else if (reads_hold(v, k)) {
 		f->all = false;
+	} else if (k->type == WIRE_VN_AUDIT) {
+		f->stop = !audit_feed(v, k, f->all && !f->barrier && !f->waits);
 	} else if (hot_pending(k)) {
 		f->waits = true;
 		if (f->open && hot_room(v)) {
@@ -201,7 +209,8 @@ void feed(struct vnode *v)
 	do {
 		f = (struct feeding){ .open = hot_open(v), .all = true };
 		v->host_full = false;
-		for (uint32_t i = v->fed; i < v->kept_n && v->host == VNODE_HOST_READY; i++) {
+		for (uint32_t i = v->fed; i < v->kept_n && v->host == VNODE_HOST_READY && !f.stop;
+		     i++) {
 			if (v->kept[i].sent)
 				f.waits = f.waits || hot_pending(&v->kept[i]);
 			else if (host_has_enough(v, &v->kept[i]))
@@ -209,7 +218,7 @@ void feed(struct vnode *v)
 			else
 				feed_entry(v, &v->kept[i], &f);
 		}
-		f.all = f.all && !v->host_full;
+		f.all = f.all && !v->host_full && !f.stop;
 	} while ((host_leads(v, &f) && f.waits) || f.again);
 	while (v->fed < v->kept_n && v->kept[v->fed].sent && !hot_pending(&v->kept[v->fed]))
 		v->fed++;
@@ -240,8 +249,10 @@ void vnode_host_room(struct vnode *v)
 		msg = v->restore_from(v->ctx, &v->restore_at);
 		if (!msg.len)
 			v->restore_from = NULL;
-		else if (!wire_header_decode(msg, &h) && h.type == WIRE_VH_CHUNK)
-			v->ops->host_send(v->ctx, msg);
+		/* Only what is sent counts: the host taking it is the event that continues. */
+		if (wire_header_decode(msg, &h) || h.type != WIRE_VH_CHUNK)
+			continue;
+		v->ops->host_send(v->ctx, msg);
 		sent += msg.len;
 	}
 }
@@ -302,6 +313,8 @@ void host_stop(struct vnode *v)
 	v->host_full = false;
 	decisions_forget(v);
 	hot_host_ends(v);
+	audit_host_ends(v);
+	v->pieces.reply.len = 0;
 	final_host_ends(v);
 	overdue_restart(v, 0);
 	v->running = 0;

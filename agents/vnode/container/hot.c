@@ -284,7 +284,7 @@ void hot_write_pending(struct vnode *v)
 					     .number = k->seq,
 					     .entry = kept_message(v, k) };
 
-		if (!hot_pending(k))
+		if (!hot_pending(k) && !piece_pending(v, k))
 			continue;
 		b = buf_of(v->room, sizeof(v->room));
 		xassert(!wire_vn_pending_encode(&m, &b));
@@ -295,6 +295,7 @@ void hot_write_pending(struct vnode *v)
 void hot_read_pending(struct vnode *v, uint64_t pos)
 {
 	struct wire_vn_request request;
+	struct wire_vn_piece piece;
 	struct wire_vn_pending m;
 	struct kept *k;
 
@@ -305,32 +306,40 @@ void hot_read_pending(struct vnode *v, uint64_t pos)
 					 .seq = m.number,
 					 .data = m.entry };
 
-		if (wire_vn_request_decode(m.entry, &request) || !kept_room(v, m.entry.len))
+		if (!kept_room(v, m.entry.len))
+			continue;
+		if (!wire_vn_piece_decode(m.entry, &piece))
+			piece_apply(v, &e, &piece);
+		if (wire_vn_request_decode(m.entry, &request))
 			continue;
 		k = kept_add(v, &e, WIRE_VN_REQUEST);
 		k->ticket = request.ticket;
 		k->hot = true;
+		pieces_claim(v, k, &request);
 		v->unanswered++;
 		v->hot_waiting++;
 	}
+	v->pieces.carried = v->bytes_n;
 }
 
 void hot_keep_pending(struct vnode *v)
 {
-	uint32_t n = 0, bytes = 0;
+	uint32_t n = 0, requests = 0, bytes = 0;
 
 	for (uint32_t i = 0; i < v->kept_n; i++) {
 		struct kept k = v->kept[i];
 
-		if (!hot_pending(&k))
+		if (!hot_pending(&k) && !piece_pending(v, &k))
 			continue;
 		memmove(v->bytes + bytes, v->bytes + k.at, k.len);
 		k.at = bytes;
 		bytes += k.len;
 		v->kept[n++] = k;
+		requests += k.type == WIRE_VN_REQUEST;
 	}
 	v->kept_n = n;
 	v->bytes_n = bytes;
-	v->unanswered = n;
-	v->hot_waiting = n;
+	v->pieces.carried = bytes;
+	v->unanswered = requests;
+	v->hot_waiting = requests;
 }

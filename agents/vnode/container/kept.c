@@ -72,6 +72,8 @@ void kept_clear(struct vnode *v, uint64_t index)
 	v->unanswered = 0;
 	v->hot_waiting = 0;
 	v->part_maker = 0;
+	v->pieces.upload = (struct vupload){ .id = 0 };
+	v->pieces.carried = 0;
 	final_host_ends(v);
 	follow(v, index);
 }

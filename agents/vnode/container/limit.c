@@ -73,6 +73,7 @@ static void tick(void *ctx)
 	check_feed(v);
 	check_upgrade(v);
 	check_fit(v);
+	audit_tick(v);
 	if (!v->leader)
 		return;
 	hot_look(v);

@@ -51,8 +51,10 @@ void decisions_take(struct vnode *v, const struct wire_vh_decisions *m)
 	       wire_u64_list_next(&m->threads, &b, &thread) &&
 	       wire_u64_list_next(&m->requests, &c, &request)) {
 		if (v->decisions_n == VNODE_DECISIONS_MAX) {
-			complain(v, "%s: decisions cannot be ordered as fast as they are made",
-				 v->about.name);
+			complain(
+				v,
+				"%s: the log cannot keep up with the leader's decisions; use the scheduler sat or the policy active",
+				v->about.name);
 			host_restart(v);
 			return;
 		}

@@ -64,7 +64,7 @@ static bool sample(struct vnode *v, const struct progress *p, uint64_t passed_ns
 	uint64_t waited_ns = 0;
 
 	/* While the log is held up, so are the entries that end waits. */
-	if (waiting && !v->drain_until_ns && !v->blocked)
+	if (waiting && !v->drain_until_ns && !v->blocked && !audit_holds(v))
 		waited_ns = charge(v, 0, &v->host_meter, passed_ns, computing ? computing : 1);
 	else
 		v->host_meter.valid = false;

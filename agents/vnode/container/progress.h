@@ -13,6 +13,8 @@
 
 #define PROGRESS_SLOTS	256
 #define PROGRESS_OP_LEN 64
+/* Start of the line of a host's standard error that reports why it dies. */
+#define PROGRESS_FATAL	"vnode service: "
 
 /**
  * struct progress_slot - a request that has begun

@@ -105,9 +105,9 @@ static bool seen(const struct vnode *v, const struct vread *r)
 static void read_send(struct vnode *v, struct vread *r)
 {
 	uint64_t now = env_wall(v->env);
-	struct bytes operation, args;
+	struct vnode_query q = { .args = { NULL } };
 
-	if (!v->ops->read_get(v->ctx, r->ticket, &operation, &args)) {
+	if (!v->ops->read_get(v->ctx, r->ticket, &q)) {
 		v->reads_waiting--;
 		cds_list_del(&r->node);
 		pool_put(&v->read_pool, r);
@@ -117,7 +117,8 @@ static void read_send(struct vnode *v, struct vread *r)
 	v->reads_out++;
 	v->stats.reads++;
 	r->number = READ_NUMBER | ++v->read_count;
-	HOST_SEND(v, vh_read, .number = r->number, .operation = operation, .args = args,
+	HOST_SEND(v, vh_read, .number = r->number, .operation = q.operation, .args = q.args,
+		  .http = q.http, .has_http = q.http.len != 0,
 		  .time_ns = v->applied_ns > now ? v->applied_ns : now);
 }
 
@@ -156,10 +157,14 @@ bool reads_hold(const struct vnode *v, const struct kept *k)
 	return v->reads_waiting && k->index > v->read_barrier;
 }
 
-bool vnode_read_only(const struct vnode *v, struct bytes operation)
+bool vnode_read_only(const struct vnode *v, struct bytes operation, bool get)
 {
+	const uint8_t *slash = v->http ? memchr(operation.data, '/', operation.len) : NULL;
+
+	if (slash)
+		operation.len = (size_t)(slash - operation.data);
 	for (uint32_t i = 0; i < v->read_only_n; i++) {
-		if (bytes_eq(bytes_str(v->read_only[i]), operation))
+		if (bytes_eq(bytes_str(v->read_only[i]), operation) && (get || !v->get_only[i]))
 			return true;
 	}
 	return false;
@@ -181,16 +186,16 @@ static bool orderly(const struct vnode *v)
 	return !host_is_free(v) || v->host_decides;
 }
 
-bool vnode_reads(const struct vnode *v, struct bytes operation)
+bool vnode_reads(const struct vnode *v, struct bytes operation, bool get)
 {
 	return v->host == VNODE_HOST_READY && feeding(v) && orderly(v) &&
 	       (v->leader || !tentative(v)) && env_now(v->env) >= v->reads_not_before_ns &&
-	       vnode_read_only(v, operation);
+	       !vnode_suspect(v) && vnode_read_only(v, operation, get);
 }
 
-bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation)
+bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation, bool get)
 {
-	struct vread *r = vnode_reads(v, operation) ? pool_get(&v->read_pool) : NULL;
+	struct vread *r = vnode_reads(v, operation, get) ? pool_get(&v->read_pool) : NULL;
 
 	if (!r)
 		return false;
@@ -236,10 +241,12 @@ void reads_learn(struct vnode *v, const struct wire_vh_ready *m)
 	v->read_only_n = 0;
 	v->observes = false;
 	v->described = true;
+	v->http = m->http;
 	while (wire_vh_operation_list_next(&m->operations, &pos, &o)) {
 		v->observes = v->observes || o.observes;
-		if (!o.read_only)
+		if (!o.read_only && !o.reads_on_get)
 			continue;
+		v->get_only[v->read_only_n] = !o.read_only;
 		memcpy(v->read_only[v->read_only_n], o.name.data, o.name.len);
 		v->read_only[v->read_only_n++][o.name.len] = '\0';
 	}

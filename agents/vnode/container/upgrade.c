@@ -94,6 +94,9 @@ int vnode_repeat(struct vnode *from, struct vnode *to, const char *file, vnode_a
 
 	if (from->base_policy == WIRE_VN_POLICY_HOT || from->about.policy == WIRE_VN_POLICY_HOT)
 		return -EOPNOTSUPP;
+	/* The snapshot carries the start of an upload. */
+	if (from->pieces.carried)
+		return -EAGAIN;
 	good = repeat_begin(from, to, file);
 	for (uint32_t i = 0; good && i < from->kept_n; i++) {
 		const struct kept *k = &from->kept[i];

@@ -18,7 +18,8 @@ size_t vnode_arena_size(uint32_t scale)
 	return align(sizeof(struct vnode)) +
 	       align(scale * VNODE_ENTRIES_MAX * sizeof(struct kept)) +
 	       align(scale * VNODE_BYTES_MAX) + VNODE_WAITS_MAX * align(sizeof(struct vwait)) +
-	       reads_size() + calls_size() + called_size() + compare_size() + VNODE_HELD_MAX + 64;
+	       reads_size() + calls_size() + called_size() + compare_size() + VNODE_HELD_MAX +
+	       WIRE_VH_LONG_REPLY_MAX + 64;
 }
 
 struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
@@ -43,6 +44,8 @@ struct vnode *vnode_create(struct arena *arena, uint32_t scale, struct env *env,
 	called_start(v, arena);
 	compare_start(v, arena);
 	final_start(v, arena);
+	pieces_start(v, arena);
+	audit_start(v);
 	hot_start(v);
 	limits_start(v);
 	return v;
@@ -176,6 +179,7 @@ static void apply_request(struct vnode *v, const struct vnode_entry *e,
 	k = kept_add(v, e, WIRE_VN_REQUEST);
 	k->ticket = m->ticket;
 	k->about = back;
+	pieces_claim(v, k, m);
 	k->owned = e->mine;
 	k->withheld = !e->mine && e->unreplied;
 	/* a call-back belongs to the policy of the request that waits for it */
@@ -244,6 +248,8 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		struct wire_vn_update update;
 		struct wire_vn_return back;
 		struct wire_vn_secret secret;
+		struct wire_vn_piece piece;
+		struct wire_vn_state state;
 	} m;
 
 	if (h->type == WIRE_VN_REQUEST && !wire_vn_request_body_decode(h, &m.request))
@@ -268,6 +274,12 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		secret_set(v, m.secret.secret, e->index);
 	else if (h->type == WIRE_VN_SPEC && !wire_vn_spec_body_decode(h, &m.spec))
 		apply_spec(v, &m.spec);
+	else if (h->type == WIRE_VN_PIECE && !wire_vn_piece_body_decode(h, &m.piece))
+		piece_apply(v, e, &m.piece);
+	else if (h->type == WIRE_VN_STATE && !wire_vn_state_body_decode(h, &m.state))
+		audit_told(v, &m.state);
+	else if (h->type == WIRE_VN_AUDIT)
+		audit_apply(v, e);
 }
 
 static bool take(struct vnode *v, const struct vnode_entry *e)
@@ -281,8 +293,11 @@ static bool take(struct vnode *v, const struct vnode_entry *e)
 	v->stats.applied++;
 	v->applied = e->index;
 	v->applied_ns = e->time_ns;
+	pieces_expire(v, e);
+	audit_entry(v, h.type);
 	apply(v, e, &h);
-	if (v->about.policy == WIRE_VN_POLICY_HOT && v->bytes_n > VNODE_BYTES_MAX / 8)
+	if (v->about.policy == WIRE_VN_POLICY_HOT &&
+	    v->bytes_n - v->pieces.carried > VNODE_PENDING_MAX / 2)
 		vnode_snapshot_wanted(v);
 	feed(v);
 	return true;
@@ -388,6 +403,7 @@ void vnode_forget(struct vnode *v)
 	v->rebuilding = false;
 	env_timer_cancel(v->env, &v->again);
 	fault_clear(v);
+	audit_forget(v);
 	kept_clear(v, 0);
 	called_clear(v);
 }
@@ -433,7 +449,7 @@ static void take_reply(struct vnode *v, const struct wire_vh_reply *m)
 {
 	struct kept *k = kept_find(v, m->index);
 
-	if (!k || !k->sent || k->ended)
+	if (!k || !k->sent || k->ended || (m->data.len > WIRE_VH_REPLY_MAX && !k->http))
 		return;
 	if (!k->skipped)
 		compare_mine(v, m);
@@ -451,6 +467,14 @@ static void take_reply(struct vnode *v, const struct wire_vh_reply *m)
 	try_snapshot(v);
 }
 
+void failure_clean(struct vnode *v)
+{
+	for (char *c = v->failure; *c; c++) {
+		if ((unsigned char)*c > '~')
+			*c = '?';
+	}
+}
+
 /* It is tried again now and then; the log hears of it once. */
 void service_broken(struct vnode *v, struct bytes why)
 {
@@ -458,12 +482,24 @@ void service_broken(struct vnode *v, struct bytes why)
 
 	memcpy(before, v->failure, sizeof(before));
 	text_copy(v->failure, sizeof(v->failure), why);
+	failure_clean(v);
 	if (!v->broken || strcmp(before, v->failure))
 		complain(v, "%s: the service does not run: %s", v->about.name, v->failure);
 	v->broken = true;
 	host_stop(v);
 	v->host = VNODE_HOST_BROKEN;
 	env_timer_set(v->env, &v->again, BROKEN_NS);
+}
+
+void service_rebuild(struct vnode *v, uint64_t wait_ns)
+{
+	host_stop(v);
+	v->host = VNODE_HOST_BROKEN;
+	env_timer_set(v->env, &v->again, wait_ns);
+	v->rebuilding = true;
+	v->ops->rebuild(v->ctx);
+	/* the log gives no snapshot while it waits for this replica */
+	unblock(v);
 }
 
 void service_diverged(struct vnode *v)
@@ -498,6 +534,8 @@ bool vnode_host_message(struct vnode *v, const struct wire_header *h)
 		struct wire_vh_ended ended;
 		struct wire_vh_update update;
 		struct wire_vh_call call;
+		struct wire_vh_piece piece;
+		struct wire_vh_state state;
 	} m;
 
 	if (h->type == WIRE_VH_READY && !wire_vh_ready_body_decode(h, &m.ready)) {
@@ -506,8 +544,10 @@ bool vnode_host_message(struct vnode *v, const struct wire_header *h)
 		reads_learn(v, &m.ready);
 		feed(v);
 	} else if (h->type == WIRE_VH_RESULT && !wire_vh_result_body_decode(h, &m.result)) {
+		m.result.data = pieces_reply(v, m.result.data);
 		reads_take_result(v, &m.result);
 	} else if (h->type == WIRE_VH_REPLY && !wire_vh_reply_body_decode(h, &m.reply)) {
+		m.reply.data = pieces_reply(v, m.reply.data);
 		take_reply(v, &m.reply);
 	} else if (h->type == WIRE_VH_ENDED && !wire_vh_ended_body_decode(h, &m.ended)) {
 		hot_take_ended(v, &m.ended);
@@ -526,6 +566,10 @@ bool vnode_host_message(struct vnode *v, const struct wire_header *h)
 		take_chunk(v, &m.chunk);
 	} else if (h->type == WIRE_VH_FAILED && !wire_vh_failed_body_decode(h, &m.failed)) {
 		service_broken(v, m.failed.text);
+	} else if (h->type == WIRE_VH_PIECE && !wire_vh_piece_body_decode(h, &m.piece)) {
+		return piece_take(v, &m.piece);
+	} else if (h->type == WIRE_VH_STATE && !wire_vh_state_body_decode(h, &m.state)) {
+		audit_hashed(v, &m.state);
 	} else {
 		return false;
 	}
@@ -545,6 +589,7 @@ void vnode_role(struct vnode *v, bool leader)
 	overdue_restart(v, 0);
 	final_role(v);
 	waits_role(v);
+	audit_role(v);
 	/* whoever leads next hears from its host which ones wait */
 	calls_clear(v);
 	if (!lost) {
@@ -560,11 +605,15 @@ void vnode_role(struct vnode *v, bool leader)
 bool vnode_admit(struct vnode *v)
 {
 	/* requests without an outcome are kept beyond snapshots, beside all that the log holds */
-	bool room = v->about.policy != WIRE_VN_POLICY_HOT || v->bytes_n < VNODE_BYTES_MAX / 4;
+	bool room = v->about.policy != WIRE_VN_POLICY_HOT ||
+		    v->bytes_n - v->pieces.upload.size < VNODE_PENDING_MAX;
 
 	if (v->unanswered < VNODE_RUNNING_MAX && room)
 		return true;
 	v->stats.refused++;
+	/* The last snapshot may have carried the pieces of a request that has an outcome by now. */
+	if (!room && !v->hot_waiting)
+		vnode_snapshot_wanted(v);
 	return false;
 }
 

@@ -22,7 +22,7 @@
 
 /* Entries, and bytes of them, that are kept since the last snapshot. */
 #define VNODE_ENTRIES_MAX   98304
-#define VNODE_BYTES_MAX	    (40 * 1024 * 1024)
+#define VNODE_BYTES_MAX	    (60 * 1024 * 1024)
 /* ... or up to so many times that. */
 #define VNODE_SCALE_MAX	    64
 /* Places of the log for which hashes wait to be compared. */
@@ -34,7 +34,9 @@
 /* Bytes of replies in one update (hot); further requests are done for the next one. */
 #define VNODE_REPLIES_MAX   (8 * 1024 * 1024)
 /* Bytes of replies that wait until their requests are final; with more the host is restarted. */
-#define VNODE_HELD_MAX	    (32 * 1024 * 1024)
+#define VNODE_HELD_MAX	    (64 * 1024 * 1024)
+/* Bytes of requests without an outcome (hot); further ones are refused. */
+#define VNODE_PENDING_MAX   (10 * 1024 * 1024)
 /* Requests that were ordered here and not answered yet; more are refused. */
 #define VNODE_RUNNING_MAX   1024
 /* Threads that wait for a time. */
@@ -159,6 +161,18 @@ struct vnode_return {
 	struct bytes data;
 };
 
+/**
+ * struct vnode_query - a read
+ * @operation: its name
+ * @args: arguments
+ * @http: encoded vh-http, empty if it did not come over HTTP
+ */
+struct vnode_query {
+	struct bytes operation;
+	struct bytes args;
+	struct bytes http;
+};
+
 /* The next message of a snapshot. */
 typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
 
@@ -183,6 +197,7 @@ typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
  * @host_send: send it a message
  * @host_end: end it at once; nothing of it follows
  * @progress: memory shared with it, NULL without one
+ * @last_words: the host's own report of why it died, or "". May be NULL
  * @image_read: the next bytes of the last snapshot: from 0 on, a message at a time,
  *	into memory of the callee; empty at the end
  * @image_begin: a snapshot of this moment begins. False: not now
@@ -198,7 +213,7 @@ struct vnode_ops {
 	bool (*roomy)(void *ctx);
 	void (*answer)(void *ctx, const struct vnode_answer *a);
 	void (*call)(void *ctx, const struct vnode_call *c);
-	bool (*read_get)(void *ctx, uint64_t ticket, struct bytes *operation, struct bytes *args);
+	bool (*read_get)(void *ctx, uint64_t ticket, struct vnode_query *query);
 	void (*read_done)(void *ctx, const struct vnode_answer *a);
 	void (*resume)(void *ctx);
 	void (*unfit)(void *ctx);
@@ -211,6 +226,7 @@ struct vnode_ops {
 	void (*host_send)(void *ctx, struct bytes msg);
 	void (*host_end)(void *ctx);
 	const struct progress *(*progress)(void *ctx);
+	const char *(*last_words)(void *ctx);
 	vnode_read_fn image_read;
 	bool (*image_begin)(void *ctx);
 	void (*image_write)(void *ctx, struct bytes msg);
@@ -260,6 +276,9 @@ enum vnode_host {
  * @held_full: hosts restarted because held replies exceeded VNODE_HELD_MAX
  * @unreplayable: times that the replica stopped because it could not replay the log
  * @undecided: times that it stopped at a failing request that may have been acknowledged
+ * @states_compared: hashes of the whole state that were compared with the leader's
+ * @states_differed: of these, the ones that differed
+ * @states_uncompared: audits that were abandoned because requests did not finish
  */
 struct vnode_stats {
 	uint64_t applied;
@@ -285,6 +304,9 @@ struct vnode_stats {
 	uint64_t held_full;
 	uint64_t unreplayable;
 	uint64_t undecided;
+	uint64_t states_compared;
+	uint64_t states_differed;
+	uint64_t states_uncompared;
 };
 
 /**
@@ -457,10 +479,11 @@ bool vnode_admit(struct vnode *v);
  * vnode_read_only() - does the service say that this operation changes nothing?
  * @v: replica
  * @operation: name
+ * @get: the request is an HTTP GET or HEAD
  *
  * Return: true; false also while no host has run here.
  */
-bool vnode_read_only(const struct vnode *v, struct bytes operation);
+bool vnode_read_only(const struct vnode *v, struct bytes operation, bool get);
 
 /**
  * vnode_described() - does this replica know what the service says about its operations?
@@ -474,22 +497,24 @@ bool vnode_described(const struct vnode *v);
  * vnode_reads() - can this replica do such a request outside of the log now?
  * @v: replica
  * @operation: name
+ * @get: the request is an HTTP GET or HEAD
  *
  * Return: true when the operation changes nothing, and the host here does all requests.
  */
-bool vnode_reads(const struct vnode *v, struct bytes operation);
+bool vnode_reads(const struct vnode *v, struct bytes operation, bool get);
 
 /**
  * vnode_read() - event: do a read-only request outside of the log
  * @v: replica; everything that was committed when the request was made is applied to it
  * @ticket: for vnode_ops.read_get and read_done
  * @operation: name
+ * @get: the request is an HTTP GET or HEAD
  *
  * The host sees the state behind the last applied entry, or a later one.
  *
  * Return: true: @read_done follows; false: not here, or not now: order it.
  */
-bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation);
+bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation, bool get);
 
 /* Do reads wait for the end of requests that the host has, or gets now? */
 bool vnode_reads_wait(const struct vnode *v);
@@ -510,6 +535,9 @@ enum vnode_host vnode_host_state(const struct vnode *v);
 
 /* Why the service does not run, or what crashed last; "" for nothing. */
 const char *vnode_failure(const struct vnode *v);
+
+/* Is the state known to differ from the leader's, or has it differed after each rebuild? */
+bool vnode_suspect(const struct vnode *v);
 
 /* Requests that the host works on. */
 uint32_t vnode_running(const struct vnode *v);

@@ -5,6 +5,9 @@
 
 #include "vnode.h"
 
+#include "audit.h"
+#include "piece.h"
+
 #include <errno.h>
 
 #include <common/base/assert.h>
@@ -23,9 +26,10 @@
  * @time_ns: time of the log
  * @session: session of the client
  * @seq: number in the session
- * @ticket: of a request
+ * @ticket: of a request; of a vn-piece: its upload
  * @about: index of the request that a wake-up or a return is for, or that waits for this
  *	call-back; vn-switch before decisions
+ * @link: of a request: index of its first vn-piece; of a piece: index of its request; or 0
  * @hash: of the reply, when @answered
  * @at: where its message begins in the memory
  * @len: bytes of the message
@@ -42,6 +46,8 @@
  * @announced: that is in the log, or was proposed in this leadership
  * @told: of a request: this leader has proposed to make it final
  * @final: of a request: the log says that it is never skipped
+ * @http: of a request: it came over HTTP
+ * @printed: of a request: a host has been allowed to log its output
  */
 struct kept {
 	uint64_t index;
@@ -50,6 +56,7 @@ struct kept {
 	uint64_t seq;
 	uint64_t ticket;
 	uint64_t about;
+	uint64_t link;
 	uint64_t hash;
 	uint32_t at;
 	uint32_t len;
@@ -66,6 +73,8 @@ struct kept {
 	bool announced;
 	bool told;
 	bool final;
+	bool http;
+	bool printed;
 };
 
 /* CPU time at the previous sample, if there was one. */
@@ -236,6 +245,8 @@ struct vwait {
  * @reads_not_before_ns: no reads outside of the log until then
  * @read_only: names of operations that change nothing
  * @read_only_n: how many
+ * @get_only: for each: only for HTTP GET and HEAD
+ * @http: an operation ends at the first slash
  * @observes: some operation is not deterministic: the host may decide under every policy
  * @described: a host has said which
  * @hot_stage: what the host does under the policy hot; no update has it yet unless HOT_IDLE
@@ -251,6 +262,8 @@ struct vwait {
  * @part_maker: who made the update whose pieces the log brings, 0 for none
  * @part_next: number of its next piece
  * @part_from: where its first piece is kept
+ * @audit: comparison of the whole state
+ * @pieces: long arguments and replies
  * @stats: counters
  * @failure: see vnode_failure()
  * @room: for one message
@@ -357,6 +370,8 @@ struct vnode {
 	uint64_t reads_not_before_ns;
 	char read_only[WIRE_VH_OPERATIONS_MAX][WIRE_VH_OP_MAX + 1];
 	uint32_t read_only_n;
+	bool get_only[WIRE_VH_OPERATIONS_MAX];
+	bool http;
 	bool observes;
 	bool described;
 	enum hot_stage hot_stage;
@@ -372,9 +387,11 @@ struct vnode {
 	uint64_t part_maker;
 	uint32_t part_next;
 	uint32_t part_from;
+	struct vaudit audit;
+	struct vpieces pieces;
 	struct vnode_stats stats;
 	char failure[VNODE_TEXT_MAX];
-	uint8_t room[WIRE_VH_ARGS_MAX + 4096];
+	uint8_t room[WIRE_VH_PENDING_MAX + 1024];
 };
 
 /* Say in the log that something is wrong; of a trial whoever asked for it is told. */
@@ -589,8 +606,14 @@ void try_snapshot(struct vnode *v);
 /* The log may go on, when it was held up. */
 void unblock(struct vnode *v);
 
+/* Make the failure text ASCII: it may contain a service's output, or end inside a character. */
+void failure_clean(struct vnode *v);
+
 /* The service does not run: it is tried again later, and another replica should lead. */
 void service_broken(struct vnode *v, struct bytes why);
+
+/* Stop the service and request the leader's snapshot; replay again if none comes in @wait_ns. */
+void service_rebuild(struct vnode *v, uint64_t wait_ns);
 
 /* The state is not that of the others: nothing runs until the log has given theirs. */
 void service_diverged(struct vnode *v);

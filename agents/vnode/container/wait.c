@@ -69,7 +69,7 @@ void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
 		return;
 	w = pool_get(&v->wait_pool);
 	if (!w) {
-		complain(v, "%s: more than %u threads wait for a time", v->about.name,
+		complain(v, "%s: more than %u threads are in timed waits", v->about.name,
 			 VNODE_WAITS_MAX);
 		return;
 	}

@@ -103,7 +103,7 @@ static bool says_changes(void)
 {
 	const struct xos_vnode_service *s = runtime.service;
 
-	return s->abi >= XOS_VNODE_ABI && s->changes && s->apply;
+	return s->abi >= ABI_CHANGES && s->changes && s->apply;
 }
 
 static int write_nothing(void *ctx, const void *data, size_t len)
@@ -136,7 +136,8 @@ static void make(void)
 	int err = runtime_solo(VN_CHANGES, run_changes, NULL);
 
 	if (err)
-		runtime_blame(ended->call.index, "the policy hot: no changes of the service: %s",
+		runtime_blame(ended->call.index,
+			      "cannot write the state changes for the policy hot: %s",
 			      strerror(-err));
 	made = true;
 }
@@ -179,8 +180,7 @@ void changes_collect(void)
 	link_send(&wire_vh_update_msg, &m);
 	while ((rq = taken)) {
 		taken = rq->next_held;
-		free(rq->reply);
-		free(rq);
+		request_free(rq);
 	}
 	if (!m.last)
 		return;

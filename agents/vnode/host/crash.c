@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Record which request ended the process, by a signal or by exit(), for vnoded to read. */
+/* Record and report which request ended the process, by a signal or by exit(). */
 #include "runtime.h"
 
+#include <execinfo.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
+
+#define FRAMES_MAX 32
 
 static pid_t host_pid;
 
@@ -22,10 +27,36 @@ static void blame(int signo)
 	atomic_store(&runtime.progress->signo, (uint32_t)signo);
 }
 
-static void crashed(int signo)
+void crash_report(const char *text)
 {
-	blame(signo);
+	void *frames[FRAMES_MAX];
+	char line[320];
+
+	/* The unwinder's locks are not the service's, and the report is never discarded. */
+	vn_self = NULL;
+	snprintf(line, sizeof(line), PROGRESS_FATAL "%s\n", text);
+	if (write(STDERR_FILENO, line, strlen(line)) > 0)
+		backtrace_symbols_fd(frames, backtrace(frames, FRAMES_MAX), STDERR_FILENO);
+}
+
+static void crashed(int signo, siginfo_t *info, void *context)
+{
+	char who[128] = "the service", where[48] = "", text[256];
+
+	if (cpu_trapped(signo, info, context))
+		return;
 	signal(signo, SIG_DFL);
+	blame(signo);
+	if (in_request() && vn_self->request->read)
+		snprintf(who, sizeof(who), "a read (%s)", vn_self->request->operation);
+	else if (in_request())
+		snprintf(who, sizeof(who), "request %llu (%s)",
+			 (unsigned long long)vn_self->request->call.index,
+			 vn_self->request->operation);
+	if (info->si_code > 0)
+		snprintf(where, sizeof(where), " at address 0x%zx", (size_t)info->si_addr);
+	snprintf(text, sizeof(text), "%s received SIG%s%s", who, sigabbrev_np(signo), where);
+	crash_report(text);
 	raise(signo);
 }
 
@@ -66,8 +97,12 @@ void quick_exit(int status)
 void crash_catch(void)
 {
 	static const int signos[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGTRAP, SIGSYS };
-	struct sigaction action = { .sa_handler = crashed, .sa_flags = SA_NODEFER | SA_ONSTACK };
+	struct sigaction action = { .sa_sigaction = crashed,
+				    .sa_flags = SA_NODEFER | SA_ONSTACK | SA_SIGINFO };
+	void *frame;
 
+	/* The first call loads the unwinder. */
+	backtrace(&frame, 1);
 	/* This also resolves the symbol, which a signal handler cannot do. */
 	host_pid = REAL(getpid, NULL)();
 	for (size_t i = 0; i < sizeof(signos) / sizeof(*signos); i++)
@@ -83,4 +118,12 @@ void crash_stack(void *memory, size_t size)
 	/* A sanitizer has installed its own, and frees it when the thread ends. */
 	if (!sigaltstack(NULL, &old) && old.ss_flags & SS_DISABLE)
 		sigaltstack(&stack, NULL);
+}
+
+void crash_stack_end(const void *memory)
+{
+	stack_t none = { .ss_flags = SS_DISABLE }, old;
+
+	if (!sigaltstack(NULL, &old) && old.ss_sp == memory)
+		sigaltstack(&none, NULL);
 }

@@ -150,7 +150,10 @@ static ssize_t generate(void *out, size_t len)
 
 ssize_t read(int fd, void *out, size_t len)
 {
-	return generated(fd) ? generate(out, len) : REAL(read, NULL)(fd, out, len);
+	if (generated(fd))
+		return generate(out, len);
+	blocking_check_read(fd);
+	return REAL(read, NULL)(fd, out, len);
 }
 
 ssize_t checked_read(int fd, void *out, size_t len, size_t size)

@@ -15,12 +15,12 @@ static __thread uint32_t wakes_n;
 
 static void futex_wait(_Atomic uint32_t *word, uint32_t value)
 {
-	syscall(SYS_futex, word, FUTEX_WAIT_PRIVATE, value, NULL, NULL, 0);
+	REAL(syscall, NULL)(SYS_futex, word, FUTEX_WAIT_PRIVATE, value, NULL, NULL, 0);
 }
 
 static void futex_wake(_Atomic uint32_t *word)
 {
-	syscall(SYS_futex, word, FUTEX_WAKE_PRIVATE, 1, NULL, NULL, 0);
+	REAL(syscall, NULL)(SYS_futex, word, FUTEX_WAKE_PRIVATE, 1, NULL, NULL, 0);
 }
 
 void futex_lock(_Atomic uint32_t *word)
@@ -60,7 +60,7 @@ void runtime_wait_change(_Atomic uint32_t *word, uint32_t seen)
 
 void runtime_wake_all(_Atomic uint32_t *word)
 {
-	syscall(SYS_futex, word, FUTEX_WAKE_PRIVATE, INT_MAX, NULL, NULL, 0);
+	REAL(syscall, NULL)(SYS_futex, word, FUTEX_WAKE_PRIVATE, INT_MAX, NULL, NULL, 0);
 }
 
 void runtime_park(_Atomic uint32_t *go)

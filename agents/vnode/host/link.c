@@ -12,15 +12,20 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/crc32c.h>
 
 #define MSG_MAX	    (256 * 1024)
 /* Replies that go together: bytes, and the milliseconds that one of them may wait. */
 #define REPLIES_MAX (16 * 1024)
 #define REPLIES_MS  1
-/* A service of this version has no changes and apply. */
-#define ABI_BEFORE  2
+/* Oldest version of the service interface that is supported. */
+#define ABI_OLDEST  2
 
 static int link_fd = -1;
+/* The file of the service. */
+static void *object;
+/* Arguments of the next request, if they come in pieces. */
+static struct buf pieces;
 /* What was read and not handled yet. */
 static struct {
 	uint8_t room[2 * MSG_MAX];
@@ -55,16 +60,36 @@ static void flush(void)
 	out_len = 0;
 }
 
-void link_reply(const struct wire_msg *msg, const void *m, bool more)
+static void put(const struct wire_msg *msg, const void *m, bool more)
 {
-	struct buf b;
+	struct buf b = buf_of(out_room + out_len, MSG_MAX);
 
-	futex_lock(&send_lock);
-	b = buf_of(out_room + out_len, MSG_MAX);
 	xassert(!wire_encode(msg, m, &b));
 	out_len += b.len;
 	if (!more || !out_watched || out_len > REPLIES_MAX)
 		flush();
+}
+
+void link_reply(const struct wire_msg *msg, const void *m, bool more)
+{
+	futex_lock(&send_lock);
+	put(msg, m, more);
+	futex_unlock(&send_lock);
+}
+
+void link_answer(const struct wire_msg *msg, const void *m, struct bytes *data, bool more)
+{
+	bool in_pieces = data->len > WIRE_VH_REPLY_MAX;
+
+	futex_lock(&send_lock);
+	while (in_pieces && data->len) {
+		size_t n = data->len < WIRE_VH_CHUNK_MAX ? data->len : WIRE_VH_CHUNK_MAX;
+
+		put(&wire_vh_piece_msg, &(struct wire_vh_piece){ .data = bytes_of(data->data, n) },
+		    false);
+		*data = bytes_of(data->data + n, data->len - n);
+	}
+	put(msg, m, more);
 	futex_unlock(&send_lock);
 }
 
@@ -171,7 +196,7 @@ static void piece_next(void)
 		_exit(0);
 	if (wire_header_decode(msg, &h) || h.type != WIRE_VH_CHUNK ||
 	    wire_vh_chunk_body_decode(&h, &piece))
-		fail("a message is not understood");
+		fail("xos-vnhost cannot decode a message of vnoded; are both of the same release?");
 }
 
 static long image_read(void *ctx, void *data, size_t len)
@@ -209,6 +234,30 @@ static int run_snapshot(void *arg)
 	return runtime.service->snapshot(runtime.state, image_write, NULL);
 }
 
+/* Length and CRC-32C, so that it does not matter how the service splits its writes. */
+static int hash_write(void *ctx, const void *data, size_t len)
+{
+	uint64_t *hash = ctx;
+
+	*hash = ((*hash >> 32) + len) << 32 | crc32c((uint32_t)*hash, data, len);
+	return 0;
+}
+
+static int run_audit(void *arg)
+{
+	const struct xos_vnode_service *s = runtime.service;
+	bool own = s->abi >= ABI_HTTP && s->fingerprint;
+	struct wire_vh_state *m = arg;
+	struct timespec cpu;
+
+	if (own || s->snapshot)
+		m->has_hash =
+			!(own ? s->fingerprint : s->snapshot)(runtime.state, hash_write, &m->hash);
+	REAL(clock_gettime, NULL)(CLOCK_THREAD_CPUTIME_ID, &cpu);
+	m->cpu_ns = (uint64_t)cpu.tv_sec * 1000000000 + (uint64_t)cpu.tv_nsec;
+	return 0;
+}
+
 static int run_stop(void *arg)
 {
 	if (runtime.service->stop)
@@ -226,11 +275,15 @@ static void ready(void)
 	uint32_t n = 0;
 
 	changes_begin();
+	random_adopt_libraries(object);
+	m.http = runtime.service->abi >= ABI_HTTP && runtime.service->flags & XOS_VNODE_HTTP;
 	for (; o && o->name && n < WIRE_VH_OPERATIONS_MAX; o++)
-		v[n++] = (struct wire_vh_operation){ .name = bytes_str(o->name),
-						     .read_only = o->flags & XOS_VNODE_READ_ONLY,
-						     .observes = o->flags &
-								 XOS_VNODE_NONDETERMINISTIC };
+		v[n++] = (struct wire_vh_operation){
+			.name = bytes_str(o->name),
+			.read_only = o->flags & XOS_VNODE_READ_ONLY,
+			.reads_on_get = o->flags & XOS_VNODE_READS_ON_GET,
+			.observes = o->flags & XOS_VNODE_NONDETERMINISTIC
+		};
 	m.operations.v = v;
 	m.operations.n = n;
 	link_send(&wire_vh_ready_msg, &m);
@@ -239,7 +292,6 @@ static void ready(void)
 static void begin(const struct wire_vh_begin *m)
 {
 	char path[WIRE_VH_PATH_MAX + 1] = "";
-	void *object;
 	int err;
 
 	memcpy(path, m->path.data, m->path.len);
@@ -252,20 +304,27 @@ static void begin(const struct wire_vh_begin *m)
 	observe_mode(m->observe);
 	changes_mode(m->changes);
 	observe_lead(m->leader);
+	cpu_hide_random(true);
 	object = dlopen(path, RTLD_NOW | RTLD_LOCAL);
 	if (!object)
 		fail("%s", dlerror());
 	runtime.service = dlsym(object, "xos_vnode_service");
 	if (!runtime.service)
 		fail("%s has no symbol xos_vnode_service", path);
-	if (runtime.service->abi != XOS_VNODE_ABI && runtime.service->abi != ABI_BEFORE)
-		fail("%s is made for version %u of the interface, this is %u", path,
-		     runtime.service->abi, XOS_VNODE_ABI);
+	if (runtime.service->abi > XOS_VNODE_ABI || runtime.service->abi < ABI_OLDEST)
+		fail("%s is built for version %u of the interface; this release supports %u to %u",
+		     path, runtime.service->abi, ABI_OLDEST, XOS_VNODE_ABI);
+	if (!runtime.service->name || !runtime.service->start || !runtime.service->invoke)
+		fail("%s: xos_vnode_service lacks name, start or invoke", path);
+	if (runtime.service->abi >= ABI_HTTP)
+		cpu_trap_syscalls(runtime.service);
+	random_adopt_libraries(object);
 	if (runtime.progress)
 		runtime.progress->profile.declares = runtime.service->locks != NULL;
 	err = runtime_solo(VN_START, run_start, runtime.config);
+	cpu_hide_random(false);
 	if (err)
-		fail("%s does not start: %s", path, strerror(-err));
+		fail("%s does not start: %s", path, strerror(abs(err)));
 	if (!m->restore)
 		ready();
 }
@@ -293,8 +352,32 @@ static void snapshot(void)
 	if (runtime.service->snapshot)
 		err = runtime_solo(VN_SNAPSHOT, run_snapshot, NULL);
 	if (err)
-		fail("no snapshot: %s", strerror(-err));
+		fail("cannot write a snapshot: %s", strerror(-err));
 	link_send(&wire_vh_chunk_msg, &end);
+}
+
+static void audit(const struct wire_vh_audit *m)
+{
+	struct wire_vh_state state = { .index = m->index,
+				       .canonical = runtime.service->abi >= ABI_HTTP };
+
+	runtime_solo(VN_SNAPSHOT, run_audit, &state);
+	link_send(&wire_vh_state_msg, &state);
+}
+
+static void take_piece(const struct wire_vh_piece *m)
+{
+	if (m->data.len > pieces.cap - pieces.len) {
+		pieces.cap = 2 * pieces.cap + WIRE_VH_CHUNK_MAX;
+		pieces.data = realloc(pieces.data, pieces.cap);
+	}
+	xassert(pieces.data && !buf_append(&pieces, m->data.data, m->data.len));
+}
+
+static void request(const struct wire_vh_request *m)
+{
+	runtime_request(m, pieces);
+	pieces = buf_of(NULL, 0);
 }
 
 static void decisions(const struct wire_vh_decisions *m)
@@ -353,7 +436,7 @@ static void apply(const struct wire_vh_apply *m)
 	int err = changes_apply(m->change, m->last);
 
 	if (err)
-		fail("what another host changed cannot be taken over: %s", strerror(-err));
+		fail("cannot apply the leader's state changes: %s", strerror(-err));
 }
 
 static void lead(bool leader)
@@ -394,6 +477,8 @@ static int handle(struct bytes msg)
 		struct wire_vh_apply apply;
 		struct wire_vh_return back;
 		struct wire_vh_secret secret;
+		struct wire_vh_piece piece;
+		struct wire_vh_audit audit;
 	} m;
 	struct wire_header h;
 
@@ -408,7 +493,11 @@ static int handle(struct bytes msg)
 	else if (h.type == WIRE_VH_CHUNK && !wire_vh_chunk_body_decode(&h, &m.chunk))
 		restore(&m.chunk);
 	else if (h.type == WIRE_VH_REQUEST && !wire_vh_request_body_decode(&h, &m.request))
-		runtime_request(&m.request);
+		request(&m.request);
+	else if (h.type == WIRE_VH_PIECE && !wire_vh_piece_body_decode(&h, &m.piece))
+		take_piece(&m.piece);
+	else if (h.type == WIRE_VH_AUDIT && !wire_vh_audit_body_decode(&h, &m.audit))
+		audit(&m.audit);
 	else if (h.type == WIRE_VH_READ && !wire_vh_read_body_decode(&h, &m.read))
 		runtime_read(&m.read);
 	else if (h.type == WIRE_VH_WAKE && !wire_vh_wake_body_decode(&h, &m.wake))
@@ -444,7 +533,7 @@ int link_run(int fd)
 	runtime_batch();
 	while (receive(&msg)) {
 		if (msg.len > MSG_MAX || handle(msg))
-			fail("a message is not understood");
+			fail("xos-vnhost cannot decode a message of vnoded; are both of the same release?");
 	}
 	if (runtime.service && !atomic_load(&runtime.requests))
 		runtime_solo(VN_STOP, run_stop, NULL);

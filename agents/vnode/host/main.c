@@ -53,6 +53,7 @@ int main(int argc, char **argv)
 		runtime.progress = mem;
 	close(PROGRESS_FD);
 	signal(SIGPIPE, SIG_IGN);
+	output_filter();
 	crash_catch();
 	return link_run(LINK_FD);
 }

@@ -156,7 +156,8 @@ int pthread_cond_wait(pthread_cond_t *c, pthread_mutex_t *m)
 	struct vn_thread *self = scheduled();
 
 	if (vn_self && !self)
-		runtime_die("the service waits for a condition outside of a request");
+		runtime_die(
+			"pthread_cond_wait() outside of a request, or in a read-only one, is not supported");
 	if (!self)
 		return REAL(pthread_cond_wait, COND_VERSION)(c, m);
 	return wait_until(self, c, m, NULL);

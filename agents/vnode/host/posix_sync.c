@@ -225,7 +225,11 @@ int pthread_once(pthread_once_t *control, void (*fn)(void))
 	enter(self, o);
 	/* not what the object knows: there may have been another one at this address */
 	if (__atomic_load_n(control, __ATOMIC_ACQUIRE) != ONCE_DONE) {
+		bool keyed = request_keyed(self->request);
+
+		self->initialising += keyed;
 		fn();
+		self->initialising -= keyed;
 		__atomic_store_n(control, ONCE_DONE, __ATOMIC_RELEASE);
 	}
 	return leave(self, o, 0);

@@ -80,7 +80,8 @@ int pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(*fn)(vo
 	int err, detached = PTHREAD_CREATE_JOINABLE;
 
 	if (vn_self && !self)
-		runtime_die("the service begins a thread outside of a request");
+		runtime_die(
+			"pthread_create() outside of a request, or in a read-only one, is not supported");
 	if (!self)
 		return REAL(pthread_create, NULL)(thread, attr, fn, arg);
 	if (attr)
@@ -92,7 +93,7 @@ int pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(*fn)(vo
 	err = c ? REAL(pthread_create, NULL)(&c->real, attr, child_main, c) : EAGAIN;
 	vn_inside--;
 	if (err)
-		runtime_die("a thread cannot be begun: %s", strerror(err));
+		runtime_die("cannot create a thread: %s", strerror(err));
 	*thread = c->real;
 	self->t.child = &c->t;
 	return runtime_op(self, VOP_SPAWN, NULL, NULL);

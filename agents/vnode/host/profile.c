@@ -18,7 +18,7 @@ static uint64_t clock_ns(clockid_t clock)
 {
 	struct timespec t = { 0 };
 
-	syscall(SYS_clock_gettime, clock, &t);
+	REAL(syscall, NULL)(SYS_clock_gettime, clock, &t);
 	return (uint64_t)t.tv_sec * 1000000000 + (uint64_t)t.tv_nsec;
 }
 

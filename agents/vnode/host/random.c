@@ -13,6 +13,7 @@
  */
 #include "runtime.h"
 
+#include <dlfcn.h>
 #include <nettle/hmac.h>
 #include <stdlib.h>
 #include <string.h>
@@ -146,13 +147,22 @@ void random_fill(void *out, size_t len)
 	}
 }
 
+void random_seed_fill(void *out, size_t len)
+{
+	struct vn_request *rq = vn_self->request;
+
+	if (vn_self == &rq->main && request_keyed(rq))
+		rq->seeded = true;
+	random_fill(out, len);
+}
+
 /* --- cryptographic interfaces ---------------------------------------------------------- */
 
 ssize_t getrandom(void *out, size_t len, unsigned int flags)
 {
 	if (!vn_self)
 		return REAL(getrandom, NULL)(out, len, flags);
-	random_fill(out, len);
+	random_seed_fill(out, len);
 	return (ssize_t)len;
 }
 
@@ -160,7 +170,7 @@ int getentropy(void *out, size_t len)
 {
 	if (!vn_self)
 		return REAL(getentropy, NULL)(out, len);
-	random_fill(out, len);
+	random_seed_fill(out, len);
 	return 0;
 }
 
@@ -205,7 +215,54 @@ uint32_t arc4random_uniform(uint32_t n)
 unsigned int random_device(void *self) __asm__("_ZNSt13random_device9_M_getvalEv");
 unsigned int random_device(void *self)
 {
+	if (vn_self)
+		random_seed_fill(NULL, 0);
 	return arc4random();
+}
+
+/* --- OpenSSL, whose generators have state that no snapshot carries ----------------------- */
+
+/* The layout of RAND_METHOD in OpenSSL 1.1 and 3. */
+struct openssl_method {
+	int (*seed)(const void *data, int len);
+	int (*bytes)(unsigned char *out, int len);
+	void (*cleanup)(void);
+	int (*add)(const void *data, int len, double entropy);
+	int (*pseudorand)(unsigned char *out, int len);
+	int (*status)(void);
+};
+
+static int openssl_bytes(unsigned char *out, int len)
+{
+	if (len < 0)
+		return 0;
+	arc4random_buf(out, (size_t)len);
+	return 1;
+}
+
+static int openssl_status(void)
+{
+	return 1;
+}
+
+static int openssl_adopt(void *set_method)
+{
+	static const struct openssl_method method = { .bytes = openssl_bytes,
+						      .pseudorand = openssl_bytes,
+						      .status = openssl_status };
+
+	return ((int (*)(const struct openssl_method *))set_method)(&method);
+}
+
+void random_adopt_libraries(void *object)
+{
+	static void *adopted;
+	void *library = dlopen("libcrypto.so.3", RTLD_NOW | RTLD_NOLOAD);
+	void *set_method = dlsym(library ? library : object, "RAND_set_rand_method");
+
+	if (set_method && set_method != adopted)
+		runtime_solo(VN_LIBRARIES, openssl_adopt, set_method);
+	adopted = set_method;
 }
 
 /* --- interfaces that can be seeded ----------------------------------------------------- */

@@ -27,6 +27,9 @@ struct worker {
 	_Atomic uint32_t go;
 	struct vn_request *job;
 	struct worker *next;
+	struct vn_request *last;
+	bool retired;
+	bool destructors_ran;
 };
 
 static struct worker *idle_workers;
@@ -35,6 +38,9 @@ static uint32_t idle_count;
 static __thread struct worker *free_worker;
 /* The calling thread is the one that reads messages. */
 static __thread bool batching;
+
+/* Its destructor ends the last request of a worker. */
+static pthread_key_t retirement;
 
 /* Decisions of this host (LSA), and how many of them are in the log. */
 static uint64_t decisions_made, decisions_stable;
@@ -51,11 +57,12 @@ void *real_symbol(const char *name, const char *version)
 
 __attribute__((noreturn)) static void die(uint64_t request, const char *fmt, va_list args)
 {
+	char text[256];
+
 	if (request && runtime.progress)
 		atomic_store(&runtime.progress->culprit, request);
-	fputs("vnode service: ", stderr);
-	vfprintf(stderr, fmt, args);
-	fputc('\n', stderr);
+	vsnprintf(text, sizeof(text), fmt, args);
+	crash_report(text);
 	_exit(3);
 }
 
@@ -86,6 +93,14 @@ void vn_thread_init(struct vn_thread *th, struct vn_request *rq, uint64_t name)
 	th->now_ns = rq->time_ns;
 }
 
+void request_free(struct vn_request *rq)
+{
+	free(rq->http);
+	free(rq->long_args);
+	free(rq->reply);
+	free(rq);
+}
+
 static void request_leave(struct vn_request *rq, bool more)
 {
 	struct wire_vh_reply m = { .index = rq->call.index,
@@ -95,9 +110,8 @@ static void request_leave(struct vn_request *rq, bool more)
 				   .has_effect = true,
 				   .data = bytes_of(rq->reply, rq->reply_len) };
 
-	link_reply(&wire_vh_reply_msg, &m, more);
-	free(rq->reply);
-	free(rq);
+	link_answer(&wire_vh_reply_msg, &m, &m.data, more);
+	request_free(rq);
 }
 
 static void slot_release(struct vn_request *rq)
@@ -110,11 +124,10 @@ static void slot_release(struct vn_request *rq)
 }
 
 /* Are there @more that will end at once? */
-static void request_end(struct vn_request *rq, int error, bool more)
+static void request_end(struct vn_request *rq, bool more)
 {
 	bool hold;
 
-	rq->error = error;
 	slot_release(rq);
 	atomic_fetch_sub(&runtime.requests, 1);
 	if (changes_keep(rq))
@@ -164,7 +177,9 @@ static int invoke(struct vn_request *rq)
 
 	if (sigsetjmp(rq->escape, 0))
 		return ECANCELED;
-	error = runtime.service->invoke(runtime.state, &rq->call);
+	error = rq->incomplete ? EIO : http_refuse(rq);
+	if (!error)
+		error = runtime.service->invoke(runtime.state, &rq->call);
 	return error < 0 ? -error : error;
 }
 
@@ -175,7 +190,7 @@ static void begin(struct vn_request *rq)
 	struct progress *p = runtime.progress;
 
 	if (!tid)
-		tid = (uint32_t)gettid();
+		tid = (uint32_t)REAL(gettid, NULL)();
 	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
 		struct progress_slot *slot = &p->slot[i];
 		uint64_t unused = 0;
@@ -193,25 +208,18 @@ static void begin(struct vn_request *rq)
 
 static void worker_give(struct vn_request *rq);
 
-static void serve(struct worker *w, struct vn_request *rq)
+static void finish(struct worker *w, struct vn_request *rq)
 {
 	struct vn_thread *self = &rq->main;
-	int error;
 
-	vn_self = self;
-	begin(rq);
-	profile_begin(self);
-	if (rq->flags & XOS_VNODE_PARALLEL)
-		xos_vnode_no_more_locks();
-	error = invoke(rq);
-	children_collect(self);
 	if (self->t.held)
 		runtime_die("request %llu (%s) ended with a mutex held",
 			    (unsigned long long)rq->call.index, rq->operation);
+	http_finish(rq);
 	profile_end(self);
 	runtime_lock();
 	self->t.op = VOP_END;
-	free_worker = w;
+	free_worker = w->retired ? NULL : w;
 	vsched_op(runtime.sched, &self->t);
 	pace_runs(rq, false);
 	pace_go(worker_give);
@@ -220,30 +228,72 @@ static void serve(struct worker *w, struct vn_request *rq)
 	calls_over(rq->call.index);
 	runtime_unlock();
 	vn_self = NULL;
-	request_end(rq, error, w->job != NULL);
+	request_end(rq, w->job != NULL);
 }
 
-static void serve_read(struct worker *w, struct vn_request *rq)
+static void finish_read(struct worker *w, struct vn_request *rq)
 {
 	struct wire_vh_result m = { .number = rq->call.index };
 
-	vn_self = &rq->main;
-	begin(rq);
-	m.error = (uint32_t)invoke(rq);
+	http_finish(rq);
 	vn_self = NULL;
 	slot_release(rq);
 	atomic_fetch_sub(&runtime.requests, 1);
 	/* Whatever requests did before they ended happened before the read that comes next. */
 	runtime_lock();
-	free_worker = w;
+	free_worker = w->retired ? NULL : w;
 	pace_runs(rq, false);
 	pace_go(worker_give);
 	free_worker = NULL;
 	runtime_unlock();
+	m.error = (uint32_t)rq->error;
 	m.data = bytes_of(rq->reply, rq->reply_len);
-	link_reply(&wire_vh_result_msg, &m, w->job != NULL);
-	free(rq->reply);
-	free(rq);
+	link_answer(&wire_vh_result_msg, &m, &m.data, w->job != NULL);
+	request_free(rq);
+}
+
+/* The destructors of thread-local variables may lock, so they run as part of the request. */
+static void worker_exits(void *arg)
+{
+	struct worker *w = arg;
+
+	if (!w->destructors_ran) {
+		w->destructors_ran = true;
+		pthread_setspecific(retirement, w);
+		return;
+	}
+	(w->last->read ? finish_read : finish)(w, w->last);
+	free(w);
+}
+
+/*
+ * A library may keep a generator in thread-local storage, as Rust does for the keys of hash
+ * tables. Replicas assign requests to threads differently, so a thread that may have seeded one
+ * serves no further request.
+ */
+static void serve(struct worker *w, struct vn_request *rq)
+{
+	struct vn_thread *self = &rq->main;
+
+	vn_self = self;
+	begin(rq);
+	if (!rq->read)
+		profile_begin(self);
+	if (!rq->read && rq->flags & XOS_VNODE_PARALLEL)
+		xos_vnode_no_more_locks();
+	rq->error = invoke(rq);
+	if (!rq->read)
+		children_collect(self);
+	w->retired = rq->seeded;
+	/* The other schedulers need the same locks at all replicas, and destructors may differ. */
+	if (w->retired &&
+	    (rq->read || (!self->t.relaxed && vsched_kind(runtime.sched) <= VSCHED_MAT))) {
+		rq->cut = 0;
+		w->last = rq;
+		pthread_setspecific(retirement, w);
+		return;
+	}
+	(rq->read ? finish_read : finish)(w, rq);
 }
 
 static void *worker_main(void *arg)
@@ -260,11 +310,10 @@ static void *worker_main(void *arg)
 		while (w->job) {
 			rq = w->job;
 			w->job = NULL;
-			if (rq->read)
-				serve_read(w, rq);
-			else
-				serve(w, rq);
+			serve(w, rq);
 		}
+		if (w->retired)
+			break;
 		runtime_lock();
 		keep = idle_count < RUNTIME_WORKERS_MAX;
 		if (keep) {
@@ -274,7 +323,9 @@ static void *worker_main(void *arg)
 		}
 		runtime_unlock();
 	}
-	free(w);
+	crash_stack_end(signal_stack);
+	if (!w->last)
+		free(w);
 	return NULL;
 }
 
@@ -402,7 +453,7 @@ void runtime_init(enum vsched_kind kind, bool leader)
 	size_t size = (vsched_arena_size(&c) + 63) & ~(size_t)63;
 	void *mem = aligned_alloc(64, size);
 
-	xassert(mem);
+	xassert(mem && !pthread_key_create(&retirement, worker_exits));
 	memset(mem, 0, size);
 	arena_init(&arena, mem, size);
 	c.arena = &arena;
@@ -415,7 +466,7 @@ static void publish_cut(struct vn_thread *self, uint32_t mutexes, uint32_t cut)
 {
 	struct vn_request *rq = self->request;
 
-	if (self == &rq->main && rq->slot && self->t.held == mutexes &&
+	if (self == &rq->main && rq->slot && self->t.held == mutexes && !self->guards &&
 	    !atomic_load(&rq->uncuttable))
 		atomic_store_explicit(&rq->slot->cut, cut, memory_order_relaxed);
 }
@@ -461,9 +512,11 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 	vn_inside--;
 	note(self, true);
 	if (self->t.result == VSCHED_VIOLATION)
-		runtime_die("request %llu (%s): the scheduler cannot order what it does",
-			    (unsigned long long)rq->call.index, rq->operation);
-	if (rq->cut && self == &rq->main && self->t.ops == rq->cut) {
+		runtime_die(
+			"request %llu (%s): the scheduler %s does not support what it does; try sat",
+			(unsigned long long)rq->call.index, rq->operation,
+			vsched_name(vsched_kind(runtime.sched)));
+	if (rq->cut && self == &rq->main && !self->guards && self->t.ops == rq->cut) {
 		calls_leave(self);
 		siglongjmp(rq->escape, 1);
 	}
@@ -484,7 +537,7 @@ int runtime_wait(struct vn_thread *self, struct vmutex *m, struct vcond *c, uint
 	int err;
 
 	/* The wait releases the mutex, so others see what the request has done up to here. */
-	if (self == &rq->main && rq->cut == cut) {
+	if (self == &rq->main && !self->guards && rq->cut == cut) {
 		while (self->t.held && !runtime_op(self, VOP_UNLOCK, m, NULL))
 			;
 		siglongjmp(rq->escape, 1);
@@ -515,7 +568,11 @@ int runtime_wait_until(struct vn_thread *self, struct vmutex *m, struct vcond *c
 void runtime_sleep(struct vn_thread *self, uint64_t delay_ns)
 {
 	self->delay_ns = delay_ns;
-	do_op(self, VOP_EXTERN, NULL, NULL);
+	/* A restored host initialises again, and the leader would not end that sleep. */
+	if (!self->initialising)
+		do_op(self, VOP_EXTERN, NULL, NULL);
+	else if (self->guards)
+		do_op(self, VOP_YIELD, NULL, NULL);
 	self->now_ns += delay_ns;
 }
 
@@ -541,7 +598,8 @@ static void declare(struct vn_request *rq)
 
 	rq->main.solo = true;
 	vn_self = &rq->main;
-	if (runtime.service->locks) {
+	if (runtime.service->locks &&
+	    (rq->call.len <= WIRE_VH_ARGS_MAX || runtime.service->abi >= ABI_HTTP)) {
 		begin(rq);
 		n = runtime.service->locks(runtime.state, &rq->call, locks, VSCHED_DECLARE_MAX);
 		slot_release(rq);
@@ -582,10 +640,16 @@ static struct vn_request *request_new(uint64_t index, uint64_t time_ns, struct b
 		.index = index, .operation = rq->operation, .args = rq->args, .len = args.len
 	};
 	rq->time_ns = time_ns;
-	rq->flags = flags_of(rq->operation);
 	vn_thread_init(&rq->main, rq, vsched_mix(kind, index));
 	atomic_fetch_add(&runtime.requests, 1);
 	return rq;
+}
+
+static void request_head(struct vn_request *rq, struct bytes http)
+{
+	if (http.len)
+		http_begin(rq, http);
+	rq->flags = flags_of(rq->operation);
 }
 
 void runtime_read(const struct wire_vh_read *m)
@@ -593,6 +657,7 @@ void runtime_read(const struct wire_vh_read *m)
 	struct vn_request *rq =
 		request_new(m->number, m->time_ns, m->operation, m->args, NAME_OF_READS);
 
+	request_head(rq, m->http);
 	rq->read = true;
 	rq->main.solo = true;
 	runtime_lock();
@@ -600,12 +665,20 @@ void runtime_read(const struct wire_vh_read *m)
 	runtime_unlock();
 }
 
-void runtime_request(const struct wire_vh_request *m)
+void runtime_request(const struct wire_vh_request *m, struct buf pieces)
 {
 	struct vn_request *rq =
 		request_new(m->index, m->time_ns, m->operation, m->args, NAME_OF_REQUESTS);
 	int err;
 
+	rq->long_args = pieces.data;
+	if (m->has_length) {
+		rq->call.args = pieces.data;
+		rq->call.len = pieces.len;
+		rq->incomplete = pieces.len != m->length;
+	}
+	request_head(rq, m->http);
+	rq->quiet = m->quiet;
 	rq->cut = m->has_cut ? m->cut : 0;
 	rq->final = m->final;
 	rq->main.t.back = m->back;

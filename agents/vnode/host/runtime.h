@@ -15,6 +15,7 @@
 #include <nettle/chacha.h>
 #include <pthread.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -26,12 +27,17 @@
 #include <vnode/sched/sched.h>
 #include <common/wire/generated/vnhost.h>
 
+/* First versions of the service interface with changes and apply, and with HTTP. */
+#define ABI_CHANGES 3
+#define ABI_HTTP    4
+
 /* Requests that were read and did not end. */
 #define RUNTIME_REQUESTS_MAX PROGRESS_SLOTS
 /* Idle threads that are kept. */
 #define RUNTIME_WORKERS_MAX  64
 
 struct vn_call;
+struct vn_http;
 
 /**
  * struct vn_random - the random number generators of a thread; see random.c
@@ -64,6 +70,9 @@ struct vn_random {
  * @delay_ns: length of the wait that it begins
  * @call: what it asks of another virtual node, NULL when it waits for a time
  * @random: its random numbers
+ * @initialising: depth of the one-time initialisers that it is in
+ * @ops_before: @t.ops when it entered the outermost static initialiser
+ * @guards: static initialisers that it is in under the scheduler's mutex
  * @door: guards @done (of a child)
  * @left: signalled when @done is set
  * @done: it ended
@@ -85,6 +94,9 @@ struct vn_thread {
 	uint64_t delay_ns;
 	struct vn_call *call;
 	struct vn_random random;
+	uint32_t initialising;
+	uint32_t ops_before;
+	uint32_t guards;
 	struct vmutex *door;
 	struct vcond *left;
 	bool done;
@@ -104,12 +116,17 @@ struct vn_thread {
  * @uncuttable: read-write locks that it holds, and threads that it has not joined
  * @final: it can no longer be skipped, so the memory limit does not apply
  * @read: it changes nothing and is not in the log
+ * @quiet: its output is discarded
+ * @seeded: its first thread may have seeded thread-local state with random numbers
+ * @http: head of its HTTP request and response, or NULL
+ * @long_args: memory of @call if the arguments came in pieces
+ * @incomplete: pieces are missing
  * @runs: see pace_runs()
  * @flags: XOS_VNODE_*, what the service says about its operation
  * @escape: where it ends when it is cut
  * @children: threads that it began
  * @effect: sum of the hashes of what its threads showed, and of the grants of those that ended
- * @allocated: bytes that it allocated
+ * @allocated: bytes that it has allocated and not freed
  * @slot: its place in the shared memory
  * @error: of the service
  * @needs: decisions that have to be in the log before the reply may leave (LSA)
@@ -128,12 +145,17 @@ struct vn_request {
 	_Atomic uint32_t uncuttable;
 	bool final;
 	bool read;
+	bool quiet;
+	bool seeded;
+	struct vn_http *http;
+	uint8_t *long_args;
+	bool incomplete;
 	bool runs;
 	uint32_t flags;
 	sigjmp_buf escape;
 	struct vn_thread *children;
 	_Atomic uint64_t effect;
-	_Atomic uint64_t allocated;
+	_Atomic int64_t allocated;
 	struct progress_slot *slot;
 	int error;
 	uint64_t needs;
@@ -256,8 +278,9 @@ void runtime_init(enum vsched_kind kind, bool leader);
 /**
  * runtime_request() - event: a request
  * @m: message
+ * @pieces: the vh-piece messages before it; the request takes their memory
  */
-void runtime_request(const struct wire_vh_request *m);
+void runtime_request(const struct wire_vh_request *m, struct buf pieces);
 
 /**
  * runtime_read() - event: a read-only request, while no other request runs
@@ -276,7 +299,7 @@ void runtime_batch(void);
 bool runtime_batch_end(void);
 
 /** enum vn_phase - when the service runs alone */
-enum vn_phase { VN_START, VN_RESTORE, VN_SNAPSHOT, VN_STOP, VN_CHANGES, VN_APPLY };
+enum vn_phase { VN_START, VN_RESTORE, VN_SNAPSHOT, VN_STOP, VN_CHANGES, VN_APPLY, VN_LIBRARIES };
 
 /* So many decisions are in the log: replies that rest on no others may leave. */
 void runtime_stable(uint64_t count);
@@ -296,13 +319,67 @@ void vn_thread_init(struct vn_thread *th, struct vn_request *rq, uint64_t name);
 /* Wait for the children of the request and forget them. */
 void children_collect(struct vn_thread *self);
 
+/* Free a request that has ended. */
+void request_free(struct vn_request *rq);
+
+/* --- service.c, http.c --------------------------------------------------------------- */
+
+/* The request whose reply the calling thread may write, or NULL. */
+struct vn_request *replying(void);
+
+/* Insert bytes into the reply, without checking its limit. */
+void reply_insert(struct vn_request *rq, size_t at, struct bytes data);
+
+/* Give the request its head, an encoded vh-http. May change its operation and arguments. */
+void http_begin(struct vn_request *rq, struct bytes head);
+
+/* Refuse a request that the service cannot understand. Return: 0 or a positive errno. */
+int http_refuse(struct vn_request *rq);
+
+/* Does the reply stay within its limit if it grows by @body and @headers bytes? */
+bool http_fits(const struct vn_request *rq, size_t body, size_t headers);
+
+/* Put the head of the response, if there is one, before the reply. */
+void http_finish(struct vn_request *rq);
+
+/* --- blocking.c, syscall.c ----------------------------------------------------------- */
+
+/* futex(2) for a service. Return: as the system call, with a negative errno. */
+long blocking_futex(const long *args);
+
+/* End the host if a read of @fd would block a request. */
+void blocking_check_read(int fd);
+
+/* A system call of the service, replaced if its result is the machine's. Return: as above. */
+long syscall_emulate(long number, const long *args);
+
+/* --- cpu.c: instructions of the service; these do nothing except on x86-64 ------------ */
+
+/* Hide RDRAND and RDSEED from the calling thread and those that it creates, or stop that. */
+void cpu_hide_random(bool hide);
+
+/* Trap the system call instructions in the file that contains @symbol. */
+void cpu_trap_syscalls(const void *symbol);
+
+/* Return: true if the signal was one of these traps and has been handled. */
+bool cpu_trapped(int signo, const siginfo_t *info, void *context);
+
+/* --- output.c ------------------------------------------------------------------------ */
+
+/* From now on, discard what quiet requests write to the standard output and error. */
+void output_filter(void);
+
 /* --- crash.c ------------------------------------------------------------------------- */
 
 /* From now on, record which request ends the process. */
 void crash_catch(void);
 
+/* Log why the host ends, with a backtrace. Safe in a signal handler. */
+void crash_report(const char *text);
+
 /* Give the calling thread a signal stack, so that a stack overflow is attributed too. */
 void crash_stack(void *memory, size_t size);
+void crash_stack_end(const void *memory);
 
 /* --- random.c ------------------------------------------------------------------------ */
 
@@ -314,6 +391,12 @@ bool request_keyed(const struct vn_request *rq);
 
 /* Random bytes for the calling thread, which works for the service. */
 void random_fill(void *out, size_t len);
+
+/* The same, for interfaces with which libraries seed thread-local generators. */
+void random_seed_fill(void *out, size_t len);
+
+/* Make the libraries that are loaded by now draw from random_fill() instead of their own state. */
+void random_adopt_libraries(void *object);
 
 /* --- requests that wait for a thread; the lock is held ------------------------------- */
 
@@ -399,7 +482,7 @@ void profile_end(struct vn_thread *self);
 /* --- objects of the service ------------------------------------------------------ */
 
 /** enum vn_kind - what lies at an address */
-enum vn_kind { VN_MUTEX, VN_COND, VN_RWLOCK, VN_BARRIER, VN_ONCE, VN_SEM };
+enum vn_kind { VN_MUTEX, VN_COND, VN_RWLOCK, VN_BARRIER, VN_ONCE, VN_SEM, VN_FUTEX };
 
 /**
  * struct vn_object - a synchronisation object
@@ -456,6 +539,9 @@ void link_send(const struct wire_msg *msg, const void *m);
 
 /* The same; it may wait for those that follow at once, when there are @more. */
 void link_reply(const struct wire_msg *msg, const void *m, bool more);
+
+/* As link_reply(), for a message whose member @data may be too long for it. */
+void link_answer(const struct wire_msg *msg, const void *m, struct bytes *data, bool more);
 
 /* Send those that wait. */
 void link_flush(void);

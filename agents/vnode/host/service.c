@@ -31,19 +31,31 @@ static bool reply_room(struct vn_request *rq, size_t len)
 	return true;
 }
 
+struct vn_request *replying(void)
+{
+	return vn_self && (!vn_self->solo || vn_self->request->read) ? vn_self->request : NULL;
+}
+
+void reply_insert(struct vn_request *rq, size_t at, struct bytes data)
+{
+	if (!data.len)
+		return;
+	if (!reply_room(rq, data.len))
+		runtime_die("no memory for a reply");
+	memmove(rq->reply + at + data.len, rq->reply + at, rq->reply_len - at);
+	memcpy(rq->reply + at, data.data, data.len);
+	rq->reply_len += (uint32_t)data.len;
+}
+
 int xos_vnode_reply(const void *data, size_t len)
 {
-	struct vn_request *rq = vn_self ? vn_self->request : NULL;
+	struct vn_request *rq = replying();
 
-	if (!rq || (vn_self->solo && !rq->read))
+	if (!rq)
 		return -EINVAL;
-	if (len > WIRE_VH_REPLY_MAX - rq->reply_len)
+	if (!http_fits(rq, len, 0))
 		return -EMSGSIZE;
-	if (!reply_room(rq, len))
-		runtime_die("no memory for a reply");
-	if (len)
-		memcpy(rq->reply + rq->reply_len, data, len);
-	rq->reply_len += (uint32_t)len;
+	reply_insert(rq, rq->reply_len, bytes_of(data, len));
 	return 0;
 }
 

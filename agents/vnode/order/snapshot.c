@@ -494,7 +494,7 @@ bool snap_restore_run(struct order_group *g)
 		}
 	}
 	if (g->restore_crc != g->snap.crc) {
-		order_group_damaged(g, "a chunk of its snapshot is another one");
+		order_group_damaged(g, "a chunk belongs to another snapshot");
 		return false;
 	}
 	restore_end(g);

@@ -34,7 +34,9 @@
 /* After a reply that ends a connection its client may go on to send for so long, in vain. */
 #define HTTP_LINGER_NS	  (2 * ENV_SEC)
 /* Bytes for a client: a reply, what TLS adds, and its handshake. */
-#define HTTP_OUTPUT_MAX	  (256 * 1024)
+#define HTTP_OUTPUT_MAX	  (2 * WIRE_VH_BODY_MAX)
+/* Bytes of long requests, and of long replies, in the buffers of all connections; then 503. */
+#define HTTP_BUFFERED_MAX (256 * 1024 * 1024)
 #define HTTP_REASON_MAX	  256
 
 /**
@@ -61,6 +63,7 @@ struct http_server_config {
  * struct http_counters - since start
  * @accepted: connections accepted
  * @clients_full: connections closed because there were too many
+ * @buffers_full: requests refused at HTTP_BUFFERED_MAX
  * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
  * @handshake_late: connections closed because their TLS handshake took too long
  * @request_late: connections closed because their request did
@@ -84,6 +87,7 @@ struct http_server_config {
 struct http_counters {
 	uint64_t accepted;
 	uint64_t clients_full;
+	uint64_t buffers_full;
 	uint64_t accept_failed;
 	uint64_t handshake_late;
 	uint64_t request_late;
@@ -117,6 +121,8 @@ struct http_counters {
  * @vip_listener: its socket
  * @peers: connections
  * @peer_count: how many
+ * @buffered_in: bytes of the requests that are being read
+ * @buffered_out: bytes of the buffers of replies
  * @limit: for lines about those that are refused
  * @counters: counters
  */
@@ -131,6 +137,8 @@ struct http_server {
 	struct listener vip_listener;
 	struct cds_list_head peers;
 	uint32_t peer_count;
+	size_t buffered_in;
+	size_t buffered_out;
 	struct ratelimit limit;
 	struct http_counters counters;
 };

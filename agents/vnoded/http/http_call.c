@@ -3,6 +3,8 @@
 #include "http.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
@@ -27,32 +29,70 @@ static void say_fault(struct http_call *c, const struct web_fault *f)
 void http_call_bad(struct http_call *c, const struct web_fault *f)
 {
 	c->s->counters.malformed++;
-	c->reply = (struct web_reply){ .keep = false };
+	c->reply = (struct web_reply){ .keep = false, .retry = f->status == 503 ? RETRY_S : 0 };
 	say_fault(c, f);
 }
 
 /* --- answers ---------------------------------------------------------------------------- */
 
+/* The host has refused the request without invoking the service. */
+static void say_refusal(struct http_call *c, const struct wire_vh_response *head, struct bytes text)
+{
+	char why[128];
+	struct web_fault f = { (int)head->status, why, "no" };
+
+	snprintf(why, sizeof(why), "%.*s", (int)text.len, (const char *)text.data);
+	c->s->counters.refused++;
+	c->reply.allow = "GET, HEAD, POST";
+	say_fault(c, &f);
+}
+
+static void say_reply(struct http_call *c)
+{
+	static const struct web_fault no_memory = { 500, "no memory for the reply", "yes" };
+	static uint8_t room[WIRE_VH_REPLY_MAX];
+	size_t size = WEB_REPLY_MAX + c->reply.headers.len + c->reply.data.len;
+	uint8_t *memory = size > sizeof(room) ? malloc(size) : room;
+	struct buf b = buf_of(memory, size);
+
+	if (!memory) {
+		c->reply.headers.len = 0;
+		say_fault(c, &no_memory);
+		return;
+	}
+	web_reply_write(&c->reply, &b);
+	say(c, &b);
+	if (memory != room)
+		free(memory);
+}
+
 /* What the service said. An error without a word of it is told as a fault. */
 static void say_answer(struct http_call *c, const struct wire_vn_answer *a)
 {
-	static uint8_t room[WIRE_VH_REPLY_MAX + WEB_REPLY_MAX];
-	struct buf b = buf_of(room, sizeof(room));
-	struct web_fault f = { web_status_of((int)a->error), strerror((int)a->error), "yes" };
+	struct wire_vh_response head;
+	struct bytes body = a->data;
+	uint32_t error = a->error;
+	struct web_fault f;
 
+	call_response(&error, &body, &head);
+	if (head.refused) {
+		say_refusal(c, &head, body);
+		return;
+	}
+	f = (struct web_fault){ web_status_of((int)error), strerror((int)error), "yes" };
 	c->s->counters.answered++;
 	c->reply.index = a->index;
-	if (a->error && !a->data.len) {
+	if (error && !body.len && !head.status && !head.headers.len) {
 		say_fault(c, &f);
 		return;
 	}
-	c->reply.status = f.status;
-	if (a->error && c->reply.form == WEB_SOAP)
-		c->reply.status = 500;
+	c->reply.status = error && c->reply.form == WEB_SOAP ? 500 : f.status;
+	if (head.status)
+		c->reply.status = (int)head.status;
 	c->reply.executed = "yes";
-	c->reply.data = a->data;
-	web_reply_write(&c->reply, &b);
-	say(c, &b);
+	c->reply.headers = head.headers;
+	c->reply.data = body;
+	say_reply(c);
 }
 
 /*
@@ -69,7 +109,7 @@ static struct web_fault fault_of(const struct http_call *c, enum wire_vn_result 
 	case WIRE_VN_RESULT_NOT_LEADER:
 		return (struct web_fault){ 503, "no replica leads", "no" };
 	case WIRE_VN_RESULT_BUSY:
-		return (struct web_fault){ 503, "too much is under way", "no" };
+		return (struct web_fault){ 503, "too many requests are in progress", "no" };
 	case WIRE_VN_RESULT_BAD:
 		if (c->keyed)
 			return (struct web_fault){
@@ -77,12 +117,13 @@ static struct web_fault fault_of(const struct http_call *c, enum wire_vn_result 
 			};
 		return (struct web_fault){ 400, "the request cannot be ordered", "no" };
 	case WIRE_VN_RESULT_NO_GROUP:
-		return (struct web_fault){ 404, "no replica of that virtual node is here", "no" };
+		return (struct web_fault){ 404, VNODED_NOT_FOUND, "no" };
 	case WIRE_VN_RESULT_CHANGES:
-		return (struct web_fault){ 405, "the operation is not said to change nothing",
-					   "no" };
+		return (struct web_fault){ 405, "the operation is not declared read-only", "no" };
 	default:
-		return (struct web_fault){ 504, "nobody knows whether it was done", "unknown" };
+		return (struct web_fault){
+			504, "the outcome is unknown: the request may have been executed", "unknown"
+		};
 	}
 }
 
@@ -93,6 +134,9 @@ static bool key_kept(const struct http_call *c, const struct replica *r, uint64_
 
 static void answered(void *ctx, const struct wire_vn_answer *a)
 {
+	static const struct web_fault too_old = {
+		501, "this method, or a body over 64 KiB, needs all replicas to be upgraded", "no"
+	};
 	struct http_call *c = ctx;
 	struct web_fault f;
 
@@ -102,7 +146,8 @@ static void answered(void *ctx, const struct wire_vn_answer *a)
 		return;
 	}
 	c->s->counters.failed++;
-	f = fault_of(c, a->result);
+	f = a->result == WIRE_VN_RESULT_BAD && a->error == EPROTO ? too_old :
+								    fault_of(c, a->result);
 	if (f.status == 503 || (f.status == 504 && c->keyed &&
 				key_kept(c, replica_by_id(c->s->d, c->group), c->index)))
 		c->reply.retry = RETRY_S;
@@ -130,38 +175,91 @@ static void refuse(struct http_call *c, const struct web_fault *f)
 	say_fault(c, f);
 }
 
-static void ask(struct http_call *c, const struct web_call *w, const char *who)
+/* Return: the encoded vh-http, valid until the next call. */
+static struct bytes head_of(const struct http_call *c, const struct web_request *request,
+			    const struct web_call *w, const char *who)
 {
+	struct wire_vh_http m = { .method = bytes_str(request->method),
+				  .path = w->path,
+				  .query = w->query,
+				  .has_query = w->has_query,
+				  .headers = request->headers,
+				  .user = bytes_str(who),
+				  .has_user = *who && !c->copy,
+				  .long_path = w->long_path };
+	static uint8_t room[WIRE_VH_HTTP_MAX];
+	struct buf b = buf_of(room, sizeof(room));
+
+	xassert(!wire_vh_http_encode(&m, &b));
+	return buf_bytes(&b);
+}
+
+/* That of a plain POST is the one that libxos computes for the same call. */
+static uint64_t print_of(const struct web_request *request, const struct web_call *w)
+{
+	uint64_t print = order_print(w->operation, w->args);
+
+	if (request->verb == WEB_POST && !w->query.len && !w->long_path)
+		return print;
+	return (print ^ order_print(bytes_str(request->method), request->target)) | 1;
+}
+
+/* Return: false if the request has been refused. */
+static bool locate(struct http_call *c, const struct web_call *w, struct call_request *q)
+{
+	static const struct web_fault no_operation = { 404, "the name of the operation is too long",
+						       "no" };
+	static const struct web_fault not_here = { 404, "no replica of that virtual node is here",
+						   "no" };
 	struct replica *r = replica_by_name(c->s->d, w->name);
+	struct web_fault starting = fault_of(c, WIRE_VN_RESULT_NOT_LEADER);
+
+	c->group = q->group = r ? r->id : 0;
+	if (w->operation.len > WIRE_VH_OP_MAX) {
+		refuse(c, &no_operation);
+	} else if (r) {
+		return true;
+	} else if (replica_unnamed(c->s->d)) {
+		c->reply.retry = RETRY_S;
+		refuse(c, &starting);
+	} else if (c->copy || !place_name_valid(w->name)) {
+		/* Anyone can reach a distributed server, so it serves only local replicas. */
+		refuse(c, &not_here);
+	} else {
+		q->name = w->name;
+		return true;
+	}
+	return false;
+}
+
+static void ask(struct http_call *c, const struct web_request *request, const struct web_call *w,
+		const char *who)
+{
 	struct call_request q = { .kind = w->read_only ? CALL_READ : CALL_REQUEST,
 				  .operation = w->operation,
-				  .args = w->args };
-	struct web_fault none = fault_of(c, WIRE_VN_RESULT_NO_GROUP);
+				  .args = w->args,
+				  .extended = !w->read_only &&
+					      (request->verb != WEB_POST || w->long_path) };
+	struct web_fault unknown = fault_of(c, WIRE_VN_RESULT_UNKNOWN);
+	struct replica *r;
 
-	if (!r && replica_unnamed(c->s->d)) {
-		c->reply.retry = RETRY_S;
-		none = fault_of(c, WIRE_VN_RESULT_NOT_LEADER);
-	}
-	if (!r || w->operation.len > WIRE_VH_OP_MAX) {
-		refuse(c, &none);
+	if (!locate(c, w, &q))
 		return;
-	}
-	q.group = r->id;
+	r = replica_by_id(c->s->d, q.group);
 	if (c->keyed) {
 		c->s->counters.keyed++;
-		c->group = r->id;
-		c->index = replica_applied(r);
+		c->index = r ? replica_applied(r) : 0;
 		q.session = order_key(bytes_str(who), w->key);
-		q.number = order_print(w->operation, w->args);
+		q.number = print_of(request, w);
 	} else if (c->copy && !w->read_only) {
 		if (c->copy->index && !key_kept(c, r, c->copy->index)) {
-			none = fault_of(c, WIRE_VN_RESULT_UNKNOWN);
-			refuse(c, &none);
+			refuse(c, &unknown);
 			return;
 		}
 		q.session = copy_key(c->copy);
-		q.number = order_print(w->operation, w->args);
+		q.number = print_of(request, w);
 	}
+	q.http = head_of(c, request, w, who);
 	c->call = call_begin(c->s->d, &q, answered, c);
 }
 
@@ -181,7 +279,8 @@ uint64_t http_call_index(struct http_call *c, const struct web_request *q)
 void http_call_lost(struct http_call *c)
 {
 	static const struct web_fault f = {
-		503, "the machine that had the connection died before it began the request", "no"
+		503, "the server that had the connection failed before it executed the request",
+		"no"
 	};
 
 	c->s->counters.lost++;
@@ -203,6 +302,8 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	good = web_call_of(q, who && !*who, &room, &w, &f);
 	c->reply =
 		(struct web_reply){ .form = w.form, .keep = q->keep, .bare = q->verb == WEB_HEAD };
+	if (good && bytes_eq(w.operation, bytes_str("wsdl")))
+		c->reply.type = "text/xml; charset=utf-8";
 	c->keyed = good && !w.read_only && w.key.len;
 	if (!who) {
 		c->s->counters.anonymous++;
@@ -210,7 +311,7 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	} else if (!good) {
 		refuse(c, &f);
 	} else {
-		ask(c, &w, who);
+		ask(c, q, &w, who);
 	}
 }
 

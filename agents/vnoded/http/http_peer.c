@@ -38,6 +38,7 @@
  * @whole: a request has come that waits for its copy
  * @in: what was read and not taken yet
  * @in_len: bytes of it
+ * @taken: bytes of the present request that the reader has
  * @out: what is to be sent; from the heap
  * @out_at: bytes sent
  * @out_len: bytes there are
@@ -66,6 +67,7 @@ struct http_peer {
 	bool whole;
 	uint8_t in[HTTP_AHEAD_MAX];
 	size_t in_len;
+	size_t taken;
 	uint8_t *out;
 	size_t out_at;
 	size_t out_len;
@@ -91,6 +93,8 @@ static void peer_free(struct http_peer *p)
 	web_reader_free(p->reader);
 	cds_list_del(&p->node);
 	p->s->peer_count--;
+	p->s->buffered_in -= p->taken;
+	p->s->buffered_out -= p->out_cap;
 	free(p->out);
 	free(p);
 }
@@ -136,7 +140,7 @@ static void peer_late(void *ctx)
 
 	++*p->late;
 	if (p->late == &p->s->counters.handshake_late)
-		say_refused(p->s, &p->from, "the handshake of a client of HTTP took too long");
+		say_refused(p->s, &p->from, "the TLS handshake of an HTTP client took too long");
 	peer_gone(p);
 }
 
@@ -163,6 +167,7 @@ static int out_add(struct http_peer *p, struct bytes data)
 		if (!out)
 			return -ENOMEM;
 		p->out = out;
+		p->s->buffered_out += cap - p->out_cap;
 		p->out_cap = cap;
 	}
 	memcpy(p->out + p->out_len, data.data, data.len);
@@ -198,6 +203,7 @@ static void peer_flush(struct http_peer *p)
 	if (p->out_cap > READ_SIZE) {
 		free(p->out);
 		p->out = NULL;
+		p->s->buffered_out -= p->out_cap;
 		p->out_cap = 0;
 	}
 }
@@ -264,9 +270,34 @@ static void peer_ask(void *ctx)
 	p->whole = false;
 	http_call_begin(&p->call, web_request(p->reader), peer_who(p));
 	web_next(p->reader);
+	p->s->buffered_in -= p->taken;
+	p->taken = 0;
 	/* It may be read again. */
 	if (p->copy)
 		peer_wake(p);
+}
+
+/* Return: true if the request is refused because of the memory that it needs. */
+static bool peer_overloads(struct http_peer *p, size_t used)
+{
+	static const struct web_fault full = { 503,
+					       "too many long requests or replies are in progress",
+					       "no" };
+	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
+	bool is_long = p->taken + used > WIRE_VH_ARGS_MAX + WEB_HEAD_MAX;
+
+	p->taken += used;
+	p->s->buffered_in += used;
+	if (is_long && !peer_who(p)) {
+		http_call_bad(&p->call, &nobody);
+		return true;
+	}
+	if (p->s->buffered_out <= HTTP_BUFFERED_MAX &&
+	    (!is_long || p->s->buffered_in <= HTTP_BUFFERED_MAX))
+		return false;
+	p->s->counters.buffers_full++;
+	http_call_bad(&p->call, &full);
+	return true;
 }
 
 static void peer_take(struct http_peer *p, struct bytes data, size_t *used)
@@ -278,6 +309,8 @@ static void peer_take(struct http_peer *p, struct bytes data, size_t *used)
 	if (p->copy)
 		http_copy_input(p->copy, bytes_of(data.data, *used));
 	quota_spend(&p->s->users, p->user, state == WEB_READY, *used);
+	if (state != WEB_BAD && peer_overloads(p, *used))
+		return;
 	switch (state) {
 	case WEB_MORE:
 		if (!begun)
@@ -289,7 +322,7 @@ static void peer_take(struct http_peer *p, struct bytes data, size_t *used)
 		env_timer_cancel(env_of(p), &p->timer);
 		p->asking = true;
 		if (!peer_who(p))
-			say_refused(p->s, &p->from, "a client of HTTP without a certificate");
+			say_refused(p->s, &p->from, "an HTTP client without a certificate");
 		p->whole = true;
 		if (!p->copy)
 			peer_ask(p);
@@ -495,10 +528,10 @@ static struct http_peer *peer_new(struct http_server *s, const struct xos_addr *
 		p = calloc(1, sizeof(*p));
 	if (!p && s->peer_count == s->clients_max) {
 		s->counters.clients_full++;
-		say_refused(s, from, "there are too many clients of HTTP");
+		say_refused(s, from, "too many HTTP connections; raise [http] clients");
 	}
 	if (p)
-		p->reader = web_reader_new(WIRE_VH_ARGS_MAX);
+		p->reader = web_reader_new(WIRE_VH_BODY_MAX);
 	if (!p || !p->reader) {
 		free(p);
 		return NULL;

@@ -143,9 +143,19 @@ bool vnode_admit(struct vnode *v)
 	return true;
 }
 
-bool vnode_read_only(const struct vnode *v, struct bytes operation)
+bool vnode_read_only(const struct vnode *v, struct bytes operation, bool get)
 {
 	return false;
+}
+
+bool vnode_keyed(const struct vnode *v)
+{
+	return true;
+}
+
+const struct vnode_about *vnode_about(const struct vnode *v)
+{
+	return NULL;
 }
 
 bool vnode_described(const struct vnode *v)
@@ -153,12 +163,12 @@ bool vnode_described(const struct vnode *v)
 	return true;
 }
 
-bool vnode_reads(const struct vnode *v, struct bytes operation)
+bool vnode_reads(const struct vnode *v, struct bytes operation, bool get)
 {
 	return false;
 }
 
-bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation)
+bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation, bool get)
 {
 	return false;
 }
@@ -172,6 +182,16 @@ struct replica *replica_by_id(struct vnoded *d, uint64_t id)
 	return &w.r;
 }
 
+bool replica_current(const struct replica *r)
+{
+	return true;
+}
+
+bool replica_propose(struct replica *r, struct bytes entry, enum order_room room)
+{
+	return false;
+}
+
 uint64_t replica_applied(const struct replica *r)
 {
 	return w.applied;
@@ -180,6 +200,16 @@ uint64_t replica_applied(const struct replica *r)
 struct place *place_by_group(struct vnoded *d, uint64_t group)
 {
 	return NULL;
+}
+
+struct place *place_by_name(struct vnoded *d, struct bytes name)
+{
+	return NULL;
+}
+
+uint32_t place_ask(struct vnoded *d, struct bytes name)
+{
+	return 0;
 }
 
 void place_forget(struct vnoded *d, struct place *p)

@@ -5,15 +5,19 @@
  *
  *   sql STATEMENTS     answers rows, a line each, columns separated by tabs
  *   query STATEMENT    the same for one statement that changes nothing
+ *   execute, query, request JSON
+ *                      statements with parameters and JSON results (sqlite/json.c)
+ *   load DUMP          runs the output of ".dump", or takes a database file
+ *   backup             answers the database file
  *
- * The configuration text "foreign_keys=on" enforces foreign keys.
+ * The configuration text "foreign_keys=on" enforces foreign keys from the start.
  *
- * All clients share one connection, and a snapshot holds only the database. So
- * a request is one transaction, and whatever would outlive it in the connection
- * (an open transaction, a setting, a temporary table, an attached database) is
- * refused.
+ * All clients share one connection, and a snapshot holds only the database and two
+ * settings. So a request is one transaction, and whatever else would outlive it in
+ * the connection (an open transaction, a setting, a temporary table, an attached
+ * database) is refused.
  *
- * Links: -lsqlite3
+ * Links: -lsqlite3 -ljansson
  */
 #define SQLITE_ENABLE_PREUPDATE_HOOK
 #include <errno.h>
@@ -22,30 +26,34 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <xos_vnode.h>
-
-#pragma weak xos_vnode_revision
+#include "sqlite/sample.h"
 
 /**
  * struct request - the request that holds the connection
  * @query: it must change nothing
+ * @loading: it loads a dump
  * @checked: the statement being prepared is the client's
  * @begun: the client's BEGIN has had no COMMIT yet
  * @verb: "BEGIN", "COMMIT" or "ROLLBACK" if the statement is one of these
  * @refusal: why the statement is not allowed
+ * @settings: what the statement sets them to
+ * @error: why the transaction failed
  * @changes_before: sqlite3_total_changes64() at its start
  */
 struct request {
 	bool query;
+	bool loading;
 	bool checked;
 	bool begun;
 	const char *verb;
 	const char *refusal;
+	unsigned int settings;
+	char error[512];
 	sqlite3_int64 changes_before;
 };
 
-static sqlite3 *db;
-static bool foreign_keys;
+sqlite3 *db;
+static unsigned int configured;
 /* Both are guarded by the mutex of the connection. */
 static struct request current;
 static bool unchecked_ran;
@@ -82,23 +90,33 @@ static const char *check_pragma(const char *name, const char *value)
 		"index_xinfo",	     "integrity_check",	 "quick_check", "table_info",
 		"table_list",	     "table_xinfo",	 NULL
 	};
-	static const char *const readable[] = { "application_id", "data_version",   "encoding",
-						"foreign_keys",	  "freelist_count", "page_count",
-						"page_size",	  "user_version",   NULL };
+	static const char *const readable[] = { "application_id", "data_version",
+						"encoding",	  "foreign_keys",
+						"freelist_count", "page_count",
+						"page_size",	  "recursive_triggers",
+						"user_version",	  NULL };
 	/* These are stored in the database, or end with the transaction. */
 	static const char *const writable[] = { "application_id", "defer_foreign_keys",
 						"user_version", NULL };
-	static const char *const on[] = { "1", "on", "true", "yes", NULL };
-	static const char *const off[] = { "0", "off", "false", "no", NULL };
 
 	if (listed(inspect, name) || (!value && listed(readable, name)) ||
-	    (!current.query && listed(writable, name)))
+	    (!current.query && listed(writable, name)) ||
+	    (current.loading && !sqlite3_stricmp(name, "writable_schema")))
 		return NULL;
-	if (sqlite3_stricmp(name, "foreign_keys"))
-		return "this PRAGMA is not supported: all clients share the connection";
-	if (listed(foreign_keys ? on : off, value))
-		return NULL;
-	return "foreign_keys is fixed: create the virtual node with or without config foreign_keys=on";
+	return "this PRAGMA is not supported: all clients share the connection";
+}
+
+/* SQLite ignores foreign_keys in a transaction. Return: false if this is no such setting. */
+static bool take_setting(const char *name, const char *value)
+{
+	static const char *const on[] = { "1", "on", "true", "yes", NULL };
+	static const char *const off[] = { "0", "off", "false", "no", NULL };
+	unsigned int bit = setting_named(name);
+
+	if (!bit || !value || current.query || !(listed(on, value) || listed(off, value)))
+		return false;
+	current.settings = listed(on, value) ? current.settings | bit : current.settings & ~bit;
+	return true;
 }
 
 static const char *check(int action, const char *a, const char *b, const char *schema)
@@ -128,8 +146,11 @@ static const char *check(int action, const char *a, const char *b, const char *s
 static int authorize(void *ctx, int action, const char *a, const char *b, const char *schema,
 		     const char *trigger)
 {
-	const char *refusal = current.checked ? check(action, a, b, schema) : NULL;
+	const char *refusal;
 
+	if (current.checked && action == SQLITE_PRAGMA && take_setting(a, b))
+		return SQLITE_IGNORE;
+	refusal = current.checked ? check(action, a, b, schema) : NULL;
 	if (refusal) {
 		current.refusal = refusal;
 		return SQLITE_DENY;
@@ -159,26 +180,26 @@ static int start(void **state, const char *config)
 	int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_FULLMUTEX;
 	int text = SQLITE_UTF8 | SQLITE_INNOCUOUS;
 
-	foreign_keys = !sqlite3_stricmp(config, "foreign_keys=on");
+	configured = sqlite3_stricmp(config, "foreign_keys=on") ? 0 : SETTING_FOREIGN_KEYS;
 	if (sqlite3_open_v2(":memory:", &db, flags, NULL) ||
-	    sqlite3_db_config(db, SQLITE_DBCONFIG_ENABLE_FKEY, foreign_keys, NULL) ||
 	    sqlite3_set_authorizer(db, authorize, NULL) ||
 	    sqlite3_create_function(db, "changes", 0, text, NULL, changes, NULL, NULL) ||
 	    sqlite3_create_function(db, "total_changes", 0, text, NULL, total_changes, NULL, NULL))
 		return -EIO;
+	settings_start(configured);
 	sqlite3_preupdate_hook(db, digest_row, NULL);
 	return 0;
 }
 
 /* --- requests -------------------------------------------------------------------------- */
 
-static int refuse(int err, const char *why)
+int refuse(int err, const char *why)
 {
-	xos_vnode_reply(why, strlen(why));
+	sqlite3_snprintf(sizeof(current.error), current.error, "%s", why);
 	return err;
 }
 
-static int failed(void)
+int failed(void)
 {
 	return refuse(current.refusal && current.query ? EROFS : EINVAL,
 		      current.refusal ? current.refusal : sqlite3_errmsg(db));
@@ -191,8 +212,7 @@ static int column(const char *value, bool last)
 	return xos_vnode_reply(value, strlen(value)) || xos_vnode_reply(last ? "\n" : "\t", 1);
 }
 
-/* Run statements of the service's own. */
-static int own(const char *text)
+int own(const char *text)
 {
 	bool checked = current.checked;
 	int code;
@@ -217,17 +237,15 @@ static int transaction(char verb)
 				 "ROLLBACK TO xos_client; RELEASE xos_client");
 }
 
-static int step(sqlite3_stmt *stmt)
+static int step_as_text(sqlite3_stmt *stmt, void *ctx)
 {
 	int code, n;
 
-	if (current.verb && !sqlite3_stmt_isexplain(stmt))
-		return transaction(current.verb[0]);
 	while ((code = sqlite3_step(stmt)) == SQLITE_ROW) {
 		n = sqlite3_column_count(stmt);
 		for (int i = 0; i < n; i++) {
 			if (column((const char *)sqlite3_column_text(stmt, i), i + 1 == n))
-				return EINVAL;
+				return refuse(EINVAL, "the result is too long");
 		}
 	}
 	return code == SQLITE_DONE ? 0 : failed();
@@ -238,29 +256,31 @@ static const char *skip_blanks(const char *text)
 	return text + strspn(text, " \t\r\n;");
 }
 
-static int statements(const char *text)
+int statements(const char *text, step_fn step, void *ctx)
 {
 	sqlite3_stmt *stmt;
 	int err = 0;
 
 	while (!err && *text) {
 		current.verb = current.refusal = NULL;
+		current.settings = settings_get();
 		if (sqlite3_prepare_v2(db, text, -1, &stmt, &text))
 			return failed();
 		if (stmt && current.query && (!sqlite3_stmt_readonly(stmt) || *skip_blanks(text)))
 			err = refuse(EROFS, "a query is one statement that changes nothing");
+		else if (stmt && current.verb && !sqlite3_stmt_isexplain(stmt))
+			err = transaction(current.verb[0]);
 		else if (stmt)
-			err = step(stmt);
+			err = step(stmt, ctx);
 		sqlite3_finalize(stmt);
+		settings_set(current.settings);
 	}
-	if (!err && current.begun)
-		err = refuse(EINVAL,
-			     "BEGIN without COMMIT: send the whole transaction in one request");
 	return err;
 }
 
-static int in_transaction(const char *text)
+int in_transaction(int (*fn)(void *ctx), void *ctx)
 {
+	unsigned int settings = settings_get();
 	/* What revision 1 left open was acknowledged. A read must leave it as it is. */
 	bool inherited = !sqlite3_get_autocommit(db);
 	int err = own(inherited ? "SAVEPOINT xos_request" : "BEGIN");
@@ -268,7 +288,11 @@ static int in_transaction(const char *text)
 	if (err)
 		return err;
 	current.checked = true;
-	err = statements(text);
+	current.begun = false;
+	err = fn(ctx);
+	if (!err && current.begun)
+		err = refuse(EINVAL,
+			     "BEGIN without COMMIT: send the whole transaction in one request");
 	current.checked = false;
 	current.refusal = NULL;
 	if (!err && !current.query)
@@ -276,10 +300,20 @@ static int in_transaction(const char *text)
 	/* A query is rolled back too: a function of a virtual table may have written. */
 	if (!sqlite3_get_autocommit(db))
 		own(inherited ? "ROLLBACK TO xos_request; RELEASE xos_request" : "ROLLBACK");
+	/* A dump turns foreign keys off, and may write the schema. */
+	if (err || current.loading)
+		settings_set(settings);
+	if (current.loading)
+		sqlite3_exec(db, "PRAGMA writable_schema=RESET", NULL, NULL, NULL);
 	return err;
 }
 
-static bool is_vacuum(const char *text)
+const char *last_error(void)
+{
+	return current.error;
+}
+
+bool is_vacuum(const char *text)
 {
 	text = skip_blanks(text);
 	return !sqlite3_strnicmp(text, "VACUUM", 6) && !*skip_blanks(text + 6);
@@ -291,10 +325,35 @@ static void leave_unchecked(void)
 	unchecked_ran = false;
 	if (!sqlite3_get_autocommit(db) && sqlite3_exec(db, "COMMIT", NULL, NULL, NULL))
 		sqlite3_exec(db, "ROLLBACK", NULL, NULL, NULL);
-	sqlite3_db_config(db, SQLITE_DBCONFIG_ENABLE_FKEY, foreign_keys, NULL);
+	settings_set(configured);
 }
 
-static int sql(const char *text, bool query)
+static int text_statements(void *text)
+{
+	return statements(text, step_as_text, NULL);
+}
+
+/* VACUUM is atomic by itself, and cannot run in a transaction. */
+int vacuum(void)
+{
+	return own("VACUUM");
+}
+
+static int dispatch(const struct xos_vnode_request *r, char *text)
+{
+	const char *op = r->operation;
+
+	if (!strcmp(op, "backup"))
+		return state_backup();
+	if (current.loading && state_is_file(text, r->len))
+		return state_load(text, r->len);
+	if (!strcmp(op, "execute") || !strcmp(op, "request") ||
+	    (current.query && json_wanted(r, text)))
+		return json_request(r, text);
+	return !current.query && is_vacuum(text) ? vacuum() : in_transaction(text_statements, text);
+}
+
+static int sql(const struct xos_vnode_request *r, char *text, bool query)
 {
 	sqlite3_int64 rowid;
 	int err;
@@ -306,9 +365,12 @@ static int sql(const char *text, bool query)
 	/* random numbers of a request come from the request, not from those before it */
 	sqlite3_randomness(0, NULL);
 	sqlite3_set_last_insert_rowid(db, 0);
-	current = (struct request){ .query = query, .changes_before = sqlite3_total_changes64(db) };
-	/* VACUUM is atomic by itself, and cannot run in a transaction. */
-	err = !query && is_vacuum(text) ? own("VACUUM") : in_transaction(text);
+	current = (struct request){ .query = query,
+				    .loading = !strcmp(r->operation, "load"),
+				    .changes_before = sqlite3_total_changes64(db) };
+	err = dispatch(r, text);
+	if (err)
+		xos_vnode_reply(current.error, strlen(current.error));
 	current = (struct request){ .query = false };
 	sqlite3_set_last_insert_rowid(db, rowid);
 	sqlite3_mutex_leave(sqlite3_db_mutex(db));
@@ -361,64 +423,32 @@ static int unchecked_sql(const char *text, bool query)
 
 static int invoke(void *state, const struct xos_vnode_request *r)
 {
-	bool query = !strcmp(r->operation, "query");
+	static const char *const later[] = { "execute", "request", "load", "backup", NULL };
+	static const char *const methods[] = { "GET", "HEAD", "POST", NULL };
+	bool query = !strcmp(r->operation, "query") || !strcmp(r->operation, "backup");
+	bool checked = xos_vnode_revision() > 1;
 	char *text;
 	int err;
 
-	if (!query && strcmp(r->operation, "sql"))
+	if (strcmp(r->operation, "query") && strcmp(r->operation, "sql") &&
+	    !(checked && listed(later, r->operation)))
 		return ENOSYS;
+	if (r->http && !listed(methods, r->http->method)) {
+		xos_vnode_set_status(405);
+		return EOPNOTSUPP;
+	}
 	text = malloc(r->len + 1);
 	if (!text)
 		return ENOMEM;
 	if (r->len)
 		memcpy(text, r->args, r->len);
 	text[r->len] = '\0';
-	if (xos_vnode_revision && xos_vnode_revision() > 1)
-		err = sql(text, query);
+	if (checked)
+		err = sql(r, text, query);
 	else
 		err = unchecked_sql(text, query);
 	free(text);
 	return err;
-}
-
-static int snapshot(void *state, xos_vnode_write_fn write, void *ctx)
-{
-	sqlite3_int64 size;
-	unsigned char *image = sqlite3_serialize(db, "main", &size, 0);
-	int err;
-
-	/* A database that was never written to has no pages. */
-	if (!image)
-		return size ? -ENOMEM : 0;
-	err = write(ctx, image, (size_t)size);
-	sqlite3_free(image);
-	return err;
-}
-
-static int restore(void *state, xos_vnode_read_fn read, void *ctx)
-{
-	unsigned int flags = SQLITE_DESERIALIZE_FREEONCLOSE | SQLITE_DESERIALIZE_RESIZEABLE;
-	size_t have = 0, cap = 1 << 20;
-	unsigned char *image = sqlite3_malloc64(cap), *more;
-	long n;
-
-	while (image && (n = read(ctx, image + have, cap - have)) > 0) {
-		have += (size_t)n;
-		if (have < cap)
-			continue;
-		more = sqlite3_realloc64(image, cap * 2);
-		if (!more)
-			sqlite3_free(image);
-		image = more;
-		cap *= 2;
-	}
-	if (!image)
-		return -ENOMEM;
-	if (sqlite3_deserialize(db, "main", image, (sqlite3_int64)have, (sqlite3_int64)cap, flags))
-		return -EBADMSG;
-	/* The default of 1 GiB would apply only at the replicas that restored a snapshot. */
-	sqlite3_file_control(db, "main", SQLITE_FCNTL_SIZE_LIMIT, &(sqlite3_int64){ INT64_MAX });
-	return 0;
 }
 
 static void stop(void *state)
@@ -428,6 +458,7 @@ static void stop(void *state)
 
 static const struct xos_vnode_operation operations[] = {
 	{ "query", XOS_VNODE_READ_ONLY },
+	{ "backup", XOS_VNODE_READ_ONLY },
 	{ NULL, 0 },
 };
 
@@ -436,8 +467,10 @@ const struct xos_vnode_service xos_vnode_service = {
 	.name = "sqlite",
 	.start = start,
 	.invoke = invoke,
-	.snapshot = snapshot,
-	.restore = restore,
+	.snapshot = state_snapshot,
+	.restore = state_restore,
 	.stop = stop,
 	.operations = operations,
+	.flags = XOS_VNODE_HTTP,
+	.fingerprint = state_fingerprint,
 };

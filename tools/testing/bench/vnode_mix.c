@@ -207,7 +207,7 @@ static uint64_t run_host(char **argv, const char *operation, uint32_t kind)
 	struct process_ends ends;
 	uint64_t took;
 
-	xassert(h && !process_start(argv[1], &ends) && !process_attach(&h->p, &ends));
+	xassert(h && !process_start(argv[1], false, &ends) && !process_attach(&h->p, &ends));
 	SEND(h, vh_begin, .path = bytes_str(argv[2]), .scheduler = kind, .leader = true);
 	while (!h->ready)
 		pump(h);

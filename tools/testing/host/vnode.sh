@@ -30,7 +30,7 @@ is "$("$bin/vnoded" --config "$d/1/conf" --check-config)" "$d/1/conf: good" "a g
 for i in 1 2 3; do start $i; done
 run_ok "a virtual node is made" create counter vn-counter.so time-max 1500 scheduler "$scheduler" policy "$policy"
 run_ok "it gets a leader" wait_until 30 ready counter
-run_fail_with 'there is one of that name' "a second one of its name is refused" create counter vn-bank.so
+run_fail_with 'of that name exists' "a second one of its name is refused" create counter vn-bank.so
 run_fail_with 'no replica of that virtual node' "one that there is not cannot be called" ctl 2 vnode call none get
 is "$(ctl 1 vnode call counter add 5; ctl 2 vnode call counter add 6; ctl 3 vnode call counter get)" \
 	"$(printf '5 1\n11 2\n11 2')" "each of the three serves"
@@ -63,7 +63,7 @@ is "$(ctl 2 -j vnode advise queue | jq -r '.[] | select(.scheduler == "pds") | .
 # Software that nobody wrote for this: a library with a mutex of its own.
 run_ok "a key-value store is made" create store vn-tokyo.so
 run_ok "and gets a leader" wait_until 30 ready store
-run_fail_with 'done no requests here' "which scheduler suits it is not known yet" ctl 1 vnode advise store
+run_fail_with 'executed no requests' "which scheduler suits it is not known yet" ctl 1 vnode advise store
 is "$(ctl 1 vnode call store put 'b 2' && ctl 2 vnode call store add 'a 5' && ctl 3 vnode call store range '')" \
 	"$(printf '5\na 5\nb 2')" "and keeps keys in order, at each replica"
 

@@ -40,7 +40,7 @@ run_fail_with 'not a whole backup' "a file that is cut off is refused" ctl 4 vno
 cmp -s "$d/file" "$d/changed" && { head -c 300 "$d/file"; printf y; tail -c +302 "$d/file"; } >"$d/changed"
 run_fail_with 'not a whole backup' "one in which a byte differs, too" ctl 4 vnode restore counter "$d/changed"
 run_fail_with 'is a backup of counter' "another name is refused" ctl 4 vnode restore other "$d/file"
-run_fail_with 'there is one of that name' "and where the virtual node is" ctl 1 vnode restore counter "$d/file"
+run_fail_with 'of that name exists' "and where the virtual node is" ctl 1 vnode restore counter "$d/file"
 
 # Elsewhere it is another virtual node, with the state of that moment.
 run_ok "it is made anew elsewhere" ctl 4 vnode restore counter "$d/file"

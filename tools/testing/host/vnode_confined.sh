@@ -69,5 +69,5 @@ is "$(nosy read /usr/lib/os-release)" "done" "which answers"
 
 # Without its keeper it cannot go on.
 kill -9 "$keeper"
-run_ok "without its keeper vnoded ends" wait_until 10 grep -q 'the keeper of services died' "$d/1/log"
+run_ok "without its keeper vnoded ends" wait_until 10 grep -q '(vnoded-keeper) died' "$d/1/log"
 run_ok "and the services with it" wait_until 10 eval "! kill -0 $host 2>/dev/null"

@@ -87,14 +87,14 @@ is "$(status "$other" /counter/none)" 405 "whatever it asks for"
 is "$(status 1 /counter/crash -d '' -D "$d/head") $(said xos-executed)" "500 unknown" "a request that crashes the service"
 is "$(web 2 /counter/get)" "11 4" "harms nothing"
 before=$(count 1 malformed)
-is "$(raw 1 'PUT /counter/add HTTP/1.1\r\nHost: h\r\n\r\n' | head -1)" "HTTP/1.1 501 Not Implemented" "another method"
+is "$(raw 1 'TRACE /counter/add HTTP/1.1\r\nHost: h\r\n\r\n' | head -1)" "HTTP/1.1 501 Not Implemented" "another method"
 is "$(raw 1 'junk\r\n\r\n' | head -1)" "HTTP/1.1 400 Bad Request" "what is no HTTP"
 is "$(count 1 malformed)" $((before + 2)) "is counted"
 is "$(status 1 /counter/get -H 'Origin: http://evil.example')" 403 "pages of browsers are refused"
 is "$(status 1 /counter/get -H 'Host: evil.example')" 403 "also those that made a name for this machine"
 
 # --- limits -------------------------------------------------------------------------------
-head -c 65537 /dev/zero >"$d/large"
+head -c 16777217 /dev/zero >"$d/large"
 is "$(status 1 /queue/put --data-binary "@$d/large")" 413 "a longer body is refused"
 is "$(status 1 /queue/put --data-binary "@$d/large" -H 'Transfer-Encoding: chunked')" 413 "in chunks, too"
 is "$(status 1 "/queue/$(head -c 8200 /dev/zero | tr '\0' x)")" 414 "a longer target"

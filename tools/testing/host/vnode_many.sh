@@ -21,7 +21,7 @@ each() { # function
 	local n
 	for n in $(seq $groups); do "$1" "$n" || return 1; done
 }
-made() { create "v$1" vn-counter.so; }
+made() { create "v$1" vn-counter.so nowait; }
 adds() { ctl 1 vnode call "v$1" add "$1" >"$d/out"; }
 has_sum() { [ "$(ctl 2 vnode call "v$1" get)" = "$1 1" ]; }
 all_led() { # seen at, not by

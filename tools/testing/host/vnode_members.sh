@@ -35,8 +35,8 @@ for c in $(seq $clients); do
 	working+=($!)
 done
 replica() { ctl "${at:-1}" -w 60000 vnode replica "$@"; }
-run_fail_with 'does not answer' "a node that is not there is refused" replica add counter "127.53.$NET.99"
-run_fail_with 'does not answer' "nor is one taken that has other peers" replica add counter "$(address 5)"
+run_fail_with 'does not respond' "a node that is not there is refused" replica add counter "127.53.$NET.99"
+run_fail_with 'does not respond' "nor is one taken that has other peers" replica add counter "$(address 5)"
 run_ok "which its log says" grep -q 'node n[1-3] is not among the peers of this agent' "$d/5/log"
 kill -TERM "${pids[5]}"
 wait "${pids[5]}"
@@ -59,7 +59,7 @@ is "$(field "$(leads counter)" counter voters)" 4 "there are as many as before"
 start $victim
 run_fail_with 'old replica' "the one that came back does not become a member again" \
 	replica add counter "$(address $victim)"
-run_fail_with 'no member any more' "nor does it delete those that are" ctl $victim vnode delete counter
+run_fail_with 'no longer a member' "nor does it delete those that are" ctl $victim vnode delete counter
 run_ok "it is deleted" ctl $victim vnode delete counter here
 audited() { grep -hqE "audit: user $(id -u), process [0-9]+: $1\$" "$d/$2/log"; }
 run_ok "the log says who did that" audited 'delete the replica of virtual node counter' "$victim"
@@ -99,7 +99,7 @@ holders() { for i in $(seq $NODES); do [ -z "$(field "$i" counter host)" ] || ec
 down=$(holders | grep -vx $at | head -1)
 kill -KILL "${pids[$down]}"
 wait "${pids[$down]}" 2>"$d/out"
-run_fail_with "do not answer.* .*$(address "$down"):7430" "the virtual node is deleted, but for the replica that is down" \
+run_fail_with "do not respond.* .*$(address "$down"):7430" "the virtual node is deleted, but for the replica that is down" \
 	ctl $at vnode delete counter
 start "$down"
 last() { [ "$(holders)" = "$down" ]; }

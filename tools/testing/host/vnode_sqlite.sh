@@ -8,8 +8,10 @@
 
 NODES=3 NET=75 adds=0
 . "$(dirname "$0")/lib/vnode.sh"
+for i in 1 2 3; do echo "heartbeat-ms = 250" >>"$d/$i/conf"; done
+printf '%s\n' '[http]' "listen = $(address 1)" 'port = 7480' >>"$d/1/conf"
 for i in 1 2 3; do start $i; done
-create_ready db vn-sqlite.so config foreign_keys=on
+create_ready db vn-sqlite.so time-max 60000 config foreign_keys=on
 sql() { once 1 db sql "$1"; }
 rows() { read_all db query 'SELECT group_concat(v) FROM t'; }
 restart_from_snapshots() {
@@ -37,7 +39,7 @@ done <<-'SQL'
 	no such savepoint|ROLLBACK TO s
 	FOREIGN KEY|INSERT INTO child VALUES(7)
 	FOREIGN KEY|PRAGMA defer_foreign_keys=ON; INSERT INTO child VALUES(7)
-	foreign_keys is fixed|PRAGMA foreign_keys=OFF
+	syntax error|PRAGMA foreign_keys=OFF; SELEC 1
 	PRAGMA is not supported|PRAGMA query_only=ON
 	PRAGMA is not supported|PRAGMA case_sensitive_like=ON
 	ATTACH|ATTACH ':memory:' AS other
@@ -68,5 +70,42 @@ holds "all replicas restart from snapshots" restart_from_snapshots
 is "$(rows) $(read_all db query 'PRAGMA user_version') $(read_all db query "SELECT v FROM f('b')")" \
 	"1,2,3,4 5 a b" "the data is there"
 run_fail_with 'FOREIGN KEY' "foreign keys are still enforced" sql 'INSERT INTO c VALUES(7)'
+
+web() { # path, curl's arguments...: the body
+	curl -s -m 120 --retry 20 --retry-delay 1 -o "$d/body" -H "Idempotency-Key: $SRANDOM" \
+		"http://$(address 1):7480/db/$1" "${@:2}" && cat "$d/body"
+}
+is "$(web execute -d '["CREATE TABLE j(a TEXT UNIQUE, b)", ["INSERT INTO j VALUES(?, ?)", "é\"\n", null],
+	["INSERT INTO j VALUES(:a, :b)", {"a": "blob", "b": [0, 255]}], ["INSERT INTO j VALUES(?, ?)", "blob", 1],
+	["INSERT INTO j VALUES(?, ?)", "real", 0.1], ["INSERT INTO j VALUES(?, ?)", "few"]]' |
+	jq -c '[.results[] | .last_insert_id // .error]')" \
+	'[0,1,2,"UNIQUE constraint failed: j.a",3,"the number of parameters does not match the statement"]' \
+	"each statement with parameters has its own result"
+is "$(web query -G --data-urlencode 'q=SELECT * FROM j WHERE 1 & 1')" \
+	'{"results":[{"columns":["a","b"],"types":["text",""],"values":[["é\"\n",null],["blob","AP8="],["real",0.1]]}]}' \
+	"rows come as JSON, with NULL and blobs"
+is "$(web 'query?associative&blob_array' -d "[[\"SELECT ? AS x\", \"x'CAFE'\"]]" | jq -c '.results[0].rows')" \
+	'[{"x":[202,254]}]' "or as objects"
+web 'request?transaction' -d '["DELETE FROM j", "SELEC 1"]' >"$d/out"
+is "$(web query -d '["DELETE FROM j", "SELECT count(*) FROM j"]' | jq -c '[.results[] | .values // (.error | type)]')" \
+	'["string",[[3]]]' "a transaction that fails, and a query, change nothing"
+
+{
+	echo 'PRAGMA foreign_keys=OFF; BEGIN TRANSACTION; CREATE TABLE big(v REFERENCES t(v));'
+	seq -f "INSERT INTO big VALUES('%02000.0f');" 1500
+	echo 'COMMIT;'
+} >"$d/dump"
+is "$(web load --data-binary "@$d/dump")$(web query -d 'SELECT count(*) FROM big')" 1500 "a dump of 3 MB is loaded"
+is "$(read_all db query 'PRAGMA foreign_keys')" 1 "and leaves the settings as they were"
+sql 'DROP TABLE big; PRAGMA foreign_keys=OFF; PRAGMA recursive_triggers=ON' >"$d/out"
+sql VACUUM >"$d/out"
+web backup >"$d/file"
+sql 'DELETE FROM j' >"$d/out"
+is "$(web load --data-binary "@$d/file")$(web query -d 'SELECT count(*) FROM j')" 3 "a database file is saved and loaded"
+holds "all replicas restart again" restart_from_snapshots
+is "$(read_all db query 'PRAGMA foreign_keys') $(read_all db query 'PRAGMA recursive_triggers')" "0 1" \
+	"settings that a request has changed survive"
+compared() { sql 'INSERT INTO t VALUES(random())' && [ $(($(counter 1 states_compared) + $(counter 2 states_compared))) -gt 0 ]; }
+run_ok "replicas compare their databases" wait_until 120 compared
 is "$(sum_of db diverged)" 0 "no replica diverged"
 done_testing

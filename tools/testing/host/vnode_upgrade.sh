@@ -36,15 +36,15 @@ run_fail_with 'no service none.so' "a file that is not there is not run" upgrade
 run_fail_with 'no service none.so' "nor without a trial" upgrade 1 none.so untried
 run_ok "one that answers otherwise is made" version talks.so 's/%lld %zu/%lld, %zu/'
 ctl 1 vnode call counter add 1 >"$d/out"
-run_fail_with 'answers request [0-9]* otherwise' "it is not run either" upgrade 1 talks.so
+run_fail_with 'reply to request [0-9]* differs' "it is not run either" upgrade 1 talks.so
 run_ok "one whose state differs is made" version forgets.so 's/^\tcounter.sum += number;/&\n\tif (number == 7)\n\t\tcounter.number[0] = 2;/'
 ctl 1 vnode call counter add 7 >"$d/out"
 run_fail_with 'state differs' "nor is that one" upgrade 1 forgets.so
 run_ok "one that crashes is made" version breaks.so 's/^\tcounter.sum += number;/\tabort();/'
 ctl 1 vnode call counter add 1 >"$d/out"
-run_fail_with 'tried: ' "nor is that one" upgrade 1 breaks.so
+run_fail_with 'trial of .* failed: ' "nor is that one" upgrade 1 breaks.so
 is "$(service)" "one.so " "all replicas run what they ran"
-run_ok "the log says what was tried" grep -q 'counter: breaks.so was tried, and is not run: ' "$d/1/log"
+run_ok "the log says what was tried" grep -q 'counter: not upgrading, because the trial of breaks.so failed: ' "$d/1/log"
 run_fail "and not that the service fails" grep -hE 'service (does not run|died)|differs between' "$d"/?/log
 
 # What is good is run from one moment on, at all of them.

@@ -312,7 +312,7 @@ static struct replica *replica_begin(const char *service, enum vsched_kind kind,
 	xassert(r);
 	snprintf(host, sizeof(host), "%s/bin/xos-vnhost", folder);
 	snprintf(path, sizeof(path), "%s/lib/%s.so", folder, service);
-	assert_int_equal(process_start(host, &ends), 0);
+	assert_int_equal(process_start(host, false, &ends), 0);
 	assert_int_equal(process_attach(&r->p, &ends), 0);
 	r->decides = decides;
 	SEND(r, vh_begin, .path = bytes_str(path), .config = bytes_str(config), .scheduler = kind,

@@ -146,7 +146,7 @@ static void test_reads(void **state)
 	struct replica *r = replica_new("vn-sqlite", VSCHED_SAT, true);
 	struct replica *other = replica_new("vn-sqlite", VSCHED_SAT, true);
 
-	assert_int_equal(r->read_only, 1);
+	assert_int_equal(r->read_only, 2);
 	do_request(r, 1, "sql", "CREATE TABLE t(v)");
 	do_request(other, 1, "sql", "CREATE TABLE t(v)");
 	for (uint32_t i = 0; i < 40; i++)

@@ -43,4 +43,7 @@ extern const struct object object_top;
  */
 int monitor_agent(const char *agent, struct args *args);
 
+/* "vnode check" */
+int vnode_check_cmd(struct args *args);
+
 #endif

@@ -23,12 +23,12 @@ static const char *const result_texts[] = {
 	"done",
 	"the service crashed or hung; the request was skipped",
 	"no replica leads",
-	"nobody knows whether it was done",
-	"too much is under way, nothing was done",
-	"there is no such session any more",
-	"the number does not follow, nothing was done",
+	"the outcome is unknown: the request may have been executed",
+	"too many requests are in progress; not executed, try again",
+	"the session does not exist or was evicted; open a new one",
+	"the request number is out of sequence; not executed",
 	"there is no such virtual node",
-	"nothing was done, the operation may change something",
+	"the operation is not declared read-only; not executed",
 };
 
 static void print_members(const struct wire_addr_list *members)
@@ -169,7 +169,8 @@ static int take_members(struct args *args, struct members *out)
 	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
 }
 
-static int take_about(struct args *args, struct wire_vn_about *a, struct members *members)
+static int take_about(struct args *args, struct wire_vn_about *a, struct members *members,
+		      bool *wait)
 {
 	unsigned long time_ms = TIME_MAX_DEFAULT, memory = MEMORY_MIB;
 	int status = EXIT_OK;
@@ -187,6 +188,8 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 			status = args_uint(args, "time-max", 86400000, &time_ms);
 		} else if (args_match(args, "memory-max")) {
 			status = args_uint(args, "memory-max", MEMORY_MIB_MAX, &memory);
+		} else if (args_match(args, "nowait")) {
+			*wait = false;
 		} else if (args_match(args, "members")) {
 			status = take_members(args, members);
 		} else {
@@ -202,16 +205,31 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 
 static int vnode_create_cmd(struct args *args)
 {
-	struct wire_vn_about about = { .scheduler = VSCHED_SAT, .config = bytes_str("") };
+	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
+				      .has_wait_ms = true };
+	struct buf b = buf_of(agent_request, sizeof(agent_request));
 	struct members members = { .n = 0 };
-	int status = take_name(args, &about.name);
+	int status = take_name(args, &m.about.name), err;
+	struct client *c;
 
 	if (status == EXIT_OK)
-		status = take_about(args, &about, &members);
+		status = take_about(args, &m.about, &members, &m.has_wait_ms);
+	if (status == EXIT_OK)
+		status = agent_open(AGENT_VNODED, &c);
 	if (status != EXIT_OK)
 		return status;
-	return AGENT_REQUEST(AGENT_VNODED, vctl_create, NULL, NULL, .about = about,
-			     .members = { .v = members.v, .n = members.n });
+	m.seq = client_next_seq(c);
+	m.members = (struct wire_addr_list){ .v = members.v, .n = members.n };
+	/* The agent has to respond before this command times out. */
+	m.wait_ms = xosctl.timeout_ms / 3 * 2;
+	if (wire_vctl_create_encode(&m, &b))
+		return fail(EXIT_SYNTAX, "an argument is too long");
+	err = client_call(c, buf_bytes(&b), NULL, NULL);
+	if (err != -EINPROGRESS)
+		return agent_verdict(c, err);
+	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show'\n",
+	      stderr);
+	return EXIT_OK;
 }
 
 static int delete_cmd(struct args *args)
@@ -255,7 +273,8 @@ static int judge(int status, const struct wire_vctl_reply *m)
 	if (m->result != WIRE_VN_RESULT_OK)
 		return fail(EXIT_REFUSED, "%s", m->result < n ? result_texts[m->result] : "failed");
 	if (m->error)
-		return fail(EXIT_REFUSED, "the service says: %s", strerror((int)m->error));
+		return fail(EXIT_REFUSED, "the service returned an error: %s",
+			    strerror((int)m->error));
 	return EXIT_OK;
 }
 
@@ -445,7 +464,7 @@ static int upgrade_cmd(struct args *args)
 	if (status == EXIT_OK) {
 		file = args_next(args);
 		if (!file || !*file)
-			return fail(EXIT_SYNTAX, "a file of the services' folder is expected");
+			return fail(EXIT_SYNTAX, "a file in the service directory is expected");
 		untried = args_match(args, "untried");
 		status = args_end(args);
 	}
@@ -556,36 +575,38 @@ static int restore_cmd(struct args *args)
 }
 
 static const struct command vnode_commands[] = {
-	{ "show", "", "virtual nodes that have a replica here", vnode_show },
+	{ "show", "", "list the virtual nodes that have a replica here", vnode_show },
 	{ "create",
 	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
-	  " [ time-max MS ] [ memory-max MIB ] members ADDRESS...",
-	  "make one, with a replica at each of the addresses", vnode_create_cmd },
+	  " [ time-max MS ] [ memory-max MIB ] [ nowait ] members ADDRESS...",
+	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
+	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
+	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },
 	{ "call", "NAME [ session N NUMBER ] OPERATION [ ARGUMENT... ]",
-	  "have it do something; with a session exactly once", call_cmd },
-	{ "session", "NAME", "begin a session, print its number", session_cmd },
-	{ "policy", "NAME active|semi-active|hot|warm|cold",
-	  "which replicas do the work, from now on", policy_cmd },
-	{ "scheduler", "NAME seq|sat|mat|lsa|pds|ord", "how its threads are ordered, from now on",
+	  "call an operation; with a session it is executed exactly once", call_cmd },
+	{ "session", "NAME", "open a session and print its number", session_cmd },
+	{ "policy", "NAME active|semi-active|hot|warm|cold", "change the replication policy",
+	  policy_cmd },
+	{ "scheduler", "NAME seq|sat|mat|lsa|pds|ord", "change the thread scheduler",
 	  scheduler_cmd },
-	{ "advise", "NAME [ switch ]", "which scheduler suits what it does here; take that one",
+	{ "advise", "NAME [ switch ]", "recommend a scheduler, and optionally switch to it",
 	  advise_cmd },
 	{ "upgrade", "NAME FILE [ untried ]",
-	  "run another file of its service, after a trial with what was done lately", upgrade_cmd },
+	  "switch to another service file, after replaying recent requests with it", upgrade_cmd },
 	{ "replica", "add NAME NODE | remove NAME NODE | replace NAME OLD NEW",
-	  "change where its replicas are, while it serves", replica_cmd },
+	  "add, remove or replace a replica, or change its address", replica_cmd },
 	{ "skip", "NAME INDEX",
 	  "let the leader skip a failing request that may have been acknowledged", skip_cmd },
-	{ "snapshot", "NAME", "have the replica here make a snapshot now, and shorten its log",
+	{ "snapshot", "NAME", "take a snapshot of the local replica and truncate its log",
 	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",
 	  backup_cmd },
-	{ "restore", "NAME FILE", "make it anew from such a file, with one replica, here",
+	{ "restore", "NAME FILE", "recreate it from such a file, with one local replica",
 	  restore_cmd },
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
 	  monitor_cmd },
 	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },
-	{ "delete", "NAME [ here ]", "remove all its replicas, or only the one here, for good",
+	{ "delete", "NAME [ here ]", "permanently delete all its replicas, or only the local one",
 	  delete_cmd },
 	{ 0 },
 };

@@ -14,7 +14,8 @@
 #include "agent.h"
 #include "backup.h"
 
-#define VERSION	  1
+/* Version 2 may contain the group's secret, which a reader of version 1 would ignore. */
+#define VERSION	  2
 #define HEADER	  16
 #define SUM_LEN	  4
 /* How often is asked again for what is not there yet, and how often at most. */
@@ -73,7 +74,7 @@ static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 			return EXIT_OK;
 		pause_ms(AGAIN_MS);
 	}
-	return fail(EXIT_TIMEOUT, "no snapshot could be made: requests run that do not end");
+	return fail(EXIT_TIMEOUT, "cannot take a snapshot, because running requests do not finish");
 }
 
 static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vctl_chunk *m)
@@ -84,7 +85,9 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 	for (uint32_t n = 0; status == EXIT_OK && !err;) {
 		if (m->backed.snapshot != now.snapshot) {
 			if (newer++ == NEWER_MAX)
-				return fail(EXIT_REFUSED, "snapshots are made faster than read");
+				return fail(
+					EXIT_REFUSED,
+					"new snapshots replace the one being read; raise log-scale or reduce the load");
 			now = m->backed;
 			n = 0;
 			err = put_header(o, name, &now);
@@ -127,7 +130,7 @@ int vnode_backup(struct bytes name, const char *path)
 		return status;
 	if (m.alone)
 		fprintf(stderr, "xosctl: no replica leads: "
-				"what the others had acknowledged last may be missing\n");
+				"the most recently acknowledged requests may be missing\n");
 	err = backup_create(&o, path);
 	if (err)
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
@@ -158,7 +161,7 @@ static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
 	uint8_t sum[SUM_LEN];
 	uint32_t crc;
 
-	if (wire_vctl_file_decode(b, m) || m->version != VERSION)
+	if (wire_vctl_file_decode(b, m) || !m->version || m->version > VERSION)
 		return false;
 	/* it has to outlive the message */
 	memcpy(name, m->name.data, m->name.len);

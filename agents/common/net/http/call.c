@@ -82,10 +82,30 @@ static bool take_path(struct bytes path, struct web_call_room *room, struct web_
 		return false;
 	if (slash) {
 		operation = bytes_of(slash + 1, (size_t)(name.data + name.len - slash - 1));
+		c->path = bytes_of(slash, operation.len + 1);
 		name.len = (size_t)(slash - name.data);
 	}
 	return decode(name, room->name, sizeof(room->name), &c->name) &&
 	       decode(operation, room->operation, sizeof(room->operation), &c->operation);
+}
+
+static void shorten(struct web_call *c)
+{
+	const uint8_t *slash;
+
+	if (c->operation.len <= WEB_OPERATION_MAX)
+		return;
+	slash = memchr(c->operation.data, '/', WEB_OPERATION_MAX);
+	if (!slash)
+		return;
+	c->operation.len = (size_t)(slash + 1 - c->operation.data);
+	c->long_path = true;
+}
+
+static bool is_wsdl(const struct web_call *c)
+{
+	return c->read_only && c->query.len == 4 &&
+	       !strncasecmp((const char *)c->query.data, "wsdl", 4);
 }
 
 static struct bytes unquoted(struct bytes text)
@@ -140,7 +160,7 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 
 	memset(c, 0, sizeof(*c));
 	c->form = form_of(q);
-	c->read_only = q->verb != WEB_POST;
+	c->read_only = q->verb == WEB_GET || q->verb == WEB_HEAD;
 	c->args = q->body;
 	http_parser_url_init(&u);
 	if (browses(q, local))
@@ -148,14 +168,18 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u) ||
 	    !take_path(part_of(q->target, &u, UF_PATH), room, c))
 		return wrong(f, 400, "the target cannot be understood");
+	c->query = part_of(q->target, &u, UF_QUERY);
+	c->has_query = u.field_set & 1 << UF_QUERY;
+	shorten(c);
+	if (!c->operation.len && is_wsdl(c))
+		c->operation = bytes_str("wsdl");
 	if (!c->operation.len && c->form == WEB_SOAP)
 		c->operation = action(q->field[WEB_SOAP_ACTION]);
 	if (!c->name.len || !c->operation.len)
 		return wrong(f, 404, "a target is /NAME/OPERATION");
 	if (c->read_only && q->body.len)
 		return wrong(f, 400, "GET has no body; arguments are the query");
-	if (c->read_only &&
-	    !decode(part_of(q->target, &u, UF_QUERY), room->args, sizeof(room->args), &c->args))
+	if (c->read_only && !decode(c->query, room->args, sizeof(room->args), &c->args))
 		return wrong(f, 400, "the query cannot be decoded");
 	if (!q->has[WEB_KEY])
 		return true;
@@ -172,7 +196,7 @@ bool web_page_of(const struct web_request *q, bool local, struct bytes *path, st
 	http_parser_url_init(&u);
 	if (browses(q, local))
 		return wrong(f, 403, "pages of other places may not read this");
-	if (q->verb == WEB_POST)
+	if (q->verb != WEB_GET && q->verb != WEB_HEAD)
 		return wrong(f, 405, "there are only pages to read");
 	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u))
 		return wrong(f, 400, "the target cannot be understood");

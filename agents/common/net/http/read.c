@@ -21,6 +21,7 @@
  * @in_value: its value is being read
  * @value: texts of those that are looked at
  * @value_len: their lengths
+ * @headers: see struct web_request; from the heap
  * @body: body, from the heap
  * @body_len: bytes of it
  * @body_cap: bytes of that memory
@@ -44,6 +45,7 @@ struct web_reader {
 	bool in_value;
 	char value[WEB_FIELDS][WEB_FIELD_MAX];
 	size_t value_len[WEB_FIELDS];
+	struct buf headers;
 	uint8_t *body;
 	size_t body_len;
 	size_t body_cap;
@@ -81,6 +83,36 @@ static int on_url(http_parser *p, const char *text, size_t len)
 	return 0;
 }
 
+static int keep_header(struct web_reader *r, const char *text, size_t len)
+{
+	struct buf *b = &r->headers;
+	size_t cap = 2 * (b->len + len) + 256;
+	uint8_t *data;
+
+	if (b->len + len > WEB_HEAD_MAX)
+		return bad(r, 431, "the head is too long");
+	if (len > b->cap - b->len) {
+		data = realloc(b->data, cap);
+		if (!data)
+			return bad(r, 503, "out of memory");
+		b->data = data;
+		b->cap = cap;
+	}
+	return buf_append(b, text, len) != 0;
+}
+
+/* The value does not include the white space at its end (RFC 9110, section 5.5). */
+static int end_value(struct web_reader *r)
+{
+	struct buf *b = &r->headers;
+
+	if (!r->in_value)
+		return 0;
+	while (b->data[b->len - 1] == ' ' || b->data[b->len - 1] == '\t')
+		b->len--;
+	return keep_header(r, "", 1);
+}
+
 /* Trailers say nothing that is looked at. */
 static int on_field(http_parser *p, const char *text, size_t len)
 {
@@ -89,6 +121,8 @@ static int on_field(http_parser *p, const char *text, size_t len)
 	if (r->headed)
 		return 0;
 	if (r->in_value || !r->fields) {
+		if (end_value(r))
+			return 1;
 		r->in_value = false;
 		r->name_len = 0;
 		if (++r->fields > WEB_FIELDS_MAX)
@@ -98,7 +132,7 @@ static int on_field(http_parser *p, const char *text, size_t len)
 		return bad(r, 431, "the name of a header field is too long");
 	memcpy(r->name + r->name_len, text, len);
 	r->name_len += len;
-	return 0;
+	return keep_header(r, text, len);
 }
 
 static int begin_value(struct web_reader *r)
@@ -126,7 +160,8 @@ static int on_value(http_parser *p, const char *text, size_t len)
 
 	if (r->headed)
 		return 0;
-	if (!r->in_value && begin_value(r))
+	if ((!r->in_value && (begin_value(r) || keep_header(r, "", 1))) ||
+	    keep_header(r, text, len))
 		return 1;
 	if (r->at == WEB_FIELDS)
 		return 0;
@@ -143,19 +178,27 @@ static int on_value(http_parser *p, const char *text, size_t len)
 
 static int take_verb(struct web_reader *r)
 {
-	switch (r->parser.method) {
-	case HTTP_GET:
-		r->q.verb = WEB_GET;
+	static const struct {
+		enum http_method method;
+		const char *name;
+	} verbs[] = {
+		[WEB_GET] = { HTTP_GET, "GET" },
+		[WEB_HEAD] = { HTTP_HEAD, "HEAD" },
+		[WEB_POST] = { HTTP_POST, "POST" },
+		[WEB_PUT] = { HTTP_PUT, "PUT" },
+		[WEB_DELETE] = { HTTP_DELETE, "DELETE" },
+		[WEB_PATCH] = { HTTP_PATCH, "PATCH" },
+		[WEB_OPTIONS] = { HTTP_OPTIONS, "OPTIONS" },
+	};
+
+	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++) {
+		if (verbs[i].method != r->parser.method)
+			continue;
+		r->q.verb = (enum web_verb)i;
+		r->q.method = verbs[i].name;
 		return 0;
-	case HTTP_HEAD:
-		r->q.verb = WEB_HEAD;
-		return 0;
-	case HTTP_POST:
-		r->q.verb = WEB_POST;
-		return 0;
-	default:
-		return bad(r, 501, "there are GET, HEAD and POST");
 	}
+	return bad(r, 501, "the method is not supported");
 }
 
 static int take_expect(struct web_reader *r)
@@ -185,7 +228,7 @@ static int on_head(http_parser *p)
 		return bad(r, 400, "there is no Host");
 	if (p->content_length != UINT64_MAX && p->content_length > r->body_max)
 		return bad(r, 413, "the body is too long");
-	return take_verb(r) || take_expect(r);
+	return end_value(r) || take_verb(r) || take_expect(r);
 }
 
 static bool body_room(struct web_reader *r, size_t len)
@@ -252,6 +295,7 @@ void web_reader_free(struct web_reader *r)
 {
 	if (!r)
 		return;
+	free(r->headers.data);
 	free(r->body);
 	free(r);
 }
@@ -260,6 +304,7 @@ static void set_texts(struct web_reader *r)
 {
 	r->q.target = bytes_of(r->target, r->target_len);
 	r->q.body = bytes_of(r->body, r->body_len);
+	r->q.headers = buf_bytes(&r->headers);
 	for (int i = 0; i < WEB_FIELDS; i++)
 		r->q.field[i] = bytes_of(r->value[i], r->value_len[i]);
 }
@@ -315,6 +360,7 @@ void web_next(struct web_reader *r)
 	r->target_len = 0;
 	r->in_value = false;
 	r->headed = false;
+	r->headers.len = 0;
 	r->expects = false;
 	r->whole = false;
 	memset(r->value_len, 0, sizeof(r->value_len));

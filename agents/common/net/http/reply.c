@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <strings.h>
 
 #include <common/base/assert.h>
 #include <common/net/http/web.h>
@@ -26,13 +27,36 @@ __attribute__((format(printf, 2, 3))) static void put(struct buf *b, const char 
 	b->len += (size_t)n;
 }
 
+/* A header field, unless the reply has its own of that name. */
+static void put_default(const struct web_reply *r, struct buf *out, const char *name,
+			const char *value)
+{
+	const uint8_t *lines = r->headers.data;
+	size_t len = strlen(name);
+
+	for (size_t at = 0; at + len < r->headers.len; at++) {
+		if ((!at || lines[at - 1] == '\n') && lines[at + len] == ':' &&
+		    !strncasecmp((const char *)lines + at, name, len))
+			return;
+	}
+	put(out, "%s: %s\r\n", name, value);
+}
+
 static void write_reply(const struct web_reply *r, const char *type, struct buf *out)
 {
+	/* These never have a body (RFC 9110, section 6.4.1). */
+	bool bodiless = r->status == 204 || r->status == 304;
+
 	put(out, "HTTP/1.1 %d %s\r\n", r->status, http_status_str((enum http_status)r->status));
-	put(out, "Content-Type: %s\r\nContent-Length: %zu\r\n", type, r->data.len);
-	put(out, "Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
+	if (!bodiless) {
+		put_default(r, out, "Content-Type", type);
+		put(out, "Content-Length: %zu\r\n", r->data.len);
+	}
+	put_default(r, out, "Cache-Control", "no-store");
+	put_default(r, out, "X-Content-Type-Options", "nosniff");
 	if (r->status == 405)
-		put(out, "Allow: %s\r\n", r->allow ? r->allow : "POST");
+		put_default(r, out, "Allow", r->allow ? r->allow : "POST");
+	xassert(!buf_append(out, r->headers.data, r->headers.len));
 	if (r->policy)
 		put(out, "Content-Security-Policy: %s\r\n", r->policy);
 	if (r->retry)
@@ -42,7 +66,7 @@ static void write_reply(const struct web_reply *r, const char *type, struct buf 
 	if (r->executed)
 		put(out, "Xos-Executed: %s\r\n", r->executed);
 	put(out, "%s\r\n", r->keep ? "" : "Connection: close\r\n");
-	if (!r->bare)
+	if (!r->bare && !bodiless)
 		xassert(!buf_append(out, r->data.data, r->data.len));
 }
 

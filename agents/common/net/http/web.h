@@ -20,18 +20,20 @@
 #include <common/base/bytes.h>
 
 /* Bytes of a request's target ("/NAME/OPERATION?QUERY"). */
-#define WEB_TARGET_MAX	 8192
+#define WEB_TARGET_MAX	  8192
 /* Bytes of all that comes before the body, and how many header fields. */
-#define WEB_HEAD_MAX	 (24 * 1024)
-#define WEB_FIELDS_MAX	 64
+#define WEB_HEAD_MAX	  (24 * 1024)
+#define WEB_FIELDS_MAX	  64
 /* Bytes of a header field that is looked at. */
-#define WEB_FIELD_MAX	 256
+#define WEB_FIELD_MAX	  256
 /* Bytes that a body in chunks may take beyond its contents and behind the head. */
-#define WEB_CHUNKING_MAX (64 * 1024)
+#define WEB_CHUNKING_MAX  (64 * 1024)
 /* Bytes of a reply besides its data. */
-#define WEB_REPLY_MAX	 1536
-/* Room for the name of a virtual node, and of an operation. */
-#define WEB_NAME_MAX	 256
+#define WEB_REPLY_MAX	  1536
+/* Room for the name of a virtual node. */
+#define WEB_NAME_MAX	  256
+/* Bytes of the name of an operation. */
+#define WEB_OPERATION_MAX 64
 
 /** enum web_field - header fields that are looked at */
 enum web_field {
@@ -46,11 +48,13 @@ enum web_field {
 };
 
 /** enum web_verb - what is asked for */
-enum web_verb { WEB_GET, WEB_HEAD, WEB_POST };
+enum web_verb { WEB_GET, WEB_HEAD, WEB_POST, WEB_PUT, WEB_DELETE, WEB_PATCH, WEB_OPTIONS };
 
 /**
  * struct web_request - a request
  * @verb: what is asked for
+ * @method: its name
+ * @headers: all header fields: names and values in turn, each ended by NUL
  * @target: as it came
  * @field: header fields, empty when absent
  * @has: which of them there were
@@ -59,6 +63,8 @@ enum web_verb { WEB_GET, WEB_HEAD, WEB_POST };
  */
 struct web_request {
 	enum web_verb verb;
+	const char *method;
+	struct bytes headers;
 	struct bytes target;
 	struct bytes field[WEB_FIELDS];
 	bool has[WEB_FIELDS];
@@ -161,6 +167,10 @@ enum web_form { WEB_RAW, WEB_JSON, WEB_SOAP };
  * @operation: its operation
  * @args: its arguments
  * @key: Idempotency-Key, without quotes; empty without
+ * @path: the path after the name, not decoded
+ * @query: the query, not decoded
+ * @has_query: the target has one
+ * @long_path: @operation is only the start of the path, up to its first slash
  */
 struct web_call {
 	enum web_form form;
@@ -169,12 +179,16 @@ struct web_call {
 	struct bytes operation;
 	struct bytes args;
 	struct bytes key;
+	struct bytes path;
+	struct bytes query;
+	bool has_query;
+	bool long_path;
 };
 
 /* Memory that the parts of a struct web_call lie in. */
 struct web_call_room {
 	uint8_t name[WEB_NAME_MAX];
-	uint8_t operation[WEB_NAME_MAX];
+	uint8_t operation[WEB_TARGET_MAX];
 	uint8_t args[WEB_TARGET_MAX];
 };
 
@@ -189,7 +203,7 @@ struct web_call_room {
  *
  * "POST /NAME/OPERATION": the body is the arguments. "GET /NAME/OPERATION?ARGUMENTS": the
  * query is, decoded. "POST /NAME" with SOAPAction: what is behind the last '#', '/' or ':'
- * of that is the operation.
+ * of that is the operation. "GET /NAME?wsdl": the operation is "wsdl".
  *
  * Return: true; false with @f.
  */
@@ -246,6 +260,7 @@ bool web_has_type(const struct web_request *q, const char *type);
  * @type: media type of the data; NULL: that of @form
  * @policy: Content-Security-Policy of a page; NULL: nothing is said
  * @allow: what is allowed, told with status 405; NULL: POST
+ * @headers: further header lines, each ended by CRLF; they replace the default ones
  */
 struct web_reply {
 	int status;
@@ -259,12 +274,13 @@ struct web_reply {
 	const char *type;
 	const char *policy;
 	const char *allow;
+	struct bytes headers;
 };
 
 /**
  * web_reply_write() - write a reply
  * @r: reply
- * @out: where to; room for WEB_REPLY_MAX and the data
+ * @out: where to; room for WEB_REPLY_MAX, the header lines and the data
  */
 void web_reply_write(const struct web_reply *r, struct buf *out);
 

@@ -452,6 +452,16 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vn_probe_msg;
 	case WIRE_VN_PROBED:
 		return &wire_vn_probed_msg;
+	case WIRE_VN_PIECE:
+		return &wire_vn_piece_msg;
+	case WIRE_VN_AUDIT:
+		return &wire_vn_audit_msg;
+	case WIRE_VN_STATE:
+		return &wire_vn_state_msg;
+	case WIRE_VN_FETCH:
+		return &wire_vn_fetch_msg;
+	case WIRE_VN_PART:
+		return &wire_vn_part_msg;
 	case WIRE_VH_BEGIN:
 		return &wire_vh_begin_msg;
 	case WIRE_VH_CHUNK:
@@ -500,6 +510,16 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vh_return_msg;
 	case WIRE_VH_SECRET:
 		return &wire_vh_secret_msg;
+	case WIRE_VH_PIECE:
+		return &wire_vh_piece_msg;
+	case WIRE_VH_HTTP:
+		return &wire_vh_http_msg;
+	case WIRE_VH_RESPONSE:
+		return &wire_vh_response_msg;
+	case WIRE_VH_AUDIT:
+		return &wire_vh_audit_msg;
+	case WIRE_VH_STATE:
+		return &wire_vh_state_msg;
 	case WIRE_VCTL_SHOW:
 		return &wire_vctl_show_msg;
 	case WIRE_VCTL_ITEM:

@@ -266,8 +266,14 @@
  * @WIRE_VN_DELETED: There is no replica here any more
  * @WIRE_VN_SECRET: Entry - the secret of a group that was created without one; the first
  *   one counts
- * @WIRE_VN_PROBE: The leader of a group without a secret asks a member for its revision
+ * @WIRE_VN_PROBE: Asks a member for its revision and whether its service has started
  * @WIRE_VN_PROBED: The revision of a member
+ * @WIRE_VN_PIECE: Entry - part of the arguments of a later vn-request
+ * @WIRE_VN_AUDIT: Entry - replicas hash their state after the requests before this entry
+ * @WIRE_VN_STATE: Entry - the leader's hash for a vn-audit
+ * @WIRE_VN_FETCH: Requests more of the long arguments of a vn-call, or of the long reply
+ *   to it
+ * @WIRE_VN_PART: Part of long arguments or of a long reply
  * @WIRE_VH_BEGIN: To the host, first - load the service
  * @WIRE_VH_CHUNK: A piece of a snapshot, in either direction
  * @WIRE_VH_READY: From the host - the service runs
@@ -299,6 +305,12 @@
  * @WIRE_VH_RETURN: To the host - what a call of a thread came to
  * @WIRE_VH_SECRET: To the host, before vh-begin or before the first request that needs it
  *   - the secret of the group
+ * @WIRE_VH_PIECE: In either direction - part of the data of the vh-request, vh-reply or
+ *   vh-result that follows the last piece
+ * @WIRE_VH_HTTP: Not sent by itself - the head of an HTTP request
+ * @WIRE_VH_RESPONSE: Not sent by itself - the head of an HTTP response
+ * @WIRE_VH_AUDIT: To the host, which has no request - hash the state
+ * @WIRE_VH_STATE: From the host - the hash of the state
  * @WIRE_VCTL_SHOW: Ask for the virtual nodes that have a replica here
  * @WIRE_VCTL_ITEM: A virtual node, as its replica here sees it
  * @WIRE_VCTL_CREATE: Make a virtual node
@@ -584,6 +596,11 @@ enum wire_type {
 	WIRE_VN_SECRET = 0x101f,
 	WIRE_VN_PROBE = 0x1020,
 	WIRE_VN_PROBED = 0x1021,
+	WIRE_VN_PIECE = 0x1022,
+	WIRE_VN_AUDIT = 0x1023,
+	WIRE_VN_STATE = 0x1024,
+	WIRE_VN_FETCH = 0x1025,
+	WIRE_VN_PART = 0x1026,
 	WIRE_VH_BEGIN = 0x1101,
 	WIRE_VH_CHUNK = 0x1102,
 	WIRE_VH_READY = 0x1103,
@@ -608,6 +625,11 @@ enum wire_type {
 	WIRE_VH_CALL = 0x1116,
 	WIRE_VH_RETURN = 0x1117,
 	WIRE_VH_SECRET = 0x1118,
+	WIRE_VH_PIECE = 0x1119,
+	WIRE_VH_HTTP = 0x111a,
+	WIRE_VH_RESPONSE = 0x111b,
+	WIRE_VH_AUDIT = 0x111c,
+	WIRE_VH_STATE = 0x111d,
 	WIRE_VCTL_SHOW = 0x1201,
 	WIRE_VCTL_ITEM = 0x1202,
 	WIRE_VCTL_CREATE = 0x1203,

@@ -316,12 +316,19 @@ static const struct wire_field vctl_create_fields[] = {
 		.count_max = 7,
 		.list = 0,
 	},
+	[3] = {
+		.name = "wait-ms",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_create, wait_ms),
+		.has = offsetof(struct wire_vctl_create, has_wait_ms),
+	},
 };
 
 const struct wire_set wire_vctl_create_set = {
 	.name = "vctl-create",
 	.fields = vctl_create_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vctl_create),
 };

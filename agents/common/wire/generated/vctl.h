@@ -121,11 +121,16 @@ extern const struct wire_set wire_vctl_item_set;
  * @seq: Number of the request
  * @about: What it is
  * @members: Where the vnoded of its replicas listen (at most 7 elements)
+ * @wait_ms: Wait this long for the service to start, and delete the virtual node if it
+ *   fails to. Answered with EINPROGRESS if it is still starting then
+ * @has_wait_ms: is @wait_ms there?
  */
 struct wire_vctl_create {
 	uint32_t seq;
 	struct wire_vn_about about;
 	struct wire_addr_list members;
+	uint32_t wait_ms;
+	bool has_wait_ms;
 };
 
 extern const struct wire_set wire_vctl_create_set;
@@ -565,7 +570,7 @@ static inline int wire_vctl_item_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vctl-create message is never longer. */
-#define WIRE_VCTL_CREATE_SIZE_MAX 5449
+#define WIRE_VCTL_CREATE_SIZE_MAX 5459
 
 extern const struct wire_msg wire_vctl_create_msg;
 

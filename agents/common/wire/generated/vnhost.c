@@ -62,12 +62,18 @@ static const struct wire_field vh_operation_fields[] = {
 		.offset = offsetof(struct wire_vh_operation, observes),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "reads-on-get",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_operation, reads_on_get),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_operation_set = {
 	.name = "vh-operation",
 	.fields = vh_operation_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vh_operation),
 };
@@ -227,12 +233,18 @@ static const struct wire_field vh_ready_fields[] = {
 		.count_max = 64,
 		.list = 0,
 	},
+	[2] = {
+		.name = "http",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_ready, http),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_ready_set = {
 	.name = "vh-ready",
 	.fields = vh_ready_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vh_ready),
 };
@@ -308,12 +320,32 @@ static const struct wire_field vh_request_fields[] = {
 		.offset = offsetof(struct wire_vh_request, final),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "http",
+		.kind = WIRE_K_BYTES,
+		.max = 33792ULL,
+		.offset = offsetof(struct wire_vh_request, http),
+		.has = offsetof(struct wire_vh_request, has_http),
+	},
+	[8] = {
+		.name = "length",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vh_request, length),
+		.has = offsetof(struct wire_vh_request, has_length),
+	},
+	[9] = {
+		.name = "quiet",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_request, quiet),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_request_set = {
 	.name = "vh-request",
 	.fields = vh_request_fields,
-	.n = 7,
+	.n = 10,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vh_request),
 };
@@ -652,12 +684,19 @@ static const struct wire_field vh_read_fields[] = {
 		.offset = offsetof(struct wire_vh_read, args),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "http",
+		.kind = WIRE_K_BYTES,
+		.max = 33792ULL,
+		.offset = offsetof(struct wire_vh_read, http),
+		.has = offsetof(struct wire_vh_read, has_http),
+	},
 };
 
 const struct wire_set wire_vh_read_set = {
 	.name = "vh-read",
 	.fields = vh_read_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vh_read),
 };
@@ -936,6 +975,173 @@ const struct wire_set wire_vh_secret_set = {
 	.size = sizeof(struct wire_vh_secret),
 };
 
+static const struct wire_field vh_piece_fields[] = {
+	[0] = {
+		.name = "data",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_vh_piece, data),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_piece_set = {
+	.name = "vh-piece",
+	.fields = vh_piece_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vh_piece),
+};
+
+static const struct wire_field vh_http_fields[] = {
+	[0] = {
+		.name = "method",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 16ULL,
+		.offset = offsetof(struct wire_vh_http, method),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "path",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_vh_http, path),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "query",
+		.kind = WIRE_K_BYTES,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_vh_http, query),
+		.has = offsetof(struct wire_vh_http, has_query),
+	},
+	[3] = {
+		.name = "headers",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 24576ULL,
+		.offset = offsetof(struct wire_vh_http, headers),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "user",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_vh_http, user),
+		.has = offsetof(struct wire_vh_http, has_user),
+	},
+	[5] = {
+		.name = "long-path",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_http, long_path),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_http_set = {
+	.name = "vh-http",
+	.fields = vh_http_fields,
+	.n = 6,
+	.required = 0xbULL,
+	.size = sizeof(struct wire_vh_http),
+};
+
+static const struct wire_field vh_response_fields[] = {
+	[0] = {
+		.name = "status",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 599ULL,
+		.offset = offsetof(struct wire_vh_response, status),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "headers",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_vh_response, headers),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "refused",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_response, refused),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_response_set = {
+	.name = "vh-response",
+	.fields = vh_response_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vh_response),
+};
+
+static const struct wire_field vh_audit_fields[] = {
+	[0] = {
+		.name = "index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_audit, index),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_audit_set = {
+	.name = "vh-audit",
+	.fields = vh_audit_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vh_audit),
+};
+
+static const struct wire_field vh_state_fields[] = {
+	[0] = {
+		.name = "index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_state, index),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "hash",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_state, hash),
+		.has = offsetof(struct wire_vh_state, has_hash),
+	},
+	[2] = {
+		.name = "cpu-ns",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_state, cpu_ns),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "canonical",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_state, canonical),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_state_set = {
+	.name = "vh-state",
+	.fields = vh_state_fields,
+	.n = 4,
+	.required = 0x5ULL,
+	.size = sizeof(struct wire_vh_state),
+};
+
 const struct wire_msg wire_vh_begin_msg = {
 	.name = "vh-begin",
 	.doc = "To the host, first - load the service",
@@ -1102,4 +1308,39 @@ const struct wire_msg wire_vh_secret_msg = {
 	.doc = "To the host, before vh-begin or before the first request that needs it - the secret of the group",
 	.set = &wire_vh_secret_set,
 	.type = WIRE_VH_SECRET,
+};
+
+const struct wire_msg wire_vh_piece_msg = {
+	.name = "vh-piece",
+	.doc = "In either direction - part of the data of the vh-request, vh-reply or vh-result that follows the last piece",
+	.set = &wire_vh_piece_set,
+	.type = WIRE_VH_PIECE,
+};
+
+const struct wire_msg wire_vh_http_msg = {
+	.name = "vh-http",
+	.doc = "Not sent by itself - the head of an HTTP request",
+	.set = &wire_vh_http_set,
+	.type = WIRE_VH_HTTP,
+};
+
+const struct wire_msg wire_vh_response_msg = {
+	.name = "vh-response",
+	.doc = "Not sent by itself - the head of an HTTP response",
+	.set = &wire_vh_response_set,
+	.type = WIRE_VH_RESPONSE,
+};
+
+const struct wire_msg wire_vh_audit_msg = {
+	.name = "vh-audit",
+	.doc = "To the host, which has no request - hash the state",
+	.set = &wire_vh_audit_set,
+	.type = WIRE_VH_AUDIT,
+};
+
+const struct wire_msg wire_vh_state_msg = {
+	.name = "vh-state",
+	.doc = "From the host - the hash of the state",
+	.set = &wire_vh_state_set,
+	.type = WIRE_VH_STATE,
 };

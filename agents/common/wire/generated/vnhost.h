@@ -44,7 +44,7 @@
 #define WIRE_VH_UPDATE_MAX 0x400000
 
 /* Longest request with its header, in bytes. */
-#define WIRE_VH_PENDING_MAX 66560
+#define WIRE_VH_PENDING_MAX 102400
 
 /* Most nested calls below each other. */
 #define WIRE_VH_CALLERS_MAX 8
@@ -60,6 +60,21 @@
  * instead of waiting, and ends.
  */
 #define WIRE_VH_CUT_WAIT 0x40000000
+
+/* Longest body of an HTTP request or response, in bytes. */
+#define WIRE_VH_BODY_MAX 0x1000000
+
+/* Longest encoded vh-http, in bytes. */
+#define WIRE_VH_HTTP_MAX 33792
+
+/* Longest header lines of an HTTP response, in bytes. */
+#define WIRE_VH_HEADERS_MAX 8192
+
+/* Longest reply to an HTTP request with its vh-response, in bytes. */
+#define WIRE_VH_LONG_REPLY_MAX 0x1004000
+
+/* Added to the error of a reply whose data begins with a vh-response. */
+#define WIRE_VH_ERROR_RESPONSE 0x40000000
 
 #define WIRE_VH_OUTCOME_DATA_LEN_MAX 61440
 
@@ -118,11 +133,13 @@ static inline bool wire_vh_outcome_list_next(const struct wire_vh_outcome_list *
  * @read_only: It changes nothing
  * @observes: Its clocks and random numbers are what the leader's machine has, whatever
  *   the policy
+ * @reads_on_get: It changes nothing if the HTTP method is GET or HEAD
  */
 struct wire_vh_operation {
 	struct bytes name;
 	bool read_only;
 	bool observes;
+	bool reads_on_get;
 };
 
 extern const struct wire_set wire_vh_operation_set;
@@ -258,10 +275,12 @@ extern const struct wire_set wire_vh_chunk_set;
  * struct wire_vh_ready - From the host - the service runs
  * @name: What the service calls itself (at most 64 bytes, UTF-8)
  * @operations: What it says about its operations (at most 64 elements)
+ * @http: An operation ends at the first slash of the path
  */
 struct wire_vh_ready {
 	struct bytes name;
 	struct wire_vh_operation_list operations;
+	bool http;
 };
 
 extern const struct wire_set wire_vh_ready_set;
@@ -280,6 +299,7 @@ extern const struct wire_set wire_vh_failed_set;
 
 #define WIRE_VH_REQUEST_OPERATION_LEN_MAX 64
 #define WIRE_VH_REQUEST_ARGS_LEN_MAX	  65536
+#define WIRE_VH_REQUEST_HTTP_LEN_MAX	  33792
 
 /**
  * struct wire_vh_request - To the host - a request of the log
@@ -290,7 +310,12 @@ extern const struct wire_set wire_vh_failed_set;
  * @cut: The request ends after this many operations; it failed then
  * @back: A call-back: a request before it waits until this one has ended
  * @final: The request can no longer be skipped, so the memory limit does not apply
+ * @http: A vh-http if the request came over HTTP (at most 33792 bytes)
+ * @length: The arguments are the preceding vh-piece messages and have this length
+ * @quiet: Discard the output of the request. Another execution has logged it
  * @has_cut: is @cut there?
+ * @has_http: is @http there?
+ * @has_length: is @length there?
  */
 struct wire_vh_request {
 	uint64_t index;
@@ -300,7 +325,12 @@ struct wire_vh_request {
 	uint32_t cut;
 	bool back;
 	bool final;
+	struct bytes http;
+	uint32_t length;
+	bool quiet;
 	bool has_cut;
+	bool has_http;
+	bool has_length;
 };
 
 extern const struct wire_set wire_vh_request_set;
@@ -448,6 +478,7 @@ extern const struct wire_set wire_vh_snapshot_set;
 
 #define WIRE_VH_READ_OPERATION_LEN_MAX 64
 #define WIRE_VH_READ_ARGS_LEN_MAX      65536
+#define WIRE_VH_READ_HTTP_LEN_MAX      33792
 
 /**
  * struct wire_vh_read - To the host, which has no request - a read-only request outside
@@ -456,12 +487,16 @@ extern const struct wire_set wire_vh_snapshot_set;
  * @time_ns: Time of the log
  * @operation: What to do (at most 64 bytes, UTF-8)
  * @args: Arguments (at most 65536 bytes)
+ * @http: A vh-http if the request came over HTTP (at most 33792 bytes)
+ * @has_http: is @http there?
  */
 struct wire_vh_read {
 	uint64_t number;
 	uint64_t time_ns;
 	struct bytes operation;
 	struct bytes args;
+	struct bytes http;
+	bool has_http;
 };
 
 extern const struct wire_set wire_vh_read_set;
@@ -601,6 +636,94 @@ struct wire_vh_secret {
 
 extern const struct wire_set wire_vh_secret_set;
 
+#define WIRE_VH_PIECE_DATA_LEN_MAX 65536
+
+/**
+ * struct wire_vh_piece - In either direction - part of the data of the vh-request,
+ *   vh-reply or vh-result that follows the last piece
+ * @data: Bytes (at most 65536 bytes)
+ */
+struct wire_vh_piece {
+	struct bytes data;
+};
+
+extern const struct wire_set wire_vh_piece_set;
+
+#define WIRE_VH_HTTP_METHOD_LEN_MAX  16
+#define WIRE_VH_HTTP_PATH_LEN_MAX    8192
+#define WIRE_VH_HTTP_QUERY_LEN_MAX   8192
+#define WIRE_VH_HTTP_HEADERS_LEN_MAX 24576
+#define WIRE_VH_HTTP_USER_LEN_MAX    256
+
+/**
+ * struct wire_vh_http - Not sent by itself - the head of an HTTP request
+ * @method: Request method (1 to 16 bytes)
+ * @path: Path after the name of the virtual node, not decoded (at most 8192 bytes)
+ * @query: Query without the question mark, not decoded (at most 8192 bytes)
+ * @headers: Names and values in turn, each ended by NUL (at most 24576 bytes)
+ * @user: Name in the client's certificate (at most 256 bytes)
+ * @long_path: The operation is only the first segment of the path because all of it is
+ *   too long
+ * @has_query: is @query there?
+ * @has_user: is @user there?
+ */
+struct wire_vh_http {
+	struct bytes method;
+	struct bytes path;
+	struct bytes query;
+	struct bytes headers;
+	struct bytes user;
+	bool long_path;
+	bool has_query;
+	bool has_user;
+};
+
+extern const struct wire_set wire_vh_http_set;
+
+#define WIRE_VH_RESPONSE_HEADERS_LEN_MAX 8192
+
+/**
+ * struct wire_vh_response - Not sent by itself - the head of an HTTP response
+ * @status: Status code; 0: derive it from the error (0 to 599)
+ * @headers: Header lines, each ended by CRLF (at most 8192 bytes)
+ * @refused: The service was not invoked. The body is the reason
+ */
+struct wire_vh_response {
+	uint32_t status;
+	struct bytes headers;
+	bool refused;
+};
+
+extern const struct wire_set wire_vh_response_set;
+
+/**
+ * struct wire_vh_audit - To the host, which has no request - hash the state
+ * @index: Log index of the vn-audit
+ */
+struct wire_vh_audit {
+	uint64_t index;
+};
+
+extern const struct wire_set wire_vh_audit_set;
+
+/**
+ * struct wire_vh_state - From the host - the hash of the state
+ * @index: As in the vh-audit
+ * @hash: Absent if the service cannot write its state
+ * @cpu_ns: CPU time that hashing took
+ * @canonical: The service's interface version requires equal states to have equal hashes
+ * @has_hash: is @hash there?
+ */
+struct wire_vh_state {
+	uint64_t index;
+	uint64_t hash;
+	uint64_t cpu_ns;
+	bool canonical;
+	bool has_hash;
+};
+
+extern const struct wire_set wire_vh_state_set;
+
 /* A whole vh-begin message is never longer. */
 #define WIRE_VH_BEGIN_SIZE_MAX 5196
 
@@ -685,7 +808,7 @@ static inline int wire_vh_chunk_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vh-ready message is never longer. */
-#define WIRE_VH_READY_SIZE_MAX 5718
+#define WIRE_VH_READY_SIZE_MAX 6108
 
 extern const struct wire_msg wire_vh_ready_msg;
 
@@ -768,7 +891,7 @@ static inline int wire_vh_failed_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vh-request message is never longer. */
-#define WIRE_VH_REQUEST_SIZE_MAX 65678
+#define WIRE_VH_REQUEST_SIZE_MAX 99492
 
 extern const struct wire_msg wire_vh_request_msg;
 
@@ -1232,7 +1355,7 @@ static inline int wire_vh_snapshot_body_decode(const struct wire_header *h,
 }
 
 /* A whole vh-read message is never longer. */
-#define WIRE_VH_READ_SIZE_MAX 65656
+#define WIRE_VH_READ_SIZE_MAX 99454
 
 extern const struct wire_msg wire_vh_read_msg;
 
@@ -1607,6 +1730,216 @@ static inline int wire_vh_secret_decode(struct bytes in, struct wire_vh_secret *
 static inline int wire_vh_secret_body_decode(const struct wire_header *h, struct wire_vh_secret *m)
 {
 	return wire_body_decode(&wire_vh_secret_msg, h, m);
+}
+
+/* A whole vh-piece message is never longer. */
+#define WIRE_VH_PIECE_SIZE_MAX 65558
+
+extern const struct wire_msg wire_vh_piece_msg;
+
+/**
+ * wire_vh_piece_encode() - append a whole message: In either direction - part of the data
+ *   of the vh-request, vh-reply or vh-result that follows the last piece
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_piece_encode(const struct wire_vh_piece *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_piece_msg, m, out);
+}
+
+/**
+ * wire_vh_piece_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_piece_decode(struct bytes in, struct wire_vh_piece *m)
+{
+	return wire_decode(&wire_vh_piece_msg, in, m);
+}
+
+/**
+ * wire_vh_piece_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_piece_body_decode(const struct wire_header *h, struct wire_vh_piece *m)
+{
+	return wire_body_decode(&wire_vh_piece_msg, h, m);
+}
+
+/* A whole vh-http message is never longer. */
+#define WIRE_VH_HTTP_SIZE_MAX 41284
+
+extern const struct wire_msg wire_vh_http_msg;
+
+/**
+ * wire_vh_http_encode() - append a whole message: Not sent by itself - the head of an
+ *   HTTP request
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_http_encode(const struct wire_vh_http *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_http_msg, m, out);
+}
+
+/**
+ * wire_vh_http_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_http_decode(struct bytes in, struct wire_vh_http *m)
+{
+	return wire_decode(&wire_vh_http_msg, in, m);
+}
+
+/**
+ * wire_vh_http_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_http_body_decode(const struct wire_header *h, struct wire_vh_http *m)
+{
+	return wire_body_decode(&wire_vh_http_msg, h, m);
+}
+
+/* A whole vh-response message is never longer. */
+#define WIRE_VH_RESPONSE_SIZE_MAX 8230
+
+extern const struct wire_msg wire_vh_response_msg;
+
+/**
+ * wire_vh_response_encode() - append a whole message: Not sent by itself - the head of an
+ *   HTTP response
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_response_encode(const struct wire_vh_response *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_response_msg, m, out);
+}
+
+/**
+ * wire_vh_response_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_response_decode(struct bytes in, struct wire_vh_response *m)
+{
+	return wire_decode(&wire_vh_response_msg, in, m);
+}
+
+/**
+ * wire_vh_response_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_response_body_decode(const struct wire_header *h,
+					       struct wire_vh_response *m)
+{
+	return wire_body_decode(&wire_vh_response_msg, h, m);
+}
+
+/* A whole vh-audit message is never longer. */
+#define WIRE_VH_AUDIT_SIZE_MAX 30
+
+extern const struct wire_msg wire_vh_audit_msg;
+
+/**
+ * wire_vh_audit_encode() - append a whole message: To the host, which has no request -
+ *   hash the state
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_audit_encode(const struct wire_vh_audit *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_audit_msg, m, out);
+}
+
+/**
+ * wire_vh_audit_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_audit_decode(struct bytes in, struct wire_vh_audit *m)
+{
+	return wire_decode(&wire_vh_audit_msg, in, m);
+}
+
+/**
+ * wire_vh_audit_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_audit_body_decode(const struct wire_header *h, struct wire_vh_audit *m)
+{
+	return wire_body_decode(&wire_vh_audit_msg, h, m);
+}
+
+/* A whole vh-state message is never longer. */
+#define WIRE_VH_STATE_SIZE_MAX 64
+
+extern const struct wire_msg wire_vh_state_msg;
+
+/**
+ * wire_vh_state_encode() - append a whole message: From the host - the hash of the state
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_state_encode(const struct wire_vh_state *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_state_msg, m, out);
+}
+
+/**
+ * wire_vh_state_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_state_decode(struct bytes in, struct wire_vh_state *m)
+{
+	return wire_decode(&wire_vh_state_msg, in, m);
+}
+
+/**
+ * wire_vh_state_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_state_body_decode(const struct wire_header *h, struct wire_vh_state *m)
+{
+	return wire_body_decode(&wire_vh_state_msg, h, m);
 }
 
 #endif

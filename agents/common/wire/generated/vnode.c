@@ -229,12 +229,33 @@ static const struct wire_field vn_request_fields[] = {
 		.offset = offsetof(struct wire_vn_request, ended_before),
 		.has = offsetof(struct wire_vn_request, has_ended_before),
 	},
+	[5] = {
+		.name = "http",
+		.kind = WIRE_K_BYTES,
+		.max = 33792ULL,
+		.offset = offsetof(struct wire_vn_request, http),
+		.has = offsetof(struct wire_vn_request, has_http),
+	},
+	[6] = {
+		.name = "upload",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_request, upload),
+		.has = offsetof(struct wire_vn_request, has_upload),
+	},
+	[7] = {
+		.name = "length",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_request, length),
+		.has = offsetof(struct wire_vn_request, has_length),
+	},
 };
 
 const struct wire_set wire_vn_request_set = {
 	.name = "vn-request",
 	.fields = vn_request_fields,
-	.n = 5,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vn_request),
 };
@@ -574,7 +595,7 @@ static const struct wire_field vn_pending_fields[] = {
 		.name = "entry",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 66560ULL,
+		.max = 102400ULL,
 		.offset = offsetof(struct wire_vn_pending, entry),
 		.has = WIRE_HAS_NONE,
 	},
@@ -831,12 +852,39 @@ static const struct wire_field vn_call_fields[] = {
 		.offset = offsetof(struct wire_vn_call, ended_before),
 		.has = offsetof(struct wire_vn_call, has_ended_before),
 	},
+	[9] = {
+		.name = "http",
+		.kind = WIRE_K_BYTES,
+		.max = 33792ULL,
+		.offset = offsetof(struct wire_vn_call, http),
+		.has = offsetof(struct wire_vn_call, has_http),
+	},
+	[10] = {
+		.name = "length",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_call, length),
+		.has = offsetof(struct wire_vn_call, has_length),
+	},
+	[11] = {
+		.name = "relay",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_call, relay),
+		.has = offsetof(struct wire_vn_call, has_relay),
+	},
+	[12] = {
+		.name = "repeated",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_call, repeated),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vn_call_set = {
 	.name = "vn-call",
 	.fields = vn_call_fields,
-	.n = 9,
+	.n = 13,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_vn_call),
 };
@@ -883,12 +931,19 @@ static const struct wire_field vn_answer_fields[] = {
 		.offset = offsetof(struct wire_vn_answer, data),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "length",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_answer, length),
+		.has = offsetof(struct wire_vn_answer, has_length),
+	},
 };
 
 const struct wire_set wire_vn_answer_set = {
 	.name = "vn-answer",
 	.fields = vn_answer_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_vn_answer),
 };
@@ -1213,12 +1268,19 @@ static const struct wire_field vn_place_fields[] = {
 		.count_max = 7,
 		.list = 0,
 	},
+	[3] = {
+		.name = "applied",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_place, applied),
+		.has = offsetof(struct wire_vn_place, has_applied),
+	},
 };
 
 const struct wire_set wire_vn_place_set = {
 	.name = "vn-place",
 	.fields = vn_place_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_place),
 };
@@ -1392,14 +1454,167 @@ static const struct wire_field vn_probed_fields[] = {
 		.offset = offsetof(struct wire_vn_probed, revision),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "started",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_probed, started),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "failure",
+		.kind = WIRE_K_STRING,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_vn_probed, failure),
+		.has = offsetof(struct wire_vn_probed, has_failure),
+	},
 };
 
 const struct wire_set wire_vn_probed_set = {
 	.name = "vn-probed",
 	.fields = vn_probed_fields,
-	.n = 2,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_probed),
+};
+
+static const struct wire_field vn_piece_fields[] = {
+	[0] = {
+		.name = "upload",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_piece, upload),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "offset",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_piece, offset),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "data",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_vn_piece, data),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_piece_set = {
+	.name = "vn-piece",
+	.fields = vn_piece_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_vn_piece),
+};
+
+const struct wire_set wire_vn_audit_set = {
+	.name = "vn-audit",
+	.size = sizeof(struct wire_vn_audit),
+};
+
+static const struct wire_field vn_state_fields[] = {
+	[0] = {
+		.name = "index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_state, index),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "hash",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_state, hash),
+		.has = offsetof(struct wire_vn_state, has_hash),
+	},
+};
+
+const struct wire_set wire_vn_state_set = {
+	.name = "vn-state",
+	.fields = vn_state_fields,
+	.n = 2,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vn_state),
+};
+
+static const struct wire_field vn_fetch_fields[] = {
+	[0] = {
+		.name = "ticket",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_fetch, ticket),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "offset",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_fetch, offset),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "reply",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_fetch, reply),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_fetch_set = {
+	.name = "vn-fetch",
+	.fields = vn_fetch_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vn_fetch),
+};
+
+static const struct wire_field vn_part_fields[] = {
+	[0] = {
+		.name = "ticket",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_part, ticket),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "offset",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_part, offset),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "reply",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_part, reply),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "data",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 262144ULL,
+		.offset = offsetof(struct wire_vn_part, data),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_part_set = {
+	.name = "vn-part",
+	.fields = vn_part_fields,
+	.n = 4,
+	.required = 0xbULL,
+	.size = sizeof(struct wire_vn_part),
 };
 
 const struct wire_msg wire_vn_spec_msg = {
@@ -1621,7 +1836,7 @@ const struct wire_msg wire_vn_secret_msg = {
 
 const struct wire_msg wire_vn_probe_msg = {
 	.name = "vn-probe",
-	.doc = "The leader of a group without a secret asks a member for its revision",
+	.doc = "Asks a member for its revision and whether its service has started",
 	.set = &wire_vn_probe_set,
 	.type = WIRE_VN_PROBE,
 };
@@ -1631,4 +1846,39 @@ const struct wire_msg wire_vn_probed_msg = {
 	.doc = "The revision of a member",
 	.set = &wire_vn_probed_set,
 	.type = WIRE_VN_PROBED,
+};
+
+const struct wire_msg wire_vn_piece_msg = {
+	.name = "vn-piece",
+	.doc = "Entry - part of the arguments of a later vn-request",
+	.set = &wire_vn_piece_set,
+	.type = WIRE_VN_PIECE,
+};
+
+const struct wire_msg wire_vn_audit_msg = {
+	.name = "vn-audit",
+	.doc = "Entry - replicas hash their state after the requests before this entry",
+	.set = &wire_vn_audit_set,
+	.type = WIRE_VN_AUDIT,
+};
+
+const struct wire_msg wire_vn_state_msg = {
+	.name = "vn-state",
+	.doc = "Entry - the leader's hash for a vn-audit",
+	.set = &wire_vn_state_set,
+	.type = WIRE_VN_STATE,
+};
+
+const struct wire_msg wire_vn_fetch_msg = {
+	.name = "vn-fetch",
+	.doc = "Requests more of the long arguments of a vn-call, or of the long reply to it",
+	.set = &wire_vn_fetch_set,
+	.type = WIRE_VN_FETCH,
+};
+
+const struct wire_msg wire_vn_part_msg = {
+	.name = "vn-part",
+	.doc = "Part of long arguments or of a long reply",
+	.set = &wire_vn_part_set,
+	.type = WIRE_VN_PART,
 };

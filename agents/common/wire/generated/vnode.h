@@ -188,6 +188,7 @@ extern const struct wire_set wire_vn_spec_set;
 #define WIRE_VN_REQUEST_OPERATION_LEN_MAX 64
 #define WIRE_VN_REQUEST_ARGS_LEN_MAX	  65536
 #define WIRE_VN_REQUEST_CALLERS_COUNT_MAX 8
+#define WIRE_VN_REQUEST_HTTP_LEN_MAX	  33792
 
 /**
  * struct wire_vn_request - Entry - a request
@@ -197,7 +198,13 @@ extern const struct wire_set wire_vn_spec_set;
  * @callers: Nested calls that it is made below, the outermost first; the last one is its
  *   identity (at most 8 elements)
  * @ended_before: Requests of its caller's log before this one call no more
+ * @http: A vh-http if the request came over HTTP (at most 33792 bytes)
+ * @upload: The arguments are the vn-piece entries with this identifier
+ * @length: Total length of these pieces
  * @has_ended_before: is @ended_before there?
+ * @has_http: is @http there?
+ * @has_upload: is @upload there?
+ * @has_length: is @length there?
  */
 struct wire_vn_request {
 	uint64_t ticket;
@@ -205,7 +212,13 @@ struct wire_vn_request {
 	struct bytes args;
 	struct wire_vh_caller_list callers;
 	uint64_t ended_before;
+	struct bytes http;
+	uint64_t upload;
+	uint32_t length;
 	bool has_ended_before;
+	bool has_http;
+	bool has_upload;
+	bool has_length;
 };
 
 extern const struct wire_set wire_vn_request_set;
@@ -346,7 +359,7 @@ struct wire_vn_update {
 
 extern const struct wire_set wire_vn_update_set;
 
-#define WIRE_VN_PENDING_ENTRY_LEN_MAX 66560
+#define WIRE_VN_PENDING_ENTRY_LEN_MAX 102400
 
 /**
  * struct wire_vn_pending - In a snapshot - a request behind which the snapshot is, and
@@ -355,7 +368,7 @@ extern const struct wire_set wire_vn_update_set;
  * @time_ns: Time of the log when it was ordered
  * @session: Session of the client, 0 for none
  * @number: Number of the request in its session
- * @entry: The vn-request (at most 66560 bytes)
+ * @entry: The vn-request (at most 102400 bytes)
  */
 struct wire_vn_pending {
 	uint64_t index;
@@ -373,7 +386,8 @@ extern const struct wire_set wire_vn_pending_set;
  * struct wire_vn_reply - What a session remembers of a request
  * @result: What became of it (enum wire_vn_result)
  * @error: 0 or an errno of the service
- * @data: Reply (at most 61440 bytes)
+ * @data: Reply. Empty if it is longer: it then follows the message, and is not remembered
+ *   (at most 61440 bytes)
  */
 struct wire_vn_reply {
 	uint32_t result;
@@ -448,20 +462,31 @@ extern const struct wire_set wire_vn_founded_set;
 #define WIRE_VN_CALL_OPERATION_LEN_MAX 64
 #define WIRE_VN_CALL_ARGS_LEN_MAX      65536
 #define WIRE_VN_CALL_CALLERS_COUNT_MAX 8
+#define WIRE_VN_CALL_HTTP_LEN_MAX      33792
 
 /**
  * struct wire_vn_call - A request of a client, sent on to the leader
  * @ticket: Number of the call at its sender
  * @group: Identity of the group
  * @kind: 0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a
- *   request if its operation changes nothing
+ *   request if its operation changes nothing, 5 a request that only revision 2 can
+ *   execute
  * @session: Session, 0 for none
  * @number: Number of the request in its session
  * @operation: What to do (at most 64 bytes, UTF-8)
  * @args: Arguments, or the entry (at most 65536 bytes)
  * @callers: As of vn-request (at most 8 elements)
  * @ended_before: As of vn-request
+ * @http: As of vn-request (at most 33792 bytes)
+ * @length: Length of the arguments if args is only their start. The receiver gets the
+ *   rest with vn-fetch
+ * @relay: The sender has no replica, so the receiver forwards the call to the leader. The
+ *   value is a log index from before the first attempt
+ * @repeated: An earlier attempt to relay the call may have been executed
  * @has_ended_before: is @ended_before there?
+ * @has_http: is @http there?
+ * @has_length: is @length there?
+ * @has_relay: is @relay there?
  */
 struct wire_vn_call {
 	uint64_t ticket;
@@ -473,7 +498,14 @@ struct wire_vn_call {
 	struct bytes args;
 	struct wire_vh_caller_list callers;
 	uint64_t ended_before;
+	struct bytes http;
+	uint32_t length;
+	uint64_t relay;
+	bool repeated;
 	bool has_ended_before;
+	bool has_http;
+	bool has_length;
+	bool has_relay;
 };
 
 extern const struct wire_set wire_vn_call_set;
@@ -487,6 +519,9 @@ extern const struct wire_set wire_vn_call_set;
  * @result: What became of it (enum wire_vn_result)
  * @error: 0 or an errno of the service
  * @data: Reply (at most 61440 bytes)
+ * @length: Length of the reply if data is only its start. The receiver gets the rest with
+ *   vn-fetch
+ * @has_length: is @length there?
  */
 struct wire_vn_answer {
 	uint64_t ticket;
@@ -494,6 +529,8 @@ struct wire_vn_answer {
 	uint32_t result;
 	uint32_t error;
 	struct bytes data;
+	uint32_t length;
+	bool has_length;
 };
 
 extern const struct wire_set wire_vn_answer_set;
@@ -638,11 +675,15 @@ extern const struct wire_set wire_vn_find_set;
  * @name: Its name (1 to 63 bytes, UTF-8)
  * @group: Identity of the group
  * @members: Its replicas (at most 7 elements)
+ * @applied: Last entry that the sender has applied
+ * @has_applied: is @applied there?
  */
 struct wire_vn_place {
 	struct bytes name;
 	uint64_t group;
 	struct wire_vn_member_list members;
+	uint64_t applied;
+	bool has_applied;
 };
 
 extern const struct wire_set wire_vn_place_set;
@@ -718,8 +759,8 @@ struct wire_vn_secret {
 extern const struct wire_set wire_vn_secret_set;
 
 /**
- * struct wire_vn_probe - The leader of a group without a secret asks a member for its
- *   revision
+ * struct wire_vn_probe - Asks a member for its revision and whether its service has
+ *   started
  * @group: Identity of the group
  */
 struct wire_vn_probe {
@@ -728,17 +769,99 @@ struct wire_vn_probe {
 
 extern const struct wire_set wire_vn_probe_set;
 
+#define WIRE_VN_PROBED_FAILURE_LEN_MAX 256
+
 /**
  * struct wire_vn_probed - The revision of a member
  * @group: Identity of the group
  * @revision: The vn-revision of the sender
+ * @started: The service has started here, or the policy runs none here
+ * @failure: Why the service does not start (at most 256 bytes, UTF-8)
+ * @has_failure: is @failure there?
  */
 struct wire_vn_probed {
 	uint64_t group;
 	uint32_t revision;
+	bool started;
+	struct bytes failure;
+	bool has_failure;
 };
 
 extern const struct wire_set wire_vn_probed_set;
+
+#define WIRE_VN_PIECE_DATA_LEN_MAX 65536
+
+/**
+ * struct wire_vn_piece - Entry - part of the arguments of a later vn-request
+ * @upload: Identifier of the upload
+ * @offset: Position in the arguments
+ * @data: Bytes (at most 65536 bytes)
+ */
+struct wire_vn_piece {
+	uint64_t upload;
+	uint32_t offset;
+	struct bytes data;
+};
+
+extern const struct wire_set wire_vn_piece_set;
+
+/**
+ * struct wire_vn_audit - Entry - replicas hash their state after the requests before this
+ *   entry
+ * @unused: the set has no attribute
+ */
+struct wire_vn_audit {
+	uint8_t unused;
+};
+
+extern const struct wire_set wire_vn_audit_set;
+
+/**
+ * struct wire_vn_state - Entry - the leader's hash for a vn-audit
+ * @index: Log index of the vn-audit
+ * @hash: Absent if the leader has none
+ * @has_hash: is @hash there?
+ */
+struct wire_vn_state {
+	uint64_t index;
+	uint64_t hash;
+	bool has_hash;
+};
+
+extern const struct wire_set wire_vn_state_set;
+
+/**
+ * struct wire_vn_fetch - Requests more of the long arguments of a vn-call, or of the long
+ *   reply to it
+ * @ticket: Number of the call at the sender of the vn-call
+ * @offset: First byte that is missing
+ * @reply: Of the reply
+ */
+struct wire_vn_fetch {
+	uint64_t ticket;
+	uint32_t offset;
+	bool reply;
+};
+
+extern const struct wire_set wire_vn_fetch_set;
+
+#define WIRE_VN_PART_DATA_LEN_MAX 262144
+
+/**
+ * struct wire_vn_part - Part of long arguments or of a long reply
+ * @ticket: As in the vn-fetch
+ * @offset: As in the vn-fetch
+ * @reply: As in the vn-fetch
+ * @data: Bytes (at most 262144 bytes)
+ */
+struct wire_vn_part {
+	uint64_t ticket;
+	uint32_t offset;
+	bool reply;
+	struct bytes data;
+};
+
+extern const struct wire_set wire_vn_part_set;
 
 /* A whole vn-spec message is never longer. */
 #define WIRE_VN_SPEC_SIZE_MAX 5323
@@ -783,7 +906,7 @@ static inline int wire_vn_spec_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-request message is never longer. */
-#define WIRE_VN_REQUEST_SIZE_MAX 66120
+#define WIRE_VN_REQUEST_SIZE_MAX 99942
 
 extern const struct wire_msg wire_vn_request_msg;
 
@@ -1119,7 +1242,7 @@ static inline int wire_vn_update_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vn-pending message is never longer. */
-#define WIRE_VN_PENDING_SIZE_MAX 66638
+#define WIRE_VN_PENDING_SIZE_MAX 102478
 
 extern const struct wire_msg wire_vn_pending_msg;
 
@@ -1369,7 +1492,7 @@ static inline int wire_vn_founded_body_decode(const struct wire_header *h,
 }
 
 /* A whole vn-call message is never longer. */
-#define WIRE_VN_CALL_SIZE_MAX 66172
+#define WIRE_VN_CALL_SIZE_MAX 100000
 
 extern const struct wire_msg wire_vn_call_msg;
 
@@ -1411,7 +1534,7 @@ static inline int wire_vn_call_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-answer message is never longer. */
-#define WIRE_VN_ANSWER_SIZE_MAX 61510
+#define WIRE_VN_ANSWER_SIZE_MAX 61520
 
 extern const struct wire_msg wire_vn_answer_msg;
 
@@ -1788,7 +1911,7 @@ static inline int wire_vn_find_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-place message is never longer. */
-#define WIRE_VN_PLACE_SIZE_MAX 561
+#define WIRE_VN_PLACE_SIZE_MAX 575
 
 extern const struct wire_msg wire_vn_place_msg;
 
@@ -2044,8 +2167,8 @@ static inline int wire_vn_secret_body_decode(const struct wire_header *h, struct
 extern const struct wire_msg wire_vn_probe_msg;
 
 /**
- * wire_vn_probe_encode() - append a whole message: The leader of a group without a secret
- *   asks a member for its revision
+ * wire_vn_probe_encode() - append a whole message: Asks a member for its revision and
+ *   whether its service has started
  * @m: its contents
  * @out: where to; unchanged on failure
  *
@@ -2081,7 +2204,7 @@ static inline int wire_vn_probe_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vn-probed message is never longer. */
-#define WIRE_VN_PROBED_SIZE_MAX 40
+#define WIRE_VN_PROBED_SIZE_MAX 308
 
 extern const struct wire_msg wire_vn_probed_msg;
 
@@ -2119,6 +2242,216 @@ static inline int wire_vn_probed_decode(struct bytes in, struct wire_vn_probed *
 static inline int wire_vn_probed_body_decode(const struct wire_header *h, struct wire_vn_probed *m)
 {
 	return wire_body_decode(&wire_vn_probed_msg, h, m);
+}
+
+/* A whole vn-piece message is never longer. */
+#define WIRE_VN_PIECE_SIZE_MAX 65582
+
+extern const struct wire_msg wire_vn_piece_msg;
+
+/**
+ * wire_vn_piece_encode() - append a whole message: Entry - part of the arguments of a
+ *   later vn-request
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_piece_encode(const struct wire_vn_piece *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_piece_msg, m, out);
+}
+
+/**
+ * wire_vn_piece_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_piece_decode(struct bytes in, struct wire_vn_piece *m)
+{
+	return wire_decode(&wire_vn_piece_msg, in, m);
+}
+
+/**
+ * wire_vn_piece_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_piece_body_decode(const struct wire_header *h, struct wire_vn_piece *m)
+{
+	return wire_body_decode(&wire_vn_piece_msg, h, m);
+}
+
+/* A whole vn-audit message is never longer. */
+#define WIRE_VN_AUDIT_SIZE_MAX 16
+
+extern const struct wire_msg wire_vn_audit_msg;
+
+/**
+ * wire_vn_audit_encode() - append a whole message: Entry - replicas hash their state
+ *   after the requests before this entry
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_audit_encode(const struct wire_vn_audit *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_audit_msg, m, out);
+}
+
+/**
+ * wire_vn_audit_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_audit_decode(struct bytes in, struct wire_vn_audit *m)
+{
+	return wire_decode(&wire_vn_audit_msg, in, m);
+}
+
+/**
+ * wire_vn_audit_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_audit_body_decode(const struct wire_header *h, struct wire_vn_audit *m)
+{
+	return wire_body_decode(&wire_vn_audit_msg, h, m);
+}
+
+/* A whole vn-state message is never longer. */
+#define WIRE_VN_STATE_SIZE_MAX 44
+
+extern const struct wire_msg wire_vn_state_msg;
+
+/**
+ * wire_vn_state_encode() - append a whole message: Entry - the leader's hash for a
+ *   vn-audit
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_state_encode(const struct wire_vn_state *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_state_msg, m, out);
+}
+
+/**
+ * wire_vn_state_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_state_decode(struct bytes in, struct wire_vn_state *m)
+{
+	return wire_decode(&wire_vn_state_msg, in, m);
+}
+
+/**
+ * wire_vn_state_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_state_body_decode(const struct wire_header *h, struct wire_vn_state *m)
+{
+	return wire_body_decode(&wire_vn_state_msg, h, m);
+}
+
+/* A whole vn-fetch message is never longer. */
+#define WIRE_VN_FETCH_SIZE_MAX 46
+
+extern const struct wire_msg wire_vn_fetch_msg;
+
+/**
+ * wire_vn_fetch_encode() - append a whole message: Requests more of the long arguments of
+ *   a vn-call, or of the long reply to it
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_fetch_encode(const struct wire_vn_fetch *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_fetch_msg, m, out);
+}
+
+/**
+ * wire_vn_fetch_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_fetch_decode(struct bytes in, struct wire_vn_fetch *m)
+{
+	return wire_decode(&wire_vn_fetch_msg, in, m);
+}
+
+/**
+ * wire_vn_fetch_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_fetch_body_decode(const struct wire_header *h, struct wire_vn_fetch *m)
+{
+	return wire_body_decode(&wire_vn_fetch_msg, h, m);
+}
+
+/* A whole vn-part message is never longer. */
+#define WIRE_VN_PART_SIZE_MAX 262196
+
+extern const struct wire_msg wire_vn_part_msg;
+
+/**
+ * wire_vn_part_encode() - append a whole message: Part of long arguments or of a long
+ *   reply
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_part_encode(const struct wire_vn_part *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_part_msg, m, out);
+}
+
+/**
+ * wire_vn_part_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_part_decode(struct bytes in, struct wire_vn_part *m)
+{
+	return wire_decode(&wire_vn_part_msg, in, m);
+}
+
+/**
+ * wire_vn_part_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_part_body_decode(const struct wire_header *h, struct wire_vn_part *m)
+{
+	return wire_body_decode(&wire_vn_part_msg, h, m);
 }
 
 #endif

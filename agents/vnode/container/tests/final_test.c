@@ -208,7 +208,7 @@ static void test_read_behind_held(void **state)
 	begin(WIRE_VN_POLICY_ACTIVE);
 	HOST_SAYS(vh_ready, .name = bytes_str("test"), .operations = { .v = &get, .n = 1 });
 	index = request();
-	assert_true(vnode_read(w.v, 1, get.name));
+	assert_true(vnode_read(w.v, 1, get.name, false));
 	host_did(index, "a", 1);
 	assert_int_equal(w.reads, 0);
 	leader_did(index, "a", 1);

@@ -127,10 +127,9 @@ static void op_answer(void *ctx, const struct vnode_answer *a)
 		w.answered = a->index;
 }
 
-static bool op_read_get(void *ctx, uint64_t ticket, struct bytes *operation, struct bytes *args)
+static bool op_read_get(void *ctx, uint64_t ticket, struct vnode_query *query)
 {
-	*operation = bytes_str("get");
-	*args = bytes_of(NULL, 0);
+	query->operation = bytes_str("get");
 	return true;
 }
 

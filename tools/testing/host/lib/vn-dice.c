@@ -132,7 +132,7 @@ static const struct xos_vnode_operation operations[] = {
 };
 
 const struct xos_vnode_service xos_vnode_service = {
-	.abi = XOS_VNODE_ABI,
+	.abi = 3, /* the first release loads it too */
 	.name = "dice",
 	.start = start,
 	.invoke = invoke,

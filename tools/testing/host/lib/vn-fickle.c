@@ -13,7 +13,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <xos_vnode.h>
@@ -55,8 +54,8 @@ static int race(bool child_first)
 
 static int invoke(void *state, const struct xos_vnode_request *r)
 {
-	long pid = syscall(SYS_getpid);
-	char text[32];
+	char text[32] = "";
+	long pid = readlink("/proc/self", text, sizeof(text) - 1) > 0 ? atol(text) : -1;
 	bool here;
 
 	snprintf(text, sizeof(text), "%.*s", (int)r->len, (const char *)r->args);

@@ -125,10 +125,10 @@ misplaced() { # before
 }
 
 # Compile lib/NAME.c into $XOS_VNODE_SERVICES.
-build_service() { # name
+build_service() { # name, libraries...
 	mkdir -p "$XOS_VNODE_SERVICES"
 	cc -Wall -shared -fPIC -I"$top/agents/libxos" -o "$XOS_VNODE_SERVICES/$1.so" \
-		"$top/tools/testing/host/lib/$1.c" || bail "$1.c does not compile"
+		"$top/tools/testing/host/lib/$1.c" "${@:2}" || bail "$1.c does not compile"
 }
 # Send a request exactly once, repeating it while its outcome is unknown; print the reply or the error.
 declare -A sessions
@@ -145,7 +145,8 @@ once() { # node, virtual node, operation and arguments...
 	echo "$out"
 	return $status
 }
-undecided='nobody knows|try again|no replica leads|too much is under way|no answer'
+# The last two are texts of the first release.
+undecided='outcome is unknown|try again|no replica leads|no answer|nobody knows|too much is under way'
 open_session() { # virtual node
 	echo 0 >"$d/number.$1"
 	sessions[$1]=$(ctl 1 vnode session "$1")

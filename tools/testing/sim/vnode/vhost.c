@@ -360,6 +360,7 @@ static void act(struct vhost *h, struct bytes msg)
 		struct wire_vh_apply apply;
 		struct wire_vh_return back;
 		struct wire_vh_secret secret;
+		struct wire_vh_audit audit;
 	} m;
 	struct wire_header d;
 
@@ -398,6 +399,10 @@ static void act(struct vhost *h, struct bytes msg)
 		collect(h);
 	} else if (d.type == WIRE_VH_APPLY && !wire_vh_apply_body_decode(&d, &m.apply)) {
 		apply(h, &m.apply);
+	} else if (d.type == WIRE_VH_AUDIT && !wire_vh_audit_body_decode(&d, &m.audit)) {
+		sleepers_forbidden(h, "an audit");
+		SAY(h, vh_state, .index = m.audit.index, .hash = vsched_mix(h->state, h->effects),
+		    .has_hash = true, .canonical = true);
 	}
 }
 

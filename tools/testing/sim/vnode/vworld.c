@@ -291,12 +291,11 @@ static void op_answer(void *ctx, const struct vnode_answer *a)
 	r->w->answered[a->ticket] = hash;
 }
 
-static bool op_read_get(void *ctx, uint64_t ticket, struct bytes *operation, struct bytes *args)
+static bool op_read_get(void *ctx, uint64_t ticket, struct vnode_query *query)
 {
 	const struct vread_call *q = &((struct vreplica *)ctx)->w->read[ticket];
 
-	*operation = bytes_str(q->crash ? "crash" : "look");
-	*args = bytes_of(NULL, 0);
+	query->operation = bytes_str(q->crash ? "crash" : "look");
 	return true;
 }
 
@@ -551,7 +550,7 @@ static void read_ready(void *ctx, uint64_t ticket)
 	if (q->r->applied < q->index)
 		vworld_later(w, ENV_MS, read_ready, w, ticket);
 	else
-		vnode_read(q->r->v, ticket, bytes_str(q->crash ? "crash" : "look"));
+		vnode_read(q->r->v, ticket, bytes_str(q->crash ? "crash" : "look"), false);
 }
 
 void vworld_read(struct vreplica *r, bool crash)

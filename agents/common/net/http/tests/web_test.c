@@ -139,7 +139,7 @@ static void test_refused(void **state)
 
 static void test_bad(void **state)
 {
-	check("PUT /b/m HTTP/1.1\r\n" H "\r\n", "bad 501 there are GET, HEAD and POST");
+	check("TRACE /b/m HTTP/1.1\r\n" H "\r\n", "bad 501 the method is not supported");
 	check("POST /b/m HTTP/1.1\r\n\r\n", "bad 400 there is no Host");
 	check("POST /b/m HTTP/2.0\r\n" H "\r\n", "bad 505 this is HTTP/1.1");
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 101\r\n\r\n",
@@ -176,7 +176,7 @@ static void test_limits(void **state)
 
 	check(filled("GET /b/", 'm', WEB_TARGET_MAX, " HTTP/1.1\r\n" H "\r\n"),
 	      "bad 414 the target is too long");
-	check(filled("GET /b/", 'm', WEB_NAME_MAX + 1, " HTTP/1.1\r\n" H "\r\n"),
+	check(filled("GET /", 'm', WEB_NAME_MAX + 1, " HTTP/1.1\r\n" H "\r\n"),
 	      "400 the target cannot be understood");
 	check(filled("GET /b/m HTTP/1.1\r\n" H "Idempotency-Key: ", 'k', WEB_FIELD_MAX + 1,
 		     "\r\n\r\n"),
