@@ -5,10 +5,10 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-head -c 100000 /dev/urandom >page
+head -c 100000 /dev/urandom >value
 seq -f 'write few/%.0f v' 128 >few
 seq -f 'write many/%.0f v' 200 >many
-put() { ctl new 1 key put page - <page; }
+put() { ctl new 1 key put page - <value; }
 refused() { "$@" 2>&1 | grep -q 'need all nodes upgraded'; }
 
 must "a grid of the release starts" grid_up old group-key
@@ -22,5 +22,5 @@ must "the other nodes stop" grid_stop TERM 0 2
 must "and start as the new version" grid_start new 0 2
 must "now 200 keys are committed" eventually ctl new 1 txn run many
 must "and the large value is written" eventually put
-is "$(ctl new 2 key get page raw | cksum)" "$(cksum <page)" "and read"
+is "$(ctl new 2 key get page raw | cksum)" "$(cksum <value)" "and read"
 done_testing
