@@ -46,7 +46,7 @@ static struct reservation *add(struct select *s, struct bytes job)
 	uint32_t i = first_free(s);
 	struct reservation *r = &s->reserved.v[i];
 
-	xassert(i < SELECT_RESERVED_MAX && job.len <= QUERY_JOB_MAX);
+	xassert(i < SELECT_RESERVED_MAX && job.data && job.len <= QUERY_JOB_MAX);
 	s->reserved.n += i == s->reserved.n;
 	*r = (struct reservation){ .job_len = (uint8_t)job.len };
 	memcpy(r->job, job.data, job.len);

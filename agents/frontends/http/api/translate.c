@@ -326,6 +326,8 @@ static int set_from(struct api_request *r, const struct wire_set *set,
 	const char *name;
 	json_t *v;
 
+	/* A route lists the members of each nested attribute that it offers. */
+	xassert(fields);
 	json_object_foreach(object, name, v)
 	{
 		const struct api_field *field = field_named(set, fields, name);
