@@ -130,7 +130,8 @@ vnode-host: $(O)/bin/xos-vnhost $(SERVICES) $(O)/tests/vnode_host_test
 fuzzers: $(FUZZERS) seeds
 benches: $(BENCHES)
 chaos: $(O)/bin/xos-chaos
-simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cost
+simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cost \
+	$(O)/bin/xos-scale-directory
 
 # --- objects -----------------------------------------------------------------
 define compile
@@ -228,6 +229,11 @@ $(O)/bin/xos-chaos: $(call obj,$(CHAOS_SRC)) $(ALL_LIBS)
 
 COST_SRC := $(wildcard tools/testing/cost/*.c) $(filter-out tools/testing/sim/main.c,$(SIM_SRC))
 $(O)/bin/xos-cost: $(call obj,$(COST_SRC)) $(ALL_LIBS)
+	@mkdir -p $(@D)
+	$(call say,LD,$@)
+	$(call link,$(filter %.o,$^))
+
+$(O)/bin/xos-scale-directory: $(call obj,$(wildcard tools/testing/scale/directory/*.c)) $(ALL_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(call link,$(filter %.o,$^))

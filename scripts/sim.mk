@@ -30,6 +30,10 @@ SIM_ARGS = $(if $(SCENARIO),--scenario $(SCENARIO)) \
 #: make sim-select         selection with N nodes, beside the paper's way and a registry: build/sim-select-N.json
 #:                         (N=1000 SEED=s MODE=xos|paper|registry DIST=normal|zipf|correlated PHASES=letters CHECK=1)
 
+#: make sim-directory      the directory with N nodes: cost of queries, and availability under churn
+#:                         (N=1000 SEED=s LIFETIMES='600 3600', in seconds)
+
+LIFETIMES ?= 600 3600
 N       ?= 1000
 MODE    ?=
 DIST    ?= uniform
@@ -38,7 +42,11 @@ CHECK   ?=
 
 #: make model              check the model of election and membership change (spin)
 
-.PHONY: sim sim-mutants sim-select model
+.PHONY: sim sim-mutants sim-select sim-directory model
+sim-directory: simulator
+	@$(O)/bin/xos-scale-directory $(N) $(or $(SEED),1)
+	$(if $(LIFETIMES),@$(O)/bin/xos-scale-directory $(N) $(or $(SEED),1) $(LIFETIMES))
+
 sim-select: simulator
 	@$(O)/bin/xos-scale --nodes $(N) $(if $(MODE),--mode $(MODE)) --dist $(DIST) $(if $(SEED),--seed $(SEED)) \
 		$(if $(PHASES),--phases $(PHASES)) $(if $(filter-out 0,$(CHECK)),--check) \

@@ -36,8 +36,9 @@ void answer_begin(struct dir_task *t)
 {
 	const struct query *q = &t->query;
 
+	/* A limit chooses among machines at random, which spreads load. */
 	t->ranked = q->orders_n || q->prefers_n || q->spread.len || q->same.len || t->op->wanted ||
-		    t->space.backend == DIR_KAD;
+		    !strcmp(t->space.name, DIR_NODES);
 	if (t->after.ranked != t->ranked || (t->ranked && t->after.len < RANKED_POS_LEN))
 		t->after.len = 0;
 	t->seed = t->ranked && t->after.len ? be64_load(t->after.pos) : env_random(t->d->env);
@@ -157,20 +158,39 @@ static void give(struct dir_task *t, uint64_t id)
 	struct wire_dir_record m;
 
 	xassert(p && p->id == id && !wire_dir_record_decode(bytes_of(p->record, p->len), &m));
-	if (p->until_ns > now)
-		item.left_ms = (uint32_t)((p->until_ns - now) / ENV_MS);
+	/* It has expired during the query. */
+	if (p->until_ns <= now) {
+		t->op->count--;
+		t->op->matched--;
+		return;
+	}
+	item.left_ms = (uint32_t)((p->until_ns - now) / ENV_MS);
 	answer_item(t, &m, item);
 }
 
-void answer_explain(struct dir_task *t, struct bytes text)
+static void explain(void *ctx, struct bytes text)
 {
-	size_t len = strlen(t->op->plan);
+	struct directory_op *op = ctx;
+	size_t len = strlen(op->plan);
 
 	/* One byte stays free for a newline. */
-	if (t->query.mode != QUERY_EXPLAIN || len + text.len + (text.len > 1) >= DIRECTORY_PLAN_MAX)
+	if (len + text.len + (text.len > 1) >= DIRECTORY_PLAN_MAX)
 		return;
-	memcpy(t->op->plan + len, text.data, text.len);
-	t->op->plan[len + text.len] = 0;
+	memcpy(op->plan + len, text.data, text.len);
+	op->plan[len + text.len] = 0;
+}
+
+void answer_explain(struct dir_task *t)
+{
+	if (t->query.mode == QUERY_EXPLAIN)
+		dir_plan_explain(&t->space, &t->query, &t->plan, explain, t->op);
+}
+
+static void keep(struct dir_task *t, const struct wire_dir_record *m,
+		 const struct wire_dir_held *held)
+{
+	dir_map_put(&t->found, dir_record_id(m), m, held->record,
+		    env_now(t->d->env) + held->left_ms * ENV_MS);
 }
 
 /* Sort the records into the directory's scratch memory. Return: how many make the page. */
@@ -201,12 +221,13 @@ static void prune(struct dir_task *t)
 }
 
 /* A result without an order is the first records read. Small results are counted to their end. */
-static void take_next(struct dir_task *t, const struct wire_dir_held *held, struct bytes pos)
+static void take_next(struct dir_task *t, const struct wire_dir_record *m,
+		      const struct wire_dir_held *held, struct bytes pos)
 {
 	uint32_t enough = t->d->cfg.page_max;
 
 	if (t->found.n < page_size(t)) {
-		task_found(t, held);
+		keep(t, m, held);
 		t->last.len = (uint16_t)pos.len;
 		memcpy(t->last.pos, pos.data, pos.len);
 		return;
@@ -237,13 +258,16 @@ void answer_take(struct dir_task *t, const struct wire_dir_record *m,
 	if (q->mode != QUERY_FIND) {
 		t->uncollected++;
 	} else if (!t->ranked) {
-		take_next(t, held, pos);
+		take_next(t, m, held, pos);
 	} else {
 		/* With "same", the best of each group may already fill the memory. */
 		if (t->found.n == 2 * d->cfg.page_max && !t->crowded)
 			prune(t);
 		t->crowded = t->found.n == 2 * d->cfg.page_max;
-		task_found(t, held);
+		d->count.crowded += t->crowded;
+		t->missing |= t->crowded;
+		if (!t->crowded)
+			keep(t, m, held);
 	}
 }
 
@@ -257,8 +281,9 @@ static void warn(struct dir_task *t)
 	struct wire_dir_record m;
 
 	attr_set_init(&t->d->set);
-	if (t->record_len ? !wire_dir_record_decode(bytes_of(t->record, t->record_len), &m) :
-			    own_example(t->d, t->op->space, &m))
+	if (t->space.backend == DIR_KAD)
+		own_example(t);
+	if (t->record_len && !wire_dir_record_decode(bytes_of(t->record, t->record_len), &m))
 		dir_record_attrs(&m, &t->d->set);
 	notes_format(&t->notes, &t->query, &c, t->op->warnings);
 }

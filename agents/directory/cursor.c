@@ -52,6 +52,8 @@ static uint32_t checksum(const struct dir_task *t, const uint8_t *pos, size_t le
 	uint32_t sum = crc32c(q->order_hash, t->op->space.data, t->op->space.len);
 	struct bytes expression = t->text;
 
+	/* A ranked result without an order is sorted by key, but with a limit at random. */
+	sum ^= pos[0] && q->limit && !q->orders_n && !q->prefers_n;
 	if (q->clauses && q->clauses <= expression.len)
 		expression.len = q->clauses - 1u;
 	expression = without_blanks(expression);

@@ -6,6 +6,8 @@
 #include <common/base/list.h>
 #include <directory/directory.h>
 #include <directory/index.h>
+#include <directory/kad/own.h>
+#include <directory/kad/pht.h>
 #include <select/routing/rank.h>
 
 /* --- map.c: records by their numbers ------------------------------------------------------ */
@@ -18,12 +20,9 @@
  * @id: number
  * @version: version
  * @until_ns: when its time is over
- * @space: hash of its namespace
- * @key_hash: of its key
- * @stamp: of the message that brought it last
  * @seen: times that this version was given
  * @gone: it was withdrawn
- * @dropped: it is not to be held any more; kept for a moment, as older messages may follow
+ * @copies: holders that it should have; 0 if not known
  * @len: bytes of @record
  * @record: the message
  */
@@ -32,12 +31,9 @@ struct dir_piece {
 	uint64_t id;
 	uint64_t version;
 	uint64_t until_ns;
-	uint64_t space;
-	uint32_t key_hash;
-	uint64_t stamp;
 	uint32_t seen;
 	bool gone;
-	bool dropped;
+	uint8_t copies;
 	uint16_t len;
 	uint8_t record[DIR_RECORD_MAX];
 };
@@ -57,18 +53,12 @@ struct dir_map {
 /* The record with this number, or the first one behind it; NULL at the end. */
 struct dir_piece *dir_map_from(const struct dir_map *map, uint64_t id);
 
-/**
- * dir_map_put() - take a record in, in place of an older one
- * @map: map
- * @m: decoded record
- * @record: its bytes
- * @until_ns: when its time is over
- *
- * Return: 1; 0 when there is a newer one; -ENOBUFS.
- */
-int dir_map_put(struct dir_map *map, const struct wire_dir_record *m, struct bytes record,
-		uint64_t until_ns);
-
+struct dir_piece *dir_map_find(const struct dir_map *map, uint64_t id);
+/* The highest number in a map that is not empty. */
+uint64_t dir_map_last(const struct dir_map *map);
+/* Add a record, or replace an older version. Return: NULL if the map has a newer one. */
+struct dir_piece *dir_map_put(struct dir_map *map, uint64_t id, const struct wire_dir_record *m,
+			      struct bytes record, uint64_t until_ns);
 void dir_map_del(struct dir_map *map, uint64_t id);
 void dir_map_clear(struct dir_map *map);
 
@@ -80,96 +70,82 @@ void dir_map_clear(struct dir_map *map);
 void held_store(struct directory *d, const struct env_peer *from, struct bytes msg);
 void held_ask(struct directory *d, const struct env_peer *from, struct bytes msg);
 
-/**
- * held_put() - keep a record
- * @d: directory
- * @provider: who wants that
- * @m: the record
- *
- * Return: whether that is done, or something newer was.
- */
-bool held_put(struct directory *d, const struct xos_id *provider, const struct wire_dir_store *m);
+/* Keep a record that @provider sent. Sets the fields of the reply that depend on that. */
+void held_put(struct directory *d, const struct xos_id *provider, const struct wire_dir_store *in,
+	      struct wire_dir_answer *a);
+/* Put a page of the records that match into a reply; they are valid until the next held_*() call. */
+void held_page(struct directory *d, const struct kad_want *want, const struct query *q,
+	       struct wire_dir_answer *a, struct query_notes *notes);
+/* Put the load and the marks of an index bucket into a reply. */
+void held_describe(const struct directory *d, uint64_t bucket, struct wire_dir_answer *a);
+
+/* --- search.c: queries with backend kad ----------------------------------------------------- */
 
 /**
- * held_each() - the records that somebody wants
- * @d: directory
- * @want: which; its text must be a query
- * @from: number to begin with
- * @notes: flags for warnings about the query are added
- * @fn: called for each, those that were withdrawn too; returns false to stop
- * @ctx: its argument
- *
- * Return: the number of the record that it stopped at, 0 at the end.
+ * struct dir_search - where a query is
+ * @look: lookup in flight, or NULL
+ * @stage: the part, or the index, that is being read
+ * @prefix: index: the bucket is that of the first @depth digits of this
+ * @depth: see @prefix
+ * @children: index: marks of the buckets from the root to this one
+ * @resuming: this bucket is above that of the cursor
+ * @from: first record number of the window
+ * @end: the number after its last; 0: the end of the bucket
+ * @window: newest copy of each record in it
+ * @checking: records in doubt are read again, without the condition
+ * @check_from: first of these
+ * @check_end: the number after the last one that all holders have returned; 0: all
+ * @overflows: holders in this lookup that have refused records
+ * @copies: most holders that any record had
+ * @found_own: a record of this node was found
+ * @near_n: in @near
+ * @near: the nodes nearest to the bucket
+ * @silent_n: nodes that did not reply
+ * @silent: the latest of these
  */
-uint64_t held_each(struct directory *d, const struct kad_want *want, uint64_t from,
-		   struct query_notes *notes,
-		   bool (*fn)(void *ctx, const struct dir_piece *p, uint32_t left_ms), void *ctx);
-
-/* --- own.c: records that this node provides with backend kad ------------------------------- */
-
-/* Who holds a record, and who held it before. */
-#define OWN_HOLDERS_MAX (2 * DIR_REPLICAS_MAX)
-
-/**
- * struct dir_own - a record that this node provides
- * @d: directory
- * @id: its number, 0 when this place is free
- * @gone: it was withdrawn
- * @until_ns: when its time is over
- * @place: where it lies
- * @replicas: nodes that are to hold it
- * @ask_id: number of the questions to them, 0 when nobody is asked
- * @look: who is nearest? NULL when that is not being asked
- * @task: who waits for the end; NULL: nobody
- * @timer: next time to ask again, or to store it again
- * @stamp: of these questions
- * @tries: times that holders were asked
- * @holders_n: in @holder
- * @holder: who holds it, and who is to forget it (@drop); @known: and has said so
- * @len: bytes of @record
- * @record: the message
- */
-struct dir_own {
-	struct directory *d;
-	uint64_t id;
-	bool gone;
-	uint64_t until_ns;
-	struct trie_key place;
-	uint8_t replicas;
-	uint64_t ask_id;
+struct dir_search {
 	struct kad_look *look;
-	struct dir_task *task;
-	struct env_timer timer;
-	uint64_t stamp;
-	uint32_t tries;
-	uint32_t holders_n;
-	struct own_holder {
-		struct env_peer peer;
-		bool known;
-		bool drop;
-	} holder[OWN_HOLDERS_MAX];
-	uint16_t len;
-	uint8_t record[DIR_RECORD_MAX];
+	uint32_t stage;
+	struct pht_key prefix;
+	uint32_t depth;
+	uint16_t children[PHT_DEPTH + 1];
+	bool resuming;
+	uint64_t from;
+	uint64_t end;
+	struct dir_map window;
+	bool checking;
+	uint64_t check_from;
+	uint64_t check_end;
+	uint32_t overflows;
+	uint32_t copies;
+	bool found_own;
+	uint32_t near_n;
+	struct env_peer near[KAD_K];
+	uint32_t silent_n;
+	struct env_peer silent[KAD_K];
 };
 
+/* Run a query, or look for the record that a withdrawal does not know. */
+void search_start(struct dir_task *t);
+void search_stop(struct dir_task *t);
+
 /**
- * own_provide() - store a record at others, now and until its time is over
- * @d: directory
- * @task: ends when that was done for the first time
- * @m: decoded record
- * @record: its bytes
- *
- * Return: 0, -ENOBUFS.
+ * struct dir_change - a provide or withdraw operation with backend kad (own.c)
+ * @waits: it waits for holders
+ * @id: number of its record
+ * @part: bucket of its record
+ * @stamp: entries with at least this stamp are its own
+ * @pending: of these, how many are not settled
+ * @status: first failure
  */
-int own_provide(struct directory *d, struct dir_task *task, const struct wire_dir_record *m,
-		struct bytes record);
-/* Does this node know that it provides the record with this number? */
-bool own_is_live(const struct directory *d, uint64_t id);
-/* Any record that this node provides in a namespace; false if there is none. */
-bool own_example(const struct directory *d, struct bytes space, struct wire_dir_record *out);
-void own_init(struct directory *d);
-void own_forget_task(struct directory *d, const struct dir_task *task);
-bool own_answer(struct directory *d, const struct env_peer *from, const struct wire_dir_answer *m);
+struct dir_change {
+	bool waits;
+	uint64_t id;
+	uint64_t part;
+	uint64_t stamp;
+	uint32_t pending;
+	int status;
+};
 
 /* --- write.c: changes of records in the key store ------------------------------------------ */
 
@@ -293,9 +269,8 @@ int apply_change(struct dir_writer *w, uint32_t i);
  * @reading: @read is in flight
  * @running: @run is
  * @retried: the step that may be repeated once has been
- * @plan: which ranges are read
  * @probe_limit: records after which counting those of a plan stops; 0: the plan is chosen
- * @probed: records of @plan so far
+ * @probed: records of the plan so far
  * @best: number of the plan with the fewest records so far, 0: none
  * @range_at: number of the range that is being read
  * @range: what is left of it
@@ -315,7 +290,6 @@ struct dir_ring {
 	bool reading;
 	bool running;
 	bool retried;
-	struct dir_plan plan;
 	uint32_t probe_limit;
 	uint32_t probed;
 	uint16_t best;
@@ -382,9 +356,6 @@ void cursor_encode(struct dir_task *t);
 
 /* --- task.c: operations -------------------------------------------------------------------- */
 
-/* Lookups of one query at once. */
-#define TASK_LOOKS 4
-
 /**
  * struct dir_task - an operation under way
  * @d: directory
@@ -393,6 +364,7 @@ void cursor_encode(struct dir_task *t);
  * @cleaning: the directory's own: removes expired records from the key store
  * @space: the namespace
  * @timer: the time is over, or there is something to end
+ * @retry: repeats a read for which the node had no capacity
  * @query: what is wanted
  * @text: its text, without a cursor
  * @after: where the result begins
@@ -403,11 +375,10 @@ void cursor_encode(struct dir_task *t);
  * @crowded: pruning frees no memory
  * @progress_ns: when progress was last reported
  * @record_len: bytes of @record
- * @record: the record to write; of a query, the first one read
- * @parts_next: next part of the namespace to look for
- * @again: parts in which something is in doubt are read again, without the condition
- * @looks_n: lookups under way
- * @look: they
+ * @record: the first record that a query has read
+ * @plan: which intervals of indexes are read
+ * @search: a query with backend kad
+ * @change: a change with backend kad
  * @missing: some of the namespace was not read
  * @ended: what is left to do is to tell the client
  * @found: records that may match
@@ -422,6 +393,7 @@ struct dir_task {
 	bool cleaning;
 	struct dir_space space;
 	struct env_timer timer;
+	struct env_timer retry;
 	struct query query;
 	struct bytes text;
 	struct dir_cursor after;
@@ -433,10 +405,9 @@ struct dir_task {
 	uint64_t progress_ns;
 	uint16_t record_len;
 	uint8_t record[DIR_RECORD_MAX];
-	uint32_t parts_next;
-	bool again;
-	uint32_t looks_n;
-	struct kad_look *look[TASK_LOOKS];
+	struct dir_plan plan;
+	struct dir_search search;
+	struct dir_change change;
 	bool missing;
 	bool ended;
 	struct query_notes notes;
@@ -448,14 +419,14 @@ struct dir_task {
 /* The namespaces are known, or could not be read. */
 void task_ready(struct dir_task *t, int status);
 void task_end(struct dir_task *t, int status);
+/* The node has too many reads in flight: call @fn with the task a little later. */
+void task_retry(struct dir_task *t, void (*fn)(void *ctx));
 /* The task has advanced. Return: false if the client has ended it. */
 bool task_progress(struct dir_task *t);
 /* The record that a provide or withdraw operation stands for, without its attributes. */
 struct wire_dir_record task_record(struct dir_task *t, uint64_t version);
 /* Microseconds since 1970, but for each call a later one. */
 uint64_t task_stamp(struct directory *d);
-/* A record that may match was found. */
-void task_found(struct dir_task *t, const struct wire_dir_held *held);
 struct dir_task *task_new(struct directory *d, struct directory_op *op);
 
 /* --- answer.c: from what was found to what is given ----------------------------------------- */
@@ -473,8 +444,8 @@ void answer_take(struct dir_task *t, const struct wire_dir_record *m,
 		 const struct wire_dir_held *held, struct bytes pos);
 /* Pass a record to the client. @item has the fields that the record does not determine. */
 void answer_item(struct dir_task *t, const struct wire_dir_record *m, struct directory_item item);
-/* Add a piece of text to the plan of a query with "explain". */
-void answer_explain(struct dir_task *t, struct bytes text);
+/* Describe the plan, if the query has "explain". */
+void answer_explain(struct dir_task *t);
 
 /* Does a record match? @set is filled with its attributes, and its key as "key". */
 bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set);
@@ -518,7 +489,7 @@ void names_want(struct directory *d, struct dir_task *t);
  * @kad: overlay
  * @count: counters
  * @names: namespaces
- * @held_pool: memory of @held
+ * @incarnation: chosen at start; not 0
  * @found_pool: memory of what is found
  * @held: records kept for others
  * @own: records provided with backend kad
@@ -542,6 +513,7 @@ void names_want(struct directory *d, struct dir_task *t);
  * @ranked: scratch of rank.h
  * @out: room for an answer
  * @held_out: records of it
+ * @page: their bytes
  */
 struct directory {
 	struct env *env;
@@ -549,10 +521,10 @@ struct directory {
 	struct kad kad;
 	struct directory_counters count;
 	struct dir_names names;
-	struct pool held_pool;
+	uint64_t incarnation;
 	struct pool found_pool;
-	struct dir_map held;
-	struct dir_own *own;
+	struct table held;
+	struct own own;
 	struct dir_task task[DIRECTORY_OPS_MAX + 1];
 	uint64_t last_stamp;
 	struct env_timer clean;
@@ -573,6 +545,7 @@ struct directory {
 	struct found *ranked[KEPT_MAX];
 	uint8_t out[HELD_ANSWER_MAX + 4096];
 	struct wire_dir_held held_out[WIRE_DIR_HELD_MAX];
+	uint8_t page[HELD_ANSWER_MAX - 8192];
 };
 
 #endif

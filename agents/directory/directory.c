@@ -5,6 +5,7 @@
 
 #define HELD_MAX     1024
 #define OWN_MAX	     128
+#define BUCKET_MAX   256
 #define LOG_KEEP     16384
 #define CYCLE_NS     (30 * ENV_SEC)
 #define REPUBLISH_NS (60 * ENV_SEC)
@@ -17,6 +18,7 @@ static struct directory_config with_defaults(const struct directory_config *cfg)
 	c.held_max = c.held_max ? c.held_max : HELD_MAX;
 	c.own_max = c.own_max ? c.own_max : OWN_MAX;
 	c.page_max = c.page_max ? c.page_max : DIRECTORY_FOUND_MAX;
+	c.bucket_max = c.bucket_max ? c.bucket_max : BUCKET_MAX;
 	c.log_keep = c.log_keep ? c.log_keep : LOG_KEEP;
 	xassert(c.page_max <= DIRECTORY_FOUND_MAX);
 	c.cycle_ns = c.cycle_ns ? c.cycle_ns : CYCLE_NS;
@@ -25,18 +27,18 @@ static struct directory_config with_defaults(const struct directory_config *cfg)
 	return c;
 }
 
-/* Every operation has its share, so that no query makes another one partial. */
+/* Each operation has two pages and a window, so that no query makes another one partial. */
 static uint32_t found_max(const struct directory_config *c)
 {
-	return DIRECTORY_OPS_MAX * 2 * c->page_max;
+	return DIRECTORY_OPS_MAX * 3 * c->page_max;
 }
 
 size_t directory_arena_size(const struct directory_config *cfg)
 {
 	struct directory_config c = with_defaults(cfg);
 
-	return sizeof(struct directory) + c.own_max * sizeof(struct dir_own) +
-	       (c.held_max + found_max(&c)) * (sizeof(struct dir_piece) + 16) + 4 * 64;
+	return sizeof(struct directory) + own_arena_size(c.own_max) + table_arena_size(c.held_max) +
+	       found_max(&c) * (sizeof(struct dir_piece) + 16) + 4 * 64;
 }
 
 struct directory *directory_init(struct arena *arena, struct env *env, const struct env_peer *self,
@@ -52,17 +54,11 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 				   .bootstrap = cfg->bootstrap,
 				   .ctx = cfg->ctx };
 	kad_init(&d->kad, env, self, &kad);
-	pool_init(&d->held_pool, arena, sizeof(struct dir_piece), d->cfg.held_max);
+	d->incarnation = env_random(env) | 1;
+	table_init(&d->held, arena, d->cfg.held_max, &d->count.evicted);
 	pool_init(&d->found_pool, arena, sizeof(struct dir_piece), found_max(&d->cfg));
-	d->held.pool = &d->held_pool;
-	d->own = arena_alloc(arena, d->cfg.own_max * sizeof(*d->own));
-	own_init(d);
+	own_init(d, arena);
 	write_init(d);
-	for (uint32_t i = 0; i <= DIRECTORY_OPS_MAX; i++) {
-		d->task[i].d = d;
-		d->task[i].timer.ctx = &d->task[i];
-		d->task[i].found.pool = &d->found_pool;
-	}
 	xassert(!dir_spaces_parse(bytes_of(NULL, 0), &d->names.all, &line));
 	return d;
 }
@@ -85,7 +81,7 @@ static void recv_answer(struct directory *d, const struct env_peer *from, struct
 
 	if (wire_dir_answer_decode(msg, &m))
 		d->count.malformed++;
-	else if (!kad_answer(&d->kad, from, &m) && !own_answer(d, from, &m))
+	else if (!kad_answer(&d->kad, from, &m) && !send_answer(d, from, &m))
 		d->kad.count.late++;
 }
 

@@ -11,7 +11,7 @@
 
 #include <common/base/arena.h>
 #include <kv/dht/dht.h>
-#include <directory/kad.h>
+#include <directory/kad/kad.h>
 #include <directory/spaces.h>
 #include <select/lang/notes.h>
 #include <kv/txn/txn.h>
@@ -96,6 +96,7 @@ struct directory_item {
  * @user: whose permissions apply; empty: an administrator's
  * @owner: provide, withdraw: the record belongs to this user; empty: to this node
  * @permanent: provide: the record does not expire
+ * @unattended: provide: nobody reads the status, so a refused record is offered again
  * @conditional: provide, withdraw: only if the record has @if_version
  * @if_version: 0: only if it does not exist
  * @after: query: continue after this @cursor of an earlier result
@@ -111,7 +112,7 @@ struct directory_item {
  *	-ESRCH: withdraw: this node provides no such record;
  *	-EMSGSIZE: provide: the record is longer than DIR_RECORD_MAX;
  *	-ENOBUFS: provide: this node provides too many records;
- *	-EBUSY: the key store has too many reads in flight;
+ *	-ENOKEY: provide, withdraw: the record cannot be signed;
  *	-EDQUOT: provide: the namespace is full;
  *	-EACCES: @user lacks permission;
  *	-EEXIST: the record does not have @if_version;
@@ -152,6 +153,7 @@ struct directory_op {
 	struct bytes user;
 	struct bytes owner;
 	bool permanent;
+	bool unattended;
 	bool conditional;
 	uint64_t if_version;
 	struct bytes after;
@@ -182,16 +184,19 @@ struct directory_op {
  * struct directory_config - what the directory is told at start
  * @dht: reads of the key store; NULL: there is none, and only the namespace "nodes"
  * @txns: its transactions; NULL with @dht
- * @held_max: records kept for others, 0: 1024
- * @own_max: records that this node provides with backend kad, 0: 128
+ * @held_max: records of one namespace kept for others, 0: 1024
+ * @own_max: records of one namespace with backend kad that this node provides, 0: 128
  * @page_max: records in one page of a result, 0: DIRECTORY_FOUND_MAX
+ * @bucket_max: entries after which a bucket of an index counts as full, 0: 256
  * @log_keep: changes that a namespace with backend ring retains, 0: 16384
  * @cycle_ns: time between two looks after the overlay, 0: 30 s
- * @republish_ns: a record is stored again so often, at the nodes that are nearest then, 0: 60 s
+ * @republish_ns: time between two checks of the holders of a record, 0: 60 s
  * @clean_ns: expired records are removed from the key store so often, 0: 60 s
  * @bootstrap: names another node; see struct kad_config
  * @serves: does this node look after the part of the key store where @key is?
- * @ctx: argument of both
+ * @sign: appends the proof that this node made a record; may be NULL
+ * @verify: returns 0 if @proof shows that @provider made a record; may be NULL
+ * @ctx: argument of these
  */
 struct directory_config {
 	struct dht *dht;
@@ -199,12 +204,16 @@ struct directory_config {
 	uint32_t held_max;
 	uint32_t own_max;
 	uint32_t page_max;
+	uint32_t bucket_max;
 	uint32_t log_keep;
 	uint64_t cycle_ns;
 	uint64_t republish_ns;
 	uint64_t clean_ns;
 	bool (*bootstrap)(void *ctx, struct env_peer *out);
 	bool (*serves)(void *ctx, struct bytes key);
+	int (*sign)(void *ctx, struct bytes record, struct buf *proof);
+	int (*verify)(void *ctx, const struct xos_id *provider, struct bytes record,
+		      struct bytes proof);
 	void *ctx;
 };
 
@@ -216,7 +225,7 @@ struct directory_config {
  * @held: records held now
  * @stored: records taken, replaced ones included
  * @held_refused: records refused: no room
- * @forged: records refused: who sent them does not provide them
+ * @forged: records refused because their sender or signature is not that of their provider
  * @expired: records whose time was over
  * @published: times that an own record was stored at others
  * @unplaced: of these, times that nobody took it

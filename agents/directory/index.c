@@ -210,6 +210,11 @@ static struct buf begin_index(const struct dir_space *s, uint32_t i, uint8_t out
 	return b;
 }
 
+uint16_t dir_index_value_at(const struct dir_space *s, uint32_t i)
+{
+	return (uint16_t)(prefix_len(s) + 1 + strlen(s->index[i]));
+}
+
 uint16_t dir_index_place(const struct dir_space *s, uint32_t i, const struct wire_dir_record *m,
 			 const struct attr_set *set, uint8_t out[RING_DIR_KEY_MAX])
 {

@@ -78,6 +78,8 @@ uint16_t dir_index_expiry(const struct dir_space *s, uint64_t end_ms, struct byt
 /* The reverse: the key of the record that @key of the expiry index stands for; 0 if malformed. */
 uint16_t dir_index_expiring(const struct dir_space *s, struct bytes key, uint64_t *end_ms,
 			    uint8_t out[RING_DIR_KEY_MAX]);
+/* Offset of the value in the keys of an index. Its first byte is its kind (DIR_RANGE_*) plus 1. */
+uint16_t dir_index_value_at(const struct dir_space *s, uint32_t i);
 /* The number of the index on an attribute, or -1. */
 int dir_index_of(const struct dir_space *s, struct bytes name);
 /* The keys of a term with values of one kind (DIR_RANGE_*); false if there are none. */
@@ -104,9 +106,9 @@ static inline uint32_t dir_plan_ranges(const struct dir_plan *p)
 /* Range @i of a plan; false if it is empty. */
 bool dir_plan_range(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
 		    uint32_t i, struct dir_range *out);
-/* Does one of the ranges before number @end contain this record? */
-bool dir_plan_covers(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
-		     uint32_t end, const struct wire_dir_record *m, const struct attr_set *set);
+/* The number of the first range that contains a record; UINT32_MAX if none does. */
+uint32_t dir_plan_find(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
+		       const struct wire_dir_record *m, const struct attr_set *set);
 /* Describe a plan, one line for each interval, by calls of @say. */
 void dir_plan_explain(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
 		      void (*say)(void *ctx, struct bytes text), void *ctx);

@@ -2,6 +2,8 @@
 /* Records by their numbers; numbers are hashes, so all buckets are about as long. */
 #include <directory/dir_priv.h>
 
+#include <common/base/assert.h>
+
 static struct dir_piece **bucket_of(struct dir_map *map, uint64_t id)
 {
 	return &map->bucket[id >> 56];
@@ -18,38 +20,53 @@ struct dir_piece *dir_map_from(const struct dir_map *map, uint64_t id)
 	return NULL;
 }
 
-int dir_map_put(struct dir_map *map, const struct wire_dir_record *m, struct bytes record,
-		uint64_t until_ns)
+struct dir_piece *dir_map_find(const struct dir_map *map, uint64_t id)
 {
-	uint64_t id = dir_record_id(m);
+	struct dir_piece *p = map->bucket[id >> 56];
+
+	while (p && p->id < id)
+		p = p->next;
+	return p && p->id == id ? p : NULL;
+}
+
+uint64_t dir_map_last(const struct dir_map *map)
+{
+	const struct dir_piece *p = NULL;
+
+	for (uint32_t b = MAP_BUCKETS; !p && b > 0; b--)
+		p = map->bucket[b - 1];
+	xassert(p);
+	while (p->next)
+		p = p->next;
+	return p->id;
+}
+
+struct dir_piece *dir_map_put(struct dir_map *map, uint64_t id, const struct wire_dir_record *m,
+			      struct bytes record, uint64_t until_ns)
+{
 	struct dir_piece **at = bucket_of(map, id), *p;
-	struct trie_key space;
 
 	while (*at && (*at)->id < id)
 		at = &(*at)->next;
 	p = *at;
 	if (p && p->id == id) {
 		if (p->version > m->version)
-			return 0;
+			return NULL;
 	} else {
 		p = pool_get(map->pool);
-		if (!p)
-			return -ENOBUFS;
+		xassert(p);
 		p->next = *at;
 		*at = p;
 		map->n++;
 	}
-	dir_place(m->space, 0, &space);
 	p->id = id;
 	p->seen = p->version == m->version ? p->seen + 1 : 1;
 	p->version = m->version;
 	p->until_ns = until_ns;
-	p->space = space.w[0];
-	p->key_hash = dir_key_hash(m->key);
 	p->gone = m->gone;
 	p->len = (uint16_t)record.len;
 	memcpy(p->record, record.data, record.len);
-	return 1;
+	return p;
 }
 
 void dir_map_del(struct dir_map *map, uint64_t id)

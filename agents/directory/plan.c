@@ -198,8 +198,8 @@ bool dir_plan_range(const struct dir_space *s, const struct query *q, const stru
 	return dir_index_range(s, q, term, i % DIR_RANGE_KINDS, out);
 }
 
-bool dir_plan_covers(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
-		     uint32_t end, const struct wire_dir_record *m, const struct attr_set *set)
+uint32_t dir_plan_find(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
+		       const struct wire_dir_record *m, const struct attr_set *set)
 {
 	uint8_t key[RING_DIR_KEY_MAX];
 	uint32_t key_of = UINT32_MAX;
@@ -207,8 +207,8 @@ bool dir_plan_covers(const struct dir_space *s, const struct query *q, const str
 	uint16_t len = 0;
 
 	if (!p->n)
-		return end != 0;
-	for (uint32_t i = 0; i < end; i++) {
+		return 0;
+	for (uint32_t i = 0; i < dir_plan_ranges(p); i++) {
 		uint32_t index = p->term[i / DIR_RANGE_KINDS].index;
 
 		if (index != key_of) {
@@ -220,9 +220,9 @@ bool dir_plan_covers(const struct dir_space *s, const struct query *q, const str
 		if (len && dir_plan_range(s, q, p, i, &range) &&
 		    bytes_cmp(bytes_of(key, len), bytes_of(range.from, range.from_len)) >= 0 &&
 		    bytes_cmp(bytes_of(key, len), bytes_of(range.to, range.to_len)) < 0)
-			return true;
+			return i;
 	}
-	return false;
+	return UINT32_MAX;
 }
 
 void dir_plan_explain(const struct dir_space *s, const struct query *q, const struct dir_plan *p,

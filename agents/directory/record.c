@@ -5,6 +5,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/siphash.h>
 
 /* What a hash is of; so that no two kinds of things share one by intent. */
 enum { HASH_NODE, HASH_PART, HASH_KEY, HASH_RECORD, HASH_OWNER };
@@ -94,6 +95,13 @@ uint64_t dir_record_id(const struct wire_dir_record *m)
 	hash_add(&h, bytes_of(m->provider.b, sizeof(m->provider.b)));
 	hash_end(&h);
 	return be64_load(h.digest);
+}
+
+uint64_t dir_space_hash(struct bytes space)
+{
+	static const uint64_t key[2];
+
+	return siphash(key, space.data, space.len);
 }
 
 struct xos_id dir_owner_id(struct bytes user)

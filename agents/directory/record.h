@@ -35,6 +35,9 @@ static inline uint64_t dir_record_end_ms(const struct wire_dir_record *m)
 	return m->version / 1000 + m->ttl_ms;
 }
 
+/* A number for a namespace. */
+uint64_t dir_space_hash(struct bytes space);
+
 /* The identity that stands for a user as the provider of a record. */
 struct xos_id dir_owner_id(struct bytes user);
 

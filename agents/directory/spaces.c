@@ -8,6 +8,7 @@
 #define TTL_MS	 60000
 #define REPLICAS 3
 #define PARTS	 4
+#define BILLION	 1000000000ULL
 
 /* The next piece before @sep; @text is what follows. */
 static struct bytes cut(struct bytes *text, uint8_t sep)
@@ -108,9 +109,39 @@ static bool take_quota(struct bytes value, uint32_t *out)
 	return true;
 }
 
+/* 0.999 or 99.9%, with at most nine decimals as a fraction. */
+static bool take_availability(struct bytes value, uint32_t *loss_ppb)
+{
+	bool percent = value.len && value.data[value.len - 1] == '%';
+	uint64_t scale = percent ? BILLION / 100 : BILLION, ppb = 0;
+	struct bytes whole;
+
+	value.len -= percent;
+	whole = cut(&value, '.');
+	if (!whole.len || whole.len > 2)
+		return false;
+	for (size_t i = 0; i < whole.len + value.len; i++) {
+		uint8_t c = i < whole.len ? whole.data[i] : value.data[i - whole.len];
+
+		if (i >= whole.len)
+			scale /= 10;
+		if (c < '0' || c > '9' || !scale)
+			return false;
+		ppb = (i < whole.len ? ppb * 10 : ppb) + (c - (uint64_t)'0') * scale;
+	}
+	*loss_ppb = (uint32_t)(BILLION - ppb);
+	return ppb && ppb < BILLION;
+}
+
 /* An option that the first release does not know. */
 static bool take_extended(struct bytes name, struct bytes value, struct dir_space *s)
 {
+	if (bytes_eq(name, bytes_str("availability")))
+		return take_availability(value, &s->loss_ppb);
+	if (bytes_eq(name, bytes_str("signed"))) {
+		s->is_signed = bytes_eq(value, bytes_str("yes"));
+		return s->is_signed || bytes_eq(value, bytes_str("no"));
+	}
 	if (bytes_eq(name, bytes_str("quota")))
 		return take_quota(value, &s->quota);
 	if (bytes_eq(name, bytes_str("readers")))
@@ -118,8 +149,8 @@ static bool take_extended(struct bytes name, struct bytes value, struct dir_spac
 	return bytes_eq(name, bytes_str("writers")) && take_users(value, s->writers);
 }
 
-/* One word NAME=VALUE. What only the other backend has is noted in @of_kad and @of_ring. */
-static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad, bool *of_ring)
+/* One word NAME=VALUE. An option that needs backend kad sets @of_kad. */
+static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad)
 {
 	struct bytes name = cut(&word, '=');
 
@@ -129,10 +160,8 @@ static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad, bool
 	}
 	if (bytes_eq(name, bytes_str("ttl")))
 		return take_ttl(word, &s->ttl_ms);
-	if (bytes_eq(name, bytes_str("index"))) {
-		*of_ring = true;
+	if (bytes_eq(name, bytes_str("index")))
 		return take_index(word, s);
-	}
 	if (take_extended(name, word, s)) {
 		s->extended = true;
 		return true;
@@ -158,16 +187,17 @@ static struct dir_space space_new(struct bytes name)
 static bool take_line(struct bytes line, struct dir_space *s)
 {
 	struct bytes name = cut(&line, ' ');
-	bool of_kad = false, of_ring = false;
+	bool of_kad = false;
 
 	if (!name_valid(name))
 		return false;
 	*s = space_new(name);
 	while (line.len) {
-		if (!take_word(cut(&line, ' '), s, &of_kad, &of_ring))
+		if (!take_word(cut(&line, ' '), s, &of_kad))
 			return false;
 	}
-	return !(s->backend == DIR_RING ? of_kad : of_ring);
+	s->extended |= s->backend == DIR_KAD && s->index_n;
+	return s->backend == DIR_KAD || !(of_kad || s->loss_ppb || s->is_signed);
 }
 
 int dir_spaces_parse(struct bytes text, struct dir_spaces *out, uint32_t *line)

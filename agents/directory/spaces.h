@@ -4,7 +4,7 @@
  * the grid, text, a namespace a line:
  *
  *	NAME [backend=ring|kad] [ttl=TIME] [replicas=N] [parts=N] [read=one|quorum] [index=A,B]
- *	     [quota=N] [readers=USER,..] [writers=USER,..]
+ *	     [quota=N] [readers=USER,..] [writers=USER,..] [availability=P] [signed=yes|no]
  *
  * The first release stops reading at a line with an option that it does not know. Such lines
  * come last, so that its nodes serve all other namespaces and cannot bypass these options.
@@ -23,7 +23,7 @@
 /* Bytes of the text, and namespaces in it. */
 #define DIR_SPACES_TEXT	   (16 * 1024)
 #define DIR_SPACES_MAX	   64
-/* Replicas and parts of a namespace with backend kad; indexed attributes of one with ring. */
+/* Replicas and parts of a namespace with backend kad; indexed attributes. */
 #define DIR_REPLICAS_MAX   8
 #define DIR_PARTS_MAX	   64
 #define DIR_INDEX_MAX	   4
@@ -52,10 +52,12 @@ enum dir_backend { DIR_KAD, DIR_RING };
  * @parts: of DIR_KAD: places that its records are spread over
  * @ttl_ms: how long a record counts, when its provider does not say
  * @extended: it has an option that the first release does not know
+ * @is_signed: of DIR_KAD: records must carry the signature of their provider
+ * @loss_ppb: of DIR_KAD: 1 - availability, in billionths; 0: @replicas is fixed
  * @quota: records at most, with DIR_KAD at each node; 0: no limit
  * @readers: users that may read, separated by commas; empty: all
  * @writers: users that may write and read; empty: all may write
- * @index_n: of DIR_RING: in @index
+ * @index_n: in @index
  * @index: attributes by whose value records can be found without reading all
  */
 struct dir_space {
@@ -66,6 +68,8 @@ struct dir_space {
 	uint8_t parts;
 	uint32_t ttl_ms;
 	bool extended;
+	bool is_signed;
+	uint32_t loss_ppb;
 	uint32_t quota;
 	char readers[DIR_USERS_MAX + 1];
 	char writers[DIR_USERS_MAX + 1];

@@ -3,7 +3,8 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
-#include <common/base/mutant.h>
+
+#define RETRY_NS (10 * ENV_MS)
 
 struct dir_task *task_new(struct directory *d, struct directory_op *op)
 {
@@ -17,14 +18,15 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op)
 	}
 	if (t->op)
 		return NULL;
+	t->d = d;
 	t->op = op;
+	t->timer.ctx = t;
+	t->found.pool = t->search.window.pool = &d->found_pool;
+	t->ranked = false;
 	t->waits = false;
 	t->cleaning = op == &d->clean_op;
 	t->missing = false;
 	t->ended = false;
-	t->parts_next = 0;
-	t->again = false;
-	t->looks_n = 0;
 	t->ring.retried = false;
 	t->ring.writes_n = 0;
 	t->ring.pages = 0;
@@ -49,13 +51,12 @@ struct dir_task *task_new(struct directory *d, struct directory_op *op)
 /* Nothing is under way for it any more. */
 static void task_stop(struct dir_task *t)
 {
-	for (uint32_t i = 0; i < t->looks_n; i++)
-		kad_look_stop(t->look[i]);
-	t->looks_n = 0;
+	search_stop(t);
 	t->waits = false;
 	ring_dir_stop(t);
-	own_forget_task(t->d, t);
+	t->change.waits = false;
 	env_timer_cancel(t->d->env, &t->timer);
+	env_timer_cancel(t->d->env, &t->retry);
 }
 
 static void task_free(struct dir_task *t)
@@ -99,6 +100,12 @@ void task_end(struct dir_task *t, int status)
 	env_timer_set(t->d->env, &t->timer, 0);
 }
 
+void task_retry(struct dir_task *t, void (*fn)(void *ctx))
+{
+	t->retry = (struct env_timer){ .fire = fn, .ctx = t };
+	env_timer_set(t->d->env, &t->retry, RETRY_NS / 2 + env_random_below(t->d->env, RETRY_NS));
+}
+
 bool task_progress(struct dir_task *t)
 {
 	uint64_t now = env_now(t->d->env);
@@ -112,170 +119,6 @@ bool task_progress(struct dir_task *t)
 		return true;
 	task_end(t, -ECANCELED);
 	return false;
-}
-
-static bool is_found(const struct dir_task *t, uint64_t id)
-{
-	const struct dir_piece *p = dir_map_from(&t->found, id);
-
-	return p && p->id == id;
-}
-
-void task_found(struct dir_task *t, const struct wire_dir_held *held)
-{
-	uint64_t until = env_now(t->d->env) + held->left_ms * ENV_MS;
-	struct wire_dir_record m;
-
-	if (wire_dir_record_decode(held->record, &m)) {
-		t->d->count.malformed++;
-		return;
-	}
-	if (t->again && !is_found(t, dir_record_id(&m)))
-		return;
-	if ((t->found.n >= 2 * t->d->cfg.page_max && !is_found(t, dir_record_id(&m))) ||
-	    dir_map_put(&t->found, &m, held->record, until) < 0) {
-		t->d->count.crowded++;
-		t->missing = true;
-	}
-}
-
-/* --- queries of the overlay ------------------------------------------------------------ */
-
-static void look_parts(struct dir_task *t);
-static void withdraw_found(struct dir_task *t);
-
-/* A withdrawal looks for its record, as a query by key does. */
-static bool by_key(const struct dir_task *t)
-{
-	return t->op->by_key || t->op->kind == DIRECTORY_WITHDRAW;
-}
-
-static void look_held(struct kad_look *look, const struct env_peer *from,
-		      const struct wire_dir_held *held)
-{
-	task_found(look->ctx, held);
-}
-
-/* As many of the nearest nodes were silent as hold a record: some may be known to nobody else. */
-static bool look_missed(const struct dir_task *t, const struct kad_look *look)
-{
-	uint32_t silent = 0;
-
-	for (uint32_t i = 0; i < look->n && i < KAD_K; i++)
-		silent += look->cand[i].state == KAD_FAILED;
-	return silent >= t->space.replicas;
-}
-
-static void look_done(struct kad_look *look)
-{
-	struct dir_task *t = look->ctx;
-	uint32_t i = 0;
-
-	while (t->look[i] != look)
-		xassert(++i < t->looks_n);
-	t->look[i] = t->look[--t->looks_n];
-	t->missing |= look_missed(t, look) && !(look->first && look->found);
-	notes_join(&t->notes, &look->notes);
-	/* A holder of an older version may have filtered out records that match. */
-	t->missing |= notes_legacy(&t->notes) && t->op->kind == DIRECTORY_QUERY &&
-		      (t->query.needs & QUERY_NEEDS_SYNTAX);
-	t->op->asked += look->asked;
-	t->op->hops = look->hops > t->op->hops ? look->hops : t->op->hops;
-	look_parts(t);
-}
-
-static bool found_here(void *ctx, const struct dir_piece *p, uint32_t left_ms)
-{
-	const struct wire_dir_held held = { .left_ms = left_ms,
-					    .record = bytes_of(p->record, p->len) };
-
-	task_found(ctx, &held);
-	return true;
-}
-
-/* What this node itself holds of a part; then the others are asked. */
-static bool look_part(struct dir_task *t, uint8_t part)
-{
-	struct kad_want want = { .space = bytes_str(t->space.name),
-				 .part = part,
-				 .parts = t->space.parts,
-				 .key = t->op->key,
-				 .by_key = by_key(t),
-				 .text = t->again ? bytes_of(NULL, 0) : t->text };
-	struct kad_look *look;
-	struct trie_key place;
-
-	dir_place(want.space, part, &place);
-	look = kad_look_new(&t->d->kad, &place);
-	if (!look)
-		return false;
-	t->d->query = t->query;
-	held_each(t->d, &want, 0, &t->notes, found_here, t);
-	look->want = want;
-	look->first = t->space.first && t->op->by_key;
-	look->held = look_held;
-	look->done = look_done;
-	look->ctx = t;
-	t->look[t->looks_n++] = look;
-	kad_look_start(look);
-	return true;
-}
-
-/*
- * Who holds a record gives it when it matches. Who missed its last change gives what it was before,
- * while the others, for whom it does not match any more, say nothing.
- */
-static bool in_doubt(const struct dir_task *t, uint32_t part)
-{
-	uint32_t nodes = t->d->kad.trie.n + 1u;
-	uint32_t holders = t->space.replicas < nodes ? t->space.replicas : nodes;
-	uint64_t next = 0;
-
-	for (struct dir_piece *p = dir_map_from(&t->found, 0); p;
-	     p = next ? dir_map_from(&t->found, next) : NULL) {
-		if (!p->gone && p->key_hash % t->space.parts == part && 2 * p->seen <= holders)
-			return true;
-		next = p->id + 1;
-	}
-	return false;
-}
-
-static bool is_wanted(const struct dir_task *t, uint32_t part)
-{
-	if (by_key(t) && part != dir_key_hash(t->op->key) % t->space.parts)
-		return false;
-	return !t->again || in_doubt(t, part);
-}
-
-/* Some parts at a time; all lookups may be taken by others for a moment. */
-static void look_parts(struct dir_task *t)
-{
-	bool first = t->space.first && t->op->by_key;
-
-	while (t->parts_next < t->space.parts && t->looks_n < TASK_LOOKS) {
-		if (!is_wanted(t, t->parts_next)) {
-			t->parts_next++;
-			continue;
-		}
-		if (!look_part(t, (uint8_t)t->parts_next)) {
-			t->missing = true;
-			break;
-		}
-		t->parts_next++;
-	}
-	if (t->looks_n)
-		return;
-	if (t->op->kind == DIRECTORY_WITHDRAW) {
-		withdraw_found(t);
-		return;
-	}
-	if (t->again || first || !t->query.root) {
-		task_end(t, 0);
-		return;
-	}
-	t->again = true;
-	t->parts_next = 0;
-	look_parts(t);
 }
 
 /* --- records of this node ---------------------------------------------------------------- */
@@ -317,19 +160,6 @@ struct wire_dir_record task_record(struct dir_task *t, uint64_t version)
 	return m;
 }
 
-static int change(struct dir_task *t)
-{
-	struct directory *d = t->d;
-	struct wire_dir_record m = task_record(t, task_stamp(d));
-	struct buf b = buf_of(t->record, sizeof(t->record));
-
-	attr_set_init(&d->set);
-	if (dir_record_encode(&m, m.gone ? &d->set : t->op->attrs, &b))
-		return -EMSGSIZE;
-	t->op->version = m.version;
-	return own_provide(d, t, &m, buf_bytes(&b));
-}
-
 /* Records on the ring expire by the time of the node that writes or reads them. */
 static int time_status(const struct dir_task *t)
 {
@@ -340,30 +170,10 @@ static int time_status(const struct dir_task *t)
 	return t->space.backend == DIR_KAD ? 0 : -EHOSTUNREACH;
 }
 
-static uint64_t own_id(const struct dir_task *t)
-{
-	const struct wire_dir_record m = { .space = bytes_str(t->space.name),
-					   .key = t->op->key,
-					   .provider = t->d->kad.self.id };
-
-	return dir_record_id(&m);
-}
-
 /* After a restart, only the holders know which records this node provides. */
 static bool must_look(const struct dir_task *t)
 {
-	return t->op->kind == DIRECTORY_WITHDRAW && t->space.backend == DIR_KAD &&
-	       !own_is_live(t->d, own_id(t));
-}
-
-static void withdraw_found(struct dir_task *t)
-{
-	const struct dir_piece *p = dir_map_from(&t->found, own_id(t));
-	bool exists = p && p->id == own_id(t) && !p->gone;
-	int err = exists || t->missing ? change(t) : -ESRCH;
-
-	if (err)
-		task_end(t, err);
+	return t->op->kind == DIRECTORY_WITHDRAW && !own_is_live(t);
 }
 
 /* Return: 0, or why the namespace does not allow this operation. */
@@ -409,9 +219,9 @@ void task_ready(struct dir_task *t, int status)
 	else if (s->backend == DIR_RING)
 		ring_dir_change(t);
 	else if (kind == DIRECTORY_QUERY || must_look(t))
-		look_parts(t);
+		search_start(t);
 	else
-		err = change(t);
+		err = own_change(t);
 	if (err)
 		task_end(t, err);
 }

@@ -177,8 +177,9 @@ const struct config_option xosd_options[] = {
 	  "namespace in which this machine publishes its record"),
 	O("directory", "period", CONFIG_SECONDS, directory_period, "15", 1, 3600, NULL,
 	  "seconds between two publications; a record is valid for four periods"),
-	O("directory", "records", CONFIG_UINT, directory_records, "1024", 16, 65536, NULL,
-	  "maximum number of records, 1 KiB each, stored for namespaces with backend kad"),
+	O("directory", "records", CONFIG_UINT, directory_records, "131072", 16, 4194304, NULL,
+	  "maximum number of records of one namespace with backend kad that this node provides, and"
+	  " that it stores; memory is used only for existing records"),
 	O("attributes", NULL, CONFIG_PAIRS, attributes, NULL, 0, 0, NULL,
 	  "attributes of this machine for select, in addition to the detected ones"),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,

@@ -18,6 +18,7 @@
 #include <common/daemon/control.h>
 #include <common/daemon/log.h>
 #include <common/secure/pki/join.h>
+#include <common/secure/proof.h>
 
 #include "attr_machine.h"
 #include "claim_file.h"
@@ -305,8 +306,25 @@ static void setup_select(struct xosd *x)
 			refused);
 }
 
+static int sign_record(void *ctx, struct bytes record, struct buf *proof)
+{
+	const struct xosd *x = ctx;
+
+	return secure_prove(x->agent.secure, record, proof);
+}
+
+static int verify_record(void *ctx, const struct xos_id *provider, struct bytes record,
+			 struct bytes proof)
+{
+	const struct xosd *x = ctx;
+
+	return secure_verify(x->agent.secure, provider, record, proof);
+}
+
 static void setup_directory(struct xosd *x)
 {
+	x->directory_config.sign = sign_record;
+	x->directory_config.verify = verify_record;
 	x->directory_config.dht = node_dht(x->node);
 	x->directory_config.txns = node_txns(x->node);
 	x->directory = directory_init(&x->arena, env_uv_env(x->agent.env),
@@ -405,6 +423,7 @@ static int setup_node(struct xosd *x)
 						   .ctx = x };
 	x->directory_config =
 		(struct directory_config){ .held_max = (uint32_t)x->config.directory_records,
+					   .own_max = (uint32_t)x->config.directory_records,
 					   .bootstrap = bootstrap,
 					   .serves = serves,
 					   .ctx = x };

@@ -105,7 +105,8 @@ static void publish(void *ctx)
 					       .kind = DIRECTORY_PROVIDE,
 					       .space = bytes_str(p->config->directory_space),
 					       .key = bytes_str(p->config->machine),
-					       .attrs = &p->attrs };
+					       .attrs = &p->attrs,
+					       .unattended = true };
 		p->op.ttl_ms = (uint32_t)(PERIODS * full_ns / ENV_MS);
 		p->busy = !directory_start(p->directory, &p->op, &err);
 	}

@@ -9,6 +9,7 @@
 #include <common/base/list.h>
 #include <common/env/queue.h>
 #include <common/env/ratelimit.h>
+#include <common/secure/pki/sign.h>
 #include <common/secure/keyring.h>
 #include <common/secure/pair.h>
 #include <common/secure/renewal/renewal.h>
@@ -42,8 +43,27 @@ struct ticket {
 	gnutls_datum_t data;
 };
 
+/* Certificates whose check proof.c caches, and for how long. */
+#define SIGNERS_MAX 64
+#define SIGNER_NS   (10 * ENV_SEC)
+
+/**
+ * struct signer - certificates that were found valid
+ * @digest: SHA-256 of their encoding
+ * @until_ns: when they must be checked again
+ * @who: their holder
+ * @key: its public key
+ */
+struct signer {
+	uint8_t digest[32];
+	uint64_t until_ns;
+	struct cert_who who;
+	uint8_t key[SIGN_PUBLIC_LEN];
+};
+
 /**
  * struct member - the part of the guard that has certificates
+ * @signers: cache of proof.c
  * @credentials: of this agent; their trust is what counts
  * @peers: see struct secure_config; NULL: all
  * @keys: the same for TLS
@@ -67,6 +87,7 @@ struct ticket {
  * @stamp: of the files when they were read
  */
 struct member {
+	struct signer signers[SIGNERS_MAX];
 	struct credentials credentials;
 	char *peers;
 	struct member_keys *keys;

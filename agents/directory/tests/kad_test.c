@@ -226,27 +226,6 @@ static void test_tables(void **state)
 	assert_true(entries >= (uint64_t)grid.n * KAD_K);
 }
 
-/* An answer in pages, of which the first one comes twice, goes on with the second one. */
-static void test_page_comes_twice(void **state)
-{
-	struct kad *k = &grid.peer[0].d->kad;
-	struct kad_look *look = kad_look_new(k, &k->place);
-	struct wire_dir_answer m = { .next = 5, .has_next = true };
-	struct env_peer from;
-
-	assert_non_null(look);
-	kad_look_start(look);
-	pass(DELAY_NS / 2);
-	assert_int_equal(look->cand[0].state, KAD_ASKED);
-	m.ask_id = look->id;
-	from = look->cand[0].peer;
-	assert_true(kad_answer(k, &from, &m));
-	assert_false(kad_answer(k, &from, &m));
-	assert_int_equal(look->cand[0].state, KAD_ASKED);
-	assert_int_equal(look->cand[0].from, 5);
-	kad_look_stop(look);
-}
-
 /* --- records --------------------------------------------------------------------------- */
 
 #define PROVIDER 3
@@ -362,7 +341,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_tables),
 		cmocka_unit_test(test_lookups),
-		cmocka_unit_test(test_page_comes_twice),
 		cmocka_unit_test(test_holder_that_missed_a_change),
 	};
 

@@ -195,6 +195,8 @@ static bool in_index(enum field f)
 	const struct wire_dir_record m = { .key = bytes_str("k") };
 	struct dir_space s = { .name = "s", .backend = DIR_RING, .index_n = 2 };
 	static struct dir_plan plan;
+	struct pht_key key = { .id = 1 };
+	uint32_t range, index;
 	struct dir_range r;
 
 	(void)snprintf(s.index[0], sizeof(s.index[0]), "%s", names[f]);
@@ -205,7 +207,15 @@ static bool in_index(enum field f)
 		assert_true(!dir_plan_range(&s, &query, &plan, i, &r) ||
 			    bytes_cmp(bytes_of(r.from, r.from_len), bytes_of(r.to, r.to_len)) < 0);
 	}
-	return dir_plan_covers(&s, &query, &plan, dir_plan_ranges(&plan), &m, &record);
+	range = dir_plan_find(&s, &query, &plan, &m, &record);
+	if (range == UINT32_MAX || !plan.n)
+		return range != UINT32_MAX;
+	/* With backend kad, every bucket on the path of the record is read. */
+	index = plan.term[range / DIR_RANGE_KINDS].index;
+	assert_true(pht_code(&s, index, &m, &record, &key.code));
+	if (!pht_overlaps(&s, &query, &plan, index, key, (uint32_t)below(PHT_DEPTH + 1)))
+		fail_msg("'%s' does not read the buckets of %s", text, s.index[index]);
+	return true;
 }
 
 /* Return the number of axes and indexes that exclude the row. */

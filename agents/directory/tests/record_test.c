@@ -110,7 +110,20 @@ static void test_spaces(void **state)
 	assert_int_equal(line, 2);
 	assert_int_equal(parse("a\na\n", &all, &line), -EINVAL);
 	assert_int_equal(parse("a backend=ring parts=2\n", &all, &line), -EINVAL);
-	assert_int_equal(parse("a index=load\n", &all, &line), -EINVAL);
+	assert_int_equal(parse("a backend=ring availability=0.9\n", &all, &line), -EINVAL);
+	assert_int_equal(parse("a availability=100%\n", &all, &line), -EINVAL);
+	assert_int_equal(parse("a availability=1\n", &all, &line), -EINVAL);
+	assert_int_equal(parse("a index=x availability=99.9%\nb availability=0.999", &all, &line),
+			 0);
+	assert_true(all.v[0].extended && all.v[0].loss_ppb == 1000000 &&
+		    all.v[1].loss_ppb == 1000000);
+	assert_int_equal(parse("a readers=r writers=w,@7", &all, &line), 0);
+	assert_true(dir_space_allows(all.v, bytes_str("r"), false) &&
+		    dir_space_allows(all.v, bytes_str("@7"), true) &&
+		    dir_space_allows(all.v, bytes_str("w"), false) &&
+		    dir_space_allows(all.v, bytes_str(""), true));
+	assert_false(dir_space_allows(all.v, bytes_str("r"), true) ||
+		     dir_space_allows(all.v, bytes_str("@70"), false));
 	assert_int_equal(parse("a parts=65\n", &all, &line), -EINVAL);
 	assert_int_equal(parse("a ttl=8d\n", &all, &line), -EINVAL);
 	assert_int_equal(parse("a ttl=60\n", &all, &line), -EINVAL);
@@ -185,7 +198,7 @@ static bool is_read(const struct dir_space *s, const struct query *q,
 	static struct dir_plan plan;
 
 	dir_plan_best(s, q, &plan);
-	return dir_plan_covers(s, q, &plan, dir_plan_ranges(&plan), m, &set);
+	return dir_plan_find(s, q, &plan, m, &set) != UINT32_MAX;
 }
 
 /* Whatever matches a query lies in the ranges that are read for it. */

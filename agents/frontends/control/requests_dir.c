@@ -47,8 +47,8 @@ const char *request_dir_text(int status)
 		return "the record is too long";
 	case -ENOBUFS:
 		return "this node provides too many records";
-	case -EBUSY:
-		return "the key store has too many reads in flight; try again";
+	case -ENOKEY:
+		return "the namespace requires signed records, and this node has no certificate (xosctl vo)";
 	case -EDQUOT:
 		return "the namespace is full; withdraw records, or raise its quota (xosctl dir namespace set)";
 	case -EACCES:

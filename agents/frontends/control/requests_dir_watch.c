@@ -272,8 +272,7 @@ static void page_done(struct watch *w)
 
 static bool is_transient(int status)
 {
-	return status == -EAGAIN || status == -EBUSY || status == -EHOSTUNREACH ||
-	       status == -ETIMEDOUT;
+	return status == -EAGAIN || status == -EHOSTUNREACH || status == -ETIMEDOUT;
 }
 
 static void read_done(struct directory_op *op)

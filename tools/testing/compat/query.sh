@@ -26,4 +26,16 @@ must "the new version provides a record" eventually ctl new 0 dir provide soft a
 must "the release finds it" eventually finds old 1 "complete, 1 found" 'price < 1 and size > 1MB'
 must "the new version finds it" eventually finds new 0 "complete, 1 found" 'price < 0.6'
 must "with a new unit the result is partial" finds new 0 "partial, 1 found" 'size > 1mb'
+
+must "a namespace with a new option is made" ctl new 0 dir namespace add strict backend ring quota 5
+must "and then one without" ctl new 0 dir namespace add jobs backend ring index n
+must "the release writes to that one" eventually ctl old 1 dir provide jobs old n=1 ttl 1h
+must "the new version adds a permanent record" eventually ctl new 0 dir provide jobs new n=2 owned permanent
+both() { [ "$(ctl "$1" "$2" dir query jobs 'n in (1, 2)' | tail -n 1)" = "complete, 2 found" ]; }
+must "the release finds both" eventually both old 2
+must "so does the new version" eventually both new 0
+is_hidden() { ctl old 1 dir provide strict a n=1 2>&1 | grep -q 'no such namespace'; }
+must "the release cannot bypass the quota" eventually is_hidden
+must "the release provides a record with backend kad" eventually ctl old 1 dir provide soft b price=7
+must "the new version finds it" eventually finds new 0 "complete, 1 found" 'price > 5'
 done_testing

@@ -74,6 +74,7 @@ static void store(struct directory *d, struct bytes attrs)
 				     .ttl_ms = 1000,
 				     .key = bytes_of(attrs.data, attrs.len % 8) };
 	struct wire_dir_store s = { .held.left_ms = 1000, .stamp = 1 };
+	struct wire_dir_answer a = { .refused = false };
 	uint8_t room[DIR_RECORD_MAX];
 	struct buf b = buf_of(room, sizeof(room));
 
@@ -81,7 +82,8 @@ static void store(struct directory *d, struct bytes attrs)
 	if (dir_record_encode(&m, &d->set, &b))
 		return;
 	s.held.record = buf_bytes(&b);
-	xassert(held_put(d, &sender.id, &s) || d->held_pool.used == d->held_pool.limit);
+	held_put(d, &sender.id, &s, &a);
+	xassert(!a.refused || d->held.n);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -104,6 +106,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	be32_store(msg + 12, 0);
 	be32_store(msg + 12, crc32c(0, msg, size));
 	directory_recv(d, &sender, bytes_of(msg, size));
-	xassert(!d->count.held_refused || d->held_pool.used);
+	xassert(!d->count.held_refused || d->held.n);
 	return 0;
 }

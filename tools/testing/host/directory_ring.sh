@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 31
+plan 32
 
 grid_built
 
@@ -94,6 +94,11 @@ is "$(events "$XOS_TMP/w2")" "destroy:w create:brief destroy:brief create:late" 
 run_fail_with 'no longer kept' "a lost position is an error" ctl 0 dir watch jobs after 1
 run_fail_with 'backend ring' "kad has no positions" ctl 0 dir watch soft after 1
 run_fail_with 'no such namespace' "a watch needs a namespace" ctl 0 dir watch nowhere
+
+"${CC:-gcc}" -fsanitize=address,undefined -I"$top/agents/libxos" -o "$XOS_TMP/client" \
+	"$top/tools/testing/host/lib/dir-client.c" "$top/build/asan/agents/libxos.a" \
+	"$top"/build/asan/agents/common/{wire,base}.a
+run_ok "libxos does the same" wait_until 60 "$XOS_TMP/client" "$g/1/run" jobs
 
 cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down

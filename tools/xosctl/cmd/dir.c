@@ -57,6 +57,17 @@ static int read_text(void)
 	return AGENT_REQUEST(AGENT_XOSD, dctl_spaces_show, take_text, NULL);
 }
 
+static void print_replicas(const struct dir_space *s)
+{
+	char text[32];
+
+	(void)snprintf(text, sizeof(text), "%.9g", 1 - s->loss_ppb / 1e9);
+	if (s->loss_ppb)
+		print_string(PRINT_ANY, "availability", " availability %s", text);
+	else
+		print_uint(PRINT_ANY, "replicas", " replicas %s", s->replicas);
+}
+
 static void print_space(const struct dir_space *s)
 {
 	print_open_object(NULL);
@@ -65,7 +76,7 @@ static void print_space(const struct dir_space *s)
 	print_uint(PRINT_JSON, "ttl-ms", NULL, s->ttl_ms);
 	print_uint(PRINT_TEXT, NULL, " ttl %ss", (s->ttl_ms + 500) / 1000);
 	if (s->backend == DIR_KAD) {
-		print_uint(PRINT_ANY, "replicas", " replicas %s", s->replicas);
+		print_replicas(s);
 		print_uint(PRINT_ANY, "parts", " parts %s", s->parts);
 		print_string(PRINT_ANY, "read", " read %s", s->first ? "one" : "quorum");
 	}
@@ -76,6 +87,8 @@ static void print_space(const struct dir_space *s)
 			print_string(PRINT_ANY, NULL, i ? ",%s" : " %s", s->index[i]);
 		print_close_array();
 	}
+	if (s->is_signed)
+		print_bool(PRINT_ANY, "signed", " signed %s", true);
 	if (s->quota)
 		print_uint(PRINT_ANY, "quota", " quota %s", s->quota);
 	if (s->readers[0])
@@ -210,8 +223,8 @@ static int change_spaces(enum action action, const char *name, const char *optio
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
 static int space_options(struct args *args, enum action action)
 {
-	static const char fixed[] = " backend parts index ";
-	static const char others[] = " ttl replicas read quota readers writers ";
+	static const char fixed[] = " backend parts index signed ";
+	static const char others[] = " ttl replicas availability read quota readers writers ";
 	char options[SPACE_LINE_MAX] = "", line[SPACE_LINE_MAX], word[32];
 	const char *name = args_next(args), *option, *value;
 	size_t len = 0;
@@ -556,9 +569,9 @@ static int query(struct args *args)
 static const struct command commands[] = {
 	{ "namespace",
 	  "[ list | delete NAME | { add | set } NAME [ ttl TIME ] [ quota N ]\n"
-	  "           [ readers USER,.. ] [ writers USER,.. ]\n"
-	  "           [ backend kad [ replicas N ] [ parts N ] [ read one | quorum ] ]\n"
-	  "           [ backend ring [ index ATTRIBUTE,.. ] ] ]",
+	  "           [ readers USER,.. ] [ writers USER,.. ] [ index ATTRIBUTE,.. ]\n"
+	  "           [ backend ring | backend kad [ replicas N | availability P ] [ parts N ]\n"
+	  "           [ read one | quorum ] [ signed yes ] ] ]",
 	  "what records are kept in, and how", namespace },
 	{ "provide",
 	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"

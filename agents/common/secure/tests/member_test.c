@@ -15,6 +15,8 @@
 
 #include "test_members.h"
 
+#include <common/secure/proof.h>
+
 /* --- streams --------------------------------------------------------------------------- */
 
 static void test_good(void **state)
@@ -331,6 +333,39 @@ static void test_cut_off(void **state)
 /* --- revocation ------------------------------------------------------------------------ */
 
 /* The file changes at one node; it closes what is open and tells the others. */
+/* A proof holds for its data and its node only, and only while the certificate does. */
+static void test_proof(void **state)
+{
+	const struct bytes data = bytes_str("record");
+	uint8_t bytes[2][4096];
+	struct buf proof = buf_of(bytes[0], 4096), foreign = buf_of(bytes[1], 4096);
+	struct secure *signer, *stranger;
+	const struct xos_id *id;
+
+	issue(&vo, SECURE_ROLE_NODE, "signer", 10, NULL);
+	issue(&other, SECURE_ROLE_NODE, "stranger", 10, NULL);
+	signer = make("signer");
+	stranger = make("stranger");
+	id = &secure_who(signer)->id;
+	assert_int_equal(secure_prove(signer, data, &proof), 0);
+	assert_int_equal(secure_prove(stranger, data, &foreign), 0);
+	assert_int_equal(secure_verify(a, id, data, buf_bytes(&proof)), 0);
+	assert_int_equal(secure_verify(a, id, bytes_str("Record"), buf_bytes(&proof)),
+			 -EKEYREJECTED);
+	assert_int_equal(secure_verify(a, &secure_who(b)->id, data, buf_bytes(&proof)),
+			 -EKEYREJECTED);
+	assert_int_equal(secure_verify(a, &secure_who(stranger)->id, data, buf_bytes(&foreign)),
+			 -EKEYREJECTED);
+	for (size_t len = 0; len < proof.len; len += 37)
+		assert_int_equal(secure_verify(a, id, data, bytes_of(proof.data, len)),
+				 -EKEYREJECTED);
+	fake.now_s += 11 * DAY;
+	assert_int_equal(secure_verify(a, id, data, buf_bytes(&proof)), -EKEYREJECTED);
+	fake.now_s -= 11 * DAY;
+	secure_destroy(signer);
+	secure_destroy(stranger);
+}
+
 static void test_revoked(void **state)
 {
 	struct end to_c;
@@ -506,6 +541,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_oversized_handshake, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_truncated, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_cut_off, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_proof, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_revoked, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_old_list, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_forged_list, setup, teardown),

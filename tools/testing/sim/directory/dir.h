@@ -29,6 +29,8 @@ struct dir_world;
  * @self: identity and address
  * @d: its directory
  * @mem: memory of the cores
+ * @dir_mem: memory of @d
+ * @dir_size: its bytes
  * @node: its part of the key store; NULL: none
  * @disk: what that is kept on
  * @sync: next time that the disk is synced
@@ -40,6 +42,8 @@ struct dir_node {
 	struct env_peer self;
 	struct directory *d;
 	uint8_t *mem;
+	uint8_t *dir_mem;
+	size_t dir_size;
 	struct node *node;
 	struct store_mem *disk;
 	struct env_timer sync;
@@ -67,6 +71,8 @@ struct dir_truth {
  * @node: machines; the first @n have been started
  * @n: how many
  * @ring: they have a key store
+ * @limits: sizes that a scenario wants for their directories, where not 0
+ * @tampers: holders alter the records that they return
  * @rng: all chance
  * @now_ns: virtual time
  * @loss_ppm: datagrams that are lost, and as many are doubled
@@ -88,6 +94,8 @@ struct dir_world {
 	struct dir_node node[DIR_NODES_MAX];
 	uint32_t n;
 	bool ring;
+	struct directory_config limits;
+	bool tampers;
 	struct rng rng;
 	uint64_t now_ns;
 	uint32_t loss_ppm;
@@ -120,6 +128,8 @@ void dir_run_new_holders(uint64_t seed, const struct run_options *opt, struct ru
 void dir_world_init(struct dir_world *w, uint64_t seed, struct run_result *out);
 void dir_world_exit(struct dir_world *w);
 void dir_node_start(struct dir_world *w);
+/* Replace the directory of a node, which loses its records of backend kad. */
+void dir_node_restart(struct dir_node *n);
 void dir_pass(struct dir_world *w, uint64_t ns);
 uint32_t dir_alive(struct dir_world *w);
 /* Send whatever was stored lately once more, as a network may. */
@@ -130,6 +140,8 @@ __attribute__((format(printf, 3, 4))) void dir_fail(struct dir_world *w, const c
 						    const char *fmt, ...);
 
 /* dir_ops.c: operations, and what they should find */
+/* Run @w->op at a node. Return: its status. */
+int dir_op_run(struct dir_world *w, uint32_t at);
 int dir_provide(struct dir_world *w, const char *space, uint32_t node, uint32_t key, int64_t load,
 		uint32_t ttl_ms);
 int dir_withdraw(struct dir_world *w, const char *space, uint32_t record);
@@ -139,5 +151,13 @@ void dir_expect(struct dir_world *w, const char *space, uint32_t at, int64_t bel
 
 /* dir_ring.c: namespaces in the key store */
 void dir_ring_run(uint64_t seed, struct run_result *out);
+/* Start a grid with a key store, and define its namespaces. */
+void dir_ring_start(struct dir_world *w, uint32_t nodes, const char *spaces);
+
+/* dir_oracle.c: random changes and queries on both backends, with tiny pages and buckets */
+void dir_run_oracle(uint64_t seed, const struct run_options *opt, struct run_result *out);
+
+/* dir_rules.c: conditions, the change log, permissions, quotas and signatures */
+void dir_run_rules(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
 #endif

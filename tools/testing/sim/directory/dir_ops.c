@@ -20,7 +20,7 @@ static void done(struct directory_op *op)
 	w->done = true;
 }
 
-static int run(struct dir_world *w, uint32_t at)
+int dir_op_run(struct dir_world *w, uint32_t at)
 {
 	struct query_error err;
 
@@ -69,7 +69,7 @@ int dir_provide(struct dir_world *w, const char *space, uint32_t node, uint32_t 
 				       .key = key_of(key, room),
 				       .attrs = &set,
 				       .ttl_ms = ttl_ms };
-	err = run(w, node);
+	err = dir_op_run(w, node);
 	if (err)
 		return err;
 	if (!t) {
@@ -89,7 +89,7 @@ int dir_withdraw(struct dir_world *w, const char *space, uint32_t record)
 	w->op = (struct directory_op){ .kind = DIRECTORY_WITHDRAW,
 				       .space = bytes_str(space),
 				       .key = key_of(t->key, room) };
-	err = run(w, t->node);
+	err = dir_op_run(w, t->node);
 	if (!err && !t->until_ns)
 		dir_fail(w, "dir-withdraw", "k%u of %u is withdrawn a second time", t->key,
 			 t->node);
@@ -149,7 +149,7 @@ void dir_expect(struct dir_world *w, const char *space, uint32_t at, int64_t bel
 				       .kind = DIRECTORY_QUERY,
 				       .space = bytes_str(space),
 				       .text = bytes_str(text) };
-	err = run(w, at);
+	err = dir_op_run(w, at);
 	if (err)
 		dir_fail(w, "dir-query", "%s at node %u: error %d %s", text, at, err, when);
 	else if (w->strange[0])

@@ -121,19 +121,24 @@ static void expect_clean(struct dir_world *w)
 		dir_fail(w, "dir-clean", "the key store cannot be read: error %d", op.status);
 }
 
+void dir_ring_start(struct dir_world *w, uint32_t nodes, const char *text)
+{
+	w->ring = true;
+	for (uint32_t i = 0; i < nodes; i++) {
+		dir_node_start(w);
+		dir_pass(w, 100 * ENV_MS);
+	}
+	dir_pass(w, START_NS);
+	make_spaces(w, text);
+}
+
 void dir_ring_run(uint64_t seed, struct run_result *out)
 {
 	struct dir_world *w = calloc(1, sizeof(*w));
 
 	xassert(w);
 	dir_world_init(w, seed, out);
-	w->ring = true;
-	for (uint32_t i = 0; i < NODES; i++) {
-		dir_node_start(w);
-		dir_pass(w, 100 * ENV_MS);
-	}
-	dir_pass(w, START_NS);
-	make_spaces(w, spaces);
+	dir_ring_start(w, NODES, spaces);
 	if (!out->failed)
 		try_space(w, "jobs");
 	if (!out->failed)

@@ -6,6 +6,9 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/siphash.h>
+#include <common/base/crc32c.h>
 
 #include "chance.h"
 
@@ -79,11 +82,38 @@ static struct dir_letter *letter_new(struct dir_node *from, struct dir_node *to,
 	return l;
 }
 
+static void reseal(uint8_t *msg)
+{
+	be32_store(msg + 12, 0);
+	be32_store(msg + 12, crc32c(0, msg, be32_load(msg + 8)));
+}
+
+/* Change "true" to "fake" wherever a reply has it, as a dishonest holder could. */
+static void tamper(struct dir_letter *l)
+{
+	uint8_t *at;
+
+	if (be16_load(l->bytes + 4) != WIRE_DIR_ANSWER)
+		return;
+	while ((at = memmem(l->bytes, l->len, "true", 4)))
+		memcpy(at, "fake", 4);
+	at = memmem(l->bytes, l->len, "fake", 4);
+	for (uint8_t *record = at; record && record > l->bytes; record--) {
+		if (memcmp(record, l->bytes, 4) == 0 && be16_load(record + 4) == WIRE_DIR_RECORD) {
+			reseal(record);
+			break;
+		}
+	}
+	reseal(l->bytes);
+}
+
 static void post(struct dir_world *w, struct dir_letter *l, uint64_t delay_ns)
 {
 	uint64_t at = w->now_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS) + delay_ns;
 	uint64_t *last = &w->last_ns[l->from - w->node][l->to - w->node];
 
+	if (w->tampers)
+		tamper(l);
 	if (l->channel == ENV_STREAM) {
 		at = at > *last ? at : *last;
 		*last = at + 1;
@@ -234,15 +264,73 @@ static void start_store(struct dir_node *n, struct arena *arena, const struct no
 	xassert(!node_start(n->node));
 }
 
+/* A stand-in for signatures: a hash that is keyed with the identity of the provider. */
+static uint64_t signature(const struct xos_id *id, struct bytes record)
+{
+	const uint64_t key[2] = { be64_load(id->b), be64_load(id->b + 8) };
+
+	return siphash(key, record.data, record.len);
+}
+
+static int sign(void *ctx, struct bytes record, struct buf *proof)
+{
+	const struct dir_node *n = ctx;
+	uint8_t bytes[8];
+
+	be64_store(bytes, signature(&n->self.id, record));
+	return buf_append(proof, bytes, sizeof(bytes));
+}
+
+static int verify(void *ctx, const struct xos_id *provider, struct bytes record, struct bytes proof)
+{
+	return proof.len == 8 && be64_load(proof.data) == signature(provider, record) ? 0 : -EINVAL;
+}
+
+static void start_directory(struct dir_node *n)
+{
+	struct directory_config cfg = n->w->limits;
+	struct arena arena;
+
+	cfg.held_max = cfg.held_max ? cfg.held_max : 256;
+	cfg.own_max = cfg.own_max ? cfg.own_max : 16;
+	cfg.page_max = cfg.page_max ? cfg.page_max : DIR_RECORDS_MAX;
+	cfg.bootstrap = bootstrap;
+	cfg.serves = serves;
+	cfg.sign = sign;
+	cfg.verify = verify;
+	cfg.ctx = n;
+	if (n->node) {
+		cfg.dht = node_dht(n->node);
+		cfg.txns = node_txns(n->node);
+	}
+	n->dir_size = directory_arena_size(&cfg);
+	n->dir_mem = calloc(1, n->dir_size);
+	xassert(n->dir_mem);
+	arena_init(&arena, n->dir_mem, n->dir_size);
+	n->d = directory_init(&arena, &n->env, &n->self, &cfg);
+	directory_run(n->d);
+}
+
+/* Only for a node that does not serve the first key, and so is not cleaning. */
+void dir_node_restart(struct dir_node *n)
+{
+	struct timers *timers = &n->w->timers;
+
+	for (uint32_t i = 1; i <= timers->count; i++) {
+		struct env_timer *t = timers->heap[i].timer;
+
+		if ((uintptr_t)t - (uintptr_t)n->dir_mem < n->dir_size) {
+			timers_cancel(timers, t);
+			i = 0;
+		}
+	}
+	free(n->dir_mem);
+	start_directory(n);
+}
+
 void dir_node_start(struct dir_world *w)
 {
 	struct dir_node *n = &w->node[w->n];
-	struct directory_config cfg = { .held_max = 256,
-					.own_max = 16,
-					.page_max = 128,
-					.bootstrap = bootstrap,
-					.serves = serves,
-					.ctx = n };
 	struct node_config store;
 	struct arena arena;
 	size_t size;
@@ -254,18 +342,14 @@ void dir_node_start(struct dir_world *w)
 	for (uint32_t i = 0; i < XOS_ID_LEN; i++)
 		n->self.id.b[i] = (uint8_t)(rng_next(&w->rng) | 1);
 	store = node_config_of(n);
-	size = directory_arena_size(&cfg) + (w->ring ? node_arena_size(&store) : 0);
+	size = w->ring ? node_arena_size(&store) : 0;
 	n->mem = calloc(1, size + 64);
 	xassert(n->mem);
 	arena_init(&arena, (void *)(((uintptr_t)n->mem + 63) & ~(uintptr_t)63), size);
 	w->n++;
-	if (w->ring) {
+	if (w->ring)
 		start_store(n, &arena, &store);
-		cfg.dht = node_dht(n->node);
-		cfg.txns = node_txns(n->node);
-	}
-	n->d = directory_init(&arena, &n->env, &n->self, &cfg);
-	directory_run(n->d);
+	start_directory(n);
 }
 
 void dir_world_init(struct dir_world *w, uint64_t seed, struct run_result *out)
@@ -291,6 +375,7 @@ void dir_world_exit(struct dir_world *w)
 	for (uint32_t i = 0; i < w->n; i++) {
 		store_mem_destroy(w->node[i].disk);
 		free(w->node[i].mem);
+		free(w->node[i].dir_mem);
 	}
 }
 

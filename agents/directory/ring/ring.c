@@ -25,10 +25,21 @@ uint32_t ring_dir_left(const struct directory *d, const struct wire_dir_record *
 					     (uint32_t)(end_ms - now_ms);
 }
 
+static void start_read(void *ctx)
+{
+	struct dir_task *t = ctx;
+	int err = dht_op_start(t->d->cfg.dht, &t->ring.read);
+
+	t->ring.reading = !err;
+	if (err == -ENOBUFS)
+		task_retry(t, start_read);
+	else if (err)
+		task_end(t, err);
+}
+
 void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_op *op))
 {
 	struct dir_ring *r = &t->ring;
-	int err;
 
 	r->read = (struct dht_op){ .done = done,
 				   .ctx = t,
@@ -36,10 +47,7 @@ void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_o
 				   .key = bytes_of(r->range.from, r->range.from_len),
 				   .to = bytes_of(r->range.to, limit ? r->range.to_len : 0),
 				   .limit = limit };
-	err = dht_op_start(t->d->cfg.dht, &r->read);
-	r->reading = !err;
-	if (err)
-		task_end(t, err == -ENOBUFS ? -EBUSY : err);
+	start_read(t);
 }
 
 struct dir_task *ring_dir_reader(struct dht_op *op)
@@ -126,10 +134,10 @@ static bool read_range(struct dir_task *t)
 {
 	struct dir_ring *r = &t->ring;
 
-	for (; r->range_at < dir_plan_ranges(&r->plan); r->range_at++) {
+	for (; r->range_at < dir_plan_ranges(&t->plan); r->range_at++) {
 		if (t->op->by_key)
 			dir_index_key(&t->space, t->op->key, &r->range);
-		else if (!dir_plan_range(&t->space, &t->query, &r->plan, r->range_at, &r->range))
+		else if (!dir_plan_range(&t->space, &t->query, &t->plan, r->range_at, &r->range))
 			continue;
 		if (resumes(t) && r->range_at == be16_load(t->after.pos + 2) && !skip_to_cursor(t))
 			continue;
@@ -139,18 +147,13 @@ static bool read_range(struct dir_task *t)
 	return false;
 }
 
-static void explain(void *ctx, struct bytes text)
-{
-	answer_explain(ctx, text);
-}
-
 static void scan(struct dir_task *t)
 {
 	struct dir_ring *r = &t->ring;
 
 	r->probe_limit = 0;
 	r->range_at = resumes(t) ? be16_load(t->after.pos + 2) : 0;
-	dir_plan_explain(&t->space, &t->query, &r->plan, explain, t);
+	answer_explain(t);
 	if (!read_range(t))
 		task_end(t, 0);
 }
@@ -164,7 +167,7 @@ static void probe_next(struct dir_task *t, uint16_t after)
 	struct dir_ring *r = &t->ring;
 
 	for (;;) {
-		if (dir_plan_next(&t->space, &t->query, after, &r->plan)) {
+		if (dir_plan_next(&t->space, &t->query, after, &t->plan)) {
 			r->probed = 0;
 			r->range_at = 0;
 			if (read_range(t))
@@ -172,11 +175,11 @@ static void probe_next(struct dir_task *t, uint16_t after)
 			break;
 		}
 		if (r->best) {
-			dir_plan_make(&t->space, &t->query, r->best, &r->plan);
+			dir_plan_make(&t->space, &t->query, r->best, &t->plan);
 			break;
 		}
 		if (r->probe_limit >= PROBE_MAX) {
-			dir_plan_best(&t->space, &t->query, &r->plan);
+			dir_plan_best(&t->space, &t->query, &t->plan);
 			break;
 		}
 		r->probe_limit *= PROBE_STEP;
@@ -194,10 +197,10 @@ static void plan_probed(struct dir_task *t)
 		return;
 	}
 	if (r->probed < r->probe_limit) {
-		r->best = r->plan.condition;
+		r->best = t->plan.condition;
 		r->probe_limit = r->probed;
 	}
-	probe_next(t, r->plan.condition);
+	probe_next(t, t->plan.condition);
 }
 
 static void take_item(struct dir_task *t, const struct dht_item *item)
@@ -216,14 +219,12 @@ static void take_item(struct dir_task *t, const struct dht_item *item)
 	if (!held.left_ms)
 		return;
 	/* A record in several ranges counts in the first. */
-	if (r->plan.n > 1 || (r->plan.n && r->plan.term[0].index == DIR_INDEX_KEY)) {
+	if (t->plan.n > 1 || (t->plan.n && t->plan.term[0].index == DIR_INDEX_KEY)) {
 		dir_record_attrs(&m, &t->d->set);
-		if (dir_plan_covers(&t->space, &t->query, &r->plan, r->range_at, &m, &t->d->set) ||
-		    !dir_plan_covers(&t->space, &t->query, &r->plan, r->range_at + 1, &m,
-				     &t->d->set))
+		if (dir_plan_find(&t->space, &t->query, &t->plan, &m, &t->d->set) != r->range_at)
 			return;
 	}
-	be16_store(pos, r->plan.condition);
+	be16_store(pos, t->plan.condition);
 	be16_store(pos + 2, (uint16_t)r->range_at);
 	memcpy(pos + POS_KEY, item->key.data, item->key.len);
 	answer_take(t, &m, &held, bytes_of(pos, POS_KEY + item->key.len));
@@ -265,10 +266,10 @@ void ring_dir_query(struct dir_task *t)
 	struct dir_ring *r = &t->ring;
 
 	if (t->op->by_key) {
-		dir_plan_make(&t->space, &t->query, 0, &r->plan);
+		dir_plan_make(&t->space, &t->query, 0, &t->plan);
 	} else if (resumes(t)) {
-		dir_plan_make(&t->space, &t->query, be16_load(t->after.pos), &r->plan);
-	} else if (dir_plan_best(&t->space, &t->query, &r->plan) > 1) {
+		dir_plan_make(&t->space, &t->query, be16_load(t->after.pos), &t->plan);
+	} else if (dir_plan_best(&t->space, &t->query, &t->plan) > 1) {
 		r->best = 0;
 		r->probe_limit = PROBE_FIRST;
 		probe_next(t, 0);

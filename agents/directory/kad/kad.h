@@ -13,7 +13,6 @@
 #include <common/env/env.h>
 #include <overlay/gossip/trie.h>
 #include <common/wire/generated/directory.h>
-#include <select/lang/notes.h>
 
 /* Nodes in a bucket, in an answer, and at the end of a lookup. */
 #define KAD_K	    WIRE_DIR_NODES_MAX
@@ -41,6 +40,8 @@ struct kad_look;
  * @key: only records with this key, when @by_key
  * @by_key: see @key
  * @text: only records that match this query, unless empty
+ * @bucket: the records of this index bucket instead of a part; without @space, only its state
+ * @from: only records from this number on
  */
 struct kad_want {
 	struct bytes space;
@@ -49,6 +50,8 @@ struct kad_want {
 	struct bytes key;
 	bool by_key;
 	struct bytes text;
+	uint64_t bucket;
+	uint64_t from;
 };
 
 /**
@@ -66,7 +69,7 @@ enum kad_state { KAD_NEW, KAD_ASKED, KAD_DONE, KAD_FAILED };
  * @place: where it lies
  * @due_ns: when the question is asked again
  * @asked_ns: when it was asked first
- * @from: records that are wanted begin with this number
+ * @incarnation: from its reply
  * @state: state
  * @tries: times that it was asked
  * @hops: questions on the way to it
@@ -76,7 +79,7 @@ struct kad_cand {
 	struct trie_key place;
 	uint64_t due_ns;
 	uint64_t asked_ns;
-	uint64_t from;
+	uint64_t incarnation;
 	uint8_t state;
 	uint8_t tries;
 	uint8_t hops;
@@ -89,17 +92,14 @@ struct kad_cand {
  * @place: what is looked for
  * @want: records that are wanted
  * @probe: only one node is asked whether it is there
- * @first: the lookup ends when a record was found
- * @found: one was
- * @cut: somebody had more records than it was asked for
- * @held: called for each record; NULL when none are wanted
+ * @enough: set by @reply to end the lookup
+ * @reply: called for each reply; may be NULL
  * @done: called at the end, never from inside kad_look_start(); the lookup is free after it
  * @ctx: of the caller
  * @timer: the next question that waited for too long
  * @n: nodes in @cand
  * @asked: questions
  * @hops: longest way
- * @notes: flags for warnings about the query of @want
  * @cand: nodes, the nearest first
  */
 struct kad_look {
@@ -108,18 +108,14 @@ struct kad_look {
 	struct trie_key place;
 	struct kad_want want;
 	bool probe;
-	bool first;
-	bool found;
-	bool cut;
-	void (*held)(struct kad_look *look, const struct env_peer *from,
-		     const struct wire_dir_held *held);
+	bool enough;
+	void (*reply)(struct kad_look *look, const struct wire_dir_answer *m);
 	void (*done)(struct kad_look *look);
 	void *ctx;
 	struct env_timer timer;
 	uint32_t n;
 	uint32_t asked;
 	uint32_t hops;
-	struct query_notes notes;
 	struct kad_cand cand[KAD_CANDS];
 };
 
@@ -236,7 +232,7 @@ uint32_t kad_nearest(const struct kad *k, const struct trie_key *place,
 bool kad_nearer(const struct trie_key *place, const struct trie_key *a, const struct trie_key *b);
 
 /**
- * kad_look_new() - a free lookup, to be filled (@want, @first, @held, @done, @ctx) and started
+ * kad_look_new() - a free lookup, to be filled (@want, @reply, @done, @ctx) and started
  * @k: overlay
  * @place: what to look for
  *
@@ -252,6 +248,9 @@ void kad_look_start(struct kad_look *look);
 
 /* Another node to ask; its identity may be zero. */
 void kad_look_add(struct kad_look *look, const struct env_peer *peer, uint32_t hops);
+
+/* Treat a node as silent without asking it. */
+void kad_look_skip(struct kad_look *look, const struct env_peer *peer);
 
 /* Give a lookup up; @done is not called. */
 void kad_look_stop(struct kad_look *look);

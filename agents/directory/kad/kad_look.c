@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Lookups: who is nearest to a place, and what is there? */
-#include <directory/kad.h>
+#include <directory/kad/kad.h>
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
@@ -69,8 +69,10 @@ static void ask(struct kad_look *look, struct kad_cand *c)
 	m.has_key = w->by_key;
 	m.text = w->text;
 	m.has_text = w->text.len != 0;
-	m.from = c->from;
-	m.has_from = c->from != 0;
+	m.from = w->from;
+	m.has_from = w->from != 0;
+	m.bucket = w->bucket;
+	m.has_bucket = w->bucket != 0;
 	xassert(!wire_dir_ask_encode(&m, &b));
 	if (!c->tries)
 		c->asked_ns = env_now(k->env);
@@ -220,6 +222,16 @@ static struct kad_cand *cand_of(struct kad_look *look, const struct env_peer *fr
 	return NULL;
 }
 
+void kad_look_skip(struct kad_look *look, const struct env_peer *peer)
+{
+	struct kad_cand *c;
+
+	kad_look_add(look, peer, 0);
+	c = cand_of(look, peer);
+	if (c)
+		c->state = KAD_FAILED;
+}
+
 /* Now it is known who that is: it gets its place. */
 static void name_cand(struct kad_look *look, struct kad_cand *c, const struct env_peer *from)
 {
@@ -232,6 +244,7 @@ static void name_cand(struct kad_look *look, struct kad_cand *c, const struct en
 	if (c) {
 		c->state = KAD_DONE;
 		c->tries = old.tries;
+		c->incarnation = old.incarnation;
 	}
 }
 
@@ -248,19 +261,6 @@ static void take_nodes(struct kad_look *look, const struct wire_dir_answer *m, u
 	}
 }
 
-static void take_held(struct kad_look *look, const struct env_peer *from,
-		      const struct wire_dir_answer *m)
-{
-	struct wire_dir_held held;
-	size_t pos = 0;
-
-	notes_decode(&look->notes, m->notes);
-	while (look->held && wire_dir_held_list_next(&m->held, &pos, &held)) {
-		look->held(look, from, &held);
-		look->found = true;
-	}
-}
-
 bool kad_answer(struct kad *k, const struct env_peer *from, const struct wire_dir_answer *m)
 {
 	struct kad_look *look = &k->look[m->ask_id % KAD_LOOKS];
@@ -272,24 +272,17 @@ bool kad_answer(struct kad *k, const struct env_peer *from, const struct wire_di
 	c = cand_of(look, from);
 	if (!c || c->state == KAD_DONE || c->state == KAD_NEW)
 		return false;
-	/* A page that came already, as the question for it was repeated: the next one follows. */
-	if (m->has_next && m->next <= c->from)
-		return false;
 	measure(k, c);
 	hops = c->hops + 1u;
 	look->hops = hops > look->hops ? hops : look->hops;
-	take_held(look, from, m);
 	c->state = KAD_DONE;
-	if (m->has_next && m->next > c->from) {
-		/* The rest of a long answer: as if it had not been asked yet. */
-		c->from = m->next;
-		c->state = KAD_NEW;
-		c->tries = 0;
-	} else if (xos_id_is_zero(&c->peer.id)) {
+	c->incarnation = m->incarnation;
+	if (look->reply)
+		look->reply(look, m);
+	if (xos_id_is_zero(&c->peer.id))
 		name_cand(look, c, from);
-	}
 	take_nodes(look, m, hops);
-	if ((look->first && look->found) || MUTANT(dir_lookup_stops_early))
+	if (look->enough || MUTANT(dir_lookup_stops_early))
 		look_end(look);
 	else
 		look_step(look);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The buckets of a node, and how they are filled and kept. */
-#include <directory/kad.h>
+#include <directory/kad/kad.h>
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
