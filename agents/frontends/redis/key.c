@@ -124,7 +124,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	if (key_check(c, key))
 		return CALL_FAILED;
 	if (len > DHT_VALUE_MAX || (v->type == REDIS_STRING && v->str.len > REDIS_STRING_MAX))
-		return call_refuse(c, "ERR the value is longer than 65523 bytes");
+		return call_refuse(c, "ERR the value is longer than the limit of 16 MiB");
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
 		return work_del(c->work, db_key(c->db, key, room));
@@ -213,7 +213,7 @@ enum call_result elem_put(struct call *c, const struct redis_value *v, struct by
 	uint8_t room[DHT_KEY_MAX];
 
 	if (value.len > DHT_VALUE_MAX)
-		return call_refuse(c, "ERR the value is longer than 65536 bytes");
+		return call_refuse(c, "ERR the value is longer than the limit of 16 MiB");
 	return work_put(c->work, elem_key(room, v, field), value);
 }
 
