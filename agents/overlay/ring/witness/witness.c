@@ -183,6 +183,25 @@ static void verdict_recv(struct witness *w, const struct wire_ring_describe_answ
 		superseded_heard(w, &a->report);
 }
 
+/*
+ * An earlier release stored its list of members late and stored no witnesses, so the nodes that can
+ * recognise a copy may be known only from the responses.
+ */
+static void successors_offer(struct witness *w, const struct wire_ring_describe_answer *a)
+{
+	struct wire_ring_peer wire;
+	struct ring_peer peer;
+	size_t pos = 0;
+
+	if (w->phase != WITNESS_CHECKING || w->was.port || !w->ring->hard.has_arc)
+		return;
+	while (wire_ring_peer_list_next(&a->succ, &pos, &wire)) {
+		ring_peer_get(&peer, &wire);
+		if (!xos_id_eq(&peer.id, &w->ring->hard.id))
+			witness_peer_offer(w, &peer.addr);
+	}
+}
+
 static void response_recv(struct witness *w, const struct env_peer *from, uint32_t tag,
 			  uint64_t sent_ns, const struct wire_ring_describe_answer *a)
 {
@@ -194,6 +213,7 @@ static void response_recv(struct witness *w, const struct env_peer *from, uint32
 	} else if (!is_foreign(w, a->grid) &&
 		   witness_peer_answered(w, &w->peer[tag], from, sent_ns, a)) {
 		verdict_recv(w, a);
+		successors_offer(w, a);
 		if ((w->round_open || w->stepped_ns) && witness_peers_answered(w))
 			round_close(w);
 		start_if_admitted(w);
