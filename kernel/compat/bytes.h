@@ -6,7 +6,7 @@
 #include <linux/crc32.h>
 #include <linux/version.h>
 
-#if __has_include(<linux/unaligned.h>)
+#if defined(__KERNEL__) && LINUX_VERSION_CODE >= KERNEL_VERSION(6, 12, 0)
 #include <linux/unaligned.h>
 #else
 #include <asm/unaligned.h>

@@ -18,8 +18,7 @@
 #include <net/net_namespace.h>
 #include <net/tcp.h>
 
-/* Split from skbuff.h in 6.5, and in stable releases of 6.4. */
-#if __has_include(<net/gso.h>)
+#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 4, 10)
 #include <net/gso.h>
 #endif
 
