@@ -79,7 +79,7 @@ run_ok "a machine that is gone is replaced by one that matches and can" wait_unt
 run_ok "there are three replicas, as before" wait_until 30 members_are 3
 run_ok "the machine without a vnoded has none" test ! -e "$d/5/run/vnoded.sock"
 run_ok "it was said, and counted" test "$(all_replaced)" -ge 1
-matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 is silent for .* s; its replica is replaced" \
+matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 has been silent for .* s; replacing its replica" \
 	"with the machine that was silent"
 matches "$(cat "$d"/?/log)" 'counter: the replica is replaced' "and that it worked"
 run_fail "no machine was tried in a rack that has a replica" \
