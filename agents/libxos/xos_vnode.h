@@ -198,7 +198,7 @@ int xos_vnode_set_status(int status);
  *
  * Return: 0; -EINVAL for a malformed field, or outside of a request; -EPERM for a field that the
  * gateway sets (Content-Length, Transfer-Encoding, Connection, Keep-Alive, Upgrade, Trailer,
- * Xos-*); -EMSGSIZE if the fields exceed 8 KiB together.
+ * those that start with Xos-); -EMSGSIZE if the fields exceed 8 KiB together.
  */
 int xos_vnode_set_header(const char *name, const char *value);
 

@@ -7,12 +7,12 @@
 #include <kv/gc/gc_priv.h>
 
 /* Time for an owner to store the tombstones that it lacked in the first check. */
-#define RECHECK_NS  (20 * ENV_MS)
+#define RECHECK_NS (20 * ENV_MS)
 /* Pause after a failed round; it doubles up to FAILS_MAX times. */
-#define FAILED_NS   (250 * ENV_MS)
-#define FAILS_MAX   6
+#define FAILED_NS  (250 * ENV_MS)
+#define FAILS_MAX  6
 /* Zones that one step of the search reads. */
-#define STEP_ZONES  8
+#define STEP_ZONES 8
 
 static bool confirmed(const struct gc_round *r, uint32_t i)
 {

@@ -25,12 +25,14 @@ static int range_count(struct gc *gc, uint8_t class, struct bytes from, struct b
 	memset(n, 0, ZONE_KINDS * sizeof(*n));
 	if (bytes_cmp(from, to) >= 0)
 		return 0;
-	return zones_count(gc->home.store, page_key(class, from, first), page_key(class, to, end), n);
+	return zones_count(gc->home.store, page_key(class, from, first), page_key(class, to, end),
+			   n);
 }
 
 void gc_census_serve(struct gc *gc, const struct env_peer *from, const struct wire_gc_count *q)
 {
-	struct bytes own = bytes_of(DHT_RESERVED, DHT_RESERVED_LEN), own_end = bytes_of("\0xos\1", 5);
+	struct bytes own = bytes_of(DHT_RESERVED, DHT_RESERVED_LEN),
+		     own_end = bytes_of("\0xos\1", 5);
 	struct wire_gc_counted a = { .op = q->op, .status = WIRE_DHT_STATUS_NOT_OWNER };
 	const struct ring_arc *arc = ring_arc(gc->home.ring);
 	uint64_t before[ZONE_KINDS] = { 0 }, after[ZONE_KINDS] = { 0 }, epoch;
@@ -42,8 +44,8 @@ void gc_census_serve(struct gc *gc, const struct env_peer *from, const struct wi
 			a.next = to = ring_key_bytes(&arc->end);
 		a.status = WIRE_DHT_STATUS_OK;
 		if (range_count(gc, q->class, q->from, bytes_cmp(to, own) < 0 ? to : own, before) ||
-		    range_count(gc, q->class, bytes_cmp(q->from, own_end) > 0 ? q->from : own_end, to,
-				after))
+		    range_count(gc, q->class, bytes_cmp(q->from, own_end) > 0 ? q->from : own_end,
+				to, after))
 			a.status = WIRE_DHT_STATUS_BUSY;
 		a.keys = before[ZONE_LIVE] + after[ZONE_LIVE];
 		a.doubts = before[ZONE_DOUBT] + after[ZONE_DOUBT];

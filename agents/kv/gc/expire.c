@@ -70,9 +70,11 @@ static void ids_fire(void *ctx)
 
 	ids->n = 0;
 	ids->pause_ns = gc_sweep(gc, &ids->sweep);
-	ids->run = (struct txn_run){
-		.done = ids_done, .ctx = gc, .steps = ids->step, .steps_n = 2 * ids->n, .strict = true
-	};
+	ids->run = (struct txn_run){ .done = ids_done,
+				     .ctx = gc,
+				     .steps = ids->step,
+				     .steps_n = 2 * ids->n,
+				     .strict = true };
 	if (!ids->n)
 		env_timer_set(gc->home.env, &ids->timer, ids->pause_ns);
 	else if (txn_own_start(gc->txns, &ids->run))

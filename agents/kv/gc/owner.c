@@ -122,7 +122,8 @@ static uint32_t removals(struct gc *gc, const struct gc_reply *reply,
 		if (!mem)
 			break;
 		last = e.key;
-		gc->ops[n++] = (struct store_op){ .key = page_key(q->class, e.key, mem), .del = true };
+		gc->ops[n++] =
+			(struct store_op){ .key = page_key(q->class, e.key, mem), .del = true };
 	}
 	return n;
 }

@@ -90,7 +90,8 @@ static int call_command(lua_State *lua, bool raise)
 			    "ERR Lua redis lib command arguments must be strings or integers");
 	def = command_find((uint32_t)argc, argv);
 	if (def && def->flags & CMD_WRITE && run->read_only)
-		return fail(lua, raise, "ERR Write commands are not allowed from read-only scripts.");
+		return fail(lua, raise,
+			    "ERR Write commands are not allowed from read-only scripts.");
 	/* A scan is too expensive for a branch that the script may not take. */
 	if (run->waits > LOOKAHEAD_CALLS || (run->waits && def && def->flags & CMD_LOOSE))
 		return fail(lua, true, "ERR waiting for a read");
@@ -211,10 +212,11 @@ void api_open(lua_State *lua)
 		const char *name;
 		int value;
 	} constants[] = {
-		{ "LOG_DEBUG", 0 },   { "LOG_VERBOSE", 1 },  { "LOG_NOTICE", 2 },
-		{ "LOG_WARNING", 3 }, { "REPL_NONE", 0 },    { "REPL_AOF", 1 },
-		{ "REPL_SLAVE", 2 },  { "REPL_REPLICA", 2 }, { "REPL_ALL", 3 },
-		{ "REDIS_VERSION_NUM", VERSION_NUMBER },
+		{ "LOG_DEBUG", 0 },  { "LOG_VERBOSE", 1 },
+		{ "LOG_NOTICE", 2 }, { "LOG_WARNING", 3 },
+		{ "REPL_NONE", 0 },  { "REPL_AOF", 1 },
+		{ "REPL_SLAVE", 2 }, { "REPL_REPLICA", 2 },
+		{ "REPL_ALL", 3 },   { "REDIS_VERSION_NUM", VERSION_NUMBER },
 	};
 
 	lua_newtable(lua);

@@ -52,7 +52,8 @@ struct script *cache_add(struct script_vm *vm, struct bytes source)
 	s = cache_find(vm, sha);
 	if (s)
 		return s;
-	while (vm->by_sha.n >= SCRIPT_CACHE_MAX || vm->cache_size + source.len > SCRIPT_CACHE_SIZE) {
+	while (vm->by_sha.n >= SCRIPT_CACHE_MAX ||
+	       vm->cache_size + source.len > SCRIPT_CACHE_SIZE) {
 		vm->r->counters.scripts_evicted++;
 		cache_remove(vm, cds_list_entry(vm->cache.prev, struct script, node));
 	}

@@ -22,7 +22,9 @@ struct format {
 
 static struct format format_of(lua_State *lua)
 {
-	return (struct format){ .lua = lua, .at = luaL_checkstring(lua, 1), .big = NATIVE_BIG, .align = 1 };
+	return (struct format){
+		.lua = lua, .at = luaL_checkstring(lua, 1), .big = NATIVE_BIG, .align = 1
+	};
 }
 
 static size_t take_number(struct format *f, size_t otherwise)

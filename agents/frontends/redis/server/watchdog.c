@@ -24,7 +24,8 @@ static void expire(int signal)
 int watchdog_open(void)
 {
 	/* SA_NODEFER, because the handler may leave with longjmp(), which restores no mask. */
-	const struct sigaction action = { .sa_handler = expire, .sa_flags = SA_NODEFER | SA_RESTART };
+	const struct sigaction action = { .sa_handler = expire,
+					  .sa_flags = SA_NODEFER | SA_RESTART };
 	struct sigevent event = { .sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGVTALRM };
 
 	if (opened)

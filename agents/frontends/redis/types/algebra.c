@@ -60,9 +60,11 @@ static enum call_result sources_open(struct algebra *a, uint32_t first, bool sor
 
 		*s = (struct source){ .position = i, .weight = 1 };
 		res = key_load(c, c->argv[first + i], &v);
-		res = res ?: coll_open(c, c->argv[first + i],
-				       sorted_sets && v.type == REDIS_ZSET ? REDIS_ZSET : REDIS_SET,
-				       &s->k);
+		res = res   ?:
+			      coll_open(c, c->argv[first + i],
+					sorted_sets && v.type == REDIS_ZSET ? REDIS_ZSET :
+									      REDIS_SET,
+					&s->k);
 	}
 	return res;
 }

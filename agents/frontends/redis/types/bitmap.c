@@ -45,7 +45,8 @@ static enum call_result cmd_getbit(struct call *c)
 {
 	struct redis_value v;
 	uint64_t at;
-	enum call_result res = offset_parse(c, c->argv[2], 0, &at) ?: string_load(c, c->argv[1], &v);
+	enum call_result res = offset_parse(c, c->argv[2], 0, &at) ?:
+								     string_load(c, c->argv[1], &v);
 
 	return res ?: reply_int(c, bit_get(v.str, at));
 }
@@ -59,7 +60,9 @@ static enum call_result cmd_setbit(struct call *c)
 	enum call_result res = offset_parse(c, c->argv[2], 0, &at);
 	bool old;
 
-	res = res ?: arg_between(c, c->argv[3], 0, 1, &bit, "ERR bit is not an integer or out of range");
+	res = res   ?:
+		      arg_between(c, c->argv[3], 0, 1, &bit,
+				  "ERR bit is not an integer or out of range");
 	res = res ?: string_load(c, c->argv[1], &v);
 	if (res)
 		return res;

@@ -41,7 +41,9 @@ static enum call_result field_get(struct call *c, struct coll *k, struct item **
 
 static enum call_result field_set(struct coll *k, struct bytes value, const char *event)
 {
-	return coll_ensure(k, REDIS_HASH) ?: coll_put(k, k->c->argv[2], value) ?: coll_save(k, event);
+	return coll_ensure(k, REDIS_HASH)		 ?:
+		       coll_put(k, k->c->argv[2], value) ?:
+							   coll_save(k, event);
 }
 
 static enum call_result cmd_hsetnx(struct call *c)

@@ -98,7 +98,8 @@ static enum call_result sketch_merge(struct call *c, struct bytes key, struct sk
 	if (res || !v->type)
 		return res;
 	if (raw.len < HEAD_LEN || memcmp(raw.data, "HYLL", 4) != 0 ||
-	    raw.data[ENCODING_AT] > SPARSE || (raw.data[ENCODING_AT] == DENSE && raw.len != DENSE_LEN))
+	    raw.data[ENCODING_AT] > SPARSE ||
+	    (raw.data[ENCODING_AT] == DENSE && raw.len != DENSE_LEN))
 		return call_error(c, "WRONGTYPE Key is not a valid HyperLogLog string value.");
 	if (raw.data[ENCODING_AT] == SPARSE) {
 		if (sparse_merge(s, raw))

@@ -81,7 +81,8 @@ static enum call_result compute(struct call *c, struct lcs *l)
 	uint32_t *row;
 
 	if (cells > LCS_CELLS_MAX)
-		return call_refuse(c, "ERR the product of the lengths of the strings exceeds 16777216");
+		return call_refuse(
+			c, "ERR the product of the lengths of the strings exceeds 16777216");
 	row = call_alloc(c, l->b.len + 1, sizeof(*row));
 	drop_a = call_alloc(c, cells / 8 + 1, 1);
 	if (!row || !drop_a)
@@ -149,7 +150,8 @@ static enum call_result cmd_lcs(struct call *c)
 			res = call_syntax(c);
 	}
 	if (!res && l.indexes && l.length)
-		return call_error(c, "ERR If you want both the length and indexes, please just use IDX.");
+		return call_error(
+			c, "ERR If you want both the length and indexes, please just use IDX.");
 	l.a = a.str;
 	l.b = b.str;
 	res = res ?: compute(c, &l);

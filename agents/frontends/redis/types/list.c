@@ -52,7 +52,8 @@ enum call_result list_cut(struct coll *k, bool left, uint64_t n)
 
 	while (n-- && !res) {
 		k->v.count--;
-		res = elem_del(k->c, &k->v, index_of(room, left ? k->v.head++ : k->v.head + k->v.count));
+		res = elem_del(k->c, &k->v,
+			       index_of(room, left ? k->v.head++ : k->v.head + k->v.count));
 	}
 	return res;
 }
@@ -225,7 +226,8 @@ static enum call_result move(struct call *c, bool from_left, bool to_left, bool 
 	if (res)
 		return res;
 	read = list_read(&from, from_left ? 0 : from.v.count - 1, 1, &e);
-	res = list_cut(&from, from_left, 1) ?: list_push(to, to_left, e.n ? e.at[0].value : NO_BYTES);
+	res = list_cut(&from, from_left, 1) ?:
+					      list_push(to, to_left, e.n ? e.at[0].value : NO_BYTES);
 	res = res ?: coll_save(to, to_left ? "lpush" : "rpush");
 	res = both(read, res ?: coll_save(&from, from_left ? "lpop" : "rpop"));
 	return res ?: e.n ? reply_bulk(c, e.at[0].value) : call_damaged(c);
@@ -315,7 +317,9 @@ static enum call_result cmd_ltrim(struct call *c)
 	else if (k.v.count >= CLEAR_AT_ONCE && n < k.v.count / 4)
 		res = rebuild(&k, first, n) ?: coll_save(&k, "ltrim");
 	else
-		res = list_cut(&k, true, first) ?: list_cut(&k, false, k.v.count - n) ?: coll_save(&k, "ltrim");
+		res = list_cut(&k, true, first)			 ?:
+			      list_cut(&k, false, k.v.count - n) ?:
+								   coll_save(&k, "ltrim");
 	return res ?: reply_ok(c);
 }
 

@@ -5,7 +5,8 @@
 static enum call_result cmd_sadd(struct call *c)
 {
 	struct coll k;
-	enum call_result res = coll_open(c, c->argv[1], REDIS_SET, &k) ?: coll_ensure(&k, REDIS_SET);
+	enum call_result res = coll_open(c, c->argv[1], REDIS_SET, &k) ?:
+									 coll_ensure(&k, REDIS_SET);
 	uint64_t before = k.v.count;
 
 	if (res)
@@ -70,7 +71,9 @@ static enum call_result cmd_smembers(struct call *c)
 	struct entries e = { 0 };
 	struct coll k;
 
-	return coll_open(c, c->argv[1], REDIS_SET, &k) ?: coll_all(&k, &e) ?: reply_names(c, &e, true);
+	return coll_open(c, c->argv[1], REDIS_SET, &k) ?:
+		       coll_all(&k, &e)		       ?:
+							 reply_names(c, &e, true);
 }
 
 static enum call_result cmd_smove(struct call *c)
@@ -87,7 +90,9 @@ static enum call_result cmd_smove(struct call *c)
 		return res ?: reply_int(c, member != NULL);
 	res = coll_del(&from, c->argv[3]) ?: coll_save(&from, "srem");
 	if (!res && !there)
-		res = coll_ensure(&to, REDIS_SET) ?: coll_put(&to, c->argv[3], NO_BYTES) ?: coll_save(&to, "sadd");
+		res = coll_ensure(&to, REDIS_SET)		  ?:
+			      coll_put(&to, c->argv[3], NO_BYTES) ?:
+								    coll_save(&to, "sadd");
 	return res ?: reply_int(c, 1);
 }
 
@@ -134,14 +139,10 @@ static enum call_result cmd_srandmember(struct call *c)
 }
 
 static const struct command commands[] = {
-	COMMAND(sadd, -3, CMD_GROWS, 1, 1, 1),
-	COMMAND(srem, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(smove, 4, CMD_GROWS, 1, 2, 1),
-	COMMAND(spop, -2, CMD_WRITE, 1, 1, 1),
-	COMMAND(srandmember, -2, 0, 1, 1, 1),
-	COMMAND(smembers, 2, 0, 1, 1, 1),
-	COMMAND(sismember, 3, 0, 1, 1, 1),
-	COMMAND(smismember, -3, 0, 1, 1, 1),
+	COMMAND(sadd, -3, CMD_GROWS, 1, 1, 1), COMMAND(srem, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(smove, 4, CMD_GROWS, 1, 2, 1), COMMAND(spop, -2, CMD_WRITE, 1, 1, 1),
+	COMMAND(srandmember, -2, 0, 1, 1, 1),  COMMAND(smembers, 2, 0, 1, 1, 1),
+	COMMAND(sismember, 3, 0, 1, 1, 1),     COMMAND(smismember, -3, 0, 1, 1, 1),
 	COMMAND(scard, 2, 0, 1, 1, 1),
 };
 COMMAND_GROUP(set, commands);

@@ -134,7 +134,8 @@ static enum call_result rows_read(struct sort *s, struct coll *k, uint64_t first
 	for (size_t i = 0; i < m.n; i++)
 		s->rows[i] = (struct row){ .element = m.at[i].name };
 	for (size_t i = 0; i < e.n; i++)
-		s->rows[i] = (struct row){ .element = k->v.type == REDIS_LIST ? e.at[i].value : e.at[i].key };
+		s->rows[i] = (struct row){ .element = k->v.type == REDIS_LIST ? e.at[i].value :
+										e.at[i].key };
 	return CALL_DONE;
 }
 
@@ -160,7 +161,8 @@ static enum call_result rows_sort(struct sort *s)
 	for (row = s->rows; row < end && !res && !s->alpha; row++) {
 		if (row->has_text &&
 		    (!double_parse_loose(row->text, &row->number) || errno == ERANGE))
-			return call_error(s->c, "ERR One or more scores can't be converted into double");
+			return call_error(s->c,
+					  "ERR One or more scores can't be converted into double");
 		row->text = NO_BYTES;
 		row->has_text = false;
 	}
@@ -181,7 +183,8 @@ static enum call_result rows_emit(struct sort *s, const struct row *rows, size_t
 		struct bytes value;
 		bool found;
 
-		res = both(res, lookup(c, s->get.at[i % s->get.n].key, row->element, &value, &found));
+		res = both(res,
+			   lookup(c, s->get.at[i % s->get.n].key, row->element, &value, &found));
 		/* The key of an entry marks a value that was found. */
 		res = res ?: entries_add(c, &out, found ? bytes_str("#") : NO_BYTES, value);
 	}
@@ -211,7 +214,8 @@ static enum call_result sort(struct call *c, bool may_store)
 	if (res)
 		return res;
 	res = coll_open(c, c->argv[1],
-			k.v.type == REDIS_SET || k.v.type == REDIS_ZSET ? k.v.type : REDIS_LIST, &k);
+			k.v.type == REDIS_SET || k.v.type == REDIS_ZSET ? k.v.type : REDIS_LIST,
+			&k);
 	if (!res && !s.get.n)
 		res = entries_add(c, &s.get, bytes_str("#"), NO_BYTES);
 	if (res)

@@ -12,7 +12,8 @@ enum call_result string_load(struct call *c, struct bytes key, struct redis_valu
 enum call_result string_edit(struct call *c, struct redis_value *v, uint64_t len, uint8_t **data)
 {
 	if (len > REDIS_PROTOCOL_STRING_MAX)
-		return call_error(c, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+		return call_error(c,
+				  "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
 	if (len > REDIS_STRING_MAX)
 		return call_refuse(c, "ERR the string would be longer than XOS can store");
 	len = len > v->str.len ? len : v->str.len;
@@ -68,7 +69,9 @@ struct set_options {
 
 static enum call_result options_parse(struct call *c, bool set, struct set_options *o)
 {
-	static const char *const names[] = { "ex", "px", "exat", "pxat", "keepttl", "persist", NULL };
+	static const char *const names[] = {
+		"ex", "px", "exat", "pxat", "keepttl", "persist", NULL
+	};
 
 	*o = (struct set_options){ .lifetime = NO_OPTION };
 	for (uint32_t i = set ? 3 : 2; i < c->argc; i++) {
@@ -177,7 +180,9 @@ static enum call_result cmd_getdel(struct call *c)
 {
 	struct redis_value v;
 
-	return string_load(c, c->argv[1], &v) ?: key_drop(c, c->argv[1], "del") ?: reply_string(c, &v);
+	return string_load(c, c->argv[1], &v)	      ?:
+		       key_drop(c, c->argv[1], "del") ?:
+							reply_string(c, &v);
 }
 
 static enum call_result cmd_getex(struct call *c)

@@ -111,8 +111,9 @@ static enum call_result range_options(struct call *c, uint32_t at, bool store, s
 		return res;
 	r->kind = r->kind ?: BY_RANK;
 	if (r->limit != -1 && r->kind == BY_RANK)
-		return call_error(c, "ERR syntax error, LIMIT is only supported in combination with "
-				     "either BYSCORE or BYLEX");
+		return call_error(c,
+				  "ERR syntax error, LIMIT is only supported in combination with "
+				  "either BYSCORE or BYLEX");
 	if (r->scores && r->kind == BY_NAME)
 		return call_error(c, "ERR syntax error, WITHSCORES not supported in combination "
 				     "with BYLEX");
@@ -131,7 +132,8 @@ static enum call_result range_read(struct call *c, bool store, enum range_kind k
 	res = res ?: zset_read(&k, r.first, r.n, r.direction == BACKWARD, &m);
 	if (res)
 		return res;
-	return store ? zset_store(c, c->argv[1], &m, "zrangestore") : reply_members(c, &m, r.scores);
+	return store ? zset_store(c, c->argv[1], &m, "zrangestore") :
+		       reply_members(c, &m, r.scores);
 }
 
 static enum call_result cmd_zrange(struct call *c)

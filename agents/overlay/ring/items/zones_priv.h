@@ -8,11 +8,11 @@
 #include <overlay/ring/items/zones.h>
 
 /* Longest boundary. Keys that agree in so many bytes stay in one zone. */
-#define ZONE_KEY_MAX	 127
+#define ZONE_KEY_MAX	127
 /* Consecutive invisible records that get a zone of their own, which scans then skip. */
-#define ZONE_RUN	 32
+#define ZONE_RUN	32
 /* Summaries of recently read records, and the longest key that is cached. */
-#define ZONE_RECENT	 128
+#define ZONE_RECENT	128
 #define ZONE_RECENT_KEY 111
 
 struct zone_key {
