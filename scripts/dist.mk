@@ -2,30 +2,30 @@
 #: make dist               a source tarball, build/xos-VERSION.tar.gz
 #: make deb                Debian packages, in build/deb (needs "scripts/setup deb")
 
-DIST := xos-$(VERSION)
+DIST_NAME := xos-$(VERSION)
 
 .PHONY: dist deb deb-prebuilt
 dist:
 	$(Q)rm -rf $(BUILD)/dist
-	$(Q)scripts/make-dist $(VERSION) $(BUILD)/dist/$(DIST)
+	$(Q)scripts/make-dist $(VERSION) $(BUILD)/dist/$(DIST_NAME)
 	$(Q)tar -C $(BUILD)/dist --sort=name --owner=0 --group=0 --numeric-owner \
-		-czf $(BUILD)/$(DIST).tar.gz $(DIST)
+		-czf $(BUILD)/$(DIST_NAME).tar.gz $(DIST_NAME)
 	$(Q)rm -rf $(BUILD)/dist
-	@echo "The tarball is $(BUILD)/$(DIST).tar.gz"
+	@echo "The tarball is $(BUILD)/$(DIST_NAME).tar.gz"
 
 # The packages' build must not inherit this make's variables or its job server.
 BUILD_PACKAGE := env -u MAKEFLAGS -u MAKELEVEL -u WERROR dpkg-buildpackage --build=binary --no-sign
 
 deb: dist
 	$(Q)rm -rf $(BUILD)/deb && mkdir $(BUILD)/deb
-	$(Q)tar -C $(BUILD)/deb -xzf $(BUILD)/$(DIST).tar.gz
-	$(Q)cd $(BUILD)/deb/$(DIST) && $(BUILD_PACKAGE)
+	$(Q)tar -C $(BUILD)/deb -xzf $(BUILD)/$(DIST_NAME).tar.gz
+	$(Q)cd $(BUILD)/deb/$(DIST_NAME) && $(BUILD_PACKAGE)
 	@echo "The packages are in $(BUILD)/deb"
 
 # For the package test: the same packaging around the programs that are built already.
 deb-prebuilt:
 	$(Q)rm -rf $(BUILD)/deb-test
-	$(Q)scripts/make-dist $(VERSION) $(BUILD)/deb-test/$(DIST)
-	$(Q)cd $(BUILD)/deb-test/$(DIST) && XOS_PREBUILT=$(CURDIR) DEB_BUILD_PROFILES=nodoc \
+	$(Q)scripts/make-dist $(VERSION) $(BUILD)/deb-test/$(DIST_NAME)
+	$(Q)cd $(BUILD)/deb-test/$(DIST_NAME) && XOS_PREBUILT=$(CURDIR) DEB_BUILD_PROFILES=nodoc \
 		DEB_BUILD_OPTIONS='nodoc noautodbgsym' DPKG_DEB_COMPRESSOR_TYPE=none $(BUILD_PACKAGE)
 	$(Q)tools/testing/prepare-packages $(BUILD)/deb-test
