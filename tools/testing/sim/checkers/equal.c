@@ -50,12 +50,17 @@ static struct dht_version version_in(struct machine *m, uint8_t class, struct by
 }
 
 /* The clients have stopped, so the tombstones of their keys must go, unless a clock was far ahead. */
-static bool tombstone_may_stay(struct equal *e, struct bytes key, const struct wire_dht_record *r)
+static bool tombstone_may_stay(struct equal *e, struct bytes key, struct bytes record)
 {
 	const struct history *h = &e->m->sim->history;
+	struct wire_dht_stored r;
 
+	/* Such a clock also shows in the low watermark that an aborted transaction has left. */
+	if (!wire_set_decode(&wire_dht_stored_set, record, &r) &&
+	    (r.counter > e->until_us || r.floor > e->until_us))
+		return true;
 	for (uint32_t i = 0; i < h->key_count; i++) {
-		if (!bytes_eq(history_key(h, i), key) || r->counter > e->until_us)
+		if (!bytes_eq(history_key(h, i), key))
 			continue;
 		snprintf(e->why, sizeof(e->why), "n%02u has not collected the tombstone of key %u",
 			 e->m->index, i);
@@ -74,7 +79,7 @@ static bool equal_visit(void *ctx, struct bytes key, struct bytes value)
 	if (wire_set_decode(&wire_dht_record_set, value, &r) || !r.counter)
 		return true;
 	if (r.tombstone && machine_collects(s))
-		return tombstone_may_stay(e, key, &r);
+		return tombstone_may_stay(e, key, value);
 	for (uint8_t c = 0; c < s->plan.replicas; c++) {
 		struct machine *m = owner_of(s, c, key);
 		struct dht_version v;

@@ -306,10 +306,11 @@ static void answer_arrives(void *ctx, uint64_t host)
 
 static void op_probe(void *ctx, const struct xos_addr *member)
 {
-	uint32_t host = member->ip[15] - 1U;
+	uint32_t host = member ? member->ip[15] - 1U : 0;
 	struct cp_node *n = ctx;
 
-	if (!n->w->node[host].dead && !n->w->node[host].cut)
+	/* There is no router in this world. */
+	if (member && !n->w->node[host].dead && !n->w->node[host].cut)
 		cp_after(n->w, cp_delay(n->w), answer_arrives, n, host);
 }
 
