@@ -148,8 +148,13 @@ def checkpatch_script() -> Path:
 
 def checkpatch(root: Path, paths: list[str]) -> str:
     """The kernel's coding style."""
-    return findings([str(checkpatch_script()), "--no-tree", "--terse", "--no-summary",
-                     "--show-types", "--file", *paths], root)
+    command = [str(checkpatch_script()), "--no-tree", "--terse", "--no-summary", "--show-types"]
+    found = ""
+    for path in paths:
+        # Version tests are the purpose of kernel/compat, and are refused everywhere else.
+        allowed = ["--ignore=LINUX_VERSION_CODE"] if path.startswith("kernel/compat/") else []
+        found += findings([*command, *allowed, "--file", path], root)
+    return found
 
 
 def kernel_doc(root: Path, paths: list[str]) -> str:

@@ -114,7 +114,7 @@ static uint32_t totals(const struct gc *gc, bool certain, uint64_t *out)
 static void attempt_end(struct gc *gc)
 {
 	struct gc_census *s = &gc->census;
-	uint64_t v[RING_CLASSES_MAX], sum = 0;
+	uint64_t v[RING_CLASSES_MAX] = { 0 }, sum = 0;
 	uint32_t certain = totals(gc, true, v), n = totals(gc, false, v);
 
 	attempt_stop(gc);

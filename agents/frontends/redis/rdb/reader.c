@@ -78,9 +78,11 @@ uint64_t rdb_count(struct reader *r)
 /* The text of a two's-complement number of @bits bits. */
 static struct bytes number_text(struct reader *r, uint64_t n, size_t bits)
 {
-	uint64_t sign = UINT64_C(1) << (bits - 1);
 	char *text = call_alloc(r->c, 1, INT_TEXT_MAX);
+	uint64_t sign;
 
+	xassert(bits >= 1 && bits <= 64);
+	sign = UINT64_C(1) << (bits - 1);
 	r->bad = r->bad || !text;
 	return text ? int_text(text, (int64_t)((n ^ sign) - sign)) : NO_BYTES;
 }

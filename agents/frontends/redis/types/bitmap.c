@@ -248,8 +248,10 @@ static enum call_result fields_parse(struct call *c, struct field *fields, size_
 
 static int64_t field_get(const struct field *f, struct bytes s)
 {
-	uint64_t value = bits_get(s, f->at, f->width), sign = UINT64_C(1) << (f->width - 1);
+	uint64_t value = bits_get(s, f->at, f->width), sign;
 
+	xassert(f->width >= 1 && f->width <= 64);
+	sign = UINT64_C(1) << (f->width - 1);
 	return (int64_t)(f->is_signed ? (value ^ sign) - sign : value);
 }
 

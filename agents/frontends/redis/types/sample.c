@@ -29,6 +29,7 @@ struct dice dice_new(struct call *c)
 
 uint64_t dice_below(struct dice *d, uint64_t bound)
 {
+	xassert(bound > 0);
 	d->n++;
 	return siphash(d->key, &d->n, sizeof(d->n)) % bound;
 }
