@@ -224,7 +224,7 @@ static const struct group_member *keeper_of(const struct vip *v, const struct co
 	return NULL;
 }
 
-static void send_uncopy(const struct copy *c)
+static void send_uncopy(const struct copy *c, uint32_t member)
 {
 	struct dserver *d = c->d;
 	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
@@ -232,10 +232,24 @@ static void send_uncopy(const struct copy *c)
 	struct wire_ds_uncopy m = { .vip = c->conn.vip,
 				    .server = c->conn.server,
 				    .client = c->conn.client };
-	const struct group_member *to = v ? group_find_number(&v->group, c->member) : NULL;
+	const struct group_member *to = v ? group_find_number(&v->group, member) : NULL;
 
 	if (to && !wire_ds_uncopy_encode(&m, &out))
 		env_send(d->c.env, &to->addr, ENV_STREAM, buf_bytes(&out));
+}
+
+/*
+ * A connection that has moved may have been here before. If the ds-uncopy of that time was lost,
+ * its former backup could win the claim against the present one with an old copy.
+ */
+static void uncopy_others(const struct vip *v, const struct copy *c)
+{
+	for (uint32_t i = 0; c->term && i < v->group.n; i++) {
+		const struct group_member *m = &v->group.member[i];
+
+		if (m->number != c->member && can_keep(v->d, m))
+			send_uncopy(c, m->number);
+	}
 }
 
 /* Of copies by this owner: no less than any there is, wherever it is. */
@@ -284,7 +298,8 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
 	struct vip *v = vip_find(d, &conn->vip);
 	const struct group_member *self, *to;
-	struct copy *c;
+	struct copy *c = copy_find(d, conn, true);
+	bool first = !c || c->given;
 	struct wire_ds_copy m = { .vip = conn->vip,
 				  .server = conn->server,
 				  .client = conn->client,
@@ -301,11 +316,13 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 	self = group_find_addr(&v->group, &d->c.self);
 	to = self ? keeper_of(v, c) : NULL;
 	if (!to || record.len > WIRE_DS_COPY_MAX) {
-		send_uncopy(c);
+		send_uncopy(c, c->member);
 		c->member = 0;
 		return to ? -ENOSPC : -EHOSTDOWN;
 	}
 	c->member = to->number;
+	if (first)
+		uncopy_others(v, c);
 	c->number = number;
 	c->epoch = m.epoch = self->epoch;
 	c->version = m.version = v->group.version;
@@ -327,7 +344,7 @@ void dserver_uncopy(struct dserver *d, const struct dserver_conn *conn)
 
 	if (!c || c->state != COPY_OWN)
 		return;
-	send_uncopy(c);
+	send_uncopy(c, c->member);
 	c->given = !c->given && donor_asked(d, conn);
 	c->waits = false;
 	if (c->given)

@@ -153,6 +153,21 @@ static void test_acceptor_outranks_copy_made_during_move(void **state)
 	assert_true(prepare.term > copy.term);
 }
 
+static void test_first_copy_after_move_voids_older_ones(void **state)
+{
+	struct dserver_kept last = { .keeper = 3, .term = 2 };
+	struct dserver_conn c = conn(0);
+	const struct message *m;
+
+	start(SELF, 1, NULL);
+	say_group(10, 1, 4, 0);
+	assert_int_equal(dserver_copy(rig.d, &c, 1, bytes_str("record"), bytes_str(""), &last), 0);
+	assert_int_equal(latest(WIRE_DS_COPY, NULL)->to, 2);
+	m = latest(WIRE_DS_UNCOPY, NULL);
+	assert_non_null(m);
+	assert_int_equal(m->to, 3);
+}
+
 /* Packets that the contact node steered here earlier may still be on their way. */
 static void test_donor_diverts_after_finish(void **state)
 {
@@ -320,6 +335,7 @@ int main(void)
 		TEST(test_takeover_waits_for_client),
 		TEST(test_contact_node_steers_before_reply),
 		TEST(test_acceptor_outranks_copy_made_during_move),
+		TEST(test_first_copy_after_move_voids_older_ones),
 		TEST(test_silent_agent_is_not_a_failed_host),
 		TEST(test_copy_from_before_suspicion_is_refused),
 	};
