@@ -232,6 +232,8 @@ static void probe_done(struct ring_route *route, int status, const struct env_pe
 
 static void tick_fire(void *ctx)
 {
+	static void (*const jobs[])(struct ring *) = { ring_was_tick, ring_claim_tick,
+						       ring_demand_tick, ring_balance_tick };
 	struct ring *ring = ctx;
 	uint64_t ns = ring->cfg.stabilize_ns;
 
@@ -248,10 +250,12 @@ static void tick_fire(void *ctx)
 		return;
 	if (ring->has_pred && env_now(ring->env) - ring->pred_ns > PRED_ROUNDS * ns)
 		ring->has_pred = false;
-	ring_was_tick(ring);
-	ring_claim_tick(ring);
-	ring_demand_tick(ring);
-	ring_balance_tick(ring);
+	/* A job may end this node's ownership, for example when the store fails. */
+	for (size_t i = 0; i < sizeof(jobs) / sizeof(*jobs); i++) {
+		jobs[i](ring);
+		if (ring->state != RING_OWNER)
+			return;
+	}
 	stabilize_ask(ring);
 	finger_ask(ring);
 	if (ring->ticks++ % PROBE_ROUNDS == 0 || !ring->succ_n || !ring->has_pred)
