@@ -14,18 +14,10 @@
 #define ARGS_ON_STACK	16
 #define VERSION_NUMBER	0x07000f
 
-static int push_wrapped(lua_State *lua, const char *field)
-{
-	lua_createtable(lua, 0, 1);
-	lua_insert(lua, -2);
-	lua_setfield(lua, -2, field);
-	return 1;
-}
-
 static int fail(lua_State *lua, bool raise, const char *text)
 {
 	lua_pushstring(lua, text);
-	push_wrapped(lua, "err");
+	convert_wrap(lua, "err");
 	return raise ? lua_error(lua) : 1;
 }
 
@@ -128,14 +120,16 @@ static int api_error_reply(lua_State *lua)
 		return fail(lua, false, "ERR wrong number or type of arguments");
 	text += *text == '-';
 	lua_pushfstring(lua, "%s%s", strchr(text, ' ') ? "" : "ERR ", text);
-	return push_wrapped(lua, "err");
+	convert_wrap(lua, "err");
+	return 1;
 }
 
 static int api_status_reply(lua_State *lua)
 {
 	if (!has_one_string(lua))
 		return fail(lua, false, "ERR wrong number or type of arguments");
-	return push_wrapped(lua, "ok");
+	convert_wrap(lua, "ok");
+	return 1;
 }
 
 static int api_sha1hex(lua_State *lua)

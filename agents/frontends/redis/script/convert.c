@@ -8,7 +8,7 @@
 /* Stack slots that one level of nesting needs. */
 #define LEVEL_SLOTS 6
 
-static void wrap(lua_State *lua, const char *field)
+void convert_wrap(lua_State *lua, const char *field)
 {
 	lua_createtable(lua, 0, 1);
 	lua_insert(lua, -2);
@@ -30,7 +30,7 @@ static const uint8_t *push_aggregate(lua_State *lua, uint8_t kind, const uint8_t
 		lua_rawset(lua, -3);
 	}
 	if (kind != '*')
-		wrap(lua, kind == '%' ? "map" : "set");
+		convert_wrap(lua, kind == '%' ? "map" : "set");
 	return at;
 }
 
@@ -51,7 +51,7 @@ const uint8_t *convert_reply(lua_State *lua, const uint8_t *at)
 			lua_pushnumber(lua, lua_tonumber(lua, -1));
 			lua_remove(lua, -2);
 		}
-		wrap(lua, kind == '+' ? "ok" : kind == '-' ? "err" : "double");
+		convert_wrap(lua, kind == '+' ? "ok" : kind == '-' ? "err" : "double");
 	} else if (!resp_number(line, &n)) {
 		lua_pushnil(lua);
 	} else if (kind == ':') {

@@ -157,6 +157,8 @@ void struct_open(lua_State *lua);
 const uint8_t *convert_reply(lua_State *lua, const uint8_t *at);
 /* Pop a value and write it as a reply; between vm_enter() and vm_leave(). */
 void convert_value(lua_State *lua, struct resp_reply *reply, int depth);
+/* Replace the value on top of the stack with a table that has it as @field. */
+void convert_wrap(lua_State *lua, const char *field);
 /* Push a field of the table at @index, without metamethods. Return: its type. */
 int convert_field(lua_State *lua, int index, const char *name);
 
