@@ -830,6 +830,10 @@ messages:
       - name: life
         type: u64
         doc: With clock - not 0, and another number after each start of the sender.
+      - name: granted
+        type: nest
+        nested-attributes: ring-arc
+        doc: With passed - the lease is granted for these keys, which no takeover concerns.
   - name: ring-fetch
     doc: Ask for items, to copy them into an arc that is taken over.
     attributes:

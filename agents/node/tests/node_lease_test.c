@@ -14,31 +14,44 @@ enum { GRANTOR, THIRD, HOLDER };
 
 /* --- leases ---------------------------------------------------------------------- */
 
-/* A node that is not in the grid requests to take over the whole class of @holder. */
-static void request_takeover(uint32_t at, uint32_t holder, bool probe)
+/* A request from a node that is not in the grid. */
+static void request(uint32_t at, const struct wire_ring_renew *m)
 {
-	struct wire_ring_renew m = { .query_id = 1, .claim = true, .probe = probe };
 	struct env_peer from = { .id.b = { 5 }, .addr = addr_of(NODES_MAX - 1) };
 	uint8_t mem[256];
 	struct buf b = buf_of(mem, sizeof(mem));
 
-	m.arc.class = class_of(holder);
-	m.arc.epoch = probe ? 0 : 2ULL << 32;
-	m.at = bytes_str(KEY);
-	assert_int_equal(wire_ring_renew_encode(&m, &b), 0);
+	assert_int_equal(wire_ring_renew_encode(m, &b), 0);
 	node_recv(node_at(at), &from, ENV_DGRAM, buf_bytes(&b));
 }
 
-static bool would_accept_takeover(uint32_t at, uint32_t holder)
+/* It requests to take over the whole class of @holder. */
+static void request_takeover(uint32_t at, uint32_t holder, bool probe)
+{
+	struct wire_ring_renew m = { .query_id = 1, .claim = true, .probe = probe };
+
+	m.arc.class = class_of(holder);
+	m.arc.epoch = probe ? 0 : 2ULL << 32;
+	m.at = bytes_str(KEY);
+	request(at, &m);
+}
+
+/* The status of the reply that was sent last. */
+static uint8_t last_status(void)
 {
 	struct wire_ring_renew_answer a;
 	const struct letter *l;
 
-	request_takeover(at, holder, true);
 	for (l = script.g->letters; l->next; l = l->next)
 		;
 	assert_int_equal(wire_ring_renew_answer_decode(letter_bytes(l), &a), 0);
-	return a.status == WIRE_RING_STATUS_OK;
+	return a.status;
+}
+
+static bool would_accept_takeover(uint32_t at, uint32_t holder)
+{
+	request_takeover(at, holder, true);
+	return last_status() == WIRE_RING_STATUS_OK;
 }
 
 /*
@@ -318,6 +331,81 @@ static void test_copies_must_agree_on_epochs(void **state)
 	WAIT_UNTIL(taken_over());
 }
 
+/* --- interrupted takeovers of a part of an arc ------------------------------------- */
+
+/* Four nodes: @low and @high share a class, and KEY is in the arc of @high. */
+struct roles {
+	uint32_t low, high, first, second;
+};
+
+static struct roles start_with_split_class(void)
+{
+	uint32_t source = 0;
+	struct roles r;
+
+	start(4);
+	while (class_of(source) != class_of(3))
+		source++;
+	r.high = serves(3, class_of(3), KEY) ? 3 : source;
+	r.low = 3 + source - r.high;
+	r.first = (source + 1) % 3;
+	r.second = (source + 2) % 3;
+	return r;
+}
+
+static bool all_serve(void)
+{
+	for (uint32_t i = 0; i < 4; i++) {
+		if (!node_serving(node_at(i)))
+			return false;
+	}
+	return true;
+}
+
+/* Each superseded owner needs the other to hold a lease before it can take its arc back. */
+static void test_interrupted_takeovers_of_different_keys(void **state)
+{
+	struct roles r = start_with_split_class();
+	struct wire_ring_renew m = { .query_id = 1, .claim = true };
+	struct ring_arc low = view_of(r.low).arc;
+
+	drop(NODE(r.low), ALL, WIRE_RING_RENEW);
+	drop(NODE(r.first), NODE(r.high), WIRE_RING_RENEW);
+	pass(2 * LEASE_NS);
+	m.arc.class = low.class;
+	m.arc.end = ring_key_bytes(&low.end);
+	m.arc.has_end = true;
+	m.arc.epoch = 2ULL << 32;
+	request(r.second, &m);
+	request_takeover(r.high, r.first, false);
+	pass(2 * LEASE_NS);
+	assert_false(node_serving(node_at(r.low)));
+	assert_false(node_serving(node_at(r.first)));
+	heal();
+	pass(10 * LEASE_NS);
+	assert_true(all_serve());
+}
+
+/* The grantor learns of a takeover from a third node, and the holder never gets its reply. */
+static void test_promise_is_not_narrowed(void **state)
+{
+	struct roles r = start_with_split_class();
+
+	drop(NODE(r.first), NODE(r.high), WIRE_RING_RENEW);
+	pass(2 * LEASE_NS);
+	drop(NODE(r.second), NODE(r.first), WIRE_RING_RENEW_ANSWER);
+	request_takeover(r.high, r.first, false);
+	while (serves(r.first, class_of(r.first), KEY)) {
+		struct wire_ring_renew m = { .query_id = 1, .claim = true, .probe = true };
+
+		m.arc.class = class_of(r.first);
+		m.at = m.arc.start = bytes_str(KEY);
+		request(r.second, &m);
+		assert_int_not_equal(last_status(), WIRE_RING_STATUS_OK);
+		pass(10 * ENV_MS);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -334,6 +422,8 @@ int main(void)
 		SCENARIO(test_takeover_waits_for_copies),
 		SCENARIO(test_takeover_waits_for_unreadable_page),
 		SCENARIO(test_copies_must_agree_on_epochs),
+		SCENARIO(test_interrupted_takeovers_of_different_keys),
+		SCENARIO(test_promise_is_not_narrowed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -30,102 +30,6 @@ size_t ring_lease_size(void)
 	return 2 * RING_LEASES_MAX * sizeof(struct ring_lease) + RING_MAP_ARENA_SIZE + 64;
 }
 
-/* The grid has so many classes, and the node knows no epoch of any. */
-void ring_map_anew(struct ring *ring, uint8_t replicas)
-{
-	xassert(replicas <= RING_CLASSES_MAX);
-	ring->hard.replicas = replicas;
-	ring_map_reset(&ring->map, replicas, 0);
-	ring->map_ver++;
-}
-
-void ring_map_changed(struct ring *ring)
-{
-	xassert(ring->map.n);
-	ring->map_ver++;
-	ring->misc_dirty |= !MUTANT(ring_epoch_unsynced);
-	/* No lease counts before its giver has agreed with this. */
-	ring_renew_soon(ring);
-}
-
-/* Epochs over a range, as this node knows them; its own class with its own epoch. */
-uint32_t ring_map_wire(const struct ring *ring, const struct ring_arc *a,
-		       struct wire_ring_epoch *out)
-{
-	const struct ring_map *m = &ring->map;
-	uint32_t n = 0;
-
-	xassert(ring->hard.replicas <= RING_CLASSES_MAX);
-	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
-		bool own = ring->hard.has_arc && c == ring->hard.arc.class;
-
-		out[n].class = c;
-		out[n].start = ring_key_bytes(&a->start);
-		out[n].epoch = own ? ring->hard.arc.epoch : ring_map_get(m, c, out[n].start);
-		n++;
-		for (uint32_t i = 0; i < m->n && !own; i++) {
-			struct bytes start = ring_key_bytes(&m->seg[i].start);
-
-			if (m->seg[i].class != c || !ring_arc_has(a, start) ||
-			    bytes_eq(start, ring_key_bytes(&a->start)))
-				continue;
-			out[n].class = c;
-			out[n].start = start;
-			out[n++].epoch = m->seg[i].epoch;
-		}
-	}
-	xassert(n <= RING_SEGS_MAX);
-	return n;
-}
-
-/* Hear one epoch. Return: 1 it says less than is known, 0 it does not, -ENOBUFS. */
-static int hear_one(struct ring *ring, const struct wire_ring_epoch *e, const struct ring_arc *a)
-{
-	uint64_t least, most;
-	int n = ring_map_note(&ring->map, e->class, a, e->epoch);
-
-	xassert(e->class < RING_CLASSES_MAX);
-	if (n > 0)
-		ring_map_changed(ring);
-	most = ring_map_range(&ring->map, e->class, a, &least);
-	return n < 0 ? n : least != e->epoch || most != e->epoch;
-}
-
-/*
- * What another node knows of the epochs in a range; @own: of this node's class
- * too. Return: true when both now know the same.
- */
-bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
-		   const struct ring_arc *a, bool own)
-{
-	struct wire_ring_epoch e, next;
-	uint8_t self = ring->hard.has_arc ? ring->hard.arc.class : a->class;
-	struct ring_arc part;
-	bool more, same = true;
-	uint32_t seen = 0;
-	size_t pos = 0;
-
-	more = wire_ring_epoch_list_next(list, &pos, &e);
-	while (more) {
-		more = wire_ring_epoch_list_next(list, &pos, &next);
-		part = *a;
-		ring_key_set(&part.start, e.start);
-		if (more && next.class == e.class) {
-			part.open = false;
-			ring_key_set(&part.end, next.start);
-		}
-		xassert(ring->hard.replicas <= RING_CLASSES_MAX);
-		if (e.class >= ring->hard.replicas || !ring_arc_has(a, e.start) ||
-		    (!part.open && bytes_cmp(e.start, ring_key_bytes(&part.end)) >= 0))
-			return false;
-		seen |= 1u << e.class;
-		if (e.class != self || own)
-			same &= !hear_one(ring, &e, &part);
-		e = next;
-	}
-	return same && seen == (1u << ring->hard.replicas) - 1;
-}
-
 struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint8_t class,
 				  const struct xos_id *id, bool claim)
 {
@@ -162,14 +66,17 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 /* Who owned a key in another class when it was last heard of. */
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key)
 {
+	const struct ring_lease *newest = NULL;
+
 	xassert(class < RING_CLASSES_MAX);
 	for (uint32_t i = 0; i < ring->held.n; i++) {
 		const struct ring_lease *l = &ring->held.v[i];
 
-		if (l->class == class && ring_arc_has(&l->arc, key))
-			return l;
+		if (l->class == class && ring_arc_has(&l->arc, key) &&
+		    (!newest || l->until_ns > newest->until_ns))
+			newest = l;
 	}
-	return NULL;
+	return newest;
 }
 
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id)
@@ -393,6 +300,43 @@ static uint32_t lease_left(const struct ring *ring, const struct ring_note *q,
 	return until > now ? (uint32_t)((until - now) / ENV_MS + 1) : 1;
 }
 
+static void lease_promise(struct ring *ring, struct ring_lease *l, const struct ring_note *q,
+			  const struct ring_arc *arc)
+{
+	xassert(l->class == arc->class);
+	l->peer = q->from;
+	l->arc = *arc;
+	l->until_ns = env_now(ring->env) + ring_lease_wait(ring);
+}
+
+/*
+ * A takeover has superseded the requester in some of the keys @part: grant it a lease for others.
+ * Two interrupted takeovers of different keys could otherwise leave no lease to complete either.
+ * Return: true, and @part narrowed, if a lease was granted.
+ */
+static bool grant_part(struct ring *ring, const struct ring_note *q, struct ring_arc *part)
+{
+	struct ring_lease *l;
+	struct ring_arc kept;
+	uint64_t least;
+
+	if (q->claim || q->has_was || ring->map_synced != ring->map_ver ||
+	    !ring_map_current(ring, q->arc.class, q->arc.epoch, part) || given_binds(ring, q, part))
+		return false;
+	ring_map_range(&ring->map, q->arc.class, part, &least);
+	l = least == q->arc.epoch ?
+		    ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, false) :
+		    NULL;
+	if (!l)
+		return false;
+	/* The new promise replaces the old one, which the requester may still rely on. */
+	if (l->until_ns > env_now(ring->env) && !MUTANT(ring_promise_narrowed) &&
+	    !(ring_arc_cut(&l->arc, part, &kept) && ring_arc_same(&kept, &l->arc)))
+		return false;
+	lease_promise(ring, l, q, part);
+	return true;
+}
+
 static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t status,
 		      const struct ring_arc *both)
 {
@@ -407,6 +351,7 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		.life = ring->life,
 		.has_life = true,
 	};
+	struct ring_arc part = *both;
 
 	xassert(q->query_id);
 	if (ring->state == RING_OWNER) {
@@ -421,6 +366,8 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		a.owned = ring_was_passed(ring, q, both) ?
 				  given_above(ring, &q->from.id, &q->was, q->was.epoch) :
 				  given_above(ring, &q->from.id, both, q->arc.epoch);
+	a.has_granted = status == WIRE_RING_STATUS_PASSED && !a.owned && grant_part(ring, q, &part);
+	a.granted = ring_arc_wire(&part);
 	if (status != WIRE_RING_STATUS_NOT_JOINED && status != WIRE_RING_STATUS_NO_CLASS)
 		a.map.n = ring_map_wire(ring, both, map);
 	ring_link_send(ring->link, &wire_ring_renew_answer_msg, &a, &q->from, false);
@@ -436,10 +383,7 @@ static void renew_grant(struct ring *ring, const struct ring_note *q, const stru
 		renew_say(ring, q, WIRE_RING_STATUS_BUSY, both);
 		return;
 	}
-	xassert(l->class == both->class);
-	l->peer = q->from;
-	l->arc = *both;
-	l->until_ns = env_now(ring->env) + ring_lease_wait(ring);
+	lease_promise(ring, l, q, both);
 	ring->count.leases_given++;
 	renew_say(ring, q, WIRE_RING_STATUS_OK, both);
 }
@@ -599,13 +543,31 @@ static void clocks_compare(struct ring *ring, struct ring_lease *l, uint64_t ask
 		xos_addr_format(&l->peer.addr, addr), off > 0 ? "gained" : "lost");
 }
 
+/*
+ * The keys of @both for which a reply is a lease: those that were granted, and in which the grantor
+ * is not superseded. Return: false if there are none.
+ */
+static bool leased_part(const struct ring_pass *p, const struct wire_ring_renew_answer *a,
+			const struct ring_arc *both, struct ring_arc *part)
+{
+	struct ring_arc granted;
+
+	*part = *both;
+	if (a->has_granted)
+		ring_arc_get(&granted, &a->granted);
+	if (a->has_granted ? !ring_arc_cut(both, &granted, part) : a->status != WIRE_RING_STATUS_OK)
+		return false;
+	return ring_map_current(p->cover->ring, p->class, a->arc.epoch, part);
+}
+
 /* The answer to a question for a lease, or for the note of an epoch. */
 void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both)
 {
 	struct ring_cover *c = p->cover;
 	struct ring *ring = c->ring;
-	bool claim = c->what != COVER_RENEW, same, passed;
+	bool claim = c->what != COVER_RENEW, same, passed, partial;
+	struct ring_arc part;
 	struct ring_lease *l;
 
 	xassert(both->class == c->arc.class);
@@ -625,14 +587,17 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		ring->passed_ns = env_now(ring->env);
 	if (claim && a->status == WIRE_RING_STATUS_LEASED && a->has_left)
 		ring_claim_wait(ring, a->left * ENV_MS);
-	same = !passed && ring_map_hear(ring, &a->map, both, claim);
-	if (a->status != WIRE_RING_STATUS_OK)
+	same = !passed && ring_map_hear(ring, &a->map, both, both, claim);
+	partial = !claim && (passed || a->has_granted) && leased_part(p, a, both, &part);
+	if (partial)
+		same = ring_map_hear(ring, &a->map, both, &part, false);
+	else if (a->status != WIRE_RING_STATUS_OK)
 		return;
 	l = ring_lease_get(ring, &ring->held, p->class, &from->id, claim);
 	if (!l)
 		return;
 	l->peer = *from;
-	l->arc = *both;
+	l->arc = partial ? part : *both;
 	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;

@@ -680,6 +680,15 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next);
 void ring_pass_end(struct ring_pass *p, bool ok);
 bool ring_pass_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
+/* map.c */
+void ring_map_anew(struct ring *ring, uint8_t replicas);
+void ring_map_changed(struct ring *ring);
+bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
+		   const struct ring_arc *a, const struct ring_arc *within, bool own);
+uint32_t ring_map_wire(const struct ring *ring, const struct ring_arc *a,
+		       struct wire_ring_epoch *out);
+bool ring_map_current(const struct ring *ring, uint8_t class, uint64_t epoch, struct ring_arc *a);
+
 /* lease.c */
 void ring_lease_init(struct ring *ring, struct arena *arena);
 size_t ring_lease_size(void);
@@ -695,12 +704,6 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key);
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id);
 uint64_t ring_lease_wait(const struct ring *ring);
-void ring_map_anew(struct ring *ring, uint8_t replicas);
-void ring_map_changed(struct ring *ring);
-bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
-		   const struct ring_arc *a, bool own);
-uint32_t ring_map_wire(const struct ring *ring, const struct ring_arc *a,
-		       struct wire_ring_epoch *out);
 void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both);
 void ring_disown(struct ring *ring);

@@ -2001,12 +2001,19 @@ static const struct wire_field ring_renew_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_renew_answer, life),
 		.has = offsetof(struct wire_ring_renew_answer, has_life),
 	},
+	[9] = {
+		.name = "granted",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_ring_renew_answer, granted),
+		.has = offsetof(struct wire_ring_renew_answer, has_granted),
+	},
 };
 
 const struct wire_set wire_ring_renew_answer_set = {
 	.name = "ring-renew-answer",
 	.fields = ring_renew_answer_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_renew_answer),
 };

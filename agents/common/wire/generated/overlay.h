@@ -1240,10 +1240,12 @@ extern const struct wire_set wire_ring_renew_set;
  * @map: Epochs of all classes in the keys that both arcs have (at most 256 elements)
  * @clock: What the clock shows that the sender's promises go by, in nanoseconds
  * @life: With clock - not 0, and another number after each start of the sender
+ * @granted: With passed - the lease is granted for these keys, which no takeover concerns
  * @has_left: is @left there?
  * @has_arc: is @arc there?
  * @has_clock: is @clock there?
  * @has_life: is @life there?
+ * @has_granted: is @granted there?
  */
 struct wire_ring_renew_answer {
 	uint64_t grid;
@@ -1255,10 +1257,12 @@ struct wire_ring_renew_answer {
 	struct wire_ring_epoch_list map;
 	uint64_t clock;
 	uint64_t life;
+	struct wire_ring_arc granted;
 	bool has_left;
 	bool has_arc;
 	bool has_clock;
 	bool has_life;
+	bool has_granted;
 };
 
 extern const struct wire_set wire_ring_renew_answer_set;
@@ -2082,7 +2086,7 @@ static inline int wire_ring_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-renew-answer message is never longer. */
-#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 272774
+#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 274861
 
 extern const struct wire_msg wire_ring_renew_answer_msg;
 
