@@ -2,6 +2,7 @@
 name: dht
 protocol: xos-wire
 type-base: 0x0400
+unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer]
 imports: [overlay]
 doc: >-
   Between the coordinator of an operation and the owners of a key, one in each

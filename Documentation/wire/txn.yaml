@@ -3,6 +3,7 @@ name: txn
 protocol: xos-wire
 type-base: 0x0d00
 imports: [overlay, dht]
+unrolled: [txn-part, txn-scope, txn-ask, txn-answer]
 doc: >-
   Between who decides a transaction (its manager, or an owner that takes over)
   and the owners of its keys.

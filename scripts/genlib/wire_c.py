@@ -226,7 +226,11 @@ def gen_table(out, s):
             gen_field(out, s, a, index)
             index += a.multi
         out.add("};", "")
+    if s.unrolled:
+        out.add(f"WIRE_UNROLLED({name})", "")
     out.add(f"const struct wire_set wire_{name}_set = {{", f"\t.name = {c_string(s.name)},")
+    if s.unrolled:
+        out.add(f"\t.encode = {name}_encode,", f"\t.decode_ordered = {name}_decode,")
     if s.attrs:
         out.add(f"\t.fields = {name}_fields,", f"\t.n = {s.attrs[-1].number},")
     if required:
@@ -238,6 +242,8 @@ def gen_source(_wire, fam):
     """agents/common/wire/generated/FAMILY.c"""
     out = c_head(GPL, fam.path, "c")
     out.add(f"#include <common/wire/generated/{fam.name}.h>", "")
+    if any(s.unrolled for s in fam.sets):
+        out.add("#include <common/wire/codec.h>", "")
     gen_names(out, fam)
     for s in fam.sets:
         gen_table(out, s)

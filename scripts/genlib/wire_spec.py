@@ -54,6 +54,7 @@ class Set:
     doc: str
     attrs: list
     family: str
+    unrolled: bool = False
 
 
 @dataclass
@@ -241,7 +242,8 @@ def load_family(wire, path, root):
     """One YAML file."""
     data = read(os.path.join(root, path))
     check_keys(path, data, ("name", "protocol", "doc"),
-               ("type-base", "kernel", "imports", "definitions", "attribute-sets", "messages"))
+               ("type-base", "kernel", "imports", "definitions", "attribute-sets", "messages",
+                "unrolled"))
     if data["protocol"] != "xos-wire":
         raise SpecError(f"{path}: protocol must be xos-wire")
     name = check_name(path, data["name"])
@@ -257,6 +259,10 @@ def load_family(wire, path, root):
         at = f"{path}: set '{check_name(path, s['name'])}'"
         load_set(wire, fam, at, s["name"], doc_of(at, s), s["attributes"])
     load_messages(wire, fam, path, data.get("messages", []))
+    for set_name in data.get("unrolled", []):
+        if not any(s.name == set_name and s.attrs for s in fam.sets):
+            raise SpecError(f"{path}: 'unrolled' names '{set_name}', which is no set of this family")
+        wire.sets[set_name].unrolled = True
     wire.families.append(fam)
 
 

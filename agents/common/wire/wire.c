@@ -4,14 +4,9 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
-#include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/wire/codec.h>
 #include <common/wire/generated/control.h>
-
-#define ADDR_LEN 18
-
-/* With a length that is known when it is compiled, an integer is a load and a store, and no call. */
-#define WIRE_INLINE static inline __attribute__((always_inline))
 
 const struct wire_field wire_elem_u8 = { .kind = WIRE_K_U8, .max = UINT8_MAX };
 const struct wire_field wire_elem_u16 = { .kind = WIRE_K_U16, .max = UINT16_MAX };
@@ -20,29 +15,6 @@ const struct wire_field wire_elem_u64 = { .kind = WIRE_K_U64, .max = UINT64_MAX 
 const struct wire_field wire_elem_addr = { .kind = WIRE_K_ADDR };
 const struct wire_field wire_elem_id = { .kind = WIRE_K_ID };
 const struct wire_field wire_elem_bytes = { .kind = WIRE_K_BYTES, .max = WIRE_MSG_LEN_MAX };
-
-/** struct tlv - one attribute found in the input */
-struct tlv {
-	uint16_t attr;
-	struct bytes value;
-};
-
-/* Take the attribute at *pos and move past it; the caller checked *pos < in.len. */
-WIRE_INLINE int tlv_read(struct bytes in, size_t *pos, struct tlv *t)
-{
-	size_t left = in.len - *pos;
-	uint32_t len;
-
-	if (left < WIRE_TLV_LEN)
-		return -EBADMSG;
-	len = be32_load(in.data + *pos + 2);
-	if (len > left - WIRE_TLV_LEN)
-		return -EBADMSG;
-	t->attr = be16_load(in.data + *pos);
-	t->value = bytes_of(in.data + *pos + WIRE_TLV_LEN, len);
-	*pos += WIRE_TLV_LEN + len;
-	return 0;
-}
 
 /* Length of the UTF-8 sequence at @p, shortest form and no surrogates, or 0 (RFC 3629 section 4). */
 static size_t utf8_seq(const uint8_t *p, size_t left)
@@ -72,7 +44,7 @@ static size_t utf8_seq(const uint8_t *p, size_t left)
 	return 0;
 }
 
-static bool string_ok(struct bytes s)
+bool wire_string_ok(struct bytes s)
 {
 	size_t pos = 0, len;
 
@@ -85,154 +57,19 @@ static bool string_ok(struct bytes s)
 	return true;
 }
 
-static bool value_in_range(const struct wire_field *f, uint64_t v)
-{
-	return v >= f->min && v <= f->max;
-}
-
 /* Bytes of an integer kind, 0 for the others. */
 static size_t int_len(uint8_t kind)
 {
 	return kind >= WIRE_K_U8 && kind <= WIRE_K_U64 ? (size_t)1 << (kind - WIRE_K_U8) : 0;
 }
 
-WIRE_INLINE uint64_t int_load(const uint8_t *p, size_t len)
-{
-	switch (len) {
-	case 1:
-		return *p;
-	case 2:
-		return be16_load(p);
-	case 4:
-		return be32_load(p);
-	default:
-		return be64_load(p);
-	}
-}
-
-WIRE_INLINE void int_store(uint8_t *p, size_t len, uint64_t v)
-{
-	switch (len) {
-	case 1:
-		*p = (uint8_t)v;
-		break;
-	case 2:
-		be16_store(p, (uint16_t)v);
-		break;
-	case 4:
-		be32_store(p, (uint32_t)v);
-		break;
-	default:
-		be64_store(p, v);
-	}
-}
-
-WIRE_INLINE int int_decode(const struct wire_field *f, struct bytes in, void *out, size_t len)
-{
-	uint64_t v;
-
-	if (in.len != len)
-		return -EBADMSG;
-	v = int_load(in.data, len);
-	if (!value_in_range(f, v))
-		return -EBADMSG;
-	if (!out)
-		return 0;
-	/* be.h asserts a little-endian host: the low bytes come first */
-	memcpy(out, &v, len);
-	return 0;
-}
-
-static int set_decode(const struct wire_set *set, struct bytes in, void *out, unsigned int depth);
-
-static int addr_decode(struct bytes in, struct xos_addr *out)
-{
-	if (in.len != ADDR_LEN)
-		return -EBADMSG;
-	if (out) {
-		memcpy(out->ip, in.data, sizeof(out->ip));
-		out->port = be16_load(in.data + sizeof(out->ip));
-	}
-	return 0;
-}
-
-WIRE_INLINE int value_decode(const struct wire_field *f, struct bytes in, void *out,
-			     unsigned int depth)
-{
-	switch (f->kind) {
-	case WIRE_K_U8:
-		return int_decode(f, in, out, 1);
-	case WIRE_K_U16:
-		return int_decode(f, in, out, 2);
-	case WIRE_K_U32:
-		return int_decode(f, in, out, 4);
-	case WIRE_K_U64:
-		return int_decode(f, in, out, 8);
-	case WIRE_K_FLAG:
-		if (in.len)
-			return -EBADMSG;
-		if (out)
-			*(bool *)out = true;
-		return 0;
-	case WIRE_K_STRING:
-		if (!string_ok(in))
-			return -EBADMSG;
-		__attribute__((fallthrough));
-	case WIRE_K_BYTES:
-		if (!value_in_range(f, in.len))
-			return -EBADMSG;
-		if (out)
-			*(struct bytes *)out = in;
-		return 0;
-	case WIRE_K_ADDR:
-		return addr_decode(in, out);
-	case WIRE_K_ID:
-		if (in.len != XOS_ID_LEN)
-			return -EBADMSG;
-		if (out)
-			memcpy(out, in.data, XOS_ID_LEN);
-		return 0;
-	case WIRE_K_NEST:
-		return set_decode(f->set, in, out, depth + 1);
-	default:
-		return 0;
-	}
-}
-
-/* One more element for the list at @out; @start is where its attribute begins. */
-static void list_grow(void *out, const uint8_t *start, const struct tlv *t)
-{
-	const uint8_t *end = t->value.data + t->value.len;
-	struct wire_list l;
-
-	memcpy(&l, out, sizeof(l));
-	if (!l.n)
-		l.raw.data = start;
-	l.raw.len = (size_t)(end - l.raw.data);
-	l.attr = t->attr;
-	l.n++;
-	memcpy(out, &l, sizeof(l));
-}
-
-static int list_decode(const struct wire_field *f, const uint8_t *start, const struct tlv *t,
-		       void *out, unsigned int depth)
-{
-	/* Each element is checked here so that wire_list_next() cannot meet a bad one. */
-	int err = value_decode(f, t->value, NULL, depth);
-
-	if (!err && out)
-		list_grow(out, start, t);
-	return err;
-}
-
-static int set_decode(const struct wire_set *set, struct bytes in, void *out, unsigned int depth)
+static __attribute__((noinline)) int set_decode(const struct wire_set *set, struct bytes in,
+						void *out, unsigned int depth)
 {
 	uint32_t count[WIRE_LIST_MAX] = { 0 };
 	uint64_t seen = 0;
 	size_t pos = 0;
 
-	if (depth > WIRE_DEPTH_MAX)
-		return -EBADMSG;
 	if (out)
 		memset(out, 0, set->size);
 	while (pos < in.len) {
@@ -271,109 +108,13 @@ static int set_decode(const struct wire_set *set, struct bytes in, void *out, un
 	return (seen & set->required) == set->required ? 0 : -EPROTO;
 }
 
-WIRE_INLINE uint8_t *tlv_begin(struct buf *out, uint16_t attr, size_t len)
+int wire_nested_decode(const struct wire_set *set, struct bytes in, void *out, unsigned int depth)
 {
-	uint8_t *p = buf_reserve(out, WIRE_TLV_LEN + len);
-
-	if (!p)
-		return NULL;
-	be16_store(p, attr);
-	be32_store(p + 2, (uint32_t)len);
-	return p + WIRE_TLV_LEN;
-}
-
-WIRE_INLINE int int_encode(const struct wire_field *f, uint16_t attr, const void *in,
-			   struct buf *out, size_t len)
-{
-	uint64_t v = 0;
-	uint8_t *p;
-
-	memcpy(&v, in, len);
-	if (!value_in_range(f, v))
-		return -EINVAL;
-	p = tlv_begin(out, attr, len);
-	if (!p)
-		return -EMSGSIZE;
-	int_store(p, len, v);
-	return 0;
-}
-
-static int bytes_encode(const struct wire_field *f, uint16_t attr, struct bytes in, struct buf *out)
-{
-	uint8_t *p;
-
-	if (in.len > f->max)
-		return -EMSGSIZE;
-	if (in.len < f->min || (f->kind == WIRE_K_STRING && !string_ok(in)))
-		return -EINVAL;
-	p = tlv_begin(out, attr, in.len);
-	if (!p)
-		return -EMSGSIZE;
-	if (in.len)
-		memcpy(p, in.data, in.len);
-	return 0;
-}
-
-static int set_encode(const struct wire_set *set, const void *in, struct buf *out,
-		      unsigned int depth);
-
-static int nest_encode(const struct wire_field *f, uint16_t attr, const void *in, struct buf *out,
-		       unsigned int depth)
-{
-	uint8_t *p = tlv_begin(out, attr, 0);
-	int err;
-
-	if (!p)
-		return -EMSGSIZE;
-	err = set_encode(f->set, in, out, depth + 1);
-	if (!err)
-		be32_store(p - 4, (uint32_t)(out->data + out->len - p));
-	return err;
-}
-
-WIRE_INLINE int value_encode(const struct wire_field *f, uint16_t attr, const void *in,
-			     struct buf *out, unsigned int depth)
-{
-	const struct xos_addr *addr = in;
-	uint8_t *p;
-
-	switch (f->kind) {
-	case WIRE_K_U8:
-		return int_encode(f, attr, in, out, 1);
-	case WIRE_K_U16:
-		return int_encode(f, attr, in, out, 2);
-	case WIRE_K_U32:
-		return int_encode(f, attr, in, out, 4);
-	case WIRE_K_U64:
-		return int_encode(f, attr, in, out, 8);
-	case WIRE_K_FLAG:
-		return !*(const bool *)in || tlv_begin(out, attr, 0) ? 0 : -EMSGSIZE;
-	case WIRE_K_BYTES:
-	case WIRE_K_STRING:
-		return bytes_encode(f, attr, *(const struct bytes *)in, out);
-	case WIRE_K_ADDR:
-		p = tlv_begin(out, attr, ADDR_LEN);
-		if (!p)
-			return -EMSGSIZE;
-		memcpy(p, addr->ip, sizeof(addr->ip));
-		be16_store(p + sizeof(addr->ip), addr->port);
+	if (depth > WIRE_DEPTH_MAX)
+		return -EBADMSG;
+	if (set->decode_ordered && set->decode_ordered(in, out, depth))
 		return 0;
-	case WIRE_K_ID:
-		p = tlv_begin(out, attr, XOS_ID_LEN);
-		if (!p)
-			return -EMSGSIZE;
-		memcpy(p, in, XOS_ID_LEN);
-		return 0;
-	case WIRE_K_NEST:
-		return nest_encode(f, attr, in, out, depth);
-	case WIRE_K_FIXED:
-		p = tlv_begin(out, attr, 4);
-		if (p)
-			be32_store(p, (uint32_t)f->max);
-		return p ? 0 : -EMSGSIZE;
-	default:
-		return 0;
-	}
+	return set_decode(set, in, out, depth);
 }
 
 /* Size of an element in memory. */
@@ -417,8 +158,8 @@ static int list_copy(const struct wire_list *l, uint16_t attr, struct buf *out)
 	return n == l->n ? 0 : -EINVAL;
 }
 
-static int list_encode(const struct wire_field *f, uint16_t attr, const void *in, struct buf *out,
-		       unsigned int depth)
+int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in, struct buf *out,
+		     unsigned int depth)
 {
 	size_t size = elem_size(f);
 	struct wire_list l;
@@ -427,8 +168,6 @@ static int list_encode(const struct wire_field *f, uint16_t attr, const void *in
 	memcpy(&l, in, sizeof(l));
 	if (l.n > f->count_max)
 		return -EMSGSIZE;
-	if (!l.n)
-		return f->flags & WIRE_F_REQUIRED ? -EINVAL : 0;
 	if (!l.v)
 		return list_copy(&l, attr, out);
 	for (uint32_t i = 0; i < l.n && !err; i++)
@@ -436,32 +175,23 @@ static int list_encode(const struct wire_field *f, uint16_t attr, const void *in
 	return err;
 }
 
-static int set_encode(const struct wire_set *set, const void *in, struct buf *out,
-		      unsigned int depth)
+int wire_nested_encode(const struct wire_set *set, const void *in, struct buf *out,
+		       unsigned int depth)
 {
-	const struct wire_field *f = set->fields;
-	const uint8_t *base = in;
-	const uint16_t n = set->n;
-	int err;
+	int err = 0;
 
 	xassert(depth <= WIRE_DEPTH_MAX);
-	for (uint16_t attr = 1; attr <= n; attr++, f++) {
-		if (!f->kind || (f->has != WIRE_HAS_NONE && !*(const bool *)(base + f->has)))
-			continue;
-		if (f->flags & WIRE_F_LIST)
-			err = list_encode(f, attr, base + f->offset, out, depth);
-		else
-			err = value_encode(f, attr, base + f->offset, out, depth);
-		if (err)
-			return err;
-	}
-	return 0;
+	if (set->encode)
+		return set->encode(in, out, depth);
+	for (uint16_t i = 0; i < set->n && !err; i++)
+		err = field_encode(&set->fields[i], i + 1, in, out, depth);
+	return err;
 }
 
 int wire_set_encode(const struct wire_set *set, const void *in, struct buf *out)
 {
 	size_t start = out->len;
-	int err = set_encode(set, in, out, 0);
+	int err = wire_nested_encode(set, in, out, 0);
 
 	if (err)
 		out->len = start;
@@ -470,7 +200,7 @@ int wire_set_encode(const struct wire_set *set, const void *in, struct buf *out)
 
 int wire_set_decode(const struct wire_set *set, struct bytes in, void *out)
 {
-	return set_decode(set, in, out, 0);
+	return wire_nested_decode(set, in, out, 0);
 }
 
 /* The checksum covers the message with its own field as zero. */
@@ -499,7 +229,7 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 	if (!p)
 		return -EMSGSIZE;
 	memset(p, 0, WIRE_HEADER_LEN);
-	err = set_encode(msg->set, in, out, 0);
+	err = wire_nested_encode(msg->set, in, out, 0);
 	len = out->len - start;
 	if (!err && len > len_max(msg->type))
 		err = -EMSGSIZE;
@@ -568,7 +298,7 @@ int wire_body_decode(const struct wire_msg *msg, const struct wire_header *h, vo
 {
 	if (h->type != msg->type)
 		return -EBADMSG;
-	return set_decode(msg->set, h->body, out, 0);
+	return wire_nested_decode(msg->set, h->body, out, 0);
 }
 
 int wire_decode(const struct wire_msg *msg, struct bytes in, void *out)

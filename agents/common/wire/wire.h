@@ -98,6 +98,9 @@ struct wire_field {
  * @required: bit n - 1 is set when attribute n must be there
  * @size: of the struct that it is decoded into, in bytes
  * @n: highest attribute number
+ * @encode: unrolled encoder (codec.h), or NULL
+ * @decode_ordered: unrolled decoder, or NULL; it accepts only valid, known attributes in ascending
+ *	order, and returns false to leave anything else to the general decoder
  */
 struct wire_set {
 	const char *name;
@@ -105,6 +108,8 @@ struct wire_set {
 	uint64_t required;
 	uint32_t size;
 	uint16_t n;
+	int (*encode)(const void *in, struct buf *out, unsigned int depth);
+	bool (*decode_ordered)(struct bytes in, void *out, unsigned int depth);
 };
 
 /**

@@ -11,6 +11,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/wire/generated/dht.h>
 
 static uint8_t first[WIRE_MSG_LEN_MAX], second[WIRE_MSG_LEN_MAX];
 /* Larger than the struct of any set. */
@@ -49,6 +50,24 @@ static void lists_walk(const struct wire_set *set, const void *in, unsigned int 
 				    depth);
 }
 
+/* An unrolled codec must behave exactly like the general one. */
+static void compare_codecs(const struct wire_set *set, struct bytes in)
+{
+	struct buf a = buf_of(first, sizeof(first)), b = buf_of(second, sizeof(second));
+	struct wire_set general = *set;
+	int err;
+
+	general.encode = NULL;
+	general.decode_ordered = NULL;
+	err = wire_set_decode(set, in, structs[0]);
+	xassert(err == wire_set_decode(&general, in, structs[1]));
+	if (err)
+		return;
+	xassert(!wire_set_encode(set, structs[0], &a));
+	xassert(!wire_set_encode(&general, structs[1], &b));
+	xassert(bytes_eq(buf_bytes(&a), buf_bytes(&b)));
+}
+
 static void round_trip(const struct wire_msg *msg, struct bytes in)
 {
 	struct buf a = buf_of(first, sizeof(first)), b = buf_of(second, sizeof(second));
@@ -57,6 +76,7 @@ static void round_trip(const struct wire_msg *msg, struct bytes in)
 
 	xassert(!wire_header_decode(in, &h));
 	xassert(msg->set->size <= sizeof(structs[0]));
+	compare_codecs(msg->set, h.body);
 	err = wire_body_decode(msg, &h, structs[0]);
 	xassert(err == wire_set_decode(msg->set, h.body, NULL));
 	xassert(err == 0 || err == -EBADMSG || err == -EPROTO);
@@ -91,6 +111,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	wire_header_decode(bytes_of(data, size), &h);
 	wire_frame_len(bytes_of(data, size), &len);
+	if (size <= WIRE_MSG_LEN_MAX)
+		compare_codecs(&wire_dht_stored_set, bytes_of(data, size));
 	if (size < WIRE_HEADER_LEN || size > WIRE_MSG_LEN_MAX)
 		return 0;
 	/* a block of exactly this size, so that a read beyond it is seen */

@@ -5,6 +5,8 @@
  */
 #include <common/wire/generated/dht.h>
 
+#include <common/wire/codec.h>
+
 const char *wire_dht_vote_state_name(uint64_t value)
 {
 	switch (value) {
@@ -79,8 +81,12 @@ static const struct wire_field dht_record_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_record)
+
 const struct wire_set wire_dht_record_set = {
 	.name = "dht-record",
+	.encode = dht_record_encode,
+	.decode_ordered = dht_record_decode,
 	.fields = dht_record_fields,
 	.n = 4,
 	.required = 0x3ULL,
@@ -225,8 +231,12 @@ static const struct wire_field dht_vote_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_vote)
+
 const struct wire_set wire_dht_vote_set = {
 	.name = "dht-vote",
+	.encode = dht_vote_encode,
+	.decode_ordered = dht_vote_decode,
 	.fields = dht_vote_fields,
 	.n = 19,
 	.required = 0x403fULL,
@@ -303,8 +313,12 @@ static const struct wire_field dht_stored_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_stored)
+
 const struct wire_set wire_dht_stored_set = {
 	.name = "dht-stored",
+	.encode = dht_stored_encode,
+	.decode_ordered = dht_stored_decode,
 	.fields = dht_stored_fields,
 	.n = 9,
 	.required = 0x3ULL,
@@ -342,8 +356,12 @@ static const struct wire_field dht_entry_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_entry)
+
 const struct wire_set wire_dht_entry_set = {
 	.name = "dht-entry",
+	.encode = dht_entry_encode,
+	.decode_ordered = dht_entry_decode,
 	.fields = dht_entry_fields,
 	.n = 4,
 	.required = 0x3ULL,
@@ -493,8 +511,12 @@ static const struct wire_field dht_read_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_read)
+
 const struct wire_set wire_dht_read_set = {
 	.name = "dht-read",
+	.encode = dht_read_encode,
+	.decode_ordered = dht_read_decode,
 	.fields = dht_read_fields,
 	.n = 11,
 	.required = 0x1fULL,
@@ -576,8 +598,12 @@ static const struct wire_field dht_read_answer_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(dht_read_answer)
+
 const struct wire_set wire_dht_read_answer_set = {
 	.name = "dht-read-answer",
+	.encode = dht_read_answer_encode,
+	.decode_ordered = dht_read_answer_decode,
 	.fields = dht_read_answer_fields,
 	.n = 10,
 	.required = 0xfULL,

@@ -5,6 +5,8 @@
  */
 #include <common/wire/generated/txn.h>
 
+#include <common/wire/codec.h>
+
 const char *wire_txn_what_name(uint64_t value)
 {
 	switch (value) {
@@ -68,8 +70,12 @@ static const struct wire_field txn_part_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(txn_part)
+
 const struct wire_set wire_txn_part_set = {
 	.name = "txn-part",
+	.encode = txn_part_encode,
+	.decode_ordered = txn_part_decode,
 	.fields = txn_part_fields,
 	.n = 2,
 	.required = 0x1ULL,
@@ -89,8 +95,12 @@ static const struct wire_field txn_scope_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(txn_scope)
+
 const struct wire_set wire_txn_scope_set = {
 	.name = "txn-scope",
+	.encode = txn_scope_encode,
+	.decode_ordered = txn_scope_decode,
 	.fields = txn_scope_fields,
 	.n = 1,
 	.required = 0x1ULL,
@@ -297,8 +307,12 @@ static const struct wire_field txn_ask_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(txn_ask)
+
 const struct wire_set wire_txn_ask_set = {
 	.name = "txn-ask",
+	.encode = txn_ask_encode,
+	.decode_ordered = txn_ask_decode,
 	.fields = txn_ask_fields,
 	.n = 28,
 	.required = 0x1ffULL,
@@ -460,8 +474,12 @@ static const struct wire_field txn_answer_fields[] = {
 	},
 };
 
+WIRE_UNROLLED(txn_answer)
+
 const struct wire_set wire_txn_answer_set = {
 	.name = "txn-answer",
+	.encode = txn_answer_encode,
+	.decode_ordered = txn_answer_decode,
 	.fields = txn_answer_fields,
 	.n = 21,
 	.required = 0x7fULL,
