@@ -31,6 +31,7 @@
 /**
  * struct store_disk - the store
  * @base: database
+ * @cache: in front of @base
  * @log: log
  * @journal: the journal over both
  * @move_min: size of a move into a small database
@@ -45,6 +46,7 @@
  */
 struct store_disk {
 	struct store_sqlite *base;
+	struct store_cache *cache;
 	struct store_log_file *log;
 	struct store_journal *journal;
 	uint64_t move_min;
@@ -64,7 +66,7 @@ struct store_disk {
  */
 static void move_size_set(struct store_disk *d)
 {
-	uint64_t bytes = store_sqlite_bytes(d->base) / 4;
+	uint64_t bytes = store_sqlite_bytes(d->base);
 
 	bytes = bytes < d->move_min ? d->move_min : bytes > d->move_max ? d->move_max : bytes;
 	store_journal_move_at(d->journal,
@@ -137,7 +139,6 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 {
 	uint64_t table_max = config->table_max ? config->table_max : TABLE_MAX;
 	struct store_journal_config c = {
-		.base = store_sqlite_store(d->base),
 		.log = store_log_file_log(d->log),
 		.move_bytes = table_max / MOVES_OF_A_TABLE,
 		.table_max = table_max,
@@ -150,7 +151,9 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 		c.move_bytes = MOVE_BYTES_MAX;
 	d->move_min = c.move_bytes;
 	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
-	err = store_journal_open(&c, &d->journal);
+	d->cache = store_cache_open(store_sqlite_store(d->base), table_max / 4);
+	c.base = d->cache ? store_cache_store(d->cache) : NULL;
+	err = d->cache ? store_journal_open(&c, &d->journal) : -ENOMEM;
 	if (!err)
 		space_measure(d);
 	if (err && store_sqlite_damaged(d->base))
@@ -192,12 +195,18 @@ void store_disk_close(struct store_disk *d)
 	store_log_file_close(d->log);
 	store_sqlite_close(d->base);
 	store_journal_close(d->journal);
+	store_cache_close(d->cache);
 	free(d);
 }
 
 struct store *store_disk_store(struct store_disk *d)
 {
 	return store_journal_store(d->journal);
+}
+
+struct store_cache_counters store_disk_cache_counters(const struct store_disk *d)
+{
+	return store_cache_counters(d->cache);
 }
 
 void store_disk_flush(struct store_disk *d)

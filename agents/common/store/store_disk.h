@@ -8,6 +8,7 @@
 #ifndef _XOS_STORE_STORE_DISK_H
 #define _XOS_STORE_STORE_DISK_H
 
+#include <common/store/cache.h>
 #include <common/store/journal.h>
 #include <common/store/log_file.h>
 #include <common/store/store_sqlite.h>
@@ -20,7 +21,8 @@ struct store_disk;
 /**
  * struct store_disk_config - where and how much
  * @folder: exists, and nobody else uses these names in it
- * @table_max: bytes in memory that are not in the database, more is refused; 0: 64 MiB
+ * @table_max: bytes in memory that are not in the database, more is refused; 0: 64 MiB.
+ *	The cache of the database gets a quarter as much again.
  * @env: of struct store_sqlite_config
  * @flushed: the owner calls store_disk_flush() before it waits; else each write is on its way at once
  * @wakeup: called on threads of the store: store_disk_poll() has something to do
@@ -61,6 +63,14 @@ void store_disk_close(struct store_disk *d);
  * Return: the interface, as long as @d.
  */
 struct store *store_disk_store(struct store_disk *d);
+
+/**
+ * store_disk_cache_counters() - counters of the cache in front of the database
+ * @d: store
+ *
+ * Return: the counters.
+ */
+struct store_cache_counters store_disk_cache_counters(const struct store_disk *d);
 
 /**
  * store_disk_flush() - let all that was submitted become durable, with one sync

@@ -202,6 +202,14 @@ static void say_pages(const struct counters_request *req, const struct pages_cou
 	SAY(req, "pages", c, refused);
 }
 
+static void say_store(const struct counters_request *req, const struct store_disk *store)
+{
+	struct store_cache_counters c = store_disk_cache_counters(store);
+
+	SAY(req, "store_cache", &c, hits);
+	SAY(req, "store_cache", &c, misses);
+}
+
 void requests_counters(const struct requests *all, node_counter_fn visit, void *ctx)
 {
 	const struct counters_request req = { visit, ctx };
@@ -251,6 +259,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	say_directory(&req, all->directory);
 	SAY(&req, "kernel_lookup", all->kernel, tables);
 	SAY(&req, "kernel_lookup", all->kernel, renewals);
+	say_store(&req, all->store);
 	say_net(&req, env_uv_counters(all->env));
 	say_secure(&req, secure_counters(all->secure));
 	SAY(&req, "control", all, denied);
