@@ -44,9 +44,14 @@ uint32_t ring_agreed_most(const struct ring_said *said, uint32_t n)
 
 	xassert(n <= RING_CLASSES_MAX);
 	for (uint32_t i = 0; i < n; i++) {
-		for (uint32_t k = 0; k < n; k++)
-			with[i] |= (uint32_t)(i == k || ring_agree(&said[i], &said[k])) << k;
-		one &= with[i] == all;
+		with[i] |= 1u << i;
+		for (uint32_t k = 0; k < i; k++) {
+			uint32_t agree = ring_agree(&said[i], &said[k]);
+
+			with[i] |= agree << k;
+			with[k] |= agree << i;
+			one &= agree;
+		}
 	}
 	if (one)
 		return all;

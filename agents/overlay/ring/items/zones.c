@@ -46,6 +46,13 @@ static void recent_set(struct zones *z, uint32_t hash, struct bytes key, struct 
 	memcpy(r->key, key.data, key.len);
 }
 
+static const struct zone_recent *recent_get(const struct zones *z, uint32_t hash, struct bytes key)
+{
+	const struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
+
+	return bytes_eq(bytes_of(r->key, r->len), key) ? r : NULL;
+}
+
 static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
 {
 	size_t had = value->len;
@@ -62,14 +69,15 @@ static int state_read(struct zones *z, struct bytes key, struct buf *value, stru
 static int zones_get(struct store *store, struct bytes key, struct buf *value)
 {
 	struct zones *z = zones_of(store);
+	uint32_t hash = crc32c(0, key.data, key.len);
 	struct zone_state state;
 	int err;
 
-	if (!is_item(key))
+	if (!is_item(key) || recent_get(z, hash, key))
 		return store_get(z->base, key, value);
 	err = state_read(z, key, value, &state);
 	if (!err || err == -ENOENT)
-		recent_set(z, crc32c(0, key.data, key.len), key, state);
+		recent_set(z, hash, key, state);
 	return err;
 }
 
@@ -81,12 +89,12 @@ static int zones_scan(struct store *store, struct bytes from, struct bytes to, s
 
 static struct zone_state state_before(struct zones *z, struct bytes key, uint32_t hash)
 {
-	const struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
+	const struct zone_recent *r = recent_get(z, hash, key);
 	struct buf b = buf_of(z->record, PAGE_RECORD_MAX);
 	struct zone_state state;
 	int err;
 
-	if (bytes_eq(bytes_of(r->key, r->len), key))
+	if (r)
 		return r->state;
 	err = state_read(z, key, &b, &state);
 	if (err && err != -ENOENT)

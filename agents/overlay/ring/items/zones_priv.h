@@ -12,7 +12,7 @@
 /* Consecutive invisible records that get a zone of their own, which scans then skip. */
 #define ZONE_RUN	32
 /* Summaries of recently read records, and the longest key that is cached. */
-#define ZONE_RECENT	128
+#define ZONE_RECENT	512
 #define ZONE_RECENT_KEY 111
 
 struct zone_key {
