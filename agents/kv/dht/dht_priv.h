@@ -28,6 +28,12 @@
 /* Time of a lookup. */
 #define DHT_LOOKUP_NS  (2 * ENV_SEC)
 
+/* From this many operations in flight, a read asks only a majority at first. */
+#define DHT_BUSY_TASKS 8
+/* It asks the other replicas after this time, and all reads then do so at once for a while. */
+#define DHT_HEDGE_NS   (5 * ENV_MS)
+#define DHT_WIDE_NS    (250 * ENV_MS)
+
 /* Chunks of large values that a node reads at once. */
 #define DHT_CHUNK_READS 32
 /* Reads of the node itself that start although clients use all their slots. */
@@ -68,6 +74,7 @@ enum dht_leg_state { LEG_IDLE, LEG_ROUTING, LEG_ASKED, LEG_WAIT, LEG_DONE };
  * @unsynced: it said that this is not durable yet
  * @given_up: it has said so, see dht_given_up()
  * @fetch: this replica is asked for the value, whatever its length
+ * @spare: LEG_WAIT: it is asked only if the others are late
  * @doubts: how often it was in doubt
  * @epochs: epochs that it knew when it answered
  */
@@ -84,6 +91,7 @@ struct dht_leg {
 	bool unsynced;
 	bool given_up;
 	bool fetch;
+	bool spare;
 	uint32_t doubts;
 	struct ring_epochs epochs;
 };
@@ -258,6 +266,8 @@ struct dht {
 	/* One more for each range: the reads inside of ranges, which nobody else may use up. */
 	uint32_t task_n;
 	struct dht_task *task;
+	uint32_t tasks_used;
+	uint64_t wide_until_ns;
 	uint64_t gen;
 	struct heap heap;
 	struct pool ranges;

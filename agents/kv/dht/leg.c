@@ -172,6 +172,7 @@ void dht_leg_start(struct dht_leg *leg)
 	xassert(task->used);
 	ring_route_stop(&leg->route);
 	leg->state = LEG_IDLE;
+	leg->spare = false;
 	if (task->phase != PHASE_OWNER)
 		c = dht_cache_find(task->dht, leg->class, task->key);
 	if (c) {
@@ -187,9 +188,15 @@ void dht_leg_start(struct dht_leg *leg)
 /* The time of an answer, or of a pause, is over. */
 void dht_leg_due(struct dht_leg *leg)
 {
+	struct dht *dht = leg->task->dht;
+
 	xassert(leg->state == LEG_ASKED || leg->state == LEG_WAIT);
+	if (leg->spare) {
+		dht->count.retries++;
+		dht->wide_until_ns = env_now(dht->env) + DHT_WIDE_NS;
+	}
 	if (leg->state == LEG_ASKED)
-		dht_owner_silent(leg->task->dht, &leg->owner.id, leg->class, leg->task->key);
+		dht_owner_silent(dht, &leg->owner.id, leg->class, leg->task->key);
 	dht_leg_start(leg);
 }
 

@@ -154,9 +154,29 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 		memcpy(task->mem, a->record.value.data, a->record.value.len);
 }
 
+/*
+ * The classes that a read asks at once: a bit for each, including @first. A busy node saves work by
+ * asking only a majority. A read that precedes a write must enter the wait queues of all owners.
+ */
+static uint32_t read_classes(const struct dht_task *task, uint32_t first, uint64_t now)
+{
+	const struct dht *dht = task->dht;
+	uint32_t others = task->replicas - 1, classes = 1u << first;
+
+	if (dht->tasks_used < DHT_BUSY_TASKS || now < dht->wide_until_ns || task->op->age ||
+	    task->op->at || task->leg[first].tries)
+		return UINT32_MAX;
+	/* Reads of the same moment go to the same nodes, and so share packets. */
+	for (uint32_t i = 1; i < dht_task_quorum(task); i++)
+		classes |= 1u << (first + 1 + (now / DHT_HEDGE_NS + i) % others) % task->replicas;
+	return classes;
+}
+
 void dht_read_begin(struct dht_task *task)
 {
+	uint64_t now = env_now(task->dht->env);
 	const struct ring_arc *own;
+	uint32_t first, classes;
 
 	xassert(task->op);
 	task->key = task->op->key;
@@ -165,11 +185,19 @@ void dht_read_begin(struct dht_task *task)
 	dht_task_phase(task, PHASE_READ, read_step);
 	/* The value comes from this node if it is a replica; otherwise the classes share the load. */
 	own = ring_arc(task->dht->ring);
-	if (own && ring_arc_has(own, task->key))
-		task->leg[own->class].fetch = true;
-	else
-		task->leg[task->dht->gen % task->replicas].fetch = true;
-	for (uint32_t i = 0; i < task->replicas; i++)
-		dht_leg_start(&task->leg[i]);
+	first = own && ring_arc_has(own, task->key) ? own->class : task->dht->gen % task->replicas;
+	task->leg[first].fetch = true;
+	classes = read_classes(task, first, now);
+	for (uint32_t i = 0; i < task->replicas; i++) {
+		struct dht_leg *leg = &task->leg[i];
+
+		if (classes >> i & 1 || leg->state != LEG_IDLE) {
+			dht_leg_start(leg);
+			continue;
+		}
+		leg->state = LEG_WAIT;
+		leg->spare = true;
+		leg->due_ns = now + DHT_HEDGE_NS;
+	}
 	dht_task_arm(task);
 }

@@ -83,6 +83,7 @@ struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
 		task->mem = mem;
 		task->slot = i;
 		task->used = true;
+		dht->tasks_used++;
 		task->started_ns = env_now(dht->env);
 		task->timer.fire = task_fire;
 		task->timer.ctx = task;
@@ -106,6 +107,7 @@ void dht_task_put(struct dht_task *task)
 	if (task->lookup)
 		task->lookup->state = NULL;
 	task->used = false;
+	task->dht->tasks_used--;
 }
 
 /* The end: hand the result over. Nothing of the task is touched afterwards. */

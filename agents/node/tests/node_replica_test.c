@@ -159,6 +159,44 @@ static void test_own_read_has_a_slot(void **state)
 	assert_string_equal(own.value, "old");
 }
 
+#define MANY_READS 32
+
+/* Start many reads through node 0 at once. Return: the number that replicas have served. */
+static uint64_t read_many(uint64_t within_ns)
+{
+	static struct asked read[MANY_READS];
+	uint64_t served = 0;
+
+	for (uint32_t i = 0; i < 3; i++)
+		served -= dht_counters(node_dht(node_at(i)))->replica_reads;
+	for (uint32_t i = 0; i < MANY_READS; i++)
+		op_start(&read[i], 0, DHT_GET, "k", NULL);
+	pass(within_ns);
+	for (uint32_t i = 0; i < MANY_READS; i++) {
+		assert_true(read[i].done);
+		assert_string_equal(read[i].value, "old");
+	}
+	for (uint32_t i = 0; i < 3; i++)
+		served += dht_counters(node_dht(node_at(i)))->replica_reads;
+	return served;
+}
+
+static void test_busy_node_asks_a_majority(void **state)
+{
+	script.g->ops_max = 2 * MANY_READS;
+	start_with_key();
+	assert_in_range(read_many(ENV_MS), 2 * MANY_READS, 2 * MANY_READS + 8);
+	/* Whichever replica is silent, it costs one short delay. */
+	for (uint32_t silent = 1; silent < 3; silent++) {
+		drop(ALL, NODE(silent), WIRE_DHT_READ);
+		for (uint32_t i = 0; i < 4; i++)
+			read_many(7 * ENV_MS);
+		read_many(ENV_MS);
+		heal();
+		pass(ENV_SEC);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -170,6 +208,7 @@ int main(void)
 		SCENARIO(test_snapshot_waits_for_decision),
 		SCENARIO(test_repair_covers_all_arcs_and_deletes),
 		SCENARIO(test_own_read_has_a_slot),
+		SCENARIO(test_busy_node_asks_a_majority),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
