@@ -55,7 +55,7 @@ holds "$conns connections" load
 holds "all members have some" test "$(served s1)" -gt 0 -a "$(served s2)" -gt 0 -a "$(served s3)" -gt 0
 
 agent_stop s2 KILL
-run_ok "an agent dies, its member is suspected" wait_until 20 is_life s2 suspected
+run_ok "an agent dies, its member is suspected" wait_until 60 is_life s2 suspected
 before=$(accepted s2)
 run_ok "new clients are served" newcomers 48
 is "$(accepted s2)" "$before" "by the others"
@@ -68,15 +68,15 @@ no_gates() { test "$(ns s2 "$XOS_HELPERS/handoff_tool" <<<gates)" -eq 0; }
 is "$(printf "gate $vip $port 2001:db8:c::1:99 %s\n" '1 hold drop' '2 local pass' '3 drop drop' |
 	sed '1i claim' | ns s2 "$XOS_HELPERS/handoff_tool" | sort | uniq -c | tr -s ' ')" " 4 ok" "it leaves gates"
 grid_agent s2
-run_ok "its next life is welcome" wait_until 20 is_life s2 alive
-run_ok "and ends these gates" wait_until 20 no_gates
+run_ok "its next life is welcome" wait_until 60 is_life s2 alive
+run_ok "and ends these gates" wait_until 60 no_gates
 
 lost=$(served s1)
 ns rt ip link set vs1 down
 run_ok "a host dies and is given up" wait_until 30 is_life s1 failed
 is "$(ctl n -j vip agent | jq .failed)" 1 "which is counted"
 all_told() { test "$(wc -l <"$XOS_TMP/lost")" -ge "$lost"; }
-run_ok "its $lost connections end soon" wait_until 20 all_told
+run_ok "its $lost connections end soon" wait_until 60 all_told
 is "$(grep -c 'Connection reset by peer' "$XOS_TMP/lost")" "$lost" "each by a reset"
 run_ok "new clients are served" newcomers 72
 

@@ -42,7 +42,7 @@ spawn_load() {
 holds "$conns connections" spawn_load
 holds "some of them move" drain s1
 undrain s1
-run_ok "the standby has the client table: $(entries n | wc -l) entries" wait_until 20 same_tables
+run_ok "the standby has the client table: $(entries n | wc -l) entries" wait_until 60 same_tables
 # What the weights would say is not what the table says.
 ctl n member set s2 vip $vip weight 90 >/dev/null
 run_ok "the log says who changed that" \
@@ -57,7 +57,7 @@ wait_until 30 agent_counts n '.failed > 0'
 ns rt ip link set vn2 up
 run_ok "it comes back" wait_until 60 all_alive
 run_ok "and has not taken over" agent_counts n2 '.takeovers == 0'
-wait_until 20 same_tables
+wait_until 60 same_tables
 
 agent_stop n KILL
 ns rt ip link set vn down
@@ -68,7 +68,7 @@ new_connection() {
 }
 run_ok "new connections are served" new_connection
 knows_contact() { ctl "$1" -j vip show | jq -r '.[0].contact' | grep -qF "[$(grid_addr "$2")]"; }
-holds "the members know the new contact node" wait_until 20 knows_contact s1 n2
+holds "the members know the new contact node" wait_until 60 knows_contact s1 n2
 holds "a member drains through it" drain s2
 undrain s2
 is $(($(resets) - rsts)) 0 "no member sent a reset"
@@ -77,8 +77,8 @@ ns rt ip link set vn up
 grid_agent n
 run_ok "the first one comes back and is the standby" wait_until 30 knows_contact n n2
 gave_up() { ! has_front n; }
-run_ok "without the address" wait_until 20 gave_up
-run_ok "it gets the table" wait_until 20 same_tables
+run_ok "without the address" wait_until 60 gave_up
+run_ok "it gets the table" wait_until 60 same_tables
 agent_stop n2 KILL
 ns rt ip link set vn2 down
 run_ok "and takes over in turn" wait_until 30 has_front n

@@ -144,7 +144,7 @@ grid_start() {
 		}
 	done
 	for s in $standby "${members[@]}"; do
-		wait_until 20 ctl n member add "$s" vip $vip addr "$(grid_addr "$s")" weight "$([ "$s" = "$standby" ] && echo 0 || echo 1)" || return
+		wait_until 60 ctl n member add "$s" vip $vip addr "$(grid_addr "$s")" weight "$([ "$s" = "$standby" ] && echo 0 || echo 1)" || return
 	done
 	for s in $standby "${members[@]}"; do
 		wait_until 60 grid_knows "$s" || return

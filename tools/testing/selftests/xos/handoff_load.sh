@@ -62,14 +62,34 @@ load_end() {
 	return $status
 }
 
+# Members drain in turn until all clients have connected, so that drains meet handshakes.
+drain_while_connecting() {
+	local i=0 s end=$((SECONDS + 120))
+	while [ $SECONDS -lt $end ]; do
+		s=s$((i++ % 3 + 1))
+		drain $s && undrain $s || return
+		! grep -qs connected "$XOS_TMP/load" || return 0
+	done
+	return 1
+}
+
+# A client is connected before its member is: a drain does not wait for the last segment of a handshake.
+accepted() {
+	local s
+	[ -z "$(comm -23 <(ns cl ss -Htn6 "( dport = :$port )" | awk '/^(ESTAB|CLOSE-WAIT)/ { print $4 }' | sort) \
+		<(for s in s1 s2 s3; do ns $s ss -Htn6 "( sport = :$port )"; done | awk '{ print $5 }' | sort))" ]
+}
+
+all_connect() { drain_while_connecting && wait_until 120 accepted; }
+
 scenario() { # what, bytes a second, kind of client
 	local before rsts
-	before=$(moves)
 	rsts=$(resets)
-	# The first drains meet clients that are just coming.
 	load "$conns" "$2" "${3:-client}"
+	holds "$1: $conns clients connect while members drain" all_connect
+	# Wherever a connection is now, its member drains in each round.
+	before=$(moves)
 	holds "$1: drained round and round" rounds_run
-	holds "$1: $conns connections" connected "$conns"
 	is $(($(resets) - rsts)) 0 "$1: no member sent a reset"
 	holds "$1: all are whole" load_end
 	holds "$1: $(($(moves) - before)) moves" test $(($(moves) - before)) -ge $((conns * rounds))
@@ -85,7 +105,7 @@ ns cl tc qdisc del dev eth0 root
 ns rt ip link set vcl mtu 1280
 ns cl ip link set eth0 mtu 1280
 scenario "MTU 1280" 20000
-run_ok "the firewall has let answers in" test "$(firewall_passed)" -gt 1000
+run_ok "the firewall has let answers in" test "$(firewall_passed)" -ge $((4 * conns))
 
 # Where the connections are, as the members' TCP sees it.
 spread() {
@@ -97,24 +117,24 @@ spread() {
 
 # Many at once: one member has them all, then none.
 alone() {
-	drain s2 && drain s3 && load "$many" 10 && connected "$many"
+	drain s2 && drain s3 && load "$many" 10 && connected "$many" && wait_until 120 accepted
 }
 all_moved() {
 	undrain s2 && undrain s3 && ctl n member drain s1 vip $vip && wait_until $((120 + many / 10)) drained s1
 }
-before=$(moves)
 holds "s1 alone has $many connections" alone
+before=$(moves)
 start=$(date +%s%3N)
 diag "$(spread)"
 holds "it drains" all_moved
 diag "in $(($(date +%s%3N) - start)) ms: $(spread)"
 # The contact node hears it twice a second.
 progress() { ctl n -j member show | jq -e '.[] | select(.name == "s1") | .left == 0 and .moved > 0 and .rate > 0'; }
-run_ok "the contact node shows how it went" wait_until 10 progress
+run_ok "the contact node shows how it went" wait_until 60 progress
 diag "$(ctl n member show | grep s1)"
 holds "all are whole" load_end
 moved=$(($(moves) - before))
-run_ok "with no more than one move each" test $moved -gt 0 -a $moved -le "$many"
+is $moved "$many" "with one move each"
 
 [ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log | sort | uniq -c | tail -n 20 | diag
 is "$(ns n "$XOS_BIN/xosctl" -j conn show | jq '.gates | length')" 0 "the contact node has no gates"

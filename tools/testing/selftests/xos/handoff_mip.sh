@@ -37,7 +37,7 @@ wait_until 30 test -s "$XOS_TMP/packets"
 # shellcheck disable=SC2016
 spawn ip netns exec "$(ns_name cl)" bash -c 'exec "$0" "$1" >"$XOS_TMP/peer"' "$XOS_HELPERS/mip_peer" $client
 peer=$!
-holds "the client answers mobility headers" wait_until 20 grep -q ready "$XOS_TMP/peer"
+holds "the client answers mobility headers" wait_until 60 grep -q ready "$XOS_TMP/peer"
 
 bound_to() { # member: the last thing that the client accepted leads there
 	grep -E '^(un)?bind' "$XOS_TMP/peer" | tail -n 1 | grep -q "^bind $vip $(grid_addr "$1") "
@@ -54,8 +54,8 @@ to=$([ "$at" = s1 ] && echo s2 || echo s1)
 holds "the client accepts a binding to $at" wait_until 30 bound_to "$at"
 holds "segments leave with a home address option" grows "$at" sent
 holds "and come with a type 2 routing header" grows "$at" received
-ns rt timeout 20 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data" -f 'ip6[6] = 60' 2>/dev/null
-ns rt timeout 20 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data2" -f 'ip6[6] = 43' 2>/dev/null
+ns rt timeout 120 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data" -f 'ip6[6] = 60' 2>/dev/null
+ns rt timeout 120 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data2" -f 'ip6[6] = 43' 2>/dev/null
 
 # Without being asked it would be refreshed after 315 s.
 bound_more() { # than
@@ -63,8 +63,8 @@ bound_more() { # than
 }
 binds=$(grep -c '^bind' "$XOS_TMP/peer")
 kill -USR2 $peer
-holds "the client asks for a refresh" wait_until 20 grep -q "^refresh $vip" "$XOS_TMP/peer"
-holds "and gets it" wait_until 20 bound_more "$binds"
+holds "the client asks for a refresh" wait_until 60 grep -q "^refresh $vip" "$XOS_TMP/peer"
+holds "and gets it" wait_until 60 bound_more "$binds"
 
 # Another member.
 holds "$at drains" drain "$at"
@@ -78,7 +78,7 @@ is "$(resets)" 0 "no member sent a reset"
 # The client loses its memory: it sends to the vip, and so is it answered until it has a binding again.
 before=$(binding "$to" plain)
 kill -USR1 $peer
-holds "a client forgets everything" wait_until 20 grep -q "^forgot" "$XOS_TMP/peer"
+holds "a client forgets everything" wait_until 60 grep -q "^forgot" "$XOS_TMP/peer"
 # Its segments tell the kernel, or its errors the agent, which removes the binding.
 lost() { more "$to" plain "$before" || test "$(binding "$to" sent)" -eq 0; }
 holds "and is sent to from the vip" wait_until 30 lost

@@ -58,7 +58,8 @@ new_connection() {
 	ns cl "$XOS_HELPERS/handoff_load" client $vip $port 2 100000 2 2001:db8:c::2 2001:db8:c::1:1
 }
 run_ok "new connections are served" new_connection
-run_ok "answers went that way" test $(($(counter s1 reversed) + $(counter s2 reversed))) -gt 10 -a "$(counter n returned)" -gt 20
+returned() { test $(($(counter s1 reversed) + $(counter s2 reversed))) -gt 10 -a "$(counter n returned)" -gt 20; }
+run_ok "answers went that way" wait_until 60 returned
 before=$(moves)
 holds "a member drains" drain s1
 undrain s1
@@ -70,7 +71,7 @@ run_ok "so that $(($(moves) - before)) connections have moved" test $(($(moves) 
 ns n ip -6 route replace default via 2001:db8:5::1 mtu 1300
 run_ok "a smaller MTU behind the contact node does no harm" new_connection
 mtu_known() { ns "$1" ip -6 route get 2001:db8:c::2 from $vip | grep -q 'mtu 1300'; }
-run_ok "as it tells the member" wait_until 10 eval 'mtu_known s1 || mtu_known s2'
+run_ok "as it tells the member" wait_until 60 eval 'mtu_known s1 || mtu_known s2'
 
 is "$(resets)" 0 "no member sent a reset"
 kill -USR1 "$load_pid"

@@ -113,7 +113,8 @@ is "$(resets)" 0 "no member sent a reset"
 # What nobody has.
 before=$(passed s2)
 ns cl python3 "$XOS_TMP/stray.py" $vip $port 2001:db8:c::1:1
-wait_until 30 test "$(passed s2)" -gt "$before"
+passed_more() { test "$(passed s2)" -gt "$before"; }
+wait_until 30 passed_more
 is "$(passed s2) $(passed s1)" "$((before + 1)) 0" "a segment for no connection is passed on once"
 was_reset() {
 	test "$(resets)" -eq 1
