@@ -16,6 +16,8 @@
 #include <common/base/assert.h>
 
 #define CREATE_NS (5 * ENV_SEC)
+/* Interval of retransmissions: the transport drops messages to a node that was recently down. */
+#define RESEND_NS (200 * ENV_MS)
 /* Interval at which members are asked whether the service has started. */
 #define PROBE_NS  (20 * ENV_MS)
 
@@ -33,7 +35,8 @@
  * @revision: lowest one among those that made an offer
  * @started: bit of each whose service has started
  * @wait_until_ns: the client waits for the service until then; 0: it does not
- * @timer: gives up
+ * @fail_at_ns: all members must have their replica by then
+ * @timer: repeats requests, and gives up
  */
 struct create {
 	struct cds_list_head node;
@@ -48,6 +51,7 @@ struct create {
 	uint32_t revision;
 	uint32_t started;
 	uint64_t wait_until_ns;
+	uint64_t fail_at_ns;
 	struct env_timer timer;
 };
 
@@ -100,18 +104,6 @@ static void create_fail(struct create *c, int err, const struct xos_addr *who, c
 	create_free(c);
 }
 
-/* Name the first one that is missed. */
-static void too_late(void *ctx)
-{
-	struct create *c = ctx;
-	uint32_t there = c->offered == all_of(c) ? c->founded : c->offered, i = 0;
-
-	while (there & 1U << i)
-		i++;
-	create_fail(c, -ETIMEDOUT, &c->members.v[i].addr,
-		    "does not respond; check that its vnoded is running and reachable");
-}
-
 static struct create *create_find(struct vnoded *d, uint64_t group)
 {
 	struct create *c;
@@ -132,15 +124,19 @@ static int member_at(const struct create *c, const struct xos_addr *addr)
 	return -1;
 }
 
-/* The members with this vnoded last: its answer comes at once, and may be the last one needed. */
-static uint32_t self_last(const struct create *c, struct order_member *out)
+/*
+ * The members without a bit in @done, with this vnoded last: its answer comes at once, and may be
+ * the last one needed.
+ */
+static uint32_t self_last(const struct create *c, uint32_t done, struct order_member *out)
 {
 	const struct xos_addr *self = &env_uv_self(c->d->agent.env)->addr;
 	uint32_t n = 0;
 
 	for (int here = 0; here < 2; here++) {
 		for (uint32_t i = 0; i < c->members.n; i++) {
-			if (xos_addr_eq(&c->members.v[i].addr, self) == (here != 0))
+			if (!(done & 1U << i) &&
+			    xos_addr_eq(&c->members.v[i].addr, self) == (here != 0))
 				out[n++] = c->members.v[i];
 		}
 	}
@@ -152,7 +148,7 @@ static void found_all(struct create *c)
 {
 	struct order_member to[ORDER_VOTERS_MAX];
 	struct wire_vn_member v[ORDER_VOTERS_MAX];
-	uint32_t n = self_last(c, to);
+	uint32_t all = self_last(c, 0, to), n;
 	struct vnode_about copy = c->about;
 	struct wire_vn_about about;
 	struct vnoded *d = c->d;
@@ -160,13 +156,14 @@ static void found_all(struct create *c)
 	uint32_t revision = c->revision;
 
 	vnode_about_write(&copy, &about);
-	for (uint32_t i = 0; i < n; i++)
+	for (uint32_t i = 0; i < all; i++)
 		v[i] = (struct wire_vn_member){ .id = to[i].id,
 						.addr = to[i].addr,
 						.tag = to[i].tag };
+	n = self_last(c, c->founded, to);
 	for (uint32_t i = 0; i < n; i++)
 		SAY(d, &to[i].addr, vn_found, .group = group, .about = about,
-		    .members = { .v = v, .n = n }, .has_revision = true, .revision = revision);
+		    .members = { .v = v, .n = all }, .has_revision = true, .revision = revision);
 }
 
 static void take_offer(struct vnoded *d, const struct env_peer *from, const struct wire_vn_offer *m)
@@ -256,7 +253,7 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 	struct create *c = create_find(d, m->group);
 	int i = c ? member_at(c, &from->addr) : -1;
 
-	if (i < 0)
+	if (i < 0 || c->founded & 1U << i)
 		return;
 	if (m->error) {
 		create_fail(c, -(int)m->error, &from->addr,
@@ -276,7 +273,7 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 	env_timer_set(env_uv_env(d->agent.env), &c->timer, PROBE_NS);
 }
 
-/* A tag is drawn anew for each question: only the last offer can be founded. */
+/* Each request draws a new tag; the requester uses the first offer that it receives. */
 static void take_ask(struct vnoded *d, const struct env_peer *from, const struct wire_vn_ask *m)
 {
 	bool free = !replica_by_name(d, m->name) && !replica_by_id(d, m->group);
@@ -332,12 +329,31 @@ bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wir
 static void ask_all(struct create *c, struct bytes name)
 {
 	struct order_member to[ORDER_VOTERS_MAX];
-	uint32_t n = self_last(c, to);
+	uint32_t n = self_last(c, c->offered, to);
 	struct vnoded *d = c->d;
 	uint64_t group = c->group;
 
 	for (uint32_t i = 0; i < n; i++)
 		SAY(d, &to[i].addr, vn_ask, .group = group, .name = name);
+}
+
+static void resend(void *ctx)
+{
+	struct create *c = ctx;
+	struct env *env = env_uv_env(c->d->agent.env);
+	bool founding = c->offered == all_of(c);
+	uint32_t first = (uint32_t)__builtin_ctz(~(founding ? c->founded : c->offered));
+
+	if (env_now(env) >= c->fail_at_ns) {
+		create_fail(c, -ETIMEDOUT, &c->members.v[first].addr,
+			    "does not respond; check that its vnoded is running and reachable");
+		return;
+	}
+	env_timer_set(env, &c->timer, RESEND_NS);
+	if (founding)
+		found_all(c);
+	else
+		ask_all(c, bytes_str(c->about.name));
 }
 
 static struct create *create_new(struct vnoded *d, struct control_client *client,
@@ -356,14 +372,15 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
 	vnode_about_read(&m->about, &c->about);
-	c->timer.fire = too_late;
+	c->fail_at_ns = env_now(env_uv_env(d->agent.env)) + CREATE_NS;
+	c->timer.fire = resend;
 	c->timer.ctx = c;
 	cds_list_add_tail(&c->node, &d->creates);
 	d->create_count++;
 	while (wire_addr_list_next(&m->members, &pos, &addr) && c->members.n < ORDER_VOTERS_MAX)
 		c->members.v[c->members.n++] =
 			(struct order_member){ .addr = addr, .roles = ORDER_VOTER };
-	env_timer_set(env_uv_env(d->agent.env), &c->timer, CREATE_NS);
+	env_timer_set(env_uv_env(d->agent.env), &c->timer, RESEND_NS);
 	return c;
 }
 

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 38
+plan 39
 
 NODES=5 NET=31
 clients=2
@@ -120,7 +120,16 @@ matches "$number" '^[0-9a-f]{16}$' "a replica without the others has the number 
 run_ok "by which it is deleted" ctl 1 vnode delete "$number" here
 is "$(ctl 1 -j vnode show | jq length)" 0 "it is gone"
 start 2
-start 3
+# The first request to node 3 is lost. A node that starts slowly misses the deadline: then try again.
+create_while_starting() {
+	local pid
+	create late vn-counter.so nowait >"$d/late" &
+	pid=$!
+	sleep 0.3
+	start 3
+	wait $pid || { crash_nodes 3 && return 1; }
+}
+holds "a virtual node is created although a member is still starting" wait_until 60 create_while_starting
 for i in $(seq $NODES); do
 	kill -TERM "${pids[$i]}"
 	wait "${pids[$i]}" || not_ok "node $i ended with an error"
