@@ -80,7 +80,7 @@ attribute-sets:
       - { name: state, type: u32, enum: ds-member-state, required: true, doc: What it is given. }
       - { name: contact, type: flag, doc: It is the contact node. }
       - { name: life, type: u32, enum: ds-member-life, doc: "What the contact node hears of it; alive when absent." }
-      - { name: epoch, type: u32, doc: "How often it was given up; what it had under an earlier one is not its own any more." }
+      - { name: epoch, type: u32, doc: "Rises when backups may take over its connections; it keeps a copied connection only after a ds-claim." }
       - { name: since, type: u64, doc: "Version of the group since which it can keep copies; it may have missed earlier ones." }
       - { name: boot, type: u64, doc: "As in ds-join." }
       - { name: unhealthy, type: flag, doc: "Its server is down; it gets no new clients while another member can take them." }
@@ -112,6 +112,7 @@ messages:
       - { name: listening, type: binary, max-len: ds-listening-max, doc: "Ports of the vip that have a listener, two bytes each. Absent when not known." }
       - { name: served, type: binary, max-len: ds-served-max, doc: "Ports of the vip on which it has accepted connections, two bytes each." }
       - { name: failing, type: flag, doc: A configured health check fails. }
+      - { name: abandoned, type: u32, doc: "A program of the member has died; the backups are to take over the connections of this epoch." }
 
   - name: ds-group
     doc: >-
@@ -325,6 +326,8 @@ messages:
       - { name: number, type: u64, required: true, doc: Of the copy. }
       - { name: error, type: u32, doc: "Positive errno; ESTALE when the connection is not the owner's any more." }
       - { name: term, type: u32, doc: "As in ds-copy, when it is more than that said: the owner's agent was restarted." }
+      - { name: confirms, type: flag, doc: The keeper answers a ds-uncopy that has a number. }
+      - { name: voided, type: flag, doc: This is such an answer. }
 
   - name: ds-uncopy
     doc: Owner to keeper. The connection has ended, or moves; the copy is void.
@@ -332,6 +335,8 @@ messages:
       - { name: vip, type: addr, required: true, doc: Vip that the connection belongs to. }
       - { name: server, type: addr, required: true, doc: Address and port of the server end. }
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
+      - { name: number, type: u64, doc: "Requests a ds-copied with this number, for which a move waits." }
+      - { name: epoch, type: u32, doc: "With number: epoch of the owner. A keeper that knows another one does not answer." }
 
   - name: ds-claim
     doc: >-
@@ -344,6 +349,7 @@ messages:
       - { name: owner, type: u32, required: true, doc: Number of the member that was given up. }
       - { name: epoch, type: u32, required: true, doc: Epoch of the owner when the copy was made. }
       - { name: version, type: u64, required: true, doc: As in ds-copy. }
+      - { name: retain, type: flag, doc: "The sender is the owner and wants to keep the connection. The version is 0, which earlier releases refuse." }
 
   - name: ds-claimed
     doc: Contact node to keeper. The connection is the keeper's, or not.
@@ -352,6 +358,7 @@ messages:
       - { name: server, type: addr, required: true, doc: Address and port of the server end. }
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
       - { name: error, type: u32, doc: Positive errno when it is refused. }
+      - { name: retained, type: u32, doc: "In the answer to an owner: the epoch of its claim." }
 
   - name: ds-probe
     doc: >-
@@ -365,3 +372,17 @@ messages:
     attributes:
       - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
       - { name: contact, type: flag, doc: The contact node has answered. }
+
+  - name: ds-conns
+    doc: >-
+      Member to contact node, periodically. The member's connections, whose clients the contact node
+      notifies if the member fails.
+    attributes:
+      - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
+      - { name: first, type: flag, doc: A new list begins and replaces the previous one. }
+      - name: clients
+        type: nest
+        nested-attributes: ds-client
+        multi-attr: true
+        max-count: ds-clients-max
+        doc: Connections.

@@ -45,6 +45,9 @@ messages:
       - { name: dropped, type: u64, doc: Messages that were malformed or from strangers. }
       - { name: isolated, type: u64, doc: Times that this contact node or standby heard no other node and no router. }
       - { name: unhealthy, type: u64, doc: Times that this contact node found a member's server to be down. }
+      - { name: failovers, type: u64, doc: Times that this contact node let backups take over before a member was declared failed. }
+      - { name: retained, type: u64, doc: Connections that this member kept after such a failover. }
+      - { name: notified, type: u64, doc: Segments sent to clients of failed members so that they notice the failure. }
 
   - name: hctl-vip-show
     doc: Ask for the addresses. Answered by hctl-vip items.

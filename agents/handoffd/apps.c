@@ -234,6 +234,7 @@ static void app_gone(void *ctx)
 
 	cds_list_del(&app->node);
 	a->count--;
+	guards_end(app, true);
 	cds_list_for_each_entry_safe(s, next, &a->socks, node) {
 		struct xos_id tx = s->tx;
 
@@ -426,6 +427,8 @@ int apps_open(struct apps *a, const char *path, gid_t gid)
 
 	CDS_INIT_LIST_HEAD(&a->list);
 	CDS_INIT_LIST_HEAD(&a->socks);
+	for (int i = 0; i < APPS_BUCKETS; i++)
+		CDS_INIT_LIST_HEAD(&a->guarded[i]);
 	a->scratch = malloc(REPAIR_SCRATCH_LEN);
 	a->record = malloc(WIRE_DS_RECORD_MAX);
 	if (!a->scratch || !a->record)
@@ -442,6 +445,7 @@ void apps_close(struct apps *a)
 		return;
 	control_server_destroy(a->control);
 	cds_list_for_each_entry_safe(app, next, &a->list, node) {
+		guards_end(app, false);
 		env_timer_cancel(env_uv_env(a->env), &app->timer);
 		cds_list_del(&app->node);
 		control_client_put(app->client);

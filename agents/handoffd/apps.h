@@ -11,6 +11,7 @@
 
 /* Programs at once. */
 #define APPS_MAX	64
+#define APPS_BUCKETS	1024
 /* After a program has registered: time to offer what it had parked. */
 #define APPS_REOFFER_NS (200 * ENV_MS)
 
@@ -23,6 +24,7 @@
  * @list: of struct app
  * @count: its length
  * @socks: of struct app_sock: sockets that belong to a move
+ * @guarded: APPS_BUCKETS lists of the sockets of copied connections
  * @scratch: room for a dump
  * @record: room for a record
  * @refused: programs refused, too many
@@ -35,6 +37,7 @@ struct apps {
 	struct cds_list_head list;
 	uint32_t count;
 	struct cds_list_head socks;
+	struct cds_list_head guarded[APPS_BUCKETS];
 	uint8_t *scratch;
 	uint8_t *record;
 	uint64_t refused;

@@ -97,8 +97,10 @@ void app_copy(struct app *app, const struct wire_svc_copy *m, int fd)
 		dserver_uncopy(app->all->core, &conn);
 	if (err)
 		say_copied(app, &m->client, m->number, err, &last);
-	if (fd >= 0)
-		close(fd);
+	if (err)
+		guard_del(app->all, &conn);
+	else
+		guard_add(app, &conn, fd);
 }
 
 void app_uncopy(struct app *app, const struct wire_svc_uncopy *m)
@@ -106,6 +108,7 @@ void app_uncopy(struct app *app, const struct wire_svc_uncopy *m)
 	const struct group *g = dserver_vip_find(app->all->core, &app->server);
 	struct dserver_conn conn = { .server = app->server, .client = m->client };
 
+	guard_del(app->all, &conn);
 	if (!g)
 		return;
 	conn.vip = g->vip;
@@ -115,6 +118,8 @@ void app_uncopy(struct app *app, const struct wire_svc_uncopy *m)
 void apps_copied(struct apps *a, const struct dserver_conn *conn, uint64_t number, int err,
 		 const struct dserver_kept *kept)
 {
+	if (err == -ESTALE)
+		guard_del(a, conn);
 	say_copied(app_serving(a, &conn->server), &conn->client, number, err, kept);
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What apps.c and apps_copy.c share. */
+/* What apps.c, apps_copy.c and apps_guard.c share. */
 #ifndef _XOS_HANDOFFD_APPS_IMPL_H
 #define _XOS_HANDOFFD_APPS_IMPL_H
 
@@ -69,5 +69,10 @@ int app_tell(struct app *app, const struct wire_msg *msg, const void *m, int fd)
 /* apps_copy.c: what a program says about copies of its connections */
 void app_copy(struct app *app, const struct wire_svc_copy *m, int fd);
 void app_uncopy(struct app *app, const struct wire_svc_uncopy *m);
+
+/* apps_guard.c: sockets of copied connections, which outlive their program */
+void guard_add(struct app *app, const struct dserver_conn *conn, int fd);
+void guard_del(struct apps *a, const struct dserver_conn *conn);
+void guards_end(struct app *app, bool died);
 
 #endif

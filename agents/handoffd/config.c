@@ -118,12 +118,15 @@ const struct config_option handoffd_options[] = {
 	O("node", "contact-address", CONFIG_STRING, contact_address, NULL, 0, 0, check_front,
 	  "ADDRESS/LENGTH dev NAME: the router's next hop for the vips; held by the active one"
 	  " of contact node and standby"),
-	O("node", "route-optimisation", CONFIG_BOOL, optimise, "no", 0, 0, NULL,
-	  "exchange packets directly with clients that support Mobile IPv6 (RFC 6275); must be"
-	  " the same on all nodes of a vip"),
+	O("node", "route-optimisation", CONFIG_BOOL, optimise, "yes", 0, 0, NULL,
+	  "exchange packets directly with clients that support Mobile IPv6 (RFC 6275); takes"
+	  " effect where both the member and the contact node have it"),
 	O("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
 	  "return path of replies: direct; tunnel (through the contact node, for networks that"
 	  " filter source addresses); or auto (detect it)"),
+	O("node", "probe-ms", CONFIG_UINT, probe_ms, "75", 0, 1000, NULL,
+	  "interval at which a contact node probes its members while connections are copied; backups"
+	  " take over after four unanswered probes. 0 leaves it to the 5-second failure detector"),
 	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
 	  "loopback address for the metrics without TLS"),
 	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,

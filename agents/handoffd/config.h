@@ -16,6 +16,7 @@
  * @contact_address: address, prefix length and interface that the contact node has; may be empty
  * @optimise: packets go directly to and from clients that know Mobile IPv6
  * @replies: how answers leave, see ways_rule_parse()
+ * @probe_ms: interval of the fast failure detector; 0: off
  * @vip: addresses that this node takes part in
  * @http_listen: address for the metrics
  * @http_port: port for them; 0: none
@@ -28,6 +29,7 @@ struct handoffd_config {
 	char contact_address[CONFIG_TEXT_MAX];
 	bool optimise;
 	char replies[CONFIG_TEXT_MAX];
+	uint64_t probe_ms;
 	struct config_list vip;
 	char http_listen[CONFIG_TEXT_MAX];
 	uint64_t http_port;

@@ -25,4 +25,16 @@ void fin_build(const struct wire_ds_tcp *r, uint8_t *packet);
  */
 int fin_replay(const struct wire_ds_tcp *r);
 
+/**
+ * fin_challenge() - make the client of a connection send an acknowledgement
+ * @server: server end; its address is local
+ * @client: client end
+ *
+ * Sends a SYN-ACK, which an established connection answers whatever its sequence number
+ * (RFC 5961, section 4.2), and which connection tracking lets pass. Needs CAP_NET_RAW.
+ *
+ * Return: 0 or a negative errno.
+ */
+int fin_challenge(const struct xos_addr *server, const struct xos_addr *client);
+
 #endif

@@ -19,6 +19,7 @@
 #include "config.h"
 #include "conns.h"
 #include "echo.h"
+#include "fin.h"
 #include "front.h"
 #include "hctl.h"
 #include "kernel.h"
@@ -226,6 +227,14 @@ static int op_rescue(void *ctx, const struct xos_id *tx, const struct dserver_co
 	return apps_rescue(&((struct handoffd *)ctx)->apps, tx, conn, peer, app, missing);
 }
 
+static void op_notify(void *ctx, const struct dserver_conn *conn)
+{
+	int err = fin_challenge(&conn->server, &conn->client);
+
+	if (err)
+		log_say(ENV_DEBUG, "cannot notify a client of a failed member: %s", strerror(-err));
+}
+
 static const struct dserver_ops core_ops = {
 	.gate_set = op_gate_set,
 	.gate_del = op_gate_del,
@@ -254,6 +263,7 @@ static const struct dserver_ops core_ops = {
 	.where = op_where,
 	.remake = op_remake,
 	.rescue = op_rescue,
+	.notify = op_notify,
 };
 
 /* --- setting up ------------------------------------------------------------------- */
@@ -312,6 +322,7 @@ static int setup_core(struct handoffd *h)
 	c.env = env_uv_env(h->agent.env);
 	c.store = store_sqlite_store(h->agent.store);
 	c.arena = &h->arena;
+	c.probe_ns = h->config.probe_ms * ENV_MS;
 	c.self = env_uv_self(h->agent.env)->addr;
 	h->core = dserver_init(&c);
 	env_uv_recv(h->agent.env, recv_message, h);

@@ -144,7 +144,8 @@ void mip_group_changed(struct mip *m, const struct group *g)
 	if (!m->core || !g->self_contact)
 		return;
 	for (uint32_t i = 0; i < g->n; i++) {
-		if (g->member[i].life == WIRE_DS_MEMBER_LIFE_FAILED)
+		/* A client must send to the vip to reach the backup that takes over. */
+		if (g->member[i].life == WIRE_DS_MEMBER_LIFE_FAILED || g->member[i].probes.raised)
 			mip6_failed(m->core, &g->member[i].addr);
 	}
 }

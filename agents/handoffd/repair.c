@@ -554,6 +554,20 @@ static void reset(int fd)
 	connect(fd, &nobody, sizeof(nobody));
 }
 
+bool repair_sending(int fd)
+{
+	struct tcp_info info;
+
+	return !get_info(fd, &info) &&
+	       (info.tcpi_state == ESTABLISHED || info.tcpi_state == CLOSE_WAIT);
+}
+
+void repair_discard(int fd)
+{
+	if (!set_int(fd, IPPROTO_TCP, TCP_REPAIR, TCP_REPAIR_ON))
+		reset(fd);
+}
+
 int repair_thaw(int fd, const struct wire_ds_tcp *r, struct repair_why *why)
 {
 	int err;

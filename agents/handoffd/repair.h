@@ -147,6 +147,20 @@ int repair_remake(int *fd, uint32_t missing, bool closed, uint8_t *scratch, stru
 		  struct repair_why *why);
 
 /**
+ * repair_sending() - is the connection open in the direction of the client?
+ * @fd: TCP socket
+ *
+ * Return: whether it is.
+ */
+bool repair_sending(int fd);
+
+/**
+ * repair_discard() - end a connection without sending anything
+ * @fd: TCP socket; it is disconnected for every process that has it, and still to be closed
+ */
+void repair_discard(int fd);
+
+/**
  * repair_mode() - is a socket in repair mode?
  * @fd: TCP socket
  *

@@ -185,10 +185,13 @@ static void on_copied(struct xos_service *s, const struct wire_svc_copied *m)
 
 	pthread_mutex_lock(&s->lock);
 	c = service_conn_by_client(s, &m->client);
-	if (c && c->copied && c->state != CONN_PARKED) {
+	/* A connection that had to go on without a copy may be asked for one again. */
+	if (c && (c->copied || (c->copies && m->error == EAGAIN)) && c->state != CONN_PARKED) {
 		fd = c->fd;
 		data = c->data;
-		c->copied = !m->error || m->error == EAGAIN;
+		/* A later copy may be on its way, and then the agent holds the socket. */
+		if (m->number == c->number || m->error == ESTALE)
+			c->copied = !m->error || m->error == EAGAIN;
 		if (!m->error) {
 			c->keeper = m->keeper;
 			c->term = m->term;

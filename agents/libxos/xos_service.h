@@ -16,6 +16,7 @@
  *
  * A machine that dies takes its connections along, unless the program has had them
  * copied: xos_service_copy() has another member keep what it needs to go on.
+ * That member also takes over when only the program dies.
  *
  * An epoll loop watches xos_service_fd() and calls xos_service_dispatch(); a
  * threaded server calls xos_service_start() once instead. All functions may be
@@ -181,7 +182,8 @@ struct xos_service_copy {
  *
  * Do not use the socket until ops->copied is called: what is in it is being copied, and to read
  * it fails with EPERM. Write nothing that is not in a copy for which ops->copied has said 0: if
- * this machine dies a client may have got it, and whoever goes on must know.
+ * this machine dies a client may have got it, and whoever goes on must know. The agent keeps
+ * the socket open until xos_service_remove().
  *
  * Return: 0: ops->copied follows, unless the agent goes away (xos_service_connected()). Without
  * a copy the connection ends with its machine: -ENOTCONN without the agent, -ENOENT for a
@@ -221,7 +223,7 @@ int xos_service_connected(const struct xos_service *s);
 /**
  * xos_service_close() - stop listening, leave the agent
  * @s: service; NULL is ignored. Connections of the program stay open, those that
- *	are parked are closed
+ *	are parked are closed. Those that have a copy continue on another member
  */
 void xos_service_close(struct xos_service *s);
 

@@ -200,6 +200,7 @@ static void acceptor_live(struct move *m)
 	int err;
 
 	xassert(m->socket);
+	copy_arrived(m);
 	/* The gate first, so that what thawing sends gets out. */
 	err = OPS(d, gate_set, &m->conn, DSERVER_LOCAL, true, 0);
 	if (err)

@@ -4,6 +4,9 @@
 
 #include <errno.h>
 
+/* Slots in which a claim is looked up. */
+#define CLAIM_SLOTS 32
+
 /* Does anybody keep copies who may now ask for connections of @dead? */
 bool claims_expected(const struct vip *v, const struct group_member *dead)
 {
@@ -17,18 +20,49 @@ bool claims_expected(const struct vip *v, const struct group_member *dead)
 	return false;
 }
 
+/*
+ * The slot of an earlier claim of this connection, else the oldest one of its neighbourhood.
+ * Return: NULL if all of these must still be remembered.
+ */
 static struct claim *claim_slot(struct dserver *d, const struct dserver_conn *conn,
 				const struct wire_ds_claim *m, uint64_t *hash)
 {
+	struct claim *oldest = NULL;
+
 	front_steered(d, conn, hash);
-	*hash = (*hash ^ m->owner) * 0x100000001b3ULL ^ m->epoch;
-	return &d->claim[*hash % CLAIMS_MAX];
+	*hash = ((*hash ^ m->owner) * 0x100000001b3ULL ^ m->epoch) * 0x9e3779b97f4a7c15ULL;
+	for (uint32_t i = 0; i < CLAIM_SLOTS; i++) {
+		struct claim *c = &d->claim[((*hash >> 32) + i) % CLAIMS_MAX];
+
+		if (c->hash == *hash)
+			return c;
+		if (!oldest || c->at_ns < oldest->at_ns)
+			oldest = c;
+	}
+	if (!oldest->member || env_now(d->c.env) - oldest->at_ns >= CLAIM_KEPT_NS)
+		return oldest;
+	d->stats.refused++;
+	return NULL;
 }
 
 /*
  * An owner turns to another keeper only when the group says that the former one cannot keep copies. So
- * a copy is the newest one if its keeper could since it was made. Return: positive errno.
+ * a copy is the newest one if its keeper could since it was made. The owner itself is eligible only
+ * while this node remembers all claims that it has granted since it raised the epoch.
  */
+static bool eligible(struct dserver *d, const struct group_member *claimant,
+		     const struct group_member *owner, const struct wire_ds_claim *m)
+{
+	if (owner->epoch <= m->epoch)
+		return false;
+	if (m->retain)
+		return claimant == owner && m->epoch >= owner->probes.retain_epoch &&
+		       env_now(d->c.env) < owner->probes.retain_until_ns;
+	return (claimant->since <= m->version || MUTANT(dserver_claim_stale)) &&
+	       (group_can_keep(claimant) || MUTANT(dserver_claim_ineligible));
+}
+
+/* The first eligible claimant gets the connection. Return: positive errno. */
 uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struct wire_ds_claim *m)
 {
 	struct dserver_conn conn = { .vip = m->vip, .server = m->server, .client = m->client };
@@ -44,15 +78,18 @@ uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struc
 	owner = (struct group_member *)group_find_number(&v->group, m->owner);
 	if (!keeper || !owner)
 		return ENOENT;
-	if (owner->epoch <= m->epoch ||
-	    (keeper->since > m->version && !MUTANT(dserver_claim_stale)))
+	if (!eligible(d, keeper, owner, m))
 		return ESTALE;
 	claim = claim_slot(d, &conn, m, &hash);
-	if (claim->hash == hash && claim->member != keeper->number)
+	if (!claim)
+		return ENOSPC;
+	if (claim->hash == hash && claim->member != keeper->number && !MUTANT(dserver_claim_twice))
 		return EALREADY;
-	if (OPS(d, client_set, &conn, keeper->number))
+	if (!m->retain && OPS(d, client_set, &conn, keeper->number))
 		return EIO;
-	*claim = (struct claim){ .hash = hash, .member = keeper->number };
+	*claim = (struct claim){ hash, keeper->number, env_now(d->c.env) };
+	if (m->retain)
+		return 0;
 	*front_steered(d, &conn, &hash) = hash;
 	if (owner->grace_ns)
 		owner->grace_ns = env_now(d->c.env) + DSERVER_GRACE_NS;

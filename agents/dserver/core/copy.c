@@ -152,19 +152,33 @@ static void say_copied(struct copy *c, int err)
 	OPS(c->d, copied, &c->conn, c->number, err, &kept);
 }
 
+/* The program is to make a new copy. */
+void copy_again(struct copy *c)
+{
+	env_timer_cancel(c->d->c.env, &c->timer);
+	c->waits = false;
+	say_copied(c, -EAGAIN);
+}
+
 static void copy_fire(void *ctx)
 {
 	struct copy *c = ctx;
 
 	if (c->state == COPY_FENCED) {
 		OPS(c->d, gate_del, &c->conn);
+		/* If no backup has resumed the connection, its client may still be waiting. */
+		OPS(c->d, notify, &c->conn);
+		c->d->stats.notified++;
 		copy_free(c);
 	} else if (c->given || c->state == COPY_KEPT) {
 		copy_free(c);
+	} else if (c->state == COPY_OWN && c->step != OWN_COPYING) {
+		owner_retry(c);
 	} else if (c->state == COPY_OWN) {
-		/* Nothing was heard: it may be lost, and is to be sent again. */
-		c->waits = false;
-		say_copied(c, -EAGAIN);
+		/* Nothing was heard, or all members refused: it is to be sent again. */
+		if (!c->member)
+			c->refused = 0;
+		copy_again(c);
 	} else {
 		rescue_timer(c);
 	}
@@ -197,8 +211,7 @@ uint32_t dserver_copies(const struct dserver *d)
 
 static bool can_keep(const struct dserver *d, const struct group_member *m)
 {
-	return m && group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE &&
-	       !xos_addr_eq(&m->addr, &d->c.self);
+	return m && group_can_keep(m) && !xos_addr_eq(&m->addr, &d->c.self);
 }
 
 /* The same as long as it can, so that there is only one. Connections spread over the members. */
@@ -270,6 +283,17 @@ uint32_t copy_next_term(struct dserver *d, const struct dserver_conn *conn)
 	return owner_term(d, conn) + 1;
 }
 
+/* A connection has moved here: a copy that this node kept of it is out of date. */
+void copy_arrived(struct move *m)
+{
+	struct copy *kept = copy_find(m->d, &m->conn, false);
+
+	if (!kept || kept->state > COPY_ORPHAN || MUTANT(dserver_arrival_keeps_copy))
+		return;
+	m->term = owner_term(m->d, &m->conn);
+	copy_free(kept);
+}
+
 /* What this node says as the owner of a connection, also in a new life; NULL without room. */
 static struct copy *own_get(struct dserver *d, const struct dserver_conn *conn,
 			    struct dserver_kept last)
@@ -289,7 +313,28 @@ static struct copy *own_get(struct dserver *d, const struct dserver_conn *conn,
 	}
 	c->term = last.term > term ? last.term : term;
 	c->given = false;
+	c->stored = false;
+	c->refused = 0;
+	c->step = OWN_COPYING;
 	return c;
+}
+
+/* Return: 1 if a copy may be sent now, 0 if the program has to wait, or a negative errno. */
+static int own_admit(struct copy *c, uint64_t number)
+{
+	const struct move *m = move_find_conn(c->d, &c->conn);
+
+	if (c->state == COPY_FENCED)
+		return -ESTALE;
+	c->number = number;
+	if (c->step == OWN_VOIDING || c->step == OWN_RETAINING) {
+		c->waits = true;
+		return 0;
+	}
+	if (!m || (m->state != DONOR_STORE && m->state != DONOR_RELEASE))
+		return 1;
+	c->step = OWN_VOID;
+	return -EBUSY;
 }
 
 int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t number,
@@ -307,23 +352,32 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 				  .record = record,
 				  .app = app,
 				  .has_app = app.len > 0 };
+	int ret;
 
 	if (!v)
 		return -ENOENT;
 	c = own_get(d, conn, *last);
-	if (!c || c->state == COPY_FENCED)
-		return c ? -ESTALE : -ENOSPC;
+	if (!c)
+		return -ENOSPC;
 	self = group_find_addr(&v->group, &d->c.self);
+	if (first && self)
+		c->epoch = self->epoch;
+	ret = own_admit(c, number);
+	if (ret <= 0)
+		return ret;
 	to = self ? keeper_of(v, c) : NULL;
 	if (!to || record.len > WIRE_DS_COPY_MAX) {
 		send_uncopy(c, c->member);
 		c->member = 0;
+		/* The reason for a refusal may pass without a change of the group. */
+		if (c->refused && !env_timer_armed(&c->timer))
+			copy_timer(c, DSERVER_ASK_NS);
 		return to ? -ENOSPC : -EHOSTDOWN;
 	}
+	c->stored = c->stored && c->member == to->number;
 	c->member = to->number;
 	if (first)
 		uncopy_others(v, c);
-	c->number = number;
 	c->epoch = m.epoch = self->epoch;
 	c->version = m.version = v->group.version;
 	m.term = c->term;
@@ -353,19 +407,25 @@ void dserver_uncopy(struct dserver *d, const struct dserver_conn *conn)
 		copy_free(c);
 }
 
-/* Somebody else has gone on with it. What the program still says must not get out, nor its end. */
-static void copy_fence(struct copy *c)
+/* Nothing of the connection gets out any more, not even its end. Return: 0 or a negative errno. */
+int copy_silence(struct copy *c)
+{
+	c->state = COPY_FENCED;
+	copy_timer(c, DSERVER_LINGER_NS);
+	return OPS(c->d, gate_set, &c->conn, DSERVER_DROP, false, 0);
+}
+
+/* Another member has resumed the connection. */
+void copy_fence(struct copy *c)
 {
 	struct dserver *d = c->d;
-	int err = OPS(d, gate_set, &c->conn, DSERVER_DROP, false, 0);
+	int err = copy_silence(c);
 
 	if (err)
 		env_log(d->c.env, ENV_ERR, ENV_SUB_DSERVER,
 			"cannot fence a connection that another member has resumed: error %d",
 			-err);
 	d->stats.fenced++;
-	c->state = COPY_FENCED;
-	copy_timer(c, DSERVER_LINGER_NS);
 	say_copied(c, -ESTALE);
 }
 
@@ -384,9 +444,14 @@ static void recv_copied(struct dserver *d, const struct env_peer *from,
 	struct dserver_conn conn = { .vip = m->vip, .server = m->server, .client = m->client };
 	struct copy *c = copy_find(d, &conn, true);
 
-	if (!c || c->state != COPY_OWN || !c->waits || c->number != m->number ||
-	    member_number(d, &m->vip, &from->addr) != c->member)
+	if (!c || c->state != COPY_OWN || member_number(d, &m->vip, &from->addr) != c->member)
 		return;
+	if (m->voided)
+		owner_voided(c, m->number);
+	if (m->voided || c->step != OWN_COPYING || !c->waits || c->number != m->number)
+		return;
+	c->unconfirming = !m->confirms;
+	c->stored = c->stored || !m->error;
 	env_timer_cancel(d->c.env, &c->timer);
 	c->waits = false;
 	if (m->term > c->term)
@@ -451,9 +516,13 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 		return EAGAIN;
 	*term = c && c->term > m->term ? c->term : m->term;
 	end_own(own, c);
-	if (!OPS(d, rescues, &m->server))
-		return ESRCH;
 	c = copy_find(d, &conn, false);
+	if (!OPS(d, rescues, &m->server)) {
+		/* The owner turns to another keeper, and the previous copy gets out of date. */
+		if (c && !MUTANT(dserver_refusal_keeps_copy))
+			copy_free(c);
+		return ESRCH;
+	}
 	if (!c)
 		c = copy_new(d, &conn, COPY_KEPT);
 	if (!c || copy_store(c, m->record, m->app)) {
@@ -469,6 +538,9 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 	c->heard_ns = env_now(d->c.env);
 	c->boot = m->boot;
 	env_timer_cancel(d->c.env, &c->timer);
+	/* The contact node probes hosts only while it knows of copies. */
+	if (!v->told_copies && !env_timer_armed(&v->probe))
+		vip_report_soon(v);
 	return 0;
 }
 
@@ -481,6 +553,7 @@ static void recv_copy(struct dserver *d, const struct env_peer *from, const stru
 
 	answer.error = keep(d, from, m, &answer.term);
 	answer.has_error = answer.error != 0;
+	answer.confirms = true;
 	answer.has_term = answer.term > m->term;
 	if (!wire_ds_copied_encode(&answer, &out))
 		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
@@ -490,10 +563,23 @@ static void recv_uncopy(struct dserver *d, const struct env_peer *from,
 			const struct wire_ds_uncopy *m)
 {
 	struct dserver_conn conn = { .vip = m->vip, .server = m->server, .client = m->client };
+	struct wire_ds_copied answer = { .vip = m->vip,
+					 .server = m->server,
+					 .client = m->client,
+					 .number = m->number,
+					 .voided = true };
+	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
 	struct copy *c = copy_find(d, &conn, false);
+	struct vip *v = vip_find(d, &m->vip);
+	const struct group_member *owner = v ? group_find_addr(&v->group, &from->addr) : NULL;
 
-	if (c && c->state == COPY_KEPT && member_number(d, &m->vip, &from->addr) == c->member)
+	if (!owner)
+		return;
+	if (c && c->state == COPY_KEPT && owner->number == c->member)
 		copy_free(c);
+	/* In a later epoch this node may have resumed the connection already. */
+	if (m->has_number && m->epoch >= owner->epoch && !wire_ds_copied_encode(&answer, &out))
+		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
 }
 
 static void recv_claim(struct dserver *d, const struct env_peer *from,
@@ -504,8 +590,22 @@ static void recv_claim(struct dserver *d, const struct env_peer *from,
 
 	answer.error = claim_judge(d, &from->addr, m);
 	answer.has_error = answer.error != 0;
+	answer.retained = m->epoch;
+	answer.has_retained = m->retain;
 	if (!wire_ds_claimed_encode(&answer, &out))
 		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
+}
+
+static void recv_claimed(struct dserver *d, const struct wire_ds_claimed *m)
+{
+	struct dserver_conn conn = { .vip = m->vip, .server = m->server, .client = m->client };
+	struct copy *own = copy_find(d, &conn, true), *kept = copy_find(d, &conn, false);
+
+	if (kept && !m->has_retained)
+		rescue_claimed(kept, m->error);
+	/* A contact node of an earlier release refuses an owner without naming the epoch. */
+	else if (own && (m->has_retained ? m->retained == own->epoch : m->error == ESTALE))
+		owner_retained(own, m->error);
 }
 
 bool copies_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h)
@@ -517,8 +617,6 @@ bool copies_recv(struct dserver *d, const struct env_peer *from, const struct wi
 		struct wire_ds_claim claim;
 		struct wire_ds_claimed claimed;
 	} m;
-	struct dserver_conn conn;
-	struct copy *c;
 
 	if (h->type == WIRE_DS_COPY && !wire_ds_copy_body_decode(h, &m.copy)) {
 		recv_copy(d, from, &m.copy);
@@ -529,12 +627,7 @@ bool copies_recv(struct dserver *d, const struct env_peer *from, const struct wi
 	} else if (h->type == WIRE_DS_CLAIM && !wire_ds_claim_body_decode(h, &m.claim)) {
 		recv_claim(d, from, &m.claim);
 	} else if (h->type == WIRE_DS_CLAIMED && !wire_ds_claimed_body_decode(h, &m.claimed)) {
-		conn = (struct dserver_conn){ .vip = m.claimed.vip,
-					      .server = m.claimed.server,
-					      .client = m.claimed.client };
-		c = copy_find(d, &conn, false);
-		if (c)
-			rescue_claimed(c, m.claimed.error);
+		recv_claimed(d, &m.claimed);
 	} else {
 		return false;
 	}
@@ -548,17 +641,21 @@ static void own_changed(struct vip *v, struct copy *c)
 	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
 	const struct group_member *keeper = group_find_number(&v->group, c->member);
 
+	c->refused = 0;
 	if (self && self->epoch > c->epoch) {
-		copy_fence(c);
+		if (self->life == WIRE_DS_MEMBER_LIFE_FAILED)
+			copy_fence(c);
+		else
+			owner_retain(c);
 		return;
 	}
-	c->refused = 0;
 	if (c->member ? can_keep(v->d, keeper) && keeper->since <= c->version : !keeper_of(v, c))
 		return;
-	env_timer_cancel(v->d->c.env, &c->timer);
 	c->member = 0;
-	c->waits = false;
-	say_copied(c, -EAGAIN);
+	if (c->step == OWN_VOIDING)
+		owner_voided(c, c->void_number);
+	else
+		copy_again(c);
 }
 
 /*
@@ -575,9 +672,10 @@ static void kept_changed(struct copy *c, const struct group_member *owner)
 
 void copies_group_changed(struct vip *v)
 {
-	const struct group_member *owner;
+	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self), *owner;
 	struct copy *c, *next;
 
+	v->abandoned = v->abandoned && self && self->epoch <= v->abandoned_epoch;
 	cds_list_for_each_entry_safe(c, next, &v->d->copies, all) {
 		if (!xos_addr_eq(&c->conn.vip, &v->group.vip))
 			continue;
@@ -586,7 +684,8 @@ void copies_group_changed(struct vip *v)
 		if (c->state != COPY_KEPT)
 			continue;
 		owner = group_find_number(&v->group, c->member);
-		if (!owner)
+		/* The contact node would refuse a copy from before this node could keep one. */
+		if (!owner || (owner->epoch > c->epoch && self && self->since > c->version))
 			copy_free(c);
 		else if (owner->epoch > c->epoch)
 			rescue_orphan(c);

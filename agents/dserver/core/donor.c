@@ -5,18 +5,19 @@
 #include <errno.h>
 
 /* Stop before anything irrevocable was said: the connection stays as it was. */
-static void donor_cancel(struct move *m, int err, const char *text)
+void donor_cancel(struct move *m, int err, const char *text)
 {
 	struct dserver *d = m->d;
 
 	xassert(m->state >= DONOR_PREPARE && m->state <= DONOR_SENT);
 	if (m->socket)
 		OPS(d, undo, &m->tx);
-	if (m->state >= DONOR_RELEASE)
+	if (move_owns_gate(m->state))
 		move_gate_del(m);
 	if (m->socket)
 		OPS(d, go, &m->tx);
 	m->socket = false;
+	owner_stays(d, &m->conn);
 	send_tx(d, &m->peer, WIRE_DS_ABORTED, &m->tx);
 	d->stats.aborted_out++;
 	move_told(m, err, text);
@@ -43,7 +44,7 @@ int donor_begin(struct dserver *d, const struct dserver_conn *conn, const struct
 
 	if (!OPS(d, serves, &conn->server))
 		return -ESRCH;
-	if (move_find_conn(d, conn) || rescue_under_way(d, conn))
+	if (move_find_conn(d, conn) || rescue_under_way(d, conn) || !owner_may_move(d, conn))
 		return -EALREADY;
 	for (int i = 0; i < XOS_ID_LEN; i += 8) {
 		uint64_t r = env_random(d->c.env);
@@ -114,16 +115,22 @@ void donor_ready(struct move *m)
 		return;
 	/* Durable before the first gate: a later life of this agent finds what it diverts. */
 	m->state = DONOR_STORE;
+	move_timer(m, DSERVER_HOLD_NS / 2);
 	err = record_put(m, RECORD_BEGUN);
 	if (err)
 		donor_cancel(m, err, "the move could not be stored");
+	else
+		owner_void(m->d, &m->conn);
 }
 
-static void donor_release(struct move *m)
+/* The connection is released when the move is stored and no backup can resume it any more. */
+void donor_proceed(struct move *m)
 {
 	struct dserver *d = m->d;
 	int err;
 
+	if (m->state != DONOR_STORE || m->syncing || !owner_may_move(d, &m->conn))
+		return;
 	m->state = DONOR_RELEASE;
 	move_timer(m, DSERVER_PREPARE_NS);
 	err = OPS(d, release, &m->tx, &m->conn, &m->peer);
@@ -140,7 +147,7 @@ void donor_stored(struct move *m, int err)
 	if (err)
 		donor_cancel(m, err, "the move could not be stored");
 	else
-		donor_release(m);
+		donor_proceed(m);
 }
 
 /* Gates first: repair mode stops neither reception nor retransmission. */
@@ -303,6 +310,9 @@ void donor_timer(struct move *m)
 	switch (m->state) {
 	case DONOR_PREPARE:
 		donor_cancel(m, -ETIMEDOUT, "the acceptor did not respond");
+		break;
+	case DONOR_STORE:
+		donor_cancel(m, -ETIMEDOUT, "the disk or the connection's backup did not respond");
 		break;
 	case DONOR_RELEASE:
 		donor_cancel(m, -ETIMEDOUT, "the application did not release the connection");

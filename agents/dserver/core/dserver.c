@@ -12,7 +12,7 @@ struct dserver *dserver_init(const struct dserver_config *c)
 	xassert(strlen(c->name) && strlen(c->name) <= GROUP_NAME_MAX);
 	d->c = *c;
 	d->boot = env_random(c->env) | 1;
-	d->heard_ns = env_now(c->env);
+	d->heard_ns = d->watched_ns = env_now(c->env);
 	moves_init(d);
 	d->vip = arena_alloc(c->arena, DSERVER_VIP_MAX * sizeof(*d->vip));
 	for (uint32_t i = 0; i < DSERVER_VIP_MAX; i++)
@@ -23,6 +23,7 @@ struct dserver *dserver_init(const struct dserver_config *c)
 	d->msg = arena_alloc(c->arena, MSG_BUF_LEN);
 	d->scratch = arena_alloc(c->arena, WIRE_DS_RECORD_MAX);
 	copies_init(d);
+	notify_init(d);
 	pool_init(&d->bufs, c->arena, sizeof(struct move_buf), DSERVER_STATE_MAX);
 	return d;
 }

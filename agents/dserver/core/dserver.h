@@ -50,6 +50,13 @@
 #define DSERVER_COPY_BYTES (48UL << 20)
 /* Connections of a member that died that a keeper takes over at the same time. */
 #define DSERVER_RESCUE_MAX 64
+/* Connections that a member reports to the contact node, and that the contact node stores. */
+#define DSERVER_REPORT_MAX 16384
+#define DSERVER_NOTIFY_MAX 65536
+/* Unanswered probes of a host after which backups take over its connections. */
+#define DSERVER_PROBES	   4
+/* Default interval of these probes. */
+#define DSERVER_PROBE_NS   (75 * ENV_MS)
 
 /* How long a donor waits for ds-ready, and for the application to let go. */
 #define DSERVER_PREPARE_NS  (3 * ENV_SEC)
@@ -195,6 +202,8 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  * @remake: freeze the revived socket of @tx and make it anew, without @missing bytes
  *	of the client; its record is appended
  * @rescue: as @park, for the socket of @remake
+ * @notify: make the client of a connection send a segment, which is reset unless some
+ *	member has the connection
  */
 struct dserver_ops {
 	int (*gate_set)(void *ctx, const struct dserver_conn *conn, enum dserver_gate in, bool pass,
@@ -233,6 +242,7 @@ struct dserver_ops {
 		      struct dserver_why *why);
 	int (*rescue)(void *ctx, const struct xos_id *tx, const struct dserver_conn *conn,
 		      const struct xos_addr *peer, struct bytes app, uint32_t missing);
+	void (*notify)(void *ctx, const struct dserver_conn *conn);
 };
 
 /**
@@ -244,6 +254,8 @@ struct dserver_ops {
  * @arena: memory; dserver_init() takes DSERVER_ARENA_LEN bytes
  * @name: name of this node in groups, at most GROUP_NAME_MAX bytes
  * @self: where this agent listens; the address is the care-of address
+ * @probe_ns: interval at which a contact node probes its members' hosts while connections
+ *	are copied; 0: backups take over only from members that are declared failed
  */
 struct dserver_config {
 	struct env *env;
@@ -253,6 +265,7 @@ struct dserver_config {
 	struct arena *arena;
 	const char *name;
 	struct xos_addr self;
+	uint64_t probe_ns;
 };
 
 /**
@@ -275,6 +288,9 @@ struct dserver_config {
  * @pause: for how long packets were held in each move to this node
  * @isolated: times that this contact node or standby heard no other node and no router
  * @unhealthy: (contact node) times that a member's server was found to be down
+ * @failovers: (contact node) times that backups took over before a member was declared failed
+ * @retained: connections that this member kept after such a failover
+ * @notified: segments sent to clients of failed members
  */
 struct dserver_stats {
 	uint64_t moves_out;
@@ -295,6 +311,9 @@ struct dserver_stats {
 	struct histogram pause;
 	uint64_t isolated;
 	uint64_t unhealthy;
+	uint64_t failovers;
+	uint64_t retained;
+	uint64_t notified;
 };
 
 /**
@@ -332,7 +351,7 @@ struct dserver_move_info {
 struct dserver;
 
 /* Bytes that dserver_init() takes from the arena, at most. */
-#define DSERVER_ARENA_LEN (86UL << 20)
+#define DSERVER_ARENA_LEN (91UL << 20)
 
 /**
  * dserver_init() - a core without vips
@@ -482,7 +501,7 @@ const struct dserver_drain *dserver_drain(const struct dserver *d, const struct 
  * is gone, copy again; and -ESTALE: the connection lives elsewhere, and nothing of it gets out of here.
  *
  * Return: 0; -ESTALE; -ENOENT for an unknown vip; -EHOSTDOWN when nobody can keep it;
- * -ENOSPC.
+ * -EBUSY while the connection is about to move; -ENOSPC.
  */
 int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t number,
 		 struct bytes record, struct bytes app, const struct dserver_kept *last);
@@ -493,6 +512,16 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
  * @conn: the connection
  */
 void dserver_uncopy(struct dserver *d, const struct dserver_conn *conn);
+
+/**
+ * dserver_abandon() - the program of a copied connection has died
+ * @d: core
+ * @conn: the connection; the caller still has its socket
+ *
+ * Return: true if its backup will take over. No packet of the connection leaves this node
+ * any more, and the caller closes the socket silently. Otherwise the copy is void.
+ */
+bool dserver_abandon(struct dserver *d, const struct dserver_conn *conn);
 
 /**
  * dserver_copies() - copies that this node keeps for others

@@ -36,6 +36,24 @@ struct group_health {
 };
 
 /**
+ * struct group_probes - what the fast failure detector knows of a member
+ * @answers: its host has answered a probe, so that silence means something
+ * @unanswered: probes since it was last heard
+ * @fired: its epoch has been raised because of this silence
+ * @raised: its epoch has risen in the change of the group that is being applied
+ * @retain_epoch: it may keep unclaimed connections of this epoch and later ones ...
+ * @retain_until_ns: ... until then
+ */
+struct group_probes {
+	bool answers;
+	uint32_t unanswered;
+	bool fired;
+	bool raised;
+	uint32_t retain_epoch;
+	uint64_t retain_until_ns;
+};
+
+/**
  * struct group_member - a member
  * @number: its number in the kernel's tables, never given away again
  * @name: not terminated
@@ -51,7 +69,7 @@ struct group_health {
  * @life: enum wire_ds_member_life; the contact node's word
  * @heard_ns: (contact node) when its agent was heard last; not part of the group
  * @host_ns: (contact node) when its host was heard last; not part of the group
- * @epoch: how often it was given up
+ * @epoch: how often backups were allowed to take over its connections
  * @copies: (contact node) copies that it keeps for others; not part of the group
  * @since: version in which it was last found alive, and given clients: it may lack copies made before
  * @boot: life of its agent, 0 when not known
@@ -59,6 +77,7 @@ struct group_health {
  * @unhealthy: its server is down, as the contact node judges
  * @reported: (contact node) @health has been received; not part of the group
  * @health: (contact node) its last report; not part of the group
+ * @probes: (contact node) state of the fast failure detector; not part of the group
  */
 struct group_member {
 	uint32_t number;
@@ -83,6 +102,7 @@ struct group_member {
 	bool unhealthy;
 	bool reported;
 	struct group_health health;
+	struct group_probes probes;
 };
 
 /**
@@ -135,6 +155,12 @@ const struct group_member *group_find_number(const struct group *g, uint32_t num
 static inline bool group_gets_clients(const struct group_member *m)
 {
 	return m->weight && m->state == WIRE_DS_MEMBER_STATE_ACTIVE;
+}
+
+/* May it be a backup? When it becomes one again, its @since rises. */
+static inline bool group_can_keep(const struct group_member *m)
+{
+	return group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE && !m->unhealthy;
 }
 
 /**

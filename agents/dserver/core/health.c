@@ -90,6 +90,8 @@ bool health_judge(struct vip *v)
 		m->unhealthy = !m->unhealthy;
 		changed = true;
 		v->group.version++;
+		if (!m->unhealthy)
+			m->since = v->group.version;
 		v->d->stats.unhealthy += m->unhealthy;
 		env_log(v->d->c.env, ENV_WARN, ENV_SUB_DSERVER, "member %.*s %s", (int)m->name_len,
 			m->name,

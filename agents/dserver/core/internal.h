@@ -57,6 +57,12 @@ static inline bool move_outgoing(enum move_state s)
 	return s >= DONOR_PREPARE && s <= DONOR_GONE;
 }
 
+/* Will a move in this state remove the connection's gate when it ends? */
+static inline bool move_owns_gate(enum move_state s)
+{
+	return s != DONOR_PREPARE && s != DONOR_STORE;
+}
+
 /**
  * struct move_buf - what an acceptor keeps until the connection thaws
  * @record: encoded ds-tcp
@@ -214,6 +220,13 @@ struct front {
  * @watched_ns: (contact node) when the last one was
  * @isolated_ns: since when this node has been isolated; 0 if it is not
  * @health: of this node's servers
+ * @probe: (contact node) next round of the fast failure detector
+ * @beat: sends a heartbeat ahead of time
+ * @told_copies: the last heartbeat reported copies
+ * @abandoned: a program has died, and the contact node has not raised the epoch yet
+ * @abandoned_epoch: the epoch in which it died
+ * @report_ns: when this member next reports its connections
+ * @reported: connections in the last report
  */
 struct vip {
 	struct dserver *d;
@@ -229,6 +242,13 @@ struct vip {
 	uint64_t watched_ns;
 	uint64_t isolated_ns;
 	struct group_health health;
+	struct env_timer probe;
+	struct env_timer beat;
+	bool told_copies;
+	bool abandoned;
+	uint32_t abandoned_epoch;
+	uint64_t report_ns;
+	uint32_t reported;
 };
 
 /* Copies lie in pieces of this size. */
@@ -236,7 +256,9 @@ struct vip {
 #define COPY_PIECES    (DSERVER_COPY_BYTES / sizeof(struct copy_piece))
 #define COPY_BUCKETS   4096
 /* Claims that a contact node remembers, so that no connection gets two owners. */
-#define CLAIMS_MAX     16384
+#define CLAIMS_MAX     32768
+/* A claim is remembered at least this long; an owner may retain connections for half of it. */
+#define CLAIM_KEPT_NS  (60 * ENV_SEC)
 
 /* A piece of a copy. */
 struct copy_piece {
@@ -267,6 +289,15 @@ enum copy_state {
 };
 
 /**
+ * enum own_step - what the owner of a copied connection waits for
+ * @OWN_COPYING: nothing
+ * @OWN_VOIDING: the connection is to move; the keeper must confirm that its copy is void
+ * @OWN_VOID: no copy is valid; the move may proceed
+ * @OWN_RETAINING: the owner's epoch has risen; the contact node must grant it the connection
+ */
+enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
+
+/**
  * struct copy - what is needed to go on with a connection elsewhere
  * @d: core
  * @node: in its bucket
@@ -282,6 +313,10 @@ enum copy_state {
  * @number: of the program
  * @waits: (own) the program has not been told yet
  * @given: (own) void, as the connection is to move. Should it stay, its next copy counts for no less
+ * @step: (own) what must happen before the next copy
+ * @stored: (own) the present keeper has confirmed a copy
+ * @unconfirming: (own) the keeper is of a release that does not confirm ds-uncopy
+ * @void_number: (own) of the ds-uncopy that waits for confirmation
  * @heard_ns: (kept) when it came
  * @boot: (kept) life of the owner's agent then
  * @data: (kept) record, then state of the application
@@ -306,6 +341,10 @@ struct copy {
 	uint64_t number;
 	bool waits;
 	bool given;
+	enum own_step step;
+	bool stored;
+	bool unconfirming;
+	uint64_t void_number;
 	uint64_t heard_ns;
 	uint64_t boot;
 	struct copy_piece *data;
@@ -319,11 +358,27 @@ struct copy {
 /**
  * struct claim - a connection that the contact node has given to a keeper
  * @hash: of the connection and the owner's epoch
- * @member: number of the keeper
+ * @member: number of the keeper, or of the owner that retains it
+ * @at_ns: when it was granted
  */
 struct claim {
 	uint64_t hash;
 	uint32_t member;
+	uint64_t at_ns;
+};
+
+/**
+ * struct reported - a connection that a member has reported to this contact node
+ * @conn: the connection
+ * @left: notifications that its client is still to get; 0 while the member lives
+ * @member: number of the member
+ * @due_ns: time of the next notification
+ */
+struct reported {
+	struct dserver_conn conn;
+	uint16_t left;
+	uint32_t member;
+	uint64_t due_ns;
 };
 
 #define MSG_BUF_LEN (WIRE_DS_STATE_SIZE_MAX)
@@ -368,7 +423,11 @@ struct claim {
  * @piece: memory for pieces of copies
  * @pieces_top: pieces that were ever used
  * @pieces_free: of these those that are free
- * @claim: (contact node) CLAIMS_MAX claims, each at the place that its hash says
+ * @claim: (contact node) CLAIMS_MAX claims, each near the place that its hash says
+ * @reported: (contact node) DSERVER_NOTIFY_MAX connections of members
+ * @reported_n: how many
+ * @notify: next round of notifications
+ * @watched_ns: when this agent last looked for silent peers
  */
 struct dserver {
 	struct dserver_config c;
@@ -398,6 +457,10 @@ struct dserver {
 	uint32_t pieces_top;
 	struct copy_piece *pieces_free;
 	struct claim *claim;
+	struct reported *reported;
+	uint32_t reported_n;
+	struct env_timer notify;
+	uint64_t watched_ns;
 };
 
 #define OPS(d, op, ...) ((d)->c.ops->op((d)->c.ops_ctx, ##__VA_ARGS__))
@@ -436,6 +499,7 @@ void record_group_get(struct vip *v);
 int vip_changed(struct vip *v);
 void vip_apply(struct vip *v);
 void vip_report(struct vip *v);
+void vip_report_soon(struct vip *v);
 
 /* standby.c */
 void front_init(struct vip *v, const struct xos_addr *contact, const struct xos_addr *standby);
@@ -457,7 +521,8 @@ void front_clients(struct vip *v, const struct xos_addr *from, const struct wire
 bool front_steps_down(struct vip *v, uint64_t version);
 
 /* reach.c */
-void reach_probe_routers(struct dserver *d);
+void reach_look(struct dserver *d);
+uint32_t reach_witnesses(const struct vip *v);
 bool reach_isolated(struct vip *v);
 void reach_contact_silent(struct vip *v, const struct xos_addr *contact);
 bool reach_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
@@ -471,6 +536,27 @@ bool health_judge(struct vip *v);
 void watch_group_changed(struct vip *v);
 void watch_stop(struct vip *v);
 bool watch_heard(struct vip *v, struct group_member *m);
+void watch_set(struct vip *v, struct group_member *m, uint32_t life);
+
+/* failover.c */
+void failover_watch(struct vip *v);
+void failover_heard(struct group_member *m);
+bool failover_requested(struct vip *v, struct group_member *m, uint32_t epoch);
+
+/* notify.c */
+void notify_init(struct dserver *d);
+void notify_report(struct vip *v);
+void notify_member_down(struct vip *v, const struct group_member *m);
+bool notify_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
+
+/* owner.c */
+void owner_void(struct dserver *d, const struct dserver_conn *conn);
+bool owner_may_move(struct dserver *d, const struct dserver_conn *conn);
+void owner_voided(struct copy *c, uint64_t number);
+void owner_stays(struct dserver *d, const struct dserver_conn *conn);
+void owner_retain(struct copy *c);
+void owner_retained(struct copy *c, uint32_t error);
+void owner_retry(struct copy *c);
 
 /* copy.c */
 void copies_init(struct dserver *d);
@@ -482,6 +568,10 @@ struct copy *copy_new(struct dserver *d, const struct dserver_conn *conn, enum c
 void copy_unfence(struct dserver *d, const struct dserver_conn *conn);
 uint32_t copy_next_term(struct dserver *d, const struct dserver_conn *conn);
 void copy_free(struct copy *c);
+void copy_again(struct copy *c);
+int copy_silence(struct copy *c);
+void copy_fence(struct copy *c);
+void copy_arrived(struct move *m);
 int copy_store(struct copy *c, struct bytes record, struct bytes app);
 void copy_load(const struct copy *c, struct bytes *record, struct bytes *app);
 void copy_timer(struct copy *c, uint64_t delay_ns);
@@ -513,6 +603,8 @@ void donor_reoffered(struct move *m);
 void donor_released(struct move *m, int err, struct bytes app);
 bool donor_asked(struct dserver *d, const struct dserver_conn *conn);
 void donor_ready(struct move *m);
+void donor_cancel(struct move *m, int err, const char *text);
+void donor_proceed(struct move *m);
 void donor_committed(struct move *m);
 void donor_abort(struct move *m, uint32_t error, struct bytes text);
 void donor_finish(struct move *m);

@@ -11,7 +11,7 @@
 /* TCP's retransmission timeout grows during an outage to about its length, at most to this. */
 #define BACKOFF_MAX_NS	 (120 * ENV_SEC)
 
-void reach_probe_routers(struct dserver *d)
+static void probe_routers(struct dserver *d)
 {
 	uint64_t now = env_now(d->c.env), since = now - d->router_asked_ns;
 	bool urgent = now - d->heard_ns >= DSERVER_SUSPECT_NS / 2;
@@ -23,8 +23,21 @@ void reach_probe_routers(struct dserver *d)
 	OPS(d, probe, NULL);
 }
 
+/*
+ * Called by each vip that judges other nodes, every DSERVER_BEAT_NS. Time in which the agent did
+ * not run does not count as silence; it is excused once, however many vips there are.
+ */
+void reach_look(struct dserver *d)
+{
+	uint64_t now = env_now(d->c.env);
+
+	d->heard_ns = suspect_excuse(d->heard_ns,
+				     suspect_overslept(&d->watched_ns, DSERVER_BEAT_NS, now), now);
+	probe_routers(d);
+}
+
 /* The number of others that this node should hear. */
-static uint32_t witnesses(const struct vip *v)
+uint32_t reach_witnesses(const struct vip *v)
 {
 	uint32_t n = v->d->router_known;
 
@@ -41,7 +54,7 @@ bool reach_isolated(struct vip *v)
 {
 	struct dserver *d = v->d;
 	uint64_t now = env_now(d->c.env), outage;
-	bool isolated = now - d->heard_ns >= DSERVER_SUSPECT_NS && witnesses(v) >= 2 &&
+	bool isolated = now - d->heard_ns >= DSERVER_SUSPECT_NS && reach_witnesses(v) >= 2 &&
 			!MUTANT(dserver_isolation_ignored);
 
 	if (isolated && !v->isolated_ns) {

@@ -42,7 +42,7 @@ static void rescue_clear(struct copy *c)
 		OPS(c->d, gate_set, &c->conn, DSERVER_DROP, false, 0);
 	if (c->state == COPY_ASK || c->state == COPY_HAND)
 		OPS(c->d, drop, &c->tx);
-	if (c->state != COPY_ORPHAN && !m)
+	if (c->state != COPY_ORPHAN && (!m || !move_owns_gate(m->state)))
 		OPS(c->d, gate_del, &c->conn);
 }
 
@@ -159,6 +159,10 @@ void rescue_claimed(struct copy *c, uint32_t error)
 
 	if (c->state != COPY_CLAIM)
 		return;
+	if (error == EALREADY) {
+		rescue_overtaken(c);
+		return;
+	}
 	if (error) {
 		rescue_fail(c, "the contact node refuses it");
 		return;

@@ -242,8 +242,7 @@ static void front_fire(void *ctx)
 	f->heard_ns = suspect_excuse(f->heard_ns, late, now);
 	if (v->group.self_contact)
 		return;
-	v->d->heard_ns = suspect_excuse(v->d->heard_ns, late, now);
-	reach_probe_routers(v->d);
+	reach_look(v->d);
 	if (now - f->heard_ns >= DSERVER_SUSPECT_NS / 2)
 		reach_contact_silent(v, other(v));
 	else

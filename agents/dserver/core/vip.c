@@ -76,11 +76,14 @@ static void ask(struct vip *v, const struct xos_addr *contact)
 		.has_copies = v->d->copies_kept != 0,
 		.boot = v->d->boot,
 		.has_boot = true,
+		.abandoned = v->abandoned_epoch,
+		.has_abandoned = v->abandoned,
 	};
 
 	/* A contact node that waits for news of its standby has nobody to ask. */
 	if (xos_addr_eq(contact, &v->d->c.self))
 		return;
+	v->told_copies = j.has_copies;
 	health_write(v, &j, listening, served);
 	if (!wire_ds_join_encode(&j, &out))
 		env_send(v->d->c.env, contact, ENV_STREAM, buf_bytes(&out));
@@ -92,6 +95,27 @@ void vip_report(struct vip *v)
 	ask(v, &v->group.contact);
 }
 
+static void beat_fire(void *ctx)
+{
+	struct vip *v = ctx;
+	struct group_member *self =
+		(struct group_member *)group_find_addr(&v->group, &v->d->c.self);
+
+	if (!v->group.self_contact) {
+		vip_report(v);
+		return;
+	}
+	failover_watch(v);
+	if (self && v->abandoned && failover_requested(v, self, v->abandoned_epoch))
+		vip_changed(v);
+}
+
+/* As vip_report(), once for all changes of this turn of the event loop; also at a contact node. */
+void vip_report_soon(struct vip *v)
+{
+	env_timer_set(v->d->c.env, &v->beat, 0);
+}
+
 static void vip_fire(void *ctx)
 {
 	struct vip *v = ctx;
@@ -101,6 +125,7 @@ static void vip_fire(void *ctx)
 		front_again(v);
 	} else {
 		ask(v, &v->group.contact);
+		notify_report(v);
 	}
 	env_timer_set(v->d->c.env, &v->timer,
 		      v->group.self_contact ? GROUP_TELL_NS : DSERVER_BEAT_NS);
@@ -146,6 +171,7 @@ int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct 
 	v->d = d;
 	v->used = true;
 	v->timer = (struct env_timer){ .fire = vip_fire, .ctx = v };
+	v->beat = (struct env_timer){ .fire = beat_fire, .ctx = v };
 	v->group.vip = *vip;
 	v->group.contact = *contact;
 	v->group.next_number = 1;
@@ -172,6 +198,7 @@ int dserver_vip_del(struct dserver *d, const struct xos_addr *vip)
 			return -EBUSY;
 	}
 	env_timer_cancel(d->c.env, &v->timer);
+	env_timer_cancel(d->c.env, &v->beat);
 	env_timer_cancel(d->c.env, &v->drain.timer);
 	front_stop(v);
 	watch_stop(v);
@@ -264,6 +291,8 @@ static void recv_join(struct dserver *d, const struct env_peer *from, const stru
 	if (!j->standby) {
 		changed = member_says(v, m, j);
 		changed |= health_read(v, m, j);
+		changed |= j->has_abandoned && failover_requested(v, m, j->abandoned);
+		failover_watch(v);
 	} else if (front_is_peer(v, &from->addr)) {
 		front_asked(v, j);
 	}
@@ -370,7 +399,7 @@ static bool recv_vip(struct dserver *d, const struct env_peer *from, const struc
 		recv_repoint(d, from, &repoint);
 		return true;
 	default:
-		return reach_recv(d, from, h) || copies_recv(d, from, h);
+		return reach_recv(d, from, h) || notify_recv(d, from, h) || copies_recv(d, from, h);
 	}
 }
 

@@ -3,7 +3,8 @@
  * The contact node watches the members. Two thresholds: a member whose agent is
  * silent gets no new clients, which costs nothing when that was a mistake. One
  * whose host is silent too, and for longer, is given nothing any more: its clients
- * are steered to others, whose TCP resets what it does not know.
+ * are steered to others, whose TCP resets what it does not know. This is the
+ * conservative failure detector; failover.c has the fast one.
  */
 #include "internal.h"
 
@@ -14,7 +15,7 @@ static struct group_member *watch_member(struct vip *v, uint32_t i)
 	return xos_addr_eq(&m->addr, &v->d->c.self) ? NULL : m;
 }
 
-static void watch_set(struct vip *v, struct group_member *m, uint32_t life)
+void watch_set(struct vip *v, struct group_member *m, uint32_t life)
 {
 	static const char *const text[] = {
 		[WIRE_DS_MEMBER_LIFE_ALIVE] = "is back",
@@ -30,6 +31,9 @@ static void watch_set(struct vip *v, struct group_member *m, uint32_t life)
 	if (life == WIRE_DS_MEMBER_LIFE_FAILED) {
 		m->epoch++;
 		m->grace_ns = claims_expected(v, m) ? env_now(d->c.env) + DSERVER_GRACE_NS : 0;
+		m->probes.retain_until_ns = 0;
+		if (!m->grace_ns)
+			notify_member_down(v, m);
 	}
 	d->stats.suspected += life == WIRE_DS_MEMBER_LIFE_SUSPECTED;
 	d->stats.failed += life == WIRE_DS_MEMBER_LIFE_FAILED;
@@ -59,9 +63,11 @@ static bool watch_judge(struct vip *v, struct group_member *m, uint64_t now)
 	if (m->grace_ns && now >= m->grace_ns) {
 		m->grace_ns = 0;
 		OPS(v->d, group_changed, &v->group);
+		if (m->life == WIRE_DS_MEMBER_LIFE_FAILED)
+			notify_member_down(v, m);
 	}
 
-	if (now - m->heard_ns > DSERVER_SUSPECT_NS / 2)
+	if (now - m->heard_ns > DSERVER_SUSPECT_NS / 2 || (v->d->c.probe_ns && !m->probes.answers))
 		OPS(v->d, probe, &m->addr);
 	/* Only its agent's own word brings a member back. */
 	if (life == m->life || life == WIRE_DS_MEMBER_LIFE_ALIVE)
@@ -83,8 +89,8 @@ static void watch_fire(void *ctx)
 		return;
 	env_timer_set(v->d->c.env, &v->watch, DSERVER_BEAT_NS);
 	late = suspect_overslept(&v->watched_ns, DSERVER_BEAT_NS, now);
-	v->d->heard_ns = suspect_excuse(v->d->heard_ns, late, now);
-	reach_probe_routers(v->d);
+	reach_look(v->d);
+	failover_watch(v);
 	isolated = reach_isolated(v);
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		struct group_member *m = watch_member(v, i);
@@ -110,6 +116,7 @@ static void watch_fire(void *ctx)
 void watch_stop(struct vip *v)
 {
 	env_timer_cancel(v->d->c.env, &v->watch);
+	env_timer_cancel(v->d->c.env, &v->probe);
 }
 
 /* This node is the contact node, or is not any more. */
@@ -119,12 +126,16 @@ void watch_group_changed(struct vip *v)
 		watch_stop(v);
 		return;
 	}
+	for (uint32_t i = 0; i < v->group.n; i++)
+		v->group.member[i].probes.raised = false;
 	if (env_timer_armed(&v->watch))
 		return;
 	v->watch = (struct env_timer){ .fire = watch_fire, .ctx = v };
 	v->watched_ns = env_now(v->d->c.env);
-	for (uint32_t i = 0; i < v->group.n; i++)
+	for (uint32_t i = 0; i < v->group.n; i++) {
 		v->group.member[i].heard_ns = 0;
+		v->group.member[i].probes = (struct group_probes){ .answers = false };
+	}
 	env_timer_set(v->d->c.env, &v->watch, DSERVER_BEAT_NS);
 }
 
@@ -132,6 +143,7 @@ void watch_group_changed(struct vip *v)
 bool watch_heard(struct vip *v, struct group_member *m)
 {
 	m->heard_ns = m->host_ns = env_now(v->d->c.env);
+	failover_heard(m);
 	if (m->life == WIRE_DS_MEMBER_LIFE_ALIVE || MUTANT(dserver_never_back))
 		return false;
 	watch_set(v, m, WIRE_DS_MEMBER_LIFE_ALIVE);
@@ -146,8 +158,13 @@ void dserver_host_answers(struct dserver *d, const uint8_t *ip)
 		struct vip *v = &d->vip[i];
 
 		for (uint32_t j = 0; v->used && j < v->group.n; j++) {
-			if (!memcmp(v->group.member[j].addr.ip, ip, sizeof(v->group.vip.ip)))
-				v->group.member[j].host_ns = env_now(d->c.env);
+			struct group_member *m = &v->group.member[j];
+
+			if (memcmp(m->addr.ip, ip, sizeof(m->addr.ip)))
+				continue;
+			m->host_ns = env_now(d->c.env);
+			m->probes.answers = true;
+			failover_heard(m);
 		}
 	}
 }

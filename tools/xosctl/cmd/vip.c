@@ -94,6 +94,12 @@ static int agent_item(void *ctx, uint16_t type, struct bytes msg)
 			print_uint(PRINT_ANY, "isolated", "  isolated %s", m.isolated);
 		if (m.has_unhealthy)
 			print_uint(PRINT_ANY, "unhealthy", "  unhealthy %s", m.unhealthy);
+		if (m.has_failovers)
+			print_uint(PRINT_ANY, "failovers", "  failovers %s", m.failovers);
+		if (m.has_retained)
+			print_uint(PRINT_ANY, "retained", "  retained %s", m.retained);
+		if (m.has_notified)
+			print_uint(PRINT_ANY, "notified", "  notified %s", m.notified);
 	}
 	if (m.has_optimised) {
 		print_break();

@@ -258,12 +258,19 @@ static const struct wire_field ds_join_fields[] = {
 		.offset = offsetof(struct wire_ds_join, failing),
 		.has = WIRE_HAS_NONE,
 	},
+	[13] = {
+		.name = "abandoned",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_join, abandoned),
+		.has = offsetof(struct wire_ds_join, has_abandoned),
+	},
 };
 
 const struct wire_set wire_ds_join_set = {
 	.name = "ds-join",
 	.fields = ds_join_fields,
-	.n = 13,
+	.n = 14,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_join),
 };
@@ -1190,12 +1197,24 @@ static const struct wire_field ds_copied_fields[] = {
 		.offset = offsetof(struct wire_ds_copied, term),
 		.has = offsetof(struct wire_ds_copied, has_term),
 	},
+	[6] = {
+		.name = "confirms",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_copied, confirms),
+		.has = WIRE_HAS_NONE,
+	},
+	[7] = {
+		.name = "voided",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_copied, voided),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ds_copied_set = {
 	.name = "ds-copied",
 	.fields = ds_copied_fields,
-	.n = 6,
+	.n = 8,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ds_copied),
 };
@@ -1222,12 +1241,26 @@ static const struct wire_field ds_uncopy_fields[] = {
 		.offset = offsetof(struct wire_ds_uncopy, client),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "number",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_uncopy, number),
+		.has = offsetof(struct wire_ds_uncopy, has_number),
+	},
+	[4] = {
+		.name = "epoch",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_uncopy, epoch),
+		.has = offsetof(struct wire_ds_uncopy, has_epoch),
+	},
 };
 
 const struct wire_set wire_ds_uncopy_set = {
 	.name = "ds-uncopy",
 	.fields = ds_uncopy_fields,
-	.n = 3,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_uncopy),
 };
@@ -1278,12 +1311,18 @@ static const struct wire_field ds_claim_fields[] = {
 		.offset = offsetof(struct wire_ds_claim, version),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "retain",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_claim, retain),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ds_claim_set = {
 	.name = "ds-claim",
 	.fields = ds_claim_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_ds_claim),
 };
@@ -1317,12 +1356,19 @@ static const struct wire_field ds_claimed_fields[] = {
 		.offset = offsetof(struct wire_ds_claimed, error),
 		.has = offsetof(struct wire_ds_claimed, has_error),
 	},
+	[4] = {
+		.name = "retained",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_claimed, retained),
+		.has = offsetof(struct wire_ds_claimed, has_retained),
+	},
 };
 
 const struct wire_set wire_ds_claimed_set = {
 	.name = "ds-claimed",
 	.fields = ds_claimed_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_claimed),
 };
@@ -1367,6 +1413,40 @@ const struct wire_set wire_ds_alive_set = {
 	.n = 2,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_ds_alive),
+};
+
+static const struct wire_field ds_conns_fields[] = {
+	[0] = {
+		.name = "vip",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ds_conns, vip),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "first",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_conns, first),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "clients",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_ds_client_set,
+		.offset = offsetof(struct wire_ds_conns, clients),
+		.has = WIRE_HAS_NONE,
+		.count_max = 128,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_ds_conns_set = {
+	.name = "ds-conns",
+	.fields = ds_conns_fields,
+	.n = 3,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ds_conns),
 };
 
 const struct wire_msg wire_ds_join_msg = {
@@ -1542,4 +1622,11 @@ const struct wire_msg wire_ds_alive_msg = {
 	.doc = "Answer to ds-probe",
 	.set = &wire_ds_alive_set,
 	.type = WIRE_DS_ALIVE,
+};
+
+const struct wire_msg wire_ds_conns_msg = {
+	.name = "ds-conns",
+	.doc = "Member to contact node, periodically",
+	.set = &wire_ds_conns_set,
+	.type = WIRE_DS_CONNS,
 };

@@ -95,8 +95,8 @@ const char *wire_ds_member_life_name(uint64_t value);
  * @state: What it is given (enum wire_ds_member_state)
  * @contact: It is the contact node
  * @life: What the contact node hears of it; alive when absent (enum wire_ds_member_life)
- * @epoch: How often it was given up; what it had under an earlier one is not its own any
- *   more
+ * @epoch: Rises when backups may take over its connections; it keeps a copied connection
+ *   only after a ds-claim
  * @since: Version of the group since which it can keep copies; it may have missed earlier
  *   ones
  * @boot: As in ds-join
@@ -233,6 +233,8 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @served: Ports of the vip on which it has accepted connections, two bytes each (at most
  *   32 bytes)
  * @failing: A configured health check fails
+ * @abandoned: A program of the member has died; the backups are to take over the
+ *   connections of this epoch
  * @has_left: is @left there?
  * @has_copies: is @copies there?
  * @has_moved: is @moved there?
@@ -240,6 +242,7 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @has_boot: is @boot there?
  * @has_listening: is @listening there?
  * @has_served: is @served there?
+ * @has_abandoned: is @abandoned there?
  */
 struct wire_ds_join {
 	struct xos_addr vip;
@@ -255,6 +258,7 @@ struct wire_ds_join {
 	struct bytes listening;
 	struct bytes served;
 	bool failing;
+	uint32_t abandoned;
 	bool has_left;
 	bool has_copies;
 	bool has_moved;
@@ -262,6 +266,7 @@ struct wire_ds_join {
 	bool has_boot;
 	bool has_listening;
 	bool has_served;
+	bool has_abandoned;
 };
 
 extern const struct wire_set wire_ds_join_set;
@@ -669,6 +674,8 @@ extern const struct wire_set wire_ds_copy_set;
  * @number: Of the copy
  * @error: Positive errno; ESTALE when the connection is not the owner's any more
  * @term: As in ds-copy, when it is more than that said: the owner's agent was restarted
+ * @confirms: The keeper answers a ds-uncopy that has a number
+ * @voided: This is such an answer
  * @has_error: is @error there?
  * @has_term: is @term there?
  */
@@ -679,6 +686,8 @@ struct wire_ds_copied {
 	uint64_t number;
 	uint32_t error;
 	uint32_t term;
+	bool confirms;
+	bool voided;
 	bool has_error;
 	bool has_term;
 };
@@ -690,11 +699,20 @@ extern const struct wire_set wire_ds_copied_set;
  * @vip: Vip that the connection belongs to
  * @server: Address and port of the server end
  * @client: Address and port of the client end
+ * @number: Requests a ds-copied with this number, for which a move waits
+ * @epoch: With number: epoch of the owner. A keeper that knows another one does not
+ *   answer
+ * @has_number: is @number there?
+ * @has_epoch: is @epoch there?
  */
 struct wire_ds_uncopy {
 	struct xos_addr vip;
 	struct xos_addr server;
 	struct xos_addr client;
+	uint64_t number;
+	uint32_t epoch;
+	bool has_number;
+	bool has_epoch;
 };
 
 extern const struct wire_set wire_ds_uncopy_set;
@@ -707,6 +725,8 @@ extern const struct wire_set wire_ds_uncopy_set;
  * @owner: Number of the member that was given up
  * @epoch: Epoch of the owner when the copy was made
  * @version: As in ds-copy
+ * @retain: The sender is the owner and wants to keep the connection. The version is 0,
+ *   which earlier releases refuse
  */
 struct wire_ds_claim {
 	struct xos_addr vip;
@@ -715,6 +735,7 @@ struct wire_ds_claim {
 	uint32_t owner;
 	uint32_t epoch;
 	uint64_t version;
+	bool retain;
 };
 
 extern const struct wire_set wire_ds_claim_set;
@@ -725,14 +746,18 @@ extern const struct wire_set wire_ds_claim_set;
  * @server: Address and port of the server end
  * @client: Address and port of the client end
  * @error: Positive errno when it is refused
+ * @retained: In the answer to an owner: the epoch of its claim
  * @has_error: is @error there?
+ * @has_retained: is @retained there?
  */
 struct wire_ds_claimed {
 	struct xos_addr vip;
 	struct xos_addr server;
 	struct xos_addr client;
 	uint32_t error;
+	uint32_t retained;
 	bool has_error;
+	bool has_retained;
 };
 
 extern const struct wire_set wire_ds_claimed_set;
@@ -760,8 +785,24 @@ struct wire_ds_alive {
 
 extern const struct wire_set wire_ds_alive_set;
 
+#define WIRE_DS_CONNS_CLIENTS_COUNT_MAX 128
+
+/**
+ * struct wire_ds_conns - Member to contact node, periodically
+ * @vip: Address and port of the vip
+ * @first: A new list begins and replaces the previous one
+ * @clients: Connections (at most 128 elements)
+ */
+struct wire_ds_conns {
+	struct xos_addr vip;
+	bool first;
+	struct wire_ds_client_list clients;
+};
+
+extern const struct wire_set wire_ds_conns_set;
+
 /* A whole ds-join message is never longer. */
-#define WIRE_DS_JOIN_SIZE_MAX 372
+#define WIRE_DS_JOIN_SIZE_MAX 382
 
 extern const struct wire_msg wire_ds_join_msg;
 
@@ -1558,7 +1599,7 @@ static inline int wire_ds_copy_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole ds-copied message is never longer. */
-#define WIRE_DS_COPIED_SIZE_MAX 122
+#define WIRE_DS_COPIED_SIZE_MAX 134
 
 extern const struct wire_msg wire_ds_copied_msg;
 
@@ -1599,7 +1640,7 @@ static inline int wire_ds_copied_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole ds-uncopy message is never longer. */
-#define WIRE_DS_UNCOPY_SIZE_MAX 88
+#define WIRE_DS_UNCOPY_SIZE_MAX 112
 
 extern const struct wire_msg wire_ds_uncopy_msg;
 
@@ -1640,7 +1681,7 @@ static inline int wire_ds_uncopy_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole ds-claim message is never longer. */
-#define WIRE_DS_CLAIM_SIZE_MAX 122
+#define WIRE_DS_CLAIM_SIZE_MAX 128
 
 extern const struct wire_msg wire_ds_claim_msg;
 
@@ -1681,7 +1722,7 @@ static inline int wire_ds_claim_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole ds-claimed message is never longer. */
-#define WIRE_DS_CLAIMED_SIZE_MAX 98
+#define WIRE_DS_CLAIMED_SIZE_MAX 108
 
 extern const struct wire_msg wire_ds_claimed_msg;
 
@@ -1803,6 +1844,47 @@ static inline int wire_ds_alive_decode(struct bytes in, struct wire_ds_alive *m)
 static inline int wire_ds_alive_body_decode(const struct wire_header *h, struct wire_ds_alive *m)
 {
 	return wire_body_decode(&wire_ds_alive_msg, h, m);
+}
+
+/* A whole ds-conns message is never longer. */
+#define WIRE_DS_CONNS_SIZE_MAX 9006
+
+extern const struct wire_msg wire_ds_conns_msg;
+
+/**
+ * wire_ds_conns_encode() - append a whole message: Member to contact node, periodically
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ds_conns_encode(const struct wire_ds_conns *m, struct buf *out)
+{
+	return wire_encode(&wire_ds_conns_msg, m, out);
+}
+
+/**
+ * wire_ds_conns_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_conns_decode(struct bytes in, struct wire_ds_conns *m)
+{
+	return wire_decode(&wire_ds_conns_msg, in, m);
+}
+
+/**
+ * wire_ds_conns_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_conns_body_decode(const struct wire_header *h, struct wire_ds_conns *m)
+{
+	return wire_body_decode(&wire_ds_conns_msg, h, m);
 }
 
 #endif

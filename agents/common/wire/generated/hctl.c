@@ -242,12 +242,33 @@ static const struct wire_field hctl_status_item_fields[] = {
 		.offset = offsetof(struct wire_hctl_status_item, unhealthy),
 		.has = offsetof(struct wire_hctl_status_item, has_unhealthy),
 	},
+	[29] = {
+		.name = "failovers",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_status_item, failovers),
+		.has = offsetof(struct wire_hctl_status_item, has_failovers),
+	},
+	[30] = {
+		.name = "retained",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_status_item, retained),
+		.has = offsetof(struct wire_hctl_status_item, has_retained),
+	},
+	[31] = {
+		.name = "notified",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_status_item, notified),
+		.has = offsetof(struct wire_hctl_status_item, has_notified),
+	},
 };
 
 const struct wire_set wire_hctl_status_item_set = {
 	.name = "hctl-status-item",
 	.fields = hctl_status_item_fields,
-	.n = 29,
+	.n = 32,
 	.required = 0x7fffULL,
 	.size = sizeof(struct wire_hctl_status_item),
 };

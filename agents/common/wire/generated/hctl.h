@@ -57,6 +57,10 @@ extern const struct wire_set wire_hctl_status_set;
  * @dropped: Messages that were malformed or from strangers
  * @isolated: Times that this contact node or standby heard no other node and no router
  * @unhealthy: Times that this contact node found a member's server to be down
+ * @failovers: Times that this contact node let backups take over before a member was
+ *   declared failed
+ * @retained: Connections that this member kept after such a failover
+ * @notified: Segments sent to clients of failed members so that they notice the failure
  * @has_optimised: is @optimised there?
  * @has_optimised_ever: is @optimised_ever there?
  * @has_unable: is @unable there?
@@ -71,6 +75,9 @@ extern const struct wire_set wire_hctl_status_set;
  * @has_dropped: is @dropped there?
  * @has_isolated: is @isolated there?
  * @has_unhealthy: is @unhealthy there?
+ * @has_failovers: is @failovers there?
+ * @has_retained: is @retained there?
+ * @has_notified: is @notified there?
  */
 struct wire_hctl_status_item {
 	uint32_t seq;
@@ -102,6 +109,9 @@ struct wire_hctl_status_item {
 	uint64_t dropped;
 	uint64_t isolated;
 	uint64_t unhealthy;
+	uint64_t failovers;
+	uint64_t retained;
+	uint64_t notified;
 	bool has_optimised;
 	bool has_optimised_ever;
 	bool has_unable;
@@ -116,6 +126,9 @@ struct wire_hctl_status_item {
 	bool has_dropped;
 	bool has_isolated;
 	bool has_unhealthy;
+	bool has_failovers;
+	bool has_retained;
+	bool has_notified;
 };
 
 extern const struct wire_set wire_hctl_status_item_set;
@@ -301,7 +314,7 @@ static inline int wire_hctl_status_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-status-item message is never longer. */
-#define WIRE_HCTL_STATUS_ITEM_SIZE_MAX 520
+#define WIRE_HCTL_STATUS_ITEM_SIZE_MAX 562
 
 extern const struct wire_msg wire_hctl_status_item_msg;
 

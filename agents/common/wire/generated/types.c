@@ -304,6 +304,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ds_probe_msg;
 	case WIRE_DS_ALIVE:
 		return &wire_ds_alive_msg;
+	case WIRE_DS_CONNS:
+		return &wire_ds_conns_msg;
 	case WIRE_SVC_LISTEN:
 		return &wire_svc_listen_msg;
 	case WIRE_SVC_WELCOME:

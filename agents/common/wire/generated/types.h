@@ -181,6 +181,7 @@
  * @WIRE_DS_PROBE: Standby to member, when the contact node is silent; the member forwards
  *   it to the contact node
  * @WIRE_DS_ALIVE: Answer to ds-probe
+ * @WIRE_DS_CONNS: Member to contact node, periodically
  * @WIRE_SVC_LISTEN: Program to agent
  * @WIRE_SVC_WELCOME: Agent to program
  * @WIRE_SVC_RELEASE: Agent to program
@@ -522,6 +523,7 @@ enum wire_type {
 	WIRE_DS_CLAIMED = 0x0a17,
 	WIRE_DS_PROBE = 0x0a18,
 	WIRE_DS_ALIVE = 0x0a19,
+	WIRE_DS_CONNS = 0x0a1a,
 	WIRE_SVC_LISTEN = 0x0b01,
 	WIRE_SVC_WELCOME = 0x0b02,
 	WIRE_SVC_RELEASE = 0x0b03,

@@ -19,7 +19,7 @@
 
 #define TIMERS	   256
 #define SENT_MAX   512
-#define MESSAGE	   1024
+#define MESSAGE	   4096
 #define START_NS   (1000 * ENV_SEC)
 #define CONNS	   40
 #define PORT	   80
@@ -59,6 +59,12 @@ static struct rig {
 	bool client_replied;
 	bool gated_at_dump;
 	uint32_t steered_to;
+	uint32_t notified;
+	uint64_t probe_ns;
+	/* The member whose epoch say_group() raises is alive again. */
+	bool back;
+	bool no_program;
+	struct xos_id rescue_tx;
 	struct {
 		bool here;
 		enum dserver_gate in;
@@ -198,7 +204,7 @@ static inline int op_conns(void *ctx, const struct xos_addr *v, dserver_conn_fn 
 
 static inline bool op_serves(void *ctx, const struct xos_addr *server)
 {
-	return true;
+	return !rig.no_program;
 }
 
 static inline int op_release(void *ctx, const struct xos_id *tx, const struct dserver_conn *c,
@@ -286,10 +292,17 @@ static inline int op_rescue(void *ctx, const struct xos_id *tx, const struct dse
 			    const struct xos_addr *peer, struct bytes app, uint32_t missing)
 {
 	rig.rescued++;
+	rig.rescue_tx = *tx;
 	return 0;
 }
 
+static inline void op_notify(void *ctx, const struct dserver_conn *c)
+{
+	rig.notified++;
+}
+
 static const struct dserver_ops ops = {
+	.notify = op_notify,
 	.client_set = op_client_set,
 	.restore = op_restore,
 	.park = op_park,
@@ -361,7 +374,8 @@ static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *st
 				    .store = store_mem_store(rig.disk),
 				    .ops = &ops,
 				    .name = "self",
-				    .self = agent(self) };
+				    .self = agent(self),
+				    .probe_ns = rig.probe_ns };
 	struct arena arena;
 
 	store_mem_crash(rig.disk, STORE_MEM_ALL);
@@ -444,8 +458,8 @@ static inline void say_group(uint64_t version, uint32_t vips, uint32_t n, uint32
 			.state = i == rig.self && rig.conns ? WIRE_DS_MEMBER_STATE_DRAINING :
 							      WIRE_DS_MEMBER_STATE_ACTIVE,
 			.contact = i == 0,
-			.life = i + 1 == dead ? WIRE_DS_MEMBER_LIFE_FAILED :
-						WIRE_DS_MEMBER_LIFE_ALIVE,
+			.life = i + 1 == dead && !rig.back ? WIRE_DS_MEMBER_LIFE_FAILED :
+							     WIRE_DS_MEMBER_LIFE_ALIVE,
 			.has_life = true,
 			.epoch = i + 1 == dead,
 			.has_epoch = true,

@@ -10,7 +10,7 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 23
+plan 25
 
 conns=24
 grid_make s1 s2 s3
@@ -39,6 +39,14 @@ load() {
 	wait_until 60 grep -q connected "$XOS_TMP/load"
 }
 
+idle_load() {
+	# shellcheck disable=SC2046,SC2016
+	spawn ip netns exec "$(ns_name cl)" bash -c 'exec "$0" "$@" >"$XOS_TMP/idle" 2>"$XOS_TMP/idle-lost"' \
+		"$XOS_HELPERS/handoff_load" client $vip $port "$conns" 0 1000 $(grid_clients 24)
+	idle_pid=$!
+	wait_until 60 grep -q connected "$XOS_TMP/idle"
+}
+
 # Clients that nobody has seen, one connection each: all are served to the end.
 newcomers() { # the last one of 24
 	# shellcheck disable=SC2046
@@ -52,6 +60,7 @@ accepted() { # member
 }
 
 holds "$conns connections" load
+holds "and as many whose clients only wait" idle_load
 holds "all members have some" test "$(served s1)" -gt 0 -a "$(served s2)" -gt 0 -a "$(served s3)" -gt 0
 
 agent_stop s2 KILL
@@ -75,9 +84,12 @@ lost=$(served s1)
 ns rt ip link set vs1 down
 run_ok "a host dies and is given up" wait_until 30 is_life s1 failed
 is "$(ctl n -j vip agent | jq .failed)" 1 "which is counted"
-all_told() { test "$(wc -l <"$XOS_TMP/lost")" -ge "$lost"; }
+all_told() { test "$(cat "$XOS_TMP"/{,idle-}lost | wc -l)" -ge "$lost"; }
 run_ok "its $lost connections end soon" wait_until 60 all_told
-is "$(grep -c 'Connection reset by peer' "$XOS_TMP/lost")" "$lost" "each by a reset"
+is "$(cat "$XOS_TMP"/{,idle-}lost | grep -c 'Connection reset by peer')" "$lost" "each by a reset"
+run_ok "also those that sent nothing" test -s "$XOS_TMP/idle-lost"
+stop "$idle_pid" KILL
+lost=$(wc -l <"$XOS_TMP/lost")
 run_ok "new clients are served" newcomers 72
 
 ns rt ip link set vs1 up

@@ -15,7 +15,6 @@ contact=n
 handoffd=$XOS_BIN/handoffd
 standby=
 front=
-optimise=no
 
 grid_lan() { # namespace, host part of its address
 	veth "$1" eth0 rt "v$1"
@@ -114,7 +113,6 @@ grid_agent() { # namespace
 		data-dir = $XOS_DATA/handoff-$$/$1
 		run-dir = $XOS_TMP/run/$1
 		user =
-		route-optimisation = $optimise
 		vip = $vip contact $(grid_addr n)${standby:+ standby $(grid_addr "$standby")}
 	CONF
 	case $1 in

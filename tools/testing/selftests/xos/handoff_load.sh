@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 600
+# time-limit: 900
 #
 # Connections of plain clients behind a stateful firewall, under load in both
 # directions, are moved round between the members again and again, over links that

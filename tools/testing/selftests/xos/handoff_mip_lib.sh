@@ -4,7 +4,6 @@
 # For tests of route optimisation: the grid of handoff_lib.sh with a service on each member,
 # and a client at $client with $conns connections.
 
-optimise=yes
 client=2001:db8:c::2
 conns=4
 

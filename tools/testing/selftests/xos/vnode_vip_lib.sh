@@ -6,7 +6,7 @@
 # the kernel module, and with what stands in for it; both have made a grid of s1, s2 and s3.
 
 port=8080
-VNODE_VIP_RESULTS=29
+VNODE_VIP_RESULTS=40
 
 vnode_start() { # namespace
 	mkdir -p "$XOS_DATA/handoff-$$/$1-vnode"
@@ -90,7 +90,8 @@ machine_back() { # namespace
 	grid_agent "$1"
 	wait_until 60 ctl "$1" vip agent || return
 	vnode_start "$1"
-	wait_until 60 grid_serving "$1" && wait_until 60 grid_knows "$1" && wait_until 120 vnode_whole "$1"
+	wait_until 60 grid_serving "$1" && wait_until 60 grid_knows "$1" && wait_until 120 vnode_whole "$1" &&
+		wait_until 60 all_well
 }
 
 # What the gateways of all but $first have counted.
@@ -135,17 +136,59 @@ crash_between_requests() {
 	is "$(ask /counter/add 0 | plain)" "200 yes - 11 4" "and is served there"
 }
 
+# The leader of the virtual node may have died too: repeat the request until its outcome is known.
+session_open() { ctl "$(survivor)" vnode session queue >"$XOS_TMP/session"; }
+put() { # items...
+	local item n=0
+	wait_until 60 session_open || return
+	for item in "$@"; do
+		wait_until 60 ctl "$(survivor)" vnode call queue session "$(cat "$XOS_TMP/session")" $((++n)) put "$item" || return
+	done
+}
+survivor() { printf '%s\n' "${members[@]}" | grep -vxm 1 "$first"; }
+
+# Only the gateway dies. Its machine and its handoffd stay up.
+kill_vnoded() {
+	first=$(owner)
+	before=$(rescued)
+	local pid=service_$first
+	stop "${!pid}" KILL
+}
+vnoded_back() {
+	vnode_start "$first"
+	wait_until 60 grid_serving "$first" && wait_until 120 vnode_whole "$first" && wait_until 60 all_well
+}
+all_well() { ctl n -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+
 # The service waits for an item, and gets it when another machine has the client.
-crash_in_service() {
+crash_in_service() { # what dies, function that kills it
 	echo "whole /queue/take 600000" >&5
 	wait_until 60 taking
-	crash
-	run_ok "a machine dies with a request under way: another one has the client" wait_until 60 owner_is_new
-	ctl "$(owner)" vnode call queue put one >/dev/null
-	ctl "$(owner)" vnode call queue put two >/dev/null
+	"$2"
+	run_ok "$1 dies during a request: another member has the client" wait_until 60 owner_is_new
+	put one two
 	is "$(hear | plain)" "200 yes - one" "who gets the reply"
 	moved_on 0 "and nothing was lost"
-	is "$(ask /queue/size | plain)" "200 yes - 1" "the request took effect once"
+	is "$(ask /queue/take 0 | plain)" "200 yes - two" "the request took effect once"
+}
+
+# The link of a member fails until the fast detector has noticed.
+failed_over() { [ "$(ctl n -j vip agent | jq .failovers)" -gt "$1" ]; }
+one_owner() { [ "$(owner | wc -l)" -eq 1 ]; }
+false_suspicion() {
+	local failovers
+
+	first=$(owner)
+	failovers=$(ctl n -j vip agent | jq .failovers)
+	# Not "link down", which would take the member's addresses away.
+	ns rt ip link set "v$first" nomaster
+	run_ok "a member that is cut off briefly is suspected" wait_until 60 failed_over "$failovers"
+	wait_until 60 owner_is_new
+	ns rt ip link set "v$first" master br0
+	is "$(ask /counter/add 0 | plain)" "200 yes - 11 5" "its client is served all the same"
+	run_ok "the member is back" wait_until 60 all_well
+	run_ok "and one member has the connection" wait_until 60 one_owner
+	is "$(ask /counter/add 0 | plain)" "200 yes - 11 6" "which goes on"
 }
 taking() { ctl "$(owner)" -j vnode show | jq -e '.[] | select(.name == "queue") | .running == 1'; }
 owner_is_new() { owner | grep -qv "$first"; }
@@ -191,8 +234,12 @@ vnode_vip() {
 	holds "a client connects" connect
 	crash_between_requests
 	comes_back
-	crash_in_service
+	false_suspicion
+	crash_in_service "a machine" crash
 	comes_back
+	crash_in_service vnoded kill_vnoded
+	holds "vnoded is back" vnoded_back
+	is "$(ask /queue/size | plain)" "200 yes - 0" "and the client still has its connection"
 	crash_in_reply
 	comes_back
 	crash_in_request

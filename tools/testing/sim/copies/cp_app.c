@@ -333,6 +333,11 @@ static void op_tune(void *ctx, const struct dserver_conn *conn, struct bytes rec
 {
 }
 
+/* Clients here never wait in silence. */
+static void op_notify(void *ctx, const struct dserver_conn *conn)
+{
+}
+
 /* Moves are the other simulation's. */
 const struct dserver_ops cp_ops = {
 	.gate_set = op_gate_set,
@@ -353,4 +358,5 @@ const struct dserver_ops cp_ops = {
 	.where = op_where,
 	.remake = op_remake,
 	.rescue = op_rescue,
+	.notify = op_notify,
 };

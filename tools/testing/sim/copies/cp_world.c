@@ -224,7 +224,8 @@ static void boot(struct cp_node *n)
 				    .store = store_mem_store(n->disk),
 				    .ops = &cp_ops,
 				    .ops_ctx = n,
-				    .self = cp_addr(n->index) };
+				    .self = cp_addr(n->index),
+				    .probe_ns = DSERVER_PROBE_NS };
 	struct arena arena;
 
 	snprintf(n->name, sizeof(n->name), "n%u", n->index);

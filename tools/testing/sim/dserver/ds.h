@@ -72,6 +72,9 @@ struct ds_gate {
  * @kept: where the last copy is
  * @answered: the client of a socket that comes from a copy has said where it is
  * @said: how many segments it had sent
+ * @epoch: of its node, as that knew it when the program last got it or had a copy confirmed
+ * @asked_epoch: the same when the last copy was requested
+ * @replaced_at: number of the last copy before @replaced
  * @replaced: its machine was thought dead, and others may have gone on with it
  */
 struct ds_sock {
@@ -96,6 +99,9 @@ struct ds_sock {
 	struct dserver_kept kept;
 	bool answered;
 	uint32_t said;
+	uint32_t epoch;
+	uint32_t asked_epoch;
+	uint64_t replaced_at;
 	bool replaced;
 };
 
@@ -252,6 +258,8 @@ int ds_park(void *ctx, const struct xos_id *tx, const struct dserver_conn *conn,
 
 /* ds_copy.c: programs that have their connections copied */
 void ds_copy(struct ds_node *n, uint32_t conn);
+uint32_t ds_epoch(const struct ds_node *n, uint32_t of);
+void ds_granted(struct ds_node *contact, uint32_t conn, uint32_t to);
 void ds_uncopy(struct ds_node *n, uint32_t conn);
 void ds_copied(void *ctx, const struct dserver_conn *conn, uint64_t number, int err,
 	       const struct dserver_kept *kept);

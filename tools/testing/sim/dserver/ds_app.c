@@ -287,6 +287,7 @@ static void op_go(void *ctx, const struct xos_id *tx)
 		return;
 	s->parked = false;
 	s->kept = (struct dserver_kept){ .keeper = 0 };
+	s->epoch = ds_epoch(n, n->index);
 	s->app = s->state;
 	ds_app_consume(s);
 	ds_copy(n, (uint32_t)(s - n->sock));
@@ -313,6 +314,13 @@ static void op_moved(void *ctx, const struct xos_id *tx, int err, const char *te
 	struct ds_node *n = ctx;
 
 	ds_say(n->w, "n%u move ended: %d %s", n->index, err, text);
+}
+
+static void op_notify(void *ctx, const struct dserver_conn *conn)
+{
+	struct ds_node *n = ctx;
+
+	ds_say(n->w, "n%u notifies the client of c%u", n->index, ds_conn_index(conn));
 }
 
 const struct dserver_ops ds_ops = {
@@ -343,4 +351,5 @@ const struct dserver_ops ds_ops = {
 	.where = ds_where,
 	.remake = ds_remake,
 	.rescue = ds_rescue,
+	.notify = op_notify,
 };

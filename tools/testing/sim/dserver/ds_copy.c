@@ -32,6 +32,34 @@ static void reply_arrives(void *ctx, uint64_t arg)
 		c->told = (uint32_t)arg;
 }
 
+/* The epoch of node @of, as the agent of @n knows it. */
+uint32_t ds_epoch(const struct ds_node *n, uint32_t of)
+{
+	const struct xos_addr vip = ds_vip(), addr = ds_addr(of);
+	const struct group_member *m = group_find_addr(dserver_group(n->core, &vip), &addr);
+
+	return m ? m->epoch : 0;
+}
+
+/* A contact node steers to node @to. If that is a backup, it replaces an owner that is suspected. */
+void ds_granted(struct ds_node *contact, uint32_t conn, uint32_t to)
+{
+	struct ds_world *w = contact->w;
+	const struct ds_gate *g = &w->node[to].gate[conn];
+
+	if (!w->copies || contact->index != w->front || !g->here || g->in != DSERVER_HOLD ||
+	    w->node[to].sock[conn].here)
+		return;
+	for (uint32_t i = 0; i < DS_NODES; i++) {
+		struct ds_sock *s = &w->node[i].sock[conn];
+
+		if (!s->here || s->frozen || s->replaced || ds_epoch(contact, i) <= s->epoch)
+			continue;
+		s->replaced = true;
+		s->replaced_at = s->number;
+	}
+}
+
 static void program_copies(void *ctx, uint64_t arg)
 {
 	uint32_t c = arg & 0xff;
@@ -50,6 +78,7 @@ static void program_copies(void *ctx, uint64_t arg)
 	be32_store(record + 4, s->next);
 	be32_store(app, s->app);
 	s->copying = s->app;
+	s->asked_epoch = ds_epoch(n, n->index);
 	s->waits = true;
 	if (dserver_copy(n->core, &conn, ++s->number, bytes_of(record, sizeof(record)),
 			 bytes_of(app, sizeof(app)), &s->kept)) {
@@ -103,14 +132,16 @@ void ds_copied(void *ctx, const struct dserver_conn *conn, uint64_t number, int 
 		*s = (struct ds_sock){ .here = false };
 		return;
 	}
-	if (!err && s->replaced)
+	if (!err && s->replaced && number > s->replaced_at)
 		ds_fail(n->w, "ds-fence", "n%u may speak, and others went on with c%u", n->index,
 			c);
 	if (!err)
 		ds_after(n->w, ds_delay(n->w), reply_arrives, n->w, arg_of(c, s->copying));
 	s->copied = !err;
-	if (!err)
+	if (!err) {
 		s->kept = *kept;
+		s->epoch = s->asked_epoch;
+	}
 	if (err || s->copying != s->app)
 		ds_copy(n, c);
 }

@@ -34,7 +34,7 @@ static void ack_arrives(void *ctx, uint64_t arg)
 }
 
 /*
- * Who gets a reset begins anew, where its packets go. Its segments are counted on, and so are its copies:
+ * Who gets a reset begins anew, where its packets go. Its segments are counted on, and its term is higher:
  * nothing promises that old ones are not taken for those of the new connection, nor that a machine does
  * that has not heard yet that it was given up.
  */
@@ -49,7 +49,7 @@ static void client_returns(struct ds_node *n, uint32_t conn)
 					  .held_by_app = true,
 					  .next = c->sent,
 					  .app = c->sent,
-					  .kept.term = c->sent };
+					  .kept.term = (uint32_t)(n->w->now_ns / ENV_MS) };
 	c->acked = c->sent;
 	c->lost = false;
 	ds_copy(n, conn);
@@ -200,6 +200,7 @@ int ds_client_set(void *ctx, const struct dserver_conn *conn, uint32_t member)
 
 	xassert(member && member <= DS_NODES);
 	ds_say(n->w, "n%u steers c%u to n%u", n->index, ds_conn_index(conn), member - 1);
+	ds_granted(n, ds_conn_index(conn), member - 1);
 	n->table[ds_conn_index(conn)] = member - 1;
 	return 0;
 }

@@ -69,6 +69,13 @@ static void settle(struct ds_world *w)
 		for (c = 0; c < DS_CONNS && conn_settled(w, c); c++)
 			;
 	} while (!w->failed && (moving || c < DS_CONNS) && w->now_ns < until_ns);
+	for (uint32_t i = 0; c < DS_CONNS && i < DS_NODES; i++) {
+		const struct ds_sock *s = &w->node[i].sock[c];
+
+		ds_say(w, "n%u, c%u: gate %d socket %d copied %d waits %d counted %u told %u of %u",
+		       i, c, w->node[i].gate[c].here, s->here, s->copied, s->waits, s->app,
+		       w->client[c].told, w->client[c].sent);
+	}
 	if (moving || c < DS_CONNS)
 		ds_fail(w, "ds-copy", "c%u is not whole, and copied, in the end", c % DS_CONNS);
 	for (c = 0; c < DS_CONNS; c++)
@@ -119,8 +126,10 @@ static void cut_off(struct ds_node *n, uint64_t for_ns)
 	if (for_ns < GONE_NS)
 		return;
 	n->died = true;
-	for (uint32_t c = 0; c < DS_CONNS; c++)
+	for (uint32_t c = 0; c < DS_CONNS; c++) {
 		n->sock[c].replaced = n->sock[c].here;
+		n->sock[c].replaced_at = n->sock[c].number;
+	}
 }
 
 /* So shortly that nobody misses it; what it knew of copies is lost. */
@@ -211,7 +220,8 @@ static void strike_machine(struct ds_world *w)
 		ds_member_state(w, n->index, WIRE_DS_MEMBER_STATE_DRAINING);
 		break;
 	case 1:
-		down_ns = chance_between(&w->rng, MISSED_NS, MISSED_NS + 2 * DSERVER_BEAT_NS);
+		down_ns =
+			chance_between(&w->rng, DSERVER_PROBE_NS, MISSED_NS + 2 * DSERVER_BEAT_NS);
 		cut_off(n, down_ns);
 		break;
 	case 2:

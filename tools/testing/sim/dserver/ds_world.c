@@ -225,6 +225,7 @@ void ds_boot(struct ds_node *n)
 		.ops = &ds_ops,
 		.ops_ctx = n,
 		.self = ds_addr(n->index),
+		.probe_ns = DSERVER_PROBE_NS,
 	};
 	struct arena arena;
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "directory/dir.h"
+#include "copies/cp.h"
 #include "dserver/ds.h"
 #include "mip6/mip.h"
 #include "select/sel.h"
@@ -121,6 +122,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-cloned-disk", .shape = cloned_disk },
 	{ "grid-operator", .shape = operator_events },
 	{ "dserver", .run = ds_run },
+	{ "dserver-copies", .run = cp_run },
 	{ "mip6", .run = mip_run },
 	{ "select-rest", .select = sel_script_rest },
 	{ "select-clauses", .select = sel_script_clauses },
