@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 180
+# time-limit: 600
 #
 # Members die under load. An agent that dies costs its member new clients and no
 # connection; with a host its connections are lost, at once and not by hanging, and

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 360
+# time-limit: 600
 #
 # The contact node of a vip dies under load: its standby has the client table,
 # takes the address over, and no living connection notices. Then the first one

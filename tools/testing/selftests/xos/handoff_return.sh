@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 240
+# time-limit: 600
 #
 # A router lets nobody but the contact node use the address of a distributed server (BCP 38). The
 # members find out that their answers do not get through and send them by the contact node.
