@@ -8,162 +8,180 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include <common/base/assert.h>
 #include <common/secure/tls_io.h>
 
-#define READ_SIZE 4096
+/* --- buffers --------------------------------------------------------------------------- */
 
-static void turn(void *ctx)
+static size_t queue_len(const struct conn_queue *q)
+{
+	return q->len - q->at;
+}
+
+/* Make space for @more bytes at the end; @held counts the allocation. */
+static bool queue_reserve(const struct conn *c, struct conn_queue *q, size_t more, size_t max,
+			  size_t *held)
+{
+	size_t cap = q->cap ? q->cap : c->pool->limits->buffer_min;
+	uint8_t *data;
+
+	if (more > max - queue_len(q))
+		return false;
+	/* Moving only what is no larger than the gain keeps the cost linear. */
+	if (q->at && (q->at >= queue_len(q) || more > max - q->len)) {
+		memmove(q->data, q->data + q->at, queue_len(q));
+		q->len -= q->at;
+		q->at = 0;
+	}
+	if (more <= q->cap - q->len)
+		return true;
+	while (cap - q->len < more)
+		cap *= 2;
+	if (cap > max)
+		cap = max;
+	data = realloc(q->data, cap);
+	if (!data)
+		return false;
+	*held += cap - q->cap;
+	q->data = data;
+	q->cap = cap;
+	return true;
+}
+
+static void queue_add(struct conn_queue *q, struct bytes data)
+{
+	if (data.len)
+		memcpy(q->data + q->len, data.data, data.len);
+	q->len += data.len;
+}
+
+static void queue_free(struct conn_queue *q, size_t *held)
+{
+	*held -= q->cap;
+	free(q->data);
+	*q = (struct conn_queue){ .data = NULL };
+}
+
+/* An idle connection does not keep the buffer of a long message. */
+static void queue_consume(const struct conn *c, struct conn_queue *q, size_t len, size_t *held)
+{
+	q->at += len;
+	if (q->at < q->len)
+		return;
+	q->at = 0;
+	q->len = 0;
+	if (q->cap > c->pool->limits->buffer_keep)
+		queue_free(q, held);
+}
+
+static bool overflow(struct conn *c)
+{
+	if (c->pool->overflow)
+		++*c->pool->overflow;
+	conn_kill(c);
+	return false;
+}
+
+static bool output_add(struct conn *c, struct conn_queue *q, struct bytes data)
+{
+	struct conn_pool *pool = c->pool;
+	const struct conn_limits *l = pool->limits;
+
+	if (!queue_reserve(c, q, data.len, l->out_max, &pool->out_held) ||
+	    (l->out_all_max && pool->out_held > l->out_all_max))
+		return overflow(c);
+	queue_add(q, data);
+	return true;
+}
+
+static bool input_reserve(struct conn *c, size_t more)
+{
+	struct conn_pool *pool = c->pool;
+	const struct conn_limits *l = pool->limits;
+
+	if (!queue_reserve(c, &c->in, more, l->in_max, &pool->in_held) ||
+	    (l->in_all_max && pool->in_held > l->in_all_max && c->in.cap > l->buffer_keep))
+		return overflow(c);
+	return true;
+}
+
+/* --- life cycle ------------------------------------------------------------------------ */
+
+static void woken(void *ctx)
 {
 	struct conn *c = ctx;
 
 	c->ready(c->ctx, 0);
 }
 
-void conn_init(struct conn *c, struct env_uv *env, int fd, size_t out_max,
-	       void (*ready)(void *ctx, int events), void *ctx)
+void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(void *ctx, int events),
+	       void *ctx)
 {
 	int one = 1;
 
-	c->env = env;
+	xassert(pool->limits->buffer_min <= CONN_READ_MAX);
+	c->pool = pool;
 	c->fd = fd;
-	c->out_max = out_max;
 	c->ready = ready;
 	c->ctx = ctx;
-	c->turn = (struct env_timer){ .fire = turn, .ctx = c };
+	c->wake = (struct env_timer){ .fire = woken, .ctx = c };
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
 }
 
-int conn_start(struct conn *c)
-{
-	return env_uv_poll_add(c->env, c->fd, ENV_UV_READ, c->ready, c->ctx, &c->poll);
-}
-
-void conn_exit(struct conn *c)
-{
-	env_timer_cancel(env_uv_env(c->env), &c->turn);
-	env_uv_poll_del(c->poll);
-	guest_free(c->guest);
-	free(c->out);
-}
-
-void conn_wake(struct conn *c)
-{
-	if (!env_timer_armed(&c->turn))
-		env_timer_set(env_uv_env(c->env), &c->turn, 0);
-}
-
-void conn_kill(struct conn *c)
-{
-	c->dead = true;
-	conn_wake(c);
-}
-
-static int output_add(void *ctx, struct bytes data)
-{
-	struct conn *c = ctx;
-	size_t cap = c->out_cap ? c->out_cap : 2048;
-
-	if (data.len > c->out_max - c->out_len)
-		return -ENOBUFS;
-	while (cap < c->out_len + data.len)
-		cap *= 2;
-	if (cap != c->out_cap) {
-		uint8_t *out = realloc(c->out, cap);
-
-		if (!out)
-			return -ENOMEM;
-		c->out = out;
-		c->out_cap = cap;
-	}
-	if (data.len)
-		memcpy(c->out + c->out_len, data.data, data.len);
-	c->out_len += data.len;
-	return 0;
-}
-
-static int input_add(void *ctx, struct bytes data)
+static int tls_output(void *ctx, struct bytes data)
 {
 	struct conn *c = ctx;
 
-	if (data.len > sizeof(c->in) - c->in_len)
+	return output_add(c, &c->sealed, data) ? 0 : -ENOBUFS;
+}
+
+static int tls_input(void *ctx, struct bytes data)
+{
+	struct conn *c = ctx;
+
+	if (!input_reserve(c, data.len))
 		return -ENOBUFS;
-	memcpy(c->in + c->in_len, data.data, data.len);
-	c->in_len += data.len;
+	queue_add(&c->in, data);
 	return 0;
 }
 
-static void guest_ended(void *ctx)
+static void tls_revoked(void *ctx)
 {
 	conn_kill(ctx);
 }
 
 int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from)
 {
-	const struct guest_owner owner = { output_add, input_add, guest_ended, c };
+	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
 
 	return guest_new(secure, from, &owner, &c->guest);
 }
 
-void conn_write(struct conn *c, struct bytes data)
+int conn_start(struct conn *c)
 {
-	if (!c->dead && (c->guest ? guest_write(c->guest, data) : output_add(c, data)))
-		conn_kill(c);
+	return env_uv_poll_add(c->pool->env, c->fd, ENV_UV_READ, c->ready, c->ctx, &c->poll);
 }
 
-void conn_flush(struct conn *c)
+void conn_exit(struct conn *c)
 {
-	while (c->out_at < c->out_len) {
-		ssize_t n = send(c->fd, c->out + c->out_at, c->out_len - c->out_at,
-				 MSG_NOSIGNAL | MSG_DONTWAIT);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0) {
-			c->dead = c->dead || errno != EAGAIN;
-			return;
-		}
-		c->out_at += (size_t)n;
-	}
-	c->out_at = 0;
-	c->out_len = 0;
-	/* An idle connection does not keep the buffer of a long response. */
-	if (c->out_cap > READ_SIZE) {
-		free(c->out);
-		c->out = NULL;
-		c->out_cap = 0;
-	}
+	env_timer_cancel(env_uv_env(c->pool->env), &c->wake);
+	env_uv_poll_del(c->poll);
+	guest_free(c->guest);
+	queue_free(&c->in, &c->pool->in_held);
+	queue_free(&c->out, &c->pool->out_held);
+	queue_free(&c->sealed, &c->pool->out_held);
 }
 
-/* A read may complete a TLS record, which is not taken in parts. */
-bool conn_can_read(const struct conn *c)
+void conn_wake(struct conn *c)
 {
-	size_t most = c->guest ? READ_SIZE + TLS_RECORD_MAX : READ_SIZE;
-
-	return c->ended || (!c->dead && sizeof(c->in) - c->in_len >= most);
+	if (!env_timer_armed(&c->wake))
+		env_timer_set(env_uv_env(c->pool->env), &c->wake, 0);
 }
 
-void conn_read(struct conn *c)
+void conn_kill(struct conn *c)
 {
-	uint8_t data[READ_SIZE];
-	ssize_t n = recv(c->fd, data, sizeof(data), MSG_DONTWAIT);
-
-	if ((n < 0 && (errno == EAGAIN || errno == EINTR)) || (n > 0 && c->ended))
-		return;
-	if (n <= 0) {
-		c->dead = true;
-	} else if (!c->guest) {
-		input_add(c, bytes_of(data, (size_t)n));
-	} else if (guest_feed(c->guest, bytes_of(data, (size_t)n))) {
-		/* An alert may say why. */
-		conn_flush(c);
-		c->dead = true;
-	}
-}
-
-void conn_consume(struct conn *c, size_t len)
-{
-	c->in_len -= len;
-	memmove(c->in, c->in + len, c->in_len);
+	c->dead = true;
+	conn_wake(c);
 }
 
 void conn_end(struct conn *c)
@@ -174,6 +192,117 @@ void conn_end(struct conn *c)
 
 void conn_watch(struct conn *c, bool read, bool write)
 {
-	env_timer_cancel(env_uv_env(c->env), &c->turn);
+	env_timer_cancel(env_uv_env(c->pool->env), &c->wake);
 	env_uv_poll_events(c->poll, (read ? ENV_UV_READ : 0) | (write ? ENV_UV_WRITE : 0));
+}
+
+/* --- output ---------------------------------------------------------------------------- */
+
+void conn_write(struct conn *c, struct bytes data)
+{
+	if (!c->dead)
+		output_add(c, &c->out, data);
+}
+
+/* Return: whether the socket took any of it. */
+static bool queue_send(struct conn *c, struct conn_queue *q)
+{
+	bool sent = false;
+
+	while (queue_len(q)) {
+		ssize_t n = send(c->fd, q->data + q->at, queue_len(q), MSG_NOSIGNAL | MSG_DONTWAIT);
+
+		if (n < 0 && errno == EINTR)
+			continue;
+		if (n < 0) {
+			c->dead = c->dead || errno != EAGAIN;
+			break;
+		}
+		queue_consume(c, q, (size_t)n, &c->pool->out_held);
+		sent = true;
+	}
+	return sent;
+}
+
+bool conn_flush(struct conn *c)
+{
+	bool sent = queue_send(c, c->guest ? &c->sealed : &c->out);
+
+	while (c->guest && !c->sealed.len && c->out.len && !c->dead) {
+		struct bytes piece = conn_output(c);
+
+		if (piece.len > CONN_SEAL_MAX)
+			piece.len = CONN_SEAL_MAX;
+		if (guest_write(c->guest, piece)) {
+			c->dead = true;
+			break;
+		}
+		queue_consume(c, &c->out, piece.len, &c->pool->out_held);
+		sent = queue_send(c, &c->sealed) || sent;
+	}
+	return sent;
+}
+
+/* --- input ----------------------------------------------------------------------------- */
+
+/* A read may complete a TLS record, which is not taken in parts. */
+bool conn_can_read(const struct conn *c)
+{
+	const struct conn_limits *l = c->pool->limits;
+	size_t most = l->buffer_min + (c->guest ? TLS_RECORD_MAX : 0);
+
+	return !c->dead && !c->eof && (c->ended || l->in_max - queue_len(&c->in) >= most);
+}
+
+static void input_ended(struct conn *c)
+{
+	c->eof = true;
+	c->dead = c->dead || !c->pool->limits->half_close;
+}
+
+/* Return: bytes received; 0 if there are none. */
+static size_t receive(struct conn *c, void *to, size_t size)
+{
+	ssize_t n = recv(c->fd, to, size, MSG_DONTWAIT);
+
+	if (!n)
+		input_ended(c);
+	else if (n < 0 && errno != EAGAIN && errno != EINTR)
+		c->dead = true;
+	return n > 0 ? (size_t)n : 0;
+}
+
+/* Return: as conn_read(). */
+static bool decrypt(struct conn *c, struct bytes records)
+{
+	bool was_open = guest_open(c->guest);
+	int err = guest_feed(c->guest, records);
+
+	if (err == -ECONNRESET) {
+		input_ended(c);
+	} else if (err) {
+		/* An alert may say why. */
+		queue_send(c, &c->sealed);
+		c->dead = true;
+	}
+	return !c->dead && !was_open && guest_open(c->guest);
+}
+
+bool conn_read(struct conn *c)
+{
+	size_t size = c->pool->limits->buffer_min, n;
+	uint8_t data[CONN_READ_MAX];
+
+	if (c->ended || c->guest) {
+		n = receive(c, data, size);
+		return n && !c->ended && decrypt(c, bytes_of(data, n));
+	}
+	if (input_reserve(c, size / 2))
+		c->in.len += receive(c, c->in.data + c->in.len, c->in.cap - c->in.len);
+	return false;
+}
+
+void conn_consume(struct conn *c, size_t len)
+{
+	queue_consume(c, &c->in, len, &c->pool->in_held);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A connection of an external client: a socket, optionally TLS, and buffers in both directions.
- * The owner has the protocol, and calls these functions from its @ready callback.
+ * Every TCP server of the agents is built on it. The owner has the protocol, the time limits and
+ * the decision when to read, and calls these functions from its @ready callback.
  */
 #ifndef _XOS_NET_CONN_H
 #define _XOS_NET_CONN_H
@@ -10,50 +11,90 @@
 #include <common/env/env_uv.h>
 #include <common/net/guest.h>
 
-/* Input that was received and not consumed; more is not read from the socket. */
-#define CONN_INPUT_MAX (40 * 1024)
+/* Output is encrypted in pieces of this size, when the socket has taken the previous piece. */
+#define CONN_SEAL_MAX (64UL * 1024)
+/* Largest value of struct conn_limits.buffer_min. */
+#define CONN_READ_MAX (16UL * 1024)
+
+/**
+ * struct conn_limits - buffer limits of a server, in bytes; a connection that exceeds one dies
+ * @buffer_min: first allocation of a buffer, and size of a read with TLS
+ * @buffer_keep: a larger buffer is freed when it becomes empty
+ * @in_max: input of one connection that was not consumed
+ * @out_max: output of one connection that was not sent
+ * @in_all_max: input buffers of all connections; those up to @buffer_keep are exempt. 0: no limit
+ * @out_all_max: output buffers of all connections; 0: no limit
+ * @half_close: the end of the input sets @eof of the connection instead of @dead
+ */
+struct conn_limits {
+	size_t buffer_min;
+	size_t buffer_keep;
+	size_t in_max;
+	size_t out_max;
+	size_t in_all_max;
+	size_t out_all_max;
+	bool half_close;
+};
+
+/**
+ * struct conn_pool - what the connections of one server share
+ * @env: event loop
+ * @limits: their limits
+ * @overflow: counts those that died of a limit; may be NULL
+ * @in_held: bytes allocated for their input
+ * @out_held: bytes allocated for their output
+ */
+struct conn_pool {
+	struct env_uv *env;
+	const struct conn_limits *limits;
+	uint64_t *overflow;
+	size_t in_held;
+	size_t out_held;
+};
+
+/* The bytes from @at to @len are queued, in an allocation of @cap bytes. */
+struct conn_queue {
+	uint8_t *data;
+	size_t at;
+	size_t len;
+	size_t cap;
+};
 
 /**
  * struct conn - a connection
- * @env: event loop
+ * @pool: of its server
  * @ready: of the owner: the socket has these ENV_UV_ events, or conn_wake() was called (0)
  * @ctx: its argument
  * @fd: socket
  * @guest: TLS; NULL without
  * @dead: the owner must close it
+ * @eof: the client sends no more, but may still read
  * @ended: conn_end() was called; input is discarded
  * @poll: watches @fd
- * @turn: calls @ready in this iteration of the loop
- * @out: output, from the heap
- * @out_at: bytes of it that were sent
- * @out_len: its length
- * @out_cap: size of the allocation
- * @out_max: limit of @out_len; the connection dies above it
- * @in_len: bytes of @in
+ * @wake: calls @ready in this iteration of the loop
  * @in: input, decrypted
+ * @out: output, not encrypted
+ * @sealed: TLS records that were not sent yet
  */
 struct conn {
-	struct env_uv *env;
+	struct conn_pool *pool;
 	void (*ready)(void *ctx, int events);
 	void *ctx;
 	int fd;
 	struct guest *guest;
 	bool dead;
+	bool eof;
 	bool ended;
 	struct env_uv_poll *poll;
-	struct env_timer turn;
-	uint8_t *out;
-	size_t out_at;
-	size_t out_len;
-	size_t out_cap;
-	size_t out_max;
-	size_t in_len;
-	uint8_t in[CONN_INPUT_MAX];
+	struct env_timer wake;
+	struct conn_queue in;
+	struct conn_queue out;
+	struct conn_queue sealed;
 };
 
 /* Initialise a zeroed connection. It is not watched before conn_start(). */
-void conn_init(struct conn *c, struct env_uv *env, int fd, size_t out_max,
-	       void (*ready)(void *ctx, int events), void *ctx);
+void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(void *ctx, int events),
+	       void *ctx);
 
 /* Expect a TLS handshake. Return: as guest_new(). */
 int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from);
@@ -70,27 +111,55 @@ void conn_wake(struct conn *c);
 /* Mark it dead, and have @ready called to close it. */
 void conn_kill(struct conn *c);
 
-/* Queue output; nothing is sent before conn_flush(). */
-void conn_write(struct conn *c, struct bytes data);
-
-/* Send as much output as the socket takes. */
-void conn_flush(struct conn *c);
-
-/* The output that was not sent yet, encrypted if there is TLS. */
-static inline struct bytes conn_output(const struct conn *c)
+/* The client's certificate; NULL without one, without TLS, and during the handshake. */
+static inline const struct cert_who *conn_who(const struct conn *c)
 {
-	return bytes_of(c->out ? c->out + c->out_at : NULL, c->out_len - c->out_at);
+	return c->guest ? guest_who(c->guest) : NULL;
 }
 
-/* Is there buffer space for what one conn_read() can bring? */
+static inline struct bytes conn_queued(const struct conn_queue *q)
+{
+	return bytes_of(q->data ? q->data + q->at : NULL, q->len - q->at);
+}
+
+/* Queue output; nothing is sent before conn_flush(). With TLS the handshake must be complete. */
+void conn_write(struct conn *c, struct bytes data);
+
+/* Send as much output as the socket takes. Return: whether it took any. */
+bool conn_flush(struct conn *c);
+
+/* The output that was neither sent nor encrypted yet. */
+static inline struct bytes conn_output(const struct conn *c)
+{
+	return conn_queued(&c->out);
+}
+
+/* Is there anything for conn_flush() to send? */
+static inline bool conn_sending(const struct conn *c)
+{
+	return c->out.len || c->sealed.len;
+}
+
+/* Can more input come, and is there buffer space for what one conn_read() can bring? */
 bool conn_can_read(const struct conn *c);
 
-/* Read from the socket once; conn_can_read() must be true. */
-void conn_read(struct conn *c);
+/*
+ * Read from the socket once; conn_can_read() must be true.
+ *
+ * Return: true if this read completed the TLS handshake. Input may have come with it.
+ */
+bool conn_read(struct conn *c);
 
+/* Valid until the next conn_read() or conn_consume(). */
 static inline struct bytes conn_input(const struct conn *c)
 {
-	return bytes_of(c->in, c->in_len);
+	return conn_queued(&c->in);
+}
+
+/* The same bytes, for a parser that works in place; the input must not be empty. */
+static inline uint8_t *conn_input_writable(struct conn *c)
+{
+	return c->in.data + c->in.at;
 }
 
 /* Remove the first @len bytes of the input. */
@@ -102,7 +171,7 @@ void conn_consume(struct conn *c, size_t len);
  */
 void conn_end(struct conn *c);
 
-/* At the end of @ready: which events to wait for. */
+/* At the end of @ready: which events to wait for. Cancels a conn_wake() made before. */
 void conn_watch(struct conn *c, bool read, bool write);
 
 #endif

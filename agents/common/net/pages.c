@@ -18,8 +18,14 @@
 	"default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; " \
 	"frame-ancestors 'none'"
 
+static const struct conn_limits limits = { .buffer_min = 4096,
+					   .buffer_keep = 4096,
+					   .in_max = PAGES_AHEAD_MAX,
+					   .out_max = PAGES_OUTPUT_MAX };
+
 struct pages {
 	struct pages_config config;
+	struct conn_pool pool;
 	struct listener listener;
 	struct cds_list_head open;
 	uint32_t count;
@@ -116,7 +122,7 @@ const struct web_request *page_request(const struct page *page)
 
 const struct cert_who *page_who(const struct page *page)
 {
-	return page->conn.guest ? guest_who(page->conn.guest) : NULL;
+	return conn_who(&page->conn);
 }
 
 void page_respond(struct page *page, int status, const char *type, struct bytes data)
@@ -164,7 +170,7 @@ void page_stream_write(struct page *page, struct bytes data)
 
 bool page_stream_busy(const struct page *page)
 {
-	return conn_output(&page->conn).len;
+	return conn_sending(&page->conn);
 }
 
 void page_stream_end(struct page *page)
@@ -288,14 +294,11 @@ static void page_input(struct page *p)
 
 static void page_flush(struct page *p)
 {
-	size_t before = conn_output(&p->conn).len;
-
-	conn_flush(&p->conn);
-	if (p->conn.dead || conn_output(&p->conn).len == before)
+	if (!conn_flush(&p->conn) || p->conn.dead)
 		return;
 	if (p->api && p->asked)
 		env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
-	if (conn_output(&p->conn).len)
+	if (conn_sending(&p->conn))
 		return;
 	if (p->api && p->asked && !p->answered)
 		env_timer_cancel(env_of(p), &p->timer);
@@ -326,7 +329,7 @@ static void page_ready(void *ctx, int events)
 		page_close(p);
 		return;
 	}
-	conn_watch(c, conn_can_read(c), conn_output(c).len);
+	conn_watch(c, conn_can_read(c), conn_sending(c));
 	/* The next request has arrived already. */
 	if (!p->asked && conn_input(c).len)
 		conn_wake(c);
@@ -351,7 +354,7 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 		return;
 	}
 	p->s = s;
-	conn_init(&p->conn, s->config.env, fd, PAGES_OUTPUT_MAX, page_ready, p);
+	conn_init(&p->conn, &s->pool, fd, page_ready, p);
 	p->timer = (struct env_timer){ .fire = page_late, .ctx = p };
 	cds_list_add_tail(&p->node, &s->open);
 	s->count++;
@@ -391,6 +394,7 @@ int pages_create(const struct pages_config *config, struct pages **out, char *re
 	if (!s)
 		return complain(reason, -ENOMEM, "pages");
 	s->config = *config;
+	s->pool = (struct conn_pool){ .env = config->env, .limits = &limits };
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->open);
 	err = listen_all(s, reason);

@@ -32,6 +32,8 @@
 #define PAGES_BODY_MAX	      (24UL * 1024 * 1024)
 #define PAGES_INPUT_MAX	      (96UL * 1024 * 1024)
 #define PAGES_ANONYMOUS_MAX   (64UL * 1024)
+/* Bytes that are read ahead while a request is in progress. */
+#define PAGES_AHEAD_MAX	      (40UL * 1024)
 /* Bytes of the output that waits for one client. */
 #define PAGES_OUTPUT_MAX      (256UL * 1024 * 1024)
 #define PAGES_API	      "/v1/"

@@ -18,7 +18,7 @@
 #include <common/net/listener.h>
 #include <common/env/quota.h>
 #include <libxos/xos_service.h>
-#include <common/net/guest.h>
+#include <common/net/conn.h>
 #include <common/net/http/web.h>
 
 #include <vnoded/vnoded.h>
@@ -122,7 +122,7 @@ struct http_counters {
  * @peers: connections
  * @peer_count: how many
  * @buffered_in: bytes of the requests that are being read
- * @buffered_out: bytes of the buffers of replies
+ * @pool: buffers of the connections
  * @limit: for lines about those that are refused
  * @counters: counters
  */
@@ -138,7 +138,7 @@ struct http_server {
 	struct cds_list_head peers;
 	uint32_t peer_count;
 	size_t buffered_in;
-	size_t buffered_out;
+	struct conn_pool pool;
 	struct ratelimit limit;
 	struct http_counters counters;
 };

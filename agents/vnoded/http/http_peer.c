@@ -4,74 +4,47 @@
 
 #include <errno.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <common/secure/tls_io.h>
-
-#define READ_SIZE 4096
-
 /**
  * struct http_peer - a connection
  * @node: in struct http_server.peers
  * @s: server
- * @guest: TLS; NULL without
- * @poll: watches @fd
+ * @conn: socket, TLS and buffers
  * @timer: ends what takes too long
  * @late: what that counts as
  * @user: whose quota counts; NULL: none does
  * @pace: when that user may go on
- * @turn: looks at it in this turn of the loop
- * @fd: socket
  * @from: address of the client
  * @reader: takes requests apart
  * @call: the request that is under way
  * @asking: there is one
  * @closing: to be closed when its output is sent
- * @ended: it is sent; what still comes is not looked at
- * @dead: to be closed now
  * @copy: what others have to know of it, at the address of a distributed server; else NULL
  * @held: what is to be sent waits for its copy
  * @whole: a request has come that waits for its copy
- * @in: what was read and not taken yet
- * @in_len: bytes of it
  * @taken: bytes of the present request that the reader has
- * @out: what is to be sent; from the heap
- * @out_at: bytes sent
- * @out_len: bytes there are
- * @out_cap: bytes of that memory
  */
 struct http_peer {
 	struct cds_list_head node;
 	struct http_server *s;
-	struct guest *guest;
-	struct env_uv_poll *poll;
+	struct conn conn;
 	struct env_timer timer;
 	uint64_t *late;
 	struct quota_user *user;
 	struct env_timer pace;
-	struct env_timer turn;
-	int fd;
 	struct xos_addr from;
 	struct web_reader *reader;
 	struct http_call call;
 	bool asking;
 	bool closing;
-	bool ended;
-	bool dead;
 	struct http_copy *copy;
 	bool held;
 	bool whole;
-	uint8_t in[HTTP_AHEAD_MAX];
-	size_t in_len;
 	size_t taken;
-	uint8_t *out;
-	size_t out_at;
-	size_t out_len;
-	size_t out_cap;
 };
 
 static struct env *env_of(const struct http_peer *p)
@@ -84,25 +57,21 @@ static void peer_free(struct http_peer *p)
 {
 	env_timer_cancel(env_of(p), &p->timer);
 	env_timer_cancel(env_of(p), &p->pace);
-	env_timer_cancel(env_of(p), &p->turn);
 	quota_put(&p->s->users, p->user);
-	env_uv_poll_del(p->poll);
 	http_call_end(&p->call);
 	http_copy_free(p->copy);
-	guest_free(p->guest);
+	conn_exit(&p->conn);
 	web_reader_free(p->reader);
 	cds_list_del(&p->node);
 	p->s->peer_count--;
 	p->s->buffered_in -= p->taken;
-	p->s->buffered_out -= p->out_cap;
-	free(p->out);
 	free(p);
 }
 
 static void peer_close(struct http_peer *p)
 {
 	const struct linger at_once = { .l_onoff = 1 };
-	int fd = p->fd;
+	int fd = p->conn.fd;
 
 	if (p->copy && p->copy->gone)
 		setsockopt(fd, SOL_SOCKET, SO_LINGER, &at_once, sizeof(at_once));
@@ -112,19 +81,11 @@ static void peer_close(struct http_peer *p)
 	close(fd);
 }
 
-/* There is something to write, or to look at. */
-static void peer_wake(struct http_peer *p)
-{
-	if (!env_timer_armed(&p->turn))
-		env_timer_set(env_of(p), &p->turn, 0);
-}
-
 static void peer_gone(void *ctx)
 {
 	struct http_peer *p = ctx;
 
-	p->dead = true;
-	peer_wake(p);
+	conn_kill(&p->conn);
 }
 
 static void say_refused(struct http_server *s, const struct xos_addr *from, const char *why)
@@ -153,28 +114,6 @@ static void peer_time(struct http_peer *p, uint64_t ns, uint64_t *late)
 
 /* --- output ---------------------------------------------------------------------------- */
 
-static int out_add(struct http_peer *p, struct bytes data)
-{
-	size_t cap = p->out_cap ? p->out_cap : 2048;
-	uint8_t *out;
-
-	while (cap < p->out_len + data.len)
-		cap *= 2;
-	if (cap > HTTP_OUTPUT_MAX)
-		return -ENOBUFS;
-	if (cap != p->out_cap) {
-		out = realloc(p->out, cap);
-		if (!out)
-			return -ENOMEM;
-		p->out = out;
-		p->s->buffered_out += cap - p->out_cap;
-		p->out_cap = cap;
-	}
-	memcpy(p->out + p->out_len, data.data, data.len);
-	p->out_len += data.len;
-	return 0;
-}
-
 /* What is in the socket is being copied: to use it now would fail, or not be in the copy. */
 static bool peer_copying(const struct http_peer *p)
 {
@@ -183,36 +122,14 @@ static bool peer_copying(const struct http_peer *p)
 
 static void peer_flush(struct http_peer *p)
 {
-	if (p->held || peer_copying(p))
-		return;
-	while (p->out_at < p->out_len) {
-		ssize_t n = send(p->fd, p->out + p->out_at, p->out_len - p->out_at,
-				 MSG_NOSIGNAL | MSG_DONTWAIT);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0) {
-			p->dead = p->dead || errno != EAGAIN;
-			return;
-		}
-		p->out_at += (size_t)n;
-	}
-	p->out_at = 0;
-	p->out_len = 0;
-	/* what a long reply took is not kept */
-	if (p->out_cap > READ_SIZE) {
-		free(p->out);
-		p->out = NULL;
-		p->s->buffered_out -= p->out_cap;
-		p->out_cap = 0;
-	}
+	if (!p->held && !peer_copying(p))
+		conn_flush(&p->conn);
 }
 
 /* Another machine is to know how things are; @then is called when it does. */
 static void peer_copy(struct http_peer *p, void (*then)(void *ctx))
 {
-	http_copy_make(p->copy, bytes_of(p->in, p->in_len),
-		       bytes_of(p->out + p->out_at, p->out_len - p->out_at), then);
+	http_copy_make(p->copy, conn_input(&p->conn), conn_output(&p->conn), then);
 }
 
 static void peer_let_go(void *ctx)
@@ -220,16 +137,13 @@ static void peer_let_go(void *ctx)
 	struct http_peer *p = ctx;
 
 	p->held = false;
-	peer_wake(p);
+	conn_wake(&p->conn);
 }
 
 static void peer_say(struct http_peer *p, struct bytes data)
 {
-	int err = p->guest ? guest_write(p->guest, data) : out_add(p, data);
-
-	if (err)
-		p->dead = true;
-	else if (p->copy)
+	conn_write(&p->conn, data);
+	if (p->copy)
 		p->held = true;
 	else
 		peer_flush(p);
@@ -248,18 +162,17 @@ static void peer_reply(void *ctx, struct bytes reply)
 		p->copy->form = p->call.reply.form;
 		http_copy_answered(p->copy);
 	}
-	peer_wake(p);
+	conn_wake(&p->conn);
 }
 
 /* --- requests -------------------------------------------------------------------------- */
 
 static const char *peer_who(const struct http_peer *p)
 {
-	const struct cert_who *who;
+	const struct cert_who *who = conn_who(&p->conn);
 
-	if (!p->guest)
+	if (!p->conn.guest)
 		return p->copy ? "(anybody)" : "";
-	who = guest_who(p->guest);
 	return who ? who->name : NULL;
 }
 
@@ -274,7 +187,7 @@ static void peer_ask(void *ctx)
 	p->taken = 0;
 	/* It may be read again. */
 	if (p->copy)
-		peer_wake(p);
+		conn_wake(&p->conn);
 }
 
 /* Return: true if the request is refused because of the memory that it needs. */
@@ -292,7 +205,7 @@ static bool peer_overloads(struct http_peer *p, size_t used)
 		http_call_bad(&p->call, &nobody);
 		return true;
 	}
-	if (p->s->buffered_out <= HTTP_BUFFERED_MAX &&
+	if (p->s->pool.out_held <= HTTP_BUFFERED_MAX &&
 	    (!is_long || p->s->buffered_in <= HTTP_BUFFERED_MAX))
 		return false;
 	p->s->counters.buffers_full++;
@@ -333,11 +246,6 @@ static void peer_take(struct http_peer *p, struct bytes data, size_t *used)
 	}
 }
 
-static bool peer_sending(const struct http_peer *p)
-{
-	return p->out_at < p->out_len;
-}
-
 /* Between requests: whoever has had its share waits, and what it sends with it. */
 static bool peer_paced(struct http_peer *p)
 {
@@ -358,7 +266,7 @@ static void peer_goes_on(void *ctx)
 	struct http_peer *p = ctx;
 
 	peer_time(p, HTTP_IDLE_NS, &p->s->counters.idle);
-	peer_wake(p);
+	conn_wake(&p->conn);
 }
 
 /* Nothing is begun, and nothing said, that another machine does not know of. */
@@ -379,38 +287,21 @@ static void peer_feed(struct http_peer *p)
 {
 	size_t used;
 
-	while (p->in_len && !p->asking && !p->closing && !p->dead && !peer_sending(p) &&
-	       !peer_paced(p)) {
-		peer_take(p, bytes_of(p->in, p->in_len), &used);
-		p->in_len -= used;
-		memmove(p->in, p->in + used, p->in_len);
+	while (conn_input(&p->conn).len && !p->asking && !p->closing && !p->conn.dead &&
+	       !conn_sending(&p->conn) && !peer_paced(p)) {
+		peer_take(p, conn_input(&p->conn), &used);
+		conn_consume(&p->conn, used);
 	}
 	if (p->copy && !peer_copying(p))
 		peer_secure(p);
 }
 
-/* --- TLS ------------------------------------------------------------------------------- */
-
-static int guest_output(void *ctx, struct bytes data)
-{
-	return out_add(ctx, data);
-}
-
-static int guest_input(void *ctx, struct bytes data)
-{
-	struct http_peer *p = ctx;
-
-	if (data.len > sizeof(p->in) - p->in_len)
-		return -ENOBUFS;
-	memcpy(p->in + p->in_len, data.data, data.len);
-	p->in_len += data.len;
-	return 0;
-}
+/* --- the socket ------------------------------------------------------------------------ */
 
 /* Now it is known whose quota counts. Requests that came with the handshake have not been read. */
 static bool peer_has_user(struct http_peer *p)
 {
-	const struct cert_who *who = p->guest ? guest_who(p->guest) : NULL;
+	const struct cert_who *who = conn_who(&p->conn);
 	struct xos_addr machine = p->from;
 	char text[XOS_ADDR_STR_MAX];
 
@@ -423,65 +314,29 @@ static bool peer_has_user(struct http_peer *p)
 	return p->user;
 }
 
-static void peer_unseal(struct http_peer *p, struct bytes data)
-{
-	bool open = guest_open(p->guest);
-
-	if (guest_feed(p->guest, data)) {
-		/* An alert may say why. */
-		peer_flush(p);
-		p->dead = true;
-	} else if (!open && guest_open(p->guest)) {
-		peer_time(p, HTTP_IDLE_NS, &p->s->counters.idle);
-		p->dead = p->dead || !peer_has_user(p);
-	}
-}
-
 static int peer_begin_tls(struct http_peer *p)
 {
-	const struct guest_owner owner = { guest_output, guest_input, peer_gone, p };
-
 	peer_time(p, HTTP_HANDSHAKE_NS, &p->s->counters.handshake_late);
-	return guest_new(p->s->d->agent.secure, &p->from, &owner, &p->guest);
+	return conn_tls(&p->conn, p->s->d->agent.secure, &p->from);
 }
 
-/* --- the socket ------------------------------------------------------------------------ */
-
-/* Room for what one read can bring; a record of TLS is not taken in parts. */
 static bool peer_reads(const struct http_peer *p)
 {
-	size_t most = p->guest ? READ_SIZE + TLS_RECORD_MAX : READ_SIZE;
-
-	if (peer_copying(p))
-		return false;
-	return p->ended || (!p->dead && !p->closing && sizeof(p->in) - p->in_len >= most);
+	return !peer_copying(p) && (!p->closing || p->conn.ended) && conn_can_read(&p->conn);
 }
 
 static void peer_read(struct http_peer *p)
 {
-	uint8_t data[READ_SIZE];
-	ssize_t n = recv(p->fd, data, sizeof(data), MSG_DONTWAIT);
-
-	if (n < 0 && (errno == EAGAIN || errno == EINTR))
+	if (!conn_read(&p->conn))
 		return;
-	if (n <= 0)
-		p->dead = true;
-	else if (p->ended)
-		return;
-	else if (p->guest)
-		peer_unseal(p, bytes_of(data, (size_t)n));
-	else
-		guest_input(p, bytes_of(data, (size_t)n));
+	peer_time(p, HTTP_IDLE_NS, &p->s->counters.idle);
+	if (!peer_has_user(p))
+		conn_kill(&p->conn);
 }
 
-/*
- * To close a socket while its client still sends would take the last reply away from it
- * (RFC 9112, section 9.6).
- */
 static void peer_end(struct http_peer *p)
 {
-	p->ended = true;
-	shutdown(p->fd, SHUT_WR);
+	conn_end(&p->conn);
 	p->timer.fire = peer_gone;
 	env_timer_set(env_of(p), &p->timer, HTTP_LINGER_NS);
 }
@@ -489,40 +344,35 @@ static void peer_end(struct http_peer *p)
 static void peer_ready(void *ctx, int events)
 {
 	struct http_peer *p = ctx;
-	int want = 0;
+	bool drained = false;
 
 	peer_flush(p);
 	if (events & ENV_UV_READ && peer_reads(p))
 		peer_read(p);
 	peer_feed(p);
-	if (peer_sending(p))
+	if (conn_sending(&p->conn)) {
 		peer_flush(p);
-	if (p->closing && !p->ended && !p->dead && !peer_sending(p) && !peer_copying(p))
+		drained = !conn_sending(&p->conn);
+	}
+	if (p->closing && !p->conn.ended && !p->conn.dead && !conn_sending(&p->conn) &&
+	    !peer_copying(p))
 		peer_end(p);
-	if (p->dead) {
+	if (p->conn.dead) {
 		peer_close(p);
 		return;
 	}
-	if (!p->asking && !p->closing && !peer_sending(p) && !web_begun(p->reader) &&
+	if (!p->asking && !p->closing && !conn_sending(&p->conn) && !web_begun(p->reader) &&
 	    !env_timer_armed(&p->pace) && p->late == &p->s->counters.reply_late)
 		peer_time(p, HTTP_IDLE_NS, &p->s->counters.idle);
-	if (peer_reads(p))
-		want |= ENV_UV_READ;
-	if (peer_sending(p) && !p->held && !peer_copying(p))
-		want |= ENV_UV_WRITE;
-	env_timer_cancel(env_of(p), &p->turn);
-	env_uv_poll_events(p->poll, want);
-}
-
-static void peer_turn(void *ctx)
-{
-	peer_ready(ctx, 0);
+	conn_watch(&p->conn, peer_reads(p), conn_sending(&p->conn) && !p->held && !peer_copying(p));
+	/* No socket event announces a request that was read while the output was pending. */
+	if (drained && conn_input(&p->conn).len)
+		conn_wake(&p->conn);
 }
 
 static struct http_peer *peer_new(struct http_server *s, const struct xos_addr *from, int fd)
 {
 	struct http_peer *p = NULL;
-	int one = 1;
 
 	if (s->peer_count < s->clients_max)
 		p = calloc(1, sizeof(*p));
@@ -537,15 +387,13 @@ static struct http_peer *peer_new(struct http_server *s, const struct xos_addr *
 		return NULL;
 	}
 	p->s = s;
-	p->fd = fd;
+	conn_init(&p->conn, &s->pool, fd, peer_ready, p);
 	p->from = *from;
 	p->call = (struct http_call){ .s = s, .write = peer_reply, .ctx = p };
 	p->timer = (struct env_timer){ .fire = peer_late, .ctx = p };
 	p->pace = (struct env_timer){ .fire = peer_goes_on, .ctx = p };
-	p->turn = (struct env_timer){ .fire = peer_turn, .ctx = p };
 	cds_list_add_tail(&p->node, &s->peers);
 	s->peer_count++;
-	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
 	peer_time(p, HTTP_IDLE_NS, &s->counters.idle);
 	return p;
 }
@@ -556,8 +404,7 @@ void http_peer_new(struct http_server *s, const struct xos_addr *from, int fd, b
 
 	if (!p) {
 		close(fd);
-	} else if ((tls ? peer_begin_tls(p) : !peer_has_user(p)) ||
-		   env_uv_poll_add(s->env, fd, ENV_UV_READ, peer_ready, p, &p->poll)) {
+	} else if ((tls ? peer_begin_tls(p) : !peer_has_user(p)) || conn_start(&p->conn)) {
 		peer_close(p);
 	} else {
 		s->counters.accepted++;
@@ -583,7 +430,7 @@ int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t miss
 	}
 	p->copy = http_copy_new(s, fd, state);
 	if (!p->copy || !peer_has_user(p) || xos_service_add(s->vip, fd, p) ||
-	    env_uv_poll_add(s->env, fd, ENV_UV_READ, peer_ready, p, &p->poll)) {
+	    conn_start(&p->conn)) {
 		peer_close(p);
 		return -ENOMEM;
 	}
@@ -603,8 +450,8 @@ ssize_t http_peer_release(void *data, void *state, size_t max)
 	struct http_peer *p = data;
 	size_t len;
 
-	if (p->asking || p->closing || p->dead || p->in_len || peer_sending(p) ||
-	    web_begun(p->reader))
+	if (p->asking || p->closing || p->conn.dead || conn_input(&p->conn).len ||
+	    conn_sending(&p->conn) || web_begun(p->reader))
 		return -EAGAIN;
 	len = http_copy_state(p->copy, state, max);
 	peer_free(p);
@@ -613,7 +460,9 @@ ssize_t http_peer_release(void *data, void *state, size_t max)
 
 static void peer_copied_anew(void *ctx)
 {
-	peer_wake(ctx);
+	struct http_peer *p = ctx;
+
+	conn_wake(&p->conn);
 }
 
 void http_peer_copied(void *data, uint64_t number, int err)

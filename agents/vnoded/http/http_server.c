@@ -5,6 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+static const struct conn_limits limits = { .buffer_min = 4096,
+					   .buffer_keep = 4096,
+					   .in_max = HTTP_AHEAD_MAX,
+					   .out_max = HTTP_OUTPUT_MAX };
+
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
 	http_peer_new(ctx, from, fd, tls);
@@ -47,6 +52,7 @@ int http_server_create(const struct http_server_config *config, struct http_serv
 		return complain(reason, -ENOMEM, "http");
 	s->d = config->d;
 	s->env = config->d->agent.env;
+	s->pool = (struct conn_pool){ .env = s->env, .limits = &limits };
 	s->clients_max = config->clients_max;
 	listener_init(&s->listener, s->env, accepted, s, &s->counters.accept_failed);
 	listener_init(&s->vip_listener, s->env, accepted_vip, s, &s->counters.accept_failed);

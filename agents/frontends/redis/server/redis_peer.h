@@ -6,7 +6,7 @@
 #include <common/base/list.h>
 #include <common/net/listener.h>
 #include <common/env/ratelimit.h>
-#include <common/net/guest.h>
+#include <common/net/conn.h>
 
 #include "redis_server.h"
 
@@ -22,8 +22,7 @@
  * @memory: of @acl
  * @listener: sockets
  * @peers: connections
- * @output_held: bytes that replies of all connections take
- * @input_held: bytes that their requests take
+ * @pool: their buffers
  * @late: for lines about handshakes and passwords that took too long
  * @counters: counters
  */
@@ -35,8 +34,7 @@ struct redis_server {
 	void *memory;
 	struct listener listener;
 	struct cds_list_head peers;
-	size_t output_held;
-	size_t input_held;
+	struct conn_pool pool;
 	struct ratelimit late;
 	struct redis_server_counters counters;
 };

@@ -14,6 +14,15 @@
 #define WORKS_MAX    256
 #define MULTI_MAX    (96 * 1024 * 1024)
 
+/* The parser refuses a request before it fills the input buffer. */
+static const struct conn_limits limits = { .buffer_min = CONN_READ_MAX,
+					   .buffer_keep = REDIS_OUTPUT_PAUSE,
+					   .in_max = 3 * (size_t)REDIS_REQUEST_MAX,
+					   .out_max = REDIS_OUTPUT_MAX,
+					   .in_all_max = REDIS_INPUT_ALL_MAX,
+					   .out_all_max = REDIS_OUTPUT_ALL_MAX,
+					   .half_close = true };
+
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
 	redis_peer_new(ctx, fd, from, tls);
@@ -130,6 +139,9 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		return err;
 	s->env = config->env;
 	s->secure = config->secure;
+	s->pool = (struct conn_pool){ .env = s->env,
+				      .limits = &limits,
+				      .overflow = &s->counters.overflow };
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->peers);
 	err = watchdog_open();

@@ -29,8 +29,6 @@
 #define REDIS_AHEAD_ALL_MAX  (256UL * 1024 * 1024)
 /* Buffered requests of all clients; one that needs more is closed. */
 #define REDIS_INPUT_ALL_MAX  (2048UL * 1024 * 1024)
-/* Bytes of replies that TLS gets at once. */
-#define REDIS_SEAL_MAX	     (64 * 1024)
 /* A handshake takes at most so long. */
 #define REDIS_HANDSHAKE_NS   (10 * ENV_SEC)
 /* And then, or without TLS from the beginning, the password so long. */
