@@ -19,9 +19,6 @@
 #include <common/base/be.h>
 #include <select/lang/compare.h>
 
-#define KEY_MARK \
-	"\xff"   \
-	"d"
 /* Bytes of a text that count in an index. */
 #define TEXT_MAX 64
 
@@ -49,7 +46,7 @@ static struct buf begin(const struct dir_space *s, uint8_t what, uint8_t out[RIN
 {
 	struct buf b = buf_of(out, RING_DIR_KEY_MAX);
 
-	put(&b, KEY_MARK, 2);
+	put(&b, DIR_KEY_PREFIX, 2);
 	put_name(&b, s->name);
 	put_byte(&b, what);
 	return b;
@@ -132,7 +129,7 @@ void dir_index_all(struct dir_range *out)
 {
 	struct buf b = buf_of(out->from, RING_DIR_KEY_MAX);
 
-	put(&b, KEY_MARK, 2);
+	put(&b, DIR_KEY_PREFIX, 2);
 	out->from_len = (uint16_t)b.len;
 	all_below(out);
 }

@@ -34,6 +34,13 @@
 #define DIR_TTL_MAX_MS	   (7 * 86400 * 1000U)
 /* The namespace that is always there. */
 #define DIR_NODES	   "nodes"
+/* The keys of the records with backend ring begin with this (index.c): 0xff 'd'. */
+#define DIR_KEY_PREFIX	   "\377d"
+
+static inline bool dir_owns_key(struct bytes key)
+{
+	return bytes_has_prefix(key, bytes_str(DIR_KEY_PREFIX));
+}
 
 /**
  * enum dir_backend - what keeps the records

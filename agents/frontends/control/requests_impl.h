@@ -38,6 +38,13 @@ struct request {
 bool request_admin(struct requests *all, struct control_client *client, uint32_t seq,
 		   const char *what);
 
+/*
+ * Only administrators write the keys of the directory directly; others would bypass the
+ * permissions and quotas of namespaces. Return: false if the request was refused.
+ */
+bool request_may_write(struct requests *all, struct control_client *client, uint32_t seq,
+		       struct bytes key);
+
 /**
  * request_start() - make a request
  * @all: requests

@@ -159,6 +159,8 @@ void handle_key_put(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
+	if (!request_may_write(all, client, m.seq, m.key))
+		return;
 	k = key_start(all, client, m.seq, m.key, m.value, false);
 	if (!k)
 		return;
@@ -176,6 +178,8 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
+	if (!request_may_write(all, client, m.seq, m.key))
+		return;
 	k = key_start(all, client, m.seq, m.key, bytes_of(NULL, 0), false);
 	if (!k)
 		return;

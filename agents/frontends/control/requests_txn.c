@@ -264,6 +264,35 @@ static bool system_allowed(struct requests *all, struct control_client *client,
 	return !writes || request_admin(all, client, m->seq, "restore topics");
 }
 
+static bool writes_key(const struct wire_ctl_txn_step *step)
+{
+	switch (step->kind) {
+	case WIRE_CTL_TXN_KIND_READ:
+	case WIRE_CTL_TXN_KIND_EXPECT:
+	case WIRE_CTL_TXN_KIND_RANGE:
+	case WIRE_CTL_TXN_KIND_PUBLISH:
+	case WIRE_CTL_TXN_KIND_ACK:
+		return false;
+	default:
+		return true;
+	}
+}
+
+/* Return: false if the request was refused. */
+static bool writes_allowed(struct requests *all, struct control_client *client,
+			   const struct wire_ctl_txn *m)
+{
+	struct wire_ctl_txn_step step;
+	size_t pos = 0;
+
+	while (!control_client_admin(client) &&
+	       wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
+		if (writes_key(&step) && !request_may_write(all, client, m->seq, step.key))
+			return false;
+	}
+	return true;
+}
+
 void handle_txn(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_txn_step step;
@@ -276,7 +305,7 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 		control_undecoded(client, msg);
 		return;
 	}
-	if (m.system && !system_allowed(all, client, &m))
+	if (m.system ? !system_allowed(all, client, &m) : !writes_allowed(all, client, &m))
 		return;
 	t = request_start(all, client, m.seq, sizeof(*t) + msg.len, cancel_txn);
 	if (!t)

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 11
+plan 12
 
 grid_built
 
@@ -14,6 +14,7 @@ run_ok "a secure node comes up" grid up 1 --replicas 1 --secure
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 vo() { "$XOS_BIN/xosctl" vo "$@" dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase"; }
 vo issue client alice out "$XOS_TMP/alice"
+vo issue client carol out "$XOS_TMP/carol"
 vo issue admin root out "$XOS_TMP/root"
 for rule in "write a/" "read shared/" "write claim/a-" "publish a-" "subscribe a-" "items=5 a/few/"; do
 	read -ra words <<<"$rule"
@@ -35,6 +36,7 @@ part machines "selection and claims"
 part topics "topics, streams and consumer groups"
 part directory "the directory and its watch"
 part permissions "a user's permissions apply to every operation"
+part internal_keys "the keys of the directory, of topics and of Redis objects are out of reach"
 part browsers "pages of other origins are refused"
 part bad_input "bad requests get an error that names the mistake"
 part description "the OpenAPI description matches the server"

@@ -1,12 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# An operator can back up everything and restore keys, but not permissions or topics.
+# An operator can back up everything and restore keys, but not permissions, topics or the records
+# of the directory, whose keys it cannot write directly either.
 
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 7
+plan 13
 
 grid_built
 d=$XOS_TMP
@@ -43,3 +44,19 @@ is "$(ctl 0 key get k)" changed "which fails before the first write"
 run_ok "'keys-only' works" operator restore "$d/files/all" replace keys-only
 run_ok "so does a backup that has only keys" operator restore "$d/files/keys" replace
 is "$(ctl 0 key get k) $(ctl 0 -j topic show news | jq .messages)" "saved 1" "the topic is untouched"
+
+ctl 0 dir namespace add jobs backend ring writers bob
+ctl 0 dir provide jobs saved n=1 permanent >"$d/out"
+operator backup "$d/files/records" >"$d/out"
+ctl 0 dir withdraw jobs saved
+ctl 0 dir provide jobs later n=2 permanent >"$d/out"
+key=$(ctl 0 key range prefix '\xffd\x04jobsr' | cut -f1)
+run_fail_with "belong to the directory" "an operator cannot write a key of the directory" \
+	operator key put "$key" x
+run_fail_with "belong to the directory" "nor delete it" operator key del "$key"
+run_fail_with "belong to the directory" "nor in a transaction" operator txn run - <<<"delete $key"
+records() { ctl 0 -j dir query jobs | jq -r '.records[].key'; }
+run_ok "its restore succeeds" operator restore "$d/files/records" replace keys-only
+is "$(records)" later "and leaves the records as they are"
+ctl 0 restore "$d/files/records" replace keys-only >"$d/out"
+is "$(records)" saved "root restores them"

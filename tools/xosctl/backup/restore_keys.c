@@ -13,7 +13,9 @@
 #include <sys/random.h>
 
 #include <common/base/be.h>
+#include <directory/spaces.h>
 
+#include "agent.h"
 #include "progress.h"
 
 /* The last writes of a collection: header, garbage mark, removal of the unfinished mark. */
@@ -25,10 +27,14 @@
  * struct merge - state of the stage
  * @r: the restore
  * @salt: XORed into the ids of collections; zero if the grid has no elements to collide with
+ * @probed: @is_operator is known
+ * @is_operator: the caller may not write the keys of the directory
  */
 struct merge {
 	struct restore *r;
 	struct redis_id salt;
+	bool probed;
+	bool is_operator;
 };
 
 bool restore_covers(const struct restore *r, const struct backup_range *range)
@@ -159,16 +165,34 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	progress_show("restore: %llu keys written", (unsigned long long)r->written);
 }
 
-/* The backup has no such item. */
-static void remove_item(struct restore *r, struct bytes key, struct bytes value)
+/* The restore of an operator leaves the records of the directory as they are. */
+static bool is_off_limits(struct merge *m, struct bytes key)
 {
+	struct client *c;
+
+	if (!dir_owns_key(key))
+		return false;
+	if (!m->probed && !m->r->system && !agent_open(AGENT_XOSD, &c)) {
+		m->is_operator = grid_probe_system(c, true) == -EPERM;
+		if (m->is_operator)
+			backup_notice(
+				"the records of the directory are not restored; that needs root");
+	}
+	m->probed = true;
+	return m->is_operator;
+}
+
+/* The backup has no such item. */
+static void remove_item(struct merge *m, struct bytes key, struct bytes value)
+{
+	struct restore *r = m->r;
 	struct backup_range range;
 	struct redis_value old;
 	struct redis_id id;
 	enum collection_part part = collection_part(key, value, &id);
 
 	range_of_key(&range, key);
-	if (!restore_covers(r, &range) ||
+	if (!restore_covers(r, &range) || is_off_limits(m, key) ||
 	    (part != PART_NONE && !index_has_id(&r->index, IDS_REPLACED, &id)))
 		return;
 	if (collection_decode(key, value, &old)) {
@@ -192,17 +216,17 @@ static void merge_range(struct merge *m, const struct backup_range *range)
 		struct bytes key = backup_key_of(&item.key);
 		bool same;
 
-		if (!stands_alone(r, &item))
+		if (!stands_alone(r, &item) || is_off_limits(m, key))
 			continue;
 		for (; more && bytes_cmp(scan.key, key) < 0; more = grid_scan_next(&scan))
-			remove_item(r, scan.key, scan.value);
+			remove_item(m, scan.key, scan.value);
 		same = more && bytes_eq(scan.key, key);
 		put_item(m, &item, same ? &scan : NULL);
 		if (same)
 			more = grid_scan_next(&scan);
 	}
 	for (; more; more = grid_scan_next(&scan))
-		remove_item(r, scan.key, scan.value);
+		remove_item(m, scan.key, scan.value);
 	grid_scan_end(&scan);
 	grid_flush(&r->grid);
 }

@@ -8,6 +8,7 @@
 
 #include <common/wire/generated/dctl.h>
 #include <common/wire/generated/sctl.h>
+#include <frontends/redis/keyspace/keyspace.h>
 
 /* The claims of a job need the permission to write this prefix followed by its name. */
 #define CLAIM_PREFIX "claim/"
@@ -29,12 +30,27 @@ static int need(struct api_request *r, enum acl_right right, struct bytes name)
 		name.len ? (const char *)name.data : "");
 }
 
+/* From here on are the Redis databases other than 0, elements of collections, and the directory. */
+static struct bytes first_internal_key(void)
+{
+	return bytes_of(DB_PREFIX, DB_PREFIX_LEN);
+}
+
+/* The services that store their data under internal keys have their own permissions and quotas. */
+static int need_key(struct api_request *r, enum acl_right right, struct bytes key)
+{
+	if (!dht_key_reserved(key) && bytes_cmp(key, first_internal_key()) < 0)
+		return need(r, right, key);
+	return api_fail(r, -EACCES,
+			"this key has a reserved prefix; only administrators may access it");
+}
+
 /* Only the Redis front end counts items, so the API must not be a way around a quota. */
 static int need_add(struct api_request *r, struct bytes key)
 {
 	uint32_t at = 0;
 
-	if (need(r, ACL_WRITE, key))
+	if (need_key(r, ACL_WRITE, key))
 		return -EACCES;
 	if (!acl_quota(r->acl, r->user, key, &at))
 		return 0;
@@ -43,15 +59,20 @@ static int need_add(struct api_request *r, struct bytes key)
 			r->user);
 }
 
-static int need_range(struct api_request *r, struct bytes from, struct bytes to)
+/* Ends the range before the internal keys. Ranges never contain those of dht_key_reserved(). */
+static int need_range(struct api_request *r, struct bytes from, struct bytes *to)
 {
-	if (to.len ? acl_allows_range(r->acl, r->user, from, to) :
-		     acl_allows(r->acl, r->user, ACL_READ, to))
-		return 0;
-	return api_fail(
-		r, -EACCES,
-		"user %s may not read the whole range; keep 'from' and 'to' within one permitted prefix",
-		r->user);
+	if (bytes_cmp(from, first_internal_key()) >= 0)
+		return need_key(r, ACL_READ, from);
+	if (to->len ? !acl_allows_range(r->acl, r->user, from, *to) :
+		      !acl_allows(r->acl, r->user, ACL_READ, *to))
+		return api_fail(
+			r, -EACCES,
+			"user %s may not read the whole range; keep 'from' and 'to' within one permitted prefix",
+			r->user);
+	if (!to->len || bytes_cmp(*to, first_internal_key()) > 0)
+		*to = first_internal_key();
+	return 0;
 }
 
 static int need_job(struct api_request *r, struct bytes job)
@@ -87,7 +108,7 @@ int permit_all(struct api_request *r)
 
 int permit_key_get(struct api_request *r)
 {
-	return need(r, ACL_READ, ((const struct wire_ctl_key_get *)r->m)->key);
+	return need_key(r, ACL_READ, ((const struct wire_ctl_key_get *)r->m)->key);
 }
 
 int permit_key_put(struct api_request *r)
@@ -97,27 +118,28 @@ int permit_key_put(struct api_request *r)
 
 int permit_key_del(struct api_request *r)
 {
-	return need(r, ACL_WRITE, ((const struct wire_ctl_key_del *)r->m)->key);
+	return need_key(r, ACL_WRITE, ((const struct wire_ctl_key_del *)r->m)->key);
 }
 
 int permit_key_range(struct api_request *r)
 {
-	const struct wire_ctl_key_range *m = r->m;
+	struct wire_ctl_key_range *m = r->m;
 
-	return need_range(r, m->from, m->to);
+	return need_range(r, m->from, &m->to);
 }
 
-static int permit_step(struct api_request *r, const struct wire_ctl_txn_step *s)
+static int permit_step(struct api_request *r, struct wire_ctl_txn_step *s)
 {
 	switch (s->kind) {
 	case WIRE_CTL_TXN_KIND_READ:
 	case WIRE_CTL_TXN_KIND_EXPECT:
-		return need(r, ACL_READ, s->key);
+		return need_key(r, ACL_READ, s->key);
 	case WIRE_CTL_TXN_KIND_RANGE:
-		return need_range(r, s->key, s->to);
+		s->has_to = true;
+		return need_range(r, s->key, &s->to);
 	case WIRE_CTL_TXN_KIND_DELETE:
 	case WIRE_CTL_TXN_KIND_REMOVE:
-		return need(r, ACL_WRITE, s->key);
+		return need_key(r, ACL_WRITE, s->key);
 	case WIRE_CTL_TXN_KIND_WRITE:
 	case WIRE_CTL_TXN_KIND_TEST_SET:
 	case WIRE_CTL_TXN_KIND_ADD:
@@ -136,8 +158,9 @@ int permit_txn(struct api_request *r)
 {
 	struct wire_ctl_txn *m = r->m;
 
+	/* The steps are in the memory of the request. */
 	for (uint32_t i = 0; i < m->steps.n; i++) {
-		if (permit_step(r, &m->steps.v[i]))
+		if (permit_step(r, (struct wire_ctl_txn_step *)&m->steps.v[i]))
 			return -EACCES;
 	}
 	return m->id.len ? own_id(r, &m->id) : 0;

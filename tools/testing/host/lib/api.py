@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One part of api.sh: api.py HOST CERTIFICATES PART UNIQUE."""
+import base64
 import http.client
 import json
 import socket
@@ -178,6 +179,30 @@ def permissions():
     c.fails(400, "unknown member", "directory/query", space="closed", user="bob")
     root.fails(400, "unknown member", "keys/range", system=True)
     Client("anonymous").fails(403, "certificate", "select", query="")
+
+
+def internal_keys():
+    """No rule restricts carol, so only the prefixes keep her from these keys."""
+    c, root = Client("carol"), Client("root")
+
+    def raw(key, name="key"):
+        return {f"{name}_base64": base64.b64encode(key).decode()}
+
+    root.ok("directory/provide", space="closed", key="secret", attrs={"n": 1})
+    items = root.ok("keys/range", **raw(b"\xffd\x06closedr", "from"))["items"]
+    record = base64.b64decode(items[0]["key_base64"])
+    for key in map(raw, (record, b"\xffe", b"\xfe" + b"\xff" * 7 + b"\x01k", b"\0xos\0acl")):
+        c.fails(403, "reserved", "keys/get", **key)
+        c.fails(403, "reserved", "keys/put", **key, value="")
+        c.fails(403, "reserved", "keys/delete", **key)
+        for kind in "read", "expect", "write", "delete", "test-set", "add", "append", "remove":
+            c.fails(403, "reserved", "txn/run", steps=[{"kind": kind, **key}])
+    c.fails(403, "reserved", "keys/range", **raw(record, "from"))
+    c.ok("keys/put", key="z", value="last")
+    for end in {}, raw(b"\xff\xff", "to"):
+        for reply in (c.ok("keys/range", **{"from": "z"}, **end),
+                      c.ok("txn/run", steps=[{"kind": "range", "key": "z", "limit": 9, **end}])):
+            assert [item.get("key") for item in reply["items"]] == ["z"], reply
 
 
 def browsers():
