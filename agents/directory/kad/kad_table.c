@@ -134,8 +134,11 @@ static void refill(struct kad *k, uint32_t slot)
 		if (trie_key_slot(&k->place, &c.key) != slot)
 			continue;
 		memmove(&k->spare[i], &k->spare[i + 1], (--k->spares - i) * sizeof(c));
-		/* Nobody has heard of it since: it is the next to be asked. */
-		take_in(k, &c, AGE_NEW - 1);
+		/* It may have died long ago. Lookups and replies omit it until it has replied. */
+		if (take_in(k, &c, AGE_NEW - 1)) {
+			k->trie.mark[trie_find(&k->trie, &c.peer.id)].silent = KAD_SILENT - 1;
+			probe(k, &c);
+		}
 		return;
 	}
 }

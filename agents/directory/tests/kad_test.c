@@ -226,6 +226,46 @@ static void test_tables(void **state)
 	assert_true(entries >= (uint64_t)grid.n * KAD_K);
 }
 
+/* A node that has died since it was heard; nothing that is sent to it arrives. */
+static struct env_peer ghost_in_first_bucket(const struct kad *k, struct trie_key *place)
+{
+	struct env_peer ghost = grid.deaf->self;
+
+	do {
+		for (uint32_t i = 0; i < XOS_ID_LEN; i++)
+			ghost.id.b[i] = (uint8_t)rng_next(&grid.rng);
+		dir_place_of(&ghost.id, place);
+	} while (trie_key_slot(&k->place, place));
+	return ghost;
+}
+
+/* The replacement cache keeps nodes for any time; dead ones would make queries partial. */
+static void test_dead_replacements_are_not_named(void **state)
+{
+	struct kad *k = &grid.peer[0].d->kad;
+	struct xos_id member = k->trie.v[0].peer.id;
+	const struct contact *near[KAD_K];
+	struct env_peer ghost[4];
+	struct trie_key place;
+
+	assert_int_equal(trie_slot(&k->trie, 1), KAD_K);
+	grid.deaf = &grid.peer[grid.n - 1];
+	for (uint32_t i = 0; i < 4; i++) {
+		ghost[i] = ghost_in_first_bucket(k, &place);
+		kad_heard(k, &ghost[i]);
+	}
+	for (uint32_t i = 0; i < KAD_SILENT; i++)
+		kad_missed(k, &member);
+	assert_true(trie_find(&k->trie, &ghost[3].id) < k->trie.n);
+	for (uint32_t i = kad_nearest(k, &place, near); i-- > 0;)
+		assert_false(xos_id_eq(&near[i]->peer.id, &ghost[3].id));
+	pass(5 * ENV_SEC);
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(trie_find(&k->trie, &ghost[i].id), k->trie.n);
+	assert_int_equal(trie_slot(&k->trie, 1), KAD_K);
+	grid.deaf = NULL;
+}
+
 /* --- records --------------------------------------------------------------------------- */
 
 #define PROVIDER 3
@@ -342,6 +382,7 @@ int main(void)
 		cmocka_unit_test(test_tables),
 		cmocka_unit_test(test_lookups),
 		cmocka_unit_test(test_holder_that_missed_a_change),
+		cmocka_unit_test(test_dead_replacements_are_not_named),
 	};
 
 	return cmocka_run_group_tests_name("kademlia", tests, up, down);
