@@ -131,6 +131,7 @@ static const struct scenario scenarios[] = {
 	{ "select-orphan", .select = sel_script_orphan },
 	{ "select-partition", .select = sel_script_partition },
 	{ "select-step-aside", .select = sel_script_step_aside },
+	{ "select-large", .run = sel_run_large },
 	{ "directory", .run = dir_run },
 	{ "directory-oracle", .run = dir_run_oracle },
 	{ "directory-rules", .run = dir_run_rules },

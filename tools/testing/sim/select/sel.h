@@ -15,9 +15,11 @@
 
 #include "run.h"
 
-#define SEL_NODES_MAX  64
-#define SEL_TIMERS_MAX 60000
-#define SEL_NAME_MAX   16
+#define SEL_NODES_MAX	64
+/* Of sel_large.c; all other grids have up to SEL_NODES_MAX. */
+#define SEL_LARGE_NODES 4500
+#define SEL_TIMERS_MAX	60000
+#define SEL_NAME_MAX	16
 
 struct sel_world;
 
@@ -70,7 +72,7 @@ struct sel_node {
 struct sel_world {
 	struct timers timers;
 	struct timers_entry heap[SEL_TIMERS_MAX + 1];
-	struct sel_node node[SEL_NODES_MAX];
+	struct sel_node node[SEL_LARGE_NODES];
 	uint32_t n;
 	uint32_t size;
 	uint16_t near_max;
@@ -80,8 +82,8 @@ struct sel_world {
 	bool parted;
 	uint64_t hash;
 	struct select_op op;
-	uint32_t seen[SEL_NODES_MAX];
-	uint32_t listed[SEL_NODES_MAX];
+	uint32_t seen[SEL_LARGE_NODES];
+	uint32_t listed[SEL_LARGE_NODES];
 	uint32_t listed_n;
 	bool done;
 	struct run_result *out;
@@ -104,6 +106,9 @@ void sel_script_borders(struct sel_world *w);
 void sel_script_orphan(struct sel_world *w);
 void sel_script_partition(struct sel_world *w);
 void sel_script_step_aside(struct sel_world *w);
+
+/* sel_large.c: random queries against an oracle, above the limits of results and buffers. */
+void sel_run_large(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
 /* A grid without nodes. */
 void sel_world_init(struct sel_world *w, uint64_t seed, struct run_result *out);

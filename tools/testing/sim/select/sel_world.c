@@ -199,6 +199,7 @@ void sel_node_start(struct sel_world *w)
 	n->w = w;
 	n->self = (struct env_peer){ .addr = { .port = (uint16_t)i } };
 	n->self.id.b[0] = (uint8_t)(i + 1);
+	n->self.id.b[1] = (uint8_t)((i + 1) >> 8);
 	/* Small and hasty, so that borders change again and again. */
 	n->cfg = (struct select_config){ .near_max = w->near_max,
 					 .survey_nodes = SURVEY_NODES,
@@ -207,6 +208,10 @@ void sel_node_start(struct sel_world *w)
 					 .bootstrap = bootstrap,
 					 .refresh = refresh,
 					 .ctx = n };
+	if (w->size > SEL_NODES_MAX)
+		n->cfg = (struct select_config){ .bootstrap = bootstrap,
+						 .refresh = refresh,
+						 .ctx = n };
 	size = select_arena_size(&n->cfg);
 	n->mem = calloc(1, size);
 	xassert(n->mem);
@@ -278,7 +283,7 @@ static void found(struct select_op *op, const struct found *f)
 	xassert(i < w->n);
 	if (strcmp(f->name, w->node[i].name))
 		sel_fail(w, "sel-name", "m%u is called %s", i, f->name);
-	if (w->listed_n < SEL_NODES_MAX)
+	if (w->listed_n < w->size)
 		w->listed[w->listed_n++] = i;
 	w->seen[i]++;
 }
@@ -313,7 +318,7 @@ void sel_ask(struct sel_world *w, uint32_t at, const char *text)
 {
 	struct query_error err;
 
-	memset(w->seen, 0, sizeof(w->seen));
+	memset(w->seen, 0, w->size * sizeof(*w->seen));
 	w->listed_n = 0;
 	w->done = false;
 	w->op = (struct select_op){ .found = found, .done = done, .ctx = w };
