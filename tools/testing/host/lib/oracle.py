@@ -11,6 +11,7 @@ import random
 import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Optional
 
 Row = dict[str, Any]
@@ -18,6 +19,7 @@ Test = Callable[[Row], Optional[bool]]
 
 QUERIES = 16
 BATCH = 500
+WRITERS = 14
 TRIES = 30
 STATES = ["queued", "running", "done", "failed"]
 SIZES = {"512MiB": 2**29, "1g": 2**30, "2GB": 2 * 10**9, "4Gi": 2**32, "64gb": 64 * 10**9}
@@ -88,13 +90,17 @@ def any_expression(depth: int) -> tuple[str, Test]:
 
 
 def load(records: int) -> dict[str, Row]:
-    rows = {}
+    rows, scripts = {}, []
     for start in range(0, records, BATCH):
         lines = []
         for i in range(start, min(start + BATCH, records)):
             rows[f"r{i}"], words = any_row()
             lines.append(f"dir provide {space} r{i} {' '.join(words)}\n")
-        ctl(start // BATCH % nodes, "-b", "-", script="".join(lines))
+        scripts.append("".join(lines))
+    began = time.monotonic()
+    with ThreadPoolExecutor(WRITERS) as pool:
+        list(pool.map(lambda i: ctl(i % nodes, "-b", "-", script=scripts[i]), range(len(scripts))))
+    print(f"# {records} records provided in {time.monotonic() - began:.1f} s", flush=True)
     return rows
 
 
@@ -109,7 +115,9 @@ def set_machines() -> dict[str, Row]:
 
 def check(rows: dict[str, Row], text: str, test: Test, clause: str) -> None:
     command = ["select"] if space == "select" else ["dir", "query", space]
+    began = time.monotonic()
     answer = json.loads(ctl(rng.randrange(nodes), "-j", *command, f"{text} {clause}", query=True))
+    print(f"# {time.monotonic() - began:.2f} s, {answer['found']} found: {text} {clause}", flush=True)
     keys = [r["machine"] for r in answer.get("machines", [])]
     keys += [r["key"] for r in answer.get("records", [])]
     want = [key for key, row in rows.items() if test(row)]
