@@ -8,6 +8,9 @@
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
 
+/* A smaller number without a unit was probably not meant as bytes, Hz, bit/s or ms. */
+#define BARE_MAX 1000000
+
 /*
  * One class "[...]" against a byte. *@pos stands after '[' and is moved past
  * ']'; a class that is not closed matches nothing.
@@ -116,6 +119,18 @@ static bool is_ordered(const struct query_node *n)
 	return n->kind == QUERY_RANGE || (n->kind == QUERY_CMP && n->op > QUERY_NE);
 }
 
+static bool lacks_unit(const struct attr *a, const struct query_node *v)
+{
+	struct number n = { .unit = a->type == ATTR_INT ? a->unit : ATTR_COUNT };
+
+	if (!v->numeric || v->num.unit != ATTR_COUNT || v->num.value >= BARE_MAX ||
+	    (v->num.value <= 0 && !v->num.fraction))
+		return false;
+	if (a->type == ATTR_STRING && number_parse(a->text, &n))
+		return false;
+	return n.unit != ATTR_COUNT && n.unit != ATTR_MILLI;
+}
+
 /* Compare the left side with a value; false when they do not fit each other. */
 static bool value_cmp(struct test *t, uint16_t value, int *out)
 {
@@ -130,6 +145,8 @@ static bool value_cmp(struct test *t, uint16_t value, int *out)
 	if (t->reading == READ_PARTS && glob_match(v.text, t->a.text))
 		*out = 0;
 	t->notes |= result == COMPARE_OK ? NOTE_TYPED : NOTE_AS_TEXT;
+	if (v.ordered && lacks_unit(&t->a, v.node))
+		t->notes |= NOTE_BARE;
 	return result != COMPARE_UNKNOWN;
 }
 
@@ -307,6 +324,17 @@ static bool has_all(const struct query *q, uint16_t node, const struct attr_set 
 	return (!n->a || has_all(q, n->a, set)) && (!n->b || has_all(q, n->b, set));
 }
 
+/* As in "cpu-flags == avx2", and in "cuda == 11.8" where it is 11.8.0. */
+static bool is_within(const struct test *t)
+{
+	struct bytes text = t->a.text, value = query_text(t->q, &t->q->node[t->n->a]);
+
+	if (compare_is_version(text) && !compare_is_decimal(text) && text.len > value.len &&
+	    bytes_has_prefix(text, value))
+		return text.data[value.len] == '.' || text.data[value.len] == '-';
+	return has_word(text, value);
+}
+
 uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct attr_set *set)
 {
 	uint8_t room[ATTR_STR_MAX], folded[QUERY_VALUE_MAX];
@@ -328,6 +356,8 @@ uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct att
 		return notes;
 	if (eval_read(&t, READ_PARTS) != truth)
 		notes |= NOTE_PART;
+	if (t.n->kind == QUERY_CMP && t.n->op <= QUERY_NE && is_within(&t))
+		notes |= NOTE_WITHIN;
 	/* The text may already lie in @room, at or after its start. */
 	t.a.text = fold_into(room, t.a.text);
 	return notes | (eval_read(&t, READ_CASELESS) != truth ? NOTE_CASE : 0);

@@ -8,7 +8,7 @@
 
 /**
  * struct subject - a part of a query that has flags
- * @node: a test or QUERY_ATTR; 0 for "spread" and "same"
+ * @node: a test or QUERY_ATTR; 0 for an attribute that a clause names
  * @name: attribute; empty for a test of a computed value
  * @pos: offset in the text of the query
  */
@@ -36,6 +36,8 @@ static uint32_t subjects_of(const struct query *q, struct subject out[NOTES_MAX]
 	}
 	for (const struct query_take *t = q->take; t < q->take + q->takes_n && n < NOTES_MAX; t++)
 		out[n++] = (struct subject){ 0, query_word(q, &t->name), t->name.pos };
+	for (uint32_t i = 0; i < q->show_n && n < NOTES_MAX; i++)
+		out[n++] = (struct subject){ 0, query_word(q, &q->show[i]), q->show[i].pos };
 	return n;
 }
 
@@ -217,10 +219,13 @@ static bool is_reversed(const struct query *q, const struct query_node *n)
 
 static const char *doubt_of(const struct query *q, const struct query_node *n, uint16_t flags)
 {
+	bool ordered = n->kind == QUERY_RANGE || (n->kind == QUERY_CMP && n->op > QUERY_NE);
 	bool hit = flags & NOTE_HIT;
 
 	if (is_reversed(q, n))
 		return "the range is empty; write its lower end first";
+	if (flags & NOTE_BARE)
+		return "'$' has a unit and the value has none, so it was read as bytes, Hz, bit/s or ms; add a unit such as GiB";
 	if (flags & NOTE_AMBIGUOUS)
 		return "'$' was compared as a decimal (3.10 < 3.9), and as a version the result differs; write number($) or version($)";
 	if ((flags & NOTE_SHORT) && (flags & NOTE_LONG))
@@ -233,8 +238,10 @@ static const char *doubt_of(const struct query *q, const struct query_node *n, u
 		return n->kind == QUERY_WORDS ?
 			       "'contains' tests whole words, and '$' has this only inside a word; write $ ~ \"*TEXT*\"" :
 			       "'==' and 'in' do not expand patterns; write $ ~ PATTERN";
-	if ((flags & NOTE_AS_TEXT) && !(flags & NOTE_TYPED) &&
-	    (!hit || n->kind == QUERY_RANGE || (n->kind == QUERY_CMP && n->op > QUERY_NE)))
+	if (!hit && (flags & NOTE_WITHIN))
+		return "the value is only a part of '$', and '==' tests all of it; use 'contains' for a word, or '~' for the start of a version";
+	/* One "n/a" among numbers is enough to put a wrong machine into a range. */
+	if ((flags & NOTE_AS_TEXT) && (ordered || !(flags & (NOTE_TYPED | NOTE_HIT))))
 		return "'$' and the value have different types and were compared as text; correct the value, or put it in quotes";
 	return NULL;
 }

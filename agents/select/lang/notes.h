@@ -29,6 +29,8 @@
  * @NOTE_PART: it would match as a substring or as a glob pattern
  * @NOTE_SHORT: a sort key is an untyped decimal with one digit after the point
  * @NOTE_LONG: a sort key is an untyped decimal or version with more
+ * @NOTE_BARE: the attribute has a unit, and the value is a small number without one
+ * @NOTE_WITHIN: the value of "==" is one word of the attribute, or the start of its version
  */
 enum note {
 	NOTE_CHECKED = 1 << 0,
@@ -43,12 +45,14 @@ enum note {
 	NOTE_PART = 1 << 9,
 	NOTE_SHORT = 1 << 10,
 	NOTE_LONG = 1 << 11,
+	NOTE_BARE = 1 << 12,
+	NOTE_WITHIN = 1 << 13,
 };
 
 /**
  * struct query_notes - flags of a query
  * @v: enum note, for each test and attribute in the order of the query's nodes, then for
- *	"spread" and "same"
+ *	"spread", "same", "take" and "show"
  */
 struct query_notes {
 	uint16_t v[NOTES_MAX];

@@ -262,6 +262,7 @@ static int parse_show(struct parser *p)
 		if (q->show_n == QUERY_SHOW_MAX)
 			return parse_fail_at(p, p->tok.pos, "'show' has too many parts, from",
 					     p->tok.text);
+		q->show[q->show_n].pos = (uint16_t)p->tok.pos;
 		ret = parse_name(p, &q->show[q->show_n].off, &q->show[q->show_n].len);
 		if (ret)
 			return ret;

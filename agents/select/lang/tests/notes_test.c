@@ -21,7 +21,8 @@ static int machine(void **state)
 		{ "link", "int:25Gbit/s" },  { "arch", "x86_64" },   { "os", "debian" },
 		{ "cpu", "Intel Xeon(R)" },  { "cuda", "9.2" },	     { "python", "3.10" },
 		{ "country", "NO" },	     { "commit", "1234d" },  { "id", "007" },
-		{ "cpu-flags", "sse avx2" }, { "machine", "node7" },
+		{ "cpu-flags", "sse avx2" }, { "machine", "node7" }, { "gcc", "12.2.0" },
+		{ "ram", "1.5TiB" },
 	};
 	struct attr a;
 
@@ -64,6 +65,7 @@ static void test_understood(void **state)
 		"country == NO and country in (SE, NO) and commit starts with 12",
 		"id == 7 and id == \"007\" and id != \"7\" and id ~ 00*",
 		"cpu-flags not contains neon and not has tape",
+		"memory > 0 and memory >= 8000000000 and gcc != 12.20 and python != 3",
 	};
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++) {
@@ -97,6 +99,12 @@ static void test_complaints(void **state)
 		{ "cpu not contains Xeon", "column 1: ", "whole words" },
 		{ "python >= 3.9", "column 1: ", "version(python)" },
 		{ "cores in 16..4", "column 1: ", "range is empty" },
+		{ "memory >= 64", "column 1: ", "add a unit" },
+		{ "clock in 2.5..", "column 1: ", "add a unit" },
+		{ "ram > 200", "column 1: ", "add a unit" },
+		{ "cpu-flags == avx2", "column 1: ", "only a part" },
+		{ "gcc == 12.2", "column 1: ", "only a part" },
+		{ "show os, memroy", "column 10: ", "did you mean 'memory'?" },
 	};
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
@@ -105,6 +113,25 @@ static void test_complaints(void **state)
 		if (strstr(got, cases[i][1]) != got || !strstr(got, cases[i][2]))
 			fail_msg("'%s': %s", cases[i][0], got);
 	}
+}
+
+/* The other machines have numbers, and one has a text that sorts after all of them. */
+static void test_one_text_among_numbers(void **state)
+{
+	const struct notes_context c = { bytes_str("cuda >= 11"), "machine", &set, true };
+	struct query_notes notes = { .v = { 0 } };
+	static struct attr_set other;
+	char out[NOTES_TEXT_MAX];
+	struct attr a;
+
+	assert_string_equal(complaint("cuda >= 11"), "");
+	attr_set_init(&other);
+	assert_int_equal(attr_parse(bytes_str("cuda"), bytes_str("n/a"), &a), 0);
+	assert_int_equal(attr_set_put(&other, &a), 0);
+	notes_take(&notes, &query, &set);
+	notes_take(&notes, &query, &other);
+	notes_format(&notes, &query, &c, out);
+	assert_non_null(strstr(out, "different types"));
 }
 
 /* A query knows whether nodes that report no notes would misread it. */
@@ -132,6 +159,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_understood),
 		cmocka_unit_test(test_complaints),
+		cmocka_unit_test(test_one_text_among_numbers),
 		cmocka_unit_test(test_older_nodes),
 	};
 
