@@ -18,10 +18,12 @@
  * struct xos - a handle
  * @client: connection to the agent
  * @request: the message being built
+ * @report: of the last query for machines
  */
 struct xos {
 	struct client client;
 	uint8_t request[CLIENT_MSG_MAX];
+	struct xos_select_report report;
 };
 
 /**

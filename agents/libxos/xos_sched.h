@@ -29,6 +29,24 @@ extern "C" {
 int xos_select_from(struct xos *x, const char *query, const char *space, const char *where,
 		    xos_machine_fn machine, void *ctx, struct xos_answer *answer);
 
+/**
+ * struct xos_select_report - what struct xos_answer does not tell about a query for machines
+ * @partial: some machines did not respond, so matches or claims may be missing
+ * @warnings: likely mistakes in the query, one per line; "" if there are none
+ */
+struct xos_select_report {
+	int partial;
+	char warnings[XOS_DIR_TEXT_MAX];
+};
+
+/**
+ * xos_select_report() - the report of the last query for machines or claims that has ended
+ * @x: handle
+ *
+ * Return: the report. It is valid for as long as the text of xos_error().
+ */
+const struct xos_select_report *xos_select_report(const struct xos *x);
+
 /* Attributes after "take". */
 #define XOS_PARTS_MAX 4
 

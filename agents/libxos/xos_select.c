@@ -18,6 +18,8 @@ struct select_op {
 	void *ctx;
 	struct xos_answer *answer;
 	int stopped;
+	struct xos *x;
+	struct xos_select_report report;
 };
 
 /* With a NUL behind it, in memory that holds all texts of one machine. */
@@ -86,6 +88,10 @@ static int item(void *ctx, uint16_t type, struct bytes msg)
 		return 0;
 	if (type != WIRE_CTL_SELECT_SUMMARY || wire_ctl_select_summary_decode(msg, &sum))
 		return -EPROTO;
+	s->report.partial = bytes_eq(sum.outcome, bytes_str("partial"));
+	if (sum.warnings.len)
+		snprintf(s->report.warnings, sizeof(s->report.warnings), "%.*s",
+			 (int)sum.warnings.len, (const char *)sum.warnings.data);
 	if (!s->answer)
 		return 0;
 	s->answer->complete = bytes_eq(sum.outcome, bytes_str("complete"));
@@ -100,7 +106,14 @@ static int select_verdict(const struct xos_op *op, int err)
 {
 	const struct select_op *s = (const struct select_op *)op;
 
+	/* Not earlier: the summaries of asynchronous queries may come before either has ended. */
+	s->x->report = s->report;
 	return s->stopped ? s->stopped : err;
+}
+
+const struct xos_select_report *xos_select_report(const struct xos *x)
+{
+	return &x->report;
 }
 
 /* @how has the callbacks and the answer. */
@@ -114,6 +127,7 @@ static int begin(struct xos *x, const struct wire_msg *type, const void *m, stru
 		return -ENOMEM;
 	how.op = s->op;
 	*s = how;
+	s->x = x;
 	s->op.verdict = select_verdict;
 	if (s->answer)
 		*s->answer = (struct xos_answer){ .found = 0 };

@@ -54,6 +54,10 @@ static void claims(const char *job)
 	CHECK(xos_claim_release(x, job, NULL) == -ENOENT);
 	CHECK(!xos_select_from(x, "speed > 10", "nodes", "queue > 10", NULL, NULL, &a) &&
 	      a.found == 1);
+	CHECK(!xos_select(x, "memroy > 1GiB", NULL, NULL, &a) && !a.found);
+	CHECK(!xos_select_report(x)->partial &&
+	      strstr(xos_select_report(x)->warnings, "did you mean 'memory'?"));
+	CHECK(!xos_select(x, "memory > 1MiB", NULL, NULL, &a) && !*xos_select_report(x)->warnings);
 }
 
 static void topics(const char *topic)
