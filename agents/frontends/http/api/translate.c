@@ -3,6 +3,7 @@
 #include "api_priv.h"
 
 #include <errno.h>
+#include <float.h>
 #include <inttypes.h>
 #include <nettle/base64.h>
 #include <stdarg.h>
@@ -14,7 +15,8 @@
 #include <common/base/suggest.h>
 #include <common/wire/generated/control.h>
 
-#define NUMBER_TEXT_MAX 32
+/* Enough for any double without an exponent. */
+#define NUMBER_TEXT_MAX 352
 /* Enough for the struct of any message. */
 #define DECODED_MAX	1024
 
@@ -186,23 +188,26 @@ static int bytes_from(struct api_request *r, const struct wire_field *f, const c
 	return 0;
 }
 
-/* The shortest text that reads back as the same number. */
+/* The shortest text that reads back as the same number. Queries know no exponents. */
 static void real_text(double x, char *out)
 {
-	for (int digits = 15; digits <= 17; digits++) {
-		snprintf(out, NUMBER_TEXT_MAX, "%.*g", digits, x);
-		if (strtod(out, NULL) == x)
-			return;
-	}
+	const char *e;
+	long decimals;
+	int digits = 1;
+
+	do
+		snprintf(out, NUMBER_TEXT_MAX, "%.*e", digits - 1, x);
+	while (strtod(out, NULL) != x && ++digits <= DBL_DECIMAL_DIG);
+	e = strchr(out, 'e');
+	decimals = digits - 1 - (e ? strtol(e + 1, NULL, 10) : 0);
+	snprintf(out, NUMBER_TEXT_MAX, "%.*f", decimals > 0 ? (int)decimals : 0, x);
 }
 
 static int pair_from(struct api_request *r, const char *name, const json_t *v,
 		     struct wire_ctl_shown *out)
 {
-	char *text = api_alloc(r, NUMBER_TEXT_MAX);
+	char text[NUMBER_TEXT_MAX] = "", *kept;
 
-	if (!text)
-		return -ENOMEM;
 	if (json_is_integer(v))
 		snprintf(text, NUMBER_TEXT_MAX, "%lld", json_integer_value(v));
 	else if (json_is_real(v))
@@ -212,8 +217,12 @@ static int pair_from(struct api_request *r, const char *name, const json_t *v,
 	else if (!json_is_string(v))
 		return api_fail(r, -EINVAL, "attribute '%s' must be a string, number or boolean",
 				name);
+	kept = api_alloc(r, strlen(text) + 1);
+	if (!kept)
+		return -ENOMEM;
+	memcpy(kept, text, strlen(text) + 1);
 	out->name = bytes_str(name);
-	out->value = *text ? bytes_str(text) :
+	out->value = *kept ? bytes_str(kept) :
 			     bytes_of(json_string_value(v), json_string_length(v));
 	if (out->name.len > WIRE_CTL_NAME_MAX || out->value.len > WIRE_CTL_TEXT_MAX)
 		return api_fail(r, -EMSGSIZE,

@@ -134,13 +134,15 @@ def directory():
     lines = Client("alice").stream("directory/watch", space="open", query=f"run == {N}")
     next(line for line in lines if line.get("synced"))
     events = (line["event"] for line in lines if line["type"] == "record")
-    attrs = {"run": int(N), "price": 0.1, "python": "3.10", "gpu": True}
+    attrs = {"run": int(N), "price": 0.1, "python": "3.10", "gpu": True, "rate": 2.5e-05,
+             "flops": 1.5e15}
     version = c.ok("directory/provide", attrs=attrs, if_version=0, **record)["version"]
     assert next(events) == "create"
     c.fails(409, "EEXIST", "directory/provide", if_version=0, **record)
     found = c.ok("directory/query", space="open", key=record["key"])["records"][0]
     assert found["owner"] == "alice"
-    assert found["attrs"] == {"run": N, "price": "0.1", "python": "3.10", "gpu": "true"}
+    assert found["attrs"] == {"run": N, "price": "0.1", "python": "3.10", "gpu": "true",
+                              "rate": "0.000025", "flops": "1500000000000000"}
     c.ok("directory/withdraw", if_version=version, **record)
     assert next(events) == "destroy"
     c.fails(404, "ENODEV", "directory/watch", space="nowhere")
