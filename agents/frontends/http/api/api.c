@@ -151,9 +151,13 @@ static void fail(struct call *c, int err)
 	int status = http_status(-err);
 
 	counters(c->api)->failed++;
+	/* A query that fails for its "min" has a summary, which may tell why. */
 	respond(c, status, PAGE_PROBLEM,
-		json_pack("{ss* si ss so}", "type", c->streaming ? "error" : NULL, "status", status,
-			  "error", api_errno_name(-err), "detail", api_text(bytes_str(detail))));
+		json_pack("{ss* si ss so sO* sO*}", "type", c->streaming ? "error" : NULL, "status",
+			  status, "error", api_errno_name(-err), "detail",
+			  api_text(bytes_str(detail)), "outcome",
+			  json_object_get(c->response, "outcome"), "warnings",
+			  json_object_get(c->response, "warnings")));
 }
 
 /* --- the response of the handler -------------------------------------------------------- */

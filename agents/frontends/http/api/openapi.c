@@ -157,8 +157,9 @@ static json_t *operation_of(const struct api_route *route)
 
 static json_t *problem(void)
 {
-	json_t *members = json_pack("{so so so}", "status", typed("integer"), "error",
-				    typed("string"), "detail", typed("string"));
+	json_t *members = json_pack("{so so so so so}", "status", typed("integer"), "error",
+				    typed("string"), "detail", typed("string"), "outcome",
+				    typed("string"), "warnings", typed("string"));
 
 	return json_pack(
 		"{ss so}", "description",

@@ -99,6 +99,7 @@ def machines():
     found = c.ok("select", query="where load1 / cores >= 0 show machine")
     assert found["outcome"] == "complete" and found["machines"][0]["shown"] == {"machine": "m0"}
     assert "did you mean" in c.ok("select", query="memroy > 1GiB")["warnings"]
+    c.fails(404, "did you mean", "select", query="memroy > 1GiB min 1")
     assert c.ok("select", query="explain cores < 0")["conditions"][0]["removed"] == 1
     c.ok("select", query=f"limit 1 min 1 claim 1min as '{job}' take memory = 1MiB")
     assert c.ok("claims/list", job=job)["claims"][0]["parts"] == {"memory": "1048576B"}
