@@ -46,7 +46,10 @@ class Grid:
                     return dict(json.load(response))
             except urllib.error.HTTPError as e:
                 if e.code < 500 and e.code != 429:
-                    refused = Refused(json.load(e))
+                    problem = json.load(e)
+                    if "warnings" in problem:
+                        log(f"{body.get('query')}: {problem['warnings'].strip()}")
+                    refused = Refused(problem)
                     if refused.name == tolerate:
                         return {}
                     raise refused from None
@@ -106,7 +109,7 @@ def handle(grid: Grid, message: Json, claim_s: int) -> None:
         if not re.fullmatch(r"[\w.-]{1,63}", name, re.ASCII):
             raise ValueError("a name has 1 to 63 letters, digits, dots and dashes")
         record = finish(grid, name) if job.get("done") else place(grid, job, claim_s)
-    except (ValueError, KeyError, TypeError, Refused) as e:
+    except (ValueError, KeyError, TypeError, OverflowError, RecursionError, Refused) as e:
         if isinstance(e, Refused) and e.name not in ("EINVAL", "EMSGSIZE"):
             raise
         record = {"state": "rejected", "reason": repr(e)}

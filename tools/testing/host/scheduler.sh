@@ -75,7 +75,8 @@ claimed() { test "$(ctl 2 -j claim list | jq -r '.[] | "\(.machine) \(.job)"' | 
 run_ok "and so have the machines" wait_until 120 claimed
 is "$(cut -d ' ' -f 1 <<<"$placed" | uniq -c | awk '$1 > 8')" "" "none has more jobs than slots"
 
-# A job that does not fit waits until others end.
+# A job that does not fit waits until others end. One that cannot be read stops no scheduler.
+for n in 1 2; do wait_until 90 publish_once "huge$n" '{"name":"huge","machines":1e999}'; done
 wait_until 90 publish_once big '{"name":"big","machines":3,"take":"slots = 8"}'
 for n in $(seq 14); do wait_until 90 publish_once "done$n" "{\"name\":\"j$n\",\"done\":true}"; done
 only_big() { test "$(ctl 2 -j claim list | jq -r '.[].job' | xargs)" = "big big big"; }
