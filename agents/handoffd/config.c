@@ -8,6 +8,7 @@
 
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/log.h>
@@ -127,14 +128,8 @@ const struct config_option handoffd_options[] = {
 	O("node", "probe-ms", CONFIG_UINT, probe_ms, "75", 0, 1000, NULL,
 	  "interval at which a contact node probes its members while connections are copied; backups"
 	  " take over after four unanswered probes. 0 leaves it to the 5-second failure detector"),
-	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
-	  "loopback address for the metrics without TLS"),
-	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
-	  "port for HTTP without TLS; 0 disables the listener"),
-	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
-	  "address for the metrics with TLS; clients need a certificate (role client or admin)"),
-	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
-	  "port for HTTP with TLS; 0 disables the listener"),
+	CONF_HTTP_OPTIONS(O, "the metrics"),
+	CONF_TLS_OPTIONS(O),
 	O("check", "url", CONFIG_LIST, check, NULL, 1, 0, check_url,
 	  "health check of this member: tcp://HOST:PORT must accept a connection, and"
 	  " http://HOST:PORT/PATH must return a status of 200 to 399; may be repeated"),
@@ -155,8 +150,7 @@ static void resolve_names(struct args *a, struct handoffd_config *c)
 	char host[3][CONFIG_TEXT_MAX];
 
 	conf_resolve_listen(a, c->agent.listen, true);
-	conf_resolve_listen(a, c->http_listen, false);
-	conf_resolve_listen(a, c->http_tls_listen, false);
+	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, true);
 	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
 		int n = vip_split(c->vip.v[i], host);
@@ -182,10 +176,7 @@ static void preflight(struct args *a, const struct handoffd_config *c)
 	if (!front_parse(c->contact_address, &front) && !if_nametoindex(front.dev))
 		args_refuse_option(a, c->contact_address, "there is no interface '%s'", front.dev);
 	preflight_agent(&p);
-	if (c->http_port)
-		preflight_listener(&p, c->http_listen, &c->http_port, PREFLIGHT_LOOPBACK);
-	if (c->http_tls_port)
-		preflight_listener(&p, c->http_tls_listen, &c->http_tls_port, PREFLIGHT_TLS);
+	conf_http_preflight(&p);
 }
 
 int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const char **path)

@@ -18,10 +18,6 @@
  * @replies: how answers leave, see ways_rule_parse()
  * @probe_ms: interval of the fast failure detector; 0: off
  * @vip: addresses that this node takes part in
- * @http_listen: address for the metrics
- * @http_port: port for them; 0: none
- * @http_tls_listen: address for them with TLS
- * @http_tls_port: port for that; 0: none
  */
 struct handoffd_config {
 	struct agent_config agent;
@@ -31,10 +27,6 @@ struct handoffd_config {
 	char replies[CONFIG_TEXT_MAX];
 	uint64_t probe_ms;
 	struct config_list vip;
-	char http_listen[CONFIG_TEXT_MAX];
-	uint64_t http_port;
-	char http_tls_listen[CONFIG_TEXT_MAX];
-	uint64_t http_tls_port;
 	struct config_list check;
 	uint64_t check_interval_ms;
 	uint64_t check_timeout_ms;

@@ -528,7 +528,7 @@ int main(int argc, char **argv)
 	agent_begin(a, &h->config.agent, PROGRAM);
 	if (!setup_identity(h) && !agent_network(a, 0) && !setup_kernel(h) && !agent_store(a) &&
 	    !setup_sockets(h) && !setup_echo(h) && !setup_core(h) && !setup_events(h) &&
-	    !setup_mip(h) && !setup_health(h) && !monitor_open(&h->monitor, &h->config) &&
+	    !setup_mip(h) && !setup_health(h) && !monitor_open(&h->monitor) &&
 	    !agent_signals(a, read_again, h) && !agent_sandbox()) {
 		h->hctl.core = h->core;
 		log_say(ENV_INFO, PROGRAM ", grid %s, node %s, writer generation %llu",

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <common/base/assert.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/nl/generated/xos_handoff_user.h>
@@ -91,17 +91,9 @@ static void show(void *ctx, struct page *page, struct bytes path)
 	}
 }
 
-int monitor_open(struct monitor *m, const struct handoffd_config *config)
+int monitor_open(struct monitor *m)
 {
-	struct pages_config c = {
-		.env = m->agent->env, .secure = m->agent->secure, .show = show, .ctx = m
-	};
-	char reason[PAGES_REASON_MAX];
+	const struct pages_config handlers = { .show = show, .ctx = m };
 
-	if (!config->http_port && !config->http_tls_port)
-		return 0;
-	xassert(!xos_addr_parse(config->http_listen, (uint16_t)config->http_port, &c.addr));
-	xassert(!xos_addr_parse(config->http_tls_listen, (uint16_t)config->http_tls_port,
-				&c.tls_addr));
-	return pages_create(&c, &m->pages, reason) ? agent_fail("http", reason) : 0;
+	return conf_http_serve(m->agent, &handlers, &m->pages);
 }

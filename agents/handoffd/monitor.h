@@ -21,6 +21,6 @@ struct monitor {
 };
 
 /* Listen on the configured ports: 0, or -1 after logging why not. */
-int monitor_open(struct monitor *m, const struct handoffd_config *config);
+int monitor_open(struct monitor *m);
 
 #endif

@@ -8,6 +8,7 @@
 #include <common/base/addr.h>
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/log.h>
@@ -69,14 +70,7 @@ const struct config_option vnoded_options[] = {
 	  " automatic replacement"),
 	O("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
 	  "seconds of silence after which a machine's replicas are replaced"),
-	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
-	  "loopback address for HTTP clients without TLS"),
-	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
-	  "port for HTTP without TLS; 0 disables the listener"),
-	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
-	  "address for HTTP clients with TLS and a certificate"),
-	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
-	  "port for HTTP with TLS; 0 disables the listener"),
+	CONF_HTTP_OPTIONS(O, "calls and metrics"),
 	O("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
 	  "address of a distributed server at which any client can call the virtual nodes,"
 	  " without authentication"),
@@ -92,11 +86,7 @@ const struct config_option vnoded_options[] = {
 	O("http", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
 	  "bytes of requests and replies per second per user, above which the user is throttled;"
 	  " 0 for no limit"),
-	O("tls", "certificate", CONFIG_STRING, agent.tls.certificate, NULL, 0, 0, NULL,
-	  "PEM file with your own certificate chain for the client ports, read again when it changes;"
-	  " if empty, an issuer of the grid signs one"),
-	O("tls", "key", CONFIG_STRING, agent.tls.key, NULL, 0, 0, NULL,
-	  "PEM file with the private key of that certificate; if empty, the key is in the same file"),
+	CONF_TLS_OPTIONS(O),
 	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
@@ -106,8 +96,7 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
 	conf_resolve_peers(a, &c->neighbour, c->agent.listen);
-	conf_resolve_listen(a, c->http_listen, false);
-	conf_resolve_listen(a, c->http_tls_listen, false);
+	conf_http_resolve(a, &c->agent);
 	conf_resolve_v6(a, c->http_vip, c->http_vip);
 	preflight_advertised(a, &c->agent, false);
 }
@@ -126,10 +115,7 @@ static void preflight(struct args *a, const struct vnoded_config *c)
 	preflight_agent(&p);
 	if (access(c->host, X_OK))
 		args_refuse_option(a, c->host, "cannot execute %s: %s", c->host, strerror(errno));
-	if (c->http_port)
-		preflight_listener(&p, c->http_listen, &c->http_port, PREFLIGHT_LOOPBACK);
-	if (c->http_tls_port)
-		preflight_listener(&p, c->http_tls_listen, &c->http_tls_port, PREFLIGHT_TLS);
+	conf_http_preflight(&p);
 }
 
 int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const char **path)
@@ -155,7 +141,6 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	if (bad)
 		args_refuse_option(&a, &c->agent.log, "unknown subsystem '%s'", bad);
 	conf_legacy_check(&a, c->agent.data_dir);
-	c->agent.tls.in_use = c->http_tls_port;
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		preflight(&a, c);

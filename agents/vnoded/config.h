@@ -21,10 +21,6 @@
  * @neighbour: vnodeds that are asked where a virtual node is
  * @spares: which machines take replicas of those that are gone; empty for none
  * @replace_after_s: seconds of silence after which a machine is gone
- * @http_listen: where HTTP is spoken, for clients of this machine
- * @http_port: port for it, 0 for none
- * @http_tls_listen: the same with TLS
- * @http_tls_port: port for it, 0 for none
  * @http_vip: address of a distributed server where HTTP is spoken; empty for none
  * @http_vip_port: port there
  * @http_clients: HTTP connections at once
@@ -44,10 +40,6 @@ struct vnoded_config {
 	struct config_list neighbour;
 	char spares[CONFIG_TEXT_MAX];
 	uint64_t replace_after_s;
-	char http_listen[CONFIG_TEXT_MAX];
-	uint64_t http_port;
-	char http_tls_listen[CONFIG_TEXT_MAX];
-	uint64_t http_tls_port;
 	char http_vip[CONFIG_TEXT_MAX];
 	uint64_t http_vip_port;
 	uint64_t http_clients;

@@ -9,6 +9,7 @@
 #include <sys/mman.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
 
 #include <vnoded/http/http.h>
@@ -215,16 +216,6 @@ static int setup_control(struct vnoded *d)
 	return err ? agent_fail_errno(d->control_path, err) : 0;
 }
 
-static void http_where(const char *listen, uint64_t port, const char *how, struct xos_addr *out)
-{
-	char text[XOS_ADDR_STR_MAX];
-
-	if (!port)
-		return;
-	xassert(!xos_addr_parse(listen, (uint16_t)port, out));
-	log_say(ENV_INFO, "serving HTTP at %s%s", xos_addr_format(out, text), how);
-}
-
 /* Clients of HTTP, when the configuration wants them. */
 static int setup_http(struct vnoded *d)
 {
@@ -240,9 +231,7 @@ static int setup_http(struct vnoded *d)
 	};
 	char reason[HTTP_REASON_MAX];
 
-	http_where(d->config.http_listen, d->config.http_port, "", &c.addr);
-	http_where(d->config.http_tls_listen, d->config.http_tls_port, " with TLS", &c.tls_addr);
-	if (!c.addr.port && !c.tls_addr.port && !*c.vip)
+	if (!conf_http_addresses(&config->agent, &c.addr, &c.tls_addr) && !*c.vip)
 		return 0;
 	if (*c.vip)
 		log_say(ENV_INFO, "serving HTTP at the distributed server %s, port %u", c.vip,

@@ -7,6 +7,7 @@
 #include <common/base/addr.h>
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/log.h>
 #include <overlay/ring/ring.h>
@@ -136,22 +137,10 @@ const struct config_option xosd_options[] = {
 	O("redis", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
 	  "bytes of requests and replies per second per user, above which the user is throttled;"
 	  " 0 for no limit"),
-	O("http", "listen", CONFIG_STRING, http_listen, "::1", 1, 0, config_check_address,
-	  "loopback address for the status pages and metrics without TLS"),
-	O("http", "port", CONFIG_UINT, http_port, "0", 0, 65535, NULL,
-	  "port for HTTP without TLS; 0 disables the listener"),
+	CONF_HTTP_OPTIONS(O, "the console, the API and the metrics"),
 	O("http", "plain-api", CONFIG_BOOL, http_plain_api, "no", 0, 0, NULL,
 	  "let every local user use the HTTP API without TLS, as the user default; implied if the Redis port has no password"),
-	O("http", "tls-listen", CONFIG_STRING, http_tls_listen, "::1", 1, 0, config_check_address,
-	  "address for the status pages and metrics with TLS; clients need a certificate (role"
-	  " client or admin)"),
-	O("http", "tls-port", CONFIG_UINT, http_tls_port, "0", 0, 65535, NULL,
-	  "port for HTTP with TLS; 0 disables the listener"),
-	O("tls", "certificate", CONFIG_STRING, agent.tls.certificate, NULL, 0, 0, NULL,
-	  "PEM file with your own certificate chain for the client ports, read again when it changes;"
-	  " if empty, an issuer of the grid signs one"),
-	O("tls", "key", CONFIG_STRING, agent.tls.key, NULL, 0, 0, NULL,
-	  "PEM file with the private key of that certificate; if empty, the key is in the same file"),
+	CONF_TLS_OPTIONS(O),
 	O("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
 	  "further host name or address by which clients reach this machine, for the certificate that an"
 	  " issuer signs; may be given several times"),
@@ -275,7 +264,7 @@ static void check_whole(struct args *a, const struct xosd_config *c)
 /* Before host names are replaced by their addresses. */
 static void setup_tls(struct args *a, struct xosd_config *c)
 {
-	c->agent.tls.in_use = *c->redis_tls_listen || c->http_tls_port;
+	c->agent.tls.in_use = *c->redis_tls_listen;
 	tls_names_add_listeners(c);
 	for (uint32_t i = 0; i < c->tls_names.n; i++) {
 		if (!tls_names_add(c, c->tls_names.v[i]))
@@ -291,8 +280,7 @@ static void resolve_names(struct args *a, struct xosd_config *c)
 	conf_resolve_peers(a, &c->join, c->agent.listen);
 	conf_resolve_listen(a, c->redis_listen, false);
 	conf_resolve_listen(a, c->redis_tls_listen, false);
-	conf_resolve_listen(a, c->http_listen, false);
-	conf_resolve_listen(a, c->http_tls_listen, false);
+	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, false);
 }
 

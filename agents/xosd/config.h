@@ -34,12 +34,8 @@
  * @user_connections: of each user at once; 0: no limit
  * @user_requests: of each user a second; 0: no limit
  * @user_bytes: of its requests and replies a second; 0: no limit
- * @http_listen: address of the status pages
- * @http_port: port for them; 0: there are none
  * @http_plain_api: serve the whole API on that port
  * @tls_names: further names for the server certificate
- * @http_tls_listen: address of them with TLS
- * @http_tls_port: port for that; 0: there are none
  * @topic_messages: messages that a topic keeps
  * @topic_mib: ... MiB of them
  * @topic_seconds: ... for how long
@@ -92,12 +88,8 @@ struct xosd_config {
 	uint64_t user_connections;
 	uint64_t user_requests;
 	uint64_t user_bytes;
-	char http_listen[CONFIG_TEXT_MAX];
-	uint64_t http_port;
 	bool http_plain_api;
 	struct config_list tls_names;
-	char http_tls_listen[CONFIG_TEXT_MAX];
-	uint64_t http_tls_port;
 	uint64_t topic_messages;
 	uint64_t topic_mib;
 	uint64_t topic_seconds;

@@ -15,6 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/daemon/agent.h>
+#include <common/daemon/conf/http.h>
 #include <common/daemon/control.h>
 #include <common/daemon/log.h>
 #include <common/secure/pki/join.h>
@@ -535,25 +536,18 @@ static struct api *create_api(struct xosd *x)
 /* The status pages and metrics, when the configuration wants them. */
 static int setup_pages(struct xosd *x)
 {
-	const struct xosd_config *config = &x->config;
-	struct pages_config c = { .env = x->agent.env,
-				  .secure = x->agent.secure,
-				  .show = status_show,
-				  .ctx = &x->requests };
-	char reason[PAGES_REASON_MAX];
+	const struct agent_http_config *http = &x->config.agent.http;
+	struct pages_config c = { .show = status_show, .ctx = &x->requests };
 
-	if (!config->http_port && !config->http_tls_port)
+	if (!http->port && !http->tls_port)
 		return 0;
-	xassert(!xos_addr_parse(config->http_listen, (uint16_t)config->http_port, &c.addr));
-	xassert(!xos_addr_parse(config->http_tls_listen, (uint16_t)config->http_tls_port,
-				&c.tls_addr));
 	x->api = create_api(x);
 	if (!x->api)
 		return agent_fail_errno("http", -ENOMEM);
 	c.api = api_serve;
 	c.api_ctx = x->api;
-	if (pages_create(&c, &x->pages, reason))
-		return agent_fail("http", reason);
+	if (conf_http_serve(&x->agent, &c, &x->pages))
+		return -1;
 	x->requests.pages = x->pages;
 	return 0;
 }

@@ -5,6 +5,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/daemon/conf/http.h>
 #include <common/secure/pki/token.h>
 #include <frontends/redis/server/redis_server.h>
 
@@ -78,8 +79,5 @@ void xosd_preflight(struct args *a, struct xosd_config *c)
 		preflight_token(a, c);
 	preflight_agent(&p);
 	preflight_redis(&p, c);
-	if (c->http_port)
-		preflight_listener(&p, c->http_listen, &c->http_port, PREFLIGHT_LOOPBACK);
-	if (c->http_tls_port)
-		preflight_listener(&p, c->http_tls_listen, &c->http_tls_port, PREFLIGHT_TLS);
+	conf_http_preflight(&p);
 }

@@ -63,8 +63,8 @@ void tls_names_add_listeners(struct xosd_config *c)
 	tls_names_add(c, c->agent.listen);
 	tls_names_add(c, c->agent.advertise);
 	tls_names_add(c, c->redis_tls_listen);
-	if (c->http_tls_port)
-		tls_names_add(c, c->http_tls_listen);
+	if (c->agent.http.tls_port)
+		tls_names_add(c, c->agent.http.tls_listen);
 }
 
 void tls_names_add_machine(struct xosd_config *c, const struct credentials *credentials)

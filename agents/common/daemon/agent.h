@@ -21,6 +21,20 @@
 #define AGENT_PATH_MAX 512
 
 /**
+ * struct agent_http_config - the HTTP listeners of an agent
+ * @listen: loopback address for HTTP without TLS
+ * @port: its port; 0 disables the listener
+ * @tls_listen: address for HTTP with TLS
+ * @tls_port: its port; 0 disables the listener
+ */
+struct agent_http_config {
+	char listen[CONFIG_TEXT_MAX];
+	uint64_t port;
+	char tls_listen[CONFIG_TEXT_MAX];
+	uint64_t tls_port;
+};
+
+/**
  * struct agent_config - what the configuration of every agent says
  * @grid: name of the grid; empty: that of the virtual organisation
  * @credentials: folder of the credentials
@@ -34,6 +48,7 @@
  * @run_dir: folder of its sockets
  * @user: user to become when started as root
  * @group: group that may use the sockets
+ * @http: HTTP listeners
  * @tls: certificate of the client ports
  * @log: levels
  */
@@ -50,6 +65,7 @@ struct agent_config {
 	char run_dir[CONFIG_TEXT_MAX];
 	char user[CONFIG_TEXT_MAX];
 	char group[CONFIG_TEXT_MAX];
+	struct agent_http_config http;
 	struct secure_server_config tls;
 	struct config_pairs log;
 };

@@ -124,7 +124,7 @@ static int configure_others(const struct setup *s)
 
 int setup_configure(struct setup *s, const struct xos_addr *seed, const struct setting *more)
 {
-	bool https = !s->config.http_tls_port && !strcmp(s->path, XOSD_CONFIG_PATH);
+	bool https = !s->config.agent.http.tls_port && !strcmp(s->path, XOSD_CONFIG_PATH);
 	char found[XOS_ADDR_STR_MAX];
 	const char *listen = s->listen ? s->listen : *s->config.agent.listen ? NULL : found;
 	const struct setting settings[] = {
