@@ -83,7 +83,7 @@ AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host,$(AGENT_DIRS))
 LAYERS     := $(filter-out libxos $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
-# What counters count, for /metrics: from the comments where they are declared.
+# The HELP texts of the counters in /metrics.
 HELP_H   := $(BUILD)/gen/counter_help.h
 COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h)) agents/common/daemon/counters.txt
 

@@ -3,8 +3,7 @@
  * What an agent counts and measures, as text for Prometheus and its like: OpenMetrics 1.0.0,
  * or converted to the Prometheus text format. Names begin with "xos_".
  *
- * A counter is called as in "xosctl -s status", and told with what the comment says that
- * stands where it is declared (scripts/counter-help).
+ * A counter is called as in "xosctl -s status". Its HELP text is in counters.txt.
  */
 #ifndef _XOS_DAEMON_METRICS_H
 #define _XOS_DAEMON_METRICS_H

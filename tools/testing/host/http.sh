@@ -54,7 +54,8 @@ rated() { ctl 0 -j top count 1 | jq -e '[.nodes[].commits."per-second" | numbers
 run_ok "top has the rates of all nodes" wait_until 60 rated
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
 run_ok "a certificate's end is told" test "$(metric 0 xos_credentials_expiry_seconds | cut -d. -f1)" -gt "$(date +%s)"
-is "$(web 1 /metrics -H "$open" | grep -c '^# HELP xos_ring_finds ring-find answered$')" 1 "comments of the source are the help"
+matches "$(web 1 /metrics -H "$open" | grep '^# HELP xos_ring_lease_room ')" ' not recorded because .* full\.$' \
+	"HELP is the written text, not the comment in the source"
 is "$(web 1 /metrics -H "$open" | grep -c '^# UNIT xos_net_in_bytes bytes$')" 1 "units are told"
 
 # --- pages ----------------------------------------------------------------------------------
