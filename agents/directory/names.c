@@ -36,7 +36,8 @@ static void read_done(struct dht_op *op)
 						  &n->all, &line);
 		if (!n->understood)
 			env_log(d->env, ENV_ERR, ENV_SUB_DHT,
-				"namespaces: line %u is not understood; those before count", line);
+				"namespaces: line %u is invalid; the previous definitions stay in force",
+				line);
 	}
 	/* When the key store is silent, what was known goes on; "nodes" is always known. */
 	tell_all(d, n->known ? 0 : op->status);

@@ -221,7 +221,7 @@ int xosh_nl_reply(struct genl_info *info, u8 cmd, int (*fill)(struct sk_buff *sk
 	head = genlmsg_put_reply(msg, info, &xosh_nl_family, 0, cmd);
 	if (!head || fill(msg, arg)) {
 		nlmsg_free(msg);
-		return xosh_nl_refuse(info, 0, -EMSGSIZE, "the answer does not fit");
+		return xosh_nl_refuse(info, 0, -EMSGSIZE, "the reply does not fit");
 	}
 	genlmsg_end(msg, head);
 	return genlmsg_reply(msg, info);

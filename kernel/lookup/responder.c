@@ -36,7 +36,7 @@ static int check_sock(struct net *net, const struct sock *sk, struct netlink_ext
 {
 	if (sk->sk_type != SOCK_DGRAM || sk->sk_protocol != IPPROTO_UDP ||
 	    sk->sk_family != AF_INET6) {
-		NL_SET_ERR_MSG_MOD(extack, "the socket is no IPv6 UDP socket");
+		NL_SET_ERR_MSG_MOD(extack, "the socket is not an IPv6 UDP socket");
 		return -EINVAL;
 	}
 	if (!net_eq(sock_net(sk), net)) {
@@ -58,7 +58,7 @@ static int lend_sock(struct xosl_responder *r, struct netlink_ext_ack *extack)
 
 	lock_sock(sk);
 	if (READ_ONCE(udp_sk(sk)->encap_type) || READ_ONCE(sk->sk_user_data)) {
-		NL_SET_ERR_MSG_MOD(extack, "the socket is lent to somebody already");
+		NL_SET_ERR_MSG_MOD(extack, "the socket is already attached to a responder");
 		err = -EBUSY;
 	} else {
 		rcu_assign_sk_user_data(sk, r);
@@ -125,7 +125,7 @@ int xosl_responder_attach(struct net *net, u32 fd, const u8 *node_id, u32 port_i
 	}
 	sock = sockfd_lookup(fd, &err);
 	if (!sock) {
-		NL_SET_ERR_MSG_MOD(extack, "the descriptor is no open socket of this process");
+		NL_SET_ERR_MSG_MOD(extack, "the descriptor is not an open socket of this process");
 		return err;
 	}
 	err = check_sock(net, sock->sk, extack);
@@ -226,7 +226,7 @@ int xosl_responder_key(struct xosl_responder *r, u16 id, const u8 *secret,
 	if (secret) {
 		key = mac_key_alloc(id, secret);
 		if (IS_ERR(key)) {
-			NL_SET_ERR_MSG_MOD(extack, "HMAC-SHA256 is not to be had");
+			NL_SET_ERR_MSG_MOD(extack, "HMAC-SHA256 is not available");
 			return PTR_ERR(key);
 		}
 	}

@@ -67,7 +67,7 @@ int agent_verdict(struct client *c, int err)
 		return fail(err == -ETIMEDOUT ? EXIT_TIMEOUT : EXIT_REFUSED, "%s", c->text);
 	if (err == -ETIMEDOUT) {
 		agent_forget(c);
-		return fail(EXIT_TIMEOUT, "no answer in %u ms", xosctl.timeout_ms);
+		return fail(EXIT_TIMEOUT, "no response in %u ms", xosctl.timeout_ms);
 	}
 	if (err == -ECONNRESET || err == -EPIPE || err == -EPROTO) {
 		agent_forget(c);

@@ -281,7 +281,7 @@ void agent_read_again(struct agent *a, const struct config_option *options, cons
 	secure_reload(a->secure);
 	a->config->log = common->log;
 	log_pairs_apply(env_uv_env(a->env), &common->log);
-	log_say(ENV_INFO, "log levels read again");
+	log_say(ENV_INFO, "log levels reloaded");
 }
 
 int agent_sandbox(void)

@@ -118,7 +118,7 @@ void acceptor_prepare(struct dserver *d, const struct env_peer *from,
 	if (!err && move_room(d))
 		buf = pool_get(&d->bufs);
 	if (!err && !buf) {
-		why = "too many connections are moving at once";
+		why = "too many connections are moving; try again";
 		err = -EBUSY;
 		d->stats.refused++;
 	}

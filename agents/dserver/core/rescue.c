@@ -230,7 +230,7 @@ static void rescue_look(struct copy *c)
 		 (!w.ahead || w.gap || now >= c->until_ns - GIVE_UP_NS + RETRANSMITTED_NS))
 		rescue_hand(c, w.ahead);
 	else if (now >= c->until_ns)
-		rescue_fail(c, "its client does not answer, or has more than was copied");
+		rescue_fail(c, "its client does not respond, or has received more than was copied");
 	else
 		copy_timer(c, LOOK_NS);
 }

@@ -112,7 +112,7 @@ void handle_acl_set(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_admin(all, client, m.seq, "change what users may do") ||
+	if (!request_admin(all, client, m.seq, "change the permissions of users") ||
 	    acl_check(client, m.seq, m.new))
 		return;
 	a = request_start(all, client, m.seq, sizeof(*a) + msg.len, cancel_acl);

@@ -60,9 +60,9 @@ const char *request_dir_text(int status)
 	case -ESTALE:
 		return "the changes after this position are no longer kept; watch again without a position";
 	case -ECANCELED:
-		return "the record was changed by somebody else at the same time";
+		return "the record was changed concurrently; try again";
 	case -EHOSTUNREACH:
-		return "nobody keeps the record, or the key store does not answer";
+		return "no node stores the record, or the key store does not respond; see 'xosctl status'";
 	default:
 		return request_txn_text(status);
 	}
@@ -182,7 +182,7 @@ static void update(struct dir_request *r, const struct wire_dctl_update *m)
 	int err;
 
 	if (!wrong && m->has_ttl_ms && (m->ttl_ms < DIR_TTL_MIN_MS || m->ttl_ms > DIR_TTL_MAX_MS))
-		wrong = "a record counts from 1s to 7d";
+		wrong = "the ttl of a record must be from 1s to 7d";
 	if (!wrong && m->has_ttl_ms && m->permanent)
 		wrong = "a permanent record has no ttl";
 	if (!wrong && m->has_owner && !m->owner.len)
@@ -474,7 +474,7 @@ static void spaces_written(struct txn_run *run)
 
 	directory_changed(s->req.all->directory);
 	request_end(&s->req, run->status,
-		    run->status == -EEXIST ? "somebody else has just changed the namespaces" :
+		    run->status == -EEXIST ? "the namespaces were changed concurrently; try again" :
 					     request_txn_text(run->status));
 }
 
@@ -487,7 +487,7 @@ static int spaces_check(struct control_client *client, uint32_t seq, struct byte
 
 	free(all);
 	if (err == -EINVAL)
-		control_done(client, seq, err, "line %u is no namespace", line);
+		control_done(client, seq, err, "line %u is not a valid namespace definition", line);
 	else if (err)
 		control_done(client, seq, err, "there are too many namespaces");
 	return err;

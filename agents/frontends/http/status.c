@@ -102,14 +102,13 @@ static void put_gauges(FILE *f, const struct requests *all)
 		      (double)node_items(all->node));
 	metrics_gauge(f, "ring_known_nodes", NULL, "Other nodes that this one tracks, up or down.",
 		      v.known_n);
-	metrics_gauge(f, "store_full", NULL,
-		      "1 when the disk is full and the node takes no writes.",
+	metrics_gauge(f, "store_full", NULL, "1 when the disk is full and the node refuses writes.",
 		      store_disk_full(all->store) != 0);
 	metrics_gauge(f, "kernel_lookup_attached", NULL, "1 when the kernel answers lookups.",
 		      all->kernel->sock != NULL);
 	if (who)
 		metrics_gauge(f, "credentials_expiry_seconds", "seconds",
-			      "When the node's certificate runs out, since 1970.",
+			      "Expiry of the node's certificate, in seconds since the Unix epoch.",
 			      (double)who->not_after);
 	secure_expiry(all->secure, &expiry);
 	if (who)

@@ -89,7 +89,7 @@ static const char *items_denied(struct redis_client *c, const struct cmd *cmd)
 	case HOLD_FULL:
 		c->r->counters.quota_items++;
 		say_denied(c, cmd->def->name);
-		return "QUOTA there are as many items as this user may make";
+		return "QUOTA this user has reached the item quota";
 	default:
 		return "TRYAGAIN the items of this user cannot be counted";
 	}
@@ -122,7 +122,7 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 		return NULL;
 	if (acl_state(c->r->config.acl) != ACL_READY) {
 		c->r->counters.rights_failed++;
-		return "TRYAGAIN what users may do cannot be read";
+		return "TRYAGAIN the permissions cannot be read from the grid";
 	}
 	if (cmd->def->flags & CMD_TOPIC && !cmd_topics_allowed(c, cmd)) {
 		client_denied(c, cmd->def->name);

@@ -111,20 +111,23 @@ void work_error(struct resp_reply *reply, int status)
 {
 	switch (status) {
 	case -EAGAIN:
-		resp_error(reply, "CLUSTERDOWN the grid does not serve yet: it has fewer machines "
-				  "than replica classes");
+		resp_error(
+			reply,
+			"CLUSTERDOWN the grid does not serve yet: it needs one machine for each replica");
 		break;
 	case -EHOSTUNREACH:
-		resp_error(reply, "CLUSTERDOWN no majority of a key's replicas answers");
+		resp_error(reply, "CLUSTERDOWN no majority of a key's replicas responds");
 		break;
 	case -ETIME:
 		resp_error(reply, "CLUSTERDOWN the clock of this node is wrong; use another node");
 		break;
 	case -ETIMEDOUT:
-		resp_error(reply, "TIMEOUT no answer in time; a write may or may not take effect");
+		resp_error(reply,
+			   "TIMEOUT no response in time; a write may or may not take effect");
 		break;
 	case -ECANCELED:
-		resp_error(reply, "TRYAGAIN other transactions came first until the time was over");
+		resp_error(reply,
+			   "TRYAGAIN timed out after repeated conflicts with other transactions");
 		break;
 	case -E2BIG:
 		resp_error(reply,
@@ -149,7 +152,7 @@ void work_error(struct resp_reply *reply, int status)
 		resp_error(reply, "ERR channels that begin with these bytes are reserved");
 		break;
 	case -ENOBUFS:
-		resp_error(reply, "TRYAGAIN there is too much under way at this node");
+		resp_error(reply, "TRYAGAIN this node has too many requests in flight");
 		break;
 	case -ENOSPC:
 		resp_error(reply, "OOM the disk of a replica is full");

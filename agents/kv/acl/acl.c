@@ -77,7 +77,7 @@ static void take_rules(struct acl *a, struct bytes text)
 	if (acl_parse(rules, text, &line)) {
 		a->counters.bad++;
 		env_log(a->config.env, ENV_ERR, ENV_SUB_DHT,
-			"rights: line %u is not understood; those before count on", line);
+			"permissions: line %u is invalid; the previous rules stay in force", line);
 		read_failed(a);
 		return;
 	}

@@ -289,14 +289,14 @@ static int parse_cursor(struct parser *p)
 	if (q->cursor_len)
 		return parse_twice(p);
 	if (p->tok.kind != LEX_WORD)
-		return parse_expected(p, "the cursor of an answer");
+		return parse_expected(p, "the cursor of a previous result");
 	if (t.len % 2 || t.len < 2 * (4 + XOS_ID_LEN) || t.len > 2 * QUERY_CURSOR_MAX)
-		return parse_fail_at(p, p->tok.pos, "no answer gave this cursor:", t);
+		return parse_fail_at(p, p->tok.pos, "invalid cursor:", t);
 	for (size_t i = 0; i < t.len; i += 2) {
 		int hi = parse_digit(t.data[i]), lo = parse_digit(t.data[i + 1]);
 
 		if (hi < 0 || lo < 0)
-			return parse_fail_at(p, p->tok.pos, "no answer gave this cursor:", t);
+			return parse_fail_at(p, p->tok.pos, "invalid cursor:", t);
 		q->cursor[i / 2] = (uint8_t)(hi << 4 | lo);
 	}
 	q->cursor_len = (uint8_t)(t.len / 2);
@@ -402,11 +402,11 @@ static int parse_continues(struct parser *p)
 	if (!q->cursor_len)
 		return 0;
 	if (!q->orders_n)
-		wrong = "'after' needs the 'order by' of the answer that gave the cursor";
+		wrong = "'after' needs the 'order by' of the query that returned the cursor";
 	else if (q->same.len || q->spread.len)
 		wrong = "'after' does not go together with 'same' and 'spread'";
 	else if (q->order_hash != be32_load(q->cursor))
-		wrong = "this cursor is of another order";
+		wrong = "this cursor belongs to another 'order by'";
 	return wrong ? parse_fail_at(p, p->cursor_pos, wrong, bytes_of("", 0)) : 0;
 }
 

@@ -199,7 +199,7 @@ static void survey_over(struct atlas *a, const struct map *m)
 	gossip_alone(&newest(a)->gossip);
 	gossip_start(&newest(a)->gossip);
 	env_log(a->env, ENV_INFO, ENV_SUB_SELECT,
-		"epoch %u of the borders begins: machines are spread %u times as evenly, a query "
+		"epoch %u of the attribute-space map begins: machines are spread %u times as evenly, a query "
 		"met %u times as many",
 		m->space->epoch, (uint32_t)gain.even, (uint32_t)gain.met);
 }

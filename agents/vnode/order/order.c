@@ -399,9 +399,10 @@ const char *order_status_name(enum order_status status)
 		[ORDER_NOT_LEADER] = "this member does not lead the group",
 		[ORDER_UNKNOWN] = "the leadership was lost; the outcome is unknown",
 		[ORDER_BUSY] = "too many requests are in progress",
-		[ORDER_TOO_LARGE] = "larger than an entry may be",
-		[ORDER_NO_SESSION] = "there is no such session, or no longer",
-		[ORDER_STALE] = "the session has a later request, or the key another one",
+		[ORDER_TOO_LARGE] = "larger than the maximum size of a log entry",
+		[ORDER_NO_SESSION] = "the session does not exist or was evicted",
+		[ORDER_STALE] =
+			"the session has a later request, or the key was used for another request",
 		[ORDER_GAP] = "a request of the session before this one is missing",
 		[ORDER_FORGOTTEN] = "executed, but the reply was too long to be cached",
 		[ORDER_CHANGING] = "the members or the leader are being changed",

@@ -140,5 +140,5 @@ is "$(ctl old attr | grep -c '[#"]')" 0 "after one start, quotes and comments ar
 matches "$(ctl old attr)" 'gpus[^a-z]+4' "and the values are clean"
 printf '[log]\r\nNet = ERR # quiet\r\n' >>"$d/old.conf"
 kill -HUP "$pid"
-run_ok "the file is reread inside the sandbox" wait_until 30 grep -q 'log levels read again' "$d/old.log"
+run_ok "the file is reread inside the sandbox" wait_until 30 grep -q 'log levels reloaded' "$d/old.log"
 stop "$pid"

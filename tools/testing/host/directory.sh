@@ -28,7 +28,7 @@ run_ok "a namespace in the key store" ctl 0 dir namespace add jobs backend ring 
 run_ok "and one in memory" ctl 1 dir namespace add soft ttl 1h parts 2 replicas 2
 is "$(ctl 4 -j dir namespace | jq -r '[.[].name] | join(" ")')" "jobs soft nodes" "are there at every node"
 run_fail "a name is taken once" ctl 2 dir namespace add soft
-matches "$(ctl 2 dir namespace add slow backend tape 2>&1)" "no such namespace can be" "there is no backend 'tape'"
+matches "$(ctl 2 dir namespace add slow backend tape 2>&1)" "invalid namespace" "there is no backend 'tape'"
 matches "$(ctl 2 dir provide nowhere k a=1 2>&1)" "there is no such namespace" "nothing is provided nowhere"
 
 # Both backends do the same.

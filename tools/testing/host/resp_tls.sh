@@ -126,7 +126,7 @@ for k in 1 2; do as root 0 set "q/$k" x >/dev/null; done
 run_fail_with 'items=N' "a right that nothing enforces is refused" ctl 0 acl add alice own q/
 run_ok "a quota of items is made" ctl 0 acl add alice items=3 q/
 is "$(ctl 1 acl show)" "alice items=3 q/" "and shown"
-full() { test "QUOTA there are as many items as this user may make" = "$(said as alice 1 sadd q/set a b)"; }
+full() { test "QUOTA this user has reached the item quota" = "$(said as alice 1 sadd q/set a b)"; }
 run_ok "who has as many items as it may have makes no more" wait_until 20 full
 run_ok "which is counted" more 1 redis_quota_items 0
 # Of many refusals not each has a line.
@@ -138,7 +138,7 @@ again() { test OK = "$(said as alice 1 set q/1 x)"; }
 run_ok "after which it may make items again" wait_until 20 again
 ctl 0 acl del alice
 run_ok "who of its machine changed the rules" \
-	grep -qE "audit: user $(id -u), process [0-9]+: change what users may do\$" "$g/1/log"
+	grep -qE "audit: user $(id -u), process [0-9]+: change the permissions of users\$" "$g/1/log"
 run_ok "and where an admin came from" grep -q 'audit: admin root at ' "$g/0/log"
 
 mkfifo "$XOS_TMP/say"

@@ -109,7 +109,7 @@ static int space_list(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	if (dir_spaces_parse(have_text(), &all, &line))
-		return fail(EXIT_REFUSED, "line %u of the namespaces is not understood", line);
+		return fail(EXIT_REFUSED, "line %u of the namespaces is invalid", line);
 	print_open_array(NULL);
 	for (uint32_t i = 0; i < all.n; i++)
 		print_space(&all.v[i]);
@@ -173,8 +173,7 @@ static int make_line(const char *name, struct bytes old, const char *options,
 	    dir_spaces_parse(bytes_of(line, len), &all, &at))
 		return fail(
 			EXIT_SYNTAX,
-			"no such namespace can be: a name or value is invalid, or an option needs"
-			" backend kad; see xosctl(8)");
+			"invalid namespace: a name or value is wrong, or an option needs backend kad; see xosctl(8)");
 	return EXIT_OK;
 }
 
@@ -187,7 +186,7 @@ static int make_text(enum action action, const char *name, const char *options, 
 	char line[SPACE_LINE_MAX] = "";
 
 	if (action == SPACE_DELETE && !old.len)
-		return fail(EXIT_REFUSED, "there is no namespace '%s' that can go", name);
+		return fail(EXIT_REFUSED, "there is no namespace '%s' that can be removed", name);
 	if (action == SPACE_ADD && old.len)
 		return fail(EXIT_REFUSED, "there is a namespace '%s' already", name);
 	if (action == SPACE_SET && !old.len && strcmp(name, DIR_NODES) != 0)
@@ -217,7 +216,9 @@ static int change_spaces(enum action action, const char *name, const char *optio
 			return status;
 		status = write_text(buf_bytes(&out), &again);
 	}
-	return again ? fail(EXIT_REFUSED, "the namespaces are being changed all the time") : status;
+	return again ? fail(EXIT_REFUSED,
+			    "the namespaces keep being changed concurrently; try again") :
+		       status;
 }
 
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
@@ -572,7 +573,7 @@ static const struct command commands[] = {
 	  "           [ readers USER,.. ] [ writers USER,.. ] [ index ATTRIBUTE,.. ]\n"
 	  "           [ backend ring | backend kad [ replicas N | availability P ] [ parts N ]\n"
 	  "           [ read one | quorum ] [ signed yes ] ] ]",
-	  "what records are kept in, and how", namespace },
+	  "list, add, change or remove namespaces", namespace },
 	{ "provide",
 	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"
 	  "           [ owned | owner USER ] [ if-version N | if-absent ]",
@@ -586,12 +587,12 @@ static const struct command commands[] = {
 	  "           [ show ATTRIBUTE, .. ] [ deadline TIME ] [ explain ] [ after CURSOR ]",
 	  "records whose attributes match, in the language of select", query },
 	{ "watch", "NAMESPACE [ every SECONDS ] [ after POSITION ] [ EXPRESSION ]",
-	  "records that match, and from then on what changes", dir_watch },
+	  "print the matching records, then each change", dir_watch },
 	{ 0 },
 };
 
 const struct object object_dir = {
 	.name = "dir",
-	.help = "records of what changes, in namespaces",
+	.help = "records of changing data, in namespaces",
 	.commands = commands,
 };

@@ -403,7 +403,7 @@ static int salvage(struct args *args)
 
 static const struct command commands[] = {
 	{ "", "FILE DATA-DIR... [ partial ]",
-	  "write the newest copy of each key that is left in these folders into a backup; their "
+	  "write the newest copy of each key that is left in these directories into a backup; their "
 	  "agents must not run; 'partial' accepts that key ranges are missing",
 	  salvage },
 	{ 0 },

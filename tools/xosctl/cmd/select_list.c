@@ -71,7 +71,7 @@ static int say_end(struct list *l, struct bytes msg)
 	fflush(stdout);
 	select_warn(m.warnings);
 	if (bytes_eq(m.outcome, bytes_str("partial")))
-		fprintf(stderr, "Warning: the list is partial, %u regions did not answer.\n",
+		fprintf(stderr, "Warning: the list is partial, %u regions did not respond.\n",
 			m.missing);
 	return 0;
 }

@@ -164,10 +164,10 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 	c->args = q->body;
 	http_parser_url_init(&u);
 	if (browses(q, local))
-		return wrong(f, 403, "pages of browsers may not use this");
+		return wrong(f, 403, "requests from web pages are not allowed on this port");
 	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u) ||
 	    !take_path(part_of(q->target, &u, UF_PATH), room, c))
-		return wrong(f, 400, "the target cannot be understood");
+		return wrong(f, 400, "the request target is malformed");
 	c->query = part_of(q->target, &u, UF_QUERY);
 	c->has_query = u.field_set & 1 << UF_QUERY;
 	shorten(c);
@@ -195,11 +195,11 @@ bool web_page_of(const struct web_request *q, bool local, struct bytes *path, st
 
 	http_parser_url_init(&u);
 	if (browses(q, local))
-		return wrong(f, 403, "pages of other places may not read this");
+		return wrong(f, 403, "requests from another origin are not allowed");
 	if (q->verb != WEB_GET && q->verb != WEB_HEAD)
-		return wrong(f, 405, "there are only pages to read");
+		return wrong(f, 405, "only GET and HEAD are supported");
 	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u))
-		return wrong(f, 400, "the target cannot be understood");
+		return wrong(f, 400, "the request target is malformed");
 	*path = part_of(q->target, &u, UF_PATH);
 	return true;
 }

@@ -90,7 +90,7 @@ static int keep_header(struct web_reader *r, const char *text, size_t len)
 	uint8_t *data;
 
 	if (b->len + len > WEB_HEAD_MAX)
-		return bad(r, 431, "the head is too long");
+		return bad(r, 431, "the request header is too long");
 	if (len > b->cap - b->len) {
 		data = realloc(b->data, cap);
 		if (!data)
@@ -146,7 +146,7 @@ static int begin_value(struct web_reader *r)
 	/* the first one of a list counts; two of anything else contradict each other */
 	if (r->at < WEB_FIELDS && r->q.has[r->at]) {
 		if (r->at != WEB_ACCEPT)
-			return bad(r, 400, "a header field is there twice");
+			return bad(r, 400, "a header field is duplicated");
 		r->at = WEB_FIELDS;
 	}
 	if (r->at < WEB_FIELDS)
@@ -209,7 +209,7 @@ static int take_expect(struct web_reader *r)
 		return 0;
 	if (r->value_len[WEB_EXPECT] != sizeof(word) - 1 ||
 	    strncasecmp(r->value[WEB_EXPECT], word, sizeof(word) - 1))
-		return bad(r, 417, "100-continue can be expected, nothing else");
+		return bad(r, 417, "the only supported Expect value is 100-continue");
 	r->expects = true;
 	return 0;
 }
@@ -225,7 +225,7 @@ static int on_head(http_parser *p)
 	if (p->http_major != 1)
 		return bad(r, 505, "this is HTTP/1.1");
 	if (p->http_minor && !r->q.has[WEB_HOST])
-		return bad(r, 400, "there is no Host");
+		return bad(r, 400, "the Host header is missing");
 	if (p->content_length != UINT64_MAX && p->content_length > r->body_max)
 		return bad(r, 413, "the body is too long");
 	return end_value(r) || take_verb(r) || take_expect(r);
@@ -313,7 +313,7 @@ static void set_texts(struct web_reader *r)
 static void check_size(struct web_reader *r)
 {
 	if (!r->headed && r->taken > WEB_HEAD_MAX)
-		bad(r, 431, "the head is too long");
+		bad(r, 431, "the request header is too long");
 	else if (r->headed && r->taken - r->head_len > r->body_max + WEB_CHUNKING_MAX)
 		bad(r, 413, "the body is too long");
 }

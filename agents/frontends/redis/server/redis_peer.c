@@ -122,7 +122,7 @@ static void login_late(void *ctx)
 	if (redis_client_authenticated(p->client))
 		return;
 	p->s->counters.login_late++;
-	peer_late(p, "it did not say the password in time");
+	peer_late(p, "it did not authenticate in time");
 }
 
 static void peer_time(struct redis_peer *p, void (*late)(void *ctx), uint64_t ns)

@@ -171,7 +171,7 @@ static void test_quota_requests(void **state)
 	assert_string_equal(grid_answer(), "+PONG\r\n");
 }
 
-#define QUOTA "-QUOTA there are as many items as this user may make\r\n"
+#define QUOTA "-QUOTA this user has reached the item quota\r\n"
 
 /* Keys and elements below a prefix; what is full stays full until something goes. */
 static void test_quota_items(void **state)

@@ -79,7 +79,7 @@ static void test_refused(void **state)
 		     "+OK\r\n-ERR subscribe is not allowed in transactions\r\n"
 		     "-EXECABORT Transaction discarded because of previous errors.\r\n");
 	grid.status = -EHOSTUNREACH;
-	grid_answers("PUBLISH x y", "-CLUSTERDOWN no majority of a key's replicas answers\r\n");
+	grid_answers("PUBLISH x y", "-CLUSTERDOWN no majority of a key's replicas responds\r\n");
 	grid.status = 0;
 	/* One that goes while its commands are under way. */
 	grid_say_as(gone, "PUBLISH a b\nSUBSCRIBE a");

@@ -210,7 +210,7 @@ static void write_always(void)
 static void gives_up(const char *text)
 {
 	static const char error[] =
-		"-TRYAGAIN other transactions came first until the time was over\r\n";
+		"-TRYAGAIN timed out after repeated conflicts with other transactions\r\n";
 	const char *answer;
 
 	grid_up(NULL);
@@ -242,11 +242,11 @@ static void test_no_answer(void **state)
 	grid.commits = 0;
 	grid.status = -ETIMEDOUT;
 	grid_answers("INCR k",
-		     "-TIMEOUT no answer in time; a write may or may not take effect\r\n");
+		     "-TIMEOUT no response in time; a write may or may not take effect\r\n");
 	assert_int_equal(grid.commits, 1);
-	grid_answers("MULTI\nINCR k\nEXEC",
-		     "+OK\r\n+QUEUED\r\n-TIMEOUT no answer in time; a write may "
-		     "or may not take effect\r\n");
+	grid_answers(
+		"MULTI\nINCR k\nEXEC",
+		"+OK\r\n+QUEUED\r\n-TIMEOUT no response in time; a write may or may not take effect\r\n");
 	assert_int_equal(grid.commits, 2);
 	grid_run(2 * WORK_NS);
 	assert_int_equal(grid.commits, 2);
@@ -280,7 +280,7 @@ static void test_no_room(void **state)
 	grid_run(2 * WORK_NS);
 	grid.refuse = 0;
 	assert_string_equal(grid_answer(),
-			    "-TIMEOUT no answer in time; a write may or may not take effect\r\n");
+			    "-TIMEOUT no response in time; a write may or may not take effect\r\n");
 	grid_answers("GET k", "$1\r\n1\r\n");
 }
 

@@ -260,7 +260,7 @@ static const struct {
 	{ "fresh 1s fresh 2s", "column 16: this clause is given twice 'fresh'" },
 	{ "deadline 5", "column 10: expected a time from 1ms to 20s after 'deadline'" },
 	{ "deadline 21s", "column 10: expected a time from 1ms to 20s after 'deadline'" },
-	{ "after 12zz order by a", "column 7: no answer gave this cursor: '12zz'" },
+	{ "after 12zz order by a", "column 7: invalid cursor: '12zz'" },
 	{ "count a == 1 limit 3",
 	  "column 14: 'count' and 'explain' show no machines: of clauses 'min', 'with', 'fresh', 'deadline' go with them" },
 	{ "order by a explain",

@@ -120,16 +120,16 @@ static void test_refused(void **state)
 {
 	check("POST / HTTP/1.1\r\n" H "\r\n", "404 a target is /NAME/OPERATION");
 	check("POST /bank HTTP/1.1\r\n" H "\r\n", "404 a target is /NAME/OPERATION");
-	check("GET /b/m%4 HTTP/1.1\r\n" H "\r\n", "400 the target cannot be understood");
+	check("GET /b/m%4 HTTP/1.1\r\n" H "\r\n", "400 the request target is malformed");
 	check("GET /b/m?%zz HTTP/1.1\r\n" H "\r\n", "400 the query cannot be decoded");
 	check("GET /b/m HTTP/1.1\r\n" H "Content-Length: 1\r\n\r\n1",
 	      "400 GET has no body; arguments are the query");
 	check("POST /b/m HTTP/1.1\r\n" H "Idempotency-Key: \"\"\r\n\r\n",
 	      "400 the Idempotency-Key is empty");
 	check("POST /b/m HTTP/1.1\r\n" H "Origin: http://evil\r\n\r\n",
-	      "403 pages of browsers may not use this");
+	      "403 requests from web pages are not allowed on this port");
 	check_local("GET /b/m HTTP/1.1\r\nHost: evil.example:80\r\n\r\n",
-		    "403 pages of browsers may not use this", true);
+		    "403 requests from web pages are not allowed on this port", true);
 	check_local("GET /b/m HTTP/1.1\r\nHost: localhost:80\r\n\r\n", "raw read [b] [m] [] []",
 		    true);
 	check_local("GET /b/m HTTP/1.1\r\nHost: 127.0.0.1:80\r\n\r\n", "raw read [b] [m] [] []",
@@ -140,14 +140,14 @@ static void test_refused(void **state)
 static void test_bad(void **state)
 {
 	check("TRACE /b/m HTTP/1.1\r\n" H "\r\n", "bad 501 the method is not supported");
-	check("POST /b/m HTTP/1.1\r\n\r\n", "bad 400 there is no Host");
+	check("POST /b/m HTTP/1.1\r\n\r\n", "bad 400 the Host header is missing");
 	check("POST /b/m HTTP/2.0\r\n" H "\r\n", "bad 505 this is HTTP/1.1");
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 101\r\n\r\n",
 	      "bad 413 the body is too long");
 	check("POST /b/m HTTP/1.1\r\n" H "Expect: wonders\r\n\r\n",
-	      "bad 417 100-continue can be expected, nothing else");
+	      "bad 417 the only supported Expect value is 100-continue");
 	check("POST /b/m HTTP/1.1\r\n" H "Idempotency-Key: a\r\nIdempotency-Key: b\r\n\r\n",
-	      "bad 400 a header field is there twice");
+	      "bad 400 a header field is duplicated");
 	/* two lengths, or a length and chunks: whoever stands between would see another request */
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 1\r\nContent-Length: 2\r\n\r\n1",
 	      "bad 400 unexpected content-length header");
@@ -177,14 +177,14 @@ static void test_limits(void **state)
 	check(filled("GET /b/", 'm', WEB_TARGET_MAX, " HTTP/1.1\r\n" H "\r\n"),
 	      "bad 414 the target is too long");
 	check(filled("GET /", 'm', WEB_NAME_MAX + 1, " HTTP/1.1\r\n" H "\r\n"),
-	      "400 the target cannot be understood");
+	      "400 the request target is malformed");
 	check(filled("GET /b/m HTTP/1.1\r\n" H "Idempotency-Key: ", 'k', WEB_FIELD_MAX + 1,
 		     "\r\n\r\n"),
 	      "bad 431 a header field is too long");
 	check(filled("GET /b/m HTTP/1.1\r\n" H "Accept: ", 'k', WEB_FIELD_MAX + 1, "\r\n\r\n"),
 	      "raw read [b] [m] [] []");
 	check(filled("GET /b/m HTTP/1.1\r\n" H "X: ", 'k', WEB_HEAD_MAX + 4096, "\r\n\r\n"),
-	      "bad 431 the head is too long");
+	      "bad 431 the request header is too long");
 	check(filled("GET /b/m HTTP/1.1\r\n", 'X', WEB_FIELD_MAX + 1, ": 1\r\n\r\n"),
 	      "bad 431 the name of a header field is too long");
 	for (int i = 0; i < WEB_FIELDS_MAX; i++)
