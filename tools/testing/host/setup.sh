@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 30
+plan 35
 
 grid_built
 export HOME=$XOS_TMP PATH=$XOS_BIN:$PATH
@@ -73,6 +73,22 @@ matches "$(ctl 2 acl show)" alice "with its rules"
 # --- other grids and old tokens --------------------------------------------------------------
 start 0
 wait_until 90 ctl 0 status
+is_revoked() {
+	rm -rf "$g/3/data"
+	[[ $(join 3 machine four listen 127.0.70.4 2>&1) == *'token is revoked'* ]]
+}
+for round in first second; do
+	line=$(xosctl -j invite config "$(conf 0)" | jq -r .join)
+	xosctl invite revoke config "$(conf 0)" >/dev/null
+	run_ok "the $round revocation ends a line" wait_until 90 is_revoked
+done
+mv ~/.xos/vo/passphrase "$XOS_TMP/passphrase"
+run_fail_with 'passphrase' "without the stored passphrase, invite needs it" setsid -w xosctl invite config "$(conf 0)"
+line=$(xosctl -j invite passphrase-fd 3 config "$(conf 0)" 3<"$XOS_TMP/passphrase" | jq -r .join)
+mv "$XOS_TMP/passphrase" ~/.xos/vo/
+machine 5
+run_ok "a line printed after a revocation works" wait_until 60 join 5 machine five listen 127.0.70.6
+run_ok "and the members are not affected" wait_until 120 complete 0 3
 line=$(ASAN_OPTIONS=verify_asan_link_order=0 faketime -f -2m xosctl -j invite minutes 1 config "$(conf 0)" | jq -r .join)
 run_fail_with 'token has expired' "a line expires" join 3 machine four listen 127.0.70.4
 machine 4

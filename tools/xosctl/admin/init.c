@@ -222,9 +222,31 @@ static int init(struct args *args)
 	return status;
 }
 
+/* xosd notices the new list in its credentials, and sends it to the other nodes. */
+static int revoke_join_lines(struct setup *s, struct authority *a)
+{
+	const char *credentials = s->config.agent.credentials;
+	char reason[SECURE_REASON_MAX];
+	int status = setup_data_dir(s);
+
+	if (status != EXIT_OK)
+		return status;
+	if (token_revoke_reusable(a, time(NULL), reason) ||
+	    credentials_write_trust(&a->trust, credentials, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	status = machine_give(credentials, &s->user);
+	if (status != EXIT_OK)
+		return status;
+	print_text("All join lines printed so far stop working within seconds. Members are not "
+		   "affected.");
+	print_bool(PRINT_JSON, "revoked", NULL, true);
+	return EXIT_OK;
+}
+
 static int invite(struct args *args)
 {
 	static struct setup s;
+	bool revoke = args_match(args, "revoke");
 	int status = setup_begin(&s, args, INVITE_USAGE " [ config FILE ]");
 	char path[SECURE_PATH_MAX];
 	struct authority a;
@@ -242,7 +264,7 @@ static int invite(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
-	status = print_join_line(&s, &g, &a);
+	status = revoke ? revoke_join_lines(&s, &a) : print_join_line(&s, &g, &a);
 	print_close_object();
 	print_nl();
 	authority_close(&a);
@@ -263,8 +285,9 @@ const struct object object_init = {
 };
 
 static const struct command invite_commands[] = {
-	{ "run", INVITE_USAGE " [ config FILE ]",
-	  "print a new join line, valid for any number of machines until it expires", invite },
+	{ "run", "[ revoke ] " INVITE_USAGE " [ config FILE ]",
+	  "print a new join line, valid for any number of machines until it expires; or revoke all lines",
+	  invite },
 	{ 0 },
 };
 

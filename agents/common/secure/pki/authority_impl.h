@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside of the authority, shared by authority.c and authority_issue.c. */
+/* Inside of the authority, shared by the files that sign with it. */
 #ifndef _XOS_SECURE_AUTHORITY_IMPL_H
 #define _XOS_SECURE_AUTHORITY_IMPL_H
 

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include <common/secure/pki/authority_impl.h>
 #include <common/wire/generated/peer.h>
 
 #define PEM_NAME "XOS TOKEN"
@@ -56,6 +57,22 @@ static int sign(struct authority *a, struct token *t)
 	return err;
 }
 
+/*
+ * Reusable tokens share one ID, so that one entry of the revocation list ends them all. The ID
+ * has a generation number: the first that is not revoked.
+ */
+static struct xos_id reusable_id(const struct trust *trust)
+{
+	struct xos_id id = { "xos-join-line" };
+
+	for (uint32_t generation = 1; trust_revoked(trust, &id, CERT_SEQ_ALL); generation++) {
+		id.b[XOS_ID_LEN - 2] = (uint8_t)(generation >> 8);
+		id.b[XOS_ID_LEN - 1] = (uint8_t)generation;
+	}
+	return id;
+}
+_Static_assert(TRUST_REVOKED_MAX < UINT16_MAX, "a generation is always free");
+
 static int make_pem(struct authority *a, const struct token *terms, gnutls_datum_t *pem)
 {
 	struct token t = *terms;
@@ -63,7 +80,7 @@ static int make_pem(struct authority *a, const struct token *terms, gnutls_datum
 	int err;
 
 	strcpy(t.vo, a->self.vo);
-	t.id = authority_new_id();
+	t.id = t.reusable ? reusable_id(&a->trust) : authority_new_id();
 	err = sign(a, &t);
 	raw = (gnutls_datum_t){ t.raw, (unsigned int)t.raw_len };
 	if (!err && gnutls_pem_base64_encode2(PEM_NAME, &raw, pem))
@@ -133,6 +150,13 @@ int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *ou
 				     .reusable = true };
 
 	return make_file(a, &terms, out);
+}
+
+int token_revoke_reusable(struct authority *a, int64_t now_s, char *reason)
+{
+	const struct trust_entry entry = { reusable_id(&a->trust), CERT_SEQ_ALL };
+
+	return authority_write_list(a, &entry, 1, now_s, reason);
 }
 
 static int take_name(struct bytes in, char out[CERT_NAME_MAX])
@@ -224,5 +248,7 @@ int token_check(const struct token *t, const struct trust *trust, int64_t now_s)
 		return -EACCES;
 	if (now_s >= t->expires)
 		return -ESTALE;
+	if (trust_revoked(trust, &t->id, CERT_SEQ_ALL))
+		return -EKEYREVOKED;
 	return t->role == SECURE_ROLE_NODE || t->role == SECURE_ROLE_CLIENT ? 0 : -EPERM;
 }

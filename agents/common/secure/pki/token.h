@@ -53,6 +53,9 @@ int token_make(struct authority *a, enum secure_role role, const char *name, int
 /* As token_make(), for a node token without a name that works until it expires. */
 int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *out);
 
+/* Revoke all reusable tokens made so far: 0, or a negative errno with a text in @reason. */
+int token_revoke_reusable(struct authority *a, int64_t now_s, char *reason);
+
 /**
  * token_read() - read a token; the signature is not checked
  * @raw: whole message
@@ -81,7 +84,8 @@ int token_load(const struct secure_blob *text, int64_t now_s, struct token *out,
  * @now_s: seconds since 1970
  *
  * Return: 0; -EACCES not signed by an authority that is trusted, -ESTALE expired, -EXDEV of
- * another virtual organisation, -EPERM for a role that issuers may not give.
+ * another virtual organisation, -EPERM for a role that issuers may not give,
+ * -EKEYREVOKED revoked.
  */
 int token_check(const struct token *t, const struct trust *trust, int64_t now_s);
 
