@@ -21,7 +21,8 @@ static const struct {
 } aliases[] = {
 	{ "list", { "show", "range" } },
 	{ "ls", { "list", "show", "range" } },
-	{ "delete", { "del" } },
+	{ "delete", { "del", "remove" } },
+	{ "del", { "remove" } },
 	{ "remove", { "del", "delete" } },
 	{ "rm", { "del", "delete", "remove" } },
 	{ "set", { "put" } },
@@ -302,6 +303,7 @@ int run_line(int argc, char **argv)
 
 	if (status != EXIT_OK)
 		return status;
+	xosctl.version |= args_match(&args, "version");
 	if (args_match(&args, "help") || xosctl.help || xosctl.version)
 		return run_help(args.argc ? find_object(*args.argv) : NULL);
 	word = args.argc ? args_next(&args) : "status";

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 35
+plan 39
 
 grid_built
 export HOME=$XOS_TMP PATH=$XOS_BIN:$PATH
@@ -31,6 +31,10 @@ has_key() { [ "$(ctl "$1" key get greeting)" = hello ]; }
 for i in 0 1 2 3; do machine $i; done
 run_fail_with 'replicas' "init refuses a bad number" xosctl init replicas 0 config "$(conf 0)"
 run_fail_with 'machine name' "and a bad name" xosctl init machine 'a b' config "$(conf 0)"
+run_fail_with 'not an address of this machine' "and a foreign address" xosctl init listen 192.0.2.77 config "$(conf 0)"
+run_fail_with 'advertise' "and a wildcard alone" xosctl init listen :: config "$(conf 0)"
+run_fail "which leave no setting behind" grep -q '^listen' "$(conf 0)"
+run_fail "and no authority" test -e ~/.xos/vo
 run_fail_with 'xosctl init.*credentials' "doctor explains a machine that is not set up" \
 	ctl 0 doctor config "$(conf 0)"
 run_ok "init founds a grid of one" xosctl init name demo replicas 1 listen 127.0.70.1 machine one config "$(conf 0)"
@@ -87,7 +91,9 @@ run_fail_with 'passphrase' "without the stored passphrase, invite needs it" sets
 line=$(xosctl -j invite passphrase-fd 3 config "$(conf 0)" 3<"$XOS_TMP/passphrase" | jq -r .join)
 mv "$XOS_TMP/passphrase" ~/.xos/vo/
 machine 5
-run_ok "a line printed after a revocation works" wait_until 60 join 5 machine five listen 127.0.70.6
+fold -w 5 <<<"${line##* }" | sed 's/$/\r/' | iconv -t UTF-16 >"$XOS_TMP/mailed"
+line="xosctl join 127.0.70.1:7470 <$XOS_TMP/mailed"
+run_ok "a later line works, also wrapped and saved on Windows" wait_until 60 join 5 machine five listen 127.0.70.6
 run_ok "and the members are not affected" wait_until 120 complete 0 3
 line=$(ASAN_OPTIONS=verify_asan_link_order=0 faketime -f -2m xosctl -j invite minutes 1 config "$(conf 0)" | jq -r .join)
 run_fail_with 'token has expired' "a line expires" join 3 machine four listen 127.0.70.4

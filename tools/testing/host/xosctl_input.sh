@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 47
+plan 49
 
 bin=$(cd "$(dirname "$0")/../../.." && pwd)/build/asan/bin
 d=$XOS_TMP
@@ -41,6 +41,8 @@ is "$(ctl key get -d) $(ctl key get -d raw) $(ctl key get help) $(value --help)"
 is "$(ctl key range prefix -d -j | jq -r '.[].key')" -d "and so may a prefix"
 is "$(ctl select 'machine !=' -cost -j | jq -c '..|.machine? // empty' | wc -l)" 1 "and a word of an expression"
 is "$(ctl KEYS list --prefix k)" $'k\tv' "aliases, plurals and keywords with dashes are understood"
+is "$(ctl version)" "$(ctl -V)" "so is version"
+run_fail_with 'no such node' "and delete, where the command is remove" ctl node delete nowhere
 ctl key set gone 1 && ctl key delete gone
 run_fail_with 'no such key' "'delete' deletes" ctl key get gone
 run_fail_with "did you mean 'status'" "a mistyped object gets a suggestion" ctl stauts

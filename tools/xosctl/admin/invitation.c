@@ -2,14 +2,18 @@
 /* The word is PREFIX and, for each PEM block, a dot, a letter for its type, and its base64. */
 #include "invitation.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include <common/base/textfile.h>
+
 #include "xosctl.h"
 
-#define PREFIX "xos1"
-#define BEGIN  "-----BEGIN "
+#define PREFIX	  "xos1"
+#define TEXT_SIZE TEXTFILE_SIZE(SECURE_FILE_MAX)
+#define BEGIN	  "-----BEGIN "
 
 static const char letters[] = "tcr";
 static const char *const labels[] = { "XOS TOKEN", "CERTIFICATE", "X509 CRL" };
@@ -46,30 +50,57 @@ static bool expand(FILE *f, const char *word)
 	return true;
 }
 
+/* Return: standard input as UTF-8 with LF line endings, in TEXT_SIZE bytes; empty if it is no text. */
+static char *read_text(void)
+{
+	char *raw = calloc(1, SECURE_FILE_MAX + 1), *text = raw ? calloc(1, TEXT_SIZE) : NULL;
+	unsigned int line;
+	size_t len = 0;
+
+	if (text && isatty(STDIN_FILENO)) {
+		fputs("Token from \"xosctl invite\": ", stderr);
+		len = fgets(raw, SECURE_FILE_MAX, stdin) ? strlen(raw) : 0;
+	} else if (text) {
+		len = fread(raw, 1, SECURE_FILE_MAX, stdin);
+	}
+	if (text && textfile_decode(bytes_of(raw, len), text, &line))
+		*text = 0;
+	if (raw)
+		explicit_bzero(raw, SECURE_FILE_MAX);
+	free(raw);
+	return text;
+}
+
+/* Mail programs and terminals break the long word into lines. */
+static const char *unwrap(char *word)
+{
+	char *to = word;
+
+	for (const char *from = word; *from; from++) {
+		if (!isspace((unsigned char)*from))
+			*to++ = *from;
+	}
+	*to = 0;
+	return word;
+}
+
 int invitation_read(struct secure_blob *out)
 {
-	char *text = calloc(1, SECURE_FILE_MAX + 1), *pem = NULL;
-	const char *word;
+	char *text = read_text(), *pem = NULL, *word;
+	bool good = false;
 	size_t len = 0;
-	bool good;
 	FILE *f;
 
 	if (!text)
 		return fail(EXIT_REFUSED, "out of memory");
-	if (isatty(STDIN_FILENO)) {
-		fputs("Token from \"xosctl invite\": ", stderr);
-		good = fgets(text, SECURE_FILE_MAX, stdin);
-	} else {
-		good = fread(text, 1, SECURE_FILE_MAX, stdin);
-	}
-	f = good ? open_memstream(&pem, &len) : NULL;
+	f = open_memstream(&pem, &len);
 	word = strstr(text, PREFIX ".");
 	if (f && word)
-		good = expand(f, word + strlen(PREFIX));
+		good = expand(f, unwrap(word) + strlen(PREFIX));
 	else if (f)
 		good = strstr(text, BEGIN) && fputs(text, f) >= 0;
 	good = f && !fclose(f) && good;
-	explicit_bzero(text, SECURE_FILE_MAX);
+	explicit_bzero(text, TEXT_SIZE);
 	free(text);
 	*out = (struct secure_blob){ (uint8_t *)pem, len };
 	if (good)

@@ -5,7 +5,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/daemon/conf/addresses.h>
 #include <common/daemon/datadir.h>
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 #include <common/secure/pki/cert.h>
 #include <common/wire/generated/control.h>
@@ -80,6 +82,43 @@ bool setup_has_data(const struct setup *s)
 	return !access(secure_path(path, s->config.agent.data_dir, "identity"), F_OK);
 }
 
+static int check_host(const char *keyword, const char *text, struct resolved *r)
+{
+	const char *wrong = resolve(text, 0, r);
+
+	if (wrong)
+		return fail(EXIT_SYNTAX, "%s: cannot resolve '%s': %s", keyword, text, wrong);
+	/* Debian maps the machine's own name to 127.0.1.1. Loopback addresses are sorted last. */
+	if (r->named && xos_addr_is_loopback(&r->v[0]) && !strcasestr(text, "localhost"))
+		return fail(EXIT_REFUSED,
+			    "%s: '%s' resolves to a loopback address, which other machines cannot "
+			    "reach; give an address, or correct /etc/hosts",
+			    keyword, text);
+	return EXIT_OK;
+}
+
+/* A wrong address must not reach the configuration file, where it would fail the next attempt. */
+static int check_addresses(const struct setup *s)
+{
+	struct resolved r;
+	int status = s->advertise ? check_host("advertise", s->advertise, &r) : EXIT_OK;
+
+	if (status == EXIT_OK && s->advertise && socket_is_wildcard(&r.v[0]))
+		return fail(EXIT_SYNTAX, "advertise: other machines cannot reach a wildcard");
+	if (status == EXIT_OK && s->listen)
+		status = check_host("listen", s->listen, &r);
+	if (status != EXIT_OK || !s->listen)
+		return status;
+	if (socket_is_wildcard(&r.v[0]) && !s->advertise && !*s->config.agent.advertise)
+		return fail(EXIT_SYNTAX, "listen: a wildcard also needs \"advertise ADDRESS\"");
+	for (uint32_t i = 0; i < r.n; i++) {
+		r.v[i].port = 0;
+		if (!conf_bind_error(&r.v[i]))
+			return EXIT_OK;
+	}
+	return fail(EXIT_REFUSED, "listen: '%s' is not an address of this machine", s->listen);
+}
+
 static int check_words(const struct setup *s)
 {
 	if (s->config.agent.insecure)
@@ -91,12 +130,9 @@ static int check_words(const struct setup *s)
 			    s->config.machine);
 	if (s->rack && !cert_name_good(s->rack))
 		return fail(EXIT_SYNTAX, "rack: letters, digits, '.', '-' and '_' are expected");
-	if ((s->listen && config_check_address(s->listen)) ||
-	    (s->advertise && config_check_address(s->advertise)))
-		return fail(EXIT_SYNTAX, "listen and advertise take an address or a host name");
 	if (geteuid() && !strcmp(s->path, XOSD_CONFIG_PATH))
 		return fail(EXIT_REFUSED, "only root can set up this machine; use sudo");
-	return EXIT_OK;
+	return check_addresses(s);
 }
 
 /* The other agents would listen on ::1. An address that is set already stays. */
@@ -109,14 +145,15 @@ static int configure_others(const struct setup *s)
 		{ "node", "advertise", *c->advertise ? c->advertise : NULL },
 		{ 0 },
 	};
-	struct xos_addr addr;
+	struct resolved r;
 	int status = EXIT_OK;
 
-	if (strcmp(s->path, XOSD_CONFIG_PATH) != 0 || xos_addr_parse(self, 0, &addr) || addr.port)
+	if (strcmp(s->path, XOSD_CONFIG_PATH) != 0 || resolve(self, 0, &r) || r.v[0].port)
 		return EXIT_OK;
+	resolve_prefer(&r, false);
 	if (access("/var/lib/xos-vnode/identity", F_OK))
 		status = machine_configure("/etc/xos/vnoded.conf", settings);
-	if (status == EXIT_OK && !resolve_is_v4(&addr) &&
+	if (status == EXIT_OK && !resolve_is_v4(&r.v[0]) &&
 	    access("/var/lib/xos-handoff/identity", F_OK))
 		status = machine_configure("/etc/xos/handoffd.conf", settings);
 	return status;
