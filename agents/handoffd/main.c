@@ -348,8 +348,11 @@ static int setup_kernel(struct handoffd *h)
 	h->kernel.self = env_uv_self(h->agent.env)->addr;
 	err = kernel_open(&h->kernel);
 	if (err)
-		return agent_fail("xos_handoff",
-				  err == -ENOENT ? "the module is not loaded" : strerror(-err));
+		return agent_fail(
+			"xos_handoff",
+			err == -ENOENT ?
+				"the module is not loaded; install xos-dkms and the kernel headers" :
+				strerror(-err));
 	return 0;
 }
 

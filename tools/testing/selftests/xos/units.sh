@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 240
+# time-limit: 600
 #
 # What `make install` installs, started by systemd as the units say: with their sandbox, as their
 # user, with the module. systemd is the first process of a PID namespace and knows no other units.
@@ -13,6 +13,7 @@ units=/run/xos-units
 passphrase=$XOS_TMP/passphrase
 credentials=/var/lib/xos/credentials
 log=/run/xos-units.log
+declare -A http_port=([xosd]=9400 [handoffd]=9410 [vnoded]=9430)
 
 # The root is an overlay in memory: install as an administrator would.
 install_agents() {
@@ -34,6 +35,9 @@ found_vo() {
 
 configure() {
 	sed -i -e 's/^# replicas = .*/replicas = 1/' -e 's/^# create = .*/create = yes/' /etc/xos/xosd.conf
+	for unit in "${!http_port[@]}"; do
+		printf '[http]\nport = %s\n' "${http_port[$unit]}" >>"/etc/xos/$unit.conf"
+	done
 }
 
 # The targets that every unit depends on, without what a whole machine starts in them.
@@ -88,13 +92,30 @@ kernel_answers() {
 	[ "$(xosctl -j lookup show | jq length)" -gt 0 ]
 }
 
-plan 17
+# UNIT SAMPLE...: promtool has no complaint, and the agent exports these samples.
+check_metrics() {
+	local file=$XOS_TMP/$1.metrics sample
+
+	wait_until 60 curl -fsS -o "$file" "http://[::1]:${http_port[$1]}/metrics"
+	is "$(promtool check metrics <"$file" 2>&1; echo $?)" 0 "promtool accepts the metrics of $1"
+	for sample in "${@:2}"; do
+		run_ok "they include $sample" grep -q "^${sample}[ {]" "$file"
+	done
+}
+
+plan 25
 run_ok "make install" install_agents
 run_ok "a virtual organisation, credentials for its first node" found_vo
 configure
 write_targets
+# The units load the modules. They are not installed, so tell modprobe where they are.
+mkdir -p /run/modprobe.d
+at_exit "rm -f /run/modprobe.d/xos.conf"
 for module in xos_lookup xos_handoff; do
 	mod_load $module || bail "no $module"
+	mod_builtin $module && continue
+	rmmod $module
+	echo "install $module insmod $(mod_path $module)" >>/run/modprobe.d/xos.conf
 done
 start_systemd
 wait_until 60 first_process || bail "systemd does not start"
@@ -109,6 +130,9 @@ run_ok "its grid serves" wait_until 60 xosctl key put greeting hello
 run_ok "the kernel answers for it" wait_until 60 kernel_answers
 run_ok "a virtual node runs a service" wait_until 60 xosctl vnode create c service vn-counter.so members ::1
 run_ok "that is called" wait_until 60 xosctl vnode call c add 5
+check_metrics xosd xos_transaction_duration_seconds_bucket xos_kernel_lookup_answered_total
+check_metrics handoffd xos_handoff_pause_seconds_bucket xos_kernel_handoff_tunnelled_total
+check_metrics vnoded xos_vnode_call_duration_seconds_bucket
 pid=$(main_pid xosd)
 ctl kill -s KILL xosd
 run_ok "xosd is started again when it was killed" wait_until 60 restarted "$pid"
