@@ -5,6 +5,7 @@
 #: make vm-test            selftests in the VM      (KERNEL=stock|6.12|debug|builtin TESTS='vm_* lookup_*' SMP=2;
 #:                         TESTS=handoff_load XOS_SCALE=500: five times the load, in percent;
 #:                         XOS_MANY=10000: so many connections leave a member)
+#: make vm-packages        install, upgrade and remove the Debian packages under systemd in the VM
 #: make debug-kernel       build the debug kernel into its cache outside the tree
 #: make vm-shell           a shell in the VM        (KERNEL=...)
 
@@ -16,7 +17,7 @@ VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),7200,$(shell echo $$((3400 * (($$
 # The kernels that are built from source.
 VM_BUILT = $(filter debug builtin,$(KERNEL))
 
-.PHONY: vm-test vm-tap vm-build vm-shell debug-kernel
+.PHONY: vm-test vm-tap vm-packages vm-build vm-shell debug-kernel
 debug-kernel:
 	@scripts/setup debug
 	@tools/testing/vm/build-kernel debug
@@ -40,6 +41,9 @@ vm-tap:
 vm-test: vm-build
 	@KERNEL=$(KERNEL) tools/testing/run --live vm-$(KERNEL) $(VM_TIME_LIMIT) \
 		"make -s vm-tap KERNEL=$(KERNEL) SMP=$(SMP) TESTS='$(TESTS)'"
+
+vm-packages:
+	@$(MAKE) --no-print-directory check ONLY=vm-packages
 
 vm-shell: vm-build
 	@tools/testing/vm/run --kernel $(KERNEL) --tty --log build/vm/console-shell.log
