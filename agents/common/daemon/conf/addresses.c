@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include <common/daemon/args.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
 

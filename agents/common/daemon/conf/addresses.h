@@ -4,7 +4,9 @@
 #define _XOS_DAEMON_CONF_ADDRESSES_H
 
 #include <common/base/addr.h>
-#include <common/daemon/args.h>
+#include <common/daemon/config.h>
+
+struct args;
 
 /**
  * conf_bind_error() - test whether a TCP socket can be bound
