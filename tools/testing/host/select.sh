@@ -39,7 +39,7 @@ second=$(ask "order by machine limit 3 after $after")
 third=$(ask "order by machine limit 3 after $(jq -r .cursor <<<"$second")")
 is "$(jq -r '.machines[].machine' <<<"$first$second$third" | tr '\n' ' ')" "m0 m1 m2 m3 m4 m5 m6 " "page after page shows everybody once"
 is "$(jq -r '[.outcome, .cursor] | join(" ")' <<<"$third")" "complete " "and the last page has no cursor"
-matches "$(ask "order by rack after $after" 2>&1)" 'column 21: this cursor belongs to another 'order by'' \
+matches "$(ask "order by rack after $after" 2>&1)" 'column 21: this cursor belongs to another' \
 	"a cursor belongs to its order"
 
 # Where they lie.
