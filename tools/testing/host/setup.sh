@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 39
+plan 40
 
 grid_built
 export HOME=$XOS_TMP PATH=$XOS_BIN:$PATH
@@ -56,6 +56,7 @@ run_fail_with 'check that xosd runs' "join says when the first machine does not 
 start 0
 run_ok "the first machine says that it needs more" wait_until 90 status_has 0 '1 of the 3 machines'
 run_fail_with 'no token' "join needs a token" xosctl join 127.0.70.1:7470 config "$(conf 1)" </dev/null
+run_fail_with '<<< TOKEN.$' "on standard input, and does not repeat it" xosctl join 127.0.70.1:7470 "${line##* }"
 run_fail_with 'paste the whole line' "all of it" xosctl join 127.0.70.1:7470 config "$(conf 1)" <<<"${line:0:120}"
 
 run_ok "a machine with the same name gets credentials" wait_until 60 join 1

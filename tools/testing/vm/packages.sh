@@ -47,13 +47,13 @@ make_machine() { # name, last byte of its address
 	mkdir -p "$dir"/{root,upper,work}
 	mount -t overlay overlay -o "lowerdir=$XOS_TMP/image,upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
 	at_exit "umount -l $dir/root"
-	echo "192.0.2.$2 $1.example" >"$dir/root/etc/hosts"
+	echo "192.0.2.2 beta.example" >"$dir/root/etc/hosts"
 	veth "$1" eth0 switch "$1"
 	ns switch ip link set dev "$1" master lan
 	ns "$1" ip addr add "192.0.2.$2/24" dev eth0
 }
 
-plan 33
+plan 34
 mkdir "$XOS_TMP/image"
 modprobe -a loop bridge veth
 mount -o loop,ro "$XOS_TOP/build/deb-test/root.img" "$XOS_TMP/image" || bail "no image; run make deb-prebuilt"
@@ -131,5 +131,6 @@ run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
 for m in alpha gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
 run_ok "installed again, a majority starts by itself and has the data" wait_until 300 has_key gamma
+run_ok "the purged machine is removed by its host name" wait_until 300 on gamma xosctl node remove beta.example
 is "$(on beta 'find /etc/systemd /etc/xos -name "*xos*" -o -name "vnoded*"' 2>/dev/null)" "" "purging left no unit enabled"
 run_ok "the library and its headers install" on beta dpkg -i '/mnt/libxos*.deb'

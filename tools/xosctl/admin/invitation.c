@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/base/textfile.h>
+#include <common/daemon/config.h>
 
 #include "xosctl.h"
 
@@ -32,6 +33,12 @@ void invitation_write(FILE *f, const char *pem)
 				fputc(*pem, f);
 		}
 	}
+}
+
+bool invitation_in(const char *word)
+{
+	/* No host name is that long. */
+	return strstr(word, PREFIX ".") && strlen(word) > CONFIG_TEXT_MAX;
 }
 
 static bool expand(FILE *f, const char *word)

@@ -10,6 +10,9 @@
 /* Write the PEM text of a token file as one word. */
 void invitation_write(FILE *f, const char *pem);
 
+/* Does the word contain an invitation? */
+bool invitation_in(const char *word);
+
 /**
  * invitation_read() - read an invitation, or a token file, from standard input
  * @out: the text of a token file, to be given to secure_blob_wipe()

@@ -88,12 +88,20 @@ static int join_with(struct setup *s, const struct secure_blob *token, const cha
 
 static int join(struct args *args)
 {
-	const char *seed = args_next(args), *wrong;
+	const char *seed, *wrong;
 	struct secure_blob token;
 	static struct setup s;
 	struct resolved r;
 	int status;
 
+	/* Other errors would repeat the word. */
+	for (int i = 0; i < args->argc; i++) {
+		if (invitation_in(args->argv[i]))
+			return fail(EXIT_SYNTAX,
+				    "other users can see a token that is an argument; pass it on "
+				    "standard input: xosctl join ADDRESS <<< TOKEN");
+	}
+	seed = args_next(args);
 	if (!seed)
 		return fail(EXIT_SYNTAX, "the address is missing; paste the line that \"xosctl "
 					 "invite\" prints on the first machine");

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include <common/net/resolve.h>
+
 #include "agent.h"
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
@@ -131,17 +133,45 @@ static int show(struct args *args)
 	return status;
 }
 
+/* The agent knows machine names and addresses. Translate the host name of a member for it. */
+static int translate_host(const char **name, char address[XOS_ADDR_STR_MAX])
+{
+	struct grid_members members = { 0 };
+	const struct xos_addr *found = NULL;
+	bool is_machine = false;
+	struct resolved r = { .n = 0 };
+	int status = members_get(&members);
+
+	for (uint32_t i = 0; i < members.n; i++)
+		is_machine |= !strcmp(members.v[i].machine, *name);
+	if (status != EXIT_OK || is_machine || resolve(*name, 0, &r) || !r.named)
+		r.n = 0;
+	for (uint32_t i = 0; i < r.n; i++) {
+		for (uint32_t j = 0; j < members.n; j++) {
+			if (!memcmp(members.v[j].node.addr.ip, r.v[i].ip, sizeof(r.v[i].ip)))
+				found = &r.v[i];
+		}
+	}
+	if (found)
+		*name = xos_addr_format(found, address);
+	members_free(&members);
+	return status;
+}
+
 static int remove_member(struct args *args)
 {
-	const char *name = args_next(args);
+	const char *name = args_next(args), *node = name;
+	char address[XOS_ADDR_STR_MAX];
 	int status;
 
 	if (!name)
 		return fail(EXIT_SYNTAX, "the node is missing: its machine, address or identity");
 	status = args_end(args);
+	if (status == EXIT_OK && strchr(name, '.'))
+		status = translate_host(&node, address);
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_node_remove, NULL, NULL,
-				       .node = bytes_str(name));
+				       .node = bytes_str(node));
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
