@@ -436,7 +436,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: number, type: u64, required: true, doc: Its number in the topic. }
       - { name: time, type: u64, required: true, doc: "When it was published, microseconds since 1970." }
-      - { name: message, type: binary, max-len: 61440, required: true, doc: Message. }
+      - { name: message, type: binary, max-len: ctl-large-max, required: true, doc: Message. }
 
   - name: ctl-topic-next
     doc: Where a subscriber is; last item of the answer to ctl-topic-read.

@@ -13,7 +13,7 @@ definitions:
     doc: Greatest length of a topic or a pattern, in bytes.
   - name: pubsub-message-len
     type: const
-    value: 61440
+    value: 16777216
     doc: Greatest length of a message, in bytes.
   - name: pubsub-batch
     type: const
@@ -147,7 +147,7 @@ messages:
         type: nest
         nested-attributes: pubsub-batch
         required: true
-        doc: The messages.
+        doc: The messages. If there are none, the first one is too large and must be read from the store.
       - name: pass
         type: nest
         multi-attr: true

@@ -78,7 +78,7 @@ messages:
       - { name: number, type: u64, required: true, doc: Its number in the topic. }
       - { name: time, type: u64, required: true, doc: "When it was published, microseconds since 1970." }
       - { name: deliveries, type: u32, required: true, doc: "1 for the first delivery." }
-      - { name: message, type: binary, max-len: 61440, required: true, doc: Message. }
+      - { name: message, type: binary, max-len: ctl-large-max, required: true, doc: Message. }
 
   - name: sctl-group-fetched
     doc: Last item of the response to sctl-group-fetch.

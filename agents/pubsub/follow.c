@@ -110,6 +110,7 @@ static void deliver_loose(struct pubsub *p, struct bytes topic, const struct wir
 	struct pubsub_message m = { .topic = topic, .number = b->first, .time_us = b->time };
 	size_t pos = 0;
 
+	p->count.lost += !b->messages.n;
 	for (; wire_bytes_list_next(&b->messages, &pos, &m.data); m.number++) {
 		p->count.loose++;
 		give_patterns(p, &m);
@@ -131,6 +132,8 @@ void feeds_take(struct pubsub *p, struct bytes topic, const struct wire_pubsub_b
 {
 	struct pubsub_feed *f = feed_find(p, topic, false);
 	bool pattern = wanted_by_pattern(p, topic);
+	/* A batch without messages announces one large message. */
+	uint64_t end = b->first + (b->messages.n ? b->messages.n : 1);
 
 	if (!f && pattern)
 		f = feed_new(p, topic, false);
@@ -144,14 +147,14 @@ void feeds_take(struct pubsub *p, struct bytes topic, const struct wire_pubsub_b
 		f->known = true;
 		f->next = b->first;
 	}
-	if (f->known && feed_deliver(p, f, b))
+	if (f->known && feed_deliver(p, f, b) && f->next >= end)
 		return;
 	/* It is found on the grid, with what is missing before it. */
-	if (b->first + b->messages.n > f->want)
-		f->want = b->first + b->messages.n;
+	if (end > f->want)
+		f->want = end;
 	if (!f->known)
 		return;
-	p->count.missed++;
+	p->count.missed += b->first > f->next;
 	f->fetching = f->fetching || !f->looking;
 	feed_look(p, f);
 }

@@ -65,6 +65,8 @@ struct group_message {
  * struct group_fetch - take messages for one consumer; in memory of the caller
  * @done: called once, never from inside group_fetch_start()
  * @wanted: is the consumer still there? If not, nothing is taken. May be NULL
+ * @buffer: returns memory, valid until @done, for one message above GROUP_FETCH_BYTES, or NULL.
+ *	Each call replaces the memory of the previous one. If @buffer is NULL, the fetch fails
  * @ctx: of the caller
  * @topic: borrowed until @done
  * @name: of the group, which is created if necessary; borrowed until @done
@@ -72,7 +74,7 @@ struct group_message {
  * @count: most messages to take, 1 to GROUP_FETCH_MAX
  * @wait_ns: how long to wait if there is none
  * @ack_ns: time until they are redelivered
- * @status: result: 0, also without messages, or as struct txn_run
+ * @status: result: 0, also without messages, -ENOMEM, or as struct txn_run
  * @lost: result: retention removed messages that the group had not acknowledged
  * @n: result: entries of @v
  * @v: result: the messages, overdue ones first
@@ -81,6 +83,7 @@ struct group_message {
 struct group_fetch {
 	void (*done)(struct group_fetch *f);
 	bool (*wanted)(const struct group_fetch *f);
+	void *(*buffer)(struct group_fetch *f, size_t len);
 	void *ctx;
 	struct bytes topic;
 	struct bytes name;

@@ -126,9 +126,8 @@ static struct group_pending *deliverable(struct group *g, uint64_t number, uint6
 	return &g->pending[g->n++];
 }
 
-static void take(struct group_fetch *f, uint64_t now_us)
+static void take(struct group_fetch *f, struct buf data, uint64_t now_us)
 {
-	struct buf data = buf_of(f->priv.data, sizeof(f->priv.data));
 	struct pubsub_read_pos pos = { 0 };
 	struct pubsub_message m;
 
@@ -153,8 +152,9 @@ static void log_read(struct pubsub_read *read)
 	struct group_fetch *f = read->ctx;
 	uint64_t now_us = txn_now(f->priv.p->home.txns), first = read->next;
 	int err = read->status ? read->status : txn_time_status(f->priv.p->home.txns);
+	struct buf data = buf_of(f->priv.data, sizeof(f->priv.data));
 	struct pubsub_read_pos pos = { 0 };
-	struct pubsub_message m;
+	struct pubsub_message m = { 0 };
 
 	if (!err && f->wanted && !f->wanted(f))
 		err = -ECONNRESET;
@@ -164,11 +164,20 @@ static void log_read(struct pubsub_read *read)
 	}
 	if (pubsub_read_next(read, &pos, &m))
 		first = m.number;
+	if (m.data.len > data.cap) {
+		void *large = f->buffer ? f->buffer(f, m.data.len) : NULL;
+
+		if (!large) {
+			fetch_end(f, -ENOMEM);
+			return;
+		}
+		data = buf_of(large, m.data.len);
+	}
 	if (f->priv.is_new)
 		f->priv.group.next = first;
 	else if (read->lost)
 		skip_lost(f, first, now_us);
-	take(f, now_us);
+	take(f, data, now_us);
 	if (f->n || f->lost || f->priv.is_new)
 		commit(f);
 	else

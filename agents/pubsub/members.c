@@ -170,6 +170,9 @@ void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint
 	struct wire_pubsub_news news = { .grid = ring_grid(p->home.ring), .topic = topic };
 
 	xassert(!wire_set_decode(&wire_pubsub_batch_set, batch, &news.batch));
+	/* A value in chunks does not fit in a notification. */
+	if (batch.len > DHT_INLINE_MAX)
+		news.batch.messages = (struct wire_bytes_list){ 0 };
 	p->count.told += nodes;
 	news_send(p, &news, p->told, nodes);
 }

@@ -35,6 +35,8 @@ struct wire_header;
 #define PUBSUB_NAME_MAX	   128
 /* Longest message, in bytes. */
 #define PUBSUB_MESSAGE_MAX (60 * 1024)
+/* Longest message of pubsub_stage(), whose caller supplies the memory. Any subscriber may get one. */
+#define PUBSUB_LARGE_MAX   (16 * 1024 * 1024)
 /*
  * Keys of the grid's own, each with one of these letters and the topic:
  *	t  the topic, a pubsub-topic

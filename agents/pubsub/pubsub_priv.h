@@ -215,12 +215,14 @@ struct chore {
  * @last: and of its last one
  * @bytes: of its messages
  * @time: when they were published
+ * @large: it is stored in chunks
  */
 struct old {
 	uint64_t first;
 	uint64_t last;
 	uint64_t bytes;
 	uint64_t time;
+	bool large;
 };
 
 /**

@@ -7,10 +7,14 @@
  */
 #include <pubsub/pubsub_priv.h>
 
+#include <common/base/be.h>
+
 /* Time between two looks, and as much again at most, drawn. */
-#define LOOK_NS	   (10 * ENV_SEC)
+#define LOOK_NS	      (10 * ENV_SEC)
 /* Topics looked at in one. */
-#define LOOK_ITEMS 64
+#define LOOK_ITEMS    64
+/* Subscribers read a large message from the store, so no size limit removes it before this age. */
+#define LARGE_KEEP_US (10 * ENV_SEC / 1000)
 
 static void trim_read(struct trimmer *t);
 
@@ -27,6 +31,8 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 static bool too_much(const struct pubsub *p, const struct wire_pubsub_topic *head,
 		     const struct old *old)
 {
+	if (old->large && !p->trimmer.all && old->time + LARGE_KEEP_US > txn_now(p->home.txns))
+		return false;
 	return p->trimmer.all || head->next - head->first > p->cfg.keep ||
 	       head->bytes > p->cfg.keep_bytes ||
 	       old->time + p->cfg.keep_ns / 1000 < txn_now(p->home.txns);
@@ -144,6 +150,22 @@ static void trim_end(struct change *c, int status)
 		trim_over(t);
 }
 
+/* A batch in chunks has one message. Its key, length and version describe it without the chunks. */
+static struct old old_large(const struct dht_item *item)
+{
+	struct wire_pubsub_batch empty = { .messages = { .v = &(struct bytes){ 0 }, .n = 1 } };
+	uint64_t number = be64_load(item->key.data + item->key.len - sizeof(number));
+	uint8_t mem[64];
+	struct buf frame = buf_of(mem, sizeof(mem));
+
+	xassert(!wire_set_encode(&wire_pubsub_batch_set, &empty, &frame));
+	return (struct old){ .first = number,
+			     .last = number,
+			     .bytes = item->len - frame.len,
+			     .time = item->version.counter,
+			     .large = true };
+}
+
 static void old_read(struct dht_op *op)
 {
 	struct trimmer *t = op->ctx;
@@ -161,6 +183,10 @@ static void old_read(struct dht_op *op)
 		struct bytes data;
 		size_t at = 0;
 
+		if (item.len > DHT_INLINE_MAX) {
+			t->old[t->old_n++] = old_large(&item);
+			continue;
+		}
 		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b)) {
 			t->p->count.strange++;
 			break;
@@ -180,6 +206,7 @@ static void trim_read(struct trimmer *t)
 	struct bytes topic = name_bytes(&t->topic);
 
 	t->op = (struct dht_op){ .done = old_read, .ctx = t, .kind = DHT_RANGE, .own = true };
+	t->op.brief = true;
 	t->op.limit = sizeof(t->old) / sizeof(*t->old);
 	t->op.key = key_batch(t->key, topic, 0);
 	t->op.to = key_batch(t->end, topic, UINT64_MAX);

@@ -162,8 +162,9 @@ def load_limits(wire, where, data, attr):
             attr.min, attr.max = lens.get("min-len", 0), lens["max-len"]
         else:
             raise SpecError(f"{where}: {attr.type} needs 'max-len' or 'exact-len'")
-        # Only the control socket can send a message in fragments.
-        if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN and "control.yaml" not in where:
+        # The control socket sends a long message in fragments; a topic stores one in chunks.
+        in_pieces = any(name in where for name in ("/control.yaml", "/sctl.yaml", "set 'pubsub-batch'"))
+        if attr.max > MSG_LEN_MAX - HEADER_LEN - TLV_LEN and not in_pieces:
             raise SpecError(f"{where}: longer than a message")
     elif lens or checks:
         raise SpecError(f"{where}: type {attr.type} takes no limits")

@@ -14,7 +14,7 @@ const struct wire_field wire_elem_u32 = { .kind = WIRE_K_U32, .max = UINT32_MAX 
 const struct wire_field wire_elem_u64 = { .kind = WIRE_K_U64, .max = UINT64_MAX };
 const struct wire_field wire_elem_addr = { .kind = WIRE_K_ADDR };
 const struct wire_field wire_elem_id = { .kind = WIRE_K_ID };
-const struct wire_field wire_elem_bytes = { .kind = WIRE_K_BYTES, .max = WIRE_MSG_LEN_MAX };
+const struct wire_field wire_elem_bytes = { .kind = WIRE_K_BYTES, .max = WIRE_CTL_MESSAGE_MAX };
 
 /* Length of the UTF-8 sequence at @p, shortest form and no surrogates, or 0 (RFC 3629 section 4). */
 static size_t utf8_seq(const uint8_t *p, size_t left)
@@ -216,7 +216,9 @@ static uint32_t msg_crc(const uint8_t *msg, size_t len)
 
 static size_t len_max(uint16_t type)
 {
-	return type >> 8 == WIRE_CTL_FRAGMENT >> 8 ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
+	bool fragments = type >> 8 == WIRE_CTL_FRAGMENT >> 8 || type == WIRE_SCTL_GROUP_MESSAGE;
+
+	return fragments ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
 }
 
 int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)

@@ -18,6 +18,7 @@
 struct fetch_request {
 	struct request req;
 	struct group_fetch fetch;
+	void *large;
 	uint8_t msg[];
 };
 
@@ -48,7 +49,19 @@ struct delete_request {
 
 static void cancel_fetch(struct request *req)
 {
-	group_fetch_stop(&((struct fetch_request *)req)->fetch);
+	struct fetch_request *r = (struct fetch_request *)req;
+
+	group_fetch_stop(&r->fetch);
+	free(r->large);
+}
+
+static void *fetch_buffer(struct group_fetch *f, size_t len)
+{
+	struct fetch_request *r = f->ctx;
+
+	free(r->large);
+	r->large = malloc(len);
+	return r->large;
 }
 
 static bool consumer_there(const struct group_fetch *f)
@@ -67,6 +80,7 @@ static void fetched(struct group_fetch *f)
 			    .deliveries = v->deliveries, .message = v->m.data);
 	if (!f->status)
 		REQUEST_SAY(req, sctl_group_fetched, .lost = f->lost);
+	free(((struct fetch_request *)req)->large);
 	request_end(req, f->status, request_txn_text(f->status));
 }
 
@@ -88,6 +102,7 @@ void handle_group_fetch(struct requests *all, struct control_client *client, str
 	f = &r->fetch;
 	f->done = fetched;
 	f->wanted = consumer_there;
+	f->buffer = fetch_buffer;
 	f->ctx = r;
 	f->topic = m.topic;
 	f->name = m.group;

@@ -16,7 +16,7 @@
 static void put_set(struct restore *r, struct bytes key, const struct wire_set *set,
 		    const void *value)
 {
-	uint8_t data[WIRE_CTL_VALUE_MAX];
+	static uint8_t data[WIRE_CTL_LARGE_MAX];
 	struct buf b = buf_of(data, sizeof(data));
 
 	if (!wire_set_encode(set, value, &b))

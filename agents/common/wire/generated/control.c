@@ -1916,7 +1916,7 @@ static const struct wire_field ctl_topic_message_fields[] = {
 		.name = "message",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 61440ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_ctl_topic_message, message),
 		.has = WIRE_HAS_NONE,
 	},

@@ -1009,14 +1009,14 @@ struct wire_ctl_topic_read {
 
 extern const struct wire_set wire_ctl_topic_read_set;
 
-#define WIRE_CTL_TOPIC_MESSAGE_MESSAGE_LEN_MAX 61440
+#define WIRE_CTL_TOPIC_MESSAGE_MESSAGE_LEN_MAX 16781312
 
 /**
  * struct wire_ctl_topic_message - A message
  * @seq: Number of the request
  * @number: Its number in the topic
  * @time: When it was published, microseconds since 1970
- * @message: Message (at most 61440 bytes)
+ * @message: Message (at most 16781312 bytes)
  */
 struct wire_ctl_topic_message {
 	uint32_t seq;
@@ -2928,7 +2928,7 @@ static inline int wire_ctl_topic_read_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-topic-message message is never longer. */
-#define WIRE_CTL_TOPIC_MESSAGE_SIZE_MAX 61500
+#define WIRE_CTL_TOPIC_MESSAGE_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_topic_message_msg;
 

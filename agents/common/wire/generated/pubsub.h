@@ -16,7 +16,7 @@
 #define WIRE_PUBSUB_TOPIC_LEN 512
 
 /* Greatest length of a message, in bytes. */
-#define WIRE_PUBSUB_MESSAGE_LEN 61440
+#define WIRE_PUBSUB_MESSAGE_LEN 0x1000000
 
 /* Greatest number of messages that lie together. */
 #define WIRE_PUBSUB_BATCH 256
@@ -112,7 +112,7 @@ struct wire_pubsub_members {
 
 extern const struct wire_set wire_pubsub_members_set;
 
-#define WIRE_PUBSUB_BATCH_MESSAGES_LEN_MAX   61440
+#define WIRE_PUBSUB_BATCH_MESSAGES_LEN_MAX   16777216
 #define WIRE_PUBSUB_BATCH_MESSAGES_COUNT_MAX 256
 
 /**
@@ -120,7 +120,7 @@ extern const struct wire_set wire_pubsub_members_set;
  *   number of the last one
  * @first: Number of the first message
  * @time: Hybrid time at which they were published, in microseconds
- * @messages: The messages (at most 61440 bytes, at most 256 elements)
+ * @messages: The messages (at most 16777216 bytes, at most 256 elements)
  */
 struct wire_pubsub_batch {
 	uint64_t first;
@@ -206,7 +206,8 @@ extern const struct wire_set wire_pubsub_cursor_set;
  * struct wire_pubsub_news - Messages were published
  * @grid: Identity of the grid
  * @topic: Topic (1 to 512 bytes)
- * @batch: The messages
+ * @batch: The messages. If there are none, the first one is too large and must be read
+ *   from the store
  * @pass: Nodes that the receiver is to tell (at most 512 elements)
  */
 struct wire_pubsub_news {

@@ -261,7 +261,7 @@ static const struct wire_field sctl_group_message_fields[] = {
 		.name = "message",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 61440ULL,
+		.max = 16781312ULL,
 		.offset = offsetof(struct wire_sctl_group_message, message),
 		.has = WIRE_HAS_NONE,
 	},

@@ -131,7 +131,7 @@ struct wire_sctl_group_fetch {
 
 extern const struct wire_set wire_sctl_group_fetch_set;
 
-#define WIRE_SCTL_GROUP_MESSAGE_MESSAGE_LEN_MAX 61440
+#define WIRE_SCTL_GROUP_MESSAGE_MESSAGE_LEN_MAX 16781312
 
 /**
  * struct wire_sctl_group_message - A message that must be acknowledged
@@ -139,7 +139,7 @@ extern const struct wire_set wire_sctl_group_fetch_set;
  * @number: Its number in the topic
  * @time: When it was published, microseconds since 1970
  * @deliveries: 1 for the first delivery
- * @message: Message (at most 61440 bytes)
+ * @message: Message (at most 16781312 bytes)
  */
 struct wire_sctl_group_message {
 	uint32_t seq;
@@ -454,7 +454,7 @@ static inline int wire_sctl_group_fetch_body_decode(const struct wire_header *h,
 }
 
 /* A whole sctl-group-message message is never longer. */
-#define WIRE_SCTL_GROUP_MESSAGE_SIZE_MAX 61510
+#define WIRE_SCTL_GROUP_MESSAGE_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_sctl_group_message_msg;
 
