@@ -25,8 +25,9 @@ differences:
   sadd smove: A member has at most 1,006 bytes.
   zadd zincrby geoadd: A member has at most 1,048,568 bytes (1 MiB minus 8).
   spop srandmember hrandfield: >-
-    Above 256 elements, the choice is uniform only if at least 1/32 of them are requested.
-    Otherwise it depends on how the names are distributed.
+    Above 8,192 elements, the choice is uniform only after the node has scanned the collection,
+    which takes one such command per 8,000 elements. A request for more than 1,024 elements is
+    uniform only if it is for at least 1/32 of them.
   randomkey: Not uniform above 128 keys.
   linsert lrem: >-
     The elements between the change and the nearer end are rewritten, and count against the
@@ -49,13 +50,20 @@ differences:
   georadius georadiusbymember georadius_ro georadiusbymember_ro geosearch geosearchstore: >-
     Unsorted results are in the order of their scores. ``ANY`` does not shorten the work.
   xadd xtrim: >-
-    ``~`` trims in multiples of 100 entries, or as many as ``LIMIT`` allows. An automatic ID has
-    the time of the grid's hybrid clock.
+    ``~`` trims blocks of ``stream-node-max-entries`` entries, whatever their size. An automatic ID
+    has the time of the grid's hybrid clock.
   xinfo: "``radix-tree-keys`` and ``radix-tree-nodes`` are derived from the length."
   xreadgroup xack xclaim xautoclaim xgroup: A change of a group counts as a change of the key for ``WATCH``.
   acl: Only ``WHOAMI``. Permissions are set with ``xosctl acl``.
-  config: "``SET`` changes only ``notify-keyspace-events`` and ``maxmemory``."
+  config: "``SET`` changes only ``notify-keyspace-events``, ``maxmemory`` and ``stream-node-max-entries``."
+  save bgsave bgrewriteaof lastsave: >-
+    Every acknowledged write is on disk, so these do nothing, and ``LASTSAVE`` is the present time.
+    Use ``xosctl backup`` for a snapshot.
+  shutdown: Always refused.
+  info: >-
+    ``commandstats`` has the time from the start of a command to its reply, does not separate
+    subcommands, and omits the commands of scripts.
   function: Only ``LIST`` and ``FLUSH``. No library can be loaded.
-  client: Concerns one node. No ``PAUSE`` or ``TRACKING``.
+  client: No ``PAUSE`` or ``TRACKING``.
   flushdb flushall: Atomic only inside ``MULTI``.
   swapdb: Limited to the size of a transaction.

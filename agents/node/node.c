@@ -45,6 +45,8 @@ struct node {
 	struct txns *txns;
 	struct gc *gc;
 	struct pubsub *pubsub;
+	node_recv_fn frontend;
+	void *frontend_ctx;
 	uint64_t received;
 	uint64_t refused;
 	uint64_t unknown;
@@ -291,8 +293,20 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 	if (ring_recv(node->ring, from, &h))
 		witness_received(node->witness, from);
 	else if (!suspect_recv(&node->suspect, from, &h) && !pubsub_recv(node->pubsub, from, &h) &&
-		 !gc_recv(node->gc, from, &h))
+		 !gc_recv(node->gc, from, &h) &&
+		 !(node->frontend && node->frontend(node->frontend_ctx, from, &h)))
 		node->unknown++;
+}
+
+struct ring_link *node_link(struct node *node)
+{
+	return &node->link;
+}
+
+void node_frontend_set(struct node *node, node_recv_fn recv, void *ctx)
+{
+	node->frontend = recv;
+	node->frontend_ctx = ctx;
 }
 
 void node_view(const struct node *node, struct ring_view *out)

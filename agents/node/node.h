@@ -318,6 +318,13 @@ struct dht *node_dht(struct node *node);
  */
 struct pubsub *node_pubsub(struct node *node);
 
+/* Takes a message of a family that the node does not know. Returns false if it does not either. */
+typedef bool (*node_recv_fn)(void *ctx, const struct env_peer *from, const struct wire_header *h);
+
+/* Let a front end exchange messages with other nodes. It sends them through node_link(). */
+void node_frontend_set(struct node *node, node_recv_fn recv, void *ctx);
+struct ring_link *node_link(struct node *node);
+
 /**
  * typedef node_counter_fn - sees one counter
  * @ctx: argument of node_counters()

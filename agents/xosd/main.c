@@ -492,6 +492,31 @@ static void redis_where(const char *listen, uint64_t port, const char *how, stru
 	log_say(ENV_INFO, "listening for Redis clients on %s%s", xos_addr_format(out, text), how);
 }
 
+static bool frontend_recv(void *ctx, const struct env_peer *from, const struct wire_header *h)
+{
+	struct xosd *x = ctx;
+
+	return redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
+			  h);
+}
+
+static uint32_t running_peers(void *ctx, struct env_peer *out)
+{
+	const struct xosd *x = ctx;
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < x->roster->n; i++) {
+		const struct roster_member *m = x->roster->members[i];
+
+		if (m->state >= ROSTER_DOWN || xos_id_eq(&m->ring.id, node_id(x->node)))
+			continue;
+		if (out)
+			out[n] = (struct env_peer){ .id = m->ring.id, .addr = m->ring.addr };
+		n++;
+	}
+	return n;
+}
+
 /* Clients of the Redis protocol, when the configuration wants them. */
 static int setup_redis(struct xosd *x)
 {
@@ -506,9 +531,12 @@ static int setup_redis(struct xosd *x)
 						    .bytes = config->user_bytes },
 					 .sentinel_name = config->redis_sentinel_name,
 					 .operations = (uint32_t)config->ops_max,
+					 .peers = running_peers,
+					 .peers_ctx = x,
 					 .password_file = config->redis_password };
 	char reason[REDIS_REASON_MAX];
 
+	node_frontend_set(x->node, frontend_recv, x);
 	redis_where(config->redis_listen, config->redis_port, "", &c.addr);
 	redis_where(config->redis_tls_listen, config->redis_tls_port, " with TLS", &c.tls_addr);
 	if (!c.addr.port && !c.tls_addr.port)
@@ -565,6 +593,7 @@ static void teardown(struct xosd *x)
 	pages_destroy(x->pages);
 	api_destroy(x->api);
 	redis_server_destroy(x->redis);
+	x->redis = NULL;
 	if (x->control)
 		requests_exit(&x->requests);
 	control_server_destroy(x->control);

@@ -157,6 +157,9 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, scripts_stopped);
 	SAY(req, "redis", c, scripts_evicted);
 	SAY(req, "redis", c, scripts_unstored);
+	SAY(req, "redis", c, nodes_silent);
+	SAY(req, "redis", c, buckets_evicted);
+	SAY(req, "redis", c, error_codes_full);
 	SAY(req, "acl", a, reads);
 	SAY(req, "acl", a, failed);
 	SAY(req, "acl", a, bad);

@@ -141,7 +141,10 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 		return true;
 	}
 	if (c->in_multi && def->flags & CMD_ALONE) {
-		resp_error(&cmd->reply, "ERR %s is not allowed in transactions", def->name);
+		if (def->flags & CMD_SUB)
+			resp_error(&cmd->reply, "ERR %s is not allowed in transactions", def->name);
+		else
+			resp_error(&cmd->reply, "ERR Command not allowed inside a transaction");
 		return true;
 	}
 	return refuse_rights(c, cmd);
@@ -180,6 +183,8 @@ static void start(struct redis_client *c, struct cmd *cmd)
 		multi_queue(c, cmd);
 		return;
 	}
+	cmd->ran = true;
+	cmd->started_ns = env_now(c->r->config.env);
 	if (is_exec(cmd) && !exec_prepare(c, cmd))
 		return;
 	if (cmd->def->flags & CMD_LOCAL) {
@@ -235,6 +240,7 @@ static bool flush(struct redis_client *c)
 		if (cmd->state != CMD_READY || !reply_send(c, cmd))
 			break;
 		quota_spend(&c->r->users, c->user, 0, cmd->reply.len);
+		stats_count(cmd);
 		hold(c, cmd, 0);
 		cds_list_del(&cmd->node);
 		c->cmds_n--;

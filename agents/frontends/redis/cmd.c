@@ -134,6 +134,7 @@ void cmd_free(struct cmd *cmd)
 	cmd->state = CMD_NEW;
 	cmd->next = NULL;
 	cmd->sent = 0;
+	cmd->ran = false;
 	cmd->silent = false;
 	cmd->db = 0;
 	cmd->waits = 0;

@@ -18,6 +18,8 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	CDS_INIT_LIST_HEAD(&r->backlog);
 	CDS_INIT_LIST_HEAD(&r->spare);
 	CDS_INIT_LIST_HEAD(&r->posts);
+	CDS_INIT_LIST_HEAD(&r->remotes);
+	CDS_INIT_LIST_HEAD(&r->bucket_maps);
 	r->push.grow = reply_grow;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
 	work_queue_init(&r->read_queue, r);
@@ -26,6 +28,9 @@ int redis_create(const struct redis_config *config, struct redis **out)
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
 	}
+	if (config->peers)
+		r->client_ids = r->run_id[0] % (1U << CLIENT_ID_NODE_BITS)
+				<< CLIENT_ID_COUNTER_BITS;
 	if (!config->sentinel_name)
 		r->config.sentinel_name = REDIS_SENTINEL_NAME;
 	cursors_init(r);
@@ -56,6 +61,8 @@ void redis_destroy(struct redis *r)
 	cds_list_for_each_entry_safe(w, next, &r->works, node)
 		work_give_up(w);
 	posts_free(r);
+	remotes_free(r);
+	bucket_maps_free(r);
 	scripts_free(r);
 	free(r->push.data);
 	batches_free(r);

@@ -84,6 +84,10 @@ struct redis_node_state {
  * @sentinel_name: the master's name in SENTINEL MASTERS; must outlive the result. NULL: the default
  * @node_state: fills in the state; may be NULL
  * @node_ctx: its argument
+ * @link: sends to other nodes, whose messages go to redis_recv(); needed with @peers
+ * @peers: returns the number of other nodes that are up, and stores them at @out unless that is
+ *	NULL. May be NULL: CLIENT covers only this node
+ * @peers_ctx: its argument
  * @watchdog: have @expired called from a signal handler when this thread has used @ns more of CPU
  *	time, or never with 0; returns what was left of the time set before. May be NULL
  */
@@ -101,6 +105,9 @@ struct redis_config {
 	const char *sentinel_name;
 	void (*node_state)(void *ctx, struct redis_node_state *state);
 	void *node_ctx;
+	struct ring_link *link;
+	uint32_t (*peers)(void *ctx, struct env_peer *out);
+	void *peers_ctx;
 	uint64_t (*watchdog)(uint64_t ns, void (*expired)(void));
 };
 
@@ -140,6 +147,9 @@ struct redis_config {
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory.
  * @scripts_evicted: Scripts evicted from this node's script cache.
  * @scripts_unstored: Scripts that SCRIPT LOAD only cached, because the grid's script store was full.
+ * @buckets_evicted: Large hashes and sets whose index for random elements was dropped at the cache's limit.
+ * @error_codes_full: Error replies missing from INFO errorstats because it lists 128 codes already.
+ * @nodes_silent: Nodes that CLIENT LIST, KILL or UNBLOCK left out because they did not respond.
  */
 struct redis_counters {
 	uint64_t clients;
@@ -176,6 +186,9 @@ struct redis_counters {
 	uint64_t scripts_stopped;
 	uint64_t scripts_evicted;
 	uint64_t scripts_unstored;
+	uint64_t buckets_evicted;
+	uint64_t error_codes_full;
+	uint64_t nodes_silent;
 };
 
 /**
@@ -206,6 +219,18 @@ int redis_create(const struct redis_config *config, struct redis **out);
  * @r: redis, without clients; NULL is ignored
  */
 void redis_destroy(struct redis *r);
+
+/**
+ * redis_recv() - take a message of another node
+ * @r: redis; NULL on a node without a Redis listener
+ * @link: sends the response
+ * @from: sender
+ * @h: decoded header
+ *
+ * Return: true if it was a valid message of this family.
+ */
+bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *from,
+		const struct wire_header *h);
 
 /**
  * redis_counters() - counters

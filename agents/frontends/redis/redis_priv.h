@@ -58,15 +58,22 @@
 #define SUBS_MAX	   1024
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
+/* Slots of the index of commands by name: a power of two, and at least twice their number. */
+#define COMMAND_SLOTS	   1024
+/* Different codes in INFO errorstats. */
+#define ERROR_CODES_MAX	   128
 #define WATCH_MAX	   4096
 #define REDIS_DATABASES	   16
 #define NOPERM_KEYS \
 	"NOPERM this user has no permissions to access one of the keys used as arguments"
 /* Precedes the error that aborted a transaction. */
-#define EXEC_ABORTED	"EXECABORT Transaction discarded because of: "
-#define CLIENT_NAME_MAX 256
-#define CLIENT_ADDR_MAX 64
-#define CLIENT_USER_MAX 64
+#define EXEC_ABORTED	       "EXECABORT Transaction discarded because of: "
+#define CLIENT_NAME_MAX	       256
+#define CLIENT_ADDR_MAX	       64
+#define CLIENT_USER_MAX	       64
+/* A client ID is a random number of its node, then a counter. It is exact as a double. */
+#define CLIENT_ID_NODE_BITS    20
+#define CLIENT_ID_COUNTER_BITS 32
 
 /**
  * struct call - one call of a command
@@ -187,6 +194,8 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @resume: of a command that reads in pieces: where to go on
  * @resume_room: DHT_KEY_MAX bytes for @resume, lent by its transaction
  * @sum: of a command that reads in pieces: what came together so far
+ * @started_ns: when its turn came
+ * @ran: it was neither refused nor queued
  * @silent: CLIENT REPLY has turned its reply off
  */
 struct cmd {
@@ -217,6 +226,8 @@ struct cmd {
 	struct bytes resume;
 	uint8_t *resume_room;
 	uint64_t sum;
+	uint64_t started_ns;
+	bool ran;
 	bool silent;
 };
 
@@ -246,6 +257,22 @@ struct redis_blocks {
 	struct cds_list_head touched;
 	struct env_timer serve;
 	struct env_timer renew;
+};
+
+/* Calls of one command and their time from start to reply; error replies by their first word. */
+struct redis_stats {
+	struct command_stat {
+		uint64_t calls;
+		uint64_t ns;
+		uint64_t rejected;
+		uint64_t failed;
+	} command[COMMAND_SLOTS];
+	uint64_t error_replies;
+	uint32_t errors_n;
+	struct error_stat {
+		char code[32];
+		uint64_t count;
+	} error[ERROR_CODES_MAX];
 };
 
 /**
@@ -291,6 +318,10 @@ struct redis_blocks {
  * @garbage_n: how many
  * @collecting: one of them is under way
  * @posts: messages being published
+ * @bucket_maps: see types/buckets.c
+ * @stream_block: CONFIG SET stream-node-max-entries; 0: the default
+ * @stats: since CONFIG RESETSTAT
+ * @remotes: CLIENT commands that wait for other nodes
  * @subs_timer: next look at the rights of subscribers, when there are any
  * @scripts: the Lua interpreter; NULL until the first script
  * @push: room for what clients are told between replies
@@ -342,6 +373,10 @@ struct redis {
 	uint32_t garbage_n;
 	bool collecting;
 	struct cds_list_head posts;
+	struct cds_list_head bucket_maps;
+	uint64_t stream_block;
+	struct redis_stats stats;
+	struct cds_list_head remotes;
 	struct env_timer subs_timer;
 	struct resp_reply push;
 	struct script_vm *scripts;
@@ -560,6 +595,8 @@ void client_multi_drop(struct redis_client *c);
 /* All commands that clients may send; command_at() returns NULL after the last one. */
 uint32_t commands_count(void);
 const struct command *command_at(uint32_t i);
+/* A number below COMMAND_SLOTS that stands for the name of the command. */
+uint32_t command_number(const struct command *def);
 extern const struct command command_collect;
 extern const struct command command_garbage;
 extern const struct command command_reap;
@@ -653,6 +690,15 @@ DECLARE(publish);
 DECLARE(ssubscribe);
 DECLARE(sunsubscribe);
 #undef DECLARE
+
+/* types/buckets.c */
+void bucket_maps_free(struct redis *r);
+
+/* admin/stats.c: a command has replied */
+void stats_count(const struct cmd *cmd);
+
+/* admin/remote.c */
+void remotes_free(struct redis *r);
 
 /* script/vm.c */
 void scripts_free(struct redis *r);

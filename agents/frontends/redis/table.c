@@ -51,6 +51,7 @@ COMMAND_GROUP(server, commands);
 	X(db) \
 	X(function) \
 	X(info) \
+	X(persist) \
 	X(sentinel) \
 	X(script) \
 	X(server) \
@@ -83,10 +84,7 @@ GROUPS(DECLARE)
 #define ADDRESS(name) &commands_##name,
 static const struct command_group *const groups[] = { GROUPS(ADDRESS) NULL };
 
-/* Slots of the index by name: a power of two, and at least twice the number of commands. */
-#define INDEX_SLOTS 1024
-
-static const struct command *by_name[INDEX_SLOTS];
+static const struct command *by_name[COMMAND_SLOTS];
 
 /* What the node asks of itself, to remove the elements of collections that are gone. */
 const struct command command_collect = { .name = "collect",
@@ -103,6 +101,12 @@ const struct command command_reap = {
 /* This section costs a scan of all keys, so INFO includes it only when it is named. */
 static const struct command command_info_keyspace = {
 	.name = "info", .exec = cmd_info_keyspace, .arity = -2, .flags = B | CMD_LOOSE
+};
+
+/* The node's outboxes have no buffer for a large message, so it takes a transaction. */
+static const struct command publish_large[] = {
+	{ .name = "publish", .exec = cmd_publish, .arity = 3, .flags = T },
+	{ .name = "spublish", .exec = cmd_publish, .arity = 3, .flags = T },
 };
 
 uint32_t commands_count(void)
@@ -131,16 +135,21 @@ static const struct command **index_slot(struct bytes name)
 
 	for (size_t i = 0; i < name.len; i++)
 		at = at * 31 + (name.data[i] | 0x20);
-	while (by_name[at % INDEX_SLOTS] && !arg_is(name, by_name[at % INDEX_SLOTS]->name))
+	while (by_name[at % COMMAND_SLOTS] && !arg_is(name, by_name[at % COMMAND_SLOTS]->name))
 		at++;
-	return &by_name[at % INDEX_SLOTS];
+	return &by_name[at % COMMAND_SLOTS];
+}
+
+uint32_t command_number(const struct command *def)
+{
+	return (uint32_t)(index_slot(bytes_str(def->name)) - by_name);
 }
 
 static void __attribute__((constructor)) index_build(void)
 {
 	const struct command *def;
 
-	xassert(commands_count() <= INDEX_SLOTS / 2);
+	xassert(commands_count() <= COMMAND_SLOTS / 2);
 	for (uint32_t i = 0; (def = command_at(i)); i++) {
 		const struct command **slot = index_slot(bytes_str(def->name));
 
@@ -152,10 +161,13 @@ static void __attribute__((constructor)) index_build(void)
 const struct command *command_find(uint32_t argc, const struct bytes *argv)
 {
 	struct bytes name = argv[0];
+	const struct command *def = *index_slot(name);
 
 	for (uint32_t i = 1; i < argc && arg_is(name, "info"); i++) {
 		if (arg_is(argv[i], "keyspace"))
 			return &command_info_keyspace;
 	}
-	return *index_slot(name);
+	if (def && def->exec == cmd_publish && argc == 3 && argv[2].len > PUBSUB_MESSAGE_MAX)
+		return &publish_large[arg_is(name, "spublish")];
+	return def;
 }

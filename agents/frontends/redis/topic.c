@@ -487,7 +487,7 @@ enum call_result topic_notify(struct call *c, struct bytes topic, struct bytes d
 	return topic_stage(c, &m) == CALL_WAIT ? CALL_WAIT : CALL_DONE;
 }
 
-/* Inside EXEC the message is stored by the same transaction as the keys. */
+/* In EXEC, in a script, or if it is large, the message is stored by the command's transaction. */
 static enum call_result publish_staged(struct call *c)
 {
 	struct pubsub_staged m = { .data = c->argv[2] };
@@ -499,8 +499,14 @@ static enum call_result publish_staged(struct call *c)
 		return call_refuse(c, "ERR a channel needs a name");
 	if (err == -EPERM)
 		return call_refuse(c, "ERR channels that begin with these bytes are reserved");
-	if (err || m.data.len > PUBSUB_MESSAGE_MAX)
+	if (err || m.data.len > PUBSUB_LARGE_MAX)
 		return call_refuse(c, "ERR this is too long for a channel");
+	err = m.data.len > PUBSUB_MESSAGE_MAX ? txn_large_status(c->r->config.txns) : 0;
+	if (err == -EINPROGRESS)
+		return CALL_WAIT;
+	if (err)
+		return call_refuse(c, "ERR messages above 60 KiB need all nodes upgraded, and a "
+				      "node runs an older release");
 	res = topic_stage(c, &m);
 	if (res == CALL_FAILED)
 		return call_refuse(c, "ERR the stored state of the channel is damaged");

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 27
+plan 34
 
 grid_built
 
@@ -54,6 +54,22 @@ run_ok "to both" wait_until 30 all two
 is "$(got one n[03]- | cksum)" "$(got two n[03]- | cksum)" "in the same order"
 is "$(got one n0- | cksum) $(got one n3- | cksum)" \
 	"$(seq -f 'n0-%04g' 300 | cksum) $(seq -f 'n3-%04g' 300 | cksum)" "which keeps that of each"
+
+# CLIENT LIST at one node shows the subscribers of the others.
+listed() { [ "$(cli 0 client list type pubsub | grep -c flags=P)" = 2 ]; }
+run_ok "CLIENT LIST covers all nodes" wait_until 30 listed
+
+run_ok "large messages arrive whole and in order" \
+	python3 -B "$top/tools/testing/host/lib/redis_large.py" "$host" 8400
+seq 200000 | tr -d '\n' >"$XOS_TMP/big"
+cli 0 -x publish big <"$XOS_TMP/big" >/dev/null
+big=$({ cat "$XOS_TMP/big" && echo; } | cksum)
+first_big() { timeout 120 "$XOS_BIN/xosctl" -r "$g/$1/run" topic subscribe big oldest count 1 | cksum; }
+is "$(first_big 1)" "$big" "xosctl reads a large message"
+is "$(ctl 2 -j topic fetch big workers | jq -r '.. | .message? // empty' | cksum)" "$big" "so does a consumer group"
+run_ok "the topics are backed up" ctl 0 backup "$XOS_TMP/backup"
+run_ok "and restored" ctl 0 restore "$XOS_TMP/backup" replace
+is "$(first_big 3)" "$big" "with the large message"
 
 # A node dies that has the topic, or tells of it.
 run_ok "a node is killed" "$top/scripts/grid" kill 3 --dir "$g"

@@ -18,6 +18,7 @@
 #include <common/wire/generated/order.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/generated/pubsub.h>
+#include <common/wire/generated/redis.h>
 #include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
 #include <common/wire/generated/service.h>
@@ -650,6 +651,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_gc_count_msg;
 	case WIRE_GC_COUNTED:
 		return &wire_gc_counted_msg;
+	case WIRE_REDIS_CLIENTS:
+		return &wire_redis_clients_msg;
+	case WIRE_REDIS_CLIENTS_ANSWER:
+		return &wire_redis_clients_answer_msg;
 	default:
 		return NULL;
 	}

@@ -384,6 +384,9 @@
  * @WIRE_GC_COUNT: Count the keys with a value in a range, as far as the arc of the
  *   receiver reaches
  * @WIRE_GC_COUNTED: Answer to gc-count
+ * @WIRE_REDIS_CLIENTS: Select the clients that match all filters that are present, and
+ *   apply an action
+ * @WIRE_REDIS_CLIENTS_ANSWER: The result
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -696,6 +699,8 @@ enum wire_type {
 	WIRE_GC_COLLECTED = 0x1d02,
 	WIRE_GC_COUNT = 0x1d03,
 	WIRE_GC_COUNTED = 0x1d04,
+	WIRE_REDIS_CLIENTS = 0x1f01,
+	WIRE_REDIS_CLIENTS_ANSWER = 0x1f02,
 };
 
 #endif

@@ -5,8 +5,12 @@
 
 #include <frontends/redis/call.h>
 
+/* Longest text of one call of text_add(). */
+#define TEXT_PIECE_MAX 1024
+
 /* Append to a text in a buffer that grows; set @text->grow to reply_grow() and free @text->data. */
 __attribute__((format(printf, 2, 3))) void text_add(struct resp_reply *text, const char *fmt, ...);
+void text_append(struct resp_reply *text, struct bytes more);
 /* Reply with such a text, and free it. */
 enum call_result text_reply(struct call *c, struct resp_reply *text);
 
@@ -30,6 +34,8 @@ enum call_result subcommand_run(struct call *c, const char *command,
 
 /* The reply is written if the name is refused. */
 enum call_result client_name_set(struct call *c, struct bytes name);
+void info_commandstats(struct resp_reply *text, struct redis *r);
+void info_errorstats(struct resp_reply *text, struct redis *r);
 #define RUN_ID_TEXT_MAX 33
 void run_id_text(const struct redis *r, char text[static RUN_ID_TEXT_MAX]);
 struct redis_node_state node_state(const struct redis *r);

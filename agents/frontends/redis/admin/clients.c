@@ -1,49 +1,44 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* CLIENT. It concerns the connections of this node; a user sees only its own, an admin all. */
-#include <frontends/redis/admin/admin.h>
+/* CLIENT. It covers the connections of all nodes; a user sees only its own, an admin all. */
+#include <frontends/redis/admin/remote.h>
 
 #include <inttypes.h>
 
-/**
- * struct filter - which clients CLIENT LIST and CLIENT KILL select; zero or empty: any
- * @id: number
- * @addr: the client's address
- * @local: the address that it connected to
- * @user: name
- * @type: "normal", "pubsub", or a type that no client has
- * @skip_me: not the caller
- */
-struct filter {
-	int64_t id;
-	struct bytes addr;
-	struct bytes local;
-	struct bytes user;
-	struct bytes type;
-	bool skip_me;
-};
+#include <common/base/be.h>
 
-static bool text_matches(struct bytes want, const char *have)
+#define ID_LEN sizeof(uint64_t)
+
+static bool text_matches(bool wanted, struct bytes want, const char *have)
 {
-	return !want.data || bytes_eq(want, bytes_str(have));
+	return !wanted || bytes_eq(want, bytes_str(have));
 }
 
-static bool selected(const struct call *c, const struct filter *f, const struct redis_client *other)
+static bool id_matches(const struct wire_redis_clients *q, uint64_t id)
 {
-	const struct redis_client *me = c->cmd->client;
+	for (size_t at = 0; at + ID_LEN <= q->ids.len; at += ID_LEN) {
+		if (be64_load(q->ids.data + at) == id)
+			return true;
+	}
+	return !q->has_ids;
+}
 
-	if (other->killed || (other == me && f->skip_me) ||
-	    !(me->admin || (!other->admin && !strcmp(client_user(me), client_user(other)))))
+static bool selected(const struct wire_redis_clients *q, const struct redis_client *c)
+{
+	if (c->killed || c->id <= q->after ||
+	    !(q->admin || (!c->admin && bytes_eq(q->caller, bytes_str(client_user(c))))))
 		return false;
-	return (!f->id || (uint64_t)f->id == other->id) && text_matches(f->addr, other->addr) &&
-	       text_matches(f->local, other->local) && text_matches(f->user, client_user(other)) &&
-	       (!f->type.data || arg_is(f->type, other->subs_n ? "pubsub" : "normal"));
+	return id_matches(q, c->id) && text_matches(q->has_addr, q->addr, c->addr) &&
+	       text_matches(q->has_local, q->local, c->local) &&
+	       text_matches(q->has_user, q->user, client_user(c)) &&
+	       (!q->has_kind || arg_is(q->kind, c->subs_n ? "pubsub" : "normal"));
 }
 
-static enum call_result type_parse(struct call *c, struct bytes type, struct filter *f)
+static enum call_result type_parse(struct call *c, struct bytes type, struct wire_redis_clients *q)
 {
 	static const char *const types[] = { "normal", "pubsub", "master", "replica", "slave" };
 
-	f->type = type;
+	q->kind = type;
+	q->has_kind = true;
 	for (size_t i = 0; i < sizeof(types) / sizeof(*types); i++) {
 		if (arg_is(type, types[i]))
 			return CALL_DONE;
@@ -79,56 +74,147 @@ static enum call_result client_info(struct call *c)
 	return text_reply(c, &text);
 }
 
-static void list_selected(struct call *c, const struct filter *f, struct resp_reply *text)
+/* Return: false if the action does not apply to this client. */
+static bool action_apply(uint8_t action, struct redis_client *c, bool is_caller,
+			 struct resp_reply *text)
 {
-	const struct redis_client *other;
-
-	cds_list_for_each_entry(other, &c->r->clients, node) {
-		if (selected(c, f, other))
-			client_line(text, other);
+	switch (action) {
+	case WIRE_REDIS_ACTION_LIST:
+		client_line(text, c);
+		return true;
+	case WIRE_REDIS_ACTION_KILL:
+		/* The caller still gets its reply. */
+		c->killed = !is_caller;
+		client_drop_unstarted(c);
+		redis_client_end(c);
+		if (c->killed)
+			c->owner.ready(c->owner.ctx);
+		return true;
+	case WIRE_REDIS_ACTION_UNBLOCK:
+	case WIRE_REDIS_ACTION_UNBLOCK_ERROR:
+		if (!c->blocked_cmd)
+			return false;
+		block_end(c->blocked_cmd, action == WIRE_REDIS_ACTION_UNBLOCK ?
+						  NULL :
+						  "UNBLOCKED client unblocked via CLIENT UNBLOCK");
+		return true;
+	default:
+		return false;
 	}
+}
+
+/* The list of clients is in the order of their IDs. */
+void clients_apply(struct redis *r, const struct wire_redis_clients *request,
+		   const struct redis_client *caller, bool skip_caller, struct clients_result *out)
+{
+	struct redis_client *c;
+
+	cds_list_for_each_entry(c, &r->clients, node) {
+		if (!selected(request, c) || (c == caller && skip_caller))
+			continue;
+		out->count += action_apply(request->action, c, c == caller, &out->text);
+		if (!caller && out->text.len + TEXT_PIECE_MAX > WIRE_REDIS_TEXT_LEN) {
+			out->after = c->id;
+			return;
+		}
+	}
+}
+
+void clients_reply(struct cmd *cmd, struct resp_reply *reply, uint8_t action,
+		   struct clients_result *result)
+{
+	/* CLIENT KILL with only an address is an older form, with other replies. */
+	bool by_address = action == WIRE_REDIS_ACTION_KILL && cmd->argc == 3;
+
+	if (result->text.full)
+		resp_error(reply, "ERR out of memory");
+	else if (action == WIRE_REDIS_ACTION_LIST)
+		resp_bulk(reply, bytes_of(result->text.data, result->text.len));
+	else if (!by_address)
+		resp_int(reply, result->count);
+	else if (result->count)
+		resp_simple(reply, "OK");
+	else
+		resp_error(reply, "ERR No such client");
+	free(result->text.data);
+}
+
+static enum call_result clients_run(struct call *c, struct wire_redis_clients *q, bool skip_caller)
+{
+	struct clients_result result = { .text.grow = reply_grow };
+	const struct redis_client *caller = c->cmd->client;
+	bool found;
+
+	q->caller = bytes_str(client_user(caller));
+	q->admin = caller->admin;
+	clients_apply(c->r, q, caller, skip_caller, &result);
+	found = q->has_ids && result.count == q->ids.len / ID_LEN;
+	/* A transaction cannot wait for other nodes. */
+	if (!found && !c->nested && remote_start(c->cmd, q, &result))
+		return CALL_WAIT;
+	clients_reply(c->cmd, c->reply, q->action, &result);
+	return CALL_DONE;
+}
+
+/* Add an ID to the filter, whose IDs are in @mem. */
+static bool id_add(struct wire_redis_clients *q, uint8_t *mem, struct bytes text, int64_t least)
+{
+	int64_t id;
+
+	if (!resp_number(text, &id) || id < least)
+		return false;
+	be64_store(mem + q->ids.len, (uint64_t)id);
+	q->ids = bytes_of(mem, q->ids.len + ID_LEN);
+	q->has_ids = true;
+	return true;
 }
 
 static enum call_result client_list(struct call *c)
 {
-	struct resp_reply text = { .grow = reply_grow };
+	struct wire_redis_clients q = { .action = WIRE_REDIS_ACTION_LIST };
 	bool by_id = c->argc > 3 && arg_is(c->argv[2], "id");
-	struct filter f = { 0 };
+	uint8_t ids[WIRE_REDIS_IDS_LEN];
 
 	if (c->argc == 4 && arg_is(c->argv[2], "type")) {
-		if (type_parse(c, c->argv[3], &f))
+		if (type_parse(c, c->argv[3], &q))
 			return CALL_FAILED;
 	} else if (c->argc > 2 && !by_id) {
 		return call_syntax(c);
 	}
-	if (!by_id)
-		list_selected(c, &f, &text);
 	for (uint32_t i = 3; by_id && i < c->argc; i++) {
-		if (!resp_number(c->argv[i], &f.id) || f.id < 1) {
-			free(text.data);
-			return call_error(c, "ERR Invalid client ID");
+		if (q.ids.len == sizeof(ids)) {
+			c->r->counters.too_large++;
+			return call_error(c, "ERR CLIENT LIST takes at most 8192 IDs");
 		}
-		list_selected(c, &f, &text);
+		if (!id_add(&q, ids, c->argv[i], 1))
+			return call_error(c, "ERR Invalid client ID");
 	}
-	return text_reply(c, &text);
+	return clients_run(c, &q, false);
 }
 
-static enum call_result kill_option(struct call *c, struct bytes name, struct bytes value,
-				    struct filter *f)
+/* The option at argument @i. */
+static enum call_result kill_option(struct call *c, uint32_t i, struct wire_redis_clients *q,
+				    uint8_t id[static ID_LEN], bool *skip_caller)
 {
+	struct bytes name = c->argv[i], value = c->argv[i + 1];
+
 	if (arg_is(name, "id")) {
-		if (!resp_number(value, &f->id) || f->id < 1)
+		q->ids.len = 0;
+		if (!id_add(q, id, value, 1))
 			return call_error(c, "ERR client-id should be greater than 0");
 	} else if (arg_is(name, "type")) {
-		return type_parse(c, value, f);
+		return type_parse(c, value, q);
 	} else if (arg_is(name, "addr")) {
-		f->addr = value;
+		q->addr = value;
+		q->has_addr = true;
 	} else if (arg_is(name, "laddr")) {
-		f->local = value;
+		q->local = value;
+		q->has_local = true;
 	} else if (arg_is(name, "user")) {
-		f->user = value;
+		q->user = value;
+		q->has_user = true;
 	} else if (arg_is(name, "skipme") && (arg_is(value, "yes") || arg_is(value, "no"))) {
-		f->skip_me = arg_is(value, "yes");
+		*skip_caller = arg_is(value, "yes");
 	} else {
 		return call_syntax(c);
 	}
@@ -143,42 +229,29 @@ static enum call_result not_in_transaction(struct call *c)
 
 static enum call_result client_kill(struct call *c)
 {
-	struct filter f = { .skip_me = c->argc > 3 };
-	struct redis_client *other;
-	int64_t n = 0;
+	struct wire_redis_clients q = { .action = WIRE_REDIS_ACTION_KILL,
+					.addr = c->argv[2],
+					.has_addr = c->argc == 3 };
+	bool skip_caller = c->argc > 3;
+	uint8_t id[ID_LEN];
 
 	if (c->nested)
 		return not_in_transaction(c);
-	if (c->argc == 3)
-		f.addr = c->argv[2];
-	else if (c->argc % 2)
+	if (c->argc > 3 && c->argc % 2)
 		return call_syntax(c);
 	for (uint32_t i = 2; i + 1 < c->argc; i += 2) {
-		if (kill_option(c, c->argv[i], c->argv[i + 1], &f))
+		if (kill_option(c, i, &q, id, &skip_caller))
 			return CALL_FAILED;
 	}
-	cds_list_for_each_entry(other, &c->r->clients, node) {
-		if (!selected(c, &f, other))
-			continue;
-		n++;
-		/* The caller still gets this reply. */
-		other->killed = other != c->cmd->client;
-		client_drop_unstarted(other);
-		redis_client_end(other);
-		if (other->killed)
-			other->owner.ready(other->owner.ctx);
-	}
-	if (c->argc == 3)
-		return n ? admin_ok(c) : call_error(c, "ERR No such client");
-	resp_int(c->reply, n);
-	return CALL_DONE;
+	return clients_run(c, &q, skip_caller);
 }
 
 static enum call_result client_unblock(struct call *c)
 {
 	bool error = c->argc == 4 && arg_is(c->argv[3], "error");
-	struct redis_client *other;
-	struct filter f = { 0 };
+	struct wire_redis_clients q = { .action = error ? WIRE_REDIS_ACTION_UNBLOCK_ERROR :
+							  WIRE_REDIS_ACTION_UNBLOCK };
+	uint8_t id[ID_LEN];
 
 	if (c->nested)
 		return not_in_transaction(c);
@@ -186,18 +259,9 @@ static enum call_result client_unblock(struct call *c)
 		return call_syntax(c);
 	if (c->argc == 4 && !error && !arg_is(c->argv[3], "timeout"))
 		return call_error(c, "ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
-	if (!resp_number(c->argv[2], &f.id))
+	if (!id_add(&q, id, c->argv[2], INT64_MIN))
 		return call_not_integer(c);
-	cds_list_for_each_entry(other, &c->r->clients, node) {
-		if (!f.id || !other->blocked_cmd || !selected(c, &f, other))
-			continue;
-		block_end(other->blocked_cmd,
-			  error ? "UNBLOCKED client unblocked via CLIENT UNBLOCK" : NULL);
-		resp_int(c->reply, 1);
-		return CALL_DONE;
-	}
-	resp_int(c->reply, 0);
-	return CALL_DONE;
+	return clients_run(c, &q, false);
 }
 
 static enum call_result client_reply(struct call *c)

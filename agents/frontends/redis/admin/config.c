@@ -5,6 +5,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include <frontends/redis/stream/stream.h>
+
 #define VALUE_TEXT_MAX 24
 #define NOTIFY_NAME    "notify-keyspace-events"
 
@@ -15,9 +17,10 @@
  *	so any number is accepted, and has no effect
  * @CLIENTS: the limit of clients
  * @MAXMEMORY: a limit of memory_used() on this node, until it restarts
+ * @BLOCK: the unit of approximate trimming on this node, until it restarts
  * @NOTIFY: notify-keyspace-events
  */
-enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, NOTIFY };
+enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, BLOCK, NOTIFY };
 
 static const struct parameter {
 	const char *name;
@@ -48,7 +51,7 @@ static const struct parameter {
 	{ "zset-max-ziplist-entries", ENCODING, "128" },
 	{ "zset-max-ziplist-value", ENCODING, "64" },
 	{ "stream-node-max-bytes", ENCODING, "4096" },
-	{ "stream-node-max-entries", ENCODING, "100" },
+	{ "stream-node-max-entries", BLOCK, NULL },
 	{ "hll-sparse-max-bytes", ENCODING, "3000" },
 };
 #define PARAMETERS (sizeof(parameters) / sizeof(*parameters))
@@ -75,6 +78,8 @@ static enum call_result value_reply(struct call *c, const struct parameter *p)
 		snprintf(text, sizeof(text), "%u", c->r->config.limits.clients_max);
 	} else if (p->kind == MAXMEMORY) {
 		snprintf(text, sizeof(text), "%" PRIu64, c->r->maxmemory);
+	} else if (p->kind == BLOCK) {
+		snprintf(text, sizeof(text), "%" PRIu64, stream_block(c->r));
 	}
 	resp_text(c->reply, p->value ? p->value : text);
 	return CALL_DONE;
@@ -139,17 +144,24 @@ static enum call_result set_one(struct call *c, struct bytes name, struct bytes 
 		return call_refuse(c, "ERR CONFIG SET failed - XOS cannot change this parameter");
 	if (p->kind == ENCODING && !size_parse(value, &n))
 		return set_invalid(c, p, "argument couldn't be parsed into an integer");
+	if (p->kind == BLOCK && (!resp_number(value, &n) || n < 0 || n > INT32_MAX))
+		return set_invalid(c, p, "argument must be between 0 and 2147483647 inclusive");
 	if (p->kind == MAXMEMORY && (!size_parse(value, &n) || n < 0))
 		return set_invalid(c, p, "argument must be a memory value");
 	if (p->kind == NOTIFY && !notify_parse(value, &flags))
 		return set_invalid(c, p, "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
-	if (p->kind != NOTIFY && p->kind != MAXMEMORY)
+	if (p->kind == FIXED || p->kind == ENCODING)
 		return CALL_DONE;
 	/* These affect the writes of all users. */
 	if (!apply)
 		return call_may(c, ACL_WRITE, bytes_str(""));
 	if (p->kind == NOTIFY)
 		return notify_setting_set(c, flags);
+	/* Any unit gives a valid approximation, so this need not wait for the commit. */
+	if (p->kind == BLOCK) {
+		c->r->stream_block = (uint64_t)n;
+		return CALL_DONE;
+	}
 	c->work->sets_maxmemory = true;
 	c->work->maxmemory = (uint64_t)n;
 	return CALL_DONE;
@@ -170,6 +182,7 @@ static enum call_result config_set(struct call *c)
 static enum call_result config_resetstat(struct call *c)
 {
 	c->r->counters_reset = c->r->counters;
+	memset(&c->r->stats, 0, sizeof(c->r->stats));
 	return admin_ok(c);
 }
 

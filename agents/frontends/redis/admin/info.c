@@ -57,9 +57,9 @@ static void info_stats(struct resp_reply *text, struct redis *r)
 	text_add(text,
 		 "total_connections_received:%" PRIu64 "\r\ntotal_commands_processed:%" PRIu64
 		 "\r\nrejected_connections:%" PRIu64 "\r\nexpired_keys:%" PRIu64
-		 "\r\nevicted_keys:0\r\n",
+		 "\r\nevicted_keys:0\r\ntotal_error_replies:%" PRIu64 "\r\n",
 		 SINCE_RESET(r, clients), SINCE_RESET(r, commands), SINCE_RESET(r, clients_refused),
-		 SINCE_RESET(r, expired));
+		 SINCE_RESET(r, expired), r->stats.error_replies);
 }
 
 static void info_replication(struct resp_reply *text, struct redis *r)
@@ -74,12 +74,14 @@ static void info_cluster(struct resp_reply *text, struct redis *r)
 
 static bool is_requested(const struct call *c, const char *section)
 {
+	bool by_default = strcmp(section, "Commandstats");
+
 	for (uint32_t i = 1; i < c->argc; i++) {
-		if (arg_is(c->argv[i], section) || arg_is(c->argv[i], "default") ||
+		if (arg_is(c->argv[i], section) || (by_default && arg_is(c->argv[i], "default")) ||
 		    arg_is(c->argv[i], "all") || arg_is(c->argv[i], "everything"))
 			return true;
 	}
-	return c->argc == 1;
+	return c->argc == 1 && by_default;
 }
 
 static void node_sections(struct call *c, struct resp_reply *text)
@@ -88,9 +90,14 @@ static void node_sections(struct call *c, struct resp_reply *text)
 		const char *name;
 		void (*write)(struct resp_reply *text, struct redis *r);
 	} sections[] = {
-		{ "Server", info_server },   { "Clients", info_clients },
-		{ "Memory", info_memory },   { "Persistence", info_persistence },
-		{ "Stats", info_stats },     { "Replication", info_replication },
+		{ "Server", info_server },
+		{ "Clients", info_clients },
+		{ "Memory", info_memory },
+		{ "Persistence", info_persistence },
+		{ "Stats", info_stats },
+		{ "Replication", info_replication },
+		{ "Commandstats", info_commandstats },
+		{ "Errorstats", info_errorstats },
 		{ "Cluster", info_cluster },
 	};
 

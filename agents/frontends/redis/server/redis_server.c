@@ -130,6 +130,9 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.sentinel_name = config->sentinel_name,
 		.node_state = state_get,
 		.node_ctx = config->node,
+		.link = node_link(config->node),
+		.peers = config->peers,
+		.peers_ctx = config->peers_ctx,
 		.watchdog = watchdog_set,
 	};
 	struct redis_server *s = calloc(1, sizeof(*s));
@@ -185,7 +188,7 @@ const struct acl *redis_server_acl(const struct redis_server *s)
 	return s->acl;
 }
 
-const struct redis *redis_server_redis(const struct redis_server *s)
+struct redis *redis_server_redis(const struct redis_server *s)
 {
 	return s->redis;
 }

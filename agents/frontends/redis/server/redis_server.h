@@ -46,6 +46,8 @@ struct redis_server;
  * @clients_max: clients at once
  * @operations: reads that the node can have in flight; commands use three quarters
  * @sentinel_name: see struct redis_config
+ * @peers: see struct redis_config
+ * @peers_ctx: its argument
  * @quota: what each user may take
  * @password_file: file of the password, mode 0600; empty: nobody needs one,
  *	which is allowed on a loopback address only, or with TLS and a certificate
@@ -59,6 +61,8 @@ struct redis_server_config {
 	uint32_t clients_max;
 	uint32_t operations;
 	const char *sentinel_name;
+	uint32_t (*peers)(void *ctx, struct env_peer *out);
+	void *peers_ctx;
 	struct quota quota;
 	const char *password_file;
 };
@@ -124,7 +128,7 @@ const struct redis_server_counters *redis_server_counters(const struct redis_ser
  *
  * Return: as long as @s.
  */
-const struct redis *redis_server_redis(const struct redis_server *s);
+struct redis *redis_server_redis(const struct redis_server *s);
 
 /**
  * redis_server_acl() - what the users may do, for its counters

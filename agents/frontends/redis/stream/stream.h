@@ -16,8 +16,13 @@ typedef unsigned __int128 stream_id __attribute__((aligned(8)));
 #define ID_TEXT_MAX  42
 /* The number of entries that a group has read is not known. */
 #define READ_UNKNOWN (-1)
-/* Approximate trimming removes whole blocks of this many entries. */
+/* Approximate trimming removes whole blocks of this many entries by default. */
 #define STREAM_BLOCK 100
+
+static inline uint64_t stream_block(const struct redis *r)
+{
+	return r->stream_block ? r->stream_block : STREAM_BLOCK;
+}
 
 /**
  * struct stream - a stream that a command works on

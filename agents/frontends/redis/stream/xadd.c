@@ -2,8 +2,8 @@
 /* Commands that add, delete and list the entries of a stream. */
 #include <frontends/redis/stream/stream.h>
 
-/* Entries that one approximate trim removes at most, unless LIMIT says otherwise. */
-#define TRIM_LIMIT (100 * STREAM_BLOCK)
+/* Blocks that one approximate trim removes at most, unless LIMIT says otherwise. */
+#define TRIM_BLOCKS 100
 
 enum strategy { NO_TRIM, MAXLEN, MINID };
 enum id_kind { ID_EXPLICIT, ID_NEXT_SEQUENCE, ID_AUTOMATIC };
@@ -104,6 +104,18 @@ static enum call_result account_removal(struct stream *s, uint64_t n)
 	return coll_shrink(&s->k, n);
 }
 
+/* Round @n entries down to the end of a block. As in Redis, blocks count from the first XADD. */
+static uint64_t whole_blocks(const struct stream *s, uint64_t n, int64_t limit)
+{
+	uint64_t block = stream_block(s->k.c->r), length = stream_length(s);
+
+	if (limit)
+		n = min_u64(n, limit < 0 ? TRIM_BLOCKS * block : (uint64_t)limit);
+	if (n == length)
+		return n;
+	return n - min_u64(n, (s->added - length + n) % block);
+}
+
 static enum call_result trim(struct stream *s, const struct options *o, uint64_t *n)
 {
 	uint64_t length = stream_length(s);
@@ -117,10 +129,8 @@ static enum call_result trim(struct stream *s, const struct options *o, uint64_t
 		res = tree_rank(stream_entries(s), id_key(key, o->min), n);
 	if (res)
 		return res;
-	if (o->approximate && *n < length)
-		*n -= *n % STREAM_BLOCK;
-	if (o->approximate && o->limit)
-		*n = min_u64(*n, (uint64_t)(o->limit < 0 ? TRIM_LIMIT : o->limit));
+	if (o->approximate)
+		*n = whole_blocks(s, *n, o->limit);
 	return tree_cut(stream_entries(s), 0, *n) ?: *n ? account_removal(s, *n) : CALL_DONE;
 }
 

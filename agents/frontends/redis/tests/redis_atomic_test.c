@@ -77,7 +77,7 @@ static void test_exec_limits(void **state)
 		"PUBSUB NOTHING",
 		"RANGE a b COUNT 5000",
 		"GET future",
-		"PUBLISH news @70000",
+		"PUBLISH news @16800000",
 		"PUBLISH @513 m",
 	};
 	uint64_t version = grid.version;

@@ -2,6 +2,8 @@
 /* Blocking commands on three nodes. */
 #include <frontends/redis/tests/test_nodes.h>
 
+#include <inttypes.h>
+
 #include <kv/dht/watch.h>
 
 /* Far less than the interval at which watches are renewed. */
@@ -74,7 +76,7 @@ static void test_end_of_wait(void **state)
 	conn_close(gone);
 	redis_client_end(ended->client);
 	assert_true(redis_client_closing(ended->client));
-	check(w, "CLIENT UNBLOCK 1 ERROR", "1");
+	assert_string_equal(call(w, "CLIENT UNBLOCK %" PRIu64 " ERROR", a->client->id), "1");
 	assert_string_equal(reply(a), "UNBLOCKED client unblocked via CLIENT UNBLOCK");
 	check(w, "RPUSH q x", "1");
 	net_run(PROMPT_NS);

@@ -142,6 +142,48 @@ static void test_large_set_is_sampled(void **state)
 	assert_int_equal(elements(0), 0);
 }
 
+/* Names of very different shapes: 100 with one prefix, and the others spread out. */
+static void test_sample_is_uniform(void **state)
+{
+	int clustered = 0;
+
+	grid.page = DHT_PAGE_ITEMS_MAX;
+	for (int i = 0; i < MEMBERS; i++)
+		run(i < 100 ? "SADD s m:cluster:%03d" : "SADD s %x",
+		    i * (i < 100 ? 1 : 2654435761U));
+	for (int i = 0; i < 1400; i++)
+		clustered += strstr(run("SRANDMEMBER s"), "cluster") != NULL;
+	/* 400 are expected, with a standard deviation of 17. */
+	assert_in_range(clustered, 330, 470);
+	assert_in_range(requests, 2, 24);
+	/* The buckets follow the set when most of it is replaced at the same size. */
+	for (int i = 100; i < MEMBERS - 100; i++)
+		run("SREM s %x\nSADD s m:cluster:%03d", i * 2654435761U, i);
+	clustered = 0;
+	for (int i = 0; i < 1400; i++)
+		clustered += strstr(run("SRANDMEMBER s"), "cluster") != NULL;
+	assert_in_range(clustered, 930, 1070);
+}
+
+static void test_names_with_scores(void **state)
+{
+	run("ZADD z 1 a 2 b 3 c 4 d");
+	assert_string_equal(run("ZRANGE z [b [c BYLEX"), "*2\r\n$1\r\nb\r\n$1\r\nc\r\n");
+	assert_string_equal(run("ZLEXCOUNT z (a (d"), ":2\r\n");
+}
+
+static void test_approximate_trim(void **state)
+{
+	run("CONFIG SET stream-node-max-entries 10");
+	for (int i = 0; i < 45; i++)
+		run("XADD s * f v");
+	assert_string_equal(run("XTRIM s MAXLEN ~ 0 LIMIT 9"), ":0\r\n");
+	assert_string_equal(run("XTRIM s MAXLEN 42"), ":3\r\n");
+	assert_string_equal(run("XTRIM s MAXLEN ~ 30"), ":7\r\n");
+	assert_string_equal(run("XTRIM s MAXLEN ~ 0 LIMIT 25"), ":20\r\n");
+	assert_string_equal(run("XTRIM s MAXLEN ~ 0"), ":15\r\n");
+}
+
 static void test_permissions(void **state)
 {
 	static const char *const reads[] = {
@@ -241,6 +283,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_zset_reads_a_path),	 TEST(test_zset_leaves_nothing),
 		TEST(test_missing_page),	 TEST(test_stream_stays_small),
+		TEST(test_large_set_is_sampled), TEST(test_sample_is_uniform),
+		TEST(test_large_set_is_sampled), TEST(test_names_with_scores),
+		TEST(test_large_set_is_sampled), TEST(test_approximate_trim),
 		TEST(test_large_set_is_sampled), TEST(test_permissions),
 		TEST(test_damaged_payloads),	 TEST(test_older_node),
 	};

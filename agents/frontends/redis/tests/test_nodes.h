@@ -11,7 +11,7 @@
 #include <frontends/redis/redis_priv.h>
 
 #define NODES	   3
-#define CONNS_MAX  64
+#define CONNS_MAX  320
 #define REPLY_WAIT (30 * ENV_SEC)
 
 struct conn {
@@ -26,6 +26,7 @@ struct conn {
 static struct {
 	struct grid g;
 	struct redis *redis[NODES];
+	struct env_peer address[NODES];
 	struct acl *acl[NODES];
 	void *acl_memory[NODES];
 	struct conn conn[CONNS_MAX];
@@ -157,6 +158,28 @@ static inline void rights_ready(void *ctx)
 	redis_rights_ready(*(struct redis **)ctx);
 }
 
+static inline uint32_t other_nodes(void *self, struct env_peer *out)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < NODES; i++) {
+		if (self == &net.g.peer[i])
+			continue;
+		if (out)
+			out[n] = net.address[i];
+		n++;
+	}
+	return n;
+}
+
+static inline bool frontend_recv(void *ctx, const struct env_peer *from,
+				 const struct wire_header *h)
+{
+	struct redis *r = *(struct redis **)ctx;
+
+	return redis_recv(r, r->config.link, from, h);
+}
+
 static inline void redis_up(uint32_t i)
 {
 	struct node *node = net.g.peer[i].node;
@@ -172,6 +195,9 @@ static inline void redis_up(uint32_t i)
 						   .request_max = 64 * 1024,
 						   .multi_bytes_max = 16 * 1024 * 1024,
 						   .reads_max = 24 },
+				       .link = node_link(node),
+				       .peers = other_nodes,
+				       .peers_ctx = &net.g.peer[i],
 				       .version = "test" };
 	struct acl_config acl = { config.env, config.dht, rights_ready, &net.redis[i] };
 	struct arena arena;
@@ -180,6 +206,8 @@ static inline void redis_up(uint32_t i)
 	arena_init(&arena, net.acl_memory[i], acl_arena_size());
 	config.acl = net.acl[i] = acl_init(&arena, &acl);
 	assert_int_equal(redis_create(&config, &net.redis[i]), 0);
+	net.address[i] = config.link->self;
+	node_frontend_set(node, frontend_recv, &net.redis[i]);
 }
 
 static inline void node_kill(uint32_t i)

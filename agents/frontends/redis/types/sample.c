@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Random elements. Hashes and sets are ordered by field and have no index by rank. A small one
- * is read whole, and the choice is uniform. In a large one, short runs of elements are read at
- * random fields that resemble the existing ones, and the choice is made among these.
+ * is read whole. A large one is sampled by rejection: a random slot of a random bucket (buckets.h)
+ * is taken if an element is in it, which is uniform however full the buckets are. While there are
+ * no buckets, short runs of elements are read at random fields that resemble the existing ones,
+ * and the choice is made among these.
  */
-#include <frontends/redis/types/types.h>
+#include <frontends/redis/types/buckets.h>
 
 #include <common/base/siphash.h>
 
 /* A collection is read whole up to this size, or when one in this many elements is wanted. */
 #define WHOLE_MAX    256
 #define WHOLE_SHARE  32
+/* Most elements that one command draws from buckets, and its tries for each one and in addition. */
+#define DRAWS_MAX    1024
+#define TRIES_EACH   8
+#define TRIES_EXTRA  32
 /* Elements in a run, and runs for one command. */
 #define RUN	     48
 #define RUNS_MAX     16
@@ -196,20 +202,66 @@ static enum call_result pool_read(struct coll *k, struct dice *d, uint64_t want,
 	return res ?: pool->n < want ? call_damaged(k->c) : CALL_DONE;
 }
 
+static bool entries_have(const struct entries *e, struct bytes key)
+{
+	for (size_t i = 0; i < e->n; i++) {
+		if (bytes_eq(e->at[i].key, key))
+			return true;
+	}
+	return false;
+}
+
+/* Fill the empty @out. It stays empty if the buckets turn out to be useless. */
+static enum call_result buckets_draw(struct coll *k, const struct buckets *b, struct dice *d,
+				     int64_t count, struct entries *out)
+{
+	uint64_t want = magnitude(count), waiting = 0;
+	struct entries bucket = { 0 };
+
+	for (uint64_t tries = TRIES_EXTRA + TRIES_EACH * want; out->n + waiting < want; tries--) {
+		uint32_t i = (uint32_t)dice_below(d, b->n + 1);
+		uint64_t slot = dice_below(d, BUCKET_SLOTS);
+		enum call_result res;
+
+		if (!tries) {
+			buckets_outdated(k, false);
+			out->n = 0;
+			return CALL_DONE;
+		}
+		bucket.n = 0;
+		res = coll_range(k, bucket_start(b, i), bucket_start(b, i + 1), BUCKET_SLOTS + 1,
+				 &bucket);
+		if (!res && bucket.n > BUCKET_SLOTS)
+			buckets_outdated(k, true);
+		if (!res && slot < bucket.n &&
+		    (count < 0 || !entries_have(out, bucket.at[slot].key)))
+			res = entries_add(k->c, out, bucket.at[slot].key, bucket.at[slot].value);
+		if (res == CALL_FAILED)
+			return res;
+		waiting += res == CALL_WAIT;
+	}
+	return waiting ? CALL_WAIT : CALL_DONE;
+}
+
 enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 {
 	struct dice d = dice_new(k->c);
+	bool whole = k->v.count <= WHOLE_MAX || magnitude(count) >= k->v.count / WHOLE_SHARE;
+	const struct buckets *buckets = NULL;
+	enum call_result res = CALL_DONE;
 	struct entries pool = { 0 };
-	enum call_result res;
 	uint64_t *ranks;
 	size_t n;
 
 	if (!count)
 		return CALL_DONE;
-	if (k->v.count <= WHOLE_MAX || magnitude(count) >= k->v.count / WHOLE_SHARE)
-		res = coll_all(k, &pool);
-	else
-		res = pool_read(k, &d, magnitude(count), &pool);
+	if (!whole && magnitude(count) <= DRAWS_MAX)
+		res = buckets_get(k, &buckets);
+	if (!res && buckets)
+		res = buckets_draw(k, buckets, &d, count, out);
+	if (res || out->n)
+		return res;
+	res = whole ? coll_all(k, &pool) : pool_read(k, &d, magnitude(count), &pool);
 	if (res || !pool.n)
 		return res;
 	ranks = ranks_choose(k->c, &d, pool.n, count, &n);

@@ -38,7 +38,7 @@ enum call_result zset_rank(struct coll *k, struct member m, uint64_t *rank);
 /* The rank at which a range starts, or with @upper the rank after its end. */
 enum call_result zset_score_rank(struct coll *k, struct score_bound bound, bool upper,
 				 uint64_t *rank);
-/* The same for a name, if all members have the same score. */
+/* The same for a name, if the names are in the order of their scores. */
 enum call_result zset_name_rank(struct coll *k, struct bytes name, bool after, uint64_t *rank);
 /* Append @n members from @rank on, the last one first if @reverse. */
 enum call_result zset_read(struct coll *k, uint64_t rank, uint64_t n, bool reverse,

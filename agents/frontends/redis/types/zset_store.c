@@ -187,14 +187,37 @@ enum call_result zset_score_rank(struct coll *k, struct score_bound bound, bool 
 	return tree_rank(order_of(k), bytes_of(key, SCORE_LEN), rank);
 }
 
+/* Binary search, for members with different scores. */
+static enum call_result name_search(struct coll *k, struct bytes name, bool after, uint64_t *rank)
+{
+	struct members m = { 0 };
+	uint64_t end = k->v.count;
+
+	for (*rank = 0; *rank < end; m.n = 0) {
+		uint64_t middle = *rank + (end - *rank) / 2;
+		enum call_result res = zset_read(k, middle, 1, false, &m);
+
+		if (res || !m.n)
+			return res;
+		if (bytes_cmp(m.at[0].name, name) < (int)after)
+			*rank = middle + 1;
+		else
+			end = middle;
+	}
+	return CALL_DONE;
+}
+
 enum call_result zset_name_rank(struct coll *k, struct bytes name, bool after, uint64_t *rank)
 {
-	struct members first = { 0 };
+	struct members first = { 0 }, last = { 0 };
 	struct bytes key;
-	enum call_result res = zset_read(k, 0, 1, false, &first);
+	enum call_result res = both(zset_read(k, 0, 1, false, &first),
+				    zset_read(k, k->v.count - 1, 1, false, &last));
 
-	if (res || !first.n)
+	if (res || !first.n || !last.n)
 		return res;
+	if (first.at[0].score != last.at[0].score)
+		return name_search(k, name, after, rank);
 	res = order_key(k->c, (struct member){ name, first.at[0].score }, &key);
 	return res ?: tree_rank(order_of(k), bytes_of(key.data, key.len + after), rank);
 }

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* CLIENT across nodes, and the commands about the server. */
+#include <frontends/redis/tests/test_nodes.h>
+
+#include <inttypes.h>
+
+static uint32_t lines(const char *text)
+{
+	uint32_t n = 0;
+
+	while ((text = strchr(text, '\n')) && text++)
+		n++;
+	return n;
+}
+
+static void test_list(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1), *c = conn_to(2);
+
+	check(b, "CLIENT SETNAME worker", "OK");
+	check(c, "SUBSCRIBE news", "[subscribe news 1]");
+	assert_int_equal(lines(call(a, "CLIENT LIST")), 3);
+	assert_non_null(strstr(call(a, "CLIENT LIST"), " name=worker "));
+	assert_int_equal(lines(call(a, "CLIENT LIST TYPE pubsub")), 1);
+	assert_int_equal(
+		lines(call(a, "CLIENT LIST ID %" PRIu64 " %" PRIu64, a->client->id, c->client->id)),
+		2);
+	/* More than fits in one response. */
+	for (int i = 0; i < 300; i++)
+		conn_to(1);
+	assert_true(strlen(call(a, "CLIENT LIST")) > 65536);
+	assert_int_equal(lines(call(a, "CLIENT LIST")), 303);
+	assert_int_equal(redis_counters(net.redis[0])->nodes_silent, 0);
+}
+
+static void test_kill_and_unblock(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1), *c = conn_to(2);
+
+	say(b, "BLPOP q 0");
+	while (!b->client->blocked_cmd)
+		net_step();
+	assert_string_equal(call(a, "CLIENT UNBLOCK %" PRIu64, c->client->id), "0");
+	assert_string_equal(call(a, "CLIENT UNBLOCK %" PRIu64, b->client->id), "1");
+	assert_string_equal(reply(b), "nil");
+	assert_string_equal(call(a, "CLIENT KILL ID %" PRIu64, b->client->id), "1");
+	assert_true(redis_client_killed(b->client));
+	assert_false(redis_client_killed(c->client));
+	check(a, "CLIENT KILL 192.0.2.1:1", "ERR No such client");
+	check(a, "CLIENT KILL TYPE normal", "1");
+	assert_true(redis_client_killed(c->client));
+	assert_false(redis_client_killed(a->client));
+}
+
+static void test_other_users_are_hidden(void **state)
+{
+	struct conn *alice = conn_to(0), *bob = conn_to(1), *admin = conn_to(2);
+
+	snprintf(alice->client->known_as, CLIENT_USER_MAX, "alice");
+	snprintf(bob->client->known_as, CLIENT_USER_MAX, "bob");
+	admin->client->admin = true;
+	assert_int_equal(lines(call(alice, "CLIENT LIST")), 1);
+	check(alice, "CLIENT KILL TYPE normal", "0");
+	assert_int_equal(lines(call(admin, "CLIENT LIST")), 3);
+	check(admin, "CLIENT KILL USER bob", "1");
+}
+
+static void test_dead_node(void **state)
+{
+	struct conn *a = conn_to(0), *gone = conn_to(0), *last = conn_to(0);
+
+	conn_to(1);
+	conn_to(2);
+	node_kill(2);
+	say(gone, "CLIENT LIST");
+	net_step();
+	conn_close(gone);
+	assert_int_equal(lines(call(a, "CLIENT LIST")), 3);
+	assert_int_equal(redis_counters(net.redis[0])->nodes_silent, 2);
+	/* It is still waiting when the node stops. */
+	say(last, "CLIENT LIST");
+	net_step();
+}
+
+static void test_statistics(void **state)
+{
+	struct conn *a = conn_to(0);
+
+	check(a, "SET k v", "OK");
+	call(a, "LPUSH k v");
+	call(a, "LPUSH k");
+	call(a, "MULTI");
+	call(a, "SET k w");
+	call(a, "EXEC");
+	assert_non_null(strstr(call(a, "INFO errorstats"), "errorstat_WRONGTYPE:count=1\r"));
+	assert_non_null(strstr(call(a, "INFO"), "total_error_replies:2\r"));
+	assert_null(strstr(call(a, "INFO"), "cmdstat"));
+	assert_non_null(strstr(call(a, "INFO commandstats"), "cmdstat_set:calls=2,"));
+	assert_non_null(strstr(call(a, "INFO all"), "rejected_calls=1,failed_calls=1\r"));
+	check(a, "CONFIG RESETSTAT", "OK");
+	assert_null(strstr(call(a, "INFO all"), "errorstat_"));
+	for (int i = 0; i <= ERROR_CODES_MAX; i++)
+		call(a, "EVAL \"return {err='E%d x'}\" 0", i);
+	assert_int_equal(lines(call(a, "INFO errorstats")), 1 + ERROR_CODES_MAX);
+	assert_int_equal(redis_counters(net.redis[0])->error_codes_full, 1);
+}
+
+static void test_save(void **state)
+{
+	struct conn *a = conn_to(0);
+
+	check(a, "SAVE", "OK");
+	check(a, "MULTI", "OK");
+	check(a, "SAVE", "ERR Command not allowed inside a transaction");
+	check(a, "EXEC", "EXECABORT Transaction discarded because of previous errors.");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		NET_TEST(test_list),
+		NET_TEST(test_kill_and_unblock),
+		NET_TEST(test_other_users_are_hidden),
+		NET_TEST(test_dead_node),
+		NET_TEST(test_statistics),
+		NET_TEST(test_save),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

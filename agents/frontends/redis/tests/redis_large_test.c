@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Messages that are stored in chunks. */
+#include <frontends/redis/tests/test_nodes.h>
+
+#include <common/base/be.h>
+#include <pubsub/pubsub_priv.h>
+
+static void publish(struct conn *c, size_t len, char fill)
+{
+	char *data = malloc(len);
+
+	assert_non_null(data);
+	memset(data, fill, len);
+	c->client->r->config.limits.request_max = 2 * PUBSUB_LARGE_MAX;
+	say(c, "*3\r\n$7\r\nPUBLISH\r\n$1\r\nt\r\n$%zu\r", len);
+	append(&c->in, data, len);
+	say(c, "\r");
+	free(data);
+}
+
+static void assert_message(struct conn *c, size_t len, char fill)
+{
+	const char *text = reply(c);
+
+	assert_int_equal(strlen(text), strlen("[message t ]") + len);
+	assert_int_equal(strspn(text + strlen("[message t "), (char[]){ fill, 0 }), len);
+}
+
+static void test_largest_message(void **state)
+{
+	struct conn *a = conn_to(0), *sub = conn_to(1);
+
+	check(sub, "SUBSCRIBE t", "[subscribe t 1]");
+	publish(a, PUBSUB_LARGE_MAX, 'a');
+	assert_string_equal(reply(a), "1");
+	assert_message(sub, PUBSUB_LARGE_MAX, 'a');
+	publish(a, PUBSUB_LARGE_MAX + 1, 'b');
+	assert_string_equal(reply(a), "ERR this is too long for a channel");
+}
+
+static bool is_notification(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_PUBSUB_NEWS;
+}
+
+/* The subscriber finds the messages only when it polls, long after they exceeded the topic's size. */
+static void test_retention_waits_for_subscribers(void **state)
+{
+	struct conn *a = conn_to(0), *sub = conn_to(1);
+	uint64_t trimmed = 0;
+
+	for (uint32_t i = 0; i < NODES; i++)
+		node_pubsub(net.g.peer[i].node)->cfg.keep_bytes = 100000;
+	check(sub, "SUBSCRIBE t", "[subscribe t 1]");
+	net_run(POLL_NS / 4);
+	net.g.lost = is_notification;
+	for (char fill = 'a'; fill < 'e'; fill++) {
+		publish(a, 100000, fill);
+		assert_string_equal(reply(a), "1");
+	}
+	for (char fill = 'a'; fill < 'e'; fill++)
+		assert_message(sub, 100000, fill);
+	net_run(60 * ENV_SEC);
+	for (uint32_t i = 0; i < NODES; i++)
+		trimmed += pubsub_counters(node_pubsub(net.g.peer[i].node))->trimmed;
+	assert_int_equal(trimmed, 3);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		NET_TEST(test_largest_message),
+		NET_TEST(test_retention_waits_for_subscribers),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
