@@ -9,6 +9,7 @@
  */
 #include <frontends/redis/call.h>
 
+#include <common/base/mutant.h>
 #include <kv/dht/watch.h>
 
 /* Watches are renewed at this interval. */
@@ -222,7 +223,7 @@ static void block_wake(struct block *b)
 	struct cmd *cmd = b->cmd;
 	const char *denied;
 
-	if (b->error || cmd_rights_pending(cmd->client, cmd))
+	if (b->error || cmd_rights_pending(cmd->client, cmd) || MUTANT(redis_never_wakes))
 		return;
 	denied = cmd_denied(cmd->client, cmd);
 	if (denied) {

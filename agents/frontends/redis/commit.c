@@ -13,6 +13,8 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <common/base/mutant.h>
+
 /* Others came first, or the node had no room: nothing was done, and it is tried again. */
 static void commit_ended(struct work *w, int status)
 {
@@ -66,7 +68,8 @@ static uint32_t steps_make(struct work *w)
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		const struct item *item = w->item[i];
 
-		if (item->known && !item->advisory)
+		if (item->known && !item->advisory &&
+		    (item->dirty || !MUTANT(redis_reads_unchecked)))
 			step_add(w, &n, item, TXN_EXPECT)->version = item->version;
 		if (item->dirty && item->exists)
 			step_add(w, &n, item, TXN_WRITE)->value = item->now;

@@ -9,6 +9,7 @@
 #include "chance.h"
 #include "checkers/check.h"
 #include "machine.h"
+#include "rediswork.h"
 #include "txnwork.h"
 
 #define PERCENT		   (CHANCE_CERTAIN / 100)
@@ -99,7 +100,7 @@ static bool page_take(struct client *c)
 	size_t pos = 0;
 
 	while (dht_op_item(&c->op, &pos, &item)) {
-		if (txnwork_own(item.key))
+		if (txnwork_own(item.key) || rediswork_own(c->sim, item.key))
 			continue;
 		if (c->item_count == CLIENT_ITEMS_MAX)
 			return false;

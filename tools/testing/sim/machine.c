@@ -13,6 +13,7 @@
 #include "faults.h"
 #include "hostile/ward.h"
 #include "pubwork.h"
+#include "rediswork.h"
 #include "snapwork.h"
 #include "txnwork.h"
 
@@ -76,7 +77,7 @@ static void machine_timer_set(struct env *env, struct env_timer *timer, uint64_t
 {
 	struct machine *m = machine_of(env);
 
-	xassert(m->busy);
+	xassert(m->busy || m->mute);
 	sim_fold(m->sim, delay_ns);
 	timers_set(&m->timers, timer, machine_now(env) + delay_ns);
 }
@@ -89,6 +90,8 @@ static void machine_timer_cancel(struct env *env, struct env_timer *timer)
 static int machine_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 			struct bytes msg)
 {
+	if (machine_of(env)->mute)
+		return 0;
 	xassert(machine_of(env)->busy);
 	return net_send(machine_of(env), to, channel, msg);
 }
@@ -310,6 +313,7 @@ void machine_crash(struct machine *m, bool power)
 	sim_fold(s, m->index + 0x64656164);
 	s->stats.crashes++;
 	s->stats.power_losses += power;
+	rediswork_machine_died(m);
 	storage_crash(m);
 	net_machine_died(s, m->index, power);
 	clients_machine_died(s, m->index);

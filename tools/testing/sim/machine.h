@@ -55,6 +55,7 @@ struct machine_clock {
  * @renamed: it was stopped before it had written who it is, and is somebody else now
  * @cloned: it has run a copy of another disk
  * @busy: the node is being called
+ * @mute: it is crashing; what it sends is dropped
  * @doomed: ends after this call
  * @view: what the node said of itself after its last call
  * @owed: what was acknowledged of each key when it began to take keys over
@@ -81,6 +82,7 @@ struct machine {
 	bool renamed;
 	bool cloned;
 	bool busy;
+	bool mute;
 	bool doomed;
 	struct ring_view view;
 	struct dht_version owed[PLAN_KEYS_MAX];

@@ -224,6 +224,13 @@ void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out)
 		shorten(&r, out);
 }
 
+void plan_redis(struct plan *p)
+{
+	p->work.redis_clients = 6;
+	p->work.clients = 1;
+	p->work.txn_clients = 0;
+}
+
 void plan_calm(struct plan *p)
 {
 	struct plan_net *n = &p->net;

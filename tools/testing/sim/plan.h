@@ -137,6 +137,7 @@ struct plan_node {
  * @range_weight: share of range scans
  * @value_max: longest value in bytes
  * @txn_clients: clients that run transactions
+ * @redis_clients: Redis clients (rediswork.h)
  */
 struct plan_work {
 	uint32_t clients;
@@ -150,6 +151,7 @@ struct plan_work {
 	uint32_t range_weight;
 	uint32_t value_max;
 	uint32_t txn_clients;
+	uint32_t redis_clients;
 };
 
 /* What a seed may have beside its grid. */
@@ -160,6 +162,7 @@ enum plan_story {
 	PLAN_SELECT,
 	PLAN_DIRECTORY,
 	PLAN_VNODE,
+	PLAN_REDIS,
 	PLAN_STORIES
 };
 
@@ -223,6 +226,9 @@ bool plan_tells(uint64_t seed, enum plan_story story);
  * @out: the plan
  */
 void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out);
+
+/* Replace most of the workload with Redis clients. */
+void plan_redis(struct plan *p);
 
 /**
  * plan_calm() - the same grid with every fault switched off

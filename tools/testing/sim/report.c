@@ -77,6 +77,11 @@ void report_print(const struct report *r)
 	printf("txns       %llu committed, %llu not, %llu of unknown outcome\n",
 	       (ull)t->txns[HISTORY_OK], (ull)t->txns[HISTORY_FAILED],
 	       (ull)t->txns[HISTORY_UNKNOWN]);
+	if (t->redis[HISTORY_OK])
+		printf("redis      %llu commands done, %llu refused, %llu of unknown outcome; "
+		       "%llu jobs delivered\n",
+		       (ull)t->redis[HISTORY_OK], (ull)t->redis[HISTORY_FAILED],
+		       (ull)t->redis[HISTORY_UNKNOWN], (ull)t->redis_jobs);
 	if (t->backups)
 		printf("snapshots  %llu checked, %llu not kept\n", (ull)t->backups,
 		       (ull)t->backups_lost);

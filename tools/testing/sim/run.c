@@ -20,6 +20,7 @@
 #include "mip6/mip.h"
 #include "order/world.h"
 #include "pubwork.h"
+#include "rediswork.h"
 #include "scenarios/scenarios.h"
 #include "select/sel.h"
 #include "snapwork.h"
@@ -87,6 +88,7 @@ static void scenario(struct sim *s)
 	txnwork_start(s);
 	snapwork_start(s);
 	pubwork_start(s);
+	rediswork_start(s);
 	sim_run_until(s, (uint64_t)s->plan.active_ms * ENV_MS);
 	sim_say(s, -1, "faults end");
 	faults_stop(s);
@@ -97,6 +99,7 @@ static void scenario(struct sim *s)
 	/* Now, as long as the keys are as the faults have left them. */
 	check_equal(s);
 	check_topics(s);
+	check_redis(s);
 	check_lookups(s);
 	check_alive(s, expected);
 	check_txns_alive(s);
@@ -132,6 +135,17 @@ static void run_vnode(uint64_t seed, const struct run_options *opt, struct run_r
 	xassert(opt);
 }
 
+void run_redis(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	struct plan plan;
+
+	plan_draw(seed + plan_is_large(seed), 0, &plan);
+	plan_redis(&plan);
+	if (opt->calm)
+		plan_calm(&plan);
+	run_grid(&plan, opt, out);
+}
+
 /* Stories beside the grid; planted bugs whose names begin with @layer are found there only. */
 static const struct {
 	const char *layer;
@@ -140,6 +154,7 @@ static const struct {
 	[PLAN_DSERVER] = { "dserver_", ds_run }, [PLAN_COPIES] = { NULL, cp_run },
 	[PLAN_MIP6] = { "mip6_", mip_run },	 [PLAN_SELECT] = { "select_", sel_run },
 	[PLAN_DIRECTORY] = { "dir_", dir_run },	 [PLAN_VNODE] = { "vnode_", run_vnode },
+	[PLAN_REDIS] = { "redis_", run_redis },
 };
 
 /* Where a planted bug lies. Return: PLAN_STORIES when it is in the grid. */

@@ -82,4 +82,7 @@ void run_fail(struct run_result *out, const char *checker, const char *fmt, va_l
  */
 void run_any(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
+/* Redis clients in a small grid with the faults of this seed. */
+void run_redis(uint64_t seed, const struct run_options *opt, struct run_result *out);
+
 #endif

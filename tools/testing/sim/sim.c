@@ -11,6 +11,7 @@
 #include "hostile/hostile.h"
 #include "machine.h"
 #include "pubwork.h"
+#include "rediswork.h"
 #include "txnwork.h"
 
 void sim_init(struct sim *s, const struct plan *plan, bool verbose)
@@ -27,10 +28,12 @@ void sim_init(struct sim *s, const struct plan *plan, bool verbose)
 	clients_init(s);
 	txnwork_init(s);
 	pubwork_init(s);
+	rediswork_init(s);
 }
 
 void sim_exit(struct sim *s)
 {
+	rediswork_exit(s);
 	net_exit(s);
 	hostile_exit(s);
 	aging_exit(s);

@@ -65,6 +65,8 @@ struct snapwork;
  * @clones: copies of a disk that were started
  * @ops: client operations by outcome (enum history_outcome)
  * @txns: transactions by outcome (enum history_outcome)
+ * @redis: scripts, EXECs and blocking commands, by outcome
+ * @redis_jobs: elements that blocking commands returned
  * @backups: snapshots of the keys that were checked
  * @backups_lost: ... that too few owners had kept
  * @linear_states: states that the linearisability search looked at
@@ -111,6 +113,8 @@ struct sim_stats {
 	uint64_t clones;
 	uint64_t ops[HISTORY_OUTCOMES];
 	uint64_t txns[HISTORY_OUTCOMES];
+	uint64_t redis[HISTORY_OUTCOMES];
+	uint64_t redis_jobs;
 	uint64_t backups;
 	uint64_t backups_lost;
 	uint64_t linear_states;
@@ -140,6 +144,7 @@ struct sim_stats {
  * @txnwork: transactions, and what they saw
  * @snapwork: who reads snapshots; NULL: nobody
  * @pubwork: what was published, and who got it; NULL: nothing is
+ * @rediswork: Redis clients and their history; NULL: there are none
  * @aging: certificates that expire; NULL: they do not
  * @hostile: somebody on the network who is no member; NULL: nobody
  * @rng: source of the faults and the network
@@ -166,6 +171,7 @@ struct sim {
 	struct txnwork txnwork;
 	struct snapwork *snapwork;
 	struct pubwork *pubwork;
+	struct rediswork *rediswork;
 	struct aging *aging;
 	struct hostile *hostile;
 	struct rng rng;

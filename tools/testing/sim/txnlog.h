@@ -99,4 +99,9 @@ struct txnwork {
 	uint32_t client_n;
 };
 
+/* Log that transaction @txn has read a list. txnlog_elem() then adds its elements. */
+void txnlog_read(struct txnwork *w, size_t txn, uint32_t list, bool appended);
+void txnlog_elem(struct txnwork *w, uint64_t elem);
+void txnlog_exit(struct txnwork *w);
+
 #endif

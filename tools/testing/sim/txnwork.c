@@ -126,25 +126,40 @@ static size_t txn_invoke(struct sim *s, enum txnwork_kind kind, const struct txn
 	return w->count++;
 }
 
+void txnlog_read(struct txnwork *w, size_t txn, uint32_t list, bool appended)
+{
+	if (w->read_count == w->read_cap)
+		w->reads = grow(w->reads, &w->read_cap, sizeof(*w->reads));
+	w->reads[w->read_count++] =
+		(struct txnwork_read){ .list = list, .at = w->elem_count, .appended = appended };
+	w->txns[txn].read_n++;
+}
+
+void txnlog_elem(struct txnwork *w, uint64_t elem)
+{
+	if (w->elem_count == w->elem_cap)
+		w->elems = grow(w->elems, &w->elem_cap, sizeof(*w->elems));
+	w->elems[w->elem_count++] = elem;
+	w->reads[w->read_count - 1].n++;
+}
+
+void txnlog_exit(struct txnwork *w)
+{
+	free(w->txns);
+	free(w->reads);
+	free(w->elems);
+}
+
 /* A list was read: remember what was in it. */
 static void read_take(struct txnwork_client *c, uint32_t list, struct bytes value, bool appended)
 {
 	struct txnwork *w = &c->sim->txnwork;
-	struct txnwork_read *r;
 	struct bytes elem;
 	size_t pos = 0;
 
-	if (w->read_count == w->read_cap)
-		w->reads = grow(w->reads, &w->read_cap, sizeof(*w->reads));
-	r = &w->reads[w->read_count++];
-	*r = (struct txnwork_read){ .list = list, .at = w->elem_count, .appended = appended };
-	while (txn_list_next(value, &pos, &elem) > 0) {
-		if (w->elem_count == w->elem_cap)
-			w->elems = grow(w->elems, &w->elem_cap, sizeof(*w->elems));
-		w->elems[w->elem_count++] = elem.len == 8 ? be64_load(elem.data) : 0;
-		r->n++;
-	}
-	w->txns[c->at].read_n++;
+	txnlog_read(w, c->at, list, appended);
+	while (txn_list_next(value, &pos, &elem) > 0)
+		txnlog_elem(w, elem.len == 8 ? be64_load(elem.data) : 0);
 }
 
 /* All lists of a group that a range covers, those that are not there too. */
@@ -638,9 +653,7 @@ void txnwork_init(struct sim *s)
 void txnwork_exit(struct sim *s)
 {
 	free(s->txnwork.clients);
-	free(s->txnwork.txns);
-	free(s->txnwork.reads);
-	free(s->txnwork.elems);
+	txnlog_exit(&s->txnwork);
 }
 
 void txnwork_start(struct sim *s)

@@ -66,6 +66,9 @@ void check_ranges(struct sim *s);
  */
 void check_txns(struct sim *s);
 
+/* The same for the history of other clients. */
+void check_txn_log(struct sim *s, const struct txnwork *log);
+
 /**
  * check_txns_alive() - transactions of all kinds commit
  * @s: run that has healed

@@ -299,9 +299,14 @@ static void check_sums(struct graph *g)
 
 void check_txns(struct sim *s)
 {
-	struct graph g = { .s = s, .w = &s->txnwork };
+	check_txn_log(s, &s->txnwork);
+}
 
-	g.first = calloc(s->txnwork.count + 1, sizeof(*g.first));
+void check_txn_log(struct sim *s, const struct txnwork *log)
+{
+	struct graph g = { .s = s, .w = log };
+
+	g.first = calloc(log->count + 1, sizeof(*g.first));
 	xassert(g.first);
 	take_reads(&g);
 	if (!s->failed)
