@@ -93,6 +93,8 @@ static int call_command(lua_State *lua, bool raise)
 	}
 	if (w->refusal || w->status)
 		return fail(lua, true, "ERR the transaction is aborted");
+	/* The arguments may fill the stack. */
+	lua_settop(lua, 0);
 	convert_reply(lua, vm->reply.data);
 	return raise && vm->reply.data[0] == '-' ? lua_error(lua) : 1;
 }

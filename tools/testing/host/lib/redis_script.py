@@ -19,6 +19,7 @@ SAME = [
     "return redis.call('set', KEYS[1], 0.1)",
     "return {redis.call('get', KEYS[1]), redis.call('get', 'none'), redis.call('del', 'a')}",
     "redis.call('rpush', KEYS[1], 1, 2, 3) return redis.call('lrange', KEYS[1], 0, -1)",
+    "local a = {} for i = 1, 7999 do a[i] = 1 end return redis.call('sadd', 'many', unpack(a))",
     "return redis.call('incr', KEYS[1])",
     "return redis.pcall('incr', KEYS[1]).err",
     "return {pcall(redis.call, 'incr', KEYS[1])}",
