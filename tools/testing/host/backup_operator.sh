@@ -50,7 +50,7 @@ ctl 0 dir provide jobs saved n=1 permanent >"$d/out"
 operator backup "$d/files/records" >"$d/out"
 ctl 0 dir withdraw jobs saved
 ctl 0 dir provide jobs later n=2 permanent >"$d/out"
-key=$(ctl 0 key range prefix '\xffd\x04jobsr' | cut -f1)
+key='\xffd\x04jobsh'
 run_fail_with "belong to the directory" "an operator cannot write a key of the directory" \
 	operator key put "$key" x
 run_fail_with "belong to the directory" "nor delete it" operator key del "$key"
