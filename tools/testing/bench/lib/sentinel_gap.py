@@ -16,7 +16,8 @@ SECONDS = 6
 
 def main(host: str, kill: list[str]) -> None:
     nodes = [(host, port) for port in (8400, 8401, 8402)]
-    master = redis.sentinel.Sentinel(nodes, socket_timeout=0.5).master_for("mymaster", socket_timeout=10)
+    sentinel = redis.sentinel.Sentinel(nodes, socket_timeout=0.5)
+    master = sentinel.master_for("mymaster", socket_timeout=10)
     master.set("gap", 0)
     longest, last = 0.0, time.monotonic()
     end = last + SECONDS
