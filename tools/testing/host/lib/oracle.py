@@ -117,7 +117,8 @@ def check(rows: dict[str, Row], text: str, test: Test, clause: str) -> None:
     command = ["select"] if space == "select" else ["dir", "query", space]
     began = time.monotonic()
     answer = json.loads(ctl(rng.randrange(nodes), "-j", *command, f"{text} {clause}", query=True))
-    print(f"# {time.monotonic() - began:.2f} s, {answer['found']} found: {text} {clause}", flush=True)
+    took = time.monotonic() - began
+    print(f"# {took:.2f} s, {answer['found']} found: {text} {clause}", flush=True)
     keys = [r["machine"] for r in answer.get("machines", [])]
     keys += [r["key"] for r in answer.get("records", [])]
     want = [key for key, row in rows.items() if test(row)]
