@@ -688,7 +688,7 @@ void copies_group_changed(struct vip *v)
 		if (!owner || (owner->epoch > c->epoch && self && self->since > c->version))
 			copy_free(c);
 		else if (owner->epoch > c->epoch)
-			rescue_orphan(c);
+			rescue_orphan(c, owner->life != WIRE_DS_MEMBER_LIFE_FAILED);
 		else
 			kept_changed(c, owner);
 	}

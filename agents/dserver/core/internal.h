@@ -325,6 +325,11 @@ enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
  * @tx: of the takeover
  * @until_ns: when the state ends, whatever has been heard
  * @asked_ns: when the client was asked last
+ * @fast: the takeover began before the owner was declared failed
+ * @orphaned_ns: when it began
+ * @ahead: bytes that the client has sent and that are missing here
+ * @ahead_ns: when that number last changed
+ * @patience_ns: how long a fast takeover waits for it to change
  */
 struct copy {
 	struct dserver *d;
@@ -353,6 +358,11 @@ struct copy {
 	struct xos_id tx;
 	uint64_t until_ns;
 	uint64_t asked_ns;
+	bool fast;
+	uint64_t orphaned_ns;
+	uint32_t ahead;
+	uint64_t ahead_ns;
+	uint64_t patience_ns;
 };
 
 /**
@@ -578,7 +588,7 @@ void copy_timer(struct copy *c, uint64_t delay_ns);
 
 /* rescue.c */
 bool rescue_under_way(struct dserver *d, const struct dserver_conn *conn);
-void rescue_orphan(struct copy *c);
+void rescue_orphan(struct copy *c, bool fast);
 void rescue_overtaken(struct copy *c);
 void rescue_timer(struct copy *c);
 void rescue_claimed(struct copy *c, uint32_t error);

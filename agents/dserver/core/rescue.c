@@ -14,16 +14,18 @@
 #include <errno.h>
 
 /* How often a claim is repeated, a client is looked at, and asked again. */
-#define CLAIM_NS	 (500 * ENV_MS)
-#define LOOK_NS		 (10 * ENV_MS)
-#define ASK_NS		 (600 * ENV_MS)
+#define CLAIM_NS	      (500 * ENV_MS)
+#define LOOK_NS		      (10 * ENV_MS)
+#define ASK_NS		      (600 * ENV_MS)
 /* A contact node that does not answer, and a client, are given so long. */
-#define GIVE_UP_NS	 (10 * ENV_SEC)
+#define GIVE_UP_NS	      (10 * ENV_SEC)
 /*
  * What a client has sent and nobody has acknowledged it sends again, each time after twice the time:
  * so at the latest when as much time has passed as from the crash until now.
  */
-#define RETRANSMITTED_NS (DSERVER_FAIL_NS + 2 * ENV_SEC)
+#define RETRANSMITTED_NS      (DSERVER_FAIL_NS + 2 * ENV_SEC)
+/* The same after a fast failover, without what depends on the round trip. */
+#define RETRANSMITTED_FAST_NS (800 * ENV_MS)
 
 static void rescue_next(struct dserver *d);
 
@@ -137,7 +139,7 @@ static void rescue_next(struct dserver *d)
 	}
 }
 
-void rescue_orphan(struct copy *c)
+void rescue_orphan(struct copy *c, bool fast)
 {
 	const struct copy *own = copy_find(c->d, &c->conn, true);
 
@@ -147,6 +149,8 @@ void rescue_orphan(struct copy *c)
 		return;
 	}
 	c->state = COPY_ORPHAN;
+	c->fast = fast;
+	c->orphaned_ns = env_now(c->d->c.env);
 	rescue_next(c->d);
 }
 
@@ -212,6 +216,23 @@ static void rescue_hand(struct copy *c, uint32_t missing)
 		rescue_fail(c, "no application takes it");
 }
 
+/*
+ * Has the client had time to retransmit the @ahead bytes that are missing here? If they do not come,
+ * the owner had acknowledged them. Giving up too early costs the client an error, never data.
+ */
+static bool retransmitted(struct copy *c, uint32_t ahead, uint64_t now)
+{
+	uint64_t begun = c->until_ns - GIVE_UP_NS;
+
+	if (!c->ahead)
+		c->patience_ns =
+			RETRANSMITTED_FAST_NS + (begun - c->orphaned_ns) + 4 * (now - begun);
+	if (ahead != c->ahead)
+		c->ahead_ns = now;
+	c->ahead = ahead;
+	return now >= begun + RETRANSMITTED_NS || (c->fast && now >= c->ahead_ns + c->patience_ns);
+}
+
 static void rescue_look(struct copy *c)
 {
 	uint64_t now = env_now(c->d->c.env);
@@ -226,8 +247,7 @@ static void rescue_look(struct copy *c)
 		c->asked_ns = now;
 	if (MUTANT(dserver_client_unasked))
 		rescue_hand(c, 0);
-	else if (w.answered &&
-		 (!w.ahead || w.gap || now >= c->until_ns - GIVE_UP_NS + RETRANSMITTED_NS))
+	else if (w.answered && (!w.ahead || w.gap || retransmitted(c, w.ahead, now)))
 		rescue_hand(c, w.ahead);
 	else if (now >= c->until_ns)
 		rescue_fail(c, "its client does not respond, or has received more than was copied");

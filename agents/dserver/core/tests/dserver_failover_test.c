@@ -233,6 +233,21 @@ static void test_cancelled_move_leaves_no_failover_gate(void **state)
 	assert_false(rig.gate[0].here);
 }
 
+static void test_lost_input_is_given_up_soon(void **state)
+{
+	keep_copy();
+	rig.back = true;
+	say_group(11, 1, 3, PEER + 1);
+	pass(ENV_MS);
+	rig.client_replied = true;
+	rig.client_ahead = 100;
+	SAY(0, claimed, CONN(conn(0)));
+	pass(DSERVER_PROBES * DSERVER_PROBE_NS + 200 * ENV_MS);
+	assert_int_equal(rig.rescued, 0);
+	pass(500 * ENV_MS);
+	assert_int_equal(rig.rescued, 1);
+}
+
 /* --- contact node ---------------------------------------------------------------- */
 
 static const struct group_member *member(uint32_t index)
@@ -408,6 +423,7 @@ int main(void)
 		TEST(test_refused_copy_voids_the_previous_one),
 		TEST(test_arrival_voids_the_local_copy),
 		TEST(test_cancelled_move_leaves_no_failover_gate),
+		TEST(test_lost_input_is_given_up_soon),
 		TEST(test_fast_detector_keeps_the_member),
 		TEST(test_fast_detector_needs_a_working_probe),
 		TEST(test_isolated_contact_node_starts_no_failover),

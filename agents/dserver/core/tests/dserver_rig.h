@@ -57,6 +57,7 @@ static struct rig {
 	uint32_t thawed;
 	uint32_t rescued;
 	bool client_replied;
+	uint32_t client_ahead;
 	bool gated_at_dump;
 	uint32_t steered_to;
 	uint32_t notified;
@@ -279,6 +280,7 @@ static inline int op_revive(void *ctx, const struct xos_id *tx, struct bytes rec
 static inline int op_where(void *ctx, const struct xos_id *tx, bool ask, struct dserver_where *out)
 {
 	out->answered = rig.client_replied;
+	out->ahead = rig.client_ahead;
 	return 0;
 }
 

@@ -183,10 +183,23 @@ static void client_answers(void *ctx, uint64_t arg)
 	s->said = (uint32_t)arg;
 }
 
+/* Its timer has backed off no further than the outage was long. */
+static void client_retransmits(void *ctx, uint64_t conn)
+{
+	struct ds_world *w = ctx;
+	struct ds_client *c = &w->client[conn];
+
+	c->behind = c->sent;
+	for (uint32_t seq = c->acked; seq < c->sent; seq++)
+		ds_client_send(w, (uint32_t)conn, seq);
+}
+
 static void client_is_asked(void *ctx, uint64_t conn)
 {
 	struct ds_node *n = ctx;
 
+	ds_after(n->w, rng_below(&n->w->rng, DSERVER_PROBES * DSERVER_PROBE_NS), client_retransmits,
+		 n->w, conn);
 	ds_after(n->w, ds_delay(n->w), client_answers, n,
 		 arg_of((uint32_t)conn, n->w->client[conn].sent));
 }
