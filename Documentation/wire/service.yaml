@@ -121,3 +121,37 @@ messages:
     doc: Program to agent. The connection ends; its copy is void.
     attributes:
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
+
+  - name: svc-tls
+    doc: >-
+      Not sent on this socket - a TLS 1.3 connection after its handshake, as part of a program's state.
+      It contains the traffic secrets.
+    attributes:
+      - { name: cipher, type: u32, required: true, doc: "AEAD algorithm, as GnuTLS numbers it." }
+      - { name: rx-secret, type: binary, max-len: 48, required: true, doc: "Traffic secret of the client; its length selects the hash." }
+      - { name: rx-seq, type: u64, required: true, doc: Number of the client's next record. }
+      - { name: tx-secret, type: binary, max-len: 48, required: true, doc: Traffic secret of the server. }
+      - { name: tx-seq, type: u64, required: true, doc: Number of the server's next record. }
+      - { name: send-max, type: u32, required: true, checks: {min: 1, max: 16384}, doc: Longest record that the client accepts. }
+      - { name: update-due, type: flag, doc: The client has requested a KeyUpdate. }
+      - { name: clear, type: u32, doc: The input begins with this many bytes that are already decrypted. }
+      - { name: partial, type: binary, max-len: 16645, doc: The beginning of the client's next record. }
+
+  - name: svc-guest
+    doc: Not sent on this socket - a TLS client of an agent.
+    attributes:
+      - { name: tls, type: binary, max-len: svc-state-max, required: true, doc: An encoded svc-tls. }
+      - { name: certificate, type: binary, max-len: svc-state-max, doc: "The client's certificate, DER." }
+      - { name: issuer, type: binary, max-len: svc-state-max, doc: "The certificate of its issuer, DER." }
+
+  - name: svc-front
+    doc: Not sent on this socket - the state of a connection of frontd.
+    attributes:
+      - { name: tls, type: binary, max-len: ds-app-max, doc: An encoded svc-tls. }
+      - { name: in, type: binary, max-len: ds-app-max, required: true, doc: "Input that was read and decrypted, and not forwarded." }
+      - { name: out, type: binary, max-len: ds-app-max, required: true, doc: "Output that was encrypted, and not sent." }
+      - { name: request, type: binary, max-len: ds-app-max, doc: During a download - the head of its request. }
+      - { name: etag, type: binary, max-len: 256, doc: Its strong validator. }
+      - { name: offset, type: u64, doc: Position of its next byte in the resource. }
+      - { name: left, type: u64, doc: Bytes that the client is still to get. }
+      - { name: last, type: flag, doc: The connection closes after the download. }

@@ -302,6 +302,7 @@ messages:
       - { name: number, type: u64, required: true, doc: Number of its next request. }
       - { name: index, type: u64, doc: "Last entry of the log that was applied when that request was copied; absent between requests." }
       - { name: form, type: u32, doc: "Of the client's last body, in which an error is told." }
+      - { name: tls, type: binary, max-len: 3968, doc: With TLS - an encoded svc-guest. }
 
   - name: vn-check
     doc: Is a vn-call still being done? When it is not, and its answer got lost or it never came, the answer is a vn-answer with result unknown.

@@ -157,6 +157,14 @@ int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from)
 	return guest_new(secure, from, &owner, &c->guest);
 }
 
+int conn_tls_import(struct conn *c, struct secure *secure, const struct xos_addr *from,
+		    struct bytes state)
+{
+	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
+
+	return guest_import(secure, from, &owner, state, &c->guest);
+}
+
 int conn_start(struct conn *c)
 {
 	return env_uv_poll_add(c->pool->env, c->fd, ENV_UV_READ, c->ready, c->ctx, &c->poll);
@@ -222,6 +230,18 @@ static bool queue_send(struct conn *c, struct conn_queue *q)
 		sent = true;
 	}
 	return sent;
+}
+
+struct bytes conn_seal(struct conn *c)
+{
+	struct bytes out = conn_output(c);
+
+	if (!c->guest)
+		return out;
+	if (out.len && guest_write(c->guest, out))
+		conn_kill(c);
+	queue_consume(c, &c->out, out.len, &c->pool->out_held);
+	return conn_queued(&c->sealed);
 }
 
 bool conn_flush(struct conn *c)

@@ -7,6 +7,8 @@
 
 #include <common/base/assert.h>
 #include <common/secure/secure_impl.h>
+#include <common/secure/tls_record.h>
+#include <common/wire/generated/service.h>
 
 /**
  * struct guest - a client of a service
@@ -23,6 +25,7 @@
  * @open: the handshake is done
  * @ended: the owner was told to close
  * @early: bytes received before
+ * @der: the client's certificate and its issuer's, if the connection can move
  */
 struct guest {
 	struct cds_list_head node;
@@ -38,6 +41,7 @@ struct guest {
 	bool open;
 	bool ended;
 	size_t early;
+	gnutls_datum_t der[2];
 };
 
 static int output(void *ctx, struct bytes data)
@@ -64,11 +68,10 @@ static int choose_chain(gnutls_session_t tls, unsigned int type, unsigned int wh
 	return err;
 }
 
-int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
-	      struct guest **out)
+static int guest_alloc(struct secure *s, const struct xos_addr *from,
+		       const struct guest_owner *owner, struct guest **out)
 {
 	struct guest *g;
-	int err;
 
 	if (!s->member)
 		return -ENOTSUP;
@@ -81,6 +84,18 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 	g->keys = server_keys_get(s, false);
 	cds_list_add(&g->node, &s->member->guests);
 	g->io = (struct tls_io){ .output = output, .ctx = g };
+	*out = g;
+	return 0;
+}
+
+int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
+	      struct guest **out)
+{
+	struct guest *g;
+	int err = guest_alloc(s, from, owner, &g);
+
+	if (err)
+		return err;
 	err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, s->member->server.priority);
 	if (!err && gnutls_credentials_set(g->io.tls, GNUTLS_CRD_CERTIFICATE, g->keys->tls))
 		err = -EIO;
@@ -102,6 +117,8 @@ void guest_free(struct guest *g)
 	cds_list_del(&g->node);
 	tls_io_exit(&g->io);
 	member_keys_put(g->keys);
+	gnutls_free(g->der[0].data);
+	gnutls_free(g->der[1].data);
 	free(g);
 }
 
@@ -119,30 +136,34 @@ static int refuse(struct guest *g, enum trust_verdict v)
 {
 	trust_refuse(g->secure, v, &g->who);
 	g->secure->counters.guest_refused++;
-	member_alert(g->io.tls, v);
+	if (g->io.tls)
+		member_alert(g->io.tls, v);
 	return -EACCES;
 }
 
 /* A certificate is not needed, but one that is shown has to be good. */
-static int check_who(struct guest *g)
+static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int shown)
 {
 	const struct trust *trust = &g->secure->member->credentials.trust;
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
-	unsigned int shown = 0;
 	enum trust_verdict v;
 	bool there = true;
 	uint32_t n;
 
-	if (!gnutls_certificate_get_peers(g->io.tls, &shown) || !shown)
+	if (!raw || !shown)
 		return 0;
-	n = member_peer_chain(g->io.tls, chain);
+	n = member_chain_import(raw, shown, chain);
 	v = trust_check(trust, chain, n, secure_wall_s(g->secure), &g->who);
 	g->has_issuer = n == 2 && !cert_read(chain[1], &g->issuer);
 	if (v == TRUST_GOOD && g->who.role != SECURE_ROLE_CLIENT &&
 	    g->who.role != SECURE_ROLE_ADMIN)
 		v = TRUST_ROLE;
-	if (v == TRUST_GOOD)
+	/* The address of a connection that has moved here was checked during its handshake. */
+	if (v == TRUST_GOOD && g->io.tls)
 		there = member_may_be_at(g->secure, g->io.tls, chain[0], &g->from);
+	for (uint32_t i = 0; g->io.record && i < n && i < 2; i++)
+		there = there &&
+			!gnutls_x509_crt_export2(chain[i], GNUTLS_X509_FMT_DER, &g->der[i]);
 	while (n)
 		gnutls_x509_crt_deinit(chain[--n]);
 	if (v != TRUST_GOOD)
@@ -159,6 +180,8 @@ static int check_who(struct guest *g)
 static int handshake(struct guest *g)
 {
 	struct secure *s = g->secure;
+	const gnutls_datum_t *raw;
+	unsigned int shown = 0;
 	int err;
 
 	err = tls_io_handshake(&g->io);
@@ -170,7 +193,8 @@ static int handshake(struct guest *g)
 		secure_refuse(s, &s->counters.guest_refused, "client", gnutls_strerror(err));
 		return -EACCES;
 	}
-	err = check_who(g);
+	raw = gnutls_certificate_get_peers(g->io.tls, &shown);
+	err = check_who(g, raw, shown);
 	if (err)
 		return err;
 	g->open = true;
@@ -227,6 +251,59 @@ int guest_write(struct guest *g, struct bytes data)
 {
 	xassert(g->open);
 	return tls_io_send(&g->io, data);
+}
+
+int guest_movable(struct guest *g)
+{
+	return tls_record_want(&g->io);
+}
+
+struct bytes guest_partial(const struct guest *g)
+{
+	return tls_record_partial(&g->io);
+}
+
+int guest_export(const struct guest *g, size_t clear, struct buf *out)
+{
+	uint8_t secrets[WIRE_SVC_STATE_MAX];
+	struct buf tls = buf_of(secrets, sizeof(secrets));
+	struct wire_svc_guest m = { .certificate = bytes_of(g->der[0].data, g->der[0].size),
+				    .has_certificate = g->der[0].size > 0,
+				    .issuer = bytes_of(g->der[1].data, g->der[1].size),
+				    .has_issuer = g->der[1].size > 0 };
+	int err = g->open ? tls_record_export(&g->io, false, clear, &tls) : -EAGAIN;
+
+	m.tls = buf_bytes(&tls);
+	if (!err)
+		err = wire_svc_guest_encode(&m, out);
+	gnutls_memset(secrets, 0, tls.len);
+	return err;
+}
+
+int guest_import(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
+		 struct bytes state, struct guest **out)
+{
+	struct wire_svc_guest m;
+	gnutls_datum_t raw[2];
+	struct guest *g;
+	int err = wire_svc_guest_decode(state, &m);
+
+	if (!err)
+		err = guest_alloc(s, from, owner, &g);
+	if (err)
+		return err;
+	raw[0] = (gnutls_datum_t){ (uint8_t *)m.certificate.data, (unsigned int)m.certificate.len };
+	raw[1] = (gnutls_datum_t){ (uint8_t *)m.issuer.data, (unsigned int)m.issuer.len };
+	err = tls_record_import(&g->io, m.tls);
+	if (!err)
+		err = check_who(g, raw, m.has_certificate + m.has_issuer);
+	if (err) {
+		guest_free(g);
+		return err;
+	}
+	g->open = true;
+	*out = g;
+	return 0;
 }
 
 void guests_recheck(struct secure *s)

@@ -12,7 +12,7 @@
 #ifndef _XOS_SECURE_GUEST_H
 #define _XOS_SECURE_GUEST_H
 
-#include <common/base/bytes.h>
+#include <common/base/buf.h>
 #include <common/secure/pki/cert.h>
 #include <common/secure/secure.h>
 
@@ -85,5 +85,21 @@ bool guest_open(const struct guest *g);
  * Return: what its certificate says; NULL without one, and before the handshake is done.
  */
 const struct cert_who *guest_who(const struct guest *g);
+
+/* Before the handshake: allow guest_export(). Return: 0 or -ENOMEM. */
+int guest_movable(struct guest *g);
+
+/* Input that is no whole record yet. The importer must be fed these bytes again. */
+struct bytes guest_partial(const struct guest *g);
+
+/*
+ * Append the state of a movable guest, secrets included. The importer is first fed @clear bytes
+ * that are already decrypted. Return: 0, -EAGAIN during the handshake, or -EMSGSIZE.
+ */
+int guest_export(const struct guest *g, size_t clear, struct buf *out);
+
+/* As guest_new(), with an exported @state. The client's certificate is checked again. */
+int guest_import(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
+		 struct bytes state, struct guest **out);
 
 #endif

@@ -361,9 +361,16 @@ static bool is_authority(gnutls_x509_crt_t crt)
 
 uint32_t member_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
 {
-	gnutls_x509_crt_t all[CERT_CHAIN_MAX + 1];
 	unsigned int n = 0;
 	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
+
+	return member_chain_import(raw, n, chain);
+}
+
+uint32_t member_chain_import(const gnutls_datum_t *raw, unsigned int n,
+			     gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
+{
+	gnutls_x509_crt_t all[CERT_CHAIN_MAX + 1];
 	uint32_t got = 0;
 	bool good;
 

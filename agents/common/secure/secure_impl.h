@@ -274,6 +274,10 @@ void member_keys_put(struct member_keys *k);
 /* The other end's certificates; the caller frees as many as are returned. */
 uint32_t member_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
 
+/* The same for @n certificates in DER. */
+uint32_t member_chain_import(const gnutls_datum_t *raw, unsigned int n,
+			     gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
+
 /* Tell the other end why it is refused. */
 void member_alert(gnutls_session_t tls, enum trust_verdict v);
 

@@ -3,6 +3,8 @@
 
 #include <errno.h>
 
+#include <common/secure/tls_record.h>
+
 #define HANDSHAKE_PACKET_MAX (16 * 1024)
 
 static ssize_t push(gnutls_transport_ptr_t ptr, const void *data, size_t len)
@@ -58,6 +60,8 @@ void tls_io_exit(struct tls_io *io)
 	if (io->tls)
 		gnutls_deinit(io->tls);
 	io->tls = NULL;
+	tls_record_free(io->record);
+	io->record = NULL;
 }
 
 int tls_io_handshake(struct tls_io *io)
@@ -70,6 +74,8 @@ int tls_io_handshake(struct tls_io *io)
 		 (err < 0 && err != GNUTLS_E_AGAIN && !gnutls_error_is_fatal(err)));
 	if (err == GNUTLS_E_AGAIN)
 		return 0;
+	if (err >= 0 && io->record)
+		err = tls_record_start(io);
 	if (err >= 0)
 		return 1;
 	if (!io->output_err)
@@ -79,6 +85,8 @@ int tls_io_handshake(struct tls_io *io)
 
 ssize_t tls_io_recv(struct tls_io *io, void *mem, size_t cap)
 {
+	if (io->record)
+		return tls_record_recv(io, mem);
 	for (;;) {
 		ssize_t n = gnutls_record_recv(io->tls, mem, cap);
 
@@ -91,11 +99,16 @@ ssize_t tls_io_recv(struct tls_io *io, void *mem, size_t cap)
 
 void tls_io_end(struct tls_io *io)
 {
-	gnutls_bye(io->tls, GNUTLS_SHUT_WR);
+	if (io->record)
+		tls_record_end(io);
+	else
+		gnutls_bye(io->tls, GNUTLS_SHUT_WR);
 }
 
 int tls_io_send(struct tls_io *io, struct bytes data)
 {
+	if (io->record)
+		return tls_record_send(io, data);
 	while (data.len) {
 		ssize_t n = gnutls_record_send(io->tls, data.data, data.len);
 

@@ -22,6 +22,7 @@
  * @output: takes bytes for the network, copied before it returns: 0 or a negative errno
  * @ctx: its argument
  * @output_err: why it took no more
+ * @record: protects the records instead of @tls (tls_record.h); usually NULL
  */
 struct tls_io {
 	gnutls_session_t tls;
@@ -29,6 +30,7 @@ struct tls_io {
 	int (*output)(void *ctx, struct bytes data);
 	void *ctx;
 	int output_err;
+	struct tls_record *record;
 };
 
 /**

@@ -412,6 +412,187 @@ const struct wire_set wire_svc_uncopy_set = {
 	.size = sizeof(struct wire_svc_uncopy),
 };
 
+static const struct wire_field svc_tls_fields[] = {
+	[0] = {
+		.name = "cipher",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_tls, cipher),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "rx-secret",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 48ULL,
+		.offset = offsetof(struct wire_svc_tls, rx_secret),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "rx-seq",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_tls, rx_seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "tx-secret",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 48ULL,
+		.offset = offsetof(struct wire_svc_tls, tx_secret),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "tx-seq",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_tls, tx_seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "send-max",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 16384ULL,
+		.offset = offsetof(struct wire_svc_tls, send_max),
+		.has = WIRE_HAS_NONE,
+	},
+	[6] = {
+		.name = "update-due",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_svc_tls, update_due),
+		.has = WIRE_HAS_NONE,
+	},
+	[7] = {
+		.name = "clear",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_tls, clear),
+		.has = offsetof(struct wire_svc_tls, has_clear),
+	},
+	[8] = {
+		.name = "partial",
+		.kind = WIRE_K_BYTES,
+		.max = 16645ULL,
+		.offset = offsetof(struct wire_svc_tls, partial),
+		.has = offsetof(struct wire_svc_tls, has_partial),
+	},
+};
+
+const struct wire_set wire_svc_tls_set = {
+	.name = "svc-tls",
+	.fields = svc_tls_fields,
+	.n = 9,
+	.required = 0x3fULL,
+	.size = sizeof(struct wire_svc_tls),
+};
+
+static const struct wire_field svc_guest_fields[] = {
+	[0] = {
+		.name = "tls",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4096ULL,
+		.offset = offsetof(struct wire_svc_guest, tls),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "certificate",
+		.kind = WIRE_K_BYTES,
+		.max = 4096ULL,
+		.offset = offsetof(struct wire_svc_guest, certificate),
+		.has = offsetof(struct wire_svc_guest, has_certificate),
+	},
+	[2] = {
+		.name = "issuer",
+		.kind = WIRE_K_BYTES,
+		.max = 4096ULL,
+		.offset = offsetof(struct wire_svc_guest, issuer),
+		.has = offsetof(struct wire_svc_guest, has_issuer),
+	},
+};
+
+const struct wire_set wire_svc_guest_set = {
+	.name = "svc-guest",
+	.fields = svc_guest_fields,
+	.n = 3,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_svc_guest),
+};
+
+static const struct wire_field svc_front_fields[] = {
+	[0] = {
+		.name = "tls",
+		.kind = WIRE_K_BYTES,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_svc_front, tls),
+		.has = offsetof(struct wire_svc_front, has_tls),
+	},
+	[1] = {
+		.name = "in",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_svc_front, in),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "out",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_svc_front, out),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "request",
+		.kind = WIRE_K_BYTES,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_svc_front, request),
+		.has = offsetof(struct wire_svc_front, has_request),
+	},
+	[4] = {
+		.name = "etag",
+		.kind = WIRE_K_BYTES,
+		.max = 256ULL,
+		.offset = offsetof(struct wire_svc_front, etag),
+		.has = offsetof(struct wire_svc_front, has_etag),
+	},
+	[5] = {
+		.name = "offset",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_front, offset),
+		.has = offsetof(struct wire_svc_front, has_offset),
+	},
+	[6] = {
+		.name = "left",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_front, left),
+		.has = offsetof(struct wire_svc_front, has_left),
+	},
+	[7] = {
+		.name = "last",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_svc_front, last),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_svc_front_set = {
+	.name = "svc-front",
+	.fields = svc_front_fields,
+	.n = 8,
+	.required = 0x6ULL,
+	.size = sizeof(struct wire_svc_front),
+};
+
 const struct wire_msg wire_svc_listen_msg = {
 	.name = "svc-listen",
 	.doc = "Program to agent",
@@ -494,4 +675,25 @@ const struct wire_msg wire_svc_uncopy_msg = {
 	.doc = "Program to agent",
 	.set = &wire_svc_uncopy_set,
 	.type = WIRE_SVC_UNCOPY,
+};
+
+const struct wire_msg wire_svc_tls_msg = {
+	.name = "svc-tls",
+	.doc = "Not sent on this socket - a TLS 1.3 connection after its handshake, as part of a program's state",
+	.set = &wire_svc_tls_set,
+	.type = WIRE_SVC_TLS,
+};
+
+const struct wire_msg wire_svc_guest_msg = {
+	.name = "svc-guest",
+	.doc = "Not sent on this socket - a TLS client of an agent",
+	.set = &wire_svc_guest_set,
+	.type = WIRE_SVC_GUEST,
+};
+
+const struct wire_msg wire_svc_front_msg = {
+	.name = "svc-front",
+	.doc = "Not sent on this socket - the state of a connection of frontd",
+	.set = &wire_svc_front_set,
+	.type = WIRE_SVC_FRONT,
 };

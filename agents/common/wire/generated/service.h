@@ -238,6 +238,104 @@ struct wire_svc_uncopy {
 
 extern const struct wire_set wire_svc_uncopy_set;
 
+#define WIRE_SVC_TLS_RX_SECRET_LEN_MAX 48
+#define WIRE_SVC_TLS_TX_SECRET_LEN_MAX 48
+#define WIRE_SVC_TLS_PARTIAL_LEN_MAX   16645
+
+/**
+ * struct wire_svc_tls - Not sent on this socket - a TLS 1.3 connection after its
+ *   handshake, as part of a program's state
+ * @cipher: AEAD algorithm, as GnuTLS numbers it
+ * @rx_secret: Traffic secret of the client; its length selects the hash (at most 48
+ *   bytes)
+ * @rx_seq: Number of the client's next record
+ * @tx_secret: Traffic secret of the server (at most 48 bytes)
+ * @tx_seq: Number of the server's next record
+ * @send_max: Longest record that the client accepts (1 to 16384)
+ * @update_due: The client has requested a KeyUpdate
+ * @clear: The input begins with this many bytes that are already decrypted
+ * @partial: The beginning of the client's next record (at most 16645 bytes)
+ * @has_clear: is @clear there?
+ * @has_partial: is @partial there?
+ */
+struct wire_svc_tls {
+	uint32_t cipher;
+	struct bytes rx_secret;
+	uint64_t rx_seq;
+	struct bytes tx_secret;
+	uint64_t tx_seq;
+	uint32_t send_max;
+	bool update_due;
+	uint32_t clear;
+	struct bytes partial;
+	bool has_clear;
+	bool has_partial;
+};
+
+extern const struct wire_set wire_svc_tls_set;
+
+#define WIRE_SVC_GUEST_TLS_LEN_MAX	   4096
+#define WIRE_SVC_GUEST_CERTIFICATE_LEN_MAX 4096
+#define WIRE_SVC_GUEST_ISSUER_LEN_MAX	   4096
+
+/**
+ * struct wire_svc_guest - Not sent on this socket - a TLS client of an agent
+ * @tls: An encoded svc-tls (at most 4096 bytes)
+ * @certificate: The client's certificate, DER (at most 4096 bytes)
+ * @issuer: The certificate of its issuer, DER (at most 4096 bytes)
+ * @has_certificate: is @certificate there?
+ * @has_issuer: is @issuer there?
+ */
+struct wire_svc_guest {
+	struct bytes tls;
+	struct bytes certificate;
+	struct bytes issuer;
+	bool has_certificate;
+	bool has_issuer;
+};
+
+extern const struct wire_set wire_svc_guest_set;
+
+#define WIRE_SVC_FRONT_TLS_LEN_MAX     65536
+#define WIRE_SVC_FRONT_IN_LEN_MAX      65536
+#define WIRE_SVC_FRONT_OUT_LEN_MAX     65536
+#define WIRE_SVC_FRONT_REQUEST_LEN_MAX 65536
+#define WIRE_SVC_FRONT_ETAG_LEN_MAX    256
+
+/**
+ * struct wire_svc_front - Not sent on this socket - the state of a connection of frontd
+ * @tls: An encoded svc-tls (at most 65536 bytes)
+ * @in: Input that was read and decrypted, and not forwarded (at most 65536 bytes)
+ * @out: Output that was encrypted, and not sent (at most 65536 bytes)
+ * @request: During a download - the head of its request (at most 65536 bytes)
+ * @etag: Its strong validator (at most 256 bytes)
+ * @offset: Position of its next byte in the resource
+ * @left: Bytes that the client is still to get
+ * @last: The connection closes after the download
+ * @has_tls: is @tls there?
+ * @has_request: is @request there?
+ * @has_etag: is @etag there?
+ * @has_offset: is @offset there?
+ * @has_left: is @left there?
+ */
+struct wire_svc_front {
+	struct bytes tls;
+	struct bytes in;
+	struct bytes out;
+	struct bytes request;
+	struct bytes etag;
+	uint64_t offset;
+	uint64_t left;
+	bool last;
+	bool has_tls;
+	bool has_request;
+	bool has_etag;
+	bool has_offset;
+	bool has_left;
+};
+
+extern const struct wire_set wire_svc_front_set;
+
 /* A whole svc-listen message is never longer. */
 #define WIRE_SVC_LISTEN_SIZE_MAX 116
 
@@ -738,6 +836,132 @@ static inline int wire_svc_uncopy_body_decode(const struct wire_header *h,
 					      struct wire_svc_uncopy *m)
 {
 	return wire_body_decode(&wire_svc_uncopy_msg, h, m);
+}
+
+/* A whole svc-tls message is never longer. */
+#define WIRE_SVC_TLS_SIZE_MAX 16839
+
+extern const struct wire_msg wire_svc_tls_msg;
+
+/**
+ * wire_svc_tls_encode() - append a whole message: Not sent on this socket - a TLS 1.3
+ *   connection after its handshake, as part of a program's state
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_tls_encode(const struct wire_svc_tls *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_tls_msg, m, out);
+}
+
+/**
+ * wire_svc_tls_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_tls_decode(struct bytes in, struct wire_svc_tls *m)
+{
+	return wire_decode(&wire_svc_tls_msg, in, m);
+}
+
+/**
+ * wire_svc_tls_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_tls_body_decode(const struct wire_header *h, struct wire_svc_tls *m)
+{
+	return wire_body_decode(&wire_svc_tls_msg, h, m);
+}
+
+/* A whole svc-guest message is never longer. */
+#define WIRE_SVC_GUEST_SIZE_MAX 12322
+
+extern const struct wire_msg wire_svc_guest_msg;
+
+/**
+ * wire_svc_guest_encode() - append a whole message: Not sent on this socket - a TLS
+ *   client of an agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_guest_encode(const struct wire_svc_guest *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_guest_msg, m, out);
+}
+
+/**
+ * wire_svc_guest_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_guest_decode(struct bytes in, struct wire_svc_guest *m)
+{
+	return wire_decode(&wire_svc_guest_msg, in, m);
+}
+
+/**
+ * wire_svc_guest_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_guest_body_decode(const struct wire_header *h, struct wire_svc_guest *m)
+{
+	return wire_body_decode(&wire_svc_guest_msg, h, m);
+}
+
+/* A whole svc-front message is never longer. */
+#define WIRE_SVC_FRONT_SIZE_MAX 262480
+
+extern const struct wire_msg wire_svc_front_msg;
+
+/**
+ * wire_svc_front_encode() - append a whole message: Not sent on this socket - the state
+ *   of a connection of frontd
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_front_encode(const struct wire_svc_front *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_front_msg, m, out);
+}
+
+/**
+ * wire_svc_front_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_front_decode(struct bytes in, struct wire_svc_front *m)
+{
+	return wire_decode(&wire_svc_front_msg, in, m);
+}
+
+/**
+ * wire_svc_front_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_front_body_decode(const struct wire_header *h, struct wire_svc_front *m)
+{
+	return wire_body_decode(&wire_svc_front_msg, h, m);
 }
 
 #endif

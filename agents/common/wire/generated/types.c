@@ -331,6 +331,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_svc_copied_msg;
 	case WIRE_SVC_UNCOPY:
 		return &wire_svc_uncopy_msg;
+	case WIRE_SVC_TLS:
+		return &wire_svc_tls_msg;
+	case WIRE_SVC_GUEST:
+		return &wire_svc_guest_msg;
+	case WIRE_SVC_FRONT:
+		return &wire_svc_front_msg;
 	case WIRE_SELECT_GOSSIP:
 		return &wire_select_gossip_msg;
 	case WIRE_SELECT_QUERY:

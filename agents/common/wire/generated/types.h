@@ -195,6 +195,10 @@
  * @WIRE_SVC_COPY: Program to agent, with the descriptor
  * @WIRE_SVC_COPIED: Agent to program
  * @WIRE_SVC_UNCOPY: Program to agent
+ * @WIRE_SVC_TLS: Not sent on this socket - a TLS 1.3 connection after its handshake, as
+ *   part of a program's state
+ * @WIRE_SVC_GUEST: Not sent on this socket - a TLS client of an agent
+ * @WIRE_SVC_FRONT: Not sent on this socket - the state of a connection of frontd
  * @WIRE_SELECT_GOSSIP: Nodes that the sender knows
  * @WIRE_SELECT_QUERY: Cover a region
  * @WIRE_SELECT_ANSWER: What the region has
@@ -539,6 +543,9 @@ enum wire_type {
 	WIRE_SVC_COPY = 0x0b0a,
 	WIRE_SVC_COPIED = 0x0b0b,
 	WIRE_SVC_UNCOPY = 0x0b0c,
+	WIRE_SVC_TLS = 0x0b0d,
+	WIRE_SVC_GUEST = 0x0b0e,
+	WIRE_SVC_FRONT = 0x0b0f,
 	WIRE_SELECT_GOSSIP = 0x0c01,
 	WIRE_SELECT_QUERY = 0x0c02,
 	WIRE_SELECT_ANSWER = 0x0c03,

@@ -1315,12 +1315,19 @@ static const struct wire_field vn_http_fields[] = {
 		.offset = offsetof(struct wire_vn_http, form),
 		.has = offsetof(struct wire_vn_http, has_form),
 	},
+	[4] = {
+		.name = "tls",
+		.kind = WIRE_K_BYTES,
+		.max = 3968ULL,
+		.offset = offsetof(struct wire_vn_http, tls),
+		.has = offsetof(struct wire_vn_http, has_tls),
+	},
 };
 
 const struct wire_set wire_vn_http_set = {
 	.name = "vn-http",
 	.fields = vn_http_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_http),
 };

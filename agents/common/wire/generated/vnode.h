@@ -688,6 +688,8 @@ struct wire_vn_place {
 
 extern const struct wire_set wire_vn_place_set;
 
+#define WIRE_VN_HTTP_TLS_LEN_MAX 3968
+
 /**
  * struct wire_vn_http - Not sent between vnodeds - what another one has to know of a
  *   client's HTTP connection to go on with it
@@ -696,16 +698,20 @@ extern const struct wire_set wire_vn_place_set;
  * @index: Last entry of the log that was applied when that request was copied; absent
  *   between requests
  * @form: Of the client's last body, in which an error is told
+ * @tls: With TLS - an encoded svc-guest (at most 3968 bytes)
  * @has_index: is @index there?
  * @has_form: is @form there?
+ * @has_tls: is @tls there?
  */
 struct wire_vn_http {
 	struct xos_id id;
 	uint64_t number;
 	uint64_t index;
 	uint32_t form;
+	struct bytes tls;
 	bool has_index;
 	bool has_form;
+	bool has_tls;
 };
 
 extern const struct wire_set wire_vn_http_set;
@@ -1952,7 +1958,7 @@ static inline int wire_vn_place_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vn-http message is never longer. */
-#define WIRE_VN_HTTP_SIZE_MAX 76
+#define WIRE_VN_HTTP_SIZE_MAX 4050
 
 extern const struct wire_msg wire_vn_http_msg;
 
