@@ -78,7 +78,7 @@ LDFLAGS_tsan := -fsanitize=thread
 LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 
 # scripts/check-layers holds the rule for what may include what.
-PROGRAMS   := xosd handoffd vnoded
+PROGRAMS   := xosd handoffd vnoded frontd
 AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host,$(AGENT_DIRS))
 LAYERS     := $(filter-out libxos $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))

@@ -19,6 +19,7 @@ install-agents: agents
 	$(INSTALL_BIN) $(O)/bin/xosd $(D)$(sbindir)/xosd
 	$(INSTALL_BIN) $(O)/bin/handoffd $(D)$(sbindir)/handoffd
 	$(INSTALL_BIN) $(O)/bin/vnoded $(D)$(sbindir)/vnoded
+	$(INSTALL_BIN) $(O)/bin/frontd $(D)$(sbindir)/frontd
 	$(INSTALL_BIN) $(O)/bin/xos-vnhost $(D)$(vnodedir)/xos-vnhost
 	install -d $(D)$(vnodedir)/services
 	$(INSTALL_BIN) $(O)/bin/xosctl $(D)$(sbindir)/xosctl
@@ -35,7 +36,7 @@ install-agents: agents
 	$(INSTALL_DATA) tools/xosctl/completion/xosctl $(D)$(compdir)/xosctl
 	$(INSTALL_DATA) tools/xosctl/man/xosctl.8 $(D)$(mandir)/man8/xosctl.8
 	install -d $(D)$(mandir)/man3 && $(INSTALL_DATA) agents/libxos/libxos.3 $(D)$(mandir)/man3/libxos.3
-	for p in xosd handoffd vnoded; do \
+	for p in $(PROGRAMS); do \
 		install -d $(D)$(unitdir) && \
 		sed 's,/usr/sbin,$(sbindir),' agents/$$p/$$p.service >$(D)$(unitdir)/$$p.service && \
 		{ [ -e $(D)$(sysconfdir)/xos/$$p.conf ] || \
@@ -68,5 +69,6 @@ uninstall:
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
 	rm -f $(addprefix $(D)$(mandir)/man8/,$(notdir $(MAN8))) $(PROGRAMS:%=$(D)$(mandir)/man5/%.conf.5)
+	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service
 	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko

@@ -1,0 +1,35 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# A member with frontd and nginx drains during HTTP and HTTPS downloads: no curl reconnects or
+# sees an error.
+
+. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/handoff_lib.sh"
+. "$(dirname "$0")/front_lib.sh"
+
+[ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
+[ -x "$nginx" ] || skip_all "no nginx"
+plan 11
+
+sessions=(http1 http2 https3 https4)
+grid_make s1 s2
+grid_client_addresses 4
+run_ok "xos_handoff loads" mod_load xos_handoff
+holds "the agents form a group" grid_start
+holds "with frontd and nginx on each member" front_start 1000000
+
+all_downloading() { for n in "${sessions[@]}"; do downloading "$n" || return; done; }
+ctl n member drain s2 vip $vip
+for n in "${sessions[@]}"; do session_begin "${n%?}" "2001:db8:c::1:${n: -1}" "$n"; done
+holds "downloads from s1 have begun" wait_until 120 all_downloading
+undrain s2
+holds "s1 drains" drain s1
+for n in "${sessions[@]}"; do
+	is "$(session_end "$n")" "s1 whole s2 1" "$n: the download and the next request use the one connection"
+done
+is "$(resets)" 0 "no member sent a reset"
+[ "$_failed" -eq 0 ] || tail -n 20 "$XOS_TMP"/*.log | diag
+grid_stop
+run_unload "the module can be removed" xos_handoff
