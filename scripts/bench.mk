@@ -12,9 +12,10 @@ BENCH ?= keys resp redis growth scalaris failover security scale
 bench-vnode:
 	@scripts/setup bench || { scripts/setup check && \
 		echo "bench: the programs to compare with cannot be installed: rows without them"; }
-	@$(MAKE) --no-print-directory -s agents benches
+	@$(MAKE) --no-print-directory -s agents helpers benches
 	@tools/testing/bench/run --out $(BUILD)/bench-vnode.json \
-		tools/testing/bench/log.sh tools/testing/bench/vnode.sh tools/testing/bench/vnode_mix.sh
+		tools/testing/bench/log.sh tools/testing/bench/vnode.sh tools/testing/bench/vnode_mix.sh \
+		$(if $(filter 0,$(shell id -u)),tools/testing/bench/vip_pause.sh)
 
 bench:
 	@scripts/setup bench || { scripts/setup check && \
@@ -43,5 +44,5 @@ bench-handoff:
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/contact.sh >>$(BUILD)/bench-handoff.rows
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/direct.sh >>$(BUILD)/bench-handoff.rows
 	@tools/testing/bench/run --out $(BUILD)/bench-handoff.json tools/testing/bench/handoff_rows.sh \
-		$(if $(filter 0,$(shell id -u)),tools/testing/bench/repair.sh)
+		$(if $(filter 0,$(shell id -u)),tools/testing/bench/repair.sh tools/testing/bench/vip_pause.sh)
 	@tools/testing/bench/plot_gap $(BUILD)/bench-handoff.json $(BUILD)/bench-handoff.svg

@@ -72,10 +72,14 @@ const struct config_option vnoded_options[] = {
 	  "seconds of silence after which a machine's replicas are replaced"),
 	CONF_HTTP_OPTIONS(O, "calls and metrics"),
 	O("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
-	  "address of a distributed server at which any client can call the virtual nodes,"
-	  " without authentication"),
+	  "address of a distributed server at which clients call the virtual nodes; any client may,"
+	  " unless vip-certificates is set"),
 	O("http", "vip-port", CONFIG_UINT, http_vip_port, "8080", 1, 65535, NULL,
 	  "port at that address"),
+	O("http", "vip-tls", CONFIG_BOOL, http_vip_tls, "no", 0, 0, NULL,
+	  "serve HTTPS at that port; must be the same on all members"),
+	O("http", "vip-certificates", CONFIG_BOOL, http_vip_certificates, "no", 0, 0, NULL,
+	  "with vip-tls: serve only clients with a certificate of the role client or admin"),
 	O("http", "clients", CONFIG_UINT, http_clients, "1000", 1, 60000, NULL,
 	  "maximum number of HTTP connections"),
 	O("http", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
@@ -97,7 +101,10 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 	conf_resolve_listen(a, c->agent.listen, false);
 	conf_resolve_peers(a, &c->neighbour, c->agent.listen);
 	conf_http_resolve(a, &c->agent);
+	c->agent.tls.in_use |= c->http_vip_tls;
 	conf_resolve_v6(a, c->http_vip, c->http_vip);
+	if (c->http_vip_certificates && !c->http_vip_tls)
+		args_refuse_option(a, &c->http_vip_certificates, "it needs vip-tls = yes");
 	preflight_advertised(a, &c->agent, false);
 }
 

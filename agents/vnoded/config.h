@@ -23,6 +23,8 @@
  * @replace_after_s: seconds of silence after which a machine is gone
  * @http_vip: address of a distributed server where HTTP is spoken; empty for none
  * @http_vip_port: port there
+ * @http_vip_tls: clients speak TLS there
+ * @http_vip_certificates: and need a certificate
  * @http_clients: HTTP connections at once
  * @user_connections: of each user of HTTP at once, 0 for no limit
  * @user_requests: of each a second, 0 for no limit
@@ -42,6 +44,8 @@ struct vnoded_config {
 	uint64_t replace_after_s;
 	char http_vip[CONFIG_TEXT_MAX];
 	uint64_t http_vip_port;
+	bool http_vip_tls;
+	bool http_vip_certificates;
 	uint64_t http_clients;
 	uint64_t user_connections;
 	uint64_t user_requests;

@@ -21,6 +21,7 @@ vnoded_conf() { # namespace
 		heartbeat-ms = 200
 		[http]
 		port = 7480
+		$([ ! -e "$run/$1/handoffd.conf" ] || echo "vip = $vip")
 	CONF
 }
 

@@ -37,6 +37,8 @@
 #define HTTP_OUTPUT_MAX	  (2 * WIRE_VH_BODY_MAX)
 /* Bytes of long requests, and of long replies, in the buffers of all connections; then 503. */
 #define HTTP_BUFFERED_MAX (256 * 1024 * 1024)
+/* The name of a client without a certificate at the address of a distributed server. */
+#define HTTP_ANYBODY	  "(anybody)"
 #define HTTP_REASON_MAX	  256
 
 /**
@@ -190,6 +192,7 @@ void http_vip_close(struct http_server *s);
  *	NULL: no copy is being made
  * @ctx: argument of @then
  * @gone: the connection lives elsewhere
+ * @guest: its TLS; NULL without
  */
 struct http_copy {
 	struct http_server *s;
@@ -206,6 +209,7 @@ struct http_copy {
 	void (*then)(void *ctx);
 	void *ctx;
 	bool gone;
+	const struct guest *guest;
 };
 
 /**
@@ -213,10 +217,12 @@ struct http_copy {
  * @s: server
  * @fd: socket
  * @state: what another machine knew of it; empty for a new one
+ * @tls: result: the TLS state in @state, or empty
  *
  * Return: its state, or NULL without memory, or when @state makes no sense.
  */
-struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state);
+struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state,
+				struct bytes *tls);
 
 /* The connection is closed, or given away. NULL is ignored. */
 void http_copy_free(struct http_copy *c);
@@ -227,8 +233,11 @@ void http_copy_input(struct http_copy *c, struct bytes data);
 /* It was answered, or the next one begins anew. */
 void http_copy_answered(struct http_copy *c);
 
-/* What another machine has to know. Return: bytes of it. */
-size_t http_copy_state(const struct http_copy *c, void *state, size_t max);
+/*
+ * What another machine has to know, if it first reads @clear bytes that are already decrypted.
+ * Return: bytes of it, or a negative errno.
+ */
+ssize_t http_copy_state(const struct http_copy *c, size_t clear, void *state, size_t max);
 
 /**
  * http_copy_make() - have another machine keep how things are

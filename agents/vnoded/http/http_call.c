@@ -176,8 +176,8 @@ static void refuse(struct http_call *c, const struct web_fault *f)
 }
 
 /* Return: the encoded vh-http, valid until the next call. */
-static struct bytes head_of(const struct http_call *c, const struct web_request *request,
-			    const struct web_call *w, const char *who)
+static struct bytes head_of(const struct web_request *request, const struct web_call *w,
+			    const char *who)
 {
 	struct wire_vh_http m = { .method = bytes_str(request->method),
 				  .path = w->path,
@@ -185,7 +185,7 @@ static struct bytes head_of(const struct http_call *c, const struct web_request 
 				  .has_query = w->has_query,
 				  .headers = request->headers,
 				  .user = bytes_str(who),
-				  .has_user = *who && !c->copy,
+				  .has_user = *who && strcmp(who, HTTP_ANYBODY) != 0,
 				  .long_path = w->long_path };
 	static uint8_t room[WIRE_VH_HTTP_MAX];
 	struct buf b = buf_of(room, sizeof(room));
@@ -259,7 +259,7 @@ static void ask(struct http_call *c, const struct web_request *request, const st
 		q.session = copy_key(c->copy);
 		q.number = print_of(request, w);
 	}
-	q.http = head_of(c, request, w, who);
+	q.http = head_of(request, w, who);
 	c->call = call_begin(c->s->d, &q, answered, c);
 }
 

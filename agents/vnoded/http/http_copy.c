@@ -10,8 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <common/base/assert.h>
-
 /* Who waits for a copy looks this often whether the agent is still there. */
 #define LOOK_NS (200 * ENV_MS)
 
@@ -43,7 +41,8 @@ static void copy_look(void *ctx)
 	copy_go_on(c);
 }
 
-struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state)
+struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state,
+				struct bytes *tls)
 {
 	struct http_copy *c = calloc(1, sizeof(*c));
 	struct wire_vn_http m;
@@ -67,6 +66,7 @@ struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes stat
 	}
 	c->id = m.id;
 	c->number = m.number;
+	*tls = m.tls;
 	c->index = m.index;
 	c->form = m.form <= WEB_SOAP ? m.form : WEB_RAW;
 	return c;
@@ -113,8 +113,10 @@ void http_copy_answered(struct http_copy *c)
 	c->raw_len = 0;
 }
 
-size_t http_copy_state(const struct http_copy *c, void *state, size_t max)
+ssize_t http_copy_state(const struct http_copy *c, size_t clear, void *state, size_t max)
 {
+	uint8_t secrets[XOS_SERVICE_COPY_STATE_MAX];
+	struct buf tls = buf_of(secrets, sizeof(secrets));
 	struct wire_vn_http m = { .id = c->id,
 				  .number = c->number,
 				  .index = c->index,
@@ -122,30 +124,40 @@ size_t http_copy_state(const struct http_copy *c, void *state, size_t max)
 				  .form = c->form,
 				  .has_form = true };
 	struct buf b = buf_of(state, max);
+	int err = c->guest ? guest_export(c->guest, clear, &tls) : 0;
 
-	xassert(!wire_vn_http_encode(&m, &b));
-	return b.len;
+	m.tls = buf_bytes(&tls);
+	m.has_tls = c->guest != NULL;
+	if (!err)
+		err = wire_vn_http_encode(&m, &b);
+	explicit_bzero(secrets, tls.len);
+	return err ? err : (ssize_t)b.len;
 }
 
+/* With TLS the input is copied as it was decrypted, followed by the record that is incomplete. */
 void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
 		    void (*then)(void *ctx))
 {
-	static uint8_t in[XOS_SERVICE_COPY_MAX + HTTP_AHEAD_MAX];
-	uint8_t state[WIRE_VN_HTTP_SIZE_MAX];
+	static uint8_t in[XOS_SERVICE_COPY_MAX];
+	const struct bytes parts[] = { bytes_of(c->raw, c->raw_len), ahead,
+				       c->guest ? guest_partial(c->guest) : bytes_of(NULL, 0) };
+	uint8_t state[XOS_SERVICE_COPY_STATE_MAX];
+	ssize_t len = http_copy_state(c, c->raw_len + ahead.len, state, sizeof(state));
 	struct xos_service_copy m = { .number = ++c->at,
 				      .in = in,
-				      .in_len = c->raw_len + ahead.len,
+				      .in_len = c->raw_len + ahead.len + parts[2].len,
 				      .out = out.data,
 				      .out_len = out.len,
 				      .state = state };
 	int err;
 
 	c->then = then;
-	if (c->raw_len && c->raw_len <= XOS_SERVICE_COPY_MAX)
-		memcpy(in, c->raw, c->raw_len);
-	if (ahead.len && c->raw_len <= XOS_SERVICE_COPY_MAX)
-		memcpy(in + c->raw_len, ahead.data, ahead.len);
-	m.state_len = http_copy_state(c, state, sizeof(state));
+	for (size_t i = 0, at = 0; i < 3 && m.in_len <= sizeof(in); at += parts[i++].len) {
+		if (parts[i].len)
+			memcpy(in + at, parts[i].data, parts[i].len);
+	}
+	/* libxos refuses what is too long, and voids the previous copy. */
+	m.state_len = len < 0 ? sizeof(state) + 1 : (size_t)len;
 	err = xos_service_copy(c->s->vip, c->fd, &m);
 	if (!err) {
 		env_timer_set(env_of(c), &c->look, LOOK_NS);

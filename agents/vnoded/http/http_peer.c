@@ -129,7 +129,7 @@ static void peer_flush(struct http_peer *p)
 /* Another machine is to know how things are; @then is called when it does. */
 static void peer_copy(struct http_peer *p, void (*then)(void *ctx))
 {
-	http_copy_make(p->copy, conn_input(&p->conn), conn_output(&p->conn), then);
+	http_copy_make(p->copy, conn_input(&p->conn), conn_seal(&p->conn), then);
 }
 
 static void peer_let_go(void *ctx)
@@ -171,9 +171,11 @@ static const char *peer_who(const struct http_peer *p)
 {
 	const struct cert_who *who = conn_who(&p->conn);
 
-	if (!p->conn.guest)
-		return p->copy ? "(anybody)" : "";
-	return who ? who->name : NULL;
+	if (who)
+		return who->name;
+	if (p->copy)
+		return p->s->d->config.http_vip_certificates ? NULL : HTTP_ANYBODY;
+	return p->conn.guest ? NULL : "";
 }
 
 static void peer_ask(void *ctx)
@@ -307,7 +309,7 @@ static bool peer_has_user(struct http_peer *p)
 
 	if (who && who->role == SECURE_ROLE_ADMIN)
 		return true;
-	/* Nobody has a name at the address of a distributed server: each machine is a user. */
+	/* At the address of a distributed server each machine without a certificate is a user. */
 	machine.port = 0;
 	xos_addr_format(&machine, text);
 	p->user = quota_get(&p->s->users, who ? who->name : p->copy ? text : "default");
@@ -332,6 +334,8 @@ static void peer_read(struct http_peer *p)
 	peer_time(p, HTTP_IDLE_NS, &p->s->counters.idle);
 	if (!peer_has_user(p))
 		conn_kill(&p->conn);
+	/* The handshake is over: the first copy can be made. */
+	p->held = p->copy != NULL;
 }
 
 static void peer_end(struct http_peer *p)
@@ -413,6 +417,22 @@ void http_peer_new(struct http_server *s, const struct xos_addr *from, int fd, b
 
 /* --- at the address of a distributed server ---------------------------------------------- */
 
+/* Return: false if the connection cannot be served. */
+static bool peer_begin_vip(struct http_peer *p, struct bytes state)
+{
+	struct bytes tls = bytes_of(NULL, 0);
+	bool wanted = p->s->d->config.http_vip_tls;
+
+	p->copy = http_copy_new(p->s, p->conn.fd, state, &tls);
+	if (!p->copy || (state.len && wanted != (tls.len > 0)))
+		return false;
+	if (wanted && !state.len)
+		return !peer_begin_tls(p) && !guest_movable(p->conn.guest);
+	if (wanted && conn_tls_import(&p->conn, p->s->d->agent.secure, &p->from, tls))
+		return false;
+	return peer_has_user(p);
+}
+
 int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t missing)
 {
 	struct sockaddr_in6 sin = { 0 };
@@ -428,18 +448,17 @@ int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t miss
 		close(fd);
 		return -ENOMEM;
 	}
-	p->copy = http_copy_new(s, fd, state);
-	if (!p->copy || !peer_has_user(p) || xos_service_add(s->vip, fd, p) ||
-	    conn_start(&p->conn)) {
+	if (!peer_begin_vip(p, state) || xos_service_add(s->vip, fd, p) || conn_start(&p->conn)) {
 		peer_close(p);
 		return -ENOMEM;
 	}
 	p->copy->ctx = p;
+	p->copy->guest = p->conn.guest;
 	p->call.copy = p->copy;
 	s->counters.accepted += !state.len;
 	if (missing)
 		http_call_lost(&p->call);
-	else
+	else if (state.len || !p->conn.guest)
 		peer_copy(p, peer_let_go);
 	return 0;
 }
@@ -448,14 +467,16 @@ int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t miss
 ssize_t http_peer_release(void *data, void *state, size_t max)
 {
 	struct http_peer *p = data;
-	size_t len;
+	ssize_t len;
 
 	if (p->asking || p->closing || p->conn.dead || conn_input(&p->conn).len ||
-	    conn_sending(&p->conn) || web_begun(p->reader))
+	    conn_sending(&p->conn) || web_begun(p->reader) ||
+	    (p->conn.guest && guest_partial(p->conn.guest).len))
 		return -EAGAIN;
-	len = http_copy_state(p->copy, state, max);
-	peer_free(p);
-	return (ssize_t)len;
+	len = http_copy_state(p->copy, 0, state, max);
+	if (len >= 0)
+		peer_free(p);
+	return len;
 }
 
 static void peer_copied_anew(void *ctx)
@@ -479,6 +500,11 @@ void http_peers_close(struct http_server *s)
 {
 	struct http_peer *p, *next;
 
-	cds_list_for_each_entry_safe(p, next, &s->peers, node)
-		peer_close(p);
+	/* Copies stay valid, so that other members continue those connections. */
+	cds_list_for_each_entry_safe(p, next, &s->peers, node) {
+		int fd = p->conn.fd;
+
+		peer_free(p);
+		close(fd);
+	}
 }

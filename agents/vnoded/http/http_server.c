@@ -32,7 +32,7 @@ static int listen_all(struct http_server *s, const struct http_server_config *co
 
 	if (config->addr.port && !xos_addr_is_loopback(&config->addr))
 		return complain(reason, -EPERM, "clients from other machines need TLS (tls-port)");
-	if (config->tls_addr.port && !secure_who(s->d->agent.secure))
+	if ((config->tls_addr.port || s->d->config.http_vip_tls) && !secure_who(s->d->agent.secure))
 		return complain(reason, -EPERM, "TLS needs credentials");
 	err = listener_open(&s->listener, &config->addr, &config->tls_addr);
 	if (!err && *config->vip)

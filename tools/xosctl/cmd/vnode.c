@@ -7,6 +7,7 @@
 
 #include <vnode/container/vnode.h>
 #include <common/wire/generated/control.h>
+#include <common/wire/generated/hctl.h>
 #include <common/wire/generated/vctl.h>
 
 #include "agent.h"
@@ -169,6 +170,47 @@ static int take_members(struct args *args, struct members *out)
 	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
 }
 
+/* Who collects the members of a distributed server. */
+struct vip_members {
+	struct xos_addr vip;
+	struct members *out;
+	uint32_t serving;
+};
+
+static int vip_member(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct vip_members *v = ctx;
+	struct wire_hctl_member m;
+
+	if (type != WIRE_HCTL_MEMBER || wire_hctl_member_decode(msg, &m))
+		return -EPROTO;
+	if (!xos_addr_eq(&m.vip, &v->vip) || !m.member.weight || ++v->serving > WIRE_VN_MEMBERS_MAX)
+		return 0;
+	m.member.addr.port = VNODED_PORT;
+	v->out->v[v->serving - 1] = m.member.addr;
+	return 0;
+}
+
+/* A replica at every member that gets clients, because a member serves only its own replicas. */
+static int take_vip(struct args *args, struct members *out)
+{
+	struct vip_members v = { .out = out };
+	int status = args_address(args, "vip", 0, true, &v.vip);
+
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_show, vip_member, &v);
+	if (status != EXIT_OK)
+		return status;
+	if (!v.serving || v.serving > WIRE_VN_MEMBERS_MAX)
+		return fail(
+			EXIT_REFUSED,
+			"the vip has %u members with a weight, and a virtual node needs 1 to %d;"
+			" see 'xosctl member show'",
+			v.serving, WIRE_VN_MEMBERS_MAX);
+	out->n = v.serving;
+	return EXIT_OK;
+}
+
 static int take_about(struct args *args, struct wire_vn_about *a, struct members *members,
 		      bool *wait)
 {
@@ -190,6 +232,8 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 			status = args_uint(args, "memory-max", MEMORY_MIB_MAX, &memory);
 		} else if (args_match(args, "nowait")) {
 			*wait = false;
+		} else if (args_match(args, "vip")) {
+			status = take_vip(args, members);
 		} else if (args_match(args, "members")) {
 			status = take_members(args, members);
 		} else {
@@ -578,7 +622,7 @@ static const struct command vnode_commands[] = {
 	{ "show", "", "list the virtual nodes that have a replica here", vnode_show },
 	{ "create",
 	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
-	  " [ time-max MS ] [ memory-max MIB ] [ nowait ] members ADDRESS...",
+	  " [ time-max MS ] [ memory-max MIB ] [ nowait ] { members ADDRESS... | vip ADDRESS }",
 	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
 	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
 	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One HTTP connection that is never made anew.
 
-    http_client.py ADDRESS PORT
+    http_client.py ADDRESS PORT [AUTHORITY CERTIFICATE KEY]
 
 Each line of input is a request, "STOP OPERATION BODY". When STOP is "half" it stops after half of the
 body, when it is "head" after the head of the reply: "paused" is said, and the next line, whatever it is,
@@ -14,6 +14,7 @@ long it took in ms, and the body, or its length and MD5 sum when it is long.
 import hashlib
 import http.client
 import socket
+import ssl
 import sys
 import time
 
@@ -47,6 +48,10 @@ connection.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
 connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 connection.sock.settimeout(120)
 connection.sock.connect((sys.argv[1], int(sys.argv[2])))
+if len(sys.argv) > 3:
+    context = ssl.create_default_context(cafile=sys.argv[3])
+    context.load_cert_chain(sys.argv[4], sys.argv[5])
+    connection.sock = context.wrap_socket(connection.sock, server_hostname=sys.argv[1])
 print("connected", connection.sock.getsockname()[1], flush=True)
 for line in sys.stdin:
     stop, operation, body = (line.rstrip("\n").split(" ", 2) + [""])[:3]

@@ -8,13 +8,36 @@
 port=8080
 VNODE_VIP_RESULTS=40
 
+# Before vnode_vip: the gateways speak TLS, and the client shows a certificate.
+vnode_tls() {
+	local s tls=$XOS_TMP/tls
+
+	mkdir "$tls"
+	(umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$tls/passphrase")
+	vo() { "$XOS_BIN/xosctl" vo "$@" dir "$tls/vo" passphrase-fd 3 3<"$tls/passphrase"; }
+	vo init test && vo issue client alice out "$tls/alice" || return
+	for s in "${members[@]}"; do vo issue node "$s" out "$tls/$s" || return; done
+	client_tls=("$tls/server.pem" "$tls/alice/certificate.pem" "$tls/alice/key.pem")
+	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=vip \
+		-addext "subjectAltName=IP:$vip" -keyout "$tls/server.key" -out "$tls/server.pem" 2>/dev/null
+}
+client_tls=()
+
+vnode_security() { # namespace
+	if [ ${#client_tls[@]} -eq 0 ]; then
+		printf '%s\n' 'insecure = yes' "group-key = $XOS_TMP/group.key"
+	else
+		printf '%s\n' "credentials = $XOS_TMP/tls/$1" '[http]' 'vip-tls = yes' 'vip-certificates = yes' \
+			'[tls]' "certificate = $XOS_TMP/tls/server.pem" "key = $XOS_TMP/tls/server.key"
+	fi
+}
+
 vnode_start() { # namespace
 	mkdir -p "$XOS_DATA/handoff-$$/$1-vnode"
 	cat >"$XOS_TMP/$1.vnoded" <<-CONF
 		[grid]
 		name = test
-		insecure = yes
-		group-key = $XOS_TMP/group.key
+		$(vnode_security "$1")
 		[node]
 		listen = $(grid_addr "$1")
 		data-dir = $XOS_DATA/handoff-$$/$1-vnode
@@ -23,7 +46,7 @@ vnode_start() { # namespace
 		[vnode]
 		services = ${XOS_BIN%/bin}/lib
 		host = $XOS_BIN/xos-vnhost
-		heartbeat-ms = 200
+		heartbeat-ms = ${heartbeat_ms:-200}
 		[http]
 		vip = $vip
 		vip-port = $port
@@ -35,7 +58,7 @@ vnode_start() { # namespace
 
 vnode_create() { # name, service
 	# A request may wait for as long as it takes to give a machine up.
-	ctl s1 -w 60000 vnode create "$1" service "$2" time-max 120000 members "$(grid_addr s1)" "$(grid_addr s2)" "$(grid_addr s3)"
+	ctl s1 -w 60000 vnode create "$1" service "$2" time-max 120000 vip "$vip"
 }
 
 # Its replicas have a host each that serves.
@@ -53,7 +76,8 @@ connect() {
 	mkfifo "$XOS_TMP/to" "$XOS_TMP/from"
 	exec 5<>"$XOS_TMP/to" 6<>"$XOS_TMP/from"
 	# Not by spawn, which gives its commands no input.
-	ip netns exec "$(ns_name cl)" "$XOS_TOP/tools/testing/selftests/xos/http_client.py" "$vip" $port <"$XOS_TMP/to" >"$XOS_TMP/from" &
+	ip netns exec "$(ns_name cl)" "$XOS_TOP/tools/testing/selftests/xos/http_client.py" "$vip" $port "${client_tls[@]}" \
+		<"$XOS_TMP/to" >"$XOS_TMP/from" &
 	_pids+=($!)
 	hear | grep -q connected
 }
@@ -152,7 +176,7 @@ kill_vnoded() {
 	first=$(owner)
 	before=$(rescued)
 	local pid=service_$first
-	stop "${!pid}" KILL
+	stop "${!pid}" "${vnoded_signal:-KILL}"
 }
 vnoded_back() {
 	vnode_start "$first"
