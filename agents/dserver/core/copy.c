@@ -510,6 +510,9 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 	owner = v ? group_find_addr(&v->group, &from->addr) : NULL;
 	if (!owner)
 		return ENOENT;
+	/* Until the contact node has decided, the suspected owner may still keep the connection. */
+	if (c && (c->state == COPY_ORPHAN || c->state == COPY_CLAIM) && m->epoch < owner->epoch)
+		return EAGAIN;
 	if (!is_owner(own, c, m, owner->number))
 		return ESTALE;
 	if (m->epoch != owner->epoch)

@@ -60,7 +60,7 @@ static void report_add(void *arg, const struct dserver_conn *conn, bool movable)
 	r->total++;
 }
 
-/* (member) With each heartbeat. */
+/* (member) Called with each heartbeat; reports with every second one at most. */
 void notify_report(struct vip *v)
 {
 	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
@@ -75,7 +75,7 @@ void notify_report(struct vip *v)
 	if (r.total || v->reported)
 		report_flush(&r);
 	v->reported = r.total;
-	v->report_ns = now + r.total * REPORT_EACH_NS;
+	v->report_ns = now + DSERVER_BEAT_NS * 3 / 2 + r.total * REPORT_EACH_NS;
 }
 
 static bool is_of(const struct reported *e, const struct vip *v, uint32_t member)

@@ -233,6 +233,19 @@ static void test_cancelled_move_leaves_no_failover_gate(void **state)
 	assert_false(rig.gate[0].here);
 }
 
+static void test_backup_fences_nobody_before_its_claim_is_granted(void **state)
+{
+	struct wire_ds_copied reply;
+
+	keep_copy();
+	rig.back = true;
+	say_group(11, 1, 3, PEER + 1);
+	pass(ENV_MS);
+	assert_int_equal(copy_from(PEER, 1, &reply), EAGAIN);
+	SAY(0, claimed, CONN(conn(0)));
+	assert_int_equal(copy_from(PEER, 1, &reply), ESTALE);
+}
+
 static void test_lost_input_is_given_up_soon(void **state)
 {
 	keep_copy();
@@ -423,6 +436,7 @@ int main(void)
 		TEST(test_refused_copy_voids_the_previous_one),
 		TEST(test_arrival_voids_the_local_copy),
 		TEST(test_cancelled_move_leaves_no_failover_gate),
+		TEST(test_backup_fences_nobody_before_its_claim_is_granted),
 		TEST(test_lost_input_is_given_up_soon),
 		TEST(test_fast_detector_keeps_the_member),
 		TEST(test_fast_detector_needs_a_working_probe),
