@@ -2,6 +2,8 @@
 # shellcheck shell=bash disable=SC2154
 
 gateway_port=8080
+# A new client: those of step 5 stay with their members, whatever the weights.
+job_client=2001:db8:c::7
 
 gateways_ready() {
 	local s
@@ -29,6 +31,7 @@ prepare_both() {
 		ctl n member undrain "$s" vip "$vip"
 		ctl n member set "$s" vip "$vip" weight "$([[ $replicas == *$s* ]] && echo 1 || echo 0)"
 	done
+	ip -n cl addr add $job_client/64 dev eth0 nodad
 	wait_for 120 gateways_ready
 }
 
@@ -43,7 +46,7 @@ step_both() {
 	held "one command puts a job queue behind it" show ctl s2 -w 60000 vnode create jobs service vn-queue.so \
 		time-max 300000 vip "$vip" || return
 	say "  curl asks [$vip]:$gateway_port for a job, and waits because there is none"
-	in_ns cl curl -sg -m 300 -w ' %{http_code} %{num_connects}' -d 280000 \
+	in_ns cl curl -sg --interface $job_client -m 300 -w ' %{http_code} %{num_connects}' -d 280000 \
 		"http://[$vip]:$gateway_port/jobs/take" >"$run/job" 2>>"$run/client.log" &
 	client=$!
 	for s in $replicas; do wait_for 60 jobs_waiting "$s" && break; done
@@ -59,5 +62,5 @@ step_both() {
 	held "curl gets the first one, without reconnecting: $(tr -d '\n' <"$run/job")" \
 		test "$(tr -d '\n' <"$run/job")" = "first 200 1"
 	held "and the request ran once: one job is left" \
-		test "$(in_ns cl curl -sg -m 60 -d '' "http://[$vip]:$gateway_port/jobs/size")" = 1
+		test "$(in_ns cl curl -sg --interface $job_client -m 60 -d '' "http://[$vip]:$gateway_port/jobs/size")" = 1
 }
