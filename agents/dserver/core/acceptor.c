@@ -122,6 +122,10 @@ void acceptor_prepare(struct dserver *d, const struct env_peer *from,
 		err = -EBUSY;
 		d->stats.refused++;
 	}
+	if (!err && owner_has(d, &conn)) {
+		why = "this node has not been fenced for the connection yet";
+		err = -EALREADY;
+	}
 	former = err ? NULL : move_find_conn(d, &conn);
 	if (former && !move_supersedable(former)) {
 		why = "the connection is still moving";

@@ -560,6 +560,7 @@ void notify_member_down(struct vip *v, const struct group_member *m);
 bool notify_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
 
 /* owner.c */
+bool owner_has(struct dserver *d, const struct dserver_conn *conn);
 void owner_void(struct dserver *d, const struct dserver_conn *conn);
 bool owner_may_move(struct dserver *d, const struct dserver_conn *conn);
 void owner_voided(struct copy *c, uint64_t number);

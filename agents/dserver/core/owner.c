@@ -18,6 +18,12 @@ static struct copy *own_of(struct dserver *d, const struct dserver_conn *conn)
 	return c && c->state == COPY_OWN && !c->given ? c : NULL;
 }
 
+/* Does this node take itself for the owner? A later fence would then hit a connection that arrives. */
+bool owner_has(struct dserver *d, const struct dserver_conn *conn)
+{
+	return own_of(d, conn);
+}
+
 /* --- moves ------------------------------------------------------------------------------- */
 
 static void send_void(struct copy *c, const struct vip *v)

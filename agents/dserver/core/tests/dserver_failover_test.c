@@ -148,6 +148,15 @@ static void test_backups_that_refused_are_tried_again(void **state)
 	assert_int_equal(copy(4), 0);
 }
 
+static void test_connection_does_not_return_before_the_fence(void **state)
+{
+	be_suspected();
+	SAY(PEER, prepare, .tx = { .b = { 1 } }, CONN(conn(0)));
+	pass(ENV_MS);
+	assert_non_null(latest(WIRE_DS_ABORT, NULL));
+	assert_false(rig.gate[0].here);
+}
+
 static void test_owner_that_loses_is_fenced(void **state)
 {
 	be_suspected();
@@ -431,6 +440,7 @@ int main(void)
 		TEST(test_suspected_owner_asks_to_retain),
 		TEST(test_retaining_cancels_a_prepared_move),
 		TEST(test_backups_that_refused_are_tried_again),
+		TEST(test_connection_does_not_return_before_the_fence),
 		TEST(test_owner_that_loses_is_fenced),
 		TEST(test_dead_program_yields_to_backup),
 		TEST(test_refused_copy_voids_the_previous_one),
