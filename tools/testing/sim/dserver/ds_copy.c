@@ -46,9 +46,10 @@ void ds_granted(struct ds_node *contact, uint32_t conn, uint32_t to)
 {
 	struct ds_world *w = contact->w;
 	const struct ds_gate *g = &w->node[to].gate[conn];
+	/* The claim of an agent that has died since is granted all the same; the connection is lost. */
+	bool claims = (g->here && g->in == DSERVER_HOLD) || w->client[conn].lost;
 
-	if (!w->copies || contact->index != w->front || !g->here || g->in != DSERVER_HOLD ||
-	    w->node[to].sock[conn].here)
+	if (!w->copies || contact->index != w->front || !claims || w->node[to].sock[conn].here)
 		return;
 	for (uint32_t i = 0; i < DS_NODES; i++) {
 		struct ds_sock *s = &w->node[i].sock[conn];
