@@ -105,6 +105,7 @@ messages:
       - { name: app, type: binary, max-len: svc-state-max, doc: State of the application. }
       - { name: keeper, type: u32, doc: As svc-copied said last. The agent may have been restarted since. }
       - { name: term, type: u32, doc: As svc-copied said last. }
+      - { name: next-epoch, type: u32, doc: As svc-copied said last. }
 
   - name: svc-copied
     doc: >-
@@ -116,6 +117,7 @@ messages:
       - { name: error, type: u32, doc: Positive errno. }
       - { name: keeper, type: u32, doc: Number of the member that has it. }
       - { name: term, type: u32, doc: As in ds-copy. }
+      - { name: next-epoch, type: u32, doc: "One more than the epoch in which the copy was made." }
 
   - name: svc-uncopy
     doc: Program to agent. The connection ends; its copy is void.

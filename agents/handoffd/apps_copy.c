@@ -32,7 +32,9 @@ static void say_copied(struct app *app, const struct xos_addr *client, uint64_t 
 				     .keeper = kept->keeper,
 				     .has_keeper = !err,
 				     .term = kept->term,
-				     .has_term = !err };
+				     .has_term = !err,
+				     .next_epoch = kept->next_epoch,
+				     .has_next_epoch = !err };
 
 	app_tell(app, &wire_svc_copied_msg, &m, -1);
 }
@@ -84,7 +86,9 @@ void app_copy(struct app *app, const struct wire_svc_copy *m, int fd)
 	static uint8_t room[WIRE_DS_COPY_MAX];
 	const struct group *g = dserver_vip_find(app->all->core, &app->server);
 	struct dserver_conn conn = { .server = app->server, .client = m->client };
-	const struct dserver_kept last = { .keeper = m->keeper, .term = m->term };
+	const struct dserver_kept last = { .keeper = m->keeper,
+					   .term = m->term,
+					   .next_epoch = m->next_epoch };
 	struct buf record = buf_of(room, sizeof(room));
 	int err = g && fd >= 0 ? copy_record(app->all, fd, m, &record) : -ENOENT;
 

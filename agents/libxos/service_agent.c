@@ -139,6 +139,7 @@ void service_uncopy(struct xos_service *s, struct service_conn *c)
 	if (c->copied)
 		service_send(s, &wire_svc_uncopy_msg, &m, -1);
 	c->copied = false;
+	c->next_epoch = 0;
 }
 
 int xos_service_copy(struct xos_service *s, int fd, const struct xos_service_copy *copy)
@@ -165,6 +166,8 @@ int xos_service_copy(struct xos_service *s, int fd, const struct xos_service_cop
 		m.has_keeper = c->keeper != 0;
 		m.term = c->term;
 		m.has_term = c->term != 0;
+		m.next_epoch = c->next_epoch;
+		m.has_next_epoch = c->next_epoch != 0;
 		err = -EMSGSIZE;
 		if (copy->in_len + copy->out_len <= XOS_SERVICE_COPY_MAX &&
 		    copy->state_len <= XOS_SERVICE_COPY_STATE_MAX)
@@ -192,9 +195,13 @@ static void on_copied(struct xos_service *s, const struct wire_svc_copied *m)
 		/* A later copy may be on its way, and then the agent holds the socket. */
 		if (m->number == c->number || m->error == ESTALE)
 			c->copied = !m->error || m->error == EAGAIN;
+		/* Without a copy no backup can have taken over, whatever the epoch. */
+		if (!c->copied)
+			c->next_epoch = 0;
 		if (!m->error) {
 			c->keeper = m->keeper;
 			c->term = m->term;
+			c->next_epoch = m->next_epoch;
 		}
 	}
 	pthread_mutex_unlock(&s->lock);

@@ -44,6 +44,7 @@ enum service_conn_state {
  * @number: of the last copy
  * @keeper: who has it, as the agent said; for one that is restarted
  * @term: the same
+ * @next_epoch: as the agent said with @term
  * @rescued: parked as the copy of a machine that died
  * @missing: bytes of the client that are lost
  * @moving: in the service's list of those that were asked or are parked
@@ -65,6 +66,7 @@ struct service_conn {
 	uint64_t number;
 	uint32_t keeper;
 	uint32_t term;
+	uint32_t next_epoch;
 	bool rescued;
 	uint32_t missing;
 };

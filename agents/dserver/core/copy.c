@@ -147,7 +147,9 @@ void copy_free(struct copy *c)
 
 static void say_copied(struct copy *c, int err)
 {
-	const struct dserver_kept kept = { .keeper = c->member, .term = c->term };
+	const struct dserver_kept kept = { .keeper = c->member,
+					   .term = c->term,
+					   .next_epoch = c->epoch + 1 };
 
 	OPS(c->d, copied, &c->conn, c->number, err, &kept);
 }
@@ -344,7 +346,7 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 	struct vip *v = vip_find(d, &conn->vip);
 	const struct group_member *self, *to;
 	struct copy *c = copy_find(d, conn, true);
-	bool first = !c || c->given;
+	bool first = !c || c->given, restarted = !c && last->keeper && last->next_epoch;
 	struct wire_ds_copy m = { .vip = conn->vip,
 				  .server = conn->server,
 				  .client = conn->client,
@@ -362,6 +364,11 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 	self = group_find_addr(&v->group, &d->c.self);
 	if (first && self)
 		c->epoch = self->epoch;
+	/* An earlier life of this agent may have died before it could fence the connection. */
+	if (restarted && self && last->next_epoch <= self->epoch) {
+		c->epoch = last->next_epoch - 1;
+		owner_retain(c);
+	}
 	ret = own_admit(c, number);
 	if (ret <= 0)
 		return ret;

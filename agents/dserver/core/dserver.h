@@ -130,12 +130,14 @@ struct dserver_where {
  * struct dserver_kept - where the last copy of a connection is
  * @keeper: number of the member that has it, 0 for none
  * @term: how often the connection had changed its machine
+ * @next_epoch: one more than the owner's epoch then; 0 if it is not known
  *
  * Its program remembers this for an agent that is restarted.
  */
 struct dserver_kept {
 	uint32_t keeper;
 	uint32_t term;
+	uint32_t next_epoch;
 };
 
 /**

@@ -337,12 +337,19 @@ static const struct wire_field svc_copy_fields[] = {
 		.offset = offsetof(struct wire_svc_copy, term),
 		.has = offsetof(struct wire_svc_copy, has_term),
 	},
+	[7] = {
+		.name = "next-epoch",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_copy, next_epoch),
+		.has = offsetof(struct wire_svc_copy, has_next_epoch),
+	},
 };
 
 const struct wire_set wire_svc_copy_set = {
 	.name = "svc-copy",
 	.fields = svc_copy_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_svc_copy),
 };
@@ -384,12 +391,19 @@ static const struct wire_field svc_copied_fields[] = {
 		.offset = offsetof(struct wire_svc_copied, term),
 		.has = offsetof(struct wire_svc_copied, has_term),
 	},
+	[5] = {
+		.name = "next-epoch",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_copied, next_epoch),
+		.has = offsetof(struct wire_svc_copied, has_next_epoch),
+	},
 };
 
 const struct wire_set wire_svc_copied_set = {
 	.name = "svc-copied",
 	.fields = svc_copied_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_svc_copied),
 };

@@ -181,11 +181,13 @@ extern const struct wire_set wire_svc_reoffer_set;
  * @app: State of the application (at most 4096 bytes)
  * @keeper: As svc-copied said last. The agent may have been restarted since
  * @term: As svc-copied said last
+ * @next_epoch: As svc-copied said last
  * @has_in: is @in there?
  * @has_out: is @out there?
  * @has_app: is @app there?
  * @has_keeper: is @keeper there?
  * @has_term: is @term there?
+ * @has_next_epoch: is @next_epoch there?
  */
 struct wire_svc_copy {
 	struct xos_addr client;
@@ -195,11 +197,13 @@ struct wire_svc_copy {
 	struct bytes app;
 	uint32_t keeper;
 	uint32_t term;
+	uint32_t next_epoch;
 	bool has_in;
 	bool has_out;
 	bool has_app;
 	bool has_keeper;
 	bool has_term;
+	bool has_next_epoch;
 };
 
 extern const struct wire_set wire_svc_copy_set;
@@ -211,9 +215,11 @@ extern const struct wire_set wire_svc_copy_set;
  * @error: Positive errno
  * @keeper: Number of the member that has it
  * @term: As in ds-copy
+ * @next_epoch: One more than the epoch in which the copy was made
  * @has_error: is @error there?
  * @has_keeper: is @keeper there?
  * @has_term: is @term there?
+ * @has_next_epoch: is @next_epoch there?
  */
 struct wire_svc_copied {
 	struct xos_addr client;
@@ -221,9 +227,11 @@ struct wire_svc_copied {
 	uint32_t error;
 	uint32_t keeper;
 	uint32_t term;
+	uint32_t next_epoch;
 	bool has_error;
 	bool has_keeper;
 	bool has_term;
+	bool has_next_epoch;
 };
 
 extern const struct wire_set wire_svc_copied_set;
@@ -714,7 +722,7 @@ static inline int wire_svc_reoffer_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-copy message is never longer. */
-#define WIRE_SVC_COPY_SIZE_MAX 200796
+#define WIRE_SVC_COPY_SIZE_MAX 200806
 
 extern const struct wire_msg wire_svc_copy_msg;
 
@@ -755,7 +763,7 @@ static inline int wire_svc_copy_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole svc-copied message is never longer. */
-#define WIRE_SVC_COPIED_SIZE_MAX 84
+#define WIRE_SVC_COPIED_SIZE_MAX 94
 
 extern const struct wire_msg wire_svc_copied_msg;
 

@@ -157,6 +157,18 @@ static void test_connection_does_not_return_before_the_fence(void **state)
 	assert_false(rig.gate[0].here);
 }
 
+static void test_restarted_owner_still_asks_to_retain(void **state)
+{
+	own_connection();
+	start(SELF, 1, NULL);
+	rig.back = true;
+	say_group(11, 1, 3, SELF + 1);
+	assert_int_equal(copy(2), 0);
+	pass(ENV_MS);
+	assert_null(latest(WIRE_DS_COPY, NULL));
+	assert_non_null(latest(WIRE_DS_CLAIM, NULL));
+}
+
 static void test_owner_that_loses_is_fenced(void **state)
 {
 	be_suspected();
@@ -441,6 +453,7 @@ int main(void)
 		TEST(test_retaining_cancels_a_prepared_move),
 		TEST(test_backups_that_refused_are_tried_again),
 		TEST(test_connection_does_not_return_before_the_fence),
+		TEST(test_restarted_owner_still_asks_to_retain),
 		TEST(test_owner_that_loses_is_fenced),
 		TEST(test_dead_program_yields_to_backup),
 		TEST(test_refused_copy_voids_the_previous_one),
