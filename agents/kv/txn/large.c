@@ -144,6 +144,9 @@ static void batch_ask(struct txn *txn)
 	}
 	txn_ask_all(txn, what[l->pass]);
 	txn_arm(txn);
+	/* The client's next request follows the last release to the owners, so it need not wait. */
+	if (l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked)
+		txn_tell(txn, 0);
 }
 
 static void anchor_commit(struct txn *txn)

@@ -17,6 +17,8 @@
 #define CHECK_LOCKED_MAX 5
 /* Pause while the feature level of the grid is being checked. */
 #define LEVEL_NS	 (5 * ENV_MS)
+/* Bytes of key lists in all votes of a class above which a small transaction is anchored too. */
+#define SCOPES_MAX	 (32 * 1024)
 /* How long the last owners of a range are searched for; they may be down. */
 #define LOCATE_NS	 (50 * ENV_MS)
 
@@ -431,6 +433,14 @@ static void check_step(struct txn *txn)
 		txn_arm(txn);
 }
 
+/* Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips. */
+static bool anchor_pays(struct txn *txn)
+{
+	size_t scope = txn->key_bytes + 16 * (size_t)txn->key_n;
+
+	return !txn->piece_n && txn->key_n * scope > SCOPES_MAX && !txn_large_status(txn->txns);
+}
+
 static void begin_votes(struct txn *txn)
 {
 	bool writes = false, small = txn_is_small(txn);
@@ -438,6 +448,8 @@ static void begin_votes(struct txn *txn)
 
 	for (uint32_t i = 0; i < txn->key_n && !writes; i++)
 		writes = txn_part_at(txn, i)->write;
+	if (writes && small && anchor_pays(txn))
+		small = false;
 	if (writes && (txn->chunked || !small))
 		err = txn_large_status(txn->txns);
 	if (err == -EINPROGRESS) {

@@ -30,6 +30,23 @@ static void count_bytes(const struct letter *l)
 		bytes_seen += l->len;
 }
 
+static void test_cost_is_linear_for_few_keys(void **state)
+{
+	uint64_t many;
+
+	start_with_keys();
+	script.tap = count_bytes;
+	bytes_seen = 0;
+	bulk_write(0, 1000, "v");
+	pass(ENV_SEC);
+	many = bytes_seen;
+	bytes_seen = 0;
+	bulk_write(0, 100, "w");
+	pass(ENV_SEC);
+	assert_in_range(bytes_seen, many / 10, many / 8);
+	assert_all(1, 100, "w");
+}
+
 static void test_cost_is_linear(void **state)
 {
 	uint64_t quarter;
@@ -372,6 +389,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_cost_is_linear),
+		SCENARIO(test_cost_is_linear_for_few_keys),
 		SCENARIO(test_refused_key_aborts_all),
 		SCENARIO(test_manager_dies_before_anchor),
 		SCENARIO(test_manager_dies_after_anchor),
