@@ -30,7 +30,8 @@ static void trial_look(struct way *w, const struct way_seen *seen, uint64_t now)
 		w->state = WAY_TUNNEL;
 		w->until_ns = now + w->again_ns;
 	} else if (now >= w->until_ns) {
-		w->rest_ns = longer(w->rest_ns, WAY_REST_NS, WAY_REST_MAX_NS);
+		/* If the stuck connections have moved away, the trial showed nothing about the tunnel. */
+		w->rest_ns = seen->stuck ? longer(w->rest_ns, WAY_REST_NS, WAY_REST_MAX_NS) : 0;
 		w->state = WAY_DIRECT;
 		w->until_ns = now + w->rest_ns;
 	}

@@ -81,9 +81,21 @@ static void test_lost_clients(void **state)
 	assert_int_equal(look(&w, &now, 1, (struct way_seen){ .stuck = 1, .open = 2 }), 1);
 }
 
+/* A drain takes the connections away before the trial shows that the tunnel works. */
+static void test_drained_during_trial(void **state)
+{
+	struct way w = { 0 };
+	uint64_t now = 0;
+
+	assert_int_equal(look(&w, &now, 2, (struct way_seen){ .stuck = 2 }), 1);
+	assert_int_equal(look(&w, &now, 12, (struct way_seen){ 0 }), 9);
+	assert_int_equal(look(&w, &now, 2, (struct way_seen){ .stuck = 2 }), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_drained_during_trial),
 		cmocka_unit_test(test_nothing_wrong),
 		cmocka_unit_test(test_filter),
 		cmocka_unit_test(test_slow),
