@@ -110,7 +110,7 @@ static bool take_input(struct client *c)
 	size_t len = in.len < TLS_RECORD_MAX ? in.len : TLS_RECORD_MAX;
 
 	c->eof = c->eof || (c->conn.eof && !in.len);
-	if (!in.len || c->eof || c->in_len > HEAD_MAX)
+	if (!in.data || !in.len || c->eof || c->in_len > HEAD_MAX)
 		return false;
 	if (c->port->tls) {
 		c->tls.in = in;

@@ -54,11 +54,11 @@ static void test_retention_waits_for_subscribers(void **state)
 	check(sub, "SUBSCRIBE t", "[subscribe t 1]");
 	net_run(POLL_NS / 4);
 	net.g.lost = is_notification;
-	for (char fill = 'a'; fill < 'e'; fill++) {
+	for (int fill = 'a'; fill < 'e'; fill++) {
 		publish(a, 100000, fill);
 		assert_string_equal(reply(a), "1");
 	}
-	for (char fill = 'a'; fill < 'e'; fill++)
+	for (int fill = 'a'; fill < 'e'; fill++)
 		assert_message(sub, 100000, fill);
 	net_run(60 * ENV_SEC);
 	for (uint32_t i = 0; i < NODES; i++)
