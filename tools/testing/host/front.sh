@@ -48,6 +48,7 @@ is "$(raw "${get}A: b\nC: d\r\n\r\n") $(raw "${get}A : b\r\n\r\n") $(raw "${get}
 is "$(raw "${get}A: $(printf %020000d 0)\r\n\r\n")" 431 "and a long head"
 # The line "K" makes s_client update its keys and request the same of the server.
 key_update() {
+	# shellcheck disable=SC2094 # The input waits for the client's output.
 	{
 		echo K
 		wait_until 60 grep -q KEYUPDATE "$XOS_TMP/update"
