@@ -88,8 +88,8 @@ struct redis_node_state {
  * @peers: returns the number of other nodes that are up, and stores them at @out unless that is
  *	NULL. May be NULL: CLIENT covers only this node
  * @peers_ctx: its argument
- * @watchdog: have @expired called from a signal handler when this thread has used @ns more of CPU
- *	time, or never with 0; returns what was left of the time set before. May be NULL
+ * @watchdog: have @tick called from a signal handler every few milliseconds of this thread's CPU
+ *	time, with that time, until it returns false. May be NULL
  */
 struct redis_config {
 	struct env *env;
@@ -108,7 +108,7 @@ struct redis_config {
 	struct ring_link *link;
 	uint32_t (*peers)(void *ctx, struct env_peer *out);
 	void *peers_ctx;
-	uint64_t (*watchdog)(uint64_t ns, void (*expired)(void));
+	void (*watchdog)(bool (*tick)(uint64_t ns));
 };
 
 /**

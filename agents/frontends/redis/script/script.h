@@ -93,6 +93,7 @@ struct script_run {
  * @escape: where vm_abort() continues
  * @entered: depth of vm_enter()
  * @exceeded: the limit that the run has exceeded, as an error reply; or NULL
+ * @sampled_ns: CPU time of the run, as the watchdog has sampled it
  * @busy_ns: CPU time of scripts since the event loop last had a turn
  * @turn: resets @busy_ns
  * @reply: reply of the nested command
@@ -111,6 +112,7 @@ struct script_vm {
 	jmp_buf escape;
 	volatile sig_atomic_t entered;
 	const char *volatile exceeded;
+	volatile uint64_t sampled_ns;
 	uint64_t busy_ns;
 	struct env_timer turn;
 	struct resp_reply reply;

@@ -20,8 +20,9 @@ struct block {
 	max_align_t data[];
 };
 
-/* For the watchdog's signal handler. */
+/* For the watchdog's signal handler: the current script, and whether one began since the last tick. */
 static _Thread_local struct script_vm *volatile running;
+static _Thread_local volatile sig_atomic_t started;
 
 static _Noreturn void vm_abort(struct script_vm *vm, const char *why)
 {
@@ -30,14 +31,22 @@ static _Noreturn void vm_abort(struct script_vm *vm, const char *why)
 	longjmp(vm->escape, 1);
 }
 
-static void vm_interrupt(void)
+/* A tick is charged to the script that it interrupts, so a short script needs no system call. */
+static bool vm_tick(uint64_t ns)
 {
 	struct script_vm *vm = running;
+	bool again = started;
 
-	if (vm && !vm->entered)
+	started = false;
+	if (!vm)
+		return again;
+	vm->sampled_ns += ns;
+	if (vm->sampled_ns < vm->run.limit_ns)
+		return true;
+	if (!vm->entered)
 		vm_abort(vm, TOO_SLOW);
-	else if (vm)
-		vm->exceeded = TOO_SLOW;
+	vm->exceeded = TOO_SLOW;
+	return true;
 }
 
 void vm_enter(struct script_vm *vm)
@@ -261,11 +270,9 @@ static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
 
 enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 {
-	uint64_t (*watchdog)(uint64_t ns, void (*expired)(void)) = vm->r->config.watchdog;
 	struct call *c = run->call;
 	struct work *w = c->work;
 	size_t reply_len = c->reply->len;
-	uint64_t used_ns = 0;
 
 	/* Scripts of many clients must not add up to a long pause of the event loop either. */
 	if (!w->script_ns && vm->busy_ns >= SCRIPT_TIME_NS / 4)
@@ -277,14 +284,14 @@ enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 	vm->run.limit_ns = SCRIPT_TIME_NS - w->script_ns;
 	vm->exceeded = NULL;
 	vm->entered = 1;
+	vm->sampled_ns = 0;
 	running = vm;
-	if (watchdog)
-		watchdog(vm->run.limit_ns, vm_interrupt);
+	started = true;
+	if (vm->r->config.watchdog)
+		vm->r->config.watchdog(vm_tick);
 	run_guarded(vm);
 	running = NULL;
-	if (watchdog)
-		used_ns = vm->run.limit_ns - watchdog(0, NULL);
-	account(vm, w, used_ns > vm->run.cost_ns ? used_ns : vm->run.cost_ns);
+	account(vm, w, vm->sampled_ns > vm->run.cost_ns ? vm->sampled_ns : vm->run.cost_ns);
 	if (vm->run.waits)
 		return CALL_WAIT;
 	if (!vm->exceeded)

@@ -133,7 +133,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.link = node_link(config->node),
 		.peers = config->peers,
 		.peers_ctx = config->peers_ctx,
-		.watchdog = watchdog_set,
+		.watchdog = watchdog_start,
 	};
 	struct redis_server *s = calloc(1, sizeof(*s));
 	int err = s ? 0 : complain(reason, -ENOMEM, "redis");

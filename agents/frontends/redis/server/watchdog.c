@@ -3,29 +3,42 @@
 
 #include <errno.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <time.h>
 #include <unistd.h>
 
 #include <common/env/env.h>
 
+#define TICK_NS (4 * ENV_MS)
+
 static _Thread_local timer_t timer;
 static _Thread_local bool opened;
-static _Thread_local void (*volatile on_expiry)(void);
+/* NULL while the timer is stopped. */
+static _Thread_local bool (*volatile on_tick)(uint64_t ns);
 
-static void expire(int signal)
+static void timer_repeat(long ns)
 {
-	void (*expired)(void) = on_expiry;
+	const struct itimerspec every = { .it_value.tv_nsec = ns, .it_interval.tv_nsec = ns };
 
-	if (expired)
-		expired();
+	timer_settime(timer, 0, &every, NULL);
+}
+
+static void expire(int signal, siginfo_t *info, void *context)
+{
+	bool (*tick)(uint64_t ns) = on_tick;
+	int saved = errno;
+
+	if (tick && !tick((1 + (uint64_t)info->si_overrun) * TICK_NS)) {
+		timer_repeat(0);
+		on_tick = NULL;
+	}
+	errno = saved;
 }
 
 int watchdog_open(void)
 {
 	/* SA_NODEFER, because the handler may leave with longjmp(), which restores no mask. */
-	const struct sigaction action = { .sa_handler = expire,
-					  .sa_flags = SA_NODEFER | SA_RESTART };
+	const struct sigaction action = { .sa_sigaction = expire,
+					  .sa_flags = SA_SIGINFO | SA_NODEFER | SA_RESTART };
 	struct sigevent event = { .sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGVTALRM };
 
 	if (opened)
@@ -39,13 +52,10 @@ int watchdog_open(void)
 	return 0;
 }
 
-uint64_t watchdog_set(uint64_t ns, void (*expired)(void))
+void watchdog_start(bool (*tick)(uint64_t ns))
 {
-	const struct itimerspec next = { .it_value = { .tv_sec = (time_t)(ns / ENV_SEC),
-						       .tv_nsec = (long)(ns % ENV_SEC) } };
-	struct itimerspec left = { 0 };
-
-	on_expiry = expired;
-	timer_settime(timer, 0, &next, &left);
-	return (uint64_t)left.it_value.tv_sec * ENV_SEC + (uint64_t)left.it_value.tv_nsec;
+	if (on_tick)
+		return;
+	on_tick = tick;
+	timer_repeat(TICK_NS);
 }
