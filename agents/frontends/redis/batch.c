@@ -52,9 +52,12 @@ bool batch_size_fits(const struct batch_size *size)
 	       size->bytes <= WORK_ARG_BYTES_MAX;
 }
 
-static uint64_t key_hash(const struct cmd *cmd, struct bytes key)
+/* Of key @i of the command. */
+static uint64_t key_hash(struct cmd *cmd, uint32_t i, struct bytes key)
 {
-	return cmd_hash(cmd->r, key) + cmd->db;
+	if (!i && !cmd->key_hash)
+		cmd->key_hash = cmd_hash(cmd->r, key);
+	return (i ? cmd_hash(cmd->r, key) : cmd->key_hash) + cmd->db;
 }
 
 static struct work *holder_of(const struct redis *r, uint64_t hash)
@@ -76,17 +79,17 @@ struct conflict {
 	uint64_t hash;
 };
 
-static void conflict_find(const struct cmd *cmd, struct conflict *found)
+static void conflict_find(struct cmd *cmd, struct conflict *found)
 {
 	bool writes = cmd->def->flags & CMD_WRITE;
-	const struct cmd *sub;
+	struct cmd *sub;
 	struct bytes key;
 
 	/* A read waits only for woken clients: Redis serves them before the next command. */
 	if (!writes && !cmd->r->works_woken && cmd->queue.next == &cmd->queue)
 		return;
 	for (uint32_t i = 0; !found->running && cmd_key(cmd, i, &key); i++) {
-		uint64_t hash = key_hash(cmd, key);
+		uint64_t hash = key_hash(cmd, i, key);
 		struct work *w = holder_of(cmd->r, hash);
 
 		if (!w || w == found->open || !(writes || (w->woken && !cmd->waits)))
@@ -101,9 +104,9 @@ static void conflict_find(const struct cmd *cmd, struct conflict *found)
 		conflict_find(sub, found);
 }
 
-static void reserve(struct work *w, const struct cmd *cmd)
+static void reserve(struct work *w, struct cmd *cmd)
 {
-	const struct cmd *sub;
+	struct cmd *sub;
 	struct bytes key;
 
 	cds_list_for_each_entry(sub, &cmd->queue, node)
@@ -111,8 +114,9 @@ static void reserve(struct work *w, const struct cmd *cmd)
 	if (!(cmd->def->flags & CMD_WRITE))
 		return;
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		uint64_t hash = key_hash(cmd, key);
-		struct reservation *res = holder_of(w->r, hash) ? NULL : malloc(sizeof(*res));
+		uint64_t hash = key_hash(cmd, i, key);
+		struct reservation *res =
+			holder_of(w->r, hash) ? NULL : work_mem(w, &w->reserved, sizeof(*res));
 
 		w->writes = true;
 		if (!res)
@@ -132,8 +136,8 @@ void batches_release(struct work *w)
 	while ((res = w->reservations)) {
 		w->reservations = res->next;
 		index_del(&r->reserved, &res->node);
-		free(res);
 	}
+	work_mem_free(w, &w->reserved);
 	r->works_woken -= w->woken;
 	w->woken = false;
 	cds_list_splice(&w->waiting, r->backlog.prev);
@@ -145,16 +149,19 @@ static bool batch_join(struct work *w, struct cmd *batch)
 {
 	struct batch_size size = w->size;
 	uint32_t n = w->cmds_all;
-	struct cmd **grown;
 
 	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next, n++)
 		batch_size_add(&size, cmd);
 	if (w->cmds_all && !(batch_size_fits(&size) && cmd_shares(batch) && cmd_shares(w->cmd[0])))
 		return false;
-	grown = realloc(w->cmd, n * sizeof(struct cmd *));
-	if (!grown)
-		return false;
-	w->cmd = grown;
+	if (n > w->cmds_cap) {
+		struct cmd **grown = realloc(w->cmd, 2 * (size_t)n * sizeof(struct cmd *));
+
+		if (!grown)
+			return false;
+		w->cmd = grown;
+		w->cmds_cap = 2 * n;
+	}
 	w->size = size;
 	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
 		w->r->counters.combined += w->cmds_all > 0;

@@ -338,7 +338,9 @@ void client_cmd_ready(struct cmd *cmd)
 	watch_ended(c, cmd);
 	if (cmd->def->flags & CMD_BARRIER)
 		c->barrier = false;
-	pump(c);
+	/* The replies of a batch are sent together, with the last one that this transaction has. */
+	if (!cmd->more_replies)
+		pump(c);
 }
 
 /* --- requests ------------------------------------------------------------------- */
@@ -372,7 +374,8 @@ static bool take(struct redis_client *c, const uint8_t *data)
 		return false;
 	cmd->client = c;
 	args_shrink(&c->parser);
-	cmd->def = cmd->argc ? command_find(cmd->argc, cmd->argv) : NULL;
+	if (cmd->argc)
+		cmd_identify(cmd);
 	cds_list_add_tail(&cmd->node, &c->cmds);
 	c->cmds_n++;
 	hold(c, cmd, cmd->bytes);

@@ -25,6 +25,19 @@ void reply_grow(struct resp_reply *reply, size_t need)
 	reply->cap = cap;
 }
 
+bool reply_append(struct resp_reply *to, struct bytes more)
+{
+	reply_grow(to, to->len + more.len);
+	if (!to->data || to->cap - to->len < more.len) {
+		to->full = true;
+		return false;
+	}
+	if (more.len)
+		memcpy(to->data + to->len, more.data, more.len);
+	to->len += more.len;
+	return true;
+}
+
 static struct cmd *cmd_take(struct redis *r)
 {
 	struct cmd *cmd;
@@ -119,7 +132,8 @@ void cmd_free(struct cmd *cmd)
 	cds_list_for_each_entry_safe(sub, next, &cmd->queue, node)
 		cmd_free(sub);
 	block_free(cmd);
-	watches_free(cmd->watch, cmd->watches_n);
+	if (cmd->watch)
+		watches_free(cmd->watch, cmd->watches_n);
 	if (r->spare_n == SPARE_MAX || cmd->mem_cap > KEEP_MAX || cmd->reply.cap > KEEP_MAX) {
 		free(cmd->mem);
 		free(cmd->reply.data);
@@ -131,10 +145,12 @@ void cmd_free(struct cmd *cmd)
 	cmd->watches_n = 0;
 	cmd->client = NULL;
 	cmd->def = NULL;
+	cmd->key_hash = 0;
 	cmd->state = CMD_NEW;
 	cmd->next = NULL;
 	cmd->sent = 0;
 	cmd->ran = false;
+	cmd->more_replies = false;
 	cmd->silent = false;
 	cmd->db = 0;
 	cmd->waits = 0;
@@ -179,6 +195,8 @@ bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key)
 	int last = def->last < 0 ? (int)cmd->argc + def->last : def->last;
 	uint32_t fixed = 0, at = (uint32_t)(def->first + (int)i * def->step);
 
+	if (def->first == def->last && !def->more_keys && i)
+		return false;
 	if (def->first && def->first <= last && def->first < (int)cmd->argc)
 		fixed = (uint32_t)((last < (int)cmd->argc ? last : (int)cmd->argc - 1) -
 				   def->first) /

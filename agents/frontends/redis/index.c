@@ -3,12 +3,9 @@
 
 #include <stdlib.h>
 
-/* Entries that share the one bucket of a new table. */
-#define INDEX_SMALL 8
-
 static struct index_node **bucket_of(struct index *x, uint64_t hash)
 {
-	return x->bucket ? &x->bucket[hash & x->mask] : &x->only;
+	return x->bucket ? &x->bucket[hash & x->mask] : &x->small[hash % INDEX_SMALL];
 }
 
 static void index_link(struct index *x, struct index_node *node)
@@ -21,13 +18,14 @@ static void index_link(struct index *x, struct index_node *node)
 
 static void index_grow(struct index *x)
 {
-	struct index grown = { .mask = (x->bucket ? x->mask + 1 : INDEX_SMALL) * 4 - 1, .n = x->n };
+	uint32_t buckets = x->bucket ? x->mask + 1 : INDEX_SMALL;
+	struct index grown = { .mask = buckets * 4 - 1, .n = x->n };
 	struct index_node *node;
 
 	grown.bucket = calloc((size_t)grown.mask + 1, sizeof(struct index_node *));
 	if (!grown.bucket)
 		return;
-	for (uint32_t i = 0; i <= x->mask; i++) {
+	for (uint32_t i = 0; i < buckets; i++) {
 		struct index_node **head = bucket_of(x, i);
 
 		while ((node = *head)) {
@@ -41,7 +39,7 @@ static void index_grow(struct index *x)
 
 void index_add(struct index *x, struct index_node *node, uint64_t hash)
 {
-	if (x->n >= INDEX_SMALL && x->n > x->mask)
+	if (x->n >= 2 * INDEX_SMALL && x->n > x->mask)
 		index_grow(x);
 	node->hash = hash;
 	index_link(x, node);
@@ -60,7 +58,8 @@ void index_del(struct index *x, struct index_node *node)
 
 struct index_node *index_find(const struct index *x, uint64_t hash, const struct index_node *after)
 {
-	struct index_node *node = x->bucket ? x->bucket[hash & x->mask] : x->only;
+	struct index_node *node = x->bucket ? x->bucket[hash & x->mask] :
+					      x->small[hash % INDEX_SMALL];
 
 	if (after)
 		node = after->next;
@@ -71,6 +70,8 @@ struct index_node *index_find(const struct index *x, uint64_t hash, const struct
 
 void index_clear(struct index *x)
 {
+	if (!x->n && !x->bucket)
+		return;
 	free(x->bucket);
 	*x = (struct index){ 0 };
 }

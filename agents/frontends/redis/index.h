@@ -11,10 +11,12 @@ struct index_node {
 	uint64_t hash;
 };
 
-/* Zeroed, it is empty. Until it has an array of buckets, @only is its one bucket. */
+#define INDEX_SMALL 16
+
+/* Zeroed, it is empty. It uses the buckets in @small until it has allocated others. */
 struct index {
 	struct index_node **bucket;
-	struct index_node *only;
+	struct index_node *small[INDEX_SMALL];
 	uint32_t mask;
 	uint32_t n;
 };

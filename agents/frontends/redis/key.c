@@ -119,7 +119,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 {
 	size_t len = redis_value_len(v);
 	uint8_t room[DHT_KEY_MAX], *raw;
-	const struct item *item;
+	struct item *item;
 
 	if (key_check(c, key))
 		return CALL_FAILED;
@@ -139,7 +139,8 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	if (!raw)
 		return CALL_WAIT;
 	redis_value_encode(v, raw);
-	return work_put(c->work, item->key, bytes_of(raw, len));
+	item_set(item, bytes_of(raw, len));
+	return CALL_DONE;
 }
 
 enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v)

@@ -7,56 +7,8 @@
 
 #include <kv/dht/watch.h>
 
-/* The chunks of an arena double from the first size to the last. */
-#define CHUNK_FIRST 960UL
-#define CHUNK_LAST  (256UL * 1024)
 /* Time that a first attempt gets for each item, in addition to WORK_NS. */
-#define ITEM_NS	    ENV_MS
-
-void *work_mem(struct work *w, struct chunk **mem, size_t len)
-{
-	struct chunk *c = *mem;
-
-	len = (len + 7) & ~(size_t)7;
-	if (!c || len > c->size - c->used) {
-		size_t size = !c ? CHUNK_FIRST : c->size < CHUNK_LAST ? 2 * c->size : CHUNK_LAST;
-
-		if (len > size)
-			size = len;
-		if (w->mem_used + size > WORK_MEM_MAX || !(c = malloc(sizeof(*c) + size))) {
-			w->status = -E2BIG;
-			return NULL;
-		}
-		*c = (struct chunk){ .next = *mem, .size = size };
-		w->mem_used += size;
-		*mem = c;
-	}
-	c->used += len;
-	return c->data + c->used - len;
-}
-
-bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct bytes *to)
-{
-	uint8_t *p = work_mem(w, mem, from.len);
-
-	if (!p)
-		return false;
-	if (from.len)
-		memcpy(p, from.data, from.len);
-	*to = bytes_of(p, from.len);
-	return true;
-}
-
-void work_mem_free(struct work *w, struct chunk **mem)
-{
-	struct chunk *c;
-
-	while ((c = *mem)) {
-		*mem = c->next;
-		w->mem_used -= c->size;
-		free(c);
-	}
-}
+#define ITEM_NS ENV_MS
 
 static bool items_grow(struct work *w)
 {
@@ -70,8 +22,7 @@ static bool items_grow(struct work *w)
 	return true;
 }
 
-/* The item of a key, a new one when there is none; NULL, and w->status set, over a limit. */
-struct item *work_item(struct work *w, struct bytes key)
+static struct item *item_find(struct work *w, struct bytes key)
 {
 	uint64_t hash = cmd_hash(w->r, key);
 	struct index_node *node = NULL;
@@ -99,6 +50,14 @@ struct item *work_item(struct work *w, struct bytes key)
 	if (!w->tries)
 		w->deadline_ns += ITEM_NS;
 	return item;
+}
+
+/* The item of a key, a new one when there is none; NULL, and w->status set, over a limit. */
+struct item *work_item(struct work *w, struct bytes key)
+{
+	if (!w->recent || !bytes_eq(w->recent->key, key))
+		w->recent = item_find(w, key);
+	return w->recent;
 }
 
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out)
@@ -159,13 +118,19 @@ static void item_change(struct work *w, struct item *item, bool exists)
 	item->writer = w->at;
 }
 
+void item_set(struct item *item, struct bytes value)
+{
+	item->now = value;
+	item_change(item->work, item, true);
+}
+
 enum call_result work_put(struct work *w, struct bytes key, struct bytes value)
 {
 	struct item *item = work_item(w, key);
 
-	if (!item || !work_copy(w, &w->pass, value, &item->now))
+	if (!item || !work_copy(w, &w->pass, value, &value))
 		return CALL_WAIT;
-	item_change(w, item, true);
+	item_set(item, value);
 	return CALL_DONE;
 }
 

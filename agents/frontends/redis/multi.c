@@ -35,6 +35,7 @@ void multi_queue(struct redis_client *c, struct cmd *cmd)
 	c->r->multi_bytes += bytes;
 	c->multi_n++;
 	copy->def = cmd->def;
+	copy->number = cmd->number;
 	copy->db = cmd->db;
 	copy->bytes = cmd->bytes;
 	copy->argc = cmd->argc;

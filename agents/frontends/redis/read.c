@@ -128,13 +128,17 @@ static int item_read(struct item *item)
 	struct work *w = item->work;
 	int err;
 
-	item->op = (struct dht_op){
+	if (!item->op)
+		item->op = work_mem(w, &w->keep, sizeof(*item->op));
+	if (!item->op)
+		return w->status;
+	*item->op = (struct dht_op){
 		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
 	};
 	/* A transaction that writes, or has lost before, enters the key's wait queue. */
 	if ((w->writes || (w->tries && !w->guard)) && !item->advisory)
-		item->op.age = w->age;
-	err = read_start(w, &item->op);
+		item->op->age = w->age;
+	err = read_start(w, item->op);
 	item->reading = !err;
 	return err;
 }
@@ -337,10 +341,10 @@ void span_stop(struct span *s)
 
 void work_reads_stop(struct work *w)
 {
-	for (uint32_t i = 0; i < w->items_n; i++) {
+	for (uint32_t i = 0; i < w->items_n && w->pending; i++) {
 		if (!w->item[i]->reading)
 			continue;
-		dht_op_stop(w->r->config.dht, &w->item[i]->op);
+		dht_op_stop(w->r->config.dht, w->item[i]->op);
 		w->r->reads--;
 	}
 	cds_list_del_init(&w->turn);

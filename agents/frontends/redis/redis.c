@@ -15,6 +15,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 		   &r->counters.quota_connections);
 	CDS_INIT_LIST_HEAD(&r->holds);
 	CDS_INIT_LIST_HEAD(&r->works);
+	CDS_INIT_LIST_HEAD(&r->spare_works);
 	CDS_INIT_LIST_HEAD(&r->backlog);
 	CDS_INIT_LIST_HEAD(&r->spare);
 	CDS_INIT_LIST_HEAD(&r->posts);
@@ -45,7 +46,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 
 void redis_destroy(struct redis *r)
 {
-	struct work *w, *next;
 	struct cmd *cmd, *next_cmd;
 
 	if (!r)
@@ -58,8 +58,7 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);
-	cds_list_for_each_entry_safe(w, next, &r->works, node)
-		work_give_up(w);
+	works_free(r);
 	posts_free(r);
 	remotes_free(r);
 	bucket_maps_free(r);

@@ -173,6 +173,8 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @client: whose; NULL when it is gone, or for the node's own
  * @r: all
  * @def: what it is
+ * @number: command_number() of @def, for a command of a client
+ * @key_hash: cmd_hash() of its first key; 0 until it is needed
  * @state: where it is
  * @reply: reply
  * @argc: arguments
@@ -196,6 +198,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @sum: of a command that reads in pieces: what came together so far
  * @started_ns: when its turn came
  * @ran: it was neither refused nor queued
+ * @more_replies: its transaction replies to the next command of its client at the same time
  * @silent: CLIENT REPLY has turned its reply off
  */
 struct cmd {
@@ -205,6 +208,8 @@ struct cmd {
 	struct redis_client *client;
 	struct redis *r;
 	const struct command *def;
+	uint32_t number;
+	uint64_t key_hash;
 	enum cmd_state state;
 	struct resp_reply reply;
 	uint32_t argc;
@@ -228,6 +233,7 @@ struct cmd {
 	uint64_t sum;
 	uint64_t started_ns;
 	bool ran;
+	bool more_replies;
 	bool silent;
 };
 
@@ -288,6 +294,8 @@ struct redis_stats {
  * @works_n: how many
  * @works_woken: those of them that serve clients that were blocked
  * @works_large: those that are large
+ * @spare_works: transactions kept for reuse
+ * @chunks: memory kept for their arenas
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
  * @read_queue: transactions that wait to start a read
@@ -343,6 +351,8 @@ struct redis {
 	uint32_t works_n;
 	uint32_t works_woken;
 	uint32_t works_large;
+	struct cds_list_head spare_works;
+	struct chunk_cache chunks;
 	struct cds_list_head backlog;
 	uint32_t plugged;
 	struct work_queue read_queue;
@@ -514,6 +524,8 @@ bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key);
 void watches_free(struct watch *watch, uint32_t n);
 
 void reply_grow(struct resp_reply *reply, size_t need);
+/* Append raw bytes to a buffer that the caller frees. Return: false, and sets @to->full, if not. */
+bool reply_append(struct resp_reply *to, struct bytes more);
 
 /* block.c */
 void blocks_init(struct redis *r);
@@ -601,6 +613,8 @@ extern const struct command command_collect;
 extern const struct command command_garbage;
 extern const struct command command_reap;
 const struct command *command_find(uint32_t argc, const struct bytes *argv);
+/* The same for the arguments of @cmd; sets its @def and @number. */
+void cmd_identify(struct cmd *cmd);
 
 /* key.c: keys of clients and their elements */
 enum call_result key_check(struct call *c, struct bytes key);

@@ -128,6 +128,18 @@ const struct command *command_at(uint32_t i)
 	return NULL;
 }
 
+/* As arg_is(), for a name in lower case. */
+static bool name_is(struct bytes arg, const char *name)
+{
+	for (size_t i = 0; i < arg.len; i++) {
+		uint8_t ch = arg.data[i];
+
+		if (!name[i] || (ch >= 'A' && ch <= 'Z' ? ch | 0x20 : ch) != name[i])
+			return false;
+	}
+	return !name[arg.len];
+}
+
 /* The slot that holds the command of this name, or the free slot where it belongs. */
 static const struct command **index_slot(struct bytes name)
 {
@@ -135,7 +147,7 @@ static const struct command **index_slot(struct bytes name)
 
 	for (size_t i = 0; i < name.len; i++)
 		at = at * 31 + (name.data[i] | 0x20);
-	while (by_name[at % COMMAND_SLOTS] && !arg_is(name, by_name[at % COMMAND_SLOTS]->name))
+	while (by_name[at % COMMAND_SLOTS] && !name_is(name, by_name[at % COMMAND_SLOTS]->name))
 		at++;
 	return &by_name[at % COMMAND_SLOTS];
 }
@@ -158,16 +170,30 @@ static void __attribute__((constructor)) index_build(void)
 	}
 }
 
-const struct command *command_find(uint32_t argc, const struct bytes *argv)
+/* Some commands have another definition for certain arguments. */
+static const struct command *variant_of(const struct command *def, uint32_t argc,
+					const struct bytes *argv)
 {
 	struct bytes name = argv[0];
-	const struct command *def = *index_slot(name);
 
-	for (uint32_t i = 1; i < argc && arg_is(name, "info"); i++) {
+	for (uint32_t i = 1; i < argc && name_is(name, "info"); i++) {
 		if (arg_is(argv[i], "keyspace"))
 			return &command_info_keyspace;
 	}
 	if (def && def->exec == cmd_publish && argc == 3 && argv[2].len > PUBSUB_MESSAGE_MAX)
 		return &publish_large[arg_is(name, "spublish")];
 	return def;
+}
+
+const struct command *command_find(uint32_t argc, const struct bytes *argv)
+{
+	return variant_of(*index_slot(argv[0]), argc, argv);
+}
+
+void cmd_identify(struct cmd *cmd)
+{
+	const struct command **slot = index_slot(cmd->argv[0]);
+
+	cmd->number = (uint32_t)(slot - by_name);
+	cmd->def = variant_of(*slot, cmd->argc, cmd->argv);
 }

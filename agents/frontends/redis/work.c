@@ -11,15 +11,19 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <sanitizer/asan_interface.h>
+
 /* Pause when the node has no room. */
 #define STALL_NS (2 * ENV_MS)
 /* Pause after the first attempt that lost, drawn up to this; it doubles six times. */
 #define LOST_NS	 (1 * ENV_MS)
 
 /* Commands that share a transaction are split after losing this often. */
-#define SPLIT_TRIES 3
+#define SPLIT_TRIES	3
 /* Items that one pass reads from this node's replica, which blocks the event loop. */
-#define GUESSES_MAX 2048
+#define GUESSES_MAX	2048
+/* A transaction with a larger array of items is not kept for reuse. */
+#define SPARE_ITEMS_MAX 1024
 
 static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
@@ -37,6 +41,7 @@ static void work_clear(struct work *w)
 		txn_abort(w->txn);
 	w->txn = NULL;
 	w->items_n = 0;
+	w->recent = NULL;
 	w->keys_n = 0;
 	w->pending = 0;
 	w->status = 0;
@@ -52,11 +57,18 @@ static void work_clear(struct work *w)
 
 struct work *work_new(struct redis *r)
 {
-	struct work *w = malloc(sizeof(*w));
+	struct work *w;
 
-	if (!w)
-		return NULL;
-	memset(w, 0, offsetof(struct work, garbage));
+	if (cds_list_empty(&r->spare_works)) {
+		w = calloc(1, sizeof(*w));
+		if (!w)
+			return NULL;
+	} else {
+		w = cds_list_first_entry(&r->spare_works, struct work, node);
+		cds_list_del(&w->node);
+		ASAN_UNPOISON_MEMORY_REGION(w, sizeof(*w));
+		memset(w, 0, offsetof(struct work, cmd));
+	}
 	w->r = r;
 	w->timer.ctx = w;
 	CDS_INIT_LIST_HEAD(&w->turn);
@@ -69,6 +81,15 @@ struct work *work_new(struct redis *r)
 	return w;
 }
 
+static void work_free(struct work *w)
+{
+	ASAN_UNPOISON_MEMORY_REGION(w, sizeof(*w));
+	free(w->item);
+	free(w->cmd);
+	free(w);
+}
+
+/* The structure is kept for the next transaction, so there are at most limits.works_max. */
 void work_give_up(struct work *w)
 {
 	work_clear(w);
@@ -78,9 +99,23 @@ void work_give_up(struct work *w)
 	batches_release(w);
 	cds_list_del(&w->node);
 	w->r->works_n--;
-	free(w->item);
-	free(w->cmd);
-	free(w);
+	if (w->items_cap > SPARE_ITEMS_MAX) {
+		work_free(w);
+		return;
+	}
+	cds_list_add(&w->node, &w->r->spare_works);
+	ASAN_POISON_MEMORY_REGION(&w->turn, sizeof(*w) - offsetof(struct work, turn));
+}
+
+void works_free(struct redis *r)
+{
+	struct work *w, *next;
+
+	cds_list_for_each_entry_safe(w, next, &r->works, node)
+		work_give_up(w);
+	cds_list_for_each_entry_safe(w, next, &r->spare_works, node)
+		work_free(w);
+	chunks_free(&r->chunks);
 }
 
 static void work_select(struct work *w, uint32_t n)
@@ -243,8 +278,12 @@ void work_end(struct work *w, int status)
 	if (!w->cmds_all)
 		batches_release(w);
 	for (uint32_t i = 0; i < n; i++) {
-		if (w->cmd[i])
-			work_reply(w->cmd[i], status);
+		struct cmd *cmd = w->cmd[i], *next = i + 1 < n ? w->cmd[i + 1] : NULL;
+
+		if (!cmd)
+			continue;
+		cmd->more_replies = next && next->client == cmd->client;
+		work_reply(cmd, status);
 	}
 	memmove(w->cmd, w->cmd + n, w->cmds_all * sizeof(struct cmd *));
 	if (w->cmds_all)

@@ -30,6 +30,14 @@ struct chunk {
 	uint8_t data[];
 };
 
+/* Free chunks of 1 KiB to 256 KiB, and their bytes. */
+#define CHUNK_CLASSES 9
+
+struct chunk_cache {
+	struct chunk *spare[CHUNK_CLASSES];
+	size_t size;
+};
+
 /* Commands, their arguments, and the bytes of these. */
 struct batch_size {
 	uint32_t cmds;
@@ -68,7 +76,7 @@ struct work_queue {
  * @old: value on the grid
  * @now: value
  * @version: of what is on the grid, or was
- * @op: the reading
+ * @op: the reading; allocated for the first one
  * @guessed: it was taken from this node's replica, and counts only once it is validated
  * @peeked: that was tried
  * @writer: index of the command that changed it last
@@ -87,13 +95,13 @@ struct item {
 	bool dirty;
 	bool found;
 	bool exists;
-	struct bytes old;
-	struct bytes now;
-	struct dht_version version;
-	struct dht_op op;
 	bool guessed;
 	bool peeked;
 	uint32_t writer;
+	struct bytes old;
+	struct bytes now;
+	struct dht_version version;
+	struct dht_op *op;
 	struct index_node index;
 	struct item *next_dirty;
 	struct item *child[2];
@@ -172,7 +180,6 @@ struct watch {
  * @turn: in a struct work_queue, or among those about to start
  * @resume: called at its turn; returns false if the node still has no capacity
  * @queued_ns: when it entered the queue
- * @cmd: its commands
  * @cmds_n: how many of them the current attempt runs; the others follow in later transactions
  * @cmds_all: how many there are
  * @at: index of the command that is running
@@ -184,15 +191,15 @@ struct watch {
  * @guard: keys that it guards against younger writers, or NULL
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
+ * @reserved: their memory
  * @waiting: batches that wait for these
  * @keep: memory of what was read
  * @pass: memory of one pass over the commands
  * @mem_used: bytes of both, and of the spans
- * @item: its keys
- * @items_n: how many
+ * @items_n: entries of @item
  * @keys_n: those of them that are keys of clients
- * @items_cap: capacity of @item
  * @items: the same by hash
+ * @recent: the item that was looked up last, or NULL
  * @sorted: changed items in key order, a treap
  * @unsorted: changed items that no range has needed yet
  * @read_at: first item that may have to be read
@@ -237,7 +244,11 @@ struct watch {
  * @position: where the command continues, see work_continue(); empty at first
  * @position_next: the same after this pass
  * @garbage_n: collections removed in this pass
- * @garbage: their ids; this and what follows is not zeroed
+ * @cmd: its commands; this and what follows is kept when the structure is reused
+ * @cmds_cap: capacity of @cmd
+ * @item: its keys
+ * @items_cap: capacity of @item
+ * @garbage: ids of the collections removed
  * @resume_room: see struct cmd
  * @position_room: for @position
  */
@@ -247,7 +258,6 @@ struct work {
 	struct cds_list_head turn;
 	bool (*resume)(struct work *w);
 	uint64_t queued_ns;
-	struct cmd **cmd;
 	uint32_t cmds_n;
 	uint32_t cmds_all;
 	uint32_t at;
@@ -259,15 +269,15 @@ struct work {
 	struct guard *guard;
 	struct reservation *reservations;
 	uint32_t reservations_n;
+	struct chunk *reserved;
 	struct cds_list_head waiting;
 	struct chunk *keep;
 	struct chunk *pass;
 	size_t mem_used;
-	struct item **item;
 	uint32_t items_n;
 	uint32_t keys_n;
-	uint32_t items_cap;
 	struct index items;
+	struct item *recent;
 	struct item *sorted;
 	struct item *unsorted;
 	uint32_t read_at;
@@ -313,6 +323,10 @@ struct work {
 	struct bytes position;
 	struct bytes position_next;
 	uint32_t garbage_n;
+	struct cmd **cmd;
+	uint32_t cmds_cap;
+	struct item **item;
+	uint32_t items_cap;
 	struct redis_id garbage[GARBAGE_ITEMS];
 	uint8_t resume_room[DHT_KEY_MAX];
 	uint8_t position_room[DHT_KEY_MAX];
@@ -362,16 +376,21 @@ void work_end(struct work *w, int status);
 void work_continue(struct work *w, struct bytes position);
 void work_lost(struct work *w);
 void work_give_up(struct work *w);
+/* Abandon all transactions. */
+void works_free(struct redis *r);
 /* Why the grid did not do something. */
 void work_error(struct resp_reply *reply, int status);
 
 /* commit.c: its end */
 void work_commit(struct work *w);
 
-/* mem.c: what a transaction has read and changes */
+/* chunk.c: arenas */
 void *work_mem(struct work *w, struct chunk **mem, size_t len);
 bool work_copy(struct work *w, struct chunk **mem, struct bytes from, struct bytes *to);
 void work_mem_free(struct work *w, struct chunk **mem);
+void chunks_free(struct chunk_cache *cache);
+
+/* mem.c: what a transaction has read and changes */
 struct item *work_item(struct work *w, struct bytes key);
 /* Take an item from this node's replica, if possible. work_commit() validates it. */
 void item_guess(struct work *w, struct item *item);
@@ -379,6 +398,8 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out);
 /* The same for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
 enum call_result work_put(struct work *w, struct bytes key, struct bytes value);
+/* As work_put(), without a copy: @value must stay valid until the end of the pass. */
+void item_set(struct item *item, struct bytes value);
 enum call_result work_del(struct work *w, struct bytes key);
 enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
 			    struct span **out);

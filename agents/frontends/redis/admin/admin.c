@@ -20,19 +20,6 @@ void text_add(struct resp_reply *text, const char *fmt, ...)
 	text->len += n < TEXT_PIECE_MAX ? (size_t)n : TEXT_PIECE_MAX - 1;
 }
 
-void text_append(struct resp_reply *text, struct bytes more)
-{
-	if (!more.len)
-		return;
-	text->grow(text, text->len + more.len);
-	if (text->cap - text->len < more.len) {
-		text->full = true;
-		return;
-	}
-	memcpy(text->data + text->len, more.data, more.len);
-	text->len += more.len;
-}
-
 enum call_result text_reply(struct call *c, struct resp_reply *text)
 {
 	if (!text->full)

@@ -10,7 +10,6 @@
 
 /* Append to a text in a buffer that grows; set @text->grow to reply_grow() and free @text->data. */
 __attribute__((format(printf, 2, 3))) void text_add(struct resp_reply *text, const char *fmt, ...);
-void text_append(struct resp_reply *text, struct bytes more);
 /* Reply with such a text, and free it. */
 enum call_result text_reply(struct call *c, struct resp_reply *text);
 

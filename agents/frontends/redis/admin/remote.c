@@ -90,7 +90,7 @@ static void remote_take(struct remote *m, struct env_peer *peer,
 			const struct wire_redis_clients_answer *a)
 {
 	m->result.count += a->count;
-	text_append(&m->result.text, a->text);
+	reply_append(&m->result.text, a->text);
 	if (a->after && remote_send(m, peer, a->after)) {
 		env_timer_set(m->cmd->r->config.env, &m->timer, REMOTE_WAIT_NS);
 		return;

@@ -29,7 +29,7 @@ static void error_count(struct redis *r, struct bytes reply)
 
 static struct command_stat *stat_of(const struct cmd *cmd)
 {
-	return &cmd->r->stats.command[command_number(cmd->def)];
+	return &cmd->r->stats.command[cmd->number];
 }
 
 void stats_count(const struct cmd *cmd)

@@ -45,21 +45,12 @@ struct bytes bucket_start(const struct buckets *b, uint32_t i)
 	return i && i <= b->n ? bytes_of(b->fields.data + from, end[i - 1] - from) : NO_BYTES;
 }
 
-static bool append(struct resp_reply *to, struct bytes more)
-{
-	reply_grow(to, to->len + more.len + 1);
-	if (to->cap <= to->len + more.len)
-		return false;
-	bytes_put(to->data + to->len, more);
-	to->len += more.len;
-	return true;
-}
-
 static bool buckets_add(struct buckets *b, struct bytes start)
 {
 	uint32_t end = (uint32_t)(b->fields.len + start.len);
 
-	if (!append(&b->fields, start) || !append(&b->ends, bytes_of(&end, sizeof(end))))
+	if (!reply_append(&b->fields, start) ||
+	    !reply_append(&b->ends, bytes_of(&end, sizeof(end))))
 		return false;
 	b->n++;
 	return true;

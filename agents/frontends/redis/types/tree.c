@@ -169,8 +169,9 @@ static uint8_t *page_splice(struct coll *k, struct item *page, size_t at, size_t
 
 	if (!page->dirty || !old.len || size > capacity(old.len)) {
 		data = call_alloc(k->c, 1, capacity(size));
-		if (!data || work_put(k->c->work, page->key, NO_BYTES))
+		if (!data)
 			return NULL;
+		item_set(page, NO_BYTES);
 		bytes_put(data, bytes_of(old.data, at));
 	}
 	if (at + cut < old.len && (data != old.data || cut != len))
