@@ -128,6 +128,11 @@ static void reserve(struct work *w, struct cmd *cmd)
 	}
 }
 
+static void unplug_fire(void *ctx)
+{
+	batches_unplug(ctx);
+}
+
 void batches_release(struct work *w)
 {
 	struct redis *r = w->r;
@@ -140,8 +145,26 @@ void batches_release(struct work *w)
 	work_mem_free(w, &w->reserved);
 	r->works_woken -= w->woken;
 	w->woken = false;
+	if (cds_list_empty(&w->waiting))
+		return;
+	/* Once this node's replica has the decision, their first pass needs no read request. */
+	if (!env_timer_armed(&r->unplug)) {
+		batches_plug(r);
+		r->unplug = (struct env_timer){ .fire = unplug_fire, .ctx = r };
+		env_timer_set(r->config.env, &r->unplug, 0);
+	}
 	cds_list_splice(&w->waiting, r->backlog.prev);
 	CDS_INIT_LIST_HEAD(&w->waiting);
+}
+
+/* Blocked clients come directly after the batch that feeds them, and before later requests. */
+static void consumers_invite(struct redis *r, const struct cmd *batch)
+{
+	CDS_LIST_HEAD(woken);
+
+	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next)
+		blocks_anticipate(cmd, &woken);
+	cds_list_splice(&woken, &r->backlog);
 }
 
 /* Add a batch to a transaction that has not started. Return: false if it does not fit. */
@@ -172,6 +195,8 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->woken = true;
 		w->r->works_woken++;
 	}
+	if (w->r->blocks.by_key.n && cmd_shares(batch))
+		consumers_invite(w->r, batch);
 	return true;
 }
 
@@ -265,5 +290,6 @@ void batches_free(struct redis *r)
 			cmd_free(cmd);
 		}
 	}
+	env_timer_cancel(r->config.env, &r->unplug);
 	index_clear(&r->reserved);
 }

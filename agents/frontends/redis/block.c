@@ -217,23 +217,68 @@ static void block_timeout(void *ctx)
 	block_end(b->cmd, b->error);
 }
 
-/* The user's permissions may have changed while it waited. */
-static void block_wake(struct block *b)
+/* The user's permissions may have changed while it waited. Return: true if it is to run. */
+static bool block_leave(struct block *b)
 {
 	struct cmd *cmd = b->cmd;
 	const char *denied;
 
 	if (b->error || cmd_rights_pending(cmd->client, cmd) || MUTANT(redis_never_wakes))
-		return;
+		return false;
 	denied = cmd_denied(cmd->client, cmd);
 	if (denied) {
 		b->error = denied;
 		env_timer_set(cmd->r->config.env, &b->timer, 0);
-		return;
+		return false;
 	}
 	b->idle = false;
+	cmd->waits = 0;
 	cmd->r->counters.wakeups++;
-	work_submit(cmd);
+	return true;
+}
+
+static void block_wake(struct block *b)
+{
+	if (block_leave(b))
+		work_submit(b->cmd);
+}
+
+/* The oldest idle command of a queue that takes elements, or NULL. */
+static struct block *queue_consumer(struct wait_queue *q)
+{
+	struct waiter *waiter;
+	uint32_t n = 0;
+
+	cds_list_for_each_entry(waiter, &q->waiters, node) {
+		if (n++ == BLOCK_WAKE_MAX)
+			break;
+		if (waiter->block->idle && waiter->block->cmd->def->flags & CMD_WRITE)
+			return waiter->block;
+	}
+	return NULL;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): the commands of EXEC have no queue. */
+void blocks_anticipate(const struct cmd *cmd, struct cds_list_head *batches)
+{
+	uint32_t flags = cmd->def->flags;
+	uint8_t room[DHT_KEY_MAX];
+	const struct cmd *sub;
+	struct bytes key;
+
+	cds_list_for_each_entry(sub, &cmd->queue, node)
+		blocks_anticipate(sub, batches);
+	if (!(flags & CMD_ADDS) || flags & CMD_BLOCKS)
+		return;
+	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
+		struct wait_queue *q = key.len <= DB_KEY_MAX ?
+					       queue_find(cmd->r, db_key(cmd->db, key, room)) :
+					       NULL;
+		struct block *b = q ? queue_consumer(q) : NULL;
+
+		if (b && block_leave(b))
+			cds_list_add_tail(&b->cmd->wait, batches);
+	}
 }
 
 static void queue_serve(struct redis *r, struct wait_queue *q)

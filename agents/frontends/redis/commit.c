@@ -73,7 +73,7 @@ static uint32_t steps_make(struct work *w)
 			step_add(w, &n, item, TXN_EXPECT)->version = item->version;
 		if (item->dirty && item->exists)
 			step_add(w, &n, item, TXN_WRITE)->value = item->now;
-		else if (item->dirty)
+		else if (item_writes(item))
 			step_add(w, &n, item, TXN_DELETE);
 	}
 	return n;

@@ -261,10 +261,20 @@ static bool has_unread(struct work *w)
 	return !w->status && (item_unread(w) || !cds_list_empty(&w->unread));
 }
 
+/* Reads start in bursts, which share messages, rather than one whenever a slot becomes free. */
+static bool burst_fits(const struct redis *r)
+{
+	uint32_t max = r->config.limits.reads_max;
+
+	return !max || r->reads + (max / 4 < WORK_WINDOW ? max / 4 : WORK_WINDOW) <= max;
+}
+
 static bool reads_resume(struct work *w)
 {
 	uint32_t started = 0;
 
+	if (!burst_fits(w->r) && has_unread(w))
+		return false;
 	while (w->pending < WORK_WINDOW && has_unread(w)) {
 		struct item *item = item_unread(w);
 		int err = item ? item_read(item) :

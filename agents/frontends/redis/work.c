@@ -326,6 +326,7 @@ static void work_undo(struct work *w)
 		struct item *item = w->item[i];
 
 		item->dirty = false;
+		item->created = false;
 		item->exists = item->found;
 		item->now = item->old;
 	}

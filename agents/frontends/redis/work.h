@@ -71,6 +71,7 @@ struct work_queue {
  * @checked: it was read again
  * @advisory: the commit does not depend on its version
  * @dirty: this transaction changes it
+ * @created: this pass has written it first, knowing that the grid does not have it
  * @found: it is on the grid
  * @exists: it is there, as the transaction sees it, and is @now
  * @old: value on the grid
@@ -93,6 +94,7 @@ struct item {
 	bool checked;
 	bool advisory;
 	bool dirty;
+	bool created;
 	bool found;
 	bool exists;
 	bool guessed;
@@ -106,6 +108,12 @@ struct item {
 	struct item *next_dirty;
 	struct item *child[2];
 };
+
+/* Must the commit write it? An item that was created and deleted again needs no tombstone. */
+static inline bool item_writes(const struct item *item)
+{
+	return item->dirty && (item->exists || !item->created);
+}
 
 /**
  * struct span - keys in order in a transaction

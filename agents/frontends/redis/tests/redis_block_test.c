@@ -46,6 +46,30 @@ static void test_woken_by_another_node(void **state)
 	assert_string_equal(reply(c), "PONG");
 }
 
+/* The consumers that have waited longest reply together with the producer, before a later one. */
+static void test_push_and_pop_commit_together(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(0), *w = conn_to(0), *late = conn_to(0);
+
+	block(a, "BLPOP q 0");
+	block(b, "BLMOVE q done LEFT LEFT 0");
+	say(w, "RPUSH q 1\nRPUSH q 2");
+	say(late, "LPOP q");
+	assert_string_equal(reply(w), "1");
+	assert_true(has_reply(a) && has_reply(b));
+	assert_string_equal(reply(a), "[q 1]");
+	assert_string_equal(reply(b), "2");
+	assert_string_equal(reply(late), "nil");
+	/* A write that leaves nothing to take does not end the wait. */
+	block(a, "BLPOP q 0");
+	check(late, "MULTI\nRPUSH q 3\nDEL q\nEXEC", "OK");
+	net_run(PROMPT_NS);
+	assert_false(has_reply(a));
+	w = conn_to(1);
+	check(w, "RPUSH q 4", "1");
+	assert_prompt(a, "[q 4]");
+}
+
 static void test_waiting_is_cheap(void **state)
 {
 	struct conn *w = conn_to(1), *c[20];
@@ -160,8 +184,11 @@ static void test_each_job_once(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		NET_TEST(test_woken_by_another_node), NET_TEST(test_waiting_is_cheap),
-		NET_TEST(test_end_of_wait),	      NET_TEST(test_notifications_lost),
+		NET_TEST(test_woken_by_another_node),
+		NET_TEST(test_waiting_is_cheap),
+		NET_TEST(test_end_of_wait),
+		NET_TEST(test_notifications_lost),
+		NET_TEST(test_push_and_pop_commit_together),
 		cmocka_unit_test(test_each_job_once),
 	};
 

@@ -22,7 +22,12 @@ enum call_result list_push(struct coll *k, bool left, struct bytes value)
 {
 	uint8_t room[INDEX_LEN];
 	uint64_t index = left ? --k->v.head : k->v.head + k->v.count;
+	struct item *item = elem_item(k->c, &k->v, index_of(room, index));
 
+	if (!item)
+		return CALL_WAIT;
+	/* Nothing is stored beyond the ends, unless this transaction has moved them. */
+	item->created = item->created || !item->dirty;
 	k->v.count++;
 	return elem_put(k->c, &k->v, index_of(room, index), value);
 }
