@@ -19,7 +19,8 @@ groups:
 
 differences:
   range: An extension that returns keys and values in order.
-  scan hscan sscan zscan: Keys, fields and members come in the order of their bytes.
+  scan hscan sscan zscan: >-
+    Keys, fields and members come in the order of their bytes, but a small sorted set in the order of its scores.
   hgetall hkeys hvals smembers sunion sinter sdiff: The reply is in the order of the names' bytes.
   hset hmset hsetnx hincrby hincrbyfloat: A field has at most 1,006 bytes.
   sadd smove: A member has at most 1,006 bytes.

@@ -242,6 +242,24 @@ static bool is_new(const struct item *item)
 	return item->dirty && item->exists && !item->found && !dht_key_reserved(item->key);
 }
 
+static uint64_t packed_count(bool exists, struct bytes raw)
+{
+	struct redis_value v = { 0 };
+
+	if (exists)
+		redis_value_decode(raw, &v);
+	return v.packed ? v.count : 0;
+}
+
+/* Members that were added inside the item of a key. */
+static uint64_t packed_added(const struct item *item)
+{
+	uint64_t now = packed_count(item->exists, item->now);
+	uint64_t before = packed_count(item->found, item->old);
+
+	return item->dirty && now > before ? now - before : 0;
+}
+
 /* Elements lie elsewhere: they count where a key of the transaction lies. */
 void holds_added(struct work *w)
 {
@@ -261,7 +279,7 @@ void holds_added(struct work *w)
 			    w->item[i]->key.data[0] == REDIS_HIDDEN)
 				continue;
 			touched = true;
-			keys += is_new(w->item[i]);
+			keys += is_new(w->item[i]) + packed_added(w->item[i]);
 		}
 		h->added += touched ? keys + elements : 0;
 	}

@@ -152,7 +152,7 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 
 	if (v->type == REDIS_NONE)
 		return CALL_DONE;
-	if (v->type != REDIS_STRING && v->count) {
+	if (redis_has_elements(v) && v->count) {
 		/* The others are found by their marks. */
 		if (w->garbage_n < GARBAGE_ITEMS)
 			w->garbage[w->garbage_n++] = v->id;
@@ -164,19 +164,29 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 }
 
 /* The id is the same in each pass of an attempt, or its elements would never be known. */
-void key_begin(struct call *c, struct redis_value *v, enum redis_type type)
+void key_unpack(struct call *c, struct redis_value *v)
 {
 	struct work *w = c->work;
 
-	*v = (struct redis_value){ .type = type, .head = REDIS_LIST_START };
+	v->packed = false;
+	v->str = bytes_of(NULL, 0);
+	v->head = REDIS_LIST_START;
 	be64_store(v->id.b, w->id_base[0]);
 	be64_store(v->id.b + 8, w->id_base[1] + w->ids++);
+}
+
+void key_begin(struct call *c, struct redis_value *v, enum redis_type type)
+{
+	*v = (struct redis_value){ .type = type, .packed = true };
+	/* Release 0.1.0, which may still be in the grid, reads the other types. */
+	if (type != REDIS_ZSET)
+		key_unpack(c, v);
 }
 
 static struct bytes elem_key(uint8_t room[static DHT_KEY_MAX], const struct redis_value *v,
 			     struct bytes field)
 {
-	xassert(field.len <= REDIS_FIELD_MAX);
+	xassert(field.len <= REDIS_FIELD_MAX && !v->packed);
 	room[0] = REDIS_HIDDEN;
 	room[1] = REDIS_ELEM;
 	memcpy(room + 2, v->id.b, REDIS_ID_LEN);

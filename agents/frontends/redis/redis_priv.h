@@ -534,6 +534,11 @@ void blocks_init(struct redis *r);
 void blocks_exit(struct redis *r);
 /* A transaction has ended: wake waiters, and replace its commands that block with NULL. */
 void blocks_follow(struct work *w, int status);
+/*
+ * @cmd is about to run and may add to its keys. Append the next blocked consumer of each key to
+ * @batches, so that one transaction both adds and takes the element.
+ */
+void blocks_anticipate(const struct cmd *cmd, struct cds_list_head *batches);
 /* End the wait with @error; NULL: as a timeout; "": without a reply. The command may be freed. */
 void block_end(struct cmd *cmd, const char *error);
 void block_free(struct cmd *cmd);
@@ -628,6 +633,8 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v);
 /* Make an empty collection of a value that does not exist. */
 void key_begin(struct call *c, struct redis_value *v, enum redis_type type);
+/* Give a packed collection an id. The caller stores its elements. */
+void key_unpack(struct call *c, struct redis_value *v);
 struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes field);
 enum call_result elem_get(struct call *c, const struct redis_value *v, struct bytes field,
 			  struct item **out);

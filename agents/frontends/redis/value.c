@@ -7,7 +7,9 @@
 /* The last byte of the magic number is the format. */
 #define FORMAT_AT	3
 #define FORMAT		1
+#define FORMAT_PACKED	2
 #define FORMAT_RESERVED 15
+#define PACKED_HEAD_LEN (REDIS_HEAD_LEN + 8)
 
 static const uint8_t magic[4] = { 0xf5, 'x', 'R', FORMAT };
 
@@ -33,6 +35,16 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 	*v = (struct redis_value){ .type = REDIS_STRING, .str = raw };
 	if (!claims_header(raw) || (at[FORMAT_AT] == FORMAT && raw.len < REDIS_HEAD_LEN))
 		return;
+	if (at[FORMAT_AT] == FORMAT_PACKED && raw.len > PACKED_HEAD_LEN && at[4] == REDIS_ZSET) {
+		*v = (struct redis_value){
+			.type = REDIS_ZSET,
+			.packed = true,
+			.expire_ms = be64_load(at + 5),
+			.count = be64_load(at + REDIS_HEAD_LEN),
+			.str = bytes_of(at + PACKED_HEAD_LEN, raw.len - PACKED_HEAD_LEN),
+		};
+		return;
+	}
 	type = at[FORMAT_AT] == FORMAT ? at[4] : REDIS_NONE;
 	if (type < REDIS_STRING || type > REDIS_STREAM ||
 	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN)) {
@@ -60,6 +72,8 @@ static bool plain(const struct redis_value *v)
 
 size_t redis_value_len(const struct redis_value *v)
 {
+	if (v->packed)
+		return PACKED_HEAD_LEN + v->str.len;
 	if (v->type != REDIS_STRING)
 		return REDIS_COLL_LEN;
 	return v->str.len + (plain(v) ? 0 : REDIS_HEAD_LEN);
@@ -70,11 +84,16 @@ void redis_value_encode(const struct redis_value *v, uint8_t *out)
 	xassert(v->type != REDIS_NONE && v->type != REDIS_UNKNOWN);
 	if (!plain(v)) {
 		memcpy(out, magic, sizeof(magic));
+		out[FORMAT_AT] = v->packed ? FORMAT_PACKED : FORMAT;
 		out[4] = (uint8_t)v->type;
 		be64_store(out + 5, v->expire_ms);
 		out += REDIS_HEAD_LEN;
 	}
-	if (v->type == REDIS_STRING) {
+	if (v->packed) {
+		be64_store(out, v->count);
+		out += sizeof(v->count);
+	}
+	if (!redis_has_elements(v)) {
 		if (v->str.len)
 			memcpy(out, v->str.data, v->str.len);
 		return;

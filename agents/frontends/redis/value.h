@@ -10,8 +10,12 @@
  *     string:  the bytes
  *     others:  id (16) count (8) head (8)
  *
- * The format is 1; 2 to 15 are reserved for later layouts. A string that could
- * be mistaken for a header is stored behind a real one.
+ * That is format 1. Format 2 is a packed sorted set, whose members are in this item:
+ *
+ *   magic (3) format (1) type (1) expiry (8) count (8) the only page of its tree
+ *
+ * 3 to 15 are reserved for later layouts. A string that could be mistaken for a
+ * header is stored behind a real one.
  *
  * Elements of a collection are items of their own, so that a large one is
  * spread and changed in pieces:
@@ -75,13 +79,15 @@ struct redis_id {
  * struct redis_value - a value of a client's key
  * @type: type; REDIS_NONE: there is no such key
  * @expire_ms: when it ends, wall clock in milliseconds since 1970; 0: never
- * @str: string: the bytes, borrowed
+ * @packed: sorted set: it has no id and no other items
+ * @str: string: the bytes; packed sorted set: its page. Borrowed
  * @id: collection: part of the keys of its elements
  * @count: collection: elements
  * @head: list: index of the first element; stream: number of entries
  */
 struct redis_value {
 	enum redis_type type;
+	bool packed;
 	uint64_t expire_ms;
 	struct bytes str;
 	struct redis_id id;
@@ -91,6 +97,12 @@ struct redis_value {
 
 /* More elements than any grid can store. */
 #define REDIS_COUNT_MAX (UINT64_C(1) << 48)
+
+/* Is it a collection whose elements are items of their own? */
+static inline bool redis_has_elements(const struct redis_value *v)
+{
+	return v->type > REDIS_STRING && v->type != REDIS_UNKNOWN && !v->packed;
+}
 
 /* Can a collection have this length and these indexes? */
 static inline bool redis_collection_valid(const struct redis_value *v)

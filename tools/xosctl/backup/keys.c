@@ -87,7 +87,7 @@ bool collection_decode(struct bytes key, struct bytes value, struct redis_value 
 	if (!key.len || key.data[0] == REDIS_HIDDEN || dht_key_reserved(key))
 		return false;
 	redis_value_decode(value, v);
-	return v->type > REDIS_STRING && v->type != REDIS_UNKNOWN;
+	return redis_has_elements(v);
 }
 
 struct bytes collection_key(struct backup_key *k, uint8_t letter, const struct redis_id *id,

@@ -44,7 +44,7 @@ enum call_result cmd_memory(struct call *c)
 			return call_syntax(c);
 	}
 	res = key_load(c, c->argv[2], &v);
-	if (!res && v.type > REDIS_STRING)
+	if (!res && redis_has_elements(&v))
 		res = elements_size(c, &v, (uint64_t)samples, &bytes);
 	if (res)
 		return res;

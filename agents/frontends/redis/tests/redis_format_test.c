@@ -98,6 +98,35 @@ static void test_released_layout(void **state)
 	assert_stored(RAW("\xf5xR\x01\x01\0\1\0\0\0\0\0\0text"));
 }
 
+#define PACKED	  "\xf5xR\x02\x05" NO_EXPIRY "\0\0\0\0\0\0\0\1"
+#define PAGE_REST "\0\0\0\0\0\0\0\0"
+
+static void test_packed_layout(void **state)
+{
+	grid_answers("ZADD k 0 m", ":1\r\n");
+	assert_stored(RAW(PACKED "\0" PAGE_REST "\x09\0\x80\0\0\0\0\0\0\0m"));
+}
+
+static void test_damaged_packed_set(void **state)
+{
+	static const char *const requests[] = { "ZRANGE k 0 -1", "ZADD k 1 n", "ZPOPMIN k" };
+	const struct bytes values[] = {
+		RAW(PACKED "\0"),
+		RAW(PACKED "\0" PAGE_REST "\x7f\0short"),
+		RAW(PACKED "\0" PAGE_REST "\x01\0m"),
+		RAW(PACKED "\1" PAGE_REST "\0\x10" PAGE_REST "\0\0\0\0\0\0\0\1"),
+	};
+
+	for (size_t i = 0; i < sizeof(values) / sizeof(values[0]); i++) {
+		grid_set(KEY, values[i]);
+		for (size_t j = 0; j < sizeof(requests) / sizeof(requests[0]); j++) {
+			grid_say(requests[j]);
+			assert_non_null(strstr(grid_answer(), "-ERR the key is damaged"));
+		}
+		assert_stored(values[i]);
+	}
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, grid_up, grid_down)
 
 int main(void)
@@ -105,7 +134,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_unknown_format_is_refused), TEST(test_unknown_type_is_refused),
 		TEST(test_raw_values_are_strings),    TEST(test_any_string_can_be_stored),
-		TEST(test_released_layout),
+		TEST(test_released_layout),	      TEST(test_packed_layout),
+		TEST(test_damaged_packed_set),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -83,6 +83,51 @@ static void test_zset_leaves_nothing(void **state)
 	assert_int_equal(elements(0), 0);
 }
 
+static void test_small_zset_is_one_item(void **state)
+{
+	int n = 0;
+
+	assert_string_equal(run("ZADD z 2 b 1 a\nEXPIRE z 100\nCOPY z copy"), ":2\r\n:1\r\n:1\r\n");
+	assert_string_equal(run("ZSCAN z 0 MATCH b"),
+			    "*2\r\n$1\r\n0\r\n*2\r\n$1\r\nb\r\n$1\r\n2\r\n");
+	assert_int_equal(requests, 1);
+	while (!elements(0))
+		assert_string_equal(run("ZADD z 3 %030d", n++), ":1\r\n");
+	assert_in_range(n, 45, 55);
+	assert_int_equal(elements(ZSET_MEMBER), n + 2);
+	assert_string_equal(run("ZSCORE z b\nZRANK z %030d", 7), "$1\r\n2\r\n:9\r\n");
+	assert_string_equal(run("PERSIST z\nZCARD copy"), ":1\r\n:2\r\n");
+	assert_string_equal(run("COPY z copy REPLACE\nZRANK copy %030d", 7), ":1\r\n:9\r\n");
+	assert_string_equal(run("DEL z copy"), ":2\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+static void test_packed_members_count_for_quota(void **state)
+{
+	grid_quota = (struct acl_rule){ .right = ACL_ITEMS, .items = 4, .prefix = bytes_str("q/") };
+	assert_string_equal(run("ZADD q/z 1 a 2 b"), ":2\r\n");
+	assert_string_equal(run("ZADD q/z 3 c"), ":1\r\n");
+	assert_begins(run("ZADD q/z 4 d"), "-QUOTA");
+	grid_quota.right = ACL_NONE;
+}
+
+/* Not even a tombstone is stored for an element that one transaction pushes and pops. */
+static void test_passing_element_is_not_stored(void **state)
+{
+	uint32_t items;
+
+	assert_string_equal(run("RPUSH q a"), ":1\r\n");
+	items = grid.n;
+	assert_string_equal(run("RPUSH q b\nRPOP q"), ":2\r\n$1\r\nb\r\n");
+	assert_int_equal(grid.n, items);
+	assert_string_equal(run("RPOP q\nLLEN q"), "$1\r\na\r\n:0\r\n");
+	assert_int_equal(elements(0), 0);
+	/* The index of "b" is reused, and its stored element must go. */
+	run("RPUSH q a b");
+	assert_string_equal(run("RPOP q\nRPUSH q c\nRPOP q"), "$1\r\nb\r\n:2\r\n$1\r\nc\r\n");
+	assert_int_equal(elements(0), 1);
+}
+
 static void test_missing_page(void **state)
 {
 	struct grid_item *last = NULL;
@@ -281,13 +326,13 @@ static void test_damaged_payloads(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_zset_reads_a_path),	 TEST(test_zset_leaves_nothing),
-		TEST(test_missing_page),	 TEST(test_stream_stays_small),
-		TEST(test_large_set_is_sampled), TEST(test_sample_is_uniform),
-		TEST(test_large_set_is_sampled), TEST(test_names_with_scores),
-		TEST(test_large_set_is_sampled), TEST(test_approximate_trim),
-		TEST(test_large_set_is_sampled), TEST(test_permissions),
-		TEST(test_damaged_payloads),	 TEST(test_older_node),
+		TEST(test_zset_reads_a_path),	   TEST(test_zset_leaves_nothing),
+		TEST(test_small_zset_is_one_item), TEST(test_passing_element_is_not_stored),
+		TEST(test_missing_page),	   TEST(test_packed_members_count_for_quota),
+		TEST(test_stream_stays_small),	   TEST(test_large_set_is_sampled),
+		TEST(test_sample_is_uniform),	   TEST(test_names_with_scores),
+		TEST(test_approximate_trim),	   TEST(test_permissions),
+		TEST(test_damaged_payloads),	   TEST(test_older_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

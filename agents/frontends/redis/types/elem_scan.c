@@ -46,6 +46,30 @@ static enum call_result elements_match(struct coll *k, struct entries *e, struct
 	return CALL_DONE;
 }
 
+/* A packed sorted set is returned at once. */
+static enum call_result scan_packed(struct coll *k, struct bytes match)
+{
+	struct members m = { 0 };
+	enum call_result res = zset_read(k, 0, k->v.count, false, &m);
+	char text[DOUBLE_TEXT_MAX];
+	size_t n = 0;
+
+	if (res)
+		return res;
+	for (size_t i = 0; i < m.n; i++) {
+		if (!match.data || resp_glob(match, m.at[i].name))
+			m.at[n++] = m.at[i];
+	}
+	resp_array(k->c->reply, 2);
+	resp_text(k->c->reply, "0");
+	resp_array(k->c->reply, 2 * n);
+	for (size_t i = 0; i < n; i++) {
+		resp_bulk(k->c->reply, m.at[i].name);
+		resp_text(k->c->reply, double_text(text, m.at[i].score));
+	}
+	return CALL_DONE;
+}
+
 static enum call_result scan(struct call *c, enum redis_type type)
 {
 	static const uint8_t members[] = { ZSET_MEMBER, ZSET_MEMBER + 1 };
@@ -63,8 +87,8 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	if (!res && k.v.type)
 		res = options_parse(c, &match, &count);
 	res = res ?: cursor_find(c, c->argv[2], &from);
-	if (res)
-		return res;
+	if (res || k.v.packed)
+		return res ?: scan_packed(&k, match);
 	if (from.len > REDIS_FIELD_MAX)
 		return call_refuse(c, "ERR invalid cursor");
 	if (type == REDIS_ZSET) {

@@ -135,6 +135,8 @@ static enum call_result copy_collection(struct coll *from, struct call *c, struc
 	enum call_result res = coll_range(from, NO_BYTES, NO_BYTES, 0, &e);
 
 	res = res ?: coll_replace(c, name, from->v.type, &to);
+	if (!res && to.v.packed)
+		res = tree_unpack(&to);
 	for (size_t i = 0; i < e.n && !res; i++) {
 		struct entry *element = &e.at[i];
 
@@ -168,7 +170,7 @@ static enum call_result cmd_copy(struct call *c)
 	res = res ?: ends_load(c, &to, c->argv[2], &from.v, &old);
 	if (res || !from.v.type || (old.type && !replace))
 		return res ?: reply_int(c, 0);
-	if (from.v.type == REDIS_STRING)
+	if (!redis_has_elements(&from.v))
 		res = key_drop(&to, c->argv[2], NULL) ?: key_store(&to, c->argv[2], &from.v);
 	else
 		res = copy_collection(&from, &to, c->argv[2]);
@@ -176,7 +178,7 @@ static enum call_result cmd_copy(struct call *c)
 	return res ?: reply_int(c, 1);
 }
 
-/* XOS has one encoding for each type. This is the one that Redis would probably use. */
+/* The encoding that Redis would probably use, whatever XOS stores. */
 static enum call_result reply_encoding(struct coll *k)
 {
 	const char *name = k->v.type == REDIS_LIST ? "quicklist" : "stream";

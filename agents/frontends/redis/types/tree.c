@@ -122,9 +122,15 @@ static struct bytes page_field(uint8_t field[static FIELD_LEN], struct tree t, u
 static enum call_result root_get(struct tree t, struct item **root)
 {
 	uint8_t field[FIELD_LEN];
-	enum call_result res = coll_get(t.k, page_field(field, t, ROOT), root);
+	unsigned int levels = t.k->v.packed ? 1 : DEPTH_MAX;
+	enum call_result res = CALL_DONE;
 
-	if (*root && ((*root)->now.len <= PAGE_HEAD || level_of(*root) >= DEPTH_MAX))
+	t.k->root.now = t.k->v.str;
+	if (t.k->v.packed)
+		*root = t.k->v.str.len ? &t.k->root : NULL;
+	else
+		res = coll_get(t.k, page_field(field, t, ROOT), root);
+	if (*root && ((*root)->now.len <= PAGE_HEAD || level_of(*root) >= levels))
 		return call_damaged(t.k->c);
 	return res;
 }
@@ -147,7 +153,8 @@ static enum call_result page_del(struct tree t, uint64_t number)
 {
 	uint8_t field[FIELD_LEN];
 
-	return elem_del(t.k->c, &t.k->v, page_field(field, t, number));
+	t.k->v.str = NO_BYTES;
+	return t.k->v.packed ? CALL_DONE : elem_del(t.k->c, &t.k->v, page_field(field, t, number));
 }
 
 /* The buffer of a changed page of @len bytes has at least this size. */
@@ -171,12 +178,17 @@ static uint8_t *page_splice(struct coll *k, struct item *page, size_t at, size_t
 		data = call_alloc(k->c, 1, capacity(size));
 		if (!data)
 			return NULL;
-		item_set(page, NO_BYTES);
+		if (page == &k->root)
+			page->dirty = true;
+		else
+			item_set(page, NO_BYTES);
 		bytes_put(data, bytes_of(old.data, at));
 	}
 	if (at + cut < old.len && (data != old.data || cut != len))
 		memmove(data + at + len, old.data + at + cut, old.len - at - cut);
 	page->now = bytes_of(data, size);
+	if (page == &k->root)
+		k->v.str = page->now;
 	return data + at;
 }
 
@@ -222,7 +234,7 @@ static bool child_adjust(struct coll *k, struct step *where, int64_t by)
 static struct item *page_create(struct coll *k, struct bytes field, unsigned int level,
 				struct bytes entries)
 {
-	struct item *page = elem_item(k->c, &k->v, field);
+	struct item *page = k->v.packed ? &k->root : elem_item(k->c, &k->v, field);
 	uint8_t *to;
 
 	if (!page)
@@ -248,6 +260,31 @@ enum call_result tree_page_copy(struct coll *k, struct bytes field, struct bytes
 		return CALL_WAIT;
 	memcpy(page_splice(k, copy, 0, PAGE_HEAD, PAGE_HEAD), page.data, PAGE_HEAD);
 	return CALL_DONE;
+}
+
+bool tree_packed_fits(const struct coll *k, struct bytes key)
+{
+	return (k->v.str.len ?: PAGE_HEAD) + VARINT_MAX + 1 + key.len <= PAGE_BYTES;
+}
+
+bool tree_packed_next(const struct coll *k, size_t *at, struct entry *e)
+{
+	const struct item page = { .now = k->v.str };
+
+	*at = *at ?: PAGE_HEAD;
+	return entry_next(&page, at, e);
+}
+
+enum call_result tree_unpack(struct coll *k)
+{
+	struct bytes page = k->v.str;
+	uint8_t field[FIELD_LEN];
+
+	key_unpack(k->c, &k->v);
+	k->fresh = true;
+	if (!page.len)
+		return CALL_DONE;
+	return tree_page_copy(k, page_field(field, (struct tree){ k, 0 }, ROOT), page);
 }
 
 /* Move the entries of @page from @at on to a new page. */

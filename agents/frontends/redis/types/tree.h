@@ -37,4 +37,11 @@ enum call_result tree_del(struct tree t, struct bytes key, bool *found);
 /* Store the copy of a page of another collection. Pages must not be written in any other way. */
 enum call_result tree_page_copy(struct coll *k, struct bytes field, struct bytes page);
 
+/* A packed collection has one tree, of one page, in its header. May a key without value be added? */
+bool tree_packed_fits(const struct coll *k, struct bytes key);
+/* Its next entry; *@at is 0 at first. Return: false after the last one. */
+bool tree_packed_next(const struct coll *k, size_t *at, struct entry *e);
+/* Make the page an element, as the root of tree 0. */
+enum call_result tree_unpack(struct coll *k);
+
 #endif

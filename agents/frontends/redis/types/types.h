@@ -142,6 +142,7 @@ void entries_reverse(struct entries *e);
  * @key: the client's key
  * @v: its header; the type is REDIS_NONE if the key does not exist
  * @fresh: this command created it, so the grid has none of its elements
+ * @root: stands for the page of a packed collection (tree.c); it is not an item of the transaction
  *
  * Every change of an element must be followed by coll_save(). The header's version thus stands
  * for the whole collection: in conflicts, for WATCH, for blocked clients and for backups.
@@ -151,6 +152,7 @@ struct coll {
 	struct bytes key;
 	struct redis_value v;
 	bool fresh;
+	struct item root;
 };
 
 enum call_result coll_open(struct call *c, struct bytes key, enum redis_type type, struct coll *k);

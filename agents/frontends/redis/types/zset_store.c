@@ -119,13 +119,31 @@ enum call_result zset_member_decode(struct coll *k, struct entry element, struct
 	return CALL_DONE;
 }
 
+static enum call_result packed_score(struct coll *k, struct bytes name, double *score, bool *found)
+{
+	struct entry e;
+
+	*found = false;
+	for (size_t at = 0; !*found && tree_packed_next(k, &at, &e);) {
+		if (e.key.len < SCORE_LEN)
+			return call_damaged(k->c);
+		*found = bytes_eq(bytes_from(e.key, SCORE_LEN), name);
+	}
+	if (*found)
+		*score = score_load(e.key.data);
+	return CALL_DONE;
+}
+
 enum call_result zset_score(struct coll *k, struct bytes name, double *score, bool *found)
 {
 	uint8_t field[NAME_FIELD];
+	enum call_result res;
 	struct item *item;
-	enum call_result res = coll_get(k, name_field(field, name), &item);
 
 	*score = 0;
+	if (k->v.packed)
+		return packed_score(k, name, score, found);
+	res = coll_get(k, name_field(field, name), &item);
 	*found = item;
 	if (!item)
 		return res;
@@ -144,12 +162,43 @@ static enum call_result order_del(struct coll *k, struct member m)
 	return res ?: found ? CALL_DONE : call_damaged(k->c);
 }
 
-enum call_result zset_put(struct coll *k, struct member m, const double *old)
+/* Store a member under its name. @key is its key in the tree. */
+static enum call_result name_put(struct coll *k, struct bytes key)
+{
+	struct bytes name = bytes_from(key, SCORE_LEN);
+	uint8_t field[NAME_FIELD];
+
+	if (k->v.packed)
+		return CALL_DONE;
+	if (name.len <= NAME_INLINE)
+		key.len = SCORE_LEN;
+	return elem_put(k->c, &k->v, name_field(field, name), key);
+}
+
+static enum call_result name_del(struct coll *k, struct bytes name)
 {
 	uint8_t field[NAME_FIELD];
+
+	return k->v.packed ? CALL_DONE : elem_del(k->c, &k->v, name_field(field, name));
+}
+
+static enum call_result unpack(struct coll *k)
+{
+	struct entries e = { 0 };
+	enum call_result res = tree_all(order_of(k), &e) ?: tree_unpack(k);
+
+	for (size_t i = 0; i < e.n && !res; i++)
+		res = e.at[i].key.len < SCORE_LEN ? call_damaged(k->c) : name_put(k, e.at[i].key);
+	return res;
+}
+
+enum call_result zset_put(struct coll *k, struct member m, const double *old)
+{
 	struct bytes key;
 	enum call_result res = order_key(k->c, m, &key);
 
+	if (!res && k->v.packed && !tree_packed_fits(k, key))
+		res = unpack(k);
 	if (res)
 		return res;
 	res = tree_put(order_of(k), key, NO_BYTES);
@@ -158,17 +207,12 @@ enum call_result zset_put(struct coll *k, struct member m, const double *old)
 	if (res)
 		return res;
 	k->v.count += !old;
-	if (m.name.len <= NAME_INLINE)
-		key.len = SCORE_LEN;
-	return elem_put(k->c, &k->v, name_field(field, m.name), key);
+	return name_put(k, key);
 }
 
 enum call_result zset_del(struct coll *k, struct member m)
 {
-	uint8_t field[NAME_FIELD];
-	enum call_result res = order_del(k, m) ?: coll_shrink(k, 1);
-
-	return res ?: elem_del(k->c, &k->v, name_field(field, m.name));
+	return order_del(k, m) ?: coll_shrink(k, 1) ?: name_del(k, m.name);
 }
 
 enum call_result zset_rank(struct coll *k, struct member m, uint64_t *rank)
@@ -240,7 +284,6 @@ enum call_result zset_read(struct coll *k, uint64_t rank, uint64_t n, bool rever
 
 enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char *event)
 {
-	uint8_t field[NAME_FIELD];
 	struct members m = { 0 };
 	enum call_result res;
 
@@ -250,7 +293,7 @@ enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char 
 		return coll_clear(k, event);
 	res = zset_read(k, rank, n, false, &m) ?: tree_cut(order_of(k), rank, n);
 	for (size_t i = 0; i < m.n && !res; i++)
-		res = elem_del(k->c, &k->v, name_field(field, m.at[i].name));
+		res = name_del(k, m.at[i].name);
 	return res ?: coll_shrink(k, n) ?: coll_save(k, event);
 }
 

@@ -142,6 +142,17 @@ FAMILIES = {
     ! zremrangebyscore KEY NEARBY
     ! zpopmin|zpopmax KEY COUNT
     """,
+    # Sets that outgrow their key's item, and are emptied again.
+    "zset-packed": """
+    8x ! zadd KEY {PLACE NAME} PLACE LONG
+    zincrby KEY PLACE LONG
+    zrem KEY {NAME}
+    2x ! zrank|zscore KEY NAME|LONG
+    2x ! zrange KEY 0 -1 withscores
+    2x ! zremrangebyrank KEY 0 -1
+    ! zunionstore KEY 2 KEY KEY
+    ! copy KEY KEY replace
+    """,
     "geo": """
     8x geoadd KEY [nx|xx] [ch] {POINT NAME}
     geopos|geohash KEY {NAME}
