@@ -16,4 +16,7 @@
  */
 uint64_t siphash(const uint64_t key[2], const void *data, size_t len);
 
+/* SipHash-1-3: faster, and strong enough for a table whose hashes never leave the process. */
+uint64_t siphash13(const uint64_t key[2], const void *data, size_t len);
+
 #endif

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
+#include <common/store/huge.h>
 
 /* Slots of a bucket of the index. Colliding keys evict each other, so the hash needs no secret. */
 #define WAYS		 8
@@ -35,6 +36,7 @@ struct store_cache {
 	uint64_t head;
 	uint64_t (*bucket)[WAYS];
 	size_t bucket_n;
+	bool huge;
 	struct store_cache_counters stats;
 };
 
@@ -88,6 +90,11 @@ static struct entry *append(struct store_cache *c, const struct place *p, struct
 	e = entry_at(c, c->head);
 	*p->slot = c->head << TAG_BITS | p->tag;
 	c->head += len;
+	if (!c->huge && c->head > 2 * (uint64_t)c->size + HUGE_PAGE / 2) {
+		c->huge = true;
+		huge_advise(c->buffer, c->size);
+		huge_advise(c->bucket, c->bucket_n * sizeof(*c->bucket));
+	}
 	e->key_len = (uint16_t)key.len;
 	if (key.len)
 		memcpy(e->data, key.data, key.len);
@@ -135,6 +142,25 @@ static int cache_get(struct store *store, struct bytes key, struct buf *value)
 	return err;
 }
 
+static void cache_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
+{
+	const struct store_cache *c = cache_of(store);
+	uint32_t hash[STORE_PREFETCH_MAX];
+
+	for (uint32_t i = 0; i < n; i++) {
+		hash[i] = crc32c(0, keys[i].data, keys[i].len);
+		__builtin_prefetch(c->bucket[hash[i] % c->bucket_n]);
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		const uint64_t *slot = c->bucket[hash[i] % c->bucket_n];
+
+		for (uint32_t way = 0; way < WAYS; way++) {
+			if ((uint8_t)slot[way] == hash[i] >> (32 - TAG_BITS))
+				store_prefetch_lines(entry_at(c, slot[way] >> TAG_BITS));
+		}
+	}
+}
+
 static int cache_scan(struct store *store, struct bytes from, struct bytes to, store_visit_fn visit,
 		      void *ctx)
 {
@@ -156,6 +182,7 @@ static const struct store_ops cache_ops = {
 	.get = cache_get,
 	.scan = cache_scan,
 	.submit = cache_submit,
+	.prefetch = cache_prefetch,
 };
 
 struct store_cache *store_cache_open(struct store *base, size_t bytes)
@@ -169,8 +196,8 @@ struct store_cache *store_cache_open(struct store *base, size_t bytes)
 	c->size = (bytes > ENTRY_MAX ? bytes : ENTRY_MAX) & ~(size_t)1;
 	c->head = 2 * (uint64_t)c->size;
 	c->bucket_n = c->size / BYTES_PER_BUCKET;
-	c->buffer = malloc(c->size);
-	c->bucket = calloc(c->bucket_n, sizeof(*c->bucket));
+	c->buffer = huge_alloc(c->size);
+	c->bucket = huge_alloc(c->bucket_n * sizeof(*c->bucket));
 	if (c->buffer && c->bucket)
 		return c;
 	store_cache_close(c);
@@ -181,8 +208,8 @@ void store_cache_close(struct store_cache *c)
 {
 	if (!c)
 		return;
-	free(c->buffer);
-	free(c->bucket);
+	huge_free(c->buffer, c->size);
+	huge_free(c->bucket, c->bucket_n * sizeof(*c->bucket));
 	free(c);
 }
 

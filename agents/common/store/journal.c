@@ -32,6 +32,13 @@ struct journal_batch {
 	struct store_journal *j;
 };
 
+/* An operation of the batch that is being submitted: its item, and whether that is a new one. */
+struct journal_change {
+	struct store_item *item;
+	uint32_t hash;
+	bool new;
+};
+
 /**
  * enum journal_move - what happens to @old of struct store_journal
  * @MOVE_NONE: the base has it
@@ -62,7 +69,8 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * @ticket: of that batch
  * @mark: its value of the mark
  * @ops: MOVE_ITEMS + 1 operations
- * @items: STORE_BATCH_MAX items of the batch that is being submitted
+ * @changes: STORE_BATCH_MAX of them
+ * @got: what the last read has found in @table, or NULL; it is usually written next
  * @scratch: its record
  * @failed: log or base have failed
  * @stats: counters
@@ -88,7 +96,8 @@ struct store_journal {
 	struct store_ticket ticket;
 	uint8_t mark[8];
 	struct store_op *ops;
-	struct store_item **items;
+	struct journal_change *changes;
+	struct store_item *got;
 	struct buf scratch;
 	bool failed;
 	struct store_journal_stats stats;
@@ -159,7 +168,8 @@ static void move_begin(struct store_journal *j)
 {
 	store_map_clear(&j->old);
 	j->old = j->table;
-	j->table = (struct store_map){ 0 };
+	j->table = (struct store_map){ .hash_key = { j->old.hash_key[0], j->old.hash_key[1] } };
+	j->got = NULL;
 	j->upto = j->appended;
 	j->logged = 0;
 	j->next = (struct store_place){ 0 };
@@ -213,17 +223,37 @@ static void move_on(struct store_journal *j)
 static int journal_get(struct store *store, struct bytes key, struct buf *value)
 {
 	struct store_journal *j = journal_of(store);
+	uint32_t hash = store_map_hash(&j->table, key);
 	const struct store_item *item;
 
 	if (j->failed)
 		return -EIO;
-	item = store_map_get(&j->table, key);
-	if (!item)
-		item = store_map_get(&j->old, key);
+	j->got = store_map_get_hashed(&j->table, key, hash);
+	item = j->got ?: store_map_get_hashed(&j->old, key, hash);
 	if (!item)
 		return store_get(j->config.base, key, value);
 	return item->del ? -ENOENT :
 			   buf_append(value, store_item_value(item).data, item->value_len);
+}
+
+static void journal_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
+{
+	struct store_journal *j = journal_of(store);
+	struct bytes others[STORE_PREFETCH_MAX];
+	uint32_t hash[STORE_PREFETCH_MAX], other_n = 0;
+
+	for (uint32_t i = 0; i < n; i++) {
+		hash[i] = store_map_hash(&j->table, keys[i]);
+		store_map_prefetch_slot(&j->table, hash[i]);
+		store_map_prefetch_slot(&j->old, hash[i]);
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		if (!store_map_prefetch_item(&j->table, hash[i]) &&
+		    !store_map_prefetch_item(&j->old, hash[i]))
+			others[other_n++] = keys[i];
+	}
+	if (other_n)
+		store_prefetch(j->config.base, others, other_n);
 }
 
 static bool journal_row(void *ctx, struct bytes key, struct bytes value)
@@ -270,20 +300,45 @@ static void batch_logged(void *ctx, int status)
 	user->done(user->ctx, status);
 }
 
-/* All memory that a batch needs. Return: 0 or -ENOSPC. */
-static int batch_items(struct store_journal *j, const struct store_op *ops, uint32_t n)
+/* Find or make the item that takes @op. Only a single operation may overwrite an item. */
+static int change_prepare(struct store_journal *j, const struct store_op *op, bool single,
+			  struct journal_change *c)
 {
-	if (store_map_reserve(&j->table, n))
-		return -ENOSPC;
+	size_t len = op->del ? 0 : op->value.len;
+
+	*c = (struct journal_change){ .item = j->got };
+	if (single && c->item && len <= c->item->room && bytes_eq(store_item_key(c->item), op->key))
+		return 0;
+	c->hash = store_map_hash(&j->table, op->key);
+	c->item = store_map_get_hashed(&j->table, op->key, c->hash);
+	if (single && c->item && len <= c->item->room)
+		return 0;
+	/* A value that has grown is likely to grow again. */
+	c->item = store_map_item(&j->table, op->key, c->item ? len + len / 4 : len);
+	c->new = true;
+	return c->item ? 0 : -ENOSPC;
+}
+
+/* All memory that a batch needs. Return: 0 or -ENOSPC. */
+static int batch_prepare(struct store_journal *j, const struct store_op *ops, uint32_t n)
+{
+	int err = store_map_reserve(&j->table, n) ? -ENOSPC : 0;
+
+	for (uint32_t i = 0; i < n && !err; i++)
+		err = change_prepare(j, &ops[i], n == 1, &j->changes[i]);
+	return err;
+}
+
+static void batch_apply(struct store_journal *j, const struct store_op *ops, uint32_t n)
+{
 	for (uint32_t i = 0; i < n; i++) {
-		j->items[i] = store_item_alloc(ops[i].key, ops[i].value, ops[i].del, 0);
-		if (j->items[i])
-			continue;
-		while (i--)
-			store_item_put(j->items[i]);
-		return -ENOSPC;
+		const struct journal_change *c = &j->changes[i];
+
+		store_item_rewrite(c->item, ops[i].value, ops[i].del);
+		if (c->new)
+			store_map_set_hashed(&j->table, c->item, c->hash);
 	}
-	return 0;
+	j->got = NULL;
 }
 
 static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n, bool grows)
@@ -340,23 +395,13 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 {
 	struct store_journal *j = journal_of(store);
 	int err = batch_check(j, ops, n, ticket->grows);
-	struct store_item *old = NULL;
 
-	/* Mostly it is a single key that was read just now. */
-	if (!err && n == 1)
-		old = store_map_fits(&j->table, ops->key, ops->del ? 0 : ops->value.len);
-	if (!err && !old)
-		err = batch_items(j, ops, n);
-	if (!err) {
+	if (!err)
+		err = batch_prepare(j, ops, n);
+	if (!err)
 		err = batch_append(j, ticket);
-		if (old && !err)
-			store_item_rewrite(old, ops->value, ops->del);
-		for (uint32_t i = 0; i < n && !old; i++) {
-			if (!err)
-				store_map_set(&j->table, j->items[i]);
-			store_item_put(j->items[i]);
-		}
-	}
+	if (!err)
+		batch_apply(j, ops, n);
 	j->stats.batches += !err;
 	j->stats.items += err ? 0 : n;
 	j->stats.refused += err != 0;
@@ -368,6 +413,7 @@ static const struct store_ops journal_ops = {
 	.get = journal_get,
 	.scan = journal_scan,
 	.submit = journal_submit,
+	.prefetch = journal_prefetch,
 };
 
 /* --- opening and closing -------------------------------------------------------------- */
@@ -386,7 +432,6 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 {
 	struct journal_replay *r = ctx;
 	struct store_journal *j = r->j;
-	struct store_item *item;
 	struct store_op op;
 	int err;
 
@@ -399,13 +444,9 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 	while (!(err = store_batch_next(&record, &op))) {
 		if (MUTANT(store_journal_replays_backwards) && store_map_get(&j->table, op.key))
 			continue;
-		item = store_item_alloc(op.key, op.value, op.del, 0);
-		if (!item || store_map_reserve(&j->table, 1)) {
-			store_item_put(item);
+		if (batch_prepare(j, &op, 1))
 			return -ENOMEM;
-		}
-		store_map_set(&j->table, item);
-		store_item_put(item);
+		batch_apply(j, &op, 1);
 	}
 	return err == -ENODATA ? 0 : err;
 }
@@ -460,9 +501,12 @@ int store_journal_open(const struct store_journal_config *config, struct store_j
 	store_journal_move_at(j, j->config.move_bytes);
 	j->ticket = (struct store_ticket){ .done = batch_moved, .ctx = j };
 	j->ops = calloc(MOVE_ITEMS + 1, sizeof(*j->ops));
-	j->items = calloc(STORE_BATCH_MAX, sizeof(struct store_item *));
+	j->changes = calloc(STORE_BATCH_MAX, sizeof(*j->changes));
 	j->scratch = buf_of(malloc(STORE_JOURNAL_BATCH_MAX), STORE_JOURNAL_BATCH_MAX);
-	err = j->ops && j->items && j->scratch.data ? replay(j) : -ENOMEM;
+	/* This draws the hash key, which all later tables inherit. */
+	err = j->ops && j->changes && j->scratch.data ? store_map_reserve(&j->table, 1) : -ENOMEM;
+	if (!err)
+		err = replay(j);
 	if (err) {
 		store_journal_close(j);
 		return err;
@@ -486,7 +530,7 @@ void store_journal_close(struct store_journal *j)
 	store_map_clear(&j->table);
 	store_map_clear(&j->old);
 	free(j->ops);
-	free(j->items);
+	free(j->changes);
 	free(j->scratch.data);
 	free(j);
 }

@@ -15,6 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/store/log_job.h>
 #include <common/store/record.h>
 #include <common/store/segment.h>
 #include <common/store/writer.h>
@@ -33,18 +34,6 @@
 #define SPARE_BYTES	  (256 * 1024)
 /* The mark is written so often at most. */
 #define MARK_NS		  (10 * 1000000ULL)
-/* So many jobs with room for so long a record are used again. */
-#define JOB_BYTES	  512
-#define JOBS_KEPT	  256
-
-struct log_job {
-	struct store_job job;
-	uint64_t seq;
-	size_t len;
-	size_t cap;
-	uint8_t data[];
-};
-
 /**
  * struct store_log_file - the log
  * @log: interface
@@ -53,8 +42,7 @@ struct log_job {
  * @appended: records accepted
  * @refused: records refused
  * @replayed: the log was read; until then the writer has nothing to do
- * @spare_jobs: to be used again
- * @spare_jobs_n: how many
+ * @jobs: spare jobs
  * @room: bytes that can be written without asking the disk for more; the
  *	writer sets it, the loop reads it
  * @spare_err: why there is no spare segment, 0: there is one, or none was wanted; in the same way
@@ -88,8 +76,7 @@ struct store_log_file {
 	uint64_t appended;
 	uint64_t refused;
 	bool replayed;
-	struct cds_list_head spare_jobs;
-	uint32_t spare_jobs_n;
+	struct log_jobs jobs;
 	_Atomic uint64_t room;
 	_Atomic int spare_err;
 	_Atomic bool shed;
@@ -196,18 +183,14 @@ static int rotate(struct store_log_file *l, uint64_t first)
 	return 0;
 }
 
-static int write_record(struct store_log_file *l, const struct log_job *job)
+static int write_record(struct store_log_file *l, uint64_t seq, struct bytes payload)
 {
-	struct store_record r = {
-		.seq = job->seq,
-		.durable = l->durable,
-		.payload = bytes_of(job->data, job->len),
-	};
-	size_t size = store_record_size(job->len);
+	struct store_record r = { .seq = seq, .durable = l->durable, .payload = payload };
+	size_t size = store_record_size(payload.len);
 	int err = 0;
 
 	if (size > segment_room(l)) {
-		err = rotate(l, job->seq);
+		err = rotate(l, seq);
 		r.durable = l->durable;
 	} else if (size > l->chunk.cap - l->chunk.len) {
 		err = flush_chunk(l);
@@ -325,15 +308,19 @@ static int write_records(struct store_log_file *l, struct cds_list_head *jobs)
 	int err;
 
 	cds_list_for_each_entry(job, jobs, node) {
-		struct log_job *j = caa_container_of(job, struct log_job, job);
+		const struct log_job *j = caa_container_of(job, struct log_job, job);
+		struct bytes payload;
+		size_t pos = 0;
 
-		/* An earlier attempt synced it, at the end of a segment. */
-		if (j->seq <= l->durable)
-			continue;
-		err = write_record(l, j);
-		if (err)
-			return err;
-		last = j->seq;
+		for (uint64_t seq = j->seq; log_job_next(j, &pos, &payload); seq++) {
+			/* An earlier attempt synced it, at the end of a segment. */
+			if (seq <= l->durable)
+				continue;
+			err = write_record(l, seq, payload);
+			if (err)
+				return err;
+			last = seq;
+		}
 	}
 	return sync_records(l, last);
 }
@@ -375,35 +362,11 @@ static int log_commit(void *ctx, struct cds_list_head *jobs)
 
 /* --- the loop's thread ----------------------------------------------------------- */
 
-static struct log_job *job_get(struct store_log_file *l, size_t len)
-{
-	size_t cap = len > JOB_BYTES ? len : JOB_BYTES;
-	struct store_job *job;
-	struct log_job *j;
-
-	if (len <= JOB_BYTES && l->spare_jobs_n) {
-		job = cds_list_first_entry(&l->spare_jobs, struct store_job, node);
-		cds_list_del(&job->node);
-		l->spare_jobs_n--;
-		return caa_container_of(job, struct log_job, job);
-	}
-	j = malloc(sizeof(*j) + cap);
-	if (j)
-		j->cap = cap;
-	return j;
-}
-
 static void log_release(void *ctx, struct store_job *job)
 {
-	struct log_job *j = caa_container_of(job, struct log_job, job);
 	struct store_log_file *l = ctx;
 
-	if (j->cap > JOB_BYTES || l->spare_jobs_n == JOBS_KEPT) {
-		free(j);
-		return;
-	}
-	cds_list_add(&job->node, &l->spare_jobs);
-	l->spare_jobs_n++;
+	log_job_put(&l->jobs, caa_container_of(job, struct log_job, job));
 }
 
 /*
@@ -515,25 +478,16 @@ static int log_append(struct store_log *log, struct bytes record, struct store_t
 {
 	struct store_log_file *l = file_of(log);
 	size_t size = store_record_size(record.len);
-	struct log_job *job = NULL;
 	int err = record.len > STORE_LOG_RECORD_MAX ? -EMSGSIZE : append_check(l, size);
 
-	if (!err) {
-		job = job_get(l, record.len);
-		err = job ? 0 : -ENOSPC;
-	}
+	if (!err)
+		err = log_job_submit(&l->jobs, &l->writer, l->next_seq, record, ticket);
 	if (err) {
 		l->refused++;
 		return err;
 	}
-	job->job = (struct store_job){ .ticket = ticket, .bytes = size, .lazy = ticket->lazy };
-	job->seq = l->next_seq++;
-	job->len = record.len;
-	if (record.len)
-		memcpy(job->data, record.data, record.len);
-	ticket->seq = job->seq;
+	l->next_seq++;
 	l->appended++;
-	store_writer_submit(&l->writer, &job->job);
 	return 0;
 }
 
@@ -639,10 +593,7 @@ static int open_dir(struct store_log_file *l, const char *path, char *reason)
 
 static void log_free(struct store_log_file *l)
 {
-	struct store_job *job, *next;
-
-	cds_list_for_each_entry_safe(job, next, &l->spare_jobs, node)
-		free(caa_container_of(job, struct log_job, job));
+	log_jobs_free(&l->jobs);
 	segment_close(&l->current);
 	segment_spare_drop(&l->next_spare, l->dir);
 	if (l->mark_fd >= 0)
@@ -660,7 +611,6 @@ static struct store_log_file *log_alloc(const struct store_log_file_config *conf
 
 	if (!l)
 		return NULL;
-	CDS_INIT_LIST_HEAD(&l->spare_jobs);
 	l->log.ops = &log_ops;
 	l->config = *config;
 	if (!l->config.segment_bytes)

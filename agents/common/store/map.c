@@ -7,13 +7,23 @@
 #include <sys/random.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
 #include <common/base/crc32c.h>
 #include <common/base/siphash.h>
+#include <common/store/huge.h>
+#include <common/store/store.h>
 
 #define MAP_CAP_MIN 8
 #define SLOTS_MIN   32
-/* So much of an item's memory may be unused: a vote and its decision differ by less, when values are short. */
-#define ROOM_SPARE  256
+/* Size of the first slab of a map. Each further one has twice the size, up to a huge page. */
+#define SLAB_MIN    ((size_t)4096)
+
+/* @size and @used include this header. */
+struct store_slab {
+	struct store_slab *next;
+	size_t size;
+	size_t used;
+};
 
 struct store_item *store_item_alloc(struct bytes key, struct bytes value, bool del, uint64_t seq)
 {
@@ -59,7 +69,7 @@ void store_item_rewrite(struct store_item *item, struct bytes value, bool del)
 {
 	item->value_len = del ? 0 : (uint32_t)value.len;
 	item->del = del;
-	xassert(item->refs == 1 && item->value_len <= item->room);
+	xassert(item->value_len <= item->room);
 	if (item->value_len)
 		memcpy(item->data + item->key_len, value.data, item->value_len);
 }
@@ -69,15 +79,92 @@ bool store_item_intact(const struct store_item *item)
 	return crc32c(0, item->data, (size_t)item->key_len + item->value_len) == item->crc;
 }
 
+static struct store_slab *slab_add(struct store_map *map, size_t len)
+{
+	struct store_slab *last = map->slabs, *s;
+	size_t size = !last ? SLAB_MIN : last->size < HUGE_PAGE / 2 ? 2 * last->size : HUGE_PAGE;
+	/* A large item gets a slab of its own, and the current one stays in use. */
+	bool own = len > size / 8;
+
+	size = own ? sizeof(*s) + len : size;
+	s = huge_alloc(size);
+	if (!s)
+		return NULL;
+	huge_advise(s, size);
+	*s = (struct store_slab){ .size = size, .used = sizeof(*s) };
+	s->next = own && last ? last->next : last;
+	*(own && last ? &last->next : &map->slabs) = s;
+	return s;
+}
+
+struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room)
+{
+	size_t len = (sizeof(struct store_item) + key.len + room + 7) & ~(size_t)7;
+	struct store_slab *s = map->slabs;
+	struct store_item *item;
+
+	if (!s || len > s->size - s->used)
+		s = slab_add(map, len);
+	if (!s)
+		return NULL;
+	item = (struct store_item *)((uint8_t *)s + s->used);
+	s->used += len;
+	*item = (struct store_item){ .key_len = (uint32_t)key.len,
+				     .room = (uint32_t)(len - sizeof(*item) - key.len) };
+	if (key.len)
+		memcpy(item->data, key.data, key.len);
+	map->bytes += item->key_len + item->room;
+	return item;
+}
+
+/* --- order ------------------------------------------------------------------------- */
+
+/* Four bytes of @key from @at on, padded with zeros. If two heads differ, they order their keys. */
+static uint32_t head_of(struct bytes key, size_t at)
+{
+	uint32_t head = 0;
+
+	if (at + 4 <= key.len)
+		return be32_load(key.data + at);
+	for (size_t i = at; i < at + 4; i++)
+		head = head << 8 | (i < key.len ? key.data[i] : 0);
+	return head;
+}
+
+static uint32_t common_len(struct bytes a, struct bytes b, uint32_t most)
+{
+	uint32_t n = 0;
+
+	while (n < most && n < a.len && n < b.len && a.data[n] == b.data[n])
+		n++;
+	return n;
+}
+
+static void block_reindex(struct store_block *b)
+{
+	b->prefix = common_len(store_item_key(b->v[0]), store_item_key(b->v[b->n - 1]), UINT32_MAX);
+	for (uint32_t i = 0; i < b->n; i++)
+		b->head[i] = head_of(store_item_key(b->v[i]), b->prefix);
+}
+
+static bool block_shares(const struct store_block *b, struct bytes key)
+{
+	return bytes_has_prefix(key, bytes_of(b->v[0]->data, b->prefix));
+}
+
 /* Index of the first item of a block whose key is not before @key. */
 static size_t block_find(const struct store_block *b, struct bytes key)
 {
+	uint32_t head = head_of(key, b->prefix);
 	size_t lo = 0, hi = b->n;
 
+	if (!block_shares(b, key))
+		return bytes_cmp(key, store_item_key(b->v[0])) < 0 ? 0 : b->n;
 	while (lo < hi) {
 		size_t mid = lo + (hi - lo) / 2;
 
-		if (bytes_cmp(store_item_key(b->v[mid]), key) < 0)
+		if (b->head[mid] != head ? b->head[mid] < head :
+					   bytes_cmp(store_item_key(b->v[mid]), key) < 0)
 			lo = mid + 1;
 		else
 			hi = mid;
@@ -85,18 +172,45 @@ static size_t block_find(const struct store_block *b, struct bytes key)
 	return lo;
 }
 
+static void fence_words(struct bytes key, uint64_t words[STORE_FENCE_WORDS])
+{
+	uint8_t padded[8 * STORE_FENCE_WORDS] = { 0 };
+
+	if (key.len)
+		memcpy(padded, key.data, key.len < sizeof(padded) ? key.len : sizeof(padded));
+	for (size_t i = 0; i < STORE_FENCE_WORDS; i++)
+		words[i] = be64_load(padded + 8 * i);
+}
+
+/* The first item of a block has changed. */
+static void fence_update(struct store_fence *f)
+{
+	fence_words(store_item_key(f->block->v[0]), f->first);
+}
+
+static bool fence_after(const struct store_fence *f, const uint64_t *words, struct bytes key)
+{
+	for (size_t i = 0; i < STORE_FENCE_WORDS; i++) {
+		if (f->first[i] != words[i])
+			return f->first[i] > words[i];
+	}
+	return bytes_cmp(store_item_key(f->block->v[0]), key) > 0;
+}
+
 /* Index of the last block that does not begin behind @key; 0 when all do, or there is none. */
 static size_t map_block(const struct store_map *map, struct bytes key)
 {
+	uint64_t words[STORE_FENCE_WORDS];
 	size_t lo = 0, hi = map->blocks;
 
+	fence_words(key, words);
 	while (hi - lo > 1) {
 		size_t mid = lo + (hi - lo) / 2;
 
-		if (bytes_cmp(store_item_key(map->v[mid]->v[0]), key) <= 0)
-			lo = mid;
-		else
+		if (fence_after(&map->v[mid], words, key))
 			hi = mid;
+		else
+			lo = mid;
 	}
 	return lo;
 }
@@ -107,8 +221,8 @@ struct store_place store_map_find(const struct store_map *map, struct bytes key,
 	const struct store_item *item;
 
 	if (p.block < map->blocks) {
-		p.at = block_find(map->v[p.block], key);
-		if (p.at == map->v[p.block]->n)
+		p.at = block_find(map->v[p.block].block, key);
+		if (p.at == map->v[p.block].block->n)
 			p = (struct store_place){ .block = p.block + 1 };
 	}
 	if (found) {
@@ -120,9 +234,9 @@ struct store_place store_map_find(const struct store_map *map, struct bytes key,
 
 /* --- index ------------------------------------------------------------------------- */
 
-static uint32_t hash_of(const struct store_map *map, struct bytes key)
+uint32_t store_map_hash(const struct store_map *map, struct bytes key)
 {
-	return (uint32_t)siphash(map->hash_key, key.data, key.len);
+	return (uint32_t)siphash13(map->hash_key, key.data, key.len);
 }
 
 /* The slot of the item with this key, or the free one that it would get. */
@@ -157,44 +271,62 @@ static void slot_free(struct store_map *map, struct store_slot *s)
 static int index_reserve(struct store_map *map, size_t n)
 {
 	size_t slots = map->slots ? map->slots : SLOTS_MIN;
-	struct store_map more = { 0 };
+	struct store_slot *index;
 
 	while (slots < 2 * n)
 		slots *= 2;
 	if (slots == map->slots)
 		return 0;
-	if (!map->slots &&
+	if (!map->hash_key[0] &&
 	    getrandom(map->hash_key, sizeof(map->hash_key), 0) != sizeof(map->hash_key))
 		return -ENOMEM;
-	more.index = calloc(slots, sizeof(*more.index));
-	if (!more.index)
+	index = huge_alloc(slots * sizeof(*index));
+	if (!index)
 		return -ENOMEM;
-	more.slots = slots;
+	huge_advise(index, slots * sizeof(*index));
 	for (size_t i = 0; i < map->slots; i++) {
-		struct store_slot *s = &map->index[i];
+		size_t at = map->index[i].hash & (slots - 1);
 
-		if (s->item)
-			*slot_of(&more, store_item_key(s->item), s->hash) = *s;
+		if (!map->index[i].item)
+			continue;
+		while (index[at].item)
+			at = (at + 1) & (slots - 1);
+		index[at] = map->index[i];
 	}
-	free(map->index);
-	map->index = more.index;
+	huge_free(map->index, map->slots * sizeof(*map->index));
+	map->index = index;
 	map->slots = slots;
 	return 0;
 }
 
-struct store_item *store_map_get(struct store_map *map, struct bytes key)
+struct store_item *store_map_get_hashed(const struct store_map *map, struct bytes key,
+					uint32_t hash)
 {
-	map->got = map->n ? slot_of(map, key, hash_of(map, key))->item : NULL;
-	return map->got;
+	return map->n ? slot_of(map, key, hash)->item : NULL;
 }
 
-struct store_item *store_map_fits(const struct store_map *map, struct bytes key, size_t len)
+void store_map_prefetch_slot(const struct store_map *map, uint32_t hash)
 {
-	struct store_item *item = map->got;
+	if (map->n)
+		__builtin_prefetch(&map->index[hash & (map->slots - 1)]);
+}
 
-	if (!item || !bytes_eq(store_item_key(item), key))
-		return NULL;
-	return len <= item->room && item->room - len <= ROOM_SPARE ? item : NULL;
+bool store_map_prefetch_item(const struct store_map *map, uint32_t hash)
+{
+	for (size_t at = hash; map->n && map->index[at & (map->slots - 1)].item; at++) {
+		const struct store_slot *s = &map->index[at & (map->slots - 1)];
+
+		if (s->hash != hash)
+			continue;
+		store_prefetch_lines(s->item);
+		return true;
+	}
+	return false;
+}
+
+struct store_item *store_map_get(struct store_map *map, struct bytes key)
+{
+	return map->n ? slot_of(map, key, store_map_hash(map, key))->item : NULL;
 }
 
 /* --- changes ------------------------------------------------------------------------- */
@@ -205,8 +337,11 @@ int store_map_reserve(struct store_map *map, size_t n)
 	size_t most = map->blocks + n / (STORE_BLOCK_ITEMS / 2) + 1;
 	size_t want = n < most ? n : most;
 	size_t cap = map->cap ? map->cap : MAP_CAP_MIN;
-	struct store_block **v, *b;
+	struct store_fence *v;
+	struct store_block *b;
 
+	if (n <= map->spares && n <= map->cap - map->blocks && 2 * (map->n + n) <= map->slots)
+		return 0;
 	while (cap - map->blocks < want)
 		cap *= 2;
 	if (cap != map->cap) {
@@ -237,7 +372,7 @@ static struct store_block *block_add(struct store_map *map, size_t at)
 	map->spares--;
 	b->n = 0;
 	memmove(map->v + at + 1, map->v + at, (map->blocks - at) * sizeof(*map->v));
-	map->v[at] = b;
+	map->v[at].block = b;
 	map->blocks++;
 	return b;
 }
@@ -245,7 +380,7 @@ static struct store_block *block_add(struct store_map *map, size_t at)
 /* The block is full: cut it in two. What comes in order leaves full ones behind. */
 static void block_split(struct store_map *map, size_t at, size_t cut)
 {
-	struct store_block *b = map->v[at], *next;
+	struct store_block *b = map->v[at].block, *next;
 
 	if (at + 1 < map->blocks || cut < b->n)
 		cut = STORE_BLOCK_ITEMS / 2;
@@ -253,11 +388,45 @@ static void block_split(struct store_map *map, size_t at, size_t cut)
 	next->n = b->n - (uint32_t)cut;
 	memcpy(next->v, b->v + cut, next->n * sizeof(*b->v));
 	b->n = (uint32_t)cut;
+	block_reindex(b);
+	if (!next->n)
+		return;
+	block_reindex(next);
+	fence_update(&map->v[at + 1]);
 }
 
-static uint64_t item_bytes(const struct store_item *item)
+static void block_insert(struct store_fence *f, size_t at, struct store_item *item)
 {
-	return (uint64_t)item->key_len + item->room;
+	struct store_block *b = f->block;
+	bool shares = b->n && block_shares(b, store_item_key(item));
+
+	memmove(b->v + at + 1, b->v + at, (b->n - at) * sizeof(*b->v));
+	memmove(b->head + at + 1, b->head + at, (b->n - at) * sizeof(*b->head));
+	b->v[at] = item;
+	b->n++;
+	if (shares)
+		b->head[at] = head_of(store_item_key(item), b->prefix);
+	else
+		block_reindex(b);
+	if (!at)
+		fence_update(f);
+}
+
+/* Items in slabs have no references, and are counted when they are made. */
+static void item_hold(struct store_map *map, struct store_item *item)
+{
+	if (map->slabs)
+		return;
+	store_item_get(item);
+	map->bytes += (uint64_t)item->key_len + item->room;
+}
+
+static void item_release(struct store_map *map, struct store_item *item)
+{
+	if (map->slabs)
+		return;
+	map->bytes -= (uint64_t)item->key_len + item->room;
+	store_item_put(item);
 }
 
 /* An item with the same key is there already. */
@@ -267,41 +436,40 @@ static void item_replace(struct store_map *map, struct store_slot *slot, struct 
 	struct store_item *old = slot->item;
 
 	xassert(store_map_at(map, p) == old);
-	map->v[p.block]->v[p.at] = slot->item = item;
-	map->bytes -= item_bytes(old);
-	store_item_put(old);
+	map->v[p.block].block->v[p.at] = slot->item = item;
+	item_release(map, old);
 }
 
-void store_map_set(struct store_map *map, struct store_item *item)
+void store_map_set_hashed(struct store_map *map, struct store_item *item, uint32_t hash)
 {
-	uint32_t hash = hash_of(map, store_item_key(item));
 	struct store_slot *slot = slot_of(map, store_item_key(item), hash);
 	size_t block, at = 0;
 	struct store_block *b;
 
-	store_item_get(item);
-	map->bytes += item_bytes(item);
-	map->got = item;
+	item_hold(map, item);
 	if (slot->item) {
 		item_replace(map, slot, item);
 		return;
 	}
 	*slot = (struct store_slot){ item, hash };
 	block = map_block(map, store_item_key(item));
-	b = block < map->blocks ? map->v[block] : block_add(map, 0);
+	b = block < map->blocks ? map->v[block].block : block_add(map, 0);
 	if (b->n)
 		at = block_find(b, store_item_key(item));
 	if (b->n == STORE_BLOCK_ITEMS) {
 		block_split(map, block, at);
 		if (at >= b->n) {
 			at -= b->n;
-			b = map->v[block + 1];
+			block++;
 		}
 	}
-	memmove(b->v + at + 1, b->v + at, (b->n - at) * sizeof(*b->v));
-	b->v[at] = item;
-	b->n++;
+	block_insert(&map->v[block], at, item);
 	map->n++;
+}
+
+void store_map_set(struct store_map *map, struct store_item *item)
+{
+	store_map_set_hashed(map, item, store_map_hash(map, store_item_key(item)));
 }
 
 void store_map_remove(struct store_map *map, struct store_place at)
@@ -310,14 +478,16 @@ void store_map_remove(struct store_map *map, struct store_place at)
 	struct store_block *b;
 
 	xassert(item);
-	slot_free(map, slot_of(map, store_item_key(item), hash_of(map, store_item_key(item))));
-	map->got = NULL;
-	map->bytes -= item_bytes(item);
-	store_item_put(item);
+	slot_free(map,
+		  slot_of(map, store_item_key(item), store_map_hash(map, store_item_key(item))));
+	item_release(map, item);
 	map->n--;
-	b = map->v[at.block];
+	b = map->v[at.block].block;
 	b->n--;
 	memmove(b->v + at.at, b->v + at.at + 1, (b->n - at.at) * sizeof(*b->v));
+	memmove(b->head + at.at, b->head + at.at + 1, (b->n - at.at) * sizeof(*b->head));
+	if (b->n && !at.at)
+		fence_update(&map->v[at.block]);
 	if (b->n)
 		return;
 	free(b);
@@ -345,8 +515,8 @@ void store_map_clear(struct store_map *map)
 	struct store_block *b;
 
 	for (size_t i = 0; i < map->blocks; i++) {
-		b = map->v[i];
-		for (uint32_t k = 0; k < b->n; k++)
+		b = map->v[i].block;
+		for (uint32_t k = 0; k < b->n && !map->slabs; k++)
 			store_item_put(b->v[k]);
 		free(b);
 	}
@@ -355,7 +525,13 @@ void store_map_clear(struct store_map *map)
 		map->spare = b->next;
 		free(b);
 	}
+	while (map->slabs) {
+		struct store_slab *s = map->slabs;
+
+		map->slabs = s->next;
+		huge_free(s, s->size);
+	}
 	free(map->v);
-	free(map->index);
+	huge_free(map->index, map->slots * sizeof(*map->index));
 	*map = (struct store_map){ 0 };
 }

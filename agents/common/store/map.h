@@ -93,13 +93,29 @@ static inline struct bytes store_item_value(const struct store_item *item)
 /**
  * struct store_block - some items that follow each other
  * @n: how many, never 0 in a map
+ * @prefix: all its keys agree in this many bytes
  * @next: in the list of spare ones
+ * @head: the next four bytes of each key, so that a search reads few items
  * @v: items in order
  */
 struct store_block {
 	uint32_t n;
+	uint32_t prefix;
 	struct store_block *next;
+	uint32_t head[STORE_BLOCK_ITEMS];
 	struct store_item *v[STORE_BLOCK_ITEMS];
+};
+
+#define STORE_FENCE_WORDS 4
+
+/**
+ * struct store_fence - a block in the array of blocks
+ * @first: start of its first key, padded with zeros, as big-endian numbers
+ * @block: the block
+ */
+struct store_fence {
+	uint64_t first[STORE_FENCE_WORDS];
+	struct store_block *block;
 };
 
 /**
@@ -134,10 +150,10 @@ struct store_slot {
  * @index: all items by the hash of their keys, for store_map_get(): open addressing, at most half full
  * @slots: of @index, a power of two or 0
  * @hash_key: random, as others choose the keys
- * @got: what store_map_get() has found or store_map_set() put in last, NULL when something was removed since
+ * @slabs: memory of the items from store_map_item(), the newest first
  */
 struct store_map {
-	struct store_block **v;
+	struct store_fence *v;
 	size_t blocks;
 	size_t cap;
 	struct store_block *spare;
@@ -147,7 +163,7 @@ struct store_map {
 	struct store_slot *index;
 	size_t slots;
 	uint64_t hash_key[2];
-	struct store_item *got;
+	struct store_slab *slabs;
 };
 
 /**
@@ -178,7 +194,7 @@ struct store_item *store_map_get(struct store_map *map, struct bytes key);
  */
 static inline struct store_item *store_map_at(const struct store_map *map, struct store_place p)
 {
-	return p.block < map->blocks ? map->v[p.block]->v[p.at] : NULL;
+	return p.block < map->blocks ? map->v[p.block].block->v[p.at] : NULL;
 }
 
 /**
@@ -188,7 +204,7 @@ static inline struct store_item *store_map_at(const struct store_map *map, struc
  */
 static inline void store_map_next(const struct store_map *map, struct store_place *p)
 {
-	if (++p->at == map->v[p->block]->n)
+	if (++p->at == map->v[p->block].block->n)
 		*p = (struct store_place){ .block = p->block + 1 };
 }
 
@@ -208,15 +224,25 @@ int store_map_reserve(struct store_map *map, size_t n);
  */
 void store_map_set(struct store_map *map, struct store_item *item);
 
+/* The same with a known hash. Maps with the same @hash_key have the same hashes. */
+uint32_t store_map_hash(const struct store_map *map, struct bytes key);
+struct store_item *store_map_get_hashed(const struct store_map *map, struct bytes key,
+					uint32_t hash);
+void store_map_set_hashed(struct store_map *map, struct store_item *item, uint32_t hash);
+
+/* The two steps of a lookup, as hints to the CPU. Return: true if the map seems to have the key. */
+void store_map_prefetch_slot(const struct store_map *map, uint32_t hash);
+bool store_map_prefetch_item(const struct store_map *map, uint32_t hash);
+
 /**
- * store_map_fits() - can another value be written over that of the item that was just found or put in?
- * @map: map
- * @key: key
- * @len: bytes of the value
+ * store_map_item() - make an item without a value in memory that lasts until the map is cleared
+ * @map: a map that has no other items, and shares none
+ * @key: key, copied
+ * @room: bytes that store_item_rewrite() may store in it
  *
- * Return: the item, for store_item_rewrite(); NULL when it was another key, or there is not the right room.
+ * Return: the item, or NULL without memory. It counts in @map->bytes even after it is replaced.
  */
-struct store_item *store_map_fits(const struct store_map *map, struct bytes key, size_t len);
+struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room);
 
 /**
  * store_map_remove() - take the item at a place out

@@ -23,10 +23,12 @@
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 
-#define STORE_KEY_MAX	2048
-#define STORE_VALUE_MAX (512 * 1024)
+#define STORE_KEY_MAX	   2048
+#define STORE_VALUE_MAX	   (512 * 1024)
 /* Operations in one batch. */
-#define STORE_BATCH_MAX 4096
+#define STORE_BATCH_MAX	   4096
+/* Keys of one store_prefetch(). */
+#define STORE_PREFETCH_MAX 16
 
 struct store;
 
@@ -78,6 +80,7 @@ typedef bool (*store_visit_fn)(void *ctx, struct bytes key, struct bytes value);
  * @submit: apply @n operations as one atomic batch; keys and values are copied.
  *	0 (then @ticket->done follows), or -EINVAL over a limit, -ENOSPC when
  *	too much is unsynced, -EIO after a failure (then it does not follow)
+ * @prefetch: see store_prefetch(); may be NULL
  */
 struct store_ops {
 	int (*get)(struct store *store, struct bytes key, struct buf *value);
@@ -85,6 +88,7 @@ struct store_ops {
 		    void *ctx);
 	int (*submit)(struct store *store, const struct store_op *ops, uint32_t n,
 		      struct store_ticket *ticket);
+	void (*prefetch)(struct store *store, const struct bytes *keys, uint32_t n);
 };
 
 /**
@@ -110,6 +114,25 @@ static inline int store_submit(struct store *store, const struct store_op *ops, 
 			       struct store_ticket *ticket)
 {
 	return store->ops->submit(store, ops, n, ticket);
+}
+
+/**
+ * store_prefetch() - announce reads, so that their CPU cache misses overlap; it changes no result
+ * @store: store
+ * @keys: keys
+ * @n: how many, at most STORE_PREFETCH_MAX
+ */
+static inline void store_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
+{
+	if (store->ops->prefetch)
+		store->ops->prefetch(store, keys, n);
+}
+
+/* For implementations: prefetch enough cache lines for a typical key and value. */
+static inline void store_prefetch_lines(const void *at)
+{
+	for (size_t i = 0; i < 4; i++)
+		__builtin_prefetch((const char *)at + 64 * i);
 }
 
 #endif

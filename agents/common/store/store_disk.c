@@ -151,7 +151,7 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 		c.move_bytes = MOVE_BYTES_MAX;
 	d->move_min = c.move_bytes;
 	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
-	d->cache = store_cache_open(store_sqlite_store(d->base), table_max / 4);
+	d->cache = store_cache_open(store_sqlite_store(d->base), table_max / 8 * 3);
 	c.base = d->cache ? store_cache_store(d->cache) : NULL;
 	err = d->cache ? store_journal_open(&c, &d->journal) : -ENOMEM;
 	if (!err)

@@ -172,9 +172,27 @@ void store_writer_submit(struct store_writer *w, struct store_job *job)
 	w->pending_bytes += job->bytes;
 	w->urgent |= !job->lazy;
 	job->status = 0;
+	CDS_INIT_LIST_HEAD(&job->more);
 	cds_list_add_tail(&job->node, &w->gathered);
 	if (!w->config.flushed)
 		store_writer_flush(w);
+}
+
+struct store_job *store_writer_open_job(struct store_writer *w)
+{
+	return cds_list_empty(&w->gathered) ?
+		       NULL :
+		       cds_list_entry(w->gathered.prev, struct store_job, node);
+}
+
+void store_writer_extend(struct store_writer *w, struct store_ticket *ticket, uint64_t bytes)
+{
+	struct store_job *job = store_writer_open_job(w);
+
+	w->pending_bytes += bytes;
+	w->urgent |= !ticket->lazy;
+	job->bytes += bytes;
+	cds_list_add_tail(&ticket->node, &job->more);
 }
 
 void store_writer_flush(struct store_writer *w)
@@ -208,12 +226,26 @@ void store_writer_kick(struct store_writer *w)
 	pthread_cond_signal(&w->cond);
 }
 
+static void job_report(struct store_writer *w, struct store_job *job)
+{
+	struct store_ticket *ticket, *next;
+	int status = job->status;
+	CDS_LIST_HEAD(more);
+
+	xassert(w->pending_bytes >= job->bytes);
+	w->pending_bytes -= job->bytes;
+	ticket = job->ticket;
+	cds_list_splice(&job->more, &more);
+	w->config.release(w->config.ctx, job);
+	ticket->done(ticket->ctx, status);
+	cds_list_for_each_entry_safe(ticket, next, &more, node)
+		ticket->done(ticket->ctx, status);
+}
+
 void store_writer_poll(struct store_writer *w)
 {
-	struct store_ticket *ticket;
 	CDS_LIST_HEAD(ready);
 	struct store_job *job;
-	int status;
 
 	pthread_mutex_lock(&w->lock);
 	cds_list_splice(&w->done, &ready);
@@ -222,12 +254,7 @@ void store_writer_poll(struct store_writer *w)
 	while (!cds_list_empty(&ready)) {
 		job = cds_list_first_entry(&ready, struct store_job, node);
 		cds_list_del(&job->node);
-		xassert(w->pending_bytes >= job->bytes);
-		w->pending_bytes -= job->bytes;
-		ticket = job->ticket;
-		status = job->status;
-		w->config.release(w->config.ctx, job);
-		ticket->done(ticket->ctx, status);
+		job_report(w, job);
 	}
 }
 

@@ -37,6 +37,7 @@ static inline bool store_no_space(int err)
  * struct store_job - something to be made durable; embedded in the owner's object
  * @node: in one of the writer's lists
  * @ticket: whom to report to
+ * @more: further tickets, from store_writer_extend()
  * @bytes: what it counts against the limit
  * @status: result, once committed
  * @lazy: it waits for one that is not, or for struct store_writer_config.lazy_ns
@@ -44,6 +45,7 @@ static inline bool store_no_space(int err)
 struct store_job {
 	struct cds_list_head node;
 	struct store_ticket *ticket;
+	struct cds_list_head more;
 	uint64_t bytes;
 	int status;
 	bool lazy;
@@ -153,6 +155,12 @@ int store_writer_check(struct store_writer *w, uint64_t bytes);
  * @job: job, @ticket and @bytes set
  */
 void store_writer_submit(struct store_writer *w, struct store_job *job);
+
+/* Return: the job submitted last, if the writer's thread does not have it yet; else NULL. */
+struct store_job *store_writer_open_job(struct store_writer *w);
+
+/* The owner has added @bytes to the open job. @ticket is reported after those that it has. */
+void store_writer_extend(struct store_writer *w, struct store_ticket *ticket, uint64_t bytes);
 
 /**
  * store_writer_flush() - let the writer begin with what was submitted

@@ -29,7 +29,8 @@ enum {
 enum { V_STATE = 3, V_WRITE = 10, V_TOMBSTONE, V_VALUE };
 
 /* Return: the number of the next attribute; 0 at the end, or if it is malformed. */
-static uint16_t attr_next(struct bytes *in, struct bytes *value)
+static inline __attribute__((always_inline)) uint16_t attr_next(struct bytes *in,
+								struct bytes *value)
 {
 	const uint8_t *at = in->data;
 
@@ -48,11 +49,16 @@ static void vote_parse(struct bytes in, struct gc_record *r, uint32_t *changes)
 	uint16_t attr;
 
 	while ((attr = attr_next(&in, &v))) {
-		holds |= attr == V_STATE && v.len && dht_vote_holds(v.data[0]);
-		write |= attr == V_WRITE;
-		tombstone |= attr == V_TOMBSTONE;
-		if (attr == V_VALUE && v.len >= r->size)
+		if (attr < V_WRITE) {
+			if (attr == V_STATE)
+				holds = v.len && dht_vote_holds(v.data[0]);
+		} else if (attr == V_WRITE) {
+			write = true;
+		} else if (attr == V_TOMBSTONE) {
+			tombstone = true;
+		} else if (attr == V_VALUE && v.len >= r->size) {
 			r->size = (uint32_t)v.len + 1;
+		}
 	}
 	r->votes = true;
 	if (holds && write)

@@ -35,22 +35,40 @@ static bool is_item(struct bytes key)
 	return key.len >= 2 && key.data[0] == PAGE_PREFIX;
 }
 
-static void recent_set(struct zones *z, uint32_t hash, struct bytes key, struct zone_state state)
+/* The slot of @key among the recent records. It is usually the one that was used last. */
+static struct zone_recent *recent_slot(struct zones *z, struct bytes key, bool *found)
 {
-	struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
-
-	if (key.len > ZONE_RECENT_KEY)
-		return;
-	r->state = state;
-	r->len = (uint8_t)key.len;
-	memcpy(r->key, key.data, key.len);
+	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
+	if (*found)
+		return z->last;
+	z->last = &z->recent[crc32c(0, key.data, key.len) % ZONE_RECENT];
+	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
+	return z->last;
 }
 
-static const struct zone_recent *recent_get(const struct zones *z, uint32_t hash, struct bytes key)
+/* Return: the entry of @key, or NULL if the key is too long for one. */
+static struct zone_recent *recent_set(struct zones *z, struct bytes key, struct zone_state state)
 {
-	const struct zone_recent *r = &z->recent[hash % ZONE_RECENT];
+	bool found;
+	struct zone_recent *r = recent_slot(z, key, &found);
 
-	return bytes_eq(bytes_of(r->key, r->len), key) ? r : NULL;
+	if (key.len > ZONE_RECENT_KEY)
+		return NULL;
+	r->state = state;
+	if (!found) {
+		r->layout = 0;
+		r->len = (uint8_t)key.len;
+		memcpy(r->key, key.data, key.len);
+	}
+	return r;
+}
+
+static const struct zone_recent *recent_get(struct zones *z, struct bytes key)
+{
+	bool found;
+	const struct zone_recent *r = recent_slot(z, key, &found);
+
+	return found ? r : NULL;
 }
 
 static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
@@ -69,15 +87,14 @@ static int state_read(struct zones *z, struct bytes key, struct buf *value, stru
 static int zones_get(struct store *store, struct bytes key, struct buf *value)
 {
 	struct zones *z = zones_of(store);
-	uint32_t hash = crc32c(0, key.data, key.len);
 	struct zone_state state;
 	int err;
 
-	if (!is_item(key) || recent_get(z, hash, key))
+	if (!is_item(key) || recent_get(z, key))
 		return store_get(z->base, key, value);
 	err = state_read(z, key, value, &state);
 	if (!err || err == -ENOENT)
-		recent_set(z, hash, key, state);
+		recent_set(z, key, state);
 	return err;
 }
 
@@ -87,9 +104,14 @@ static int zones_scan(struct store *store, struct bytes from, struct bytes to, s
 	return store_scan(zones_of(store)->base, from, to, visit, ctx);
 }
 
-static struct zone_state state_before(struct zones *z, struct bytes key, uint32_t hash)
+static void zones_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
 {
-	const struct zone_recent *r = recent_get(z, hash, key);
+	store_prefetch(zones_of(store)->base, keys, n);
+}
+
+static struct zone_state state_before(struct zones *z, struct bytes key)
+{
+	const struct zone_recent *r = recent_get(z, key);
 	struct buf b = buf_of(z->record, PAGE_RECORD_MAX);
 	struct zone_state state;
 	int err;
@@ -102,29 +124,37 @@ static struct zone_state state_before(struct zones *z, struct bytes key, uint32_
 	return state;
 }
 
+/* The change before operation @i of a batch of @n that has the same key, or NULL. */
+static const struct zone_change *change_before(struct zones *z, const struct store_op *ops,
+					       uint32_t n, uint32_t i)
+{
+	uint32_t slots = 2 * n, at = crc32c(0, ops[i].key.data, ops[i].key.len) % slots, before;
+
+	while (z->slot[at] && !bytes_eq(ops[z->slot[at] - 1].key, ops[i].key))
+		at = (at + 1) % slots;
+	before = z->slot[at];
+	z->slot[at] = (uint16_t)(i + 1);
+	return before ? &z->change[before - 1] : NULL;
+}
+
 /* Fill in z->change. Return: true if the batch needs more disk space. */
 static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t n)
 {
-	uint32_t slots = 2 * n;
 	bool grows = false;
 
-	memset(z->slot, 0, slots * sizeof(*z->slot));
+	if (n > 1)
+		memset(z->slot, 0, 2 * (size_t)n * sizeof(*z->slot));
 	for (uint32_t i = 0; i < n; i++) {
 		struct zone_change *c = &z->change[i];
-		uint32_t at;
+		const struct zone_change *before;
 
 		if (!is_item(ops[i].key))
 			continue;
-		c->hash = crc32c(0, ops[i].key.data, ops[i].key.len);
-		at = c->hash % slots;
-		while (z->slot[at] && !bytes_eq(ops[z->slot[at] - 1].key, ops[i].key))
-			at = (at + 1) % slots;
-		if (z->slot[at])
-			c->old = (struct zone_state){ z->change[z->slot[at] - 1].new.kinds,
-						      z->change[z->slot[at] - 1].new.size };
+		before = n > 1 ? change_before(z, ops, n, i) : NULL;
+		if (before)
+			c->old = (struct zone_state){ before->new.kinds, before->new.size };
 		else
-			c->old = state_before(z, ops[i].key, c->hash);
-		z->slot[at] = (uint16_t)(i + 1);
+			c->old = state_before(z, ops[i].key);
 		if (ops[i].del)
 			c->new = (struct zone_facts){ 0 };
 		else
@@ -132,6 +162,17 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 		grows |= c->new.size > c->old.size;
 	}
 	return grows;
+}
+
+/* @r: the entry of @key, or NULL. */
+static struct zone *zone_of(struct zones *z, struct bytes key, struct zone_recent *r)
+{
+	if (!r)
+		return &z->zone[zone_find(z, key)];
+	if (r->layout != z->layout)
+		r->zone = zone_find(z, key);
+	r->layout = z->layout;
+	return &z->zone[r->zone];
 }
 
 static bool zone_oversized(const struct zones *z, const struct zone *zone)
@@ -143,16 +184,17 @@ static bool zone_oversized(const struct zones *z, const struct zone *zone)
 /* Return: true if the zone has become too large. */
 static bool change_apply(struct zones *z, struct bytes key, const struct zone_change *c)
 {
-	struct zone *zone;
+	struct zone_recent *r =
+		recent_set(z, key, (struct zone_state){ c->new.kinds, c->new.size });
+	struct zone *zone = z->loaded ? zone_of(z, key, r) : NULL;
 
-	recent_set(z, c->hash, key, (struct zone_state){ c->new.kinds, c->new.size });
 	if (z->written)
 		z->written(z->written_ctx, key);
-	if (!z->loaded)
+	if (!zone)
 		return false;
-	zone = &z->zone[zone_find(z, key)];
 	if (c->new.kinds)
 		zone_sum_add(&zone->sum, &c->new);
+#pragma GCC unroll 8
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		zone->sum.n[k] -= c->old.kinds >> k & 1;
 	z->records += c->new.kinds != 0;
@@ -187,6 +229,7 @@ static const struct store_ops zones_ops = {
 	.get = zones_get,
 	.scan = zones_scan,
 	.submit = zones_submit,
+	.prefetch = zones_prefetch,
 };
 
 size_t zones_arena_size(uint32_t zones_max)
@@ -204,6 +247,7 @@ struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones
 	xassert(zones_max >= ZONES_MIN);
 	z->store.ops = &zones_ops;
 	z->base = base;
+	z->last = z->recent;
 	z->visible = (struct zone_view){ { &zones_view_ops }, z, ZONE_VISIBLE };
 	z->votes = (struct zone_view){ { &zones_view_ops }, z, ZONE_VOTES };
 	z->classify = classify;
@@ -214,6 +258,13 @@ struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones
 	z->slot = arena_alloc(arena, (size_t)SLOTS_MAX * sizeof(*z->slot));
 	z->record = arena_alloc(arena, PAGE_RECORD_MAX);
 	return &z->store;
+}
+
+struct store *zones_base(struct store *store)
+{
+	struct zones *z = zones_of(store);
+
+	return z ? z->base : store;
 }
 
 bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx)

@@ -75,6 +75,9 @@ size_t zones_arena_size(uint32_t zones_max);
 struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones_max,
 			 zone_classify_fn classify, void *ctx);
 
+/* Return: the store below the map. It is cheaper for reads that no write follows. */
+struct store *zones_base(struct store *store);
+
 /* Build the map if it is missing: at start, and after a read error. Return: 0 or -EIO. */
 int zones_load(struct store *store);
 

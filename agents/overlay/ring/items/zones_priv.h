@@ -12,8 +12,8 @@
 /* Consecutive invisible records that get a zone of their own, which scans then skip. */
 #define ZONE_RUN	32
 /* Summaries of recently read records, and the longest key that is cached. */
-#define ZONE_RECENT	512
-#define ZONE_RECENT_KEY 111
+#define ZONE_RECENT	1024
+#define ZONE_RECENT_KEY 107
 
 struct zone_key {
 	uint8_t len;
@@ -39,8 +39,11 @@ struct zone_state {
 	uint32_t size;
 };
 
+/* @zone is valid while @layout is that of the map. */
 struct zone_recent {
 	struct zone_state state;
+	uint64_t layout;
+	uint32_t zone;
 	uint8_t len;
 	uint8_t key[ZONE_RECENT_KEY];
 };
@@ -49,7 +52,6 @@ struct zone_recent {
 struct zone_change {
 	struct zone_state old;
 	struct zone_facts new;
-	uint32_t hash;
 };
 
 struct zone_view {
@@ -73,6 +75,9 @@ struct zones {
 	uint32_t n;
 	uint32_t max;
 	struct zone *zone;
+	/* Changes whenever boundaries may have changed; not 0 while the map is loaded. */
+	uint64_t layout;
+	struct zone_recent *last;
 	struct zone_recent recent[ZONE_RECENT];
 	struct zone_change *change;
 	/* Hash table of the operations of a batch, to find a key that occurs twice. */
@@ -99,8 +104,10 @@ static inline void zone_classify(const struct zones *z, struct bytes key, struct
 
 static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f)
 {
+#pragma GCC unroll 8
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		sum->n[k] += f->kinds >> k & 1;
+#pragma GCC unroll 8
 	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
 		if (f->due_us[j] < sum->due_us[j])
 			sum->due_us[j] = f->due_us[j];

@@ -160,6 +160,7 @@ static int split_scan(struct splitter *s)
 	to.len = (uint8_t)end.len;
 	memcpy(to.b, end.data, end.len);
 	s->piece = s->run = empty;
+	z->layout++;
 	err = store_scan(z->base, bytes_of(from.b, from.len), bytes_of(to.b, to.len), split_visit,
 			 s);
 	if (err || s->stopped)
