@@ -2,7 +2,7 @@
 name: dht
 protocol: xos-wire
 type-base: 0x0400
-unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer]
+unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer, dht-versions-answer]
 imports: [overlay]
 doc: >-
   Between the coordinator of an operation and the owners of a key, one in each
@@ -586,3 +586,19 @@ messages:
       - { name: key, type: binary, min-len: 1, max-len: key-len, required: true, doc: Key. }
       - { name: age, type: u64, required: true, doc: Age of the guarded transaction. }
       - { name: release, type: flag, doc: End the guard instead. }
+  - name: dht-versions
+    doc: Request the versions of several keys. It is sent only to a node that accepts a ring-batch.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: op, type: u64, required: true, doc: "Chosen by the sender, returned in the response." }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class that is asked. }
+      - { name: epoch, type: u64, required: true, doc: Epoch of the arc as the sender knows it. }
+      - { name: keys, type: binary, multi-attr: true, max-count: 64, min-len: 1, max-len: key-len, required: true, doc: Keys. }
+  - name: dht-versions-answer
+    doc: Response to dht-versions.
+    attributes:
+      - { name: op, type: u64, required: true, doc: From the request. }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class of the sender. }
+      - { name: settled, type: u64, required: true, doc: "Bit N is set if the sender serves key N with these epochs, and its version is durable and not in doubt." }
+      - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in dht-read-answer." }
+      - { name: versions, type: binary, max-len: 1024, required: true, doc: "Counter and writer of each key, 8 bytes each; zeros if it has no item." }

@@ -925,3 +925,9 @@ messages:
         enum: ring-status
         required: true
         doc: ok - the sender pulls it.
+  - name: ring-batch
+    doc: >-
+      Several stream messages to one node, which handles them in order. It is sent only to a node
+      whose messages of the last second had the header flag 1.
+    attributes:
+      - { name: messages, type: binary, max-len: 32768, required: true, doc: "For each message an attribute whose number is its type and whose value is its attributes." }

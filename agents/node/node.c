@@ -4,6 +4,8 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/wire/generated/overlay.h>
+#include <common/wire/generated/txn.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
 #include <kv/gc/gc.h>
@@ -182,10 +184,48 @@ static int config_check(const struct node_config *cfg)
 	return 0;
 }
 
-static void node_deliver(void *ctx, const struct env_peer *from, enum env_channel channel,
-			 struct bytes msg)
+static void node_dispatch(struct node *node, const struct env_peer *from,
+			  const struct wire_header *h)
 {
-	node_recv(ctx, from, channel, msg);
+	/* Each has messages of its own: those that come most are asked for first. */
+	if (txns_recv(node->txns, from, h) || dht_recv(node->dht, from, h))
+		return;
+	if (ring_recv(node->ring, from, h))
+		witness_received(node->witness, from);
+	else if (!suspect_recv(&node->suspect, from, h) && !pubsub_recv(node->pubsub, from, h) &&
+		 !gc_recv(node->gc, from, h) &&
+		 !(node->frontend && node->frontend(node->frontend_ctx, from, h)))
+		node->unknown++;
+}
+
+static void node_heard(struct node *node, const struct env_peer *from)
+{
+	suspect_heard(&node->suspect, &from->id);
+	ring_heard(node->ring, &from->id);
+}
+
+static void batch_recv(void *ctx, const struct env_peer *from, struct bytes messages)
+{
+	struct wire_header h = { .version = WIRE_VERSION };
+	struct node *node = ctx;
+	bool heard = false;
+	size_t pos = 0;
+
+	for (size_t at = 0; ring_batch_next(messages, &pos, &h); at = pos) {
+		node->received++;
+		if (witness_recv(node->witness, from, ENV_STREAM, &h))
+			continue;
+		if (!heard)
+			node_heard(node, from);
+		heard = true;
+		if (h.type != WIRE_TXN_ASK) {
+			node_dispatch(node, from, &h);
+			continue;
+		}
+		pos = at;
+		node->received += txns_recv_asks(node->txns, from, messages, &pos) - 1;
+	}
+	node->refused += pos < messages.len;
 }
 
 static void services_start(void *ctx)
@@ -238,7 +278,9 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	suspect_init(&node->suspect, arena, env, cfg->ping_ns ? cfg->ping_ns : PING_NS,
 		     SUSPECT_WATCH_MAX);
 	ring_link_init(&node->link, arena, env, &self);
-	node->link.deliver = node_deliver;
+	node->link.deliver = batch_recv;
+	if (cfg->batch_off)
+		node->link.flags = 0;
 	node->link.ctx = node;
 	err = ring_init(arena, env, store, &node->link, &node->suspect, &ring, &node->ring);
 	if (err)
@@ -275,27 +317,27 @@ int node_start(struct node *node)
 void node_recv(struct node *node, const struct env_peer *from, enum env_channel channel,
 	       struct bytes msg)
 {
+	struct wire_ring_batch batch;
 	struct wire_header h;
 
 	xassert(from);
-	node->received++;
-	if (wire_header_decode(msg, &h)) {
+	if (wire_header_decode(msg, &h) ||
+	    (h.type == WIRE_RING_BATCH &&
+	     (wire_ring_batch_body_decode(&h, &batch) || channel != ENV_STREAM))) {
+		node->received++;
 		node->refused++;
 		return;
 	}
+	ring_link_heard(&node->link, from, &h);
+	if (h.type == WIRE_RING_BATCH) {
+		batch_recv(node, from, batch.messages);
+		return;
+	}
+	node->received++;
 	if (witness_recv(node->witness, from, channel, &h))
 		return;
-	suspect_heard(&node->suspect, &from->id);
-	ring_heard(node->ring, &from->id);
-	/* Each has messages of its own: those that come most are asked for first. */
-	if (txns_recv(node->txns, from, &h) || dht_recv(node->dht, from, &h))
-		return;
-	if (ring_recv(node->ring, from, &h))
-		witness_received(node->witness, from);
-	else if (!suspect_recv(&node->suspect, from, &h) && !pubsub_recv(node->pubsub, from, &h) &&
-		 !gc_recv(node->gc, from, &h) &&
-		 !(node->frontend && node->frontend(node->frontend_ctx, from, &h)))
-		node->unknown++;
+	node_heard(node, from);
+	node_dispatch(node, from, &h);
 }
 
 struct ring_link *node_link(struct node *node)
@@ -509,6 +551,9 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_watch_notices", c->watch_notices);
 	SHOW("dht_hints_full", c->hints_full);
 	SHOW("dht_peeks", c->peeks);
+	SHOW("dht_grouped_reads", c->grouped_reads);
+	SHOW("dht_ungrouped_reads", c->ungrouped_reads);
+	SHOW("dht_groups_full", c->groups_full);
 	SHOW("dht_line_full", c->line_full);
 	SHOW("dht_turns_unused", c->turns_unused);
 	SHOW("dht_replica_refused", c->replica_refused);
@@ -598,6 +643,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("node_refused", node->refused);
 	SHOW("node_unknown", node->unknown);
 	SHOW("link_sent", node->link.sent);
+	SHOW("link_batches", node->link.batches);
 	SHOW("link_looped", node->link.looped);
 	SHOW("link_refused", node->link.refused);
 	SHOW("suspect_pings", node->suspect.pings);

@@ -58,6 +58,7 @@ struct node;
  * @collect_ns: how long a tombstone stays before it is collected, 0 for the default (30 s)
  * @collect_off: collect no tombstones
  * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
+ * @batch_off: neither send nor ask for batches of messages, like a node of release 0.1.0
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: the operator has declared the store valid, although it may be a copy
  */
@@ -95,6 +96,7 @@ struct node_config {
 	uint64_t collect_ns;
 	bool collect_off;
 	uint64_t ids_ns;
+	bool batch_off;
 	uint64_t listen_ns;
 	bool accept_copy;
 };

@@ -221,6 +221,18 @@ static size_t len_max(uint16_t type)
 	return fragments ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
 }
 
+void wire_header_encode(uint16_t type, uint8_t flags, uint8_t *msg, size_t len)
+{
+	memset(msg, 0, WIRE_HEADER_LEN);
+	be16_store(msg + WIRE_OFF_MAGIC, WIRE_MAGIC);
+	msg[WIRE_OFF_VERSION] = WIRE_VERSION;
+	msg[WIRE_OFF_FLAGS] = flags;
+	be16_store(msg + WIRE_OFF_TYPE, type);
+	be32_store(msg + WIRE_OFF_LEN, (uint32_t)len);
+	/* Its own field is still zero, as it has to be. */
+	be32_store(msg + WIRE_OFF_CRC, crc32c(0, msg, len));
+}
+
 int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 {
 	size_t start = out->len, len;
@@ -230,7 +242,6 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 	p = buf_reserve(out, WIRE_HEADER_LEN);
 	if (!p)
 		return -EMSGSIZE;
-	memset(p, 0, WIRE_HEADER_LEN);
 	err = wire_nested_encode(msg->set, in, out, 0);
 	len = out->len - start;
 	if (!err && len > len_max(msg->type))
@@ -239,12 +250,7 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out)
 		out->len = start;
 		return err;
 	}
-	be16_store(p + WIRE_OFF_MAGIC, WIRE_MAGIC);
-	p[WIRE_OFF_VERSION] = WIRE_VERSION;
-	be16_store(p + WIRE_OFF_TYPE, msg->type);
-	be32_store(p + WIRE_OFF_LEN, (uint32_t)len);
-	/* Its own field is still zero, as it has to be. */
-	be32_store(p + WIRE_OFF_CRC, crc32c(0, p, len));
+	wire_header_encode(msg->type, 0, p, len);
 	return 0;
 }
 

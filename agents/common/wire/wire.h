@@ -126,11 +126,14 @@ struct wire_msg {
 	uint16_t type;
 };
 
+/* Header flag: the sender accepts a ring-batch. */
+#define WIRE_FLAG_BATCHES 1
+
 /**
  * struct wire_header - a message whose header was found good
  * @type: enum wire_type, or a number that this version does not know
  * @version: of the sender, at least 1
- * @flags: none is defined
+ * @flags: WIRE_FLAG_BATCHES
  * @body: the attributes
  */
 struct wire_header {
@@ -148,6 +151,15 @@ struct wire_header {
  * Return: 0 or -EBADMSG.
  */
 int wire_header_decode(struct bytes in, struct wire_header *h);
+
+/**
+ * wire_header_encode() - write the header of a message whose attributes are in place
+ * @type: type of the message
+ * @flags: as in struct wire_header
+ * @msg: the message
+ * @len: its length, including the header
+ */
+void wire_header_encode(uint16_t type, uint8_t flags, uint8_t *msg, size_t len);
 
 /**
  * wire_frame_len() - length of the message at the start of a stream

@@ -2,6 +2,7 @@
 #include <kv/dht/dht.h>
 
 #include <kv/dht/dht_priv.h>
+#include <kv/dht/group.h>
 #include <kv/dht/line.h>
 #include <kv/dht/watch.h>
 #include <kv/dht/pin.h>
@@ -19,7 +20,7 @@ static uint32_t tasks_of(const struct dht_config *cfg)
 size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
-	return sizeof(struct dht) + hints_size(cfg) +
+	return sizeof(struct dht) + hints_size(cfg) + groups_size(cfg) +
 	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_INLINE_MAX) +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
@@ -57,6 +58,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	pins_init(dht, arena);
 	line_init(dht, arena);
 	hints_init(dht, arena);
+	groups_init(dht, arena);
 	return dht;
 }
 
@@ -143,8 +145,11 @@ int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots)
 
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
-	int err = dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
+	int err = op_check(op);
 
+	if (err || group_join(dht, op))
+		return err;
+	err = dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
 	if (err == -ENOBUFS && op->kind == DHT_GET && op->own)
 		err = dht_op_begin(dht, op, DHT_SLOTS_OWN);
 	return err;
@@ -164,7 +169,7 @@ static struct dht_task *task_find(struct dht *dht, const void *op, const void *l
 
 void dht_op_stop(struct dht *dht, struct dht_op *op)
 {
-	struct dht_task *task = task_find(dht, op, NULL);
+	struct dht_task *task = group_leave(dht, op) ? NULL : task_find(dht, op, NULL);
 	struct dht_range *range;
 
 	xassert(op);
@@ -221,7 +226,7 @@ bool dht_recv(struct dht *dht, const struct env_peer *from, const struct wire_he
 	if (h->type >> 8 != WIRE_DHT_READ >> 8)
 		return false;
 	if (!dht_replica_recv(dht, from, h) && !repair_recv(dht, from, h) &&
-	    !dht_leg_recv(dht, from, h) && !hints_recv(dht, from, h))
+	    !dht_leg_recv(dht, from, h) && !group_recv(dht, from, h) && !hints_recv(dht, from, h))
 		dht->count.strange++;
 	return true;
 }

@@ -239,6 +239,9 @@ struct dht_config {
  * @watch_notices: notifications sent to nodes that watch a key
  * @hints_full: watches and guards dropped because the table was full
  * @peeks: keys read from this node's own replica and validated later
+ * @grouped_reads: reads that shared their requests with other reads
+ * @ungrouped_reads: grouped reads that had to be repeated singly
+ * @groups_full: reads that were not grouped because all groups were in use
  * @line_full: reads that could not wait at a key because too many did
  * @turns_unused: times that a key was kept for somebody who did not write it
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
@@ -274,6 +277,9 @@ struct dht_counters {
 	uint64_t watch_notices;
 	uint64_t hints_full;
 	uint64_t peeks;
+	uint64_t grouped_reads;
+	uint64_t ungrouped_reads;
+	uint64_t groups_full;
 	uint64_t line_full;
 	uint64_t turns_unused;
 	uint64_t replica_refused;

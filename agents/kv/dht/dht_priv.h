@@ -288,6 +288,7 @@ struct dht {
 	struct dht_pins *pins;
 	struct dht_line *line;
 	struct dht_hints *hints;
+	struct dht_groups *groups;
 	struct dht_counters count;
 	struct histogram latency;
 };
@@ -359,7 +360,15 @@ void dht_copies_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a
 void dht_owners_begin(struct dht_task *task);
 void dht_owners_late(struct dht_task *task);
 
+/* A record that is durable and not in doubt, and the epochs of its key. @item is zero without one. */
+struct dht_settled {
+	struct wire_dht_stored item;
+	struct ring_epochs epochs;
+};
+
 /* replica.c */
+bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
+			 struct dht_settled *out);
 struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
 void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q);
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);

@@ -26,10 +26,7 @@ static uint32_t bucket_of(struct bytes key)
 
 static bool is_unsynced(const struct dht *dht, struct bytes key)
 {
-	uint32_t bucket = bucket_of(key);
-
-	xassert(dht->bucket[bucket] <= dht->unsynced);
-	return dht->bucket[bucket] != 0;
+	return dht->unsynced && dht->bucket[bucket_of(key)];
 }
 
 /* May this node act? Return: enum wire_dht_status. */
@@ -65,7 +62,7 @@ static bool stored_doubt(const struct wire_dht_stored *s, uint64_t at)
 	size_t pos = 0;
 
 	xassert(s);
-	while (wire_dht_vote_list_next(&s->votes, &pos, &v)) {
+	while (s->votes.n && wire_dht_vote_list_next(&s->votes, &pos, &v)) {
 		if (at && (v.counter > at || MUTANT(dht_snapshot_in_doubt)))
 			continue;
 		if (v.write && dht_vote_holds(v.state))
@@ -98,16 +95,43 @@ static struct bytes replica_epochs(const struct dht *dht, struct bytes key, uint
 }
 
 /* Read the stored record of a key. Return: 0, -ENOENT, -EIO. */
-static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
+static int record_read(struct dht *dht, uint8_t class, struct bytes key, uint8_t *record,
+		       struct wire_dht_stored *r)
 {
-	struct buf b = buf_of(dht->record, PAGE_RECORD_MAX);
+	struct buf b = buf_of(record, PAGE_RECORD_MAX);
 	uint8_t mem[PAGE_KEY_MAX];
-	int err = store_get(dht->store, page_key(class, key, mem), &b);
+	int err = store_get(zones_base(dht->store), page_key(class, key, mem), &b);
 
 	xassert(r);
 	if (err)
 		return err == -ENOENT ? err : -EIO;
 	return wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r) ? -EIO : 0;
+}
+
+static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
+{
+	return record_read(dht, class, key, dht->record, r);
+}
+
+/* Read a record into @mem. Return: false unless it can count for a read without further steps. */
+bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
+			 struct dht_settled *out)
+{
+	uint64_t epoch;
+	int err;
+
+	if (ring_access(dht->ring, class, key, false, &epoch) != RING_ACCESS_OK)
+		return false;
+	err = record_read(dht, class, key, mem, &out->item);
+	if (err == -ENOENT)
+		out->item = (struct wire_dht_stored){ 0 };
+	else if (err || stored_doubt(&out->item, 0) || dht_given_up(&out->item) ||
+		 is_unsynced(dht, key))
+		return false;
+	dht->count.replica_reads++;
+	ring_requested(dht->ring, key);
+	ring_epochs(dht->ring, key, &out->epochs);
+	return true;
 }
 
 int dht_replica_own(struct dht *dht, struct bytes key, struct wire_dht_stored *r)

@@ -16,28 +16,56 @@ static bool leg_counts(const struct txn_leg *leg, int answer)
 					leg->answer == answer;
 }
 
+/* The usual case: both know the same of all classes. */
+static bool epochs_same(const struct txn_leg *a, const struct txn_leg *b, uint32_t replicas)
+{
+	bool same = a->epochs.n == replicas && b->epochs.n == replicas;
+
+	for (uint32_t c = 0; c < replicas; c++)
+		same &= a->epochs.v[c] == b->epochs.v[c];
+	return same;
+}
+
+/* The largest set among @classes whose replies agree pairwise. */
+static uint32_t agreed_most(struct txn_leg *const *legs, uint32_t classes)
+{
+	struct ring_said said[RING_CLASSES_MAX] = { 0 };
+	uint32_t n = 0, most, agreed = 0;
+
+	for (uint32_t c = 0; classes >> c; c++) {
+		if (!(classes >> c & 1))
+			continue;
+		said[n].class = legs[c]->class;
+		said[n++].epochs = legs[c]->epochs;
+	}
+	most = ring_agreed_most(said, n);
+	for (uint32_t i = 0; i < n; i++)
+		agreed |= (most >> i & 1) << said[i].class;
+	return agreed;
+}
+
 /*
  * The largest set of owners that agree, of those who have given the answer @answer, or TXN_PROMISED,
  * TXN_UNVOTED. Return: the bits of their classes.
  */
 uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer)
 {
-	struct ring_said said[RING_CLASSES_MAX];
-	uint32_t replicas = ring_replicas(txn->txns->ring), n = 0, most, classes = 0;
+	uint32_t replicas = ring_replicas(txn->txns->ring), classes = 0;
+	struct txn_leg *const *legs = txn->part[part].leg;
+	const struct txn_leg *first = NULL;
+	bool same = true;
 
 	xassert(part < txn->part_n);
 	for (uint32_t c = 0; c < replicas; c++) {
-		const struct txn_leg *leg = txn->part[part].leg[c];
-
-		if (!leg_counts(leg, answer))
+		if (!leg_counts(legs[c], answer))
 			continue;
-		said[n].class = leg->class;
-		said[n++].epochs = leg->epochs;
+		classes |= 1u << c;
+		if (first)
+			same &= epochs_same(first, legs[c], replicas);
+		else
+			first = legs[c];
 	}
-	most = ring_agreed_most(said, n);
-	for (uint32_t i = 0; i < n; i++)
-		classes |= (most >> i & 1) << said[i].class;
-	return classes;
+	return same ? classes : agreed_most(legs, classes);
 }
 
 uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer)
@@ -48,25 +76,26 @@ uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer)
 
 /*
  * An answer has come. Those that were there and do not agree with it are asked
- * again after a pause: one of them will have heard more by then.
+ * again after a pause: one of them will have heard more by then. Return: true if there are any.
  */
-void txn_disagreed(struct txn_leg *leg)
+bool txn_disagreed(struct txn_leg *leg)
 {
-	struct ring_said mine = { .class = leg->class, .epochs = leg->epochs };
 	struct txn *txn = leg->txn;
+	struct txn_leg *const *legs = txn->part[leg->part].leg;
 	uint32_t replicas = ring_replicas(txn->txns->ring);
+	bool any = false;
 
 	xassert(leg->state == TLEG_DONE);
 	for (uint32_t c = 0; c < replicas; c++) {
-		struct txn_leg *other = txn->part[leg->part].leg[c];
-		struct ring_said its = { .class = (uint8_t)c };
+		struct txn_leg *other = legs[c];
+		uint32_t both = 1u << c | 1u << leg->class;
 
-		if (!other || other == leg || other->state != TLEG_DONE || !other->epochs.n)
+		if (!other || other == leg || other->state != TLEG_DONE || !other->epochs.n ||
+		    epochs_same(leg, other, replicas) || agreed_most(legs, both) == both)
 			continue;
-		its.epochs = other->epochs;
-		if (ring_agree(&mine, &its))
-			continue;
+		any = true;
 		txn->txns->count.disagreed++;
 		txn_leg_again(other);
 	}
+	return any;
 }

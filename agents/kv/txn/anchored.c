@@ -35,9 +35,11 @@ bool txn_scope_anchored(struct bytes key, struct bytes encoded)
 
 static struct txn_group *group_find(struct txns *t, const struct dht_version *id)
 {
-	for (uint32_t i = 0; i < t->group_n; i++) {
-		if (txn_id_eq(&t->group[i].id, id))
-			return &t->group[i];
+	if (t->group_last < t->group_n && txn_id_eq(&t->group[t->group_last].id, id))
+		return &t->group[t->group_last];
+	for (t->group_last = 0; t->group_last < t->group_n; t->group_last++) {
+		if (txn_id_eq(&t->group[t->group_last].id, id))
+			return &t->group[t->group_last];
 	}
 	return NULL;
 }
@@ -50,7 +52,11 @@ static void group_wait(struct txns *t, struct txn_group *g)
 
 static void group_remove(struct txns *t, struct txn_group *g)
 {
-	*g = t->group[--t->group_n];
+	const struct txn_group *last = &t->group[--t->group_n];
+
+	memmove(g, last, offsetof(struct txn_group, first));
+	ring_key_set(&g->first, ring_key_bytes(&last->first));
+	ring_key_set(&g->last, ring_key_bytes(&last->last));
 	/* There is a slot for one that was left out. */
 	if (t->groups_full)
 		t->held_for = false;
@@ -74,7 +80,9 @@ void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *i
 	}
 	if (!g) {
 		g = &t->group[t->group_n++];
-		*g = (struct txn_group){ .id = *id, .age = age };
+		memset(g, 0, offsetof(struct txn_group, first));
+		g->id = *id;
+		g->age = age;
 		group_wait(t, g);
 	}
 	if (!g->votes || bytes_cmp(key, ring_key_bytes(&g->first)) < 0)

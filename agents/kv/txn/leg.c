@@ -36,6 +36,8 @@ void txn_legs_put(struct txn *txn)
 			if (!leg)
 				continue;
 			txn_leg_stop(leg);
+			if (leg->route)
+				pool_put(&txn->txns->routes, leg->route);
 			pool_put(&txn->txns->legs, leg);
 			txn->part[i].leg[c] = NULL;
 		}
@@ -203,9 +205,11 @@ static void leg_route(struct txn_leg *leg, const struct xos_addr *through)
 
 	xassert(leg->state != TLEG_ROUTING);
 	leg->state = TLEG_ROUTING;
-	if (!leg->route.ring)
-		ring_route_init(&leg->route, txn->txns->ring, leg_routed, leg);
-	ring_route_start(&leg->route, leg->class, txn->part[leg->part].key, false, through);
+	if (!leg->route) {
+		leg->route = pool_get(&txn->txns->routes);
+		ring_route_init(leg->route, txn->txns->ring, leg_routed, leg);
+	}
+	ring_route_start(leg->route, leg->class, txn->part[leg->part].key, false, through);
 }
 
 /* Find the owner, then ask it. */
@@ -233,7 +237,7 @@ void txn_leg_stop(struct txn_leg *leg)
 {
 	xassert(leg->txn);
 	if (leg->state == TLEG_ROUTING)
-		ring_route_stop(&leg->route);
+		ring_route_stop(leg->route);
 	leg->state = TLEG_IDLE;
 }
 
@@ -342,7 +346,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 {
 	struct txn_leg *leg = leg_find(t, from, a);
 	struct txn *txn;
-	bool full;
+	bool full, usual;
 
 	if (!leg) {
 		t->count.late++;
@@ -362,14 +366,14 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		return;
 	}
 	if (a->state == WIRE_TXN_STATE_BEHIND && leg_behind(leg, a)) {
-		txn_replied(txn);
+		txn_replied(txn, false);
 		return;
 	}
 	txn->conflict |= a->state == WIRE_TXN_STATE_LOCKED;
 	if (a->state == WIRE_TXN_STATE_LOCKED && leg_waits(leg, a)) {
 		leg_wait(leg, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
 		leg->locked++;
-		txn_replied(txn);
+		txn_replied(txn, false);
 		return;
 	}
 	leg->state = TLEG_DONE;
@@ -382,7 +386,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		leg->vote_epoch = a->epoch;
 		leg->takes_final = a->takes_final;
 	}
-	txn_disagreed(leg);
+	usual = !txn_disagreed(leg) && !full && !a->given_up;
 	if (leg->what == WIRE_TXN_WHAT_PROMISE) {
 		leg->accepted_round = a->has_accepted_round ? a->accepted_round : 0;
 		leg->accepted_proposer = a->accepted_proposer;
@@ -393,5 +397,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	if (a->state == WIRE_TXN_STATE_OVERTAKEN && a->has_round && a->round > txn->round)
 		txn->round = a->round;
 	txn->awaited--;
-	txn_replied(txn);
+	txn_replied(txn, usual && (leg->what <= WIRE_TXN_WHAT_PREPARE ?
+					   a->state == WIRE_TXN_STATE_PREPARED :
+					   leg->what == WIRE_TXN_WHAT_DECIDE));
 }

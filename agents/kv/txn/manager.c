@@ -19,6 +19,9 @@
 #define LEVEL_NS	 (5 * ENV_MS)
 /* Bytes of key lists in all votes of a class above which a small transaction is anchored too. */
 #define SCOPES_MAX	 (32 * 1024)
+/* The same with this many transactions in flight, when CPU time matters more than round trips. */
+#define SCOPES_BUSY_MAX	 (2 * 1024)
+#define BUSY_TXNS	 8
 /* How long the last owners of a range are searched for; they may be down. */
 #define LOCATE_NS	 (50 * ENV_MS)
 
@@ -436,9 +439,12 @@ static void check_step(struct txn *txn)
 /* Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips. */
 static bool anchor_pays(struct txn *txn)
 {
-	size_t scope = txn->key_bytes + 16 * (size_t)txn->key_n;
+	struct txns *t = txn->txns;
+	size_t scopes = txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
+	bool busy = txn->key_n > EAGER_KEYS && t->cfg.txns_max - t->spare_n >= BUSY_TXNS;
 
-	return !txn->piece_n && txn->key_n * scope > SCOPES_MAX && !txn_large_status(txn->txns);
+	return !txn->piece_n && scopes > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) &&
+	       txn_large_known(t);
 }
 
 static void begin_votes(struct txn *txn)
@@ -578,9 +584,15 @@ void txn_step_on(struct txn *txn)
 	}
 }
 
-/* An owner has replied. Evaluating looks at every key, so with many keys it is not done each time. */
-void txn_replied(struct txn *txn)
+/*
+ * An owner has replied. Evaluating looks at every key, so with many keys it is not done each time.
+ * @usual: the reply can matter only together with those of a majority for each key.
+ */
+void txn_replied(struct txn *txn, bool usual)
 {
+	if (usual && !MUTANT(txn_first_key_decides) && !MUTANT(txn_forgets_early) &&
+	    txn->awaited > (int32_t)(txn->part_n * (classes(txn) - majority(txn))))
+		return;
 	if (txn->part_n <= EAGER_KEYS || txn->awaited <= 0) {
 		txn_step_on(txn);
 	} else if (!txn->soon_ns) {

@@ -114,6 +114,18 @@ void txns_start(struct txns *t);
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h);
 
 /**
+ * txns_recv_asks() - take consecutive txn-ask messages of a batch, and read their keys together
+ * @t: transactions
+ * @from: sender
+ * @messages: the batch
+ * @pos: position of the first one; result: of the first message that was not taken
+ *
+ * Return: messages taken.
+ */
+uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
+			size_t *pos);
+
+/**
  * txn_put_start() - write or delete one key
  * @t: transactions
  * @op: of kind DHT_PUT or DHT_DEL

@@ -122,7 +122,7 @@ int txn_charge(struct txn *txn, size_t *total, size_t len)
 
 static uint32_t *bucket_of(const struct txn *txn, struct bytes key)
 {
-	return &txn->bucket[siphash(txn->txns->hash_key, key.data, key.len) & (txn->bucket_n - 1)];
+	return &txn->bucket[siphash13(txn->txns->hash_key, key.data, key.len) & (txn->bucket_n - 1)];
 }
 
 static void index_add(struct txn *txn, uint32_t i)

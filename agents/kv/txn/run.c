@@ -43,6 +43,7 @@
  * @shield: identity of an earlier attempt that still holds locks for it
  * @extended_ns: what has been added to that because of the run's size
  * @own: the node's own: it may touch reserved keys
+ * @misguessed: a step has failed on a value from this node's replica alone
  * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
  * @node: in the list of leaders, or in @queue or @batch of its leader
  * @leads: others may queue behind it
@@ -72,6 +73,7 @@ struct txn_runner {
 	struct dht_version shield;
 	uint64_t extended_ns;
 	bool own;
+	bool misguessed;
 	bool asking;
 	int failed;
 	struct dht_op ask;
@@ -399,7 +401,14 @@ static void run_step_done(struct txn_step *step)
 	r->done++;
 	if (r->asking)
 		return;
-	if (step->status == -ENOBUFS && run_again(r, r->txn)) {
+	if (step->status && r->txn->guessed && !MUTANT(txn_guess_trusted)) {
+		/* It writes nothing, so no vote would validate what it has read. */
+		txn_abort(r->txn);
+		r->txn = NULL;
+		r->misguessed = true;
+		r->tries = 0;
+		env_timer_set(r->txns->env, &r->timer, 0);
+	} else if (step->status == -ENOBUFS && run_again(r, r->txn)) {
 		/* Freeing its memory lets another large transaction finish. */
 		txn_abort(r->txn);
 		r->txn = NULL;
@@ -490,6 +499,7 @@ static void run_attempt(void *ctx)
 	/* The same client comes again: it does not lose its turn. */
 	r->txn->again = r->tries != 0;
 	r->txn->reads_first = r->leads && run_contended(r, now);
+	r->txn->may_guess = r->leads && !r->txn->reads_first && !r->misguessed;
 	r->txn->takes_turns = run_writes(r->run);
 	r->tries++;
 	r->txn->reads_only = !r->txn->takes_turns;

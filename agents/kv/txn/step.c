@@ -5,6 +5,8 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/dht/watch.h>
+
 /* Pause before a read is tried again for which the node had no room. */
 #define ROOM_NS (2 * ENV_MS)
 
@@ -144,36 +146,58 @@ static void op_ready(struct txn_op *op, int status)
 	cds_list_add_tail(&op->node, &txn->ready);
 }
 
-static void op_read(struct dht_op *get)
+/* The key of a step has been read. @value: data NULL if it has none. */
+static void op_found(struct txn_op *op, const struct dht_version *version, struct bytes value)
 {
-	struct txn_op *op = get->ctx;
 	struct txn *txn = op->txn;
-	struct txn_part *p;
-	int status = get->status;
+	struct txn_part *p = txn_part_get(txn, op->step->key);
 
-	xassert(op->state == TOP_READING);
-	if (status && status != -ENOENT) {
-		op_ready(op, status);
-		return;
-	}
-	if (get->kind == DHT_RANGE) {
-		txn_range_done(txn, op->step, get);
-		op_ready(op, op->step->status);
-		return;
-	}
-	p = txn_part_get(txn, op->step->key);
 	if (p && op->step->kind == TXN_EXPECT) {
-		op_ready(op, step_expect(txn, p, op->step, &get->version));
+		op_ready(op, step_expect(txn, p, op->step, version));
 		return;
 	}
-	if (!p || (!status && (txn_charge(txn, &txn->read_bytes, get->value.len) ||
-			       txn_copy(txn, get->value, &p->old)))) {
+	if (!p || (value.data && (txn_charge(txn, &txn->read_bytes, value.len) ||
+				  txn_copy(txn, value, &p->old)))) {
 		op_ready(op, -E2BIG);
 		return;
 	}
 	p->seen = true;
-	part_expect(txn, p, &get->version);
+	part_expect(txn, p, version);
 	op_ready(op, step_eval(txn, p, op->step));
+}
+
+static struct bytes value_found(int status, struct bytes value)
+{
+	return status ? bytes_of(NULL, 0) : value.data ? value : bytes_str("");
+}
+
+static void op_read(struct dht_op *get)
+{
+	struct txn_op *op = get->ctx;
+
+	xassert(op->state == TOP_READING);
+	if (get->status && get->status != -ENOENT) {
+		op_ready(op, get->status);
+	} else if (get->kind == DHT_RANGE) {
+		txn_range_done(op->txn, op->step, get);
+		op_ready(op, op->step->status);
+	} else {
+		op_found(op, &get->version, value_found(get->status, get->value));
+	}
+}
+
+/* Take the key from this node's own replica; the votes validate it. Return: false if that fails. */
+static bool op_guess(struct txn_op *op)
+{
+	struct txn *txn = op->txn;
+	struct dht_item item;
+	int err = dht_peek(txn->txns->dht, op->step->key, txn->age, &item);
+
+	if (err && err != -ENOENT)
+		return false;
+	txn->guessed = true;
+	op_found(op, &item.version, value_found(err, item.value));
+	return true;
 }
 
 /* Read what a step needs. Return: false when there was no room. */
@@ -236,7 +260,7 @@ static bool op_start(struct txn_op *op)
 		return op_start_read(op);
 	p = txn_part_find(txn, s->key);
 	if (step_reads(txn, p, s))
-		return op_start_read(op);
+		return (txn->may_guess && op_guess(op)) || op_start_read(op);
 	p = txn_part_get(txn, s->key);
 	if (!p) {
 		op_ready(op, -E2BIG);

@@ -3,6 +3,7 @@
 #include <kv/txn/txn_priv.h>
 
 #include <kv/txn/node_txn.h>
+#include <overlay/ring/items/prefetch.h>
 
 /* What a set of the scope takes besides its key; later versions have more attributes. */
 #define SCOPE_SET_ROOM 64
@@ -13,7 +14,7 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	return sizeof(struct txns) +
 	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + TXN_SLOT_BYTES) +
 	       TXN_GROUPS_MAX * sizeof(struct txn_group) + DHT_INLINE_MAX +
-	       cfg->legs_max * (sizeof(struct txn_leg) + 16) +
+	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
 	       cfg->steps_max * (sizeof(struct txn_op) + 16) +
 	       4 * cfg->txns_max * (txn_run_size() + 16) +
 	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
@@ -44,6 +45,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
 	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
+	pool_init(&t->routes, arena, sizeof(struct ring_route), cfg->legs_max);
 	pool_init(&t->ops, arena, sizeof(struct txn_op), cfg->steps_max);
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
 	for (uint32_t i = 0; i < TXN_LEADS; i++)
@@ -79,6 +81,35 @@ static bool probe_recv(struct txns *t, const struct env_peer *from, const struct
 	else
 		t->count.strange++;
 	return true;
+}
+
+uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
+			size_t *pos)
+{
+	struct wire_txn_ask q[STORE_PREFETCH_MAX];
+	struct page_prefetch ahead;
+	uint32_t n = 0, taken = 0;
+	struct wire_header h;
+	size_t next = *pos;
+
+	page_prefetch_init(&ahead);
+	while (n < STORE_PREFETCH_MAX && ring_batch_next(messages, &next, &h) &&
+	       h.type == WIRE_TXN_ASK) {
+		*pos = next;
+		taken++;
+		if (wire_txn_ask_body_decode(&h, &q[n])) {
+			t->count.strange++;
+		} else if (!q[n].grid || q[n].grid == ring_grid(t->ring)) {
+			/* The record of a final decision was written a moment ago. */
+			if (!q[n].final)
+				page_prefetch_add(&ahead, q[n].class, q[n].key);
+			n++;
+		}
+	}
+	page_prefetch_run(&ahead, t->store);
+	for (uint32_t i = 0; i < n; i++)
+		txn_owner_ask(t, from, &q[i]);
+	return taken;
 }
 
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)

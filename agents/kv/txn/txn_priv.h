@@ -137,7 +137,7 @@ enum txn_leg_state { TLEG_IDLE, TLEG_ROUTING, TLEG_ASKED, TLEG_WAIT, TLEG_DONE }
 /**
  * struct txn_leg - what is between a transaction and the owner of one key in one class
  * @txn: the transaction
- * @route: search for the owner
+ * @route: search for the owner; NULL until one is needed
  * @state: how far the question is
  * @what: the question, enum wire_txn_what
  * @class: replica class
@@ -162,7 +162,7 @@ enum txn_leg_state { TLEG_IDLE, TLEG_ROUTING, TLEG_ASKED, TLEG_WAIT, TLEG_DONE }
  */
 struct txn_leg {
 	struct txn *txn;
-	struct ring_route route;
+	struct ring_route *route;
 	enum txn_leg_state state;
 	uint8_t what;
 	uint8_t class;
@@ -294,6 +294,8 @@ enum txn_phase {
  * @again: attempt of a run after the first one
  * @takes_turns: it is going to write: its reads stand in line (dht/line.h)
  * @reads_first: to stand there, it also reads a key that it only writes
+ * @may_guess: it may read from this node's replica alone, because all of its steps write
+ * @guessed: it has done so: what it has read holds only if it commits
  * @chunked: it writes or deletes chunks
  * @regrow: an owner has reported more chunks than a part clears
  * @conflict: an owner has reported a lock of another transaction
@@ -365,6 +367,8 @@ struct txn {
 	bool again;
 	bool takes_turns;
 	bool reads_first;
+	bool may_guess;
+	bool guessed;
 	bool own;
 	bool chunked;
 	bool regrow;
@@ -571,12 +575,14 @@ struct txns {
 	struct txn_level level;
 	struct txn_group *group;
 	uint32_t group_n;
+	uint32_t group_last;
 	bool groups_full;
 	uint16_t *spare;
 	uint32_t spare_n;
 	uint64_t gen;
 	uint64_t clock;
 	struct pool legs;
+	struct pool routes;
 	struct pool ops;
 	struct pool runs;
 	struct cds_list_head leads[TXN_LEADS];
@@ -671,7 +677,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 #define TXN_UNVOTED  (-2)
 uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer);
 uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer);
-void txn_disagreed(struct txn_leg *leg);
+bool txn_disagreed(struct txn_leg *leg);
 
 /* manager.c */
 void txn_locate(struct txn *txn);
@@ -684,7 +690,7 @@ void txn_arm(struct txn *txn);
 void txn_decide(struct txn *txn, bool abort);
 void txn_ask_all(struct txn *txn, uint8_t what);
 uint32_t txn_answered(const struct txn *txn, uint32_t part);
-void txn_replied(struct txn *txn);
+void txn_replied(struct txn *txn, bool usual);
 
 /* large.c */
 int txn_large_start(struct txn *txn, bool writes);
@@ -710,6 +716,9 @@ void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wi
 void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);
 struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last);
 bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
+
+/* level.c */
+bool txn_large_known(struct txns *t);
 
 /* split.c */
 int txn_part_split(struct txn *txn, struct txn_part *p);

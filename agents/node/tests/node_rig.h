@@ -76,6 +76,8 @@ struct grid {
 	uint32_t balance_load;
 	/* Operations that a node has room for; 0: 8. */
 	uint32_t ops_max;
+	/* Off unless a test sets it, so that filters see single messages. */
+	bool batches;
 	/* Replica classes; 0: 3. */
 	uint8_t replicas;
 	/* Changes the configuration of a node before it starts; may be NULL. */
@@ -182,6 +184,7 @@ static inline void boot(struct grid *g, uint32_t i)
 	cfg.balance_min = g->balance_min;
 	cfg.balance_load = g->balance_load;
 	cfg.ops_max = g->ops_max ? g->ops_max : 8;
+	cfg.batch_off = !g->batches;
 	cfg.seeds_n = 1;
 	cfg.seeds[0] = addr_of(0);
 	if (g->configure)

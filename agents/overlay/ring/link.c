@@ -2,75 +2,224 @@
 #include <overlay/ring/link.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/wire/codec.h>
+#include <common/wire/generated/overlay.h>
 
-/* Before each message in the loop: its length. */
-#define LOOP_HEAD sizeof(uint32_t)
+/* A peer counts as accepting batches for this long, because it may restart as an older release. */
+#define ACCEPTS_NS   (1 * ENV_SEC)
+/* Pause before a batch that found the send queue full is sent again. */
+#define RETRY_NS     (2 * ENV_MS)
+/* Space before the messages of an outbox, for the headers of a ring-batch. */
+#define OUTBOX_FRONT (WIRE_HEADER_LEN + WIRE_TLV_LEN)
 
-static void loop_fire(void *ctx)
+/* Append a message in the form that it has in a batch. Return: as wire_encode(). */
+static int entry_add(struct buf *b, const struct wire_msg *msg, const void *m)
+{
+	size_t start = b->len;
+	uint8_t *body = tlv_begin(b, msg->type, 0);
+	int err = body ? wire_nested_encode(msg->set, m, b, 0) : -EMSGSIZE;
+
+	if (err)
+		b->len = start;
+	else
+		be32_store(body - 4, (uint32_t)(b->data + b->len - body));
+	return err;
+}
+
+bool ring_batch_next(struct bytes messages, size_t *pos, struct wire_header *h)
+{
+	struct tlv t;
+
+	if (*pos >= messages.len || tlv_read(messages, pos, &t))
+		return false;
+	h->type = t.attr;
+	h->body = t.value;
+	return true;
+}
+
+static struct ring_link_peer *peer_slot(struct ring_link *l, const struct xos_id *id)
+{
+	return &l->peer[be32_load(id->b + XOS_ID_LEN - 4) % RING_LINK_PEERS];
+}
+
+void ring_link_heard(struct ring_link *l, const struct env_peer *from, const struct wire_header *h)
+{
+	if (h->flags & l->flags & WIRE_FLAG_BATCHES && !xos_id_is_zero(&from->id))
+		*peer_slot(l, &from->id) =
+			(struct ring_link_peer){ from->id, env_now(l->env) + ACCEPTS_NS };
+}
+
+bool ring_link_accepts(struct ring_link *l, const struct xos_id *id)
+{
+	const struct ring_link_peer *p = peer_slot(l, id);
+
+	return xos_id_eq(&p->id, id) && env_now(l->env) < p->until_ns;
+}
+
+/* Return: 0, or -ENOBUFS if the messages are still in the outbox. */
+static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
+{
+	uint8_t *front = o->messages.data - OUTBOX_FRONT;
+	size_t len = OUTBOX_FRONT + o->messages.len;
+	uint16_t type = be16_load(o->messages.data);
+	uint8_t first[WIRE_TLV_LEN];
+	int err;
+
+	/* A single message is sent as itself: its header replaces that of its attribute. */
+	memcpy(first, o->messages.data, sizeof(first));
+	if (o->n == 1) {
+		front += 2 * (size_t)WIRE_TLV_LEN;
+		len -= 2 * (size_t)WIRE_TLV_LEN;
+	} else {
+		type = WIRE_RING_BATCH;
+		be16_store(front + WIRE_HEADER_LEN, 1);
+		be32_store(front + WIRE_HEADER_LEN + 2, (uint32_t)o->messages.len);
+	}
+	wire_header_encode(type, l->flags, front, len);
+	err = env_send_peer(l->env, &o->to, ENV_STREAM, bytes_of(front, len));
+	memcpy(o->messages.data, first, sizeof(first));
+	if (err == -ENOBUFS && env_now(l->env) < o->until_ns)
+		return err;
+	/* Later messages are sent at once, so that their senders see the error. */
+	if (err)
+		peer_slot(l, &o->to.id)->until_ns = 0;
+	l->refused += err ? o->n : 0;
+	l->batches += !err && o->n > 1;
+	o->n = 0;
+	o->messages.len = 0;
+	return 0;
+}
+
+static void outboxes_flush(struct ring_link *l)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < l->outbox_n; i++) {
+		struct ring_outbox o;
+
+		if (!l->outbox[i].n || !outbox_flush(l, &l->outbox[i]))
+			continue;
+		o = l->outbox[i];
+		l->outbox[i] = l->outbox[kept];
+		l->outbox[kept++] = o;
+	}
+	l->outbox_n = kept;
+	if (kept && !env_timer_armed(&l->retry))
+		env_timer_set(l->env, &l->retry, RETRY_NS);
+}
+
+static void retry_fire(void *ctx)
+{
+	outboxes_flush(ctx);
+}
+
+static void link_fire(void *ctx)
 {
 	struct ring_link *l = ctx;
 	struct buf *b = &l->loop[l->fill];
-	size_t pos = 0;
 
-	xassert(l->deliver);
 	l->fill ^= 1;
 	xassert(!l->loop[l->fill].len);
-	while (pos < b->len) {
-		uint32_t len;
-
-		memcpy(&len, b->data + pos, LOOP_HEAD);
-		pos += LOOP_HEAD;
-		l->deliver(l->ctx, &l->self, ENV_STREAM, bytes_of(b->data + pos, len));
-		pos += len;
-	}
+	if (b->len)
+		l->deliver(l->ctx, &l->self, buf_bytes(b));
 	b->len = 0;
+	outboxes_flush(l);
+}
+
+static void link_arm(struct ring_link *l)
+{
+	if (!env_timer_armed(&l->timer))
+		env_timer_set(l->env, &l->timer, 0);
 }
 
 void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 		    const struct env_peer *self)
 {
-	*l = (struct ring_link){ .env = env, .self = *self };
+	*l = (struct ring_link){ .env = env, .self = *self, .flags = WIRE_FLAG_BATCHES };
 	xassert(!xos_id_is_zero(&self->id));
 	l->out = arena_alloc(arena, RING_LINK_MSG_MAX);
 	for (int i = 0; i < 2; i++)
 		l->loop[i] = buf_of(arena_alloc(arena, RING_LINK_LOOP_MAX), RING_LINK_LOOP_MAX);
-	l->timer.fire = loop_fire;
-	l->timer.ctx = l;
+	for (int i = 0; i < RING_LINK_OUTBOXES; i++) {
+		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
+
+		l->outbox[i].messages =
+			buf_of(mem + OUTBOX_FRONT, RING_LINK_BATCH_MAX - OUTBOX_FRONT);
+	}
+	l->timer = (struct env_timer){ .fire = link_fire, .ctx = l };
+	l->retry = (struct env_timer){ .fire = retry_fire, .ctx = l };
 }
 
-static int loop_add(struct ring_link *l, struct bytes msg)
+static int loop_add(struct ring_link *l, const struct wire_msg *msg, const void *m)
 {
 	struct buf *b = &l->loop[l->fill];
-	uint32_t len = (uint32_t)msg.len;
+	int err = entry_add(b, msg, m);
 
-	xassert(msg.len <= RING_LINK_MSG_MAX);
-	if (LOOP_HEAD + msg.len > b->cap - b->len)
-		return -ENOBUFS;
-	memcpy(b->data + b->len, &len, LOOP_HEAD);
-	memcpy(b->data + b->len + LOOP_HEAD, msg.data, msg.len);
-	b->len += LOOP_HEAD + msg.len;
-	if (!env_timer_armed(&l->timer))
-		env_timer_set(l->env, &l->timer, 0);
+	if (err)
+		return err == -EMSGSIZE && b->cap - b->len < RING_LINK_MSG_MAX ? -ENOBUFS : err;
+	link_arm(l);
 	l->looped++;
 	return 0;
+}
+
+static int send_now(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		    const struct env_peer *to, bool stream)
+{
+	struct buf b = buf_of(l->out + WIRE_HEADER_LEN, RING_LINK_MSG_MAX - WIRE_HEADER_LEN);
+	int err = wire_nested_encode(msg->set, m, &b, 0);
+	size_t len = WIRE_HEADER_LEN + b.len;
+
+	if (err)
+		return err;
+	wire_header_encode(msg->type, l->flags, l->out, len);
+	return env_send_peer(l->env, to, stream || len > ENV_DGRAM_MSG_MAX ? ENV_STREAM : ENV_DGRAM,
+			     bytes_of(l->out, len));
+}
+
+/* The outbox for @to. Return: NULL if it has none and cannot get one. */
+static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer *to)
+{
+	struct ring_outbox *o;
+
+	for (o = l->outbox; o < l->outbox + l->outbox_n; o++) {
+		if (xos_id_eq(&o->to.id, &to->id) && xos_addr_eq(&o->to.addr, &to->addr))
+			return o;
+	}
+	if (l->outbox_n == RING_LINK_OUTBOXES || !ring_link_accepts(l, &to->id))
+		return NULL;
+	l->outbox_n++;
+	o->to = *to;
+	o->until_ns = peer_slot(l, &to->id)->until_ns;
+	link_arm(l);
+	return o;
+}
+
+static int stream_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		       const struct env_peer *to)
+{
+	struct ring_outbox *o = outbox_get(l, to);
+	int err = o ? entry_add(&o->messages, msg, m) : -EMSGSIZE;
+
+	if (err == -EMSGSIZE && o && o->n)
+		err = outbox_flush(l, o) ?: entry_add(&o->messages, msg, m);
+	if (err == -EMSGSIZE)
+		return send_now(l, msg, m, to, true);
+	o->n += !err;
+	return err;
 }
 
 int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
 		   const struct env_peer *to, bool stream)
 {
-	struct buf b = buf_of(l->out, RING_LINK_MSG_MAX);
-	int err = wire_encode(msg, m, &b);
+	int err;
 
-	xassert(to);
-	if (!err) {
-		if (xos_addr_eq(&to->addr, &l->self.addr))
-			err = loop_add(l, buf_bytes(&b));
-		else
-			err = env_send_peer(l->env, to,
-					    stream || b.len > ENV_DGRAM_MSG_MAX ? ENV_STREAM :
-										  ENV_DGRAM,
-					    buf_bytes(&b));
-	}
+	if (xos_addr_eq(&to->addr, &l->self.addr))
+		err = loop_add(l, msg, m);
+	else if (stream)
+		err = stream_send(l, msg, m, to);
+	else
+		err = send_now(l, msg, m, to, false);
 	if (err)
 		l->refused++;
 	else

@@ -3,6 +3,9 @@
  * How the cores of a ring node send: a message that fits goes as a datagram,
  * a longer one on the stream, and one to the node itself through a bounded
  * queue, so that a request takes the same way whoever answers it.
+ *
+ * The stream messages of one event-loop iteration to a node are sent as one
+ * ring-batch, if that node accepts batches.
  */
 #ifndef _XOS_OVERLAY_LINK_H
 #define _XOS_OVERLAY_LINK_H
@@ -12,20 +15,55 @@
 #include <common/wire/wire.h>
 
 /* Longest message that a ring node sends. */
-#define RING_LINK_MSG_MAX  (256 * 1024)
+#define RING_LINK_MSG_MAX   (256 * 1024)
 /* Messages to itself that wait, in bytes. */
-#define RING_LINK_LOOP_MAX (4 * 1024 * 1024)
+#define RING_LINK_LOOP_MAX  (4 * 1024 * 1024)
+/* Longest batch, and nodes for which one is collected at once. Other messages are sent singly. */
+#define RING_LINK_BATCH_MAX (32 * 1024)
+#define RING_LINK_OUTBOXES  16
+/* Slots of the cache of nodes that accept batches. */
+#define RING_LINK_PEERS	    256
+
+/**
+ * struct ring_link_peer - a node that accepts batches
+ * @id: the node
+ * @until_ns: when this expires
+ */
+struct ring_link_peer {
+	struct xos_id id;
+	uint64_t until_ns;
+};
+
+/**
+ * struct ring_outbox - messages that wait for the end of the event-loop iteration
+ * @to: their destination
+ * @until_ns: until when they are kept if the send queue is full
+ * @n: their number
+ * @messages: the messages
+ */
+struct ring_outbox {
+	struct env_peer to;
+	uint64_t until_ns;
+	uint32_t n;
+	struct buf messages;
+};
 
 /**
  * struct ring_link - sending side of a node
  * @env: environment
  * @self: this node
- * @deliver: takes a message to the node itself
+ * @deliver: takes the messages to the node itself; see ring_batch_next()
  * @ctx: argument of @deliver
  * @out: room for one message
  * @loop: messages to the node itself: one half fills while the other is delivered
  * @fill: which half fills
- * @timer: delivers @loop
+ * @timer: delivers @loop and sends the outboxes
+ * @retry: sends outboxes that found the send queue full
+ * @flags: header flags of all messages; without WIRE_FLAG_BATCHES no batches are exchanged
+ * @outbox_n: outboxes in use
+ * @outbox: outboxes
+ * @peer: nodes that accept batches
+ * @batches: batches sent
  * @sent: messages sent
  * @looped: messages to the node itself
  * @refused: messages that found a queue full or no way
@@ -33,20 +71,26 @@
 struct ring_link {
 	struct env *env;
 	struct env_peer self;
-	void (*deliver)(void *ctx, const struct env_peer *from, enum env_channel channel,
-			struct bytes msg);
+	void (*deliver)(void *ctx, const struct env_peer *from, struct bytes messages);
 	void *ctx;
 	uint8_t *out;
 	struct buf loop[2];
 	uint32_t fill;
 	struct env_timer timer;
+	struct env_timer retry;
+	uint8_t flags;
+	uint32_t outbox_n;
+	struct ring_outbox outbox[RING_LINK_OUTBOXES];
+	struct ring_link_peer peer[RING_LINK_PEERS];
+	uint64_t batches;
 	uint64_t sent;
 	uint64_t looped;
 	uint64_t refused;
 };
 
 /* Memory that ring_link_init() takes. */
-#define RING_LINK_ARENA_SIZE (RING_LINK_MSG_MAX + 2 * RING_LINK_LOOP_MAX + 64)
+#define RING_LINK_ARENA_SIZE \
+	(RING_LINK_MSG_MAX + 2 * RING_LINK_LOOP_MAX + RING_LINK_OUTBOXES * RING_LINK_BATCH_MAX + 64)
 
 /**
  * ring_link_init() - make ready to send
@@ -70,5 +114,32 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
  */
 int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
 		   const struct env_peer *to, bool stream);
+
+/**
+ * ring_link_heard() - learn from a received message whether its sender accepts batches
+ * @l: link
+ * @from: sender
+ * @h: header
+ */
+void ring_link_heard(struct ring_link *l, const struct env_peer *from, const struct wire_header *h);
+
+/**
+ * ring_link_accepts() - has a node shown within the last second that it accepts batches?
+ * @l: link
+ * @id: the node
+ *
+ * Return: true if it has.
+ */
+bool ring_link_accepts(struct ring_link *l, const struct xos_id *id);
+
+/**
+ * ring_batch_next() - read the next message of a batch
+ * @messages: contents of the batch
+ * @pos: 0 at first, then as the call left it
+ * @h: gets type and body
+ *
+ * Return: false at the end, or if the rest is malformed; *@pos is then below the length.
+ */
+bool ring_batch_next(struct bytes messages, size_t *pos, struct wire_header *h);
 
 #endif

@@ -1262,6 +1262,115 @@ const struct wire_set wire_dht_guard_set = {
 	.size = sizeof(struct wire_dht_guard),
 };
 
+static const struct wire_field dht_versions_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_versions, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_versions, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "class",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_dht_versions, class),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "epoch",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_versions, epoch),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "keys",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED | WIRE_F_LIST,
+		.min = 1,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_versions, keys),
+		.has = WIRE_HAS_NONE,
+		.count_max = 64,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_dht_versions_set = {
+	.name = "dht-versions",
+	.fields = dht_versions_fields,
+	.n = 5,
+	.required = 0x1fULL,
+	.size = sizeof(struct wire_dht_versions),
+};
+
+static const struct wire_field dht_versions_answer_fields[] = {
+	[0] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "class",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, class),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "settled",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, settled),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "epochs",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 56ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, epochs),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "versions",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, versions),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+WIRE_UNROLLED(dht_versions_answer)
+
+const struct wire_set wire_dht_versions_answer_set = {
+	.name = "dht-versions-answer",
+	.encode = dht_versions_answer_encode,
+	.decode_ordered = dht_versions_answer_decode,
+	.fields = dht_versions_answer_fields,
+	.n = 5,
+	.required = 0x1fULL,
+	.size = sizeof(struct wire_dht_versions_answer),
+};
+
 const struct wire_msg wire_dht_read_msg = {
 	.name = "dht-read",
 	.doc = "Read one replica of a key",
@@ -1358,4 +1467,18 @@ const struct wire_msg wire_dht_guard_msg = {
 	.doc = "For one second, delay the reads by which younger transactions prepare to write a key",
 	.set = &wire_dht_guard_set,
 	.type = WIRE_DHT_GUARD,
+};
+
+const struct wire_msg wire_dht_versions_msg = {
+	.name = "dht-versions",
+	.doc = "Request the versions of several keys",
+	.set = &wire_dht_versions_set,
+	.type = WIRE_DHT_VERSIONS,
+};
+
+const struct wire_msg wire_dht_versions_answer_msg = {
+	.name = "dht-versions-answer",
+	.doc = "Response to dht-versions",
+	.set = &wire_dht_versions_answer_set,
+	.type = WIRE_DHT_VERSIONS_ANSWER,
 };

@@ -749,6 +749,50 @@ struct wire_dht_guard {
 
 extern const struct wire_set wire_dht_guard_set;
 
+#define WIRE_DHT_VERSIONS_KEYS_LEN_MAX	 1024
+#define WIRE_DHT_VERSIONS_KEYS_COUNT_MAX 64
+
+/**
+ * struct wire_dht_versions - Request the versions of several keys
+ * @grid: Identity of the grid
+ * @op: Chosen by the sender, returned in the response
+ * @class: Replica class that is asked (0 to 6)
+ * @epoch: Epoch of the arc as the sender knows it
+ * @keys: Keys (1 to 1024 bytes, at most 64 elements)
+ */
+struct wire_dht_versions {
+	uint64_t grid;
+	uint64_t op;
+	uint8_t class;
+	uint64_t epoch;
+	struct wire_bytes_list keys;
+};
+
+extern const struct wire_set wire_dht_versions_set;
+
+#define WIRE_DHT_VERSIONS_ANSWER_EPOCHS_LEN_MAX	  56
+#define WIRE_DHT_VERSIONS_ANSWER_VERSIONS_LEN_MAX 1024
+
+/**
+ * struct wire_dht_versions_answer - Response to dht-versions
+ * @op: From the request
+ * @class: Replica class of the sender (0 to 6)
+ * @settled: Bit N is set if the sender serves key N with these epochs, and its version is
+ *   durable and not in doubt
+ * @epochs: As in dht-read-answer (at most 56 bytes)
+ * @versions: Counter and writer of each key, 8 bytes each; zeros if it has no item (at
+ *   most 1024 bytes)
+ */
+struct wire_dht_versions_answer {
+	uint64_t op;
+	uint8_t class;
+	uint64_t settled;
+	struct bytes epochs;
+	struct bytes versions;
+};
+
+extern const struct wire_set wire_dht_versions_answer_set;
+
 /* A whole dht-read message is never longer. */
 #define WIRE_DHT_READ_SIZE_MAX 1151
 
@@ -1339,6 +1383,93 @@ static inline int wire_dht_guard_decode(struct bytes in, struct wire_dht_guard *
 static inline int wire_dht_guard_body_decode(const struct wire_header *h, struct wire_dht_guard *m)
 {
 	return wire_body_decode(&wire_dht_guard_msg, h, m);
+}
+
+/* A whole dht-versions message is never longer. */
+#define WIRE_DHT_VERSIONS_SIZE_MAX 65985
+
+extern const struct wire_msg wire_dht_versions_msg;
+
+/**
+ * wire_dht_versions_encode() - append a whole message: Request the versions of several
+ *   keys
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_versions_encode(const struct wire_dht_versions *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_versions_msg, m, out);
+}
+
+/**
+ * wire_dht_versions_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_versions_decode(struct bytes in, struct wire_dht_versions *m)
+{
+	return wire_decode(&wire_dht_versions_msg, in, m);
+}
+
+/**
+ * wire_dht_versions_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_versions_body_decode(const struct wire_header *h,
+						struct wire_dht_versions *m)
+{
+	return wire_body_decode(&wire_dht_versions_msg, h, m);
+}
+
+/* A whole dht-versions-answer message is never longer. */
+#define WIRE_DHT_VERSIONS_ANSWER_SIZE_MAX 1143
+
+extern const struct wire_msg wire_dht_versions_answer_msg;
+
+/**
+ * wire_dht_versions_answer_encode() - append a whole message: Response to dht-versions
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_versions_answer_encode(const struct wire_dht_versions_answer *m,
+						  struct buf *out)
+{
+	return wire_encode(&wire_dht_versions_answer_msg, m, out);
+}
+
+/**
+ * wire_dht_versions_answer_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_versions_answer_decode(struct bytes in,
+						  struct wire_dht_versions_answer *m)
+{
+	return wire_decode(&wire_dht_versions_answer_msg, in, m);
+}
+
+/**
+ * wire_dht_versions_answer_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_versions_answer_body_decode(const struct wire_header *h,
+						       struct wire_dht_versions_answer *m)
+{
+	return wire_body_decode(&wire_dht_versions_answer_msg, h, m);
 }
 
 #endif

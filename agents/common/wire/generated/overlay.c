@@ -2213,6 +2213,25 @@ const struct wire_set wire_ring_offer_answer_set = {
 	.size = sizeof(struct wire_ring_offer_answer),
 };
 
+static const struct wire_field ring_batch_fields[] = {
+	[0] = {
+		.name = "messages",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 32768ULL,
+		.offset = offsetof(struct wire_ring_batch, messages),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ring_batch_set = {
+	.name = "ring-batch",
+	.fields = ring_batch_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ring_batch),
+};
+
 const struct wire_msg wire_ring_find_msg = {
 	.name = "ring-find",
 	.doc = "Who owns a position, or who is the last before it?",
@@ -2365,4 +2384,11 @@ const struct wire_msg wire_ring_offer_answer_msg = {
 	.doc = "Answer to ring-offer",
 	.set = &wire_ring_offer_answer_set,
 	.type = WIRE_RING_OFFER_ANSWER,
+};
+
+const struct wire_msg wire_ring_batch_msg = {
+	.name = "ring-batch",
+	.doc = "Several stream messages to one node, which handles them in order",
+	.set = &wire_ring_batch_set,
+	.type = WIRE_RING_BATCH,
 };

@@ -1355,6 +1355,20 @@ struct wire_ring_offer_answer {
 
 extern const struct wire_set wire_ring_offer_answer_set;
 
+#define WIRE_RING_BATCH_MESSAGES_LEN_MAX 32768
+
+/**
+ * struct wire_ring_batch - Several stream messages to one node, which handles them in
+ *   order
+ * @messages: For each message an attribute whose number is its type and whose value is
+ *   its attributes (at most 32768 bytes)
+ */
+struct wire_ring_batch {
+	struct bytes messages;
+};
+
+extern const struct wire_set wire_ring_batch_set;
+
 /* A whole ring-find message is never longer. */
 #define WIRE_RING_FIND_SIZE_MAX 1093
 
@@ -2298,6 +2312,49 @@ static inline int wire_ring_offer_answer_body_decode(const struct wire_header *h
 						     struct wire_ring_offer_answer *m)
 {
 	return wire_body_decode(&wire_ring_offer_answer_msg, h, m);
+}
+
+/* A whole ring-batch message is never longer. */
+#define WIRE_RING_BATCH_SIZE_MAX 32790
+
+extern const struct wire_msg wire_ring_batch_msg;
+
+/**
+ * wire_ring_batch_encode() - append a whole message: Several stream messages to one node,
+ *   which handles them in order
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ring_batch_encode(const struct wire_ring_batch *m, struct buf *out)
+{
+	return wire_encode(&wire_ring_batch_msg, m, out);
+}
+
+/**
+ * wire_ring_batch_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ring_batch_decode(struct bytes in, struct wire_ring_batch *m)
+{
+	return wire_decode(&wire_ring_batch_msg, in, m);
+}
+
+/**
+ * wire_ring_batch_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ring_batch_body_decode(const struct wire_header *h,
+					      struct wire_ring_batch *m)
+{
+	return wire_body_decode(&wire_ring_batch_msg, h, m);
 }
 
 #endif

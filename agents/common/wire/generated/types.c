@@ -95,6 +95,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ring_offer_msg;
 	case WIRE_RING_OFFER_ANSWER:
 		return &wire_ring_offer_answer_msg;
+	case WIRE_RING_BATCH:
+		return &wire_ring_batch_msg;
 	case WIRE_DHT_READ:
 		return &wire_dht_read_msg;
 	case WIRE_DHT_READ_ANSWER:
@@ -123,6 +125,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dht_changed_msg;
 	case WIRE_DHT_GUARD:
 		return &wire_dht_guard_msg;
+	case WIRE_DHT_VERSIONS:
+		return &wire_dht_versions_msg;
+	case WIRE_DHT_VERSIONS_ANSWER:
+		return &wire_dht_versions_answer_msg;
 	case WIRE_LOOKUP_QUERY:
 		return &wire_lookup_query_msg;
 	case WIRE_LOOKUP_ANSWER:

@@ -62,6 +62,7 @@
  * @WIRE_RING_FETCH_ANSWER: Answer to ring-fetch
  * @WIRE_RING_OFFER: To a neighbour in the same class - take this part of the sender's arc
  * @WIRE_RING_OFFER_ANSWER: Answer to ring-offer
+ * @WIRE_RING_BATCH: Several stream messages to one node, which handles them in order
  * @WIRE_DHT_READ: Read one replica of a key
  * @WIRE_DHT_READ_ANSWER: Answer to dht-read
  * @WIRE_DHT_WRITE: Write one replica of a key, unless it has a newer version
@@ -81,6 +82,8 @@
  * @WIRE_DHT_CHANGED: A watched key has a newer committed version
  * @WIRE_DHT_GUARD: For one second, delay the reads by which younger transactions prepare
  *   to write a key
+ * @WIRE_DHT_VERSIONS: Request the versions of several keys
+ * @WIRE_DHT_VERSIONS_ANSWER: Response to dht-versions
  * @WIRE_LOOKUP_QUERY: Ask who owns a key
  * @WIRE_LOOKUP_ANSWER: Who owns the key, in the order of the replica classes
  * @WIRE_CTL_DONE: The end of an answer
@@ -425,6 +428,7 @@ enum wire_type {
 	WIRE_RING_FETCH_ANSWER = 0x0314,
 	WIRE_RING_OFFER = 0x0315,
 	WIRE_RING_OFFER_ANSWER = 0x0316,
+	WIRE_RING_BATCH = 0x0317,
 	WIRE_DHT_READ = 0x0401,
 	WIRE_DHT_READ_ANSWER = 0x0402,
 	WIRE_DHT_WRITE = 0x0403,
@@ -439,6 +443,8 @@ enum wire_type {
 	WIRE_DHT_WATCH = 0x040c,
 	WIRE_DHT_CHANGED = 0x040d,
 	WIRE_DHT_GUARD = 0x040e,
+	WIRE_DHT_VERSIONS = 0x040f,
+	WIRE_DHT_VERSIONS_ANSWER = 0x0410,
 	WIRE_LOOKUP_QUERY = 0x0701,
 	WIRE_LOOKUP_ANSWER = 0x0702,
 	WIRE_CTL_DONE = 0x0801,

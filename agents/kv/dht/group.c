@@ -1,0 +1,487 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <kv/dht/group.h>
+
+#include <common/base/be.h>
+#include <overlay/ring/items/prefetch.h>
+
+/* Keys of a group; each has a bit in a word. */
+#define GROUP_KEYS    64
+/* Groups that take further keys; they differ in their replicas. */
+#define GROUPS_OPEN   4
+/* A node groups its reads for this long after it has had 1/32 of its limit in flight. */
+#define BUSY_NS	      (100 * ENV_MS)
+/* Longest wait for the other replicas. It is shorter when they usually respond quickly. */
+#define PATIENCE_NS   (50 * ENV_MS)
+/* Pause while the ordinary reads have no free slot. */
+#define SLOT_RETRY_NS (2 * ENV_MS)
+
+enum group_state { GROUP_FREE, GROUP_OPEN, GROUP_ASKED, GROUP_ENDING };
+
+struct group_replica {
+	struct env_peer peer;
+	uint64_t epoch;
+	uint8_t class;
+	bool answered;
+};
+
+/**
+ * struct dht_group - reads that share their requests
+ * @dht: dht
+ * @state: how far it is
+ * @id: number in the requests; its low 16 bits are the index of the group
+ * @timer: sends the requests, ends the wait for the responses, or retries the ordinary reads
+ * @started_ns: when the first read joined
+ * @replica_n: other replicas
+ * @replica: these
+ * @said_n: responses
+ * @said: their epochs, and then those of this node
+ * @settled: a bit for each key on which all responses agree
+ * @n: reads
+ * @op: the reads; NULL for one that has ended
+ * @version: their versions in the responses
+ */
+struct dht_group {
+	struct dht *dht;
+	enum group_state state;
+	uint64_t id;
+	struct env_timer timer;
+	uint64_t started_ns;
+	uint32_t replica_n;
+	struct group_replica replica[DHT_QUORUM_MAX];
+	uint32_t said_n;
+	struct ring_said said[DHT_QUORUM_MAX];
+	uint64_t settled;
+	uint32_t n;
+	struct dht_op *op[GROUP_KEYS];
+	struct dht_version version[GROUP_KEYS];
+};
+
+/**
+ * struct dht_groups - all groups of a node
+ * @reads: reads in groups
+ * @busy_until_ns: reads are grouped until then
+ * @rtt_ns: moving average of the time that a group waits
+ * @open: groups in GROUP_OPEN, or NULL
+ * @record: the record whose value a caller is being given
+ * @n: groups
+ * @group: groups
+ */
+struct dht_groups {
+	uint32_t reads;
+	uint64_t busy_until_ns;
+	uint64_t rtt_ns;
+	struct dht_group *open[GROUPS_OPEN];
+	uint8_t *record;
+	uint32_t n;
+	struct dht_group group[];
+};
+
+/* Prefetch the records of keys @i and following, if @i is the first of such a run. */
+static void keys_prefetch(struct dht *dht, uint8_t class, const struct bytes *keys, size_t i,
+			  size_t n)
+{
+	struct page_prefetch ahead;
+
+	if (i % STORE_PREFETCH_MAX)
+		return;
+	page_prefetch_init(&ahead);
+	for (size_t k = i; k < n && k < i + STORE_PREFETCH_MAX; k++)
+		page_prefetch_add(&ahead, class, keys[k]);
+	page_prefetch_run(&ahead, dht->store);
+}
+
+/* --- replica ------------------------------------------------------------------------- */
+
+static void versions_serve(struct dht *dht, const struct env_peer *from,
+			   const struct wire_dht_versions *q)
+{
+	struct wire_dht_versions_answer a = { .op = q->op, .class = q->class };
+	uint8_t versions[16 * GROUP_KEYS], epochs[RING_EPOCHS_LEN];
+	struct ring_epochs first = { 0 };
+	struct dht_settled s;
+	struct bytes keys[GROUP_KEYS];
+	size_t pos = 0, n = 0;
+
+	while (n < GROUP_KEYS && wire_bytes_list_next(&q->keys, &pos, &keys[n]))
+		n++;
+	for (size_t i = 0; i < n; i++) {
+		bool ok;
+
+		keys_prefetch(dht, q->class, keys, i, n);
+		ok = dht_replica_settled(dht, q->class, keys[i], dht->record, &s) &&
+		     s.epochs.v[q->class] == q->epoch;
+		if (ok && !a.settled)
+			first = s.epochs;
+		ok = ok && !memcmp(first.v, s.epochs.v, sizeof(first.v));
+		a.settled |= (uint64_t)ok << i;
+		be64_store(versions + 16 * i, ok ? s.item.counter : 0);
+		be64_store(versions + 16 * i + 8, ok ? s.item.writer : 0);
+	}
+	a.versions = bytes_of(versions, 16 * n);
+	a.epochs = ring_epochs_put(&first, epochs);
+	ring_link_send(dht->link, &wire_dht_versions_answer_msg, &a, from, true);
+}
+
+/* --- coordinator --------------------------------------------------------------------- */
+
+static struct dht_op *op_take(struct dht_group *g, uint32_t i)
+{
+	struct dht_op *op = g->op[i];
+
+	g->op[i] = NULL;
+	g->dht->groups->reads--;
+	op->state = NULL;
+	return op;
+}
+
+/* End read @i if this node's replica completes its quorum. */
+static void op_confirm(struct dht_group *g, uint32_t i, uint64_t now)
+{
+	struct dht *dht = g->dht;
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	struct dht_op *op = g->op[i];
+	struct dht_version own;
+	struct dht_settled s;
+
+	if (!arc || !dht_replica_settled(dht, arc->class, op->key, dht->groups->record, &s))
+		return;
+	own = (struct dht_version){ s.item.counter, s.item.writer };
+	g->said[g->said_n] = (struct ring_said){ .class = arc->class, .epochs = s.epochs };
+	for (uint32_t k = 0; k < g->said_n; k++) {
+		/* The node may have moved to another class since it chose the replicas. */
+		if (g->said[k].class == arc->class || !ring_agree(&g->said[k], &g->said[g->said_n]))
+			return;
+	}
+	if ((dht_version_cmp(&own, &g->version[i]) && !MUTANT(dht_group_trusts_own)) ||
+	    dht_head_len(s.item.value))
+		return;
+	op_take(g, i);
+	op->status = own.counter && !s.item.tombstone ? 0 : -ENOENT;
+	op->version = own;
+	op->value = op->status ? bytes_of(NULL, 0) : s.item.value;
+	op->len = (uint32_t)op->value.len;
+	dht->count.ops++;
+	dht->count.grouped_reads++;
+	histogram_add(&dht->latency, now - g->started_ns);
+	op->done(op);
+}
+
+/* Continue read @i as an ordinary one. Return: false if it still waits for a slot. */
+static bool op_demote(struct dht_group *g, uint32_t i, uint64_t now)
+{
+	struct dht *dht = g->dht;
+	struct dht_op *op = g->op[i];
+	uint64_t deadline_ns = g->started_ns + (op->timeout_ns ?: dht->cfg.op_ns);
+
+	if (now >= deadline_ns) {
+		op_take(g, i)->status = -EHOSTUNREACH;
+		dht->count.ops_failed++;
+		op->done(op);
+		return true;
+	}
+	if (dht_op_begin(dht, op, DHT_SLOTS_CLIENTS))
+		return false;
+	((struct dht_task *)op->state)->deadline_ns = deadline_ns;
+	dht_task_arm(op->state);
+	g->op[i] = NULL;
+	dht->groups->reads--;
+	dht->count.ungrouped_reads++;
+	return true;
+}
+
+static void group_confirm(struct dht_group *g, uint64_t now)
+{
+	const struct ring_arc *arc = ring_arc(g->dht->ring);
+	uint8_t class = arc ? arc->class : 0;
+
+	for (uint32_t first = 0; first < g->n && g->settled; first += STORE_PREFETCH_MAX) {
+		uint32_t end = first + STORE_PREFETCH_MAX < g->n ? first + STORE_PREFETCH_MAX :
+								   g->n;
+		struct bytes keys[STORE_PREFETCH_MAX];
+		uint32_t n = 0;
+
+		for (uint32_t i = first; i < end; i++) {
+			if (g->op[i])
+				keys[n++] = g->op[i]->key;
+		}
+		keys_prefetch(g->dht, class, keys, 0, n);
+		for (uint32_t i = first; i < end; i++) {
+			if (g->op[i] && g->settled >> i & 1)
+				op_confirm(g, i, now);
+		}
+	}
+}
+
+/* End or demote all reads. Their callers may start and stop other reads meanwhile. */
+static void group_end(struct dht_group *g)
+{
+	uint64_t now = env_now(g->dht->env);
+
+	g->state = GROUP_ENDING;
+	env_timer_cancel(g->dht->env, &g->timer);
+	group_confirm(g, now);
+	g->settled = 0;
+	for (uint32_t i = 0; i < g->n; i++) {
+		if (g->op[i] && !op_demote(g, i, now)) {
+			env_timer_set(g->dht->env, &g->timer, SLOT_RETRY_NS);
+			return;
+		}
+	}
+	g->state = GROUP_FREE;
+}
+
+static void group_close(struct dht_group *g)
+{
+	for (uint32_t i = 0; i < GROUPS_OPEN; i++) {
+		if (g->dht->groups->open[i] == g)
+			g->dht->groups->open[i] = NULL;
+	}
+}
+
+static void group_send(struct dht_group *g)
+{
+	struct dht *dht = g->dht;
+	uint64_t patience_ns = DHT_HEDGE_NS + 4 * dht->groups->rtt_ns;
+	struct bytes keys[GROUP_KEYS];
+	struct wire_dht_versions m = { .grid = ring_grid(dht->ring), .op = g->id, .keys.v = keys };
+
+	group_close(g);
+	for (uint32_t i = 0; i < g->n; i++) {
+		if (!g->op[i])
+			continue;
+		g->op[m.keys.n] = g->op[i];
+		keys[m.keys.n++] = g->op[i]->key;
+	}
+	g->n = m.keys.n;
+	g->state = GROUP_ASKED;
+	for (uint32_t i = 0; i < g->replica_n; i++) {
+		m.class = g->replica[i].class;
+		m.epoch = g->replica[i].epoch;
+		if (!g->n || ring_link_send(dht->link, &wire_dht_versions_msg, &m,
+					    &g->replica[i].peer, true)) {
+			g->settled = 0;
+			group_end(g);
+			return;
+		}
+	}
+	env_timer_set(dht->env, &g->timer, patience_ns < PATIENCE_NS ? patience_ns : PATIENCE_NS);
+}
+
+static void rtt_sample(struct dht_group *g)
+{
+	struct dht_groups *all = g->dht->groups;
+
+	all->rtt_ns = (7 * all->rtt_ns + env_now(g->dht->env) - g->started_ns) / 8;
+}
+
+static void group_fire(void *ctx)
+{
+	struct dht_group *g = ctx;
+
+	if (g->state == GROUP_OPEN) {
+		group_send(g);
+		return;
+	}
+	if (g->state == GROUP_ASKED) {
+		rtt_sample(g);
+		g->dht->wide_until_ns = env_now(g->dht->env) + DHT_WIDE_NS;
+	}
+	g->settled = 0;
+	group_end(g);
+}
+
+static struct group_replica *answer_match(struct dht *dht, const struct env_peer *from,
+					  const struct wire_dht_versions_answer *a)
+{
+	uint32_t at = a->op & 0xffff;
+	struct dht_group *g = at < dht->groups->n ? &dht->groups->group[at] : NULL;
+
+	if (!g || g->state != GROUP_ASKED || g->id != a->op || a->versions.len != 16 * (size_t)g->n)
+		return NULL;
+	for (struct group_replica *r = g->replica; r < g->replica + g->replica_n; r++) {
+		if (r->class == a->class && !r->answered && xos_id_eq(&r->peer.id, &from->id))
+			return r;
+	}
+	return NULL;
+}
+
+static void versions_answered(struct dht *dht, const struct env_peer *from,
+			      const struct wire_dht_versions_answer *a)
+{
+	struct group_replica *r = answer_match(dht, from, a);
+	struct ring_said *said;
+	struct dht_group *g;
+
+	if (!r) {
+		dht->count.answers_late++;
+		return;
+	}
+	g = &dht->groups->group[a->op & 0xffff];
+	r->answered = true;
+	g->settled &= MUTANT(dht_group_ignores_doubt) ? UINT64_MAX : a->settled;
+	said = &g->said[g->said_n];
+	said->class = a->class;
+	ring_epochs_get(&said->epochs, a->epochs);
+	for (size_t i = 0; i < g->n; i++) {
+		struct dht_version v = { be64_load(a->versions.data + 16 * i),
+					 be64_load(a->versions.data + 16 * i + 8) };
+
+		if (g->said_n && dht_version_cmp(&v, &g->version[i]))
+			g->settled &= ~(1ULL << i);
+		g->version[i] = v;
+	}
+	if (!ring_agreed(g->said, g->said_n + 1, g->said_n + 1))
+		g->settled = 0;
+	if (++g->said_n < g->replica_n)
+		return;
+	rtt_sample(g);
+	group_end(g);
+}
+
+/* The other replicas of a majority for @key. Return: their number, or 0 if too few are known. */
+static uint32_t replicas_choose(struct dht *dht, uint8_t own, struct bytes key, uint64_t now,
+				const struct dht_cached **out)
+{
+	uint32_t classes = ring_replicas(dht->ring), n = 0;
+	/* The choice changes slowly, so that reads of the same moment share a group. */
+	uint32_t first = (uint32_t)(now / DHT_HEDGE_NS);
+
+	for (uint32_t i = 0; i + 1 < classes && n < classes / 2; i++) {
+		uint8_t class = (uint8_t)((own + 1 + (first + i) % (classes - 1)) % classes);
+
+		out[n] = dht_cache_find(dht, class, key);
+		n += out[n] && ring_link_accepts(dht->link, &out[n]->owner.id);
+	}
+	return n == classes / 2 ? n : 0;
+}
+
+static bool group_has(const struct dht_group *g, const struct dht_cached **owners, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		if (!xos_id_eq(&g->replica[i].peer.id, &owners[i]->owner.id) ||
+		    g->replica[i].epoch != owners[i]->arc.epoch)
+			return false;
+	}
+	return true;
+}
+
+static struct dht_group *group_open(struct dht *dht, const struct dht_cached **owners, uint32_t n)
+{
+	struct dht_groups *all = dht->groups;
+	struct dht_group *g = all->group;
+
+	while (g < all->group + all->n && g->state != GROUP_FREE)
+		g++;
+	if (g == all->group + all->n)
+		return NULL;
+	memset(g, 0, offsetof(struct dht_group, op));
+	g->dht = dht;
+	g->state = GROUP_OPEN;
+	g->id = ++dht->gen << 16 | (uint64_t)(g - all->group);
+	g->started_ns = env_now(dht->env);
+	g->settled = UINT64_MAX;
+	g->replica_n = n;
+	for (uint32_t i = 0; i < n; i++)
+		g->replica[i] = (struct group_replica){ .peer = owners[i]->owner,
+							.epoch = owners[i]->arc.epoch,
+							.class = owners[i]->arc.class };
+	g->timer = (struct env_timer){ .fire = group_fire, .ctx = g };
+	env_timer_set(dht->env, &g->timer, 0);
+	return g;
+}
+
+/* The open group for these replicas, a new one if there is none. Return: NULL over a limit. */
+static struct dht_group *group_get(struct dht *dht, const struct dht_cached **owners, uint32_t n)
+{
+	struct dht_group **open = dht->groups->open, **free = NULL;
+
+	for (uint32_t i = 0; i < GROUPS_OPEN; i++) {
+		if (open[i] && group_has(open[i], owners, n))
+			return open[i];
+		if (!open[i])
+			free = &open[i];
+	}
+	if (free)
+		*free = group_open(dht, owners, n);
+	dht->count.groups_full += !free || !*free;
+	return free ? *free : NULL;
+}
+
+bool group_join(struct dht *dht, struct dht_op *op)
+{
+	const struct dht_cached *owners[DHT_QUORUM_MAX];
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	struct dht_groups *all = dht->groups;
+	uint64_t now = env_now(dht->env);
+	struct dht_group *g;
+	uint32_t n;
+
+	if (op->kind != DHT_GET || op->age || op->at || op->own)
+		return false;
+	if (dht->tasks_used + all->reads + 1 >= dht->cfg.ops_max / 32)
+		all->busy_until_ns = now + BUSY_NS;
+	if (now >= all->busy_until_ns || now < dht->wide_until_ns || !arc ||
+	    !ring_arc_has(arc, op->key))
+		return false;
+	n = replicas_choose(dht, arc->class, op->key, now, owners);
+	g = n ? group_get(dht, owners, n) : NULL;
+	if (!g)
+		return false;
+	g->op[g->n++] = op;
+	op->state = g;
+	all->reads++;
+	if (g->n == GROUP_KEYS)
+		group_close(g);
+	return true;
+}
+
+bool group_leave(struct dht *dht, struct dht_op *op)
+{
+	struct dht_groups *all = dht->groups;
+
+	for (struct dht_group *g = all->group; g < all->group + all->n; g++) {
+		if (op->state != g || g->state == GROUP_FREE)
+			continue;
+		for (uint32_t i = 0; i < g->n; i++) {
+			if (g->op[i] == op)
+				return op_take(g, i);
+		}
+	}
+	return false;
+}
+
+bool group_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_dht_versions_answer a;
+	struct wire_dht_versions q;
+
+	if (h->type != WIRE_DHT_VERSIONS && h->type != WIRE_DHT_VERSIONS_ANSWER)
+		return false;
+	if (!wire_dht_versions_answer_body_decode(h, &a))
+		versions_answered(dht, from, &a);
+	else if (wire_dht_versions_body_decode(h, &q))
+		dht->count.strange++;
+	else if (q.grid == ring_grid(dht->ring))
+		versions_serve(dht, from, &q);
+	return true;
+}
+
+static uint32_t groups_of(const struct dht_config *cfg)
+{
+	return cfg->ops_max / 2 + 1;
+}
+
+size_t groups_size(const struct dht_config *cfg)
+{
+	return sizeof(struct dht_groups) + groups_of(cfg) * sizeof(struct dht_group) +
+	       PAGE_RECORD_MAX + 32;
+}
+
+void groups_init(struct dht *dht, struct arena *arena)
+{
+	uint32_t n = groups_of(&dht->cfg);
+
+	dht->groups = arena_alloc(arena, sizeof(*dht->groups) + n * sizeof(struct dht_group));
+	dht->groups->n = n;
+	dht->groups->record = arena_alloc(arena, PAGE_RECORD_MAX);
+}

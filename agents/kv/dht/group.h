@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Grouped reads: the fast path of a busy coordinator for keys of its own arc.
+ *
+ * The plain reads of one event-loop iteration share one dht-versions request to each of as many
+ * other replicas as complete a majority. When these have responded, the coordinator reads each key
+ * from its own replica. If all have the same settled version and agree on the epochs, that is the
+ * result of a quorum read that needs no write-back. Any other key is read in the ordinary way.
+ */
+#ifndef _XOS_DHT_GROUP_H
+#define _XOS_DHT_GROUP_H
+
+#include <kv/dht/dht_priv.h>
+
+size_t groups_size(const struct dht_config *cfg);
+void groups_init(struct dht *dht, struct arena *arena);
+
+/* Return: true if @op has joined a group, and will end like any other operation. */
+bool group_join(struct dht *dht, struct dht_op *op);
+
+/* Return: true if @op was in a group. */
+bool group_leave(struct dht *dht, struct dht_op *op);
+
+bool group_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
+
+#endif

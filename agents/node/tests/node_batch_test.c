@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Batches of messages, grouped reads, and writes that read only the local replica. */
+#include "script_rig.h"
+
+#include <common/wire/generated/overlay.h>
+
+#define MANY 6
+
+static const char *const keys[MANY] = { "a", "b", "c", "d", "e", "f" };
+static uint32_t batches_to[NODES_MAX], asks_to[NODES_MAX];
+
+static void count_letters(const struct letter *l)
+{
+	batches_to[l->to] += letter_is(l, WIRE_RING_BATCH);
+	asks_to[l->to] += letter_is(l, WIRE_TXN_ASK);
+}
+
+static void node_0_is_old(struct node_config *cfg, uint32_t i)
+{
+	cfg->batch_off = i == 0;
+}
+
+/* Node 1 can group its reads only with node 2. */
+static void start_mixed(void)
+{
+	script.g->configure = node_0_is_old;
+	start(3);
+	for (uint32_t i = 0; i < 3; i++)
+		put_settled(i, "k", "old");
+}
+
+static const struct dht_counters *counters_of(uint32_t i)
+{
+	return dht_counters(node_dht(node_at(i)));
+}
+
+/* Node 1 misses a write, and is not repaired. */
+static void write_without_1(const char *key, const char *value)
+{
+	partition(NODE(0), NODE(1));
+	put(0, key, value);
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+}
+
+static void test_only_nodes_that_accept_get_batches(void **state)
+{
+	struct asked write[MANY];
+
+	start_mixed();
+	script.tap = count_letters;
+	for (uint32_t i = 0; i < MANY; i++)
+		op_start(&write[i], 1, DHT_PUT, keys[i], keys[i]);
+	pass(50 * ENV_MS);
+	for (uint32_t i = 0; i < MANY; i++) {
+		assert_true(write[i].done && !write[i].op.status);
+		assert_true(stores(0, keys[i], keys[i]) && stores(2, keys[i], keys[i]));
+	}
+	assert_int_equal(batches_to[0], 0);
+	assert_int_equal(asks_to[0], 2 * MANY);
+	assert_in_range(batches_to[2] + asks_to[2], 2, MANY);
+}
+
+static void test_malformed_batch_is_dropped(void **state)
+{
+	static const uint8_t cut[] = { WIRE_TXN_ASK >> 8, WIRE_TXN_ASK & 0xff, 0, 0, 0, 9, 1 };
+	static const uint8_t nested[] = { WIRE_RING_BATCH >> 8, WIRE_RING_BATCH & 0xff, 0, 0, 0, 0 };
+	struct wire_ring_batch m = { .messages = bytes_of(cut, sizeof(cut)) };
+
+	start_mixed();
+	inject(2, 1, &wire_ring_batch_msg, &m);
+	m.messages = bytes_of(nested, sizeof(nested));
+	inject(2, 1, &wire_ring_batch_msg, &m);
+	put(1, "k", "new");
+	assert_reads(2, "k", "new");
+}
+
+static void test_reads_share_a_request(void **state)
+{
+	struct asked read[MANY];
+	uint64_t before;
+
+	start_mixed();
+	for (uint32_t i = 1; i < MANY; i++)
+		put_settled(1, keys[i], keys[i]);
+	before = counters_of(1)->grouped_reads;
+	drop(ALL, ALL, WIRE_DHT_READ);
+	for (uint32_t i = 0; i < MANY; i++)
+		op_start(&read[i], 1, DHT_GET, keys[i], NULL);
+	node_op_cancel(node_at(1), &read[1].op);
+	pass(ENV_MS);
+	assert_true(read[0].done && read[0].op.status == -ENOENT);
+	assert_false(read[1].done);
+	for (uint32_t i = 2; i < MANY; i++)
+		assert_string_equal(read[i].value, keys[i]);
+	assert_int_equal(counters_of(1)->grouped_reads - before, MANY - 1);
+}
+
+static void test_grouped_read_on_lagging_replica(void **state)
+{
+	start_mixed();
+	write_without_1("k", "new");
+	pass(50 * ENV_MS);
+	assert_reads(1, "k", "new");
+	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
+}
+
+static void test_grouped_read_waits_for_decision(void **state)
+{
+	start_mixed();
+	drop(NODE(0), NODE(2), TXN(DECIDE));
+	write_without_1("fresh", "value");
+	assert_reads(1, "fresh", "value");
+	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
+}
+
+static void test_grouped_read_survives_silent_replica(void **state)
+{
+	uint64_t since_ns;
+
+	start_mixed();
+	drop(NODE(1), NODE(2), ANY);
+	since_ns = script.g->now_ns;
+	assert_reads(1, "k", "old");
+	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
+	assert_in_range(script.g->now_ns - since_ns, 0, 100 * ENV_MS);
+}
+
+static void on_run(struct txn_run *run)
+{
+	run->ctx = run;
+}
+
+static int test_and_set(uint32_t via, const char *expect, const char *value)
+{
+	struct txn_step step = { .kind = TXN_TEST_SET,
+				 .key = bytes_str("k"),
+				 .expect = bytes_str(expect),
+				 .value = bytes_str(value) };
+	struct txn_run run = { .done = on_run, .steps = &step, .steps_n = 1, .strict = true };
+
+	assert_int_equal(txn_run_start(node_txns(node_at(via)), &run), 0);
+	WAIT_UNTIL(run.ctx);
+	return run.status;
+}
+
+static void test_update_needs_no_read_request(void **state)
+{
+	start_mixed();
+	drop(ALL, ALL, WIRE_DHT_READ);
+	assert_int_equal(test_and_set(1, "old", "new"), 0);
+	assert_int_equal(script.caught, 0);
+}
+
+static void test_lagging_replica_does_not_fail_a_step(void **state)
+{
+	start_mixed();
+	write_without_1("k", "new");
+	pass(50 * ENV_MS);
+	assert_int_equal(test_and_set(1, "new", "newer"), 0);
+}
+
+static void test_lagging_replica_does_not_pass_a_step(void **state)
+{
+	start_mixed();
+	write_without_1("k", "new");
+	pass(50 * ENV_MS);
+	assert_int_equal(test_and_set(1, "old", "wrong"), -EEXIST);
+	assert_reads(2, "k", "new");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_only_nodes_that_accept_get_batches),
+		SCENARIO(test_malformed_batch_is_dropped),
+		SCENARIO(test_reads_share_a_request),
+		SCENARIO(test_grouped_read_on_lagging_replica),
+		SCENARIO(test_grouped_read_waits_for_decision),
+		SCENARIO(test_grouped_read_survives_silent_replica),
+		SCENARIO(test_update_needs_no_read_request),
+		SCENARIO(test_lagging_replica_does_not_fail_a_step),
+		SCENARIO(test_lagging_replica_does_not_pass_a_step),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
