@@ -179,6 +179,7 @@ struct dht_entry {
  * @incomplete: a replica said that the grid does not serve yet
  * @wrote: a replica was asked to write
  * @reread: a replica has said that it has given up a write, since all were asked
+ * @restart: a replica has refused the write-back, so @best may have been deleted
  * @unkept: replicas that have not kept the snapshot which is read
  * @replicas: legs
  * @leg: legs
@@ -211,6 +212,7 @@ struct dht_task {
 	bool incomplete;
 	bool wrote;
 	bool reread;
+	bool restart;
 	uint32_t unkept;
 	uint32_t replicas;
 	struct dht_leg leg[RING_CLASSES_MAX];
@@ -347,6 +349,7 @@ void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
 
 /* quorum.c */
 void dht_read_begin(struct dht_task *task);
+void dht_read_restart(struct dht_task *task);
 void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a);
 
 /* range.c */

@@ -191,6 +191,10 @@ void dht_leg_due(struct dht_leg *leg)
 	struct dht *dht = leg->task->dht;
 
 	xassert(leg->state == LEG_ASKED || leg->state == LEG_WAIT);
+	if (leg->task->restart) {
+		dht_read_restart(leg->task);
+		return;
+	}
 	if (leg->spare) {
 		dht->count.retries++;
 		dht->wide_until_ns = env_now(dht->env) + DHT_WIDE_NS;
@@ -263,6 +267,8 @@ static bool leg_refused(struct dht_leg *leg, uint8_t status, const struct wire_r
 			leg_wait(leg);
 		break;
 	default:
+		task->restart |= task->phase == PHASE_WRITE && status == WIRE_DHT_STATUS_BUSY &&
+				 !MUTANT(gc_read_keeps_deleted);
 		leg_wait(leg);
 		break;
 	}

@@ -90,6 +90,15 @@ static void get_decide(struct dht_task *task)
 	write_begin(task);
 }
 
+/* Discard what has been read so far, and ask again. */
+void dht_read_restart(struct dht_task *task)
+{
+	task->best = (struct dht_version){ 0 };
+	task->bare = false;
+	task->restart = false;
+	dht_read_begin(task);
+}
+
 /* A majority has replied, but not the replica that was asked for the value. */
 static void value_fetch(struct dht_task *task)
 {
@@ -106,9 +115,7 @@ static void value_fetch(struct dht_task *task)
 	}
 	for (uint32_t i = 0; i < task->replicas; i++)
 		task->leg[i].fetch = true;
-	task->best = (struct dht_version){ 0 };
-	task->bare = false;
-	dht_read_begin(task);
+	dht_read_restart(task);
 }
 
 static void read_step(struct dht_task *task)

@@ -263,6 +263,23 @@ static int write_submit(struct dht *dht, const struct store_op *op, const struct
 	return 0;
 }
 
+/* May the value have been deleted, and its tombstone collected, since the sender read it? */
+static bool write_back_suspect(struct dht *dht, const struct wire_dht_write *q,
+			       const struct wire_dht_stored *have)
+{
+	int cmp = dht_version_cmp(&(struct dht_version){ q->record.counter, q->record.writer },
+				  &(struct dht_version){ have->counter, have->writer });
+
+	if (q->record.tombstone || !cmp)
+		return false;
+	if (cmp > 0)
+		return !MUTANT(gc_late_write_back) &&
+		       dht_value_stale(dht, q->key, have, q->record.counter);
+	/* Nothing would be stored, but the acknowledgement would let the sender return the value. */
+	return q->record.counter <= ring_horizon(dht->ring)->floor &&
+	       !MUTANT(gc_superseded_write_back);
+}
+
 /* Store a record unless there is a newer one. Return: 0 when the answer follows. */
 static int replica_store(struct dht *dht, const struct env_peer *from,
 			 const struct wire_dht_write *q, const struct wire_dht_write_answer *a)
@@ -281,9 +298,7 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 		return err;
 	if (!fresh)
 		old = (struct dht_version){ r.counter, r.writer };
-	if (!repair_vouches(dht, from, q) && !q->record.tombstone &&
-	    dht_version_cmp(&new, &old) > 0 && !MUTANT(gc_late_write_back) &&
-	    dht_value_stale(dht, q->key, &r, new.counter))
+	if (!repair_vouches(dht, from, q) && write_back_suspect(dht, q, &r))
 		return -ESTALE;
 	dht_pins_offer(dht, q->key, &r, &new);
 	if (dht_version_cmp(&new, &old) <= 0 && !MUTANT(dht_older_write_wins)) {

@@ -141,6 +141,47 @@ static void test_late_write_back(void **state)
 	assert_gone();
 }
 
+/* One reply to the read shows the deleted value; the others are sent after its collection. */
+static void read_across_collection(struct asked *read)
+{
+	start_with_key(3);
+	drop(ALL, NODE(2), WIRE_TXN_ASK);
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+	del(0, "k");
+	pass(50 * ENV_MS);
+	assert_true(stores(2, "k", "old"));
+	delay(NODE(2), ALL, WIRE_DHT_READ);
+	op_start(read, 2, DHT_GET, "k", NULL);
+	WAIT_UNTIL(collected("k"));
+	heal();
+}
+
+static void test_read_across_collection_ends(void **state)
+{
+	struct asked read;
+
+	read_across_collection(&read);
+	deliver_delayed();
+	WAIT_UNTIL(read.done);
+	assert_int_equal(read.op.status, -ENOENT);
+}
+
+static void test_read_across_collection_and_write(void **state)
+{
+	struct asked read;
+
+	read_across_collection(&read);
+	delay(NODE(2), ALL, WIRE_DHT_WRITE);
+	deliver_delayed();
+	WAIT_UNTIL(script.delayed);
+	put(0, "k", "new");
+	pass(5 * ENV_MS);
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(read.done);
+	assert_string_equal(read.value, "new");
+}
+
 static void test_late_write_back_after_restart(void **state)
 {
 	start_with_key(3);
@@ -495,6 +536,8 @@ int main(void)
 		SCENARIO(test_silent_replica_stops_collection),
 		SCENARIO(test_open_vote_survives),
 		SCENARIO(test_late_write_back),
+		SCENARIO(test_read_across_collection_ends),
+		SCENARIO(test_read_across_collection_and_write),
 		SCENARIO(test_late_write_back_after_restart),
 		SCENARIO(test_late_write_back_after_join),
 		SCENARIO(test_late_write_back_after_takeover),
