@@ -413,7 +413,7 @@ static void check_step(struct txn *txn)
 	bool all = true;
 
 	xassert(txn->phase == TXN_CHECK);
-	for (uint32_t i = 0; i < txn->part_n; i++) {
+	for (uint32_t i = 0; i < txn->part_n && !MUTANT(txn_reads_unchecked); i++) {
 		struct tally n = tally_of(txn, i);
 
 		if (n.refused || n.against > classes(txn) - majority(txn) ||
@@ -430,7 +430,7 @@ static void check_step(struct txn *txn)
 	}
 	if (all && txn->batching)
 		txn_large_batch_done(txn);
-	else if (all || MUTANT(txn_reads_unchecked))
+	else if (all)
 		txn_end(txn, 0);
 	else
 		txn_arm(txn);

@@ -106,9 +106,12 @@ static void test_grouped_read_on_lagging_replica(void **state)
 
 static void test_grouped_read_waits_for_decision(void **state)
 {
+	struct asked settled;
+
 	start_mixed();
 	drop(NODE(0), NODE(2), TXN(DECIDE));
 	write_without_1("fresh", "value");
+	op_start(&settled, 1, DHT_GET, "k", NULL);
 	assert_reads(1, "fresh", "value");
 	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
 }
