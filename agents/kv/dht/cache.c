@@ -16,13 +16,24 @@ const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct b
 	return NULL;
 }
 
+static bool arcs_overlap(const struct ring_arc *a, const struct wire_ring_arc *b)
+{
+	return a->class == b->class &&
+	       (a->open || bytes_cmp(b->start, ring_key_bytes(&a->end)) < 0) &&
+	       (!b->has_end || bytes_cmp(ring_key_bytes(&a->start), b->end) < 0);
+}
+
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)
 {
 	struct dht_cached *c = &dht->cached[0];
 
 	xassert(owner && arc);
 	dht_cache_drop(dht, &owner->id);
-	for (uint32_t i = 1; i < dht->cfg.cache_max; i++) {
+	for (uint32_t i = 0; i < dht->cfg.cache_max; i++) {
+		/* Its owner has been replaced, and may never reply to say so. */
+		if (dht->cached[i].used && dht->cached[i].arc.epoch < arc->epoch &&
+		    arcs_overlap(&dht->cached[i].arc, arc))
+			dht->cached[i].used = 0;
 		if (dht->cached[i].used < c->used)
 			c = &dht->cached[i];
 	}
@@ -70,6 +81,11 @@ const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct byt
 	if (c && arc)
 		*arc = &c->arc;
 	return c ? &c->owner : NULL;
+}
+
+void dht_owner_seek(struct dht *dht, uint8_t class, struct bytes key)
+{
+	dht_cache_seek(dht, class, key);
 }
 
 void dht_owner_learn(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)

@@ -187,6 +187,7 @@ static void leg_routed(struct ring_route *route, int status, const struct env_pe
 		txn_arm(txn);
 		return;
 	}
+	txn_owner_present(txn->txns, leg->class, &(struct xos_id){ 0 });
 	dht_owner_learn(txn->txns->dht, from, &a->arc);
 	leg->owner = *from;
 	leg->epoch = a->arc.epoch;
@@ -348,6 +349,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	struct txn *txn;
 	bool full, usual;
 
+	txn_owner_present(t, a->class, &from->id);
 	if (!leg) {
 		t->count.late++;
 		return;

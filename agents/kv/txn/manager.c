@@ -232,7 +232,7 @@ static void decide_step(struct txn *txn)
 		txn->grace_ns = now + 2 * (now - txn->phase_ns) +
 				(txn->settler && !txn->large ? TXN_PATIENCE_NS : txn->slack_ns);
 	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
-	    !(enough && now >= txn->grace_ns)) {
+	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
 		txn_arm(txn);
 		return;
 	}
@@ -321,7 +321,7 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		txn->grace_ns = now + (now - txn->phase_ns) + txn->slack_ns;
 	if (enough)
 		*bad = UINT32_MAX;
-	return last || now >= txn->grace_ns || late;
+	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);
 }
 
 /*

@@ -560,6 +560,18 @@ struct txn_level {
 	uint64_t until_ns;
 };
 
+/**
+ * struct txn_missed - an owner that was waited for in vain (absent.c)
+ * @id: the owner
+ * @first_ns: when that first happened; 0 if it has replied since
+ * @last_ns: when it last happened, within 50 ms
+ */
+struct txn_missed {
+	struct xos_id id;
+	uint64_t first_ns;
+	uint64_t last_ns;
+};
+
 struct txns {
 	struct env *env;
 	struct store *store;
@@ -587,6 +599,7 @@ struct txns {
 	struct pool runs;
 	struct cds_list_head leads[TXN_LEADS];
 	struct txn_hot hot[TXN_LEADS];
+	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
 	struct txn_held *held;
 	uint32_t *held_mark;
@@ -678,6 +691,10 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer);
 uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer);
 bool txn_disagreed(struct txn_leg *leg);
+
+/* absent.c */
+bool txn_grace_over(const struct txn *txn);
+void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
 /* manager.c */
 void txn_locate(struct txn *txn);

@@ -338,6 +338,44 @@ static void test_votes_stay_until_majority_has_decision(void **state)
 	assert_true(stores(1, "b", "new") || stores(2, "b", "new"));
 }
 
+static uint64_t write_time(uint32_t via)
+{
+	uint64_t since_ns = script.g->now_ns;
+
+	put(via, "a", "new");
+	return script.g->now_ns - since_ns;
+}
+
+/* In virtual time: two rounds with their syncs take 3 ms, and the wait for an owner 5 more. */
+static void test_silent_owner_is_not_waited_for(void **state)
+{
+	start(3);
+	put_settled(0, "a", "old");
+	partition(NODE(2), ~NODE(2));
+	assert_true(write_time(0) > 5 * ENV_MS);
+	pass(100 * ENV_MS);
+	assert_true(write_time(0) < 5 * ENV_MS);
+	heal();
+	pass(100 * ENV_MS);
+	put_settled(0, "a", "old");
+	assert_true(write_time(0) < 2 * ENV_MS);
+}
+
+static void test_writes_find_the_new_owner(void **state)
+{
+	uint32_t via = 0, lost = 3;
+
+	start(4);
+	while (!serves(lost, class_of(3), "a"))
+		lost--;
+	via = lost ? 0 : 1;
+	put_settled(via, "a", "old");
+	crash(script.g, lost, 0);
+	for (uint32_t i = 0; i < 400; i++)
+		put_settled(via, "a", "old");
+	assert_true(write_time(via) < 2 * ENV_MS);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -358,6 +396,8 @@ int main(void)
 		SCENARIO(test_expired_transaction_aborts),
 		SCENARIO(test_every_key_must_be_prepared),
 		SCENARIO(test_votes_stay_until_majority_has_decision),
+		SCENARIO(test_silent_owner_is_not_waited_for),
+		SCENARIO(test_writes_find_the_new_owner),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
