@@ -174,12 +174,17 @@ static int allow(scmp_filter_ctx filter, const char *const *names, size_t n)
 	return err;
 }
 
-/* Its own limits only (pid 0): one of CPU time would end any process of the same user. */
+/* Its own limits and time slice only (pid 0): a limit of CPU time would end any process of the same user. */
 static int allow_own_limits(scmp_filter_ctx filter)
 {
 	const struct scmp_arg_cmp self = { .arg = 0, .op = SCMP_CMP_EQ, .datum_a = 0 };
+	const int calls[] = { SCMP_SYS(prlimit64), SCMP_SYS(sched_getattr),
+			      SCMP_SYS(sched_setattr) };
+	int err = 0;
 
-	return seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, SCMP_SYS(prlimit64), 1, &self);
+	for (size_t i = 0; i < sizeof(calls) / sizeof(*calls) && !err; i++)
+		err = seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, calls[i], 1, &self);
+	return err;
 }
 
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))

@@ -2,13 +2,18 @@
 #include <common/store/writer.h>
 
 #include <errno.h>
+#include <sched.h>
 #include <signal.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 #include <common/base/assert.h>
 
 #define SEC_NS	1000000000
 /* A full disk is looked at again so often. */
 #define FULL_NS 250000000
+/* The shortest time slice that a thread may ask for. */
+#define SLICE_NS 100000
 
 static void time_in(struct timespec *t, uint64_t ns)
 {
@@ -83,12 +88,35 @@ static bool writer_ready(struct store_writer *w)
 	return pthread_cond_timedwait(&w->cond, &w->lock, &w->due) == ETIMEDOUT;
 }
 
+/*
+ * The thread wakes up several times for each sync and then runs for microseconds. With a short time
+ * slice, Linux 6.12 and later let it preempt others at once; its share of the CPU stays the same.
+ */
+static void slice_shorten(void)
+{
+	/* struct sched_attr, which the C library does not declare. */
+	struct {
+		uint32_t size, policy;
+		uint64_t flags;
+		int32_t nice;
+		uint32_t priority;
+		uint64_t runtime, deadline, period;
+	} attr;
+
+	if (syscall(SYS_sched_getattr, 0, &attr, sizeof(attr), 0) || attr.policy != SCHED_OTHER)
+		return;
+	attr.runtime = SLICE_NS;
+	syscall(SYS_sched_setattr, 0, &attr, 0);
+}
+
 static void *writer_main(void *arg)
 {
 	CDS_LIST_HEAD(group);
 	struct store_writer *w = arg;
 	bool failed, look;
 
+	if (w->config.flushed)
+		slice_shorten();
 	pthread_mutex_lock(&w->lock);
 	for (;;) {
 		while (!writer_ready(w))
