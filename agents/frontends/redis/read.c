@@ -73,12 +73,20 @@ void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struc
 	work_queue_run(q);
 }
 
+/* Reads in flight that occupy one of the node's slots; grouped reads do not. */
+static uint32_t slots_taken(const struct redis *r)
+{
+	uint32_t grouped = dht_grouped(r->config.dht);
+
+	return r->reads > grouped ? r->reads - grouped : 0;
+}
+
 static int read_start(struct work *w, struct dht_op *op)
 {
 	struct redis *r = w->r;
 	int err = -ENOBUFS;
 
-	if (!r->config.limits.reads_max || r->reads < r->config.limits.reads_max)
+	if (!r->config.limits.reads_max || slots_taken(r) < r->config.limits.reads_max)
 		err = dht_op_start(r->config.dht, op);
 	if (!err) {
 		r->reads++;
@@ -266,7 +274,7 @@ static bool burst_fits(const struct redis *r)
 {
 	uint32_t max = r->config.limits.reads_max;
 
-	return !max || r->reads + (max / 4 < WORK_WINDOW ? max / 4 : WORK_WINDOW) <= max;
+	return !max || slots_taken(r) + (max / 4 < WORK_WINDOW ? max / 4 : WORK_WINDOW) <= max;
 }
 
 static bool reads_resume(struct work *w)

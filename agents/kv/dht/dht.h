@@ -348,6 +348,14 @@ const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct byt
 				      const struct ring_arc **arc);
 
 /**
+ * dht_grouped() - reads in flight that occupy no slot of struct dht_config.ops_max
+ * @dht: dht
+ *
+ * Return: their number.
+ */
+uint32_t dht_grouped(const struct dht *dht);
+
+/**
  * dht_owner_seek() - search for an owner in the background, unless a search is in flight
  * @dht: dht
  * @class: replica class

@@ -435,6 +435,11 @@ bool group_join(struct dht *dht, struct dht_op *op)
 	return true;
 }
 
+uint32_t dht_grouped(const struct dht *dht)
+{
+	return dht->groups->reads;
+}
+
 bool group_leave(struct dht *dht, struct dht_op *op)
 {
 	struct dht_groups *all = dht->groups;

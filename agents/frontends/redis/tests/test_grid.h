@@ -309,6 +309,11 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
 	return grid_item_at(op->key, op->to, op->count, pos, item);
 }
 
+uint32_t dht_grouped(const struct dht *dht)
+{
+	return 0;
+}
+
 /* This node has no replica, and no other node writes. redis_grid_test.c has real nodes. */
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
 {
