@@ -17,6 +17,9 @@
 #define LOG_MOVES	6
 /* What an item takes besides key and value. */
 #define ITEM_BYTES	64
+/* An item is replaced by a smaller one if that saves this much and its memory can be reused. */
+#define SHRINK_MIN	128
+#define SHRINK_ROOM_MAX 3072
 /* Of one batch to the base: few enough that the caller's loop does not stop for it. */
 #define MOVE_ITEMS	512
 #define MOVE_BATCH	(1024 * 1024)
@@ -300,23 +303,38 @@ static void batch_logged(void *ctx, int status)
 	user->done(user->ctx, status);
 }
 
+/*
+ * A vote makes a record several times as large for a moment. The first item of a key is therefore
+ * replaced when its value shrinks, so that the table holds more keys. A key that is written again
+ * keeps its large item. @item->seq is 1 if the item has replaced another.
+ */
+static bool item_takes(const struct store_item *item, size_t len)
+{
+	return len <= item->room &&
+	       (item->seq || item->room - len < SHRINK_MIN || item->room > SHRINK_ROOM_MAX);
+}
+
 /* Find or make the item that takes @op. Only a single operation may overwrite an item. */
 static int change_prepare(struct store_journal *j, const struct store_op *op, bool single,
 			  struct journal_change *c)
 {
 	size_t len = op->del ? 0 : op->value.len;
+	struct store_item *old = j->got;
 
-	*c = (struct journal_change){ .item = j->got };
-	if (single && c->item && len <= c->item->room && bytes_eq(store_item_key(c->item), op->key))
+	*c = (struct journal_change){ .item = old };
+	if (single && old && item_takes(old, len) && bytes_eq(store_item_key(old), op->key))
 		return 0;
 	c->hash = store_map_hash(&j->table, op->key);
-	c->item = store_map_get_hashed(&j->table, op->key, c->hash);
-	if (single && c->item && len <= c->item->room)
+	c->item = old = store_map_get_hashed(&j->table, op->key, c->hash);
+	if (single && old && item_takes(old, len))
 		return 0;
 	/* A value that has grown is likely to grow again. */
-	c->item = store_map_item(&j->table, op->key, c->item ? len + len / 4 : len);
+	c->item = store_map_item(&j->table, op->key, old && len > old->room ? len + len / 8 : len);
+	if (!c->item)
+		return -ENOSPC;
+	c->item->seq = old != NULL;
 	c->new = true;
-	return c->item ? 0 : -ENOSPC;
+	return 0;
 }
 
 /* All memory that a batch needs. Return: 0 or -ENOSPC. */

@@ -17,6 +17,8 @@
 #define SLOTS_MIN   32
 /* Size of the first slab of a map. Each further one has twice the size, up to a huge page. */
 #define SLAB_MIN    ((size_t)4096)
+/* Items in slabs have a multiple of this size. */
+#define SLAB_GRAIN  ((size_t)32)
 
 /* @size and @used include this header. */
 struct store_slab {
@@ -97,23 +99,51 @@ static struct store_slab *slab_add(struct store_map *map, size_t len)
 	return s;
 }
 
-struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room)
+/* Return: NULL for a size that is not reused. */
+static struct store_item **free_list(struct store_map *map, size_t len)
 {
-	size_t len = (sizeof(struct store_item) + key.len + room + 7) & ~(size_t)7;
-	struct store_slab *s = map->slabs;
-	struct store_item *item;
+	return len / SLAB_GRAIN < STORE_FREE_LISTS ? &map->free[len / SLAB_GRAIN] : NULL;
+}
 
+static struct store_item *slab_take(struct store_map *map, size_t len)
+{
+	struct store_item **list = free_list(map, len), *item = list ? *list : NULL;
+	struct store_slab *s = map->slabs;
+
+	if (item) {
+		memcpy(list, item, sizeof(struct store_item *));
+		return item;
+	}
 	if (!s || len > s->size - s->used)
 		s = slab_add(map, len);
 	if (!s)
 		return NULL;
-	item = (struct store_item *)((uint8_t *)s + s->used);
 	s->used += len;
+	map->bytes += len - sizeof(*item);
+	return (struct store_item *)((uint8_t *)s + s->used - len);
+}
+
+static void slab_return(struct store_map *map, struct store_item *item)
+{
+	struct store_item **list = free_list(map, sizeof(*item) + item->key_len + item->room);
+
+	if (!list)
+		return;
+	memcpy(item, list, sizeof(struct store_item *));
+	*list = item;
+}
+
+struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room)
+{
+	size_t len = (sizeof(struct store_item) + key.len + room + SLAB_GRAIN - 1) & -SLAB_GRAIN;
+	struct store_item *item = slab_take(map, len);
+
+	if (!item)
+		return NULL;
 	*item = (struct store_item){ .key_len = (uint32_t)key.len,
 				     .room = (uint32_t)(len - sizeof(*item) - key.len) };
 	if (key.len)
 		memcpy(item->data, key.data, key.len);
-	map->bytes += item->key_len + item->room;
 	return item;
 }
 
@@ -423,8 +453,10 @@ static void item_hold(struct store_map *map, struct store_item *item)
 
 static void item_release(struct store_map *map, struct store_item *item)
 {
-	if (map->slabs)
+	if (map->slabs) {
+		slab_return(map, item);
 		return;
+	}
 	map->bytes -= (uint64_t)item->key_len + item->room;
 	store_item_put(item);
 }

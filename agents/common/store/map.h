@@ -107,6 +107,7 @@ struct store_block {
 };
 
 #define STORE_FENCE_WORDS 4
+#define STORE_FREE_LISTS  128
 
 /**
  * struct store_fence - a block in the array of blocks
@@ -151,6 +152,7 @@ struct store_slot {
  * @slots: of @index, a power of two or 0
  * @hash_key: random, as others choose the keys
  * @slabs: memory of the items from store_map_item(), the newest first
+ * @free: such items that were replaced, by size, for reuse
  */
 struct store_map {
 	struct store_fence *v;
@@ -164,6 +166,7 @@ struct store_map {
 	size_t slots;
 	uint64_t hash_key[2];
 	struct store_slab *slabs;
+	struct store_item *free[STORE_FREE_LISTS];
 };
 
 /**
@@ -240,7 +243,7 @@ bool store_map_prefetch_item(const struct store_map *map, uint32_t hash);
  * @key: key, copied
  * @room: bytes that store_item_rewrite() may store in it
  *
- * Return: the item, or NULL without memory. It counts in @map->bytes even after it is replaced.
+ * Return: the item, or NULL without memory. Its memory counts in @map->bytes from then on.
  */
 struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room);
 

@@ -149,8 +149,10 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 
 	if (c.move_bytes > MOVE_BYTES_MAX)
 		c.move_bytes = MOVE_BYTES_MAX;
-	d->move_min = c.move_bytes;
+	/* Larger than the moves that the log causes: a flush costs the most when it has few keys. */
+	d->move_min = c.move_bytes * 8 / 3;
 	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
+	d->move_min = d->move_min < d->move_max ? d->move_min : d->move_max;
 	d->cache = store_cache_open(store_sqlite_store(d->base), table_max / 8 * 3);
 	c.base = d->cache ? store_cache_store(d->cache) : NULL;
 	err = d->cache ? store_journal_open(&c, &d->journal) : -ENOMEM;
