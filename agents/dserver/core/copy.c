@@ -239,14 +239,19 @@ static const struct group_member *keeper_of(const struct vip *v, const struct co
 	return NULL;
 }
 
-static void send_uncopy(const struct copy *c, uint32_t member)
+/* With @confirm, the member replies when its copy is void. */
+void send_uncopy(const struct copy *c, uint32_t member, bool confirm)
 {
 	struct dserver *d = c->d;
 	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
 	struct vip *v = vip_find(d, &c->conn.vip);
 	struct wire_ds_uncopy m = { .vip = c->conn.vip,
 				    .server = c->conn.server,
-				    .client = c->conn.client };
+				    .client = c->conn.client,
+				    .number = c->void_number,
+				    .has_number = confirm,
+				    .epoch = c->epoch,
+				    .has_epoch = confirm };
 	const struct group_member *to = v ? group_find_number(&v->group, member) : NULL;
 
 	if (to && !wire_ds_uncopy_encode(&m, &out))
@@ -263,7 +268,7 @@ static void uncopy_others(const struct vip *v, const struct copy *c)
 		const struct group_member *m = &v->group.member[i];
 
 		if (m->number != c->member && can_keep(v->d, m))
-			send_uncopy(c, m->number);
+			send_uncopy(c, m->number, false);
 	}
 }
 
@@ -285,15 +290,36 @@ uint32_t copy_next_term(struct dserver *d, const struct dserver_conn *conn)
 	return owner_term(d, conn) + 1;
 }
 
+/*
+ * The move may be finished and forgotten before the program makes its first copy. Without the
+ * move's term that copy would lose against the donor's entry, and the connection would be fenced.
+ */
+static void retain_term(const struct move *m)
+{
+	struct copy *own = copy_find(m->d, &m->conn, true);
+
+	if (!OPS(m->d, rescues, &m->conn.server) || (own && !own->given) ||
+	    MUTANT(dserver_term_ends_with_move))
+		return;
+	if (!own)
+		own = copy_new(m->d, &m->conn, COPY_OWN);
+	if (!own)
+		return;
+	own->given = true;
+	own->term = owner_term(m->d, &m->conn);
+	copy_timer(own, DSERVER_LINGER_NS);
+}
+
 /* A connection has moved here: a copy that this node kept of it is out of date. */
 void copy_arrived(struct move *m)
 {
 	struct copy *kept = copy_find(m->d, &m->conn, false);
 
-	if (!kept || kept->state > COPY_ORPHAN || MUTANT(dserver_arrival_keeps_copy))
-		return;
-	m->term = owner_term(m->d, &m->conn);
-	copy_free(kept);
+	if (kept && kept->state <= COPY_ORPHAN && !MUTANT(dserver_arrival_keeps_copy)) {
+		m->term = owner_term(m->d, &m->conn);
+		copy_free(kept);
+	}
+	retain_term(m);
 }
 
 /* What this node says as the owner of a connection, also in a new life; NULL without room. */
@@ -374,7 +400,7 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 		return ret;
 	to = self ? keeper_of(v, c) : NULL;
 	if (!to || record.len > WIRE_DS_COPY_MAX) {
-		send_uncopy(c, c->member);
+		send_uncopy(c, c->member, false);
 		c->member = 0;
 		/* The reason for a refusal may pass without a change of the group. */
 		if (c->refused && !env_timer_armed(&c->timer))
@@ -403,10 +429,10 @@ void dserver_uncopy(struct dserver *d, const struct dserver_conn *conn)
 {
 	struct copy *c = copy_find(d, conn, true);
 
-	if (!c || c->state != COPY_OWN)
+	if (!c || c->state != COPY_OWN || c->given)
 		return;
-	send_uncopy(c, c->member);
-	c->given = !c->given && donor_asked(d, conn);
+	send_uncopy(c, c->member, false);
+	c->given = donor_asked(d, conn);
 	c->waits = false;
 	if (c->given)
 		copy_timer(c, DSERVER_LINGER_NS);

@@ -312,7 +312,7 @@ enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
  * @term: how often the connection has changed its machine
  * @number: of the program
  * @waits: (own) the program has not been told yet
- * @given: (own) void, as the connection is to move. Should it stay, its next copy counts for no less
+ * @given: (own) no copy exists; the entry only retains @term, before or after a move
  * @step: (own) what must happen before the next copy
  * @stored: (own) the present keeper has confirmed a copy
  * @unconfirming: (own) the keeper is of a release that does not confirm ds-uncopy
@@ -576,6 +576,7 @@ void copies_vip_gone(struct vip *v);
 bool copies_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
 struct copy *copy_find(struct dserver *d, const struct dserver_conn *conn, bool own);
 struct copy *copy_new(struct dserver *d, const struct dserver_conn *conn, enum copy_state state);
+void send_uncopy(const struct copy *c, uint32_t member, bool confirm);
 void copy_unfence(struct dserver *d, const struct dserver_conn *conn);
 uint32_t copy_next_term(struct dserver *d, const struct dserver_conn *conn);
 void copy_free(struct copy *c);

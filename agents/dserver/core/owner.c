@@ -26,22 +26,6 @@ bool owner_has(struct dserver *d, const struct dserver_conn *conn)
 
 /* --- moves ------------------------------------------------------------------------------- */
 
-static void send_void(struct copy *c, const struct vip *v)
-{
-	const struct group_member *to = group_find_number(&v->group, c->member);
-	struct buf out = buf_of(c->d->msg, MSG_BUF_LEN);
-	struct wire_ds_uncopy m = { .vip = c->conn.vip,
-				    .server = c->conn.server,
-				    .client = c->conn.client,
-				    .number = c->void_number,
-				    .has_number = true,
-				    .epoch = c->epoch,
-				    .has_epoch = true };
-
-	if (to && !wire_ds_uncopy_encode(&m, &out))
-		env_send(c->d->c.env, &to->addr, ENV_STREAM, buf_bytes(&out));
-}
-
 /* A move of the connection has been prepared. donor_proceed() follows if it has to wait. */
 void owner_void(struct dserver *d, const struct dserver_conn *conn)
 {
@@ -160,7 +144,7 @@ void owner_retry(struct copy *c)
 	}
 	copy_timer(c, OWNER_RETRY_NS);
 	if (v && c->step == OWN_VOIDING)
-		send_void(c, v);
+		send_uncopy(c, c->member, true);
 	else if (v)
 		send_retain(c, v);
 }

@@ -10,7 +10,6 @@
 
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
-[ -n "${XOS_VIP_TLS:-}" ] || skip_all "set XOS_VIP_TLS=1; result 14 has failed once under load, cause unknown"
 plan $((VNODE_VIP_RESULTS + 3))
 
 handoffd=$XOS_HELPERS/handoffd_nft

@@ -234,6 +234,30 @@ static void test_arrival_voids_the_local_copy(void **state)
 	assert_int_equal(rig.gate[0].in, DSERVER_LOCAL);
 }
 
+/* The program is slower than the end of the move, and its first attempt is too long for a copy. */
+static void test_term_outlives_the_move(void **state)
+{
+	const struct xos_id tx = { .b = { 1 } };
+	struct dserver_conn c = conn(0);
+	struct wire_ds_copy first;
+
+	start(SELF, 1, NULL);
+	say_group(10, 1, 3, 0);
+	SAY(PEER, prepare, .tx = tx, CONN(c), .term = 3, .has_term = true);
+	pass(ENV_MS);
+	SAY(PEER, state, .tx = tx, .record = bytes_str("record"));
+	dserver_parked(rig.d, &tx, 0);
+	pass(ENV_MS);
+	SAY(0, repointed, .tx = tx);
+	SAY(PEER, finished, .tx = tx);
+	pass(ENV_SEC);
+	assert_false(rig.gate[0].here);
+	dserver_uncopy(rig.d, &c);
+	assert_int_equal(copy(1), 0);
+	LATEST(copy, WIRE_DS_COPY, &first);
+	assert_int_equal(first.term, 3);
+}
+
 /* The move is prepared while the failover's gate expires, and is then cancelled. */
 static void test_cancelled_move_leaves_no_failover_gate(void **state)
 {
@@ -458,6 +482,7 @@ int main(void)
 		TEST(test_dead_program_yields_to_backup),
 		TEST(test_refused_copy_voids_the_previous_one),
 		TEST(test_arrival_voids_the_local_copy),
+		TEST(test_term_outlives_the_move),
 		TEST(test_cancelled_move_leaves_no_failover_gate),
 		TEST(test_backup_fences_nobody_before_its_claim_is_granted),
 		TEST(test_lost_input_is_given_up_soon),

@@ -11,12 +11,15 @@
 #include "chance.h"
 #include "ds.h"
 
-#define STATE_LEN  4
+#define STATE_LEN   4
 /* Connection, segments that TCP had. */
-#define RECORD_LEN 8
+#define RECORD_LEN  8
 /* A program turns to its agent after so long at most. */
-#define TURN_NS	   (2 * ENV_MS)
-#define AGAIN_NS   (100 * ENV_MS)
+#define TURN_NS	    (2 * ENV_MS)
+/* One time in SLOW_ONE_IN it takes up to SLOW_NS, which is longer than the end of a move. */
+#define SLOW_ONE_IN 8
+#define SLOW_NS	    (200 * ENV_MS)
+#define AGAIN_NS    (100 * ENV_MS)
 
 static uint64_t arg_of(uint32_t conn, uint32_t seq)
 {
@@ -95,11 +98,13 @@ static void program_copies(void *ctx, uint64_t arg)
 void ds_copy(struct ds_node *n, uint32_t conn)
 {
 	struct ds_sock *s = &n->sock[conn];
+	uint64_t max_ns;
 
 	if (!n->w->copies || s->turn)
 		return;
 	s->turn = true;
-	ds_after(n->w, rng_below(&n->w->rng, TURN_NS), program_copies, n, n->boots << 8 | conn);
+	max_ns = rng_below(&n->w->rng, SLOW_ONE_IN) ? TURN_NS : SLOW_NS;
+	ds_after(n->w, rng_below(&n->w->rng, max_ns), program_copies, n, n->boots << 8 | conn);
 }
 
 /* The program gives the connection up: its copy is void. */
