@@ -25,7 +25,15 @@ cat >"$XOS_TMP/mip6d.conf" <<-CONF
 	DebugLevel 1;
 CONF
 
+# See "Linux clients" in Documentation/design/mip6.rst.
+allow_binding_updates() {
+	[[ $(uname -r) == 6.1.* ]] ||
+		ns cl ip xfrm policy update dir in src ::/0 dst ::/0 proto 135 ptype sub priority 10 \
+			tmpl proto hao mode ro level use
+}
+
 daemon_start() {
+	allow_binding_updates || return
 	spawn ip netns exec "$(ns_name cl)" "$MIP6D" -c "$XOS_TMP/mip6d.conf" </dev/null >>"$XOS_TMP/mip6d.log" 2>&1
 	mip6d=$!
 	wait_until 30 ns cl bash -c 'ss -Haw6 | grep -q .'
