@@ -137,7 +137,6 @@ messages:
       - { name: send-max, type: u32, required: true, checks: {min: 1, max: 16384}, doc: Longest record that the client accepts. }
       - { name: update-due, type: flag, doc: The client has requested a KeyUpdate. }
       - { name: clear, type: u32, doc: The input begins with this many bytes that are already decrypted. }
-      - { name: partial, type: binary, max-len: 16645, doc: The beginning of the client's next record. }
 
   - name: svc-guest
     doc: Not sent on this socket - a TLS client of an agent.
@@ -149,7 +148,7 @@ messages:
   - name: svc-front
     doc: Not sent on this socket - the state of a connection of frontd.
     attributes:
-      - { name: tls, type: binary, max-len: ds-app-max, doc: An encoded svc-tls. }
+      - { name: tls, type: binary, max-len: ds-app-max, doc: An encoded svc-guest. }
       - { name: in, type: binary, max-len: ds-app-max, required: true, doc: "Input that was read and decrypted, and not forwarded." }
       - { name: out, type: binary, max-len: ds-app-max, required: true, doc: "Output that was encrypted, and not sent." }
       - { name: request, type: binary, max-len: ds-app-max, doc: During a download - the head of its request. }

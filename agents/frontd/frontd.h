@@ -13,7 +13,6 @@
 #include <common/env/ratelimit.h>
 #include <common/net/conn.h>
 #include <common/net/listener.h>
-#include <common/secure/tls_io.h>
 #include <libxos/xos_service.h>
 
 #include "head.h"
@@ -125,6 +124,7 @@ struct download {
  * @server: connection to the local server, used for this request alone
  * @request: finds the end of the request
  * @response: finds the end of the response
+ * @head: takes the fields while a head is parsed; else NULL
  * @request_done: the whole request has been read
  * @response_done: the whole response has been read
  * @chunk_request: the request's body goes to the server in chunks
@@ -141,6 +141,7 @@ struct exchange {
 	struct conn server;
 	http_parser request;
 	http_parser response;
+	struct head *head;
 	bool request_done;
 	bool response_done;
 	bool chunk_request;
@@ -159,33 +160,25 @@ struct exchange {
  * @node: in struct frontd
  * @port: where it came
  * @from: the client's address
- * @conn: socket and buffers; these hold TLS records
- * @tls: TLS, if the port has it
+ * @conn: socket, TLS and buffers
  * @keys: during the handshake: the certificate; else NULL
  * @timer: closes it when it makes no progress
  * @x: the exchange in progress, or NULL
- * @eof: the client sends no more
  * @last: no request follows the present one
  * @wanted: handoffd waits for it to be released ...
  * @keep: ... until this fires
- * @in_len: bytes in @in
- * @in: input, decrypted, that has not been forwarded
  */
 struct client {
 	struct cds_list_head node;
 	struct front_port *port;
 	struct xos_addr from;
 	struct conn conn;
-	struct tls_io tls;
 	struct front_keys *keys;
 	struct env_timer timer;
 	struct exchange *x;
-	bool eof;
 	bool last;
 	bool wanted;
 	struct env_timer keep;
-	size_t in_len;
-	uint8_t in[HEAD_MAX + TLS_RECORD_MAX];
 };
 
 /* client.c */
@@ -193,8 +186,6 @@ struct client *front_new(struct front_port *port, int fd);
 void front_accepted(void *ctx, int fd, const struct xos_addr *from, bool tls);
 void front_free(struct client *c);
 void front_close(struct client *c);
-void front_send(struct client *c, struct bytes data);
-void front_consume(struct client *c, size_t len);
 void front_run(struct client *c);
 void front_log(struct client *c, const char *what);
 void front_reset(struct client *c, const char *why);

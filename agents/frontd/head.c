@@ -29,45 +29,54 @@ static struct bytes trim(struct bytes b)
 	return b;
 }
 
-static int add_field(struct head *h, struct bytes line)
+ssize_t head_length(struct bytes in)
 {
-	size_t n = 0;
+	size_t max = in.len < HEAD_MAX ? in.len : HEAD_MAX, from = 0;
+	bool begun = false;
 
-	while (n < line.len && (isalnum(line.data[n]) || strchr("!#$%&'*+-.^_`|~", line.data[n])))
-		n++;
-	if (!n || n == line.len || line.data[n] != ':')
-		return -EBADMSG;
+	for (size_t i = 0; i + 1 < max; i++) {
+		if (i == from && isblank(in.data[i]))
+			return -EBADMSG;
+		if (in.data[i] >= ' ' || in.data[i] == '\t')
+			continue;
+		if (in.data[i] != '\r' || in.data[i + 1] != '\n')
+			return -EBADMSG;
+		/* Empty lines before the first one are ignored. */
+		if (begun && i == from)
+			return (ssize_t)i + 2;
+		begun = i > from;
+		from = ++i + 1;
+	}
+	return in.len < HEAD_MAX ? 0 : -EMSGSIZE;
+}
+
+void head_init(struct head *h, struct bytes raw)
+{
+	const uint8_t *end;
+
+	while (raw.data[0] == '\r')
+		raw = bytes_of(raw.data + 2, raw.len - 2);
+	end = memchr(raw.data, '\r', raw.len);
+	h->start = bytes_of(raw.data, (size_t)(end - raw.data));
+	h->n = 0;
+}
+
+int head_add(struct head *h, struct bytes name)
+{
 	if (h->n == HEAD_FIELDS_MAX)
 		return -EMSGSIZE;
-	h->field[h->n].name = bytes_of(line.data, n);
-	h->field[h->n++].value = trim(bytes_of(line.data + n + 1, line.len - n - 1));
+	/* http-parser accepts spaces in a name. */
+	if (memchr(name.data, ' ', name.len))
+		return -EBADMSG;
+	h->field[h->n].name = name;
+	h->field[h->n++].value = bytes_str("");
 	return 0;
 }
 
-ssize_t head_parse(struct bytes in, struct head *h)
+void head_set_value(struct head *h, struct bytes value)
 {
-	size_t from = 0, max = in.len < HEAD_MAX ? in.len : HEAD_MAX;
-	int err;
-
-	h->start = bytes_of(NULL, 0);
-	h->n = 0;
-	for (size_t i = 0; i + 1 < max; i++) {
-		struct bytes line = bytes_of(in.data + from, i - from);
-
-		if (in.data[i] >= ' ' || in.data[i] == '\t')
-			continue;
-		if (in.data[i] != '\r' || in.data[++i] != '\n')
-			return -EBADMSG;
-		from = i + 1;
-		/* Empty lines before the first one are ignored. */
-		if (!h->start.len)
-			h->start = line;
-		else if (!line.len)
-			return (ssize_t)from;
-		else if ((err = add_field(h, line)))
-			return err;
-	}
-	return in.len < HEAD_MAX ? 0 : -EMSGSIZE;
+	if (h->n)
+		h->field[h->n - 1].value = trim(value);
 }
 
 uint32_t head_find(const struct head *h, const char *name, struct bytes *value)

@@ -27,12 +27,21 @@ struct head {
 };
 
 /*
- * Parse the head at the start of @in. Bare CR or LF, folded lines and invalid names are errors,
- * because the next hop might read them differently.
+ * Find the end of the head at the start of @in. Bare CR or LF and folded lines are errors:
+ * http-parser accepts them, but the next hop might read them differently.
  *
- * Return: its length; 0 if it is not complete yet; -EBADMSG; -EMSGSIZE over a limit.
+ * Return: its length; 0 if it is not complete yet; -EBADMSG; -EMSGSIZE over HEAD_MAX.
  */
-ssize_t head_parse(struct bytes in, struct head *h);
+ssize_t head_length(struct bytes in);
+
+/* Begin a head that head_length() has accepted. http-parser then supplies its fields. */
+void head_init(struct head *h, struct bytes raw);
+
+/* Add a field with an empty value. Return: 0, -EBADMSG, or -EMSGSIZE over HEAD_FIELDS_MAX. */
+int head_add(struct head *h, struct bytes name);
+
+/* Set the value of the last field. */
+void head_set_value(struct head *h, struct bytes value);
 
 /* Return: how often the field @name occurs. @value, unless NULL, is set to the last one. */
 uint32_t head_find(const struct head *h, const char *name, struct bytes *value);

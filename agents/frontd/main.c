@@ -14,7 +14,7 @@
 
 static const struct conn_limits limits = { .buffer_min = FRONT_PIECE,
 					   .buffer_keep = FRONT_PIECE,
-					   .in_max = 2 * FRONT_PIECE,
+					   .in_max = HEAD_MAX + 2 * FRONT_PIECE,
 					   .out_max = 16 * FRONT_PIECE,
 					   .half_close = true };
 

@@ -2,7 +2,6 @@
 /* Releases connections for other members, and adopts theirs. */
 #include "frontd.h"
 
-#include <common/secure/tls_record.h>
 #include <common/wire/generated/service.h>
 
 /* A connection that cannot move within this time stays; a drain tries again. */
@@ -11,20 +10,21 @@
 /* Between requests, and during a response that a range request can continue. */
 static bool movable(const struct client *c)
 {
-	if (c->keys || c->eof || c->conn.eof || c->conn.dead || conn_input(&c->conn).len)
+	if (c->keys || c->conn.eof || c->conn.dead ||
+	    (c->conn.guest && guest_partial(c->conn.guest).len))
 		return false;
 	return c->x ? c->x->download.etag_len && c->x->download.left : !c->last;
 }
 
-static int encode(const struct client *c, struct buf *out)
+static int encode(struct client *c, struct buf *out)
 {
-	static uint8_t secrets[WIRE_SVC_TLS_SIZE_MAX];
+	static uint8_t secrets[WIRE_SVC_STATE_MAX];
 	struct buf tls = buf_of(secrets, sizeof(secrets));
-	struct wire_svc_front m = { .in = bytes_of(c->in, c->in_len),
-				    .out = conn_output(&c->conn),
+	struct wire_svc_front m = { .in = conn_input(&c->conn),
+				    .out = conn_seal(&c->conn),
 				    .has_tls = c->port->tls,
 				    .last = c->last };
-	int err = m.has_tls ? tls_record_export(&c->tls, true, 0, &tls) : 0;
+	int err = m.has_tls ? guest_export(c->conn.guest, 0, &tls) : 0;
 
 	m.tls = buf_bytes(&tls);
 	if (c->x) {
@@ -87,18 +87,15 @@ static int adopt(void *ctx, int fd, const void *state, size_t len)
 	struct client *c;
 
 	if (wire_svc_front_decode(bytes_of(state, len), &m) || m.has_tls != port->tls ||
-	    m.in.len > sizeof(c->in) || (m.has_request && (!m.left || !m.etag.len)))
+	    (m.has_request && (!m.left || !m.etag.len)))
 		return -EBADMSG;
 	c = front_new(port, fd);
 	if (!c)
 		return -ENOMEM;
 	c->last = m.last;
-	c->in_len = m.in.len;
-	if (m.in.len)
-		memcpy(c->in, m.in.data, m.in.len);
-	conn_write(&c->conn, m.out);
-	if (m.has_tls && tls_record_import(&c->tls, m.tls)) {
-		front_reset(c, "cannot use the TLS state of a moved connection");
+	if ((m.has_tls && conn_tls_import(&c->conn, NULL, &c->from, m.tls)) ||
+	    conn_restore(&c->conn, m.in, m.out)) {
+		front_reset(c, "cannot use the state of a moved connection");
 	} else if (m.has_request) {
 		d = (struct download){ .request = (uint8_t *)m.request.data,
 				       .request_len = m.request.len,

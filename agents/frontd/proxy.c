@@ -48,10 +48,27 @@ void proxy_fail(struct client *c, int status, const char *why)
 		    "Connection: close\r\n\r\n%s%s",
 		    status, http_status_str((enum http_status)status), strlen(why) + 1,
 		    bare ? "" : why, bare ? "" : "\n");
-	front_send(c, buf_bytes(&b));
+	conn_write(&c->conn, buf_bytes(&b));
 }
 
-/* --- bodies -------------------------------------------------------------------------- */
+/* --- parsing ------------------------------------------------------------------------- */
+
+/* Trailer fields are dropped. */
+static int on_name(http_parser *p, const char *text, size_t len)
+{
+	struct head *h = ((struct client *)p->data)->x->head;
+
+	return h && head_add(h, bytes_of(text, len));
+}
+
+static int on_value(http_parser *p, const char *text, size_t len)
+{
+	struct head *h = ((struct client *)p->data)->x->head;
+
+	if (h)
+		head_set_value(h, bytes_of(text, len));
+	return 0;
+}
 
 static int on_head(http_parser *p)
 {
@@ -80,7 +97,7 @@ static int on_body(http_parser *p, const char *data, size_t len)
 		conn_write(&x->server, out);
 		return 0;
 	}
-	front_send(c, out);
+	conn_write(&c->conn, out);
 	x->download.offset += len;
 	x->download.left -= len;
 	return 0;
@@ -94,7 +111,7 @@ static int on_end(http_parser *p)
 	if (p == &x->request && x->chunk_request)
 		conn_write(&x->server, bytes_str(LAST_CHUNK));
 	if (p == &x->response && x->chunk_response)
-		front_send(c, bytes_str(LAST_CHUNK));
+		conn_write(&c->conn, bytes_str(LAST_CHUNK));
 	*(p == &x->request ? &x->request_done : &x->response_done) = true;
 	http_parser_pause(p, 1);
 	return 0;
@@ -103,12 +120,26 @@ static int on_end(http_parser *p)
 /* Return: bytes that belong to the message, or -1 if it is malformed. Empty input is its end. */
 static ssize_t feed(http_parser *p, struct bytes in)
 {
-	static const http_parser_settings settings = { .on_headers_complete = on_head,
+	static const http_parser_settings settings = { .on_header_field = on_name,
+						       .on_header_value = on_value,
+						       .on_headers_complete = on_head,
 						       .on_body = on_body,
 						       .on_message_complete = on_end };
 	size_t n = http_parser_execute(p, &settings, (const char *)in.data, in.len);
 
 	return p->http_errno == HPE_OK || p->http_errno == HPE_PAUSED ? (ssize_t)n : -1;
+}
+
+/* Parse @raw, which head_length() has delimited, into @h. Return: whether it is valid. */
+static bool feed_head(struct exchange *x, http_parser *p, struct bytes raw, struct head *h)
+{
+	bool valid;
+
+	head_init(h, raw);
+	x->head = h;
+	valid = feed(p, raw) == (ssize_t)raw.len;
+	x->head = NULL;
+	return valid;
 }
 
 static struct bytes piece_of(struct bytes in)
@@ -218,18 +249,20 @@ static void download_keep(struct download *d, struct bytes request)
 }
 
 /* Return: the status with which the request is refused, or 0. */
-static int request_check(struct client *c, const struct head *h, struct bytes raw)
+static int request_check(struct client *c, struct bytes raw)
 {
 	struct exchange *x = c->x;
 	const http_parser *p = &x->request;
+	struct head h;
 
-	if (feed(&x->request, raw) != (ssize_t)raw.len || p->http_major != 1 ||
-	    head_find(h, "host", NULL) > 1)
+	if (!feed_head(x, &x->request, raw, &h))
+		return h.n == HEAD_FIELDS_MAX ? 431 : 400;
+	if (p->http_major != 1 || head_find(&h, "host", NULL) > 1)
 		return 400;
 	x->head_only = p->method == HTTP_HEAD;
 	x->old_client = !p->http_minor;
 	x->chunk_request = p->flags & F_CHUNKED;
-	if (p->method == HTTP_CONNECT || !coding_known(h))
+	if (p->method == HTTP_CONNECT || !coding_known(&h))
 		return 501;
 	if (x->chunk_request && x->old_client)
 		return 400;
@@ -237,14 +270,14 @@ static int request_check(struct client *c, const struct head *h, struct bytes ra
 	c->last = !http_should_keep_alive(p);
 	if (p->method == HTTP_GET && x->request_done && c->port->f->config.move_downloads)
 		download_keep(&x->download, raw);
-	return request_forward(c, h) ? 431 : 0;
+	return request_forward(c, &h) ? 431 : 0;
 }
 
 /* Return: whether anything happened. */
 static bool request_begin(struct client *c)
 {
-	struct head h;
-	ssize_t len = head_parse(bytes_of(c->in, c->in_len), &h);
+	struct bytes in = conn_input(&c->conn);
+	ssize_t len = in.data ? head_length(in) : 0;
 	int status = len == -EMSGSIZE ? 431 : 400;
 
 	/* A client that does not read its responses gets no more. */
@@ -253,25 +286,25 @@ static bool request_begin(struct client *c)
 	if (len > 0 && !exchange_begin(c, false))
 		return true;
 	if (len > 0)
-		status = request_check(c, &h, bytes_of(c->in, (size_t)len));
+		status = request_check(c, bytes_of(in.data, (size_t)len));
 	if (status)
 		proxy_fail(c, status, "the request is malformed, too long or not supported");
 	else
-		front_consume(c, (size_t)len);
+		conn_consume(&c->conn, (size_t)len);
 	return true;
 }
 
 static bool request_body(struct client *c)
 {
-	struct bytes in = piece_of(bytes_of(c->in, c->in_len));
+	struct bytes in = piece_of(conn_input(&c->conn));
 	struct exchange *x = c->x;
 	ssize_t n = (ssize_t)in.len;
 
 	if ((x->request_done && !x->tunnel) || conn_sending(&x->server))
 		return false;
-	if (!in.len && c->eof && x->tunnel)
+	if (!in.len && c->conn.eof && x->tunnel)
 		shutdown(x->server.fd, SHUT_WR);
-	if (!in.len && (!c->eof || x->tunnel))
+	if (!in.len && (!c->conn.eof || x->tunnel))
 		return false;
 	if (x->tunnel)
 		conn_write(&x->server, in);
@@ -280,7 +313,7 @@ static bool request_body(struct client *c)
 	if (n < 0)
 		proxy_fail(c, 400, "the body of the request is malformed or incomplete");
 	else
-		front_consume(c, (size_t)n);
+		conn_consume(&c->conn, (size_t)n);
 	return true;
 }
 
@@ -292,10 +325,10 @@ void proxy_resume(struct client *c, const struct download *d)
 
 	if (!exchange_begin(c, true))
 		return;
-	c->x->request_done = true;
 	c->x->download = *d;
 	download_keep(&c->x->download, request);
-	if (head_parse(request, &h) <= 0 || request_forward(c, &h))
+	if (head_length(request) <= 0 || !feed_head(c->x, &c->x->request, request, &h) ||
+	    request_forward(c, &h))
 		proxy_fail(c, 502, "cannot request the rest of a download");
 }
 
@@ -357,32 +390,33 @@ static int response_forward(struct client *c, const struct head *h)
 						"keep-alive",
 			&b))
 		return -EMSGSIZE;
-	front_send(c, buf_bytes(&b));
+	conn_write(&c->conn, buf_bytes(&b));
 	x->responding = x->in_body;
 	return 0;
 }
 
 /* Return: NULL, or what is wrong. */
-static const char *response_head(struct client *c, const struct head *h, struct bytes raw)
+static const char *response_head(struct client *c, struct bytes raw)
 {
 	struct exchange *x = c->x;
 	http_parser *p = &x->response;
+	struct head h;
 
 	http_parser_init(p, HTTP_RESPONSE);
 	p->data = c;
-	if (h->start.len < strlen("HTTP/1.1 200") || feed(p, raw) != (ssize_t)raw.len ||
-	    !coding_known(h) || (p->status_code == 101 && !x->upgrade))
+	if (!feed_head(x, p, raw, &h) || h.start.len < strlen("HTTP/1.1 200") ||
+	    !coding_known(&h) || (p->status_code == 101 && !x->upgrade))
 		return "the response of the server is malformed";
 	x->tunnel = p->status_code == 101;
 	x->in_body = x->tunnel || p->status_code >= 200;
 	x->response_done = x->response_done && p->status_code >= 200;
 	if (x->responding)
-		return !x->in_body || download_matches(x, h) ?
+		return !x->in_body || download_matches(x, &h) ?
 			       NULL :
 			       "cannot continue a download: this member's ETag for it differs";
 	if (x->in_body)
-		download_begin(x, h);
-	return response_forward(c, h) ? "the head of the response is too long" : NULL;
+		download_begin(x, &h);
+	return response_forward(c, &h) ? "the head of the response is too long" : NULL;
 }
 
 static bool response_step(struct client *c)
@@ -391,18 +425,17 @@ static bool response_step(struct client *c)
 	struct exchange *x = c->x;
 	struct bytes in = conn_input(&x->server);
 	bool ended = x->server.eof || x->server.dead;
-	struct head h;
 	ssize_t n;
 
 	if (conn_sending(&c->conn))
 		return false;
 	if (!x->in_body) {
-		n = head_parse(in, &h);
-		if (n > 0 && (why = response_head(c, &h, bytes_of(in.data, (size_t)n))))
+		n = head_length(in);
+		if (n > 0 && (why = response_head(c, bytes_of(in.data, (size_t)n))))
 			n = -1;
 	} else if (x->tunnel) {
 		n = (ssize_t)piece_of(in).len;
-		front_send(c, piece_of(in));
+		conn_write(&c->conn, piece_of(in));
 		x->response_done = !n && ended;
 	} else {
 		n = in.len || (x->server.eof && !x->server.dead) ?

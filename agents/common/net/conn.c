@@ -157,12 +157,26 @@ int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from)
 	return guest_new(secure, from, &owner, &c->guest);
 }
 
+int conn_tls_site(struct conn *c, const struct guest_site *site, const struct xos_addr *from)
+{
+	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
+
+	return guest_new_site(site, from, &owner, &c->guest);
+}
+
 int conn_tls_import(struct conn *c, struct secure *secure, const struct xos_addr *from,
 		    struct bytes state)
 {
 	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
 
 	return guest_import(secure, from, &owner, state, &c->guest);
+}
+
+int conn_restore(struct conn *c, struct bytes in, struct bytes sealed)
+{
+	if (in.len && tls_input(c, in))
+		return -ENOBUFS;
+	return !sealed.len || output_add(c, c->guest ? &c->sealed : &c->out, sealed) ? 0 : -ENOBUFS;
 }
 
 int conn_start(struct conn *c)

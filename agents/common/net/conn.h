@@ -99,12 +99,18 @@ void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(voi
 /* Expect a TLS handshake. Return: as guest_new(). */
 int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from);
 
+/* The same for a server that is no member of the grid. */
+int conn_tls_site(struct conn *c, const struct guest_site *site, const struct xos_addr *from);
+
 /* Continue a TLS connection of another machine. Return: as guest_import(). */
 int conn_tls_import(struct conn *c, struct secure *secure, const struct xos_addr *from,
 		    struct bytes state);
 
 /* Encrypt all output now, if there is TLS. Return: the bytes that will be sent. */
 struct bytes conn_seal(struct conn *c);
+
+/* Queue another machine's conn_input() and conn_seal(). Return: 0 or -ENOBUFS. */
+int conn_restore(struct conn *c, struct bytes in, struct bytes sealed);
 
 /* Watch the socket for input. Return: 0 or a negative errno. */
 int conn_start(struct conn *c);

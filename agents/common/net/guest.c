@@ -13,7 +13,7 @@
 /**
  * struct guest - a client of a service
  * @node: in member.guests
- * @secure: guard
+ * @secure: guard; NULL for a site (guest_new_site())
  * @from: where the client is
  * @owner: callbacks
  * @io: TLS; nothing is left in @io.in between calls
@@ -24,7 +24,9 @@
  * @has_issuer: an issuer signed it
  * @open: the handshake is done
  * @ended: the owner was told to close
+ * @notified: guest_end() was called
  * @early: bytes received before
+ * @failure: see guest_failure()
  * @der: the client's certificate and its issuer's, if the connection can move
  */
 struct guest {
@@ -40,7 +42,9 @@ struct guest {
 	bool has_issuer;
 	bool open;
 	bool ended;
+	bool notified;
 	size_t early;
+	const char *failure;
 	gnutls_datum_t der[2];
 };
 
@@ -73,7 +77,7 @@ static int guest_alloc(struct secure *s, const struct xos_addr *from,
 {
 	struct guest *g;
 
-	if (!s->member)
+	if (s && !s->member)
 		return -ENOTSUP;
 	g = calloc(1, sizeof(*g));
 	if (!g)
@@ -81,11 +85,43 @@ static int guest_alloc(struct secure *s, const struct xos_addr *from,
 	g->secure = s;
 	g->from = *from;
 	g->owner = *owner;
-	g->keys = server_keys_get(s, false);
-	cds_list_add(&g->node, &s->member->guests);
+	CDS_INIT_LIST_HEAD(&g->node);
+	if (s) {
+		g->keys = server_keys_get(s, false);
+		cds_list_add(&g->node, &s->member->guests);
+	}
 	g->io = (struct tls_io){ .output = output, .ctx = g };
 	*out = g;
 	return 0;
+}
+
+/* Frees @g if it fails. */
+static int session_begin(struct guest *g, gnutls_priority_t priority,
+			 gnutls_certificate_credentials_t keys)
+{
+	int err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, priority);
+
+	if (!err && gnutls_credentials_set(g->io.tls, GNUTLS_CRD_CERTIFICATE, keys))
+		err = -EIO;
+	if (err)
+		guest_free(g);
+	return err;
+}
+
+int guest_new_site(const struct guest_site *site, const struct xos_addr *from,
+		   const struct guest_owner *owner, struct guest **out)
+{
+	const gnutls_datum_t alpn = { (uint8_t *)site->protocol,
+				      (unsigned int)strlen(site->protocol) };
+	struct guest *g;
+	int err = guest_alloc(NULL, from, owner, &g);
+
+	if (!err)
+		err = session_begin(g, site->priority, site->keys);
+	if (err)
+		return err;
+	*out = g;
+	return gnutls_alpn_set_protocols(g->io.tls, &alpn, 1, 0) ? -EIO : 0;
 }
 
 int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
@@ -94,15 +130,10 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 	struct guest *g;
 	int err = guest_alloc(s, from, owner, &g);
 
+	if (!err)
+		err = session_begin(g, s->member->server.priority, g->keys->tls);
 	if (err)
 		return err;
-	err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, s->member->server.priority);
-	if (!err && gnutls_credentials_set(g->io.tls, GNUTLS_CRD_CERTIFICATE, g->keys->tls))
-		err = -EIO;
-	if (err) {
-		guest_free(g);
-		return err;
-	}
 	gnutls_handshake_set_hook_function(g->io.tls, GNUTLS_HANDSHAKE_CLIENT_HELLO,
 					   GNUTLS_HOOK_PRE, choose_chain);
 	gnutls_certificate_server_set_request(g->io.tls, GNUTLS_CERT_REQUEST);
@@ -132,6 +163,18 @@ const struct cert_who *guest_who(const struct guest *g)
 	return g->known ? &g->who : NULL;
 }
 
+const char *guest_failure(const struct guest *g)
+{
+	return g->failure;
+}
+
+static void fail(struct guest *g, const char *why)
+{
+	g->failure = why;
+	if (g->secure)
+		secure_refuse(g->secure, &g->secure->counters.guest_refused, "client", why);
+}
+
 static int refuse(struct guest *g, enum trust_verdict v)
 {
 	trust_refuse(g->secure, v, &g->who);
@@ -144,14 +187,15 @@ static int refuse(struct guest *g, enum trust_verdict v)
 /* A certificate is not needed, but one that is shown has to be good. */
 static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int shown)
 {
-	const struct trust *trust = &g->secure->member->credentials.trust;
+	const struct trust *trust;
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
 	enum trust_verdict v;
 	bool there = true;
 	uint32_t n;
 
-	if (!raw || !shown)
+	if (!g->secure || !raw || !shown)
 		return 0;
+	trust = &g->secure->member->credentials.trust;
 	n = member_chain_import(raw, shown, chain);
 	v = trust_check(trust, chain, n, secure_wall_s(g->secure), &g->who);
 	g->has_issuer = n == 2 && !cert_read(chain[1], &g->issuer);
@@ -179,7 +223,6 @@ static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int sh
 
 static int handshake(struct guest *g)
 {
-	struct secure *s = g->secure;
 	const gnutls_datum_t *raw;
 	unsigned int shown = 0;
 	int err;
@@ -190,7 +233,7 @@ static int handshake(struct guest *g)
 	if (err < 0) {
 		if (g->io.output_err)
 			return g->io.output_err;
-		secure_refuse(s, &s->counters.guest_refused, "client", gnutls_strerror(err));
+		fail(g, gnutls_strerror(err));
 		return -EACCES;
 	}
 	raw = gnutls_certificate_get_peers(g->io.tls, &shown);
@@ -198,13 +241,18 @@ static int handshake(struct guest *g)
 	if (err)
 		return err;
 	g->open = true;
-	s->counters.guest_opened++;
+	if (g->secure)
+		g->secure->counters.guest_opened++;
+	/* The record layer of a movable guest has all that it needs. */
+	if (g->io.record) {
+		gnutls_deinit(g->io.tls);
+		g->io.tls = NULL;
+	}
 	return 0;
 }
 
 static int read_records(struct guest *g)
 {
-	struct secure *s = g->secure;
 	uint8_t plain[TLS_RECORD_MAX];
 	ssize_t n;
 	int err;
@@ -218,13 +266,12 @@ static int read_records(struct guest *g)
 		return 0;
 	/* 0: the client closed properly. */
 	if (n)
-		secure_refuse(s, &s->counters.guest_refused, "client", gnutls_strerror((int)n));
+		fail(g, gnutls_strerror((int)n));
 	return -ECONNRESET;
 }
 
 int guest_feed(struct guest *g, struct bytes data)
 {
-	struct secure *s = g->secure;
 	int err = 0;
 
 	xassert(!g->io.in.len);
@@ -233,8 +280,7 @@ int guest_feed(struct guest *g, struct bytes data)
 	if (!g->open) {
 		g->early += data.len;
 		if (g->early > GUEST_EARLY_MAX) {
-			secure_refuse(s, &s->counters.guest_refused, "client",
-				      "the handshake is too long");
+			fail(g, "the handshake is too long");
 			return -EACCES;
 		}
 	}
@@ -251,6 +297,13 @@ int guest_write(struct guest *g, struct bytes data)
 {
 	xassert(g->open);
 	return tls_io_send(&g->io, data);
+}
+
+void guest_end(struct guest *g)
+{
+	if (g->open && !g->notified)
+		tls_io_end(&g->io);
+	g->notified = true;
 }
 
 int guest_movable(struct guest *g)
@@ -271,7 +324,7 @@ int guest_export(const struct guest *g, size_t clear, struct buf *out)
 				    .has_certificate = g->der[0].size > 0,
 				    .issuer = bytes_of(g->der[1].data, g->der[1].size),
 				    .has_issuer = g->der[1].size > 0 };
-	int err = g->open ? tls_record_export(&g->io, false, clear, &tls) : -EAGAIN;
+	int err = g->open ? tls_record_export(&g->io, clear, &tls) : -EAGAIN;
 
 	m.tls = buf_bytes(&tls);
 	if (!err)

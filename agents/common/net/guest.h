@@ -48,6 +48,22 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 	      struct guest **out);
 
 /**
+ * struct guest_site - a server that is no member of the grid; it requests no client certificate
+ * @keys: its certificate and key, which must outlive the handshake
+ * @priority: what may be negotiated
+ * @protocol: its ALPN name
+ */
+struct guest_site {
+	gnutls_certificate_credentials_t keys;
+	gnutls_priority_t priority;
+	const char *protocol;
+};
+
+/* As guest_new(), for a site. If it fails and has set @out, that must be freed. */
+int guest_new_site(const struct guest_site *site, const struct xos_addr *from,
+		   const struct guest_owner *owner, struct guest **out);
+
+/**
  * guest_free() - the connection is closed
  * @g: guest; NULL is ignored
  */
@@ -86,6 +102,12 @@ bool guest_open(const struct guest *g);
  */
 const struct cert_who *guest_who(const struct guest *g);
 
+/* The TLS error that has ended the connection, or NULL. For a site, the owner logs it. */
+const char *guest_failure(const struct guest *g);
+
+/* Output close_notify, once, if the handshake is done. */
+void guest_end(struct guest *g);
+
 /* Before the handshake: allow guest_export(). Return: 0 or -ENOMEM. */
 int guest_movable(struct guest *g);
 
@@ -98,7 +120,10 @@ struct bytes guest_partial(const struct guest *g);
  */
 int guest_export(const struct guest *g, size_t clear, struct buf *out);
 
-/* As guest_new(), with an exported @state. The client's certificate is checked again. */
+/*
+ * As guest_new(), with an exported @state. The client's certificate is checked again. @s is NULL
+ * for a site.
+ */
 int guest_import(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
 		 struct bytes state, struct guest **out);
 

@@ -320,7 +320,7 @@ struct bytes tls_record_partial(const struct tls_io *io)
 	return bytes_of(io->record->in, io->record->len);
 }
 
-int tls_record_export(const struct tls_io *io, bool inline_partial, size_t clear, struct buf *out)
+int tls_record_export(const struct tls_io *io, size_t clear, struct buf *out)
 {
 	const struct tls_record *r = io->record;
 	const struct wire_svc_tls m = { .cipher = r->cipher,
@@ -331,9 +331,7 @@ int tls_record_export(const struct tls_io *io, bool inline_partial, size_t clear
 					.send_max = (uint32_t)r->send_max,
 					.update_due = r->update_due,
 					.clear = (uint32_t)(clear + r->clear),
-					.has_clear = true,
-					.partial = tls_record_partial(io),
-					.has_partial = inline_partial };
+					.has_clear = true };
 
 	return wire_svc_tls_encode(&m, out);
 }
@@ -343,7 +341,7 @@ int tls_record_import(struct tls_io *io, struct bytes state)
 	struct wire_svc_tls m;
 	struct tls_record *r;
 
-	if (wire_svc_tls_decode(state, &m) || m.partial.len > sizeof(r->in))
+	if (wire_svc_tls_decode(state, &m))
 		return -EBADMSG;
 	r = io->record = calloc(1, sizeof(*r));
 	if (!r)
@@ -356,8 +354,5 @@ int tls_record_import(struct tls_io *io, struct bytes state)
 	r->send_max = m.send_max;
 	r->update_due = m.update_due;
 	r->clear = m.clear;
-	r->len = m.partial.len;
-	if (r->len)
-		memcpy(r->in, m.partial.data, r->len);
 	return half_derive(&r->rx, r->cipher) || half_derive(&r->tx, r->cipher) ? -EBADMSG : 0;
 }

@@ -21,15 +21,15 @@ struct bytes tls_record_partial(const struct tls_io *io);
 /**
  * tls_record_export() - append the state of a connection, secrets included
  * @io: session with this record layer, after its handshake
- * @inline_partial: include tls_record_partial(); otherwise the importer reads those bytes again
- * @clear: bytes that the importer reads before these, and that are already decrypted
+ * @clear: bytes that the importer reads first, and that are already decrypted
  * @out: an encoded svc-tls is appended
  *
+ * The importer must read tls_record_partial() again.
  * Only one of exporter and importer may send anything afterwards.
  *
  * Return: 0 or -EMSGSIZE.
  */
-int tls_record_export(const struct tls_io *io, bool inline_partial, size_t clear, struct buf *out);
+int tls_record_export(const struct tls_io *io, size_t clear, struct buf *out);
 
 /* In place of tls_io_init(), with what was exported. Return: 0, -EBADMSG or -ENOMEM. */
 int tls_record_import(struct tls_io *io, struct bytes state);

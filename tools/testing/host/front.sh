@@ -12,7 +12,7 @@
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 26
+plan 28
 
 handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
@@ -46,6 +46,8 @@ is "$(raw "$get\r\nGET /none HTTP/1.1\r\nHost: a\r\n\r\n$get\r\n")" "200 404 200
 is "$(raw "${get}Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n")" 400 "two framings are refused"
 is "$(raw "${get}A: b\nC: d\r\n\r\n") $(raw "${get}A : b\r\n\r\n") $(raw "${get}A: b\r\n c\r\n\r\n")" "400 400 400" "so are ambiguous lines"
 is "$(raw "${get}A: $(printf %020000d 0)\r\n\r\n")" 431 "and a long head"
+is "$(raw "$get$(printf 'A%d: b\\r\\n' {1..128})\r\n")" 431 "and too many fields"
+is "$(raw "\r\n${get}Empty:\r\nA: b \r\n\r\n")" 200 "a leading empty line and an empty value are accepted"
 # The line "K" makes s_client update its keys and request the same of the server.
 key_update() {
 	# shellcheck disable=SC2094 # The input waits for the client's output.

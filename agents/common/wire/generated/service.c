@@ -489,19 +489,12 @@ static const struct wire_field svc_tls_fields[] = {
 		.offset = offsetof(struct wire_svc_tls, clear),
 		.has = offsetof(struct wire_svc_tls, has_clear),
 	},
-	[8] = {
-		.name = "partial",
-		.kind = WIRE_K_BYTES,
-		.max = 16645ULL,
-		.offset = offsetof(struct wire_svc_tls, partial),
-		.has = offsetof(struct wire_svc_tls, has_partial),
-	},
 };
 
 const struct wire_set wire_svc_tls_set = {
 	.name = "svc-tls",
 	.fields = svc_tls_fields,
-	.n = 9,
+	.n = 8,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_svc_tls),
 };

@@ -248,7 +248,6 @@ extern const struct wire_set wire_svc_uncopy_set;
 
 #define WIRE_SVC_TLS_RX_SECRET_LEN_MAX 48
 #define WIRE_SVC_TLS_TX_SECRET_LEN_MAX 48
-#define WIRE_SVC_TLS_PARTIAL_LEN_MAX   16645
 
 /**
  * struct wire_svc_tls - Not sent on this socket - a TLS 1.3 connection after its
@@ -262,9 +261,7 @@ extern const struct wire_set wire_svc_uncopy_set;
  * @send_max: Longest record that the client accepts (1 to 16384)
  * @update_due: The client has requested a KeyUpdate
  * @clear: The input begins with this many bytes that are already decrypted
- * @partial: The beginning of the client's next record (at most 16645 bytes)
  * @has_clear: is @clear there?
- * @has_partial: is @partial there?
  */
 struct wire_svc_tls {
 	uint32_t cipher;
@@ -275,9 +272,7 @@ struct wire_svc_tls {
 	uint32_t send_max;
 	bool update_due;
 	uint32_t clear;
-	struct bytes partial;
 	bool has_clear;
-	bool has_partial;
 };
 
 extern const struct wire_set wire_svc_tls_set;
@@ -312,7 +307,7 @@ extern const struct wire_set wire_svc_guest_set;
 
 /**
  * struct wire_svc_front - Not sent on this socket - the state of a connection of frontd
- * @tls: An encoded svc-tls (at most 65536 bytes)
+ * @tls: An encoded svc-guest (at most 65536 bytes)
  * @in: Input that was read and decrypted, and not forwarded (at most 65536 bytes)
  * @out: Output that was encrypted, and not sent (at most 65536 bytes)
  * @request: During a download - the head of its request (at most 65536 bytes)
@@ -847,7 +842,7 @@ static inline int wire_svc_uncopy_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-tls message is never longer. */
-#define WIRE_SVC_TLS_SIZE_MAX 16839
+#define WIRE_SVC_TLS_SIZE_MAX 188
 
 extern const struct wire_msg wire_svc_tls_msg;
 
