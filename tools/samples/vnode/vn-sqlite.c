@@ -54,9 +54,10 @@ struct request {
 
 sqlite3 *db;
 static unsigned int configured;
-/* Both are guarded by the mutex of the connection. */
+/* These are guarded by the mutex of the connection. */
 static struct request current;
 static bool unchecked_ran;
+static bool temp_in_memory;
 
 /* Each row that is written is compared between the replicas. */
 static void digest_row(void *ctx, sqlite3 *conn, int op, const char *schema, const char *table,
@@ -187,6 +188,7 @@ static int start(void **state, const char *config)
 	    sqlite3_create_function(db, "total_changes", 0, text, NULL, total_changes, NULL, NULL))
 		return -EIO;
 	settings_start(configured);
+	temp_in_memory = false;
 	sqlite3_preupdate_hook(db, digest_row, NULL);
 	return 0;
 }
@@ -361,6 +363,9 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 	sqlite3_mutex_enter(sqlite3_db_mutex(db));
 	if (unchecked_ran && !query)
 		leave_unchecked();
+	/* A service cannot create files. Not in start(): revision 1 must replay as it first ran. */
+	if (!unchecked_ran && !temp_in_memory)
+		temp_in_memory = !sqlite3_exec(db, "PRAGMA temp_store=MEMORY", NULL, NULL, NULL);
 	rowid = sqlite3_last_insert_rowid(db);
 	/* random numbers of a request come from the request, not from those before it */
 	sqlite3_randomness(0, NULL);

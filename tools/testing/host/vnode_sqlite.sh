@@ -86,6 +86,8 @@ is "$(web query -G --data-urlencode 'q=SELECT * FROM j WHERE 1 & 1')" \
 	"rows come as JSON, with NULL and blobs"
 is "$(web 'query?associative&blob_array' -d "[[\"SELECT ? AS x\", \"x'CAFE'\"]]" | jq -c '.results[0].rows')" \
 	'[{"x":[202,254]}]' "or as objects"
+is "$(web request -H 'Content-Type: text/plain' -d 'SELECT 7' | jq -c '.results[0].values')" '[[7]]' \
+	"a plain text body is one statement"
 web 'request?transaction' -d '["DELETE FROM j", "SELEC 1"]' >"$d/out"
 is "$(web query -d '["DELETE FROM j", "SELECT count(*) FROM j"]' | jq -c '[.results[] | .values // (.error | type)]')" \
 	'["string",[[3]]]' "a transaction that fails, and a query, change nothing"
@@ -97,6 +99,9 @@ is "$(web query -d '["DELETE FROM j", "SELECT count(*) FROM j"]' | jq -c '[.resu
 } >"$d/dump"
 is "$(web load --data-binary "@$d/dump")$(web query -d 'SELECT count(*) FROM big')" 1500 "a dump of 3 MB is loaded"
 is "$(read_all db query 'PRAGMA foreign_keys')" 1 "and leaves the settings as they were"
+is "$(web query -d 'SELECT count(*) FROM (SELECT DISTINCT v || rowid FROM big)')" 1500 "a query needs no temporary file"
+run_ok "nor does an index that is larger than the cache" sql 'CREATE INDEX big_v ON big(v)'
+run_ok "nor VACUUM" sql VACUUM
 sql 'DROP TABLE big; PRAGMA foreign_keys=OFF; PRAGMA recursive_triggers=ON' >"$d/out"
 sql VACUUM >"$d/out"
 web backup >"$d/file"

@@ -84,6 +84,13 @@ static json_t *list_of(const char *value)
 	return list;
 }
 
+static bool is_plain_text(const struct xos_vnode_request *r)
+{
+	const char *type = r->http ? xos_vnode_header("Content-Type") : NULL;
+
+	return type && !sqlite3_strnicmp(type, "text/plain", strlen("text/plain"));
+}
+
 bool json_wanted(const struct xos_vnode_request *r, const char *text)
 {
 	return parameter(r, "q") || text[strspn(text, " \t\r\n")] == '[';
@@ -415,7 +422,12 @@ int json_request(const struct xos_vnode_request *r, const char *text)
 
 	/* Otherwise the first request after each start would draw a random number. */
 	json_object_seed(1);
-	b.list = q ? list_of(q) : json_loadb(text, r->len, JSON_ALLOW_NUL, &error);
+	if (q)
+		b.list = list_of(q);
+	else if (is_plain_text(r) && !json_wanted(r, text))
+		b.list = json_pack("[s%]", text, r->len);
+	else
+		b.list = json_loadb(text, r->len, JSON_ALLOW_NUL, &error);
 	err = b.list ? check_list(b.list) : refuse(EINVAL, error.text);
 	if (!err) {
 		b.out = sqlite3_str_new(NULL);
