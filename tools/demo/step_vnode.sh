@@ -65,7 +65,7 @@ kill_machine() { # namespace
 	local pid
 	ip -n rt link set "v$1" down
 	for pid in $(ip netns pids "$1"); do
-		kill -9 "$pid"
+		kill -9 "$pid" 2>/dev/null
 	done
 }
 
