@@ -147,11 +147,14 @@ const struct config_option handoffd_options[] = {
 static void resolve_names(struct args *a, struct handoffd_config *c)
 {
 	struct xos_addr vip[CONFIG_LIST_MAX], contact, standby;
+	const char *self = *c->agent.advertise ? c->agent.advertise : c->agent.listen;
 	char host[3][CONFIG_TEXT_MAX];
 
 	conf_resolve_listen(a, c->agent.listen, true);
 	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, true);
+	if (c->vip.n)
+		conf_refuse_v4(a, self, self);
 	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
 		int n = vip_split(c->vip.v[i], host);
 

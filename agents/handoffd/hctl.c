@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <common/daemon/log_ctl.h>
+#include <common/net/resolve.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
 
@@ -243,6 +244,10 @@ static void member_set(struct hctl *h, struct control_client *client,
 	};
 	int err;
 
+	if (m->has_addr && resolve_is_v4(&m->addr)) {
+		done_text(client, m->seq, -EAFNOSUPPORT, "a member needs an IPv6 address");
+		return;
+	}
 	memcpy(member.name, m->name.data, m->name.len);
 	control_audit(env_uv_env(h->env), client, "set member", m->name, true);
 	err = dserver_member_set(h->core, &m->vip, &member,

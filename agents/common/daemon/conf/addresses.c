@@ -81,10 +81,19 @@ void conf_resolve_advertised(struct args *a, char *field, const char *listen, bo
 	xos_addr_format(&r.v[0], field);
 }
 
+void conf_refuse_v4(struct args *a, const void *field, const char *text)
+{
+	struct xos_addr addr;
+
+	if (!a->refused && !xos_addr_parse(text, 0, &addr) && resolve_is_v4(&addr))
+		args_refuse_option(a, field, "%s is IPv4; a distributed server needs IPv6", text);
+}
+
 void conf_resolve_v6(struct args *a, const void *field, char *text)
 {
 	struct resolved r;
 
+	conf_refuse_v4(a, field, text);
 	if (!lookup(a, field, text, &r))
 		return;
 	resolve_prefer(&r, false);

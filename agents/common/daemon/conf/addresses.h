@@ -33,8 +33,11 @@ void conf_resolve_listen(struct args *a, char *field, bool v6);
  */
 void conf_resolve_advertised(struct args *a, char *field, const char *listen, bool v6);
 
+/* Report @text, the value of the option @field, if it is a numeric IPv4 address. */
+void conf_refuse_v4(struct args *a, const void *field, const char *text);
+
 /**
- * conf_resolve_v6() - resolve one address that has to be IPv6 if it is given by name
+ * conf_resolve_v6() - resolve one address that has to be IPv6
  * @a: arguments; a failure is reported with args_refuse_option()
  * @field: the option's field
  * @text: the address, in a buffer of CONFIG_TEXT_MAX bytes; may be empty
