@@ -52,6 +52,12 @@ static void drain_list(struct vip *v)
 	}
 }
 
+/* No program can move the connection, its program is busy with it, or it is moving already. */
+static bool only_waits(int err)
+{
+	return err == -ESRCH || err == -EAGAIN || err == -EALREADY;
+}
+
 static void drain_one(struct vip *v, const struct dserver_conn *conn)
 {
 	const struct group_member *to = choose(v);
@@ -61,8 +67,7 @@ static void drain_one(struct vip *v, const struct dserver_conn *conn)
 
 	if (err) {
 		r->failed++;
-		/* Without an acceptor, or a program that can release it, the drain only waits. */
-		r->info.failed += err != -EHOSTDOWN && err != -ESRCH;
+		r->info.failed += err != -EHOSTDOWN && !only_waits(err);
 		return;
 	}
 	m->drain = true;
@@ -100,7 +105,7 @@ void drain_ended(struct move *m, int err)
 	r->under_way--;
 	if (err) {
 		r->failed++;
-		r->info.failed++;
+		r->info.failed += !only_waits(err);
 	} else {
 		r->info.moved++;
 		r->info.rate = (uint32_t)(r->info.moved * 1000 / (ms ? ms : 1));

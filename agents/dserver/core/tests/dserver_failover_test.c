@@ -85,6 +85,26 @@ static void test_move_does_not_wait_for_earlier_release(void **state)
 	assert_true(xos_id_eq(&rig.released, &tx));
 }
 
+static void test_drain_does_not_count_a_busy_program(void **state)
+{
+	static const int errors[] = { -EAGAIN, -EIO };
+	struct xos_addr v = vip(0);
+	struct wire_ds_prepare prepare;
+
+	start(SELF, 1, NULL);
+	rig.conns = 1;
+	say_group(10, 1, 3, 0);
+	for (uint32_t i = 0; i < 2; i++) {
+		pass(DSERVER_RETRY_NS);
+		LATEST(prepare, WIRE_DS_PREPARE, &prepare);
+		SAY(PEER, ready, .tx = prepare.tx);
+		pass(ENV_MS);
+		assert_true(xos_id_eq(&rig.released, &prepare.tx));
+		dserver_released(rig.d, &prepare.tx, errors[i], bytes_str(""));
+		assert_int_equal(dserver_drain(rig.d, &v)->failed, i);
+	}
+}
+
 static void test_backup_confirms_only_in_the_owners_epoch(void **state)
 {
 	struct wire_ds_copied reply;
@@ -472,6 +492,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_move_waits_until_copy_is_void),
 		TEST(test_move_does_not_wait_for_earlier_release),
+		TEST(test_drain_does_not_count_a_busy_program),
 		TEST(test_backup_confirms_only_in_the_owners_epoch),
 		TEST(test_suspected_owner_asks_to_retain),
 		TEST(test_retaining_cancels_a_prepared_move),
