@@ -11,7 +11,7 @@
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 11
+plan 12
 
 sessions=(http1 http2 https3 https4)
 grid_make s1 s2
@@ -21,11 +21,13 @@ holds "the agents form a group" grid_start
 holds "with frontd and nginx on each member" front_start 1000000
 
 all_downloading() { for n in "${sessions[@]}"; do downloading "$n" || return; done; }
+ns cl sysctl -qw net.ipv4.tcp_ecn=1
 ctl n member drain s2 vip $vip
 for n in "${sessions[@]}"; do session_begin "${n%?}" "2001:db8:c::1:${n: -1}" "$n"; done
 holds "downloads from s1 have begun" wait_until 120 all_downloading
 undrain s2
 holds "s1 drains" drain s1
+is "$(ns s2 ss -Htin6 state established '( sport = :80 or sport = :443 )' | grep -cw ecn)" 4 "the connections keep ECN"
 for n in "${sessions[@]}"; do
 	is "$(session_end "$n")" "s1 whole s2 1" "$n: the download and the next request use the one connection"
 done
