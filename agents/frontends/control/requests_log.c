@@ -142,6 +142,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, node_full);
 	SAY(req, "redis", c, combined);
 	SAY(req, "redis", c, conflicts);
+	SAY(req, "redis", c, restarts);
 	SAY(req, "redis", c, guards);
 	SAY(req, "redis", c, blocked);
 	SAY(req, "redis", c, wakeups);

@@ -8,7 +8,9 @@
 #include <kv/dht/watch.h>
 
 /* Time that a first attempt gets for each item, in addition to WORK_NS. */
-#define ITEM_NS ENV_MS
+#define ITEM_NS	     ENV_MS
+/* Items that guesses_stale() examines. */
+#define RECHECKS_MAX 64
 
 static bool items_grow(struct work *w)
 {
@@ -90,6 +92,20 @@ void item_guess(struct work *w, struct item *item)
 		item->exists = item->found;
 		item->now = item->old;
 	}
+}
+
+bool guesses_stale(struct work *w)
+{
+	for (uint32_t i = 0; w->writes && i < w->items_n && i < RECHECKS_MAX; i++) {
+		const struct item *item = w->item[i];
+		struct dht_item now;
+
+		if (item->guessed && !item->advisory && item->key.data[0] != REDIS_HIDDEN &&
+		    dht_peek(w->r->config.dht, item->key, 0, &now) != -EAGAIN &&
+		    now.version.counter != item->version.counter)
+			return true;
+	}
+	return false;
 }
 
 enum call_result work_get(struct work *w, struct bytes key, struct item **out)

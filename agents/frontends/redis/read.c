@@ -143,8 +143,12 @@ static int item_read(struct item *item)
 	*item->op = (struct dht_op){
 		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
 	};
-	/* A transaction that writes, or has lost before, enters the key's wait queue. */
-	if ((w->writes || (w->tries && !w->guard)) && !item->advisory)
+	/*
+	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
+	 * the queue of its collection's key is enough.
+	 */
+	if ((w->writes || (w->tries && !w->guard)) && !item->advisory &&
+	    item->key.data[0] != REDIS_HIDDEN)
 		item->op->age = w->age;
 	err = read_start(w, item->op);
 	item->reading = !err;

@@ -132,6 +132,7 @@ struct redis_config {
  * @node_full: reads and commits that waited because the node had no room
  * @combined: commands that shared a transaction with one before them
  * @conflicts: attempts that lost against another transaction
+ * @restarts: attempts begun again before their commit because a key had changed meanwhile
  * @guards: transactions that kept younger writers waiting after they had lost
  * @blocked: commands that blocked because there was nothing to return
  * @wakeups: times that a blocked command ran again
@@ -171,6 +172,7 @@ struct redis_counters {
 	uint64_t node_full;
 	uint64_t combined;
 	uint64_t conflicts;
+	uint64_t restarts;
 	uint64_t guards;
 	uint64_t blocked;
 	uint64_t wakeups;

@@ -20,6 +20,8 @@
 
 /* Commands that share a transaction are split after losing this often. */
 #define SPLIT_TRIES	3
+/* Attempts that are begun again at once because a guess became stale. */
+#define RESTARTS_MAX	4
 /* Items that one pass reads from this node's replica, which blocks the event loop. */
 #define GUESSES_MAX	2048
 /* A transaction with a larger array of items is not kept for reuse. */
@@ -46,6 +48,7 @@ static void work_clear(struct work *w)
 	w->pending = 0;
 	w->status = 0;
 	w->checking = false;
+	w->has_read = false;
 	w->r->works_large -= w->large;
 	w->large = false;
 	w->counts = NULL;
@@ -122,6 +125,7 @@ static void work_select(struct work *w, uint32_t n)
 {
 	w->cmds_n = n < w->cmds_all ? n : w->cmds_all;
 	w->tries = 0;
+	w->restarts = 0;
 	w->deadline_ns = env_now(w->r->config.env) + WORK_NS;
 }
 
@@ -297,7 +301,12 @@ void work_step(struct work *w)
 {
 	if (w->status) {
 		work_end(w, w->status);
+	} else if (!w->checking && w->restarts < RESTARTS_MAX && guesses_stale(w)) {
+		w->restarts++;
+		w->r->counters.restarts++;
+		work_attempt(w);
 	} else if (!w->checking) {
+		w->has_read = true;
 		work_pass(w);
 	} else if (!w->changed) {
 		work_end(w, 0);
@@ -367,9 +376,13 @@ static uint32_t work_guesses(const struct work *w)
 {
 	const struct cmd *cmd = w->cmd[0];
 
-	if (w->tries || !cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
+	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
 		return 0;
-	return GUESSES_MAX;
+	/*
+	 * A writer that has lost reads its first keys in their wait queues, and guesses what depends
+	 * on them. If it loses again, this node's replica may be lagging.
+	 */
+	return !w->tries || (w->tries == 1 && w->writes && w->has_read) ? GUESSES_MAX : 0;
 }
 
 /* A pass has requested more items than it may guess: go on in slices, between other events. */

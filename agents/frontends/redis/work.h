@@ -222,7 +222,9 @@ struct watch {
  * @status: error that ends the attempt, or 0
  * @refusal: first error given to call_refuse() in this pass, or NULL
  * @damaged: this pass found a collection that does not match its elements
- * @tries: attempts so far
+ * @tries: attempts that have lost so far
+ * @restarts: attempts that were abandoned because of guesses_stale()
+ * @has_read: this attempt has completed a round of reads
  * @now_us: hybrid time at the start of the attempt
  * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
  *	time, or later
@@ -301,6 +303,8 @@ struct work {
 	const char *refusal;
 	bool damaged;
 	uint32_t tries;
+	uint32_t restarts;
+	bool has_read;
 	uint64_t now_us;
 	uint64_t now_ms;
 	uint64_t until_ms;
@@ -402,6 +406,8 @@ void chunks_free(struct chunk_cache *cache);
 struct item *work_item(struct work *w, struct bytes key);
 /* Take an item from this node's replica, if possible. work_commit() validates it. */
 void item_guess(struct work *w, struct item *item);
+/* Has the replica got a newer version of a key that a writer has guessed? It would lose then. */
+bool guesses_stale(struct work *w);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);
 /* The same for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);

@@ -76,6 +76,28 @@ static void test_stale_replica_is_not_believed(void **state)
 	assert_true(dht_counters(node_dht(net.g.peer[0].node))->peeks >= peeks + 3);
 }
 
+static bool silence_node_0(const struct letter *l)
+{
+	return l->from == 0 && l->to != 0;
+}
+
+/* A key changes while its writer reads a range. It begins again without trying to commit. */
+static void test_stale_guess_restarts(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1);
+
+	check(a, "HSET h f v", "1");
+	net_run(100 * ENV_MS);
+	net.g.lost = silence_node_0;
+	say(a, "INCR n\nHGETALL h");
+	check(b, "INCR n", "1");
+	net_run(20 * ENV_MS);
+	net.g.lost = NULL;
+	assert_string_equal(reply(a), "2");
+	assert_int_equal(redis_counters(net.redis[0])->restarts, 1);
+	assert_int_equal(redis_counters(net.redis[0])->conflicts, 0);
+}
+
 /* The key's time to live is shorter than the reads of the transaction that sets it. */
 static void test_short_expiry_in_batch(void **state)
 {
@@ -342,6 +364,7 @@ int main(void)
 		NET_TEST(test_batch_refusal),
 		NET_TEST(test_watch_in_shared_transaction),
 		NET_TEST(test_stale_replica_is_not_believed),
+		NET_TEST(test_stale_guess_restarts),
 		NET_TEST(test_short_expiry_in_batch),
 		NET_TEST(test_transfers_are_serialisable),
 		NET_TEST(test_overload),
