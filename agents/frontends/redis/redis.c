@@ -37,6 +37,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	cursors_init(r);
 	r->started_ns = env_now(config->env);
 	blocks_init(r);
+	census_init(r);
 	garbage_start(r);
 	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
@@ -61,6 +62,7 @@ void redis_destroy(struct redis *r)
 	works_free(r);
 	posts_free(r);
 	remotes_free(r);
+	census_exit(r);
 	bucket_maps_free(r);
 	scripts_free(r);
 	free(r->push.data);

@@ -281,6 +281,30 @@ struct redis_stats {
 	} error[ERROR_CODES_MAX];
 };
 
+struct db_count {
+	uint64_t keys;
+	uint64_t expires;
+	double ttl_ms;
+};
+
+/**
+ * struct redis_census - the keys of each database, for a plain INFO (keyspace/census.c)
+ * @count: result of the last census
+ * @known: there has been one
+ * @running: one is in flight
+ * @until_ns: the result is reused until then
+ * @waiting: INFO commands, by struct cmd.wait
+ * @timer: ends their wait
+ */
+struct redis_census {
+	struct db_count count[REDIS_DATABASES];
+	bool known;
+	bool running;
+	uint64_t until_ns;
+	struct cds_list_head waiting;
+	struct env_timer timer;
+};
+
 /**
  * struct redis - all
  * @config: what it stands on
@@ -330,6 +354,7 @@ struct redis_stats {
  * @bucket_maps: see types/buckets.c
  * @stream_block: CONFIG SET stream-node-max-entries; 0: the default
  * @stats: since CONFIG RESETSTAT
+ * @census: for INFO
  * @remotes: CLIENT commands that wait for other nodes
  * @subs_timer: next look at the rights of subscribers, when there are any
  * @scripts: the Lua interpreter; NULL until the first script
@@ -388,6 +413,7 @@ struct redis {
 	struct cds_list_head bucket_maps;
 	uint64_t stream_block;
 	struct redis_stats stats;
+	struct redis_census census;
 	struct cds_list_head remotes;
 	struct env_timer subs_timer;
 	struct resp_reply push;
@@ -663,15 +689,11 @@ enum call_result call_arguments(struct call *c);
 bool arg_is(struct bytes arg, const char *word);
 
 /* scan.c */
-struct db_count {
-	uint64_t keys;
-	uint64_t expires;
-	double ttl_ms;
-};
-
 /* Count the keys of databases @first to @last. *@count is indexed by database. */
 enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
 			    const struct db_count **count);
+/* Add the keys of a span to struct work.counts. */
+void count_page(struct work *w, const struct span *s);
 void garbage_done(struct cmd *cmd);
 void garbage_add(struct redis *r, const struct redis_id *id);
 void garbage_start(struct redis *r);
@@ -713,6 +735,13 @@ DECLARE(publish);
 DECLARE(ssubscribe);
 DECLARE(sunsubscribe);
 #undef DECLARE
+
+/* keyspace/census.c */
+void census_init(struct redis *r);
+void census_exit(struct redis *r);
+/* Return: true if a census has to come first; info_reply() is called after it. */
+bool census_wait(struct cmd *info);
+void census_done(struct cmd *cmd);
 
 /* types/buckets.c */
 void bucket_maps_free(struct redis *r);

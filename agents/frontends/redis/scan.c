@@ -289,7 +289,7 @@ enum call_result cmd_range(struct call *c)
 	return res;
 }
 
-static void count_page(struct work *w, const struct span *s)
+void count_page(struct work *w, const struct span *s)
 {
 	struct span_walk walk = { 0 };
 	struct redis_value v;
@@ -467,6 +467,7 @@ void garbage_done(struct cmd *cmd)
 	struct redis *r = cmd->r;
 
 	expire_done(cmd);
+	census_done(cmd);
 	if (cmd->def == &command_reap)
 		reap_done(cmd);
 	if (cmd->def != &command_collect)

@@ -33,6 +33,8 @@ enum call_result subcommand_run(struct call *c, const char *command,
 
 /* The reply is written if the name is refused. */
 enum call_result client_name_set(struct call *c, struct bytes name);
+/* Reply to INFO, with the last census as its Keyspace section. */
+enum call_result info_reply(struct call *c);
 void info_commandstats(struct resp_reply *text, struct redis *r);
 void info_errorstats(struct resp_reply *text, struct redis *r);
 #define RUN_ID_TEXT_MAX 33

@@ -109,32 +109,56 @@ static void node_sections(struct call *c, struct resp_reply *text)
 	}
 }
 
-static enum call_result cmd_info(struct call *c)
+/* @count is NULL for an empty section. */
+static void keyspace_section(struct resp_reply *text, const struct db_count *count)
 {
-	struct resp_reply text = { .grow = reply_grow };
-
-	node_sections(c, &text);
-	return text_reply(c, &text);
+	text_add(text, "%s# Keyspace\r\n", text->len ? "\r\n" : "");
+	for (uint32_t db = 0; count && db < REDIS_DATABASES; db++, count++) {
+		if (count->keys)
+			text_add(text, "db%u:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%.0f\r\n",
+				 db, count->keys, count->expires,
+				 count->expires ? count->ttl_ms / (double)count->expires : 0);
+	}
 }
 
 /* A user who may not count all keys gets an empty section. */
+static bool may_count(const struct call *c)
+{
+	const struct redis_client *client = c->cmd->client;
+
+	return client && (client->admin || acl_state(c->r->config.acl) == ACL_READY) &&
+	       client_may_range(client, db_start(0), db_end(0));
+}
+
+enum call_result info_reply(struct call *c)
+{
+	struct resp_reply text = { .grow = reply_grow };
+	const struct redis_census *census = &c->r->census;
+
+	node_sections(c, &text);
+	if (census->known && is_requested(c, "Keyspace"))
+		keyspace_section(&text, may_count(c) ? census->count : NULL);
+	return text_reply(c, &text);
+}
+
+static enum call_result cmd_info(struct call *c)
+{
+	if (c->work || !is_requested(c, "Keyspace"))
+		return info_reply(c);
+	/* Permissions that are not cached are read meanwhile. */
+	acl_state(c->r->config.acl);
+	return census_wait(c->cmd) ? CALL_WAIT : info_reply(c);
+}
+
 enum call_result cmd_info_keyspace(struct call *c)
 {
 	struct resp_reply text = { .grow = reply_grow };
 	const struct db_count *count = NULL;
 
-	if (c->cmd->client && client_may_range(c->cmd->client, db_start(0), db_end(0)) &&
-	    keys_count(c, 0, REDIS_DATABASES - 1, &count))
+	if (may_count(c) && keys_count(c, 0, REDIS_DATABASES - 1, &count))
 		return CALL_WAIT;
 	node_sections(c, &text);
-	text_add(&text, "%s# Keyspace\r\n", text.len ? "\r\n" : "");
-	for (uint32_t db = 0; count && db < REDIS_DATABASES; db++, count++) {
-		if (count->keys)
-			text_add(&text,
-				 "db%u:keys=%" PRIu64 ",expires=%" PRIu64 ",avg_ttl=%.0f\r\n", db,
-				 count->keys, count->expires,
-				 count->expires ? count->ttl_ms / (double)count->expires : 0);
-	}
+	keyspace_section(&text, count);
 	return text_reply(c, &text);
 }
 
@@ -153,7 +177,7 @@ static enum call_result cmd_time(struct call *c)
 }
 
 static const struct command commands[] = {
-	COMMAND(info, -1, CMD_LOCAL, 0, 0, 0),
+	COMMAND(info, -1, CMD_LOCAL | CMD_BEHIND, 0, 0, 0),
 	COMMAND(time, 1, CMD_LOCAL, 0, 0, 0),
 };
 COMMAND_GROUP(info, commands);

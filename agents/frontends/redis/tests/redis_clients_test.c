@@ -105,6 +105,39 @@ static void test_statistics(void **state)
 	assert_int_equal(redis_counters(net.redis[0])->error_codes_full, 1);
 }
 
+static bool lose_all(const struct letter *l)
+{
+	return true;
+}
+
+static void test_info_counts_keys(void **state)
+{
+	struct conn *a = conn_to(0), *gone = conn_to(0), *b = conn_to(1);
+	uint64_t began;
+
+	check(b, "SET a 1 EX 100\nINFO", "OK");
+	assert_non_null(strstr(reply(b), "# Keyspace\r\ndb0:keys=1,expires=1,"));
+	check(b, "SELECT 3", "OK");
+	check(b, "EVAL \"for i = 1, 1500 do redis.call('set', i, 1, 'ex', 999) end\" 0", "nil");
+	check(b, "SELECT 9", "OK");
+	check(b, "SET c 1", "OK");
+	net_run(ENV_SEC);
+	assert_non_null(strstr(call(a, "INFO all"), "db0:keys=1,"));
+	assert_non_null(strstr((char *)a->text.data, "db3:keys=1500,expires=1500,"));
+	assert_non_null(strstr((char *)a->text.data, "db9:keys=1,expires=0,"));
+	/* A node that is cut off shows its last census. */
+	net_run(5 * ENV_SEC);
+	net.g.lost = lose_all;
+	say(gone, "INFO");
+	net_step();
+	conn_close(gone);
+	began = net.g.now_ns;
+	assert_non_null(strstr(call(a, "INFO"), "# Keyspace"));
+	assert_true(net.g.now_ns - began < ENV_SEC);
+	say(a, "INFO");
+	net_step();
+}
+
 static void test_save(void **state)
 {
 	struct conn *a = conn_to(0);
@@ -123,6 +156,7 @@ int main(void)
 		NET_TEST(test_other_users_are_hidden),
 		NET_TEST(test_dead_node),
 		NET_TEST(test_statistics),
+		NET_TEST(test_info_counts_keys),
 		NET_TEST(test_save),
 	};
 
