@@ -31,7 +31,7 @@ static void info_clients(struct resp_reply *text, struct redis *r)
 	uint32_t blocked = 0;
 
 	cds_list_for_each_entry(c, &r->clients, node)
-		blocked += c->blocked_cmd != NULL;
+		blocked += c->blocked_cmd && !c->closing;
 	text_add(text, "connected_clients:%u\r\nmaxclients:%u\r\nblocked_clients:%u\r\n",
 		 r->clients_n, r->config.limits.clients_max, blocked);
 }
