@@ -15,6 +15,9 @@
 #define BATCH_WAITS_MAX 4
 /* A script counts as this many commands. */
 #define SCRIPT_WEIGHT	8
+/* See batches_linger(). */
+#define LINGER_ITEMS	16
+#define LINGER_MAX_NS	(4 * ENV_MS)
 
 /* A key, known by its hash, that a transaction of this node is going to write. */
 struct reservation {
@@ -128,9 +131,52 @@ static void reserve(struct work *w, struct cmd *cmd)
 	}
 }
 
-static void unplug_fire(void *ctx)
+/* The batches that waited for a transaction return to the backlog. Return: how many. */
+static uint32_t waiting_return(struct work *w)
 {
-	batches_unplug(ctx);
+	const struct cmd *batch;
+	uint32_t n = 0;
+
+	cds_list_for_each_entry(batch, &w->waiting, wait)
+		n++;
+	w->r->works_woken -= w->woken;
+	w->woken = false;
+	cds_list_splice(&w->waiting, w->r->backlog.prev);
+	CDS_INIT_LIST_HEAD(&w->waiting);
+	return n;
+}
+
+static void linger_end(void *ctx)
+{
+	struct work *w = ctx;
+	struct redis *r = w->r;
+
+	batches_plug(r);
+	work_give_up(w);
+	batches_unplug(r);
+}
+
+/*
+ * After one event-loop iteration this node's replica has the decision, and the next transaction
+ * needs no read request. One of many items also has a high fixed cost, so its successor waits for
+ * the next commands of the same clients, for at most half of the time that it took.
+ */
+bool batches_linger(struct work *w, uint32_t n)
+{
+	struct env *env = w->r->config.env;
+	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt_ns) / 2;
+	uint32_t waiting = waiting_return(w), clients = 0;
+
+	for (uint32_t i = 0; i < n; i++)
+		clients += w->cmd[i] && !w->cmd[i]->next;
+	if (!waiting && (clients < 2 || !ns))
+		return false;
+	w->awaited = waiting + clients;
+	work_clear(w);
+	guard_end(w);
+	w->timer.fire = linger_end;
+	env_timer_set(env, &w->timer, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS);
+	return true;
 }
 
 void batches_release(struct work *w)
@@ -143,18 +189,16 @@ void batches_release(struct work *w)
 		index_del(&r->reserved, &res->node);
 	}
 	work_mem_free(w, &w->reserved);
-	r->works_woken -= w->woken;
-	w->woken = false;
-	if (cds_list_empty(&w->waiting))
-		return;
-	/* Once this node's replica has the decision, their first pass needs no read request. */
-	if (!env_timer_armed(&r->unplug)) {
-		batches_plug(r);
-		r->unplug = (struct env_timer){ .fire = unplug_fire, .ctx = r };
-		env_timer_set(r->config.env, &r->unplug, 0);
+	waiting_return(w);
+}
+
+/* Reads of its keys wait for a transaction that serves a blocked client. */
+static void woken_note(struct work *w, const struct cmd *batch)
+{
+	if (batch->block && !w->woken) {
+		w->woken = true;
+		w->r->works_woken++;
 	}
-	cds_list_splice(&w->waiting, r->backlog.prev);
-	CDS_INIT_LIST_HEAD(&w->waiting);
 }
 
 /* Blocked clients come directly after the batch that feeds them, and before later requests. */
@@ -191,10 +235,7 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->cmd[w->cmds_all++] = cmd;
 		reserve(w, cmd);
 	}
-	if (batch->block && !w->woken) {
-		w->woken = true;
-		w->r->works_woken++;
-	}
+	woken_note(w, batch);
 	if (w->r->blocks.by_key.n && cmd_shares(batch))
 		consumers_invite(w->r, batch);
 	return true;
@@ -205,6 +246,11 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 	batch->waits += batch->wait_hash != hash;
 	batch->wait_hash = hash;
 	cds_list_add_tail(&batch->wait, &w->waiting);
+	if (w->cmds_all)
+		return;
+	woken_note(w, batch);
+	if (w->awaited && !--w->awaited)
+		env_timer_set(w->r->config.env, &w->timer, 0);
 }
 
 /* Return: false if it needs a new transaction and there cannot be one now. */
@@ -290,6 +336,5 @@ void batches_free(struct redis *r)
 			cmd_free(cmd);
 		}
 	}
-	env_timer_cancel(r->config.env, &r->unplug);
 	index_clear(&r->reserved);
 }

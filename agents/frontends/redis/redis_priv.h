@@ -322,7 +322,6 @@ struct redis_census {
  * @chunks: memory kept for their arenas
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
- * @unplug: ends the plug that follows a transaction for which batches have waited
  * @read_queue: transactions that wait to start a read
  * @commit_queue: transactions that wait to start their commit
  * @reads: reads in flight
@@ -381,7 +380,6 @@ struct redis {
 	struct chunk_cache chunks;
 	struct cds_list_head backlog;
 	uint32_t plugged;
-	struct env_timer unplug;
 	struct work_queue read_queue;
 	struct work_queue commit_queue;
 	uint32_t reads;

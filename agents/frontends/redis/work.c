@@ -30,7 +30,7 @@
 static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
 
-static void work_clear(struct work *w)
+void work_clear(struct work *w)
 {
 	struct span *s, *next;
 
@@ -266,6 +266,7 @@ void work_end(struct work *w, int status)
 {
 	struct redis *r = w->r;
 	uint32_t n = w->cmds_n;
+	bool lingers;
 
 	/* After a timeout the change may have happened too. */
 	if (w->sets_notify) {
@@ -279,8 +280,7 @@ void work_end(struct work *w, int status)
 		work_committed(w);
 	blocks_follow(w, status);
 	w->cmds_all -= n;
-	if (!w->cmds_all)
-		batches_release(w);
+	lingers = !w->cmds_all && batches_linger(w, n);
 	for (uint32_t i = 0; i < n; i++) {
 		struct cmd *cmd = w->cmd[i], *next = i + 1 < n ? w->cmd[i + 1] : NULL;
 
@@ -292,7 +292,7 @@ void work_end(struct work *w, int status)
 	memmove(w->cmd, w->cmd + n, w->cmds_all * sizeof(struct cmd *));
 	if (w->cmds_all)
 		work_split(w, status ? w->cmds_all : 2 * n);
-	else
+	else if (!lingers)
 		work_give_up(w);
 	batches_unplug(r);
 }
@@ -508,6 +508,7 @@ static void work_attempt(void *ctx)
 		env_timer_set(w->r->config.env, &w->timer, err == -EAGAIN ? STALL_NS : 0);
 		return;
 	}
+	w->attempt_ns = env_now(w->r->config.env);
 	w->now_us = txn_now(w->r->config.txns);
 	w->now_ms = w->now_us / US_IN_MS;
 	w->id_base[0] = env_random(w->r->config.env);

@@ -201,6 +201,7 @@ struct watch {
  * @reservations_n: how many
  * @reserved: their memory
  * @waiting: batches that wait for these
+ * @awaited: see batches_linger(); batches that are still expected
  * @keep: memory of what was read
  * @pass: memory of one pass over the commands
  * @mem_used: bytes of both, and of the spans
@@ -225,6 +226,7 @@ struct watch {
  * @tries: attempts that have lost so far
  * @restarts: attempts that were abandoned because of guesses_stale()
  * @has_read: this attempt has completed a round of reads
+ * @attempt_ns: env_now() at the start of the attempt
  * @now_us: hybrid time at the start of the attempt
  * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
  *	time, or later
@@ -281,6 +283,7 @@ struct work {
 	uint32_t reservations_n;
 	struct chunk *reserved;
 	struct cds_list_head waiting;
+	uint32_t awaited;
 	struct chunk *keep;
 	struct chunk *pass;
 	size_t mem_used;
@@ -305,6 +308,7 @@ struct work {
 	uint32_t tries;
 	uint32_t restarts;
 	bool has_read;
+	uint64_t attempt_ns;
 	uint64_t now_us;
 	uint64_t now_ms;
 	uint64_t until_ms;
@@ -354,6 +358,11 @@ bool batch_size_fits(const struct batch_size *size);
 /* Batches that are submitted between these two calls start together. They nest. */
 void batches_plug(struct redis *r);
 void batches_unplug(struct redis *r);
+/*
+ * The last @n commands of a transaction are about to reply. Return: true if several clients want its
+ * keys. It then keeps them reserved for a moment, and calls work_give_up() itself.
+ */
+bool batches_linger(struct work *w, uint32_t n);
 /* A transaction has ended: the batches that waited for it return to the backlog. */
 void batches_release(struct work *w);
 void batches_free(struct redis *r);
@@ -378,6 +387,8 @@ void guard_end(struct work *w);
 /* work.c: the life of a transaction */
 struct work *work_new(struct redis *r);
 void work_start(struct work *w);
+/* Stop the attempt, and free its memory. */
+void work_clear(struct work *w);
 void work_pass(struct work *w);
 /* All reads have completed, or one has failed. */
 void work_step(struct work *w);

@@ -76,6 +76,33 @@ static void test_stale_replica_is_not_believed(void **state)
 	assert_true(dht_counters(node_dht(net.g.peer[0].node))->peeks >= peeks + 3);
 }
 
+/* Clients that repeat a command on one key end up in one transaction, not in two that alternate. */
+static void test_hot_key_gathers_clients(void **state)
+{
+	enum { CLIENTS = 40, COMMANDS = 10 * CLIENTS };
+	const struct redis_counters *count = redis_counters(net.redis[0]);
+	uint32_t sent = 0, done = 0;
+	struct conn *c[CLIENTS];
+
+	for (uint32_t i = 0; i < CLIENTS; i++) {
+		say(c[i] = conn_to(0), "RPUSH q %u", sent++);
+		if (i == CLIENTS / 2)
+			net_step();
+	}
+	for (; done < COMMANDS; net_step()) {
+		for (uint32_t i = 0; i < CLIENTS; i++) {
+			if (!has_reply(c[i]))
+				continue;
+			assert_in_range(strtol(reply(c[i]), NULL, 10), 1, COMMANDS);
+			done++;
+			if (sent < COMMANDS)
+				say(c[i], "RPUSH q %u", sent++);
+		}
+	}
+	check(c[0], "LLEN q", "400");
+	assert_in_range(COMMANDS - count->combined, 10, 13);
+}
+
 static bool silence_node_0(const struct letter *l)
 {
 	return l->from == 0 && l->to != 0;
@@ -365,6 +392,7 @@ int main(void)
 		NET_TEST(test_watch_in_shared_transaction),
 		NET_TEST(test_stale_replica_is_not_believed),
 		NET_TEST(test_stale_guess_restarts),
+		NET_TEST(test_hot_key_gathers_clients),
 		NET_TEST(test_short_expiry_in_batch),
 		NET_TEST(test_transfers_are_serialisable),
 		NET_TEST(test_overload),
