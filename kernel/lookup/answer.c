@@ -2,17 +2,14 @@
 /* The path of a query through softirq: recognise, authenticate, find, answer in place. */
 #include <crypto/algapi.h>
 #include <crypto/hash.h>
-#include <linux/ipv6.h>
 #include <linux/skbuff.h>
 #include <linux/ktime.h>
 #include <linux/udp.h>
-#include <net/addrconf.h>
-#include <net/ip6_checksum.h>
-#include <net/ip6_route.h>
-#include <net/ipv6.h>
+#include <net/sock.h>
 
 #include "../compat/bytes.h"
 #include "message.h"
+#include "reply.h"
 #include "responder.h"
 
 #define MAC_FULL_LEN 32
@@ -69,70 +66,6 @@ static u64 next_counter(struct xosl_responder *r)
 	return (u64)next;
 }
 
-/* Turn the packet round: headers in place, payload written already. Consumes it in any case. */
-static int send_back(struct net *net, struct sk_buff *skb, u32 payload_len)
-{
-	struct ipv6hdr *ip6 = ipv6_hdr(skb);
-	u32 len = sizeof(struct udphdr) + payload_len;
-	struct udphdr *uh = udp_hdr(skb);
-	struct flowi6 fl6 = {
-		.flowi6_proto = IPPROTO_UDP,
-		.saddr = ip6->daddr,
-		.daddr = ip6->saddr,
-		.fl6_sport = uh->dest,
-		.fl6_dport = uh->source,
-	};
-	struct dst_entry *dst;
-	int err;
-
-	if (ipv6_addr_type(&fl6.daddr) & IPV6_ADDR_LINKLOCAL)
-		fl6.flowi6_oif = inet6_iif(skb);
-	dst = ip6_route_output(net, NULL, &fl6);
-	if (dst->error) {
-		dst_release(dst);
-		kfree_skb(skb);
-		return -EHOSTUNREACH;
-	}
-	skb_orphan(skb);
-	skb_scrub_packet(skb, false);
-	/* When the question came is not when the answer may leave. */
-	skb_clear_tstamp(skb);
-	skb_dst_set(skb, dst);
-
-	uh->dest = fl6.fl6_dport;
-	uh->source = fl6.fl6_sport;
-	uh->len = htons(len);
-	uh->check = 0;
-	uh->check =
-		csum_ipv6_magic(&fl6.saddr, &fl6.daddr, len, IPPROTO_UDP, csum_partial(uh, len, 0));
-	if (!uh->check)
-		uh->check = CSUM_MANGLED_0;
-	skb->ip_summed = CHECKSUM_NONE;
-
-	skb_push(skb, sizeof(*ip6));
-	skb_reset_network_header(skb);
-	ip6_flow_hdr(ip6, 0, 0);
-	ip6->payload_len = htons(len);
-	ip6->nexthdr = IPPROTO_UDP;
-	ip6->hop_limit = ip6_dst_hoplimit(dst);
-	ip6->saddr = fl6.saddr;
-	ip6->daddr = fl6.daddr;
-	memset(IP6CB(skb), 0, sizeof(*IP6CB(skb)));
-	skb->protocol = htons(ETH_P_IPV6);
-	skb->dev = dst->dev;
-	/* The macro evaluates its argument twice. */
-	err = ip6_local_out(net, NULL, skb);
-	return net_xmit_eval(err);
-}
-
-/* Can this packet be answered in place? Rare ones are the agent's. */
-static bool packet_fits(struct sk_buff *skb)
-{
-	return skb->protocol == htons(ETH_P_IPV6) &&
-	       skb_transport_offset(skb) - skb_network_offset(skb) == sizeof(struct ipv6hdr) &&
-	       !ipv6_addr_is_multicast(&ipv6_hdr(skb)->daddr) && !skb_is_gso(skb);
-}
-
 static bool find_owners(const struct xosl_table *table, const struct xosl_query *query,
 			const struct xosl_owner **owners)
 {
@@ -178,8 +111,7 @@ static int answer(struct xosl_responder *r, struct sk_buff *skb, const struct xo
 	if (compute_mac(key, data, out_len - XOS_WIRE_DGRAM_MAC_LEN, mac))
 		goto drop_route;
 	memcpy(data + out_len - XOS_WIRE_DGRAM_MAC_LEN, mac, XOS_WIRE_DGRAM_MAC_LEN);
-	skb_trim(skb, sizeof(struct udphdr) + out_len);
-	if (send_back(r->net, skb, out_len)) {
+	if (xosl_reply_send(r->net, skb, out_len)) {
 		xosl_count(r, XOSL_DROP_ROUTE);
 		return 0;
 	}
@@ -190,6 +122,31 @@ drop_route:
 drop:
 	kfree_skb(skb);
 	return 0;
+}
+
+/* The agent cannot answer a read request, so the packet is always consumed. */
+static void answer_read(struct xosl_responder *r, struct sk_buff *skb)
+{
+	const struct xosl_table *arcs = rcu_dereference(r->table);
+	struct xosl_share *share = rcu_dereference(r->share);
+	enum xosl_read_result result = XOSL_READ_DROP_AUTH;
+	u32 len = skb->len - sizeof(struct udphdr);
+
+	if (!xosl_reply_possible(skb) || skb_ensure_writable(skb, skb->len)) {
+		xosl_count(r, XOSL_DROP_ROUTE);
+		kfree_skb(skb);
+		return;
+	}
+	if (ktime_get_boottime_ns() >= READ_ONCE(r->lease_end_ns))
+		arcs = NULL;
+	if (share)
+		result = xosl_read_answer(&share->reads, arcs, skb->data + sizeof(struct udphdr),
+					  &len);
+	xosl_count(r, XOSL_READS + result);
+	if (!share || !len)
+		kfree_skb(skb);
+	else if (xosl_reply_send(r->net, skb, len))
+		xosl_count(r, XOSL_DROP_ROUTE);
 }
 
 int xosl_answer_rcv(struct sock *sk, struct sk_buff *skb)
@@ -206,11 +163,15 @@ int xosl_answer_rcv(struct sock *sk, struct sk_buff *skb)
 		return 1;
 	data = skb->data + sizeof(struct udphdr);
 	len = skb->len - sizeof(struct udphdr);
+	if (xosl_read_is_request(data, len)) {
+		answer_read(r, skb);
+		return 0;
+	}
 	if (!xosl_message_is_query(data, len)) {
 		xosl_count(r, XOSL_PASSED);
 		return 1;
 	}
-	if (!packet_fits(skb)) {
+	if (skb->protocol != htons(ETH_P_IPV6) || !xosl_reply_possible(skb)) {
 		xosl_count(r, XOSL_MISS_PACKET);
 		return 1;
 	}

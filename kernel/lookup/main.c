@@ -61,5 +61,5 @@ static void __exit xosl_exit(void)
 module_init(xosl_init);
 module_exit(xosl_exit);
 MODULE_LICENSE("GPL");
-MODULE_DESCRIPTION("XOS: answers key lookups in softirq");
+MODULE_DESCRIPTION("XOS: answers key lookups and reads in softirq");
 MODULE_ALIAS_GENL_FAMILY("xos_lookup");

@@ -259,6 +259,53 @@ int xosl_nl_lease_renew_doit(struct sk_buff *skb, struct genl_info *info)
 	return err;
 }
 
+int xosl_nl_items_set_doit(struct sk_buff *skb, struct genl_info *info)
+{
+	struct xosl_responder *r;
+	int err;
+
+	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SHARE_ADDRESS) ||
+	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SHARE_CAPACITY)) {
+		NL_SET_ERR_MSG_MOD(info->extack, "address and capacity are needed");
+		return -EINVAL;
+	}
+	r = own_responder(info);
+	if (!r)
+		return -ENOENT;
+	err = xosl_responder_share(r, nla_get_u64(info->attrs[XOS_LOOKUP_A_SHARE_ADDRESS]),
+				   nla_get_u32(info->attrs[XOS_LOOKUP_A_SHARE_CAPACITY]),
+				   info->extack);
+	put_responder(r);
+	return err;
+}
+
+int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
+{
+	struct nlattr **attrs = info->attrs;
+	struct xosl_responder *r;
+	struct xosl_share *share;
+
+	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_NUMBER) ||
+	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_SECRET) ||
+	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_LIFETIME_MS)) {
+		NL_SET_ERR_MSG_MOD(info->extack, "number, secret and lifetime-ms are needed");
+		return -EINVAL;
+	}
+	r = own_responder(info);
+	if (!r)
+		return -ENOENT;
+	share = xosl_responder_shared(r);
+	if (share)
+		xosl_session_set(
+			&share->reads.session[nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_NUMBER])],
+			nla_data(attrs[XOS_LOOKUP_A_SESSION_SECRET]),
+			nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_LIFETIME_MS]));
+	else
+		NL_SET_ERR_MSG_MOD(info->extack, "the responder has no item table");
+	put_responder(r);
+	return share ? 0 : -ENOENT;
+}
+
 static int put_stats(struct sk_buff *skb, const struct xosl_responder *r)
 {
 	static const u16 attr_of[XOSL_STATS] = {
@@ -271,6 +318,14 @@ static int put_stats(struct sk_buff *skb, const struct xosl_responder *r)
 		[XOSL_DROP_MAC] = XOS_LOOKUP_A_STATS_DROP_MAC,
 		[XOSL_DROP_MALFORMED] = XOS_LOOKUP_A_STATS_DROP_MALFORMED,
 		[XOSL_DROP_ROUTE] = XOS_LOOKUP_A_STATS_DROP_ROUTE,
+		[XOSL_READS + XOSL_READ_HIT] = XOS_LOOKUP_A_STATS_READ_HITS,
+		[XOSL_READS + XOSL_READ_MISS] = XOS_LOOKUP_A_STATS_READ_MISSES,
+		[XOSL_READS + XOSL_READ_MISS_LEASE] = XOS_LOOKUP_A_STATS_READ_MISS_LEASE,
+		[XOSL_READS + XOSL_READ_MISS_PAD] = XOS_LOOKUP_A_STATS_READ_MISS_PAD,
+		[XOSL_READS + XOSL_READ_OWNER_HIT] = XOS_LOOKUP_A_STATS_OWNER_HITS,
+		[XOSL_READS + XOSL_READ_OWNER_MISS] = XOS_LOOKUP_A_STATS_OWNER_MISSES,
+		[XOSL_READS + XOSL_READ_DROP_AUTH] = XOS_LOOKUP_A_STATS_READ_DROP_AUTH,
+		[XOSL_READS + XOSL_READ_DROP_REPLAY] = XOS_LOOKUP_A_STATS_READ_DROP_REPLAY,
 	};
 	struct nlattr *nest = nla_nest_start(skb, XOS_LOOKUP_A_RESPONDER_STATS);
 	int stat, cpu;
@@ -296,6 +351,25 @@ static u32 lease_left_ms(const struct xosl_responder *r)
 	return end > now ? (u32)div_u64(end - now, NSEC_PER_MSEC) : 0;
 }
 
+static int put_reads(struct sk_buff *skb, const struct xosl_share *share)
+{
+	u64 now = ktime_get_boottime_ns(), lease_ms;
+	const struct xosl_items *items;
+	u32 sessions = 0, i;
+
+	if (!share)
+		return 0;
+	items = &share->reads.items;
+	lease_ms = div_u64(xosl_items_lease_ns(items), NSEC_PER_MSEC);
+	for (i = 0; i < XOS_LOOKUP_SESSIONS_MAX; i++)
+		sessions += READ_ONCE(share->reads.session[i].end_ns) > now;
+	return nla_put_u32(skb, XOS_LOOKUP_A_RESPONDER_CAPACITY, items->sets * XOS_LOOKUP_WAYS) ||
+	       nla_put_u32(skb, XOS_LOOKUP_A_RESPONDER_ITEMS, READ_ONCE(items->table->count)) ||
+	       nla_put_u32(skb, XOS_LOOKUP_A_RESPONDER_ITEMS_LEASE_MS,
+			   min_t(u64, lease_ms, U32_MAX)) ||
+	       nla_put_u32(skb, XOS_LOOKUP_A_RESPONDER_SESSIONS, sessions);
+}
+
 static int put_one(struct sk_buff *skb, struct netlink_callback *cb, const struct xosl_responder *r)
 {
 	const struct xosl_table *table = rcu_dereference_protected(r->table, 1);
@@ -313,7 +387,7 @@ static int put_one(struct sk_buff *skb, struct netlink_callback *cb, const struc
 	    nla_put_u64_64bit(skb, XOS_LOOKUP_A_RESPONDER_EPOCH, table ? table->epoch : 0,
 			      XOS_LOOKUP_A_RESPONDER_PAD) ||
 	    nla_put_u32(skb, XOS_LOOKUP_A_RESPONDER_LEASE_MS, table ? lease_left_ms(r) : 0) ||
-	    put_stats(skb, r)) {
+	    put_stats(skb, r) || put_reads(skb, xosl_responder_shared(r))) {
 		genlmsg_cancel(skb, head);
 		return -EMSGSIZE;
 	}

@@ -12,6 +12,11 @@ static struct netlink_range_validation xosl_table_lease_ms_range = {
 	.max = 60000ULL,
 };
 
+static struct netlink_range_validation xosl_session_lifetime_ms_range = {
+	.min = 1ULL,
+	.max = 60000ULL,
+};
+
 const struct nla_policy xosl_arc_nl_policy[XOS_LOOKUP_A_ARC_MAX + 1] = {
 	[XOS_LOOKUP_A_ARC_CLASS] = NLA_POLICY_MAX(NLA_U32, 6),
 	[XOS_LOOKUP_A_ARC_START] = { .type = NLA_BINARY, .len = 1024 },
@@ -46,7 +51,19 @@ static const struct nla_policy xosl_nl_lease_renew_policy[XOS_LOOKUP_A_TABLE_LEA
 	[XOS_LOOKUP_A_TABLE_LEASE_MS] = NLA_POLICY_FULL_RANGE(NLA_U32, &xosl_table_lease_ms_range),
 };
 
-const struct genl_ops xosl_nl_ops[6] = {
+static const struct nla_policy xosl_nl_items_set_policy[XOS_LOOKUP_A_SHARE_CAPACITY + 1] = {
+	[XOS_LOOKUP_A_SHARE_ADDRESS] = { .type = NLA_U64 },
+	[XOS_LOOKUP_A_SHARE_CAPACITY] = NLA_POLICY_MIN(NLA_U32, 4),
+};
+
+static const struct nla_policy xosl_nl_session_set_policy[XOS_LOOKUP_A_SESSION_LIFETIME_MS + 1] = {
+	[XOS_LOOKUP_A_SESSION_NUMBER] = NLA_POLICY_MAX(NLA_U32, 1023),
+	[XOS_LOOKUP_A_SESSION_SECRET] = NLA_POLICY_EXACT_LEN(48),
+	[XOS_LOOKUP_A_SESSION_LIFETIME_MS] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosl_session_lifetime_ms_range),
+};
+
+const struct genl_ops xosl_nl_ops[8] = {
 	{
 		.cmd = XOS_LOOKUP_CMD_ATTACH,
 		.doit = xosl_nl_attach_doit,
@@ -78,5 +95,17 @@ const struct genl_ops xosl_nl_ops[6] = {
 	{
 		.cmd = XOS_LOOKUP_CMD_RESPONDER_GET,
 		.dumpit = xosl_nl_responder_get_dumpit,
+	},
+	{
+		.cmd = XOS_LOOKUP_CMD_ITEMS_SET,
+		.doit = xosl_nl_items_set_doit,
+		.policy = xosl_nl_items_set_policy,
+		.maxattr = ARRAY_SIZE(xosl_nl_items_set_policy) - 1,
+	},
+	{
+		.cmd = XOS_LOOKUP_CMD_SESSION_SET,
+		.doit = xosl_nl_session_set_doit,
+		.policy = xosl_nl_session_set_policy,
+		.maxattr = ARRAY_SIZE(xosl_nl_session_set_policy) - 1,
 	},
 };

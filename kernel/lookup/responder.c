@@ -161,6 +161,7 @@ static void mac_key_free(struct xosl_key *key)
 
 void xosl_responder_detach(struct xosl_net *xn, struct xosl_responder *r)
 {
+	struct xosl_share *share = xosl_responder_shared(r);
 	int i;
 
 	lockdep_assert_held(&xn->lock);
@@ -171,6 +172,9 @@ void xosl_responder_detach(struct xosl_net *xn, struct xosl_responder *r)
 		mac_key_free(rcu_dereference_protected(r->keys[i], lockdep_is_held(&xn->lock)));
 	xosl_table_free(rcu_dereference_protected(r->table, lockdep_is_held(&xn->lock)));
 	xosl_table_free(r->next);
+	if (share)
+		xn->items -= share->reads.items.sets * XOS_LOOKUP_WAYS;
+	xosl_share_destroy(share);
 	responder_free(r);
 }
 
@@ -235,6 +239,35 @@ int xosl_responder_key(struct xosl_responder *r, u16 id, const u8 *secret,
 		synchronize_rcu();
 		mac_key_free(old);
 	}
+	return 0;
+}
+
+int xosl_responder_share(struct xosl_responder *r, u64 addr, u32 items,
+			 struct netlink_ext_ack *extack)
+{
+	struct xosl_net *xn = xosl_net(r->net);
+	struct xosl_share *share;
+
+	if (xosl_responder_shared(r)) {
+		NL_SET_ERR_MSG_MOD(extack, "the responder already has an item table");
+		return -EBUSY;
+	}
+	if (!is_power_of_2(items) || items < XOS_LOOKUP_WAYS || addr != (unsigned long)addr ||
+	    offset_in_page(addr)) {
+		NL_SET_ERR_MSG_MOD(extack, "capacity must be a power of two, address page-aligned");
+		return -EINVAL;
+	}
+	if (items > XOS_LOOKUP_ITEMS_MAX - xn->items) {
+		NL_SET_ERR_MSG_MOD(extack, "too many items in this network namespace");
+		return -ENOSPC;
+	}
+	share = xosl_share_create(addr, items / XOS_LOOKUP_WAYS);
+	if (IS_ERR(share)) {
+		NL_SET_ERR_MSG_MOD(extack, "cannot map the item table");
+		return PTR_ERR(share);
+	}
+	xn->items += items;
+	rcu_assign_pointer(r->share, share);
 	return 0;
 }
 

@@ -17,6 +17,7 @@
 #include <linux/types.h>
 #include <net/net_namespace.h>
 
+#include "share.h"
 #include "table.h"
 
 struct crypto_shash;
@@ -36,7 +37,9 @@ enum xosl_stat {
 	XOSL_DROP_MAC,
 	XOSL_DROP_MALFORMED,
 	XOSL_DROP_ROUTE,
-	XOSL_STATS
+	/* One for each enum xosl_read_result. */
+	XOSL_READS,
+	XOSL_STATS = XOSL_READS + XOSL_READ_RESULTS
 };
 
 /**
@@ -66,6 +69,7 @@ struct xosl_key {
  * @node_id: identity of the ring node
  * @keys: published keys; written under the mutex, read under RCU
  * @table: published table or NULL; written under the mutex, read under RCU
+ * @share: item table and sessions, or NULL; set once under the mutex, read under RCU
  * @lease_end_ns: CLOCK_BOOTTIME at which the table must no longer be used
  * @counter: last counter of an envelope
  * @next: table being built from several messages, or NULL; under the mutex
@@ -80,6 +84,7 @@ struct xosl_responder {
 	u8 node_id[XOS_LOOKUP_ID_LEN];
 	struct xosl_key __rcu *keys[XOS_LOOKUP_KEYS_MAX];
 	struct xosl_table __rcu *table;
+	struct xosl_share __rcu *share;
 	u64 lease_end_ns;
 	atomic64_t counter;
 	struct xosl_table *next;
@@ -91,11 +96,13 @@ struct xosl_responder {
  * @lock: guards all of it, and all changes of its responders
  * @responders: list of struct xosl_responder
  * @count: its length
+ * @items: capacity of their item tables together
  */
 struct xosl_net {
 	struct mutex lock;
 	struct list_head responders;
 	u32 count;
+	u32 items;
 };
 
 extern unsigned int xosl_net_id;
@@ -150,6 +157,25 @@ void xosl_responder_detach(struct xosl_net *xn, struct xosl_responder *r);
  */
 int xosl_responder_key(struct xosl_responder *r, u16 id, const u8 *secret,
 		       struct netlink_ext_ack *extack);
+
+/**
+ * xosl_responder_share() - answer reads from an item table of the calling process; sleeps
+ * @r: responder; its xosl_net locked
+ * @addr: address of the table
+ * @items: its capacity
+ * @extack: says why not
+ *
+ * Return: 0; -EBUSY when there is a table; -EINVAL, -EFAULT for the memory; -ENOSPC at the
+ * limit of the namespace; -ENOMEM.
+ */
+int xosl_responder_share(struct xosl_responder *r, u64 addr, u32 items,
+			 struct netlink_ext_ack *extack);
+
+/* The responder's share or NULL; its xosl_net is locked. */
+static inline struct xosl_share *xosl_responder_shared(const struct xosl_responder *r)
+{
+	return rcu_dereference_protected(r->share, lockdep_is_held(&xosl_net(r->net)->lock));
+}
 
 /**
  * xosl_responder_publish() - replace the table; sleeps

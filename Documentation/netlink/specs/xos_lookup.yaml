@@ -8,7 +8,8 @@ doc: |
   Control of the lookup module: an agent lends it the UDP socket of a ring node
   and the table that says which nodes own which keys; the module answers
   lookup queries on that socket in softirq. What it cannot answer goes up to the
-  socket as if the module were not there.
+  socket as if the module were not there. With an item table and sessions it also
+  answers reads.
 
   Only attaching needs a right: CAP_NET_ADMIN, or to run with the group that the
   module's parameter "group" names. The netlink socket that attached is from then on the only one that may change the table, and when it closes the module
@@ -57,6 +58,21 @@ definitions:
     type: const
     value: 64
     doc: Largest number of responders in a network namespace.
+  -
+    name: items-max
+    type: const
+    value: 262144
+    doc: Largest capacity of all item tables of a network namespace together.
+  -
+    name: sessions-max
+    type: const
+    value: 1024
+    doc: Sessions of a responder.
+  -
+    name: secret-len
+    type: const
+    value: 48
+    doc: Bytes of a session's secret.
 
 attribute-sets:
   -
@@ -104,6 +120,22 @@ attribute-sets:
         type: nest
         nested-attributes: stats
         doc: Counters of the responder.
+      -
+        name: capacity
+        type: u32
+        doc: Items that the item table can hold; absent without a table.
+      -
+        name: items
+        type: u32
+        doc: Valid items, as the agent counts them.
+      -
+        name: items-lease-ms
+        type: u32
+        doc: Milliseconds until the lease of the item table expires.
+      -
+        name: sessions
+        type: u32
+        doc: Sessions that have not expired.
   -
     name: stats
     attributes:
@@ -146,6 +178,38 @@ attribute-sets:
         name: drop-route
         type: u64
         doc: Answers lost because there was no route or no memory.
+      -
+        name: read-hits
+        type: u64
+        doc: Reads answered with an item.
+      -
+        name: read-misses
+        type: u64
+        doc: Reads for which there was no valid item.
+      -
+        name: read-miss-lease
+        type: u64
+        doc: Reads that missed because the item table's lease had expired.
+      -
+        name: read-miss-pad
+        type: u64
+        doc: Requests that missed because the reply would have been longer.
+      -
+        name: owner-hits
+        type: u64
+        doc: Encrypted owner lookups answered with an arc.
+      -
+        name: owner-misses
+        type: u64
+        doc: Encrypted owner lookups for which no owner was known.
+      -
+        name: read-drop-auth
+        type: u64
+        doc: Requests dropped because they belonged to no valid session.
+      -
+        name: read-drop-replay
+        type: u64
+        doc: Requests dropped because they were replays.
   -
     name: key
     attributes:
@@ -236,6 +300,41 @@ attribute-sets:
         name: epoch
         type: u64
         doc: Epoch of the arc. An answer carries the greatest of its arcs.
+  -
+    name: share
+    attributes:
+      -
+        name: address
+        type: u64
+        doc: Page-aligned address of a struct xos_lookup_items in the calling process.
+      -
+        name: capacity
+        type: u32
+        checks:
+          min: 4
+        doc: Items of the table, a power of two.
+  -
+    name: session
+    attributes:
+      -
+        name: number
+        type: u32
+        checks:
+          max: 1023
+        doc: Number of the session, as requests carry it.
+      -
+        name: secret
+        type: binary
+        checks:
+          exact-len: secret-len
+        doc: ChaCha20 key and SipHash key. Must not have been used before.
+      -
+        name: lifetime-ms
+        type: u32
+        checks:
+          min: 1
+          max: 60000
+        doc: Milliseconds until the session expires.
 
 operations:
   enum-model: unified
@@ -287,4 +386,21 @@ operations:
       attribute-set: responder
       dump:
         reply:
-          attributes: [port-id, port, node-id, arcs, classes, epoch, lease-ms, stats]
+          attributes: [port-id, port, node-id, arcs, classes, epoch, lease-ms, stats,
+                       capacity, items, items-lease-ms, sessions]
+    -
+      name: items-set
+      doc: |
+        Answer reads from an item table (linux/xos_lookup_read.h) in the memory of
+        the caller. The memory stays pinned until the responder is detached.
+      attribute-set: share
+      do:
+        request:
+          attributes: [address, capacity]
+    -
+      name: session-set
+      doc: Start a session in which a requester may read the item table.
+      attribute-set: session
+      do:
+        request:
+          attributes: [number, secret, lifetime-ms]

@@ -6,7 +6,7 @@
  * Control of the lookup module: an agent lends it the UDP socket of a ring node and the
  * table that says which nodes own which keys; the module answers lookup queries on that
  * socket in softirq. What it cannot answer goes up to the socket as if the module were
- * not there.
+ * not there. With an item table and sessions it also answers reads.
  *
  * Only attaching needs a right: CAP_NET_ADMIN, or to run with the group that the module's
  * parameter "group" names. The netlink socket that attached is from then on the only one
@@ -44,6 +44,15 @@
 /* Largest number of responders in a network namespace. */
 #define XOS_LOOKUP_RESPONDERS_MAX 64
 
+/* Largest capacity of all item tables of a network namespace together. */
+#define XOS_LOOKUP_ITEMS_MAX 262144
+
+/* Sessions of a responder. */
+#define XOS_LOOKUP_SESSIONS_MAX 1024
+
+/* Bytes of a session's secret. */
+#define XOS_LOOKUP_SECRET_LEN 48
+
 /**
  * enum xos_lookup_responder_attr - responder attributes
  * @XOS_LOOKUP_A_RESPONDER_PAD: (pad) pad
@@ -59,6 +68,12 @@
  * @XOS_LOOKUP_A_RESPONDER_LEASE_MS: (u32) Milliseconds until the table must have been
  *   renewed; 0 when it has run out.
  * @XOS_LOOKUP_A_RESPONDER_STATS: (nest) Counters of the responder.
+ * @XOS_LOOKUP_A_RESPONDER_CAPACITY: (u32) Items that the item table can hold; absent
+ *   without a table.
+ * @XOS_LOOKUP_A_RESPONDER_ITEMS: (u32) Valid items, as the agent counts them.
+ * @XOS_LOOKUP_A_RESPONDER_ITEMS_LEASE_MS: (u32) Milliseconds until the lease of the item
+ *   table expires.
+ * @XOS_LOOKUP_A_RESPONDER_SESSIONS: (u32) Sessions that have not expired.
  * @__XOS_LOOKUP_A_RESPONDER_MAX: One more than the last.
  * @XOS_LOOKUP_A_RESPONDER_MAX: The last.
  */
@@ -73,6 +88,10 @@ enum xos_lookup_responder_attr {
 	XOS_LOOKUP_A_RESPONDER_EPOCH = 8,
 	XOS_LOOKUP_A_RESPONDER_LEASE_MS = 9,
 	XOS_LOOKUP_A_RESPONDER_STATS = 10,
+	XOS_LOOKUP_A_RESPONDER_CAPACITY = 11,
+	XOS_LOOKUP_A_RESPONDER_ITEMS = 12,
+	XOS_LOOKUP_A_RESPONDER_ITEMS_LEASE_MS = 13,
+	XOS_LOOKUP_A_RESPONDER_SESSIONS = 14,
 	__XOS_LOOKUP_A_RESPONDER_MAX,
 	XOS_LOOKUP_A_RESPONDER_MAX = (__XOS_LOOKUP_A_RESPONDER_MAX - 1)
 };
@@ -96,6 +115,18 @@ enum xos_lookup_responder_attr {
  *   not be parsed.
  * @XOS_LOOKUP_A_STATS_DROP_ROUTE: (u64) Answers lost because there was no route or no
  *   memory.
+ * @XOS_LOOKUP_A_STATS_READ_HITS: (u64) Reads answered with an item.
+ * @XOS_LOOKUP_A_STATS_READ_MISSES: (u64) Reads for which there was no valid item.
+ * @XOS_LOOKUP_A_STATS_READ_MISS_LEASE: (u64) Reads that missed because the item table's
+ *   lease had expired.
+ * @XOS_LOOKUP_A_STATS_READ_MISS_PAD: (u64) Requests that missed because the reply would
+ *   have been longer.
+ * @XOS_LOOKUP_A_STATS_OWNER_HITS: (u64) Encrypted owner lookups answered with an arc.
+ * @XOS_LOOKUP_A_STATS_OWNER_MISSES: (u64) Encrypted owner lookups for which no owner was
+ *   known.
+ * @XOS_LOOKUP_A_STATS_READ_DROP_AUTH: (u64) Requests dropped because they belonged to no
+ *   valid session.
+ * @XOS_LOOKUP_A_STATS_READ_DROP_REPLAY: (u64) Requests dropped because they were replays.
  * @__XOS_LOOKUP_A_STATS_MAX: One more than the last.
  * @XOS_LOOKUP_A_STATS_MAX: The last.
  */
@@ -110,6 +141,14 @@ enum xos_lookup_stats_attr {
 	XOS_LOOKUP_A_STATS_DROP_MAC = 8,
 	XOS_LOOKUP_A_STATS_DROP_MALFORMED = 9,
 	XOS_LOOKUP_A_STATS_DROP_ROUTE = 10,
+	XOS_LOOKUP_A_STATS_READ_HITS = 11,
+	XOS_LOOKUP_A_STATS_READ_MISSES = 12,
+	XOS_LOOKUP_A_STATS_READ_MISS_LEASE = 13,
+	XOS_LOOKUP_A_STATS_READ_MISS_PAD = 14,
+	XOS_LOOKUP_A_STATS_OWNER_HITS = 15,
+	XOS_LOOKUP_A_STATS_OWNER_MISSES = 16,
+	XOS_LOOKUP_A_STATS_READ_DROP_AUTH = 17,
+	XOS_LOOKUP_A_STATS_READ_DROP_REPLAY = 18,
 	__XOS_LOOKUP_A_STATS_MAX,
 	XOS_LOOKUP_A_STATS_MAX = (__XOS_LOOKUP_A_STATS_MAX - 1)
 };
@@ -181,6 +220,38 @@ enum xos_lookup_arc_attr {
 };
 
 /**
+ * enum xos_lookup_share_attr - share attributes
+ * @XOS_LOOKUP_A_SHARE_ADDRESS: (u64) Page-aligned address of a struct xos_lookup_items in
+ *   the calling process.
+ * @XOS_LOOKUP_A_SHARE_CAPACITY: (u32) Items of the table, a power of two.
+ * @__XOS_LOOKUP_A_SHARE_MAX: One more than the last.
+ * @XOS_LOOKUP_A_SHARE_MAX: The last.
+ */
+enum xos_lookup_share_attr {
+	XOS_LOOKUP_A_SHARE_ADDRESS = 1,
+	XOS_LOOKUP_A_SHARE_CAPACITY = 2,
+	__XOS_LOOKUP_A_SHARE_MAX,
+	XOS_LOOKUP_A_SHARE_MAX = (__XOS_LOOKUP_A_SHARE_MAX - 1)
+};
+
+/**
+ * enum xos_lookup_session_attr - session attributes
+ * @XOS_LOOKUP_A_SESSION_NUMBER: (u32) Number of the session, as requests carry it.
+ * @XOS_LOOKUP_A_SESSION_SECRET: (binary) ChaCha20 key and SipHash key. Must not have been
+ *   used before.
+ * @XOS_LOOKUP_A_SESSION_LIFETIME_MS: (u32) Milliseconds until the session expires.
+ * @__XOS_LOOKUP_A_SESSION_MAX: One more than the last.
+ * @XOS_LOOKUP_A_SESSION_MAX: The last.
+ */
+enum xos_lookup_session_attr {
+	XOS_LOOKUP_A_SESSION_NUMBER = 1,
+	XOS_LOOKUP_A_SESSION_SECRET = 2,
+	XOS_LOOKUP_A_SESSION_LIFETIME_MS = 3,
+	__XOS_LOOKUP_A_SESSION_MAX,
+	XOS_LOOKUP_A_SESSION_MAX = (__XOS_LOOKUP_A_SESSION_MAX - 1)
+};
+
+/**
  * enum xos_lookup_cmd - operations
  * @XOS_LOOKUP_CMD_ATTACH: Answer queries on a UDP socket. The netlink socket that asks
  *   owns the responder until it closes; it may own one.
@@ -195,6 +266,10 @@ enum xos_lookup_arc_attr {
  *   table's epoch is another one.
  * @XOS_LOOKUP_CMD_RESPONDER_GET: Show the responders of the network namespace with their
  *   counters.
+ * @XOS_LOOKUP_CMD_ITEMS_SET: Answer reads from an item table (linux/xos_lookup_read.h) in
+ *   the memory of the caller. The memory stays pinned until the responder is detached.
+ * @XOS_LOOKUP_CMD_SESSION_SET: Start a session in which a requester may read the item
+ *   table.
  * @__XOS_LOOKUP_CMD_MAX: One more than the last.
  * @XOS_LOOKUP_CMD_MAX: The last.
  */
@@ -205,6 +280,8 @@ enum xos_lookup_cmd {
 	XOS_LOOKUP_CMD_TABLE_SET = 4,
 	XOS_LOOKUP_CMD_LEASE_RENEW = 5,
 	XOS_LOOKUP_CMD_RESPONDER_GET = 6,
+	XOS_LOOKUP_CMD_ITEMS_SET = 7,
+	XOS_LOOKUP_CMD_SESSION_SET = 8,
 	__XOS_LOOKUP_CMD_MAX,
 	XOS_LOOKUP_CMD_MAX = (__XOS_LOOKUP_CMD_MAX - 1)
 };

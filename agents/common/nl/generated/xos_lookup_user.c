@@ -69,13 +69,69 @@ static const struct xnl_field stats_fields[] = {
 		.offset = offsetof(struct xos_lookup_stats, drop_route),
 		.has = offsetof(struct xos_lookup_stats, has_drop_route),
 	},
+	[10] = {
+		.name = "read-hits",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_hits),
+		.has = offsetof(struct xos_lookup_stats, has_read_hits),
+	},
+	[11] = {
+		.name = "read-misses",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_misses),
+		.has = offsetof(struct xos_lookup_stats, has_read_misses),
+	},
+	[12] = {
+		.name = "read-miss-lease",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_miss_lease),
+		.has = offsetof(struct xos_lookup_stats, has_read_miss_lease),
+	},
+	[13] = {
+		.name = "read-miss-pad",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_miss_pad),
+		.has = offsetof(struct xos_lookup_stats, has_read_miss_pad),
+	},
+	[14] = {
+		.name = "owner-hits",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, owner_hits),
+		.has = offsetof(struct xos_lookup_stats, has_owner_hits),
+	},
+	[15] = {
+		.name = "owner-misses",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, owner_misses),
+		.has = offsetof(struct xos_lookup_stats, has_owner_misses),
+	},
+	[16] = {
+		.name = "read-drop-auth",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_drop_auth),
+		.has = offsetof(struct xos_lookup_stats, has_read_drop_auth),
+	},
+	[17] = {
+		.name = "read-drop-replay",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_stats, read_drop_replay),
+		.has = offsetof(struct xos_lookup_stats, has_read_drop_replay),
+	},
 };
 
 const struct xnl_set xos_lookup_stats_attrs = {
 	.name = "stats",
 	.fields = stats_fields,
 	.size = sizeof(struct xos_lookup_stats),
-	.n = 10,
+	.n = 18,
 };
 
 static const struct xnl_field responder_fields[] = {
@@ -142,13 +198,41 @@ static const struct xnl_field responder_fields[] = {
 		.offset = offsetof(struct xos_lookup_responder, stats),
 		.has = offsetof(struct xos_lookup_responder, has_stats),
 	},
+	[10] = {
+		.name = "capacity",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_responder, capacity),
+		.has = offsetof(struct xos_lookup_responder, has_capacity),
+	},
+	[11] = {
+		.name = "items",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_responder, items),
+		.has = offsetof(struct xos_lookup_responder, has_items),
+	},
+	[12] = {
+		.name = "items-lease-ms",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_responder, items_lease_ms),
+		.has = offsetof(struct xos_lookup_responder, has_items_lease_ms),
+	},
+	[13] = {
+		.name = "sessions",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_responder, sessions),
+		.has = offsetof(struct xos_lookup_responder, has_sessions),
+	},
 };
 
 const struct xnl_set xos_lookup_responder_attrs = {
 	.name = "responder",
 	.fields = responder_fields,
 	.size = sizeof(struct xos_lookup_responder),
-	.n = 10,
+	.n = 14,
 };
 
 static const struct xnl_field key_fields[] = {
@@ -296,22 +380,81 @@ const struct xnl_set xos_lookup_table_attrs = {
 	.n = 5,
 };
 
-const struct xnl_op xos_lookup_ops[6] = {
+static const struct xnl_field share_fields[] = {
+	[0] = {
+		.name = "address",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_lookup_share, address),
+		.has = offsetof(struct xos_lookup_share, has_address),
+	},
+	[1] = {
+		.name = "capacity",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_share, capacity),
+		.has = offsetof(struct xos_lookup_share, has_capacity),
+	},
+};
+
+const struct xnl_set xos_lookup_share_attrs = {
+	.name = "share",
+	.fields = share_fields,
+	.size = sizeof(struct xos_lookup_share),
+	.n = 2,
+};
+
+static const struct xnl_field session_fields[] = {
+	[0] = {
+		.name = "number",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_session, number),
+		.has = offsetof(struct xos_lookup_session, has_number),
+	},
+	[1] = {
+		.name = "secret",
+		.kind = XNL_K_ARRAY,
+		.size = 48,
+		.offset = offsetof(struct xos_lookup_session, secret),
+		.has = offsetof(struct xos_lookup_session, has_secret),
+	},
+	[2] = {
+		.name = "lifetime-ms",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_lookup_session, lifetime_ms),
+		.has = offsetof(struct xos_lookup_session, has_lifetime_ms),
+	},
+};
+
+const struct xnl_set xos_lookup_session_attrs = {
+	.name = "session",
+	.fields = session_fields,
+	.size = sizeof(struct xos_lookup_session),
+	.n = 3,
+};
+
+const struct xnl_op xos_lookup_ops[8] = {
 	{ "attach", &xos_lookup_responder_attrs, XOS_LOOKUP_CMD_ATTACH },
 	{ "detach", &xos_lookup_responder_attrs, XOS_LOOKUP_CMD_DETACH },
 	{ "key-set", &xos_lookup_key_attrs, XOS_LOOKUP_CMD_KEY_SET },
 	{ "table-set", &xos_lookup_table_attrs, XOS_LOOKUP_CMD_TABLE_SET },
 	{ "lease-renew", &xos_lookup_table_attrs, XOS_LOOKUP_CMD_LEASE_RENEW },
 	{ "responder-get", &xos_lookup_responder_attrs, XOS_LOOKUP_CMD_RESPONDER_GET },
+	{ "items-set", &xos_lookup_share_attrs, XOS_LOOKUP_CMD_ITEMS_SET },
+	{ "session-set", &xos_lookup_session_attrs, XOS_LOOKUP_CMD_SESSION_SET },
 };
 
-static const struct xnl_set *const sets[5] = {
+static const struct xnl_set *const sets[7] = {
 	/* clang-format off */
 	&xos_lookup_responder_attrs,
 	&xos_lookup_stats_attrs,
 	&xos_lookup_key_attrs,
 	&xos_lookup_table_attrs,
 	&xos_lookup_arc_attrs,
+	&xos_lookup_share_attrs,
+	&xos_lookup_session_attrs,
 	/* clang-format on */
 };
 
@@ -319,9 +462,9 @@ const struct xnl_family xos_lookup_family = {
 	.name = XOS_LOOKUP_FAMILY_NAME,
 	.version = XOS_LOOKUP_FAMILY_VERSION,
 	.ops = xos_lookup_ops,
-	.ops_n = 6,
+	.ops_n = 8,
 	.sets = sets,
-	.sets_n = 5,
+	.sets_n = 7,
 };
 
 struct responder_get_call {

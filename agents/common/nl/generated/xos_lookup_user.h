@@ -6,7 +6,7 @@
  * Control of the lookup module: an agent lends it the UDP socket of a ring node and the
  * table that says which nodes own which keys; the module answers lookup queries on that
  * socket in softirq. What it cannot answer goes up to the socket as if the module were
- * not there.
+ * not there. With an item table and sessions it also answers reads.
  *
  * Only attaching needs a right: CAP_NET_ADMIN, or to run with the group that the module's
  * parameter "group" names. The netlink socket that attached is from then on the only one
@@ -22,7 +22,7 @@
 #include <common/nl/nl_sock.h>
 
 extern const struct xnl_family xos_lookup_family;
-extern const struct xnl_op xos_lookup_ops[6];
+extern const struct xnl_op xos_lookup_ops[8];
 
 /**
  * struct xos_lookup_stats - stats attributes
@@ -36,6 +36,14 @@ extern const struct xnl_op xos_lookup_ops[6];
  * @drop_mac: Queries dropped because they were not authentic
  * @drop_malformed: Authentic queries dropped because they could not be parsed
  * @drop_route: Answers lost because there was no route or no memory
+ * @read_hits: Reads answered with an item
+ * @read_misses: Reads for which there was no valid item
+ * @read_miss_lease: Reads that missed because the item table's lease had expired
+ * @read_miss_pad: Requests that missed because the reply would have been longer
+ * @owner_hits: Encrypted owner lookups answered with an arc
+ * @owner_misses: Encrypted owner lookups for which no owner was known
+ * @read_drop_auth: Requests dropped because they belonged to no valid session
+ * @read_drop_replay: Requests dropped because they were replays
  * @has_answered: is @answered there?
  * @has_passed: is @passed there?
  * @has_miss_table: is @miss_table there?
@@ -45,6 +53,14 @@ extern const struct xnl_op xos_lookup_ops[6];
  * @has_drop_mac: is @drop_mac there?
  * @has_drop_malformed: is @drop_malformed there?
  * @has_drop_route: is @drop_route there?
+ * @has_read_hits: is @read_hits there?
+ * @has_read_misses: is @read_misses there?
+ * @has_read_miss_lease: is @read_miss_lease there?
+ * @has_read_miss_pad: is @read_miss_pad there?
+ * @has_owner_hits: is @owner_hits there?
+ * @has_owner_misses: is @owner_misses there?
+ * @has_read_drop_auth: is @read_drop_auth there?
+ * @has_read_drop_replay: is @read_drop_replay there?
  */
 struct xos_lookup_stats {
 	uint64_t answered;
@@ -56,6 +72,14 @@ struct xos_lookup_stats {
 	uint64_t drop_mac;
 	uint64_t drop_malformed;
 	uint64_t drop_route;
+	uint64_t read_hits;
+	uint64_t read_misses;
+	uint64_t read_miss_lease;
+	uint64_t read_miss_pad;
+	uint64_t owner_hits;
+	uint64_t owner_misses;
+	uint64_t read_drop_auth;
+	uint64_t read_drop_replay;
 	bool has_answered;
 	bool has_passed;
 	bool has_miss_table;
@@ -65,6 +89,14 @@ struct xos_lookup_stats {
 	bool has_drop_mac;
 	bool has_drop_malformed;
 	bool has_drop_route;
+	bool has_read_hits;
+	bool has_read_misses;
+	bool has_read_miss_lease;
+	bool has_read_miss_pad;
+	bool has_owner_hits;
+	bool has_owner_misses;
+	bool has_read_drop_auth;
+	bool has_read_drop_replay;
 };
 
 extern const struct xnl_set xos_lookup_stats_attrs;
@@ -80,6 +112,10 @@ extern const struct xnl_set xos_lookup_stats_attrs;
  * @epoch: Version of the table
  * @lease_ms: Milliseconds until the table must have been renewed; 0 when it has run out
  * @stats: Counters of the responder
+ * @capacity: Items that the item table can hold; absent without a table
+ * @items: Valid items, as the agent counts them
+ * @items_lease_ms: Milliseconds until the lease of the item table expires
+ * @sessions: Sessions that have not expired
  * @has_socket_fd: is @socket_fd there?
  * @has_node_id: is @node_id there?
  * @has_port_id: is @port_id there?
@@ -89,6 +125,10 @@ extern const struct xnl_set xos_lookup_stats_attrs;
  * @has_epoch: is @epoch there?
  * @has_lease_ms: is @lease_ms there?
  * @has_stats: is @stats there?
+ * @has_capacity: is @capacity there?
+ * @has_items: is @items there?
+ * @has_items_lease_ms: is @items_lease_ms there?
+ * @has_sessions: is @sessions there?
  */
 struct xos_lookup_responder {
 	uint32_t socket_fd;
@@ -100,6 +140,10 @@ struct xos_lookup_responder {
 	uint64_t epoch;
 	uint32_t lease_ms;
 	struct xos_lookup_stats stats;
+	uint32_t capacity;
+	uint32_t items;
+	uint32_t items_lease_ms;
+	uint32_t sessions;
 	bool has_socket_fd;
 	bool has_node_id;
 	bool has_port_id;
@@ -109,6 +153,10 @@ struct xos_lookup_responder {
 	bool has_epoch;
 	bool has_lease_ms;
 	bool has_stats;
+	bool has_capacity;
+	bool has_items;
+	bool has_items_lease_ms;
+	bool has_sessions;
 };
 
 extern const struct xnl_set xos_lookup_responder_attrs;
@@ -307,6 +355,77 @@ static inline void xos_lookup_table_put_lease_ms(struct xos_lookup_table *m, uin
 }
 
 /**
+ * struct xos_lookup_share - share attributes
+ * @address: Page-aligned address of a struct xos_lookup_items in the calling process
+ * @capacity: Items of the table, a power of two
+ * @has_address: is @address there?
+ * @has_capacity: is @capacity there?
+ */
+struct xos_lookup_share {
+	uint64_t address;
+	uint32_t capacity;
+	bool has_address;
+	bool has_capacity;
+};
+
+extern const struct xnl_set xos_lookup_share_attrs;
+
+/* Set address. */
+static inline void xos_lookup_share_put_address(struct xos_lookup_share *m, uint64_t v)
+{
+	m->address = v;
+	m->has_address = true;
+}
+
+/* Set capacity. */
+static inline void xos_lookup_share_put_capacity(struct xos_lookup_share *m, uint32_t v)
+{
+	m->capacity = v;
+	m->has_capacity = true;
+}
+
+/**
+ * struct xos_lookup_session - session attributes
+ * @number: Number of the session, as requests carry it
+ * @secret: ChaCha20 key and SipHash key. Must not have been used before
+ * @lifetime_ms: Milliseconds until the session expires
+ * @has_number: is @number there?
+ * @has_secret: is @secret there?
+ * @has_lifetime_ms: is @lifetime_ms there?
+ */
+struct xos_lookup_session {
+	uint32_t number;
+	uint8_t secret[48];
+	uint32_t lifetime_ms;
+	bool has_number;
+	bool has_secret;
+	bool has_lifetime_ms;
+};
+
+extern const struct xnl_set xos_lookup_session_attrs;
+
+/* Set number. */
+static inline void xos_lookup_session_put_number(struct xos_lookup_session *m, uint32_t v)
+{
+	m->number = v;
+	m->has_number = true;
+}
+
+/* Set secret. */
+static inline void xos_lookup_session_put_secret(struct xos_lookup_session *m, const uint8_t v[48])
+{
+	memcpy(m->secret, v, 48);
+	m->has_secret = true;
+}
+
+/* Set lifetime-ms. */
+static inline void xos_lookup_session_put_lifetime_ms(struct xos_lookup_session *m, uint32_t v)
+{
+	m->lifetime_ms = v;
+	m->has_lifetime_ms = true;
+}
+
+/**
  * xos_lookup_attach() - Answer queries on a UDP socket
  * @s: socket of the family
  * @req: attributes of the request: socket-fd, node-id
@@ -381,5 +500,30 @@ static inline int xos_lookup_lease_renew(struct xnl_sock *s, const struct xos_lo
 int xos_lookup_responder_get_dump(struct xnl_sock *s,
 				  int (*fn)(void *arg, const struct xos_lookup_responder *item),
 				  void *arg);
+
+/**
+ * xos_lookup_items_set() - Answer reads from an item table (linux/xos_lookup_read.h) in
+ *   the memory of the caller
+ * @s: socket of the family
+ * @req: attributes of the request: address, capacity
+ *
+ * Return: as xnl_do().
+ */
+static inline int xos_lookup_items_set(struct xnl_sock *s, const struct xos_lookup_share *req)
+{
+	return xnl_do(s, &xos_lookup_ops[6], req, NULL);
+}
+
+/**
+ * xos_lookup_session_set() - Start a session in which a requester may read the item table
+ * @s: socket of the family
+ * @req: attributes of the request: number, secret, lifetime-ms
+ *
+ * Return: as xnl_do().
+ */
+static inline int xos_lookup_session_set(struct xnl_sock *s, const struct xos_lookup_session *req)
+{
+	return xnl_do(s, &xos_lookup_ops[7], req, NULL);
+}
 
 #endif
