@@ -110,10 +110,8 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, uint32_t but
 	for (uint32_t i = 0; i < ring->held.n; i++) {
 		const struct ring_lease *l = &ring->held.v[i];
 
-		if (l->claim || l->until_ns <= now ||
-		    (l->map_ver != ring->map_ver && !MUTANT(ring_lease_ignores_epochs)) ||
-		    l->arc.epoch != h->arc.epoch || l->class == h->arc.class ||
-		    but >> l->class & 1 || !ring_arc_has(&l->arc, at))
+		if (l->until_ns <= now || !ring_lease_counts(ring, l) || but >> l->class & 1 ||
+		    !ring_arc_has(&l->arc, at))
 			continue;
 		classes |= 1u << l->class;
 		if (!*end || (!l->arc.open && ((*end)->arc.open ||
@@ -601,6 +599,7 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;
+	ring_serving_notify(ring, false);
 	if (!claim)
 		clocks_compare(ring, l, p->sent_ns, a);
 }
@@ -643,6 +642,7 @@ void ring_lease_own(struct ring *ring)
 {
 	xassert(ring->hard.has_arc);
 	ring->changes++;
+	ring_serving_notify(ring, true);
 	/* Whoever spoke for these keys before may have given leases that nobody here knows of. */
 	ring->claims_ns = env_now(ring->env) + ring_lease_wait(ring);
 	ring_renew_soon(ring);
@@ -686,6 +686,7 @@ void ring_rejoin(struct ring *ring)
 	ring->given.n = 0;
 	ring->items = 0;
 	ring->changes++;
+	ring_serving_notify(ring, true);
 	ring->succ_n = 0;
 	ring->finger_n = 0;
 	ring->has_pred = false;

@@ -15,6 +15,7 @@ void ring_map_changed(struct ring *ring)
 {
 	xassert(ring->map.n);
 	ring->map_ver++;
+	ring_serving_notify(ring, true);
 	ring->misc_dirty |= !MUTANT(ring_epoch_unsynced);
 	/* No lease counts before its giver has agreed with this. */
 	ring_renew_soon(ring);

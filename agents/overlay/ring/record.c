@@ -166,6 +166,7 @@ int ring_save_start(struct ring *ring, struct ring_save *save, void (*done)(stru
 	int err = record_encode(ring, &b);
 
 	xassert(!err && !save->busy);
+	ring_serving_notify(ring, true);
 	op.value = buf_bytes(&b);
 	save->ring = ring;
 	save->done = done;

@@ -34,6 +34,7 @@ void ring_fail(struct ring *ring, const char *what)
 	if (ring->state != RING_FAILED)
 		env_log(ring->env, ENV_ERR, ENV_SUB_OVERLAY, "the node stops: %s", what);
 	ring->state = RING_FAILED;
+	ring_serving_notify(ring, true);
 }
 
 /* The arc is durable: be a node of the ring. */

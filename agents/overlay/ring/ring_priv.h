@@ -561,6 +561,8 @@ struct ring {
 	struct ring_give give;
 	bool (*guard)(void *ctx, struct bytes key);
 	void *guard_ctx;
+	void (*serving)(void *ctx, bool revoked);
+	void *serving_ctx;
 	struct ring_join join;
 	enum ring_take take;
 	struct ring_shift shift;
@@ -709,6 +711,16 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 void ring_disown(struct ring *ring);
 void ring_rejoin(struct ring *ring);
 bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
+
+/* Does a lease that this node holds count, until it expires? */
+static inline bool ring_lease_counts(const struct ring *ring, const struct ring_lease *l)
+{
+	return !l->claim && (l->map_ver == ring->map_ver || MUTANT(ring_lease_ignores_epochs)) &&
+	       l->arc.epoch == ring->hard.arc.epoch && l->class != ring->hard.arc.class;
+}
+
+/* serving.c */
+void ring_serving_notify(struct ring *ring, bool revoked);
 
 /* claim.c */
 void ring_claim_init(struct ring *ring);

@@ -211,6 +211,11 @@ static int zones_submit(struct store *store, const struct store_op *ops, uint32_
 
 	if (!n || n > STORE_BATCH_MAX)
 		return -EINVAL;
+	for (uint32_t i = 0; z->before && i < n; i++) {
+		if (is_item(ops[i].key))
+			z->before(z->before_ctx, bytes_of(ops[i].key.data + 2, ops[i].key.len - 2),
+				  ops[i].del ? bytes_of(NULL, 0) : ops[i].value);
+	}
 	ticket->grows = batch_examine(z, ops, n);
 	err = store_submit(z->base, ops, n, ticket);
 	if (err)
@@ -265,6 +270,15 @@ struct store *zones_base(struct store *store)
 	struct zones *z = zones_of(store);
 
 	return z ? z->base : store;
+}
+
+void zones_before_write(struct store *store, zones_before_fn before, void *ctx)
+{
+	struct zones *z = zones_of(store);
+
+	xassert(z);
+	z->before = before;
+	z->before_ctx = ctx;
 }
 
 bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx)

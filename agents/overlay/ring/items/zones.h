@@ -108,4 +108,10 @@ void zones_review(struct store *store, enum zone_job job);
 /* Call @written for each item key that is written or removed. Return: false without a map. */
 bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx);
 
+/* @key is that of the item, without prefix and class. @record is empty for a removal. */
+typedef void (*zones_before_fn)(void *ctx, struct bytes key, struct bytes record);
+
+/* Call @before for each item of a batch, before the batch is submitted. @store must have a map. */
+void zones_before_write(struct store *store, zones_before_fn before, void *ctx);
+
 #endif

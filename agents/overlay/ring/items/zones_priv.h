@@ -69,6 +69,8 @@ struct zones {
 	void *ctx;
 	void (*written)(void *ctx, struct bytes key);
 	void *written_ctx;
+	zones_before_fn before;
+	void *before_ctx;
 	/* False: the zones are not valid, and all queries scan. */
 	bool loaded;
 	uint64_t records;

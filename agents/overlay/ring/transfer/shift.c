@@ -49,6 +49,7 @@ void ring_arc_add(struct ring *ring, const struct ring_arc *part)
 		h->arc.end = part->end;
 	}
 	ring->changes++;
+	ring_serving_notify(ring, true);
 	/* What the giver has promised to others is not known here. */
 	ring->claims_ns = env_now(ring->env) + ring_lease_wait(ring);
 	ring_cover_stop(&ring->renew);
