@@ -44,6 +44,7 @@ struct node {
 	struct ring *ring;
 	struct witness *witness;
 	struct dht *dht;
+	struct hot *hot;
 	struct txns *txns;
 	struct gc *gc;
 	struct pubsub *pubsub;
@@ -160,7 +161,7 @@ size_t node_arena_size(const struct node_config *cfg)
 	return sizeof(struct node) + SUSPECT_WATCH_MAX * sizeof(struct suspect_watch) +
 	       RING_LINK_ARENA_SIZE + ring_arena_size(&ring) + dht_arena_size(&dht) +
 	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + witness_arena_size() +
-	       gc_arena_size(&gc) + 256;
+	       gc_arena_size(&gc) + hot_arena_size() + 256;
 }
 
 static bool name_ok(const char *name)
@@ -193,7 +194,7 @@ static void node_dispatch(struct node *node, const struct env_peer *from,
 	if (ring_recv(node->ring, from, h))
 		witness_received(node->witness, from);
 	else if (!suspect_recv(&node->suspect, from, h) && !pubsub_recv(node->pubsub, from, h) &&
-		 !gc_recv(node->gc, from, h) &&
+		 !gc_recv(node->gc, from, h) && !hot_recv(node->hot, from, h) &&
 		 !(node->frontend && node->frontend(node->frontend_ctx, from, h)))
 		node->unknown++;
 }
@@ -288,6 +289,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	witness.ctx = node;
 	node->witness = witness_init(arena, node->ring, &witness);
 	node->dht = dht_init(arena, env, store, node->ring, &node->link, &dht);
+	node->hot = hot_init(arena, node->dht, &cfg->hot);
 	home = (struct txn_home){ env, store, node->ring, &node->link, node->dht };
 	txn = txn_config_fill(cfg);
 	node->txns = txns_init(arena, &home, &txn);
@@ -458,6 +460,11 @@ struct txns *node_txns(struct node *node)
 	return node->txns;
 }
 
+struct hot *node_hot(struct node *node)
+{
+	return node->hot;
+}
+
 struct gc *node_gc(struct node *node)
 {
 	return node->gc;
@@ -573,6 +580,25 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_repair_bytes", c->repair_bytes);
 }
 
+static void hot_counters_show(const struct hot_counters *c, node_counter_fn visit, void *ctx)
+{
+	SHOW("hot_reads", c->reads);
+	SHOW("hot_misses", c->misses);
+	SHOW("hot_disagreed", c->disagreed);
+	SHOW("hot_timeouts", c->timeouts);
+	SHOW("hot_busy", c->busy);
+	SHOW("hot_owners", c->owners);
+	SHOW("hot_dropped", c->dropped);
+	SHOW("hot_malformed", c->malformed);
+	SHOW("hot_peers_full", c->peers_full);
+	SHOW("hot_admitted", c->admitted);
+	SHOW("hot_rejected", c->rejected);
+	SHOW("hot_invalidated", c->invalidated);
+	SHOW("hot_flushes", c->flushes);
+	SHOW("hot_sessions", c->sessions);
+	SHOW("hot_sessions_full", c->sessions_full);
+}
+
 static void txn_counters_show(const struct txn_counters *c, node_counter_fn visit, void *ctx)
 {
 	xassert(visit);
@@ -653,6 +679,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	ring_counters_show(ring_counters(node->ring), visit, ctx);
 	witness_counters_show(witness_counters(node->witness), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
+	hot_counters_show(hot_counters(node->hot), visit, ctx);
 	txn_counters_show(txns_counters(node->txns), visit, ctx);
 	gc_counters_show(gc_counters(node->gc), visit, ctx);
 	pubsub_counters_show(pubsub_counters(node->pubsub), visit, ctx);

@@ -9,6 +9,7 @@
 
 #include <common/base/arena.h>
 #include <kv/dht/dht.h>
+#include <kv/dht/hot/hot.h>
 #include <common/env/env.h>
 #include <pubsub/pubsub.h>
 #include <overlay/ring/ring.h>
@@ -61,6 +62,7 @@ struct node;
  * @batch_off: neither send nor ask for batches of messages, like a node of release 0.1.0
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: the operator has declared the store valid, although it may be a copy
+ * @hot: for reads that kernels answer; zero: the node takes no part in them
  */
 struct node_config {
 	struct xos_id id;
@@ -99,6 +101,7 @@ struct node_config {
 	bool batch_off;
 	uint64_t listen_ns;
 	bool accept_copy;
+	struct hot_host hot;
 };
 
 /**
@@ -284,6 +287,9 @@ void node_lookup_cancel(struct node *node, struct dht_lookup *lookup);
  * Return: what txn_begin(), txn_run_start() and txn_outcome_start() want.
  */
 struct txns *node_txns(struct node *node);
+
+/* Reads that kernels answer (kv/dht/hot/hot.h). */
+struct hot *node_hot(struct node *node);
 
 /* The garbage collector (kv/gc/gc.h). */
 struct gc *node_gc(struct node *node);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "config.h"
 
+#include <linux/xos_lookup.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -113,6 +114,9 @@ const struct config_option xosd_options[] = {
 	  "group that may use the control socket, if the group exists"),
 	O("node", "kernel-lookup", CONFIG_BOOL, kernel_lookup, "yes", 0, 0, NULL,
 	  "let the kernel module xos_lookup answer lookups if it is loaded"),
+	O("node", "kernel-items", CONFIG_UINT, kernel_items, "4096", 0, XOS_LOOKUP_ITEMS_MAX, NULL,
+	  "keys for which xos_lookup can answer reads, rounded down to a power of two; each pins"
+	  " 1.2 KiB of memory. With 0 this node neither serves nor sends such reads"),
 	O("redis", "listen", CONFIG_STRING, redis_listen, NULL, 0, 0, config_check_address,
 	  "address for Redis clients without TLS; empty disables the listener"),
 	O("redis", "port", CONFIG_UINT, redis_port, "6379", 1, 65535, NULL,

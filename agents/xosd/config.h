@@ -24,6 +24,7 @@
  * @rack: its rack
  * @dc: its data centre
  * @kernel_lookup: lend the socket to xos_lookup when the module is there
+ * @kernel_items: capacity of its item table
  * @redis_listen: address for the Redis protocol; empty: none
  * @redis_port: port for it
  * @redis_tls_listen: address for it with TLS; empty: none
@@ -78,6 +79,7 @@ struct xosd_config {
 	char rack[CONFIG_TEXT_MAX];
 	char dc[CONFIG_TEXT_MAX];
 	bool kernel_lookup;
+	uint64_t kernel_items;
 	char redis_listen[CONFIG_TEXT_MAX];
 	uint64_t redis_port;
 	char redis_tls_listen[CONFIG_TEXT_MAX];

@@ -28,6 +28,7 @@
 #include "damage.h"
 #include "membership.h"
 #include <node/kernel_lookup.h>
+#include <node/kernel_reads.h>
 #include <node/node.h>
 #include <node/node_lookup.h>
 #include "publish.h"
@@ -50,6 +51,7 @@ struct xosd {
 	struct agent agent;
 	struct secure_blob token;
 	struct kernel_lookup kernel;
+	struct kernel_reads reads;
 	struct damage damage;
 	void *memory;
 	size_t memory_size;
@@ -190,6 +192,7 @@ static int setup_network(struct xosd *x)
 		secure_on_keys(a->secure, tell_kernel_keys, x);
 		tell_kernel_keys(x);
 	}
+	kernel_reads_init(&x->reads, a->env, &x->kernel, (uint32_t)x->config.kernel_items);
 	err = privs_drop_all();
 	return err ? agent_fail_errno("privileges", err) : 0;
 }
@@ -393,6 +396,7 @@ static void configure_node(struct xosd *x)
 		.ops_max = (uint32_t)x->config.ops_max,
 		.large_bytes = x->config.large_mib << 20,
 		.discard = discard,
+		.hot = x->reads.host,
 		.known_max = (uint32_t)x->config.known_max,
 		.keep_messages = x->config.topic_messages,
 		.keep_bytes = x->config.topic_mib << 20,
@@ -443,6 +447,7 @@ static int setup_node(struct xosd *x)
 	err = node_init(&x->arena, env, store_disk_store(x->agent.disk), c, &x->node);
 	if (err)
 		return agent_fail_errno("node", err);
+	kernel_reads_start(&x->reads, x->node);
 	lookup_service_init(&x->lookup, &x->arena, env, x->node);
 	setup_select(x);
 	setup_directory(x);
@@ -603,6 +608,7 @@ static void teardown(struct xosd *x)
 	roster_stop(x->roster);
 	agent_end(&x->agent);
 	roster_destroy(x->roster);
+	kernel_reads_exit(&x->reads);
 	secure_blob_wipe(&x->token);
 	if (x->memory)
 		munmap(x->memory, x->memory_size);

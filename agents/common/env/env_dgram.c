@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
 #include <common/env/socket.h>
 
 /*
@@ -93,6 +94,12 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 	if (len <= 0 || !sa || (flags & UV_UDP_PARTIAL))
 		return;
 	e->counters.dgrams_in++;
+	if (e->raw.recv && len >= 4 && be32_load((const uint8_t *)buf->base) == e->raw.magic) {
+		env_uv_event(e, true);
+		e->raw.recv(e->raw.ctx, bytes_of(buf->base, (size_t)len));
+		env_uv_event(e, false);
+		return;
+	}
 	env_addr_from_sock(sa, &from.addr);
 	err = e->guard->ops->open(e->guard, bytes_of(buf->base, (size_t)len), &from.id, &msg);
 	if (err == -ENOKEY)
@@ -180,17 +187,26 @@ int env_dgram_send(struct env_uv *e, const struct env_peer *to, struct bytes msg
 {
 	uint8_t mem[ENV_DGRAM_MSG_MAX + ENV_GUARD_DGRAM_MAX];
 	struct buf out = buf_of(mem, sizeof(mem));
-	struct sockaddr_in6 sa;
-	uv_buf_t buf;
 	int ret;
 
 	ret = e->guard->ops->seal(e->guard, to, msg, &out);
 	if (ret == -ENOKEY)
 		return env_stream_send(e, to, msg);
-	if (ret)
-		return ret;
-	env_addr_to_sock(&to->addr, &sa);
-	buf = uv_buf_init((char *)mem, (unsigned int)out.len);
+	return ret ?: env_uv_raw_send(e, &to->addr, buf_bytes(&out));
+}
+
+void env_uv_raw_set(struct env_uv *e, const struct env_uv_raw *raw)
+{
+	e->raw = *raw;
+}
+
+int env_uv_raw_send(struct env_uv *e, const struct xos_addr *to, struct bytes dgram)
+{
+	uv_buf_t buf = uv_buf_init((char *)dgram.data, (unsigned int)dgram.len);
+	struct sockaddr_in6 sa;
+	int ret;
+
+	env_addr_to_sock(to, &sa);
 	if (xos_addr_eq(&e->source, &e->config.listen))
 		ret = uv_udp_try_send(&e->udp, &buf, 1, (struct sockaddr *)&sa);
 	else

@@ -179,6 +179,24 @@ const struct env_peer *env_uv_self(const struct env_uv *e);
 int env_uv_dgram_fd(const struct env_uv *e);
 
 /**
+ * struct env_uv_raw - a protocol on the datagram socket that does its own authentication
+ * @magic: first four bytes of its datagrams, big-endian
+ * @recv: takes such a datagram
+ * @ctx: argument of @recv
+ */
+struct env_uv_raw {
+	uint32_t magic;
+	void (*recv)(void *ctx, struct bytes dgram);
+	void *ctx;
+};
+
+/* Set the one such protocol. */
+void env_uv_raw_set(struct env_uv *e, const struct env_uv_raw *raw);
+
+/* Send a datagram as it is. Return: 0, -ENOBUFS or -EHOSTUNREACH. */
+int env_uv_raw_send(struct env_uv *e, const struct xos_addr *to, struct bytes dgram);
+
+/**
  * env_uv_run() - serve events until env_uv_stop()
  * @e: environment
  *

@@ -71,6 +71,7 @@ struct net_peer {
  *	hide them
  * @recv: who gets messages
  * @recv_ctx: argument of @recv
+ * @raw: who gets datagrams that bypass the guard
  * @counters: counters
  * @status: result of env_uv_run()
  * @read_buf: memory that sockets read into, one at a time
@@ -111,6 +112,7 @@ struct env_uv {
 	struct ratelimit limit_refused;
 	env_uv_recv_fn recv;
 	void *recv_ctx;
+	struct env_uv_raw raw;
 	struct env_uv_counters counters;
 	int status;
 	uint8_t read_buf[ENV_UV_READ_BUF];

@@ -177,7 +177,7 @@ static void put_roster(FILE *f, struct roster *r)
 
 struct module_stats {
 	const struct xos_id *id;
-	struct xos_lookup_stats stats;
+	struct xos_lookup_responder own;
 };
 
 static int find_responder(void *arg, const struct xos_lookup_responder *r)
@@ -185,7 +185,7 @@ static int find_responder(void *arg, const struct xos_lookup_responder *r)
 	struct module_stats *m = arg;
 
 	if (r && !memcmp(r->node_id, m->id->b, XOS_ID_LEN))
-		m->stats = r->stats;
+		m->own = *r;
 	return 0;
 }
 
@@ -193,9 +193,16 @@ static void put_module(FILE *f, const struct requests *all)
 {
 	struct module_stats m = { .id = node_id(all->node) };
 
-	if (all->kernel->sock &&
-	    !xos_lookup_responder_get_dump(all->kernel->sock, find_responder, &m))
-		metrics_netlink(f, "kernel_lookup", &xos_lookup_stats_attrs, &m.stats);
+	if (!all->kernel->sock ||
+	    xos_lookup_responder_get_dump(all->kernel->sock, find_responder, &m))
+		return;
+	metrics_netlink(f, "kernel_lookup", &xos_lookup_stats_attrs, &m.own.stats);
+	metrics_gauge(f, "kernel_lookup_items", NULL, "Keys for which the kernel answers reads.",
+		      m.own.items);
+	metrics_gauge(f, "kernel_lookup_capacity", NULL, "Keys that the kernel's table can hold.",
+		      m.own.capacity);
+	metrics_gauge(f, "kernel_lookup_sessions", NULL,
+		      "Sessions in which other nodes read the kernel's table.", m.own.sessions);
 }
 
 static void put_metrics(FILE *f, const void *ctx)

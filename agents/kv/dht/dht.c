@@ -3,6 +3,7 @@
 
 #include <kv/dht/dht_priv.h>
 #include <kv/dht/group.h>
+#include <kv/dht/hot/hot.h>
 #include <kv/dht/line.h>
 #include <kv/dht/watch.h>
 #include <kv/dht/pin.h>
@@ -138,7 +139,7 @@ int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots)
 	xassert(task->replicas);
 	if (op->kind == DHT_RANGE)
 		dht_range_begin(task);
-	else
+	else if (!hot_read_begin(task))
 		dht_read_begin(task);
 	return 0;
 }

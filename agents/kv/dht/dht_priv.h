@@ -291,6 +291,7 @@ struct dht {
 	struct dht_line *line;
 	struct dht_hints *hints;
 	struct dht_groups *groups;
+	struct hot *hot;
 	struct dht_counters count;
 	struct histogram latency;
 };
@@ -373,6 +374,7 @@ struct dht_settled {
 bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
 			 struct dht_settled *out);
 struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
+bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_stored *s);
 void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q);
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 

@@ -2,6 +2,8 @@
 /* Asking the owner of a key in one replica class, whoever that is, until it answers. */
 #include <kv/dht/dht_priv.h>
 
+#include <kv/dht/hot/hot.h>
+
 static void leg_wait(struct dht_leg *leg)
 {
 	struct dht *dht = leg->task->dht;
@@ -181,6 +183,8 @@ void dht_leg_start(struct dht_leg *leg)
 		dht_leg_ask(leg);
 		return;
 	}
+	if (task->phase != PHASE_OWNER && !leg->tries)
+		hot_owner_find(task->dht, leg->class, task->key);
 	leg->state = LEG_ROUTING;
 	ring_route_start(&leg->route, leg->class, task->key, false, NULL);
 }

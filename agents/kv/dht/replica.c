@@ -146,6 +146,20 @@ int dht_replica_own(struct dht *dht, struct bytes key, struct wire_dht_stored *r
 	return err && err != -ENOENT ? -EAGAIN : err;
 }
 
+/*
+ * Would this node reply to a read with a durable item, or with none, and without doubt? The kernel
+ * repeats that reply (hot/table.c) until the key's record is written or the ring changes.
+ */
+bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_stored *s)
+{
+	int err = dht_replica_own(dht, key, s);
+
+	if (err)
+		return err == -ENOENT;
+	return (!stored_doubt(s, 0) || MUTANT(hot_admits_in_doubt)) && !dht_given_up(s) &&
+	       (!is_unsynced(dht, key) || MUTANT(hot_admits_unsynced));
+}
+
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
 {
 	struct wire_dht_stored s;

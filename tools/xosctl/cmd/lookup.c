@@ -67,7 +67,37 @@ static void show_stats(const struct xos_lookup_stats *s)
 	print_uint(PRINT_ANY, "drop-mac", "drop-mac %s", s->drop_mac);
 	print_uint(PRINT_ANY, "drop-malformed", "  drop-malformed %s", s->drop_malformed);
 	print_uint(PRINT_ANY, "drop-route", "  drop-route %s", s->drop_route);
+	print_break();
+	print_uint(PRINT_ANY, "read-hits", "read-hits %s", s->read_hits);
+	print_uint(PRINT_ANY, "read-misses", "  read-misses %s", s->read_misses);
+	print_uint(PRINT_ANY, "read-miss-lease", "  read-miss-lease %s", s->read_miss_lease);
+	print_uint(PRINT_ANY, "read-miss-pad", "  read-miss-pad %s", s->read_miss_pad);
+	print_break();
+	print_uint(PRINT_ANY, "owner-hits", "owner-hits %s", s->owner_hits);
+	print_uint(PRINT_ANY, "owner-misses", "  owner-misses %s", s->owner_misses);
+	print_uint(PRINT_ANY, "read-drop-auth", "  read-drop-auth %s", s->read_drop_auth);
+	print_uint(PRINT_ANY, "read-drop-replay", "  read-drop-replay %s", s->read_drop_replay);
 	print_close_object();
+}
+
+static uint64_t percent(uint64_t part, uint64_t rest)
+{
+	return part ? part * 100 / (part + rest) : 0;
+}
+
+static void show_items(const struct xos_lookup_responder *r)
+{
+	const struct xos_lookup_stats *s = &r->stats;
+
+	print_break();
+	print_uint(PRINT_ANY, "items", "items %s", r->items);
+	print_uint(PRINT_ANY, "capacity", " of %s", r->capacity);
+	print_uint(PRINT_ANY, "hit-percent", "  hit rate %s%%",
+		   percent(s->read_hits, s->read_misses + s->read_miss_lease + s->read_miss_pad));
+	print_uint(PRINT_ANY, "sessions", "  sessions %s", r->sessions);
+	/* With fewer than three replica classes there are no leases. */
+	print_uint(r->items_lease_ms < UINT32_MAX ? PRINT_ANY : PRINT_JSON, "items-lease-ms",
+		   "  lease %s ms", r->items_lease_ms);
 }
 
 static int responder_item(void *arg, const struct xos_lookup_responder *r)
@@ -85,6 +115,8 @@ static int responder_item(void *arg, const struct xos_lookup_responder *r)
 	print_uint(PRINT_ANY, "arcs", "  arcs %s", r->arcs);
 	print_uint(PRINT_ANY, "epoch", "  table %s", r->epoch);
 	print_uint(PRINT_ANY, "lease-ms", "  lease %s ms", r->lease_ms);
+	if (r->capacity)
+		show_items(r);
 	if (print_options.statistics || print_options.json)
 		show_stats(&r->stats);
 	print_close_object();
@@ -112,8 +144,58 @@ static int show(struct args *args)
 	return status;
 }
 
+/* The agent's counters that "reads" shows, in this order. */
+static const struct {
+	const char *counter;
+	const char *key;
+	const char *text;
+} read_counters[] = {
+	{ "dht_ops", "coordinated", "reads coordinated by this node   %s" },
+	{ "hot_reads", "by-kernels", "  answered by kernels            %s" },
+	{ "hot_misses", "missed", "  by agents, after a miss        %s" },
+	{ "hot_disagreed", "disagreed", "  by agents, as replicas differ  %s" },
+	{ "hot_timeouts", "timed-out", "  kernel requests timed out      %s" },
+	{ "hot_busy", "batched", "  by agents, batched under load  %s" },
+	{ "dht_replica_reads", "served-by-agent", "replica reads served by xosd     %s" },
+};
+
+#define READ_COUNTERS (sizeof(read_counters) / sizeof(read_counters[0]))
+
+static int read_counter_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_counter m;
+	uint64_t *values = ctx;
+
+	if (type != WIRE_CTL_COUNTER || wire_ctl_counter_decode(msg, &m))
+		return -EPROTO;
+	for (size_t i = 0; i < READ_COUNTERS; i++) {
+		if (bytes_eq(m.name, bytes_str(read_counters[i].counter)))
+			values[i] = m.value;
+	}
+	return 0;
+}
+
+static int reads(struct args *args)
+{
+	uint64_t values[READ_COUNTERS] = { 0 };
+	int status = args_end(args);
+
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_XOSD, ctl_counters, read_counter_item, values);
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	for (size_t i = 0; i < READ_COUNTERS; i++) {
+		print_uint(PRINT_ANY, read_counters[i].key, read_counters[i].text, values[i]);
+		print_nl();
+	}
+	print_close_object();
+	return EXIT_OK;
+}
+
 static const struct command commands[] = {
 	{ "show", "", "list the sockets attached to xos_lookup; -s adds counters", show },
+	{ "reads", "", "show how many reads kernels and agents have answered", reads },
 	{ "get", "KEY [ via ADDRESS ]",
 	  "show the owners of a key; 'via' queries that node over the network", get },
 	{ 0 },

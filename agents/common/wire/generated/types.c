@@ -13,6 +13,7 @@
 #include <common/wire/generated/dserver.h>
 #include <common/wire/generated/gc.h>
 #include <common/wire/generated/hctl.h>
+#include <common/wire/generated/hot.h>
 #include <common/wire/generated/lookup.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
@@ -655,6 +656,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_sctl_group_msg;
 	case WIRE_SCTL_GROUP_DELETE:
 		return &wire_sctl_group_delete_msg;
+	case WIRE_HOT_OPEN:
+		return &wire_hot_open_msg;
+	case WIRE_HOT_OPEN_ANSWER:
+		return &wire_hot_open_answer_msg;
+	case WIRE_HOT_ADMIT:
+		return &wire_hot_admit_msg;
 	case WIRE_GC_COLLECT:
 		return &wire_gc_collect_msg;
 	case WIRE_GC_COLLECTED:

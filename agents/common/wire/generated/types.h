@@ -386,6 +386,9 @@
  * @WIRE_SCTL_GROUP_LIST: List the groups of a topic
  * @WIRE_SCTL_GROUP: A consumer group
  * @WIRE_SCTL_GROUP_DELETE: Remove a consumer group
+ * @WIRE_HOT_OPEN: Request a session
+ * @WIRE_HOT_OPEN_ANSWER: Answer to hot-open
+ * @WIRE_HOT_ADMIT: The sender reads a key often and has missed it in the kernel's table
  * @WIRE_GC_COLLECT: One phase of a round
  * @WIRE_GC_COLLECTED: Answer to gc-collect, sent when its effects are durable
  * @WIRE_GC_COUNT: Count the keys with a value in a range, as far as the arc of the
@@ -708,6 +711,9 @@ enum wire_type {
 	WIRE_SCTL_GROUP_LIST = 0x1a09,
 	WIRE_SCTL_GROUP = 0x1a0a,
 	WIRE_SCTL_GROUP_DELETE = 0x1a0b,
+	WIRE_HOT_OPEN = 0x1b01,
+	WIRE_HOT_OPEN_ANSWER = 0x1b02,
+	WIRE_HOT_ADMIT = 0x1b03,
 	WIRE_GC_COLLECT = 0x1d01,
 	WIRE_GC_COLLECTED = 0x1d02,
 	WIRE_GC_COUNT = 0x1d03,

@@ -7,4 +7,8 @@
 
 #include <linux/types.h>
 
+#define READ_ONCE(x)		      (*(const volatile __typeof__(x) *)&(x))
+#define WRITE_ONCE(x, value)	      (*(volatile __typeof__(x) *)&(x) = (value))
+#define container_of(p, type, member) ((type *)((const char *)(p)-offsetof(type, member)))
+
 #endif

@@ -5,4 +5,6 @@
 
 #include <string.h>
 
+#define memzero_explicit explicit_bzero
+
 #endif
