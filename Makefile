@@ -165,6 +165,7 @@ CFLAGS_tools_testing_sim_copies := -Itools/testing/sim
 CFLAGS_tools_testing_sim_operator := -Itools/testing/sim
 CFLAGS_tools_testing_sim_dserver := -Itools/testing/sim
 CFLAGS_tools_testing_sim_hostile := -Itools/testing/sim
+CFLAGS_tools_testing_sim_kernel := -Itools/testing/sim $(CFLAGS_tools_testing_unit)
 CFLAGS_tools_testing_sim_mip6 := -Itools/testing/sim
 CFLAGS_tools_testing_sim_select := -Itools/testing/sim
 CFLAGS_tools_testing_sim_threads   := -Itools/testing/sim

@@ -209,6 +209,7 @@ static struct sim *grid(uint32_t nodes, bool balanced)
 	plan.node.sync_jitter_us = 0;
 	plan.node.drift_ppm = 0;
 	plan.lease_ms = 2000;
+	plan.no_modules = true;
 	plan.node.balance_min = balanced ? 8 : 0;
 	plan.node.balance_load = 0;
 	plan.node.move_bytes = 1 << 20;

@@ -12,6 +12,7 @@
 #include "client.h"
 #include "faults.h"
 #include "hostile/ward.h"
+#include "kernel/module.h"
 #include "pubwork.h"
 #include "rediswork.h"
 #include "snapwork.h"
@@ -193,6 +194,7 @@ void machine_init(struct sim *s, uint32_t index)
 void machine_exit(struct machine *m)
 {
 	ward_down(m);
+	module_detach(m);
 	memory_exit(&m->memory);
 	free(m->timers.heap);
 	storage_exit(&m->disk);
@@ -277,6 +279,7 @@ void machine_boot(struct machine *m)
 
 	xassert(!m->node);
 	config_make(m, &cfg);
+	cfg.hot = module_attach(m);
 	size = node_arena_size(&cfg);
 	arena_init(&arena, memory_begin(&m->memory, size), size);
 	timers_init(&m->timers, m->timers.heap, MACHINE_TIMERS_MAX);
@@ -292,6 +295,7 @@ void machine_boot(struct machine *m)
 	m->busy = false;
 	if (err) {
 		sim_fail(m->sim, "boot", "n%02u does not start again: error %d", m->index, err);
+		module_detach(m);
 		memory_end(&m->memory);
 		m->node = NULL;
 		return;
@@ -323,6 +327,7 @@ void machine_crash(struct machine *m, bool power)
 	snapwork_machine_died(s, m->index);
 	pubwork_machine_died(s, m->index);
 	ward_down(m);
+	module_detach(m);
 	memory_end(&m->memory);
 	m->node = NULL;
 	m->doomed = false;

@@ -45,6 +45,7 @@ struct machine_clock {
  * @disk: survives everything
  * @memory: the node's arena
  * @node: the node, NULL when down
+ * @module: its xos_lookup, while the node is up and it has one
  * @ward: its guard, while it is up and somebody hostile is there
  * @boots: how often it was started; a changed number means another life
  * @paused_until_ns: the process does not run before
@@ -72,6 +73,7 @@ struct machine {
 	struct storage disk;
 	struct memory memory;
 	struct node *node;
+	struct module *module;
 	struct ward *ward;
 	uint64_t boots;
 	uint64_t paused_until_ns;

@@ -12,6 +12,7 @@
 #include "faults.h"
 #include "hostile/hostile.h"
 #include "hostile/ward.h"
+#include "kernel/module.h"
 #include "machine.h"
 #include "sim.h"
 
@@ -152,15 +153,20 @@ static void packet_arrive(void *ctx, uint64_t arg)
 	} else if (l->clogged_until_ns > s->now_ns) {
 		events_add(&s->events, l->clogged_until_ns, packet_arrive, p, arg);
 		return;
+	} else if (p->raw && module_is_request(bytes_of(p->data, p->len))) {
+		/* A kernel answers while its agent is paused. */
+		module_answer(&s->machines[l->to], l->from, p->data, p->len);
 	} else if (!machine_ready(s, l->to, packet_arrive, p, arg)) {
 		return;
+	} else if (p->raw) {
+		module_deliver(&s->machines[l->to], bytes_of(p->data, p->len));
 	} else if (packet_open(s, p, &msg)) {
 		machine_receive(s, p, msg);
 	}
 	free(p);
 }
 
-static int datagram_send(struct sim *s, struct link *l, struct bytes msg, uint64_t number)
+static int datagram_send(struct sim *s, struct link *l, struct bytes msg, uint64_t number, bool raw)
 {
 	const struct plan_net *n = &s->plan.net;
 	uint32_t copies = 1;
@@ -178,6 +184,7 @@ static int datagram_send(struct sim *s, struct link *l, struct bytes msg, uint64
 		struct packet *p = packet_alloc(l, ENV_DGRAM, msg);
 
 		p->number = number;
+		p->raw = raw;
 		sim_after(s, delay_of(s, l), packet_arrive, p, 0);
 	}
 	return 0;
@@ -324,14 +331,14 @@ static int sealed_send(struct machine *from, struct link *l, const struct xos_ad
 	if (msg.len > ENV_DGRAM_MSG_MAX)
 		return -EMSGSIZE;
 	if (!from->ward)
-		return datagram_send(s, l, msg, 0);
+		return datagram_send(s, l, msg, 0, false);
 	guard = secure_guard(from->ward->secure);
 	err = guard->ops->seal(guard, &(struct env_peer){ .addr = *to }, msg, &out);
 	if (err == -ENOKEY)
 		return stream_send(s, l, msg);
 	xassert(!err);
 	return datagram_send(s, l, buf_bytes(&out),
-			     hostile_hears_dgram(s, l->from, l->to, buf_bytes(&out)));
+			     hostile_hears_dgram(s, l->from, l->to, buf_bytes(&out)), false);
 }
 
 int net_send(struct machine *from, const struct xos_addr *to, enum env_channel channel,
@@ -359,6 +366,20 @@ int net_send(struct machine *from, const struct xos_addr *to, enum env_channel c
 				     stream_send(s, net_link(s, from->index, index), msg);
 	faults_machine_sends(from, msg);
 	return err;
+}
+
+void net_send_raw(struct machine *from, const struct xos_addr *to, struct bytes dgram)
+{
+	const struct machine *there = net_machine(from->sim, to);
+	struct sim *s = from->sim;
+
+	if (!there)
+		return;
+	s->stats.bytes += dgram.len;
+	sim_fold(s, crc32c(from->index, dgram.data, dgram.len));
+	sim_say(s, (int)from->index, "send kernel read to n%02u, %zu bytes", there->index,
+		dgram.len);
+	datagram_send(s, net_link(s, from->index, there->index), dgram, 0, true);
 }
 
 void net_machine_died(struct sim *s, uint32_t index, bool power)

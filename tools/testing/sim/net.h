@@ -31,6 +31,7 @@ struct lane;
  * @due_ns: earliest arrival
  * @channel: how it travels
  * @number: of a datagram that was sealed, for hostile_opened()
+ * @raw: a read request for a kernel, or its reply
  * @len: bytes in @data
  * @data: the message
  */
@@ -41,6 +42,7 @@ struct packet {
 	uint64_t due_ns;
 	enum env_channel channel;
 	uint64_t number;
+	bool raw;
 	size_t len;
 	uint8_t data[];
 };
@@ -169,6 +171,9 @@ const char *net_message_name(struct bytes msg);
  */
 int net_send(struct machine *from, const struct xos_addr *to, enum env_channel channel,
 	     struct bytes msg);
+
+/* Send a datagram that bypasses the guard: a read request for a kernel, or its reply. */
+void net_send_raw(struct machine *from, const struct xos_addr *to, struct bytes dgram);
 
 /**
  * net_reset() - break the stream of a link

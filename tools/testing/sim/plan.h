@@ -171,6 +171,7 @@ enum plan_story {
  * @seed: where it comes from
  * @large: a grid of any size, for a minute or more; the others are small and short
  * @settle: in the end wait until nothing is left of transactions, which nodes remember for a while
+ * @no_modules: no machine has xos_lookup
  * @nodes: machines that are started
  * @replicas: replica classes
  * @join_ms: machines are started over this much time
@@ -188,6 +189,7 @@ struct plan {
 	uint64_t seed;
 	bool large;
 	bool settle;
+	bool no_modules;
 	uint32_t nodes;
 	uint32_t replicas;
 	uint32_t join_ms;

@@ -62,6 +62,8 @@ void report_print(const struct report *r)
 	       (ull)t->partitions, (ull)t->oneway);
 	printf("aging      %llu jumps of the date, %llu renewals\n", (ull)t->date_jumps,
 	       (ull)t->renewals);
+	printf("kernel     %llu hits, %llu misses, %llu owners\n", (ull)t->kernel_hits,
+	       (ull)t->kernel_misses, (ull)t->kernel_owners);
 	printf("attacks    %llu\n", (ull)t->attacks);
 	printf("machines   %llu crashes, %llu power losses, %llu failed syncs, %llu restarts, "
 	       "%llu pauses, %llu clock jumps\n",

@@ -80,6 +80,9 @@ struct snapwork;
  * @damaged: disks replaced because they were damaged
  * @date_jumps: jumps of the date by which certificates expire
  * @renewals: certificates that nodes got from an issuer
+ * @kernel_hits: reads that a kernel answered with an item
+ * @kernel_misses: ... without one
+ * @kernel_owners: owner lookups that a kernel answered
  * @attacks: what somebody hostile sent, or changed
  */
 struct sim_stats {
@@ -128,6 +131,9 @@ struct sim_stats {
 	uint64_t damaged;
 	uint64_t date_jumps;
 	uint64_t renewals;
+	uint64_t kernel_hits;
+	uint64_t kernel_misses;
+	uint64_t kernel_owners;
 	uint64_t attacks;
 };
 

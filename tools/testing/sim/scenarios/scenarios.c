@@ -106,6 +106,27 @@ static void aging(struct plan *p)
 	p->work.think_ms = 200;
 }
 
+/* Mostly reads, which kernels answer while their agents pause, crash and lose their arcs. */
+static void kernel_reads(struct plan *p)
+{
+	p->nodes = 4 + (uint32_t)(p->seed % 3);
+	p->active_ms = 12000;
+	p->net.loss_ppm = p->seed & 4 ? 20000 : 0;
+	p->net.dup_ppm = 20000;
+	p->net.part_every_ms = 3000;
+	p->net.part_ms = 3000;
+	p->node.crash_every_ms = 6000;
+	p->node.down_ms = 2000;
+	p->node.pause_every_ms = 1500;
+	p->node.pause_ms = 2000;
+	p->work.think_ms = 10;
+	p->work.put_weight = 4;
+	p->work.del_weight = 1;
+	p->work.get_weight = 95;
+	p->work.range_weight = 0;
+	p->work.txn_clients = 0;
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -121,6 +142,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-wiped-founder", .shape = wiped_founder },
 	{ "grid-cloned-disk", .shape = cloned_disk },
 	{ "grid-operator", .shape = operator_events },
+	{ "grid-kernel-reads", .shape = kernel_reads },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },
 	{ "dserver", .run = ds_run },
