@@ -46,3 +46,13 @@ bench-handoff:
 	@tools/testing/bench/run --out $(BUILD)/bench-handoff.json tools/testing/bench/handoff_rows.sh \
 		$(if $(filter 0,$(shell id -u)),tools/testing/bench/repair.sh tools/testing/bench/vip_pause.sh)
 	@tools/testing/bench/plot_gap $(BUILD)/bench-handoff.json $(BUILD)/bench-handoff.svg
+
+#: make bench-lookup       reads answered by xos_lookup, beside xosd and memcached: build/bench-lookup.json
+.PHONY: bench-lookup
+bench-lookup:
+	@scripts/setup bench
+	@$(MAKE) --no-print-directory -s agents $(O)/bench/lookup_load
+	@tools/testing/vm/build-modules stock
+	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/lookup.sh >$(BUILD)/bench-lookup.rows
+	@tools/testing/bench/run --out $(BUILD)/bench-lookup.json tools/testing/bench/lookup_rows.sh
+	@jq -r -f tools/testing/bench/lookup_floors.jq $(BUILD)/bench-lookup.json

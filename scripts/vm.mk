@@ -26,7 +26,7 @@ debug-kernel:
 vm-build:
 	@scripts/setup $(if $(VM_BUILT),debug,check)
 	$(if $(VM_BUILT),@tools/testing/vm/build-kernel $(KERNEL))
-	$(MAKE) agents helpers VARIANT=release
+	$(MAKE) agents helpers chaos VARIANT=release
 ifneq ($(KERNEL),builtin)
 	tools/testing/vm/build-modules $(KERNEL)
 endif

@@ -19,6 +19,7 @@
  * @lock: for @sim
  * @sim: history, as the checkers of the simulator want it
  * @until: file that ends the trouble
+ * @reads: percentage of the requests that are plain reads, beside those of the usual mix
  * @password: what clients say to a node; NULL: nothing
  * @host: addresses of the nodes
  * @port: their ports for the Redis protocol
@@ -28,6 +29,7 @@ struct chaos {
 	pthread_mutex_t lock;
 	struct sim *sim;
 	const char *until;
+	uint32_t reads;
 	const char *password;
 	const char *host[CHAOS_NODES_MAX];
 	int port[CHAOS_NODES_MAX];
@@ -68,6 +70,9 @@ void chaos_move(struct chaos_client *c, uint32_t node);
  * Return: whether it is done.
  */
 bool chaos_register(struct chaos_client *c);
+
+/* The same, always a read. */
+bool chaos_read(struct chaos_client *c);
 
 /**
  * chaos_txn() - a transaction: MULTI, some commands, EXEC

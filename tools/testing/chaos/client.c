@@ -163,6 +163,11 @@ bool chaos_register(struct chaos_client *c)
 			   (uint32_t)rng_below(&c->rng, CHAOS_KEYS));
 }
 
+bool chaos_read(struct chaos_client *c)
+{
+	return register_do(c, HISTORY_GET, (uint32_t)rng_below(&c->rng, CHAOS_KEYS));
+}
+
 /* --- transactions ----------------------------------------------------------------------- */
 
 /**

@@ -5,7 +5,8 @@
  * checkers judge it: each key is a register (checkers/linear.c), and transactions that append
  * to lists, move amounts, and read both are serialisable in real-time order (checkers/txns.c).
  *
- *   xos-chaos --until FILE [--clients N] [--seed S] [--password TEXT] ADDRESS:PORT...
+ *   xos-chaos --until FILE [--clients N] [--reads PERCENT] [--seed S] [--password TEXT]
+ *             ADDRESS:PORT...
  *
  * Clients stop when there is FILE. Then every node has to serve each kind of request within
  * a time, the whole is read, and judged. Exit status 0: nothing was wrong.
@@ -36,7 +37,9 @@ static void *client_main(void *arg)
 	struct chaos_client *c = arg;
 
 	while (access(chaos.until, F_OK) && !chaos.sim->failed) {
-		if (rng_below(&c->rng, 2))
+		if (chaos.reads && rng_below(&c->rng, 100) < chaos.reads)
+			chaos_read(c);
+		else if (rng_below(&c->rng, 2))
 			chaos_register(c);
 		else
 			chaos_txn(c, (enum txnwork_kind)rng_below(&c->rng, TXNWORK_PAIR_READ + 1));
@@ -118,8 +121,8 @@ static bool judge(struct sim *s)
 
 static int usage(void)
 {
-	fprintf(stderr, "usage: xos-chaos --until FILE [--clients N] [--seed S] [--password TEXT] "
-			"ADDRESS:PORT...\n");
+	fprintf(stderr, "usage: xos-chaos --until FILE [--clients N] [--reads PERCENT] [--seed S] "
+			"[--password TEXT] ADDRESS:PORT...\n");
 	return 2;
 }
 
@@ -127,6 +130,7 @@ static int args_read(int argc, char **argv, uint32_t *clients, uint64_t *seed)
 {
 	static const struct option options[] = { { "until", required_argument, NULL, 'u' },
 						 { "clients", required_argument, NULL, 'c' },
+						 { "reads", required_argument, NULL, 'r' },
 						 { "seed", required_argument, NULL, 's' },
 						 { "password", required_argument, NULL, 'p' },
 						 { 0 } };
@@ -137,6 +141,8 @@ static int args_read(int argc, char **argv, uint32_t *clients, uint64_t *seed)
 			chaos.until = optarg;
 		else if (o == 'c')
 			*clients = (uint32_t)strtoul(optarg, NULL, 10);
+		else if (o == 'r')
+			chaos.reads = (uint32_t)strtoul(optarg, NULL, 10);
 		else if (o == 's')
 			*seed = strtoull(optarg, NULL, 10);
 		else if (o == 'p')

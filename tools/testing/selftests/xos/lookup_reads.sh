@@ -1,0 +1,49 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 400
+#
+# Ordinary reads of a grid with certificates use xos_lookup by themselves, within the lease only.
+
+. "$(dirname "$0")/lib.sh"
+
+[ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
+. "$(dirname "$0")/lookup_grid_lib.sh"
+plan 15
+
+lease_over() { ns g xosctl -j lookup show | jq -e 'all(.["items-lease-ms"] == 0)'; }
+metrics() { ns g curl -s "http://$(grid_address):$((9400 + $1))/metrics"; }
+replicas() { kill "-$1" "$(pid_of 1)" "$(pid_of 2)"; }
+
+run_ok "xos_lookup loads" mod_load xos_lookup
+# Long enough for a few commands in emulation.
+export XOS_GRID_CONF="lease-ms = $([ "$XOS_KERNEL" = debug ] && echo 30000 || echo 12000)"
+holds "three agents form a grid" grid up 3 --secure
+grid add --client
+wait_until 60 ctl 0 key put k first
+holds "kernels answer the reads of a replica" wait_until 60 warm 0 k
+holds "and those of a client agent" wait_until 60 warm 3 k
+matches "$(metrics 1; metrics 2)" 'xos_kernel_lookup_items 1' "the metrics show the item"
+matches "$(ns g xosctl lookup show)" 'items 1 of 4096  hit rate [1-9][0-9]*%' "so does xosctl"
+
+redis 1 set k second >/dev/null
+is "$(redis 0 get k),$(redis 3 get k)" second,second "a write is seen at once"
+holds "kernels answer with the new value" wait_until 60 warm 3 k
+wait_until 60 warm 0 k
+
+replicas STOP
+is "$(redis 0 get k),$(redis 3 get k),$(ctl 0 key get k)" second,second,second \
+	"reads are served while two of three replicas' agents are stopped"
+run_ok "the leases expire" wait_until 60 lease_over
+run_fail "then no read is served" ctl 3 -w 1000 key get k
+replicas CONT
+holds "kernels answer again with the leases" wait_until 120 warm 0 k
+
+grid kill 1
+is "$(ns g xosctl -j lookup show | jq -c 'map(.port) | sort')" "[7400,7402,7403]" \
+	"the table of a killed agent is gone"
+spawn redis 0 -r "$(scaled 2000)" -i 0.01 get k >"$XOS_TMP/values"
+reader=$!
+wait_until 60 test -s "$XOS_TMP/values"
+run_unload "the module can be removed during reads" xos_lookup
+wait $reader
+is "$(sort -u "$XOS_TMP/values"),$(redis 0 get k)" second,second "all of them return the value"
