@@ -148,7 +148,7 @@ int dht_op_start(struct dht *dht, struct dht_op *op)
 {
 	int err = op_check(op);
 
-	if (err || group_join(dht, op))
+	if (err || (!hot_takes_precedence(dht) && group_join(dht, op)))
 		return err;
 	err = dht_op_begin(dht, op, DHT_SLOTS_CLIENTS);
 	if (err == -ENOBUFS && op->kind == DHT_GET && op->own)

@@ -92,7 +92,8 @@ static void configure(struct node_config *cfg, uint32_t i)
 				      .table = items.table,
 				      .capacity = kernels.capacity };
 	cfg->client = kernels.client && i == CLIENT;
-	cfg->ops_max = 32;
+	/* The default; with fewer, all reads are grouped. */
+	cfg->ops_max = 128;
 	cfg->repair_off = true;
 }
 

@@ -33,7 +33,7 @@ struct hot;
  * @ctx: first argument of both
  * @table: zeroed memory of hot_table_size() that the kernel reads; NULL without the module
  * @capacity: its items, a power of two from XOS_LOOKUP_WAYS
- * @eager: try the kernels with every read, whatever the load and the key; for simulation
+ * @eager: try the kernels whatever the load and the key; for simulation
  */
 struct hot_host {
 	void (*send)(void *ctx, const struct xos_addr *to, struct bytes dgram);
@@ -100,6 +100,9 @@ void hot_recv_dgram(struct hot *hot, struct bytes dgram);
 const struct hot_counters *hot_counters(const struct hot *hot);
 
 /* Inside of the dht. */
+
+/* Should the next read stay out of a group? Only @eager makes it so, for every second read. */
+bool hot_takes_precedence(struct dht *dht);
 
 /* Try a new read in the kernels. Return: true if it will end, or be restarted, from here. */
 bool hot_read_begin(struct dht_task *task);

@@ -198,6 +198,11 @@ static bool probe_start(struct hot_probe *p, struct dht_task *task, uint32_t has
 	return true;
 }
 
+bool hot_takes_precedence(struct dht *dht)
+{
+	return dht->hot && dht->hot->host.eager && env_random(dht->env) & 1;
+}
+
 bool hot_read_begin(struct dht_task *task)
 {
 	struct hot *hot = task->dht->hot;
