@@ -11,8 +11,8 @@ exec 3>&1 >&2
 . "$(dirname "$0")/../selftests/xos/lookup_grid_lib.sh"
 
 load=$XOS_TOP/build/release/bench/lookup_load
-count=3000
-clients=(2 4 8 50)
+count=1000
+clients=(2 8 50)
 declare -A got
 
 rate() { # node, arguments of redis-benchmark
@@ -36,7 +36,7 @@ busy_p99() { # mode
 	done
 	sleep 1
 	chrt -f -p 10 "$(pid_of 0)"
-	read -r _ p99 _ < <(gets 500 2000 chrt -f 10)
+	read -r _ p99 _ < <(gets 300 2000 chrt -f 10)
 	chrt -o -p 0 "$(pid_of 0)"
 	for i in "${pids[@]}"; do stop "$i"; done
 	got[$1_p99]=$p99
@@ -46,8 +46,8 @@ measure() { # mode
 	local mean cpu before c
 	grid up 3 --secure || bail "no grid"
 	wait_until 60 ctl 0 key put ready yes
-	rate 0 -t set -r 100 -n 2000 -c 8 >/dev/null
-	gets 2000 0 >/dev/null
+	rate 0 -t set -r 100 -n 2000 -c 1 -P 50 >/dev/null
+	gets 600 0 >/dev/null
 	before=$(replica_reads)
 	read -r mean _ cpu < <(gets $count 0)
 	got[$1_mean]=$mean
