@@ -48,6 +48,7 @@ wait_until 120 members 4
 ctl 3 -w 120000 ring leave >/dev/null
 holds "kernels answer after it has returned and left" kernels_answer
 
+diag "$(hits) hits at two of the nodes"
 run_unload "the module can be removed" xos_lookup
 touch "$XOS_TMP/stop"
 holds "the history is linearisable" wait $clients

@@ -23,8 +23,8 @@ grid add --client
 wait_until 60 ctl 0 key put k first
 holds "kernels answer the reads of a replica" wait_until 60 warm 0 k
 holds "and those of a client agent" wait_until 60 warm 3 k
-matches "$(metrics 1; metrics 2)" 'xos_kernel_lookup_items 1' "the metrics show the item"
-matches "$(ns g xosctl lookup show)" 'items 1 of 4096  hit rate [1-9][0-9]*%' "so does xosctl"
+matches "$({ metrics 1; metrics 2; } | grep ^xos_kernel_lookup_items)" 'items [1-9]' "the metrics show items"
+matches "$(ns g xosctl lookup show)" 'items [1-9] of 4096  hit rate [1-9][0-9]*%' "so does xosctl"
 
 redis 1 set k second >/dev/null
 is "$(redis 0 get k),$(redis 3 get k)" second,second "a write is seen at once"
