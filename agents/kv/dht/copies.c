@@ -6,7 +6,7 @@ static void copies_step(struct dht_task *task)
 {
 	xassert(task->phase == PHASE_COPY);
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		if (task->leg[i].state != LEG_IDLE && task->leg[i].state != LEG_DONE) {
+		if (task->leg[i].rpc.state != RPC_IDLE && task->leg[i].rpc.state != RPC_DONE) {
 			dht_task_arm(task);
 			return;
 		}
@@ -24,11 +24,10 @@ void dht_copies_begin(struct dht_task *task)
 	dht_task_phase(task, PHASE_COPY, copies_step);
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
-		bool found = leg->state == LEG_DONE;
+		bool found = leg->rpc.state == RPC_DONE;
 
 		l->copy[i] = (struct dht_copy){ .status = -EHOSTUNREACH };
-		ring_route_stop(&leg->route);
-		leg->state = LEG_IDLE;
+		dht_rpc_stop(&leg->rpc);
 		if (found)
 			dht_leg_ask(leg);
 	}
@@ -37,9 +36,9 @@ void dht_copies_begin(struct dht_task *task)
 
 void dht_copies_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 {
-	struct dht_copy *c = &leg->task->lookup->copy[leg->class];
+	struct dht_copy *c = &leg->task->lookup->copy[leg->rpc.class];
 
-	xassert(leg->state == LEG_ASKED);
+	xassert(leg->rpc.state == RPC_ASKED);
 	*c = (struct dht_copy){ .status = a->status ? -EAGAIN : 0,
 				.any = a->has_record,
 				.in_doubt = a->in_doubt };
@@ -49,6 +48,6 @@ void dht_copies_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a
 		c->tombstone = a->record.tombstone;
 		c->unsynced = a->unsynced;
 	}
-	leg->state = LEG_DONE;
+	leg->rpc.state = RPC_DONE;
 	leg->task->step(leg->task);
 }

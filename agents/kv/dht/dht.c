@@ -22,7 +22,8 @@ size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
 	return sizeof(struct dht) + hints_size(cfg) + groups_size(cfg) +
-	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_INLINE_MAX) +
+	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_INLINE_MAX +
+				RING_CLASSES_MAX * (sizeof(struct ring_route) + 16)) +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
 	       cfg->writes_max * (sizeof(struct dht_write) + 16) +
 	       cfg->cache_max * sizeof(struct dht_cached) + 2 * PAGE_RECORD_MAX +
@@ -55,6 +56,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	dht->record = arena_alloc(arena, PAGE_RECORD_MAX);
 	dht->stored = arena_alloc(arena, PAGE_RECORD_MAX);
 	heap_init(&dht->heap, arena, cfg->heap_bytes, cfg->discard);
+	dht_legs_setup(dht, arena);
 	repair_init(dht, arena);
 	pins_init(dht, arena);
 	line_init(dht, arena);

@@ -9,6 +9,7 @@
 #include <common/base/mutant.h>
 #include <kv/dht/chunk.h>
 #include <kv/dht/dht.h>
+#include <kv/dht/rpc.h>
 #include <kv/dht/votes.h>
 #include <overlay/ring/call.h>
 #include <overlay/ring/link.h>
@@ -21,7 +22,7 @@
 #define DHT_BUCKETS    256
 /* Pause before a replica that could not answer is asked again. */
 #define DHT_AGAIN_NS   (60 * ENV_MS)
-/* First pause before a replica in doubt is asked again; it doubles up to the one above. */
+/* First pause before a replica in doubt is asked again; it doubles five times. */
 #define DHT_DOUBT_NS   (2 * ENV_MS)
 /* Keys and records of a scan's answer, in bytes: any single item fits. */
 #define DHT_PAGE_ROOM  (DHT_INLINE_MAX + RING_KEY_MAX + 4096)
@@ -51,49 +52,25 @@
 enum dht_slots { DHT_SLOTS_CLIENTS, DHT_SLOTS_RANGES, DHT_SLOTS_CHUNKS, DHT_SLOTS_OWN };
 
 /**
- * enum dht_leg_state - how far the question to one replica class is
- * @LEG_IDLE: not asked
- * @LEG_ROUTING: looks for the owner
- * @LEG_ASKED: waits for its answer
- * @LEG_WAIT: pauses before the next attempt
- * @LEG_DONE: has answered in this phase
- */
-enum dht_leg_state { LEG_IDLE, LEG_ROUTING, LEG_ASKED, LEG_WAIT, LEG_DONE };
-
-/**
  * struct dht_leg - the part of an operation that concerns one replica class
  * @task: the operation
- * @route: search for the owner
- * @state: how far it is
- * @class: the class
- * @tries: attempts in this phase
- * @due_ns: end of LEG_ASKED or LEG_WAIT
- * @owner: who is asked
- * @epoch: epoch of its arc
+ * @rpc: the request
  * @version: what it has answered, read phase
  * @unsynced: it said that this is not durable yet
  * @given_up: it has said so, see dht_given_up()
  * @fetch: this replica is asked for the value, whatever its length
- * @spare: LEG_WAIT: it is asked only if the others are late
+ * @spare: RPC_WAIT: it is asked only if the others are late
  * @doubts: how often it was in doubt
- * @epochs: epochs that it knew when it answered
  */
 struct dht_leg {
 	struct dht_task *task;
-	struct ring_route route;
-	enum dht_leg_state state;
-	uint8_t class;
-	uint32_t tries;
-	uint64_t due_ns;
-	struct env_peer owner;
-	uint64_t epoch;
+	struct dht_rpc rpc;
 	struct dht_version version;
 	bool unsynced;
 	bool given_up;
 	bool fetch;
 	bool spare;
 	uint32_t doubts;
-	struct ring_epochs epochs;
 };
 
 /**
@@ -269,6 +246,7 @@ struct dht {
 	uint32_t task_n;
 	struct dht_task *task;
 	uint32_t tasks_used;
+	struct dht_rpc_user rpcs;
 	uint64_t wide_until_ns;
 	uint64_t gen;
 	struct heap heap;
@@ -335,11 +313,11 @@ uint32_t dht_task_quorum(const struct dht_task *task);
 bool dht_task_agreed(struct dht_task *task);
 
 /* leg.c */
+void dht_legs_setup(struct dht *dht, struct arena *arena);
 void dht_leg_init(struct dht_task *task, uint32_t n);
 void dht_leg_start(struct dht_leg *leg);
 void dht_leg_ask(struct dht_leg *leg);
 void dht_leg_due(struct dht_leg *leg);
-void dht_leg_again(struct dht_leg *leg);
 bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 /* cache.c */

@@ -204,8 +204,7 @@ void dht_gather_begin(struct dht_task *task, uint32_t len)
 		task->extended = dht_chunks(len);
 	}
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		ring_route_stop(&task->leg[i].route);
-		task->leg[i].state = LEG_IDLE;
+		dht_rpc_stop(&task->leg[i].rpc);
 	}
 	task->dht->count.large_reads++;
 	dht_task_arm(task);

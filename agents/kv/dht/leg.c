@@ -1,26 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Asking the owner of a key in one replica class, whoever that is, until it answers. */
+/* The requests of a read to its replicas, and their replies. */
 #include <kv/dht/dht_priv.h>
-
-#include <kv/dht/hot/hot.h>
-
-static void leg_wait(struct dht_leg *leg)
-{
-	struct dht *dht = leg->task->dht;
-	uint64_t ns = DHT_AGAIN_NS * (leg->tries < 8 ? leg->tries + 1 : 8);
-
-	xassert(leg->state != LEG_DONE);
-	leg->state = LEG_WAIT;
-	leg->due_ns = env_now(dht->env) + ns / 2 + env_random_below(dht->env, ns);
-}
-
-/* What it has answered does not count: ask it once more. */
-void dht_leg_again(struct dht_leg *leg)
-{
-	xassert(leg->state == LEG_DONE);
-	leg->state = LEG_IDLE;
-	leg_wait(leg);
-}
 
 static void leg_send_read(struct dht_leg *leg)
 {
@@ -28,8 +8,8 @@ static void leg_send_read(struct dht_leg *leg)
 	struct wire_dht_read m = {
 		.grid = ring_grid(task->dht->ring),
 		.op = task->id,
-		.class = leg->class,
-		.epoch = leg->epoch,
+		.class = leg->rpc.class,
+		.epoch = leg->rpc.epoch,
 		.key = task->key,
 		.at = dht_task_at(task),
 		.has_at = dht_task_at(task),
@@ -42,7 +22,7 @@ static void leg_send_read(struct dht_leg *leg)
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
 	m.age = m.waits ? task->op->age : 0;
 	m.has_age = m.age != 0;
-	ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->owner, true);
+	ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->rpc.owner, true);
 }
 
 static void leg_send_write(struct dht_leg *leg)
@@ -51,8 +31,8 @@ static void leg_send_write(struct dht_leg *leg)
 	struct wire_dht_write m = {
 		.grid = ring_grid(task->dht->ring),
 		.op = task->id,
-		.class = leg->class,
-		.epoch = leg->epoch,
+		.class = leg->rpc.class,
+		.epoch = leg->rpc.epoch,
 		.key = task->key,
 		.record = {
 			.counter = task->best.counter,
@@ -64,7 +44,7 @@ static void leg_send_write(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_WRITE && task->best.counter);
-	ring_link_send(task->dht->link, &wire_dht_write_msg, &m, &leg->owner, true);
+	ring_link_send(task->dht->link, &wire_dht_write_msg, &m, &leg->rpc.owner, true);
 }
 
 static void leg_send_scan(struct dht_leg *leg)
@@ -73,8 +53,8 @@ static void leg_send_scan(struct dht_leg *leg)
 	struct wire_dht_scan m = {
 		.grid = ring_grid(task->dht->ring),
 		.op = task->id,
-		.class = leg->class,
-		.epoch = leg->epoch,
+		.class = leg->rpc.class,
+		.epoch = leg->rpc.epoch,
 		.from = task->key,
 		.at = dht_task_at(task),
 		.has_at = dht_task_at(task),
@@ -87,7 +67,7 @@ static void leg_send_scan(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_SCAN);
-	ring_link_send(task->dht->link, &wire_dht_scan_msg, &m, &leg->owner, true);
+	ring_link_send(task->dht->link, &wire_dht_scan_msg, &m, &leg->rpc.owner, true);
 }
 
 /* Ask the owner that is known. */
@@ -95,16 +75,14 @@ void dht_leg_ask(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
 
-	xassert(leg->state != LEG_ROUTING && task->used);
+	xassert(leg->rpc.state != RPC_ROUTING && task->used);
 	if (task->phase == PHASE_OWNER) {
-		leg->state = LEG_DONE;
+		leg->rpc.state = RPC_DONE;
 		task->step(task);
 		return;
 	}
-	leg->state = LEG_ASKED;
-	leg->due_ns = env_now(task->dht->env) + task->dht->cfg.ask_ns;
-	if (leg->tries++)
-		task->dht->count.retries++;
+	task->dht->count.retries += leg->rpc.tries != 0;
+	dht_rpc_sending(&leg->rpc);
 	if (task->phase == PHASE_READ || task->phase == PHASE_COPY)
 		leg_send_read(leg);
 	else if (task->phase == PHASE_WRITE)
@@ -113,35 +91,42 @@ void dht_leg_ask(struct dht_leg *leg)
 		leg_send_scan(leg);
 }
 
-static void leg_routed(struct ring_route *route, int status, const struct env_peer *from,
-		       const struct wire_ring_find_answer *a)
+static struct dht_leg *leg_of(struct dht_rpc *rpc)
 {
-	struct dht_leg *leg = route->ctx;
-	struct dht_task *task = leg->task;
+	return caa_container_of(rpc, struct dht_leg, rpc);
+}
 
-	xassert(leg->state == LEG_ROUTING);
-	leg->state = LEG_IDLE;
-	if (status) {
-		leg->tries++;
-		leg_wait(leg);
-		dht_task_arm(task);
-		return;
-	}
-	dht_cache_add(task->dht, from, &a->arc);
-	leg->owner = *from;
-	leg->epoch = a->arc.epoch;
-	if (task->phase == PHASE_OWNER) {
-		struct ring_owner *o = &task->lookup->owners[leg->class];
-		const struct dht_cached *c = dht_cache_find(task->dht, leg->class, task->key);
+static void leg_found(struct dht_rpc *rpc, bool searched)
+{
+	struct dht_task *task = leg_of(rpc)->task;
+	bool lookup = task->phase == PHASE_OWNER;
+
+	if (lookup) {
+		struct ring_owner *o = &task->lookup->owners[rpc->class];
+		const struct dht_cached *c = dht_cache_find(task->dht, rpc->class, task->key);
 
 		xassert(c);
-		*o = (struct ring_owner){ .class = leg->class, .id = from->id, .addr = from->addr };
+		*o = (struct ring_owner){ .class = rpc->class,
+					  .id = rpc->owner.id,
+					  .addr = rpc->owner.addr };
 		o->arc = c->arc;
-		dht_leg_ask(leg);
-		return;
 	}
-	dht_leg_ask(leg);
-	dht_task_arm(task);
+	/* The last leg of a lookup ends the task. */
+	dht_leg_ask(leg_of(rpc));
+	if (searched && !lookup)
+		dht_task_arm(task);
+}
+
+static void leg_rearm(struct dht_rpc *rpc)
+{
+	dht_task_arm(leg_of(rpc)->task);
+}
+
+void dht_legs_setup(struct dht *dht, struct arena *arena)
+{
+	dht->rpcs = (struct dht_rpc_user){ .dht = dht, .found = leg_found, .rearm = leg_rearm };
+	pool_init(&dht->rpcs.routes, arena, sizeof(struct ring_route),
+		  dht->task_n * RING_CLASSES_MAX);
 }
 
 void dht_leg_init(struct dht_task *task, uint32_t n)
@@ -152,41 +137,22 @@ void dht_leg_init(struct dht_task *task, uint32_t n)
 		struct dht_leg *leg = &task->leg[i];
 
 		leg->task = task;
-		leg->class = (uint8_t)i;
-		ring_route_init(&leg->route, task->dht->ring, leg_routed, leg);
+		leg->rpc.user = &task->dht->rpcs;
+		leg->rpc.class = (uint8_t)i;
 	}
-}
-
-/* Look for the owner, from a node on that is said to be nearer. */
-static void leg_follow(struct dht_leg *leg, const struct wire_ring_peer *hint)
-{
-	xassert(leg->state == LEG_ASKED);
-	leg->state = LEG_ROUTING;
-	ring_route_start(&leg->route, leg->class, leg->task->key, false, &hint->addr);
 }
 
 /* Find the owner, then ask it. */
 void dht_leg_start(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
-	const struct dht_cached *c = NULL;
 
 	xassert(task->used);
-	ring_route_stop(&leg->route);
-	leg->state = LEG_IDLE;
 	leg->spare = false;
-	if (task->phase != PHASE_OWNER)
-		c = dht_cache_find(task->dht, leg->class, task->key);
-	if (c) {
-		leg->owner = c->owner;
-		leg->epoch = c->arc.epoch;
-		dht_leg_ask(leg);
-		return;
-	}
-	if (task->phase != PHASE_OWNER && !leg->tries)
-		hot_owner_find(task->dht, leg->class, task->key);
-	leg->state = LEG_ROUTING;
-	ring_route_start(&leg->route, leg->class, task->key, false, NULL);
+	if (task->phase == PHASE_OWNER)
+		dht_rpc_search(&leg->rpc, task->key);
+	else
+		dht_rpc_start(&leg->rpc, task->key);
 }
 
 /* The time of an answer, or of a pause, is over. */
@@ -194,7 +160,7 @@ void dht_leg_due(struct dht_leg *leg)
 {
 	struct dht *dht = leg->task->dht;
 
-	xassert(leg->state == LEG_ASKED || leg->state == LEG_WAIT);
+	xassert(dht_rpc_timed(&leg->rpc));
 	if (leg->task->restart) {
 		dht_read_restart(leg->task);
 		return;
@@ -203,9 +169,10 @@ void dht_leg_due(struct dht_leg *leg)
 		dht->count.retries++;
 		dht->wide_until_ns = env_now(dht->env) + DHT_WIDE_NS;
 	}
-	if (leg->state == LEG_ASKED)
-		dht_owner_silent(dht, &leg->owner.id, leg->class, leg->task->key);
-	dht_leg_start(leg);
+	if (leg->rpc.state == RPC_ASKED)
+		dht_rpc_due(&leg->rpc);
+	else
+		dht_leg_start(leg);
 }
 
 /* The leg that an answer belongs to, NULL when nobody waits for it. */
@@ -223,9 +190,7 @@ static struct dht_leg *leg_find(struct dht *dht, uint64_t id, uint8_t class,
 	if (!task->used || task->dead || task->id != id || class >= task->replicas)
 		return NULL;
 	leg = &task->leg[class];
-	if (leg->state != LEG_ASKED || !xos_id_eq(&leg->owner.id, &from->id))
-		return NULL;
-	return leg;
+	return dht_rpc_awaits(&leg->rpc, from) ? leg : NULL;
 }
 
 /* A transaction is about to write the key: it is settled at once, or will be by its owner. */
@@ -234,11 +199,9 @@ static void leg_doubt(struct dht_leg *leg)
 	uint32_t shift = leg->doubts < 5 ? leg->doubts : 5;
 	uint64_t ns = DHT_DOUBT_NS << shift;
 
-	xassert(leg->state == LEG_ASKED);
+	xassert(leg->rpc.state == RPC_ASKED);
 	leg->doubts++;
-	leg->state = LEG_WAIT;
-	leg->due_ns =
-		env_now(leg->task->dht->env) + ns / 2 + env_random_below(leg->task->dht->env, ns);
+	dht_rpc_pause(&leg->rpc, ns);
 	dht_task_arm(leg->task);
 }
 
@@ -247,35 +210,13 @@ static bool leg_refused(struct dht_leg *leg, uint8_t status, const struct wire_r
 {
 	struct dht_task *task = leg->task;
 
-	xassert(leg->state == LEG_ASKED);
-	switch (status) {
-	case WIRE_DHT_STATUS_OK:
+	xassert(leg->rpc.state == RPC_ASKED);
+	if (status == WIRE_DHT_STATUS_OK)
 		return false;
-	case WIRE_DHT_STATUS_INCOMPLETE:
-		task->incomplete = true;
-		leg_wait(leg);
-		break;
-	case WIRE_DHT_STATUS_NO_LEASE:
-		/* Somebody else may be the owner by now. */
-		dht_cache_drop(task->dht, &leg->owner.id);
-		leg_wait(leg);
-		break;
-	case WIRE_DHT_STATUS_NOT_OWNER:
-	case WIRE_DHT_STATUS_STALE:
-		dht_cache_drop(task->dht, &leg->owner.id);
-		if (leg->tries < 3 && hint)
-			leg_follow(leg, hint);
-		else if (leg->tries < 3)
-			dht_leg_start(leg);
-		else
-			leg_wait(leg);
-		break;
-	default:
-		task->restart |= task->phase == PHASE_WRITE && status == WIRE_DHT_STATUS_BUSY &&
-				 !MUTANT(gc_read_keeps_deleted);
-		leg_wait(leg);
-		break;
-	}
+	task->incomplete |= status == WIRE_DHT_STATUS_INCOMPLETE;
+	task->restart |= task->phase == PHASE_WRITE && status == WIRE_DHT_STATUS_BUSY &&
+			 !MUTANT(gc_read_keeps_deleted);
+	dht_rpc_refused(&leg->rpc, status, hint);
 	dht_task_arm(task);
 	return true;
 }
@@ -339,8 +280,8 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 		leg_doubt(leg);
 		return true;
 	}
-	leg->state = LEG_DONE;
-	ring_epochs_get(&leg->epochs, epochs);
+	leg->rpc.state = RPC_DONE;
+	ring_epochs_get(&leg->rpc.epochs, epochs);
 	if (phase == PHASE_READ)
 		dht_read_answer(leg, &m.read);
 	else if (phase == PHASE_SCAN)

@@ -44,10 +44,10 @@ static void write_begin(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		leg->tries = 0;
-		if (leg->state == LEG_ASKED)
+		leg->rpc.tries = 0;
+		if (leg->rpc.state == RPC_ASKED)
 			dht_leg_ask(leg);
-		else if (leg->state == LEG_IDLE)
+		else if (leg->rpc.state == RPC_IDLE)
 			dht_leg_start(leg);
 	}
 	write_step(task);
@@ -62,12 +62,12 @@ static bool read_agreed(struct dht_task *task, bool demote)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		if (leg->state != LEG_DONE ||
+		if (leg->rpc.state != RPC_DONE ||
 		    (!leg->unsynced && !dht_version_cmp(&leg->version, &task->best)))
 			continue;
 		agreed = false;
 		if (demote)
-			leg->state = LEG_IDLE;
+			leg->rpc.state = RPC_IDLE;
 	}
 	return agreed;
 }
@@ -77,8 +77,8 @@ static void get_decide(struct dht_task *task)
 	xassert(task->op->kind == DHT_GET);
 	/* A majority that is known is always faster than the search for one more owner. */
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		if (task->leg[i].state == LEG_ROUTING)
-			dht_cache_seek(task->dht, task->leg[i].class, task->key);
+		if (task->leg[i].rpc.state == RPC_ROUTING)
+			dht_cache_seek(task->dht, task->leg[i].rpc.class, task->key);
 	}
 	/* What is read of a snapshot may be replaced already: it is not written back. */
 	if (dht_task_at(task) || read_agreed(task, false)) {
@@ -106,7 +106,7 @@ static void value_fetch(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		if (leg->state != LEG_DONE || dht_version_cmp(&leg->version, &task->best))
+		if (leg->rpc.state != RPC_DONE || dht_version_cmp(&leg->version, &task->best))
 			continue;
 		leg->fetch = true;
 		dht_leg_start(leg);
@@ -137,7 +137,7 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 {
 	struct dht_task *task = leg->task;
 
-	xassert(leg->state == LEG_DONE);
+	xassert(leg->rpc.state == RPC_DONE);
 	task->reread |= a->given_up && !leg->given_up;
 	leg->given_up |= a->given_up;
 	leg->unsynced = a->unsynced && a->has_record;
@@ -145,7 +145,7 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	if (!a->has_record)
 		return;
 	if (dht_task_past(task, a->record.counter)) {
-		leg->state = LEG_IDLE;
+		leg->rpc.state = RPC_IDLE;
 		task->unkept++;
 		return;
 	}
@@ -171,7 +171,7 @@ static uint32_t read_classes(const struct dht_task *task, uint32_t first, uint64
 	uint32_t others = task->replicas - 1, classes = 1u << first;
 
 	if (dht->tasks_used < DHT_BUSY_TASKS || now < dht->wide_until_ns || task->op->age ||
-	    task->op->at || task->leg[first].tries)
+	    task->op->at || task->leg[first].rpc.tries)
 		return UINT32_MAX;
 	/* Reads of the same moment go to the same nodes, and so share packets. */
 	for (uint32_t i = 1; i < dht_task_quorum(task); i++)
@@ -198,13 +198,13 @@ void dht_read_begin(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		if (classes >> i & 1 || leg->state != LEG_IDLE) {
+		if (classes >> i & 1 || leg->rpc.state != RPC_IDLE) {
 			dht_leg_start(leg);
 			continue;
 		}
-		leg->state = LEG_WAIT;
+		leg->rpc.state = RPC_WAIT;
 		leg->spare = true;
-		leg->due_ns = now + DHT_HEDGE_NS;
+		leg->rpc.due_ns = now + DHT_HEDGE_NS;
 	}
 	dht_task_arm(task);
 }

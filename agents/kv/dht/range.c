@@ -94,7 +94,7 @@ static void range_ask(struct dht_range *r)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		leg->tries = 0;
+		leg->rpc.tries = 0;
 		dht_leg_start(leg);
 	}
 	dht_task_arm(task);
@@ -320,8 +320,7 @@ static void range_step(struct dht_task *task)
 	}
 	/* What is still under way is no longer waited for. */
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		ring_route_stop(&task->leg[i].route);
-		task->leg[i].state = LEG_IDLE;
+		dht_rpc_stop(&task->leg[i].rpc);
 	}
 	dht_task_arm(task);
 	range_merge(r);
@@ -334,7 +333,7 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 	struct dht_page_leg *p;
 	size_t pos = 0;
 
-	xassert(r && leg->state == LEG_DONE);
+	xassert(r && leg->rpc.state == RPC_DONE);
 	if (r->page_n == DHT_QUORUM_MAX)
 		return;
 	p = &r->page[r->page_n++];

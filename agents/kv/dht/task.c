@@ -45,7 +45,7 @@ static void task_fire(void *ctx)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
-		if ((leg->state == LEG_ASKED || leg->state == LEG_WAIT) && leg->due_ns <= now)
+		if (dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns <= now)
 			dht_leg_due(leg);
 	}
 	dht_task_arm(task);
@@ -60,8 +60,8 @@ void dht_task_arm(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		const struct dht_leg *leg = &task->leg[i];
 
-		if ((leg->state == LEG_ASKED || leg->state == LEG_WAIT) && leg->due_ns < due)
-			due = leg->due_ns;
+		if (dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns < due)
+			due = leg->rpc.due_ns;
 	}
 	env_timer_set(task->dht->env, &task->timer, due > now ? due - now : 0);
 }
@@ -97,7 +97,7 @@ void dht_task_put(struct dht_task *task)
 {
 	xassert(task->used);
 	for (uint32_t i = 0; i < task->replicas; i++)
-		ring_route_stop(&task->leg[i].route);
+		dht_rpc_release(&task->leg[i].rpc);
 	env_timer_cancel(task->dht->env, &task->timer);
 	if (task->gather)
 		dht_gather_stop(task);
@@ -165,7 +165,7 @@ uint32_t dht_task_done(const struct dht_task *task)
 
 	xassert(task->replicas <= RING_CLASSES_MAX);
 	for (uint32_t i = 0; i < task->replicas; i++)
-		n += task->leg[i].state == LEG_DONE;
+		n += task->leg[i].rpc.state == RPC_DONE;
 	return n;
 }
 
@@ -185,10 +185,10 @@ bool dht_task_agreed(struct dht_task *task)
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		if (task->leg[i].state != LEG_DONE)
+		if (task->leg[i].rpc.state != RPC_DONE)
 			continue;
-		said[n].class = task->leg[i].class;
-		said[n++].epochs = task->leg[i].epochs;
+		said[n].class = task->leg[i].rpc.class;
+		said[n++].epochs = task->leg[i].rpc.epochs;
 	}
 	if (n < dht_task_quorum(task))
 		return false;
@@ -197,8 +197,8 @@ bool dht_task_agreed(struct dht_task *task)
 	xassert(n <= task->replicas);
 	task->dht->count.disagreed++;
 	for (uint32_t i = 0; i < task->replicas; i++) {
-		if (task->leg[i].state == LEG_DONE)
-			dht_leg_again(&task->leg[i]);
+		if (task->leg[i].rpc.state == RPC_DONE)
+			dht_rpc_backoff(&task->leg[i].rpc);
 	}
 	return false;
 }

@@ -16,21 +16,21 @@ static const struct xos_id *owner_of(const struct txn_leg *leg)
 {
 	static const struct xos_id unknown;
 
-	return leg->state == TLEG_ROUTING ? &unknown : &leg->owner.id;
+	return leg->rpc.state == RPC_ROUTING ? &unknown : &leg->rpc.owner.id;
 }
 
 static bool leg_absent(const struct txn_leg *leg, uint64_t now)
 {
-	const struct txn_missed *m = &leg->txn->txns->missed[leg->class];
+	const struct txn_missed *m = &leg->txn->txns->missed[leg->rpc.class];
 
-	if (leg->state == TLEG_WAIT && leg->due_ns >= leg->txn->grace_ns)
+	if (leg->rpc.state == RPC_WAIT && leg->rpc.due_ns >= leg->txn->grace_ns)
 		return true;
 	return m->first_ns && now - m->first_ns >= ABSENT_NS && xos_id_eq(&m->id, owner_of(leg));
 }
 
 static void leg_missed(const struct txn_leg *leg, uint64_t now)
 {
-	struct txn_missed *m = &leg->txn->txns->missed[leg->class];
+	struct txn_missed *m = &leg->txn->txns->missed[leg->rpc.class];
 
 	if (!m->first_ns || now - m->last_ns >= RECENT_NS)
 		*m = (struct txn_missed){ .id = *owner_of(leg), .first_ns = now, .last_ns = now };
@@ -38,7 +38,7 @@ static void leg_missed(const struct txn_leg *leg, uint64_t now)
 		return;
 	m->last_ns = now;
 	/* The arc may have a new owner, and no transaction lasts long enough to find it. */
-	dht_owner_seek(leg->txn->txns->dht, leg->class, leg->txn->part[leg->part].key);
+	dht_owner_seek(leg->txn->txns->dht, leg->rpc.class, leg->txn->part[leg->part].key);
 }
 
 /* Is the wait for the owners that have not replied over? It ends at @txn->grace_ns at the latest. */
@@ -51,11 +51,11 @@ bool txn_grace_over(const struct txn *txn)
 		for (uint32_t c = 0; c < classes; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
-			if (leg->state == TLEG_DONE)
+			if (leg->rpc.state == RPC_DONE)
 				continue;
 			if (now < txn->grace_ns && !leg_absent(leg, now))
 				return false;
-			if (leg->state != TLEG_WAIT)
+			if (leg->rpc.state != RPC_WAIT)
 				leg_missed(leg, now);
 		}
 	}

@@ -8,7 +8,7 @@
 static bool leg_counts(const struct txn_leg *leg, int answer)
 {
 	xassert(answer >= TXN_UNVOTED);
-	if (leg->state != TLEG_DONE)
+	if (leg->rpc.state != RPC_DONE)
 		return false;
 	if (answer == TXN_UNVOTED)
 		return leg->unvoted;
@@ -19,10 +19,10 @@ static bool leg_counts(const struct txn_leg *leg, int answer)
 /* The usual case: both know the same of all classes. */
 static bool epochs_same(const struct txn_leg *a, const struct txn_leg *b, uint32_t replicas)
 {
-	bool same = a->epochs.n == replicas && b->epochs.n == replicas;
+	bool same = a->rpc.epochs.n == replicas && b->rpc.epochs.n == replicas;
 
 	for (uint32_t c = 0; c < replicas; c++)
-		same &= a->epochs.v[c] == b->epochs.v[c];
+		same &= a->rpc.epochs.v[c] == b->rpc.epochs.v[c];
 	return same;
 }
 
@@ -35,8 +35,8 @@ static uint32_t agreed_most(struct txn_leg *const *legs, uint32_t classes)
 	for (uint32_t c = 0; classes >> c; c++) {
 		if (!(classes >> c & 1))
 			continue;
-		said[n].class = legs[c]->class;
-		said[n++].epochs = legs[c]->epochs;
+		said[n].class = legs[c]->rpc.class;
+		said[n++].epochs = legs[c]->rpc.epochs;
 	}
 	most = ring_agreed_most(said, n);
 	for (uint32_t i = 0; i < n; i++)
@@ -85,17 +85,18 @@ bool txn_disagreed(struct txn_leg *leg)
 	uint32_t replicas = ring_replicas(txn->txns->ring);
 	bool any = false;
 
-	xassert(leg->state == TLEG_DONE);
+	xassert(leg->rpc.state == RPC_DONE);
 	for (uint32_t c = 0; c < replicas; c++) {
 		struct txn_leg *other = legs[c];
-		uint32_t both = 1u << c | 1u << leg->class;
+		uint32_t both = 1u << c | 1u << leg->rpc.class;
 
-		if (!other || other == leg || other->state != TLEG_DONE || !other->epochs.n ||
-		    epochs_same(leg, other, replicas) || agreed_most(legs, both) == both)
+		if (!other || other == leg || other->rpc.state != RPC_DONE ||
+		    !other->rpc.epochs.n || epochs_same(leg, other, replicas) ||
+		    agreed_most(legs, both) == both)
 			continue;
 		any = true;
 		txn->txns->count.disagreed++;
-		txn_leg_again(other);
+		dht_rpc_backoff(&other->rpc);
 	}
 	return any;
 }

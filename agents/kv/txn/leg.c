@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Asking the owner of a key in one class, whoever that is, until it answers. */
+/* The requests of a transaction to the owners of its keys, and their replies. */
 #include <kv/txn/txn_priv.h>
 
 /* Give every key a leg in every class. Return: 0 or -ENOBUFS. */
@@ -19,8 +19,9 @@ int txn_legs_get(struct txn *txn)
 				return -ENOBUFS;
 			}
 			txn->part[i].leg[c]->txn = txn;
+			txn->part[i].leg[c]->rpc.user = &t->rpcs;
 			txn->part[i].leg[c]->part = (uint16_t)i;
-			txn->part[i].leg[c]->class = (uint8_t)c;
+			txn->part[i].leg[c]->rpc.class = (uint8_t)c;
 		}
 	}
 	return 0;
@@ -35,9 +36,7 @@ void txn_legs_put(struct txn *txn)
 
 			if (!leg)
 				continue;
-			txn_leg_stop(leg);
-			if (leg->route)
-				pool_put(&txn->txns->routes, leg->route);
+			dht_rpc_release(&leg->rpc);
 			pool_put(&txn->txns->legs, leg);
 			txn->part[i].leg[c] = NULL;
 		}
@@ -70,7 +69,7 @@ static bool leg_lacks_value(const struct txn_leg *leg)
 {
 	if (leg->txn->batching)
 		return leg->vote == WIRE_TXN_STATE_BEHIND;
-	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->epoch;
+	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->rpc.epoch;
 }
 
 static int leg_send(struct txn_leg *leg, bool final)
@@ -81,8 +80,8 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.grid = ring_grid(txn->txns->ring),
 		.op = txn->op,
 		.part = leg->part,
-		.class = leg->class,
-		.epoch = leg->epoch,
+		.class = leg->rpc.class,
+		.epoch = leg->rpc.epoch,
 		.what = leg->what,
 		.counter = txn->id.counter,
 		.writer = txn->id.writer,
@@ -93,7 +92,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.final = final,
 	};
 
-	xassert(leg->owner.addr.port);
+	xassert(leg->rpc.owner.addr.port);
 	if (leg->what == WIRE_TXN_WHAT_CHECK || leg->what == WIRE_TXN_WHAT_PREPARE)
 		ask_part(txn->txns, &m, p);
 	if (txn->shield)
@@ -126,145 +125,66 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.has_scope = true;
 		leg->sent = true;
 	}
-	return ring_link_send(txn->txns->link, &wire_txn_ask_msg, &m, &leg->owner, true);
+	return ring_link_send(txn->txns->link, &wire_txn_ask_msg, &m, &leg->rpc.owner, true);
 }
 
 /* Tell an owner that is prepared the decision, with nothing to follow. Return: 0, or it was not sent. */
 int txn_leg_final(struct txn_leg *leg)
 {
-	xassert(leg->state == TLEG_DONE && leg->takes_final);
+	xassert(leg->rpc.state == RPC_DONE && leg->takes_final);
 	leg->what = WIRE_TXN_WHAT_DECIDE;
 	return leg_send(leg, true);
 }
 
-static void leg_wait(struct txn_leg *leg, uint64_t ns)
-{
-	struct env *env = leg->txn->txns->env;
-
-	xassert(leg->state != TLEG_DONE);
-	leg->state = TLEG_WAIT;
-	leg->due_ns = env_now(env) + ns / 2 + env_random_below(env, ns);
-}
-
-static void leg_again(struct txn_leg *leg)
-{
-	xassert(leg->state != TLEG_DONE);
-	leg_wait(leg, TXN_AGAIN_NS * (leg->tries < 8 ? leg->tries + 1 : 8));
-}
-
-/* What it has answered does not count: ask it once more. */
-void txn_leg_again(struct txn_leg *leg)
-{
-	xassert(leg->state == TLEG_DONE);
-	leg->state = TLEG_IDLE;
-	leg_again(leg);
-}
-
 static void leg_ask_owner(struct txn_leg *leg)
 {
-	struct txns *t = leg->txn->txns;
-
 	xassert(leg->txn->used);
-	leg->state = TLEG_ASKED;
-	leg->due_ns = env_now(t->env) + t->cfg.ask_ns;
-	leg->tries++;
+	dht_rpc_sending(&leg->rpc);
 	/* A full queue drains soon, and says nothing about the owner. */
 	if (leg_send(leg, false) == -ENOBUFS)
-		leg_again(leg);
+		dht_rpc_backoff(&leg->rpc);
 }
 
-static void leg_routed(struct ring_route *route, int status, const struct env_peer *from,
-		       const struct wire_ring_find_answer *a)
+static void leg_found(struct dht_rpc *rpc, bool searched)
 {
-	struct txn_leg *leg = route->ctx;
+	struct txn_leg *leg = caa_container_of(rpc, struct txn_leg, rpc);
 	struct txn *txn = leg->txn;
 
-	xassert(leg->state == TLEG_ROUTING);
-	leg->state = TLEG_IDLE;
-	if (status) {
-		leg->tries++;
-		leg_again(leg);
-		txn_arm(txn);
-		return;
-	}
-	txn_owner_present(txn->txns, leg->class, &(struct xos_id){ 0 });
-	dht_owner_learn(txn->txns->dht, from, &a->arc);
-	leg->owner = *from;
-	leg->epoch = a->arc.epoch;
-	if (txn->phase == TXN_LOCATE) {
-		leg->state = TLEG_DONE;
-		txn_step_on(txn);
-		return;
-	}
-	leg_ask_owner(leg);
-	txn_arm(txn);
-}
-
-static void leg_route(struct txn_leg *leg, const struct xos_addr *through)
-{
-	struct txn *txn = leg->txn;
-
-	xassert(leg->state != TLEG_ROUTING);
-	leg->state = TLEG_ROUTING;
-	if (!leg->route) {
-		leg->route = pool_get(&txn->txns->routes);
-		ring_route_init(leg->route, txn->txns->ring, leg_routed, leg);
-	}
-	ring_route_start(leg->route, leg->class, txn->part[leg->part].key, false, through);
-}
-
-/* Find the owner, then ask it. */
-static void leg_start(struct txn_leg *leg)
-{
-	struct txn *txn = leg->txn;
-	const struct ring_arc *arc;
-	const struct env_peer *o;
-
-	xassert(leg->state == TLEG_IDLE);
-	o = dht_owner_find(txn->txns->dht, leg->class, txn->part[leg->part].key, &arc);
-	if (!o) {
-		leg_route(leg, NULL);
-		return;
-	}
-	leg->owner = *o;
-	leg->epoch = arc->epoch;
 	if (txn->phase == TXN_LOCATE)
-		leg->state = TLEG_DONE;
+		rpc->state = RPC_DONE;
 	else
 		leg_ask_owner(leg);
+	if (!searched)
+		return;
+	txn_owner_present(txn->txns, rpc->class, &(struct xos_id){ 0 });
+	if (txn->phase == TXN_LOCATE)
+		txn_step_on(txn);
+	else
+		txn_arm(txn);
 }
 
-void txn_leg_stop(struct txn_leg *leg)
+static void leg_rearm(struct dht_rpc *rpc)
 {
-	xassert(leg->txn);
-	if (leg->state == TLEG_ROUTING)
-		ring_route_stop(leg->route);
-	leg->state = TLEG_IDLE;
+	txn_arm(caa_container_of(rpc, struct txn_leg, rpc)->txn);
+}
+
+void txn_legs_setup(struct txns *t, struct arena *arena)
+{
+	t->rpcs = (struct dht_rpc_user){ .dht = t->dht, .found = leg_found, .rearm = leg_rearm };
+	pool_init(&t->rpcs.routes, arena, sizeof(struct ring_route), t->cfg.legs_max);
 }
 
 /* Begin to ask; what was asked before no longer counts. */
 void txn_leg_ask(struct txn_leg *leg, uint8_t what)
 {
 	xassert(leg->txn->used);
-	txn_leg_stop(leg);
 	leg->what = what;
-	leg->tries = 0;
+	leg->rpc.tries = 0;
 	leg->locked = 0;
 	leg->txn->awaited++;
 	leg->txn->part[leg->part].balloted |= what == WIRE_TXN_WHAT_PROMISE ||
 					      what == WIRE_TXN_WHAT_ACCEPT;
-	leg_start(leg);
-}
-
-/* The time of an answer, or of a pause, is over. */
-void txn_leg_due(struct txn_leg *leg)
-{
-	xassert(leg->state == TLEG_ASKED || leg->state == TLEG_WAIT);
-	if (leg->state == TLEG_ASKED)
-		dht_owner_silent(leg->txn->txns->dht, &leg->owner.id, leg->class,
-				 leg->txn->part[leg->part].key);
-	leg->state = TLEG_IDLE;
-	leg_start(leg);
+	dht_rpc_start(&leg->rpc, leg->txn->part[leg->part].key);
 }
 
 /* The leg that an answer belongs to, NULL when nobody waits for it. */
@@ -282,34 +202,7 @@ static struct txn_leg *leg_find(struct txns *t, const struct env_peer *from,
 	if (!txn->used || txn->op != a->op || a->part >= txn->part_n)
 		return NULL;
 	leg = txn->part[a->part].leg[a->class];
-	if (!leg || leg->state != TLEG_ASKED || leg->what != a->what ||
-	    !xos_id_eq(&leg->owner.id, &from->id))
-		return NULL;
-	return leg;
-}
-
-/* The owner cannot act: wait, or look for the right one. */
-static void leg_refused(struct txn_leg *leg, const struct wire_txn_answer *a)
-{
-	struct txns *t = leg->txn->txns;
-
-	xassert(a->status != WIRE_DHT_STATUS_OK);
-	/* Somebody else may be the owner by now. */
-	if (a->status == WIRE_DHT_STATUS_NO_LEASE)
-		dht_owner_drop(t->dht, &leg->owner.id);
-	if (a->status != WIRE_DHT_STATUS_NOT_OWNER && a->status != WIRE_DHT_STATUS_STALE) {
-		leg_again(leg);
-		return;
-	}
-	dht_owner_drop(t->dht, &leg->owner.id);
-	if (leg->tries >= 3) {
-		leg_again(leg);
-	} else if (a->has_hint) {
-		leg_route(leg, &a->hint.addr);
-	} else {
-		leg->state = TLEG_IDLE;
-		leg_start(leg);
-	}
+	return leg && leg->what == a->what && dht_rpc_awaits(&leg->rpc, from) ? leg : NULL;
 }
 
 /* Older transactions wait for younger ones, never the other way: so nobody waits in a circle. */
@@ -363,7 +256,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	/* One without room for a ballot may still have said enough. */
 	full = a->status == WIRE_DHT_STATUS_BUSY && a->unvoted;
 	if (a->status != WIRE_DHT_STATUS_OK && !full) {
-		leg_refused(leg, a);
+		dht_rpc_refused(&leg->rpc, a->status, a->has_hint ? &a->hint : NULL);
 		txn_arm(txn);
 		return;
 	}
@@ -373,14 +266,14 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	}
 	txn->conflict |= a->state == WIRE_TXN_STATE_LOCKED;
 	if (a->state == WIRE_TXN_STATE_LOCKED && leg_waits(leg, a)) {
-		leg_wait(leg, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
+		dht_rpc_pause(&leg->rpc, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
 		leg->locked++;
 		txn_replied(txn, false);
 		return;
 	}
-	leg->state = TLEG_DONE;
+	leg->rpc.state = RPC_DONE;
 	leg->answer = full ? WIRE_TXN_STATE_REFUSED : a->state;
-	ring_epochs_get(&leg->epochs, a->epochs);
+	ring_epochs_get(&leg->rpc.epochs, a->epochs);
 	txn->recheck |= a->given_up && !leg->given_up;
 	leg->given_up |= a->given_up;
 	if (leg->what == WIRE_TXN_WHAT_PREPARE || leg->what == WIRE_TXN_WHAT_PROMISE) {

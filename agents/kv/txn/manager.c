@@ -64,7 +64,7 @@ static struct tally tally_of(const struct txn *txn, uint32_t part)
 	for (uint32_t c = 0; c < replicas; c++) {
 		const struct txn_leg *leg = txn->part[part].leg[c];
 
-		if (leg->state != TLEG_DONE)
+		if (leg->rpc.state != RPC_DONE)
 			continue;
 		t.aborted |= leg->answer == WIRE_TXN_STATE_ABORTED;
 		t.committed |= leg->answer == WIRE_TXN_STATE_COMMITTED;
@@ -122,9 +122,8 @@ void txn_arm(struct txn *txn)
 		for (uint32_t c = 0; c < replicas; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
-			if (leg && (leg->state == TLEG_ASKED || leg->state == TLEG_WAIT) &&
-			    leg->due_ns < due)
-				due = leg->due_ns;
+			if (leg && dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns < due)
+				due = leg->rpc.due_ns;
 		}
 	}
 	env_timer_set(txn->txns->env, &txn->timer, due > now ? due - now : 0);
@@ -166,9 +165,10 @@ static void send_forget(struct txn *txn)
 			 * Who has not confirmed yet has the decision before this; and who
 			 * could not take it, having no lease, may have got it in a copy.
 			 */
-			if (leg->state == TLEG_DONE || leg->state == TLEG_ASKED ||
-			    (leg->state == TLEG_WAIT && leg->owner.addr.port))
-				ring_link_send(t->link, &wire_txn_ask_msg, &m, &leg->owner, true);
+			if (leg->rpc.state == RPC_DONE || leg->rpc.state == RPC_ASKED ||
+			    (leg->rpc.state == RPC_WAIT && leg->rpc.owner.addr.port))
+				ring_link_send(t->link, &wire_txn_ask_msg, &m, &leg->rpc.owner,
+					       true);
 		}
 	}
 }
@@ -180,7 +180,7 @@ uint32_t txn_answered(const struct txn *txn, uint32_t part)
 
 	xassert(part < txn->part_n);
 	for (uint32_t c = 0; c < classes(txn); c++)
-		n += txn->part[part].leg[c]->state == TLEG_DONE;
+		n += txn->part[part].leg[c]->rpc.state == RPC_DONE;
 	return n;
 }
 
@@ -266,8 +266,8 @@ void txn_decide(struct txn *txn, bool abort)
 
 			if (abort && !leg->sent && !txn->settler) {
 				/* It was never asked for anything. */
-				txn_leg_stop(leg);
-				leg->state = TLEG_DONE;
+				dht_rpc_stop(&leg->rpc);
+				leg->rpc.state = RPC_DONE;
 				leg->answer = WIRE_TXN_STATE_DONE;
 				continue;
 			}
@@ -336,8 +336,8 @@ static void prepared_all(struct txn *txn)
 	for (uint32_t c = 0; c < classes(txn) && final; c++) {
 		const struct txn_leg *leg = txn->part->leg[c];
 
-		final = leg->state == TLEG_DONE && leg->takes_final &&
-			leg->vote_epoch == leg->epoch;
+		final = leg->rpc.state == RPC_DONE && leg->takes_final &&
+			leg->vote_epoch == leg->rpc.epoch;
 	}
 	for (uint32_t c = 0; c < classes(txn) && final; c++)
 		final = !txn_leg_final(txn->part->leg[c]);
@@ -611,7 +611,7 @@ static void manager_late(struct txn *txn)
 		for (uint32_t c = 0; c < classes(txn); c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
-			answered |= leg->state == TLEG_DONE;
+			answered |= leg->rpc.state == RPC_DONE;
 			sent |= leg->sent;
 		}
 	}
@@ -654,9 +654,8 @@ void txn_fire(void *ctx)
 		for (uint32_t c = 0; c < classes(txn); c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
-			if (leg && (leg->state == TLEG_ASKED || leg->state == TLEG_WAIT) &&
-			    leg->due_ns <= now)
-				txn_leg_due(leg);
+			if (leg && dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns <= now)
+				dht_rpc_due(&leg->rpc);
 		}
 	}
 	xassert(txn->used && txn->op == op);

@@ -35,7 +35,7 @@ static bool ballot_over(struct txn *txn)
 		for (uint32_t c = 0; c < classes(txn); c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
-			if (leg->state != TLEG_DONE)
+			if (leg->rpc.state != RPC_DONE)
 				continue;
 			if (leg->answer == WIRE_TXN_STATE_COMMITTED) {
 				txn_decide(txn, false);
@@ -82,7 +82,7 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 		for (uint32_t c = 0; c < classes(txn); c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
-			txn_leg_stop(leg);
+			dht_rpc_stop(&leg->rpc);
 			if (!txn->part[i].chosen)
 				txn_leg_ask(leg, WIRE_TXN_WHAT_ACCEPT);
 		}
@@ -142,7 +142,7 @@ static int promise_value(const struct txn *txn, uint32_t part)
 		const struct txn_leg *leg = txn->part[part].leg[c];
 		struct dht_version accepted = { leg->accepted_round, leg->accepted_proposer };
 
-		if (leg->state != TLEG_DONE)
+		if (leg->rpc.state != RPC_DONE)
 			continue;
 		/* To be a majority they must agree; what was accepted counts from whomever. */
 		shut += set >> c & 1 && leg->shut;

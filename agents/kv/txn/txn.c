@@ -45,7 +45,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
 	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
-	pool_init(&t->routes, arena, sizeof(struct ring_route), cfg->legs_max);
+	txn_legs_setup(t, arena);
 	pool_init(&t->ops, arena, sizeof(struct txn_op), cfg->steps_max);
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
 	for (uint32_t i = 0; i < TXN_LEADS; i++)

@@ -9,6 +9,7 @@
 #include <common/base/list.h>
 #include <common/base/mutant.h>
 #include <kv/dht/chunk.h>
+#include <kv/dht/rpc.h>
 #include <kv/dht/votes.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/transfer/page.h>
@@ -17,8 +18,6 @@
 #include <kv/txn/txn.h>
 #include <common/wire/generated/txn.h>
 
-/* Pause before an owner that could not answer is asked again. */
-#define TXN_AGAIN_NS	 (60 * ENV_MS)
 /* First pause before a locked key is asked for again; it doubles five times. */
 #define TXN_LOCKED_NS	 (2 * ENV_MS)
 /* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
@@ -125,31 +124,14 @@ struct txn_op {
 };
 
 /**
- * enum txn_leg_state - how far the question to one owner is
- * @TLEG_IDLE: not asked
- * @TLEG_ROUTING: looks for the owner
- * @TLEG_ASKED: waits for its answer
- * @TLEG_WAIT: pauses before the next attempt
- * @TLEG_DONE: has answered
- */
-enum txn_leg_state { TLEG_IDLE, TLEG_ROUTING, TLEG_ASKED, TLEG_WAIT, TLEG_DONE };
-
-/**
  * struct txn_leg - what is between a transaction and the owner of one key in one class
  * @txn: the transaction
- * @route: search for the owner; NULL until one is needed
- * @state: how far the question is
+ * @rpc: the request
  * @what: the question, enum wire_txn_what
- * @class: replica class
  * @part: number of the key
  * @sent: it was asked something that it may have stored
- * @tries: attempts
  * @locked: times that it was found locked
- * @due_ns: end of TLEG_ASKED and TLEG_WAIT
- * @owner: who is asked
- * @epoch: epoch of its arc
- * @answer: TLEG_DONE: enum wire_txn_state
- * @epochs: TLEG_DONE: epochs that it knew when it answered
+ * @answer: RPC_DONE: enum wire_txn_state
  * @vote: answer of the first round, or of the promise
  * @vote_epoch: epoch of the arc that it was given for
  * @accepted_round: promise: ballot accepted
@@ -162,19 +144,12 @@ enum txn_leg_state { TLEG_IDLE, TLEG_ROUTING, TLEG_ASKED, TLEG_WAIT, TLEG_DONE }
  */
 struct txn_leg {
 	struct txn *txn;
-	struct ring_route *route;
-	enum txn_leg_state state;
+	struct dht_rpc rpc;
 	uint8_t what;
-	uint8_t class;
 	uint16_t part;
 	bool sent;
-	uint32_t tries;
 	uint32_t locked;
-	uint64_t due_ns;
-	struct env_peer owner;
-	uint64_t epoch;
 	uint8_t answer;
-	struct ring_epochs epochs;
 	uint8_t vote;
 	uint64_t vote_epoch;
 	uint64_t accepted_round;
@@ -594,7 +569,7 @@ struct txns {
 	uint64_t gen;
 	uint64_t clock;
 	struct pool legs;
-	struct pool routes;
+	struct dht_rpc_user rpcs;
 	struct pool ops;
 	struct pool runs;
 	struct cds_list_head leads[TXN_LEADS];
@@ -676,13 +651,11 @@ int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range
 uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v);
 
 /* leg.c */
+void txn_legs_setup(struct txns *t, struct arena *arena);
 int txn_legs_get(struct txn *txn);
 void txn_legs_put(struct txn *txn);
 void txn_leg_ask(struct txn_leg *leg, uint8_t what);
 int txn_leg_final(struct txn_leg *leg);
-void txn_leg_stop(struct txn_leg *leg);
-void txn_leg_due(struct txn_leg *leg);
-void txn_leg_again(struct txn_leg *leg);
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
 
 /* agree.c; what owners may have answered to a question for a promise, besides enum wire_txn_state */

@@ -34,7 +34,7 @@ static void legs_resume(struct dht *dht, uint8_t class)
 {
 	for (struct dht_task *task = dht->task; task < dht->task + dht->task_n; task++) {
 		if (!task->used || task->phase == PHASE_OWNER || class >= task->replicas ||
-		    task->leg[class].state != LEG_ROUTING || task->leg[class].tries ||
+		    task->leg[class].rpc.state != RPC_ROUTING || task->leg[class].rpc.tries ||
 		    !dht_cache_find(dht, class, task->key))
 			continue;
 		dht_leg_start(&task->leg[class]);

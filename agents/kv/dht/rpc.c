@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <kv/dht/rpc.h>
+
+#include <kv/dht/dht_priv.h>
+#include <kv/dht/hot/hot.h>
+
+/* The pause after a refusal grows by DHT_AGAIN_NS with each attempt, up to this many times. */
+#define BACKOFF_STEPS 8
+/* Attempts that follow a wrong owner without a pause. */
+#define REDIRECTS_MAX 3
+
+void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns)
+{
+	struct env *env = rpc->user->dht->env;
+
+	xassert(rpc->state != RPC_ROUTING);
+	rpc->state = RPC_WAIT;
+	rpc->due_ns = env_now(env) + ns / 2 + env_random_below(env, ns);
+}
+
+void dht_rpc_backoff(struct dht_rpc *rpc)
+{
+	dht_rpc_pause(rpc,
+		      DHT_AGAIN_NS * (rpc->tries < BACKOFF_STEPS ? rpc->tries + 1 : BACKOFF_STEPS));
+}
+
+void dht_rpc_sending(struct dht_rpc *rpc)
+{
+	const struct dht *dht = rpc->user->dht;
+
+	xassert(rpc->state != RPC_ROUTING);
+	rpc->state = RPC_ASKED;
+	rpc->due_ns = env_now(dht->env) + dht->cfg.ask_ns;
+	rpc->tries++;
+}
+
+static void routed(struct ring_route *route, int status, const struct env_peer *from,
+		   const struct wire_ring_find_answer *a)
+{
+	struct dht_rpc *rpc = route->ctx;
+
+	xassert(rpc->state == RPC_ROUTING);
+	rpc->state = RPC_IDLE;
+	if (status) {
+		rpc->tries++;
+		dht_rpc_backoff(rpc);
+		rpc->user->rearm(rpc);
+		return;
+	}
+	dht_cache_add(rpc->user->dht, from, &a->arc);
+	rpc->owner = *from;
+	rpc->epoch = a->arc.epoch;
+	rpc->user->found(rpc, true);
+}
+
+/* @through: a node that is said to be nearer to the owner, or NULL. */
+static void search(struct dht_rpc *rpc, const struct xos_addr *through)
+{
+	if (!rpc->route) {
+		rpc->route = pool_get(&rpc->user->routes);
+		ring_route_init(rpc->route, rpc->user->dht->ring, routed, rpc);
+	}
+	rpc->state = RPC_ROUTING;
+	ring_route_start(rpc->route, rpc->class, rpc->key, false, through);
+}
+
+void dht_rpc_search(struct dht_rpc *rpc, struct bytes key)
+{
+	dht_rpc_stop(rpc);
+	rpc->key = key;
+	search(rpc, NULL);
+}
+
+void dht_rpc_start(struct dht_rpc *rpc, struct bytes key)
+{
+	const struct dht_cached *c = dht_cache_find(rpc->user->dht, rpc->class, key);
+
+	if (!c) {
+		if (!rpc->tries)
+			hot_owner_find(rpc->user->dht, rpc->class, key);
+		dht_rpc_search(rpc, key);
+		return;
+	}
+	dht_rpc_stop(rpc);
+	rpc->key = key;
+	rpc->owner = c->owner;
+	rpc->epoch = c->arc.epoch;
+	rpc->user->found(rpc, false);
+}
+
+void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint)
+{
+	bool moved = status == WIRE_DHT_STATUS_NOT_OWNER || status == WIRE_DHT_STATUS_STALE;
+
+	xassert(rpc->state == RPC_ASKED && status != WIRE_DHT_STATUS_OK);
+	/* A node without a lease may have been replaced by now. */
+	if (moved || status == WIRE_DHT_STATUS_NO_LEASE)
+		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
+	if (!moved || rpc->tries >= REDIRECTS_MAX)
+		dht_rpc_backoff(rpc);
+	else if (hint)
+		search(rpc, &hint->addr);
+	else
+		dht_rpc_start(rpc, rpc->key);
+}
+
+void dht_rpc_due(struct dht_rpc *rpc)
+{
+	xassert(dht_rpc_timed(rpc));
+	if (rpc->state == RPC_ASKED)
+		dht_owner_silent(rpc->user->dht, &rpc->owner.id, rpc->class, rpc->key);
+	dht_rpc_start(rpc, rpc->key);
+}
+
+void dht_rpc_stop(struct dht_rpc *rpc)
+{
+	if (rpc->state == RPC_ROUTING)
+		ring_route_stop(rpc->route);
+	rpc->state = RPC_IDLE;
+}
+
+void dht_rpc_release(struct dht_rpc *rpc)
+{
+	dht_rpc_stop(rpc);
+	if (rpc->route)
+		pool_put(&rpc->user->routes, rpc->route);
+	rpc->route = NULL;
+}
