@@ -2,10 +2,12 @@
 /*
  * An owner's votes for anchored transactions (large.c). There may be 100,000 for one transaction, so
  * memory holds one entry per transaction, with the number of its votes and the bounds of their keys.
- * The votes themselves are searched for in the store, and only if the manager fails.
+ * The votes themselves are searched for in the store, and only if the manager fails. The entry lists
+ * the keys if they are few, so that such a transaction is recovered as quickly as a small one.
  */
 #include <kv/txn/txn_priv.h>
 
+#include <common/base/be.h>
 #include <overlay/ring/items/zones.h>
 
 /* Records, and their bytes, that a search for votes reads without a pause. */
@@ -13,6 +15,9 @@
 #define SCAN_BYTES     ((size_t)1024 * 1024)
 /* Memory for the keys of a batch. */
 #define SCAN_KEY_BYTES ((size_t)32 * 1024)
+/* With few keys and a waiting request: the time until the probe, and the time for its reply. */
+#define DOUBT_NS       (100 * ENV_MS)
+#define PROBE_NS       (150 * ENV_MS)
 /* Length of an encoded scope that has an anchor as its only key. */
 #define SCOPE_LEN      (3 * WIRE_TLV_LEN + TXN_ANCHOR_LEN)
 
@@ -44,10 +49,27 @@ static struct txn_group *group_find(struct txns *t, const struct dht_version *id
 	return NULL;
 }
 
+static bool group_listed(const struct txn_group *g)
+{
+	return g->keys_len <= sizeof(g->keys);
+}
+
+static void group_list(struct txn_group *g, struct bytes key)
+{
+	size_t at = g->votes ? g->keys_len : 0;
+
+	g->keys_len = at + 2 + key.len;
+	if (!group_listed(g))
+		return;
+	be16_store(g->keys + at, (uint16_t)key.len);
+	memcpy(g->keys + at + 2, key.data, key.len);
+}
+
 static void group_wait(struct txns *t, struct txn_group *g)
 {
-	g->due_ns =
-		env_now(t->env) + TXN_TAKEOVER_NS + env_random_below(t->env, TXN_TAKEOVER_NS / 2);
+	uint64_t ns = g->awaited && group_listed(g) ? PROBE_NS : TXN_TAKEOVER_NS;
+
+	g->due_ns = env_now(t->env) + ns + env_random_below(t->env, ns / 2);
 }
 
 static void group_remove(struct txns *t, struct txn_group *g)
@@ -57,6 +79,7 @@ static void group_remove(struct txns *t, struct txn_group *g)
 	memmove(g, last, offsetof(struct txn_group, first));
 	ring_key_set(&g->first, ring_key_bytes(&last->first));
 	ring_key_set(&g->last, ring_key_bytes(&last->last));
+	memmove(g->keys, last->keys, group_listed(g) ? g->keys_len : 0);
 	/* There is a slot for one that was left out. */
 	if (t->groups_full)
 		t->held_for = false;
@@ -89,6 +112,7 @@ void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *i
 		ring_key_set(&g->first, key);
 	if (!g->votes || bytes_cmp(key, ring_key_bytes(&g->last)) > 0)
 		ring_key_set(&g->last, key);
+	group_list(g, key);
 	g->votes++;
 	if (manager) {
 		g->manager = *manager;
@@ -122,6 +146,21 @@ void txn_groups_prune(struct txns *t)
 	for (uint32_t i = t->group_n; i--;) {
 		if (!t->group[i].votes)
 			group_remove(t, &t->group[i]);
+	}
+}
+
+/* A request waits for @key. */
+void txn_groups_doubt(struct txns *t, struct bytes key)
+{
+	uint64_t sooner = env_now(t->env) + DOUBT_NS;
+
+	for (struct txn_group *g = t->group; g < t->group + t->group_n; g++) {
+		if (g->due_ns <= sooner + PROBE_NS || !group_listed(g) ||
+		    bytes_cmp(key, ring_key_bytes(&g->first)) < 0 ||
+		    bytes_cmp(key, ring_key_bytes(&g->last)) > 0)
+			continue;
+		g->awaited = true;
+		g->due_ns = sooner;
 	}
 }
 
@@ -179,6 +218,7 @@ void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a)
  * @keys: votes that the current step may find
  * @records: records that it has read
  * @bytes: their bytes
+ * @listed: the keys to read instead of the range, from struct txn_group; may be empty
  * @mem: the keys that it has found
  * @key_mem: memory of @mem
  */
@@ -193,6 +233,7 @@ struct txn_vote_scan {
 	uint32_t keys;
 	uint32_t records;
 	size_t bytes;
+	struct bytes listed;
 	struct buf mem;
 	uint8_t key_mem[SCAN_KEY_BYTES];
 };
@@ -200,12 +241,15 @@ struct txn_vote_scan {
 struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last)
 {
 	struct txn_vote_scan *s = txn_mem(txn, sizeof(*s));
+	const struct txn_group *g = group_find(txn->txns, &txn->id);
 
 	/* It fits into the slot of a transaction that has nothing else. */
 	xassert(s);
 	*s = (struct txn_vote_scan){ .txn = txn, .class = txn->txns->held_class };
 	ring_key_set(&s->next, from);
 	ring_key_set(&s->last, last);
+	if (g && group_listed(g))
+		txn_copy(txn, bytes_of(g->keys, g->keys_len), &s->listed);
 	return s;
 }
 
@@ -243,6 +287,21 @@ static bool scan_visit(void *ctx, struct bytes key, struct bytes value)
 	return true;
 }
 
+static void scan_listed(struct txns *t, struct txn_vote_scan *s)
+{
+	while (s->listed.len) {
+		struct bytes key = bytes_of(s->listed.data + 2, be16_load(s->listed.data));
+		struct buf record = buf_of(t->in, PAGE_RECORD_MAX);
+		uint8_t mem[PAGE_KEY_MAX];
+		struct bytes stored = page_key(s->class, key, mem);
+
+		if (!store_get(t->store, stored, &record) &&
+		    !scan_visit(s, stored, buf_bytes(&record)))
+			return;
+		s->listed = bytes_of(key.data + key.len, s->listed.len - 2 - key.len);
+	}
+}
+
 /* Put up to @keys keys that have a vote into @txn->part. Return: true if the search goes on. */
 bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys)
 {
@@ -257,9 +316,12 @@ bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys)
 	s->records = 0;
 	s->bytes = 0;
 	s->mem = buf_of(s->key_mem, sizeof(s->key_mem));
-	store_scan(zones_view(t->store, ZONE_VOTES),
-		   page_key(s->class, ring_key_bytes(&s->next), from), bytes_of(to, sizeof(to)),
-		   scan_visit, s);
+	if (s->listed.len)
+		scan_listed(t, s);
+	else
+		store_scan(zones_view(t->store, ZONE_VOTES),
+			   page_key(s->class, ring_key_bytes(&s->next), from),
+			   bytes_of(to, sizeof(to)), scan_visit, s);
 	s->ended = !s->stopped;
 	/* The count was too high: a takeover has replaced records. */
 	if (s->ended && !s->found && group_find(t, &txn->id))

@@ -288,6 +288,7 @@ void txn_held_doubt(void *ctx, struct bytes key)
 		    h->state != WIRE_DHT_VOTE_STATE_ABORTED && h->due_ns > sooner)
 			h->due_ns = sooner;
 	}
+	txn_groups_doubt(t, key);
 }
 
 /* There is no room for a vote. Those that their managers would have removed need not be retained. */

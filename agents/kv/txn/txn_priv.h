@@ -19,58 +19,60 @@
 #include <common/wire/generated/txn.h>
 
 /* First pause before a locked key is asked for again; it doubles five times. */
-#define TXN_LOCKED_NS	 (2 * ENV_MS)
+#define TXN_LOCKED_NS	    (2 * ENV_MS)
 /* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
-#define TXN_TAKEOVER_NS	 (1500 * ENV_MS)
+#define TXN_TAKEOVER_NS	    (1500 * ENV_MS)
 /*
  * A manager that has not decided so long after it began to ask for votes no
  * longer says that nothing was done; and an owner keeps what it knows of a
  * decision that it did not hear of its manager for longer than that, by any clock.
  */
-#define TXN_CLAIM_NS	 (5 * ENV_SEC)
-#define TXN_RETAIN_NS	 (20 * ENV_SEC)
+#define TXN_CLAIM_NS	    (5 * ENV_SEC)
+#define TXN_RETAIN_NS	    (20 * ENV_SEC)
 /* Votes that are not there in this time are no longer waited for: the manager aborts. */
-#define TXN_PATIENCE_NS	 (2 * ENV_SEC)
+#define TXN_PATIENCE_NS	    (2 * ENV_SEC)
 /* How long the decision is repeated for those who have not confirmed it. */
-#define TXN_DECIDE_NS	 (5 * ENV_SEC)
+#define TXN_DECIDE_NS	    (5 * ENV_SEC)
 /* The last owner may take as long as the others took, and this much. */
-#define TXN_GRACE_NS	 (5 * ENV_MS)
+#define TXN_GRACE_NS	    (5 * ENV_MS)
 /* Aborted transactions that the record of a key remembers until all owners know... */
-#define TXN_ABORTED_MAX	 8
+#define TXN_ABORTED_MAX	    8
 /* ... and of which it remembers nothing but their identity. */
-#define TXN_ENDED_MAX	 32
+#define TXN_ENDED_MAX	    32
 /*
  * Votes of a key that only ballots may add, and an eighth of those in memory: a transaction
  * cannot be aborted, either, where nobody has room to say so.
  */
-#define TXN_BALLOTS	 8
+#define TXN_BALLOTS	    8
 /* What a new vote leaves free of a record: for later ballots of the votes that are there... */
-#define TXN_SPARE	 2048
+#define TXN_SPARE	    2048
 /* ... and, when it is one of the first round, for a vote that a ballot adds. */
-#define TXN_SPARE_VOTE	 (TXN_SPARE + WIRE_DHT_SCOPE_LEN)
+#define TXN_SPARE_VOTE	    (TXN_SPARE + WIRE_DHT_SCOPE_LEN)
 /* How often votes are looked through. */
-#define TXN_SWEEP_NS	 (200 * ENV_MS)
+#define TXN_SWEEP_NS	    (200 * ENV_MS)
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
-#define TXN_LEADS	 64
+#define TXN_LEADS	    64
 /* Keys of the transactions themselves, which clients neither see nor touch. */
-#define TXN_OWN_ID	 DHT_RESERVED "txn/"
+#define TXN_OWN_ID	    DHT_RESERVED "txn/"
 /* Value of the key of an idempotency id: it was committed, or never will be. */
-#define TXN_ID_DONE	 "done"
-#define TXN_ID_NEVER	 "never"
+#define TXN_ID_DONE	    "done"
+#define TXN_ID_NEVER	    "never"
 /* Key of the anchor of a large transaction: this, and the transaction's identity. */
-#define TXN_ANCHOR	 DHT_ANCHOR
-#define TXN_ANCHOR_LEN	 (sizeof(TXN_ANCHOR) - 1 + 16)
+#define TXN_ANCHOR	    DHT_ANCHOR
+#define TXN_ANCHOR_LEN	    (sizeof(TXN_ANCHOR) - 1 + 16)
 /* Buckets of the index of votes by key. */
-#define TXN_HELD_BUCKETS 4096
+#define TXN_HELD_BUCKETS    4096
 /* Anchored transactions that an owner has votes for at once. */
-#define TXN_GROUPS_MAX	 256
+#define TXN_GROUPS_MAX	    256
+/* Bytes of keys that it remembers for each; with more, recovery searches the store. */
+#define TXN_GROUP_KEY_BYTES 4096
 /* Memory in the slot of a transaction, and what it may take from the heap besides. */
-#define TXN_SLOT_BYTES	 ((size_t)512 * 1024)
-#define TXN_MEMORY_MAX	 ((size_t)256 * 1024 * 1024)
+#define TXN_SLOT_BYTES	    ((size_t)512 * 1024)
+#define TXN_MEMORY_MAX	    ((size_t)256 * 1024 * 1024)
 /* What a run may exceed TXN_BYTES_MAX by, so that two values of the greatest length fit. */
-#define TXN_BYTES_SLACK	 (64 * 1024)
+#define TXN_BYTES_SLACK	    (64 * 1024)
 /* Reads of one transaction that are in flight at once. */
-#define TXN_READS_MAX	 32
+#define TXN_READS_MAX	    32
 
 struct txn_part;
 struct txn_vote_scan;
@@ -504,9 +506,12 @@ struct txn_hot {
  * @votes: number of votes
  * @due_ns: when to probe the manager, or to begin recovery
  * @may_probe: @manager is known, and has replied to the last probe
+ * @awaited: a request may be waiting for one of its keys
  * @manager: the node that requested the votes
+ * @keys_len: bytes of all keys in the form of @keys, which has them only if they fit
  * @first: no vote has a lower key
  * @last: no vote has a higher key
+ * @keys: the keys, each after its length
  */
 struct txn_group {
 	struct dht_version id;
@@ -514,9 +519,12 @@ struct txn_group {
 	uint32_t votes;
 	uint64_t due_ns;
 	bool may_probe;
+	bool awaited;
 	struct env_peer manager;
+	size_t keys_len;
 	struct ring_key first;
 	struct ring_key last;
+	uint8_t keys[TXN_GROUP_KEY_BYTES];
 };
 
 /**
@@ -701,6 +709,7 @@ void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *i
 void txn_group_drop(struct txns *t, const struct dht_version *id);
 void txn_groups_reset(struct txns *t);
 void txn_groups_prune(struct txns *t);
+void txn_groups_doubt(struct txns *t, struct bytes key);
 void txn_groups_sweep(struct txns *t);
 void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q);
 void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);

@@ -86,6 +86,23 @@ static void test_manager_dies_before_anchor(void **state)
 	assert_all(1, KEYS, "old");
 }
 
+/* Pipelined writes are anchored, and must not block their keys for longer than single ones. */
+static void test_few_keys_are_recovered_quickly(void **state)
+{
+	uint64_t since_ns;
+
+	start_with_keys();
+	bulk_make(&bulk, TXN_WRITE, 64, "new");
+	bulk_start(&bulk, 0);
+	WAIT_UNTIL(votes_at(1, "k0063") && votes_at(2, "k0063"));
+	assert_int_equal(txns_counters(node_txns(node_at(0)))->large, 2);
+	crash(script.g, 0, 0);
+	since_ns = script.g->now_ns;
+	assert_reads(1, "k0031", "old");
+	assert_in_range(script.g->now_ns - since_ns, 0, 1500 * ENV_MS);
+	assert_all(1, 64, "old");
+}
+
 /* The first batch is applied, and the rest is only voted for. */
 static void commit_first_batch(void)
 {
@@ -392,6 +409,7 @@ int main(void)
 		SCENARIO(test_cost_is_linear_for_few_keys),
 		SCENARIO(test_refused_key_aborts_all),
 		SCENARIO(test_manager_dies_before_anchor),
+		SCENARIO(test_few_keys_are_recovered_quickly),
 		SCENARIO(test_manager_dies_after_anchor),
 		SCENARIO(test_power_fails_after_anchor),
 		SCENARIO(test_anchor_stays_until_applied),
