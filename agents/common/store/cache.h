@@ -18,10 +18,12 @@ struct store_cache;
  * struct store_cache_counters - point reads since the start
  * @hits: database reads served from the cache
  * @misses: database reads that missed the cache
+ * @filtered: those of them that the Bloom filter answered
  */
 struct store_cache_counters {
 	uint64_t hits;
 	uint64_t misses;
+	uint64_t filtered;
 };
 
 /**

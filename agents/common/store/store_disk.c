@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include <common/store/filter.h>
+
 #define PATH_BYTES_MAX	 512
 #define TABLE_MAX	 (64ULL * 1024 * 1024)
 /* Small: every agent has two of them at least. */
@@ -27,11 +29,15 @@
 /* Changes reach the database within so many looks; in an idle store at once from this size on. */
 #define MOVE_LOOKS	 600
 #define MOVE_BYTES_IDLE	 4096
+/* Records that the filter scans after each sync, and at each look. */
+#define FILTER_POLL	 256
+#define FILTER_LOOK	 4096
 
 /**
  * struct store_disk - the store
  * @base: database
- * @cache: in front of @base
+ * @filter: in front of @base
+ * @cache: in front of @filter
  * @log: log
  * @journal: the journal over both
  * @move_min: size of a move into a small database
@@ -46,6 +52,7 @@
  */
 struct store_disk {
 	struct store_sqlite *base;
+	struct store_filter *filter;
 	struct store_cache *cache;
 	struct store_log_file *log;
 	struct store_journal *journal;
@@ -153,7 +160,9 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 	d->move_min = c.move_bytes * 8 / 3;
 	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
 	d->move_min = d->move_min < d->move_max ? d->move_min : d->move_max;
-	d->cache = store_cache_open(store_sqlite_store(d->base), table_max / 8 * 3);
+	d->filter = store_filter_open(store_sqlite_store(d->base), table_max / 8);
+	if (d->filter)
+		d->cache = store_cache_open(store_filter_store(d->filter), table_max / 8 * 3);
 	c.base = d->cache ? store_cache_store(d->cache) : NULL;
 	err = d->cache ? store_journal_open(&c, &d->journal) : -ENOMEM;
 	if (!err)
@@ -198,6 +207,7 @@ void store_disk_close(struct store_disk *d)
 	store_sqlite_close(d->base);
 	store_journal_close(d->journal);
 	store_cache_close(d->cache);
+	store_filter_close(d->filter);
 	free(d);
 }
 
@@ -208,7 +218,10 @@ struct store *store_disk_store(struct store_disk *d)
 
 struct store_cache_counters store_disk_cache_counters(const struct store_disk *d)
 {
-	return store_cache_counters(d->cache);
+	struct store_cache_counters c = store_cache_counters(d->cache);
+
+	c.filtered = store_filter_answered(d->filter);
+	return c;
 }
 
 void store_disk_flush(struct store_disk *d)
@@ -220,6 +233,7 @@ void store_disk_poll(struct store_disk *d)
 {
 	store_log_file_poll(d->log);
 	store_sqlite_poll(d->base);
+	store_filter_step(d->filter, FILTER_POLL);
 }
 
 bool store_disk_failed(struct store_disk *d)
@@ -243,6 +257,7 @@ void store_disk_look(struct store_disk *d)
 	d->batches = stats.batches;
 	d->moves = stats.moves;
 	store_log_file_retry(d->log);
+	store_filter_step(d->filter, FILTER_LOOK);
 	space_measure(d);
 	/* Deletes free nothing before they have reached the database. */
 	eager = d->low || d->idle >= IDLE_LOOKS;

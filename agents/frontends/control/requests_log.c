@@ -212,6 +212,7 @@ static void say_store(const struct counters_request *req, const struct store_dis
 
 	SAY(req, "store_cache", &c, hits);
 	SAY(req, "store_cache", &c, misses);
+	SAY(req, "store_cache", &c, filtered);
 }
 
 void requests_counters(const struct requests *all, node_counter_fn visit, void *ctx)
