@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Batches keep the order of messages, and lose none to a full send queue. */
+#include <errno.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <cmocka.h>
+
+#include <common/env/timers.h>
+#include <common/wire/generated/dht.h>
+#include <common/wire/generated/overlay.h>
+#include <overlay/ring/link.h>
+
+static const struct env_peer self = { .id = { { 1 } }, .addr = { .port = 1 } };
+static const struct env_peer peer = { .id = { { 2 } }, .addr = { .port = 2 } };
+
+static struct {
+	struct env env;
+	struct ring_link link;
+	void *memory;
+	uint64_t now_ns;
+	struct timers timers;
+	struct timers_entry heap[4];
+	int error;
+	/* Messages given to the link, messages that have arrived, and the packets of those. */
+	uint64_t queued;
+	uint64_t arrived;
+	uint32_t packets;
+} t;
+
+static uint64_t now(struct env *env)
+{
+	return t.now_ns;
+}
+
+static void timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
+{
+	timers_set(&t.timers, timer, t.now_ns + delay_ns);
+}
+
+static void arrive(const struct wire_header *h)
+{
+	struct wire_dht_write m;
+
+	assert_int_equal(wire_dht_write_body_decode(h, &m), 0);
+	assert_int_equal(m.op, t.arrived++);
+}
+
+static int send_packet(struct env *env, const struct xos_addr *to, enum env_channel channel,
+		       struct bytes msg)
+{
+	struct wire_ring_batch batch;
+	struct wire_header h;
+	size_t pos = 0;
+
+	if (t.error)
+		return t.error;
+	t.packets++;
+	assert_int_equal(wire_header_decode(msg, &h), 0);
+	if (wire_ring_batch_body_decode(&h, &batch)) {
+		arrive(&h);
+		return 0;
+	}
+	while (ring_batch_next(batch.messages, &pos, &h))
+		arrive(&h);
+	assert_int_equal(pos, batch.messages.len);
+	return 0;
+}
+
+static int queue(size_t value_len)
+{
+	static const uint8_t value[60000];
+	struct wire_dht_write m = {
+		.op = t.queued,
+		.key = bytes_str("k"),
+		.record = { .value = bytes_of(value, value_len), .has_value = true },
+	};
+	int err = ring_link_send(&t.link, &wire_dht_write_msg, &m, &peer, true);
+
+	t.queued += !err;
+	return err;
+}
+
+static void pass(uint64_t ns)
+{
+	struct env_timer *timer;
+
+	t.now_ns += ns;
+	while ((timer = timers_pop(&t.timers, t.now_ns)))
+		timer->fire(timer->ctx);
+}
+
+static int setup(void **state)
+{
+	static const struct env_ops ops = { .now = now,
+					    .timer_set = timer_set,
+					    .send = send_packet };
+	struct arena arena;
+
+	memset(&t, 0, sizeof(t));
+	t.env.ops = &ops;
+	t.memory = calloc(1, RING_LINK_ARENA_SIZE);
+	timers_init(&t.timers, t.heap, 3);
+	arena_init(&arena, t.memory, RING_LINK_ARENA_SIZE);
+	ring_link_init(&t.link, &arena, &t.env, &self);
+	ring_link_heard(&t.link, &peer, &(struct wire_header){ .flags = WIRE_FLAG_BATCHES });
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	free(t.memory);
+	return 0;
+}
+
+static void test_long_messages_keep_their_place(void **state)
+{
+	for (uint32_t i = 0; i < 1000; i++)
+		assert_int_equal(queue(i % 400 == 1 ? 60000 : 100), 0);
+	pass(0);
+	assert_int_equal(t.arrived, 1000);
+	assert_in_range(t.packets, 7, 12);
+}
+
+static void test_full_queue_loses_nothing(void **state)
+{
+	t.error = -ENOBUFS;
+	assert_int_equal(queue(100), 0);
+	pass(0);
+	while (t.queued < 1000 && !queue(100))
+		continue;
+	assert_int_equal(queue(100), -ENOBUFS);
+	t.error = 0;
+	pass(10 * ENV_MS);
+	assert_int_equal(t.arrived, t.queued);
+}
+
+static void test_unreachable_peer_is_reported(void **state)
+{
+	t.error = -EHOSTUNREACH;
+	assert_int_equal(queue(100), 0);
+	pass(0);
+	assert_int_equal(queue(100), -EHOSTUNREACH);
+	assert_int_equal(t.link.refused, 2);
+}
+
+/* It may have restarted as an older release, whose messages lack the flag. */
+static void test_silent_peer_gets_no_batches(void **state)
+{
+	pass(2 * ENV_SEC);
+	ring_link_heard(&t.link, &peer, &(struct wire_header){ 0 });
+	assert_int_equal(queue(100), 0);
+	assert_int_equal(queue(100), 0);
+	assert_int_equal(t.packets, 2);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(test_long_messages_keep_their_place, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_full_queue_loses_nothing, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_unreachable_peer_is_reported, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_silent_peer_gets_no_batches, setup, teardown),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
