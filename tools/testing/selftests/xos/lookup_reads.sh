@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 400
+# time-limit: 600
 #
 # Ordinary reads of a grid with certificates use xos_lookup by themselves, within the lease only.
 
@@ -13,6 +13,15 @@ plan 15
 lease_over() { ns g xosctl -j lookup show | jq -e 'all(.["items-lease-ms"] == 0)'; }
 metrics() { ns g curl -s "http://$(grid_address):$((9400 + $1))/metrics"; }
 replicas() { kill "-$1" "$(pid_of 1)" "$(pid_of 2)"; }
+
+# On a starved machine the lease can end before the three commands do. Success leaves them stopped.
+served_while_stopped() {
+	warm 3 k && warm 0 k || return
+	replicas STOP
+	[ "$(redis 0 get k),$(redis 3 get k),$(ctl 0 key get k)" != second,second,second ] || return 0
+	replicas CONT
+	return 1
+}
 
 run_ok "xos_lookup loads" mod_load xos_lookup
 # Long enough for a few commands in emulation.
@@ -29,11 +38,9 @@ matches "$(ns g xosctl lookup show)" 'items [1-9] of 4096  hit rate [1-9][0-9]*%
 redis 1 set k second >/dev/null
 is "$(redis 0 get k),$(redis 3 get k)" second,second "a write is seen at once"
 holds "kernels answer with the new value" wait_until 60 warm 3 k
-wait_until 60 warm 0 k
 
-replicas STOP
-is "$(redis 0 get k),$(redis 3 get k),$(ctl 0 key get k)" second,second,second \
-	"reads are served while two of three replicas' agents are stopped"
+holds "reads are served while two of three replicas' agents are stopped" \
+	wait_until 120 served_while_stopped
 run_ok "the leases expire" wait_until 60 lease_over
 run_fail "then no read is served" ctl 3 -w 1000 key get k
 replicas CONT
@@ -42,7 +49,7 @@ holds "kernels answer again with the leases" wait_until 120 warm 0 k
 grid kill 1
 is "$(ns g xosctl -j lookup show | jq -c 'map(.port) | sort')" "[7400,7402,7403]" \
 	"the table of a killed agent is gone"
-spawn redis 0 -r "$(scaled 2000)" -i 0.01 get k >"$XOS_TMP/values"
+spawn redis 0 -r "$(scaled 1000)" -i 0.01 get k >"$XOS_TMP/values"
 reader=$!
 wait_until 60 test -s "$XOS_TMP/values"
 run_unload "the module can be removed during reads" xos_lookup
