@@ -5,7 +5,7 @@
  */
 #include <frontends/redis/redis_priv.h>
 
-#include <sanitizer/asan_interface.h>
+#include <common/base/poison.h>
 
 #define CHUNK_FIRST	  1024UL
 #define CHUNK_LAST	  (CHUNK_FIRST << (CHUNK_CLASSES - 1))

@@ -11,7 +11,7 @@
  */
 #include <frontends/redis/redis_priv.h>
 
-#include <sanitizer/asan_interface.h>
+#include <common/base/poison.h>
 
 /* Pause when the node has no room. */
 #define STALL_NS (2 * ENV_MS)
