@@ -27,7 +27,7 @@ for n in "${sessions[@]}"; do session_begin "${n%?}" "2001:db8:c::1:${n: -1}" "$
 holds "downloads from s1 have begun" wait_until 120 all_downloading
 undrain s2
 holds "s1 drains" drain s1
-is "$(ns s2 ss -Htin6 state established '( sport = :80 or sport = :443 )' | grep -cw ecn)" 4 "the connections keep ECN"
+is "$(ns s2 ss -Htion6 state established '( sport = :80 or sport = :443 )' | grep -cw ecn)" 4 "the connections keep ECN"
 for n in "${sessions[@]}"; do
 	is "$(session_end "$n")" "s1 whole s2 1" "$n: the download and the next request use the one connection"
 done
