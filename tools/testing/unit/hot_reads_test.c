@@ -298,7 +298,7 @@ static void test_cancelled_read(void **state)
 
 static void test_scan_keeps_hot_items(void **state)
 {
-	char key[16];
+	char key[32];
 
 	kernels.capacity = XOS_LOOKUP_WAYS;
 	start_warm();
