@@ -333,7 +333,7 @@ static double warm_up(struct load *l, uint64_t operations)
 static void measure(struct load *l, uint64_t operations)
 {
 	double hops = warm_up(l, operations), share, mean;
-	struct tally received = { .name = "node_received" };
+	struct tally received = { .name = "node_received" }, slow = { .name = "txn_second_rounds" };
 	struct count idle = count_of(l->sim), from, to;
 	uint32_t nodes = l->sim->plan.nodes;
 	uint64_t most = 0;
@@ -348,17 +348,20 @@ static void measure(struct load *l, uint64_t operations)
 		l->sim->machines[nodes - 1].paused_until_ns = UINT64_MAX;
 	l->longest_ns = 0;
 	tally_take(l->sim, &received, NULL);
+	tally_take(l->sim, &slow, NULL);
 	xos_cost_measured(l, operations);
 	mean = tally_take(l->sim, &received, &most) / nodes;
 	to = count_of(l->sim);
 	share = (double)(to.ns - from.ns) / IDLE_NS;
 	printf("{\"nodes\": %u, \"operation\": \"%s\", \"messages\": %.2f, \"bytes\": %.0f,"
-	       " \"syncs\": %.2f, \"hops\": %.2f, \"load\": %.2f, \"longest_ms\": %llu}\n",
+	       " \"syncs\": %.2f, \"hops\": %.2f, \"load\": %.2f, \"longest_ms\": %llu,"
+	       " \"second_rounds\": %.2f}\n",
 	       nodes, kinds[l->kind],
 	       each(from.messages, to.messages, (double)idle.messages * share, operations),
 	       each(from.bytes, to.bytes, (double)idle.bytes * share, operations),
 	       each(from.syncs, to.syncs, (double)idle.syncs * share, operations), hops,
-	       (double)most / mean, (unsigned long long)(l->longest_ns / ENV_MS));
+	       (double)most / mean, (unsigned long long)(l->longest_ns / ENV_MS),
+	       tally_take(l->sim, &slow, NULL) / (double)operations);
 }
 
 int main(int argc, char **argv)

@@ -46,7 +46,8 @@ done
 "$prog" 4 gap 2000 >"$XOS_TMP/gap" || bail "xos-cost gap failed"
 gap=$(jq .longest_ms "$XOS_TMP/gap")
 holds "a node falls silent: no write of the others takes a second ($gap ms)" [ "$gap" -lt 1000 ]
-holds "one does take longer than usual, so the test has met its votes" [ "$gap" -gt 20 ]
+rounds=$(jq .second_rounds "$XOS_TMP/gap")
+holds "the writes did miss its votes: $rounds of them needed a second round" jq -ne "$rounds > 0.3"
 
 "$prog" 128 grow 10000 >"$XOS_TMP/grow" || bail "xos-cost grow failed"
 read -r hops load < <(jq -r '"\(.hops) \(.load)"' "$XOS_TMP/grow")
