@@ -9,6 +9,8 @@ lint:
 LINT_FLAGS_tools/testing/compat/lib = -Iagents/libxos
 LINT_FLAGS_tools/testing/host/lib = -Iagents/libxos
 LINT_FLAGS_tools/testing/fuzz = $(CFLAGS_tools_testing_unit)
+$(foreach d,shim shim/asm shim/crypto shim/linux,\
+	$(eval LINT_FLAGS_tools/testing/unit/$(d) = $$(CFLAGS_tools_testing_unit)))
 LINT_FLAGS_tools/testing/selftests/xos = $(shell pkg-config --cflags libnl-genl-3.0)
 lint-flags:
 	$(info $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(LINT_DIR))) $(LINT_FLAGS_$(LINT_DIR)))

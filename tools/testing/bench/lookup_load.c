@@ -136,13 +136,16 @@ static uint32_t number(const char *text)
 
 int main(int argc, char **argv)
 {
-	if (argc == 4 && !strcmp(argv[1], "kernel") && number(argv[3]))
-		kernel(strcmp(argv[2], "value") ? XOS_READ_VERSION : XOS_READ_VALUE,
-		       number(argv[3]));
-	else if (argc == 5 && !strcmp(argv[1], "memcached") && number(argv[3]))
-		memcached(argv[2], number(argv[3]), cpu_clock(argv[4]));
-	else if (argc == 7 && !strcmp(argv[1], "get") && number(argv[4]))
-		get(connect_to(SOCK_STREAM, argv[2], argv[3]), number(argv[4]), number(argv[5]),
+	uint32_t count = argc < 4 ? 0 : number(argv[argc == 7 ? 4 : 3]);
+
+	if (!count)
+		return 2;
+	if (argc == 4 && !strcmp(argv[1], "kernel"))
+		kernel(strcmp(argv[2], "value") ? XOS_READ_VERSION : XOS_READ_VALUE, count);
+	else if (argc == 5 && !strcmp(argv[1], "memcached"))
+		memcached(argv[2], count, cpu_clock(argv[4]));
+	else if (argc == 7 && !strcmp(argv[1], "get"))
+		get(connect_to(SOCK_STREAM, argv[2], argv[3]), count, number(argv[5]),
 		    cpu_clock(argv[6]));
 	else
 		return 2;
