@@ -416,7 +416,7 @@ bool group_join(struct dht *dht, struct dht_op *op)
 	struct dht_group *g;
 	uint32_t n;
 
-	if (op->kind != DHT_GET || op->age || op->at || op->own)
+	if (op->kind != DHT_GET || op->age || op->at || op->own || !ring_complete(dht->ring))
 		return false;
 	if (dht->tasks_used + all->reads + 1 >= dht->cfg.ops_max / 32)
 		all->busy_until_ns = now + BUSY_NS;
