@@ -113,6 +113,13 @@ static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct 
 	return record_read(dht, class, key, dht->record, r);
 }
 
+/* Is the item durable and not in doubt, so that it counts for a read without further steps? */
+static bool stored_settled(const struct dht *dht, struct bytes key, const struct wire_dht_stored *s)
+{
+	return (!stored_doubt(s, 0) || MUTANT(hot_admits_in_doubt)) && !dht_given_up(s) &&
+	       (!is_unsynced(dht, key) || MUTANT(hot_admits_unsynced));
+}
+
 /* Read a record into @mem. Return: false unless it can count for a read without further steps. */
 bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
 			 struct dht_settled *out)
@@ -125,8 +132,7 @@ bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8
 	err = record_read(dht, class, key, mem, &out->item);
 	if (err == -ENOENT)
 		out->item = (struct wire_dht_stored){ 0 };
-	else if (err || stored_doubt(&out->item, 0) || dht_given_up(&out->item) ||
-		 is_unsynced(dht, key))
+	else if (err || !stored_settled(dht, key, &out->item))
 		return false;
 	dht->count.replica_reads++;
 	ring_requested(dht->ring, key);
@@ -156,8 +162,7 @@ bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_st
 
 	if (err)
 		return err == -ENOENT;
-	return (!stored_doubt(s, 0) || MUTANT(hot_admits_in_doubt)) && !dht_given_up(s) &&
-	       (!is_unsynced(dht, key) || MUTANT(hot_admits_unsynced));
+	return stored_settled(dht, key, s);
 }
 
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
