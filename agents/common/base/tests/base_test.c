@@ -61,6 +61,19 @@ static void test_crc32c_vectors(void **state)
 	assert_int_equal(crc32c(crc32c(0, data, 5), data + 5, 27), 0x46dd794e);
 }
 
+/* Long inputs take another path through the code than single bytes. */
+static void test_crc32c_any_length(void **state)
+{
+	uint8_t data[1300];
+	uint32_t bytewise = 7;
+
+	for (size_t len = 1; len < sizeof(data); len++) {
+		data[len] = (uint8_t)(len * len / 3);
+		bytewise = crc32c(bytewise, &data[len], 1);
+		assert_int_equal(crc32c(7, data + 1, len), bytewise);
+	}
+}
+
 /* Appendix A of the SipHash paper */
 static void test_siphash_vector(void **state)
 {
@@ -144,6 +157,7 @@ int main(void)
 		cmocka_unit_test(test_buf_bounds),
 		cmocka_unit_test(test_be),
 		cmocka_unit_test(test_crc32c_vectors),
+		cmocka_unit_test(test_crc32c_any_length),
 		cmocka_unit_test(test_siphash_vector),
 		cmocka_unit_test(test_rng_repeats),
 		cmocka_unit_test(test_pool_limits),
