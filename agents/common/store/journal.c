@@ -17,9 +17,6 @@
 #define LOG_MOVES	6
 /* What an item takes besides key and value. */
 #define ITEM_BYTES	64
-/* An item is replaced by a smaller one if that saves this much and its memory can be reused. */
-#define SHRINK_MIN	128
-#define SHRINK_ROOM_MAX 3072
 /* Of one batch to the base: few enough that the caller's loop does not stop for it. */
 #define MOVE_ITEMS	512
 #define MOVE_BATCH	(1024 * 1024)
@@ -38,6 +35,7 @@ struct journal_batch {
 /* An operation of the batch that is being submitted: its item, and whether that is a new one. */
 struct journal_change {
 	struct store_item *item;
+	struct store_item *overflow;
 	uint32_t hash;
 	bool new;
 };
@@ -303,38 +301,23 @@ static void batch_logged(void *ctx, int status)
 	user->done(user->ctx, status);
 }
 
-/*
- * A vote makes a record several times as large for a moment. The first item of a key is therefore
- * replaced when its value shrinks, so that the table holds more keys. A key that is written again
- * keeps its large item. @item->seq is 1 if the item has replaced another.
- */
-static bool item_takes(const struct store_item *item, size_t len)
-{
-	return len <= item->room &&
-	       (item->seq || item->room - len < SHRINK_MIN || item->room > SHRINK_ROOM_MAX);
-}
-
-/* Find or make the item that takes @op. Only a single operation may overwrite an item. */
+/* Find or make the item that takes @op. In a larger batch, a key may occur twice. */
 static int change_prepare(struct store_journal *j, const struct store_op *op, bool single,
 			  struct journal_change *c)
 {
 	size_t len = op->del ? 0 : op->value.len;
-	struct store_item *old = j->got;
 
-	*c = (struct journal_change){ .item = old };
-	if (single && old && item_takes(old, len) && bytes_eq(store_item_key(old), op->key))
-		return 0;
-	c->hash = store_map_hash(&j->table, op->key);
-	c->item = old = store_map_get_hashed(&j->table, op->key, c->hash);
-	if (single && old && item_takes(old, len))
-		return 0;
-	/* A value that has grown is likely to grow again. */
-	c->item = store_map_item(&j->table, op->key, old && len > old->room ? len + len / 8 : len);
-	if (!c->item)
-		return -ENOSPC;
-	c->item->seq = old != NULL;
-	c->new = true;
-	return 0;
+	*c = (struct journal_change){ .item = j->got };
+	if (!c->item || !bytes_eq(store_item_key(c->item), op->key)) {
+		c->hash = store_map_hash(&j->table, op->key);
+		c->item = store_map_get_hashed(&j->table, op->key, c->hash);
+	}
+	c->new = !c->item;
+	if (c->new)
+		c->item = store_map_item(&j->table, op->key, store_map_room(len, op->later_len));
+	return c->item && !store_map_overflow(&j->table, c->item, len, single, &c->overflow) ?
+		       0 :
+		       -ENOSPC;
 }
 
 /* All memory that a batch needs. Return: 0 or -ENOSPC. */
@@ -352,7 +335,7 @@ static void batch_apply(struct store_journal *j, const struct store_op *ops, uin
 	for (uint32_t i = 0; i < n; i++) {
 		const struct journal_change *c = &j->changes[i];
 
-		store_item_rewrite(c->item, ops[i].value, ops[i].del);
+		store_map_rewrite(&j->table, c->item, c->overflow, ops[i].value, ops[i].del);
 		if (c->new)
 			store_map_set_hashed(&j->table, c->item, c->hash);
 	}

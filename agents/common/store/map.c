@@ -19,6 +19,8 @@
 #define SLAB_MIN    ((size_t)4096)
 /* Items in slabs have a multiple of this size. */
 #define SLAB_GRAIN  ((size_t)32)
+/* Memory above this size is not reused for another key. */
+#define REUSED_MAX  ((STORE_FREE_LISTS - 4) * SLAB_GRAIN)
 
 /* @size and @used include this header. */
 struct store_slab {
@@ -65,15 +67,6 @@ void store_item_put(struct store_item *item)
 	xassert(item->refs);
 	if (!--item->refs)
 		free(item);
-}
-
-void store_item_rewrite(struct store_item *item, struct bytes value, bool del)
-{
-	item->value_len = del ? 0 : (uint32_t)value.len;
-	item->del = del;
-	xassert(item->value_len <= item->room);
-	if (item->value_len)
-		memcpy(item->data + item->key_len, value.data, item->value_len);
 }
 
 bool store_item_intact(const struct store_item *item)
@@ -147,6 +140,41 @@ struct store_item *store_map_item(struct store_map *map, struct bytes key, size_
 	return item;
 }
 
+/* Small overflows are exchanged at each write, which keeps the few that are in use in the CPU cache. */
+int store_map_overflow(struct store_map *map, const struct store_item *item, size_t len, bool reuse,
+		       struct store_item **overflow)
+{
+	const struct store_item *have = reuse ? item->overflow : NULL;
+
+	*overflow = NULL;
+	if (len <= item->room || (have && len <= have->room && have->room > REUSED_MAX))
+		return 0;
+	/* A value that has grown is likely to grow again. */
+	*overflow = store_map_item(map, bytes_of(NULL, 0), len > REUSED_MAX ? len + len / 8 : len);
+	return *overflow ? 0 : -ENOMEM;
+}
+
+void store_map_rewrite(struct store_map *map, struct store_item *item, struct store_item *overflow,
+		       struct bytes value, bool del)
+{
+	if (overflow || (item->overflow && item->overflow->room <= REUSED_MAX)) {
+		if (item->overflow)
+			slab_return(map, item->overflow);
+		item->overflow = overflow;
+	}
+	item->value_len = del ? 0 : (uint32_t)value.len;
+	item->del = del;
+	xassert(item->value_len <= item->room ||
+		(item->overflow && item->value_len <= item->overflow->room));
+	if (item->value_len)
+		memcpy((void *)(uintptr_t)store_item_value(item).data, value.data, item->value_len);
+}
+
+size_t store_map_room(size_t len, size_t later)
+{
+	return later && later < len && len <= REUSED_MAX ? later : len;
+}
+
 /* --- order ------------------------------------------------------------------------- */
 
 /* Four bytes of @key from @at on, padded with zeros. If two heads differ, they order their keys. */
@@ -208,6 +236,7 @@ static void fence_words(struct bytes key, uint64_t words[STORE_FENCE_WORDS])
 
 	if (key.len)
 		memcpy(padded, key.data, key.len < sizeof(padded) ? key.len : sizeof(padded));
+#pragma GCC unroll 8
 	for (size_t i = 0; i < STORE_FENCE_WORDS; i++)
 		words[i] = be64_load(padded + 8 * i);
 }

@@ -15,14 +15,15 @@
 #include <common/base/bytes.h>
 
 /**
- * struct store_item - one key and what was written to it; constant but for @refs and store_item_rewrite()
+ * struct store_item - one key and what was written to it; constant but for @refs and store_map_rewrite()
  * @refs: holders
  * @key_len: bytes of the key, first in @data
  * @value_len: bytes of the value, after the key
- * @room: bytes that a value may have there
+ * @room: bytes that a value may have there; a longer one is in @overflow
  * @crc: CRC-32C of @data as it was allocated
  * @del: the key was removed, there is no value
  * @seq: number of the batch that wrote it
+ * @overflow: instead, in an item from store_map_item(): an item without a key, or NULL
  * @data: key, then value
  */
 struct store_item {
@@ -32,7 +33,10 @@ struct store_item {
 	uint32_t room;
 	uint32_t crc;
 	bool del;
-	uint64_t seq;
+	union {
+		uint64_t seq;
+		struct store_item *overflow;
+	};
 	uint8_t data[];
 };
 
@@ -62,14 +66,6 @@ struct store_item *store_item_get(struct store_item *item);
 void store_item_put(struct store_item *item);
 
 /**
- * store_item_rewrite() - give an item that only one map holds another value; its checksum stays what it was
- * @item: item with room for it
- * @value: value, copied; empty when @del
- * @del: a removal
- */
-void store_item_rewrite(struct store_item *item, struct bytes value, bool del);
-
-/**
  * store_item_intact() - does the checksum still match
  * @item: item
  *
@@ -84,7 +80,9 @@ static inline struct bytes store_item_key(const struct store_item *item)
 
 static inline struct bytes store_item_value(const struct store_item *item)
 {
-	return bytes_of(item->data + item->key_len, item->value_len);
+	return bytes_of(item->value_len > item->room ? item->overflow->data :
+						       item->data + item->key_len,
+			item->value_len);
 }
 
 /* Items of a block. */
@@ -106,7 +104,7 @@ struct store_block {
 	struct store_item *v[STORE_BLOCK_ITEMS];
 };
 
-#define STORE_FENCE_WORDS 4
+#define STORE_FENCE_WORDS 7
 #define STORE_FREE_LISTS  128
 
 /**
@@ -152,7 +150,7 @@ struct store_slot {
  * @slots: of @index, a power of two or 0
  * @hash_key: random, as others choose the keys
  * @slabs: memory of the items from store_map_item(), the newest first
- * @free: such items that were replaced, by size, for reuse
+ * @free: such items that are no longer used, by size, for reuse
  */
 struct store_map {
 	struct store_fence *v;
@@ -241,11 +239,31 @@ bool store_map_prefetch_item(const struct store_map *map, uint32_t hash);
  * store_map_item() - make an item without a value in memory that lasts until the map is cleared
  * @map: a map that has no other items, and shares none
  * @key: key, copied
- * @room: bytes that store_item_rewrite() may store in it
+ * @room: bytes of the longest value that needs no overflow
  *
  * Return: the item, or NULL without memory. Its memory counts in @map->bytes from then on.
  */
 struct store_item *store_map_item(struct store_map *map, struct bytes key, size_t room);
+
+/* The room for a value of @len bytes that is soon replaced by one of @later bytes (0: unknown). */
+size_t store_map_room(size_t len, size_t later);
+
+/**
+ * store_map_overflow() - get the memory for a value of an item from store_map_item()
+ * @map: map
+ * @item: item
+ * @len: bytes of the value
+ * @reuse: the item is not rewritten meanwhile, so its present overflow may serve
+ * @overflow: result: for store_map_rewrite(); NULL if the item has enough
+ *
+ * Return: 0 or -ENOMEM.
+ */
+int store_map_overflow(struct store_map *map, const struct store_item *item, size_t len, bool reuse,
+		       struct store_item **overflow);
+
+/* Give such an item another value. The item keeps its address, and its checksum is not updated. */
+void store_map_rewrite(struct store_map *map, struct store_item *item, struct store_item *overflow,
+		       struct bytes value, bool del);
 
 /**
  * store_map_remove() - take the item at a place out

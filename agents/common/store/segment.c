@@ -24,10 +24,11 @@
 #define HDR_USED     32
 #define SPARE	     "spare"
 #define SPARE_TMP    "spare.tmp"
-#define ZEROS_BYTES  (64 * 1024)
+#define ZEROS_BYTES  (256 * 1024)
 #define NAME_DIGITS  16
 
-static const uint8_t zeros[ZEROS_BYTES] __attribute__((aligned(SEGMENT_BLOCK)));
+/* Not const, so that it takes no space in the program file. */
+static uint8_t zeros[ZEROS_BYTES] __attribute__((aligned(SEGMENT_BLOCK)));
 
 void segment_name(uint64_t first, char *name)
 {

@@ -37,11 +37,13 @@ struct store;
  * @key: at most STORE_KEY_MAX bytes
  * @value: at most STORE_VALUE_MAX bytes; ignored when @del
  * @del: remove @key instead of setting it
+ * @later_len: a hint, or 0: the value will soon be replaced by one of about this length
  */
 struct store_op {
 	struct bytes key;
 	struct bytes value;
 	bool del;
+	uint32_t later_len;
 };
 
 /**

@@ -380,6 +380,88 @@ static void write_random(struct rng *rng, struct store_map *want, int i)
 	store_item_put(item);
 }
 
+/* Reopen with a table that is large enough not to be flushed. */
+static void open_large(void)
+{
+	struct store_journal_config c = { .base = store_mem_store(base),
+					  .log = store_mem_log(log_disk),
+					  .move_bytes = 1 << 30 };
+
+	store_journal_close(journal);
+	store_mem_log_crash(log_disk, 0, 0);
+	assert_int_equal(store_journal_open(&c, &journal), 0);
+	s = store_journal_store(journal);
+}
+
+static uint8_t noise[20000];
+
+/* A value that starts at a position of its own, so that no two are likely to be equal. */
+static struct store_op noise_op(struct rng *rng, const uint8_t *key, size_t len)
+{
+	return (struct store_op){ .key = bytes_of(key, 1),
+				  .value = bytes_of(noise + rng_below(rng, 1000), len) };
+}
+
+/* Values outgrow their items and shrink again, also several times within a batch. */
+static void test_values_change_their_size(void **state)
+{
+	static const uint8_t keys[] = "abcd";
+	static const size_t lens[] = { 1, 40, 41, 300, 3900, 3990, 4100, 9000, 19000 };
+	static uint8_t mem[sizeof(noise)];
+	struct bytes want[4] = { 0 };
+	struct store_op ops[3];
+	struct rng rng;
+
+	rng_seed(&rng, 3);
+	for (size_t i = 0; i < sizeof(noise); i++)
+		noise[i] = (uint8_t)rng_next(&rng);
+	open_large();
+	for (uint32_t i = 0; i < 1000; i++) {
+		uint32_t n = 1 + (uint32_t)rng_below(&rng, 3);
+
+		for (uint32_t o = 0; o < n; o++) {
+			size_t k = rng_below(&rng, 4);
+
+			ops[o] = noise_op(&rng, &keys[k], lens[rng_below(&rng, 9)]);
+			ops[o].later_len = (uint32_t)rng_below(&rng, 100);
+			ops[o].del = !rng_below(&rng, 8);
+			want[k] = ops[o].del ? bytes_of(NULL, 0) : ops[o].value;
+		}
+		assert_int_equal(store_submit(s, ops, n, &nobody), 0);
+		store_mem_log_sync(log_disk, STORE_MEM_ALL);
+		if (i % 100 == 99)
+			store_journal_move(journal);
+		sync_all();
+		for (size_t k = 0; k < 4; k++) {
+			struct buf b = buf_of(mem, sizeof(mem));
+
+			assert_int_equal(store_get(s, bytes_of(&keys[k], 1), &b),
+					 want[k].data ? 0 : -ENOENT);
+			assert_true(bytes_eq(buf_bytes(&b), want[k]));
+		}
+	}
+}
+
+/* A vote makes a record larger for a moment. The table keeps only the memory of the lasting one. */
+static void test_passing_values_take_no_memory(void **state)
+{
+	struct store_journal_stats stats;
+	struct rng rng;
+
+	rng_seed(&rng, 3);
+	open_large();
+	for (uint32_t i = 0; i < 4 * 256; i++) {
+		uint8_t key = (uint8_t)(i / 4);
+		struct store_op op = noise_op(&rng, &key, i % 2 ? 100 : 2000);
+
+		op.later_len = 100;
+		assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
+		sync_all();
+	}
+	store_journal_stats(journal, &stats);
+	assert_in_range(stats.bytes, 256 * 100, 256 * 250);
+}
+
 /* Writes, scans, moves and crashes, with all that was synced still there. */
 static void test_random(void **state)
 {
@@ -418,6 +500,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_write_and_move, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_move_waits_for_log, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_values_change_their_size, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_passing_values_take_no_memory, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_trim_waits_for_base, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_torn_tail, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_damage, setup, teardown),

@@ -35,13 +35,18 @@ static bool is_item(struct bytes key)
 	return key.len >= 2 && key.data[0] == PAGE_PREFIX;
 }
 
+static struct zone_recent *recent_of(struct zones *z, struct bytes key)
+{
+	return &z->recent[crc32c(0, key.data, key.len) % ZONE_RECENT];
+}
+
 /* The slot of @key among the recent records. It is usually the one that was used last. */
 static struct zone_recent *recent_slot(struct zones *z, struct bytes key, bool *found)
 {
 	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
 	if (*found)
 		return z->last;
-	z->last = &z->recent[crc32c(0, key.data, key.len) % ZONE_RECENT];
+	z->last = recent_of(z, key);
 	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
 	return z->last;
 }
@@ -106,7 +111,11 @@ static int zones_scan(struct store *store, struct bytes from, struct bytes to, s
 
 static void zones_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
 {
-	store_prefetch(zones_of(store)->base, keys, n);
+	struct zones *z = zones_of(store);
+
+	for (uint32_t i = 0; i < n; i++)
+		__builtin_prefetch(recent_of(z, keys[i]), 1);
+	store_prefetch(z->base, keys, n);
 }
 
 static struct zone_state state_before(struct zones *z, struct bytes key)

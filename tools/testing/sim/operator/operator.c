@@ -186,7 +186,8 @@ static bool image_take(struct machine *m, struct operator_image *image)
 
 		if (!stored_get(m, keys[i], &b))
 			return false;
-		image->ops[i] = (struct store_op){ bytes_str(keys[i]), buf_bytes(&b), false };
+		image->ops[i] =
+			(struct store_op){ .key = bytes_str(keys[i]), .value = buf_bytes(&b) };
 	}
 	if (wire_set_decode(&wire_ring_record_set, image->ops[0].value, &self) ||
 	    wire_set_decode(&wire_ring_witness_record_set, image->ops[1].value, &witness))
