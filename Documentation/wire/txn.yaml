@@ -174,6 +174,11 @@ messages:
       - { name: managed, type: flag, doc: "Decide - it is the manager that says so." }
       - { name: clears, type: u16, doc: "Prepare - the transaction replaces or deletes this many chunks of the key's value. The owner does not vote if its value has more." }
       - { name: release, type: flag, doc: "Decide, for a key of an anchored transaction - apply the decision and delete the vote." }
+      - { name: lazy, type: flag, doc: "No client waits for the response, so the owner may defer its sync." }
+      - { name: delta, type: binary, max-len: dht-value-len, doc: "Prepare, instead of value - the bytes between those that are kept of the value at the wanted version." }
+      - { name: delta-head, type: u32, doc: "With delta - bytes kept at the start." }
+      - { name: delta-tail, type: u32, doc: "With delta - bytes kept at the end." }
+      - { name: delta-sum, type: u32, doc: "With delta - CRC-32C of the new value." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:

@@ -625,6 +625,8 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_too_large", c->too_large);
 	SHOW("txn_memory_refused", c->memory_refused);
 	SHOW("txn_level_refused", c->level_refused);
+	SHOW("txn_deltas", c->deltas);
+	SHOW("txn_deltas_refused", c->deltas_refused);
 	SHOW("txn_shields", c->shields);
 	SHOW("txn_disagreed", c->disagreed);
 }

@@ -69,8 +69,12 @@ static uint32_t steps_make(struct work *w)
 		const struct item *item = w->item[i];
 
 		if (item->known && !item->advisory &&
-		    (item->dirty || !MUTANT(redis_reads_unchecked)))
-			step_add(w, &n, item, TXN_EXPECT)->version = item->version;
+		    (item->dirty || !MUTANT(redis_reads_unchecked))) {
+			struct txn_step *s = step_add(w, &n, item, TXN_EXPECT);
+
+			s->version = item->version;
+			s->known = item->old;
+		}
 		if (item->dirty && item->exists)
 			step_add(w, &n, item, TXN_WRITE)->value = item->now;
 		else if (item_writes(item))

@@ -94,7 +94,7 @@ static uint32_t batch_keys(const struct txns *t)
 	uint32_t n = t->legs.used < half ? (half - t->legs.used) / classes : 0;
 
 	n = n < t->cfg.writes_max / 4 ? n : t->cfg.writes_max / 4;
-	return n < BATCH_KEYS_MIN ? BATCH_KEYS_MIN : n < TXN_SMALL_KEYS ? n : TXN_SMALL_KEYS;
+	return n < BATCH_KEYS_MIN ? BATCH_KEYS_MIN : n < TXN_BATCH_KEYS ? n : TXN_BATCH_KEYS;
 }
 
 /* Copy the next keys of the table into @txn->part. */
@@ -142,10 +142,13 @@ static void batch_ask(struct txn *txn)
 		txn->deadline_ns = UINT64_MAX;
 		l->asked = l->next > l->asked ? l->next : l->asked;
 	}
+	/* The client's next request follows the last release to the owners, so it need not wait. */
+	txn->lazy = l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked;
+	if (txn->lazy && txn->slack_ns < TXN_LAZY_NS)
+		txn->slack_ns = TXN_LAZY_NS;
 	txn_ask_all(txn, what[l->pass]);
 	txn_arm(txn);
-	/* The client's next request follows the last release to the owners, so it need not wait. */
-	if (l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked)
+	if (txn->lazy)
 		txn_tell(txn, 0);
 }
 

@@ -29,7 +29,7 @@ int txn_legs_get(struct txn *txn)
 
 void txn_legs_put(struct txn *txn)
 {
-	xassert(txn->part_n <= TXN_SMALL_KEYS);
+	xassert(txn->part_n <= TXN_BATCH_KEYS);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
@@ -72,6 +72,15 @@ static bool leg_lacks_value(const struct txn_leg *leg)
 	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->rpc.epoch;
 }
 
+/* A node of release 0.1.0 takes no deltas and no batches. A repeated request has the whole value. */
+static bool leg_takes_delta(const struct txn_leg *leg)
+{
+	const struct txn_delta *d = &leg->txn->part[leg->part].delta;
+
+	return (d->head || d->tail) && leg->what == WIRE_TXN_WHAT_PREPARE && leg->rpc.tries == 1 &&
+	       ring_link_accepts(leg->txn->txns->link, &leg->rpc.owner.id);
+}
+
 static int leg_send(struct txn_leg *leg, bool final)
 {
 	struct txn *txn = leg->txn;
@@ -90,11 +99,16 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.has_age = leg->what != WIRE_TXN_WHAT_DECIDE,
 		.abort = txn->abort,
 		.final = final,
+		.lazy = txn->lazy,
 	};
 
 	xassert(leg->rpc.owner.addr.port);
 	if (leg->what == WIRE_TXN_WHAT_CHECK || leg->what == WIRE_TXN_WHAT_PREPARE)
 		ask_part(txn->txns, &m, p);
+	if (leg_takes_delta(leg)) {
+		txn_delta_put(&p->delta, &m);
+		txn->txns->count.deltas++;
+	}
 	if (txn->shield)
 		m.read = m.has_digest = false;
 	if (leg->what == WIRE_TXN_WHAT_DECIDE) {

@@ -527,8 +527,10 @@ void txn_manage(struct txn *txn)
 	int err = 0;
 
 	xassert(txn->phase == TXN_OPEN && txn->key_n);
-	for (uint32_t i = 0; i < txn->key_n && !err; i++)
+	for (uint32_t i = 0; i < txn->key_n && !err; i++) {
+		txn_delta_find(txn_part_at(txn, i));
 		err = txn_part_split(txn, txn_part_at(txn, i));
+	}
 	/* The limits are for the client's keys, not for the pieces that ranges are cut into. */
 	txn->keys_max = UINT32_MAX;
 	txn->bytes_max = SIZE_MAX;

@@ -31,6 +31,8 @@
  * @too_large: steps and commits refused because they exceeded a limit of one transaction
  * @memory_refused: steps and commits put off because limits.large-mib was used up
  * @level_refused: large transactions refused because a node runs an older release
+ * @deltas: requests for votes that were sent with a delta instead of the value
+ * @deltas_refused: deltas that did not match the stored value
  * @shields: read-only transactions that locked out writers after repeated conflicts
  * @disagreed: answers asked for again because epochs did not agree
  */
@@ -58,6 +60,8 @@ struct txn_counters {
 	uint64_t too_large;
 	uint64_t memory_refused;
 	uint64_t level_refused;
+	uint64_t deltas;
+	uint64_t deltas_refused;
 	uint64_t shields;
 	uint64_t disagreed;
 };

@@ -126,9 +126,6 @@ static void line_tell(struct txns *t, const struct txn_record *r)
 static int owner_store(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
 		       uint8_t state, bool silent)
 {
-	/* The client has its answer when the votes are durable; what follows only tidies up. */
-	bool lazy = (a->what == WIRE_TXN_WHAT_DECIDE && !t->record.awaited) ||
-		    a->what == WIRE_TXN_WHAT_FORGET;
 	struct txn_write *w = pool_get(&t->writes);
 	int err;
 
@@ -147,7 +144,7 @@ static int owner_store(struct txns *t, const struct env_peer *to, struct wire_tx
 		memcpy(w->epochs, a->epochs.data, a->epochs.len);
 		w->answer.epochs.data = w->epochs;
 	}
-	err = txn_record_save(t, &t->record, w, lazy);
+	err = txn_record_save(t, &t->record, w);
 	/* What was refused has changed nothing: neither the store nor what is remembered of it. */
 	if (err)
 		return err;
@@ -228,15 +225,15 @@ static void ballot_full(struct txns *t, const struct env_peer *from, const struc
 	owner_save(t, from, a, WIRE_TXN_STATE_NONE, false);
 }
 
-static void vote_fill(struct wire_dht_vote *v, const struct wire_txn_ask *q)
+static void vote_fill(struct wire_dht_vote *v, const struct wire_txn_ask *q, struct bytes value)
 {
 	xassert(v->counter == q->counter);
 	v->state = WIRE_DHT_VOTE_STATE_PREPARED;
 	v->age = q->age;
 	v->write = q->write;
 	v->tombstone = q->tombstone;
-	v->value = q->value;
-	v->has_value = q->has_value;
+	v->value = value;
+	v->has_value = q->has_value || q->has_delta;
 	v->range = q->range;
 	v->end = q->end;
 	v->has_end = q->has_end;
@@ -270,6 +267,7 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 	struct wire_dht_vote *v = txn_record_vote(r, &id);
 	bool voted = v && v->state == WIRE_DHT_VOTE_STATE_PREPARED;
 	bool grouped = !v && txn_scope_anchored(q->key, q->scope);
+	struct bytes value;
 	uint8_t state;
 	int err;
 
@@ -293,6 +291,12 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 			owner_say(t, from, a, state);
 			return;
 		}
+		/* The manager repeats the request, with the whole value. */
+		if (!txn_delta_apply(t, q, r->item.value, &value)) {
+			t->count.deltas_refused++;
+			owner_busy(t, from, a);
+			return;
+		}
 		if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS &&
 		    !(grouped && txn_groups_full(t, &id))) {
 			v = txn_record_add(r, &id);
@@ -302,7 +306,7 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 			owner_full(t, from, q, a);
 			return;
 		}
-		vote_fill(v, q);
+		vote_fill(v, q, value);
 	}
 	a->takes_final = true;
 	/* The transaction is above it, and so is its manager's clock. */
@@ -559,7 +563,6 @@ static void owner_release(struct txns *t, const struct env_peer *from, const str
 		vote_give_up(r, q, v);
 	if (v)
 		txn_record_drop(r, v);
-	r->awaited = true;
 	if (owner_store(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND, false))
 		owner_busy(t, from, a);
 	else if (v)
@@ -692,11 +695,18 @@ static bool ask_ok(const struct wire_txn_ask *q)
 		return false;
 	if (votes && q->has_end && bytes_cmp(q->key, q->end) >= 0)
 		return false;
-	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write && !q->has_value != q->tombstone)
+	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write &&
+	    q->has_value + q->has_delta + q->tombstone != 1)
 		return false;
 	if ((ballot && !q->round) || (q->final && (q->what != WIRE_TXN_WHAT_DECIDE || q->abort)))
 		return false;
 	return q->has_scope || (q->what != WIRE_TXN_WHAT_PREPARE && !ballot);
+}
+
+/* The client has its answer when the votes are durable, unless they are those of a batch. */
+static bool ask_lazy(const struct wire_txn_ask *q)
+{
+	return q->lazy || (q->what >= WIRE_TXN_WHAT_DECIDE && !q->release);
 }
 
 /* What this node knows of the epochs of the key, or of all of the range, at the moment it acts. */
@@ -735,6 +745,7 @@ void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wir
 		txn_held_sync(t);
 		/* A record that cannot be read is no record that does not exist. */
 		if (!txn_record_load(t, q->class, q->key, &t->record)) {
+			t->record.lazy = ask_lazy(q);
 			owner_act(t, from, q, &a);
 			return;
 		}

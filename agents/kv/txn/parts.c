@@ -9,6 +9,8 @@
 
 /* Size of each further block of memory; a larger allocation gets its own. */
 #define BLOCK_LEN     ((size_t)1024 * 1024)
+/* Size of a page of the table. */
+#define PAGE_LEN      (TXN_SMALL_KEYS * sizeof(struct txn_part))
 /* Up to this many keys are searched without an index. */
 #define UNINDEXED_MAX 16
 /* Time that each key above TXN_SMALL_KEYS, and each byte of a large value, adds to the deadline. */
@@ -181,7 +183,7 @@ struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 	if (!index_grow(txn))
 		return NULL;
 	if (page && i % TXN_SMALL_KEYS == 0) {
-		p = pages_grow(txn, page) ? txn_mem(txn, sizeof(txn->part)) : NULL;
+		p = pages_grow(txn, page) ? txn_mem(txn, PAGE_LEN) : NULL;
 		if (!p)
 			return NULL;
 		txn->pages[page] = p;
@@ -199,7 +201,7 @@ struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 /* Move the first page of the table out of @txn->part, which then holds batches. Return: 0 or -E2BIG. */
 int txn_parts_detach(struct txn *txn)
 {
-	struct txn_part *first = pages_grow(txn, 0) ? txn_mem(txn, sizeof(txn->part)) : NULL;
+	struct txn_part *first = pages_grow(txn, 0) ? txn_mem(txn, PAGE_LEN) : NULL;
 
 	if (!first)
 		return -E2BIG;

@@ -5,6 +5,9 @@
 #include <common/base/be.h>
 #include <overlay/ring/items/horizon.h>
 
+/* The attributes of a record around its value: the version, and the header of the value. */
+#define ITEM_OVERHEAD (3 * WIRE_TLV_LEN + 16)
+
 /* Take the identities of aborted transactions apart. */
 static int ended_parse(struct txn_record *r)
 {
@@ -31,7 +34,7 @@ int txn_record_parse(struct txn_record *r, struct bytes in)
 	r->vote_n = 0;
 	r->ended_n = 0;
 	r->spare = 0;
-	r->awaited = false;
+	r->lazy = false;
 	r->exists = in.len != 0;
 	if (!in.len) {
 		memset(&r->item, 0, sizeof(r->item));
@@ -92,12 +95,19 @@ static void record_stored(void *ctx, int status)
 	pool_put(&w->txns->writes, w);
 }
 
+/* The length of the record when its votes are gone, if the newest one commits. */
+static uint32_t later_len(const struct txn_record *r)
+{
+	const struct wire_dht_vote *v = &r->vote[r->vote_n - 1];
+
+	return ITEM_OVERHEAD + (uint32_t)(v->has_value ? v->value.len : r->item.value.len);
+}
+
 /*
  * Put a record together and submit it; @w is answered when it is durable, and
- * given back in any case. @lazy: nobody waits for that. Return: 0, -EMSGSIZE it is too long,
- * or why the store refuses it.
+ * given back in any case. Return: 0, -EMSGSIZE it is too long, or why the store refuses it.
  */
-int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w, bool lazy)
+int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
 {
 	struct buf b = buf_of(t->out, PAGE_RECORD_MAX - r->spare);
 	bool empty = !r->vote_n && !r->item.counter && !r->item.has_floor && !r->item.has_lost &&
@@ -111,9 +121,10 @@ int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w, b
 	if (!empty)
 		err = txn_record_encode(r, &b);
 	op.value = buf_bytes(&b);
+	op.later_len = r->vote_n ? later_len(r) : 0;
 	w->ticket.done = record_stored;
 	w->ticket.ctx = w;
-	w->ticket.lazy = lazy;
+	w->ticket.lazy = r->lazy;
 	if (!err)
 		err = store_submit(t->store, &op, 1, &w->ticket);
 	if (err) {

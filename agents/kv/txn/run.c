@@ -43,6 +43,7 @@
  * @shield: identity of an earlier attempt that still holds locks for it
  * @extended_ns: what has been added to that because of the run's size
  * @own: the node's own: it may touch reserved keys
+ * @lazy: no client waits for it
  * @misguessed: a step has failed on a value from this node's replica alone
  * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
  * @node: in the list of leaders, or in @queue or @batch of its leader
@@ -73,6 +74,7 @@ struct txn_runner {
 	struct dht_version shield;
 	uint64_t extended_ns;
 	bool own;
+	bool lazy;
 	bool misguessed;
 	bool asking;
 	int failed;
@@ -493,6 +495,9 @@ static void run_attempt(void *ctx)
 		return;
 	}
 	r->txn->own = r->own;
+	r->txn->lazy = r->lazy;
+	if (r->lazy)
+		r->txn->slack_ns = TXN_LAZY_NS;
 	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
 	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	r->txn->seen = r->seen;
@@ -688,6 +693,7 @@ void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above)
 	};
 	r->run = &r->mine;
 	r->own = true;
+	r->lazy = true;
 	r->seen = above;
 }
 

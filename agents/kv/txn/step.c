@@ -81,6 +81,8 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 		txn->doomed = true;
 		return -ECANCELED;
 	}
+	if (!p->seen)
+		p->old = s->known;
 	part_expect(txn, p, &s->version);
 	return 0;
 }
@@ -156,6 +158,8 @@ static void op_found(struct txn_op *op, const struct dht_version *version, struc
 		op_ready(op, step_expect(txn, p, op->step, version));
 		return;
 	}
+	if (p)
+		p->old = bytes_of(NULL, 0);
 	if (!p || (value.data && (txn_charge(txn, &txn->read_bytes, value.len) ||
 				  txn_copy(txn, value, &p->old)))) {
 		op_ready(op, -E2BIG);

@@ -7,12 +7,14 @@
 
 /* What a set of the scope takes besides its key; later versions have more attributes. */
 #define SCOPE_SET_ROOM 64
+/* Slots at multiples of a large power of two would compete for the same cache and TLB sets. */
+#define SLOT_STRIDE    (TXN_SLOT_BYTES + 4096 + 512)
 
 size_t txn_arena_size(const struct txn_config *cfg)
 {
 	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
 	return sizeof(struct txns) +
-	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + TXN_SLOT_BYTES) +
+	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + SLOT_STRIDE) +
 	       TXN_GROUPS_MAX * sizeof(struct txn_group) + DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
 	       cfg->steps_max * (sizeof(struct txn_op) + 16) +
@@ -35,7 +37,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->dht = home->dht;
 	t->cfg = *cfg;
 	t->txn = arena_alloc(arena, cfg->txns_max * sizeof(*t->txn));
-	t->slot_mem = arena_alloc(arena, cfg->txns_max * TXN_SLOT_BYTES);
+	t->slot_mem = arena_alloc(arena, cfg->txns_max * SLOT_STRIDE);
 	t->spare = arena_alloc(arena, cfg->txns_max * sizeof(*t->spare));
 	for (uint32_t i = 0; i < cfg->txns_max; i++)
 		t->spare[t->spare_n++] = (uint16_t)(cfg->txns_max - 1 - i);
@@ -196,7 +198,7 @@ struct txn *txn_get(struct txns *t, bool settler)
 	memset(free, 0, offsetof(struct txn, part));
 	free->txns = t;
 	free->slot = (uint32_t)(free - t->txn);
-	free->mem = buf_of(t->slot_mem + free->slot * TXN_SLOT_BYTES, TXN_SLOT_BYTES);
+	free->mem = buf_of(t->slot_mem + free->slot * SLOT_STRIDE, TXN_SLOT_BYTES);
 	free->heap = dht_heap(t->dht);
 	free->keys_max = TXN_ITEMS_MAX;
 	free->bytes_max = (size_t)TXN_ITEM_BYTES_MAX;

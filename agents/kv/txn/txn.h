@@ -84,6 +84,8 @@ enum txn_kind {
  * @value: write, test-and-set: the new value; append, remove: the element. Borrowed
  *	until @done
  * @expect: test-and-set: the value that must be there; borrowed until @done
+ * @known: expect: the value at that version, or empty. A write of the key is then sent as
+ *	a delta. Borrowed until the transaction ends
  * @absent: test-and-set: instead, the key must not exist
  * @number: add: what to add; result: the sum
  * @to: range: where to end (exclusive), empty for no bound; borrowed until @done
@@ -121,6 +123,7 @@ struct txn_step {
 	struct bytes key;
 	struct bytes value;
 	struct bytes expect;
+	struct bytes known;
 	bool absent;
 	int64_t number;
 	struct bytes to;

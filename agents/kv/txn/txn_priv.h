@@ -71,6 +71,10 @@
 #define TXN_MEMORY_MAX	    ((size_t)256 * 1024 * 1024)
 /* What a run may exceed TXN_BYTES_MAX by, so that two values of the greatest length fit. */
 #define TXN_BYTES_SLACK	    (64 * 1024)
+/* Keys of a large transaction that vote at once. */
+#define TXN_BATCH_KEYS	    256
+/* Time that the last owners get when they may defer their sync. */
+#define TXN_LAZY_NS	    (50 * ENV_MS)
 /* Reads of one transaction that are in flight at once. */
 #define TXN_READS_MAX	    32
 
@@ -163,6 +167,13 @@ struct txn_leg {
 	bool given_up;
 };
 
+/* Bytes at the start and end that a new value shares with the old one, and its CRC-32C (delta.c). */
+struct txn_delta {
+	uint32_t head;
+	uint32_t tail;
+	uint32_t sum;
+};
+
 /**
  * struct txn_part - a key, or a range, of a transaction
  * @key: key, or where the range begins
@@ -179,8 +190,9 @@ struct txn_leg {
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
  * @chain: next part in its bucket of the index, plus 1
+ * @delta: of @value; zero if the whole value is sent
  * @want: version read
- * @old: value read; data NULL: there was none
+ * @old: value read; data NULL: there was none. Without @seen: what the caller knows of it
  * @value: value to write
  * @end: range: key behind it, empty for no end
  * @digest: range: of its items
@@ -202,6 +214,7 @@ struct txn_part {
 	uint16_t old_chunks;
 	uint32_t chunk_of;
 	uint32_t chain;
+	struct txn_delta delta;
 	struct dht_version want;
 	struct bytes old;
 	struct bytes value;
@@ -280,6 +293,7 @@ enum txn_phase {
  * @reads_only: it is an attempt of a run that writes nothing
  * @may_shield: ... which has lost often enough to lock out writers (large.c)
  * @shield: it does so now
+ * @lazy: no client waits for the owners' responses
  * @batching: @part holds a batch of the keys of a large transaction
  * @large: it is not small (large.c); NULL before its commit
  * @ops: steps that are queued or reading, in their order
@@ -354,6 +368,7 @@ struct txn {
 	bool reads_only;
 	bool may_shield;
 	bool shield;
+	bool lazy;
 	bool batching;
 	struct txn_large *large;
 	struct cds_list_head ops;
@@ -382,7 +397,7 @@ struct txn {
 	uint32_t bucket_n;
 	struct txn_range *ranges;
 	uint32_t part_n;
-	struct txn_part part[TXN_SMALL_KEYS];
+	struct txn_part part[TXN_BATCH_KEYS];
 };
 
 /**
@@ -408,7 +423,7 @@ struct txn_write {
  * @class: replica class
  * @key: key
  * @exists: it is in the store
- * @awaited: a client waits for this change, although it applies a decision
+ * @lazy: the sync of its change may be deferred
  * @spare: bytes that a vote which was added has to leave free; 0: none was added
  * @item: item and floor; its votes are in @vote
  * @vote_n: votes
@@ -420,7 +435,7 @@ struct txn_record {
 	uint8_t class;
 	struct bytes key;
 	bool exists;
-	bool awaited;
+	bool lazy;
 	size_t spare;
 	struct wire_dht_stored item;
 	uint32_t vote_n;
@@ -624,7 +639,7 @@ static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
 /* record.c */
 int txn_record_parse(struct txn_record *r, struct bytes in);
 int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r);
-int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w, bool lazy);
+int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w);
 struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
 struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_version *id);
 void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v);
@@ -653,6 +668,12 @@ void txn_held_doubt(void *ctx, struct bytes key);
 
 /* owner.c */
 void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q);
+
+/* delta.c */
+void txn_delta_find(struct txn_part *p);
+void txn_delta_put(const struct txn_delta *d, struct wire_txn_ask *m);
+bool txn_delta_apply(struct txns *t, const struct wire_txn_ask *q, struct bytes old,
+		     struct bytes *value);
 
 /* digest.c */
 int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum);

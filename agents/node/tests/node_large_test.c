@@ -65,6 +65,29 @@ static void test_cost_is_linear(void **state)
 		assert_clean(i, 0);
 }
 
+static uint32_t asks[2];
+
+static void count_lazy(const struct letter *l)
+{
+	struct wire_txn_ask q;
+
+	if (l->to == 1 && !wire_txn_ask_decode(letter_bytes(l), &q) && !q.final)
+		asks[q.lazy]++;
+}
+
+/* The client waits for the locks and the anchor, not for the release and the anchor's deletion. */
+static void test_syncs_after_the_commit_are_deferred(void **state)
+{
+	script.g->ops_max = 128;
+	start_with_keys();
+	script.tap = count_lazy;
+	bulk_write(0, 200, "new");
+	pass(ENV_SEC);
+	assert_int_equal(asks[false], 200 + 1);
+	assert_int_equal(asks[true], 200 + 1);
+	assert_clean(1, 0);
+}
+
 static void test_refused_key_aborts_all(void **state)
 {
 	start_with_keys();
@@ -407,6 +430,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_cost_is_linear),
 		SCENARIO(test_cost_is_linear_for_few_keys),
+		SCENARIO(test_syncs_after_the_commit_are_deferred),
 		SCENARIO(test_refused_key_aborts_all),
 		SCENARIO(test_manager_dies_before_anchor),
 		SCENARIO(test_few_keys_are_recovered_quickly),

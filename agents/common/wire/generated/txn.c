@@ -305,6 +305,40 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, release),
 		.has = WIRE_HAS_NONE,
 	},
+	[28] = {
+		.name = "lazy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_ask, lazy),
+		.has = WIRE_HAS_NONE,
+	},
+	[29] = {
+		.name = "delta",
+		.kind = WIRE_K_BYTES,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_txn_ask, delta),
+		.has = offsetof(struct wire_txn_ask, has_delta),
+	},
+	[30] = {
+		.name = "delta-head",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_txn_ask, delta_head),
+		.has = offsetof(struct wire_txn_ask, has_delta_head),
+	},
+	[31] = {
+		.name = "delta-tail",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_txn_ask, delta_tail),
+		.has = offsetof(struct wire_txn_ask, has_delta_tail),
+	},
+	[32] = {
+		.name = "delta-sum",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_txn_ask, delta_sum),
+		.has = offsetof(struct wire_txn_ask, has_delta_sum),
+	},
 };
 
 WIRE_UNROLLED(txn_ask)
@@ -314,7 +348,7 @@ const struct wire_set wire_txn_ask_set = {
 	.encode = txn_ask_encode,
 	.decode_ordered = txn_ask_decode,
 	.fields = txn_ask_fields,
-	.n = 28,
+	.n = 33,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };

@@ -139,6 +139,7 @@ extern const struct wire_set wire_txn_scope_set;
 #define WIRE_TXN_ASK_VALUE_LEN_MAX 65536
 #define WIRE_TXN_ASK_END_LEN_MAX   1024
 #define WIRE_TXN_ASK_SCOPE_LEN_MAX 24576
+#define WIRE_TXN_ASK_DELTA_LEN_MAX 65536
 
 /**
  * struct wire_txn_ask - Ask an owner for its share in the decision of a transaction
@@ -173,6 +174,12 @@ extern const struct wire_set wire_txn_scope_set;
  *   value. The owner does not vote if its value has more
  * @release: Decide, for a key of an anchored transaction - apply the decision and delete
  *   the vote
+ * @lazy: No client waits for the response, so the owner may defer its sync
+ * @delta: Prepare, instead of value - the bytes between those that are kept of the value
+ *   at the wanted version (at most 65536 bytes)
+ * @delta_head: With delta - bytes kept at the start
+ * @delta_tail: With delta - bytes kept at the end
+ * @delta_sum: With delta - CRC-32C of the new value
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -183,6 +190,10 @@ extern const struct wire_set wire_txn_scope_set;
  * @has_digest: is @digest there?
  * @has_scope: is @scope there?
  * @has_clears: is @clears there?
+ * @has_delta: is @delta there?
+ * @has_delta_head: is @delta_head there?
+ * @has_delta_tail: is @delta_tail there?
+ * @has_delta_sum: is @delta_sum there?
  */
 struct wire_txn_ask {
 	uint64_t grid;
@@ -213,6 +224,11 @@ struct wire_txn_ask {
 	bool managed;
 	uint16_t clears;
 	bool release;
+	bool lazy;
+	struct bytes delta;
+	uint32_t delta_head;
+	uint32_t delta_tail;
+	uint32_t delta_sum;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -223,6 +239,10 @@ struct wire_txn_ask {
 	bool has_digest;
 	bool has_scope;
 	bool has_clears;
+	bool has_delta;
+	bool has_delta_head;
+	bool has_delta_tail;
+	bool has_delta_sum;
 };
 
 extern const struct wire_set wire_txn_ask_set;
@@ -329,7 +349,7 @@ struct wire_txn_probe_answer {
 extern const struct wire_set wire_txn_probe_answer_set;
 
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 92438
+#define WIRE_TXN_ASK_SIZE_MAX 158016
 
 extern const struct wire_msg wire_txn_ask_msg;
 
