@@ -10,15 +10,18 @@
 #include <frontends/redis/types/tree.h>
 
 /* A longer page is split, if it has enough entries. */
-#define PAGE_BYTES 2048
+#define PAGE_BYTES   2048
+/* A write in the middle of a tree rewrites a leaf of its own, so one of many entries is split sooner. */
+#define LEAF_BYTES   1024
+#define LEAF_ENTRIES 24
 /* The level (1 byte; 0: leaf) and, in the root, the last page number in use (8 bytes). */
-#define PAGE_HEAD  9
+#define PAGE_HEAD    9
 /* The value of an entry of an inner page: the child's page number and its number of entries. */
-#define CHILD_LEN  16
-#define ROOT	   0
-#define DEPTH_MAX  48
-#define FIELD_LEN  17
-#define VARINT_MAX 5
+#define CHILD_LEN    16
+#define ROOT	     0
+#define DEPTH_MAX    48
+#define FIELD_LEN    17
+#define VARINT_MAX   5
 
 /* A page on the way to a key, and the offset of the entry that was chosen in it. */
 struct step {
@@ -461,7 +464,7 @@ static size_t split_point(const struct item *page, bool append, struct bytes *be
 	size_t len = page->now.len, at = PAGE_HEAD, best = 0, best_size = SIZE_MAX, n = 1;
 	struct entry e;
 
-	if (len <= PAGE_BYTES)
+	if (len <= (append || level_of(page) ? PAGE_BYTES : LEAF_BYTES))
 		return 0;
 	for (; entry_next(page, &at, &e) && at < len; n++) {
 		size_t larger = at > len - at ? at : len - at;
@@ -473,7 +476,7 @@ static size_t split_point(const struct item *page, bool append, struct bytes *be
 		}
 	}
 	/* Long keys must not make the tree a chain. */
-	return level_of(page) && n < 4 ? 0 : best;
+	return n < (level_of(page) ? 4 : len <= PAGE_BYTES ? LEAF_ENTRIES : 0) ? 0 : best;
 }
 
 /* Move the root's entries to a new page, which becomes its only child. */
@@ -500,7 +503,8 @@ static bool split(struct tree t, struct path *p, unsigned int d)
 	struct entry first;
 	uint64_t number, count;
 
-	if (!at)
+	/* A packed set is limited by tree_packed_fits(). */
+	if (!at || t.k->v.packed)
 		return true;
 	if (!d) {
 		if (!root_deepen(t, p))
