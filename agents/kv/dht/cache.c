@@ -83,11 +83,6 @@ const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct byt
 	return c ? &c->owner : NULL;
 }
 
-void dht_owner_seek(struct dht *dht, uint8_t class, struct bytes key)
-{
-	dht_cache_seek(dht, class, key);
-}
-
 void dht_owner_learn(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)
 {
 	xassert(arc->class < RING_CLASSES_MAX);

@@ -356,12 +356,12 @@ const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct byt
 uint32_t dht_grouped(const struct dht *dht);
 
 /**
- * dht_owner_seek() - search for an owner in the background, unless a search is in flight
+ * dht_cache_seek() - search for an owner in the background, unless a search is in flight
  * @dht: dht
  * @class: replica class
  * @key: key
  */
-void dht_owner_seek(struct dht *dht, uint8_t class, struct bytes key);
+void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key);
 
 /**
  * dht_owner_learn() - an owner has said what it owns

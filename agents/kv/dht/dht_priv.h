@@ -323,7 +323,6 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 /* cache.c */
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
-void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
 
 /* quorum.c */

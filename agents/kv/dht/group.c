@@ -76,16 +76,13 @@ struct dht_groups {
 	struct dht_group group[];
 };
 
-/* Prefetch the records of keys @i and following, if @i is the first of such a run. */
-static void keys_prefetch(struct dht *dht, uint8_t class, const struct bytes *keys, size_t i,
-			  size_t n)
+/* Prefetch the records of as many of the first keys as the store takes at once. */
+static void keys_prefetch(struct dht *dht, uint8_t class, const struct bytes *keys, size_t n)
 {
 	struct page_prefetch ahead;
 
-	if (i % STORE_PREFETCH_MAX)
-		return;
 	page_prefetch_init(&ahead);
-	for (size_t k = i; k < n && k < i + STORE_PREFETCH_MAX; k++)
+	for (size_t k = 0; k < n && k < STORE_PREFETCH_MAX; k++)
 		page_prefetch_add(&ahead, class, keys[k]);
 	page_prefetch_run(&ahead, dht->store);
 }
@@ -107,7 +104,8 @@ static void versions_serve(struct dht *dht, const struct env_peer *from,
 	for (size_t i = 0; i < n; i++) {
 		bool ok;
 
-		keys_prefetch(dht, q->class, keys, i, n);
+		if (i % STORE_PREFETCH_MAX == 0)
+			keys_prefetch(dht, q->class, keys + i, n - i);
 		ok = dht_replica_settled(dht, q->class, keys[i], dht->record, &s) &&
 		     s.epochs.v[q->class] == q->epoch;
 		if (ok && !a.settled)
@@ -149,7 +147,9 @@ static void op_confirm(struct dht_group *g, uint32_t i, uint64_t now)
 	g->said[g->said_n] = (struct ring_said){ .class = arc->class, .epochs = s.epochs };
 	for (uint32_t k = 0; k < g->said_n; k++) {
 		/* The node may have moved to another class since it chose the replicas. */
-		if (g->said[k].class == arc->class || !ring_agree(&g->said[k], &g->said[g->said_n]))
+		if (g->said[k].class == arc->class)
+			return;
+		if (!ring_agree(&g->said[k], &g->said[g->said_n]) && !MUTANT(dht_group_any_epoch))
 			return;
 	}
 	if ((dht_version_cmp(&own, &g->version[i]) && !MUTANT(dht_group_trusts_own)) ||
@@ -204,7 +204,7 @@ static void group_confirm(struct dht_group *g, uint64_t now)
 			if (g->op[i])
 				keys[n++] = g->op[i]->key;
 		}
-		keys_prefetch(g->dht, class, keys, 0, n);
+		keys_prefetch(g->dht, class, keys, n);
 		for (uint32_t i = first; i < end; i++) {
 			if (g->op[i] && g->settled >> i & 1)
 				op_confirm(g, i, now);
@@ -326,7 +326,8 @@ static void versions_answered(struct dht *dht, const struct env_peer *from,
 		struct dht_version v = { be64_load(a->versions.data + 16 * i),
 					 be64_load(a->versions.data + 16 * i + 8) };
 
-		if (g->said_n && dht_version_cmp(&v, &g->version[i]))
+		if (g->said_n && dht_version_cmp(&v, &g->version[i]) &&
+		    !MUTANT(dht_group_trusts_last))
 			g->settled &= ~(1ULL << i);
 		g->version[i] = v;
 	}

@@ -38,7 +38,7 @@ static void leg_missed(const struct txn_leg *leg, uint64_t now)
 		return;
 	m->last_ns = now;
 	/* The arc may have a new owner, and no transaction lasts long enough to find it. */
-	dht_owner_seek(leg->txn->txns->dht, leg->rpc.class, leg->txn->part[leg->part].key);
+	dht_cache_seek(leg->txn->txns->dht, leg->rpc.class, leg->txn->part[leg->part].key);
 }
 
 /* Is the wait for the owners that have not replied over? It ends at @txn->grace_ns at the latest. */

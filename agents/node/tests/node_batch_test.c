@@ -116,6 +116,46 @@ static void test_grouped_read_waits_for_decision(void **state)
 	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
 }
 
+/* Nodes 1 and 2 miss each write. Node 1 reads with each choice of two other replicas. */
+static void test_grouped_read_with_five_replicas(void **state)
+{
+	char key[] = "k0";
+
+	script.g->replicas = 5;
+	script.g->batches = true;
+	start(5);
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+	drop(NODE(0), NODE(1) | NODE(2), WIRE_TXN_ASK);
+	drop(NODE(0), NODE(1) | NODE(2), WIRE_RING_BATCH);
+	for (key[1] = 'a'; key[1] <= 'x'; key[1]++) {
+		put_settled(0, key, "new");
+		pass(300 * ENV_MS + rng_below(&script.g->rng, 20 * ENV_MS));
+		assert_false(stores(1, key, "new") || stores(2, key, "new"));
+		assert_reads(1, key, "new");
+	}
+	assert_true(counters_of(1)->ungrouped_reads >= 12);
+}
+
+/* The other replica has heard that the arc of node 1 was taken over. */
+static void raise_epoch(const struct letter *l)
+{
+	struct wire_dht_versions_answer a;
+	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
+
+	if (wire_dht_versions_answer_decode(letter_bytes(l), &a))
+		return;
+	data[a.epochs.data - l->data + 8 * (size_t)class_of(1)]++;
+	wire_header_encode(WIRE_DHT_VERSIONS_ANSWER, WIRE_FLAG_BATCHES, data, l->len);
+}
+
+static void test_grouped_read_needs_equal_epochs(void **state)
+{
+	start_mixed();
+	script.tap = raise_epoch;
+	assert_reads(1, "k", "old");
+	assert_int_equal(counters_of(1)->ungrouped_reads, 1);
+}
+
 static void test_grouped_read_survives_silent_replica(void **state)
 {
 	uint64_t since_ns;
@@ -179,6 +219,8 @@ int main(void)
 		SCENARIO(test_reads_share_a_request),
 		SCENARIO(test_grouped_read_on_lagging_replica),
 		SCENARIO(test_grouped_read_waits_for_decision),
+		SCENARIO(test_grouped_read_with_five_replicas),
+		SCENARIO(test_grouped_read_needs_equal_epochs),
 		SCENARIO(test_grouped_read_survives_silent_replica),
 		SCENARIO(test_update_needs_no_read_request),
 		SCENARIO(test_lagging_replica_does_not_fail_a_step),
