@@ -156,6 +156,8 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, expired);
 	SAY(req, "redis", c, collected);
 	SAY(req, "redis", c, scripts_stopped);
+	SAY(req, "redis", c, scripts_sliced);
+	SAY(req, "redis", c, scripts_waited);
 	SAY(req, "redis", c, scripts_evicted);
 	SAY(req, "redis", c, scripts_unstored);
 	SAY(req, "redis", c, nodes_silent);

@@ -7,7 +7,7 @@
  * when it has ended. PUBLISH waits for the batch before it, and the next batch for PUBLISH. Some
  * commands wait for all before them, and all behind wait for them (CMD_BARRIER).
  */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 #include <stdio.h>
 
@@ -96,6 +96,25 @@ static bool may_start(struct redis_client *c, const struct cmd *cmd)
 	       cmd_shares(cmd) && cmd_shares(c->batch);
 }
 
+/* Only on request (busy-reply-threshold): a long script does not keep other commands from running. */
+static bool refuse_busy(struct redis_client *c, struct cmd *cmd)
+{
+	bool ends_multi = is_exec(cmd) && c->in_multi;
+	bool kills = cmd->def->flags & CMD_SCRIPT && cmd->argc == 2 && arg_is(cmd->argv[1], "kill");
+
+	if (!slices_busy(c->r) || kills ||
+	    (cmd->def->flags & (CMD_NOQUEUE | CMD_NOAUTH) && !ends_multi))
+		return false;
+	resp_error(&cmd->reply,
+		   "%sBUSY Redis is busy running a script. You can only call SCRIPT KILL.",
+		   ends_multi ? EXEC_ABORTED : "");
+	if (ends_multi) {
+		client_multi_drop(c);
+		client_unwatch(c);
+	}
+	return true;
+}
+
 /* What is wrong with a command that cannot be begun; NULL: nothing. The reply is written. */
 static bool refuse(struct redis_client *c, struct cmd *cmd)
 {
@@ -147,7 +166,7 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 			resp_error(&cmd->reply, "ERR Command not allowed inside a transaction");
 		return true;
 	}
-	return refuse_rights(c, cmd);
+	return refuse_rights(c, cmd) || refuse_busy(c, cmd);
 }
 
 static void batch_add(struct redis_client *c, struct cmd *cmd)

@@ -22,6 +22,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	CDS_INIT_LIST_HEAD(&r->remotes);
 	CDS_INIT_LIST_HEAD(&r->bucket_maps);
 	r->push.grow = reply_grow;
+	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
 	work_queue_init(&r->read_queue, r);
 	work_queue_init(&r->commit_queue, r);

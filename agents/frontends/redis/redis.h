@@ -145,7 +145,9 @@ struct redis_config {
  * @messages_lost: ... that could not be, for want of memory
  * @expired: keys removed because their time was over
  * @collected: elements removed whose key had gone
- * @scripts_stopped: Scripts stopped at the limit of CPU time or memory.
+ * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
+ * @scripts_sliced: Transactions whose scripts took so long that they were run in slices.
+ * @scripts_waited: Pauses of such transactions because four others were running.
  * @scripts_evicted: Scripts evicted from this node's script cache.
  * @scripts_unstored: Scripts that SCRIPT LOAD only cached, because the grid's script store was full.
  * @buckets_evicted: Large hashes and sets whose index for random elements was dropped at the cache's limit.
@@ -186,6 +188,8 @@ struct redis_counters {
 	uint64_t expired;
 	uint64_t collected;
 	uint64_t scripts_stopped;
+	uint64_t scripts_sliced;
+	uint64_t scripts_waited;
 	uint64_t scripts_evicted;
 	uint64_t scripts_unstored;
 	uint64_t buckets_evicted;

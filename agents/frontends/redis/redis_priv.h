@@ -356,6 +356,8 @@ struct redis_census {
  * @census: for INFO
  * @remotes: CLIENT commands that wait for other nodes
  * @subs_timer: next look at the rights of subscribers, when there are any
+ * @sliced_n: transactions that run in slices
+ * @busy_reply_ms: CONFIG SET busy-reply-threshold
  * @scripts: the Lua interpreter; NULL until the first script
  * @push: room for what clients are told between replies
  * @denials: for lines about what was refused to users
@@ -415,6 +417,8 @@ struct redis {
 	struct cds_list_head remotes;
 	struct env_timer subs_timer;
 	struct resp_reply push;
+	uint32_t sliced_n;
+	uint64_t busy_reply_ms;
 	struct script_vm *scripts;
 	struct ratelimit denials;
 	uint64_t started_ns;

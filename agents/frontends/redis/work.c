@@ -18,6 +18,9 @@
 /* Pause after the first attempt that lost, drawn up to this; it doubles six times. */
 #define LOST_NS	 (1 * ENV_MS)
 
+/* Pause between two slices of a pass. */
+#define SLICE_GAP_NS (ENV_MS / 10)
+
 /* Commands that share a transaction are split after losing this often. */
 #define SPLIT_TRIES	3
 /* Attempts that are begun again at once because a guess became stale. */
@@ -29,6 +32,7 @@
 
 static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
+static void attempt_sliced(void *ctx);
 
 void work_clear(struct work *w)
 {
@@ -95,6 +99,7 @@ static void work_free(struct work *w)
 /* The structure is kept for the next transaction, so there are at most limits.works_max. */
 void work_give_up(struct work *w)
 {
+	slices_end(w);
 	work_clear(w);
 	guard_end(w);
 	for (uint32_t i = 0; i < w->cmds_all; i++)
@@ -268,6 +273,7 @@ void work_end(struct work *w, int status)
 	uint32_t n = w->cmds_n;
 	bool lingers;
 
+	slices_end(w);
 	/* After a timeout the change may have happened too. */
 	if (w->sets_notify) {
 		r->notify_since_us = txn_now(r->config.txns);
@@ -354,6 +360,10 @@ static void work_refuse(struct work *w)
 		work_split(w, w->at ? w->at : 1);
 		return;
 	}
+	if (w->needs_slices) {
+		attempt_sliced(w);
+		return;
+	}
 	work_undo(w);
 	cmd->blocks = NULL;
 	cmd->db_after = cmd->db;
@@ -436,26 +446,24 @@ static size_t work_call(struct work *w, struct cmd *cmd)
 	return cmd->reply.full ? WORK_MEM_MAX + 1 : cmd->reply.len;
 }
 
-/* Run the commands over what is known. */
-void work_pass(struct work *w)
+static size_t replies_max(const struct work *w)
 {
-	size_t replies = 0, max = w->cmds_n > 1 ? WORK_MEM_SMALL : w->r->config.limits.reply_max;
+	return w->cmds_n > 1 ? WORK_MEM_SMALL : w->r->config.limits.reply_max;
+}
 
-	work_mem_free(w, &w->pass);
-	work_undo(w);
-	w->ids = 0;
-	w->scripts = 0;
-	w->script_ns = 0;
-	w->until_ms = 0;
-	w->refusal = NULL;
-	w->damaged = false;
-	w->wait = false;
-	w->guesses = work_guesses(w);
-	for (w->at = 0; w->at < w->cmds_n && !w->status && replies <= max; w->at++) {
-		replies += work_call(w, w->cmd[w->at]);
+static void pass_commands(void *ctx)
+{
+	struct work *w = ctx;
+
+	for (w->at = 0; w->at < w->cmds_n && !w->status && w->replies <= replies_max(w); w->at++) {
+		w->replies += work_call(w, w->cmd[w->at]);
 		if (w->refusal && !w->wait)
 			break;
 	}
+}
+
+static void pass_end(struct work *w)
+{
 	if (w->sizing)
 		return;
 	if (w->status == -ECANCELED)
@@ -466,12 +474,62 @@ void work_pass(struct work *w)
 		work_wait(w);
 	else if (w->refusal)
 		work_refuse(w);
-	else if (replies > max)
+	else if (w->replies > replies_max(w))
 		work_end(w, -E2BIG);
-	else if (replies > REPLY_PIECE && w->r->held + replies > HELD_ALL_MAX)
+	else if (w->replies > REPLY_PIECE && w->r->held + w->replies > HELD_ALL_MAX)
 		work_end(w, -ENOBUFS);
 	else
 		work_commit(w);
+}
+
+/* The scripts have a time limit of their own, so their time does not count towards the deadline. */
+static void pass_slice(void *ctx)
+{
+	struct work *w = ctx;
+	struct env *env = w->r->config.env;
+
+	if (slices_run(w)) {
+		w->deadline_ns += env_now(env) - w->slices_ns;
+		pass_end(w);
+		return;
+	}
+	w->timer.fire = pass_slice;
+	env_timer_set(env, &w->timer, SLICE_GAP_NS);
+}
+
+static void attempt_sliced(void *ctx)
+{
+	struct work *w = ctx;
+
+	/* A new attempt, because reads of different moments may be what kept the script busy. */
+	if (slices_begin(w, pass_commands))
+		work_attempt(w);
+	else
+		work_stall(w, attempt_sliced);
+}
+
+/* Run the commands over what is known. */
+void work_pass(struct work *w)
+{
+	work_mem_free(w, &w->pass);
+	work_undo(w);
+	w->ids = 0;
+	w->scripts = 0;
+	w->script_ns = 0;
+	w->needs_slices = false;
+	w->replies = 0;
+	w->until_ms = 0;
+	w->refusal = NULL;
+	w->damaged = false;
+	w->wait = false;
+	w->guesses = work_guesses(w);
+	if (w->slices) {
+		w->slices_ns = env_now(w->r->config.env);
+		pass_slice(w);
+		return;
+	}
+	pass_commands(w);
+	pass_end(w);
 }
 
 static void attempt_reset(struct cmd *cmd)

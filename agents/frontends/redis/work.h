@@ -244,7 +244,11 @@ struct watch {
  * @ids: ids of new collections that were made of it, in this pass
  * @scripts: scripts that have run in this pass
  * @stored_scripts: it has used the scripts that are stored in the grid
- * @script_ns: their CPU time
+ * @script_ns: their CPU time in this pass, or in this slice
+ * @needs_slices: @refusal only means that they take too long for one event
+ * @slices: its passes run in slices; else NULL
+ * @slices_ns: when the current such pass began
+ * @replies: bytes of the replies in this pass
  * @expired: keys removed because their time was over, in this pass
  * @staged: messages that an EXEC publishes in this pass
  * @sets_notify: it changes notify-keyspace-events
@@ -325,6 +329,10 @@ struct work {
 	uint32_t scripts;
 	bool stored_scripts;
 	uint64_t script_ns;
+	bool needs_slices;
+	struct slices *slices;
+	uint64_t slices_ns;
+	size_t replies;
 	uint32_t expired;
 	struct cds_list_head staged;
 	bool sets_notify;
@@ -347,6 +355,17 @@ struct work {
 	uint8_t resume_room[DHT_KEY_MAX];
 	uint8_t position_room[DHT_KEY_MAX];
 };
+
+/* script/slices.c: passes with long scripts */
+/* CPU time of all scripts of a transaction, over all of its passes. */
+#define SCRIPT_TOTAL_MS 5000
+/* @commands runs the commands of a pass. Return: false if too many transactions have slices. */
+bool slices_begin(struct work *w, void (*commands)(void *work));
+void slices_end(struct work *w);
+/* Run the next slice. Return: true if @commands has returned. */
+bool slices_run(struct work *w);
+/* Has a script run for longer than busy-reply-threshold? */
+bool slices_busy(const struct redis *r);
 
 /* batch.c: which commands share a transaction */
 /* Run a command, and those that follow it by struct cmd.next. */

@@ -18,9 +18,10 @@
  * @CLIENTS: the limit of clients
  * @MAXMEMORY: a limit of memory_used() on this node, until it restarts
  * @BLOCK: the unit of approximate trimming on this node, until it restarts
+ * @BUSY: milliseconds of a script after which this node replies BUSY, until it restarts
  * @NOTIFY: notify-keyspace-events
  */
-enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, BLOCK, NOTIFY };
+enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, BLOCK, BUSY, NOTIFY };
 
 static const struct parameter {
 	const char *name;
@@ -37,6 +38,8 @@ static const struct parameter {
 	{ "cluster-enabled", FIXED, "no" },
 	{ "proto-max-bulk-len", FIXED, "16777216" },
 	{ "maxclients", CLIENTS, NULL },
+	{ "busy-reply-threshold", BUSY, NULL },
+	{ "lua-time-limit", BUSY, NULL },
 	{ NOTIFY_NAME, NOTIFY, NULL },
 	{ "hash-max-listpack-entries", ENCODING, "128" },
 	{ "hash-max-listpack-value", ENCODING, "64" },
@@ -80,6 +83,8 @@ static enum call_result value_reply(struct call *c, const struct parameter *p)
 		snprintf(text, sizeof(text), "%" PRIu64, c->r->maxmemory);
 	} else if (p->kind == BLOCK) {
 		snprintf(text, sizeof(text), "%" PRIu64, stream_block(c->r));
+	} else if (p->kind == BUSY) {
+		snprintf(text, sizeof(text), "%" PRIu64, c->r->busy_reply_ms);
 	}
 	resp_text(c->reply, p->value ? p->value : text);
 	return CALL_DONE;
@@ -144,7 +149,8 @@ static enum call_result set_one(struct call *c, struct bytes name, struct bytes 
 		return call_refuse(c, "ERR CONFIG SET failed - XOS cannot change this parameter");
 	if (p->kind == ENCODING && !size_parse(value, &n))
 		return set_invalid(c, p, "argument couldn't be parsed into an integer");
-	if (p->kind == BLOCK && (!resp_number(value, &n) || n < 0 || n > INT32_MAX))
+	if ((p->kind == BLOCK || p->kind == BUSY) &&
+	    (!resp_number(value, &n) || n < 0 || n > INT32_MAX))
 		return set_invalid(c, p, "argument must be between 0 and 2147483647 inclusive");
 	if (p->kind == MAXMEMORY && (!size_parse(value, &n) || n < 0))
 		return set_invalid(c, p, "argument must be a memory value");
@@ -157,9 +163,9 @@ static enum call_result set_one(struct call *c, struct bytes name, struct bytes 
 		return call_may(c, ACL_WRITE, bytes_str(""));
 	if (p->kind == NOTIFY)
 		return notify_setting_set(c, flags);
-	/* Any unit gives a valid approximation, so this need not wait for the commit. */
-	if (p->kind == BLOCK) {
-		c->r->stream_block = (uint64_t)n;
+	/* No stored data depends on these, so they need not wait for the commit. */
+	if (p->kind == BLOCK || p->kind == BUSY) {
+		*(p->kind == BUSY ? &c->r->busy_reply_ms : &c->r->stream_block) = (uint64_t)n;
 		return CALL_DONE;
 	}
 	c->work->sets_maxmemory = true;

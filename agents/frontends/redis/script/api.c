@@ -60,6 +60,7 @@ static enum call_result call_run(struct script_vm *vm, uint32_t argc, const stru
 	for (uint32_t i = 0; i < argc; i++)
 		bytes += argv[i].len;
 	vm_charge(vm, COST_CALL_NS + bytes + vm->reply.len);
+	vm_yield(vm);
 	return res;
 }
 

@@ -120,6 +120,13 @@ static enum call_result script_start(struct script_vm *vm, struct script_run *ru
 
 	if (err)
 		return call_error(run->call, err);
+	/* The node's cache may drop the script during a pause. */
+	if (w->slices) {
+		vm = slices_vm(w);
+		run->script = cache_add(vm, bytes_of(run->script->source, run->script->len));
+		if (!run->script)
+			return call_refuse(run->call, NO_MEMORY);
+	}
 	run->proto = 2;
 	/* The same in each pass, so that the script asks for the same keys again. */
 	run->random = w->id_base[0] + w->scripts++;
@@ -279,6 +286,17 @@ static enum call_result script_flush(struct call *c, struct script_vm *vm)
 	return CALL_DONE;
 }
 
+static enum call_result script_kill(struct call *c)
+{
+	/* It affects all users. */
+	if (c->r->sliced_n && call_may(c, ACL_WRITE, bytes_str("")))
+		return CALL_FAILED;
+	if (!slices_kill(c->r))
+		return call_error(c, "NOTBUSY No scripts in execution right now.");
+	resp_simple(c->reply, "OK");
+	return CALL_DONE;
+}
+
 static enum call_result cmd_script(struct call *c)
 {
 	struct script_vm *vm = vm_get(c->r);
@@ -293,7 +311,7 @@ static enum call_result cmd_script(struct call *c)
 	if (arg_is(sub, "flush"))
 		return script_flush(c, vm);
 	if (arg_is(sub, "kill") && c->argc == 2)
-		return call_error(c, "NOTBUSY No scripts in execution right now.");
+		return script_kill(c);
 	return call_error(c, "ERR unknown subcommand or wrong number of arguments for SCRIPT; "
 			     "use LOAD, EXISTS, FLUSH or KILL");
 }

@@ -3,9 +3,10 @@
  * Lua scripts. A script is a command handler: it runs again from the start until everything that
  * it reads is known, and only the last run counts (see ../call.h).
  *
- * All scripts of a node share one interpreter, on the event loop. A script that exceeds a limit is
- * left with longjmp(), possibly from a signal handler, and the interpreter is discarded block by
- * block. Code that uses any other state therefore runs between vm_enter() and vm_leave().
+ * Scripts run on the event loop and share one interpreter, except for long ones (slices.c).
+ * A script that exceeds a limit is left with longjmp(), possibly from a signal handler, and the
+ * interpreter is discarded block by block.
+ * Code that uses any other state therefore runs between vm_enter() and vm_leave().
  */
 #ifndef _XOS_REDIS_SCRIPT_SCRIPT_H
 #define _XOS_REDIS_SCRIPT_SCRIPT_H
@@ -18,8 +19,11 @@
 #include <frontends/redis/call.h>
 
 #define SCRIPT_SHA_LEN	  40
-/* CPU time for all scripts of one transaction; well below a lease. */
-#define SCRIPT_TIME_NS	  (150 * ENV_MS)
+/* CPU time after which the scripts of a transaction start again in slices, and that of a slice. */
+#define SCRIPT_DIRECT_NS  (50 * ENV_MS)
+#define SCRIPT_SLICE_NS	  (2 * ENV_MS)
+/* CPU time of a slice that cannot end because it is in a library function; well below a lease. */
+#define SCRIPT_STALL_NS	  (150 * ENV_MS)
 #define SCRIPT_MEMORY_MAX (128UL << 20)
 #define SCRIPT_SOURCE_MAX (1024 * 1024UL)
 /* Scripts in the cache of one node, and their bytes. */
@@ -60,8 +64,8 @@ struct script {
  * @proto: protocol version of the replies that it gets (redis.setresp)
  * @waits: calls whose reply is not known yet. The run goes on only to find further reads
  * @failed: the reply is an error
- * @cost_ns: estimated CPU time so far
- * @limit_ns: CPU time that it may use
+ * @cost_ns: estimated CPU time since its start or its last pause
+ * @limit_ns: limit of that time
  * @lookahead_ns: @cost_ns at which a run with @waits ends
  * @random: state of math.random
  * @line: line of the last error
@@ -125,13 +129,24 @@ struct script_vm {
 /* vm.c */
 /* Return: the node's interpreter, or NULL without memory. */
 struct script_vm *vm_get(struct redis *r);
+struct script_vm *vm_new(struct redis *r);
+void vm_free(struct script_vm *vm);
 struct script_vm *vm_of(lua_State *lua);
 /* Compile and run. Return: as a handler, but CALL_FAILED may follow writes, as in Redis. */
 enum call_result vm_run(struct script_vm *vm, const struct script_run *run);
 void vm_enter(struct script_vm *vm);
-/* These two do not return if the script has exceeded a limit. */
+/* These three do not return if the script has exceeded a limit. */
 void vm_leave(struct script_vm *vm);
 void vm_charge(struct script_vm *vm, uint64_t ns);
+/* Let the event loop run if the script has used up its slice. */
+void vm_yield(struct script_vm *vm);
+
+/* slices.c; see also ../work.h */
+struct script_vm *slices_vm(const struct work *w);
+/* End the current slice. Return: when the next one begins; an error reply if the script must stop. */
+const char *slices_pause(struct work *w);
+/* Stop all scripts that run in slices. Return: false if there are none. */
+bool slices_kill(struct redis *r);
 
 /* cache.c */
 void script_sha(struct bytes source, char sha[SCRIPT_SHA_LEN + 1]);

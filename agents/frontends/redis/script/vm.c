@@ -6,14 +6,19 @@
 #include <frontends/redis/script/script.h>
 
 #define HOOK_INSTRUCTIONS 1000
+/* The same in slices, where a few calls of library functions must not add up to a stall. */
+#define HOOK_SLICED	  100
 /* A larger heap is discarded after the run. */
 #define MEMORY_KEPT	  (16UL << 20)
 #define REPLY_KEPT	  (64 * 1024UL)
 #define COMPILED	  "compiled"
 #define CHUNK_NAME	  "@user_script"
 
-#define TOO_SLOW  "ERR the script exceeded its limit of 150 ms of CPU time; nothing was changed"
 #define TOO_LARGE "ERR the script exceeded its limit of 128 MiB of memory; nothing was changed"
+
+static const char too_slow[] =
+	"ERR the script exceeded its limit of 150 ms of CPU time in a library "
+	"function or in building its reply; nothing was changed";
 
 struct block {
 	struct cds_list_head node;
@@ -44,8 +49,8 @@ static bool vm_tick(uint64_t ns)
 	if (vm->sampled_ns < vm->run.limit_ns)
 		return true;
 	if (!vm->entered)
-		vm_abort(vm, TOO_SLOW);
-	vm->exceeded = TOO_SLOW;
+		vm_abort(vm, too_slow);
+	vm->exceeded = too_slow;
 	return true;
 }
 
@@ -64,9 +69,43 @@ void vm_charge(struct script_vm *vm, uint64_t ns)
 {
 	vm->run.cost_ns += ns;
 	if (vm->run.cost_ns > vm->run.limit_ns)
-		vm_abort(vm, TOO_SLOW);
+		vm_abort(vm, too_slow);
 	if (vm->exceeded)
 		vm_abort(vm, vm->exceeded);
+}
+
+static uint64_t time_used(const struct script_vm *vm)
+{
+	return vm->sampled_ns > vm->run.cost_ns ? vm->sampled_ns : vm->run.cost_ns;
+}
+
+/* Start to measure the CPU time of a run or of a slice. */
+static void time_start(struct script_vm *vm, uint64_t limit_ns)
+{
+	vm->run.cost_ns = 0;
+	vm->run.limit_ns = limit_ns;
+	vm->sampled_ns = 0;
+	running = vm;
+	started = true;
+	if (vm->r->config.watchdog)
+		vm->r->config.watchdog(vm_tick);
+}
+
+void vm_yield(struct script_vm *vm)
+{
+	struct script_run *run = &vm->run;
+	struct work *w = run->call->work;
+	const char *stop;
+
+	if (!w->slices || vm->entered || w->script_ns + time_used(vm) < SCRIPT_SLICE_NS)
+		return;
+	running = NULL;
+	w->script_ns += time_used(vm);
+	run->lookahead_ns -= run->cost_ns < run->lookahead_ns ? run->cost_ns : run->lookahead_ns;
+	stop = slices_pause(w);
+	time_start(vm, SCRIPT_STALL_NS);
+	if (stop)
+		vm_abort(vm, stop);
 }
 
 static void *block_resize(struct script_vm *vm, struct block *b, size_t size)
@@ -132,7 +171,8 @@ static void count_hook(lua_State *lua, lua_Debug *where)
 {
 	struct script_vm *vm = vm_of(lua);
 
-	vm_charge(vm, (uint64_t)HOOK_INSTRUCTIONS * COST_INSTRUCTION_NS);
+	vm_charge(vm, (uint64_t)lua_gethookcount(lua) * COST_INSTRUCTION_NS);
+	vm_yield(vm);
 	if (vm->run.waits && vm->run.cost_ns > vm->run.lookahead_ns)
 		luaL_error(lua, "waiting for a read");
 }
@@ -218,7 +258,9 @@ static int run_protected(lua_State *lua)
 	set_arguments(lua, "KEYS", c->argv + 3, run->keys);
 	set_arguments(lua, "ARGV", c->argv + 3 + run->keys, c->argc - 3 - run->keys);
 	lua_setfenv(lua, -2);
-	lua_sethook(lua, count_hook, LUA_MASKCOUNT, HOOK_INSTRUCTIONS);
+	lua_sethook(lua, count_hook, LUA_MASKCOUNT,
+		    c->work->slices ? HOOK_SLICED : HOOK_INSTRUCTIONS);
+	vm_yield(vm);
 	err = lua_pcall(lua, 0, 1, 2);
 	vm_enter(vm);
 	if (err)
@@ -268,46 +310,52 @@ static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
 	}
 }
 
+/* Without slices, the time limit only means that the transaction starts again with them. */
+static enum call_result run_stopped(struct call *c, const char *why)
+{
+	struct work *w = c->work;
+
+	if (why == too_slow && !w->slices && !w->refusal)
+		w->needs_slices = true;
+	else
+		c->r->counters.scripts_stopped++;
+	return call_refuse(c, why);
+}
+
 enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 {
 	struct call *c = run->call;
 	struct work *w = c->work;
+	uint64_t limit_ns = w->slices ? SCRIPT_STALL_NS : SCRIPT_DIRECT_NS;
 	size_t reply_len = c->reply->len;
 
 	/* Scripts of many clients must not add up to a long pause of the event loop either. */
-	if (!w->script_ns && vm->busy_ns >= SCRIPT_TIME_NS / 4)
+	if (!w->slices && !w->script_ns && vm->busy_ns >= SCRIPT_DIRECT_NS / 2)
 		return CALL_WAIT;
-	if (w->script_ns >= SCRIPT_TIME_NS)
-		return call_refuse(c, TOO_SLOW);
+	if (w->refusal)
+		return CALL_FAILED;
+	if (w->script_ns >= limit_ns)
+		return run_stopped(c, too_slow);
 	vm->run = *run;
-	vm->run.cost_ns = COST_CALL_NS;
-	vm->run.limit_ns = SCRIPT_TIME_NS - w->script_ns;
 	vm->exceeded = NULL;
 	vm->entered = 1;
-	vm->sampled_ns = 0;
-	running = vm;
-	started = true;
-	if (vm->r->config.watchdog)
-		vm->r->config.watchdog(vm_tick);
+	time_start(vm, limit_ns - w->script_ns);
+	vm->run.cost_ns = COST_CALL_NS;
 	run_guarded(vm);
 	running = NULL;
-	account(vm, w, vm->sampled_ns > vm->run.cost_ns ? vm->sampled_ns : vm->run.cost_ns);
+	account(vm, w, time_used(vm));
 	if (vm->run.waits)
 		return CALL_WAIT;
 	if (!vm->exceeded)
 		return vm->run.failed ? CALL_FAILED : CALL_DONE;
-	vm->r->counters.scripts_stopped++;
 	c->reply->len = reply_len;
-	return call_refuse(c, vm->exceeded);
+	return run_stopped(c, vm->exceeded);
 }
 
-struct script_vm *vm_get(struct redis *r)
+struct script_vm *vm_new(struct redis *r)
 {
-	struct script_vm *vm = r->scripts;
+	struct script_vm *vm = calloc(1, sizeof(*vm));
 
-	if (vm)
-		return vm;
-	vm = calloc(1, sizeof(*vm));
 	if (!vm)
 		return NULL;
 	vm->r = r;
@@ -315,19 +363,28 @@ struct script_vm *vm_get(struct redis *r)
 	vm->turn = (struct env_timer){ .fire = turn_ended, .ctx = vm };
 	CDS_INIT_LIST_HEAD(&vm->blocks);
 	CDS_INIT_LIST_HEAD(&vm->cache);
-	r->scripts = vm;
 	return vm;
 }
 
-void scripts_free(struct redis *r)
+struct script_vm *vm_get(struct redis *r)
 {
-	struct script_vm *vm = r->scripts;
+	if (!r->scripts)
+		r->scripts = vm_new(r);
+	return r->scripts;
+}
 
+void vm_free(struct script_vm *vm)
+{
 	if (!vm)
 		return;
-	env_timer_cancel(r->config.env, &vm->turn);
+	env_timer_cancel(vm->r->config.env, &vm->turn);
 	cache_clear(vm);
 	vm_discard(vm);
 	free(vm->reply.data);
 	free(vm);
+}
+
+void scripts_free(struct redis *r)
+{
+	vm_free(r->scripts);
 }

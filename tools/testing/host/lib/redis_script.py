@@ -65,17 +65,32 @@ UNREACHABLE = [
     "setmetatable(_G, {})", "#!js\nreturn 1",
 ]
 
-EXCESSIVE = [
+ENDLESS = [
     "while true do end",
     "while true do pcall(function() while true do end end) end",
     "xpcall(error, function() while true do end end)",
     "coroutine.wrap(function() while true do end end)()",
+    "table.sort({1, 2}, function() while true do end end)",
+    "for i = 1, 1e9 do redis.call('get', 'forever') end",
+]
+
+EXCESSIVE = [
     "return string.find(string.rep('a', 100000), '.-.-.-.-b')",
     "local s = 'x' while true do s = s .. s end",
     "local t = {} for i = 1, 60 do t = {t, t} end return cjson.encode(t)",
     "local t = {} for i = 1, 60 do t = {t, t} end return t",
     "while true do redis.call('incr', 'forever') end",
 ]
+
+# Well over the time that a script may take at once, with reads and writes in between.
+LONG = """
+local sum = 0
+for part = 1, 3 do
+    pcall(function() for i = (part - 1) * 1e7 + 1, part * 1e7 do sum = sum + i end end)
+    redis.call('rpush', KEYS[1], redis.call('llen', KEYS[1]) + 1)
+end
+return sum
+"""
 
 TRANSFER = """
 local from = tonumber(redis.call('get', KEYS[1]))
@@ -124,6 +139,57 @@ def confine():
               f"is stopped without effect: {script}")
 
 
+def kill_when_running(server):
+    """True once SCRIPT KILL has found a script."""
+    for _ in range(600):
+        if "NOTBUSY" not in str(call(server, "script kill")):
+            return True
+        time.sleep(0.05)
+    return False
+
+
+def wait_for_busy(server):
+    for _ in range(600):
+        if "BUSY" in str(call(server, "get", "other")):
+            return True
+        time.sleep(0.05)
+    return False
+
+
+def run_long():
+    check(call(NODES[0], "eval", LONG, 1, "long") == 450000015000000
+          and call(NODES[1], "lrange", "long", 0, -1) == [b"1", b"2", b"3"],
+          "a long script commits once")
+    with NODES[0].pipeline() as queued:
+        got = queued.incr("around").eval(LONG, 1, "long").incr("around").execute()
+    check(got == [1, 450000015000000, 2], f"also inside MULTI: {got}")
+    with ThreadPoolExecutor(6) as pool:
+        got = list(pool.map(lambda i: call(NODES[0], "eval", LONG.replace("1e7", "4e6"), 1,
+                                           f"long{i}"), range(6)))
+    check(got == [72000006000000] * 6, f"and beside other long ones: {got}")
+
+
+def kill():
+    with ThreadPoolExecutor(1) as pool:
+        for script in ENDLESS:
+            reply = pool.submit(call, NODES[0], "eval", "redis.call('set', 'half', 1) " + script, 0)
+            check(kill_when_running(NODES[0]) and "SCRIPT KILL" in str(reply.result())
+                  and not call(NODES[0], "exists", "half"), f"is killed without effect: {script}")
+        call(NODES[0], "config set", "lua-time-limit", 10)
+        reply = pool.submit(call, NODES[0], "eval", ENDLESS[0], 0)
+        check(wait_for_busy(NODES[0]), "after lua-time-limit other commands get BUSY")
+        call(NODES[0], "script kill")
+        reply.result()
+        check(call(NODES[0], "config set", "lua-time-limit", 5000) is True, "until it is killed")
+        reply = pool.submit(call, NODES[0], "eval", ENDLESS[0], 0)
+        served = []
+        while not reply.done():
+            served.append(call(NODES[0], "eval", "return redis.call('incr', 'beside')", 0))
+        check(len(served) > 10 and served == list(range(1, len(served) + 1)),
+              f"by default {len(served)} other scripts run meanwhile")
+        check("limit of 5 seconds" in str(reply.result()), "and it is stopped at its limit")
+
+
 def share():
     sha = call(NODES[0], "script load", TRANSFER)
     call(NODES[0], "mset", "0left", 1000, "zright", 0)
@@ -143,5 +209,7 @@ def share():
 
 compare_with_peer()
 confine()
+run_long()
+kill()
 share()
 sys.exit(failed)
