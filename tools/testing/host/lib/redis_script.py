@@ -11,6 +11,8 @@ PEER = redis.Redis(unix_socket_path=sys.argv[2])
 
 # Each runs with KEYS a and b and with ARGV 7 and x, in this order, on both servers.
 SAME = [
+    "local s = string.rep('a', 5000) return {s:find(string.rep('a?', 5000))}",
+    "local s = string.rep('-', 9000) return {s:find(s, 1, true)}",
     "return {KEYS[1], KEYS[2], ARGV[1], ARGV[2], 3.99, -3.99, true, false, {1, {2}}, nil, 5}",
     "return {ok='fine'}",
     "return {err='BAD thing'}",
@@ -63,6 +65,20 @@ UNREACHABLE = [
     "return loadstring(string.dump(function() return 1 end))()", "return loadstring('return io')()",
     "rawset(string, 'len', 1)", "table.insert(math, 1)", "getmetatable('').__index.len = 1",
     "setmetatable(_G, {})", "#!js\nreturn 1",
+]
+
+# Each would overflow the stack of the agent.
+RECURSIVE = [
+    *(f"local s = string.rep('a', 3e5) for _ in {call} do end" for call in (
+        "s:find(string.rep('.?', 3e5))", "s:match(string.rep('a-', 3e5))",
+        "s:gmatch(string.rep('a?', 3e5))", "s:gfind(string.rep('a?', 3e5))",
+        "s:gsub(string.rep('b*', 3e5), '', 1)")),
+    "local function f(n) return 1 + f(n + 1) end return f(1)",
+    "local function f() string.gsub('a', 'a', f) end f()",
+    "local function f() coroutine.wrap(f)() end f()",
+    "return cmsgpack.unpack(string.rep('\\145', 1e6))",
+    "return cjson.decode(string.rep('[', 1e6))",
+    "assert(loadstring(string.rep('(', 1e5)))",
 ]
 
 ENDLESS = [
@@ -133,6 +149,9 @@ def confine():
     call(NODES[0], "eval", "rawset(_G, 'left', 1) cjson.encode_number_precision(1)", 0)
     got = call(NODES[0], "eval", "return {cjson.encode(123), rawget(_G, 'left')}", 0)
     check(got == [b"123"], "a script leaves nothing for the next one")
+    for script in RECURSIVE:
+        check(str(call(NODES[0], "eval", script, 0)).startswith("error")
+              and call(NODES[0], "ping") is True, f"does not crash the node: {script}")
     for script in EXCESSIVE:
         got = call(NODES[0], "eval", "redis.call('set', 'half', 1) " + script, 0)
         check("exceeded its limit" in str(got) and not call(NODES[0], "exists", "half"),
