@@ -10,10 +10,8 @@
 
 #include <frontends/redis/script/script.h>
 
-#define GLOBALS_META	"globals-meta"
-#define GLOBALS		"globals"
-/* Lua's matcher recurses for each quantifier of a pattern, and does not check its stack. */
-#define QUANTIFIERS_MAX 5000
+#define GLOBALS_META "globals-meta"
+#define GLOBALS	     "globals"
 
 /* Of Lua's base library; the others reach files, or the environment of shared functions. */
 static const char *const base_allowed[] = {
@@ -142,43 +140,13 @@ static int math_randomseed(lua_State *lua)
 	return 0;
 }
 
-/* Call the function in the first upvalue, unless its pattern could overflow the stack. */
-static int safe_match(lua_State *lua)
-{
-	bool plain = lua_toboolean(lua, lua_upvalueindex(2)) && lua_toboolean(lua, 4);
-	size_t len = 0, quantifiers = 0;
-	const char *pattern = lua_tolstring(lua, 2, &len);
-
-	for (size_t i = 0; i < len && len > QUANTIFIERS_MAX && !plain; i++)
-		quantifiers += pattern[i] && strchr("?*+-", pattern[i]);
-	if (quantifiers > QUANTIFIERS_MAX)
-		return luaL_error(lua, "pattern too complex: more than %d quantifiers",
-				  QUANTIFIERS_MAX);
-	return lua_tocfunction(lua, lua_upvalueindex(1))(lua);
-}
-
-/* Wrap the functions of the string library, which is on top of the stack, that take patterns. */
-static void limit_patterns(lua_State *lua)
-{
-	static const char *const names[] = { "find", "match", "gmatch", "gfind", "gsub" };
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(*names); i++) {
-		lua_getfield(lua, -1, names[i]);
-		if (lua_iscfunction(lua, -1)) {
-			/* Only string.find can be told to take its pattern literally. */
-			lua_pushboolean(lua, !strcmp(names[i], "find"));
-			lua_pushcclosure(lua, safe_match, 2);
-		}
-		lua_setfield(lua, -2, names[i]);
-	}
-}
-
 static void open_standard(lua_State *lua, lua_CFunction open, const char *name)
 {
 	lua_pushcfunction(lua, open);
 	lua_pushstring(lua, name);
 	lua_call(lua, 1, 0);
 	lua_getglobal(lua, name);
+	guards_install(lua, name);
 }
 
 static void add_libraries(lua_State *lua)
@@ -192,7 +160,6 @@ static void add_libraries(lua_State *lua)
 	open_standard(lua, luaopen_table, LUA_TABLIBNAME);
 	add_library(lua, LUA_TABLIBNAME);
 	open_standard(lua, luaopen_string, LUA_STRLIBNAME);
-	limit_patterns(lua);
 	add_library(lua, LUA_STRLIBNAME);
 	open_standard(lua, luaopen_math, LUA_MATHLIBNAME);
 	luaL_register(lua, NULL, math);
@@ -224,6 +191,7 @@ void sandbox_open(lua_State *lua)
 		lua_setfield(lua, -2, base_allowed[i]);
 	}
 	luaL_register(lua, NULL, replaced);
+	guards_install(lua, "_G");
 	add_libraries(lua);
 
 	lua_createtable(lua, 0, 1);

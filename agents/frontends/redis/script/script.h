@@ -163,6 +163,9 @@ void sandbox_push_globals(lua_State *lua);
 /* Load text, never bytecode. Return: as luaL_loadbuffer(). */
 int sandbox_load(lua_State *lua, const char *text, size_t len, const char *name);
 
+/* guards.c: wrap the functions of the library on top of the stack that need more checks */
+void guards_install(lua_State *lua, const char *library);
+
 /* Each of these pushes the table of a library. */
 void api_open(lua_State *lua);
 void json_open(lua_State *lua);

@@ -67,12 +67,15 @@ UNREACHABLE = [
     "setmetatable(_G, {})", "#!js\nreturn 1",
 ]
 
-# Each would overflow the stack of the agent.
-RECURSIVE = [
+# Without a check, each would overflow a stack.
+OVERFLOWS = [
     *(f"local s = string.rep('a', 3e5) for _ in {call} do end" for call in (
         "s:find(string.rep('.?', 3e5))", "s:match(string.rep('a-', 3e5))",
         "s:gmatch(string.rep('a?', 3e5))", "s:gfind(string.rep('a?', 3e5))",
         "s:gsub(string.rep('b*', 3e5), '', 1)")),
+    "return {unpack({1, 2, 3}, -2147483648, 2147483647)}",
+    "return {unpack({1, 2, 3}, 0, 2147483647)}",
+    "return {unpack({1, 2, 3}, -2147483648)}",
     "local function f(n) return 1 + f(n + 1) end return f(1)",
     "local function f() string.gsub('a', 'a', f) end f()",
     "local function f() coroutine.wrap(f)() end f()",
@@ -149,9 +152,11 @@ def confine():
     call(NODES[0], "eval", "rawset(_G, 'left', 1) cjson.encode_number_precision(1)", 0)
     got = call(NODES[0], "eval", "return {cjson.encode(123), rawget(_G, 'left')}", 0)
     check(got == [b"123"], "a script leaves nothing for the next one")
-    for script in RECURSIVE:
+    for script in OVERFLOWS:
         check(str(call(NODES[0], "eval", script, 0)).startswith("error")
               and call(NODES[0], "ping") is True, f"does not crash the node: {script}")
+    got = call(NODES[0], "eval", "return {bit.tohex(255, -2^31), bit.tohex(255, 2^31)}", 0)
+    check(got == [b"000000FF", b"000000ff"], f"bit.tohex prints at most 8 digits: {got}")
     for script in EXCESSIVE:
         got = call(NODES[0], "eval", "redis.call('set', 'half', 1) " + script, 0)
         check("exceeded its limit" in str(got) and not call(NODES[0], "exists", "half"),
