@@ -113,6 +113,7 @@ grid_agent() { # namespace
 		data-dir = $XOS_DATA/handoff-$$/$1
 		run-dir = $XOS_TMP/run/$1
 		user =
+		probe-ms = $(slowed 75)
 		vip = $vip contact $(grid_addr n)${standby:+ standby $(grid_addr "$standby")}
 	CONF
 	case $1 in
@@ -126,7 +127,11 @@ grid_agent() { # namespace
 ctl() { # namespace, arguments of xosctl
 	local name=$1
 	shift
-	ns "$name" "$XOS_BIN/xosctl" -r "$XOS_TMP/run/$name" "$@"
+	# Only commands that use netlink need the namespace, and entering it costs a process.
+	case " $* " in
+	*" kernel "* | *" conn show "*) ns "$name" "$XOS_BIN/xosctl" -r "$XOS_TMP/run/$name" "$@" ;;
+	*) "$XOS_BIN/xosctl" -r "$XOS_TMP/run/$name" "$@" ;;
+	esac
 }
 
 # The agents, and the group at the contact node.

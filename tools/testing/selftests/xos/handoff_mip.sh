@@ -54,8 +54,8 @@ to=$([ "$at" = s1 ] && echo s2 || echo s1)
 holds "the client accepts a binding to $at" wait_until 30 bound_to "$at"
 holds "segments leave with a home address option" grows "$at" sent
 holds "and come with a type 2 routing header" grows "$at" received
-ns rt timeout 120 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data" -f 'ip6[6] = 60' 2>/dev/null
-ns rt timeout 120 dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data2" -f 'ip6[6] = 43' 2>/dev/null
+ns rt timeout "$(slowed 120)" dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data" -f 'ip6[6] = 60' 2>/dev/null
+ns rt timeout "$(slowed 120)" dumpcap -q -i vcl -c 200 -w "$XOS_TMP/data2" -f 'ip6[6] = 43' 2>/dev/null
 
 # Without being asked it would be refreshed after 315 s.
 bound_more() { # than
@@ -156,17 +156,22 @@ holds "all are whole" load_end old $plain
 
 # What was on the wire, judged by tshark.
 stop $capture INT
-shark() { # file, filter: number of packets
-	tshark -r "$XOS_TMP/$1" -Y "$2" 2>/dev/null | wc -l
+# One run for all files, because tshark starts slowly. A line for each packet, with these columns:
+# mobility header type, home address option, type 2 routing header, malformed.
+dissect() {
+	cat "$XOS_TMP"/{packets,data,data2} >"$XOS_TMP/all.pcapng"
+	tshark -r "$XOS_TMP/all.pcapng" -T fields -E occurrence=f -e mip6.mhtype -e ipv6.opt.mipv6.home_address \
+		-e ipv6.routing.mipv6.home_address -e _ws.malformed >"$XOS_TMP/fields" 2>/dev/null
 }
-types() {
-	tshark -r "$XOS_TMP/packets" -Y mipv6 -T fields -e mip6.mhtype 2>/dev/null | sort -nu | tr '\n' ' '
-}
+packets() { awk -F '\t' "$1 { n++ } END { print n + 0 }" "$XOS_TMP/fields"; } # condition
+types() { cut -f 1 "$XOS_TMP/fields" | grep . | sort -nu | tr '\n' ' '; }
+# shellcheck disable=SC2016 # fields of awk
 if command -v tshark >/dev/null && [ -s "$XOS_TMP/packets" ]; then
+	dissect
 	matches "$(types)" '^0 1 2 3 4 5 6 (7 )?$' "tests, updates, acknowledgements and a refresh request were seen"
-	run_ok "home address options" test "$(shark data ipv6.opt.mipv6.home_address)" -gt 100
-	run_ok "and type 2 routing headers" test "$(shark data2 ipv6.routing.mipv6.home_address)" -gt 100
-	is "$(($(shark packets _ws.malformed) + $(shark data _ws.malformed) + $(shark data2 _ws.malformed)))" 0 "none is malformed"
+	run_ok "home address options" test "$(packets '$1 == "" && $2 != ""')" -gt 100
+	run_ok "and type 2 routing headers" test "$(packets '$1 == "" && $3 != ""')" -gt 100
+	is "$(packets '$4 != ""')" 0 "none is malformed"
 else
 	skip "tests, updates, acknowledgements and a refresh request were seen" "no tshark"
 	skip "home address options" "no tshark"

@@ -11,14 +11,14 @@
 # A test ends by itself with status 1 when a result was "not ok" or the plan
 # was not kept. Whatever it made through this file is removed at its end, also
 # after a failure or a signal. `# time-limit: SECONDS` in the head of a test
-# changes how long its runner waits (120 on the stock kernel, 5 times as long
-# on the debug one).
+# changes how long its runner waits (120, times XOS_SLOWDOWN).
 #
 # Environment (set by the runners, with defaults for a run by hand):
 #   XOS_TOP      top of the tree            XOS_BIN      programs
 #   XOS_HELPERS  programs of the selftests  XOS_MODULES  build tree of the modules
 #   XOS_KERNEL   the VM's kernel, or host   XOS_DATA     directory on a real disk
 #   XOS_SCALE    load in percent: 100 on the stock kernel, 10 on the debug one
+#   XOS_SLOWDOWN  factor for timeouts and intervals: 1, on the debug kernel 5
 # XOS_TMP is a scratch directory of this test alone.
 
 XOS_TOP=${XOS_TOP:-$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../../../..")}
@@ -30,6 +30,7 @@ if [ -z "${XOS_SCALE:-}" ]; then
 	XOS_SCALE=100
 	[ "$XOS_KERNEL" != debug ] || XOS_SCALE=10
 fi
+XOS_SLOWDOWN=${XOS_SLOWDOWN:-1}
 XOS_TMP=$(mktemp -d /tmp/xos-test.XXXXXX)
 XOS_DATA=${XOS_DATA:-$XOS_TMP}
 export XOS_TOP XOS_BIN XOS_HELPERS XOS_MODULES XOS_KERNEL XOS_SCALE XOS_DATA XOS_TMP
@@ -182,10 +183,11 @@ relay() {
 
 # wait_until SECONDS COMMAND...: until the command succeeds; else status 1.
 # The bound is there to end a broken test, not to measure: make it generous.
+# XOS_SLOWDOWN multiplies it.
 # The pause grows from 50 to 500 ms, because a poll that starts programs takes
 # CPU time from what it is waiting for.
 wait_until() {
-	local end=$((SECONDS + $1)) _pause_ms=50 _pause
+	local end=$((SECONDS + $1 * XOS_SLOWDOWN)) _pause_ms=50 _pause
 
 	shift
 	until "$@" >/dev/null 2>&1; do
@@ -201,6 +203,11 @@ scaled() {
 	local count=$(($1 * XOS_SCALE / 100))
 
 	echo $((count > 0 ? count : 1))
+}
+
+# slowed TIME: a timeout or an interval under XOS_SLOWDOWN.
+slowed() {
+	echo $(($1 * XOS_SLOWDOWN))
 }
 
 # --- namespaces --------------------------------------------------------------

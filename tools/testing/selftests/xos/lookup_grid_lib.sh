@@ -1,9 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# A grid of scripts/grid, with its default configuration, in a network namespace of the test.
+# A grid of scripts/grid in a network namespace of the test.
 
 g=$XOS_TMP/grid
+export XOS_GRID_WAIT=$((120 * XOS_SLOWDOWN))
+
+# Before the grid starts: its lease, and the default heartbeat interval, under XOS_SLOWDOWN.
+grid_lease() { # milliseconds
+	printf -v XOS_GRID_CONF 'lease-ms = %d\nheartbeat-ms = %d' "$(slowed "$1")" "$(slowed 250)"
+	export XOS_GRID_CONF
+}
 
 grid() { ns g "$XOS_TOP/scripts/grid" "$@" --dir "$g" >/dev/null; }
 ctl() { ns g xosctl -r "$g/$1/run" "${@:2}"; }

@@ -22,7 +22,7 @@ taken_over() { # stopped node
 }
 
 run_ok "xos_lookup loads" mod_load xos_lookup
-[ "$XOS_KERNEL" != debug ] || export XOS_GRID_CONF="lease-ms = 10000"
+grid_lease 3000
 holds "three agents form a grid" grid up 3
 nodes=()
 for i in 0 1 2 3; do nodes+=("$(grid_address):$((8400 + i))"); done

@@ -25,8 +25,7 @@ served_while_stopped() {
 
 run_ok "xos_lookup loads" mod_load xos_lookup
 # Long enough for a few commands in emulation.
-export XOS_GRID_CONF="lease-ms = 10000"
-[ "$XOS_KERNEL" != debug ] || XOS_GRID_CONF="lease-ms = 30000"
+grid_lease 10000
 holds "three agents form a grid" grid up 3 --secure
 grid add --client
 wait_until 60 ctl 0 key put k first

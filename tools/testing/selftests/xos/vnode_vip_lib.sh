@@ -46,7 +46,7 @@ vnode_start() { # namespace
 		[vnode]
 		services = ${XOS_BIN%/bin}/lib
 		host = $XOS_BIN/xos-vnhost
-		heartbeat-ms = ${heartbeat_ms:-200}
+		heartbeat-ms = $(slowed "${heartbeat_ms:-200}")
 		[http]
 		vip = $vip
 		vip-port = $port
@@ -83,7 +83,7 @@ connect() {
 }
 hear() {
 	local answer=silence
-	read -r -t 120 answer <&6
+	read -r -t "$(slowed 120)" answer <&6
 	echo "$answer"
 }
 ask() { # operation, body
