@@ -360,6 +360,22 @@ static void test_queue_limit(void **state)
 	serve_until(sides[1].msgs == sent + 1);
 }
 
+/*
+ * After a failed connection attempt, sending fails at once for a while. On a slow machine the first
+ * backoff can expire before the next send; each further failure doubles it.
+ */
+static void expect_backoff(const struct xos_addr *to)
+{
+	const struct env_uv_counters *c = env_uv_counters(sides[0].e);
+	int err;
+
+	for (uint64_t failures = 2; !(err = send_number(0, to, 0, 10)); failures++) {
+		assert_true(failures < 8);
+		serve_until(c->connect_failed == failures);
+	}
+	assert_int_equal(err, -EHOSTUNREACH);
+}
+
 static void test_refused_then_back(void **state)
 {
 	struct xos_addr gone;
@@ -372,7 +388,7 @@ static void test_refused_then_back(void **state)
 	assert_int_equal(send_number(0, &gone, 0, 10), 0);
 	serve_until(env_uv_counters(sides[0].e)->connect_failed == 1);
 	assert_int_equal(env_uv_counters(sides[0].e)->msgs_lost, 1);
-	assert_int_equal(send_number(0, &gone, 0, 10), -EHOSTUNREACH);
+	expect_backoff(&gone);
 	side_open(1, (struct env_uv_config){ .listen = { .port = gone.port } });
 	serve_until(!send_number(0, &gone, 0, 10));
 	serve_until(sides[1].msgs == 1);
