@@ -347,11 +347,11 @@ static void test_hot(void **state)
 		    "INSERT INTO t VALUES(%u + random())");
 }
 
-/* Of a host whose state has 64 MiB, in KiB; sanitizers have much of their own. */
+/* What a state of 64 MiB may add to a host, in KiB; sanitizers have much of their own. */
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 #define PEAK_MAX ULONG_MAX
 #else
-#define PEAK_MAX (80 * 1024)
+#define PEAK_MAX (72 * 1024)
 #endif
 
 /* The most memory that a host had, in KiB. */
@@ -367,6 +367,16 @@ static unsigned long peak_of(const struct replica *r)
 	while (!kib && fgets(line, sizeof(line), f))
 		sscanf(line, "VmHWM: %lu", &kib);
 	fclose(f);
+	return kib;
+}
+
+/* The peak of a host with almost no state. Under qemu-user it includes the emulator. */
+static unsigned long base_peak(void)
+{
+	struct replica *r = replica_new("vn-counter", VSCHED_SAT, true);
+	unsigned long kib = peak_of(r);
+
+	replica_free(r);
 	return kib;
 }
 
@@ -388,7 +398,8 @@ static void test_large_state(void **state)
 	}
 	take_snapshot(b);
 	assert_int_equal(a->crc, b->crc);
-	assert_in_range(peak_of(b), 64 * 1024, PEAK_MAX);
+	assert_true(peak_of(b) >= 64 * 1024);
+	assert_in_range(peak_of(b) - base_peak(), 0, PEAK_MAX);
 	replica_free(a);
 	replica_free(b);
 }
