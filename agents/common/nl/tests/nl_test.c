@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <cmocka.h>
@@ -419,12 +420,23 @@ static void no_event(void *arg, const struct xnl_event *ev)
 	fail_msg("an event out of nowhere");
 }
 
+/* qemu-user does not translate this protocol. */
+static void need_generic_netlink(void)
+{
+	int fd = socket(AF_NETLINK, SOCK_RAW, NETLINK_GENERIC);
+
+	if (fd < 0 && errno == EPROTONOSUPPORT)
+		skip();
+	close(fd);
+}
+
 static void test_kernel(void **state)
 {
 	struct ctrl req = { .name = "nlctrl", .has_name = true }, rep;
 	struct xnl_sock *s, *t;
 	int n = 0;
 
+	need_generic_netlink();
 	assert_int_equal(xnl_open(&no_family, NULL, &s), -ENOENT);
 	assert_int_equal(xnl_open(&ctrl_family, "xos-no-such-netns", &s), -ENOENT);
 	assert_int_equal(xnl_open(&ctrl_family, NULL, &s), 0);
@@ -465,6 +477,7 @@ static void test_netns(void **state)
 	assert_int_equal(xnl_open(&ctrl_family, path, &s), -ENAMETOOLONG);
 	if (geteuid())
 		skip();
+	need_generic_netlink();
 	assert_int_equal(xnl_open(&ctrl_family, "/dev/null", &s), -EINVAL);
 	assert_int_equal(stat("/proc/self/ns/net", &before), 0);
 	assert_int_equal(xnl_open(&ctrl_family, "/proc/self/ns/net", &s), 0);
@@ -493,6 +506,7 @@ static void test_extack(void **state)
 	const struct xnl_error *e;
 	struct xnl_sock *s;
 
+	need_generic_netlink();
 	assert_int_equal(xnl_open(&ctrl_family, NULL, &s), 0);
 	assert_true(xnl_do(s, &ctrl_ops[0], &req, NULL) < 0);
 	e = xnl_last_error(s);
