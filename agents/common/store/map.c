@@ -104,7 +104,7 @@ static struct store_item *slab_take(struct store_map *map, size_t len)
 	struct store_slab *s = map->slabs;
 
 	if (item) {
-		memcpy(list, item, sizeof(struct store_item *));
+		memcpy(list, (void *)item, sizeof(*list));
 		return item;
 	}
 	if (!s || len > s->size - s->used)
@@ -122,7 +122,7 @@ static void slab_return(struct store_map *map, struct store_item *item)
 
 	if (!list)
 		return;
-	memcpy(item, list, sizeof(struct store_item *));
+	memcpy((void *)item, list, sizeof(*list));
 	*list = item;
 }
 

@@ -105,7 +105,7 @@ static bool seen(const struct vnode *v, const struct vread *r)
 static void read_send(struct vnode *v, struct vread *r)
 {
 	uint64_t now = env_wall(v->env);
-	struct vnode_query q = { .args = { NULL } };
+	struct vnode_query q = { .args = { .data = NULL } };
 
 	if (!v->ops->read_get(v->ctx, r->ticket, &q)) {
 		v->reads_waiting--;
