@@ -30,8 +30,9 @@ load_unload() {
 }
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 13
+plan 14
 
+is "$(nproc --all)" "${XOS_CPUS:-$(nproc --all)}" "the kernel has found all CPUs"
 matches "$(data_source)" '^/dev/vd[a-z]+ +ext4$' "data lies on ext4 on a virtio disk"
 run_ok "a synced write succeeds" synced_write
 is "$(findmnt -no FSTYPE /)" overlay "the root is an overlay"
