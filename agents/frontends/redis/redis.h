@@ -90,6 +90,7 @@ struct redis_node_state {
  * @peers_ctx: its argument
  * @watchdog: have @tick called from a signal handler every few milliseconds of this thread's CPU
  *	time, with that time, until it returns false. May be NULL
+ * @fibers: for long scripts. May be NULL: they are stopped instead
  */
 struct redis_config {
 	struct env *env;
@@ -109,6 +110,7 @@ struct redis_config {
 	uint32_t (*peers)(void *ctx, struct env_peer *out);
 	void *peers_ctx;
 	void (*watchdog)(bool (*tick)(uint64_t ns));
+	const struct fiber_ops *fibers;
 };
 
 /**

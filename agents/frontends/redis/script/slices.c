@@ -4,7 +4,7 @@
  * slices, with the event loop in between. Such a transaction has a stack and an interpreter of its
  * own. Nothing that it writes is visible before its commit, so it can always be stopped.
  */
-#include <frontends/redis/script/fiber.h>
+#include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
 
 /* Transactions of a node that run in slices at once. */
@@ -35,7 +35,7 @@ bool slices_begin(struct work *w, void (*commands)(void *work))
 	if (s) {
 		r->sliced_n++;
 		w->slices = s;
-		s->fiber = fiber_new(commands, w);
+		s->fiber = r->config.fibers->create(commands, w);
 		s->vm = vm_new(r);
 		s->used_ns = w->script_ns;
 	}
@@ -54,7 +54,7 @@ void slices_end(struct work *w)
 
 	if (!s)
 		return;
-	fiber_free(s->fiber);
+	w->r->config.fibers->destroy(s->fiber);
 	vm_free(s->vm);
 	free(s);
 	w->slices = NULL;
@@ -64,7 +64,7 @@ void slices_end(struct work *w)
 bool slices_run(struct work *w)
 {
 	struct slices *s = w->slices;
-	bool ended = fiber_run(s->fiber);
+	bool ended = w->r->config.fibers->run(s->fiber);
 
 	s->used_ns += w->script_ns;
 	w->script_ns = 0;
@@ -81,7 +81,7 @@ struct script_vm *slices_vm(const struct work *w)
 const char *slices_pause(struct work *w)
 {
 	if (!w->slices->stop)
-		fiber_pause(w->slices->fiber);
+		w->r->config.fibers->pause(w->slices->fiber);
 	return w->slices->stop;
 }
 

@@ -310,12 +310,17 @@ static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
 	}
 }
 
+static bool may_slice(const struct work *w)
+{
+	return !w->slices && w->r->config.fibers;
+}
+
 /* Without slices, the time limit only means that the transaction starts again with them. */
 static enum call_result run_stopped(struct call *c, const char *why)
 {
 	struct work *w = c->work;
 
-	if (why == too_slow && !w->slices && !w->refusal)
+	if (why == too_slow && may_slice(w) && !w->refusal)
 		w->needs_slices = true;
 	else
 		c->r->counters.scripts_stopped++;
@@ -326,7 +331,7 @@ enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 {
 	struct call *c = run->call;
 	struct work *w = c->work;
-	uint64_t limit_ns = w->slices ? SCRIPT_STALL_NS : SCRIPT_DIRECT_NS;
+	uint64_t limit_ns = may_slice(w) ? SCRIPT_DIRECT_NS : SCRIPT_STALL_NS;
 	size_t reply_len = c->reply->len;
 
 	/* Scripts of many clients must not add up to a long pause of the event loop either. */

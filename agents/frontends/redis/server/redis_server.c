@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <frontends/redis/server/redis_peer.h>
+#include <frontends/redis/fiber.h>
 #include <frontends/redis/server/watchdog.h>
 
 #include <errno.h>
@@ -134,6 +135,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.peers = config->peers,
 		.peers_ctx = config->peers_ctx,
 		.watchdog = watchdog_start,
+		.fibers = &ucontext_fibers,
 	};
 	struct redis_server *s = calloc(1, sizeof(*s));
 	int err = s ? 0 : complain(reason, -ENOMEM, "redis");

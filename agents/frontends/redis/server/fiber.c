@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <frontends/redis/script/fiber.h>
+#include <frontends/redis/fiber.h>
 
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -54,6 +54,11 @@ static void context_switch(struct context *from, struct context *to)
 	switch_end(fake_stack, to);
 }
 
+static void fiber_pause(struct fiber *f)
+{
+	context_switch(&f->own, &f->caller);
+}
+
 static _Noreturn void fiber_main(void)
 {
 	struct fiber *f = current;
@@ -78,7 +83,16 @@ static bool context_make(struct fiber *f)
 	return true;
 }
 
-struct fiber *fiber_new(void (*fn)(void *ctx), void *ctx)
+static void fiber_free(struct fiber *f)
+{
+	if (f && f->mem != MAP_FAILED) {
+		ASAN_UNPOISON_MEMORY_REGION(f->mem + GUARD_BYTES, STACK_BYTES);
+		munmap(f->mem, GUARD_BYTES + STACK_BYTES);
+	}
+	free(f);
+}
+
+static struct fiber *fiber_new(void (*fn)(void *ctx), void *ctx)
 {
 	struct fiber *f = calloc(1, sizeof(*f));
 
@@ -94,16 +108,7 @@ struct fiber *fiber_new(void (*fn)(void *ctx), void *ctx)
 	return NULL;
 }
 
-void fiber_free(struct fiber *f)
-{
-	if (f && f->mem != MAP_FAILED) {
-		ASAN_UNPOISON_MEMORY_REGION(f->mem + GUARD_BYTES, STACK_BYTES);
-		munmap(f->mem, GUARD_BYTES + STACK_BYTES);
-	}
-	free(f);
-}
-
-bool fiber_run(struct fiber *f)
+static bool fiber_run(struct fiber *f)
 {
 	current = f;
 	f->returned = false;
@@ -111,7 +116,9 @@ bool fiber_run(struct fiber *f)
 	return f->returned;
 }
 
-void fiber_pause(struct fiber *f)
-{
-	context_switch(&f->own, &f->caller);
-}
+const struct fiber_ops ucontext_fibers = {
+	.create = fiber_new,
+	.destroy = fiber_free,
+	.run = fiber_run,
+	.pause = fiber_pause,
+};
