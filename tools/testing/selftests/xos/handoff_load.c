@@ -48,6 +48,8 @@
 
 /* Interval between two writes of a connection. A scaled-down test sends fewer, larger packets. */
 static uint64_t tick_ms = TICK_MS;
+/* XOS_SLOWDOWN: ticks take this many times as long, for the same bytes. */
+static uint64_t slowdown = 1;
 
 /**
  * struct stream - one connection, at either end
@@ -492,11 +494,11 @@ static void client_run(struct stream *s, uint32_t n, uint64_t bytes, uint64_t en
 	int got;
 
 	while (open) {
-		got = epoll_wait(epoll_fd, ev, EVENTS_MAX, (int)tick_ms);
+		got = epoll_wait(epoll_fd, ev, EVENTS_MAX, (int)(tick_ms * slowdown));
 		for (int i = 0; i < got; i++)
 			client_event(ev[i].data.ptr, ev[i].events);
 		now = now_ms();
-		if (now - tick < tick_ms)
+		if (now - tick < tick_ms * slowdown)
 			continue;
 		tick = now;
 		open = 0;
@@ -534,11 +536,13 @@ static void on_stop(int signo)
 
 int main(int argc, char **argv)
 {
-	const char *scale = getenv("XOS_SCALE");
+	const char *scale = getenv("XOS_SCALE"), *slow = getenv("XOS_SLOWDOWN");
 	struct rlimit files;
 
 	if (scale && *scale && atoi(scale) < 100)
 		tick_ms = 4 * TICK_MS;
+	if (slow && atoi(slow) > 1)
+		slowdown = (uint64_t)atoi(slow);
 	getrlimit(RLIMIT_NOFILE, &files);
 	files.rlim_cur = files.rlim_max;
 	setrlimit(RLIMIT_NOFILE, &files);
