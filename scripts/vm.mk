@@ -13,7 +13,7 @@ KERNEL ?= stock
 TESTS  ?=
 SMP    ?=
 # Five times the load may take five times as long.
-VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),7200,$(shell echo $$((3400 * (($${XOS_SCALE:-100} + 99) / 100)))))
+VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),21600,$(shell echo $$((3400 * (($${XOS_SCALE:-100} + 99) / 100)))))
 # The kernels that are built from source.
 VM_BUILT = $(filter debug builtin,$(KERNEL))
 
