@@ -8,7 +8,7 @@ bin=${XOS_BIN:?}
 run=/run/demo
 data=/data
 declare -a table=()
-failures=0
+declare -a failures=()
 
 if [ -n "${DEMO_COLOR:-}" ]; then
 	bold=$(printf '\033[1m') dim=$(printf '\033[2m') red=$(printf '\033[31m') off=$(printf '\033[0m')
@@ -44,7 +44,7 @@ held() { # what must be true, command...
 	else
 		say "  ${red}FAILED: $what${off}   ($*)"
 		sed 's/^/    /' "$run/held"
-		failures=$((failures + 1))
+		failures+=("step ${current:-0}: $what")
 		return 1
 	fi
 }
