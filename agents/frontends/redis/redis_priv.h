@@ -324,6 +324,7 @@ struct redis_census {
  * @plugged: see batches_plug()
  * @read_queue: transactions that wait to start a read
  * @commit_queue: transactions that wait to start their commit
+ * @slice_queue: those with long scripts that wait to run in slices
  * @reads: reads in flight
  * @held: sum of struct redis_client.held
  * @multi_bytes: sum of struct redis_client.multi_bytes
@@ -384,6 +385,7 @@ struct redis {
 	uint32_t plugged;
 	struct work_queue read_queue;
 	struct work_queue commit_queue;
+	struct work_queue slice_queue;
 	uint32_t reads;
 	size_t held;
 	size_t multi_bytes;

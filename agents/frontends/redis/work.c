@@ -32,7 +32,7 @@
 
 static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
-static void attempt_sliced(void *ctx);
+static bool attempt_sliced(struct work *w);
 
 void work_clear(struct work *w)
 {
@@ -361,7 +361,8 @@ static void work_refuse(struct work *w)
 		return;
 	}
 	if (w->needs_slices) {
-		attempt_sliced(w);
+		work_clear(w);
+		work_queue_enter(&w->r->slice_queue, w, attempt_sliced);
 		return;
 	}
 	work_undo(w);
@@ -497,15 +498,18 @@ static void pass_slice(void *ctx)
 	env_timer_set(env, &w->timer, SLICE_GAP_NS);
 }
 
-static void attempt_sliced(void *ctx)
+/* A new attempt, because reads of different moments may be what kept the script busy. */
+static bool attempt_sliced(struct work *w)
 {
-	struct work *w = ctx;
+	int err = slices_begin(w, pass_commands);
 
-	/* A new attempt, because reads of different moments may be what kept the script busy. */
-	if (slices_begin(w, pass_commands))
-		work_attempt(w);
+	if (err == -EAGAIN)
+		return false;
+	if (err)
+		work_end(w, err);
 	else
-		work_stall(w, attempt_sliced);
+		work_attempt(w);
+	return true;
 }
 
 /* Run the commands over what is known. */

@@ -359,8 +359,8 @@ struct work {
 /* script/slices.c: passes with long scripts */
 /* CPU time of all scripts of a transaction, over all of its passes. */
 #define SCRIPT_TOTAL_MS 5000
-/* @commands runs the commands of a pass. Return: false if too many transactions have slices. */
-bool slices_begin(struct work *w, void (*commands)(void *work));
+/* @commands runs those of a pass. Return: 0, -ENOMEM, or -EAGAIN if too many have slices. */
+int slices_begin(struct work *w, void (*commands)(void *work));
 void slices_end(struct work *w);
 /* Run the next slice. Return: true if @commands has returned. */
 bool slices_run(struct work *w);

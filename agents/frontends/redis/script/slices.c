@@ -19,33 +19,35 @@
  * @vm: its interpreter
  * @used_ns: CPU time of its scripts in all passes
  * @stop: why it must end, as an error reply; or NULL
+ * @committing: its last pass needed no further reads, so it is too late to stop it
  */
 struct slices {
 	struct fiber *fiber;
 	struct script_vm *vm;
 	uint64_t used_ns;
 	const char *stop;
+	bool committing;
 };
 
-bool slices_begin(struct work *w, void (*commands)(void *work))
+int slices_begin(struct work *w, void (*commands)(void *work))
 {
 	struct redis *r = w->r;
-	struct slices *s = r->sliced_n < SLICED_MAX ? calloc(1, sizeof(*s)) : NULL;
+	struct slices *s;
 
-	if (s) {
-		r->sliced_n++;
-		w->slices = s;
-		s->fiber = r->config.fibers->create(commands, w);
-		s->vm = vm_new(r);
-		s->used_ns = w->script_ns;
+	if (r->sliced_n == SLICED_MAX) {
+		r->counters.scripts_waited++;
+		return -EAGAIN;
 	}
-	if (s && s->fiber && s->vm) {
-		r->counters.scripts_sliced++;
-		return true;
-	}
-	r->counters.scripts_waited++;
-	slices_end(w);
-	return false;
+	s = calloc(1, sizeof(*s));
+	if (!s)
+		return -ENOMEM;
+	r->sliced_n++;
+	r->counters.scripts_sliced++;
+	w->slices = s;
+	s->fiber = r->config.fibers->create(commands, w);
+	s->vm = vm_new(r);
+	s->used_ns = w->script_ns;
+	return s->fiber && s->vm ? 0 : -ENOMEM;
 }
 
 void slices_end(struct work *w)
@@ -70,6 +72,12 @@ bool slices_run(struct work *w)
 	w->script_ns = 0;
 	if (s->used_ns >= SCRIPT_TOTAL_MS * ENV_MS && !s->stop)
 		s->stop = TOO_LONG;
+	/* A pass may be so short that the script never pauses. */
+	if (ended && s->stop && !w->refusal)
+		w->refusal = s->stop;
+	s->committing = ended && !w->wait;
+	/* Every slice brings the next waiting transaction closer to its turn. */
+	w->r->slice_queue.progress_ns = env_now(w->r->config.env);
 	return ended;
 }
 
@@ -85,13 +93,18 @@ const char *slices_pause(struct work *w)
 	return w->slices->stop;
 }
 
+static bool is_running(const struct work *w)
+{
+	return w->slices && !w->slices->stop && !w->slices->committing;
+}
+
 bool slices_kill(struct redis *r)
 {
 	bool any = false;
 	struct work *w;
 
 	cds_list_for_each_entry(w, &r->works, node) {
-		if (w->slices && !w->slices->stop) {
+		if (is_running(w)) {
 			w->slices->stop = KILLED;
 			any = true;
 		}
@@ -106,8 +119,7 @@ bool slices_busy(const struct redis *r)
 	if (!r->sliced_n || !r->busy_reply_ms || r->busy_reply_ms >= SCRIPT_TOTAL_MS)
 		return false;
 	cds_list_for_each_entry(w, &r->works, node) {
-		if (w->slices && !w->slices->stop &&
-		    w->slices->used_ns >= r->busy_reply_ms * ENV_MS)
+		if (is_running(w) && w->slices->used_ns >= r->busy_reply_ms * ENV_MS)
 			return true;
 	}
 	return false;

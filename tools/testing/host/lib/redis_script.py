@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The client of redis_script.sh: redis_script.py GRID-ADDRESS PEER-SOCKET"""
+import re
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from urllib.request import urlopen
 
 import redis
 
@@ -105,11 +107,12 @@ EXCESSIVE = [
 LONG = """
 local sum = 0
 for part = 1, 3 do
-    pcall(function() for i = (part - 1) * 1e7 + 1, part * 1e7 do sum = sum + i end end)
+    pcall(function() for i = (part - 1) * 5e6 + 1, part * 5e6 do sum = sum + i end end)
     redis.call('rpush', KEYS[1], redis.call('llen', KEYS[1]) + 1)
 end
 return sum
 """
+LONG_SUM = 112500007500000
 
 TRANSFER = """
 local from = tonumber(redis.call('get', KEYS[1]))
@@ -181,16 +184,37 @@ def wait_for_busy(server):
 
 
 def run_long():
-    check(call(NODES[0], "eval", LONG, 1, "long") == 450000015000000
+    check(call(NODES[0], "eval", LONG, 1, "long") == LONG_SUM
           and call(NODES[1], "lrange", "long", 0, -1) == [b"1", b"2", b"3"],
           "a long script commits once")
     with NODES[0].pipeline() as queued:
         got = queued.incr("around").eval(LONG, 1, "long").incr("around").execute()
-    check(got == [1, 450000015000000, 2], f"also inside MULTI: {got}")
+    check(got == [1, LONG_SUM, 2], f"also inside MULTI: {got}")
     with ThreadPoolExecutor(6) as pool:
-        got = list(pool.map(lambda i: call(NODES[0], "eval", LONG.replace("1e7", "4e6"), 1,
-                                           f"long{i}"), range(6)))
-    check(got == [72000006000000] * 6, f"and beside other long ones: {got}")
+        got = list(pool.map(lambda i: call(NODES[0], "eval", LONG, 1, f"long{i}"), range(6)))
+    check(got == [LONG_SUM] * 6, f"and beside other long ones: {got}")
+
+
+def scripts_sliced():
+    with urlopen(f"http://{sys.argv[1]}:9400/metrics") as page:
+        return int(re.search(rb"(?m)^xos_redis_scripts_sliced_total (\d+)", page.read())[1])
+
+
+def wait_in_line():
+    """The wait for one of the four places lasts longer than the deadline of a command."""
+    all_running = scripts_sliced() + 4
+    with ThreadPoolExecutor(5) as pool:
+        for _ in range(4):
+            pool.submit(call, NODES[0], "eval", ENDLESS[0], 0)
+        for _ in range(600):
+            if scripts_sliced() >= all_running:
+                break
+            time.sleep(0.05)
+        reply = pool.submit(call, NODES[0], "eval", LONG, 1, "late")
+        time.sleep(6)
+        if scripts_sliced() == all_running:
+            call(NODES[0], "script kill")
+    check(reply.result() == LONG_SUM, f"a fifth long script waits its turn: {reply.result()}")
 
 
 def kill():
@@ -234,6 +258,7 @@ def share():
 compare_with_peer()
 confine()
 run_long()
+wait_in_line()
 kill()
 share()
 sys.exit(failed)
