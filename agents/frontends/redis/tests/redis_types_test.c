@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a comparison with Redis cannot show: costs, stored items, permissions and bad data. */
 #define GRID_KEY_MAX   256
-#define GRID_VALUE_MAX 2560
+#define GRID_VALUE_MAX 3584
 #include "test_grid.h"
 
 #include <frontends/redis/rdb/rdb.h>
@@ -81,6 +81,90 @@ static void test_zset_leaves_nothing(void **state)
 	for (int i = 0; i < 50; i++)
 		assert_begins(run(i % 2 ? "ZPOPMIN z" : "ZPOPMAX z"), "*2\r\n");
 	assert_int_equal(elements(0), 0);
+}
+
+/* The scores of the members "m000" and following, all different; 0: it is absent. */
+static int score_of[MEMBERS];
+
+static void assert_ranks(void)
+{
+	for (int i = 0; i < MEMBERS; i++) {
+		char want[16] = "$-1\r\n";
+		int rank = 0;
+
+		for (int j = 0; j < MEMBERS; j++)
+			rank += score_of[j] && score_of[j] < score_of[i];
+		if (score_of[i])
+			snprintf(want, sizeof(want), ":%d\r\n", rank);
+		assert_string_equal(run("ZRANK z m%03d", i), want);
+		snprintf(want, sizeof(want), "m%03d", i);
+		if (score_of[i])
+			assert_non_null(strstr(run("ZRANGE z %d %d", rank, rank), want));
+	}
+}
+
+static void test_pending_keys(void **state)
+{
+	uint32_t seed = 1;
+
+	for (int step = 1; step <= 3000; step++) {
+		int i, low;
+
+		seed = seed * 1103515245 + 12345;
+		i = (int)(seed >> 8) % MEMBERS;
+		low = (int)(seed >> 20) * 4096;
+		if (step % 50 == 0) {
+			run("ZREMRANGEBYSCORE z %d (%d", low, low + 500000);
+			for (int j = 0; j < MEMBERS; j++)
+				score_of[j] *= score_of[j] < low || score_of[j] >= low + 500000;
+		} else if (step % 7 == 0) {
+			assert_string_equal(run("ZREM z m%03d", i),
+					    score_of[i] ? ":1\r\n" : ":0\r\n");
+			score_of[i] = 0;
+		} else {
+			assert_string_equal(run("ZADD z %d m%03d", low + step, i),
+					    score_of[i] ? ":0\r\n" : ":1\r\n");
+			score_of[i] = low + step;
+		}
+		if (step % 500 == 0)
+			assert_ranks();
+	}
+	assert_true(elements(TREE_PAGE) > 3);
+	for (int i = 0; i < MEMBERS; i++)
+		assert_string_equal(run("ZREM z m%03d", i), score_of[i] ? ":1\r\n" : ":0\r\n");
+	assert_int_equal(elements(0), 0);
+}
+
+/* Pages with a version above *@seen, which becomes the latest version. */
+static unsigned int pages_written(uint64_t *seen)
+{
+	uint64_t before = *seen;
+	unsigned int n = 0;
+
+	for (uint32_t i = 0; i < grid.n; i++) {
+		struct bytes key = grid_key(&grid.item[i]);
+		uint64_t counter = grid.item[i].version;
+
+		n += counter > before && key.len == REDIS_ELEM_PREFIX + 17;
+		*seen = counter > *seen ? counter : *seen;
+	}
+	return n;
+}
+
+static void test_most_changes_write_no_leaf(void **state)
+{
+	unsigned int pages = 0;
+	uint64_t seen = 0;
+
+	for (int i = 0; i < MEMBERS; i++)
+		run("ZADD z %d m%03d", i * 37 % MEMBERS, i);
+	pages_written(&seen);
+	for (int i = 0; i < 60; i++) {
+		assert_string_equal(run("ZADD z %d n%03d", i * 101 % MEMBERS, i), ":1\r\n");
+		pages += pages_written(&seen);
+	}
+	/* The root each time, and a leaf for about every eighth member. */
+	assert_in_range(pages, 60 + 4, 60 + 12);
 }
 
 static void test_small_zset_is_one_item(void **state)
@@ -333,6 +417,7 @@ int main(void)
 		TEST(test_sample_is_uniform),	   TEST(test_names_with_scores),
 		TEST(test_approximate_trim),	   TEST(test_permissions),
 		TEST(test_damaged_payloads),	   TEST(test_older_node),
+		TEST(test_pending_keys),	   TEST(test_most_changes_write_no_leaf),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,117 +1,43 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A page is copied when a pass first changes it, and is edited in place from then on, so that
- * many changes in one transaction cost memory for each page rather than for each change.
- *
  * Pages are split when they are full and deleted when they are empty; they are not merged.
  * Pages that were read at different moments can contradict each other. That is reported as
  * damage, which the engine believes only after it has validated the reads.
  */
 #include <frontends/redis/types/tree.h>
 
+#include <frontends/redis/types/page.h>
+
 /* A longer page is split, if it has enough entries. */
-#define PAGE_BYTES   2048
-/* A write in the middle of a tree rewrites a leaf of its own, so one of many entries is split sooner. */
-#define LEAF_BYTES   1024
-#define LEAF_ENTRIES 24
-/* The level (1 byte; 0: leaf) and, in the root, the last page number in use (8 bytes). */
-#define PAGE_HEAD    9
-/* The value of an entry of an inner page: the child's page number and its number of entries. */
-#define CHILD_LEN    16
+#define LEAF_BYTES    2048
+#define INNER_BYTES   3072
+/* Pending keys of one leaf, encoded. More would mean fewer writes of leaves, but more inner pages. */
+#define PENDING_BYTES 128
 #define ROOT	     0
 #define DEPTH_MAX    48
-#define FIELD_LEN    17
-#define VARINT_MAX   5
-
-/* A page on the way to a key, and the offset of the entry that was chosen in it. */
-struct step {
-	struct item *page;
-	size_t at;
-};
+#define FIELD_LEN     17
 
 /**
  * struct path - the way from the root to where a key is, or belongs
- * @step: the pages; the last one is a leaf
+ * @step: the pages, and the entries that were chosen in them
  * @depth: how many; 0 in an empty tree
+ * @child: the entry that was chosen in the last inner page
  * @rank: number of smaller keys
  * @last: there is no greater or equal key
  * @found: the key exists
  * @entry: its entry
- * @end: offset after that entry
+ * @end: offset after that entry, if the leaf has no pending keys
  */
 struct path {
 	struct step step[DEPTH_MAX + 1];
 	unsigned int depth;
+	struct entry child;
 	uint64_t rank;
 	bool last;
 	bool found;
 	struct entry entry;
 	size_t end;
 };
-
-static size_t varint_store(uint8_t *to, size_t n)
-{
-	size_t len = 0;
-
-	for (; n >= 0x80; n >>= 7)
-		to[len++] = (uint8_t)(n | 0x80);
-	to[len++] = (uint8_t)n;
-	return len;
-}
-
-static inline bool varint_load(struct bytes page, size_t *at, size_t *n)
-{
-	*n = 0;
-	for (unsigned int i = 0; i < VARINT_MAX && *at < page.len; i++) {
-		uint8_t byte = page.data[(*at)++];
-
-		*n |= (size_t)(byte & 0x7f) << (7 * i);
-		if (byte < 0x80)
-			return true;
-	}
-	return false;
-}
-
-static unsigned int level_of(const struct item *page)
-{
-	return page->now.data[0];
-}
-
-/* Read the entry at *@at and advance. Return: false at the end, or if it is malformed. */
-static inline bool entry_next(const struct item *page, size_t *at, struct entry *e)
-{
-	struct bytes data = page->now;
-	size_t pos = *at, key, value;
-
-	if (!varint_load(data, &pos, &key) || !varint_load(data, &pos, &value) ||
-	    key + value > data.len - pos || (level_of(page) && value != CHILD_LEN))
-		return false;
-	e->key = bytes_of(data.data + pos, key);
-	e->value = bytes_of(data.data + pos + key, value);
-	*at = pos + key + value;
-	return true;
-}
-
-static uint64_t child_number(const struct entry *e)
-{
-	return be64_load(e->value.data);
-}
-
-static uint64_t entry_count(const struct item *page, const struct entry *e)
-{
-	return level_of(page) ? be64_load(e->value.data + 8) : 1;
-}
-
-static uint64_t page_count(const struct item *page)
-{
-	size_t at = PAGE_HEAD;
-	uint64_t n = 0;
-	struct entry e;
-
-	while (entry_next(page, &at, &e))
-		n += entry_count(page, &e);
-	return n;
-}
 
 static struct bytes page_field(uint8_t field[static FIELD_LEN], struct tree t, uint64_t number)
 {
@@ -146,7 +72,7 @@ static enum call_result child_get(struct tree t, const struct item *parent, cons
 
 	if (res)
 		return res;
-	if (*child && (*child)->now.len > PAGE_HEAD && level_of(*child) + 1 == level_of(parent))
+	if (*child && (*child)->now.len >= PAGE_HEAD && level_of(*child) + 1 == level_of(parent))
 		return CALL_DONE;
 	call_damaged(t.k->c);
 	return CALL_FAILED;
@@ -158,80 +84,6 @@ static enum call_result page_del(struct tree t, uint64_t number)
 
 	t.k->v.str = NO_BYTES;
 	return t.k->v.packed ? CALL_DONE : elem_del(t.k->c, &t.k->v, page_field(field, t, number));
-}
-
-/* The buffer of a changed page of @len bytes has at least this size. */
-static size_t capacity(size_t len)
-{
-	size_t cap = 128;
-
-	while (cap < len)
-		cap = cap < PAGE_BYTES / 2 ? 2 * cap : cap + cap / 2;
-	return cap;
-}
-
-/* Replace @cut bytes at @at with a gap of @len bytes. Return: the gap, or NULL without memory. */
-static uint8_t *page_splice(struct coll *k, struct item *page, size_t at, size_t cut, size_t len)
-{
-	struct bytes old = page->now;
-	size_t size = old.len - cut + len;
-	uint8_t *data = (uint8_t *)(uintptr_t)old.data;
-
-	if (!page->dirty || !old.len || size > capacity(old.len)) {
-		data = call_alloc(k->c, 1, capacity(size));
-		if (!data)
-			return NULL;
-		if (page == &k->root)
-			page->dirty = true;
-		else
-			item_set(page, NO_BYTES);
-		bytes_put(data, bytes_of(old.data, at));
-	}
-	if (at + cut < old.len && (data != old.data || cut != len))
-		memmove(data + at + len, old.data + at + cut, old.len - at - cut);
-	page->now = bytes_of(data, size);
-	if (page == &k->root)
-		k->v.str = page->now;
-	return data + at;
-}
-
-/* Replace @cut bytes at @at with an entry, which must not lie in that page. */
-static bool entry_write(struct coll *k, struct item *page, size_t at, size_t cut, struct entry e)
-{
-	uint8_t head[2 * VARINT_MAX], *to;
-	size_t len = varint_store(head, e.key.len);
-
-	len += varint_store(head + len, e.value.len);
-	to = page_splice(k, page, at, cut, len + e.key.len + e.value.len);
-	if (to)
-		bytes_put(bytes_put(bytes_put(to, bytes_of(head, len)), e.key), e.value);
-	return to;
-}
-
-static bool child_insert(struct coll *k, struct step where, struct bytes key, uint64_t number,
-			 uint64_t count)
-{
-	uint8_t value[CHILD_LEN];
-
-	be64_store(value, number);
-	be64_store(value + 8, count);
-	return entry_write(k, where.page, where.at, 0,
-			   (struct entry){ key, bytes_of(value, CHILD_LEN) });
-}
-
-/* Add to the count of the child at @where, and advance past it. */
-static bool child_adjust(struct coll *k, struct step *where, int64_t by)
-{
-	struct entry e;
-	uint64_t count;
-	uint8_t *to;
-
-	xassert(entry_next(where->page, &where->at, &e));
-	count = entry_count(where->page, &e);
-	to = page_splice(k, where->page, where->at - 8, 8, 8);
-	if (to)
-		be64_store(to, count + (uint64_t)by);
-	return to;
 }
 
 static struct item *page_create(struct coll *k, struct bytes field, unsigned int level,
@@ -267,15 +119,13 @@ enum call_result tree_page_copy(struct coll *k, struct bytes field, struct bytes
 
 bool tree_packed_fits(const struct coll *k, struct bytes key)
 {
-	return (k->v.str.len ?: PAGE_HEAD) + VARINT_MAX + 1 + key.len <= PAGE_BYTES;
+	return (k->v.str.len ?: PAGE_HEAD) + VARINT_MAX + 1 + key.len <= LEAF_BYTES;
 }
 
 bool tree_packed_next(const struct coll *k, size_t *at, struct entry *e)
 {
-	const struct item page = { .now = k->v.str };
-
 	*at = *at ?: PAGE_HEAD;
-	return entry_next(&page, at, e);
+	return entry_load(k->v.str, at, 0, e);
 }
 
 enum call_result tree_unpack(struct coll *k)
@@ -328,12 +178,20 @@ static bool inner_search(struct path *p, struct step *s, struct bytes key, struc
 	return true;
 }
 
+static struct bytes pending_of(const struct path *p)
+{
+	return p->depth > 1 ? child_pending(&p->child) : NO_BYTES;
+}
+
 /* Return: false if the page is malformed. */
 static bool leaf_search(struct path *p, struct step *s, struct bytes key)
 {
-	for (p->end = s->at = PAGE_HEAD; entry_next(s->page, &p->end, &p->entry); s->at = p->end) {
+	struct leaf l = leaf_of(s->page, pending_of(p));
+
+	for (p->end = s->at = PAGE_HEAD; leaf_next(&l, &p->entry); s->at = p->end) {
 		int order = bytes_cmp(p->entry.key, key);
 
+		p->end = s->page->now.len - l.stored.len;
 		if (order >= 0) {
 			p->found = !order;
 			p->last = false;
@@ -341,30 +199,53 @@ static bool leaf_search(struct path *p, struct step *s, struct bytes key)
 		}
 		p->rank++;
 	}
-	return s->at == s->page->now.len;
+	return !l.stored.len && !l.pending.len;
 }
 
-static enum call_result search(struct tree t, struct bytes key, struct path *p)
+/* Find the inner pages on the way to @key. *@root is NULL in an empty tree. */
+static enum call_result descend(struct tree t, struct bytes key, struct path *p, struct item **root)
 {
-	struct item *page;
-	enum call_result res = root_get(t, &page);
-	struct entry child;
+	enum call_result res = root_get(t, root);
+	struct item *page = *root;
 
 	p->depth = 0;
 	p->rank = 0;
 	p->last = true;
 	p->found = false;
-	while (!res && page) {
+	while (!res && page && level_of(page)) {
 		struct step *s = &p->step[p->depth++];
 
 		s->page = page;
-		if (!level_of(page))
-			return leaf_search(p, s, key) ? CALL_DONE : call_damaged(t.k->c);
-		if (!inner_search(p, s, key, &child))
+		if (!inner_search(p, s, key, &p->child))
 			return call_damaged(t.k->c);
-		res = child_get(t, s->page, &child, &page);
+		if (level_of(page) == 1)
+			break;
+		res = child_get(t, s->page, &p->child, &page);
 	}
 	return res;
+}
+
+static enum call_result search(struct tree t, struct bytes key, struct path *p)
+{
+	struct item *page;
+	enum call_result res = descend(t, key, p, &page);
+	struct step *s = &p->step[p->depth];
+
+	if (!res && p->depth)
+		res = child_get(t, s[-1].page, &p->child, &page);
+	if (res || !page)
+		return res;
+	s->page = page;
+	p->depth++;
+	return leaf_search(p, s, key) ? CALL_DONE : call_damaged(t.k->c);
+}
+
+enum call_result tree_prefetch(struct tree t, struct bytes key)
+{
+	struct item *root;
+	struct path p;
+
+	return descend(t, key, &p, &root);
 }
 
 enum call_result tree_count(struct tree t, uint64_t *n)
@@ -385,12 +266,12 @@ enum call_result tree_rank(struct tree t, struct bytes key, uint64_t *rank)
 	return res;
 }
 
-/* Make @s independent of later changes to @page. */
-static bool detach(struct tree t, const struct item *page, struct bytes *s)
+/* Make @s independent of later changes to the pages, if they are edited in place. */
+static bool detach(struct tree t, bool dirty, struct bytes *s)
 {
 	struct work *w = t.k->c->work;
 
-	return !page->dirty || work_copy(w, &w->pass, *s, s);
+	return !dirty || work_copy(w, &w->pass, *s, s);
 }
 
 enum call_result tree_get(struct tree t, struct bytes key, struct bytes *value, bool *found)
@@ -400,12 +281,29 @@ enum call_result tree_get(struct tree t, struct bytes key, struct bytes *value, 
 
 	*found = !res && p.found;
 	*value = *found ? p.entry.value : NO_BYTES;
-	return *found && !detach(t, p.step[p.depth - 1].page, value) ? CALL_WAIT : res;
+	return *found && !detach(t, p.step[p.depth - 1].page->dirty, value) ? CALL_WAIT : res;
+}
+
+static enum call_result leaf_read(struct tree t, struct leaf l, bool dirty, uint64_t rank,
+				  uint64_t n, struct entries *out)
+{
+	enum call_result res = CALL_DONE;
+	struct entry e;
+
+	leaf_skip(&l, rank);
+	for (; n && !res; n--) {
+		if (!leaf_next(&l, &e))
+			return call_damaged(t.k->c);
+		if (!detach(t, dirty, &e.key) || !detach(t, dirty, &e.value))
+			return CALL_WAIT;
+		res = entries_add(t.k->c, out, e.key, e.value);
+	}
+	return res;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): the level decreases, and is below DEPTH_MAX. */
-static enum call_result page_read(struct tree t, const struct item *page, uint64_t rank, uint64_t n,
-				  struct entries *out)
+static enum call_result inner_read(struct tree t, const struct item *page, uint64_t rank,
+				   uint64_t n, struct entries *out)
 {
 	enum call_result res = CALL_DONE, one;
 	size_t at = PAGE_HEAD;
@@ -420,14 +318,13 @@ static enum call_result page_read(struct tree t, const struct item *page, uint64
 			continue;
 		}
 		take = min_u64(n, count - rank);
-		if (level_of(page)) {
-			one = child_get(t, page, &e, &child);
-			one = one ?: page_read(t, child, rank, take, out);
-		} else if (detach(t, page, &e.key) && detach(t, page, &e.value)) {
-			one = entries_add(t.k->c, out, e.key, e.value);
-		} else {
-			one = CALL_WAIT;
-		}
+		one = child_get(t, page, &e, &child);
+		if (!one && level_of(child))
+			one = inner_read(t, child, rank, take, out);
+		else if (!one)
+			one = leaf_read(t, leaf_of(child, child_pending(&e)),
+					child->dirty || (page->dirty && child_pending(&e).len),
+					rank, take, out);
 		if (one == CALL_FAILED || t.k->c->work->status)
 			return one;
 		res = both(res, one);
@@ -445,7 +342,10 @@ enum call_result tree_read(struct tree t, uint64_t rank, uint64_t n, struct entr
 	if (!n)
 		return CALL_DONE;
 	res = root_get(t, &root);
-	return res ?: root ? page_read(t, root, rank, n, out) : call_damaged(t.k->c);
+	if (res || !root)
+		return res ?: call_damaged(t.k->c);
+	return level_of(root) ? inner_read(t, root, rank, n, out) :
+				leaf_read(t, leaf_of(root, NO_BYTES), root->dirty, rank, n, out);
 }
 
 enum call_result tree_all(struct tree t, struct entries *out)
@@ -464,7 +364,7 @@ static size_t split_point(const struct item *page, bool append, struct bytes *be
 	size_t len = page->now.len, at = PAGE_HEAD, best = 0, best_size = SIZE_MAX, n = 1;
 	struct entry e;
 
-	if (len <= (append || level_of(page) ? PAGE_BYTES : LEAF_BYTES))
+	if (len <= (level_of(page) ? INNER_BYTES : LEAF_BYTES))
 		return 0;
 	for (; entry_next(page, &at, &e) && at < len; n++) {
 		size_t larger = at > len - at ? at : len - at;
@@ -476,7 +376,7 @@ static size_t split_point(const struct item *page, bool append, struct bytes *be
 		}
 	}
 	/* Long keys must not make the tree a chain. */
-	return n < (level_of(page) ? 4 : len <= PAGE_BYTES ? LEAF_ENTRIES : 0) ? 0 : best;
+	return level_of(page) && n < 4 ? 0 : best;
 }
 
 /* Move the root's entries to a new page, which becomes its only child. */
@@ -503,8 +403,7 @@ static bool split(struct tree t, struct path *p, unsigned int d)
 	struct entry first;
 	uint64_t number, count;
 
-	/* A packed set is limited by tree_packed_fits(). */
-	if (!at || t.k->v.packed)
+	if (!at)
 		return true;
 	if (!d) {
 		if (!root_deepen(t, p))
@@ -528,6 +427,27 @@ static bool split(struct tree t, struct path *p, unsigned int d)
 	       child_insert(t.k, p->step[d - 1], first.key, number, count);
 }
 
+static enum call_result path_split(struct tree t, struct path *p)
+{
+	for (unsigned int d = p->depth; d--;) {
+		if (!split(t, p, d))
+			return CALL_WAIT;
+	}
+	return CALL_DONE;
+}
+
+/* Add to the counts in the inner pages. Return: false without memory. */
+static bool path_count(struct tree t, const struct path *p, int64_t by)
+{
+	for (unsigned int d = 0; d < p->depth && level_of(p->step[d].page); d++) {
+		struct step where = p->step[d];
+
+		if (!child_adjust(t.k, &where, by))
+			return false;
+	}
+	return true;
+}
+
 enum call_result tree_put(struct tree t, struct bytes key, struct bytes value)
 {
 	uint8_t field[FIELD_LEN];
@@ -535,12 +455,14 @@ enum call_result tree_put(struct tree t, struct bytes key, struct bytes value)
 	struct step *leaf;
 	struct path p;
 
-	if (key.len > TREE_KEY_MAX || value.len > DHT_VALUE_MAX - 2 * PAGE_BYTES - key.len)
+	if (key.len > TREE_KEY_MAX || value.len > DHT_VALUE_MAX - 2 * LEAF_BYTES - key.len)
 		return call_refuse(t.k->c,
 				   "ERR the member, name or entry is too long to be stored");
 	res = search(t, key, &p);
 	if (res)
 		return res;
+	if (pending_of(&p).len)
+		return call_damaged(t.k->c);
 	if (!p.depth) {
 		p.step[0].page = page_create(t.k, page_field(field, t, ROOT), 0, NO_BYTES);
 		p.step[0].at = PAGE_HEAD;
@@ -550,17 +472,7 @@ enum call_result tree_put(struct tree t, struct bytes key, struct bytes value)
 	if (!leaf->page || !entry_write(t.k, leaf->page, leaf->at, p.found ? p.end - leaf->at : 0,
 					(struct entry){ key, value }))
 		return CALL_WAIT;
-	for (unsigned int d = 0; d + 1 < p.depth && !p.found; d++) {
-		struct step where = p.step[d];
-
-		if (!child_adjust(t.k, &where, 1))
-			return CALL_WAIT;
-	}
-	for (unsigned int d = p.depth; d--;) {
-		if (!split(t, &p, d))
-			return CALL_WAIT;
-	}
-	return CALL_DONE;
+	return p.found || path_count(t, &p, 1) ? path_split(t, &p) : CALL_WAIT;
 }
 
 /* A range of entries to delete. A first run without @apply reads and checks the pages. */
@@ -569,23 +481,54 @@ struct cut {
 	bool apply;
 };
 
-static enum call_result page_cut(struct cut cut, struct item *page, uint64_t rank, uint64_t n);
+/* The entries are contiguous in the page and among the pending keys. @parent: NULL for the root. */
+static enum call_result leaf_cut(struct cut cut, const struct step *parent, struct bytes pending,
+				 struct item *page, uint64_t rank, uint64_t n)
+{
+	struct leaf from = leaf_of(page, pending), to;
+	struct coll *k = cut.t.k;
+
+	leaf_skip(&from, rank);
+	to = from;
+	if (!leaf_skip(&to, n))
+		return call_damaged(k->c);
+	if (!cut.apply)
+		return CALL_DONE;
+	if (from.stored.len > to.stored.len &&
+	    !page_splice(k, page, page->now.len - from.stored.len, from.stored.len - to.stored.len,
+			 0))
+		return CALL_WAIT;
+	if (from.pending.len > to.pending.len &&
+	    !pending_splice(k, *parent, pending.len - from.pending.len,
+			    from.pending.len - to.pending.len, NO_BYTES))
+		return CALL_WAIT;
+	return CALL_DONE;
+}
+
+static enum call_result inner_cut(struct cut cut, struct item *page, uint64_t rank, uint64_t n);
 
 /* NOLINTNEXTLINE(misc-no-recursion): the level decreases, and is below DEPTH_MAX. */
-static enum call_result child_cut(struct cut cut, const struct item *page, const struct entry *e,
+static enum call_result child_cut(struct cut cut, struct step where, const struct entry *e,
 				  uint64_t rank, uint64_t n)
 {
-	bool whole = n == entry_count(page, e);
-	enum call_result res = CALL_DONE;
+	bool whole = n == entry_count(where.page, e), leaf = level_of(where.page) == 1;
+	enum call_result res;
 	struct item *child;
 
-	if (!whole || level_of(page) > 1)
-		res = child_get(cut.t, page, e, &child) ?: page_cut(cut, child, rank, n);
-	return res ?: whole && cut.apply ? page_del(cut.t, child_number(e)) : CALL_DONE;
+	if (!whole || !leaf) {
+		res = child_get(cut.t, where.page, e, &child);
+		if (!res && leaf)
+			res = leaf_cut(cut, &where, child_pending(e), child, rank, n);
+		else if (!res)
+			res = inner_cut(cut, child, rank, n);
+		if (res)
+			return res;
+	}
+	return whole && cut.apply ? page_del(cut.t, child_number(e)) : CALL_DONE;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): see child_cut(). */
-static enum call_result page_cut(struct cut cut, struct item *page, uint64_t rank, uint64_t n)
+static enum call_result inner_cut(struct cut cut, struct item *page, uint64_t rank, uint64_t n)
 {
 	size_t at = PAGE_HEAD, next = at, from = 0, to = 0;
 	enum call_result res = CALL_DONE, one;
@@ -600,15 +543,18 @@ static enum call_result page_cut(struct cut cut, struct item *page, uint64_t ran
 			continue;
 		}
 		take = min_u64(n, count - rank);
-		one = level_of(page) ? child_cut(cut, page, &e, rank, take) : CALL_DONE;
+		one = child_cut(cut, where, &e, rank, take);
 		if (one == CALL_FAILED || cut.t.k->c->work->status)
 			return one;
 		res = both(res, one);
 		if (take == count) {
 			from = from ?: at;
 			to = next;
-		} else if (cut.apply && !child_adjust(cut.t.k, &where, -(int64_t)take)) {
-			return CALL_WAIT;
+		} else if (cut.apply) {
+			if (!child_adjust(cut.t.k, &where, -(int64_t)take))
+				return CALL_WAIT;
+			/* The entry may have lost pending keys. */
+			next = where.at;
 		}
 		rank = 0;
 		n -= take;
@@ -634,7 +580,7 @@ static enum call_result root_shrink(struct tree t, struct item *root)
 		uint64_t number;
 		uint8_t *to;
 
-		if (!entry_next(root, &at, &e) || at < root->now.len)
+		if (!entry_next(root, &at, &e) || at < root->now.len || child_pending(&e).len)
 			break;
 		res = child_get(t, root, &e, &child);
 		if (res)
@@ -662,8 +608,11 @@ enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n)
 	res = root_get(t, &root);
 	if (res || !root)
 		return res ?: call_damaged(t.k->c);
-	res = page_cut((struct cut){ t, false }, root, rank, n);
-	res = res ?: page_cut((struct cut){ t, true }, root, rank, n);
+	if (level_of(root))
+		res = inner_cut((struct cut){ t, false }, root, rank, n) ?:
+			      inner_cut((struct cut){ t, true }, root, rank, n);
+	else
+		res = leaf_cut((struct cut){ t, true }, NULL, NO_BYTES, root, rank, n);
 	return res ?: root_shrink(t, root);
 }
 
@@ -674,4 +623,84 @@ enum call_result tree_del(struct tree t, struct bytes key, bool *found)
 
 	*found = !res && p.found;
 	return *found ? tree_cut(t, p.rank, 1) : res;
+}
+
+/* Move the pending keys of the leaf of @key to its page. */
+static enum call_result leaf_flush(struct tree t, struct bytes key)
+{
+	struct step *parent;
+	uint8_t *merged, *end, *to;
+	struct item *page;
+	uint64_t n = 0;
+	struct entry e;
+	struct leaf l;
+	struct path p;
+	enum call_result res = search(t, key, &p);
+
+	if (res || p.depth < 2 || !child_pending(&p.child).len)
+		return res;
+	parent = &p.step[p.depth - 2];
+	page = parent[1].page;
+	l = leaf_of(page, pending_of(&p));
+	merged = end = call_alloc(t.k->c, 1, l.stored.len + l.pending.len);
+	if (!merged)
+		return CALL_WAIT;
+	for (; leaf_next(&l, &e); n++)
+		end = entry_store(end, e);
+	if (n != entry_count(parent->page, &p.child))
+		return call_damaged(t.k->c);
+	to = page_splice(t.k, page, PAGE_HEAD, page->now.len - PAGE_HEAD, (size_t)(end - merged));
+	if (!to || !pending_splice(t.k, *parent, 0, pending_of(&p).len, NO_BYTES))
+		return CALL_WAIT;
+	memcpy(to, merged, (size_t)(end - merged));
+	return path_split(t, &p);
+}
+
+/* Can the parent of the leaf take the change? A leaf without entries must be deleted. */
+static bool may_pend(const struct path *p, struct bytes key, bool add)
+{
+	return p->depth &&
+	       child_pending(&p->child).len + 2 * VARINT_MAX + key.len <= PENDING_BYTES &&
+	       (add || entry_count(p->step[p->depth - 1].page, &p->child) > 1);
+}
+
+/* Make @key pending, or no longer pending. Return: false without memory. */
+static bool pending_toggle(struct tree t, const struct path *p, struct bytes key)
+{
+	struct bytes pending = child_pending(&p->child);
+	struct step parent = p->step[p->depth - 1];
+	uint8_t added[PENDING_BYTES], *end;
+	size_t at = 0, next = 0;
+	struct entry e;
+
+	for (; entry_load(pending, &next, 0, &e); at = next) {
+		int order = bytes_cmp(e.key, key);
+
+		if (!order)
+			return pending_splice(t.k, parent, at, next - at, NO_BYTES);
+		if (order > 0)
+			break;
+	}
+	end = entry_store(added, (struct entry){ key, NO_BYTES });
+	return pending_splice(t.k, parent, at, 0, bytes_of(added, (size_t)(end - added)));
+}
+
+enum call_result tree_toggle(struct tree t, struct bytes key, bool add)
+{
+	struct item *root;
+	struct path p;
+	bool found;
+	enum call_result res = descend(t, key, &p, &root);
+
+	if (res)
+		return res;
+	if (may_pend(&p, key, add))
+		return pending_toggle(t, &p, key) && path_count(t, &p, add ? 1 : -1) ?
+			       path_split(t, &p) :
+			       CALL_WAIT;
+	res = p.depth ? leaf_flush(t, key) : CALL_DONE;
+	if (res || add)
+		return res ?: tree_put(t, key, NO_BYTES);
+	res = tree_del(t, key, &found);
+	return res || found ? res : call_damaged(t.k->c);
 }

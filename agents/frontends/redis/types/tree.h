@@ -34,6 +34,14 @@ enum call_result tree_put(struct tree t, struct bytes key, struct bytes value);
 /* Delete @n entries, which must exist, from @rank on. Whole leaves are not read. */
 enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n);
 enum call_result tree_del(struct tree t, struct bytes key, bool *found);
+/*
+ * Add a key that is known to be absent, or delete one that is known to exist. Such changes collect in
+ * the parent of the leaf, so most of them neither read nor write it. This is for trees without
+ * values, and in place of tree_put().
+ */
+enum call_result tree_toggle(struct tree t, struct bytes key, bool add);
+/* Request the pages that tree_toggle() always needs. */
+enum call_result tree_prefetch(struct tree t, struct bytes key);
 /* Store the copy of a page of another collection. Pages must not be written in any other way. */
 enum call_result tree_page_copy(struct coll *k, struct bytes field, struct bytes page);
 

@@ -16,13 +16,12 @@ static enum call_result add_one(struct coll *k, const struct zadd *o, struct mem
 				struct zadd_result *r)
 {
 	double old;
-	uint64_t rank;
 	bool found;
 	enum call_result res = zset_score(k, m.name, &old, &found);
 
 	/* Read the tree in the same round trips as the member. */
 	if (res == CALL_WAIT)
-		zset_rank(k, m, &rank);
+		zset_prefetch(k, m);
 	if (res || (found ? o->nx : o->xx))
 		return res;
 	if (found && o->incr)

@@ -34,6 +34,8 @@ enum call_result zset_member_decode(struct coll *k, struct entry element, struct
 /* Add a member, or change its score if @old is given. Both update the count. */
 enum call_result zset_put(struct coll *k, struct member m, const double *old);
 enum call_result zset_del(struct coll *k, struct member m);
+/* Request the pages that adding @m needs. */
+void zset_prefetch(struct coll *k, struct member m);
 enum call_result zset_rank(struct coll *k, struct member m, uint64_t *rank);
 /* The rank at which a range starts, or with @upper the rank after its end. */
 enum call_result zset_score_rank(struct coll *k, struct score_bound bound, bool upper,

@@ -156,10 +156,8 @@ enum call_result zset_score(struct coll *k, struct bytes name, double *score, bo
 static enum call_result order_del(struct coll *k, struct member m)
 {
 	struct bytes key;
-	bool found = false;
-	enum call_result res = order_key(k->c, m, &key) ?: tree_del(order_of(k), key, &found);
 
-	return res ?: found ? CALL_DONE : call_damaged(k->c);
+	return order_key(k->c, m, &key) ?: tree_toggle(order_of(k), key, false);
 }
 
 /* Store a member under its name. @key is its key in the tree. */
@@ -201,7 +199,7 @@ enum call_result zset_put(struct coll *k, struct member m, const double *old)
 		res = unpack(k);
 	if (res)
 		return res;
-	res = tree_put(order_of(k), key, NO_BYTES);
+	res = tree_toggle(order_of(k), key, true);
 	if (old)
 		res = both(res, order_del(k, (struct member){ m.name, *old }));
 	if (res)
@@ -213,6 +211,14 @@ enum call_result zset_put(struct coll *k, struct member m, const double *old)
 enum call_result zset_del(struct coll *k, struct member m)
 {
 	return order_del(k, m) ?: coll_shrink(k, 1) ?: name_del(k, m.name);
+}
+
+void zset_prefetch(struct coll *k, struct member m)
+{
+	struct bytes key;
+
+	if (!order_key(k->c, m, &key))
+		tree_prefetch(order_of(k), key);
 }
 
 enum call_result zset_rank(struct coll *k, struct member m, uint64_t *rank)
