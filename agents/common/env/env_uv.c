@@ -318,7 +318,7 @@ void env_uv_destroy(struct env_uv *e)
 	while (uv_loop_close(&e->loop))
 		uv_run(&e->loop, UV_RUN_DEFAULT);
 	close(e->timer_fd);
-	free(e->spare.data);
+	queue_spares_free(&e->spare);
 	free(e->timers.heap);
 	free(e->buckets);
 	free(e->peers);

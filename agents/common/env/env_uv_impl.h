@@ -99,7 +99,7 @@ struct env_uv {
 	struct cds_list_head conns;
 	struct cds_list_head flush;
 	uint32_t conns_n;
-	struct queue spare;
+	struct queue_spares spare;
 	uint32_t handshakes_n;
 	struct cds_list_head *buckets;
 	uint32_t bucket_mask;

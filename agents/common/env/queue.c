@@ -7,15 +7,13 @@
 
 #define QUEUE_MIN 4096
 
-int queue_reserve(struct queue *q, struct queue *spare, size_t len)
+int queue_reserve(struct queue *q, struct queue_spares *spare, size_t len)
 {
 	size_t cap;
 	uint8_t *mem;
 
-	if (!q->data) {
-		*q = *spare;
-		*spare = (struct queue){ 0 };
-	}
+	if (!q->data && spare->n)
+		*q = spare->queue[--spare->n];
 	if (len <= q->cap - q->len)
 		return 0;
 	cap = q->cap ? q->cap : QUEUE_MIN;
@@ -29,7 +27,7 @@ int queue_reserve(struct queue *q, struct queue *spare, size_t len)
 	return 0;
 }
 
-int queue_add(struct queue *q, struct queue *spare, const void *data, size_t len)
+int queue_add(struct queue *q, struct queue_spares *spare, const void *data, size_t len)
 {
 	int err = queue_reserve(q, spare, len);
 
@@ -40,11 +38,17 @@ int queue_add(struct queue *q, struct queue *spare, const void *data, size_t len
 	return 0;
 }
 
-void queue_drop(struct queue *q, struct queue *spare)
+void queue_drop(struct queue *q, struct queue_spares *spare)
 {
-	if (spare->data || q->cap > QUEUE_KEEP)
+	if (!q->data || spare->n == QUEUE_SPARES || q->cap > QUEUE_KEEP)
 		free(q->data);
 	else
-		*spare = (struct queue){ .data = q->data, .cap = q->cap };
+		spare->queue[spare->n++] = (struct queue){ .data = q->data, .cap = q->cap };
 	*q = (struct queue){ 0 };
+}
+
+void queue_spares_free(struct queue_spares *spare)
+{
+	while (spare->n)
+		free(spare->queue[--spare->n].data);
 }

@@ -26,6 +26,14 @@ struct queue {
 	size_t cap;
 };
 
+/* Memory of dropped queues. A turn of the event loop fills a few queues at once. */
+#define QUEUE_SPARES 6
+
+struct queue_spares {
+	struct queue queue[QUEUE_SPARES];
+	unsigned int n;
+};
+
 /**
  * queue_reserve() - have room behind the bytes
  * @q: queue
@@ -34,7 +42,7 @@ struct queue {
  *
  * Return: 0 or -ENOBUFS.
  */
-int queue_reserve(struct queue *q, struct queue *spare, size_t len);
+int queue_reserve(struct queue *q, struct queue_spares *spare, size_t len);
 
 /**
  * queue_add() - copy bytes to the end
@@ -45,14 +53,16 @@ int queue_reserve(struct queue *q, struct queue *spare, size_t len);
  *
  * Return: 0 or -ENOBUFS.
  */
-int queue_add(struct queue *q, struct queue *spare, const void *data, size_t len);
+int queue_add(struct queue *q, struct queue_spares *spare, const void *data, size_t len);
 
 /**
  * queue_drop() - forget all bytes
  * @q: queue
  * @spare: gets its memory
  */
-void queue_drop(struct queue *q, struct queue *spare);
+void queue_drop(struct queue *q, struct queue_spares *spare);
+
+void queue_spares_free(struct queue_spares *spare);
 
 static inline struct bytes queue_bytes(const struct queue *q)
 {

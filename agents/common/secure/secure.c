@@ -148,7 +148,7 @@ void secure_destroy(struct secure *s)
 	if (s->priority)
 		gnutls_priority_deinit(s->priority);
 	replay_exit(&s->replay);
-	free(s->spare.data);
+	queue_spares_free(&s->spare);
 	explicit_bzero(s, sizeof(*s));
 	free(s);
 }

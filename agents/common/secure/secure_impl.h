@@ -157,7 +157,7 @@ struct secure {
 	uint32_t senders_max;
 	struct replay replay;
 	uint8_t opened[ENV_DGRAM_MSG_MAX];
-	struct queue spare;
+	struct queue_spares spare;
 	struct ratelimit limit;
 	struct secure_counters counters;
 };
