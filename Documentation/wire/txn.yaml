@@ -179,6 +179,7 @@ messages:
       - { name: delta-head, type: u32, doc: "With delta - bytes kept at the start." }
       - { name: delta-tail, type: u32, doc: "With delta - bytes kept at the end." }
       - { name: delta-sum, type: u32, doc: "With delta - CRC-32C of the new value." }
+      - { name: takes-more, type: flag, doc: "The manager understands an answer with more-parts." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:
@@ -258,6 +259,7 @@ messages:
         doc: Prepared - the sender understands a final decision.
       - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }
       - { name: chunks, type: u16, doc: "Behind - the value here has this many chunks, more than the request clears." }
+      - { name: more-parts, type: u16, doc: "The same answer holds for this many of the following parts." }
   - name: txn-probe
     doc: An owner asks the manager of an anchored transaction whether it is still working on it.
     attributes:

@@ -100,6 +100,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.abort = txn->abort,
 		.final = final,
 		.lazy = txn->lazy,
+		.takes_more = txn->part_n > 1,
 	};
 
 	xassert(leg->rpc.owner.addr.port);

@@ -126,23 +126,15 @@ static void line_tell(struct txns *t, const struct txn_record *r)
 static int owner_store(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
 		       uint8_t state, bool silent)
 {
-	struct txn_write *w = pool_get(&t->writes);
+	struct txn_write *w;
 	int err;
 
 	xassert(state <= WIRE_TXN_STATE_ABORTED);
 	a->state = state;
+	w = txn_write_new(t, to, a, silent);
 	if (!w) {
 		t->count.writes_refused++;
 		return -ENOBUFS;
-	}
-	w->txns = t;
-	w->silent = silent;
-	if (!silent) {
-		w->to = *to;
-		w->answer = *a;
-		xassert(a->epochs.len <= sizeof(w->epochs));
-		memcpy(w->epochs, a->epochs.data, a->epochs.len);
-		w->answer.epochs.data = w->epochs;
 	}
 	err = txn_record_save(t, &t->record, w);
 	/* What was refused has changed nothing: neither the store nor what is remembered of it. */
@@ -703,12 +695,6 @@ static bool ask_ok(const struct wire_txn_ask *q)
 	return q->has_scope || (q->what != WIRE_TXN_WHAT_PREPARE && !ballot);
 }
 
-/* The client has its answer when the votes are durable, unless they are those of a batch. */
-static bool ask_lazy(const struct wire_txn_ask *q)
-{
-	return q->lazy || (q->what >= WIRE_TXN_WHAT_DECIDE && !q->release);
-}
-
 /* What this node knows of the epochs of the key, or of all of the range, at the moment it acts. */
 static struct bytes owner_epochs(const struct txns *t, const struct wire_txn_ask *q, uint8_t *mem)
 {
@@ -745,8 +731,9 @@ void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wir
 		txn_held_sync(t);
 		/* A record that cannot be read is no record that does not exist. */
 		if (!txn_record_load(t, q->class, q->key, &t->record)) {
-			t->record.lazy = ask_lazy(q);
+			t->ask = q;
 			owner_act(t, from, q, &a);
+			t->ask = NULL;
 			return;
 		}
 		a.status = WIRE_DHT_STATUS_BUSY;

@@ -34,7 +34,6 @@ int txn_record_parse(struct txn_record *r, struct bytes in)
 	r->vote_n = 0;
 	r->ended_n = 0;
 	r->spare = 0;
-	r->lazy = false;
 	r->exists = in.len != 0;
 	if (!in.len) {
 		memset(&r->item, 0, sizeof(r->item));
@@ -84,17 +83,6 @@ int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_
 	return err;
 }
 
-static void record_stored(void *ctx, int status)
-{
-	struct txn_write *w = ctx;
-
-	xassert(w->txns);
-	/* After a failed sync nothing is said; the store is at its end. */
-	if (!status && !w->silent)
-		ring_link_send(w->txns->link, &wire_txn_answer_msg, &w->answer, &w->to, true);
-	pool_put(&w->txns->writes, w);
-}
-
 /* The length of the record when its votes are gone, if the newest one commits. */
 static uint32_t later_len(const struct txn_record *r)
 {
@@ -122,9 +110,6 @@ int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
 		err = txn_record_encode(r, &b);
 	op.value = buf_bytes(&b);
 	op.later_len = r->vote_n ? later_len(r) : 0;
-	w->ticket.done = record_stored;
-	w->ticket.ctx = w;
-	w->ticket.lazy = r->lazy;
 	if (!err)
 		err = store_submit(t->store, &op, 1, &w->ticket);
 	if (err) {
@@ -141,6 +126,7 @@ int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
 		w->silent = true;
 		ring_link_send(t->link, &wire_txn_answer_msg, &w->answer, &w->to, true);
 	}
+	txn_write_submitted(w);
 	return 0;
 }
 

@@ -85,6 +85,18 @@ static bool probe_recv(struct txns *t, const struct env_peer *from, const struct
 	return true;
 }
 
+static void answer_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_txn_answer a;
+
+	if (wire_txn_answer_body_decode(h, &a) || a.more_parts >= TXN_BATCH_KEYS) {
+		t->count.strange++;
+		return;
+	}
+	for (uint32_t i = 0; i <= a.more_parts; i++, a.part++)
+		txn_leg_answer(t, from, &a);
+}
+
 uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
 			size_t *pos)
 {
@@ -116,7 +128,6 @@ uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct byte
 
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
 {
-	struct wire_txn_answer a;
 	struct wire_txn_ask q;
 
 	xassert(from && h);
@@ -128,10 +139,7 @@ bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_he
 		return true;
 	}
 	if (h->type == WIRE_TXN_ANSWER) {
-		if (wire_txn_answer_body_decode(h, &a))
-			t->count.strange++;
-		else
-			txn_leg_answer(t, from, &a);
+		answer_recv(t, from, h);
 		return true;
 	}
 	return probe_recv(t, from, h);

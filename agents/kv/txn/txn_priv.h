@@ -15,6 +15,7 @@
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/route.h>
 #include <kv/txn/node_txn.h>
+#include <kv/txn/owner.h>
 #include <kv/txn/txn.h>
 #include <common/wire/generated/txn.h>
 
@@ -35,19 +36,6 @@
 #define TXN_DECIDE_NS	    (5 * ENV_SEC)
 /* The last owner may take as long as the others took, and this much. */
 #define TXN_GRACE_NS	    (5 * ENV_MS)
-/* Aborted transactions that the record of a key remembers until all owners know... */
-#define TXN_ABORTED_MAX	    8
-/* ... and of which it remembers nothing but their identity. */
-#define TXN_ENDED_MAX	    32
-/*
- * Votes of a key that only ballots may add, and an eighth of those in memory: a transaction
- * cannot be aborted, either, where nobody has room to say so.
- */
-#define TXN_BALLOTS	    8
-/* What a new vote leaves free of a record: for later ballots of the votes that are there... */
-#define TXN_SPARE	    2048
-/* ... and, when it is one of the first round, for a vote that a ballot adds. */
-#define TXN_SPARE_VOTE	    (TXN_SPARE + WIRE_DHT_SCOPE_LEN)
 /* How often votes are looked through. */
 #define TXN_SWEEP_NS	    (200 * ENV_MS)
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
@@ -60,12 +48,6 @@
 /* Key of the anchor of a large transaction: this, and the transaction's identity. */
 #define TXN_ANCHOR	    DHT_ANCHOR
 #define TXN_ANCHOR_LEN	    (sizeof(TXN_ANCHOR) - 1 + 16)
-/* Buckets of the index of votes by key. */
-#define TXN_HELD_BUCKETS    4096
-/* Anchored transactions that an owner has votes for at once. */
-#define TXN_GROUPS_MAX	    256
-/* Bytes of keys that it remembers for each; with more, recovery searches the store. */
-#define TXN_GROUP_KEY_BYTES 4096
 /* Memory in the slot of a transaction, and what it may take from the heap besides. */
 #define TXN_SLOT_BYTES	    ((size_t)512 * 1024)
 #define TXN_MEMORY_MAX	    ((size_t)256 * 1024 * 1024)
@@ -401,110 +383,6 @@ struct txn {
 };
 
 /**
- * struct txn_write - a change of a record that waits for the store
- * @ticket: of the store
- * @txns: transactions
- * @to: who asked
- * @answer: what it gets to hear
- * @epochs: memory of the answer
- * @silent: nothing
- */
-struct txn_write {
-	struct store_ticket ticket;
-	struct txns *txns;
-	struct env_peer to;
-	struct wire_txn_answer answer;
-	uint8_t epochs[RING_EPOCHS_LEN];
-	bool silent;
-};
-
-/**
- * struct txn_record - a stored record, taken apart
- * @class: replica class
- * @key: key
- * @exists: it is in the store
- * @lazy: the sync of its change may be deferred
- * @spare: bytes that a vote which was added has to leave free; 0: none was added
- * @item: item and floor; its votes are in @vote
- * @vote_n: votes
- * @vote: votes; borrow the buffer of the loaded record
- * @ended_n: transactions in @ended
- * @ended: aborted before all owners knew, and forgotten but for this; the newest last
- */
-struct txn_record {
-	uint8_t class;
-	struct bytes key;
-	bool exists;
-	bool lazy;
-	size_t spare;
-	struct wire_dht_stored item;
-	uint32_t vote_n;
-	struct wire_dht_vote vote[WIRE_DHT_VOTES];
-	uint32_t ended_n;
-	struct dht_version ended[TXN_ENDED_MAX];
-};
-
-/**
- * struct txn_merge - one record of two
- * @majority: of the classes
- * @copy: where @other comes from
- * @have: what is here, and the result
- * @other: copy of the owner in another class; its votes are changed
- * @unsure: result: votes that may have been forgotten to be aborted
- */
-struct txn_merge {
-	uint32_t majority;
-	struct ring_copy copy;
-	struct txn_record *have;
-	struct txn_record *other;
-	uint64_t unsure;
-};
-
-/**
- * struct txn_held - a vote of this node, as kept in memory
- * @id: transaction
- * @age: when its client began
- * @due_ns: when to take over, or to forget
- * @reading: when it was last met in the store, see txns.held_reading
- * @state: enum wire_dht_vote_state
- * @managed: it is committed, and its manager knows that
- * @write: the key is written
- * @range: the range up to @end was read
- * @key: key of the record that it lies in
- * @end: empty: no end
- */
-struct txn_held {
-	struct dht_version id;
-	uint64_t age;
-	uint64_t due_ns;
-	uint32_t reading;
-	uint8_t state;
-	bool managed;
-	bool write;
-	bool range;
-	struct ring_key key;
-	struct ring_key end;
-};
-
-/**
- * struct txn_range_sum - what an owner has in a range
- * @id: the transaction that asks
- * @digest: of the items
- * @given_up: dht_given_up() holds for one of its keys
- * @locked: another transaction is about to write one of them; @digest is then incomplete
- * @holder_age: age of that transaction
- * @holder_writer: second part of its identity
- */
-struct txn_range_sum {
-	struct dht_version id;
-	uint64_t digest;
-	bool given_up;
-	bool locked;
-	uint64_t holder_age;
-	uint64_t holder_writer;
-};
-
-/**
  * struct txn_hot - a key that other nodes write, too
  * @mark: its checksum
  * @until_ns: as long as that is assumed
@@ -512,34 +390,6 @@ struct txn_range_sum {
 struct txn_hot {
 	uint32_t mark;
 	uint64_t until_ns;
-};
-
-/**
- * struct txn_group - this node's votes for one anchored transaction
- * @id: transaction
- * @age: when its client began
- * @votes: number of votes
- * @due_ns: when to probe the manager, or to begin recovery
- * @may_probe: @manager is known, and has replied to the last probe
- * @awaited: a request may be waiting for one of its keys
- * @manager: the node that requested the votes
- * @keys_len: bytes of all keys in the form of @keys, which has them only if they fit
- * @first: no vote has a lower key
- * @last: no vote has a higher key
- * @keys: the keys, each after its length
- */
-struct txn_group {
-	struct dht_version id;
-	uint64_t age;
-	uint32_t votes;
-	uint64_t due_ns;
-	bool may_probe;
-	bool awaited;
-	struct env_peer manager;
-	size_t keys_len;
-	struct ring_key first;
-	struct ring_key last;
-	uint8_t keys[TXN_GROUP_KEY_BYTES];
 };
 
 /**
@@ -599,6 +449,9 @@ struct txns {
 	struct txn_hot hot[TXN_LEADS];
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
+	/* The request that is being served, and the last write that is still to be answered. */
+	const struct wire_txn_ask *ask;
+	struct txn_write *answering;
 	struct txn_held *held;
 	uint32_t *held_mark;
 	uint32_t *held_next;
@@ -650,6 +503,11 @@ bool txn_record_ended(const struct txn_record *r, const struct dht_version *id);
 void txn_record_end(struct txn_record *r, const struct dht_version *id);
 void txn_record_unend(struct txn_record *r, const struct dht_version *id);
 int txn_record_encode(struct txn_record *r, struct buf *out);
+
+/* answer.c */
+struct txn_write *txn_write_new(struct txns *t, const struct env_peer *to,
+				const struct wire_txn_answer *a, bool silent);
+void txn_write_submitted(struct txn_write *w);
 
 /* merge.c */
 bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v);

@@ -339,6 +339,12 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, delta_sum),
 		.has = offsetof(struct wire_txn_ask, has_delta_sum),
 	},
+	[33] = {
+		.name = "takes-more",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_ask, takes_more),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 WIRE_UNROLLED(txn_ask)
@@ -348,7 +354,7 @@ const struct wire_set wire_txn_ask_set = {
 	.encode = txn_ask_encode,
 	.decode_ordered = txn_ask_decode,
 	.fields = txn_ask_fields,
-	.n = 33,
+	.n = 34,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };
@@ -506,6 +512,13 @@ static const struct wire_field txn_answer_fields[] = {
 		.offset = offsetof(struct wire_txn_answer, chunks),
 		.has = offsetof(struct wire_txn_answer, has_chunks),
 	},
+	[21] = {
+		.name = "more-parts",
+		.kind = WIRE_K_U16,
+		.max = 65535ULL,
+		.offset = offsetof(struct wire_txn_answer, more_parts),
+		.has = offsetof(struct wire_txn_answer, has_more_parts),
+	},
 };
 
 WIRE_UNROLLED(txn_answer)
@@ -515,7 +528,7 @@ const struct wire_set wire_txn_answer_set = {
 	.encode = txn_answer_encode,
 	.decode_ordered = txn_answer_decode,
 	.fields = txn_answer_fields,
-	.n = 21,
+	.n = 22,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_txn_answer),
 };

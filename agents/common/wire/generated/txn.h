@@ -180,6 +180,7 @@ extern const struct wire_set wire_txn_scope_set;
  * @delta_head: With delta - bytes kept at the start
  * @delta_tail: With delta - bytes kept at the end
  * @delta_sum: With delta - CRC-32C of the new value
+ * @takes_more: The manager understands an answer with more-parts
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -229,6 +230,7 @@ struct wire_txn_ask {
 	uint32_t delta_head;
 	uint32_t delta_tail;
 	uint32_t delta_sum;
+	bool takes_more;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -276,6 +278,7 @@ extern const struct wire_set wire_txn_ask_set;
  * @given_up: It has given up a newer write than it has; this answer counts only with
  *   those to later questions
  * @chunks: Behind - the value here has this many chunks, more than the request clears
+ * @more_parts: The same answer holds for this many of the following parts
  * @has_seen: is @seen there?
  * @has_holder_age: is @holder_age there?
  * @has_holder_writer: is @holder_writer there?
@@ -285,6 +288,7 @@ extern const struct wire_set wire_txn_ask_set;
  * @has_hint: is @hint there?
  * @has_epochs: is @epochs there?
  * @has_chunks: is @chunks there?
+ * @has_more_parts: is @more_parts there?
  */
 struct wire_txn_answer {
 	uint64_t op;
@@ -308,6 +312,7 @@ struct wire_txn_answer {
 	bool takes_final;
 	bool given_up;
 	uint16_t chunks;
+	uint16_t more_parts;
 	bool has_seen;
 	bool has_holder_age;
 	bool has_holder_writer;
@@ -317,6 +322,7 @@ struct wire_txn_answer {
 	bool has_hint;
 	bool has_epochs;
 	bool has_chunks;
+	bool has_more_parts;
 };
 
 extern const struct wire_set wire_txn_answer_set;
@@ -349,7 +355,7 @@ struct wire_txn_probe_answer {
 extern const struct wire_set wire_txn_probe_answer_set;
 
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 158016
+#define WIRE_TXN_ASK_SIZE_MAX 158022
 
 extern const struct wire_msg wire_txn_ask_msg;
 
@@ -391,7 +397,7 @@ static inline int wire_txn_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole txn-answer message is never longer. */
-#define WIRE_TXN_ANSWER_SIZE_MAX 1353
+#define WIRE_TXN_ANSWER_SIZE_MAX 1361
 
 extern const struct wire_msg wire_txn_answer_msg;
 
