@@ -13,6 +13,8 @@
 /* Least pause between two questions: of a node that may be behind, and of others. */
 #define BEHIND_NS    (5 * ENV_MS)
 #define CALM_NS	     (100 * ENV_MS)
+/* While clients keep the node busy, the pause for each item that a question has covered. */
+#define YIELD_NS     20000
 /* First pause after a pass that left something out; it doubles so many times. */
 #define FAILED_NS    (5 * ENV_SEC)
 #define FAILS_MAX    6
@@ -72,6 +74,9 @@ static void repair_pause(struct dht_repair *r)
 	xassert(rate);
 	r->dht->count.repair_bytes += r->debt;
 	r->debt = 0;
+	if (ring_busy(r->dht->ring) && r->scanned * YIELD_NS > ns)
+		ns = r->scanned * YIELD_NS;
+	r->scanned = 0;
 	repair_wait(r, REPAIR_PAUSE, paid > ns ? paid : ns);
 }
 
@@ -197,6 +202,7 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes value)
 	xassert(l->n <= REPAIR_PARTS_MAX);
 	s->digest = repair_digest(s->digest, key, &v);
 	s->items++;
+	r->scanned++;
 	return !s->full;
 }
 

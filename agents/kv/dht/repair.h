@@ -99,6 +99,7 @@ struct repair_probe {
  * @next: see @more
  * @writes: items that are being stored
  * @debt: bytes sent and received since the last pause
+ * @scanned: items that were read for the last question
  * @keys: REPAIR_KEYS_ROOM bytes
  * @probe: fetch of a single key
  */
@@ -124,6 +125,7 @@ struct dht_repair {
 	struct ring_key next;
 	uint32_t writes;
 	uint64_t debt;
+	uint64_t scanned;
 	uint8_t *keys;
 	struct repair_probe probe;
 };

@@ -590,6 +590,9 @@ void ring_items_drop(struct ring *ring);
  */
 void ring_requested(struct ring *ring, struct bytes key);
 
+/* Does the node serve so many requests that background work should leave it time? */
+bool ring_busy(const struct ring *ring);
+
 /**
  * ring_balance_hold() - move no border of this node's arc for a while
  * @ring: ring

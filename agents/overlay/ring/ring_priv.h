@@ -182,7 +182,10 @@ struct ring_load {
  * @rate: in a second
  * @rng: chooses the samples
  * @n: samples
- * @sample: their keys
+ * @recent: requests since @recent_ns; this and what follows outlasts a change of the arc
+ * @recent_ns: see @recent
+ * @busy: see ring_busy()
+ * @sample: the keys of the samples
  */
 struct ring_demand {
 	uint64_t changes;
@@ -192,6 +195,9 @@ struct ring_demand {
 	uint64_t rate;
 	struct rng rng;
 	uint32_t n;
+	uint64_t recent;
+	uint64_t recent_ns;
+	bool busy;
 	struct ring_key sample[RING_SAMPLES];
 };
 

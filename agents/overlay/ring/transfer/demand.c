@@ -9,6 +9,9 @@
 #define DEMAND_NS     (60 * ENV_SEC)
 /* A rate over less than this says nothing. */
 #define DEMAND_MIN_NS ENV_SEC
+/* Requests a second from which background work yields, and the time over which they are counted. */
+#define BUSY_RATE     100
+#define BUSY_NS	      (500 * ENV_MS)
 
 void ring_requested(struct ring *ring, struct bytes key)
 {
@@ -16,6 +19,7 @@ void ring_requested(struct ring *ring, struct bytes key)
 	uint64_t at;
 
 	d->count++;
+	d->recent++;
 	at = d->n < RING_SAMPLES ? d->n++ : rng_below(&d->rng, d->count);
 	if (at < RING_SAMPLES)
 		ring_key_set(&d->sample[at], key);
@@ -27,8 +31,13 @@ void ring_demand_tick(struct ring *ring)
 	uint64_t now = env_now(ring->env), ns = now - d->since_ns;
 
 	xassert(ring->state == RING_OWNER);
+	if (now - d->recent_ns >= BUSY_NS) {
+		d->busy = d->recent * ENV_SEC / (now - d->recent_ns) >= BUSY_RATE;
+		d->recent = 0;
+		d->recent_ns = now;
+	}
 	if (d->changes != ring->changes) {
-		memset(d, 0, offsetof(struct ring_demand, sample));
+		memset(d, 0, offsetof(struct ring_demand, recent));
 		d->changes = ring->changes;
 		d->since_ns = now;
 		rng_seed(&d->rng, now);
@@ -41,6 +50,11 @@ void ring_demand_tick(struct ring *ring)
 		d->since_ns += ns / 2;
 		d->count /= 2;
 	}
+}
+
+bool ring_busy(const struct ring *ring)
+{
+	return ring->state == RING_OWNER && ring->demand.busy;
 }
 
 bool ring_demand_known(const struct ring *ring)

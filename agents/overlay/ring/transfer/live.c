@@ -130,7 +130,7 @@ int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wi
 	a->changes = l->applied;
 	a->has_next = true;
 	a->next = q->from;
-	a->busy = !l->frozen && ring->demand.rate >= RING_LIVE_BUSY;
+	a->busy = !l->frozen && ring_busy(ring);
 	l->changes_last = changes_due(l);
 	if (l->changes_last)
 		return changes_fill(ring, a);

@@ -8,8 +8,6 @@
 
 /* Bytes of changed keys. At half of this the range is frozen; beyond it the transfer is aborted. */
 #define RING_LIVE_LOG_MAX (512UL * 1024)
-/* Requests a second from which a node counts as busy, and copies and purges leave it time. */
-#define RING_LIVE_BUSY	  100
 
 /**
  * struct ring_live - the changes to a range that is being transferred

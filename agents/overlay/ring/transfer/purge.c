@@ -6,7 +6,7 @@
 #define PURGE_AGAIN_NS (50 * ENV_MS)
 
 /* Pause between two batches while clients keep the node busy. */
-#define PURGE_YIELD_NS (5 * ENV_MS)
+#define PURGE_YIELD_NS (10 * ENV_MS)
 
 /* A scan from the start would step over all earlier removals that the store still has in memory. */
 static int purge_range(struct ring *ring, struct bytes from, struct bytes to)
@@ -91,7 +91,7 @@ static void purge_stored(void *ctx, int status)
 	ring->purge.busy = false;
 	if (status)
 		ring_fail(ring, "a removal could not be stored");
-	else if (ring->hard.has_arc && ring->demand.rate >= RING_LIVE_BUSY)
+	else if (ring_busy(ring))
 		env_timer_set(ring->env, &ring->purge.timer, PURGE_YIELD_NS);
 	else
 		purge_step(ring);
