@@ -180,6 +180,8 @@ messages:
       - { name: delta-tail, type: u32, doc: "With delta - bytes kept at the end." }
       - { name: delta-sum, type: u32, doc: "With delta - CRC-32C of the new value." }
       - { name: takes-more, type: flag, doc: "The manager understands an answer with more-parts." }
+      - { name: spared, type: binary, max-len: 8, doc: "Prepare - the key was not read, and the owner does not vote if its value starts with this. The request also has read and version 0, which only an older owner heeds." }
+      - { name: except, type: binary, max-len: 8, doc: "With spared - a value that starts with this may be replaced all the same." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:

@@ -62,6 +62,8 @@ enum notify_class {
  * the removal of a collection's last element.
  */
 void call_notify(struct call *c, enum notify_class class, const char *event, struct bytes key);
+/* The present value of notify-keyspace-events. */
+uint32_t call_notify_flags(struct call *c);
 
 /**
  * call_nested() - run a command inside the transaction of a script

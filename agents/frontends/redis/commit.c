@@ -75,10 +75,13 @@ static uint32_t steps_make(struct work *w)
 			s->version = item->version;
 			s->known = item->old;
 		}
-		if (item->dirty && item->exists)
-			step_add(w, &n, item, TXN_WRITE)->value = item->now;
-		else if (item_writes(item))
-			step_add(w, &n, item, TXN_DELETE);
+		if (item_writes(item)) {
+			struct txn_step *s =
+				step_add(w, &n, item, item->exists ? TXN_WRITE : TXN_DELETE);
+
+			s->value = item->exists ? item->now : bytes_of(NULL, 0);
+			s->spared = item->blind ? &redis_not_strings : NULL;
+		}
 	}
 	return n;
 }

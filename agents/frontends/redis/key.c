@@ -102,6 +102,19 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 	return res;
 }
 
+enum call_result key_load_to_replace(struct call *c, struct bytes key, struct redis_value *v)
+{
+	uint8_t room[DHT_KEY_MAX];
+
+	*v = (struct redis_value){ .type = REDIS_NONE };
+	if (key_check(c, key))
+		return CALL_FAILED;
+	if (!(call_notify_flags(c) & (NOTIFY_NEW | NOTIFY_EXPIRED)) &&
+	    work_blind(c->work, db_key(c->db, key, room)))
+		return CALL_DONE;
+	return key_load(c, key, v);
+}
+
 enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type type,
 			     struct redis_value *v)
 {

@@ -117,6 +117,9 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 	*out = item;
 	if (!item->known && !item->peeked && w->guesses)
 		item_guess(w, item);
+	/* An earlier command of this pass took it for a string, so the pass must run again. */
+	if (item->blind && item->found && txn_spares(&redis_not_strings, item->old))
+		w->wait = true;
 	item->wanted = true;
 	item->advisory = false;
 	return item->known ? CALL_DONE : CALL_WAIT;

@@ -237,6 +237,14 @@ struct cmd {
 	bool silent;
 };
 
+/* A key, known by its hash, at which a transaction has lost lately. */
+struct contended {
+	uint64_t hash;
+	uint64_t until_ns;
+};
+
+#define CONTENDED_KEYS 256
+
 /**
  * struct cursor - where a SCAN goes on
  * @number: what the client was told; 0: not used
@@ -335,6 +343,7 @@ struct redis_census {
  * @maxmemory: CONFIG SET maxmemory; 0: none
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
+ * @contended: see blind.c
  * @cursor_timer: next removal of old cursors
  * @cursor_sweeps: removals until this node's cursors have gone
  * @notify_flags: cached notify-keyspace-events
@@ -396,6 +405,7 @@ struct redis {
 	uint64_t maxmemory;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
+	struct contended contended[CONTENDED_KEYS];
 	struct env_timer cursor_timer;
 	uint32_t cursor_sweeps;
 	uint32_t notify_flags;
@@ -656,7 +666,9 @@ void cmd_identify(struct cmd *cmd);
 /* key.c: keys of clients and their elements */
 enum call_result key_check(struct call *c, struct bytes key);
 enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v);
-/* The same, and an error when it is there and of another type. */
+/* The same for a key that gets a string. If work_blind() allows, it is not read and seems absent. */
+enum call_result key_load_to_replace(struct call *c, struct bytes key, struct redis_value *v);
+/* As key_load(), and an error when it is there and of another type. */
 enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type type,
 			     struct redis_value *v);
 enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v);

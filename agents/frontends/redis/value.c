@@ -12,6 +12,10 @@
 #define PACKED_HEAD_LEN (REDIS_HEAD_LEN + 8)
 
 static const uint8_t magic[4] = { 0xf5, 'x', 'R', FORMAT };
+static const uint8_t string_magic[5] = { 0xf5, 'x', 'R', FORMAT, REDIS_STRING };
+
+const struct txn_spared redis_not_strings = { .prefix = { magic, FORMAT_AT },
+					      .except = { string_magic, sizeof(string_magic) } };
 
 /*
  * Does the value claim to have a header, of any format? Three bytes of magic alone would

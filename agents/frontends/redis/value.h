@@ -32,7 +32,7 @@
 #define _XOS_REDIS_VALUE_H
 
 #include <common/base/bytes.h>
-#include <kv/dht/dht.h>
+#include <kv/txn/txn.h>
 
 #define REDIS_ID_LEN	  16
 #define REDIS_HIDDEN	  0xff
@@ -142,5 +142,8 @@ void redis_value_encode(const struct redis_value *v, uint8_t *out);
  * Return: static text.
  */
 const char *redis_type_name(enum redis_type type);
+
+/* All values that are not strings, and a few plain strings. */
+extern const struct txn_spared redis_not_strings;
 
 #endif

@@ -342,6 +342,7 @@ static void work_undo(struct work *w)
 
 		item->dirty = false;
 		item->created = false;
+		item->blind = false;
 		item->exists = item->found;
 		item->now = item->old;
 	}
@@ -596,6 +597,7 @@ static bool work_again(struct work *w)
 {
 	w->r->counters.conflicts++;
 	w->tries++;
+	work_contended(w);
 	/* Fewer writers of one hot key would lose just as often. */
 	if (w->tries >= SPLIT_TRIES && w->cmds_n > 1 && w->reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);

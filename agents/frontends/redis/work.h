@@ -72,6 +72,7 @@ struct work_queue {
  * @advisory: the commit does not depend on its version
  * @dirty: this transaction changes it
  * @created: this pass has written it first, knowing that the grid does not have it
+ * @blind: this pass has written it, assuming that it is a string or absent
  * @found: it is on the grid
  * @exists: it is there, as the transaction sees it, and is @now
  * @old: value on the grid
@@ -95,6 +96,7 @@ struct item {
 	bool advisory;
 	bool dirty;
 	bool created;
+	bool blind;
 	bool found;
 	bool exists;
 	bool guessed;
@@ -441,6 +443,10 @@ bool guesses_stale(struct work *w);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);
 /* The same for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
+/* May the key be overwritten unread, on the condition that it is a string or absent? */
+bool work_blind(struct work *w, struct bytes key);
+/* The attempt has lost, so its keys are read first for a while. */
+void work_contended(struct work *w);
 enum call_result work_put(struct work *w, struct bytes key, struct bytes value);
 /* As work_put(), without a copy: @value must stay valid until the end of the pass. */
 void item_set(struct item *item, struct bytes value);

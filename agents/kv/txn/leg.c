@@ -62,6 +62,13 @@ static void ask_part(struct txns *t, struct wire_txn_ask *m, const struct txn_pa
 	m->has_end = p->range && p->end.len;
 	m->digest = p->digest;
 	m->has_digest = p->range;
+	if (!p->spared || p->read)
+		return;
+	m->spared = p->spared->prefix;
+	m->except = p->spared->except;
+	m->has_spared = m->has_except = true;
+	/* An older owner ignores these. It then votes only for a key that was never written. */
+	m->read = true;
 }
 
 /* An owner that has voted has the value. Votes for batches are not remembered: the owner reports it. */

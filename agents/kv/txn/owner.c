@@ -60,6 +60,7 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	struct dht_version want = { q->want_counter, q->want_writer };
 	const struct wire_dht_vote *v = record_conflict(r, q);
 	uint64_t fence = dht_pins_fence(t->dht, q->counter);
+	bool read = q->read && !q->has_spared;
 	const struct txn_held *h;
 	int cmp;
 
@@ -76,7 +77,7 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 		return WIRE_TXN_STATE_COMMITTED;
 	if (q->write && txn_version_cmp(&have, &id) > 0)
 		return WIRE_TXN_STATE_REFUSED;
-	cmp = q->read && !MUTANT(txn_versions_not_validated) ? txn_version_cmp(&have, &want) : 0;
+	cmp = read && !MUTANT(txn_versions_not_validated) ? txn_version_cmp(&have, &want) : 0;
 	if (cmp > 0)
 		return WIRE_TXN_STATE_REFUSED;
 	if (cmp < 0)
@@ -92,8 +93,12 @@ static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const s
 	if (h)
 		return say_locked(t, a, h->age, h->id.writer);
 	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
-	if (q->write && !q->read && dht_line_taken(t->dht, q->key, q->age))
+	if (q->write && !read && dht_line_taken(t->dht, q->key, q->age))
 		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
+	/* A majority includes an owner that has the latest value, or a lock for it. */
+	if (q->has_spared && !MUTANT(txn_spared_replaced) &&
+	    txn_spares(&(struct txn_spared){ q->spared, q->except }, r->item.value))
+		return WIRE_TXN_STATE_BEHIND;
 	/* The chunks of a large value must go with it. */
 	a->chunks = dht_chunks(dht_head_len(r->item.value));
 	a->has_chunks = q->has_clears && a->chunks > q->clears && !MUTANT(txn_chunks_left);

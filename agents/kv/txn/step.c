@@ -106,6 +106,7 @@ static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
 	int err;
 
 	s->version = p->want;
+	p->spared = s->spared ?: p->spared;
 	switch (s->kind) {
 	case TXN_READ:
 		s->result = part_value(p);

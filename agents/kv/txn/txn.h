@@ -74,6 +74,17 @@ enum txn_kind {
 	TXN_EXPECT,
 };
 
+/* Values that start with @prefix, but not with @except. Each has 1 to 8 bytes. */
+struct txn_spared {
+	struct bytes prefix;
+	struct bytes except;
+};
+
+static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
+{
+	return bytes_has_prefix(value, s->prefix) && !bytes_has_prefix(value, s->except);
+}
+
 /**
  * struct txn_step - one operation of a transaction, in memory of the caller
  * @done: called once, never from inside the call that starts the step; unused in a run
@@ -86,6 +97,8 @@ enum txn_kind {
  * @expect: test-and-set: the value that must be there; borrowed until @done
  * @known: expect: the value at that version, or empty. A write of the key is then sent as
  *	a delta. Borrowed until the transaction ends
+ * @spared: write or delete of a key that the transaction does not read: the commit fails with -ECANCELED
+ *	if it would replace such a value. May be NULL; borrowed until the transaction ends
  * @absent: test-and-set: instead, the key must not exist
  * @number: add: what to add; result: the sum
  * @to: range: where to end (exclusive), empty for no bound; borrowed until @done
@@ -124,6 +137,7 @@ struct txn_step {
 	struct bytes value;
 	struct bytes expect;
 	struct bytes known;
+	const struct txn_spared *spared;
 	bool absent;
 	int64_t number;
 	struct bytes to;

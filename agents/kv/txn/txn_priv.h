@@ -176,6 +176,7 @@ struct txn_delta {
  * @want: version read
  * @old: value read; data NULL: there was none. Without @seen: what the caller knows of it
  * @value: value to write
+ * @spared: see struct txn_step
  * @end: range: key behind it, empty for no end
  * @digest: range: of its items
  * @of: range: as it was read
@@ -200,6 +201,7 @@ struct txn_part {
 	struct dht_version want;
 	struct bytes old;
 	struct bytes value;
+	const struct txn_spared *spared;
 	struct bytes end;
 	uint64_t digest;
 	struct txn_range *of;

@@ -345,6 +345,20 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, takes_more),
 		.has = WIRE_HAS_NONE,
 	},
+	[34] = {
+		.name = "spared",
+		.kind = WIRE_K_BYTES,
+		.max = 8ULL,
+		.offset = offsetof(struct wire_txn_ask, spared),
+		.has = offsetof(struct wire_txn_ask, has_spared),
+	},
+	[35] = {
+		.name = "except",
+		.kind = WIRE_K_BYTES,
+		.max = 8ULL,
+		.offset = offsetof(struct wire_txn_ask, except),
+		.has = offsetof(struct wire_txn_ask, has_except),
+	},
 };
 
 WIRE_UNROLLED(txn_ask)
@@ -354,7 +368,7 @@ const struct wire_set wire_txn_ask_set = {
 	.encode = txn_ask_encode,
 	.decode_ordered = txn_ask_decode,
 	.fields = txn_ask_fields,
-	.n = 34,
+	.n = 36,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };

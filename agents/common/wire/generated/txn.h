@@ -135,11 +135,13 @@ struct wire_txn_scope {
 
 extern const struct wire_set wire_txn_scope_set;
 
-#define WIRE_TXN_ASK_KEY_LEN_MAX   1024
-#define WIRE_TXN_ASK_VALUE_LEN_MAX 65536
-#define WIRE_TXN_ASK_END_LEN_MAX   1024
-#define WIRE_TXN_ASK_SCOPE_LEN_MAX 24576
-#define WIRE_TXN_ASK_DELTA_LEN_MAX 65536
+#define WIRE_TXN_ASK_KEY_LEN_MAX    1024
+#define WIRE_TXN_ASK_VALUE_LEN_MAX  65536
+#define WIRE_TXN_ASK_END_LEN_MAX    1024
+#define WIRE_TXN_ASK_SCOPE_LEN_MAX  24576
+#define WIRE_TXN_ASK_DELTA_LEN_MAX  65536
+#define WIRE_TXN_ASK_SPARED_LEN_MAX 8
+#define WIRE_TXN_ASK_EXCEPT_LEN_MAX 8
 
 /**
  * struct wire_txn_ask - Ask an owner for its share in the decision of a transaction
@@ -181,6 +183,11 @@ extern const struct wire_set wire_txn_scope_set;
  * @delta_tail: With delta - bytes kept at the end
  * @delta_sum: With delta - CRC-32C of the new value
  * @takes_more: The manager understands an answer with more-parts
+ * @spared: Prepare - the key was not read, and the owner does not vote if its value
+ *   starts with this. The request also has read and version 0, which only an older owner
+ *   heeds (at most 8 bytes)
+ * @except: With spared - a value that starts with this may be replaced all the same (at
+ *   most 8 bytes)
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -195,6 +202,8 @@ extern const struct wire_set wire_txn_scope_set;
  * @has_delta_head: is @delta_head there?
  * @has_delta_tail: is @delta_tail there?
  * @has_delta_sum: is @delta_sum there?
+ * @has_spared: is @spared there?
+ * @has_except: is @except there?
  */
 struct wire_txn_ask {
 	uint64_t grid;
@@ -231,6 +240,8 @@ struct wire_txn_ask {
 	uint32_t delta_tail;
 	uint32_t delta_sum;
 	bool takes_more;
+	struct bytes spared;
+	struct bytes except;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -245,6 +256,8 @@ struct wire_txn_ask {
 	bool has_delta_head;
 	bool has_delta_tail;
 	bool has_delta_sum;
+	bool has_spared;
+	bool has_except;
 };
 
 extern const struct wire_set wire_txn_ask_set;
@@ -355,7 +368,7 @@ struct wire_txn_probe_answer {
 extern const struct wire_set wire_txn_probe_answer_set;
 
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 158022
+#define WIRE_TXN_ASK_SIZE_MAX 158050
 
 extern const struct wire_msg wire_txn_ask_msg;
 

@@ -102,14 +102,21 @@ static void notify_channel(struct call *c, const char *kind, uint8_t db, struct 
 		c->work->wait = true;
 }
 
-void call_notify(struct call *c, enum notify_class class, const char *event, struct bytes key)
+uint32_t call_notify_flags(struct call *c)
 {
 	uint32_t flags = c->r->notify_flags;
 	struct work *w = c->work;
-	uint8_t db = c->db;
 
 	if ((w->sets_notify || w->now_us >= c->r->notify_until_us) && notify_setting_get(c, &flags))
 		w->wait = true;
+	return flags;
+}
+
+void call_notify(struct call *c, enum notify_class class, const char *event, struct bytes key)
+{
+	uint32_t flags = call_notify_flags(c);
+	uint8_t db = c->db;
+
 	/* The node's own commands work on stored keys. */
 	if (!(flags & class) || (!db && !db_key_split(key, &db, &key)))
 		return;

@@ -2,6 +2,8 @@
 /* Three nodes answer as one server: order, load, databases, cursors and channels. */
 #include <frontends/redis/tests/test_nodes.h>
 
+#include <overlay/ring/transfer/page.h>
+
 /* A reader of the flag and then of the data, pipelined too, never sees the flag first. */
 static void test_pipeline_order(void **state)
 {
@@ -307,6 +309,65 @@ static void test_databases(void **state)
 	check(b, "SELECT 16", "ERR DB index is out of range");
 }
 
+static uint64_t reads_of(uint32_t node)
+{
+	const struct dht_counters *n = dht_counters(net.redis[node]->config.dht);
+
+	return n->peeks + n->ops;
+}
+
+static void test_set_does_not_read(void **state)
+{
+	struct conn *a = conn_to(0), *b = conn_to(1);
+	uint64_t reads;
+
+	check(a, "MSET k 1 l 1", "OK");
+	check(a, "SET k 2 EX 100", "OK");
+	reads = reads_of(0);
+	check(a, "SET k 3", "OK");
+	check(a, "MSET k 4 l 4 new 4", "OK");
+	assert_int_equal(reads_of(0), reads);
+	check(b, "MGET k l new", "[4 4 4]");
+	check(a, "TTL k", "-1");
+}
+
+static bool count_element(void *ctx, struct bytes key, struct bytes value)
+{
+	struct wire_dht_stored s;
+
+	assert_int_equal(wire_set_decode(&wire_dht_stored_set, value, &s), 0);
+	*(uint32_t *)ctx += key.len > 4 && key.data[2] == REDIS_HIDDEN &&
+			    key.data[3] == REDIS_ELEM && s.has_value;
+	return true;
+}
+
+static uint32_t stored_elements(void)
+{
+	const uint8_t from = PAGE_PREFIX, to = PAGE_PREFIX + 1;
+	uint32_t n = 0;
+
+	net_run(10 * ENV_SEC);
+	store_scan(store_mem_store(net.g.peer[1].disk), bytes_of(&from, 1), bytes_of(&to, 1),
+		   count_element, &n);
+	return n;
+}
+
+static void test_set_replaces_a_collection_whole(void **state)
+{
+	struct conn *a = conn_to(0);
+
+	check(a, "HSET h f 1 g 2", "2");
+	check(a, "RPUSH l a b", "2");
+	assert_int_equal(stored_elements(), 4);
+	check(a, "SET h v", "OK");
+	assert_int_equal(stored_elements(), 2);
+	say(a, "SET l v");
+	say(a, "GET l");
+	assert_string_equal(reply(a), "OK");
+	assert_string_equal(reply(a), "v");
+	assert_int_equal(stored_elements(), 0);
+}
+
 /* Each page is requested from another node than the one that returned the cursor. */
 static void test_cursor_on_any_node(void **state)
 {
@@ -400,6 +461,8 @@ int main(void)
 		NET_TEST(test_request_too_large),
 		NET_TEST(test_large),
 		NET_TEST(test_databases),
+		NET_TEST(test_set_does_not_read),
+		NET_TEST(test_set_replaces_a_collection_whole),
 		NET_TEST(test_cursor_on_any_node),
 		NET_TEST(test_subscribers_of_all_nodes),
 		NET_TEST(test_notifications),

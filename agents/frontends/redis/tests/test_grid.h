@@ -587,6 +587,9 @@ static bool grid_votes(const struct txn *txn)
 
 		if (s->kind == TXN_EXPECT && (item ? item->version : 0) != s->version.counter)
 			return false;
+		if (s->spared && item && item->there &&
+		    txn_spares(s->spared, bytes_of(item->value, item->value_len)))
+			return false;
 	}
 	for (uint32_t i = 0; i < txn->ranges_n; i++) {
 		const struct grid_range *r = &txn->range[i];

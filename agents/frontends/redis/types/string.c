@@ -112,7 +112,12 @@ static enum call_result set_value(struct call *c, struct bytes key, struct bytes
 	struct redis_value v = { .str = value };
 	enum call_result res = options_expiry(c, o, &v.expire_ms);
 
-	res = res ?: o->get ? string_load(c, key, old) : key_load(c, key, old);
+	if (o->get)
+		res = res ?: string_load(c, key, old);
+	else if (o->nx || o->xx || o->lifetime == KEEPTTL)
+		res = res ?: key_load(c, key, old);
+	else
+		res = res ?: key_load_to_replace(c, key, old);
 	*set = !res && !(old->type ? o->nx : o->xx);
 	if (!*set)
 		return res;
@@ -216,13 +221,14 @@ static enum call_result cmd_mget(struct call *c)
 static enum call_result set_many(struct call *c, bool nx)
 {
 	const struct set_options o = { .lifetime = NO_OPTION };
-	enum call_result res;
+	enum call_result res = CALL_DONE;
 	struct redis_value old;
 	bool set;
 
 	if (c->argc % 2 == 0)
 		return call_arguments(c);
-	res = keys_fetch(c, 1, c->argc - 1, 2);
+	for (uint32_t i = 1; i < c->argc; i += 2)
+		res = both(res, (nx ? key_load : key_load_to_replace)(c, c->argv[i], &old));
 	for (uint32_t i = 1; i < c->argc && nx && !res; i += 2) {
 		res = key_load(c, c->argv[i], &old);
 		if (!res && old.type)
