@@ -144,8 +144,6 @@ static void batch_ask(struct txn *txn)
 	}
 	/* The client's next request follows the last release to the owners, so it need not wait. */
 	txn->lazy = l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked;
-	if (txn->lazy && txn->slack_ns < TXN_LAZY_NS)
-		txn->slack_ns = TXN_LAZY_NS;
 	txn_ask_all(txn, what[l->pass]);
 	txn_arm(txn);
 	if (txn->lazy)

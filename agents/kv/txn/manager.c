@@ -24,6 +24,13 @@
 #define BUSY_TXNS	 8
 /* How long the last owners of a range are searched for; they may be down. */
 #define LOCATE_NS	 (50 * ENV_MS)
+/* Time that the last owners get when they may defer their sync. */
+#define LAZY_NS		 (50 * ENV_MS)
+
+static uint64_t slack_ns(const struct txn *txn)
+{
+	return txn->lazy && txn->slack_ns < LAZY_NS ? LAZY_NS : txn->slack_ns;
+}
 
 static uint32_t classes(const struct txn *txn)
 {
@@ -230,7 +237,7 @@ static void decide_step(struct txn *txn)
 		txn->grace_ns = 0;
 	else if (!txn->grace_ns)
 		txn->grace_ns = now + 2 * (now - txn->phase_ns) +
-				(txn->settler && !txn->large ? TXN_PATIENCE_NS : txn->slack_ns);
+				(txn->settler && !txn->large ? TXN_PATIENCE_NS : slack_ns(txn));
 	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
 	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
 		txn_arm(txn);
@@ -318,7 +325,7 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		return late;
 	}
 	if (!txn->grace_ns)
-		txn->grace_ns = now + (now - txn->phase_ns) + txn->slack_ns;
+		txn->grace_ns = now + (now - txn->phase_ns) + slack_ns(txn);
 	if (enough)
 		*bad = UINT32_MAX;
 	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);

@@ -496,8 +496,6 @@ static void run_attempt(void *ctx)
 	}
 	r->txn->own = r->own;
 	r->txn->lazy = r->lazy;
-	if (r->lazy)
-		r->txn->slack_ns = TXN_LAZY_NS;
 	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
 	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	r->txn->seen = r->seen;

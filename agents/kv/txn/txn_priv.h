@@ -55,8 +55,6 @@
 #define TXN_BYTES_SLACK	    (64 * 1024)
 /* Keys of a large transaction that vote at once. */
 #define TXN_BATCH_KEYS	    256
-/* Time that the last owners get when they may defer their sync. */
-#define TXN_LAZY_NS	    (50 * ENV_MS)
 /* Reads of one transaction that are in flight at once. */
 #define TXN_READS_MAX	    32
 
