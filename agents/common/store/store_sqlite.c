@@ -530,6 +530,7 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
 		.pending_bytes_max = config->pending_bytes_max ? config->pending_bytes_max :
 								 PENDING_BYTES_MAX,
 		.lazy_ns = config->lazy_ns ? config->lazy_ns : LAZY_NS,
+		.bulk = config->journal,
 	};
 	struct store_sqlite *s = calloc(1, sizeof(*s));
 	int err;

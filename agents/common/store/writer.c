@@ -13,7 +13,9 @@
 /* A full disk is looked at again so often. */
 #define FULL_NS	 250000000
 /* The shortest time slice that a thread may ask for. */
-#define SLICE_NS 100000
+#define SHORT_SLICE_NS 100000
+/* A time slice far above the default. */
+#define LONG_SLICE_NS  20000000
 
 static void time_in(struct timespec *t, uint64_t ns)
 {
@@ -89,10 +91,11 @@ static bool writer_ready(struct store_writer *w)
 }
 
 /*
- * The thread wakes up several times for each sync and then runs for microseconds. With a short time
- * slice, Linux 6.12 and later let it preempt others at once; its share of the CPU stays the same.
+ * From Linux 6.12 on, a thread that wakes up may preempt one with a longer time slice; their shares
+ * of the CPU stay the same. A log's writer wakes up several times for each sync and then runs for
+ * microseconds, whereas a bulk writer would delay the event loop for milliseconds.
  */
-static void slice_shorten(void)
+static void slice_set(uint64_t ns)
 {
 	/* struct sched_attr, which the C library does not declare. */
 	struct {
@@ -105,7 +108,7 @@ static void slice_shorten(void)
 
 	if (syscall(SYS_sched_getattr, 0, &attr, sizeof(attr), 0) || attr.policy != SCHED_OTHER)
 		return;
-	attr.runtime = SLICE_NS;
+	attr.runtime = ns;
 	syscall(SYS_sched_setattr, 0, &attr, 0);
 }
 
@@ -115,8 +118,10 @@ static void *writer_main(void *arg)
 	struct store_writer *w = arg;
 	bool failed, look;
 
-	if (w->config.flushed)
-		slice_shorten();
+	if (w->config.bulk)
+		slice_set(LONG_SLICE_NS);
+	else if (w->config.flushed)
+		slice_set(SHORT_SLICE_NS);
 	pthread_mutex_lock(&w->lock);
 	for (;;) {
 		while (!writer_ready(w))

@@ -63,6 +63,7 @@ struct store_job {
  * @wakeup_ctx: argument of @wakeup
  * @pending_bytes_max: more unsynced bytes are refused
  * @lazy_ns: the time that a lazy job waits for company
+ * @bulk: its commits are long, and no client waits for them
  * @flushed: the owner calls store_writer_flush() when it has submitted all that it has for now, so
  *	that this has one commit; else the writer begins with the first job
  */
@@ -74,6 +75,7 @@ struct store_writer_config {
 	void *wakeup_ctx;
 	uint64_t pending_bytes_max;
 	uint64_t lazy_ns;
+	bool bulk;
 	bool flushed;
 };
 
