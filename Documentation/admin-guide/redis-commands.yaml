@@ -56,7 +56,7 @@ differences:
   xinfo: "``radix-tree-keys`` and ``radix-tree-nodes`` are derived from the length."
   xreadgroup xack xclaim xautoclaim xgroup: A change of a group counts as a change of the key for ``WATCH``.
   acl: Only ``WHOAMI``. Permissions are set with ``xosctl acl``.
-  config: "``SET`` changes only ``notify-keyspace-events``, ``maxmemory``, ``busy-reply-threshold`` and ``stream-node-max-entries``."
+  config: "``SET`` changes only ``notify-keyspace-events``, ``maxmemory``, ``maxmemory-policy``, ``busy-reply-threshold`` and ``stream-node-max-entries``."
   save bgsave bgrewriteaof lastsave: >-
     Every acknowledged write is on disk, so these do nothing, and ``LASTSAVE`` is the present time.
     Use ``xosctl backup`` for a snapshot.

@@ -154,6 +154,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, messages);
 	SAY(req, "redis", c, messages_lost);
 	SAY(req, "redis", c, expired);
+	SAY(req, "redis", c, evicted);
 	SAY(req, "redis", c, collected);
 	SAY(req, "redis", c, scripts_stopped);
 	SAY(req, "redis", c, scripts_sliced);

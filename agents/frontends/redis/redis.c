@@ -40,6 +40,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->started_ns = env_now(config->env);
 	blocks_init(r);
 	census_init(r);
+	evict_init(r);
 	garbage_start(r);
 	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
@@ -61,6 +62,7 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);
+	env_timer_cancel(r->config.env, &r->evict.timer);
 	works_free(r);
 	posts_free(r);
 	remotes_free(r);

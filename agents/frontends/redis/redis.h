@@ -146,6 +146,7 @@ struct redis_config {
  * @messages: messages of channels given to clients
  * @messages_lost: ... that could not be, for want of memory
  * @expired: keys removed because their time was over
+ * @evicted: Keys deleted to keep the data within maxmemory.
  * @collected: elements removed whose key had gone
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
  * @scripts_sliced: Transactions whose scripts took so long that they were run in slices.
@@ -188,6 +189,7 @@ struct redis_counters {
 	uint64_t messages;
 	uint64_t messages_lost;
 	uint64_t expired;
+	uint64_t evicted;
 	uint64_t collected;
 	uint64_t scripts_stopped;
 	uint64_t scripts_sliced;

@@ -9,6 +9,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <frontends/redis/index.h>
+#include <frontends/redis/keyspace/evict.h>
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/value.h>
@@ -341,6 +342,7 @@ struct redis_census {
  * @reserved: keys that transactions are going to write, see batch.c
  * @blocks: blocked commands
  * @maxmemory: CONFIG SET maxmemory; 0: none
+ * @evict: what happens above it
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @contended: see blind.c
@@ -403,6 +405,7 @@ struct redis {
 	struct index reserved;
 	struct redis_blocks blocks;
 	uint64_t maxmemory;
+	struct redis_evict evict;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	struct contended contended[CONTENDED_KEYS];

@@ -116,7 +116,8 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 {
 	struct bytes key;
 
-	if (cmd->def->flags & CMD_ADDS && c->r->maxmemory && memory_used(c->r) > c->r->maxmemory)
+	if (cmd->def->flags & CMD_ADDS && c->r->maxmemory && !c->r->evict.policy->evicts &&
+	    memory_used(c->r) > c->r->maxmemory)
 		return "OOM command not allowed when used memory > 'maxmemory'.";
 	if (!needs_rights(c, cmd))
 		return NULL;

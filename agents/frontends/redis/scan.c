@@ -468,6 +468,7 @@ void garbage_done(struct cmd *cmd)
 
 	expire_done(cmd);
 	census_done(cmd);
+	evict_done(cmd);
 	if (cmd->def == &command_reap)
 		reap_done(cmd);
 	if (cmd->def != &command_collect)

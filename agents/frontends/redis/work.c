@@ -228,8 +228,8 @@ static void work_committed(struct work *w)
 {
 	struct redis *r = w->r;
 
-	if (w->sets_maxmemory)
-		r->maxmemory = w->maxmemory;
+	if (w->policy)
+		evict_configure(r, w->maxmemory, w->policy);
 	holds_added(w);
 	staged_announce(w);
 	r->counters.aborted += w->refusal != NULL;
@@ -334,7 +334,7 @@ static void work_undo(struct work *w)
 	w->garbage_n = 0;
 	w->position_next.len = 0;
 	w->sets_notify = false;
-	w->sets_maxmemory = false;
+	w->policy = NULL;
 	w->sorted = NULL;
 	w->unsorted = NULL;
 	for (uint32_t i = 0; i < w->items_n; i++) {

@@ -254,8 +254,8 @@ struct watch {
  * @expired: keys removed because their time was over, in this pass
  * @staged: messages that an EXEC publishes in this pass
  * @sets_notify: it changes notify-keyspace-events
- * @sets_maxmemory: it changes struct redis.maxmemory to @maxmemory
- * @maxmemory: see @sets_maxmemory
+ * @policy: it changes maxmemory-policy to this, and maxmemory to @maxmemory; else NULL
+ * @maxmemory: see @policy
  * @optional_writes: it stores a cursor, and can do without
  * @disk_full: it is doing without
  * @counts: see keys_count(); in @keep
@@ -338,7 +338,7 @@ struct work {
 	uint32_t expired;
 	struct cds_list_head staged;
 	bool sets_notify;
-	bool sets_maxmemory;
+	const struct evict_policy *policy;
 	uint64_t maxmemory;
 	bool optional_writes;
 	bool disk_full;

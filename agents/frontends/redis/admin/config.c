@@ -16,12 +16,13 @@
  * @ENCODING: chooses one of Redis's encodings in memory. No reply depends on it in Redis either,
  *	so any number is accepted, and has no effect
  * @CLIENTS: the limit of clients
- * @MAXMEMORY: a limit of memory_used() on this node, until it restarts
+ * @MAXMEMORY: a limit on this node, until it restarts
+ * @POLICY: what this node does at that limit, until it restarts
  * @BLOCK: the unit of approximate trimming on this node, until it restarts
  * @BUSY: milliseconds of a script after which this node replies BUSY, until it restarts
  * @NOTIFY: notify-keyspace-events
  */
-enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, BLOCK, BUSY, NOTIFY };
+enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, POLICY, BLOCK, BUSY, NOTIFY };
 
 static const struct parameter {
 	const char *name;
@@ -33,7 +34,7 @@ static const struct parameter {
 	{ "appendfsync", FIXED, "always" },
 	{ "databases", FIXED, "16" },
 	{ "maxmemory", MAXMEMORY, NULL },
-	{ "maxmemory-policy", FIXED, "noeviction" },
+	{ "maxmemory-policy", POLICY, NULL },
 	{ "timeout", FIXED, "0" },
 	{ "cluster-enabled", FIXED, "no" },
 	{ "proto-max-bulk-len", FIXED, "16777216" },
@@ -81,6 +82,8 @@ static enum call_result value_reply(struct call *c, const struct parameter *p)
 		snprintf(text, sizeof(text), "%u", c->r->config.limits.clients_max);
 	} else if (p->kind == MAXMEMORY) {
 		snprintf(text, sizeof(text), "%" PRIu64, c->r->maxmemory);
+	} else if (p->kind == POLICY) {
+		snprintf(text, sizeof(text), "%s", c->r->evict.policy->name);
 	} else if (p->kind == BLOCK) {
 		snprintf(text, sizeof(text), "%" PRIu64, stream_block(c->r));
 	} else if (p->kind == BUSY) {
@@ -134,12 +137,73 @@ static enum call_result set_invalid(struct call *c, const struct parameter *p, c
 	return CALL_FAILED;
 }
 
+/* A value as parsed; the kind of its parameter says which member. */
+struct setting {
+	int64_t number;
+	uint32_t flags;
+	const struct evict_policy *policy;
+};
+
+/* Return: why the value is not valid, or NULL. */
+static const char *setting_parse(enum parameter_kind kind, struct bytes value, struct setting *s)
+{
+	switch (kind) {
+	case ENCODING:
+		return size_parse(value, &s->number) ?
+			       NULL :
+			       "argument couldn't be parsed into an integer";
+	case BLOCK:
+	case BUSY:
+		return resp_number(value, &s->number) && s->number >= 0 && s->number <= INT32_MAX ?
+			       NULL :
+			       "argument must be between 0 and 2147483647 inclusive";
+	case MAXMEMORY:
+		return size_parse(value, &s->number) && s->number >= 0 ?
+			       NULL :
+			       "argument must be a memory value";
+	case POLICY:
+		s->policy = evict_policy_find(value);
+		return s->policy ? NULL :
+				   "argument must be noeviction, volatile-ttl, or allkeys- or "
+				   "volatile- followed by lru, lfu or random";
+	case NOTIFY:
+		return notify_parse(value, &s->flags) ?
+			       NULL :
+			       "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
+	default:
+		return NULL;
+	}
+}
+
+/* Those that no stored data depends on need not wait for the commit. */
+static enum call_result setting_apply(struct call *c, enum parameter_kind kind,
+				      const struct setting *s)
+{
+	struct work *w = c->work;
+
+	if (kind == NOTIFY)
+		return notify_setting_set(c, s->flags);
+	if (kind == BLOCK) {
+		c->r->stream_block = (uint64_t)s->number;
+	} else if (kind == BUSY) {
+		c->r->busy_reply_ms = (uint64_t)s->number;
+	} else {
+		if (!w->policy) {
+			w->maxmemory = c->r->maxmemory;
+			w->policy = c->r->evict.policy;
+		}
+		w->maxmemory = kind == MAXMEMORY ? (uint64_t)s->number : w->maxmemory;
+		w->policy = s->policy ?: w->policy;
+	}
+	return CALL_DONE;
+}
+
 /* Without @apply the value is only checked. */
 static enum call_result set_one(struct call *c, struct bytes name, struct bytes value, bool apply)
 {
 	const struct parameter *p = parameters;
-	uint32_t flags = 0;
-	int64_t n = 0;
+	struct setting s = { 0 };
+	const char *invalid;
 
 	while (p < parameters + PARAMETERS && !arg_is(name, p->name))
 		p++;
@@ -147,30 +211,13 @@ static enum call_result set_one(struct call *c, struct bytes name, struct bytes 
 		return call_refuse(c, "ERR Unknown option or number of arguments for CONFIG SET");
 	if (p->kind == CLIENTS || (p->kind == FIXED && !arg_is(value, p->value)))
 		return call_refuse(c, "ERR CONFIG SET failed - XOS cannot change this parameter");
-	if (p->kind == ENCODING && !size_parse(value, &n))
-		return set_invalid(c, p, "argument couldn't be parsed into an integer");
-	if ((p->kind == BLOCK || p->kind == BUSY) &&
-	    (!resp_number(value, &n) || n < 0 || n > INT32_MAX))
-		return set_invalid(c, p, "argument must be between 0 and 2147483647 inclusive");
-	if (p->kind == MAXMEMORY && (!size_parse(value, &n) || n < 0))
-		return set_invalid(c, p, "argument must be a memory value");
-	if (p->kind == NOTIFY && !notify_parse(value, &flags))
-		return set_invalid(c, p, "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+	invalid = setting_parse(p->kind, value, &s);
+	if (invalid)
+		return set_invalid(c, p, invalid);
 	if (p->kind == FIXED || p->kind == ENCODING)
 		return CALL_DONE;
 	/* These affect the writes of all users. */
-	if (!apply)
-		return call_may(c, ACL_WRITE, bytes_str(""));
-	if (p->kind == NOTIFY)
-		return notify_setting_set(c, flags);
-	/* No stored data depends on these, so they need not wait for the commit. */
-	if (p->kind == BLOCK || p->kind == BUSY) {
-		*(p->kind == BUSY ? &c->r->busy_reply_ms : &c->r->stream_block) = (uint64_t)n;
-		return CALL_DONE;
-	}
-	c->work->sets_maxmemory = true;
-	c->work->maxmemory = (uint64_t)n;
-	return CALL_DONE;
+	return apply ? setting_apply(c, p->kind, &s) : call_may(c, ACL_WRITE, bytes_str(""));
 }
 
 static enum call_result config_set(struct call *c)

@@ -42,8 +42,10 @@ static void info_memory(struct resp_reply *text, struct redis *r)
 
 	text_add(text,
 		 "used_memory:%zu\r\nused_memory_human:%zuK\r\nmaxmemory:%" PRIu64 "\r\n"
-		 "maxmemory_policy:noeviction\r\n",
-		 used, used >> 10, r->maxmemory);
+		 "maxmemory_policy:%s\r\n",
+		 used, used >> 10, r->maxmemory, r->evict.policy->name);
+	if (r->maxmemory && r->evict.policy->evicts)
+		text_add(text, "used_memory_dataset:%" PRIu64 "\r\n", r->evict.data_bytes);
 }
 
 static void info_persistence(struct resp_reply *text, struct redis *r)
@@ -57,9 +59,9 @@ static void info_stats(struct resp_reply *text, struct redis *r)
 	text_add(text,
 		 "total_connections_received:%" PRIu64 "\r\ntotal_commands_processed:%" PRIu64
 		 "\r\nrejected_connections:%" PRIu64 "\r\nexpired_keys:%" PRIu64
-		 "\r\nevicted_keys:0\r\ntotal_error_replies:%" PRIu64 "\r\n",
+		 "\r\nevicted_keys:%" PRIu64 "\r\ntotal_error_replies:%" PRIu64 "\r\n",
 		 SINCE_RESET(r, clients), SINCE_RESET(r, commands), SINCE_RESET(r, clients_refused),
-		 SINCE_RESET(r, expired), r->stats.error_replies);
+		 SINCE_RESET(r, expired), SINCE_RESET(r, evicted), r->stats.error_replies);
 }
 
 static void info_replication(struct resp_reply *text, struct redis *r)
