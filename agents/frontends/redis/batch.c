@@ -63,6 +63,12 @@ static uint64_t key_hash(struct cmd *cmd, uint32_t i, struct bytes key)
 	return (i ? cmd_hash(cmd->r, key) : cmd->key_hash) + cmd->db;
 }
 
+/* A command that may block takes its turn like a write, so that it misses none that arrives later. */
+static bool takes_turn(const struct cmd *cmd)
+{
+	return cmd->def->flags & CMD_WRITE || (cmd->def->flags & CMD_BLOCKS && !cmd->block);
+}
+
 static struct work *holder_of(const struct redis *r, uint64_t hash)
 {
 	struct index_node *node = index_find(&r->reserved, hash, NULL);
@@ -84,7 +90,7 @@ struct conflict {
 
 static void conflict_find(struct cmd *cmd, struct conflict *found)
 {
-	bool writes = cmd->def->flags & CMD_WRITE;
+	bool writes = takes_turn(cmd);
 	struct cmd *sub;
 	struct bytes key;
 
@@ -114,14 +120,14 @@ static void reserve(struct work *w, struct cmd *cmd)
 
 	cds_list_for_each_entry(sub, &cmd->queue, node)
 		reserve(w, sub);
-	if (!(cmd->def->flags & CMD_WRITE))
+	if (!takes_turn(cmd))
 		return;
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
 		uint64_t hash = key_hash(cmd, i, key);
 		struct reservation *res =
 			holder_of(w->r, hash) ? NULL : work_mem(w, &w->reserved, sizeof(*res));
 
-		w->writes = true;
+		w->writes |= !!(cmd->def->flags & CMD_WRITE);
 		if (!res)
 			continue;
 		*res = (struct reservation){ .next = w->reservations, .work = w };

@@ -309,6 +309,17 @@ static void test_databases(void **state)
 	check(b, "SELECT 16", "ERR DB index is out of range");
 }
 
+static void test_xread_keeps_its_place_among_writes(void **state)
+{
+	struct conn *before = conn_to(0), *reader = conn_to(0), *after = conn_to(0);
+
+	check(before, "XADD s 1 f v", "1-0");
+	say(before, "XADD s 2 f v");
+	say(reader, "XREAD BLOCK 0 STREAMS s $");
+	say(after, "XADD s 3 f v");
+	assert_string_equal(reply(reader), "[[s [[3-0 [f v]]]]]");
+}
+
 static uint64_t reads_of(uint32_t node)
 {
 	const struct dht_counters *n = dht_counters(net.redis[node]->config.dht);
@@ -461,6 +472,7 @@ int main(void)
 		NET_TEST(test_request_too_large),
 		NET_TEST(test_large),
 		NET_TEST(test_databases),
+		NET_TEST(test_xread_keeps_its_place_among_writes),
 		NET_TEST(test_set_does_not_read),
 		NET_TEST(test_set_replaces_a_collection_whole),
 		NET_TEST(test_cursor_on_any_node),
