@@ -9,9 +9,9 @@
 
 #include <common/base/assert.h>
 
-#define SEC_NS	 1000000000
+#define SEC_NS	       1000000000
 /* A full disk is looked at again so often. */
-#define FULL_NS	 250000000
+#define FULL_NS	       250000000
 /* The shortest time slice that a thread may ask for. */
 #define SHORT_SLICE_NS 100000
 /* A time slice far above the default. */

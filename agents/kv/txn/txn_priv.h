@@ -20,43 +20,43 @@
 #include <common/wire/generated/txn.h>
 
 /* First pause before a locked key is asked for again; it doubles five times. */
-#define TXN_LOCKED_NS	    (2 * ENV_MS)
+#define TXN_LOCKED_NS	(2 * ENV_MS)
 /* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
-#define TXN_TAKEOVER_NS	    (1500 * ENV_MS)
+#define TXN_TAKEOVER_NS (1500 * ENV_MS)
 /*
  * A manager that has not decided so long after it began to ask for votes no
  * longer says that nothing was done; and an owner keeps what it knows of a
  * decision that it did not hear of its manager for longer than that, by any clock.
  */
-#define TXN_CLAIM_NS	    (5 * ENV_SEC)
-#define TXN_RETAIN_NS	    (20 * ENV_SEC)
+#define TXN_CLAIM_NS	(5 * ENV_SEC)
+#define TXN_RETAIN_NS	(20 * ENV_SEC)
 /* Votes that are not there in this time are no longer waited for: the manager aborts. */
-#define TXN_PATIENCE_NS	    (2 * ENV_SEC)
+#define TXN_PATIENCE_NS (2 * ENV_SEC)
 /* How long the decision is repeated for those who have not confirmed it. */
-#define TXN_DECIDE_NS	    (5 * ENV_SEC)
+#define TXN_DECIDE_NS	(5 * ENV_SEC)
 /* The last owner may take as long as the others took, and this much. */
-#define TXN_GRACE_NS	    (5 * ENV_MS)
+#define TXN_GRACE_NS	(5 * ENV_MS)
 /* How often votes are looked through. */
-#define TXN_SWEEP_NS	    (200 * ENV_MS)
+#define TXN_SWEEP_NS	(200 * ENV_MS)
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
-#define TXN_LEADS	    64
+#define TXN_LEADS	64
 /* Keys of the transactions themselves, which clients neither see nor touch. */
-#define TXN_OWN_ID	    DHT_RESERVED "txn/"
+#define TXN_OWN_ID	DHT_RESERVED "txn/"
 /* Value of the key of an idempotency id: it was committed, or never will be. */
-#define TXN_ID_DONE	    "done"
-#define TXN_ID_NEVER	    "never"
+#define TXN_ID_DONE	"done"
+#define TXN_ID_NEVER	"never"
 /* Key of the anchor of a large transaction: this, and the transaction's identity. */
-#define TXN_ANCHOR	    DHT_ANCHOR
-#define TXN_ANCHOR_LEN	    (sizeof(TXN_ANCHOR) - 1 + 16)
+#define TXN_ANCHOR	DHT_ANCHOR
+#define TXN_ANCHOR_LEN	(sizeof(TXN_ANCHOR) - 1 + 16)
 /* Memory in the slot of a transaction, and what it may take from the heap besides. */
-#define TXN_SLOT_BYTES	    ((size_t)512 * 1024)
-#define TXN_MEMORY_MAX	    ((size_t)256 * 1024 * 1024)
+#define TXN_SLOT_BYTES	((size_t)512 * 1024)
+#define TXN_MEMORY_MAX	((size_t)256 * 1024 * 1024)
 /* What a run may exceed TXN_BYTES_MAX by, so that two values of the greatest length fit. */
-#define TXN_BYTES_SLACK	    (64 * 1024)
+#define TXN_BYTES_SLACK (64 * 1024)
 /* Keys of a large transaction that vote at once. */
-#define TXN_BATCH_KEYS	    256
+#define TXN_BATCH_KEYS	256
 /* Reads of one transaction that are in flight at once. */
-#define TXN_READS_MAX	    32
+#define TXN_READS_MAX	32
 
 struct txn_part;
 struct txn_vote_scan;

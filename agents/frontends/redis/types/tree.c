@@ -13,8 +13,8 @@
 #define INNER_BYTES   3072
 /* Pending keys of one leaf, encoded. More would mean fewer writes of leaves, but more inner pages. */
 #define PENDING_BYTES 128
-#define ROOT	     0
-#define DEPTH_MAX    48
+#define ROOT	      0
+#define DEPTH_MAX     48
 #define FIELD_LEN     17
 
 /**
