@@ -185,7 +185,7 @@ says_full() { more && ctl 1 status | grep 'the disk is full'; }
 fill=0
 trouble full 1
 run_ok "a node with a full disk says so" wait_until 400 says_full
-run_ok "in its log, too" grep -q 'the disk is full: nothing is written' "$d/1/log"
+run_ok "in its log, too" wait_until 30 grep -q 'the disk is full: nothing is written' "$d/1/log"
 is "$(redis-cli -h 10.77.0.1 -a chaos --no-auth-warning strlen fill:1)" 60000 "it goes on reading"
 run_ok "the grid takes writes" more
 mend full 1

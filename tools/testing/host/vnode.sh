@@ -46,7 +46,7 @@ run_fail_with 'crashed or hung' "one that others may have seen the work of" ctl 
 late=$([ "$policy" = hot ] && echo 0 || echo 1)
 is "$(ctl 3 vnode call counter get)" "11 $((2 + late))" "is cut off: what it did stays"
 # it computes at every replica; where all else has to wait for that, another one may come to lead
-run_fail_with 'crashed or hung|nobody knows' "a request that hangs" ctl 3 -w 120000 vnode call counter hang
+run_fail_with 'crashed or hung|outcome is unknown' "a request that hangs" ctl 3 -w 120000 vnode call counter hang
 is "$(ctl 1 -w 120000 vnode call counter add 1)" "12 $((3 + late))" "the service goes on"
 is "$(field 1 queue restarts)" 1 "the other one was not touched"
 

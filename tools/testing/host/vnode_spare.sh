@@ -83,8 +83,8 @@ matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 has been silent for .* 
 	"with the machine that was silent"
 matches "$(cat "$d"/?/log)" 'counter: the replica is replaced' "and that it worked"
 run_fail "no machine was tried in a rack that has a replica" \
-	grep -h "replaced by one at 127.53.$NET.[67]" "$d"/?/log
-is "$(grep -h 'its replica is replaced' "$d"/?/log | grep -vc "127.53.$NET.3:7430 is silent")" 0 \
+	grep -h "replica with one at 127.53.$NET.[67]" "$d"/?/log
+is "$(grep -h 'replacing its replica' "$d"/?/log | grep -vc "127.53.$NET.3:7430 has been silent")" 0 \
 	"no other one was replaced"
 
 # The next one: nobody is left that could.

@@ -146,7 +146,7 @@ once() { # node, virtual node, operation and arguments...
 	return $status
 }
 # The last two are texts of the first release.
-undecided='outcome is unknown|try again|no replica leads|no answer|nobody knows|too much is under way'
+undecided='outcome is unknown|try again|no replica leads|no response in'
 open_session() { # virtual node
 	echo 0 >"$d/number.$1"
 	sessions[$1]=$(ctl 1 vnode session "$1")
