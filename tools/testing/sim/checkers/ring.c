@@ -102,6 +102,18 @@ bool check_served(struct sim *s)
 	return n && tiles(order, n, s->plan.replicas, why);
 }
 
+/* A node that is alone in its class cannot leave. Any other one is about to go. */
+static bool none_leaves(struct machine **order, uint32_t n, char *why)
+{
+	for (uint32_t i = 1; i < n; i++) {
+		const struct ring_view *a = &order[i - 1]->view, *b = &order[i]->view;
+
+		if (a->arc.class == b->arc.class && (a->leaving || b->leaving))
+			return WHY("n%02u is still leaving", order[a->leaving ? i - 1 : i]->index);
+	}
+	return true;
+}
+
 bool check_ring(struct sim *s, char *why)
 {
 	struct machine *order[PLAN_NODES_MAX];
@@ -117,5 +129,6 @@ bool check_ring(struct sim *s, char *why)
 			return false;
 	}
 	qsort(order, n, sizeof(order[0]), position_cmp);
-	return tiles(order, n, s->plan.replicas, why) && neighbours(order, n, why);
+	return tiles(order, n, s->plan.replicas, why) && neighbours(order, n, why) &&
+	       none_leaves(order, n, why);
 }
