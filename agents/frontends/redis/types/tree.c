@@ -481,8 +481,8 @@ struct cut {
 	bool apply;
 };
 
-/* The entries are contiguous in the page and among the pending keys. @parent: NULL for the root. */
-static enum call_result leaf_cut(struct cut cut, const struct step *parent, struct bytes pending,
+/* The entries are contiguous in the page and among the pending keys. The root has none of those. */
+static enum call_result leaf_cut(struct cut cut, struct step parent, struct bytes pending,
 				 struct item *page, uint64_t rank, uint64_t n)
 {
 	struct leaf from = leaf_of(page, pending), to;
@@ -499,7 +499,7 @@ static enum call_result leaf_cut(struct cut cut, const struct step *parent, stru
 			 0))
 		return CALL_WAIT;
 	if (from.pending.len > to.pending.len &&
-	    !pending_splice(k, *parent, pending.len - from.pending.len,
+	    !pending_splice(k, parent, pending.len - from.pending.len,
 			    from.pending.len - to.pending.len, NO_BYTES))
 		return CALL_WAIT;
 	return CALL_DONE;
@@ -518,7 +518,7 @@ static enum call_result child_cut(struct cut cut, struct step where, const struc
 	if (!whole || !leaf) {
 		res = child_get(cut.t, where.page, e, &child);
 		if (!res && leaf)
-			res = leaf_cut(cut, &where, child_pending(e), child, rank, n);
+			res = leaf_cut(cut, where, child_pending(e), child, rank, n);
 		else if (!res)
 			res = inner_cut(cut, child, rank, n);
 		if (res)
@@ -612,7 +612,8 @@ enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n)
 		res = inner_cut((struct cut){ t, false }, root, rank, n) ?:
 			      inner_cut((struct cut){ t, true }, root, rank, n);
 	else
-		res = leaf_cut((struct cut){ t, true }, NULL, NO_BYTES, root, rank, n);
+		res = leaf_cut((struct cut){ t, true }, (struct step){ 0 }, NO_BYTES, root, rank,
+			       n);
 	return res ?: root_shrink(t, root);
 }
 
