@@ -12,7 +12,7 @@
 #define COMMIT_NS   (500 * ENV_MS)
 #define AGAIN_NS    (300 * ENV_MS)
 /* For a busy source the pause is so many times as long as the last chunk took, up to a limit. */
-#define YIELD_TIMES 5
+#define YIELD_TIMES 4
 #define YIELD_NS    (50 * ENV_MS)
 
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */

@@ -130,8 +130,9 @@ int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wi
 	a->changes = l->applied;
 	a->has_next = true;
 	a->next = q->from;
-	a->busy = !l->frozen && ring_busy(ring);
 	l->changes_last = changes_due(l);
+	/* Changes must keep up with the writers, or the range is frozen. */
+	a->busy = !l->frozen && !l->changes_last && ring_busy(ring);
 	if (l->changes_last)
 		return changes_fill(ring, a);
 	if (page_fill(p, ring->store, arc->class, q->from, ring_key_bytes(&arc->end), arc->open, 0,
