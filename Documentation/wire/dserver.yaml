@@ -176,6 +176,7 @@ messages:
       - { name: tx, type: id, required: true, doc: The move. }
       - { name: record, type: binary, max-len: ds-record-max, required: true, doc: An encoded ds-tcp. }
       - { name: app, type: binary, max-len: ds-app-max, doc: State of the application. }
+      - { name: term, type: u32, doc: "As in ds-prepare. A donor whose agent has restarted may have learned of a higher one since." }
 
   - name: ds-committed
     doc: >-

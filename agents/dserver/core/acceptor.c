@@ -183,6 +183,7 @@ void acceptor_state(struct dserver *d, const struct env_peer *from, const struct
 	if (s->app.len)
 		memcpy(m->buf->app, s->app.data, s->app.len);
 	m->buf->app_len = (uint32_t)s->app.len;
+	m->term = s->term > m->term ? s->term : m->term;
 	m->state = ACC_PARK;
 	err = OPS(d, restore, &m->tx, s->record, &m->why);
 	if (err) {

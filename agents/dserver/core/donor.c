@@ -196,6 +196,8 @@ void donor_released(struct move *m, int err, struct bytes app)
 	s.record = buf_bytes(&record);
 	s.app = app;
 	s.has_app = app.len > 0;
+	s.term = copy_next_term(d, &m->conn);
+	s.has_term = !MUTANT(dserver_moved_is_older);
 	err = wire_ds_state_encode(&s, &out);
 	if (!err)
 		err = env_send(d->c.env, &m->peer, ENV_STREAM, buf_bytes(&out));

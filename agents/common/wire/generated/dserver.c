@@ -488,12 +488,19 @@ static const struct wire_field ds_state_fields[] = {
 		.offset = offsetof(struct wire_ds_state, app),
 		.has = offsetof(struct wire_ds_state, has_app),
 	},
+	[3] = {
+		.name = "term",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_state, term),
+		.has = offsetof(struct wire_ds_state, has_term),
+	},
 };
 
 const struct wire_set wire_ds_state_set = {
 	.name = "ds-state",
 	.fields = ds_state_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ds_state),
 };

@@ -368,13 +368,18 @@ extern const struct wire_set wire_ds_ready_set;
  * @tx: The move
  * @record: An encoded ds-tcp (at most 901000 bytes)
  * @app: State of the application (at most 65536 bytes)
+ * @term: As in ds-prepare. A donor whose agent has restarted may have learned of a higher
+ *   one since
  * @has_app: is @app there?
+ * @has_term: is @term there?
  */
 struct wire_ds_state {
 	struct xos_id tx;
 	struct bytes record;
 	struct bytes app;
+	uint32_t term;
 	bool has_app;
+	bool has_term;
 };
 
 extern const struct wire_set wire_ds_state_set;
@@ -1053,7 +1058,7 @@ static inline int wire_ds_ready_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole ds-state message is never longer. */
-#define WIRE_DS_STATE_SIZE_MAX 966586
+#define WIRE_DS_STATE_SIZE_MAX 966596
 
 extern const struct wire_msg wire_ds_state_msg;
 

@@ -255,6 +255,45 @@ static void test_arrival_voids_the_local_copy(void **state)
 }
 
 /* The program is slower than the end of the move, and its first attempt is too long for a copy. */
+/* The donor's agent has restarted, and learns the term from the backup while the move begins. */
+static void test_donor_sends_the_term_learned_during_the_move(void **state)
+{
+	struct dserver_conn c = conn(0);
+	struct wire_ds_uncopy request;
+	struct wire_ds_state sent;
+	struct xos_id tx;
+
+	own_connection();
+	assert_int_equal(dserver_move(rig.d, &c, bytes_str("n2"), &tx), 0);
+	assert_int_equal(copy(2), 0);
+	SAY(PEER, copied, CONN(c), .number = 2, .confirms = true, .term = 7, .has_term = true);
+	SAY(PEER, ready, .tx = tx);
+	pass(ENV_MS);
+	LATEST(uncopy, WIRE_DS_UNCOPY, &request);
+	SAY(PEER, copied, CONN(c), .number = request.number, .voided = true);
+	pass(ENV_MS);
+	dserver_released(rig.d, &tx, 0, bytes_str(""));
+	LATEST(state, WIRE_DS_STATE, &sent);
+	assert_int_equal(sent.term, 8);
+}
+
+static void test_acceptor_takes_the_later_term(void **state)
+{
+	const struct xos_id tx = { .b = { 1 } };
+	struct wire_ds_copy first;
+
+	start(SELF, 1, NULL);
+	say_group(10, 1, 3, 0);
+	SAY(PEER, prepare, .tx = tx, CONN(conn(0)), .term = 1, .has_term = true);
+	pass(ENV_MS);
+	SAY(PEER, state, .tx = tx, .record = bytes_str("record"), .term = 8, .has_term = true);
+	dserver_parked(rig.d, &tx, 0);
+	pass(ENV_MS);
+	assert_int_equal(copy(1), 0);
+	LATEST(copy, WIRE_DS_COPY, &first);
+	assert_int_equal(first.term, 8);
+}
+
 static void test_term_outlives_the_move(void **state)
 {
 	const struct xos_id tx = { .b = { 1 } };
@@ -504,6 +543,8 @@ int main(void)
 		TEST(test_refused_copy_voids_the_previous_one),
 		TEST(test_arrival_voids_the_local_copy),
 		TEST(test_term_outlives_the_move),
+		TEST(test_donor_sends_the_term_learned_during_the_move),
+		TEST(test_acceptor_takes_the_later_term),
 		TEST(test_cancelled_move_leaves_no_failover_gate),
 		TEST(test_backup_fences_nobody_before_its_claim_is_granted),
 		TEST(test_lost_input_is_given_up_soon),
