@@ -237,11 +237,12 @@ static int journal_get(struct store *store, struct bytes key, struct buf *value)
 			   buf_append(value, store_item_value(item).data, item->value_len);
 }
 
-static void journal_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
+/* @hash: result, one for each key. */
+static void keys_prefetch(struct store_journal *j, const struct bytes *keys, uint32_t n,
+			  uint32_t *hash)
 {
-	struct store_journal *j = journal_of(store);
 	struct bytes others[STORE_PREFETCH_MAX];
-	uint32_t hash[STORE_PREFETCH_MAX], other_n = 0;
+	uint32_t other_n = 0;
 
 	for (uint32_t i = 0; i < n; i++) {
 		hash[i] = store_map_hash(&j->table, keys[i]);
@@ -255,6 +256,46 @@ static void journal_prefetch(struct store *store, const struct bytes *keys, uint
 	}
 	if (other_n)
 		store_prefetch(j->config.base, others, other_n);
+}
+
+static void journal_prefetch(struct store *store, const struct bytes *keys, uint32_t n)
+{
+	uint32_t hash[STORE_PREFETCH_MAX];
+
+	keys_prefetch(journal_of(store), keys, n, hash);
+}
+
+static void journal_read(struct store *store, struct store_read *reads, uint32_t n,
+			 struct buf *copies)
+{
+	struct store_journal *j = journal_of(store);
+	struct bytes keys[STORE_PREFETCH_MAX];
+	uint32_t hash[STORE_PREFETCH_MAX];
+
+	if (j->failed) {
+		store_read_copies(store, reads, n, copies);
+		return;
+	}
+	keys[0] = reads->key;
+	for (uint32_t i = 1; i < n; i++)
+		keys[i] = reads[i].key;
+	keys_prefetch(j, keys, n, hash);
+	for (uint32_t i = 0; i < n; i++) {
+		struct store_read *r = &reads[i];
+		const struct store_item *item;
+
+		r->hash = hash[i];
+		r->item = store_map_get_hashed(&j->table, r->key, r->hash);
+		item = r->item ?: store_map_get_hashed(&j->old, r->key, r->hash);
+		if (item) {
+			r->err = item->del ? -ENOENT : 0;
+			r->value = store_item_value(item);
+			store_prefetch_lines(r->value.data);
+		} else {
+			store_read_copies(j->config.base, r, 1, copies);
+		}
+		r->placed = true;
+	}
 }
 
 static bool journal_row(void *ctx, struct bytes key, struct bytes value)
@@ -308,7 +349,10 @@ static int change_prepare(struct store_journal *j, const struct store_op *op, bo
 	size_t len = op->del ? 0 : op->value.len;
 
 	*c = (struct journal_change){ .item = j->got };
-	if (!c->item || !bytes_eq(store_item_key(c->item), op->key)) {
+	if (op->read && op->read->placed) {
+		c->item = op->read->item;
+		c->hash = op->read->hash;
+	} else if (!c->item || !bytes_eq(store_item_key(c->item), op->key)) {
 		c->hash = store_map_hash(&j->table, op->key);
 		c->item = store_map_get_hashed(&j->table, op->key, c->hash);
 	}
@@ -326,7 +370,7 @@ static int batch_prepare(struct store_journal *j, const struct store_op *ops, ui
 	int err = store_map_reserve(&j->table, n) ? -ENOSPC : 0;
 
 	for (uint32_t i = 0; i < n && !err; i++)
-		err = change_prepare(j, &ops[i], n == 1, &j->changes[i]);
+		err = change_prepare(j, &ops[i], n == 1 || ops[i].read, &j->changes[i]);
 	return err;
 }
 
@@ -415,6 +459,7 @@ static const struct store_ops journal_ops = {
 	.scan = journal_scan,
 	.submit = journal_submit,
 	.prefetch = journal_prefetch,
+	.read = journal_read,
 };
 
 /* --- opening and closing -------------------------------------------------------------- */

@@ -27,10 +27,28 @@
 #define STORE_VALUE_MAX	   (512 * 1024)
 /* Operations in one batch. */
 #define STORE_BATCH_MAX	   4096
-/* Keys of one store_prefetch(). */
+/* Keys of one store_prefetch() or store_read(). */
 #define STORE_PREFETCH_MAX 16
 
 struct store;
+
+/**
+ * struct store_read - one key of store_read()
+ * @key: key
+ * @err: result: as store_get()
+ * @value: result: the value
+ * @placed: private: @hash and @item are set
+ * @hash: private
+ * @item: private
+ */
+struct store_read {
+	struct bytes key;
+	int err;
+	struct bytes value;
+	bool placed;
+	uint32_t hash;
+	void *item;
+};
 
 /**
  * struct store_op - one change of a batch
@@ -38,12 +56,15 @@ struct store;
  * @value: at most STORE_VALUE_MAX bytes; ignored when @del
  * @del: remove @key instead of setting it
  * @later_len: a hint, or 0: the value will soon be replaced by one of about this length
+ * @read: NULL, or a read of @key that is still valid and has found a value or -ENOENT, which saves
+ *	a search. Either no operation of a batch has one, or all do and their keys differ
  */
 struct store_op {
 	struct bytes key;
 	struct bytes value;
 	bool del;
 	uint32_t later_len;
+	const struct store_read *read;
 };
 
 /**
@@ -83,6 +104,7 @@ typedef bool (*store_visit_fn)(void *ctx, struct bytes key, struct bytes value);
  *	0 (then @ticket->done follows), or -EINVAL over a limit, -ENOSPC when
  *	too much is unsynced, -EIO after a failure (then it does not follow)
  * @prefetch: see store_prefetch(); may be NULL
+ * @read: see store_read(); may be NULL
  */
 struct store_ops {
 	int (*get)(struct store *store, struct bytes key, struct buf *value);
@@ -91,6 +113,7 @@ struct store_ops {
 	int (*submit)(struct store *store, const struct store_op *ops, uint32_t n,
 		      struct store_ticket *ticket);
 	void (*prefetch)(struct store *store, const struct bytes *keys, uint32_t n);
+	void (*read)(struct store *store, struct store_read *reads, uint32_t n, struct buf *copies);
 };
 
 /**
@@ -128,6 +151,32 @@ static inline void store_prefetch(struct store *store, const struct bytes *keys,
 {
 	if (store->ops->prefetch)
 		store->ops->prefetch(store, keys, n);
+}
+
+/* As store_read(), but each value is copied. A read stays valid until its key is written. */
+static inline void store_read_copies(struct store *store, struct store_read *reads, uint32_t n,
+				     struct buf *copies)
+{
+	for (struct store_read *r = reads; r < reads + n; r++) {
+		size_t at = copies->len;
+
+		r->placed = false;
+		r->err = store_get(store, r->key, copies);
+		r->value = bytes_of(copies->data + at, copies->len - at);
+	}
+}
+
+/**
+ * store_read() - read several keys that are about to be written
+ * @store: store
+ * @reads: the keys and the results, which are valid until the next store_submit()
+ * @n: how many, 1 to STORE_PREFETCH_MAX
+ * @copies: memory for the values that the store cannot lend
+ */
+static inline void store_read(struct store *store, struct store_read *reads, uint32_t n,
+			      struct buf *copies)
+{
+	(store->ops->read ?: store_read_copies)(store, reads, n, copies);
 }
 
 /* For implementations: prefetch enough cache lines for a typical key and value. */

@@ -38,6 +38,7 @@ bool work_blind(struct work *w, struct bytes key)
 	if (!item || item->wanted || item->known)
 		return false;
 	c = slot_of(item);
-	item->blind = c->hash != item->index.hash || w->attempt_ns >= c->until_ns;
+	/* An earlier write of this pass may have relied on it, and the table changes between slices. */
+	item->blind |= c->hash != item->index.hash || w->attempt_ns >= c->until_ns;
 	return item->blind;
 }

@@ -228,6 +228,11 @@ void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_sto
 	}
 }
 
+bool dht_pins_any(struct dht *dht)
+{
+	return pins_now(dht)->n;
+}
+
 uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 {
 	struct dht_pins *all = pins_now(dht);

@@ -80,4 +80,7 @@ void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_sto
  */
 uint64_t dht_pins_fence(struct dht *dht, uint64_t counter);
 
+/* Does this node keep versions for a snapshot? dht_pins_offer() may then write to the store. */
+bool dht_pins_any(struct dht *dht);
+
 #endif

@@ -26,7 +26,15 @@ enum {
 	S_ABORTED,
 	S_GIVEN_UP
 };
-enum { V_STATE = 3, V_WRITE = 10, V_TOMBSTONE, V_VALUE };
+enum { V_STATE = 3, V_PROPOSER = 6, V_WRITE = 10, V_TOMBSTONE, V_VALUE };
+
+/* The header of an attribute with a 64-bit number, and the length of two such attributes. */
+#define NUMBER_HEAD(attr) ((uint64_t)(attr) << 32 | 8)
+#define VERSION_LEN	  28
+/* A vote begins with six attributes of fixed lengths: where these two start, and where they end. */
+#define STATE_AT	  28
+#define PROPOSER_AT	  63
+#define FIXED_LEN	  77
 
 /* Return: the number of the next attribute; 0 at the end, or if it is malformed. */
 static inline __attribute__((always_inline)) uint16_t attr_next(struct bytes *in,
@@ -42,12 +50,18 @@ static inline __attribute__((always_inline)) uint16_t attr_next(struct bytes *in
 }
 
 /* @changes: gets bit 0 if the vote may still delete the key, bit 1 if it may set it. */
-static void vote_parse(struct bytes in, struct gc_record *r, uint32_t *changes)
+static inline __attribute__((always_inline)) void vote_parse(struct bytes in, struct gc_record *r,
+							     uint32_t *changes)
 {
 	bool holds = false, write = false, tombstone = false;
 	struct bytes v;
 	uint16_t attr;
 
+	if (in.len >= FIXED_LEN && be16_load(in.data + STATE_AT) == V_STATE &&
+	    be16_load(in.data + PROPOSER_AT) == V_PROPOSER) {
+		holds = dht_vote_holds(in.data[STATE_AT + 6]);
+		in = bytes_of(in.data + FIXED_LEN, in.len - FIXED_LEN);
+	}
 	while ((attr = attr_next(&in, &v))) {
 		if (attr < V_WRITE) {
 			if (attr == V_STATE)
@@ -74,8 +88,7 @@ static uint64_t counter_note(struct gc_record *r, struct bytes v)
 	return counter;
 }
 
-/* Return: false if the record is malformed. */
-bool gc_record_parse(struct bytes in, struct gc_record *r)
+static inline __attribute__((always_inline)) bool record_parse(struct bytes in, struct gc_record *r)
 {
 	uint64_t given_up = 0;
 	bool tombstone = false;
@@ -84,6 +97,13 @@ bool gc_record_parse(struct bytes in, struct gc_record *r)
 	uint16_t attr;
 
 	*r = (struct gc_record){ 0 };
+	/* The usual start: both parts of the version. */
+	if (in.len >= VERSION_LEN && be64_load(in.data) >> 16 == NUMBER_HEAD(S_COUNTER) &&
+	    be64_load(in.data + 14) >> 16 == NUMBER_HEAD(S_WRITER)) {
+		r->latest = r->version.counter = be64_load(in.data + 6);
+		r->version.writer = be64_load(in.data + 20);
+		in = bytes_of(in.data + VERSION_LEN, in.len - VERSION_LEN);
+	}
 	while ((attr = attr_next(&in, &v))) {
 		switch (attr) {
 		case S_COUNTER:
@@ -124,6 +144,12 @@ bool gc_record_parse(struct bytes in, struct gc_record *r)
 	return !in.len;
 }
 
+/* Return: false if the record is malformed. */
+bool gc_record_parse(struct bytes in, struct gc_record *r)
+{
+	return record_parse(in, r);
+}
+
 static uint64_t later(uint64_t us, uint64_t by_us)
 {
 	return us < ZONE_NEVER - by_us ? us + by_us : ZONE_NEVER;
@@ -154,7 +180,7 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 	struct gc_record r;
 
 	/* Whoever reads a damaged record must notice it. */
-	if (!gc_record_parse(record, &r)) {
+	if (!record_parse(record, &r)) {
 		out->kinds |= 1U << ZONE_VISIBLE | 1U << ZONE_VOTES;
 		return;
 	}

@@ -62,11 +62,17 @@ bool txn_grace_over(const struct txn *txn)
 	return true;
 }
 
+/* Has the owner been silent since it was last waited for in vain? */
+bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id)
+{
+	const struct txn_missed *m = &t->missed[class];
+
+	return m->first_ns && xos_id_eq(&m->id, id);
+}
+
 /* An owner has replied, or with a zero @id: a search in its class has succeeded. */
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id)
 {
-	struct txn_missed *m = &t->missed[class];
-
-	if (m->first_ns && xos_id_eq(&m->id, id))
-		m->first_ns = 0;
+	if (txn_owner_missed(t, class, id))
+		t->missed[class].first_ns = 0;
 }

@@ -29,13 +29,10 @@ static bool is_anchor(struct bytes key)
 /* Does an anchor decide about a vote for @key with this scope? */
 bool txn_scope_anchored(struct bytes key, struct bytes encoded)
 {
-	struct wire_txn_scope scope;
-	struct wire_txn_part part;
-	size_t pos = 0;
-
+	/* The first key follows the headers of its part and of itself. */
 	return encoded.len == SCOPE_LEN && !is_anchor(key) &&
-	       !wire_set_decode(&wire_txn_scope_set, encoded, &scope) &&
-	       wire_txn_part_list_next(&scope.parts, &pos, &part) && is_anchor(part.key);
+	       be32_load(encoded.data + WIRE_TLV_LEN + 2) == TXN_ANCHOR_LEN &&
+	       is_anchor(bytes_of(encoded.data + 2 * (size_t)WIRE_TLV_LEN, TXN_ANCHOR_LEN));
 }
 
 static struct txn_group *group_find(struct txns *t, const struct dht_version *id)

@@ -57,10 +57,12 @@ static void held_fill(struct txns *t, struct txn_held *h, const struct wire_dht_
 	h->write = v->write;
 	t->held_ranges += v->range - h->range;
 	h->range = v->range;
-	ring_key_set(&h->end, v->has_end ? v->end : bytes_of(NULL, 0));
+	/* It lies in other cache lines, and is read only for a range. */
+	if (v->range)
+		ring_key_set(&h->end, v->has_end ? v->end : bytes_of(NULL, 0));
 }
 
-static void held_add(struct txns *t, struct bytes key, const struct wire_dht_vote *v)
+static void held_add(struct txns *t, struct bytes key, uint32_t mark, const struct wire_dht_vote *v)
 {
 	struct txn_held *h;
 
@@ -69,9 +71,9 @@ static void held_add(struct txns *t, struct bytes key, const struct wire_dht_vot
 		t->held_full = true;
 		return;
 	}
-	t->held_mark[t->held_n] = mark_of(key);
-	t->held_next[t->held_n] = *held_bucket(t, t->held_mark[t->held_n]);
-	*held_bucket(t, t->held_mark[t->held_n]) = t->held_n + 1;
+	t->held_mark[t->held_n] = mark;
+	t->held_next[t->held_n] = *held_bucket(t, mark);
+	*held_bucket(t, mark) = t->held_n + 1;
 	h = &t->held[t->held_n++];
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
@@ -97,7 +99,8 @@ static void held_remove(struct txns *t, uint32_t i)
 	/* Of the keys only what is in use. */
 	memcpy(h, last, offsetof(struct txn_held, key));
 	ring_key_set(&h->key, ring_key_bytes(&last->key));
-	ring_key_set(&h->end, ring_key_bytes(&last->end));
+	if (h->range)
+		ring_key_set(&h->end, ring_key_bytes(&last->end));
 }
 
 /* Anchored votes are only counted (anchored.c), except that a range needs an entry to lock its keys. */
@@ -106,23 +109,25 @@ static bool held_alone(struct bytes key, const struct wire_dht_vote *v)
 	return v->range || !txn_scope_anchored(key, v->scope);
 }
 
-/* The record of a key goes to the store as it is now: remember the votes in it, and no other ones. */
-void txn_held_follow(struct txns *t, struct txn_record *r)
+/* The record of @key goes to the store with these votes: remember them, and no other ones. */
+void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vote *votes,
+		     uint32_t n)
 {
-	uint32_t had = t->held_n, known = 0, mark = mark_of(r->key);
+	uint32_t had = t->held_n, known = 0, mark = mark_of(key);
 
 	_Static_assert(WIRE_DHT_VOTES <= 32, "a bit for each vote");
 	for (uint32_t at = *held_bucket(t, mark); at;) {
-		struct wire_dht_vote *v;
-		uint32_t i = at - 1;
+		uint32_t i = at - 1, v = 0;
 
 		at = t->held_next[i];
-		if (!held_at(t, i, mark, r->key))
+		if (!held_at(t, i, mark, key))
 			continue;
-		v = txn_record_vote(r, &t->held[i].id);
-		if (v) {
-			held_fill(t, &t->held[i], v);
-			known |= 1u << (v - r->vote);
+		while (v < n && (votes[v].counter != t->held[i].id.counter ||
+				 votes[v].writer != t->held[i].id.writer))
+			v++;
+		if (v < n) {
+			held_fill(t, &t->held[i], &votes[v]);
+			known |= 1u << v;
 		} else {
 			/* The last vote moves to this position. */
 			at = at == t->held_n ? i + 1 : at;
@@ -132,9 +137,9 @@ void txn_held_follow(struct txns *t, struct txn_record *r)
 	/* There is room for some that were left out. */
 	if (t->held_full && t->held_n < had)
 		t->held_for = false;
-	for (uint32_t i = 0; i < r->vote_n; i++) {
-		if (!(known >> i & 1) && held_alone(r->key, &r->vote[i]))
-			held_add(t, r->key, &r->vote[i]);
+	for (uint32_t i = 0; i < n; i++) {
+		if (!(known >> i & 1) && held_alone(key, &votes[i]))
+			held_add(t, key, mark, &votes[i]);
 	}
 	xassert(t->held_n <= t->cfg.votes_max);
 }
@@ -174,7 +179,7 @@ static void held_meet(struct txns *t, struct bytes key, uint32_t mark,
 		held_fill(t, h, v);
 		return;
 	}
-	held_add(t, key, v);
+	held_add(t, key, mark, v);
 }
 
 static bool held_visit(void *ctx, struct bytes key, struct bytes value)

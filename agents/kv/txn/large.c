@@ -52,8 +52,8 @@ struct txn_large {
 	struct txn_vote_scan *scan;
 };
 
-/* Make the anchor the only key that votes. Return: 0 or -ENOBUFS. */
-static int anchor_load(struct txn *txn)
+/* Make the anchor the only key that votes. */
+static void anchor_load(struct txn *txn)
 {
 	txn_legs_put(txn);
 	txn->batching = false;
@@ -64,7 +64,6 @@ static int anchor_load(struct txn *txn)
 					  .write = true,
 					  .split = true };
 	txn->part_n = 1;
-	return txn_legs_get(txn);
 }
 
 /* Return: 0 or -E2BIG. */
@@ -137,31 +136,32 @@ static void batch_ask(struct txn *txn)
 	txn->patience_ns = txn->txns->cfg.txn_ns;
 	txn_phase_set(txn, phase[l->pass]);
 	txn->deadline_ns = txn->phase_ns + txn->patience_ns;
-	if (l->pass == PASS_LOCK) {
-		/* It ends by its patience, with an abort. */
+	/* It ends by its patience, with an abort. */
+	if (l->pass == PASS_LOCK)
 		txn->deadline_ns = UINT64_MAX;
-		l->asked = l->next > l->asked ? l->next : l->asked;
-	}
 	/* The client's next request follows the last release to the owners, so it need not wait. */
 	txn->lazy = l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked;
-	txn_ask_all(txn, what[l->pass]);
-	txn_arm(txn);
+	if (txn_ask(txn, what[l->pass])) {
+		l->next = l->first;
+		pause_for(txn, BATCH_PAUSE_NS);
+		return;
+	}
+	if (l->pass == PASS_LOCK && l->next > l->asked)
+		l->asked = l->next;
 	if (txn->lazy)
 		txn_tell(txn, 0);
 }
 
 static void anchor_commit(struct txn *txn)
 {
-	if (anchor_load(txn)) {
-		pause_for(txn, BATCH_PAUSE_NS);
-		return;
-	}
-	txn->large->pass = PASS_ANCHOR;
+	anchor_load(txn);
 	txn_phase_set(txn, TXN_PREPARE);
 	txn->prepare_ns = txn->phase_ns;
 	txn->deadline_ns = txn->phase_ns + txn->txns->cfg.txn_ns;
-	txn_ask_all(txn, WIRE_TXN_WHAT_PREPARE);
-	txn_arm(txn);
+	if (txn_ask(txn, WIRE_TXN_WHAT_PREPARE))
+		pause_for(txn, BATCH_PAUSE_NS);
+	else
+		txn->large->pass = PASS_ANCHOR;
 }
 
 /* Nothing refers to the anchor any more: end the transaction and delete it. */
@@ -218,16 +218,19 @@ void txn_large_resume(struct txn *txn)
 		more = txn_vote_scan_fill(txn, l->scan, batch_keys(txn->txns));
 	else
 		batch_fill(txn, batch_keys(txn->txns));
-	if (!txn->part_n && more) {
-		pause_for(txn, 0);
-	} else if (!txn->part_n) {
-		pass_end(txn);
-	} else if (txn_legs_get(txn)) {
-		l->next = l->first;
-		pause_for(txn, BATCH_PAUSE_NS);
-	} else {
+	if (txn->part_n)
 		batch_ask(txn);
-	}
+	else if (more)
+		pause_for(txn, 0);
+	else
+		pass_end(txn);
+}
+
+/* All owners of each key of the batch have done what was asked. */
+void txn_large_all_done(struct txn *txn)
+{
+	txn->slack_ns = BATCH_SLACK_NS;
+	txn_large_resume(txn);
 }
 
 /* Enough owners of each key of the batch have done what was asked. */
@@ -349,7 +352,12 @@ void txn_check_lost(struct txn *txn)
 /* Recover an anchored transaction for the keys in [@from, @last] that this node has votes for. */
 void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last)
 {
-	if (large_init(txn, PASS_ANCHOR) || anchor_load(txn)) {
+	if (large_init(txn, PASS_ANCHOR)) {
+		txn_put(txn);
+		return;
+	}
+	anchor_load(txn);
+	if (txn_legs_get(txn)) {
 		txn_put(txn);
 		return;
 	}

@@ -209,6 +209,25 @@ void txn_leg_ask(struct txn_leg *leg, uint8_t what)
 	dht_rpc_start(&leg->rpc, leg->txn->part[leg->part].key);
 }
 
+/* The owner has done @what in a bulk request, with these epochs. */
+void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
+		   const struct ring_epochs *epochs)
+{
+	leg->what = what;
+	leg->rpc.key = leg->txn->part[leg->part].key;
+	leg->rpc.state = RPC_DONE;
+	leg->rpc.owner = *owner;
+	leg->rpc.epoch = epochs->v[leg->rpc.class];
+	leg->rpc.epochs = *epochs;
+	leg->answer = WIRE_TXN_STATE_DONE;
+	if (what == WIRE_TXN_WHAT_PREPARE) {
+		leg->answer = leg->vote = WIRE_TXN_STATE_PREPARED;
+		leg->vote_epoch = leg->rpc.epoch;
+		leg->takes_final = true;
+	}
+	txn_disagreed(leg);
+}
+
 /* The leg that an answer belongs to, NULL when nobody waits for it. */
 static struct txn_leg *leg_find(struct txns *t, const struct env_peer *from,
 				const struct wire_txn_answer *a)

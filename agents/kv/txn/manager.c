@@ -10,6 +10,8 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/txn/bulk.h>
+
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
 #define EAGER_KEYS	 8
 #define REPLIES_NS	 (1 * ENV_MS)
@@ -27,7 +29,7 @@
 /* Time that the last owners get when they may defer their sync. */
 #define LAZY_NS		 (50 * ENV_MS)
 
-static uint64_t slack_ns(const struct txn *txn)
+uint64_t txn_slack_ns(const struct txn *txn)
 {
 	return txn->lazy && txn->slack_ns < LAZY_NS ? LAZY_NS : txn->slack_ns;
 }
@@ -110,6 +112,18 @@ void txn_ask_all(struct txn *txn, uint8_t what)
 		for (uint32_t c = 0; c < classes(txn); c++)
 			txn_leg_ask(txn->part[i].leg[c], what);
 	}
+}
+
+/* Send the first requests for @txn->part, in bulk if possible. Return: 0, or -ENOBUFS if none was sent. */
+int txn_ask(struct txn *txn, uint8_t what)
+{
+	if (txn_bulk_join(txn, what))
+		return 0;
+	if (txn_legs_get(txn))
+		return -ENOBUFS;
+	txn_ask_all(txn, what);
+	txn_arm(txn);
+	return 0;
 }
 
 /* Arm the timer for what is due first. */
@@ -237,7 +251,7 @@ static void decide_step(struct txn *txn)
 		txn->grace_ns = 0;
 	else if (!txn->grace_ns)
 		txn->grace_ns = now + 2 * (now - txn->phase_ns) +
-				(txn->settler && !txn->large ? TXN_PATIENCE_NS : slack_ns(txn));
+				(txn->settler && !txn->large ? TXN_PATIENCE_NS : txn_slack_ns(txn));
 	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
 	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
 		txn_arm(txn);
@@ -325,10 +339,19 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		return late;
 	}
 	if (!txn->grace_ns)
-		txn->grace_ns = now + (now - txn->phase_ns) + slack_ns(txn);
+		txn->grace_ns = now + (now - txn->phase_ns) + txn_slack_ns(txn);
 	if (enough)
 		*bad = UINT32_MAX;
 	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);
+}
+
+/* All owners of its only key have been sent the final decision. */
+void txn_final_sent(struct txn *txn)
+{
+	if (txn->large)
+		txn_large_release(txn, 0);
+	else
+		txn_end(txn, 0);
 }
 
 /*
@@ -348,10 +371,8 @@ static void prepared_all(struct txn *txn)
 	}
 	for (uint32_t c = 0; c < classes(txn) && final; c++)
 		final = !txn_leg_final(txn->part->leg[c]);
-	if (final && txn->large)
-		txn_large_release(txn, 0);
-	else if (final)
-		txn_end(txn, 0);
+	if (final)
+		txn_final_sent(txn);
 	else
 		txn_decide(txn, false);
 }
@@ -454,6 +475,18 @@ static bool anchor_pays(struct txn *txn)
 	       txn_large_known(t);
 }
 
+/* Return: 0, -E2BIG or -ENOBUFS. */
+static int small_start(struct txn *txn, bool writes)
+{
+	int err = txn_scope_make(txn);
+
+	if (err)
+		return err;
+	txn_phase_set(txn, writes ? TXN_PREPARE : TXN_CHECK);
+	txn->prepare_ns = txn->phase_ns;
+	return txn_ask(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
+}
+
 static void begin_votes(struct txn *txn)
 {
 	bool writes = false, small = txn_is_small(txn);
@@ -475,16 +508,9 @@ static void begin_votes(struct txn *txn)
 	if (!err && !small)
 		err = txn_large_start(txn, writes);
 	else if (!err)
-		err = txn_scope_make(txn) ?: txn_legs_get(txn);
+		err = small_start(txn, writes);
 	if (err)
 		txn_end_soon(txn, txn_mem_status(txn, err));
-	if (err || !small)
-		return;
-	txn_phase_set(txn, writes ? TXN_PREPARE : TXN_CHECK);
-	txn->prepare_ns = txn->phase_ns;
-	txn_ask_all(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
-	xassert(txn->used);
-	txn_arm(txn);
 }
 
 /* Where do the arcs of a range's owners end? Cut it there, so that each part has one owner a class. */

@@ -52,8 +52,8 @@ static uint8_t range_judge(struct txns *t, const struct wire_txn_ask *q, struct 
 }
 
 /* Can the owner do its part? Return: enum wire_txn_state. */
-static uint8_t owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
-			   struct wire_txn_answer *a)
+uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
+			struct wire_txn_answer *a)
 {
 	struct dht_version id = { q->counter, q->writer };
 	struct dht_version have = { r->item.counter, r->item.writer };
@@ -115,16 +115,16 @@ static void owner_say(struct txns *t, const struct env_peer *to, struct wire_txn
 	ring_link_send(t->link, &wire_txn_answer_msg, a, to, true);
 }
 
-/* Those who wait at the key learn how its record is now. */
-static void line_tell(struct txns *t, const struct txn_record *r)
+/* Those who wait at the key learn which votes its record has now. */
+void txn_line_tell(struct txns *t, struct bytes key, const struct wire_dht_vote *votes, uint32_t n)
 {
-	for (uint32_t i = 0; i < r->vote_n; i++) {
-		if (r->vote[i].write && dht_vote_holds(r->vote[i].state)) {
-			dht_line_held(t->dht, r->key, r->vote[i].age);
+	for (uint32_t i = 0; i < n; i++) {
+		if (votes[i].write && dht_vote_holds(votes[i].state)) {
+			dht_line_held(t->dht, key, votes[i].age);
 			return;
 		}
 	}
-	dht_line_free(t->dht, r->key);
+	dht_line_free(t->dht, key);
 }
 
 /* Store the record, then answer. Return: 0, -EMSGSIZE it is too long, or why it cannot be done now. */
@@ -145,8 +145,8 @@ static int owner_store(struct txns *t, const struct env_peer *to, struct wire_tx
 	/* What was refused has changed nothing: neither the store nor what is remembered of it. */
 	if (err)
 		return err;
-	txn_held_follow(t, &t->record);
-	line_tell(t, &t->record);
+	txn_held_follow(t, t->record.key, t->record.vote, t->record.vote_n);
+	txn_line_tell(t, t->record.key, t->record.vote, t->record.vote_n);
 	return 0;
 }
 
@@ -240,6 +240,23 @@ static void vote_fill(struct wire_dht_vote *v, const struct wire_txn_ask *q, str
 	v->unsure = false;
 }
 
+/* Vote in t->record for a request that was judged. @v: its vote so far. Return: false over a limit. */
+bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+		    struct bytes value, bool grouped)
+{
+	struct dht_version id = { q->counter, q->writer };
+	struct txn_record *r = &t->record;
+
+	if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS &&
+	    !(grouped && txn_groups_full(t, &id))) {
+		v = txn_record_add(r, &id);
+		r->spare = TXN_SPARE_VOTE;
+	}
+	if (v)
+		vote_fill(v, q, value);
+	return v;
+}
+
 /* Is the decision known? Then say so. */
 static bool owner_decided(struct txns *t, const struct env_peer *from, struct wire_txn_answer *a,
 			  const struct wire_dht_vote *v, const struct dht_version *id)
@@ -279,7 +296,7 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 		return;
 	}
 	if (!voted) {
-		state = owner_judge(t, q, r, a);
+		state = txn_owner_judge(t, q, r, a);
 		t->count.stale += state == WIRE_TXN_STATE_REFUSED;
 		t->count.behind += state == WIRE_TXN_STATE_BEHIND;
 		if (state != WIRE_TXN_STATE_PREPARED) {
@@ -294,16 +311,10 @@ static void owner_prepare(struct txns *t, const struct env_peer *from, const str
 			owner_busy(t, from, a);
 			return;
 		}
-		if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS &&
-		    !(grouped && txn_groups_full(t, &id))) {
-			v = txn_record_add(r, &id);
-			r->spare = TXN_SPARE_VOTE;
-		}
-		if (!v) {
+		if (!txn_owner_vote(t, q, v, value, grouped)) {
 			owner_full(t, from, q, a);
 			return;
 		}
-		vote_fill(v, q, value);
 	}
 	a->takes_final = true;
 	/* The transaction is above it, and so is its manager's clock. */
@@ -441,7 +452,7 @@ static void owner_accept(struct txns *t, const struct env_peer *from, const stru
 }
 
 /* Write what was decided, unless there is something newer. Return: false when it is not known. */
-static bool owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v)
+bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v)
 {
 	struct txn_record *r = &t->record;
 	struct dht_version id = { q->counter, q->writer };
@@ -482,7 +493,7 @@ static void owner_final(struct txns *t, const struct env_peer *from, const struc
 	/* Who has settled it since goes on with that. */
 	if (!v || !dht_vote_holds(v->state))
 		return;
-	owner_apply(t, q, v);
+	txn_owner_apply(t, q, v);
 	txn_record_drop(&t->record, v);
 	owner_save(t, from, a, WIRE_TXN_STATE_DONE, true);
 }
@@ -493,7 +504,7 @@ static void owner_commit(struct txns *t, const struct env_peer *from, const stru
 	struct dht_version id = { q->counter, q->writer };
 	struct txn_record *r = &t->record;
 	struct wire_dht_vote *v = txn_record_vote(r, &id);
-	bool known = owner_apply(t, q, v);
+	bool known = txn_owner_apply(t, q, v);
 
 	/* Also where it counts as aborted: see "Taking over" of txn.rst, who was away for too long. */
 	xassert(!q->abort);
@@ -550,7 +561,7 @@ static void owner_release(struct txns *t, const struct env_peer *from, const str
 	struct dht_version id = { q->counter, q->writer };
 	struct txn_record *r = &t->record;
 	struct wire_dht_vote *v = txn_record_vote(r, &id);
-	bool known = q->abort || owner_apply(t, q, v);
+	bool known = q->abort || txn_owner_apply(t, q, v);
 
 	if (!v && (q->abort || !q->write || !known)) {
 		owner_say(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND);
@@ -651,7 +662,7 @@ static void owner_act(struct txns *t, const struct env_peer *from, const struct 
 	xassert(a->status == WIRE_DHT_STATUS_OK);
 	switch (q->what) {
 	case WIRE_TXN_WHAT_CHECK:
-		owner_say(t, from, a, owner_judge(t, q, &t->record, a));
+		owner_say(t, from, a, txn_owner_judge(t, q, &t->record, a));
 		break;
 	case WIRE_TXN_WHAT_PREPARE:
 		owner_prepare(t, from, q, a);

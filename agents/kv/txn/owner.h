@@ -97,7 +97,7 @@ struct txn_merge {
  * @write: the key is written
  * @range: the range up to @end was read
  * @key: key of the record that it lies in
- * @end: empty: no end
+ * @end: with @range; empty: no end
  */
 struct txn_held {
 	struct dht_version id;

@@ -3,10 +3,13 @@
 #include <kv/txn/txn_priv.h>
 
 #include <common/base/be.h>
+#include <common/wire/codec.h>
 #include <overlay/ring/items/horizon.h>
 
 /* The attributes of a record around its value: the version, and the header of the value. */
 #define ITEM_OVERHEAD (3 * WIRE_TLV_LEN + 16)
+/* Number of the attribute "votes" of dht-stored. */
+#define ATTR_VOTES    7
 
 /* Take the identities of aborted transactions apart. */
 static int ended_parse(struct txn_record *r)
@@ -26,6 +29,25 @@ static int ended_parse(struct txn_record *r)
 	return 0;
 }
 
+/*
+ * The usual record has nothing after its only vote. The general decoder would read that vote twice.
+ * Return: false for any other record.
+ */
+static bool one_vote_parse(struct txn_record *r, struct bytes in)
+{
+	size_t pos = 0, at = 0;
+	struct tlv t = { 0 };
+
+	while (pos < in.len && t.attr != ATTR_VOTES) {
+		at = pos;
+		if (tlv_read(in, &pos, &t))
+			return false;
+	}
+	return t.attr == ATTR_VOTES && pos == in.len &&
+	       !wire_set_decode(&wire_dht_stored_set, bytes_of(in.data, at), &r->item) &&
+	       !wire_set_decode(&wire_dht_vote_set, t.value, r->vote);
+}
+
 /* Take a record apart; an empty one has nothing. Return: 0 or -EIO. */
 int txn_record_parse(struct txn_record *r, struct bytes in)
 {
@@ -39,9 +61,11 @@ int txn_record_parse(struct txn_record *r, struct bytes in)
 		memset(&r->item, 0, sizeof(r->item));
 		return 0;
 	}
-	if (wire_set_decode(&wire_dht_stored_set, in, &r->item))
+	if (one_vote_parse(r, in))
+		r->vote_n = 1;
+	else if (wire_set_decode(&wire_dht_stored_set, in, &r->item))
 		return -EIO;
-	while (r->vote_n < WIRE_DHT_VOTES &&
+	while (r->vote_n < r->item.votes.n &&
 	       wire_dht_vote_list_next(&r->item.votes, &pos, &r->vote[r->vote_n]))
 		r->vote_n++;
 	xassert(r->vote_n <= WIRE_DHT_VOTES);
@@ -63,23 +87,35 @@ int txn_record_encode(struct txn_record *r, struct buf *out)
 	return wire_set_encode(&wire_dht_stored_set, &r->item, out);
 }
 
-/* Read and take apart the record of a key. Return: 0 (an empty one when there is none) or -EIO. */
+/* Take apart the result of a read. Return: 0 (an empty record when there is none) or -EIO. */
+int txn_record_take(struct txns *t, const struct store_read *read, struct txn_record *r)
+{
+	uint64_t floor = ring_horizon(t->ring)->floor;
+	int err;
+
+	r->class = read->key.data[1];
+	r->key = bytes_of(read->key.data + 2, read->key.len - 2);
+	if (read->err && read->err != -ENOENT)
+		return -EIO;
+	err = txn_record_parse(r, read->err ? bytes_of(NULL, 0) : read->value);
+	/* The horizon stands in for the versions and watermarks of collected records. */
+	if (r->item.floor < floor && !MUTANT(gc_late_vote))
+		r->item.floor = floor;
+	return err;
+}
+
+/* Read and take apart the record of a key. Return: as txn_record_take(). */
 int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r)
 {
 	struct buf b = buf_of(t->in, PAGE_RECORD_MAX);
 	uint8_t mem[PAGE_KEY_MAX];
+	struct store_read read = { .key = page_key(class, key, mem) };
 	int err;
 
 	xassert(class < RING_CLASSES_MAX);
-	r->class = class;
+	store_read_copies(t->store, &read, 1, &b);
+	err = txn_record_take(t, &read, r);
 	r->key = key;
-	err = store_get(t->store, page_key(class, key, mem), &b);
-	if (err && err != -ENOENT)
-		return -EIO;
-	err = txn_record_parse(r, err ? bytes_of(NULL, 0) : buf_bytes(&b));
-	/* The horizon stands in for the versions and watermarks of collected records. */
-	if (r->item.floor < ring_horizon(t->ring)->floor && !MUTANT(gc_late_vote))
-		r->item.floor = ring_horizon(t->ring)->floor;
 	return err;
 }
 
@@ -91,6 +127,32 @@ static uint32_t later_len(const struct txn_record *r)
 	return ITEM_OVERHEAD + (uint32_t)(v->has_value ? v->value.len : r->item.value.len);
 }
 
+/* Append the record to @out, and fill in @op but for its key. Return: 0 or -EMSGSIZE. */
+int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op)
+{
+	size_t at = out->len;
+	int err = 0;
+
+	op->del = !r->vote_n && !r->item.counter && !r->item.has_floor && !r->item.has_lost &&
+		  !r->ended_n;
+	if (MUTANT(dht_tombstone_forgotten) && r->item.tombstone && !r->vote_n)
+		op->del = true;
+	if (!op->del)
+		err = txn_record_encode(r, out);
+	op->value = bytes_of(out->data + at, out->len - at);
+	op->later_len = r->vote_n ? later_len(r) : 0;
+	return err;
+}
+
+/* The store has accepted @op: count the record that it adds or removes. */
+void txn_record_count(struct txns *t, bool existed, const struct store_op *op)
+{
+	if (!op->del && !existed)
+		ring_items_add(t->ring);
+	else if (op->del && existed)
+		ring_items_drop(t->ring);
+}
+
 /*
  * Put a record together and submit it; @w is answered when it is durable, and
  * given back in any case. Return: 0, -EMSGSIZE it is too long, or why the store refuses it.
@@ -98,18 +160,10 @@ static uint32_t later_len(const struct txn_record *r)
 int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
 {
 	struct buf b = buf_of(t->out, PAGE_RECORD_MAX - r->spare);
-	bool empty = !r->vote_n && !r->item.counter && !r->item.has_floor && !r->item.has_lost &&
-		     !r->ended_n;
 	uint8_t mem[PAGE_KEY_MAX];
-	struct store_op op = { .key = page_key(r->class, r->key, mem), .del = empty };
-	int err = 0;
+	struct store_op op = { .key = page_key(r->class, r->key, mem) };
+	int err = txn_record_op(r, &b, &op);
 
-	if (MUTANT(dht_tombstone_forgotten) && r->item.tombstone && !r->vote_n)
-		op.del = empty = true;
-	if (!empty)
-		err = txn_record_encode(r, &b);
-	op.value = buf_bytes(&b);
-	op.later_len = r->vote_n ? later_len(r) : 0;
 	if (!err)
 		err = store_submit(t->store, &op, 1, &w->ticket);
 	if (err) {
@@ -117,11 +171,8 @@ int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
 		pool_put(&t->writes, w);
 		return err;
 	}
-	if (!empty && !r->exists)
-		ring_items_add(t->ring);
-	else if (empty && r->exists)
-		ring_items_drop(t->ring);
-	r->exists = !empty;
+	txn_record_count(t, r->exists, &op);
+	r->exists = !op.del;
 	if (MUTANT(txn_answer_before_sync) && !w->silent) {
 		w->silent = true;
 		ring_link_send(t->link, &wire_txn_answer_msg, &w->answer, &w->to, true);

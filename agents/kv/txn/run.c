@@ -47,6 +47,7 @@
  * @misguessed: a step has failed on a value from this node's replica alone
  * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
  * @node: in the list of leaders, or in @queue or @batch of its leader
+ * @mark: checksum of its key, if it may go together with others
  * @leads: others may queue behind it
  * @lead: whom it follows, or NULL
  * @going: its step is in the transaction of its leader
@@ -80,6 +81,7 @@ struct txn_runner {
 	int failed;
 	struct dht_op ask;
 	struct cds_list_head node;
+	uint32_t mark;
 	bool leads;
 	struct txn_runner *lead;
 	bool going;
@@ -136,23 +138,16 @@ static bool run_combines(const struct txn_runner *r)
 	       s->kind == TXN_ADD || changes_list(s);
 }
 
-static uint32_t run_mark(const struct txn_runner *r)
-{
-	struct bytes key = r->run->steps->key;
-
-	return crc32c(0, key.data, key.len);
-}
-
 /* Where the run is looked for that leads those of its key. */
 static struct cds_list_head *run_leads(struct txn_runner *r)
 {
-	return &r->txns->leads[run_mark(r) % TXN_LEADS];
+	return &r->txns->leads[r->mark % TXN_LEADS];
 }
 
 /* Has this leader, or one of its key a moment ago, lost against another node? */
 static bool run_contended(struct txn_runner *r, uint64_t now)
 {
-	uint32_t mark = run_mark(r);
+	uint32_t mark = r->mark;
 	struct txn_hot *hot = &r->txns->hot[mark % TXN_LEADS];
 
 	xassert(r->leads);
@@ -164,13 +159,16 @@ static bool run_contended(struct txn_runner *r, uint64_t now)
 /* Queue behind a run of the same key, or let others queue. Return: true when it waits. */
 static bool run_queues(struct txn_runner *r)
 {
-	struct cds_list_head *leads = run_leads(r);
+	struct bytes key = r->run->steps->key;
+	struct cds_list_head *leads;
 	struct txns *t = r->txns;
 	struct txn_runner *o;
 
 	xassert(!r->leads && !r->lead);
+	r->mark = crc32c(0, key.data, key.len);
+	leads = run_leads(r);
 	cds_list_for_each_entry(o, leads, node) {
-		if (!bytes_eq(o->run->steps->key, r->run->steps->key))
+		if (o->mark != r->mark || !bytes_eq(o->run->steps->key, key))
 			continue;
 		cds_list_add_tail(&r->node, &o->queue);
 		r->lead = o;

@@ -2,6 +2,7 @@
 /* Transactions of this node: their slots, their beginning and their end. */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/txn/bulk.h>
 #include <kv/txn/node_txn.h>
 #include <overlay/ring/items/prefetch.h>
 
@@ -21,7 +22,8 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	       4 * cfg->txns_max * (txn_run_size() + 16) +
 	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
 	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
-	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512;
+	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512 +
+	       txn_bulks_size(cfg) + txn_bulk_owner_size(cfg);
 }
 
 struct txns *txns_init(struct arena *arena, const struct txn_home *home,
@@ -59,6 +61,8 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->held_bucket = arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(*t->held_bucket));
 	t->in = arena_alloc(arena, PAGE_RECORD_MAX);
 	t->out = arena_alloc(arena, PAGE_RECORD_MAX);
+	txn_bulks_init(t, arena);
+	txn_bulk_owner_init(t, arena);
 	txn_held_init(t);
 	return t;
 }
@@ -142,7 +146,13 @@ bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_he
 		answer_recv(t, from, h);
 		return true;
 	}
-	return probe_recv(t, from, h);
+	if (h->type == WIRE_TXN_BULK)
+		txn_bulk_serve(t, from, h);
+	else if (h->type == WIRE_TXN_BULK_ANSWER)
+		txn_bulk_answered(t, from, h);
+	else
+		return probe_recv(t, from, h);
+	return true;
 }
 
 bool txn_clock_near(const struct txns *t, uint64_t counter)

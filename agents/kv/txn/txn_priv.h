@@ -449,6 +449,8 @@ struct txns {
 	struct txn_hot hot[TXN_LEADS];
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
+	struct txn_bulks *bulks;
+	struct txn_bulk_owner *bulk_owner;
 	/* The request that is being served, and the last write that is still to be answered. */
 	const struct wire_txn_ask *ask;
 	struct txn_write *answering;
@@ -491,6 +493,9 @@ static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
 
 /* record.c */
 int txn_record_parse(struct txn_record *r, struct bytes in);
+int txn_record_take(struct txns *t, const struct store_read *read, struct txn_record *r);
+int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op);
+void txn_record_count(struct txns *t, bool existed, const struct store_op *op);
 int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r);
 int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w);
 struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
@@ -517,7 +522,8 @@ int txn_record_merge(void *ctx, const struct ring_copy *copy, struct bytes have,
 
 /* held.c */
 void txn_held_sync(struct txns *t);
-void txn_held_follow(struct txns *t, struct txn_record *r);
+void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vote *votes,
+		     uint32_t n);
 const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key);
 const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q);
 void txn_held_init(struct txns *t);
@@ -525,6 +531,12 @@ void txn_held_crowded(struct txns *t);
 void txn_held_doubt(void *ctx, struct bytes key);
 
 /* owner.c */
+uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
+			struct wire_txn_answer *a);
+bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+		    struct bytes value, bool grouped);
+bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v);
+void txn_line_tell(struct txns *t, struct bytes key, const struct wire_dht_vote *votes, uint32_t n);
 void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q);
 
 /* delta.c */
@@ -542,6 +554,8 @@ void txn_legs_setup(struct txns *t, struct arena *arena);
 int txn_legs_get(struct txn *txn);
 void txn_legs_put(struct txn *txn);
 void txn_leg_ask(struct txn_leg *leg, uint8_t what);
+void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
+		   const struct ring_epochs *epochs);
 int txn_leg_final(struct txn_leg *leg);
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
 
@@ -554,6 +568,7 @@ bool txn_disagreed(struct txn_leg *leg);
 
 /* absent.c */
 bool txn_grace_over(const struct txn *txn);
+bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
 /* manager.c */
@@ -565,14 +580,18 @@ void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget);
 void txn_phase_set(struct txn *txn, enum txn_phase phase);
 void txn_arm(struct txn *txn);
 void txn_decide(struct txn *txn, bool abort);
+int txn_ask(struct txn *txn, uint8_t what);
 void txn_ask_all(struct txn *txn, uint8_t what);
 uint32_t txn_answered(const struct txn *txn, uint32_t part);
+void txn_final_sent(struct txn *txn);
+uint64_t txn_slack_ns(const struct txn *txn);
 void txn_replied(struct txn *txn, bool usual);
 
 /* large.c */
 int txn_large_start(struct txn *txn, bool writes);
 void txn_large_resume(struct txn *txn);
 void txn_large_batch_done(struct txn *txn);
+void txn_large_all_done(struct txn *txn);
 void txn_large_refused(struct txn *txn, uint32_t bad);
 void txn_large_release(struct txn *txn, int status);
 void txn_check_lost(struct txn *txn);

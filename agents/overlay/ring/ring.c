@@ -359,7 +359,7 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
 {
 	enum ring_access access = ring_access(ring, class, from, true, epoch);
 	const struct ring_arc *a = &ring->hard.arc, *moving = &ring->give.t.arc;
-	struct ring_arc all = { .class = class, .open = !to.len }, both;
+	struct ring_arc all, both;
 	bool last = !to.len;
 
 	xassert(last || bytes_cmp(from, to) <= 0);
@@ -367,6 +367,9 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
 		return access;
 	if (!a->open && (last || bytes_cmp(to, ring_key_bytes(&a->end)) > 0))
 		return RING_ACCESS_NOT_OWNER;
+	all.class = class;
+	all.epoch = 0;
+	all.open = last;
 	ring_key_set(&all.start, from);
 	ring_key_set(&all.end, to);
 	if (!ring_leased_range(ring, &all))

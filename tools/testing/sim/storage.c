@@ -126,6 +126,16 @@ static int seen_get(struct store *seen, struct bytes key, struct buf *value)
 	return rotten(d, key) ? -EIO : store_get(storage_store(d), key, value);
 }
 
+static void seen_read(struct store *seen, struct store_read *reads, uint32_t n, struct buf *copies)
+{
+	struct storage *d = storage_of(seen);
+
+	if (d->rot)
+		store_read_copies(seen, reads, n, copies);
+	else
+		store_read(storage_store(d), reads, n, copies);
+}
+
 /* A scan that ends at the first key that cannot be read. */
 struct seen_scan {
 	const struct storage *d;
@@ -157,9 +167,9 @@ static int seen_submit(struct store *seen, const struct store_op *ops, uint32_t 
 	return store_submit(storage_store(storage_of(seen)), ops, n, ticket);
 }
 
-static const struct store_ops seen_ops = { .get = seen_get,
-					   .scan = seen_scan,
-					   .submit = seen_submit };
+static const struct store_ops seen_ops = {
+	.get = seen_get, .scan = seen_scan, .submit = seen_submit, .read = seen_read
+};
 
 void storage_init(struct machine *m)
 {

@@ -177,7 +177,7 @@ static void test_limits(void **state)
 {
 	static uint8_t big[STORE_VALUE_MAX + 1];
 	struct probe p = { .ticket = { .done = probe_done, .ctx = &p } };
-	struct store_op op = { bytes_of(big, STORE_KEY_MAX + 1), bytes_str("v"), false, 0 };
+	struct store_op op = { bytes_of(big, STORE_KEY_MAX + 1), bytes_str("v"), false, 0, NULL };
 	struct store_sqlite_config config = {
 		.path = path,
 		.wakeup = on_wakeup,
@@ -276,7 +276,7 @@ static void child_main(int report)
 			for (int k = 0; k < PAIRS; k++) {
 				snprintf(keys[k], sizeof(keys[k]), "key%d", k);
 				ops[k] = (struct store_op){ bytes_str(keys[k]), bytes_str(value),
-							    false, 0 };
+							    false, 0, NULL };
 			}
 			p[i] = (struct probe){ .ticket = { .done = probe_done, .ctx = &p[i] } };
 			if (store_submit(s, ops, PAIRS, &p[i].ticket))

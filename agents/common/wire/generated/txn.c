@@ -7,6 +7,20 @@
 
 #include <common/wire/codec.h>
 
+const char *wire_txn_bulk_what_name(uint64_t value)
+{
+	switch (value) {
+	case WIRE_TXN_BULK_WHAT_PREPARE:
+		return "prepare";
+	case WIRE_TXN_BULK_WHAT_FINAL:
+		return "final";
+	case WIRE_TXN_BULK_WHAT_RELEASE:
+		return "release";
+	default:
+		return NULL;
+	}
+}
+
 const char *wire_txn_what_name(uint64_t value)
 {
 	switch (value) {
@@ -607,6 +621,123 @@ const struct wire_set wire_txn_probe_answer_set = {
 	.size = sizeof(struct wire_txn_probe_answer),
 };
 
+static const struct wire_field txn_bulk_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_bulk, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_bulk, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "class",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_txn_bulk, class),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "epoch",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_bulk, epoch),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "what",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.enum_name = wire_txn_bulk_what_name,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_txn_bulk, what),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "lazy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_bulk, lazy),
+		.has = WIRE_HAS_NONE,
+	},
+	[6] = {
+		.name = "entries",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 196608ULL,
+		.offset = offsetof(struct wire_txn_bulk, entries),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+WIRE_UNROLLED(txn_bulk)
+
+const struct wire_set wire_txn_bulk_set = {
+	.name = "txn-bulk",
+	.encode = txn_bulk_encode,
+	.decode_ordered = txn_bulk_decode,
+	.fields = txn_bulk_fields,
+	.n = 7,
+	.required = 0x5fULL,
+	.size = sizeof(struct wire_txn_bulk),
+};
+
+static const struct wire_field txn_bulk_answer_fields[] = {
+	[0] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_bulk_answer, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "class",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_txn_bulk_answer, class),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "epochs",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 56ULL,
+		.offset = offsetof(struct wire_txn_bulk_answer, epochs),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "done",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_txn_bulk_answer, done),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+WIRE_UNROLLED(txn_bulk_answer)
+
+const struct wire_set wire_txn_bulk_answer_set = {
+	.name = "txn-bulk-answer",
+	.encode = txn_bulk_answer_encode,
+	.decode_ordered = txn_bulk_answer_decode,
+	.fields = txn_bulk_answer_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_txn_bulk_answer),
+};
+
 const struct wire_msg wire_txn_ask_msg = {
 	.name = "txn-ask",
 	.doc = "Ask an owner for its share in the decision of a transaction",
@@ -633,4 +764,18 @@ const struct wire_msg wire_txn_probe_answer_msg = {
 	.doc = "Answer to txn-probe",
 	.set = &wire_txn_probe_answer_set,
 	.type = WIRE_TXN_PROBE_ANSWER,
+};
+
+const struct wire_msg wire_txn_bulk_msg = {
+	.name = "txn-bulk",
+	.doc = "The same request for many keys, of one or several transactions",
+	.set = &wire_txn_bulk_set,
+	.type = WIRE_TXN_BULK,
+};
+
+const struct wire_msg wire_txn_bulk_answer_msg = {
+	.name = "txn-bulk-answer",
+	.doc = "Answer to txn-bulk, except to final; what it says is durable",
+	.set = &wire_txn_bulk_answer_set,
+	.type = WIRE_TXN_BULK_ANSWER,
 };

@@ -17,6 +17,29 @@
 /* Greatest number of keys in the scope of a vote. */
 #define WIRE_TXN_KEYS 128
 
+/* Greatest length of the entries of a txn-bulk. */
+#define WIRE_TXN_BULK_LEN 196608
+
+/**
+ * enum wire_txn_bulk_what - What an owner is asked for in bulk
+ * @WIRE_TXN_BULK_WHAT_PREPARE: Vote in the first round, and hold the key.
+ * @WIRE_TXN_BULK_WHAT_FINAL: Commit a transaction of one key; no answer.
+ * @WIRE_TXN_BULK_WHAT_RELEASE: Commit a key of an anchored transaction.
+ */
+enum wire_txn_bulk_what {
+	WIRE_TXN_BULK_WHAT_PREPARE = 0,
+	WIRE_TXN_BULK_WHAT_FINAL = 1,
+	WIRE_TXN_BULK_WHAT_RELEASE = 2,
+};
+
+/**
+ * wire_txn_bulk_what_name() - name of a value
+ * @value: value
+ *
+ * Return: the name, NULL when it has none.
+ */
+const char *wire_txn_bulk_what_name(uint64_t value);
+
 /**
  * enum wire_txn_what - What an owner is asked for
  * @WIRE_TXN_WHAT_CHECK: Is what was read still true? Nothing is stored.
@@ -367,6 +390,59 @@ struct wire_txn_probe_answer {
 
 extern const struct wire_set wire_txn_probe_answer_set;
 
+#define WIRE_TXN_BULK_ENTRIES_LEN_MAX 196608
+
+/**
+ * struct wire_txn_bulk - The same request for many keys, of one or several transactions
+ * @grid: Identity of the grid
+ * @op: Chosen by the sender, returned in the answer
+ * @class: Replica class that is asked (0 to 6)
+ * @epoch: Epoch of the arc as the sender knows it
+ * @what: What is asked for (enum wire_txn_bulk_what)
+ * @lazy: No client waits for the response, so the owner may defer its sync
+ * @entries: Up to 256 entries, with big-endian numbers. Each is a byte string that has a
+ *   key and flags (u8: 1 first, 2 read, 4 write, 8 tombstone, 16 delta, 32 spared). With
+ *   first, which begins a transaction, counter and writer (u64) follow. A prepare
+ *   continues, in this order and with the meanings of txn-ask: with first, age (u64) and
+ *   scope; with read, the wanted counter and writer (u64); with spared, spared and
+ *   except; with delta, its head, tail and sum (u32); with write and without tombstone,
+ *   the value or the delta. Each byte string follows its length (u16) (at most 196608
+ *   bytes)
+ */
+struct wire_txn_bulk {
+	uint64_t grid;
+	uint64_t op;
+	uint8_t class;
+	uint64_t epoch;
+	uint8_t what;
+	bool lazy;
+	struct bytes entries;
+};
+
+extern const struct wire_set wire_txn_bulk_set;
+
+#define WIRE_TXN_BULK_ANSWER_EPOCHS_LEN_MAX 56
+#define WIRE_TXN_BULK_ANSWER_DONE_LEN_MAX   32
+
+/**
+ * struct wire_txn_bulk_answer - Answer to txn-bulk, except to final; what it says is
+ *   durable
+ * @op: Chosen by the asker
+ * @class: Replica class of the sender (0 to 6)
+ * @epochs: As in txn-answer, for all entries that are done. Empty if the sender serves
+ *   none of the keys (at most 56 bytes)
+ * @done: A bit for each entry, the lowest of each byte first - prepared, or released.
+ *   Nothing was stored for the others (at most 32 bytes)
+ */
+struct wire_txn_bulk_answer {
+	uint64_t op;
+	uint8_t class;
+	struct bytes epochs;
+	struct bytes done;
+};
+
+extern const struct wire_set wire_txn_bulk_answer_set;
+
 /* A whole txn-ask message is never longer. */
 #define WIRE_TXN_ASK_SIZE_MAX 158050
 
@@ -535,6 +611,91 @@ static inline int wire_txn_probe_answer_body_decode(const struct wire_header *h,
 						    struct wire_txn_probe_answer *m)
 {
 	return wire_body_decode(&wire_txn_probe_answer_msg, h, m);
+}
+
+/* A whole txn-bulk message is never longer. */
+#define WIRE_TXN_BULK_SIZE_MAX 196692
+
+extern const struct wire_msg wire_txn_bulk_msg;
+
+/**
+ * wire_txn_bulk_encode() - append a whole message: The same request for many keys, of one
+ *   or several transactions
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_txn_bulk_encode(const struct wire_txn_bulk *m, struct buf *out)
+{
+	return wire_encode(&wire_txn_bulk_msg, m, out);
+}
+
+/**
+ * wire_txn_bulk_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_bulk_decode(struct bytes in, struct wire_txn_bulk *m)
+{
+	return wire_decode(&wire_txn_bulk_msg, in, m);
+}
+
+/**
+ * wire_txn_bulk_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_bulk_body_decode(const struct wire_header *h, struct wire_txn_bulk *m)
+{
+	return wire_body_decode(&wire_txn_bulk_msg, h, m);
+}
+
+/* A whole txn-bulk-answer message is never longer. */
+#define WIRE_TXN_BULK_ANSWER_SIZE_MAX 137
+
+extern const struct wire_msg wire_txn_bulk_answer_msg;
+
+/**
+ * wire_txn_bulk_answer_encode() - append a whole message: Answer to txn-bulk, except to
+ *   final; what it says is durable
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_txn_bulk_answer_encode(const struct wire_txn_bulk_answer *m, struct buf *out)
+{
+	return wire_encode(&wire_txn_bulk_answer_msg, m, out);
+}
+
+/**
+ * wire_txn_bulk_answer_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_bulk_answer_decode(struct bytes in, struct wire_txn_bulk_answer *m)
+{
+	return wire_decode(&wire_txn_bulk_answer_msg, in, m);
+}
+
+/**
+ * wire_txn_bulk_answer_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_txn_bulk_answer_body_decode(const struct wire_header *h,
+						   struct wire_txn_bulk_answer *m)
+{
+	return wire_body_decode(&wire_txn_bulk_answer_msg, h, m);
 }
 
 #endif

@@ -372,6 +372,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_txn_probe_msg;
 	case WIRE_TXN_PROBE_ANSWER:
 		return &wire_txn_probe_answer_msg;
+	case WIRE_TXN_BULK:
+		return &wire_txn_bulk_msg;
+	case WIRE_TXN_BULK_ANSWER:
+		return &wire_txn_bulk_answer_msg;
 	case WIRE_ORDER_BEAT:
 		return &wire_order_beat_msg;
 	case WIRE_ORDER_BEAT_ANSWER:

@@ -218,6 +218,8 @@
  * @WIRE_TXN_PROBE: An owner asks the manager of an anchored transaction whether it is
  *   still working on it
  * @WIRE_TXN_PROBE_ANSWER: Answer to txn-probe
+ * @WIRE_TXN_BULK: The same request for many keys, of one or several transactions
+ * @WIRE_TXN_BULK_ANSWER: Answer to txn-bulk, except to final; what it says is durable
  * @WIRE_ORDER_BEAT: Heartbeats of the leaders of several groups on one node
  * @WIRE_ORDER_BEAT_ANSWER: Answers to heartbeats
  * @WIRE_ORDER_VOTE: May the sender lead? Datagram
@@ -569,6 +571,8 @@ enum wire_type {
 	WIRE_TXN_ANSWER = 0x0d02,
 	WIRE_TXN_PROBE = 0x0d03,
 	WIRE_TXN_PROBE_ANSWER = 0x0d04,
+	WIRE_TXN_BULK = 0x0d05,
+	WIRE_TXN_BULK_ANSWER = 0x0d06,
 	WIRE_ORDER_BEAT = 0x0f01,
 	WIRE_ORDER_BEAT_ANSWER = 0x0f02,
 	WIRE_ORDER_VOTE = 0x0f03,

@@ -14,18 +14,30 @@ struct zones *zones_of(struct store *store)
 	return store->ops == &zones_ops ? caa_container_of(store, struct zones, store) : NULL;
 }
 
+static bool starts_after(const struct zones *z, uint32_t i, const struct zone_head *head,
+			 struct bytes key)
+{
+#pragma GCC unroll 8
+	for (size_t w = 0; w < ZONE_HEAD_WORDS; w++) {
+		if (z->head[i].word[w] != head->word[w])
+			return z->head[i].word[w] > head->word[w];
+	}
+	return bytes_cmp(zone_start(z, i), key) > 0;
+}
+
 /* The last zone that starts at or before @key. */
 uint32_t zone_find(const struct zones *z, struct bytes key)
 {
+	struct zone_head head = zone_head_of(key);
 	uint32_t low = 0, high = z->n;
 
 	while (high - low > 1) {
 		uint32_t mid = (low + high) / 2;
 
-		if (bytes_cmp(zone_start(z, mid), key) <= 0)
-			low = mid;
-		else
+		if (starts_after(z, mid, &head, key))
 			high = mid;
+		else
+			low = mid;
 	}
 	return low;
 }
@@ -40,32 +52,35 @@ static struct zone_recent *recent_of(struct zones *z, struct bytes key)
 	return &z->recent[crc32c(0, key.data, key.len) % ZONE_RECENT];
 }
 
+static bool recent_is(const struct zones *z, const struct zone_recent *r, struct bytes key)
+{
+	return r->era == z->era && bytes_eq(bytes_of(r->key, r->len), key);
+}
+
 /* The slot of @key among the recent records. It is usually the one that was used last. */
 static struct zone_recent *recent_slot(struct zones *z, struct bytes key, bool *found)
 {
-	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
+	*found = recent_is(z, z->last, key);
 	if (*found)
 		return z->last;
 	z->last = recent_of(z, key);
-	*found = bytes_eq(bytes_of(z->last->key, z->last->len), key);
+	*found = recent_is(z, z->last, key);
 	return z->last;
 }
 
-/* Return: the entry of @key, or NULL if the key is too long for one. */
-static struct zone_recent *recent_set(struct zones *z, struct bytes key, struct zone_state state)
+static void recent_set(struct zones *z, struct bytes key, struct zone_state state)
 {
 	bool found;
 	struct zone_recent *r = recent_slot(z, key, &found);
 
 	if (key.len > ZONE_RECENT_KEY)
-		return NULL;
+		return;
 	r->state = state;
 	if (!found) {
-		r->layout = 0;
+		r->era = z->era;
 		r->len = (uint8_t)key.len;
 		memcpy(r->key, key.data, key.len);
 	}
-	return r;
 }
 
 static const struct zone_recent *recent_get(struct zones *z, struct bytes key)
@@ -76,16 +91,22 @@ static const struct zone_recent *recent_get(struct zones *z, struct bytes key)
 	return found ? r : NULL;
 }
 
-static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
+static struct zone_state state_of(const struct zones *z, const struct store_read *r)
 {
-	size_t had = value->len;
-	int err = store_get(z->base, key, value);
 	struct zone_facts f = { 0 };
 
-	if (!err)
-		zone_classify(z, key, bytes_of(value->data + had, value->len - had), &f);
-	*out = (struct zone_state){ f.kinds, f.size };
-	return err;
+	if (!r->err)
+		zone_classify(z, r->key, r->value, &f);
+	return (struct zone_state){ f.kinds, f.size };
+}
+
+static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
+{
+	struct store_read r = { .key = key };
+
+	store_read_copies(z->base, &r, 1, value);
+	*out = state_of(z, &r);
+	return r.err;
 }
 
 /* A record is nearly always read just before it is written, which saves reading it again. */
@@ -116,6 +137,12 @@ static void zones_prefetch(struct store *store, const struct bytes *keys, uint32
 	for (uint32_t i = 0; i < n; i++)
 		__builtin_prefetch(recent_of(z, keys[i]), 1);
 	store_prefetch(z->base, keys, n);
+}
+
+static void zones_read(struct store *store, struct store_read *reads, uint32_t n,
+		       struct buf *copies)
+{
+	store_read(zones_of(store)->base, reads, n, copies);
 }
 
 static struct zone_state state_before(struct zones *z, struct bytes key)
@@ -149,9 +176,9 @@ static const struct zone_change *change_before(struct zones *z, const struct sto
 /* Fill in z->change. Return: true if the batch needs more disk space. */
 static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t n)
 {
-	bool grows = false;
+	bool grows = false, repeats = n > 1 && !ops->read;
 
-	if (n > 1)
+	if (repeats)
 		memset(z->slot, 0, 2 * (size_t)n * sizeof(*z->slot));
 	for (uint32_t i = 0; i < n; i++) {
 		struct zone_change *c = &z->change[i];
@@ -159,9 +186,11 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 
 		if (!is_item(ops[i].key))
 			continue;
-		before = n > 1 ? change_before(z, ops, n, i) : NULL;
+		before = repeats ? change_before(z, ops, n, i) : NULL;
 		if (before)
 			c->old = (struct zone_state){ before->new.kinds, before->new.size };
+		else if (ops[i].read)
+			c->old = state_of(z, ops[i].read);
 		else
 			c->old = state_before(z, ops[i].key);
 		if (ops[i].del)
@@ -173,17 +202,6 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 	return grows;
 }
 
-/* @r: the entry of @key, or NULL. */
-static struct zone *zone_of(struct zones *z, struct bytes key, struct zone_recent *r)
-{
-	if (!r)
-		return &z->zone[zone_find(z, key)];
-	if (r->layout != z->layout)
-		r->zone = zone_find(z, key);
-	r->layout = z->layout;
-	return &z->zone[r->zone];
-}
-
 static bool zone_oversized(const struct zones *z, const struct zone *zone)
 {
 	return zone->sum.n[ZONE_ANY] > 2 * zone_target(z) &&
@@ -191,21 +209,25 @@ static bool zone_oversized(const struct zones *z, const struct zone *zone)
 }
 
 /* Return: true if the zone has become too large. */
-static bool change_apply(struct zones *z, struct bytes key, const struct zone_change *c)
+static bool change_apply(struct zones *z, const struct store_op *op, const struct zone_change *c)
 {
-	struct zone_recent *r =
-		recent_set(z, key, (struct zone_state){ c->new.kinds, c->new.size });
-	struct zone *zone = z->loaded ? zone_of(z, key, r) : NULL;
+	struct zone *zone = z->loaded ? &z->zone[zone_find(z, op->key)] : NULL;
 
+	if (op->read)
+		z->era++;
+	else
+		recent_set(z, op->key, (struct zone_state){ c->new.kinds, c->new.size });
 	if (z->written)
-		z->written(z->written_ctx, key);
+		z->written(z->written_ctx, op->key);
 	if (!zone)
 		return false;
 	if (c->new.kinds)
-		zone_sum_add(&zone->sum, &c->new);
-#pragma GCC unroll 8
-	for (uint32_t k = 0; k < ZONE_KINDS; k++)
-		zone->sum.n[k] -= c->old.kinds >> k & 1;
+		zone_due_add(&zone->sum, &c->new);
+	for (uint32_t rest = c->old.kinds ^ c->new.kinds; rest; rest &= rest - 1) {
+		int kind = __builtin_ctz(rest);
+
+		zone->sum.n[kind] += c->new.kinds >> kind & 1 ? 1 : -1;
+	}
 	z->records += c->new.kinds != 0;
 	z->records -= c->old.kinds != 0;
 	return !c->old.kinds && zone_oversized(z, zone);
@@ -230,7 +252,7 @@ static int zones_submit(struct store *store, const struct store_op *ops, uint32_
 	if (err)
 		return err;
 	for (uint32_t i = 0; i < n; i++) {
-		if (is_item(ops[i].key) && change_apply(z, ops[i].key, &z->change[i]))
+		if (is_item(ops[i].key) && change_apply(z, &ops[i], &z->change[i]))
 			large = i;
 	}
 	/* One zone for each batch bounds the delay; the others follow with later writes. */
@@ -244,11 +266,12 @@ static const struct store_ops zones_ops = {
 	.scan = zones_scan,
 	.submit = zones_submit,
 	.prefetch = zones_prefetch,
+	.read = zones_read,
 };
 
 size_t zones_arena_size(uint32_t zones_max)
 {
-	return sizeof(struct zones) + zones_max * sizeof(struct zone) +
+	return sizeof(struct zones) + zones_max * (sizeof(struct zone) + sizeof(struct zone_head)) +
 	       STORE_BATCH_MAX * sizeof(struct zone_change) + (size_t)SLOTS_MAX * sizeof(uint16_t) +
 	       PAGE_RECORD_MAX + 128;
 }
@@ -268,6 +291,7 @@ struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones
 	z->ctx = ctx;
 	z->max = zones_max;
 	z->zone = arena_alloc(arena, zones_max * sizeof(*z->zone));
+	z->head = arena_alloc(arena, zones_max * sizeof(*z->head));
 	z->change = arena_alloc(arena, STORE_BATCH_MAX * sizeof(*z->change));
 	z->slot = arena_alloc(arena, (size_t)SLOTS_MAX * sizeof(*z->slot));
 	z->record = arena_alloc(arena, PAGE_RECORD_MAX);

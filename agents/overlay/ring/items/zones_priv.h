@@ -5,6 +5,7 @@
 
 #include <errno.h>
 
+#include <common/base/be.h>
 #include <overlay/ring/items/zones.h>
 
 /* Longest boundary. Keys that agree in so many bytes stay in one zone. */
@@ -13,7 +14,8 @@
 #define ZONE_RUN	32
 /* Summaries of recently read records, and the longest key that is cached. */
 #define ZONE_RECENT	1024
-#define ZONE_RECENT_KEY 107
+#define ZONE_RECENT_KEY 111
+#define ZONE_HEAD_WORDS 4
 
 struct zone_key {
 	uint8_t len;
@@ -33,17 +35,21 @@ struct zone {
 	struct zone_key start;
 };
 
+/* The start of a key, padded with zeros, as big-endian numbers. */
+struct zone_head {
+	uint64_t word[ZONE_HEAD_WORDS];
+};
+
 /* @kinds is 0 if there is no record. */
 struct zone_state {
 	uint32_t kinds;
 	uint32_t size;
 };
 
-/* @zone is valid while @layout is that of the map. */
+/* Valid while @era is that of the map. */
 struct zone_recent {
 	struct zone_state state;
-	uint64_t layout;
-	uint32_t zone;
+	uint64_t era;
 	uint8_t len;
 	uint8_t key[ZONE_RECENT_KEY];
 };
@@ -77,8 +83,10 @@ struct zones {
 	uint32_t n;
 	uint32_t max;
 	struct zone *zone;
-	/* Changes whenever boundaries may have changed; not 0 while the map is loaded. */
-	uint64_t layout;
+	/* The start of each zone once more, packed so that a search reads few cache lines. */
+	struct zone_head *head;
+	/* Changes when records are written without an update of @recent. */
+	uint64_t era;
 	struct zone_recent *last;
 	struct zone_recent recent[ZONE_RECENT];
 	struct zone_change *change;
@@ -96,6 +104,19 @@ static inline struct bytes zone_start(const struct zones *z, uint32_t i)
 	return i < z->n ? bytes_of(z->zone[i].start.b, z->zone[i].start.len) : bytes_of(&end, 1);
 }
 
+static inline struct zone_head zone_head_of(struct bytes key)
+{
+	uint8_t padded[sizeof(struct zone_head)] = { 0 };
+	struct zone_head h;
+
+	if (key.len)
+		memcpy(padded, key.data, key.len < sizeof(padded) ? key.len : sizeof(padded));
+#pragma GCC unroll 8
+	for (size_t i = 0; i < ZONE_HEAD_WORDS; i++)
+		h.word[i] = be64_load(padded + 8 * i);
+	return h;
+}
+
 static inline void zone_classify(const struct zones *z, struct bytes key, struct bytes record,
 				 struct zone_facts *f)
 {
@@ -104,16 +125,21 @@ static inline void zone_classify(const struct zones *z, struct bytes key, struct
 	z->classify(z->ctx, key, record, f);
 }
 
-static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f)
+static inline void zone_due_add(struct zone_sum *sum, const struct zone_facts *f)
 {
-#pragma GCC unroll 8
-	for (uint32_t k = 0; k < ZONE_KINDS; k++)
-		sum->n[k] += f->kinds >> k & 1;
 #pragma GCC unroll 8
 	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
 		if (f->due_us[j] < sum->due_us[j])
 			sum->due_us[j] = f->due_us[j];
 	}
+}
+
+static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f)
+{
+#pragma GCC unroll 8
+	for (uint32_t k = 0; k < ZONE_KINDS; k++)
+		sum->n[k] += f->kinds >> k & 1;
+	zone_due_add(sum, f);
 }
 
 /* zones.c */

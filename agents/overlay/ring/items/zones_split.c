@@ -64,10 +64,12 @@ static void zones_merge(struct zones *z, uint32_t n)
 	for (uint32_t i = 1; i < z->n; i++) {
 		struct zone *last = &z->zone[kept];
 
-		if (i < n && last->sum.n[ZONE_ANY] + z->zone[i].sum.n[ZONE_ANY] <= most)
+		if (i < n && last->sum.n[ZONE_ANY] + z->zone[i].sum.n[ZONE_ANY] <= most) {
 			sum_fold(&last->sum, &z->zone[i].sum);
-		else
-			z->zone[++kept] = z->zone[i];
+			continue;
+		}
+		z->zone[++kept] = z->zone[i];
+		z->head[kept] = z->head[i];
 	}
 	z->n = kept + 1;
 }
@@ -96,9 +98,11 @@ static void piece_cut(struct splitter *s, const struct zone_key *end)
 	if (!end->len || !s->piece.n[ZONE_ANY] || z->n == z->max)
 		return;
 	memmove(rest, zone, (z->n - s->at) * sizeof(*zone));
+	memmove(z->head + s->at + 1, z->head + s->at, (z->n - s->at) * sizeof(*z->head));
 	z->n++;
 	s->at++;
 	rest->start = *end;
+	z->head[s->at] = zone_head_of(zone_start(z, s->at));
 	rest->unsplit = zone->unsplit = 0;
 	for (uint32_t k = 0; k < ZONE_KINDS && !s->loading; k++)
 		rest->sum.n[k] -= s->piece.n[k];
@@ -160,7 +164,6 @@ static int split_scan(struct splitter *s)
 	to.len = (uint8_t)end.len;
 	memcpy(to.b, end.data, end.len);
 	s->piece = s->run = empty;
-	z->layout++;
 	err = store_scan(z->base, bytes_of(from.b, from.len), bytes_of(to.b, to.len), split_visit,
 			 s);
 	if (err || s->stopped)

@@ -94,7 +94,7 @@ static void write_keys(uint32_t first, uint32_t n, bool random, const char *what
 
 		t.record[key] = *record;
 		ops[used] = (struct store_op){ name(key, mem[used]), bytes_of(record, 1),
-					       *record == '-', 0 };
+					       *record == '-', 0, NULL };
 		if (++used < BATCH && i + 1 < n)
 			continue;
 		assert_int_equal(store_submit(t.store, ops, used, &ticket), 0);

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Bulk requests: many keys in one message, and the return to single requests. */
+#include "large_rig.h"
+
+#include <common/base/be.h>
+
+#define MANY	    6
+/* Flags of an entry that begins a transaction and writes. */
+#define FIRST_WRITE 5
+
+static const char *const keys[MANY] = { "a", "b", "c", "d", "e", "f" };
+static struct asked writes[MANY];
+static uint8_t entries_mem[512];
+static struct buf entries;
+
+static const struct txn_counters *counters_of(uint32_t i)
+{
+	return txns_counters(node_txns(node_at(i)));
+}
+
+/* Node 0 knows the owners afterwards. */
+static void start_bulk(uint32_t nodes)
+{
+	script.g->batches = true;
+	start(nodes);
+	for (uint32_t i = 0; i < MANY; i++)
+		put_settled(0, keys[i], "old");
+	entries = buf_of(entries_mem, sizeof(entries_mem));
+}
+
+static void writes_start(void)
+{
+	for (uint32_t i = 0; i < MANY; i++)
+		op_start(&writes[i], 0, DHT_PUT, keys[i], "new");
+}
+
+static void writes_finish(void)
+{
+	for (uint32_t i = 0; i < MANY; i++) {
+		WAIT_UNTIL(writes[i].done);
+		assert_int_equal(writes[i].op.status, 0);
+	}
+}
+
+static void add_number(struct buf *b, uint64_t v)
+{
+	be64_store(buf_reserve(b, 8), v);
+}
+
+static void add_string(struct buf *b, struct bytes s)
+{
+	be16_store(buf_reserve(b, 2), (uint16_t)s.len);
+	assert_int_equal(buf_append(b, s.data, s.len), 0);
+}
+
+/* A transaction that writes @key; without @value, its decision. */
+static void entry_add(const char *key, uint64_t writer, const char *value)
+{
+	struct wire_txn_part part = { .key = bytes_str(key), .write = true };
+	struct wire_txn_scope scope = { .parts = { .v = &part, .n = 1 } };
+	uint8_t mem[256], scope_mem[64];
+	struct buf b = buf_of(mem, sizeof(mem)), encoded = buf_of(scope_mem, sizeof(scope_mem));
+
+	add_string(&b, part.key);
+	*buf_reserve(&b, 1) = FIRST_WRITE;
+	add_number(&b, 200 * ENV_SEC / 1000);
+	add_number(&b, writer);
+	if (value) {
+		assert_int_equal(wire_set_encode(&wire_txn_scope_set, &scope, &encoded), 0);
+		add_number(&b, 1);
+		add_string(&b, buf_bytes(&encoded));
+		add_string(&b, bytes_str(value));
+	}
+	add_string(&entries, buf_bytes(&b));
+}
+
+static void entries_send(uint32_t to, uint8_t what)
+{
+	struct wire_txn_bulk m = { .grid = ring_grid(node_ring(node_at(to))),
+				   .class = class_of(to),
+				   .epoch = view_of(to).arc.epoch,
+				   .what = what,
+				   .entries = buf_bytes(&entries) };
+
+	inject((to + 1) % 3, to, &wire_txn_bulk_msg, &m);
+	pass(10 * ENV_MS);
+	entries.len = 0;
+}
+
+static uint64_t voter_at(uint32_t i, const char *key)
+{
+	struct wire_dht_stored record = record_at(i, key);
+	struct wire_dht_vote v = { 0 };
+	size_t pos = 0;
+
+	wire_dht_vote_list_next(&record.votes, &pos, &v);
+	return v.writer;
+}
+
+static void test_writes_share_a_request(void **state)
+{
+	uint64_t received, before;
+
+	start_bulk(3);
+	before = counters_of(0)->bulk_keys;
+	received = counters_of(1)->votes;
+	drop(ALL, ALL, WIRE_TXN_ASK);
+	writes_start();
+	writes_finish();
+	pass(ENV_MS);
+	assert_int_equal(counters_of(0)->bulk_keys - before, MANY);
+	assert_int_equal(counters_of(1)->votes - received, MANY);
+	assert_int_equal(script.caught, 0);
+	for (uint32_t i = 0; i < 3 * MANY; i++) {
+		assert_true(stores(i % 3, keys[i / 3], "new"));
+		assert_int_equal(voter_at(i % 3, keys[i / 3]), 0);
+	}
+}
+
+static void test_large_transaction_in_bulk(void **state)
+{
+	uint64_t before;
+
+	start_bulk(3);
+	bulk_write(0, 300, "first");
+	pass(50 * ENV_MS);
+	before = counters_of(0)->bulk_keys;
+	bulk_write(0, 300, "second");
+	pass(50 * ENV_MS);
+	/* Each key is locked and released; the anchor is written and deleted. */
+	assert_int_equal(counters_of(0)->bulk_keys - before, 2 * 300 + 2);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_true(stores(i, "k0000", "second") && stores(i, "k0299", "second"));
+}
+
+static void test_answer_waits_for_sync(void **state)
+{
+	start_bulk(3);
+	script.stalled = NODE(1) | NODE(2);
+	writes_start();
+	pass(100 * ENV_MS);
+	assert_true(voter_at(1, "a") && voter_at(2, "a"));
+	assert_false(writes[0].done);
+}
+
+static void test_refused_key_fails_alone(void **state)
+{
+	start_bulk(3);
+	for (uint32_t i = 1; i < 3; i++) {
+		entry_add("c", 7, "other");
+		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+	}
+	writes_start();
+	pass(5 * ENV_MS);
+	for (uint32_t i = 0; i < MANY; i++)
+		assert_int_equal(writes[i].done, i != 2);
+	writes_finish();
+	assert_reads(1, "c", "new");
+}
+
+static void test_silent_owner_costs_milliseconds(void **state)
+{
+	uint64_t since_ns;
+
+	start_bulk(3);
+	drop(NODE(0), NODE(2), ANY);
+	since_ns = script.g->now_ns;
+	writes_start();
+	writes_finish();
+	assert_in_range(script.g->now_ns - since_ns, 0, 20 * ENV_MS);
+	assert_int_equal(counters_of(0)->bulk_retries, MANY);
+	writes_start();
+	writes_finish();
+	assert_int_equal(counters_of(0)->bulk_retries, MANY);
+	assert_reads(1, "f", "new");
+}
+
+static void test_lost_request_is_repeated(void **state)
+{
+	start_bulk(3);
+	drop(ALL, ALL, WIRE_TXN_BULK);
+	writes_start();
+	pass(ENV_MS);
+	node_op_cancel(node_at(0), &writes[MANY - 1].op);
+	WAIT_UNTIL(writes[0].done && writes[MANY - 2].done);
+	assert_false(writes[0].op.status || writes[MANY - 1].done);
+	assert_reads(2, "a", "new");
+}
+
+static void test_acknowledged_writes_survive_power_loss(void **state)
+{
+	start_bulk(3);
+	writes_start();
+	writes_finish();
+	for (uint32_t i = 0; i < 3; i++)
+		restart(i);
+	settle(script.g, 3);
+	for (uint32_t i = 0; i < MANY; i++)
+		assert_reads(1, keys[i], "new");
+}
+
+/* Node 1 has heard that the arc of node 2 was taken over. */
+static void raise_epoch(const struct letter *l)
+{
+	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
+	struct wire_txn_bulk_answer a;
+
+	if (l->from != 1 || wire_txn_bulk_answer_decode(letter_bytes(l), &a))
+		return;
+	data[a.epochs.data - l->data + 8 * (size_t)class_of(2)]++;
+	wire_header_encode(WIRE_TXN_BULK_ANSWER, WIRE_FLAG_BATCHES, data, l->len);
+}
+
+static void test_answers_need_equal_epochs(void **state)
+{
+	start_bulk(3);
+	script.tap = raise_epoch;
+	writes_start();
+	writes_finish();
+	assert_int_equal(counters_of(0)->bulk_retries, MANY);
+	assert_int_equal(counters_of(0)->disagreed, MANY);
+}
+
+static void test_one_request_locks_a_key_once(void **state)
+{
+	uint64_t before;
+
+	start_bulk(3);
+	before = counters_of(1)->votes;
+	entry_add("a", 7, "first");
+	entry_add("b", 9, "between");
+	entry_add("a", 11, "second");
+	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	assert_int_equal(voter_at(1, "a"), 7);
+	assert_int_equal(counters_of(1)->votes - before, 2);
+}
+
+static void test_decision_needs_its_own_vote(void **state)
+{
+	start_bulk(3);
+	entry_add("a", 7, "first");
+	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	entry_add("a", 9, NULL);
+	entries_send(1, WIRE_TXN_BULK_WHAT_FINAL);
+	assert_true(stores(1, "a", "old"));
+	entry_add("a", 7, NULL);
+	entries_send(1, WIRE_TXN_BULK_WHAT_FINAL);
+	assert_true(stores(1, "a", "first"));
+}
+
+static void test_key_of_another_arc_gets_no_vote(void **state)
+{
+	const char *own, *other;
+
+	start_bulk(4);
+	own = serves(3, class_of(3), "\x01") ? "\x01" : "\xfe";
+	other = *own == 1 ? "\xfe" : "\x01";
+	assert_true(serves(3, class_of(3), own) && !serves(3, class_of(3), other));
+	entry_add(own, 7, "value");
+	entry_add(other, 9, "value");
+	entries_send(3, WIRE_TXN_BULK_WHAT_PREPARE);
+	assert_int_equal(voter_at(3, own), 7);
+	assert_int_equal(voter_at(3, other), 0);
+}
+
+static void test_malformed_entries_store_nothing(void **state)
+{
+	size_t len;
+
+	start_bulk(3);
+	entry_add("a", 7, "value");
+	len = entries.len;
+	for (size_t cut = 1; cut < len; cut++) {
+		/* The entry is shortened inside its own length, and then as a whole. */
+		entries.len = cut;
+		be16_store(entries_mem, (uint16_t)(cut > 2 ? cut - 2 : 0));
+		entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries.len = cut;
+		be16_store(entries_mem, (uint16_t)(len - 2));
+		entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+		assert_int_equal(voter_at(1, "a"), 0);
+	}
+	assert_int_equal(counters_of(1)->strange, 2 * (len - 1));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_writes_share_a_request),
+		SCENARIO(test_large_transaction_in_bulk),
+		SCENARIO(test_answer_waits_for_sync),
+		SCENARIO(test_refused_key_fails_alone),
+		SCENARIO(test_silent_owner_costs_milliseconds),
+		SCENARIO(test_lost_request_is_repeated),
+		SCENARIO(test_acknowledged_writes_survive_power_loss),
+		SCENARIO(test_answers_need_equal_epochs),
+		SCENARIO(test_one_request_locks_a_key_once),
+		SCENARIO(test_decision_needs_its_own_vote),
+		SCENARIO(test_key_of_another_arc_gets_no_vote),
+		SCENARIO(test_malformed_entries_store_nothing),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
