@@ -442,6 +442,44 @@ static void test_values_change_their_size(void **state)
 	}
 }
 
+/* The keys are in the table, in the table that was moved, in the base, or nowhere. */
+static void test_batch_after_read(void **state)
+{
+	static const uint8_t keys[] = "abcdefghijkl";
+	static const size_t lens[] = { 1, 40, 300, 4100, 9000 };
+	static uint8_t mem[3 * sizeof(noise)];
+	struct bytes want[sizeof(keys)] = { 0 };
+	struct store_read reads[3];
+	struct store_op ops[3];
+	struct rng rng;
+
+	rng_seed(&rng, 4);
+	for (size_t i = 0; i < sizeof(noise); i++)
+		noise[i] = (uint8_t)rng_next(&rng);
+	open_large();
+	for (uint32_t i = 0; i < 1000; i++) {
+		struct buf copies = buf_of(mem, sizeof(mem));
+		size_t first = rng_below(&rng, sizeof(keys) - 3);
+
+		for (size_t o = 0; o < 3; o++)
+			reads[o].key = bytes_of(&keys[first + o], 1);
+		store_read(s, reads, 3, &copies);
+		for (size_t o = 0, k = first; o < 3; o++, k++) {
+			assert_int_equal(reads[o].err, want[k].data ? 0 : -ENOENT);
+			assert_true(bytes_eq(reads[o].value, want[k]));
+			ops[o] = noise_op(&rng, &keys[k], lens[rng_below(&rng, 5)]);
+			ops[o].del = !rng_below(&rng, 8);
+			ops[o].read = &reads[o];
+			want[k] = ops[o].del ? bytes_of(NULL, 0) : ops[o].value;
+		}
+		assert_int_equal(store_submit(s, ops, 3, &nobody), 0);
+		store_mem_log_sync(log_disk, STORE_MEM_ALL);
+		if (!rng_below(&rng, 4))
+			store_journal_move(journal);
+		sync_all();
+	}
+}
+
 /* A vote makes a record larger for a moment. The table keeps only the memory of the lasting one. */
 static void test_passing_values_take_no_memory(void **state)
 {
@@ -501,6 +539,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_write_and_move, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_move_waits_for_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_values_change_their_size, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_batch_after_read, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_passing_values_take_no_memory, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_trim_waits_for_base, setup, teardown),

@@ -164,6 +164,27 @@ static void test_matches_scan(void **state)
 	check_ranges();
 }
 
+/* A write that brings its read along bypasses the summaries of recent records. */
+static void test_writes_after_read(void **state)
+{
+	for (uint32_t i = 0; i < 2000; i++) {
+		uint32_t key = (uint32_t)rng_below(&t.rng, 20);
+		struct store_ticket ticket = { .done = stored };
+		const char *record = &"vt-"[rng_below(&t.rng, 3)];
+		char mem[KEY_LEN], old[1];
+		struct store_read read = { .key = name(key, mem) };
+		struct store_op op = { read.key, bytes_of(record, 1), *record == '-', 0, &read };
+		struct buf copies = buf_of(old, sizeof(old));
+
+		store_read(t.store, &read, 1, &copies);
+		t.record[key] = *record;
+		assert_int_equal(store_submit(t.store, &op, 1, &ticket), 0);
+		store_mem_sync(t.disk, UINT32_MAX);
+		write_keys(key, 1, false, "vt-");
+	}
+	check_range(0, KEYS);
+}
+
 /* More runs of tombstones than there are zones. */
 static void test_zones_run_out(void **state)
 {
@@ -235,6 +256,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_matches_scan),	  TEST(test_zones_run_out),
+		TEST(test_writes_after_read),	  TEST(test_zones_run_out),
 		TEST(test_long_common_prefix),	  TEST(test_reads_little),
 		TEST(test_sweep_reads_due_zones),
 	};
