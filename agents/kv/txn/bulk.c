@@ -90,6 +90,7 @@ struct txn_bulks {
 
 /* The owners of a transaction's keys, as far as the cache knows. */
 struct owners {
+	uint32_t classes;
 	const struct env_peer *peer[RING_CLASSES_MAX];
 	uint64_t epoch[RING_CLASSES_MAX];
 };
@@ -347,7 +348,8 @@ static bool owners_find(const struct txn *txn, struct owners *o)
 		else if (bytes_cmp(txn->part[i].key, high) > 0)
 			high = txn->part[i].key;
 	}
-	for (uint32_t c = 0, classes = ring_replicas(t->ring); c < classes; c++) {
+	o->classes = ring_replicas(t->ring);
+	for (uint32_t c = 0; c < o->classes; c++) {
 		const struct ring_arc *arc;
 		const struct env_peer *peer = dht_owner_find(t->dht, (uint8_t)c, low, &arc);
 
@@ -361,7 +363,7 @@ static bool owners_find(const struct txn *txn, struct owners *o)
 
 static bool owners_respond(struct txns *t, const struct owners *o)
 {
-	for (uint32_t c = 0; c < ring_replicas(t->ring); c++) {
+	for (uint32_t c = 0; c < o->classes; c++) {
 		const struct xos_id *id = &o->peer[c]->id;
 
 		if (txn_owner_missed(t, (uint8_t)c, id) ||
@@ -373,7 +375,7 @@ static bool owners_respond(struct txns *t, const struct owners *o)
 
 static bool bulk_has(const struct bulk *b, const struct owners *o)
 {
-	for (uint32_t c = 0, classes = ring_replicas(b->txns->ring); c < classes; c++) {
+	for (uint32_t c = 0; c < o->classes; c++) {
 		if (!xos_id_eq(&b->owner[c].peer.id, &o->peer[c]->id) ||
 		    b->owner[c].epoch != o->epoch[c])
 			return false;
@@ -401,7 +403,7 @@ static struct bulk *bulk_new(struct txns *t, const struct owners *o, uint8_t wha
 	b->id = ++t->gen << 16 | (uint64_t)(b - all->bulk);
 	b->what = what;
 	b->timer = (struct env_timer){ .fire = bulk_fire, .ctx = b };
-	for (uint32_t c = 0; c < ring_replicas(t->ring); c++)
+	for (uint32_t c = 0; c < o->classes; c++)
 		b->owner[c] = (struct bulk_owner){ .peer = *o->peer[c], .epoch = o->epoch[c] };
 	return b;
 }
