@@ -7,6 +7,8 @@
  * to write. A batch that writes a reserved key waits for that transaction, and the batches that
  * waited together share the next one: a hot key costs one commit for many commands.
  *
+ * EXEC also reserves the keys that it watches, so that a write which arrives later does not fail it.
+ *
  * Reservations only avoid conflicts within this node. Correctness does not depend on them.
  */
 #include <frontends/redis/redis_priv.h>
@@ -113,6 +115,19 @@ static void conflict_find(struct cmd *cmd, struct conflict *found)
 		conflict_find(sub, found);
 }
 
+static void reserve_hash(struct work *w, uint64_t hash)
+{
+	struct reservation *res = holder_of(w->r, hash) ? NULL :
+							  work_mem(w, &w->reserved, sizeof(*res));
+
+	if (!res)
+		return;
+	*res = (struct reservation){ .next = w->reservations, .work = w };
+	w->reservations = res;
+	w->reservations_n++;
+	index_add(&w->r->reserved, &res->node, hash);
+}
+
 static void reserve(struct work *w, struct cmd *cmd)
 {
 	struct cmd *sub;
@@ -120,20 +135,13 @@ static void reserve(struct work *w, struct cmd *cmd)
 
 	cds_list_for_each_entry(sub, &cmd->queue, node)
 		reserve(w, sub);
+	for (uint32_t i = 0; i < cmd->watches_n; i++)
+		reserve_hash(w, cmd->watch[i].hash);
 	if (!takes_turn(cmd))
 		return;
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		uint64_t hash = key_hash(cmd, i, key);
-		struct reservation *res =
-			holder_of(w->r, hash) ? NULL : work_mem(w, &w->reserved, sizeof(*res));
-
 		w->writes |= !!(cmd->def->flags & CMD_WRITE);
-		if (!res)
-			continue;
-		*res = (struct reservation){ .next = w->reservations, .work = w };
-		w->reservations = res;
-		w->reservations_n++;
-		index_add(&w->r->reserved, &res->node, hash);
+		reserve_hash(w, key_hash(cmd, i, key));
 	}
 }
 

@@ -175,7 +175,7 @@ static bool is_over(struct work *w, const struct item *item)
 
 /* Remember the version of a key; of a key that is watched already that of the first time. */
 static bool watch_add(struct redis_client *client, struct bytes key, const struct item *item,
-		      bool over)
+		      bool over, uint64_t hash)
 {
 	struct watch *grown;
 	uint8_t *copy;
@@ -196,6 +196,7 @@ static bool watch_add(struct redis_client *client, struct bytes key, const struc
 	memcpy(copy, key.data, key.len);
 	client->watch[client->watches_n++] = (struct watch){ .key = bytes_of(copy, key.len),
 							     .over = over,
+							     .hash = hash,
 							     .absent = !item->found,
 							     .version = item->version };
 	return true;
@@ -218,7 +219,8 @@ enum call_result cmd_watch(struct call *c)
 	}
 	for (uint32_t i = 1; i < c->argc && !res && client; i++) {
 		res = work_get(c->work, db_key(c->db, c->argv[i], room), &item);
-		if (!res && !watch_add(client, item->key, item, is_over(c->work, item)))
+		if (!res && !watch_add(client, item->key, item, is_over(c->work, item),
+				       cmd_hash(c->r, c->argv[i]) + c->db))
 			return call_refuse(c, "ERR too many keys are watched: the limit is 4096");
 	}
 	if (!res)

@@ -172,6 +172,7 @@ struct span {
 /**
  * struct watch - a key that a client watches
  * @key: in memory of its own
+ * @hash: by which the key is reserved, see batch.c
  * @version: seen by WATCH
  * @absent: the key did not exist
  * @over: its time was over by then
@@ -180,6 +181,7 @@ struct watch {
 	struct bytes key;
 	bool over;
 	bool absent;
+	uint64_t hash;
 	struct dht_version version;
 };
 

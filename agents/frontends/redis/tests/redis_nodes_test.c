@@ -55,6 +55,24 @@ static void test_watch_in_shared_transaction(void **state)
 	assert_int_equal(redis_counters(net.redis[0])->combined, 1);
 }
 
+/* As in Redis, a write that reaches the node after EXEC does not abort it. */
+static void test_exec_precedes_later_write(void **state)
+{
+	struct conn *watcher = conn_to(0), *writer = conn_to(0);
+
+	check(writer, "MSET w 1 other 2", "OK");
+	/* A range read keeps EXEC busy until the write has reached the replicas. */
+	check(writer, "RPUSH list a b c d e f g h i j k l", "12");
+	net_run(100 * ENV_MS);
+	check(watcher, "WATCH w", "OK");
+	check(watcher, "MULTI", "OK");
+	check(watcher, "LRANGE list 0 -1", "QUEUED");
+	check(watcher, "GET other", "QUEUED");
+	say(watcher, "EXEC");
+	check(writer, "SET w 3", "OK");
+	assert_string_equal(reply(watcher), "[[a b c d e f g h i j k l] 2]");
+}
+
 static bool cut_off_node_0(const struct letter *l)
 {
 	return l->to == 0 && l->channel == ENV_STREAM && l->from == 1;
@@ -462,6 +480,7 @@ int main(void)
 		NET_TEST(test_pipeline_order),
 		NET_TEST(test_batch_refusal),
 		NET_TEST(test_watch_in_shared_transaction),
+		NET_TEST(test_exec_precedes_later_write),
 		NET_TEST(test_stale_replica_is_not_believed),
 		NET_TEST(test_stale_guess_restarts),
 		NET_TEST(test_hot_key_gathers_clients),
