@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 
 #include <common/base/be.h>
 
@@ -62,18 +61,16 @@ int keyring_add(struct keyring *r, const struct keyring_key *key, int64_t now_s)
 	return 1;
 }
 
-int keyring_make(struct keyring *r, int64_t now_s, int64_t up_s)
+int keyring_make(struct keyring *r, uint16_t id, int64_t now_s, int64_t up_s)
 {
-	struct keyring_key key = { .created = now_s, .made = up_s };
+	struct keyring_key key = { .id = id, .created = now_s, .made = up_s };
 	int ret;
 
 	/* It replaces those before it, whatever the clocks of their makers said. */
 	if (r->n && key.created <= r->keys[0].created)
 		key.created = r->keys[0].created + 1;
-	do {
-		if (getrandom(&key.id, sizeof(key.id), 0) != sizeof(key.id))
-			return -EIO;
-	} while (keyring_find(r, key.id));
+	while (keyring_find(r, key.id))
+		key.id++;
 	if (gnutls_rnd(GNUTLS_RND_KEY, key.secret.b, SECURE_KEY_LEN))
 		return -EIO;
 	ret = keyring_add(r, &key, key.created);

@@ -80,12 +80,13 @@ int keyring_add(struct keyring *r, const struct keyring_key *key, int64_t now_s)
 /**
  * keyring_make() - make a new key
  * @r: ring
+ * @id: a random number; the key gets the first unused one from there on
  * @now_s: seconds since 1970
  * @up_s: seconds of uptime
  *
  * Return: 1, -ENOMEM, -EIO.
  */
-int keyring_make(struct keyring *r, int64_t now_s, int64_t up_s);
+int keyring_make(struct keyring *r, uint16_t id, int64_t now_s, int64_t up_s);
 
 /**
  * keyring_expire() - forget keys that newer ones have replaced

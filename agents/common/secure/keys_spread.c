@@ -58,7 +58,8 @@ static void changed(struct secure *s, const struct env_session *but)
 
 static void make(struct secure *s)
 {
-	int ret = keyring_make(&s->member->keyring, secure_wall_s(s), secure_up_s(s));
+	int ret = keyring_make(&s->member->keyring, (uint16_t)env_random(s->env), secure_wall_s(s),
+			       secure_up_s(s));
 
 	if (ret < 0) {
 		env_log(s->env, ENV_ERR, ENV_SUB_NET, "cannot generate a datagram key");

@@ -467,7 +467,7 @@ static void test_keyring(void **state)
 	assert_true(keyring_expire(&r, 102 + KEYRING_SPREAD_S + KEYRING_OVERLAP_S));
 	assert_int_equal(r.n, 1);
 	/* A new one replaces it, though the clock is behind that of who made it. */
-	assert_int_equal(keyring_make(&r, NOW - 100, 200), 1);
+	assert_int_equal(keyring_make(&r, 5, NOW - 100, 200), 1);
 	assert_int_equal(keyring_active(&r, 200)->id, 5);
 	assert_int_not_equal(keyring_active(&r, 200 + KEYRING_SPREAD_S)->id, 5);
 	keyring_exit(&r);
