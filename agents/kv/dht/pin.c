@@ -273,7 +273,7 @@ static void sweep(void *ctx)
 	for (uint32_t i = 0; i < all->n; i++)
 		oldest = all->pin[i].number < oldest ? all->pin[i].number : oldest;
 	n = page_removals(dht->store, kept_key(0, none, from), kept_key(oldest, none, to),
-			  buf_of(all->mem, DHT_PAGE_ROOM), ops);
+			  buf_of(all->mem, DHT_PAGE_ROOM), ops, NULL);
 	if (n > 0 && !submit(dht, ops, (uint32_t)n))
 		env_timer_set(dht->env, &all->sweep, SWEEP_NS);
 	else if (n || all->n)

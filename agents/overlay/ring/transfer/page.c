@@ -67,6 +67,7 @@ int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes f
 struct removals {
 	struct buf keys;
 	struct store_op *ops;
+	struct store_read *reads;
 	int n;
 };
 
@@ -76,17 +77,25 @@ static bool removal_visit(void *ctx, struct bytes key, struct bytes value)
 	struct bytes copy = bytes_of(r->keys.data + r->keys.len, key.len);
 
 	xassert(r->n < PAGE_REMOVALS_MAX);
-	if (buf_append(&r->keys, key.data, key.len))
+	if (buf_append(&r->keys, key.data, key.len) ||
+	    (r->reads && buf_append(&r->keys, value.data, value.len)))
 		return false;
-	r->ops[r->n++] = (struct store_op){ .key = copy, .del = true };
+	r->ops[r->n] = (struct store_op){ .key = copy, .del = true };
+	if (r->reads) {
+		r->reads[r->n] =
+			(struct store_read){ .key = copy,
+					     .value = bytes_of(copy.data + copy.len, value.len) };
+		r->ops[r->n].read = &r->reads[r->n];
+	}
+	r->n++;
 	return r->n < PAGE_REMOVALS_MAX;
 }
 
 int page_removals(struct store *store, struct bytes from, struct bytes to, struct buf keys,
-		  struct store_op *ops)
+		  struct store_op *ops, struct store_read *reads)
 {
-	struct removals r = { .keys = keys, .ops = ops };
+	struct removals r = { .keys = keys, .ops = ops, .reads = reads };
 
-	xassert(keys.cap >= STORE_KEY_MAX);
+	xassert(keys.cap >= (reads ? PAGE_ROOM : STORE_KEY_MAX));
 	return store_scan(store, from, to, removal_visit, &r) ?: r.n;
 }

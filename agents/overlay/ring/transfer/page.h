@@ -99,10 +99,12 @@ int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes f
  * @to: first one that stays
  * @keys: memory for the keys; the batch ends when it is full
  * @ops: result, room for PAGE_REMOVALS_MAX
+ * @reads: NULL, or as many for the old records, which saves the zone map a read of each; they are
+ *	copied to @keys, which then needs PAGE_ROOM bytes
  *
  * Return: operations, 0 when the range is empty, or -EIO.
  */
 int page_removals(struct store *store, struct bytes from, struct bytes to, struct buf keys,
-		  struct store_op *ops);
+		  struct store_op *ops, struct store_read *reads);
 
 #endif

@@ -9,7 +9,8 @@
 #define PURGE_YIELD_NS (10 * ENV_MS)
 
 /* A scan from the start would step over all earlier removals that the store still has in memory. */
-static int purge_range(struct ring *ring, struct bytes from, struct bytes to)
+static int purge_range(struct ring *ring, struct store_read *reads, struct bytes from,
+		       struct bytes to)
 {
 	struct bytes at = bytes_of(ring->purge.at, ring->purge.at_len);
 
@@ -17,11 +18,12 @@ static int purge_range(struct ring *ring, struct bytes from, struct bytes to)
 		from = at;
 	if (bytes_cmp(from, to) >= 0)
 		return 0;
-	return page_removals(ring->store, from, to, buf_of(ring->page.mem, PAGE_ROOM), ring->ops);
+	return page_removals(ring->store, from, to, buf_of(ring->page.mem, PAGE_ROOM), ring->ops,
+			     reads);
 }
 
 /* Collect a batch: what lies before the arc, then what lies behind it. Return: its size or -EIO. */
-static int purge_collect(struct ring *ring)
+static int purge_collect(struct ring *ring, struct store_read *reads)
 {
 	const struct ring_arc *a = &ring->hard.arc;
 	uint8_t first = PAGE_PREFIX, end = PAGE_PREFIX + 1, mem[PAGE_KEY_MAX];
@@ -29,9 +31,9 @@ static int purge_collect(struct ring *ring)
 	int n;
 
 	if (!ring->hard.has_arc)
-		return purge_range(ring, bytes_of(&first, 1), bytes_of(&end, 1));
+		return purge_range(ring, reads, bytes_of(&first, 1), bytes_of(&end, 1));
 	at = page_key(a->class, ring_key_bytes(&a->start), mem);
-	n = purge_range(ring, bytes_of(&first, 1), at);
+	n = purge_range(ring, reads, bytes_of(&first, 1), at);
 	if (n)
 		return n;
 	at = page_key(a->class, ring_key_bytes(&a->end), mem);
@@ -40,18 +42,19 @@ static int purge_collect(struct ring *ring)
 		at.len = 2;
 	}
 	xassert(at.len >= 2);
-	return purge_range(ring, at, bytes_of(&end, 1));
+	return purge_range(ring, reads, at, bytes_of(&end, 1));
 }
 
 static void purge_step(struct ring *ring)
 {
+	struct store_read reads[PAGE_REMOVALS_MAX];
 	struct ring_purge *purge = &ring->purge;
 	int n, err;
 
 	xassert(!purge->busy);
 	if (ring->state == RING_FAILED)
 		return;
-	n = purge_collect(ring);
+	n = purge_collect(ring, reads);
 	if (n < 0) {
 		ring_fail(ring, "cannot read the store");
 		return;
