@@ -173,8 +173,12 @@ static int cache_submit(struct store *store, const struct store_op *ops, uint32_
 	struct store_cache *c = cache_of(store);
 	int err = store_submit(c->base, ops, n, ticket);
 
-	for (uint32_t i = 0; i < n && !err; i++)
-		update(c, find(c, ops[i].key), &ops[i]);
+	for (uint32_t i = 0; i < n && !err; i++) {
+		struct place p = find(c, ops[i].key);
+
+		if (p.entry || !ops[i].del)
+			update(c, p, &ops[i]);
+	}
 	return err;
 }
 

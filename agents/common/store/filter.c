@@ -7,7 +7,8 @@
 #include <common/base/crc32c.h>
 #include <common/store/huge.h>
 
-#define WORDS_MIN     ((size_t)8192)
+/* The first million keys need no further scan. */
+#define WORDS_MIN     ((size_t)131072)
 /* A full filter has this many keys in each 64-bit word, and then lets 3 % of absent keys pass. */
 #define KEYS_PER_WORD 8
 /* A new filter has space for this many times the keys of the last scan. */
