@@ -133,6 +133,63 @@ static void test_leave_with_lost_grant(void **state)
 	leave_losing(WIRE_RING_GRANT);
 }
 
+/* Node 1 has handed its arc over, and goes down before it hears the acknowledgement. Return: the target. */
+static uint32_t leave_unacknowledged(void)
+{
+	char key[32] = "";
+	struct ring_arc arc;
+
+	start_one_class(3);
+	arc = view_of(1).arc;
+	assert_in_range(ring_key_bytes(&arc.start).len, 1, sizeof(key) - 1);
+	memcpy(key, ring_key_bytes(&arc.start).data, ring_key_bytes(&arc.start).len);
+	drop(ALL, ALL, WIRE_RING_SETTLE);
+	assert_int_equal(node_leave(node_at(1)), 0);
+	WAIT_UNTIL(script.caught);
+	crash(script.g, 1, STORE_MEM_ALL);
+	heal();
+	pass(40 * ENV_SEC);
+	return serves(0, 0, key) ? 0 : 2;
+}
+
+static void test_target_leaves_without_its_source(void **state)
+{
+	uint32_t target = leave_unacknowledged();
+
+	assert_int_equal(node_leave(node_at(target)), 0);
+	WAIT_UNTIL(node_has_left(node_at(target)));
+	crash(script.g, target, 0);
+	boot(script.g, 1);
+	WAIT_UNTIL(view_of(1).state == RING_OWNER);
+	check_all(script.g, 1, ITEMS);
+}
+
+static void test_source_returns_late(void **state)
+{
+	leave_unacknowledged();
+	boot(script.g, 1);
+	WAIT_UNTIL(view_of(1).state == RING_OWNER);
+	check_all(script.g, 1, ITEMS);
+}
+
+/* The target reports the range as its own for longer than the source waits, and then loses that. */
+static void test_target_crashes_after_reminder(void **state)
+{
+	start_one_class(2);
+	delay(ALL, ALL, WIRE_RING_GRANT);
+	assert_int_equal(node_leave(node_at(1)), 0);
+	WAIT_UNTIL(script.delayed);
+	script.stalled = NODE(0);
+	heal();
+	deliver_delayed();
+	pass(20 * ENV_SEC);
+	assert_false(node_has_left(node_at(1)));
+	script.stalled = 0;
+	restart(0);
+	WAIT_UNTIL(node_has_left(node_at(1)));
+	check_all(script.g, 0, ITEMS);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -143,6 +200,9 @@ int main(void)
 		SCENARIO(test_epochs_move_with_keys),
 		SCENARIO(test_leave_with_lost_commit),
 		SCENARIO(test_leave_with_lost_grant),
+		SCENARIO(test_target_leaves_without_its_source),
+		SCENARIO(test_source_returns_late),
+		SCENARIO(test_target_crashes_after_reminder),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

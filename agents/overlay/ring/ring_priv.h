@@ -135,6 +135,20 @@ struct ring_give {
 };
 
 /**
+ * struct ring_remind - the source's check of a "granted" record (remind.c)
+ * @route: finds the owner of the range
+ * @t: the record
+ * @next: counts the checks, so that each record gets one
+ * @due_ns: time of the next check
+ */
+struct ring_remind {
+	struct ring_route route;
+	struct ring_transfer t;
+	uint32_t next;
+	uint64_t due_ns;
+};
+
+/**
  * enum ring_take - how far an owner is that gets more from its neighbour
  * @TAKE_NONE: it does not
  * @TAKE_COPY: copies the items
@@ -565,6 +579,7 @@ struct ring {
 	bool misc_dirty;
 	struct ring_call copy_call;
 	struct ring_give give;
+	struct ring_remind remind;
 	bool (*guard)(void *ctx, struct bytes key);
 	void *guard_ctx;
 	void (*serving)(void *ctx, bool revoked);
@@ -676,7 +691,12 @@ void ring_give_init(struct ring *ring);
 void ring_give_offer(struct ring *ring, const struct env_peer *to, const struct ring_arc *arc);
 void ring_give_abort(struct ring *ring);
 void ring_give_stop(struct ring *ring);
+void ring_granted_drop(struct ring *ring, uint64_t transfer, const struct xos_id *target);
 bool ring_give_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
+
+/* remind.c */
+void ring_remind_tick(struct ring *ring);
+void ring_reminded(struct ring *ring, const struct env_peer *source, uint64_t transfer);
 
 /* pass.c */
 void ring_cover_init(struct ring *ring, struct ring_cover *cover, void (*done)(struct ring *ring));

@@ -245,6 +245,7 @@ static void tick_fire(void *ctx)
 	if (ring->state != RING_IDLE) {
 		ring_save_misc(ring);
 		ring_known_save(ring);
+		ring_remind_tick(ring);
 	}
 	if (ring->state != RING_OWNER)
 		return;

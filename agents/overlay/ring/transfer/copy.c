@@ -414,10 +414,9 @@ static void settle_ended(struct ring *ring, const struct wire_ring_settle_answer
 	if (!ring->hard.has_taken)
 		return;
 	xassert(ring->hard.has_arc);
-	/* A giver that is gone never answers; one that comes back forgets by itself, with 3 classes. */
+	/* A source that has left never replies. One that returns recovers by itself (remind.c). */
 	if ((!a || a->transfer != ring->hard.taken.id) &&
-	    (ring->hard.replicas < 3 ||
-	     env_now(ring->env) - ring->join.heard_ns < RING_PENDING_NS)) {
+	    env_now(ring->env) - ring->join.heard_ns < RING_PENDING_NS) {
 		ring_settle_start(ring);
 		return;
 	}
@@ -462,6 +461,8 @@ bool ring_copy_recv(struct ring *ring, const struct env_peer *from, const struct
 	case WIRE_RING_GRANT:
 		err = wire_ring_grant_body_decode(h, &m.grant);
 		id = m.grant.query_id;
+		if (!err && m.grant.status == WIRE_RING_STATUS_OK)
+			ring_reminded(ring, from, m.grant.transfer);
 		break;
 	case WIRE_RING_SETTLE_ANSWER:
 		err = wire_ring_settle_answer_body_decode(h, &m.settle);

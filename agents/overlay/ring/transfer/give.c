@@ -338,6 +338,22 @@ static void give_commit(struct ring *ring, const struct env_peer *from,
 	give_answer(ring, from, q->query_id, q->transfer, WIRE_RING_STATUS_UNKNOWN, NULL);
 }
 
+void ring_granted_drop(struct ring *ring, uint64_t transfer, const struct xos_id *target)
+{
+	struct ring_hard *h = &ring->hard;
+
+	xassert(h->granted_n <= RING_GRANTED_MAX);
+	for (uint32_t i = 0; i < h->granted_n; i++) {
+		if (h->granted[i].id != transfer || !xos_id_eq(&h->granted[i].peer.id, target))
+			continue;
+		h->granted[i] = h->granted[--h->granted_n];
+		ring->misc_dirty = true;
+		break;
+	}
+	if (ring->state == RING_LEFT && !h->granted_n)
+		ring_left_end(ring);
+}
+
 static void give_settled(struct ring *ring)
 {
 	const struct ring_give *g = &ring->give;
@@ -356,21 +372,10 @@ static void give_settle(struct ring *ring, const struct env_peer *from,
 {
 	struct wire_ring_settle_answer a = { .query_id = q->query_id, .transfer = q->transfer };
 	struct ring_give *g = &ring->give;
-	struct ring_hard *h = &ring->hard;
 
-	xassert(h->granted_n <= RING_GRANTED_MAX);
 	if (!give_speaks(ring) || (g->granting && give_matches(ring, from, q->transfer)))
 		return;
-	for (uint32_t i = 0; i < h->granted_n; i++) {
-		if (h->granted[i].id != q->transfer ||
-		    !xos_id_eq(&h->granted[i].peer.id, &from->id))
-			continue;
-		h->granted[i] = h->granted[--h->granted_n];
-		ring->misc_dirty = true;
-		break;
-	}
-	if (ring->state == RING_LEFT && !h->granted_n)
-		ring_left_end(ring);
+	ring_granted_drop(ring, q->transfer, &from->id);
 	if (!ring->misc_dirty && !ring->misc.busy && !g->save.busy) {
 		ring_link_send(ring->link, &wire_ring_settle_answer_msg, &a, from, false);
 		return;
