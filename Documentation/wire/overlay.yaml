@@ -699,7 +699,9 @@ messages:
         required: true
         doc: Number of the transfer, drawn by the giver.
   - name: ring-grant
-    doc: The word of the giver.
+    doc: >-
+      The source's reply to a commit. A source whose grant is not acknowledged also sends it
+      unrequested, with query-id 0; the target then replies with ring-settle.
     attributes:
       - name: query-id
         type: u64

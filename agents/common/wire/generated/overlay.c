@@ -2325,7 +2325,7 @@ const struct wire_msg wire_ring_commit_msg = {
 
 const struct wire_msg wire_ring_grant_msg = {
 	.name = "ring-grant",
-	.doc = "The word of the giver",
+	.doc = "The source's reply to a commit",
 	.set = &wire_ring_grant_set,
 	.type = WIRE_RING_GRANT,
 };

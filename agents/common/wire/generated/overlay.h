@@ -1145,7 +1145,7 @@ extern const struct wire_set wire_ring_commit_set;
 #define WIRE_RING_GRANT_MAP_COUNT_MAX  256
 
 /**
- * struct wire_ring_grant - The word of the giver
+ * struct wire_ring_grant - The source's reply to a commit
  * @query_id: Chosen by who asks, returned in the answer
  * @transfer: Number of the transfer, drawn by the giver
  * @status: ok - the arc belongs to the joiner; unknown - it does not, and will not (enum
@@ -1932,7 +1932,7 @@ static inline int wire_ring_commit_body_decode(const struct wire_header *h,
 extern const struct wire_msg wire_ring_grant_msg;
 
 /**
- * wire_ring_grant_encode() - append a whole message: The word of the giver
+ * wire_ring_grant_encode() - append a whole message: The source's reply to a commit
  * @m: its contents
  * @out: where to; unchanged on failure
  *

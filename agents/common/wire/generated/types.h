@@ -52,7 +52,7 @@
  * @WIRE_RING_PULL: Ask for the next items of an arc that is being transferred
  * @WIRE_RING_CHUNK: Items of an arc that is being transferred
  * @WIRE_RING_COMMIT: The joiner has all items durable and asks for the arc
- * @WIRE_RING_GRANT: The word of the giver
+ * @WIRE_RING_GRANT: The source's reply to a commit
  * @WIRE_RING_SETTLE: The joiner owns the arc durably; the giver may forget the transfer
  * @WIRE_RING_SETTLE_ANSWER: The giver has forgotten the transfer
  * @WIRE_RING_RENEW: Ask the owner of the same keys in another class for a lease of an
