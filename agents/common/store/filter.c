@@ -7,8 +7,8 @@
 #include <common/base/crc32c.h>
 #include <common/store/huge.h>
 
-/* The first million keys need no further scan. */
-#define WORDS_MIN     ((size_t)131072)
+/* A filter has at least this share of its limit: by default, a million keys need no further scan. */
+#define MIN_SHARE     8
 /* A full filter has this many keys in each 64-bit word, and then lets 3 % of absent keys pass. */
 #define KEYS_PER_WORD 8
 /* A new filter has space for this many times the keys of the last scan. */
@@ -143,7 +143,7 @@ static void scan_begin(struct store_filter *f)
 {
 	size_t words = GROWTH * (f->scanned + f->written) / KEYS_PER_WORD;
 
-	words = words < WORDS_MIN ? WORDS_MIN : words;
+	words = words > f->words_max / MIN_SHARE ? words : f->words_max / MIN_SHARE + 1;
 	f->next.words = words < f->words_max ? words : f->words_max;
 	f->next.word = huge_alloc(f->next.words * sizeof(*f->next.word));
 	f->scanned = f->written = 0;
