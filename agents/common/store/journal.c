@@ -398,7 +398,11 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 		return -EINVAL;
 	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
 		return -ENOSPC;
-	return j->stats.shut || map_bytes(&j->table) + bytes > j->config.table_max ? -ENOSPC : 0;
+	if (map_bytes(&j->table) + bytes <= j->config.table_max)
+		return j->stats.shut ? -ENOSPC : 0;
+	/* The table may be too full for this batch before it is full enough for a move. */
+	store_journal_move(j);
+	return -ENOSPC;
 }
 
 static struct journal_batch *batch_get(struct store_journal *j)
@@ -544,7 +548,7 @@ int store_journal_open(const struct store_journal_config *config, struct store_j
 	if (!j->config.table_max)
 		j->config.table_max =
 			TABLE_MAX_MOVES * j->config.move_bytes + 2 * STORE_JOURNAL_BATCH_MAX;
-	store_journal_move_at(j, j->config.move_bytes);
+	store_journal_move_at(j, j->config.move_bytes, LOG_MOVES * j->config.move_bytes);
 	j->ticket = (struct store_ticket){ .done = batch_moved, .ctx = j };
 	j->ops = calloc(MOVE_ITEMS + 1, sizeof(*j->ops));
 	j->changes = calloc(STORE_BATCH_MAX, sizeof(*j->changes));
@@ -591,12 +595,10 @@ void store_journal_shut(struct store_journal *j, bool shut)
 	j->stats.shut = shut;
 }
 
-void store_journal_move_at(struct store_journal *j, uint64_t bytes)
+void store_journal_move_at(struct store_journal *j, uint64_t table_bytes, uint64_t log_bytes)
 {
-	j->move_bytes = bytes;
-	j->log_bytes = LOG_MOVES * (bytes < j->config.move_bytes ? bytes : j->config.move_bytes);
-	if (j->log_bytes < LOG_MOVES / 2 * bytes)
-		j->log_bytes = LOG_MOVES / 2 * bytes;
+	j->move_bytes = table_bytes;
+	j->log_bytes = log_bytes;
 }
 
 void store_journal_move(struct store_journal *j)

@@ -30,7 +30,7 @@ struct store_journal;
  * struct store_journal_config - what it stands on, and how much it keeps
  * @base: store that the items end in; nobody else uses it
  * @log: log, not replayed; nobody else uses it
- * @move_bytes: begin to move when the table has so much, or the log three times as much, or no room;
+ * @move_bytes: begin to move when the table has so much, or the log six times as much, or no room;
  *	0: 8 MiB
  * @table_max: bytes that are not in the base, more is refused; the largest batch must fit; 0: eight
  *	times @move_bytes and two of these
@@ -106,12 +106,12 @@ struct store *store_journal_store(struct store_journal *j);
 void store_journal_shut(struct store_journal *j, bool shut);
 
 /**
- * store_journal_move_at() - change struct store_journal_config.move_bytes
+ * store_journal_move_at() - change the sizes at which a move begins
  * @j: journal
- * @bytes: the new size; the log may hold three times as much, and no less than at the opening
- *	unless @bytes is smaller than it was then
+ * @table_bytes: size of the table
+ * @log_bytes: size of the log since the last move
  */
-void store_journal_move_at(struct store_journal *j, uint64_t bytes);
+void store_journal_move_at(struct store_journal *j, uint64_t table_bytes, uint64_t log_bytes);
 
 /**
  * store_journal_move() - start to move the table now, unless it is empty or a move is running

@@ -9,29 +9,32 @@
 
 #include <common/store/filter.h>
 
-#define PATH_BYTES_MAX	 512
-#define TABLE_MAX	 (64ULL * 1024 * 1024)
+#define PATH_BYTES_MAX	512
+#define TABLE_MAX	(64ULL * 1024 * 1024)
 /* Small: every agent has two of them at least. */
-#define SEGMENT_BYTES	 (4ULL * 1024 * 1024)
-#define LOG_BYTES_MAX	 (1024ULL * 1024 * 1024)
-/* What is being moved must fit beside what comes meanwhile, in the table and six times in the log. */
-#define MOVES_OF_A_TABLE 8
-#define MOVE_BYTES_MAX	 (LOG_BYTES_MAX / 16)
+#define SEGMENT_BYTES	(4ULL * 1024 * 1024)
+#define LOG_BYTES_MAX	(1024ULL * 1024 * 1024)
+/* A move begins when the table has this many eighths of its limit; the rest is for a large batch. */
+#define MOVE_EIGHTHS	7
+/* It also begins when the log is this many times the size of that table, or of a smaller database. */
+#define LOG_TABLES	3
+/* The log must hold the records of a running move and of what comes meanwhile. */
+#define MOVE_BYTES_MAX	(LOG_BYTES_MAX / 8)
 /* Free space that only deletes may use: a quarter of the file system, up to this. */
-#define RESERVE_MAX	 (64ULL * 1024 * 1024)
+#define RESERVE_MAX	(64ULL * 1024 * 1024)
 /* A byte that is written takes space in the log, the write-ahead log and the database. */
-#define COPIES		 3
+#define COPIES		3
 /* Size of a move while space is low, which keeps the log short. */
-#define MOVE_BYTES_LOW	 (512ULL * 1024)
+#define MOVE_BYTES_LOW	(512ULL * 1024)
 /* The store is idle after so many looks with so few batches each. */
-#define IDLE_LOOKS	 6
-#define IDLE_BATCHES	 8
+#define IDLE_LOOKS	6
+#define IDLE_BATCHES	8
 /* Changes reach the database within so many looks; in an idle store at once from this size on. */
-#define MOVE_LOOKS	 600
-#define MOVE_BYTES_IDLE	 4096
+#define MOVE_LOOKS	600
+#define MOVE_BYTES_IDLE 4096
 /* Records that the filter scans after each sync, and at each look. */
-#define FILTER_POLL	 256
-#define FILTER_LOOK	 4096
+#define FILTER_POLL	256
+#define FILTER_LOOK	4096
 
 /**
  * struct store_disk - the store
@@ -40,8 +43,7 @@
  * @cache: in front of @filter
  * @log: log
  * @journal: the journal over both
- * @move_min: size of a move into a small database
- * @move_max: and into a large one
+ * @table_max: limit of the journal's table
  * @credit: disk space that added data may take before the free space is measured again
  * @low: space is so low that the files are kept as small as possible
  * @batches: accepted until the last look
@@ -56,8 +58,7 @@ struct store_disk {
 	struct store_cache *cache;
 	struct store_log_file *log;
 	struct store_journal *journal;
-	uint64_t move_min;
-	uint64_t move_max;
+	uint64_t table_max;
 	uint64_t credit;
 	bool low;
 	uint64_t batches;
@@ -68,16 +69,19 @@ struct store_disk {
 };
 
 /*
- * A move rewrites each page that it changes, however few of its keys. Larger moves into a larger
- * database put several changes on each page.
+ * A move rewrites each page that it changes, however few of its keys, so the table gets as large as it
+ * may. The log grows with the database, from the table's limit on, which keeps a small store small.
  */
 static void move_size_set(struct store_disk *d)
 {
-	uint64_t bytes = store_sqlite_bytes(d->base);
+	uint64_t limit = d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX;
+	uint64_t table = d->table_max / 8 * MOVE_EIGHTHS;
+	uint64_t log = LOG_TABLES * store_sqlite_bytes(d->base);
 
-	bytes = bytes < d->move_min ? d->move_min : bytes > d->move_max ? d->move_max : bytes;
-	store_journal_move_at(d->journal,
-			      d->low && bytes > MOVE_BYTES_LOW ? MOVE_BYTES_LOW : bytes);
+	table = table < limit ? table : limit;
+	log = log > d->table_max ? log : d->table_max;
+	store_journal_move_at(d->journal, table,
+			      log < LOG_TABLES * table ? log : LOG_TABLES * table);
 }
 
 static void space_measure(struct store_disk *d)
@@ -147,19 +151,15 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 	uint64_t table_max = config->table_max ? config->table_max : TABLE_MAX;
 	struct store_journal_config c = {
 		.log = store_log_file_log(d->log),
-		.move_bytes = table_max / MOVES_OF_A_TABLE,
+		.move_bytes = table_max / 8 < MOVE_BYTES_MAX / 2 ? table_max / 8 :
+								   MOVE_BYTES_MAX / 2,
 		.table_max = table_max,
 		.may_grow = may_grow,
 		.ctx = d,
 	};
 	int err;
 
-	if (c.move_bytes > MOVE_BYTES_MAX)
-		c.move_bytes = MOVE_BYTES_MAX;
-	/* Larger than the moves that the log causes: a flush costs the most when it has few keys. */
-	d->move_min = c.move_bytes * 8 / 3;
-	d->move_max = table_max / 4 * 3 < LOG_BYTES_MAX / 8 ? table_max / 4 * 3 : LOG_BYTES_MAX / 8;
-	d->move_min = d->move_min < d->move_max ? d->move_min : d->move_max;
+	d->table_max = table_max;
 	d->filter = store_filter_open(store_sqlite_store(d->base), table_max / 8);
 	if (d->filter)
 		d->cache = store_cache_open(store_filter_store(d->filter), table_max / 8 * 3);

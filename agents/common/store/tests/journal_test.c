@@ -281,6 +281,19 @@ static void test_limits(void **state)
 	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
 }
 
+/* The table is too small for a move to begin, and too large for the batch. */
+static void test_large_batch_begins_a_move(void **state)
+{
+	static uint8_t big[15500];
+	struct store_op op = { .key = bytes_str("small"), .value = bytes_of(big, 1000) };
+
+	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
+	sync_all();
+	op = (struct store_op){ .key = bytes_str("large"), .value = bytes_of(big, sizeof(big)) };
+	assert_int_equal(store_submit(s, &op, 1, &nobody), -ENOSPC);
+	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
+}
+
 /* A log that is full before anything else begins a move; what was moved before a crash counts, too. */
 static void test_full_log(void **state)
 {
@@ -549,6 +562,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_lost_base, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_old_base, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_limits, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_large_batch_begins_a_move, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_failures, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_random, setup, teardown),

@@ -133,7 +133,7 @@ static void test_lost_log(void **state)
 	memset(value, 'v', sizeof(value));
 	value[900] = 0;
 	reopen();
-	for (int i = 0; i < 400; i++)
+	for (int i = 0; i < 1200; i++)
 		set(i, value);
 	store_disk_close(disk);
 	disk = NULL;
@@ -146,7 +146,7 @@ static void test_lost_log(void **state)
 /* One bit of a key is wrong, wherever that stands: the key is not taken for one that is not there. */
 static void test_wrong_key(void **state)
 {
-	static uint8_t file[1 << 20];
+	static uint8_t file[4 << 20];
 	const int key = 0x59454b81;
 	char value[901] = "";
 	struct buf b = buf_of(value, sizeof(value));
@@ -156,7 +156,7 @@ static void test_wrong_key(void **state)
 	memset(value, 'v', sizeof(value) - 1);
 	reopen();
 	set(key, value);
-	for (int i = 0; i < 400; i++)
+	for (int i = 0; i < 1200; i++)
 		set(i, value);
 	store_disk_close(disk);
 	disk = NULL;
