@@ -32,6 +32,7 @@ struct bloom {
  * @next: has every key before @at, and those written since the scan began; without words between scans
  * @scanned: records of the current scan, or else of the last one
  * @written: keys written since the last scan began
+ * @removed: keys removed since then
  * @budget: records that the current step may still read
  * @stopped: the current step has used that up
  * @answered: reads answered
@@ -46,6 +47,7 @@ struct store_filter {
 	struct bloom next;
 	uint64_t scanned;
 	uint64_t written;
+	uint64_t removed;
 	int64_t budget;
 	bool stopped;
 	uint64_t answered;
@@ -117,6 +119,7 @@ static int filter_submit(struct store *store, const struct store_op *ops, uint32
 	struct store_filter *f = filter_of(store);
 
 	for (uint32_t i = 0; i < n; i++) {
+		f->removed += ops[i].del;
 		if (ops[i].del)
 			continue;
 		bloom_add(&f->active, ops[i].key);
@@ -132,11 +135,12 @@ static const struct store_ops filter_ops = {
 	.submit = filter_submit,
 };
 
-/* A store that is too large for the filter is scanned at most once for each record written. */
+/* A filter at its limit gains nothing from a scan unless a good part of its keys were removed. */
 static bool scan_due(const struct store_filter *f)
 {
-	return !f->active.word || (f->active.keys > KEYS_PER_WORD * f->active.words &&
-				   (f->active.words < f->words_max || f->written > f->scanned));
+	return !f->active.word ||
+	       (f->active.keys > KEYS_PER_WORD * f->active.words &&
+		(f->active.words < f->words_max || f->removed > (f->scanned + f->written) / 4));
 }
 
 static void scan_begin(struct store_filter *f)
@@ -146,7 +150,7 @@ static void scan_begin(struct store_filter *f)
 	words = words > f->words_max / MIN_SHARE ? words : f->words_max / MIN_SHARE + 1;
 	f->next.words = words < f->words_max ? words : f->words_max;
 	f->next.word = huge_alloc(f->next.words * sizeof(*f->next.word));
-	f->scanned = f->written = 0;
+	f->scanned = f->written = f->removed = 0;
 	f->at_len = 0;
 }
 

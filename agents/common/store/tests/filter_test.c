@@ -142,6 +142,9 @@ static void test_large_store_is_not_scanned_all_the_time(void **state)
 {
 	memset(model.exists, true, KEYS_MAX / 2);
 	steps(3000);
+	for (uint32_t i = 0; i < KEYS_MAX; i++)
+		set(i / 2, false);
+	steps(3000);
 	assert_in_range(model.scanned, KEYS_MAX / 2, KEYS_MAX + 3000);
 	assert_in_range(read_all(), 50, 100);
 }
