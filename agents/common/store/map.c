@@ -9,6 +9,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/key_head.h>
 #include <common/base/siphash.h>
 #include <common/store/huge.h>
 #include <common/store/store.h>
@@ -230,30 +231,17 @@ static size_t block_find(const struct store_block *b, struct bytes key)
 	return lo;
 }
 
-static void fence_words(struct bytes key, uint64_t words[STORE_FENCE_WORDS])
-{
-	uint8_t padded[8 * STORE_FENCE_WORDS] = { 0 };
-
-	if (key.len)
-		memcpy(padded, key.data, key.len < sizeof(padded) ? key.len : sizeof(padded));
-#pragma GCC unroll 8
-	for (size_t i = 0; i < STORE_FENCE_WORDS; i++)
-		words[i] = be64_load(padded + 8 * i);
-}
-
 /* The first item of a block has changed. */
 static void fence_update(struct store_fence *f)
 {
-	fence_words(store_item_key(f->block->v[0]), f->first);
+	key_head_set(f->first, STORE_FENCE_WORDS, store_item_key(f->block->v[0]));
 }
 
 static bool fence_after(const struct store_fence *f, const uint64_t *words, struct bytes key)
 {
-	for (size_t i = 0; i < STORE_FENCE_WORDS; i++) {
-		if (f->first[i] != words[i])
-			return f->first[i] > words[i];
-	}
-	return bytes_cmp(store_item_key(f->block->v[0]), key) > 0;
+	int order = key_head_cmp(f->first, words, STORE_FENCE_WORDS);
+
+	return order ? order > 0 : bytes_cmp(store_item_key(f->block->v[0]), key) > 0;
 }
 
 /* Index of the last block that does not begin behind @key; 0 when all do, or there is none. */
@@ -262,7 +250,7 @@ static size_t map_block(const struct store_map *map, struct bytes key)
 	uint64_t words[STORE_FENCE_WORDS];
 	size_t lo = 0, hi = map->blocks;
 
-	fence_words(key, words);
+	key_head_set(words, STORE_FENCE_WORDS, key);
 	while (hi - lo > 1) {
 		size_t mid = lo + (hi - lo) / 2;
 

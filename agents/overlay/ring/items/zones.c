@@ -17,12 +17,9 @@ struct zones *zones_of(struct store *store)
 static bool starts_after(const struct zones *z, uint32_t i, const struct zone_head *head,
 			 struct bytes key)
 {
-#pragma GCC unroll 8
-	for (size_t w = 0; w < ZONE_HEAD_WORDS; w++) {
-		if (z->head[i].word[w] != head->word[w])
-			return z->head[i].word[w] > head->word[w];
-	}
-	return bytes_cmp(zone_start(z, i), key) > 0;
+	int order = key_head_cmp(z->head[i].word, head->word, ZONE_HEAD_WORDS);
+
+	return order ? order > 0 : bytes_cmp(zone_start(z, i), key) > 0;
 }
 
 /* The last zone that starts at or before @key. */

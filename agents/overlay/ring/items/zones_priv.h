@@ -5,7 +5,7 @@
 
 #include <errno.h>
 
-#include <common/base/be.h>
+#include <common/base/key_head.h>
 #include <overlay/ring/items/zones.h>
 
 /* Longest boundary. Keys that agree in so many bytes stay in one zone. */
@@ -106,14 +106,9 @@ static inline struct bytes zone_start(const struct zones *z, uint32_t i)
 
 static inline struct zone_head zone_head_of(struct bytes key)
 {
-	uint8_t padded[sizeof(struct zone_head)] = { 0 };
 	struct zone_head h;
 
-	if (key.len)
-		memcpy(padded, key.data, key.len < sizeof(padded) ? key.len : sizeof(padded));
-#pragma GCC unroll 8
-	for (size_t i = 0; i < ZONE_HEAD_WORDS; i++)
-		h.word[i] = be64_load(padded + 8 * i);
+	key_head_set(h.word, ZONE_HEAD_WORDS, key);
 	return h;
 }
 
