@@ -9,6 +9,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/store/wal_buffer.h>
 
 /* Of "Database File Format", section 1.3: sizes of pages, and where the first one says what is reserved. */
 #define PAGE_MIN    512
@@ -20,11 +21,13 @@
  * @methods: those of @plain, but for reading and writing
  * @plain: methods of the default layer
  * @on: this database has checksums
+ * @wal: instead of all these, for a write-ahead log
  */
 struct summed {
 	sqlite3_io_methods methods;
 	const sqlite3_io_methods *plain;
 	bool on;
+	struct wal_buffer wal;
 };
 
 static sqlite3_vfs *plain_vfs, vfs;
@@ -78,6 +81,8 @@ static int summed_open(sqlite3_vfs *self, const char *name, sqlite3_file *file, 
 	int rc = plain_vfs->xOpen(plain_vfs, name, file, flags, out);
 	struct summed *s = summed_of(file);
 
+	if (!rc && flags & SQLITE_OPEN_WAL)
+		wal_buffer_attach(&s->wal, file);
 	if (rc || !(flags & SQLITE_OPEN_MAIN_DB))
 		return rc;
 	*s = (struct summed){ .methods = *file->pMethods, .plain = file->pMethods };
@@ -91,6 +96,8 @@ static int summed_open(sqlite3_vfs *self, const char *name, sqlite3_file *file, 
 
 static void vfs_register(void)
 {
+	/* The statistics take a global lock for each allocation. This fails if SQLite is in use. */
+	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 	/*
 	 * This VFS keeps the WAL index on the heap. The default one maps a file for it, and a store
 	 * to that mapping raises SIGBUS when a copy-on-write file system is full.

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/store/wal_buffer.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+static struct wal_buffer *buffer_of(sqlite3_file *file)
+{
+	return (struct wal_buffer *)file->pMethods;
+}
+
+/* An error fails the transaction, so its data is not kept. */
+static int drain(sqlite3_file *file)
+{
+	struct wal_buffer *b = buffer_of(file);
+	int len = b->len;
+
+	b->len = 0;
+	return len ? b->plain->xWrite(file, b->data, len, b->at) : SQLITE_OK;
+}
+
+static int buffer_write(sqlite3_file *file, const void *data, int len, sqlite3_int64 at)
+{
+	struct wal_buffer *b = buffer_of(file);
+	int rc = at == b->at + b->len && len <= WAL_BUFFER_BYTES - b->len ? SQLITE_OK : drain(file);
+
+	if (rc)
+		return rc;
+	if (!b->data)
+		b->data = malloc((size_t)WAL_BUFFER_BYTES);
+	if (!b->data || len > WAL_BUFFER_BYTES)
+		return b->plain->xWrite(file, data, len, at);
+	if (!b->len)
+		b->at = at;
+	memcpy(b->data + b->len, data, (size_t)len);
+	b->len += len;
+	return SQLITE_OK;
+}
+
+static int buffer_read(sqlite3_file *file, void *data, int len, sqlite3_int64 at)
+{
+	return drain(file) ?: buffer_of(file)->plain->xRead(file, data, len, at);
+}
+
+static int buffer_sync(sqlite3_file *file, int flags)
+{
+	return drain(file) ?: buffer_of(file)->plain->xSync(file, flags);
+}
+
+static int buffer_truncate(sqlite3_file *file, sqlite3_int64 size)
+{
+	return drain(file) ?: buffer_of(file)->plain->xTruncate(file, size);
+}
+
+static int buffer_size(sqlite3_file *file, sqlite3_int64 *size)
+{
+	return drain(file) ?: buffer_of(file)->plain->xFileSize(file, size);
+}
+
+static int buffer_close(sqlite3_file *file)
+{
+	struct wal_buffer *b = buffer_of(file);
+	int rc = drain(file);
+
+	free(b->data);
+	return b->plain->xClose(file) ?: rc;
+}
+
+void wal_buffer_attach(struct wal_buffer *b, sqlite3_file *file)
+{
+	*b = (struct wal_buffer){ .methods = *file->pMethods, .plain = file->pMethods };
+	b->methods.xWrite = buffer_write;
+	b->methods.xRead = buffer_read;
+	b->methods.xSync = buffer_sync;
+	b->methods.xTruncate = buffer_truncate;
+	b->methods.xFileSize = buffer_size;
+	b->methods.xClose = buffer_close;
+	file->pMethods = &b->methods;
+}
