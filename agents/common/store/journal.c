@@ -20,16 +20,22 @@
 /* Of one batch to the base: few enough that the caller's loop does not stop for it. */
 #define MOVE_ITEMS	512
 #define MOVE_BATCH	(1024 * 1024)
+/* See move_share(). */
+#define MOVE_TENTHS	4
+#define AHEAD_TENTHS	1
+#define THROTTLE_TENTHS 2
 
 /* How far the log was moved, in the base. Nobody else may use this key. */
 static const uint8_t mark_key[] = { 0, 'j', 'o', 'u', 'r', 'n', 'a', 'l' };
 
-/* A batch on its way to the log. */
+/* A batch that is not reported yet. @table_bytes: the size of the table before it. */
 struct journal_batch {
 	struct cds_list_head node;
 	struct store_ticket ticket;
 	struct store_ticket *user;
 	struct store_journal *j;
+	uint64_t table_bytes;
+	int status;
 };
 
 /* An operation of the batch that is being submitted: its item, and whether that is a new one. */
@@ -57,6 +63,7 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * @table: what came since the last move began
  * @old: what is being moved; once it was, it stays until the next move, for reads, unless it is large
  * @batches: on their way to the log
+ * @logged_batches: those that the log has reported, and batch_throttled() delays
  * @spare: batches that have been there, for the next ones
  * @appended: last record of the log
  * @durable: last one that is known to be synced
@@ -65,6 +72,8 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * @move: state of the move of @old
  * @upto: last record of the log that has part in @old
  * @next: first item of @old that was not handed to the base
+ * @handed: items that were
+ * @handed_at: @appended when the last of them were
  * @writing: the base has a batch of @old
  * @last: it is the last one
  * @ticket: of that batch
@@ -84,6 +93,7 @@ struct store_journal {
 	struct store_map table;
 	struct store_map old;
 	struct cds_list_head batches;
+	struct cds_list_head logged_batches;
 	struct cds_list_head spare;
 	uint64_t appended;
 	uint64_t durable;
@@ -92,6 +102,8 @@ struct store_journal {
 	enum journal_move move;
 	uint64_t upto;
 	struct store_place next;
+	uint64_t handed;
+	uint64_t handed_at;
 	bool writing;
 	bool last;
 	struct store_ticket ticket;
@@ -119,6 +131,42 @@ static uint64_t map_bytes(const struct store_map *map)
 	return map->bytes + map->n * ITEM_BYTES;
 }
 
+/* --- pacing ------------------------------------------------------------------------ */
+
+/* A share of @bytes: @tenths when a move begins, and MOVE_TENTHS more when it ends. */
+static uint64_t move_share(const struct store_journal *j, uint64_t bytes, uint32_t tenths)
+{
+	return bytes / 10 * tenths + bytes / 10 * MOVE_TENTHS * j->handed / (j->old.n + 1);
+}
+
+/* A move at full speed takes most of the disk and a CPU, so it only keeps up with the writers. */
+static bool move_ahead(const struct store_journal *j)
+{
+	return j->appended > j->handed_at &&
+	       map_bytes(&j->table) < move_share(j, j->move_bytes, AHEAD_TENTHS) &&
+	       j->logged < move_share(j, j->log_bytes, AHEAD_TENTHS);
+}
+
+/* Writers that are faster than the move wait for their reports, so the table does not overflow. */
+static bool batch_throttled(const struct store_journal *j, const struct journal_batch *b)
+{
+	return j->writing && !j->failed && b->ticket.seq > j->upto &&
+	       b->table_bytes > move_share(j, j->move_bytes, THROTTLE_TENTHS);
+}
+
+static void batches_report(struct store_journal *j, bool all)
+{
+	while (!cds_list_empty(&j->logged_batches)) {
+		struct journal_batch *b =
+			cds_list_first_entry(&j->logged_batches, struct journal_batch, node);
+
+		if (!all && batch_throttled(j, b))
+			return;
+		cds_list_move(&b->node, &j->spare);
+		b->user->done(b->user->ctx, b->status);
+	}
+}
+
 /* --- moving ------------------------------------------------------------------------ */
 
 static void move_on(struct store_journal *j);
@@ -128,11 +176,8 @@ static void batch_moved(void *ctx, int status)
 	struct store_journal *j = ctx;
 
 	j->writing = false;
-	if (status) {
-		j->failed = true;
-		return;
-	}
-	if (j->last) {
+	j->failed |= status != 0;
+	if (!status && j->last) {
 		j->move = MOVE_NONE;
 		j->stats.moves++;
 		j->trimmed = j->upto;
@@ -141,6 +186,7 @@ static void batch_moved(void *ctx, int status)
 			store_map_clear(&j->old);
 	}
 	move_on(j);
+	batches_report(j, false);
 }
 
 /* The next items of @old, and behind the last one the mark. Return: operations. */
@@ -171,9 +217,10 @@ static void move_begin(struct store_journal *j)
 	j->old = j->table;
 	j->table = (struct store_map){ .hash_key = { j->old.hash_key[0], j->old.hash_key[1] } };
 	j->got = NULL;
-	j->upto = j->appended;
+	j->upto = j->handed_at = j->appended;
 	j->logged = 0;
 	j->next = (struct store_place){ 0 };
+	j->handed = 0;
 	j->last = false;
 	j->move = MOVE_WAITS;
 }
@@ -208,6 +255,7 @@ static void move_on(struct store_journal *j)
 		return;
 	next = j->next;
 	n = move_batch(j, &next);
+	j->ticket.lazy = move_ahead(j);
 	err = store_submit(j->config.base, j->ops, n, &j->ticket);
 	if (err) {
 		j->last = false;
@@ -216,6 +264,8 @@ static void move_on(struct store_journal *j)
 	}
 	j->writing = true;
 	j->next = next;
+	j->handed += n;
+	j->handed_at = j->appended;
 	j->stats.moved += n;
 }
 
@@ -328,18 +378,19 @@ static int journal_scan(struct store *store, struct bytes from, struct bytes to,
 static void batch_logged(void *ctx, int status)
 {
 	struct journal_batch *b = ctx;
-	struct store_ticket *user = b->user;
 	struct store_journal *j = b->j;
 
 	if (status)
 		j->failed = true;
 	else
 		j->durable = b->ticket.seq;
+	b->status = status;
 	cds_list_del(&b->node);
-	cds_list_add(&b->node, &j->spare);
+	cds_list_add_tail(&b->node, &j->logged_batches);
 	if (!status && j->move == MOVE_WAITS)
 		move_on(j);
-	user->done(user->ctx, status);
+	batches_report(j, false);
+	j->stats.throttled += !cds_list_empty(&j->logged_batches);
 }
 
 /* Find or make the item that takes @op. In a larger batch, a key may occur twice. */
@@ -424,7 +475,7 @@ static int batch_append(struct store_journal *j, struct store_ticket *ticket)
 
 	if (!b)
 		return -ENOSPC;
-	*b = (struct journal_batch){ .user = ticket, .j = j };
+	*b = (struct journal_batch){ .user = ticket, .j = j, .table_bytes = map_bytes(&j->table) };
 	b->ticket = (struct store_ticket){ .done = batch_logged, .ctx = b, .lazy = ticket->lazy };
 	err = store_log_append(j->config.log, buf_bytes(&j->scratch), &b->ticket);
 	if (err) {
@@ -540,6 +591,7 @@ int store_journal_open(const struct store_journal_config *config, struct store_j
 	if (!j)
 		return -ENOMEM;
 	CDS_INIT_LIST_HEAD(&j->batches);
+	CDS_INIT_LIST_HEAD(&j->logged_batches);
 	CDS_INIT_LIST_HEAD(&j->spare);
 	j->store.ops = &journal_ops;
 	j->config = *config;
@@ -569,6 +621,7 @@ void store_journal_close(struct store_journal *j)
 {
 	if (!j)
 		return;
+	cds_list_splice(&j->logged_batches, &j->batches);
 	cds_list_splice(&j->spare, &j->batches);
 	while (!cds_list_empty(&j->batches)) {
 		struct journal_batch *b =
@@ -606,6 +659,11 @@ void store_journal_move(struct store_journal *j)
 	if (j->move == MOVE_NONE && j->table.n)
 		move_begin(j);
 	move_on(j);
+}
+
+void store_journal_unthrottle(struct store_journal *j)
+{
+	batches_report(j, true);
 }
 
 void store_journal_stats(const struct store_journal *j, struct store_journal_stats *out)

@@ -51,6 +51,7 @@ struct store_journal_config {
  * @batches: batches accepted
  * @refused: batches refused over a limit, or because the log has no room
  * @items: operations in them
+ * @throttled: batches whose report waited for a move to catch up
  * @moved: items written to the base
  * @moves: tables that were moved
  * @bytes: in memory now, an estimate
@@ -61,6 +62,7 @@ struct store_journal_stats {
 	uint64_t batches;
 	uint64_t refused;
 	uint64_t items;
+	uint64_t throttled;
 	uint64_t moved;
 	uint64_t moves;
 	uint64_t bytes;
@@ -118,6 +120,12 @@ void store_journal_move_at(struct store_journal *j, uint64_t table_bytes, uint64
  * @j: journal
  */
 void store_journal_move(struct store_journal *j);
+
+/**
+ * store_journal_unthrottle() - report the durable batches that wait for a move to catch up
+ * @j: journal; call this periodically, in case the base stalls, and not from a report
+ */
+void store_journal_unthrottle(struct store_journal *j);
 
 /**
  * store_journal_stats() - counters

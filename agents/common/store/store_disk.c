@@ -14,12 +14,14 @@
 /* Small: every agent has two of them at least. */
 #define SEGMENT_BYTES	(4ULL * 1024 * 1024)
 #define LOG_BYTES_MAX	(1024ULL * 1024 * 1024)
-/* A move begins when the table has this many eighths of its limit; the rest is for a large batch. */
-#define MOVE_EIGHTHS	7
+/* A move begins when the table has this many eighths of its limit; the next table gets the rest. */
+#define MOVE_EIGHTHS	5
 /* It also begins when the log is this many times the size of that table, or of a smaller database. */
 #define LOG_TABLES	3
 /* The log must hold the records of a running move and of what comes meanwhile. */
 #define MOVE_BYTES_MAX	(LOG_BYTES_MAX / 8)
+/* Pause before a batch of a move that is ahead of the writers. */
+#define MOVE_PAUSE_NS	(50 * ENV_MS)
 /* Free space that only deletes may use: a quarter of the file system, up to this. */
 #define RESERVE_MAX	(64ULL * 1024 * 1024)
 /* A byte that is written takes space in the log, the write-ahead log and the database. */
@@ -122,6 +124,7 @@ static bool may_grow(void *ctx, uint64_t bytes)
 static int open_base(struct store_disk *d, const struct store_disk_config *config, char *reason)
 {
 	struct store_sqlite_config c = { .journal = true,
+					 .lazy_ns = MOVE_PAUSE_NS,
 					 .env = config->env,
 					 .wakeup = config->wakeup,
 					 .wakeup_ctx = config->wakeup_ctx };
@@ -224,6 +227,14 @@ struct store_cache_counters store_disk_cache_counters(const struct store_disk *d
 	return c;
 }
 
+struct store_journal_stats store_disk_stats(const struct store_disk *d)
+{
+	struct store_journal_stats stats;
+
+	store_journal_stats(d->journal, &stats);
+	return stats;
+}
+
 void store_disk_flush(struct store_disk *d)
 {
 	store_log_file_flush(d->log);
@@ -256,6 +267,7 @@ void store_disk_look(struct store_disk *d)
 	d->unmoved = stats.moves == d->moves ? d->unmoved + 1 : 0;
 	d->batches = stats.batches;
 	d->moves = stats.moves;
+	store_journal_unthrottle(d->journal);
 	store_log_file_retry(d->log);
 	store_filter_step(d->filter, FILTER_LOOK);
 	space_measure(d);

@@ -73,6 +73,14 @@ struct store *store_disk_store(struct store_disk *d);
 struct store_cache_counters store_disk_cache_counters(const struct store_disk *d);
 
 /**
+ * store_disk_stats() - counters of the writes
+ * @d: store
+ *
+ * Return: the counters.
+ */
+struct store_journal_stats store_disk_stats(const struct store_disk *d);
+
+/**
  * store_disk_flush() - let all that was submitted become durable, with one sync
  * @d: store with struct store_disk_config.flushed
  */

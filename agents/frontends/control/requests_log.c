@@ -212,7 +212,10 @@ static void say_pages(const struct counters_request *req, const struct pages_cou
 static void say_store(const struct counters_request *req, const struct store_disk *store)
 {
 	struct store_cache_counters c = store_disk_cache_counters(store);
+	struct store_journal_stats writes = store_disk_stats(store);
 
+	SAY(req, "store", &writes, refused);
+	SAY(req, "store", &writes, throttled);
 	SAY(req, "store_cache", &c, hits);
 	SAY(req, "store_cache", &c, misses);
 	SAY(req, "store_cache", &c, filtered);

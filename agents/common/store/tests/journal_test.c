@@ -294,6 +294,45 @@ static void test_large_batch_begins_a_move(void **state)
 	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
 }
 
+/* Write new keys, each after the report of the last, until one is durable but not reported. */
+static void write_until_throttled(struct store_ticket *ticket, struct probe *p)
+{
+	static unsigned int keys;
+	char key[16];
+
+	do {
+		*p = (struct probe){ 0 };
+		*ticket = (struct store_ticket){ .done = probe_done, .ctx = p };
+		snprintf(key, sizeof(key), "t%u", keys++);
+		assert_int_equal(submit(key, "value", ticket), 0);
+		store_mem_log_sync(log_disk, STORE_MEM_ALL);
+	} while (p->done);
+}
+
+static void test_slow_move_delays_writers(void **state)
+{
+	struct store_journal_stats stats;
+	struct store_ticket ticket;
+	struct probe p;
+
+	write_until_throttled(&ticket, &p);
+	store_journal_stats(journal, &stats);
+	assert_int_equal(stats.throttled, 1);
+	assert_in_range(stats.bytes, 2048, 2 * 2048);
+	store_mem_sync(base, STORE_MEM_ALL);
+	assert_true(p.done && !p.status);
+}
+
+static void test_stalled_move_does_not_keep_reports(void **state)
+{
+	struct store_ticket ticket;
+	struct probe p;
+
+	write_until_throttled(&ticket, &p);
+	store_journal_unthrottle(journal);
+	assert_true(p.done && !p.status);
+}
+
 /* A log that is full before anything else begins a move; what was moved before a crash counts, too. */
 static void test_full_log(void **state)
 {
@@ -563,6 +602,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_old_base, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_limits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_large_batch_begins_a_move, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_slow_move_delays_writers, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_stalled_move_does_not_keep_reports, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_full_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_failures, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_random, setup, teardown),
