@@ -889,6 +889,7 @@ messages:
         max-len: key-len
         doc: First key that is not covered; absent when all are, to the end of the class.
       - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
+      - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is

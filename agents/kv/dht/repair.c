@@ -14,7 +14,7 @@
 #define BEHIND_NS    (5 * ENV_MS)
 #define CALM_NS	     (100 * ENV_MS)
 /* While clients keep the node busy, the pause for each item that a question has covered. */
-#define YIELD_NS     20000
+#define YIELD_NS     50000
 /* First pause after a pass that left something out; it doubles so many times. */
 #define FAILED_NS    (5 * ENV_SEC)
 #define FAILS_MAX    6

@@ -406,6 +406,41 @@ static void test_promise_is_not_narrowed(void **state)
 	}
 }
 
+/* Return: the milliseconds that a takeover needs to copy 300 keys. */
+static uint32_t takeover_copy_ms(bool clients)
+{
+	const struct ring_counters *counters;
+	uint32_t ms = 0;
+	char key[16];
+
+	start_with_neighbour();
+	counters = ring_counters(node_ring(node_at(neighbour)));
+	for (uint32_t i = 0; i < 300; i++) {
+		snprintf(key, sizeof(key), KEY "%u", i);
+		put(fresh, key, "value");
+	}
+	partition(NODE(OWNER), ALL & ~NODE(OWNER));
+	for (uint32_t tick = 0; !counters->claims_done; tick++) {
+		assert_true(tick < 60000);
+		for (uint32_t i = 0; clients && i < OWNER; i++)
+			ring_requested(node_ring(node_at(i)), bytes_str(KEY));
+		pass(ENV_MS);
+		ms += counters->claim_items > 0;
+	}
+	assert_true(stores(neighbour, KEY "99", "value"));
+	return ms;
+}
+
+static void test_takeover_yields_to_clients(void **state)
+{
+	assert_in_range(takeover_copy_ms(true), 300, 1500);
+}
+
+static void test_idle_takeover_does_not_pause(void **state)
+{
+	assert_in_range(takeover_copy_ms(false), 1, 150);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -424,6 +459,8 @@ int main(void)
 		SCENARIO(test_copies_must_agree_on_epochs),
 		SCENARIO(test_interrupted_takeovers_of_different_keys),
 		SCENARIO(test_promise_is_not_narrowed),
+		SCENARIO(test_takeover_yields_to_clients),
+		SCENARIO(test_idle_takeover_does_not_pause),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -304,6 +304,8 @@ enum ring_cover_what { COVER_RENEW, COVER_PROBE, COVER_CLAIM, COVER_FETCH };
  * @sent_ns: when
  * @ticket: fetch: write of a page
  * @writing: ... of this pass, not of one that was given up
+ * @yield: fetch: the source is busy
+ * @pause: fetch: delays the next request for that
  * @next_open: fetch: @next is the end of the class
  * @next: fetch: where to go on
  */
@@ -320,6 +322,8 @@ struct ring_pass {
 	uint64_t sent_ns;
 	struct store_ticket ticket;
 	bool writing;
+	bool yield;
+	struct env_timer pause;
 	bool next_open;
 	struct ring_key next;
 };
@@ -683,6 +687,7 @@ void ring_balance_tick(struct ring *ring);
 
 /* demand.c */
 void ring_demand_tick(struct ring *ring);
+uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns);
 bool ring_demand_known(const struct ring *ring);
 uint32_t ring_demand_sorted(const struct ring *ring, struct bytes out[RING_SAMPLES]);
 

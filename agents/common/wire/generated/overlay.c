@@ -2124,12 +2124,18 @@ static const struct wire_field ring_fetch_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch_answer, horizon),
 		.has = offsetof(struct wire_ring_fetch_answer, has_horizon),
 	},
+	[7] = {
+		.name = "busy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_fetch_answer, busy),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_fetch_answer_set = {
 	.name = "ring-fetch-answer",
 	.fields = ring_fetch_answer_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_fetch_answer),
 };

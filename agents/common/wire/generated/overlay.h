@@ -1305,6 +1305,7 @@ extern const struct wire_set wire_ring_fetch_set;
  * @next: First key that is not covered; absent when all are, to the end of the class (at
  *   most 1024 bytes)
  * @horizon: The sender's collection horizon (at most 256 bytes)
+ * @busy: Clients are using the sender; pause before the next request
  * @has_epochs: is @epochs there?
  * @has_next: is @next there?
  * @has_horizon: is @horizon there?
@@ -1317,6 +1318,7 @@ struct wire_ring_fetch_answer {
 	struct wire_ring_item_list items;
 	struct bytes next;
 	struct bytes horizon;
+	bool busy;
 	bool has_epochs;
 	bool has_next;
 	bool has_horizon;

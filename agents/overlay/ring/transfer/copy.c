@@ -8,12 +8,9 @@
 #include <overlay/ring/ring_priv.h>
 
 /* Time for one answer of the giver, and the pause before the next question. */
-#define PULL_NS	    (1000 * ENV_MS)
-#define COMMIT_NS   (500 * ENV_MS)
-#define AGAIN_NS    (300 * ENV_MS)
-/* For a busy source the pause is so many times as long as the last chunk took, up to a limit. */
-#define YIELD_TIMES 4
-#define YIELD_NS    (50 * ENV_MS)
+#define PULL_NS	  (1000 * ENV_MS)
+#define COMMIT_NS (500 * ENV_MS)
+#define AGAIN_NS  (300 * ENV_MS)
 
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */
 static bool copying(const struct ring *ring)
@@ -129,9 +126,8 @@ static void chunk_next(struct ring *ring)
 		ring->count.move_waits++;
 		env_timer_set(ring->env, &j->timer, wait_ns);
 	} else if (j->yield) {
-		wait_ns = YIELD_TIMES * (env_now(ring->env) - j->pulled_ns);
 		j->yield = false;
-		env_timer_set(ring->env, &j->timer, wait_ns < YIELD_NS ? wait_ns : YIELD_NS);
+		env_timer_set(ring->env, &j->timer, ring_yield_ns(ring, j->pulled_ns));
 	} else {
 		copy_pull(ring);
 	}

@@ -12,6 +12,9 @@
 /* Requests a second from which background work yields, and the time over which they are counted. */
 #define BUSY_RATE     100
 #define BUSY_NS	      (500 * ENV_MS)
+/* The pause after a page from a busy source is this many times what the page took, up to a limit. */
+#define YIELD_TIMES   4
+#define YIELD_NS      (50 * ENV_MS)
 
 void ring_requested(struct ring *ring, struct bytes key)
 {
@@ -55,6 +58,14 @@ void ring_demand_tick(struct ring *ring)
 bool ring_busy(const struct ring *ring)
 {
 	return ring->state == RING_OWNER && ring->demand.busy;
+}
+
+/* The pause after a page that was requested from a busy source at @requested_ns. */
+uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns)
+{
+	uint64_t ns = YIELD_TIMES * (env_now(ring->env) - requested_ns);
+
+	return ns < YIELD_NS ? ns : YIELD_NS;
 }
 
 bool ring_demand_known(const struct ring *ring)

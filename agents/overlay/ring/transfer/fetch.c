@@ -31,6 +31,7 @@ static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
 		items[i] = (struct wire_ring_item){ .key = p->item[i].key,
 						    .record = p->item[i].record };
 	a->items.n = p->n;
+	a->busy = p->more && ring_busy(ring);
 	a->has_next = p->more || !open;
 	a->next = p->more ? ring_key_bytes(&p->next) : to;
 	ring->count.items_sent += p->n;
@@ -226,6 +227,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 		ring_pass_end(p, false);
 		return;
 	}
+	p->yield = a->busy;
 	p->next_open = !a->has_next;
 	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
 	n = ring->claim.parting ? 0 : ring_horizon_adopt(ring, a->horizon) ?: page_ops(p, a);

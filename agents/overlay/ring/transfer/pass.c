@@ -13,14 +13,20 @@
 
 static void pass_step(struct ring_pass *p);
 
+static void pass_stop(struct ring_pass *p)
+{
+	ring_route_stop(&p->route);
+	ring_call_stop(&p->call);
+	env_timer_cancel(p->cover->ring->env, &p->pause);
+	p->active = false;
+}
+
 void ring_pass_end(struct ring_pass *p, bool ok)
 {
 	struct ring_cover *cover = p->cover;
 
 	xassert(p->active && cover->running);
-	ring_route_stop(&p->route);
-	ring_call_stop(&p->call);
-	p->active = false;
+	pass_stop(p);
 	p->ok = p->ok && ok;
 	if (!--cover->running && cover->done)
 		cover->done(cover->ring);
@@ -30,6 +36,7 @@ void ring_pass_end(struct ring_pass *p, bool ok)
 void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 {
 	const struct ring_arc *a = &p->cover->arc;
+	struct ring *ring = p->cover->ring;
 
 	xassert(p->active);
 	if (open || (!a->open && bytes_cmp(ring_key_bytes(next), ring_key_bytes(&a->end)) >= 0)) {
@@ -38,7 +45,17 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 	}
 	p->at = *next;
 	p->tries = 0;
-	pass_step(p);
+	/* All sources together get the share of the time that the source of a transfer gets. */
+	if (p->yield)
+		env_timer_set(ring->env, &p->pause,
+			      p->cover->running * ring_yield_ns(ring, p->sent_ns));
+	else
+		pass_step(p);
+}
+
+static void pass_resume(void *ctx)
+{
+	pass_step(ctx);
 }
 
 static void pass_renew(struct ring_pass *p)
@@ -204,6 +221,7 @@ void ring_pass_start(struct ring_pass *p)
 	xassert(!p->active);
 	p->active = true;
 	p->writing = false;
+	p->yield = false;
 	p->ok = true;
 	p->at = p->cover->arc.start;
 	p->tries = 0;
@@ -237,9 +255,7 @@ void ring_cover_stop(struct ring_cover *cover)
 
 		if (!p->active)
 			continue;
-		ring_route_stop(&p->route);
-		ring_call_stop(&p->call);
-		p->active = false;
+		pass_stop(p);
 		p->writing = false;
 		p->ok = false;
 	}
@@ -256,6 +272,7 @@ void ring_cover_init(struct ring *ring, struct ring_cover *cover, void (*done)(s
 
 		p->cover = cover;
 		p->class = (uint8_t)c;
+		p->pause = (struct env_timer){ .fire = pass_resume, .ctx = p };
 		ring_route_init(&p->route, ring, pass_routed, p);
 		ring_call_init(&p->call, ring, pass_ended, p);
 	}
