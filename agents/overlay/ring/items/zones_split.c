@@ -173,15 +173,26 @@ static int split_scan(struct splitter *s)
 	return 0;
 }
 
+/* The counts of the last piece follow from the others, so it is read only to look for tombstones. */
+static uint64_t split_budget(const struct zones *z, const struct zone_sum *sum)
+{
+	uint64_t target = zone_target(z), n = sum->n[ZONE_ANY];
+
+	if (n <= 2 * target || n > 4 * target || n - sum->n[ZONE_VISIBLE] >= ZONE_RUN)
+		return 4 * target;
+	return n - target;
+}
+
 /* Read the front of the zone of @key, and split it. */
 void zone_split(struct zones *z, struct bytes key)
 {
-	struct splitter s = { .z = z, .left = 4 * zone_target(z) };
+	struct splitter s = { .z = z };
 	uint32_t first;
 
 	if (z->n + ZONE_SPARE > z->max)
 		zones_merge(z, z->n);
 	first = s.at = zone_find(z, key);
+	s.left = split_budget(z, &z->zone[first].sum);
 	if (split_scan(&s))
 		z->loaded = false;
 	if (s.at == first)
