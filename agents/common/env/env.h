@@ -108,6 +108,7 @@ struct env_peer {
  *	Returns 0 when queued, which promises nothing about arrival; -EMSGSIZE,
  *	-ENOBUFS (queue to that peer is full, counted) or -EHOSTUNREACH
  * @send_peer: the same, for nobody but who was meant; NULL: nobody else can be there
+ * @flush: see env_flush(); NULL: messages never wait for the end of an event-loop iteration
  * @log: write a line; never fails, never blocks for long
  */
 struct env_ops {
@@ -120,6 +121,7 @@ struct env_ops {
 		    struct bytes msg);
 	int (*send_peer)(struct env *env, const struct env_peer *to, enum env_channel channel,
 			 struct bytes msg);
+	void (*flush)(struct env *env);
 	void (*log)(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
 		    va_list args);
 };
@@ -198,6 +200,16 @@ static inline int env_send_peer(struct env *env, const struct env_peer *to,
 	if (!env->ops->send_peer)
 		return env->ops->send(env, &to->addr, channel, msg);
 	return env->ops->send_peer(env, to, channel, msg);
+}
+
+/**
+ * env_flush() - transmit the queued messages now, not at the end of the event-loop iteration
+ * @env: environment
+ */
+static inline void env_flush(struct env *env)
+{
+	if (env->ops->flush)
+		env->ops->flush(env);
 }
 
 /**

@@ -131,6 +131,11 @@ static int op_send(struct env *env, const struct xos_addr *to, enum env_channel 
 	return op_send_peer(env, &(struct env_peer){ .addr = *to }, channel, msg);
 }
 
+static void op_flush(struct env *env)
+{
+	env_stream_flush(env_of(env));
+}
+
 static void op_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
 		   va_list args)
 {
@@ -153,6 +158,7 @@ static const struct env_ops uv_ops = {
 	.timer_cancel = op_timer_cancel,
 	.send = op_send,
 	.send_peer = op_send_peer,
+	.flush = op_flush,
 	.log = op_log,
 };
 

@@ -8,10 +8,12 @@
 
 /* A peer counts as accepting batches for this long, because it may restart as an older release. */
 #define ACCEPTS_NS   (1 * ENV_SEC)
-/* Pause before a batch that found the send queue full is sent again. */
+/* Longest wait of a deferred message, and the pause after a batch has found the send queue full. */
 #define RETRY_NS     (2 * ENV_MS)
 /* Space before the messages of an outbox, for the headers of a ring-batch. */
 #define OUTBOX_FRONT (WIRE_HEADER_LEN + WIRE_TLV_LEN)
+
+enum send_mode { SEND_ANY, SEND_STREAM, SEND_DEFERRED };
 
 /* Append a message in the form that it has in a batch. Return: as wire_encode(). */
 static int entry_add(struct buf *b, const struct wire_msg *msg, const void *m)
@@ -91,14 +93,17 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	return 0;
 }
 
-static void outboxes_flush(struct ring_link *l)
+/* Send the urgent outboxes, or @all. Return: true if any was sent. */
+static bool outboxes_flush(struct ring_link *l, bool all)
 {
-	uint32_t kept = 0;
+	uint32_t had = l->outbox_n, kept = 0;
 
-	for (uint32_t i = 0; i < l->outbox_n; i++) {
+	for (uint32_t i = 0; i < had; i++) {
 		struct ring_outbox o;
 
-		if (!l->outbox[i].n || !outbox_flush(l, &l->outbox[i]))
+		if (l->outbox[i].n && (all || l->outbox[i].urgent))
+			outbox_flush(l, &l->outbox[i]);
+		if (!l->outbox[i].n)
 			continue;
 		o = l->outbox[i];
 		l->outbox[i] = l->outbox[kept];
@@ -107,11 +112,14 @@ static void outboxes_flush(struct ring_link *l)
 	l->outbox_n = kept;
 	if (kept && !env_timer_armed(&l->retry))
 		env_timer_set(l->env, &l->retry, RETRY_NS);
+	if (!kept && env_timer_armed(&l->retry))
+		env_timer_cancel(l->env, &l->retry);
+	return kept < had;
 }
 
 static void retry_fire(void *ctx)
 {
-	outboxes_flush(ctx);
+	outboxes_flush(ctx, true);
 }
 
 static void link_fire(void *ctx)
@@ -121,10 +129,14 @@ static void link_fire(void *ctx)
 
 	l->fill ^= 1;
 	xassert(!l->loop[l->fill].len);
-	if (b->len)
+	if (b->len) {
+		/* The other replicas work on a request while this node works on its own copy. */
+		if (outboxes_flush(l, false))
+			env_flush(l->env);
 		l->deliver(l->ctx, &l->self, buf_bytes(b));
+	}
 	b->len = 0;
-	outboxes_flush(l);
+	outboxes_flush(l, false);
 }
 
 static void link_arm(struct ring_link *l)
@@ -190,13 +202,14 @@ static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer
 		return NULL;
 	l->outbox_n++;
 	o->to = *to;
+	o->urgent = false;
 	o->until_ns = peer_slot(l, &to->id)->until_ns;
 	link_arm(l);
 	return o;
 }
 
 static int stream_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		       const struct env_peer *to)
+		       const struct env_peer *to, bool urgent)
 {
 	struct ring_outbox *o = outbox_get(l, to);
 	int err = o ? entry_add(&o->messages, msg, m) : -EMSGSIZE;
@@ -206,18 +219,21 @@ static int stream_send(struct ring_link *l, const struct wire_msg *msg, const vo
 	if (err == -EMSGSIZE)
 		return send_now(l, msg, m, to, true);
 	o->n += !err;
+	if (urgent && !o->urgent)
+		link_arm(l);
+	o->urgent |= urgent;
 	return err;
 }
 
-int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		   const struct env_peer *to, bool stream)
+static int link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		     const struct env_peer *to, enum send_mode mode)
 {
 	int err;
 
 	if (xos_addr_eq(&to->addr, &l->self.addr))
 		err = loop_add(l, msg, m);
-	else if (stream)
-		err = stream_send(l, msg, m, to);
+	else if (mode != SEND_ANY)
+		err = stream_send(l, msg, m, to, mode == SEND_STREAM);
 	else
 		err = send_now(l, msg, m, to, false);
 	if (err)
@@ -225,4 +241,16 @@ int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *
 	else
 		l->sent++;
 	return err;
+}
+
+int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		   const struct env_peer *to, bool stream)
+{
+	return link_send(l, msg, m, to, stream ? SEND_STREAM : SEND_ANY);
+}
+
+int ring_link_defer(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		    const struct env_peer *to)
+{
+	return link_send(l, msg, m, to, SEND_DEFERRED);
 }

@@ -39,12 +39,14 @@ struct ring_link_peer {
  * @to: their destination
  * @until_ns: until when they are kept if the send queue is full
  * @n: their number
+ * @urgent: not all of them are from ring_link_defer()
  * @messages: the messages
  */
 struct ring_outbox {
 	struct env_peer to;
 	uint64_t until_ns;
 	uint32_t n;
+	bool urgent;
 	struct buf messages;
 };
 
@@ -58,7 +60,7 @@ struct ring_outbox {
  * @loop: messages to the node itself: one half fills while the other is delivered
  * @fill: which half fills
  * @timer: delivers @loop and sends the outboxes
- * @retry: sends outboxes that found the send queue full
+ * @retry: sends outboxes that were deferred or found the send queue full
  * @flags: header flags of all messages; without WIRE_FLAG_BATCHES no batches are exchanged
  * @outbox_n: outboxes in use
  * @outbox: outboxes
@@ -114,6 +116,18 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
  */
 int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
 		   const struct env_peer *to, bool stream);
+
+/**
+ * ring_link_defer() - send a stream message with the next one to the same node, or after 2 ms
+ * @l: link
+ * @msg: which
+ * @m: its struct
+ * @to: destination
+ *
+ * Return: as ring_link_send().
+ */
+int ring_link_defer(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		    const struct env_peer *to);
 
 /**
  * ring_link_heard() - learn from a received message whether its sender accepts batches

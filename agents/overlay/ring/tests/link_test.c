@@ -40,6 +40,11 @@ static void timer_set(struct env *env, struct env_timer *timer, uint64_t delay_n
 	timers_set(&t.timers, timer, t.now_ns + delay_ns);
 }
 
+static void timer_cancel(struct env *env, struct env_timer *timer)
+{
+	timers_cancel(&t.timers, timer);
+}
+
 static void arrive(const struct wire_header *h)
 {
 	struct wire_dht_write m;
@@ -96,6 +101,7 @@ static int setup(void **state)
 {
 	static const struct env_ops ops = { .now = now,
 					    .timer_set = timer_set,
+					    .timer_cancel = timer_cancel,
 					    .send = send_packet };
 	struct arena arena;
 
@@ -156,6 +162,33 @@ static void test_silent_peer_gets_no_batches(void **state)
 	assert_int_equal(t.packets, 2);
 }
 
+static void defer(void)
+{
+	struct wire_dht_write m = { .op = t.queued++, .key = bytes_str("k") };
+
+	assert_int_equal(ring_link_defer(&t.link, &wire_dht_write_msg, &m, &peer), 0);
+	pass(0);
+}
+
+static void test_deferred_message_joins_the_next(void **state)
+{
+	defer();
+	assert_int_equal(t.packets, 0);
+	assert_int_equal(queue(100), 0);
+	pass(0);
+	assert_int_equal(t.arrived, 2);
+	assert_int_equal(t.packets, 1);
+}
+
+static void test_deferred_message_waits_2_ms(void **state)
+{
+	defer();
+	pass(ENV_MS);
+	defer();
+	pass(ENV_MS);
+	assert_int_equal(t.arrived, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -164,6 +197,9 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_full_queue_loses_nothing, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_unreachable_peer_is_reported, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_silent_peer_gets_no_batches, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_deferred_message_joins_the_next, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_deferred_message_waits_2_ms, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
