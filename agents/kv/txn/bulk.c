@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The manager's side of bulk requests. Small transactions of one event-loop iteration share a request
- * if their keys have the same owners. A batch of a large transaction has one of its own.
+ * The manager's side of bulk requests. Small transactions share a request if their keys have the same
+ * owners. A batch of a large transaction has one of its own.
  */
 #include <kv/txn/bulk.h>
 
 /* Transactions of one request. */
-#define MEMBERS_MAX 64
+#define MEMBERS_MAX    64
 /* Requests that take further transactions; they differ in their owners. */
-#define OPEN_MAX    4
+#define OPEN_MAX       8
 /* Small transactions use bulk requests for this long after 1/32 of the limit was in flight. */
-#define BUSY_NS	    (100 * ENV_MS)
+#define BUSY_NS	       (100 * ENV_MS)
 /* None are used for this long after an owner has served no key of one. */
-#define REFUSED_NS  (100 * ENV_MS)
+#define REFUSED_NS     (100 * ENV_MS)
 /* Longest wait for the answers. */
-#define WAIT_NS	    (250 * ENV_MS)
+#define WAIT_NS	       (250 * ENV_MS)
 /* Pause while the node has no free slots for single requests. */
-#define RETRY_NS    (2 * ENV_MS)
+#define RETRY_NS       (2 * ENV_MS)
+/* With this many clients, a shared request waits for most of them: one round trip at most, and this long. */
+#define GATHER_CLIENTS 12
+#define GATHER_NS      (4 * ENV_MS)
 
 enum bulk_state { BULK_FREE, BULK_OPEN, BULK_ASKED, BULK_ENDING };
 
@@ -40,12 +43,14 @@ struct bulk_owner {
  * @state: how far it is
  * @id: number in the messages; its low 16 bits are the index of the request
  * @what: enum wire_txn_what
+ * @shared: it is one of small transactions
  * @late: a majority has answered, and the time for the others is over
- * @timer: sends it, ends the wait, or retries the single requests
+ * @timer: ends the wait, or retries the single requests
  * @sent_ns: when it was sent
  * @slack_ns: time that the last owners get, besides what the others took
  * @entries: keys of all members
  * @len: upper bound of their bytes
+ * @asked: a bit for each class whose owner gets it
  * @answered: a bit for each class
  * @member_n: members
  * @said: epochs of the answers, by class
@@ -57,12 +62,14 @@ struct bulk {
 	enum bulk_state state;
 	uint64_t id;
 	uint8_t what;
+	bool shared;
 	bool late;
 	struct env_timer timer;
 	uint64_t sent_ns;
 	uint64_t slack_ns;
 	uint32_t entries;
 	size_t len;
+	uint32_t asked;
 	uint32_t answered;
 	uint32_t member_n;
 	struct ring_said said[RING_CLASSES_MAX];
@@ -74,6 +81,12 @@ struct bulk {
  * struct txn_bulks - all bulk requests of a node
  * @busy_until_ns: small transactions use them until then
  * @refused_until_ns: no transaction does until then
+ * @rtt_ns: moving average of the time that a shared request takes
+ * @gathered: transactions in shared requests that are not sent yet
+ * @in_flight: those in shared requests that await their answers
+ * @expected: clients that were answered and may be about to send their next transaction
+ * @gather: sends @open
+ * @gather_ends: it is about to
  * @open: those in BULK_OPEN, or NULL
  * @entries: memory for the entries of a message
  * @n: requests
@@ -82,6 +95,12 @@ struct bulk {
 struct txn_bulks {
 	uint64_t busy_until_ns;
 	uint64_t refused_until_ns;
+	uint64_t rtt_ns;
+	uint32_t gathered;
+	uint32_t in_flight;
+	uint32_t expected;
+	struct env_timer gather;
+	bool gather_ends;
 	struct bulk *open[OPEN_MAX];
 	uint8_t *entries;
 	uint32_t n;
@@ -100,7 +119,12 @@ static struct txn *member_txn(const struct member *m)
 	return m->txn && m->txn->used && m->txn->op == m->op ? m->txn : NULL;
 }
 
-/* Return: false unless it was queued for all owners. */
+static uint32_t gather_clients(const struct txns *t)
+{
+	return t->cfg.txns_max / 8 < GATHER_CLIENTS ? t->cfg.txns_max / 8 : GATHER_CLIENTS;
+}
+
+/* Return: false unless it was queued for all owners in @b->asked. */
 static bool bulk_transmit(const struct bulk *b, uint8_t what, bool lazy, struct bytes entries)
 {
 	struct txns *t = b->txns;
@@ -109,22 +133,22 @@ static bool bulk_transmit(const struct bulk *b, uint8_t what, bool lazy, struct 
 				   .what = what,
 				   .lazy = lazy,
 				   .entries = entries };
+	/* A request with many members is soon followed by another, which can carry their decisions. */
+	bool defer = what == WIRE_TXN_BULK_WHAT_FINAL && b->member_n > gather_clients(t) / 2;
 	bool all = true;
 
 	for (uint32_t classes = ring_replicas(t->ring); m.class < classes; m.class ++) {
+		const struct env_peer *to = &b->owner[m.class].peer;
+
+		if (!(b->asked >> m.class & 1))
+			continue;
 		m.epoch = b->owner[m.class].epoch;
-		all &= !ring_link_send(t->link, &wire_txn_bulk_msg, &m, &b->owner[m.class].peer,
-				       true);
+		if (defer)
+			all &= !ring_link_defer(t->link, &wire_txn_bulk_msg, &m, to);
+		else
+			all &= !ring_link_send(t->link, &wire_txn_bulk_msg, &m, to, true);
 	}
 	return all;
-}
-
-static void bulk_close(const struct bulk *b)
-{
-	for (uint32_t i = 0; i < OPEN_MAX; i++) {
-		if (b->txns->bulks->open[i] == b)
-			b->txns->bulks->open[i] = NULL;
-	}
 }
 
 static void bulk_send(struct bulk *b)
@@ -135,7 +159,6 @@ static void bulk_send(struct bulk *b)
 							  WIRE_TXN_BULK_WHAT_RELEASE;
 	bool lazy = true, sent;
 
-	bulk_close(b);
 	b->entries = 0;
 	b->slack_ns = WAIT_NS;
 	for (struct member *m = b->member; m < b->member + b->member_n; m++) {
@@ -154,6 +177,61 @@ static void bulk_send(struct bulk *b)
 	b->sent_ns = env_now(t->env);
 	sent = b->entries && bulk_transmit(b, what, lazy, buf_bytes(&entries));
 	env_timer_set(t->env, &b->timer, sent ? WAIT_NS : 0);
+}
+
+static void shared_send(struct txn_bulks *all, struct bulk **slot)
+{
+	struct bulk *b = *slot;
+
+	if (!b)
+		return;
+	*slot = NULL;
+	all->gathered -= b->member_n;
+	all->in_flight += b->member_n;
+	bulk_send(b);
+}
+
+static void shared_answered(const struct bulk *b)
+{
+	struct txn_bulks *all = b->txns->bulks;
+
+	all->in_flight -= b->member_n;
+	all->expected += b->member_n;
+	all->rtt_ns = (7 * all->rtt_ns + env_now(b->txns->env) - b->sent_ns) / 8;
+}
+
+static void gather_fire(void *ctx)
+{
+	struct txn_bulks *all = ctx;
+
+	/* The time is over, so the missing clients are doing something else. */
+	if (!all->gather_ends)
+		all->expected = 0;
+	all->gather_ends = false;
+	for (uint32_t i = 0; i < OPEN_MAX; i++)
+		shared_send(all, &all->open[i]);
+}
+
+/*
+ * A transaction has joined a shared request. Each request costs every owner a sync and several
+ * wake-ups, so the requests are sent when three quarters of the active clients have joined.
+ */
+static void gather_add(struct txns *t)
+{
+	struct txn_bulks *all = t->bulks;
+	uint32_t clients;
+
+	all->gathered++;
+	all->expected -= all->expected > 0;
+	if (all->gather_ends)
+		return;
+	clients = all->gathered + all->in_flight + all->expected;
+	all->gather_ends = clients < gather_clients(t) || 4 * all->gathered >= 3 * clients;
+	if (all->gather_ends)
+		env_timer_set(t->env, &all->gather, 0);
+	else if (!env_timer_armed(&all->gather))
+		env_timer_set(t->env, &all->gather,
+			      all->rtt_ns < GATHER_NS ? all->rtt_ns : GATHER_NS);
 }
 
 /* Continue with single requests for what the owners have not done. Return: false without free slots. */
@@ -237,6 +315,8 @@ static void bulk_end(struct bulk *b)
 	bool finals = false, waiting = false;
 
 	if (b->state == BULK_ASKED) {
+		if (b->shared)
+			shared_answered(b);
 		members_judge(b);
 		finals = finals_send(b);
 	}
@@ -265,10 +345,6 @@ static void bulk_fire(void *ctx)
 {
 	struct bulk *b = ctx;
 
-	if (b->state == BULK_OPEN) {
-		bulk_send(b);
-		return;
-	}
 	if (b->state == BULK_ASKED)
 		b->late = ring_bits(b->answered) > ring_replicas(b->txns->ring) / 2;
 	bulk_end(b);
@@ -313,7 +389,7 @@ void txn_bulk_answered(struct txns *t, const struct env_peer *from, const struct
 		memcpy(&b->owner[a.class].done, a.done.data, a.done.len);
 	else
 		t->bulks->refused_until_ns = now + REFUSED_NS;
-	if (ring_bits(b->answered) == classes)
+	if (b->answered == b->asked)
 		bulk_end(b);
 	else if (ring_bits(b->answered) == classes / 2 + 1 &&
 		 2 * (now - b->sent_ns) + b->slack_ns < WAIT_NS)
@@ -336,7 +412,7 @@ static bool txn_suits(const struct txn *txn, uint8_t what, uint64_t now)
 	return true;
 }
 
-/* Return: false unless all keys have the same owners, and these are known to respond. */
+/* Return: false unless all keys have the same owners. */
 static bool owners_find(const struct txn *txn, struct owners *o)
 {
 	struct bytes low = txn->part->key, high = low;
@@ -361,16 +437,26 @@ static bool owners_find(const struct txn *txn, struct owners *o)
 	return true;
 }
 
-static bool owners_respond(struct txns *t, const struct owners *o)
+/*
+ * The classes to ask, or 0 if bulk requests are of no use. Small transactions leave out owners that
+ * are silent. They ask these singly afterwards, and go through their second round together.
+ */
+static uint32_t owners_to_ask(const struct txn *txn, const struct owners *o)
 {
+	struct txns *t = txn->txns;
+	uint32_t classes = 0;
+
 	for (uint32_t c = 0; c < o->classes; c++) {
 		const struct xos_id *id = &o->peer[c]->id;
 
-		if (txn_owner_missed(t, (uint8_t)c, id) ||
-		    !(xos_id_eq(id, &t->link->self.id) || ring_link_accepts(t->link, id)))
-			return false;
+		if (txn_owner_missed(t, (uint8_t)c, id))
+			continue;
+		if (!xos_id_eq(id, &t->link->self.id) && !ring_link_accepts(t->link, id))
+			return 0;
+		classes |= 1u << c;
 	}
-	return true;
+	return ring_bits(classes) >= (txn->batching ? o->classes : o->classes / 2 + 1) ? classes :
+											 0;
 }
 
 static bool bulk_has(const struct bulk *b, const struct owners *o)
@@ -383,13 +469,15 @@ static bool bulk_has(const struct bulk *b, const struct owners *o)
 	return true;
 }
 
-/* Return: NULL if an owner may not answer, or over the limit. */
-static struct bulk *bulk_new(struct txns *t, const struct owners *o, uint8_t what)
+/* Return: NULL if too few owners would answer, or over the limit. */
+static struct bulk *bulk_new(const struct txn *txn, const struct owners *o, uint8_t what)
 {
+	uint32_t asked = owners_to_ask(txn, o);
+	struct txns *t = txn->txns;
 	struct txn_bulks *all = t->bulks;
 	struct bulk *b = all->bulk;
 
-	if (!owners_respond(t, o))
+	if (!asked)
 		return NULL;
 	while (b < all->bulk + all->n && b->state != BULK_FREE)
 		b++;
@@ -402,6 +490,8 @@ static struct bulk *bulk_new(struct txns *t, const struct owners *o, uint8_t wha
 	b->state = BULK_OPEN;
 	b->id = ++t->gen << 16 | (uint64_t)(b - all->bulk);
 	b->what = what;
+	b->shared = !txn->batching;
+	b->asked = asked;
 	b->timer = (struct env_timer){ .fire = bulk_fire, .ctx = b };
 	for (uint32_t c = 0; c < o->classes; c++)
 		b->owner[c] = (struct bulk_owner){ .peer = *o->peer[c], .epoch = o->epoch[c] };
@@ -431,9 +521,8 @@ static struct bulk *bulk_shared(const struct txn *txn, const struct owners *o, s
 		t->count.bulks_full++;
 		return NULL;
 	}
-	*slot = bulk_new(t, o, WIRE_TXN_WHAT_PREPARE);
-	if (*slot)
-		env_timer_set(t->env, &(*slot)->timer, 0);
+	shared_send(t->bulks, slot);
+	*slot = bulk_new(txn, o, WIRE_TXN_WHAT_PREPARE);
 	return *slot;
 }
 
@@ -454,7 +543,7 @@ bool txn_bulk_join(struct txn *txn, uint8_t what)
 	len = bulk_entries_len(txn);
 	if (len > WIRE_TXN_BULK_LEN || !owners_find(txn, &o))
 		return false;
-	b = txn->batching ? bulk_new(t, &o, what) : bulk_shared(txn, &o, len);
+	b = txn->batching ? bulk_new(txn, &o, what) : bulk_shared(txn, &o, len);
 	if (!b)
 		return false;
 	xassert(!txn->part->leg[0]);
@@ -465,6 +554,8 @@ bool txn_bulk_join(struct txn *txn, uint8_t what)
 	/* The client of a release is told next, and its further requests must follow this one. */
 	if (txn->batching)
 		bulk_send(b);
+	else
+		gather_add(t);
 	return true;
 }
 
@@ -485,5 +576,6 @@ void txn_bulks_init(struct txns *t, struct arena *arena)
 
 	t->bulks = arena_alloc(arena, sizeof(*t->bulks) + n * sizeof(struct bulk));
 	t->bulks->n = n;
+	t->bulks->gather = (struct env_timer){ .fire = gather_fire, .ctx = t->bulks };
 	t->bulks->entries = arena_alloc(arena, WIRE_TXN_BULK_LEN);
 }

@@ -107,7 +107,7 @@ static void test_writes_share_a_request(void **state)
 	drop(ALL, ALL, WIRE_TXN_ASK);
 	writes_start();
 	writes_finish();
-	pass(ENV_MS);
+	pass(3 * ENV_MS);
 	assert_int_equal(counters_of(0)->bulk_keys - before, MANY);
 	assert_int_equal(counters_of(1)->votes - received, MANY);
 	assert_int_equal(script.caught, 0);
@@ -169,10 +169,63 @@ static void test_silent_owner_costs_milliseconds(void **state)
 	writes_finish();
 	assert_in_range(script.g->now_ns - since_ns, 0, 20 * ENV_MS);
 	assert_int_equal(counters_of(0)->bulk_retries, MANY);
+	/* Once it is known to be silent it is not waited for, and the others are still asked in bulk. */
+	pass(100 * ENV_MS);
+	since_ns = script.g->now_ns;
 	writes_start();
 	writes_finish();
-	assert_int_equal(counters_of(0)->bulk_retries, MANY);
+	assert_in_range(script.g->now_ns - since_ns, 0, 4 * ENV_MS);
+	assert_int_equal(counters_of(0)->bulk_retries, 2 * MANY);
 	assert_reads(1, "f", "new");
+}
+
+static void test_majority_needs_a_second_round(void **state)
+{
+	start_bulk(3);
+	drop(NODE(0), NODE(2), ANY);
+	writes_start();
+	writes_finish();
+	pass(100 * ENV_MS);
+	drop(ALL, ALL, TXN(ACCEPT));
+	op_start(&writes[0], 0, DHT_PUT, "a", "newer");
+	pass(100 * ENV_MS);
+	assert_true(voter_at(1, "a"));
+	assert_false(writes[0].done);
+}
+
+/* Many clients have just been answered, after a round trip that took long. */
+static void start_slow_round(void)
+{
+	start_bulk(3);
+	delay(ALL, ALL, WIRE_TXN_BULK_ANSWER);
+	writes_start();
+	pass(100 * ENV_MS);
+	heal();
+	deliver_delayed();
+	writes_finish();
+}
+
+static void test_request_waits_for_returning_clients(void **state)
+{
+	start_slow_round();
+	op_start(&writes[0], 0, DHT_PUT, "g", "early");
+	pass(2 * ENV_MS);
+	assert_false(writes[0].done);
+	for (uint32_t i = 1; i < MANY; i++)
+		op_start(&writes[i], 0, DHT_PUT, keys[i], "late");
+	pass(2 * ENV_MS);
+	assert_true(writes[0].done && writes[1].done);
+}
+
+static void test_last_client_waits_once(void **state)
+{
+	start_slow_round();
+	op_start(&writes[0], 0, DHT_PUT, "g", "first");
+	pass(6 * ENV_MS);
+	assert_true(writes[0].done);
+	op_start(&writes[0], 0, DHT_PUT, "g", "second");
+	pass(2 * ENV_MS);
+	assert_true(writes[0].done);
 }
 
 static void test_lost_request_is_repeated(void **state)
@@ -291,6 +344,9 @@ int main(void)
 		SCENARIO(test_answer_waits_for_sync),
 		SCENARIO(test_refused_key_fails_alone),
 		SCENARIO(test_silent_owner_costs_milliseconds),
+		SCENARIO(test_majority_needs_a_second_round),
+		SCENARIO(test_request_waits_for_returning_clients),
+		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
 		SCENARIO(test_answers_need_equal_epochs),
