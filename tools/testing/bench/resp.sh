@@ -17,12 +17,16 @@ peer=
 if peer_has redis-server && redis_up "$host"; then peer=redis; fi
 
 measure() { # row, command, clients, further arguments
-	local n ours its=""
+	local n turns=1 rows=""
 	n=$(ops_of "$3")
 	[[ $1 != *_p16* ]] || n=$((n * 4))
-	ours=$(redis_row "$1_c$3" "$host" 8400 "$3" "$n" -t "$2" -d 100 "${@:4}")
-	[ -z "$peer" ] || its=$(redis_row "redis_$1_c$3" "$host" 8399 "$3" "$n" -t "$2" -d 100 "${@:4}")
-	beside redis "$ours" "$its"
+	# The median of alternating runs: the speed of a shared host changes within seconds.
+	[ "$3" -ne 64 ] || turns=5 n=$((2 * n))
+	for _ in $(seq $turns); do
+		rows+=$(redis_row "$1_c$3" "$host" 8400 "$3" "$n" -t "$2" -d 100 "${@:4}")
+		[ -z "$peer" ] || rows+=$(redis_row "redis_$1_c$3" "$host" 8399 "$3" "$n" -t "$2" -d 100 "${@:4}")
+	done
+	beside redis "$(median "$1_c$3" <<<"$rows")" "$(median "redis_$1_c$3" <<<"$rows")"
 }
 
 for clients in 1 16 64 256; do

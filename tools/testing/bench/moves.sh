@@ -1,0 +1,55 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Rows: the rate of writes to 100 x XOS_BENCH_OPS keys while two nodes join, while one of them leaves,
+# and while the keys of the other, which is killed, are taken over. Each is beside the rate of the
+# three nodes before. _time: how long the change took.
+set -eu
+
+. "$(dirname "$0")/lib/filled.sh"
+dir=$top/build/bench-grid
+keys=$((100 * ops))
+
+peer_has redis-benchmark || exit 1
+trap '"$top/scripts/grid" down --dir "$dir" >&2' EXIT
+
+ring_wait() { # nodes
+	for _ in $(seq 1800); do
+		if "$XOS_BIN/xosctl" -r "$dir/0/run" ring show | grep -q "^ring: $1 nodes, .*, complete"; then
+			return 0
+		fi
+		[ -d "$dir/0" ] || break
+		sleep 1
+	done
+	say "the ring did not become complete with $1 nodes"
+	return 1
+}
+
+moves_join() {
+	for _ in 1 2; do XOS_GRID_WAIT=1800 "$top/scripts/grid" add --dir "$dir"; done
+}
+
+moves_leave() {
+	"$XOS_BIN/xosctl" -r "$dir/4/run" ring leave
+	ring_wait 4
+}
+
+moves_takeover() {
+	"$top/scripts/grid" kill 3 --dir "$dir"
+	ring_wait 3
+}
+
+grid_filled "$dir" $keys
+before=$(writes moves_before "$dir" $keys $((35 * ops)))
+echo "$before"
+for change in moves_join moves_leave moves_takeover; do
+	$change >/dev/null &
+	changing=$! began=$SECONDS during=
+	while kill -0 $changing 2>/dev/null || [ -z "$during" ]; do
+		during+=$(writes $change "$dir" $keys $((2 * ops)))
+	done
+	wait $changing
+	jq -sc --argjson before "$before" '{name: .[0].name, unit: .[0].unit, peer: "before",
+		value: (length / (map(1 / .value) | add) | floor), peer_value: $before.value}' <<<"$during"
+	echo "{\"name\": \"${change}_time\", \"value\": $((SECONDS - began)), \"unit\": \"s\"}"
+done
