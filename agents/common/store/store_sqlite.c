@@ -11,6 +11,7 @@
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
 #include <common/store/batch.h>
+#include <common/store/long_values.h>
 #include <common/store/map.h>
 #include <common/store/merge.h>
 #include <common/store/page_sum.h>
@@ -24,6 +25,8 @@
 #define FORMAT_JOURNAL	  2
 /* As FORMAT_JOURNAL, with checksums of pages, which an older version would not keep up. */
 #define FORMAT_SUMMED	  3
+/* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
+#define CONVERT_BYTES	  (32 * 1024ULL)
 #define READER_BUSY_MS	  1000
 #define WRITER_BUSY_MS	  10000
 /* Calls of store_sqlite_shrink() that are ignored after a failed attempt. */
@@ -33,6 +36,7 @@
 struct sqlite_batch {
 	struct store_job job;
 	uint64_t seq;
+	uint64_t long_bytes;
 	uint32_t n;
 	struct store_item *items[];
 };
@@ -62,7 +66,10 @@ struct store_sqlite {
 	sqlite3_stmt *read_end;
 	sqlite3_stmt *get;
 	sqlite3_stmt *scan;
+	struct long_values long_reads;
 	sqlite3 *db;
+	int64_t format;
+	struct long_values long_writes;
 	sqlite3_stmt *begin;
 	sqlite3_stmt *commit;
 	sqlite3_stmt *set;
@@ -100,6 +107,11 @@ static int io_error(struct store_sqlite *s, bool damaged)
 
 /* --- the writer's thread --------------------------------------------------------- */
 
+static int db_error(sqlite3 *db)
+{
+	return db_full(db) ? -ENOSPC : -EIO;
+}
+
 static int step_done(sqlite3_stmt *stmt)
 {
 	int rc = sqlite3_step(stmt);
@@ -107,7 +119,7 @@ static int step_done(sqlite3_stmt *stmt)
 
 	if (rc == SQLITE_DONE && rc2 == SQLITE_OK)
 		return 0;
-	return db_full(sqlite3_db_handle(stmt)) ? -ENOSPC : -EIO;
+	return db_error(sqlite3_db_handle(stmt));
 }
 
 /* An empty key is bound as an empty blob, which is not NULL. */
@@ -117,16 +129,40 @@ static void bind_bytes(sqlite3_stmt *stmt, int index, struct bytes b)
 				   SQLITE_STATIC));
 }
 
+/* Return: a result code of SQLite. */
+static int bind_value(struct store_sqlite *s, const struct store_item *item)
+{
+	sqlite3_int64 id;
+	int rc = SQLITE_OK;
+
+	if (s->format == LONG_VALUES_FORMAT && value_is_long(item->key_len, item->value_len))
+		rc = long_value_insert(&s->long_writes, store_item_value(item), &id) ?:
+			     sqlite3_bind_int64(s->set, 2, id);
+	else
+		bind_bytes(s->set, 2, store_item_value(item));
+	return rc ?: sqlite3_bind_int64(s->set, 3, item->crc);
+}
+
 static int write_item(struct store_sqlite *s, const struct store_item *item)
 {
-	if (item->del) {
-		bind_bytes(s->del, 1, store_item_key(item));
-		return step_done(s->del);
-	}
-	bind_bytes(s->set, 1, store_item_key(item));
-	bind_bytes(s->set, 2, store_item_value(item));
-	xassert(!sqlite3_bind_int64(s->set, 3, item->crc));
-	return step_done(s->set);
+	sqlite3_stmt *stmt = item->del ? s->del : s->set;
+
+	bind_bytes(stmt, 1, store_item_key(item));
+	if ((!item->del && bind_value(s, item)) || long_value_replace(&s->long_writes, stmt))
+		return db_error(s->db);
+	return 0;
+}
+
+static int format_convert(struct store_sqlite *s, const struct cds_list_head *jobs)
+{
+	const struct sqlite_batch *b = cds_list_entry(jobs->next, struct sqlite_batch, job.node);
+
+	if (s->format != FORMAT_SUMMED || b->long_bytes < CONVERT_BYTES)
+		return 0;
+	if (long_values_create(&s->long_writes))
+		return db_error(s->db);
+	s->format = LONG_VALUES_FORMAT;
+	return 0;
 }
 
 static int commit_jobs(struct store_sqlite *s, struct cds_list_head *jobs)
@@ -134,7 +170,7 @@ static int commit_jobs(struct store_sqlite *s, struct cds_list_head *jobs)
 	struct store_job *job;
 	int err;
 
-	err = step_done(s->begin);
+	err = format_convert(s, jobs) ?: step_done(s->begin);
 	cds_list_for_each_entry(job, jobs, node) {
 		struct sqlite_batch *b = caa_container_of(job, struct sqlite_batch, job);
 
@@ -229,9 +265,16 @@ static int row_value(struct store_sqlite *s, sqlite3_stmt *stmt, struct bytes ke
 		     struct bytes *value)
 {
 	uint32_t crc = (uint32_t)sqlite3_column_int64(stmt, column + 1);
-	const void *data = sqlite3_column_blob(stmt, column);
 
-	*value = bytes_of(data, (size_t)sqlite3_column_bytes(stmt, column));
+	if (sqlite3_column_type(stmt, column) == SQLITE_INTEGER) {
+		int rc = long_value_read(&s->long_reads, sqlite3_column_int64(stmt, column), value);
+
+		if (rc)
+			return io_error(s, rc == SQLITE_CORRUPT || db_damaged(s->reader));
+	} else {
+		value->data = sqlite3_column_blob(stmt, column);
+		value->len = (size_t)sqlite3_column_bytes(stmt, column);
+	}
 	if (crc32c(crc32c(0, key.data, key.len), value->data, value->len) != crc)
 		return io_error(s, true);
 	return 0;
@@ -261,6 +304,7 @@ static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 	} else {
 		err = rc == SQLITE_DONE ? -ENOENT : io_error(s, db_damaged(s->reader));
 	}
+	long_value_release(&s->long_reads);
 	sqlite3_reset(s->get);
 	return err;
 }
@@ -308,6 +352,7 @@ static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
 	read_begin(s);
 	bind_bytes(s->scan, 1, from);
 	err = merge_rows(s, &m, s->scan);
+	long_value_release(&s->long_reads);
 	sqlite3_reset(s->scan);
 	return err;
 }
@@ -338,6 +383,8 @@ static int sqlite_submit(struct store *store, const struct store_op *ops, uint32
 			batch_free(b);
 			return -ENOSPC;
 		}
+		if (!op->del && value_is_long(op->key.len, op->value.len))
+			b->long_bytes += op->value.len;
 	}
 	for (uint32_t i = 0; i < n; i++)
 		store_map_set(&s->pending, b->items[i]);
@@ -399,7 +446,8 @@ static int db_reserve(sqlite3 *db, int wanted)
 }
 
 /* A database is ours, or it is empty and becomes ours. */
-static int db_format(sqlite3 *db, const struct store_sqlite_config *config, char *reason)
+static int db_format(sqlite3 *db, const struct store_sqlite_config *config, int64_t *format,
+		     char *reason)
 {
 	static const char setup[] =
 		"BEGIN IMMEDIATE;"
@@ -417,7 +465,8 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, char
 	    pragma_int(db, "PRAGMA schema_version", &pages))
 		return db_fail(db, config->path, reason);
 	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
-		wanted = FORMAT_SUMMED;
+		wanted = version < LONG_VALUES_FORMAT ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
+	*format = wanted;
 	if (!app && !version && !pages) {
 		if (sqlite3_exec(db, setup, NULL, NULL, NULL))
 			return db_fail(db, config->path, reason);
@@ -450,11 +499,16 @@ static int db_prepare(struct store_sqlite *s, const char *path, char *reason)
 		{ s->db, "BEGIN IMMEDIATE", &s->begin },
 		{ s->db, "COMMIT", &s->commit },
 		{ s->db,
-		  "INSERT INTO kv VALUES(?1, ?2, ?3) ON CONFLICT(k) DO UPDATE SET v = ?2, c = ?3",
+		  "INSERT INTO kv VALUES(?1, ?2, ?3) ON CONFLICT(k) DO UPDATE SET v = ?2, c = ?3"
+		  " WHERE replaced(v)",
 		  &s->set },
-		{ s->db, "DELETE FROM kv WHERE k = ?1", &s->del },
+		{ s->db, "DELETE FROM kv WHERE k = ?1 AND replaced(v)", &s->del },
 	};
 
+	if (long_values_open(&s->long_reads, s->reader))
+		return db_fail(s->reader, path, reason);
+	if (long_values_open(&s->long_writes, s->db))
+		return db_fail(s->db, path, reason);
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
 		if (sqlite3_prepare_v3(all[i].db, all[i].sql, -1, SQLITE_PREPARE_PERSISTENT,
 				       all[i].stmt, NULL))
@@ -486,7 +540,7 @@ static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *co
 		return db_fail(s->db, config->path, reason);
 	if (sqlite3_exec(s->db, pragmas, NULL, NULL, NULL))
 		return db_fail(s->db, config->path, reason);
-	err = db_format(s->db, config, reason);
+	err = db_format(s->db, config, &s->format, reason);
 	if (!err && s->shrinks) {
 		size_publish(s, true);
 		if (s->used_bytes > SHRINK_COPY_MAX)
@@ -514,6 +568,8 @@ static void db_close(struct store_sqlite *s)
 
 	for (size_t i = 0; i < sizeof(stmts) / sizeof(stmts[0]); i++)
 		sqlite3_finalize(stmts[i]);
+	long_values_close(&s->long_reads);
+	long_values_close(&s->long_writes);
 	sqlite3_close(s->reader);
 	sqlite3_close(s->db);
 	free(s);

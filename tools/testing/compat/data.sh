@@ -19,6 +19,15 @@ apply_log() {
 		eventually in_database early
 }
 
+db_format() { # number
+	[ "$(od -An -j63 -N1 -tu1 "$g/0/data/store.db" | xargs)" = "$1" ]
+}
+
+# Replace some of the long values that the release has stored.
+convert_database() {
+	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually db_format 4
+}
+
 node_ids() { # version
 	for i in 0 1 2; do ctl "$1" $i -j status | jq -r .id; done
 }
@@ -50,9 +59,12 @@ upgrade_stopped_grid() { # kind, signal
 		two "$kind: a subscriber continues at its cursor"
 	is "$(printf '%s\n' 'RPUSH late:list x' 'HSET late:hash a 2 c 3' 'HLEN late:hash' 'INCR late:number' |
 		redis 2 | xargs)" "62 1 63 -41" "$kind: old values can be changed"
+	run_ok "$kind: long values convert the database to format 4" convert_database
 	must "$kind: the new agents stop" grid_stop KILL 0 1 2
 	must "$kind: and start again" grid_start new 0 1 2
 	check_set new 2 early "$kind: the first set is still whole"
+	is "$(seq -f 'GETRANGE filler:%g 59999 -1' 160 | redis 0 | uniq -c | xargs)" "5 1 155 0" \
+		"$kind: so are the long values of both formats"
 	grid old down
 }
 

@@ -231,6 +231,99 @@ static void test_older_file_shrinks(void **state)
 	assert_shrinks(true);
 }
 
+/* Close the store, and run a statement on its database. Return: the number that it yields. */
+static int64_t query(const char *sql)
+{
+	sqlite3_stmt *stmt;
+	int64_t number;
+	sqlite3 *db;
+
+	store_disk_close(disk);
+	disk = NULL;
+	assert_int_equal(sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE, page_sum_vfs()), 0);
+	assert_int_equal(sqlite3_prepare_v2(db, sql, -1, &stmt, NULL), 0);
+	number = sqlite3_step(stmt) == SQLITE_ROW ? sqlite3_column_int64(stmt, 0) : -1;
+	sqlite3_finalize(stmt);
+	sqlite3_close(db);
+	reopen();
+	return number;
+}
+
+#define LONG_LEN 20000
+
+/* Fill one key for each character of @what: '-' deletes it, '.' is short, ' ' skips it. Then flush. */
+static void write_long(const char *what)
+{
+	static char value[LONG_LEN];
+
+	for (int i = 0; what[i]; i++) {
+		struct store_op op = { .key = bytes_of(&i, sizeof(i)),
+				       .value = bytes_of(value, what[i] == '.' ? 1 : LONG_LEN),
+				       .del = what[i] == '-' };
+		struct probe p;
+
+		if (what[i] == ' ')
+			continue;
+		memset(value, what[i], sizeof(value));
+		probe_init(&p);
+		assert_int_equal(store_submit(store_disk_store(disk), &op, 1, &p.ticket), 0);
+		probe_wait(&p, work);
+	}
+	for (int i = 0; store_disk_stats(disk).unmoved; i++) {
+		assert_true(i < 60000);
+		store_disk_look(disk);
+		store_disk_poll(disk);
+		usleep(1000);
+	}
+}
+
+static bool last_byte(void *ctx, struct bytes key, struct bytes value)
+{
+	assert_int_equal(value.len, value.data[0] == '.' ? 1 : LONG_LEN);
+	return !buf_append(ctx, value.data + value.len - 1, 1);
+}
+
+static void assert_long(const char *want)
+{
+	char have[16] = "";
+	struct buf b = buf_of(have, sizeof(have) - 1);
+
+	assert_int_equal(
+		store_scan(store_disk_store(disk), bytes_str(""), bytes_str(""), last_byte, &b), 0);
+	assert_string_equal(have, want);
+}
+
+static void test_long_values(void **state)
+{
+	reopen();
+	write_long("a.");
+	assert_int_equal(query("PRAGMA user_version"), 3);
+	write_long("  cdef");
+	assert_long("a.cdef");
+	assert_int_equal(query("PRAGMA user_version"), 4);
+	assert_int_equal(query("SELECT count(*) FROM long_values"), 4);
+	/* Each kind of row is replaced by each other kind, and no value stays behind. */
+	write_long("ABC.-");
+	assert_int_equal(query("SELECT count(*) FROM long_values"), 4);
+	assert_long("ABC.f");
+}
+
+static void test_lost_long_value(void **state)
+{
+	static char value[LONG_LEN];
+	struct buf b = buf_of(value, sizeof(value));
+
+	reopen();
+	write_long("ab");
+	query("DELETE FROM long_values WHERE id = 2");
+	assert_int_equal(store_get(store_disk_store(disk), bytes_of(&(int){ 0 }, sizeof(int)), &b),
+			 0);
+	assert_int_equal(b.len, LONG_LEN);
+	assert_int_equal(store_get(store_disk_store(disk), bytes_of(&(int){ 1 }, sizeof(int)), &b),
+			 -EIO);
+	assert_true(store_disk_damaged(disk));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -240,6 +333,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
