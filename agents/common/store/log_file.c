@@ -28,8 +28,8 @@
 #define RECORD_BYTES_MAX  (STORE_RECORD_HDR + STORE_LOG_RECORD_MAX + STORE_RECORD_ALIGN)
 #define MARK_BYTES	  12
 #define LAZY_NS		  (5 * 1000000ULL)
-/* Segments that stay although all in them is trimmed, at most. */
-#define TRIMMED_KEPT	  16
+/* Bytes of the segments that stay although all in them is trimmed, at most. */
+#define TRIMMED_KEPT	  (128ULL * 1024 * 1024)
 /* Of the next spare segment so much is written between two groups: they hardly notice. */
 #define SPARE_BYTES	  (256 * 1024)
 /* The mark is written so often at most. */
@@ -233,7 +233,8 @@ static uint64_t read_mark(const struct store_log_file *l)
  */
 static void trim_segments(struct store_log_file *l)
 {
-	size_t kept = l->firsts_max / 4 < TRIMMED_KEPT ? l->firsts_max / 4 : TRIMMED_KEPT;
+	size_t most = TRIMMED_KEPT / l->config.segment_bytes;
+	size_t kept = l->firsts_max / 4 < most ? l->firsts_max / 4 : most;
 	uint64_t seq = atomic_load(&l->trim_seq);
 	size_t old = 0, n;
 
