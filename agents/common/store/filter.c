@@ -13,8 +13,6 @@
 #define KEYS_PER_WORD 8
 /* A new filter has space for this many times the keys of the last scan. */
 #define GROWTH	      4
-/* A step counts a record once more for each of this many bytes. */
-#define RECORD_BYTES  1024
 
 /* A key sets four bits of one word. @keys counts those that have set a new bit. */
 struct bloom {
@@ -164,7 +162,7 @@ static bool scan_visit(void *ctx, struct bytes key, struct bytes value)
 		memcpy(f->at, key.data, key.len);
 		return false;
 	}
-	f->budget -= 1 + (int64_t)(value.len / RECORD_BYTES);
+	f->budget -= store_weight(value.len);
 	f->scanned++;
 	bloom_add(&f->next, key);
 	return true;

@@ -135,6 +135,12 @@ static inline int store_scan(struct store *store, struct bytes from, struct byte
 	return store->ops->scan(store, from, to, visit, ctx);
 }
 
+/* The cost of scanning a record with a value of @len bytes, in units of a short record. */
+static inline uint32_t store_weight(size_t len)
+{
+	return 1 + (uint32_t)(len / 1024);
+}
+
 static inline int store_submit(struct store *store, const struct store_op *ops, uint32_t n,
 			       struct store_ticket *ticket)
 {

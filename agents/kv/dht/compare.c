@@ -47,7 +47,7 @@ void repair_range(uint8_t class, struct bytes from, struct bytes to, bool open, 
  * struct compare - a scan that looks which parts are the same
  * @seed: where each digest begins
  * @digest: of the part so far
- * @items: items seen
+ * @items: items seen; a long one counts as several (store_weight())
  * @n: parts asked for
  * @at: part that the scan is in
  * @differ: bit of each part before it that is not the same
@@ -77,7 +77,8 @@ static bool compare_visit(void *ctx, struct bytes key, struct bytes value)
 	struct compare *c = ctx;
 	struct dht_version v;
 
-	if (c->items++ == COMPARE_ITEMS_MAX) {
+	c->items += store_weight(value.len);
+	if (c->items > COMPARE_ITEMS_MAX) {
 		/* More than the other side has: it is not the same, and enough for now. */
 		c->differ |= 1u << c->at++;
 		return false;

@@ -167,7 +167,7 @@ static void repair_again(struct dht_repair *r)
  * @r: repair
  * @seed: where each digest begins
  * @digest: of the part so far
- * @part_items: items of a part
+ * @part_items: items of a part; a long one counts as several (store_weight())
  * @items: items in it
  * @full: there are more than fit into one question
  */
@@ -189,7 +189,7 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes value)
 
 	if (!repair_item(&key, value, &v))
 		return true;
-	if (s->items == s->part_items) {
+	if (s->items >= s->part_items) {
 		struct repair_part *p = &l->part[l->n++];
 
 		p->digest = s->digest;
@@ -201,8 +201,8 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes value)
 	}
 	xassert(l->n <= REPAIR_PARTS_MAX);
 	s->digest = repair_digest(s->digest, key, &v);
-	s->items++;
-	r->scanned++;
+	s->items += store_weight(value.len);
+	r->scanned += store_weight(value.len);
 	return !s->full;
 }
 

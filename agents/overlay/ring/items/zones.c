@@ -201,14 +201,15 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 
 static bool zone_oversized(const struct zones *z, const struct zone *zone)
 {
-	return zone->sum.n[ZONE_ANY] > 2 * zone_target(z) &&
-	       zone->sum.n[ZONE_ANY] > 2 * zone->unsplit;
+	return zone->sum.weight > 2 * zone_target(z) && zone->sum.weight > 2 * zone->unsplit;
 }
 
 /* Return: true if the zone has become too large. */
 static bool change_apply(struct zones *z, const struct store_op *op, const struct zone_change *c)
 {
 	struct zone *zone = z->loaded ? &z->zone[zone_find(z, op->key)] : NULL;
+	uint64_t before = zone_weight(c->old.kinds, c->old.size);
+	uint64_t after = zone_weight(c->new.kinds, c->new.size);
 
 	if (op->read)
 		z->era++;
@@ -225,9 +226,9 @@ static bool change_apply(struct zones *z, const struct store_op *op, const struc
 
 		zone->sum.n[kind] += c->new.kinds >> kind & 1 ? 1 : -1;
 	}
-	z->records += c->new.kinds != 0;
-	z->records -= c->old.kinds != 0;
-	return !c->old.kinds && zone_oversized(z, zone);
+	zone->sum.weight += after - before;
+	z->weight += after - before;
+	return after > before && zone_oversized(z, zone);
 }
 
 static int zones_submit(struct store *store, const struct store_op *ops, uint32_t n,

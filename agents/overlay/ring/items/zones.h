@@ -47,7 +47,7 @@ struct zone_facts {
 	uint64_t due_us[ZONE_JOBS];
 };
 
-/* @out is preset for a record of ZONE_ANY only. @kinds must depend on nothing but @record. */
+/* @out is preset for a record of ZONE_ANY only. @kinds and @size depend only on @key and @record. */
 typedef void (*zone_classify_fn)(void *ctx, struct bytes key, struct bytes record,
 				 struct zone_facts *out);
 
@@ -56,7 +56,7 @@ typedef void (*zone_classify_fn)(void *ctx, struct bytes key, struct bytes recor
  * @job: the job
  * @visit: sees each such record; returns false to see it again in the next step
  * @ctx: argument of @visit
- * @idle: result of a step: records read for which the job was not due
+ * @idle: result of a step: store_weight() of the records read for which the job was not due
  * @len: bytes of @at; 0 before and after a pass
  * @at: where the next step starts
  */

@@ -22,13 +22,14 @@ struct zone_key {
 	uint8_t b[ZONE_KEY_MAX];
 };
 
-/* @due_us are lower bounds; the counts are exact. */
+/* @due_us are lower bounds; the counts, and the sum of zone_weight(), are exact. */
 struct zone_sum {
 	uint64_t n[ZONE_KINDS];
+	uint64_t weight;
 	uint64_t due_us[ZONE_JOBS];
 };
 
-/* @unsplit: records when the last attempt to split it found no boundary. */
+/* @unsplit: its weight when the last attempt to split it found no boundary. */
 struct zone {
 	struct zone_sum sum;
 	uint64_t unsplit;
@@ -79,7 +80,7 @@ struct zones {
 	void *before_ctx;
 	/* False: the zones are not valid, and all queries scan. */
 	bool loaded;
-	uint64_t records;
+	uint64_t weight;
 	uint32_t n;
 	uint32_t max;
 	struct zone *zone;
@@ -120,6 +121,12 @@ static inline void zone_classify(const struct zones *z, struct bytes key, struct
 	z->classify(z->ctx, key, record, f);
 }
 
+/* Zones are sized by the cost of reading them. */
+static inline uint64_t zone_weight(uint32_t kinds, uint32_t size)
+{
+	return kinds ? store_weight(size) : 0;
+}
+
 static inline void zone_due_add(struct zone_sum *sum, const struct zone_facts *f)
 {
 #pragma GCC unroll 8
@@ -134,6 +141,7 @@ static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f
 #pragma GCC unroll 8
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		sum->n[k] += f->kinds >> k & 1;
+	sum->weight += zone_weight(f->kinds, f->size);
 	zone_due_add(sum, f);
 }
 

@@ -82,7 +82,7 @@ static int view_scan(struct store *store, struct bytes from, struct bytes to, st
 		f.run = 0;
 		f.sparse = false;
 		err = store_scan(z->base, first, end, filter_visit, &f);
-		if (f.sparse && !sparse.len && zone->unsplit != zone->sum.n[ZONE_ANY])
+		if (f.sparse && !sparse.len && zone->unsplit != zone->sum.weight)
 			sparse = zone->start;
 	}
 	/* The next scan skips these tombstones. */
@@ -199,7 +199,8 @@ static bool sweep_visit(void *ctx, struct bytes key, struct bytes record)
 		w->stopped = !w->s->visit(w->s->ctx, key, record);
 		due_us = w->again_us;
 	} else {
-		w->stopped = ++w->s->idle > 4 * zone_target(w->z);
+		w->s->idle += store_weight(record.len);
+		w->stopped = w->s->idle > 4 * zone_target(w->z);
 	}
 	if (due_us < w->due_us)
 		w->due_us = due_us;

@@ -2,7 +2,7 @@
 /* The boundaries of zones: large zones and runs of tombstones are split off, small ones merged. */
 #include <overlay/ring/items/zones_priv.h>
 
-/* Smallest target size of a zone, in records. */
+/* Smallest target size of a zone, in short records. */
 #define ZONE_RECORDS_MIN 256
 /* Free slots below which zones are merged. */
 #define ZONE_SPARE	 32
@@ -14,7 +14,7 @@ static const struct zone_sum empty = { .due_us = { ZONE_NEVER, ZONE_NEVER, ZONE_
  * @z: the map
  * @at: the zone, which is what remains after the cuts
  * @loading: the counts of that zone are not known yet
- * @left: records that may still be read
+ * @left: weight that may still be read
  * @stopped: the scan did not reach the end of the zone
  * @piece: records since the last cut, without @run
  * @run: invisible records directly before the current one
@@ -25,7 +25,7 @@ struct splitter {
 	struct zones *z;
 	uint32_t at;
 	bool loading;
-	uint64_t left;
+	int64_t left;
 	bool stopped;
 	struct zone_sum piece;
 	struct zone_sum run;
@@ -36,7 +36,7 @@ struct splitter {
 /* With zones of this size, half of the slots are in use. */
 uint64_t zone_target(const struct zones *z)
 {
-	uint64_t n = 2 * z->records / z->max;
+	uint64_t n = 2 * z->weight / z->max;
 
 	return n > ZONE_RECORDS_MIN ? n : ZONE_RECORDS_MIN;
 }
@@ -45,6 +45,7 @@ static void sum_fold(struct zone_sum *into, struct zone_sum *from)
 {
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		into->n[k] += from->n[k];
+	into->weight += from->weight;
 	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
 		if (from->due_us[j] < into->due_us[j])
 			into->due_us[j] = from->due_us[j];
@@ -58,13 +59,13 @@ static void sum_fold(struct zone_sum *into, struct zone_sum *from)
  */
 static void zones_merge(struct zones *z, uint32_t n)
 {
-	uint64_t most = 4 * z->records / n;
+	uint64_t most = 4 * z->weight / n;
 	uint32_t kept = 0;
 
 	for (uint32_t i = 1; i < z->n; i++) {
 		struct zone *last = &z->zone[kept];
 
-		if (i < n && last->sum.n[ZONE_ANY] + z->zone[i].sum.n[ZONE_ANY] <= most) {
+		if (i < n && last->sum.weight + z->zone[i].sum.weight <= most) {
 			sum_fold(&last->sum, &z->zone[i].sum);
 			continue;
 		}
@@ -106,6 +107,7 @@ static void piece_cut(struct splitter *s, const struct zone_key *end)
 	rest->unsplit = zone->unsplit = 0;
 	for (uint32_t k = 0; k < ZONE_KINDS && !s->loading; k++)
 		rest->sum.n[k] -= s->piece.n[k];
+	rest->sum.weight -= s->loading ? 0 : s->piece.weight;
 	zone->sum = s->piece;
 	s->piece = empty;
 	if (s->loading && z->n + ZONE_SPARE > z->max) {
@@ -128,13 +130,9 @@ static bool run_end(struct splitter *s)
 static bool split_visit(void *ctx, struct bytes key, struct bytes record)
 {
 	struct splitter *s = ctx;
-	bool cut = s->piece.n[ZONE_ANY] + s->run.n[ZONE_ANY] >= zone_target(s->z), visible;
+	bool cut = s->piece.weight + s->run.weight >= zone_target(s->z), visible;
 	struct zone_facts f;
 
-	if (!s->loading && (!s->left-- || s->z->n == s->z->max)) {
-		s->stopped = true;
-		return false;
-	}
 	zone_classify(s->z, key, record, &f);
 	visible = f.kinds >> ZONE_VISIBLE & 1;
 	if (cut || (visible && s->run.n[ZONE_ANY]))
@@ -144,10 +142,14 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes record)
 
 		piece_cut(s, &end);
 	}
+	s->stopped = !s->loading && (s->left <= 0 || s->z->n == s->z->max);
+	if (s->stopped)
+		return false;
+	s->left -= store_weight(f.size);
 	if (!visible && !s->run.n[ZONE_ANY])
 		s->run_start = boundary(&s->prev, key);
 	zone_sum_add(visible ? &s->piece : &s->run, &f);
-	s->z->records += s->loading;
+	s->z->weight += s->loading ? store_weight(f.size) : 0;
 	s->prev.len = (uint8_t)(key.len < ZONE_KEY_MAX ? key.len : ZONE_KEY_MAX);
 	memcpy(s->prev.b, key.data, s->prev.len);
 	return true;
@@ -176,9 +178,10 @@ static int split_scan(struct splitter *s)
 /* The counts of the last piece follow from the others, so it is read only to look for tombstones. */
 static uint64_t split_budget(const struct zones *z, const struct zone_sum *sum)
 {
-	uint64_t target = zone_target(z), n = sum->n[ZONE_ANY];
+	uint64_t target = zone_target(z), n = sum->weight;
 
-	if (n <= 2 * target || n > 4 * target || n - sum->n[ZONE_VISIBLE] >= ZONE_RUN)
+	if (n <= 2 * target || n > 4 * target ||
+	    sum->n[ZONE_ANY] - sum->n[ZONE_VISIBLE] >= ZONE_RUN)
 		return 4 * target;
 	return n - target;
 }
@@ -192,11 +195,11 @@ void zone_split(struct zones *z, struct bytes key)
 	if (z->n + ZONE_SPARE > z->max)
 		zones_merge(z, z->n);
 	first = s.at = zone_find(z, key);
-	s.left = split_budget(z, &z->zone[first].sum);
+	s.left = (int64_t)split_budget(z, &z->zone[first].sum);
 	if (split_scan(&s))
 		z->loaded = false;
 	if (s.at == first)
-		z->zone[first].unsplit = z->zone[first].sum.n[ZONE_ANY];
+		z->zone[first].unsplit = z->zone[first].sum.weight;
 }
 
 int zones_load(struct store *store)
@@ -208,7 +211,7 @@ int zones_load(struct store *store)
 	if (!z || z->loaded)
 		return 0;
 	z->n = 1;
-	z->records = 0;
+	z->weight = 0;
 	z->zone[0] = (struct zone){ .sum = empty, .start = { 1, { PAGE_PREFIX } } };
 	err = split_scan(&s);
 	z->loaded = !err;

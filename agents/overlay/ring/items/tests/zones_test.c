@@ -17,7 +17,7 @@
 #define KEY_LEN 160
 #define DUE_US	100
 
-/* A record is one byte: 'v' for a value, 't' for a tombstone. */
+/* A record is one byte: 'v' for a value, 'L' for one of 60 KiB, 't' for a tombstone. */
 static struct {
 	struct store_mem *disk;
 	struct store *store;
@@ -31,7 +31,8 @@ static struct {
 static void classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out)
 {
 	t.reads++;
-	if (record.data[0] == 'v')
+	out->size = record.data[0] == 'L' ? 60 * 1024 : 0;
+	if (record.data[0] != 't')
 		out->kinds |= 1U << ZONE_VISIBLE | 1U << ZONE_LIVE;
 	else
 		out->due_us[ZONE_COLLECT] = DUE_US;
@@ -250,13 +251,26 @@ static void test_sweep_reads_due_zones(void **state)
 	assert_int_equal(sweep(DUE_US + 10), 1);
 }
 
+static void test_long_values_have_small_zones(void **state)
+{
+	write_keys(0, 400, false, "v");
+	for (uint32_t i = 0; i < 400; i++)
+		write_keys(i, 1, false, "L");
+	write_keys(200, 1, false, "t");
+	assert_int_equal(sweep(DUE_US), 1);
+	assert_in_range(t.reads, 1, 30);
+	load();
+	assert_int_equal(sweep(DUE_US), 1);
+	assert_in_range(t.reads, 1, 30);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_matches_scan),	  TEST(test_zones_run_out),
-		TEST(test_writes_after_read),	  TEST(test_zones_run_out),
+		TEST(test_writes_after_read),	  TEST(test_long_values_have_small_zones),
 		TEST(test_long_common_prefix),	  TEST(test_reads_little),
 		TEST(test_sweep_reads_due_zones),
 	};
