@@ -17,6 +17,8 @@
 #define PING_NS	     (250 * ENV_MS)
 #define STABILIZE_NS (500 * ENV_MS)
 #define OP_NS	     (5 * ENV_SEC)
+/* Half of what the log of an owner buffers. */
+#define COMMIT_BYTES (1024 * 1024)
 #define CHUNK_MAX    (64 * 1024)
 /* Votes of a node that are kept in memory; with fewer than OPS_MAX operations. */
 #define VOTES_MAX    8192
@@ -114,6 +116,7 @@ static struct txn_config txn_config_fill(const struct node_config *cfg)
 		.legs_max = ops * 64 < 512 ? 512 : ops * 64,
 		.votes_max = ops < OPS_MAX ? VOTES_FEW : VOTES_MAX,
 		.writes_max = ops < OPS_MAX ? (ops < 8 ? 64 : ops * 8) : ops * 32,
+		.commit_bytes = ops < OPS_MAX ? COMMIT_BYTES / OPS_MAX / 4 * ops : COMMIT_BYTES,
 		.txn_ns = cfg->op_timeout_ns ? cfg->op_timeout_ns : OP_NS,
 		.ask_ns = ASK_NS,
 	};
@@ -627,6 +630,7 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_level_refused", c->level_refused);
 	SHOW("txn_deltas", c->deltas);
 	SHOW("txn_deltas_refused", c->deltas_refused);
+	SHOW("txn_queued", c->queued);
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);
 	SHOW("txn_bulks_full", c->bulks_full);

@@ -30,6 +30,7 @@ static void commit_done(struct txn_commit *commit)
 	struct redis *r = w->r;
 
 	w->txn = NULL;
+	w->deadline_ns += commit->queued_ns;
 	commit_ended(w, commit->status);
 	work_queue_run(&r->commit_queue);
 }

@@ -68,7 +68,8 @@ void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struc
 	if (cds_list_empty(&w->turn)) {
 		w->resume = resume;
 		w->queued_ns = env_now(q->r->config.env);
-		cds_list_add_tail(&w->turn, &q->works);
+		/* After a conflict a long wait would make its reads stale again. */
+		cds_list_add(&w->turn, w->tries ? &q->works : q->works.prev);
 	}
 	work_queue_run(q);
 }

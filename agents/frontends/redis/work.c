@@ -21,7 +21,7 @@
 /* Pause between two slices of a pass. */
 #define SLICE_GAP_NS (ENV_MS / 10)
 
-/* Commands that share a transaction are split after losing this often. */
+/* Commands that share a transaction are split after losing this often, or for half of WORK_NS. */
 #define SPLIT_TRIES	3
 /* Attempts that are begun again at once because a guess became stale. */
 #define RESTARTS_MAX	4
@@ -595,11 +595,13 @@ void work_stall(struct work *w, void (*again)(void *ctx))
 /* An attempt lost. Return: false if the caller must not use the work again. */
 static bool work_again(struct work *w)
 {
+	bool late = env_now(w->r->config.env) + WORK_NS / 2 >= w->deadline_ns;
+
 	w->r->counters.conflicts++;
 	w->tries++;
 	work_contended(w);
 	/* Fewer writers of one hot key would lose just as often. */
-	if (w->tries >= SPLIT_TRIES && w->cmds_n > 1 && w->reservations_n != 1) {
+	if ((w->tries >= SPLIT_TRIES || late) && w->cmds_n > 1 && w->reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);
 		return false;
 	}

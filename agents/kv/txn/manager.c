@@ -464,15 +464,25 @@ static void check_step(struct txn *txn)
 		txn_arm(txn);
 }
 
+static size_t scopes_len(const struct txn *txn)
+{
+	return txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
+}
+
 /* Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips. */
 static bool anchor_pays(struct txn *txn)
 {
 	struct txns *t = txn->txns;
-	size_t scopes = txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
 	bool busy = txn->key_n > EAGER_KEYS && t->cfg.txns_max - t->spare_n >= BUSY_TXNS;
 
-	return !txn->piece_n && scopes > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) &&
+	return !txn->piece_n && scopes_len(txn) > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) &&
 	       txn_large_known(t);
+}
+
+/* Bytes of the key lists in the votes of one class, if it began to commit its writes now. */
+size_t txn_scopes_bytes(struct txn *txn)
+{
+	return txn_is_small(txn) && !anchor_pays(txn) ? scopes_len(txn) : 0;
 }
 
 /* Return: 0, -E2BIG or -ENOBUFS. */
@@ -489,11 +499,9 @@ static int small_start(struct txn *txn, bool writes)
 
 static void begin_votes(struct txn *txn)
 {
-	bool writes = false, small = txn_is_small(txn);
+	bool writes = txn_writes(txn), small = txn_is_small(txn);
 	int err = 0;
 
-	for (uint32_t i = 0; i < txn->key_n && !writes; i++)
-		writes = txn_part_at(txn, i)->write;
 	if (writes && small && anchor_pays(txn))
 		small = false;
 	if (writes && (txn->chunked || !small))

@@ -105,7 +105,7 @@ int txn_mem_status(struct txn *txn, int status)
 	return status;
 }
 
-static void extend(struct txn *txn, uint64_t ns)
+void txn_extend(struct txn *txn, uint64_t ns)
 {
 	txn->deadline_ns += ns;
 	txn->extended_ns += ns;
@@ -118,7 +118,7 @@ int txn_charge(struct txn *txn, size_t *total, size_t len)
 		return -E2BIG;
 	*total += len;
 	if (len > DHT_INLINE_MAX || *total > TXN_SMALL_BYTES)
-		extend(txn, len * BYTE_NS);
+		txn_extend(txn, len * BYTE_NS);
 	return 0;
 }
 
@@ -245,8 +245,17 @@ struct txn_part *txn_part_get(struct txn *txn, struct bytes key)
 		return NULL;
 	txn->key_bytes += key.len;
 	if (txn->key_n >= TXN_SMALL_KEYS)
-		extend(txn, KEY_NS);
+		txn_extend(txn, KEY_NS);
 	return txn_part_add(txn, copy);
+}
+
+bool txn_writes(struct txn *txn)
+{
+	for (uint32_t i = 0; i < txn->key_n; i++) {
+		if (txn_part_at(txn, i)->write)
+			return true;
+	}
+	return false;
 }
 
 /* Can all keys vote at once, each with a list of all others? */

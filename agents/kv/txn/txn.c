@@ -54,6 +54,8 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
 	for (uint32_t i = 0; i < TXN_LEADS; i++)
 		CDS_INIT_LIST_HEAD(&t->leads[i]);
+	CDS_INIT_LIST_HEAD(&t->queue[0].waiting);
+	CDS_INIT_LIST_HEAD(&t->queue[1].waiting);
 	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);
 	t->held = arena_alloc(arena, cfg->votes_max * sizeof(*t->held));
 	t->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_mark));
@@ -250,6 +252,8 @@ void txn_put(struct txn *txn)
 	env_timer_cancel(txn->txns->env, &txn->timer);
 	env_timer_cancel(txn->txns->env, &txn->ops_timer);
 	txn_mem_free(txn);
+	if (txn->queue)
+		txn_admit_end(txn);
 	txn->txns->large_n -= txn->large != NULL;
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
@@ -266,6 +270,8 @@ void txn_tell(struct txn *txn, int status)
 	if (!commit)
 		return;
 	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
+	if (txn->queue && !status)
+		txn->queue->progress_ns = env_now(txn->txns->env);
 	n->committed += !status;
 	n->conflicts += status == -ECANCELED;
 	n->unknown += status == -ETIMEDOUT;
@@ -414,7 +420,7 @@ void txn_commit_on(struct txn *txn)
 		txn_end_soon(txn, -ECANCELED);
 	} else if (!txn->key_n) {
 		txn_end_soon(txn, 0);
-	} else {
+	} else if (txn_admit(txn)) {
 		txn_manage(txn);
 	}
 }
@@ -433,6 +439,7 @@ int txn_commit(struct txn *txn, struct txn_commit *commit)
 		return -EBUSY;
 	txn->commit = commit;
 	commit->status = 0;
+	commit->queued_ns = 0;
 	commit->repeated = false;
 	commit->version = (struct dht_version){ 0 };
 	if (!txn->id_busy)

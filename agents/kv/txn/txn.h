@@ -188,6 +188,7 @@ struct txn_options {
  *	With an idempotency id it can be asked for, or the whole be repeated
  * @repeated: with status 0: the id was committed before, and nothing was done now
  * @version: the version that all written keys have now
+ * @queued_ns: time that it has waited for other commits, which was added to its deadline
  */
 struct txn_commit {
 	void (*done)(struct txn_commit *commit);
@@ -195,6 +196,7 @@ struct txn_commit {
 	int status;
 	bool repeated;
 	struct dht_version version;
+	uint64_t queued_ns;
 };
 
 /**
@@ -404,6 +406,7 @@ int txn_list_next(struct bytes list, size_t *pos, struct bytes *elem);
  * @legs_max: questions to owners at once: a transaction needs one a key and class
  * @votes_max: votes of others that this node keeps track of in memory
  * @writes_max: changes of votes that wait for the store
+ * @commit_bytes: bytes of the commits that run at once (admit.c)
  * @txn_ns: default time of a transaction
  * @ask_ns: time for one answer of an owner
  */
@@ -413,6 +416,7 @@ struct txn_config {
 	uint32_t legs_max;
 	uint32_t votes_max;
 	uint32_t writes_max;
+	uint32_t commit_bytes;
 	uint64_t txn_ns;
 	uint64_t ask_ns;
 };

@@ -278,6 +278,9 @@ enum txn_phase {
  * @lazy: no client waits for the owners' responses
  * @batching: @part holds a batch of the keys of a large transaction
  * @large: it is not small (large.c); NULL before its commit
+ * @queue: where its commit waits or was admitted; NULL: it needs no admission
+ * @queue_bytes: what it counts there
+ * @waits: in that queue; empty once it is admitted
  * @ops: steps that are queued or reading, in their order
  * @ready: steps whose callers are still to be told
  * @reading: steps that are reading
@@ -353,6 +356,9 @@ struct txn {
 	bool lazy;
 	bool batching;
 	struct txn_large *large;
+	struct txn_queue *queue;
+	size_t queue_bytes;
+	struct cds_list_head waits;
 	struct cds_list_head ops;
 	struct cds_list_head ready;
 	uint32_t reading;
@@ -420,6 +426,18 @@ struct txn_missed {
 	uint64_t last_ns;
 };
 
+/**
+ * struct txn_queue - commits that share a limit (admit.c)
+ * @waiting: those that are not admitted, oldest first
+ * @bytes: of those that are
+ * @progress_ns: when one last succeeded
+ */
+struct txn_queue {
+	struct cds_list_head waiting;
+	size_t bytes;
+	uint64_t progress_ns;
+};
+
 struct txns {
 	struct env *env;
 	struct store *store;
@@ -432,6 +450,7 @@ struct txns {
 	uint64_t hash_key[2];
 	uint8_t *chunk;
 	uint32_t large_n;
+	struct txn_queue queue[2];
 	struct txn_level level;
 	struct txn_group *group;
 	uint32_t group_n;
@@ -571,6 +590,10 @@ bool txn_grace_over(const struct txn *txn);
 bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
+/* admit.c */
+bool txn_admit(struct txn *txn);
+void txn_admit_end(struct txn *txn);
+
 /* manager.c */
 void txn_locate(struct txn *txn);
 void txn_fire(void *ctx);
@@ -584,6 +607,7 @@ int txn_ask(struct txn *txn, uint8_t what);
 void txn_ask_all(struct txn *txn, uint8_t what);
 uint32_t txn_answered(const struct txn *txn, uint32_t part);
 void txn_final_sent(struct txn *txn);
+size_t txn_scopes_bytes(struct txn *txn);
 uint64_t txn_slack_ns(const struct txn *txn);
 void txn_replied(struct txn *txn, bool usual);
 
@@ -636,6 +660,8 @@ void txn_steps_stop(struct txn *txn);
 struct txn_part *txn_part_add(struct txn *txn, struct bytes key);
 int txn_parts_detach(struct txn *txn);
 bool txn_is_small(const struct txn *txn);
+bool txn_writes(struct txn *txn);
+void txn_extend(struct txn *txn, uint64_t ns);
 int txn_charge(struct txn *txn, size_t *total, size_t len);
 int txn_mem_status(struct txn *txn, int status);
 void txn_mem_free(struct txn *txn);

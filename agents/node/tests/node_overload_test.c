@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Many large values at once: commits wait for admission, and repair takes short steps. */
+#include "large_rig.h"
+
+#define WRITES	  80
+#define VALUE_LEN 60000
+/* As many as fit into 1 MiB. */
+#define ADMITTED  17
+
+static struct asked writes[WRITES];
+static char keys[WRITES][8], value[VALUE_LEN + 1];
+
+static const struct txn_counters *counters_of(uint32_t i)
+{
+	return txns_counters(node_txns(node_at(i)));
+}
+
+static void grid_start(void)
+{
+	script.g->ops_max = 128;
+	start(3);
+	put_settled(0, "short", "old");
+}
+
+static void writes_start(void)
+{
+	memset(value, 'v', VALUE_LEN);
+	for (uint32_t i = 0; i < WRITES; i++) {
+		snprintf(keys[i], sizeof(keys[i]), "k%02u", i);
+		op_start(&writes[i], 0, DHT_PUT, keys[i], value);
+	}
+}
+
+static void writes_finish(uint32_t first)
+{
+	for (uint32_t i = first; i < WRITES; i++) {
+		WAIT_UNTIL(writes[i].done);
+		assert_int_equal(writes[i].op.status, 0);
+	}
+}
+
+/* The first writes are admitted, and wait for their votes. */
+static void writes_stall(void)
+{
+	grid_start();
+	delay(ALL, ALL, WIRE_TXN_ANSWER);
+	writes_start();
+	pass(10 * ENV_MS);
+	heal();
+}
+
+static void test_short_write_passes_the_queue(void **state)
+{
+	writes_stall();
+	assert_int_equal(census_of(1).votes, ADMITTED);
+	assert_int_equal(counters_of(0)->queued, WRITES - ADMITTED);
+	put(0, "short", "new");
+	assert_false(writes[0].done);
+	deliver_delayed();
+	writes_finish(0);
+}
+
+static void test_cancelled_writes_leave_the_queue(void **state)
+{
+	writes_stall();
+	for (uint32_t i = 2 * ADMITTED; i--;)
+		node_op_cancel(node_at(0), &writes[i].op);
+	writes_finish(2 * ADMITTED);
+}
+
+static void test_waiting_is_no_timeout(void **state)
+{
+	uint64_t since_ns;
+
+	grid_start();
+	since_ns = script.g->now_ns;
+	writes_start();
+	for (uint32_t i = 0; i < 20 && !writes[WRITES - 1].done; i++) {
+		delay(ALL, ALL, WIRE_TXN_ANSWER);
+		pass(1500 * ENV_MS);
+		heal();
+		deliver_delayed();
+		pass(DELAY_NS);
+	}
+	writes_finish(0);
+	assert_true(script.g->now_ns - since_ns > 7 * ENV_SEC);
+}
+
+static void test_queue_fails_without_a_majority(void **state)
+{
+	grid_start();
+	partition(NODE(0), NODE(1) | NODE(2));
+	writes_start();
+	pass(6 * ENV_SEC);
+	for (uint32_t i = 0; i < WRITES; i++)
+		assert_true(writes[i].done && writes[i].op.status);
+}
+
+static char compared_to[8];
+
+static void note_first_comparison(const struct letter *l)
+{
+	struct wire_dht_compare m;
+	struct wire_dht_part part;
+	size_t pos = 0;
+
+	if (l->from != 1 || wire_dht_compare_decode(letter_bytes(l), &m))
+		return;
+	assert_true(wire_dht_part_list_next(&m.parts, &pos, &part) && part.has_end);
+	snprintf(compared_to, sizeof(compared_to), "%.*s", (int)part.end.len, part.end.data);
+	script.tap = NULL;
+}
+
+static void test_repair_reads_2_mib_at_once(void **state)
+{
+	grid_start();
+	writes_start();
+	writes_finish(0);
+	pass(100 * ENV_MS);
+	restart(1);
+	script.tap = note_first_comparison;
+	WAIT_UNTIL(!script.tap);
+	assert_string_equal(compared_to, "k35");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_short_write_passes_the_queue),
+		SCENARIO(test_cancelled_writes_leave_the_queue),
+		SCENARIO(test_waiting_is_no_timeout),
+		SCENARIO(test_queue_fails_without_a_majority),
+		SCENARIO(test_repair_reads_2_mib_at_once),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
