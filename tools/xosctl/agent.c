@@ -5,7 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
-uint8_t agent_request[WIRE_CTL_MESSAGE_MAX];
+struct buf agent_buffer(void)
+{
+	return buf_of(LARGE_STATIC(WIRE_CTL_MESSAGE_MAX), WIRE_CTL_MESSAGE_MAX);
+}
 
 static struct agent {
 	const char *name;

@@ -6,6 +6,7 @@
 #include <common/wire/generated/control.h>
 #include <libxos/client.h>
 
+#include "large.h"
 #include "xosctl.h"
 
 #define AGENT_XOSD     "xosd"
@@ -52,7 +53,7 @@ int agent_call(struct client *c, struct bytes request, client_item_fn item, void
 int agent_verdict(struct client *c, int err);
 
 /* Room for one request. */
-extern uint8_t agent_request[WIRE_CTL_MESSAGE_MAX];
+struct buf agent_buffer(void);
 
 /**
  * AGENT_REQUEST() - encode a request and send it
@@ -66,7 +67,7 @@ extern uint8_t agent_request[WIRE_CTL_MESSAGE_MAX];
  */
 #define AGENT_REQUEST(agent, msg, item, ctx, ...)                                           \
 	({                                                                                  \
-		struct buf _b = buf_of(agent_request, sizeof(agent_request));               \
+		struct buf _b = agent_buffer();                                             \
 		struct client *_c;                                                          \
 		int _status = agent_open(agent, &_c);                                       \
                                                                                             \

@@ -21,7 +21,7 @@ int format_write_range(struct backup_file *f, const struct backup_range *r)
 {
 	struct wire_ctl_key_range m = { .from = backup_key_of(&r->from),
 					.to = backup_key_of(&r->to) };
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 
 	return wire_ctl_key_range_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
 }
@@ -46,7 +46,7 @@ int format_write_header(struct backup_file *f, const struct backup_header *h)
 int format_write_end(struct backup_file *f, bool moment)
 {
 	struct wire_ctl_done m = { .error = moment ? 0 : EAGAIN };
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 	int err = wire_ctl_done_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
 
 	return err ? err : backup_finish(f);

@@ -52,7 +52,7 @@ static int ignore_result(void *ctx, uint16_t type, struct bytes msg)
 static int transact(struct client *c, const struct wire_ctl_txn_step *steps, uint32_t n,
 		    bool system)
 {
-	struct buf out = buf_of(agent_request, sizeof(agent_request));
+	struct buf out = agent_buffer();
 	struct wire_ctl_txn m = { .seq = client_next_seq(c),
 				  .strict = true,
 				  .system = system,
@@ -177,7 +177,7 @@ static int page_add(void *ctx, uint16_t type, struct bytes msg)
 
 static int page_request(struct grid_scan *s, struct client *c)
 {
-	struct buf out = buf_of(agent_request, sizeof(agent_request));
+	struct buf out = agent_buffer();
 	struct wire_ctl_key_range m = { .seq = client_next_seq(c),
 					.from = backup_key_of(&s->left.from),
 					.to = backup_key_of(&s->left.to),

@@ -13,11 +13,12 @@
 
 #include <common/base/be.h>
 
+#include "large.h"
+
 static void put_set(struct restore *r, struct bytes key, const struct wire_set *set,
 		    const void *value)
 {
-	static uint8_t data[WIRE_CTL_LARGE_MAX];
-	struct buf b = buf_of(data, sizeof(data));
+	struct buf b = buf_of(LARGE_STATIC(WIRE_CTL_LARGE_MAX), WIRE_CTL_LARGE_MAX);
 
 	if (!wire_set_encode(set, value, &b))
 		grid_put(&r->grid, key, buf_bytes(&b));

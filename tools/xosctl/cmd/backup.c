@@ -188,7 +188,7 @@ static int item_pinned(void *ctx, uint16_t type, struct bytes msg)
 static bool pin(struct reading *r)
 {
 	struct wire_ctl_key_pin m = { .seq = client_next_seq(r->agent), .at = r->at };
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 
 	r->pinned = time(NULL);
 	return !wire_ctl_key_pin_encode(&m, &b) &&
@@ -206,7 +206,7 @@ static int read_part(struct reading *r, const struct backup_range *range, bool s
 		.has_at = r->at,
 		.system = system,
 	};
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 	int err;
 
 	if (r->at && labs(time(NULL) - r->pinned) >= PIN_AGAIN_S)

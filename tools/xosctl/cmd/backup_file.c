@@ -134,14 +134,15 @@ int backup_close(struct backup_file *f, const char *path, bool keep)
 
 struct bytes backup_next(struct backup_file *f, uint16_t *type)
 {
-	static uint8_t room[CLIENT_MSG_MAX + WIRE_CTL_LARGE_MAX];
+	const size_t most = CLIENT_MSG_MAX + WIRE_CTL_LARGE_MAX;
+	uint8_t *room = LARGE_STATIC(most);
 	struct wire_header h;
 	struct bytes msg;
 	size_t len;
 
 	if (fread(room, 1, HEADER, f->f) != HEADER ||
-	    wire_local_frame_len(bytes_of(room, HEADER), &len) || len < HEADER ||
-	    len > sizeof(room) || fread(room + HEADER, 1, len - HEADER, f->f) != len - HEADER)
+	    wire_local_frame_len(bytes_of(room, HEADER), &len) || len < HEADER || len > most ||
+	    fread(room + HEADER, 1, len - HEADER, f->f) != len - HEADER)
 		return bytes_of(NULL, 0);
 	msg = bytes_of(room, len);
 	if (wire_header_decode(msg, &h))

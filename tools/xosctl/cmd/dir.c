@@ -120,7 +120,7 @@ static int space_list(struct args *args)
 /* Replace what was read by @text, unless it has changed: then *again. */
 static int write_text(struct bytes text, bool *again)
 {
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 	struct wire_dctl_spaces_set m = { .has_old = have.there, .old = have_text(), .new = text };
 	struct client *c;
 	int status = agent_open(AGENT_XOSD, &c), err;

@@ -110,7 +110,7 @@ static int take_value(struct args *args, uint8_t *room, struct bytes *out)
 
 static int put(struct args *args)
 {
-	static uint8_t room[VALUE_MAX + 1];
+	uint8_t *room = LARGE_STATIC(VALUE_MAX + 1);
 	struct bytes key, value;
 	int status;
 

@@ -62,7 +62,7 @@ static int problem_item(void *ctx, uint16_t type, struct bytes msg)
 /* An agent that does not run, or whose release does not know the request, has none to show. */
 static void query_agent(struct problems *p, const char *agent)
 {
-	struct buf request = buf_of(agent_request, sizeof(agent_request));
+	struct buf request = agent_buffer();
 	const struct problem silent = {
 		bytes_str(agent), bytes_str("not_responding"),
 		bytes_str("the agent does not respond on its control socket; check its log"), true

@@ -211,7 +211,7 @@ static int take_folder(struct salvage *s, const char *dir)
 
 static int put_value(struct salvage *s, struct bytes key, struct bytes value, uint64_t version)
 {
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 	struct wire_ctl_key_item m = { .key = key, .value = value, .version = version };
 
 	return wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE : backup_put(&s->file, buf_bytes(&b));
@@ -220,7 +220,8 @@ static int put_value(struct salvage *s, struct bytes key, struct bytes value, ui
 /* Put a value together from its chunks, which must all be of one write. */
 static int put_large(struct salvage *s, struct bytes key)
 {
-	static uint8_t value[DHT_VALUE_MAX], record[HEAD_LEN + DHT_INLINE_MAX];
+	static uint8_t record[HEAD_LEN + DHT_INLINE_MAX];
+	uint8_t *value = LARGE_STATIC(DHT_VALUE_MAX);
 	uint8_t name[DHT_CHUNK_KEY_LEN], version[16];
 	char text[KEY_TEXT_MAX];
 	uint32_t len = 1;

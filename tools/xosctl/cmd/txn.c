@@ -266,7 +266,7 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 
 static int run(struct args *args)
 {
-	static struct script script;
+	struct script *script = LARGE_STATIC(sizeof(*script));
 	struct bytes id = { 0 };
 	const char *path = NULL;
 	unsigned long ms = 0;
@@ -292,13 +292,13 @@ static int run(struct args *args)
 	if (path && !strcmp(path, "-"))
 		path = NULL;
 	if (status == EXIT_OK)
-		status = script_read(&script, path);
+		status = script_read(script, path);
 	if (status != EXIT_OK)
 		return status;
 	print_open_array(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_txn, txn_item, NULL, .id = id, .has_id = id.len != 0,
 			       .timeout_ms = (uint32_t)ms, .has_timeout_ms = ms != 0,
-			       .strict = strict, .steps = { .v = script.steps, .n = script.n });
+			       .strict = strict, .steps = { .v = script->steps, .n = script->n });
 	print_close_array();
 	return status;
 }

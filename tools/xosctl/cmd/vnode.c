@@ -251,7 +251,7 @@ static int vnode_create_cmd(struct args *args)
 {
 	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
 				      .has_wait_ms = true };
-	struct buf b = buf_of(agent_request, sizeof(agent_request));
+	struct buf b = agent_buffer();
 	struct members members = { .n = 0 };
 	int status = take_name(args, &m.about.name), err;
 	struct client *c;

@@ -235,7 +235,7 @@ static int group_item(void *ctx, uint16_t type, struct bytes msg)
 		int _err = -EAGAIN, _status = agent_open(AGENT_VNODED, &_c);                      \
                                                                                                   \
 		for (int _i = 0; _status == EXIT_OK && _err == -EAGAIN && _i < TRIES_MAX; _i++) { \
-			struct buf _b = buf_of(agent_request, sizeof(agent_request));             \
+			struct buf _b = agent_buffer();                                           \
 			struct wire_##msg _m = { .seq = client_next_seq(_c), __VA_ARGS__ };       \
                                                                                                   \
 			if (_i)                                                                   \
