@@ -8,7 +8,16 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/clock.sh"
 
-grid up 3 --secure >/dev/null || bail "no grid"
+expiry_of() { # certificate of node 0
+	date -d "$(openssl x509 -in "$(credentials 0)/$1.pem" -noout -enddate | cut -d= -f2)" +%s
+}
+
+# Lifetimes vary by up to 66 days, and node 0 must still be valid 50 days before its issuer expires.
+for _ in 1 2 3 4 5; do
+	[ ! -f "$g/nodes" ] || grid down
+	grid up 3 --secure >/dev/null || bail "no grid"
+	[ "$(expiry_of certificate)" -lt $(($(expiry_of issuer) - 49 * 86400)) ] || break
+done
 addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 page() { curl -s --noproxy '*' -w '%{http_code}\n' "http://$addr:940$1$2"; }
 metric() { page "$1" /metrics | awk -v name="xos_$2" '$1 == name { printf "%.0f\n", $2 }'; }
@@ -53,8 +62,7 @@ await "and no agent reports anything" quiet 0 1 2
 await "server certificates are renewed too" \
 	openssl x509 -in "$(credentials 2)/server.pem" -noout -checkend $((2300 * 86400))
 
-end=$(openssl x509 -in "$(credentials 0)/issuer.pem" -noout -enddate | cut -d= -f2)
-end=$(date -d "$end" +%s)
+end=$(expiry_of issuer)
 day $(((end - $(date +%s)) / 86400 - 50))
 await "every node announces the expiry of the issuer" \
 	reports 2 'warning .*issuer i0 expires in (49|50) days.*xosctl vo renew'
