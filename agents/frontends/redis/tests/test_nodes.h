@@ -35,7 +35,8 @@ static struct {
 
 static inline void append(struct resp_reply *b, const void *data, size_t len)
 {
-	reply_grow(b, b->len + len + 1);
+	if (b->cap <= b->len + len)
+		reply_grow(b, b->len + len + 1);
 	assert_true(b->cap > b->len + len);
 	memcpy(b->data + b->len, data, len);
 	b->len += len;
