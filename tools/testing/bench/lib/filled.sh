@@ -3,7 +3,7 @@
 # of 100 bytes. An error reply fails the run.
 # shellcheck shell=bash
 
-# shellcheck source=peers.sh
+# shellcheck source=tools/testing/bench/lib/peers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/peers.sh"
 shopt -s inherit_errexit
 
