@@ -13,7 +13,11 @@ keys=$((1000 * ops))
 count=$((50 * ops))
 
 peer_has redis-benchmark || exit 1
-trap '"$top/scripts/grid" down --dir "$dir" >&2; "$top/scripts/grid" down --dir "$dir-small" >&2' EXIT
+
+down() { # grid
+	[ ! -f "$1/nodes" ] || "$top/scripts/grid" down --dir "$1" >&2
+}
+trap 'down "$dir"; down "$dir-small"' EXIT
 
 proc_sum() { # file, field, pids
 	local pid
@@ -42,7 +46,7 @@ grid_filled "$dir" $keys
 grid_filled "$dir-small" $((keys / 10))
 small=$(cost growth_small "$dir-small" $((keys / 10)))
 large=$(cost growth "$dir" $keys)
-"$top/scripts/grid" down --dir "$dir" >&2
+down "$dir"
 small+=$(cost growth_small "$dir-small" $((keys / 10)))
 for what in cpu disk memory; do
 	beside "a tenth of the keys" "$(median "growth_$what" <<<"$large")" \
