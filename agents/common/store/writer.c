@@ -78,16 +78,28 @@ static void group_commit(struct store_writer *w, struct cds_list_head *group, bo
 	w->config.wakeup(w->config.wakeup_ctx);
 }
 
+/* A lazy job often follows a commit. It would wake the writer only to make it wait again. */
+static void writer_linger(struct store_writer *w)
+{
+	struct timespec end;
+
+	time_in(&end, w->config.lazy_ns);
+	pthread_cond_timedwait(&w->cond, &w->lock, &end);
+	w->lingering = false;
+}
+
 /* Is there something to do, and is it time for it? Waits when it is not; the lock is held. */
 static bool writer_ready(struct store_writer *w)
 {
 	if (w->stop || w->kicked || w->eager)
 		return true;
-	if (!w->timed) {
+	if (w->timed)
+		return pthread_cond_timedwait(&w->cond, &w->lock, &w->due) == ETIMEDOUT;
+	if (w->lingering)
+		writer_linger(w);
+	else
 		pthread_cond_wait(&w->cond, &w->lock);
-		return false;
-	}
-	return pthread_cond_timedwait(&w->cond, &w->lock, &w->due) == ETIMEDOUT;
+	return false;
 }
 
 /*
@@ -133,6 +145,7 @@ static void *writer_main(void *arg)
 		CDS_INIT_LIST_HEAD(&w->submitted);
 		look = w->kicked && !cds_list_empty(&group);
 		w->kicked = false;
+		w->lingering = w->timed;
 		w->eager = w->timed = false;
 		failed = w->failed;
 		pthread_mutex_unlock(&w->lock);
@@ -235,7 +248,7 @@ void store_writer_flush(struct store_writer *w)
 	if (cds_list_empty(&w->gathered))
 		return;
 	pthread_mutex_lock(&w->lock);
-	wake = w->urgent ? !w->eager : !w->timed;
+	wake = w->urgent ? !w->eager : !w->timed && !w->lingering;
 	if (w->urgent) {
 		w->eager = true;
 	} else if (!w->timed) {

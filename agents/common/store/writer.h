@@ -96,6 +96,7 @@ struct store_writer_config {
  * @eager: one of @submitted is not lazy
  * @timed: one is
  * @due: when the first of them that is lazy has waited for long enough
+ * @lingering: the writer will check @timed within @config.lazy_ns, without a signal
  * @stop: end when @submitted is empty
  * @groups: commits that were made
  * @pending_bytes: submitted and not reported; loop's thread only, as all below
@@ -118,6 +119,7 @@ struct store_writer {
 	bool eager;
 	bool timed;
 	struct timespec due;
+	bool lingering;
 	bool stop;
 	uint64_t groups;
 	uint64_t pending_bytes;

@@ -588,6 +588,22 @@ static void test_flushed(void **state)
 	assert_log("xxxx");
 }
 
+/* After a lazy record the writer is not woken for the next one, until it has been idle for a while. */
+static void test_lazy_records_in_a_row(void **state)
+{
+	static const unsigned int pause_us[] = { 0, 0, 2000, 5000, 50000, 0 };
+	struct probe p;
+
+	for (size_t i = 0; i < sizeof(pause_us) / sizeof(*pause_us); i++) {
+		usleep(pause_us[i]);
+		probe_init(&p);
+		p.ticket.lazy = true;
+		assert_int_equal(store_log_append(l, bytes_str("x"), &p.ticket), 0);
+		wait_done(&p);
+	}
+	assert_log("xxxxxx");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -608,6 +624,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_replay_writes, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_too_long, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_flushed, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_lazy_records_in_a_row, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
