@@ -333,6 +333,44 @@ static void test_stalled_move_does_not_keep_reports(void **state)
 	assert_true(p.done && !p.status);
 }
 
+static const struct store_ops *base_ops;
+static bool moved_lazily;
+
+static int submit_spy(struct store *store, const struct store_op *ops, uint32_t n,
+		      struct store_ticket *ticket)
+{
+	moved_lazily = ticket->lazy;
+	return base_ops->submit(store, ops, n, ticket);
+}
+
+/* Return: whether a move pauses when clients write @keys new keys after it has begun. */
+static bool move_pauses(unsigned int keys)
+{
+	char key[16];
+
+	assert_int_equal(submit("first", "value", &nobody), 0);
+	store_journal_move(journal);
+	for (unsigned int i = 0; i < keys; i++) {
+		snprintf(key, sizeof(key), "p%u", i);
+		assert_int_equal(submit(key, "value", &nobody), 0);
+	}
+	sync_all();
+	return moved_lazily;
+}
+
+static void test_move_pauses_only_while_ahead_of_writers(void **state)
+{
+	static struct store_ops spy;
+
+	base_ops = store_mem_store(base)->ops;
+	spy = *base_ops;
+	spy.submit = submit_spy;
+	store_mem_store(base)->ops = &spy;
+	assert_false(move_pauses(0));
+	assert_true(move_pauses(1));
+	assert_false(move_pauses(10));
+}
+
 /* A log that is full before anything else begins a move; what was moved before a crash counts, too. */
 static void test_full_log(void **state)
 {
@@ -604,6 +642,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_large_batch_begins_a_move, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_slow_move_delays_writers, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stalled_move_does_not_keep_reports, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_move_pauses_only_while_ahead_of_writers, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_full_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_failures, setup, teardown),
