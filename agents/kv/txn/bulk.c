@@ -17,9 +17,12 @@
 #define WAIT_NS	       (250 * ENV_MS)
 /* Pause while the node has no free slots for single requests. */
 #define RETRY_NS       (2 * ENV_MS)
-/* With this many clients, a shared request waits for most of them: one round trip at most, and this long. */
+/* With this many clients, a shared request waits for more of them: one round trip at most, and this long. */
 #define GATHER_CLIENTS 12
 #define GATHER_NS      (4 * ENV_MS)
+/* Sixteenths of the clients that it waits for, with and without other busy managers. */
+#define GATHER_SHARED  16
+#define GATHER_ALONE   7
 
 enum bulk_state { BULK_FREE, BULK_OPEN, BULK_ASKED, BULK_ENDING };
 
@@ -81,6 +84,7 @@ struct bulk {
  * struct txn_bulks - all bulk requests of a node
  * @busy_until_ns: small transactions use them until then
  * @refused_until_ns: no transaction does until then
+ * @shared_until_ns: other managers count as busy until then
  * @rtt_ns: moving average of the time that a shared request takes
  * @gathered: transactions in shared requests that are not sent yet
  * @in_flight: those in shared requests that await their answers
@@ -95,6 +99,7 @@ struct bulk {
 struct txn_bulks {
 	uint64_t busy_until_ns;
 	uint64_t refused_until_ns;
+	uint64_t shared_until_ns;
 	uint64_t rtt_ns;
 	uint32_t gathered;
 	uint32_t in_flight;
@@ -212,21 +217,27 @@ static void gather_fire(void *ctx)
 		shared_send(all, &all->open[i]);
 }
 
+void txn_bulk_seen(struct txns *t)
+{
+	t->bulks->shared_until_ns = env_now(t->env) + BUSY_NS;
+}
+
 /*
  * A transaction has joined a shared request. Each request costs every owner a sync and several
- * wake-ups, so the requests are sent when three quarters of the active clients have joined.
+ * wake-ups, so it waits for all active clients. Without other managers that would leave the owners
+ * idle meanwhile, so the clients then alternate in two halves.
  */
-static void gather_add(struct txns *t)
+static void gather_add(struct txns *t, uint64_t now)
 {
 	struct txn_bulks *all = t->bulks;
-	uint32_t clients;
+	uint32_t clients, share = now < all->shared_until_ns ? GATHER_SHARED : GATHER_ALONE;
 
 	all->gathered++;
 	all->expected -= all->expected > 0;
 	if (all->gather_ends)
 		return;
 	clients = all->gathered + all->in_flight + all->expected;
-	all->gather_ends = clients < gather_clients(t) || 4 * all->gathered >= 3 * clients;
+	all->gather_ends = clients < gather_clients(t) || 16 * all->gathered >= share * clients;
 	if (all->gather_ends)
 		env_timer_set(t->env, &all->gather, 0);
 	else if (!env_timer_armed(&all->gather))
@@ -555,7 +566,7 @@ bool txn_bulk_join(struct txn *txn, uint8_t what)
 	if (txn->batching)
 		bulk_send(b);
 	else
-		gather_add(t);
+		gather_add(t, now);
 	return true;
 }
 

@@ -57,6 +57,8 @@ void txn_bulks_init(struct txns *t, struct arena *arena);
  * legs nor a timer. Return: false if it needs single requests.
  */
 bool txn_bulk_join(struct txn *txn, uint8_t what);
+/* Another manager has sent this node a bulk request. */
+void txn_bulk_seen(struct txns *t);
 void txn_bulk_answered(struct txns *t, const struct env_peer *from, const struct wire_header *h);
 
 /* bulk_owner.c */

@@ -343,6 +343,8 @@ void txn_bulk_serve(struct txns *t, const struct env_peer *from, const struct wi
 	t->count.strange += !n;
 	if (!n || m.grid != ring_grid(t->ring))
 		return;
+	if (!xos_id_eq(&from->id, &t->link->self.id))
+		txn_bulk_seen(t);
 	reply = pool_get(&t->bulk_owner->replies) ?: memset(&refusal, 0, sizeof(refusal));
 	reply->txns = t;
 	reply->to = *from;

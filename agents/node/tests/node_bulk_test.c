@@ -217,6 +217,30 @@ static void test_request_waits_for_returning_clients(void **state)
 	assert_true(writes[0].done && writes[1].done);
 }
 
+/* Return: whether a request is sent as soon as half of the clients have joined it. */
+static bool half_suffices(void)
+{
+	for (uint32_t i = 0; i < MANY / 2; i++)
+		op_start(&writes[i], 0, DHT_PUT, keys[i], "half");
+	pass(2 * ENV_MS);
+	return writes[0].done;
+}
+
+static void test_only_manager_sends_halves(void **state)
+{
+	start_slow_round();
+	assert_true(half_suffices());
+}
+
+static void test_one_of_many_managers_waits_for_all(void **state)
+{
+	start_slow_round();
+	entry_add("other", 7, "value");
+	entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
+	assert_false(half_suffices());
+	writes_finish();
+}
+
 static void test_last_client_waits_once(void **state)
 {
 	start_slow_round();
@@ -346,6 +370,8 @@ int main(void)
 		SCENARIO(test_silent_owner_costs_milliseconds),
 		SCENARIO(test_majority_needs_a_second_round),
 		SCENARIO(test_request_waits_for_returning_clients),
+		SCENARIO(test_only_manager_sends_halves),
+		SCENARIO(test_one_of_many_managers_waits_for_all),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
