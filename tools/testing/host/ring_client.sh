@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 11
+plan 13
 
 grid_built
 is_client() { ctl 3 -j status | grep -q '"client"'; }
@@ -27,3 +27,8 @@ run_ok "after a restart it is a client again" wait_until 30 is_client
 grid kill 0
 run_ok "it writes without the node that it came through" ctl 3 key put first 2
 is "$(ctl 3 key get first)" 2 "and reads"
+
+grid start 0
+grid kill 2
+run_ok "a new node replaces one that was killed" grid add
+is "$(ctl 3 key get first)" 2 "and the client still reads"
