@@ -460,7 +460,7 @@ static int log_replay(struct store_log *log, store_log_visit_fn visit, void *ctx
 	return 0;
 }
 
-static int append_check(struct store_log_file *l, size_t size)
+static int append_check(struct store_log_file *l, size_t size, bool lazy)
 {
 	int err = l->replayed ? 0 : log_replay(&l->log, NULL, NULL);
 
@@ -468,6 +468,8 @@ static int append_check(struct store_log_file *l, size_t size)
 		err = store_writer_check(&l->writer, size);
 	if (err)
 		return err;
+	if (!lazy && l->writer.pending_bytes + size > l->config.pending_bytes_max)
+		return -ENOSPC;
 	/* The end of a segment that a record does not fit into stays empty. */
 	if (l->writer.pending_bytes + size + RECORD_BYTES_MAX <= atomic_load(&l->room))
 		return 0;
@@ -479,7 +481,8 @@ static int log_append(struct store_log *log, struct bytes record, struct store_t
 {
 	struct store_log_file *l = file_of(log);
 	size_t size = store_record_size(record.len);
-	int err = record.len > STORE_LOG_RECORD_MAX ? -EMSGSIZE : append_check(l, size);
+	int err = record.len > STORE_LOG_RECORD_MAX ? -EMSGSIZE :
+						      append_check(l, size, ticket->lazy);
 
 	if (!err)
 		err = log_job_submit(&l->jobs, &l->writer, l->next_seq, record, ticket);
@@ -654,7 +657,7 @@ int store_log_file_open(const struct store_log_file_config *config, struct store
 		snprintf(reason, STORE_LOG_REASON_MAX, "out of memory");
 		return -ENOMEM;
 	}
-	writer.pending_bytes_max = l->config.pending_bytes_max;
+	writer.pending_bytes_max = 2 * l->config.pending_bytes_max;
 	writer.lazy_ns = l->config.lazy_ns;
 	writer.flushed = l->config.flushed;
 	if (l->config.segment_bytes < STORE_LOG_SEGMENT_MIN || !l->firsts_max) {

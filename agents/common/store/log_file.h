@@ -23,7 +23,8 @@ struct store_log_file;
  * @path: folder; made when it is not there. Nobody else uses it
  * @segment_bytes: bytes of a segment, at least STORE_LOG_SEGMENT_MIN; 0: 8 MiB
  * @bytes_max: bytes of all segments, more is refused; 0: 1 GiB
- * @pending_bytes_max: unsynced bytes, more is refused; at most half a segment; 0: 4 MiB
+ * @pending_bytes_max: unsynced bytes, more is refused; at most half a segment; 0: 4 MiB.
+ *	Lazy records may use twice that: they finish accepted work, and their senders may not retry
  * @lazy_ns: the time that a lazy record waits for one that is not; 0: 5 ms
  * @flushed: the owner calls store_log_file_flush() when it has appended all that it has for now, so
  *	that this has one sync; else the log begins with the first record

@@ -604,6 +604,25 @@ static void test_lazy_records_in_a_row(void **state)
 	assert_log("xxxxxx");
 }
 
+static void test_full_buffer_takes_lazy_records(void **state)
+{
+	static uint8_t data[32 * 1024];
+	static struct probe p[256];
+	struct bytes record = bytes_of(data, sizeof(data));
+	size_t n = 0;
+
+	flushed = true;
+	reopen();
+	while (n < 255 && !append_bytes(record, &p[n]))
+		n++;
+	assert_int_equal(append_bytes(record, &p[n]), -ENOSPC);
+	p[n].ticket.lazy = true;
+	assert_int_equal(store_log_append(l, record, &p[n].ticket), 0);
+	store_log_file_flush(file);
+	wait_done(&p[n]);
+	assert_int_equal(p[n].status, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -624,6 +643,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_replay_writes, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_too_long, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_flushed, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_full_buffer_takes_lazy_records, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_lazy_records_in_a_row, setup, teardown),
 	};
 
