@@ -2,7 +2,7 @@
 /* Queries that use the zone map to read less: filtered scans, counts, and sweeps. */
 #include <overlay/ring/items/zones_priv.h>
 
-/* Records that one filtered scan leaves out; the visitor sees the rest, and can stop. */
+/* Weight of the records that one filtered scan leaves out; the visitor sees the rest, and can stop. */
 #define VIEW_SKIPS_MAX 16384
 
 static struct bytes key_min(struct bytes a, struct bytes b)
@@ -27,7 +27,7 @@ static struct zones *loaded_of(struct store *store)
  * @view: what is wanted
  * @visit: the caller's visitor
  * @ctx: its argument
- * @skips: records left out
+ * @skips: weight of the records left out
  * @run: records since the last wanted one in this zone
  * @sparse: the zone has a run that is worth a zone of its own
  * @ended: @visit wants no more
@@ -52,8 +52,10 @@ static bool filter_visit(void *ctx, struct bytes key, struct bytes record)
 		f->run = 0;
 	} else {
 		f->sparse |= ++f->run >= ZONE_RUN;
-		if (f->skips++ < VIEW_SKIPS_MAX)
+		if (f->skips < VIEW_SKIPS_MAX) {
+			f->skips += store_weight(facts.size);
 			return true;
+		}
 	}
 	f->ended = !f->visit(f->ctx, key, record);
 	return !f->ended;

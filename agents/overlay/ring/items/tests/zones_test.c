@@ -17,7 +17,7 @@
 #define KEY_LEN 160
 #define DUE_US	100
 
-/* A record is one byte: 'v' for a value, 'L' for one of 60 KiB, 't' for a tombstone. */
+/* A record is one byte: 'v' for a value, 'L' for one of 60 KiB, 't' for a tombstone, 'x' for a vote. */
 static struct {
 	struct store_mem *disk;
 	struct store *store;
@@ -32,6 +32,8 @@ static void classify(void *ctx, struct bytes key, struct bytes record, struct zo
 {
 	t.reads++;
 	out->size = record.data[0] == 'L' ? 60 * 1024 : 0;
+	if (record.data[0] == 'x')
+		out->kinds |= 1U << ZONE_VOTES;
 	if (record.data[0] != 't')
 		out->kinds |= 1U << ZONE_VISIBLE | 1U << ZONE_LIVE;
 	else
@@ -264,6 +266,19 @@ static void test_long_values_have_small_zones(void **state)
 	assert_in_range(t.reads, 1, 30);
 }
 
+static bool is_vote(void *ctx, struct bytes key, struct bytes record)
+{
+	return record.data[0] == 'x';
+}
+
+static void test_search_among_long_values_can_stop(void **state)
+{
+	write_keys(0, 4000, false, "LLLx");
+	t.reads = 0;
+	store_scan(zones_view(t.store, ZONE_VOTES), bytes_str("i"), bytes_str("j"), is_vote, NULL);
+	assert_in_range(t.reads, 200, 500);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
@@ -272,7 +287,7 @@ int main(void)
 		TEST(test_matches_scan),	  TEST(test_zones_run_out),
 		TEST(test_writes_after_read),	  TEST(test_long_values_have_small_zones),
 		TEST(test_long_common_prefix),	  TEST(test_reads_little),
-		TEST(test_sweep_reads_due_zones),
+		TEST(test_sweep_reads_due_zones), TEST(test_search_among_long_values_can_stop),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
