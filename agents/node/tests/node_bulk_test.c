@@ -3,6 +3,7 @@
 #include "large_rig.h"
 
 #include <common/base/be.h>
+#include <kv/txn/txn_priv.h>
 
 #define MANY	    6
 /* Flags of an entry that begins a transaction and writes. */
@@ -53,15 +54,15 @@ static void add_string(struct buf *b, struct bytes s)
 	assert_int_equal(buf_append(b, s.data, s.len), 0);
 }
 
-/* A transaction that writes @key; without @value, its decision. */
-static void entry_add(const char *key, uint64_t writer, const char *value)
+/* A transaction that writes @key, and whose outcome is that of @decider; without @value, its decision. */
+static void entry_add_for(struct bytes decider, const char *key, uint64_t writer, const char *value)
 {
-	struct wire_txn_part part = { .key = bytes_str(key), .write = true };
+	struct wire_txn_part part = { .key = decider, .write = true };
 	struct wire_txn_scope scope = { .parts = { .v = &part, .n = 1 } };
 	uint8_t mem[256], scope_mem[64];
 	struct buf b = buf_of(mem, sizeof(mem)), encoded = buf_of(scope_mem, sizeof(scope_mem));
 
-	add_string(&b, part.key);
+	add_string(&b, bytes_str(key));
 	*buf_reserve(&b, 1) = FIRST_WRITE;
 	add_number(&b, 200 * ENV_SEC / 1000);
 	add_number(&b, writer);
@@ -72,6 +73,11 @@ static void entry_add(const char *key, uint64_t writer, const char *value)
 		add_string(&b, bytes_str(value));
 	}
 	add_string(&entries, buf_bytes(&b));
+}
+
+static void entry_add(const char *key, uint64_t writer, const char *value)
+{
+	entry_add_for(bytes_str(key), key, writer, value);
 }
 
 static void entries_send(uint32_t to, uint8_t what)
@@ -360,6 +366,35 @@ static void test_malformed_entries_store_nothing(void **state)
 	assert_int_equal(counters_of(1)->strange, 2 * (len - 1));
 }
 
+/* A manager has left more anchored transactions than an owner has slots, and recovery is slow. */
+static void test_recovery_leaves_slots_to_clients(void **state)
+{
+	static const char anchor[TXN_ANCHOR_LEN] = TXN_ANCHOR;
+	struct txn *txn;
+	char key[16];
+
+	script.g->ops_max = 16;
+	start_bulk(3);
+	script.stalled = NODE(1) | NODE(2);
+	for (uint32_t i = 1; i <= 20; i++) {
+		snprintf(key, sizeof(key), "left%u", i);
+		entry_add_for(bytes_of(anchor, sizeof(anchor)), key, i, "value");
+		entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
+	}
+	pass(4 * ENV_SEC);
+	assert_int_equal(voter_at(0, key), 20);
+	assert_int_equal(txn_begin(node_txns(node_at(0)), NULL, &txn), 0);
+	txn_abort(txn);
+	script.stalled = 0;
+	restart(1);
+	restart(2);
+	pass(20 * ENV_SEC);
+	for (uint32_t i = 1; i <= 20; i++) {
+		snprintf(key, sizeof(key), "left%u", i);
+		assert_int_equal(voter_at(0, key), 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -372,6 +407,7 @@ int main(void)
 		SCENARIO(test_request_waits_for_returning_clients),
 		SCENARIO(test_only_manager_sends_halves),
 		SCENARIO(test_one_of_many_managers_waits_for_all),
+		SCENARIO(test_recovery_leaves_slots_to_clients),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
