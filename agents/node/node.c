@@ -631,6 +631,7 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_deltas", c->deltas);
 	SHOW("txn_deltas_refused", c->deltas_refused);
 	SHOW("txn_queued", c->queued);
+	SHOW("txn_slowdowns", c->slowdowns);
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);
 	SHOW("txn_bulks_full", c->bulks_full);

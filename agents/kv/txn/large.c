@@ -96,15 +96,26 @@ static uint32_t batch_keys(const struct txns *t)
 	return n < BATCH_KEYS_MIN ? BATCH_KEYS_MIN : n < TXN_BATCH_KEYS ? n : TXN_BATCH_KEYS;
 }
 
+/* Batches shrink with the congestion window (admit.c). */
+static size_t batch_bytes(const struct txn *txn)
+{
+	const struct txns *t = txn->txns;
+	uint64_t bytes = BATCH_BYTES / t->large_n;
+
+	if (txn->queue == &t->queue[TXN_QUEUE_LONG])
+		bytes = bytes * txn->queue->window / t->cfg.commit_bytes;
+	return (size_t)bytes;
+}
+
 /* Copy the next keys of the table into @txn->part. */
 static void batch_fill(struct txn *txn, uint32_t keys)
 {
 	struct txn_large *l = txn->large;
 	uint32_t end = l->pass == PASS_RELEASE ? l->asked : txn->key_n, ranges = 0;
-	size_t bytes = 0;
+	size_t bytes = 0, most = batch_bytes(txn);
 
 	l->first = l->next;
-	while (l->next < end && txn->part_n < keys && bytes <= BATCH_BYTES / txn->txns->large_n) {
+	while (l->next < end && txn->part_n < keys && bytes <= most) {
 		const struct txn_part *p = txn_part_at(txn, l->next++);
 
 		txn->part[txn->part_n++] = *p;

@@ -97,6 +97,8 @@ void txn_phase_set(struct txn *txn, enum txn_phase phase)
 	struct txns *t = txn->txns;
 
 	xassert(txn->used);
+	if (txn->queue && txn->phase == TXN_PREPARE)
+		txn_admit_voted(txn);
 	txn->phase = phase;
 	txn->op = ++t->gen << 16 | txn->slot;
 	txn->phase_ns = env_now(t->env);
@@ -667,6 +669,8 @@ void txn_fire(void *ctx)
 	struct txn *txn = ctx;
 	uint64_t now = env_now(txn->txns->env), op = txn->op;
 
+	if (txn->queue && txn->phase != TXN_PAUSED)
+		txn_admit_waits(txn);
 	xassert(txn->used);
 	if (txn->phase == TXN_DEAD) {
 		txn_end(txn, txn->status);

@@ -36,6 +36,7 @@
  * @shields: read-only transactions that locked out writers after repeated conflicts
  * @disagreed: answers asked for again because epochs did not agree
  * @queued: commits that waited because too many bytes were in flight
+ * @slowdowns: times that the limit of these bytes was halved because votes took long
  * @bulk_keys: keys that were locked or released by bulk requests alone
  * @bulk_retries: keys of bulk requests that continued with single requests
  * @bulks_full: bulk requests not sent or not served because too many were in flight
@@ -69,6 +70,7 @@ struct txn_counters {
 	uint64_t shields;
 	uint64_t disagreed;
 	uint64_t queued;
+	uint64_t slowdowns;
 	uint64_t bulk_keys;
 	uint64_t bulk_retries;
 	uint64_t bulks_full;

@@ -54,8 +54,8 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
 	for (uint32_t i = 0; i < TXN_LEADS; i++)
 		CDS_INIT_LIST_HEAD(&t->leads[i]);
-	CDS_INIT_LIST_HEAD(&t->queue[0].waiting);
-	CDS_INIT_LIST_HEAD(&t->queue[1].waiting);
+	for (uint32_t i = 0; i < TXN_QUEUES; i++)
+		CDS_INIT_LIST_HEAD(&t->queue[i].waiting);
 	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);
 	t->held = arena_alloc(arena, cfg->votes_max * sizeof(*t->held));
 	t->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_mark));

@@ -280,6 +280,7 @@ enum txn_phase {
  * @large: it is not small (large.c); NULL before its commit
  * @queue: where its commit waits or was admitted; NULL: it needs no admission
  * @queue_bytes: what it counts there
+ * @blocked_bytes: its part of &txn_queue.blocked
  * @waits: in that queue; empty once it is admitted
  * @ops: steps that are queued or reading, in their order
  * @ready: steps whose callers are still to be told
@@ -358,6 +359,7 @@ struct txn {
 	struct txn_large *large;
 	struct txn_queue *queue;
 	size_t queue_bytes;
+	size_t blocked_bytes;
 	struct cds_list_head waits;
 	struct cds_list_head ops;
 	struct cds_list_head ready;
@@ -426,16 +428,26 @@ struct txn_missed {
 	uint64_t last_ns;
 };
 
+enum txn_queue_kind { TXN_QUEUE_SHORT, TXN_QUEUE_MEDIUM, TXN_QUEUE_LONG, TXN_QUEUES };
+
 /**
  * struct txn_queue - commits that share a limit (admit.c)
  * @waiting: those that are not admitted, oldest first
  * @bytes: of those that are
+ * @blocked: of those among them that wait for a lock or for silent owners
+ * @window: limit of the other @bytes, except for a commit that runs alone; 0 before the first commit
  * @progress_ns: when one last succeeded
+ * @halved_ns: when @window was last halved
+ * @fastest_ns: shortest time that votes have taken
  */
 struct txn_queue {
 	struct cds_list_head waiting;
 	size_t bytes;
+	size_t blocked;
+	size_t window;
 	uint64_t progress_ns;
+	uint64_t halved_ns;
+	uint64_t fastest_ns;
 };
 
 struct txns {
@@ -450,7 +462,7 @@ struct txns {
 	uint64_t hash_key[2];
 	uint8_t *chunk;
 	uint32_t large_n;
-	struct txn_queue queue[2];
+	struct txn_queue queue[TXN_QUEUES];
 	struct txn_level level;
 	struct txn_group *group;
 	uint32_t group_n;
@@ -592,6 +604,8 @@ void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
 /* admit.c */
 bool txn_admit(struct txn *txn);
+void txn_admit_waits(struct txn *txn);
+void txn_admit_voted(struct txn *txn);
 void txn_admit_end(struct txn *txn);
 
 /* manager.c */

@@ -2,10 +2,11 @@
 /* Many large values at once: commits wait for admission, and repair takes short steps. */
 #include "large_rig.h"
 
-#define WRITES	  80
-#define VALUE_LEN 60000
-/* As many as fit into 1 MiB. */
-#define ADMITTED  17
+#define WRITES	     80
+#define VALUE_LEN    60000
+/* As many as fit into the first window, and into the largest. */
+#define ADMITTED     2
+#define ADMITTED_MAX 17
 
 static struct asked writes[WRITES];
 static char keys[WRITES][8], value[VALUE_LEN + 1];
@@ -22,13 +23,19 @@ static void grid_start(void)
 	put_settled(0, "short", "old");
 }
 
-static void writes_start(void)
+static void writes_start_with(size_t len)
 {
-	memset(value, 'v', VALUE_LEN);
+	memset(value, 'v', len);
+	value[len] = 0;
 	for (uint32_t i = 0; i < WRITES; i++) {
 		snprintf(keys[i], sizeof(keys[i]), "k%02u", i);
 		op_start(&writes[i], 0, DHT_PUT, keys[i], value);
 	}
+}
+
+static void writes_start(void)
+{
+	writes_start_with(VALUE_LEN);
 }
 
 static void writes_finish(uint32_t first)
@@ -75,7 +82,7 @@ static void test_waiting_is_no_timeout(void **state)
 	grid_start();
 	since_ns = script.g->now_ns;
 	writes_start();
-	for (uint32_t i = 0; i < 20 && !writes[WRITES - 1].done; i++) {
+	for (uint32_t i = 0; i < 8 && !writes[WRITES - 1].done; i++) {
 		delay(ALL, ALL, WIRE_TXN_ANSWER);
 		pass(1500 * ENV_MS);
 		heal();
@@ -94,6 +101,78 @@ static void test_queue_fails_without_a_majority(void **state)
 	pass(6 * ENV_SEC);
 	for (uint32_t i = 0; i < WRITES; i++)
 		assert_true(writes[i].done && writes[i].op.status);
+}
+
+/* Start all writes, and withhold the votes. Return: how many were admitted. */
+static uint64_t window_fill(size_t len)
+{
+	uint64_t queued = counters_of(0)->queued;
+
+	delay(ALL, ALL, WIRE_TXN_ANSWER);
+	writes_start_with(len);
+	pass(10 * ENV_MS);
+	return WRITES - (counters_of(0)->queued - queued);
+}
+
+static void window_open(void)
+{
+	grid_start();
+	for (uint32_t i = 0; i < 6; i++) {
+		writes_start();
+		writes_finish(0);
+		pass(10 * ENV_MS);
+	}
+}
+
+static void test_slow_votes_halve_the_window_once(void **state)
+{
+	uint64_t votes;
+
+	window_open();
+	assert_int_equal(window_fill(VALUE_LEN), ADMITTED_MAX);
+	pass(300 * ENV_MS);
+	votes = counters_of(1)->votes;
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(writes[ADMITTED_MAX - 1].done);
+	delay(ALL, ALL, WIRE_TXN_ANSWER);
+	pass(100 * ENV_MS);
+	assert_int_equal(counters_of(0)->slowdowns, 1);
+	assert_int_equal(counters_of(1)->votes - votes, ADMITTED_MAX / 2);
+}
+
+static void test_idle_window_starts_small(void **state)
+{
+	window_open();
+	pass(2 * ENV_SEC);
+	assert_int_equal(window_fill(VALUE_LEN), ADMITTED);
+}
+
+static void test_short_values_have_a_window(void **state)
+{
+	grid_start();
+	assert_int_equal(window_fill(6000), 20);
+}
+
+static void test_unreachable_owners_keep_the_window(void **state)
+{
+	window_open();
+	drop(ALL, ALL, WIRE_TXN_ASK);
+	op_start(&writes[0], 0, DHT_PUT, keys[0], value);
+	WAIT_UNTIL(writes[0].done);
+	assert_int_not_equal(writes[0].op.status, 0);
+	assert_int_equal(counters_of(0)->slowdowns, 0);
+}
+
+static void test_blocked_commits_leave_the_window(void **state)
+{
+	grid_start();
+	drop(ALL, ALL, WIRE_TXN_ASK);
+	writes_start();
+	pass(900 * ENV_MS);
+	assert_int_equal(census_of(0).votes, ADMITTED);
+	pass(200 * ENV_MS);
+	assert_int_equal(census_of(0).votes, 2 * ADMITTED);
 }
 
 static char compared_to[8];
@@ -130,6 +209,11 @@ int main(void)
 		SCENARIO(test_cancelled_writes_leave_the_queue),
 		SCENARIO(test_waiting_is_no_timeout),
 		SCENARIO(test_queue_fails_without_a_majority),
+		SCENARIO(test_slow_votes_halve_the_window_once),
+		SCENARIO(test_idle_window_starts_small),
+		SCENARIO(test_short_values_have_a_window),
+		SCENARIO(test_unreachable_owners_keep_the_window),
+		SCENARIO(test_blocked_commits_leave_the_window),
 		SCENARIO(test_repair_reads_2_mib_at_once),
 	};
 
