@@ -282,10 +282,12 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 		return;
 	}
 	if (!txn->regrow) {
+		/* One refusal ends the wait early, when the other owners may only be slow. */
+		bool early = env_now(txn->txns->env) < txn->phase_ns + txn->patience_ns;
 		bool reached = txn_answered(txn, bad) > ring_replicas(txn->txns->ring) / 2 ||
 			       txn->conflict;
 
-		lock_failed(txn, reached ? -ECANCELED : -EHOSTUNREACH);
+		lock_failed(txn, early || reached ? -ECANCELED : -EHOSTUNREACH);
 		return;
 	}
 	/* Owners want old chunks deleted too: add these, and repeat the batch. */

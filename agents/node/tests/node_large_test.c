@@ -140,6 +140,26 @@ static void test_manager_dies_before_anchor(void **state)
 	assert_all(1, KEYS, "old");
 }
 
+/* Only the manager's own replica replies at once, and it refuses a version that is too old. */
+static void test_refusal_beside_slow_owners_is_retried(void **state)
+{
+	start_with_keys();
+	bulk_make(&bulk, TXN_WRITE, KEYS, "new");
+	delay(NODE(0), OTHERS, TXN(PREPARE));
+	bulk_start(&bulk, 0);
+	pass(10 * ENV_MS);
+	put_settled(1, LAST_KEY, "newer");
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(votes_at(0, bulk.key[KEYS - 2]));
+	drop(OTHERS, NODE(0), WIRE_TXN_ANSWER);
+	pass(ENV_SEC);
+	heal();
+	WAIT_UNTIL(bulk.done);
+	assert_int_equal(bulk.run.status, 0);
+	assert_all(1, KEYS, "new");
+}
+
 /* Pipelined writes are anchored, and must not block their keys for longer than single ones. */
 static void test_few_keys_are_recovered_quickly(void **state)
 {
@@ -465,6 +485,7 @@ int main(void)
 		SCENARIO(test_refused_key_aborts_all),
 		SCENARIO(test_equal_answers_become_one),
 		SCENARIO(test_manager_dies_before_anchor),
+		SCENARIO(test_refusal_beside_slow_owners_is_retried),
 		SCENARIO(test_few_keys_are_recovered_quickly),
 		SCENARIO(test_manager_dies_after_anchor),
 		SCENARIO(test_power_fails_after_anchor),
