@@ -381,7 +381,7 @@ static void test_recovery_leaves_slots_to_clients(void **state)
 		entry_add_for(bytes_of(anchor, sizeof(anchor)), key, i, "value");
 		entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
 	}
-	pass(4 * ENV_SEC);
+	pass(3 * ENV_SEC);
 	assert_int_equal(voter_at(0, key), 20);
 	assert_int_equal(txn_begin(node_txns(node_at(0)), NULL, &txn), 0);
 	txn_abort(txn);
