@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Rows: what a write costs at 1000 x XOS_BENCH_OPS keys, beside the mean for a grid with a tenth of the
-# keys, which is measured before and after. growth_cpu: CPU time of all nodes per write. growth_disk:
+# Rows: what a write costs at 1000 x XOS_BENCH_OPS keys, beside a grid with a tenth of the keys.
+# The load alternates between the two. growth_cpu: CPU time of all nodes per write. growth_disk:
 # bytes written per write and node. growth_memory: the peak resident size of a node.
 set -eu
 
@@ -11,6 +11,7 @@ dir=$top/build/bench-grid
 keys=$((1000 * ops))
 # About three flushes of the table.
 count=$((50 * ops))
+turns=100
 
 peer_has redis-benchmark || exit 1
 
@@ -29,27 +30,36 @@ row() { # name, value, unit
 	echo "{\"name\": \"$1\", \"value\": $2, \"unit\": \"$3\"}"
 }
 
-cost() { # row, grid, keys
+used() { # grid; prints CPU time and bytes written so far
+	local pids
+	mapfile -t pids < <(cat "$1"/?/pid)
+	echo "$(cpu_us "${pids[@]}") $(proc_sum io write_bytes "${pids[@]}")"
+}
+
+cost() { # row, grid, what it had used before
 	local cpu bytes pids
 	mapfile -t pids < <(cat "$2"/?/pid)
-	# The table is partly filled at the start, as it is at the end.
-	writes "$@" $((count / 5)) >/dev/null
-	cpu=$(cpu_us "${pids[@]}")
-	bytes=$(proc_sum io write_bytes "${pids[@]}")
-	writes "$@" $count >/dev/null
-	row "$1_cpu" $((($(cpu_us "${pids[@]}") - cpu) / count)) us
-	row "$1_disk" $((($(proc_sum io write_bytes "${pids[@]}") - bytes) / count / 3)) B
+	read -r cpu bytes < <(used "$2")
+	row "$1_cpu" $(((cpu - ${3% *}) / count)) us
+	row "$1_disk" $(((bytes - ${3#* }) / count / 3)) B
 	row "$1_memory" $(($(proc_sum status VmHWM "${pids[@]}") / 1024 / 3)) MiB
+}
+
+# The speed of a shared host changes within seconds. A grid that waits for three seconds would flush.
+alternate() { # turns
+	for _ in $(seq "$1"); do
+		writes growth "$dir" $keys $((count / turns))
+		writes growth_small "$dir-small" $((keys / 10)) $((count / turns))
+	done >/dev/null
 }
 
 grid_filled "$dir" $keys
 grid_filled "$dir-small" $((keys / 10))
-small=$(cost growth_small "$dir-small" $((keys / 10)))
-large=$(cost growth "$dir" $keys)
-down "$dir"
-small+=$(cost growth_small "$dir-small" $((keys / 10)))
+# The tables are partly filled at the start, as they are at the end.
+alternate $((turns / 5))
+large=$(used "$dir") small=$(used "$dir-small")
+alternate $turns
+rows=$(cost growth "$dir" "$large" && cost growth_small "$dir-small" "$small")
 for what in cpu disk memory; do
-	beside "a tenth of the keys" "$(median "growth_$what" <<<"$large")" \
-		"$(jq -sc --arg name "growth_small_$what" \
-			'map(select(.name == $name)) | .[0] + {value: (map(.value) | add / 2 | floor)}' <<<"$small")"
+	beside "a tenth of the keys" "$(median "growth_$what" <<<"$rows")" "$(median "growth_small_$what" <<<"$rows")"
 done
