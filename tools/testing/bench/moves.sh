@@ -1,9 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Rows: the rate of writes to 100 x XOS_BENCH_OPS keys while two nodes join, while one of them leaves,
-# and while the keys of the other, which is killed, are taken over. Each is beside the rate of the
-# three nodes before. _time: how long the change took.
+# Rows: the rate of writes to 100 x XOS_BENCH_OPS keys while two nodes join, while the nodes even out
+# a fifth more keys that were added at one end, while one of the two leaves, and while the keys of the
+# other, which is killed, are taken over. Each is beside the rate of the three nodes before.
+# _time: how long the change took.
 set -eu
 
 . "$(dirname "$0")/lib/filled.sh"
@@ -29,6 +30,23 @@ moves_join() {
 	for _ in 1 2; do XOS_GRID_WAIT=1800 "$top/scripts/grid" add --dir "$dir"; done
 }
 
+skew() {
+	awk -v n=$((keys / 5)) 'BEGIN { for (i = 0; i < n; i++) printf "SET new:%012d %0100d\r\n", i, i }' |
+		redis-cli -h "$(host_of "$dir")" -p 8400 --pipe >&2
+}
+
+moves_rebalance() {
+	for _ in $(seq 1800); do
+		sleep 1
+		if "$XOS_BIN/xosctl" -r "$dir/0/run" -j ring balance | jq -e 'all(."most-percent" <= 105)'; then
+			return 0
+		fi
+		[ -d "$dir/0" ] || break
+	done
+	say "the keys were not evened out"
+	return 1
+}
+
 moves_leave() {
 	"$XOS_BIN/xosctl" -r "$dir/4/run" ring leave
 	ring_wait 4
@@ -42,7 +60,8 @@ moves_takeover() {
 grid_filled "$dir" $keys
 before=$(writes moves_before "$dir" $keys $((35 * ops)))
 echo "$before"
-for change in moves_join moves_leave moves_takeover; do
+for change in moves_join moves_rebalance moves_leave moves_takeover; do
+	[ $change != moves_rebalance ] || skew
 	$change >/dev/null &
 	changing=$! began=$SECONDS during=
 	while kill -0 $changing 2>/dev/null || [ -z "$during" ]; do
