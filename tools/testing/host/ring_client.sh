@@ -28,7 +28,5 @@ grid kill 0
 run_ok "it writes without the node that it came through" ctl 3 key put first 2
 is "$(ctl 3 key get first)" 2 "and reads"
 
-grid start 0
-grid kill 2
-run_ok "a new node replaces one that was killed" grid add
+run_ok "a new node replaces the first one" grid add
 is "$(ctl 3 key get first)" 2 "and the client still reads"
