@@ -109,6 +109,17 @@ static int leaving_item(void *ctx, uint16_t type, struct bytes msg)
 											 0;
 }
 
+/* An item that is written during the transfer is sent again. */
+static void leave_progress(const struct wire_ctl_ring_leaving *m)
+{
+	unsigned long long sent = m->sent, items = m->items;
+
+	if (sent <= items)
+		fprintf(stderr, "leaving: %llu of %llu items sent\n", sent, items);
+	else
+		fprintf(stderr, "leaving: %llu items sent, including updates\n", sent);
+}
+
 /* The node goes on leaving when this program ends. */
 static int leave(struct args *args)
 {
@@ -122,8 +133,7 @@ static int leave(struct args *args)
 		if (status != EXIT_OK || m.left)
 			break;
 		if (m.sent != shown)
-			fprintf(stderr, "leaving: %llu of %llu items sent\n",
-				(unsigned long long)m.sent, (unsigned long long)m.items);
+			leave_progress(&m);
 		shown = m.sent;
 		nanosleep(&pause, NULL);
 	}
