@@ -465,11 +465,9 @@ static int append_check(struct store_log_file *l, size_t size, bool lazy)
 	int err = l->replayed ? 0 : log_replay(&l->log, NULL, NULL);
 
 	if (!err)
-		err = store_writer_check(&l->writer, size);
+		err = store_writer_check(&l->writer, size, lazy);
 	if (err)
 		return err;
-	if (!lazy && l->writer.pending_bytes + size > l->config.pending_bytes_max)
-		return -ENOSPC;
 	/* The end of a segment that a record does not fit into stays empty. */
 	if (l->writer.pending_bytes + size + RECORD_BYTES_MAX <= atomic_load(&l->room))
 		return 0;
@@ -657,7 +655,7 @@ int store_log_file_open(const struct store_log_file_config *config, struct store
 		snprintf(reason, STORE_LOG_REASON_MAX, "out of memory");
 		return -ENOMEM;
 	}
-	writer.pending_bytes_max = 2 * l->config.pending_bytes_max;
+	writer.pending_bytes_max = l->config.pending_bytes_max;
 	writer.lazy_ns = l->config.lazy_ns;
 	writer.flushed = l->config.flushed;
 	if (l->config.segment_bytes < STORE_LOG_SEGMENT_MIN || !l->firsts_max) {

@@ -367,7 +367,7 @@ static int sqlite_submit(struct store *store, const struct store_op *ops, uint32
 
 	err = store_batch_check(ops, n, &bytes);
 	if (!err)
-		err = store_writer_check(&s->writer, bytes);
+		err = store_writer_check(&s->writer, bytes, false);
 	if (!err && store_map_reserve(&s->pending, n))
 		err = -ENOSPC;
 	if (err)

@@ -204,13 +204,14 @@ void store_writer_stop(struct store_writer *w)
 	pthread_mutex_destroy(&w->lock);
 }
 
-int store_writer_check(struct store_writer *w, uint64_t bytes)
+int store_writer_check(struct store_writer *w, uint64_t bytes, bool lazy)
 {
+	uint64_t limit = w->config.pending_bytes_max * (lazy ? 2 : 1);
 	int err = w->failed ? -EIO : w->full ? -ENOSPC : 0;
 
 	if (err)
 		return err;
-	return w->pending_bytes + bytes > w->config.pending_bytes_max ? -ENOSPC : 0;
+	return w->pending_bytes + bytes > limit ? -ENOSPC : 0;
 }
 
 void store_writer_submit(struct store_writer *w, struct store_job *job)

@@ -148,10 +148,11 @@ void store_writer_stop(struct store_writer *w);
  * store_writer_check() - would a job be accepted?
  * @w: writer
  * @bytes: size of the job
+ * @lazy: the job is lazy, so it may use twice the limit
  *
  * Return: 0, -ENOSPC when too much is unsynced or the disk is full, -EIO after a failure.
  */
-int store_writer_check(struct store_writer *w, uint64_t bytes);
+int store_writer_check(struct store_writer *w, uint64_t bytes, bool lazy);
 
 /**
  * store_writer_submit() - hand a job over; store_writer_check() said 0
