@@ -18,8 +18,6 @@
 /* With few keys and a waiting request: the time until the probe, and the time for its reply. */
 #define DOUBT_NS       (100 * ENV_MS)
 #define PROBE_NS       (150 * ENV_MS)
-/* Share of the node's transactions that may recover anchored ones. */
-#define RECOVERY_SHARE 4
 /* Length of an encoded scope that has an anchor as its only key. */
 #define SCOPE_LEN      (3 * WIRE_TLV_LEN + TXN_ANCHOR_LEN)
 
@@ -163,16 +161,6 @@ void txn_groups_doubt(struct txns *t, struct bytes key)
 	}
 }
 
-/* Recovery of many transactions at once would take the clients' slots, and overload the owners. */
-static bool recoveries_full(const struct txns *t)
-{
-	uint32_t n = 0;
-
-	for (const struct txn *txn = t->txn; txn < t->txn + t->cfg.txns_max; txn++)
-		n += txn->used && txn->settler && txn->large;
-	return n >= t->cfg.txns_max / RECOVERY_SHARE;
-}
-
 /* A large transaction takes long, so only its manager's silence shows that it needs recovery. */
 void txn_groups_sweep(struct txns *t)
 {
@@ -183,17 +171,15 @@ void txn_groups_sweep(struct txns *t)
 
 		if (g->due_ns > env_now(t->env))
 			continue;
-		if (!g->may_probe && !txn_find(t, &g->id) && recoveries_full(t)) {
-			t->count.refused++;
+		if (!g->may_probe && !txn_recovery_fits(t, true))
 			continue;
-		}
 		group_wait(t, g);
 		if (g->may_probe) {
 			g->may_probe = false;
 			ring_link_send(t->link, &wire_txn_probe_msg, &probe, &g->manager, true);
 			continue;
 		}
-		txn = txn_settler_get(t, &g->id, g->age);
+		txn = txn_settler_get(t, &g->id, g->age, true);
 		if (txn)
 			txn_large_settle(txn, ring_key_bytes(&g->first), ring_key_bytes(&g->last));
 	}

@@ -334,12 +334,15 @@ static void held_sweep(void *ctx)
 	if (!ring_complete(t->ring) || MUTANT(txn_never_settles))
 		return;
 	txn_groups_sweep(t);
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		struct txn_held *h = &t->held[i];
+	/* A sweep continues where the last one stopped, so undecidable votes cannot starve the rest. */
+	for (uint32_t i = 0; i < t->held_n; i++, t->held_swept++) {
+		struct txn_held *h = &t->held[t->held_swept % t->held_n];
 		struct wire_dht_vote *v;
 
 		if (h->due_ns > now)
 			continue;
+		if (!txn_recovery_fits(t, false))
+			return;
 		h->due_ns = due_of(t, h->state == WIRE_DHT_VOTE_STATE_ABORTED ?
 					      h->state :
 					      WIRE_DHT_VOTE_STATE_PREPARED);

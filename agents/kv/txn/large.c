@@ -146,6 +146,7 @@ static void batch_ask(struct txn *txn)
 	txn->batching = true;
 	txn->patience_ns = txn->txns->cfg.txn_ns;
 	txn_phase_set(txn, phase[l->pass]);
+	txn->conflict = false;
 	txn->deadline_ns = txn->phase_ns + txn->patience_ns;
 	/* It ends by its patience, with an abort. */
 	if (l->pass == PASS_LOCK)
@@ -283,7 +284,7 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 	}
 	if (!txn->regrow) {
 		/* One refusal ends the wait early, when the other owners may only be slow. */
-		bool early = env_now(txn->txns->env) < txn->phase_ns + txn->patience_ns;
+		bool early = !txn_votes_overdue(txn);
 		bool reached = txn_answered(txn, bad) > ring_replicas(txn->txns->ring) / 2 ||
 			       txn->conflict;
 

@@ -34,6 +34,11 @@ uint64_t txn_slack_ns(const struct txn *txn)
 	return txn->lazy && txn->slack_ns < LAZY_NS ? LAZY_NS : txn->slack_ns;
 }
 
+bool txn_votes_overdue(const struct txn *txn)
+{
+	return env_now(txn->txns->env) >= txn->phase_ns + txn->patience_ns;
+}
+
 static uint32_t classes(const struct txn *txn)
 {
 	return ring_replicas(txn->txns->ring);
@@ -311,7 +316,7 @@ void txn_decide(struct txn *txn, bool abort)
 static bool prepare_short(struct txn *txn, uint32_t *bad)
 {
 	uint64_t now = env_now(txn->txns->env);
-	bool late = now >= txn->phase_ns + txn->patience_ns, enough = true, last = true;
+	bool late = txn_votes_overdue(txn), enough = true, last = true;
 	bool split = false;
 	uint32_t least = UINT32_MAX;
 

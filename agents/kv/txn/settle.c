@@ -15,6 +15,10 @@
  */
 #include <kv/txn/txn_priv.h>
 
+/* Shares of the node's transactions that may recover small and anchored ones. */
+#define SMALL_SHARE    2
+#define ANCHORED_SHARE 4
+
 static uint32_t classes(const struct txn *txn)
 {
 	return ring_replicas(txn->txns->ring);
@@ -229,13 +233,26 @@ static int settle_parts(struct txn *txn, const struct wire_dht_vote *v)
 	return txn->part_n ? txn_legs_get(txn) : -EBADMSG;
 }
 
+/* Recovery of many transactions at once would take the clients' slots, and overload the owners. */
+bool txn_recovery_fits(struct txns *t, bool anchored)
+{
+	bool fits = t->settlers[anchored] * (anchored ? ANCHORED_SHARE : SMALL_SHARE) <
+		    t->cfg.txns_max;
+
+	t->count.refused += !fits;
+	return fits;
+}
+
 /* A slot to recover a transaction in. Return: NULL if this node is working on it already, or has none. */
-struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age)
+struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
+			    bool anchored)
 {
 	struct txn *txn = txn_find(t, id) ? NULL : txn_get(t, true);
 
 	if (!txn)
 		return NULL;
+	txn->settles_anchored = anchored;
+	t->settlers[anchored]++;
 	txn->id = *id;
 	txn->age = age;
 	txn->deadline_ns = env_now(t->env) + TXN_CLAIM_NS;
@@ -246,7 +263,7 @@ struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64
 void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget)
 {
 	struct txn *txn =
-		txn_settler_get(t, &(struct dht_version){ v->counter, v->writer }, v->age);
+		txn_settler_get(t, &(struct dht_version){ v->counter, v->writer }, v->age, false);
 
 	if (!txn)
 		return;

@@ -255,6 +255,7 @@ void txn_put(struct txn *txn)
 	if (txn->queue)
 		txn_admit_end(txn);
 	txn->txns->large_n -= txn->large != NULL;
+	txn->txns->settlers[txn->settles_anchored] -= txn->settler;
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
 }

@@ -236,6 +236,7 @@ enum txn_phase {
  * @slot: number
  * @used: the slot is taken
  * @settler: taken over from a manager that this node knows nothing of
+ * @settles_anchored: settler: the transaction has an anchor
  * @forget: settler: the votes may go at the end
  * @abort: what is, or is to be, decided
  * @barren: the manager's own ballot has aborted it: none has ever proposed to commit it, nor will
@@ -315,6 +316,7 @@ struct txn {
 	uint32_t slot;
 	bool used;
 	bool settler;
+	bool settles_anchored;
 	bool forget;
 	bool abort;
 	bool barren;
@@ -462,6 +464,7 @@ struct txns {
 	uint64_t hash_key[2];
 	uint8_t *chunk;
 	uint32_t large_n;
+	uint32_t settlers[2];
 	struct txn_queue queue[TXN_QUEUES];
 	struct txn_level level;
 	struct txn_group *group;
@@ -492,6 +495,7 @@ struct txns {
 	uint32_t held_n;
 	uint32_t held_ranges;
 	uint32_t held_reading;
+	uint32_t held_swept;
 	bool held_for;
 	uint64_t held_changes;
 	uint8_t held_class;
@@ -623,6 +627,7 @@ uint32_t txn_answered(const struct txn *txn, uint32_t part);
 void txn_final_sent(struct txn *txn);
 size_t txn_scopes_bytes(struct txn *txn);
 uint64_t txn_slack_ns(const struct txn *txn);
+bool txn_votes_overdue(const struct txn *txn);
 void txn_replied(struct txn *txn, bool usual);
 
 /* large.c */
@@ -660,7 +665,9 @@ int txn_part_split(struct txn *txn, struct txn_part *p);
 struct bytes txn_part_item(struct txns *t, const struct txn_part *p);
 
 /* settle.c */
-struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age);
+bool txn_recovery_fits(struct txns *t, bool anchored);
+struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
+			    bool anchored);
 void txn_promise(struct txn *txn, uint64_t round);
 void txn_promise_step(struct txn *txn);
 void txn_accept(struct txn *txn, bool abort, uint32_t part);

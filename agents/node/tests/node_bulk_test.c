@@ -366,8 +366,8 @@ static void test_malformed_entries_store_nothing(void **state)
 	assert_int_equal(counters_of(1)->strange, 2 * (len - 1));
 }
 
-/* A manager has left more anchored transactions than an owner has slots, and recovery is slow. */
-static void test_recovery_leaves_slots_to_clients(void **state)
+/* A manager has left more transactions than an owner has slots, and recovery is slow. */
+static void recovery_leaves_slots(bool anchored)
 {
 	static const char anchor[TXN_ANCHOR_LEN] = TXN_ANCHOR;
 	struct txn *txn;
@@ -378,7 +378,8 @@ static void test_recovery_leaves_slots_to_clients(void **state)
 	script.stalled = NODE(1) | NODE(2);
 	for (uint32_t i = 1; i <= 20; i++) {
 		snprintf(key, sizeof(key), "left%u", i);
-		entry_add_for(bytes_of(anchor, sizeof(anchor)), key, i, "value");
+		entry_add_for(anchored ? bytes_of(anchor, sizeof(anchor)) : bytes_str(key), key, i,
+			      "value");
 		entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
 	}
 	pass(3 * ENV_SEC);
@@ -395,6 +396,16 @@ static void test_recovery_leaves_slots_to_clients(void **state)
 	}
 }
 
+static void test_anchored_recovery_leaves_slots(void **state)
+{
+	recovery_leaves_slots(true);
+}
+
+static void test_small_recovery_leaves_slots(void **state)
+{
+	recovery_leaves_slots(false);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -407,7 +418,8 @@ int main(void)
 		SCENARIO(test_request_waits_for_returning_clients),
 		SCENARIO(test_only_manager_sends_halves),
 		SCENARIO(test_one_of_many_managers_waits_for_all),
-		SCENARIO(test_recovery_leaves_slots_to_clients),
+		SCENARIO(test_anchored_recovery_leaves_slots),
+		SCENARIO(test_small_recovery_leaves_slots),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
