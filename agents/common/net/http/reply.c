@@ -65,7 +65,8 @@ static void write_reply(const struct web_reply *r, const char *type, struct buf 
 		put(out, "Xos-Index: %" PRIu64 "\r\n", r->index);
 	if (r->executed)
 		put(out, "Xos-Executed: %s\r\n", r->executed);
-	put(out, "%s\r\n", r->keep ? "" : "Connection: close\r\n");
+	/* An HTTP/1.0 client waits for the connection to close unless it is told otherwise. */
+	put(out, "Connection: %s\r\n\r\n", r->keep ? "keep-alive" : "close");
 	if (!r->bare && !bodiless)
 		xassert(!buf_append(out, r->data.data, r->data.len));
 }

@@ -244,10 +244,10 @@ static void test_replies(void **state)
 
 	r.data = bytes_str("[1]");
 	web_reply_write(&r, &b);
-	assert_string_equal(written(&b),
-			    "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
-			    "Content-Length: 3\r\nCache-Control: no-store\r\n"
-			    "X-Content-Type-Options: nosniff\r\nXos-Index: 9\r\n\r\n[1]");
+	assert_string_equal(written(&b), "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
+					 "Content-Length: 3\r\nCache-Control: no-store\r\n"
+					 "X-Content-Type-Options: nosniff\r\nXos-Index: 9\r\n"
+					 "Connection: keep-alive\r\n\r\n[1]");
 	r.bare = true;
 	b.len = 0;
 	web_reply_write(&r, &b);
