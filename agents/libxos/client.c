@@ -2,6 +2,7 @@
 #include "client.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +18,14 @@
 
 /* The agent may be silent for one millisecond longer for each of this many bytes of a large request. */
 #define LARGE_BYTES_PER_MS 128
+/* Times within the timeout that the deadlines of queued requests are renewed. */
+#define RENEWALS	   64
+
+struct packet {
+	struct cds_list_head node;
+	size_t len;
+	uint8_t data[];
+};
 
 static uint64_t now_ms(void)
 {
@@ -56,6 +65,7 @@ int client_open(struct client *c, const char *path, unsigned int timeout_ms)
 
 	*c = (struct client){ .fd = -1, .timeout_ms = timeout_ms };
 	CDS_INIT_LIST_HEAD(&c->calls);
+	CDS_INIT_LIST_HEAD(&c->unread);
 	if (strlen(path) >= sizeof(sun.sun_path))
 		return -ENAMETOOLONG;
 	strcpy(sun.sun_path, path);
@@ -89,6 +99,42 @@ static void client_fail(struct client *c, int err)
 		request_over(c, cds_list_first_entry(&c->calls, struct client_request, node), err);
 }
 
+/* Put the next packet into @c->buf. Return: as recv(2). */
+static ssize_t packet_take(struct client *c)
+{
+	struct packet *p;
+	size_t len;
+
+	if (cds_list_empty(&c->unread))
+		return recv(c->fd, c->buf, CLIENT_MSG_MAX, MSG_DONTWAIT);
+	p = cds_list_first_entry(&c->unread, struct packet, node);
+	len = p->len;
+	memcpy(c->buf, p->data, len);
+	cds_list_del(&p->node);
+	free(p);
+	return (ssize_t)len;
+}
+
+/* Receive a packet for a later client_take(). */
+static int packet_keep(struct client *c)
+{
+	ssize_t n = recv(c->fd, NULL, 0, MSG_DONTWAIT | MSG_PEEK | MSG_TRUNC);
+	struct packet *p;
+
+	if (n <= 0 || n > CLIENT_MSG_MAX)
+		return n > 0 ? -EPROTO : -ECONNRESET;
+	p = malloc(sizeof(*p) + (size_t)n);
+	if (!p)
+		return -ENOMEM;
+	p->len = (size_t)n;
+	if (recv(c->fd, p->data, p->len, MSG_DONTWAIT) != n) {
+		free(p);
+		return -ECONNRESET;
+	}
+	cds_list_add_tail(&p->node, &c->unread);
+	return 0;
+}
+
 void client_close(struct client *c)
 {
 	if (c->fd < 0 && !c->buf)
@@ -96,6 +142,8 @@ void client_close(struct client *c)
 	client_fail(c, -ECANCELED);
 	if (c->fd >= 0)
 		close(c->fd);
+	while (!cds_list_empty(&c->unread))
+		packet_take(c);
 	free(c->buf);
 	fragments_drop(&c->arriving);
 	c->fd = -1;
@@ -114,25 +162,62 @@ static void renew(struct client *c, struct client_request *req, uint64_t extra_m
 	cds_list_add(&req->node, after);
 }
 
-static int send_packet(struct client *c, struct bytes packet, bool wait)
+/* The agent starts requests in order, so those after @seq may only have been waiting for their turn. */
+static void renew_later(struct client *c, uint32_t seq)
 {
-	if (send(c->fd, packet.data, packet.len, MSG_NOSIGNAL | (wait ? 0 : MSG_DONTWAIT)) >= 0)
-		return 0;
-	return wait && errno == EAGAIN ? -ETIMEDOUT : -errno;
+	struct client_request *req, *next;
+	uint64_t now = now_ms();
+
+	if (now < c->renew_ms)
+		return;
+	c->renew_ms = now + c->timeout_ms / RENEWALS;
+	cds_list_for_each_entry_safe(req, next, &c->calls, node) {
+		if (req->until_ms >= now + c->timeout_ms)
+			return;
+		if ((int32_t)(req->seq - seq) > 0) {
+			cds_list_del(&req->node);
+			renew(c, req, 0);
+		}
+	}
 }
 
-/* Once the first fragment has gone, the others are waited for: the agent reads without pause. */
-static int send_fragments(struct client *c, struct bytes msg, bool wait)
+/*
+ * @wait_ms: how long the agent may be silent; 0 returns -EAGAIN instead of waiting. The agent stops
+ * reading while many replies wait for the client, so these are received meanwhile.
+ */
+static int send_packet(struct client *c, struct bytes packet, uint64_t wait_ms)
+{
+	uint64_t until_ms = 0;
+	int err = 0;
+
+	while (!err && send(c->fd, packet.data, packet.len, MSG_NOSIGNAL | MSG_DONTWAIT) < 0) {
+		struct pollfd p = { .fd = c->fd, .events = POLLIN | POLLOUT };
+		uint64_t now;
+
+		if (errno != EAGAIN || !wait_ms)
+			return -errno;
+		now = now_ms();
+		until_ms = until_ms ?: now + wait_ms;
+		if (now >= until_ms)
+			return -ETIMEDOUT;
+		poll(&p, 1, until_ms - now < INT_MAX ? (int)(until_ms - now) : INT_MAX);
+		if (p.revents & POLLIN) {
+			err = packet_keep(c);
+			until_ms = 0;
+		}
+	}
+	return err;
+}
+
+/* Once the first fragment has gone, the others are waited for. */
+static int send_fragments(struct client *c, struct bytes msg, uint64_t wait_ms)
 {
 	uint8_t *mem = malloc(FRAGMENT_LEN_MAX);
 	int err = mem ? 0 : -ENOMEM;
 
-	for (size_t at = 0; !err && at < msg.len; wait = true) {
-		struct bytes fragment = fragment_encode(msg, &at, mem);
-
-		do
-			err = send_packet(c, fragment, wait);
-		while (err == -EINTR);
+	for (size_t at = 0; !err && at < msg.len;) {
+		err = send_packet(c, fragment_encode(msg, &at, mem), wait_ms);
+		wait_ms = c->timeout_ms + msg.len / LARGE_BYTES_PER_MS;
 	}
 	free(mem);
 	return err;
@@ -141,10 +226,11 @@ static int send_fragments(struct client *c, struct bytes msg, bool wait)
 int client_begin(struct client *c, struct client_request *req, struct bytes msg, bool wait)
 {
 	bool large = msg.len > CLIENT_MSG_MAX;
+	uint64_t wait_ms = wait ? c->timeout_ms : 0;
 	int err = c->error;
 
 	if (!err)
-		err = large ? send_fragments(c, msg, wait) : send_packet(c, msg, wait);
+		err = large ? send_fragments(c, msg, wait_ms) : send_packet(c, msg, wait_ms);
 	if (err)
 		return err;
 	req->seq = c->seq;
@@ -191,6 +277,8 @@ static void hand_on(struct client *c, struct bytes msg)
 		return;
 	c->text[0] = 0;
 	if (h.type == WIRE_CTL_DONE) {
+		if (c->under_way > 1)
+			renew_later(c, req->seq);
 		request_over(c, req, take_done(c, msg));
 		return;
 	}
@@ -253,6 +341,8 @@ int client_left_ms(const struct client *c)
 	const struct client_request *req;
 	uint64_t now = now_ms();
 
+	if (c->unread.next != &c->unread && !c->error)
+		return 0;
 	if (c->calls.next == &c->calls)
 		return -1;
 	req = cds_list_first_entry(&c->calls, struct client_request, node);
@@ -268,7 +358,7 @@ bool client_take(struct client *c, bool wait)
 		return false;
 	if (wait)
 		poll(&p, 1, client_left_ms(c));
-	n = recv(c->fd, c->buf, CLIENT_MSG_MAX, MSG_DONTWAIT);
+	n = packet_take(c);
 	if (n > 0)
 		hand_all_on(c, (size_t)n);
 	else if (n < 0 && (errno == EAGAIN || errno == EINTR))

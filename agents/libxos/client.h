@@ -32,6 +32,8 @@
  * @text: the agent's words about the request that ended last
  * @buf: the message being looked at
  * @arriving: a message of which only some fragments have come
+ * @unread: packets that were received while a send had to wait
+ * @renew_ms: from then on, the end of a request renews the deadlines of the later ones
  */
 struct client {
 	int fd;
@@ -46,6 +48,8 @@ struct client {
 	char text[CLIENT_TEXT_MAX];
 	uint8_t *buf;
 	struct buf arriving;
+	struct cds_list_head unread;
+	uint64_t renew_ms;
 };
 
 /**

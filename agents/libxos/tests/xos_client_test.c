@@ -183,6 +183,25 @@ static void test_any_order(void **state)
 	teardown(&a);
 }
 
+/* The second call ends late. The third one has waited behind it, but the first one has not. */
+static void test_queued_call_gets_a_new_deadline(void **state)
+{
+	const int timeout_ms = 1000;
+	struct get g[3];
+	struct agent a;
+
+	setup(&a, timeout_ms);
+	for (size_t i = 0; i < 3; i++)
+		begin(&a, &g[i], got);
+	poll(NULL, 0, timeout_ms + 1);
+	say_done(&a, 2, ENOENT);
+	assert_int_equal(xos_dispatch(a.x), 0);
+	assert_int_equal(g[0].err, -ETIMEDOUT);
+	assert_int_equal(g[1].err, -ENOENT);
+	assert_false(g[2].ended);
+	teardown(&a);
+}
+
 static void test_time_over(void **state)
 {
 	struct agent a;
@@ -498,6 +517,7 @@ int main(void)
 		cmocka_unit_test(test_words),
 		cmocka_unit_test(test_any_order),
 		cmocka_unit_test(test_time_over),
+		cmocka_unit_test(test_queued_call_gets_a_new_deadline),
 		cmocka_unit_test(test_agent_gone),
 		cmocka_unit_test(test_nonsense),
 		cmocka_unit_test(test_from_inside),
