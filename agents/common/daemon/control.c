@@ -15,6 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/health.h>
+#include <common/env/budget.h>
 #include <common/env/ratelimit.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
@@ -37,6 +38,7 @@ struct control_client {
 	struct cds_list_head queue;
 	size_t queued;
 	struct cds_list_head waits;
+	struct cds_list_head holds;
 	unsigned int refs;
 	struct ucred cred;
 	int fd;
@@ -46,6 +48,7 @@ struct control_client {
 	uint8_t *pack;
 	bool large;
 	struct buf arriving;
+	struct budget_claim memory;
 	void (*sink)(void *ctx, struct bytes msg);
 	void *sink_ctx;
 };
@@ -60,7 +63,7 @@ struct control_server {
 	struct control_counters counters;
 	struct ratelimit limit;
 	unsigned int count;
-	size_t arriving;
+	struct budget memory;
 	int fd;
 	uint8_t room[CONTROL_MSG_MAX];
 };
@@ -109,8 +112,16 @@ static void client_drained(struct control_client *c)
 
 static void arriving_drop(struct control_client *c)
 {
-	c->server->arriving -= c->arriving.cap;
 	fragments_drop(&c->arriving);
+	budget_return(&c->memory);
+}
+
+static void client_remove(struct control_client *c)
+{
+	cds_list_del(&c->node);
+	cds_list_splice(&c->holds, &c->waits);
+	CDS_INIT_LIST_HEAD(&c->holds);
+	client_drained(c);
 }
 
 static void client_close(struct control_client *c)
@@ -132,17 +143,50 @@ static void client_close(struct control_client *c)
 	c->queued = 0;
 	arriving_drop(c);
 	c->server->count--;
-	cds_list_del(&c->node);
-	client_drained(c);
+	client_remove(c);
 	if (c->server->config.closed)
 		c->server->config.closed(c->server->config.ctx, c);
 	control_client_put(c);
 }
 
-static int client_watch(struct control_client *c)
+bool control_client_behind(const struct control_client *c)
 {
-	env_uv_poll_events(c->poll, ENV_UV_READ | (c->queued ? ENV_UV_WRITE : 0));
-	return 0;
+	return c->queued > CONTROL_QUEUE_MAX;
+}
+
+static bool client_may_read(struct control_client *c)
+{
+	return cds_list_empty(&c->holds) && !c->memory.waits && !control_client_behind(c);
+}
+
+static void client_watch(void *ctx)
+{
+	struct control_client *c = ctx;
+
+	if (c->fd >= 0)
+		env_uv_poll_events(c->poll, (client_may_read(c) ? ENV_UV_READ : 0) |
+						    (c->queued ? ENV_UV_WRITE : 0));
+}
+
+/* Most clients send nothing meanwhile, so the socket stays in the poll set until this one does. */
+void control_hold(struct control_client *c, struct control_wait *w)
+{
+	xassert(!w->node.next && control_client_open(c));
+	cds_list_add_tail(&w->node, &c->holds);
+}
+
+/* A large request that is held has been copied, so it still needs its memory. */
+static void memory_release(struct control_client *c)
+{
+	if (!c->arriving.data && cds_list_empty(&c->holds))
+		budget_return(&c->memory);
+}
+
+void control_release(struct control_client *c, struct control_wait *w)
+{
+	control_wait_stop(w);
+	memory_release(c);
+	client_watch(c);
 }
 
 /* Send what is queued as far as it goes. */
@@ -161,7 +205,6 @@ static void client_flush(struct control_client *c)
 		cds_list_del(&q->node);
 		free(q);
 	}
-	c->large = false;
 	client_watch(c);
 	client_drained(c);
 }
@@ -181,7 +224,8 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 	memcpy(q->data, msg.data, msg.len);
 	cds_list_add_tail(&q->node, &c->queue);
 	c->queued += msg.len;
-	return client_watch(c);
+	client_watch(c);
+	return 0;
 }
 
 struct buf control_room(void)
@@ -408,19 +452,15 @@ static int fragment_take(struct control_client *c, struct bytes msg)
 	/* The rest of a request that was refused. */
 	if (m.offset && !c->arriving.data)
 		return 0;
-	s->arriving -= c->arriving.cap;
 	if (!m.offset)
-		fragments_drop(&c->arriving);
-	if (!m.offset && m.total <= WIRE_CTL_MESSAGE_MAX &&
-	    s->arriving + m.total > CONTROL_LARGE_MAX)
-		res = -ENOMEM;
-	else
-		res = fragment_add(&c->arriving, &m);
-	s->arriving += c->arriving.cap;
+		arriving_drop(c);
+	res = fragment_add(&c->arriving, &m);
+	/* The rest of the buffer is not touched until the claim is granted. */
+	if (!res && !m.offset)
+		budget_take(&s->memory, &c->memory, m.total);
 	if (res != -ENOMEM)
 		return res;
-	s->counters.overflow++;
-	control_done(c, m.seq, -ENOBUFS, "too many large requests are arriving at once; try again");
+	control_done(c, m.seq, -ENOBUFS, "the agent has no memory for this request");
 	return 0;
 }
 
@@ -439,11 +479,11 @@ static void fragment_read(struct control_client *c, struct bytes msg)
 		return;
 	}
 	/* The handler may close the client. */
-	s->arriving -= whole.cap;
 	c->arriving = (struct buf){ 0 };
 	s->counters.requests++;
 	s->config.request(s->config.ctx, c, h.type, buf_bytes(&whole), -1);
 	fragments_drop(&whole);
+	memory_release(c);
 }
 
 static void client_read(struct control_client *c)
@@ -473,6 +513,8 @@ static void client_read(struct control_client *c)
 		fragment_read(c, msg);
 		return;
 	}
+	/* The sender has given up any large request that it had begun. */
+	arriving_drop(c);
 	s->counters.requests++;
 	if (h.type == WIRE_CTL_PROBLEMS && fd < 0)
 		send_problems(c, msg);
@@ -486,8 +528,10 @@ static void client_ready(void *ctx, int events)
 
 	if (events & ENV_UV_WRITE && c->queued)
 		client_flush(c);
-	if (events & ENV_UV_READ && c->fd >= 0)
+	if (events & ENV_UV_READ && c->fd >= 0 && client_may_read(c))
 		client_read(c);
+	else
+		client_watch(c);
 	control_client_put(c);
 }
 
@@ -573,6 +617,8 @@ static int client_create(struct control_server *s, int fd, const struct ucred *c
 	c->turn = (struct env_timer){ .fire = pack_turn, .ctx = c };
 	CDS_INIT_LIST_HEAD(&c->queue);
 	CDS_INIT_LIST_HEAD(&c->waits);
+	CDS_INIT_LIST_HEAD(&c->holds);
+	c->memory = (struct budget_claim){ .granted = client_watch, .ctx = c };
 	err = env_uv_poll_add(s->env, fd, ENV_UV_READ, client_ready, c, &c->poll);
 	if (err) {
 		free(c);
@@ -599,6 +645,7 @@ struct control_client *control_local_open(struct control_server *s,
 				      .sink_ctx = ctx };
 	CDS_INIT_LIST_HEAD(&c->queue);
 	CDS_INIT_LIST_HEAD(&c->waits);
+	CDS_INIT_LIST_HEAD(&c->holds);
 	cds_list_add_tail(&c->node, &s->clients);
 	return c;
 }
@@ -613,8 +660,7 @@ void control_local_pause(struct control_client *c, bool paused)
 void control_local_close(struct control_client *c)
 {
 	c->sink = NULL;
-	cds_list_del(&c->node);
-	client_drained(c);
+	client_remove(c);
 	control_client_put(c);
 }
 
@@ -694,6 +740,7 @@ int control_server_create(struct env_uv *env, const struct control_config *confi
 	s->fd = -1;
 	s->again = (struct env_timer){ .fire = listen_again, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->clients);
+	budget_init(&s->memory, env_uv_env(env), CONTROL_LARGE_MAX, &s->counters.large_waits);
 	err = server_bind(s);
 	if (!err)
 		err = env_uv_async_add(env, wake_drained, s, &s->wake);

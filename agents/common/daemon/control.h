@@ -21,14 +21,14 @@
 #include <common/wire/wire.h>
 
 /* Clients at once; further ones are closed at once and counted. */
-#define CONTROL_CLIENTS_MAX 256
+#define CONTROL_CLIENTS_MAX 1024
 /* How long nobody is taken after there was no descriptor for it. */
 #define CONTROL_PAUSE_NS    (200 * ENV_MS)
 /* Longest message. */
 #define CONTROL_MSG_MAX	    (128 * 1024)
 /* Bytes queued to a client that does not read; then it is closed and counted. */
 #define CONTROL_QUEUE_MAX   (4 * 1024 * 1024)
-/* The same while a large answer is being sent; also the memory for all large requests that are arriving. */
+/* The same after control_large_answer(); also the memory for all large requests that are arriving. */
 #define CONTROL_LARGE_MAX   ((size_t)256 * 1024 * 1024)
 /* Longest text of a ctl-done. */
 #define CONTROL_TEXT_MAX    512
@@ -72,6 +72,7 @@ struct control_config {
  * @requests: messages received
  * @malformed: clients closed because of a message that could not be decoded
  * @overflow: clients closed because they did not read
+ * @large_waits: large requests that waited for memory
  */
 struct control_counters {
 	uint64_t accepted;
@@ -81,6 +82,7 @@ struct control_counters {
 	uint64_t requests;
 	uint64_t malformed;
 	uint64_t overflow;
+	uint64_t large_waits;
 };
 
 /**
@@ -188,10 +190,13 @@ void control_audit(struct env *env, const struct control_client *c, const char *
 int control_send(struct control_client *c, struct bytes msg);
 
 /**
- * control_large_answer() - a large answer follows all at once
- * @c: client; until it has read everything, CONTROL_LARGE_MAX bytes may wait for it
+ * control_large_answer() - large answers may follow
+ * @c: client; from now on, CONTROL_LARGE_MAX bytes may wait for it
  */
 void control_large_answer(struct control_client *c);
+
+/* Do more than CONTROL_QUEUE_MAX bytes wait for it? Its requests are not read meanwhile. */
+bool control_client_behind(const struct control_client *c);
 
 /**
  * control_room() - room to encode a message in, valid until it is asked for again
@@ -285,5 +290,11 @@ void control_on_drain(struct control_client *c, struct control_wait *w);
  * @w: see control_on_drain()
  */
 void control_wait_stop(struct control_wait *w);
+
+/* Read no request of an open client until control_release(). @w is called only if it is closed first. */
+void control_hold(struct control_client *c, struct control_wait *w);
+
+/* End a hold, if @w has one. */
+void control_release(struct control_client *c, struct control_wait *w);
 
 #endif

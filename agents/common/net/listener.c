@@ -11,7 +11,7 @@
 #include <common/base/assert.h>
 #include <common/env/socket.h>
 
-#define BACKLOG 511
+#define BACKLOG 4096
 /* Clients taken at once, so that others have their turn. */
 #define ACCEPTS 64
 
@@ -28,11 +28,22 @@ static void listen_again(void *ctx)
 	watch(ctx, ENV_UV_READ);
 }
 
+void listener_pause(struct listener *l, uint64_t ns)
+{
+	watch(l, 0);
+	env_timer_set(env_uv_env(l->env), &l->again, ns);
+}
+
+void listener_resume(struct listener *l)
+{
+	env_timer_cancel(env_uv_env(l->env), &l->again);
+	listen_again(l);
+}
+
 static void rest(struct listener *l)
 {
 	(*l->failed)++;
-	watch(l, 0);
-	env_timer_set(env_uv_env(l->env), &l->again, LISTENER_PAUSE_NS);
+	listener_pause(l, LISTENER_PAUSE_NS);
 }
 
 static void ready(void *ctx, int events)
@@ -40,7 +51,7 @@ static void ready(void *ctx, int events)
 	struct listener_socket *at = ctx;
 	struct listener *l = at->l;
 
-	for (int i = 0; i < ACCEPTS; i++) {
+	for (int i = 0; i < ACCEPTS && !env_timer_armed(&l->again); i++) {
 		struct sockaddr_in6 sin;
 		socklen_t len = sizeof(sin);
 		struct xos_addr from;

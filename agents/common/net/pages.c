@@ -9,6 +9,7 @@
 
 #include <common/base/list.h>
 #include <common/net/listener.h>
+#include <common/env/budget.h>
 #include <common/env/ratelimit.h>
 #include <common/net/conn.h>
 #include <common/net/http/web.h>
@@ -30,7 +31,7 @@ struct pages {
 	struct cds_list_head open;
 	uint32_t count;
 	uint32_t api_count;
-	size_t input;
+	struct budget memory;
 	struct pages_counters counters;
 	struct ratelimit limit;
 };
@@ -44,7 +45,8 @@ struct pages {
  * @cancel: gives up what is under way for the request; NULL: nothing is
  * @drained: of a stream; else NULL
  * @ctx: argument of both
- * @input: bytes of the current request; they count in @s->input
+ * @input: bytes of the current request
+ * @memory: for the body of a large one
  * @api: it has made a request of the API, and counts in @s->api_count
  * @keep: another request may follow this one
  * @bare: only the head of the reply is wanted
@@ -61,6 +63,7 @@ struct page {
 	void (*drained)(void *ctx);
 	void *ctx;
 	size_t input;
+	struct budget_claim memory;
 	bool api;
 	bool keep;
 	bool bare;
@@ -74,6 +77,12 @@ static struct env *env_of(const struct page *p)
 	return env_uv_env(p->s->config.env);
 }
 
+static void slot_free(struct pages *s)
+{
+	if (s->count-- == PAGES_CLIENTS_MAX)
+		listener_resume(&s->listener);
+}
+
 static void page_close(struct page *p)
 {
 	if (p->cancel)
@@ -82,9 +91,12 @@ static void page_close(struct page *p)
 	conn_exit(&p->conn);
 	close(p->conn.fd);
 	web_reader_free(p->reader);
-	p->s->input -= p->input;
+	budget_return(&p->memory);
 	cds_list_del(&p->node);
-	--*(p->api ? &p->s->api_count : &p->s->count);
+	if (p->api)
+		p->s->api_count--;
+	else
+		slot_free(p->s);
 	free(p);
 }
 
@@ -222,18 +234,29 @@ void page_refuse(struct page *page, int status, const char *why)
 /* --- input ----------------------------------------------------------------------------- */
 
 /* Long polls and streams of the API must not use up the connections that monitoring needs. */
+static bool api_enter(struct page *p)
+{
+	struct pages *s = p->s;
+
+	if (p->api)
+		return true;
+	if (s->api_count == PAGES_API_CLIENTS_MAX) {
+		s->counters.full++;
+		page_refuse(p, 503, "the API has too many connections; use another node");
+		return false;
+	}
+	slot_free(s);
+	s->api_count++;
+	p->api = true;
+	return true;
+}
+
 static void api_asked(struct page *p, const struct web_request *q, struct bytes path)
 {
 	struct pages *s = p->s;
 
-	if (!p->api && s->api_count == PAGES_API_CLIENTS_MAX) {
-		s->counters.full++;
-		page_refuse(p, 503, "the API has too many connections; use another node");
+	if (!api_enter(p))
 		return;
-	}
-	s->count -= !p->api;
-	s->api_count += !p->api;
-	p->api = true;
 	p->keep = q->keep;
 	env_timer_cancel(env_of(p), &p->timer);
 	s->config.api(s->config.api_ctx, p, path);
@@ -259,17 +282,31 @@ static void page_asked(struct page *p, const struct web_request *q)
 		c->show(c->ctx, p, path);
 }
 
+/* The time that the client has waited for the server does not count against it. */
+static void memory_granted(void *ctx)
+{
+	struct page *p = ctx;
+
+	env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
+	conn_wake(&p->conn);
+}
+
+static void memory_claim(struct page *p)
+{
+	if (!p->memory.budget && !budget_take(&p->s->memory, &p->memory, web_body_bound(p->reader)))
+		env_timer_cancel(env_of(p), &p->timer);
+}
+
 /* Short requests are always served. Return: true if this one was refused for its size. */
-static bool is_excessive(struct page *p, size_t more)
+static bool is_excessive(struct page *p, size_t more, bool whole)
 {
 	p->input += more;
-	p->s->input += more;
 	if (p->input <= PAGES_ANONYMOUS_MAX)
 		return false;
 	if (p->conn.guest && !page_who(p))
 		page_refuse(p, 403, "a client certificate is required");
-	else if (p->s->input > PAGES_INPUT_MAX)
-		page_refuse(p, 503, "too many large requests are in progress; try again");
+	else if (!whole && api_enter(p))
+		memory_claim(p);
 	p->asked = p->answered;
 	return p->answered;
 }
@@ -280,7 +317,7 @@ static void page_input(struct page *p)
 	enum web_result state = web_read(p->reader, conn_input(&p->conn), &used);
 
 	conn_consume(&p->conn, used);
-	if (is_excessive(p, used))
+	if (is_excessive(p, used, state != WEB_MORE))
 		return;
 	p->asked = state != WEB_MORE;
 	if (state == WEB_READY)
@@ -307,7 +344,7 @@ static void page_flush(struct page *p)
 	} else if (p->answered && p->keep) {
 		p->asked = false;
 		p->answered = false;
-		p->s->input -= p->input;
+		budget_return(&p->memory);
 		p->input = 0;
 		web_next(p->reader);
 	} else if (p->answered) {
@@ -322,7 +359,7 @@ static void page_ready(void *ctx, int events)
 
 	if (events & ENV_UV_READ && conn_can_read(c))
 		conn_read(c);
-	if (!p->asked && !c->dead && conn_input(c).len)
+	if (!p->asked && !p->memory.waits && !c->dead && conn_input(c).len)
 		page_input(p);
 	page_flush(p);
 	if (c->dead) {
@@ -331,7 +368,7 @@ static void page_ready(void *ctx, int events)
 	}
 	conn_watch(c, conn_can_read(c), conn_sending(c));
 	/* The next request has arrived already. */
-	if (!p->asked && conn_input(c).len)
+	if (!p->asked && !p->memory.waits && conn_input(c).len)
 		conn_wake(c);
 }
 
@@ -356,8 +393,10 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 	p->s = s;
 	conn_init(&p->conn, &s->pool, fd, page_ready, p);
 	p->timer = (struct env_timer){ .fire = page_late, .ctx = p };
+	p->memory = (struct budget_claim){ .granted = memory_granted, .ctx = p };
 	cds_list_add_tail(&p->node, &s->open);
-	s->count++;
+	if (++s->count == PAGES_CLIENTS_MAX)
+		listener_pause(&s->listener, PAGES_STALL_NS);
 	env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
 	if ((tls && conn_tls(&p->conn, s->config.secure, from)) || conn_start(&p->conn))
 		page_close(p);
@@ -397,6 +436,7 @@ int pages_create(const struct pages_config *config, struct pages **out, char *re
 	s->pool = (struct conn_pool){ .env = config->env, .limits = &limits };
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->open);
+	budget_init(&s->memory, env_uv_env(config->env), PAGES_INPUT_MAX, &s->counters.large_waits);
 	err = listen_all(s, reason);
 	if (err) {
 		pages_destroy(s);

@@ -20,15 +20,16 @@
 #include <common/secure/pki/cert.h>
 #include <common/secure/secure.h>
 
-/* Connections at once; further ones are closed. */
+/* Connections at once; further ones wait, and are closed if none has ended for PAGES_STALL_NS. */
 #define PAGES_CLIENTS_MAX     64
+#define PAGES_STALL_NS	      (2 * ENV_SEC)
 /* A connection lasts at most so long, handshake, answer and all. */
 #define PAGES_TIME_NS	      (20 * ENV_SEC)
 /* Bytes of a page. */
 #define PAGES_SIZE_MAX	      (4 * 1024 * 1024)
 /* Connections of the API; they do not count against PAGES_CLIENTS_MAX. */
-#define PAGES_API_CLIENTS_MAX 128
-/* Bytes of a request to the API, of all requests together, and of one without credentials. */
+#define PAGES_API_CLIENTS_MAX 1024
+/* Bytes of a request to the API, of all large ones together, and of one without credentials. */
 #define PAGES_BODY_MAX	      (24UL * 1024 * 1024)
 #define PAGES_INPUT_MAX	      (96UL * 1024 * 1024)
 #define PAGES_ANONYMOUS_MAX   (64UL * 1024)
@@ -81,6 +82,7 @@ struct pages_config {
  * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
  * @late: connections closed because they took too long
  * @refused: requests for what there is not, or by whom it is not shown to
+ * @large_waits: large requests that waited for memory
  */
 struct pages_counters {
 	uint64_t accepted;
@@ -88,6 +90,7 @@ struct pages_counters {
 	uint64_t accept_failed;
 	uint64_t late;
 	uint64_t refused;
+	uint64_t large_waits;
 };
 
 /**

@@ -11,56 +11,58 @@
 
 static const struct {
 	uint16_t type;
-	void (*handle)(struct requests *all, struct control_client *client, struct bytes msg);
+	enum request_queue queue;
+	request_handler_fn handle;
 } handlers[] = {
-	{ WIRE_CTL_STATUS, handle_status },
-	{ WIRE_CTL_RING_SHOW, handle_ring_show },
-	{ WIRE_CTL_NODE_REMOVE, handle_node_remove },
-	{ WIRE_CTL_MONITOR, handle_monitor },
-	{ WIRE_CTL_KEY_GET, handle_key_get },
-	{ WIRE_CTL_KEY_PUT, handle_key_put },
-	{ WIRE_CTL_KEY_DEL, handle_key_del },
-	{ WIRE_CTL_KEY_RANGE, handle_key_range },
-	{ WIRE_CTL_LOOKUP, handle_lookup },
-	{ WIRE_CTL_LOG_SET, handle_log_set },
-	{ WIRE_CTL_LOG_SHOW, handle_log_show },
-	{ WIRE_CTL_COUNTERS, handle_counters },
-	{ WIRE_CTL_SELECT, handle_select },
-	{ WIRE_CTL_ATTR_SHOW, handle_attr_show },
-	{ WIRE_CTL_ATTR_SET, handle_attr_set },
-	{ WIRE_CTL_TXN, handle_txn },
-	{ WIRE_CTL_TXN_OUTCOME, handle_txn_outcome },
-	{ WIRE_CTL_ACL_SHOW, handle_acl_show },
-	{ WIRE_CTL_ACL_SET, handle_acl_set },
-	{ WIRE_CTL_MAY, handle_may },
-	{ WIRE_CTL_TOPIC_LIST, handle_topic_list },
-	{ WIRE_CTL_TOPIC_READ, handle_topic_read },
-	{ WIRE_CTL_TOPIC_PUBLISH, handle_topic_publish },
-	{ WIRE_CTL_TOPIC_DELETE, handle_topic_delete },
-	{ WIRE_SCTL_CLAIM_RENEW, handle_claim_renew },
-	{ WIRE_SCTL_CLAIM_RELEASE, handle_claim_release },
-	{ WIRE_SCTL_CLAIM_LIST, handle_claim_list },
-	{ WIRE_SCTL_GROUP_FETCH, handle_group_fetch },
-	{ WIRE_SCTL_GROUP_ACK, handle_group_ack },
-	{ WIRE_SCTL_GROUP_LIST, handle_group_list },
-	{ WIRE_SCTL_GROUP_DELETE, handle_group_delete },
-	{ WIRE_DCTL_PROVIDE, handle_dir_provide },
-	{ WIRE_DCTL_WITHDRAW, handle_dir_withdraw },
-	{ WIRE_DCTL_UPDATE, handle_dir_update },
-	{ WIRE_DCTL_WATCH, handle_dir_watch },
-	{ WIRE_DCTL_UNWATCH, handle_dir_unwatch },
-	{ WIRE_DCTL_QUERY, handle_dir_query },
-	{ WIRE_DCTL_SELECT, handle_dir_select },
-	{ WIRE_DCTL_SPACES_SHOW, handle_dir_spaces_show },
-	{ WIRE_DCTL_SPACES_SET, handle_dir_spaces_set },
-	{ WIRE_CTL_RING_LEAVE, handle_ring_leave },
-	{ WIRE_CTL_KEY_TRACE, handle_key_trace },
-	{ WIRE_CTL_KEY_PIN, handle_key_pin },
+	{ WIRE_CTL_STATUS, QUEUE_NONE, handle_status },
+	{ WIRE_CTL_RING_SHOW, QUEUE_NONE, handle_ring_show },
+	{ WIRE_CTL_NODE_REMOVE, QUEUE_NONE, handle_node_remove },
+	{ WIRE_CTL_MONITOR, QUEUE_NONE, handle_monitor },
+	{ WIRE_CTL_KEY_GET, QUEUE_READ, handle_key_get },
+	{ WIRE_CTL_KEY_PUT, QUEUE_WRITE, handle_key_put },
+	{ WIRE_CTL_KEY_DEL, QUEUE_WRITE, handle_key_del },
+	{ WIRE_CTL_KEY_RANGE, QUEUE_RANGE, handle_key_range },
+	{ WIRE_CTL_LOOKUP, QUEUE_READ, handle_lookup },
+	{ WIRE_CTL_LOG_SET, QUEUE_NONE, handle_log_set },
+	{ WIRE_CTL_LOG_SHOW, QUEUE_NONE, handle_log_show },
+	{ WIRE_CTL_COUNTERS, QUEUE_NONE, handle_counters },
+	{ WIRE_CTL_SELECT, QUEUE_NONE, handle_select },
+	{ WIRE_CTL_ATTR_SHOW, QUEUE_NONE, handle_attr_show },
+	{ WIRE_CTL_ATTR_SET, QUEUE_NONE, handle_attr_set },
+	{ WIRE_CTL_TXN, QUEUE_WRITE, handle_txn },
+	{ WIRE_CTL_TXN_OUTCOME, QUEUE_WRITE, handle_txn_outcome },
+	{ WIRE_CTL_ACL_SHOW, QUEUE_NONE, handle_acl_show },
+	{ WIRE_CTL_ACL_SET, QUEUE_NONE, handle_acl_set },
+	{ WIRE_CTL_MAY, QUEUE_NONE, handle_may },
+	{ WIRE_CTL_TOPIC_LIST, QUEUE_RANGE, handle_topic_list },
+	{ WIRE_CTL_TOPIC_READ, QUEUE_NONE, handle_topic_read },
+	{ WIRE_CTL_TOPIC_PUBLISH, QUEUE_PUBLISH, handle_topic_publish },
+	{ WIRE_CTL_TOPIC_DELETE, QUEUE_NONE, handle_topic_delete },
+	{ WIRE_SCTL_CLAIM_RENEW, QUEUE_NONE, handle_claim_renew },
+	{ WIRE_SCTL_CLAIM_RELEASE, QUEUE_NONE, handle_claim_release },
+	{ WIRE_SCTL_CLAIM_LIST, QUEUE_NONE, handle_claim_list },
+	{ WIRE_SCTL_GROUP_FETCH, QUEUE_NONE, handle_group_fetch },
+	{ WIRE_SCTL_GROUP_ACK, QUEUE_WRITE, handle_group_ack },
+	{ WIRE_SCTL_GROUP_LIST, QUEUE_NONE, handle_group_list },
+	{ WIRE_SCTL_GROUP_DELETE, QUEUE_NONE, handle_group_delete },
+	{ WIRE_DCTL_PROVIDE, QUEUE_DIRECTORY, handle_dir_provide },
+	{ WIRE_DCTL_WITHDRAW, QUEUE_DIRECTORY, handle_dir_withdraw },
+	{ WIRE_DCTL_UPDATE, QUEUE_DIRECTORY, handle_dir_update },
+	{ WIRE_DCTL_WATCH, QUEUE_NONE, handle_dir_watch },
+	{ WIRE_DCTL_UNWATCH, QUEUE_NONE, handle_dir_unwatch },
+	{ WIRE_DCTL_QUERY, QUEUE_DIRECTORY, handle_dir_query },
+	{ WIRE_DCTL_SELECT, QUEUE_NONE, handle_dir_select },
+	{ WIRE_DCTL_SPACES_SHOW, QUEUE_NONE, handle_dir_spaces_show },
+	{ WIRE_DCTL_SPACES_SET, QUEUE_NONE, handle_dir_spaces_set },
+	{ WIRE_CTL_RING_LEAVE, QUEUE_NONE, handle_ring_leave },
+	{ WIRE_CTL_KEY_TRACE, QUEUE_READ, handle_key_trace },
+	{ WIRE_CTL_KEY_PIN, QUEUE_NONE, handle_key_pin },
 };
 
 void requests_init(struct requests *r)
 {
 	CDS_INIT_LIST_HEAD(&r->in_flight);
+	admission_init(r);
 }
 
 void requests_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
@@ -71,10 +73,13 @@ void requests_handle(void *ctx, struct control_client *client, uint16_t type, st
 	if (fd >= 0)
 		close(fd);
 	for (size_t i = 0; i < sizeof(handlers) / sizeof(*handlers); i++) {
-		if (handlers[i].type == type) {
+		if (handlers[i].type != type)
+			continue;
+		if (handlers[i].queue == QUEUE_NONE)
 			handlers[i].handle(r, client, msg);
-			return;
-		}
+		else
+			request_admit(r, client, handlers[i].queue, handlers[i].handle, msg);
+		return;
 	}
 	control_done(client, control_number(msg), -EOPNOTSUPP,
 		     "xosd does not know requests of type 0x%04x; it may be older than this client",
@@ -112,7 +117,7 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 {
 	struct request *req = NULL;
 
-	if (all->count < REQUESTS_MAX)
+	if (all->count < REQUESTS_MAX || all->admitted.budget)
 		req = calloc(1, size);
 	if (!req) {
 		all->refused++;
@@ -123,6 +128,7 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 	req->client = control_client_get(client);
 	req->seq = seq;
 	req->cancel = cancel;
+	budget_move(&req->claim, &all->admitted);
 	cds_list_add_tail(&req->node, &all->in_flight);
 	all->count++;
 	return req;
@@ -130,6 +136,7 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 
 void request_free(struct request *req)
 {
+	budget_return(&req->claim);
 	cds_list_del(&req->node);
 	req->all->count--;
 	control_client_put(req->client);

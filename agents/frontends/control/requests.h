@@ -10,6 +10,7 @@
 #include <common/daemon/control.h>
 #include <common/net/pages.h>
 #include <directory/directory.h>
+#include <common/env/budget.h>
 #include <common/env/env_uv.h>
 #include <common/secure/file.h>
 #include <common/secure/secure.h>
@@ -22,8 +23,22 @@
 #include <node/node.h>
 #include <node/node_lookup.h>
 
-/* Requests in flight; further ones are refused and counted. */
-#define REQUESTS_MAX 256
+/* Requests in flight or waiting; further ones are refused and counted. Only streams reach this. */
+#define REQUESTS_MAX 4096
+
+/* Requests wait only for others of their kind and size (admission.c). */
+enum request_queue {
+	QUEUE_NONE,
+	QUEUE_READ,
+	QUEUE_READ_LONG,
+	QUEUE_RANGE,
+	QUEUE_WRITE,
+	QUEUE_WRITE_MEDIUM,
+	QUEUE_WRITE_LONG,
+	QUEUE_PUBLISH,
+	QUEUE_DIRECTORY,
+	REQUEST_QUEUES
+};
 
 /**
  * struct api_counters - of the HTTP API, since start
@@ -61,6 +76,9 @@ struct api_counters {
  * @started_ns: env_now() at start
  * @in_flight: private: list of requests
  * @count: private: its length
+ * @queue: private: admission, by enum request_queue
+ * @admitted: private: the claim of the request whose handler is running
+ * @queued: requests that had to wait for admission
  * @refused: requests refused because there were too many
  * @denied: requests refused because of who asked
  */
@@ -85,6 +103,9 @@ struct requests {
 	uint64_t started_ns;
 	struct cds_list_head in_flight;
 	uint32_t count;
+	struct budget queue[REQUEST_QUEUES];
+	struct budget_claim admitted;
+	uint64_t queued;
 	uint64_t refused;
 	uint64_t denied;
 };

@@ -15,8 +15,7 @@
 
 #define TICK_NS	      ENV_SEC
 #define PERIOD_MIN_MS 100
-/* Operations of all watches at once, so that other clients keep the rest; others wait this long. */
-#define WATCH_OPS_MAX (DIRECTORY_OPS_MAX / 4)
+/* Pause of a watch that exceeds WATCH_OPS_MAX. */
 #define WATCH_WAIT_NS (10 * ENV_MS)
 
 enum phase { PHASE_START, PHASE_SNAPSHOT, PHASE_FOLLOW, PHASE_POLL };

@@ -8,12 +8,27 @@
 
 #include "requests.h"
 
+/* Directory operations of all watches at once, so that other clients keep the rest. */
+#define WATCH_OPS_MAX (DIRECTORY_OPS_MAX / 4)
+
+typedef void (*request_handler_fn)(struct requests *all, struct control_client *client,
+				   struct bytes msg);
+
+/* A further operation of a request, and what it has to wait for. */
+struct request_next {
+	void (*run)(void *req);
+	enum request_queue queue;
+	size_t amount;
+};
+
 /**
  * struct request - a request in flight; first member of what its kind needs
  * @node: in struct requests
  * @all: where it belongs
  * @client: who asked, counted
  * @wait: for the client to take a part of a long answer
+ * @claim: its admission
+ * @next: its next operation, while that waits
  * @seq: number of the request
  * @cancel: gives up what is under way for it, so that it can be freed
  */
@@ -22,6 +37,8 @@ struct request {
 	struct requests *all;
 	struct control_client *client;
 	struct control_wait wait;
+	struct budget_claim claim;
+	struct request_next next;
 	uint32_t seq;
 	void (*cancel)(struct request *req);
 };
@@ -68,6 +85,19 @@ void request_end(struct request *req, int status, const char *text);
 
 /* Free a request whose response another request sends. */
 void request_free(struct request *req);
+
+void admission_init(struct requests *all);
+
+/* Call @handle when @queue admits the request. */
+void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
+		   request_handler_fn handle, struct bytes msg);
+
+/*
+ * Call @run when the request may read the next page of a range, or a large value. The request must have
+ * nothing in progress. It ends if its client disconnects first.
+ */
+void request_next_page(struct request *req, void (*run)(void *req));
+void request_read_long(struct request *req, size_t bytes, void (*run)(void *req));
 
 /**
  * REQUEST_SAY() - send one message of an answer

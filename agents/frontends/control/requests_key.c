@@ -116,8 +116,10 @@ static void key_try(void *ctx)
 		key_end(k, err);
 }
 
-static void key_submit(struct key_request *k)
+static void key_submit(void *ctx)
 {
+	struct key_request *k = ctx;
+
 	k->room = (struct env_timer){ .fire = key_try, .ctx = k };
 	k->room_ns = env_now(env_uv_env(k->req.all->env)) + ROOM_NS;
 	key_try(k);
@@ -127,6 +129,12 @@ static void op_done(struct dht_op *op)
 {
 	struct key_request *k = op->ctx;
 
+	if (!op->status && op->brief && op->len > op->value.len) {
+		op->brief = false;
+		op->value = bytes_of(NULL, 0);
+		request_read_long(&k->req, op->len, key_submit);
+		return;
+	}
 	if (!op->status && op->kind == DHT_GET)
 		REQUEST_SAY(&k->req, ctl_key_item, .key = op->key, .value = op->value,
 			    .version = op->version.counter);
@@ -146,6 +154,8 @@ void handle_key_get(struct requests *all, struct control_client *client, struct 
 	if (!k)
 		return;
 	k->op.kind = DHT_GET;
+	/* The length decides which queue the value is read in. */
+	k->op.brief = true;
 	k->op.done = op_done;
 	key_submit(k);
 }
@@ -202,10 +212,6 @@ static void range_drained(void *ctx)
 {
 	struct key_request *k = ctx;
 
-	if (!control_client_open(k->req.client)) {
-		request_end(&k->req, -ECONNRESET, NULL);
-		return;
-	}
 	memcpy(k->key, k->resume, k->resume_len);
 	k->op.key = bytes_of(k->key, k->resume_len);
 	k->op.value = bytes_of(NULL, 0);
@@ -237,8 +243,7 @@ static void range_done(struct dht_op *op)
 	k->resume_len = (uint16_t)op->resume.len;
 	memcpy(k->resume, op->resume.data, op->resume.len);
 	op->state = NULL;
-	k->req.wait = (struct control_wait){ .drained = range_drained, .ctx = k };
-	control_on_drain(k->req.client, &k->req.wait);
+	request_next_page(&k->req, range_drained);
 }
 
 void handle_key_range(struct requests *all, struct control_client *client, struct bytes msg)

@@ -207,6 +207,7 @@ static void say_pages(const struct counters_request *req, const struct pages_cou
 	SAY(req, "pages", c, accept_failed);
 	SAY(req, "pages", c, late);
 	SAY(req, "pages", c, refused);
+	SAY(req, "pages", c, large_waits);
 }
 
 static void say_store(const struct counters_request *req, const struct store_disk *store)
@@ -285,7 +286,9 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "control", control_counters(all->control), requests);
 	SAY(&req, "control", control_counters(all->control), malformed);
 	SAY(&req, "control", control_counters(all->control), overflow);
+	SAY(&req, "control", control_counters(all->control), large_waits);
 	SAY(&req, "requests", all, refused);
+	SAY(&req, "requests", all, queued);
 }
 
 static void counter_seen(void *ctx, const char *name, uint64_t value)

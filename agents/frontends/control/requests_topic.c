@@ -133,18 +133,7 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 		refuse(t, err);
 }
 
-static void list_page(struct topic_request *t);
-
-/* The page before was taken: the next one. */
-static void list_drained(void *ctx)
-{
-	struct topic_request *t = ctx;
-
-	if (control_client_open(t->req.client))
-		list_page(t);
-	else
-		request_end(&t->req, -ECONNRESET, NULL);
-}
+static void list_page(void *ctx);
 
 static void list_read(struct dht_op *op)
 {
@@ -167,12 +156,12 @@ static void list_read(struct dht_op *op)
 	memcpy(t->from, op->resume.data, op->resume.len);
 	op->key = bytes_of(t->from, op->resume.len);
 	op->state = NULL;
-	t->req.wait = (struct control_wait){ .drained = list_drained, .ctx = t };
-	control_on_drain(t->req.client, &t->req.wait);
+	request_next_page(&t->req, list_page);
 }
 
-static void list_page(struct topic_request *t)
+static void list_page(void *ctx)
 {
+	struct topic_request *t = ctx;
 	int err;
 
 	t->op = (struct dht_op){ .done = list_read,

@@ -170,8 +170,6 @@ static void run_done(struct txn_run *run)
 	uint32_t failed = failed_step(run);
 	char where[CONTROL_TEXT_MAX];
 
-	if (!run->status)
-		control_large_answer(t->req.client);
 	if (failed) {
 		snprintf(where, sizeof(where), "step %u: %s", failed, text);
 		text = where;

@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -310,6 +311,35 @@ static int child_three_wait(const struct fixture *f)
 	return !recv_done(fd, &done, &items);
 }
 
+static int begin_largest(const struct fixture *f)
+{
+	struct wire_ctl_fragment m = { .total = WIRE_CTL_MESSAGE_MAX, .data = bytes_str("x") };
+	int fd = child_connect(f);
+	uint8_t mem[128];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	/* The second reply comes after the server has read the fragment. */
+	if (wire_ctl_fragment_encode(&m, &b) || send(fd, b.data, b.len, 0) < 0 || child_simple(f) ||
+	    child_simple(f))
+		_exit(93);
+	return fd;
+}
+
+static int child_large_waits(const struct fixture *f)
+{
+	struct pollfd last = { .events = POLLIN };
+	int first = begin_largest(f), items;
+	struct wire_ctl_done done;
+
+	for (size_t i = 0; i < CONTROL_LARGE_MAX / WIRE_CTL_MESSAGE_MAX; i++)
+		last.fd = begin_largest(f);
+	send_status(last.fd, 7, -1);
+	if (poll(&last, 1, 100))
+		return 1;
+	close(first);
+	return !recv_done(last.fd, &done, &items) || done.seq != 7;
+}
+
 static void child_ended(void *ctx, int signo)
 {
 	struct fixture *f = ctx;
@@ -434,6 +464,14 @@ static void test_client_that_leaves(void **state)
 	assert_int_equal(f->answers, 2);
 }
 
+static void test_large_request_waits_for_memory(void **state)
+{
+	struct fixture *f = *state;
+
+	run_child(f, child_large_waits);
+	assert_int_equal(control_counters(f->server)->large_waits, 1);
+}
+
 static void descriptors_again(void *ctx)
 {
 	const struct rlimit *old = ctx;
@@ -468,6 +506,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_wait_stops, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_client_that_leaves, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_no_descriptors, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_large_request_waits_for_memory, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests_name("control", tests, NULL, NULL);

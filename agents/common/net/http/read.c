@@ -26,6 +26,7 @@
  * @body_len: bytes of it
  * @body_cap: bytes of that memory
  * @body_max: bytes that are allowed
+ * @body_bound: see web_body_bound()
  * @headed: the head is whole
  * @expects: the client waits for a word before it sends the body
  * @whole: the request is
@@ -50,6 +51,7 @@ struct web_reader {
 	size_t body_len;
 	size_t body_cap;
 	size_t body_max;
+	size_t body_bound;
 	bool headed;
 	bool expects;
 	bool whole;
@@ -228,6 +230,7 @@ static int on_head(http_parser *p)
 		return bad(r, 400, "the Host header is missing");
 	if (p->content_length != UINT64_MAX && p->content_length > r->body_max)
 		return bad(r, 413, "the body is too long");
+	r->body_bound = p->content_length == UINT64_MAX ? r->body_max : p->content_length;
 	return end_value(r) || take_verb(r) || take_expect(r);
 }
 
@@ -373,6 +376,11 @@ void web_next(struct web_reader *r)
 bool web_begun(const struct web_reader *r)
 {
 	return r->taken != 0;
+}
+
+size_t web_body_bound(const struct web_reader *r)
+{
+	return r->headed ? r->body_bound : r->body_max;
 }
 
 bool web_expects(struct web_reader *r)

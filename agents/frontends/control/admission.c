@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Admission of requests. The node has a fixed number of slots for each kind of operation, so further
+ * requests wait here, before their deadlines start. A connection is not read while one of its requests
+ * waits. Clients therefore take turns, and each one's requests start in the order sent.
+ */
+#include "requests_impl.h"
+
+#include <errno.h>
+
+/* Longest requests of QUEUE_WRITE and of QUEUE_WRITE_MEDIUM. The sizes are those of txn/admit.c. */
+#define SHORT_BYTES	((size_t)8 * 1024)
+#define MEDIUM_BYTES	((size_t)512 * 1024)
+#define LONG_WRITES	4
+/* Large values that are read at once, and their bytes. */
+#define LONG_READS	16
+#define LONG_READ_BYTES ((size_t)32 * 1024 * 1024)
+#define RANGES		8
+
+/* A request that its handler has not seen yet. */
+struct queued_request {
+	struct request req;
+	request_handler_fn handle;
+	size_t len;
+	uint8_t msg[];
+};
+
+void admission_init(struct requests *all)
+{
+	/* Some slots are left to the node itself and to other front ends. */
+	size_t ops = all->config->ops_max;
+	const size_t limit[REQUEST_QUEUES] = {
+		[QUEUE_READ] = ops * 3 / 4,
+		[QUEUE_READ_LONG] = LONG_READ_BYTES,
+		[QUEUE_RANGE] = ops / 8 < RANGES ? ops / 8 : RANGES,
+		[QUEUE_WRITE] = ops * 3 / 4,
+		[QUEUE_WRITE_MEDIUM] = ops / 4,
+		[QUEUE_WRITE_LONG] = LONG_WRITES,
+		[QUEUE_PUBLISH] = 2 * ops,
+		[QUEUE_DIRECTORY] = DIRECTORY_OPS_MAX - WATCH_OPS_MAX,
+	};
+
+	for (size_t i = 0; i < REQUEST_QUEUES; i++)
+		budget_init(&all->queue[i], env_uv_env(all->env), limit[i], &all->queued);
+}
+
+/* Nothing is in progress for a request that waits. */
+static void cancel_waiting(struct request *req)
+{
+}
+
+static void client_gone(void *ctx)
+{
+	request_end(ctx, -ECONNRESET, NULL);
+}
+
+static void enqueue(struct request *req, struct budget *queue, size_t amount,
+		    void (*admitted)(void *ctx))
+{
+	req->claim = (struct budget_claim){ .granted = admitted, .ctx = req };
+	req->wait = (struct control_wait){ .drained = client_gone, .ctx = req };
+	if (!control_client_open(req->client))
+		client_gone(req);
+	else if (budget_take(queue, &req->claim, amount))
+		admitted(req);
+	else
+		control_hold(req->client, &req->wait);
+}
+
+/* The handler's request_start() takes over @all->admitted. */
+static void dispatch(struct requests *all, struct control_client *client, request_handler_fn handle,
+		     struct bytes msg)
+{
+	control_large_answer(client);
+	handle(all, client, msg);
+	budget_return(&all->admitted);
+}
+
+static void queued_admitted(void *ctx)
+{
+	struct queued_request *q = ctx;
+	struct request *req = &q->req;
+
+	control_release(req->client, &req->wait);
+	budget_move(&req->all->admitted, &req->claim);
+	dispatch(req->all, req->client, q->handle, bytes_of(q->msg, q->len));
+	request_free(req);
+}
+
+void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
+		   request_handler_fn handle, struct bytes msg)
+{
+	struct queued_request *q;
+
+	if ((queue == QUEUE_WRITE || queue == QUEUE_PUBLISH) && msg.len > SHORT_BYTES)
+		queue = msg.len > MEDIUM_BYTES ? QUEUE_WRITE_LONG : QUEUE_WRITE_MEDIUM;
+	if (budget_available(&all->queue[queue], 1)) {
+		budget_take(&all->queue[queue], &all->admitted, 1);
+		dispatch(all, client, handle, msg);
+		return;
+	}
+	q = request_start(all, client, control_number(msg), sizeof(*q) + msg.len, cancel_waiting);
+	if (!q)
+		return;
+	q->handle = handle;
+	q->len = msg.len;
+	memcpy(q->msg, msg.data, msg.len);
+	enqueue(&q->req, &all->queue[queue], 1, queued_admitted);
+}
+
+static void next_enqueue(void *ctx);
+
+/* A client that does not read its replies must not keep others out of a queue. */
+static void next_after_drain(struct request *req)
+{
+	budget_return(&req->claim);
+	req->wait = (struct control_wait){ .drained = next_enqueue, .ctx = req };
+	control_on_drain(req->client, &req->wait);
+}
+
+static void next_admitted(void *ctx)
+{
+	struct request *req = ctx;
+
+	control_release(req->client, &req->wait);
+	if (control_client_behind(req->client))
+		next_after_drain(req);
+	else
+		req->next.run(req);
+}
+
+static void next_enqueue(void *ctx)
+{
+	struct request *req = ctx;
+
+	enqueue(req, &req->all->queue[req->next.queue], req->next.amount, next_admitted);
+}
+
+void request_next_page(struct request *req, void (*run)(void *req))
+{
+	req->next = (struct request_next){ .run = run, .queue = QUEUE_RANGE, .amount = 1 };
+	next_after_drain(req);
+}
+
+void request_read_long(struct request *req, size_t bytes, void (*run)(void *req))
+{
+	const size_t least = LONG_READ_BYTES / LONG_READS;
+
+	req->next = (struct request_next){ .run = run,
+					   .queue = QUEUE_READ_LONG,
+					   .amount = bytes > least ? bytes : least };
+	budget_return(&req->claim);
+	next_enqueue(req);
+}

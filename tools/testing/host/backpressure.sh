@@ -1,0 +1,64 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# Clients of libxos and of the HTTP API that send more than a node runs at once wait, and get no errors.
+# tools/testing/overload does the same with larger numbers.
+
+. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/flood.sh"
+
+plan 22
+grid_built
+flood_build -fsanitize=address,undefined
+run_ok "a grid of three comes up" grid up 3
+host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
+wait_until 60 ctl 0 dir namespace add flood backend ring
+
+run_ok "one connection sends 3,000 writes" flood put 1 3000 1000 20
+is "$(ctl 1 key get 20/000007 raw | tr -d '\0')" 2007 "the last write of a key wins"
+run_ok "500 connections read" flood get 500 3000 1000 20
+run_ok "1,000 ranges" flood range 10 1000 1000 20
+run_ok "3,000 transactions" flood add 20 3000 100 1
+is "$(ctl 1 key get 1/000007)" 30 "each ran once"
+run_ok "1,000 messages" flood publish 5 1000 3 20
+run_ok "100 records of the directory" flood provide 2 100 100 20
+flood put 1 1 1 60000
+run_ok "30 MB of replies to one connection" flood get 1 500 1 60000
+flood put 1 1 1 1000000
+run_ok "large writes follow large reads whose replies are still unread" flood mixed 1 40 1 1000000
+
+run_ok "500 HTTP connections at once" http_flood put 20 -c 500 -n 1000
+run_ok "HTTP/1.0 clients keep their connections" http_flood get 20 -k -c 300 -n 6000
+
+# Four uploads announce all the memory that there is for bodies, and stall.
+for _ in 1 2 3 4; do
+	exec {fd}<>"/dev/tcp/$host/9400" && uploads+=("$fd")
+	printf 'POST /v1/keys/put HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%200000s' \
+		$((24 << 20)) "" >&"$fd"
+done
+uploads_close() { for fd in "${uploads[@]}"; do exec {fd}>&-; done; }
+counted() { [ "$(counter 0 "$1")" -gt "$2" ]; }
+run_ok "short requests pass stalled uploads" http_flood get 20 -n 50
+{ uploads_close && http_flood put 300000 -n 1 >/dev/null; } &
+run_ok "a further large one waits" wait_until 15 counted pages_large_waits 0
+uploads_close
+wait $!
+is $? 0 "and succeeds when they end"
+
+# Without a majority, the admitted writes stay and the others wait.
+grid kill 1
+grid kill 2
+queued=$(counter 0 requests_queued)
+"$XOS_TMP/flood" "$g/0/run" put 200 2000 2000 20 2>/dev/null &
+run_ok "status requests pass waiting writes" wait_until 30 counted requests_queued $((queued + 100))
+kill $!
+queued=$(counter 0 requests_queued)
+flood put 200 2000 2000 20 2>/dev/null &
+run_ok "further clients wait after those have gone" wait_until 30 counted requests_queued $((queued + 100))
+is "$(counter 0 requests_refused)" 0 "no request was refused"
+is "$(counter 0 control_overflow)" 0 "no connection was closed for its replies"
+exec {log}<"$g/0/log"
+run_ok "the node stops while requests wait" grid down
+wait
+is "$(grep -c 'Sanitizer\|runtime error\|assert' <&"$log")" 0 "the sanitizers found nothing"

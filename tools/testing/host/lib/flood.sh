@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Load through libxos and the HTTP API, for tests that have sourced grid.sh. Any error is a failure.
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # grid.sh sets $top and $g
+
+flood_build() { # options of the compiler
+	ulimit -n "$(ulimit -Hn)"
+	"${CC:-gcc}" "$@" -I"$top/agents/libxos" -o "$XOS_TMP/flood" "$top/tools/testing/host/lib/flood.c" \
+		"$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a || bail "flood.c does not compile"
+}
+
+flood() { # kind, connections, calls, keys, bytes of a value
+	timeout 300 "$XOS_TMP/flood" "$g/0/run" "$@"
+}
+
+http_flood() { # put or get, bytes of the value, options of ab
+	local host report
+	host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
+	jq -nc --arg verb "$1" --argjson n "$2" \
+		'{key: "http/\($n)", value: (if $verb == "put" then "v" * $n else null end)} | del(.[] | nulls)' >"$XOS_TMP/body"
+	report=$(timeout 200 ab -q -s 60 -T application/json -p "$XOS_TMP/body" "${@:3}" "http://$host:9400/v1/keys/$1")
+	echo "$report"
+	[[ $report =~ 'Failed requests:'\ +0 && $report != *Non-2xx* ]]
+}
