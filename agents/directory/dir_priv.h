@@ -196,6 +196,7 @@ struct dir_write {
  * @age: of the first attempt
  * @tries: attempts so far
  * @timer: next attempt
+ * @slot: waits for a transaction slot
  * @read: reads the head
  * @reading: @read is in flight
  * @writing: all reads have ended
@@ -223,6 +224,7 @@ struct dir_writer {
 	uint64_t age;
 	uint32_t tries;
 	struct env_timer timer;
+	struct txn_waiter slot;
 	struct dht_op read;
 	bool reading;
 	bool writing;

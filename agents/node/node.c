@@ -88,9 +88,7 @@ static struct dht_config dht_config_fill(const struct node_config *cfg)
 	xassert(cfg);
 	return (struct dht_config){
 		.ops_max = ops,
-		.ranges_max = ops < 8	  ? 1 :
-			      ops / 8 < 8 ? ops / 8 :
-					    8,
+		.ranges_max = dht_range_slots(ops),
 		.writes_max = ops * 8 < 64 ? 64 : ops * 8,
 		.cache_max = cfg->known_max ? cfg->known_max : KNOWN_MAX,
 		.op_ns = cfg->op_timeout_ns ? cfg->op_timeout_ns : OP_NS,
@@ -631,6 +629,7 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_deltas", c->deltas);
 	SHOW("txn_deltas_refused", c->deltas_refused);
 	SHOW("txn_queued", c->queued);
+	SHOW("txn_slot_waits", c->slot_waits);
 	SHOW("txn_slowdowns", c->slowdowns);
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);

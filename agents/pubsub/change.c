@@ -76,10 +76,13 @@ static void change_attempt(void *ctx)
 
 	xassert(c->active && !c->txn);
 	c->n = 0;
-	if (txn_own_begin(c->p->home.txns, NULL, &c->txn))
-		change_again(c, CHANGE_ROOM_NS, -ENOBUFS);
-	else
+	c->slot = (struct txn_waiter){ .retry = change_attempt,
+				       .ctx = c,
+				       .deadline_ns = &c->deadline_ns };
+	if (!txn_own_begin(c->p->home.txns, NULL, &c->txn))
 		c->begin(c);
+	else if (!txn_wait(c->p->home.txns, &c->slot))
+		change_again(c, CHANGE_ROOM_NS, -ENOBUFS);
 }
 
 void change_start(struct change *c)
@@ -97,6 +100,7 @@ void change_stop(struct change *c)
 	if (!c->active)
 		return;
 	change_drop(c);
+	txn_wait_stop(&c->slot);
 	env_timer_cancel(c->p->home.env, &c->timer);
 	c->active = false;
 }

@@ -52,6 +52,7 @@
  * @key: their keys, and that of @read
  * @commit: the end of an attempt
  * @timer: a pause
+ * @slot: waits for a transaction slot
  * @tries: attempts
  * @deadline_ns: end of all
  * @active: it has begun and is not over
@@ -70,6 +71,7 @@ struct change {
 	uint8_t key[CHANGE_KEYS + 1][PUBSUB_KEY_MAX];
 	struct txn_commit commit;
 	struct env_timer timer;
+	struct txn_waiter slot;
 	uint32_t tries;
 	uint64_t deadline_ns;
 	bool active;

@@ -15,7 +15,6 @@
 /* Large values that are read at once, and their bytes. */
 #define LONG_READS	16
 #define LONG_READ_BYTES ((size_t)32 * 1024 * 1024)
-#define RANGES		8
 
 /* A request that its handler has not seen yet. */
 struct queued_request {
@@ -32,7 +31,7 @@ void admission_init(struct requests *all)
 	const size_t limit[REQUEST_QUEUES] = {
 		[QUEUE_READ] = ops * 3 / 4,
 		[QUEUE_READ_LONG] = LONG_READ_BYTES,
-		[QUEUE_RANGE] = ops / 8 < RANGES ? ops / 8 : RANGES,
+		[QUEUE_RANGE] = dht_range_slots(all->config->ops_max) * 3 / 8,
 		[QUEUE_WRITE] = ops * 3 / 4,
 		[QUEUE_WRITE_MEDIUM] = ops / 4,
 		[QUEUE_WRITE_LONG] = LONG_WRITES,

@@ -27,12 +27,10 @@ static void commit_ended(struct work *w, int status)
 static void commit_done(struct txn_commit *commit)
 {
 	struct work *w = commit->ctx;
-	struct redis *r = w->r;
 
 	w->txn = NULL;
 	w->deadline_ns += commit->queued_ns;
 	commit_ended(w, commit->status);
-	work_queue_run(&r->commit_queue);
 }
 
 static void txn_end(struct work *w)
@@ -162,8 +160,23 @@ static void expect_done(struct txn_step *step)
 	commit_steps(w);
 }
 
-static bool commit_begin(struct work *w)
+static void commit_begin(void *ctx);
+
+static void commit_wait(struct work *w)
 {
+	w->slot = (struct txn_waiter){ .retry = commit_begin,
+				       .ctx = w,
+				       .deadline_ns = &w->deadline_ns,
+				       .urgent = w->tries != 0 };
+	if (txn_wait(w->r->config.txns, &w->slot))
+		w->r->counters.node_full++;
+	else
+		work_stall(w, commit_begin);
+}
+
+static void commit_begin(void *ctx)
+{
+	struct work *w = ctx;
 	uint64_t now = env_now(w->r->config.env);
 	struct txn_options options = { .timeout_ns = 1,
 				       .age = w->age,
@@ -179,10 +192,10 @@ static bool commit_begin(struct work *w)
 		    txn_begin(w->r->config.txns, &options, &w->txn) :
 		    txn_own_begin(w->r->config.txns, &options, &w->txn)) {
 		w->txn = NULL;
-		return false;
+		commit_wait(w);
+		return;
 	}
 	commit_steps(w);
-	return true;
 }
 
 static void commit_write(struct work *w)
@@ -209,7 +222,7 @@ static void commit_write(struct work *w)
 		if (work_strict(w) && s->known)
 			span_again(s);
 	}
-	work_queue_enter(&w->r->commit_queue, w, commit_begin);
+	commit_begin(w);
 }
 
 /* Is it a walk over keys of clients, where others come and go? */

@@ -222,6 +222,7 @@ static void span_done(struct dht_op *op)
 	struct work *w = s->work;
 
 	s->reading = false;
+	w->r->ranges--;
 	if (op->status)
 		w->status = op->status;
 	else if (w->checking)
@@ -241,6 +242,8 @@ static int span_read(struct span *s)
 	uint32_t left = s->limit && !w->checking ? s->limit - s->n : 0;
 	int err;
 
+	if (w->r->ranges && w->r->ranges == w->r->config.limits.ranges_max)
+		return -ENOBUFS;
 	s->op = (struct dht_op){ .done = span_done,
 				 .ctx = s,
 				 .kind = DHT_RANGE,
@@ -251,6 +254,7 @@ static int span_read(struct span *s)
 				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
 	err = read_start(w, &s->op);
 	s->reading = !err;
+	w->r->ranges += !err;
 	if (!err)
 		cds_list_del_init(&s->unread);
 	return err;
@@ -359,6 +363,7 @@ void span_stop(struct span *s)
 		return;
 	dht_op_stop(s->work->r->config.dht, &s->op);
 	s->work->r->reads--;
+	s->work->r->ranges--;
 	s->reading = false;
 }
 

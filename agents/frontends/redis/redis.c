@@ -25,7 +25,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
 	work_queue_init(&r->read_queue, r);
-	work_queue_init(&r->commit_queue, r);
 	work_queue_init(&r->slice_queue, r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
@@ -73,7 +72,6 @@ void redis_destroy(struct redis *r)
 	batches_free(r);
 	blocks_exit(r);
 	env_timer_cancel(r->config.env, &r->read_queue.timer);
-	env_timer_cancel(r->config.env, &r->commit_queue.timer);
 	env_timer_cancel(r->config.env, &r->slice_queue.timer);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);

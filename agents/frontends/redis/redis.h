@@ -46,6 +46,7 @@ struct redis_client;
  * @multi_bytes_max: bytes of the commands between MULTI and EXEC
  * @reply_max: bytes of a reply; 0: WORK_MEM_MAX
  * @reads_max: reads in flight, so that the node's other users get some; 0: as many as it takes
+ * @ranges_max: the same for the ranges among them
  */
 struct redis_limits {
 	uint32_t clients_max;
@@ -56,6 +57,7 @@ struct redis_limits {
 	uint32_t multi_bytes_max;
 	uint32_t reply_max;
 	uint32_t reads_max;
+	uint32_t ranges_max;
 };
 
 /**

@@ -332,9 +332,9 @@ struct redis_census {
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
  * @read_queue: transactions that wait to start a read
- * @commit_queue: transactions that wait to start their commit
  * @slice_queue: those with long scripts that wait to run in slices
  * @reads: reads in flight
+ * @ranges: the ranges among them
  * @held: sum of struct redis_client.held
  * @multi_bytes: sum of struct redis_client.multi_bytes
  * @spare: commands kept for the next ones
@@ -395,9 +395,9 @@ struct redis {
 	struct cds_list_head backlog;
 	uint32_t plugged;
 	struct work_queue read_queue;
-	struct work_queue commit_queue;
 	struct work_queue slice_queue;
 	uint32_t reads;
+	uint32_t ranges;
 	size_t held;
 	size_t multi_bytes;
 	struct cds_list_head spare;

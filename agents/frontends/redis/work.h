@@ -243,6 +243,7 @@ struct watch {
  * @steps: its steps
  * @steps_n: how many
  * @steps_at: how many have been started
+ * @slot: waits for it to begin
  * @commit: its end
  * @id_base: random number of the attempt
  * @ids: ids of new collections that were made of it, in this pass
@@ -327,6 +328,7 @@ struct work {
 	struct txn_step *steps;
 	uint32_t steps_n;
 	uint32_t steps_at;
+	struct txn_waiter slot;
 	struct txn_commit commit;
 	uint64_t id_base[2];
 	uint32_t ids;

@@ -140,6 +140,12 @@ struct dht_op {
 	void *state;
 };
 
+/* Ranges that a node reads at once, for a limit of @ops operations. */
+static inline uint32_t dht_range_slots(uint32_t ops)
+{
+	return ops < 8 ? 1 : ops < 128 ? ops / 8 : 16;
+}
+
 /**
  * struct dht_copy - what an owner has of a key
  * @status: 0; -EAGAIN: it does not serve the key now; -EHOSTUNREACH: it does not answer

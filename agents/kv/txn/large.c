@@ -242,6 +242,7 @@ void txn_large_resume(struct txn *txn)
 void txn_large_all_done(struct txn *txn)
 {
 	txn->slack_ns = BATCH_SLACK_NS;
+	txn_progressed(txn);
 	txn_large_resume(txn);
 }
 
@@ -253,6 +254,7 @@ void txn_large_batch_done(struct txn *txn)
 	for (uint32_t i = 0; i < txn->part_n; i++)
 		all &= txn_answered(txn, i) == ring_replicas(txn->txns->ring);
 	txn->slack_ns = all ? BATCH_SLACK_NS : TXN_GRACE_NS;
+	txn_progressed(txn);
 	txn_large_resume(txn);
 }
 

@@ -35,6 +35,7 @@
  * @deltas_refused: deltas that did not match the stored value
  * @shields: read-only transactions that locked out writers after repeated conflicts
  * @disagreed: answers asked for again because epochs did not agree
+ * @slot_waits: transactions that waited for a slot
  * @queued: commits that waited because too many bytes were in flight
  * @slowdowns: times that the limit of these bytes was halved because votes took long
  * @bulk_keys: keys that were locked or released by bulk requests alone
@@ -69,6 +70,7 @@ struct txn_counters {
 	uint64_t deltas_refused;
 	uint64_t shields;
 	uint64_t disagreed;
+	uint64_t slot_waits;
 	uint64_t queued;
 	uint64_t slowdowns;
 	uint64_t bulk_keys;

@@ -34,6 +34,7 @@
  * @txn: attempt under way, NULL in a pause
  * @commit: its end
  * @timer: end of a pause, or of a run that cannot begin
+ * @slot: waits for a transaction slot
  * @next: steps begun
  * @done: steps ended
  * @tries: attempts
@@ -66,6 +67,7 @@ struct txn_runner {
 	struct txn *txn;
 	struct txn_commit commit;
 	struct env_timer timer;
+	struct txn_waiter slot;
 	uint32_t next;
 	uint32_t done;
 	uint32_t tries;
@@ -116,6 +118,7 @@ static void run_leave(struct txn_runner *r)
 {
 	xassert(r->run);
 	shield_drop(r);
+	txn_wait_stop(&r->slot);
 	env_timer_cancel(r->txns->env, &r->timer);
 	r->run->state = NULL;
 	r->run = NULL;
@@ -438,9 +441,7 @@ static void run_steps(struct txn_runner *r)
 		s->ctx = r;
 		if (txn_do(r->txn, s)) {
 			/* The next one that ends makes room. */
-			if (r->next > r->done)
-				return;
-			run_drop(r, -ENOBUFS);
+			xassert(r->next > r->done);
 			return;
 		}
 		r->next++;
@@ -487,9 +488,13 @@ static void run_attempt(void *ctx)
 	o.timeout_ns = r->deadline_ns - now;
 	err = txn_begin(t, &o, &r->txn);
 	if (err) {
-		/* There is room later. */
 		r->txn = NULL;
-		env_timer_set(t->env, &r->timer, RERUN_NS);
+		r->slot = (struct txn_waiter){ .retry = run_attempt,
+					       .ctx = r,
+					       .deadline_ns = &r->deadline_ns,
+					       .urgent = r->tries || r->lazy };
+		if (!txn_wait(t, &r->slot))
+			env_timer_set(t->env, &r->timer, RERUN_NS);
 		return;
 	}
 	r->txn->own = r->own;

@@ -310,6 +310,7 @@ static void ops_fire(void *ctx)
 
 		cds_list_del(&op->node);
 		pool_put(&t->ops, op);
+		txn->op_n--;
 		step->done(step);
 		/* The caller may have done anything with the transaction. */
 		if (!txn->used || txn->op != op_id)
@@ -333,11 +334,14 @@ static int step_check(const struct txn_step *s)
 /* Add a step at the end. Return: 0 or -ENOBUFS. */
 int txn_step_add(struct txn *txn, struct txn_step *step)
 {
-	struct txn_op *op = pool_get(&txn->txns->ops);
+	struct txns *t = txn->txns;
 	int err = step_check(step);
+	struct txn_op *op;
 
-	if (!op)
+	if (txn->op_n >= TXN_STEPS_RESERVED && t->ops.used >= t->cfg.steps_max)
 		return -ENOBUFS;
+	op = pool_get(&t->ops);
+	txn->op_n++;
 	if (txn->own || step == &txn->id_step ?
 		    dht_key_internal(step->key) && step->kind != TXN_DELETE :
 		    dht_key_reserved(step->key))
@@ -374,5 +378,6 @@ void txn_steps_stop(struct txn *txn)
 			dht_op_stop(txn->txns->dht, &op->get);
 		cds_list_del(&op->node);
 		pool_put(&txn->txns->ops, op);
+		txn->op_n--;
 	}
 }

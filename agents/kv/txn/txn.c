@@ -11,6 +11,11 @@
 /* Slots at multiples of a large power of two would compete for the same cache and TLB sets. */
 #define SLOT_STRIDE    (TXN_SLOT_BYTES + 4096 + 512)
 
+static uint32_t steps_total(const struct txn_config *cfg)
+{
+	return cfg->steps_max + TXN_STEPS_RESERVED * cfg->txns_max;
+}
+
 size_t txn_arena_size(const struct txn_config *cfg)
 {
 	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
@@ -18,7 +23,7 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + SLOT_STRIDE) +
 	       TXN_GROUPS_MAX * sizeof(struct txn_group) + DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
-	       cfg->steps_max * (sizeof(struct txn_op) + 16) +
+	       steps_total(cfg) * (sizeof(struct txn_op) + 16) +
 	       4 * cfg->txns_max * (txn_run_size() + 16) +
 	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
 	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
@@ -50,7 +55,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
 	txn_legs_setup(t, arena);
-	pool_init(&t->ops, arena, sizeof(struct txn_op), cfg->steps_max);
+	pool_init(&t->ops, arena, sizeof(struct txn_op), steps_total(cfg));
 	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
 	for (uint32_t i = 0; i < TXN_LEADS; i++)
 		CDS_INIT_LIST_HEAD(&t->leads[i]);
@@ -66,6 +71,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	txn_bulks_init(t, arena);
 	txn_bulk_owner_init(t, arena);
 	txn_held_init(t);
+	txn_waiters_init(t);
 	return t;
 }
 
@@ -204,11 +210,9 @@ int txn_time_status(const struct txns *txns)
 
 struct txn *txn_get(struct txns *t, bool settler)
 {
-	/* What others have left behind must be settled though clients take all they can. */
-	uint32_t spare = settler ? 0 : t->cfg.txns_max / 8;
 	struct txn *free;
 
-	if (t->spare_n <= spare) {
+	if (settler ? !t->spare_n : !txn_slot_available(t)) {
 		t->count.refused++;
 		return NULL;
 	}
@@ -258,6 +262,17 @@ void txn_put(struct txn *txn)
 	txn->txns->settlers[txn->settles_anchored] -= txn->settler;
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
+	txn_slot_freed(txn->txns);
+}
+
+/* Transactions that wait behind this one are not stuck. */
+void txn_progressed(struct txn *txn)
+{
+	uint64_t now = env_now(txn->txns->env);
+
+	txn->txns->waiters.progress_ns = now;
+	if (txn->queue)
+		txn->queue->progress_ns = now;
 }
 
 /* Tell the client how it ended; it has nothing to do with the transaction any more. */
@@ -271,8 +286,8 @@ void txn_tell(struct txn *txn, int status)
 	if (!commit)
 		return;
 	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
-	if (txn->queue && !status)
-		txn->queue->progress_ns = env_now(txn->txns->env);
+	if (!status)
+		txn_progressed(txn);
 	n->committed += !status;
 	n->conflicts += status == -ECANCELED;
 	n->unknown += status == -ETIMEDOUT;

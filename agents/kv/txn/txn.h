@@ -16,6 +16,7 @@
 
 #include <common/base/arena.h>
 #include <common/base/bytes.h>
+#include <common/base/list.h>
 #include <kv/dht/dht.h>
 #include <common/env/env.h>
 #include <overlay/ring/ring.h>
@@ -298,6 +299,40 @@ uint64_t txn_age(struct txns *txns);
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out);
 
 /**
+ * struct txn_waiter - a caller that waits for a transaction slot; it sets the first four fields
+ * @retry: called once, when txn_begin() has a slot for the caller or the deadline has passed
+ * @ctx: its argument
+ * @deadline_ns: the caller's deadline, or NULL. It is postponed while other commits succeed
+ * @urgent: it finishes earlier work, or has read values that would become stale, and goes first
+ * @txns: NULL unless it is waiting
+ * @node: in the queue
+ * @timer: checks the deadline
+ * @since_ns: the wait up to this time has been added to the deadline
+ */
+struct txn_waiter {
+	void (*retry)(void *ctx);
+	void *ctx;
+	uint64_t *deadline_ns;
+	bool urgent;
+	struct txns *txns;
+	struct cds_list_head node;
+	struct env_timer timer;
+	uint64_t since_ns;
+};
+
+/**
+ * txn_wait() - wait for a slot after txn_begin() has failed
+ * @t: transactions of the node
+ * @w: in use until its callback or txn_wait_stop()
+ *
+ * Return: false, without waiting, if the deadline has passed or the failure had another cause.
+ */
+bool txn_wait(struct txns *t, struct txn_waiter *w);
+
+/* Leave the queue. Does nothing if @w is zeroed or no longer waits. */
+void txn_wait_stop(struct txn_waiter *w);
+
+/**
  * txn_own_begin() - as txn_begin(), and it may touch the grid's own keys (DHT_RESERVED)
  * @txns: transactions of the node
  * @options: as txn_begin()
@@ -316,7 +351,8 @@ int txn_own_begin(struct txns *txns, const struct txn_options *options, struct t
  * different keys then go on at once, those of one key in their order.
  *
  * Return: 0 (then @step->done follows, later); -ENOBUFS too many steps at once: a caller with
- * many steps keeps some dozens in flight, and starts the next one when one ends.
+ * many steps keeps some dozens in flight, and starts the next one when one ends. A step is
+ * never refused while the caller has no other one in flight.
  */
 int txn_do(struct txn *txn, struct txn_step *step);
 
@@ -402,7 +438,7 @@ int txn_list_next(struct bytes list, size_t *pos, struct bytes *elem);
 /**
  * struct txn_config - limits and times
  * @txns_max: transactions at once that this node manages, those that it settles for others included
- * @steps_max: steps under way at once, over all transactions
+ * @steps_max: steps under way at once, over all transactions; beyond it each has TXN_STEPS_RESERVED
  * @legs_max: questions to owners at once: a transaction needs one a key and class
  * @votes_max: votes of others that this node keeps track of in memory
  * @writes_max: changes of votes that wait for the store

@@ -38,6 +38,10 @@
 #define TXN_GRACE_NS	(5 * ENV_MS)
 /* How often votes are looked through. */
 #define TXN_SWEEP_NS	(200 * ENV_MS)
+
+/* Steps that a transaction can always have in flight: that of its idempotency ID, and one more. */
+#define TXN_STEPS_RESERVED 2
+
 /* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
 #define TXN_LEADS	64
 /* Keys of the transactions themselves, which clients neither see nor touch. */
@@ -284,6 +288,7 @@ enum txn_phase {
  * @blocked_bytes: its part of &txn_queue.blocked
  * @waits: in that queue; empty once it is admitted
  * @ops: steps that are queued or reading, in their order
+ * @op_n: length of @ops and @ready together
  * @ready: steps whose callers are still to be told
  * @reading: steps that are reading
  * @ops_timer: tells callers of steps that are ready
@@ -364,6 +369,7 @@ struct txn {
 	size_t blocked_bytes;
 	struct cds_list_head waits;
 	struct cds_list_head ops;
+	uint32_t op_n;
 	struct cds_list_head ready;
 	uint32_t reading;
 	struct env_timer ops_timer;
@@ -452,6 +458,20 @@ struct txn_queue {
 	uint64_t fastest_ns;
 };
 
+/**
+ * struct txn_waiters - the queue for transaction slots (wait.c)
+ * @list: struct txn_waiter; the urgent ones first, otherwise in order of arrival
+ * @timer: gives them the free slots
+ * @serving: it is doing so
+ * @progress_ns: when a commit, or a batch of one, last succeeded
+ */
+struct txn_waiters {
+	struct cds_list_head list;
+	struct env_timer timer;
+	bool serving;
+	uint64_t progress_ns;
+};
+
 struct txns {
 	struct env *env;
 	struct store *store;
@@ -473,6 +493,7 @@ struct txns {
 	bool groups_full;
 	uint16_t *spare;
 	uint32_t spare_n;
+	struct txn_waiters waiters;
 	uint64_t gen;
 	uint64_t clock;
 	struct pool legs;
@@ -606,6 +627,11 @@ bool txn_grace_over(const struct txn *txn);
 bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
+/* wait.c */
+void txn_waiters_init(struct txns *t);
+bool txn_slot_available(struct txns *t);
+void txn_slot_freed(struct txns *t);
+
 /* admit.c */
 bool txn_admit(struct txn *txn);
 void txn_admit_waits(struct txn *txn);
@@ -710,6 +736,7 @@ bool txn_clock_near(const struct txns *t, uint64_t counter);
 void txn_clock_learn(struct txns *t, uint64_t counter);
 uint64_t txn_clock(struct txns *t, uint64_t above);
 int txn_scope_make(struct txn *txn);
+void txn_progressed(struct txn *txn);
 void txn_tell(struct txn *txn, int status);
 struct txn *txn_get(struct txns *t, bool settler);
 struct txn *txn_find(struct txns *t, const struct dht_version *id);

@@ -175,6 +175,78 @@ static void test_blocked_commits_leave_the_window(void **state)
 	assert_int_equal(census_of(0).votes, 2 * ADMITTED);
 }
 
+static struct txn *open_txn[128];
+
+static void slots_take(void)
+{
+	const struct txn_options options = { .timeout_ns = 60 * ENV_SEC };
+	uint32_t n = 0;
+
+	grid_start();
+	while (!txn_begin(node_txns(node_at(0)), &options, &open_txn[n]))
+		n++;
+}
+
+static void test_free_slot_goes_to_the_first_waiter(void **state)
+{
+	slots_take();
+	writes_start_with(1);
+	pass(ENV_SEC);
+	node_op_cancel(node_at(0), &writes[0].op);
+	txn_abort(open_txn[0]);
+	assert_int_equal(txn_begin(node_txns(node_at(0)), NULL, &open_txn[0]), -ENOBUFS);
+	writes_finish(1);
+	for (uint32_t i = 2; i < WRITES; i++)
+		assert_true(writes[i - 1].op.version.counter < writes[i].op.version.counter);
+}
+
+static void test_waiting_for_a_slot_is_no_timeout(void **state)
+{
+	slots_take();
+	writes_start_with(1);
+	txn_abort(open_txn[0]);
+	for (uint32_t i = 0; i < 10; i++) {
+		delay(ALL, ALL, WIRE_TXN_ANSWER);
+		pass(900 * ENV_MS);
+		heal();
+		deliver_delayed();
+		WAIT_UNTIL(writes[i].done);
+	}
+	assert_false(writes[WRITES - 1].done);
+	writes_finish(0);
+}
+
+static void test_wait_for_a_slot_ends_without_progress(void **state)
+{
+	slots_take();
+	writes_start_with(1);
+	pass(5100 * ENV_MS);
+	for (uint32_t i = 0; i < WRITES; i++)
+		assert_true(writes[i].done && writes[i].op.status);
+}
+
+static void step_ended(struct txn_step *step)
+{
+}
+
+static void test_write_succeeds_while_others_use_all_steps(void **state)
+{
+	static struct txn_step steps[2000];
+	struct txn_step *s = steps;
+
+	grid_start();
+	partition(NODE(0), NODE(1) | NODE(2));
+	assert_int_equal(txn_begin(node_txns(node_at(0)), NULL, &open_txn[0]), 0);
+	do
+		*s = (struct txn_step){ .done = step_ended,
+					.kind = TXN_READ,
+					.key = bytes_str("r") };
+	while (!txn_do(open_txn[0], s++));
+	pass(10 * ENV_MS);
+	heal();
+	put(0, "short", "new");
+}
+
 static char compared_to[8];
 
 static void note_first_comparison(const struct letter *l)
@@ -214,6 +286,10 @@ int main(void)
 		SCENARIO(test_short_values_have_a_window),
 		SCENARIO(test_unreachable_owners_keep_the_window),
 		SCENARIO(test_blocked_commits_leave_the_window),
+		SCENARIO(test_free_slot_goes_to_the_first_waiter),
+		SCENARIO(test_waiting_for_a_slot_is_no_timeout),
+		SCENARIO(test_wait_for_a_slot_ends_without_progress),
+		SCENARIO(test_write_succeeds_while_others_use_all_steps),
 		SCENARIO(test_repair_reads_2_mib_at_once),
 	};
 

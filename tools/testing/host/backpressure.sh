@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 22
+plan 27
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -30,6 +30,12 @@ run_ok "large writes follow large reads whose replies are still unread" flood mi
 
 run_ok "500 HTTP connections at once" http_flood put 20 -c 500 -n 1000
 run_ok "HTTP/1.0 clients keep their connections" http_flood get 20 -k -c 300 -n 6000
+
+run_ok "writes get their turn beside Redis clients" beside "-c 400 -t set" flood put 10 300 300 20
+run_ok "and beside their pipelines" beside "-c 300 -P 10 -t set" flood add 10 100 100 1
+run_ok "so do messages" beside "-c 400 -t set" flood publish 2 20 2 20
+run_ok "and records" beside "-c 400 -t set" flood provide 2 20 20 20
+run_ok "ranges get their turn beside scans" beside "-c 100 scan 0" flood range 2 50 50 20
 
 # Four uploads announce all the memory that there is for bodies, and stall.
 for _ in 1 2 3 4; do

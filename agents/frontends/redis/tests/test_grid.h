@@ -360,6 +360,16 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 	return 0;
 }
 
+/* This grid has no queue, so its users poll. */
+bool txn_wait(struct txns *t, struct txn_waiter *w)
+{
+	return false;
+}
+
+void txn_wait_stop(struct txn_waiter *w)
+{
+}
+
 int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
 {
 	return txn_begin(txns, options, out);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Load through libxos and the HTTP API, for tests that have sourced grid.sh. Any error is a failure.
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # grid.sh sets $top and $g
+# shellcheck disable=SC2154 # grid.sh sets $top and $g, and the test $host
 
 flood_build() { # options of the compiler
 	ulimit -n "$(ulimit -Hn)"
@@ -14,11 +14,24 @@ flood() { # kind, connections, calls, keys, bytes of a value
 }
 
 http_flood() { # put or get, bytes of the value, options of ab
-	local host report
-	host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
+	local report
 	jq -nc --arg verb "$1" --argjson n "$2" \
 		'{key: "http/\($n)", value: (if $verb == "put" then "v" * $n else null end)} | del(.[] | nulls)' >"$XOS_TMP/body"
 	report=$(timeout 200 ab -q -s 60 -T application/json -p "$XOS_TMP/body" "${@:3}" "http://$host:9400/v1/keys/$1")
 	echo "$report"
 	[[ $report =~ 'Failed requests:'\ +0 && $report != *Non-2xx* ]]
+}
+
+# Run a command while redis-benchmark, which ends at its first error, keeps node 0 busy.
+beside() { # options of redis-benchmark, command
+	local options pid status
+	read -ra options <<<"$1"
+	timeout 400 redis-benchmark -h "$host" -p 8400 -r 1000000 -n 100000000 -q "${options[@]}" >/dev/null &
+	pid=$!
+	sleep 1
+	"${@:2}"
+	status=$?
+	kill "$pid" || status=1
+	wait "$pid"
+	return $status
 }
