@@ -562,6 +562,7 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_grouped_reads", c->grouped_reads);
 	SHOW("dht_ungrouped_reads", c->ungrouped_reads);
 	SHOW("dht_groups_full", c->groups_full);
+	SHOW("dht_searches_deferred", c->searches_deferred);
 	SHOW("dht_line_full", c->line_full);
 	SHOW("dht_turns_unused", c->turns_unused);
 	SHOW("dht_replica_refused", c->replica_refused);

@@ -2,6 +2,10 @@
 /* Arcs of other nodes, as these said themselves. Only hints: the owner checks each request. */
 #include <kv/dht/dht_priv.h>
 
+/* Searches that may start in one gap within this time, unless one succeeds. */
+#define GAP_SEARCHES 64
+#define GAP_NS	     (100 * ENV_MS)
+
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key)
 {
 	xassert(class < RING_CLASSES_MAX);
@@ -14,6 +18,44 @@ const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct b
 		return c;
 	}
 	return NULL;
+}
+
+static struct dht_gap *gap_of(struct dht *dht, uint8_t class, struct bytes key)
+{
+	struct dht_gap *gap = &dht->first_gap[class];
+	struct bytes best = bytes_of(NULL, 0);
+
+	for (struct dht_cached *c = dht->cached; c < dht->cached + dht->cfg.cache_max; c++) {
+		struct bytes start;
+
+		if (!c->used || c->arc.class != class)
+			continue;
+		start = ring_key_bytes(&c->arc.start);
+		if (bytes_cmp(start, key) < 0 && bytes_cmp(start, best) >= 0) {
+			best = start;
+			gap = &c->gap;
+		}
+	}
+	return gap;
+}
+
+/*
+ * While an owner is down, each of its keys would start a search. These datagrams would overflow the
+ * sockets of the other nodes, which also receive the probes of the failure detector.
+ */
+bool dht_cache_may_search(struct dht *dht, uint8_t class, struct bytes key)
+{
+	struct dht_gap *gap = gap_of(dht, class, key);
+	uint64_t now = env_now(dht->env);
+
+	if (now >= gap->until_ns)
+		*gap = (struct dht_gap){ .until_ns = now + GAP_NS };
+	if (gap->searches == GAP_SEARCHES) {
+		dht->count.searches_deferred++;
+		return false;
+	}
+	gap->searches++;
+	return true;
 }
 
 static bool arcs_overlap(const struct ring_arc *a, const struct wire_ring_arc *b)
@@ -37,6 +79,8 @@ void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct w
 		if (dht->cached[i].used < c->used)
 			c = &dht->cached[i];
 	}
+	gap_of(dht, arc->class, arc->start)->searches = 0;
+	c->gap.searches = 0;
 	c->owner = *owner;
 	c->used = ++dht->cache_use;
 	c->arc.class = arc->class;

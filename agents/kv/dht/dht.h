@@ -248,6 +248,7 @@ struct dht_config {
  * @grouped_reads: reads that shared their requests with other reads
  * @ungrouped_reads: grouped reads that had to be repeated singly
  * @groups_full: reads that were not grouped because all groups were in use
+ * @searches_deferred: times that a request waited because many searches for its owner had not succeeded
  * @line_full: reads that could not wait at a key because too many did
  * @turns_unused: times that a key was kept for somebody who did not write it
  * @replica_refused: requests refused as a replica: not the owner, moving, stale, busy
@@ -286,6 +287,7 @@ struct dht_counters {
 	uint64_t grouped_reads;
 	uint64_t ungrouped_reads;
 	uint64_t groups_full;
+	uint64_t searches_deferred;
 	uint64_t line_full;
 	uint64_t turns_unused;
 	uint64_t replica_refused;

@@ -224,16 +224,24 @@ struct dht_write {
 	uint8_t epochs[RING_EPOCHS_LEN];
 };
 
+/* A part of the key space between cached arcs: the searches in it that have not succeeded, until a time. */
+struct dht_gap {
+	uint32_t searches;
+	uint64_t until_ns;
+};
+
 /**
  * struct dht_cached - the arc of another node as it said itself
  * @owner: who
  * @arc: what it owned then
  * @used: number of the last use, 0: free
+ * @gap: the keys that follow the arc
  */
 struct dht_cached {
 	struct env_peer owner;
 	struct ring_arc arc;
 	uint64_t used;
+	struct dht_gap gap;
 };
 
 struct dht {
@@ -257,6 +265,7 @@ struct dht {
 	uint32_t unsynced;
 	struct dht_cached *cached;
 	uint64_t cache_use;
+	struct dht_gap first_gap[RING_CLASSES_MAX];
 	/* A search for the cache alone, and its key. */
 	struct ring_route seek;
 	struct ring_key seek_key;
@@ -323,6 +332,7 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 /* cache.c */
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
+bool dht_cache_may_search(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
 
 /* quorum.c */

@@ -8,6 +8,8 @@
 #define BACKOFF_STEPS 8
 /* Attempts that follow a wrong owner without a pause. */
 #define REDIRECTS_MAX 3
+/* Pause while others search for the owner. It has no jitter, so the keys of a batch share one wake-up. */
+#define DEFER_NS      (20 * ENV_MS)
 
 void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns)
 {
@@ -71,14 +73,28 @@ void dht_rpc_search(struct dht_rpc *rpc, struct bytes key)
 	search(rpc, NULL);
 }
 
+static void search_or_defer(struct dht_rpc *rpc, struct bytes key)
+{
+	struct dht *dht = rpc->user->dht;
+
+	dht_rpc_stop(rpc);
+	rpc->key = key;
+	if (!dht_cache_may_search(dht, rpc->class, key)) {
+		rpc->state = RPC_WAIT;
+		rpc->due_ns = env_now(dht->env) + DEFER_NS;
+		return;
+	}
+	if (!rpc->tries)
+		hot_owner_find(dht, rpc->class, key);
+	search(rpc, NULL);
+}
+
 void dht_rpc_start(struct dht_rpc *rpc, struct bytes key)
 {
 	const struct dht_cached *c = dht_cache_find(rpc->user->dht, rpc->class, key);
 
 	if (!c) {
-		if (!rpc->tries)
-			hot_owner_find(rpc->user->dht, rpc->class, key);
-		dht_rpc_search(rpc, key);
+		search_or_defer(rpc, key);
 		return;
 	}
 	dht_rpc_stop(rpc);

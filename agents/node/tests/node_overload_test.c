@@ -247,6 +247,35 @@ static void test_write_succeeds_while_others_use_all_steps(void **state)
 	put(0, "short", "new");
 }
 
+static uint32_t finds;
+
+static void count_finds(const struct letter *l)
+{
+	finds += l->from == 0 && l->to == 1 && letter_is(l, WIRE_RING_FIND);
+}
+
+static void test_keys_of_a_dead_owner_share_searches(void **state)
+{
+	const struct env_peer *dead;
+	static struct bulk b;
+	struct dht *dht;
+
+	grid_start();
+	bulk_write(0, 300, "old");
+	dht = node_dht(node_at(0));
+	dead = dht_owner_find(dht, class_of(2), bytes_str("short"), NULL);
+	partition(NODE(0) | NODE(1), NODE(2));
+	pass(10 * ENV_SEC);
+	dht_owner_drop(dht, &dead->id);
+	script.tap = count_finds;
+	bulk_make(&b, TXN_WRITE, 300, "new");
+	bulk_start(&b, 0);
+	pass(90 * ENV_MS);
+	assert_in_range(finds, 1, 70);
+	WAIT_UNTIL(b.done);
+	assert_int_equal(b.run.status, 0);
+}
+
 static char compared_to[8];
 
 static void note_first_comparison(const struct letter *l)
@@ -290,6 +319,7 @@ int main(void)
 		SCENARIO(test_waiting_for_a_slot_is_no_timeout),
 		SCENARIO(test_wait_for_a_slot_ends_without_progress),
 		SCENARIO(test_write_succeeds_while_others_use_all_steps),
+		SCENARIO(test_keys_of_a_dead_owner_share_searches),
 		SCENARIO(test_repair_reads_2_mib_at_once),
 	};
 
