@@ -78,6 +78,7 @@ static void held_add(struct txns *t, struct bytes key, uint32_t mark, const stru
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
 	h->range = false;
+	h->awaited = false;
 	h->reading = t->held_reading;
 	ring_key_set(&h->key, key);
 	held_fill(t, h, v);
@@ -289,8 +290,11 @@ void txn_held_doubt(void *ctx, struct bytes key)
 	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
 		struct txn_held *h = &t->held[at - 1];
 
-		if (held_at(t, at - 1, mark, key) && h->state != WIRE_DHT_VOTE_STATE_COMMITTED &&
-		    h->state != WIRE_DHT_VOTE_STATE_ABORTED && h->due_ns > sooner)
+		if (!held_at(t, at - 1, mark, key) || h->state == WIRE_DHT_VOTE_STATE_COMMITTED ||
+		    h->state == WIRE_DHT_VOTE_STATE_ABORTED)
+			continue;
+		h->awaited = true;
+		if (h->due_ns > sooner)
 			h->due_ns = sooner;
 	}
 	txn_groups_doubt(t, key);
@@ -323,6 +327,22 @@ static bool held_guard(void *ctx, struct bytes key)
 	return t->held_full;
 }
 
+static void held_recover(struct txns *t, struct txn_held *h)
+{
+	struct wire_dht_vote *v;
+
+	h->awaited = false;
+	h->due_ns = due_of(t, h->state == WIRE_DHT_VOTE_STATE_ABORTED ?
+				      h->state :
+				      WIRE_DHT_VOTE_STATE_PREPARED);
+	if (txn_record_load(t, t->held_class, ring_key_bytes(&h->key), &t->record))
+		return;
+	v = txn_record_vote(&t->record, &h->id);
+	xassert(!v || v->state == h->state);
+	if (v && !txn_scope_anchored(t->record.key, v->scope))
+		txn_settle(t, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
+}
+
 /* Look for votes that have been there for too long, and settle what they belong to. */
 static void held_sweep(void *ctx)
 {
@@ -333,25 +353,21 @@ static void held_sweep(void *ctx)
 	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
 	if (!ring_complete(t->ring) || MUTANT(txn_never_settles))
 		return;
+	/* Votes that block a request go first, and may use any slot. */
+	for (uint32_t i = 0; i < t->held_n && t->spare_n; i++) {
+		if (t->held[i].awaited && t->held[i].due_ns <= now)
+			held_recover(t, &t->held[i]);
+	}
 	txn_groups_sweep(t);
 	/* A sweep continues where the last one stopped, so undecidable votes cannot starve the rest. */
 	for (uint32_t i = 0; i < t->held_n; i++, t->held_swept++) {
 		struct txn_held *h = &t->held[t->held_swept % t->held_n];
-		struct wire_dht_vote *v;
 
 		if (h->due_ns > now)
 			continue;
 		if (!txn_recovery_fits(t, false))
 			return;
-		h->due_ns = due_of(t, h->state == WIRE_DHT_VOTE_STATE_ABORTED ?
-					      h->state :
-					      WIRE_DHT_VOTE_STATE_PREPARED);
-		if (txn_record_load(t, t->held_class, ring_key_bytes(&h->key), &t->record))
-			continue;
-		v = txn_record_vote(&t->record, &h->id);
-		xassert(!v || v->state == h->state);
-		if (v && !txn_scope_anchored(t->record.key, v->scope))
-			txn_settle(t, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
+		held_recover(t, h);
 	}
 }
 

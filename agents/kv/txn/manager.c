@@ -236,6 +236,14 @@ static void decide_end(struct txn *txn)
 		txn_put(txn);
 }
 
+/* The markers of an abort are removed only if all owners reply. A commit needs only a majority. */
+static uint64_t decide_slack_ns(const struct txn *txn)
+{
+	if (!txn->settler || txn->large)
+		return txn_slack_ns(txn);
+	return txn->abort ? TXN_PATIENCE_NS : LOCATE_NS + LAZY_NS;
+}
+
 static void decide_step(struct txn *txn)
 {
 	uint64_t now = env_now(txn->txns->env);
@@ -257,8 +265,7 @@ static void decide_step(struct txn *txn)
 	if (!enough)
 		txn->grace_ns = 0;
 	else if (!txn->grace_ns)
-		txn->grace_ns = now + 2 * (now - txn->phase_ns) +
-				(txn->settler && !txn->large ? TXN_PATIENCE_NS : txn_slack_ns(txn));
+		txn->grace_ns = now + 2 * (now - txn->phase_ns) + decide_slack_ns(txn);
 	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
 	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
 		txn_arm(txn);

@@ -93,6 +93,7 @@ struct txn_merge {
  * @due_ns: when to take over, or to forget
  * @reading: when it was last met in the store, see txns.held_reading
  * @state: enum wire_dht_vote_state
+ * @awaited: a request has waited for it since recovery last began
  * @managed: it is committed, and its manager knows that
  * @write: the key is written
  * @range: the range up to @end was read
@@ -105,6 +106,7 @@ struct txn_held {
 	uint64_t due_ns;
 	uint32_t reading;
 	uint8_t state;
+	bool awaited;
 	bool managed;
 	bool write;
 	bool range;

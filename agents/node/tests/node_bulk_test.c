@@ -406,6 +406,41 @@ static void test_small_recovery_leaves_slots(void **state)
 	recovery_leaves_slots(false);
 }
 
+/* Node 2 is silent, and a manager has left 100 votes at each of the first @voters nodes. */
+static void backlog_make(uint32_t voters)
+{
+	char key[16];
+
+	script.g->ops_max = 16;
+	start_bulk(3);
+	drop(ALL, NODE(2), WIRE_TXN_ASK);
+	for (uint32_t i = 0; i < 100 * voters; i++) {
+		snprintf(key, sizeof(key), "left%u", i / voters);
+		entry_add(key, 1 + i / voters, "value");
+		entries_send(i % voters, WIRE_TXN_BULK_WHAT_PREPARE);
+	}
+}
+
+static void test_awaited_vote_is_recovered_first(void **state)
+{
+	backlog_make(1);
+	pass(3 * ENV_SEC);
+	assert_int_equal(op_run(0, DHT_GET, "left99", NULL).op.status, -ENOENT);
+	assert_int_equal(op_run(0, DHT_GET, "left50", NULL).op.status, -ENOENT);
+}
+
+static void test_recovery_does_not_wait_for_a_dead_owner(void **state)
+{
+	char key[16];
+
+	backlog_make(2);
+	pass(8 * ENV_SEC);
+	for (uint32_t i = 0; i < 100; i++) {
+		snprintf(key, sizeof(key), "left%u", i);
+		assert_true(stores(0, key, "value"));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -419,6 +454,8 @@ int main(void)
 		SCENARIO(test_only_manager_sends_halves),
 		SCENARIO(test_one_of_many_managers_waits_for_all),
 		SCENARIO(test_anchored_recovery_leaves_slots),
+		SCENARIO(test_awaited_vote_is_recovered_first),
+		SCENARIO(test_recovery_does_not_wait_for_a_dead_owner),
 		SCENARIO(test_small_recovery_leaves_slots),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
