@@ -547,7 +547,11 @@ typedef void (*xos_done_fn)(void *ctx, int err);
  * not begun and @done is not called: -EAGAIN when the agent has not read earlier ones yet (wait
  * for POLLOUT), -ENOMEM, -EMSGSIZE or -EINVAL for arguments that are none, -ECONNRESET.
  *
- * As many may be under way as the agent allows (256 of all its clients); they end in any order. Keys, values
+ * xosd stops reading while it has no capacity, or while many replies are unread, so keep calling
+ * xos_dispatch() during that wait. A request above 128 KiB that has begun blocks until the agent has
+ * taken it. A call's timeout starts again when an earlier call of the handle ends.
+ *
+ * Any number of calls may be under way; they end in any order. Keys, values
  * to write and the query may change as soon as the call has begun; where results go has to live
  * until its end, and so do the steps of a transaction. A function that is called may begin
  * others, but neither block (-EDEADLK) nor close the handle.
