@@ -424,6 +424,7 @@ static void backlog_make(uint32_t voters)
 static void test_awaited_vote_is_recovered_first(void **state)
 {
 	backlog_make(1);
+	partition(NODE(0) | NODE(1), NODE(2));
 	pass(3 * ENV_SEC);
 	assert_int_equal(op_run(0, DHT_GET, "left99", NULL).op.status, -ENOENT);
 	assert_int_equal(op_run(0, DHT_GET, "left50", NULL).op.status, -ENOENT);
