@@ -15,7 +15,6 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/health.h>
-#include <common/env/budget.h>
 #include <common/env/ratelimit.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
@@ -657,8 +656,16 @@ void control_local_pause(struct control_client *c, bool paused)
 		env_uv_async_send(c->server->wake);
 }
 
+void control_claim_return(struct control_client *c, struct budget_claim *claim)
+{
+	if (c->sink && !c->memory.budget && !claim->waits)
+		budget_move(&c->memory, claim);
+	budget_return(claim);
+}
+
 void control_local_close(struct control_client *c)
 {
+	budget_return(&c->memory);
 	c->sink = NULL;
 	client_remove(c);
 	control_client_put(c);

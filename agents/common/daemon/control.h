@@ -17,6 +17,7 @@
 #include <common/base/buf.h>
 #include <common/base/bytes.h>
 #include <common/base/list.h>
+#include <common/env/budget.h>
 #include <common/env/env_uv.h>
 #include <common/wire/wire.h>
 
@@ -127,6 +128,9 @@ struct control_client *control_local_open(struct control_server *s,
 
 /* While a local client is paused, control_on_drain() waits. */
 void control_local_pause(struct control_client *c, bool paused);
+
+/* Return the claim of a request that ends. A local client still has the answer, and keeps it until it is closed. */
+void control_claim_return(struct control_client *c, struct budget_claim *claim);
 
 /* Disconnect a local client, before its server is destroyed. */
 void control_local_close(struct control_client *c);

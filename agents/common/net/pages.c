@@ -132,6 +132,11 @@ const struct web_request *page_request(const struct page *page)
 	return web_request(page->reader);
 }
 
+void *page_body_take(struct page *page)
+{
+	return web_body_take(page->reader);
+}
+
 const struct cert_who *page_who(const struct page *page)
 {
 	return conn_who(&page->conn);

@@ -30,8 +30,8 @@
 /* Connections of the API; they do not count against PAGES_CLIENTS_MAX. */
 #define PAGES_API_CLIENTS_MAX 1024
 /* Bytes of a request to the API, of all large ones together, and of one without credentials. */
-#define PAGES_BODY_MAX	      (24UL * 1024 * 1024)
-#define PAGES_INPUT_MAX	      (96UL * 1024 * 1024)
+#define PAGES_BODY_MAX	      (56UL * 1024 * 1024)
+#define PAGES_INPUT_MAX	      (112UL * 1024 * 1024)
 #define PAGES_ANONYMOUS_MAX   (64UL * 1024)
 /* Bytes that are read ahead while a request is in progress. */
 #define PAGES_AHEAD_MAX	      (40UL * 1024)
@@ -154,6 +154,9 @@ void page_refuse(struct page *page, int status, const char *why);
 
 /* The request, valid until it is answered. */
 const struct web_request *page_request(const struct page *page);
+
+/* Remove the body from the request. Return: its memory, for free(3); NULL if it is empty. */
+void *page_body_take(struct page *page);
 
 /* The client's certificate; NULL on the port without TLS. */
 const struct cert_who *page_who(const struct page *page);

@@ -136,7 +136,7 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 
 void request_free(struct request *req)
 {
-	budget_return(&req->claim);
+	control_claim_return(req->client, &req->claim);
 	cds_list_del(&req->node);
 	req->all->count--;
 	control_client_put(req->client);

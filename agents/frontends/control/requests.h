@@ -46,12 +46,14 @@ enum request_queue {
  * @failed: Requests to the HTTP API that ended with an error.
  * @denied: Requests to the HTTP API that the user's permissions did not allow.
  * @throttled: Requests to the HTTP API refused because of the user's quota.
+ * @json_waits: Large requests and responses of the HTTP API that waited for their conversion.
  */
 struct api_counters {
 	uint64_t requests;
 	uint64_t failed;
 	uint64_t denied;
 	uint64_t throttled;
+	uint64_t json_waits;
 };
 
 /**

@@ -234,6 +234,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "api", &all->api, failed);
 	SAY(&req, "api", &all->api, denied);
 	SAY(&req, "api", &all->api, throttled);
+	SAY(&req, "api", &all->api, json_waits);
 	SAY(&req, "lookup", all->lookup, answered);
 	SAY(&req, "lookup", all->lookup, unknown);
 	SAY(&req, "lookup", all->lookup, malformed);

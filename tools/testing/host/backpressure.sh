@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 27
+plan 31
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -30,6 +30,20 @@ run_ok "large writes follow large reads whose replies are still unread" flood mi
 
 run_ok "500 HTTP connections at once" http_flood put 20 -c 500 -n 1000
 run_ok "HTTP/1.0 clients keep their connections" http_flood get 20 -k -c 300 -n 6000
+counted() { [ "$(counter 0 "$1")" -gt "$2" ]; }
+run_ok "HTTP writes 2 MB" http_flood put 2000000 -n 1
+run_ok "10 HTTP clients read it" http_flood get 2000000 -c 10 -n 20
+holds "their responses were made on a thread, in turn" counted api_json_waits 0
+jq -nc '{steps: [range(30000) | {kind: "unknown", key: "k"}]}' >"$XOS_TMP/steps"
+for _ in 1 2 3; do
+	{
+		printf 'POST /v1/txn/run HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n'
+		printf 'Content-Length: %d\r\n\r\n' "$(wc -c <"$XOS_TMP/steps")"
+		cat "$XOS_TMP/steps"
+		sleep 0.02
+	} >"/dev/tcp/$host/9400"
+done
+run_ok "clients may disconnect while their requests are parsed" http_flood get 2000000 -n 1
 
 run_ok "writes get their turn beside Redis clients" beside "-c 400 -t set" flood put 10 300 300 20
 run_ok "and beside their pipelines" beside "-c 300 -P 10 -t set" flood add 10 100 100 1
@@ -37,14 +51,13 @@ run_ok "so do messages" beside "-c 400 -t set" flood publish 2 20 2 20
 run_ok "and records" beside "-c 400 -t set" flood provide 2 20 20 20
 run_ok "ranges get their turn beside scans" beside "-c 100 scan 0" flood range 2 50 50 20
 
-# Four uploads announce all the memory that there is for bodies, and stall.
-for _ in 1 2 3 4; do
+# Two uploads announce all the memory that there is for bodies, and stall.
+for _ in 1 2; do
 	exec {fd}<>"/dev/tcp/$host/9400" && uploads+=("$fd")
 	printf 'POST /v1/keys/put HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%200000s' \
-		$((24 << 20)) "" >&"$fd"
+		$((56 << 20)) "" >&"$fd"
 done
 uploads_close() { for fd in "${uploads[@]}"; do exec {fd}>&-; done; }
-counted() { [ "$(counter 0 "$1")" -gt "$2" ]; }
 run_ok "short requests pass stalled uploads" http_flood get 20 -n 50
 { uploads_close && http_flood put 300000 -n 1 >/dev/null; } &
 run_ok "a further large one waits" wait_until 15 counted pages_large_waits 0

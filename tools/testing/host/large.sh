@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
 #
-# Large values and large transactions through xosctl, backup, restore and salvage.
+# Large values and large transactions through xosctl, HTTP, backup, restore and salvage.
 # FULL=1 uses the greatest sizes: 16 MiB and 100,000 keys.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 17
+plan 19
 
 keys=600 bytes=1500000 patience=60
 [ -z "${FULL:-}" ] || keys=100000 bytes=16777216 patience=240
@@ -32,6 +32,16 @@ run_ok "a transaction writes $keys keys" wait_until $patience commit 1 "$d/write
 seq -f 'read many/%06.0f' $keys >"$d/reads"
 run_ok "another one reads them" wait_until $patience commit 2 "$d/reads"
 is "$(grep -c 'vvv$' "$d/out")" $keys "and finds them all"
+
+# With FULL=1, the request and the second response have more than 32 MiB of JSON.
+http_txn() { # members of each step
+	jq -nc "{steps: [range($keys) | {key: \"http/\\(.)\", $1}]}" |
+		curl -sf --json @- -o "$d/out" "http://$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1):9400/v1/txn/run"
+}
+run_ok "HTTP writes as many" wait_until $patience http_txn 'kind: "write", value: ("v" * 310)'
+wait_until $patience http_txn 'kind: "read"'
+is "$(jq '[.results[].value | length] | add' "$d/out")" $((keys * 310)) "and reads them"
+wait_until $patience http_txn 'kind: "delete"'
 
 head -c 16777217 /dev/zero >"$d/over"
 run_fail_with "longer than 16777216" "a longer value is refused" put 0 big "$d/over"

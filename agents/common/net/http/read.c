@@ -353,6 +353,17 @@ enum web_result web_read(struct web_reader *r, struct bytes data, size_t *used)
 	return WEB_READY;
 }
 
+void *web_body_take(struct web_reader *r)
+{
+	void *body = r->body;
+
+	r->q.body = bytes_of(NULL, 0);
+	r->body = NULL;
+	r->body_len = 0;
+	r->body_cap = 0;
+	return body;
+}
+
 void web_next(struct web_reader *r)
 {
 	http_parser_pause(&r->parser, 0);
@@ -367,10 +378,7 @@ void web_next(struct web_reader *r)
 	r->expects = false;
 	r->whole = false;
 	memset(r->value_len, 0, sizeof(r->value_len));
-	free(r->body);
-	r->body = NULL;
-	r->body_len = 0;
-	r->body_cap = 0;
+	free(web_body_take(r));
 }
 
 bool web_begun(const struct web_reader *r)

@@ -137,6 +137,9 @@ bool web_begun(const struct web_reader *r);
 /* The length of the current body, or the greatest one if the request has not announced it. */
 size_t web_body_bound(const struct web_reader *r);
 
+/* Remove the body from a whole request. Return: its memory, for free(3); NULL if it is empty. */
+void *web_body_take(struct web_reader *r);
+
 /**
  * web_expects() - does the client wait for "100 Continue"? Says so once
  * @r: reader, after WEB_MORE

@@ -7,7 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/env/queue.h>
 #include <common/env/ratelimit.h>
+
+#include "worker.h"
 
 #define FOLLOW_WAIT_MS 15000
 /* A message is at most this many times as long as its JSON, plus what is added here. */
@@ -24,22 +27,29 @@ struct api {
 	struct cds_list_head waiting;
 	struct quota_users users;
 	struct ratelimit refusals;
+	struct api_worker worker;
+	struct queue_spares spares;
 };
 
 /**
  * struct call - a request in progress
  * @node: in api.waiting while the permissions are being read
  * @api: owner
- * @page: the HTTP request
+ * @page: the HTTP request; NULL if its client has gone while @job is running
  * @route: the operation
+ * @job: parses the request, and later makes the response
+ * @input: the body, from the heap, until it is parsed
+ * @input_len: its bytes
  * @body: the request, parsed
  * @request: the request, translated
+ * @name: of the user
  * @user: whose quota it uses; NULL for an administrator
  * @client: stands for the HTTP client before the handlers
  * @timer: continues after a ctl-done, outside the handler that sent it
- * @response: collects the items, unless they are streamed
- * @size: bytes of those items
+ * @items: the messages of the response, unless they are streamed
+ * @output: the response, from the heap
  * @status: of the ctl-done, or of a failure here
+ * @ending: the response is being made, so further messages are ignored
  * @streaming: the head of a stream was sent
  * @blocked: the next request of the stream waits until the client has read the output
  */
@@ -48,14 +58,19 @@ struct call {
 	struct api *api;
 	struct page *page;
 	const struct api_route *route;
+	struct api_job job;
+	char *input;
+	size_t input_len;
 	json_t *body;
 	struct api_request request;
+	char name[CERT_NAME_MAX];
 	struct quota_user *user;
 	struct control_client *client;
 	struct env_timer timer;
-	json_t *response;
-	size_t size;
+	struct queue items;
+	struct bytes output;
 	int status;
+	bool ending;
 	bool streaming;
 	bool blocked;
 };
@@ -105,6 +120,9 @@ static void call_free(void *ctx)
 {
 	struct call *c = ctx;
 
+	c->page = NULL;
+	if (!api_job_cancel(&c->job))
+		return;
 	if (c->client)
 		control_local_close(c->client);
 	env_timer_cancel(c->api->env, &c->timer);
@@ -112,12 +130,14 @@ static void call_free(void *ctx)
 	quota_put(&c->api->users, c->user);
 	api_request_free(&c->request);
 	json_decref(c->body);
-	json_decref(c->response);
+	queue_drop(&c->items, &c->api->spares);
+	free(c->input);
+	free((void *)c->output.data);
 	free(c);
 }
 
 /* Serialise and release @v. Return: a line from the heap, or no data without memory. */
-static struct bytes line_of(struct call *c, json_t *v)
+static struct bytes line_of(json_t *v)
 {
 	char *text = v ? json_dumps(v, JSON_COMPACT) : NULL;
 	size_t len = text ? strlen(text) + 1 : 0;
@@ -125,39 +145,68 @@ static struct bytes line_of(struct call *c, json_t *v)
 	json_decref(v);
 	if (text)
 		text[len - 1] = '\n';
-	quota_spend(&c->api->users, c->user, 0, len);
 	return bytes_of(text, len);
 }
 
-static void respond(struct call *c, int status, const char *type, json_t *v)
+static void respond(void *ctx)
 {
-	struct bytes line = line_of(c, v);
+	struct call *c = ctx;
 
-	if (c->streaming) {
-		page_stream_write(c->page, line);
-		page_stream_end(c->page);
-	} else if (line.data) {
-		page_respond(c->page, status, type, line);
-	} else {
-		page_refuse(c->page, 503, "out of memory");
+	counters(c->api)->failed += c->status != 0;
+	quota_spend(&c->api->users, c->user, 0, c->output.len);
+	if (!c->page) {
+		call_free(c);
+		return;
 	}
-	free((void *)line.data);
+	if (c->streaming) {
+		page_stream_write(c->page, c->output);
+		page_stream_end(c->page);
+	} else if (!c->output.data) {
+		page_refuse(c->page, 503, "out of memory");
+	} else if (c->status) {
+		page_respond(c->page, http_status(-c->status), PAGE_PROBLEM, c->output);
+	} else {
+		page_respond(c->page, 200, PAGE_JSON, c->output);
+	}
 	call_free(c);
 }
 
-static void fail(struct call *c, int err)
+/* A query that fails for its "min" has a summary in @response, which may tell why. */
+static json_t *problem_of(const struct call *c, const json_t *response)
 {
-	const char *detail = *c->request.error ? c->request.error : strerror(-err);
-	int status = http_status(-err);
+	const char *detail = *c->request.error ? c->request.error : strerror(-c->status);
 
-	counters(c->api)->failed++;
-	/* A query that fails for its "min" has a summary, which may tell why. */
-	respond(c, status, PAGE_PROBLEM,
-		json_pack("{ss* si ss so sO* sO*}", "type", c->streaming ? "error" : NULL, "status",
-			  status, "error", api_errno_name(-err), "detail",
-			  api_text(bytes_str(detail)), "outcome",
-			  json_object_get(c->response, "outcome"), "warnings",
-			  json_object_get(c->response, "warnings")));
+	return json_pack("{ss* si ss so sO* sO*}", "type", c->streaming ? "error" : NULL, "status",
+			 http_status(-c->status), "error", api_errno_name(-c->status), "detail",
+			 api_text(bytes_str(detail)), "outcome",
+			 json_object_get(response, "outcome"), "warnings",
+			 json_object_get(response, "warnings"));
+}
+
+/* Runs as a job. Freeing a large request takes long too. */
+static void render(void *ctx)
+{
+	struct call *c = ctx;
+	json_t *response = json_object();
+	int err = 0;
+
+	api_request_free(&c->request);
+	json_decref(c->body);
+	c->body = NULL;
+	if (c->route && !c->route->stream)
+		err = api_items_to_json(c->route, queue_bytes(&c->items), response);
+	c->status = c->status ?: err;
+	c->output = line_of(c->status ? problem_of(c, response) : json_incref(response));
+	json_decref(response);
+}
+
+static void finish(struct call *c, int status)
+{
+	c->status = status;
+	c->ending = true;
+	c->job = (struct api_job){ .run = render, .done = respond, .ctx = c };
+	/* A stream has further callbacks, and its last line is short. */
+	api_job_start(&c->api->worker, &c->job, c->streaming ? 0 : c->input_len + c->items.len);
 }
 
 /* --- the response of the handler -------------------------------------------------------- */
@@ -177,9 +226,10 @@ static int stream_item(struct call *c, const struct api_item *item, struct bytes
 	struct wire_ctl_topic_read *read = c->request.m;
 	json_t *object = json_pack("{ss}", "type", item->name);
 	int err = api_to_json(item->msg, msg, object);
-	struct bytes line = line_of(c, object);
+	struct bytes line = line_of(object);
 	struct wire_ctl_topic_next position;
 
+	quota_spend(&c->api->users, c->user, 0, line.len);
 	if (!err && line.data) {
 		if (!c->streaming)
 			page_stream_begin(c->page, PAGE_NDJSON, stream_drained);
@@ -196,28 +246,24 @@ static int stream_item(struct call *c, const struct api_item *item, struct bytes
 	return line.len ? err : -ENOMEM;
 }
 
-static int collect_item(struct call *c, const struct api_item *item, struct bytes msg)
+static int collect_item(struct call *c, struct bytes msg)
 {
-	json_t *object = item->name ? json_object() : c->response;
-
-	c->size += msg.len;
-	if (item->name && json_array_append_new(json_object_get(c->response, item->name), object))
-		return -ENOMEM;
-	if (c->size > API_RESPONSE_MAX)
+	if (c->items.len + msg.len > API_RESPONSE_MAX)
 		return api_fail(
 			&c->request, -E2BIG,
-			"the response is larger than 32 MiB; request fewer items at a time");
-	return api_to_json(item->msg, msg, object);
+			"the response is larger than %lu MiB; request fewer items at a time",
+			API_RESPONSE_MAX >> 20);
+	return queue_add(&c->items, &c->api->spares, msg.data, msg.len);
 }
 
 static void received(void *ctx, struct bytes msg)
 {
 	struct call *c = ctx;
-	const struct api_item *item = c->route->items, *end = item + API_ITEMS_MAX;
+	const struct api_item *item;
 	struct wire_ctl_done done;
 	struct wire_header h;
 
-	if (c->status || wire_header_decode(msg, &h))
+	if (c->ending || c->status || wire_header_decode(msg, &h))
 		return;
 	if (h.type == WIRE_CTL_DONE && !wire_ctl_done_decode(msg, &done)) {
 		c->status = api_fail(&c->request, -(int)done.error, "%.*s", (int)done.text.len,
@@ -225,11 +271,10 @@ static void received(void *ctx, struct bytes msg)
 		env_timer_set(c->api->env, &c->timer, 0);
 		return;
 	}
-	while (item < end && item->msg && item->msg->type != h.type)
-		item++;
-	if (item == end || !item->msg)
+	item = api_item_of(c->route, h.type);
+	if (!item)
 		return;
-	c->status = c->route->stream ? stream_item(c, item, msg) : collect_item(c, item, msg);
+	c->status = c->route->stream ? stream_item(c, item, msg) : collect_item(c, msg);
 	if (c->status)
 		env_timer_set(c->api->env, &c->timer, 0);
 }
@@ -237,7 +282,7 @@ static void received(void *ctx, struct bytes msg)
 static void send_request(struct call *c)
 {
 	const struct wire_msg *type = c->route->msg;
-	size_t size = WIRE_GROWTH * page_request(c->page)->body.len + WIRE_FIXED;
+	size_t size = WIRE_GROWTH * c->input_len + WIRE_FIXED;
 	struct buf b = buf_of(malloc(size), size);
 	int err;
 
@@ -249,7 +294,7 @@ static void send_request(struct call *c)
 	if (err == -EINVAL)
 		api_fail(&c->request, err, "a name or query contains a zero byte");
 	if (err)
-		fail(c, err);
+		finish(c, err);
 }
 
 /* --- the request ------------------------------------------------------------------------- */
@@ -263,7 +308,7 @@ static void deny(struct call *c, int err)
 		env_log(c->api->env, ENV_WARN, ENV_SUB_CONTROL,
 			"audit: user %s over HTTP: %s, refused; %u more before", c->request.user,
 			c->route->path, more);
-	fail(c, err);
+	finish(c, err);
 }
 
 /* A stream is checked again before each of its requests, so a revoked permission ends it. */
@@ -278,8 +323,8 @@ static void check_and_send(struct call *c)
 		return;
 	}
 	if (state == ACL_FAILED) {
-		fail(c, api_fail(r, -EAGAIN,
-				 "the permissions cannot be read from the grid; try again"));
+		finish(c, api_fail(r, -EAGAIN,
+				   "the permissions cannot be read from the grid; try again"));
 		return;
 	}
 	if (!r->admin)
@@ -312,33 +357,33 @@ static void handled(void *ctx)
 {
 	struct call *c = ctx;
 
-	if (c->status)
-		fail(c, c->status);
-	else if (c->route->stream != API_FOLLOW)
-		respond(c, 200, PAGE_JSON, json_incref(c->response));
+	if (c->status || c->route->stream != API_FOLLOW)
+		finish(c, c->status);
 	else if (page_stream_busy(c->page))
 		c->blocked = true;
 	else
 		check_and_send(c);
 }
 
-static int parse_body(struct call *c, const struct web_request *q)
+/* Runs as a job. */
+static void parse(void *ctx)
 {
+	struct call *c = ctx;
 	struct api_request *r = &c->request;
 	json_error_t why;
 
-	/* A browser sends this type to another origin only after a preflight, which is refused. */
-	if (!web_has_type(q, PAGE_JSON))
-		return api_fail(r, -EMEDIUMTYPE, "send the header 'Content-Type: " PAGE_JSON "'");
-	c->body = q->body.len ? json_loadb((const char *)q->body.data, q->body.len,
-					   JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &why) :
-				json_object();
-	if (!c->body && q->body.len)
-		return api_fail(r, -EINVAL, "the body is not JSON: line %d, column %d: %s",
-				why.line, why.column, why.text);
-	if (!json_is_object(c->body))
-		return api_fail(r, -EINVAL, "the body must be a JSON object");
-	return api_from_json(r, c->route, c->body);
+	c->body = c->input_len ? json_loadb(c->input, c->input_len,
+					    JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &why) :
+				 json_object();
+	free(c->input);
+	c->input = NULL;
+	if (!c->body && c->input_len)
+		c->status = api_fail(r, -EINVAL, "the body is not JSON: line %d, column %d: %s",
+				     why.line, why.column, why.text);
+	else if (!json_is_object(c->body))
+		c->status = api_fail(r, -EINVAL, "the body must be a JSON object");
+	else
+		c->status = api_from_json(r, c->route, c->body);
 }
 
 static int take_quota(struct call *c, size_t bytes)
@@ -357,26 +402,48 @@ static int take_quota(struct call *c, size_t bytes)
 			c->request.user);
 }
 
-static int prepare(struct call *c)
+static int client_open(struct call *c)
 {
-	const struct web_request *q = page_request(c->page);
-	int err = take_quota(c, q->body.len);
-
-	if (!err)
-		err = parse_body(c, q);
-	if (err)
-		return err;
 	if (!page_who(c->page) && !c->api->config.plain && !api_only_looks(c->route, &c->request))
 		return api_fail(
 			&c->request, -EPERM,
 			"without TLS this node only answers queries for machines; use a client certificate, or set 'plain-api = yes' under [http]");
-	c->response = json_object();
-	for (const struct api_item *i = c->route->items; i < c->route->items + API_ITEMS_MAX; i++) {
-		if (i->name && !c->route->stream)
-			json_object_set_new(c->response, i->name, json_array());
-	}
 	c->client = control_local_open(c->api->config.requests->control, received, c);
-	return c->client && c->response ? 0 : -ENOMEM;
+	return c->client ? 0 : -ENOMEM;
+}
+
+static void parsed(void *ctx)
+{
+	struct call *c = ctx;
+	int err = c->status;
+
+	if (!err && c->page)
+		err = client_open(c);
+	if (!c->page)
+		call_free(c);
+	else if (err)
+		finish(c, err);
+	else
+		check_and_send(c);
+}
+
+static void call_start(struct call *c)
+{
+	const struct web_request *q = page_request(c->page);
+	int err = take_quota(c, q->body.len);
+
+	/* A browser sends this type to another origin only after a preflight, which is refused. */
+	if (!err && !web_has_type(q, PAGE_JSON))
+		err = api_fail(&c->request, -EMEDIUMTYPE,
+			       "send the header 'Content-Type: " PAGE_JSON "'");
+	if (err) {
+		finish(c, err);
+		return;
+	}
+	c->input_len = q->body.len;
+	c->input = page_body_take(c->page);
+	c->job = (struct api_job){ .run = parse, .done = parsed, .ctx = c };
+	api_job_start(&c->api->worker, &c->job, c->input_len);
 }
 
 static const struct api_route *route_of(struct bytes name)
@@ -394,7 +461,6 @@ void api_serve(void *ctx, struct page *page, struct bytes path)
 	const struct cert_who *who = page_who(page);
 	struct call *c = calloc(1, sizeof(*c));
 	struct api *api = ctx;
-	int err;
 
 	if (!c) {
 		page_refuse(page, 503, "out of memory");
@@ -404,23 +470,21 @@ void api_serve(void *ctx, struct page *page, struct bytes path)
 	*c = (struct call){ .api = api, .page = page, .route = route_of(name) };
 	c->timer = (struct env_timer){ .fire = handled, .ctx = c };
 	c->request = (struct api_request){ .acl = api->acl,
-					   .user = who ? who->name : "default",
+					   .user = c->name,
 					   .admin = who && who->role == SECURE_ROLE_ADMIN };
+	snprintf(c->name, sizeof(c->name), "%s", who ? who->name : "default");
 	CDS_INIT_LIST_HEAD(&c->node);
 	page_later(page, call_free, c);
 	if (bytes_eq(name, bytes_str("openapi.json"))) {
-		respond(c, 200, PAGE_JSON, api_describe());
+		c->output = line_of(api_describe());
+		respond(c);
 	} else if (!c->route) {
-		fail(c, api_fail(&c->request, -ENXIO,
-				 "no such operation; /v1/openapi.json lists them"));
+		finish(c, api_fail(&c->request, -ENXIO,
+				   "no such operation; /v1/openapi.json lists them"));
 	} else if (page_request(page)->verb != WEB_POST) {
-		fail(c, api_fail(&c->request, -EPROTOTYPE, "send a POST with a JSON object"));
+		finish(c, api_fail(&c->request, -EPROTOTYPE, "send a POST with a JSON object"));
 	} else {
-		err = prepare(c);
-		if (err)
-			fail(c, err);
-		else
-			check_and_send(c);
+		call_start(c);
 	}
 }
 
@@ -433,12 +497,16 @@ struct api *api_create(const struct api_config *config)
 	void *memory = calloc(1, acl_arena_size());
 	struct arena arena;
 
-	if (!api || !memory) {
+	if (!api || !memory ||
+	    api_worker_init(&api->worker, config->requests->env,
+			    &config->requests->api.json_waits)) {
 		free(api);
 		free(memory);
 		return NULL;
 	}
-	*api = (struct api){ .config = *config, .env = acl.env, .acl_memory = memory };
+	api->config = *config;
+	api->env = acl.env;
+	api->acl_memory = memory;
 	acl.ctx = api;
 	arena_init(&arena, memory, acl_arena_size());
 	api->acl = acl_init(&arena, &acl);
@@ -454,6 +522,8 @@ void api_destroy(struct api *api)
 {
 	if (!api)
 		return;
+	api_worker_exit(&api->worker);
+	queue_spares_free(&api->spares);
 	acl_stop(api->acl);
 	quota_exit(&api->users);
 	free(api->acl_memory);

@@ -12,7 +12,7 @@
 #include <frontends/control/requests.h>
 
 /* Bytes of the items in one response that is not a stream. */
-#define API_RESPONSE_MAX (32 * 1024 * 1024)
+#define API_RESPONSE_MAX (56UL * 1024 * 1024)
 
 struct api;
 

@@ -109,6 +109,12 @@ int api_from_json(struct api_request *r, const struct api_route *route, json_t *
 /* Add the attributes of a message to @object. Return: 0 or a negative errno. */
 int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object);
 
+/* The item of a route that has this type of message, or NULL. */
+const struct api_item *api_item_of(const struct api_route *route, uint16_t type);
+
+/* Fill @response from consecutive messages, all items of the route. Return: 0 or a negative errno. */
+int api_items_to_json(const struct api_route *route, struct bytes messages, json_t *response);
+
 /* A JSON string; bytes that are not UTF-8 become '?'. */
 json_t *api_text(struct bytes text);
 

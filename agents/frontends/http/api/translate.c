@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
 #include <common/base/suggest.h>
 #include <common/wire/generated/control.h>
 
@@ -499,4 +500,40 @@ int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object)
 			return -ENOMEM;
 	}
 	return 0;
+}
+
+const struct api_item *api_item_of(const struct api_route *route, uint16_t type)
+{
+	for (size_t i = 0; i < API_ITEMS_MAX && route->items[i].msg; i++) {
+		if (route->items[i].msg->type == type)
+			return &route->items[i];
+	}
+	return NULL;
+}
+
+static int item_to_json(const struct api_route *route, struct bytes msg, json_t *response)
+{
+	const struct api_item *item = api_item_of(route, be16_load(msg.data + WIRE_OFF_TYPE));
+	json_t *object = item->name ? json_object() : response;
+
+	if (item->name && json_array_append_new(json_object_get(response, item->name), object))
+		return -ENOMEM;
+	return api_to_json(item->msg, msg, object);
+}
+
+int api_items_to_json(const struct api_route *route, struct bytes messages, json_t *response)
+{
+	size_t len = 0;
+	int err = 0;
+
+	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX; i++) {
+		if (i->name && json_object_set_new(response, i->name, json_array()))
+			return -ENOMEM;
+	}
+	for (size_t at = 0; at < messages.len && !err; at += len) {
+		err = wire_local_frame_len(bytes_of(messages.data + at, messages.len - at), &len);
+		if (!err)
+			err = item_to_json(route, bytes_of(messages.data + at, len), response);
+	}
+	return err;
 }
