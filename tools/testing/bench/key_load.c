@@ -106,8 +106,9 @@ static void begin(struct client *c)
 	c->write = run.mix == PUT || run.mix == GAP ||
 		   (run.mix == MIXED && rng_below(&c->rng, 10) == 0);
 	snprintf(c->key, sizeof(c->key), "bench/%010u", (unsigned int)rng_below(&c->rng, KEYS));
-	snprintf(c->value, sizeof(c->value), "%0*llu", VALUE_BYTES,
-		 (unsigned long long)rng_next(&c->rng));
+	if (c->write || run.mix == RMW)
+		snprintf(c->value, sizeof(c->value), "%0*llu", VALUE_BYTES,
+			 (unsigned long long)rng_next(&c->rng));
 	try_now(c);
 }
 
