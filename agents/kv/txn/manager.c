@@ -236,12 +236,29 @@ static void decide_end(struct txn *txn)
 		txn_put(txn);
 }
 
-/* The markers of an abort are removed only if all owners reply. A commit needs only a majority. */
+static bool own_replica_pending(const struct txn *txn)
+{
+	const struct ring_arc *arc = ring_arc(txn->txns->ring);
+
+	for (uint32_t i = 0; arc && i < txn->part_n; i++) {
+		if (ring_arc_has(arc, txn->part[i].key) &&
+		    txn->part[i].leg[arc->class]->rpc.state != RPC_DONE)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Recovery is repeated until this node has the decision, even if the cache names a former owner of its
+ * arc. The markers of an abort are removed only if all owners reply. Otherwise a majority suffices.
+ */
 static uint64_t decide_slack_ns(const struct txn *txn)
 {
-	if (!txn->settler || txn->large)
+	if (!txn->settler)
 		return txn_slack_ns(txn);
-	return txn->abort ? TXN_PATIENCE_NS : LOCATE_NS + LAZY_NS;
+	if (own_replica_pending(txn) || (txn->abort && !txn->large))
+		return TXN_PATIENCE_NS;
+	return txn->large ? txn_slack_ns(txn) : LOCATE_NS + LAZY_NS;
 }
 
 static void decide_step(struct txn *txn)

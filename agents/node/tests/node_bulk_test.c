@@ -442,6 +442,34 @@ static void test_recovery_does_not_wait_for_a_dead_owner(void **state)
 	}
 }
 
+/* The cache of node 0 names a former owner of its own arc, which no longer replies. */
+static void test_recovery_reaches_its_own_replica(void **state)
+{
+	const struct env_peer *self;
+	struct wire_ring_arc arc = { 0 };
+	struct env_peer former;
+	struct dht *dht;
+
+	start_bulk(3);
+	for (uint32_t i = 0; i < 3; i++) {
+		entry_add("left", 1, "value");
+		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+	}
+	for (uint32_t i = 1; i < 3; i++) {
+		entry_add("left", 1, NULL);
+		entries_send(i, WIRE_TXN_BULK_WHAT_FINAL);
+	}
+	dht = node_dht(node_at(0));
+	arc.class = class_of(0);
+	self = dht_owner_find(dht, arc.class, bytes_str("left"), NULL);
+	former = *dht_owner_find(dht, class_of(1), bytes_str("left"), NULL);
+	former.id.b[0] ^= 1;
+	dht_owner_drop(dht, &self->id);
+	dht_owner_learn(dht, &former, &arc);
+	pass(6 * ENV_SEC);
+	assert_true(stores(0, "left", "value"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -457,6 +485,7 @@ int main(void)
 		SCENARIO(test_anchored_recovery_leaves_slots),
 		SCENARIO(test_awaited_vote_is_recovered_first),
 		SCENARIO(test_recovery_does_not_wait_for_a_dead_owner),
+		SCENARIO(test_recovery_reaches_its_own_replica),
 		SCENARIO(test_small_recovery_leaves_slots),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
