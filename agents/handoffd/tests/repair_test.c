@@ -69,8 +69,12 @@ static void dump(int fd, struct wire_ds_tcp *r)
 {
 	struct buf out = buf_of(record, sizeof(record));
 	struct repair_why why;
+	int err = -EAGAIN;
 
-	assert_int_equal(repair_dump(fd, scratch, &out, &why), 0);
+	/* It may give up on a client that sends without a pause. */
+	for (int i = 0; i < 10 && err == -EAGAIN; i++)
+		err = repair_dump(fd, scratch, &out, &why);
+	assert_int_equal(err, 0);
 	assert_int_equal(wire_ds_tcp_decode(buf_bytes(&out), r), 0);
 }
 
