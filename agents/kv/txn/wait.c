@@ -17,9 +17,9 @@ bool txn_slot_available(struct txns *t)
 }
 
 /* As in admit.c, the wait counts toward the deadline only while no commit succeeds. */
-static void deadline_extend(struct txn_waiter *w)
+static void deadline_extend(const struct txns *t, struct txn_waiter *w)
 {
-	uint64_t progress_ns = w->txns->waiters.progress_ns;
+	uint64_t progress_ns = t->waiters.progress_ns;
 
 	if (!w->deadline_ns || progress_ns <= w->since_ns)
 		return;
@@ -27,9 +27,9 @@ static void deadline_extend(struct txn_waiter *w)
 	w->since_ns = progress_ns;
 }
 
-static void wait_end(struct txn_waiter *w)
+static void wait_end(const struct txns *t, struct txn_waiter *w)
 {
-	deadline_extend(w);
+	deadline_extend(t, w);
 	txn_wait_stop(w);
 	w->retry(w->ctx);
 }
@@ -39,11 +39,11 @@ static void deadline_check(void *ctx)
 	struct txn_waiter *w = ctx;
 	uint64_t now = env_now(w->txns->env);
 
-	deadline_extend(w);
+	deadline_extend(w->txns, w);
 	if (now < *w->deadline_ns)
 		env_timer_set(w->txns->env, &w->timer, *w->deadline_ns - now);
 	else
-		wait_end(w);
+		wait_end(w->txns, w);
 }
 
 static void waiters_serve(void *ctx)
@@ -52,7 +52,7 @@ static void waiters_serve(void *ctx)
 
 	t->waiters.serving = true;
 	while (slot_free(t) && !cds_list_empty(&t->waiters.list))
-		wait_end(cds_list_first_entry(&t->waiters.list, struct txn_waiter, node));
+		wait_end(t, cds_list_first_entry(&t->waiters.list, struct txn_waiter, node));
 	t->waiters.serving = false;
 }
 
