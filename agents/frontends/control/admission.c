@@ -98,7 +98,8 @@ void request_admit(struct requests *all, struct control_client *client, enum req
 		dispatch(all, client, handle, msg);
 		return;
 	}
-	q = request_start(all, client, control_number(msg), sizeof(*q) + msg.len, cancel_waiting);
+	q = request_new(all, client, control_number(msg), sizeof(*q) + msg.len, cancel_waiting,
+			false);
 	if (!q)
 		return;
 	q->handle = handle;

@@ -112,12 +112,12 @@ bool request_may_write(struct requests *all, struct control_client *client, uint
 	return false;
 }
 
-void *request_start(struct requests *all, struct control_client *client, uint32_t seq, size_t size,
-		    void (*cancel)(struct request *req))
+void *request_new(struct requests *all, struct control_client *client, uint32_t seq, size_t size,
+		  void (*cancel)(struct request *req), bool limited)
 {
 	struct request *req = NULL;
 
-	if (all->count < REQUESTS_MAX || all->admitted.budget)
+	if (!limited || all->count < REQUESTS_MAX)
 		req = calloc(1, size);
 	if (!req) {
 		all->refused++;
@@ -130,15 +130,22 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 	req->cancel = cancel;
 	budget_move(&req->claim, &all->admitted);
 	cds_list_add_tail(&req->node, &all->in_flight);
-	all->count++;
+	req->limited = limited;
+	all->count += limited;
 	return req;
+}
+
+void *request_start(struct requests *all, struct control_client *client, uint32_t seq, size_t size,
+		    void (*cancel)(struct request *req))
+{
+	return request_new(all, client, seq, size, cancel, !all->admitted.budget);
 }
 
 void request_free(struct request *req)
 {
 	control_claim_return(req->client, &req->claim);
 	cds_list_del(&req->node);
-	req->all->count--;
+	req->all->count -= req->limited;
 	control_client_put(req->client);
 	free(req);
 }

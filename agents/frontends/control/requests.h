@@ -23,7 +23,7 @@
 #include <node/node.h>
 #include <node/node_lookup.h>
 
-/* Requests in flight or waiting; further ones are refused and counted. Only streams reach this. */
+/* Requests without a queue, such as subscriptions, in flight; further ones are refused and counted. */
 #define REQUESTS_MAX 4096
 
 /* Requests wait only for others of their kind and size (admission.c). */
@@ -77,7 +77,7 @@ struct api_counters {
  * @ctx: its argument
  * @started_ns: env_now() at start
  * @in_flight: private: list of requests
- * @count: private: its length
+ * @count: private: those of them that REQUESTS_MAX applies to
  * @queue: private: admission, by enum request_queue
  * @admitted: private: the claim of the request whose handler is running
  * @queued: requests that had to wait for admission

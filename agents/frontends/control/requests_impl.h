@@ -27,6 +27,7 @@ struct request_next {
  * @all: where it belongs
  * @client: who asked, counted
  * @wait: for the client to take a part of a long answer
+ * @limited: it counts toward REQUESTS_MAX
  * @claim: its admission
  * @next: its next operation, while that waits
  * @seq: number of the request
@@ -37,6 +38,7 @@ struct request {
 	struct requests *all;
 	struct control_client *client;
 	struct control_wait wait;
+	bool limited;
 	struct budget_claim claim;
 	struct request_next next;
 	uint32_t seq;
@@ -74,6 +76,10 @@ bool request_may_write(struct requests *all, struct control_client *client, uint
  */
 void *request_start(struct requests *all, struct control_client *client, uint32_t seq, size_t size,
 		    void (*cancel)(struct request *req));
+
+/* The same, and the caller says whether REQUESTS_MAX applies. */
+void *request_new(struct requests *all, struct control_client *client, uint32_t seq, size_t size,
+		  void (*cancel)(struct request *req), bool limited);
 
 /**
  * request_end() - tell the client how it went, and free
