@@ -113,14 +113,17 @@ static void take_find(struct vnoded *d, const struct env_peer *from, const struc
 {
 	struct replica *r = replica_by_name(d, m->name);
 	struct wire_vn_member v[WIRE_VN_MEMBERS_MAX];
+	struct order_member leader = { .tag = 0 };
 	struct order_info info;
 	uint32_t n = 0;
 
 	if (!r || !r->group)
 		return;
 	order_group_info(r->group, &info);
+	order_leader(r->group, &leader);
 	for (uint32_t i = 0; i < info.members.n && n < WIRE_VN_MEMBERS_MAX; i++) {
-		const struct order_member *o = &info.members.v[i];
+		const struct order_member *o =
+			info.members.v[i].tag == leader.tag ? &leader : &info.members.v[i];
 
 		if (o->roles & ORDER_VOTER)
 			v[n++] = (struct wire_vn_member){ .id = o->id,

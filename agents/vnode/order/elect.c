@@ -313,10 +313,10 @@ bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 		return false;
 	/* One leader a term. */
 	xassert(h->term > g->term || g->role != ORDER_LEADER);
-	if (h->term > g->term || g->role != ORDER_FOLLOWER || g->leader != h->from)
-		elect_follow(g, h->term, h->from);
 	g->leader_id = from->id;
 	g->leader_addr = from->addr;
+	if (h->term > g->term || g->role != ORDER_FOLLOWER || g->leader != h->from)
+		elect_follow(g, h->term, h->from);
 	g->suspected = false;
 	g->contact_ns = env_now(g->o->env);
 	elect_deadline(g);

@@ -251,5 +251,8 @@ bool order_leader(const struct order_group *g, struct order_member *out)
 	if (!m)
 		return false;
 	*out = *m;
+	/* A machine with a new address can be elected before the membership lists that address. */
+	if (g->role != ORDER_LEADER)
+		out->addr = g->leader_addr;
 	return true;
 }

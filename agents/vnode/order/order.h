@@ -578,7 +578,7 @@ void order_group_info(const struct order_group *g, struct order_info *out);
 /**
  * order_leader() - who leads, as far as this member knows
  * @g: group
- * @out: the member; untouched when none is known
+ * @out: the member, at the address that it was last heard from; untouched when none is known
  *
  * Return: true when one is known.
  */

@@ -83,14 +83,23 @@ move() { # node, new last byte
 	sed -i "0,/^listen = .*/s//listen = $(address "$2")/" "$d/$1/conf"
 	start "$1"
 }
-replaced() { ctl 1 -w 60000 vnode replica replace "$1" "$(address 3)" "$(address 13)"; }
+replaced() { ctl 1 -w 60000 vnode replica replace "$1" "$(address "$2")" "$(address "$3")"; }
 caught_up() { once 1 "$1" args x && sleep 0.5 && [ "$(field 3 "$1" voters) $(field 3 "$1" applied)" = "3 $(field 1 "$1" applied)" ]; }
 run_ok "a replica is deleted" ctl 3 vnode delete old here
 move 3 13
 for name in plain old; do
-	run_ok "$name: the machine's new address replaces its old one" wait_until 120 replaced $name
+	run_ok "$name: the machine's new address replaces its old one" wait_until 120 replaced $name 3 13
 	run_ok "and it follows the log" wait_until 120 caught_up $name
 done
+
+# Node 2 is down and node 1 asks the old address for a vote, so only the moved replica can win.
+crash_nodes 1 2
+move 3 23
+start 1
+run_ok "a replica is elected at an address that the members do not list" wait_until 120 ready_at 3 plain
+is "$(once 1 plain args moved)" moved "calls reach it there"
+run_ok "and so does the change of its address" wait_until 120 replaced plain 13 23
+start 2
 is "$(sum_of web diverged)" 0 "no replica diverged"
 run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing
