@@ -29,6 +29,12 @@ static uint32_t majority(const struct txn *txn)
 	return MUTANT(txn_majority_of_one) ? 1 : classes(txn) / 2 + 1;
 }
 
+/* The fewest owners that leave the others no majority. With an even number that is half of them. */
+static uint32_t veto(const struct txn *txn)
+{
+	return (classes(txn) + 1) / 2;
+}
+
 /* Does somebody know the decision, or a higher ballot? Return: true when that ended the phase. */
 static bool ballot_over(struct txn *txn)
 {
@@ -105,7 +111,7 @@ void txn_accept_step(struct txn *txn)
 		uint32_t done = txn_agreed_count(txn, i, WIRE_TXN_STATE_DONE);
 
 		/* They can no longer be brought to commit: let them accept to abort. */
-		if (txn_agreed_count(txn, i, WIRE_TXN_STATE_REFUSED) >= majority(txn)) {
+		if (txn_agreed_count(txn, i, WIRE_TXN_STATE_REFUSED) >= veto(txn)) {
 			txn->part[i].refused = true;
 			txn_promise(txn, txn->round + 1);
 			return;
@@ -158,8 +164,8 @@ static int promise_value(const struct txn *txn, uint32_t part)
 	}
 	if (ring_bits(set) < majority(txn))
 		return -1;
-	/* These alone are enough to promise, and none of them has accepted to commit. */
-	if (shut >= majority(txn))
+	/* Every majority includes one of these, and none of them has accepted to commit. */
+	if (shut >= veto(txn))
 		return 0;
 	if (txn->part[part].refused && ring_bits(set) < classes(txn))
 		return -1;
@@ -181,7 +187,7 @@ static bool promise_full(const struct txn *txn)
 	xassert(txn->part_n);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		if (txn_agreed(txn, i, WIRE_TXN_STATE_REFUSED) &&
-		    txn_agreed_count(txn, i, TXN_UNVOTED) > classes(txn) - majority(txn))
+		    txn_agreed_count(txn, i, TXN_UNVOTED) >= veto(txn))
 			return true;
 	}
 	return false;

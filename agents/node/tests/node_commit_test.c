@@ -376,6 +376,32 @@ static void test_writes_find_the_new_owner(void **state)
 	assert_true(write_time(via) < 2 * ENV_MS);
 }
 
+/* One of two owners has accepted a late request to commit, which the other one's watermark forbids. */
+static void test_recovery_ends_when_half_refuse(void **state)
+{
+	struct wire_txn_part part = { .key = bytes_str("key"), .write = true };
+	struct wire_txn_scope scope = { .parts = { .v = &part, .n = 1 } };
+	uint8_t mem[64];
+	struct buf b = buf_of(mem, sizeof(mem));
+	struct wire_txn_ask m = { .what = WIRE_TXN_WHAT_ACCEPT, .key = part.key, .writer = 1 };
+
+	script.g->replicas = 2;
+	start(2);
+	assert_int_equal(wire_set_encode(&wire_txn_scope_set, &scope, &b), 0);
+	m.grid = ring_grid(node_ring(node_at(0)));
+	m.scope = buf_bytes(&b);
+	m.round = m.proposer = 1;
+	m.has_scope = m.has_round = m.has_proposer = true;
+	for (uint32_t i = 0; i < 2; i++) {
+		m.class = class_of(i);
+		m.counter = 1000 + i;
+		m.abort = i;
+		inject(!i, i, &wire_txn_ask_msg, &m);
+	}
+	WAIT_UNTIL(record_at(0, "key").votes.n && record_at(1, "key").floor == 1001);
+	WAIT_UNTIL(!record_at(0, "key").votes.n && !record_at(1, "key").votes.n);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -387,6 +413,7 @@ int main(void)
 		SCENARIO(test_recovery_follows_accepted_ballot),
 		SCENARIO(test_manager_waits_for_accepts),
 		SCENARIO(test_recovery_aborts_minority),
+		SCENARIO(test_recovery_ends_when_half_refuse),
 		SCENARIO(test_one_vote_does_not_commit),
 		SCENARIO(test_acknowledged_write_is_durable),
 		SCENARIO(test_late_decision_keeps_newer_value),
