@@ -9,6 +9,9 @@
 #define SAYS(request, piece) ((request) << 8 | (piece))
 #define SAYS_LOST	     0xff
 
+/* Set in a packet that carries data. A delayed acknowledgement has the same sequence number. */
+#define HAS_DATA (1u << 23)
+
 static uint64_t packet(uint32_t conn, uint32_t seq, uint32_t ack)
 {
 	return (uint64_t)conn << 48 | (uint64_t)seq << 24 | ack;
@@ -62,7 +65,7 @@ static void ack_arrives(void *ctx, uint64_t arg)
 static void sock_receives(void *ctx, uint64_t arg)
 {
 	uint32_t conn = (uint32_t)(arg >> 48), seq = (uint32_t)(arg >> 24) & 0xffffff;
-	uint32_t ack = (uint32_t)arg & 0xffffff;
+	uint32_t ack = (uint32_t)arg & (HAS_DATA - 1);
 	struct cp_node *n = ctx;
 	struct cp_sock *s = &n->sock[conn];
 	const struct cp_gate *g = &n->gate[conn];
@@ -78,7 +81,7 @@ static void sock_receives(void *ctx, uint64_t arg)
 	if (ack > s->una && ack <= s->end)
 		s->una = ack;
 	s->gap |= seq > s->next;
-	if (seq == s->next && seq < n->w->client[conn].sent)
+	if (seq == s->next && arg & HAS_DATA)
 		s->next++;
 	if (!g->here || g->pass)
 		cp_after(n->w, cp_delay(n->w), ack_arrives, n->w, (uint64_t)conn << 32 | s->next);
@@ -103,7 +106,7 @@ void cp_client_tick(void *ctx, uint64_t conn)
 	for (uint32_t i = c->acked; i <= c->sent; i++) {
 		if (i < c->sent || i == c->acked)
 			cp_after(w, cp_delay(w), contact_steers, w,
-				 packet((uint32_t)conn, i, c->got));
+				 packet((uint32_t)conn, i, c->got) | (i < c->sent ? HAS_DATA : 0));
 	}
 	cp_after(w, chance_exp(&w->rng, RESEND_NS), cp_client_tick, w, conn);
 }
