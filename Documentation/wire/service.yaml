@@ -51,6 +51,7 @@ messages:
       - { name: tx, type: id, required: true, doc: The move. }
       - { name: error, type: u32, required: true, doc: "0, or a positive errno." }
       - { name: app, type: binary, max-len: ds-app-max, doc: State of the application. }
+      - { name: term, type: u32, doc: As in svc-copy. }
 
   - name: svc-park
     doc: >-
@@ -76,6 +77,7 @@ messages:
       it was parked with - one that arrived, or one that does not leave after all.
     attributes:
       - { name: tx, type: id, required: true, doc: The move. }
+      - { name: term, type: u32, doc: "Of a connection that arrived, as in svc-copied." }
 
   - name: svc-drop
     doc: Agent to program. Close a parked connection; it lives elsewhere.

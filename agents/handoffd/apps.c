@@ -203,9 +203,9 @@ bool apps_frozen(struct apps *a, const struct xos_id *tx)
 	return s && s->fd >= 0 && repair_mode(s->fd) == 1;
 }
 
-void apps_go(struct apps *a, const struct xos_id *tx)
+void apps_go(struct apps *a, const struct xos_id *tx, uint32_t term)
 {
-	struct wire_svc_go m = { .tx = *tx };
+	struct wire_svc_go m = { .tx = *tx, .term = term, .has_term = term > 0 };
 	struct app_sock *s = app_sock_find(a, tx);
 
 	if (!s)
@@ -249,7 +249,7 @@ static void app_gone(void *ctx)
 			continue;
 		}
 		app_sock_forget(s);
-		dserver_released(a->core, &tx, -EPIPE, bytes_of(NULL, 0));
+		dserver_released(a->core, &tx, -EPIPE, bytes_of(NULL, 0), 0);
 	}
 	control_client_put(app->client);
 	free(app);
@@ -324,7 +324,7 @@ static void drain_look(void *ctx)
 		return;
 	}
 	s->state = NULL;
-	dserver_released(a->core, &tx, 0, bytes_of(state, s->state_len));
+	dserver_released(a->core, &tx, 0, bytes_of(state, s->state_len), s->term);
 	free(state);
 }
 
@@ -356,13 +356,14 @@ static int handle_released(struct apps *a, struct app *app, const struct wire_sv
 		return fd;
 	if (m->error) {
 		app_sock_forget(s);
-		dserver_released(a->core, &m->tx, -(int)m->error, state);
+		dserver_released(a->core, &m->tx, -(int)m->error, state, 0);
 		return fd;
 	}
 	s->waits = false;
 	s->fd = fd;
+	s->term = m->term;
 	if (!drain_start(s, state))
-		dserver_released(a->core, &m->tx, 0, state);
+		dserver_released(a->core, &m->tx, 0, state, s->term);
 	return -1;
 }
 

@@ -72,7 +72,7 @@ int apps_park(struct apps *a, const struct xos_id *tx, const struct dserver_conn
 int apps_thaw(struct apps *a, const struct xos_id *tx, struct bytes record,
 	      struct dserver_why *why);
 bool apps_frozen(struct apps *a, const struct xos_id *tx);
-void apps_go(struct apps *a, const struct xos_id *tx);
+void apps_go(struct apps *a, const struct xos_id *tx, uint32_t term);
 void apps_drop(struct apps *a, const struct xos_id *tx);
 void apps_copied(struct apps *a, const struct dserver_conn *conn, uint64_t number, int err,
 		 const struct dserver_kept *kept);

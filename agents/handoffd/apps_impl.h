@@ -38,6 +38,7 @@ struct app {
  * @drain_until_ns: then it moves, or not, as it is
  * @state: of the program, while @drain is armed; from malloc()
  * @state_len: its bytes
+ * @term: of the connection, as the program knows it
  * @answered: (rescued) the client has said where it is
  * @client_seq: the next byte that it will send
  * @half_closed: (rescued) it had sent its FIN when the copy was made
@@ -54,6 +55,7 @@ struct app_sock {
 	uint64_t drain_until_ns;
 	uint8_t *state;
 	size_t state_len;
+	uint32_t term;
 	bool answered;
 	uint32_t client_seq;
 	bool half_closed;

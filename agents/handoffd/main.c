@@ -159,11 +159,11 @@ static bool op_frozen(void *ctx, const struct xos_id *tx)
 	return apps_frozen(&((struct handoffd *)ctx)->apps, tx);
 }
 
-static void op_go(void *ctx, const struct xos_id *tx)
+static void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
 {
 	struct handoffd *h = ctx;
 
-	apps_go(&h->apps, tx);
+	apps_go(&h->apps, tx, term);
 	mip_scan_soon(&h->mip);
 }
 

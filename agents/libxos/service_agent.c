@@ -126,6 +126,8 @@ void service_released(struct xos_service *s, struct service_conn *c, int err)
 	} else {
 		m.app = bytes_of(c->app, c->app_len);
 		m.has_app = c->app_len > 0;
+		m.term = c->term;
+		m.has_term = c->term > 0;
 	}
 	/* When it cannot be sent, the agent is gone, and it is offered again later. */
 	service_send(s, &wire_svc_released_msg, &m, err ? -1 : c->fd);
@@ -317,7 +319,7 @@ static int give(struct xos_service *s, int fd, const struct service_conn *c)
 }
 
 /* The program gets a parked connection, or it is closed. */
-static void on_end(struct xos_service *s, const struct xos_id *tx, bool go)
+static void on_end(struct xos_service *s, const struct xos_id *tx, bool go, uint32_t term)
 {
 	struct service_conn *c, it = { .fd = -1 };
 
@@ -327,6 +329,9 @@ static void on_end(struct xos_service *s, const struct xos_id *tx, bool go)
 		it = *c;
 		c->app = NULL;
 		service_conn_del(s, c);
+		/* An agent that restarts before the next copy learns the term only from here. */
+		s->by_fd[it.fd].client = it.client;
+		s->by_fd[it.fd].term = term > it.term ? term : it.term;
 	}
 	pthread_mutex_unlock(&s->lock);
 	if (it.fd >= 0 && (!go || give(s, it.fd, &it)))
@@ -366,11 +371,11 @@ static void on_message(struct xos_service *s, struct bytes in, int fd)
 		break;
 	case WIRE_SVC_GO:
 		if (!wire_svc_go_body_decode(&h, &go))
-			on_end(s, &go.tx, true);
+			on_end(s, &go.tx, true, go.term);
 		break;
 	case WIRE_SVC_DROP:
 		if (!wire_svc_drop_body_decode(&h, &drop))
-			on_end(s, &drop.tx, false);
+			on_end(s, &drop.tx, false, 0);
 		break;
 	case WIRE_SVC_COPIED:
 		if (!wire_svc_copied_body_decode(&h, &copied))

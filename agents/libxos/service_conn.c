@@ -28,7 +28,7 @@ struct service_conn *service_conn_by_client(struct xos_service *s, const struct 
 
 struct service_conn *service_conn_by_fd(struct xos_service *s, int fd)
 {
-	return fd >= 0 && (size_t)fd < s->by_fd_n ? s->by_fd[fd] : NULL;
+	return fd >= 0 && (size_t)fd < s->by_fd_n ? s->by_fd[fd].conn : NULL;
 }
 
 struct service_conn *service_conn_by_tx(struct xos_service *s, const struct xos_id *tx)
@@ -46,7 +46,7 @@ struct service_conn *service_conn_by_tx(struct xos_service *s, const struct xos_
 static bool fd_room(struct xos_service *s, int fd)
 {
 	size_t n = s->by_fd_n ? s->by_fd_n : 64;
-	struct service_conn **bigger;
+	struct service_slot *bigger;
 
 	while (n <= (size_t)fd)
 		n *= 2;
@@ -69,7 +69,9 @@ struct service_conn *service_conn_add(struct xos_service *s, int fd, const struc
 		return NULL;
 	c->fd = fd;
 	c->client = *client;
-	s->by_fd[fd] = c;
+	if (xos_addr_eq(&s->by_fd[fd].client, client))
+		c->term = s->by_fd[fd].term;
+	s->by_fd[fd] = (struct service_slot){ .conn = c };
 	cds_list_add(&c->node, bucket_of(s, client));
 	return c;
 }
@@ -88,7 +90,7 @@ void service_conn_del(struct xos_service *s, struct service_conn *c)
 {
 	service_conn_state(s, c, CONN_OURS);
 	if (service_conn_by_fd(s, c->fd) == c)
-		s->by_fd[c->fd] = NULL;
+		s->by_fd[c->fd].conn = NULL;
 	cds_list_del(&c->node);
 	free(c->app);
 	free(c);

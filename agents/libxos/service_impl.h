@@ -72,6 +72,18 @@ struct service_conn {
 };
 
 /**
+ * struct service_slot - what belongs to a descriptor
+ * @conn: its connection, or NULL
+ * @client: of a connection that the program was given, until the program adds it
+ * @term: of that connection
+ */
+struct service_slot {
+	struct service_conn *conn;
+	struct xos_addr client;
+	uint32_t term;
+};
+
+/**
  * struct xos_service - a service
  * @config: as given; strings copied
  * @server: address and port
@@ -108,7 +120,7 @@ struct xos_service {
 	pthread_t thread;
 	pthread_mutex_t lock;
 	struct cds_list_head bucket[SERVICE_BUCKETS];
-	struct service_conn **by_fd;
+	struct service_slot *by_fd;
 	size_t by_fd_n;
 	struct cds_list_head moving;
 	uint8_t out[SERVICE_MSG_MAX];

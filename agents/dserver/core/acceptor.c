@@ -215,7 +215,7 @@ static void acceptor_live(struct move *m)
 	if (err)
 		env_log(d->c.env, ENV_ERR, ENV_SUB_DSERVER, "thaw: %s", m->why.text);
 	OPS(d, tune, &m->conn, record);
-	OPS(d, go, &m->tx);
+	OPS(d, go, &m->tx, m->term);
 	m->socket = false;
 	buf_free(m);
 	m->state = ACC_LIVE;
@@ -446,7 +446,7 @@ void acceptor_reoffered(struct move *m)
 	} else if (m->state == ACC_RECOVER) {
 		m->socket = true;
 	} else if (m->state == ACC_LIVE || m->state == ACC_FINISH) {
-		OPS(d, go, &m->tx);
+		OPS(d, go, &m->tx, m->term);
 	} else {
 		OPS(d, drop, &m->tx);
 	}

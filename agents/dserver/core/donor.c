@@ -15,7 +15,7 @@ void donor_cancel(struct move *m, int err, const char *text)
 	if (move_owns_gate(m->state))
 		move_gate_del(m);
 	if (m->socket)
-		OPS(d, go, &m->tx);
+		OPS(d, go, &m->tx, 0);
 	m->socket = false;
 	owner_stays(d, &m->conn);
 	send_tx(d, &m->peer, WIRE_DS_ABORTED, &m->tx);
@@ -173,7 +173,7 @@ static int donor_freeze(struct move *m, struct buf *record)
 	return OPS(d, dump, &m->tx, record, &m->why);
 }
 
-void donor_released(struct move *m, int err, struct bytes app)
+void donor_released(struct move *m, int err, struct bytes app, uint32_t term)
 {
 	struct dserver *d = m->d;
 	struct buf record = buf_of(d->scratch, WIRE_DS_RECORD_MAX);
@@ -197,6 +197,8 @@ void donor_released(struct move *m, int err, struct bytes app)
 	s.app = app;
 	s.has_app = app.len > 0;
 	s.term = copy_next_term(d, &m->conn);
+	if (s.term <= term)
+		s.term = term + 1;
 	s.has_term = !MUTANT(dserver_moved_is_older);
 	err = wire_ds_state_encode(&s, &out);
 	if (!err)
@@ -396,5 +398,5 @@ void donor_stray(struct dserver *d, const struct xos_id *tx, const struct dserve
 	}
 	OPS(d, undo, tx);
 	OPS(d, gate_del, conn);
-	OPS(d, go, tx);
+	OPS(d, go, tx, 0);
 }

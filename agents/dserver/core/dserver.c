@@ -111,16 +111,17 @@ bool dserver_move_next(const struct dserver *d, uint32_t *pos, struct dserver_mo
 	return false;
 }
 
-void dserver_released(struct dserver *d, const struct xos_id *tx, int err, struct bytes app)
+void dserver_released(struct dserver *d, const struct xos_id *tx, int err, struct bytes app,
+		      uint32_t term)
 {
 	struct move *m = move_find(d, tx);
 
 	if (m && m->state == DONOR_RELEASE) {
-		donor_released(m, err, app);
+		donor_released(m, err, app, term);
 	} else if (!err) {
 		/* Too late: nobody wants it any more. */
 		OPS(d, undo, tx);
-		OPS(d, go, tx);
+		OPS(d, go, tx, 0);
 	}
 }
 
@@ -149,7 +150,7 @@ void dserver_reoffered(struct dserver *d, const struct xos_id *tx, const struct 
 	} else if (OPS(d, frozen, tx)) {
 		OPS(d, drop, tx); /* never committed */
 	} else {
-		OPS(d, go, tx);
+		OPS(d, go, tx, 0);
 	}
 }
 

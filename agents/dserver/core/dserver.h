@@ -190,7 +190,8 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  *	dserver_parked() follows
  * @thaw: unfreeze the restored socket of @tx; harmless when it is not frozen
  * @frozen: is the socket of @tx frozen?
- * @go: the application may use the socket of @tx; ours is closed
+ * @go: the application may use the socket of @tx; ours is closed. It keeps @term for its first
+ *	copy, unless it knows a higher one
  * @drop: close the socket of @tx in silence, at the application too
  * @tune: the kernel computes anew what a restored socket has forgotten
  * @group_changed: members of a vip changed; the kernel is to know
@@ -229,7 +230,7 @@ struct dserver_ops {
 	int (*thaw)(void *ctx, const struct xos_id *tx, struct bytes record,
 		    struct dserver_why *why);
 	bool (*frozen)(void *ctx, const struct xos_id *tx);
-	void (*go)(void *ctx, const struct xos_id *tx);
+	void (*go)(void *ctx, const struct xos_id *tx, uint32_t term);
 	void (*drop)(void *ctx, const struct xos_id *tx);
 	void (*tune)(void *ctx, const struct dserver_conn *conn, struct bytes record);
 	void (*group_changed)(void *ctx, const struct group *group);
@@ -565,8 +566,10 @@ void dserver_recv(struct dserver *d, const struct env_peer *from, struct bytes m
  * @tx: move
  * @err: 0 or a negative errno
  * @app: its state of the connection
+ * @term: the connection's term, which an agent that has restarted may not know yet
  */
-void dserver_released(struct dserver *d, const struct xos_id *tx, int err, struct bytes app);
+void dserver_released(struct dserver *d, const struct xos_id *tx, int err, struct bytes app,
+		      uint32_t term);
 
 /**
  * dserver_parked() - the application answered @ops->park

@@ -612,7 +612,7 @@ void donor_stored(struct move *m, int err);
 void donor_timer(struct move *m);
 void donor_recovered(struct move *m, bool committed);
 void donor_reoffered(struct move *m);
-void donor_released(struct move *m, int err, struct bytes app);
+void donor_released(struct move *m, int err, struct bytes app, uint32_t term);
 bool donor_asked(struct dserver *d, const struct dserver_conn *conn);
 void donor_ready(struct move *m);
 void donor_cancel(struct move *m, int err, const char *text);

@@ -306,7 +306,7 @@ void rescue_parked(struct dserver *d, const struct xos_id *tx, int err)
 	if (OPS(d, thaw, &c->tx, record, &why))
 		env_log(d->c.env, ENV_ERR, ENV_SUB_DSERVER, "thaw: %s", why.text);
 	OPS(d, tune, &c->conn, record);
-	OPS(d, go, &c->tx);
+	OPS(d, go, &c->tx, c->term + 1);
 	d->stats.rescued++;
 	d->rescues--;
 	c->state = COPY_DONE;

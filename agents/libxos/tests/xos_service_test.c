@@ -46,7 +46,7 @@ static ssize_t op_release(void *ctx, int fd, void *data, void *state, size_t max
 
 static int op_adopt(void *ctx, int fd, const void *state, size_t len)
 {
-	return -EINVAL;
+	return 0;
 }
 
 static void op_copied(void *ctx, int fd, void *data, uint64_t number, int err)
@@ -215,12 +215,43 @@ static void a_new_agent_gets_all_copies_again(void **state)
 	assert_int_equal(m.term, 5);
 }
 
+/* Park the connection and give it back. Return: the term of its next copy. */
+static uint32_t term_after_go(struct fixture *f, uint32_t before, uint32_t term)
+{
+	struct wire_svc_release release = { .tx = { .b = { 1 } }, .client = f->from };
+	struct wire_svc_go go = { .tx = release.tx, .term = term, .has_term = term > 0 };
+	struct wire_svc_released released;
+	struct wire_svc_uncopy uncopy;
+	struct wire_svc_copy m;
+
+	say(f, &wire_svc_release_msg, &release);
+	receive(f, &wire_svc_uncopy_msg, &uncopy);
+	receive(f, &wire_svc_released_msg, &released);
+	assert_int_equal(released.term, before);
+	say(f, &wire_svc_go_msg, &go);
+	assert_int_equal(xos_service_add(f->s, f->fd, f), 0);
+	copy(f, 2, &m);
+	return m.term;
+}
+
+static void an_adopted_connection_keeps_its_term(void **state)
+{
+	struct fixture *f = *state;
+	struct wire_svc_copy m;
+
+	copy(f, 1, &m);
+	assert_int_equal(term_after_go(f, 0, 4), 4);
+	assert_int_equal(term_after_go(f, 4, 0), 4);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_connection_that_stays_keeps_its_copy, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(a_new_agent_gets_all_copies_again, setup, teardown),
+		cmocka_unit_test_setup_teardown(an_adopted_connection_keeps_its_term, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

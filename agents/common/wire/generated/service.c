@@ -117,12 +117,19 @@ static const struct wire_field svc_released_fields[] = {
 		.offset = offsetof(struct wire_svc_released, app),
 		.has = offsetof(struct wire_svc_released, has_app),
 	},
+	[3] = {
+		.name = "term",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_released, term),
+		.has = offsetof(struct wire_svc_released, has_term),
+	},
 };
 
 const struct wire_set wire_svc_released_set = {
 	.name = "svc-released",
 	.fields = svc_released_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_svc_released),
 };
@@ -213,12 +220,19 @@ static const struct wire_field svc_go_fields[] = {
 		.offset = offsetof(struct wire_svc_go, tx),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "term",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_go, term),
+		.has = offsetof(struct wire_svc_go, has_term),
+	},
 };
 
 const struct wire_set wire_svc_go_set = {
 	.name = "svc-go",
 	.fields = svc_go_fields,
-	.n = 1,
+	.n = 2,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_svc_go),
 };

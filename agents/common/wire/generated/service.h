@@ -76,13 +76,17 @@ extern const struct wire_set wire_svc_release_set;
  * @tx: The move
  * @error: 0, or a positive errno
  * @app: State of the application (at most 65536 bytes)
+ * @term: As in svc-copy
  * @has_app: is @app there?
+ * @has_term: is @term there?
  */
 struct wire_svc_released {
 	struct xos_id tx;
 	uint32_t error;
 	struct bytes app;
+	uint32_t term;
 	bool has_app;
+	bool has_term;
 };
 
 extern const struct wire_set wire_svc_released_set;
@@ -128,9 +132,13 @@ extern const struct wire_set wire_svc_parked_set;
 /**
  * struct wire_svc_go - Agent to program
  * @tx: The move
+ * @term: Of a connection that arrived, as in svc-copied
+ * @has_term: is @term there?
  */
 struct wire_svc_go {
 	struct xos_id tx;
+	uint32_t term;
+	bool has_term;
 };
 
 extern const struct wire_set wire_svc_go_set;
@@ -466,7 +474,7 @@ static inline int wire_svc_release_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-released message is never longer. */
-#define WIRE_SVC_RELEASED_SIZE_MAX 65590
+#define WIRE_SVC_RELEASED_SIZE_MAX 65600
 
 extern const struct wire_msg wire_svc_released_msg;
 
@@ -591,7 +599,7 @@ static inline int wire_svc_parked_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-go message is never longer. */
-#define WIRE_SVC_GO_SIZE_MAX 38
+#define WIRE_SVC_GO_SIZE_MAX 48
 
 extern const struct wire_msg wire_svc_go_msg;
 

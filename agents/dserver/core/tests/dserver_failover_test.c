@@ -68,7 +68,7 @@ static void test_move_waits_until_copy_is_void(void **state)
 	assert_true(xos_id_eq(&rig.released, &tx));
 	assert_int_equal(copy(2), -EBUSY);
 
-	dserver_released(rig.d, &tx, -EBUSY, bytes_str(""));
+	dserver_released(rig.d, &tx, -EBUSY, bytes_str(""), 0);
 	assert_int_equal(rig.copied, -EAGAIN);
 	assert_int_equal(copy(3), 0);
 }
@@ -100,7 +100,7 @@ static void test_drain_does_not_count_a_busy_program(void **state)
 		SAY(PEER, ready, .tx = prepare.tx);
 		pass(ENV_MS);
 		assert_true(xos_id_eq(&rig.released, &prepare.tx));
-		dserver_released(rig.d, &prepare.tx, errors[i], bytes_str(""));
+		dserver_released(rig.d, &prepare.tx, errors[i], bytes_str(""), 0);
 		assert_int_equal(dserver_drain(rig.d, &v)->failed, i);
 	}
 }
@@ -254,7 +254,6 @@ static void test_arrival_voids_the_local_copy(void **state)
 	assert_int_equal(rig.gate[0].in, DSERVER_LOCAL);
 }
 
-/* The program is slower than the end of the move, and its first attempt is too long for a copy. */
 /* The donor's agent has restarted, and learns the term from the backup while the move begins. */
 static void test_donor_sends_the_term_learned_during_the_move(void **state)
 {
@@ -272,7 +271,22 @@ static void test_donor_sends_the_term_learned_during_the_move(void **state)
 	LATEST(uncopy, WIRE_DS_UNCOPY, &request);
 	SAY(PEER, copied, CONN(c), .number = request.number, .voided = true);
 	pass(ENV_MS);
-	dserver_released(rig.d, &tx, 0, bytes_str(""));
+	dserver_released(rig.d, &tx, 0, bytes_str(""), 0);
+	LATEST(state, WIRE_DS_STATE, &sent);
+	assert_int_equal(sent.term, 8);
+}
+
+/* The agent has restarted, and the connection moves before its next copy. */
+static void test_donor_sends_the_term_of_the_program(void **state)
+{
+	struct wire_ds_state sent;
+	struct xos_id tx;
+
+	start(SELF, 1, NULL);
+	say_group(10, 1, 3, 0);
+	tx = prepare_move();
+	pass(ENV_MS);
+	dserver_released(rig.d, &tx, 0, bytes_str(""), 7);
 	LATEST(state, WIRE_DS_STATE, &sent);
 	assert_int_equal(sent.term, 8);
 }
@@ -294,6 +308,7 @@ static void test_acceptor_takes_the_later_term(void **state)
 	assert_int_equal(first.term, 8);
 }
 
+/* The program is slower than the end of the move, and its first attempt is too long for a copy. */
 static void test_term_outlives_the_move(void **state)
 {
 	const struct xos_id tx = { .b = { 1 } };
@@ -311,6 +326,7 @@ static void test_term_outlives_the_move(void **state)
 	SAY(PEER, finished, .tx = tx);
 	pass(ENV_SEC);
 	assert_false(rig.gate[0].here);
+	assert_int_equal(rig.go_term, 3);
 	dserver_uncopy(rig.d, &c);
 	assert_int_equal(copy(1), 0);
 	LATEST(copy, WIRE_DS_COPY, &first);
@@ -544,6 +560,7 @@ int main(void)
 		TEST(test_arrival_voids_the_local_copy),
 		TEST(test_term_outlives_the_move),
 		TEST(test_donor_sends_the_term_learned_during_the_move),
+		TEST(test_donor_sends_the_term_of_the_program),
 		TEST(test_acceptor_takes_the_later_term),
 		TEST(test_cancelled_move_leaves_no_failover_gate),
 		TEST(test_backup_fences_nobody_before_its_claim_is_granted),

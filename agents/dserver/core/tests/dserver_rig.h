@@ -48,6 +48,7 @@ static struct rig {
 	uint32_t conns;
 	struct xos_id released;
 	struct dserver_kept kept;
+	uint32_t go_term;
 	int copied;
 	bool front;
 	uint32_t steers_at_front;
@@ -226,6 +227,11 @@ static inline void op_sock(void *ctx, const struct xos_id *tx)
 {
 }
 
+static inline void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
+{
+	rig.go_term = term;
+}
+
 static inline void op_group_changed(void *ctx, const struct group *g)
 {
 }
@@ -325,7 +331,7 @@ static const struct dserver_ops ops = {
 	.release = op_release,
 	.dump = op_dump,
 	.undo = op_sock,
-	.go = op_sock,
+	.go = op_go,
 	.drop = op_sock,
 	.group_changed = op_group_changed,
 	.moved = op_moved,

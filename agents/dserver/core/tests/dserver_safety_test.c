@@ -120,7 +120,7 @@ static struct xos_id donate_until_in_doubt(void)
 	assert_int_equal(dserver_move(rig.d, &c, bytes_str("n2"), &tx), 0);
 	SAY(PEER, ready, .tx = tx);
 	pass(ENV_MS);
-	dserver_released(rig.d, &tx, 0, bytes_of(NULL, 0));
+	dserver_released(rig.d, &tx, 0, bytes_of(NULL, 0), 0);
 	pass(ENV_MS);
 	assert_true(sent(WIRE_DS_STATE));
 	return tx;

@@ -155,7 +155,7 @@ static void begin_rescue_of_one_that_left(void)
 	assert_int_equal(dserver_move(rig.d, &c, bytes_str("n2"), &tx), 0);
 	SAY(2, ready, .tx = tx);
 	pass(ENV_MS);
-	dserver_released(rig.d, &tx, 0, bytes_of(NULL, 0));
+	dserver_released(rig.d, &tx, 0, bytes_of(NULL, 0), 0);
 	SAY(2, committed, .tx = tx);
 	pass(ENV_MS);
 	assert_int_equal(copy_from(2, 1, &answer), 0);
@@ -219,7 +219,7 @@ static uint32_t answer_prepares(uint32_t *from, uint32_t to)
 		SAY(m->to, ready, .tx = p.tx);
 		pass(ENV_MS);
 		assert_true(xos_id_eq(&rig.released, &p.tx));
-		dserver_released(rig.d, &p.tx, 0, bytes_of(NULL, 0));
+		dserver_released(rig.d, &p.tx, 0, bytes_of(NULL, 0), 0);
 	}
 	return n;
 }

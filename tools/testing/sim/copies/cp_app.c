@@ -236,7 +236,7 @@ static int op_thaw(void *ctx, const struct xos_id *tx, struct bytes record, stru
 	return 0;
 }
 
-static void op_go(void *ctx, const struct xos_id *tx)
+static void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
 {
 	struct cp_node *n = ctx;
 	struct cp_sock *s = by_tx(n, tx);

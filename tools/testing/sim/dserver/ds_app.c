@@ -156,7 +156,7 @@ static void app_releases(void *ctx, uint64_t arg)
 		be32_store(state, s->state);
 	}
 	dserver_released(n->core, &tx, keeps ? -EBUSY : 0,
-			 bytes_of(state, keeps ? 0 : sizeof(state)));
+			 bytes_of(state, keeps ? 0 : sizeof(state)), s->kept.term);
 	ds_leave(n);
 }
 
@@ -273,7 +273,7 @@ static bool op_frozen(void *ctx, const struct xos_id *tx)
 	return s && s->held_by_agent && s->frozen;
 }
 
-static void op_go(void *ctx, const struct xos_id *tx)
+static void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
 {
 	struct ds_node *n = ctx;
 	struct ds_sock *s = ds_sock_by_tx(n, tx);
@@ -286,7 +286,7 @@ static void op_go(void *ctx, const struct xos_id *tx)
 	if (!s->parked)
 		return;
 	s->parked = false;
-	s->kept = (struct dserver_kept){ .keeper = 0 };
+	s->kept = (struct dserver_kept){ .term = term > s->kept.term ? term : s->kept.term };
 	s->epoch = ds_epoch(n, n->index);
 	s->app = s->state;
 	ds_app_consume(s);

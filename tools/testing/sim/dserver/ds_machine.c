@@ -160,7 +160,10 @@ static bool is_loose(const struct ds_node *n, uint32_t conn)
 {
 	struct dserver_move_info m;
 
-	return n->core && n->gate[conn].here && !find_move(n, conn, &m);
+	if (!n->core || !n->gate[conn].here)
+		return false;
+	/* A move from here only diverts. The connection can fail over to here while it lingers. */
+	return !find_move(n, conn, &m) || (m.outgoing && n->gate[conn].in != DSERVER_DIVERT);
 }
 
 static struct ds_node *loose_node(struct ds_world *w)
@@ -172,18 +175,11 @@ static struct ds_node *loose_node(struct ds_world *w)
 	return NULL;
 }
 
-/*
- * Nothing is promised when two agents have forgotten who has a connection, nor when one has that has got
- * it just now: its program does not know yet how often it has changed its machine.
- */
+/* Nothing is promised when two agents have forgotten who has a connection. */
 static bool may_forget(const struct ds_node *n)
 {
 	for (uint32_t c = 0; c < DS_CONNS; c++) {
-		const struct ds_sock *s = &n->sock[c];
-		struct dserver_move_info m;
-		bool known = s->kept.keeper || (find_move(n, c, &m) && !m.outgoing);
-
-		if (s->replaced ? n->w->client[c].lost : s->held_by_app && !s->parked && !known)
+		if (n->sock[c].replaced && n->w->client[c].lost)
 			return false;
 	}
 	return true;
