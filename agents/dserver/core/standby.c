@@ -301,6 +301,14 @@ static void client_add(void *arg, const struct dserver_conn *conn, uint32_t memb
 	f->members[f->n++] = member;
 }
 
+/* After a restart the application still has the frozen socket, even of a committed move. */
+static bool may_have_left(const struct move *m)
+{
+	if (m->state == DONOR_DIVERT || m->state == DONOR_LINGER)
+		return !owner_has(m->d, &m->conn);
+	return m->state == DONOR_SENT;
+}
+
 static void conn_add(void *arg, const struct dserver_conn *conn, bool movable)
 {
 	struct vip *v = arg;
@@ -310,7 +318,7 @@ static void conn_add(void *arg, const struct dserver_conn *conn, bool movable)
 	if (m && !move_outgoing(m->state) && m->state != ACC_LIVE && m->state != ACC_FINISH)
 		return;
 	client_add(v, conn, member_number(v->d, &v->group.vip, &v->d->c.self));
-	v->front.doubt[v->front.n - 1] = m && m->state == DONOR_SENT;
+	v->front.doubt[v->front.n - 1] = m && may_have_left(m);
 }
 
 /* A newer group came: whom does it name? */

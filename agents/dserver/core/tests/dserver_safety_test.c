@@ -126,6 +126,34 @@ static struct xos_id donate_until_in_doubt(void)
 	return tx;
 }
 
+/* The new contact node would steer to the frozen socket, which is about to be closed. */
+static void test_donor_does_not_claim_what_has_left(void **state)
+{
+	const struct xos_id tx = donate_until_in_doubt();
+	const struct xos_addr standby = agent(3);
+	struct wire_ds_member members[] = {
+		{ .number = SELF + 1, .name = bytes_str("self"), .addr = agent(SELF) },
+		{ .number = 4, .name = bytes_str("n3"), .addr = standby, .contact = true },
+	};
+	struct wire_ds_clients report;
+	struct wire_ds_client entry;
+	const struct message *m;
+	size_t pos = 0;
+
+	SAY(PEER, committed, .tx = tx);
+	pass(ENV_MS);
+	start(SELF, 1, &standby);
+	rig.conns = 1;
+	SAY(3, group, .vip = vip(0), .version = 20, .next_number = 5,
+	    .members = { .v = members, .n = 2 });
+	pass(2 * DSERVER_CLIENTS_NS);
+	m = latest(WIRE_DS_CLIENTS, NULL);
+	assert_non_null(m);
+	assert_int_equal(wire_ds_clients_decode(bytes_of(m->data, m->len), &report), 0);
+	assert_true(wire_ds_client_list_next(&report.clients, &pos, &entry));
+	assert_true(entry.doubt);
+}
+
 static void test_gate_closes_before_dump(void **state)
 {
 	donate_until_in_doubt();
@@ -327,6 +355,7 @@ int main(void)
 		TEST(test_restart_restores_committed_socket),
 		TEST(test_aborted_move_keeps_gate_closed),
 		TEST(test_restarted_acceptor_keeps_gate_closed),
+		TEST(test_donor_does_not_claim_what_has_left),
 		TEST(test_gate_closes_before_dump),
 		TEST(test_donor_diverts_after_finish),
 		TEST(test_donor_in_doubt_has_no_timeout),
