@@ -202,7 +202,9 @@ int xos_topic_list(struct xos *x, xos_topic_fn topic, void *ctx);
  * @x: handle
  * @topic: topic
  *
- * Return: 0; -EBUSY while the node removes another one.
+ * The removal of a long topic continues after the call. Later messages are kept.
+ *
+ * Return: 0 or a negative errno.
  */
 int xos_topic_delete(struct xos *x, const char *topic);
 

@@ -81,6 +81,12 @@ static void ring_config_fill(struct ring_config *out, const struct node_config *
 	out->balance_min = cfg->balance_off ? 0 : cfg->balance_min ? cfg->balance_min : BALANCE_MIN;
 }
 
+/* Range slots that are added for topics, so that their readers do not take those of clients. */
+static uint32_t topic_ranges(uint32_t ops)
+{
+	return dht_range_slots(ops) / 4;
+}
+
 static struct dht_config dht_config_fill(const struct node_config *cfg)
 {
 	uint32_t ops = cfg->ops_max ? cfg->ops_max : OPS_MAX;
@@ -88,7 +94,7 @@ static struct dht_config dht_config_fill(const struct node_config *cfg)
 	xassert(cfg);
 	return (struct dht_config){
 		.ops_max = ops,
-		.ranges_max = dht_range_slots(ops),
+		.ranges_max = dht_range_slots(ops) + topic_ranges(ops),
 		.writes_max = ops * 8 < 64 ? 64 : ops * 8,
 		.cache_max = cfg->known_max ? cfg->known_max : KNOWN_MAX,
 		.op_ns = cfg->op_timeout_ns ? cfg->op_timeout_ns : OP_NS,
@@ -131,7 +137,9 @@ static struct pubsub_config pubsub_config_fill(const struct node_config *cfg)
 					       32,
 		.posts_max = ops * 64,
 		.feeds_max = ops * 32,
-		.reads_max = ops < 16 ? 8 : ops / 2,
+		.reads_max = ops * 32,
+		.cursors_max = ops < 16 ? 8 : ops / 2,
+		.ranges_max = 1 + topic_ranges(ops),
 		.keep = cfg->keep_messages ? cfg->keep_messages : PUBSUB_KEEP_MESSAGES,
 		.keep_bytes = cfg->keep_bytes ? cfg->keep_bytes : PUBSUB_KEEP_BYTES,
 		.keep_ns = cfg->keep_ns ? cfg->keep_ns : PUBSUB_KEEP_NS,
@@ -666,6 +674,7 @@ static void pubsub_counters_show(const struct pubsub_counters *c, node_counter_f
 	SHOW("pubsub_loose", c->loose);
 	SHOW("pubsub_missed", c->missed);
 	SHOW("pubsub_lost", c->lost);
+	SHOW("pubsub_queued", c->queued);
 	SHOW("pubsub_unlisted", c->unlisted);
 	SHOW("pubsub_trimmed", c->trimmed);
 	SHOW("pubsub_removed", c->removed);

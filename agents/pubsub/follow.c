@@ -209,6 +209,8 @@ void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct
 		f->said = k->count;
 		f->said_ns = env_now(p->home.env);
 	}
+	if (!status && p->chores_wait)
+		env_timer_set(p->home.env, &p->tick, 0);
 	if (!status && !f->pattern && !f->known) {
 		f->known = true;
 		f->next = k->head.next;
@@ -217,6 +219,14 @@ void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct
 		subs_ready(f, status, 0, UINT32_MAX);
 	else if (has_begun(f))
 		subs_ready(f, 0, from, status ? UINT32_MAX : f->said);
+}
+
+/* With many feeds the polls get rarer, because a tick starts at most LOOKS_MAX of them. */
+static uint64_t poll_ns(const struct pubsub *p)
+{
+	uint64_t ns = 2 * TICK_NS * p->feeds.used / LOOKS_MAX;
+
+	return ns > POLL_NS ? ns : POLL_NS;
 }
 
 /* What is to be done for a feed now. Returns false when it is not needed any more. */
@@ -230,12 +240,12 @@ static bool feed_tend(struct pubsub *p, struct pubsub_feed *f)
 	if (has_begun(f) || MUTANT(pubsub_begins_early))
 		subs_ready(f, 0, 0, has_begun(f) ? f->said : UINT32_MAX);
 	if (f->subs_n != f->said || renew)
-		chore_start(p, f);
+		p->chores_wait |= !chore_start(p, f);
 	else if (!f->subs_n && (f->pattern || now - f->heard_ns > QUIET_NS ||
 				!wanted_by_pattern(p, name_bytes(&f->name))))
 		return false;
 	if (f->known && !f->pattern && !MUTANT(pubsub_never_looks) &&
-	    (f->want > f->next || now - f->looked_ns > POLL_NS))
+	    (f->want > f->next || now - f->looked_ns > poll_ns(p)))
 		feed_look(p, f);
 	return true;
 }
@@ -257,10 +267,13 @@ static uint32_t list_tend(struct pubsub *p, struct cds_list_head *list)
 static void tick(void *ctx)
 {
 	struct pubsub *p = ctx;
-	uint32_t n = list_tend(p, &p->patterns);
+	uint32_t n;
 
+	p->chores_wait = false;
+	p->first_bucket++;
+	n = list_tend(p, &p->patterns);
 	for (uint32_t i = 0; i < BUCKETS; i++)
-		n += list_tend(p, &p->bucket[i]);
+		n += list_tend(p, &p->bucket[(p->first_bucket + i) % BUCKETS]);
 	if (n)
 		env_timer_set(p->home.env, &p->tick, TICK_NS);
 }

@@ -5,7 +5,8 @@ size_t pubsub_arena_size(const struct pubsub_config *cfg)
 {
 	return sizeof(struct pubsub) + cfg->outboxes_max * sizeof(struct outbox) +
 	       cfg->feeds_max * (sizeof(struct pubsub_feed) + 16) +
-	       cfg->reads_max * (sizeof(struct reading) + 16) + 256;
+	       cfg->reads_max * (sizeof(struct reading) + 16) +
+	       cfg->cursors_max * (sizeof(struct change) + 16) + 256;
 }
 
 struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
@@ -21,14 +22,18 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 	outboxes_init(p, arena);
 	feeds_init(p, arena);
 	chores_init(p);
-	trimmer_init(p);
+	budget_init(&p->trimmers, home->env, TRIMMERS_MAX, &p->count.queued);
 	pool_init(&p->readings, arena, sizeof(struct reading), cfg->reads_max);
+	pool_init(&p->cursors, arena, sizeof(struct change), cfg->cursors_max);
+	budget_init(&p->cursor_turns, home->env, cfg->cursors_max, &p->count.queued);
+	budget_init(&p->gets, home->env, LOOKS_MAX, &p->count.queued);
+	budget_init(&p->ranges, home->env, cfg->ranges_max, &p->count.queued);
 	return p;
 }
 
 void pubsub_start(struct pubsub *p)
 {
-	trimmer_start(p);
+	sweep_start(p);
 }
 
 /* Tell others first: they are further away from who published. */

@@ -19,6 +19,7 @@
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 #include <kv/dht/dht.h>
+#include <common/env/budget.h>
 #include <common/env/env.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/ring.h>
@@ -169,7 +170,9 @@ struct pubsub_read_pos {
  * @outboxes_max: topics that messages are published in at the same time; others wait
  * @posts_max: messages that are being published, or wait for it
  * @feeds_max: topics and patterns that this node follows
- * @reads_max: questions of subscribers with a name at once
+ * @reads_max: calls of pubsub_read() at once, including those that wait for a message
+ * @cursors_max: those that read or store their position at once; others wait
+ * @ranges_max: ranges that are read for them and for retention at once; others wait
  * @keep: messages that a topic keeps. This and the next two may be exceeded by an eighth, and for
  *	the time that it takes to remove something
  * @keep_bytes: ... their bytes
@@ -180,6 +183,8 @@ struct pubsub_config {
 	uint32_t posts_max;
 	uint32_t feeds_max;
 	uint32_t reads_max;
+	uint32_t cursors_max;
+	uint32_t ranges_max;
 	uint64_t keep;
 	uint64_t keep_bytes;
 	uint64_t keep_ns;
@@ -190,6 +195,7 @@ struct pubsub_config {
  * @published: messages published here
  * @failed: ... that could not be
  * @refused: messages and subscriptions refused because of a limit
+ * @queued: times that an operation waited for its turn
  * @batches: transactions that published some
  * @conflicts: attempts that lost against another node
  * @told: nodes that were told of messages
@@ -208,6 +214,7 @@ struct pubsub_counters {
 	uint64_t published;
 	uint64_t failed;
 	uint64_t refused;
+	uint64_t queued;
 	uint64_t batches;
 	uint64_t conflicts;
 	uint64_t told;
@@ -339,15 +346,37 @@ bool pubsub_read_next(const struct pubsub_read *read, struct pubsub_read_pos *po
 void pubsub_read_stop(struct pubsub *p, struct pubsub_read *read);
 
 /**
+ * struct pubsub_removal - delete a topic; in memory of the caller
+ * @done: called once, never from inside pubsub_delete(), with a status as of struct txn_commit.
+ *	The removal of a long topic continues afterwards. Later messages are not removed
+ * @ctx: of the caller
+ * @topic: borrowed until @done
+ * @p: private
+ * @turn: private
+ */
+struct pubsub_removal {
+	void (*done)(struct pubsub_removal *r, int status);
+	void *ctx;
+	struct bytes topic;
+	struct pubsub *p;
+	struct budget_claim turn;
+};
+
+/**
  * pubsub_delete() - remove all messages of a topic, and it when it has no subscribers
  * @p: topics
- * @topic: which
+ * @r: which
  *
- * It is done after the call, as far as the grid serves.
- *
- * Return: 0; -EBUSY another one is being looked after; -EINVAL, -EMSGSIZE bad topic.
+ * Return: 0 (then @r->done follows); -EINVAL, -EMSGSIZE bad topic.
  */
-int pubsub_delete(struct pubsub *p, struct bytes topic);
+int pubsub_delete(struct pubsub *p, struct pubsub_removal *r);
+
+/**
+ * pubsub_delete_stop() - stop waiting for a removal; harmless when it is not under way
+ * @p: topics
+ * @r: removal; @done is not called
+ */
+void pubsub_delete_stop(struct pubsub *p, struct pubsub_removal *r);
 
 /**
  * pubsub_key() - a key of a topic, for who reads it

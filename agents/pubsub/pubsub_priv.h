@@ -33,6 +33,8 @@
 #define BUCKETS	       256
 /* Changes of subscriptions at once. */
 #define CHORES_MAX     4
+/* Topics that are trimmed at once. */
+#define TRIMMERS_MAX   8
 /* Bytes of a list of nodes. */
 #define MEMBERS_ROOM   (DHT_INLINE_MAX)
 
@@ -76,6 +78,20 @@ struct change {
 	uint64_t deadline_ns;
 	bool active;
 };
+
+/* A read that waits for a slot (op.c). @done gets @op. */
+struct queued_op {
+	struct pubsub *p;
+	struct dht_op op;
+	void (*done)(struct dht_op *op);
+	struct budget_claim turn;
+	struct env_timer retry;
+};
+
+static inline bool queued_op_active(const struct queued_op *q)
+{
+	return q->turn.budget;
+}
 
 /**
  * struct name - a topic or pattern by value
@@ -228,16 +244,15 @@ struct old {
 };
 
 /**
- * struct trimmer - removes what a topic does not keep, one topic at a time
+ * struct trimmer - removes what one topic does not keep
  * @p: topics
- * @timer: next look for topics whose messages are too old
- * @from: where that begins, a key
- * @from_len: its length
- * @busy: a topic is being trimmed
- * @all: it is to keep nothing
+ * @turn: held while it is in use
+ * @all: the topic is being deleted
+ * @before: (@all) number of the first message that came after that began; 0 until it is known
+ * @removal: (@all) who still waits for a reply
  * @topic: which
- * @op: reads keys
- * @key: first key of @op
+ * @get: reads keys
+ * @key: first key of @get
  * @end: and the one behind the last
  * @change: removes
  * @old: oldest batches of the topic
@@ -250,15 +265,14 @@ struct old {
  */
 struct trimmer {
 	struct pubsub *p;
-	struct env_timer timer;
-	uint8_t from[DHT_KEY_MAX];
-	size_t from_len;
-	bool busy;
+	struct budget_claim turn;
 	bool all;
+	uint64_t before;
+	struct pubsub_removal *removal;
 	struct name topic;
-	struct dht_op op;
-	uint8_t key[DHT_KEY_MAX];
-	uint8_t end[DHT_KEY_MAX];
+	struct queued_op get;
+	uint8_t key[PUBSUB_KEY_MAX];
+	uint8_t end[PUBSUB_KEY_MAX];
 	struct change change;
 	struct old old[CHANGE_KEYS - 2];
 	uint32_t old_n;
@@ -270,17 +284,36 @@ struct trimmer {
 };
 
 /**
+ * struct sweep - goes through the topics of this node, page by page, to find those to trim
+ * @timer: next page
+ * @began_ns: when this pass began
+ * @get: reads a page
+ * @from: its first key
+ * @from_len: its length; 0 between passes
+ * @to: the key behind the last topic
+ */
+struct sweep {
+	struct env_timer timer;
+	uint64_t began_ns;
+	struct queued_op get;
+	uint8_t from[DHT_KEY_MAX];
+	size_t from_len;
+	uint8_t to[DHT_KEY_MAX];
+};
+
+/**
  * struct reading - a question of a subscriber with a name
  * @p: topics
  * @read: the question
- * @change: reads, and moves, how far it is
+ * @turn: for @change
+ * @change: reads, and moves, how far it is; NULL before and after that
  * @found: the cursor was looked for, and there is none
  * @text: the cursor, encoded
  * @head: a topic that there was not yet, encoded
  * @next: number of the next message for it
- * @op: reads messages, or the topic
- * @op_busy: ... is under way
- * @from: first key of @op
+ * @get: reads messages, or the topic
+ * @expects: there should be messages, so the log is read before the topic
+ * @from: first key of @get
  * @to: and the one behind the last
  * @sub: tells of new messages while there are none
  * @woken: it has, or has just begun to
@@ -290,13 +323,14 @@ struct trimmer {
 struct reading {
 	struct pubsub *p;
 	struct pubsub_read *read;
-	struct change change;
+	struct budget_claim turn;
+	struct change *change;
 	bool found;
 	uint8_t text[32];
 	uint8_t head[128];
 	uint64_t next;
-	struct dht_op op;
-	bool op_busy;
+	struct queued_op get;
+	bool expects;
 	uint8_t from[PUBSUB_KEY_MAX];
 	uint8_t to[PUBSUB_KEY_MAX];
 	struct pubsub_sub sub;
@@ -317,8 +351,16 @@ struct reading {
  * @feeds: memory of both
  * @chore: see struct chore
  * @trimmer: see struct trimmer
+ * @trimmers: turns for them
+ * @sweep: see struct sweep
  * @readings: see struct reading
+ * @cursors: their changes
+ * @cursor_turns: for @cursors
+ * @gets: for struct queued_op
+ * @ranges: the same
  * @tick: looks after what is followed
+ * @first_bucket: where @tick begins; it rotates, so that no feed always comes last
+ * @chores_wait: a feed has found no free chore
  * @looks: feeds that are looking
  * @hash_key: random, for the buckets
  * @list: patterns of all nodes, encoded
@@ -343,9 +385,17 @@ struct pubsub {
 	struct cds_list_head patterns;
 	struct pool feeds;
 	struct chore chore[CHORES_MAX];
-	struct trimmer trimmer;
+	struct trimmer trimmer[TRIMMERS_MAX];
+	struct budget trimmers;
+	struct sweep sweep;
 	struct pool readings;
+	struct pool cursors;
+	struct budget cursor_turns;
+	struct budget gets;
+	struct budget ranges;
 	struct env_timer tick;
+	uint32_t first_bucket;
+	bool chores_wait;
 	uint32_t looks;
 	uint64_t hash_key[2];
 	uint8_t list[MEMBERS_ROOM];
@@ -376,6 +426,10 @@ uint8_t *change_key(struct change *c);
 void change_commit(struct change *c);
 /* End now, without having changed anything. */
 void change_give_up(struct change *c, int status);
+
+/* --- op.c --------------------------------------------------------------------------- */
+void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op);
+void queued_op_stop(struct queued_op *q);
 
 /* --- members.c: lists of nodes ------------------------------------------------------ */
 
@@ -425,12 +479,13 @@ void chores_init(struct pubsub *p);
 bool chore_start(struct pubsub *p, struct pubsub_feed *f);
 
 /* --- retain.c ----------------------------------------------------------------------- */
-void trimmer_init(struct pubsub *p);
-void trimmer_start(struct pubsub *p);
 /* Does a topic have more than it is to keep, or is it too old? */
 bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head);
-/* Remove what it does not keep; later when another one is being trimmed. */
-void topic_trim(struct pubsub *p, struct bytes topic);
+/* Remove what it does not keep. Return: false if all trimmers are busy with other topics. */
+bool topic_trim(struct pubsub *p, struct bytes topic);
+
+/* --- sweep.c ------------------------------------------------------------------------ */
+void sweep_start(struct pubsub *p);
 
 /* --- fetch.c ------------------------------------------------------------------------ */
 /* Look whether there is more than this node was told of; read what is missing. */

@@ -11,6 +11,16 @@
 #define AGAIN_NS   (50 * ENV_MS)
 
 static void read_log(struct reading *g);
+static void read_head(struct reading *g);
+
+static void cursor_release(struct reading *g)
+{
+	if (g->change)
+		change_stop(g->change);
+	pool_put(&g->p->cursors, g->change);
+	g->change = NULL;
+	budget_return(&g->turn);
+}
 
 static void reading_free(struct reading *g)
 {
@@ -18,13 +28,12 @@ static void reading_free(struct reading *g)
 
 	pubsub_leave(p, &g->sub);
 	env_timer_cancel(p->home.env, &g->timer);
-	if (g->op_busy)
-		dht_op_stop(p->home.dht, &g->op);
-	change_stop(&g->change);
+	queued_op_stop(&g->get);
+	cursor_release(g);
 	pool_put(&p->readings, g);
 }
 
-/* What was found is in the memory of @g->op, or of nobody. */
+/* What was found is in the memory of @g->get, or of nobody. */
 static void read_over(struct reading *g, int status)
 {
 	struct pubsub_read *r = g->read;
@@ -52,7 +61,7 @@ static void topic_write(struct reading *g)
 		.first = g->next, .next = g->next, .time = g->next, .changes = g->next
 	};
 	struct buf text = buf_of(g->head, sizeof(g->head));
-	struct change *c = &g->change;
+	struct change *c = g->change;
 
 	xassert(!wire_set_encode(&wire_pubsub_topic_set, &head, &text));
 	change_write(c, pubsub_key(change_key(c), 't', g->read->topic, bytes_of(NULL, 0)),
@@ -63,7 +72,7 @@ static void cursor_write(struct reading *g)
 {
 	const struct wire_pubsub_cursor cursor = { .next = g->next };
 	struct buf text = buf_of(g->text, sizeof(g->text));
-	struct change *c = &g->change;
+	struct change *c = g->change;
 
 	xassert(!wire_set_encode(&wire_pubsub_cursor_set, &cursor, &text));
 	change_write(c, pubsub_key(change_key(c), 'c', g->read->topic, g->read->name),
@@ -73,7 +82,7 @@ static void cursor_write(struct reading *g)
 /* Where somebody begins who has no cursor. */
 static void begin_at_topic(struct reading *g, int status, struct bytes value)
 {
-	struct change *c = &g->change;
+	struct change *c = g->change;
 	struct wire_pubsub_topic head = { 0 };
 
 	if (status) {
@@ -143,10 +152,25 @@ static void cursor_end(struct change *c, int status)
 {
 	struct reading *g = c->ctx;
 
+	cursor_release(g);
 	if (status)
 		read_over(g, status);
 	else
 		read_log(g);
+}
+
+static void cursor_start(void *ctx)
+{
+	struct reading *g = ctx;
+
+	g->change = pool_get(&g->p->cursors);
+	xassert(g->change);
+	g->change->p = g->p;
+	g->change->begin = cursor_begin;
+	g->change->got = cursor_got;
+	g->change->end = cursor_end;
+	g->change->ctx = g;
+	change_start(g->change);
 }
 
 /* --- messages ------------------------------------------------------------------------------- */
@@ -155,8 +179,13 @@ static void read_again(void *ctx)
 {
 	struct reading *g = ctx;
 
-	if (!g->op_busy)
+	if (queued_op_active(&g->get))
+		return;
+	g->woken = false;
+	if (g->expects)
 		read_log(g);
+	else
+		read_head(g);
 }
 
 static void arm(struct reading *g, uint64_t ns)
@@ -179,7 +208,7 @@ static void has_come(struct pubsub_sub *sub, const struct pubsub_message *m)
 {
 	struct reading *g = sub->ctx;
 
-	g->woken = true;
+	g->woken = g->expects = true;
 	arm(g, 0);
 }
 
@@ -207,13 +236,13 @@ static void head_read(struct dht_op *op)
 	struct reading *g = op->ctx;
 	struct wire_pubsub_topic head;
 
-	g->op_busy = false;
 	if (op->status && op->status != -ENOENT) {
 		read_over(g, op->status);
 		return;
 	}
 	if (op->status || wire_set_decode(&wire_pubsub_topic_set, op->value, &head) ||
 	    head.next <= g->next) {
+		g->expects = false;
 		wait_for_more(g);
 		return;
 	}
@@ -222,7 +251,16 @@ static void head_read(struct dht_op *op)
 		g->read->lost = true;
 		g->next = head.first;
 	}
-	arm(g, AGAIN_NS);
+	arm(g, g->expects && !g->woken ? AGAIN_NS : 0);
+	g->expects = true;
+}
+
+static void read_head(struct reading *g)
+{
+	struct dht_op op = { .done = head_read, .ctx = g, .kind = DHT_GET };
+
+	op.key = pubsub_key(g->from, 't', g->read->topic, bytes_of(NULL, 0));
+	queued_op_start(g->p, &g->get, &op);
 }
 
 static void log_read(struct dht_op *op)
@@ -232,7 +270,6 @@ static void log_read(struct dht_op *op)
 	struct dht_item item;
 	size_t pos = 0;
 
-	g->op_busy = false;
 	if (op->status) {
 		read_over(g, op->status);
 		return;
@@ -240,11 +277,7 @@ static void log_read(struct dht_op *op)
 	/* The topic says whether what is not there will come, or was removed. */
 	if (!dht_op_item(op, &pos, &item) ||
 	    wire_set_decode(&wire_pubsub_batch_set, item.value, &b) || b.first > g->next) {
-		g->op = (struct dht_op){ .done = head_read, .ctx = g, .kind = DHT_GET };
-		g->op.key = pubsub_key(g->from, 't', g->read->topic, bytes_of(NULL, 0));
-		g->op_busy = !dht_op_start(g->p->home.dht, &g->op);
-		if (!g->op_busy)
-			arm(g, AGAIN_NS);
+		read_head(g);
 		return;
 	}
 	read_over(g, 0);
@@ -252,14 +285,12 @@ static void log_read(struct dht_op *op)
 
 static void read_log(struct reading *g)
 {
-	g->woken = false;
-	g->op = (struct dht_op){ .done = log_read, .ctx = g, .kind = DHT_RANGE, .own = true };
-	g->op.limit = READ_ITEMS;
-	g->op.key = key_batch(g->from, g->read->topic, g->next);
-	g->op.to = key_batch(g->to, g->read->topic, UINT64_MAX);
-	g->op_busy = !dht_op_start(g->p->home.dht, &g->op);
-	if (!g->op_busy)
-		arm(g, AGAIN_NS);
+	struct dht_op op = { .done = log_read, .ctx = g, .kind = DHT_RANGE, .own = true };
+
+	op.limit = READ_ITEMS;
+	op.key = key_batch(g->from, g->read->topic, g->next);
+	op.to = key_batch(g->to, g->read->topic, UINT64_MAX);
+	queued_op_start(g->p, &g->get, &op);
 }
 
 bool pubsub_read_next(const struct pubsub_read *read, struct pubsub_read_pos *pos,
@@ -269,7 +300,7 @@ bool pubsub_read_next(const struct pubsub_read *read, struct pubsub_read_pos *po
 	struct wire_pubsub_batch b;
 	struct dht_item item;
 
-	if (!g || read->status || g->op.kind != DHT_RANGE)
+	if (!g || read->status || g->get.op.kind != DHT_RANGE)
 		return false;
 	while (true) {
 		if (wire_bytes_list_next(&pos->messages, &pos->at, &m->data)) {
@@ -280,7 +311,7 @@ bool pubsub_read_next(const struct pubsub_read *read, struct pubsub_read_pos *po
 				return true;
 			continue;
 		}
-		if (!dht_op_item(&g->op, &pos->item, &item) ||
+		if (!dht_op_item(&g->get.op, &pos->item, &item) ||
 		    wire_set_decode(&wire_pubsub_batch_set, item.value, &b) ||
 		    (pos->number && b.first != pos->number))
 			return false;
@@ -310,11 +341,10 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 	g->p = p;
 	g->read = read;
 	g->until_ns = env_now(p->home.env) + read->wait_ns;
-	g->change = (struct change){
-		.p = p, .begin = cursor_begin, .got = cursor_got, .end = cursor_end, .ctx = g
-	};
+	g->turn = (struct budget_claim){ .granted = cursor_start, .ctx = g };
 	read->state = g;
-	change_start(&g->change);
+	if (budget_take(&p->cursor_turns, &g->turn, 1))
+		cursor_start(g);
 	return 0;
 }
 

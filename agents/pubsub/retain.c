@@ -2,17 +2,13 @@
 /*
  * What a topic does not keep. Who publishes removes the oldest messages when
  * there are too many. Those that are too old are looked for by the nodes that
- * own the topics in the first replica class, each its own; a topic without
+ * own the topics in the first replica class, each its own (sweep.c); a topic without
  * messages and subscribers is removed after the same time.
  */
 #include <pubsub/pubsub_priv.h>
 
 #include <common/base/be.h>
 
-/* Time between two looks, and as much again at most, drawn. */
-#define LOOK_NS	      (10 * ENV_SEC)
-/* Topics looked at in one. */
-#define LOOK_ITEMS    64
 /* Subscribers read a large message from the store, so no size limit removes it before this age. */
 #define LARGE_KEEP_US (10 * ENV_SEC / 1000)
 
@@ -28,20 +24,31 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 }
 
 /* Is there too much of a topic as it is now, or is its oldest batch too old? */
-static bool too_much(const struct pubsub *p, const struct wire_pubsub_topic *head,
-		     const struct old *old)
+static bool too_much(const struct trimmer *t, const struct old *old)
 {
-	if (old->large && !p->trimmer.all && old->time + LARGE_KEEP_US > txn_now(p->home.txns))
+	const struct pubsub *p = t->p;
+
+	if (t->all)
+		return old->last < t->before;
+	if (old->large && old->time + LARGE_KEEP_US > txn_now(p->home.txns))
 		return false;
-	return p->trimmer.all || head->next - head->first > p->cfg.keep ||
-	       head->bytes > p->cfg.keep_bytes ||
+	return t->head.next - t->head.first > p->cfg.keep || t->head.bytes > p->cfg.keep_bytes ||
 	       old->time + p->cfg.keep_ns / 1000 < txn_now(p->home.txns);
 }
 
-static void trim_over(struct trimmer *t)
+static void removal_reply(struct trimmer *t, int status)
 {
-	t->all = false;
-	t->busy = false;
+	struct pubsub_removal *r = t->removal;
+
+	t->removal = NULL;
+	if (r)
+		r->done(r, status == -ENOENT ? 0 : status);
+}
+
+static void trim_over(struct trimmer *t, int status)
+{
+	budget_return(&t->turn);
+	removal_reply(t, status);
 }
 
 static void trim_begin(struct change *c)
@@ -59,7 +66,7 @@ static void take_old(struct trimmer *t)
 {
 	struct wire_pubsub_topic *head = &t->head;
 
-	while (t->gone < t->old_n && too_much(t->p, head, &t->old[t->gone])) {
+	while (t->gone < t->old_n && too_much(t, &t->old[t->gone])) {
 		const struct old *old = &t->old[t->gone++];
 
 		/* Somebody else has removed it, and this is from before. */
@@ -125,6 +132,8 @@ static void trim_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, status);
 		return;
 	}
+	if (!t->before)
+		t->before = t->head.next;
 	take_old(t);
 	if (c->n) {
 		write_head(t, true);
@@ -144,10 +153,14 @@ static void trim_end(struct change *c, int status)
 
 	if (!status)
 		t->p->count.trimmed += t->messages;
-	if (!status && t->gone && !t->empty)
-		trim_read(t);
-	else
-		trim_over(t);
+	if (status || t->empty || !t->gone || t->gone < t->old_n) {
+		trim_over(t, status);
+		return;
+	}
+	/* A long topic would take more time than a client waits. */
+	if (t->gone == sizeof(t->old) / sizeof(*t->old))
+		removal_reply(t, 0);
+	trim_read(t);
 }
 
 /* A batch in chunks has one message. Its key, length and version describe it without the chunks. */
@@ -174,7 +187,7 @@ static void old_read(struct dht_op *op)
 	size_t pos = 0;
 
 	if (op->status) {
-		trim_over(t);
+		trim_over(t, op->status);
 		return;
 	}
 	t->old_n = 0;
@@ -204,135 +217,78 @@ static void old_read(struct dht_op *op)
 static void trim_read(struct trimmer *t)
 {
 	struct bytes topic = name_bytes(&t->topic);
+	struct dht_op op = { .done = old_read, .ctx = t, .kind = DHT_RANGE, .own = true };
 
-	t->op = (struct dht_op){ .done = old_read, .ctx = t, .kind = DHT_RANGE, .own = true };
-	t->op.brief = true;
-	t->op.limit = sizeof(t->old) / sizeof(*t->old);
-	t->op.key = key_batch(t->key, topic, 0);
-	t->op.to = key_batch(t->end, topic, UINT64_MAX);
-	if (dht_op_start(t->p->home.dht, &t->op))
-		trim_over(t);
+	op.brief = true;
+	op.limit = sizeof(t->old) / sizeof(*t->old);
+	op.key = key_batch(t->key, topic, 0);
+	op.to = key_batch(t->end, topic, UINT64_MAX);
+	queued_op_start(t->p, &t->get, &op);
 }
 
-void topic_trim(struct pubsub *p, struct bytes topic)
+/* @turn has been granted, so a trimmer is free. */
+static void trim_start(struct pubsub *p, struct budget_claim *turn, struct bytes topic,
+		       struct pubsub_removal *removal)
 {
-	struct trimmer *t = &p->trimmer;
+	struct trimmer *t = p->trimmer;
 
-	if (t->busy)
-		return;
-	t->busy = true;
+	while (t->turn.budget)
+		t++;
+	*t = (struct trimmer){
+		.p = p,
+		.all = removal,
+		.removal = removal,
+		.change = { .p = p,
+			    .begin = trim_begin,
+			    .got = trim_got,
+			    .end = trim_end,
+			    .ctx = t },
+	};
+	budget_move(&t->turn, turn);
 	name_set(&t->topic, topic);
 	trim_read(t);
 }
 
-int pubsub_delete(struct pubsub *p, struct bytes topic)
+bool topic_trim(struct pubsub *p, struct bytes topic)
 {
-	if (!topic.len)
+	struct budget_claim turn = { .budget = NULL };
+
+	for (const struct trimmer *t = p->trimmer; t < p->trimmer + TRIMMERS_MAX; t++) {
+		if (t->turn.budget && bytes_eq(name_bytes(&t->topic), topic))
+			return true;
+	}
+	if (!budget_available(&p->trimmers, 1))
+		return false;
+	budget_take(&p->trimmers, &turn, 1);
+	trim_start(p, &turn, topic, NULL);
+	return true;
+}
+
+static void removal_start(void *ctx)
+{
+	struct pubsub_removal *r = ctx;
+
+	trim_start(r->p, &r->turn, r->topic, r);
+}
+
+int pubsub_delete(struct pubsub *p, struct pubsub_removal *r)
+{
+	if (!r->topic.len)
 		return -EINVAL;
-	if (topic.len > PUBSUB_TOPIC_MAX)
+	if (r->topic.len > PUBSUB_TOPIC_MAX)
 		return -EMSGSIZE;
-	if (p->trimmer.busy)
-		return -EBUSY;
-	p->trimmer.all = true;
-	topic_trim(p, topic);
+	r->p = p;
+	r->turn = (struct budget_claim){ .granted = removal_start, .ctx = r };
+	if (budget_take(&p->trimmers, &r->turn, 1))
+		removal_start(r);
 	return 0;
 }
 
-/* --- topics that nobody publishes in -------------------------------------------------- */
-
-static void look_again(struct trimmer *t, struct bytes from)
+void pubsub_delete_stop(struct pubsub *p, struct pubsub_removal *r)
 {
-	struct env *env = t->p->home.env;
-
-	t->from_len = from.len;
-	if (from.len)
-		memcpy(t->from, from.data, from.len);
-	env_timer_set(env, &t->timer, LOOK_NS + env_random_below(env, LOOK_NS));
-}
-
-static void topics_read(struct dht_op *op)
-{
-	struct trimmer *t = op->ctx;
-	struct wire_pubsub_topic head;
-	struct dht_item item;
-	size_t pos = 0;
-
-	t->busy = false;
-	if (op->status) {
-		look_again(t, bytes_of(NULL, 0));
-		return;
+	budget_return(&r->turn);
+	for (struct trimmer *t = p->trimmer; t < p->trimmer + TRIMMERS_MAX; t++) {
+		if (t->removal == r)
+			t->removal = NULL;
 	}
-	while (dht_op_item(op, &pos, &item)) {
-		if (wire_set_decode(&wire_pubsub_topic_set, item.value, &head) ||
-		    !topic_is_full(t->p, &head))
-			continue;
-		look_again(t, item.key);
-		/* The next key there may be. */
-		t->from[t->from_len++] = 0;
-		topic_trim(t->p, pubsub_topic_of(item.key));
-		return;
-	}
-	look_again(t, op->more ? op->resume : bytes_of(NULL, 0));
-}
-
-/* The topics that lie here, from where the last look ended. */
-static bool own_topics(struct trimmer *t, struct bytes *from, struct bytes *to)
-{
-	const struct ring_arc *arc = ring_arc(t->p->home.ring);
-	struct bytes start, end;
-
-	memcpy(t->key, PUBSUB_PREFIX "t", PUBSUB_PREFIX_LEN + 1);
-	memcpy(t->end, PUBSUB_PREFIX "u", PUBSUB_PREFIX_LEN + 1);
-	*from = bytes_of(t->key, PUBSUB_PREFIX_LEN + 1);
-	*to = bytes_of(t->end, PUBSUB_PREFIX_LEN + 1);
-	if (!arc || arc->class || !ring_complete(t->p->home.ring))
-		return false;
-	start = ring_key_bytes(&arc->start);
-	end = ring_key_bytes(&arc->end);
-	if (bytes_cmp(start, *from) > 0)
-		*from = start;
-	if (!arc->open && bytes_cmp(end, *to) < 0)
-		*to = end;
-	if (bytes_cmp(bytes_of(t->from, t->from_len), *from) > 0)
-		*from = bytes_of(t->from, t->from_len);
-	return bytes_cmp(*from, *to) < 0;
-}
-
-static void look(void *ctx)
-{
-	struct trimmer *t = ctx;
-	struct bytes from, to;
-
-	if (t->busy || !own_topics(t, &from, &to)) {
-		look_again(t, bytes_of(NULL, 0));
-		return;
-	}
-	memmove(t->key, from.data, from.len);
-	memmove(t->end, to.data, to.len);
-	t->op = (struct dht_op){ .done = topics_read,
-				 .ctx = t,
-				 .kind = DHT_RANGE,
-				 .own = true,
-				 .key = bytes_of(t->key, from.len),
-				 .to = bytes_of(t->end, to.len),
-				 .limit = LOOK_ITEMS };
-	t->busy = !dht_op_start(t->p->home.dht, &t->op);
-	if (!t->busy)
-		look_again(t, bytes_of(NULL, 0));
-}
-
-void trimmer_init(struct pubsub *p)
-{
-	struct trimmer *t = &p->trimmer;
-
-	t->p = p;
-	t->change = (struct change){
-		.p = p, .begin = trim_begin, .got = trim_got, .end = trim_end, .ctx = t
-	};
-	t->timer = (struct env_timer){ .fire = look, .ctx = t };
-}
-
-void trimmer_start(struct pubsub *p)
-{
-	look_again(&p->trimmer, bytes_of(NULL, 0));
 }

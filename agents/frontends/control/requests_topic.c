@@ -18,6 +18,7 @@
  * @req: request
  * @post: publish
  * @read: read
+ * @removal: delete
  * @op: list: reads topics
  * @from: list: key that @op begins with
  * @to: list: and the one behind the last
@@ -27,6 +28,7 @@ struct topic_request {
 	struct request req;
 	struct pubsub_post post;
 	struct pubsub_read read;
+	struct pubsub_removal removal;
 	struct dht_op op;
 	uint8_t from[DHT_KEY_MAX];
 	uint8_t to[PUBSUB_KEY_MAX];
@@ -40,6 +42,7 @@ static void cancel_topic(struct request *req)
 
 	pubsub_publish_stop(p, &t->post);
 	pubsub_read_stop(p, &t->read);
+	pubsub_delete_stop(p, &t->removal);
 	if (t->op.state)
 		dht_op_stop(node_dht(req->all->node), &t->op);
 }
@@ -197,16 +200,26 @@ void handle_topic_list(struct requests *all, struct control_client *client, stru
 	list_page(t);
 }
 
+static void deleted(struct pubsub_removal *r, int status)
+{
+	request_end(r->ctx, status, request_txn_text(status));
+}
+
 void handle_topic_delete(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_topic_delete m;
+	struct topic_request *t;
 	int err;
 
 	if (wire_ctl_topic_delete_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
-	err = pubsub_delete(node_pubsub(all->node), m.topic);
-	control_done(client, m.seq, err,
-		     err == -EBUSY ? "another topic is being removed; try again" : NULL);
+	t = topic_start(all, client, m.seq, msg);
+	if (!t || wire_ctl_topic_delete_decode(bytes_of(t->msg, msg.len), &m))
+		return;
+	t->removal = (struct pubsub_removal){ .done = deleted, .ctx = t, .topic = m.topic };
+	err = pubsub_delete(node_pubsub(all->node), &t->removal);
+	if (err)
+		refuse(t, err);
 }

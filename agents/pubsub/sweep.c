@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Finds the topics to trim that nobody publishes to. Each owner of the first class sweeps its own. */
+#include <pubsub/pubsub_priv.h>
+
+#define PAGE_ITEMS  64
+#define PAGE_NS	    (20 * ENV_MS)
+/* Pause while all trimmers are busy. */
+#define BUSY_NS	    (5 * ENV_MS)
+/* The pause between passes is one to two times this. */
+#define PASS_NS	    (10 * ENV_SEC)
+/* A long pass adds a multiple of its duration, which bounds the load of idle topics. */
+#define REST_TIMES  4
+#define REST_MAX_NS (120 * ENV_SEC)
+
+static void pass_end(struct pubsub *p)
+{
+	struct env *env = p->home.env;
+	uint64_t rest_ns = REST_TIMES * (env_now(env) - p->sweep.began_ns);
+
+	rest_ns = rest_ns < REST_MAX_NS ? rest_ns : REST_MAX_NS;
+	p->sweep.from_len = 0;
+	env_timer_set(env, &p->sweep.timer, PASS_NS + env_random_below(env, PASS_NS) + rest_ns);
+}
+
+static void resume_at(struct pubsub *p, struct bytes key, uint64_t pause_ns)
+{
+	memmove(p->sweep.from, key.data, key.len);
+	p->sweep.from_len = key.len;
+	env_timer_set(p->home.env, &p->sweep.timer, pause_ns);
+}
+
+static void page_read(struct dht_op *op)
+{
+	struct pubsub *p = op->ctx;
+	struct wire_pubsub_topic head;
+	struct dht_item item;
+	size_t pos = 0;
+
+	if (op->status) {
+		resume_at(p, op->key, PASS_NS);
+		return;
+	}
+	while (dht_op_item(op, &pos, &item)) {
+		if (wire_set_decode(&wire_pubsub_topic_set, item.value, &head) ||
+		    !topic_is_full(p, &head) || topic_trim(p, pubsub_topic_of(item.key)))
+			continue;
+		resume_at(p, item.key, BUSY_NS);
+		return;
+	}
+	if (op->more)
+		resume_at(p, op->resume, PAGE_NS);
+	else
+		pass_end(p);
+}
+
+/* Set the bounds of @op to the topics that this pass has left. Return: false if there are none. */
+static bool own_topics(struct pubsub *p, struct dht_op *op)
+{
+	struct bytes from = bytes_of(PUBSUB_PREFIX "t", PUBSUB_PREFIX_LEN + 1);
+	struct bytes to = bytes_of(PUBSUB_PREFIX "u", PUBSUB_PREFIX_LEN + 1);
+	const struct ring_arc *arc = ring_arc(p->home.ring);
+	struct sweep *s = &p->sweep;
+
+	if (!arc || arc->class || !ring_complete(p->home.ring))
+		return false;
+	if (s->from_len)
+		from = bytes_of(s->from, s->from_len);
+	if (bytes_cmp(ring_key_bytes(&arc->start), from) > 0)
+		from = ring_key_bytes(&arc->start);
+	if (!arc->open && bytes_cmp(ring_key_bytes(&arc->end), to) < 0)
+		to = ring_key_bytes(&arc->end);
+	if (bytes_cmp(from, to) >= 0)
+		return false;
+	op->key = bytes_of(memmove(s->from, from.data, from.len), from.len);
+	op->to = bytes_of(memcpy(s->to, to.data, to.len), to.len);
+	return true;
+}
+
+static void page_start(void *ctx)
+{
+	struct pubsub *p = ctx;
+	struct dht_op op = {
+		.done = page_read, .ctx = p, .kind = DHT_RANGE, .own = true, .limit = PAGE_ITEMS
+	};
+
+	if (!p->sweep.from_len)
+		p->sweep.began_ns = env_now(p->home.env);
+	if (own_topics(p, &op))
+		queued_op_start(p, &p->sweep.get, &op);
+	else
+		pass_end(p);
+}
+
+void sweep_start(struct pubsub *p)
+{
+	p->sweep.timer = (struct env_timer){ .fire = page_start, .ctx = p };
+	p->sweep.began_ns = env_now(p->home.env);
+	pass_end(p);
+}
