@@ -56,7 +56,7 @@
 /* One search in so many is of all keys. */
 #define REAP_ALL_EVERY	   256
 /* Channels and patterns of a client. */
-#define SUBS_MAX	   1024
+#define SUBS_MAX	   4096
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
 /* Slots of the index of commands by name: a power of two, and at least twice their number. */

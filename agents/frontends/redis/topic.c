@@ -275,7 +275,13 @@ static enum call_result subscribe(struct call *c, enum sub_kind kind)
 		if (sub_find(client, c->argv[i], kind))
 			continue;
 		err = sub_new(client, c->argv[i], kind);
-		if (err)
+		if (err == -ENOBUFS)
+			resp_error(
+				c->reply,
+				client->subs_n == SUBS_MAX ?
+					"TRYAGAIN a client can have at most 4096 subscriptions" :
+					"TRYAGAIN this node follows too many channels; raise limits.operations");
+		else if (err)
 			work_error(c->reply, err);
 		else
 			client->subs_wait++;
