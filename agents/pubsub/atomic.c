@@ -2,6 +2,7 @@
 /*
  * One run reads the topics and groups. A second run has the caller's steps, the new values of
  * those items, and the versions that were read; if an item has changed, both are repeated.
+ * Transactions whose first action has the same item take turns, because all but one would fail.
  */
 #include <pubsub/atomic.h>
 
@@ -47,8 +48,16 @@ size_t pubsub_txn_size(const struct pubsub_txn *t)
 	return size;
 }
 
+static struct item_turns *turns_of(const struct pubsub_txn *t)
+{
+	return &t->priv.p->items[pubsub_bucket(t->priv.p, t->actions->key)];
+}
+
 static void txn_end(struct pubsub_txn *t, int status)
 {
+	if (!status)
+		turns_of(t)->committed_ns = env_now(t->priv.p->home.env);
+	budget_return(&t->priv.turn);
 	t->run->status = status;
 	t->run->done(t->run);
 }
@@ -85,6 +94,21 @@ static void start_run(struct pubsub_txn *t, const struct txn_step *end,
 		failed(t, err);
 }
 
+/* If the caller expects a version, every further attempt may fail too, so nobody waits for them. */
+static void conflicted(struct pubsub_txn *t)
+{
+	bool expects = false;
+
+	t->priv.tries++;
+	t->priv.p->count.conflicts++;
+	for (uint32_t i = 0; i < t->run->steps_n; i++)
+		expects |= t->run->steps[i].kind == TXN_EXPECT;
+	if (expects)
+		budget_return(&t->priv.turn);
+	else if (!t->run->options.timeout_ns)
+		t->priv.until_ns = t->priv.since_ns + CONTENDED_NS;
+}
+
 static void committed(struct txn_run *run)
 {
 	struct pubsub_txn *t = run->ctx;
@@ -93,10 +117,8 @@ static void committed(struct txn_run *run)
 		txn_end(t, t->priv.doomed);
 		return;
 	}
-	if (run->status == -ECANCELED) {
-		t->priv.tries++;
-		t->priv.p->count.conflicts++;
-	}
+	if (run->status == -ECANCELED)
+		conflicted(t);
 	for (uint32_t i = 0; i < t->run->steps_n && run->status != -ECANCELED && !t->priv.doomed;
 	     i++)
 		t->run->steps[i] = run->steps[i];
@@ -206,10 +228,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 		a->status = p ? 0 : -EALREADY;
 		if (!p)
 			return a->status;
-		if (a->verb == PUBSUB_ACK)
-			group_remove(g, p);
-		else
-			p->until_us = txn_now(t->priv.p->home.txns) + a->retry_ns / 1000;
+		group_remove(g, p);
 	}
 	first->value = group_encode(g, &t->priv.mem);
 	return 0;
@@ -276,6 +295,29 @@ static void read_items(void *ctx)
 	start_run(t, s, items_read, false);
 }
 
+/*
+ * The turn has come, or the deadline. The wait counts toward that only while those ahead do not
+ * commit. A late transaction still tries once, out of turn, so that it can report the cause.
+ */
+static void turn_check(void *ctx)
+{
+	struct pubsub_txn *t = ctx;
+	struct env *env = t->priv.p->home.env;
+	uint64_t now = env_now(env), committed_ns = turns_of(t)->committed_ns;
+
+	env_timer_cancel(env, &t->priv.timer);
+	if (committed_ns > t->priv.since_ns) {
+		t->priv.until_ns += committed_ns - t->priv.since_ns;
+		t->priv.since_ns = committed_ns;
+	}
+	if (now >= t->priv.until_ns)
+		budget_return(&t->priv.turn);
+	if (t->priv.turn.waits)
+		env_timer_set(env, &t->priv.timer, t->priv.until_ns - now);
+	else
+		read_items(t);
+}
+
 static int action_check(const struct pubsub_action *a)
 {
 	bool publish = a->verb == PUBSUB_PUBLISH;
@@ -318,8 +360,11 @@ int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t)
 	}
 	t->priv.p = p;
 	t->priv.kept = t->priv.mem.len;
-	t->priv.until_ns = env_now(p->home.env) + (timeout_ns ? timeout_ns : CHANGE_NS);
-	t->priv.timer = (struct env_timer){ .fire = read_items, .ctx = t };
+	t->priv.since_ns = env_now(p->home.env);
+	t->priv.until_ns = t->priv.since_ns + (timeout_ns ? timeout_ns : CHANGE_NS);
+	t->priv.timer = (struct env_timer){ .fire = turn_check, .ctx = t };
+	t->priv.turn = (struct budget_claim){ .granted = turn_check, .ctx = t };
+	budget_take(&turns_of(t)->turns, &t->priv.turn, 1);
 	env_timer_set(p->home.env, &t->priv.timer, 0);
 	return 0;
 }
@@ -329,5 +374,6 @@ void pubsub_txn_stop(struct pubsub_txn *t)
 	if (!t->priv.p)
 		return;
 	env_timer_cancel(t->priv.p->home.env, &t->priv.timer);
+	budget_return(&t->priv.turn);
 	txn_run_stop(t->priv.p->home.txns, &t->priv.run);
 }

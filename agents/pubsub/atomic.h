@@ -12,16 +12,14 @@
 /* Publications and acknowledgements of one transaction. */
 #define PUBSUB_ACTIONS_MAX 256
 
-/* PUBSUB_RETRY leaves a message pending, and sets the time of its redelivery. */
-enum pubsub_verb { PUBSUB_PUBLISH, PUBSUB_ACK, PUBSUB_RETRY };
+enum pubsub_verb { PUBSUB_PUBLISH, PUBSUB_ACK };
 
 /**
  * struct pubsub_action - what a transaction does with a topic
  * @verb: what
  * @topic: topic
  * @data: the message to publish; else the name of the group
- * @number: the message to acknowledge or retry; result of a publication
- * @retry_ns: time from now until the redelivery
+ * @number: the message to acknowledge; result of a publication
  * @status: result: -EALREADY if the message is not pending, -EINVAL or -EMSGSIZE for a bad field
  * @first: private: the first action on the same item; it keeps the item's key, version and value
  * @key: private
@@ -34,7 +32,6 @@ struct pubsub_action {
 	struct bytes topic;
 	struct bytes data;
 	uint64_t number;
-	uint64_t retry_ns;
 	int status;
 	struct pubsub_action *first;
 	struct bytes key;
@@ -59,6 +56,8 @@ struct pubsub_txn {
 	struct {
 		struct pubsub *p;
 		struct env_timer timer;
+		struct budget_claim turn;
+		uint64_t since_ns;
 		struct txn_run run;
 		struct group *group;
 		struct buf mem;

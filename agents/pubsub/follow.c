@@ -6,7 +6,6 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <common/base/siphash.h>
 #include <common/net/resp/resp.h>
 #include <pubsub/staged.h>
 
@@ -15,7 +14,7 @@
 
 static struct cds_list_head *bucket_of(struct pubsub *p, struct bytes topic)
 {
-	return &p->bucket[siphash(p->hash_key, topic.data, topic.len) % BUCKETS];
+	return &p->bucket[pubsub_bucket(p, topic)];
 }
 
 static struct pubsub_feed *feed_find(struct pubsub *p, struct bytes name, bool pattern)

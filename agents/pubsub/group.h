@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Consumer groups: each message of a topic goes to one consumer of a group at a time, and
- * again to some consumer until one acknowledges it (atomic.h).
+ * again to some consumer until one acknowledges it, here or in a transaction (atomic.h).
  *
  * A group is one item, which transactions change. It is stored as the cursor of a named
  * subscriber with a reserved name, so backups treat both alike.
@@ -61,61 +61,93 @@ struct group_message {
 	uint32_t deliveries;
 };
 
+/* Working memory of a call. It needs no initialisation, and a call that only waits touches none. */
+struct group_memory {
+	struct group_message v[GROUP_FETCH_MAX];
+	uint8_t data[GROUP_FETCH_BYTES];
+	uint8_t key[PUBSUB_KEY_MAX];
+	struct group group;
+	uint8_t item[GROUP_ITEM_MAX];
+};
+
+/* What the oldest call of a group keeps for all calls of that group at this node. */
+struct group_round {
+	struct pubsub *p;
+	struct cds_list_head node;
+	struct cds_list_head calls;
+	struct env_timer timer;
+	uint64_t retry_until_ns;
+	uint32_t tries;
+	bool full;
+	bool is_new;
+	bool changed;
+	bool delivers;
+	struct dht_version version;
+	struct txn_run run;
+	struct txn_step step[2];
+	struct pubsub_read read;
+};
+
 /**
- * struct group_fetch - take messages for one consumer; in memory of the caller
- * @done: called once, never from inside group_fetch_start()
- * @wanted: is the consumer still there? If not, nothing is taken. May be NULL
- * @buffer: returns memory, valid until @done, for one message above GROUP_FETCH_BYTES, or NULL.
- *	Each call replaces the memory of the previous one. If @buffer is NULL, the fetch fails
+ * struct group_call - fetch or acknowledge messages for one consumer; in memory of the caller
+ * @done: called once, never from inside group_call_start()
+ * @wanted: (fetch) is the consumer still there? If not, nothing is taken. May be NULL
+ * @buffer: (fetch) returns memory, valid until @done, for one message above GROUP_FETCH_BYTES,
+ *	or NULL. Each call replaces the memory of the previous one. If @buffer is NULL, it fails
  * @ctx: of the caller
+ * @mem: borrowed until @done
  * @topic: borrowed until @done
- * @name: of the group, which is created if necessary; borrowed until @done
- * @latest: a new group starts with the next message instead of the oldest
- * @count: most messages to take, 1 to GROUP_FETCH_MAX
- * @wait_ns: how long to wait if there is none
- * @ack_ns: time until they are redelivered
- * @status: result: 0, also without messages, -ENOMEM, or as struct txn_run
+ * @name: of the group, which a fetch creates if necessary; borrowed until @done
+ * @numbers: the messages to acknowledge, all or none; NULL for a fetch. Borrowed until @done
+ * @retry: leave @numbers pending, and set the time of their redelivery
+ * @latest: (fetch) a new group starts with the next message instead of the oldest
+ * @count: entries of @numbers, or the most messages to take; 1 to GROUP_FETCH_MAX
+ * @wait_ns: (fetch) how long to wait if there is none
+ * @ack_ns: time until the messages are redelivered
+ * @status: result: 0, also without messages; -EALREADY, -ENOMEM, or as struct txn_run
+ * @missing: result, with -EALREADY: the message that is not pending
  * @lost: result: retention removed messages that the group had not acknowledged
- * @n: result: entries of @v
- * @v: result: the messages, overdue ones first
+ * @n: result: messages in @mem->v, overdue ones first
  * @priv: private
  */
-struct group_fetch {
-	void (*done)(struct group_fetch *f);
-	bool (*wanted)(const struct group_fetch *f);
-	void *(*buffer)(struct group_fetch *f, size_t len);
+struct group_call {
+	void (*done)(struct group_call *c);
+	bool (*wanted)(const struct group_call *c);
+	void *(*buffer)(struct group_call *c, size_t len);
 	void *ctx;
+	struct group_memory *mem;
 	struct bytes topic;
 	struct bytes name;
+	const uint64_t *numbers;
+	bool retry;
 	bool latest;
 	uint32_t count;
 	uint64_t wait_ns;
 	uint64_t ack_ns;
 	int status;
+	uint64_t missing;
 	bool lost;
 	uint32_t n;
-	struct group_message v[GROUP_FETCH_MAX];
 	struct {
-		struct pubsub *p;
-		struct env_timer timer;
+		struct cds_list_head node;
 		uint64_t until_ns;
-		uint32_t tries;
-		bool is_new;
-		struct dht_version version;
-		struct txn_run run;
-		struct txn_step step[2];
-		struct pubsub_read read;
-		struct group group;
-		uint8_t key[PUBSUB_KEY_MAX];
-		uint8_t item[GROUP_ITEM_MAX];
-		uint8_t data[GROUP_FETCH_BYTES];
+		bool in_round;
+		struct buf data;
+		struct group_round round;
 	} priv;
 };
 
-/* Return: 0 (then @f->done follows); -EINVAL for a bad topic, name or count. */
-int group_fetch_start(struct pubsub *p, struct group_fetch *f);
+/* Return: 0 (then @c->done follows); -EINVAL for a bad topic, name or count. */
+int group_call_start(struct pubsub *p, struct group_call *c);
 
-/* Abandon a fetch that was started; what it has taken is redelivered. */
-void group_fetch_stop(struct group_fetch *f);
+/* Abandon a call that was started; what it has taken is redelivered. */
+void group_call_stop(struct group_call *c);
+
+/* group_apply.c: what the calls do to the decoded group. Each returns whether that has changed. */
+bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us);
+bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us);
+
+/* Offer a message to a fetch. Return: false if the message is due but @c has no room for it. */
+bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us);
 
 #endif

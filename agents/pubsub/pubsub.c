@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <pubsub/pubsub_priv.h>
 
+#include <common/base/siphash.h>
+
+uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name)
+{
+	return siphash(p->hash_key, name.data, name.len) % BUCKETS;
+}
+
 size_t pubsub_arena_size(const struct pubsub_config *cfg)
 {
 	return sizeof(struct pubsub) + cfg->outboxes_max * sizeof(struct outbox) +
@@ -28,6 +35,10 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 	budget_init(&p->cursor_turns, home->env, cfg->cursors_max, &p->count.queued);
 	budget_init(&p->gets, home->env, LOOKS_MAX, &p->count.queued);
 	budget_init(&p->ranges, home->env, cfg->ranges_max, &p->count.queued);
+	for (uint32_t i = 0; i < BUCKETS; i++) {
+		CDS_INIT_LIST_HEAD(&p->rounds[i]);
+		budget_init(&p->items[i].turns, home->env, 1, &p->count.queued);
+	}
 	return p;
 }
 

@@ -12,6 +12,8 @@
 
 /* Time for a change of the grid, all attempts. */
 #define CHANGE_NS      (5 * ENV_SEC)
+/* The same for a change that keeps losing to the consumers and publishers of other nodes. */
+#define CONTENDED_NS   (30 * ENV_SEC)
 /* Pause after an attempt that lost, drawn up to this; it doubles six times. */
 #define CHANGE_LOST_NS (1 * ENV_MS)
 /* Pause when the node has no room. */
@@ -339,6 +341,12 @@ struct reading {
 	uint64_t until_ns;
 };
 
+/* Transactions on the topics and groups of one bucket take turns (atomic.c). */
+struct item_turns {
+	struct budget turns;
+	uint64_t committed_ns;
+};
+
 /**
  * struct pubsub - topics as a node sees them
  * @home: what it stands on
@@ -358,6 +366,8 @@ struct reading {
  * @cursor_turns: for @cursors
  * @gets: for struct queued_op
  * @ranges: the same
+ * @rounds: of consumer groups, by topic
+ * @items: see struct item_turns
  * @tick: looks after what is followed
  * @first_bucket: where @tick begins; it rotates, so that no feed always comes last
  * @chores_wait: a feed has found no free chore
@@ -393,6 +403,8 @@ struct pubsub {
 	struct budget cursor_turns;
 	struct budget gets;
 	struct budget ranges;
+	struct cds_list_head rounds[BUCKETS];
+	struct item_turns items[BUCKETS];
 	struct env_timer tick;
 	uint32_t first_bucket;
 	bool chores_wait;
@@ -410,6 +422,9 @@ struct pubsub {
 	struct wire_pubsub_member member[WIRE_PUBSUB_NODES];
 	struct pubsub_counters count;
 };
+
+/* Return: below BUCKETS. */
+uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name);
 
 /* --- change.c --------------------------------------------------------------------- */
 
@@ -477,6 +492,10 @@ void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct
 void chores_init(struct pubsub *p);
 /* Tell the grid how many subscribers there are. False: there is no room for it now. */
 bool chore_start(struct pubsub *p, struct pubsub_feed *f);
+
+/* --- read.c ------------------------------------------------------------------------- */
+/* A read that is in progress ends as soon as it finds no message. */
+void read_stop_waiting(struct pubsub_read *read);
 
 /* --- retain.c ----------------------------------------------------------------------- */
 /* Does a topic have more than it is to keep, or is it too old? */

@@ -348,6 +348,17 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 	return 0;
 }
 
+void read_stop_waiting(struct pubsub_read *read)
+{
+	struct reading *g = read->state;
+
+	if (!g || !g->until_ns)
+		return;
+	g->until_ns = 0;
+	if (env_timer_armed(&g->timer))
+		arm(g, 0);
+}
+
 void pubsub_read_stop(struct pubsub *p, struct pubsub_read *read)
 {
 	struct reading *g = read->state;

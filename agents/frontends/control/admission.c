@@ -37,6 +37,7 @@ void admission_init(struct requests *all)
 		[QUEUE_WRITE_LONG] = LONG_WRITES,
 		[QUEUE_PUBLISH] = 2 * ops,
 		[QUEUE_DIRECTORY] = DIRECTORY_OPS_MAX - WATCH_OPS_MAX,
+		[QUEUE_SELECT] = SELECT_QUERIES_MAX / 2,
 	};
 
 	for (size_t i = 0; i < REQUEST_QUEUES; i++)
@@ -136,9 +137,9 @@ static void next_enqueue(void *ctx)
 	enqueue(req, &req->all->queue[req->next.queue], req->next.amount, next_admitted);
 }
 
-void request_next_page(struct request *req, void (*run)(void *req))
+void request_next_page(struct request *req, enum request_queue queue, void (*run)(void *req))
 {
-	req->next = (struct request_next){ .run = run, .queue = QUEUE_RANGE, .amount = 1 };
+	req->next = (struct request_next){ .run = run, .queue = queue, .amount = 1 };
 	next_after_drain(req);
 }
 

@@ -140,8 +140,7 @@ static void page_done(struct select_op *op)
 
 	r->partial = r->partial || op->outcome == SELECT_PARTIAL;
 	if (*op->cursor) {
-		r->req.wait = (struct control_wait){ .drained = list_page, .ctx = r };
-		control_on_drain(r->req.client, &r->req.wait);
+		request_next_page(&r->req, QUEUE_SELECT, list_page);
 		return;
 	}
 	REQUEST_SAY(&r->req, ctl_select_summary, .found = r->found,

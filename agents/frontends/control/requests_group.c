@@ -10,23 +10,22 @@
 #include <common/base/assert.h>
 #include <common/wire/generated/pubsub.h>
 #include <common/wire/generated/sctl.h>
-#include <pubsub/atomic.h>
+#include <pubsub/group.h>
 
 #define WAIT_MAX_MS    30000
 #define ACK_DEFAULT_MS 30000
 
-struct fetch_request {
-	struct request req;
-	struct group_fetch fetch;
-	void *large;
-	uint8_t msg[];
-};
+_Static_assert(WIRE_SCTL_FETCH_MAX == GROUP_FETCH_MAX && WIRE_SCTL_GROUP_MAX == GROUP_NAME_MAX,
+	       "limits of a call");
 
-struct ack_request {
+/* A fetch or an acknowledgement. */
+struct call_request {
 	struct request req;
-	struct txn_run run;
-	struct pubsub_txn txn;
-	struct pubsub_action actions[];
+	struct group_call call;
+	void *large;
+	uint64_t numbers[GROUP_FETCH_MAX];
+	uint8_t topic[PUBSUB_TOPIC_MAX];
+	uint8_t name[GROUP_NAME_MAX];
 };
 
 /* @op reads the topic into @head, then the groups page by page. */
@@ -35,6 +34,7 @@ struct list_request {
 	struct dht_op op;
 	struct wire_pubsub_topic head;
 	size_t prefix_len;
+	size_t from_len;
 	uint8_t topic[PUBSUB_KEY_MAX];
 	uint8_t from[DHT_KEY_MAX];
 	uint8_t to[PUBSUB_KEY_MAX];
@@ -47,133 +47,126 @@ struct delete_request {
 	uint8_t key[PUBSUB_KEY_MAX];
 };
 
-static void cancel_fetch(struct request *req)
+static void call_free(struct call_request *r)
 {
-	struct fetch_request *r = (struct fetch_request *)req;
-
-	group_fetch_stop(&r->fetch);
+	free(r->call.mem);
 	free(r->large);
 }
 
-static void *fetch_buffer(struct group_fetch *f, size_t len)
+static void cancel_call(struct request *req)
 {
-	struct fetch_request *r = f->ctx;
+	struct call_request *r = (struct call_request *)req;
+
+	group_call_stop(&r->call);
+	call_free(r);
+}
+
+static void call_end(struct call_request *r, int status, const char *text)
+{
+	call_free(r);
+	request_end(&r->req, status, text);
+}
+
+static void call_start(struct call_request *r, struct bytes topic, struct bytes name)
+{
+	struct group_call *c = &r->call;
+
+	xassert(topic.len <= sizeof(r->topic) && name.len <= sizeof(r->name));
+	c->ctx = r;
+	c->topic = bytes_of(memcpy(r->topic, topic.data, topic.len), topic.len);
+	c->name = bytes_of(memcpy(r->name, name.data, name.len), name.len);
+	c->mem = malloc(sizeof(*c->mem));
+	if (!c->mem)
+		call_end(r, -ENOBUFS, "xosd is out of memory");
+	else if (group_call_start(node_pubsub(r->req.all->node), c))
+		call_end(r, -EINVAL, "one fetch takes at most 256 messages");
+}
+
+static void *fetch_buffer(struct group_call *c, size_t len)
+{
+	struct call_request *r = c->ctx;
 
 	free(r->large);
 	r->large = malloc(len);
 	return r->large;
 }
 
-static bool consumer_there(const struct group_fetch *f)
+static bool consumer_there(const struct group_call *c)
 {
-	const struct request *req = f->ctx;
+	const struct request *req = c->ctx;
 
 	return control_client_open(req->client);
 }
 
-static void fetched(struct group_fetch *f)
+static void fetched(struct group_call *c)
 {
-	struct request *req = f->ctx;
+	struct request *req = c->ctx;
 
-	for (const struct group_message *v = f->v; v < f->v + f->n; v++)
+	for (const struct group_message *v = c->mem->v; v < c->mem->v + c->n; v++)
 		REQUEST_SAY(req, sctl_group_message, .number = v->m.number, .time = v->m.time_us,
 			    .deliveries = v->deliveries, .message = v->m.data);
-	if (!f->status)
-		REQUEST_SAY(req, sctl_group_fetched, .lost = f->lost);
-	free(((struct fetch_request *)req)->large);
-	request_end(req, f->status, request_txn_text(f->status));
+	if (!c->status)
+		REQUEST_SAY(req, sctl_group_fetched, .lost = c->lost);
+	call_end(c->ctx, c->status, request_txn_text(c->status));
 }
 
 void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_sctl_group_fetch m;
-	struct fetch_request *r;
-	struct group_fetch *f;
+	struct call_request *r;
 
 	if (wire_sctl_group_fetch_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
-	r = request_start(all, client, m.seq, sizeof(*r) + msg.len, cancel_fetch);
+	r = request_start(all, client, m.seq, sizeof(*r), cancel_call);
 	if (!r)
 		return;
-	memcpy(r->msg, msg.data, msg.len);
-	xassert(!wire_sctl_group_fetch_decode(bytes_of(r->msg, msg.len), &m));
-	f = &r->fetch;
-	f->done = fetched;
-	f->wanted = consumer_there;
-	f->buffer = fetch_buffer;
-	f->ctx = r;
-	f->topic = m.topic;
-	f->name = m.group;
-	f->latest = m.latest;
-	f->count = m.count ? m.count : 1;
-	f->wait_ns = (m.wait_ms < WAIT_MAX_MS ? m.wait_ms : WAIT_MAX_MS) * ENV_MS;
-	f->ack_ns = (m.ack_ms ? m.ack_ms : ACK_DEFAULT_MS) * ENV_MS;
-	if (group_fetch_start(node_pubsub(all->node), f))
-		request_end(&r->req, -EINVAL, "one fetch takes at most 256 messages");
+	r->call = (struct group_call){
+		.done = fetched,
+		.wanted = consumer_there,
+		.buffer = fetch_buffer,
+		.latest = m.latest,
+		.count = m.count ? m.count : 1,
+		.wait_ns = (m.wait_ms < WAIT_MAX_MS ? m.wait_ms : WAIT_MAX_MS) * ENV_MS,
+		.ack_ns = (m.ack_ms ? m.ack_ms : ACK_DEFAULT_MS) * ENV_MS,
+	};
+	call_start(r, m.topic, m.group);
 }
 
-static void cancel_ack(struct request *req)
+static void acked(struct group_call *c)
 {
-	struct ack_request *r = (struct ack_request *)req;
-
-	pubsub_txn_stop(&r->txn);
-	free(r->txn.mem);
-}
-
-static void ack_end(struct ack_request *r, int status)
-{
-	const char *text = request_txn_text(status);
+	const char *text = request_txn_text(c->status);
 	char which[CONTROL_TEXT_MAX];
 
-	for (uint32_t i = 0; i < r->txn.actions_n; i++) {
-		if (!status || r->actions[i].status != status)
-			continue;
-		snprintf(which, sizeof(which), "message %" PRIu64 ": %s", r->actions[i].number,
-			 request_txn_text(status));
+	if (c->status == -EALREADY) {
+		snprintf(which, sizeof(which), "message %" PRIu64 ": %s", c->missing, text);
 		text = which;
 	}
-	free(r->txn.mem);
-	request_end(&r->req, status, text);
-}
-
-static void acked(struct txn_run *run)
-{
-	ack_end(run->ctx, run->status);
+	call_end(c->ctx, c->status, text);
 }
 
 void handle_group_ack(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_sctl_group_ack m;
-	struct ack_request *r;
-	size_t pos = 0, size;
+	struct call_request *r;
+	size_t pos = 0;
 	uint64_t number;
-	int err;
 
 	if (wire_sctl_group_ack_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
-	size = sizeof(*r) + m.numbers.n * sizeof(*r->actions);
-	r = request_start(all, client, m.seq, size + msg.len, cancel_ack);
+	r = request_start(all, client, m.seq, sizeof(*r), cancel_call);
 	if (!r)
 		return;
-	msg.data = memcpy((uint8_t *)r + size, msg.data, msg.len);
-	xassert(!wire_sctl_group_ack_decode(msg, &m));
-	r->run = (struct txn_run){ .done = acked, .ctx = r, .strict = true };
-	r->txn = (struct pubsub_txn){ .run = &r->run, .actions = r->actions };
+	r->call = (struct group_call){ .done = acked,
+				       .numbers = r->numbers,
+				       .retry = m.has_retry_ms,
+				       .ack_ns = m.retry_ms * ENV_MS };
 	while (wire_u64_list_next(&m.numbers, &pos, &number))
-		r->actions[r->txn.actions_n++] =
-			(struct pubsub_action){ .verb = m.has_retry_ms ? PUBSUB_RETRY : PUBSUB_ACK,
-						.topic = m.topic,
-						.data = m.group,
-						.number = number,
-						.retry_ns = m.retry_ms * ENV_MS };
-	r->txn.mem = malloc(pubsub_txn_size(&r->txn));
-	err = r->txn.mem ? pubsub_txn_start(node_pubsub(all->node), &r->txn) : -ENOBUFS;
-	if (err)
-		ack_end(r, err);
+		r->numbers[r->call.count++] = number;
+	call_start(r, m.topic, m.group);
 }
 
 static void cancel_list(struct request *req)
@@ -209,12 +202,14 @@ static void say_group(struct list_request *r, const struct dht_item *item)
 
 static void groups_read(struct dht_op *op);
 
-static void list_page(struct list_request *r, size_t from_len)
+static void list_page(void *ctx)
 {
+	struct list_request *r = ctx;
+
 	list_read(r, (struct dht_op){ .done = groups_read,
 				      .kind = DHT_RANGE,
 				      .own = true,
-				      .key = bytes_of(r->from, from_len),
+				      .key = bytes_of(r->from, r->from_len),
 				      .to = bytes_of(r->to, r->prefix_len) });
 }
 
@@ -231,7 +226,8 @@ static void groups_read(struct dht_op *op)
 		return;
 	}
 	memmove(r->from, op->resume.data, op->resume.len);
-	list_page(r, op->resume.len);
+	r->from_len = op->resume.len;
+	request_next_page(&r->req, QUEUE_RANGE, list_page);
 }
 
 static void topic_read(struct dht_op *op)
@@ -243,7 +239,7 @@ static void topic_read(struct dht_op *op)
 	if (err && err != -ENOENT)
 		request_end(&r->req, err, request_txn_text(err));
 	else
-		list_page(r, r->prefix_len);
+		list_page(r);
 }
 
 void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg)
@@ -259,7 +255,7 @@ void handle_group_list(struct requests *all, struct control_client *client, stru
 	r = request_start(all, client, m.seq, sizeof(*r), cancel_list);
 	if (!r)
 		return;
-	r->prefix_len = group_key(r->from, m.topic, none).len;
+	r->from_len = r->prefix_len = group_key(r->from, m.topic, none).len;
 	memcpy(r->to, r->from, r->prefix_len);
 	r->to[r->prefix_len - 1]++;
 	list_read(r, (struct dht_op){ .done = topic_read,

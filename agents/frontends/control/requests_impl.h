@@ -102,7 +102,7 @@ void request_admit(struct requests *all, struct control_client *client, enum req
  * Call @run when the request may read the next page of a range, or a large value. The request must have
  * nothing in progress. It ends if its client disconnects first.
  */
-void request_next_page(struct request *req, void (*run)(void *req));
+void request_next_page(struct request *req, enum request_queue queue, void (*run)(void *req));
 void request_read_long(struct request *req, size_t bytes, void (*run)(void *req));
 
 /**

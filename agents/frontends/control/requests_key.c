@@ -243,7 +243,7 @@ static void range_done(struct dht_op *op)
 	k->resume_len = (uint16_t)op->resume.len;
 	memcpy(k->resume, op->resume.data, op->resume.len);
 	op->state = NULL;
-	request_next_page(&k->req, range_drained);
+	request_next_page(&k->req, QUEUE_RANGE, range_drained);
 }
 
 void handle_key_range(struct requests *all, struct control_client *client, struct bytes msg)

@@ -159,7 +159,7 @@ static void list_read(struct dht_op *op)
 	memcpy(t->from, op->resume.data, op->resume.len);
 	op->key = bytes_of(t->from, op->resume.len);
 	op->state = NULL;
-	request_next_page(&t->req, list_page);
+	request_next_page(&t->req, QUEUE_RANGE, list_page);
 }
 
 static void list_page(void *ctx)

@@ -171,7 +171,9 @@ static void records_done(struct directory_op *op)
 /* Continue as one query. */
 static void run_joined(struct where_request *w)
 {
+	budget_move(&w->req.all->admitted, &w->req.claim);
 	request_select(w->req.all, w->req.client, w->req.seq, w->joined, w->where_at);
+	budget_return(&w->req.all->admitted);
 	free(w->v);
 	request_free(&w->req);
 }

@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 31
+plan 36
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -45,6 +45,12 @@ for _ in 1 2 3; do
 done
 run_ok "clients may disconnect while their requests are parsed" http_flood get 2000000 -n 1
 
+crowd() { timeout 300 python3 "$top/tools/testing/host/lib/crowd.py" "$host" "$@"; }
+run_ok "100 named subscribers wait for a message" crowd subscribers 100
+run_ok "60 workers at three nodes share a queue" crowd workers 60
+run_ok "50 topics are deleted at once" crowd deletes 50
+run_ok "100 clients select machines and list claims" crowd queries 100
+
 run_ok "writes get their turn beside Redis clients" beside "-c 400 -t set" flood put 10 300 300 20
 run_ok "and beside their pipelines" beside "-c 300 -P 10 -t set" flood add 10 100 100 1
 run_ok "so do messages" beside "-c 400 -t set" flood publish 2 20 2 20
@@ -64,6 +70,10 @@ run_ok "a further large one waits" wait_until 15 counted pages_large_waits 0
 uploads_close
 wait $!
 is $? 0 "and succeeds when they end"
+
+exec {fd}<>"/dev/tcp/$host/8400"
+echo "SUBSCRIBE $(seq -s ' ' 1100)" >&"$fd"
+matches "$(timeout 200 grep -m 1 -E '^(-|:1100)' <&"$fd")" ^:1100 "one client subscribes to 1,100 channels"
 
 # Without a majority, the admitted writes stay and the others wait.
 grid kill 1

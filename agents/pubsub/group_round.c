@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The calls of one group at a node are served in rounds, which the oldest call leads. A round reads
+ * the group, applies the acknowledgements, shares the next messages of the log among the fetches,
+ * and commits if the stored group is unchanged. Only then do the consumers get their messages, so
+ * no two hold the same one. A call that arrives during a round waits for the next, because the
+ * round may have read the group before a change that the caller knows of.
+ */
+#include <pubsub/group.h>
+
+#include <pubsub/pubsub_priv.h>
+
+/* Pause while the group has GROUP_PENDING_MAX messages and none is overdue. */
+#define FULL_NS (250 * ENV_MS)
+
+static void round_begin(void *ctx);
+
+static struct group_call *leader_of(struct group_round *r)
+{
+	return cds_list_entry(r, struct group_call, priv.round);
+}
+
+static struct group *group_of(struct group_round *r)
+{
+	return &leader_of(r)->mem->group;
+}
+
+/* The first of @calls becomes their leader. */
+static void lead(struct pubsub *p, struct cds_list_head *calls)
+{
+	struct group_call *c = cds_list_first_entry(calls, struct group_call, priv.node);
+	struct group_round *r = &c->priv.round;
+
+	*r = (struct group_round){ .p = p, .timer = { .fire = round_begin, .ctx = r } };
+	CDS_INIT_LIST_HEAD(&r->calls);
+	cds_list_splice(calls, &r->calls);
+	cds_list_add(&r->node, &p->rounds[pubsub_bucket(p, c->topic)]);
+	env_timer_set(p->home.env, &r->timer, 0);
+}
+
+/* The calls that are left get a new round, whether or not the leader is among them. */
+static void hand_over(struct group_round *r)
+{
+	struct pubsub *p = r->p;
+	CDS_LIST_HEAD(calls);
+
+	cds_list_del(&r->node);
+	cds_list_splice(&r->calls, &calls);
+	r->p = NULL;
+	if (!cds_list_empty(&calls))
+		lead(p, &calls);
+}
+
+static bool is_transient(int status)
+{
+	return status == -ECANCELED || status == -ENOBUFS;
+}
+
+/* A fetch ends empty only after a round that delivered nothing; else the log may have more. */
+static bool call_ends(const struct group_round *r, const struct group_call *c, int status)
+{
+	bool expired = env_now(r->p->home.env) >= c->priv.until_ns;
+
+	if (!c->priv.in_round)
+		return false;
+	if (status)
+		return expired || !is_transient(status);
+	return c->numbers || c->status || c->n || c->lost || (expired && !r->delivers);
+}
+
+static void result_reset(struct group_call *c, int status)
+{
+	c->status = status;
+	c->n = 0;
+	c->lost = false;
+}
+
+static void round_end(struct group_round *r, int status)
+{
+	struct group_call *c, *next;
+	CDS_LIST_HEAD(ended);
+
+	cds_list_for_each_entry_safe(c, next, &r->calls, priv.node) {
+		if (!call_ends(r, c, status))
+			continue;
+		if (status)
+			result_reset(c, status);
+		cds_list_del(&c->priv.node);
+		cds_list_add_tail(&c->priv.node, &ended);
+	}
+	hand_over(r);
+	while (!cds_list_empty(&ended)) {
+		c = cds_list_first_entry(&ended, struct group_call, priv.node);
+		cds_list_del(&c->priv.node);
+		c->done(c);
+	}
+}
+
+/* Retry after a conflict with another node, or when this one is busy. */
+static void failed(struct group_round *r, int status)
+{
+	uint32_t shift = r->tries < 4 ? r->tries : 4;
+	struct env *env = r->p->home.env;
+
+	if (!r->tries++)
+		r->retry_until_ns =
+			env_now(env) + (status == -ECANCELED ? CONTENDED_NS : CHANGE_NS);
+	if (!is_transient(status) || env_now(env) >= r->retry_until_ns) {
+		round_end(r, status);
+		return;
+	}
+	r->p->count.conflicts += status == -ECANCELED;
+	env_timer_set(env, &r->timer, 1 + env_random_below(env, CHANGE_LOST_NS << shift));
+}
+
+static void run(struct group_round *r, uint32_t steps_n, void (*done)(struct txn_run *run))
+{
+	struct group_call *leader = leader_of(r);
+	int err;
+
+	r->step[0].key = r->step[1].key = group_key(leader->mem->key, leader->topic, leader->name);
+	r->run = (struct txn_run){
+		.done = done, .ctx = r, .steps = r->step, .steps_n = steps_n, .strict = true
+	};
+	err = txn_own_start(r->p->home.txns, &r->run);
+	if (err)
+		failed(r, err);
+}
+
+static void committed(struct txn_run *t)
+{
+	if (t->status)
+		failed(t->ctx, t->status);
+	else
+		round_end(t->ctx, 0);
+}
+
+static void commit(struct group_round *r)
+{
+	struct group_memory *mem = leader_of(r)->mem;
+	struct buf item = buf_of(mem->item, sizeof(mem->item));
+
+	if (!r->changed) {
+		round_end(r, 0);
+		return;
+	}
+	r->step[0] = (struct txn_step){ .kind = TXN_EXPECT, .version = r->version };
+	r->step[1] =
+		(struct txn_step){ .kind = TXN_WRITE, .value = group_encode(&mem->group, &item) };
+	run(r, 2, committed);
+}
+
+/* The round's next fetch behind the list entry @after, or NULL. */
+static struct group_call *next_fetch(struct group_round *r, const struct cds_list_head *after)
+{
+	for (struct cds_list_head *at = after->next; at != &r->calls; at = at->next) {
+		struct group_call *c = cds_list_entry(at, struct group_call, priv.node);
+
+		if (c->priv.in_round && !c->numbers && !c->status)
+			return c;
+	}
+	return NULL;
+}
+
+/* @c is the first fetch. */
+static void share(struct group_round *r, struct group_call *c)
+{
+	uint64_t now_us = txn_now(r->p->home.txns);
+	struct pubsub_read_pos pos = { 0 };
+	struct group *g = group_of(r);
+	struct pubsub_message m;
+	bool more = pubsub_read_next(&r->read, &pos, &m);
+	uint64_t first = more ? m.number : r->read.next;
+
+	if (r->is_new)
+		g->next = first;
+	else if (r->read.lost)
+		c->lost = group_skip_lost(g, first, now_us);
+	r->delivers = c->lost;
+	while (c && more) {
+		if (!group_offer(g, c, m, now_us)) {
+			c = next_fetch(r, &c->priv.node);
+			continue;
+		}
+		r->delivers |= c->n > 0;
+		more = pubsub_read_next(&r->read, &pos, &m);
+	}
+	r->changed |= r->is_new || r->delivers;
+}
+
+static void log_read(struct pubsub_read *read)
+{
+	struct group_round *r = read->ctx;
+	int err = read->status ? read->status : txn_time_status(r->p->home.txns);
+	struct group_call *c;
+
+	if (err) {
+		failed(r, err);
+		return;
+	}
+	cds_list_for_each_entry(c, &r->calls, priv.node) {
+		if (c->wanted && !c->wanted(c))
+			c->status = -ECONNRESET;
+	}
+	c = next_fetch(r, &r->calls);
+	if (c)
+		share(r, c);
+	commit(r);
+}
+
+/* How long the round may wait for a message. It also has to notice changes by other nodes. */
+static uint64_t patience_ns(struct group_round *r)
+{
+	uint64_t now = env_now(r->p->home.env), until_ns = r->is_new ? now : now + POLL_NS;
+	const struct group_call *c;
+
+	cds_list_for_each_entry(c, &r->calls, priv.node) {
+		if (!c->priv.in_round || c->priv.until_ns <= now)
+			return 0;
+		if (c->priv.until_ns < until_ns)
+			until_ns = c->priv.until_ns;
+	}
+	return until_ns - now;
+}
+
+/* Wait at most until a message becomes overdue. */
+static void read_log(struct group_round *r, bool latest)
+{
+	uint64_t now_us = txn_now(r->p->home.txns), wait_ns = patience_ns(r);
+	const struct group *g = group_of(r);
+	uint64_t from = g->next;
+	int err;
+
+	for (const struct group_pending *p = g->pending; p < g->pending + g->n; p++) {
+		if (p->until_us <= now_us)
+			from = p->number < from ? p->number : from;
+		else if (p->until_us - now_us < wait_ns / 1000)
+			wait_ns = (p->until_us - now_us) * 1000;
+	}
+	if (from == g->next && g->n == GROUP_PENDING_MAX) {
+		r->full = wait_ns > 0;
+		if (r->full)
+			env_timer_set(r->p->home.env, &r->timer,
+				      wait_ns < FULL_NS ? wait_ns : FULL_NS);
+		else
+			commit(r);
+		return;
+	}
+	r->read = (struct pubsub_read){ .done = log_read,
+					.ctx = r,
+					.topic = leader_of(r)->topic,
+					.oldest = !latest,
+					.confirm = from,
+					.wait_ns = wait_ns };
+	err = pubsub_read(r->p, &r->read);
+	if (err)
+		failed(r, err);
+}
+
+static void group_read(struct txn_run *t)
+{
+	struct group_round *r = t->ctx;
+	struct group *g = group_of(r);
+	int err = t->status ? t->status : txn_time_status(r->p->home.txns);
+	struct group_call *c;
+
+	r->is_new = t->steps->status == -ENOENT;
+	r->version = t->steps->version;
+	g->next = g->losses = g->n = 0;
+	if (!err && !r->is_new)
+		err = group_decode(g, t->steps->result);
+	if (err) {
+		failed(r, err);
+		return;
+	}
+	cds_list_for_each_entry(c, &r->calls, priv.node) {
+		if (c->priv.in_round && c->numbers)
+			r->changed |= group_acknowledge(g, c, txn_now(r->p->home.txns));
+	}
+	c = next_fetch(r, &r->calls);
+	if (c)
+		read_log(r, c->latest);
+	else
+		commit(r);
+}
+
+static void round_begin(void *ctx)
+{
+	struct group_round *r = ctx;
+	struct group_call *c;
+
+	cds_list_for_each_entry(c, &r->calls, priv.node) {
+		c->priv.in_round = true;
+		result_reset(c, 0);
+	}
+	r->full = r->changed = r->delivers = false;
+	r->step[0] = (struct txn_step){ .kind = TXN_READ };
+	run(r, 1, group_read);
+}
+
+/* The round stops waiting for messages, so that the next one begins soon. */
+static void join(struct group_round *r, struct group_call *c)
+{
+	r->p->count.queued++;
+	cds_list_add_tail(&c->priv.node, &r->calls);
+	read_stop_waiting(&r->read);
+	if (r->full)
+		env_timer_set(r->p->home.env, &r->timer, 0);
+}
+
+int group_call_start(struct pubsub *p, struct group_call *c)
+{
+	struct cds_list_head *rounds = &p->rounds[pubsub_bucket(p, c->topic)];
+	struct group_round *r;
+	CDS_LIST_HEAD(calls);
+
+	if (!c->topic.len || c->topic.len > PUBSUB_TOPIC_MAX || !c->name.len ||
+	    c->name.len > GROUP_NAME_MAX || !c->count || c->count > GROUP_FETCH_MAX)
+		return -EINVAL;
+	c->priv.until_ns = env_now(p->home.env) + (c->numbers ? 0 : c->wait_ns);
+	c->priv.in_round = false;
+	c->priv.round.p = NULL;
+	cds_list_for_each_entry(r, rounds, node) {
+		if (bytes_eq(leader_of(r)->topic, c->topic) &&
+		    bytes_eq(leader_of(r)->name, c->name)) {
+			join(r, c);
+			return 0;
+		}
+	}
+	cds_list_add(&c->priv.node, &calls);
+	lead(p, &calls);
+	return 0;
+}
+
+void group_call_stop(struct group_call *c)
+{
+	struct group_round *r = &c->priv.round;
+
+	cds_list_del(&c->priv.node);
+	if (!r->p)
+		return;
+	env_timer_cancel(r->p->home.env, &r->timer);
+	txn_run_stop(r->p->home.txns, &r->run);
+	pubsub_read_stop(r->p, &r->read);
+	hand_over(r);
+}

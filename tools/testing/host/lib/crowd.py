@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Many clients of the HTTP API at once. Any error is a failure.
+
+crowd.py HOST SCENARIO CLIENTS
+"""
+import http.client
+import json
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+HOST, SCENARIO, CLIENTS = sys.argv[1], sys.argv[2], int(sys.argv[3])
+JOBS = 3
+together = threading.Barrier(CLIENTS, timeout=200)
+
+
+def call(node, path, **body):
+    connection = http.client.HTTPConnection(HOST, 9400 + node, timeout=200)
+    connection.request("POST", f"/v1/{path}", json.dumps(body), {"Content-Type": "application/json"})
+    response = connection.getresponse()
+    text = response.read()
+    connection.close()
+    assert response.status == 200, (path, text)
+    return json.loads(text)
+
+
+def subscribers(i):
+    reader = {"topic": "news", "name": f"reader {i}", "oldest": True}
+    assert call(0, "topics/read", wait_ms=500, **reader)["messages"] == []
+    if together.wait() == 0:
+        call(1, "topics/publish", topic="news", message="hello")
+    assert [m["message"] for m in call(0, "topics/read", wait_ms=30000, **reader)["messages"]] == ["hello"]
+
+
+def workers(i):
+    """A message that two workers got would fail one acknowledgement."""
+    node, queue = i % 3, {"topic": "jobs", "group": "workers"}
+    for _ in range(JOBS):
+        call(0, "topics/publish", topic="jobs", message=str(i))
+    for job in range(JOBS):
+        (message,) = call(node, "groups/fetch", ack_ms=600000, **queue)["messages"]
+        if job:
+            call(node, "groups/ack", numbers=[message["number"]], **queue)
+        else:
+            call(node, "txn/run", steps=[{"kind": "ack", "number": message["number"], **queue}])
+    together.wait()
+    (group,) = call(0, "groups/list", topic="jobs")["groups"]
+    assert group["pending"] == group["waiting"] == 0, group
+
+
+def deletes(i):
+    call(0, "topics/publish", topic=f"task {i}", message="done")
+    together.wait()
+    call(0, "topics/delete", topic=f"task {i}")
+    assert call(0, "topics/list", topic=f"task {i}")["topics"] == []
+
+
+def queries(_):
+    assert call(0, "select", query="cores >= 1 limit 1")["machines"]
+    together.wait()
+    assert call(0, "claims/list")["claims"] == []
+
+
+def client(i):
+    try:
+        together.wait()
+        {f.__name__: f for f in (subscribers, workers, deletes, queries)}[SCENARIO](i)
+    except (AssertionError, OSError, LookupError, ValueError) as error:
+        print(f"client {i}: {error!r}")
+        together.abort()
+        raise
+
+
+with ThreadPoolExecutor(CLIENTS) as pool:
+    list(pool.map(client, range(CLIENTS)))
