@@ -10,7 +10,9 @@
 #include <pubsub/staged.h>
 
 /* A topic that only patterns want is forgotten when nothing has come for so long. */
-#define QUIET_NS (60 * ENV_SEC)
+#define QUIET_NS  (60 * ENV_SEC)
+/* A reader that waits for messages usually asks again at once; its topic stays registered so long. */
+#define LINGER_NS (500 * ENV_MS)
 
 static struct cds_list_head *bucket_of(struct pubsub *p, struct bytes topic)
 {
@@ -234,7 +236,7 @@ static bool feed_tend(struct pubsub *p, struct pubsub_feed *f)
 	uint64_t now = env_now(p->home.env);
 	bool renew = f->said && now - f->said_ns > LEASE_NS / 3;
 
-	if (f->chore)
+	if (f->chore || (!f->subs_n && now < f->linger_ns))
 		return true;
 	if (has_begun(f) || MUTANT(pubsub_begins_early))
 		subs_ready(f, 0, 0, has_begun(f) ? f->said : UINT32_MAX);
@@ -314,6 +316,7 @@ void pubsub_leave(struct pubsub *p, struct pubsub_sub *sub)
 {
 	if (!sub->feed)
 		return;
+	sub->feed->linger_ns = sub->lingers ? env_now(p->home.env) + LINGER_NS : 0;
 	sub_drop(sub->feed, sub);
 	/* Other nodes count it until the list has changed. */
 	if (sub->counted)

@@ -101,6 +101,7 @@ struct pubsub_post {
  * @topic: topic, or pattern (resp_glob()); borrowed until the end
  * @pattern: @topic is a pattern
  * @counted: it begins only when other nodes count it as a subscriber
+ * @lingers: another one is likely to follow it
  * @node: private
  * @feed: private
  * @from: private: number of the first message for it
@@ -113,6 +114,7 @@ struct pubsub_sub {
 	struct bytes topic;
 	bool pattern;
 	bool counted;
+	bool lingers;
 	struct cds_list_head node;
 	struct pubsub_feed *feed;
 	uint64_t from;

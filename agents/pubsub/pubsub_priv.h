@@ -172,6 +172,7 @@ struct outbox {
  * @want: there are messages up to before this one
  * @said: subscribers as the grid knows them
  * @said_ns: when it was told; 0: never
+ * @linger_ns: it stays registered until then, even without subscriptions
  * @chore: the grid is being told
  * @looking: @op is under way
  * @fetching: ... and reads messages, not the topic
@@ -193,6 +194,7 @@ struct pubsub_feed {
 	uint64_t want;
 	uint32_t said;
 	uint64_t said_ns;
+	uint64_t linger_ns;
 	bool chore;
 	bool looking;
 	bool fetching;

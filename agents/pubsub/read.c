@@ -224,6 +224,7 @@ static void wait_for_more(struct reading *g)
 	}
 	if (!g->sub.feed) {
 		g->sub = (struct pubsub_sub){ .ready = has_begun, .message = has_come, .ctx = g };
+		g->sub.lingers = true;
 		g->sub.topic = g->read->topic;
 		if (pubsub_follow(p, &g->sub))
 			g->sub.feed = NULL;

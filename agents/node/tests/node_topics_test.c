@@ -204,7 +204,8 @@ static void call_start(uint32_t i, uint32_t via, struct group_call c)
 {
 	c.done = on_call;
 	c.mem = &memory[i];
-	c.topic = c.name = name(0);
+	c.name = name(0);
+	c.topic = c.topic.len ? c.topic : name(0);
 	c.count = c.count ? c.count : 1;
 	c.ack_ns = c.retry ? 0 : 600 * ENV_SEC;
 	call[i] = c;
@@ -287,6 +288,18 @@ static void test_calls_outlive_their_leader(void **state)
 	assert_int_equal(call[1].n, 1);
 }
 
+/* Each round subscribes anew, and each subscription makes the node check all registrations. */
+static void test_idle_consumers_write_nothing(void **state)
+{
+	begin();
+	for (uint32_t i = 0; i < MANY; i++)
+		CALL(i, 0, .topic = name(i), .wait_ns = 20 * ENV_SEC);
+	pass(ENV_SEC);
+	drop(NODE(0), ALL, TXN(PREPARE));
+	pass(10 * ENV_SEC);
+	assert_int_equal(script.caught, 0);
+}
+
 static void test_failed_round_delivers_nothing(void **state)
 {
 	begin();
@@ -341,6 +354,7 @@ int main(void)
 		SCENARIO(test_one_acknowledgement_succeeds),
 		SCENARIO(test_late_call_gets_a_new_round),
 		SCENARIO(test_calls_outlive_their_leader),
+		SCENARIO(test_idle_consumers_write_nothing),
 		SCENARIO(test_failed_round_delivers_nothing),
 		SCENARIO(test_transactions_take_turns),
 	};
