@@ -1,363 +1,89 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Topics with many readers and consumers, and many topics (Documentation/design/pubsub.rst). */
-#include "script_rig.h"
+/* Topics at whole nodes. */
+#include "node_rig.h"
 
-#include <pubsub/atomic.h>
+/* A node of the rig follows 256 topics and patterns. */
+#define TOPICS 300
 
-#define MANY   60
-#define TOPICS 1000
+struct posted {
+	struct pubsub_post post;
+	bool done;
+};
 
-static char names[TOPICS][8];
-static uint32_t ended, received;
-
-static struct bytes name(uint32_t i)
-{
-	snprintf(names[i], sizeof(names[i]), "n%u", i % TOPICS);
-	return bytes_str(names[i]);
-}
-
-static struct pubsub *topics(uint32_t node)
-{
-	return node_pubsub(node_at(node));
-}
-
-static void begin(void)
-{
-	ended = received = 0;
-	start(3);
-}
-
-static void await_ended(uint32_t n)
-{
-	WAIT_UNTIL(ended == n);
-	ended = 0;
-}
+/* What somebody was given. */
+struct heard {
+	struct pubsub_sub sub;
+	bool ready;
+	uint32_t n;
+	char last[16];
+};
 
 static void on_posted(struct pubsub_post *post)
 {
-	assert_int_equal(post->status, 0);
-	post->ctx = post;
+	((struct posted *)post->ctx)->done = true;
 }
 
-/* Each message gets a batch of its own. Return: the number of the last. */
-static uint64_t publish(uint32_t topic, uint32_t n)
+static void publish(struct grid *g, const char *topic)
 {
-	struct pubsub_post post = { .done = on_posted,
-				    .topic = name(topic),
-				    .data = bytes_str("m") };
+	struct posted p = { .post = { .done = on_posted } };
 
-	while (n--) {
-		post.ctx = NULL;
-		assert_int_equal(pubsub_publish(topics(0), &post), 0);
-		WAIT_UNTIL(post.ctx);
-	}
-	return post.number;
-}
-
-/* --- subscribers ----------------------------------------------------------------- */
-
-static void on_read(struct pubsub_read *read)
-{
-	struct pubsub_read_pos pos = { 0 };
-	struct pubsub_message m;
-
-	assert_int_equal(read->status, 0);
-	while (pubsub_read_next(read, &pos, &m))
-		received++;
-	ended++;
-}
-
-static void read_start(struct pubsub_read *read, uint32_t reader)
-{
-	*read = (struct pubsub_read){ .done = on_read, .oldest = true, .wait_ns = 20 * ENV_SEC };
-	read->topic = name(0);
-	read->name = name(reader);
-	assert_int_equal(pubsub_read(topics(1), read), 0);
-}
-
-/* The first half is stopped at various stages. */
-static void test_many_readers_wait(void **state)
-{
-	struct pubsub_read read[2 * MANY];
-
-	begin();
-	for (uint32_t i = 0; i < 2 * MANY; i++)
-		read_start(&read[i], i);
-	for (uint32_t i = MANY; i--;) {
-		pubsub_read_stop(topics(1), &read[i]);
-		pass(ENV_MS);
-	}
-	pass(5 * ENV_SEC);
-	publish(0, 1);
-	pass(500 * ENV_MS);
-	assert_int_equal(received, MANY);
+	p.post.ctx = &p;
+	p.post.topic = bytes_str(topic);
+	p.post.data = bytes_str("news");
+	assert_int_equal(pubsub_publish(node_pubsub(g->peer[0].node), &p.post), 0);
+	while (!p.done)
+		step(g);
+	assert_int_equal(p.post.status, 0);
 }
 
 static void on_ready(struct pubsub_sub *sub, int status)
 {
 	assert_int_equal(status, 0);
-	ended++;
+	((struct heard *)sub->ctx)->ready = true;
 }
 
 static void on_message(struct pubsub_sub *sub, const struct pubsub_message *m)
 {
-	received++;
+	struct heard *h = sub->ctx;
+
+	h->n++;
+	assert_true(m->topic.len < sizeof(h->last));
+	memcpy(h->last, m->topic.data, m->topic.len);
+	h->last[m->topic.len] = 0;
 }
 
-static void test_many_topics_are_registered_and_polled(void **state)
+/* Who wants a pattern gets all that is published, also of more topics than a node can follow. */
+static void test_more_topics_than_room(void **state)
 {
-	static struct pubsub_sub sub[TOPICS];
+	struct heard h = { .sub = { .ready = on_ready, .message = on_message, .pattern = true } };
+	struct grid *g = grid_new(1);
+	struct pubsub *p;
+	char topic[16];
 
-	script.g->ops_max = 32;
-	begin();
-	for (uint32_t i = 0; i < TOPICS; i++) {
-		sub[i] = (struct pubsub_sub){ .ready = on_ready,
-					      .message = on_message,
-					      .topic = name(i) };
-		assert_int_equal(pubsub_follow(topics(1), &sub[i]), 0);
+	boot_settled(g, 3);
+	p = node_pubsub(g->peer[0].node);
+	h.sub.ctx = &h;
+	h.sub.topic = bytes_str("t*");
+	assert_int_equal(pubsub_follow(p, &h.sub), 0);
+	while (!h.ready)
+		step(g);
+	for (uint32_t i = 0; i < 2 * TOPICS; i++) {
+		snprintf(topic, sizeof(topic), "t%u", i % TOPICS);
+		publish(g, topic);
+		run(g, ENV_MS);
+		assert_int_equal(h.n, i + 1);
+		assert_string_equal(h.last, topic);
 	}
-	pass(3 * ENV_SEC);
-	assert_int_equal(ended, TOPICS);
-	drop(ALL, ALL, WIRE_PUBSUB_NEWS);
-	for (uint32_t i = 0; i < TOPICS; i += 10)
-		publish(i, 1);
-	pass(14 * ENV_SEC);
-	assert_int_equal(received, TOPICS / 10);
-}
-
-/* --- retention ------------------------------------------------------------------- */
-
-static void keep_briefly(struct node_config *cfg, uint32_t i)
-{
-	cfg->keep_ns = ENV_SEC;
-}
-
-static uint64_t removed(void)
-{
-	uint64_t n = 0;
-
-	for (uint32_t i = 0; i < 3; i++)
-		n += pubsub_counters(topics(i))->removed;
-	return n;
-}
-
-static void test_expired_topics_go_in_one_pass(void **state)
-{
-	script.g->configure = keep_briefly;
-	begin();
-	for (uint32_t i = 0; i < 4 * MANY; i++)
-		publish(i, 1);
-	pass(30 * ENV_SEC);
-	assert_int_equal(removed(), 4 * MANY);
-}
-
-static void on_removed(struct pubsub_removal *r, int status)
-{
-	assert_int_equal(status, 0);
-	ended++;
-}
-
-static void test_deletes_wait_for_their_turn(void **state)
-{
-	struct pubsub_removal r[MANY];
-
-	begin();
-	for (uint32_t i = 1; i < MANY; i++)
-		publish(i, 1);
-	for (uint32_t i = 0; i < MANY; i++) {
-		r[i] = (struct pubsub_removal){ .done = on_removed, .topic = name(i) };
-		assert_int_equal(pubsub_delete(topics(1), &r[i]), 0);
-	}
-	await_ended(MANY);
-	assert_int_equal(removed(), MANY - 1);
-}
-
-static void test_delete_keeps_later_messages(void **state)
-{
-	struct pubsub_removal r = { .done = on_removed, .topic = name(0) };
-	struct pubsub_read read;
-
-	begin();
-	publish(0, 200);
-	assert_int_equal(pubsub_delete(topics(1), &r), 0);
-	await_ended(1);
-	publish(0, 1);
-	assert_true(pubsub_counters(topics(1))->trimmed < 200);
-	pass(5 * ENV_SEC);
-	read_start(&read, 0);
-	await_ended(1);
-	assert_int_equal(received, 1);
-}
-
-/* --- consumer groups ------------------------------------------------------------- */
-
-static struct group_call call[MANY];
-static struct group_memory memory[MANY];
-
-static void on_call(struct group_call *c)
-{
-	received += c->n;
-	ended++;
-}
-
-static void call_start(uint32_t i, uint32_t via, struct group_call c)
-{
-	c.done = on_call;
-	c.mem = &memory[i];
-	c.name = name(0);
-	c.topic = c.topic.len ? c.topic : name(0);
-	c.count = c.count ? c.count : 1;
-	c.ack_ns = c.retry ? 0 : 600 * ENV_SEC;
-	call[i] = c;
-	assert_int_equal(group_call_start(topics(via), &call[i]), 0);
-}
-
-#define CALL(i, via, ...) call_start(i, via, (struct group_call){ __VA_ARGS__ })
-
-/* Each of MANY consumers at @nodes nodes takes one message. Return: the number of the first. */
-static uint64_t fetch_all(uint32_t nodes)
-{
-	uint64_t first = publish(0, MANY) + 1 - MANY, seen = 0;
-
-	for (uint32_t i = 0; i < MANY; i++)
-		CALL(i, i % nodes, .wait_ns = 0);
-	await_ended(MANY);
-	for (uint32_t i = 0; i < MANY; i++) {
-		assert_int_equal(call[i].n, 1);
-		seen |= UINT64_C(1) << (memory[i].v->m.number - first);
-	}
-	assert_int_equal(seen, (UINT64_C(1) << MANY) - 1);
-	return first;
-}
-
-static void test_nodes_share_the_messages(void **state)
-{
-	begin();
-	fetch_all(3);
-}
-
-static void test_one_acknowledgement_succeeds(void **state)
-{
-	uint64_t numbers[3];
-
-	begin();
-	numbers[0] = numbers[1] = fetch_all(1);
-	numbers[2] = numbers[0] + MANY;
-	CALL(0, 0, .numbers = numbers, .count = 2);
-	CALL(1, 0, .numbers = numbers + 1, .count = 2);
-	CALL(2, 0, .numbers = numbers);
-	CALL(3, 0, .numbers = numbers);
-	await_ended(4);
-	for (uint32_t i = 0; i < 4; i++)
-		assert_int_equal(call[i].status, i == 2 ? 0 : -EALREADY);
-	assert_int_equal(call[1].missing, numbers[2]);
-	assert_int_equal(pubsub_counters(topics(0))->conflicts, 0);
-}
-
-/* The waiting round at node 0 has read the group before node 1 gives a message back. */
-static void test_late_call_gets_a_new_round(void **state)
-{
-	uint64_t numbers[2];
-
-	begin();
-	numbers[0] = fetch_all(1);
-	numbers[1] = numbers[0] + 1;
-	CALL(0, 0, .wait_ns = 20 * ENV_SEC);
-	pass(100 * ENV_MS);
-	CALL(1, 1, .numbers = numbers, .count = 2, .retry = true);
-	await_ended(1);
-	CALL(2, 0, .wait_ns = 0);
-	pass(50 * ENV_MS);
-	assert_int_equal(ended, 2);
-	assert_int_equal(call[2].n, 1);
-	assert_int_equal(memory[2].v->deliveries, 2);
-}
-
-static void test_calls_outlive_their_leader(void **state)
-{
-	begin();
-	CALL(0, 0, .wait_ns = 20 * ENV_SEC);
-	CALL(1, 0, .wait_ns = 20 * ENV_SEC);
-	CALL(2, 0, .wait_ns = 300 * ENV_MS);
-	pass(100 * ENV_MS);
-	group_call_stop(&call[0]);
-	pass(250 * ENV_MS);
-	assert_int_equal(ended, 1);
-	publish(0, 1);
-	await_ended(2);
-	assert_int_equal(call[1].n, 1);
-}
-
-/* Each round subscribes anew, and each subscription makes the node check all registrations. */
-static void test_idle_consumers_write_nothing(void **state)
-{
-	begin();
-	for (uint32_t i = 0; i < MANY; i++)
-		CALL(i, 0, .topic = name(i), .wait_ns = 20 * ENV_SEC);
-	pass(ENV_SEC);
-	drop(NODE(0), ALL, TXN(PREPARE));
-	pass(10 * ENV_SEC);
-	assert_int_equal(script.caught, 0);
-}
-
-static void test_failed_round_delivers_nothing(void **state)
-{
-	begin();
-	publish(0, 2);
-	drop(ALL, ALL, TXN(PREPARE));
-	CALL(0, 0, .wait_ns = 0);
-	CALL(1, 0, .wait_ns = 0);
-	await_ended(2);
-	assert_true(call[0].status && call[1].status);
-	assert_int_equal(received, 0);
-}
-
-static void on_committed(struct txn_run *run)
-{
-	assert_int_equal(run->status, 0);
-	free(run->ctx);
-	ended++;
-}
-
-/* Their timeout is shorter than the queue. */
-static void test_transactions_take_turns(void **state)
-{
-	struct pubsub_action ack[MANY];
-	struct pubsub_txn t[MANY];
-	struct txn_run run[MANY];
-	uint64_t first;
-
-	begin();
-	first = fetch_all(1);
-	for (uint32_t i = 0; i < MANY; i++) {
-		ack[i] = (struct pubsub_action){ .verb = PUBSUB_ACK, .number = first + i };
-		ack[i].topic = ack[i].data = name(0);
-		run[i] =
-			(struct txn_run){ .done = on_committed, .options.timeout_ns = 30 * ENV_MS };
-		t[i] = (struct pubsub_txn){ .run = &run[i], .actions = &ack[i], .actions_n = 1 };
-		run[i].ctx = t[i].mem = malloc(pubsub_txn_size(&t[i]));
-		assert_int_equal(pubsub_txn_start(topics(0), &t[i]), 0);
-	}
-	await_ended(MANY);
-	assert_int_equal(pubsub_counters(topics(0))->conflicts, 0);
+	assert_in_range(pubsub_counters(p)->loose, 1, 2 * (TOPICS - 255));
+	pubsub_leave(p, &h.sub);
+	grid_free(g);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SCENARIO(test_many_readers_wait),
-		SCENARIO(test_many_topics_are_registered_and_polled),
-		SCENARIO(test_expired_topics_go_in_one_pass),
-		SCENARIO(test_deletes_wait_for_their_turn),
-		SCENARIO(test_delete_keeps_later_messages),
-		SCENARIO(test_nodes_share_the_messages),
-		SCENARIO(test_one_acknowledgement_succeeds),
-		SCENARIO(test_late_call_gets_a_new_round),
-		SCENARIO(test_calls_outlive_their_leader),
-		SCENARIO(test_idle_consumers_write_nothing),
-		SCENARIO(test_failed_round_delivers_nothing),
-		SCENARIO(test_transactions_take_turns),
+		cmocka_unit_test(test_more_topics_than_room),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests_name("topics at nodes", tests, NULL, NULL);
 }

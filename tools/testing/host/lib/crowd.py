@@ -16,7 +16,8 @@ together = threading.Barrier(CLIENTS, timeout=200)
 
 def call(node, path, **body):
     connection = http.client.HTTPConnection(HOST, 9400 + node, timeout=200)
-    connection.request("POST", f"/v1/{path}", json.dumps(body), {"Content-Type": "application/json"})
+    headers = {"Content-Type": "application/json"}
+    connection.request("POST", f"/v1/{path}", json.dumps(body), headers)
     response = connection.getresponse()
     text = response.read()
     connection.close()
@@ -29,7 +30,8 @@ def subscribers(i):
     assert call(0, "topics/read", wait_ms=500, **reader)["messages"] == []
     if together.wait() == 0:
         call(1, "topics/publish", topic="news", message="hello")
-    assert [m["message"] for m in call(0, "topics/read", wait_ms=30000, **reader)["messages"]] == ["hello"]
+    (message,) = call(0, "topics/read", wait_ms=30000, **reader)["messages"]
+    assert message["message"] == "hello"
 
 
 def workers(i):
