@@ -63,11 +63,20 @@ struct wait_queue {
 	uint8_t key[];
 };
 
+/**
+ * struct waiter - the place of a command in a queue
+ * @node: in struct wait_queue.waiters
+ * @queue: the queue
+ * @block: the command
+ * @seen: state of the key when the command last ran
+ * @woken_at: newest version that the queue knew of when the command was last woken
+ */
 struct waiter {
 	struct cds_list_head node;
 	struct wait_queue *queue;
 	struct block *block;
 	struct key_state seen;
+	struct dht_version woken_at;
 };
 
 /**
@@ -231,6 +240,8 @@ static bool block_leave(struct block *b)
 		env_timer_set(cmd->r->config.env, &b->timer, 0);
 		return false;
 	}
+	for (uint32_t i = 0; i < b->n; i++)
+		b->waiter[i].woken_at = b->waiter[i].queue->latest.version;
 	b->idle = false;
 	cmd->waits = 0;
 	cmd->r->counters.wakeups++;
@@ -436,6 +447,9 @@ static void waiter_saw(struct work *w, uint32_t at, struct waiter *waiter)
 		waiter->seen = (struct key_state){ w->commit.version, !item->exists };
 	else
 		waiter->seen = (struct key_state){ item->version, !item->found };
+	/* A key whose tombstone was collected has no version, but the read came after this one. */
+	if (is_newer(&waiter->woken_at, &waiter->seen.version))
+		waiter->seen.version = waiter->woken_at;
 	queue_learn(w->r, waiter->queue, &waiter->seen);
 	queue_touch(w->r, waiter->queue);
 }

@@ -117,6 +117,50 @@ static void test_notifications_lost(void **state)
 	assert_string_equal(reply(a), "[z m 1]");
 }
 
+static struct letter *held_notice;
+
+static bool hold_notices(const struct letter *l)
+{
+	struct wire_header h;
+
+	if (wire_header_decode(bytes_of(l->data, l->len), &h) || h.type != WIRE_DHT_CHANGED)
+		return false;
+	if (!held_notice) {
+		held_notice = malloc(sizeof(*l) + l->len);
+		assert_non_null(held_notice);
+		memcpy(held_notice, l, sizeof(*l) + l->len);
+	}
+	return true;
+}
+
+/* The notification names a version that is newer than any that a read can still find. */
+static void test_notification_of_collected_key(void **state)
+{
+	struct conn *a = conn_to(0), *w = conn_to(1);
+	struct env_peer from = { 0 };
+	uint64_t wakeups;
+
+	net.g.lost = hold_notices;
+	block(a, "BLPOP q 0");
+	check(w, "RPUSH q 1", "1");
+	assert_string_equal(reply(a), "[q 1]");
+	net_run(60 * ENV_SEC);
+	assert_int_equal(node_items(net.g.peer[0].node), 0);
+	block(a, "BLPOP q 0");
+	wakeups = redis_counters(net.redis[0])->wakeups;
+	assert_non_null(held_notice);
+	from.addr = addr_of(held_notice->from);
+	from.id = *node_id(net.g.peer[held_notice->from].node);
+	node_recv(net.g.peer[0].node, &from, held_notice->channel,
+		  bytes_of(held_notice->data, held_notice->len));
+	free(held_notice);
+	net.g.lost = NULL;
+	net_run(ENV_SEC);
+	assert_int_equal(redis_counters(net.redis[0])->wakeups, wakeups + 1);
+	check(w, "RPUSH q 2", "1");
+	assert_prompt(a, "[q 2]");
+}
+
 #define JOBS	  60
 #define CONSUMERS 6
 
@@ -188,6 +232,7 @@ int main(void)
 		NET_TEST(test_waiting_is_cheap),
 		NET_TEST(test_end_of_wait),
 		NET_TEST(test_notifications_lost),
+		NET_TEST(test_notification_of_collected_key),
 		NET_TEST(test_push_and_pop_commit_together),
 		cmocka_unit_test(test_each_job_once),
 	};
