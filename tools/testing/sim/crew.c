@@ -79,7 +79,7 @@ static void exec_again(const struct crew *c, uint64_t seed, int fd)
 
 static void child(const struct crew *c, const struct worker *w, int fd)
 {
-	struct rlimit cpu = { CREW_CPU_S, CREW_CPU_S };
+	struct rlimit cpu = { CREW_CPU_S, CREW_CPU_S + 1 };
 	struct rlimit core = { 0, 0 };
 	struct run_result result;
 
@@ -117,7 +117,10 @@ static void last_words(struct worker *w, int status)
 	char line[SIM_REASON_MAX - 64];
 
 	*r = (struct run_result){ .seed = w->seed, .failed = true, .checker = "died" };
-	snprintf(r->reason, sizeof(r->reason), "status %d", status);
+	if (WIFSIGNALED(status))
+		snprintf(r->reason, sizeof(r->reason), "%s", strsignal(WTERMSIG(status)));
+	else
+		snprintf(r->reason, sizeof(r->reason), "status %d", WEXITSTATUS(status));
 	rewind(w->err);
 	while (fgets(line, sizeof(line), w->err)) {
 		line[strcspn(line, "\n")] = '\0';

@@ -239,8 +239,7 @@ static int run_batch(const struct request *q)
 	}
 	crew_run(&c);
 	if (q->m.tap)
-		printf("TAP version 13\n1..1\n%sok 1 - %llu seeds\n", r.failed ? "not " : "",
-		       (unsigned long long)c.count);
+		report_tap(&r);
 	report_print(&r);
 	return r.failed != 0;
 }

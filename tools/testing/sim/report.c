@@ -37,13 +37,25 @@ void report_add(struct report *r, const struct run_result *result)
 		r->passed++;
 		return;
 	}
-	r->failed++;
+	if (!r->failed++)
+		r->first_failed = *result;
 	printf("FAILED seed %llu%s, checker %s: %s\n", (ull)result->seed, size_of(r, result->seed),
 	       result->checker, result->reason);
 	printf("  replay: make sim SEED=%llu%s%s%s" VARIANT " VERBOSE=1\n", (ull)result->seed,
 	       r->replay, r->scenario ? " ORDER=0 SCENARIO=" : "",
 	       r->scenario ? r->scenario->name : "");
 	fflush(stdout);
+}
+
+void report_tap(const struct report *r)
+{
+	const struct run_result *first = &r->first_failed;
+
+	printf("TAP version 13\n1..1\n%sok 1 - %llu seeds\n", r->failed ? "not " : "",
+	       (ull)r->passed + r->failed);
+	if (r->failed)
+		printf("# %llu failed, first seed %llu, checker %s: %s\n", (ull)r->failed,
+		       (ull)first->seed, first->checker, first->reason);
 }
 
 void report_print(const struct report *r)

@@ -9,6 +9,7 @@
  * struct report - what a batch of seeds came to
  * @passed: seeds without a finding
  * @failed: seeds with one
+ * @first_failed: the first of them
  * @large: seeds with at least 50 nodes
  * @hash: of all hashes, whatever the order
  * @total: counters added up
@@ -20,6 +21,7 @@
 struct report {
 	uint64_t passed;
 	uint64_t failed;
+	struct run_result first_failed;
 	uint64_t large;
 	uint64_t hash;
 	struct sim_stats total;
@@ -35,6 +37,9 @@ struct report {
  * @result: verdict
  */
 void report_add(struct report *r, const struct run_result *result);
+
+/* The verdict in the Test Anything Protocol, with the first failure as its diagnostic. */
+void report_tap(const struct report *r);
 
 /**
  * report_print() - the summary

@@ -13,6 +13,7 @@
 #include "copies/cp.h"
 #include "directory/dir.h"
 #include "dserver/ds.h"
+#include "entropy.h"
 #include "faults.h"
 #include "hostile/aging.h"
 #include "hostile/hostile.h"
@@ -226,6 +227,7 @@ void run_fail(struct run_result *out, const char *checker, const char *fmt, va_l
 void run_any(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	*out = (struct run_result){ .seed = seed };
+	entropy_seed(seed);
 #ifdef XOS_MUTANTS
 	mutant_active = (enum mutant_id)opt->mutant;
 #endif

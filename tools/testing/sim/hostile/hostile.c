@@ -148,7 +148,6 @@ static void send_garbage(struct sim *s, struct hostile *h, const struct heard *d
 
 	for (size_t i = 0; i < len; i++)
 		data[i] = (uint8_t)rng_next(r);
-	/* Parts of a header are really random: whether they are hit must depend on the seed alone. */
 	for (size_t i = 0; i < len && i < SECURE_DGRAM_HDR; i++)
 		data[i] = (i < kept ? 0 : data[i]) ^ d->data[i];
 	must_not(s, to, "garbage", inject(s, to, d->from, bytes_of(data, len)));

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/crc32c.h>
 #include <common/secure/pki/credentials.h>
 #include <common/secure/pki/sign.h>
 
@@ -15,7 +16,9 @@
 #include "hostile/hostile.h"
 #include "machine.h"
 
-#define DAY_S 86400LL
+#define DAY_S		 86400LL
+/* Bytes of a TLS ClientHello record up to the end of its random value. */
+#define HELLO_RANDOM_END 43
 
 /* --- certificates ----------------------------------------------------------------- */
 
@@ -362,6 +365,9 @@ static int lane_open(struct link *l)
 		wire_end_open(&lane->end[i], m[i]->ward->secure, i == 0, &self, &m[1 - i]->addr);
 	}
 	l->lane = lane;
+	xassert(lane->end[0].out_len >= HELLO_RANDOM_END);
+	/* A replay then shows whether the keys depend only on the seed. */
+	sim_fold(l->sim, crc32c(0, lane->end[0].out, HELLO_RANDOM_END));
 	hostile_hears(l->sim, l->to, bytes_of(lane->end[0].out, lane->end[0].out_len));
 	open = !wire_pump(&lane->end[0], &lane->end[1]) && lane->end[0].opened &&
 	       lane->end[1].opened;
