@@ -57,7 +57,7 @@ each t/none 5 $XOS_TMP/nothing-*
 EOF
 chmod -x "$XOS_TMP/suites"
 
-plan 37
+plan 39
 is "$(totals good)" "2 passed, 0 failed" "good results are counted"
 is "$(totals plain)" "1 passed, 0 failed" "a command without TAP counts by its status"
 is "$(totals shell)" "1 passed, 0 failed" "a suite may be a pipeline"
@@ -102,6 +102,19 @@ matches "$(parallel turn-a)" 'turn-a +1 passed +[0-9.]+ s' "the time of a suite 
 run_fail "a pattern that selects nothing is no success" parallel nothing
 echo 'run a 9 needs=typo true' >"$XOS_TMP/typo"
 run_fail_with "'typo' is not defined" "an unknown need is an error" "$run_tool" "$XOS_TMP/typo"
+
+spawn sleep 600
+bystander=$!
+cat >"$XOS_TMP/reused" <<EOF
+. $(dirname "$run_tool")/selftests/xos/lib.sh
+_pids+=($bystander)
+spawn sleep 600
+echo \$! >$XOS_TMP/child
+ok started
+EOF
+bash "$XOS_TMP/reused" >/dev/null
+run_fail "a test's processes end with it" kill -0 "$(cat "$XOS_TMP/child")"
+run_ok "another process with a PID that the test once had is left alone" kill -0 "$bystander"
 
 run_fail "a boring kernel log has no report" log_has "[    3.0] Spectre V2 : WARNING: eIBRS"
 run_ok "WARNING is seen" log_has "[    3.0] WARNING: CPU: 0 PID: 1 at net/core.c:1"

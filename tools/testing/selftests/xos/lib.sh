@@ -268,6 +268,15 @@ spawn() {
 	_pids+=($!)
 }
 
+# The PID of a process that has ended may belong to another test by now.
+_is_child() { # pid
+	local stat parent
+
+	{ read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
+	read -r _ parent _ <<<"${stat##*) }"
+	[ "$parent" = "$BASHPID" ]
+}
+
 # stop PID [SIGNAL]: end what spawn started and wait for it.
 stop() {
 	kill "-${2:-TERM}" "$1" 2>/dev/null
@@ -365,6 +374,7 @@ _clean() {
 		eval "$item"
 	done
 	for item in "${_pids[@]}"; do
+		_is_child "$item" || continue
 		kill -KILL "$item" 2>/dev/null
 		wait "$item" 2>/dev/null
 	done
