@@ -158,7 +158,7 @@ static void trim_end(struct change *c, int status)
 		return;
 	}
 	/* A long topic would take more time than a client waits. */
-	if (t->gone == sizeof(t->old) / sizeof(*t->old))
+	if (t->head.first < t->before)
 		removal_reply(t, 0);
 	trim_read(t);
 }

@@ -40,11 +40,12 @@ static void on_posted(struct pubsub_post *post)
 }
 
 /* Each message gets a batch of its own. Return: the number of the last. */
-static uint64_t publish(uint32_t topic, uint32_t n)
+static uint64_t publish_sized(uint32_t topic, uint32_t n, size_t len)
 {
+	static const uint8_t data[DHT_INLINE_MAX / 2];
 	struct pubsub_post post = { .done = on_posted,
 				    .topic = name(topic),
-				    .data = bytes_str("m") };
+				    .data = bytes_of(data, len) };
 
 	while (n--) {
 		post.ctx = NULL;
@@ -52,6 +53,11 @@ static uint64_t publish(uint32_t topic, uint32_t n)
 		WAIT_UNTIL(post.ctx);
 	}
 	return post.number;
+}
+
+static uint64_t publish(uint32_t topic, uint32_t n)
+{
+	return publish_sized(topic, n, 1);
 }
 
 /* --- subscribers ----------------------------------------------------------------- */
@@ -187,6 +193,19 @@ static void test_delete_keeps_later_messages(void **state)
 	read_start(&read, 0);
 	await_ended(1);
 	assert_int_equal(received, 1);
+}
+
+/* A page holds only a few of these. */
+static void test_delete_of_long_messages_replies_early(void **state)
+{
+	struct pubsub_removal r = { .done = on_removed, .topic = name(0) };
+
+	begin();
+	publish_sized(0, 30, DHT_INLINE_MAX / 4);
+	assert_int_equal(pubsub_delete(topics(1), &r), 0);
+	await_ended(1);
+	assert_true(pubsub_counters(topics(1))->trimmed < 30);
+	WAIT_UNTIL(pubsub_counters(topics(1))->trimmed == 30);
 }
 
 /* --- consumer groups ------------------------------------------------------------- */
@@ -350,6 +369,7 @@ int main(void)
 		SCENARIO(test_expired_topics_go_in_one_pass),
 		SCENARIO(test_deletes_wait_for_their_turn),
 		SCENARIO(test_delete_keeps_later_messages),
+		SCENARIO(test_delete_of_long_messages_replies_early),
 		SCENARIO(test_nodes_share_the_messages),
 		SCENARIO(test_one_acknowledgement_succeeds),
 		SCENARIO(test_late_call_gets_a_new_round),
