@@ -44,7 +44,7 @@ held() { # what must be true, command...
 	else
 		say "  ${red}FAILED: $what${off}   ($*)"
 		sed 's/^/    /' "$run/held"
-		failures+=("step ${current:-0}: $what")
+		failures+=("step ${current:-0}: $what $(tail -n 3 "$run/held")")
 		return 1
 	fi
 }
@@ -66,8 +66,8 @@ ctl() { # namespace, arguments of xosctl
 wait_for() { # seconds, command...
 	local end=$((SECONDS + $1))
 	shift
-	until "$@" >/dev/null 2>&1; do
-		[ $SECONDS -lt $end ] || return 1
+	until "$@" >"$run/waited" 2>&1; do
+		[ $SECONDS -lt $end ] || { cat "$run/waited" >&2 && return 1; }
 		sleep 0.2
 	done
 }

@@ -209,7 +209,7 @@ drain_server() {
 	sed 's/^/  /' "$run/spread"
 	held "all were answered" test "$(awk '{ n += $1 } END { print n }' "$run/spread")" -eq 20
 	held "$s got no new connection" test "$(grep -c " $s\$" "$run/spread")" -eq 0
-	held "its connection moves away by itself" wait_for 20 drain_done "$s"
+	held "its connection moves away by itself" wait_for 90 drain_done "$s"
 	answer=$(talk "one more")
 	held "and goes on: '$answer'" test "$answer" != "${answer/: one more/}" -a "${answer%% *}" = $((stream_last + 2)) -a "$(server_of "$answer")" != "$s"
 	hang_up
@@ -282,7 +282,8 @@ drain_under_load() {
 		from+=("2001:db8:c::1:$i")
 	done
 	sum=$(sha256sum <"$data/www/small" | cut -d' ' -f1)
-	slow_link 24mbit 5ms
+	# No download may end, or be closed by its server, before a busy machine has moved it.
+	slow_link 6mbit 5ms
 	say "  20 clients download 3 MiB each:"
 	rm -f "$run/get.log"
 	in_ns cl "$here/client.py" get "$vip" $file_port small "$run/get.log" "${from[@]}" >"$run/get" 2>>"$run/client.log" &
@@ -293,15 +294,20 @@ drain_under_load() {
 		[ "$i" -le "$before" ] || { before=$i && drained=$to; }
 	done
 	show ctl n member drain "$drained" vip "$vip"
-	held "$drained had $before of them, now none" wait_for 20 drain_done "$drained"
+	held "$drained had $before of them, now none" wait_for 90 drain_done "$drained"
+	slow_link 100mbit 5ms
 	show ctl "$drained" vip show
 	show ctl n member show
 	wait $pid
-	held "all 20 files are right" test "$(grep -c "$sum" "$run/get")" -eq 20
+	held "all 20 files are right" downloads_right "$sum" 20
 	measured "downloads moved by the drain, and files wrong" "$before, $((20 - $(grep -c "$sum" "$run/get")))"
 	in_ns rt tc qdisc del dev vcl root
 }
 
+downloads_right() { # checksum, count
+	! grep -v "$1" "$run/get" && [ "$(wc -l <"$run/get")" -eq "$2" ]
+}
+
 drain_done() { # server
-	ctl "$1" -j vip show | jq -e '.[0] | .draining and .left == 0 and .moved > 0' >/dev/null
+	ctl "$1" -j vip show | jq -cse '.[0][0] | (., .draining and .left == 0 and .moved > 0)'
 }
