@@ -151,6 +151,7 @@ messages:
       - { name: missing, type: u64, doc: "When it stopped responding, in seconds since 1970." }
       - { name: joining, type: flag, doc: "It runs, but owns no arc." }
       - { name: detail, type: binary, max-len: 16384, doc: "With all - the roster-detail that it has sent." }
+      - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.

@@ -139,6 +139,7 @@ attribute-sets:
       - { name: clock, type: u64, doc: "Its wall clock, in microseconds." }
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
       - { name: level, type: u8, doc: "Feature level of its software; absent: 0." }
+      - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the
@@ -473,6 +474,7 @@ messages:
         type: u64
         doc: Items in the sender's arc, tombstones included.
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
+      - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
   - name: ring-stabilize-answer
     doc: Neighbours of the sender.
     attributes:
@@ -506,6 +508,7 @@ messages:
         type: u64
         doc: Items in the sender's arc, tombstones included.
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
+      - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
   - name: ring-finger
     doc: Ask for one finger.
     attributes:

@@ -50,8 +50,8 @@ const struct config_option xosd_options[] = {
 	O("grid", "drift-ppm", CONFIG_UINT, drift_ppm, "1000", 1, 100000, NULL,
 	  "maximum clock drift of a machine, in parts per million; must be the same on all nodes"),
 	O("grid", "balance-items", CONFIG_UINT, balance_items, "64", 0, 1000000000, NULL,
-	  "move keys to a neighbour that holds at least this many fewer items; 0 disables"
-	  " balancing"),
+	  "move keys to a neighbour that holds less by at least this many items of average size;"
+	  " 0 disables balancing"),
 	O("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
 	  "weight of one request per second when balancing, in items; must be the same on all"
 	  " nodes"),

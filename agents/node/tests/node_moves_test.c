@@ -240,6 +240,79 @@ static void test_balance_hot_key(void **state)
 	}
 }
 
+static void put_long(struct grid *g, char prefix, uint32_t n, size_t kib)
+{
+	char key[16], *value = calloc(1, kib * 1024 + 1);
+
+	assert_non_null(value);
+	memset(value, 'v', kib * 1024);
+	for (uint32_t i = 0; i < n; i++) {
+		snprintf(key, sizeof(key), "%c%03u", prefix, i);
+		assert_int_equal(ask(g, 0, DHT_PUT, key, value).op.status, 0);
+	}
+	free(value);
+}
+
+/* Per cent of its class's size that the largest node has. */
+static uint64_t largest_share(struct grid *g)
+{
+	struct walked w = walk(g, 0);
+
+	return w.largest * 3 * 100 / w.size;
+}
+
+/* Too few items to matter by their number, at either end of the keys. */
+static void test_balance_sizes(void **state)
+{
+	for (const char *prefix = "az"; *prefix; prefix++) {
+		struct grid *g = even_grid(0);
+
+		put_long(g, *prefix, 60, 30);
+		run(g, 30 * ENV_SEC);
+		assert_int_equal(walk(g, 0).size, 3 * (400 + 60 * 31));
+		assert_in_range(largest_share(g), 50, 60);
+		g->lost = no_offers;
+		run(g, 30 * ENV_SEC);
+		grid_free(g);
+	}
+}
+
+/* The item at the border is larger than the difference, so moving it would only reverse that. */
+static void test_long_item_stays(void **state)
+{
+	struct grid *g = grid_new(8);
+
+	g->balance_min = 1;
+	boot_settled(g, 3);
+	put_long(g, 'a', 40, 0);
+	put_long(g, 'm', 1, 50);
+	put_long(g, 'z', 40, 0);
+	for (uint32_t i = 3; i < 6; i++) {
+		boot(g, i);
+		settle(g, i + 1);
+	}
+	g->lost = no_offers;
+	run(g, 30 * ENV_SEC);
+	assert_int_equal(walk(g, 0).largest, 40 + 51);
+	grid_free(g);
+}
+
+static void test_join_halves_size(void **state)
+{
+	struct grid *g = grid_new(8);
+
+	boot_settled(g, 3);
+	put_long(g, 'a', 20, 30);
+	put_long(g, 'k', 100, 0);
+	g->lost = no_offers;
+	for (uint32_t i = 3; i < 6; i++) {
+		boot(g, i);
+		settle(g, i + 1);
+	}
+	assert_in_range(largest_share(g), 50, 55);
+	grid_free(g);
+}
+
 static bool lost_to_third(const struct letter *l)
 {
 	return l->to == 2;
@@ -451,6 +524,9 @@ int main(void)
 		cmocka_unit_test(test_given_on),
 		cmocka_unit_test(test_balance),
 		cmocka_unit_test(test_balance_load),
+		cmocka_unit_test(test_balance_sizes),
+		cmocka_unit_test(test_long_item_stays),
+		cmocka_unit_test(test_join_halves_size),
 		cmocka_unit_test(test_balance_hot_key),
 		cmocka_unit_test(test_repair_descends),
 		cmocka_unit_test(test_racks),

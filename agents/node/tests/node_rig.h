@@ -296,6 +296,8 @@ struct walked {
 	uint32_t racks[RING_CLASSES_MAX];
 	uint64_t least;
 	uint64_t most;
+	uint64_t size;
+	uint64_t largest;
 	uint64_t requests;
 	uint64_t busiest;
 };
@@ -309,6 +311,8 @@ static inline void on_member(struct ring_walk *walk, const struct ring_member *m
 	/* Of one that does not answer it is not known. */
 	if (m->rack[0])
 		w->racks[m->arc.class] |= 1u << (m->rack[1] - '0');
+	w->size += m->size;
+	w->largest = m->size > w->largest ? m->size : w->largest;
 	w->requests += m->requests;
 	w->busiest = m->requests > w->busiest ? m->requests : w->busiest;
 	w->most = m->items > w->most ? m->items : w->most;

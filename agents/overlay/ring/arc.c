@@ -122,13 +122,17 @@ static bool middle(const struct ring_arc *a, const struct ring_key *lo, const st
 
 /**
  * struct median - a scan that stops at an item in the middle
- * @left: items before the one wanted
+ * @store: the store
+ * @left: size of the items before the one wanted
+ * @round_up: an item that is larger than what is @left is passed too
  * @found: it was reached
  * @prev: key before it
  * @key: its key
  */
 struct median {
+	struct store *store;
 	uint64_t left;
+	bool round_up;
 	bool found;
 	struct ring_key prev;
 	struct ring_key key;
@@ -137,15 +141,13 @@ struct median {
 static bool median_visit(void *ctx, struct bytes key, struct bytes value)
 {
 	struct median *m = ctx;
+	uint64_t size = zones_weight_of(m->store, key, value);
 
 	xassert(key.len >= 2);
-	ring_key_set(m->left ? &m->prev : &m->key, bytes_of(key.data + 2, key.len - 2));
-	if (m->left) {
-		m->left--;
-		return true;
-	}
-	m->found = true;
-	return false;
+	m->found = m->round_up ? !m->left : size > m->left;
+	ring_key_set(m->found ? &m->key : &m->prev, bytes_of(key.data + 2, key.len - 2));
+	m->left -= size < m->left ? size : m->left;
+	return !m->found;
 }
 
 /* The store keys of the node's arc. */
@@ -162,35 +164,42 @@ static void arc_bounds(const struct ring *ring, uint8_t mem[2][PAGE_KEY_MAX], st
 	}
 }
 
-/* The shortest key that has the first @n items of the node's arc before it, and others behind it. */
-bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at)
+/*
+ * The shortest key that has items of the node's arc with a size of @n before it, and others behind
+ * it. If no key has exactly that, @round_up chooses the next larger size, else the next smaller.
+ */
+bool ring_arc_cut_at(struct ring *ring, uint64_t n, bool round_up, struct ring_key *at)
 {
+	/* The scan has to see the item before the cut. */
+	const uint64_t margin = store_weight(PAGE_RECORD_MAX);
+	struct median m = { .store = ring->store, .round_up = round_up };
 	const struct ring_arc *a = &ring->hard.arc;
 	uint8_t mem[2][PAGE_KEY_MAX];
-	struct median m = { 0 };
 	struct bytes range[2];
 
 	xassert(n);
 	arc_bounds(ring, mem, range);
-	m.left = n - zones_skip(ring->store, &range[0], n - 1);
+	m.left = n - zones_skip(ring->store, &range[0], n > margin ? n - margin : 0);
 	return bytes_cmp(range[0], range[1]) < 0 &&
 	       !store_scan(ring->store, range[0], range[1], median_visit, &m) && m.found &&
-	       shorten(a, ring_key_bytes(&m.prev), ring_key_bytes(&m.key), at) &&
+	       m.prev.len && shorten(a, ring_key_bytes(&m.prev), ring_key_bytes(&m.key), at) &&
 	       bytes_cmp(ring_key_bytes(at), ring_key_bytes(&a->start)) > 0;
 }
 
 /*
- * Where the upper part of the node's arc begins when it is split: at the
- * median of its items, or half-way between its ends when there are none.
+ * Where the upper part of the node's arc begins when it is split: at half
+ * of its size, or half-way between its ends when there are no items.
  */
 bool ring_arc_split(struct ring *ring, struct ring_key *at)
 {
 	const struct ring_arc *a = &ring->hard.arc;
 	struct ring_key lo = { .len = 1, .b = { WORD_FIRST } };
 	struct ring_key hi = { .len = 1, .b = { WORD_END } };
+	uint64_t half = ring_arc_size(ring) / 2;
 
 	xassert(ring->hard.has_arc);
-	if (ring->items >= 2 && ring_arc_cut_at(ring, ring->items / 2, at))
+	if (ring->items >= 2 &&
+	    (ring_arc_cut_at(ring, half, false, at) || ring_arc_cut_at(ring, half, true, at)))
 		return true;
 	if (bytes_cmp(ring_key_bytes(&a->start), ring_key_bytes(&lo)) > 0)
 		lo = a->start;
@@ -202,25 +211,38 @@ bool ring_arc_split(struct ring *ring, struct ring_key *at)
 	return middle(a, &a->start, &a->end, a->open, at);
 }
 
-/* Items in the node's arc, before @end unless that is NULL. */
-uint64_t ring_arc_rank(struct ring *ring, const struct bytes *end)
+/* The size of the node's arc: each item counts 1, and 1 more for each KiB. */
+uint64_t ring_arc_size(const struct ring *ring)
 {
-	uint8_t mem[2][PAGE_KEY_MAX];
-	uint64_t n[ZONE_KINDS] = { 0 };
-	struct bytes range[2];
-
-	arc_bounds(ring, mem, range);
-	if (end)
-		range[1] = page_key(ring->hard.arc.class, *end, mem[1]);
-	if (bytes_cmp(range[0], range[1]) < 0 && zones_count(ring->store, range[0], range[1], n))
-		ring_fail(ring, "cannot read the store");
-	return n[ZONE_ANY];
+	return ring->items + zones_surplus(ring->store);
 }
 
-/* Items in the node's arc, counted in the store. */
+/* The size of the part of the node's arc before @end. */
+uint64_t ring_arc_rank(struct ring *ring, struct bytes end)
+{
+	uint8_t mem[2][PAGE_KEY_MAX];
+	struct bytes range[2];
+	uint64_t size;
+
+	arc_bounds(ring, mem, range);
+	if (zones_weigh(ring->store, range[0], page_key(ring->hard.arc.class, end, mem[1]), &size))
+		ring_fail(ring, "cannot read the store");
+	return size;
+}
+
+/* Items in the node's arc, counted in the store. ring_arc_size() then refers to this arc. */
 uint64_t ring_arc_count(struct ring *ring)
 {
+	uint8_t mem[2][PAGE_KEY_MAX];
+	struct bytes range[2];
+	uint64_t n;
+
 	/* After a read error the count scans, and meets the error again if it is in the arc. */
 	zones_load(ring->store);
-	return ring->hard.has_arc ? ring_arc_rank(ring, NULL) : 0;
+	if (!ring->hard.has_arc)
+		return 0;
+	arc_bounds(ring, mem, range);
+	if (zones_track(ring->store, range[0], range[1], &n))
+		ring_fail(ring, "cannot read the store");
+	return n;
 }

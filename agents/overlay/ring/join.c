@@ -11,9 +11,9 @@
 #define ASK_NS	   (1000 * ENV_MS)
 /* Questions to one giver before the ring is walked again. */
 #define ASK_MAX	   4
-/* A busy giver with so many items is not asked again: by then another one may have the most. */
+/* A busy giver of this size is not asked again: by then another one may have the most. */
 #define LOADED_MIN 64
-/* Givers that differ by less than this part of their items are equal. */
+/* Givers that differ by less than this part of their size are equal. */
 #define LOT_DIV	   32
 /* A class may have so great a part more nodes than another. */
 #define CROWD_DIV  8
@@ -43,19 +43,19 @@ void ring_join_again(struct ring *ring, uint64_t delay_ns)
 static void class_count(struct ring *ring, struct ring_class *c, const struct ring_member *m)
 {
 	uint64_t width = ring_arc_width(&m->arc);
-	/* Half of them are about to go to another joiner. */
-	uint64_t items = m->moving ? m->items / 2 : m->items;
+	/* Half of it is about to go to another joiner. */
+	uint64_t size = m->moving ? m->size / 2 : m->size;
 
 	xassert(m->reachable);
 	/* Equal ones by lot: when joiners halve one stretch of a class, borders have far to move. */
-	items += items < LOADED_MIN ? 0 : env_random_below(ring->env, items / LOT_DIV);
+	size += size < LOADED_MIN ? 0 : env_random_below(ring->env, size / LOT_DIV);
 	if (c->best.addr.port && !c->held &&
-	    (items < c->items || (items == c->items && width <= c->width)))
+	    (size < c->size || (size == c->size && width <= c->width)))
 		return;
 	if (c->held)
 		return;
 	c->best = (struct env_peer){ .id = m->id, .addr = m->addr };
-	c->items = items;
+	c->size = size;
 	c->width = width;
 }
 
@@ -236,7 +236,7 @@ static void join_refused(struct ring *ring, uint8_t status)
 
 	xassert(status);
 	if (status == WIRE_RING_STATUS_BUSY && j->asked < ASK_MAX &&
-	    j->class[j->want].items < LOADED_MIN) {
+	    j->class[j->want].size < LOADED_MIN) {
 		j->asked++;
 		ring_join_again(ring, BUSY_NS * j->asked);
 		return;

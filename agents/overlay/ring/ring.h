@@ -135,6 +135,7 @@ struct ring_view {
  * @rack: rack of that machine
  * @arc: what it owns
  * @items: items stored in the arc, tombstones included
+ * @size: each item counts 1, and 1 more for each KiB; @items if the node does not say
  * @requests: that the arc gets in a second
  * @clock_us: its wall clock, 0 when it does not say
  * @custody: bit of each class that it holds until somebody joins it
@@ -153,6 +154,7 @@ struct ring_member {
 	char rack[RING_NAME_MAX];
 	struct ring_arc arc;
 	uint64_t items;
+	uint64_t size;
 	uint64_t requests;
 	uint64_t clock_us;
 	uint8_t custody;

@@ -174,13 +174,15 @@ struct ring_shift {
  * struct ring_load - how much a neighbour holds
  * @id: the neighbour
  * @known: it has said so
- * @items: items in its arc
+ * @sized: it balances by size; release 0.1.0 goes by the number of items
+ * @size: ring_arc_size() of its arc, or that number
  * @requests: that it gets in a second
  */
 struct ring_load {
 	struct xos_id id;
 	bool known;
-	uint64_t items;
+	bool sized;
+	uint64_t size;
 	uint64_t requests;
 };
 
@@ -401,7 +403,7 @@ struct ring_claim {
  * @held: a node holds the class in custody
  * @alive: nodes that answered
  * @best: node to ask for a part
- * @items: items of @best
+ * @size: ring_arc_size() of @best
  * @width: width of its arc
  */
 struct ring_class {
@@ -410,7 +412,7 @@ struct ring_class {
 	bool held;
 	uint32_t alive;
 	struct env_peer best;
-	uint64_t items;
+	uint64_t size;
 	uint64_t width;
 };
 
@@ -650,8 +652,9 @@ struct wire_ring_arc ring_arc_wire(const struct ring_arc *a);
 void ring_arc_get(struct ring_arc *out, const struct wire_ring_arc *in);
 uint64_t ring_arc_width(const struct ring_arc *a);
 bool ring_arc_without(struct ring_arc *a, const struct ring_arc *part);
-bool ring_arc_cut_at(struct ring *ring, uint64_t n, struct ring_key *at);
-uint64_t ring_arc_rank(struct ring *ring, const struct bytes *end);
+bool ring_arc_cut_at(struct ring *ring, uint64_t n, bool round_up, struct ring_key *at);
+uint64_t ring_arc_size(const struct ring *ring);
+uint64_t ring_arc_rank(struct ring *ring, struct bytes end);
 bool ring_arc_split(struct ring *ring, struct ring_key *at);
 uint64_t ring_arc_count(struct ring *ring);
 

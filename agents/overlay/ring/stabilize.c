@@ -32,6 +32,8 @@ static void stabilize_ask(struct ring *ring)
 		.complete = ring->hard.complete,
 		.items = ring->items,
 		.has_items = ring_demand_known(ring),
+		.size = ring_arc_size(ring),
+		.has_size = true,
 		.requests = ring->demand.rate,
 		.has_requests = ring->demand.rate,
 	};
@@ -72,7 +74,8 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 	}
 	ring->stabilize_lost = 0;
 	ring_peer_get(&p, &a->self);
-	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->items, a->requests };
+	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->has_size,
+						 a->has_size ? a->size : a->items, a->requests };
 	ring_offer(ring, &p, true);
 	/* What comes behind the successor, the successor knows best. */
 	if (ring->succ_n && xos_id_eq(&ring->succ[0].id, &from->id))
@@ -96,6 +99,8 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		.succ = { .v = succ },
 		.items = ring->items,
 		.has_items = ring_demand_known(ring),
+		.size = ring_arc_size(ring),
+		.has_size = true,
 		.requests = ring->demand.rate,
 		.has_requests = ring->demand.rate,
 	};
@@ -113,7 +118,8 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		a.pred = ring_peer_wire(&ring->pred);
 	a.succ.n = ring_succ_wire(ring, succ);
 	ring_link_send(ring->link, &wire_ring_stabilize_answer_msg, &a, from, false);
-	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->items, q->requests };
+	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->has_size,
+						 q->has_size ? q->size : q->items, q->requests };
 	ring_pred_set(ring, &p);
 	ring_offer(ring, &p, true);
 }

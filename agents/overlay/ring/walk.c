@@ -71,6 +71,7 @@ static void member_fill(struct ring_member *m, const struct wire_ring_member *in
 		memcpy(m->rack, in->rack.data, in->rack.len);
 	ring_arc_get(&m->arc, &in->arc);
 	m->items = in->items;
+	m->size = in->has_size ? in->size : in->items;
 	m->requests = in->requests;
 	m->clock_us = in->clock;
 	m->custody = in->custody;

@@ -21,6 +21,8 @@
  * @least: of the one that has least
  * @most_machine: who that is
  * @least_machine: who that is
+ * @size: of all of them; an item counts 1, and 1 more for each KiB
+ * @largest: size of the largest
  * @requests: that all of them get in a second
  * @busiest: of the one that gets most
  * @busiest_machine: who that is
@@ -33,10 +35,17 @@ struct balance {
 	uint64_t least;
 	char most_machine[CLIENT_TEXT_MAX];
 	char least_machine[CLIENT_TEXT_MAX];
+	uint64_t size;
+	uint64_t largest;
 	uint64_t requests;
 	uint64_t busiest;
 	char busiest_machine[CLIENT_TEXT_MAX];
 };
+
+static uint64_t percent_of_mean(uint64_t part, uint64_t sum, uint64_t n)
+{
+	return sum ? part * n * 100 / sum : 100;
+}
 
 static void show_class(const struct balance *b)
 {
@@ -45,7 +54,7 @@ static void show_class(const struct balance *b)
 	if (!b->nodes)
 		return;
 	mean = b->items / b->nodes;
-	uneven = b->items ? b->most * b->nodes * 100 / b->items : 100;
+	uneven = percent_of_mean(b->largest, b->size, b->nodes);
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "class", "class %s", b->class);
 	print_uint(PRINT_ANY, "nodes", "  nodes %-4s", b->nodes);
@@ -55,12 +64,16 @@ static void show_class(const struct balance *b)
 	print_string(PRINT_ANY, "least-machine", " (%s)", b->least_machine);
 	print_uint(PRINT_ANY, "most", "  most %s", b->most);
 	print_string(PRINT_ANY, "most-machine", " (%s)", b->most_machine);
-	print_uint(PRINT_ANY, "most-percent", ", %s %% of the mean", uneven);
+	print_uint(PRINT_ANY, "most-percent", ", %s %% of the mean",
+		   percent_of_mean(b->most, b->items, b->nodes));
 	print_color_string(PRINT_TEXT, uneven > UNEVEN ? COLOR_WARN : COLOR_GOOD, NULL, "  %s",
 			   uneven > UNEVEN ? "uneven" : "even");
 	print_uint(PRINT_ANY, "requests", "  requests %s/s", b->requests);
 	print_uint(PRINT_ANY, "busiest", ", most %s", b->busiest);
 	print_string(PRINT_ANY, "busiest-machine", " (%s)", b->busiest_machine);
+	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "size", "  size %s", b->size);
+	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "largest-percent",
+		   ", largest %s %% of the mean", uneven);
 	print_close_object();
 	print_nl();
 }
@@ -92,6 +105,10 @@ static int node_item(void *ctx, uint16_t type, struct bytes msg)
 		b->busiest = m.requests;
 		text_of(m.machine, b->busiest_machine, sizeof(b->busiest_machine));
 	}
+	if (!m.has_size)
+		m.size = m.items;
+	b->largest = m.size > b->largest ? m.size : b->largest;
+	b->size += m.size;
 	b->requests += m.requests;
 	b->nodes++;
 	b->items += m.items;

@@ -495,12 +495,19 @@ static const struct wire_field ctl_ring_node_fields[] = {
 		.offset = offsetof(struct wire_ctl_ring_node, detail),
 		.has = offsetof(struct wire_ctl_ring_node, has_detail),
 	},
+	[19] = {
+		.name = "size",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_ring_node, size),
+		.has = offsetof(struct wire_ctl_ring_node, has_size),
+	},
 };
 
 const struct wire_set wire_ctl_ring_node_set = {
 	.name = "ctl-ring-node",
 	.fields = ctl_ring_node_fields,
-	.n = 19,
+	.n = 20,
 	.required = 0xc7fULL,
 	.size = sizeof(struct wire_ctl_ring_node),
 };

@@ -327,11 +327,13 @@ extern const struct wire_set wire_ctl_ring_show_set;
  * @missing: When it stopped responding, in seconds since 1970
  * @joining: It runs, but owns no arc
  * @detail: With all - the roster-detail that it has sent (at most 16384 bytes)
+ * @size: Size of the arc: each item counts 1, and 1 more for each KiB
  * @has_start: is @start there?
  * @has_end: is @end there?
  * @has_requests: is @requests there?
  * @has_missing: is @missing there?
  * @has_detail: is @detail there?
+ * @has_size: is @size there?
  */
 struct wire_ctl_ring_node {
 	uint32_t seq;
@@ -353,11 +355,13 @@ struct wire_ctl_ring_node {
 	uint64_t missing;
 	bool joining;
 	struct bytes detail;
+	uint64_t size;
 	bool has_start;
 	bool has_end;
 	bool has_requests;
 	bool has_missing;
 	bool has_detail;
+	bool has_size;
 };
 
 extern const struct wire_set wire_ctl_ring_node_set;
@@ -1441,7 +1445,7 @@ static inline int wire_ctl_ring_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-ring-node message is never longer. */
-#define WIRE_CTL_RING_NODE_SIZE_MAX 18762
+#define WIRE_CTL_RING_NODE_SIZE_MAX 18776
 
 extern const struct wire_msg wire_ctl_ring_node_msg;
 

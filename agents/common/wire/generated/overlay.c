@@ -226,12 +226,19 @@ static const struct wire_field ring_member_fields[] = {
 		.offset = offsetof(struct wire_ring_member, level),
 		.has = offsetof(struct wire_ring_member, has_level),
 	},
+	[13] = {
+		.name = "size",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_member, size),
+		.has = offsetof(struct wire_ring_member, has_size),
+	},
 };
 
 const struct wire_set wire_ring_member_set = {
 	.name = "ring-member",
 	.fields = ring_member_fields,
-	.n = 13,
+	.n = 14,
 	.required = 0x27ULL,
 	.size = sizeof(struct wire_ring_member),
 };
@@ -1213,12 +1220,19 @@ static const struct wire_field ring_stabilize_fields[] = {
 		.offset = offsetof(struct wire_ring_stabilize, requests),
 		.has = offsetof(struct wire_ring_stabilize, has_requests),
 	},
+	[6] = {
+		.name = "size",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_stabilize, size),
+		.has = offsetof(struct wire_ring_stabilize, has_size),
+	},
 };
 
 const struct wire_set wire_ring_stabilize_set = {
 	.name = "ring-stabilize",
 	.fields = ring_stabilize_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_stabilize),
 };
@@ -1285,12 +1299,19 @@ static const struct wire_field ring_stabilize_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_stabilize_answer, requests),
 		.has = offsetof(struct wire_ring_stabilize_answer, has_requests),
 	},
+	[8] = {
+		.name = "size",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_stabilize_answer, size),
+		.has = offsetof(struct wire_ring_stabilize_answer, has_size),
+	},
 };
 
 const struct wire_set wire_ring_stabilize_answer_set = {
 	.name = "ring-stabilize-answer",
 	.fields = ring_stabilize_answer_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_stabilize_answer),
 };

@@ -177,11 +177,13 @@ extern const struct wire_set wire_ring_arc_set;
  * @clock: Its wall clock, in microseconds
  * @requests: Requests that the arc gets in a second
  * @level: Feature level of its software; absent: 0
+ * @size: Size of the arc: each item counts 1, and 1 more for each KiB
  * @has_machine: is @machine there?
  * @has_rack: is @rack there?
  * @has_clock: is @clock there?
  * @has_requests: is @requests there?
  * @has_level: is @level there?
+ * @has_size: is @size there?
  */
 struct wire_ring_member {
 	struct wire_ring_peer peer;
@@ -197,11 +199,13 @@ struct wire_ring_member {
 	uint64_t clock;
 	uint64_t requests;
 	uint8_t level;
+	uint64_t size;
 	bool has_machine;
 	bool has_rack;
 	bool has_clock;
 	bool has_requests;
 	bool has_level;
+	bool has_size;
 };
 
 extern const struct wire_set wire_ring_member_set;
@@ -873,8 +877,10 @@ extern const struct wire_set wire_ring_find_answer_set;
  * @complete: All replica classes have been given out
  * @items: Items in the sender's arc, tombstones included
  * @requests: Requests that the arc gets in a second
+ * @size: Size of the arc: each item counts 1, and 1 more for each KiB
  * @has_items: is @items there?
  * @has_requests: is @requests there?
+ * @has_size: is @size there?
  */
 struct wire_ring_stabilize {
 	uint64_t grid;
@@ -883,8 +889,10 @@ struct wire_ring_stabilize {
 	bool complete;
 	uint64_t items;
 	uint64_t requests;
+	uint64_t size;
 	bool has_items;
 	bool has_requests;
+	bool has_size;
 };
 
 extern const struct wire_set wire_ring_stabilize_set;
@@ -902,9 +910,11 @@ extern const struct wire_set wire_ring_stabilize_set;
  * @succ: Successors of the sender, nearest first (at most 8 elements)
  * @items: Items in the sender's arc, tombstones included
  * @requests: Requests that the arc gets in a second
+ * @size: Size of the arc: each item counts 1, and 1 more for each KiB
  * @has_pred: is @pred there?
  * @has_items: is @items there?
  * @has_requests: is @requests there?
+ * @has_size: is @size there?
  */
 struct wire_ring_stabilize_answer {
 	uint64_t grid;
@@ -915,9 +925,11 @@ struct wire_ring_stabilize_answer {
 	struct wire_ring_peer_list succ;
 	uint64_t items;
 	uint64_t requests;
+	uint64_t size;
 	bool has_pred;
 	bool has_items;
 	bool has_requests;
+	bool has_size;
 };
 
 extern const struct wire_set wire_ring_stabilize_answer_set;
@@ -1457,7 +1469,7 @@ static inline int wire_ring_find_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-stabilize message is never longer. */
-#define WIRE_RING_STABILIZE_SIZE_MAX 1167
+#define WIRE_RING_STABILIZE_SIZE_MAX 1181
 
 extern const struct wire_msg wire_ring_stabilize_msg;
 
@@ -1500,7 +1512,7 @@ static inline int wire_ring_stabilize_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-stabilize-answer message is never longer. */
-#define WIRE_RING_STABILIZE_ANSWER_SIZE_MAX 10968
+#define WIRE_RING_STABILIZE_ANSWER_SIZE_MAX 10982
 
 extern const struct wire_msg wire_ring_stabilize_answer_msg;
 
@@ -1672,7 +1684,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29022
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29036
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

@@ -204,6 +204,12 @@ static bool zone_oversized(const struct zones *z, const struct zone *zone)
 	return zone->sum.weight > 2 * zone_target(z) && zone->sum.weight > 2 * zone->unsplit;
 }
 
+static void surplus_update(struct zone_tracked *t, struct bytes key, const struct zone_change *c)
+{
+	if (bytes_cmp(key, t->from) >= 0 && bytes_cmp(key, t->to) < 0)
+		t->surplus = t->surplus + store_weight(c->new.size) - store_weight(c->old.size);
+}
+
 /* Return: true if the zone has become too large. */
 static bool change_apply(struct zones *z, const struct store_op *op, const struct zone_change *c)
 {
@@ -217,6 +223,8 @@ static bool change_apply(struct zones *z, const struct store_op *op, const struc
 		recent_set(z, op->key, (struct zone_state){ c->new.kinds, c->new.size });
 	if (z->written)
 		z->written(z->written_ctx, op->key);
+	if (store_weight(c->old.size) != store_weight(c->new.size))
+		surplus_update(&z->tracked, op->key, c);
 	if (!zone)
 		return false;
 	if (c->new.kinds)

@@ -90,9 +90,21 @@ struct store *zones_view(struct store *store, enum zone_kind kind);
 /* Count the records of each kind in [@from, @to). Without a map only ZONE_ANY. Return: 0 or -EIO. */
 int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_t n[ZONE_KINDS]);
 
+/* The weight of a record is the store_weight() of its size, or 1 without a map. */
+uint64_t zones_weight_of(struct store *store, struct bytes key, struct bytes record);
+
+/* Add up the weights of the records in [@from, @to). Return: 0 or -EIO. */
+int zones_weigh(struct store *store, struct bytes from, struct bytes to, uint64_t *weight);
+
+/* Count the records in [@from, @to), and make it the range of zones_surplus(). Return: 0 or -EIO. */
+int zones_track(struct store *store, struct bytes from, struct bytes to, uint64_t *records);
+
+/* Return: the current weight of the tracked range minus the number of its records. It reads nothing. */
+uint64_t zones_surplus(struct store *store);
+
 /*
- * Advance @from past at most @most records without reading more than one zone. The new key is
- * valid until the next call of the store. Return: the number of records passed.
+ * Advance @from past records that weigh at most @most, without reading more than one zone. The new
+ * key is valid until the next call of the store. Return: the weight passed.
  */
 uint64_t zones_skip(struct store *store, struct bytes *from, uint64_t most);
 

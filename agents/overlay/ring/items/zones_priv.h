@@ -67,6 +67,14 @@ struct zone_view {
 	enum zone_kind kind;
 };
 
+/* See zones_track(). */
+struct zone_tracked {
+	uint64_t surplus;
+	struct bytes from;
+	struct bytes to;
+	uint8_t mem[2][PAGE_KEY_MAX];
+};
+
 struct zones {
 	struct store store;
 	struct store *base;
@@ -94,6 +102,7 @@ struct zones {
 	/* Hash table of the operations of a batch, to find a key that occurs twice. */
 	uint16_t *slot;
 	uint8_t *record;
+	struct zone_tracked tracked;
 };
 
 extern const struct store_ops zones_view_ops;

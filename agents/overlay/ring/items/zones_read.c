@@ -105,30 +105,40 @@ struct store *zones_view(struct store *store, enum zone_kind kind)
 	return kind == ZONE_VISIBLE ? &z->visible.store : &z->votes.store;
 }
 
+/* @z may be NULL. */
+static struct zone_facts facts_of(const struct zones *z, struct bytes key, struct bytes record)
+{
+	struct zone_facts f = { .kinds = 1U << ZONE_ANY };
+
+	if (z)
+		zone_classify(z, key, record, &f);
+	return f;
+}
+
 struct tally {
 	const struct zones *z;
-	uint64_t *n;
+	struct zone_sum *sum;
 };
 
 static bool tally_visit(void *ctx, struct bytes key, struct bytes record)
 {
-	struct zone_facts f = { .kinds = 1U << ZONE_ANY };
 	struct tally *t = ctx;
+	struct zone_facts f = facts_of(t->z, key, record);
 
-	if (t->z)
-		zone_classify(t->z, key, record, &f);
-	for (uint32_t k = 0; k < ZONE_KINDS; k++)
-		t->n[k] += f.kinds >> k & 1;
+	zone_sum_add(t->sum, &f);
 	return true;
 }
 
-int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_t n[ZONE_KINDS])
+/* The counts and the weight of [@from, @to). */
+static int range_sum(struct store *store, struct bytes from, struct bytes to, struct zone_sum *sum)
 {
-	struct tally t = { zones_of(store), n };
+	struct tally t = { zones_of(store), sum };
 	const struct zones *z = loaded_of(store);
 	int err = 0;
 
-	memset(n, 0, ZONE_KINDS * sizeof(*n));
+	*sum = (struct zone_sum){ 0 };
+	if (bytes_cmp(from, to) >= 0)
+		return 0;
 	if (!z)
 		return store_scan(store, from, to, tally_visit, &t);
 	for (uint32_t i = zone_find(z, from); i < z->n && !err; i++) {
@@ -142,25 +152,70 @@ int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_
 			continue;
 		}
 		for (uint32_t k = 0; k < ZONE_KINDS; k++)
-			n[k] += z->zone[i].sum.n[k];
+			sum->n[k] += z->zone[i].sum.n[k];
+		sum->weight += z->zone[i].sum.weight;
 	}
 	return err;
+}
+
+int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_t n[ZONE_KINDS])
+{
+	struct zone_sum sum;
+	int err = range_sum(store, from, to, &sum);
+
+	memcpy(n, sum.n, sizeof(sum.n));
+	return err;
+}
+
+uint64_t zones_weight_of(struct store *store, struct bytes key, struct bytes record)
+{
+	return store_weight(facts_of(zones_of(store), key, record).size);
+}
+
+int zones_weigh(struct store *store, struct bytes from, struct bytes to, uint64_t *weight)
+{
+	struct zone_sum sum;
+	int err = range_sum(store, from, to, &sum);
+
+	*weight = sum.weight;
+	return err;
+}
+
+int zones_track(struct store *store, struct bytes from, struct bytes to, uint64_t *records)
+{
+	struct zones *z = zones_of(store);
+	struct zone_sum sum;
+	int err = range_sum(store, from, to, &sum);
+
+	*records = sum.n[ZONE_ANY];
+	if (!z)
+		return err;
+	z->tracked.surplus = sum.weight - sum.n[ZONE_ANY];
+	z->tracked.from = bytes_of(memcpy(z->tracked.mem[0], from.data, from.len), from.len);
+	z->tracked.to = bytes_of(memcpy(z->tracked.mem[1], to.data, to.len), to.len);
+	return err;
+}
+
+uint64_t zones_surplus(struct store *store)
+{
+	const struct zones *z = zones_of(store);
+
+	return z ? z->tracked.surplus : 0;
 }
 
 uint64_t zones_skip(struct store *store, struct bytes *from, uint64_t most)
 {
 	const struct zones *z = loaded_of(store);
-	uint64_t n[ZONE_KINDS], passed;
+	uint64_t passed;
 	uint32_t i;
 
 	if (!z)
 		return 0;
 	i = zone_find(z, *from) + 1;
-	if (zones_count(store, *from, zone_start(z, i), n) || n[ZONE_ANY] > most)
+	if (zones_weigh(store, *from, zone_start(z, i), &passed) || passed > most)
 		return 0;
-	passed = n[ZONE_ANY];
-	while (i < z->n && passed + z->zone[i].sum.n[ZONE_ANY] <= most)
-		passed += z->zone[i++].sum.n[ZONE_ANY];
+	while (i < z->n && passed + z->zone[i].sum.weight <= most)
+		passed += z->zone[i++].sum.weight;
 	*from = zone_start(z, i);
 	return passed;
 }

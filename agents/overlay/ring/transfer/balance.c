@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Neighbours of one class move the border between them until they weigh about the same, by
- * items and by requests: the heavier one hands over a part, by the transfer of a leave. Little
+ * size and by requests: the heavier one hands over a part, by the transfer of a leave. Little
  * at a time, so that loads are measured again in between. One weight for both, so that neither
  * undoes what the other has done.
  */
 #include <overlay/ring/ring_priv.h>
 
 /* Time between two attempts. */
-#define BALANCE_NS	  (2 * ENV_SEC)
+#define BALANCE_NS	 (2 * ENV_SEC)
 /* ... after one that found nothing light enough. */
-#define BALANCE_VAIN_NS	  (60 * ENV_SEC)
+#define BALANCE_VAIN_NS	 (60 * ENV_SEC)
 /* Neighbours are equal when they differ by less than one part in so many. */
-#define BALANCE_EQUAL	  64
-/* Least items that one transfer may take, and the part of all that it may take of more. */
-#define BALANCE_ITEMS	  4096
-#define BALANCE_ITEMS_DIV 16
+#define BALANCE_EQUAL	 64
+/* One transfer may take this size, or this part of a larger arc. */
+#define BALANCE_SIZE	 4096
+#define BALANCE_SIZE_DIV 16
 /* Requests a second that weigh nothing; and by so great a part of the rest rates differ by chance. */
-#define BALANCE_IDLE	  100
-#define BALANCE_NOISE	  4
+#define BALANCE_IDLE	 100
+#define BALANCE_NOISE	 4
 
 static uint64_t load_weight(const struct ring *ring, uint64_t requests)
 {
@@ -28,21 +28,25 @@ static uint64_t load_weight(const struct ring *ring, uint64_t requests)
 /* How much weight should a neighbour get? */
 static uint64_t balance_excess(const struct ring *ring, const struct ring_load *other)
 {
-	uint64_t load = load_weight(ring, ring->demand.rate), mine = ring->items + load;
-	uint64_t theirs = other->items + load_weight(ring, other->requests);
+	uint64_t load = load_weight(ring, ring->demand.rate), size = ring_arc_size(ring);
+	uint64_t mine = size + load, theirs = other->size + load_weight(ring, other->requests);
+	uint64_t average = ring->items ? size / ring->items : 1;
 
 	xassert(ring->cfg.balance_min);
-	if (mine < theirs + ring->cfg.balance_min ||
-	    mine < theirs + ring->items / BALANCE_EQUAL + load / BALANCE_NOISE)
+	/* A neighbour that only counts items would hand them back. */
+	if (!other->sized && size != ring->items)
+		return 0;
+	if (mine < theirs + ring->cfg.balance_min * average ||
+	    mine < theirs + size / BALANCE_EQUAL + load / BALANCE_NOISE)
 		return 0;
 	return (mine - theirs) / 2;
 }
 
 /*
- * How many of the first items weigh no more than @most? Each sampled request adds its share of
+ * The size of the first items that weigh no more than @most. Each sampled request adds its share of
  * @load to the first item from its key on. A binary search finds the sample at which the limit is reached.
  */
-static uint64_t items_within(struct ring *ring, uint64_t most, uint64_t load)
+static uint64_t size_within(struct ring *ring, uint64_t most, uint64_t load)
 {
 	struct bytes sample[RING_SAMPLES];
 	uint32_t n = ring_demand_sorted(ring, sample), low = 0, high = n;
@@ -51,7 +55,7 @@ static uint64_t items_within(struct ring *ring, uint64_t most, uint64_t load)
 	xassert(n);
 	while (low < high) {
 		uint32_t mid = (low + high) / 2;
-		uint64_t rank = ring_arc_rank(ring, &sample[mid]);
+		uint64_t rank = ring_arc_rank(ring, sample[mid]);
 
 		if (rank + load * mid / n > most) {
 			high = mid;
@@ -64,34 +68,36 @@ static uint64_t items_within(struct ring *ring, uint64_t most, uint64_t load)
 	return most > used + before ? most - used : before;
 }
 
-/* How many of the first items, or of the last, weigh no more than this? A hot key is not passed to and fro. */
-static uint64_t items_weighing(struct ring *ring, uint64_t weight, bool first)
+/* The size of the first items, or of the last, that weigh no more than this. A hot key is not passed to and fro. */
+static uint64_t size_weighing(struct ring *ring, uint64_t weight, bool first)
 {
-	uint64_t load = load_weight(ring, ring->demand.rate), items;
+	uint64_t load = load_weight(ring, ring->demand.rate), all = ring_arc_size(ring), front;
 
 	if (!load)
 		return weight;
-	items = items_within(ring, first ? weight : ring->items + load - weight, load);
-	if (items >= ring->items)
+	front = size_within(ring, first ? weight : all + load - weight, load);
+	if (front >= all)
 		return 0;
-	return first ? items : ring->items - items - 1;
+	return first ? front : all - front - 1;
 }
 
 /* Hand the first items to the node before this one, or the last ones to the one behind it. */
 static void balance_give(struct ring *ring, const struct ring_peer *to, uint64_t weight, bool first)
 {
-	uint64_t n = items_weighing(ring, weight, first), most = ring->items / BALANCE_ITEMS_DIV;
+	uint64_t n = size_weighing(ring, weight, first), all = ring_arc_size(ring);
+	uint64_t most = all / BALANCE_SIZE_DIV;
 	struct ring_arc part = ring->hard.arc;
 	struct ring_key at;
 
-	most = most > BALANCE_ITEMS ? most : BALANCE_ITEMS;
+	most = most > BALANCE_SIZE ? most : BALANCE_SIZE;
 	n = n < most ? n : most;
 	if (!n) {
 		ring_balance_hold(ring, BALANCE_VAIN_NS);
 		return;
 	}
-	xassert(n < ring->items);
-	if (!ring_arc_cut_at(ring, first ? n : ring->items - n, &at))
+	xassert(n < all);
+	/* An item that does not fit stays, or the neighbour would return it. */
+	if (!ring_arc_cut_at(ring, first ? n : all - n, !first, &at))
 		return;
 	/* A vote for a range that reaches over the border would lie on one side of it only. */
 	if (ring->guard && ring->guard(ring->guard_ctx, ring_key_bytes(&at)))

@@ -167,6 +167,28 @@ static void test_matches_scan(void **state)
 	check_ranges();
 }
 
+static void test_tracked_weight(void **state)
+{
+	char a[KEY_LEN], b[KEY_LEN];
+	uint64_t records, weight;
+
+	write_keys(0, 3000, true, "vL");
+	assert_int_equal(zones_track(t.store, name(1000, a), name(2000, b), &records), 0);
+	for (int round = 0; round < 8; round++) {
+		uint64_t surplus = 0;
+
+		write_keys(0, 3000, true, "vLt-");
+		records = 0;
+		for (uint32_t i = 1000; i < 2000; i++) {
+			records += t.record[i] && t.record[i] != '-';
+			surplus += t.record[i] == 'L' ? 60 : 0;
+		}
+		assert_int_equal(zones_surplus(t.store), surplus);
+		assert_int_equal(zones_weigh(t.store, name(1000, a), name(2000, b), &weight), 0);
+		assert_int_equal(weight, records + surplus);
+	}
+}
+
 /* A write that brings its read along bypasses the summaries of recent records. */
 static void test_writes_after_read(void **state)
 {
@@ -284,10 +306,15 @@ static void test_search_among_long_values_can_stop(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_matches_scan),	  TEST(test_zones_run_out),
-		TEST(test_writes_after_read),	  TEST(test_long_values_have_small_zones),
-		TEST(test_long_common_prefix),	  TEST(test_reads_little),
-		TEST(test_sweep_reads_due_zones), TEST(test_search_among_long_values_can_stop),
+		TEST(test_matches_scan),
+		TEST(test_tracked_weight),
+		TEST(test_zones_run_out),
+		TEST(test_writes_after_read),
+		TEST(test_long_values_have_small_zones),
+		TEST(test_long_common_prefix),
+		TEST(test_reads_little),
+		TEST(test_sweep_reads_due_zones),
+		TEST(test_search_among_long_values_can_stop),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
