@@ -9,12 +9,18 @@
 #include <errno.h>
 
 /* Longest requests of QUEUE_WRITE and of QUEUE_WRITE_MEDIUM. The sizes are those of txn/admit.c. */
-#define SHORT_BYTES	((size_t)8 * 1024)
-#define MEDIUM_BYTES	((size_t)512 * 1024)
-#define LONG_WRITES	4
+#define SHORT_BYTES	  ((size_t)8 * 1024)
+#define MEDIUM_BYTES	  ((size_t)512 * 1024)
+#define LONG_WRITES	  4
 /* Large values that are read at once, and their bytes. */
-#define LONG_READS	16
-#define LONG_READ_BYTES ((size_t)32 * 1024 * 1024)
+#define LONG_READS	  16
+#define LONG_READ_BYTES	  ((size_t)32 * 1024 * 1024)
+/* Renewals have a queue of their own, because a claim can expire behind slow selections. */
+#define SELECTIONS	  16
+#define RENEWALS	  16
+#define DIRECTORY_QUERIES (DIRECTORY_OPS_MAX - WATCH_OPS_MAX)
+
+_Static_assert(SELECTIONS + RENEWALS + DIRECTORY_QUERIES <= SELECT_CLAIMS_MAX, "each may claim");
 
 /* A request that its handler has not seen yet. */
 struct queued_request {
@@ -36,8 +42,9 @@ void admission_init(struct requests *all)
 		[QUEUE_WRITE_MEDIUM] = ops / 4,
 		[QUEUE_WRITE_LONG] = LONG_WRITES,
 		[QUEUE_PUBLISH] = 2 * ops,
-		[QUEUE_DIRECTORY] = DIRECTORY_OPS_MAX - WATCH_OPS_MAX,
-		[QUEUE_SELECT] = SELECT_QUERIES_MAX / 2,
+		[QUEUE_DIRECTORY] = DIRECTORY_QUERIES,
+		[QUEUE_SELECT] = SELECTIONS,
+		[QUEUE_RENEW] = RENEWALS,
 	};
 
 	for (size_t i = 0; i < REQUEST_QUEUES; i++)

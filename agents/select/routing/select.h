@@ -17,9 +17,9 @@
 #include <select/lang/query.h>
 
 /* Queries of clients at once; further ones are refused and counted. */
-#define SELECT_QUERIES_MAX  32
+#define SELECT_QUERIES_MAX  48
 /* Queries that claim, at once; further ones are refused and counted. */
-#define SELECT_CLAIMS_MAX   16
+#define SELECT_CLAIMS_MAX   44
 /* Jobs that hold parts of this machine; further ones are refused and counted. */
 #define SELECT_RESERVED_MAX 256
 /* Time that a query may take; then the answer is partial. */

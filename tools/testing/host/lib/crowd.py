@@ -63,10 +63,22 @@ def queries(_):
     assert call(0, "claims/list")["claims"] == []
 
 
+def claims(i):
+    """All renew the claim of one job, between queries that claim nothing."""
+    if together.wait() == 0:
+        assert call(0, "select", query="limit 1 claim 1h as job")["machines"]
+    together.wait()
+    for turn in range(4):
+        if (i + turn) % 2:
+            assert call(0, "claims/renew", job="job", ttl_ms=600000)["found"] == 1
+        else:
+            assert call(0, "select", query="cores < 1 limit 1 claim 1h as none")["machines"] == []
+
+
 def client(i):
     try:
         together.wait()
-        {f.__name__: f for f in (subscribers, workers, deletes, queries)}[SCENARIO](i)
+        {f.__name__: f for f in (subscribers, workers, deletes, queries, claims)}[SCENARIO](i)
     except (AssertionError, OSError, LookupError, ValueError) as error:
         print(f"client {i}: {error!r}")
         together.abort()
