@@ -68,29 +68,13 @@ static void chore_got(struct change *c, int status, struct bytes value)
 	change_commit(c);
 }
 
-static void chore_over(struct chore *k, int status)
-{
-	struct pubsub_feed *f = k->feed;
-
-	f->chore = false;
-	feed_said(k->change.p, f, status, k);
-	k->busy = false;
-}
-
-static void everybody_knows(void *ctx)
-{
-	chore_over(ctx, 0);
-}
-
 static void chore_end(struct change *c, int status)
 {
 	struct chore *k = c->ctx;
 
-	/* Who publishes looks at the patterns again when it has not for PATTERNS_NS. */
-	if (!status && k->feed->pattern && !k->feed->said)
-		env_timer_set(c->p->home.env, &k->timer, PATTERNS_NS + PATTERNS_NS / 8);
-	else
-		chore_over(k, status);
+	k->feed->chore = false;
+	feed_said(c->p, k->feed, status, k);
+	k->busy = false;
 }
 
 bool chore_start(struct pubsub *p, struct pubsub_feed *f)
@@ -118,6 +102,5 @@ void chores_init(struct pubsub *p)
 		k->change = (struct change){
 			.p = p, .begin = chore_begin, .got = chore_got, .end = chore_end, .ctx = k
 		};
-		k->timer = (struct env_timer){ .fire = everybody_knows, .ctx = k };
 	}
 }

@@ -198,7 +198,7 @@ static void subs_ready(struct pubsub_feed *f, int status, uint64_t from, uint32_
 
 static bool has_begun(const struct pubsub_feed *f)
 {
-	return f->said && (f->known || f->pattern);
+	return f->said && (f->pattern ? env_now(f->p->home.env) >= f->begins_ns : f->known);
 }
 
 void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct chore *k)
@@ -206,6 +206,9 @@ void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct
 	/* What only a pattern wanted so far may still bring messages of before. */
 	uint64_t from = f->said || f->pattern ? 0 : k->head.next;
 
+	/* Publishers cache the list of patterns. */
+	if (f->pattern && !f->said)
+		f->begins_ns = env_now(p->home.env) + PATTERNS_NS + PATTERNS_NS / 8;
 	if (!status) {
 		f->said = k->count;
 		f->said_ns = env_now(p->home.env);
@@ -265,6 +268,18 @@ static uint32_t list_tend(struct pubsub *p, struct cds_list_head *list)
 	return n;
 }
 
+static uint64_t tick_delay_ns(const struct pubsub *p)
+{
+	uint64_t now = env_now(p->home.env), delay_ns = TICK_NS;
+	const struct pubsub_feed *f;
+
+	cds_list_for_each_entry(f, &p->patterns, node) {
+		if (f->begins_ns > now && f->begins_ns - now < delay_ns)
+			delay_ns = f->begins_ns - now;
+	}
+	return delay_ns;
+}
+
 static void tick(void *ctx)
 {
 	struct pubsub *p = ctx;
@@ -276,7 +291,7 @@ static void tick(void *ctx)
 	for (uint32_t i = 0; i < BUCKETS; i++)
 		n += list_tend(p, &p->bucket[(p->first_bucket + i) % BUCKETS]);
 	if (n)
-		env_timer_set(p->home.env, &p->tick, TICK_NS);
+		env_timer_set(p->home.env, &p->tick, tick_delay_ns(p));
 }
 
 void feeds_init(struct pubsub *p, struct arena *arena)

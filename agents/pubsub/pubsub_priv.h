@@ -172,6 +172,7 @@ struct outbox {
  * @want: there are messages up to before this one
  * @said: subscribers as the grid knows them
  * @said_ns: when it was told; 0: never
+ * @begins_ns: of a pattern: from then on every publisher knows of it
  * @linger_ns: it stays registered until then, even without subscriptions
  * @chore: the grid is being told
  * @looking: @op is under way
@@ -194,6 +195,7 @@ struct pubsub_feed {
 	uint64_t want;
 	uint32_t said;
 	uint64_t said_ns;
+	uint64_t begins_ns;
 	uint64_t linger_ns;
 	bool chore;
 	bool looking;
@@ -215,7 +217,6 @@ struct pubsub_feed {
  * @read: it was read in this attempt
  * @text: it, encoded
  * @members: list of nodes, encoded
- * @timer: patterns: until everybody knows
  * @busy: in use
  */
 struct chore {
@@ -227,7 +228,6 @@ struct chore {
 	bool read;
 	uint8_t text[128];
 	uint8_t members[MEMBERS_ROOM];
-	struct env_timer timer;
 	bool busy;
 };
 

@@ -131,6 +131,26 @@ static void test_many_topics_are_registered_and_polled(void **state)
 	assert_int_equal(received, TOPICS / 10);
 }
 
+/* The publisher has just cached the empty list of patterns. */
+static void test_patterns_wait_together(void **state)
+{
+	static struct pubsub_sub sub[MANY];
+
+	begin();
+	publish(0, 1);
+	for (uint32_t i = 0; i < MANY; i++) {
+		sub[i] = (struct pubsub_sub){
+			.ready = on_ready, .message = on_message, .topic = name(i), .pattern = true
+		};
+		assert_int_equal(pubsub_follow(topics(1), &sub[i]), 0);
+	}
+	WAIT_UNTIL(sub[0].begun);
+	publish(0, 1);
+	pass(ENV_SEC);
+	assert_int_equal(received, 1);
+	assert_int_equal(ended, MANY);
+}
+
 /* --- retention ------------------------------------------------------------------- */
 
 static void keep_briefly(struct node_config *cfg, uint32_t i)
@@ -367,6 +387,7 @@ int main(void)
 		SCENARIO(test_many_readers_wait),
 		SCENARIO(test_many_topics_are_registered_and_polled),
 		SCENARIO(test_expired_topics_go_in_one_pass),
+		SCENARIO(test_patterns_wait_together),
 		SCENARIO(test_deletes_wait_for_their_turn),
 		SCENARIO(test_delete_keeps_later_messages),
 		SCENARIO(test_delete_of_long_messages_replies_early),
