@@ -19,7 +19,7 @@
 #define OP_NS	     (5 * ENV_SEC)
 /* Half of what the log of an owner buffers. */
 #define COMMIT_BYTES (1024 * 1024)
-#define CHUNK_MAX    (64 * 1024)
+#define CHUNK_MAX    (160 * 1024)
 /* Votes of a node that are kept in memory; with fewer than OPS_MAX operations. */
 #define VOTES_MAX    8192
 #define VOTES_FEW    1024

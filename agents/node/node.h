@@ -44,7 +44,7 @@ struct node;
  * @stabilize_ns: time between two rounds of ring maintenance, 0: 500 ms
  * @op_timeout_ns: default time of an operation, 0: 5 s
  * @move_rate: bytes a second that are copied from who hands keys over, 0: no limit
- * @chunk_max: bytes of items in one message when an arc moves, 0: 64 KiB
+ * @chunk_max: bytes of items in one message when an arc moves, 0: 160 KiB
  * @lease_ns: how long a lease of an arc holds, 0: 3 s
  * @drift_ppm: how wrong a clock of the grid may run, 0: 1000; the same on all nodes
  * @balance_min: items that a neighbour has less before it is given some, 0: 64

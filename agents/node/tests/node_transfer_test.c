@@ -8,6 +8,7 @@
 #define ITEMS 52
 /* In the part that a joining node gets. */
 #define KEY   "z"
+#define SENT  "o!"
 
 static void one_owner(void)
 {
@@ -60,24 +61,110 @@ static void test_write_during_join_is_kept(void **state)
 	assert_reads(1, KEY, "acknowledged");
 }
 
-/* The only replica takes writes during the copy, to keys that were sent already and to others. */
-static void test_writes_during_copy(void **state)
+static void continue_until(uint32_t kind)
+{
+	heal();
+	delay(ALL, ALL, kind);
+	deliver_delayed();
+	WAIT_UNTIL(script.delayed);
+}
+
+static void next_chunk(void)
+{
+	continue_until(WIRE_RING_PULL);
+	continue_until(WIRE_RING_CHUNK);
+}
+
+/* The keys that start with SENT have been sent, and the next chunk is delayed. */
+static void join_until_copying(void)
 {
 	start_one_class(1);
-	delay(ALL, ALL, WIRE_RING_CHUNK);
 	boot(script.g, 1);
-	for (int chunk = 0; chunk < 3; chunk++) {
-		deliver_delayed();
-		WAIT_UNTIL(script.delayed);
-	}
+	for (int chunk = 0; chunk < 3; chunk++)
+		next_chunk();
 	assert_true(view_of(0).moving);
-	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
-		put(0, key, "during");
+}
+
+static void join_finish(void)
+{
 	heal();
 	deliver_delayed();
 	WAIT_UNTIL(serves(1, 0, KEY));
+}
+
+/* The only replica takes writes during the copy, to keys that were sent already and to others. */
+static void test_writes_during_copy(void **state)
+{
+	join_until_copying();
+	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
+		put(0, key, "during");
+	join_finish();
 	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
 		assert_reads(1, key, "during");
+	assert_int_equal(ring_counters(node_ring(node_at(0)))->transfers_aborted, 0);
+}
+
+static uint64_t items_sent(void)
+{
+	return ring_counters(node_ring(node_at(0)))->items_sent;
+}
+
+/* Write 50 KiB to each of @n keys that have been sent. */
+static void put_long(uint32_t n)
+{
+	static char value[50 * 1024 + 1];
+	char key[16];
+
+	memset(value, 'v', sizeof(value) - 1);
+	for (uint32_t i = 0; i < n; i++) {
+		snprintf(key, sizeof(key), SENT "%u", i);
+		put(0, key, value);
+	}
+}
+
+static void test_changed_key_is_sent_once(void **state)
+{
+	join_until_copying();
+	for (int i = 0; i < 50; i++)
+		put(0, SENT, i % 2 ? "odd" : "even");
+	join_finish();
+	assert_reads(1, SENT, "odd");
+	assert_int_equal(items_sent(), ITEMS / 2 + 1);
+}
+
+/* Few keys with long values are worth a chunk before the range is frozen. */
+static void test_write_while_change_is_sent(void **state)
+{
+	uint64_t sent;
+
+	join_until_copying();
+	put(0, SENT, "first");
+	put_long(12);
+	sent = items_sent();
+	next_chunk();
+	assert_int_equal(items_sent(), sent + 1);
+	put(0, SENT, "second");
+	join_finish();
+	assert_reads(1, SENT, "second");
+}
+
+/* The same keys change faster than they are sent, so the log neither empties nor grows. */
+static void test_transfer_outruns_writers(void **state)
+{
+	uint64_t most = 0;
+
+	join_until_copying();
+	put_long(90);
+	for (uint32_t chunk = 0; chunk < 12 && most < 2; chunk++) {
+		uint64_t sent = items_sent();
+
+		next_chunk();
+		most = items_sent() - sent;
+		put_long(12);
+	}
+	/* Only a page has several items. */
+	assert_true(most > 1);
+	join_finish();
 	assert_int_equal(ring_counters(node_ring(node_at(0)))->transfers_aborted, 0);
 }
 
@@ -196,6 +283,9 @@ int main(void)
 		SCENARIO(test_join_moves_all_items),
 		SCENARIO(test_write_during_join_is_kept),
 		SCENARIO(test_writes_during_copy),
+		SCENARIO(test_changed_key_is_sent_once),
+		SCENARIO(test_write_while_change_is_sent),
+		SCENARIO(test_transfer_outruns_writers),
 		SCENARIO(test_source_crashes_before_grant_is_durable),
 		SCENARIO(test_epochs_move_with_keys),
 		SCENARIO(test_leave_with_lost_commit),

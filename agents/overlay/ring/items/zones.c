@@ -222,7 +222,7 @@ static bool change_apply(struct zones *z, const struct store_op *op, const struc
 	else
 		recent_set(z, op->key, (struct zone_state){ c->new.kinds, c->new.size });
 	if (z->written)
-		z->written(z->written_ctx, op->key);
+		z->written(z->written_ctx, op->key, store_weight(c->new.size));
 	if (store_weight(c->old.size) != store_weight(c->new.size))
 		surplus_update(&z->tracked, op->key, c);
 	if (!zone)
@@ -320,7 +320,7 @@ void zones_before_write(struct store *store, zones_before_fn before, void *ctx)
 	z->before_ctx = ctx;
 }
 
-bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx)
+bool zones_watch(struct store *store, zones_written_fn written, void *ctx)
 {
 	struct zones *z = zones_of(store);
 

@@ -117,8 +117,11 @@ int zones_sweep(struct store *store, struct zone_sweep *s, uint64_t now_us, uint
 /* The due times of @job have changed: the next pass reads all zones. */
 void zones_review(struct store *store, enum zone_job job);
 
+/* @weight: see zones_weight_of(); 1 for a removal. */
+typedef void (*zones_written_fn)(void *ctx, struct bytes key, uint32_t weight);
+
 /* Call @written for each item key that is written or removed. Return: false without a map. */
-bool zones_watch(struct store *store, void (*written)(void *ctx, struct bytes key), void *ctx);
+bool zones_watch(struct store *store, zones_written_fn written, void *ctx);
 
 /* @key is that of the item, without prefix and class. @record is empty for a removal. */
 typedef void (*zones_before_fn)(void *ctx, struct bytes key, struct bytes record);

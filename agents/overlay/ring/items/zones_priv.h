@@ -82,7 +82,7 @@ struct zones {
 	struct zone_view votes;
 	zone_classify_fn classify;
 	void *ctx;
-	void (*written)(void *ctx, struct bytes key);
+	zones_written_fn written;
 	void *written_ctx;
 	zones_before_fn before;
 	void *before_ctx;

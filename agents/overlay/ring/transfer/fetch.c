@@ -19,7 +19,7 @@ static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
 		to = cut;
 		open = false;
 	}
-	if (page_fill(p, ring->store, ring->hard.arc.class, q->from, to, open, 0,
+	if (page_fill(p, ring->store, ring->hard.arc.class, q->from, to, open, PAGE_TRANSFER_ITEMS,
 		      ring->cfg.chunk_max)) {
 		/* No page is not the last page. This node is needed now: it serves what it can read. */
 		if (!MUTANT(ring_unreadable_is_empty))

@@ -7,9 +7,28 @@
 #include <overlay/ring/ring_priv.h>
 
 #include <common/base/be.h>
+#include <common/base/crc32c.h>
 
-/* Bytes in the log that are worth a chunk. */
-#define LIVE_BATCH 4096
+/* The backlog that is worth a chunk, and the one at which changes go before pages. */
+#define BACKLOG_BATCH  512
+#define BACKLOG_URGENT 4096
+/* Chunks of changes after which a page is sent anyway, so that the transfer ends. */
+#define RUN_MAX	       8
+/* An entry of the log is the length of the key, the weight of its record, and the key. */
+#define ENTRY_HEAD     4
+
+static struct bytes entry_key(const struct ring_live *l, size_t pos)
+{
+	return bytes_of(l->log.data + pos + ENTRY_HEAD, be16_load(l->log.data + pos));
+}
+
+/* Is the entry at @position for @key, and is its record still to be read? */
+static bool entry_covers(const struct ring_live *l, uint64_t position, struct bytes key)
+{
+	return position >= (MUTANT(ring_live_read_entry_reused) ? l->applied : l->read) &&
+	       position < l->applied + l->log.len &&
+	       bytes_eq(entry_key(l, position - l->applied), key);
+}
 
 static bool live_written_now(const struct ring *ring, struct bytes key)
 {
@@ -21,22 +40,30 @@ static bool live_written_now(const struct ring *ring, struct bytes key)
 	       bytes_cmp(client, ring_key_bytes(&g->live.sent)) < 0;
 }
 
-static void live_written(void *ctx, struct bytes key)
+/* A transaction writes a record two or three times, and one entry usually serves for all. */
+static void live_written(void *ctx, struct bytes stored, uint32_t weight)
 {
+	struct bytes key = bytes_of(stored.data + 2, stored.len - 2);
 	struct ring *ring = ctx;
 	struct ring_live *l = &ring->give.live;
+	uint64_t *slot;
 	uint8_t *at;
 
-	if (!live_written_now(ring, key) || MUTANT(ring_live_changes_lost))
+	if (!live_written_now(ring, stored) || MUTANT(ring_live_changes_lost))
 		return;
-	/* An entry is the length of the key and the key, which replace prefix and class. */
-	at = buf_reserve(&l->log, key.len);
+	slot = &l->slot[crc32c(0, key.data, key.len) % RING_LIVE_SLOTS];
+	if (entry_covers(l, *slot, key))
+		return;
+	*slot = l->applied + l->log.len;
+	at = buf_reserve(&l->log, ENTRY_HEAD + key.len);
 	if (!at) {
 		ring_give_abort(ring);
 		return;
 	}
-	memcpy(at, key.data, key.len);
-	be16_store(at, (uint16_t)(key.len - 2));
+	be16_store(at, (uint16_t)key.len);
+	be16_store(at + 2, (uint16_t)weight);
+	memcpy(at + ENTRY_HEAD, key.data, key.len);
+	l->backlog += weight;
 	/* The target does not keep up. */
 	if (l->log.len > l->log.cap / 2)
 		l->frozen = true;
@@ -52,29 +79,29 @@ void ring_live_offer(struct ring *ring)
 /* Read the current records of the first logged keys. Return: 0 or -EIO. */
 static int changes_fill(struct ring *ring, struct wire_ring_chunk *a)
 {
-	const struct ring_live *l = &ring->give.live;
+	struct ring_live *l = &ring->give.live;
 	struct buf records = buf_of(ring->page.mem, PAGE_ROOM);
 	struct page *p = &ring->page;
 	uint8_t mem[PAGE_KEY_MAX];
 	size_t pos = 0;
 
 	p->n = 0;
-	while (pos < l->log.len && p->n < PAGE_ITEMS_MAX &&
-	       (!p->n || pos + records.len < ring->cfg.chunk_max)) {
-		struct bytes key = bytes_of(l->log.data + pos + 2, be16_load(l->log.data + pos));
+	while (pos < l->log.len && p->n < PAGE_ITEMS_MAX) {
+		struct bytes key = entry_key(l, pos);
 		size_t had = records.len;
 		int err = store_get(ring->store, page_key(ring->give.t.arc.class, key, mem),
 				    &records);
 
-		if (err == -EMSGSIZE && p->n)
+		if (p->n && (err == -EMSGSIZE || pos + key.len + records.len > ring->cfg.chunk_max))
 			break;
 		if (err && err != -ENOENT)
 			return -EIO;
 		p->item[p->n].key = key;
 		p->item[p->n++].record = bytes_of(records.data + had, records.len - had);
-		pos += 2 + key.len;
+		pos += ENTRY_HEAD + key.len;
 	}
 	a->changes = l->applied + pos;
+	l->read = a->changes > l->read ? a->changes : l->read;
 	return 0;
 }
 
@@ -93,25 +120,36 @@ static bool live_guarded(struct ring *ring)
 static bool live_acknowledge(struct ring *ring, const struct wire_ring_pull *q)
 {
 	struct ring_live *l = &ring->give.live;
-	uint64_t n = q->changes - l->applied;
+	uint64_t n = q->changes - l->applied, weight = 0;
+	size_t pos = 0;
 
 	if (!l->on && q->has_changes && zones_watch(ring->store, live_written, ring)) {
 		l->on = true;
 		l->frozen = false;
 	}
-	if (q->changes < l->applied || n > l->log.len)
+	if (q->changes < l->applied || q->changes > l->read)
 		return false;
+	for (; pos < n; pos += ENTRY_HEAD + entry_key(l, pos).len)
+		weight += be16_load(l->log.data + pos + 2);
+	if (pos != n)
+		return false;
+	l->backlog -= weight;
 	memmove(l->log.data, l->log.data + n, l->log.len - n);
 	l->log.len -= n;
 	l->applied = q->changes;
 	return true;
 }
 
+static bool is_behind(const struct ring_live *l)
+{
+	return l->backlog >= BACKLOG_URGENT || l->log.len >= l->log.cap / 8;
+}
+
 static bool changes_due(const struct ring_live *l)
 {
 	if (l->frozen)
 		return l->log.len;
-	return l->log.len >= (l->changes_last ? l->log.cap / 8 : LIVE_BATCH);
+	return is_behind(l) ? l->run < RUN_MAX : !l->run && l->backlog >= BACKLOG_BATCH;
 }
 
 /*
@@ -130,13 +168,13 @@ int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wi
 	a->changes = l->applied;
 	a->has_next = true;
 	a->next = q->from;
-	l->changes_last = changes_due(l);
+	l->run = changes_due(l) ? l->run + 1 : 0;
 	/* Changes must keep up with the writers, or the range is frozen. */
-	a->busy = !l->frozen && !l->changes_last && ring_busy(ring);
-	if (l->changes_last)
+	a->busy = !l->frozen && !l->run && !is_behind(l) && ring_busy(ring);
+	if (l->run)
 		return changes_fill(ring, a);
-	if (page_fill(p, ring->store, arc->class, q->from, ring_key_bytes(&arc->end), arc->open, 0,
-		      ring->cfg.chunk_max))
+	if (page_fill(p, ring->store, arc->class, q->from, ring_key_bytes(&arc->end), arc->open,
+		      PAGE_TRANSFER_ITEMS, ring->cfg.chunk_max))
 		return -EIO;
 	if (p->more) {
 		a->next = ring_key_bytes(&p->next);

@@ -11,15 +11,17 @@
 #include <common/store/store.h>
 
 /* Greatest length of a stored record. */
-#define PAGE_RECORD_MAX 180224
+#define PAGE_RECORD_MAX	    180224
 /* Keys and records of one page, in bytes: any single item fits. */
-#define PAGE_ROOM	(PAGE_RECORD_MAX + RING_KEY_MAX + 2048)
+#define PAGE_ROOM	    (PAGE_RECORD_MAX + RING_KEY_MAX + 2048)
 /* Items of one page. */
-#define PAGE_ITEMS_MAX	1024
+#define PAGE_ITEMS_MAX	    1024
+/* Items of one page of a transfer; more would delay the requests of clients. */
+#define PAGE_TRANSFER_ITEMS 384
 /* First byte of the store keys of items. */
-#define PAGE_PREFIX	'i'
+#define PAGE_PREFIX	    'i'
 /* Longest store key of an item. */
-#define PAGE_KEY_MAX	(2 + RING_KEY_MAX)
+#define PAGE_KEY_MAX	    (2 + RING_KEY_MAX)
 
 /**
  * struct page_item - one item
