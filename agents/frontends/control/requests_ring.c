@@ -238,7 +238,10 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_admin(all, client, m.seq, "ring-leave"))
+	/* The client repeats the request to see the progress, which is not worth an audit line. */
+	node_view(all->node, &view);
+	if (!((view.leaving || view.state == RING_LEFT) && control_client_admin(client)) &&
+	    !request_admin(all, client, m.seq, "ring-leave"))
 		return;
 	req = request_start(all, client, m.seq, sizeof(*req), NULL);
 	if (!req)

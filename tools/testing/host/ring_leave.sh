@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 13
+plan 14
 
 grid_built
 
@@ -29,6 +29,7 @@ who=$(pair)
 who=$((${who##*:} - 7400))
 run_ok "a node leaves the ring" ctl "$who" ring leave
 is "$(ctl "$who" -j -s status | jq -r .state)" left "and says so"
+is "$(grep -c 'audit: .*ring-leave' "$g/$who/log")" 1 "the request is audited once"
 is "$(ctl "$who" key get left/77)" 77 "its clients are served through the others"
 run_ok "it is killed" grid kill "$who"
 rm -r "${g:?}/$who/data"
