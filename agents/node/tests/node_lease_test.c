@@ -304,6 +304,63 @@ static void test_takeover_waits_for_unreadable_page(void **state)
 	WAIT_UNTIL(taken_over());
 }
 
+static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
+		       struct store_ticket *ticket)
+{
+	return -ENOSPC;
+}
+
+static void no_first_page(const struct letter *l)
+{
+	struct wire_ring_fetch q;
+
+	if (!letter_is(l, WIRE_RING_FETCH))
+		return;
+	assert_int_equal(wire_ring_fetch_decode(letter_bytes(l), &q), 0);
+	assert_false(bytes_eq(q.from, q.arc.start));
+}
+
+/* In the middle of the copy a source cannot read, or the new owner cannot write, for a moment. */
+static void interrupt_takeover(bool source)
+{
+	static struct store_ops failing;
+	const struct store_ops *working;
+	struct store *store;
+	char key[16];
+
+	start_with_neighbour();
+	for (uint32_t i = 0; i < 60; i++) {
+		snprintf(key, sizeof(key), KEY "%02u", i);
+		put_settled(fresh, key, "v");
+	}
+	crash(script.g, OWNER, 0);
+	WAIT_UNTIL(ring_counters(node_ring(node_at(neighbour)))->claim_items > 15);
+	store = store_mem_store(script.g->peer[source ? fresh : neighbour].disk);
+	working = store->ops;
+	failing = *working;
+	if (source)
+		failing.scan = failing_scan;
+	else
+		failing.submit = full_submit;
+	script.tap = no_first_page;
+	store->ops = &failing;
+	pass(300 * ENV_MS);
+	assert_false(taken_over());
+	store->ops = working;
+	WAIT_UNTIL(taken_over());
+	assert_int_equal(node_items(node_at(neighbour)), 60);
+}
+
+static void test_takeover_resumes_after_busy_source(void **state)
+{
+	interrupt_takeover(true);
+}
+
+static void test_takeover_resumes_after_full_log(void **state)
+{
+	interrupt_takeover(false);
+}
+
 /* The pages of @fresh were read before it learned the current epoch of the class of @stale. */
 static void age_pages(const struct letter *l)
 {
@@ -456,6 +513,8 @@ int main(void)
 		SCENARIO(test_takeover_needs_both_classes),
 		SCENARIO(test_takeover_waits_for_copies),
 		SCENARIO(test_takeover_waits_for_unreadable_page),
+		SCENARIO(test_takeover_resumes_after_busy_source),
+		SCENARIO(test_takeover_resumes_after_full_log),
 		SCENARIO(test_copies_must_agree_on_epochs),
 		SCENARIO(test_interrupted_takeovers_of_different_keys),
 		SCENARIO(test_promise_is_not_narrowed),

@@ -302,11 +302,12 @@ enum ring_cover_what { COVER_RENEW, COVER_PROBE, COVER_CLAIM, COVER_FETCH };
  * @call: question to it
  * @at: where it is
  * @tries: attempts at @at
+ * @refusals: fetch: of the page at @at, by its source or by the store
  * @peer: who is asked
  * @sent_ns: when
  * @ticket: fetch: write of a page
  * @writing: ... of this pass, not of one that was given up
- * @yield: fetch: the source is busy
+ * @yield: fetch: ring_yield_percent() of the last page if its source is busy, else 0
  * @pause: fetch: delays the next request for that
  * @next_open: fetch: @next is the end of the class
  * @next: fetch: where to go on
@@ -324,7 +325,8 @@ struct ring_pass {
 	uint64_t sent_ns;
 	struct store_ticket ticket;
 	bool writing;
-	bool yield;
+	uint32_t refusals;
+	uint32_t yield;
 	struct env_timer pause;
 	bool next_open;
 	struct ring_key next;
@@ -456,7 +458,7 @@ struct ring_join {
 	/* Of ring-pull; when the last one was sent; whether its answer asked for a pause. */
 	uint64_t changes;
 	uint64_t pulled_ns;
-	bool yield;
+	uint32_t yield;
 	uint64_t heard_ns;
 	struct ring_route route;
 	bool elsewhere;
@@ -690,7 +692,8 @@ void ring_balance_tick(struct ring *ring);
 
 /* demand.c */
 void ring_demand_tick(struct ring *ring);
-uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns);
+uint32_t ring_yield_percent(const struct wire_ring_item_list *items);
+uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns, uint32_t percent);
 bool ring_demand_known(const struct ring *ring);
 uint32_t ring_demand_sorted(const struct ring *ring, struct bytes out[RING_SAMPLES]);
 
@@ -713,6 +716,7 @@ void ring_cover_start(struct ring_cover *cover, enum ring_cover_what what,
 void ring_cover_stop(struct ring_cover *cover);
 void ring_pass_start(struct ring_pass *p);
 void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next);
+void ring_pass_refused(struct ring_pass *p);
 void ring_pass_end(struct ring_pass *p, bool ok);
 bool ring_pass_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 

@@ -126,8 +126,8 @@ static void chunk_next(struct ring *ring)
 		ring->count.move_waits++;
 		env_timer_set(ring->env, &j->timer, wait_ns);
 	} else if (j->yield) {
-		j->yield = false;
-		env_timer_set(ring->env, &j->timer, ring_yield_ns(ring, j->pulled_ns));
+		env_timer_set(ring->env, &j->timer, ring_yield_ns(ring, j->pulled_ns, j->yield));
+		j->yield = 0;
 	} else {
 		copy_pull(ring);
 	}
@@ -203,7 +203,7 @@ static void copy_chunk(struct ring *ring, const struct wire_ring_chunk *a)
 		return;
 	}
 	j->changes = a->changes;
-	j->yield = a->busy;
+	j->yield = a->busy ? ring_yield_percent(&a->items) : 0;
 	if (!n) {
 		chunk_next(ring);
 		return;
@@ -388,7 +388,7 @@ void ring_copy_start(struct ring *ring)
 		ring->state = RING_COPYING;
 	j->from = j->t.arc.start;
 	j->changes = 0;
-	j->yield = false;
+	j->yield = 0;
 	j->more = true;
 	j->heard_ns = env_now(ring->env);
 	copy_pull(ring);

@@ -6,15 +6,16 @@
 #include <overlay/ring/ring_priv.h>
 
 /* After this what was counted weighs half. */
-#define DEMAND_NS     (60 * ENV_SEC)
+#define DEMAND_NS	   (60 * ENV_SEC)
 /* A rate over less than this says nothing. */
-#define DEMAND_MIN_NS ENV_SEC
+#define DEMAND_MIN_NS	   ENV_SEC
 /* Requests a second from which background work yields, and the time over which they are counted. */
-#define BUSY_RATE     100
-#define BUSY_NS	      (500 * ENV_MS)
+#define BUSY_RATE	   100
+#define BUSY_NS		   (500 * ENV_MS)
 /* The pause after a page from a busy source is this many times what the page took, up to a limit. */
-#define YIELD_TIMES   4
-#define YIELD_NS      (50 * ENV_MS)
+#define YIELD_TIMES	   4
+#define YIELD_NS	   (50 * ENV_MS)
+#define YIELD_LONG_PERCENT 33
 
 void ring_requested(struct ring *ring, struct bytes key)
 {
@@ -60,12 +61,24 @@ bool ring_busy(const struct ring *ring)
 	return ring->state == RING_OWNER && ring->demand.busy;
 }
 
+/* The part of the full pause that follows a page. The time of long values is mostly waiting. */
+uint32_t ring_yield_percent(const struct wire_ring_item_list *items)
+{
+	uint32_t weight = 0, n = 0;
+	struct wire_ring_item item;
+	size_t pos = 0;
+
+	for (; wire_ring_item_list_next(items, &pos, &item); n++)
+		weight += store_weight(item.record.len);
+	return weight ? (100 * n + YIELD_LONG_PERCENT * (weight - n)) / weight : 100;
+}
+
 /* The pause after a page that was requested from a busy source at @requested_ns. */
-uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns)
+uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns, uint32_t percent)
 {
 	uint64_t ns = YIELD_TIMES * (env_now(ring->env) - requested_ns);
 
-	return ns < YIELD_NS ? ns : YIELD_NS;
+	return (ns < YIELD_NS ? ns : YIELD_NS) * percent / 100;
 }
 
 bool ring_demand_known(const struct ring *ring)

@@ -221,13 +221,17 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 		part.open = false;
 		ring_key_set(&part.end, a->next);
 	}
+	if (a->status != WIRE_RING_STATUS_OK && a->status != WIRE_RING_STATUS_PASSED) {
+		ring_pass_refused(p);
+		return;
+	}
 	if (a->status != WIRE_RING_STATUS_OK || p->ticket.done ||
 	    (a->has_next && bytes_cmp(a->next, ring_key_bytes(&p->at)) <= 0) ||
 	    (!ring->claim.parting && !page_agrees(ring, p->class, &part, a->epochs))) {
 		ring_pass_end(p, false);
 		return;
 	}
-	p->yield = a->busy;
+	p->yield = a->busy ? ring_yield_percent(&a->items) : 0;
 	p->next_open = !a->has_next;
 	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
 	n = ring->claim.parting ? 0 : ring_horizon_adopt(ring, a->horizon) ?: page_ops(p, a);
@@ -239,7 +243,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	p->ticket.ctx = p;
 	if (n < 0 || store_submit(ring->store, ring->ops, (uint32_t)n, &p->ticket)) {
 		p->ticket.done = NULL;
-		ring_pass_end(p, false);
+		ring_pass_refused(p);
 		return;
 	}
 	p->writing = true;

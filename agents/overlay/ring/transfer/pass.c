@@ -10,6 +10,9 @@
 #define PASS_TRIES_MAX 3
 /* Time for one page of items. */
 #define FETCH_NS       (1000 * ENV_MS)
+/* A page that is refused is requested again so many times, with this pause. */
+#define REFUSALS_MAX   50
+#define REFUSED_NS     (100 * ENV_MS)
 
 static void pass_step(struct ring_pass *p);
 
@@ -45,12 +48,23 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 	}
 	p->at = *next;
 	p->tries = 0;
+	p->refusals = 0;
 	/* All sources together get the share of the time that the source of a transfer gets. */
 	if (p->yield)
 		env_timer_set(ring->env, &p->pause,
-			      p->cover->running * ring_yield_ns(ring, p->sent_ns));
+			      p->cover->running * ring_yield_ns(ring, p->sent_ns, p->yield));
 	else
 		pass_step(p);
+}
+
+/* Most refusals are brief. If each restarted the copy, a long one would never end. */
+void ring_pass_refused(struct ring_pass *p)
+{
+	if (bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&p->cover->arc.start)) ||
+	    ++p->refusals > REFUSALS_MAX)
+		ring_pass_end(p, false);
+	else
+		env_timer_set(p->cover->ring->env, &p->pause, REFUSED_NS);
 }
 
 static void pass_resume(void *ctx)
@@ -221,7 +235,7 @@ void ring_pass_start(struct ring_pass *p)
 	xassert(!p->active);
 	p->active = true;
 	p->writing = false;
-	p->yield = false;
+	p->yield = 0;
 	p->ok = true;
 	p->at = p->cover->arc.start;
 	p->tries = 0;
