@@ -205,10 +205,10 @@ static void timer_arm(struct env_uv *e)
 	e->armed_ns = next;
 }
 
-static void before_wait(uv_prepare_t *prepare)
+/* Finish what the events so far have started: due timers, writes to the store, messages. */
+static void events_flush(struct env_uv *e)
 {
-	struct env_uv *e = prepare->data;
-
+	e->unflushed = 0;
 	for (uint32_t i = 0; i < TIMER_ROUNDS; i++) {
 		uint64_t now = op_now(&e->env);
 
@@ -219,7 +219,12 @@ static void before_wait(uv_prepare_t *prepare)
 	if (e->config.before_wait)
 		e->config.before_wait(e->config.before_ctx);
 	env_stream_flush(e);
-	timer_arm(e);
+}
+
+static void before_wait(uv_prepare_t *prepare)
+{
+	events_flush(prepare->data);
+	timer_arm(prepare->data);
 }
 
 static void config_defaults(struct env_uv_config *c)
@@ -462,6 +467,8 @@ static void poll_ready(uv_poll_t *uv, int status, int events)
 	p->ready(p->ctx, (events & UV_READABLE ? ENV_UV_READ : 0) |
 				 (events & UV_WRITABLE ? ENV_UV_WRITE : 0));
 	env_uv_event(e, false);
+	if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
+		events_flush(e);
 }
 
 static void poll_start(struct env_uv_poll *p)

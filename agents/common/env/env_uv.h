@@ -18,6 +18,12 @@
 #include <common/env/env.h>
 #include <common/env/guard.h>
 
+/*
+ * Timers run and messages are sent after this many descriptor events, even if more are ready. Other
+ * nodes and the disk then work for the first clients while the loop reads from the rest.
+ */
+#define ENV_UV_FLUSH_EVENTS 32
+
 struct env_uv;
 struct env_uv_poll;
 struct env_uv_async;
@@ -36,7 +42,7 @@ struct env_uv_signal;
  * @idle_timeout_ms: a connection without traffic that the guard does not need is closed (60000)
  * @log: writes a line; NULL: to stderr
  * @log_ctx: argument of @log
- * @before_wait: called each time before the loop waits, when all that has come is done; NULL: nothing
+ * @before_wait: called before the loop waits, and after ENV_UV_FLUSH_EVENTS events; may be NULL
  * @before_ctx: argument of @before_wait
  */
 struct env_uv_config {

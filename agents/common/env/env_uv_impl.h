@@ -49,6 +49,7 @@ struct net_peer {
  * @in_event: a message, a timer or a wakeup is being handled
  * @event_now: env_now() of it; 0: nobody has asked yet
  * @event_wall: env_wall() of it, in the same way
+ * @unflushed: descriptor events since timers last ran
  * @source: local address to send from; a wildcard lets the kernel choose
  * @udp: datagram socket
  * @tcp: listener
@@ -92,6 +93,7 @@ struct env_uv {
 	bool in_event;
 	uint64_t event_now;
 	uint64_t event_wall;
+	uint32_t unflushed;
 	struct xos_addr source;
 	uv_udp_t udp;
 	uv_tcp_t tcp;

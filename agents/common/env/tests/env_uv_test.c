@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 #include <cmocka.h>
@@ -641,6 +642,51 @@ static void test_loop(void **state)
 	env_uv_destroy(o.e);
 }
 
+#define READY_FDS (2 * ENV_UV_FLUSH_EVENTS)
+
+struct crowd {
+	struct env_uv *e;
+	struct env_uv_poll *poll[READY_FDS];
+	struct env_timer timer;
+	int events;
+};
+
+static void crowd_ready(void *ctx, int events)
+{
+	struct crowd *c = ctx;
+
+	if (!c->events++)
+		env_timer_set(env_uv_env(c->e), &c->timer, 0);
+}
+
+static void crowd_remove(void *ctx)
+{
+	struct crowd *c = ctx;
+
+	for (int i = 0; i < READY_FDS; i++)
+		env_uv_poll_del(c->poll[i]);
+	env_uv_stop(c->e, 0);
+}
+
+/* A timer does not wait for all ready descriptors, and may remove those that are still to come. */
+static void test_timer_between_events(void **state)
+{
+	struct crowd c = { .timer = { .fire = crowd_remove, .ctx = &c } };
+	int fd[READY_FDS];
+
+	assert_int_equal(env_uv_create(&(struct env_uv_config){ 0 }, &c.e), 0);
+	for (int i = 0; i < READY_FDS; i++) {
+		fd[i] = eventfd(1, 0);
+		assert_int_equal(
+			env_uv_poll_add(c.e, fd[i], ENV_UV_READ, crowd_ready, &c, &c.poll[i]), 0);
+	}
+	env_uv_run(c.e);
+	assert_int_equal(c.events, ENV_UV_FLUSH_EVENTS);
+	env_uv_destroy(c.e);
+	for (int i = 0; i < READY_FDS; i++)
+		close(fd[i]);
+}
+
 static void test_ratelimit(void **state)
 {
 	struct ratelimit r = { 0 };
@@ -673,6 +719,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_idle_close, teardown),
 		cmocka_unit_test_teardown(test_idle_needed, teardown),
 		cmocka_unit_test(test_loop),
+		cmocka_unit_test(test_timer_between_events),
 		cmocka_unit_test(test_ratelimit),
 	};
 
