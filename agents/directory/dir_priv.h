@@ -224,7 +224,7 @@ struct dir_writer {
 	uint64_t age;
 	uint32_t tries;
 	struct env_timer timer;
-	struct txn_waiter slot;
+	struct waitq_entry slot;
 	struct dht_op read;
 	bool reading;
 	bool writing;

@@ -303,13 +303,10 @@ static void turn_check(void *ctx)
 {
 	struct pubsub_txn *t = ctx;
 	struct env *env = t->priv.p->home.env;
-	uint64_t now = env_now(env), committed_ns = turns_of(t)->committed_ns;
+	uint64_t now = env_now(env);
 
 	env_timer_cancel(env, &t->priv.timer);
-	if (committed_ns > t->priv.since_ns) {
-		t->priv.until_ns += committed_ns - t->priv.since_ns;
-		t->priv.since_ns = committed_ns;
-	}
+	deadline_postpone(&t->priv.until_ns, &t->priv.since_ns, turns_of(t)->committed_ns);
 	if (now >= t->priv.until_ns)
 		budget_return(&t->priv.turn);
 	if (t->priv.turn.waits)

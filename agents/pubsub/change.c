@@ -76,9 +76,9 @@ static void change_attempt(void *ctx)
 
 	xassert(c->active && !c->txn);
 	c->n = 0;
-	c->slot = (struct txn_waiter){ .retry = change_attempt,
-				       .ctx = c,
-				       .deadline_ns = &c->deadline_ns };
+	c->slot = (struct waitq_entry){ .retry = change_attempt,
+					.ctx = c,
+					.deadline_ns = &c->deadline_ns };
 	if (!txn_own_begin(c->p->home.txns, NULL, &c->txn))
 		c->begin(c);
 	else if (!txn_wait(c->p->home.txns, &c->slot))
@@ -100,7 +100,7 @@ void change_stop(struct change *c)
 	if (!c->active)
 		return;
 	change_drop(c);
-	txn_wait_stop(&c->slot);
+	waitq_leave(&c->slot);
 	env_timer_cancel(c->p->home.env, &c->timer);
 	c->active = false;
 }

@@ -75,7 +75,7 @@ struct change {
 	uint8_t key[CHANGE_KEYS + 1][PUBSUB_KEY_MAX];
 	struct txn_commit commit;
 	struct env_timer timer;
-	struct txn_waiter slot;
+	struct waitq_entry slot;
 	uint32_t tries;
 	uint64_t deadline_ns;
 	bool active;

@@ -32,7 +32,7 @@ static void attempt_stop(struct dir_writer *w)
 	w->committing = false;
 	w->txn = NULL;
 	env_timer_cancel(w->d->env, &w->timer);
-	txn_wait_stop(&w->slot);
+	waitq_leave(&w->slot);
 }
 
 /* A failure applies to all changes; otherwise each keeps its own status. */
@@ -228,7 +228,7 @@ static void attempt(void *ctx)
 	int err = txn_begin(w->d->cfg.txns, &options, &w->txn);
 
 	/* There are few writers, and the deadlines of their tasks are fixed. */
-	w->slot = (struct txn_waiter){ .retry = attempt, .ctx = w, .urgent = true };
+	w->slot = (struct waitq_entry){ .retry = attempt, .ctx = w, .urgent = true };
 	if (err && txn_wait(w->d->cfg.txns, &w->slot))
 		return;
 	w->mem = buf_of(w->bytes, sizeof(w->bytes));

@@ -164,10 +164,10 @@ static void commit_begin(void *ctx);
 
 static void commit_wait(struct work *w)
 {
-	w->slot = (struct txn_waiter){ .retry = commit_begin,
-				       .ctx = w,
-				       .deadline_ns = &w->deadline_ns,
-				       .urgent = w->tries != 0 };
+	w->slot = (struct waitq_entry){ .retry = commit_begin,
+					.ctx = w,
+					.deadline_ns = &w->deadline_ns,
+					.urgent = w->tries != 0 };
 	if (txn_wait(w->r->config.txns, &w->slot))
 		w->r->counters.node_full++;
 	else

@@ -39,7 +39,7 @@ void work_clear(struct work *w)
 	struct span *s, *next;
 
 	env_timer_cancel(w->r->config.env, &w->timer);
-	txn_wait_stop(&w->slot);
+	waitq_leave(&w->slot);
 	work_reads_stop(w);
 	db_size_stop(w);
 	cds_list_for_each_entry_safe(s, next, &w->spans, node)

@@ -328,7 +328,7 @@ struct work {
 	struct txn_step *steps;
 	uint32_t steps_n;
 	uint32_t steps_at;
-	struct txn_waiter slot;
+	struct waitq_entry slot;
 	struct txn_commit commit;
 	uint64_t id_base[2];
 	uint32_t ids;

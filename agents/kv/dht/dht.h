@@ -18,6 +18,7 @@
 #include <common/base/bytes.h>
 #include <common/base/heap.h>
 #include <common/env/env.h>
+#include <common/env/waitq.h>
 #include <overlay/ring/key.h>
 #include <overlay/ring/ring.h>
 

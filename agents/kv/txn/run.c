@@ -67,7 +67,7 @@ struct txn_runner {
 	struct txn *txn;
 	struct txn_commit commit;
 	struct env_timer timer;
-	struct txn_waiter slot;
+	struct waitq_entry slot;
 	uint32_t next;
 	uint32_t done;
 	uint32_t tries;
@@ -118,7 +118,7 @@ static void run_leave(struct txn_runner *r)
 {
 	xassert(r->run);
 	shield_drop(r);
-	txn_wait_stop(&r->slot);
+	waitq_leave(&r->slot);
 	env_timer_cancel(r->txns->env, &r->timer);
 	r->run->state = NULL;
 	r->run = NULL;
@@ -489,10 +489,10 @@ static void run_attempt(void *ctx)
 	err = txn_begin(t, &o, &r->txn);
 	if (err) {
 		r->txn = NULL;
-		r->slot = (struct txn_waiter){ .retry = run_attempt,
-					       .ctx = r,
-					       .deadline_ns = &r->deadline_ns,
-					       .urgent = r->tries || r->lazy };
+		r->slot = (struct waitq_entry){ .retry = run_attempt,
+						.ctx = r,
+						.deadline_ns = &r->deadline_ns,
+						.urgent = r->tries || r->lazy };
 		if (!txn_wait(t, &r->slot))
 			env_timer_set(t->env, &r->timer, RERUN_NS);
 		return;

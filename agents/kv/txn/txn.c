@@ -31,6 +31,14 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	       txn_bulks_size(cfg) + txn_bulk_owner_size(cfg);
 }
 
+/* An eighth of the slots is reserved for recovery. */
+static bool slot_free(const void *ctx)
+{
+	const struct txns *t = ctx;
+
+	return t->spare_n > t->cfg.txns_max / 8;
+}
+
 struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 		       const struct txn_config *cfg)
 {
@@ -71,7 +79,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	txn_bulks_init(t, arena);
 	txn_bulk_owner_init(t, arena);
 	txn_held_init(t);
-	txn_waiters_init(t);
+	waitq_init(&t->waiters, t->env, slot_free, t);
 	return t;
 }
 
@@ -212,7 +220,7 @@ struct txn *txn_get(struct txns *t, bool settler)
 {
 	struct txn *free;
 
-	if (settler ? !t->spare_n : !txn_slot_available(t)) {
+	if (settler ? !t->spare_n : !waitq_admits(&t->waiters)) {
 		t->count.refused++;
 		return NULL;
 	}
@@ -262,7 +270,16 @@ void txn_put(struct txn *txn)
 	txn->txns->settlers[txn->settles_anchored] -= txn->settler;
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
-	txn_slot_freed(txn->txns);
+	waitq_wake(&txn->txns->waiters);
+}
+
+bool txn_wait(struct txns *t, struct waitq_entry *w)
+{
+	if (waitq_admits(&t->waiters) || (w->deadline_ns && env_now(t->env) >= *w->deadline_ns))
+		return false;
+	t->count.slot_waits++;
+	waitq_add(&t->waiters, w);
+	return true;
 }
 
 /* Transactions that wait behind this one are not stuck. */

@@ -299,38 +299,14 @@ uint64_t txn_age(struct txns *txns);
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out);
 
 /**
- * struct txn_waiter - a caller that waits for a transaction slot; it sets the first four fields
- * @retry: called once, when txn_begin() has a slot for the caller or the deadline has passed
- * @ctx: its argument
- * @deadline_ns: the caller's deadline, or NULL. It is postponed while other commits succeed
- * @urgent: it finishes earlier work, or has read values that would become stale, and goes first
- * @txns: NULL unless it is waiting
- * @node: in the queue
- * @timer: checks the deadline
- * @since_ns: the wait up to this time has been added to the deadline
- */
-struct txn_waiter {
-	void (*retry)(void *ctx);
-	void *ctx;
-	uint64_t *deadline_ns;
-	bool urgent;
-	struct txns *txns;
-	struct cds_list_head node;
-	struct env_timer timer;
-	uint64_t since_ns;
-};
-
-/**
  * txn_wait() - wait for a slot after txn_begin() has failed
  * @t: transactions of the node
- * @w: in use until its callback or txn_wait_stop()
+ * @w: in use until its callback or waitq_leave(). It is urgent if it finishes earlier work, or has
+ *	read values that would become stale
  *
  * Return: false, without waiting, if the deadline has passed or the failure had another cause.
  */
-bool txn_wait(struct txns *t, struct txn_waiter *w);
-
-/* Leave the queue. Does nothing if @w is zeroed or no longer waits. */
-void txn_wait_stop(struct txn_waiter *w);
+bool txn_wait(struct txns *t, struct waitq_entry *w);
 
 /**
  * txn_own_begin() - as txn_begin(), and it may touch the grid's own keys (DHT_RESERVED)

@@ -458,20 +458,6 @@ struct txn_queue {
 	uint64_t fastest_ns;
 };
 
-/**
- * struct txn_waiters - the queue for transaction slots (wait.c)
- * @list: struct txn_waiter; the urgent ones first, otherwise in order of arrival
- * @timer: gives them the free slots
- * @serving: it is doing so
- * @progress_ns: when a commit, or a batch of one, last succeeded
- */
-struct txn_waiters {
-	struct cds_list_head list;
-	struct env_timer timer;
-	bool serving;
-	uint64_t progress_ns;
-};
-
 struct txns {
 	struct env *env;
 	struct store *store;
@@ -493,7 +479,7 @@ struct txns {
 	bool groups_full;
 	uint16_t *spare;
 	uint32_t spare_n;
-	struct txn_waiters waiters;
+	struct waitq waiters;
 	uint64_t gen;
 	uint64_t clock;
 	struct pool legs;
@@ -626,11 +612,6 @@ bool txn_disagreed(struct txn_leg *leg);
 bool txn_grace_over(const struct txn *txn);
 bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
-
-/* wait.c */
-void txn_waiters_init(struct txns *t);
-bool txn_slot_available(struct txns *t);
-void txn_slot_freed(struct txns *t);
 
 /* admit.c */
 bool txn_admit(struct txn *txn);

@@ -361,13 +361,9 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 }
 
 /* This grid has no queue, so its users poll. */
-bool txn_wait(struct txns *t, struct txn_waiter *w)
+bool txn_wait(struct txns *t, struct waitq_entry *w)
 {
 	return false;
-}
-
-void txn_wait_stop(struct txn_waiter *w)
-{
 }
 
 int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
