@@ -554,6 +554,7 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_ops", c->ops);
 	SHOW("dht_ops_failed", c->ops_failed);
 	SHOW("dht_ops_refused", c->ops_refused);
+	SHOW("dht_slot_waits", c->slot_waits);
 	SHOW("dht_write_backs", c->write_backs);
 	SHOW("dht_retries", c->retries);
 	SHOW("dht_answers_late", c->answers_late);

@@ -253,7 +253,7 @@ void node_walk_cancel(struct node *node, struct ring_walk *walk);
  * @op: operation: @done, @kind, @key and what the kind needs are set
  *
  * Return: 0 (then @op->done follows, later); -EINVAL empty key; -EMSGSIZE key
- * or value too long; -ENOBUFS too many operations at once. Then it does not.
+ * or value too long; -ENOBUFS too many writes at once. Then it does not.
  */
 int node_op(struct node *node, struct dht_op *op);
 
@@ -269,7 +269,7 @@ void node_op_cancel(struct node *node, struct dht_op *op);
  * @node: node
  * @lookup: the lookup, @done and @key set
  *
- * Return: 0 (then @lookup->done follows, later); -EMSGSIZE, -ENOBUFS.
+ * Return: 0 (then @lookup->done follows, later); -EMSGSIZE.
  */
 int node_lookup(struct node *node, struct dht_lookup *lookup);
 

@@ -15,9 +15,7 @@ static void op_try(void *ctx)
 	struct queued_op *q = ctx;
 	int err = dht_op_start(q->p->home.dht, &q->op);
 
-	if (err == -ENOBUFS) {
-		env_timer_set(q->p->home.env, &q->retry, CHANGE_ROOM_NS);
-	} else if (err) {
+	if (err) {
 		q->op.status = err;
 		op_done(&q->op);
 	}
@@ -26,11 +24,9 @@ static void op_try(void *ctx)
 void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op)
 {
 	xassert(!queued_op_active(q));
-	*q = (struct queued_op){ .p = p,
-				 .op = *op,
-				 .done = op->done,
-				 .turn = { .granted = op_try, .ctx = q },
-				 .retry = { .fire = op_try, .ctx = q } };
+	*q = (struct queued_op){
+		.p = p, .op = *op, .done = op->done, .turn = { .granted = op_try, .ctx = q }
+	};
 	q->op.done = op_done;
 	if (budget_take(op->kind == DHT_RANGE ? &p->ranges : &p->gets, &q->turn, 1))
 		op_try(q);
@@ -40,8 +36,7 @@ void queued_op_stop(struct queued_op *q)
 {
 	if (!queued_op_active(q))
 		return;
-	if (!q->turn.waits && !env_timer_armed(&q->retry))
+	if (!q->turn.waits)
 		dht_op_stop(q->p->home.dht, &q->op);
-	env_timer_cancel(q->p->home.env, &q->retry);
 	budget_return(&q->turn);
 }

@@ -164,10 +164,10 @@ static bool list_is_fresh(struct pubsub *p)
 		return false;
 	p->list_op =
 		(struct dht_op){ .done = list_read, .ctx = p, .kind = DHT_GET, .key = p->list_key };
-	p->list_reading = !dht_op_start(p->home.dht, &p->list_op);
+	p->list_reading = true;
+	dht_op_start(p->home.dht, &p->list_op);
 	p->list_began_ns = now;
-	/* Without room to read it, those who want a pattern find the message themselves. */
-	return !p->list_reading;
+	return false;
 }
 
 static void outbox_tell(struct outbox *o)
@@ -210,8 +210,7 @@ static void outbox_stored(struct change *c, int status)
 	}
 	o->op = (struct dht_op){ .done = members_read, .ctx = o, .kind = DHT_GET };
 	o->op.key = pubsub_key(o->key, 'm', name_bytes(&o->topic), bytes_of(NULL, 0));
-	if (dht_op_start(p->home.dht, &o->op))
-		outbox_tell(o);
+	dht_op_start(p->home.dht, &o->op);
 }
 
 /* --- outboxes ------------------------------------------------------------------------ */

@@ -87,7 +87,6 @@ struct queued_op {
 	struct dht_op op;
 	void (*done)(struct dht_op *op);
 	struct budget_claim turn;
-	struct env_timer retry;
 };
 
 static inline bool queued_op_active(const struct queued_op *q)

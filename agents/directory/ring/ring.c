@@ -25,21 +25,10 @@ uint32_t ring_dir_left(const struct directory *d, const struct wire_dir_record *
 					     (uint32_t)(end_ms - now_ms);
 }
 
-static void start_read(void *ctx)
-{
-	struct dir_task *t = ctx;
-	int err = dht_op_start(t->d->cfg.dht, &t->ring.read);
-
-	t->ring.reading = !err;
-	if (err == -ENOBUFS)
-		task_retry(t, start_read);
-	else if (err)
-		task_end(t, err);
-}
-
 void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_op *op))
 {
 	struct dir_ring *r = &t->ring;
+	int err;
 
 	r->read = (struct dht_op){ .done = done,
 				   .ctx = t,
@@ -47,7 +36,10 @@ void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_o
 				   .key = bytes_of(r->range.from, r->range.from_len),
 				   .to = bytes_of(r->range.to, limit ? r->range.to_len : 0),
 				   .limit = limit };
-	start_read(t);
+	err = dht_op_start(t->d->cfg.dht, &r->read);
+	r->reading = !err;
+	if (err)
+		task_end(t, err);
 }
 
 struct dir_task *ring_dir_reader(struct dht_op *op)

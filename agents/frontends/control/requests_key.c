@@ -102,7 +102,7 @@ static struct key_request *key_start(struct requests *all, struct control_client
 	return k;
 }
 
-/* A range needs room for each page: it does not end half-way because others began meanwhile. */
+/* A read waits for its slot in the node, but a write may find all runs in use. */
 static void key_try(void *ctx)
 {
 	struct key_request *k = ctx;

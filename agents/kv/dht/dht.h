@@ -80,6 +80,14 @@ struct dht_item {
 	uint32_t len;
 };
 
+/* The wait of an operation or a lookup for a slot (dht/start.c); it began at @since_ns. */
+struct dht_wait {
+	struct waitq_entry waiter;
+	struct dht *dht;
+	uint64_t since_ns;
+	uint64_t deadline_ns;
+};
+
 /**
  * struct dht_op - one operation of a client, in memory of the caller
  * @done: called once, never from inside the call that starts the operation; of the caller
@@ -116,6 +124,7 @@ struct dht_item {
  * @more: range: there may be more items, at @resume and behind; valid during @done
  * @resume: range: where to go on; valid during @done
  * @state: private
+ * @wait: private
  *
  * An operation in flight is given up with node_op_cancel(); @done is not called then.
  */
@@ -139,7 +148,20 @@ struct dht_op {
 	bool more;
 	struct bytes resume;
 	void *state;
+	struct dht_wait wait;
 };
+
+/* Is an operation that was started still waiting for a slot? */
+static inline bool dht_op_waits(const struct dht_op *op)
+{
+	return op->state == &op->wait;
+}
+
+/* For an operation that has waited: the time by which that has postponed its deadline. */
+static inline uint64_t dht_op_postponed_ns(const struct dht_op *op)
+{
+	return op->wait.waiter.since_ns - op->wait.since_ns;
+}
 
 /* Ranges that a node reads at once, for a limit of @ops operations. */
 static inline uint32_t dht_range_slots(uint32_t ops)
@@ -179,6 +201,7 @@ struct dht_copy {
  * @owners: one a class
  * @copy: with @copies, what each has
  * @state: private
+ * @wait: private
  */
 struct dht_lookup {
 	void (*done)(struct dht_lookup *lookup);
@@ -190,6 +213,7 @@ struct dht_lookup {
 	struct ring_owner owners[RING_CLASSES_MAX];
 	struct dht_copy copy[RING_CLASSES_MAX];
 	void *state;
+	struct dht_wait wait;
 };
 
 /**
@@ -205,7 +229,7 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item);
 /**
  * struct dht_config - limits and times
  * @ops_max: operations and lookups at once, at most 65535
- * @ranges_max: ranges among them
+ * @ranges_max: ranges, in addition
  * @writes_max: writes that wait for the store, as a replica
  * @cache_max: arcs of other nodes remembered
  * @op_ns: default time of an operation
@@ -232,7 +256,8 @@ struct dht_config {
  * struct dht_counters - what has happened since start
  * @ops: operations begun
  * @ops_failed: operations that ended in an error other than -ENOENT
- * @ops_refused: operations refused because too many were under way
+ * @ops_refused: operations that got no slot before their deadline
+ * @slot_waits: operations that waited for a slot
  * @write_backs: reads that wrote a version back
  * @retries: questions to a replica after the first
  * @answers_late: answers that nobody waited for
@@ -272,6 +297,7 @@ struct dht_counters {
 	uint64_t ops;
 	uint64_t ops_failed;
 	uint64_t ops_refused;
+	uint64_t slot_waits;
 	uint64_t write_backs;
 	uint64_t retries;
 	uint64_t answers_late;
@@ -400,7 +426,7 @@ void dht_owner_silent(struct dht *dht, const struct xos_id *owner, uint8_t class
 void dht_owner_drop(struct dht *dht, const struct xos_id *owner);
 
 /**
- * dht_op_start() - start an operation that reads
+ * dht_op_start() - start an operation that reads; it waits for a slot if it has to
  * @dht: dht
  * @op: operation
  *

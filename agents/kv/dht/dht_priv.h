@@ -44,12 +44,28 @@
 
 /**
  * enum dht_slots - which slots a task may take; nested reads have their own, so that they cannot deadlock
- * @DHT_SLOTS_CLIENTS: operations and lookups
+ * @DHT_SLOTS_CLIENTS: single-key reads and lookups
+ * @DHT_SLOTS_PAGES: range reads
  * @DHT_SLOTS_RANGES: single-key reads within a range read
  * @DHT_SLOTS_CHUNKS: reads of chunks
  * @DHT_SLOTS_OWN: reads with struct dht_op.own, when the clients' slots are in use
  */
-enum dht_slots { DHT_SLOTS_CLIENTS, DHT_SLOTS_RANGES, DHT_SLOTS_CHUNKS, DHT_SLOTS_OWN };
+enum dht_slots {
+	DHT_SLOTS_CLIENTS,
+	DHT_SLOTS_PAGES,
+	DHT_SLOTS_RANGES,
+	DHT_SLOTS_CHUNKS,
+	DHT_SLOTS_OWN,
+	DHT_SLOT_KINDS
+};
+
+/* The @n tasks from @first on, of which @used are in use, and the operations that wait for one. */
+struct dht_slot_set {
+	uint32_t first;
+	uint32_t n;
+	uint32_t used;
+	struct waitq queue;
+};
 
 /**
  * struct dht_leg - the part of an operation that concerns one replica class
@@ -142,6 +158,7 @@ struct dht_entry {
  * struct dht_task - an operation or a lookup under way
  * @dht: dht
  * @slot: number of the task
+ * @set: the set that it belongs to
  * @used: the slot is taken
  * @id: number in the questions of this phase; its low 16 bits are @slot
  * @phase: what the legs are asked
@@ -175,6 +192,7 @@ struct dht_entry {
 struct dht_task {
 	struct dht *dht;
 	uint32_t slot;
+	struct dht_slot_set *set;
 	bool used;
 	uint64_t id;
 	enum dht_phase phase;
@@ -250,7 +268,7 @@ struct dht {
 	struct ring *ring;
 	struct ring_link *link;
 	struct dht_config cfg;
-	/* One more for each range: the reads inside of ranges, which nobody else may use up. */
+	struct dht_slot_set slots[DHT_SLOT_KINDS];
 	uint32_t task_n;
 	struct dht_task *task;
 	uint32_t tasks_used;
@@ -259,7 +277,6 @@ struct dht {
 	uint64_t gen;
 	struct heap heap;
 	struct pool ranges;
-	uint32_t telling;
 	struct pool writes;
 	uint32_t bucket[DHT_BUCKETS];
 	uint32_t unsynced;
@@ -303,14 +320,19 @@ static inline bool dht_task_past(const struct dht_task *task, uint64_t counter)
 	       !MUTANT(dht_snapshot_takes_later);
 }
 
-/* dht.c */
+/* start.c */
+/* Begin a read that is part of another one. Return: as node_op(), or -ENOBUFS without a free slot. */
 int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots);
+/* Begin a valid read outside of a group, now or when it gets a slot. Its time runs from @since_ns. */
+void dht_op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns);
 
 /* gather.c */
 void dht_gather_begin(struct dht_task *task, uint32_t len);
 void dht_gather_stop(struct dht_task *task);
 
 /* task.c */
+void dht_slots_init(struct dht *dht);
+/* Return: NULL if there is no free slot, or others wait for one. */
 struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots);
 void dht_task_put(struct dht_task *task);
 void dht_task_end(struct dht_task *task, int status);

@@ -5,15 +5,13 @@
 #include <overlay/ring/items/prefetch.h>
 
 /* Keys of a group; each has a bit in a word. */
-#define GROUP_KEYS    64
+#define GROUP_KEYS  64
 /* Groups that take further keys; they differ in their replicas. */
-#define GROUPS_OPEN   4
+#define GROUPS_OPEN 4
 /* A node groups its reads for this long after it has had 1/32 of its limit in flight. */
-#define BUSY_NS	      (100 * ENV_MS)
+#define BUSY_NS	    (100 * ENV_MS)
 /* Longest wait for the other replicas. It is shorter when they usually respond quickly. */
-#define PATIENCE_NS   (50 * ENV_MS)
-/* Pause while the ordinary reads have no free slot. */
-#define SLOT_RETRY_NS (2 * ENV_MS)
+#define PATIENCE_NS (50 * ENV_MS)
 
 enum group_state { GROUP_FREE, GROUP_OPEN, GROUP_ASKED, GROUP_ENDING };
 
@@ -29,7 +27,7 @@ struct group_replica {
  * @dht: dht
  * @state: how far it is
  * @id: number in the requests; its low 16 bits are the index of the group
- * @timer: sends the requests, ends the wait for the responses, or retries the ordinary reads
+ * @timer: sends the requests, or ends the wait for the responses
  * @started_ns: when the first read joined
  * @replica_n: other replicas
  * @replica: these
@@ -166,29 +164,6 @@ static void op_confirm(struct dht_group *g, uint32_t i, uint64_t now)
 	op->done(op);
 }
 
-/* Continue read @i as an ordinary one. Return: false if it still waits for a slot. */
-static bool op_demote(struct dht_group *g, uint32_t i, uint64_t now)
-{
-	struct dht *dht = g->dht;
-	struct dht_op *op = g->op[i];
-	uint64_t deadline_ns = g->started_ns + (op->timeout_ns ?: dht->cfg.op_ns);
-
-	if (now >= deadline_ns) {
-		op_take(g, i)->status = -EHOSTUNREACH;
-		dht->count.ops_failed++;
-		op->done(op);
-		return true;
-	}
-	if (dht_op_begin(dht, op, DHT_SLOTS_CLIENTS))
-		return false;
-	((struct dht_task *)op->state)->deadline_ns = deadline_ns;
-	dht_task_arm(op->state);
-	g->op[i] = NULL;
-	dht->groups->reads--;
-	dht->count.ungrouped_reads++;
-	return true;
-}
-
 static void group_confirm(struct dht_group *g, uint64_t now)
 {
 	const struct ring_arc *arc = ring_arc(g->dht->ring);
@@ -212,7 +187,7 @@ static void group_confirm(struct dht_group *g, uint64_t now)
 	}
 }
 
-/* End or demote all reads. Their callers may start and stop other reads meanwhile. */
+/* End all reads, or continue them singly. Their callers may start and stop other reads meanwhile. */
 static void group_end(struct dht_group *g)
 {
 	uint64_t now = env_now(g->dht->env);
@@ -220,12 +195,11 @@ static void group_end(struct dht_group *g)
 	g->state = GROUP_ENDING;
 	env_timer_cancel(g->dht->env, &g->timer);
 	group_confirm(g, now);
-	g->settled = 0;
 	for (uint32_t i = 0; i < g->n; i++) {
-		if (g->op[i] && !op_demote(g, i, now)) {
-			env_timer_set(g->dht->env, &g->timer, SLOT_RETRY_NS);
-			return;
-		}
+		if (!g->op[i])
+			continue;
+		g->dht->count.ungrouped_reads++;
+		dht_op_submit(g->dht, op_take(g, i), g->started_ns);
 	}
 	g->state = GROUP_FREE;
 }
@@ -282,10 +256,8 @@ static void group_fire(void *ctx)
 		group_send(g);
 		return;
 	}
-	if (g->state == GROUP_ASKED) {
-		rtt_sample(g);
-		g->dht->wide_until_ns = env_now(g->dht->env) + DHT_WIDE_NS;
-	}
+	rtt_sample(g);
+	g->dht->wide_until_ns = env_now(g->dht->env) + DHT_WIDE_NS;
 	g->settled = 0;
 	group_end(g);
 }

@@ -66,31 +66,52 @@ void dht_task_arm(struct dht_task *task)
 	env_timer_set(task->dht->env, &task->timer, due > now ? due - now : 0);
 }
 
-struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
+static bool slot_free(const void *ctx)
+{
+	const struct dht_slot_set *set = ctx;
+
+	return set->used < set->n;
+}
+
+void dht_slots_init(struct dht *dht)
 {
 	uint32_t own = dht->task_n - DHT_OWN_READS, chunks = own - DHT_CHUNK_READS;
-	const uint32_t first[] = { 0, chunks - dht->cfg.ranges_max, chunks, own, dht->task_n };
+	uint32_t ranges = chunks - dht->cfg.ranges_max, pages = ranges - dht->cfg.ranges_max;
+	const uint32_t first[] = { 0, pages, ranges, chunks, own, dht->task_n };
 
-	for (uint32_t i = first[slots]; i < first[slots + 1]; i++) {
-		struct dht_task *task = &dht->task[i];
-		uint8_t *mem = task->mem;
+	for (uint32_t i = 0; i < DHT_SLOT_KINDS; i++) {
+		struct dht_slot_set *set = &dht->slots[i];
 
-		if (task->used)
-			continue;
-		xassert(!env_timer_armed(&task->timer));
-		memset(task, 0, sizeof(*task));
-		task->dht = dht;
-		task->mem = mem;
-		task->slot = i;
-		task->used = true;
-		dht->tasks_used++;
-		task->started_ns = env_now(dht->env);
-		task->timer.fire = task_fire;
-		task->timer.ctx = task;
-		return task;
+		set->first = first[i];
+		set->n = first[i + 1] - first[i];
+		waitq_init(&set->queue, dht->env, slot_free, set);
 	}
-	dht->count.ops_refused += slots != DHT_SLOTS_CHUNKS;
-	return NULL;
+}
+
+struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
+{
+	struct dht_slot_set *set = &dht->slots[slots];
+	struct dht_task *task = &dht->task[set->first];
+	uint8_t *mem;
+
+	if (!waitq_admits(&set->queue))
+		return NULL;
+	while (task->used)
+		task++;
+	xassert(!env_timer_armed(&task->timer));
+	mem = task->mem;
+	memset(task, 0, sizeof(*task));
+	task->dht = dht;
+	task->mem = mem;
+	task->slot = (uint32_t)(task - dht->task);
+	task->set = set;
+	task->used = true;
+	set->used++;
+	dht->tasks_used++;
+	task->started_ns = env_now(dht->env);
+	task->timer.fire = task_fire;
+	task->timer.ctx = task;
+	return task;
 }
 
 void dht_task_put(struct dht_task *task)
@@ -108,6 +129,8 @@ void dht_task_put(struct dht_task *task)
 		task->lookup->state = NULL;
 	task->used = false;
 	task->dht->tasks_used--;
+	task->set->used--;
+	waitq_wake(&task->set->queue);
 }
 
 /* The end: hand the result over. Nothing of the task is touched afterwards. */
@@ -125,6 +148,8 @@ void dht_task_end(struct dht_task *task, int status)
 		dht_op_stop(dht, &range->sub);
 	if (status && status != -ENOENT)
 		dht->count.ops_failed++;
+	else
+		task->set->queue.progress_ns = env_now(dht->env);
 	if (op && !range && !task->wrote)
 		histogram_add(&dht->latency, env_now(dht->env) - task->started_ns);
 	dht_task_put(task);
@@ -141,9 +166,7 @@ void dht_task_end(struct dht_task *task, int status)
 	}
 	range->task = NULL;
 	op->state = range;
-	dht->telling++;
 	op->done(op);
-	dht->telling--;
 	pool_put(&dht->ranges, range);
 }
 

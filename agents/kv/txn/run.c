@@ -358,9 +358,8 @@ static void id_read(struct dht_op *ask)
  * A step has failed. It may be that it has met what this very run had written, when it was committed
  * and its client did not hear of it: so the id is read after the step, not before.
  */
-static void id_ask(void *ctx)
+static void id_ask(struct txn_runner *r)
 {
-	struct txn_runner *r = ctx;
 	struct txns *t = r->txns;
 	uint64_t now = env_now(t->env);
 
@@ -368,11 +367,7 @@ static void id_ask(void *ctx)
 	r->ask = (struct dht_op){ .done = id_read, .ctx = r, .kind = DHT_GET };
 	r->ask.key = id_key(r, r->run->options.id);
 	r->ask.timeout_ns = r->deadline_ns > now ? r->deadline_ns - now : 1;
-	if (!dht_op_start(t->dht, &r->ask))
-		return;
-	/* There is room later. */
-	r->timer.fire = id_ask;
-	env_timer_set(t->env, &r->timer, RERUN_NS);
+	dht_op_start(t->dht, &r->ask);
 }
 
 static void run_steps(struct txn_runner *r);

@@ -7,9 +7,6 @@
 
 #include <kv/dht/watch.h>
 
-/* Pause before a read is tried again for which the node had no room. */
-#define ROOM_NS (2 * ENV_MS)
-
 /* Steps whose callers are told before other events get their turn. */
 #define TELL_MAX 256
 
@@ -181,6 +178,10 @@ static void op_read(struct dht_op *get)
 	struct txn_op *op = get->ctx;
 
 	xassert(op->state == TOP_READING);
+	if (op == op->txn->queued_read) {
+		op->txn->queued_read = NULL;
+		txn_extend(op->txn, dht_op_postponed_ns(get));
+	}
 	if (get->status && get->status != -ENOENT) {
 		op_ready(op, get->status);
 	} else if (get->kind == DHT_RANGE) {
@@ -205,8 +206,8 @@ static bool op_guess(struct txn_op *op)
 	return true;
 }
 
-/* Read what a step needs. Return: false when there was no room. */
-static bool op_start_read(struct txn_op *op)
+/* Read what a step needs. */
+static void op_start_read(struct txn_op *op)
 {
 	struct txns *t = op->txn->txns;
 	struct txn_step *s = op->step;
@@ -226,15 +227,14 @@ static bool op_start_read(struct txn_op *op)
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
 	};
 	err = dht_op_start(t->dht, &op->get);
-	if (err == -ENOBUFS)
-		return false;
 	if (err) {
 		op_ready(op, err);
-		return true;
+		return;
 	}
 	op->state = TOP_READING;
 	op->txn->reading++;
-	return true;
+	if (dht_op_waits(&op->get))
+		op->txn->queued_read = op;
 }
 
 /* Must the step wait for one before it? */
@@ -253,46 +253,39 @@ static bool op_blocked(const struct txn_op *op)
 	return true;
 }
 
-/* Start a step, or do it at once when it needs nothing from outside. Return: false: no room. */
-static bool op_start(struct txn_op *op)
+/* Start a step, or do it at once when it needs nothing from outside. */
+static void op_start(struct txn_op *op)
 {
 	struct txn *txn = op->txn;
 	struct txn_step *s = op->step;
 	struct txn_part *p;
 
 	xassert(op->state == TOP_QUEUED);
-	if (s->kind == TXN_RANGE)
-		return op_start_read(op);
-	p = txn_part_find(txn, s->key);
-	if (step_reads(txn, p, s))
-		return (txn->may_guess && op_guess(op)) || op_start_read(op);
-	p = txn_part_get(txn, s->key);
-	if (!p) {
-		op_ready(op, -E2BIG);
-		return true;
+	if (s->kind == TXN_RANGE || step_reads(txn, txn_part_find(txn, s->key), s)) {
+		if (s->kind == TXN_RANGE || !txn->may_guess || !op_guess(op))
+			op_start_read(op);
+		return;
 	}
-	if (s->kind == TXN_EXPECT)
+	p = txn_part_get(txn, s->key);
+	if (!p)
+		op_ready(op, -E2BIG);
+	else if (s->kind == TXN_EXPECT)
 		op_ready(op, step_expect(txn, p, s, p->seen ? &p->want : NULL));
 	else
 		op_ready(op, step_eval(txn, p, s));
-	return true;
 }
 
+/* A transaction has one place in the queue for slots, so that a large one does not delay short reads. */
 static void ops_start(struct txn *txn)
 {
 	struct txn_op *op, *next;
 
 	xassert(txn->used);
 	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
-		if (txn->reading == TXN_READS_MAX)
+		if (txn->reading == TXN_READS_MAX || txn->queued_read)
 			return;
-		if (op->state != TOP_QUEUED || op_blocked(op))
-			continue;
-		if (op_start(op))
-			continue;
-		if (!env_timer_armed(&txn->ops_timer))
-			env_timer_set(txn->txns->env, &txn->ops_timer, ROOM_NS);
-		return;
+		if (op->state == TOP_QUEUED && !op_blocked(op))
+			op_start(op);
 	}
 }
 
@@ -371,6 +364,7 @@ void txn_steps_stop(struct txn *txn)
 	xassert(txn->used);
 	if (!txn->ops.next)
 		return;
+	txn->queued_read = NULL;
 	cds_list_splice(&txn->ready, &txn->ops);
 	CDS_INIT_LIST_HEAD(&txn->ready);
 	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {

@@ -291,6 +291,7 @@ enum txn_phase {
  * @op_n: length of @ops and @ready together
  * @ready: steps whose callers are still to be told
  * @reading: steps that are reading
+ * @queued_read: the one of these that had to wait for a slot, or NULL
  * @ops_timer: tells callers of steps that are ready
  * @commit: the client, until it has been told
  * @id_step: sees that the idempotency id is new
@@ -372,6 +373,7 @@ struct txn {
 	uint32_t op_n;
 	struct cds_list_head ready;
 	uint32_t reading;
+	struct txn_op *queued_read;
 	struct env_timer ops_timer;
 	struct txn_commit *commit;
 	struct txn_step id_step;

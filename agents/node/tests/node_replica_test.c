@@ -148,11 +148,13 @@ static void test_own_read_has_a_slot(void **state)
 		clients[i].op = (struct dht_op){ .done = on_done,
 						 .ctx = &clients[i],
 						 .key = bytes_str("k") };
-		assert_int_equal(node_op(node_at(0), &clients[i].op), i < 8 ? 0 : -ENOBUFS);
+		assert_int_equal(node_op(node_at(0), &clients[i].op), 0);
 	}
 	own.op =
 		(struct dht_op){ .done = on_done, .ctx = &own, .key = bytes_str("k"), .own = true };
 	assert_int_equal(node_op(node_at(0), &own.op), 0);
+	assert_true(dht_op_waits(&clients[8].op));
+	assert_false(dht_op_waits(&own.op));
 	heal();
 	deliver_delayed();
 	WAIT_UNTIL(own.done);

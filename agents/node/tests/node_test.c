@@ -440,7 +440,8 @@ static void test_cancel(void **state)
 			a[i].op = (struct dht_op){ .done = on_done, .ctx = &a[i] };
 			a[i].op.kind = DHT_GET;
 			a[i].op.key = bytes_str("k");
-			assert_int_equal(node_op(g->peer[0].node, &a[i].op), i < 8 ? 0 : -ENOBUFS);
+			assert_int_equal(node_op(g->peer[0].node, &a[i].op), 0);
+			assert_int_equal(dht_op_waits(&a[i].op), i == 8);
 		}
 		run(g, round * DELAY_NS);
 		for (uint32_t i = 0; i < 9; i++)
