@@ -273,6 +273,7 @@ messages:
       - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }
       - { name: chunks, type: u16, doc: "Behind - the value here has this many chunks, more than the request clears." }
       - { name: more-parts, type: u16, doc: "The same answer holds for this many of the following parts." }
+      - { name: crowded, type: flag, doc: "Locked or busy - the key has no space for another read lock." }
   - name: txn-probe
     doc: An owner asks the manager of an anchored transaction whether it is still working on it.
     attributes:

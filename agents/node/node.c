@@ -641,6 +641,9 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_queued", c->queued);
 	SHOW("txn_slot_waits", c->slot_waits);
 	SHOW("txn_slowdowns", c->slowdowns);
+	SHOW("txn_crowded", c->crowded);
+	SHOW("txn_readers_deferred", c->readers_deferred);
+	SHOW("txn_writers_full", c->writers_full);
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);
 	SHOW("txn_bulks_full", c->bulks_full);

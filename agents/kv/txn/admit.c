@@ -7,23 +7,59 @@
  *
  * Any number of managers may share an owner, so the limit is a congestion window, as in TCP: it grows
  * while votes arrive quickly, and is halved when they do not.
+ *
+ * A key takes a limited number of read locks, and commits that exceed it abort each other. Those that read
+ * such a crowded key go through a fourth queue, whose window is also halved when an owner reports that.
  */
 #include <kv/txn/txn_priv.h>
 
+#include <common/base/crc32c.h>
+
 /* What a vote adds to a key and its value in an owner's log. */
-#define VOTE_BYTES	 256
+#define VOTE_BYTES	   256
 /* A commit is short if this many of its size are within the limit. */
-#define SHORT_SHARE	 128
+#define SHORT_SHARE	   128
 /* Long commits that run at once. */
-#define LONG_MAX_RUNNING 4
+#define LONG_MAX_RUNNING   4
 /* Shares of the largest window: the first one, and the smallest, which is also the growth per round trip. */
-#define FIRST_SHARE	 8
-#define STEP_SHARE	 32
+#define FIRST_SHARE	   8
+#define STEP_SHARE	   32
 /* Votes are slow if they take this much more than twice the shortest time, which counts up to FASTEST_NS. */
-#define SLOW_NS		 (100 * ENV_MS)
-#define FASTEST_NS	 (200 * ENV_MS)
+#define SLOW_NS		   (100 * ENV_MS)
+#define FASTEST_NS	   (200 * ENV_MS)
 /* After this time without commits, a window says nothing about the owners' load. */
-#define IDLE_NS		 ENV_SEC
+#define IDLE_NS		   ENV_SEC
+/* A commit that reads a crowded key takes at least this share of the limit; the step of that window. */
+#define CROWDED_SHARE	   64
+#define CROWDED_STEP_SHARE (4 * CROWDED_SHARE)
+
+static bool is_crowded_queue(const struct txn *txn)
+{
+	return txn->queue == &txn->txns->queue[TXN_QUEUE_CROWDED];
+}
+
+/* A key stays crowded until no commit has had to wait, or was refused, for IDLE_NS. */
+static bool reads_crowded_key(struct txn *txn)
+{
+	struct txns *t = txn->txns;
+
+	for (uint32_t i = 0; i < txn->key_n; i++) {
+		const struct txn_part *p = txn_part_at(txn, i);
+		struct txn_hot *hot;
+		uint32_t mark;
+
+		if (p->write)
+			continue;
+		mark = crc32c(0, p->key.data, p->key.len);
+		hot = &t->crowded[mark % TXN_LEADS];
+		if (hot->mark != mark || env_now(t->env) >= hot->until_ns)
+			continue;
+		if (!cds_list_empty(&t->queue[TXN_QUEUE_CROWDED].waiting))
+			hot->until_ns = env_now(t->env) + IDLE_NS;
+		return true;
+	}
+	return false;
+}
 
 static size_t commit_bytes(struct txn *txn)
 {
@@ -69,21 +105,34 @@ static void queue_insert(struct txn_queue *q, struct txn *txn)
 	cds_list_add(&txn->waits, after);
 }
 
+static void queue_choose(struct txn *txn, size_t bytes)
+{
+	size_t limit = txn->txns->cfg.commit_bytes;
+	enum txn_queue_kind kind = bytes > limit / SHORT_SHARE ? TXN_QUEUE_MEDIUM : TXN_QUEUE_SHORT;
+
+	if (bytes > limit / 2) {
+		kind = TXN_QUEUE_LONG;
+		bytes = limit / LONG_MAX_RUNNING;
+	} else if (txn->key_n > 1 && reads_crowded_key(txn)) {
+		kind = TXN_QUEUE_CROWDED;
+		bytes = bytes > limit / CROWDED_SHARE ? bytes : limit / CROWDED_SHARE;
+	}
+	txn->queue = &txn->txns->queue[kind];
+	txn->queue_bytes = bytes;
+}
+
 /* Return: false if the commit has to wait. It then continues with txn_commit_on(). */
 bool txn_admit(struct txn *txn)
 {
 	size_t bytes = commit_bytes(txn);
 	struct txns *t = txn->txns;
 	size_t limit = t->cfg.commit_bytes;
-	bool is_long = bytes > limit / 2;
-	struct txn_queue *q = &t->queue[TXN_QUEUE_SHORT];
+	struct txn_queue *q;
 
 	if (txn->queue || !bytes)
 		return true;
-	if (bytes > limit / SHORT_SHARE)
-		q = &t->queue[is_long ? TXN_QUEUE_LONG : TXN_QUEUE_MEDIUM];
-	txn->queue = q;
-	txn->queue_bytes = is_long ? limit / LONG_MAX_RUNNING : bytes;
+	queue_choose(txn, bytes);
+	q = txn->queue;
 	if (!q->window)
 		q->fastest_ns = FASTEST_NS;
 	if (!q->window || (!q->bytes && env_now(t->env) > q->progress_ns + IDLE_NS))
@@ -110,10 +159,39 @@ void txn_admit_waits(struct txn *txn)
 {
 	struct txns *t = txn->txns;
 
-	if (!txn->conflict && env_now(t->env) - txn->phase_ns < t->cfg.ask_ns)
+	if ((!txn->conflict || is_crowded_queue(txn)) &&
+	    env_now(t->env) - txn->phase_ns < t->cfg.ask_ns)
 		return;
 	blocked_set(txn, txn->queue_bytes);
 	queue_run(t, txn->queue);
+}
+
+static size_t window_step(const struct txn *txn)
+{
+	return txn->txns->cfg.commit_bytes /
+	       (is_crowded_queue(txn) ? CROWDED_STEP_SHARE : STEP_SHARE);
+}
+
+static void window_halve(const struct txn *txn)
+{
+	struct txn_queue *q = txn->queue;
+	size_t step = window_step(txn);
+
+	q->window = q->window / 2 > step ? q->window / 2 : step;
+	q->halved_ns = env_now(txn->txns->env);
+}
+
+/* An owner has no space for the transaction's read lock on @key. */
+void txn_admit_crowded(struct txn *txn, struct bytes key)
+{
+	uint32_t mark = crc32c(0, key.data, key.len);
+	struct txns *t = txn->txns;
+
+	t->crowded[mark % TXN_LEADS] = (struct txn_hot){ mark, env_now(t->env) + IDLE_NS };
+	if (!is_crowded_queue(txn) || txn->phase_ns < txn->queue->halved_ns)
+		return;
+	window_halve(txn);
+	t->count.crowded++;
 }
 
 /* An admitted commit no longer waits for the votes that it requested at @txn->phase_ns. */
@@ -121,8 +199,8 @@ void txn_admit_voted(struct txn *txn)
 {
 	struct txn_queue *q = txn->queue;
 	struct txns *t = txn->txns;
-	size_t limit = t->cfg.commit_bytes, step = limit / STEP_SHARE;
-	uint64_t now = env_now(t->env), took = now - txn->phase_ns;
+	size_t limit = t->cfg.commit_bytes, step = window_step(txn);
+	uint64_t took = env_now(t->env) - txn->phase_ns;
 
 	blocked_set(txn, 0);
 	/* Earlier requests were sent with the larger window. */
@@ -133,8 +211,7 @@ void txn_admit_voted(struct txn *txn)
 		return;
 	q->fastest_ns = took < q->fastest_ns ? took : q->fastest_ns;
 	if (took > SLOW_NS + 2 * q->fastest_ns) {
-		q->window = q->window / 2 > step ? q->window / 2 : step;
-		q->halved_ns = now;
+		window_halve(txn);
 		t->count.slowdowns++;
 	} else if (2 * q->bytes >= q->window || !cds_list_empty(&q->waiting)) {
 		q->window += (size_t)((uint64_t)step * txn->queue_bytes / q->bytes);

@@ -350,6 +350,7 @@ static void held_sweep(void *ctx)
 	uint64_t now = env_now(t->env);
 
 	txn_held_sync(t);
+	txn_writers_sweep(t);
 	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
 	if (!ring_complete(t->ring) || MUTANT(txn_never_settles))
 		return;

@@ -294,6 +294,8 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	/* The next transaction of this node begins where this one might have come too late. */
 	if (a->has_seen)
 		txn_clock_learn(t, a->seen);
+	if (a->crowded)
+		txn_admit_crowded(txn, txn->part[a->part].key);
 	/* One without room for a ballot may still have said enough. */
 	full = a->status == WIRE_DHT_STATUS_BUSY && a->unvoted;
 	if (a->status != WIRE_DHT_STATUS_OK && !full) {

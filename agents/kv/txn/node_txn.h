@@ -38,6 +38,9 @@
  * @slot_waits: transactions that waited for a slot
  * @queued: commits that waited because too many bytes were in flight
  * @slowdowns: times that the limit of these bytes was halved because votes took long
+ * @crowded: times that the limit of commits that read crowded keys was halved
+ * @readers_deferred: read locks refused because an older transaction waited to write the key
+ * @writers_full: waiting writers that got no reservation because the table was full
  * @bulk_keys: keys that were locked or released by bulk requests alone
  * @bulk_retries: keys of bulk requests that continued with single requests
  * @bulks_full: bulk requests not sent or not served because too many were in flight
@@ -73,6 +76,9 @@ struct txn_counters {
 	uint64_t slot_waits;
 	uint64_t queued;
 	uint64_t slowdowns;
+	uint64_t crowded;
+	uint64_t readers_deferred;
+	uint64_t writers_full;
 	uint64_t bulk_keys;
 	uint64_t bulk_retries;
 	uint64_t bulks_full;

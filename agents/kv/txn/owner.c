@@ -51,6 +51,25 @@ static uint8_t range_judge(struct txns *t, const struct wire_txn_ask *q, struct 
 		       WIRE_TXN_STATE_BEHIND;
 }
 
+/* Does another transaction hold or await a lock that conflicts with @q? If so, @a names it. */
+static bool is_locked(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
+		      struct wire_txn_answer *a)
+{
+	const struct wire_dht_vote *v = MUTANT(txn_locks_ignored) ? NULL : record_conflict(r, q);
+	const struct txn_held *h = v ? NULL : txn_held_conflict(t, q);
+	const struct txn_writer *w = v || h || !t->writer_n ? NULL : txn_writer_ahead(t, q);
+
+	if (q->write && (v ? !v->write : h && h->range))
+		txn_writer_blocked(t, q);
+	if (v)
+		say_locked(t, a, v->age, v->writer);
+	else if (h)
+		say_locked(t, a, h->age, h->id.writer);
+	else if (w)
+		say_locked(t, a, w->age, 0);
+	return v || h || w;
+}
+
 /* Can the owner do its part? Return: enum wire_txn_state. */
 uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
 			struct wire_txn_answer *a)
@@ -58,10 +77,8 @@ uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const stru
 	struct dht_version id = { q->counter, q->writer };
 	struct dht_version have = { r->item.counter, r->item.writer };
 	struct dht_version want = { q->want_counter, q->want_writer };
-	const struct wire_dht_vote *v = record_conflict(r, q);
 	uint64_t fence = dht_pins_fence(t->dht, q->counter);
 	bool read = q->read && !q->has_spared;
-	const struct txn_held *h;
 	int cmp;
 
 	xassert(id.counter);
@@ -87,11 +104,8 @@ uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const stru
 		a->seen = fence > a->seen ? fence : a->seen;
 		return WIRE_TXN_STATE_BEHIND;
 	}
-	if (v && !MUTANT(txn_locks_ignored))
-		return say_locked(t, a, v->age, v->writer);
-	h = txn_held_conflict(t, q);
-	if (h)
-		return say_locked(t, a, h->age, h->id.writer);
+	if (is_locked(t, q, r, a))
+		return WIRE_TXN_STATE_LOCKED;
 	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
 	if (q->write && !read && dht_line_taken(t->dht, q->key, q->age))
 		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
@@ -182,6 +196,7 @@ static void owner_full(struct txns *t, const struct env_peer *from, const struct
 {
 	const struct txn_held *h = txn_held_youngest(t, table_full(t) ? NULL : &q->key);
 
+	a->crowded = !q->write && !table_full(t) && t->record.vote_n;
 	t->count.votes_refused++;
 	txn_held_doubt(t, q->key);
 	txn_held_crowded(t);
@@ -462,6 +477,8 @@ bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct 
 	xassert(!q->abort);
 	if (!q->write && !from_vote)
 		return true;
+	if (t->writer_n)
+		txn_writer_done(t, r->key);
 	dht_pins_offer(t->dht, r->key, &r->item, &id);
 	if (txn_version_cmp(&have, &id) >= 0 && !MUTANT(txn_older_write_wins))
 		return true;

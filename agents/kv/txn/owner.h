@@ -27,6 +27,8 @@
 #define TXN_GROUPS_MAX	    256
 /* Bytes of keys that it remembers for each; with more, recovery searches the store. */
 #define TXN_GROUP_KEY_BYTES 4096
+/* Keys that an owner reserves for waiting writers at once. */
+#define TXN_WRITERS_MAX	    64
 
 /**
  * struct txn_write - a change of a record that waits for the store
@@ -158,6 +160,20 @@ struct txn_group {
 	struct ring_key first;
 	struct ring_key last;
 	uint8_t keys[TXN_GROUP_KEY_BYTES];
+};
+
+/**
+ * struct txn_writer - a key that a writer has found locked by readers (writers.c)
+ * @age: of the writer
+ * @since_ns: when that first happened since the key was last written
+ * @until_ns: the key is reserved until then
+ * @key: key
+ */
+struct txn_writer {
+	uint64_t age;
+	uint64_t since_ns;
+	uint64_t until_ns;
+	struct ring_key key;
 };
 
 #endif

@@ -21,7 +21,8 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
 	return sizeof(struct txns) +
 	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + SLOT_STRIDE) +
-	       TXN_GROUPS_MAX * sizeof(struct txn_group) + DHT_INLINE_MAX +
+	       TXN_GROUPS_MAX * sizeof(struct txn_group) +
+	       TXN_WRITERS_MAX * sizeof(struct txn_writer) + DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
 	       steps_total(cfg) * (sizeof(struct txn_op) + 16) +
 	       4 * cfg->txns_max * (txn_run_size() + 16) +
@@ -60,6 +61,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	t->hash_key[0] = env_random(t->env);
 	t->gen = t->hash_key[0] >> 20;
 	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
+	t->writer = arena_alloc(arena, TXN_WRITERS_MAX * sizeof(*t->writer));
 	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
 	txn_legs_setup(t, arena);

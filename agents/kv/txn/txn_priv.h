@@ -401,7 +401,7 @@ struct txn {
 };
 
 /**
- * struct txn_hot - a key that other nodes write, too
+ * struct txn_hot - a key that other nodes write too, or that many transactions read
  * @mark: its checksum
  * @until_ns: as long as that is assumed
  */
@@ -438,7 +438,13 @@ struct txn_missed {
 	uint64_t last_ns;
 };
 
-enum txn_queue_kind { TXN_QUEUE_SHORT, TXN_QUEUE_MEDIUM, TXN_QUEUE_LONG, TXN_QUEUES };
+enum txn_queue_kind {
+	TXN_QUEUE_SHORT,
+	TXN_QUEUE_MEDIUM,
+	TXN_QUEUE_LONG,
+	TXN_QUEUE_CROWDED,
+	TXN_QUEUES
+};
 
 /**
  * struct txn_queue - commits that share a limit (admit.c)
@@ -479,6 +485,8 @@ struct txns {
 	uint32_t group_n;
 	uint32_t group_last;
 	bool groups_full;
+	struct txn_writer *writer;
+	uint32_t writer_n;
 	uint16_t *spare;
 	uint32_t spare_n;
 	struct waitq waiters;
@@ -490,6 +498,7 @@ struct txns {
 	struct pool runs;
 	struct cds_list_head leads[TXN_LEADS];
 	struct txn_hot hot[TXN_LEADS];
+	struct txn_hot crowded[TXN_LEADS];
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
 	struct txn_bulks *bulks;
@@ -615,10 +624,18 @@ bool txn_grace_over(const struct txn *txn);
 bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 
+/* writers.c */
+void txn_writer_blocked(struct txns *t, const struct wire_txn_ask *q);
+void txn_writer_done(struct txns *t, struct bytes key);
+/* Return: an older writer that @q would lock out, or NULL. */
+const struct txn_writer *txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q);
+void txn_writers_sweep(struct txns *t);
+
 /* admit.c */
 bool txn_admit(struct txn *txn);
 void txn_admit_waits(struct txn *txn);
 void txn_admit_voted(struct txn *txn);
+void txn_admit_crowded(struct txn *txn, struct bytes key);
 void txn_admit_end(struct txn *txn);
 
 /* manager.c */

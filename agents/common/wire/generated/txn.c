@@ -547,6 +547,12 @@ static const struct wire_field txn_answer_fields[] = {
 		.offset = offsetof(struct wire_txn_answer, more_parts),
 		.has = offsetof(struct wire_txn_answer, has_more_parts),
 	},
+	[22] = {
+		.name = "crowded",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_answer, crowded),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 WIRE_UNROLLED(txn_answer)
@@ -556,7 +562,7 @@ const struct wire_set wire_txn_answer_set = {
 	.encode = txn_answer_encode,
 	.decode_ordered = txn_answer_decode,
 	.fields = txn_answer_fields,
-	.n = 22,
+	.n = 23,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_txn_answer),
 };

@@ -315,6 +315,7 @@ extern const struct wire_set wire_txn_ask_set;
  *   those to later questions
  * @chunks: Behind - the value here has this many chunks, more than the request clears
  * @more_parts: The same answer holds for this many of the following parts
+ * @crowded: Locked or busy - the key has no space for another read lock
  * @has_seen: is @seen there?
  * @has_holder_age: is @holder_age there?
  * @has_holder_writer: is @holder_writer there?
@@ -349,6 +350,7 @@ struct wire_txn_answer {
 	bool given_up;
 	uint16_t chunks;
 	uint16_t more_parts;
+	bool crowded;
 	bool has_seen;
 	bool has_holder_age;
 	bool has_holder_writer;
@@ -486,7 +488,7 @@ static inline int wire_txn_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole txn-answer message is never longer. */
-#define WIRE_TXN_ANSWER_SIZE_MAX 1361
+#define WIRE_TXN_ANSWER_SIZE_MAX 1367
 
 extern const struct wire_msg wire_txn_answer_msg;
 
