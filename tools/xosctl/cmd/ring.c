@@ -14,7 +14,9 @@
 #include "text.h"
 
 /* How often a node that leaves is asked how far it is. */
-#define LEAVE_LOOK_NS (200 * 1000 * 1000)
+#define LEAVE_LOOK_NS	 (200 * 1000 * 1000)
+/* Polls for each line of progress. */
+#define LEAVE_SHOW_POLLS 10
 
 /**
  * struct ring_ctx - what the items of an answer add up to
@@ -128,13 +130,14 @@ static int leave(struct args *args)
 	int status = args_end(args);
 	uint64_t shown = UINT64_MAX;
 
-	while (status == EXIT_OK && !m.left) {
+	for (uint32_t polls = 0; status == EXIT_OK && !m.left; polls++) {
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_ring_leave, leaving_item, &m);
 		if (status != EXIT_OK || m.left)
 			break;
-		if (m.sent != shown)
+		if (polls % LEAVE_SHOW_POLLS == 0 && m.items && m.sent != shown) {
 			leave_progress(&m);
-		shown = m.sent;
+			shown = m.sent;
+		}
 		nanosleep(&pause, NULL);
 	}
 	if (status != EXIT_OK)
