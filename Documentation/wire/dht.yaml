@@ -9,6 +9,10 @@ doc: >-
   replica class.
 
 definitions:
+  - name: guard-hashes-len
+    type: const
+    value: 8192
+    doc: Bytes of key hashes in one dht-guard.
   - name: dht-value-len
     type: const
     value: 65536
@@ -312,6 +316,7 @@ messages:
           Epochs of the key's arcs in all classes, 8 bytes each, as the sender
           knew them when it acted.
       - { name: given-up, type: flag, doc: "It has given up a newer write than it has; this answer counts only with those to later questions." }
+      - { name: guarded, type: flag, doc: "In doubt because an older transaction guards the key." }
   - name: dht-write
     doc: Write one replica of a key, unless it has a newer version.
     attributes:
@@ -580,12 +585,16 @@ messages:
       - { name: counter, type: u64, required: true, doc: Counter of the new version. }
       - { name: writer, type: u64, required: true, doc: Writer of the new version. }
   - name: dht-guard
-    doc: For one second, delay the reads by which younger transactions prepare to write a key. There is no response.
+    doc: For one second from now, delay younger writers of the keys of a transaction. There is no response.
     attributes:
       - { name: grid, type: u64, required: true, doc: Identity of the grid. }
-      - { name: key, type: binary, min-len: 1, max-len: key-len, required: true, doc: Key. }
-      - { name: age, type: u64, required: true, doc: Age of the guarded transaction. }
+      - { name: hashes, type: binary, max-len: guard-hashes-len, doc: "Further keys, as their CRC-32C in 4 bytes each; 1 stands for 0." }
+      - { name: age, type: u64, required: true, doc: Age of the transaction. }
       - { name: release, type: flag, doc: End the guard instead. }
+      - { name: keys, type: u32, checks: {max: 1000000}, doc: "Start a guard of at most this many keys, or replace it. Without this, an unknown guard is ignored." }
+      - { name: from, type: binary, max-len: key-len, doc: First key of a further range. }
+      - { name: to, type: binary, max-len: key-len, doc: "End of that range, exclusive; empty for none." }
+      - { name: all, type: flag, doc: "With keys: delay older writers too. The transaction only reads." }
   - name: dht-versions
     doc: Request the versions of several keys. It is sent only to a node that accepts a ring-batch.
     attributes:

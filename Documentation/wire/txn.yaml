@@ -236,7 +236,7 @@ messages:
         doc: Locked - age of the transaction that holds the key.
       - name: holder-writer
         type: u64
-        doc: Locked - second part of its identity.
+        doc: Locked - second part of its identity; 0 if the key is only guarded or reserved for it.
       - name: round
         type: u64
         doc: Overtaken - ballot promised, its round.

@@ -564,6 +564,7 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_replica_scans", c->replica_scans);
 	SHOW("dht_replica_doubts", c->replica_doubts);
 	SHOW("dht_line_waits", c->line_waits);
+	SHOW("dht_guards", c->guards);
 	SHOW("dht_guard_waits", c->guard_waits);
 	SHOW("dht_watch_notices", c->watch_notices);
 	SHOW("dht_hints_full", c->hints_full);
@@ -647,7 +648,6 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);
 	SHOW("txn_bulks_full", c->bulks_full);
-	SHOW("txn_shields", c->shields);
 	SHOW("txn_disagreed", c->disagreed);
 }
 

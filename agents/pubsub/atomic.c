@@ -65,7 +65,6 @@ static void txn_end(struct pubsub_txn *t, int status)
 /* Retry after a conflict, or when the node is busy. */
 static void failed(struct pubsub_txn *t, int status)
 {
-	uint32_t shift = t->priv.tries < 6 ? t->priv.tries : 6;
 	struct env *env = t->priv.p->home.env;
 
 	if ((status != -ECANCELED && status != -ENOBUFS) || env_now(env) >= t->priv.until_ns) {
@@ -73,7 +72,7 @@ static void failed(struct pubsub_txn *t, int status)
 		return;
 	}
 	t->priv.timer = (struct env_timer){ .fire = read_items, .ctx = t };
-	env_timer_set(env, &t->priv.timer, 1 + env_random_below(env, CHANGE_LOST_NS << shift));
+	env_timer_set(env, &t->priv.timer, 1 + txn_backoff_ns(env, CHANGE_LOST_NS, t->priv.tries));
 }
 
 static void start_run(struct pubsub_txn *t, const struct txn_step *end,

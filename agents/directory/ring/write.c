@@ -82,7 +82,7 @@ static void retry(struct dir_writer *w)
 static void failed(struct dir_writer *w, int status)
 {
 	w->d->count.conflicts += status == -ECANCELED;
-	if (status == -ECANCELED || status == -ENOBUFS)
+	if (status == -ECANCELED || status == -ENOBUFS || status == -EBUSY)
 		retry(w);
 	else
 		finish(w, status);

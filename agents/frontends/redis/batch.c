@@ -187,7 +187,7 @@ bool batches_linger(struct work *w, uint32_t n)
 		return false;
 	w->awaited = waiting + clients;
 	work_clear(w);
-	guard_end(w);
+	dht_guard_end(&w->guard);
 	w->timer.fire = linger_end;
 	env_timer_set(env, &w->timer, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS);
 	return true;

@@ -187,6 +187,8 @@ static void commit_begin(void *ctx)
 
 	if (now < w->deadline_ns)
 		options.timeout_ns = w->deadline_ns - now;
+	if (w->tries && options.timeout_ns < TXN_RETRY_MIN_NS)
+		options.timeout_ns = TXN_RETRY_MIN_NS;
 	/* Topics and stored scripts are reserved keys. Those of clients have passed key_check(). */
 	if (cds_list_empty(&w->staged) && !w->stored_scripts ?
 		    txn_begin(w->r->config.txns, &options, &w->txn) :
@@ -225,12 +227,6 @@ static void commit_write(struct work *w)
 	commit_begin(w);
 }
 
-/* Is it a walk over keys of clients, where others come and go? */
-static bool is_walk(const struct span *s)
-{
-	return !s->from.len || s->from.data[0] != REDIS_HIDDEN;
-}
-
 static void commit_read(struct work *w)
 {
 	struct span *s;
@@ -261,7 +257,7 @@ void work_commit(struct work *w)
 			reads += w->item[i]->guessed ? 2 : 1;
 	}
 	cds_list_for_each_entry(s, &w->spans, node) {
-		walks = walks || (is_walk(s) && !s->advisory);
+		walks = walks || (span_is_walk(s) && !s->advisory);
 		reads++;
 	}
 	w->commit.version = (struct dht_version){ 0 };

@@ -224,6 +224,11 @@ struct bytes span_end(const struct span *s)
 	return s->more ? s->resume : s->to;
 }
 
+bool span_is_walk(const struct span *s)
+{
+	return !s->from.len || s->from.data[0] != REDIS_HIDDEN;
+}
+
 bool span_same(struct span *s, const struct dht_item *item)
 {
 	const struct dht_item *old = &s->items[s->seen];

@@ -15,7 +15,7 @@
 
 /* Pause when the node has no room. */
 #define STALL_NS (2 * ENV_MS)
-/* Pause after the first attempt that lost, drawn up to this; it doubles six times. */
+/* Pause after the first attempt that lost, drawn up to this. */
 #define LOST_NS	 (1 * ENV_MS)
 
 /* Pause between two slices of a pass. */
@@ -102,7 +102,7 @@ void work_give_up(struct work *w)
 {
 	slices_end(w);
 	work_clear(w);
-	guard_end(w);
+	dht_guard_end(&w->guard);
 	for (uint32_t i = 0; i < w->cmds_all; i++)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
@@ -146,7 +146,7 @@ void work_start(struct work *w)
 static void work_split(struct work *w, uint32_t n)
 {
 	work_clear(w);
-	guard_end(w);
+	dht_guard_end(&w->guard);
 	work_select(w, n);
 	w->timer.fire = work_attempt;
 	env_timer_set(w->r->config.env, &w->timer, 0);
@@ -304,9 +304,22 @@ void work_end(struct work *w, int status)
 	batches_unplug(r);
 }
 
+/* An older transaction guards a key. That ends by itself, so the wait does not count as a failure. */
+static void work_guarded(struct work *w)
+{
+	struct env *env = w->r->config.env;
+
+	if (w->deadline_ns < env_now(env) + WORK_NS)
+		w->deadline_ns = env_now(env) + WORK_NS;
+	w->timer.fire = work_attempt;
+	env_timer_set(env, &w->timer, env_random_below(env, DHT_GUARD_RETRY_NS));
+}
+
 void work_step(struct work *w)
 {
-	if (w->status) {
+	if (w->status == -EBUSY) {
+		work_guarded(w);
+	} else if (w->status) {
 		work_end(w, w->status);
 	} else if (!w->checking && w->restarts < RESTARTS_MAX && guesses_stale(w)) {
 		w->restarts++;
@@ -618,10 +631,10 @@ static bool work_again(struct work *w)
 void work_lost(struct work *w)
 {
 	struct env *env = w->r->config.env;
-	uint32_t shift = w->tries < 6 ? w->tries : 6;
+	uint32_t tries = w->tries;
 
 	if (!work_again(w))
 		return;
 	w->timer.fire = work_attempt;
-	env_timer_set(env, &w->timer, env_random_below(env, LOST_NS << shift));
+	env_timer_set(env, &w->timer, txn_backoff_ns(env, LOST_NS, tries));
 }

@@ -7,6 +7,7 @@
 #include <common/net/resp/resp.h>
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
+#include <kv/dht/guard.h>
 #include <frontends/redis/value.h>
 
 /* Elements removed in one transaction. */
@@ -287,7 +288,7 @@ struct work {
 	bool writes;
 	bool woken;
 	bool large;
-	struct guard *guard;
+	struct dht_guard *guard;
 	struct reservation *reservations;
 	uint32_t reservations_n;
 	struct chunk *reserved;
@@ -407,7 +408,6 @@ void work_queue_run(struct work_queue *q);
 /* guard.c */
 /* An attempt has lost: guard its keys if it is likely to lose again. */
 void guard_begin(struct work *w);
-void guard_end(struct work *w);
 
 /* work.c: the life of a transaction */
 struct work *work_new(struct redis *r);
@@ -462,6 +462,8 @@ void work_forget(struct work *w, struct span *s);
 void span_again(struct span *s);
 /* Behind the last key that was read of it; empty: no bound. */
 struct bytes span_end(const struct span *s);
+/* Is it a walk over keys of clients, where others come and go? */
+bool span_is_walk(const struct span *s);
 /* An item that was read again: is it the next one of those read before? */
 bool span_same(struct span *s, const struct dht_item *item);
 /* Is a key, with this value, over? It decides about when the transaction may commit. */

@@ -3,6 +3,7 @@
 
 #include <kv/dht/dht_priv.h>
 #include <kv/dht/group.h>
+#include <kv/dht/guard.h>
 #include <kv/dht/line.h>
 #include <kv/dht/watch.h>
 #include <kv/dht/pin.h>
@@ -20,7 +21,7 @@ static uint32_t tasks_of(const struct dht_config *cfg)
 size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
-	return sizeof(struct dht) + hints_size(cfg) + groups_size(cfg) +
+	return sizeof(struct dht) + hints_size(cfg) + guards_size(cfg) + groups_size(cfg) +
 	       tasks_of(cfg) * (sizeof(struct dht_task) + DHT_INLINE_MAX +
 				RING_CLASSES_MAX * (sizeof(struct ring_route) + 16)) +
 	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
@@ -61,6 +62,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	pins_init(dht, arena);
 	line_init(dht, arena);
 	hints_init(dht, arena);
+	guards_init(dht, arena);
 	groups_init(dht, arena);
 	return dht;
 }

@@ -110,6 +110,7 @@ struct dht_wait {
  *	-EAGAIN: the grid does not serve, because replica classes are still to be
  *	given out. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners did not answer. Nothing was done;
+ *	-EBUSY: get with @age: an older transaction guards the key; try again later;
  *	-ESTALE: too few owners have kept the snapshot;
  *	-EIO: a chunk of a large value is missing;
  *	-ENOBUFS: no memory for a large value became free in time;
@@ -267,6 +268,7 @@ struct dht_config {
  * @replica_scans: scans answered as a replica
  * @replica_doubts: reads that met a transaction about to write
  * @line_waits: reads that waited here until a key was free, or it was their turn
+ * @guards: transactions that kept younger writers waiting after they had lost a conflict
  * @guard_waits: reads that were delayed because an older transaction guarded the key
  * @watch_notices: notifications sent to nodes that watch a key
  * @hints_full: watches and guards dropped because the table was full
@@ -307,6 +309,7 @@ struct dht_counters {
 	uint64_t replica_scans;
 	uint64_t replica_doubts;
 	uint64_t line_waits;
+	uint64_t guards;
 	uint64_t guard_waits;
 	uint64_t watch_notices;
 	uint64_t hints_full;

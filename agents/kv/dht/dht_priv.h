@@ -294,6 +294,10 @@ struct dht {
 	struct dht_pins *pins;
 	struct dht_line *line;
 	struct dht_hints *hints;
+	/* The guards of this node's transactions, and those that it keeps as an owner. */
+	struct pool own_guards;
+	struct cds_list_head guards;
+	uint32_t guard_n;
 	struct dht_groups *groups;
 	struct hot *hot;
 	struct dht_counters count;

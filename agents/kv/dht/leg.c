@@ -2,6 +2,8 @@
 /* The requests of a read to its replicas, and their replies. */
 #include <kv/dht/dht_priv.h>
 
+#include <kv/dht/guard.h>
+
 static void leg_send_read(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
@@ -194,12 +196,19 @@ static struct dht_leg *leg_find(struct dht *dht, uint64_t id, uint8_t class,
 }
 
 /* A transaction is about to write the key: it is settled at once, or will be by its owner. */
-static void leg_doubt(struct dht_leg *leg)
+static void leg_doubt(struct dht_leg *leg, bool guarded)
 {
+	struct dht_task *task = leg->task;
 	uint32_t shift = leg->doubts < 5 ? leg->doubts : 5;
 	uint64_t ns = DHT_DOUBT_NS << shift;
 
 	xassert(leg->rpc.state == RPC_ASKED);
+	/* A long wait for a guard takes no slot, which its holder may need, and is no timeout. */
+	if (guarded && task->op->age &&
+	    (ns > DHT_GUARD_RETRY_NS || task->set->used > task->set->n / 4)) {
+		dht_task_end(task, -EBUSY);
+		return;
+	}
 	leg->doubts++;
 	dht_rpc_pause(&leg->rpc, ns);
 	dht_task_arm(leg->task);
@@ -277,7 +286,7 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 	if (leg_refused(leg, status, hint))
 		return true;
 	if (phase == PHASE_READ && m.read.in_doubt && !MUTANT(dht_reads_in_doubt)) {
-		leg_doubt(leg);
+		leg_doubt(leg, m.read.guarded);
 		return true;
 	}
 	leg->rpc.state = RPC_DONE;

@@ -2,6 +2,7 @@
 /* Serving one's own arc: reads, writes and scans that coordinators ask for. */
 #include <kv/dht/dht_priv.h>
 
+#include <kv/dht/guard.h>
 #include <kv/dht/line.h>
 #include <kv/dht/pin.h>
 #include <kv/dht/repair.h>
@@ -171,7 +172,7 @@ int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *i
 	int err = dht_replica_own(dht, key, &s);
 
 	if (err == -EAGAIN || (!err && (stored_doubt(&s, 0) || dht_given_up(&s))) ||
-	    (age && (dht_line_taken(dht, key, age) || hints_guarded(dht, key, age))))
+	    (age && (dht_line_taken(dht, key, age) || dht_guarded(dht, key, age))))
 		return -EAGAIN;
 	if (!err && dht_head_len(s.value))
 		return -EAGAIN;
@@ -203,9 +204,9 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 		if (line_join(dht, from, q, a.in_doubt))
 			return;
 		/* The reader retries, as it does while a write is undecided. */
-		if (!a.in_doubt && hints_guarded(dht, q->key, q->age)) {
+		if (!a.in_doubt && dht_guarded(dht, q->key, q->age)) {
 			dht->count.guard_waits++;
-			a.in_doubt = true;
+			a.in_doubt = a.guarded = true;
 		}
 		dht->count.replica_reads++;
 		ring_requested(dht->ring, q->key);

@@ -146,7 +146,7 @@ void dht_task_end(struct dht_task *task, int status)
 	task->large = NULL;
 	if (range && range->busy)
 		dht_op_stop(dht, &range->sub);
-	if (status && status != -ENOENT)
+	if (status && status != -ENOENT && status != -EBUSY)
 		dht->count.ops_failed++;
 	else
 		task->set->queue.progress_ns = env_now(dht->env);

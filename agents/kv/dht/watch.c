@@ -4,17 +4,17 @@
 #include <common/base/list.h>
 #include <common/base/siphash.h>
 #include <kv/dht/dht_priv.h>
+#include <kv/dht/guard.h>
 
 #define HINT_BUCKETS 1024
 
 /**
- * struct hint - a watch or a guard
+ * struct hint - a watch
  * @next: in its bucket
- * @node: in the list of its kind, which is in the order of expiry
- * @hash: of the key; a collision causes a needless notification or delay
+ * @node: in the list of all, which is in the order of expiry
+ * @hash: of the key; a collision causes a needless notification
  * @from: the node that sent it
- * @age: of a guard; 0 for a watch
- * @version: that a watch knows
+ * @version: that the sender knows
  * @until_ns: when it expires
  */
 struct hint {
@@ -22,7 +22,6 @@ struct hint {
 	struct cds_list_head node;
 	uint64_t hash;
 	struct env_peer from;
-	uint64_t age;
 	struct dht_version version;
 	uint64_t until_ns;
 };
@@ -32,7 +31,6 @@ struct dht_hints {
 	void *ctx;
 	struct pool pool;
 	struct cds_list_head watches;
-	struct cds_list_head guards;
 	struct hint *bucket[HINT_BUCKETS];
 };
 
@@ -54,9 +52,11 @@ static void hint_drop(struct dht_hints *all, struct hint *h)
 	pool_put(&all->pool, h);
 }
 
-/* Drop the expired hints of a list. Return: true if others are left. */
-static bool hints_expire(struct dht *dht, struct cds_list_head *list)
+/* Drop the expired watches. Return: true if others are left. */
+static bool hints_expire(struct dht *dht)
 {
+	struct cds_list_head *list = &dht->hints->watches;
+
 	while (!cds_list_empty(list)) {
 		struct hint *h = cds_list_first_entry(list, struct hint, node);
 
@@ -67,24 +67,22 @@ static bool hints_expire(struct dht *dht, struct cds_list_head *list)
 	return false;
 }
 
-static void hint_remove(struct dht *dht, const struct env_peer *from, uint64_t hash, uint64_t age)
+static void hint_remove(struct dht *dht, const struct env_peer *from, uint64_t hash)
 {
 	struct hint *h = dht->hints->bucket[hash % HINT_BUCKETS];
 
-	while (h && !(h->hash == hash && h->age == age && xos_id_eq(&h->from.id, &from->id)))
+	while (h && !(h->hash == hash && xos_id_eq(&h->from.id, &from->id)))
 		h = h->next;
 	if (h)
 		hint_drop(dht->hints, h);
 }
 
-static struct hint *hint_add(struct dht *dht, const struct env_peer *from, uint64_t hash,
-			     uint64_t age)
+static struct hint *hint_add(struct dht *dht, const struct env_peer *from, uint64_t hash)
 {
 	struct dht_hints *all = dht->hints;
 	struct hint *h;
 
-	hints_expire(dht, &all->watches);
-	hints_expire(dht, &all->guards);
+	hints_expire(dht);
 	h = pool_get(&all->pool);
 	if (!h) {
 		dht->count.hints_full++;
@@ -93,10 +91,9 @@ static struct hint *hint_add(struct dht *dht, const struct env_peer *from, uint6
 	*h = (struct hint){ .next = all->bucket[hash % HINT_BUCKETS],
 			    .hash = hash,
 			    .from = *from,
-			    .age = age,
-			    .until_ns = env_now(dht->env) + (age ? DHT_GUARD_NS : DHT_WATCH_NS) };
+			    .until_ns = env_now(dht->env) + DHT_WATCH_NS };
 	all->bucket[hash % HINT_BUCKETS] = h;
-	cds_list_add_tail(&h->node, age ? &all->guards : &all->watches);
+	cds_list_add_tail(&h->node, &all->watches);
 	return h;
 }
 
@@ -117,30 +114,16 @@ void hints_offer(struct dht *dht, struct bytes key, const struct dht_version *ve
 	struct dht_hints *all = dht->hints;
 	uint64_t hash;
 
-	if (!hints_expire(dht, &all->watches))
+	if (!hints_expire(dht))
 		return;
 	hash = hint_hash(dht, key);
 	for (struct hint *h = all->bucket[hash % HINT_BUCKETS], *next; h; h = next) {
 		next = h->next;
-		if (h->hash != hash || h->age || dht_version_cmp(version, &h->version) <= 0)
+		if (h->hash != hash || dht_version_cmp(version, &h->version) <= 0)
 			continue;
 		changed_send(dht, &h->from, key, version);
 		hint_drop(all, h);
 	}
-}
-
-bool hints_guarded(struct dht *dht, struct bytes key, uint64_t age)
-{
-	uint64_t hash;
-
-	if (!age || !hints_expire(dht, &dht->hints->guards))
-		return false;
-	hash = hint_hash(dht, key);
-	for (const struct hint *h = dht->hints->bucket[hash % HINT_BUCKETS]; h; h = h->next) {
-		if (h->hash == hash && h->age && h->age < age)
-			return true;
-	}
-	return false;
 }
 
 static void watch_recv(struct dht *dht, const struct env_peer *from, const struct wire_dht_watch *q)
@@ -150,25 +133,16 @@ static void watch_recv(struct dht *dht, const struct env_peer *from, const struc
 	struct wire_dht_stored r;
 	struct hint *h;
 
-	hint_remove(dht, from, hash, 0);
+	hint_remove(dht, from, hash);
 	if (!dht_replica_own(dht, q->key, &r) && !(r.tombstone && q->absent))
 		have = (struct dht_version){ r.counter, r.writer };
 	if (dht_version_cmp(&have, &known) > 0) {
 		changed_send(dht, from, q->key, &have);
 		return;
 	}
-	h = hint_add(dht, from, hash, 0);
+	h = hint_add(dht, from, hash);
 	if (h)
 		h->version = known;
-}
-
-static void guard_recv(struct dht *dht, const struct env_peer *from, const struct wire_dht_guard *q)
-{
-	uint64_t hash = hint_hash(dht, q->key);
-
-	hint_remove(dht, from, hash, q->age);
-	if (!q->release)
-		hint_add(dht, from, hash, q->age);
 }
 
 bool hints_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
@@ -206,17 +180,6 @@ bool hints_recv(struct dht *dht, const struct env_peer *from, const struct wire_
 	return true;
 }
 
-static void owners_send(struct dht *dht, struct bytes key, const struct wire_msg *type,
-			const void *msg)
-{
-	for (uint8_t class = 0; class < ring_replicas(dht->ring); class ++) {
-		const struct env_peer *owner = dht_owner_find(dht, class, key, NULL);
-
-		if (owner)
-			ring_link_send(dht->link, type, msg, owner, true);
-	}
-}
-
 void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *version, bool absent)
 {
 	struct wire_dht_watch m = { .grid = ring_grid(dht->ring),
@@ -225,16 +188,12 @@ void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *vers
 				    .writer = version->writer,
 				    .absent = absent };
 
-	owners_send(dht, key, &wire_dht_watch_msg, &m);
-}
+	for (uint8_t class = 0; class < ring_replicas(dht->ring); class ++) {
+		const struct env_peer *owner = dht_owner_find(dht, class, key, NULL);
 
-void dht_guard(struct dht *dht, struct bytes key, uint64_t age, bool on)
-{
-	struct wire_dht_guard m = {
-		.grid = ring_grid(dht->ring), .key = key, .age = age, .release = !on
-	};
-
-	owners_send(dht, key, &wire_dht_guard_msg, &m);
+		if (owner)
+			ring_link_send(dht->link, &wire_dht_watch_msg, &m, owner, true);
+	}
 }
 
 void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
@@ -255,5 +214,4 @@ void hints_init(struct dht *dht, struct arena *arena)
 	pool_init(&dht->hints->pool, arena, sizeof(struct hint),
 		  dht->cfg.ops_max * DHT_HINTS_PER_OP);
 	CDS_INIT_LIST_HEAD(&dht->hints->watches);
-	CDS_INIT_LIST_HEAD(&dht->hints->guards);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Hints that the owners of a key keep in memory: watches and guards. They are sent to the owners
+ * Watches, which the owners of a key keep in memory. They are sent to the owners
  * that this node has cached, so the caller should have read the key. They are not acknowledged, may
  * be lost, and expire, so the caller repeats them. No invariant depends on them.
  */
@@ -9,10 +9,9 @@
 
 #include <kv/dht/dht.h>
 
-/* An owner keeps a watch, and a guard, for this long. */
+/* An owner keeps a watch for this long. */
 #define DHT_WATCH_NS	 (6 * ENV_SEC)
-#define DHT_GUARD_NS	 ENV_SEC
-/* Watches and guards at an owner, as a multiple of struct dht_config.ops_max. */
+/* Watches at an owner, as a multiple of struct dht_config.ops_max. */
 #define DHT_HINTS_PER_OP 64
 
 typedef void (*dht_changed_fn)(void *ctx, struct bytes key, const struct dht_version *version);
@@ -30,15 +29,6 @@ void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx);
  * Each owner notifies once, at once if it has a newer version already.
  */
 void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *version, bool absent);
-
-/**
- * dht_guard() - keep younger writers of a key waiting, so that a long transaction can finish
- * @dht: dht
- * @key: key
- * @age: from txn_age(); reads with a greater struct dht_op.age are delayed
- * @on: false ends the guard
- */
-void dht_guard(struct dht *dht, struct bytes key, uint64_t age, bool on);
 
 /**
  * dht_peek() - read a key from this node's own replica, without any message
@@ -59,8 +49,6 @@ void hints_init(struct dht *dht, struct arena *arena);
 bool hints_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 /* A committed version of a key has arrived at this owner. */
 void hints_offer(struct dht *dht, struct bytes key, const struct dht_version *version);
-/* Does an older transaction guard the key? */
-bool hints_guarded(struct dht *dht, struct bytes key, uint64_t age);
 
 struct wire_dht_stored;
 

@@ -410,9 +410,8 @@ void txn_bulk_answered(struct txns *t, const struct env_peer *from, const struct
 /* Is it likely to need no more than a bulk request, and can it wait for one? */
 static bool txn_suits(const struct txn *txn, uint8_t what, uint64_t now)
 {
-	if (what == WIRE_TXN_WHAT_CHECK || txn->settler || txn->shield || txn->abort ||
-	    txn->again || txn->reads_first || txn->piece_n || txn->chunked ||
-	    txn->deadline_ns <= now + WAIT_NS)
+	if (what == WIRE_TXN_WHAT_CHECK || txn->settler || txn->abort || txn->again ||
+	    txn->reads_first || txn->piece_n || txn->chunked || txn->deadline_ns <= now + WAIT_NS)
 		return false;
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		const struct txn_part *p = &txn->part[i];

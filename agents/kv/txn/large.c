@@ -12,10 +12,6 @@
  *
  * An owner whose manager has failed (anchored.c) runs a ballot on the anchor alone, which aborts the
  * transaction unless step 2 has happened, and then does step 3 for the keys that it has votes for.
- *
- * A run that only reads and keeps losing to writers uses step 1 alone, as a shield: the attempt that has
- * lost locks what it read, without validation, while the next attempt reads and validates as usual.
- * A shield never commits, and no invariant depends on it.
  */
 #include <kv/txn/txn_priv.h>
 
@@ -30,7 +26,7 @@
 /* The last replica may lag this far, once. Otherwise its send queue would overflow. */
 #define BATCH_SLACK_NS (250 * ENV_MS)
 
-enum large_pass { PASS_CHECK, PASS_LOCK, PASS_SHIELD, PASS_ANCHOR, PASS_RELEASE };
+enum large_pass { PASS_CHECK, PASS_LOCK, PASS_ANCHOR, PASS_RELEASE };
 
 /**
  * struct txn_large - progress of a large transaction
@@ -194,10 +190,6 @@ static void pass_end(struct txn *txn)
 
 	if (l->pass == PASS_CHECK) {
 		txn_end(txn, 0);
-	} else if (l->pass == PASS_LOCK && txn->shield) {
-		l->pass = PASS_SHIELD;
-		pause_for(txn, txn->txns->cfg.txn_ns + txn->extended_ns);
-		txn_tell(txn, -ECANCELED);
 	} else if (l->pass == PASS_LOCK) {
 		anchor_commit(txn);
 	} else if (txn->abort || txn->settler) {
@@ -220,10 +212,6 @@ void txn_large_resume(struct txn *txn)
 	struct txn_large *l = txn->large;
 	bool more = false;
 
-	if (l->pass == PASS_SHIELD) {
-		lock_failed(txn, -ECANCELED);
-		return;
-	}
 	txn_legs_put(txn);
 	txn->part_n = 0;
 	if (l->scan)
@@ -319,7 +307,7 @@ void txn_large_abandon(struct txn *txn)
 {
 	if (txn->large->pass == PASS_CHECK)
 		txn_put(txn);
-	else if (txn->large->pass == PASS_LOCK || txn->large->pass == PASS_SHIELD)
+	else if (txn->large->pass == PASS_LOCK)
 		lock_failed(txn, -ECANCELED);
 }
 
@@ -343,26 +331,6 @@ int txn_large_start(struct txn *txn, bool writes)
 	txn->slack_ns = BATCH_SLACK_NS;
 	txn_large_resume(txn);
 	return 0;
-}
-
-/* Validation has failed. Turn the transaction into a shield if that is wanted and possible, or end it. */
-void txn_check_lost(struct txn *txn)
-{
-	struct txns *t = txn->txns;
-
-	txn_legs_put(txn);
-	if (!txn->may_shield || txn->piece_n > TXN_RANGES_MAX || t->large_n > t->cfg.txns_max / 4 ||
-	    txn_large_status(t) || (!txn->large && large_init(txn, PASS_LOCK))) {
-		txn_end(txn, -ECANCELED);
-		return;
-	}
-	t->count.shields++;
-	txn->shield = true;
-	/* Every writer is younger, so it gives up its other locks and does not wait. */
-	txn->age = 1;
-	txn->large->pass = PASS_LOCK;
-	txn->large->next = 0;
-	txn_large_resume(txn);
 }
 
 /* Recover an anchored transaction for the keys in [@from, @last] that this node has votes for. */

@@ -117,8 +117,6 @@ static int leg_send(struct txn_leg *leg, bool final)
 		txn_delta_put(&p->delta, &m);
 		txn->txns->count.deltas++;
 	}
-	if (txn->shield)
-		m.read = m.has_digest = false;
 	if (leg->what == WIRE_TXN_WHAT_DECIDE) {
 		m.write = p->write;
 		m.round = txn->abort && p->balloted ? txn->round : 0;
@@ -246,14 +244,34 @@ static struct txn_leg *leg_find(struct txns *t, const struct env_peer *from,
 	return leg && leg->what == a->what && dht_rpc_awaits(&leg->rpc, from) ? leg : NULL;
 }
 
+static bool holds_votes(const struct txn *txn)
+{
+	for (uint32_t i = 0; i < txn->part_n && !txn->large; i++) {
+		for (uint32_t c = 0; c < ring_replicas(txn->txns->ring); c++) {
+			if (txn->part[i].leg[c]->vote == WIRE_TXN_STATE_PREPARED)
+				return true;
+		}
+	}
+	return txn->large;
+}
+
 /* Older transactions wait for younger ones, never the other way: so nobody waits in a circle. */
 static bool leg_waits(const struct txn_leg *leg, const struct wire_txn_answer *a)
 {
 	const struct txn *txn = leg->txn;
 
 	xassert(a->state == WIRE_TXN_STATE_LOCKED);
+	/* Writers can keep a range locked for ever, and each of their commits changes it. */
+	if (txn->part[leg->part].range && leg->locked >= TXN_LOCKED_MAX)
+		return false;
 	if (txn->phase == TXN_CHECK)
 		return true;
+	/*
+	 * An abort would raise the key's watermark above the transaction that it is kept for. So this one
+	 * waits, unless that one may need its locks or its slot.
+	 */
+	if (a->holder_writer == TXN_RESERVED)
+		return txn->txns->spare_n > txn->txns->cfg.txns_max / 2 && !holds_votes(txn);
 	if (txn->age != a->holder_age)
 		return txn->age < a->holder_age;
 	return txn->id.writer < a->holder_writer;
@@ -308,6 +326,8 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		return;
 	}
 	txn->conflict |= a->state == WIRE_TXN_STATE_LOCKED;
+	if (a->state == WIRE_TXN_STATE_LOCKED && a->holder_writer == TXN_RESERVED)
+		txn->guarded = txn->part[leg->part].key;
 	if (a->state == WIRE_TXN_STATE_LOCKED && leg_waits(leg, a)) {
 		dht_rpc_pause(&leg->rpc, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
 		leg->locked++;

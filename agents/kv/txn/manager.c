@@ -13,21 +13,19 @@
 #include <kv/txn/bulk.h>
 
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
-#define EAGER_KEYS	 8
-#define REPLIES_NS	 (1 * ENV_MS)
-/* Times that a validation finds a key locked before its run tries again. */
-#define CHECK_LOCKED_MAX 5
+#define EAGER_KEYS	8
+#define REPLIES_NS	(1 * ENV_MS)
 /* Pause while the feature level of the grid is being checked. */
-#define LEVEL_NS	 (5 * ENV_MS)
+#define LEVEL_NS	(5 * ENV_MS)
 /* Bytes of key lists in all votes of a class above which a small transaction is anchored too. */
-#define SCOPES_MAX	 (32 * 1024)
+#define SCOPES_MAX	(32 * 1024)
 /* The same with this many transactions in flight, when CPU time matters more than round trips. */
-#define SCOPES_BUSY_MAX	 (2 * 1024)
-#define BUSY_TXNS	 8
+#define SCOPES_BUSY_MAX (2 * 1024)
+#define BUSY_TXNS	8
 /* How long the last owners of a range are searched for; they may be down. */
-#define LOCATE_NS	 (50 * ENV_MS)
+#define LOCATE_NS	(50 * ENV_MS)
 /* Time that the last owners get when they may defer their sync. */
-#define LAZY_NS		 (50 * ENV_MS)
+#define LAZY_NS		(50 * ENV_MS)
 
 uint64_t txn_slack_ns(const struct txn *txn)
 {
@@ -457,13 +455,13 @@ static void prepare_step(struct txn *txn)
 		txn_arm(txn);
 }
 
-/* A run that only reads does not wait long for a key that writers pass to each other: it has a shield. */
+/* A run that only reads does not wait long for a key that writers pass to each other: it gets a guard. */
 static bool check_starves(const struct txn *txn, uint32_t part)
 {
 	bool starves = false;
 
 	for (uint32_t c = 0; c < classes(txn); c++)
-		starves |= txn->part[part].leg[c]->locked >= CHECK_LOCKED_MAX;
+		starves |= txn->part[part].leg[c]->locked >= TXN_LOCKED_MAX;
 	return starves && txn->reads_only;
 }
 
@@ -477,7 +475,7 @@ static void check_step(struct txn *txn)
 
 		if (n.refused || n.against > classes(txn) - majority(txn) ||
 		    (n.prepared < majority(txn) && check_starves(txn, i))) {
-			txn_check_lost(txn);
+			txn_end(txn, -ECANCELED);
 			return;
 		}
 		all &= n.prepared >= majority(txn);

@@ -33,7 +33,6 @@
  * @level_refused: large transactions refused because a node runs an older release
  * @deltas: requests for votes that were sent with a delta instead of the value
  * @deltas_refused: deltas that did not match the stored value
- * @shields: read-only transactions that locked out writers after repeated conflicts
  * @disagreed: answers asked for again because epochs did not agree
  * @slot_waits: transactions that waited for a slot
  * @queued: commits that waited because too many bytes were in flight
@@ -71,7 +70,6 @@ struct txn_counters {
 	uint64_t level_refused;
 	uint64_t deltas;
 	uint64_t deltas_refused;
-	uint64_t shields;
 	uint64_t disagreed;
 	uint64_t slot_waits;
 	uint64_t queued;

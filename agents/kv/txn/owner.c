@@ -5,6 +5,7 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/dht/guard.h>
 #include <kv/dht/line.h>
 #include <kv/dht/snapshot.h>
 #include <kv/dht/stale.h>
@@ -57,17 +58,18 @@ static bool is_locked(struct txns *t, const struct wire_txn_ask *q, const struct
 {
 	const struct wire_dht_vote *v = MUTANT(txn_locks_ignored) ? NULL : record_conflict(r, q);
 	const struct txn_held *h = v ? NULL : txn_held_conflict(t, q);
-	const struct txn_writer *w = v || h || !t->writer_n ? NULL : txn_writer_ahead(t, q);
+	uint64_t age;
 
-	if (q->write && (v ? !v->write : h && h->range))
-		txn_writer_blocked(t, q);
-	if (v)
-		say_locked(t, a, v->age, v->writer);
-	else if (h)
-		say_locked(t, a, h->age, h->id.writer);
-	else if (w)
-		say_locked(t, a, w->age, 0);
-	return v || h || w;
+	if (v || h) {
+		if (q->write && (v ? !v->write : h->range))
+			txn_writer_blocked(t, q);
+		say_locked(t, a, v ? v->age : h->age, v ? v->writer : h->id.writer);
+		return true;
+	}
+	age = q->write ? dht_guarded(t->dht, q->key, q->age) : txn_writer_ahead(t, q);
+	if (age)
+		say_locked(t, a, age, TXN_RESERVED);
+	return age;
 }
 
 /* Can the owner do its part? Return: enum wire_txn_state. */
@@ -82,9 +84,6 @@ uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const stru
 	int cmp;
 
 	xassert(id.counter);
-	/* A shield (large.c) claims nothing about the key. It only keeps later writers out. */
-	if (!q->read && !q->write && !q->has_digest)
-		return WIRE_TXN_STATE_PREPARED;
 	a->seen = have.counter > r->item.floor ? have.counter : r->item.floor;
 	a->has_seen = true;
 	a->given_up = dht_given_up(&r->item);
@@ -715,8 +714,7 @@ static bool ask_ok(const struct wire_txn_ask *q)
 	xassert(!votes || !ballot);
 	if (q->what > WIRE_TXN_WHAT_FORGET || !q->counter)
 		return false;
-	if (votes && !q->read && !q->write && !q->has_digest &&
-	    !txn_scope_anchored(q->key, q->scope))
+	if (votes && !q->read && !q->write && !q->range)
 		return false;
 	if (votes && q->has_end && bytes_cmp(q->key, q->end) >= 0)
 		return false;

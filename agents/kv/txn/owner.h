@@ -27,6 +27,8 @@
 #define TXN_GROUPS_MAX	    256
 /* Bytes of keys that it remembers for each; with more, recovery searches the store. */
 #define TXN_GROUP_KEY_BYTES 4096
+/* The holder of a key that is guarded or reserved, and not locked. Those of transactions are odd. */
+#define TXN_RESERVED	    0
 /* Keys that an owner reserves for waiting writers at once. */
 #define TXN_WRITERS_MAX	    64
 

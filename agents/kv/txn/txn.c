@@ -445,7 +445,7 @@ void txn_commit_on(struct txn *txn)
 		txn->commit->repeated = bytes_eq(txn->id_step.result, bytes_str(TXN_ID_DONE));
 		txn_end_soon(txn, txn->commit->repeated ? 0 : -EPERM);
 	} else if (id_status) {
-		txn_end_soon(txn, id_status);
+		txn_end_soon(txn, id_status == -EBUSY ? -ECANCELED : id_status);
 	} else if (!ring_replicas(t->ring) || !ring_complete(t->ring)) {
 		txn_end_soon(txn, -EAGAIN);
 	} else if (txn_time_status(t)) {

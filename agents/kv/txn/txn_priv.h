@@ -21,6 +21,8 @@
 
 /* First pause before a locked key is asked for again; it doubles five times. */
 #define TXN_LOCKED_NS	(2 * ENV_MS)
+/* Times that a range, or a key of a run that only reads, is found locked before the attempt ends. */
+#define TXN_LOCKED_MAX	5
 /* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
 #define TXN_TAKEOVER_NS (1500 * ENV_MS)
 /*
@@ -278,8 +280,6 @@ enum txn_phase {
  * @conflict: an owner has reported a lock of another transaction
  * @starved: the heap had no memory for it
  * @reads_only: it is an attempt of a run that writes nothing
- * @may_shield: ... which has lost often enough to lock out writers (large.c)
- * @shield: it does so now
  * @lazy: no client waits for the owners' responses
  * @batching: @part holds a batch of the keys of a large transaction
  * @large: it is not small (large.c); NULL before its commit
@@ -287,6 +287,7 @@ enum txn_phase {
  * @queue_bytes: what it counts there
  * @blocked_bytes: its part of &txn_queue.blocked
  * @waits: in that queue; empty once it is admitted
+ * @guarded: a key that an owner keeps for an older transaction, or empty
  * @ops: steps that are queued or reading, in their order
  * @op_n: length of @ops and @ready together
  * @ready: steps whose callers are still to be told
@@ -360,8 +361,6 @@ struct txn {
 	bool conflict;
 	bool starved;
 	bool reads_only;
-	bool may_shield;
-	bool shield;
 	bool lazy;
 	bool batching;
 	struct txn_large *large;
@@ -369,6 +368,7 @@ struct txn {
 	size_t queue_bytes;
 	size_t blocked_bytes;
 	struct cds_list_head waits;
+	struct bytes guarded;
 	struct cds_list_head ops;
 	uint32_t op_n;
 	struct cds_list_head ready;
@@ -627,8 +627,8 @@ void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
 /* writers.c */
 void txn_writer_blocked(struct txns *t, const struct wire_txn_ask *q);
 void txn_writer_done(struct txns *t, struct bytes key);
-/* Return: an older writer that @q would lock out, or NULL. */
-const struct txn_writer *txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q);
+/* Return: the age of an older writer that the read lock of @q would keep out, or 0. */
+uint64_t txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q);
 void txn_writers_sweep(struct txns *t);
 
 /* admit.c */
@@ -663,7 +663,6 @@ void txn_large_batch_done(struct txn *txn);
 void txn_large_all_done(struct txn *txn);
 void txn_large_refused(struct txn *txn, uint32_t bad);
 void txn_large_release(struct txn *txn, int status);
-void txn_check_lost(struct txn *txn);
 void txn_large_late(struct txn *txn);
 void txn_large_abandon(struct txn *txn);
 void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last);

@@ -67,21 +67,19 @@ static bool read_locks(const struct wire_txn_ask *q, struct bytes key)
 {
 	int cmp = bytes_cmp(key, q->key);
 
-	if (!cmp)
-		return !q->write;
-	return q->range && cmp > 0 && (!q->end.len || bytes_cmp(key, q->end) < 0);
+	return !cmp || (q->range && cmp > 0 && (!q->end.len || bytes_cmp(key, q->end) < 0));
 }
 
-const struct txn_writer *txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q)
+uint64_t txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q)
 {
 	if (q->what != WIRE_TXN_WHAT_PREPARE)
-		return NULL;
+		return 0;
 	for (struct txn_writer *w = t->writer; w < t->writer + t->writer_n; w++) {
 		if (w->age < q->age && read_locks(q, ring_key_bytes(&w->key)) &&
 		    env_now(t->env) < w->until_ns) {
 			t->count.readers_deferred++;
-			return w;
+			return w->age;
 		}
 	}
-	return NULL;
+	return 0;
 }

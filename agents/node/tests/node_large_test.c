@@ -318,7 +318,7 @@ static void assert_reader_finishes(void)
 	bulk_start(&writer, 2);
 	WAIT_UNTIL(writes > 3);
 	assert_int_equal(bulk_run(&bulk, 1), 0);
-	assert_true(txns_counters(node_txns(node_at(1)))->shields > 0);
+	assert_true(dht_counters(node_dht(node_at(1)))->guards > 0);
 	pass(ENV_SEC);
 	assert_int_equal(writer.run.status, 0);
 	assert_clean(0, 0);

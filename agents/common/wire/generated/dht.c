@@ -596,6 +596,12 @@ static const struct wire_field dht_read_answer_fields[] = {
 		.offset = offsetof(struct wire_dht_read_answer, given_up),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "guarded",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_read_answer, guarded),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 WIRE_UNROLLED(dht_read_answer)
@@ -605,7 +611,7 @@ const struct wire_set wire_dht_read_answer_set = {
 	.encode = dht_read_answer_encode,
 	.decode_ordered = dht_read_answer_decode,
 	.fields = dht_read_answer_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_dht_read_answer),
 };
@@ -1230,13 +1236,11 @@ static const struct wire_field dht_guard_fields[] = {
 		.has = WIRE_HAS_NONE,
 	},
 	[1] = {
-		.name = "key",
+		.name = "hashes",
 		.kind = WIRE_K_BYTES,
-		.flags = WIRE_F_REQUIRED,
-		.min = 1,
-		.max = 1024ULL,
-		.offset = offsetof(struct wire_dht_guard, key),
-		.has = WIRE_HAS_NONE,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_dht_guard, hashes),
+		.has = offsetof(struct wire_dht_guard, has_hashes),
 	},
 	[2] = {
 		.name = "age",
@@ -1252,13 +1256,40 @@ static const struct wire_field dht_guard_fields[] = {
 		.offset = offsetof(struct wire_dht_guard, release),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "keys",
+		.kind = WIRE_K_U32,
+		.max = 1000000ULL,
+		.offset = offsetof(struct wire_dht_guard, keys),
+		.has = offsetof(struct wire_dht_guard, has_keys),
+	},
+	[5] = {
+		.name = "from",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_guard, from),
+		.has = offsetof(struct wire_dht_guard, has_from),
+	},
+	[6] = {
+		.name = "to",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_dht_guard, to),
+		.has = offsetof(struct wire_dht_guard, has_to),
+	},
+	[7] = {
+		.name = "all",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_guard, all),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_guard_set = {
 	.name = "dht-guard",
 	.fields = dht_guard_fields,
-	.n = 4,
-	.required = 0x7ULL,
+	.n = 8,
+	.required = 0x5ULL,
 	.size = sizeof(struct wire_dht_guard),
 };
 
@@ -1464,7 +1495,7 @@ const struct wire_msg wire_dht_changed_msg = {
 
 const struct wire_msg wire_dht_guard_msg = {
 	.name = "dht-guard",
-	.doc = "For one second, delay the reads by which younger transactions prepare to write a key",
+	.doc = "For one second from now, delay younger writers of the keys of a transaction",
 	.set = &wire_dht_guard_set,
 	.type = WIRE_DHT_GUARD,
 };

@@ -13,6 +13,9 @@
 #include <common/wire/generated/common.h>
 #include <common/wire/generated/overlay.h>
 
+/* Bytes of key hashes in one dht-guard. */
+#define WIRE_GUARD_HASHES_LEN 8192
+
 /* Greatest length of a value, in bytes. */
 #define WIRE_DHT_VALUE_LEN 65536
 
@@ -443,6 +446,7 @@ extern const struct wire_set wire_dht_read_set;
  *   when it acted (at most 56 bytes)
  * @given_up: It has given up a newer write than it has; this answer counts only with
  *   those to later questions
+ * @guarded: In doubt because an older transaction guards the key
  * @has_record: is @record there?
  * @has_hint: is @hint there?
  * @has_epochs: is @epochs there?
@@ -458,6 +462,7 @@ struct wire_dht_read_answer {
 	bool in_doubt;
 	struct bytes epochs;
 	bool given_up;
+	bool guarded;
 	bool has_record;
 	bool has_hint;
 	bool has_epochs;
@@ -730,21 +735,41 @@ struct wire_dht_changed {
 
 extern const struct wire_set wire_dht_changed_set;
 
-#define WIRE_DHT_GUARD_KEY_LEN_MAX 1024
+#define WIRE_DHT_GUARD_HASHES_LEN_MAX 8192
+#define WIRE_DHT_GUARD_FROM_LEN_MAX   1024
+#define WIRE_DHT_GUARD_TO_LEN_MAX     1024
 
 /**
- * struct wire_dht_guard - For one second, delay the reads by which younger transactions
- *   prepare to write a key
+ * struct wire_dht_guard - For one second from now, delay younger writers of the keys of a
+ *   transaction
  * @grid: Identity of the grid
- * @key: Key (1 to 1024 bytes)
- * @age: Age of the guarded transaction
+ * @hashes: Further keys, as their CRC-32C in 4 bytes each; 1 stands for 0 (at most 8192
+ *   bytes)
+ * @age: Age of the transaction
  * @release: End the guard instead
+ * @keys: Start a guard of at most this many keys, or replace it. Without this, an unknown
+ *   guard is ignored (0 to 1000000)
+ * @from: First key of a further range (at most 1024 bytes)
+ * @to: End of that range, exclusive; empty for none (at most 1024 bytes)
+ * @all: With keys: delay older writers too. The transaction only reads
+ * @has_hashes: is @hashes there?
+ * @has_keys: is @keys there?
+ * @has_from: is @from there?
+ * @has_to: is @to there?
  */
 struct wire_dht_guard {
 	uint64_t grid;
-	struct bytes key;
+	struct bytes hashes;
 	uint64_t age;
 	bool release;
+	uint32_t keys;
+	struct bytes from;
+	struct bytes to;
+	bool all;
+	bool has_hashes;
+	bool has_keys;
+	bool has_from;
+	bool has_to;
 };
 
 extern const struct wire_set wire_dht_guard_set;
@@ -835,7 +860,7 @@ static inline int wire_dht_read_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole dht-read-answer message is never longer. */
-#define WIRE_DHT_READ_ANSWER_SIZE_MAX 66809
+#define WIRE_DHT_READ_ANSWER_SIZE_MAX 66815
 
 extern const struct wire_msg wire_dht_read_answer_msg;
 
@@ -1344,13 +1369,13 @@ static inline int wire_dht_changed_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-guard message is never longer. */
-#define WIRE_DHT_GUARD_SIZE_MAX 1080
+#define WIRE_DHT_GUARD_SIZE_MAX 10324
 
 extern const struct wire_msg wire_dht_guard_msg;
 
 /**
- * wire_dht_guard_encode() - append a whole message: For one second, delay the reads by
- *   which younger transactions prepare to write a key
+ * wire_dht_guard_encode() - append a whole message: For one second from now, delay
+ *   younger writers of the keys of a transaction
  * @m: its contents
  * @out: where to; unchanged on failure
  *

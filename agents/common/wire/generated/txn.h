@@ -299,7 +299,8 @@ extern const struct wire_set wire_txn_ask_set;
  * @state: The answer (enum wire_txn_state)
  * @seen: Refused - a counter that the transaction should have been above
  * @holder_age: Locked - age of the transaction that holds the key
- * @holder_writer: Locked - second part of its identity
+ * @holder_writer: Locked - second part of its identity; 0 if the key is only guarded or
+ *   reserved for it
  * @round: Overtaken - ballot promised, its round
  * @accepted_round: Promise - ballot accepted, its round
  * @accepted_proposer: Promise - ballot accepted, who

@@ -80,8 +80,8 @@
  * @WIRE_DHT_WATCH: Send one dht-changed if the key has a newer version now or within 6
  *   seconds
  * @WIRE_DHT_CHANGED: A watched key has a newer committed version
- * @WIRE_DHT_GUARD: For one second, delay the reads by which younger transactions prepare
- *   to write a key
+ * @WIRE_DHT_GUARD: For one second from now, delay younger writers of the keys of a
+ *   transaction
  * @WIRE_DHT_VERSIONS: Request the versions of several keys
  * @WIRE_DHT_VERSIONS_ANSWER: Response to dht-versions
  * @WIRE_LOOKUP_QUERY: Ask who owns a key

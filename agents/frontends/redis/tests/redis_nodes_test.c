@@ -251,6 +251,29 @@ static void test_reader_is_not_starved(void **state)
 	assert_true(redis_counters(net.redis[0])->guards > 0);
 }
 
+/* SET does not read its key first, and these keys are the last of many. */
+static void test_reader_of_many_keys_is_not_starved(void **state)
+{
+	struct conn *r = conn_to(0), *w = conn_to(1);
+
+	say(w, "SET k599 0");
+	say(r, "MULTI");
+	assert_string_equal(reply(r), "OK");
+	for (int i = 0; i < 600; i++) {
+		say(r, "EXISTS k%d", i);
+		assert_string_equal(reply(r), "QUEUED");
+	}
+	for (say(r, "EXEC"); !has_reply(r); net_step()) {
+		if (!has_reply(w))
+			continue;
+		assert_string_equal(reply(w), "OK");
+		say(w, "SET k599 0");
+	}
+	assert_int_equal(*reply(r), '[');
+	assert_string_equal(reply(w), "OK");
+	assert_int_equal(redis_counters(net.redis[0])->guards, 1);
+}
+
 static void test_request_too_large(void **state)
 {
 	struct conn *c = conn_to(0);
@@ -488,6 +511,7 @@ int main(void)
 		NET_TEST(test_transfers_are_serialisable),
 		NET_TEST(test_overload),
 		NET_TEST(test_reader_is_not_starved),
+		NET_TEST(test_reader_of_many_keys_is_not_starved),
 		NET_TEST(test_request_too_large),
 		NET_TEST(test_large),
 		NET_TEST(test_databases),

@@ -328,7 +328,20 @@ void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *vers
 {
 }
 
-void dht_guard(struct dht *dht, struct bytes key, uint64_t age, bool on)
+bool dht_guard_lost(struct dht *dht, struct dht_guard **guard, const struct dht_loser *loser)
+{
+	return false;
+}
+
+void dht_guard_key(struct dht_guard_list *list, struct bytes key)
+{
+}
+
+void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct bytes to)
+{
+}
+
+void dht_guard_end(struct dht_guard **guard)
 {
 }
 

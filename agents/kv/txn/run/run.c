@@ -9,12 +9,13 @@
  * next transaction. The transactions of different nodes take turns at the owners
  * (dht/line.h).
  */
-#include <kv/txn/txn_priv.h>
+#include <kv/txn/run/runner.h>
 
 #include <common/base/crc32c.h>
+#include <kv/dht/guard.h>
 #include <kv/txn/node_txn.h>
 
-/* Pause after the first attempt that lost; it doubles six times. */
+/* Pause after the first attempt that lost. */
 #define RERUN_NS	(2 * ENV_MS)
 /* After that, runs of the key stand in line for so long, also those that only write. */
 #define HOT_NS		(200 * ENV_MS)
@@ -22,80 +23,8 @@
 #define BATCH_MAX	64
 #define BATCH_LISTS_MAX 4
 #define BATCH_BYTES_MAX (128 * 1024)
-/* Attempts that a run which only reads loses before it locks out writers. */
-#define SHIELD_TRIES	2
 /* Steps of one run that are in flight at once. */
 #define STEPS_AHEAD	(2 * TXN_READS_MAX)
-
-/**
- * struct txn_runner - a run under way
- * @txns: transactions
- * @run: the run
- * @txn: attempt under way, NULL in a pause
- * @commit: its end
- * @timer: end of a pause, or of a run that cannot begin
- * @slot: waits for a transaction slot
- * @next: steps begun
- * @done: steps ended
- * @tries: attempts
- * @age: when the first one began
- * @seen: greatest counter that one of them met
- * @deadline_ns: end of the time allowed
- * @shield: identity of an earlier attempt that still holds locks for it
- * @extended_ns: what has been added to that because of the run's size
- * @own: the node's own: it may touch reserved keys
- * @lazy: no client waits for it
- * @misguessed: a step has failed on a value from this node's replica alone
- * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
- * @node: in the list of leaders, or in @queue or @batch of its leader
- * @mark: checksum of its key, if it may go together with others
- * @leads: others may queue behind it
- * @lead: whom it follows, or NULL
- * @going: its step is in the transaction of its leader
- * @queue: runs that wait behind it
- * @batch: runs that go along
- * @batch_n: how many
- * @mine: a run of the node itself
- * @step: its step
- * @put: single write that it is for
- * @outcome: question that it is for
- * @key: key of the question, or of @ask
- */
-struct txn_runner {
-	struct txns *txns;
-	struct txn_run *run;
-	struct txn *txn;
-	struct txn_commit commit;
-	struct env_timer timer;
-	struct waitq_entry slot;
-	uint32_t next;
-	uint32_t done;
-	uint32_t tries;
-	uint64_t age;
-	uint64_t seen;
-	uint64_t deadline_ns;
-	struct dht_version shield;
-	uint64_t extended_ns;
-	bool own;
-	bool lazy;
-	bool misguessed;
-	bool asking;
-	int failed;
-	struct dht_op ask;
-	struct cds_list_head node;
-	uint32_t mark;
-	bool leads;
-	struct txn_runner *lead;
-	bool going;
-	struct cds_list_head queue;
-	struct cds_list_head batch;
-	uint32_t batch_n;
-	struct txn_run mine;
-	struct txn_step step;
-	struct dht_op *put;
-	struct txn_outcome *outcome;
-	uint8_t key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
-};
 
 static void run_attempt(void *ctx);
 
@@ -104,20 +33,11 @@ size_t txn_run_size(void)
 	return sizeof(struct txn_runner);
 }
 
-static void shield_drop(struct txn_runner *r)
-{
-	struct txn *txn = r->shield.counter ? txn_find(r->txns, &r->shield) : NULL;
-
-	r->shield.counter = 0;
-	if (txn && txn->shield)
-		txn_abort(txn);
-}
-
 /* The run is its caller's again. */
 static void run_leave(struct txn_runner *r)
 {
 	xassert(r->run);
-	shield_drop(r);
+	dht_guard_end(&r->guard);
 	waitq_leave(&r->slot);
 	env_timer_cancel(r->txns->env, &r->timer);
 	r->run->state = NULL;
@@ -287,7 +207,6 @@ static void run_drop(struct txn_runner *r, int status)
 static bool run_again(struct txn_runner *r, const struct txn *txn)
 {
 	struct txns *t = r->txns;
-	uint32_t shift = r->tries < 6 ? r->tries : 6;
 
 	r->seen = txn->seen > r->seen ? txn->seen : r->seen;
 	if (txn->extended_ns > r->extended_ns) {
@@ -297,24 +216,88 @@ static bool run_again(struct txn_runner *r, const struct txn *txn)
 	if (env_now(t->env) >= r->deadline_ns)
 		return false;
 	t->count.reruns++;
-	env_timer_set(t->env, &r->timer, env_random_below(t->env, RERUN_NS << shift));
+	env_timer_set(t->env, &r->timer, txn_backoff_ns(t->env, RERUN_NS, r->tries));
 	return true;
+}
+
+static void guard_list(void *ctx, struct dht_guard_list *list)
+{
+	struct txn *txn = ctx;
+
+	for (uint32_t i = 0; i < txn->key_n; i++) {
+		const struct txn_part *p = txn_part_at(txn, i);
+
+		if (p->range)
+			dht_guard_range(list, p->key, p->end);
+		else if (!dht_key_internal(p->key))
+			dht_guard_key(list, p->key);
+	}
+}
+
+/* An attempt has lost a conflict. */
+static void run_lost(struct txn_runner *r, struct txn *txn)
+{
+	const struct dht_loser loser = { .age = r->age,
+					 .tries = r->tries,
+					 .keys = txn->key_n,
+					 .ranges = txn->piece_n,
+					 .writes = !txn->reads_only,
+					 .started_ns = txn->started_ns,
+					 .list = guard_list,
+					 .ctx = txn };
+
+	dht_guard_lost(r->txns->dht, &r->guard, &loser);
+	for (uint32_t i = 0; txn->guarded.len && !r->leads && i < r->run->steps_n; i++) {
+		if (bytes_eq(r->run->steps[i].key, txn->guarded))
+			r->awaited = r->run->steps[i].key;
+	}
+}
+
+/* Guards end by themselves, so the wait for one does not count toward the default timeout. */
+static void run_guarded(struct txn_runner *r)
+{
+	uint64_t deadline_ns = env_now(r->txns->env) + r->txns->cfg.txn_ns + r->extended_ns;
+
+	if (!r->timed)
+		r->deadline_ns = deadline_ns;
+}
+
+static void guard_awaited(struct dht_op *ask)
+{
+	struct txn_runner *r = ask->ctx;
+
+	if (ask->status == -EBUSY)
+		run_guarded(r);
+	else
+		r->awaited.len = 0;
+	env_timer_set(r->txns->env, &r->timer, r->awaited.len ? DHT_GUARD_RETRY_NS : 0);
+}
+
+/* A blind write would abort again and again, which also aborts the holder of the guard. A read waits. */
+static void guard_await(struct txn_runner *r, uint64_t now)
+{
+	r->ask = (struct dht_op){ .done = guard_awaited,
+				  .ctx = r,
+				  .timeout_ns = r->deadline_ns - now,
+				  .kind = DHT_GET,
+				  .key = r->awaited,
+				  .age = r->age,
+				  .brief = true };
+	dht_op_start(r->txns->dht, &r->ask);
 }
 
 static void run_committed(struct txn_commit *commit)
 {
 	struct txn_runner *r = commit->ctx;
-	const struct txn *txn = r->txn;
+	struct txn *txn = r->txn;
 	bool again = commit->status == -ECANCELED || commit->status == -ENOBUFS;
 
 	xassert(txn);
 	r->txn = NULL;
-	if (txn->shield) {
-		shield_drop(r);
-		r->shield = txn->id;
-	}
 	if (!again || !run_again(r, txn))
 		run_end(r, commit->status);
+	else if (commit->status == -ECANCELED)
+		run_lost(r, txn);
 }
 
 /* Could a step not read? */
@@ -331,7 +314,7 @@ static bool step_fatal(int status)
 }
 
 /* The key of an idempotency id. */
-static struct bytes id_key(struct txn_runner *r, struct bytes id)
+struct bytes runner_id_key(struct txn_runner *r, struct bytes id)
 {
 	size_t len = sizeof(TXN_OWN_ID) - 1;
 
@@ -365,7 +348,7 @@ static void id_ask(struct txn_runner *r)
 
 	xassert(r->txn && r->asking);
 	r->ask = (struct dht_op){ .done = id_read, .ctx = r, .kind = DHT_GET };
-	r->ask.key = id_key(r, r->run->options.id);
+	r->ask.key = runner_id_key(r, r->run->options.id);
 	r->ask.timeout_ns = r->deadline_ns > now ? r->deadline_ns - now : 1;
 	dht_op_start(t->dht, &r->ask);
 }
@@ -391,7 +374,7 @@ static struct txn_step *run_step(struct txn_runner *r, uint32_t i)
 static void run_step_done(struct txn_step *step)
 {
 	struct txn_runner *r = step->ctx;
-	bool failed = step->status && step->status != -ENOENT;
+	bool guarded = step->status == -EBUSY, failed = step->status && step->status != -ENOENT;
 	/* A limit ends even a lenient run. One of a single step has nothing else to commit. */
 	bool ends = r->run->strict || (step->status == -EMSGSIZE && r->run->steps_n > 1);
 
@@ -399,6 +382,11 @@ static void run_step_done(struct txn_step *step)
 	r->done++;
 	if (r->asking)
 		return;
+	if (guarded) {
+		run_guarded(r);
+		step->status = -ECANCELED;
+		r->awaited = r->leads ? bytes_of(NULL, 0) : step->key;
+	}
 	if (step->status && r->txn->guessed && !MUTANT(txn_guess_trusted)) {
 		/* It writes nothing, so no vote would validate what it has read. */
 		txn_abort(r->txn);
@@ -406,8 +394,8 @@ static void run_step_done(struct txn_step *step)
 		r->misguessed = true;
 		r->tries = 0;
 		env_timer_set(r->txns->env, &r->timer, 0);
-	} else if (step->status == -ENOBUFS && run_again(r, r->txn)) {
-		/* Freeing its memory lets another large transaction finish. */
+	} else if ((guarded || step->status == -ENOBUFS) && run_again(r, r->txn)) {
+		/* Freeing its memory or its slot lets another large transaction finish. */
 		txn_abort(r->txn);
 		r->txn = NULL;
 	} else if (!step_fatal(step->status) && !(failed && ends && !r->batch_n)) {
@@ -480,7 +468,13 @@ static void run_attempt(void *ctx)
 	}
 	if (!r->tries && !r->leads && run_combines(r) && run_queues(r))
 		return;
+	if (r->awaited.len) {
+		guard_await(r, now);
+		return;
+	}
 	o.timeout_ns = r->deadline_ns - now;
+	if (r->tries && !r->timed && o.timeout_ns < TXN_RETRY_MIN_NS)
+		o.timeout_ns = TXN_RETRY_MIN_NS;
 	err = txn_begin(t, &o, &r->txn);
 	if (err) {
 		r->txn = NULL;
@@ -504,14 +498,13 @@ static void run_attempt(void *ctx)
 	r->txn->takes_turns = run_writes(r->run);
 	r->tries++;
 	r->txn->reads_only = !r->txn->takes_turns;
-	r->txn->may_shield = r->txn->reads_only && r->tries >= SHIELD_TRIES;
 	r->age = r->txn->age;
 	r->next = 0;
 	r->done = 0;
 	run_steps(r);
 }
 
-static struct txn_runner *run_new(struct txns *t, struct txn_run *run)
+struct txn_runner *runner_new(struct txns *t, struct txn_run *run)
 {
 	struct txn_runner *r = pool_get(&t->runs);
 
@@ -526,6 +519,7 @@ static struct txn_runner *run_new(struct txns *t, struct txn_run *run)
 	r->timer.ctx = r;
 	r->deadline_ns = env_now(t->env) +
 			 (run->options.timeout_ns ? run->options.timeout_ns : t->cfg.txn_ns);
+	r->timed = run->options.timeout_ns;
 	run->state = r;
 	run->repeated = false;
 	CDS_INIT_LIST_HEAD(&r->queue);
@@ -546,7 +540,7 @@ static int run_start(struct txns *txns, struct txn_run *run, bool own)
 	if (run->steps_n > TXN_STEPS_MAX)
 		return -E2BIG;
 	xassert(run->steps || !run->steps_n);
-	r = run_new(txns, run);
+	r = runner_new(txns, run);
 	if (!r)
 		return -ENOBUFS;
 	r->own = own;
@@ -577,7 +571,7 @@ static void batch_leave(struct txn_runner *lead, struct txn_runner *r)
 	env_timer_set(lead->txns->env, &lead->timer, RERUN_NS);
 }
 
-static void runner_stop(struct txn_runner *r)
+void runner_stop(struct txn_runner *r)
 {
 	struct txn_commit nothing = { 0 };
 	bool open = r->txn && !r->txn->commit;
@@ -587,7 +581,7 @@ static void runner_stop(struct txn_runner *r)
 		batch_leave(r->lead, r);
 	else if (r->lead)
 		cds_list_del(&r->node);
-	if (r->asking)
+	if (r->ask.state)
 		dht_op_stop(r->txns->dht, &r->ask);
 	if (r->txn)
 		txn_abort(r->txn);
@@ -616,131 +610,4 @@ void txn_run_stop(struct txns *txns, struct txn_run *run)
 	xassert(txns);
 	if (run->state)
 		runner_stop(run->state);
-}
-
-static void put_done(struct txn_run *run)
-{
-	struct txn_runner *r = run->ctx;
-	struct dht_op *op = r->put;
-
-	xassert(op->state == r);
-	op->state = NULL;
-	/* Nothing was done is not told apart from not knowing, when the time is over. */
-	op->status = run->status == -ECANCELED ? -ETIMEDOUT : run->status;
-	op->version = run->version;
-	op->done(op);
-}
-
-int txn_put_start(struct txns *t, struct dht_op *op)
-{
-	struct txn_runner *r;
-
-	xassert(op->done && (op->kind == DHT_PUT || op->kind == DHT_DEL));
-	if (op->key.len > DHT_KEY_MAX || (op->kind == DHT_PUT && op->value.len > DHT_VALUE_MAX))
-		return -EMSGSIZE;
-	if (!op->key.len || dht_key_reserved(op->key))
-		return -EINVAL;
-	r = run_new(t, &(struct txn_run){ .done = put_done, .options.timeout_ns = op->timeout_ns });
-	if (!r)
-		return -ENOBUFS;
-	r->put = op;
-	r->step = (struct txn_step){ .kind = op->kind == DHT_PUT ? TXN_WRITE : TXN_DELETE,
-				     .key = op->key,
-				     .value = op->value };
-	r->mine = (struct txn_run){ .done = put_done, .steps = &r->step, .steps_n = 1 };
-	r->mine.strict = true;
-	r->mine.state = r;
-	r->mine.ctx = r;
-	r->run = &r->mine;
-	op->state = r;
-	op->count = 0;
-	op->more = false;
-	op->version = (struct dht_version){ 0 };
-	return 0;
-}
-
-void txn_put_stop(struct txns *t, struct dht_op *op)
-{
-	struct txn_runner *r = op->state;
-
-	xassert(op->kind == DHT_PUT || op->kind == DHT_DEL);
-	if (!r || r->txns != t)
-		return;
-	op->state = NULL;
-	runner_stop(r);
-}
-
-static void hidden_deleted(struct txn_run *run)
-{
-}
-
-/* Delete one of the transactions' own keys, whose version is @above. No caller waits for that. */
-void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above)
-{
-	struct txn_runner *r = run_new(t, &(struct txn_run){ .done = hidden_deleted });
-
-	if (!r)
-		return;
-	xassert(key.len <= sizeof(r->key));
-	memcpy(r->key, key.data, key.len);
-	r->step = (struct txn_step){ .kind = TXN_DELETE, .key = bytes_of(r->key, key.len) };
-	r->mine = (struct txn_run){
-		.done = hidden_deleted, .steps = &r->step, .steps_n = 1, .state = r
-	};
-	r->run = &r->mine;
-	r->own = true;
-	r->lazy = true;
-	r->seen = above;
-}
-
-static void outcome_done(struct txn_run *run)
-{
-	struct txn_runner *r = run->ctx;
-	struct txn_outcome *o = r->outcome;
-	bool was = r->step.status == -EEXIST && bytes_eq(r->step.result, bytes_str(TXN_ID_DONE));
-
-	xassert(o->state == r);
-	o->state = NULL;
-	o->status = run->status;
-	if (!run->status)
-		o->status = was ? 0 : -ENOENT;
-	o->done(o);
-}
-
-int txn_outcome_start(struct txns *txns, struct txn_outcome *outcome)
-{
-	struct txn_run run = { .done = outcome_done, .options.timeout_ns = outcome->timeout_ns };
-	struct txn_runner *r;
-
-	xassert(outcome->done);
-	if (!outcome->id.len)
-		return -EINVAL;
-	if (outcome->id.len > TXN_ID_MAX)
-		return -EMSGSIZE;
-	r = run_new(txns, &run);
-	if (!r)
-		return -ENOBUFS;
-	/* When it is not there yet, it never will be: only then is the answer final. */
-	r->step = (struct txn_step){ .kind = TXN_TEST_SET,
-				     .absent = true,
-				     .key = id_key(r, outcome->id),
-				     .value = bytes_str(TXN_ID_NEVER) };
-	r->mine = (struct txn_run){ .done = outcome_done, .steps = &r->step, .steps_n = 1 };
-	r->mine.state = r;
-	r->mine.ctx = r;
-	r->run = &r->mine;
-	r->own = true;
-	r->outcome = outcome;
-	outcome->state = r;
-	return 0;
-}
-
-void txn_outcome_stop(struct txns *txns, struct txn_outcome *outcome)
-{
-	struct txn_runner *r = outcome->state;
-
-	xassert(txns);
-	outcome->state = NULL;
-	if (r)
-		runner_stop(r);
 }

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of a run. */
+#ifndef _XOS_TXN_RUNNER_H
+#define _XOS_TXN_RUNNER_H
+
+#include <kv/txn/txn_priv.h>
+
+/**
+ * struct txn_runner - a run under way
+ * @txns: transactions
+ * @run: the run
+ * @txn: attempt under way, NULL in a pause
+ * @commit: its end
+ * @timer: end of a pause, or of a run that cannot begin
+ * @slot: waits for a transaction slot
+ * @next: steps begun
+ * @done: steps ended
+ * @tries: attempts
+ * @age: when the first one began
+ * @seen: greatest counter that one of them met
+ * @deadline_ns: end of the time allowed
+ * @guard: keeps younger writers from its keys, or NULL
+ * @awaited: key of a step that an older transaction guards, or empty; @ask waits for that to end
+ * @extended_ns: what has been added to that because of the run's size
+ * @timed: its caller has set the timeout
+ * @own: the node's own: it may touch reserved keys
+ * @lazy: no client waits for it
+ * @misguessed: a step has failed on a value from this node's replica alone
+ * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
+ * @node: in the list of leaders, or in @queue or @batch of its leader
+ * @mark: checksum of its key, if it may go together with others
+ * @leads: others may queue behind it
+ * @lead: whom it follows, or NULL
+ * @going: its step is in the transaction of its leader
+ * @queue: runs that wait behind it
+ * @batch: runs that go along
+ * @batch_n: how many
+ * @mine: a run of the node itself
+ * @step: its step
+ * @put: single write that it is for
+ * @outcome: question that it is for
+ * @key: key of the question, or of @ask
+ */
+struct txn_runner {
+	struct txns *txns;
+	struct txn_run *run;
+	struct txn *txn;
+	struct txn_commit commit;
+	struct env_timer timer;
+	struct waitq_entry slot;
+	uint32_t next;
+	uint32_t done;
+	uint32_t tries;
+	uint64_t age;
+	uint64_t seen;
+	uint64_t deadline_ns;
+	struct dht_guard *guard;
+	struct bytes awaited;
+	uint64_t extended_ns;
+	bool timed;
+	bool own;
+	bool lazy;
+	bool misguessed;
+	bool asking;
+	int failed;
+	struct dht_op ask;
+	struct cds_list_head node;
+	uint32_t mark;
+	bool leads;
+	struct txn_runner *lead;
+	bool going;
+	struct cds_list_head queue;
+	struct cds_list_head batch;
+	uint32_t batch_n;
+	struct txn_run mine;
+	struct txn_step step;
+	struct dht_op *put;
+	struct txn_outcome *outcome;
+	uint8_t key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
+};
+
+/* The first attempt starts from the event loop. Return: NULL if there are too many runs. */
+struct txn_runner *runner_new(struct txns *t, struct txn_run *run);
+/* End a run without calling its caller. */
+void runner_stop(struct txn_runner *r);
+struct bytes runner_id_key(struct txn_runner *r, struct bytes id);
+
+#endif
