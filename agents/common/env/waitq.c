@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/env/waitq.h>
 
-static void wait_end(struct waitq_entry *w)
+static void wait_end(const struct waitq *q, struct waitq_entry *w)
 {
 	if (w->deadline_ns)
-		deadline_postpone(w->deadline_ns, &w->since_ns, w->queue->progress_ns);
+		deadline_postpone(w->deadline_ns, &w->since_ns, q->progress_ns);
 	waitq_leave(w);
 	w->retry(w->ctx);
 }
@@ -19,7 +19,7 @@ static void deadline_check(void *ctx)
 	if (now < *w->deadline_ns)
 		env_timer_set(q->env, &w->timer, *w->deadline_ns - now);
 	else
-		wait_end(w);
+		wait_end(q, w);
 }
 
 static void waiters_serve(void *ctx)
@@ -28,7 +28,7 @@ static void waiters_serve(void *ctx)
 
 	q->serving = true;
 	while (q->slot_free(q->ctx) && !cds_list_empty(&q->list))
-		wait_end(cds_list_first_entry(&q->list, struct waitq_entry, node));
+		wait_end(q, cds_list_first_entry(&q->list, struct waitq_entry, node));
 	q->serving = false;
 }
 
