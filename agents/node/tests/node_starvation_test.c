@@ -125,32 +125,36 @@ static void test_readers_of_one_key_rarely_abort(void **state)
 
 /* --- large transactions ----------------------------------------------------------- */
 
-static void large_beside(enum txn_kind large, uint32_t n, enum txn_kind kind, uint32_t steps)
+static void large_write_beside(uint32_t n, enum txn_kind kind, uint32_t steps)
 {
 	grid_start();
 	clients_start(n, kind, steps);
-	bulk_make(&bulk, large, KEYS, "2");
+	bulk_make(&bulk, TXN_WRITE, KEYS, "2");
 	assert_commits_soon();
 }
 
 static void test_large_write_beside_writers(void **state)
 {
-	large_beside(TXN_WRITE, 3, TXN_WRITE, 1);
+	large_write_beside(3, TXN_WRITE, 1);
 }
 
 static void test_large_update_beside_writers(void **state)
 {
-	large_beside(TXN_ADD, 3, TXN_WRITE, 2);
+	grid_start();
+	clients_start(3, TXN_ADD, 1);
+	bulk_make(&bulk, TXN_ADD, KEYS - 1, "");
+	bulk.step[0].key = bytes_str(LAST_KEY);
+	assert_commits_soon();
 }
 
 static void test_large_write_beside_blind_transactions(void **state)
 {
-	large_beside(TXN_WRITE, 30, TXN_WRITE, 2);
+	large_write_beside(30, TXN_WRITE, 2);
 }
 
 static void test_large_write_beside_readers(void **state)
 {
-	large_beside(TXN_WRITE, 15, TXN_READ, 2);
+	large_write_beside(15, TXN_READ, 2);
 }
 
 static void test_range_and_write_beside_writers(void **state)
