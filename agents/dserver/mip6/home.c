@@ -76,6 +76,8 @@ static bool held(const struct home *h)
 
 static void hold(struct home *h, const struct xos_addr *who)
 {
+	if (!held(h) || !xos_addr_eq(&h->holder, who))
+		h->holder_has_token = false;
 	h->holder = *who;
 	h->holder_until_ns = env_now(h->m->c.env) + HOME_HOLD_NS;
 	if (xos_addr_eq(&h->waiter, who))
@@ -92,6 +94,7 @@ static void answer(struct home *h, const struct xos_addr *to, uint32_t error)
 	};
 
 	if (!error) {
+		h->holder_has_token = true;
 		t.token = bytes_of(h->token.key, MH_TOKEN_LEN);
 		t.has_token = true;
 		t.nonce = h->token.nonce;
@@ -193,6 +196,7 @@ void home_bound(struct mip6 *m, const struct mip6_pair *pair, const struct xos_a
 	if (h->state == HOME_IDLE)
 		arm(h, HOME_KEEP_NS);
 	hold(h, from);
+	h->holder_has_token = true;
 }
 
 /*
@@ -280,7 +284,8 @@ static void test_ended(struct home *h, uint32_t error)
 		return;
 	}
 	idle(h);
-	if (error)
+	/* A holder may have refreshed its binding with an earlier token during this test. */
+	if (error && !h->holder_has_token)
 		h->holder_until_ns = 0;
 	if (wanted)
 		answer(h, &h->holder, error);

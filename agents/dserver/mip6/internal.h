@@ -114,6 +114,7 @@ enum home_state { HOME_FREE, HOME_IDLE, HOME_TEST, HOME_REMOVE };
  * @seq: of the removal under way
  * @holder: member that has the binding, or is about to get it
  * @holder_until_ns: for so long, unless it says so again; 0: nobody
+ * @holder_has_token: the holder has received a home token, so it may have a binding
  * @waiter: member that asked while another one was the holder; port 0: nobody
  * @remove: the holder left and nobody waits: remove the binding
  * @tries: of the state
@@ -132,6 +133,7 @@ struct home {
 	uint16_t seq;
 	struct xos_addr holder;
 	uint64_t holder_until_ns;
+	bool holder_has_token;
 	struct xos_addr waiter;
 	bool remove;
 	uint32_t tries;

@@ -245,6 +245,24 @@ static void refreshed_before_it_ends(void **state)
 	assert_true(rig.bound_ns > 419 * ENV_SEC);
 }
 
+/* If the contact node dropped the holder, it would let a second member bind the client. */
+static void failed_home_test_keeps_the_holder(void **state)
+{
+	to_bound();
+	pass(MIP6_TOKEN_FRESH_NS + ENV_SEC);
+	refresh_request();
+	answer_care();
+	ack(0, seq_sent(), 105);
+	pass(20 * ENV_SEC);
+	assert_int_equal(sent(MH_HOTI, NULL), MIP6_FAILURE_MAX + 1);
+	assert_true(bound());
+	forget_sent();
+	/* Only the failure of a holder starts the removal of a binding. */
+	mip6_failed(rig.m, &self);
+	answer_home();
+	assert_int_equal(removals(), 1);
+}
+
 static void refresh_is_asked_for(void **state)
 {
 	to_bound();
@@ -397,6 +415,7 @@ int main(void)
 		TEST(other_refusals_are_plain),
 		TEST(accepted_with_another_status),
 		TEST(refreshed_before_it_ends),
+		TEST(failed_home_test_keeps_the_holder),
 		TEST(refresh_is_asked_for),
 		TEST(nobody_else_asks_for_a_refresh),
 		TEST(unknown_binding_is_plain_at_once),
