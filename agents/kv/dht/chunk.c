@@ -4,6 +4,11 @@
 #include <nettle/sha2.h>
 
 #include <common/base/be.h>
+#include <common/base/crc32c.h>
+
+#define SUM_AT	       11
+#define FORMAT_AT      15
+#define FORMAT_PARTIAL 2
 
 /* Random bytes; the last one is the version of the format. */
 static const uint8_t head_magic[16] = { 0xf9, 0x3c, 0x8e, 0x07, 0xd1, 0x5a, 0xb4, 0x62,
@@ -18,16 +23,28 @@ uint32_t dht_head_len(struct bytes item)
 {
 	uint32_t len;
 
-	if (item.len != DHT_HEAD_LEN || memcmp(item.data, head_magic, sizeof(head_magic)) != 0)
+	if (item.len != DHT_HEAD_LEN ||
+	    memcmp(item.data, head_magic,
+		   item.data[FORMAT_AT] == FORMAT_PARTIAL ? SUM_AT : sizeof(head_magic)) != 0)
 		return 0;
 	len = be32_load(item.data + sizeof(head_magic));
 	return len_ok(len) ? len : 0;
 }
 
-struct bytes dht_head_make(struct bytes value, uint8_t *mem)
+bool dht_head_partial(struct bytes head, uint32_t *sum)
+{
+	*sum = be32_load(head.data + SUM_AT);
+	return head.data[FORMAT_AT] == FORMAT_PARTIAL;
+}
+
+struct bytes dht_head_make(struct bytes value, bool partial, uint8_t *mem)
 {
 	xassert(len_ok((uint32_t)value.len));
 	memcpy(mem, head_magic, sizeof(head_magic));
+	if (partial) {
+		be32_store(mem + SUM_AT, crc32c(0, value.data, value.len));
+		mem[FORMAT_AT] = FORMAT_PARTIAL;
+	}
 	be32_store(mem + sizeof(head_magic), (uint32_t)value.len);
 	memcpy(mem + DHT_HEAD_LEN - DHT_BRIEF_LEN, value.data, DHT_BRIEF_LEN);
 	return bytes_of(mem, DHT_HEAD_LEN);

@@ -2,8 +2,10 @@
 /*
  * Stored format of a value above DHT_INLINE_MAX. The item of its key is a head: a magic number, the
  * length and the first DHT_BRIEF_LEN bytes. The value itself is in chunks, which are items of hidden
- * keys. One transaction writes the head and all chunks, so they have the same version, and repair,
- * transfers and snapshots treat them like any other item.
+ * keys, so repair, transfers and snapshots treat them like any other item.
+ *
+ * One transaction writes the head and the chunks that change. If those are all chunks, the head has
+ * format 1. Otherwise it has format 2, and a checksum of the value replaces four bytes of the magic number.
  *
  * A client's value that looks like a head is stored in chunks too, so a stored head is never ambiguous.
  */
@@ -20,7 +22,7 @@
 #define DHT_ANCHOR	  DHT_INTERNAL "a"
 /* Key of a chunk: DHT_INTERNAL, 'v', 20 bytes of the SHA-256 of the value's key, the chunk's index. */
 #define DHT_CHUNK_KEY_LEN (DHT_INTERNAL_LEN + 1 + 20 + 2)
-/* Item of a chunk: the length of the whole value (big-endian), then up to DHT_CHUNK_LEN bytes. */
+/* Item of a chunk: the length that the value had (big-endian), then up to DHT_CHUNK_LEN bytes. */
 #define DHT_CHUNK_HEADER  4
 #define DHT_CHUNK_LEN	  ((size_t)60 * 1024)
 #define DHT_CHUNKS_MAX	  ((DHT_VALUE_MAX + DHT_CHUNK_LEN - 1) / DHT_CHUNK_LEN)
@@ -74,11 +76,15 @@ static inline bool dht_value_chunked(struct bytes value)
 /**
  * dht_head_make() - encode the head of a value
  * @value: a value for which dht_value_chunked() holds
+ * @partial: some of its chunks are not written
  * @mem: DHT_HEAD_LEN bytes
  *
  * Return: the head, in @mem.
  */
-struct bytes dht_head_make(struct bytes value, uint8_t *mem);
+struct bytes dht_head_make(struct bytes value, bool partial, uint8_t *mem);
+
+/* May chunks be older than this head? Then *@sum is the CRC-32C of the value. */
+bool dht_head_partial(struct bytes head, uint32_t *sum);
 
 /**
  * dht_chunk_key() - the hidden key of a chunk
@@ -96,7 +102,7 @@ struct bytes dht_chunk_key(struct bytes key, uint16_t index, uint8_t *mem);
  * @index: number of the chunk
  * @data: result: its part of the value
  *
- * Return: the length of the whole value; 0 if the item is malformed.
+ * Return: the length of the whole value when the chunk was written; 0 if the item is malformed.
  */
 uint32_t dht_chunk_parse(struct bytes item, uint32_t index, struct bytes *data);
 

@@ -52,6 +52,13 @@ struct dht_version {
 	uint64_t writer;
 };
 
+static inline int dht_version_cmp(const struct dht_version *a, const struct dht_version *b)
+{
+	if (a->counter != b->counter)
+		return a->counter < b->counter ? -1 : 1;
+	return a->writer < b->writer ? -1 : a->writer > b->writer;
+}
+
 static inline bool dht_key_reserved(struct bytes key)
 {
 	return bytes_has_prefix(key, bytes_of(DHT_RESERVED, DHT_RESERVED_LEN));
@@ -112,7 +119,7 @@ struct dht_wait {
  *	-EHOSTUNREACH: a majority of the owners did not answer. Nothing was done;
  *	-EBUSY: get with @age: an older transaction guards the key; try again later;
  *	-ESTALE: too few owners have kept the snapshot;
- *	-EIO: a chunk of a large value is missing;
+ *	-EIO: a chunk of a large value is missing or stale;
  *	-ENOBUFS: no memory for a large value became free in time;
  *	-EPROTONOSUPPORT: put: see struct txn_commit;
  *	-ETIMEDOUT: put and del: the time was over after the first replica was asked
@@ -283,7 +290,7 @@ struct dht_config {
  * @writes_refused: writes refused because too many waited for the store
  * @large_reads: reads of values that are stored in chunks
  * @chunk_restarts: times that a large value was replaced while it was being read
- * @chunks_missing: reads that failed because a chunk of a large value was missing
+ * @chunks_missing: reads that failed because a chunk of a large value was missing or stale
  * @value_refetches: reads that had to request the value from a second replica
  * @disagreed: times that enough replicas had answered and their epochs did not agree
  * @pins_kept: items that were kept for a snapshot

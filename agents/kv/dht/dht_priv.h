@@ -184,7 +184,8 @@ struct dht_entry {
  * @mem: DHT_INLINE_MAX bytes of the slot
  * @gather: the chunks of a large value are being read
  * @large: buffer for that value, from the heap
- * @missed: version of a head of which a chunk was not found
+ * @missed: version of the last head whose chunks did not match it
+ * @guard: of the key from then on, or NULL
  * @extended: chunks for which the deadline has been extended
  * @range: for a range
  * @step: called after each answer
@@ -219,6 +220,7 @@ struct dht_task {
 	struct dht_gather *gather;
 	uint8_t *large;
 	struct dht_version missed;
+	struct dht_guard *guard;
 	uint32_t extended;
 	struct dht_range *range;
 	void (*step)(struct dht_task *task);
@@ -303,13 +305,6 @@ struct dht {
 	struct dht_counters count;
 	struct histogram latency;
 };
-
-static inline int dht_version_cmp(const struct dht_version *a, const struct dht_version *b)
-{
-	if (a->counter != b->counter)
-		return a->counter < b->counter ? -1 : 1;
-	return a->writer < b->writer ? -1 : a->writer > b->writer;
-}
 
 /* Time of the snapshot that is read, 0: none. */
 static inline uint64_t dht_task_at(const struct dht_task *task)

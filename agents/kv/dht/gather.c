@@ -2,13 +2,15 @@
 /*
  * Reading the chunks of a large value (chunk.h), after its head.
  *
- * Each chunk is a linearisable read. The result is complete when all chunks have the same version. A
- * chunk with a newer version shows that the value was replaced during the read, so that version is a
- * correct result too. The reader switches to it and does not return to the head, which the next writer
- * may already have locked.
+ * Each chunk is a linearisable read that begins after that of the head. A chunk that is not newer than the
+ * head therefore belongs to its value. After a newer one the reader starts again, and guards the key so that
+ * further writers wait.
  */
 #include <kv/dht/chunk.h>
 #include <kv/dht/dht_priv.h>
+#include <kv/dht/guard.h>
+
+#include <common/base/crc32c.h>
 
 /* Chunks of one value that are read at once. */
 #define GATHER_READS	8
@@ -17,15 +19,12 @@
 /* Each chunk extends the deadline of the operation by this much. */
 #define GATHER_CHUNK_NS (20 * ENV_MS)
 
-enum chunk_state { CHUNK_MISSING, CHUNK_READING, CHUNK_PRESENT };
-
 /**
  * struct chunk_read - a read of one chunk
  * @op: the read
  * @gather: the value that it is for
  * @busy: in flight
  * @index: number of the chunk
- * @wanted: version of the value when the read began
  * @key: memory of the key
  */
 struct chunk_read {
@@ -33,7 +32,6 @@ struct chunk_read {
 	struct dht_gather *gather;
 	bool busy;
 	uint16_t index;
-	struct dht_version wanted;
 	uint8_t key[DHT_CHUNK_KEY_LEN];
 };
 
@@ -41,17 +39,21 @@ struct chunk_read {
  * struct dht_gather - a large value that is being read; lies in the buffer of its task
  * @task: the operation; its @best is the version that is collected
  * @len: length of the value
+ * @partial: see dht_head_partial()
+ * @sum: likewise
+ * @next: first chunk that has not been requested
  * @present: chunks copied to the task's @large
  * @pause: retries when slots or memory were short
- * @state: enum chunk_state of each chunk
  * @read: reads
  */
 struct dht_gather {
 	struct dht_task *task;
 	uint32_t len;
-	uint32_t present;
+	bool partial;
+	uint32_t sum;
+	uint16_t next;
+	uint16_t present;
 	struct env_timer pause;
-	uint8_t state[DHT_CHUNKS_MAX];
 	struct chunk_read read[GATHER_READS];
 };
 
@@ -71,38 +73,45 @@ void dht_gather_stop(struct dht_task *task)
 	task->gather = NULL;
 }
 
-static void buffer_free(struct dht_task *task)
+static void guard_list(void *ctx, struct dht_guard_list *list)
 {
-	heap_free(&task->dht->heap, task->large);
-	task->large = NULL;
+	const struct dht_op *op = ctx;
+
+	dht_guard_key(list, op->key);
 }
 
-static void gather_switch(struct dht_gather *g, const struct dht_version *version, uint32_t len)
-{
-	struct dht_task *task = g->task;
-
-	task->dht->count.chunk_restarts++;
-	task->best = *version;
-	if (len != g->len) {
-		buffer_free(task);
-		task->large = heap_alloc(&task->dht->heap, len);
-	}
-	g->len = len;
-	g->present = 0;
-	for (uint32_t i = 0; i < DHT_CHUNKS_MAX; i++) {
-		if (g->state[i] == CHUNK_PRESENT)
-			g->state[i] = CHUNK_MISSING;
-	}
-}
-
-/* The chunk was deleted: the value is gone or shorter, and only its head says which. */
+/* The guard is slightly younger than the reader, which may be a writer and may have other guards. */
 static void gather_restart(struct dht_task *task)
 {
+	const struct dht_loser loser = { .age = task->op->age + 1 + task->slot,
+					 .bytes = task->gather->len,
+					 .list = guard_list,
+					 .ctx = task->op };
+
 	task->dht->count.chunk_restarts++;
 	dht_gather_stop(task);
-	buffer_free(task);
+	heap_free(&task->dht->heap, task->large);
+	task->large = NULL;
+	task->missed = task->best;
 	task->best = (struct dht_version){ 0 };
+	dht_guard_lost(task->dht, &task->guard, &loser);
 	dht_read_begin(task);
+}
+
+static void gather_damaged(struct dht_task *task)
+{
+	task->dht->count.chunks_missing++;
+	dht_task_end(task, -EIO);
+}
+
+static bool chunk_belongs(const struct chunk_read *r, struct bytes *data)
+{
+	const struct dht_gather *g = r->gather;
+	int cmp = dht_version_cmp(&r->op.version, &g->task->best);
+
+	return !r->op.status && dht_chunk_parse(r->op.value, r->index, data) &&
+	       data->len == dht_chunk_len(g->len, r->index) &&
+	       (!cmp || (cmp < 0 && g->partial) || MUTANT(dht_chunks_mixed));
 }
 
 static void chunk_done(struct dht_op *op)
@@ -110,81 +119,67 @@ static void chunk_done(struct dht_op *op)
 	struct chunk_read *r = op->ctx;
 	struct dht_gather *g = r->gather;
 	struct dht_task *task = g->task;
-	int cmp = dht_version_cmp(&op->version, &task->best);
-	struct bytes data = { 0 };
-	uint32_t len = op->status ? 0 : dht_chunk_parse(op->value, r->index, &data);
+	struct bytes data;
 
 	r->busy = false;
-	g->state[r->index] = CHUNK_MISSING;
 	if (op->status && op->status != -ENOENT) {
 		dht_task_end(task, op->status);
-		return;
-	}
-	if (MUTANT(dht_chunks_mixed) && len == g->len)
-		cmp = 0;
-	/* The read began before the reader switched to this version. */
-	if ((cmp < 0 || (!cmp && !len)) && dht_version_cmp(&r->wanted, &task->best)) {
-		gather_more(g);
-		return;
-	}
-	/* A tombstone may have been collected; only a second miss for the same head is no race. */
-	if (!len && (cmp > 0 || dht_version_cmp(&task->missed, &task->best))) {
-		task->missed = task->best;
-		gather_restart(task);
-		return;
-	}
-	if (!len || cmp < 0 || (!cmp && len != g->len)) {
-		task->dht->count.chunks_missing++;
-		dht_task_end(task, -EIO);
-		return;
-	}
-	if (cmp > 0)
-		gather_switch(g, &op->version, len);
-	if (task->large) {
+	} else if (chunk_belongs(r, &data)) {
 		memcpy(task->large + r->index * DHT_CHUNK_LEN, data.data, data.len);
-		g->state[r->index] = CHUNK_PRESENT;
 		g->present++;
+		gather_more(g);
+	} else if (dht_version_cmp(&task->missed, &task->best)) {
+		gather_restart(task);
+	} else {
+		/* A writer would have changed the head too. */
+		gather_damaged(task);
 	}
-	gather_more(g);
 }
 
-static bool chunk_start(struct dht_gather *g, struct chunk_read *r, uint16_t index)
+static void gather_end(struct dht_gather *g)
+{
+	struct dht_task *task = g->task;
+
+	if (g->partial && crc32c(0, task->large, g->len) != g->sum) {
+		gather_damaged(task);
+		return;
+	}
+	task->op->version = task->best;
+	task->op->value = bytes_of(task->large, g->len);
+	task->op->len = g->len;
+	dht_task_end(task, 0);
+}
+
+static void chunk_start(struct dht_gather *g, struct chunk_read *r)
 {
 	struct dht_task *task = g->task;
 	uint64_t now = env_now(task->dht->env);
 
-	*r = (struct chunk_read){ .gather = g, .index = index, .wanted = task->best };
+	*r = (struct chunk_read){ .gather = g, .index = g->next };
 	r->op = (struct dht_op){ .done = chunk_done, .ctx = r, .kind = DHT_GET };
-	r->op.key = dht_chunk_key(task->op->key, index, r->key);
+	r->op.key = dht_chunk_key(task->op->key, r->index, r->key);
 	r->op.at = task->op->at;
 	r->op.timeout_ns = task->deadline_ns > now ? task->deadline_ns - now : 1;
 	r->busy = !dht_op_begin(task->dht, &r->op, DHT_SLOTS_CHUNKS);
-	if (r->busy)
-		g->state[index] = CHUNK_READING;
-	return r->busy;
+	g->next += r->busy;
 }
 
 static void gather_more(void *ctx)
 {
 	struct dht_gather *g = ctx;
 	struct dht_task *task = g->task;
-	uint16_t n = dht_chunks(g->len), next = 0;
+	uint16_t n = dht_chunks(g->len);
 	bool busy = false;
 
 	if (g->present == n) {
-		task->op->version = task->best;
-		task->op->value = bytes_of(task->large, g->len);
-		task->op->len = g->len;
-		dht_task_end(task, 0);
+		gather_end(g);
 		return;
 	}
 	if (!task->large)
 		task->large = heap_alloc(&task->dht->heap, g->len);
 	for (uint32_t i = 0; i < GATHER_READS; i++) {
-		while (next < n && g->state[next] != CHUNK_MISSING)
-			next++;
-		if (!g->read[i].busy && next < n && task->large)
-			chunk_start(g, &g->read[i], next);
+		if (!g->read[i].busy && g->next < n && task->large)
+			chunk_start(g, &g->read[i]);
 		busy |= g->read[i].busy;
 	}
 	if (!busy)
@@ -195,8 +190,10 @@ static void gather_more(void *ctx)
 void dht_gather_begin(struct dht_task *task, uint32_t len)
 {
 	struct dht_gather *g = (struct dht_gather *)(void *)task->mem;
+	uint32_t sum;
+	bool partial = dht_head_partial(task->value, &sum);
 
-	*g = (struct dht_gather){ .task = task, .len = len };
+	*g = (struct dht_gather){ .task = task, .len = len, .partial = partial, .sum = sum };
 	g->pause = (struct env_timer){ .fire = gather_more, .ctx = g };
 	task->gather = g;
 	if (task->extended < dht_chunks(len)) {

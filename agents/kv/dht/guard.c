@@ -128,7 +128,8 @@ static bool needs_guard(struct dht *dht, const struct dht_loser *loser)
 {
 	bool slow = env_now(dht->env) - loser->started_ns >= SLOW_NS;
 
-	if (loser->keys > LARGE_KEYS || (loser->ranges && (slow || !loser->writes)))
+	if (loser->keys > LARGE_KEYS || loser->bytes > DHT_INLINE_MAX ||
+	    (loser->ranges && (slow || !loser->writes)))
 		return true;
 	if (!loser->writes || loser->keys > MEDIUM_KEYS)
 		return loser->tries >= GUARD_TRIES;

@@ -31,6 +31,7 @@ struct dht_guard_list;
  * @tries: attempts that it has lost
  * @keys: keys of the attempt
  * @ranges: it has read ranges
+ * @bytes: of the values that it has read and written
  * @writes: it writes
  * @started_ns: when the attempt began
  * @deadline_ns: its deadline, which is postponed to the end of a new guard; may be NULL
@@ -41,6 +42,7 @@ struct dht_loser {
 	uint64_t age;
 	uint32_t tries;
 	uint32_t keys;
+	size_t bytes;
 	bool ranges;
 	bool writes;
 	uint64_t started_ns;

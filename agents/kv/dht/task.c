@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Operations under way: their slots, numbers, deadlines and ends. */
 #include <kv/dht/dht_priv.h>
+#include <kv/dht/guard.h>
 
 /* Numbers of questions: the slot in the low bits finds the task. */
 #define SLOT_BITS 16
@@ -122,6 +123,7 @@ void dht_task_put(struct dht_task *task)
 	env_timer_cancel(task->dht->env, &task->timer);
 	if (task->gather)
 		dht_gather_stop(task);
+	dht_guard_end(&task->guard);
 	heap_free(&task->dht->heap, task->large);
 	if (task->op)
 		task->op->state = NULL;

@@ -116,6 +116,8 @@ static void batch_fill(struct txn *txn, uint32_t keys)
 
 		txn->part[txn->part_n++] = *p;
 		bytes += p->key.len + (l->pass == PASS_CHECK ? 0 : p->value.len);
+		if (l->pass == PASS_LOCK || l->status)
+			bytes += p->deleted;
 		/* An owner scans each range without a pause. */
 		ranges += p->range;
 		if (ranges == BATCH_KEYS_MIN && l->pass != PASS_RELEASE)

@@ -498,13 +498,18 @@ static size_t scopes_len(const struct txn *txn)
 	return txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
 }
 
-/* Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips. */
+/*
+ * Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips.
+ * One that deletes long values is also better sent in batches.
+ */
 static bool anchor_pays(struct txn *txn)
 {
 	struct txns *t = txn->txns;
 	bool busy = txn->key_n > EAGER_KEYS && t->cfg.txns_max - t->spare_n >= BUSY_TXNS;
 
-	return !txn->piece_n && scopes_len(txn) > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) &&
+	return !txn->piece_n &&
+	       (scopes_len(txn) > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) ||
+		txn->write_bytes > TXN_SMALL_BYTES) &&
 	       txn_large_known(t);
 }
 
@@ -594,24 +599,17 @@ void txn_manage(struct txn *txn)
 {
 	struct txns *t = txn->txns;
 	bool ranges;
-	int err = 0;
 
 	xassert(txn->phase == TXN_OPEN && txn->key_n);
-	for (uint32_t i = 0; i < txn->key_n && !err; i++) {
-		txn_delta_find(txn_part_at(txn, i));
-		err = txn_part_split(txn, txn_part_at(txn, i));
-	}
 	/* The limits are for the client's keys, not for the pieces that ranges are cut into. */
 	txn->keys_max = UINT32_MAX;
 	txn->bytes_max = SIZE_MAX;
 	ranges = txn->piece_n && txn_is_small(txn);
 	txn->id.counter = txn->seen < UINT64_MAX ? txn_clock(t, txn->seen) : 0;
 	txn->id.writer = env_random(t->env) | 1;
-	if (err)
-		txn_end_soon(txn, txn_mem_status(txn, err));
 	/* Nothing is above the greatest counter there is. */
-	else if (!txn->id.counter ||
-		 (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
+	if (!txn->id.counter ||
+	    (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
 		txn_end_soon(txn, -ECANCELED);
 	/* A single key that was read was true when it was read. */
 	else if (txn->key_n == 1 && txn->part->seen && !txn->part->write && !ranges)

@@ -80,6 +80,7 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 	}
 	if (!p->seen)
 		p->old = s->known;
+	p->old_chunks = dht_chunks(s->large_len);
 	part_expect(txn, p, &s->version);
 	return 0;
 }

@@ -455,6 +455,8 @@ void txn_commit_on(struct txn *txn)
 		txn_end_soon(txn, -ECANCELED);
 	} else if (!txn->key_n) {
 		txn_end_soon(txn, 0);
+	} else if (txn_split(txn)) {
+		txn_end_soon(txn, txn_mem_status(txn, -E2BIG));
 	} else if (txn_admit(txn)) {
 		txn_manage(txn);
 	}

@@ -98,6 +98,7 @@ static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
  * @expect: test-and-set: the value that must be there; borrowed until @done
  * @known: expect: the value at that version, or empty. A write of the key is then sent as
  *	a delta. Borrowed until the transaction ends
+ * @large_len: expect: instead of @known, the length of a value that is stored in chunks; or 0
  * @spared: write or delete of a key that the transaction does not read: the commit fails with -ECANCELED
  *	if it would replace such a value. May be NULL; borrowed until the transaction ends
  * @absent: test-and-set: instead, the key must not exist
@@ -140,6 +141,7 @@ struct txn_step {
 	struct bytes known;
 	const struct txn_spared *spared;
 	bool absent;
+	uint32_t large_len;
 	int64_t number;
 	struct bytes to;
 	uint32_t limit;

@@ -175,6 +175,7 @@ struct txn_delta {
  * @clears: chunks of its value that the transaction writes or deletes
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
+ * @deleted: length of the item that it deletes, if known; an owner writes that again with its vote
  * @chain: next part in its bucket of the index, plus 1
  * @delta: of @value; zero if the whole value is sent
  * @want: version read
@@ -200,6 +201,7 @@ struct txn_part {
 	uint16_t clears;
 	uint16_t old_chunks;
 	uint32_t chunk_of;
+	uint32_t deleted;
 	uint32_t chain;
 	struct txn_delta delta;
 	struct dht_version want;
@@ -686,6 +688,7 @@ bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys)
 bool txn_large_known(struct txns *t);
 
 /* split.c */
+int txn_split(struct txn *txn);
 int txn_part_split(struct txn *txn, struct txn_part *p);
 struct bytes txn_part_item(struct txns *t, const struct txn_part *p);
 

@@ -436,7 +436,7 @@ static void test_blind_delete_removes_chunks(void **state)
 static void test_value_that_looks_like_a_head(void **state)
 {
 	start_with_value();
-	dht_head_make(bytes_of(value[0], VALUE_LEN), value[1]);
+	dht_head_make(bytes_of(value[0], VALUE_LEN), false, value[1]);
 	assert_int_equal(value_put(0, 1, DHT_HEAD_LEN), 0);
 	assert_value(1, DHT_GET, false, 1, DHT_HEAD_LEN);
 	assert_value(1, DHT_RANGE, false, 1, DHT_HEAD_LEN);
@@ -461,6 +461,26 @@ static void test_value_replaced_during_read(void **state)
 	WAIT_UNTIL(a.done);
 	assert_int_equal(a.op.status, 0);
 	assert_int_equal(which, 1);
+}
+
+/* The writer is wrong about the old value, so it leaves chunks that do not belong to the new one. */
+static void test_stale_chunks_are_an_error(void **state)
+{
+	struct bytes other = bytes_of(value[1], VALUE_LEN);
+	struct asked a;
+
+	start_with_value();
+	read_start(&a, 0, DHT_GET, true);
+	WAIT_UNTIL(a.done);
+	bulk_make(&bulk, TXN_WRITE, 2, "");
+	bulk.step[0] = (struct txn_step){
+		.kind = TXN_EXPECT, .key = a.op.key, .version = a.op.version, .known = other
+	};
+	bulk.step[1] = (struct txn_step){ .kind = TXN_WRITE, .key = a.op.key, .value = other };
+	assert_int_equal(bulk_run(&bulk, 0), 0);
+	read_start(&a, 1, DHT_GET, false);
+	WAIT_UNTIL(a.done);
+	assert_int_equal(a.op.status, -EIO);
 }
 
 static void test_value_moves_with_its_arc(void **state)
@@ -500,6 +520,7 @@ int main(void)
 		SCENARIO(test_blind_delete_removes_chunks),
 		SCENARIO(test_value_that_looks_like_a_head),
 		SCENARIO(test_value_replaced_during_read),
+		SCENARIO(test_stale_chunks_are_an_error),
 		SCENARIO(test_value_moves_with_its_arc),
 	};
 

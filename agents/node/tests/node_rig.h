@@ -123,11 +123,21 @@ static inline void test_timer_cancel(struct env *env, struct env_timer *timer)
 	timers_cancel(&peer_of(env)->timers, timer);
 }
 
+static inline void letter_queue(struct grid *g, struct letter *l)
+{
+	struct letter **at = &g->letters;
+
+	while (*at && (*at)->due_ns <= l->due_ns)
+		at = &(*at)->next;
+	l->next = *at;
+	*at = l;
+}
+
 static inline int test_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 			    struct bytes msg)
 {
 	struct grid *g = peer_of(env)->grid;
-	struct letter *l = malloc(sizeof(*l) + msg.len), **at = &g->letters;
+	struct letter *l = malloc(sizeof(*l) + msg.len);
 
 	assert_non_null(l);
 	assert_true(msg.len <= (channel == ENV_DGRAM ? ENV_DGRAM_MSG_MAX : ENV_STREAM_MSG_MAX));
@@ -136,9 +146,7 @@ static inline int test_send(struct env *env, const struct xos_addr *to, enum env
 	l->from = peer_of(env)->index;
 	l->to = to->ip[15] - 1u;
 	memcpy(l->data, msg.data, msg.len);
-	while (*at)
-		at = &(*at)->next;
-	*at = l;
+	letter_queue(g, l);
 	return 0;
 }
 

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 19
+plan 20
 
 keys=600 bytes=1500000 patience=60
 [ -z "${FULL:-}" ] || keys=100000 bytes=16777216 patience=240
@@ -21,6 +21,7 @@ count() { [ "$(ctl "$1" key range prefix "$2" | wc -l)" = "$3" ]; }
 
 grid_built
 run_ok "a grid of three comes up" grid up 3
+host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 head -c $bytes /dev/urandom >"$d/value"
 head -c 100000 /dev/urandom >"$d/page"
 run_ok "a value of $bytes bytes is written" wait_until $patience put 0 big "$d/value"
@@ -36,7 +37,7 @@ is "$(grep -c 'vvv$' "$d/out")" $keys "and finds them all"
 # With FULL=1, the request and the second response have more than 32 MiB of JSON.
 http_txn() { # members of each step
 	jq -nc "{steps: [range($keys) | {key: \"http/\\(.)\", $1}]}" |
-		curl -sf --json @- -o "$d/out" "http://$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1):9400/v1/txn/run"
+		curl -sf --json @- -o "$d/out" "http://$host:9400/v1/txn/run"
 }
 run_ok "HTTP writes as many" wait_until $patience http_txn 'kind: "write", value: ("v" * 310)'
 wait_until $patience http_txn 'kind: "read"'
@@ -57,9 +58,18 @@ run_ok "and the smaller one" wait_until $patience has 0 page "$d/page"
 run_ok "and all keys" wait_until $patience count 0 many/ $keys
 run_ok "a range shows large values, and not their chunks" wait_until $patience count 1 '' $((keys + 2))
 
+# This leaves chunks of two versions.
+put 0 big/changed "$d/page"
+redis-cli -h "$host" -p 8400 append big/changed more >/dev/null
+printf more >>"$d/page"
+# A later durable write also makes the decision durable.
+wait_until $patience commit 0 "$d/writes"
+
 for i in 0 1 2; do grid kill $i; done
 run_ok "the data directories are salvaged" wait_until 30 ctl 0 salvage "$d/salvaged" "$g"/{0,1,2}/data
 for i in 0 1 2; do grid start $i; done
 wait_until $patience ctl 0 key del big
+wait_until $patience ctl 0 key del big/changed
 run_ok "the result is restored" wait_until $patience ctl 0 restore "$d/salvaged" replace prefix big
 run_ok "with the large value" wait_until $patience has 2 big "$d/value"
+run_ok "and one that was changed in part" wait_until $patience has 2 big/changed "$d/page"

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include <common/base/be.h>
+#include <common/base/crc32c.h>
 #include <kv/dht/chunk.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
@@ -42,6 +43,7 @@
  * @page: items that are being read
  * @doubts: keys with a transaction whose end is not known here
  * @large: key of a value in chunks at which the scan of @merged has stopped; empty: none
+ * @large_head: its merged record
  * @large_lost: such values that could not be put together
  * @unreadable: the store of the current data directory could not be read to its end
  * @coverage: ranges that the data directories have a copy of
@@ -58,6 +60,7 @@ struct salvage {
 	struct page page;
 	uint64_t doubts;
 	struct backup_key large;
+	uint8_t large_head[HEAD_LEN + DHT_HEAD_LEN];
 	uint64_t large_lost;
 	bool unreadable;
 	struct coverage coverage;
@@ -217,34 +220,44 @@ static int put_value(struct salvage *s, struct bytes key, struct bytes value, ui
 	return wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE : backup_put(&s->file, buf_bytes(&b));
 }
 
-/* Put a value together from its chunks, which must all be of one write. */
+static int large_lost(struct salvage *s, struct bytes key)
+{
+	char text[KEY_TEXT_MAX];
+
+	backup_notice("%s: a part of this large value is missing", key_text(key, text));
+	s->large_lost++;
+	return 0;
+}
+
+/* Put a value together from its chunks, which must be of one write or match the checksum in its head. */
 static int put_large(struct salvage *s, struct bytes key)
 {
 	static uint8_t record[HEAD_LEN + DHT_INLINE_MAX];
-	uint8_t *value = LARGE_STATIC(DHT_VALUE_MAX);
-	uint8_t name[DHT_CHUNK_KEY_LEN], version[16];
-	char text[KEY_TEXT_MAX];
-	uint32_t len = 1;
+	struct bytes head = bytes_of(s->large_head + HEAD_LEN, DHT_HEAD_LEN), data;
+	uint8_t *value = LARGE_STATIC(DHT_VALUE_MAX), *version = s->large_head;
+	uint32_t len = dht_head_len(head), sum;
+	bool partial = dht_head_partial(head, &sum);
 
 	for (uint16_t i = 0; i < dht_chunks(len); i++) {
 		struct buf b = buf_of(record, sizeof(record));
+		uint8_t name[DHT_CHUNK_KEY_LEN];
 		int err = store_get(s->store, dht_chunk_key(key, i, name), &b);
-		struct bytes data;
+		uint32_t written;
 
-		if (err && err != -ENOENT)
-			return err;
-		len = err ? 0 :
-			    dht_chunk_parse(bytes_of(record + HEAD_LEN, b.len - HEAD_LEN), i,
-					    &data);
-		if (!len || (i && memcmp(version, record, sizeof(version)) != 0)) {
-			backup_notice("%s: a part of this large value is missing",
-				      key_text(key, text));
-			s->large_lost++;
-			return 0;
+		if (err)
+			return err == -ENOENT ? large_lost(s, key) : err;
+		written = dht_chunk_parse(bytes_of(record + HEAD_LEN, b.len - HEAD_LEN), i, &data);
+		if (!partial && !i) {
+			len = written;
+			memcpy(version, record, sizeof(struct dht_version));
 		}
-		memcpy(version, record, sizeof(version));
+		if (!written ||
+		    (!partial && memcmp(version, record, sizeof(struct dht_version)) != 0))
+			return large_lost(s, key);
 		memcpy(value + i * DHT_CHUNK_LEN, data.data, data.len);
 	}
+	if (partial && crc32c(0, value, len) != sum)
+		return large_lost(s, key);
 	return put_value(s, key, bytes_of(value, len), be64_load(version));
 }
 
@@ -258,6 +271,7 @@ static bool put_item(void *ctx, struct bytes key, struct bytes record)
 	/* The store cannot be read from inside its scan. */
 	if (dht_head_len(value)) {
 		backup_key_set(&s->large, key);
+		memcpy(s->large_head, record.data, sizeof(s->large_head));
 		return false;
 	}
 	s->status = put_value(s, key, value, be64_load(record.data));

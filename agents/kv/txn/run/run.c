@@ -240,6 +240,7 @@ static void run_lost(struct txn_runner *r, struct txn *txn)
 	const struct dht_loser loser = { .age = r->age,
 					 .tries = r->tries,
 					 .keys = txn->key_n,
+					 .bytes = txn->read_bytes + txn->write_bytes,
 					 .ranges = txn->piece_n,
 					 .writes = !txn->reads_only,
 					 .started_ns = txn->started_ns,
