@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the engine offers to a command handler besides keys and elements.
+ * What the engine offers to a command handler.
  *
  * A handler runs once per pass, and only the last pass counts, so it must have no effect other
  * than its reply, its writes and the calls below. When a read returns CALL_WAIT, it should still
@@ -8,13 +8,46 @@
  * new head of a list. The commands after it in the transaction then request the right items in
  * the same pass, instead of one round trip each.
  *
- * A handler reaches a client's key only through key_load(), key_store() and key_remove(), which
+ * A handler reaches a client's key only through the functions of key.c, which
  * apply struct call.db. For a key of another database, pass a copy of the call with that number.
  */
 #ifndef _XOS_REDIS_CALL_H
 #define _XOS_REDIS_CALL_H
 
 #include <frontends/redis/redis_priv.h>
+
+/* key.c: keys of clients and their elements */
+enum call_result key_check(struct call *c, struct bytes key);
+enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v);
+/* The same without the contents: @v->str has only its length. */
+enum call_result key_stat(struct call *c, struct bytes key, struct redis_value *v);
+/* The same for a key that gets a string. If work_blind() allows, it is not read and seems absent. */
+enum call_result key_load_to_replace(struct call *c, struct bytes key, struct redis_value *v);
+/* Fail if a key exists and has another type. */
+enum call_result key_check_type(struct call *c, const struct redis_value *v, enum redis_type type);
+/* Return: NULL over a limit, but not for a key that has been loaded. */
+struct item *key_item(struct call *c, struct bytes key);
+enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v);
+/*
+ * Put a string into @item->string, unless it is there, with space for @cap bytes. N changes in one pass thus
+ * do not cost N copies. Return: the start of its stored form, or NULL.
+ */
+uint8_t *string_encode(struct item *item, const struct redis_value *v, size_t cap);
+enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v);
+/* Make an empty collection of a value that does not exist. */
+void key_begin(struct call *c, struct redis_value *v, enum redis_type type);
+/* Give a packed collection an id. The caller stores its elements. */
+void key_unpack(struct call *c, struct redis_value *v);
+struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes field);
+enum call_result elem_get(struct call *c, const struct redis_value *v, struct bytes field,
+			  bool whole, struct item **out);
+enum call_result elem_put(struct call *c, const struct redis_value *v, struct bytes field,
+			  struct bytes value);
+enum call_result elem_del(struct call *c, const struct redis_value *v, struct bytes field);
+/* Up to @limit (0: all) elements from @from on, up to @to; empty: no bound. */
+enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
+			   struct bytes to, uint32_t limit, struct span **out);
+struct bytes elem_field(struct bytes key);
 
 /**
  * call_block() - there is nothing to return yet: wait until one of some keys is written

@@ -72,7 +72,10 @@ static uint32_t steps_make(struct work *w)
 			struct txn_step *s = step_add(w, &n, item, TXN_EXPECT);
 
 			s->version = item->version;
-			s->known = item->old;
+			if (item->unread)
+				s->large_len = (uint32_t)item->old.len + item->unread;
+			else
+				s->known = item->old;
 		}
 		if (item_writes(item)) {
 			struct txn_step *s =

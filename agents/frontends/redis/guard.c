@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * What a transaction guards after it has lost (dht/guard.h). A collection needs only a guard on its own
- * key, since every writer of an element reads that.
+ * key, since every writer of an element reads that. A loose command such as FLUSHDB does not
+ * validate its ranges, and loses only if it writes.
  */
 #include <frontends/redis/redis_priv.h>
 
@@ -17,9 +18,21 @@ static void guard_list(void *ctx, struct dht_guard_list *list)
 			dht_guard_key(list, item->key);
 	}
 	cds_list_for_each_entry(s, &w->spans, node) {
-		if (span_is_walk(s) && !s->advisory)
+		if (work_strict(w) && span_is_walk(s) && !s->advisory)
 			dht_guard_range(list, s->from, span_end(s));
 	}
+}
+
+static size_t items_bytes(const struct work *w)
+{
+	size_t bytes = 0;
+
+	for (uint32_t i = 0; i < w->items_n; i++) {
+		const struct item *item = w->item[i];
+
+		bytes += item->old.len + (item->dirty ? item->unread + item->now.len : 0);
+	}
+	return bytes;
 }
 
 void guard_begin(struct work *w)
@@ -27,13 +40,13 @@ void guard_begin(struct work *w)
 	const struct dht_loser loser = { .age = w->age,
 					 .tries = w->tries,
 					 .keys = w->items_n,
-					 .ranges = !cds_list_empty(&w->spans),
-					 .writes = w->writes,
+					 .bytes = items_bytes(w),
+					 .ranges = work_strict(w) && !cds_list_empty(&w->spans),
+					 .writes = w->writes || !work_strict(w),
 					 .started_ns = w->attempt_ns,
 					 .deadline_ns = &w->deadline_ns,
 					 .list = guard_list,
 					 .ctx = w };
 
-	if (work_strict(w))
-		w->r->counters.guards += dht_guard_lost(w->r->config.dht, &w->guard, &loser);
+	w->r->counters.guards += dht_guard_lost(w->r->config.dht, &w->guard, &loser);
 }

@@ -75,7 +75,7 @@ enum call_result key_check(struct call *c, struct bytes key)
 	return CALL_DONE;
 }
 
-enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v)
+static enum call_result load(struct call *c, struct bytes key, bool whole, struct redis_value *v)
 {
 	enum call_result res = key_check(c, key);
 	uint8_t room[DHT_KEY_MAX];
@@ -84,10 +84,12 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	if (!res)
-		res = work_get(w, db_key(c->db, key, room), &item);
+		res = (whole ? work_get : work_get_brief)(w, db_key(c->db, key, room), &item);
 	if (res || !item->exists)
 		return res;
 	redis_value_decode(item->now, v);
+	if (!whole)
+		v->str = bytes_of(NULL, v->str.len + item_len(item) - item->now.len);
 	if (v->type == REDIS_UNKNOWN)
 		return call_refuse(c, "ERR the value has an unknown format, probably from a newer "
 				      "version; upgrade this node, or use xosctl key get or del");
@@ -102,6 +104,16 @@ enum call_result key_load(struct call *c, struct bytes key, struct redis_value *
 	return res;
 }
 
+enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v)
+{
+	return load(c, key, true, v);
+}
+
+enum call_result key_stat(struct call *c, struct bytes key, struct redis_value *v)
+{
+	return load(c, key, false, v);
+}
+
 enum call_result key_load_to_replace(struct call *c, struct bytes key, struct redis_value *v)
 {
 	uint8_t room[DHT_KEY_MAX];
@@ -112,20 +124,57 @@ enum call_result key_load_to_replace(struct call *c, struct bytes key, struct re
 	if (!(call_notify_flags(c) & (NOTIFY_NEW | NOTIFY_EXPIRED)) &&
 	    work_blind(c->work, db_key(c->db, key, room)))
 		return CALL_DONE;
-	return key_load(c, key, v);
+	return key_stat(c, key, v);
 }
 
-enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type type,
-			     struct redis_value *v)
+enum call_result key_check_type(struct call *c, const struct redis_value *v, enum redis_type type)
 {
-	enum call_result res = key_load(c, key, v);
+	if (v->type != type && v->type != REDIS_NONE)
+		return call_error(c, "WRONGTYPE Operation against a key holding the wrong kind of "
+				     "value");
+	return v->type > REDIS_STRING && !redis_collection_valid(v) ? call_damaged(c) : CALL_DONE;
+}
 
-	if (!res && v->type != type && v->type != REDIS_NONE)
-		res = call_error(c, "WRONGTYPE Operation against a key holding the wrong kind of "
-				    "value");
-	if (!res && v->type > REDIS_STRING && !redis_collection_valid(v))
-		res = call_damaged(c);
-	return res;
+struct item *key_item(struct call *c, struct bytes key)
+{
+	uint8_t room[DHT_KEY_MAX];
+
+	return work_item(c->work, db_key(c->db, key, room));
+}
+
+uint8_t *string_encode(struct item *item, const struct redis_value *v, size_t cap)
+{
+	bool in_place = item->string && v->str.data == item->string;
+	uint8_t header[REDIS_HEAD_LEN];
+	size_t header_len = redis_header_encode(v, header);
+
+	/* Another string gets a new buffer, because the command may still reply with the old one. */
+	if (!in_place || cap > item->string_cap) {
+		uint8_t *mem;
+
+		cap += in_place ? cap / 2 : 0;
+		mem = work_mem(item->work, &item->work->pass, REDIS_HEAD_LEN + cap);
+		if (!mem)
+			return NULL;
+		item->string = mem + REDIS_HEAD_LEN;
+		item->string_cap = (uint32_t)cap;
+		if (v->str.len)
+			memcpy(item->string, v->str.data, v->str.len);
+	}
+	return memcpy(item->string - header_len, header, header_len);
+}
+
+/* Return: the @len bytes that are stored for @v, or NULL. */
+static uint8_t *value_encode(struct item *item, const struct redis_value *v, size_t len)
+{
+	uint8_t *raw;
+
+	if (v->type == REDIS_STRING)
+		return string_encode(item, v, v->str.len);
+	raw = work_mem(item->work, &item->work->pass, len);
+	if (raw)
+		redis_value_encode(v, raw);
+	return raw;
 }
 
 enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v)
@@ -141,17 +190,16 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
 		return work_del(c->work, db_key(c->db, key, room));
-	item = work_item(c->work, db_key(c->db, key, room));
+	item = key_item(c, key);
 	if (!item)
 		return CALL_WAIT;
 	if (!item->exists && key_may_add(c, key))
 		return CALL_FAILED;
 	if (!item->exists && item->known && !item->dirty)
 		call_notify(c, NOTIFY_NEW, "new", key);
-	raw = work_mem(c->work, &c->work->pass, len);
+	raw = value_encode(item, v, len);
 	if (!raw)
 		return CALL_WAIT;
-	redis_value_encode(v, raw);
 	item_set(item, bytes_of(raw, len));
 	return CALL_DONE;
 }
@@ -222,13 +270,13 @@ struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes
 }
 
 enum call_result elem_get(struct call *c, const struct redis_value *v, struct bytes field,
-			  struct item **out)
+			  bool whole, struct item **out)
 {
 	uint8_t room[DHT_KEY_MAX];
 
 	if (field.len > REDIS_FIELD_MAX)
 		return call_refuse(c, "ERR the field or member is longer than 1006 bytes");
-	return work_get(c->work, elem_key(room, v, field), out);
+	return (whole ? work_get : work_get_brief)(c->work, elem_key(room, v, field), out);
 }
 
 enum call_result elem_put(struct call *c, const struct redis_value *v, struct bytes field,

@@ -62,6 +62,16 @@ struct item *work_item(struct work *w, struct bytes key)
 	return w->recent;
 }
 
+/* Request all of the value, unless the transaction has replaced it. */
+static enum call_result item_want_whole(struct item *item)
+{
+	if (!item->dirty) {
+		item->whole = true;
+		item->known &= !item->unread;
+	}
+	return item->known ? CALL_DONE : CALL_WAIT;
+}
+
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out)
 {
 	struct item *item = work_item(w, key);
@@ -71,7 +81,7 @@ enum call_result work_get_advisory(struct work *w, struct bytes key, struct item
 	*out = item;
 	item->advisory = item->advisory || !item->wanted;
 	item->wanted = true;
-	return item->known ? CALL_DONE : CALL_WAIT;
+	return item_want_whole(item);
 }
 
 void item_guess(struct work *w, struct item *item)
@@ -86,6 +96,7 @@ void item_guess(struct work *w, struct item *item)
 		return;
 	item->known = true;
 	item->guessed = true;
+	item->unread = 0;
 	item->found = !err;
 	item->version = found.version;
 	if (!item->dirty) {
@@ -108,7 +119,7 @@ bool guesses_stale(struct work *w)
 	return false;
 }
 
-enum call_result work_get(struct work *w, struct bytes key, struct item **out)
+enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out)
 {
 	struct item *item = work_item(w, key);
 
@@ -123,6 +134,13 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 	item->wanted = true;
 	item->advisory = false;
 	return item->known ? CALL_DONE : CALL_WAIT;
+}
+
+enum call_result work_get(struct work *w, struct bytes key, struct item **out)
+{
+	*out = NULL;
+	work_get_brief(w, key, out);
+	return *out ? item_want_whole(*out) : CALL_WAIT;
 }
 
 static void item_change(struct work *w, struct item *item, bool exists)

@@ -214,11 +214,11 @@ enum call_result cmd_watch(struct call *c)
 	for (uint32_t i = 1; i < c->argc; i++) {
 		if (key_check(c, c->argv[i]))
 			return CALL_FAILED;
-		if (work_get(c->work, db_key(c->db, c->argv[i], room), &item))
+		if (work_get_brief(c->work, db_key(c->db, c->argv[i], room), &item))
 			res = CALL_WAIT;
 	}
 	for (uint32_t i = 1; i < c->argc && !res && client; i++) {
-		res = work_get(c->work, db_key(c->db, c->argv[i], room), &item);
+		res = work_get_brief(c->work, db_key(c->db, c->argv[i], room), &item);
 		if (!res && !watch_add(client, item->key, item, is_over(c->work, item),
 				       cmd_hash(c->r, c->argv[i]) + c->db))
 			return call_refuse(c, "ERR too many keys are watched: the limit is 4096");
@@ -253,7 +253,7 @@ static enum call_result watches_check(struct call *c, bool *changed)
 		const struct watch *watch = &c->cmd->watch[i];
 		struct item *item;
 
-		if (work_get(c->work, watch->key, &item)) {
+		if (work_get_brief(c->work, watch->key, &item)) {
 			res = CALL_WAIT;
 			continue;
 		}

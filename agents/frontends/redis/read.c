@@ -122,9 +122,12 @@ static void item_done(struct dht_op *op)
 		w->status = op->status;
 	} else if (!again) {
 		w->changed = w->changed || item->known;
+		/* Chunks that string_part() has read may be older than this version. */
+		item->whole |= item->known;
 		item->found = !op->status;
 		item->version = op->version;
 		item->old = bytes_of(NULL, 0);
+		item->unread = item->found ? op->len - (uint32_t)op->value.len : 0;
 		if (item->found && !work_copy(w, &w->keep, op->value, &item->old))
 			item->found = false;
 		item->known = true;
@@ -141,9 +144,11 @@ static int item_read(struct item *item)
 		item->op = work_mem(w, &w->keep, sizeof(*item->op));
 	if (!item->op)
 		return w->status;
-	*item->op = (struct dht_op){
-		.done = item_done, .ctx = item, .kind = DHT_GET, .key = item->key
-	};
+	*item->op = (struct dht_op){ .done = item_done,
+				     .ctx = item,
+				     .kind = DHT_GET,
+				     .key = item->key,
+				     .brief = !item->whole || w->checking };
 	/*
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
 	 * the queue of its collection's key is enough.

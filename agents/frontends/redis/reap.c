@@ -4,7 +4,7 @@
  * small steps, one transaction each, and removes some of them. Seldom it goes through all keys,
  * for the nodes that do not speak this protocol. With a zone map, keyspace/expire.c covers the arc.
  */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 /* Narrow a step to the node's arc. Return: false when nothing is left. */
 static bool reap_own(const struct redis *r, struct bytes *from, struct bytes *to)
@@ -21,7 +21,7 @@ static bool reap_own(const struct redis *r, struct bytes *from, struct bytes *to
 }
 
 /*
- * One step. Each key is read once more by key_load(), so that what somebody has set
+ * One step. Each key is read once more by key_stat(), so that what somebody has set
  * again meanwhile stays.
  */
 enum call_result cmd_reap(struct call *c)
@@ -45,7 +45,7 @@ enum call_result cmd_reap(struct call *c)
 		if (!v.expire_ms || v.expire_ms > c->work->now_ms)
 			continue;
 		n++;
-		if (key_load(c, s->items[at].key, &v) == CALL_WAIT)
+		if (key_stat(c, s->items[at].key, &v) == CALL_WAIT)
 			res = CALL_WAIT;
 	}
 	if (res)

@@ -666,32 +666,7 @@ const struct command *command_find(uint32_t argc, const struct bytes *argv);
 /* The same for the arguments of @cmd; sets its @def and @number. */
 void cmd_identify(struct cmd *cmd);
 
-/* key.c: keys of clients and their elements */
-enum call_result key_check(struct call *c, struct bytes key);
-enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v);
-/* The same for a key that gets a string. If work_blind() allows, it is not read and seems absent. */
-enum call_result key_load_to_replace(struct call *c, struct bytes key, struct redis_value *v);
-/* As key_load(), and an error when it is there and of another type. */
-enum call_result key_load_as(struct call *c, struct bytes key, enum redis_type type,
-			     struct redis_value *v);
-enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v);
-enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v);
-/* Make an empty collection of a value that does not exist. */
-void key_begin(struct call *c, struct redis_value *v, enum redis_type type);
-/* Give a packed collection an id. The caller stores its elements. */
-void key_unpack(struct call *c, struct redis_value *v);
-struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes field);
-enum call_result elem_get(struct call *c, const struct redis_value *v, struct bytes field,
-			  struct item **out);
-enum call_result elem_put(struct call *c, const struct redis_value *v, struct bytes field,
-			  struct bytes value);
-enum call_result elem_del(struct call *c, const struct redis_value *v, struct bytes field);
-/* Up to @limit (0: all) elements from @from on, up to @to; empty: no bound. */
-enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
-			   struct bytes to, uint32_t limit, struct span **out);
-struct bytes elem_field(struct bytes key);
-
-/* Errors that many commands give. */
+/* key.c: errors that many commands give. */
 enum call_result call_error(struct call *c, const char *text);
 /*
  * Fail for a reason that Redis does not have: a limit, a permission, a missing feature. Nothing

@@ -83,16 +83,21 @@ size_t redis_value_len(const struct redis_value *v)
 	return v->str.len + (plain(v) ? 0 : REDIS_HEAD_LEN);
 }
 
-void redis_value_encode(const struct redis_value *v, uint8_t *out)
+size_t redis_header_encode(const struct redis_value *v, uint8_t *out)
 {
 	xassert(v->type != REDIS_NONE && v->type != REDIS_UNKNOWN);
-	if (!plain(v)) {
-		memcpy(out, magic, sizeof(magic));
-		out[FORMAT_AT] = v->packed ? FORMAT_PACKED : FORMAT;
-		out[4] = (uint8_t)v->type;
-		be64_store(out + 5, v->expire_ms);
-		out += REDIS_HEAD_LEN;
-	}
+	if (plain(v))
+		return 0;
+	memcpy(out, magic, sizeof(magic));
+	out[FORMAT_AT] = v->packed ? FORMAT_PACKED : FORMAT;
+	out[4] = (uint8_t)v->type;
+	be64_store(out + 5, v->expire_ms);
+	return REDIS_HEAD_LEN;
+}
+
+void redis_value_encode(const struct redis_value *v, uint8_t *out)
+{
+	out += redis_header_encode(v, out);
 	if (v->packed) {
 		be64_store(out, v->count);
 		out += sizeof(v->count);

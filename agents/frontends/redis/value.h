@@ -135,6 +135,9 @@ size_t redis_value_len(const struct redis_value *v);
  */
 void redis_value_encode(const struct redis_value *v, uint8_t *out);
 
+/* Write only the type and expiry time. Return: REDIS_HEAD_LEN, or 0 for a plain string. */
+size_t redis_header_encode(const struct redis_value *v, uint8_t *out);
+
 /**
  * redis_type_name() - as TYPE says it
  * @type: type

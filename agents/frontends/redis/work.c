@@ -359,6 +359,7 @@ static void work_undo(struct work *w)
 		item->blind = false;
 		item->exists = item->found;
 		item->now = item->old;
+		item->string = NULL;
 	}
 }
 

@@ -67,7 +67,8 @@ struct work_queue {
  * @work: where it belongs
  * @key: key
  * @wanted: it has to be read
- * @known: it was: @found, @old, @version
+ * @whole: a command needs all of a large value, not only its start
+ * @known: it was: @found, @old, @unread, @version
  * @reading: it is being read
  * @checked: it was read again
  * @advisory: the commit does not depend on its version
@@ -77,7 +78,10 @@ struct work_queue {
  * @found: it is on the grid
  * @exists: it is there, as the transaction sees it, and is @now
  * @old: value on the grid
+ * @unread: bytes of that value that follow @old
  * @now: value
+ * @string: the string in @now if this pass may change it in place, else NULL; see string_encode()
+ * @string_cap: capacity of @string
  * @version: of what is on the grid, or was
  * @op: the reading; allocated for the first one
  * @guessed: it was taken from this node's replica, and counts only once it is validated
@@ -91,6 +95,7 @@ struct item {
 	struct work *work;
 	struct bytes key;
 	bool wanted;
+	bool whole;
 	bool known;
 	bool reading;
 	bool checked;
@@ -103,14 +108,23 @@ struct item {
 	bool guessed;
 	bool peeked;
 	uint32_t writer;
+	uint32_t unread;
+	uint32_t string_cap;
 	struct bytes old;
 	struct bytes now;
+	uint8_t *string;
 	struct dht_version version;
 	struct dht_op *op;
 	struct index_node index;
 	struct item *next_dirty;
 	struct item *child[2];
 };
+
+/* Length of its value, of which @now may be only the start. */
+static inline size_t item_len(const struct item *item)
+{
+	return item->now.len + (item->dirty ? 0 : item->unread);
+}
 
 /* Must the commit write it? An item that was created and deleted again needs no tombstone. */
 static inline bool item_writes(const struct item *item)
@@ -445,7 +459,9 @@ void item_guess(struct work *w, struct item *item);
 /* Has the replica got a newer version of a key that a writer has guessed? It would lose then. */
 bool guesses_stale(struct work *w);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);
-/* The same for an item that the commit does not depend on, unless it is also changed. */
+/* The same if the first DHT_BRIEF_LEN bytes of a large value suffice. */
+enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out);
+/* As work_get() for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
 /* May the key be overwritten unread, on the condition that it is a string or absent? */
 bool work_blind(struct work *w, struct bytes key);

@@ -2,20 +2,25 @@
 /* Values that have outlived their time. Transactions delete them, like any other key. */
 #include <kv/gc/gc_priv.h>
 
+#include <kv/dht/chunk.h>
+
 struct taker {
 	struct gc *gc;
-	bool (*take)(void *ctx, struct bytes key);
+	gc_take_fn take;
 	void *ctx;
 };
 
 static bool expired_visit(void *ctx, struct bytes stored, struct bytes record)
 {
 	struct taker *t = ctx;
+	struct gc_record r;
 
-	return !gc_owns(t->gc, stored) || t->take(t->ctx, gc_item_key(stored));
+	if (!gc_owns(t->gc, stored) || !gc_record_parse(record, &r))
+		return true;
+	return t->take(t->ctx, gc_item_key(stored), dht_head_len(r.value) ?: r.value.len);
 }
 
-uint64_t gc_expired(struct gc *gc, bool (*take)(void *ctx, struct bytes key), void *ctx)
+uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
 {
 	struct taker t = { gc, take, ctx };
 	uint64_t ns;

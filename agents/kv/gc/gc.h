@@ -85,6 +85,9 @@ bool gc_recv(struct gc *gc, const struct env_peer *from, const struct wire_heade
 
 void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry);
 
+/* @len: of the value. */
+typedef bool (*gc_take_fn)(void *ctx, struct bytes key, size_t len);
+
 /**
  * gc_expired() - find the next expired keys of this node's arc
  * @gc: collector
@@ -96,7 +99,7 @@ void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry);
  *
  * Return: nanoseconds to wait before the next call, which keeps the search to a few percent of a CPU.
  */
-uint64_t gc_expired(struct gc *gc, bool (*take)(void *ctx, struct bytes key), void *ctx);
+uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx);
 
 void gc_count_start(struct gc *gc, struct gc_count *count);
 

@@ -88,7 +88,7 @@ static enum call_result flush_key(struct call *c, struct bytes stored)
 		return CALL_DONE;
 	res = call_may(c, ACL_WRITE, key);
 	if (!res)
-		res = key_load(&in, key, &v);
+		res = key_stat(&in, key, &v);
 	return res ? res : key_remove(&in, key, &v);
 }
 
@@ -98,7 +98,9 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 	enum call_result res, wait = CALL_DONE;
 	bool strict = work_strict(c->work);
 	struct span_walk walk = { 0 };
+	struct bytes next = { 0 };
 	struct dht_item item;
+	size_t bytes = 0;
 	struct span *s;
 
 	if (c->argc > 2 ||
@@ -109,6 +111,11 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 		res = work_range(c->work, c->work->position.len ? c->work->position : from, to,
 				 strict ? 0 : FLUSH_KEYS, &s);
 	while (!res && !c->work->status && work_range_next(c->work, s, &walk, &item)) {
+		if (!strict && bytes && bytes + item.len > DELETE_BYTES) {
+			next = item.key;
+			break;
+		}
+		bytes += item.len;
 		res = flush_key(c, item.key);
 		if (res == CALL_WAIT) {
 			wait = res;
@@ -117,8 +124,8 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 	}
 	if (res || wait)
 		return res ? res : wait;
-	if (s->more)
-		work_continue(c->work, s->resume);
+	if (next.len || s->more)
+		work_continue(c->work, next.len ? next : s->resume);
 	resp_simple(c->reply, "OK");
 	return CALL_DONE;
 }

@@ -137,12 +137,12 @@ static enum call_result key_evict(struct call *c, const struct dht_item *item)
 	if (rank == e->cutoff)
 		e->step_bytes +=
 			with_elements(&e->sums, item->key.len + item->len, elements_of(&v));
-	if (work_get(c->work, item->key, &stored))
+	if (work_get_brief(c->work, item->key, &stored))
 		return CALL_WAIT;
 	/* A client has written it since the page was read. */
 	if (stored->version.counter != item->version.counter)
 		return CALL_DONE;
-	if (key_load(&in, key, &v) || !v.type)
+	if (key_stat(&in, key, &v) || !v.type)
 		return CALL_DONE;
 	c->cmd->sum++;
 	call_notify(&in, NOTIFY_EVICTED, "evicted", key);

@@ -26,6 +26,7 @@ struct expire_batch {
 	bool marks;
 	uint32_t n;
 	size_t len;
+	size_t value_bytes;
 	struct resp_arg arg[1 + EXPIRE_KEYS];
 	uint8_t data[EXPIRE_KEY_BYTES];
 };
@@ -59,7 +60,7 @@ static enum call_result cmd_expire_keys(struct call *c)
 		struct bytes key;
 
 		if (db_key_split(c->argv[i], &in_db.db, &key) &&
-		    key_load(&in_db, key, &v) == CALL_WAIT)
+		    key_stat(&in_db, key, &v) == CALL_WAIT)
 			res = CALL_WAIT;
 	}
 	if (!res)
@@ -122,17 +123,18 @@ static const struct command command_marks = {
 	.name = "expire-marks", .exec = cmd_expire_marks, .arity = -2, .flags = INTERNAL
 };
 
-static bool batch_take(void *ctx, struct bytes key)
+static bool batch_take(void *ctx, struct bytes key, size_t len)
 {
 	struct expire_batch *b = ctx;
 
 	if (b->n && (is_mark(key) != b->marks || b->n == (b->marks ? EXPIRE_MARKS : EXPIRE_KEYS) ||
-		     b->len + key.len > sizeof(b->data)))
+		     b->len + key.len > sizeof(b->data) || b->value_bytes + len > DELETE_BYTES))
 		return false;
 	b->marks = is_mark(key);
 	b->arg[++b->n] = (struct resp_arg){ (uint32_t)b->len, (uint32_t)key.len };
 	memcpy(b->data + b->len, key.data, key.len);
 	b->len += key.len;
+	b->value_bytes += len;
 	return true;
 }
 

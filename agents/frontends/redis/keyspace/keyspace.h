@@ -11,6 +11,9 @@
 
 #include <frontends/redis/work.h>
 
+/* Bytes that a step of a long job deletes, or one longer value. Owners write these again with their votes. */
+#define DELETE_BYTES ((size_t)2 * 1024 * 1024)
+
 #define DB_PREFIX     "\xfe\xff\xff\xff\xff\xff\xff\xff"
 #define DB_PREFIX_LEN 8
 /* Longest key of a database other than 0. */

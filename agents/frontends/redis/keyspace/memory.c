@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* MEMORY USAGE: the bytes of a key's items in one replica, without the store's overhead. */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 /* Elements that are read unless SAMPLES says otherwise. */
 #define SAMPLES_DEFAULT 128
@@ -43,13 +43,14 @@ enum call_result cmd_memory(struct call *c)
 		if (samples < 0)
 			return call_syntax(c);
 	}
-	res = key_load(c, c->argv[2], &v);
+	res = key_stat(c, c->argv[2], &v);
 	if (!res && redis_has_elements(&v))
 		res = elements_size(c, &v, (uint64_t)samples, &bytes);
 	if (res)
 		return res;
+	bytes += c->argv[2].len + item_len(key_item(c, c->argv[2]));
 	if (v.type)
-		resp_int(c->reply, (int64_t)(c->argv[2].len + redis_value_len(&v) + bytes));
+		resp_int(c->reply, (int64_t)bytes);
 	else
 		resp_null(c->reply);
 	return CALL_DONE;

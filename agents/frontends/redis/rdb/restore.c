@@ -167,7 +167,7 @@ static enum call_result cmd_restore(struct call *c)
 	struct bytes payload = c->argv[3];
 	struct redis_value v;
 	int64_t at;
-	enum call_result res = options_parse(c, &replace, &absolute) ?: key_load(c, c->argv[1], &v);
+	enum call_result res = options_parse(c, &replace, &absolute) ?: key_stat(c, c->argv[1], &v);
 
 	if (res || (v.type && !replace))
 		return res ?: call_error(c, "BUSYKEY Target key name already exists.");

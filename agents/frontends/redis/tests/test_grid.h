@@ -418,7 +418,7 @@ void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry)
 	fail();
 }
 
-uint64_t gc_expired(struct gc *gc, bool (*take)(void *ctx, struct bytes key), void *ctx)
+uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
 {
 	fail();
 	return 0;
@@ -575,6 +575,7 @@ static void grid_op_end(struct dht_op *op)
 		op->value = bytes_of(item->value, item->value_len);
 	else
 		op->status = -ENOENT;
+	op->len = (uint32_t)op->value.len;
 	op->done(op);
 }
 

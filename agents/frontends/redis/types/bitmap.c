@@ -44,11 +44,13 @@ static enum call_result offset_parse(struct call *c, struct bytes arg, unsigned 
 static enum call_result cmd_getbit(struct call *c)
 {
 	struct redis_value v;
+	struct bytes part;
 	uint64_t at;
-	enum call_result res = offset_parse(c, c->argv[2], 0, &at) ?:
-								     string_load(c, c->argv[1], &v);
+	enum call_result res = offset_parse(c, c->argv[2], 0, &at);
 
-	return res ?: reply_int(c, bit_get(v.str, at));
+	res = res ?: string_stat(c, c->argv[1], &v);
+	res = res ?: string_part(c, c->argv[1], &v, at / 8, 1, &part);
+	return res ?: reply_int(c, bit_get(part, at % 8));
 }
 
 static enum call_result cmd_setbit(struct call *c)
@@ -69,7 +71,7 @@ static enum call_result cmd_setbit(struct call *c)
 	old = bit_get(v.str, at);
 	if (old == bit && at / 8 < v.str.len)
 		return reply_int(c, old);
-	res = string_edit(c, &v, at / 8 + 1, &data);
+	res = string_edit(c, c->argv[1], &v, at / 8 + 1, &data);
 	if (res)
 		return res;
 	bits_set(data, at, 1, (uint64_t)bit);
@@ -277,6 +279,27 @@ static bool field_write(struct call *c, const struct field *f, struct bytes s, u
 	return field_get(f, s) != old;
 }
 
+/* All operations are GET. */
+static enum call_result fields_read(struct call *c, struct field *fields, size_t n)
+{
+	struct redis_value v;
+	struct bytes part;
+	enum call_result res = string_stat(c, c->argv[1], &v);
+
+	if (res)
+		return res;
+	resp_array(c->reply, n);
+	for (struct field *f = fields; f < fields + n; f++) {
+		uint64_t first = f->at / 8;
+
+		f->at %= 8;
+		res = both(res, string_part(c, c->argv[1], &v, first, (f->at + f->width + 7) / 8,
+					    &part));
+		resp_int(c->reply, field_get(f, part));
+	}
+	return res;
+}
+
 static enum call_result bitfield(struct call *c, bool may_write)
 {
 	struct field *fields = call_alloc(c, c->argc / 3, sizeof(*fields));
@@ -293,17 +316,18 @@ static enum call_result bitfield(struct call *c, bool may_write)
 		if (fields[i].action != FIELD_GET && end > len)
 			len = end;
 	}
-	if (len && !may_write)
+	if (!len)
+		return res ?: fields_read(c, fields, n);
+	if (!may_write)
 		return call_error(c, "ERR BITFIELD_RO only supports the GET subcommand");
-	res = res ?: string_load(c, c->argv[1], &v);
-	changed = !res && len > v.str.len;
-	if (!res && len)
-		res = string_edit(c, &v, len, &data);
+	res = string_load(c, c->argv[1], &v);
+	changed = len > v.str.len;
+	res = res ?: string_edit(c, c->argv[1], &v, len, &data);
 	if (res)
 		return res;
 	resp_array(c->reply, n);
 	for (size_t i = 0; i < n; i++) {
-		if (fields[i].action == FIELD_GET || !data)
+		if (fields[i].action == FIELD_GET)
 			resp_int(c->reply, field_get(&fields[i], v.str));
 		else
 			changed |= field_write(c, &fields[i], v.str, data);

@@ -65,7 +65,7 @@ enum call_result keys_fetch(struct call *c, uint32_t first, uint32_t n, uint32_t
 enum call_result key_drop(struct call *c, struct bytes key, const char *event)
 {
 	struct redis_value v;
-	enum call_result res = key_load(c, key, &v);
+	enum call_result res = key_stat(c, key, &v);
 
 	if (res || !v.type)
 		return res;
@@ -77,7 +77,7 @@ enum call_result key_drop(struct call *c, struct bytes key, const char *event)
 enum call_result key_set_string(struct call *c, struct bytes key, struct bytes value)
 {
 	struct redis_value old, v = { .type = REDIS_STRING, .str = value };
-	enum call_result res = key_load(c, key, &old);
+	enum call_result res = key_stat(c, key, &old);
 
 	if (!res && old.type > REDIS_STRING)
 		res = key_remove(c, key, &old);
@@ -87,7 +87,7 @@ enum call_result key_set_string(struct call *c, struct bytes key, struct bytes v
 enum call_result coll_open(struct call *c, struct bytes key, enum redis_type type, struct coll *k)
 {
 	*k = (struct coll){ .c = c, .key = key };
-	return key_load_as(c, key, type, &k->v);
+	return key_load(c, key, &k->v) ?: key_check_type(c, &k->v, type);
 }
 
 enum call_result coll_open_first(struct call *c, uint32_t first, uint32_t n, enum redis_type type,
@@ -176,7 +176,8 @@ enum call_result coll_shrink(struct coll *k, uint64_t n)
 	return CALL_DONE;
 }
 
-enum call_result coll_get(struct coll *k, struct bytes field, struct item **item)
+static enum call_result element_read(struct coll *k, struct bytes field, bool whole,
+				     struct item **item)
 {
 	enum call_result res = CALL_DONE;
 	struct item *found;
@@ -189,10 +190,20 @@ enum call_result coll_get(struct coll *k, struct bytes field, struct item **item
 	if (!found)
 		return CALL_WAIT;
 	if (!found->dirty && !k->fresh)
-		res = elem_get(k->c, &k->v, field, &found);
+		res = elem_get(k->c, &k->v, field, whole, &found);
 	if (!res && found->exists)
 		*item = found;
 	return res;
+}
+
+enum call_result coll_get(struct coll *k, struct bytes field, struct item **item)
+{
+	return element_read(k, field, true, item);
+}
+
+enum call_result coll_stat(struct coll *k, struct bytes field, struct item **item)
+{
+	return element_read(k, field, false, item);
 }
 
 enum call_result coll_put(struct coll *k, struct bytes field, struct bytes value)
@@ -202,7 +213,7 @@ enum call_result coll_put(struct coll *k, struct bytes field, struct bytes value
 
 	if (field.len > REDIS_FIELD_MAX)
 		return call_refuse(k->c, "ERR the field or member is longer than 1006 bytes");
-	res = coll_get(k, field, &old);
+	res = coll_stat(k, field, &old);
 	if (res || (old && k->v.type == REDIS_SET))
 		return res;
 	k->v.count += !old;
@@ -212,7 +223,7 @@ enum call_result coll_put(struct coll *k, struct bytes field, struct bytes value
 enum call_result coll_del(struct coll *k, struct bytes field)
 {
 	struct item *old;
-	enum call_result res = coll_get(k, field, &old);
+	enum call_result res = coll_stat(k, field, &old);
 
 	if (res || !old)
 		return res;

@@ -90,7 +90,7 @@ static enum call_result expire(struct call *c, bool seconds, bool absolute)
 static enum call_result ttl(struct call *c, bool seconds, bool absolute)
 {
 	struct redis_value v;
-	enum call_result res = key_load(c, c->argv[1], &v);
+	enum call_result res = key_stat(c, c->argv[1], &v);
 	uint64_t ms = v.expire_ms - (absolute ? 0 : c->work->now_ms);
 
 	if (res || !v.expire_ms)

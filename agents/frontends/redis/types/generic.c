@@ -14,7 +14,7 @@ static enum call_result count_keys(struct call *c, bool remove)
 	int64_t n = 0;
 
 	for (uint32_t i = 1; i < c->argc; i++) {
-		res = both(res, key_load(c, c->argv[i], &v));
+		res = both(res, key_stat(c, c->argv[i], &v));
 		n += v.type != REDIS_NONE;
 		if (v.type && remove)
 			res = both(res, key_drop(c, c->argv[i], "del"));
@@ -47,7 +47,7 @@ static enum call_result cmd_touch(struct call *c)
 static enum call_result cmd_type(struct call *c)
 {
 	struct redis_value v;
-	enum call_result res = key_load(c, c->argv[1], &v);
+	enum call_result res = key_stat(c, c->argv[1], &v);
 
 	if (!res)
 		resp_simple(c->reply, redis_type_name(v.type));
@@ -68,7 +68,7 @@ static enum call_result relocate(struct call *c, struct call *to, struct bytes n
 static enum call_result rename_key(struct call *c, bool nx)
 {
 	struct redis_value v, old;
-	enum call_result res = both(key_load(c, c->argv[1], &v), key_load(c, c->argv[2], &old));
+	enum call_result res = both(key_load(c, c->argv[1], &v), key_stat(c, c->argv[2], &old));
 
 	if (res || !v.type)
 		return res ?: call_no_key(c);
@@ -109,7 +109,7 @@ static enum call_result ends_load(struct call *c, struct call *to, struct bytes 
 {
 	if (to->db == c->db && bytes_eq(c->argv[1], name))
 		return call_error(c, "ERR source and destination objects are the same");
-	return both(key_load(c, c->argv[1], v), key_load(to, name, old));
+	return both(key_load(c, c->argv[1], v), key_stat(to, name, old));
 }
 
 static enum call_result cmd_move(struct call *c)

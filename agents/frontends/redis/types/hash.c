@@ -39,6 +39,12 @@ static enum call_result field_get(struct call *c, struct coll *k, struct item **
 	return coll_open(c, c->argv[1], REDIS_HASH, k) ?: coll_get(k, c->argv[2], item);
 }
 
+static enum call_result field_stat(struct call *c, struct coll *k, struct item **item)
+{
+	*item = NULL;
+	return coll_open(c, c->argv[1], REDIS_HASH, k) ?: coll_stat(k, c->argv[2], item);
+}
+
 static enum call_result field_set(struct coll *k, struct bytes value, const char *event)
 {
 	return coll_ensure(k, REDIS_HASH)		 ?:
@@ -50,7 +56,7 @@ static enum call_result cmd_hsetnx(struct call *c)
 {
 	struct item *item;
 	struct coll k;
-	enum call_result res = field_get(c, &k, &item);
+	enum call_result res = field_stat(c, &k, &item);
 
 	if (!res && !item)
 		res = field_set(&k, c->argv[3], "hset");
@@ -114,7 +120,7 @@ static enum call_result cmd_hexists(struct call *c)
 	struct item *item;
 	struct coll k;
 
-	return field_get(c, &k, &item) ?: reply_int(c, item != NULL);
+	return field_stat(c, &k, &item) ?: reply_int(c, item != NULL);
 }
 
 static enum call_result cmd_hstrlen(struct call *c)
@@ -122,7 +128,7 @@ static enum call_result cmd_hstrlen(struct call *c)
 	struct item *item;
 	struct coll k;
 
-	return field_get(c, &k, &item) ?: reply_int(c, item ? (int64_t)item->now.len : 0);
+	return field_stat(c, &k, &item) ?: reply_int(c, item ? (int64_t)item_len(item) : 0);
 }
 
 static enum call_result cmd_hmget(struct call *c)

@@ -43,6 +43,12 @@ static uint64_t le_load(const uint8_t *at, size_t len)
 	return n;
 }
 
+static void le_store(uint8_t *at, size_t len, uint64_t n)
+{
+	for (size_t i = 0; i < len; i++)
+		at[i] = (uint8_t)(n >> 8 * i);
+}
+
 static uint64_t hash_of(struct bytes s)
 {
 	uint64_t h = HASH_SEED ^ s.len * HASH_MULTIPLE;
@@ -89,6 +95,12 @@ static bool sparse_merge(struct sketch *s, struct bytes raw)
 	return at == REGISTERS;
 }
 
+static bool has_encoding(struct bytes raw, enum encoding encoding)
+{
+	return raw.len >= HEAD_LEN && !memcmp(raw.data, "HYLL", 4) &&
+	       raw.data[ENCODING_AT] == encoding && (encoding == SPARSE || raw.len == DENSE_LEN);
+}
+
 static enum call_result sketch_merge(struct call *c, struct bytes key, struct sketch *s,
 				     struct redis_value *v)
 {
@@ -97,9 +109,7 @@ static enum call_result sketch_merge(struct call *c, struct bytes key, struct sk
 
 	if (res || !v->type)
 		return res;
-	if (raw.len < HEAD_LEN || memcmp(raw.data, "HYLL", 4) != 0 ||
-	    raw.data[ENCODING_AT] > SPARSE ||
-	    (raw.data[ENCODING_AT] == DENSE && raw.len != DENSE_LEN))
+	if (!has_encoding(raw, DENSE) && !has_encoding(raw, SPARSE))
 		return call_error(c, "WRONGTYPE Key is not a valid HyperLogLog string value.");
 	if (raw.data[ENCODING_AT] == SPARSE) {
 		if (sparse_merge(s, raw))
@@ -147,8 +157,7 @@ static enum call_result sketch_save(struct call *c, const struct sketch *s, stru
 		const uint8_t *rank = s->rank + at;
 		uint32_t four = rank[0] | rank[1] << 6 | rank[2] << 12 | rank[3] << 18;
 
-		for (size_t i = 0; i < 3; i++)
-			raw[HEAD_LEN + at / 4 * 3 + i] = (uint8_t)(four >> 8 * i);
+		le_store(raw + HEAD_LEN + at / 4 * 3, 3, four);
 	}
 	raw[ENCODING_AT] = len ? SPARSE : DENSE;
 	saved.str = bytes_of(raw, len ?: DENSE_LEN);
@@ -202,7 +211,38 @@ static int64_t estimate(const struct sketch *s)
 	return z < 0x1p63 ? llround(z) : INT64_MAX;
 }
 
-static enum call_result cmd_pfadd(struct call *c)
+/* Return: the register of an element. */
+static size_t register_of(struct bytes element, uint8_t *rank)
+{
+	uint64_t h = hash_of(element);
+
+	*rank = (uint8_t)(__builtin_ctzll(h >> INDEX_BITS | UINT64_C(1) << RANK_BITS) + 1);
+	return h % REGISTERS;
+}
+
+/* Raise the registers in place. Three bytes contain four of them. */
+static enum call_result dense_add(struct call *c, struct redis_value *v)
+{
+	uint8_t *raw = NULL, rank;
+
+	for (uint32_t i = 2; i < c->argc; i++) {
+		size_t index = register_of(c->argv[i], &rank);
+		size_t at = HEAD_LEN + index / 4 * 3, shift = index % 4 * 6;
+		uint64_t four = le_load(v->str.data + at, 3), old = four >> shift & 63;
+
+		if (old >= rank)
+			continue;
+		if (!raw && string_edit(c, c->argv[1], v, DENSE_LEN, &raw))
+			return CALL_WAIT;
+		le_store(raw + at, 3, four + ((rank - old) << shift));
+		raw[HEAD_LEN - 1] |= STALE;
+	}
+	if (!raw)
+		return reply_int(c, 0);
+	return string_save(c, c->argv[1], v, "pfadd") ?: reply_int(c, 1);
+}
+
+static enum call_result sparse_add(struct call *c)
 {
 	struct sketch s = { 0 };
 	struct redis_value v;
@@ -210,13 +250,24 @@ static enum call_result cmd_pfadd(struct call *c)
 	bool changed = !v.type;
 
 	for (uint32_t i = 2; i < c->argc && !res; i++) {
-		uint64_t h = hash_of(c->argv[i]), bits = h >> INDEX_BITS | UINT64_C(1) << RANK_BITS;
+		uint8_t rank;
+		size_t index = register_of(c->argv[i], &rank);
 
-		changed |= raise_to(&s, h % REGISTERS, (uint8_t)(__builtin_ctzll(bits) + 1));
+		changed |= raise_to(&s, index, rank);
 	}
 	if (!res && changed)
 		res = sketch_save(c, &s, &v);
 	return res ?: reply_int(c, changed);
+}
+
+static enum call_result cmd_pfadd(struct call *c)
+{
+	struct redis_value v;
+	enum call_result res = string_load(c, c->argv[1], &v);
+
+	if (res)
+		return res;
+	return has_encoding(v.str, DENSE) ? dense_add(c, &v) : sparse_add(c);
 }
 
 /* *@first is the value of argument 1. */

@@ -6,23 +6,12 @@
 
 enum call_result string_load(struct call *c, struct bytes key, struct redis_value *v)
 {
-	return key_load_as(c, key, REDIS_STRING, v);
+	return key_load(c, key, v) ?: key_check_type(c, v, REDIS_STRING);
 }
 
-enum call_result string_edit(struct call *c, struct redis_value *v, uint64_t len, uint8_t **data)
+enum call_result string_stat(struct call *c, struct bytes key, struct redis_value *v)
 {
-	if (len > REDIS_PROTOCOL_STRING_MAX)
-		return call_error(c,
-				  "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-	if (len > REDIS_STRING_MAX)
-		return call_refuse(c, "ERR the string would be longer than XOS can store");
-	len = len > v->str.len ? len : v->str.len;
-	*data = call_alloc(c, 1, len);
-	if (!*data)
-		return CALL_WAIT;
-	memset(bytes_put(*data, v->str), 0, len - v->str.len);
-	v->str = bytes_of(*data, len);
-	return CALL_DONE;
+	return key_stat(c, key, v) ?: key_check_type(c, v, REDIS_STRING);
 }
 
 enum call_result string_save(struct call *c, struct bytes key, struct redis_value *v,
@@ -115,7 +104,7 @@ static enum call_result set_value(struct call *c, struct bytes key, struct bytes
 	if (o->get)
 		res = res ?: string_load(c, key, old);
 	else if (o->nx || o->xx || o->lifetime == KEEPTTL)
-		res = res ?: key_load(c, key, old);
+		res = res ?: key_stat(c, key, old);
 	else
 		res = res ?: key_load_to_replace(c, key, old);
 	*set = !res && !(old->type ? o->nx : o->xx);
@@ -228,9 +217,9 @@ static enum call_result set_many(struct call *c, bool nx)
 	if (c->argc % 2 == 0)
 		return call_arguments(c);
 	for (uint32_t i = 1; i < c->argc; i += 2)
-		res = both(res, (nx ? key_load : key_load_to_replace)(c, c->argv[i], &old));
+		res = both(res, (nx ? key_stat : key_load_to_replace)(c, c->argv[i], &old));
 	for (uint32_t i = 1; i < c->argc && nx && !res; i += 2) {
-		res = key_load(c, c->argv[i], &old);
+		res = key_stat(c, c->argv[i], &old);
 		if (!res && old.type)
 			return reply_int(c, 0);
 	}
@@ -253,14 +242,14 @@ static enum call_result cmd_strlen(struct call *c)
 {
 	struct redis_value v;
 
-	return string_load(c, c->argv[1], &v) ?: reply_int(c, (int64_t)v.str.len);
+	return string_stat(c, c->argv[1], &v) ?: reply_int(c, (int64_t)v.str.len);
 }
 
 static enum call_result overwrite(struct call *c, struct redis_value *v, uint64_t at,
 				  struct bytes with, const char *event)
 {
 	uint8_t *data = NULL;
-	enum call_result res = string_edit(c, v, at + with.len, &data);
+	enum call_result res = string_edit(c, c->argv[1], v, at + with.len, &data);
 
 	if (res)
 		return res;
@@ -298,14 +287,15 @@ static enum call_result cmd_getrange(struct call *c)
 {
 	int64_t start = 0, stop = 0;
 	struct redis_value v;
+	struct bytes part;
 	uint64_t first, n;
 	enum call_result res = arg_int(c, c->argv[2], &start) ?: arg_int(c, c->argv[3], &stop);
 
-	res = res ?: string_load(c, c->argv[1], &v);
+	res = res ?: string_stat(c, c->argv[1], &v);
 	if (res || (start < 0 && start > stop))
 		return res ?: reply_bulk(c, NO_BYTES);
 	n = string_range(start, stop, v.str.len, &first);
-	return reply_bulk(c, bytes_of(bytes_from(v.str, first).data, n));
+	return string_part(c, c->argv[1], &v, first, n, &part) ?: reply_bulk(c, part);
 }
 
 static enum call_result cmd_substr(struct call *c)

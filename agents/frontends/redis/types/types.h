@@ -176,6 +176,8 @@ void coll_notify(const struct coll *k, const char *event);
 enum call_result coll_shrink(struct coll *k, uint64_t n);
 /* *@item is NULL if the element, or the collection, does not exist. */
 enum call_result coll_get(struct coll *k, struct bytes field, struct item **item);
+/* The same if its length suffices; see item_len(). */
+enum call_result coll_stat(struct coll *k, struct bytes field, struct item **item);
 /* Append up to @limit elements (0: all) with fields in [@from, @to); an empty @to is no bound. */
 enum call_result coll_range(struct coll *k, struct bytes from, struct bytes to, uint64_t limit,
 			    struct entries *out);
@@ -227,8 +229,14 @@ enum call_result key_persist(struct call *c, struct bytes key, struct redis_valu
 #define REDIS_PROTOCOL_STRING_MAX (INT64_C(512) << 20)
 
 enum call_result string_load(struct call *c, struct bytes key, struct redis_value *v);
-/* Replace the string of @v with a writable copy, padded with zeros to at least @len bytes. */
-enum call_result string_edit(struct call *c, struct redis_value *v, uint64_t len, uint8_t **data);
+/* The same with key_stat(). */
+enum call_result string_stat(struct call *c, struct bytes key, struct redis_value *v);
+/* After string_stat(): @n bytes from @first on, or as many of them as the string has. */
+enum call_result string_part(struct call *c, struct bytes key, const struct redis_value *v,
+			     uint64_t first, uint64_t n, struct bytes *part);
+/* After string_load(): make it writable, and pad it with zeros to @len bytes. A change must be saved. */
+enum call_result string_edit(struct call *c, struct bytes key, struct redis_value *v, uint64_t len,
+			     uint8_t **data);
 enum call_result string_save(struct call *c, struct bytes key, struct redis_value *v,
 			     const char *event);
 /* As index_range(), but an end before the string means its first position. */
