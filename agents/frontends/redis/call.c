@@ -36,6 +36,7 @@ enum call_result call_queued(struct call *c, struct cmd *sub, struct resp_reply 
 		return call_error(&call, "ERR the client has disconnected");
 	sub->resume_room = c->work->resume_room;
 	res = sub->def->exec(&call);
+	work_mem_free(c->work, &c->work->scratch);
 	/* A SELECT inside a script ends with the script. */
 	if (!(sub->def->flags & CMD_SCRIPT))
 		c->db = call.db;

@@ -280,6 +280,8 @@ enum call_result cmd_exec(struct call *c)
 		n++;
 	resp_array(c->reply, n);
 	cds_list_for_each_entry(sub, &c->cmd->queue, node) {
+		if (!slices_continue(c->work))
+			break;
 		/* An error of Redis fails one command; call_refuse() fails all of them. */
 		if (call_queued(c, sub, c->reply) == CALL_WAIT)
 			res = CALL_WAIT;

@@ -151,7 +151,7 @@ struct redis_config {
  * @evicted: Keys deleted to keep the data within maxmemory.
  * @collected: elements removed whose key had gone
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
- * @scripts_sliced: Transactions whose scripts took so long that they were run in slices.
+ * @scripts_sliced: Transactions whose scripts or commands took so long that they were run in slices.
  * @scripts_waited: Pauses of such transactions because four others were running.
  * @scripts_evicted: Scripts evicted from this node's script cache.
  * @scripts_unstored: Scripts that SCRIPT LOAD only cached, because the grid's script store was full.

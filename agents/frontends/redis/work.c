@@ -60,6 +60,7 @@ void work_clear(struct work *w)
 	index_clear(&w->items);
 	index_clear(&w->span_index);
 	work_mem_free(w, &w->keep);
+	work_mem_free(w, &w->scratch);
 	work_mem_free(w, &w->pass);
 }
 
@@ -459,6 +460,7 @@ static size_t work_call(struct work *w, struct cmd *cmd)
 		return 0;
 	if (cmd->def->exec(&call) == CALL_WAIT)
 		w->wait = true;
+	work_mem_free(w, &w->scratch);
 	cmd->db_after = call.db;
 	return cmd->reply.full ? WORK_MEM_MAX + 1 : cmd->reply.len;
 }
@@ -473,6 +475,8 @@ static void pass_commands(void *ctx)
 	struct work *w = ctx;
 
 	for (w->at = 0; w->at < w->cmds_n && !w->status && w->replies <= replies_max(w); w->at++) {
+		if (w->at && !slices_continue(w))
+			break;
 		w->replies += work_call(w, w->cmd[w->at]);
 		if (w->refusal && !w->wait)
 			break;
@@ -536,6 +540,7 @@ void work_pass(struct work *w)
 	w->ids = 0;
 	w->scripts = 0;
 	w->script_ns = 0;
+	w->effort = 0;
 	w->needs_slices = false;
 	w->replies = 0;
 	w->until_ms = 0;

@@ -223,7 +223,9 @@ struct watch {
  * @awaited: see batches_linger(); batches that are still expected
  * @keep: memory of what was read
  * @pass: memory of one pass over the commands
- * @mem_used: bytes of both, and of the spans
+ * @scratch: memory of the command that is running
+ * @effort: bytes that the commands of this pass, or of this slice, have allocated there or have scanned
+ * @mem_used: bytes of all three, and of the spans
  * @items_n: entries of @item
  * @keys_n: those of them that are keys of clients
  * @items: the same by hash
@@ -265,7 +267,7 @@ struct watch {
  * @scripts: scripts that have run in this pass
  * @stored_scripts: it has used the scripts that are stored in the grid
  * @script_ns: their CPU time in this pass, or in this slice
- * @needs_slices: @refusal only means that they take too long for one event
+ * @needs_slices: @refusal only means that the pass takes too long for one event
  * @slices: its passes run in slices; else NULL
  * @slices_ns: when the current such pass began
  * @replies: bytes of the replies in this pass
@@ -310,6 +312,8 @@ struct work {
 	uint32_t awaited;
 	struct chunk *keep;
 	struct chunk *pass;
+	struct chunk *scratch;
+	size_t effort;
 	size_t mem_used;
 	uint32_t items_n;
 	uint32_t keys_n;
@@ -385,6 +389,8 @@ int slices_begin(struct work *w, void (*commands)(void *work));
 void slices_end(struct work *w);
 /* Run the next slice. Return: true if @commands has returned. */
 bool slices_run(struct work *w);
+/* Call this before each command of a pass. It may pause. Return: false if the pass must end. */
+bool slices_continue(struct work *w);
 /* Has a script run for longer than busy-reply-threshold? */
 bool slices_busy(const struct redis *r);
 

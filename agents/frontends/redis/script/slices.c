@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Long scripts. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, its passes run again in
- * slices, with the event loop in between. Such a transaction has a stack and an interpreter of its
- * own. Nothing that it writes is visible before its commit, so it can always be stopped.
+ * Long passes. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, or its commands EFFORT_DIRECT, its
+ * passes run again in slices, with the event loop in between. Such a transaction has a stack and an
+ * interpreter of its own. Nothing that it writes is visible before its commit, so it can always be stopped.
  */
 #include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
 
 /* Transactions of a node that run in slices at once. */
-#define SLICED_MAX 4
+#define SLICED_MAX    4
+/* struct work.effort of a pass without slices, and of a slice. A MiB takes about a millisecond. */
+#define EFFORT_DIRECT ((size_t)48 << 20)
+#define EFFORT_SLICE  ((size_t)2 << 20)
 
 #define TOO_LONG "ERR the script exceeded its limit of 5 seconds of CPU time; nothing was changed"
 #define KILLED	 "ERR Script killed by user with SCRIPT KILL; nothing was changed"
@@ -70,6 +73,7 @@ bool slices_run(struct work *w)
 
 	s->used_ns += w->script_ns;
 	w->script_ns = 0;
+	w->effort = 0;
 	if (s->used_ns >= SCRIPT_TOTAL_MS * ENV_MS && !s->stop)
 		s->stop = TOO_LONG;
 	/* A pass may be so short that the script never pauses. */
@@ -93,9 +97,20 @@ const char *slices_pause(struct work *w)
 	return w->slices->stop;
 }
 
+bool slices_continue(struct work *w)
+{
+	if (w->effort < (w->slices ? EFFORT_SLICE : EFFORT_DIRECT) || !w->r->config.fibers)
+		return true;
+	if (w->slices)
+		return !slices_pause(w);
+	w->needs_slices |= !w->refusal;
+	w->refusal = w->refusal ?: TOO_LONG;
+	return false;
+}
+
 static bool is_running(const struct work *w)
 {
-	return w->slices && !w->slices->stop && !w->slices->committing;
+	return w->slices && w->slices->used_ns && !w->slices->stop && !w->slices->committing;
 }
 
 bool slices_kill(struct redis *r)

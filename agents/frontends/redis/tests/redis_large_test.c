@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Messages that are stored in chunks. */
+/* Messages that are stored in chunks, and transactions of many costly commands. */
 #include <frontends/redis/tests/test_nodes.h>
 
 #include <common/base/be.h>
+#include <frontends/redis/fiber.h>
+#include <kv/txn/node_txn.h>
 #include <pubsub/pubsub_priv.h>
 
 static void publish(struct conn *c, size_t len, char fill)
@@ -66,11 +68,70 @@ static void test_retention_waits_for_subscribers(void **state)
 	assert_int_equal(trimmed, 3);
 }
 
+static struct conn *with_list(void)
+{
+	struct conn *c = conn_to(0);
+
+	net.redis[0]->config.fibers = &ucontext_fibers;
+	check(c, "EVAL \"for i = 1, 5000 do redis.call('rpush', 'l', i) end\" 0", "nil");
+	return c;
+}
+
+/* Together they allocate more than a transaction may have at one time. */
+static void test_costly_exec_runs_in_slices(void **state)
+{
+	struct conn *c = with_list();
+	uint64_t sliced = net.redis[0]->counters.scripts_sliced;
+
+	check(c, "MULTI", "OK");
+	for (int i = 0; i < 700; i++)
+		check(c, "LPOS l absent", "QUEUED");
+	check(c, "INCR n", "QUEUED");
+	assert_non_null(strstr(call(c, "EXEC"), "nil nil 1]"));
+	assert_int_equal(net.redis[0]->counters.scripts_sliced, sliced + 1);
+	check(c, "GET n", "1");
+}
+
+static void test_costly_pipeline_is_split(void **state)
+{
+	struct conn *c = with_list();
+	const struct txn_counters *n = txns_counters(node_txns(net.g.peer[0].node));
+	uint64_t committed;
+
+	net_run(ENV_SEC);
+	committed = n->committed;
+	for (int i = 0; i < 200; i++)
+		say(c, "LPOS l absent\nINCR n");
+	for (int i = 1; i <= 200; i++) {
+		assert_string_equal(reply(c), "nil");
+		assert_int_equal(strtol(reply(c), NULL, 10), i);
+	}
+	assert_in_range(n->committed - committed, 4, 20);
+}
+
+static void test_removals_share_their_reads(void **state)
+{
+	struct conn *c = with_list();
+	const struct dht_counters *n = dht_counters(node_dht(net.g.peer[0].node));
+	uint64_t reads = n->ops;
+
+	for (int i = 0; i < 100; i++)
+		say(c, "LREM l 1 %d\nLREM l -1 %d", 2 + i, 4999 - i);
+	for (int i = 0; i < 200; i++)
+		assert_string_equal(reply(c), "1");
+	assert_in_range(n->ops - reads, 1, 30);
+	check(c, "LRANGE l 0 1", "[1 102]");
+	check(c, "LRANGE l -2 -1", "[4899 5000]");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		NET_TEST(test_largest_message),
 		NET_TEST(test_retention_waits_for_subscribers),
+		NET_TEST(test_costly_exec_runs_in_slices),
+		NET_TEST(test_costly_pipeline_is_split),
+		NET_TEST(test_removals_share_their_reads),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -111,21 +111,27 @@ static enum call_result cmd_bitcount(struct call *c)
 {
 	uint64_t at = 0, to = 0, word;
 	struct redis_value v;
+	struct bytes part;
 	int64_t n = 0;
-	enum call_result res = string_load(c, c->argv[1], &v);
+	enum call_result res = (c->argc > 2 ? string_stat : string_load)(c, c->argv[1], &v);
 
 	if (!res && v.type)
 		res = range_parse(c, 2, v.str.len, true, &at, &to);
-	while (!res && at < to) {
+	res = res ?: string_part(c, c->argv[1], &v, at / 8, (to + 7) / 8 - at / 8, &part);
+	if (res)
+		return res;
+	c->work->effort += part.len;
+	to -= at - at % 8;
+	for (at %= 8; at < to;) {
 		if (at % 8 || to - at < 64) {
-			n += bit_get(v.str, at++);
+			n += bit_get(part, at++);
 			continue;
 		}
-		memcpy(&word, v.str.data + at / 8, sizeof(word));
+		memcpy(&word, part.data + at / 8, sizeof(word));
 		n += __builtin_popcountll(word);
 		at += 64;
 	}
-	return res ?: reply_int(c, n);
+	return reply_int(c, n);
 }
 
 static enum call_result cmd_bitpos(struct call *c)
@@ -145,6 +151,7 @@ static enum call_result cmd_bitpos(struct call *c)
 		return res ?: reply_int(c, -1);
 	while (at < to && bit_get(v.str, at) != bit)
 		at += at % 8 == 0 && v.str.data[at / 8] == (bit ? 0 : 0xff) ? 8 : 1;
+	c->work->effort += at / 8;
 	/* Without an end, the string counts as padded with zeros. */
 	return reply_int(c, at < to || (!bit && c->argc < 5) ? (int64_t)at : -1);
 }
@@ -188,6 +195,7 @@ static enum call_result cmd_bitop(struct call *c)
 	memset(data, op == AND || op == NOT ? 0xff : 0, len);
 	for (uint32_t i = 3; i < c->argc && !res; i++) {
 		res = string_load(c, c->argv[i], &v);
+		c->work->effort += len;
 		bitop_apply(op, data, len, v.str);
 	}
 	res = res ?: key_set_string(c, c->argv[2], bytes_of(data, len));

@@ -12,7 +12,8 @@ void *call_alloc(struct call *c, size_t n, size_t size)
 		c->work->status = -E2BIG;
 		return NULL;
 	}
-	return work_mem(c->work, &c->work->pass, bytes);
+	c->work->effort += bytes;
+	return work_mem(c->work, &c->work->scratch, bytes);
 }
 
 void *call_grow(struct call *c, void *array, size_t n, size_t *cap, size_t size)

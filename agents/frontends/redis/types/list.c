@@ -32,16 +32,37 @@ enum call_result list_push(struct coll *k, bool left, struct bytes value)
 	return elem_put(k->c, &k->v, index_of(room, index), value);
 }
 
-enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
+/* Read @n elements from index @first on. Beyond the ends of the list, a wider range costs nothing. */
+static enum call_result range_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
 {
 	uint8_t low[INDEX_LEN], high[INDEX_LEN];
+	uint64_t from = first, to = first + n;
+	size_t kept = out->n;
+	enum call_result res;
+
+	if (from == k->v.head)
+		from -= from % LIST_ALIGN;
+	if (to == k->v.head + k->v.count)
+		to |= LIST_ALIGN - 1;
+	res = coll_range(k, index_of(low, from), index_of(high, to), 0, out);
+	for (size_t i = kept; i < out->n; i++) {
+		if (out->at[i].key.len == INDEX_LEN && be64_load(out->at[i].key.data) - first < n)
+			out->at[kept++] = out->at[i];
+	}
+	out->n = kept;
+	return res;
+}
+
+enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
+{
+	uint8_t low[INDEX_LEN];
 	enum call_result res = CALL_DONE;
 	size_t before = out->n;
 	struct item *item;
 
 	first += k->v.head;
 	if (n > READ_SINGLY)
-		res = coll_range(k, index_of(low, first), index_of(high, first + n), 0, out);
+		res = range_read(k, first, n, out);
 	for (uint64_t i = 0; n <= READ_SINGLY && i < n; i++) {
 		res = both(res, coll_get(k, index_of(low, first + i), &item));
 		if (!res && item)

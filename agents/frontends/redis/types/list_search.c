@@ -5,8 +5,6 @@
  */
 #include <frontends/redis/types/types.h>
 
-#define CHUNK_FIRST 64
-
 /* A search from one end. It is at @at of the elements @seen, which are in that order. */
 struct search {
 	struct coll k;
@@ -29,6 +27,18 @@ static enum call_result search_extend(struct search *s, uint64_t n)
 	return res;
 }
 
+/* Elements that have been seen after the next chunk, which ends at a multiple of a growing power of two. */
+static uint64_t search_goal(const struct search *s)
+{
+	const struct redis_value *v = &s->k.v;
+	uint64_t index = s->left ? v->head + s->at : -(v->head + v->count - s->at),
+		 step = LIST_ALIGN;
+
+	while (step < 4 * s->at)
+		step *= 2;
+	return s->at + step - index % step;
+}
+
 /* Advance @s->at past the next element that equals @value. */
 static enum call_result search_next(struct search *s, struct bytes value, bool *found)
 {
@@ -39,7 +49,7 @@ static enum call_result search_next(struct search *s, struct bytes value, bool *
 		if (s->at < s->seen.n)
 			*found = bytes_eq(s->seen.at[s->at++].value, value);
 		else
-			res = search_extend(s, min_u64(end, CHUNK_FIRST + 4 * s->at));
+			res = search_extend(s, min_u64(end, search_goal(s)));
 	}
 	return res;
 }

@@ -89,7 +89,7 @@ uint8_t *page_splice(struct coll *k, struct item *page, size_t at, size_t cut, s
 	uint8_t *data = (uint8_t *)(uintptr_t)old.data;
 
 	if (!page->dirty || !old.len || size > capacity(old.len)) {
-		data = call_alloc(k->c, 1, capacity(size));
+		data = work_mem(k->c->work, &k->c->work->pass, capacity(size));
 		if (!data)
 			return NULL;
 		if (page == &k->root)

@@ -108,7 +108,7 @@ enum call_result call_unknown_subcommand(struct call *c, const char *command);
 enum call_result call_subcommand_arguments(struct call *c, const char *subcommand);
 
 /* coll.c */
-/* Memory until the end of the pass. After NULL the handler returns CALL_WAIT. */
+/* Memory until the handler returns. After NULL the handler returns CALL_WAIT. */
 void *call_alloc(struct call *c, size_t n, size_t size);
 /* Make room for one more element in an array from call_alloc(). Return: the array, or NULL. */
 void *call_grow(struct call *c, void *array, size_t n, size_t *cap, size_t size);
@@ -211,6 +211,8 @@ enum call_result arg_sample(struct call *c, const char *with, int64_t *count, bo
 /* list.c */
 /* Add an element at one end of a list that exists. */
 enum call_result list_push(struct coll *k, bool left, struct bytes value);
+/* Ranges end at multiples of this where they can, so commands share them although the list's ends move. */
+#define LIST_ALIGN 128
 /* Append @n elements from position @first on, as values. */
 enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out);
 /* Delete @n elements at one end. */
