@@ -9,6 +9,7 @@
 #include <directory/kad/own.h>
 #include <directory/kad/pht.h>
 #include <select/routing/rank.h>
+#include <kv/txn/run/retry.h>
 
 /* --- map.c: records by their numbers ------------------------------------------------------ */
 
@@ -193,10 +194,7 @@ struct dir_write {
  * @txn: the current attempt, or NULL
  * @commit: its end
  * @committing: @commit has been started
- * @age: of the first attempt
- * @tries: attempts so far
- * @timer: next attempt
- * @slot: waits for a transaction slot
+ * @retry: the attempts
  * @read: reads the head
  * @reading: @read is in flight
  * @writing: all reads have ended
@@ -221,10 +219,7 @@ struct dir_writer {
 	struct txn *txn;
 	struct txn_commit commit;
 	bool committing;
-	uint64_t age;
-	uint32_t tries;
-	struct env_timer timer;
-	struct waitq_entry slot;
+	struct txn_retry retry;
 	struct dht_op read;
 	bool reading;
 	bool writing;

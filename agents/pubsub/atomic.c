@@ -65,14 +65,9 @@ static void txn_end(struct pubsub_txn *t, int status)
 /* Retry after a conflict, or when the node is busy. */
 static void failed(struct pubsub_txn *t, int status)
 {
-	struct env *env = t->priv.p->home.env;
-
-	if ((status != -ECANCELED && status != -ENOBUFS) || env_now(env) >= t->priv.until_ns) {
+	if ((status != -ECANCELED && status != -ENOBUFS) ||
+	    !txn_retry_backoff(&t->priv.retry, read_items))
 		txn_end(t, status);
-		return;
-	}
-	t->priv.timer = (struct env_timer){ .fire = read_items, .ctx = t };
-	env_timer_set(env, &t->priv.timer, 1 + txn_backoff_ns(env, CHANGE_LOST_NS, t->priv.tries));
 }
 
 static void start_run(struct pubsub_txn *t, const struct txn_step *end,
@@ -98,14 +93,14 @@ static void conflicted(struct pubsub_txn *t)
 {
 	bool expects = false;
 
-	t->priv.tries++;
+	t->priv.retry.lost++;
 	t->priv.p->count.conflicts++;
 	for (uint32_t i = 0; i < t->run->steps_n; i++)
 		expects |= t->run->steps[i].kind == TXN_EXPECT;
 	if (expects)
 		budget_return(&t->priv.turn);
 	else if (!t->run->options.timeout_ns)
-		t->priv.until_ns = t->priv.since_ns + CONTENDED_NS;
+		t->priv.retry.deadline_ns = t->priv.since_ns + CONTENDED_NS;
 }
 
 static void committed(struct txn_run *run)
@@ -239,7 +234,7 @@ static void items_read(struct txn_run *run)
 	struct pubsub_txn *t = run->ctx;
 	int err = run->status ? run->status : txn_time_status(t->priv.p->home.txns);
 	struct bytes patterns = bytes_of(NULL, 0);
-	bool changed = !t->priv.tries;
+	bool changed = !t->priv.retry.lost;
 
 	if (err) {
 		failed(t, err);
@@ -304,12 +299,12 @@ static void turn_check(void *ctx)
 	struct env *env = t->priv.p->home.env;
 	uint64_t now = env_now(env);
 
-	env_timer_cancel(env, &t->priv.timer);
-	deadline_postpone(&t->priv.until_ns, &t->priv.since_ns, turns_of(t)->committed_ns);
-	if (now >= t->priv.until_ns)
+	txn_retry_cancel(&t->priv.retry);
+	deadline_postpone(&t->priv.retry.deadline_ns, &t->priv.since_ns, turns_of(t)->committed_ns);
+	if (now >= t->priv.retry.deadline_ns)
 		budget_return(&t->priv.turn);
 	if (t->priv.turn.waits)
-		env_timer_set(env, &t->priv.timer, t->priv.until_ns - now);
+		txn_retry_after(&t->priv.retry, t->priv.retry.deadline_ns - now, turn_check);
 	else
 		read_items(t);
 }
@@ -357,11 +352,11 @@ int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t)
 	t->priv.p = p;
 	t->priv.kept = t->priv.mem.len;
 	t->priv.since_ns = env_now(p->home.env);
-	t->priv.until_ns = t->priv.since_ns + (timeout_ns ? timeout_ns : CHANGE_NS);
-	t->priv.timer = (struct env_timer){ .fire = turn_check, .ctx = t };
+	txn_retry_init(&t->priv.retry, p->home.env, t);
+	txn_retry_start(&t->priv.retry, timeout_ns ?: CHANGE_NS);
 	t->priv.turn = (struct budget_claim){ .granted = turn_check, .ctx = t };
 	budget_take(&turns_of(t)->turns, &t->priv.turn, 1);
-	env_timer_set(p->home.env, &t->priv.timer, 0);
+	txn_retry_after(&t->priv.retry, 0, turn_check);
 	return 0;
 }
 
@@ -369,7 +364,7 @@ void pubsub_txn_stop(struct pubsub_txn *t)
 {
 	if (!t->priv.p)
 		return;
-	env_timer_cancel(t->priv.p->home.env, &t->priv.timer);
+	txn_retry_cancel(&t->priv.retry);
 	budget_return(&t->priv.turn);
 	txn_run_stop(t->priv.p->home.txns, &t->priv.run);
 }

@@ -8,6 +8,7 @@
 
 #include <pubsub/group.h>
 #include <pubsub/staged.h>
+#include <kv/txn/run/retry.h>
 
 /* Publications and acknowledgements of one transaction. */
 #define PUBSUB_ACTIONS_MAX 256
@@ -55,15 +56,13 @@ struct pubsub_txn {
 	void *mem;
 	struct {
 		struct pubsub *p;
-		struct env_timer timer;
+		struct txn_retry retry;
 		struct budget_claim turn;
 		uint64_t since_ns;
 		struct txn_run run;
 		struct group *group;
 		struct buf mem;
 		size_t kept;
-		uint64_t until_ns;
-		uint32_t tries;
 		int doomed;
 	} priv;
 };

@@ -56,43 +56,37 @@ void change_give_up(struct change *c, int status)
 	change_over(c, status);
 }
 
-/* Try again after a pause, as long as there is time. */
-static void change_again(struct change *c, uint64_t pause_ns, int status)
+/* The node lacks capacity. */
+static void change_stall(struct change *c)
 {
-	struct env *env = c->p->home.env;
-
 	change_drop(c);
-	if (env_now(env) >= c->deadline_ns) {
-		change_over(c, status);
-		return;
-	}
-	c->timer = (struct env_timer){ .fire = change_attempt, .ctx = c };
-	env_timer_set(env, &c->timer, 1 + env_random_below(env, pause_ns));
+	if (!txn_retry_stall(&c->retry, change_attempt))
+		change_over(c, -ENOBUFS);
 }
 
 static void change_attempt(void *ctx)
 {
+	struct txn_options options = { 0 };
 	struct change *c = ctx;
+	int err;
 
 	xassert(c->active && !c->txn);
 	c->n = 0;
-	c->slot = (struct waitq_entry){ .retry = change_attempt,
-					.ctx = c,
-					.deadline_ns = &c->deadline_ns };
-	if (!txn_own_begin(c->p->home.txns, NULL, &c->txn))
+	err = txn_retry_begin(&c->retry, c->p->home.txns, &options, &c->txn, change_attempt);
+	if (!err)
 		c->begin(c);
-	else if (!txn_wait(c->p->home.txns, &c->slot))
-		change_again(c, CHANGE_ROOM_NS, -ENOBUFS);
+	else if (err != -EINPROGRESS)
+		change_stall(c);
 }
 
 void change_start(struct change *c)
 {
 	xassert(!c->active && c->begin && c->got && c->end);
 	c->active = true;
-	c->tries = 0;
-	c->deadline_ns = env_now(c->p->home.env) + CHANGE_NS;
-	c->timer = (struct env_timer){ .fire = change_attempt, .ctx = c };
-	env_timer_set(c->p->home.env, &c->timer, 0);
+	c->retry = (struct txn_retry){ .own = true };
+	txn_retry_init(&c->retry, c->p->home.env, c);
+	txn_retry_start(&c->retry, CHANGE_NS);
+	txn_retry_after(&c->retry, 0, change_attempt);
 }
 
 void change_stop(struct change *c)
@@ -100,8 +94,7 @@ void change_stop(struct change *c)
 	if (!c->active)
 		return;
 	change_drop(c);
-	waitq_leave(&c->slot);
-	env_timer_cancel(c->p->home.env, &c->timer);
+	txn_retry_end(&c->retry);
 	c->active = false;
 }
 
@@ -122,7 +115,7 @@ void change_read(struct change *c, char letter, struct bytes topic, struct bytes
 	c->read.key = pubsub_key(c->key[CHANGE_KEYS], letter, topic, more);
 	xassert(c->txn);
 	if (txn_do(c->txn, &c->read))
-		change_again(c, CHANGE_ROOM_NS, -ENOBUFS);
+		change_stall(c);
 }
 
 uint8_t *change_key(struct change *c)
@@ -134,7 +127,6 @@ uint8_t *change_key(struct change *c)
 static void committed(struct txn_commit *commit)
 {
 	struct change *c = commit->ctx;
-	uint32_t shift = c->tries < 6 ? c->tries : 6;
 
 	xassert(c->txn);
 	c->txn = NULL;
@@ -143,8 +135,9 @@ static void committed(struct txn_commit *commit)
 		return;
 	}
 	c->p->count.conflicts++;
-	c->tries++;
-	change_again(c, CHANGE_LOST_NS << shift, -ECANCELED);
+	c->retry.deadline_ns += commit->queued_ns;
+	if (!txn_retry_lost(&c->retry, change_attempt))
+		change_over(c, -ECANCELED);
 }
 
 static void write_done(struct txn_step *step)
@@ -179,7 +172,7 @@ void change_commit(struct change *c)
 	for (uint32_t i = 0; i < c->n; i++) {
 		if (!txn_do(c->txn, &c->write[i]))
 			continue;
-		change_again(c, CHANGE_ROOM_NS, -ENOBUFS);
+		change_stall(c);
 		return;
 	}
 }

@@ -10,6 +10,7 @@
 #define _XOS_PUBSUB_GROUP_H
 
 #include <common/base/buf.h>
+#include <kv/txn/run/retry.h>
 #include <pubsub/pubsub.h>
 
 #define GROUP_MARK	  "\0g"
@@ -75,9 +76,7 @@ struct group_round {
 	struct pubsub *p;
 	struct cds_list_head node;
 	struct cds_list_head calls;
-	struct env_timer timer;
-	uint64_t retry_until_ns;
-	uint32_t tries;
+	struct txn_retry retry;
 	bool full;
 	bool is_new;
 	bool changed;

@@ -31,11 +31,12 @@ static void lead(struct pubsub *p, struct cds_list_head *calls)
 	struct group_call *c = cds_list_first_entry(calls, struct group_call, priv.node);
 	struct group_round *r = &c->priv.round;
 
-	*r = (struct group_round){ .p = p, .timer = { .fire = round_begin, .ctx = r } };
+	*r = (struct group_round){ .p = p };
+	txn_retry_init(&r->retry, p->home.env, r);
 	CDS_INIT_LIST_HEAD(&r->calls);
 	cds_list_splice(calls, &r->calls);
 	cds_list_add(&r->node, &p->rounds[pubsub_bucket(p, c->topic)]);
-	env_timer_set(p->home.env, &r->timer, 0);
+	txn_retry_after(&r->retry, 0, round_begin);
 }
 
 /* The calls that are left get a new round, whether or not the leader is among them. */
@@ -99,18 +100,12 @@ static void round_end(struct group_round *r, int status)
 /* Retry after a conflict with another node, or when this one is busy. */
 static void failed(struct group_round *r, int status)
 {
-	uint32_t shift = r->tries < 4 ? r->tries : 4;
-	struct env *env = r->p->home.env;
-
-	if (!r->tries++)
-		r->retry_until_ns =
-			env_now(env) + (status == -ECANCELED ? CONTENDED_NS : CHANGE_NS);
-	if (!is_transient(status) || env_now(env) >= r->retry_until_ns) {
+	if (!r->retry.lost)
+		txn_retry_start(&r->retry, status == -ECANCELED ? CONTENDED_NS : CHANGE_NS);
+	if (is_transient(status) && txn_retry_lost(&r->retry, round_begin))
+		r->p->count.conflicts += status == -ECANCELED;
+	else
 		round_end(r, status);
-		return;
-	}
-	r->p->count.conflicts += status == -ECANCELED;
-	env_timer_set(env, &r->timer, 1 + env_random_below(env, CHANGE_LOST_NS << shift));
 }
 
 static void run(struct group_round *r, uint32_t steps_n, void (*done)(struct txn_run *run))
@@ -240,8 +235,8 @@ static void read_log(struct group_round *r, bool latest)
 	if (from == g->next && g->n == GROUP_PENDING_MAX) {
 		r->full = wait_ns > 0;
 		if (r->full)
-			env_timer_set(r->p->home.env, &r->timer,
-				      wait_ns < FULL_NS ? wait_ns : FULL_NS);
+			txn_retry_after(&r->retry, wait_ns < FULL_NS ? wait_ns : FULL_NS,
+					round_begin);
 		else
 			commit(r);
 		return;
@@ -305,7 +300,7 @@ static void join(struct group_round *r, struct group_call *c)
 	cds_list_add_tail(&c->priv.node, &r->calls);
 	read_stop_waiting(&r->read);
 	if (r->full)
-		env_timer_set(r->p->home.env, &r->timer, 0);
+		txn_retry_after(&r->retry, 0, round_begin);
 }
 
 int group_call_start(struct pubsub *p, struct group_call *c)
@@ -339,7 +334,7 @@ void group_call_stop(struct group_call *c)
 	cds_list_del(&c->priv.node);
 	if (!r->p)
 		return;
-	env_timer_cancel(r->p->home.env, &r->timer);
+	txn_retry_end(&r->retry);
 	txn_run_stop(r->p->home.txns, &r->run);
 	pubsub_read_stop(r->p, &r->read);
 	hand_over(r);

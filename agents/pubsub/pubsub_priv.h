@@ -9,36 +9,33 @@
 #include <common/base/mutant.h>
 #include <pubsub/pubsub.h>
 #include <common/wire/generated/pubsub.h>
+#include <kv/txn/run/retry.h>
 
 /* Time for a change of the grid, all attempts. */
-#define CHANGE_NS      (5 * ENV_SEC)
+#define CHANGE_NS    (5 * ENV_SEC)
 /* The same for a change that keeps losing to the consumers and publishers of other nodes. */
-#define CONTENDED_NS   (30 * ENV_SEC)
-/* Pause after an attempt that lost, drawn up to this; it doubles six times. */
-#define CHANGE_LOST_NS (1 * ENV_MS)
-/* Pause when the node has no room. */
-#define CHANGE_ROOM_NS (3 * ENV_MS)
+#define CONTENDED_NS (30 * ENV_SEC)
 /* Keys that one change writes. */
-#define CHANGE_KEYS    18
+#define CHANGE_KEYS  18
 /* Nodes that a node tells of a message itself; they tell the others. */
-#define NEWS_FAN       8
+#define NEWS_FAN     8
 /* A node says so long that it has subscribers, and says it again after a third of this. */
-#define LEASE_NS       (60 * ENV_SEC)
+#define LEASE_NS     (60 * ENV_SEC)
 /* What a node knows of the patterns of others is at most so old when it publishes. */
-#define PATTERNS_NS    (200 * ENV_MS)
+#define PATTERNS_NS  (200 * ENV_MS)
 /* How often a node looks at each topic that it follows, for messages that it was not told of. */
-#define POLL_NS	       (2 * ENV_SEC)
-#define TICK_NS	       (100 * ENV_MS)
+#define POLL_NS	     (2 * ENV_SEC)
+#define TICK_NS	     (100 * ENV_MS)
 /* Topics looked at, or read from, at once. */
-#define LOOKS_MAX      16
+#define LOOKS_MAX    16
 /* Buckets of topics. */
-#define BUCKETS	       256
+#define BUCKETS	     256
 /* Changes of subscriptions at once. */
-#define CHORES_MAX     4
+#define CHORES_MAX   4
 /* Topics that are trimmed at once. */
-#define TRIMMERS_MAX   8
+#define TRIMMERS_MAX 8
 /* Bytes of a list of nodes. */
-#define MEMBERS_ROOM   (DHT_INLINE_MAX)
+#define MEMBERS_ROOM (DHT_INLINE_MAX)
 
 /**
  * struct change - a transaction that reads some of the grid's items and writes others,
@@ -55,10 +52,7 @@
  * @write: they
  * @key: their keys, and that of @read
  * @commit: the end of an attempt
- * @timer: a pause
- * @slot: waits for a transaction slot
- * @tries: attempts
- * @deadline_ns: end of all
+ * @retry: the attempts
  * @active: it has begun and is not over
  */
 struct change {
@@ -74,10 +68,7 @@ struct change {
 	struct txn_step write[CHANGE_KEYS];
 	uint8_t key[CHANGE_KEYS + 1][PUBSUB_KEY_MAX];
 	struct txn_commit commit;
-	struct env_timer timer;
-	struct waitq_entry slot;
-	uint32_t tries;
-	uint64_t deadline_ns;
+	struct txn_retry retry;
 	bool active;
 };
 

@@ -9,12 +9,11 @@
 #include <common/base/assert.h>
 
 /* Bytes that a key in an index is longer than the key of its record, at most. */
-#define INDEX_EXTRA   220
-/* Backoff after a conflict grows by this much with each attempt, up to BACKOFF_TRIES. */
-#define BACKOFF_NS    ENV_MS
-#define BACKOFF_TRIES 50
+#define INDEX_EXTRA 220
 
 _Static_assert(WRITE_BATCH *WRITE_STEPS + 1 <= TXN_SMALL_KEYS, "a batch fits in a transaction");
+
+static void attempt(void *ctx);
 
 static void schedule(struct directory *d)
 {
@@ -31,8 +30,7 @@ static void attempt_stop(struct dir_writer *w)
 	w->reading = false;
 	w->committing = false;
 	w->txn = NULL;
-	env_timer_cancel(w->d->env, &w->timer);
-	waitq_leave(&w->slot);
+	txn_retry_cancel(&w->retry);
 }
 
 /* A failure applies to all changes; otherwise each keeps its own status. */
@@ -71,10 +69,8 @@ static void retry(struct dir_writer *w)
 			w->member[n++] = w->member[i];
 	}
 	w->n = n;
-	w->tries += w->tries < BACKOFF_TRIES;
 	if (n)
-		env_timer_set(w->d->env, &w->timer,
-			      env_random_below(w->d->env, w->tries * BACKOFF_NS));
+		txn_retry_lost(&w->retry, attempt);
 	else
 		schedule(w->d);
 }
@@ -223,13 +219,11 @@ static void read_records(struct dir_writer *w)
 static void attempt(void *ctx)
 {
 	struct dir_writer *w = ctx;
-	const struct txn_options options = { .age = w->age };
+	struct txn_options options = { 0 };
 	uint8_t key[RING_DIR_KEY_MAX];
-	int err = txn_begin(w->d->cfg.txns, &options, &w->txn);
+	int err = txn_retry_begin(&w->retry, w->d->cfg.txns, &options, &w->txn, attempt);
 
-	/* There are few writers, and the deadlines of their tasks are fixed. */
-	w->slot = (struct waitq_entry){ .retry = attempt, .ctx = w, .urgent = true };
-	if (err && txn_wait(w->d->cfg.txns, &w->slot))
+	if (err == -EINPROGRESS)
 		return;
 	w->mem = buf_of(w->bytes, sizeof(w->bytes));
 	w->steps_n = 0;
@@ -241,7 +235,7 @@ static void attempt(void *ctx)
 				   .ctx = w,
 				   .kind = DHT_GET,
 				   .key = keep(w, bytes_of(key, dir_index_head(&w->space, key))),
-				   .age = w->age };
+				   .age = w->retry.age };
 	err = err ? err : dht_op_start(w->d->cfg.dht, &w->read);
 	if (err) {
 		failed(w, err);
@@ -309,9 +303,10 @@ static bool start_writer(struct directory *d)
 	if (!w)
 		return false;
 	w->d = d;
-	w->timer = (struct env_timer){ .fire = attempt, .ctx = w };
-	w->age = txn_age(d->cfg.txns);
-	w->tries = 0;
+	/* There are few writers, and the deadlines of their tasks are fixed. */
+	w->retry = (struct txn_retry){ .urgent = true };
+	txn_retry_init(&w->retry, d->env, w);
+	txn_retry_start(&w->retry, 0);
 	attempt(w);
 	return true;
 }

@@ -187,9 +187,8 @@ bool batches_linger(struct work *w, uint32_t n)
 		return false;
 	w->awaited = waiting + clients;
 	work_clear(w);
-	dht_guard_end(&w->guard);
-	w->timer.fire = linger_end;
-	env_timer_set(env, &w->timer, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS);
+	txn_retry_end(&w->retry);
+	txn_retry_after(&w->retry, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS, linger_end);
 	return true;
 }
 
@@ -264,7 +263,7 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 		return;
 	woken_note(w, batch);
 	if (w->awaited && !--w->awaited)
-		env_timer_set(w->r->config.env, &w->timer, 0);
+		txn_retry_after(&w->retry, 0, linger_end);
 }
 
 /* Return: false if it needs a new transaction and there cannot be one now. */

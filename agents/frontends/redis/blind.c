@@ -32,7 +32,7 @@ bool work_blind(struct work *w, struct bytes key)
 	struct item *item;
 
 	/* Quotas count new keys. */
-	if (w->tries || !cds_list_empty(&w->r->holds))
+	if (w->retry.lost || !cds_list_empty(&w->r->holds))
 		return false;
 	item = work_item(w, key);
 	if (!item || item->wanted || item->known)

@@ -29,7 +29,7 @@ static void commit_done(struct txn_commit *commit)
 	struct work *w = commit->ctx;
 
 	w->txn = NULL;
-	w->deadline_ns += commit->queued_ns;
+	w->retry.deadline_ns += commit->queued_ns;
 	commit_ended(w, commit->status);
 }
 
@@ -163,44 +163,23 @@ static void expect_done(struct txn_step *step)
 	commit_steps(w);
 }
 
-static void commit_begin(void *ctx);
-
-static void commit_wait(struct work *w)
-{
-	w->slot = (struct waitq_entry){ .retry = commit_begin,
-					.ctx = w,
-					.deadline_ns = &w->deadline_ns,
-					.urgent = w->tries != 0 };
-	if (txn_wait(w->r->config.txns, &w->slot))
-		w->r->counters.node_full++;
-	else
-		work_stall(w, commit_begin);
-}
-
 static void commit_begin(void *ctx)
 {
 	struct work *w = ctx;
-	uint64_t now = env_now(w->r->config.env);
-	struct txn_options options = { .timeout_ns = 1,
-				       .age = w->age,
-				       .from = w->now_ms * US_IN_MS,
-				       .until = w->until_ms < UINT64_MAX / US_IN_MS ?
-							w->until_ms * US_IN_MS :
-							0 };
+	struct txn_options options = { .from = w->now_ms * US_IN_MS };
+	int err;
 
-	if (now < w->deadline_ns)
-		options.timeout_ns = w->deadline_ns - now;
-	if (w->tries && options.timeout_ns < TXN_RETRY_MIN_NS)
-		options.timeout_ns = TXN_RETRY_MIN_NS;
+	if (w->until_ms < UINT64_MAX / US_IN_MS)
+		options.until = w->until_ms * US_IN_MS;
 	/* Topics and stored scripts are reserved keys. Those of clients have passed key_check(). */
-	if (cds_list_empty(&w->staged) && !w->stored_scripts ?
-		    txn_begin(w->r->config.txns, &options, &w->txn) :
-		    txn_own_begin(w->r->config.txns, &options, &w->txn)) {
-		w->txn = NULL;
-		commit_wait(w);
-		return;
-	}
-	commit_steps(w);
+	w->retry.own = !cds_list_empty(&w->staged) || w->stored_scripts;
+	err = txn_retry_begin(&w->retry, w->r->config.txns, &options, &w->txn, commit_begin);
+	if (err == -EINPROGRESS)
+		w->r->counters.node_full++;
+	else if (err)
+		work_stall(w, commit_begin);
+	else
+		commit_steps(w);
 }
 
 static void commit_write(struct work *w)

@@ -37,16 +37,16 @@ static size_t items_bytes(const struct work *w)
 
 void guard_begin(struct work *w)
 {
-	const struct dht_loser loser = { .age = w->age,
-					 .tries = w->tries,
+	const struct dht_loser loser = { .age = w->retry.age,
+					 .tries = w->retry.lost,
 					 .keys = w->items_n,
 					 .bytes = items_bytes(w),
 					 .ranges = work_strict(w) && !cds_list_empty(&w->spans),
 					 .writes = w->writes || !work_strict(w),
 					 .started_ns = w->attempt_ns,
-					 .deadline_ns = &w->deadline_ns,
+					 .deadline_ns = &w->retry.deadline_ns,
 					 .list = guard_list,
 					 .ctx = w };
 
-	w->r->counters.guards += dht_guard_lost(w->r->config.dht, &w->guard, &loser);
+	w->r->counters.guards += dht_guard_lost(w->r->config.dht, &w->retry.guard, &loser);
 }

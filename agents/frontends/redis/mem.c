@@ -49,8 +49,8 @@ static struct item *item_find(struct work *w, struct bytes key)
 		return NULL;
 	w->item[w->items_n++] = item;
 	index_add(&w->items, &item->index, hash);
-	if (!w->tries)
-		w->deadline_ns += ITEM_NS;
+	if (!w->retry.lost)
+		w->retry.deadline_ns += ITEM_NS;
 	return item;
 }
 
@@ -91,7 +91,7 @@ void item_guess(struct work *w, struct item *item)
 
 	w->guesses--;
 	item->peeked = true;
-	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->age : 0, &found);
+	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->retry.age : 0, &found);
 	if (err == -EAGAIN || (!err && !work_copy(w, &w->keep, found.value, &item->old)))
 		return;
 	item->known = true;

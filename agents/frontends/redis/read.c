@@ -48,13 +48,13 @@ void work_queue_run(struct work_queue *q)
 		uint64_t now = env_now(env), waited = now - w->queued_ns;
 
 		cds_list_del_init(&w->turn);
-		w->deadline_ns += waited;
+		w->retry.deadline_ns += waited;
 		if (w->resume(w)) {
 			q->progress_ns = now;
 			continue;
 		}
 		q->r->counters.node_full++;
-		w->deadline_ns -= waited;
+		w->retry.deadline_ns -= waited;
 		cds_list_add(&w->turn, &q->works);
 		if (!env_timer_armed(&q->timer))
 			env_timer_set(env, &q->timer, QUEUE_RETRY_NS);
@@ -69,7 +69,7 @@ void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struc
 		w->resume = resume;
 		w->queued_ns = env_now(q->r->config.env);
 		/* After a conflict a long wait would make its reads stale again. */
-		cds_list_add(&w->turn, w->tries ? &q->works : q->works.prev);
+		cds_list_add(&w->turn, w->retry.lost ? &q->works : q->works.prev);
 	}
 	work_queue_run(q);
 }
@@ -153,9 +153,9 @@ static int item_read(struct item *item)
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
 	 * the queue of its collection's key is enough.
 	 */
-	if ((w->writes || (w->tries && !w->guard)) && !item->advisory &&
+	if ((w->writes || (w->retry.lost && !w->retry.guard)) && !item->advisory &&
 	    item->key.data[0] != REDIS_HIDDEN)
-		item->op->age = w->age;
+		item->op->age = w->retry.age;
 	err = read_start(w, item->op);
 	item->reading = !err;
 	return err;
@@ -236,8 +236,8 @@ static void span_done(struct dht_op *op)
 		span_take(s, op);
 	if (w->checking ? !s->checked && !w->changed : !s->known)
 		cds_list_add_tail(&s->unread, &w->unread);
-	if (w->tries < 2 && op->more)
-		w->deadline_ns += PAGE_NS;
+	if (w->retry.lost < 2 && op->more)
+		w->retry.deadline_ns += PAGE_NS;
 	read_done(w);
 }
 
@@ -320,7 +320,7 @@ static void large_retry(void *ctx)
 {
 	struct work *w = ctx;
 
-	w->deadline_ns += LARGE_RETRY_NS;
+	w->retry.deadline_ns += LARGE_RETRY_NS;
 	work_read(w);
 }
 
@@ -344,9 +344,8 @@ void work_read(struct work *w)
 {
 	if (has_unread(w) && !may_grow(w)) {
 		cds_list_del_init(&w->turn);
-		w->timer.fire = large_retry;
 		if (!w->pending)
-			env_timer_set(w->r->config.env, &w->timer, LARGE_RETRY_NS);
+			txn_retry_after(&w->retry, LARGE_RETRY_NS, large_retry);
 	} else if (has_unread(w)) {
 		work_queue_enter(&w->r->read_queue, w, reads_resume);
 	} else {

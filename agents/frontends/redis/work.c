@@ -13,11 +13,6 @@
 
 #include <common/base/poison.h>
 
-/* Pause when the node has no room. */
-#define STALL_NS (2 * ENV_MS)
-/* Pause after the first attempt that lost, drawn up to this. */
-#define LOST_NS	 (1 * ENV_MS)
-
 /* Pause between two slices of a pass. */
 #define SLICE_GAP_NS (ENV_MS / 10)
 
@@ -38,8 +33,7 @@ void work_clear(struct work *w)
 {
 	struct span *s, *next;
 
-	env_timer_cancel(w->r->config.env, &w->timer);
-	waitq_leave(&w->slot);
+	txn_retry_cancel(&w->retry);
 	work_reads_stop(w);
 	db_size_stop(w);
 	cds_list_for_each_entry_safe(s, next, &w->spans, node)
@@ -79,7 +73,7 @@ struct work *work_new(struct redis *r)
 		memset(w, 0, offsetof(struct work, cmd));
 	}
 	w->r = r;
-	w->timer.ctx = w;
+	txn_retry_init(&w->retry, r->config.env, w);
 	CDS_INIT_LIST_HEAD(&w->turn);
 	CDS_INIT_LIST_HEAD(&w->waiting);
 	CDS_INIT_LIST_HEAD(&w->spans);
@@ -103,7 +97,7 @@ void work_give_up(struct work *w)
 {
 	slices_end(w);
 	work_clear(w);
-	dht_guard_end(&w->guard);
+	txn_retry_end(&w->retry);
 	for (uint32_t i = 0; i < w->cmds_all; i++)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
@@ -131,14 +125,13 @@ void works_free(struct redis *r)
 static void work_select(struct work *w, uint32_t n)
 {
 	w->cmds_n = n < w->cmds_all ? n : w->cmds_all;
-	w->tries = 0;
 	w->restarts = 0;
-	w->deadline_ns = env_now(w->r->config.env) + WORK_NS;
+	txn_retry_start(&w->retry, WORK_NS);
 }
 
 void work_start(struct work *w)
 {
-	w->age = txn_age(w->r->config.txns);
+	w->retry.age = txn_age(w->r->config.txns);
 	work_select(w, w->cmds_all);
 	work_attempt(w);
 }
@@ -147,10 +140,9 @@ void work_start(struct work *w)
 static void work_split(struct work *w, uint32_t n)
 {
 	work_clear(w);
-	dht_guard_end(&w->guard);
+	txn_retry_end(&w->retry);
 	work_select(w, n);
-	w->timer.fire = work_attempt;
-	env_timer_set(w->r->config.env, &w->timer, 0);
+	txn_retry_after(&w->retry, 0, work_attempt);
 }
 
 void work_error(struct resp_reply *reply, int status)
@@ -305,21 +297,12 @@ void work_end(struct work *w, int status)
 	batches_unplug(r);
 }
 
-/* An older transaction guards a key. That ends by itself, so the wait does not count as a failure. */
-static void work_guarded(struct work *w)
-{
-	struct env *env = w->r->config.env;
-
-	if (w->deadline_ns < env_now(env) + WORK_NS)
-		w->deadline_ns = env_now(env) + WORK_NS;
-	w->timer.fire = work_attempt;
-	env_timer_set(env, &w->timer, env_random_below(env, DHT_GUARD_RETRY_NS));
-}
-
 void work_step(struct work *w)
 {
 	if (w->status == -EBUSY) {
-		work_guarded(w);
+		txn_retry_guarded(&w->retry);
+		txn_retry_after(&w->retry, env_random_below(w->r->config.env, DHT_GUARD_RETRY_NS),
+				work_attempt);
 	} else if (w->status) {
 		work_end(w, w->status);
 	} else if (!w->checking && w->restarts < RESTARTS_MAX && guesses_stale(w)) {
@@ -410,7 +393,7 @@ static uint32_t work_guesses(const struct work *w)
 	 * A writer that has lost reads its first keys in their wait queues, and guesses what depends
 	 * on them. If it loses again, this node's replica may be lagging.
 	 */
-	return !w->tries || (w->tries == 1 && w->writes && w->has_read) ? GUESSES_MAX : 0;
+	return !w->retry.lost || (w->retry.lost == 1 && w->writes && w->has_read) ? GUESSES_MAX : 0;
 }
 
 /* A pass has requested more items than it may guess: go on in slices, between other events. */
@@ -424,9 +407,8 @@ static void guess_more(void *ctx)
 		if (item->wanted && !item->known && !item->peeked && !item->advisory)
 			item_guess(w, item);
 	}
-	w->timer.fire = guess_more;
 	if (w->read_at < w->items_n)
-		env_timer_set(w->r->config.env, &w->timer, 0);
+		txn_retry_after(&w->retry, 0, guess_more);
 	else if (work_has_unread(w))
 		work_read(w);
 	else
@@ -436,14 +418,12 @@ static void guess_more(void *ctx)
 /* Read what the pass has requested. It may also wait for something else, such as permissions. */
 static void work_wait(struct work *w)
 {
-	if (!work_has_unread(w)) {
+	if (!work_has_unread(w))
 		work_stall(w, pass_again);
-	} else if (!w->guesses && work_guesses(w)) {
-		w->timer.fire = guess_more;
-		env_timer_set(w->r->config.env, &w->timer, 0);
-	} else {
+	else if (!w->guesses && work_guesses(w))
+		txn_retry_after(&w->retry, 0, guess_more);
+	else
 		work_read(w);
-	}
 }
 
 /* Return: the bytes of the reply. */
@@ -510,12 +490,11 @@ static void pass_slice(void *ctx)
 	struct env *env = w->r->config.env;
 
 	if (slices_run(w)) {
-		w->deadline_ns += env_now(env) - w->slices_ns;
+		w->retry.deadline_ns += env_now(env) - w->slices_ns;
 		pass_end(w);
 		return;
 	}
-	w->timer.fire = pass_slice;
-	env_timer_set(env, &w->timer, SLICE_GAP_NS);
+	txn_retry_after(&w->retry, SLICE_GAP_NS, pass_slice);
 }
 
 /* A new attempt, because reads of different moments may be what kept the script busy. */
@@ -574,7 +553,7 @@ static void work_without_time(void *ctx)
 
 	if (txn_time_status(w->r->config.txns) == -ETIME)
 		work_end(w, -ETIME);
-	else if (env_now(w->r->config.env) >= w->deadline_ns)
+	else if (txn_retry_expired(&w->retry))
 		work_end(w, -EHOSTUNREACH);
 	else
 		work_attempt(w);
@@ -587,8 +566,7 @@ static void work_attempt(void *ctx)
 
 	work_clear(w);
 	if (err) {
-		w->timer.fire = work_without_time;
-		env_timer_set(w->r->config.env, &w->timer, err == -EAGAIN ? STALL_NS : 0);
+		txn_retry_after(&w->retry, err == -EAGAIN ? TXN_STALL_NS : 0, work_without_time);
 		return;
 	}
 	w->attempt_ns = env_now(w->r->config.env);
@@ -604,29 +582,25 @@ static void work_attempt(void *ctx)
 void work_stall(struct work *w, void (*again)(void *ctx))
 {
 	w->r->counters.node_full++;
-	if (env_now(w->r->config.env) >= w->deadline_ns) {
+	if (!txn_retry_stall(&w->retry, again))
 		work_end(w, -ETIMEDOUT);
-		return;
-	}
-	w->timer.fire = again;
-	env_timer_set(w->r->config.env, &w->timer, STALL_NS);
 }
 
 /* An attempt lost. Return: false if the caller must not use the work again. */
 static bool work_again(struct work *w)
 {
-	bool late = env_now(w->r->config.env) + WORK_NS / 2 >= w->deadline_ns;
+	bool late = env_now(w->r->config.env) + WORK_NS / 2 >= w->retry.deadline_ns;
 
 	w->r->counters.conflicts++;
-	w->tries++;
+	w->retry.lost++;
 	work_contended(w);
 	/* Fewer writers of one hot key would lose just as often. */
-	if ((w->tries >= SPLIT_TRIES || late) && w->cmds_n > 1 && w->reservations_n != 1) {
+	if ((w->retry.lost >= SPLIT_TRIES || late) && w->cmds_n > 1 && w->reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);
 		return false;
 	}
 	guard_begin(w);
-	if (env_now(w->r->config.env) < w->deadline_ns)
+	if (!txn_retry_expired(&w->retry))
 		return true;
 	w->r->counters.gave_up++;
 	work_end(w, -ECANCELED);
@@ -636,11 +610,6 @@ static bool work_again(struct work *w)
 /* Another transaction came first. */
 void work_lost(struct work *w)
 {
-	struct env *env = w->r->config.env;
-	uint32_t tries = w->tries;
-
-	if (!work_again(w))
-		return;
-	w->timer.fire = work_attempt;
-	env_timer_set(env, &w->timer, txn_backoff_ns(env, LOST_NS, tries));
+	if (work_again(w) && !txn_retry_backoff(&w->retry, work_attempt))
+		work_end(w, -ECANCELED);
 }

@@ -7,8 +7,8 @@
 #include <common/net/resp/resp.h>
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
-#include <kv/dht/guard.h>
 #include <frontends/redis/value.h>
+#include <kv/txn/run/retry.h>
 
 /* Elements removed in one transaction. */
 #define GARBAGE_ITEMS 64
@@ -215,7 +215,6 @@ struct watch {
  * @writes: a command is declared to write a key
  * @woken: it serves a client that was blocked
  * @large: it is one of the WORKS_LARGE_MAX
- * @guard: keys that it guards against younger writers, or NULL
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
  * @reserved: their memory
@@ -244,7 +243,6 @@ struct watch {
  * @status: error that ends the attempt, or 0
  * @refusal: first error given to call_refuse() in this pass, or NULL
  * @damaged: this pass found a collection that does not match its elements
- * @tries: attempts that have lost so far
  * @restarts: attempts that were abandoned because of guesses_stale()
  * @has_read: this attempt has completed a round of reads
  * @attempt_ns: env_now() at the start of the attempt
@@ -253,14 +251,11 @@ struct watch {
  *	time, or later
  * @until_ms: and before this, when the first of the keys expires that were taken as being
  *	there in this pass; 0: none does
- * @deadline_ns: end of all attempts
- * @age: of all of them, see txn_age()
- * @timer: a pause
+ * @retry: the attempts
  * @txn: transaction of the node
  * @steps: its steps
  * @steps_n: how many
  * @steps_at: how many have been started
- * @slot: waits for it to begin
  * @commit: its end
  * @id_base: random number of the attempt
  * @ids: ids of new collections that were made of it, in this pass
@@ -304,7 +299,6 @@ struct work {
 	bool writes;
 	bool woken;
 	bool large;
-	struct dht_guard *guard;
 	struct reservation *reservations;
 	uint32_t reservations_n;
 	struct chunk *reserved;
@@ -333,21 +327,17 @@ struct work {
 	int status;
 	const char *refusal;
 	bool damaged;
-	uint32_t tries;
 	uint32_t restarts;
 	bool has_read;
 	uint64_t attempt_ns;
 	uint64_t now_us;
 	uint64_t now_ms;
 	uint64_t until_ms;
-	uint64_t deadline_ns;
-	uint64_t age;
-	struct env_timer timer;
+	struct txn_retry retry;
 	struct txn *txn;
 	struct txn_step *steps;
 	uint32_t steps_n;
 	uint32_t steps_at;
-	struct waitq_entry slot;
 	struct txn_commit commit;
 	uint64_t id_base[2];
 	uint32_t ids;

@@ -96,6 +96,8 @@ int txn_split(struct txn *txn)
 	for (uint32_t i = 0; i < txn->key_n && !err; i++) {
 		struct txn_part *p = txn_part_at(txn, i);
 
+		if (!p->old.len && !p->old_chunks && !dht_value_chunked(p->value))
+			continue;
 		txn_delta_find(p);
 		err = txn_part_split(txn, p);
 	}

@@ -379,6 +379,11 @@ uint64_t txn_age(struct txns *txns)
 	return txn_clock(txns, 0);
 }
 
+uint64_t txn_age_of(const struct txn *txn)
+{
+	return txn->age;
+}
+
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
 {
 	uint64_t ns = options && options->timeout_ns ? options->timeout_ns : txns->cfg.txn_ns;

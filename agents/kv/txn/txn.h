@@ -300,14 +300,8 @@ uint64_t txn_age(struct txns *txns);
  */
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out);
 
-/* Least time for an attempt after a conflict. One that is cut short has an unknown outcome. */
-#define TXN_RETRY_MIN_NS ENV_SEC
-
-/* A random pause after a conflict, of up to @first_ns doubled for each of @tries, six times at most. */
-static inline uint64_t txn_backoff_ns(struct env *env, uint64_t first_ns, uint32_t tries)
-{
-	return env_random_below(env, first_ns << (tries < 6 ? tries : 6));
-}
+/* The age that a transaction was given, or has chosen. */
+uint64_t txn_age_of(const struct txn *txn);
 
 /**
  * txn_wait() - wait for a slot after txn_begin() has failed

@@ -360,6 +360,11 @@ uint64_t txn_age(struct txns *txns)
 	return txn_now(txns) + 1;
 }
 
+uint64_t txn_age_of(const struct txn *txn)
+{
+	return txn_age(NULL);
+}
+
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
 {
 	if (grid.refuse) {

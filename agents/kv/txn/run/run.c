@@ -12,12 +12,9 @@
 #include <kv/txn/run/runner.h>
 
 #include <common/base/crc32c.h>
-#include <kv/dht/guard.h>
 #include <kv/txn/node_txn.h>
 
-/* Pause after the first attempt that lost. */
-#define RERUN_NS	(2 * ENV_MS)
-/* After that, runs of the key stand in line for so long, also those that only write. */
+/* After a conflict, runs of the key stand in line for so long, also those that only write. */
 #define HOT_NS		(200 * ENV_MS)
 /* Runs that go together; those that change lists; bytes of their values. */
 #define BATCH_MAX	64
@@ -37,9 +34,7 @@ size_t txn_run_size(void)
 static void run_leave(struct txn_runner *r)
 {
 	xassert(r->run);
-	dht_guard_end(&r->guard);
-	waitq_leave(&r->slot);
-	env_timer_cancel(r->txns->env, &r->timer);
+	txn_retry_end(&r->retry);
 	r->run->state = NULL;
 	r->run = NULL;
 }
@@ -54,7 +49,7 @@ static bool run_combines(const struct txn_runner *r)
 {
 	const struct txn_step *s = r->run->steps;
 
-	if (r->run->steps_n != 1 || r->run->options.id.len || r->own)
+	if (r->run->steps_n != 1 || r->run->options.id.len || r->retry.own)
 		return false;
 	xassert(s);
 	return s->kind == TXN_WRITE || s->kind == TXN_DELETE || s->kind == TXN_TEST_SET ||
@@ -74,7 +69,7 @@ static bool run_contended(struct txn_runner *r, uint64_t now)
 	struct txn_hot *hot = &r->txns->hot[mark % TXN_LEADS];
 
 	xassert(r->leads);
-	if (r->tries)
+	if (r->retry.lost)
 		*hot = (struct txn_hot){ .mark = mark, .until_ns = now + HOT_NS };
 	return hot->mark == mark && now < hot->until_ns;
 }
@@ -95,7 +90,7 @@ static bool run_queues(struct txn_runner *r)
 			continue;
 		cds_list_add_tail(&r->node, &o->queue);
 		r->lead = o;
-		env_timer_set(t->env, &r->timer, r->deadline_ns - env_now(t->env));
+		txn_retry_after(&r->retry, r->retry.deadline_ns - env_now(t->env), run_attempt);
 		return true;
 	}
 	r->leads = true;
@@ -120,7 +115,7 @@ static void batch_fill(struct txn_runner *r)
 		if (r->batch_n == BATCH_MAX - 1 || bytes > BATCH_BYTES_MAX ||
 		    lists > BATCH_LISTS_MAX)
 			break;
-		env_timer_cancel(r->txns->env, &o->timer);
+		txn_retry_cancel(&o->retry);
 		cds_list_del(&o->node);
 		cds_list_add_tail(&o->node, &r->batch);
 		o->going = true;
@@ -151,7 +146,7 @@ static void lead_pass(struct txn_runner *r)
 	cds_list_splice(&r->queue, &next->queue);
 	CDS_INIT_LIST_HEAD(&r->queue);
 	batch_fill(next);
-	env_timer_set(r->txns->env, &next->timer, 0);
+	txn_retry_after(&next->retry, 0, run_attempt);
 }
 
 static void one_end(struct txn_runner *r, const struct txn_commit *commit, int status)
@@ -210,13 +205,13 @@ static bool run_again(struct txn_runner *r, const struct txn *txn)
 
 	r->seen = txn->seen > r->seen ? txn->seen : r->seen;
 	if (txn->extended_ns > r->extended_ns) {
-		r->deadline_ns += txn->extended_ns - r->extended_ns;
+		r->retry.deadline_ns += txn->extended_ns - r->extended_ns;
+		r->retry.timeout_ns += txn->extended_ns - r->extended_ns;
 		r->extended_ns = txn->extended_ns;
 	}
-	if (env_now(t->env) >= r->deadline_ns)
+	if (!txn_retry_lost(&r->retry, run_attempt))
 		return false;
 	t->count.reruns++;
-	env_timer_set(t->env, &r->timer, txn_backoff_ns(t->env, RERUN_NS, r->tries));
 	return true;
 }
 
@@ -237,8 +232,8 @@ static void guard_list(void *ctx, struct dht_guard_list *list)
 /* An attempt has lost a conflict. */
 static void run_lost(struct txn_runner *r, struct txn *txn)
 {
-	const struct dht_loser loser = { .age = r->age,
-					 .tries = r->tries,
+	const struct dht_loser loser = { .age = r->retry.age,
+					 .tries = r->retry.lost,
 					 .keys = txn->key_n,
 					 .bytes = txn->read_bytes + txn->write_bytes,
 					 .ranges = txn->piece_n,
@@ -247,20 +242,11 @@ static void run_lost(struct txn_runner *r, struct txn *txn)
 					 .list = guard_list,
 					 .ctx = txn };
 
-	dht_guard_lost(r->txns->dht, &r->guard, &loser);
+	dht_guard_lost(r->txns->dht, &r->retry.guard, &loser);
 	for (uint32_t i = 0; txn->guarded.len && !r->leads && i < r->run->steps_n; i++) {
 		if (bytes_eq(r->run->steps[i].key, txn->guarded))
 			r->awaited = r->run->steps[i].key;
 	}
-}
-
-/* Guards end by themselves, so the wait for one does not count toward the default timeout. */
-static void run_guarded(struct txn_runner *r)
-{
-	uint64_t deadline_ns = env_now(r->txns->env) + r->txns->cfg.txn_ns + r->extended_ns;
-
-	if (!r->timed)
-		r->deadline_ns = deadline_ns;
 }
 
 static void guard_awaited(struct dht_op *ask)
@@ -268,10 +254,10 @@ static void guard_awaited(struct dht_op *ask)
 	struct txn_runner *r = ask->ctx;
 
 	if (ask->status == -EBUSY)
-		run_guarded(r);
+		txn_retry_guarded(&r->retry);
 	else
 		r->awaited.len = 0;
-	env_timer_set(r->txns->env, &r->timer, r->awaited.len ? DHT_GUARD_RETRY_NS : 0);
+	txn_retry_after(&r->retry, r->awaited.len ? DHT_GUARD_RETRY_NS : 0, run_attempt);
 }
 
 /* A blind write would abort again and again, which also aborts the holder of the guard. A read waits. */
@@ -279,10 +265,10 @@ static void guard_await(struct txn_runner *r, uint64_t now)
 {
 	r->ask = (struct dht_op){ .done = guard_awaited,
 				  .ctx = r,
-				  .timeout_ns = r->deadline_ns - now,
+				  .timeout_ns = r->retry.deadline_ns - now,
 				  .kind = DHT_GET,
 				  .key = r->awaited,
-				  .age = r->age,
+				  .age = r->retry.age,
 				  .brief = true };
 	dht_op_start(r->txns->dht, &r->ask);
 }
@@ -350,7 +336,7 @@ static void id_ask(struct txn_runner *r)
 	xassert(r->txn && r->asking);
 	r->ask = (struct dht_op){ .done = id_read, .ctx = r, .kind = DHT_GET };
 	r->ask.key = runner_id_key(r, r->run->options.id);
-	r->ask.timeout_ns = r->deadline_ns > now ? r->deadline_ns - now : 1;
+	r->ask.timeout_ns = r->retry.deadline_ns > now ? r->retry.deadline_ns - now : 1;
 	dht_op_start(t->dht, &r->ask);
 }
 
@@ -384,7 +370,7 @@ static void run_step_done(struct txn_step *step)
 	if (r->asking)
 		return;
 	if (guarded) {
-		run_guarded(r);
+		txn_retry_guarded(&r->retry);
 		step->status = -ECANCELED;
 		r->awaited = r->leads ? bytes_of(NULL, 0) : step->key;
 	}
@@ -393,8 +379,8 @@ static void run_step_done(struct txn_step *step)
 		txn_abort(r->txn);
 		r->txn = NULL;
 		r->misguessed = true;
-		r->tries = 0;
-		env_timer_set(r->txns->env, &r->timer, 0);
+		r->retry.lost = 0;
+		txn_retry_after(&r->retry, 0, run_attempt);
 	} else if ((guarded || step->status == -ENOBUFS) && run_again(r, r->txn)) {
 		/* Freeing its memory or its slot lets another large transaction finish. */
 		txn_abort(r->txn);
@@ -453,12 +439,12 @@ static void run_attempt(void *ctx)
 	struct txn_runner *r = ctx;
 	struct txns *t = r->txns;
 	uint64_t now = env_now(t->env);
-	struct txn_options o = { .id = r->run->options.id, .age = r->age };
+	struct txn_options o = { .id = r->run->options.id };
 	int err;
 
 	xassert(!r->txn);
 	r->commit.repeated = false;
-	if (now >= r->deadline_ns) {
+	if (now >= r->retry.deadline_ns) {
 		if (r->lead) {
 			cds_list_del(&r->node);
 			r->lead = NULL;
@@ -467,39 +453,27 @@ static void run_attempt(void *ctx)
 		run_end(r, txn_time_status(t) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED);
 		return;
 	}
-	if (!r->tries && !r->leads && run_combines(r) && run_queues(r))
+	if (!r->retry.lost && !r->leads && run_combines(r) && run_queues(r))
 		return;
 	if (r->awaited.len) {
 		guard_await(r, now);
 		return;
 	}
-	o.timeout_ns = r->deadline_ns - now;
-	if (r->tries && !r->timed && o.timeout_ns < TXN_RETRY_MIN_NS)
-		o.timeout_ns = TXN_RETRY_MIN_NS;
-	err = txn_begin(t, &o, &r->txn);
-	if (err) {
-		r->txn = NULL;
-		r->slot = (struct waitq_entry){ .retry = run_attempt,
-						.ctx = r,
-						.deadline_ns = &r->deadline_ns,
-						.urgent = r->tries || r->lazy };
-		if (!txn_wait(t, &r->slot))
-			env_timer_set(t->env, &r->timer, RERUN_NS);
+	err = txn_retry_begin(&r->retry, t, &o, &r->txn, run_attempt);
+	if (err && err != -EINPROGRESS)
+		txn_retry_after(&r->retry, TXN_STALL_NS, run_attempt);
+	if (err)
 		return;
-	}
-	r->txn->own = r->own;
 	r->txn->lazy = r->lazy;
 	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
 	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	r->txn->seen = r->seen;
 	/* The same client comes again: it does not lose its turn. */
-	r->txn->again = r->tries != 0;
+	r->txn->again = r->retry.lost != 0;
 	r->txn->reads_first = r->leads && run_contended(r, now);
 	r->txn->may_guess = r->leads && !r->txn->reads_first && !r->misguessed;
 	r->txn->takes_turns = run_writes(r->run);
-	r->tries++;
 	r->txn->reads_only = !r->txn->takes_turns;
-	r->age = r->txn->age;
 	r->next = 0;
 	r->done = 0;
 	run_steps(r);
@@ -516,11 +490,9 @@ struct txn_runner *runner_new(struct txns *t, struct txn_run *run)
 	xassert(run->done);
 	r->txns = t;
 	r->run = run;
-	r->timer.fire = run_attempt;
-	r->timer.ctx = r;
-	r->deadline_ns = env_now(t->env) +
-			 (run->options.timeout_ns ? run->options.timeout_ns : t->cfg.txn_ns);
-	r->timed = run->options.timeout_ns;
+	txn_retry_init(&r->retry, t->env, r);
+	txn_retry_start(&r->retry, run->options.timeout_ns ?: t->cfg.txn_ns);
+	r->retry.exact = run->options.timeout_ns;
 	run->state = r;
 	run->repeated = false;
 	CDS_INIT_LIST_HEAD(&r->queue);
@@ -528,7 +500,7 @@ struct txn_runner *runner_new(struct txns *t, struct txn_run *run)
 	for (uint32_t i = 0; i < run->steps_n; i++)
 		run->steps[i].delta = run->steps[i].number;
 	/* Never from inside the call of the client, whatever happens. */
-	env_timer_set(t->env, &r->timer, 0);
+	txn_retry_after(&r->retry, 0, run_attempt);
 	return r;
 }
 
@@ -544,7 +516,7 @@ static int run_start(struct txns *txns, struct txn_run *run, bool own)
 	r = runner_new(txns, run);
 	if (!r)
 		return -ENOBUFS;
-	r->own = own;
+	r->retry.own = own;
 	return 0;
 }
 
@@ -569,7 +541,7 @@ static void batch_leave(struct txn_runner *lead, struct txn_runner *r)
 		return;
 	txn_abort(lead->txn);
 	lead->txn = NULL;
-	env_timer_set(lead->txns->env, &lead->timer, RERUN_NS);
+	txn_retry_after(&lead->retry, TXN_STALL_NS, run_attempt);
 }
 
 void runner_stop(struct txn_runner *r)

@@ -4,6 +4,7 @@
 #define _XOS_TXN_RUNNER_H
 
 #include <kv/txn/txn_priv.h>
+#include <kv/txn/run/retry.h>
 
 /**
  * struct txn_runner - a run under way
@@ -11,19 +12,12 @@
  * @run: the run
  * @txn: attempt under way, NULL in a pause
  * @commit: its end
- * @timer: end of a pause, or of a run that cannot begin
- * @slot: waits for a transaction slot
+ * @retry: the attempts
  * @next: steps begun
  * @done: steps ended
- * @tries: attempts
- * @age: when the first one began
  * @seen: greatest counter that one of them met
- * @deadline_ns: end of the time allowed
- * @guard: keeps younger writers from its keys, or NULL
  * @awaited: key of a step that an older transaction guards, or empty; @ask waits for that to end
- * @extended_ns: what has been added to that because of the run's size
- * @timed: its caller has set the timeout
- * @own: the node's own: it may touch reserved keys
+ * @extended_ns: what has been added to the deadline because of the run's size
  * @lazy: no client waits for it
  * @misguessed: a step has failed on a value from this node's replica alone
  * @asking: a step has failed with status @failed: @ask reads whether the run was committed before
@@ -46,19 +40,12 @@ struct txn_runner {
 	struct txn_run *run;
 	struct txn *txn;
 	struct txn_commit commit;
-	struct env_timer timer;
-	struct waitq_entry slot;
+	struct txn_retry retry;
 	uint32_t next;
 	uint32_t done;
-	uint32_t tries;
-	uint64_t age;
 	uint64_t seen;
-	uint64_t deadline_ns;
-	struct dht_guard *guard;
 	struct bytes awaited;
 	uint64_t extended_ns;
-	bool timed;
-	bool own;
 	bool lazy;
 	bool misguessed;
 	bool asking;

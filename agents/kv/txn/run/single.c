@@ -75,7 +75,8 @@ void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above)
 		.done = hidden_deleted, .steps = &r->step, .steps_n = 1, .state = r
 	};
 	r->run = &r->mine;
-	r->own = true;
+	r->retry.own = true;
+	r->retry.urgent = true;
 	r->lazy = true;
 	r->seen = above;
 }
@@ -116,7 +117,7 @@ int txn_outcome_start(struct txns *txns, struct txn_outcome *outcome)
 	r->mine.state = r;
 	r->mine.ctx = r;
 	r->run = &r->mine;
-	r->own = true;
+	r->retry.own = true;
 	r->outcome = outcome;
 	outcome->state = r;
 	return 0;
