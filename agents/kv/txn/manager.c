@@ -331,6 +331,14 @@ void txn_decide(struct txn *txn, bool abort)
 		decide_step(txn);
 }
 
+/* A wait for a lock says nothing about the speed of the owners. Only the last one's pause may remain of it. */
+static uint64_t votes_took_ns(const struct txn *txn, uint64_t now)
+{
+	uint64_t ns = now - txn->phase_ns, pause_ns = TXN_LOCKED_NS << TXN_LOCKED_MAX;
+
+	return txn->conflict && ns > pause_ns ? pause_ns : ns;
+}
+
 /*
  * Not all owners are prepared. Are there keys that can no longer become so,
  * or majorities for all? Return: true when there is nothing to wait for.
@@ -368,7 +376,7 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		return late;
 	}
 	if (!txn->grace_ns)
-		txn->grace_ns = now + (now - txn->phase_ns) + txn_slack_ns(txn);
+		txn->grace_ns = now + votes_took_ns(txn, now) + txn_slack_ns(txn);
 	if (enough)
 		*bad = UINT32_MAX;
 	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);

@@ -250,13 +250,14 @@ static void test_older_writer_passes_until_a_reader_starves(void **state)
 	assert_true(write_waits(&write, LAST_KEY));
 }
 
+/* The writer does not wait for the vote of the lost node for as long as it has waited for the guard. */
 static void test_guard_expires_without_renewal(void **state)
 {
 	struct asked write;
 
 	grid_start();
 	guard_set(1, 0);
-	drop(NODE(2), ALL, WIRE_DHT_GUARD);
+	partition(NODE(2), NODE(0) | NODE(1));
 	assert_true(write_waits(&write, LAST_KEY));
 	pass(DHT_GUARD_NS + 100 * ENV_MS);
 	assert_true(write.done && !write.op.status);
