@@ -212,7 +212,7 @@ enum call_result arg_sample(struct call *c, const char *with, int64_t *count, bo
 /* Add an element at one end of a list that exists. */
 enum call_result list_push(struct coll *k, bool left, struct bytes value);
 /* Ranges end at multiples of this where they can, so commands share them although the list's ends move. */
-#define LIST_ALIGN 128
+#define LIST_ALIGN 64
 /* Append @n elements from position @first on, as values. */
 enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out);
 /* Delete @n elements at one end. */
