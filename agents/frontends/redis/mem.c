@@ -65,9 +65,12 @@ struct item *work_item(struct work *w, struct bytes key)
 /* Request all of the value, unless the transaction has replaced it. */
 static enum call_result item_want_whole(struct item *item)
 {
-	if (!item->dirty) {
-		item->whole = true;
-		item->known &= !item->unread;
+	item->whole |= !item->dirty;
+	if (item->unread && !item->dirty) {
+		/* Earlier commands of this pass have used a version that is now discarded. */
+		item->known = false;
+		item->peeked = true;
+		item->work->wait = true;
 	}
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
@@ -96,7 +99,6 @@ void item_guess(struct work *w, struct item *item)
 		return;
 	item->known = true;
 	item->guessed = true;
-	item->unread = 0;
 	item->found = !err;
 	item->version = found.version;
 	if (!item->dirty) {
