@@ -58,4 +58,10 @@ static inline bool bytes_has_prefix(struct bytes s, struct bytes prefix)
 	return s.len >= prefix.len && (!prefix.len || !memcmp(s.data, prefix.data, prefix.len));
 }
 
+/* Is @key in [@from, @to)? An empty @to is no bound. */
+static inline bool bytes_in_range(struct bytes key, struct bytes from, struct bytes to)
+{
+	return bytes_cmp(key, from) >= 0 && (!to.len || bytes_cmp(key, to) < 0);
+}
+
 #endif

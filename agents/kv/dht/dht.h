@@ -278,7 +278,7 @@ struct dht_config {
  * @guards: transactions that kept younger writers waiting after they had lost a conflict
  * @guard_waits: reads that were delayed because an older transaction guarded the key
  * @watch_notices: notifications sent to nodes that watch a key
- * @hints_full: watches and guards dropped because the table was full
+ * @hints_full: watches and guards dropped, or guarded ranges widened, because a table was full
  * @peeks: keys read from this node's own replica and validated later
  * @grouped_reads: reads that shared their requests with other reads
  * @ungrouped_reads: grouped reads that had to be repeated singly

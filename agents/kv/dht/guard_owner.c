@@ -56,8 +56,7 @@ static uint32_t *hash_slot(struct owner_guard *g, uint32_t hash)
 static bool ranges_have(const struct owner_guard *g, struct bytes key)
 {
 	for (const struct guard_span *r = g->range; r < g->range + g->range_n; r++) {
-		if (bytes_cmp(key, ring_key_bytes(&r->start)) >= 0 &&
-		    (!r->end.len || bytes_cmp(key, ring_key_bytes(&r->end)) < 0))
+		if (bytes_in_range(key, ring_key_bytes(&r->start), ring_key_bytes(&r->end)))
 			return !dht_key_reserved(key);
 	}
 	return false;
@@ -140,6 +139,8 @@ static void guard_fill(struct owner_guard *g, const struct wire_dht_guard *m)
 		return;
 	if (g->range_n < RANGES_MAX)
 		g->range[g->range_n++].set = false;
+	else
+		g->dht->count.hints_full++;
 	guard_span_add(&g->range[g->range_n - 1], m->from, m->to);
 }
 

@@ -247,11 +247,6 @@ void txn_held_sync(struct txns *t)
 	xassert(t->held_n <= t->cfg.votes_max);
 }
 
-static bool before_end(struct bytes key, struct bytes end)
-{
-	return !end.len || bytes_cmp(key, end) < 0;
-}
-
 /*
  * A vote of another transaction, for another record, that what is asked must
  * wait for: a range over a key that is to be written, or a key in a range that
@@ -269,10 +264,9 @@ const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire
 		if (!dht_vote_holds(h->state) ||
 		    (h->id.counter == q->counter && h->id.writer == q->writer))
 			continue;
-		if (h->range && q->write && bytes_cmp(q->key, at) >= 0 &&
-		    before_end(q->key, ring_key_bytes(&h->end)))
+		if (h->range && q->write && bytes_in_range(q->key, at, ring_key_bytes(&h->end)))
 			return h;
-		if (h->write && q->range && bytes_cmp(at, q->key) >= 0 && before_end(at, q->end) &&
+		if (h->write && q->range && bytes_in_range(at, q->key, q->end) &&
 		    !dht_key_internal(at))
 			return h;
 	}
@@ -320,8 +314,8 @@ static bool held_guard(void *ctx, struct bytes key)
 	for (uint32_t i = 0; i < t->held_n; i++) {
 		const struct txn_held *h = &t->held[i];
 
-		if (h->range && bytes_cmp(ring_key_bytes(&h->key), key) < 0 &&
-		    before_end(key, ring_key_bytes(&h->end)))
+		if (h->range && !bytes_eq(ring_key_bytes(&h->key), key) &&
+		    bytes_in_range(key, ring_key_bytes(&h->key), ring_key_bytes(&h->end)))
 			return true;
 	}
 	return t->held_full;

@@ -65,9 +65,7 @@ void txn_writer_done(struct txns *t, struct bytes key)
 
 static bool read_locks(const struct wire_txn_ask *q, struct bytes key)
 {
-	int cmp = bytes_cmp(key, q->key);
-
-	return !cmp || (q->range && cmp > 0 && (!q->end.len || bytes_cmp(key, q->end) < 0));
+	return q->range ? bytes_in_range(key, q->key, q->end) : bytes_eq(key, q->key);
 }
 
 uint64_t txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q)

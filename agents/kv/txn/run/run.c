@@ -14,7 +14,7 @@
 #include <common/base/crc32c.h>
 #include <kv/txn/node_txn.h>
 
-/* After a conflict, runs of the key stand in line for so long, also those that only write. */
+/* After a conflict, even blind writes of the key enter its wait queue for this long. */
 #define HOT_NS		(200 * ENV_MS)
 /* Runs that go together; those that change lists; bytes of their values. */
 #define BATCH_MAX	64
