@@ -113,7 +113,7 @@ static void test_random_changes(void **state)
 	for (int i = 100; i < 400; i++) {
 		struct conn *c = conn[i % 3], *other = conn[(i + 1) % 3];
 		size_t at = position();
-		char text[4];
+		char text[12];
 
 		if (i % 20 == 0) {
 			call(c, "DEL s");
