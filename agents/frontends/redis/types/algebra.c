@@ -5,7 +5,10 @@
 #include <math.h>
 
 /* Reading one member by name costs about as much as reading this many in order. */
-#define LOOKUP_COST 8
+#define LOOKUP_COST  8
+/* A count with a LIMIT examines at least so many members, and so many times more in each round. */
+#define LIMIT_FIRST  128
+#define LIMIT_GROWTH 8
 
 enum operation { UNION, INTER, DIFF };
 enum aggregate { SUM, MIN, MAX };
@@ -69,20 +72,22 @@ static enum call_result sources_open(struct algebra *a, uint32_t first, bool sor
 	return res;
 }
 
-static enum call_result source_read(struct source *s)
+/* Read @n members; 0: all. */
+static enum call_result source_read(struct source *s, uint64_t n)
 {
 	struct members *m = &s->members;
 	struct entries e = { 0 };
 	enum call_result res;
 
-	s->whole = true;
+	s->whole = !n;
+	m->n = 0;
 	if (s->k.v.type == REDIS_ZSET) {
-		res = zset_read(&s->k, 0, s->k.v.count, false, m);
+		res = zset_read(&s->k, 0, n ?: s->k.v.count, false, m);
 		if (!res && m->n)
 			qsort(m->at, m->n, sizeof(*m->at), name_order);
 		return res;
 	}
-	res = coll_all(&s->k, &e);
+	res = n ? coll_range(&s->k, NO_BYTES, NO_BYTES, n, &e) : coll_all(&s->k, &e);
 	for (size_t i = 0; i < e.n && !res; i++)
 		res = members_add(s->k.c, m, e.at[i].key, 1);
 	return res;
@@ -142,7 +147,7 @@ static enum call_result unite(struct algebra *a)
 	size_t n = 0;
 
 	for (uint32_t i = 0; i < a->n; i++) {
-		res = both(res, source_read(&a->source[i]));
+		res = both(res, source_read(&a->source[i], 0));
 		n += a->source[i].members.n;
 	}
 	if (res)
@@ -171,18 +176,18 @@ static enum call_result unite(struct algebra *a)
 	return res;
 }
 
-/* Keep the members of the first input that are in all others, or in none of them. */
-static enum call_result filter(struct algebra *a)
+/* Of @n members (0: all) of the first input, keep those that are in all others, or in none of them. */
+static enum call_result filter(struct algebra *a, uint64_t n)
 {
 	struct members *r = &a->result;
 	enum call_result res;
 
 	if (!a->source[0].k.v.count)
 		return CALL_DONE;
-	res = source_read(&a->source[0]);
+	res = source_read(&a->source[0], n);
 	for (uint32_t i = 1; i < a->n; i++) {
-		if (a->source[i].k.v.count / LOOKUP_COST <= a->source[0].k.v.count)
-			res = both(res, source_read(&a->source[i]));
+		if (a->source[i].k.v.count / LOOKUP_COST <= (n ?: a->source[0].k.v.count))
+			res = both(res, source_read(&a->source[i], 0));
 	}
 	if (res)
 		return res;
@@ -213,7 +218,16 @@ static enum call_result compute(struct algebra *a)
 {
 	if (a->op != DIFF)
 		qsort(a->source, a->n, sizeof(*a->source), size_order);
-	return a->op == UNION ? unite(a) : filter(a);
+	/* Rounds that do not reach the limit cost less than the whole count. */
+	for (uint64_t n = LIMIT_FIRST + (uint64_t)a->limit;
+	     a->limit && n < a->source[0].k.v.count / LOOKUP_COST && n < TXN_KEYS_MAX / a->n;
+	     n *= LIMIT_GROWTH) {
+		enum call_result res = filter(a, n);
+
+		if (res || a->result.n >= (uint64_t)a->limit)
+			return res;
+	}
+	return a->op == UNION ? unite(a) : filter(a, 0);
 }
 
 static enum call_result reply_count(const struct algebra *a)

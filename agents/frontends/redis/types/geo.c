@@ -16,6 +16,9 @@
 #define RADIAN	      (M_PI / 180.0)
 /* A search reads at most this many cells in each direction, and one more. */
 #define CELLS_ACROSS  3
+/* Members of each cell that a search with ANY reads at first, and the factor for the next round. */
+#define ANY_FIRST     64
+#define ANY_GROWTH    8
 
 struct point {
 	double longitude;
@@ -249,6 +252,9 @@ struct search {
 	struct hit *hits;
 	size_t n;
 	size_t cap;
+	/* Members that are read of each cell, and whether one has more. */
+	uint64_t cell_max;
+	bool skipped;
 };
 
 static enum call_result origin_parse(struct search *s, enum origin origin, const struct bytes *argv)
@@ -394,8 +400,10 @@ static enum call_result cell_search(struct search *s, uint64_t east, uint64_t no
 	enum call_result res = zset_score_rank(&s->k, low, false, &first);
 
 	res = both(res, zset_score_rank(&s->k, high, true, &end));
-	if (!res && end > first)
-		res = zset_read(&s->k, first, end - first, false, &m);
+	if (!res && end > first) {
+		s->skipped |= end - first > s->cell_max;
+		res = zset_read(&s->k, first, min_u64(end - first, s->cell_max), false, &m);
+	}
 	for (size_t i = 0; i < m.n && !res; i++)
 		res = hit_add(s, m.at[i]);
 	return res;
@@ -433,6 +441,20 @@ static enum call_result cells_search(struct search *s)
 				   cell_search(s, (uint64_t)(x % columns), (uint64_t)y, shift));
 	}
 	return res;
+}
+
+/* With ANY, more of each cell is read until there are enough hits. */
+static enum call_result hits_find(struct search *s)
+{
+	for (s->cell_max = s->any ? ANY_FIRST : UINT64_MAX;; s->cell_max *= ANY_GROWTH) {
+		enum call_result res;
+
+		s->n = 0;
+		s->skipped = false;
+		res = cells_search(s);
+		if (res || !s->skipped || s->n >= (uint64_t)s->count)
+			return res;
+	}
 }
 
 static int hit_score_order(const void *a, const void *b)
@@ -491,7 +513,7 @@ static enum call_result search(struct call *c, enum form form)
 	enum call_result res = search_parse(&s);
 
 	if (!res && s.k.v.type)
-		res = cells_search(&s);
+		res = hits_find(&s);
 	if (res)
 		return res;
 	if (s.n)
