@@ -212,6 +212,7 @@ attribute-sets:
       - name: in-doubt
         type: flag
         doc: A transaction is about to write the key.
+      - { name: whole-len, type: u32, doc: "Length of the value, if the record has only its start." }
   - name: dht-part
     doc: A part of a comparison.
     attributes:
@@ -419,6 +420,7 @@ messages:
         doc: Bytes of items wanted at most; one item comes in any case.
       - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
       - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks." }
+      - { name: listing, type: flag, doc: "The first 48 bytes of each value suffice. Release 0.1.0 sends all." }
   - name: dht-scan-answer
     doc: Answer to dht-scan.
     attributes:

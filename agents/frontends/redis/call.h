@@ -44,9 +44,9 @@ enum call_result elem_get(struct call *c, const struct redis_value *v, struct by
 enum call_result elem_put(struct call *c, const struct redis_value *v, struct bytes field,
 			  struct bytes value);
 enum call_result elem_del(struct call *c, const struct redis_value *v, struct bytes field);
-/* Up to @limit (0: all) elements from @from on, up to @to; empty: no bound. */
+/* Up to @limit (0: all) elements from @from on, up to @to; empty: no bound. Without @values a listing. */
 enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
-			   struct bytes to, uint32_t limit, struct span **out);
+			   struct bytes to, uint32_t limit, bool values, struct span **out);
 struct bytes elem_field(struct bytes key);
 
 /**

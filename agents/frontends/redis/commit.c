@@ -73,7 +73,7 @@ static uint32_t steps_make(struct work *w)
 
 			s->version = item->version;
 			if (item->unread)
-				s->large_len = (uint32_t)item->old.len + item->unread;
+				s->known_len = (uint32_t)item->old.len + item->unread;
 			else
 				s->known = item->old;
 		}
@@ -99,6 +99,7 @@ static bool commit_next(struct work *w)
 		s->step = (struct txn_step){ .done = expect_done,
 					     .ctx = s,
 					     .kind = TXN_RANGE,
+					     .listing = true,
 					     .key = s->next,
 					     .to = span_end(s) };
 		if (txn_do(w->txn, &s->step))

@@ -177,7 +177,7 @@ static void hold_page(struct hold *h)
 	h->op = (struct dht_op){ .done = hold_read,
 				 .ctx = h,
 				 .kind = DHT_RANGE,
-				 .brief = true,
+				 .listing = true,
 				 .key = bytes_of(h->from, h->from_len),
 				 .to = bytes_of(h->to, h->to_len) };
 	if (dht_op_start(h->r->config.dht, &h->op)) {

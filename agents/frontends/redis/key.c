@@ -297,7 +297,7 @@ enum call_result elem_del(struct call *c, const struct redis_value *v, struct by
 }
 
 enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
-			   struct bytes to, uint32_t limit, struct span **out)
+			   struct bytes to, uint32_t limit, bool values, struct span **out)
 {
 	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
 	struct bytes first = elem_key(low, v, from), end = elem_key(high, v, to);
@@ -307,5 +307,5 @@ enum call_result elem_page(struct call *c, const struct redis_value *v, struct b
 		if (++high[i])
 			break;
 	}
-	return work_range(c->work, first, end, limit, out);
+	return (values ? work_range : work_list)(c->work, first, end, limit, out);
 }

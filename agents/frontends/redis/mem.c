@@ -11,6 +11,11 @@
 #define ITEM_NS	     ENV_MS
 /* Items that guesses_stale() examines. */
 #define RECHECKS_MAX 64
+/* So many bytes of a value count as a further guess. */
+#define GUESS_BYTES  4096
+/* A transaction with CUT_FROM bytes keeps only the start of values above CUT_LEN that no command needs. */
+#define CUT_FROM     (WORK_MEM_SMALL / 4)
+#define CUT_LEN	     (2UL * DHT_BRIEF_LEN)
 
 static bool items_grow(struct work *w)
 {
@@ -71,6 +76,7 @@ static enum call_result item_want_whole(struct item *item)
 		item->known = false;
 		item->peeked = true;
 		item->work->wait = true;
+		item->work->keeps_values = true;
 	}
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
@@ -87,16 +93,29 @@ enum call_result work_get_advisory(struct work *w, struct bytes key, struct item
 	return item_want_whole(item);
 }
 
+bool item_keep(struct item *item, struct bytes value, uint32_t len)
+{
+	struct work *w = item->work;
+
+	if (value.len > CUT_LEN && !item->whole && !w->keeps_values && w->mem_used > CUT_FROM)
+		value.len = DHT_BRIEF_LEN;
+	item->unread = len - (uint32_t)value.len;
+	return work_copy(w, &w->keep, value, &item->old);
+}
+
 void item_guess(struct work *w, struct item *item)
 {
 	struct dht_item found;
+	uint32_t cost;
 	int err;
 
 	w->guesses--;
 	item->peeked = true;
 	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->retry.age : 0, &found);
-	if (err == -EAGAIN || (!err && !work_copy(w, &w->keep, found.value, &item->old)))
+	if (err == -EAGAIN || (!err && !item_keep(item, found.value, (uint32_t)found.value.len)))
 		return;
+	cost = (uint32_t)(found.value.len / GUESS_BYTES);
+	w->guesses -= cost < w->guesses ? cost : w->guesses;
 	item->known = true;
 	item->guessed = true;
 	item->found = !err;
@@ -121,13 +140,10 @@ bool guesses_stale(struct work *w)
 	return false;
 }
 
-enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out)
+static enum call_result item_want(struct item *item)
 {
-	struct item *item = work_item(w, key);
+	struct work *w = item->work;
 
-	if (!item)
-		return CALL_WAIT;
-	*out = item;
 	if (!item->known && !item->peeked && w->guesses)
 		item_guess(w, item);
 	/* An earlier command of this pass took it for a string, so the pass must run again. */
@@ -138,11 +154,19 @@ enum call_result work_get_brief(struct work *w, struct bytes key, struct item **
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
 
+enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out)
+{
+	*out = work_item(w, key);
+	return *out ? item_want(*out) : CALL_WAIT;
+}
+
 enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 {
-	*out = NULL;
-	work_get_brief(w, key, out);
-	return *out ? item_want_whole(*out) : CALL_WAIT;
+	*out = work_item(w, key);
+	if (!*out)
+		return CALL_WAIT;
+	item_want_whole(*out);
+	return item_want(*out);
 }
 
 static void item_change(struct work *w, struct item *item, bool exists)
@@ -183,8 +207,8 @@ enum call_result work_del(struct work *w, struct bytes key)
 	return CALL_DONE;
 }
 
-enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
-			    struct span **out)
+static enum call_result span_get(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
+				 bool listing, struct span **out)
 {
 	uint64_t hash = cmd_hash(w->r, from) + 3 * cmd_hash(w->r, to) + limit;
 	struct index_node *node = NULL;
@@ -192,7 +216,8 @@ enum call_result work_range(struct work *w, struct bytes from, struct bytes to, 
 
 	while ((node = index_find(&w->span_index, hash, node))) {
 		s = caa_container_of(node, struct span, index);
-		if (s->limit == limit && bytes_eq(s->from, from) && bytes_eq(s->to, to)) {
+		if (s->limit == limit && s->listing == listing && bytes_eq(s->from, from) &&
+		    bytes_eq(s->to, to)) {
 			*out = s;
 			return s->known ? CALL_DONE : CALL_WAIT;
 		}
@@ -204,6 +229,7 @@ enum call_result work_range(struct work *w, struct bytes from, struct bytes to, 
 	}
 	s->work = w;
 	s->limit = limit;
+	s->listing = listing;
 	/* The collection's own key changes with every element, and is validated. */
 	s->advisory = from.len >= REDIS_ELEM_PREFIX && from.data[0] == REDIS_HIDDEN &&
 		      from.data[1] == REDIS_ELEM;
@@ -215,6 +241,20 @@ enum call_result work_range(struct work *w, struct bytes from, struct bytes to, 
 		work_copy(w, &s->mem, to, &s->to);
 	s->resume = s->from;
 	return CALL_WAIT;
+}
+
+enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
+			    struct span **out)
+{
+	return span_get(w, from, to, limit, false, out);
+}
+
+_Static_assert(DHT_LISTED_LEN > REDIS_COLL_LEN, "a listing tells a collection from a longer value");
+
+enum call_result work_list(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
+			   struct span **out)
+{
+	return span_get(w, from, to, limit, true, out);
 }
 
 void work_forget(struct work *w, struct span *s)
@@ -254,8 +294,7 @@ bool span_same(struct span *s, const struct dht_item *item)
 	const struct dht_item *old = &s->items[s->seen];
 
 	if (s->seen == s->n || !bytes_eq(old->key, item->key) ||
-	    old->version.counter != item->version.counter ||
-	    old->version.writer != item->version.writer)
+	    dht_version_cmp(&old->version, &item->version))
 		return false;
 	s->seen++;
 	return true;
@@ -334,7 +373,9 @@ bool work_range_next(struct work *w, const struct span *s, struct span_walk *wal
 		walk->at += !cmp;
 		walk->last = changed->key;
 		if (changed->exists) {
-			*item = (struct dht_item){ .key = changed->key, .value = changed->now };
+			*item = (struct dht_item){ .key = changed->key,
+						   .value = changed->now,
+						   .len = (uint32_t)changed->now.len };
 			return true;
 		}
 	}

@@ -237,8 +237,7 @@ static bool watch_changed(struct work *w, const struct watch *watch, const struc
 	/* Its tombstone has been collected. */
 	if (watch->absent && !item->version.counter)
 		return false;
-	if (item->version.counter != watch->version.counter ||
-	    item->version.writer != watch->version.writer)
+	if (dht_version_cmp(&item->version, &watch->version))
 		return !watch->over || item->found;
 	return !watch->over && is_over(w, item);
 }

@@ -112,8 +112,7 @@ static void item_done(struct dht_op *op)
 {
 	struct item *item = op->ctx;
 	struct work *w = item->work;
-	bool again = item->known && op->version.counter == item->version.counter &&
-		     op->version.writer == item->version.writer;
+	bool again = item->known && !dht_version_cmp(&op->version, &item->version);
 
 	item->reading = false;
 	item->checked = true;
@@ -127,8 +126,8 @@ static void item_done(struct dht_op *op)
 		item->found = !op->status;
 		item->version = op->version;
 		item->old = bytes_of(NULL, 0);
-		item->unread = item->found ? op->len - (uint32_t)op->value.len : 0;
-		if (item->found && !work_copy(w, &w->keep, op->value, &item->old))
+		item->unread = 0;
+		if (item->found && !item_keep(item, op->value, op->len))
 			item->found = false;
 		item->known = true;
 	}
@@ -191,6 +190,8 @@ static void span_take(struct span *s, const struct dht_op *op)
 	while (dht_op_item(op, &pos, &item)) {
 		struct dht_item *to = &s->items[s->n];
 
+		if (s->filter && !s->filter(w->cmd[0], item.key))
+			continue;
 		if (!work_copy(w, &s->mem, item.key, &to->key) ||
 		    !work_copy(w, &s->mem, item.value, &to->value))
 			return;
@@ -256,6 +257,7 @@ static int span_read(struct span *s)
 				 .to = w->checking ? span_end(s) : s->to,
 				 .own = s->own,
 				 .brief = !s->advisory,
+				 .listing = s->listing || w->checking,
 				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
 	err = read_start(w, &s->op);
 	s->reading = !err;

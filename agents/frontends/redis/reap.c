@@ -36,7 +36,7 @@ enum call_result cmd_reap(struct call *c)
 
 	if (!r->reap_all && !reap_own(r, &from, &to))
 		return CALL_DONE;
-	if (work_range(c->work, from, to, REAP_LOOK, &s))
+	if (work_list(c->work, from, to, REAP_LOOK, &s))
 		return CALL_WAIT;
 	for (at = 0; at < s->n && n < REAP_KEYS; at++) {
 		struct redis_value v;

@@ -108,7 +108,7 @@ static enum call_result scan_read(struct call *c, const struct scan *scan, struc
 	}
 	if (bytes_cmp(position, start) > 0)
 		from = bound_of(c, position, low);
-	return work_range(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
+	return work_list(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
 }
 
 static void scan_reply(struct call *c, const struct scan *scan, const struct span *s)
@@ -149,15 +149,27 @@ enum call_result cmd_scan(struct call *c)
 	return CALL_DONE;
 }
 
+static bool keys_match(const struct cmd *cmd, struct bytes stored)
+{
+	struct bytes key;
+	uint8_t db;
+
+	return db_key_split(stored, &db, &key) && resp_glob(cmd->argv[1], key);
+}
+
 enum call_result cmd_keys(struct call *c)
 {
 	const struct scan scan = { .match = c->argv[1] };
-	struct span *s;
+	struct span *s = NULL;
 
 	if (scan.match.len > DHT_KEY_MAX)
 		return call_refuse(c, "ERR the key is longer than 1024 bytes");
-	if (scan_read(c, &scan, bytes_of(NULL, 0), &s))
+	if (scan_read(c, &scan, bytes_of(NULL, 0), &s)) {
+		/* A transaction validates the other keys too. */
+		if (s && !work_strict(c->work))
+			s->filter = keys_match;
 		return CALL_WAIT;
+	}
 	scan_reply(c, &scan, s);
 	return CALL_DONE;
 }
@@ -228,8 +240,7 @@ static enum call_result value_whole(struct call *c, struct dht_item *found)
 
 	if (work_get(c->work, found->key, &item))
 		return CALL_WAIT;
-	if (item->version.counter != found->version.counter ||
-	    item->version.writer != found->version.writer) {
+	if (dht_version_cmp(&item->version, &found->version)) {
 		c->work->status = -ECANCELED;
 		return CALL_WAIT;
 	}
@@ -329,7 +340,7 @@ enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
 		cmd->resume = db_start(first);
 	}
 	*count = w->counts;
-	while (!work_range(w, cmd->resume, db_end(last), strict ? 0 : DHT_PAGE_ITEMS_MAX, &s)) {
+	while (!work_list(w, cmd->resume, db_end(last), strict ? 0 : DHT_PAGE_ITEMS_MAX, &s)) {
 		count_page(w, s);
 		if (!s->more)
 			return CALL_DONE;
@@ -370,6 +381,8 @@ enum call_result cmd_collect(struct call *c)
 	uint8_t from[REDIS_ELEM_PREFIX] = { REDIS_HIDDEN, REDIS_ELEM }, to[REDIS_ELEM_PREFIX];
 	struct work *w = c->work;
 	struct item *marked;
+	size_t bytes = 0;
+	bool more;
 	struct span *s;
 
 	memcpy(v.id.b, c->argv[1].data, REDIS_ID_LEN);
@@ -380,8 +393,8 @@ enum call_result cmd_collect(struct call *c)
 		if (++to[i])
 			break;
 	}
-	if (work_range(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)), GARBAGE_ITEMS,
-		       &s) ||
+	if (work_list(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)), GARBAGE_ITEMS,
+		      &s) ||
 	    work_get(w, bytes_of(mark, sizeof(mark)), &marked))
 		return CALL_WAIT;
 	/* Another node has finished the job. A restore may have used the id again since. */
@@ -389,14 +402,15 @@ enum call_result cmd_collect(struct call *c)
 		resp_int(c->reply, 0);
 		return CALL_DONE;
 	}
-	for (uint32_t i = 0; i < s->n; i++) {
+	c->cmd->sum = deletes_fitting(s, &bytes);
+	for (uint32_t i = 0; i < c->cmd->sum; i++) {
 		if (work_del(w, s->items[i].key))
 			return CALL_WAIT;
 	}
-	c->cmd->sum = s->n;
-	if (!s->more && work_del(w, bytes_of(mark, sizeof(mark))))
+	more = s->more || c->cmd->sum < s->n;
+	if (!more && work_del(w, bytes_of(mark, sizeof(mark))))
 		return CALL_WAIT;
-	resp_int(c->reply, s->more);
+	resp_int(c->reply, more);
 	return CALL_DONE;
 }
 
@@ -408,7 +422,7 @@ enum call_result cmd_garbage(struct call *c)
 	struct redis_id id;
 	struct span *s;
 
-	if (work_range(c->work, bytes_of(from, 2), bytes_of(to, 2), GARBAGE_MAX, &s))
+	if (work_list(c->work, bytes_of(from, 2), bytes_of(to, 2), GARBAGE_MAX, &s))
 		return CALL_WAIT;
 	for (uint32_t i = 0; i < s->n; i++) {
 		if (s->items[i].key.len != REDIS_ELEM_PREFIX)

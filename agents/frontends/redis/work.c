@@ -139,6 +139,7 @@ void work_start(struct work *w)
 /* Go on with only the first @n commands. */
 static void work_split(struct work *w, uint32_t n)
 {
+	w->r->counters.batches_split += n < w->cmds_all;
 	work_clear(w);
 	txn_retry_end(&w->retry);
 	work_select(w, n);
@@ -408,7 +409,7 @@ static void guess_more(void *ctx)
 			item_guess(w, item);
 	}
 	if (w->read_at < w->items_n)
-		txn_retry_after(&w->retry, 0, guess_more);
+		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
 	else if (work_has_unread(w))
 		work_read(w);
 	else
@@ -421,7 +422,7 @@ static void work_wait(struct work *w)
 	if (!work_has_unread(w))
 		work_stall(w, pass_again);
 	else if (!w->guesses && work_guesses(w))
-		txn_retry_after(&w->retry, 0, guess_more);
+		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
 	else
 		work_read(w);
 }
@@ -489,6 +490,7 @@ static void pass_slice(void *ctx)
 	struct work *w = ctx;
 	struct env *env = w->r->config.env;
 
+	w->guesses = work_guesses(w);
 	if (slices_run(w)) {
 		w->retry.deadline_ns += env_now(env) - w->slices_ns;
 		pass_end(w);

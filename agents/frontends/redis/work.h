@@ -67,7 +67,7 @@ struct work_queue {
  * @work: where it belongs
  * @key: key
  * @wanted: it has to be read
- * @whole: a command needs all of a large value, not only its start
+ * @whole: a command needs all of the value, not only its start
  * @known: it was: @found, @old, @unread, @version
  * @reading: it is being read
  * @checked: it was read again
@@ -154,6 +154,8 @@ static inline bool item_writes(const struct item *item)
  * @step: reading again inside the transaction
  * @advisory: the commit does not depend on it
  * @own: it shows the grid's own keys; set by the command before it is read, with @advisory
+ * @listing: see work_list()
+ * @filter: set by a loose command before it is read: other keys are not kept; or NULL
  * @bytes: of its keys and values
  * @index: in struct work.span_index
  * @unread: in struct work.unread while its next page is to be requested
@@ -179,6 +181,8 @@ struct span {
 	struct txn_step step;
 	bool advisory;
 	bool own;
+	bool listing;
+	bool (*filter)(const struct cmd *cmd, struct bytes key);
 	size_t bytes;
 	struct index_node index;
 	struct cds_list_head unread;
@@ -215,6 +219,7 @@ struct watch {
  * @writes: a command is declared to write a key
  * @woken: it serves a client that was blocked
  * @large: it is one of the WORKS_LARGE_MAX
+ * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
  * @reserved: their memory
@@ -299,6 +304,7 @@ struct work {
 	bool writes;
 	bool woken;
 	bool large;
+	bool keeps_values;
 	struct reservation *reservations;
 	uint32_t reservations_n;
 	struct chunk *reserved;
@@ -450,12 +456,14 @@ void chunks_free(struct chunk_cache *cache);
 
 /* mem.c: what a transaction has read and changes */
 struct item *work_item(struct work *w, struct bytes key);
+/* Copy what is needed of @value, which is @len bytes or their start. Return: false without memory. */
+bool item_keep(struct item *item, struct bytes value, uint32_t len);
 /* Take an item from this node's replica, if possible. work_commit() validates it. */
 void item_guess(struct work *w, struct item *item);
 /* Has the replica got a newer version of a key that a writer has guessed? It would lose then. */
 bool guesses_stale(struct work *w);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);
-/* The same if the first DHT_BRIEF_LEN bytes of a large value suffice. */
+/* The same if the first DHT_BRIEF_LEN bytes of the value suffice. */
 enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out);
 /* As work_get() for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
@@ -469,6 +477,9 @@ void item_set(struct item *item, struct bytes value);
 enum call_result work_del(struct work *w, struct bytes key);
 enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
 			    struct span **out);
+/* The same if the length and the header of each value suffice. */
+enum call_result work_list(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
+			   struct span **out);
 void work_forget(struct work *w, struct span *s);
 /* Begin to read a span once more, to see whether it is still the same. */
 void span_again(struct span *s);

@@ -67,6 +67,23 @@ static inline struct bytes dht_head_of_brief(struct bytes brief)
 	return bytes_of(brief.data + DHT_BRIEF_LEN - DHT_HEAD_LEN, DHT_HEAD_LEN);
 }
 
+/* What a listing shows of an item above DHT_LISTED_LEN bytes. *@len: the length of its value. */
+static inline struct bytes dht_item_listed(struct bytes item, uint32_t *len)
+{
+	*len = dht_head_len(item);
+	if (*len)
+		item = dht_head_brief(item);
+	else
+		*len = (uint32_t)item.len;
+	return bytes_of(item.data, DHT_LISTED_LEN);
+}
+
+/* Bytes that a replica reads when it scans over a value of @len bytes. */
+static inline size_t dht_scanned_len(size_t len)
+{
+	return len > (size_t)DHT_INLINE_MAX ? DHT_HEAD_LEN : len;
+}
+
 /* Is a client's value stored in chunks? */
 static inline bool dht_value_chunked(struct bytes value)
 {

@@ -32,8 +32,12 @@ struct wire_ring_arc;
 #define DHT_INLINE_MAX	   (64 * 1024)
 /* Bytes of a longer value that a brief read returns. */
 #define DHT_BRIEF_LEN	   256
+/* Bytes of each value that a listing returns, and the stored bytes at which its page ends. */
+#define DHT_LISTED_LEN	   48
+#define DHT_LISTING_BYTES  ((size_t)2 * 1024 * 1024)
 /* Keys that begin with this are the grid's own: no range of a client shows them. */
 #define DHT_RESERVED	   "\0xos\0"
+#define DHT_RESERVED_END   "\0xos\1"
 #define DHT_RESERVED_LEN   5
 /* Items in one page of a range. */
 #define DHT_PAGE_ITEMS_MAX 1024
@@ -78,7 +82,7 @@ enum dht_kind { DHT_GET, DHT_PUT, DHT_DEL, DHT_RANGE };
  * @key: key
  * @value: value
  * @version: version of the value
- * @len: length of the whole value; above that of @value only after a brief read
+ * @len: length of the whole value; above that of @value only after a brief read or a listing
  */
 struct dht_item {
 	struct bytes key;
@@ -111,6 +115,7 @@ struct dht_wait {
  * @own: range: show the grid's own keys (DHT_RESERVED) too; get: may use a reserved slot. Not for clients
  * @brief: get, range: of a value above DHT_INLINE_MAX return only the first DHT_BRIEF_LEN bytes.
  *	Without it such a value is alone on its page, and extends the time allowed
+ * @listing: range: of every value return only the first DHT_LISTED_LEN bytes
  * @status: result:
  *	0;
  *	-ENOENT: get: there is no such key;
@@ -149,6 +154,7 @@ struct dht_op {
 	uint64_t age;
 	bool own;
 	bool brief;
+	bool listing;
 	int status;
 	struct dht_version version;
 	uint32_t len;

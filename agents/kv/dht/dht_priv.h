@@ -26,6 +26,8 @@
 #define DHT_DOUBT_NS   (2 * ENV_MS)
 /* Keys and records of a scan's answer, in bytes: any single item fits. */
 #define DHT_PAGE_ROOM  (DHT_INLINE_MAX + RING_KEY_MAX + 4096)
+/* Before the bytes of an entry: key length, value length, flags, version. */
+#define DHT_ENTRY_HEAD (2 + 4 + 1 + 16)
 /* Time of a lookup. */
 #define DHT_LOOKUP_NS  (2 * ENV_SEC)
 
@@ -127,6 +129,7 @@ struct dht_page_leg {
  * @sub_key: that key
  * @busy: @sub is under way
  * @large: the only item of the result, if it is too long for @out
+ * @scanned: stored bytes of the values that are cut in @out
  * @out_len: bytes in @out
  * @out: entries of the result
  */
@@ -139,6 +142,7 @@ struct dht_range {
 	struct ring_key sub_key;
 	bool busy;
 	struct dht_item large;
+	size_t scanned;
 	size_t out_len;
 	uint8_t out[DHT_PAGE_ROOM];
 };
@@ -150,6 +154,8 @@ struct dht_entry {
 	struct bytes key;
 	struct bytes value;
 	struct dht_version version;
+	/* If not 0, @value is the first DHT_LISTED_LEN of so many bytes. */
+	uint32_t whole_len;
 	bool tombstone;
 	bool unsynced;
 };

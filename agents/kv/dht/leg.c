@@ -66,6 +66,7 @@ static void leg_send_scan(struct dht_leg *leg)
 		.limit = task->op->limit - task->op->count + 16,
 		.room = DHT_PAGE_ROOM - 2048,
 		.chunks = true,
+		.listing = task->op->listing,
 	};
 
 	xassert(task->phase == PHASE_SCAN);

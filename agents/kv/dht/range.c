@@ -6,10 +6,10 @@
  */
 #include <kv/dht/dht_priv.h>
 
-/* Before the bytes of an entry: key length, value length, flags, version. */
-#define ENTRY_HEAD	(2 + 4 + 1 + 16)
 #define ENTRY_TOMBSTONE 0x01
 #define ENTRY_UNSYNCED	0x02
+/* Only DHT_LISTED_LEN bytes of the value follow. */
+#define ENTRY_CUT	0x04
 
 /* Append an entry. Return: false when there is no room. */
 static bool entry_put(uint8_t *mem, size_t *len, const struct dht_entry *e)
@@ -19,18 +19,19 @@ static bool entry_put(uint8_t *mem, size_t *len, const struct dht_entry *e)
 	uint8_t *p = mem + *len;
 
 	xassert(*len <= DHT_PAGE_ROOM && e->key.len <= RING_KEY_MAX);
-	if (ENTRY_HEAD + e->key.len + e->value.len > DHT_PAGE_ROOM - *len)
+	if (DHT_ENTRY_HEAD + e->key.len + e->value.len > DHT_PAGE_ROOM - *len)
 		return false;
 	memcpy(p, &key_len, sizeof(key_len));
-	memcpy(p + 2, &value_len, sizeof(value_len));
-	p[6] = (uint8_t)((e->tombstone ? ENTRY_TOMBSTONE : 0) | (e->unsynced ? ENTRY_UNSYNCED : 0));
+	memcpy(p + 2, e->whole_len ? &e->whole_len : &value_len, sizeof(value_len));
+	p[6] = (uint8_t)((e->tombstone ? ENTRY_TOMBSTONE : 0) | (e->unsynced ? ENTRY_UNSYNCED : 0) |
+			 (e->whole_len ? ENTRY_CUT : 0));
 	memcpy(p + 7, &e->version.counter, 8);
 	memcpy(p + 15, &e->version.writer, 8);
 	if (key_len)
-		memcpy(p + ENTRY_HEAD, e->key.data, key_len);
+		memcpy(p + DHT_ENTRY_HEAD, e->key.data, key_len);
 	if (value_len)
-		memcpy(p + ENTRY_HEAD + key_len, e->value.data, value_len);
-	*len += ENTRY_HEAD + e->key.len + e->value.len;
+		memcpy(p + DHT_ENTRY_HEAD + key_len, e->value.data, value_len);
+	*len += DHT_ENTRY_HEAD + e->key.len + e->value.len;
 	return true;
 }
 
@@ -40,16 +41,19 @@ static size_t entry_get(const uint8_t *mem, size_t pos, struct dht_entry *e)
 	uint16_t key_len;
 	uint32_t value_len;
 
-	xassert(pos + ENTRY_HEAD <= DHT_PAGE_ROOM);
+	xassert(pos + DHT_ENTRY_HEAD <= DHT_PAGE_ROOM);
 	memcpy(&key_len, mem + pos, sizeof(key_len));
 	memcpy(&value_len, mem + pos + 2, sizeof(value_len));
 	e->tombstone = mem[pos + 6] & ENTRY_TOMBSTONE;
 	e->unsynced = mem[pos + 6] & ENTRY_UNSYNCED;
 	memcpy(&e->version.counter, mem + pos + 7, 8);
 	memcpy(&e->version.writer, mem + pos + 15, 8);
-	e->key = bytes_of(mem + pos + ENTRY_HEAD, key_len);
-	e->value = bytes_of(mem + pos + ENTRY_HEAD + key_len, value_len);
-	return pos + ENTRY_HEAD + key_len + value_len;
+	e->whole_len = mem[pos + 6] & ENTRY_CUT ? value_len : 0;
+	if (e->whole_len)
+		value_len = DHT_LISTED_LEN;
+	e->key = bytes_of(mem + pos + DHT_ENTRY_HEAD, key_len);
+	e->value = bytes_of(mem + pos + DHT_ENTRY_HEAD + key_len, value_len);
+	return pos + DHT_ENTRY_HEAD + key_len + value_len;
 }
 
 bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
@@ -71,7 +75,7 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
 	if (item->len)
 		item->value = dht_head_brief(e.value);
 	else
-		item->len = (uint32_t)e.value.len;
+		item->len = e.whole_len ?: (uint32_t)e.value.len;
 	return true;
 }
 
@@ -80,6 +84,13 @@ static void range_merge(struct dht_range *r);
 static bool range_bound(const struct dht_range *r, struct bytes *bound);
 static bool range_smallest(struct dht_range *r, bool open, struct bytes bound, struct bytes *key);
 
+/* Is the key one of the grid's own, which this range does not show? */
+static bool range_hides(const struct dht_range *r, struct bytes key)
+{
+	xassert(r->task);
+	return r->task->op->own ? dht_key_internal(key) : dht_key_reserved(key);
+}
+
 /* Ask for the subrange that begins at the cursor. */
 static void range_ask(struct dht_range *r)
 {
@@ -87,8 +98,10 @@ static void range_ask(struct dht_range *r)
 
 	xassert(!r->busy);
 	r->page_n = 0;
-	if (dht_key_internal(ring_key_bytes(&r->cursor)))
-		ring_key_set(&r->cursor, bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN));
+	if (range_hides(r, ring_key_bytes(&r->cursor)))
+		ring_key_set(&r->cursor, task->op->own ?
+						 bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN) :
+						 bytes_of(DHT_RESERVED_END, DHT_RESERVED_LEN));
 	task->key = ring_key_bytes(&r->cursor);
 	dht_task_phase(task, PHASE_SCAN, range_step);
 	for (uint32_t i = 0; i < task->replicas; i++) {
@@ -131,14 +144,8 @@ static bool range_add(struct dht_range *r, const struct dht_entry *e)
 		return false;
 	}
 	op->count++;
+	r->scanned += dht_scanned_len(e->whole_len);
 	return true;
-}
-
-/* Is the key one of the grid's own, which this range does not show? */
-static bool range_hides(const struct dht_range *r, struct bytes key)
-{
-	xassert(r->task);
-	return r->task->op->own ? dht_key_internal(key) : dht_key_reserved(key);
 }
 
 /* End the page with its only item: a value that is too long to copy, and is valid only during this call. */
@@ -154,6 +161,13 @@ static void range_end_large(struct dht_range *r, const struct dht_entry *e)
 	r->large = (struct dht_item){ e->key, e->value, e->version, (uint32_t)e->value.len };
 	op->count = 1;
 	range_end(r, 0, more, more ? next : bytes_of(NULL, 0));
+}
+
+/* Single reads, and replicas of release 0.1.0, return more than a listing shows. */
+static void entry_shorten(const struct dht_range *r, struct dht_entry *e)
+{
+	if (r->task->op->listing && e->value.len > DHT_LISTED_LEN)
+		e->value = dht_item_listed(e->value, &e->whole_len);
 }
 
 static void range_sub_done(struct dht_op *sub)
@@ -174,6 +188,7 @@ static void range_sub_done(struct dht_op *sub)
 	dht_task_arm(r->task);
 	if (!sub->status && sub->len > sub->value.len)
 		e.value = dht_head_of_brief(sub->value);
+	entry_shorten(r, &e);
 	if (!sub->status && e.value.len > DHT_INLINE_MAX && !r->task->op->count) {
 		range_end_large(r, &e);
 		return;
@@ -194,7 +209,7 @@ static void range_read(struct dht_range *r, struct bytes key)
 	r->sub = (struct dht_op){ .done = range_sub_done, .ctx = r, .kind = DHT_GET };
 	r->sub.key = ring_key_bytes(&r->sub_key);
 	r->sub.at = task->op->at;
-	r->sub.brief = task->op->brief;
+	r->sub.brief = task->op->brief || task->op->listing;
 	r->sub.timeout_ns = task->deadline_ns > now ? task->deadline_ns - now : 1;
 	r->busy = true;
 	err = dht_op_begin(task->dht, &r->sub, DHT_SLOTS_RANGES);
@@ -269,6 +284,14 @@ static bool range_bound(const struct dht_range *r, struct bytes *bound)
 	return open;
 }
 
+/* Is the page so full that most of what the replicas would read for it next would be discarded? */
+static bool range_filled(const struct dht_range *r)
+{
+	size_t mean = r->out_len / (r->task->op->count ?: 1);
+
+	return r->scanned > DHT_LISTING_BYTES / 2 || r->out_len + mean > (size_t)DHT_INLINE_MAX;
+}
+
 static void range_merge(struct dht_range *r)
 {
 	struct bytes bound = { 0 }, key = { 0 };
@@ -297,7 +320,7 @@ static void range_merge(struct dht_range *r)
 	if (open || (op->to.len && bytes_cmp(bound, op->to) >= 0) ||
 	    MUTANT(dht_range_stops_at_arc)) {
 		range_end(r, 0, false, bytes_of(NULL, 0));
-	} else if (op->count == op->limit) {
+	} else if (op->count == op->limit || range_filled(r)) {
 		range_end(r, 0, true, bound);
 	} else {
 		ring_key_set(&r->cursor, bound);
@@ -346,11 +369,13 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 			.key = in.key,
 			.value = in.record.value,
 			.version = { in.record.counter, in.record.writer },
+			.whole_len = in.record.value.len == DHT_LISTED_LEN ? in.whole_len : 0,
 			.tombstone = in.record.tombstone,
 			.unsynced = in.unsynced || in.in_doubt ||
 				    dht_task_past(leg->task, in.record.counter),
 		};
 
+		entry_shorten(r, &e);
 		if (entry_put(p->mem, &p->len, &e))
 			continue;
 		p->open = false;
@@ -374,6 +399,7 @@ void dht_range_begin(struct dht_task *task)
 	xassert(r && task->op->kind == DHT_RANGE);
 	r->task = task;
 	r->out_len = 0;
+	r->scanned = 0;
 	r->large.len = 0;
 	r->busy = false;
 	ring_key_set(&r->cursor, task->op->key);

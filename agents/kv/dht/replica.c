@@ -378,12 +378,58 @@ static bool scan_end(const struct ring_arc *arc, const struct wire_dht_scan *q, 
 	return arc->open && !q->has_to;
 }
 
+/**
+ * struct scan - the reply to a scan while it is filled
+ * @q: the request
+ * @items: PAGE_ITEMS_MAX entries
+ * @page: memory of their keys and values, their number, and where the scan has stopped
+ * @scanned: bytes of the records that were read
+ * @damaged: one of them could not be decoded
+ */
+struct scan {
+	const struct wire_dht_scan *q;
+	struct wire_dht_entry *items;
+	struct page *page;
+	size_t scanned;
+	bool damaged;
+};
+
+static bool scan_visit(void *ctx, struct bytes key, struct bytes record)
+{
+	struct scan *scan = ctx;
+	const struct wire_dht_scan *q = scan->q;
+	struct wire_dht_entry e = { .key = bytes_of(key.data + 2, key.len - 2) };
+	struct page *p = scan->page;
+	struct wire_dht_stored s;
+
+	scan->damaged = wire_set_decode(&wire_dht_stored_set, record, &s);
+	if (scan->damaged)
+		return false;
+	e.in_doubt = stored_doubt(&s, q->at) || dht_given_up(&s);
+	e.record = dht_stored_item(&s);
+	/* For a snapshot, pin_read() may still replace the value. */
+	e.has_whole_len = q->listing && !q->at && s.value.len > DHT_LISTED_LEN;
+	if (e.has_whole_len)
+		e.record.value = dht_item_listed(s.value, &e.whole_len);
+	/* Most readers skip the reserved keys, so a page ends where those begin. */
+	if (scan->scanned >= DHT_LISTING_BYTES ||
+	    (dht_key_reserved(e.key) && !dht_key_reserved(q->from)))
+		p->limit = p->n;
+	scan->scanned += record.len;
+	if (!page_append(p, e.key, e.record.value, DHT_ENTRY_HEAD))
+		return false;
+	e.key = p->item[p->n - 1].key;
+	e.record.value = p->item[p->n - 1].record;
+	scan->items[p->n - 1] = e;
+	return true;
+}
+
 /* Fill in the items. Return: 0 or -EIO. */
 static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire_dht_entry *items,
 		     struct wire_dht_scan_answer *a)
 {
 	struct page *p = ring_page(dht->ring);
-	uint32_t limit = q->limit < PAGE_ITEMS_MAX ? q->limit : PAGE_ITEMS_MAX;
+	struct scan scan = { .q = q, .items = items, .page = p };
 	struct buf kept = buf_of(dht->stored, DHT_PAGE_ROOM);
 	struct bytes to, cut;
 	uint32_t n = 0;
@@ -396,27 +442,22 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 	}
 
 	xassert(a->status == WIRE_DHT_STATUS_OK);
+	page_clear(p, q->limit, q->room);
 	/* A snapshot needs the tombstones. Other readers read a key singly if only some pages have it. */
 	if ((q->at && ring_horizon_removed(dht->ring, q->at)) ||
-	    page_fill(p, q->at ? dht->store : zones_view(dht->store, ZONE_VISIBLE), q->class,
-		      q->from, to, open, limit, q->room))
+	    page_scan(q->at ? dht->store : zones_view(dht->store, ZONE_VISIBLE), q->class, q->from,
+		      to, open, scan_visit, &scan) ||
+	    scan.damaged)
 		return -EIO;
-	for (uint32_t i = 0; i < p->n; i++) {
-		struct wire_dht_stored s;
-
-		if (wire_set_decode(&wire_dht_stored_set, p->item[i].record, &s))
-			return -EIO;
-		items[n].in_doubt = stored_doubt(&s, q->at) || dht_given_up(&s);
-		items[n].record = dht_stored_item(&s);
+	for (struct wire_dht_entry *e = items; e < items + p->n; e++) {
 		if (q->at)
-			pin_read(dht, q->at, p->item[i].key, &kept, &items[n].record);
-		if (!q->chunks && dht_head_len(items[n].record.value))
+			pin_read(dht, q->at, e->key, &kept, &e->record);
+		if (!q->chunks && dht_head_len(e->record.value))
 			return -EIO;
+		e->unsynced = is_unsynced(dht, e->key);
 		/* A key that only has votes is no item, but it may become one. */
-		if (!items[n].record.counter && !items[n].in_doubt)
-			continue;
-		items[n].key = p->item[i].key;
-		items[n++].unsynced = is_unsynced(dht, p->item[i].key);
+		if (e->record.counter || e->in_doubt)
+			items[n++] = *e;
 	}
 	a->items.n = n;
 	a->has_next = p->more || !open;

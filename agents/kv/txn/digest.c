@@ -38,7 +38,7 @@ static bool digest_visit(void *ctx, struct bytes key, struct bytes value)
 	}
 	sum->given_up |= dht_given_up(&r);
 	key = bytes_of(key.data + 2, key.len - 2);
-	if (r.counter && !r.tombstone && !dht_key_reserved(key))
+	if (r.counter && !r.tombstone)
 		sum->digest = txn_digest_add(sum->digest, key,
 					     &(struct dht_version){ r.counter, r.writer });
 	return true;
@@ -59,11 +59,11 @@ static int digest_scan(struct txns *t, uint8_t class, struct bytes from, struct 
 			  digest_visit, sum);
 }
 
-/* Sum up the range of a request, without reading the chunks that lie in it. Return: 0 or -EIO. */
+/* Sum up the range of a request, without reading the reserved keys that lie in it. Return: 0 or -EIO. */
 int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum)
 {
-	struct bytes gap = bytes_of(DHT_INTERNAL, DHT_INTERNAL_LEN);
-	struct bytes after = bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN);
+	struct bytes gap = bytes_of(DHT_RESERVED, DHT_RESERVED_LEN);
+	struct bytes after = bytes_of(DHT_RESERVED_END, DHT_RESERVED_LEN);
 	struct bytes end = q->has_end ? q->end : bytes_of(NULL, 0);
 
 	*sum = (struct txn_range_sum){ .id = { q->counter, q->writer } };

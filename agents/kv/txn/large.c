@@ -119,8 +119,10 @@ static void batch_fill(struct txn *txn, uint32_t keys)
 		if (l->pass == PASS_LOCK || l->status)
 			bytes += p->deleted;
 		/* An owner scans each range without a pause. */
-		ranges += p->range;
-		if (ranges == BATCH_KEYS_MIN && l->pass != PASS_RELEASE)
+		if (!p->range || l->pass == PASS_RELEASE)
+			continue;
+		bytes += p->of->scanned;
+		if (++ranges == BATCH_KEYS_MIN)
 			break;
 	}
 }

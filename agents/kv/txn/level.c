@@ -42,7 +42,6 @@ int txn_large_status(struct txns *txns)
 	return l->until_ns && !l->status ? 0 : -EINPROGRESS;
 }
 
-/* For a caller that can do without: a grid that had an older node is checked only once a minute. */
 bool txn_large_known(struct txns *t)
 {
 	const struct txn_level *l = &t->level;

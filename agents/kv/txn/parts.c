@@ -261,13 +261,15 @@ bool txn_writes(struct txn *txn)
 /* Can all keys vote at once, each with a list of all others? */
 bool txn_is_small(const struct txn *txn)
 {
-	size_t keys = 0, values = 0;
+	size_t keys = 0, values = 0, scanned = 0;
 
 	if (txn->key_n > TXN_SMALL_KEYS)
 		return false;
 	for (uint32_t i = 0; i < txn->key_n; i++) {
 		keys += txn->part[i].key.len + 16;
 		values += txn->part[i].value.len;
+		scanned += txn->part[i].range ? txn->part[i].of->scanned : 0;
 	}
-	return keys <= TXN_SMALL_KEY_BYTES && values <= TXN_SMALL_BYTES;
+	return keys <= TXN_SMALL_KEY_BYTES && values <= TXN_SMALL_BYTES &&
+	       scanned <= TXN_SMALL_SCANNED;
 }

@@ -172,6 +172,7 @@ static int range_take(struct txn *txn, struct txn_step *step, const struct dht_o
 	while (dht_op_item(op, &pos, &item)) {
 		if (item_copy(txn, &item, &r->items->v[r->items->n++]))
 			return -E2BIG;
+		r->scanned += dht_scanned_len(item.len);
 	}
 	xassert(r->items->n == op->count);
 	txn->ranges = r;

@@ -79,7 +79,7 @@ int txn_part_split(struct txn *txn, struct txn_part *p)
 	if (!p->split && dht_value_chunked(p->old))
 		p->old_chunks = dht_chunks(p->old.len);
 	else if (!p->split && p->tombstone)
-		deleted_set(txn, p, p->old.len);
+		deleted_set(txn, p, p->old.len ?: p->deleted);
 	if (!p->split && !p->tombstone && dht_value_chunked(p->value))
 		err = value_split(txn, p);
 	p->split = true;
@@ -96,7 +96,7 @@ int txn_split(struct txn *txn)
 	for (uint32_t i = 0; i < txn->key_n && !err; i++) {
 		struct txn_part *p = txn_part_at(txn, i);
 
-		if (!p->old.len && !p->old_chunks && !dht_value_chunked(p->value))
+		if (!p->old.len && !p->old_chunks && !p->deleted && !dht_value_chunked(p->value))
 			continue;
 		txn_delta_find(p);
 		err = txn_part_split(txn, p);

@@ -80,7 +80,10 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 	}
 	if (!p->seen)
 		p->old = s->known;
-	p->old_chunks = dht_chunks(s->large_len);
+	if (s->known_len > DHT_INLINE_MAX)
+		p->old_chunks = dht_chunks(s->known_len);
+	else
+		p->deleted = s->known_len;
 	part_expect(txn, p, &s->version);
 	return 0;
 }
@@ -224,6 +227,7 @@ static void op_start_read(struct txn_op *op)
 		.to = s->to,
 		.limit = s->limit,
 		.brief = s->kind == TXN_EXPECT,
+		.listing = s->listing,
 		.age = op->txn->takes_turns ? op->txn->age : 0,
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
 	};

@@ -46,6 +46,8 @@ struct txn;
 #define TXN_SMALL_KEYS	    128
 #define TXN_SMALL_KEY_BYTES (16 * 1024)
 #define TXN_SMALL_BYTES	    (512 * 1024)
+/* Bytes of values in its ranges. TXN_SMALL_KEYS pages with whole values stay below this. */
+#define TXN_SMALL_SCANNED   ((size_t)9 * 1024 * 1024)
 /* Longest idempotency id. */
 #define TXN_ID_MAX	    64
 
@@ -98,10 +100,11 @@ static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
  * @expect: test-and-set: the value that must be there; borrowed until @done
  * @known: expect: the value at that version, or empty. A write of the key is then sent as
  *	a delta. Borrowed until the transaction ends
- * @large_len: expect: instead of @known, the length of a value that is stored in chunks; or 0
+ * @known_len: expect: instead of @known, only its length; or 0
  * @spared: write or delete of a key that the transaction does not read: the commit fails with -ECANCELED
  *	if it would replace such a value. May be NULL; borrowed until the transaction ends
  * @absent: test-and-set: instead, the key must not exist
+ * @listing: range: see struct dht_op
  * @number: add: what to add; result: the sum
  * @to: range: where to end (exclusive), empty for no bound; borrowed until @done
  * @limit: range: items wanted at most, 0 for the greatest page (DHT_PAGE_ITEMS_MAX)
@@ -141,7 +144,8 @@ struct txn_step {
 	struct bytes known;
 	const struct txn_spared *spared;
 	bool absent;
-	uint32_t large_len;
+	bool listing;
+	uint32_t known_len;
 	int64_t number;
 	struct bytes to;
 	uint32_t limit;
@@ -280,6 +284,8 @@ int txn_time_status(const struct txns *txns);
  * Return: 0; -EPROTONOSUPPORT a node runs an older release; -EINPROGRESS this is being checked.
  */
 int txn_large_status(struct txns *txns);
+/* For a caller that can do without: a grid that had an older node is checked only once a minute. */
+bool txn_large_known(struct txns *t);
 
 /**
  * txn_age() - the age of a transaction that begins now

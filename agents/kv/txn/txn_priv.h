@@ -83,12 +83,14 @@ struct txn_items {
  * @from: first key
  * @end: key behind the last one that was looked at, empty for no end
  * @items: what was there
+ * @scanned: bytes of values that an owner reads to validate it
  */
 struct txn_range {
 	struct txn_range *next;
 	struct bytes from;
 	struct bytes end;
 	struct txn_items *items;
+	size_t scanned;
 };
 
 /**
@@ -175,7 +177,7 @@ struct txn_delta {
  * @clears: chunks of its value that the transaction writes or deletes
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
- * @deleted: length of the item that it deletes, if known; an owner writes that again with its vote
+ * @deleted: length of the old item, if deleted or read briefly; an owner writes that again with its vote
  * @chain: next part in its bucket of the index, plus 1
  * @delta: of @value; zero if the whole value is sent
  * @want: version read
@@ -685,7 +687,6 @@ struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, stru
 bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
 
 /* level.c */
-bool txn_large_known(struct txns *t);
 
 /* split.c */
 int txn_split(struct txn *txn);

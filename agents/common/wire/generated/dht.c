@@ -354,6 +354,13 @@ static const struct wire_field dht_entry_fields[] = {
 		.offset = offsetof(struct wire_dht_entry, in_doubt),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "whole-len",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_dht_entry, whole_len),
+		.has = offsetof(struct wire_dht_entry, has_whole_len),
+	},
 };
 
 WIRE_UNROLLED(dht_entry)
@@ -363,7 +370,7 @@ const struct wire_set wire_dht_entry_set = {
 	.encode = dht_entry_encode,
 	.decode_ordered = dht_entry_decode,
 	.fields = dht_entry_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_dht_entry),
 };
@@ -810,12 +817,18 @@ static const struct wire_field dht_scan_fields[] = {
 		.offset = offsetof(struct wire_dht_scan, chunks),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "listing",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_scan, listing),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_scan_set = {
 	.name = "dht-scan",
 	.fields = dht_scan_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0xdfULL,
 	.size = sizeof(struct wire_dht_scan),
 };

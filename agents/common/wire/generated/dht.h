@@ -249,12 +249,16 @@ extern const struct wire_set wire_dht_stored_set;
  * @record: The item
  * @unsynced: The item is not durable yet
  * @in_doubt: A transaction is about to write the key
+ * @whole_len: Length of the value, if the record has only its start
+ * @has_whole_len: is @whole_len there?
  */
 struct wire_dht_entry {
 	struct bytes key;
 	struct wire_dht_record record;
 	bool unsynced;
 	bool in_doubt;
+	uint32_t whole_len;
+	bool has_whole_len;
 };
 
 extern const struct wire_set wire_dht_entry_set;
@@ -537,6 +541,7 @@ extern const struct wire_set wire_dht_write_answer_set;
  * @room: Bytes of items wanted at most; one item comes in any case
  * @at: Time of a snapshot: what was there then, as far as it was kept
  * @chunks: The sender can read values that are stored in chunks
+ * @listing: The first 48 bytes of each value suffice. Release 0.1.0 sends all
  * @has_to: is @to there?
  * @has_at: is @at there?
  */
@@ -551,6 +556,7 @@ struct wire_dht_scan {
 	uint32_t room;
 	uint64_t at;
 	bool chunks;
+	bool listing;
 	bool has_to;
 	bool has_at;
 };
@@ -988,7 +994,7 @@ static inline int wire_dht_write_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-scan message is never longer. */
-#define WIRE_DHT_SCAN_SIZE_MAX 2165
+#define WIRE_DHT_SCAN_SIZE_MAX 2171
 
 extern const struct wire_msg wire_dht_scan_msg;
 

@@ -56,8 +56,8 @@ static enum call_result cmd_census(struct call *c)
 	if (!w->counts)
 		return CALL_WAIT;
 	while (*db < REDIS_DATABASES) {
-		res = work_range(w, db_start((uint8_t)*db), db_end(REDIS_DATABASES - 1),
-				 CENSUS_KEYS, &s);
+		res = work_list(w, db_start((uint8_t)*db), db_end(REDIS_DATABASES - 1), CENSUS_KEYS,
+				&s);
 		res = res ?: census_page(c, s, db);
 		if (res)
 			return res;

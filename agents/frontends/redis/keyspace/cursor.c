@@ -129,8 +129,8 @@ static enum call_result cmd_sweep(struct call *c)
 
 	if (hour_of(w) <= CURSOR_HOURS)
 		return CALL_DONE;
-	if (work_range(w, w->position.len ? w->position : cursor_key(0, 0, from),
-		       cursor_key(hour_of(w) - CURSOR_HOURS, 0, to), SWEEP_ITEMS, &s))
+	if (work_list(w, w->position.len ? w->position : cursor_key(0, 0, from),
+		      cursor_key(hour_of(w) - CURSOR_HOURS, 0, to), SWEEP_ITEMS, &s))
 		return CALL_WAIT;
 	for (uint32_t i = 0; i < s->n; i++) {
 		if (work_del(w, s->items[i].key))

@@ -77,6 +77,23 @@ static enum call_result may_write_all(struct call *c)
 	return call_may(c, ACL_WRITE, bytes_str(""));
 }
 
+bool delete_fits(struct redis *r, size_t *bytes, size_t len)
+{
+	if (*bytes && *bytes + len > DELETE_BYTES) {
+		r->counters.delete_steps_full++;
+		return false;
+	}
+	*bytes += len;
+	return true;
+}
+
+/* Large steps are faster, but conflict more often. */
+static uint32_t flush_keys(const struct work *w)
+{
+	return !w->retry.lost && txn_large_known(w->r->config.txns) ? DHT_PAGE_ITEMS_MAX :
+								      FLUSH_KEYS;
+}
+
 static enum call_result flush_key(struct call *c, struct bytes stored)
 {
 	struct call in = *c;
@@ -108,14 +125,13 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 		return call_syntax(c);
 	res = may_write_all(c);
 	if (!res)
-		res = work_range(c->work, c->work->position.len ? c->work->position : from, to,
-				 strict ? 0 : FLUSH_KEYS, &s);
+		res = work_list(c->work, c->work->position.len ? c->work->position : from, to,
+				strict ? 0 : flush_keys(c->work), &s);
 	while (!res && !c->work->status && work_range_next(c->work, s, &walk, &item)) {
-		if (!strict && bytes && bytes + item.len > DELETE_BYTES) {
+		if (!strict && !delete_fits(c->r, &bytes, item.len)) {
 			next = item.key;
 			break;
 		}
-		bytes += item.len;
 		res = flush_key(c, item.key);
 		if (res == CALL_WAIT) {
 			wait = res;
@@ -195,8 +211,8 @@ static enum call_result swap(struct call side[static 2])
 	struct span *s[2];
 
 	for (int i = 0; i < 2; i++) {
-		if (work_range(side->work, db_start(side[i].db), db_end(side[i].db),
-			       TXN_KEYS_MAX / 2, &s[i]))
+		if (work_list(side->work, db_start(side[i].db), db_end(side[i].db),
+			      TXN_KEYS_MAX / 2, &s[i]))
 			res = CALL_WAIT;
 	}
 	if (!res && (s[0]->more || s[1]->more))

@@ -103,8 +103,8 @@ static enum call_result elements_count(struct call *c, const struct span *s)
 	if (!s->n)
 		return CALL_DONE;
 	marker_of(s->items[s->n - 1].key, last);
-	if (work_range(c->work, marker_of(s->items[0].key, first), bytes_of(last, sizeof(last)), 0,
-		       &markers))
+	if (work_list(c->work, marker_of(s->items[0].key, first), bytes_of(last, sizeof(last)), 0,
+		      &markers))
 		return CALL_WAIT;
 	for (uint32_t i = 0, m = 0; i < s->n; i++) {
 		struct bytes marker = marker_of(s->items[i].key, first);
@@ -120,7 +120,8 @@ static enum call_result elements_count(struct call *c, const struct span *s)
 	return CALL_DONE;
 }
 
-static enum call_result key_evict(struct call *c, const struct dht_item *item)
+/* Return: CALL_FAILED, without a reply, if the key is for the next step. */
+static enum call_result key_evict(struct call *c, const struct dht_item *item, size_t *bytes)
 {
 	struct redis_evict *e = &c->r->evict;
 	struct call in = *c;
@@ -134,6 +135,8 @@ static enum call_result key_evict(struct call *c, const struct dht_item *item)
 	    (rank == e->cutoff && e->step_bytes >= e->excess) ||
 	    !db_key_split(item->key, &in.db, &key))
 		return CALL_DONE;
+	if (!delete_fits(c->r, bytes, item->len))
+		return CALL_FAILED;
 	if (rank == e->cutoff)
 		e->step_bytes +=
 			with_elements(&e->sums, item->key.len + item->len, elements_of(&v));
@@ -149,6 +152,24 @@ static enum call_result key_evict(struct call *c, const struct dht_item *item)
 	return key_remove(&in, key, &v);
 }
 
+/* *@next: the first key that is left for the next step, if any. */
+static enum call_result keys_evict(struct call *c, const struct span *s, struct bytes *next)
+{
+	enum call_result wait = CALL_DONE;
+	size_t bytes = 0;
+
+	for (uint32_t i = 0; i < s->n; i++) {
+		enum call_result res = key_evict(c, &s->items[i], &bytes);
+
+		if (res == CALL_FAILED) {
+			*next = s->items[i].key;
+			break;
+		}
+		wait = res ?: wait;
+	}
+	return wait;
+}
+
 /* One step. The command resumes at the next one, and its sum is the number of keys deleted. */
 static enum call_result cmd_evict(struct call *c)
 {
@@ -160,22 +181,20 @@ static enum call_result cmd_evict(struct call *c)
 	struct span *s;
 
 	cmd->sum = e->step_bytes = 0;
-	if (work_range(c->work, from,
-		       elements ? bytes_of(elements_end, 2) : db_end(REDIS_DATABASES - 1),
-		       STEP_KEYS, &s))
+	if (work_list(c->work, from,
+		      elements ? bytes_of(elements_end, 2) : db_end(REDIS_DATABASES - 1), STEP_KEYS,
+		      &s))
 		return CALL_WAIT;
-	if (elements)
-		res = elements_count(c, s);
-	for (uint32_t i = 0; i < s->n && !elements && !e->outdated; i++) {
-		if (!e->deleting)
-			key_count(e, &s->items[i]);
-		else if (key_evict(c, &s->items[i]))
-			res = CALL_WAIT;
-	}
 	if (s->more)
 		next = s->resume;
 	else if (!elements && !e->deleting)
 		next = bytes_of(elements_start, 2);
+	if (elements)
+		res = elements_count(c, s);
+	else if (e->deleting && !e->outdated)
+		res = keys_evict(c, s, &next);
+	for (uint32_t i = 0; i < s->n && !elements && !e->deleting; i++)
+		key_count(e, &s->items[i]);
 	if (next.len)
 		memcpy(cmd->resume_room, next.data, next.len);
 	cmd->resume = bytes_of(cmd->resume_room, next.len);

@@ -23,6 +23,7 @@
 
 /* Keys or markers, as the arguments of a command. */
 struct expire_batch {
+	struct redis *r;
 	bool marks;
 	uint32_t n;
 	size_t len;
@@ -68,7 +69,17 @@ static enum call_result cmd_expire_keys(struct call *c)
 	return res;
 }
 
-static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t *keys)
+uint32_t deletes_fitting(const struct span *s, size_t *bytes)
+{
+	uint32_t n = 0;
+
+	while (n < s->n && delete_fits(s->work->r, bytes, s->items[n].len))
+		n++;
+	return n;
+}
+
+static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t *keys,
+				     size_t *bytes)
 {
 	uint8_t from[REDIS_ELEM_PREFIX], to[REDIS_ELEM_PREFIX];
 	enum call_result res;
@@ -81,15 +92,15 @@ static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t
 	for (size_t i = sizeof(to); i-- > 1 && !++to[i];)
 		;
 	res = work_get(c->work, mark, &marked);
-	if (work_range(c->work, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
-		       GARBAGE_ITEMS, &s) ||
+	if (work_list(c->work, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
+		      GARBAGE_ITEMS, &s) ||
 	    res)
 		return CALL_WAIT;
 	/* Without the marker, a restore may have used the id again. */
 	if (!marked->exists || *keys + s->n > TXN_SMALL_KEYS)
 		return CALL_DONE;
 	/* A large collection is removed step by step after the commit. */
-	if (s->more) {
+	if (s->more || deletes_fitting(s, bytes) < s->n) {
 		memcpy(c->work->garbage[c->work->garbage_n++].b, mark.data + 2, REDIS_ID_LEN);
 		return CALL_DONE;
 	}
@@ -103,9 +114,10 @@ static enum call_result cmd_expire_marks(struct call *c)
 {
 	enum call_result res = CALL_DONE;
 	uint32_t keys = c->argc;
+	size_t bytes = 0;
 
 	for (uint32_t i = 1; i < c->argc; i++) {
-		if (mark_collect(c, c->argv[i], &keys))
+		if (mark_collect(c, c->argv[i], &keys, &bytes))
 			res = CALL_WAIT;
 	}
 	c->cmd->sum = keys - c->argc;
@@ -128,20 +140,21 @@ static bool batch_take(void *ctx, struct bytes key, size_t len)
 	struct expire_batch *b = ctx;
 
 	if (b->n && (is_mark(key) != b->marks || b->n == (b->marks ? EXPIRE_MARKS : EXPIRE_KEYS) ||
-		     b->len + key.len > sizeof(b->data) || b->value_bytes + len > DELETE_BYTES))
+		     b->len + key.len > sizeof(b->data)))
+		return false;
+	if (!delete_fits(b->r, &b->value_bytes, len))
 		return false;
 	b->marks = is_mark(key);
 	b->arg[++b->n] = (struct resp_arg){ (uint32_t)b->len, (uint32_t)key.len };
 	memcpy(b->data + b->len, key.data, key.len);
 	b->len += key.len;
-	b->value_bytes += len;
 	return true;
 }
 
 static void expire_step(void *ctx)
 {
 	struct redis *r = ctx;
-	struct expire_batch b = { 0 };
+	struct expire_batch b = { .r = r };
 	struct cmd *cmd;
 
 	if (r->expiring >= RUNNING_MAX)

@@ -21,6 +21,11 @@
 
 struct call;
 
+/* Add a value of @len bytes to the *@bytes that a step deletes. Return: false if it is for the next step. */
+bool delete_fits(struct redis *r, size_t *bytes, size_t len);
+/* The same for the items of a span. Return: how many of them fit. */
+uint32_t deletes_fitting(const struct span *s, size_t *bytes);
+
 /* The stored key. @key must fit; @room is not used for database 0. */
 struct bytes db_key(uint8_t db, struct bytes key, uint8_t room[static DHT_KEY_MAX]);
 /* The reverse. Return: false if the stored key belongs to no database. */

@@ -16,10 +16,10 @@ static enum call_result elements_size(struct call *c, const struct redis_value *
 	/* A stream's items are pages of different sizes, and its length does not count them. */
 	if (v->type == REDIS_STREAM || samples >= v->count || samples > UINT32_MAX)
 		samples = 0;
-	if (elem_page(c, v, bytes_of(NULL, 0), bytes_of(NULL, 0), (uint32_t)samples, &s))
+	if (elem_page(c, v, bytes_of(NULL, 0), bytes_of(NULL, 0), (uint32_t)samples, false, &s))
 		return CALL_WAIT;
 	for (; work_range_next(c->work, s, &walk, &item); n++)
-		*bytes += item.key.len + item.value.len;
+		*bytes += item.key.len + item.len;
 	/* A sorted set stores each member by name and by score. */
 	if (s->more && n)
 		*bytes = *bytes / n * v->count * (v->type == REDIS_ZSET ? 2 : 1);

@@ -283,6 +283,11 @@ const struct ring_arc *dht_arc(const struct dht *dht)
 	return &own_arc;
 }
 
+bool txn_large_known(struct txns *t)
+{
+	return false;
+}
+
 int txn_large_status(struct txns *txns)
 {
 	return grid.level;

@@ -241,7 +241,8 @@ enum call_result coll_range(struct coll *k, struct bytes from, struct bytes to, 
 
 	while (k->v.type) {
 		struct span_walk walk = { 0 };
-		enum call_result res = elem_page(k->c, &k->v, from, to, (uint32_t)page, &s);
+		enum call_result res =
+			elem_page(k->c, &k->v, from, to, (uint32_t)page, !k->fields_only, &s);
 
 		while (!res && (!limit || n < limit) &&
 		       work_range_next(k->c->work, s, &walk, &item)) {

@@ -61,8 +61,8 @@ enum call_result string_part(struct call *c, struct bytes key, const struct redi
 	at = item_len(item) - v->str.len + first;
 	if (at + n <= item->now.len)
 		rest = bytes_from(item->now, at);
-	else if (!item->whole && at % DHT_CHUNK_LEN + n <= DHT_CHUNK_LEN &&
-		 chunk_read(item, at, &rest))
+	else if (!item->whole && item_len(item) > (size_t)DHT_INLINE_MAX &&
+		 at % DHT_CHUNK_LEN + n <= DHT_CHUNK_LEN && chunk_read(item, at, &rest))
 		return CALL_WAIT;
 	if (rest.len < n)
 		return work_get(c->work, item->key, &item);

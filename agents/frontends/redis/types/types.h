@@ -142,6 +142,7 @@ void entries_reverse(struct entries *e);
  * @key: the client's key
  * @v: its header; the type is REDIS_NONE if the key does not exist
  * @fresh: this command created it, so the grid has none of its elements
+ * @fields_only: set by a command that does not use the values from coll_range()
  * @root: stands for the page of a packed collection (tree.c); it is not an item of the transaction
  *
  * Every change of an element must be followed by coll_save(). The header's version thus stands
@@ -152,6 +153,7 @@ struct coll {
 	struct bytes key;
 	struct redis_value v;
 	bool fresh;
+	bool fields_only;
 	struct item root;
 };
 

@@ -19,14 +19,22 @@ struct bytes page_key(uint8_t class, struct bytes key, uint8_t *mem)
 	return bytes_of(mem, 2 + key.len);
 }
 
-static bool page_visit(void *ctx, struct bytes key, struct bytes value)
+void page_clear(struct page *p, uint32_t limit, size_t room)
 {
-	struct page *p = ctx;
+	p->len = 0;
+	p->n = 0;
+	p->more = false;
+	p->limit = limit && limit < PAGE_ITEMS_MAX ? limit : PAGE_ITEMS_MAX;
+	p->room = room && room < PAGE_ROOM ? room : PAGE_ROOM;
+}
+
+bool page_append(struct page *p, struct bytes key, struct bytes value, size_t overhead)
+{
 	struct page_item *item;
 
-	xassert(key.len >= 2 && key.len <= PAGE_KEY_MAX && value.len <= PAGE_RECORD_MAX);
-	key = bytes_of(key.data + 2, key.len - 2);
-	if (p->n == p->limit || (p->n && p->len + key.len + value.len > p->room)) {
+	xassert(key.len <= RING_KEY_MAX && value.len <= PAGE_RECORD_MAX);
+	if (p->n == p->limit ||
+	    (p->n && p->len + p->n * overhead + key.len + value.len > p->room)) {
 		p->more = true;
 		ring_key_set(&p->next, key);
 		return false;
@@ -43,8 +51,8 @@ static bool page_visit(void *ctx, struct bytes key, struct bytes value)
 	return true;
 }
 
-int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
-	      struct bytes to, bool open, uint32_t limit, size_t room)
+int page_scan(struct store *store, uint8_t class, struct bytes from, struct bytes to, bool open,
+	      store_visit_fn visit, void *ctx)
 {
 	uint8_t from_mem[PAGE_KEY_MAX], to_mem[PAGE_KEY_MAX];
 	struct bytes last = page_key(class, to, to_mem);
@@ -54,14 +62,21 @@ int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes f
 		to_mem[1] = (uint8_t)(class + 1);
 		last.len = 2;
 	}
-	p->len = 0;
-	p->n = 0;
-	p->more = false;
-	p->limit = limit && limit < PAGE_ITEMS_MAX ? limit : PAGE_ITEMS_MAX;
-	p->room = room && room < PAGE_ROOM ? room : PAGE_ROOM;
 	if (bytes_cmp(page_key(class, from, from_mem), last) >= 0)
 		return 0;
-	return store_scan(store, page_key(class, from, from_mem), last, page_visit, p);
+	return store_scan(store, page_key(class, from, from_mem), last, visit, ctx);
+}
+
+static bool page_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	return page_append(ctx, bytes_of(key.data + 2, key.len - 2), value, 0);
+}
+
+int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
+	      struct bytes to, bool open, uint32_t limit, size_t room)
+{
+	page_clear(p, limit, room);
+	return page_scan(store, class, from, to, open, page_visit, p);
 }
 
 struct removals {

@@ -91,6 +91,13 @@ struct bytes page_key(uint8_t class, struct bytes key, uint8_t *mem);
 int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
 	      struct bytes to, bool open, uint32_t limit, size_t room);
 
+/* The steps of page_fill(), for a caller that keeps only a part of each record. @visit gets store keys. */
+void page_clear(struct page *p, uint32_t limit, size_t room);
+int page_scan(struct store *store, uint8_t class, struct bytes from, struct bytes to, bool open,
+	      store_visit_fn visit, void *ctx);
+/* Each item counts @overhead further bytes. Return: false if the page ends before this one. */
+bool page_append(struct page *p, struct bytes key, struct bytes value, size_t overhead);
+
 /* Keys that one batch removes. */
 #define PAGE_REMOVALS_MAX 256
 
