@@ -52,6 +52,7 @@ enum call_result call_nested(struct call *c, uint32_t argc, const struct bytes *
 			   .argc = argc,
 			   .argv = (struct bytes *)(uintptr_t)argv };
 	struct call caller = *c;
+	enum call_result res;
 	const char *denied;
 
 	caller.reply = reply;
@@ -70,5 +71,8 @@ enum call_result call_nested(struct call *c, uint32_t argc, const struct bytes *
 	denied = cmd_denied(sub.client, &sub);
 	if (denied)
 		return call_refuse(&caller, denied);
-	return call_queued(c, &sub, reply);
+	c->work->nested = &sub;
+	res = call_queued(c, &sub, reply);
+	c->work->nested = NULL;
+	return res;
 }

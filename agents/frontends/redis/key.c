@@ -266,6 +266,8 @@ struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes
 {
 	uint8_t room[DHT_KEY_MAX];
 
+	if (!work_spend(c->work, EFFORT_ELEMENT))
+		return NULL;
 	return work_item(c->work, elem_key(room, v, field));
 }
 
@@ -286,6 +288,7 @@ enum call_result elem_put(struct call *c, const struct redis_value *v, struct by
 
 	if (value.len > DHT_VALUE_MAX)
 		return call_refuse(c, "ERR the value is longer than the limit of 16 MiB");
+	work_spend(c->work, EFFORT_ELEMENT + value.len);
 	return work_put(c->work, elem_key(room, v, field), value);
 }
 
@@ -293,6 +296,7 @@ enum call_result elem_del(struct call *c, const struct redis_value *v, struct by
 {
 	uint8_t room[DHT_KEY_MAX];
 
+	work_spend(c->work, EFFORT_ELEMENT);
 	return work_del(c->work, elem_key(room, v, field));
 }
 

@@ -10,6 +10,8 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->config = *config;
 	if (!config->limits.reply_max)
 		r->config.limits.reply_max = WORK_MEM_MAX;
+	if (!config->limits.slice_ns)
+		r->config.limits.slice_ns = EFFORT_SLICE;
 	CDS_INIT_LIST_HEAD(&r->clients);
 	quota_init(&r->users, config->env, &config->quota, &r->denials,
 		   &r->counters.quota_connections);

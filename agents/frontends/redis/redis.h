@@ -47,6 +47,7 @@ struct redis_client;
  * @reply_max: bytes of a reply; 0: WORK_MEM_MAX
  * @reads_max: reads in flight, so that the node's other users get some; 0: as many as it takes
  * @ranges_max: the same for the ranges among them
+ * @slice_ns: estimated CPU time after which a long command pauses; 0: EFFORT_SLICE
  */
 struct redis_limits {
 	uint32_t clients_max;
@@ -58,6 +59,7 @@ struct redis_limits {
 	uint32_t reply_max;
 	uint32_t reads_max;
 	uint32_t ranges_max;
+	uint32_t slice_ns;
 };
 
 /**

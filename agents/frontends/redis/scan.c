@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Walks over the keys, and the removal of elements whose key is gone. */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/types/types.h>
 
 #include <common/base/rng.h>
 
@@ -111,20 +111,23 @@ static enum call_result scan_read(struct call *c, const struct scan *scan, struc
 	return work_list(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
 }
 
-static void scan_reply(struct call *c, const struct scan *scan, const struct span *s)
+/* Each key is judged once, because permissions may change while the command pauses. */
+static enum call_result scan_reply(struct call *c, const struct scan *scan, const struct span *s)
 {
 	struct span_walk walk = { 0 };
+	struct entries shown = { 0 };
 	struct dht_item item;
-	size_t n = 0;
 
-	while (work_range_next(c->work, s, &walk, &item))
-		n += scan_shows(c, scan, &item);
-	resp_array(c->reply, n);
-	walk = (struct span_walk){ 0 };
 	while (work_range_next(c->work, s, &walk, &item)) {
-		if (scan_shows(c, scan, &item))
-			resp_bulk(c->reply, key_of(c, item.key));
+		if (!work_spend(c->work, EFFORT_ENTRY) ||
+		    (scan_shows(c, scan, &item) &&
+		     entries_add(c, &shown, key_of(c, item.key), NO_BYTES)))
+			return CALL_WAIT;
 	}
+	resp_array(c->reply, shown.n);
+	for (size_t i = 0; i < shown.n; i++)
+		reply_bulk(c, shown.at[i].key);
+	return CALL_DONE;
 }
 
 enum call_result cmd_scan(struct call *c)
@@ -145,8 +148,7 @@ enum call_result cmd_scan(struct call *c)
 		return res;
 	resp_array(c->reply, 2);
 	resp_text(c->reply, text);
-	scan_reply(c, &scan, s);
-	return CALL_DONE;
+	return scan_reply(c, &scan, s);
 }
 
 static bool keys_match(const struct cmd *cmd, struct bytes stored)
@@ -170,8 +172,7 @@ enum call_result cmd_keys(struct call *c)
 			s->filter = keys_match;
 		return CALL_WAIT;
 	}
-	scan_reply(c, &scan, s);
-	return CALL_DONE;
+	return scan_reply(c, &scan, s);
 }
 
 /* Choose one of the visible keys of a span. Return: false if it has none. */

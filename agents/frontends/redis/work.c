@@ -348,6 +348,12 @@ static void work_undo(struct work *w)
 	}
 }
 
+static void slices_await(struct work *w)
+{
+	work_clear(w);
+	work_queue_enter(&w->r->slice_queue, w, attempt_sliced);
+}
+
 /*
  * A command was refused: its error becomes the whole reply, and the transaction becomes
  * read-only. The reads are still validated. A refusal that is based on reads of different
@@ -362,8 +368,7 @@ static void work_refuse(struct work *w)
 		return;
 	}
 	if (w->needs_slices) {
-		work_clear(w);
-		work_queue_enter(&w->r->slice_queue, w, attempt_sliced);
+		slices_await(w);
 		return;
 	}
 	work_undo(w);
@@ -459,16 +464,37 @@ static void pass_commands(void *ctx)
 		if (w->at && !slices_continue(w))
 			break;
 		w->replies += work_call(w, w->cmd[w->at]);
-		if (w->refusal && !w->wait)
+		if (w->status || (w->refusal && !w->wait))
 			break;
 	}
+}
+
+/* Repeat the pass in slices. A transaction that has to wait for them frees its memory meanwhile. */
+static void pass_too_long(struct work *w)
+{
+	int err;
+
+	if (w->cmds_n > 1) {
+		work_split(w, w->at ?: 1);
+		return;
+	}
+	w->status = 0;
+	err = cds_list_empty(&w->r->slice_queue.works) ? slices_begin(w, pass_commands) : -EAGAIN;
+	if (err == -EAGAIN)
+		slices_await(w);
+	else if (err)
+		work_end(w, err);
+	else
+		txn_retry_after(&w->retry, SLICE_GAP_NS, pass_again);
 }
 
 static void pass_end(struct work *w)
 {
 	if (w->sizing)
 		return;
-	if (w->status == -ECANCELED)
+	if (w->status == WORK_NEEDS_SLICES)
+		pass_too_long(w);
+	else if (w->status == -ECANCELED)
 		work_lost(w);
 	else if (w->status)
 		work_end(w, w->status);

@@ -228,8 +228,10 @@ struct watch {
  * @keep: memory of what was read
  * @pass: memory of one pass over the commands
  * @scratch: memory of the command that is running
- * @effort: bytes that the commands of this pass, or of this slice, have allocated there or have scanned
- * @mem_used: bytes of all three, and of the spans
+ * @effort: estimated CPU time of the commands of this pass, or of this slice; see work_spend()
+ * @pinned: the command holds a pointer to state of the node, so it must not pause
+ * @nested: the command that a script is running, or NULL
+ * @mem_used: bytes of the three arenas, and of the spans
  * @items_n: entries of @item
  * @keys_n: those of them that are keys of clients
  * @items: the same by hash
@@ -313,7 +315,9 @@ struct work {
 	struct chunk *keep;
 	struct chunk *pass;
 	struct chunk *scratch;
-	size_t effort;
+	uint64_t effort;
+	bool pinned;
+	struct cmd *nested;
 	size_t mem_used;
 	uint32_t items_n;
 	uint32_t keys_n;
@@ -377,18 +381,29 @@ struct work {
 	uint8_t position_room[DHT_KEY_MAX];
 };
 
-/* script/slices.c: passes with long scripts */
+/* script/slices.c: long passes */
+/* struct work.status of a pass whose commands take too long for one event. */
+#define WORK_NEEDS_SLICES (-EINPROGRESS)
+/* Estimated CPU time of a slice, of an entry in an array or a reply, and of a lookup of an element. */
+#define EFFORT_SLICE	  (2 * ENV_MS)
+#define EFFORT_ENTRY	  100
+#define EFFORT_ELEMENT	  500
 /* CPU time of all scripts of a transaction, over all of its passes. */
-#define SCRIPT_TOTAL_MS 5000
+#define SCRIPT_TOTAL_MS	  5000
 /* @commands runs those of a pass. Return: 0, -ENOMEM, or -EAGAIN if too many have slices. */
 int slices_begin(struct work *w, void (*commands)(void *work));
 void slices_end(struct work *w);
 /* Run the next slice. Return: true if @commands has returned. */
 bool slices_run(struct work *w);
-/* Call this before each command of a pass. It may pause. Return: false if the pass must end. */
+/* Call this before each command of a pass. Return: false if the pass must end. */
 bool slices_continue(struct work *w);
 /* Has a script run for longer than busy-reply-threshold? */
 bool slices_busy(const struct redis *r);
+/*
+ * Account for @ns of CPU time; a byte takes about one. Other events may run meanwhile, and the client may
+ * disconnect. Return: false if the pass will be discarded, so the command may return CALL_WAIT.
+ */
+bool work_spend(struct work *w, uint64_t ns);
 
 /* batch.c: which commands share a transaction */
 /* Run a command, and those that follow it by struct cmd.next. */

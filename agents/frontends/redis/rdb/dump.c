@@ -31,6 +31,7 @@ static void put(struct writer *w, struct bytes b)
 	}
 	if (w->res || !w->data)
 		return;
+	work_spend(w->c->work, EFFORT_ENTRY / 2 + b.len);
 	bytes_put(w->data + w->len, b);
 	w->len += b.len;
 }

@@ -28,6 +28,8 @@ static const uint8_t *push_aggregate(lua_State *lua, uint8_t kind, const uint8_t
 		else
 			at = convert_reply(lua, at);
 		lua_rawset(lua, -3);
+		vm_charge(vm_of(lua), COST_VALUE_NS);
+		vm_yield(vm_of(lua));
 	}
 	if (kind != '*')
 		convert_wrap(lua, kind == '%' ? "map" : "set");
@@ -115,6 +117,12 @@ static void write_array(lua_State *lua, struct resp_reply *reply, int depth)
 	for (int i = 1; i <= n; i++) {
 		lua_rawgeti(lua, -1, i);
 		convert_value(lua, reply, depth + 1);
+		/* A table that contains itself stays within one slice, and is stopped there. */
+		if (depth)
+			continue;
+		vm_leave(vm_of(lua));
+		vm_yield(vm_of(lua));
+		vm_enter(vm_of(lua));
 	}
 }
 

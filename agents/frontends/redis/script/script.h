@@ -140,6 +140,8 @@ void vm_leave(struct script_vm *vm);
 void vm_charge(struct script_vm *vm, uint64_t ns);
 /* Let the event loop run if the script has used up its slice. */
 void vm_yield(struct script_vm *vm);
+/* End the slice now, even inside a command. Return: false if no script is running. */
+bool vm_pause(struct script_vm *vm);
 
 /* slices.c; see also ../work.h */
 struct script_vm *slices_vm(const struct work *w);

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Long passes. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, or its commands EFFORT_DIRECT, its
+ * Long passes. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, or its commands DIRECT_SLICES, its
  * passes run again in slices, with the event loop in between. Such a transaction has a stack and an
  * interpreter of its own. Nothing that it writes is visible before its commit, so it can always be stopped.
+ * Commands pause in work_spend(), which the functions that they use for elements and memory call.
  */
 #include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
 
 /* Transactions of a node that run in slices at once. */
 #define SLICED_MAX    4
-/* struct work.effort of a pass without slices, and of a slice. A MiB takes about a millisecond. */
-#define EFFORT_DIRECT ((size_t)48 << 20)
-#define EFFORT_SLICE  ((size_t)2 << 20)
+/* A pass starts again in slices when its commands have taken the time of so many. */
+#define DIRECT_SLICES 16
 
 #define TOO_LONG "ERR the script exceeded its limit of 5 seconds of CPU time; nothing was changed"
 #define KILLED	 "ERR Script killed by user with SCRIPT KILL; nothing was changed"
@@ -92,20 +92,30 @@ struct script_vm *slices_vm(const struct work *w)
 
 const char *slices_pause(struct work *w)
 {
-	if (!w->slices->stop)
-		w->r->config.fibers->pause(w->slices->fiber);
+	w->r->config.fibers->pause(w->slices->fiber);
+	/* The client may have disconnected meanwhile. */
+	if (w->nested)
+		w->nested->client = w->cmd[w->at]->client;
 	return w->slices->stop;
+}
+
+bool work_spend(struct work *w, uint64_t ns)
+{
+	uint64_t slice_ns = w->r->config.limits.slice_ns;
+
+	w->effort += ns;
+	if (w->effort < slice_ns || w->status || w->pinned || !w->r->config.fibers)
+		return !w->status;
+	if (!w->slices && w->effort >= DIRECT_SLICES * slice_ns)
+		w->status = WORK_NEEDS_SLICES;
+	else if (w->slices && !vm_pause(w->slices->vm))
+		slices_pause(w);
+	return !w->status;
 }
 
 bool slices_continue(struct work *w)
 {
-	if (w->effort < (w->slices ? EFFORT_SLICE : EFFORT_DIRECT) || !w->r->config.fibers)
-		return true;
-	if (w->slices)
-		return !slices_pause(w);
-	w->needs_slices |= !w->refusal;
-	w->refusal = w->refusal ?: TOO_LONG;
-	return false;
+	return !w->status && !(w->slices && w->slices->stop);
 }
 
 static bool is_running(const struct work *w)

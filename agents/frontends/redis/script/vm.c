@@ -91,21 +91,32 @@ static void time_start(struct script_vm *vm, uint64_t limit_ns)
 		vm->r->config.watchdog(vm_tick);
 }
 
-void vm_yield(struct script_vm *vm)
+bool vm_pause(struct script_vm *vm)
 {
 	struct script_run *run = &vm->run;
-	struct work *w = run->call->work;
 	const char *stop;
+
+	if (running != vm)
+		return false;
+	running = NULL;
+	run->call->work->script_ns += time_used(vm);
+	run->lookahead_ns -= run->cost_ns < run->lookahead_ns ? run->cost_ns : run->lookahead_ns;
+	stop = slices_pause(run->call->work);
+	time_start(vm, SCRIPT_STALL_NS);
+	if (stop)
+		vm->exceeded = stop;
+	return true;
+}
+
+void vm_yield(struct script_vm *vm)
+{
+	struct work *w = vm->run.call->work;
 
 	if (!w->slices || vm->entered || w->script_ns + time_used(vm) < SCRIPT_SLICE_NS)
 		return;
-	running = NULL;
-	w->script_ns += time_used(vm);
-	run->lookahead_ns -= run->cost_ns < run->lookahead_ns ? run->cost_ns : run->lookahead_ns;
-	stop = slices_pause(w);
-	time_start(vm, SCRIPT_STALL_NS);
-	if (stop)
-		vm_abort(vm, stop);
+	vm_pause(vm);
+	if (vm->exceeded)
+		vm_abort(vm, vm->exceeded);
 }
 
 static void *block_resize(struct script_vm *vm, struct block *b, size_t size)

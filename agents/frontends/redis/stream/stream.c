@@ -102,7 +102,7 @@ void reply_entry(struct call *c, struct entry e)
 	else
 		resp_null_array(c->reply);
 	while (entry_field_next(&e.value, &field))
-		resp_bulk(c->reply, field);
+		reply_bulk(c, field);
 }
 
 enum call_result reply_entries(struct call *c, const struct entries *e)

@@ -66,8 +66,8 @@ static enum call_result pending_summary(struct call *c, const struct group *g)
 		if (!counts[i])
 			continue;
 		resp_array(c->reply, 2);
-		resp_bulk(c->reply, all.at[i].key);
-		resp_bulk(c->reply, int_text(text, (int64_t)counts[i]));
+		reply_bulk(c, all.at[i].key);
+		reply_bulk(c, int_text(text, (int64_t)counts[i]));
 	}
 	return CALL_DONE;
 }
@@ -143,7 +143,7 @@ static enum call_result cmd_xpending(struct call *c)
 	for (size_t i = 0; i < n; i++) {
 		resp_array(c->reply, 4);
 		reply_id(c, p[i].id);
-		resp_bulk(c->reply, p[i].consumer);
+		reply_bulk(c, p[i].consumer);
 		resp_int(c->reply, idle_since(c, p[i].delivered_ms));
 		resp_int(c->reply, (int64_t)p[i].deliveries);
 	}

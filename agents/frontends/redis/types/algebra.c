@@ -84,7 +84,7 @@ static enum call_result source_read(struct source *s, uint64_t n)
 	if (s->k.v.type == REDIS_ZSET) {
 		res = zset_read(&s->k, 0, n ?: s->k.v.count, false, m);
 		if (!res && m->n)
-			qsort(m->at, m->n, sizeof(*m->at), name_order);
+			call_sort(s->k.c, m->at, m->n, sizeof(*m->at), name_order);
 		return res;
 	}
 	res = n ? coll_range(&s->k, NO_BYTES, NO_BYTES, n, &e) : coll_all(&s->k, &e);
@@ -164,7 +164,7 @@ static enum call_result unite(struct algebra *a)
 			terms[n].m.score = not_nan(terms[n].m.score * s->weight);
 		}
 	}
-	qsort(terms, n, sizeof(*terms), term_order);
+	call_sort(a->c, terms, n, sizeof(*terms), term_order);
 	for (size_t i = 0; i < n && !res; i++) {
 		struct member *last = r->n ? &r->at[r->n - 1] : NULL;
 
@@ -197,7 +197,7 @@ static enum call_result filter(struct algebra *a, uint64_t n)
 	for (uint32_t i = 1; i < a->n && !res; i++) {
 		size_t kept = 0;
 
-		for (size_t j = 0; j < r->n && !a->c->work->status; j++) {
+		for (size_t j = 0; j < r->n && work_spend(a->c->work, EFFORT_ELEMENT); j++) {
 			struct member m = r->at[j], other = m;
 			bool found;
 
@@ -264,7 +264,7 @@ static enum call_result sets(struct call *c, enum operation op, enum output outp
 		return res ?: set_store(c, &a.result);
 	resp_set(c->reply, a.result.n);
 	for (size_t i = 0; i < a.result.n; i++)
-		resp_bulk(c->reply, a.result.at[i].name);
+		reply_bulk(c, a.result.at[i].name);
 	return CALL_DONE;
 }
 
@@ -345,7 +345,7 @@ static enum call_result zsets(struct call *c, enum operation op, enum output out
 		return res ?: reply_count(&a);
 	if (output == STORE)
 		return zset_store(c, c->argv[1], &a.result, c->cmd->def->name);
-	members_sort_by_score(&a.result);
+	members_sort_by_score(c, &a.result);
 	return reply_members(c, &a.result, a.scores);
 }
 

@@ -213,7 +213,8 @@ enum call_result reply_int(struct call *c, int64_t n)
 
 enum call_result reply_bulk(struct call *c, struct bytes s)
 {
-	resp_bulk(c->reply, s);
+	if (work_spend(c->work, EFFORT_ENTRY + s.len))
+		resp_bulk(c->reply, s);
 	return CALL_DONE;
 }
 

@@ -120,7 +120,7 @@ static enum call_result cmd_bitcount(struct call *c)
 	res = res ?: string_part(c, c->argv[1], &v, at / 8, (to + 7) / 8 - at / 8, &part);
 	if (res)
 		return res;
-	c->work->effort += part.len;
+	work_spend(c->work, part.len);
 	to -= at - at % 8;
 	for (at %= 8; at < to;) {
 		if (at % 8 || to - at < 64) {
@@ -151,7 +151,7 @@ static enum call_result cmd_bitpos(struct call *c)
 		return res ?: reply_int(c, -1);
 	while (at < to && bit_get(v.str, at) != bit)
 		at += at % 8 == 0 && v.str.data[at / 8] == (bit ? 0 : 0xff) ? 8 : 1;
-	c->work->effort += at / 8;
+	work_spend(c->work, at / 8);
 	/* Without an end, the string counts as padded with zeros. */
 	return reply_int(c, at < to || (!bit && c->argc < 5) ? (int64_t)at : -1);
 }
@@ -195,7 +195,7 @@ static enum call_result cmd_bitop(struct call *c)
 	memset(data, op == AND || op == NOT ? 0xff : 0, len);
 	for (uint32_t i = 3; i < c->argc && !res; i++) {
 		res = string_load(c, c->argv[i], &v);
-		c->work->effort += len;
+		work_spend(c->work, len);
 		bitop_apply(op, data, len, v.str);
 	}
 	res = res ?: key_set_string(c, c->argv[2], bytes_of(data, len));

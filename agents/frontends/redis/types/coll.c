@@ -12,8 +12,7 @@ void *call_alloc(struct call *c, size_t n, size_t size)
 		c->work->status = -E2BIG;
 		return NULL;
 	}
-	c->work->effort += bytes;
-	return work_mem(c->work, &c->work->scratch, bytes);
+	return work_spend(c->work, bytes) ? work_mem(c->work, &c->work->scratch, bytes) : NULL;
 }
 
 void *call_grow(struct call *c, void *array, size_t n, size_t *cap, size_t size)
@@ -22,7 +21,7 @@ void *call_grow(struct call *c, void *array, size_t n, size_t *cap, size_t size)
 	void *larger;
 
 	if (n < *cap)
-		return array;
+		return work_spend(c->work, EFFORT_ENTRY) ? array : NULL;
 	larger = call_alloc(c, want, size);
 	if (!larger)
 		return NULL;

@@ -106,9 +106,9 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	resp_text(c->reply, text);
 	resp_array(c->reply, type == REDIS_SET ? e.n : 2 * e.n);
 	for (size_t i = 0; i < e.n; i++) {
-		resp_bulk(c->reply, e.at[i].key);
+		reply_bulk(c, e.at[i].key);
 		if (type != REDIS_SET)
-			resp_bulk(c->reply, e.at[i].value);
+			reply_bulk(c, e.at[i].value);
 	}
 	return CALL_DONE;
 }

@@ -491,7 +491,7 @@ static enum call_result hits_emit(struct search *s, size_t n)
 		}
 		if (extras)
 			resp_array(c->reply, 1 + extras);
-		resp_bulk(c->reply, h->m.name);
+		reply_bulk(c, h->m.name);
 		if (s->with_distance)
 			reply_distance(c, h->distance / s->unit);
 		if (s->with_hash)
@@ -517,11 +517,11 @@ static enum call_result search(struct call *c, enum form form)
 	if (res)
 		return res;
 	if (s.n)
-		qsort(s.hits, s.n, sizeof(*s.hits), hit_score_order);
+		call_sort(c, s.hits, s.n, sizeof(*s.hits), hit_score_order);
 	if (s.any)
 		s.n = min_u64(s.n, (uint64_t)s.count);
 	if (s.n && (s.order || (s.count && !s.any)))
-		qsort(s.hits, s.n, sizeof(*s.hits), hit_order);
+		call_sort(c, s.hits, s.n, sizeof(*s.hits), hit_order);
 	return hits_emit(&s, min_u64(s.n, (uint64_t)s.count ?: UINT64_MAX));
 }
 

@@ -165,9 +165,9 @@ static enum call_result show(struct call *c, bool fields, bool values)
 		resp_array(c->reply, e.n);
 	for (size_t i = 0; i < e.n; i++) {
 		if (fields)
-			resp_bulk(c->reply, e.at[i].key);
+			reply_bulk(c, e.at[i].key);
 		if (values)
-			resp_bulk(c->reply, e.at[i].value);
+			reply_bulk(c, e.at[i].value);
 	}
 	return CALL_DONE;
 }
@@ -230,9 +230,9 @@ static enum call_result cmd_hrandfield(struct call *c)
 	for (size_t i = 0; i < e.n; i++) {
 		if (pairs)
 			resp_array(c->reply, 2);
-		resp_bulk(c->reply, e.at[i].key);
+		reply_bulk(c, e.at[i].key);
 		if (values)
-			resp_bulk(c->reply, e.at[i].value);
+			reply_bulk(c, e.at[i].value);
 	}
 	return CALL_DONE;
 }

@@ -107,7 +107,7 @@ static enum call_result sketch_merge(struct call *c, struct bytes key, struct sk
 	enum call_result res = string_load(c, key, v);
 	struct bytes raw = v->str;
 
-	c->work->effort += REGISTERS;
+	work_spend(c->work, REGISTERS);
 	if (res || !v->type)
 		return res;
 	if (!has_encoding(raw, DENSE) && !has_encoding(raw, SPARSE))

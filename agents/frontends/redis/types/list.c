@@ -138,7 +138,7 @@ static enum call_result reply_values(struct call *c, const struct entries *e)
 {
 	resp_array(c->reply, e->n);
 	for (size_t i = 0; i < e->n; i++)
-		resp_bulk(c->reply, e->at[i].value);
+		reply_bulk(c, e->at[i].value);
 	return CALL_DONE;
 }
 

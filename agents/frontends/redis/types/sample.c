@@ -48,12 +48,12 @@ static int rank_order(const void *a, const void *b)
 }
 
 /* Fill @ranks with @n different values below @total, for @n up to half of @total. */
-static void ranks_draw(struct dice *d, uint64_t total, uint64_t *ranks, size_t n)
+static void ranks_draw(struct call *c, struct dice *d, uint64_t total, uint64_t *ranks, size_t n)
 {
 	for (size_t have = 0; have < n;) {
 		for (size_t i = have; i < n; i++)
 			ranks[i] = dice_below(d, total);
-		qsort(ranks, n, sizeof(*ranks), rank_order);
+		call_sort(c, ranks, n, sizeof(*ranks), rank_order);
 		have = 1;
 		for (size_t i = 1; i < n; i++) {
 			if (ranks[i] != ranks[have - 1])
@@ -78,7 +78,7 @@ static uint64_t *ranks_choose(struct call *c, struct dice *d, uint64_t total, in
 	if (!ranks)
 		return NULL;
 	if (count >= 0 && pool < total) {
-		ranks_draw(d, total, ranks, pool);
+		ranks_draw(c, d, total, ranks, pool);
 	} else {
 		for (size_t i = 0; i < pool; i++)
 			ranks[i] = count < 0 ? dice_below(d, total) : i;
@@ -255,10 +255,12 @@ enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 
 	if (!count)
 		return CALL_DONE;
+	k->c->work->pinned = true;
 	if (!whole && magnitude(count) <= DRAWS_MAX)
 		res = buckets_get(k, &buckets);
 	if (!res && buckets)
 		res = buckets_draw(k, buckets, &d, count, out);
+	k->c->work->pinned = false;
 	if (res || out->n)
 		return res;
 	res = whole ? coll_all(k, &pool) : pool_read(k, &d, magnitude(count), &pool);

@@ -62,7 +62,7 @@ static enum call_result reply_names(struct call *c, const struct entries *e, boo
 	else
 		resp_array(c->reply, e->n);
 	for (size_t i = 0; i < e->n; i++)
-		resp_bulk(c->reply, e->at[i].key);
+		reply_bulk(c, e->at[i].key);
 	return CALL_DONE;
 }
 

@@ -167,7 +167,7 @@ static enum call_result rows_sort(struct sort *s)
 		row->has_text = false;
 	}
 	if (!res)
-		qsort(s->rows, s->n, sizeof(*s->rows), row_order);
+		call_sort(s->c, s->rows, s->n, sizeof(*s->rows), row_order);
 	return res;
 }
 

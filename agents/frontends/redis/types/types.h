@@ -113,6 +113,10 @@ void *call_alloc(struct call *c, size_t n, size_t size);
 /* Make room for one more element in an array from call_alloc(). Return: the array, or NULL. */
 void *call_grow(struct call *c, void *array, size_t n, size_t *cap, size_t size);
 
+/* sort_runs.c: qsort() that pauses. It may leave the order incomplete if the pass will be discarded. */
+void call_sort(struct call *c, void *array, size_t n, size_t size,
+	       int (*order)(const void *a, const void *b));
+
 /* Read the keys among @n arguments from @first on, @step apart, in one round trip. */
 enum call_result keys_fetch(struct call *c, uint32_t first, uint32_t n, uint32_t step);
 /* Delete a key of any type. If @event is given and the key existed, it is announced. */

@@ -24,7 +24,7 @@ struct score_bound {
 };
 
 enum call_result members_add(struct call *c, struct members *m, struct bytes name, double score);
-void members_sort_by_score(struct members *m);
+void members_sort_by_score(struct call *c, struct members *m);
 /* Members, with scores as pairs in RESP3 and in turn in RESP2. */
 enum call_result reply_members(struct call *c, const struct members *m, bool scores);
 

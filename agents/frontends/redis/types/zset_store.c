@@ -13,6 +13,8 @@
 #define KIND_HASHED   1
 /* From this size on, a set that loses all members is left to the collector. */
 #define CLEAR_AT_ONCE 16
+/* So is one that loses this many members, if they are the majority. */
+#define COPY_FROM     1024
 
 /* An integer that sorts as the score does. Both zeros are the same score. */
 static uint64_t score_encode(double score)
@@ -87,10 +89,9 @@ static int score_order(const void *a, const void *b)
 	return (x->score > y->score) - (x->score < y->score) ?: bytes_cmp(x->name, y->name);
 }
 
-void members_sort_by_score(struct members *m)
+void members_sort_by_score(struct call *c, struct members *m)
 {
-	if (m->n)
-		qsort(m->at, m->n, sizeof(*m->at), score_order);
+	call_sort(c, m->at, m->n, sizeof(*m->at), score_order);
 }
 
 enum call_result reply_members(struct call *c, const struct members *m, bool scores)
@@ -101,7 +102,7 @@ enum call_result reply_members(struct call *c, const struct members *m, bool sco
 	for (size_t i = 0; i < m->n; i++) {
 		if (pairs)
 			resp_array(c->reply, 2);
-		resp_bulk(c->reply, m->at[i].name);
+		reply_bulk(c, m->at[i].name);
 		if (scores)
 			reply_double(c, m->at[i].score);
 	}
@@ -288,6 +289,21 @@ enum call_result zset_read(struct coll *k, uint64_t rank, uint64_t n, bool rever
 	return res;
 }
 
+/* Copy the few members that stay to a new sorted set, instead of deleting the many that go. */
+static enum call_result cut_by_copy(struct coll *k, uint64_t rank, uint64_t n)
+{
+	uint64_t expire_ms = k->v.expire_ms;
+	struct members m = { 0 };
+	enum call_result res = zset_read(k, 0, rank, false, &m);
+
+	res = both(res, zset_read(k, rank + n, k->v.count - rank - n, false, &m));
+	res = res ?: coll_replace(k->c, k->key, REDIS_ZSET, k);
+	k->v.expire_ms = expire_ms;
+	for (size_t i = 0; i < m.n && !res; i++)
+		res = zset_put(k, m.at[i], NULL);
+	return res;
+}
+
 enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char *event)
 {
 	struct members m = { 0 };
@@ -297,6 +313,8 @@ enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char 
 		return CALL_DONE;
 	if (n == k->v.count && n >= CLEAR_AT_ONCE)
 		return coll_clear(k, event);
+	if (n >= COPY_FROM && n > k->v.count - n)
+		return cut_by_copy(k, rank, n) ?: coll_save(k, event);
 	res = zset_read(k, rank, n, false, &m) ?: tree_cut(order_of(k), rank, n);
 	for (size_t i = 0; i < m.n && !res; i++)
 		res = name_del(k, m.at[i].name);
@@ -310,7 +328,11 @@ enum call_result zset_store(struct call *c, struct bytes key, struct members *m,
 
 	if (!m->n)
 		return key_drop(c, key, "del") ?: reply_int(c, 0);
-	members_sort_by_score(m);
+	if (m->n >= (size_t)TXN_ITEMS_MAX) {
+		c->work->status = -E2BIG;
+		return CALL_WAIT;
+	}
+	members_sort_by_score(c, m);
 	res = coll_replace(c, key, REDIS_ZSET, &k);
 	for (size_t i = 0; i < m->n && !res; i++)
 		res = zset_put(&k, m->at[i], NULL);
