@@ -63,7 +63,7 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);
-	env_timer_cancel(r->config.env, &r->evict.timer);
+	evict_exit(r);
 	works_free(r);
 	posts_free(r);
 	remotes_free(r);

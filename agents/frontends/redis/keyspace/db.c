@@ -77,16 +77,6 @@ static enum call_result may_write_all(struct call *c)
 	return call_may(c, ACL_WRITE, bytes_str(""));
 }
 
-bool delete_fits(struct redis *r, size_t *bytes, size_t len)
-{
-	if (*bytes && *bytes + len > DELETE_BYTES) {
-		r->counters.delete_steps_full++;
-		return false;
-	}
-	*bytes += len;
-	return true;
-}
-
 /* Large steps are faster, but conflict more often. */
 static uint32_t flush_keys(const struct work *w)
 {

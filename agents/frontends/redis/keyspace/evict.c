@@ -2,12 +2,14 @@
 /*
  * Eviction, for a grid that serves as a cache. A round first reads all keys and elements, and adds up
  * their sizes by age. If the total is above maxmemory, it goes through the keys again and deletes the
- * oldest. Each step is one page and one transaction. Reads leave no trace in the store, so the age of
- * a key is the time since it was written.
+ * oldest. Each step reads one page, and the deletions run beside the next steps. Reads leave no trace
+ * in the store, so the age of a key is the time since it was written.
  */
-#include <frontends/redis/call.h>
+#include <frontends/redis/types/types.h>
 
-#define STEP_KEYS   256
+#define STEP_KEYS   512
+/* A victim is the timestamp that its key had in the page, and the key. */
+#define STAMP_LEN   8
 /* The pause after a round is so many times as long as it took, if it has found nothing to delete. */
 #define PAUSE_TIMES 10
 #define PAUSE_NS    (200 * ENV_MS)
@@ -120,57 +122,78 @@ static enum call_result elements_count(struct call *c, const struct span *s)
 	return CALL_DONE;
 }
 
-/* Return: CALL_FAILED, without a reply, if the key is for the next step. */
-static enum call_result key_evict(struct call *c, const struct dht_item *item, size_t *bytes)
+static enum call_result victim_evict(struct call *c, struct bytes victim)
 {
-	struct redis_evict *e = &c->r->evict;
 	struct call in = *c;
 	struct redis_value v;
 	struct item *stored;
 	struct bytes key;
-	uint32_t rank;
 
-	redis_value_decode(item->value, &v);
-	if (!rank_of(e, item, &v, &rank) || rank < e->cutoff ||
-	    (rank == e->cutoff && e->step_bytes >= e->excess) ||
-	    !db_key_split(item->key, &in.db, &key))
-		return CALL_DONE;
-	if (!delete_fits(c->r, bytes, item->len))
-		return CALL_FAILED;
-	if (rank == e->cutoff)
-		e->step_bytes +=
-			with_elements(&e->sums, item->key.len + item->len, elements_of(&v));
-	if (work_get_brief(c->work, item->key, &stored))
+	if (work_get_brief(c->work, bytes_from(victim, STAMP_LEN), &stored))
 		return CALL_WAIT;
 	/* A client has written it since the page was read. */
-	if (stored->version.counter != item->version.counter)
+	if (stored->version.counter != be64_load(victim.data))
 		return CALL_DONE;
-	if (key_stat(&in, key, &v) || !v.type)
+	if (!db_key_split(stored->key, &in.db, &key) || key_stat(&in, key, &v) || !v.type)
 		return CALL_DONE;
 	c->cmd->sum++;
 	call_notify(&in, NOTIFY_EVICTED, "evicted", key);
 	return key_remove(&in, key, &v);
 }
 
-/* *@next: the first key that is left for the next step, if any. */
-static enum call_result keys_evict(struct call *c, const struct span *s, struct bytes *next)
+/* The sum of the command is the number of keys deleted. */
+static enum call_result cmd_evict_keys(struct call *c)
 {
-	enum call_result wait = CALL_DONE;
-	size_t bytes = 0;
+	enum call_result res = CALL_DONE;
 
-	for (uint32_t i = 0; i < s->n; i++) {
-		enum call_result res = key_evict(c, &s->items[i], &bytes);
-
-		if (res == CALL_FAILED) {
-			*next = s->items[i].key;
-			break;
-		}
-		wait = res ?: wait;
-	}
-	return wait;
+	c->cmd->sum = 0;
+	for (uint32_t i = 1; i < c->argc && !c->r->evict.outdated; i++)
+		res = both(res, victim_evict(c, c->argv[i]));
+	return res ?: reply_int(c, 0);
 }
 
-/* One step. The command resumes at the next one, and its sum is the number of keys deleted. */
+static const struct command command_keys = { .name = "evict-keys",
+					     .exec = cmd_evict_keys,
+					     .arity = -2,
+					     .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL };
+
+/* Add the key to the batch if it is to go. Return: false if the batch is full. */
+static bool victim_choose(struct redis_evict *e, struct delete_batch *b,
+			  const struct dht_item *item)
+{
+	uint8_t victim[STAMP_LEN + DHT_KEY_MAX];
+	struct redis_value v;
+	uint32_t rank;
+
+	redis_value_decode(item->value, &v);
+	if (!rank_of(e, item, &v, &rank) || rank < e->cutoff || (rank == e->cutoff && !e->excess))
+		return true;
+	be64_store(victim, item->version.counter);
+	bytes_put(victim + STAMP_LEN, item->key);
+	if (!delete_batch_add(b, bytes_of(victim, STAMP_LEN + item->key.len), item->len))
+		return false;
+	if (rank == e->cutoff)
+		e->excess -= min_u64(e->excess, with_elements(&e->sums, item->key.len + item->len,
+							      elements_of(&v)));
+	return true;
+}
+
+/* Queue batches for the keys of a page that are to go. */
+static void victims_queue(struct redis *r, const struct span *s)
+{
+	for (uint32_t i = 0; i < s->n;) {
+		struct delete_batch b = { .r = r };
+		struct cmd *cmd;
+
+		while (i < s->n && victim_choose(&r->evict, &b, &s->items[i]))
+			i++;
+		cmd = delete_batch_cmd(&b, &command_keys);
+		if (cmd)
+			cds_list_add_tail(&cmd->wait, &r->evict.queued);
+	}
+}
+
+/* One step. The command resumes at the next one. */
 static enum call_result cmd_evict(struct call *c)
 {
 	struct redis_evict *e = &c->r->evict;
@@ -180,7 +203,6 @@ static enum call_result cmd_evict(struct call *c)
 	struct cmd *cmd = c->cmd;
 	struct span *s;
 
-	cmd->sum = e->step_bytes = 0;
 	if (work_list(c->work, from,
 		      elements ? bytes_of(elements_end, 2) : db_end(REDIS_DATABASES - 1), STEP_KEYS,
 		      &s))
@@ -191,8 +213,8 @@ static enum call_result cmd_evict(struct call *c)
 		next = bytes_of(elements_start, 2);
 	if (elements)
 		res = elements_count(c, s);
-	else if (e->deleting && !e->outdated)
-		res = keys_evict(c, s, &next);
+	else if (e->deleting)
+		victims_queue(c->r, s);
 	for (uint32_t i = 0; i < s->n && !elements && !e->deleting; i++)
 		key_count(e, &s->items[i]);
 	if (next.len)
@@ -203,10 +225,9 @@ static enum call_result cmd_evict(struct call *c)
 	return res;
 }
 
-static const struct command command_evict = { .name = "evict",
-					      .exec = cmd_evict,
-					      .arity = 1,
-					      .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL };
+static const struct command command_evict = {
+	.name = "evict", .exec = cmd_evict, .arity = 1, .flags = CMD_LOOSE | CMD_INTERNAL
+};
 
 static void round_next(struct redis *r, uint64_t pause_ns)
 {
@@ -222,6 +243,10 @@ static void evict_step(void *ctx)
 	struct cmd *cmd;
 
 	if (!r->maxmemory || !e->policy->evicts)
+		return;
+	/* A count must not include keys that are about to go. */
+	e->waiting = e->deleting ? !cds_list_empty(&e->queued) : e->batches != 0;
+	if (e->waiting)
 		return;
 	cmd = cmd_new(r, 0, NULL, NULL);
 	if (!cmd) {
@@ -271,21 +296,27 @@ static void count_end(struct redis *r)
 		round_next(r, PAUSE_NS + PAUSE_TIMES * (env_now(r->config.env) - e->began_ns));
 }
 
-void evict_done(struct cmd *cmd)
+static void batches_submit(struct redis_evict *e)
+{
+	while (e->batches < DELETES_RUNNING && !cds_list_empty(&e->queued)) {
+		struct cmd *cmd = cds_list_first_entry(&e->queued, struct cmd, wait);
+
+		cds_list_del(&cmd->wait);
+		e->batches++;
+		work_submit(cmd);
+	}
+}
+
+static void step_done(const struct cmd *cmd, bool failed)
 {
 	struct redis *r = cmd->r;
 	struct redis_evict *e = &r->evict;
-	bool failed = !cmd->reply.len || cmd->reply.data[0] == '-';
 
-	if (cmd->def != &command_evict)
-		return;
 	e->running = false;
-	r->counters.evicted += failed ? 0 : cmd->sum;
 	if (failed || e->outdated || (e->deleting && !cmd->resume.len)) {
 		round_next(r, PAUSE_NS);
 		return;
 	}
-	e->excess -= e->step_bytes < e->excess ? e->step_bytes : e->excess;
 	e->from_len = cmd->resume.len;
 	if (!e->from_len) {
 		count_end(r);
@@ -293,6 +324,23 @@ void evict_done(struct cmd *cmd)
 	}
 	memcpy(e->from, cmd->resume.data, e->from_len);
 	env_timer_set(r->config.env, &e->timer, 0);
+}
+
+void evict_done(struct cmd *cmd)
+{
+	struct redis *r = cmd->r;
+	struct redis_evict *e = &r->evict;
+	bool failed = !cmd->reply.len || cmd->reply.data[0] == '-';
+
+	if (cmd->def == &command_evict) {
+		step_done(cmd, failed);
+	} else if (cmd->def == &command_keys) {
+		e->batches--;
+		r->counters.evicted += failed ? 0 : cmd->sum;
+		if (e->waiting)
+			env_timer_set(r->config.env, &e->timer, 0);
+	}
+	batches_submit(e);
 }
 
 void evict_configure(struct redis *r, uint64_t maxmemory, const struct evict_policy *policy)
@@ -308,4 +356,14 @@ void evict_init(struct redis *r)
 {
 	r->evict.policy = policies;
 	r->evict.timer = (struct env_timer){ .fire = evict_step, .ctx = r };
+	CDS_INIT_LIST_HEAD(&r->evict.queued);
+}
+
+void evict_exit(struct redis *r)
+{
+	struct cmd *cmd, *next;
+
+	env_timer_cancel(r->config.env, &r->evict.timer);
+	cds_list_for_each_entry_safe(cmd, next, &r->evict.queued, wait)
+		cmd_free(cmd);
 }

@@ -3,7 +3,7 @@
 #ifndef _XOS_REDIS_KEYSPACE_EVICT_H
 #define _XOS_REDIS_KEYSPACE_EVICT_H
 
-#include <frontends/redis/work.h>
+#include <frontends/redis/keyspace/deletes.h>
 
 /* Classes of keys by their age: four for each power of two. */
 #define EVICT_RANKS 256
@@ -43,7 +43,9 @@ struct evict_sums {
  * @deleting: the round has counted, and now deletes
  * @cutoff: all keys of a higher rank go
  * @excess: and so many bytes of this rank
- * @step_bytes: what the current step takes of @excess
+ * @queued: commands that delete keys and have not started, by struct cmd.wait
+ * @batches: those that are running
+ * @waiting: the next step waits for them
  * @data_bytes: result of the last count
  * @from_len: length of @from
  * @from: first key of the next step
@@ -59,7 +61,9 @@ struct redis_evict {
 	bool deleting;
 	uint32_t cutoff;
 	uint64_t excess;
-	uint64_t step_bytes;
+	struct cds_list_head queued;
+	uint32_t batches;
+	bool waiting;
 	uint64_t data_bytes;
 	size_t from_len;
 	uint8_t from[DHT_KEY_MAX];
@@ -68,6 +72,7 @@ struct redis_evict {
 /* Return: NULL for an unknown name. */
 const struct evict_policy *evict_policy_find(struct bytes name);
 void evict_init(struct redis *r);
+void evict_exit(struct redis *r);
 /* Put settings into force. */
 void evict_configure(struct redis *r, uint64_t maxmemory, const struct evict_policy *policy);
 /* It sees every command of the node that ends. */

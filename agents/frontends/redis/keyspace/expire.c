@@ -9,27 +9,18 @@
 #include <frontends/redis/keyspace/keyspace.h>
 #include <kv/gc/gc.h>
 
-/* Keys in one transaction; each may add the marker of a collection. */
-#define EXPIRE_KEYS	 60
-#define EXPIRE_KEY_BYTES (6UL * 1024)
 /* Markers in one transaction. Each needs a range read, so such a transaction counts several times. */
-#define EXPIRE_MARKS	 8
-#define MARKS_WEIGHT	 4
-#define RUNNING_MAX	 8
+#define EXPIRE_MARKS  8
+#define MARKS_WEIGHT  4
 /* The node that deleted a collection has this long to remove the elements itself. */
-#define MARK_DELAY_US	 (2 * 1000000ULL)
+#define MARK_DELAY_US (2 * 1000000ULL)
 /* Pause after a transaction that failed. */
-#define FAILED_NS	 (100 * ENV_MS)
+#define FAILED_NS     (100 * ENV_MS)
 
-/* Keys or markers, as the arguments of a command. */
+/* Either keys or markers. */
 struct expire_batch {
-	struct redis *r;
 	bool marks;
-	uint32_t n;
-	size_t len;
-	size_t value_bytes;
-	struct resp_arg arg[1 + EXPIRE_KEYS];
-	uint8_t data[EXPIRE_KEY_BYTES];
+	struct delete_batch keys;
 };
 
 static bool is_mark(struct bytes key)
@@ -67,15 +58,6 @@ static enum call_result cmd_expire_keys(struct call *c)
 	if (!res)
 		resp_int(c->reply, 0);
 	return res;
-}
-
-uint32_t deletes_fitting(const struct span *s, size_t *bytes)
-{
-	uint32_t n = 0;
-
-	while (n < s->n && delete_fits(s->work->r, bytes, s->items[n].len))
-		n++;
-	return n;
 }
 
 static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t *keys,
@@ -139,32 +121,24 @@ static bool batch_take(void *ctx, struct bytes key, size_t len)
 {
 	struct expire_batch *b = ctx;
 
-	if (b->n && (is_mark(key) != b->marks || b->n == (b->marks ? EXPIRE_MARKS : EXPIRE_KEYS) ||
-		     b->len + key.len > sizeof(b->data)))
-		return false;
-	if (!delete_fits(b->r, &b->value_bytes, len))
+	if (b->keys.n && (is_mark(key) != b->marks || (b->marks && b->keys.n == EXPIRE_MARKS)))
 		return false;
 	b->marks = is_mark(key);
-	b->arg[++b->n] = (struct resp_arg){ (uint32_t)b->len, (uint32_t)key.len };
-	memcpy(b->data + b->len, key.data, key.len);
-	b->len += key.len;
-	return true;
+	return delete_batch_add(&b->keys, key, len);
 }
 
 static void expire_step(void *ctx)
 {
 	struct redis *r = ctx;
-	struct expire_batch b = { .r = r };
+	struct expire_batch b = { .keys.r = r };
 	struct cmd *cmd;
 
-	if (r->expiring >= RUNNING_MAX)
+	if (r->expiring >= DELETES_RUNNING)
 		return;
 	env_timer_set(r->config.env, &r->expire_timer, gc_expired(r->config.gc, batch_take, &b));
-	cmd = b.n ? cmd_new(r, 1 + b.n, b.arg, b.data) : NULL;
+	cmd = delete_batch_cmd(&b.keys, b.marks ? &command_marks : &command_keys);
 	if (!cmd)
 		return;
-	cmd->def = b.marks ? &command_marks : &command_keys;
-	cmd->state = CMD_RUNNING;
 	r->expiring += b.marks ? MARKS_WEIGHT : 1;
 	work_submit(cmd);
 }

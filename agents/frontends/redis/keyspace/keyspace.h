@@ -9,10 +9,7 @@
 #ifndef _XOS_REDIS_KEYSPACE_KEYSPACE_H
 #define _XOS_REDIS_KEYSPACE_KEYSPACE_H
 
-#include <frontends/redis/work.h>
-
-/* Bytes that a step of a long job deletes, or one longer value. Owners write these again with their votes. */
-#define DELETE_BYTES ((size_t)2 * 1024 * 1024)
+#include <frontends/redis/keyspace/deletes.h>
 
 #define DB_PREFIX     "\xfe\xff\xff\xff\xff\xff\xff\xff"
 #define DB_PREFIX_LEN 8
@@ -20,11 +17,6 @@
 #define DB_KEY_MAX    (DHT_KEY_MAX - DB_PREFIX_LEN - 1)
 
 struct call;
-
-/* Add a value of @len bytes to the *@bytes that a step deletes. Return: false if it is for the next step. */
-bool delete_fits(struct redis *r, size_t *bytes, size_t len);
-/* The same for the items of a span. Return: how many of them fit. */
-uint32_t deletes_fitting(const struct span *s, size_t *bytes);
 
 /* The stored key. @key must fit; @room is not used for database 0. */
 struct bytes db_key(uint8_t db, struct bytes key, uint8_t room[static DHT_KEY_MAX]);
