@@ -28,7 +28,7 @@ void pool_init(struct pool *p, struct arena *a, size_t size, uint32_t limit)
 {
 	xassert(limit);
 	size = (size + ARENA_ALIGN - 1) & ~(size_t)(ARENA_ALIGN - 1);
-	*p = (struct pool){ .size = size, .limit = limit };
+	*p = (struct pool){ .size = size, .zeroed = size, .limit = limit };
 	p->pieces = arena_alloc(a, size * limit);
 }
 
@@ -38,7 +38,7 @@ void *pool_get(struct pool *p)
 
 	if (piece) {
 		memcpy(&p->free, piece, sizeof(void *));
-		memset(piece, 0, p->size);
+		memset(piece, 0, p->zeroed);
 	} else if (p->made < p->limit) {
 		piece = p->pieces + p->size * p->made++;
 	} else {

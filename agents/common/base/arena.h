@@ -47,6 +47,7 @@ void *arena_alloc(struct arena *a, size_t size);
  * @pieces: all of them; what was never used is not touched, and costs no memory of the machine
  * @made: pieces that were ever used
  * @size: bytes a piece
+ * @zeroed: those that pool_get() clears; all, unless the user lowers it to leave out buffers
  * @limit: pieces there are
  * @used: pieces in use
  * @refused: how often pool_get() found none
@@ -56,6 +57,7 @@ struct pool {
 	uint8_t *pieces;
 	uint32_t made;
 	size_t size;
+	size_t zeroed;
 	uint32_t limit;
 	uint32_t used;
 	uint64_t refused;

@@ -52,6 +52,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	/* Numbers of questions of an earlier life are not met again. */
 	dht->gen = env_random(env) >> 20;
 	pool_init(&dht->ranges, arena, sizeof(struct dht_range), cfg->ranges_max + 1);
+	dht->ranges.zeroed = offsetof(struct dht_range, out);
 	pool_init(&dht->writes, arena, sizeof(struct dht_write), cfg->writes_max);
 	dht->cached = arena_alloc(arena, cfg->cache_max * sizeof(*dht->cached));
 	dht->record = arena_alloc(arena, PAGE_RECORD_MAX);

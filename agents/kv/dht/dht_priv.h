@@ -123,7 +123,6 @@ struct dht_page_leg {
  * struct dht_range - what a range needs besides
  * @task: the operation
  * @page_n: pages received for this subrange
- * @page: the pages
  * @cursor: where the subrange begins
  * @sub: read of a key that the pages disagree about
  * @sub_key: that key
@@ -131,12 +130,12 @@ struct dht_page_leg {
  * @large: the only item of the result, if it is too long for @out
  * @scanned: stored bytes of the values that are cut in @out
  * @out_len: bytes in @out
- * @out: entries of the result
+ * @out: entries of the result; this and what follows is not zeroed
+ * @page: the pages
  */
 struct dht_range {
 	struct dht_task *task;
 	uint32_t page_n;
-	struct dht_page_leg page[DHT_QUORUM_MAX];
 	struct ring_key cursor;
 	struct dht_op sub;
 	struct ring_key sub_key;
@@ -145,6 +144,7 @@ struct dht_range {
 	size_t scanned;
 	size_t out_len;
 	uint8_t out[DHT_PAGE_ROOM];
+	struct dht_page_leg page[DHT_QUORUM_MAX];
 };
 
 /**
