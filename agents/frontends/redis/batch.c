@@ -139,6 +139,7 @@ static void reserve(struct work *w, struct cmd *cmd)
 		reserve_hash(w, cmd->watch[i].hash);
 	if (!takes_turn(cmd))
 		return;
+	w->adds |= !!(cmd->def->flags & (CMD_ADDS | CMD_SCRIPT));
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
 		w->writes |= !!(cmd->def->flags & CMD_WRITE);
 		reserve_hash(w, key_hash(cmd, i, key));
@@ -266,6 +267,12 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 		txn_retry_after(&w->retry, 0, linger_end);
 }
 
+/* The node's own jobs limit themselves, and do not queue behind clients. */
+static bool is_own(const struct cmd *batch)
+{
+	return batch->def->flags & CMD_INTERNAL;
+}
+
 /* Return: false if it needs a new transaction and there cannot be one now. */
 static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
 {
@@ -281,7 +288,7 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 		batch_wait(batch, w, found.hash);
 		return true;
 	}
-	w = r->works_n < r->config.limits.works_max ? work_new(r) : NULL;
+	w = r->works_n < r->config.limits.works_max || is_own(batch) ? work_new(r) : NULL;
 	if (w && batch_join(w, batch)) {
 		w->open = true;
 		cds_list_add_tail(&w->turn, opened);
@@ -322,7 +329,7 @@ void batches_unplug(struct redis *r)
 
 			cds_list_del_init(&w->turn);
 			w->open = false;
-			work_start(w);
+			throttle_enter(w);
 		}
 	}
 	r->plugged--;
@@ -335,7 +342,7 @@ void work_submit(struct cmd *batch)
 	batch->waits = 0;
 	r->counters.works_full += r->works_n >= r->config.limits.works_max;
 	batches_plug(r);
-	cds_list_add_tail(&batch->wait, &r->backlog);
+	cds_list_add(&batch->wait, is_own(batch) ? &r->backlog : r->backlog.prev);
 	batches_unplug(r);
 }
 

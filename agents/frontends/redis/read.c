@@ -105,6 +105,8 @@ static void read_done(struct work *w)
 	r->reads--;
 	w->pending--;
 	work_read(w);
+	if (!cds_list_empty(&r->range_queue.works))
+		work_queue_run(&r->range_queue);
 	work_queue_run(&r->read_queue);
 }
 
@@ -285,6 +287,12 @@ static bool has_unread(struct work *w)
 	return !w->status && (item_unread(w) || !cds_list_empty(&w->unread));
 }
 
+/* Ranges have few slots. Reads of single keys must not wait behind them. */
+static struct work_queue *queue_for(struct work *w)
+{
+	return item_unread(w) ? &w->r->read_queue : &w->r->range_queue;
+}
+
 /* Reads start in bursts, which share messages, rather than one whenever a slot becomes free. */
 static bool burst_fits(const struct redis *r)
 {
@@ -308,7 +316,7 @@ static bool reads_resume(struct work *w)
 			return false;
 		/* The others have their turn before it goes on. */
 		if (err == -ENOBUFS) {
-			work_queue_enter(&w->r->read_queue, w, reads_resume);
+			work_queue_enter(queue_for(w), w, reads_resume);
 			return true;
 		}
 		started++;
@@ -349,7 +357,7 @@ void work_read(struct work *w)
 		if (!w->pending)
 			txn_retry_after(&w->retry, LARGE_RETRY_NS, large_retry);
 	} else if (has_unread(w)) {
-		work_queue_enter(&w->r->read_queue, w, reads_resume);
+		work_queue_enter(queue_for(w), w, reads_resume);
 	} else {
 		cds_list_del_init(&w->turn);
 		if (!w->pending)

@@ -27,6 +27,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
 	work_queue_init(&r->read_queue, r);
+	work_queue_init(&r->range_queue, r);
 	work_queue_init(&r->slice_queue, r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
@@ -42,6 +43,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	blocks_init(r);
 	census_init(r);
 	evict_init(r);
+	throttle_init(r);
 	garbage_start(r);
 	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
@@ -65,6 +67,7 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->cursor_timer);
 	evict_exit(r);
 	works_free(r);
+	throttle_exit(r);
 	posts_free(r);
 	remotes_free(r);
 	census_exit(r);
@@ -74,6 +77,7 @@ void redis_destroy(struct redis *r)
 	batches_free(r);
 	blocks_exit(r);
 	env_timer_cancel(r->config.env, &r->read_queue.timer);
+	env_timer_cancel(r->config.env, &r->range_queue.timer);
 	env_timer_cancel(r->config.env, &r->slice_queue.timer);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);

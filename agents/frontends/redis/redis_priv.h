@@ -13,6 +13,7 @@
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/value.h>
+#include <frontends/redis/keyspace/throttle.h>
 #include <frontends/redis/work.h>
 #include <common/net/resp/resp.h>
 
@@ -116,6 +117,7 @@ struct call {
 #define CMD_NOSCRIPT 0x4000 /* not inside a script */
 #define CMD_TO_FIRST 0x1000000 /* writes only its first key, and reads the others */
 #define CMD_TO_LAST  0x2000000 /* the same for its last key */
+#define CMD_GUESSES  0x4000000 /* loose, but it writes what it reads, or tries again later */
 #define CMD_SETTING  0x100000 /* may change a setting of the grid */
 #define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
@@ -332,6 +334,7 @@ struct redis_census {
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
  * @read_queue: transactions that wait to start a read
+ * @range_queue: those that wait to read only ranges
  * @slice_queue: those with long scripts that wait to run in slices
  * @reads: reads in flight
  * @ranges: the ranges among them
@@ -354,12 +357,14 @@ struct redis_census {
  * @garbage_timer: next look for collections without key
  * @expire_timer: next search for expired keys in the zone map
  * @expiring: weight of the transactions that delete them
+ * @throttle: slows writers when those fall behind
  * @reap_timer: next step of the search for keys that have expired
  * @reap_all: it is not only of the node's arc
  * @reap_len: bytes of @reap_from
  * @reap_from: where that step begins
  * @garbage: collections whose elements are to be removed
  * @garbage_n: how many
+ * @collect_more: the last removal of elements has left some
  * @collecting: one of them is under way
  * @posts: messages being published
  * @bucket_maps: see types/buckets.c
@@ -395,6 +400,7 @@ struct redis {
 	struct cds_list_head backlog;
 	uint32_t plugged;
 	struct work_queue read_queue;
+	struct work_queue range_queue;
 	struct work_queue slice_queue;
 	uint32_t reads;
 	uint32_t ranges;
@@ -417,12 +423,14 @@ struct redis {
 	struct env_timer garbage_timer;
 	struct env_timer expire_timer;
 	uint32_t expiring;
+	struct throttle throttle;
 	struct env_timer reap_timer;
 	bool reap_all;
 	size_t reap_len;
 	uint8_t reap_from[DHT_KEY_MAX];
 	struct redis_id garbage[GARBAGE_MAX];
 	uint32_t garbage_n;
+	bool collect_more;
 	bool collecting;
 	struct cds_list_head posts;
 	struct cds_list_head bucket_maps;

@@ -394,8 +394,8 @@ enum call_result cmd_collect(struct call *c)
 		if (++to[i])
 			break;
 	}
-	if (work_list(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)), GARBAGE_ITEMS,
-		      &s) ||
+	if (work_list(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
+		      delete_step_items(w, GARBAGE_ITEMS), &s) ||
 	    work_get(w, bytes_of(mark, sizeof(mark)), &marked))
 		return CALL_WAIT;
 	/* Another node has finished the job. A restore may have used the id again since. */
@@ -490,8 +490,9 @@ void garbage_done(struct cmd *cmd)
 		return;
 	r->collecting = false;
 	r->counters.collected += cmd->sum;
+	r->collect_more = bytes_eq(bytes_of(cmd->reply.data, cmd->reply.len), bytes_str(":1\r\n"));
 	/* All gone, or it failed and is found again later. */
-	if (cmd->reply.len != 4 || memcmp(cmd->reply.data, ":1\r\n", 4))
+	if (!r->collect_more)
 		r->garbage_n--;
 	collect_next(r);
 }

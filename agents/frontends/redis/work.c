@@ -101,6 +101,7 @@ void work_give_up(struct work *w)
 	for (uint32_t i = 0; i < w->cmds_all; i++)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
+	throttle_leave(w);
 	cds_list_del(&w->node);
 	w->r->works_n--;
 	if (w->items_cap > SPARE_ITEMS_MAX) {
@@ -393,6 +394,8 @@ static uint32_t work_guesses(const struct work *w)
 {
 	const struct cmd *cmd = w->cmd[0];
 
+	if (cmd->def->flags & CMD_GUESSES)
+		return w->retry.lost ? 0 : GUESSES_MAX;
 	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
 		return 0;
 	/*

@@ -217,8 +217,10 @@ struct watch {
  * @size: of all commands
  * @open: it has not started, and more commands may join
  * @writes: a command is declared to write a key
+ * @adds: one may create keys or elements
  * @woken: it serves a client that was blocked
  * @large: it is one of the WORKS_LARGE_MAX
+ * @admitted: it counts in struct throttle.running
  * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
@@ -304,8 +306,10 @@ struct work {
 	struct batch_size size;
 	bool open;
 	bool writes;
+	bool adds;
 	bool woken;
 	bool large;
+	bool admitted;
 	bool keeps_values;
 	struct reservation *reservations;
 	uint32_t reservations_n;

@@ -133,6 +133,16 @@ bool gc_recv(struct gc *gc, const struct env_peer *from, const struct wire_heade
 	return true;
 }
 
+struct gc_load gc_load(struct gc *gc)
+{
+	uint64_t values = zones_total(gc->home.store, ZONE_LIVE);
+
+	return (struct gc_load){ .values = values,
+				 .tombstones = zones_total(gc->home.store, ZONE_ANY) -
+					       zones_total(gc->home.store, ZONE_VISIBLE),
+				 .collecting = gc->round.full && !gc->round.fails };
+}
+
 const struct gc_counters *gc_counters(const struct gc *gc)
 {
 	return &gc->count;

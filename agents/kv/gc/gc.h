@@ -101,6 +101,16 @@ typedef bool (*gc_take_fn)(void *ctx, struct bytes key, size_t len);
  */
 uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx);
 
+/* The records of this node. @collecting: a full batch of tombstones is being removed, so more are due. */
+struct gc_load {
+	uint64_t values;
+	uint64_t tombstones;
+	bool collecting;
+};
+
+/* It reads nothing from the store. */
+struct gc_load gc_load(struct gc *gc);
+
 void gc_count_start(struct gc *gc, struct gc_count *count);
 
 /* Cancel a count that was started and is not done. */

@@ -77,13 +77,6 @@ static enum call_result may_write_all(struct call *c)
 	return call_may(c, ACL_WRITE, bytes_str(""));
 }
 
-/* Large steps are faster, but conflict more often. */
-static uint32_t flush_keys(const struct work *w)
-{
-	return !w->retry.lost && txn_large_known(w->r->config.txns) ? DHT_PAGE_ITEMS_MAX :
-								      FLUSH_KEYS;
-}
-
 static enum call_result flush_key(struct call *c, struct bytes stored)
 {
 	struct call in = *c;
@@ -116,7 +109,7 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 	res = may_write_all(c);
 	if (!res)
 		res = work_list(c->work, c->work->position.len ? c->work->position : from, to,
-				strict ? 0 : flush_keys(c->work), &s);
+				strict ? 0 : delete_step_items(c->work, FLUSH_KEYS), &s);
 	while (!res && !c->work->status && work_range_next(c->work, s, &walk, &item)) {
 		if (!strict && !delete_fits(c->r, &bytes, item.len)) {
 			next = item.key;

@@ -22,6 +22,11 @@ uint32_t deletes_fitting(const struct span *s, size_t *bytes)
 	return n;
 }
 
+uint32_t delete_step_items(const struct work *w, uint32_t few)
+{
+	return !w->retry.lost && txn_large_known(w->r->config.txns) ? DHT_PAGE_ITEMS_MAX : few;
+}
+
 bool delete_batch_add(struct delete_batch *b, struct bytes arg, size_t len)
 {
 	if (b->n == DELETE_KEYS || b->len + arg.len > sizeof(b->data) ||

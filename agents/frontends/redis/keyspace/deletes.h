@@ -31,6 +31,9 @@ bool delete_fits(struct redis *r, size_t *bytes, size_t len);
 /* The same for the items of a span. Return: how many of them fit. */
 uint32_t deletes_fitting(const struct span *s, size_t *bytes);
 
+/* Items for a step of a job that runs one at a time; @few after a conflict, and beside release 0.1.0. */
+uint32_t delete_step_items(const struct work *w, uint32_t few);
+
 /* Add the argument for a value of @len bytes. Return: false if the batch is full. */
 bool delete_batch_add(struct delete_batch *b, struct bytes arg, size_t len);
 /* Return: the command for work_submit(); NULL if the batch is empty, or without memory. */

@@ -155,7 +155,8 @@ static enum call_result cmd_evict_keys(struct call *c)
 static const struct command command_keys = { .name = "evict-keys",
 					     .exec = cmd_evict_keys,
 					     .arity = -2,
-					     .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL };
+					     .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL |
+						      CMD_GUESSES };
 
 /* Add the key to the batch if it is to go. Return: false if the batch is full. */
 static bool victim_choose(struct redis_evict *e, struct delete_batch *b,
@@ -341,6 +342,14 @@ void evict_done(struct cmd *cmd)
 			env_timer_set(r->config.env, &e->timer, 0);
 	}
 	batches_submit(e);
+}
+
+bool evict_busy(const struct redis *r)
+{
+	const struct redis_evict *e = &r->evict;
+
+	return (e->deleting || e->batches || (e->from_len && !e->policy->expiring)) &&
+	       e->sums.bytes > r->maxmemory + r->maxmemory / 4;
 }
 
 void evict_configure(struct redis *r, uint64_t maxmemory, const struct evict_policy *policy)

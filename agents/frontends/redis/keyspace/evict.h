@@ -73,6 +73,8 @@ struct redis_evict {
 const struct evict_policy *evict_policy_find(struct bytes name);
 void evict_init(struct redis *r);
 void evict_exit(struct redis *r);
+/* Is a round under way that has found the data far above the limit? */
+bool evict_busy(const struct redis *r);
 /* Put settings into force. */
 void evict_configure(struct redis *r, uint64_t maxmemory, const struct evict_policy *policy);
 /* It sees every command of the node that ends. */

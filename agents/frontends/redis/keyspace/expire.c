@@ -10,16 +10,20 @@
 #include <kv/gc/gc.h>
 
 /* Markers in one transaction. Each needs a range read, so such a transaction counts several times. */
-#define EXPIRE_MARKS  8
+#define EXPIRE_MARKS  16
 #define MARKS_WEIGHT  4
 /* The node that deleted a collection has this long to remove the elements itself. */
 #define MARK_DELAY_US (2 * 1000000ULL)
+/* An event reads at most so many zones, and stops when the search has earned this pause. */
+#define STEP_ZONES    16
+#define STEP_PAUSE_NS (50 * ENV_MS)
 /* Pause after a transaction that failed. */
 #define FAILED_NS     (100 * ENV_MS)
 
 /* Either keys or markers. */
 struct expire_batch {
 	bool marks;
+	bool full;
 	struct delete_batch keys;
 };
 
@@ -79,7 +83,7 @@ static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t
 	    res)
 		return CALL_WAIT;
 	/* Without the marker, a restore may have used the id again. */
-	if (!marked->exists || *keys + s->n > TXN_SMALL_KEYS)
+	if (!marked->exists || *keys + s->n > delete_step_items(c->work, TXN_SMALL_KEYS))
 		return CALL_DONE;
 	/* A large collection is removed step by step after the commit. */
 	if (s->more || deletes_fitting(s, bytes) < s->n) {
@@ -108,7 +112,7 @@ static enum call_result cmd_expire_marks(struct call *c)
 	return res;
 }
 
-#define INTERNAL (CMD_WRITE | CMD_LOOSE | CMD_INTERNAL)
+#define INTERNAL (CMD_WRITE | CMD_LOOSE | CMD_INTERNAL | CMD_GUESSES)
 
 static const struct command command_keys = {
 	.name = "expire-keys", .exec = cmd_expire_keys, .arity = -2, .flags = INTERNAL
@@ -121,26 +125,33 @@ static bool batch_take(void *ctx, struct bytes key, size_t len)
 {
 	struct expire_batch *b = ctx;
 
-	if (b->keys.n && (is_mark(key) != b->marks || (b->marks && b->keys.n == EXPIRE_MARKS)))
-		return false;
-	b->marks = is_mark(key);
-	return delete_batch_add(&b->keys, key, len);
+	if (!b->keys.n)
+		b->marks = is_mark(key);
+	b->full = is_mark(key) != b->marks || (b->marks && b->keys.n == EXPIRE_MARKS) ||
+		  !delete_batch_add(&b->keys, key, len);
+	return !b->full;
 }
 
 static void expire_step(void *ctx)
 {
 	struct redis *r = ctx;
-	struct expire_batch b = { .keys.r = r };
-	struct cmd *cmd;
+	uint64_t pause_ns = 0;
+	uint32_t zones = 0;
 
-	if (r->expiring >= DELETES_RUNNING)
-		return;
-	env_timer_set(r->config.env, &r->expire_timer, gc_expired(r->config.gc, batch_take, &b));
-	cmd = delete_batch_cmd(&b.keys, b.marks ? &command_marks : &command_keys);
-	if (!cmd)
-		return;
-	r->expiring += b.marks ? MARKS_WEIGHT : 1;
-	work_submit(cmd);
+	while (r->expiring < DELETES_RUNNING && zones < STEP_ZONES && pause_ns < STEP_PAUSE_NS) {
+		struct expire_batch b = { .keys.r = r };
+		struct cmd *cmd;
+
+		do
+			pause_ns += gc_expired(r->config.gc, batch_take, &b);
+		while (++zones < STEP_ZONES && !b.full && pause_ns < STEP_PAUSE_NS);
+		env_timer_set(r->config.env, &r->expire_timer, pause_ns);
+		cmd = delete_batch_cmd(&b.keys, b.marks ? &command_marks : &command_keys);
+		if (!cmd)
+			return;
+		r->expiring += b.marks ? MARKS_WEIGHT : 1;
+		work_submit(cmd);
+	}
 }
 
 void expire_done(struct cmd *cmd)

@@ -2,7 +2,10 @@
 /* Expired keys and the elements of deleted collections leave the stores of whole nodes. */
 #include <frontends/redis/tests/test_nodes.h>
 
-#define KEYS 600
+#include <common/base/be.h>
+
+#define KEYS	600
+#define WRITERS 16
 
 static uint64_t range_reads(void)
 {
@@ -74,6 +77,46 @@ static void test_watch_survives_collection(void **state)
 	expect(c, "EXEC", "[OK]");
 }
 
+/* Ten times a second, all writers create a hash that expires. Return: the most that ran at once. */
+static uint32_t hashes_write(uint32_t seconds)
+{
+	uint32_t most = 0;
+
+	for (uint32_t round = 0; round < 10 * seconds; round++) {
+		for (uint32_t i = 0; i < WRITERS; i++)
+			say(&net.conn[i],
+			    "EVAL \"redis.call('hset', KEYS[1], 1, 1) return redis.call('pexpire', KEYS[1], 100)\" 1 h%u.%llu",
+			    i, (unsigned long long)net.g.now_ns);
+		for (uint64_t end = net.g.now_ns + 100 * ENV_MS; net.g.now_ns < end; net_step()) {
+			if (net.redis[0]->throttle.running > most)
+				most = net.redis[0]->throttle.running;
+		}
+		for (uint32_t i = 0; i < WRITERS; i++)
+			assert_string_equal(reply(&net.conn[i]), "1");
+	}
+	return most;
+}
+
+static bool is_scan(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_DHT_SCAN;
+}
+
+static void test_writers_wait_when_deletion_falls_behind(void **state)
+{
+	for (uint32_t i = 0; i < WRITERS; i++)
+		conn_to(0);
+	assert_int_equal(hashes_write(5), WRITERS);
+	assert_int_equal(net.redis[0]->counters.writes_throttled, 0);
+	/* The elements cannot be found now. */
+	net.g.lost = is_scan;
+	hashes_write(6);
+	assert_in_range(hashes_write(1), 4, WRITERS / 2);
+	net.g.lost = NULL;
+	hashes_write(6);
+	assert_int_equal(hashes_write(1), WRITERS);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, net_up, net_down)
 
 int main(void)
@@ -81,6 +124,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_expired_keys_go),
 		TEST(test_elements_go),
+		TEST(test_writers_wait_when_deletion_falls_behind),
 		TEST(test_watch_survives_collection),
 	};
 

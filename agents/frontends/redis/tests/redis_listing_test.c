@@ -179,6 +179,25 @@ static void test_search_for_any_stops_early(void **state)
 	      "5000");
 }
 
+static bool is_scan(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_DHT_SCAN;
+}
+
+static void test_reads_do_not_wait_behind_ranges(void **state)
+{
+	struct conn *c = filled("'set', i, i", 100, 10);
+
+	net.g.lost = is_scan;
+	for (int i = 0; i < 5; i++)
+		say(conn_to(0), "KEYS *");
+	net_run(100 * ENV_MS);
+	say(c, "GET 7");
+	net_run(100 * ENV_MS);
+	assert_true(has_reply(c));
+	assert_string_equal(reply(c), "7");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -193,6 +212,7 @@ int main(void)
 		NET_TEST(test_long_elements_are_deleted_in_steps),
 		NET_TEST(test_count_stops_at_its_limit),
 		NET_TEST(test_search_for_any_stops_early),
+		NET_TEST(test_reads_do_not_wait_behind_ranges),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

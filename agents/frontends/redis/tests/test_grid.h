@@ -434,6 +434,11 @@ uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
 	return 0;
 }
 
+struct gc_load gc_load(struct gc *gc)
+{
+	return (struct gc_load){ 0 };
+}
+
 void gc_count_start(struct gc *gc, struct gc_count *count)
 {
 	fail();

@@ -90,6 +90,9 @@ struct store *zones_view(struct store *store, enum zone_kind kind);
 /* Count the records of each kind in [@from, @to). Without a map only ZONE_ANY. Return: 0 or -EIO. */
 int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_t n[ZONE_KINDS]);
 
+/* Return: all records of a kind, or 0 without a map. */
+uint64_t zones_total(struct store *store, enum zone_kind kind);
+
 /* The weight of a record is the store_weight() of its size, or 1 without a map. */
 uint64_t zones_weight_of(struct store *store, struct bytes key, struct bytes record);
 

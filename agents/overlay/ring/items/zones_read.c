@@ -167,6 +167,16 @@ int zones_count(struct store *store, struct bytes from, struct bytes to, uint64_
 	return err;
 }
 
+uint64_t zones_total(struct store *store, enum zone_kind kind)
+{
+	const struct zones *z = loaded_of(store);
+	uint64_t n = 0;
+
+	for (uint32_t i = 0; z && i < z->n; i++)
+		n += z->zone[i].sum.n[kind];
+	return n;
+}
+
 uint64_t zones_weight_of(struct store *store, struct bytes key, struct bytes record)
 {
 	return store_weight(facts_of(zones_of(store), key, record).size);
