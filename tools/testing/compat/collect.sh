@@ -37,7 +37,7 @@ must "a grid of the release starts" grid_up old group-key
 must "it stores large values" eventually fill
 upgrade_node 1
 must "its database holds them" eventually grown 1
-is "$(redis 1 keys 'k?' | wc -l) $(redis 0 keys 'k?' | wc -l)" "10 10" "both versions list the keys"
+is "$(redis 1 keys 'k?' | wc -l) $(redis 0 --scan --pattern 'k?' | wc -l)" "10 10" "both versions list the keys"
 must "all keys but one are deleted" eventually delete
 must "the new node tries to collect" eventually tried
 is "$(counter 1 gc_removed)" 0 "and removes nothing"
