@@ -19,12 +19,11 @@ static bool len_ok(uint32_t len)
 	return len >= DHT_HEAD_LEN && len <= DHT_VALUE_MAX;
 }
 
-uint32_t dht_head_len(struct bytes item)
+uint32_t dht_head_parse(struct bytes item)
 {
 	uint32_t len;
 
-	if (item.len != DHT_HEAD_LEN ||
-	    memcmp(item.data, head_magic,
+	if (memcmp(item.data, head_magic,
 		   item.data[FORMAT_AT] == FORMAT_PARTIAL ? SUM_AT : sizeof(head_magic)) != 0)
 		return 0;
 	len = be32_load(item.data + sizeof(head_magic));

@@ -47,13 +47,19 @@ static inline size_t dht_chunk_len(size_t len, uint32_t index)
 	return left < DHT_CHUNK_LEN ? left : DHT_CHUNK_LEN;
 }
 
+/* dht_head_len() of an item of DHT_HEAD_LEN bytes. */
+uint32_t dht_head_parse(struct bytes item);
+
 /**
  * dht_head_len() - is a stored item a head?
  * @item: value of the item
  *
  * Return: the length of the value that it stands for; 0 if it is an ordinary value.
  */
-uint32_t dht_head_len(struct bytes item);
+static inline uint32_t dht_head_len(struct bytes item)
+{
+	return item.len == DHT_HEAD_LEN ? dht_head_parse(item) : 0;
+}
 
 /* The start of the value, from its head. */
 static inline struct bytes dht_head_brief(struct bytes head)
@@ -87,7 +93,7 @@ static inline size_t dht_scanned_len(size_t len)
 /* Is a client's value stored in chunks? */
 static inline bool dht_value_chunked(struct bytes value)
 {
-	return value.len > DHT_INLINE_MAX || (value.len == DHT_HEAD_LEN && dht_head_len(value));
+	return value.len > DHT_INLINE_MAX || dht_head_len(value);
 }
 
 /**

@@ -176,7 +176,7 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 {
 	static const char id_prefix[] = GC_ID_PREFIX;
 	const struct gc *gc = ctx;
-	uint64_t grace_us = gc->cfg.grace_ns / 1000, class = key.data[1];
+	uint64_t class = key.data[1];
 	struct gc_record r;
 
 	/* Whoever reads a damaged record must notice it. */
@@ -195,10 +195,12 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 	if (r.votes)
 		return;
 	if (!r.live)
-		out->due_us[ZONE_COLLECT] = later(r.latest, (class + 1) * grace_us);
+		out->due_us[ZONE_COLLECT] =
+			later(r.latest, (class + 1) * (gc->cfg.grace_ns / 1000));
 	else if (bytes_has_prefix(gc_item_key(key), bytes_of(id_prefix, sizeof(id_prefix) - 1)))
 		out->due_us[ZONE_FORGET] =
-			later(r.version.counter, gc->cfg.ids_ns / 1000 + class * grace_us);
+			later(r.version.counter,
+			      gc->cfg.ids_ns / 1000 + class * (gc->cfg.grace_ns / 1000));
 	else
 		out->due_us[ZONE_EXPIRE] = expiry_due(gc, key, &r);
 }
