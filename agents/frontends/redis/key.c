@@ -83,6 +83,8 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 	struct item *item;
 
 	*v = (struct redis_value){ .type = REDIS_NONE };
+	if (!res && !work_spend(w, EFFORT_ITEM))
+		return CALL_WAIT;
 	if (!res)
 		res = (whole ? work_get : work_get_brief)(w, db_key(c->db, key, room), &item);
 	if (res || !item->exists)
@@ -121,6 +123,8 @@ enum call_result key_load_to_replace(struct call *c, struct bytes key, struct re
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	if (key_check(c, key))
 		return CALL_FAILED;
+	if (c->work->status)
+		return CALL_WAIT;
 	if (!(call_notify_flags(c) & (NOTIFY_NEW | NOTIFY_EXPIRED)) &&
 	    work_blind(c->work, db_key(c->db, key, room)))
 		return CALL_DONE;
@@ -190,7 +194,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
 		return work_del(c->work, db_key(c->db, key, room));
-	item = key_item(c, key);
+	item = work_spend(c->work, 2 * EFFORT_ITEM) ? key_item(c, key) : NULL;
 	if (!item)
 		return CALL_WAIT;
 	if (!item->exists && key_may_add(c, key))
@@ -266,7 +270,7 @@ struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes
 {
 	uint8_t room[DHT_KEY_MAX];
 
-	if (!work_spend(c->work, EFFORT_ELEMENT))
+	if (!work_spend(c->work, EFFORT_ITEM))
 		return NULL;
 	return work_item(c->work, elem_key(room, v, field));
 }
@@ -288,7 +292,7 @@ enum call_result elem_put(struct call *c, const struct redis_value *v, struct by
 
 	if (value.len > DHT_VALUE_MAX)
 		return call_refuse(c, "ERR the value is longer than the limit of 16 MiB");
-	work_spend(c->work, EFFORT_ELEMENT + value.len);
+	work_spend(c->work, EFFORT_ITEM + value.len);
 	return work_put(c->work, elem_key(room, v, field), value);
 }
 
@@ -296,7 +300,7 @@ enum call_result elem_del(struct call *c, const struct redis_value *v, struct by
 {
 	uint8_t room[DHT_KEY_MAX];
 
-	work_spend(c->work, EFFORT_ELEMENT);
+	work_spend(c->work, EFFORT_ITEM);
 	return work_del(c->work, elem_key(room, v, field));
 }
 

@@ -21,7 +21,7 @@ static void queue_retry(void *ctx)
 	uint64_t now = env_now(q->r->config.env);
 
 	work_queue_run(q);
-	while (!cds_list_empty(&q->works) && now >= q->progress_ns + WORK_NS) {
+	while (!q->patient && !cds_list_empty(&q->works) && now >= q->progress_ns + WORK_NS) {
 		struct work *w = cds_list_first_entry(&q->works, struct work, turn);
 
 		if (now < w->queued_ns + WORK_NS)

@@ -29,6 +29,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	work_queue_init(&r->read_queue, r);
 	work_queue_init(&r->range_queue, r);
 	work_queue_init(&r->slice_queue, r);
+	r->slice_queue.patient = true;
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);

@@ -52,6 +52,7 @@ struct batch_size {
  * @works: by struct work.turn
  * @timer: tries again, because other users of the node free capacity too
  * @progress_ns: when the first in the queue last got capacity
+ * @patient: they do not time out, because those ahead may take long and have deadlines
  * @running: work_queue_run() is active
  */
 struct work_queue {
@@ -59,6 +60,7 @@ struct work_queue {
 	struct cds_list_head works;
 	struct env_timer timer;
 	uint64_t progress_ns;
+	bool patient;
 	bool running;
 };
 
@@ -388,10 +390,10 @@ struct work {
 /* script/slices.c: long passes */
 /* struct work.status of a pass whose commands take too long for one event. */
 #define WORK_NEEDS_SLICES (-EINPROGRESS)
-/* Estimated CPU time of a slice, of an entry in an array or a reply, and of a lookup of an element. */
+/* Estimated CPU time of a slice, of an entry in an array or a reply, and of a lookup of an item. */
 #define EFFORT_SLICE	  (2 * ENV_MS)
 #define EFFORT_ENTRY	  100
-#define EFFORT_ELEMENT	  500
+#define EFFORT_ITEM	  500UL
 /* CPU time of all scripts of a transaction, over all of its passes. */
 #define SCRIPT_TOTAL_MS	  5000
 /* @commands runs those of a pass. Return: 0, -ENOMEM, or -EAGAIN if too many have slices. */

@@ -76,7 +76,6 @@ void throttle_enter(struct work *w)
 		work_start(w);
 	} else if (!cds_list_empty(&r->throttle.queue.works) || !writer_start(w)) {
 		r->counters.writes_throttled++;
-		w->cmds_n = w->cmds_all;
 		work_queue_enter(&r->throttle.queue, w, writer_start);
 	}
 }
@@ -93,6 +92,7 @@ void throttle_leave(struct work *w)
 void throttle_init(struct redis *r)
 {
 	work_queue_init(&r->throttle.queue, r);
+	r->throttle.queue.patient = true;
 	r->throttle.timer = (struct env_timer){ .fire = throttle_tick, .ctx = r };
 }
 

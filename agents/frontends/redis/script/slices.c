@@ -3,7 +3,7 @@
  * Long passes. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, or its commands DIRECT_SLICES, its
  * passes run again in slices, with the event loop in between. Such a transaction has a stack and an
  * interpreter of its own. Nothing that it writes is visible before its commit, so it can always be stopped.
- * Commands pause in work_spend(), which the functions that they use for elements and memory call.
+ * Commands pause in work_spend(), which the functions that they use for items and memory call.
  */
 #include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
@@ -80,8 +80,6 @@ bool slices_run(struct work *w)
 	if (ended && s->stop && !w->refusal)
 		w->refusal = s->stop;
 	s->committing = ended && !w->wait;
-	/* Every slice brings the next waiting transaction closer to its turn. */
-	w->r->slice_queue.progress_ns = env_now(w->r->config.env);
 	return ended;
 }
 

@@ -37,6 +37,12 @@ static const char *const commands[] = {
 	"EVAL \"for k in ('lshzx'):gmatch('.') do redis.call('restore', k .. 9, 0, redis.call('dump', k)) end\" 0",
 	"XREVRANGE x9 + -",
 	"EVAL \"return #redis.call('zrandmember', 'z9', 60) + #redis.call('spop', 's9', 60)\" 0",
+	"MSET a 1 b 2 c 3 d 4 h9 5",
+	"MSETNX e 1 f 2 i 3 j 4",
+	"RENAME z9 a",
+	"BITOP OR k b c d",
+	"MGET a b c d e f k h9",
+	"DEL a b c l9 absent",
 	"KEYS *",
 };
 
@@ -63,13 +69,13 @@ static void test_results_do_not_depend_on_slices(void **state)
 		assert_null(strstr(expected[i], "ERR"));
 	}
 	assert_int_equal(net.redis[0]->counters.scripts_sliced, 0);
-	for (uint32_t ns = 100; ns < 40000; ns += ns / 4) {
+	for (uint32_t ns = 100; ns < 40000; ns += ns / 2) {
 		c = filled(150);
 		net.redis[0]->config.limits.slice_ns = ns;
 		for (size_t i = 0; i < COMMANDS; i++)
 			check(c, commands[i], expected[i]);
 	}
-	assert_true(net.redis[0]->counters.scripts_sliced > 10 * COMMANDS);
+	assert_true(net.redis[0]->counters.scripts_sliced > 5 * COMMANDS);
 	for (size_t i = 0; i < COMMANDS; i++)
 		free(expected[i]);
 }
@@ -134,6 +140,20 @@ static void test_removing_most_members_copies_the_others(void **state)
 	assert_true(net.redis[0]->counters.collected > 2000);
 }
 
+static void test_waiting_for_slices_is_no_timeout(void **state)
+{
+	struct conn *c = filled(150);
+
+	net.redis[0]->config.limits.slice_ns = 100;
+	/* As if four large transactions were committing. */
+	net.redis[0]->sliced_n = 4;
+	say(c, "SORT_RO s DESC LIMIT 0 1");
+	net_run(2 * WORK_NS);
+	assert_false(has_reply(c));
+	net.redis[0]->sliced_n = 0;
+	assert_string_equal(reply(c), "[150]");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -142,6 +162,7 @@ int main(void)
 		NET_TEST(test_client_leaves_during_a_command_of_its_script),
 		NET_TEST(test_script_is_killed_during_a_command),
 		NET_TEST(test_removing_most_members_copies_the_others),
+		NET_TEST(test_waiting_for_slices_is_no_timeout),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

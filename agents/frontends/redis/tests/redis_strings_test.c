@@ -40,6 +40,7 @@ static void test_short_replies_do_not_read_the_value(void **state)
 	check(c, "MEMORY USAGE s", "1228801");
 	check(c, "GETRANGE s -3 -1", "end");
 	check(c, "GETBIT s 9830397", "1");
+	check(c, "BITCOUNT s -3 -1", "12");
 	check(c, "BITFIELD s GET u8 #1228799 GET u16 #614399 GET u8 9830396", "[100 28260 64]");
 	check(c, "SET s short NX", "nil");
 	check(c, "WATCH s", "OK");

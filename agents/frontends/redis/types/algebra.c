@@ -197,7 +197,7 @@ static enum call_result filter(struct algebra *a, uint64_t n)
 	for (uint32_t i = 1; i < a->n && !res; i++) {
 		size_t kept = 0;
 
-		for (size_t j = 0; j < r->n && work_spend(a->c->work, EFFORT_ELEMENT); j++) {
+		for (size_t j = 0; j < r->n && work_spend(a->c->work, EFFORT_ITEM); j++) {
 			struct member m = r->at[j], other = m;
 			bool found;
 
