@@ -686,8 +686,6 @@ void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);
 struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last);
 bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
 
-/* level.c */
-
 /* split.c */
 int txn_split(struct txn *txn);
 int txn_part_split(struct txn *txn, struct txn_part *p);
