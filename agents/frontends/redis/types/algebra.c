@@ -83,7 +83,7 @@ static enum call_result source_read(struct source *s, uint64_t n)
 	m->n = 0;
 	if (s->k.v.type == REDIS_ZSET) {
 		res = zset_read(&s->k, 0, n ?: s->k.v.count, false, m);
-		if (!res && m->n)
+		if (!res)
 			call_sort(s->k.c, m->at, m->n, sizeof(*m->at), name_order);
 		return res;
 	}

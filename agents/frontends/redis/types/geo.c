@@ -516,11 +516,10 @@ static enum call_result search(struct call *c, enum form form)
 		res = hits_find(&s);
 	if (res)
 		return res;
-	if (s.n)
-		call_sort(c, s.hits, s.n, sizeof(*s.hits), hit_score_order);
+	call_sort(c, s.hits, s.n, sizeof(*s.hits), hit_score_order);
 	if (s.any)
 		s.n = min_u64(s.n, (uint64_t)s.count);
-	if (s.n && (s.order || (s.count && !s.any)))
+	if (s.order || (s.count && !s.any))
 		call_sort(c, s.hits, s.n, sizeof(*s.hits), hit_order);
 	return hits_emit(&s, min_u64(s.n, (uint64_t)s.count ?: UINT64_MAX));
 }

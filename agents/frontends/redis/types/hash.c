@@ -192,24 +192,6 @@ static enum call_result cmd_hlen(struct call *c)
 	return coll_reply_count(c, REDIS_HASH);
 }
 
-/* Complete the values that a listing has cut. */
-static enum call_result values_read(struct coll *k, struct entries *e)
-{
-	enum call_result res = CALL_DONE;
-	struct item *item;
-
-	for (size_t i = 0; i < e->n; i++) {
-		if (e->at[i].value.len != DHT_LISTED_LEN)
-			continue;
-		res = both(res, coll_get(k, e->at[i].key, &item));
-		if (!res && !item)
-			return call_damaged(k->c);
-		if (!res)
-			e->at[i].value = item->now;
-	}
-	return res;
-}
-
 static enum call_result cmd_hrandfield(struct call *c)
 {
 	struct entries e = { 0 };
@@ -219,10 +201,8 @@ static enum call_result cmd_hrandfield(struct call *c)
 	enum call_result res = arg_sample(c, "withvalues", &count, &values);
 
 	res = res ?: coll_open(c, c->argv[1], REDIS_HASH, &k);
-	k.fields_only = true;
+	k.fields_only = !values;
 	res = res ?: coll_sample(&k, count, &e);
-	if (!res && values)
-		res = values_read(&k, &e);
 	if (res || c->argc == 2)
 		return res ?: e.n ? reply_bulk(c, e.at[0].key) : reply_null(c);
 	pairs = values && c->reply->proto > 2;
