@@ -277,7 +277,10 @@ static const struct store_ops zones_ops = {
 
 size_t zones_arena_size(uint32_t zones_max)
 {
-	return sizeof(struct zones) + zones_max * (sizeof(struct zone) + sizeof(struct zone_head)) +
+	size_t each =
+		sizeof(struct zone) + sizeof(struct zone_head) + ZONE_KEY_SHORT + PAGE_KEY_MAX + 16;
+
+	return sizeof(struct zones) + zones_max * each +
 	       STORE_BATCH_MAX * sizeof(struct zone_change) + (size_t)SLOTS_MAX * sizeof(uint16_t) +
 	       PAGE_RECORD_MAX + 128;
 }
@@ -301,6 +304,8 @@ struct store *zones_init(struct arena *arena, struct store *base, uint32_t zones
 	z->change = arena_alloc(arena, STORE_BATCH_MAX * sizeof(*z->change));
 	z->slot = arena_alloc(arena, (size_t)SLOTS_MAX * sizeof(*z->slot));
 	z->record = arena_alloc(arena, PAGE_RECORD_MAX);
+	pool_init(&z->short_keys, arena, ZONE_KEY_SHORT, zones_max);
+	pool_init(&z->long_keys, arena, PAGE_KEY_MAX, zones_max);
 	return &z->store;
 }
 

@@ -8,8 +8,8 @@
 #include <common/base/key_head.h>
 #include <overlay/ring/items/zones.h>
 
-/* Longest boundary. Keys that agree in so many bytes stay in one zone. */
-#define ZONE_KEY_MAX	127
+/* Most boundaries are at most this long. */
+#define ZONE_KEY_SHORT	64
 /* Consecutive invisible records that get a zone of their own, which scans then skip. */
 #define ZONE_RUN	32
 /* Summaries of recently read records, and the longest key that is cached. */
@@ -17,9 +17,10 @@
 #define ZONE_RECENT_KEY 111
 #define ZONE_HEAD_WORDS 4
 
+/* A copy of a boundary. */
 struct zone_key {
-	uint8_t len;
-	uint8_t b[ZONE_KEY_MAX];
+	uint16_t len;
+	uint8_t b[PAGE_KEY_MAX];
 };
 
 /* @due_us are lower bounds; the counts, and the sum of zone_weight(), are exact. */
@@ -33,7 +34,8 @@ struct zone_sum {
 struct zone {
 	struct zone_sum sum;
 	uint64_t unsplit;
-	struct zone_key start;
+	uint8_t *start;
+	uint16_t start_len;
 };
 
 /* The start of a key, padded with zeros, as big-endian numbers. */
@@ -92,6 +94,9 @@ struct zones {
 	uint32_t n;
 	uint32_t max;
 	struct zone *zone;
+	/* Memory for the starts of the zones. */
+	struct pool short_keys;
+	struct pool long_keys;
 	/* The start of each zone once more, packed so that a search reads few cache lines. */
 	struct zone_head *head;
 	/* Changes when records are written without an update of @recent. */
@@ -111,7 +116,13 @@ static inline struct bytes zone_start(const struct zones *z, uint32_t i)
 {
 	static const uint8_t end = PAGE_PREFIX + 1;
 
-	return i < z->n ? bytes_of(z->zone[i].start.b, z->zone[i].start.len) : bytes_of(&end, 1);
+	return i < z->n ? bytes_of(z->zone[i].start, z->zone[i].start_len) : bytes_of(&end, 1);
+}
+
+static inline struct bytes zone_key_set(struct zone_key *to, struct bytes key)
+{
+	to->len = (uint16_t)key.len;
+	return bytes_of(memcpy(to->b, key.data, key.len), key.len);
 }
 
 static inline struct zone_head zone_head_of(struct bytes key)

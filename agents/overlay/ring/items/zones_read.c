@@ -68,7 +68,8 @@ static int view_scan(struct store *store, struct bytes from, struct bytes to, st
 			    .visit = visit,
 			    .ctx = ctx };
 	struct zones *z = f.view->zones;
-	struct zone_key sparse = { 0 };
+	struct bytes sparse = { 0 };
+	struct zone_key mem;
 	int err = 0;
 
 	xassert(z->loaded && to.len);
@@ -85,11 +86,11 @@ static int view_scan(struct store *store, struct bytes from, struct bytes to, st
 		f.sparse = false;
 		err = store_scan(z->base, first, end, filter_visit, &f);
 		if (f.sparse && !sparse.len && zone->unsplit != zone->sum.weight)
-			sparse = zone->start;
+			sparse = zone_key_set(&mem, zone_start(z, i));
 	}
 	/* The next scan skips these tombstones. */
 	if (sparse.len && f.view->kind == ZONE_VISIBLE && !err)
-		zone_split(z, bytes_of(sparse.b, sparse.len));
+		zone_split(z, sparse);
 	return err;
 }
 

@@ -19,7 +19,7 @@ static const struct zone_sum empty = { .due_us = { ZONE_NEVER, ZONE_NEVER, ZONE_
  * @piece: records since the last cut, without @run
  * @run: invisible records directly before the current one
  * @run_start: boundary before @run; empty if there is none
- * @prev: start of the previous key
+ * @prev: the previous key
  */
 struct splitter {
 	struct zones *z;
@@ -39,6 +39,24 @@ uint64_t zone_target(const struct zones *z)
 	uint64_t n = 2 * z->weight / z->max;
 
 	return n > ZONE_RECORDS_MIN ? n : ZONE_RECORDS_MIN;
+}
+
+static struct pool *keys_of(struct zones *z, size_t len)
+{
+	return len <= ZONE_KEY_SHORT ? &z->short_keys : &z->long_keys;
+}
+
+/* Each pool has a key for every zone, so this cannot fail. */
+static void start_set(struct zones *z, uint32_t i, struct bytes key)
+{
+	z->zone[i].start = memcpy(pool_get(keys_of(z, key.len)), key.data, key.len);
+	z->zone[i].start_len = (uint16_t)key.len;
+	z->head[i] = zone_head_of(key);
+}
+
+static void start_free(struct zones *z, uint32_t i)
+{
+	pool_put(keys_of(z, z->zone[i].start_len), z->zone[i].start);
 }
 
 static void sum_fold(struct zone_sum *into, struct zone_sum *from)
@@ -67,6 +85,7 @@ static void zones_merge(struct zones *z, uint32_t n)
 
 		if (i < n && last->sum.weight + z->zone[i].sum.weight <= most) {
 			sum_fold(&last->sum, &z->zone[i].sum);
+			start_free(z, i);
 			continue;
 		}
 		z->zone[++kept] = z->zone[i];
@@ -75,35 +94,30 @@ static void zones_merge(struct zones *z, uint32_t n)
 	z->n = kept + 1;
 }
 
-/* The shortest prefix of @key above the previous key; empty if that is too long. */
-static struct zone_key boundary(const struct zone_key *prev, struct bytes key)
+/* The shortest prefix of @key above the previous key; empty if there was none. */
+static struct bytes boundary(const struct zone_key *prev, struct bytes key)
 {
-	struct zone_key at = { 0 };
 	size_t same = 0;
 
 	while (same < prev->len && same < key.len && prev->b[same] == key.data[same])
 		same++;
-	if (prev->len && same < ZONE_KEY_MAX && same < key.len) {
-		at.len = (uint8_t)(same + 1);
-		memcpy(at.b, key.data, at.len);
-	}
-	return at;
+	return bytes_of(key.data,
+			prev->len && same < key.len && same < PAGE_KEY_MAX ? same + 1 : 0);
 }
 
 /* Make a zone of @s->piece, whose records are those before @end. */
-static void piece_cut(struct splitter *s, const struct zone_key *end)
+static void piece_cut(struct splitter *s, struct bytes end)
 {
 	struct zones *z = s->z;
 	struct zone *zone = &z->zone[s->at], *rest = zone + 1;
 
-	if (!end->len || !s->piece.n[ZONE_ANY] || z->n == z->max)
+	if (!end.len || !s->piece.n[ZONE_ANY] || z->n == z->max)
 		return;
 	memmove(rest, zone, (z->n - s->at) * sizeof(*zone));
 	memmove(z->head + s->at + 1, z->head + s->at, (z->n - s->at) * sizeof(*z->head));
 	z->n++;
 	s->at++;
-	rest->start = *end;
-	z->head[s->at] = zone_head_of(zone_start(z, s->at));
+	start_set(z, s->at, end);
 	rest->unsplit = zone->unsplit = 0;
 	for (uint32_t k = 0; k < ZONE_KINDS && !s->loading; k++)
 		rest->sum.n[k] -= s->piece.n[k];
@@ -122,7 +136,7 @@ static bool run_end(struct splitter *s)
 	bool own = s->run.n[ZONE_ANY] >= ZONE_RUN;
 
 	if (own)
-		piece_cut(s, &s->run_start);
+		piece_cut(s, bytes_of(s->run_start.b, s->run_start.len));
 	sum_fold(&s->piece, &s->run);
 	return own;
 }
@@ -137,21 +151,17 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes record)
 	visible = f.kinds >> ZONE_VISIBLE & 1;
 	if (cut || (visible && s->run.n[ZONE_ANY]))
 		cut |= run_end(s);
-	if (cut) {
-		struct zone_key end = boundary(&s->prev, key);
-
-		piece_cut(s, &end);
-	}
+	if (cut)
+		piece_cut(s, boundary(&s->prev, key));
 	s->stopped = !s->loading && (s->left <= 0 || s->z->n == s->z->max);
 	if (s->stopped)
 		return false;
 	s->left -= store_weight(f.size);
 	if (!visible && !s->run.n[ZONE_ANY])
-		s->run_start = boundary(&s->prev, key);
+		zone_key_set(&s->run_start, boundary(&s->prev, key));
 	zone_sum_add(visible ? &s->piece : &s->run, &f);
 	s->z->weight += s->loading ? store_weight(f.size) : 0;
-	s->prev.len = (uint8_t)(key.len < ZONE_KEY_MAX ? key.len : ZONE_KEY_MAX);
-	memcpy(s->prev.b, key.data, s->prev.len);
+	zone_key_set(&s->prev, bytes_of(key.data, key.len < PAGE_KEY_MAX ? key.len : PAGE_KEY_MAX));
 	return true;
 }
 
@@ -159,15 +169,12 @@ static int split_scan(struct splitter *s)
 {
 	struct zones *z = s->z;
 	/* The zones move during the scan. */
-	struct zone_key from = z->zone[s->at].start, to = { 0 };
-	struct bytes end = zone_start(z, s->at + 1);
+	struct zone_key from, to;
 	int err;
 
-	to.len = (uint8_t)end.len;
-	memcpy(to.b, end.data, end.len);
 	s->piece = s->run = empty;
-	err = store_scan(z->base, bytes_of(from.b, from.len), bytes_of(to.b, to.len), split_visit,
-			 s);
+	err = store_scan(z->base, zone_key_set(&from, zone_start(z, s->at)),
+			 zone_key_set(&to, zone_start(z, s->at + 1)), split_visit, s);
 	if (err || s->stopped)
 		return err;
 	run_end(s);
@@ -210,9 +217,12 @@ int zones_load(struct store *store)
 
 	if (!z || z->loaded)
 		return 0;
+	for (uint32_t i = 0; i < z->n; i++)
+		start_free(z, i);
 	z->n = 1;
 	z->weight = 0;
-	z->zone[0] = (struct zone){ .sum = empty, .start = { 1, { PAGE_PREFIX } } };
+	z->zone[0] = (struct zone){ .sum = empty };
+	start_set(z, 0, bytes_of(&(uint8_t){ PAGE_PREFIX }, 1));
 	err = split_scan(&s);
 	z->loaded = !err;
 	return err;

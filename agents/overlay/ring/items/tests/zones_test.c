@@ -14,7 +14,7 @@
 
 #define KEYS	40000
 #define BATCH	64
-#define KEY_LEN 160
+#define KEY_LEN (PAGE_KEY_MAX + 1)
 #define DUE_US	100
 
 /* A record is one byte: 'v' for a value, 'L' for one of 60 KiB, 't' for a tombstone, 'x' for a vote. */
@@ -222,15 +222,6 @@ static void test_zones_run_out(void **state)
 	check_ranges();
 }
 
-static void test_long_common_prefix(void **state)
-{
-	t.padding = 140;
-	write_keys(0, 4000, false, "vt");
-	assert_true(t.reads < 5 * 4000ULL);
-	check_range(0, KEYS);
-	check_range(100, 200);
-}
-
 static void test_reads_little(void **state)
 {
 	struct bytes from = bytes_str("i"), to = bytes_str("j");
@@ -273,6 +264,14 @@ static void test_sweep_reads_due_zones(void **state)
 	assert_int_equal(sweep(DUE_US + 9), 0);
 	write_keys(777, 3, false, "-");
 	assert_int_equal(sweep(DUE_US + 10), 1);
+}
+
+static void test_long_common_prefix(void **state)
+{
+	t.padding = PAGE_KEY_MAX - 2;
+	test_sweep_reads_due_zones(state);
+	test_reads_little(state);
+	test_zones_run_out(state);
 }
 
 static void test_long_values_have_small_zones(void **state)
