@@ -10,6 +10,7 @@
 #include <common/store/batch.h>
 #include <common/store/map.h>
 #include <common/store/merge.h>
+#include <common/store/patch.h>
 
 #define MOVE_BYTES	(8ULL * 1024 * 1024)
 #define TABLE_MAX_MOVES 8
@@ -80,6 +81,7 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * @mark: its value of the mark
  * @ops: MOVE_ITEMS + 1 operations
  * @changes: STORE_BATCH_MAX of them
+ * @replaced: as many values; see batch_replaced()
  * @got: what the last read has found in @table, or NULL; it is usually written next
  * @scratch: its record
  * @failed: log or base have failed
@@ -110,6 +112,7 @@ struct store_journal {
 	uint8_t mark[8];
 	struct store_op *ops;
 	struct journal_change *changes;
+	struct bytes *replaced;
 	struct store_item *got;
 	struct buf scratch;
 	bool failed;
@@ -437,6 +440,27 @@ static void batch_apply(struct store_journal *j, const struct store_op *ops, uin
 	j->got = NULL;
 }
 
+/*
+ * The values that the log may refer to. They are in @table, so a replay gets them from the log too; an
+ * interrupted move may overwrite those of the base.
+ */
+static const struct bytes *batch_replaced(struct store_journal *j, const struct store_op *ops,
+					  uint32_t n)
+{
+	bool keys_differ = n == 1 || ops->read;
+
+	if (!keys_differ || !j->config.may_patch || !j->config.may_patch(j->config.ctx))
+		return NULL;
+	for (uint32_t i = 0; i < n; i++) {
+		const struct store_item *item = ops[i].value.len < STORE_PATCH_MIN ?
+							NULL :
+							store_map_get(&j->table, ops[i].key);
+
+		j->replaced[i] = item && !item->del ? store_item_value(item) : bytes_of(NULL, 0);
+	}
+	return j->replaced;
+}
+
 static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n, bool grows)
 {
 	uint64_t bytes;
@@ -445,7 +469,9 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 	if (err)
 		return err;
 	j->scratch.len = 0;
-	if (store_batch_encode(ops, n, &j->scratch))
+	if (bytes + (uint64_t)n * STORE_BATCH_OP_HDR > STORE_JOURNAL_BATCH_MAX ||
+	    store_batch_encode(ops, n, bytes < STORE_PATCH_MIN ? NULL : batch_replaced(j, ops, n),
+			       &j->scratch))
 		return -EINVAL;
 	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
 		return -ENOSPC;
@@ -529,11 +555,24 @@ struct journal_replay {
 	uint64_t first;
 };
 
+/* Replace the patch in @op with the value. */
+static int replay_patch(struct store_journal *j, struct store_op *op)
+{
+	const struct store_item *item = store_map_get(&j->table, op->key);
+
+	j->scratch.len = 0;
+	if (!item || item->del || store_patch_apply(store_item_value(item), op->value, &j->scratch))
+		return -EBADMSG;
+	op->value = buf_bytes(&j->scratch);
+	return 0;
+}
+
 static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 {
 	struct journal_replay *r = ctx;
 	struct store_journal *j = r->j;
 	struct store_op op;
+	bool patch;
 	int err;
 
 	if (!r->first)
@@ -542,9 +581,11 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 	if (seq <= j->upto)
 		return 0;
 	j->logged += record.len;
-	while (!(err = store_batch_next(&record, &op))) {
+	while (!(err = store_batch_next(&record, &op, &patch))) {
 		if (MUTANT(store_journal_replays_backwards) && store_map_get(&j->table, op.key))
 			continue;
+		if (patch && replay_patch(j, &op))
+			return -EBADMSG;
 		if (batch_prepare(j, &op, 1))
 			return -ENOMEM;
 		batch_apply(j, &op, 1);
@@ -604,9 +645,12 @@ int store_journal_open(const struct store_journal_config *config, struct store_j
 	j->ticket = (struct store_ticket){ .done = batch_moved, .ctx = j };
 	j->ops = calloc(MOVE_ITEMS + 1, sizeof(*j->ops));
 	j->changes = calloc(STORE_BATCH_MAX, sizeof(*j->changes));
+	j->replaced = calloc(STORE_BATCH_MAX, sizeof(*j->replaced));
 	j->scratch = buf_of(malloc(STORE_JOURNAL_BATCH_MAX), STORE_JOURNAL_BATCH_MAX);
 	/* This draws the hash key, which all later tables inherit. */
-	err = j->ops && j->changes && j->scratch.data ? store_map_reserve(&j->table, 1) : -ENOMEM;
+	err = j->ops && j->changes && j->replaced && j->scratch.data ?
+		      store_map_reserve(&j->table, 1) :
+		      -ENOMEM;
 	if (!err)
 		err = replay(j);
 	if (err) {
@@ -634,6 +678,7 @@ void store_journal_close(struct store_journal *j)
 	store_map_clear(&j->old);
 	free(j->ops);
 	free(j->changes);
+	free(j->replaced);
 	free(j->scratch.data);
 	free(j);
 }

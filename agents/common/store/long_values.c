@@ -43,7 +43,7 @@ int long_values_create(struct long_values *l)
 	return sqlite3_exec(l->db,
 			    "BEGIN IMMEDIATE;"
 			    "CREATE TABLE long_values(id INTEGER PRIMARY KEY, v BLOB NOT NULL);"
-			    "PRAGMA user_version = 4;"
+			    "PRAGMA user_version = 5;"
 			    "COMMIT;",
 			    NULL, NULL, NULL);
 }

@@ -14,7 +14,7 @@
 
 #include <common/base/bytes.h>
 
-#define LONG_VALUES_FORMAT 4
+#define LONG_VALUES_FORMAT 5
 
 /*
  * The use of the table by one connection. Its statements are prepared when they are first needed.

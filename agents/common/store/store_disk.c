@@ -121,6 +121,13 @@ static bool may_grow(void *ctx, uint64_t bytes)
 	return true;
 }
 
+static bool may_patch(void *ctx)
+{
+	struct store_disk *d = ctx;
+
+	return store_sqlite_converted(d->base);
+}
+
 static int open_base(struct store_disk *d, const struct store_disk_config *config, char *reason)
 {
 	struct store_sqlite_config c = { .journal = true,
@@ -158,6 +165,7 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 								   MOVE_BYTES_MAX / 2,
 		.table_max = table_max,
 		.may_grow = may_grow,
+		.may_patch = may_patch,
 		.ctx = d,
 	};
 	int err;

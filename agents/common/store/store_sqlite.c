@@ -25,6 +25,8 @@
 #define FORMAT_JOURNAL	  2
 /* As FORMAT_JOURNAL, with checksums of pages, which an older version would not keep up. */
 #define FORMAT_SUMMED	  3
+/* As LONG_VALUES_FORMAT, without patches in the journal. */
+#define FORMAT_UNPATCHED  4
 /* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
 #define CONVERT_BYTES	  (32 * 1024ULL)
 #define READER_BUSY_MS	  1000
@@ -68,7 +70,7 @@ struct store_sqlite {
 	sqlite3_stmt *scan;
 	struct long_values long_reads;
 	sqlite3 *db;
-	int64_t format;
+	_Atomic int64_t format;
 	struct long_values long_writes;
 	sqlite3_stmt *begin;
 	sqlite3_stmt *commit;
@@ -446,7 +448,7 @@ static int db_reserve(sqlite3 *db, int wanted)
 }
 
 /* A database is ours, or it is empty and becomes ours. */
-static int db_format(sqlite3 *db, const struct store_sqlite_config *config, int64_t *format,
+static int db_format(sqlite3 *db, const struct store_sqlite_config *config, _Atomic int64_t *format,
 		     char *reason)
 {
 	static const char setup[] =
@@ -459,13 +461,14 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, int6
 	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
 	int64_t app, version, pages;
 	char sql[32];
+	bool older;
 
 	if (pragma_int(db, "PRAGMA application_id", &app) ||
 	    pragma_int(db, "PRAGMA user_version", &version) ||
 	    pragma_int(db, "PRAGMA schema_version", &pages))
 		return db_fail(db, config->path, reason);
 	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
-		wanted = version < LONG_VALUES_FORMAT ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
+		wanted = version < FORMAT_UNPATCHED ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
 	*format = wanted;
 	if (!app && !version && !pages) {
 		if (sqlite3_exec(db, setup, NULL, NULL, NULL))
@@ -473,7 +476,9 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, int6
 		app = APPLICATION_ID;
 		version = FORMAT_PLAIN;
 	}
-	if (app != APPLICATION_ID || (version != wanted && version != FORMAT_PLAIN)) {
+	older = version == FORMAT_PLAIN ||
+		(version == FORMAT_UNPATCHED && wanted == LONG_VALUES_FORMAT);
+	if (app != APPLICATION_ID || (version != wanted && !older)) {
 		snprintf(reason, STORE_REASON_MAX,
 			 "%s: not a store of this program, or of format %lld instead of %lld",
 			 config->path, (long long)version, (long long)wanted);
@@ -658,6 +663,11 @@ void store_sqlite_shrink(struct store_sqlite *s, bool eager)
 		s->backoff--;
 	else if ((s->wanted || (eager && s->useful)) && !store_writer_full(&s->writer))
 		store_writer_kick(&s->writer);
+}
+
+bool store_sqlite_converted(struct store_sqlite *s)
+{
+	return s->format == LONG_VALUES_FORMAT;
 }
 
 uint64_t store_sqlite_bytes(struct store_sqlite *s)

@@ -115,6 +115,9 @@ void store_sqlite_shrink(struct store_sqlite *s, bool eager);
  */
 uint64_t store_sqlite_bytes(struct store_sqlite *s);
 
+/* Does the database durably have the format for long values, which allows patches in its journal? */
+bool store_sqlite_converted(struct store_sqlite *s);
+
 /**
  * store_sqlite_stalled() - sample the writer's progress; see store_writer_stalled()
  * @s: store

@@ -6,35 +6,11 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <common/base/bytes_common.h>
 #include <common/base/crc32c.h>
 
 /* Bytes that a delta must save. */
 #define SAVED_MIN 64
-/* Bytes that are compared at a time. */
-#define STRIDE	  32
-
-static size_t common_head(const uint8_t *a, const uint8_t *b, size_t most)
-{
-	size_t n = 0;
-
-	while (n + STRIDE <= most && !memcmp(a + n, b + n, STRIDE))
-		n += STRIDE;
-	while (n < most && a[n] == b[n])
-		n++;
-	return n;
-}
-
-/* @a and @b point to the ends of the values. */
-static size_t common_tail(const uint8_t *a, const uint8_t *b, size_t most)
-{
-	size_t n = 0;
-
-	while (n + STRIDE <= most && !memcmp(a - n - STRIDE, b - n - STRIDE, STRIDE))
-		n += STRIDE;
-	while (n < most && *(a - n - 1) == *(b - n - 1))
-		n++;
-	return n;
-}
 
 /* Set the delta of a part, if one is worth sending. Call it before the value is split into chunks. */
 void txn_delta_find(struct txn_part *p)
@@ -44,8 +20,9 @@ void txn_delta_find(struct txn_part *p)
 	if (most < SAVED_MIN || !p->read || p->split || dht_value_chunked(p->old) ||
 	    dht_value_chunked(p->value))
 		return;
-	head = common_head(p->old.data, p->value.data, most);
-	tail = common_tail(p->old.data + p->old.len, p->value.data + p->value.len, most - head);
+	head = bytes_common_head(p->old.data, p->value.data, most);
+	tail = bytes_common_tail(p->old.data + p->old.len, p->value.data + p->value.len,
+				 most - head);
 	if (head + tail >= SAVED_MIN)
 		p->delta = (struct txn_delta){ .head = (uint32_t)head,
 					       .tail = (uint32_t)tail,

@@ -25,7 +25,7 @@ db_format() { # number
 
 # Replace some of the long values that the release has stored.
 convert_database() {
-	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually db_format 4
+	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually db_format 5
 }
 
 node_ids() { # version
@@ -59,7 +59,7 @@ upgrade_stopped_grid() { # kind, signal
 		two "$kind: a subscriber continues at its cursor"
 	is "$(printf '%s\n' 'RPUSH late:list x' 'HSET late:hash a 2 c 3' 'HLEN late:hash' 'INCR late:number' |
 		redis 2 | xargs)" "62 1 63 -41" "$kind: old values can be changed"
-	run_ok "$kind: long values convert the database to format 4" convert_database
+	run_ok "$kind: long values convert the database to format 5" convert_database
 	must "$kind: the new agents stop" grid_stop KILL 0 1 2
 	must "$kind: and start again" grid_start new 0 1 2
 	check_set new 2 early "$kind: the first set is still whole"

@@ -300,12 +300,21 @@ static void test_long_values(void **state)
 	assert_int_equal(query("PRAGMA user_version"), 3);
 	write_long("  cdef");
 	assert_long("a.cdef");
-	assert_int_equal(query("PRAGMA user_version"), 4);
+	assert_int_equal(query("PRAGMA user_version"), 5);
 	assert_int_equal(query("SELECT count(*) FROM long_values"), 4);
 	/* Each kind of row is replaced by each other kind, and no value stays behind. */
 	write_long("ABC.-");
 	assert_int_equal(query("SELECT count(*) FROM long_values"), 4);
 	assert_long("ABC.f");
+}
+
+static void test_format_4(void **state)
+{
+	reopen();
+	write_long("ab");
+	query("PRAGMA user_version = 4");
+	assert_int_equal(query("PRAGMA user_version"), 5);
+	assert_long("ab");
 }
 
 static void test_lost_long_value(void **state)
@@ -334,6 +343,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
 	};
 

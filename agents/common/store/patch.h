@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A value, encoded by reference to the one that it replaces. The steps of a transaction change a few
+ * bytes around a key's value, and a patch keeps the log from repeating that value at each step.
+ *
+ *	u32 length, that many bytes, u32 offset and u32 length of a part of the old value; repeated
+ *
+ * The numbers are big-endian.
+ */
+#ifndef _XOS_STORE_PATCH_H
+#define _XOS_STORE_PATCH_H
+
+#include <common/base/buf.h>
+
+/* Shorter values are not worth the search. */
+#define STORE_PATCH_MIN 1024
+
+/**
+ * store_patch_encode() - look for a few long parts that two values share
+ * @old: the value before
+ * @value: the value after
+ * @out: memory for @value.len bytes
+ *
+ * Return: the length of the patch in @out, which is less than that of @value; 0 if there is none.
+ */
+size_t store_patch_encode(struct bytes old, struct bytes value, uint8_t *out);
+
+/* Append the value that @patch makes of @old to @out. Return: 0 or -EBADMSG. */
+int store_patch_apply(struct bytes old, struct bytes patch, struct buf *out);
+
+#endif
