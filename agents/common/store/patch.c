@@ -6,7 +6,7 @@
 #include <common/base/be.h>
 #include <common/base/bytes_common.h>
 
-/* Bytes of the new value that are searched for in the old one, and the most searches for one value. */
+/* Bytes of the new value that are searched for in the old one, and how many such samples a value has. */
 #define SAMPLE_LEN  64
 #define SAMPLES	    6
 #define STEP_HEADER 12

@@ -459,7 +459,7 @@ static int db_format(sqlite3 *db, const struct store_sqlite_config *config, _Ato
 		" WITHOUT ROWID;"
 		"COMMIT;";
 	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
-	int64_t app, version, pages;
+	int64_t app = 0, version = 0, pages = 0;
 	char sql[32];
 	bool older;
 

@@ -45,6 +45,7 @@ static size_t crash(void)
 
 	store_mem_log_sync(t.log, STORE_MEM_ALL);
 	store_journal_close(t.journal);
+	t.journal = NULL;
 	store_mem_crash(t.base, 0);
 	store_mem_log_crash(t.log, 0, 0);
 	assert_int_equal(store_log_replay(c.log, count_bytes, &bytes), 0);
