@@ -65,12 +65,15 @@ static void queue_free(struct conn_queue *q, size_t *held)
 /* An idle connection does not keep the buffer of a long message. */
 static void queue_consume(const struct conn *c, struct conn_queue *q, size_t len, size_t *held)
 {
+	const struct conn_limits *l = c->pool->limits;
+	bool scarce = l->keep_all_max && *held > l->keep_all_max;
+
 	q->at += len;
 	if (q->at < q->len)
 		return;
 	q->at = 0;
 	q->len = 0;
-	if (q->cap > c->pool->limits->buffer_keep)
+	if (q->cap > (scarce ? l->buffer_min : l->buffer_keep))
 		queue_free(q, held);
 }
 

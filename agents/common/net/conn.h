@@ -20,6 +20,7 @@
  * struct conn_limits - buffer limits of a server, in bytes; a connection that exceeds one dies
  * @buffer_min: first allocation of a buffer, and size of a read with TLS
  * @buffer_keep: a larger buffer is freed when it becomes empty
+ * @keep_all_max: so is any above @buffer_min, while those of its direction take more than this; or 0
  * @in_max: input of one connection that was not consumed
  * @out_max: output of one connection that was not sent
  * @in_all_max: input buffers of all connections; those up to @buffer_keep are exempt. 0: no limit
@@ -29,6 +30,7 @@
 struct conn_limits {
 	size_t buffer_min;
 	size_t buffer_keep;
+	size_t keep_all_max;
 	size_t in_max;
 	size_t out_max;
 	size_t in_all_max;

@@ -17,6 +17,10 @@
 #define BATCH_WAITS_MAX 4
 /* A script counts as this many commands. */
 #define SCRIPT_WEIGHT	8
+/* Batches above either size run in at most BULKY_MAX transactions, which leaves slots for small ones. */
+#define BULKY_BYTES	(16UL * 1024)
+#define BULKY_ARGS	512
+#define BULKY_MAX	48
 /* See batches_linger(). */
 #define LINGER_ITEMS	16
 #define LINGER_MAX_NS	(4 * ENV_MS)
@@ -203,6 +207,7 @@ void batches_release(struct work *w)
 		index_del(&r->reserved, &res->node);
 	}
 	work_mem_free(w, &w->reserved);
+	r->bulky_n -= w->bulky;
 	waiting_return(w);
 }
 
@@ -273,11 +278,21 @@ static bool is_own(const struct cmd *batch)
 	return batch->def->flags & CMD_INTERNAL;
 }
 
+static bool is_bulky(const struct cmd *batch)
+{
+	struct batch_size size = { 0 };
+
+	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next)
+		batch_size_add(&size, cmd);
+	return (size.bytes > BULKY_BYTES || size.args > BULKY_ARGS) && !is_own(batch);
+}
+
 /* Return: false if it needs a new transaction and there cannot be one now. */
 static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
 {
 	struct conflict found = { 0 };
 	struct work *w;
+	bool bulky;
 
 	for (struct cmd *cmd = batch; cmd && r->reserved.n && !found.running; cmd = cmd->next)
 		conflict_find(cmd, &found);
@@ -288,9 +303,17 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 		batch_wait(batch, w, found.hash);
 		return true;
 	}
+	bulky = is_bulky(batch);
+	if (bulky && r->bulky_n == BULKY_MAX) {
+		r->counters.works_full++;
+		cds_list_add_tail(&batch->wait, &r->bulky_backlog);
+		return true;
+	}
 	w = r->works_n < r->config.limits.works_max || is_own(batch) ? work_new(r) : NULL;
 	if (w && batch_join(w, batch)) {
 		w->open = true;
+		w->bulky = bulky;
+		r->bulky_n += bulky;
 		cds_list_add_tail(&w->turn, opened);
 		return true;
 	}
@@ -299,10 +322,18 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 	return false;
 }
 
+/* Bulky batches that have waited come first as soon as one of them can start. */
+static struct cds_list_head *backlog_next(struct redis *r)
+{
+	bool fits = r->bulky_n < BULKY_MAX && r->works_n < r->config.limits.works_max;
+
+	return fits && !cds_list_empty(&r->bulky_backlog) ? &r->bulky_backlog : &r->backlog;
+}
+
 static bool backlog_place(struct redis *r, struct cds_list_head *opened)
 {
-	while (!cds_list_empty(&r->backlog)) {
-		struct cmd *batch = cds_list_first_entry(&r->backlog, struct cmd, wait);
+	while (!cds_list_empty(backlog_next(r))) {
+		struct cmd *batch = cds_list_first_entry(backlog_next(r), struct cmd, wait);
 
 		cds_list_del(&batch->wait);
 		if (!batch_place(r, batch, opened)) {
@@ -350,6 +381,7 @@ void batches_free(struct redis *r)
 {
 	struct cmd *batch, *tmp;
 
+	cds_list_splice(&r->bulky_backlog, &r->backlog);
 	cds_list_for_each_entry_safe(batch, tmp, &r->backlog, wait) {
 		for (struct cmd *cmd = batch, *next; cmd; cmd = next) {
 			next = cmd->next;

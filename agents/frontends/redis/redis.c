@@ -26,6 +26,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->push.grow = reply_grow;
 	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
+	CDS_INIT_LIST_HEAD(&r->bulky_backlog);
 	work_queue_init(&r->read_queue, r);
 	work_queue_init(&r->range_queue, r);
 	work_queue_init(&r->slice_queue, r);

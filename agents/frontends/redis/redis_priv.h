@@ -36,10 +36,11 @@
 #define WORK_NS		   (5 * ENV_SEC)
 /* Bytes of a client's commands and replies, from which on it has one command under way. */
 #define HELD_MAX	   (16 * 1024 * 1024)
-/* The same for all clients: above it, a command with a reply over REPLY_PIECE is refused. */
+/* The same for all clients: above it, a command with a reply over REPLY_LONG is refused. */
 #define HELD_ALL_MAX	   (1024UL * 1024 * 1024)
+#define REPLY_LONG	   (1024UL * 1024)
 /* A longer reply is passed to the socket in pieces, as the client reads. */
-#define REPLY_PIECE	   (1024UL * 1024)
+#define REPLY_PIECE	   (16UL * 1024)
 /* The queues of MULTI of all clients may take this many times the limit of one. */
 #define MULTI_ALL_TIMES	   8
 /* Commands that are kept for the next ones. */
@@ -327,6 +328,8 @@ struct redis_census {
  * @client_ids: last number given to a client
  * @works: transactions under way
  * @works_n: how many
+ * @bulky_n: those of them that began with a bulky batch, see batch.c
+ * @bulky_backlog: such batches that wait until there are fewer
  * @works_woken: those of them that serve clients that were blocked
  * @works_large: those that are large
  * @spare_works: transactions kept for reuse
@@ -393,6 +396,8 @@ struct redis {
 	uint64_t client_ids;
 	struct cds_list_head works;
 	uint32_t works_n;
+	uint32_t bulky_n;
+	struct cds_list_head bulky_backlog;
 	uint32_t works_woken;
 	uint32_t works_large;
 	struct cds_list_head spare_works;

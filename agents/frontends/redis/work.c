@@ -507,7 +507,7 @@ static void pass_end(struct work *w)
 		work_refuse(w);
 	else if (w->replies > replies_max(w))
 		work_end(w, -E2BIG);
-	else if (w->replies > REPLY_PIECE && w->r->held + w->replies > HELD_ALL_MAX)
+	else if (w->replies > REPLY_LONG && w->r->held + w->replies > HELD_ALL_MAX)
 		work_end(w, -ENOBUFS);
 	else
 		work_commit(w);

@@ -222,6 +222,7 @@ struct watch {
  * @adds: one may create keys or elements
  * @woken: it serves a client that was blocked
  * @large: it is one of the WORKS_LARGE_MAX
+ * @bulky: it counts in struct redis.bulky_n
  * @admitted: it counts in struct throttle.running
  * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
  * @reservations: keys that it has reserved, see batch.c
@@ -311,6 +312,7 @@ struct work {
 	bool adds;
 	bool woken;
 	bool large;
+	bool bulky;
 	bool admitted;
 	bool keeps_values;
 	struct reservation *reservations;

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 13
+plan 14
 
 grid_built
 export PYTHONDONTWRITEBYTECODE=1
@@ -57,6 +57,9 @@ run_fail_with "was not copied: target: ERR" "a key that cannot be copied is name
 	import to "$host:8400"
 run_fail_with 'cannot connect to the target' "so is a server that does not answer" \
 	import to "$host:8398"
+
+run_ok "300 connections that have each read a large value stay open" \
+	python3 "$lib/redis_pool.py" "$host" 8400
 
 is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" \
 	"nothing was reported by the sanitizers"

@@ -38,9 +38,15 @@ static void peer_close(struct redis_peer *p)
 	free(p);
 }
 
+/* Many clients that read long replies at once must together stay below REDIS_OUTPUT_ALL_MAX. */
+static size_t pause_bytes(const struct redis_peer *p)
+{
+	return p->s->pool.out_held > REDIS_OUTPUT_ALL_MAX / 4 ? CONN_READ_MAX : REDIS_OUTPUT_PAUSE;
+}
+
 static void peer_pause(struct redis_peer *p)
 {
-	if (p->paused || conn_output(&p->conn).len <= REDIS_OUTPUT_PAUSE)
+	if (p->paused || conn_output(&p->conn).len < pause_bytes(p))
 		return;
 	p->paused = true;
 	p->s->counters.paused++;
@@ -67,7 +73,7 @@ static void peer_takes(void *ctx)
 
 static void peer_pace(struct redis_peer *p)
 {
-	if (p->paused && conn_output(&p->conn).len < REDIS_OUTPUT_PAUSE / 2) {
+	if (p->paused && conn_output(&p->conn).len < pause_bytes(p) / 2) {
 		p->paused = false;
 		redis_client_pause(p->client, false);
 	}

@@ -18,6 +18,7 @@
 /* The parser refuses a request before it fills the input buffer. */
 static const struct conn_limits limits = { .buffer_min = CONN_READ_MAX,
 					   .buffer_keep = REDIS_OUTPUT_PAUSE,
+					   .keep_all_max = REDIS_OUTPUT_ALL_MAX / 16,
 					   .in_max = 3 * (size_t)REDIS_REQUEST_MAX,
 					   .out_max = REDIS_OUTPUT_MAX,
 					   .in_all_max = REDIS_INPUT_ALL_MAX,
