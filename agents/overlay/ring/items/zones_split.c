@@ -2,6 +2,8 @@
 /* The boundaries of zones: large zones and runs of tombstones are split off, small ones merged. */
 #include <overlay/ring/items/zones_priv.h>
 
+#include <common/base/bytes_common.h>
+
 /* Smallest target size of a zone, in short records. */
 #define ZONE_RECORDS_MIN 256
 /* Free slots below which zones are merged. */
@@ -97,10 +99,9 @@ static void zones_merge(struct zones *z, uint32_t n)
 /* The shortest prefix of @key above the previous key; empty if there was none. */
 static struct bytes boundary(const struct zone_key *prev, struct bytes key)
 {
-	size_t same = 0;
+	size_t same =
+		bytes_common_head(prev->b, key.data, prev->len < key.len ? prev->len : key.len);
 
-	while (same < prev->len && same < key.len && prev->b[same] == key.data[same])
-		same++;
 	return bytes_of(key.data,
 			prev->len && same < key.len && same < PAGE_KEY_MAX ? same + 1 : 0);
 }

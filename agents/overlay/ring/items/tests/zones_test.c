@@ -269,6 +269,15 @@ static void test_sweep_reads_due_zones(void **state)
 static void test_long_common_prefix(void **state)
 {
 	t.padding = PAGE_KEY_MAX - 2;
+	write_keys(0, 4000, false, "vt");
+	assert_true(t.reads < 5 * 4000ULL);
+	check_range(0, KEYS);
+	check_range(100, 200);
+}
+
+static void test_long_common_prefix_reads_little(void **state)
+{
+	t.padding = PAGE_KEY_MAX - 2;
 	test_sweep_reads_due_zones(state);
 	test_reads_little(state);
 	test_zones_run_out(state);
@@ -311,6 +320,7 @@ int main(void)
 		TEST(test_writes_after_read),
 		TEST(test_long_values_have_small_zones),
 		TEST(test_long_common_prefix),
+		TEST(test_long_common_prefix_reads_little),
 		TEST(test_reads_little),
 		TEST(test_sweep_reads_due_zones),
 		TEST(test_search_among_long_values_can_stop),
