@@ -25,6 +25,8 @@
 #define LISTEN_BACKLOG	   128
 /* Timers that are set to fire at once follow each other so often before the loop looks at sockets. */
 #define TIMER_ROUNDS	   8
+/* After a round of this length the sockets come first: the pause of a sliced job is over by then. */
+#define ROUND_LONG_NS	   ENV_MS
 
 struct env_uv_poll {
 	uv_poll_t uv;
@@ -208,13 +210,16 @@ static void timer_arm(struct env_uv *e)
 /* Finish what the events so far have started: due timers, writes to the store, messages. */
 static void events_flush(struct env_uv *e)
 {
-	e->unflushed = 0;
-	for (uint32_t i = 0; i < TIMER_ROUNDS; i++) {
-		uint64_t now = op_now(&e->env);
+	uint64_t now = op_now(&e->env);
 
-		if (timers_next(&e->timers) > now)
-			break;
-		timers_run(e, now);
+	e->unflushed = 0;
+	for (uint32_t i = 0; i < TIMER_ROUNDS && !e->timers_yield && timers_next(&e->timers) <= now;
+	     i++) {
+		uint64_t start = now;
+
+		timers_run(e, start);
+		now = op_now(&e->env);
+		e->timers_yield = now - start >= ROUND_LONG_NS;
 	}
 	if (e->config.before_wait)
 		e->config.before_wait(e->config.before_ctx);
@@ -223,8 +228,12 @@ static void events_flush(struct env_uv *e)
 
 static void before_wait(uv_prepare_t *prepare)
 {
-	events_flush(prepare->data);
-	timer_arm(prepare->data);
+	struct env_uv *e = prepare->data;
+
+	e->timers_yield = false;
+	events_flush(e);
+	e->timers_yield = false;
+	timer_arm(e);
 }
 
 static void config_defaults(struct env_uv_config *c)

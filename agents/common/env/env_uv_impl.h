@@ -50,6 +50,7 @@ struct net_peer {
  * @event_now: env_now() of it; 0: nobody has asked yet
  * @event_wall: env_wall() of it, in the same way
  * @unflushed: descriptor events since timers last ran
+ * @timers_yield: timers wait until all ready descriptors have been served
  * @source: local address to send from; a wildcard lets the kernel choose
  * @udp: datagram socket
  * @tcp: listener
@@ -94,6 +95,7 @@ struct env_uv {
 	uint64_t event_now;
 	uint64_t event_wall;
 	uint32_t unflushed;
+	bool timers_yield;
 	struct xos_addr source;
 	uv_udp_t udp;
 	uv_tcp_t tcp;

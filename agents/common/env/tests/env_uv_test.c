@@ -687,6 +687,48 @@ static void test_timer_between_events(void **state)
 		close(fd[i]);
 }
 
+struct sliced {
+	struct env_uv *e;
+	struct env_timer timer;
+	int slices;
+	int seen;
+};
+
+static void slice_run(void *ctx)
+{
+	struct sliced *s = ctx;
+
+	env_timer_set(env_uv_env(s->e), &s->timer, ENV_MS / 10);
+	usleep(2000);
+	s->slices++;
+}
+
+static void slice_count(void *ctx, int events)
+{
+	struct sliced *s = ctx;
+
+	assert_in_range(s->slices - s->seen, 0, 1);
+	s->seen = s->slices;
+	if (s->seen >= 10)
+		env_uv_stop(s->e, 0);
+}
+
+static void test_descriptors_between_slices(void **state)
+{
+	struct sliced s = { .timer = { .fire = slice_run, .ctx = &s } };
+	struct env_uv_poll *poll;
+	int fd = eventfd(1, 0);
+
+	assert_int_equal(env_uv_create(&(struct env_uv_config){ 0 }, &s.e), 0);
+	assert_int_equal(env_uv_poll_add(s.e, fd, ENV_UV_READ, slice_count, &s, &poll), 0);
+	env_timer_set(env_uv_env(s.e), &s.timer, 0);
+	env_uv_run(s.e);
+	env_timer_cancel(env_uv_env(s.e), &s.timer);
+	env_uv_poll_del(poll);
+	env_uv_destroy(s.e);
+	close(fd);
+}
+
 static void test_ratelimit(void **state)
 {
 	struct ratelimit r = { 0 };
@@ -720,6 +762,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_idle_needed, teardown),
 		cmocka_unit_test(test_loop),
 		cmocka_unit_test(test_timer_between_events),
+		cmocka_unit_test(test_descriptors_between_slices),
 		cmocka_unit_test(test_ratelimit),
 	};
 
