@@ -17,10 +17,6 @@
 #define BATCH_WAITS_MAX 4
 /* A script counts as this many commands. */
 #define SCRIPT_WEIGHT	8
-/* Batches above either size run in at most BULKY_MAX transactions, which leaves slots for small ones. */
-#define BULKY_BYTES	(16UL * 1024)
-#define BULKY_ARGS	512
-#define BULKY_MAX	48
 /* See batches_linger(). */
 #define LINGER_ITEMS	16
 #define LINGER_MAX_NS	(4 * ENV_MS)
@@ -207,7 +203,6 @@ void batches_release(struct work *w)
 		index_del(&r->reserved, &res->node);
 	}
 	work_mem_free(w, &w->reserved);
-	r->bulky_n -= w->bulky;
 	waiting_return(w);
 }
 
@@ -248,6 +243,7 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->cmd = grown;
 		w->cmds_cap = 2 * n;
 	}
+	class_need_batch(w, size.args - w->size.args, size.bytes - w->size.bytes);
 	w->size = size;
 	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
 		w->r->counters.combined += w->cmds_all > 0;
@@ -272,27 +268,11 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 		txn_retry_after(&w->retry, 0, linger_end);
 }
 
-/* The node's own jobs limit themselves, and do not queue behind clients. */
-static bool is_own(const struct cmd *batch)
-{
-	return batch->def->flags & CMD_INTERNAL;
-}
-
-static bool is_bulky(const struct cmd *batch)
-{
-	struct batch_size size = { 0 };
-
-	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next)
-		batch_size_add(&size, cmd);
-	return (size.bytes > BULKY_BYTES || size.args > BULKY_ARGS) && !is_own(batch);
-}
-
-/* Return: false if it needs a new transaction and there cannot be one now. */
+/* Return: false if there is no memory for a transaction. */
 static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
 {
 	struct conflict found = { 0 };
 	struct work *w;
-	bool bulky;
 
 	for (struct cmd *cmd = batch; cmd && r->reserved.n && !found.running; cmd = cmd->next)
 		conflict_find(cmd, &found);
@@ -303,17 +283,9 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 		batch_wait(batch, w, found.hash);
 		return true;
 	}
-	bulky = is_bulky(batch);
-	if (bulky && r->bulky_n == BULKY_MAX) {
-		r->counters.works_full++;
-		cds_list_add_tail(&batch->wait, &r->bulky_backlog);
-		return true;
-	}
-	w = r->works_n < r->config.limits.works_max || is_own(batch) ? work_new(r) : NULL;
+	w = work_new(r);
 	if (w && batch_join(w, batch)) {
 		w->open = true;
-		w->bulky = bulky;
-		r->bulky_n += bulky;
 		cds_list_add_tail(&w->turn, opened);
 		return true;
 	}
@@ -322,18 +294,10 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 	return false;
 }
 
-/* Bulky batches that have waited come first as soon as one of them can start. */
-static struct cds_list_head *backlog_next(struct redis *r)
-{
-	bool fits = r->bulky_n < BULKY_MAX && r->works_n < r->config.limits.works_max;
-
-	return fits && !cds_list_empty(&r->bulky_backlog) ? &r->bulky_backlog : &r->backlog;
-}
-
 static bool backlog_place(struct redis *r, struct cds_list_head *opened)
 {
-	while (!cds_list_empty(backlog_next(r))) {
-		struct cmd *batch = cds_list_first_entry(backlog_next(r), struct cmd, wait);
+	while (!cds_list_empty(&r->backlog)) {
+		struct cmd *batch = cds_list_first_entry(&r->backlog, struct cmd, wait);
 
 		cds_list_del(&batch->wait);
 		if (!batch_place(r, batch, opened)) {
@@ -371,9 +335,8 @@ void work_submit(struct cmd *batch)
 	struct redis *r = batch->r;
 
 	batch->waits = 0;
-	r->counters.works_full += r->works_n >= r->config.limits.works_max;
 	batches_plug(r);
-	cds_list_add(&batch->wait, is_own(batch) ? &r->backlog : r->backlog.prev);
+	cds_list_add_tail(&batch->wait, &r->backlog);
 	batches_unplug(r);
 }
 
@@ -381,7 +344,6 @@ void batches_free(struct redis *r)
 {
 	struct cmd *batch, *tmp;
 
-	cds_list_splice(&r->bulky_backlog, &r->backlog);
 	cds_list_for_each_entry_safe(batch, tmp, &r->backlog, wait) {
 		for (struct cmd *cmd = batch, *next; cmd; cmd = next) {
 			next = cmd->next;

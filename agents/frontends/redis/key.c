@@ -315,5 +315,7 @@ enum call_result elem_page(struct call *c, const struct redis_value *v, struct b
 		if (++high[i])
 			break;
 	}
+	if (limit || (!from.len && !to.len))
+		c->work->class.expected += limit && limit < v->count ? limit : v->count;
 	return (values ? work_range : work_list)(c->work, first, end, limit, out);
 }

@@ -1,78 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * The reads of a transaction. Each has at most WORK_WINDOW in flight. When the node has no
- * capacity, transactions queue and are served in order, so overload delays commands and does not
- * fail them. They time out only if the queue does not move at all.
- */
+/* The reads of a transaction. It has at most WORK_WINDOW in flight, and queues while the node has no capacity. */
 #include <frontends/redis/redis_priv.h>
 
-/* A queue is tried again after this time. */
-#define QUEUE_RETRY_NS (2 * ENV_MS)
-/* A transaction that waits to become one of the large ones looks again after this time. */
-#define LARGE_RETRY_NS (10 * ENV_MS)
 /* Bytes from which on a span with a limit ends before it. */
-#define SPAN_BYTES     (4UL * 1024 * 1024)
+#define SPAN_BYTES (4UL * 1024 * 1024)
 /* Time that a first attempt gets for each page, in addition to WORK_NS. */
-#define PAGE_NS	       (100 * ENV_MS)
-
-static void queue_retry(void *ctx)
-{
-	struct work_queue *q = ctx;
-	uint64_t now = env_now(q->r->config.env);
-
-	work_queue_run(q);
-	while (!q->patient && !cds_list_empty(&q->works) && now >= q->progress_ns + WORK_NS) {
-		struct work *w = cds_list_first_entry(&q->works, struct work, turn);
-
-		if (now < w->queued_ns + WORK_NS)
-			break;
-		work_end(w, -ETIMEDOUT);
-	}
-}
-
-void work_queue_init(struct work_queue *q, struct redis *r)
-{
-	*q = (struct work_queue){ .r = r, .timer = { .fire = queue_retry, .ctx = q } };
-	CDS_INIT_LIST_HEAD(&q->works);
-}
-
-void work_queue_run(struct work_queue *q)
-{
-	struct env *env = q->r->config.env;
-
-	if (q->running)
-		return;
-	q->running = true;
-	while (!cds_list_empty(&q->works)) {
-		struct work *w = cds_list_first_entry(&q->works, struct work, turn);
-		uint64_t now = env_now(env), waited = now - w->queued_ns;
-
-		cds_list_del_init(&w->turn);
-		w->retry.deadline_ns += waited;
-		if (w->resume(w)) {
-			q->progress_ns = now;
-			continue;
-		}
-		q->r->counters.node_full++;
-		w->retry.deadline_ns -= waited;
-		cds_list_add(&w->turn, &q->works);
-		if (!env_timer_armed(&q->timer))
-			env_timer_set(env, &q->timer, QUEUE_RETRY_NS);
-		break;
-	}
-	q->running = false;
-}
-
-void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struct work *w))
-{
-	if (cds_list_empty(&w->turn)) {
-		w->resume = resume;
-		w->queued_ns = env_now(q->r->config.env);
-		/* After a conflict a long wait would make its reads stale again. */
-		cds_list_add(&w->turn, w->retry.lost ? &q->works : q->works.prev);
-	}
-	work_queue_run(q);
-}
+#define PAGE_NS	   (100 * ENV_MS)
 
 /* Reads in flight that occupy one of the node's slots; grouped reads do not. */
 static uint32_t slots_taken(const struct redis *r)
@@ -105,7 +38,7 @@ static void read_done(struct work *w)
 	r->reads--;
 	w->pending--;
 	work_read(w);
-	if (!cds_list_empty(&r->range_queue.works))
+	if (!work_queue_empty(&r->range_queue))
 		work_queue_run(&r->range_queue);
 	work_queue_run(&r->read_queue);
 }
@@ -136,6 +69,15 @@ static void item_done(struct dht_op *op)
 	read_done(w);
 }
 
+/* If not, the next pass requests the value again, and work_read() waits for the class. */
+static bool item_wants_whole(struct dht_op *op, uint32_t len)
+{
+	const struct item *item = op->ctx;
+
+	class_need_value(item->work, len);
+	return class_reach(item->work);
+}
+
 static int item_read(struct item *item)
 {
 	struct work *w = item->work;
@@ -149,6 +91,7 @@ static int item_read(struct item *item)
 				     .ctx = item,
 				     .kind = DHT_GET,
 				     .key = item->key,
+				     .wants_whole = item_wants_whole,
 				     .brief = !item->whole || w->checking };
 	/*
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
@@ -202,6 +145,7 @@ static void span_take(struct span *s, const struct dht_op *op)
 		s->bytes += item.key.len + item.value.len;
 		s->n++;
 	}
+	w->class.ranged += op->count;
 	s->more = op->more;
 	if (op->more)
 		work_copy(w, &s->mem, op->resume, &s->resume);
@@ -326,28 +270,17 @@ static bool reads_resume(struct work *w)
 	return true;
 }
 
-static void large_retry(void *ctx)
-{
-	struct work *w = ctx;
-
-	w->retry.deadline_ns += LARGE_RETRY_NS;
-	work_read(w);
-}
-
-/* Few transactions may grow large at a time, which bounds the memory of all. */
+/* Return: false if the transaction has outgrown its class, and the next one is full. */
 static bool may_grow(struct work *w)
 {
-	struct redis *r = w->r;
-
-	if (w->large || w->mem_used <= WORK_MEM_SMALL)
+	if (w->checking)
 		return true;
-	if (w->cmds_n > 1) {
+	if (w->mem_used > WORK_MEM_SMALL && w->cmds_n > 1) {
 		w->status = -E2BIG;
 		return true;
 	}
-	w->large = r->works_large < WORKS_LARGE_MAX;
-	r->works_large += w->large;
-	return w->large;
+	class_need_reads(w);
+	return class_reach(w);
 }
 
 void work_read(struct work *w)
@@ -355,7 +288,7 @@ void work_read(struct work *w)
 	if (has_unread(w) && !may_grow(w)) {
 		cds_list_del_init(&w->turn);
 		if (!w->pending)
-			txn_retry_after(&w->retry, LARGE_RETRY_NS, large_retry);
+			class_enter(w);
 	} else if (has_unread(w)) {
 		work_queue_enter(queue_for(w), w, reads_resume);
 	} else {

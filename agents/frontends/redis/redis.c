@@ -26,11 +26,10 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->push.grow = reply_grow;
 	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
-	CDS_INIT_LIST_HEAD(&r->bulky_backlog);
+	classes_init(r);
 	work_queue_init(&r->read_queue, r);
 	work_queue_init(&r->range_queue, r);
-	work_queue_init(&r->slice_queue, r);
-	r->slice_queue.patient = true;
+	cpu_init(r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
@@ -80,7 +79,7 @@ void redis_destroy(struct redis *r)
 	blocks_exit(r);
 	env_timer_cancel(r->config.env, &r->read_queue.timer);
 	env_timer_cancel(r->config.env, &r->range_queue.timer);
-	env_timer_cancel(r->config.env, &r->slice_queue.timer);
+	cpu_exit(r);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);
 		free(cmd->reply.data);

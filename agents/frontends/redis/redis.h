@@ -40,7 +40,7 @@ struct redis_client;
  * struct redis_limits - what is refused, or waits, as too much
  * @clients_max: clients at once
  * @pipeline_max: commands of one client that are under way or wait for their turn
- * @works_max: transactions at once, over all clients; further ones wait
+ * @works_max: small transactions at once, over all clients; further ones wait
  * @args_max: arguments of a command, its name included
  * @request_max: bytes of a request
  * @multi_bytes_max: bytes of the commands between MULTI and EXEC
@@ -135,6 +135,7 @@ struct redis_config {
  * @rights_failed: ... because what users may do could not be read
  * @pipeline_full: how often a client had to wait because its pipeline was full
  * @works_full: commands that waited because there were too many transactions
+ * @large_waited: Transactions above the smallest size class that waited for a slot.
  * @node_full: reads and commits that waited because the node had no room
  * @combined: commands that shared a transaction with one before them
  * @conflicts: attempts that lost against another transaction
@@ -181,6 +182,7 @@ struct redis_counters {
 	uint64_t rights_failed;
 	uint64_t pipeline_full;
 	uint64_t works_full;
+	uint64_t large_waited;
 	uint64_t node_full;
 	uint64_t combined;
 	uint64_t conflicts;

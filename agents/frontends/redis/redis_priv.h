@@ -25,9 +25,8 @@
 #define WORK_ARG_BYTES_MAX (1024UL * 1024)
 /* Memory of a transaction, and of a reply. */
 #define WORK_MEM_MAX	   (512UL * 1024 * 1024)
-/* Above this much memory a transaction is large. WORKS_LARGE_MAX of them read at a time. */
+/* Above this much memory a transaction is of CLASS_HUGE, and has only one command. */
 #define WORK_MEM_SMALL	   (8UL * 1024 * 1024)
-#define WORKS_LARGE_MAX	   2
 /* Reads, or steps of the commit, that one transaction has in flight. */
 #define WORK_WINDOW	   64
 /* Hybrid time is in microseconds, the end of a key in milliseconds. */
@@ -328,17 +327,15 @@ struct redis_census {
  * @client_ids: last number given to a client
  * @works: transactions under way
  * @works_n: how many
- * @bulky_n: those of them that began with a bulky batch, see batch.c
- * @bulky_backlog: such batches that wait until there are fewer
+ * @classes: their slots
  * @works_woken: those of them that serve clients that were blocked
- * @works_large: those that are large
  * @spare_works: transactions kept for reuse
  * @chunks: memory kept for their arenas
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
  * @read_queue: transactions that wait to start a read
  * @range_queue: those that wait to read only ranges
- * @slice_queue: those with long scripts that wait to run in slices
+ * @cpu: CPU time of their passes
  * @reads: reads in flight
  * @ranges: the ranges among them
  * @held: sum of struct redis_client.held
@@ -396,17 +393,15 @@ struct redis {
 	uint64_t client_ids;
 	struct cds_list_head works;
 	uint32_t works_n;
-	uint32_t bulky_n;
-	struct cds_list_head bulky_backlog;
+	struct size_classes classes;
 	uint32_t works_woken;
-	uint32_t works_large;
 	struct cds_list_head spare_works;
 	struct chunk_cache chunks;
 	struct cds_list_head backlog;
 	uint32_t plugged;
 	struct work_queue read_queue;
 	struct work_queue range_queue;
-	struct work_queue slice_queue;
+	struct cpu_budget cpu;
 	uint32_t reads;
 	uint32_t ranges;
 	size_t held;

@@ -108,6 +108,7 @@ static enum call_result scan_read(struct call *c, const struct scan *scan, struc
 	}
 	if (bytes_cmp(position, start) > 0)
 		from = bound_of(c, position, low);
+	c->work->class.expected += scan->count;
 	return work_list(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
 }
 
@@ -276,6 +277,7 @@ enum call_result cmd_range(struct call *c)
 		return call_error(c, "ERR the range ends before it begins");
 	if (range_denied(c, c->argv[1], to))
 		return CALL_FAILED;
+	c->work->class.expected += (uint64_t)count;
 	res = work_range(c->work, bound_of(c, c->argv[1], low), bound_of(c, to, high),
 			 (uint32_t)count, &s);
 	if (res)

@@ -25,9 +25,7 @@
 /* A transaction with a larger array of items is not kept for reuse. */
 #define SPARE_ITEMS_MAX 1024
 
-static void work_attempt(void *ctx);
 static bool work_again(struct work *w);
-static bool attempt_sliced(struct work *w);
 
 void work_clear(struct work *w)
 {
@@ -48,8 +46,7 @@ void work_clear(struct work *w)
 	w->status = 0;
 	w->checking = false;
 	w->has_read = false;
-	w->r->works_large -= w->large;
-	w->large = false;
+	w->class.ranged = 0;
 	w->counts = NULL;
 	index_clear(&w->items);
 	index_clear(&w->span_index);
@@ -92,7 +89,7 @@ static void work_free(struct work *w)
 	free(w);
 }
 
-/* The structure is kept for the next transaction, so there are at most limits.works_max. */
+/* At most limits.works_max structures are kept for reuse. */
 void work_give_up(struct work *w)
 {
 	slices_end(w);
@@ -102,9 +99,10 @@ void work_give_up(struct work *w)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
 	throttle_leave(w);
+	budget_return(&w->class.slot);
 	cds_list_del(&w->node);
 	w->r->works_n--;
-	if (w->items_cap > SPARE_ITEMS_MAX) {
+	if (w->items_cap > SPARE_ITEMS_MAX || w->r->works_n >= w->r->config.limits.works_max) {
 		work_free(w);
 		return;
 	}
@@ -134,7 +132,17 @@ void work_start(struct work *w)
 {
 	w->retry.age = txn_age(w->r->config.txns);
 	work_select(w, w->cmds_all);
-	work_attempt(w);
+	class_enter(w);
+}
+
+/* The highest classes have few slots, which one command must not pass on to the next. */
+static void split_start(void *ctx)
+{
+	struct work *w = ctx;
+
+	if (w->class.needed > CLASS_LARGE)
+		w->class.needed = CLASS_LARGE;
+	class_enter(w);
 }
 
 /* Go on with only the first @n commands. */
@@ -144,7 +152,7 @@ static void work_split(struct work *w, uint32_t n)
 	work_clear(w);
 	txn_retry_end(&w->retry);
 	work_select(w, n);
-	txn_retry_after(&w->retry, 0, work_attempt);
+	txn_retry_after(&w->retry, 0, split_start);
 }
 
 void work_error(struct resp_reply *reply, int status)
@@ -270,6 +278,8 @@ void work_end(struct work *w, int status)
 	bool lingers;
 
 	slices_end(w);
+	w->sliced = false;
+	classes_note_end(r, status);
 	/* After a timeout the change may have happened too. */
 	if (w->sets_notify) {
 		r->notify_since_us = txn_now(r->config.txns);
@@ -349,10 +359,10 @@ static void work_undo(struct work *w)
 	}
 }
 
-static void slices_await(struct work *w)
+static void slices_need(struct work *w)
 {
-	work_clear(w);
-	work_queue_enter(&w->r->slice_queue, w, attempt_sliced);
+	w->sliced = true;
+	class_need(w, CLASS_LONG);
 }
 
 /*
@@ -368,8 +378,10 @@ static void work_refuse(struct work *w)
 		work_split(w, w->at ? w->at : 1);
 		return;
 	}
+	/* A new attempt, because reads of different moments may be what kept the script busy. */
 	if (w->needs_slices) {
-		slices_await(w);
+		slices_need(w);
+		class_enter(w);
 		return;
 	}
 	work_undo(w);
@@ -427,7 +439,13 @@ static void guess_more(void *ctx)
 /* Read what the pass has requested. It may also wait for something else, such as permissions. */
 static void work_wait(struct work *w)
 {
-	if (!work_has_unread(w))
+	bool unread = work_has_unread(w);
+
+	if (!class_reach(w))
+		class_enter(w);
+	else if (!unread && w->needs_cpu)
+		cpu_wait(w);
+	else if (!unread)
 		work_stall(w, pass_again);
 	else if (!w->guesses && work_guesses(w))
 		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
@@ -475,20 +493,16 @@ static void pass_commands(void *ctx)
 /* Repeat the pass in slices. A transaction that has to wait for them frees its memory meanwhile. */
 static void pass_too_long(struct work *w)
 {
-	int err;
-
 	if (w->cmds_n > 1) {
 		work_split(w, w->at ?: 1);
 		return;
 	}
 	w->status = 0;
-	err = cds_list_empty(&w->r->slice_queue.works) ? slices_begin(w, pass_commands) : -EAGAIN;
-	if (err == -EAGAIN)
-		slices_await(w);
-	else if (err)
-		work_end(w, err);
-	else
+	slices_need(w);
+	if (class_reach(w))
 		txn_retry_after(&w->retry, SLICE_GAP_NS, pass_again);
+	else
+		class_enter(w);
 }
 
 static void pass_end(struct work *w)
@@ -497,6 +511,8 @@ static void pass_end(struct work *w)
 		return;
 	if (w->status == WORK_NEEDS_SLICES)
 		pass_too_long(w);
+	else if (w->status == WORK_NEEDS_CLASS)
+		class_enter(w);
 	else if (w->status == -ECANCELED)
 		work_lost(w);
 	else if (w->status)
@@ -528,23 +544,17 @@ static void pass_slice(void *ctx)
 	txn_retry_after(&w->retry, SLICE_GAP_NS, pass_slice);
 }
 
-/* A new attempt, because reads of different moments may be what kept the script busy. */
-static bool attempt_sliced(struct work *w)
-{
-	int err = slices_begin(w, pass_commands);
-
-	if (err == -EAGAIN)
-		return false;
-	if (err)
-		work_end(w, err);
-	else
-		work_attempt(w);
-	return true;
-}
-
 /* Run the commands over what is known. */
 void work_pass(struct work *w)
 {
+	if (w->class.now != CLASS_SMALL && !w->sliced && cpu_exhausted(&w->r->cpu)) {
+		cpu_wait(w);
+		return;
+	}
+	if (w->sliced && !w->slices && slices_begin(w, pass_commands)) {
+		work_end(w, -ENOMEM);
+		return;
+	}
 	work_mem_free(w, &w->pass);
 	work_undo(w);
 	w->ids = 0;
@@ -552,6 +562,8 @@ void work_pass(struct work *w)
 	w->script_ns = 0;
 	w->effort = 0;
 	w->needs_slices = false;
+	w->needs_cpu = false;
+	w->class.expected = 0;
 	w->replies = 0;
 	w->until_ms = 0;
 	w->refusal = NULL;
@@ -564,6 +576,8 @@ void work_pass(struct work *w)
 		return;
 	}
 	pass_commands(w);
+	if (w->script_ns || w->class.needed != CLASS_SMALL)
+		cpu_charge(w->r, w->script_ns + w->effort);
 	pass_end(w);
 }
 
@@ -590,7 +604,7 @@ static void work_without_time(void *ctx)
 		work_attempt(w);
 }
 
-static void work_attempt(void *ctx)
+void work_attempt(void *ctx)
 {
 	struct work *w = ctx;
 	int err = txn_time_status(w->r->config.txns);

@@ -7,6 +7,8 @@
 #include <common/net/resp/resp.h>
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
+#include <frontends/redis/sched/class.h>
+#include <frontends/redis/sched/cpu.h>
 #include <frontends/redis/value.h>
 #include <kv/txn/run/retry.h>
 
@@ -44,24 +46,6 @@ struct batch_size {
 	uint32_t cmds;
 	uint32_t args;
 	size_t bytes;
-};
-
-/**
- * struct work_queue - transactions that wait for capacity of the node, oldest first
- * @r: all
- * @works: by struct work.turn
- * @timer: tries again, because other users of the node free capacity too
- * @progress_ns: when the first in the queue last got capacity
- * @patient: they do not time out, because those ahead may take long and have deadlines
- * @running: work_queue_run() is active
- */
-struct work_queue {
-	struct redis *r;
-	struct cds_list_head works;
-	struct env_timer timer;
-	uint64_t progress_ns;
-	bool patient;
-	bool running;
 };
 
 /**
@@ -221,8 +205,7 @@ struct watch {
  * @writes: a command is declared to write a key
  * @adds: one may create keys or elements
  * @woken: it serves a client that was blocked
- * @large: it is one of the WORKS_LARGE_MAX
- * @bulky: it counts in struct redis.bulky_n
+ * @class: its size class
  * @admitted: it counts in struct throttle.running
  * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
  * @reservations: keys that it has reserved, see batch.c
@@ -275,7 +258,9 @@ struct watch {
  * @stored_scripts: it has used the scripts that are stored in the grid
  * @script_ns: their CPU time in this pass, or in this slice
  * @needs_slices: @refusal only means that the pass takes too long for one event
- * @slices: its passes run in slices; else NULL
+ * @needs_cpu: this pass has left out a script, which has to wait for its turn
+ * @sliced: its passes are to run in slices
+ * @slices: their state while it has a slot; else NULL
  * @slices_ns: when the current such pass began
  * @replies: bytes of the replies in this pass
  * @expired: keys removed because their time was over, in this pass
@@ -307,12 +292,11 @@ struct work {
 	uint32_t cmds_all;
 	uint32_t at;
 	struct batch_size size;
+	struct work_class class;
 	bool open;
 	bool writes;
 	bool adds;
 	bool woken;
-	bool large;
-	bool bulky;
 	bool admitted;
 	bool keeps_values;
 	struct reservation *reservations;
@@ -363,6 +347,8 @@ struct work {
 	bool stored_scripts;
 	uint64_t script_ns;
 	bool needs_slices;
+	bool needs_cpu;
+	bool sliced;
 	struct slices *slices;
 	uint64_t slices_ns;
 	size_t replies;
@@ -392,13 +378,15 @@ struct work {
 /* script/slices.c: long passes */
 /* struct work.status of a pass whose commands take too long for one event. */
 #define WORK_NEEDS_SLICES (-EINPROGRESS)
+/* The same if they take too long for its size class, and the next one is full. */
+#define WORK_NEEDS_CLASS  (-ERESTART)
 /* Estimated CPU time of a slice, of an entry in an array or a reply, and of a lookup of an item. */
 #define EFFORT_SLICE	  (2 * ENV_MS)
 #define EFFORT_ENTRY	  100
 #define EFFORT_ITEM	  500UL
 /* CPU time of all scripts of a transaction, over all of its passes. */
 #define SCRIPT_TOTAL_MS	  5000
-/* @commands runs those of a pass. Return: 0, -ENOMEM, or -EAGAIN if too many have slices. */
+/* @commands runs those of a pass. Return: 0 or -ENOMEM. */
 int slices_begin(struct work *w, void (*commands)(void *work));
 void slices_end(struct work *w);
 /* Run the next slice. Return: true if @commands has returned. */
@@ -439,10 +427,6 @@ void work_read(struct work *w);
 bool work_has_unread(struct work *w);
 void work_reads_stop(struct work *w);
 void span_stop(struct span *s);
-void work_queue_init(struct work_queue *q, struct redis *r);
-/* Call @resume, now or when those ahead in the queue have had their turn, until it succeeds. */
-void work_queue_enter(struct work_queue *q, struct work *w, bool (*resume)(struct work *w));
-void work_queue_run(struct work_queue *q);
 
 /* guard.c */
 /* An attempt has lost: guard its keys if it is likely to lose again. */
@@ -451,6 +435,7 @@ void guard_begin(struct work *w);
 /* work.c: the life of a transaction */
 struct work *work_new(struct redis *r);
 void work_start(struct work *w);
+void work_attempt(void *ctx);
 /* Stop the attempt, and free its memory. */
 void work_clear(struct work *w);
 void work_pass(struct work *w);

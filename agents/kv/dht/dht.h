@@ -115,6 +115,7 @@ struct dht_wait {
  * @own: range: show the grid's own keys (DHT_RESERVED) too; get: may use a reserved slot. Not for clients
  * @brief: get, range: of a value above DHT_INLINE_MAX return only the first DHT_BRIEF_LEN bytes.
  *	Without it such a value is alone on its page, and extends the time allowed
+ * @wants_whole: get: asked before a value above DHT_INLINE_MAX is read; false acts as @brief. May be NULL
  * @listing: range: of every value return only the first DHT_LISTED_LEN bytes
  * @status: result:
  *	0;
@@ -152,6 +153,7 @@ struct dht_op {
 	uint32_t limit;
 	uint64_t at;
 	uint64_t age;
+	bool (*wants_whole)(struct dht_op *op, uint32_t len);
 	bool own;
 	bool brief;
 	bool listing;

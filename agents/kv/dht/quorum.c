@@ -14,7 +14,7 @@ static void get_end(struct dht_task *task)
 	struct dht_op *op = task->op;
 	uint32_t large = found && !dht_key_internal(op->key) ? dht_head_len(task->value) : 0;
 
-	if (large && !op->brief) {
+	if (large && !op->brief && (!op->wants_whole || op->wants_whole(op, large))) {
 		dht_gather_begin(task, large);
 		return;
 	}

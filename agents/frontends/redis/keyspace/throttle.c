@@ -74,7 +74,7 @@ void throttle_enter(struct work *w)
 
 	if (!w->adds || !r->config.gc) {
 		work_start(w);
-	} else if (!cds_list_empty(&r->throttle.queue.works) || !writer_start(w)) {
+	} else if (!work_queue_empty(&r->throttle.queue) || !writer_start(w)) {
 		r->counters.writes_throttled++;
 		work_queue_enter(&r->throttle.queue, w, writer_start);
 	}
@@ -85,7 +85,7 @@ void throttle_leave(struct work *w)
 	struct throttle *t = &w->r->throttle;
 
 	t->running -= w->admitted;
-	if (w->admitted && !cds_list_empty(&t->queue.works))
+	if (w->admitted && !work_queue_empty(&t->queue))
 		env_timer_set(w->r->config.env, &t->queue.timer, 0);
 }
 

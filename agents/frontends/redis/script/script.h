@@ -24,6 +24,9 @@
 #define SCRIPT_SLICE_NS	  (2 * ENV_MS)
 /* CPU time of a slice that cannot end because it is in a library function; well below a lease. */
 #define SCRIPT_STALL_NS	  (150 * ENV_MS)
+/* A script whose recent runs took longer starts in CLASS_MEDIUM, or in slices. */
+#define SCRIPT_SMALL_NS	  ENV_MS
+#define SCRIPT_LONG_NS	  (16 * ENV_MS)
 #define SCRIPT_MEMORY_MAX (128UL << 20)
 #define SCRIPT_SOURCE_MAX (1024 * 1024UL)
 /* Scripts in the cache of one node, and their bytes. */
@@ -43,6 +46,7 @@
  * @node: in struct script_vm.cache, most recently used first
  * @index: in struct script_vm.by_sha
  * @sha: SHA-1 of the source, in lower case
+ * @cost_ns: moving average of the CPU time of its runs
  * @len: bytes of @source
  * @source: the text
  */
@@ -50,6 +54,7 @@ struct script {
 	struct cds_list_head node;
 	struct index_node index;
 	char sha[SCRIPT_SHA_LEN + 1];
+	uint64_t cost_ns;
 	size_t len;
 	char source[];
 };
@@ -65,6 +70,7 @@ struct script {
  * @waits: calls whose reply is not known yet. The run goes on only to find further reads
  * @failed: the reply is an error
  * @cost_ns: estimated CPU time since its start or its last pause
+ * @paused_ns: CPU time up to its last pause
  * @limit_ns: limit of that time
  * @lookahead_ns: @cost_ns at which a run with @waits ends
  * @random: state of math.random
@@ -72,7 +78,7 @@ struct script {
  */
 struct script_run {
 	struct call *call;
-	const struct script *script;
+	struct script *script;
 	uint32_t keys;
 	bool compile_only;
 	bool read_only;
@@ -80,6 +86,7 @@ struct script_run {
 	uint32_t waits;
 	bool failed;
 	uint64_t cost_ns;
+	uint64_t paused_ns;
 	uint64_t limit_ns;
 	uint64_t lookahead_ns;
 	uint64_t random;
@@ -98,8 +105,6 @@ struct script_run {
  * @entered: depth of vm_enter()
  * @exceeded: the limit that the run has exceeded, as an error reply; or NULL
  * @sampled_ns: CPU time of the run, as the watchdog has sampled it
- * @busy_ns: CPU time of scripts since the event loop last had a turn
- * @turn: resets @busy_ns
  * @reply: reply of the nested command
  * @cache: struct script
  * @by_sha: the same by hash
@@ -117,8 +122,6 @@ struct script_vm {
 	volatile sig_atomic_t entered;
 	const char *volatile exceeded;
 	volatile uint64_t sampled_ns;
-	uint64_t busy_ns;
-	struct env_timer turn;
 	struct resp_reply reply;
 	struct cds_list_head cache;
 	struct index by_sha;

@@ -8,8 +8,6 @@
 #include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
 
-/* Transactions of a node that run in slices at once. */
-#define SLICED_MAX    4
 /* A pass starts again in slices when its commands have taken the time of so many. */
 #define DIRECT_SLICES 16
 
@@ -35,13 +33,8 @@ struct slices {
 int slices_begin(struct work *w, void (*commands)(void *work))
 {
 	struct redis *r = w->r;
-	struct slices *s;
+	struct slices *s = calloc(1, sizeof(*s));
 
-	if (r->sliced_n == SLICED_MAX) {
-		r->counters.scripts_waited++;
-		return -EAGAIN;
-	}
-	s = calloc(1, sizeof(*s));
 	if (!s)
 		return -ENOMEM;
 	r->sliced_n++;
@@ -102,6 +95,8 @@ bool work_spend(struct work *w, uint64_t ns)
 	uint64_t slice_ns = w->r->config.limits.slice_ns;
 
 	w->effort += ns;
+	if (w->effort > CLASS_SMALL_EFFORT && !w->status && !w->pinned && !class_allows_effort(w))
+		w->status = WORK_NEEDS_CLASS;
 	if (w->effort < slice_ns || w->status || w->pinned || !w->r->config.fibers)
 		return !w->status;
 	if (!w->slices && w->effort >= DIRECT_SLICES * slice_ns)

@@ -99,6 +99,7 @@ bool vm_pause(struct script_vm *vm)
 	if (running != vm)
 		return false;
 	running = NULL;
+	run->paused_ns += time_used(vm);
 	run->call->work->script_ns += time_used(vm);
 	run->lookahead_ns -= run->cost_ns < run->lookahead_ns ? run->cost_ns : run->lookahead_ns;
 	stop = slices_pause(run->call->work);
@@ -301,17 +302,20 @@ static void run_guarded(struct script_vm *vm)
 		vm_abort(vm, TOO_LARGE);
 }
 
-static void turn_ended(void *ctx)
+/* A script that runs in slices is a copy, and the node's cache may have dropped the original. */
+static void cost_note(struct script_vm *vm, uint64_t ns)
 {
-	((struct script_vm *)ctx)->busy_ns = 0;
+	struct script_vm *shared = vm->r->scripts;
+	struct script *s = vm == shared ? vm->run.script : cache_find(shared, vm->run.script->sha);
+
+	if (s && !vm->run.compile_only)
+		s->cost_ns = (3 * s->cost_ns + (ns < SCRIPT_DIRECT_NS ? ns : SCRIPT_DIRECT_NS)) / 4;
 }
 
 static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
 {
+	cost_note(vm, vm->run.paused_ns + used_ns);
 	w->script_ns += used_ns;
-	vm->busy_ns += used_ns;
-	if (!env_timer_armed(&vm->turn))
-		env_timer_set(vm->r->config.env, &vm->turn, ENV_MS);
 	if (vm->exceeded || vm->tainted || vm->memory > MEMORY_KEPT || vm->stale > SCRIPT_CACHE_MAX)
 		vm_discard(vm);
 	if (vm->reply.cap > REPLY_KEPT) {
@@ -338,6 +342,21 @@ static enum call_result run_stopped(struct call *c, const char *why)
 	return call_refuse(c, why);
 }
 
+/* Earlier runs predict the cost, because stopping a script discards the interpreter. */
+static bool may_start(struct work *w, const struct script *s)
+{
+	if (w->slices || w->script_ns)
+		return true;
+	if (s->cost_ns > SCRIPT_LONG_NS && may_slice(w) && !w->status) {
+		w->status = WORK_NEEDS_SLICES;
+		return false;
+	}
+	if (s->cost_ns > SCRIPT_SMALL_NS)
+		class_need(w, CLASS_MEDIUM);
+	w->needs_cpu |= cpu_exhausted(&w->r->cpu);
+	return class_reach(w) && !w->needs_cpu;
+}
+
 enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 {
 	struct call *c = run->call;
@@ -345,8 +364,7 @@ enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 	uint64_t limit_ns = may_slice(w) ? SCRIPT_DIRECT_NS : SCRIPT_STALL_NS;
 	size_t reply_len = c->reply->len;
 
-	/* Scripts of many clients must not add up to a long pause of the event loop either. */
-	if (!w->slices && !w->script_ns && vm->busy_ns >= SCRIPT_DIRECT_NS / 2)
+	if (!may_start(w, run->script))
 		return CALL_WAIT;
 	if (w->refusal)
 		return CALL_FAILED;
@@ -376,7 +394,6 @@ struct script_vm *vm_new(struct redis *r)
 		return NULL;
 	vm->r = r;
 	vm->reply.grow = reply_grow;
-	vm->turn = (struct env_timer){ .fire = turn_ended, .ctx = vm };
 	CDS_INIT_LIST_HEAD(&vm->blocks);
 	CDS_INIT_LIST_HEAD(&vm->cache);
 	return vm;
@@ -393,7 +410,6 @@ void vm_free(struct script_vm *vm)
 {
 	if (!vm)
 		return;
-	env_timer_cancel(vm->r->config.env, &vm->turn);
 	cache_clear(vm);
 	vm_discard(vm);
 	free(vm->reply.data);

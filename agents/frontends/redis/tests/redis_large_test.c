@@ -124,29 +124,6 @@ static void test_removals_share_their_reads(void **state)
 	check(c, "LRANGE l -2 -1", "[4899 5000]");
 }
 
-static void test_small_write_passes_many_large_ones(void **state)
-{
-	static char value[20000];
-	struct conn *small = conn_to(0), *large[300];
-	uint32_t ahead = 0;
-
-	net.redis[0]->config.limits.works_max = 64;
-	check(small, "SET small 0", "OK");
-	for (int i = 0; i < 300; i++) {
-		large[i] = conn_to(0);
-		say(large[i], "*3\r\n$3\r\nSET\r\n$3\r\n%03d\r\n$%zu\r", i, sizeof(value));
-		append(&large[i]->in, value, sizeof(value));
-		append(&large[i]->in, "\r\n", 2);
-	}
-	net_step();
-	check(small, "SET small 1", "OK");
-	for (int i = 0; i < 300; i++)
-		ahead += has_reply(large[i]);
-	assert_in_range(ahead, 0, 100);
-	for (int i = 0; i < 300; i++)
-		assert_string_equal(reply(large[i]), "OK");
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -154,7 +131,6 @@ int main(void)
 		NET_TEST(test_retention_waits_for_subscribers),
 		NET_TEST(test_costly_exec_runs_in_slices),
 		NET_TEST(test_costly_pipeline_is_split),
-		NET_TEST(test_small_write_passes_many_large_ones),
 		NET_TEST(test_removals_share_their_reads),
 	};
 

@@ -142,15 +142,16 @@ static void test_removing_most_members_copies_the_others(void **state)
 
 static void test_waiting_for_slices_is_no_timeout(void **state)
 {
+	struct budget_claim others = { 0 };
 	struct conn *c = filled(150);
 
 	net.redis[0]->config.limits.slice_ns = 100;
 	/* As if four large transactions were committing. */
-	net.redis[0]->sliced_n = 4;
+	assert_true(budget_take(&net.redis[0]->classes.slots[CLASS_LONG], &others, 4));
 	say(c, "SORT_RO s DESC LIMIT 0 1");
 	net_run(2 * WORK_NS);
 	assert_false(has_reply(c));
-	net.redis[0]->sliced_n = 0;
+	budget_return(&others);
 	assert_string_equal(reply(c), "[150]");
 }
 

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Many costly commands neither fail nor hold up cheap ones. */
+#include <frontends/redis/tests/test_nodes.h>
+
+#include <frontends/redis/fiber.h>
+
+#define CROWD	300
+#define FILL(c) "EVAL \"for i = 1, %d do redis.call(" c ") end\" 0"
+#define LOOP(n) "EVAL \"for i = 1, " #n " do end return 7\" 0"
+
+static struct conn *crowd[CROWD];
+
+static void crowd_send(const char *command)
+{
+	for (int i = 0; i < CROWD; i++)
+		say(crowd[i] = conn_to(0), "%s", command);
+	net_step();
+}
+
+static uint32_t crowd_replied(void)
+{
+	uint32_t n = 0;
+
+	for (int i = 0; i < CROWD; i++)
+		n += has_reply(crowd[i]);
+	return n;
+}
+
+static void crowd_check(const char *expected)
+{
+	for (int i = 0; i < CROWD; i++)
+		assert_string_equal(reply(crowd[i]), expected);
+}
+
+static struct conn *client(void)
+{
+	struct conn *c = conn_to(0);
+
+	net.redis[0]->config.fibers = &ucontext_fibers;
+	check(c, "HSET small a 1", "1");
+	return c;
+}
+
+/* It reads a key and a range, and runs a script. */
+static void cheap_command_passes(struct conn *c)
+{
+	check(c, "EVAL \"return redis.call('hgetall', 'small')\" 0", "[a 1]");
+	assert_in_range(crowd_replied(), 0, CROWD / 2);
+	assert_true(net.redis[0]->counters.large_waited > 0);
+}
+
+static void beside(struct conn *c, const char *command)
+{
+	char *expected = strdup(call(c, "%s", command));
+
+	crowd_send(command);
+	cheap_command_passes(c);
+	crowd_check(expected);
+	free(expected);
+}
+
+static void test_large_requests(void **state)
+{
+	static char value[20000];
+	struct conn *c = client();
+
+	for (int i = 0; i < CROWD; i++) {
+		say(crowd[i] = conn_to(0), "*3\r\n$3\r\nSET\r\n$3\r\n%03d\r\n$%zu\r", i,
+		    sizeof(value));
+		append(&crowd[i]->in, value, sizeof(value));
+		append(&crowd[i]->in, "\r\n", 2);
+	}
+	net_step();
+	cheap_command_passes(c);
+	crowd_check("OK");
+}
+
+static void test_large_values(void **state)
+{
+	struct conn *c = client();
+
+	check(c, "EVAL \"return redis.call('set', 'v', ('abc'):rep(200000))\" 0", "OK");
+	beside(c, "GET v");
+}
+
+static void test_whole_collections(void **state)
+{
+	struct conn *c = client();
+
+	call(c, FILL("'hset', 'h', i, i"), 300);
+	beside(c, "HGETALL h");
+}
+
+static void test_ranges_of_unknown_size(void **state)
+{
+	struct conn *c = client();
+
+	call(c, FILL("'set', i, i"), 3000);
+	beside(c, "KEYS *777");
+}
+
+static void test_costly_passes(void **state)
+{
+	struct conn *c = client();
+
+	call(c, FILL("'zadd', 'z', i, i"), 6000);
+	beside(c, "ZRANGE z 0 -1 WITHSCORES");
+}
+
+static void test_costly_scripts(void **state)
+{
+	beside(client(), LOOP(1000000));
+}
+
+static void test_script_that_was_long_starts_in_slices(void **state)
+{
+	const char *loop = "EVAL \"for i = 1, ARGV[1] do end\" 0";
+	const uint64_t *sliced = &net.redis[0]->counters.scripts_sliced;
+	struct conn *c = client();
+
+	for (int i = 0; i < 3; i++)
+		call(c, "%s 7000000", loop);
+	assert_int_equal(*sliced, 0);
+	call(c, "%s 7000000", loop);
+	assert_int_equal(*sliced, 1);
+	for (int i = 0; i < 10; i++)
+		call(c, "%s 1", loop);
+	assert_int_equal(*sliced, 2);
+}
+
+static void test_write_that_starts_again_applies_once(void **state)
+{
+	struct conn *c = client();
+
+	call(c, FILL("'hset', 'h', i, i"), 300);
+	for (int i = 0; i < CROWD; i++)
+		say(crowd[i] = conn_to(0),
+		    "EVAL \"return redis.call('incr', %d) + #redis.call('hkeys', 'h')\" 0", i);
+	crowd_check("301");
+	assert_true(net.redis[0]->counters.large_waited > 0);
+	for (int i = 0; i < CROWD; i++)
+		assert_string_equal(call(c, "GET %d", i), "1");
+}
+
+static void test_small_commands_do_not_starve_larger_ones(void **state)
+{
+	struct conn *c = client();
+	uint32_t served = 0;
+
+	call(c, FILL("'hset', 'h', i, i"), 300);
+	crowd_send("HGETALL small");
+	for (say(c, "HGETALL h"); !has_reply(c); net_step()) {
+		for (int i = 0; i < CROWD; i++) {
+			if (!has_reply(crowd[i]))
+				continue;
+			assert_string_equal(reply(crowd[i]), "[a 1]");
+			assert_in_range(++served, 0, 4 * CROWD);
+			say(crowd[i], "HGETALL small");
+		}
+	}
+}
+
+static void test_outage_fails_the_whole_queue(void **state)
+{
+	client();
+	node_kill(1);
+	node_kill(2);
+	crowd_send("GET k");
+	net_run(2 * WORK_NS + ENV_SEC);
+	assert_int_equal(crowd_replied(), CROWD);
+	assert_non_null(strstr(reply(crowd[CROWD - 1]), "CLUSTERDOWN"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		NET_TEST(test_large_requests),
+		NET_TEST(test_large_values),
+		NET_TEST(test_whole_collections),
+		NET_TEST(test_ranges_of_unknown_size),
+		NET_TEST(test_costly_passes),
+		NET_TEST(test_costly_scripts),
+		NET_TEST(test_script_that_was_long_starts_in_slices),
+		NET_TEST(test_write_that_starts_again_applies_once),
+		NET_TEST(test_small_commands_do_not_starve_larger_ones),
+		NET_TEST(test_outage_fails_the_whole_queue),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
