@@ -58,7 +58,10 @@ static void cancel_waiting(struct request *req)
 
 static void client_gone(void *ctx)
 {
-	request_end(ctx, -ECONNRESET, NULL);
+	struct request *req = ctx;
+
+	req->cancel(req);
+	request_end(req, -ECONNRESET, NULL);
 }
 
 static void enqueue(struct request *req, struct budget *queue, size_t amount,
@@ -150,13 +153,22 @@ void request_next_page(struct request *req, enum request_queue queue, void (*run
 	next_after_drain(req);
 }
 
+void request_move(struct request *req, enum request_queue queue, size_t amount,
+		  void (*run)(void *req))
+{
+	req->next = (struct request_next){ .run = run, .queue = queue, .amount = amount };
+	budget_return(&req->claim);
+	next_enqueue(req);
+}
+
 void request_read_long(struct request *req, size_t bytes, void (*run)(void *req))
 {
 	const size_t least = LONG_READ_BYTES / LONG_READS;
 
-	req->next = (struct request_next){ .run = run,
-					   .queue = QUEUE_READ_LONG,
-					   .amount = bytes > least ? bytes : least };
-	budget_return(&req->claim);
-	next_enqueue(req);
+	request_move(req, QUEUE_READ_LONG, bytes > least ? bytes : least, run);
+}
+
+bool request_is_in(const struct request *req, enum request_queue queue)
+{
+	return req->claim.budget == &req->all->queue[queue];
 }

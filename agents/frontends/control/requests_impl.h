@@ -103,7 +103,11 @@ void request_admit(struct requests *all, struct control_client *client, enum req
  * nothing in progress. It ends if its client disconnects first.
  */
 void request_next_page(struct request *req, enum request_queue queue, void (*run)(void *req));
+void request_move(struct request *req, enum request_queue queue, size_t amount,
+		  void (*run)(void *req));
 void request_read_long(struct request *req, size_t bytes, void (*run)(void *req));
+
+bool request_is_in(const struct request *req, enum request_queue queue);
 
 /**
  * REQUEST_SAY() - send one message of an answer

@@ -11,6 +11,10 @@
 
 #include "system_keys.h"
 
+/* A transaction of more steps, or whose ranges may return more items, does not wait with short writes. */
+#define SHORT_STEPS	  32
+#define SHORT_RANGE_ITEMS 128
+
 /*
  * The request is copied whole: the steps borrow keys and values from it. Steps on topics become
  * the actions of @topics; @action_at has their positions in the request.
@@ -21,6 +25,7 @@ struct txn_request {
 	struct txn_step *steps;
 	struct pubsub_txn topics;
 	uint32_t *action_at;
+	bool system;
 	uint8_t msg[];
 };
 
@@ -163,6 +168,15 @@ static void say_results(struct txn_request *t)
 	}
 }
 
+static void run_submit(void *ctx);
+
+/* Start again in the queue of large values. */
+static void run_read_long(struct txn_request *t)
+{
+	t->run.short_reads = false;
+	request_read_long(&t->req, t->run.long_len, run_submit);
+}
+
 static void run_done(struct txn_run *run)
 {
 	const char *text = request_txn_text(run->status);
@@ -170,6 +184,10 @@ static void run_done(struct txn_run *run)
 	uint32_t failed = failed_step(run);
 	char where[CONTROL_TEXT_MAX];
 
+	if (run->status == -EFBIG && run->short_reads) {
+		run_read_long(t);
+		return;
+	}
 	if (failed) {
 		snprintf(where, sizeof(where), "step %u: %s", failed, text);
 		text = where;
@@ -231,16 +249,37 @@ static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
 	return 0;
 }
 
-static int start_run(struct txn_request *t, bool system)
+static int start_run(struct txn_request *t)
 {
 	struct node *node = t->req.all->node;
 
 	if (!t->topics.actions_n)
-		return system ? txn_own_start(node_txns(node), &t->run) :
-				txn_run_start(node_txns(node), &t->run);
+		return t->system ? txn_own_start(node_txns(node), &t->run) :
+				   txn_run_start(node_txns(node), &t->run);
 	t->topics.run = &t->run;
 	t->topics.mem = malloc(pubsub_txn_size(&t->topics));
 	return t->topics.mem ? pubsub_txn_start(node_pubsub(node), &t->topics) : -ENOBUFS;
+}
+
+static void run_submit(void *ctx)
+{
+	int err = start_run(ctx);
+
+	if (err)
+		txn_free(ctx, err, request_txn_text(err));
+}
+
+static bool is_short(const struct txn_run *run)
+{
+	uint64_t items = 0;
+
+	if (run->steps_n > SHORT_STEPS)
+		return false;
+	for (uint32_t i = 0; i < run->steps_n; i++) {
+		if (run->steps[i].kind == TXN_RANGE)
+			items += run->steps[i].limit ?: DHT_PAGE_ITEMS_MAX;
+	}
+	return items <= SHORT_RANGE_ITEMS;
 }
 
 /* A restore may write the keys of topics. Return: false if the request was refused. */
@@ -320,10 +359,14 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	t->run.options.timeout_ns = (uint64_t)m.timeout_ms * ENV_MS;
 	for (err = 0; !err && wire_ctl_txn_step_list_next(&m.steps, &pos, &step);)
 		err = add_step(t, &step);
-	if (!err)
-		err = start_run(t, m.system);
+	t->system = m.system;
+	t->run.short_reads = !t->topics.actions_n && !request_is_in(&t->req, QUEUE_WRITE_LONG);
 	if (err)
 		txn_free(t, err, request_txn_text(err));
+	else if (request_is_in(&t->req, QUEUE_WRITE) && !is_short(&t->run))
+		request_move(&t->req, QUEUE_WRITE_MEDIUM, 1, run_submit);
+	else
+		run_submit(t);
 }
 
 static void cancel_outcome(struct request *req)

@@ -191,6 +191,9 @@ static void op_read(struct dht_op *get)
 	} else if (get->kind == DHT_RANGE) {
 		txn_range_done(op->txn, op->step, get);
 		op_ready(op, op->step->status);
+	} else if (op->txn->long_len && op->step->kind != TXN_EXPECT && get->len > get->value.len) {
+		*op->txn->long_len = get->len;
+		op_ready(op, -EFBIG);
 	} else {
 		op_found(op, &get->version, value_found(get->status, get->value));
 	}
@@ -226,7 +229,7 @@ static void op_start_read(struct txn_op *op)
 		.key = s->key,
 		.to = s->to,
 		.limit = s->limit,
-		.brief = s->kind == TXN_EXPECT,
+		.brief = s->kind == TXN_EXPECT || (op->txn->long_len && s->kind != TXN_RANGE),
 		.listing = s->listing,
 		.age = op->txn->takes_turns ? op->txn->age : 0,
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,

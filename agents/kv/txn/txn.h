@@ -217,6 +217,9 @@ struct txn_commit {
  * @strict: a step with a status other than 0 and -ENOENT ends the run with that
  *	status, and nothing is done. Otherwise such steps are left out, except that
  *	-EMSGSIZE ends a run of several steps
+ * @short_reads: rather than read a value above DHT_INLINE_MAX, the run may end with -EFBIG. Nothing was
+ *	done then, and it can be started again
+ * @long_len: result: with -EFBIG, the length of that value
  * @status: result: as struct txn_commit, but -ECANCELED only when the time was
  *	over, or a key has another version than expected; also the errors of
  *	txn_step.status that make it impossible to go on (-E2BIG, -EAGAIN,
@@ -233,6 +236,8 @@ struct txn_run {
 	struct txn_step *steps;
 	uint32_t steps_n;
 	bool strict;
+	bool short_reads;
+	uint32_t long_len;
 	int status;
 	bool repeated;
 	struct dht_version version;

@@ -277,6 +277,7 @@ enum txn_phase {
  * @again: attempt of a run after the first one
  * @takes_turns: it is going to write: its reads stand in line (dht/line.h)
  * @reads_first: to stand there, it also reads a key that it only writes
+ * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
  * @may_guess: it may read from this node's replica alone, because all of its steps write
  * @guessed: it has done so: what it has read holds only if it commits
  * @chunked: it writes or deletes chunks
@@ -357,6 +358,7 @@ struct txn {
 	bool again;
 	bool takes_turns;
 	bool reads_first;
+	uint32_t *long_len;
 	bool may_guess;
 	bool guessed;
 	bool own;

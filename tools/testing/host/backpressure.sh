@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 37
+plan 39
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -51,6 +51,9 @@ run_ok "60 workers at three nodes share a queue" crowd workers 60
 run_ok "50 topics are deleted at once" crowd deletes 50
 run_ok "100 clients select machines and list claims" crowd queries 100
 run_ok "60 clients claim and renew" crowd claims 60
+queued=$(counter 0 requests_queued)
+run_ok "80 transactions read a large value" crowd transactions 80
+holds "they left the 96 slots of short writes" counted requests_queued "$queued"
 
 run_ok "writes get their turn beside Redis clients" beside "-c 400 -t set" flood put 10 300 300 20
 run_ok "and beside their pipelines" beside "-c 300 -P 10 -t set" flood add 10 100 100 1

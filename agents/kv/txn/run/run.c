@@ -194,6 +194,9 @@ static void run_drop(struct txn_runner *r, int status)
 	xassert(txn);
 	r->txn = NULL;
 	r->commit.version = (struct dht_version){ 0 };
+	/* Sums have replaced the numbers to add. */
+	for (uint32_t i = 0; status == -EFBIG && i < r->run->steps_n; i++)
+		r->run->steps[i].number = r->run->steps[i].delta;
 	run_end(r, status);
 	txn_abort(txn);
 }
@@ -290,7 +293,8 @@ static void run_committed(struct txn_commit *commit)
 /* Could a step not read? */
 static bool step_blind(int status)
 {
-	return status == -EAGAIN || status == -EHOSTUNREACH || status == -ETIMEDOUT;
+	return status == -EAGAIN || status == -EHOSTUNREACH || status == -ETIMEDOUT ||
+	       status == -EFBIG;
 }
 
 /* Is there no use in going on without the step? */
@@ -472,6 +476,7 @@ static void run_attempt(void *ctx)
 	r->txn->again = r->retry.lost != 0;
 	r->txn->reads_first = r->leads && run_contended(r, now);
 	r->txn->may_guess = r->leads && !r->txn->reads_first && !r->misguessed;
+	r->txn->long_len = r->run->short_reads && !r->leads ? &r->run->long_len : NULL;
 	r->txn->takes_turns = run_writes(r->run);
 	r->txn->reads_only = !r->txn->takes_turns;
 	r->next = 0;

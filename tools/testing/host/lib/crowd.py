@@ -75,10 +75,27 @@ def claims(i):
             assert call(0, "select", query="cores < 1 limit 1 claim 1h as none")["machines"] == []
 
 
+def transactions(i):
+    """They change queues for their steps and for a large value, and still add once."""
+    if together.wait() == 0:
+        call(0, "keys/put", key="page", value="p" * 100000)
+    call(0, "keys/put", key=f"views {i}", value="10")
+    together.wait()
+    steps = [{"kind": "add", "key": f"views {i}", "number": 1}]
+    steps += [{"kind": "read", "key": f"other {n}"} for n in range(i % 2 * 300)]
+    steps += [{"kind": "read", "key": "page"}]
+    response = call(0, "txn/run", steps=steps, id=f"view {i}" if i % 3 else None)
+    assert response["results"][-1]["value"] == "p" * 100000
+    assert call(0, "keys/get", key=f"views {i}")["value"] == "11"
+
+
+SCENARIOS = (subscribers, workers, deletes, queries, claims, transactions)
+
+
 def client(i):
     try:
         together.wait()
-        {f.__name__: f for f in (subscribers, workers, deletes, queries, claims)}[SCENARIO](i)
+        {f.__name__: f for f in SCENARIOS}[SCENARIO](i)
     except (AssertionError, OSError, LookupError, ValueError) as error:
         print(f"client {i}: {error!r}")
         together.abort()
