@@ -2,7 +2,11 @@
 #include "worker.h"
 
 /* This much takes a few milliseconds. */
-#define INLINE_BYTES ((size_t)128 * 1024)
+#define INLINE_BYTES	((size_t)128 * 1024)
+/* Longer jobs on the event loop start only until they add up to ITERATION_BYTES. The next ones follow a pause. */
+#define SHORT_BYTES	((size_t)2 * 1024)
+#define ITERATION_BYTES ((size_t)96 * 1024)
+#define PAUSE_NS	(ENV_MS / 2)
 
 static void *thread_main(void *arg)
 {
@@ -47,14 +51,39 @@ static void job_run(void *ctx)
 		job->worker->running = job;
 }
 
+static void pause_end(void *ctx)
+{
+	struct api_worker *w = ctx;
+
+	w->paced_bytes = 0;
+	budget_return(&w->pause_claim);
+}
+
+/* The job that fills the iteration leaves its turn to the pause. */
+static void job_run_paced(void *ctx)
+{
+	struct api_job *job = ctx;
+	struct api_worker *w = job->worker;
+
+	if (!env_timer_armed(&w->pause))
+		env_timer_set(w->paced.env, &w->pause, PAUSE_NS);
+	w->paced_bytes += job->bytes;
+	if (w->paced_bytes >= ITERATION_BYTES)
+		budget_move(&w->pause_claim, &job->turn);
+	job_run_here(job);
+}
+
 void api_job_start(struct api_worker *w, struct api_job *job, size_t bytes)
 {
+	bool paced = bytes <= INLINE_BYTES;
+
 	job->worker = w;
-	job->turn = (struct budget_claim){ .granted = job_run, .ctx = job };
-	if (bytes <= INLINE_BYTES)
+	job->bytes = bytes;
+	job->turn = (struct budget_claim){ .granted = paced ? job_run_paced : job_run, .ctx = job };
+	if (bytes <= SHORT_BYTES)
 		job_run_here(job);
-	else if (budget_take(&w->turns, &job->turn, 1))
-		job_run(job);
+	else if (budget_take(paced ? &w->paced : &w->turns, &job->turn, 1))
+		job->turn.granted(job);
 }
 
 bool api_job_cancel(struct api_job *job)
@@ -67,7 +96,8 @@ bool api_job_cancel(struct api_job *job)
 
 int api_worker_init(struct api_worker *w, struct env_uv *env, uint64_t *waits)
 {
-	w->running = NULL;
+	*w = (struct api_worker){ .pause = { .fire = pause_end, .ctx = w } };
+	budget_init(&w->paced, env_uv_env(env), 1, waits);
 	budget_init(&w->turns, env_uv_env(env), 1, waits);
 	return env_uv_async_add(env, thread_join, w, &w->wake);
 }
@@ -75,5 +105,6 @@ int api_worker_init(struct api_worker *w, struct env_uv *env, uint64_t *waits)
 void api_worker_exit(struct api_worker *w)
 {
 	thread_join(w);
+	env_timer_cancel(w->paced.env, &w->pause);
 	env_uv_async_del(w->wake);
 }

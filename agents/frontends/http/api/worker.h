@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Converting megabytes of JSON takes seconds, so such jobs run on a thread, one after another. */
+/*
+ * Converting megabytes of JSON takes seconds, so such jobs run on a thread, one after another. Jobs of
+ * kilobytes run on the event loop, a few in each iteration.
+ */
 #ifndef _XOS_HTTP_API_WORKER_H
 #define _XOS_HTTP_API_WORKER_H
 
@@ -14,6 +17,7 @@
  * @done: then called on the thread of the event loop
  * @ctx: argument of both
  * @worker: its worker
+ * @bytes: its size
  * @turn: its place in the queue
  */
 struct api_job {
@@ -21,11 +25,16 @@ struct api_job {
 	void (*done)(void *ctx);
 	void *ctx;
 	struct api_worker *worker;
+	size_t bytes;
 	struct budget_claim turn;
 };
 
 struct api_worker {
 	struct budget turns;
+	struct budget paced;
+	size_t paced_bytes;
+	struct env_timer pause;
+	struct budget_claim pause_claim;
 	struct env_uv_async *wake;
 	struct api_job *running;
 	pthread_t thread;
