@@ -33,6 +33,7 @@
 #include <node/node_lookup.h>
 #include "publish.h"
 #include "tls_names.h"
+#include "trim.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <frontends/http/api/api.h>
@@ -70,6 +71,7 @@ struct xosd {
 	struct directory *directory;
 	struct directory_config directory_config;
 	struct publish publish;
+	struct trim trim;
 	struct requests requests;
 	gid_t socket_group;
 	struct control_server *control;
@@ -347,6 +349,7 @@ static void services_run(void *ctx)
 		      select_attributes(x->select));
 	kernel_lookup_start(&x->kernel, x->node);
 	roster_start(x->roster);
+	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
 
 static int setup_roster(struct xosd *x)

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "trim.h"
+
+#include <malloc.h>
+
+#define PERIOD_NS (10 * ENV_SEC)
+/* This much free memory is kept, because steady traffic reuses it. */
+#define FREE_KEPT (32UL * 1024 * 1024)
+
+static void trim_run(void *ctx)
+{
+	struct trim *t = ctx;
+
+	if (mallinfo2().fordblks > FREE_KEPT)
+		malloc_trim(0);
+	env_timer_set(t->env, &t->timer, PERIOD_NS);
+}
+
+void trim_start(struct trim *t, struct env *env)
+{
+	*t = (struct trim){ .env = env, .timer = { .fire = trim_run, .ctx = t } };
+	env_timer_set(env, &t->timer, PERIOD_NS);
+}
