@@ -44,7 +44,7 @@ void redis_rights_ready(struct redis *r)
 
 /* --- beginning ----------------------------------------------------------------- */
 
-static void pace_over(void *ctx)
+void client_resume(void *ctx)
 {
 	pump(ctx);
 }
@@ -240,8 +240,11 @@ static bool reply_send(struct redis_client *c, struct cmd *cmd)
 		/* A message for a subscriber must not land inside the reply. */
 		if (c->paused && !c->subs_n)
 			return false;
-		if (n > REPLY_PIECE)
+		if (n > REPLY_PIECE) {
 			n = REPLY_PIECE;
+			if (cmd->reply.len > REPLY_LONG)
+				c->r->buffers.sent_ns = env_now(c->r->config.env);
+		}
 		c->owner.output(c->owner.ctx, bytes_of(cmd->reply.data + cmd->sent, n));
 		cmd->sent += n;
 	}
@@ -273,6 +276,8 @@ static bool room(const struct redis_client *c)
 {
 	/* What comes behind AUTH may be longer than what a stranger says: it is read later. */
 	if (!c->authenticated && c->cmds_n)
+		return false;
+	if (c->upload.claim.waits || (c->held > REQUEST_LONG && c->r->held > 2 * REQUESTS_BUDGET))
 		return false;
 	return !c->paused && !c->closing && c->held < HELD_MAX &&
 	       c->cmds_n < c->r->config.limits.pipeline_max;
@@ -309,6 +314,9 @@ static bool start_all(struct redis_client *c)
 
 		c->next = next_of(c, cmd);
 		start(c, cmd);
+		if (cmd == c->upload.cmd && cmd->state == CMD_RUNNING &&
+		    !(cmd->def->flags & CMD_BLOCKS))
+			budget_move(&cmd->claim, &c->upload.claim);
 		hold(c, cmd, cmd->bytes + cmd->reply.len);
 	}
 	batch = c->batch;
@@ -340,6 +348,7 @@ void client_cmd_ready(struct cmd *cmd)
 {
 	struct redis_client *c = cmd->client;
 
+	budget_return(&cmd->claim);
 	if (!c) {
 		garbage_done(cmd);
 		cmd_free(cmd);
@@ -392,6 +401,8 @@ static bool take(struct redis_client *c, const uint8_t *data)
 	if (!cmd)
 		return false;
 	cmd->client = c;
+	if (c->upload.begun && !c->upload.cmd)
+		c->upload.cmd = cmd;
 	args_shrink(&c->parser);
 	if (cmd->argc)
 		cmd_identify(cmd);
@@ -458,6 +469,7 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 			pump(c);
 	}
 	pump(c);
+	upload_update(c);
 	c->blocked = !c->closing && !room(c);
 	c->r->counters.pipeline_full += c->blocked && !c->paused;
 	c->feeding = false;
@@ -532,7 +544,7 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
 	snprintf(c->addr, sizeof(c->addr), "%s", addr);
 	c->since_ns = env_now(r->config.env);
 	c->active_ns = c->since_ns;
-	c->pace = (struct env_timer){ .fire = pace_over, .ctx = c };
+	c->pace = (struct env_timer){ .fire = client_resume, .ctx = c };
 	c->proto = 2;
 	c->must_log_in = must_log_in || r->config.password[0];
 	c->authenticated = !c->must_log_in;
@@ -568,6 +580,7 @@ void redis_client_free(struct redis_client *c)
 	struct cmd *cmd, *next, *sub;
 
 	client_subs_drop(c);
+	upload_end(c);
 	c->r->held -= c->held;
 	cds_list_for_each_entry_safe(cmd, next, &c->cmds, node) {
 		cds_list_del(&cmd->node);

@@ -30,6 +30,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	work_queue_init(&r->read_queue, r);
 	work_queue_init(&r->range_queue, r);
 	cpu_init(r);
+	buffers_init(r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
@@ -80,6 +81,7 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->read_queue.timer);
 	env_timer_cancel(r->config.env, &r->range_queue.timer);
 	cpu_exit(r);
+	buffers_exit(r);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);
 		free(cmd->reply.data);

@@ -136,6 +136,7 @@ struct redis_config {
  * @pipeline_full: how often a client had to wait because its pipeline was full
  * @works_full: commands that waited because there were too many transactions
  * @large_waited: Transactions above the smallest size class that waited for a slot.
+ * @buffer_waits: Long Redis requests and replies that waited for memory.
  * @node_full: reads and commits that waited because the node had no room
  * @combined: commands that shared a transaction with one before them
  * @conflicts: attempts that lost against another transaction
@@ -183,6 +184,7 @@ struct redis_counters {
 	uint64_t pipeline_full;
 	uint64_t works_full;
 	uint64_t large_waited;
+	uint64_t buffer_waits;
 	uint64_t node_full;
 	uint64_t combined;
 	uint64_t conflicts;

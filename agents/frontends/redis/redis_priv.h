@@ -12,6 +12,7 @@
 #include <frontends/redis/keyspace/evict.h>
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
+#include <frontends/redis/sched/buffers.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/keyspace/throttle.h>
 #include <frontends/redis/work.h>
@@ -35,7 +36,7 @@
 #define WORK_NS		   (5 * ENV_SEC)
 /* Bytes of a client's commands and replies, from which on it has one command under way. */
 #define HELD_MAX	   (16 * 1024 * 1024)
-/* The same for all clients: above it, a command with a reply over REPLY_LONG is refused. */
+/* The same for all clients: above it, a command with a reply over REPLY_LONG waits. */
 #define HELD_ALL_MAX	   (1024UL * 1024 * 1024)
 #define REPLY_LONG	   (1024UL * 1024)
 /* A longer reply is passed to the socket in pieces, as the client reads. */
@@ -186,6 +187,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @mem_cap: its size
  * @bytes: of the arguments
  * @held: of both these and the reply, as its client counts them
+ * @claim: on the memory for long requests, while it runs
  * @sent: bytes of the reply that the client's owner has taken
  * @db: the database that was selected when it began; EXEC: also @db_after, at its end
  * @db_after: see @db
@@ -221,6 +223,7 @@ struct cmd {
 	size_t mem_cap;
 	size_t bytes;
 	size_t held;
+	struct budget_claim claim;
 	size_t sent;
 	uint8_t db;
 	uint8_t db_after;
@@ -339,6 +342,7 @@ struct redis_census {
  * @reads: reads in flight
  * @ranges: the ranges among them
  * @held: sum of struct redis_client.held
+ * @buffers: limits on long requests and replies
  * @multi_bytes: sum of struct redis_client.multi_bytes
  * @spare: commands kept for the next ones
  * @spare_n: how many
@@ -405,6 +409,7 @@ struct redis {
 	uint32_t reads;
 	uint32_t ranges;
 	size_t held;
+	struct buffers buffers;
 	size_t multi_bytes;
 	struct cds_list_head spare;
 	uint32_t spare_n;
@@ -495,6 +500,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @subs_confirmed: arguments of @subscribing that have been confirmed
  * @subscribing: SUBSCRIBE or PSUBSCRIBE under way
  * @parser: of requests
+ * @upload: the long request that is being parsed
  * @cmds: commands, in order
  * @cmds_n: how many
  * @next: first of them whose turn has not come
@@ -549,6 +555,7 @@ struct redis_client {
 	uint32_t subs_confirmed;
 	struct cmd *subscribing;
 	struct resp_parser parser;
+	struct upload upload;
 	struct cds_list_head cmds;
 	uint32_t cmds_n;
 	struct cmd *next;
@@ -618,6 +625,8 @@ bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);
 
 /* client.c */
 void client_cmd_ready(struct cmd *cmd);
+/* A wait of the client @ctx has ended. */
+void client_resume(void *ctx);
 /* Discard the commands whose turn has not come. */
 void client_drop_unstarted(struct redis_client *c);
 

@@ -523,8 +523,8 @@ static void pass_end(struct work *w)
 		work_refuse(w);
 	else if (w->replies > replies_max(w))
 		work_end(w, -E2BIG);
-	else if (w->replies > REPLY_LONG && w->r->held + w->replies > HELD_ALL_MAX)
-		work_end(w, -ENOBUFS);
+	else if (w->replies > REPLY_LONG)
+		replies_await(w);
 	else
 		work_commit(w);
 }

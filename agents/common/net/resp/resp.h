@@ -71,6 +71,14 @@ struct resp_parser {
 	bool skipping;
 };
 
+/* The likely size of the incomplete request, if its remaining arguments are like those so far. */
+static inline size_t resp_expected(const struct resp_parser *p)
+{
+	uint64_t bytes = p->skipping ? 0 : ((uint64_t)p->at + p->bulk) * p->want / (p->argc + 1);
+
+	return bytes < p->limits.bytes_max ? (size_t)bytes : p->limits.bytes_max;
+}
+
 /**
  * enum resp_result - what resp_parse() found
  * @RESP_MORE: more bytes are needed

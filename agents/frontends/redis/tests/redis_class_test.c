@@ -171,6 +171,68 @@ static void test_outage_fails_the_whole_queue(void **state)
 	assert_non_null(strstr(reply(crowd[CROWD - 1]), "CLUSTERDOWN"));
 }
 
+/* Send the start of a long SET. The node has memory for one. */
+static struct conn *upload_begin(void)
+{
+	struct conn *c = conn_to(0);
+
+	net.redis[0]->config.limits.request_max = 1024 * 1024;
+	net.redis[0]->buffers.requests.limit = 2 * REQUEST_LONG;
+	say(c, "*3\r\n$3\r\nSET\r\n$1\r\nv\r\n$%zu\r", REQUEST_LONG);
+	conn_feed(c);
+	return c;
+}
+
+static void upload_finish(struct conn *c)
+{
+	static char value[REQUEST_LONG];
+
+	append(&c->in, value, sizeof(value));
+	append(&c->in, "\r\n", 2);
+	conn_feed(c);
+}
+
+static void test_long_request_waits_until_another_has_run(void **state)
+{
+	struct conn *c = client(), *first = upload_begin(), *second = upload_begin();
+
+	check(c, "SET k 1", "OK");
+	for (upload_finish(first); !has_reply(first); net_step())
+		assert_true(redis_client_blocked(second->client));
+	upload_finish(second);
+	assert_string_equal(reply(second), "OK");
+	assert_int_equal(net.redis[0]->buffers.requests.used, 0);
+}
+
+static void test_stalled_request_loses_its_claim(void **state)
+{
+	struct conn *stalled = upload_begin(), *gone = upload_begin();
+	struct conn *c = upload_begin();
+
+	conn_close(gone);
+	upload_finish(c);
+	assert_string_equal(reply(c), "OK");
+	upload_finish(stalled);
+	assert_string_equal(reply(stalled), "OK");
+}
+
+static void test_long_reply_waits_while_clients_read(void **state)
+{
+	const char *script = "EVAL \"redis.call('incr', 'n') return ('a'):rep(2^21)\" 0";
+	struct conn *c = client();
+
+	call(c, "%s", script);
+	net.redis[0]->held += HELD_ALL_MAX;
+	say(c, "%s", script);
+	net_run(ENV_SEC);
+	assert_false(has_reply(c));
+	net.redis[0]->held -= HELD_ALL_MAX;
+	assert_int_equal(strlen(reply(c)), 2 * REPLY_LONG);
+	net.redis[0]->held += HELD_ALL_MAX;
+	assert_non_null(strstr(call(c, "%s", script), "TRYAGAIN"));
+	check(c, "GET n", "2");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -184,6 +246,9 @@ int main(void)
 		NET_TEST(test_write_that_starts_again_applies_once),
 		NET_TEST(test_small_commands_do_not_starve_larger_ones),
 		NET_TEST(test_outage_fails_the_whole_queue),
+		NET_TEST(test_long_request_waits_until_another_has_run),
+		NET_TEST(test_stalled_request_loses_its_claim),
+		NET_TEST(test_long_reply_waits_while_clients_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
