@@ -198,14 +198,6 @@ static int write_record(struct store_log_file *l, uint64_t seq, struct bytes pay
 	return err ? err : store_record_encode(&r, l->current.salt, &l->chunk);
 }
 
-static uint64_t clock_ns(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (uint64_t)t.tv_sec * 1000000000 + (uint64_t)t.tv_nsec;
-}
-
 /* A hint: lost without harm. */
 static void write_mark(struct store_log_file *l)
 {
@@ -342,7 +334,7 @@ static int log_commit(void *ctx, struct cds_list_head *jobs)
 		return err;
 	}
 	l->syncs++;
-	now_ns = clock_ns();
+	now_ns = store_clock_ns();
 	if (now_ns - l->marked_ns >= MARK_NS) {
 		l->marked_ns = now_ns;
 		write_mark(l);

@@ -28,11 +28,25 @@ struct shrink_size shrink_measure(sqlite3 *db);
 /* Would shrink_step() release enough to be worth its time? @eager: even a little is. */
 bool shrink_wanted(const struct shrink_size *size, bool eager);
 
-/*
- * Release a bounded number of pages and empty the write-ahead log. @opening: nothing waits for the
- * database, so the work need not be bounded. A failure leaves the database as it was.
- * Return: false after one.
+/* Convert an older file above SHRINK_COPY_MAX if that frees enough. Nothing may be waiting for the database. */
+void shrink_convert(sqlite3 *db);
+
+/**
+ * struct shrink_pace - keeps shrinking from holding up the writes of the same thread
+ * @step_ns: a step releases no further page after this time
+ * @next_ns: CLOCK_MONOTONIC before which no step runs
+ * @copies_failed: each halves the amount of data for which a copy is tried
  */
-bool shrink_step(sqlite3 *db, bool opening);
+struct shrink_pace {
+	uint64_t step_ns;
+	uint64_t next_ns;
+	uint32_t copies_failed;
+};
+
+/*
+ * Release some pages and empty the write-ahead log. Calls are then ignored for a while, so that steps take a
+ * quarter of the time, or two thirds if @eager. A failure leaves the database as it was. Return: false after one.
+ */
+bool shrink_step(sqlite3 *db, struct shrink_pace *pace, bool eager);
 
 #endif

@@ -33,6 +33,7 @@
 #define WRITER_BUSY_MS	  10000
 /* Calls of store_sqlite_shrink() that are ignored after a failed attempt. */
 #define SHRINK_BACKOFF	  60
+#define SHRINK_STEP_NS	  (200 * 1000000ULL)
 
 /* A batch: its items are shared with the map of what is not committed. */
 struct sqlite_batch {
@@ -63,6 +64,8 @@ struct store_sqlite {
 	_Atomic bool wanted;
 	_Atomic bool useful;
 	_Atomic uint32_t backoff;
+	_Atomic bool eager;
+	struct shrink_pace pace;
 	bool shrinks;
 	sqlite3_stmt *read;
 	sqlite3_stmt *read_end;
@@ -194,7 +197,7 @@ static void size_publish(struct store_sqlite *s, bool wal_used)
 /* The writer was woken without jobs. */
 static int sqlite_shrink(struct store_sqlite *s)
 {
-	if (!shrink_step(s->db, false))
+	if (!shrink_step(s->db, &s->pace, s->eager))
 		s->backoff = SHRINK_BACKOFF;
 	size_publish(s, false);
 	return 0;
@@ -547,9 +550,9 @@ static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *co
 		return db_fail(s->db, config->path, reason);
 	err = db_format(s->db, config, &s->format, reason);
 	if (!err && s->shrinks) {
+		s->pace.step_ns = SHRINK_STEP_NS;
+		shrink_convert(s->db);
 		size_publish(s, true);
-		if (s->used_bytes > SHRINK_COPY_MAX)
-			shrink_step(s->db, true);
 	}
 	if (!err)
 		err = db_open(config, SQLITE_OPEN_READWRITE, &s->reader, reason);
@@ -659,6 +662,7 @@ bool store_sqlite_full(struct store_sqlite *s)
 
 void store_sqlite_shrink(struct store_sqlite *s, bool eager)
 {
+	s->eager = eager;
 	if (s->backoff)
 		s->backoff--;
 	else if ((s->wanted || (eager && s->useful)) && !store_writer_full(&s->writer))

@@ -17,6 +17,14 @@
 /* A time slice far above the default. */
 #define LONG_SLICE_NS  20000000
 
+uint64_t store_clock_ns(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (uint64_t)t.tv_sec * 1000000000 + (uint64_t)t.tv_nsec;
+}
+
 static void time_in(struct timespec *t, uint64_t ns)
 {
 	clock_gettime(CLOCK_MONOTONIC, t);

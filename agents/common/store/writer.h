@@ -209,4 +209,7 @@ bool store_writer_full(struct store_writer *w);
  */
 uint32_t store_writer_stalled(struct store_writer *w);
 
+/* CLOCK_MONOTONIC, for code on a writer's thread. */
+uint64_t store_clock_ns(void);
+
 #endif
