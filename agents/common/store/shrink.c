@@ -6,12 +6,14 @@
 #include <common/store/writer.h>
 
 /* Less free space than this is left for later writes. */
-#define FREE_MIN       (256ULL * 1024)
+#define FREE_MIN	(256ULL * 1024)
 /* SQLite may search the whole list of free pages for each one that it releases, so the list is kept short. */
-#define FREE_MAX       (256ULL * 1024 * 1024)
+#define FREE_MAX	(256ULL * 1024 * 1024)
+/* With more than that free, a file with at most this much data is copied. */
+#define SPARSE_DATA_MAX (64ULL * 1024 * 1024)
 /* The pages that one transaction moves need space in the write-ahead log. */
-#define VACUUM_SQL     "PRAGMA incremental_vacuum(512)"
-#define CHECKPOINT_SQL "PRAGMA wal_checkpoint(TRUNCATE)"
+#define VACUUM_SQL	"PRAGMA incremental_vacuum(512)"
+#define CHECKPOINT_SQL	"PRAGMA wal_checkpoint(TRUNCATE)"
 
 static uint64_t pragma_number(sqlite3 *db, const char *sql)
 {
@@ -92,7 +94,7 @@ static bool copy_if_sparse(sqlite3 *db, const struct shrink_size *size, struct s
 		pace->copies_failed = 0;
 		return false;
 	}
-	if (size->used > SHRINK_COPY_MAX >> pace->copies_failed || size->free < 4 * size->used)
+	if (size->used > SPARSE_DATA_MAX >> pace->copies_failed)
 		return false;
 	if (copy(db))
 		return true;
