@@ -143,13 +143,15 @@ static void span_take(struct span *s, const struct dht_op *op)
 		to->version = item.version;
 		to->len = item.len;
 		s->bytes += item.key.len + item.value.len;
+		s->stored += item.len;
 		s->n++;
 	}
 	w->class.ranged += op->count;
 	s->more = op->more;
 	if (op->more)
 		work_copy(w, &s->mem, op->resume, &s->resume);
-	s->known = !s->more || (s->limit && (s->n >= s->limit || s->bytes > SPAN_BYTES));
+	s->known = !s->more || (s->limit && (s->n >= s->limit || s->bytes > SPAN_BYTES)) ||
+		   (s->stored_max && s->stored >= s->stored_max);
 }
 
 /* Compare a page with what was read before. */

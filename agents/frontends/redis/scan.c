@@ -396,8 +396,8 @@ enum call_result cmd_collect(struct call *c)
 		if (++to[i])
 			break;
 	}
-	if (work_list(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
-		      delete_step_items(w, GARBAGE_ITEMS), &s) ||
+	if (delete_step_list(w, bytes_of(from, sizeof(from)), bytes_of(to, sizeof(to)),
+			     GARBAGE_ITEMS, &s) ||
 	    work_get(w, bytes_of(mark, sizeof(mark)), &marked))
 		return CALL_WAIT;
 	/* Another node has finished the job. A restore may have used the id again since. */

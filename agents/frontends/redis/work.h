@@ -143,6 +143,8 @@ static inline bool item_writes(const struct item *item)
  * @listing: see work_list()
  * @filter: set by a loose command before it is read: other keys are not kept; or NULL
  * @bytes: of its keys and values
+ * @stored: bytes of its values in full
+ * @stored_max: set by a command before it is read: no further page is read from this @stored on; or 0
  * @index: in struct work.span_index
  * @unread: in struct work.unread while its next page is to be requested
  */
@@ -170,6 +172,8 @@ struct span {
 	bool listing;
 	bool (*filter)(const struct cmd *cmd, struct bytes key);
 	size_t bytes;
+	size_t stored;
+	size_t stored_max;
 	struct index_node index;
 	struct cds_list_head unread;
 };

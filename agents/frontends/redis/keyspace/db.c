@@ -107,9 +107,10 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 	    (c->argc == 2 && !arg_is(c->argv[1], "async") && !arg_is(c->argv[1], "sync")))
 		return call_syntax(c);
 	res = may_write_all(c);
+	from = c->work->position.len ? c->work->position : from;
 	if (!res)
-		res = work_list(c->work, c->work->position.len ? c->work->position : from, to,
-				strict ? 0 : delete_step_items(c->work, FLUSH_KEYS), &s);
+		res = strict ? work_list(c->work, from, to, 0, &s) :
+			       delete_step_list(c->work, from, to, FLUSH_KEYS, &s);
 	while (!res && !c->work->status && work_range_next(c->work, s, &walk, &item)) {
 		if (!strict && !delete_fits(c->r, &bytes, item.len)) {
 			next = item.key;

@@ -27,6 +27,19 @@ uint32_t delete_step_items(const struct work *w, uint32_t few)
 	return !w->retry.lost && txn_large_known(w->r->config.txns) ? DHT_PAGE_ITEMS_MAX : few;
 }
 
+/* Replicas read each value that they list, so the listing ends about where the step does. */
+enum call_result delete_step_list(struct work *w, struct bytes from, struct bytes to, uint32_t few,
+				  struct span **out)
+{
+	enum call_result res;
+
+	*out = NULL;
+	res = work_list(w, from, to, delete_step_items(w, few), out);
+	if (*out)
+		(*out)->stored_max = DELETE_BYTES / 2;
+	return res;
+}
+
 bool delete_batch_add(struct delete_batch *b, struct bytes arg, size_t len)
 {
 	if (b->n == DELETE_KEYS || b->len + arg.len > sizeof(b->data) ||

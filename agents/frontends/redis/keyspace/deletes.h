@@ -34,6 +34,10 @@ uint32_t deletes_fitting(const struct span *s, size_t *bytes);
 /* Items for a step of a job that runs one at a time; @few after a conflict, and beside release 0.1.0. */
 uint32_t delete_step_items(const struct work *w, uint32_t few);
 
+/* List the items for such a step. */
+enum call_result delete_step_list(struct work *w, struct bytes from, struct bytes to, uint32_t few,
+				  struct span **out);
+
 /* Add the argument for a value of @len bytes. Return: false if the batch is full. */
 bool delete_batch_add(struct delete_batch *b, struct bytes arg, size_t len);
 /* Return: the command for work_submit(); NULL if the batch is empty, or without memory. */

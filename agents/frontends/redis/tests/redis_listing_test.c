@@ -66,6 +66,18 @@ static void test_script_deletes_by_pattern(void **state)
 	assert_int_equal(n->large, large + 1);
 }
 
+static void test_flush_lists_each_key_about_once(void **state)
+{
+	struct conn *c = filled("'set', 'k' .. i, v", 500, 40000);
+	size_t once;
+
+	check(c, "KEYS *x", "[]");
+	once = scan_bytes;
+	check(c, "FLUSHDB", "OK");
+	assert_in_range(scan_bytes - once, 1, 2 * once);
+	check(c, "KEYS *", "[]");
+}
+
 static void test_keys_keeps_only_matches(void **state)
 {
 	struct conn *c = filled("'set', 'k' .. i, v", 5000, 50);
@@ -203,6 +215,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		NET_TEST(test_key_listings_leave_out_values),
 		NET_TEST(test_script_deletes_by_pattern),
+		NET_TEST(test_flush_lists_each_key_about_once),
 		NET_TEST(test_keys_keeps_only_matches),
 		NET_TEST(test_listings_skip_topics),
 		NET_TEST(test_field_listings_leave_out_values),
