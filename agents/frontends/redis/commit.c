@@ -185,7 +185,7 @@ static void commit_begin(void *ctx)
 
 static void commit_write(struct work *w)
 {
-	size_t steps = 0, bytes = 0;
+	size_t steps = 0, bytes = 0, replaced = 0;
 	struct span *s;
 
 	for (uint32_t i = 0; i < w->items_n; i++) {
@@ -193,10 +193,15 @@ static void commit_write(struct work *w)
 
 		steps += (size_t)item->known + item->dirty;
 		bytes += item->dirty && item->exists ? item->key.len + item->now.len : 0;
+		replaced += item->dirty ? item->old.len + item->unread : 0;
 	}
 	w->steps = work_mem(w, &w->pass, steps * sizeof(*w->steps));
 	if (!w->steps || bytes > TXN_ITEM_BYTES_MAX) {
 		work_end(w, -E2BIG);
+		return;
+	}
+	if (!class_allows_commit(w, bytes + replaced)) {
+		class_enter(w);
 		return;
 	}
 	w->steps_n = steps_make(w);

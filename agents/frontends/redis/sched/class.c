@@ -124,6 +124,14 @@ bool class_allows_effort(struct work *w)
 	return class_reach(w);
 }
 
+/* Ordinary commands on collections replace several pages, so shorter commits stay in their class. */
+bool class_allows_commit(struct work *w, size_t bytes)
+{
+	if (bytes > (size_t)DHT_INLINE_MAX * batches_running(w))
+		class_need_value(w, bytes / batches_running(w));
+	return class_reach(w);
+}
+
 void class_enter(struct work *w)
 {
 	if (class_reach(w)) {

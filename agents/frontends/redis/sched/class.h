@@ -62,6 +62,8 @@ void class_need_reads(struct work *w);
 bool class_reach(struct work *w);
 /* The same, after raising it for the CPU time of this pass. */
 bool class_allows_effort(struct work *w);
+/* The same for a commit, which stores @bytes of old and new values. */
+bool class_allows_commit(struct work *w, size_t bytes);
 /* Abandon the attempt, if any. work_attempt() is called, now or later, with a slot of the needed class. */
 void class_enter(struct work *w);
 

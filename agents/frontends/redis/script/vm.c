@@ -351,9 +351,10 @@ static bool may_start(struct work *w, const struct script *s)
 		w->status = WORK_NEEDS_SLICES;
 		return false;
 	}
-	if (s->cost_ns > SCRIPT_SMALL_NS)
-		class_need(w, CLASS_MEDIUM);
 	w->needs_cpu |= cpu_exhausted(&w->r->cpu);
+	/* One that has never run may be costly, so it does not wait among the small ones. */
+	if (s->cost_ns > SCRIPT_SMALL_NS || (!s->cost_ns && w->needs_cpu))
+		class_need(w, CLASS_MEDIUM);
 	return class_reach(w) && !w->needs_cpu;
 }
 

@@ -6,6 +6,8 @@
 
 #define CROWD	300
 #define FILL(c) "EVAL \"for i = 1, %d do redis.call(" c ") end\" 0"
+/* It reads a key and a range, and runs a script. */
+#define CHEAP	"EVAL \"return redis.call('hgetall', 'small')\" 0"
 #define LOOP(n) "EVAL \"for i = 1, " #n " do end return 7\" 0"
 
 static struct conn *crowd[CROWD];
@@ -38,13 +40,13 @@ static struct conn *client(void)
 
 	net.redis[0]->config.fibers = &ucontext_fibers;
 	check(c, "HSET small a 1", "1");
+	check(c, CHEAP, "[a 1]");
 	return c;
 }
 
-/* It reads a key and a range, and runs a script. */
 static void cheap_command_passes(struct conn *c)
 {
-	check(c, "EVAL \"return redis.call('hgetall', 'small')\" 0", "[a 1]");
+	check(c, CHEAP, "[a 1]");
 	assert_in_range(crowd_replied(), 0, CROWD / 2);
 	assert_true(net.redis[0]->counters.large_waited > 0);
 }
@@ -110,6 +112,30 @@ static void test_costly_passes(void **state)
 static void test_costly_scripts(void **state)
 {
 	beside(client(), LOOP(1000000));
+}
+
+static void test_generated_scripts(void **state)
+{
+	struct conn *c = client();
+
+	for (int i = 0; i < CROWD; i++)
+		say(crowd[i] = conn_to(0), "EVAL \"for i = %d, 1000000 do end return 7\" 0", i);
+	net_step();
+	cheap_command_passes(c);
+	crowd_check("7");
+}
+
+static void test_deletes_of_large_values(void **state)
+{
+	struct conn *c = client();
+
+	for (int i = 0; i < CROWD; i++)
+		assert_string_equal(call(c, "SETRANGE %d 69999 x", i), "70000");
+	for (int i = 0; i < CROWD; i++)
+		say(crowd[i] = conn_to(0), "DEL %d", i);
+	net_step();
+	cheap_command_passes(c);
+	crowd_check("1");
 }
 
 static void test_script_that_was_long_starts_in_slices(void **state)
@@ -242,6 +268,8 @@ int main(void)
 		NET_TEST(test_ranges_of_unknown_size),
 		NET_TEST(test_costly_passes),
 		NET_TEST(test_costly_scripts),
+		NET_TEST(test_generated_scripts),
+		NET_TEST(test_deletes_of_large_values),
 		NET_TEST(test_script_that_was_long_starts_in_slices),
 		NET_TEST(test_write_that_starts_again_applies_once),
 		NET_TEST(test_small_commands_do_not_starve_larger_ones),
