@@ -24,8 +24,8 @@
 #define SCRIPT_SLICE_NS	  (2 * ENV_MS)
 /* CPU time of a slice that cannot end because it is in a library function; well below a lease. */
 #define SCRIPT_STALL_NS	  (150 * ENV_MS)
-/* A script whose recent runs took longer starts in CLASS_MEDIUM, or in slices. */
-#define SCRIPT_SMALL_NS	  ENV_MS
+/* A script whose recent runs took longer starts in CLASS_MEDIUM, or in slices. One tick adds 1 ms. */
+#define SCRIPT_SMALL_NS	  (2 * ENV_MS)
 #define SCRIPT_LONG_NS	  (16 * ENV_MS)
 #define SCRIPT_MEMORY_MAX (128UL << 20)
 #define SCRIPT_SOURCE_MAX (1024 * 1024UL)

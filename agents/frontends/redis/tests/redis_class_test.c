@@ -111,7 +111,7 @@ static void test_costly_passes(void **state)
 
 static void test_costly_scripts(void **state)
 {
-	beside(client(), LOOP(1000000));
+	beside(client(), LOOP(2500000));
 }
 
 static void test_generated_scripts(void **state)
