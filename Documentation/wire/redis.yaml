@@ -2,7 +2,7 @@
 name: redis
 protocol: xos-wire
 type-base: 0x1f00
-doc: Between nodes, so that the Redis command CLIENT covers the connections of the whole grid.
+doc: Between nodes, so that the Redis command CLIENT covers the whole grid, and expiry keeps up with the writers of all nodes.
 
 definitions:
   - { name: redis-ids-len, type: const, value: 65536, doc: "Bytes of the client IDs in one request." }
@@ -38,3 +38,11 @@ messages:
       - { name: count, type: u32, required: true, doc: Clients that the action was applied to. }
       - { name: text, type: binary, max-len: redis-text-len, required: true, doc: Lines of CLIENT LIST. }
       - { name: after, type: u64, required: true, doc: "If not 0, there are more lines: repeat the request with this value." }
+
+  - name: redis-load
+    doc: >-
+      A node with a Redis listener sends it to the members in turn. From the first one on, a member without a
+      listener deletes expired keys too.
+    attributes:
+      - { name: writing, type: flag, doc: "The sender's clients add data. The receiver responds if it is lagging." }
+      - { name: lagging, type: flag, doc: "The response: data is added faster than the sender deletes it." }

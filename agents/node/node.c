@@ -154,6 +154,7 @@ static struct gc_config gc_config_fill(const struct node_config *cfg)
 			    cfg->collect_ns  ? cfg->collect_ns :
 					       COLLECT_NS,
 		.ids_ns = cfg->ids_ns ? cfg->ids_ns : IDS_NS,
+		.expiry = cfg->expiry,
 	};
 }
 

@@ -9,6 +9,7 @@
 
 #include <common/base/arena.h>
 #include <kv/dht/dht.h>
+#include <kv/gc/gc.h>
 #include <kv/dht/hot/hot.h>
 #include <common/env/env.h>
 #include <pubsub/pubsub.h>
@@ -39,6 +40,7 @@ struct node;
  * @large_bytes: memory for large values and large transactions, 0: NODE_LARGE_PER_OP for each
  *	operation, up to 512 MiB
  * @discard: returns freed parts of that memory to the system; may be NULL
+ * @expiry: see struct gc_config
  * @known_max: members remembered, 0: 256
  * @ping_ns: time between two pings to a watched node, 0: 250 ms
  * @stabilize_ns: time between two rounds of ring maintenance, 0: 500 ms
@@ -78,6 +80,7 @@ struct node_config {
 	uint32_t ops_max;
 	size_t large_bytes;
 	heap_discard_fn discard;
+	gc_expiry_fn expiry;
 	uint32_t known_max;
 	uint64_t ping_ns;
 	uint64_t stabilize_ns;

@@ -382,6 +382,7 @@ static void configure_node(struct xosd *x)
 		.replicas = (uint8_t)x->config.replicas,
 		.create = x->config.create && !x->damage.rejoins,
 		.client = x->config.client,
+		.expiry = redis_expiry,
 		.lease_ns = x->config.lease_ms * ENV_MS,
 		.ping_ns = x->config.heartbeat_ms * ENV_MS,
 		.stabilize_ns = 2 * x->config.heartbeat_ms * ENV_MS,
@@ -500,10 +501,25 @@ static void redis_where(const char *listen, uint64_t port, const char *how, stru
 	log_say(ENV_INFO, "listening for Redis clients on %s%s", xos_addr_format(out, text), how);
 }
 
+/* Another node has Redis clients, whose keys must expire here too. After a failure its next message retries. */
+static void redis_start_without_listener(struct xosd *x)
+{
+	const struct redis_server_config c = { .env = x->agent.env,
+					       .node = x->node,
+					       .operations = (uint32_t)x->config.ops_max,
+					       .password_file = "" };
+	char reason[REDIS_REASON_MAX];
+
+	if (!redis_server_create(&c, &x->redis, reason))
+		x->requests.redis = x->redis;
+}
+
 static bool frontend_recv(void *ctx, const struct env_peer *from, const struct wire_header *h)
 {
 	struct xosd *x = ctx;
 
+	if (!x->redis && h->type == WIRE_REDIS_LOAD)
+		redis_start_without_listener(x);
 	return redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
 			  h);
 }
@@ -600,6 +616,8 @@ static void teardown(struct xosd *x)
 {
 	pages_destroy(x->pages);
 	api_destroy(x->api);
+	if (x->node)
+		node_frontend_set(x->node, NULL, NULL);
 	redis_server_destroy(x->redis);
 	x->redis = NULL;
 	if (x->control)

@@ -2,7 +2,7 @@
 /*
  * Keys that have expired and that nobody asks for: each node goes through the keys of its arc in
  * small steps, one transaction each, and removes some of them. Seldom it goes through all keys,
- * for the nodes that do not speak this protocol. With a zone map, keyspace/expire.c covers the arc.
+ * for nodes of release 0.1.0 without a listener. With a zone map, keyspace/expire.c covers the arc.
  */
 #include <frontends/redis/call.h>
 

@@ -244,9 +244,12 @@ int redis_create(const struct redis_config *config, struct redis **out);
  */
 void redis_destroy(struct redis *r);
 
+/* When an item of the store expires; a gc_expiry_fn. */
+uint64_t redis_expiry(struct bytes key, struct bytes value, uint64_t written_us);
+
 /**
  * redis_recv() - take a message of another node
- * @r: redis; NULL on a node without a Redis listener
+ * @r: redis; NULL if this node has none
  * @link: sends the response
  * @from: sender
  * @h: decoded header

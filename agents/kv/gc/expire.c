@@ -35,6 +35,8 @@ uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
 
 void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry)
 {
+	if (gc->expiry == expiry)
+		return;
 	gc->expiry = expiry;
 	zones_review(gc->home.store, ZONE_EXPIRE);
 }

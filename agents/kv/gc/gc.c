@@ -68,6 +68,7 @@ struct gc *gc_init(struct arena *arena, struct store **store, const struct gc_co
 	struct gc *gc = arena_alloc(arena, sizeof(*gc));
 
 	gc->cfg = *cfg;
+	gc->expiry = cfg->expiry;
 	gc->round.keys = buf_of(arena_alloc(arena, GC_KEY_BYTES), GC_KEY_BYTES);
 	*store = zones_init(arena, *store, cfg->zones_max, gc_classify, gc);
 	/* A store that cannot be read is reported when the ring counts its items. */

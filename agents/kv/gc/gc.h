@@ -11,16 +11,21 @@
 
 struct gc;
 
+/* When a value expires, in microseconds since 1970; 0: never. Of a large one only the start is passed. */
+typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value, uint64_t written_us);
+
 /**
  * struct gc_config - limits and times
  * @zones_max: zones of the store's zone map
  * @grace_ns: how long a tombstone stays; 0: this node collects none and confirms none
  * @ids_ns: how long an idempotency record stays
+ * @expiry: what gc_expiry_set() will be given, so that it need not read the store again; or NULL
  */
 struct gc_config {
 	uint32_t zones_max;
 	uint64_t grace_ns;
 	uint64_t ids_ns;
+	gc_expiry_fn expiry;
 };
 
 /**
@@ -65,9 +70,6 @@ struct gc_count {
 	uint64_t keys;
 	struct cds_list_head node;
 };
-
-/* When a value expires, in microseconds since 1970; 0: never. Of a large one only the start is passed. */
-typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value, uint64_t written_us);
 
 size_t gc_arena_size(const struct gc_config *cfg);
 

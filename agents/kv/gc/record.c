@@ -164,7 +164,8 @@ static uint64_t expiry_due(const struct gc *gc, struct bytes stored, const struc
 
 	if (!us)
 		return ZONE_NEVER;
-	replicas = ring_replicas(gc->home.ring);
+	/* The zone map is loaded before the ring. A sweep corrects a time that is too early. */
+	replicas = gc->home.ring ? ring_replicas(gc->home.ring) : 0;
 	if (!replicas)
 		return us;
 	return later(us, (crc32c(0, key.data, key.len) % replicas + stored.data[1]) % replicas *

@@ -149,6 +149,28 @@ const struct wire_set wire_redis_clients_answer_set = {
 	.size = sizeof(struct wire_redis_clients_answer),
 };
 
+static const struct wire_field redis_load_fields[] = {
+	[0] = {
+		.name = "writing",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_redis_load, writing),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "lagging",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_redis_load, lagging),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_redis_load_set = {
+	.name = "redis-load",
+	.fields = redis_load_fields,
+	.n = 2,
+	.size = sizeof(struct wire_redis_load),
+};
+
 const struct wire_msg wire_redis_clients_msg = {
 	.name = "redis-clients",
 	.doc = "Select the clients that match all filters that are present, and apply an action",
@@ -161,4 +183,11 @@ const struct wire_msg wire_redis_clients_answer_msg = {
 	.doc = "The result",
 	.set = &wire_redis_clients_answer_set,
 	.type = WIRE_REDIS_CLIENTS_ANSWER,
+};
+
+const struct wire_msg wire_redis_load_msg = {
+	.name = "redis-load",
+	.doc = "A node with a Redis listener sends it to the members in turn",
+	.set = &wire_redis_load_set,
+	.type = WIRE_REDIS_LOAD,
 };

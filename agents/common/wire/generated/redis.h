@@ -3,8 +3,8 @@
  *	Documentation/wire/redis.yaml
  * by scripts/gen.
  *
- * Between nodes, so that the Redis command CLIENT covers the connections of the whole
- * grid.
+ * Between nodes, so that the Redis command CLIENT covers the whole grid, and expiry keeps
+ * up with the writers of all nodes.
  */
 #ifndef _XOS_COMMON_WIRE_GENERATED_REDIS_H
 #define _XOS_COMMON_WIRE_GENERATED_REDIS_H
@@ -105,6 +105,18 @@ struct wire_redis_clients_answer {
 
 extern const struct wire_set wire_redis_clients_answer_set;
 
+/**
+ * struct wire_redis_load - A node with a Redis listener sends it to the members in turn
+ * @writing: The sender's clients add data. The receiver responds if it is lagging
+ * @lagging: The response: data is added faster than the sender deletes it
+ */
+struct wire_redis_load {
+	bool writing;
+	bool lagging;
+};
+
+extern const struct wire_set wire_redis_load_set;
+
 /* A whole redis-clients message is never longer. */
 #define WIRE_REDIS_CLIENTS_SIZE_MAX 65901
 
@@ -190,6 +202,49 @@ static inline int wire_redis_clients_answer_body_decode(const struct wire_header
 							struct wire_redis_clients_answer *m)
 {
 	return wire_body_decode(&wire_redis_clients_answer_msg, h, m);
+}
+
+/* A whole redis-load message is never longer. */
+#define WIRE_REDIS_LOAD_SIZE_MAX 28
+
+extern const struct wire_msg wire_redis_load_msg;
+
+/**
+ * wire_redis_load_encode() - append a whole message: A node with a Redis listener sends
+ *   it to the members in turn
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_redis_load_encode(const struct wire_redis_load *m, struct buf *out)
+{
+	return wire_encode(&wire_redis_load_msg, m, out);
+}
+
+/**
+ * wire_redis_load_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_redis_load_decode(struct bytes in, struct wire_redis_load *m)
+{
+	return wire_decode(&wire_redis_load_msg, in, m);
+}
+
+/**
+ * wire_redis_load_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_redis_load_body_decode(const struct wire_header *h,
+					      struct wire_redis_load *m)
+{
+	return wire_body_decode(&wire_redis_load_msg, h, m);
 }
 
 #endif

@@ -678,6 +678,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_redis_clients_msg;
 	case WIRE_REDIS_CLIENTS_ANSWER:
 		return &wire_redis_clients_answer_msg;
+	case WIRE_REDIS_LOAD:
+		return &wire_redis_load_msg;
 	default:
 		return NULL;
 	}

@@ -399,6 +399,7 @@
  * @WIRE_REDIS_CLIENTS: Select the clients that match all filters that are present, and
  *   apply an action
  * @WIRE_REDIS_CLIENTS_ANSWER: The result
+ * @WIRE_REDIS_LOAD: A node with a Redis listener sends it to the members in turn
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -724,6 +725,7 @@ enum wire_type {
 	WIRE_GC_COUNTED = 0x1d04,
 	WIRE_REDIS_CLIENTS = 0x1f01,
 	WIRE_REDIS_CLIENTS_ANSWER = 0x1f02,
+	WIRE_REDIS_LOAD = 0x1f03,
 };
 
 #endif

@@ -136,12 +136,15 @@ bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *
 {
 	struct wire_redis_clients_answer answer;
 	struct wire_redis_clients request;
+	struct wire_redis_load load;
 
 	if (h->type == WIRE_REDIS_CLIENTS && !wire_redis_clients_body_decode(h, &request))
 		request_recv(r, link, from, &request);
 	else if (r && h->type == WIRE_REDIS_CLIENTS_ANSWER &&
 		 !wire_redis_clients_answer_body_decode(h, &answer))
 		answer_recv(r, from, &answer);
+	else if (r && h->type == WIRE_REDIS_LOAD && !wire_redis_load_body_decode(h, &load))
+		throttle_recv(r, from, &load);
 	else
 		return false;
 	return true;

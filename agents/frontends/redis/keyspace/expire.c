@@ -33,7 +33,7 @@ static bool is_mark(struct bytes key)
 	       key.data[1] == REDIS_GARBAGE;
 }
 
-static uint64_t value_expiry(struct bytes key, struct bytes value, uint64_t written_us)
+uint64_t redis_expiry(struct bytes key, struct bytes value, uint64_t written_us)
 {
 	struct redis_value v;
 
@@ -172,6 +172,6 @@ void expire_start(struct redis *r)
 	r->expire_timer = (struct env_timer){ .fire = expire_step, .ctx = r };
 	if (!r->config.gc)
 		return;
-	gc_expiry_set(r->config.gc, value_expiry);
+	gc_expiry_set(r->config.gc, redis_expiry);
 	env_timer_set(r->config.env, &r->expire_timer, 0);
 }

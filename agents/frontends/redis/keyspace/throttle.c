@@ -3,6 +3,7 @@
  * Expiry, eviction and the collection of tombstones have a fixed number of requests in flight. On a
  * saturated node their share therefore shrinks with every further client. While one of them runs at its
  * limit and what it deletes still grows, fewer transactions that add data may run at once.
+ * The writers may use any node, so a node with writers polls the others for this state.
  */
 #include <frontends/redis/call.h>
 
@@ -10,6 +11,9 @@
 /* A shorter burst is not slowed. */
 #define BEHIND_TICKS 5
 #define WINDOW_MIN   4
+/* Nodes that are polled at each tick; without writers, one in IDLE_TICKS. */
+#define POLLS	     4
+#define IDLE_TICKS   5
 /* Deleted collections that may wait behind a large one. */
 #define GARBAGE_FEW  8
 
@@ -30,22 +34,62 @@ static bool falls_behind(struct redis *r)
 	       now.values + now.tombstones > last.values + last.tombstones;
 }
 
+static void load_send(struct redis *r, const struct env_peer *to, struct wire_redis_load m)
+{
+	ring_link_send(r->config.link, &wire_redis_load_msg, &m, to, false);
+}
+
+static void peers_poll(struct redis *r)
+{
+	struct throttle *t = &r->throttle;
+	const struct wire_redis_load m = { .writing = t->wrote || t->running };
+	uint32_t polls = m.writing ? POLLS : t->ticks++ % IDLE_TICKS == 0;
+	uint32_t n = polls && r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
+	struct env_peer *peers = n ? malloc(n * sizeof(*peers)) : NULL;
+
+	if (!peers)
+		return;
+	r->config.peers(r->config.peers_ctx, peers);
+	for (uint32_t i = 0; i < polls && i < n; i++)
+		load_send(r, &peers[t->polled++ % n], m);
+	free(peers);
+	/* The node that was lagging last must not have to wait for its turn. */
+	if (m.writing && t->window && t->peer.addr.port && n > POLLS)
+		load_send(r, &t->peer, m);
+}
+
+void throttle_recv(struct redis *r, const struct env_peer *from, const struct wire_redis_load *m)
+{
+	struct throttle *t = &r->throttle;
+
+	if (m->lagging) {
+		t->peer_lagging = true;
+		t->peer = *from;
+	} else if (m->writing && t->lagging) {
+		load_send(r, from, (struct wire_redis_load){ .lagging = true });
+	}
+}
+
 static void throttle_tick(void *ctx)
 {
 	struct redis *r = ctx;
 	struct throttle *t = &r->throttle;
+	bool behind = falls_behind(r);
 
-	if (!falls_behind(r)) {
-		t->behind -= t->behind != 0;
+	t->lagging = behind && (t->window || ++t->behind >= BEHIND_TICKS);
+	t->behind -= !behind && t->behind;
+	if (t->lagging || t->peer_lagging) {
+		t->window = (t->window ?: r->config.limits.works_max) * 2 / 3;
+		t->window = t->window > WINDOW_MIN ? t->window : WINDOW_MIN;
+	} else {
 		t->window += (t->window + 7) / 8;
 		if (t->window >= r->config.limits.works_max)
 			t->window = 0;
-	} else if (t->window || ++t->behind >= BEHIND_TICKS) {
-		t->window = (t->window ?: r->config.limits.works_max) * 2 / 3;
-		t->window = t->window > WINDOW_MIN ? t->window : WINDOW_MIN;
 	}
-	if (t->running || t->window || t->behind)
-		env_timer_set(r->config.env, &t->timer, TICK_NS);
+	peers_poll(r);
+	t->peer_lagging = false;
+	t->wrote = false;
+	env_timer_set(r->config.env, &t->timer, TICK_NS);
 }
 
 static bool is_full(const struct throttle *t)
@@ -55,13 +99,11 @@ static bool is_full(const struct throttle *t)
 
 static bool writer_start(struct work *w)
 {
-	struct redis *r = w->r;
-	struct throttle *t = &r->throttle;
+	struct throttle *t = &w->r->throttle;
 
 	if (is_full(t))
 		return false;
-	if (!env_timer_armed(&t->timer))
-		env_timer_set(r->config.env, &t->timer, TICK_NS);
+	t->wrote = true;
 	t->running++;
 	w->admitted = true;
 	work_start(w);
@@ -94,6 +136,8 @@ void throttle_init(struct redis *r)
 	work_queue_init(&r->throttle.queue, r);
 	r->throttle.queue.patient = true;
 	r->throttle.timer = (struct env_timer){ .fire = throttle_tick, .ctx = r };
+	if (r->config.gc)
+		env_timer_set(r->config.env, &r->throttle.timer, TICK_NS);
 }
 
 void throttle_exit(struct redis *r)

@@ -3,16 +3,23 @@
 #ifndef _XOS_REDIS_KEYSPACE_THROTTLE_H
 #define _XOS_REDIS_KEYSPACE_THROTTLE_H
 
+#include <common/wire/generated/redis.h>
 #include <frontends/redis/work.h>
 #include <kv/gc/gc.h>
 
 /**
  * struct throttle - the limit on the writing transactions of clients
  * @queue: those that wait to start
- * @timer: adjusts @window; armed while there are writers
+ * @timer: adjusts @window
  * @running: those that have started
  * @window: how many may run; 0: any number
  * @behind: recent ticks at which deletion was falling behind, less the others
+ * @lagging: this node's deletion has narrowed the window at the last tick
+ * @wrote: a writer has started since then
+ * @peer_lagging: another node has reported since then that it is lagging
+ * @peer: that node
+ * @ticks: counts the ticks
+ * @polled: counts the nodes that were polled in turn
  * @last: the store at the previous tick
  * @deleting: a job that deletes values was at its limit then
  */
@@ -22,6 +29,12 @@ struct throttle {
 	uint32_t running;
 	uint32_t window;
 	uint32_t behind;
+	bool lagging;
+	bool wrote;
+	bool peer_lagging;
+	struct env_peer peer;
+	uint32_t ticks;
+	uint32_t polled;
 	struct gc_load last;
 	bool deleting;
 };
@@ -31,5 +44,6 @@ void throttle_exit(struct redis *r);
 /* Call work_start(), now or at the transaction's turn. */
 void throttle_enter(struct work *w);
 void throttle_leave(struct work *w);
+void throttle_recv(struct redis *r, const struct env_peer *from, const struct wire_redis_load *m);
 
 #endif

@@ -117,6 +117,21 @@ static void test_writers_wait_when_deletion_falls_behind(void **state)
 	assert_int_equal(hashes_write(1), WRITERS);
 }
 
+static void test_writers_wait_for_another_node(void **state)
+{
+	for (uint32_t i = 0; i < WRITERS; i++)
+		conn_to(0);
+	/* As on a node that owns none of the keys. */
+	env_timer_cancel(net.redis[0]->config.env, &net.redis[0]->expire_timer);
+	net.g.lost = is_scan;
+	hashes_write(8);
+	assert_in_range(hashes_write(1), 4, WRITERS / 2);
+	assert_false(net.redis[0]->throttle.lagging);
+	net.g.lost = NULL;
+	hashes_write(10);
+	assert_int_equal(hashes_write(1), WRITERS);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, net_up, net_down)
 
 int main(void)
@@ -125,6 +140,7 @@ int main(void)
 		TEST(test_expired_keys_go),
 		TEST(test_elements_go),
 		TEST(test_writers_wait_when_deletion_falls_behind),
+		TEST(test_writers_wait_for_another_node),
 		TEST(test_watch_survives_collection),
 	};
 
