@@ -343,17 +343,19 @@ static enum call_result run_stopped(struct call *c, const char *why)
 }
 
 /* Earlier runs predict the cost, because stopping a script discards the interpreter. */
-static bool may_start(struct work *w, const struct script *s)
+static bool may_start(struct work *w, const struct script_run *run)
 {
+	uint64_t cost_ns = run->compile_only ? 0 : run->script->cost_ns;
+
 	if (w->slices || w->script_ns)
 		return true;
-	if (s->cost_ns > SCRIPT_LONG_NS && may_slice(w) && !w->status) {
+	if (cost_ns > SCRIPT_LONG_NS && may_slice(w) && !w->status) {
 		w->status = WORK_NEEDS_SLICES;
 		return false;
 	}
 	w->needs_cpu |= cpu_exhausted(&w->r->cpu);
 	/* One that has never run may be costly, so it does not wait among the small ones. */
-	if (s->cost_ns > SCRIPT_SMALL_NS || (!s->cost_ns && w->needs_cpu))
+	if (cost_ns > SCRIPT_SMALL_NS || (!cost_ns && w->needs_cpu))
 		class_need(w, CLASS_MEDIUM);
 	return class_reach(w) && !w->needs_cpu;
 }
@@ -365,7 +367,7 @@ enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 	uint64_t limit_ns = may_slice(w) ? SCRIPT_DIRECT_NS : SCRIPT_STALL_NS;
 	size_t reply_len = c->reply->len;
 
-	if (!may_start(w, run->script))
+	if (!may_start(w, run))
 		return CALL_WAIT;
 	if (w->refusal)
 		return CALL_FAILED;
