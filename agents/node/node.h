@@ -9,8 +9,8 @@
 
 #include <common/base/arena.h>
 #include <kv/dht/dht.h>
-#include <kv/gc/gc.h>
 #include <kv/dht/hot/hot.h>
+#include <kv/gc/gc.h>
 #include <common/env/env.h>
 #include <pubsub/pubsub.h>
 #include <overlay/ring/ring.h>

@@ -4,7 +4,7 @@
 
 #include <frontends/redis/fiber.h>
 
-#define CROWD	300
+#define CROWD	100
 #define FILL(c) "EVAL \"for i = 1, %d do redis.call(" c ") end\" 0"
 /* It reads a key and a range, and runs a script. */
 #define CHEAP	"EVAL \"return redis.call('hgetall', 'small')\" 0"

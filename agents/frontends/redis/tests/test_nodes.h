@@ -113,7 +113,8 @@ static inline void net_run(uint64_t ns)
 /* The engine writes a reply of a test's size at once, so its start means that it is whole. */
 static inline void flatten(struct conn *c)
 {
-	const char *line = (const char *)c->out.data + c->at, *end = strchr(line, '\r');
+	const char *line = (const char *)c->out.data + c->at,
+		   *end = memchr(line, '\r', c->out.len - c->at);
 	long n = strtol(line + 1, NULL, 10);
 
 	c->at += (size_t)(end - line) + 2;
