@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 39
+plan 41
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -31,9 +31,13 @@ run_ok "large writes follow large reads whose replies are still unread" flood mi
 run_ok "500 HTTP connections at once" http_flood put 20 -c 500 -n 1000
 run_ok "HTTP/1.0 clients keep their connections" http_flood get 20 -k -c 300 -n 6000
 counted() { [ "$(counter 0 "$1")" -gt "$2" ]; }
+http_flood put 50000 -n 1 >/dev/null
+run_ok "100 HTTP clients read 50 kB" http_flood get 50000 -k -c 100 -n 500
+holds "an iteration made only some of their responses" counted api_json_waits 0
+waits=$(counter 0 api_json_waits)
 run_ok "HTTP writes 2 MB" http_flood put 2000000 -n 1
 run_ok "10 HTTP clients read it" http_flood get 2000000 -c 10 -n 20
-holds "their responses were made on a thread, in turn" counted api_json_waits 0
+holds "their responses were made on a thread, in turn" counted api_json_waits "$waits"
 jq -nc '{steps: [range(30000) | {kind: "unknown", key: "k"}]}' >"$XOS_TMP/steps"
 for _ in 1 2 3; do
 	{
