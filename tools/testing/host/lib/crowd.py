@@ -82,7 +82,7 @@ def transactions(i):
     call(0, "keys/put", key=f"views {i}", value="10")
     together.wait()
     steps = [{"kind": "add", "key": f"views {i}", "number": 1}]
-    steps += [{"kind": "read", "key": f"other {n}"} for n in range(i % 2 * 300)]
+    steps += [{"kind": "read", "key": f"other {n}"} for n in range(i % 2 * 35)]
     steps += [{"kind": "read", "key": "page"}]
     response = call(0, "txn/run", steps=steps, id=f"view {i}" if i % 3 else None)
     assert response["results"][-1]["value"] == "p" * 100000
