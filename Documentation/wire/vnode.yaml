@@ -284,6 +284,7 @@ messages:
     doc: Who has a replica of this virtual node? Answered by vn-place by those that have one.
     attributes:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
+      - { name: ticket, type: u64, doc: "If not 0, a receiver that is sure to have no replica sends a vn-answer with this ticket and the result no-group. Revision 1 stays silent." }
 
   - name: vn-place
     doc: Where a virtual node is.

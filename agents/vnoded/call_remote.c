@@ -21,11 +21,7 @@ static void go_round(struct call *c)
 
 	if (p && c->tries && xos_addr_eq(&p->member[p->at], &c->sent_to))
 		p->at = (p->at + 1) % p->n;
-	if (p && c->tries++ >= ROUNDS * p->n) {
-		place_forget(c->d, p);
-		p = NULL;
-	}
-	if (p)
+	if (p && c->tries++ < ROUNDS * p->n)
 		call_send(c, &p->member[p->at]);
 	else
 		call_result(c, WIRE_VN_RESULT_NO_GROUP);
@@ -41,7 +37,7 @@ static bool search(struct call *c, struct place *p)
 {
 	if (p ? env_now(env_of(c)) - p->asked_ns < ASK_NS : c->tries++ % (ASK_NS / POLL_NS) != 0)
 		return true;
-	return place_ask(c->d, c->q.name) != 0;
+	return place_ask(c->d, c->q.name, 0) != 0;
 }
 
 static bool relay_alive(const struct call *c, const struct place *p)
@@ -49,15 +45,6 @@ static bool relay_alive(const struct call *c, const struct place *p)
 	for (uint32_t i = 0; p && i < p->n; i++) {
 		if (xos_addr_eq(&p->member[i], &c->sent_to))
 			return heard(c, p, i, SILENCE_NS);
-	}
-	return false;
-}
-
-static bool choose_relay(const struct call *c, struct place *p)
-{
-	for (uint32_t i = 0; p && i < p->n; i++, p->at = (p->at + 1) % p->n) {
-		if (heard(c, p, p->at, FRESH_NS))
-			return true;
 	}
 	return false;
 }
@@ -72,7 +59,7 @@ static void relay(struct call *c)
 		call_ask_whether(c);
 	} else if (c->sent) {
 		call_settle(c, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_UNKNOWN });
-	} else if (choose_relay(c, p)) {
+	} else if (p && place_choose(p, now > FRESH_NS ? now - FRESH_NS : 0)) {
 		c->search_ns = 0;
 		c->q.group = p->group;
 		if (!c->maybe)

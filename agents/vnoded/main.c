@@ -78,7 +78,8 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);
-	else if (h.type == WIRE_VN_ANSWER && !wire_vn_answer_body_decode(&h, &m.answer))
+	else if (h.type == WIRE_VN_ANSWER && !wire_vn_answer_body_decode(&h, &m.answer) &&
+		 !nested_denied(d, &m.answer))
 		call_answered(d, &m.answer);
 	else if (h.type == WIRE_VN_CHECK && !wire_vn_check_body_decode(&h, &m.check))
 		call_check(d, from, &m.check);

@@ -12,9 +12,28 @@
 
 #include <common/base/assert.h>
 
-#define AGAIN_NS     (20 * ENV_MS)
-/* A virtual node that nobody has heard of for so long does not exist. */
-#define NOT_FOUND_NS (2 * ENV_SEC)
+#define AGAIN_NS      (20 * ENV_MS)
+/* A search takes at least this long to fail: the callee may just be created or moved. */
+#define NOT_FOUND_NS  (2 * ENV_SEC)
+/* The longest round of a search, and how long a silent peer is waited for. */
+#define ROUND_MAX_NS  ENV_SEC
+#define SEARCH_MAX_NS (60 * ENV_SEC)
+
+/**
+ * struct search - the search for a callee, in rounds of queries
+ * @start_ns: when it began, 0 if there is none
+ * @round_ns: when the current round began
+ * @next_ns: when the next one is due
+ * @ticket: identifies the answers to the current round
+ * @open: its queries that no peer has denied
+ */
+struct search {
+	uint64_t start_ns;
+	uint64_t round_ns;
+	uint64_t next_ns;
+	uint64_t ticket;
+	uint32_t open;
+};
 
 /**
  * struct nested - a call under way
@@ -26,7 +45,7 @@
  * @call: it is being asked, or NULL
  * @begins: call_begin() did not return yet
  * @over: it ended meanwhile
- * @since_ns: when the thread called
+ * @search: for the callee
  * @max_ns: how long it may take, 0 for any time
  * @timer: asks, again
  * @end: its time is up
@@ -41,7 +60,7 @@ struct nested {
 	struct call *call;
 	bool begins;
 	bool over;
-	uint64_t since_ns;
+	struct search search;
 	uint64_t max_ns;
 	struct env_timer timer;
 	struct env_timer end;
@@ -93,6 +112,8 @@ static void done(void *ctx, const struct wire_vn_answer *a)
 		     a->result == WIRE_VN_RESULT_BAD;
 
 	n->call = NULL;
+	/* The callee may have moved. */
+	n->search.start_ns = env_now(env_of(n));
 	if (known)
 		settle(n, a);
 	else
@@ -105,25 +126,66 @@ static uint64_t group_of(struct nested *n)
 	struct replica *r = replica_by_name(n->d, n->name);
 	struct place *p = r ? NULL : place_by_name(n->d, n->name);
 
-	return r ? r->id : p ? p->group : 0;
+	if (p && (!n->search.start_ns || place_choose(p, n->search.start_ns)))
+		return p->group;
+	return r ? r->id : 0;
+}
+
+/* Silence does not show that the callee is absent, and an earlier attempt may have executed. */
+static void search(struct nested *n)
+{
+	struct place *stale = place_by_name(n->d, n->name);
+	uint64_t now = env_now(env_of(n)), age;
+	struct search *s = &n->search;
+
+	if (!s->start_ns)
+		s->start_ns = now;
+	age = now - s->start_ns;
+	if (s->round_ns >= s->start_ns + NOT_FOUND_NS && !s->open && !replica_unnamed(n->d)) {
+		if (stale)
+			place_forget(n->d, stale);
+		settle(n, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_NO_GROUP });
+		return;
+	}
+	if (age > SEARCH_MAX_NS) {
+		settle(n, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_UNKNOWN });
+		return;
+	}
+	if (now >= s->next_ns) {
+		s->round_ns = now;
+		s->next_ns = now + (age / 8 < ROUND_MAX_NS ? age / 8 : ROUND_MAX_NS);
+		s->ticket = env_random(env_of(n)) | 1;
+		s->open = place_ask(n->d, n->name, s->ticket);
+	}
+	env_timer_set(env_of(n), &n->timer, AGAIN_NS);
+}
+
+bool nested_denied(struct vnoded *d, const struct wire_vn_answer *a)
+{
+	struct nested *n;
+
+	if (a->result != WIRE_VN_RESULT_NO_GROUP)
+		return false;
+	cds_list_for_each_entry(n, &d->nested, node) {
+		if (n->search.open && n->search.ticket == a->ticket) {
+			n->search.open--;
+			return true;
+		}
+	}
+	return false;
 }
 
 static void ask(void *ctx)
 {
-	struct wire_vn_answer none = { .result = WIRE_VN_RESULT_NO_GROUP };
 	struct nested *n = ctx;
 	struct call *call;
 
 	n->q.group = group_of(n);
 	if (!n->q.group) {
-		if (env_now(env_of(n)) - n->since_ns > NOT_FOUND_NS) {
-			settle(n, &none);
-			return;
-		}
-		place_ask(n->d, n->name);
-		env_timer_set(env_of(n), &n->timer, AGAIN_NS);
+		search(n);
 		return;
 	}
+	n->search = (struct search){ 0 };
 	n->begins = true;
 	call = call_begin(n->d, &n->q, done, n);
 	n->begins = false;
@@ -174,7 +236,6 @@ void nested_begin(struct vnoded *d, uint64_t group, const struct vnode_call *c)
 	memcpy(n->q.chain.v, c->callers, c->callers_n * sizeof(c->callers[0]));
 	n->q.chain.n = c->callers_n;
 	n->q.chain.ended_before = c->ended_before;
-	n->since_ns = env_now(env_of(n));
 	n->max_ns = vnode_about(r->core)->time_max_ms * ENV_MS;
 	n->timer = (struct env_timer){ .fire = ask, .ctx = n };
 	n->end = (struct env_timer){ .fire = time_up, .ctx = n };

@@ -51,6 +51,15 @@ struct place *place_by_group(struct vnoded *d, uint64_t group)
 	return NULL;
 }
 
+bool place_choose(struct place *p, uint64_t since_ns)
+{
+	for (uint32_t i = 0; i < p->n; i++, p->at = (p->at + 1) % p->n) {
+		if (p->heard_ns[p->at] && p->heard_ns[p->at] >= since_ns)
+			return true;
+	}
+	return false;
+}
+
 void place_forget(struct vnoded *d, struct place *p)
 {
 	cds_list_del(&p->node);
@@ -68,19 +77,28 @@ void places_end(struct vnoded *d)
 
 /* --- questions --------------------------------------------------------------------------- */
 
-static uint32_t ask_members(struct vnoded *d, const struct replica *r, struct bytes name)
+static void ask(struct vnoded *d, const struct xos_addr *to, struct bytes name, uint64_t ticket)
+{
+	SAY(d, to, vn_find, .name = name, .ticket = ticket, .has_ticket = ticket != 0);
+}
+
+static uint32_t ask_members(struct vnoded *d, const struct replica *r, struct bytes name,
+			    uint64_t ticket)
 {
 	struct order_info info;
+	uint32_t asked = 0;
 
 	order_group_info(r->group, &info);
 	for (uint32_t i = 0; i < info.members.n; i++) {
-		if (info.members.v[i].tag != info.tag)
-			SAY(d, &info.members.v[i].addr, vn_find, .name = name);
+		if (info.members.v[i].tag == info.tag)
+			continue;
+		ask(d, &info.members.v[i].addr, name, ticket);
+		asked++;
 	}
-	return info.members.n > 1;
+	return asked;
 }
 
-uint32_t place_ask(struct vnoded *d, struct bytes name)
+uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket)
 {
 	const struct config_list *more = &d->config.neighbour;
 	struct place *p = place_by_name(d, name);
@@ -91,7 +109,7 @@ uint32_t place_ask(struct vnoded *d, struct bytes name)
 	if (p) {
 		p->asked_ns = env_now(env_uv_env(d->agent.env));
 		for (uint32_t i = 0; i < p->n; i++, asked++)
-			SAY(d, &p->member[i], vn_find, .name = name);
+			ask(d, &p->member[i], name, ticket);
 		/* While one of them responds, it reports any change of the members. */
 		for (uint32_t i = 0; i < p->n; i++) {
 			if (p->heard_ns[i] && p->asked_ns - p->heard_ns[i] < ENV_SEC)
@@ -99,10 +117,10 @@ uint32_t place_ask(struct vnoded *d, struct bytes name)
 		}
 	}
 	cds_list_for_each_entry(r, &d->replicas, node)
-		asked += ask_members(d, r, name);
+		asked += ask_members(d, r, name, ticket);
 	for (uint32_t i = 0; i < more->n; i++) {
 		xassert(!xos_addr_parse(more->v[i], VNODED_PORT, &addr));
-		SAY(d, &addr, vn_find, .name = name);
+		ask(d, &addr, name, ticket);
 	}
 	return asked;
 }
@@ -117,6 +135,9 @@ static void take_find(struct vnoded *d, const struct env_peer *from, const struc
 	struct order_info info;
 	uint32_t n = 0;
 
+	if (!r && m->ticket && !replica_unnamed(d))
+		SAY(d, &from->addr, vn_answer, .ticket = m->ticket,
+		    .result = WIRE_VN_RESULT_NO_GROUP);
 	if (!r || !r->group)
 		return;
 	order_group_info(r->group, &info);

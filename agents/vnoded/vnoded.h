@@ -380,6 +380,9 @@ void calls_end(struct vnoded *d, uint64_t group);
 /* A request of a virtual node that is led here calls another one. */
 void nested_begin(struct vnoded *d, uint64_t group, const struct vnode_call *c);
 
+/* Count the answer if it belongs to the search for a callee. Return: whether it does. */
+bool nested_denied(struct vnoded *d, const struct wire_vn_answer *a);
+
 void nested_end_all(struct vnoded *d);
 
 /* --- place.c --------------------------------------------------------------------------- */
@@ -414,8 +417,14 @@ bool place_name_valid(struct bytes name);
 struct place *place_by_name(struct vnoded *d, struct bytes name);
 struct place *place_by_group(struct vnoded *d, uint64_t group);
 
-/* Ask all vnodeds that are known; who has a replica says so. Return: how many. */
-uint32_t place_ask(struct vnoded *d, struct bytes name);
+/*
+ * Ask the known vnodeds for a replica. With a @ticket, those without one answer too.
+ * Return: the number of queries sent.
+ */
+uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket);
+
+/* Set place.at to a member that has confirmed its replica since then. Return: is there one? */
+bool place_choose(struct place *p, uint64_t since_ns);
 
 /* Record the voters of a virtual node that has no replica here, or is about to lose it. */
 struct place *place_note(struct vnoded *d, struct bytes name, uint64_t group,

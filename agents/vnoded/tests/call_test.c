@@ -207,13 +207,14 @@ struct place *place_by_name(struct vnoded *d, struct bytes name)
 	return NULL;
 }
 
-uint32_t place_ask(struct vnoded *d, struct bytes name)
+uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket)
 {
 	return 0;
 }
 
-void place_forget(struct vnoded *d, struct place *p)
+bool place_choose(struct place *p, uint64_t since_ns)
 {
+	return false;
 }
 
 void change_begin(struct replica *r, uint64_t ticket, const struct wire_vn_change *m)

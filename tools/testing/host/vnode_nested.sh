@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 300
+# time-limit: 600
 #
 # Virtual nodes that call each other: a shop on three machines has a till on three others,
 # one of them shared. Clients buy while the leaders of both are killed; each purchase is at the
@@ -19,7 +19,7 @@ for i in $(seq $NODES); do start "$i"; done
 run_ok "a till is made" create counter vn-counter.so
 # shellcheck disable=SC2046
 run_ok "and a shop, on other machines but for one" \
-	ctl 3 vnode create shop service vn-shop.so members $(address 3) $(address 4) $(address 5)
+	ctl 3 vnode create shop service vn-shop.so time-max 60000 members $(address 3) $(address 4) $(address 5)
 run_ok "both get a leader" wait_until 60 eval 'ready counter && ready shop'
 is "$(ctl 4 vnode call shop buy 'counter 5'; ctl 5 vnode call shop buy 'counter 6')" "$(printf '5 1\n11 2')" \
 	"a request of one calls the other, and has its reply"
@@ -44,6 +44,10 @@ buyer() { # number
 		echo "$1$(printf %04d "$n") $out"
 	done >"$d/history.$1"
 }
+# With these, a restarted node finds the till while the shared machine is down.
+for i in 3 4 5; do
+	printf 'neighbour = %s\n' "$(address 1)" "$(address 2)" >>"$d/$i/conf"
+done
 working=()
 : >"$d/killing"
 for c in $(seq $clients); do

@@ -1230,12 +1230,19 @@ static const struct wire_field vn_find_fields[] = {
 		.offset = offsetof(struct wire_vn_find, name),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "ticket",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_find, ticket),
+		.has = offsetof(struct wire_vn_find, has_ticket),
+	},
 };
 
 const struct wire_set wire_vn_find_set = {
 	.name = "vn-find",
 	.fields = vn_find_fields,
-	.n = 1,
+	.n = 2,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vn_find),
 };

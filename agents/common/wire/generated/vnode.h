@@ -660,9 +660,14 @@ extern const struct wire_set wire_vn_called_set;
  * struct wire_vn_find - Who has a replica of this virtual node? Answered by vn-place by
  *   those that have one
  * @name: Its name (1 to 63 bytes, UTF-8)
+ * @ticket: If not 0, a receiver that is sure to have no replica sends a vn-answer with
+ *   this ticket and the result no-group. Revision 1 stays silent
+ * @has_ticket: is @ticket there?
  */
 struct wire_vn_find {
 	struct bytes name;
+	uint64_t ticket;
+	bool has_ticket;
 };
 
 extern const struct wire_set wire_vn_find_set;
@@ -1875,7 +1880,7 @@ static inline int wire_vn_called_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vn-find message is never longer. */
-#define WIRE_VN_FIND_SIZE_MAX 85
+#define WIRE_VN_FIND_SIZE_MAX 99
 
 extern const struct wire_msg wire_vn_find_msg;
 
