@@ -34,10 +34,11 @@ vn_field() { # namespace, field
 	ctl "$1" -j vnode show | jq -r ".[] | .[\"$2\"]"
 }
 
-vn_leader() {
+# Sets leader.
+find_leader() {
 	local s
 	for s in $replicas; do
-		[ "$(vn_field "$s" leader)" = true ] && [ "$(vn_field "$s" host)" = ready ] && echo "$s" && return
+		[ "$(vn_field "$s" leader)" = true ] && [ "$(vn_field "$s" host)" = ready ] && leader=$s && return
 	done
 	return 1
 }
@@ -87,8 +88,7 @@ step_vnode() {
 	done
 	held "a virtual node is made: SQLite as Debian ships it, three replicas" ctl s2 -w 60000 vnode create packages \
 		service vn-sqlite.so members "$(addr_of s2)" "$(addr_of s3)" "$(addr_of s4)"
-	held "it has a leader" wait_for 60 vn_leader
-	leader=$(vn_leader)
+	held "it has a leader" wait_for 60 find_leader || return
 	held "a table is made" sql s2 sql "create table package(name, version); create table orders(number)"
 	held "$rows real rows are inserted through s3" sql s3 sql "$(insert_packages)"
 	wanted=$(sql s2 query "$packages_query")
@@ -97,6 +97,7 @@ step_vnode() {
 		held "$s answers $(tr '\t' ' ' <<<"$wanted")" same_answer "$s" "$packages_query" "$wanted"
 	done
 	show sql s4 query "select name, version from package where name like 'b%' limit 3"
+	held "its leader is ready" wait_for 60 find_leader
 	show ctl "$leader" vnode show
 	survivor=$(tr ' ' '\n' <<<"$replicas" | grep -v "$leader" | head -n 1)
 	: >"$run/orders.progress"
