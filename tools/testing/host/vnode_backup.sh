@@ -23,7 +23,7 @@ is "$(ctl 1 vnode call counter session "$session" 1 add 7)" "7 1" "a session add
 client 1 &
 working=$!
 wait_until 30 grep -q '^10010' "$d/history.1"
-leader=$(leads counter)
+leader=$(await_leader counter)
 other=$((leader % 3 + 1))
 run_fail_with 'another replica leads' "a replica that may be behind gives no backup" \
 	ctl $other vnode backup counter "$d/none"

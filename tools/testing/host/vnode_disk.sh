@@ -29,7 +29,7 @@ add() { ctl "$1" vnode call counter add 1; }
 caught_up() { [ "$(field "$1" counter applied)" = "$(field "$(leads counter)" counter applied)" ]; }
 
 while read -r fault problem level status; do
-	victim=$(leads counter)
+	victim=$(await_leader counter)
 	touch "$d/$victim/$fault"
 	add "$victim" >/dev/null
 	run_ok "$fault: xosctl status reports it" wait_until 60 problems "$victim"
@@ -56,7 +56,7 @@ for i in 1 2 3; do
 done
 reads() { [ "$(ctl "$1" vnode call counter get)" = "$sum" ]; }
 run_fail "with all disks full a request fails" add 1
-run_ok "but the leader still serves reads" wait_until 60 reads "$(leads counter)"
+run_ok "but the leader still serves reads" wait_until 60 reads "$(await_leader counter)"
 rm "$d"/[123]/full-write
 run_ok "the group recovers when there is space" wait_until 60 add 1
 done_testing

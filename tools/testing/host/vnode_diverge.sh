@@ -22,7 +22,7 @@ for i in 1 2 3; do
 done
 create fickle vn-fickle.so >"$d/out"
 run_ok "a virtual node gets a leader" wait_until 30 ready fickle
-leader=$(leads fickle)
+leader=$(await_leader fickle)
 victim=$((leader % 3 + 1))
 
 host_pid() { pgrep -P "$(pgrep -P "${pids[$victim]}")"; }

@@ -50,7 +50,7 @@ run_ok "another one is made" create queue vn-queue.so
 run_ok "and gets a leader" wait_until 30 ready queue
 run_ok "and a database" create db vn-sqlite.so
 run_ok "which gets one" wait_until 30 ready db
-leader=$(leads counter)
+leader=$(await_leader counter)
 other=$((leader % 3 + 1))
 
 # --- requests -----------------------------------------------------------------------------

@@ -45,17 +45,17 @@ start 5
 run_ok "a replica is added" replica add counter "$(address 4)"
 run_ok "again: it is there" replica add counter "$(address 4)"
 run_ok "it was filled by a snapshot" wait_until 30 snapshot 4
-is "$(field "$(leads counter)" counter voters)" 4 "it counts"
+is "$(field "$(await_leader counter)" counter voters)" 4 "it counts"
 is "$(field 1 counter members | grep -c "127.53.$NET.[1-4]:7430")" 4 "and is shown"
 run_fail_with 'is the old one' "a replica is not replaced by itself" replica replace counter "$(address 4)" "$(address 4)"
 
 # A dead one, not the leader and not the one that is asked, is replaced.
 victim=3
-[ "$(leads counter)" != 3 ] || victim=2
+[ "$(await_leader counter)" != 3 ] || victim=2
 kill -KILL "${pids[$victim]}"
 wait "${pids[$victim]}" 2>"$d/out"
 run_ok "a dead replica is replaced" replica replace counter "$(address $victim)" "$(address 5)"
-is "$(field "$(leads counter)" counter voters)" 4 "there are as many as before"
+is "$(field "$(await_leader counter)" counter voters)" 4 "there are as many as before"
 start $victim
 run_fail_with 'old replica' "the one that came back does not become a member again" \
 	replica add counter "$(address $victim)"
@@ -67,7 +67,7 @@ run_ok "and who changed the replicas" audited 'change the replicas of virtual no
 run_ok "then a new one is made there" replica add counter "$(address $victim)"
 
 # The leader goes.
-leader=$(leads counter)
+leader=$(await_leader counter)
 at=$((leader % NODES + 1))
 run_ok "the leader is removed" replica remove counter "$(address "$leader")"
 gone() { [ -z "$(field "$leader" counter host)" ]; }

@@ -33,7 +33,7 @@ create_ready n vn-native.so time-max 60000
 logged() { cat "$d"/?/log | grep -c "$1"; }
 equal() { [ "$(read_all n get | wc -l)" = 1 ]; }
 last() { read_all n get | cut -d' ' -f2; }
-follower() { echo $(($(leads n) % 3 + 1)); }
+follower() { echo $(($(await_leader n) % 3 + 1)); }
 restart_follower() {
 	local i
 	i=$(follower) && ctl "$i" -w 60000 vnode snapshot n && crash_nodes "$i" && start "$i"

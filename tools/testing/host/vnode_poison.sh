@@ -24,7 +24,7 @@ while read -r policy scheduler ways; do
 		count=$((count + 2 + ${way#*:})) skips=$((skips + 1))
 		is "$(read_all "$name" get)" $count "$name: and takes nothing back"
 	done
-	is "$(field "$(leads "$name")" "$name" skipped) $(sum_of "$name" diverged)" "$skips 0" \
+	is "$(field "$(await_leader "$name")" "$name" skipped) $(sum_of "$name" diverged)" "$skips 0" \
 		"$name: nothing else was skipped, and no replica diverged"
 	ctl 1 vnode delete "$name" >"$d/out"
 done <<-WAYS

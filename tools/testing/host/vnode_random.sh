@@ -36,7 +36,7 @@ is "$(read_all active last) $(read_all active seed)" "$drawn $(cat "$d/seed.acti
 	"replays from the log and from a snapshot draw the same"
 is "$(($(sum_of active diverged) + $(sum_of semi-active diverged)))" 0 "no replica diverged"
 
-backup() { ctl "$(leads active)" vnode backup active "$d/backup"; }
+backup() { ctl "$(await_leader active)" vnode backup active "$d/backup"; }
 run_ok "a backup is made" wait_until 60 backup
 is "$(stat -c %a "$d/backup")" 600 "that only its owner can read"
 ctl 1 vnode delete active >"$d/out"

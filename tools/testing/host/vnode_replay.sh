@@ -26,7 +26,7 @@ renew() { # name
 	name=$1
 	create_ready "$name" vn-poison.so config "$d" time-max 300
 	for _ in 1 2 3; do once 1 "$name" inc >"$d/out"; done
-	leader=$(leads "$name")
+	leader=$(await_leader "$name")
 }
 name=none
 
@@ -55,7 +55,7 @@ is "$(read_all everywhere get) $(sum_of everywhere skipped)" "3 0" "they recover
 ctl 1 vnode delete "$name" >"$d/out"
 name=starved
 create_ready starved vn-poison.so config "$d" time-max 1000 policy cold
-leader=$(leads starved)
+leader=$(await_leader starved)
 once "$leader" starved work >"$d/work" &
 worker=$!
 wait_until 60 running "$leader" starved

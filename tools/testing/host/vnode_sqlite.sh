@@ -51,7 +51,7 @@ done <<-'SQL'
 SQL
 is "$(rows)" 1,2,3 "none of them left or removed a row"
 
-follower=$(($(leads db) % 3 + 1))
+follower=$(($(await_leader db) % 3 + 1))
 for statement in BEGIN 'SAVEPOINT s' ROLLBACK 'PRAGMA foreign_keys=OFF' 'PRAGMA user_version=9' \
 	'PRAGMA query_only=ON' "ATTACH ':memory:' AS other" 'CREATE TEMP TABLE x(v)' VACUUM \
 	'DELETE FROM t RETURNING v' 'SELECT 1; DELETE FROM t'; do

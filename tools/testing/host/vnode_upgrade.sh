@@ -55,9 +55,9 @@ first=$!
 client 2 &
 second=$!
 wait_until 30 grep -q '^10020' "$d/history.1"
-follower=$(($(leads counter) % 3 + 1))
+follower=$(($(await_leader counter) % 3 + 1))
 matches "$(upgrade $follower two.so)" 'tried: [0-9]* requests done again' "it is tried and run, while clients write"
-leader=$(leads counter)
+leader=$(await_leader counter)
 kill -KILL "${pids[$leader]}"
 wait "${pids[$leader]}" 2>"$d/out"
 start "$leader"

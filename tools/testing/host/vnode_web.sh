@@ -63,7 +63,7 @@ head -c $((${XOS_VNODE_BODY_MIB:-8} << 20)) /dev/urandom >"$d/large"
 is "$(status 4 /web/doc -T "$d/large")" 200 "a long body goes through a relay to the log"
 holds "and comes back" cmp "$d/large" "$d/body"
 restart() { crash_nodes "$1" && start "$1"; }
-follower=$(($(leads web) % 3 + 1))
+follower=$(($(await_leader web) % 3 + 1))
 restart $follower
 has_it() { [ "$(status $follower /web/doc)" = 200 ] && [ "$(field $follower web reads)" -gt 0 ]; }
 run_ok "a replica restarts from a snapshot that was taken during the upload" wait_until 120 has_it

@@ -59,6 +59,14 @@ leads() { # name
 	done
 	return 1
 }
+# Print the leader. On a busy machine an election can begin at any time.
+await_leader() { # name
+	local end=$((SECONDS + 60))
+	until leads "$1"; do
+		[ $SECONDS -lt $end ] || return 1
+		sleep 0.1
+	done
+}
 ready() { # name
 	local i
 	i=$(leads "$1") && [ "$(field "$i" "$1" host)" = ready ]
