@@ -7,7 +7,7 @@ demo:
 	scripts/setup demo
 	$(MAKE) agents
 	tools/testing/vm/build-modules stock
-	tools/testing/vm/run --time-limit 1200 $(if $(SHELL_AT_END),--tty) --data /data \
+	tools/testing/vm/run --time-limit 1800 $(if $(SHELL_AT_END),--tty) --data /data \
 		--env XOS_BIN=$(CURDIR)/$(O)/bin --env XOS_MODULES=$(CURDIR)/build/modules-stock/kernel \
 		--env SHELL_AT_END --env DEMO_STEPS --env DEMO_SECURE=$(SECURE) --env DEMO_COLOR=$(shell test -t 1 && echo 1) \
 		$(CURDIR)/tools/demo/run
