@@ -159,6 +159,9 @@ static void one_end(struct txn_runner *r, const struct txn_commit *commit, int s
 	run->status = !status && !commit->repeated && run->strict && own != -ENOENT ? own : status;
 	run->repeated = commit->repeated;
 	run->version = commit->version;
+	/* Transactions have odd writers, so no key ever has this version. */
+	if (!status && r->superseded)
+		run->version.writer = 2ULL * r->superseded;
 	run_leave(r);
 	/* Results lie in the memory of the transaction, which ends after this; @run may too. */
 	run->done(run);
@@ -400,6 +403,24 @@ static void run_step_done(struct txn_step *step)
 	}
 }
 
+/*
+ * Only the last write of a batch is stored. If the earlier ones got its version too, their clients
+ * could expect that version and overwrite a value that they have never seen.
+ */
+static void batch_supersede(struct txn_runner *r)
+{
+	struct txn_runner *last = r, *o;
+	uint32_t position = 1;
+
+	r->superseded = position;
+	cds_list_for_each_entry(o, &r->batch, node) {
+		o->superseded = ++position;
+		if (!o->run->steps->status)
+			last = o;
+	}
+	last->superseded = 0;
+}
+
 /* Begin as many steps as there is room for; after the last one, commit. */
 static void run_steps(struct txn_runner *r)
 {
@@ -422,6 +443,7 @@ static void run_steps(struct txn_runner *r)
 	}
 	if (r->done < n)
 		return;
+	batch_supersede(r);
 	r->commit.done = run_committed;
 	r->commit.ctx = r;
 	txn_commit(r->txn, &r->commit);

@@ -29,6 +29,7 @@
  * @queue: runs that wait behind it
  * @batch: runs that go along
  * @batch_n: how many
+ * @superseded: its position in a batch, from 1; 0 if its write is the one that is stored
  * @mine: a run of the node itself
  * @step: its step
  * @put: single write that it is for
@@ -59,6 +60,7 @@ struct txn_runner {
 	struct cds_list_head queue;
 	struct cds_list_head batch;
 	uint32_t batch_n;
+	uint32_t superseded;
 	struct txn_run mine;
 	struct txn_step step;
 	struct dht_op *put;
