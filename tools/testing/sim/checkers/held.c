@@ -26,7 +26,9 @@ static bool has(const struct machine *m, uint8_t class, struct bytes key,
 		return false;
 	/* A commit is acknowledged while it is still a vote; it becomes the item later. */
 	while (wire_dht_vote_list_next(&r.votes, &pos, &vote)) {
-		if (vote.write && vote.counter == v->counter && vote.writer == v->writer)
+		/* An even writer marks a write that a later one of the same commit has replaced. */
+		if (vote.write && vote.counter == v->counter &&
+		    (vote.writer == v->writer || v->writer % 2 == 0))
 			return true;
 	}
 	return r.counter > v->counter || (r.counter == v->counter && r.writer >= v->writer);
