@@ -694,7 +694,11 @@ static void manager_late(struct txn *txn)
 		}
 	}
 	/* What no owner was asked to store cannot be committed by anybody. */
-	txn_end(txn, sent || answered ? -ETIMEDOUT : -EHOSTUNREACH);
+	txn_tell(txn, sent || answered ? -ETIMEDOUT : -EHOSTUNREACH);
+	if (sent)
+		txn_abandon(txn);
+	else
+		txn_put(txn);
 }
 
 void txn_fire(void *ctx)

@@ -21,6 +21,11 @@ static struct bytes part_value(const struct txn_part *p)
 	return p->old;
 }
 
+static bool step_replaces(const struct txn_step *s)
+{
+	return s->kind == TXN_WRITE || s->kind == TXN_DELETE;
+}
+
 /*
  * Must the key be read for a step? Whether it has an expected version the owners say at commit. But the
  * transaction has to go above that version, which may be none at all: then it is read, too.
@@ -33,7 +38,7 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 		return txn->again || !txn_clock_near(txn->txns, s->version.counter);
 	if (p && p->write)
 		return false;
-	return txn->reads_first || (s->kind != TXN_WRITE && s->kind != TXN_DELETE);
+	return txn->reads_first || !step_replaces(s);
 }
 
 /* Write a value that lies in the memory of the transaction. Return: 0 or -E2BIG. */
@@ -69,6 +74,14 @@ static void part_expect(struct txn *txn, struct txn_part *p, const struct dht_ve
 		txn->seen = version->counter;
 }
 
+static void part_old_len(struct txn_part *p, uint32_t len)
+{
+	if (len > DHT_INLINE_MAX)
+		p->old_chunks = dht_chunks(len);
+	else
+		p->deleted = len;
+}
+
 /* @has: the version that the key has, NULL when it was not read. */
 static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_step *s,
 		       const struct dht_version *has)
@@ -80,10 +93,7 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 	}
 	if (!p->seen)
 		p->old = s->known;
-	if (s->known_len > DHT_INLINE_MAX)
-		p->old_chunks = dht_chunks(s->known_len);
-	else
-		p->deleted = s->known_len;
+	part_old_len(p, s->known_len);
 	part_expect(txn, p, &s->version);
 	return 0;
 }
@@ -172,25 +182,54 @@ static void op_found(struct txn_op *op, const struct dht_version *version, struc
 	op_ready(op, step_eval(txn, p, op->step));
 }
 
+/* A write has read its key only to wait for its turn, so it does not depend on the old value. */
+static void op_has_turn(struct txn_op *op)
+{
+	struct txn *txn = op->txn;
+	struct txn_part *p = txn_part_get(txn, op->step->key);
+
+	if (op->get.version.counter > txn->seen)
+		txn->seen = op->get.version.counter;
+	if (p && !op->get.status)
+		part_old_len(p, op->get.len);
+	op_ready(op, p ? step_eval(txn, p, op->step) : -E2BIG);
+}
+
 static struct bytes value_found(int status, struct bytes value)
 {
 	return status ? bytes_of(NULL, 0) : value.data ? value : bytes_str("");
 }
 
+/* Many reads on a busy node take long. That is no failure while they succeed. */
+static void read_postpone(struct txn *txn, const struct txn_op *op)
+{
+	uint64_t now = env_now(txn->txns->env);
+
+	if (txn->read_ns)
+		txn_extend(txn, now - txn->read_ns);
+	else if (op == txn->queued_read)
+		txn_extend(txn, dht_op_postponed_ns(&op->get));
+	if (txn->patient)
+		txn->read_ns = now;
+}
+
 static void op_read(struct dht_op *get)
 {
+	bool failed = get->status && get->status != -ENOENT;
 	struct txn_op *op = get->ctx;
 
 	xassert(op->state == TOP_READING);
-	if (op == op->txn->queued_read) {
+	if (!failed)
+		read_postpone(op->txn, op);
+	if (op == op->txn->queued_read)
 		op->txn->queued_read = NULL;
-		txn_extend(op->txn, dht_op_postponed_ns(get));
-	}
-	if (get->status && get->status != -ENOENT) {
+	if (failed) {
 		op_ready(op, get->status);
 	} else if (get->kind == DHT_RANGE) {
 		txn_range_done(op->txn, op->step, get);
 		op_ready(op, op->step->status);
+	} else if (step_replaces(op->step)) {
+		op_has_turn(op);
 	} else if (op->txn->long_len && op->step->kind != TXN_EXPECT && get->len > get->value.len) {
 		*op->txn->long_len = get->len;
 		op_ready(op, -EFBIG);
@@ -213,6 +252,14 @@ static bool op_guess(struct txn_op *op)
 	return true;
 }
 
+/* Reads that enter wait queues cannot be grouped, so a first attempt enters only those of its first keys. */
+static uint64_t read_age(const struct txn *txn)
+{
+	bool first_keys = txn->key_n + txn->reading < TXN_READS_MAX;
+
+	return txn->takes_turns && (txn->again || first_keys) ? txn->age : 0;
+}
+
 /* Read what a step needs. */
 static void op_start_read(struct txn_op *op)
 {
@@ -229,9 +276,10 @@ static void op_start_read(struct txn_op *op)
 		.key = s->key,
 		.to = s->to,
 		.limit = s->limit,
-		.brief = s->kind == TXN_EXPECT || (op->txn->long_len && s->kind != TXN_RANGE),
+		.brief = s->kind == TXN_EXPECT || step_replaces(s) ||
+			 (op->txn->long_len && s->kind != TXN_RANGE),
 		.listing = s->listing,
-		.age = op->txn->takes_turns ? op->txn->age : 0,
+		.age = read_age(op->txn),
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
 	};
 	err = dht_op_start(t->dht, &op->get);

@@ -489,6 +489,23 @@ int txn_commit(struct txn *txn, struct txn_commit *commit)
 	return 0;
 }
 
+/*
+ * No client waits for the transaction any more. Its locks would block others until the owners recover
+ * it, so until then the manager tries to decide it with the votes that it has.
+ */
+void txn_abandon(struct txn *txn)
+{
+	bool voting = txn->phase == TXN_PREPARE || txn->phase == TXN_ACCEPT ||
+		      txn->phase == TXN_PROMISE;
+
+	txn->deadline_ns = txn->prepare_ns + TXN_TAKEOVER_NS;
+	txn->patience_ns = 0;
+	if (!voting || env_now(txn->txns->env) >= txn->deadline_ns)
+		txn_put(txn);
+	else if (txn->part->leg[0]) /* Otherwise its bulk request continues it. */
+		txn_arm(txn);
+}
+
 void txn_abort(struct txn *txn)
 {
 	xassert(txn->used);
@@ -497,7 +514,7 @@ void txn_abort(struct txn *txn)
 	if (txn->large && txn->phase != TXN_DEAD)
 		txn_large_abandon(txn);
 	else if (txn->phase != TXN_DECIDE)
-		txn_put(txn);
+		txn_abandon(txn);
 }
 
 const struct txn_counters *txns_counters(const struct txns *t)

@@ -267,6 +267,7 @@ enum txn_phase {
  * @patience_ns: time after which missing votes are no longer waited for
  * @limit_ns: the client's deadline, while @deadline_ns is that of the decision
  * @extended_ns: time added to the deadline because of the transaction's size
+ * @read_ns: when a read last succeeded, if it is @patient; 0 before
  * @soon_ns: when to evaluate the replies that have come; 0: there are none
  * @awaited: replies that are outstanding in this phase, an estimate
  * @status: TXN_DEAD, TXN_DECIDE: how it ended
@@ -274,6 +275,7 @@ enum txn_phase {
  * @own: the node's own: it may touch reserved keys
  * @doomed: it has seen what cannot be true at one moment
  * @recheck: an owner has said that it has given up a write, since all were asked
+ * @patient: its client has set no timeout, so the time between successful reads does not count
  * @again: attempt of a run after the first one
  * @takes_turns: it is going to write: its reads stand in line (dht/line.h)
  * @reads_first: to stand there, it also reads a key that it only writes
@@ -349,12 +351,14 @@ struct txn {
 	uint64_t patience_ns;
 	uint64_t limit_ns;
 	uint64_t extended_ns;
+	uint64_t read_ns;
 	uint64_t soon_ns;
 	int32_t awaited;
 	int status;
 	struct env_timer timer;
 	bool doomed;
 	bool recheck;
+	bool patient;
 	bool again;
 	bool takes_turns;
 	bool reads_first;
@@ -743,6 +747,7 @@ void txn_progressed(struct txn *txn);
 void txn_tell(struct txn *txn, int status);
 struct txn *txn_get(struct txns *t, bool settler);
 struct txn *txn_find(struct txns *t, const struct dht_version *id);
+void txn_abandon(struct txn *txn);
 void txn_put(struct txn *txn);
 void txn_end(struct txn *txn, int status);
 void txn_end_soon(struct txn *txn, int status);

@@ -150,6 +150,37 @@ static void test_waiting_is_no_timeout_for_a_transaction(void **state)
 	assert_int_equal(b.run.status, 0);
 }
 
+/* Steps on 500 keys, whose reads take 0.9 seconds each for a while. Return: the status. */
+static int slow_reads_run(uint64_t timeout_ns)
+{
+	static struct bulk b;
+
+	script.g->ops_max = 128;
+	grid_start();
+	bulk_make(&b, TXN_ADD, 500, "");
+	b.run.options.timeout_ns = timeout_ns;
+	bulk_start(&b, 0);
+	for (uint32_t i = 0; i < 10; i++) {
+		reads_delay();
+		pass(900 * ENV_MS);
+		heal();
+		deliver_delayed();
+		pass(DELAY_NS);
+	}
+	WAIT_UNTIL(b.done);
+	return b.run.status;
+}
+
+static void test_successful_reads_postpone_the_deadline(void **state)
+{
+	assert_int_equal(slow_reads_run(0), 0);
+}
+
+static void test_reads_keep_a_timeout_of_the_client(void **state)
+{
+	assert_int_not_equal(slow_reads_run(5 * ENV_SEC), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -160,6 +191,8 @@ int main(void)
 		SCENARIO(test_queue_fails_without_a_majority),
 		SCENARIO(test_transaction_has_one_place),
 		SCENARIO(test_waiting_is_no_timeout_for_a_transaction),
+		SCENARIO(test_successful_reads_postpone_the_deadline),
+		SCENARIO(test_reads_keep_a_timeout_of_the_client),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

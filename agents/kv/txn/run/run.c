@@ -3,27 +3,13 @@
  * Whole transactions: all steps, then the commit, and again from the start
  * when another one came first. Single writes and questions for outcomes are
  * runs too.
- *
- * Runs of one step that meet at a key do not race each other: while one is
- * under way, the others of this node queue behind it, and go together in the
- * next transaction. The transactions of different nodes take turns at the owners
- * (dht/line.h).
  */
 #include <kv/txn/run/runner.h>
 
-#include <common/base/crc32c.h>
 #include <kv/txn/node_txn.h>
 
-/* After a conflict, even blind writes of the key enter its wait queue for this long. */
-#define HOT_NS		(200 * ENV_MS)
-/* Runs that go together; those that change lists; bytes of their values. */
-#define BATCH_MAX	64
-#define BATCH_LISTS_MAX 4
-#define BATCH_BYTES_MAX (128 * 1024)
 /* Steps of one run that are in flight at once. */
-#define STEPS_AHEAD	(2 * TXN_READS_MAX)
-
-static void run_attempt(void *ctx);
+#define STEPS_AHEAD (2 * TXN_READS_MAX)
 
 size_t txn_run_size(void)
 {
@@ -37,116 +23,6 @@ static void run_leave(struct txn_runner *r)
 	txn_retry_end(&r->retry);
 	r->run->state = NULL;
 	r->run = NULL;
-}
-
-static bool changes_list(const struct txn_step *s)
-{
-	return s->kind == TXN_APPEND || s->kind == TXN_REMOVE;
-}
-
-/* May it go together with others? */
-static bool run_combines(const struct txn_runner *r)
-{
-	const struct txn_step *s = r->run->steps;
-
-	if (r->run->steps_n != 1 || r->run->options.id.len || r->retry.own)
-		return false;
-	xassert(s);
-	return s->kind == TXN_WRITE || s->kind == TXN_DELETE || s->kind == TXN_TEST_SET ||
-	       s->kind == TXN_ADD || changes_list(s);
-}
-
-/* Where the run is looked for that leads those of its key. */
-static struct cds_list_head *run_leads(struct txn_runner *r)
-{
-	return &r->txns->leads[r->mark % TXN_LEADS];
-}
-
-/* Has this leader, or one of its key a moment ago, lost against another node? */
-static bool run_contended(struct txn_runner *r, uint64_t now)
-{
-	uint32_t mark = r->mark;
-	struct txn_hot *hot = &r->txns->hot[mark % TXN_LEADS];
-
-	xassert(r->leads);
-	if (r->retry.lost)
-		*hot = (struct txn_hot){ .mark = mark, .until_ns = now + HOT_NS };
-	return hot->mark == mark && now < hot->until_ns;
-}
-
-/* Queue behind a run of the same key, or let others queue. Return: true when it waits. */
-static bool run_queues(struct txn_runner *r)
-{
-	struct bytes key = r->run->steps->key;
-	struct cds_list_head *leads;
-	struct txns *t = r->txns;
-	struct txn_runner *o;
-
-	xassert(!r->leads && !r->lead);
-	r->mark = crc32c(0, key.data, key.len);
-	leads = run_leads(r);
-	cds_list_for_each_entry(o, leads, node) {
-		if (o->mark != r->mark || !bytes_eq(o->run->steps->key, key))
-			continue;
-		cds_list_add_tail(&r->node, &o->queue);
-		r->lead = o;
-		txn_retry_after(&r->retry, r->retry.deadline_ns - env_now(t->env), run_attempt);
-		return true;
-	}
-	r->leads = true;
-	cds_list_add_tail(&r->node, leads);
-	return false;
-}
-
-/* Take along as many as fit of those who wait. */
-static void batch_fill(struct txn_runner *r)
-{
-	size_t bytes = r->run->steps->value.len;
-	uint32_t lists = changes_list(r->run->steps);
-	struct txn_runner *o, *next;
-
-	xassert(!r->batch_n);
-	cds_list_for_each_entry_safe(o, next, &r->queue, node) {
-		const struct txn_step *s = o->run->steps;
-
-		o->lead = r;
-		bytes += s->value.len;
-		lists += changes_list(s);
-		if (r->batch_n == BATCH_MAX - 1 || bytes > BATCH_BYTES_MAX ||
-		    lists > BATCH_LISTS_MAX)
-			break;
-		txn_retry_cancel(&o->retry);
-		cds_list_del(&o->node);
-		cds_list_add_tail(&o->node, &r->batch);
-		o->going = true;
-		r->batch_n++;
-		r->txns->count.combined++;
-	}
-	cds_list_for_each_entry(o, &r->queue, node)
-		o->lead = r;
-}
-
-/* A leader ends: the first of those who wait leads on. */
-static void lead_pass(struct txn_runner *r)
-{
-	struct txn_runner *next;
-
-	xassert(!r->lead);
-	if (!r->leads)
-		return;
-	r->leads = false;
-	cds_list_del(&r->node);
-	if (cds_list_empty(&r->queue))
-		return;
-	next = cds_list_first_entry(&r->queue, struct txn_runner, node);
-	cds_list_del(&next->node);
-	next->lead = NULL;
-	next->leads = true;
-	cds_list_add_tail(&next->node, run_leads(next));
-	cds_list_splice(&r->queue, &next->queue);
-	CDS_INIT_LIST_HEAD(&r->queue);
-	batch_fill(next);
-	txn_retry_after(&next->retry, 0, run_attempt);
 }
 
 static void one_end(struct txn_runner *r, const struct txn_commit *commit, int status)
@@ -171,22 +47,27 @@ static void one_end(struct txn_runner *r, const struct txn_commit *commit, int s
 static void run_end(struct txn_runner *r, int status)
 {
 	struct txn_commit commit = r->commit;
-	struct cds_list_head batch;
+	CDS_LIST_HEAD(batch);
 
-	xassert(!r->lead);
-	CDS_INIT_LIST_HEAD(&batch);
-	cds_list_splice(&r->batch, &batch);
-	CDS_INIT_LIST_HEAD(&r->batch);
-	lead_pass(r);
+	combine_end(r, &batch);
 	one_end(r, &commit, status);
 	while (!cds_list_empty(&batch)) {
 		struct txn_runner *o = cds_list_first_entry(&batch, struct txn_runner, node);
 
-		cds_list_del(&o->node);
-		o->lead = NULL;
-		o->going = false;
+		combine_leave(o);
 		one_end(o, &commit, status);
 	}
+}
+
+/* The deadline of a run has passed while it had no transaction of its own. */
+static void run_expire(struct txn_runner *r)
+{
+	/* A node that cannot compare its clock has reached no other node. */
+	int status = txn_time_status(r->txns) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED;
+
+	if (r->lead && combine_leave(r))
+		status = -ETIMEDOUT;
+	run_end(r, status);
 }
 
 /* Give the attempt up; nothing was decided. */
@@ -215,7 +96,7 @@ static bool run_again(struct txn_runner *r, const struct txn *txn)
 		r->retry.timeout_ns += txn->extended_ns - r->extended_ns;
 		r->extended_ns = txn->extended_ns;
 	}
-	if (!txn_retry_lost(&r->retry, run_attempt))
+	if (!txn_retry_lost(&r->retry, runner_attempt))
 		return false;
 	t->count.reruns++;
 	return true;
@@ -263,7 +144,7 @@ static void guard_awaited(struct dht_op *ask)
 		txn_retry_guarded(&r->retry);
 	else
 		r->awaited.len = 0;
-	txn_retry_after(&r->retry, r->awaited.len ? DHT_GUARD_RETRY_NS : 0, run_attempt);
+	txn_retry_after(&r->retry, r->awaited.len ? DHT_GUARD_RETRY_NS : 0, runner_attempt);
 }
 
 /* A blind write would abort again and again, which also aborts the holder of the guard. A read waits. */
@@ -349,22 +230,6 @@ static void id_ask(struct txn_runner *r)
 
 static void run_steps(struct txn_runner *r);
 
-/* The steps of a run, and behind them those of the runs that go along. */
-static struct txn_step *run_step(struct txn_runner *r, uint32_t i)
-{
-	struct txn_runner *o;
-
-	if (i < r->run->steps_n)
-		return &r->run->steps[i];
-	i -= r->run->steps_n;
-	cds_list_for_each_entry(o, &r->batch, node) {
-		if (!i--)
-			return o->run->steps;
-	}
-	xassert(false);
-	return NULL;
-}
-
 static void run_step_done(struct txn_step *step)
 {
 	struct txn_runner *r = step->ctx;
@@ -387,7 +252,7 @@ static void run_step_done(struct txn_step *step)
 		r->txn = NULL;
 		r->misguessed = true;
 		r->retry.lost = 0;
-		txn_retry_after(&r->retry, 0, run_attempt);
+		txn_retry_after(&r->retry, 0, runner_attempt);
 	} else if ((guarded || step->status == -ENOBUFS) && run_again(r, r->txn)) {
 		/* Freeing its memory or its slot lets another large transaction finish. */
 		txn_abort(r->txn);
@@ -403,24 +268,6 @@ static void run_step_done(struct txn_step *step)
 	}
 }
 
-/*
- * Only the last write of a batch is stored. If the earlier ones got its version too, their clients
- * could expect that version and overwrite a value that they have never seen.
- */
-static void batch_supersede(struct txn_runner *r)
-{
-	struct txn_runner *last = r, *o;
-	uint32_t position = 1;
-
-	r->superseded = position;
-	cds_list_for_each_entry(o, &r->batch, node) {
-		o->superseded = ++position;
-		if (!o->run->steps->status)
-			last = o;
-	}
-	last->superseded = 0;
-}
-
 /* Begin as many steps as there is room for; after the last one, commit. */
 static void run_steps(struct txn_runner *r)
 {
@@ -428,7 +275,7 @@ static void run_steps(struct txn_runner *r)
 
 	xassert(r->done <= n);
 	while (r->next < n && r->next - r->done < STEPS_AHEAD) {
-		struct txn_step *s = run_step(r, r->next);
+		struct txn_step *s = combine_step(r, r->next);
 
 		/* The sum has replaced what an attempt before was to add. */
 		s->number = s->delta;
@@ -443,7 +290,7 @@ static void run_steps(struct txn_runner *r)
 	}
 	if (r->done < n)
 		return;
-	batch_supersede(r);
+	combine_supersede(r);
 	r->commit.done = run_committed;
 	r->commit.ctx = r;
 	txn_commit(r->txn, &r->commit);
@@ -460,7 +307,7 @@ static bool run_writes(const struct txn_run *run)
 	return false;
 }
 
-static void run_attempt(void *ctx)
+void runner_attempt(void *ctx)
 {
 	struct txn_runner *r = ctx;
 	struct txns *t = r->txns;
@@ -471,32 +318,29 @@ static void run_attempt(void *ctx)
 	xassert(!r->txn);
 	r->commit.repeated = false;
 	if (now >= r->retry.deadline_ns) {
-		if (r->lead) {
-			cds_list_del(&r->node);
-			r->lead = NULL;
-		}
-		/* A node that cannot compare its clock has reached no other node. */
-		run_end(r, txn_time_status(t) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED);
+		run_expire(r);
 		return;
 	}
-	if (!r->retry.lost && !r->leads && run_combines(r) && run_queues(r))
+	if (!r->retry.lost && !r->leads && combine_join(r))
 		return;
 	if (r->awaited.len) {
 		guard_await(r, now);
 		return;
 	}
-	err = txn_retry_begin(&r->retry, t, &o, &r->txn, run_attempt);
+	err = txn_retry_begin(&r->retry, t, &o, &r->txn, runner_attempt);
 	if (err && err != -EINPROGRESS)
-		txn_retry_after(&r->retry, TXN_STALL_NS, run_attempt);
+		txn_retry_after(&r->retry, TXN_STALL_NS, runner_attempt);
 	if (err)
 		return;
 	r->txn->lazy = r->lazy;
+	r->txn->patient = !r->retry.exact;
 	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
 	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	r->txn->seen = r->seen;
 	/* The same client comes again: it does not lose its turn. */
 	r->txn->again = r->retry.lost != 0;
-	r->txn->reads_first = r->leads && run_contended(r, now);
+	r->txn->reads_first = r->leads ? combine_contended(r, now) :
+					 r->retry.lost && r->run->steps_n <= TXN_READS_MAX;
 	r->txn->may_guess = r->leads && !r->txn->reads_first && !r->misguessed;
 	r->txn->long_len = r->run->short_reads && !r->leads ? &r->run->long_len : NULL;
 	r->txn->takes_turns = run_writes(r->run);
@@ -527,7 +371,7 @@ struct txn_runner *runner_new(struct txns *t, struct txn_run *run)
 	for (uint32_t i = 0; i < run->steps_n; i++)
 		run->steps[i].delta = run->steps[i].number;
 	/* Never from inside the call of the client, whatever happens. */
-	txn_retry_after(&r->retry, 0, run_attempt);
+	txn_retry_after(&r->retry, 0, runner_attempt);
 	return r;
 }
 
@@ -557,50 +401,14 @@ int txn_own_start(struct txns *txns, struct txn_run *run)
 	return run_start(txns, run, true);
 }
 
-/* One of those who go along leaves. Its step may be under way: then the others begin anew. */
-static void batch_leave(struct txn_runner *lead, struct txn_runner *r)
-{
-	xassert(lead->batch_n);
-	cds_list_del(&r->node);
-	lead->batch_n--;
-	/* Nothing is borrowed from it any more, or not yet. */
-	if (!lead->txn || lead->txn->commit)
-		return;
-	txn_abort(lead->txn);
-	lead->txn = NULL;
-	txn_retry_after(&lead->retry, TXN_STALL_NS, run_attempt);
-}
-
 void runner_stop(struct txn_runner *r)
 {
-	struct txn_commit nothing = { 0 };
-	bool open = r->txn && !r->txn->commit;
-
 	xassert(r->run);
-	if (r->lead && r->going)
-		batch_leave(r->lead, r);
-	else if (r->lead)
-		cds_list_del(&r->node);
 	if (r->ask.state)
 		dht_op_stop(r->txns->dht, &r->ask);
+	combine_leave(r);
 	if (r->txn)
 		txn_abort(r->txn);
-	while (!r->lead && !cds_list_empty(&r->batch)) {
-		struct txn_runner *o = cds_list_first_entry(&r->batch, struct txn_runner, node);
-
-		/* What was not committed yet waits again, the rest is not known. */
-		cds_list_del(&o->node);
-		o->going = false;
-		if (r->txn && !open) {
-			o->lead = NULL;
-			one_end(o, &nothing, -ETIMEDOUT);
-		} else {
-			cds_list_add(&o->node, &r->queue);
-		}
-	}
-	r->txn = NULL;
-	if (!r->lead)
-		lead_pass(r);
 	run_leave(r);
 	pool_put(&r->txns->runs, r);
 }

@@ -73,5 +73,15 @@ struct txn_runner *runner_new(struct txns *t, struct txn_run *run);
 /* End a run without calling its caller. */
 void runner_stop(struct txn_runner *r);
 struct bytes runner_id_key(struct txn_runner *r, struct bytes id);
+/* Begin an attempt, or end the run after its deadline. */
+void runner_attempt(void *ctx);
+
+/* combine.c */
+bool combine_join(struct txn_runner *r);
+bool combine_contended(struct txn_runner *r, uint64_t now);
+struct txn_step *combine_step(struct txn_runner *r, uint32_t i);
+void combine_supersede(struct txn_runner *r);
+void combine_end(struct txn_runner *r, struct cds_list_head *batch);
+bool combine_leave(struct txn_runner *r);
 
 #endif
