@@ -62,6 +62,18 @@ static bool ranges_have(const struct owner_guard *g, struct bytes key)
 	return false;
 }
 
+/* A reader may write in a later attempt. Two of these must not wait for each other. */
+static bool stops_all(const struct dht *dht, uint64_t age)
+{
+	const struct owner_guard *g;
+
+	cds_list_for_each_entry(g, &dht->guards, node) {
+		if (g->all && g->age == age)
+			return true;
+	}
+	return false;
+}
+
 uint64_t dht_guarded(struct dht *dht, struct bytes key, uint64_t age)
 {
 	struct owner_guard *g;
@@ -71,8 +83,8 @@ uint64_t dht_guarded(struct dht *dht, struct bytes key, uint64_t age)
 		return 0;
 	hash = guard_hash(key);
 	cds_list_for_each_entry(g, &dht->guards, node) {
-		if ((g->age < age || (g->all && g->age != age)) &&
-		    (*hash_slot(g, hash) || ranges_have(g, key)))
+		if ((g->age < age || g->all) && (*hash_slot(g, hash) || ranges_have(g, key)) &&
+		    (g->age < age || !stops_all(dht, age)))
 			return g->age;
 	}
 	return 0;

@@ -293,6 +293,36 @@ static void test_waiting_writers_leave_slots(void **state)
 	assert_false(write_waits(&other, "r3"));
 }
 
+static void test_blind_transaction_beside_increments(void **state)
+{
+	grid_start();
+	clients_start(12, TXN_ADD, 1);
+	for (uint32_t i = 0; i < 10; i++) {
+		uint64_t since_ns = script.g->now_ns;
+
+		bulk_make(&bulk, TXN_WRITE, 2, "0");
+		bulk.step[1].key = bytes_str(LAST_KEY);
+		assert_int_equal(bulk_run(&bulk, 1), 0);
+		assert_in_range(script.g->now_ns - since_ns, 0, 100 * ENV_MS);
+	}
+}
+
+static void test_readers_that_begin_to_write_do_not_deadlock(void **state)
+{
+	struct dht_loser loser = { .tries = 3, .list = list_key_and_range };
+	struct dht_guard *guard[2] = { NULL };
+
+	start(3);
+	put(2, "a", "all owners are cached");
+	for (uint32_t i = 0; i < 2; i++) {
+		loser.age = 100 + i;
+		assert_true(dht_guard_lost(node_dht(node_at(2)), &guard[i], &loser));
+	}
+	pass(10 * ENV_MS);
+	assert_int_equal(dht_guarded(node_dht(node_at(0)), bytes_str(LAST_KEY), 100), 0);
+	assert_int_equal(dht_guarded(node_dht(node_at(0)), bytes_str(LAST_KEY), 101), 100);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -311,6 +341,8 @@ int main(void)
 		SCENARIO(test_guard_expires_without_renewal),
 		SCENARIO(test_waiting_for_guards_is_no_timeout),
 		SCENARIO(test_waiting_writers_leave_slots),
+		SCENARIO(test_blind_transaction_beside_increments),
+		SCENARIO(test_readers_that_begin_to_write_do_not_deadlock),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
