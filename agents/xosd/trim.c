@@ -4,14 +4,14 @@
 #include <malloc.h>
 
 #define PERIOD_NS (10 * ENV_SEC)
-/* This much free memory is kept, because steady traffic reuses it. */
-#define FREE_KEPT (32UL * 1024 * 1024)
+/* Nothing is returned up to this much free memory, because steady traffic reuses it. */
+#define FREE_MAX  (32UL * 1024 * 1024)
 
 static void trim_run(void *ctx)
 {
 	struct trim *t = ctx;
 
-	if (mallinfo2().fordblks > FREE_KEPT)
+	if (mallinfo2().fordblks > FREE_MAX)
 		malloc_trim(0);
 	env_timer_set(t->env, &t->timer, PERIOD_NS);
 }
