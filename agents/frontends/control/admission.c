@@ -39,6 +39,7 @@ void admission_init(struct requests *all)
 		[QUEUE_READ_LONG] = LONG_READ_BYTES,
 		[QUEUE_RANGE] = dht_range_slots(all->config->ops_max) * 3 / 8,
 		[QUEUE_WRITE] = ops * 3 / 4,
+		[QUEUE_WRITE_CONTENDED] = ops / 4,
 		[QUEUE_WRITE_MEDIUM] = ops / 4,
 		[QUEUE_WRITE_LONG] = LONG_WRITES,
 		[QUEUE_PUBLISH] = 2 * ops,

@@ -24,7 +24,9 @@
 #include <node/node_lookup.h>
 
 /* Requests without a queue, such as subscriptions, in flight; further ones are refused and counted. */
-#define REQUESTS_MAX 4096
+#define REQUESTS_MAX	   4096
+/* Entries of struct requests.key_users. */
+#define REQUEST_KEY_HASHES 4096
 
 /* Requests wait only for others of their kind and size (admission.c). */
 enum request_queue {
@@ -33,6 +35,7 @@ enum request_queue {
 	QUEUE_READ_LONG,
 	QUEUE_RANGE,
 	QUEUE_WRITE,
+	QUEUE_WRITE_CONTENDED,
 	QUEUE_WRITE_MEDIUM,
 	QUEUE_WRITE_LONG,
 	QUEUE_PUBLISH,
@@ -82,6 +85,8 @@ struct api_counters {
  * @count: private: those of them that REQUESTS_MAX applies to
  * @queue: private: admission, by enum request_queue
  * @admitted: private: the claim of the request whose handler is running
+ * @key_users: private: steps of the transactions in QUEUE_WRITE, by the hash of their key
+ * @contended: transactions that were moved to QUEUE_WRITE_CONTENDED
  * @queued: requests that had to wait for admission
  * @refused: requests refused because there were too many
  * @denied: requests refused because of who asked
@@ -109,6 +114,8 @@ struct requests {
 	uint32_t count;
 	struct budget queue[REQUEST_QUEUES];
 	struct budget_claim admitted;
+	uint32_t key_users[REQUEST_KEY_HASHES];
+	uint64_t contended;
 	uint64_t queued;
 	uint64_t refused;
 	uint64_t denied;

@@ -295,6 +295,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "control", control_counters(all->control), large_waits);
 	SAY(&req, "requests", all, refused);
 	SAY(&req, "requests", all, queued);
+	SAY(&req, "requests", all, contended);
 }
 
 static void counter_seen(void *ctx, const char *name, uint64_t value)

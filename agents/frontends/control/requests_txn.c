@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/crc32c.h>
 #include <kv/txn/txn.h>
 #include <pubsub/atomic.h>
 
@@ -14,10 +15,13 @@
 /* A transaction of more steps, or whose ranges may return more items, does not wait with short writes. */
 #define SHORT_STEPS	  32
 #define SHORT_RANGE_ITEMS 128
+/* Nor does one whose key this many running steps use: they mostly wait for each other. */
+#define CONTENDED_STEPS	  8
 
 /*
  * The request is copied whole: the steps borrow keys and values from it. Steps on topics become
- * the actions of @topics; @action_at has their positions in the request.
+ * the actions of @topics; @action_at has their positions in the request. It is @counted in
+ * struct requests.key_users.
  */
 struct txn_request {
 	struct request req;
@@ -26,6 +30,7 @@ struct txn_request {
 	struct pubsub_txn topics;
 	uint32_t *action_at;
 	bool system;
+	bool counted;
 	uint8_t msg[];
 };
 
@@ -78,8 +83,39 @@ const char *request_txn_text(int status)
 	}
 }
 
+/* The entry in key_users of step @i; the actions follow the steps. */
+static uint32_t *users_of(const struct txn_request *t, uint32_t i)
+{
+	struct bytes key = i < t->run.steps_n ? t->steps[i].key :
+						t->topics.actions[i - t->run.steps_n].topic;
+
+	return &t->req.all->key_users[crc32c(0, key.data, key.len) % REQUEST_KEY_HASHES];
+}
+
+/* Count the transaction as a user of its keys. Return: false if one of them is contended. */
+static bool keys_enter(struct txn_request *t, bool writes)
+{
+	uint32_t n = t->run.steps_n + t->topics.actions_n;
+
+	/* Readers take no locks, and single steps share a commit. */
+	if (!t->topics.actions_n && (!writes || (n == 1 && !t->run.options.id.len)))
+		return true;
+	for (uint32_t i = 0; i < n; i++) {
+		if (*users_of(t, i) >= CONTENDED_STEPS) {
+			t->req.all->contended++;
+			return false;
+		}
+	}
+	for (uint32_t i = 0; i < n; i++)
+		++*users_of(t, i);
+	t->counted = true;
+	return true;
+}
+
 static void free_steps(struct txn_request *t)
 {
+	for (uint32_t i = 0; t->counted && i < t->run.steps_n + t->topics.actions_n; i++)
+		--*users_of(t, i);
 	free(t->steps);
 	free(t->topics.actions);
 	free(t->topics.mem);
@@ -335,6 +371,7 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	struct wire_ctl_txn_step step;
 	struct txn_request *t;
 	struct wire_ctl_txn m;
+	bool writes = false;
 	size_t pos = 0;
 	int err;
 
@@ -357,14 +394,18 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	t->run.strict = m.strict;
 	t->run.options.id = m.id;
 	t->run.options.timeout_ns = (uint64_t)m.timeout_ms * ENV_MS;
-	for (err = 0; !err && wire_ctl_txn_step_list_next(&m.steps, &pos, &step);)
+	for (err = 0; !err && wire_ctl_txn_step_list_next(&m.steps, &pos, &step);) {
 		err = add_step(t, &step);
+		writes |= writes_key(&step);
+	}
 	t->system = m.system;
 	t->run.short_reads = !t->topics.actions_n && !request_is_in(&t->req, QUEUE_WRITE_LONG);
 	if (err)
 		txn_free(t, err, request_txn_text(err));
 	else if (request_is_in(&t->req, QUEUE_WRITE) && !is_short(&t->run))
 		request_move(&t->req, QUEUE_WRITE_MEDIUM, 1, run_submit);
+	else if (request_is_in(&t->req, QUEUE_WRITE) && !keys_enter(t, writes))
+		request_move(&t->req, QUEUE_WRITE_CONTENDED, 1, run_submit);
 	else
 		run_submit(t);
 }

@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 41
+plan 43
 grid_built
 flood_build -fsanitize=address,undefined
 run_ok "a grid of three comes up" grid up 3
@@ -58,6 +58,9 @@ run_ok "60 clients claim and renew" crowd claims 60
 queued=$(counter 0 requests_queued)
 run_ok "80 transactions read a large value" crowd transactions 80
 holds "they left the 96 slots of short writes" counted requests_queued "$queued"
+contended=$(counter 0 requests_contended)
+run_ok "60 transactions change one key" crowd hot_key 60
+holds "they left those slots too" counted requests_contended "$contended"
 
 run_ok "writes get their turn beside Redis clients" beside "-c 400 -t set" flood put 10 300 300 20
 run_ok "and beside their pipelines" beside "-c 300 -P 10 -t set" flood add 10 100 100 1

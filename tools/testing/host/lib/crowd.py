@@ -82,14 +82,21 @@ def transactions(i):
     call(0, "keys/put", key=f"views {i}", value="10")
     together.wait()
     steps = [{"kind": "add", "key": f"views {i}", "number": 1}]
-    steps += [{"kind": "read", "key": f"other {n}"} for n in range(i % 2 * 35)]
+    steps += [{"kind": "read", "key": f"other {n}"} for n in range(i % 2 * 300)]
     steps += [{"kind": "read", "key": "page"}]
     response = call(0, "txn/run", steps=steps, id=f"view {i}" if i % 3 else None)
     assert response["results"][-1]["value"] == "p" * 100000
     assert call(0, "keys/get", key=f"views {i}")["value"] == "11"
 
 
-SCENARIOS = (subscribers, workers, deletes, queries, claims, transactions)
+def hot_key(i):
+    steps = [{"kind": "add", "key": key, "number": 1} for key in ("sum", f"part {i}")]
+    call(0, "txn/run", steps=steps)
+    together.wait()
+    assert call(0, "keys/get", key="sum")["value"] == str(CLIENTS)
+
+
+SCENARIOS = (subscribers, workers, deletes, queries, claims, transactions, hot_key)
 
 
 def client(i):
