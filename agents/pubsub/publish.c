@@ -65,6 +65,12 @@ static void outbox_begin(struct change *c)
 	change_read(c, 't', name_bytes(&o->topic), bytes_of(NULL, 0));
 }
 
+bool batch_fits(uint32_t messages, size_t bytes)
+{
+	return messages <= WIRE_PUBSUB_BATCH &&
+	       BATCH_COST + messages * MESSAGE_COST + bytes <= DHT_INLINE_MAX;
+}
+
 /* Encode as many as fit. Returns their bytes. */
 static size_t take_posts(struct outbox *o, uint64_t now)
 {
@@ -76,9 +82,7 @@ static size_t take_posts(struct outbox *o, uint64_t now)
 
 	o->taken = 0;
 	cds_list_for_each_entry(post, &o->posts, node) {
-		size_t room = BATCH_COST + bytes + (o->taken + 1) * MESSAGE_COST + post->data.len;
-
-		if (o->taken == WIRE_PUBSUB_BATCH || room > sizeof(o->batch))
+		if (!batch_fits(o->taken + 1, bytes + post->data.len))
 			break;
 		post->number = o->head.next + o->taken;
 		bytes += post->data.len;

@@ -459,6 +459,8 @@ void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint
 /* Prepare @head for new messages; @stored is NULL for a new topic. Return: 0 or -EBADMSG. */
 int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	       struct wire_pubsub_topic *head);
+/* Does one item hold so many messages, with so many bytes in all? */
+bool batch_fits(uint32_t messages, size_t bytes);
 
 /* Send a message to nodes, each of which passes it on to some of the others. */
 void news_send(struct pubsub *p, struct wire_pubsub_news *news, const struct wire_node *to,

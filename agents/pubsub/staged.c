@@ -31,6 +31,27 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	return 0;
 }
 
+uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out)
+{
+	struct bytes data[WIRE_PUBSUB_BATCH];
+	struct wire_pubsub_batch batch;
+	uint32_t taken = 0;
+	size_t bytes = 0;
+
+	for (; taken < n && bytes_eq(s[taken]->topic, s[0]->topic); taken++) {
+		bytes += s[taken]->data.len;
+		if (!batch_fits(taken + 1, bytes))
+			break;
+		data[taken] = s[taken]->data;
+	}
+	if (taken < 2)
+		return 1;
+	xassert(!wire_set_decode(&wire_pubsub_batch_set, s[0]->batch, &batch));
+	batch.messages = (struct wire_bytes_list){ .v = data, .n = taken };
+	xassert(!wire_set_encode(&wire_pubsub_batch_set, &batch, out));
+	return taken;
+}
+
 void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
 {
 	struct wire_pubsub_topic head;

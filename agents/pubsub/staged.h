@@ -49,6 +49,17 @@ struct pubsub_staged {
 /* Compute the results in @mem; no side effects. Return: 0, or -EBADMSG for a damaged topic. */
 int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem);
 
+/**
+ * pubsub_merge() - let consecutive messages of a topic share an item
+ * @s: staged messages of one transaction, in the order of their @batch_key
+ * @n: their number, at least 1
+ * @out: DHT_INLINE_MAX bytes
+ *
+ * Return: how many of the first messages fit. If that is more than one, the caller writes @out under the
+ * @batch_key of the last of them, instead of their own batches. Each is still announced.
+ */
+uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out);
+
 /* After the commit: notify the nodes that have subscribers. */
 void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s);
 

@@ -78,6 +78,15 @@ static struct work *holder_of(const struct redis *r, uint64_t hash)
 	return node ? caa_container_of(node, struct reservation, node)->work : NULL;
 }
 
+bool work_reserves(const struct work *w, struct bytes stored_key)
+{
+	struct bytes key;
+	uint8_t db;
+
+	return db_key_split(stored_key, &db, &key) &&
+	       holder_of(w->r, cmd_hash(w->r, key) + db) == w;
+}
+
 /**
  * struct conflict - the transactions that have reserved keys of a batch
  * @running: one that has started, and that the batch has to wait for
@@ -90,27 +99,33 @@ struct conflict {
 	uint64_t hash;
 };
 
+static void conflict_at(const struct cmd *cmd, uint64_t hash, bool writes, struct conflict *found)
+{
+	struct work *w = holder_of(cmd->r, hash);
+
+	if (!w || w == found->open || !(writes || (w->woken && !cmd->waits)))
+		return;
+	found->hash = hash;
+	if (writes && w->open && !found->open)
+		found->open = w;
+	else
+		found->running = w;
+}
+
 static void conflict_find(struct cmd *cmd, struct conflict *found)
 {
+	uint64_t kind = found->running ? 0 : undeclared_hash(cmd);
 	bool writes = takes_turn(cmd);
 	struct cmd *sub;
 	struct bytes key;
 
+	if (kind)
+		conflict_at(cmd, kind, true, found);
 	/* A read waits only for woken clients: Redis serves them before the next command. */
 	if (!writes && !cmd->r->works_woken && cmd->queue.next == &cmd->queue)
 		return;
-	for (uint32_t i = 0; !found->running && cmd_key(cmd, i, &key); i++) {
-		uint64_t hash = key_hash(cmd, i, key);
-		struct work *w = holder_of(cmd->r, hash);
-
-		if (!w || w == found->open || !(writes || (w->woken && !cmd->waits)))
-			continue;
-		found->hash = hash;
-		if (writes && w->open && !found->open)
-			found->open = w;
-		else
-			found->running = w;
-	}
+	for (uint32_t i = 0; !found->running && cmd_key(cmd, i, &key); i++)
+		conflict_at(cmd, key_hash(cmd, i, key), writes, found);
 	cds_list_for_each_entry(sub, &cmd->queue, node)
 		conflict_find(sub, found);
 }
@@ -130,9 +145,14 @@ static void reserve_hash(struct work *w, uint64_t hash)
 
 static void reserve(struct work *w, struct cmd *cmd)
 {
+	uint64_t kind = undeclared_hash(cmd);
 	struct cmd *sub;
 	struct bytes key;
 
+	if (kind) {
+		w->by_kind = w->writes = true;
+		reserve_hash(w, kind);
+	}
 	cds_list_for_each_entry(sub, &cmd->queue, node)
 		reserve(w, sub);
 	for (uint32_t i = 0; i < cmd->watches_n; i++)
@@ -337,6 +357,21 @@ void work_submit(struct cmd *batch)
 	batch->waits = 0;
 	batches_plug(r);
 	cds_list_add_tail(&batch->wait, &r->backlog);
+	batches_unplug(r);
+}
+
+void batches_resubmit(struct work *w)
+{
+	struct redis *r = w->r;
+
+	r->counters.batches_resubmitted++;
+	batches_plug(r);
+	for (uint32_t i = 0; i < w->cmds_all; i++) {
+		if (!i || !w->cmd[i - 1]->next)
+			work_submit(w->cmd[i]);
+	}
+	w->cmds_all = 0;
+	work_give_up(w);
 	batches_unplug(r);
 }
 

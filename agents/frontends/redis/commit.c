@@ -188,6 +188,10 @@ static void commit_write(struct work *w)
 	size_t steps = 0, bytes = 0, replaced = 0;
 	struct span *s;
 
+	if (!cds_list_empty(&w->staged) && !staged_merge(w)) {
+		work_end(w, -E2BIG);
+		return;
+	}
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		const struct item *item = w->item[i];
 
@@ -248,6 +252,8 @@ void work_commit(struct work *w)
 		walks = walks || (span_is_walk(s) && !s->advisory);
 		reads++;
 	}
+	/* Scripts need not declare keys, and reads delete expired ones. */
+	w->writes |= dirty;
 	w->commit.version = (struct dht_version){ 0 };
 	if (dirty || (walks && strict))
 		commit_write(w);

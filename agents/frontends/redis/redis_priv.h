@@ -13,6 +13,7 @@
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/buffers.h>
+#include <frontends/redis/sched/undeclared.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/keyspace/throttle.h>
 #include <frontends/redis/work.h>
@@ -243,14 +244,6 @@ struct cmd {
 	bool silent;
 };
 
-/* A key, known by its hash, at which a transaction has lost lately. */
-struct contended {
-	uint64_t hash;
-	uint64_t until_ns;
-};
-
-#define CONTENDED_KEYS 256
-
 /**
  * struct cursor - where a SCAN goes on
  * @number: what the client was told; 0: not used
@@ -353,6 +346,7 @@ struct redis_census {
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @contended: see blind.c
+ * @undeclared: kinds of commands whose undeclared writes conflict
  * @cursor_timer: next removal of old cursors
  * @cursor_sweeps: removals until this node's cursors have gone
  * @notify_flags: cached notify-keyspace-events
@@ -420,6 +414,7 @@ struct redis {
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	struct contended contended[CONTENDED_KEYS];
+	struct undeclared undeclared;
 	struct env_timer cursor_timer;
 	uint32_t cursor_sweeps;
 	uint32_t notify_flags;
@@ -617,6 +612,8 @@ enum sub_kind topic_channel(struct bytes topic, struct bytes *name);
 enum call_result topic_notify(struct call *c, struct bytes topic, struct bytes data);
 void client_subs_drop(struct redis_client *c);
 void posts_free(struct redis *r);
+/* Store its messages in few items, or trimming would fall behind. Return: false without memory. */
+bool staged_merge(struct work *w);
 /* The transaction was committed: notify the subscribers of what it published. */
 void staged_announce(struct work *w);
 /* Subscriptions last: those that the rules do not allow any more are ended. */

@@ -521,6 +521,42 @@ static enum call_result publish_staged(struct call *c)
 	return res;
 }
 
+static int staged_cmp(const void *a, const void *b)
+{
+	const struct pubsub_staged *const *x = a, *const *y = b;
+
+	return bytes_cmp((*x)->batch_key, (*y)->batch_key);
+}
+
+bool staged_merge(struct work *w)
+{
+	const struct pubsub_staged **all;
+	uint8_t batch[DHT_INLINE_MAX];
+	const struct redis_staged *s;
+	uint32_t n = 0, at = 0, taken;
+
+	cds_list_for_each_entry(s, &w->staged, node)
+		n++;
+	if (n < 2)
+		return true;
+	all = work_mem(w, &w->pass, n * sizeof(struct pubsub_staged *));
+	if (!all)
+		return false;
+	cds_list_for_each_entry(s, &w->staged, node)
+		all[at++] = &s->message;
+	qsort(all, n, sizeof(struct pubsub_staged *), staged_cmp);
+	for (at = 0; at < n; at += taken) {
+		struct buf out = buf_of(batch, sizeof(batch));
+
+		taken = pubsub_merge(all + at, n - at, &out);
+		if (taken > 1 && work_put(w, all[at + taken - 1]->batch_key, buf_bytes(&out)))
+			return false;
+		for (uint32_t i = at; i < at + taken - 1; i++)
+			work_item(w, all[i]->batch_key)->dirty = false;
+	}
+	return true;
+}
+
 void staged_announce(struct work *w)
 {
 	struct redis_staged *s;

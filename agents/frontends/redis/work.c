@@ -234,6 +234,8 @@ static void work_committed(struct work *w)
 
 	if (w->policy)
 		evict_configure(r, w->maxmemory, w->policy);
+	if (w->by_kind && w->cmds_n > 1)
+		undeclared_note(w);
 	holds_added(w);
 	staged_announce(w);
 	r->counters.aborted += w->refusal != NULL;
@@ -639,8 +641,13 @@ static bool work_again(struct work *w)
 	w->r->counters.conflicts++;
 	w->retry.lost++;
 	work_contended(w);
+	if (undeclared_note(w) && !w->by_kind && !w->woken && cmd_shares(w->cmd[0])) {
+		batches_resubmit(w);
+		return false;
+	}
 	/* Fewer writers of one hot key would lose just as often. */
-	if ((w->retry.lost >= SPLIT_TRIES || late) && w->cmds_n > 1 && w->reservations_n != 1) {
+	if (((w->retry.lost >= SPLIT_TRIES && !w->by_kind) || late) && w->cmds_n > 1 &&
+	    w->reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);
 		return false;
 	}

@@ -206,7 +206,8 @@ struct watch {
  * @at: index of the command that is running
  * @size: of all commands
  * @open: it has not started, and more commands may join
- * @writes: a command is declared to write a key
+ * @writes: a command is declared to write a key, or an attempt has written one
+ * @by_kind: a command has reserved its kind (sched/undeclared.h)
  * @adds: one may create keys or elements
  * @woken: it serves a client that was blocked
  * @class: its size class
@@ -299,6 +300,7 @@ struct work {
 	struct work_class class;
 	bool open;
 	bool writes;
+	bool by_kind;
 	bool adds;
 	bool woken;
 	bool admitted;
@@ -420,6 +422,9 @@ void batches_unplug(struct redis *r);
  * keys. It then keeps them reserved for a moment, and calls work_give_up() itself.
  */
 bool batches_linger(struct work *w, uint32_t n);
+/* End a transaction that has had no effect, and submit its batches again. */
+void batches_resubmit(struct work *w);
+bool work_reserves(const struct work *w, struct bytes stored_key);
 /* A transaction has ended: the batches that waited for it return to the backlog. */
 void batches_release(struct work *w);
 void batches_free(struct redis *r);

@@ -537,6 +537,11 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	return 0;
 }
 
+uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out)
+{
+	return 1;
+}
+
 void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
 {
 	grid.announced++;
