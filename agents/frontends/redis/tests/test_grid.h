@@ -7,17 +7,7 @@
 #ifndef _XOS_REDIS_TEST_GRID_H
 #define _XOS_REDIS_TEST_GRID_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <cmocka.h>
-
-#include <frontends/redis/redis_priv.h>
-#include <kv/gc/gc.h>
-#include <kv/dht/watch.h>
-#include <pubsub/staged.h>
+#include <frontends/redis/tests/test_stubs.h>
 
 #define GRID_KEYS    512
 #define GRID_PENDING 512
@@ -283,11 +273,6 @@ const struct ring_arc *dht_arc(const struct dht *dht)
 	return &own_arc;
 }
 
-bool txn_large_known(struct txns *t)
-{
-	return false;
-}
-
 int txn_large_status(struct txns *txns)
 {
 	return grid.level;
@@ -314,60 +299,15 @@ bool dht_op_item(const struct dht_op *op, size_t *pos, struct dht_item *item)
 	return grid_item_at(op->key, op->to, op->count, pos, item);
 }
 
-uint32_t dht_grouped(const struct dht *dht)
-{
-	return 0;
-}
-
 /* This node has no replica, and no other node writes. redis_grid_test.c has real nodes. */
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item)
 {
 	return -EAGAIN;
 }
 
-void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
-{
-}
-
-void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *version, bool absent)
-{
-}
-
-bool dht_guard_lost(struct dht *dht, struct dht_guard **guard, const struct dht_loser *loser)
-{
-	return false;
-}
-
-void dht_guard_key(struct dht_guard_list *list, struct bytes key)
-{
-}
-
-void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct bytes to)
-{
-}
-
-void dht_guard_end(struct dht_guard **guard)
-{
-}
-
 uint64_t txn_now(const struct txns *txns)
 {
 	return grid.wall_ms * 1000;
-}
-
-int txn_time_status(const struct txns *txns)
-{
-	return 0;
-}
-
-uint64_t txn_age(struct txns *txns)
-{
-	return txn_now(txns) + 1;
-}
-
-uint64_t txn_age_of(const struct txn *txn)
-{
-	return txn_age(NULL);
 }
 
 int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
@@ -387,11 +327,6 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 bool txn_wait(struct txns *t, struct waitq_entry *w)
 {
 	return false;
-}
-
-int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
-{
-	return txn_begin(txns, options, out);
 }
 
 int txn_do(struct txn *txn, struct txn_step *step)
@@ -428,40 +363,9 @@ void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry)
 	fail();
 }
 
-uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
-{
-	fail();
-	return 0;
-}
-
-struct gc_load gc_load(struct gc *gc)
-{
-	return (struct gc_load){ 0 };
-}
-
-void gc_count_start(struct gc *gc, struct gc_count *count)
-{
-	fail();
-}
-
-void gc_count_stop(struct gc *gc, struct gc_count *count)
-{
-	fail();
-}
-
-enum acl_state acl_state(struct acl *a)
-{
-	return ACL_READY;
-}
-
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)
 {
 	return right != grid.deny || bytes_has_prefix(key, bytes_str("free"));
-}
-
-bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
-{
-	return true;
 }
 
 /* The quota of everybody, when @right is not ACL_NONE. */
@@ -517,17 +421,6 @@ void pubsub_publish_stop(struct pubsub *p, struct pubsub_post *post)
 	}
 }
 
-struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct bytes more)
-{
-	struct buf b = buf_of(mem, PUBSUB_KEY_MAX);
-
-	buf_append(&b, PUBSUB_PREFIX, PUBSUB_PREFIX_LEN);
-	buf_append(&b, &letter, 1);
-	buf_append(&b, topic.data, topic.len);
-	buf_append(&b, more.data, more.len);
-	return buf_bytes(&b);
-}
-
 /* A topic is its last message, and a batch is stored under that message. */
 int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 {
@@ -537,26 +430,9 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	return 0;
 }
 
-uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out)
-{
-	return 1;
-}
-
 void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
 {
 	grid.announced++;
-}
-
-uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
-			    struct bytes patterns)
-{
-	return 0;
-}
-
-bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
-			 struct bytes *pattern)
-{
-	return false;
 }
 
 static void grid_follow_end(struct pubsub_sub *sub)

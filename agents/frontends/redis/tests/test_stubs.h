@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The mocks of test_grid.h that have no state. */
+#ifndef _XOS_REDIS_TEST_STUBS_H
+#define _XOS_REDIS_TEST_STUBS_H
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <cmocka.h>
+
+#include <frontends/redis/redis_priv.h>
+#include <kv/gc/gc.h>
+#include <kv/dht/watch.h>
+#include <pubsub/staged.h>
+
+bool txn_large_known(struct txns *t)
+{
+	return false;
+}
+
+uint32_t dht_grouped(const struct dht *dht)
+{
+	return 0;
+}
+
+void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
+{
+}
+
+void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *version, bool absent)
+{
+}
+
+bool dht_guard_lost(struct dht *dht, struct dht_guard **guard, const struct dht_loser *loser)
+{
+	return false;
+}
+
+void dht_guard_key(struct dht_guard_list *list, struct bytes key)
+{
+}
+
+void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct bytes to)
+{
+}
+
+void dht_guard_end(struct dht_guard **guard)
+{
+}
+
+int txn_time_status(const struct txns *txns)
+{
+	return 0;
+}
+
+uint64_t txn_age(struct txns *txns)
+{
+	return txn_now(txns) + 1;
+}
+
+uint64_t txn_age_of(const struct txn *txn)
+{
+	return txn_age(NULL);
+}
+
+int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
+{
+	return txn_begin(txns, options, out);
+}
+
+uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx)
+{
+	fail();
+	return 0;
+}
+
+struct gc_load gc_load(struct gc *gc)
+{
+	return (struct gc_load){ 0 };
+}
+
+void gc_count_start(struct gc *gc, struct gc_count *count)
+{
+	fail();
+}
+
+void gc_count_stop(struct gc *gc, struct gc_count *count)
+{
+	fail();
+}
+
+enum acl_state acl_state(struct acl *a)
+{
+	return ACL_READY;
+}
+
+bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
+{
+	return true;
+}
+
+struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct bytes more)
+{
+	struct buf b = buf_of(mem, PUBSUB_KEY_MAX);
+
+	buf_append(&b, PUBSUB_PREFIX, PUBSUB_PREFIX_LEN);
+	buf_append(&b, &letter, 1);
+	buf_append(&b, topic.data, topic.len);
+	buf_append(&b, more.data, more.len);
+	return buf_bytes(&b);
+}
+
+uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out)
+{
+	return 1;
+}
+
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
+			    struct bytes patterns)
+{
+	return 0;
+}
+
+bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			 struct bytes *pattern)
+{
+	return false;
+}
+
+#endif
