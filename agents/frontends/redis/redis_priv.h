@@ -347,6 +347,7 @@ struct redis_census {
  * @cursor: see struct cursor
  * @contended: see blind.c
  * @undeclared: kinds of commands whose undeclared writes conflict
+ * @winner: see txn_retry_behind()
  * @cursor_timer: next removal of old cursors
  * @cursor_sweeps: removals until this node's cursors have gone
  * @notify_flags: cached notify-keyspace-events
@@ -415,6 +416,7 @@ struct redis {
 	struct cursor cursor[CURSORS];
 	struct contended contended[CONTENDED_KEYS];
 	struct undeclared undeclared;
+	struct txn_winner winner;
 	struct env_timer cursor_timer;
 	uint32_t cursor_sweeps;
 	uint32_t notify_flags;

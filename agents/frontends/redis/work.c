@@ -234,6 +234,7 @@ static void work_committed(struct work *w)
 
 	if (w->policy)
 		evict_configure(r, w->maxmemory, w->policy);
+	txn_retry_committed(&w->retry, &r->winner);
 	if (w->by_kind && w->cmds_n > 1)
 		undeclared_note(w);
 	holds_added(w);
@@ -652,6 +653,7 @@ static bool work_again(struct work *w)
 		return false;
 	}
 	guard_begin(w);
+	txn_retry_behind(&w->retry, &w->r->winner);
 	if (!txn_retry_expired(&w->retry))
 		return true;
 	w->r->counters.gave_up++;

@@ -16,6 +16,7 @@
 #include <overlay/ring/route.h>
 #include <kv/txn/node_txn.h>
 #include <kv/txn/owner.h>
+#include <kv/txn/run/retry.h>
 #include <kv/txn/txn.h>
 #include <common/wire/generated/txn.h>
 
@@ -509,6 +510,7 @@ struct txns {
 	struct cds_list_head leads[TXN_LEADS];
 	struct txn_hot hot[TXN_LEADS];
 	struct txn_hot crowded[TXN_LEADS];
+	struct txn_winner winner;
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
 	struct txn_bulks *bulks;

@@ -76,12 +76,37 @@ static void test_backoff_grows_to_a_limit(void **state)
 	assert_in_range(sum / 200, 24 * TXN_BACKOFF_NS, 40 * TXN_BACKOFF_NS);
 }
 
+/* A transaction of @age commits at the deadline of one of age 100. Return: does that one go on? */
+static bool continues_behind(uint64_t age, uint32_t lost, bool exact)
+{
+	const struct txn_retry other = { .env = retry.env, .age = age, .lost = lost };
+	struct txn_winner winner = { 0 };
+
+	txn_retry_start(&retry, ENV_SEC);
+	retry.age = 100;
+	retry.exact = exact;
+	pass(ENV_SEC);
+	txn_retry_committed(&other, &winner);
+	txn_retry_behind(&retry, &winner);
+	return !txn_retry_expired(&retry);
+}
+
+static void test_waiting_for_older_losers_is_no_timeout(void **state)
+{
+	retry_start(ENV_SEC, false);
+	assert_true(continues_behind(99, 1, false));
+	assert_false(continues_behind(99, 1, true));
+	assert_false(continues_behind(99, 0, false));
+	assert_false(continues_behind(101, 1, false));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_next_attempt_keeps_the_age_and_gets_time),
 		SCENARIO(test_timeout_of_a_client_is_not_extended),
 		SCENARIO(test_backoff_grows_to_a_limit),
+		SCENARIO(test_waiting_for_older_losers_is_no_timeout),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -64,3 +64,11 @@ void txn_retry_guarded(struct txn_retry *r)
 	if (!r->exact && r->deadline_ns < deadline_ns)
 		r->deadline_ns = deadline_ns;
 }
+
+void txn_retry_behind(struct txn_retry *r, const struct txn_winner *winner)
+{
+	uint64_t deadline_ns = winner->at_ns + r->timeout_ns / 2;
+
+	if (!r->exact && winner->age < r->age && r->deadline_ns < deadline_ns)
+		r->deadline_ns = deadline_ns;
+}

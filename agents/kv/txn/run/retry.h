@@ -114,4 +114,19 @@ bool txn_retry_lost(struct txn_retry *r, txn_retry_fn again);
 /* An older transaction guards a key. That ends by itself, so the timeout starts again. */
 void txn_retry_guarded(struct txn_retry *r);
 
+/* The last transaction of a node that has committed after a conflict, and when it did. */
+struct txn_winner {
+	uint64_t age;
+	uint64_t at_ns;
+};
+
+static inline void txn_retry_committed(const struct txn_retry *r, struct txn_winner *winner)
+{
+	if (r->lost)
+		*winner = (struct txn_winner){ r->age, env_now(r->env) };
+}
+
+/* Owners serve the oldest first. While older losers commit, this one is only queued: postpone its deadline. */
+void txn_retry_behind(struct txn_retry *r, const struct txn_winner *winner);
+
 #endif

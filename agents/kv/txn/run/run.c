@@ -96,6 +96,7 @@ static bool run_again(struct txn_runner *r, const struct txn *txn)
 		r->retry.timeout_ns += txn->extended_ns - r->extended_ns;
 		r->extended_ns = txn->extended_ns;
 	}
+	txn_retry_behind(&r->retry, &t->winner);
 	if (!txn_retry_lost(&r->retry, runner_attempt))
 		return false;
 	t->count.reruns++;
@@ -168,6 +169,8 @@ static void run_committed(struct txn_commit *commit)
 
 	xassert(txn);
 	r->txn = NULL;
+	if (!commit->status)
+		txn_retry_committed(&r->retry, &r->txns->winner);
 	if (!again || !run_again(r, txn))
 		run_end(r, commit->status);
 	else if (commit->status == -ECANCELED)
