@@ -265,17 +265,19 @@ static void test_guard_expires_without_renewal(void **state)
 
 static void test_waiting_for_guards_is_no_timeout(void **state)
 {
-	struct asked write;
+	struct asked write, queued;
 
 	grid_start();
 	guard_set(3, 0);
 	assert_true(write_waits(&write, LAST_KEY));
+	assert_true(write_waits(&queued, LAST_KEY));
 	pass(3 * ENV_SEC);
 	guard_set(3, 0);
 	pass(3 * ENV_SEC);
 	assert_false(write.done);
-	WAIT_UNTIL(write.done);
+	WAIT_UNTIL(write.done && queued.done);
 	assert_int_equal(write.op.status, 0);
+	assert_int_equal(queued.op.status, 0);
 }
 
 static void test_waiting_writers_leave_slots(void **state)

@@ -59,6 +59,25 @@ static void queue_wait(struct txn_runner *r, struct txn_runner *lead)
 	txn_retry_after(&r->retry, end > now ? end - now : 0, runner_attempt);
 }
 
+/* Time that does not count for the leader, such as a wait for a guard, does not count for its queue. */
+static void deadline_follow(struct txn_runner *r, const struct txn_runner *lead)
+{
+	if (!r->retry.exact && !lead->retry.exact && r->retry.deadline_ns < lead->retry.deadline_ns)
+		r->retry.deadline_ns = lead->retry.deadline_ns;
+}
+
+/* The timer of a run that follows another has fired. Return: false if its time is up. */
+bool combine_waits(struct txn_runner *r)
+{
+	uint64_t now = env_now(r->txns->env);
+
+	deadline_follow(r, r->lead);
+	if (now >= r->retry.deadline_ns)
+		return false;
+	txn_retry_after(&r->retry, r->retry.deadline_ns - now, runner_attempt);
+	return true;
+}
+
 /* Queue behind a run of the same key, or let others queue. Return: true when it waits. */
 bool combine_join(struct txn_runner *r)
 {
@@ -141,6 +160,7 @@ static void lead_pass(struct txn_runner *r)
 		return;
 	}
 	next = lead_move(r, &r->queue);
+	deadline_follow(next, r);
 	batch_fill(next);
 	txn_retry_after(&next->retry, 0, runner_attempt);
 }

@@ -320,11 +320,11 @@ void runner_attempt(void *ctx)
 
 	xassert(!r->txn);
 	r->commit.repeated = false;
-	if (now >= r->retry.deadline_ns) {
+	if (r->lead ? !combine_waits(r) : now >= r->retry.deadline_ns) {
 		run_expire(r);
 		return;
 	}
-	if (!r->retry.lost && !r->leads && combine_join(r))
+	if (r->lead || (!r->retry.lost && !r->leads && combine_join(r)))
 		return;
 	if (r->awaited.len) {
 		guard_await(r, now);

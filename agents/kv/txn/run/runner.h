@@ -78,6 +78,7 @@ void runner_attempt(void *ctx);
 
 /* combine.c */
 bool combine_join(struct txn_runner *r);
+bool combine_waits(struct txn_runner *r);
 bool combine_contended(struct txn_runner *r, uint64_t now);
 struct txn_step *combine_step(struct txn_runner *r, uint32_t i);
 void combine_supersede(struct txn_runner *r);
