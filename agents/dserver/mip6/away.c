@@ -89,12 +89,30 @@ static void rest(struct away *a, uint64_t delay_ns)
 	bool holds = a->home.since_ns;
 
 	a->state = AWAY_REST;
+	a->retry_ns = UINT64_MAX;
 	a->home.since_ns = a->care.since_ns = 0;
 	arm(a, delay_ns);
 	if (!holds)
 		return;
 	unbind(a);
 	tell_left(a->m, &a->pair);
+}
+
+/*
+ * A short outage looks like a path that drops optimised packets, so retry soon and back off.
+ * The entry stays for MIP6_REST_NS, so that the backoff also applies to later connections.
+ */
+static void back_off(struct away *a)
+{
+	uint64_t now = env_now(a->m->c.env);
+
+	if (!a->backoff_ns || now - a->loss_ns > 2 * MIP6_REST_NS)
+		a->backoff_ns = MIP6_RETRY_NS;
+	else if (a->backoff_ns < MIP6_REST_NS)
+		a->backoff_ns *= MIP6_RETRY_FACTOR;
+	a->loss_ns = now;
+	rest(a, MIP6_REST_NS);
+	a->retry_ns = now + a->backoff_ns;
 }
 
 /* Ask the contact node for the home token. */
@@ -209,7 +227,12 @@ static void tested(struct away *a)
 static void silent(struct away *a)
 {
 	a->m->stats.silent++;
-	rest(a, MIP6_REST_NS);
+	/* A client that has restarted with a new key ignores updates with the old token. */
+	a->fresh |= a->state == AWAY_SENT;
+	if (a->capable)
+		back_off(a);
+	else
+		rest(a, MIP6_REST_NS);
 }
 
 /* Why the contact node has no token. */
@@ -262,6 +285,7 @@ void away_care_test(struct away *a, const struct mh *mh)
 {
 	memcpy(a->care.key, mh->token, MH_TOKEN_LEN);
 	a->care.nonce = mh->nonce;
+	a->capable = true;
 	a->care.since_ns = env_now(a->m->c.env);
 	tested(a);
 }
@@ -465,12 +489,12 @@ void mip6_scan_seen(struct mip6 *m, const struct mip6_pair *pair, bool stalled)
 	a->scan = m->scan;
 	a->seen_ns = env_now(m->c.env);
 	a->departed = false;
-	if (fresh) {
+	if (fresh || (a->state == AWAY_REST && a->seen_ns >= a->retry_ns && !stalled)) {
 		test_begin(a);
 	} else if (stalled && a->until_ns > a->seen_ns) {
-		/* Somebody on the way drops what the optimised path carries. */
+		/* Somebody on the way may drop what the optimised path carries. */
 		m->stats.stalled++;
-		rest(a, MIP6_REST_NS);
+		back_off(a);
 		leave(a);
 	} else {
 		keep_told(a);

@@ -62,6 +62,10 @@ enum away_state { AWAY_FREE, AWAY_TEST, AWAY_SENT, AWAY_BOUND, AWAY_BUSY, AWAY_R
  * @update_rate_ns: when the last binding update was
  * @told: contact node that knows of the binding
  * @unbound_ns: when the client last stopped to accept our care-of address
+ * @capable: the client has answered a care-of test
+ * @loss_ns: when the direct path was last given up because of packet loss
+ * @backoff_ns: delay of the retry after that; 0: there was no loss
+ * @retry_ns: in AWAY_REST, a connection starts a new test from then on
  */
 struct away {
 	struct mip6 *m;
@@ -90,6 +94,10 @@ struct away {
 	uint64_t update_rate_ns;
 	struct xos_addr told;
 	uint64_t unbound_ns;
+	bool capable;
+	uint64_t loss_ns;
+	uint64_t backoff_ns;
+	uint64_t retry_ns;
 };
 
 /**

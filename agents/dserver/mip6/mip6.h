@@ -42,6 +42,9 @@
 #define MIP6_REST_NS	    (300 * ENV_SEC)
 /* ... and one that does not know Mobile IPv6 for so long. */
 #define MIP6_UNABLE_NS	    (3600 * ENV_SEC)
+/* The first retry after packet loss, and the growth of the delay up to MIP6_REST_NS. */
+#define MIP6_RETRY_NS	    (4 * ENV_SEC)
+#define MIP6_RETRY_FACTOR   4
 /* A member asks again so often for a binding that another one has. */
 #define MIP6_BUSY_NS	    (10 * ENV_SEC)
 /* What was sent from the care-of address and got lost is over after that. */

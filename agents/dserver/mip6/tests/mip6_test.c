@@ -211,6 +211,66 @@ static void direct_path_is_known(void **state)
 	assert_false(mip6_direct(rig.m, &rig.pair));
 }
 
+/* --- packet loss --------------------------------------------------------------------- */
+
+static void stall(void)
+{
+	assert_true(bound());
+	mip6_scan_seen(rig.m, &rig.pair, true);
+	assert_false(bound());
+}
+
+static void expect_retry_after(uint64_t seconds)
+{
+	forget_sent();
+	pass((seconds - 1) * ENV_SEC);
+	assert_int_equal(sent(MH_COTI, NULL), 0);
+	pass(ENV_SEC);
+	answer_care();
+	if (sent(MH_HOTI, NULL))
+		answer_home();
+	ack(0, seq_sent(), 105);
+	assert_true(bound());
+}
+
+static void stalls_back_off(void **state)
+{
+	static const uint64_t delay_s[] = { 4, 16, 64, 256, 300, 300 };
+
+	to_bound();
+	for (size_t i = 0; i < sizeof(delay_s) / sizeof(*delay_s); i++) {
+		stall();
+		expect_retry_after(delay_s[i]);
+	}
+	/* A binding that lasts until its refresh resets the delay. */
+	expect_retry_after(315);
+	stall();
+	expect_retry_after(4);
+}
+
+static void backoff_outlasts_connections(void **state)
+{
+	to_bound();
+	stall();
+	rig.connected = false;
+	forget_sent();
+	pass(60 * ENV_SEC);
+	assert_int_equal(sent(MH_COTI, NULL), 0);
+	rig.connected = true;
+	expect_retry_after(1);
+	stall();
+	expect_retry_after(16);
+}
+
+static void lost_updates_are_retried_soon(void **state)
+{
+	to_sent();
+	pass(15 * ENV_SEC);
+	assert_int_equal(mip6_stats(rig.m)->silent, 1);
+	expect_retry_after(4);
+	assert_int_equal(sent(MH_HOTI, NULL), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -226,6 +286,9 @@ int main(void)
 		TEST(not_more_than_three_a_second),
 		TEST(who_takes_over_learns_of_bindings),
 		TEST(direct_path_is_known),
+		TEST(stalls_back_off),
+		TEST(backoff_outlasts_connections),
+		TEST(lost_updates_are_retried_soon),
 	};
 
 	return cmocka_run_group_tests_name("mip6", tests, NULL, NULL);
