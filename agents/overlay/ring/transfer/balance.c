@@ -89,6 +89,9 @@ static void balance_give(struct ring *ring, const struct ring_peer *to, uint64_t
 	struct ring_arc part = ring->hard.arc;
 	struct ring_key at;
 
+	/* Weighing reads the store, which may fail. */
+	if (ring->state != RING_OWNER)
+		return;
 	most = most > BALANCE_SIZE ? most : BALANCE_SIZE;
 	n = n < most ? n : most;
 	if (!n) {
