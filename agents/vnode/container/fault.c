@@ -205,6 +205,7 @@ void request_failed(struct vnode *v, struct kept *k, enum fault fault)
 	}
 	v->failing = k->index;
 	v->failed_at = UINT64_MAX;
+	v->timeouts += fault == FAULT_TIME;
 	/* A crash may be an accident; a timeout has been given extra time already. */
 	repeated = ++v->failures >= CRASHES_MAX || fault == FAULT_TIME;
 	if (repeated && irrevocable(k)) {
@@ -221,6 +222,7 @@ void request_failed(struct vnode *v, struct kept *k, enum fault fault)
 void fault_clear(struct vnode *v)
 {
 	v->failures = 0;
+	v->timeouts = 0;
 	v->failing = 0;
 	v->suspects_n = 0;
 }

@@ -11,7 +11,7 @@
 #define WAITING_FACTOR	 2
 #define UNDECIDED_FACTOR 2
 #define REPLAY_FACTOR	 4
-/* These allowances start at no less than this, and double with each failure. */
+/* These allowances start at no less than this, and double with each timeout. */
 #define ALLOWANCE_MIN_NS ENV_SEC
 #define DOUBLINGS_MAX	 10
 
@@ -81,7 +81,7 @@ static bool sample(struct vnode *v, const struct progress *p, uint64_t passed_ns
 
 static uint64_t allowance(const struct vnode *v, uint64_t limit_ns)
 {
-	uint32_t doublings = v->failures < DOUBLINGS_MAX ? v->failures : DOUBLINGS_MAX;
+	uint32_t doublings = v->timeouts < DOUBLINGS_MAX ? v->timeouts : DOUBLINGS_MAX;
 
 	return (limit_ns > ALLOWANCE_MIN_NS ? limit_ns : ALLOWANCE_MIN_NS) << doublings;
 }

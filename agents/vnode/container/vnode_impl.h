@@ -197,6 +197,7 @@ struct vwait {
  * @suspects: requests that were running when the host last died without naming one
  * @suspects_n: how many
  * @failures: of the host, since it last got past the point of failure
+ * @timeouts: those of @failures in which a request exceeded its time
  * @failing: request that it failed at last, 0 for none
  * @failed_at: @applied when it died in no particular request, else UINT64_MAX
  * @rebuilding: it cannot replay the log, and has asked for a snapshot
@@ -322,6 +323,7 @@ struct vnode {
 	uint64_t suspects[PROGRESS_SLOTS];
 	uint32_t suspects_n;
 	uint32_t failures;
+	uint32_t timeouts;
 	uint64_t failing;
 	uint64_t failed_at;
 	bool rebuilding;

@@ -99,6 +99,31 @@ static void test_slow_replay_not_skipped(void **state)
 	end();
 }
 
+static void test_only_timeouts_extend_replay(void **state)
+{
+	uint64_t good, bad;
+
+	begin_as(false);
+	good = request();
+	assert_true(APPLY(vn_done, .has_final_below = true, .final_below = good + 1));
+	bad = request();
+	for (int i = 0; i < 10; i++)
+		crash_in(bad, true);
+	computes(good);
+	pass(6 * LIMIT_MS * ENV_MS);
+	assert_int_equal(vnode_stats(w.v)->timeouts, 1);
+
+	for (int i = 0; i < 120 && vnode_host_state(w.v) != VNODE_HOST_STARTING; i++)
+		pass(ENV_SEC);
+	HOST_SAYS(vh_ready, .name = bytes_str("test"));
+	computes(good);
+	pass(6 * LIMIT_MS * ENV_MS);
+	assert_int_equal(vnode_stats(w.v)->timeouts, 1);
+	pass(4 * LIMIT_MS * ENV_MS);
+	assert_int_equal(vnode_stats(w.v)->timeouts, 2);
+	end();
+}
+
 static void test_inherited_not_skipped(void **state)
 {
 	uint64_t index;
@@ -286,6 +311,7 @@ int main(void)
 		cmocka_unit_test(test_unnamed_culprit),
 		cmocka_unit_test(test_answered_not_skipped),
 		cmocka_unit_test(test_slow_replay_not_skipped),
+		cmocka_unit_test(test_only_timeouts_extend_replay),
 		cmocka_unit_test(test_inherited_not_skipped),
 		cmocka_unit_test(test_no_skip_while_behind),
 		cmocka_unit_test(test_follower_waits_for_final),
