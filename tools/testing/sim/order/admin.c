@@ -294,11 +294,12 @@ static void change_step(struct world *w, uint32_t group, struct app *leader)
 	for (uint32_t i = 0; i < t->members.n; i++) {
 		struct order_member m = t->members.v[i];
 		uint32_t host = (uint32_t)m.id.b[0] - 1;
-		bool keep = (t->goal >> host & 1) && m.tag == w->hosts[host].app[group].tag &&
-			    !w->hosts[host].damaged;
+		/* The entry that adds a replica can be committed after its disk was replaced. */
+		bool lost = w->hosts[host].damaged || m.tag != w->hosts[host].app[group].tag;
+		bool keep = (t->goal >> host & 1) && !lost;
 
 		differs |= !keep || !(m.roles & ORDER_VOTER);
-		damaged |= w->hosts[host].damaged;
+		damaged |= lost;
 		m.roles = ORDER_VOTER;
 		if (keep)
 			want.v[want.n++] = m;
@@ -417,14 +418,19 @@ static void suspect(void *ctx, uint64_t group)
 	sim_after(&w->s, chance_exp(&w->s.rng, w->suspect_ms * ENV_MS), suspect, w, group);
 }
 
-/* Are there three members at least, and has each a state that is right, and a sound disk? */
+/* Are there three voters at least, and has each a state that is right, and a sound disk? */
 static bool can_spare_a_state(struct world *w, uint32_t group)
 {
+	const struct order_members *members = &w->truth[group].members;
+	uint32_t voters = 0;
+
+	for (uint32_t i = 0; i < members->n; i++)
+		voters += !!(members->v[i].roles & ORDER_VOTER);
 	for (uint32_t i = 0; i < w->host_n; i++) {
 		if (w->hosts[i].app[group].diverged || w->hosts[i].flipped_ns)
 			return false;
 	}
-	return w->voters >= 3 && w->truth[group].members.n >= 3;
+	return w->voters >= 3 && voters >= 3;
 }
 
 /* The state of a replica goes wrong. Whatever it applied to that would not match. */
