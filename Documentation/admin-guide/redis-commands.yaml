@@ -33,7 +33,6 @@ differences:
   linsert lrem: >-
     The elements between the change and the nearer end are rewritten, and count against the
     transaction's limits.
-  sintercard zintercard: "``LIMIT`` does not shorten the work."
   sort sort_ro: >-
     ``ALPHA`` compares bytes, whatever the locale. ``BY`` and ``GET`` need read permission for each
     key that they reach. ``SORT`` needs write permission for its key, or with ``STORE`` for the
@@ -46,10 +45,10 @@ differences:
   restore: >-
     Takes payloads of RDB versions up to 10, except module types and zipmaps. ``IDLETIME`` and
     ``FREQ`` have no effect. ``Bad data format`` aborts the whole transaction.
-  append setrange setbit bitfield: The whole string is rewritten.
+  append setrange setbit bitfield: The whole string is read, and the parts of 60 KiB that change are rewritten.
   pfcount: It never writes; the count is not cached.
   georadius georadiusbymember georadius_ro georadiusbymember_ro geosearch geosearchstore: >-
-    Unsorted results are in the order of their scores. ``ANY`` does not shorten the work.
+    Unsorted results are in the order of their scores.
   xadd xtrim: >-
     ``~`` trims blocks of ``stream-node-max-entries`` entries, whatever their size. An automatic ID
     has the time of the grid's hybrid clock.
