@@ -71,6 +71,46 @@ static void test_zset_reads_a_path(void **state)
 	assert_in_range(requests, 4, 28);
 }
 
+static void test_zset_stored_in_place(void **state)
+{
+	zset_fill();
+	run("ZADD few 5 new 2 %0200d", 7);
+	run("EXPIRE z 100");
+	assert_string_equal(run("ZUNIONSTORE z 2 few z WEIGHTS 3 1"), ":351\r\n");
+	assert_in_range(requests, 4, 40);
+	assert_string_equal(run("ZMSCORE z new %0200d", 7), "*2\r\n$2\r\n15\r\n$1\r\n7\r\n");
+	assert_string_equal(run("TTL z"), ":-1\r\n");
+	assert_string_equal(run("ZDIFFSTORE z 2 z few"), ":349\r\n");
+	assert_in_range(requests, 4, 40);
+	assert_int_equal(elements(ZSET_MEMBER), 349);
+}
+
+static void test_set_stored_in_place(void **state)
+{
+	for (int i = 0; i < MEMBERS; i++)
+		run("SADD s %d", i);
+	run("SADD few 7 new");
+	assert_string_equal(run("SUNIONSTORE s few s"), ":351\r\n");
+	assert_in_range(requests, 4, 20);
+	assert_string_equal(run("SDIFFSTORE s s few"), ":349\r\n");
+	assert_in_range(requests, 4, 20);
+	assert_string_equal(run("SMISMEMBER s 7 8 new"), "*3\r\n:0\r\n:1\r\n:0\r\n");
+}
+
+static void test_stores_that_change_every_member(void **state)
+{
+	run("ZADD z 1 a 2 b");
+	run("SADD s a b");
+	run("SADD one c");
+	run("ZUNIONSTORE z 1 z WEIGHTS 2");
+	run("ZUNIONSTORE z 2 z z");
+	assert_string_equal(run("ZSCORE z b"), "$1\r\n8\r\n");
+	assert_string_equal(run("ZDIFFSTORE z 2 one z"), ":1\r\n");
+	assert_string_equal(run("ZUNIONSTORE s 2 s one"), ":3\r\n");
+	assert_string_equal(run("TYPE s"), "+zset\r\n");
+	assert_string_equal(run("ZINTERSTORE s 2 s one"), ":1\r\n");
+}
+
 static void test_zset_leaves_nothing(void **state)
 {
 	zset_fill();
@@ -410,14 +450,25 @@ static void test_damaged_payloads(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_zset_reads_a_path),	   TEST(test_zset_leaves_nothing),
-		TEST(test_small_zset_is_one_item), TEST(test_passing_element_is_not_stored),
-		TEST(test_missing_page),	   TEST(test_packed_members_count_for_quota),
-		TEST(test_stream_stays_small),	   TEST(test_large_set_is_sampled),
-		TEST(test_sample_is_uniform),	   TEST(test_names_with_scores),
-		TEST(test_approximate_trim),	   TEST(test_permissions),
-		TEST(test_damaged_payloads),	   TEST(test_older_node),
-		TEST(test_pending_keys),	   TEST(test_most_changes_write_no_leaf),
+		TEST(test_zset_reads_a_path),
+		TEST(test_zset_leaves_nothing),
+		TEST(test_small_zset_is_one_item),
+		TEST(test_passing_element_is_not_stored),
+		TEST(test_missing_page),
+		TEST(test_packed_members_count_for_quota),
+		TEST(test_stream_stays_small),
+		TEST(test_large_set_is_sampled),
+		TEST(test_sample_is_uniform),
+		TEST(test_names_with_scores),
+		TEST(test_approximate_trim),
+		TEST(test_permissions),
+		TEST(test_damaged_payloads),
+		TEST(test_older_node),
+		TEST(test_pending_keys),
+		TEST(test_most_changes_write_no_leaf),
+		TEST(test_zset_stored_in_place),
+		TEST(test_set_stored_in_place),
+		TEST(test_stores_that_change_every_member),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -5,10 +5,12 @@
 #include <math.h>
 
 /* Reading one member by name costs about as much as reading this many in order. */
-#define LOOKUP_COST  8
+#define LOOKUP_COST    8
 /* A count with a LIMIT examines at least so many members, and so many times more in each round. */
-#define LIMIT_FIRST  128
-#define LIMIT_GROWTH 8
+#define LIMIT_FIRST    128
+#define LIMIT_GROWTH   8
+/* A destination with this many times the members of all other inputs is changed in place. */
+#define IN_PLACE_RATIO 2
 
 enum operation { UNION, INTER, DIFF };
 enum aggregate { SUM, MIN, MAX };
@@ -253,15 +255,87 @@ static enum call_result set_store(struct call *c, const struct members *m)
 	return res ?: coll_save(&k, c->cmd->def->name) ?: reply_int(c, (int64_t)m->n);
 }
 
+/* The input that is also the destination, if most of its members stay as they are; or NULL. */
+static struct source *in_place_source(const struct algebra *a, enum redis_type type)
+{
+	struct source *target = NULL;
+	uint64_t others = 0;
+
+	if (a->op == INTER)
+		return NULL;
+	for (uint32_t i = 0; i < a->n; i++) {
+		struct source *s = &a->source[i];
+
+		if (!target && (a->op == UNION || !i) && bytes_eq(s->k.key, a->c->argv[1]))
+			target = s;
+		else
+			others += s->k.v.count;
+	}
+	if (!target || target->k.v.type != type || target->weight != 1)
+		return NULL;
+	return others <= target->k.v.count / IN_PLACE_RATIO ? target : NULL;
+}
+
+static enum call_result member_apply(const struct algebra *a, struct coll *k, struct member m)
+{
+	enum call_result res;
+	double old;
+	bool found;
+
+	if (k->v.type == REDIS_SET)
+		return a->op == UNION ? coll_put(k, m.name, NO_BYTES) : coll_del(k, m.name);
+	res = zset_score(k, m.name, &old, &found);
+	if (res)
+		return res;
+	if (a->op == DIFF)
+		return found ? zset_del(k, (struct member){ m.name, old }) : CALL_DONE;
+	if (!found)
+		return zset_put(k, m, NULL);
+	m.score = combine(a->aggregate, m.score, old);
+	return m.score == old ? CALL_DONE : zset_put(k, m, &old);
+}
+
+/* Add the union of the other inputs to @target, or remove it. As the largest input, @target is summed last. */
+static enum call_result store_in_place(struct algebra *a, struct source *target)
+{
+	struct coll k = target->k;
+	enum call_result res;
+
+	*target = a->source[--a->n];
+	qsort(a->source, a->n, sizeof(*a->source), size_order);
+	res = unite(a);
+	if (res)
+		return res;
+	for (size_t i = 0; i < a->result.n && work_spend(a->c->work, EFFORT_ITEM); i++)
+		res = both(res, member_apply(a, &k, a->result.at[i]));
+	k.v.expire_ms = 0;
+	return res ?: coll_save(&k, a->c->cmd->def->name) ?: reply_int(a->c, (int64_t)k.v.count);
+}
+
+static enum call_result store(struct algebra *a, enum redis_type type)
+{
+	struct source *target = in_place_source(a, type);
+	struct call *c = a->c;
+
+	if (target)
+		return store_in_place(a, target);
+	if (type == REDIS_SET)
+		return compute(a) ?: set_store(c, &a->result);
+	return compute(a) ?: zset_store(c, c->argv[1], &a->result, c->cmd->def->name);
+}
+
 static enum call_result sets(struct call *c, enum operation op, enum output output)
 {
 	uint32_t first = output == STORE ? 2 : 1;
 	struct algebra a = { .c = c, .op = op, .n = c->argc - first };
 	enum call_result res = keys_fetch(c, 1, c->argc - 1, 1);
 
-	res = res ?: sources_open(&a, first, false) ?: compute(&a);
+	res = res ?: sources_open(&a, first, false);
 	if (res || output == STORE)
-		return res ?: set_store(c, &a.result);
+		return res ?: store(&a, REDIS_SET);
+	res = compute(&a);
+	if (res)
+		return res;
 	resp_set(c->reply, a.result.n);
 	for (size_t i = 0; i < a.result.n; i++)
 		reply_bulk(c, a.result.at[i].name);
@@ -340,11 +414,12 @@ static enum call_result zsets(struct call *c, enum operation op, enum output out
 	if (n > c->argc - first)
 		return call_syntax(c);
 	a.n = (uint32_t)n;
-	res = sources_open(&a, first, true) ?: zsets_options(&a, first + a.n) ?: compute(&a);
+	res = sources_open(&a, first, true) ?: zsets_options(&a, first + a.n);
+	if (res || output == STORE)
+		return res ?: store(&a, REDIS_ZSET);
+	res = compute(&a);
 	if (res || output == COUNT)
 		return res ?: reply_count(&a);
-	if (output == STORE)
-		return zset_store(c, c->argv[1], &a.result, c->cmd->def->name);
 	members_sort_by_score(c, &a.result);
 	return reply_members(c, &a.result, a.scores);
 }
