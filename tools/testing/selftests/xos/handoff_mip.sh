@@ -62,8 +62,9 @@ bound_more() { # than
 	test "$(grep -c "^bind $vip $(grid_addr "$at") " "$XOS_TMP/peer")" -gt "$1"
 }
 binds=$(grep -c '^bind' "$XOS_TMP/peer")
-kill -USR2 $peer
-holds "the client asks for a refresh" wait_until 60 grep -q "^refresh $vip" "$XOS_TMP/peer"
+# It asks only while it has a binding, which a stall removes for some seconds.
+asked() { grep -q "^refresh $vip" "$XOS_TMP/peer" || { kill -USR2 $peer && false; }; }
+holds "the client asks for a refresh" wait_until 60 asked
 holds "and gets it" wait_until 60 bound_more "$binds"
 
 # Another member.
@@ -109,7 +110,7 @@ holds "$at is back" wait_until 60 all_alive
 rsts=$(resets)
 
 # Errors about optioned segments reach the vip's TCP. Where that takes long the direct path may be given up for
-# minutes, so nothing below needs it.
+# a while, so nothing below needs it.
 holds "$conns connections again" load cl $client
 at=$(where)
 holds "the client accepts a binding to $at" wait_until 60 bound_to "$at"

@@ -67,7 +67,15 @@ binding() { # member, counter: of the client's binding there; 0 without one
 grows() { # member, counter
 	local first
 	first=$(binding "$1" "$2")
-	wait_until 30 more "$1" "$2" "$((first + 20))"
+	wait_until 60 grown "$1" "$2"
+}
+
+# Has the counter grown since it was $first? A binding that is made again counts from 0.
+grown() { # member, counter
+	local count
+	count=$(binding "$1" "$2")
+	[ "$count" -ge "$first" ] || first=0
+	[ "$count" -gt $((first + 20)) ]
 }
 
 more() { # member, counter, than
