@@ -282,6 +282,8 @@ static void trouble(struct sel_world *w)
 	}
 	want = sel_matches(w, "true");
 	sel_ask(w, sel_alive(w), "true");
+	/* Each node dies independently, so more than DEATHS_MAX of them may. */
+	most |= died * CHANCE_CERTAIN > w->n * DEATHS_MAX;
 	if (!most && w->op.count < DELIVERED(want))
 		sel_fail(w, "sel-deaths", "%u of %u were found after deaths", w->op.count, want);
 	if (died && w->op.outcome == SELECT_COMPLETE && w->op.count < want)
