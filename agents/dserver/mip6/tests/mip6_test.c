@@ -242,7 +242,7 @@ static void stalls_back_off(void **state)
 		stall();
 		expect_retry_after(delay_s[i]);
 	}
-	/* A binding that lasts until its refresh resets the delay. */
+	/* At the refresh ten minutes have passed without a loss, which resets the delay. */
 	expect_retry_after(315);
 	stall();
 	expect_retry_after(4);
