@@ -9,7 +9,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <common/store/wal_buffer.h>
+#include <common/store/sqlite/wal_buffer.h>
 
 /* Of "Database File Format", section 1.3: sizes of pages, and where the first one says what is reserved. */
 #define PAGE_MIN    512

@@ -11,11 +11,11 @@
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
 #include <common/store/batch.h>
-#include <common/store/long_values.h>
+#include <common/store/sqlite/long_values.h>
 #include <common/store/map.h>
 #include <common/store/merge.h>
 #include <common/store/page_sum.h>
-#include <common/store/shrink.h>
+#include <common/store/sqlite/shrink.h>
 #include <common/store/writer.h>
 
 #define PENDING_BYTES_MAX (16ULL * 1024 * 1024)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/store/wal_buffer.h>
+#include <common/store/sqlite/wal_buffer.h>
 
 #include <stdlib.h>
 #include <string.h>

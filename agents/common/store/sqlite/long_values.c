@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/store/long_values.h>
+#include <common/store/sqlite/long_values.h>
 
 static int prepare(const struct long_values *l, sqlite3_stmt **stmt, const char *sql)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/store/shrink.h>
+#include <common/store/sqlite/shrink.h>
 
 #include <stddef.h>
 

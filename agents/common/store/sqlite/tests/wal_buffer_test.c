@@ -7,7 +7,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include <common/store/wal_buffer.h>
+#include <common/store/sqlite/wal_buffer.h>
 
 #define FRAME  4120
 #define FRAMES 100

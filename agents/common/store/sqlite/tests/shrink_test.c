@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <common/store/shrink.h>
+#include <common/store/sqlite/shrink.h>
 
 #define PAGE 4096
 
