@@ -13,7 +13,7 @@
  * page_sum_vfs() - the file layer that writes and checks them, over SQLite's default one
  *
  * A page whose checksum is wrong is read as SQLITE_IOERR_DATA. Any thread may call.
- * The write-ahead log is buffered; see wal_buffer.h.
+ * The write-ahead log is buffered; see sqlite/wal_buffer.h.
  *
  * Return: its name, for sqlite3_open_v2().
  */

@@ -78,12 +78,23 @@ static void move_size_set(struct store_disk *d)
 {
 	uint64_t limit = d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX;
 	uint64_t table = d->table_max / 8 * MOVE_EIGHTHS;
-	uint64_t log = LOG_TABLES * store_sqlite_bytes(d->base);
+	uint64_t log = LOG_TABLES * store_sqlite_space(d->base).used;
 
 	table = table < limit ? table : limit;
 	log = log > d->table_max ? log : d->table_max;
 	store_journal_move_at(d->journal, table,
 			      log < LOG_TABLES * table ? log : LOG_TABLES * table);
+}
+
+/*
+ * Free pages of the database take new data, although they may be slow to return to the file system, or
+ * need space for a compaction. On its way there the data uses part of the reserve.
+ */
+static uint64_t pages_credit(struct store_disk *d, uint64_t free, uint64_t reserve)
+{
+	uint64_t pages = store_sqlite_space(d->base).free;
+
+	return pages > reserve / 2 && free > reserve / 2 ? reserve / 4 : 0;
 }
 
 static void space_measure(struct store_disk *d)
@@ -105,6 +116,7 @@ static void space_measure(struct store_disk *d)
 	free -= stats.unmoved < free ? stats.unmoved : free;
 	d->credit = free > reserve ? free - reserve : 0;
 	d->low = d->credit < reserve;
+	d->credit += pages_credit(d, free, reserve);
 	move_size_set(d);
 	store_log_file_shed(d->log, d->low || d->idle >= IDLE_LOOKS);
 }
@@ -241,6 +253,11 @@ struct store_journal_stats store_disk_stats(const struct store_disk *d)
 
 	store_journal_stats(d->journal, &stats);
 	return stats;
+}
+
+struct store_sqlite_space store_disk_space(const struct store_disk *d)
+{
+	return store_sqlite_space(d->base);
 }
 
 void store_disk_flush(struct store_disk *d)

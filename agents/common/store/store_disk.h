@@ -80,6 +80,9 @@ struct store_cache_counters store_disk_cache_counters(const struct store_disk *d
  */
 struct store_journal_stats store_disk_stats(const struct store_disk *d);
 
+/* The size of the database, and its compactions. */
+struct store_sqlite_space store_disk_space(const struct store_disk *d);
+
 /**
  * store_disk_flush() - let all that was submitted become durable, with one sync
  * @d: store with struct store_disk_config.flushed

@@ -2,35 +2,22 @@
 #include <common/store/store_sqlite.h>
 
 #include <errno.h>
-#include <sqlite3.h>
+#include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
-#include <common/base/assert.h>
-#include <common/base/crc32c.h>
 #include <common/store/batch.h>
-#include <common/store/sqlite/long_values.h>
-#include <common/store/map.h>
 #include <common/store/merge.h>
-#include <common/store/page_sum.h>
 #include <common/store/sqlite/shrink.h>
 #include <common/store/writer.h>
 
 #define PENDING_BYTES_MAX (16ULL * 1024 * 1024)
 #define LAZY_NS		  (5 * 1000000ULL)
-#define APPLICATION_ID	  0x584f5353 /* "XOSS" */
-#define FORMAT_PLAIN	  1
-#define FORMAT_JOURNAL	  2
-/* As FORMAT_JOURNAL, with checksums of pages, which an older version would not keep up. */
-#define FORMAT_SUMMED	  3
-/* As LONG_VALUES_FORMAT, without patches in the journal. */
-#define FORMAT_UNPATCHED  4
-/* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
-#define CONVERT_BYTES	  (32 * 1024ULL)
-#define READER_BUSY_MS	  1000
-#define WRITER_BUSY_MS	  10000
 /* Calls of store_sqlite_shrink() that are ignored after a failed attempt. */
 #define SHRINK_BACKOFF	  60
 #define SHRINK_STEP_NS	  (200 * 1000000ULL)
@@ -45,40 +32,37 @@ struct sqlite_batch {
 };
 
 /*
- * @reader and @pending belong to the loop's thread, @db and its statements to the writer's. @turn ends
+ * @reader and @pending belong to the loop's thread, @db and @shrink to the writer's. @turn ends
  * the transaction that reads of one turn of the loop share: it is @reading while that is open. Either
- * thread may find it @damaged. The writer publishes @used_bytes, and whether shrinking is @wanted, is
- * @useful at all, or must wait for @backoff more calls.
+ * thread may find it @damaged. The writer publishes @used_bytes, @free_bytes, @converted, and whether
+ * shrinking is @wanted, is @useful at all, or must wait for @backoff more calls.
+ *
+ * After a compaction the writer opens @new_reader. The loop exchanges its reader for that one, and leaves
+ * @old_reader to the writer, which frees the old file; gradually, unless that is @linked elsewhere.
  */
 struct store_sqlite {
 	struct store store;
+	struct store_sqlite_config config;
 	struct store_writer writer;
 	struct store_map pending;
 	uint64_t next_seq;
-	sqlite3 *reader;
-	struct env *env;
+	struct kv_db *reader;
+	struct kv_db *_Atomic new_reader;
+	struct kv_db *_Atomic old_reader;
 	struct env_timer turn;
 	bool reading;
 	_Atomic bool damaged;
 	_Atomic uint64_t used_bytes;
+	_Atomic uint64_t free_bytes;
+	_Atomic bool converted;
 	_Atomic bool wanted;
 	_Atomic bool useful;
 	_Atomic uint32_t backoff;
 	_Atomic bool eager;
-	struct shrink_pace pace;
-	bool shrinks;
-	sqlite3_stmt *read;
-	sqlite3_stmt *read_end;
-	sqlite3_stmt *get;
-	sqlite3_stmt *scan;
-	struct long_values long_reads;
-	sqlite3 *db;
-	_Atomic int64_t format;
-	struct long_values long_writes;
-	sqlite3_stmt *begin;
-	sqlite3_stmt *commit;
-	sqlite3_stmt *set;
-	sqlite3_stmt *del;
+	struct kv_db *db;
+	struct shrink shrink;
+	bool linked;
+	char path[PATH_MAX];
 };
 
 static struct store_sqlite *sqlite_of(struct store *store)
@@ -86,119 +70,88 @@ static struct store_sqlite *sqlite_of(struct store *store)
 	return caa_container_of(store, struct store_sqlite, store);
 }
 
-/* Was its last error that the disk gave something else than was written? */
-static bool db_damaged(sqlite3 *db)
+/* @err: of kv_db_error(). */
+static int io_error(struct store_sqlite *s, int err)
 {
-	int rc = sqlite3_extended_errcode(db);
-
-	return rc == SQLITE_IOERR_DATA || (rc & 0xff) == SQLITE_CORRUPT || rc == SQLITE_NOTADB;
-}
-
-/* SQLite has a code for ENOSPC only from write(2); a sync or a quota gives an I/O error. */
-static bool db_full(sqlite3 *db)
-{
-	int rc = sqlite3_errcode(db) & 0xff;
-
-	return rc == SQLITE_FULL ||
-	       (rc == SQLITE_IOERR && !db_damaged(db) && store_no_space(-sqlite3_system_errno(db)));
-}
-
-static int io_error(struct store_sqlite *s, bool damaged)
-{
-	if (damaged)
+	if (err == -EBADMSG)
 		s->damaged = true;
 	return -EIO;
 }
 
 /* --- the writer's thread --------------------------------------------------------- */
 
-static int db_error(sqlite3 *db)
+static int commit_jobs(struct kv_db *db, struct cds_list_head *jobs)
 {
-	return db_full(db) ? -ENOSPC : -EIO;
-}
+	struct sqlite_batch *b = cds_list_first_entry(jobs, struct sqlite_batch, job.node);
+	int err = kv_db_convert(db, b->long_bytes) ?: kv_db_run(db, db->begin);
 
-static int step_done(sqlite3_stmt *stmt)
-{
-	int rc = sqlite3_step(stmt);
-	int rc2 = sqlite3_reset(stmt);
-
-	if (rc == SQLITE_DONE && rc2 == SQLITE_OK)
-		return 0;
-	return db_error(sqlite3_db_handle(stmt));
-}
-
-/* An empty key is bound as an empty blob, which is not NULL. */
-static void bind_bytes(sqlite3_stmt *stmt, int index, struct bytes b)
-{
-	xassert(!sqlite3_bind_blob(stmt, index, b.len ? (const void *)b.data : "", (int)b.len,
-				   SQLITE_STATIC));
-}
-
-/* Return: a result code of SQLite. */
-static int bind_value(struct store_sqlite *s, const struct store_item *item)
-{
-	sqlite3_int64 id;
-	int rc = SQLITE_OK;
-
-	if (s->format == LONG_VALUES_FORMAT && value_is_long(item->key_len, item->value_len))
-		rc = long_value_insert(&s->long_writes, store_item_value(item), &id) ?:
-			     sqlite3_bind_int64(s->set, 2, id);
-	else
-		bind_bytes(s->set, 2, store_item_value(item));
-	return rc ?: sqlite3_bind_int64(s->set, 3, item->crc);
-}
-
-static int write_item(struct store_sqlite *s, const struct store_item *item)
-{
-	sqlite3_stmt *stmt = item->del ? s->del : s->set;
-
-	bind_bytes(stmt, 1, store_item_key(item));
-	if ((!item->del && bind_value(s, item)) || long_value_replace(&s->long_writes, stmt))
-		return db_error(s->db);
-	return 0;
-}
-
-static int format_convert(struct store_sqlite *s, const struct cds_list_head *jobs)
-{
-	const struct sqlite_batch *b = cds_list_entry(jobs->next, struct sqlite_batch, job.node);
-
-	if (s->format != FORMAT_SUMMED || b->long_bytes < CONVERT_BYTES)
-		return 0;
-	if (long_values_create(&s->long_writes))
-		return db_error(s->db);
-	s->format = LONG_VALUES_FORMAT;
-	return 0;
-}
-
-static int commit_jobs(struct store_sqlite *s, struct cds_list_head *jobs)
-{
-	struct store_job *job;
-	int err;
-
-	err = format_convert(s, jobs) ?: step_done(s->begin);
-	cds_list_for_each_entry(job, jobs, node) {
-		struct sqlite_batch *b = caa_container_of(job, struct sqlite_batch, job);
-
+	cds_list_for_each_entry(b, jobs, job.node) {
 		for (uint32_t i = 0; i < b->n && !err; i++)
-			err = write_item(s, b->items[i]);
+			err = kv_db_write(db, b->items[i]);
 	}
-	return err ? err : step_done(s->commit);
+	return err ?: kv_db_run(db, db->commit);
 }
 
 static void size_publish(struct store_sqlite *s, bool wal_used)
 {
-	struct shrink_size size = shrink_measure(s->db);
+	struct shrink_size size;
 
+	if (!s->config.journal)
+		return;
+	size = shrink_measure(s->db);
 	s->used_bytes = size.used;
-	s->wanted = shrink_wanted(&size, false);
-	s->useful = wal_used || shrink_wanted(&size, true);
+	s->free_bytes = size.free;
+	s->converted = s->db->format == LONG_VALUES_FORMAT;
+	s->wanted = shrink_wanted(&s->shrink, &size, false);
+	s->useful = wal_used || shrink_wanted(&s->shrink, &size, true);
+}
+
+static int directory_sync(const char *file)
+{
+	char path[PATH_MAX];
+	int fd, err;
+
+	snprintf(path, sizeof(path), "%s", file);
+	fd = open(dirname(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	err = fsync(fd) ? -errno : 0;
+	close(fd);
+	return err;
+}
+
+/* A compaction has replaced the file. There is no way back, so an error fails the store. */
+static int files_switch(struct store_sqlite *s)
+{
+	char reason[STORE_REASON_MAX];
+	struct kv_db *reader;
+
+	compact_close_old(s->db);
+	s->db = NULL;
+	if (directory_sync(s->path) || kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason) ||
+	    kv_db_open(&s->config, KV_DB_READER, &reader, reason))
+		return -EIO;
+	s->new_reader = reader;
+	return 0;
 }
 
 /* The writer was woken without jobs. */
 static int sqlite_shrink(struct store_sqlite *s)
 {
-	if (!shrink_step(s->db, &s->pace, s->eager))
+	enum shrink_result result;
+	struct stat file;
+
+	if (s->new_reader || (s->old_reader && !s->linked && !compact_trim_old(s->old_reader)))
+		return 0;
+	compact_close_old(atomic_exchange(&s->old_reader, NULL));
+	s->linked = stat(s->path, &file) || file.st_nlink != 1;
+	result = shrink_step(&s->shrink, s->db, s->eager);
+	if (result == SHRINK_REPLACED && files_switch(s))
+		return -EIO;
+	if (result == SHRINK_FAILED)
 		s->backoff = SHRINK_BACKOFF;
+	if (result == SHRINK_DAMAGED)
+		s->damaged = true;
 	size_publish(s, false);
 	return 0;
 }
@@ -206,17 +159,24 @@ static int sqlite_shrink(struct store_sqlite *s)
 static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 {
 	struct store_sqlite *s = ctx;
-	int err = cds_list_empty(jobs) ? sqlite_shrink(s) : commit_jobs(s, jobs);
+	struct sqlite_batch *b;
+	int err;
 
-	if (!err && !cds_list_empty(jobs) && s->shrinks)
-		size_publish(s, true);
-	if (err == -EIO)
-		return io_error(s, db_damaged(s->db));
-	/* With no room for all of it the database is as it was. */
-	if (err == -ENOSPC && !sqlite3_get_autocommit(s->db) &&
-	    sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL))
-		err = -EIO;
-	return err;
+	if (cds_list_empty(jobs))
+		return sqlite_shrink(s);
+	err = commit_jobs(s->db, jobs);
+	if (err == -ENOSPC) {
+		shrink_abandon(&s->shrink);
+		/* With no room for all of it the database is as it was. */
+		return sqlite3_get_autocommit(s->db->sql) || !kv_db_exec(s->db, "ROLLBACK") ? err :
+											      -EIO;
+	}
+	if (err)
+		return io_error(s, err);
+	cds_list_for_each_entry(b, jobs, job.node)
+		shrink_committed(&s->shrink, s->db, b->items, b->n);
+	size_publish(s, true);
+	return 0;
 }
 
 /* --- the loop's thread ----------------------------------------------------------- */
@@ -228,15 +188,6 @@ static void batch_free(struct sqlite_batch *b)
 	free(b);
 }
 
-/* Each read of its own would lock and unlock a file. */
-static void read_begin(struct store_sqlite *s)
-{
-	if (!s->env || s->reading || step_done(s->read))
-		return;
-	s->reading = true;
-	env_timer_set(s->env, &s->turn, 0);
-}
-
 /* Not for longer: the log of the database cannot begin anew while somebody reads. */
 static void read_end(void *ctx)
 {
@@ -244,9 +195,30 @@ static void read_end(void *ctx)
 
 	if (!s->reading)
 		return;
-	env_timer_cancel(s->env, &s->turn);
-	step_done(s->read_end);
+	env_timer_cancel(s->config.env, &s->turn);
+	kv_db_run(s->reader, s->reader->commit);
 	s->reading = false;
+}
+
+/* The old file lacks the batches that were committed after a compaction. */
+static void reader_update(struct store_sqlite *s)
+{
+	if (!s->new_reader)
+		return;
+	read_end(s);
+	s->old_reader = s->reader;
+	s->reader = atomic_exchange(&s->new_reader, NULL);
+}
+
+/* Each read of its own would lock and unlock a file. */
+static struct kv_db *read_begin(struct store_sqlite *s)
+{
+	reader_update(s);
+	if (s->config.env && !s->reading && !kv_db_run(s->reader, s->reader->begin)) {
+		s->reading = true;
+		env_timer_set(s->config.env, &s->turn, 0);
+	}
+	return s->reader;
 }
 
 /* The database shows the batch by now: take out of the map what no later batch wrote again. */
@@ -266,80 +238,51 @@ static void sqlite_release(void *ctx, struct store_job *job)
 	batch_free(b);
 }
 
-static int row_value(struct store_sqlite *s, sqlite3_stmt *stmt, struct bytes key, int column,
-		     struct bytes *value)
-{
-	uint32_t crc = (uint32_t)sqlite3_column_int64(stmt, column + 1);
-
-	if (sqlite3_column_type(stmt, column) == SQLITE_INTEGER) {
-		int rc = long_value_read(&s->long_reads, sqlite3_column_int64(stmt, column), value);
-
-		if (rc)
-			return io_error(s, rc == SQLITE_CORRUPT || db_damaged(s->reader));
-	} else {
-		value->data = sqlite3_column_blob(stmt, column);
-		value->len = (size_t)sqlite3_column_bytes(stmt, column);
-	}
-	if (crc32c(crc32c(0, key.data, key.len), value->data, value->len) != crc)
-		return io_error(s, true);
-	return 0;
-}
-
 static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 {
 	struct store_sqlite *s = sqlite_of(store);
 	const struct store_item *item;
-	struct bytes v;
-	int rc, err;
+	struct kv_row row;
+	struct kv_db *db;
+	int err;
 
 	if (store_writer_failed(&s->writer))
 		return -EIO;
 	item = store_map_get(&s->pending, key);
-	if (item) {
-		v = store_item_value(item);
-		return item->del ? -ENOENT : buf_append(value, v.data, v.len);
-	}
-	read_begin(s);
-	bind_bytes(s->get, 1, key);
-	rc = sqlite3_step(s->get);
-	if (rc == SQLITE_ROW) {
-		err = row_value(s, s->get, key, 0, &v);
-		if (!err)
-			err = buf_append(value, v.data, v.len);
-	} else {
-		err = rc == SQLITE_DONE ? -ENOENT : io_error(s, db_damaged(s->reader));
-	}
-	long_value_release(&s->long_reads);
-	sqlite3_reset(s->get);
+	if (item)
+		return item->del ? -ENOENT :
+				   buf_append(value, store_item_value(item).data, item->value_len);
+	db = read_begin(s);
+	kv_db_seek(db->get, key);
+	err = kv_db_next(db, db->get, &row) ?: kv_db_value(db, db->get, &row);
+	if (!err)
+		err = buf_append(value, row.value.data, row.value.len);
+	else if (err != -ENOENT)
+		err = io_error(s, err);
+	kv_db_reset(db, db->get);
 	return err;
 }
 
 /* The end is looked for here: SQLite would read all of a long row to compare its key. */
-static int merge_rows(struct store_sqlite *s, struct store_merge *m, sqlite3_stmt *stmt)
+static int merge_rows(struct kv_db *db, struct store_merge *m)
 {
-	struct bytes key, value;
-	int rc;
+	struct kv_row row;
+	int err;
 
-	for (;;) {
-		rc = sqlite3_step(stmt);
-		if (rc != SQLITE_ROW)
+	while (!(err = kv_db_next(db, db->scan, &row))) {
+		if (m->to.len && bytes_cmp(row.key, m->to) >= 0)
 			break;
-		key.data = sqlite3_column_blob(stmt, 0);
-		key.len = (size_t)sqlite3_column_bytes(stmt, 0);
-		if (m->to.len && bytes_cmp(key, m->to) >= 0) {
-			rc = SQLITE_DONE;
-			break;
-		}
-		if (store_merge_row(m, key)) {
-			if (row_value(s, stmt, key, 1, &value))
-				return -EIO;
-			store_merge_visit(m, key, value);
+		if (store_merge_row(m, row.key)) {
+			err = kv_db_value(db, db->scan, &row);
+			if (err)
+				return err;
+			store_merge_visit(m, row.key, row.value);
 		}
 		if (m->ended)
 			return 0;
 	}
-	if (rc != SQLITE_DONE)
-		return io_error(s, db_damaged(s->reader));
+	if (err && err != -ENOENT)
+		return err;
 	store_merge_rest(m);
 	return 0;
 }
@@ -349,17 +292,17 @@ static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
 {
 	struct store_sqlite *s = sqlite_of(store);
 	struct store_merge m = { .map = { &s->pending }, .to = to, .visit = visit, .ctx = ctx };
+	struct kv_db *db;
 	int err;
 
 	if (store_writer_failed(&s->writer))
 		return -EIO;
 	store_merge_from(&m, from);
-	read_begin(s);
-	bind_bytes(s->scan, 1, from);
-	err = merge_rows(s, &m, s->scan);
-	long_value_release(&s->long_reads);
-	sqlite3_reset(s->scan);
-	return err;
+	db = read_begin(s);
+	kv_db_seek(db->scan, from);
+	err = merge_rows(db, &m);
+	kv_db_reset(db, db->scan);
+	return err ? io_error(s, err) : 0;
 }
 
 static int sqlite_submit(struct store *store, const struct store_op *ops, uint32_t n,
@@ -409,177 +352,29 @@ static const struct store_ops sqlite_ops = {
 
 /* --- opening and closing ----------------------------------------------------------- */
 
-static int db_fail(sqlite3 *db, const char *path, char *reason)
+static int db_setup(struct store_sqlite *s, char *reason)
 {
-	snprintf(reason, STORE_REASON_MAX, "%s: %s", path,
-		 db ? sqlite3_errmsg(db) : "out of memory");
-	if (db && db_full(db))
-		return -ENOSPC;
-	return db && db_damaged(db) ? -EBADMSG : -EIO;
-}
-
-static int db_open(const struct store_sqlite_config *config, int flags, sqlite3 **db, char *reason)
-{
-	int rc = sqlite3_open_v2(config->path, db, flags | SQLITE_OPEN_NOMUTEX,
-				 config->vfs ?: page_sum_vfs());
-
-	if (rc)
-		return db_fail(*db, config->path, reason);
-	sqlite3_extended_result_codes(*db, 1);
-	return 0;
-}
-
-static int pragma_int(sqlite3 *db, const char *sql, int64_t *value)
-{
-	sqlite3_stmt *stmt;
-	int rc = sqlite3_prepare_v2(db, sql, -1, &stmt, NULL);
-
-	if (rc)
-		return rc;
-	rc = sqlite3_step(stmt);
-	if (rc == SQLITE_ROW)
-		*value = sqlite3_column_int64(stmt, 0);
-	sqlite3_finalize(stmt);
-	return rc == SQLITE_ROW ? 0 : rc;
-}
-
-/* Bytes of each page that SQLite leaves alone; @wanted, unless negative, holds for an empty database. */
-static int db_reserve(sqlite3 *db, int wanted)
-{
-	sqlite3_file_control(db, "main", SQLITE_FCNTL_RESERVE_BYTES, &wanted);
-	return wanted;
-}
-
-/* A database is ours, or it is empty and becomes ours. */
-static int db_format(sqlite3 *db, const struct store_sqlite_config *config, _Atomic int64_t *format,
-		     char *reason)
-{
-	static const char setup[] =
-		"BEGIN IMMEDIATE;"
-		"PRAGMA application_id = 0x584f5353;"
-		"PRAGMA user_version = 1;"
-		"CREATE TABLE kv(k BLOB PRIMARY KEY NOT NULL, v BLOB NOT NULL, c INTEGER NOT NULL)"
-		" WITHOUT ROWID;"
-		"COMMIT;";
-	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
-	int64_t app = 0, version = 0, pages = 0;
-	char sql[32];
-	bool older;
-
-	if (pragma_int(db, "PRAGMA application_id", &app) ||
-	    pragma_int(db, "PRAGMA user_version", &version) ||
-	    pragma_int(db, "PRAGMA schema_version", &pages))
-		return db_fail(db, config->path, reason);
-	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
-		wanted = version < FORMAT_UNPATCHED ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
-	*format = wanted;
-	if (!app && !version && !pages) {
-		if (sqlite3_exec(db, setup, NULL, NULL, NULL))
-			return db_fail(db, config->path, reason);
-		app = APPLICATION_ID;
-		version = FORMAT_PLAIN;
-	}
-	older = version == FORMAT_PLAIN ||
-		(version == FORMAT_UNPATCHED && wanted == LONG_VALUES_FORMAT);
-	if (app != APPLICATION_ID || (version != wanted && !older)) {
-		snprintf(reason, STORE_REASON_MAX,
-			 "%s: not a store of this program, or of format %lld instead of %lld",
-			 config->path, (long long)version, (long long)wanted);
-		return -EPROTO;
-	}
-	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", (int)wanted);
-	if (version != wanted && sqlite3_exec(db, sql, NULL, NULL, NULL))
-		return db_fail(db, config->path, reason);
-	return 0;
-}
-
-static int db_prepare(struct store_sqlite *s, const char *path, char *reason)
-{
-	const struct {
-		sqlite3 *db;
-		const char *sql;
-		sqlite3_stmt **stmt;
-	} all[] = {
-		{ s->reader, "SELECT v, c FROM kv WHERE k = ?1", &s->get },
-		{ s->reader, "SELECT k, v, c FROM kv WHERE k >= ?1 ORDER BY k", &s->scan },
-		{ s->reader, "BEGIN", &s->read },
-		{ s->reader, "COMMIT", &s->read_end },
-		{ s->db, "BEGIN IMMEDIATE", &s->begin },
-		{ s->db, "COMMIT", &s->commit },
-		{ s->db,
-		  "INSERT INTO kv VALUES(?1, ?2, ?3) ON CONFLICT(k) DO UPDATE SET v = ?2, c = ?3"
-		  " WHERE replaced(v)",
-		  &s->set },
-		{ s->db, "DELETE FROM kv WHERE k = ?1 AND replaced(v)", &s->del },
-	};
-
-	if (long_values_open(&s->long_reads, s->reader))
-		return db_fail(s->reader, path, reason);
-	if (long_values_open(&s->long_writes, s->db))
-		return db_fail(s->db, path, reason);
-	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
-		if (sqlite3_prepare_v3(all[i].db, all[i].sql, -1, SQLITE_PREPARE_PERSISTENT,
-				       all[i].stmt, NULL))
-			return db_fail(all[i].db, path, reason);
-	}
-	return 0;
-}
-
-static int db_setup(struct store_sqlite *s, const struct store_sqlite_config *config, char *reason)
-{
-	/* Debian's SQLite writes zeros to all pages that become free, unless told otherwise. */
-	static const char pragmas[] = "PRAGMA journal_mode = WAL;"
-				      "PRAGMA secure_delete = FAST;"
-				      "PRAGMA synchronous = FULL;"
-				      "PRAGMA wal_autocheckpoint = 4096;"
-				      "PRAGMA cache_size = -4096;"
-				      "PRAGMA journal_size_limit = 67108864;";
-	int err = db_open(config, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &s->db, reason);
-	struct stat file;
+	int err = kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason);
 
 	if (err)
 		return err;
-	if (config->journal && !config->vfs && !stat(config->path, &file) && !file.st_size)
-		db_reserve(s->db, PAGE_SUM_LEN);
-	/* This takes effect only before the first page is written; shrink.c converts older files. */
-	s->shrinks = config->journal;
-	if (s->shrinks && !stat(config->path, &file) && !file.st_size &&
-	    sqlite3_exec(s->db, "PRAGMA auto_vacuum = INCREMENTAL", NULL, NULL, NULL))
-		return db_fail(s->db, config->path, reason);
-	if (sqlite3_exec(s->db, pragmas, NULL, NULL, NULL))
-		return db_fail(s->db, config->path, reason);
-	err = db_format(s->db, config, &s->format, reason);
-	if (!err && s->shrinks) {
-		s->pace.step_ns = SHRINK_STEP_NS;
-		shrink_convert(s->db);
-		size_publish(s, true);
-	}
-	if (!err)
-		err = db_open(config, SQLITE_OPEN_READWRITE, &s->reader, reason);
-	if (!err && sqlite3_exec(s->reader, "PRAGMA query_only = ON", NULL, NULL, NULL))
-		err = db_fail(s->reader, config->path, reason);
-	/*
-	 * Each may hold the other up for a moment: a restart of the WAL the reader; the
-	 * writer a reader that met a header being written, and takes the lock to read it again.
-	 */
-	if (!err) {
-		sqlite3_busy_timeout(s->reader, READER_BUSY_MS);
-		sqlite3_busy_timeout(s->db, WRITER_BUSY_MS);
-	}
-	return err ? err : db_prepare(s, config->path, reason);
+	/* A compaction must replace the file itself, not a symbolic link to it. */
+	snprintf(s->path, sizeof(s->path), "%s", sqlite3_db_filename(s->db->sql, "main"));
+	s->config.path = s->path;
+	/* Only now is it certain that no other process has the database. */
+	compact_clean(s->path);
+	size_publish(s, true);
+	return kv_db_open(&s->config, KV_DB_READER, &s->reader, reason);
 }
 
 static void db_close(struct store_sqlite *s)
 {
-	sqlite3_stmt *const stmts[] = { s->read,  s->read_end, s->get, s->scan,
-					s->begin, s->commit,   s->set, s->del };
-
-	for (size_t i = 0; i < sizeof(stmts) / sizeof(stmts[0]); i++)
-		sqlite3_finalize(stmts[i]);
-	long_values_close(&s->long_reads);
-	long_values_close(&s->long_writes);
-	sqlite3_close(s->reader);
-	sqlite3_close(s->db);
+	shrink_abandon(&s->shrink);
+	reader_update(s);
+	compact_close_old(s->old_reader);
+	/* After a failure this may be a reader of a file that has been replaced. */
+	compact_close_old(s->reader);
+	kv_db_close(s->db);
 	free(s);
 }
 
@@ -605,9 +400,10 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
 	}
 	s->store.ops = &sqlite_ops;
 	s->next_seq = 1;
-	s->env = config->env;
+	s->config = *config;
+	s->shrink = (struct shrink){ .config = &s->config, .step_ns = SHRINK_STEP_NS };
 	s->turn = (struct env_timer){ .fire = read_end, .ctx = s };
-	err = db_setup(s, config, reason);
+	err = db_setup(s, reason);
 	if (!err) {
 		writer.ctx = s;
 		err = store_writer_start(&s->writer, &writer);
@@ -642,6 +438,7 @@ void store_sqlite_poll(struct store_sqlite *s)
 {
 	/* What leaves the map is read from the database, as it is now. */
 	read_end(s);
+	reader_update(s);
 	store_writer_poll(&s->writer);
 }
 
@@ -665,18 +462,22 @@ void store_sqlite_shrink(struct store_sqlite *s, bool eager)
 	s->eager = eager;
 	if (s->backoff)
 		s->backoff--;
-	else if ((s->wanted || (eager && s->useful)) && !store_writer_full(&s->writer))
+	else if ((s->wanted || (eager && s->useful) || s->old_reader) &&
+		 !store_writer_full(&s->writer))
 		store_writer_kick(&s->writer);
 }
 
 bool store_sqlite_converted(struct store_sqlite *s)
 {
-	return s->format == LONG_VALUES_FORMAT;
+	return s->converted;
 }
 
-uint64_t store_sqlite_bytes(struct store_sqlite *s)
+struct store_sqlite_space store_sqlite_space(struct store_sqlite *s)
 {
-	return s->used_bytes;
+	return (struct store_sqlite_space){ .used = s->used_bytes,
+					    .free = s->free_bytes,
+					    .compactions = s->shrink.compacted,
+					    .compactions_failed = s->shrink.abandoned };
 }
 
 uint32_t store_sqlite_stalled(struct store_sqlite *s)

@@ -108,12 +108,20 @@ bool store_sqlite_full(struct store_sqlite *s);
 void store_sqlite_shrink(struct store_sqlite *s, bool eager);
 
 /**
- * store_sqlite_bytes() - size of the pages in use
- * @s: store with struct store_sqlite_config.journal
- *
- * Return: bytes, as of the last commit.
+ * struct store_sqlite_space - the file of a store with a journal, as of the last commit
+ * @used: bytes of the pages in use
+ * @free: bytes of the others
+ * @compactions: times that it was replaced by a compact copy
+ * @compactions_failed: copies that were abandoned
  */
-uint64_t store_sqlite_bytes(struct store_sqlite *s);
+struct store_sqlite_space {
+	uint64_t used;
+	uint64_t free;
+	uint64_t compactions;
+	uint64_t compactions_failed;
+};
+
+struct store_sqlite_space store_sqlite_space(struct store_sqlite *s);
 
 /* Does the database durably have the format for long values, which allows patches in its journal? */
 bool store_sqlite_converted(struct store_sqlite *s);

@@ -220,7 +220,10 @@ static void say_store(const struct counters_request *req, const struct store_dis
 {
 	struct store_cache_counters c = store_disk_cache_counters(store);
 	struct store_journal_stats writes = store_disk_stats(store);
+	struct store_sqlite_space space = store_disk_space(store);
 
+	SAY(req, "store", &space, compactions);
+	SAY(req, "store", &space, compactions_failed);
 	SAY(req, "store", &writes, refused);
 	SAY(req, "store", &writes, throttled);
 	SAY(req, "store_cache", &c, hits);

@@ -1,136 +1,168 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/store/sqlite/shrink.h>
 
-#include <stddef.h>
+#include <sys/statvfs.h>
 
 #include <common/store/writer.h>
 
+#define MIB	       (1024ULL * 1024)
 /* Less free space than this is left for later writes. */
-#define FREE_MIN	(256ULL * 1024)
+#define FREE_MIN       (MIB / 4)
 /* SQLite may search the whole list of free pages for each one that it releases, so the list is kept short. */
-#define FREE_MAX	(256ULL * 1024 * 1024)
-/* With more than that free, a file with at most this much data is copied. */
-#define SPARSE_DATA_MAX (64ULL * 1024 * 1024)
+#define FREE_MAX       (256 * MIB)
+/* With a list of this size, releasing a page takes about as long as copying one. */
+#define FREE_AS_COPY   (128 * MIB)
+/* Disk space that a compaction leaves to other writes, unless the data is less than that. */
+#define SPACE_SPARED   (128 * MIB)
+/* Pause after a failed compaction, and how often it doubles. */
+#define RETRY_NS       (30 * ENV_SEC)
+#define RETRY_DOUBLES  7
 /* The pages that one transaction moves need space in the write-ahead log. */
-#define VACUUM_SQL	"PRAGMA incremental_vacuum(512)"
-#define CHECKPOINT_SQL	"PRAGMA wal_checkpoint(TRUNCATE)"
+#define VACUUM_SQL     "PRAGMA incremental_vacuum(512)"
+#define CHECKPOINT_SQL "PRAGMA wal_checkpoint(TRUNCATE)"
 
-static uint64_t pragma_number(sqlite3 *db, const char *sql)
+struct shrink_size shrink_measure(struct kv_db *db)
 {
-	sqlite3_stmt *stmt;
-	uint64_t value = 0;
-
-	if (sqlite3_prepare_v2(db, sql, -1, &stmt, NULL))
-		return 0;
-	if (sqlite3_step(stmt) == SQLITE_ROW)
-		value = (uint64_t)sqlite3_column_int64(stmt, 0);
-	sqlite3_finalize(stmt);
-	return value;
-}
-
-struct shrink_size shrink_measure(sqlite3 *db)
-{
-	uint64_t page = pragma_number(db, "PRAGMA page_size");
-	uint64_t pages = pragma_number(db, "PRAGMA page_count");
-	uint64_t free = pragma_number(db, "PRAGMA freelist_count");
+	uint64_t page = kv_db_number(db, "PRAGMA page_size");
+	uint64_t pages = kv_db_number(db, "PRAGMA page_count");
+	uint64_t free = kv_db_number(db, "PRAGMA freelist_count");
 
 	if (free > pages)
 		return (struct shrink_size){ 0 };
 	return (struct shrink_size){ .used = (pages - free) * page,
 				     .free = free * page,
-				     .incremental = pragma_number(db, "PRAGMA auto_vacuum") == 2 };
+				     .incremental = kv_db_number(db, "PRAGMA auto_vacuum") == 2 };
 }
 
-/* A copy is made once, when it frees a quarter of the file. */
-static bool copy_pays(const struct shrink_size *size)
+static bool quarter_is_free(const struct shrink_size *size)
 {
 	return size->free >= FREE_MIN && size->free >= size->used / 3;
 }
 
-bool shrink_wanted(const struct shrink_size *size, bool eager)
+/* A compaction costs what the data costs. The cost of releasing pages grows with their square. */
+static bool compaction_pays(const struct shrink_size *size)
 {
 	if (!size->incremental)
-		return copy_pays(size) && size->used <= SHRINK_COPY_MAX;
-	return size->free >= FREE_MIN &&
-	       (eager || size->free >= size->used / 3 || size->free >= FREE_MAX);
+		return quarter_is_free(size);
+	return size->free >= FREE_MAX && size->free / FREE_AS_COPY >= size->used / size->free;
 }
 
-static bool run(sqlite3 *db, const char *sql)
+bool shrink_wanted(const struct shrink *s, const struct shrink_size *size, bool eager)
 {
-	return !sqlite3_exec(db, sql, NULL, NULL, NULL);
+	if (s->compaction || quarter_is_free(size))
+		return true;
+	return size->incremental && size->free >= (eager ? FREE_MIN : FREE_MAX);
 }
+
+/* --- releasing pages in place ------------------------------------------------------ */
 
 /* The statement returns a row for each page, and commits when it is finalized. */
-static bool vacuum_until(sqlite3 *db, uint64_t end_ns)
+static bool vacuum_until(struct kv_db *db, uint64_t end_ns)
 {
 	sqlite3_stmt *stmt;
 
-	if (sqlite3_prepare_v2(db, VACUUM_SQL, -1, &stmt, NULL))
+	if (sqlite3_prepare_v2(db->sql, VACUUM_SQL, -1, &stmt, NULL))
 		return false;
 	while (sqlite3_step(stmt) == SQLITE_ROW && store_clock_ns() < end_ns)
 		;
 	return !sqlite3_finalize(stmt);
 }
 
-static bool copy(sqlite3 *db)
+static enum shrink_result pages_release(struct kv_db *db, struct shrink_size size, uint64_t end_ns)
 {
-	return run(db, "PRAGMA auto_vacuum = INCREMENTAL; VACUUM");
-}
-
-void shrink_convert(sqlite3 *db)
-{
-	struct shrink_size size = shrink_measure(db);
-
-	if (!size.incremental && size.used > SHRINK_COPY_MAX && copy_pays(&size)) {
-		copy(db);
-		run(db, CHECKPOINT_SQL);
-	}
-}
-
-/* A copy costs what the data costs, however many pages are free. It may fail for lack of space. */
-static bool copy_if_sparse(sqlite3 *db, const struct shrink_size *size, struct shrink_pace *pace)
-{
-	if (size->free < FREE_MAX) {
-		pace->copies_failed = 0;
-		return false;
-	}
-	if (size->used > SPARSE_DATA_MAX >> pace->copies_failed)
-		return false;
-	if (copy(db))
-		return true;
-	pace->copies_failed++;
-	return false;
-}
-
-static bool pages_release(sqlite3 *db, struct shrink_pace *pace, uint64_t end_ns)
-{
-	struct shrink_size size = shrink_measure(db);
-
-	if (!size.incremental)
-		return !shrink_wanted(&size, true) || copy(db);
-	if (copy_if_sparse(db, &size, pace))
-		return true;
-	while (size.free >= FREE_MIN) {
-		if (!run(db, CHECKPOINT_SQL) || !vacuum_until(db, end_ns))
-			return false;
+	while (size.incremental && size.free >= FREE_MIN) {
+		if (kv_db_exec(db, CHECKPOINT_SQL) || !vacuum_until(db, end_ns))
+			return SHRINK_FAILED;
 		if (store_clock_ns() >= end_ns)
 			break;
 		size = shrink_measure(db);
 	}
+	return SHRINK_OK;
+}
+
+/* --- compacting -------------------------------------------------------------------- */
+
+/* Has the disk space for the rest of a copy? One that has begun may use half of what was spared. */
+static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
+{
+	uint64_t spared = size->used < SPACE_SPARED ? size->used : SPACE_SPARED;
+	uint64_t copied = s->compaction ? compact_bytes(s->compaction) : 0;
+	uint64_t rest = size->used > copied ? size->used - copied : 0;
+	struct statvfs fs;
+
+	if (statvfs(s->config->path, &fs) || !fs.f_blocks)
+		return true;
+	return (uint64_t)fs.f_bavail * fs.f_frsize >= rest + (copied ? spared / 2 : spared);
+}
+
+static void compaction_end(struct shrink *s, int err)
+{
+	compact_end(s->compaction);
+	s->compaction = NULL;
+	if (!err) {
+		s->compacted++;
+		s->failures = 0;
+		return;
+	}
+	s->abandoned++;
+	s->retry_ns = store_clock_ns() + (RETRY_NS << s->failures);
+	s->failures += s->failures < RETRY_DOUBLES;
+}
+
+static enum shrink_result compaction_step(struct shrink *s, struct kv_db *db,
+					  const struct shrink_size *size, uint64_t end_ns)
+{
+	int err;
+
+	if (s->compaction)
+		err = copy_fits(s, size) ? 0 : -ENOSPC;
+	else
+		err = compact_begin(s->config, &s->compaction);
+	if (!err)
+		err = compact_step(s->compaction, db, end_ns);
+	if (err == -EAGAIN)
+		return SHRINK_OK;
+	if (!err)
+		err = compact_install(s->compaction, db);
+	compaction_end(s, err);
+	if (!err)
+		return SHRINK_REPLACED;
+	return err == -EBADMSG ? SHRINK_DAMAGED : SHRINK_OK;
+}
+
+void shrink_committed(struct shrink *s, const struct kv_db *db, struct store_item *const *items,
+		      uint32_t n)
+{
+	if (s->compaction && compact_mirror(s->compaction, db, items, n))
+		shrink_abandon(s);
+}
+
+bool shrink_abandon(struct shrink *s)
+{
+	if (!s->compaction)
+		return false;
+	compaction_end(s, -ECANCELED);
 	return true;
 }
 
-bool shrink_step(sqlite3 *db, struct shrink_pace *pace, bool eager)
+enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager)
 {
 	uint64_t start = store_clock_ns(), took;
-	bool ok;
+	enum shrink_result result;
+	struct shrink_size size;
 
-	if (start < pace->next_ns)
-		return true;
-	ok = pages_release(db, pace, start + pace->step_ns);
-	ok = run(db, CHECKPOINT_SQL) && ok;
+	if (start < s->next_ns)
+		return SHRINK_OK;
+	size = shrink_measure(db);
+	if (s->compaction ||
+	    (start >= s->retry_ns && compaction_pays(&size) && copy_fits(s, &size)))
+		result = compaction_step(s, db, &size, start + s->step_ns);
+	else
+		result = pages_release(db, size, start + s->step_ns);
+	if (result == SHRINK_OK && kv_db_exec(db, CHECKPOINT_SQL))
+		result = SHRINK_FAILED;
 	took = store_clock_ns() - start;
-	if (took >= pace->step_ns)
-		pace->next_ns = start + took + (eager ? took / 2 : 3 * took);
-	return ok;
+	if (took >= s->step_ns)
+		s->next_ns = start + took + (eager ? took / 2 : 3 * took);
+	return result;
 }

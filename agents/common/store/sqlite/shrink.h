@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Gives the free pages of an SQLite database back to the file system. Private to store_sqlite.c. */
+/*
+ * Gives the free pages of an SQLite database back to the file system, in steps between its writes. A few
+ * are released in place. For many, or in a file of an older release, the database is compacted.
+ */
 #ifndef _XOS_STORE_SHRINK_H
 #define _XOS_STORE_SHRINK_H
 
-#include <sqlite3.h>
-#include <stdbool.h>
-#include <stdint.h>
+#include <stdatomic.h>
 
-/* An older file is converted by copying it. One with more data than this waits for the next start. */
-#define SHRINK_COPY_MAX (256ULL * 1024 * 1024)
+#include <common/store/sqlite/compact.h>
 
 /**
  * struct shrink_size - the size of a database
@@ -22,31 +22,54 @@ struct shrink_size {
 	bool incremental;
 };
 
-/* Return: all zero if the size cannot be read. */
-struct shrink_size shrink_measure(sqlite3 *db);
-
-/* Would shrink_step() release enough to be worth its time? @eager: even a little is. */
-bool shrink_wanted(const struct shrink_size *size, bool eager);
-
-/* Convert an older file above SHRINK_COPY_MAX if that frees enough. Nothing may be waiting for the database. */
-void shrink_convert(sqlite3 *db);
-
 /**
- * struct shrink_pace - keeps shrinking from holding up the writes of the same thread
- * @step_ns: a step releases no further page after this time
+ * struct shrink - the shrinking of one database
+ * @config: of the database
+ * @step_ns: a step starts no further work after this time
  * @next_ns: CLOCK_MONOTONIC before which no step runs
- * @copies_failed: each halves the amount of data for which a copy is tried
+ * @compaction: the one in progress, or NULL
+ * @retry_ns: none begins before this time
+ * @failures: compactions that have failed in a row
+ * @compacted: all that have succeeded; any thread may read this and @abandoned
+ * @abandoned: all that have failed
  */
-struct shrink_pace {
+struct shrink {
+	const struct store_sqlite_config *config;
 	uint64_t step_ns;
 	uint64_t next_ns;
-	uint32_t copies_failed;
+	struct compaction *compaction;
+	uint64_t retry_ns;
+	uint32_t failures;
+	_Atomic uint64_t compacted;
+	_Atomic uint64_t abandoned;
 };
 
-/*
- * Release some pages and empty the write-ahead log. Calls are then ignored for a while, so that steps take a
- * quarter of the time, or two thirds if @eager. A failure leaves the database as it was. Return: false after one.
+/**
+ * enum shrink_result - the outcome of a step
+ * @SHRINK_OK: the step is done, or it is too early for one
+ * @SHRINK_FAILED: the database is as it was
+ * @SHRINK_DAMAGED: likewise, because it has a damaged page or row
+ * @SHRINK_REPLACED: it is a new file; see compact_install()
  */
-bool shrink_step(sqlite3 *db, struct shrink_pace *pace, bool eager);
+enum shrink_result { SHRINK_OK, SHRINK_FAILED, SHRINK_DAMAGED, SHRINK_REPLACED };
+
+/* Return: all zero if the size cannot be read. */
+struct shrink_size shrink_measure(struct kv_db *db);
+
+/* Is a step worth its time? @eager: even for a little space. */
+bool shrink_wanted(const struct shrink *s, const struct shrink_size *size, bool eager);
+
+/*
+ * Do some work and empty the write-ahead log. Calls are then ignored for a while, so that steps take a
+ * quarter of the time, or two thirds if @eager.
+ */
+enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager);
+
+/* Call this for every batch that @db has committed. */
+void shrink_committed(struct shrink *s, const struct kv_db *db, struct store_item *const *items,
+		      uint32_t n);
+
+/* Abandon the compaction, if there is one, and delete its copy. Return: whether there was one. */
+bool shrink_abandon(struct shrink *s);
 
 #endif

@@ -2,6 +2,7 @@
 #include <signal.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/wait.h>
 
 #include <common/store/page_sum.h>
@@ -9,7 +10,17 @@
 
 #include "test_disk.h"
 
+#define MIB (1024 * 1024L)
+
 static struct store_disk *disk;
+/* The size and the free space that the file system reports; 0: it reports none. */
+static _Atomic long disk_size, disk_free;
+
+int statvfs(const char *file, struct statvfs *out)
+{
+	*out = (struct statvfs){ .f_frsize = 1, .f_blocks = disk_size, .f_bavail = disk_free };
+	return 0;
+}
 
 static int try_open(char *reason)
 {
@@ -34,6 +45,7 @@ static void reopen(void)
 static int setup(void **state)
 {
 	disk_make("store.db");
+	disk_size = 0;
 	return 0;
 }
 
@@ -192,29 +204,36 @@ static void wait_for_size(off_t least, off_t most)
 	assert_in_range(db_size(), least, most);
 }
 
+/* A file of release 0.1.0 cannot release pages in place. */
+static void make_older(void)
+{
+	sqlite3 *db;
+
+	store_disk_close(disk);
+	disk = NULL;
+	assert_int_equal(sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE, page_sum_vfs()), 0);
+	assert_int_equal(sqlite3_exec(db, "PRAGMA auto_vacuum = NONE; VACUUM", NULL, NULL, NULL),
+			 0);
+	sqlite3_close(db);
+	reopen();
+}
+
 static void assert_shrinks(bool older_file)
 {
 	static char value[20001];
-	sqlite3 *db;
 
 	memset(value, 'v', sizeof(value) - 1);
 	reopen();
-	if (older_file) {
-		store_disk_close(disk);
-		disk = NULL;
-		assert_int_equal(sqlite3_open_v2(path, &db, SQLITE_OPEN_READWRITE, page_sum_vfs()),
-				 0);
-		assert_int_equal(
-			sqlite3_exec(db, "PRAGMA auto_vacuum = NONE; VACUUM", NULL, NULL, NULL), 0);
-		sqlite3_close(db);
-		reopen();
-	}
+	if (older_file)
+		make_older();
 	for (int i = 0; i < 100; i++)
 		set(i, value);
 	wait_for_size(1900000, 4000000);
 	for (int i = 0; i < 100; i++)
 		set(i, "short");
 	wait_for_size(1, 400000);
+	for (int i = 0; i < 100; i++)
+		assert_value(i, "short");
 	reopen();
 	for (int i = 0; i < 100; i++)
 		assert_value(i, "short");
@@ -229,6 +248,46 @@ static void test_shrinks(void **state)
 static void test_older_file_shrinks(void **state)
 {
 	assert_shrinks(true);
+}
+
+static int grow(void)
+{
+	struct store_op op = { .key = bytes_str("new"), .value = bytes_str("data") };
+	struct probe p;
+	int err;
+
+	store_disk_look(disk);
+	probe_init(&p);
+	p.ticket.grows = true;
+	err = store_submit(store_disk_store(disk), &op, 1, &p.ticket);
+	if (!err)
+		probe_wait(&p, work);
+	return err;
+}
+
+/* The disk has no space for a compaction, so the file cannot shrink. */
+static void test_full_disk_uses_free_pages(void **state)
+{
+	static char value[20001];
+
+	memset(value, 'v', sizeof(value) - 1);
+	reopen();
+	make_older();
+	for (int i = 0; i < 1200; i++)
+		set(i, value);
+	wait_for_size(23 * MIB, 30 * MIB);
+	disk_free = 14 * MIB;
+	disk_size = 64 * MIB;
+	assert_int_equal(grow(), -ENOSPC);
+	for (int i = 0; i < 600; i++)
+		set(i, "");
+	for (int i = 0; grow(); i++) {
+		assert_true(i < 60000);
+		store_disk_poll(disk);
+		usleep(1000);
+	}
+	assert_int_equal(store_disk_space(disk).compactions, 0);
+	assert_true(db_size() >= 23 * MIB);
 }
 
 /* Close the store, and run a statement on its database. Return: the number that it yields. */
@@ -342,6 +401,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_full_disk_uses_free_pages, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),

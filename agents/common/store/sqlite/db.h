@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* One connection to the database of an SQLite store: its formats, and access to its rows. */
+#ifndef _XOS_STORE_DB_H
+#define _XOS_STORE_DB_H
+
+#include <common/store/map.h>
+#include <common/store/sqlite/long_values.h>
+#include <common/store/store_sqlite.h>
+
+/**
+ * enum kv_db_role - what a connection is for
+ * @KV_DB_WRITER: creates the database or checks its format; commits are durable
+ * @KV_DB_READER: reads a database that has a writer
+ * @KV_DB_SCRATCH: as a writer, for a file that is discarded after a crash or an error
+ */
+enum kv_db_role { KV_DB_WRITER, KV_DB_READER, KV_DB_SCRATCH };
+
+/* @format is not set for a reader. @get and @scan take a key, and yield the columns k, v and c. */
+struct kv_db {
+	sqlite3 *sql;
+	int64_t format;
+	struct long_values longs;
+	sqlite3_stmt *begin;
+	sqlite3_stmt *commit;
+	sqlite3_stmt *get;
+	sqlite3_stmt *scan;
+	sqlite3_stmt *set;
+	sqlite3_stmt *del;
+};
+
+/* A row, borrowed until its statement advances or kv_db_reset(). */
+struct kv_row {
+	struct bytes key;
+	struct bytes value;
+	uint32_t crc;
+};
+
+/* Return: as store_sqlite_open(). */
+int kv_db_open(const struct store_sqlite_config *config, enum kv_db_role role, struct kv_db **out,
+	       char *reason);
+/* @db may be NULL. */
+void kv_db_close(struct kv_db *db);
+
+/* The last error: -ENOSPC, -EBADMSG if the file is damaged, or -EIO. The functions below return it. */
+int kv_db_error(const struct kv_db *db);
+
+int kv_db_exec(struct kv_db *db, const char *sql);
+/* Run a statement that yields no row. */
+int kv_db_run(struct kv_db *db, sqlite3_stmt *stmt);
+/* Return: the result of a pragma, or 0 after an error. */
+uint64_t kv_db_number(struct kv_db *db, const char *pragma);
+
+/* Convert to LONG_VALUES_FORMAT if @long_bytes are about to be written, and that is worth it. */
+int kv_db_convert(struct kv_db *db, uint64_t long_bytes);
+int kv_db_put(struct kv_db *db, const struct kv_row *row);
+/* Set or delete the key of @item. */
+int kv_db_write(struct kv_db *db, const struct store_item *item);
+
+/* Start @stmt, which is @db->get or @db->scan. @key must last until kv_db_reset(). */
+void kv_db_seek(sqlite3_stmt *stmt, struct bytes key);
+/* Advance, and set @row->key. Return: also -ENOENT after the last row. */
+int kv_db_next(struct kv_db *db, sqlite3_stmt *stmt, struct kv_row *row);
+/* Read and check the rest of that row. */
+int kv_db_value(struct kv_db *db, sqlite3_stmt *stmt, struct kv_row *row);
+void kv_db_reset(struct kv_db *db, sqlite3_stmt *stmt);
+
+#endif
