@@ -168,6 +168,8 @@ static void get_begin(struct order_group *g, const struct wire_order_install *m)
 {
 	struct omake *k = &g->get;
 
+	/* Writes of an aborted transfer may still be in flight, even for the same snapshot. */
+	g->get_gen++;
 	*k = (struct omake){ .active = true };
 	if (snap_from_wire(&m->base, &k->s) || !k->s.members.n || !k->s.id || !m->chunks) {
 		k->active = false;
@@ -298,7 +300,7 @@ void install_written(struct order_group *g, const struct owrite *w)
 {
 	struct omake *k = &g->get;
 
-	if (!k->active || w->snapshot != k->s.id)
+	if (!k->active || w->get_gen != g->get_gen)
 		return;
 	order_touch(g);
 	if (w->kind == OWRITE_GET_META) {

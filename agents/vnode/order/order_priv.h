@@ -318,6 +318,7 @@ enum oop_state {
  *
  * @make: snapshot being made
  * @get: snapshot being received
+ * @get_gen: generation of @get; the same snapshot can be received more than once
  * @get_crc: of all its chunks, as the leader says
  * @get_owed: tell how far it is
  * @snap_told: identity of the newest snapshot whose base is durable
@@ -423,6 +424,7 @@ struct order_group {
 
 	struct omake make;
 	struct omake get;
+	uint32_t get_gen;
 	uint32_t get_crc;
 	bool get_owed;
 	uint64_t snap_told;
@@ -464,6 +466,7 @@ enum owrite_kind {
  * @group: whose; NULL for nobody's
  * @life: of the group's slot
  * @gen: of its log
+ * @get_gen: generation of the snapshot transfer that it belongs to
  * @index: newest entry in it
  * @snapshot: identity of the snapshot
  * @kind: enum owrite_kind
@@ -477,6 +480,7 @@ struct owrite {
 	struct order_group *group;
 	uint32_t life;
 	uint32_t gen;
+	uint32_t get_gen;
 	uint64_t index;
 	uint64_t snapshot;
 	uint8_t kind;

@@ -55,6 +55,7 @@ int snap_submit(struct order_group *g, enum owrite_kind kind, uint64_t id, uint3
 	if (!w)
 		return -ENOSPC;
 	w->snapshot = id;
+	w->get_gen = g->get_gen;
 	snap_key(g, id, number, key);
 	err = store_submit(g->o->store, &op, 1, &w->ticket);
 	if (!err)

@@ -12,12 +12,13 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include <common/base/crc32c.h>
 #include <common/base/rng.h>
 #include <common/env/timers.h>
 #include <common/store/store_mem.h>
 #include <common/wire/generated/order.h>
 #include <vnode/order/key.h>
-#include <vnode/order/order.h>
+#include <vnode/order/order_priv.h>
 
 #define GROUP	   77
 #define SELF	   1
@@ -48,12 +49,14 @@ static struct rig {
 	struct order_group *g;
 	struct order_members members;
 	bool disk_stalled;
+	bool store_stalled;
 	/* Bits, by tag, of the members that reply to heartbeats. */
 	uint32_t alive;
 	/* What the member has sent. */
 	uint32_t votes_granted;
 	uint32_t pre_votes_requested;
 	uint64_t acknowledged;
+	uint32_t chunks_acknowledged;
 	uint64_t round;
 	/* What its service has seen. */
 	char applied[512];
@@ -85,6 +88,7 @@ static void rig_timer_cancel(struct env *env, struct env_timer *timer)
 static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 		    struct bytes msg)
 {
+	struct wire_order_install_answer chunks;
 	struct wire_order_append_answer ack;
 	struct wire_order_vote_answer vote;
 	struct wire_order_beat_item item;
@@ -98,6 +102,8 @@ static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel
 		rig.pre_votes_requested += request.pre;
 	else if (!wire_order_append_answer_decode(msg, &ack))
 		rig.acknowledged = ack.match;
+	else if (!wire_order_install_answer_decode(msg, &chunks))
+		rig.chunks_acknowledged = chunks.next;
 	else if (!wire_order_beat_decode(msg, &beat) &&
 		 wire_order_beat_item_list_next(&beat.beats, &pos, &item))
 		rig.round = item.round;
@@ -232,7 +238,7 @@ static struct wire_order_head head(uint8_t from, uint64_t term)
 static void receive(uint8_t from, const struct wire_msg *type, const void *m)
 {
 	struct env_peer peer = { .id = member(from).id, .addr = member(from).addr };
-	uint8_t mem[512];
+	uint8_t mem[2048];
 	struct buf b = buf_of(mem, sizeof(mem));
 	struct wire_header h;
 
@@ -263,7 +269,8 @@ static void pass(uint32_t ms)
 			timer->fire(timer->ctx);
 		if (!rig.disk_stalled)
 			store_mem_log_sync(rig.log, STORE_MEM_ALL);
-		store_mem_sync(rig.store, STORE_MEM_ALL);
+		if (!rig.store_stalled)
+			store_mem_sync(rig.store, STORE_MEM_ALL);
 		reply_to_heartbeat();
 	}
 }
@@ -582,6 +589,65 @@ static void test_read_waits_for_first_commit_of_term(void **state)
 	assert_string_equal(rig.applied, "a");
 }
 
+/* --- snapshot transfer ----------------------------------------------------------- */
+
+/* Member @term + 1 leads in @term, and sends one chunk of a snapshot with the state "abc". */
+static void send_chunk(uint8_t term, uint32_t number)
+{
+	struct osnap s = { .id = 9, .index = 20, .term = 1, .members = rig.members };
+	struct wire_order_install m = { head(term + 1, term), .chunks = 3, .number = number };
+	struct wire_order_member v[ORDER_MEMBERS_MAX];
+	uint8_t mem[3][64];
+
+	snap_to_wire(&s, v, &m.base);
+	for (uint32_t i = 0; i < m.chunks; i++) {
+		struct wire_order_chunk c = { s.id, i, .has_data = true };
+		struct buf b = buf_of(mem[i], sizeof(mem[i]));
+
+		c.data = bytes_of(&"abc"[i], 1);
+		assert_int_equal(wire_order_chunk_encode(&c, &b), 0);
+		m.crc = crc32c(m.crc, b.data, b.len);
+		if (i == number)
+			m.chunk = buf_bytes(&b);
+	}
+	receive(term + 1, &wire_order_install_msg, &m);
+	pass(SOON_MS);
+}
+
+/* Leading ends the transfer. The next leader sends the same snapshot before the store syncs. */
+static void expect_clean_second_transfer(void)
+{
+	win_election();
+	send_chunk(3, 0);
+	store_mem_sync(rig.store, 1);
+	pass(SOON_MS);
+	assert_int_equal(rig.chunks_acknowledged, 0);
+	rig.store_stalled = false;
+	send_chunk(3, 1);
+	send_chunk(3, 2);
+	assert_string_equal(rig.applied, "abc");
+	assert_int_equal(info().applied, 20);
+}
+
+static void test_chunk_of_aborted_transfer_is_not_counted(void **state)
+{
+	start(5);
+	rig.store_stalled = true;
+	send_chunk(1, 0);
+	expect_clean_second_transfer();
+}
+
+static void test_descriptor_of_aborted_transfer_installs_nothing(void **state)
+{
+	start(5);
+	rig.store_stalled = true;
+	for (uint32_t i = 0; i < 3; i++)
+		send_chunk(1, i);
+	store_mem_sync(rig.store, STORE_MEM_ALL);
+	pass(SOON_MS);
+	expect_clean_second_transfer();
+}
+
 /* --- state machine --------------------------------------------------------------- */
 
 static void test_diverged_replica_stops_applying(void **state)
@@ -688,6 +754,8 @@ int main(void)
 		SCENARIO(test_no_snapshot_before_members_are_known),
 		SCENARIO(test_read_confirms_leadership),
 		SCENARIO(test_read_waits_for_first_commit_of_term),
+		SCENARIO(test_chunk_of_aborted_transfer_is_not_counted),
+		SCENARIO(test_descriptor_of_aborted_transfer_installs_nothing),
 		SCENARIO(test_diverged_replica_stops_applying),
 		SCENARIO(test_repeated_request_applies_once),
 		SCENARIO(test_request_key_survives_snapshot),
