@@ -21,9 +21,15 @@
 /* It did not: the next trial comes after so long, doubled each time. */
 #define WAY_REST_NS	 (60 * ENV_SEC)
 #define WAY_REST_MAX_NS	 (3600 * ENV_SEC)
-/* It did: the direct way is tried again after so long, doubled each time. */
-#define WAY_AGAIN_NS	 (3600 * ENV_SEC)
+/*
+ * It did, or an outage ended during the trial. Retry the direct path soon and back off, because
+ * with a source address filter every retry stalls all connections.
+ */
+#define WAY_AGAIN_NS	 (300 * ENV_SEC)
+#define WAY_AGAIN_FACTOR 4
 #define WAY_AGAIN_MAX_NS (24 * 3600 * ENV_SEC)
+/* After this time on the direct path, a new connection resets the backoff. */
+#define WAY_STABLE_NS	 (600 * ENV_SEC)
 
 /**
  * enum way_state - which way answers take
@@ -58,7 +64,8 @@ struct way_seen {
  * @before: what was seen at the last look; in WAY_TRIAL, when it began
  * @until_ns: next step, not before
  * @rest_ns: how long the last rest was
- * @again_ns: how long the tunnel was used last
+ * @again_ns: how long the tunnel was used last; 0 after the backoff is reset
+ * @direct_ns: when WAY_TUNNEL last ended
  */
 struct way {
 	enum way_state state;
@@ -67,6 +74,7 @@ struct way {
 	uint64_t until_ns;
 	uint64_t rest_ns;
 	uint64_t again_ns;
+	uint64_t direct_ns;
 };
 
 /**

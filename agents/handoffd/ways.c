@@ -102,7 +102,8 @@ static void look_at(struct ways *w, const struct group *g, bool news)
 	struct way_seen seen;
 	bool tunnel;
 
-	if (!way || (!news && !way->before.stuck && way->state == WAY_DIRECT))
+	/* Until the backoff is reset, check the connections even without retransmissions. */
+	if (!way || (!news && !way->before.stuck && !way->again_ns && way->state == WAY_DIRECT))
 		return;
 	if (conns_way(&g->vip, optimised, &at, &seen))
 		return;

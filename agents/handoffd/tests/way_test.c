@@ -8,6 +8,8 @@
 
 #include <handoffd/way.h>
 
+#define DAY_S (24 * 3600)
+
 /* Look every second for a while. Return: at how many looks answers went by the tunnel. */
 static uint32_t look(struct way *w, uint64_t *now, uint32_t times, struct way_seen seen)
 {
@@ -43,13 +45,76 @@ static void test_filter(void **state)
 	assert_int_equal(look(&w, &now, 3, (struct way_seen){ .stuck = 3, .open = 1 }), 3);
 	assert_int_equal(look(&w, &now, 1, (struct way_seen){ .stuck = 1, .open = 3 }), 1);
 	assert_int_equal(w.state, WAY_TUNNEL);
-	/* One that is stuck there does not matter. The direct way is tried after an hour. */
-	assert_int_equal(look(&w, &now, 3600, (struct way_seen){ .stuck = 1, .open = 3 }), 3599);
+	/* One that is stuck there does not matter. The direct way is tried after five minutes. */
+	assert_int_equal(look(&w, &now, 300, (struct way_seen){ .stuck = 1, .open = 3 }), 299);
 	assert_int_equal(w.state, WAY_DIRECT);
-	/* There is still a filter: the next time it takes two hours. */
+	/* There is still a filter: the next time it takes twenty minutes. */
 	assert_int_equal(look(&w, &now, 2, (struct way_seen){ .stuck = 4, .open = 0 }), 1);
-	assert_int_equal(look(&w, &now, 7200, (struct way_seen){ .open = 4 }), 7200);
+	assert_int_equal(look(&w, &now, 1200, (struct way_seen){ .open = 4 }), 1200);
 	assert_int_equal(look(&w, &now, 1, (struct way_seen){ .open = 4 }), 0);
+}
+
+/* Nothing gets through, and the outage ends during the trial: the tunnel seems to have helped. */
+static void outage(struct way *w, uint64_t *now)
+{
+	assert_int_equal(look(w, now, 2, (struct way_seen){ .stuck = 3 }), 1);
+	assert_int_equal(look(w, now, 1, (struct way_seen){ .open = 3 }), 1);
+	assert_int_equal(w->state, WAY_TUNNEL);
+}
+
+static void expect_retry_after(struct way *w, uint64_t *now, uint32_t seconds)
+{
+	uint32_t n = 1;
+
+	while (n < 2 * DAY_S && look(w, now, 1, (struct way_seen){ .open = 3 }))
+		n++;
+	assert_int_equal(n, seconds);
+}
+
+static void test_short_outage(void **state)
+{
+	struct way w = { 0 };
+	uint64_t now = 0;
+
+	outage(&w, &now);
+	expect_retry_after(&w, &now, 300);
+	assert_int_equal(look(&w, &now, 3600, (struct way_seen){ .open = 3 }), 0);
+}
+
+static void test_retries_back_off(void **state)
+{
+	static const uint32_t delay_s[] = { 300, 1200, 4800, 19200, 76800, DAY_S, DAY_S };
+	struct way w = { 0 };
+	uint64_t now = 0;
+
+	for (size_t i = 0; i < sizeof(delay_s) / sizeof(*delay_s); i++) {
+		outage(&w, &now);
+		expect_retry_after(&w, &now, delay_s[i]);
+	}
+}
+
+/* After one outage, the direct path is quiet for @quiet_s, and then has @open connections. */
+static void expect_second_delay(uint32_t quiet_s, uint32_t open, uint32_t delay_s)
+{
+	struct way w = { 0 };
+	uint64_t now = 0;
+
+	outage(&w, &now);
+	expect_retry_after(&w, &now, 300);
+	look(&w, &now, quiet_s, (struct way_seen){ .open = 3 });
+	look(&w, &now, 1, (struct way_seen){ .open = open });
+	outage(&w, &now);
+	expect_retry_after(&w, &now, delay_s);
+}
+
+static void test_backoff_reset(void **state)
+{
+	expect_second_delay(600, 4, 300);
+	expect_second_delay(DAY_S, 3, 300);
+	/* The handshake may have used the tunnel. */
+	expect_second_delay(1, 4, 1200);
+	/* An idle member may still have a filter. */
+	expect_second_delay(3600, 3, 1200);
 }
 
 /* A client that is far away, or on a busy host: TCP waits for long before it sends anything again. */
@@ -98,6 +163,9 @@ int main(void)
 		cmocka_unit_test(test_drained_during_trial),
 		cmocka_unit_test(test_nothing_wrong),
 		cmocka_unit_test(test_filter),
+		cmocka_unit_test(test_short_outage),
+		cmocka_unit_test(test_retries_back_off),
+		cmocka_unit_test(test_backoff_reset),
 		cmocka_unit_test(test_slow),
 		cmocka_unit_test(test_lost_clients),
 	};
