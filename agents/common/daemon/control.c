@@ -50,6 +50,7 @@ struct control_client {
 	struct budget_claim memory;
 	void (*sink)(void *ctx, struct bytes msg);
 	void *sink_ctx;
+	_Alignas(uint64_t) uint8_t state[CONTROL_STATE_BYTES];
 };
 
 struct control_server {
@@ -80,6 +81,11 @@ void control_client_put(struct control_client *c)
 		return;
 	free(c->pack);
 	free(c);
+}
+
+void *control_client_state(struct control_client *c)
+{
+	return c->state;
 }
 
 bool control_client_open(const struct control_client *c)

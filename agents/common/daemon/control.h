@@ -33,6 +33,8 @@
 #define CONTROL_LARGE_MAX   ((size_t)256 * 1024 * 1024)
 /* Longest text of a ctl-done. */
 #define CONTROL_TEXT_MAX    512
+/* Size of control_client_state(). */
+#define CONTROL_STATE_BYTES 160
 
 struct control_server;
 struct control_client;
@@ -148,6 +150,9 @@ struct control_client *control_client_get(struct control_client *c);
  * @c: client
  */
 void control_client_put(struct control_client *c);
+
+/* Memory for the agent's state of this client: zero at first, and valid as long as @c. */
+void *control_client_state(struct control_client *c);
 
 /**
  * control_client_open() - is it still connected?
