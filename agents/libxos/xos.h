@@ -551,6 +551,14 @@ typedef void (*xos_done_fn)(void *ctx, int err);
  * xos_dispatch() during that wait. A request above 128 KiB that has begun blocks until the agent has
  * taken it. A call's timeout starts again when an earlier call of the handle ends.
  *
+ * The puts and deletes of a handle take effect in the order of the calls: a reader on any node that
+ * sees one also sees the earlier ones. A transaction that writes, publishes or acknowledges takes effect
+ * after the earlier puts and deletes, and before the later ones. Such transactions with no put or
+ * delete between them are concurrent. Other calls, including reads, do not wait for earlier writes.
+ *
+ * A write that fails does not stop later ones, and one that ends with -ETIMEDOUT may take effect
+ * after them. During an outage, the writes that wait behind a failed one may fail with its error.
+ *
  * Any number of calls may be under way; they end in any order. Keys, values
  * to write and the query may change as soon as the call has begun; where results go has to live
  * until its end, and so do the steps of a transaction. A function that is called may begin

@@ -2,7 +2,8 @@
 /*
  * Admission of requests. The node has a fixed number of slots for each kind of operation, so further
  * requests wait here, before their deadlines start. A connection is not read while one of its requests
- * waits. Clients therefore take turns, and each one's requests start in the order sent.
+ * waits. Clients therefore take turns, and each one's requests start in the order sent, except
+ * that a write may first wait for earlier ones (write_order.c).
  */
 #include "requests_impl.h"
 
@@ -70,7 +71,8 @@ static void enqueue(struct request *req, struct budget *queue, size_t amount,
 {
 	req->claim = (struct budget_claim){ .granted = admitted, .ctx = req };
 	req->wait = (struct control_wait){ .drained = client_gone, .ctx = req };
-	if (!control_client_open(req->client))
+	/* A write that was received outlives its client, unless it would have to wait here. */
+	if (!control_client_open(req->client) && !(req->ordered && budget_available(queue, amount)))
 		client_gone(req);
 	else if (budget_take(queue, &req->claim, amount))
 		admitted(req);
@@ -87,15 +89,27 @@ static void dispatch(struct requests *all, struct control_client *client, reques
 	budget_return(&all->admitted);
 }
 
+void request_dispatch(struct request *req, request_handler_fn handle, struct bytes msg)
+{
+	budget_move(&req->all->admitted, &req->claim);
+	dispatch(req->all, req->client, handle, msg);
+	request_free(req);
+}
+
 static void queued_admitted(void *ctx)
 {
 	struct queued_request *q = ctx;
 	struct request *req = &q->req;
 
 	control_release(req->client, &req->wait);
-	budget_move(&req->all->admitted, &req->claim);
-	dispatch(req->all, req->client, q->handle, bytes_of(q->msg, q->len));
-	request_free(req);
+	request_dispatch(req, q->handle, bytes_of(q->msg, q->len));
+}
+
+enum request_queue request_queue_of(enum request_queue queue, size_t len)
+{
+	if ((queue == QUEUE_WRITE || queue == QUEUE_PUBLISH) && len > SHORT_BYTES)
+		return len > MEDIUM_BYTES ? QUEUE_WRITE_LONG : QUEUE_WRITE_MEDIUM;
+	return queue;
 }
 
 void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
@@ -103,8 +117,7 @@ void request_admit(struct requests *all, struct control_client *client, enum req
 {
 	struct queued_request *q;
 
-	if ((queue == QUEUE_WRITE || queue == QUEUE_PUBLISH) && msg.len > SHORT_BYTES)
-		queue = msg.len > MEDIUM_BYTES ? QUEUE_WRITE_LONG : QUEUE_WRITE_MEDIUM;
+	queue = request_queue_of(queue, msg.len);
 	if (budget_available(&all->queue[queue], 1)) {
 		budget_take(&all->queue[queue], &all->admitted, 1);
 		dispatch(all, client, handle, msg);

@@ -8,6 +8,7 @@
 #include <directory/spaces.h>
 
 #include "requests_impl.h"
+#include "write_order.h"
 
 static const struct {
 	uint16_t type;
@@ -63,6 +64,7 @@ void requests_init(struct requests *r)
 {
 	CDS_INIT_LIST_HEAD(&r->in_flight);
 	admission_init(r);
+	write_order_init(r);
 }
 
 void requests_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
@@ -77,6 +79,9 @@ void requests_handle(void *ctx, struct control_client *client, uint16_t type, st
 			continue;
 		if (handlers[i].queue == QUEUE_NONE)
 			handlers[i].handle(r, client, msg);
+		else if (type == WIRE_CTL_KEY_PUT || type == WIRE_CTL_KEY_DEL ||
+			 type == WIRE_CTL_TXN)
+			write_order_admit(r, client, type, handlers[i].handle, msg);
 		else
 			request_admit(r, client, handlers[i].queue, handlers[i].handle, msg);
 		return;
@@ -143,6 +148,8 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 
 void request_free(struct request *req)
 {
+	if (req->ordered)
+		write_order_leave(req);
 	control_claim_return(req->client, &req->claim);
 	cds_list_del(&req->node);
 	req->all->count -= req->limited;
@@ -154,6 +161,8 @@ void request_end(struct request *req, int status, const char *text)
 {
 	/* To say how it went may close the client, and call all who wait for it. */
 	control_wait_stop(&req->wait);
+	if (status && req->ordered)
+		write_order_failed(req, status);
 	if (text)
 		control_done(req->client, req->seq, status, "%s", text);
 	else

@@ -28,6 +28,7 @@ struct request_next {
  * @client: who asked, counted
  * @wait: for the client to take a part of a long answer
  * @limited: it counts toward REQUESTS_MAX
+ * @ordered: later writes of its client wait for it (write_order.c)
  * @claim: its admission
  * @next: its next operation, while that waits
  * @seq: number of the request
@@ -39,6 +40,7 @@ struct request {
 	struct control_client *client;
 	struct control_wait wait;
 	bool limited;
+	bool ordered;
 	struct budget_claim claim;
 	struct request_next next;
 	uint32_t seq;
@@ -94,6 +96,12 @@ void request_free(struct request *req);
 
 void admission_init(struct requests *all);
 
+/* The queue for a request of @len bytes whose type has @queue. */
+enum request_queue request_queue_of(enum request_queue queue, size_t len);
+
+/* Pass the admission of @req to the request that @handle starts, and free @req. */
+void request_dispatch(struct request *req, request_handler_fn handle, struct bytes msg);
+
 /* Call @handle when @queue admits the request. */
 void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
 		   request_handler_fn handle, struct bytes msg);
@@ -119,8 +127,13 @@ bool request_is_in(const struct request *req, enum request_queue queue);
 
 /* Why a transaction failed, for people; NULL for what the errno says. */
 const char *request_txn_text(int status);
+/* The same of an operation on a key. */
+const char *request_key_text(int status);
 
-/* The same of an operation of the directory; and how its outcome is called. */
+/* Does a ctl-txn have a step that changes a key or a topic? */
+bool request_txn_writes(struct bytes msg);
+
+/* Why an operation of the directory failed; and how its outcome is called. */
 const char *request_dir_text(int status);
 const char *request_dir_outcome(enum directory_outcome outcome);
 /*

@@ -8,6 +8,7 @@
 #include <kv/dht/snapshot.h>
 
 #include "system_keys.h"
+#include "write_order.h"
 
 #define PAGE_ITEMS    256
 /* How long somebody waits while there is no room for one more operation, and how often he looks. */
@@ -31,7 +32,7 @@ struct key_request {
 	uint8_t copies[];
 };
 
-static const char *op_text(int status)
+const char *request_key_text(int status)
 {
 	switch (status) {
 	case -ENOENT:
@@ -65,7 +66,7 @@ static void key_end(struct key_request *k, int status)
 	request_end(&k->req, status,
 		    status == -EINVAL && k->op.kind == DHT_RANGE ?
 			    "the range ends before it begins" :
-			    op_text(status));
+			    request_key_text(status));
 }
 
 static void cancel_key(struct request *req)
@@ -107,8 +108,8 @@ static void key_try(void *ctx)
 {
 	struct key_request *k = ctx;
 	struct env *env = env_uv_env(k->req.all->env);
-	int err = control_client_open(k->req.client) ? node_op(k->req.all->node, &k->op) :
-						       -ECONNRESET;
+	bool wanted = k->req.ordered || control_client_open(k->req.client);
+	int err = wanted ? node_op(k->req.all->node, &k->op) : -ECONNRESET;
 
 	if (err == -ENOBUFS && env_now(env) < k->room_ns)
 		env_timer_set(env, &k->room, ROOM_AGAIN_NS);
@@ -138,7 +139,7 @@ static void op_done(struct dht_op *op)
 	if (!op->status && op->kind == DHT_GET)
 		REQUEST_SAY(&k->req, ctl_key_item, .key = op->key, .value = op->value,
 			    .version = op->version.counter);
-	request_end(&k->req, op->status, op_text(op->status));
+	request_end(&k->req, op->status, request_key_text(op->status));
 }
 
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg)
@@ -176,6 +177,7 @@ void handle_key_put(struct requests *all, struct control_client *client, struct 
 		return;
 	k->op.kind = DHT_PUT;
 	k->op.done = op_done;
+	write_order_enter(&k->req, false);
 	key_submit(k);
 }
 
@@ -195,6 +197,7 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 		return;
 	k->op.kind = DHT_DEL;
 	k->op.done = op_done;
+	write_order_enter(&k->req, false);
 	key_submit(k);
 }
 
@@ -308,7 +311,7 @@ void handle_key_pin(struct requests *all, struct control_client *client, struct 
 	p->snapshot = (struct dht_snapshot){ .done = pinned, .ctx = p, .at = m.at };
 	err = dht_snapshot_start(node_dht(all->node), &p->snapshot);
 	if (err)
-		request_end(&p->req, err, op_text(err));
+		request_end(&p->req, err, request_key_text(err));
 }
 
 /* --- what each replica has ------------------------------------------------------------------ */
@@ -351,7 +354,7 @@ static void traced(struct dht_lookup *l)
 			    .has_bytes = c->any && !c->tombstone, .unsynced = c->unsynced,
 			    .in_doubt = c->in_doubt);
 	}
-	request_end(&t->req, l->status, l->status ? op_text(l->status) : NULL);
+	request_end(&t->req, l->status, l->status ? request_key_text(l->status) : NULL);
 }
 
 void handle_key_trace(struct requests *all, struct control_client *client, struct bytes msg)
@@ -373,5 +376,5 @@ void handle_key_trace(struct requests *all, struct control_client *client, struc
 	};
 	err = node_lookup(all->node, &t->lookup);
 	if (err)
-		request_end(&t->req, err, op_text(err));
+		request_end(&t->req, err, request_key_text(err));
 }

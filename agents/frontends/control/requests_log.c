@@ -231,6 +231,17 @@ static void say_store(const struct counters_request *req, const struct store_dis
 	SAY(req, "store_cache", &c, filtered);
 }
 
+static void say_requests(const struct counters_request *req, const struct requests *all)
+{
+	SAY(req, "requests", all, refused);
+	SAY(req, "requests", all, queued);
+	SAY(req, "requests", all, contended);
+	SAY(req, "requests", all, batched);
+	SAY(req, "requests", all, batches_waited);
+	SAY(req, "requests", all, batches_split);
+	SAY(req, "requests", all, abandoned);
+}
+
 void requests_counters(const struct requests *all, node_counter_fn visit, void *ctx)
 {
 	const struct counters_request req = { visit, ctx };
@@ -297,9 +308,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "control", control_counters(all->control), malformed);
 	SAY(&req, "control", control_counters(all->control), overflow);
 	SAY(&req, "control", control_counters(all->control), large_waits);
-	SAY(&req, "requests", all, refused);
-	SAY(&req, "requests", all, queued);
-	SAY(&req, "requests", all, contended);
+	say_requests(&req, all);
 }
 
 static void counter_seen(void *ctx, const char *name, uint64_t value)

@@ -11,6 +11,7 @@
 #include <pubsub/atomic.h>
 
 #include "system_keys.h"
+#include "write_order.h"
 
 /* A transaction of more steps, or whose ranges may return more items, does not wait with short writes. */
 #define SHORT_STEPS	  32
@@ -351,6 +352,22 @@ static bool writes_key(const struct wire_ctl_txn_step *step)
 	}
 }
 
+bool request_txn_writes(struct bytes msg)
+{
+	struct wire_ctl_txn_step step;
+	struct wire_ctl_txn m;
+	size_t pos = 0;
+
+	if (wire_ctl_txn_decode(msg, &m))
+		return false;
+	while (wire_ctl_txn_step_list_next(&m.steps, &pos, &step)) {
+		if (writes_key(&step) || step.kind == WIRE_CTL_TXN_KIND_PUBLISH ||
+		    step.kind == WIRE_CTL_TXN_KIND_ACK)
+			return true;
+	}
+	return false;
+}
+
 /* Return: false if the request was refused. */
 static bool writes_allowed(struct requests *all, struct control_client *client,
 			   const struct wire_ctl_txn *m)
@@ -398,6 +415,8 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 		err = add_step(t, &step);
 		writes |= writes_key(&step);
 	}
+	if (writes || t->topics.actions_n)
+		write_order_enter(&t->req, true);
 	t->system = m.system;
 	t->run.short_reads = !t->topics.actions_n && !request_is_in(&t->req, QUEUE_WRITE_LONG);
 	if (err)
