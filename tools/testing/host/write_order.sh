@@ -1,0 +1,62 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 300
+#
+# The writes of one libxos handle take effect in the order sent (lib/write-order.c).
+
+. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/flood.sh"
+
+plan 18
+grid_built
+flood_build -fsanitize=address,undefined
+"${CC:-gcc}" -fsanitize=address,undefined -I"$top/agents/libxos" -o "$XOS_TMP/write-order" \
+	"$top/tools/testing/host/lib/write-order.c" "$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a ||
+	bail "write-order.c does not compile"
+
+check() { # case, node that reads
+	timeout 120 "$XOS_TMP/write-order" "$g/0/run" "$g/${2:-1}/run" "$1"
+}
+counted() { [ "$(counter 0 "$1")" -gt "$2" ]; }
+hot_keys() {
+	local pids=() pid status=0
+	for node in 0 1 2; do
+		timeout 120 "$XOS_TMP/flood" "$g/$node/run" put 16 4000 11 20 &
+		pids+=($!)
+	done
+	for pid in "${pids[@]}"; do wait "$pid" || status=1; done
+	return $status
+}
+
+run_ok "a grid of three comes up" grid up 3
+run_ok "a put does not pass a large put" check put-put
+run_ok "nor does a delete" check put-del
+run_ok "nor does a transaction" check put-txn
+run_ok "a put does not pass a large transaction" check txn-put
+run_ok "the last of 2,000 mixed writes of each key wins" check stream
+run_ok "an invalid write fails alone" check results
+holds "pipelined writes shared commits" counted requests_batched 1000
+run_ok "16 handles at each node write the same 11 keys" hot_keys
+holds "their batches took turns" counted requests_batches_waited 0
+run_ok "received writes take effect after a disconnect" check close
+run_ok "a disconnect drops only the last writes" check prefix
+
+batched=$(counter 0 requests_batched)
+flood put 8 500000 11 20 2>/dev/null &
+wait_until 30 counted requests_batched $((batched + 2000))
+split=$(counter 0 requests_batches_split)
+grid kill 1
+grid kill 2
+run_ok "a batch does not wait long for a stalled one" wait_until 30 counted requests_batches_split "$split"
+wait $!
+abandoned=$(counter 0 requests_abandoned)
+run_ok "without a majority, 200 queued writes fail within 20 s" check outage 0
+holds "most of them were never started" counted requests_abandoned $((abandoned + 100))
+requests=$(counter 0 control_requests)
+check stalled 0 2>/dev/null &
+wait_until 30 counted control_requests $((requests + 256))
+is "$(counter 0 requests_refused)" 0 "no request was refused"
+exec {log}<"$g/0/log"
+run_ok "the node stops while writes are queued" grid down
+wait
+is "$(grep -c 'Sanitizer\|runtime error\|assert' <&"$log")" 0 "the sanitizers found nothing"
