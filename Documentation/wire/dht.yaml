@@ -13,6 +13,10 @@ definitions:
     type: const
     value: 8192
     doc: Bytes of key hashes in one dht-guard.
+  - name: pin-prefix-len
+    type: const
+    value: 32
+    doc: Bytes of the prefix in a dht-pin-prefix.
   - name: dht-value-len
     type: const
     value: 65536
@@ -613,3 +617,10 @@ messages:
       - { name: settled, type: u64, required: true, doc: "Bit N is set if the sender serves key N with these epochs, and its version is durable and not in doubt." }
       - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in dht-read-answer." }
       - { name: versions, type: binary, max-len: 1024, required: true, doc: "Counter and writer of each key, 8 bytes each; zeros if it has no item." }
+  - name: dht-pin-prefix
+    doc: As dht-pin, for the keys with a prefix. It does not restrict votes or load balancing.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: reader, type: u64, required: true, doc: "Chosen by the sender; with the prefix it names the pin." }
+      - { name: prefix, type: binary, min-len: 1, max-len: pin-prefix-len, required: true, doc: Start of the keys. }
+      - { name: at, type: u64, required: true, doc: "Time of the snapshot; 0 ends the pin." }

@@ -219,15 +219,20 @@ static void commit_write(struct work *w)
 	commit_begin(w);
 }
 
-static void commit_read(struct work *w)
+void commit_validate(struct work *w)
 {
+	bool holds = snapshot_holds(w);
 	struct span *s;
 
 	w->checking = true;
 	w->changed = false;
 	w->read_at = 0;
-	for (uint32_t i = 0; i < w->items_n; i++)
-		w->item[i]->checked = !w->item[i]->known;
+	for (uint32_t i = 0; i < w->items_n; i++) {
+		struct item *item = w->item[i];
+		bool unpinned = item->unpinned && !MUTANT(redis_snapshot_unpinned);
+
+		item->checked = !item->known || (holds && !unpinned);
+	}
 	cds_list_for_each_entry(s, &w->spans, node) {
 		cds_list_del_init(&s->unread);
 		if (s->known)
@@ -260,5 +265,5 @@ void work_commit(struct work *w)
 	else if (reads < 2 || !strict)
 		work_end(w, 0);
 	else
-		commit_read(w);
+		commit_validate(w);
 }

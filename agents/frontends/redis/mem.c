@@ -231,8 +231,7 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 	s->limit = limit;
 	s->listing = listing;
 	/* The collection's own key changes with every element, and is validated. */
-	s->advisory = from.len >= REDIS_ELEM_PREFIX && from.data[0] == REDIS_HIDDEN &&
-		      from.data[1] == REDIS_ELEM;
+	s->advisory = redis_is_element(from);
 	cds_list_add_tail(&s->node, &w->spans);
 	cds_list_add_tail(&s->unread, &w->unread);
 	index_add(&w->span_index, &s->index, hash);

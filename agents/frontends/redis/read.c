@@ -58,6 +58,7 @@ static void item_done(struct dht_op *op)
 		w->changed = w->changed || item->known;
 		/* Chunks that string_part() has read may be older than this version. */
 		item->whole |= item->known;
+		item->in_snapshot = false;
 		item->found = !op->status;
 		item->version = op->version;
 		item->old = bytes_of(NULL, 0);
@@ -91,6 +92,7 @@ static int item_read(struct item *item)
 				     .ctx = item,
 				     .kind = DHT_GET,
 				     .key = item->key,
+				     .at = snapshot_time(w, item->key),
 				     .wants_whole = item_wants_whole,
 				     .brief = !item->whole || w->checking };
 	/*
@@ -203,6 +205,7 @@ static int span_read(struct span *s)
 				 .kind = DHT_RANGE,
 				 .key = w->checking ? s->next : s->resume,
 				 .to = w->checking ? span_end(s) : s->to,
+				 .at = snapshot_time(w, s->from),
 				 .own = s->own,
 				 .brief = !s->advisory,
 				 .listing = s->listing || w->checking,
@@ -291,6 +294,10 @@ void work_read(struct work *w)
 		cds_list_del_init(&w->turn);
 		if (!w->pending)
 			class_enter(w);
+	} else if (has_unread(w) && !w->checking && snapshot_due(w)) {
+		cds_list_del_init(&w->turn);
+		if (!w->pending)
+			commit_validate(w);
 	} else if (has_unread(w)) {
 		work_queue_enter(queue_for(w), w, reads_resume);
 	} else {

@@ -47,6 +47,7 @@ struct redis_client;
  * @reply_max: bytes of a reply; 0: WORK_MEM_MAX
  * @reads_max: reads in flight, so that the node's other users get some; 0: as many as it takes
  * @ranges_max: the same for the ranges among them
+ * @snapshot_bytes: memory from which a reader takes a snapshot; 0: SNAPSHOT_BYTES
  * @slice_ns: estimated CPU time after which a long command pauses; 0: EFFORT_SLICE
  */
 struct redis_limits {
@@ -59,6 +60,7 @@ struct redis_limits {
 	uint32_t reply_max;
 	uint32_t reads_max;
 	uint32_t ranges_max;
+	uint32_t snapshot_bytes;
 	uint32_t slice_ns;
 };
 
@@ -142,6 +144,8 @@ struct redis_config {
  * @conflicts: attempts that lost against another transaction
  * @restarts: attempts begun again before their commit because a key had changed meanwhile
  * @guards: transactions that kept younger writers waiting after they had lost
+ * @snapshots: snapshots that long read-only transactions took
+ * @snapshots_lost: those that were abandoned for another attempt
  * @blocked: commands that blocked because there was nothing to return
  * @wakeups: times that a blocked command ran again
  * @gave_up: commands that lost until their time was over
@@ -191,6 +195,8 @@ struct redis_counters {
 	uint64_t conflicts;
 	uint64_t restarts;
 	uint64_t guards;
+	uint64_t snapshots;
+	uint64_t snapshots_lost;
 	uint64_t blocked;
 	uint64_t wakeups;
 	uint64_t gave_up;

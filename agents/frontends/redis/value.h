@@ -104,6 +104,13 @@ static inline bool redis_has_elements(const struct redis_value *v)
 	return v->type > REDIS_STRING && v->type != REDIS_UNKNOWN && !v->packed;
 }
 
+/* Is it the stored key of an element, or the start of a range of them? */
+static inline bool redis_is_element(struct bytes key)
+{
+	return key.len >= REDIS_ELEM_PREFIX && key.data[0] == REDIS_HIDDEN &&
+	       key.data[1] == REDIS_ELEM;
+}
+
 /* Can a collection have this length and these indexes? */
 static inline bool redis_collection_valid(const struct redis_value *v)
 {

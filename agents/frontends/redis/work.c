@@ -11,6 +11,7 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <common/base/mutant.h>
 #include <common/base/poison.h>
 
 /* Pause between two slices of a pass. */
@@ -34,6 +35,8 @@ void work_clear(struct work *w)
 	txn_retry_cancel(&w->retry);
 	work_reads_stop(w);
 	db_size_stop(w);
+	if (w->snapshot.state || w->snapshot.examined)
+		snapshot_end(w);
 	cds_list_for_each_entry_safe(s, next, &w->spans, node)
 		work_forget(w, s);
 	if (w->txn)
@@ -125,6 +128,7 @@ static void work_select(struct work *w, uint32_t n)
 {
 	w->cmds_n = n < w->cmds_all ? n : w->cmds_all;
 	w->restarts = 0;
+	w->snapshot.taken = 0;
 	txn_retry_start(&w->retry, WORK_NS);
 }
 
@@ -312,8 +316,30 @@ void work_end(struct work *w, int status)
 	batches_unplug(r);
 }
 
+/* As work_step(), for an attempt that has pinned collections. Return: false if that makes no difference. */
+static bool snapshot_step(struct work *w)
+{
+	bool taken = w->snapshot.state == SNAPSHOT_TAKEN;
+	bool changed = w->checking && w->changed && (taken || !MUTANT(redis_snapshot_unchecked));
+
+	/* An owner that has lost a pin may also leave a read without a response. */
+	if (w->status ? taken && (w->status == -ESTALE || w->status == -EHOSTUNREACH) : changed) {
+		/* After a wait for such a response, the next attempt needs its time. */
+		w->retry.deadline_ns += taken ? env_now(w->r->config.env) - w->attempt_ns : 0;
+		w->r->counters.snapshots_lost += taken;
+		work_lost(w);
+	} else if (!w->status && w->checking && !taken) {
+		snapshot_take(w);
+	} else {
+		return false;
+	}
+	return true;
+}
+
 void work_step(struct work *w)
 {
+	if (w->snapshot.state >= SNAPSHOT_PINNED && snapshot_step(w))
+		return;
 	if (w->status == -EBUSY) {
 		txn_retry_guarded(&w->retry);
 		txn_retry_after(&w->retry, env_random_below(w->r->config.env, DHT_GUARD_RETRY_NS),
@@ -409,6 +435,8 @@ static uint32_t work_guesses(const struct work *w)
 {
 	const struct cmd *cmd = w->cmd[0];
 
+	if (w->snapshot.state >= SNAPSHOT_PINNED)
+		return 0;
 	if (cmd->def->flags & CMD_GUESSES)
 		return w->retry.lost ? 0 : GUESSES_MAX;
 	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
@@ -450,7 +478,7 @@ static void work_wait(struct work *w)
 		cpu_wait(w);
 	else if (!unread)
 		work_stall(w, pass_again);
-	else if (!w->guesses && work_guesses(w))
+	else if (!w->guesses && work_guesses(w) && !snapshot_due(w))
 		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
 	else
 		work_read(w);

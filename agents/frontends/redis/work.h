@@ -9,6 +9,7 @@
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/class.h>
 #include <frontends/redis/sched/cpu.h>
+#include <frontends/redis/snapshot.h>
 #include <frontends/redis/value.h>
 #include <kv/txn/run/retry.h>
 
@@ -72,6 +73,8 @@ struct batch_size {
  * @op: the reading; allocated for the first one
  * @guessed: it was taken from this node's replica, and counts only once it is validated
  * @peeked: that was tried
+ * @in_snapshot: @version was validated when the snapshot was taken
+ * @unpinned: it is the header of a collection whose elements are not read from the snapshot
  * @writer: index of the command that changed it last
  * @index: in struct work.items
  * @next_dirty: in struct work.unsorted
@@ -93,6 +96,8 @@ struct item {
 	bool exists;
 	bool guessed;
 	bool peeked;
+	bool in_snapshot;
+	bool unpinned;
 	uint32_t writer;
 	uint32_t unread;
 	uint32_t string_cap;
@@ -240,6 +245,7 @@ struct watch {
  * @pending: reads and steps under way
  * @checking: what was read is read again, to see that it was of one moment
  * @changed: and was not
+ * @snapshot: see snapshot.h
  * @status: error that ends the attempt, or 0
  * @refusal: first error given to call_refuse() in this pass, or NULL
  * @damaged: this pass found a collection that does not match its elements
@@ -332,6 +338,7 @@ struct work {
 	uint32_t pending;
 	bool checking;
 	bool changed;
+	struct work_snapshot snapshot;
 	int status;
 	const char *refusal;
 	bool damaged;
@@ -464,6 +471,8 @@ void work_error(struct resp_reply *reply, int status);
 
 /* commit.c: its end */
 void work_commit(struct work *w);
+/* Read the versions of what is known once more; then work_step(). */
+void commit_validate(struct work *w);
 
 /* chunk.c: arenas */
 void *work_mem(struct work *w, struct chunk **mem, size_t len);

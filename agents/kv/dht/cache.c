@@ -20,6 +20,24 @@ const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct b
 	return NULL;
 }
 
+/* @last: inclusive; empty for no bound. */
+bool dht_arc_meets(const struct ring_arc *arc, struct bytes first, struct bytes last)
+{
+	return (arc->open || bytes_cmp(first, ring_key_bytes(&arc->end)) < 0) &&
+	       (!last.len || bytes_cmp(ring_key_bytes(&arc->start), last) <= 0);
+}
+
+/* The cached owner after @c, which is NULL at first, of a part of a range. Return: NULL at the end. */
+const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_cached *c,
+					struct bytes first, struct bytes last)
+{
+	for (c = c ? c + 1 : dht->cached; c < dht->cached + dht->cfg.cache_max; c++) {
+		if (c->used && dht_arc_meets(&c->arc, first, last))
+			return c;
+	}
+	return NULL;
+}
+
 static struct dht_gap *gap_of(struct dht *dht, uint8_t class, struct bytes key)
 {
 	struct dht_gap *gap = &dht->first_gap[class];

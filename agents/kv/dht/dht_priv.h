@@ -358,6 +358,9 @@ bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wir
 
 /* cache.c */
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key);
+bool dht_arc_meets(const struct ring_arc *arc, struct bytes first, struct bytes last);
+const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_cached *c,
+					struct bytes first, struct bytes last);
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
 bool dht_cache_may_search(struct dht *dht, uint8_t class, struct bytes key);
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner);

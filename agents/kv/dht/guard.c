@@ -58,13 +58,6 @@ static void list_send(struct dht_guard_list *list, struct wire_dht_guard m)
 	list->len = 0;
 }
 
-/* @last: inclusive; empty for no bound. */
-static bool arc_meets(const struct ring_arc *arc, struct bytes first, struct bytes last)
-{
-	return (arc->open || bytes_cmp(first, ring_key_bytes(&arc->end)) < 0) &&
-	       (!last.len || bytes_cmp(ring_key_bytes(&arc->start), last) <= 0);
-}
-
 void guard_span_add(struct guard_span *s, struct bytes start, struct bytes end)
 {
 	if (!s->set || bytes_cmp(start, ring_key_bytes(&s->start)) < 0)
@@ -91,7 +84,7 @@ void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct byte
 {
 	if (!list->owner)
 		guard_span_add(&list->guard->span, from, to);
-	else if (arc_meets(&list->owner->arc, from, to))
+	else if (dht_arc_meets(&list->owner->arc, from, to))
 		list_send(list, (struct wire_dht_guard){
 					.from = from, .has_from = true, .to = to, .has_to = true });
 }
@@ -99,15 +92,10 @@ void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct byte
 /* The next cached owner of a part of the span; @c is NULL at first. Return: NULL after the last one. */
 static const struct dht_cached *owner_next(const struct dht_guard *g, const struct dht_cached *c)
 {
-	const struct dht *dht = g->dht;
-
-	for (c = c ? c + 1 : dht->cached; g->span.set && c < dht->cached + dht->cfg.cache_max;
-	     c++) {
-		if (c->used && arc_meets(&c->arc, ring_key_bytes(&g->span.start),
-					 ring_key_bytes(&g->span.end)))
-			return c;
-	}
-	return NULL;
+	if (!g->span.set)
+		return NULL;
+	return dht_cache_next(g->dht, c, ring_key_bytes(&g->span.start),
+			      ring_key_bytes(&g->span.end));
 }
 
 static void guard_renew(void *ctx)

@@ -24,7 +24,10 @@
  * @number: in its store keys; later pins have greater ones
  * @until_ns: when it ends
  * @changes: state of the arc when it began
- * @fenced: no more votes for transactions up to @at
+ * @fenced: no more votes for transactions up to @at; only without a prefix
+ * @reader: with a prefix, the number that its sender has given it
+ * @prefix_len: bytes of @prefix; 0 for a snapshot of all keys
+ * @prefix: start of the keys that it keeps
  */
 struct pin {
 	uint64_t at;
@@ -32,6 +35,9 @@ struct pin {
 	uint64_t until_ns;
 	uint64_t changes;
 	bool fenced;
+	uint64_t reader;
+	uint8_t prefix_len;
+	uint8_t prefix[WIRE_PIN_PREFIX_LEN];
 };
 
 /**
@@ -45,7 +51,7 @@ struct pin {
  */
 struct dht_pins {
 	uint32_t n;
-	struct pin pin[DHT_PINS_MAX];
+	struct pin pin[DHT_PINS_MAX + DHT_PREFIX_PINS_MAX];
 	uint64_t number;
 	struct pool tickets;
 	struct env_timer sweep;
@@ -105,53 +111,88 @@ static struct dht_pins *pins_now(struct dht *dht)
 	return all;
 }
 
+static struct bytes prefix_of(const struct pin *p)
+{
+	return bytes_of(p->prefix, p->prefix_len);
+}
+
+/* Prefixes are pinned all the time, so they must not stop load balancing. */
 static void pin_renew(struct dht *dht, struct pin *p)
 {
 	p->until_ns = env_now(dht->env) + DHT_PIN_NS;
-	ring_balance_hold(dht->ring, DHT_PIN_NS);
+	if (!p->prefix_len)
+		ring_balance_hold(dht->ring, DHT_PIN_NS);
 }
 
-static struct pin *pin_find(struct dht *dht, uint64_t at)
-{
-	struct dht_pins *all = pins_now(dht);
-
-	for (uint32_t i = 0; i < all->n; i++) {
-		if (all->pin[i].at == at)
-			return &all->pin[i];
-	}
-	return NULL;
-}
-
-static struct pin *pin_new(struct dht *dht, uint64_t at)
+static void pin_begin(struct dht *dht, struct pin *p, uint64_t at)
 {
 	struct dht_pins *all = dht->pins;
-	struct pin *p = all->pin;
 
-	for (uint32_t i = 1; i < all->n; i++) {
-		if (all->pin[i].until_ns < p->until_ns)
-			p = &all->pin[i];
-	}
-	if (all->n < DHT_PINS_MAX)
-		p = &all->pin[all->n++];
-	else
-		dht->count.pins_lost++;
 	/* Numbers of an earlier life are not met again. */
 	all->number = (all->number ? all->number : env_random(dht->env) >> 1) + 1;
 	*p = (struct pin){ .at = at, .number = all->number, .changes = ring_changes(dht->ring) };
 	if (!env_timer_armed(&all->sweep))
 		env_timer_set(dht->env, &all->sweep, DHT_PIN_NS);
-	return p;
+}
+
+/* The pin of all keys for @at. A new one may replace the one that was not used for longest. */
+static struct pin *pin_get(struct dht *dht, uint64_t at)
+{
+	struct dht_pins *all = pins_now(dht);
+	struct pin *oldest = NULL;
+	uint32_t n = 0;
+
+	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
+		if (p->prefix_len)
+			continue;
+		if (p->at == at)
+			return p;
+		if (!n++ || p->until_ns < oldest->until_ns)
+			oldest = p;
+	}
+	if (n < DHT_PINS_MAX)
+		oldest = &all->pin[all->n++];
+	else
+		dht->count.pins_lost++;
+	pin_begin(dht, oldest, at);
+	return oldest;
 }
 
 void pin_hold(struct dht *dht, uint64_t at)
 {
-	struct pin *p = pin_find(dht, at);
-
 	/* Its fence would push all that is written to the time of a clock that is wrong. */
 	if (at > ring_time_us(dht->ring) + DHT_AHEAD_US)
 		dht->count.pins_lost++;
 	else
-		pin_renew(dht, p ? p : pin_new(dht, at));
+		pin_renew(dht, pin_get(dht, at));
+}
+
+void pin_prefix(struct dht *dht, const struct wire_dht_pin_prefix *m)
+{
+	struct dht_pins *all = pins_now(dht);
+	uint32_t n = 0;
+	struct pin *p;
+
+	for (p = all->pin; p < all->pin + all->n; p++) {
+		n += p->prefix_len != 0;
+		if (p->reader != m->reader || !bytes_eq(prefix_of(p), m->prefix))
+			continue;
+		if (!m->at)
+			p->until_ns = 0;
+		return;
+	}
+	if (!m->at)
+		return;
+	if (n == DHT_PREFIX_PINS_MAX) {
+		dht->count.pins_lost++;
+		return;
+	}
+	all->n++;
+	pin_begin(dht, p, m->at);
+	p->reader = m->reader;
+	p->prefix_len = (uint8_t)m->prefix.len;
+	memcpy(p->prefix, m->prefix.data, m->prefix.len);
+	pin_renew(dht, p);
 }
 
 static int kept_get(struct dht *dht, struct bytes kept, struct buf *room,
@@ -167,7 +208,7 @@ static int kept_get(struct dht *dht, struct bytes kept, struct buf *room,
 void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 	      struct wire_dht_record *item)
 {
-	struct pin *p = pin_find(dht, at);
+	struct dht_pins *all = pins_now(dht);
 	struct wire_dht_record kept;
 	uint8_t mem[KEPT_KEY_MAX];
 
@@ -176,12 +217,15 @@ void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 		*item = (struct wire_dht_record){ .counter = at + 1, .tombstone = true };
 		return;
 	}
-	if (!p)
-		return;
-	pin_renew(dht, p);
-	p->fenced = true;
-	if (item->counter > at && !kept_get(dht, kept_key(p->number, key, mem), room, &kept))
-		*item = kept;
+	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
+		if (p->at != at || !bytes_has_prefix(key, prefix_of(p)))
+			continue;
+		pin_renew(dht, p);
+		p->fenced = true;
+		if (item->counter > at &&
+		    !kept_get(dht, kept_key(p->number, key, mem), room, &kept))
+			*item = kept;
+	}
 }
 
 static int keep(struct dht *dht, struct bytes kept, const struct wire_dht_stored *have)
@@ -218,7 +262,7 @@ void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_sto
 		bool later = version->counter > p->at;
 		struct bytes kept;
 
-		if (later == (have->counter > p->at))
+		if (later == (have->counter > p->at) || !bytes_has_prefix(key, prefix_of(p)))
 			continue;
 		kept = kept_key(p->number, key, mem);
 		if (later ? keep(dht, kept, have) : overtaken(dht, kept, version)) {
@@ -239,6 +283,8 @@ uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 	uint64_t fence = 0;
 
 	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
+		if (p->prefix_len)
+			continue;
 		if (counter > p->at)
 			p->fenced = true;
 		else if (p->fenced && p->at > fence)

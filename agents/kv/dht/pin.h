@@ -16,6 +16,9 @@ void pins_start(struct dht *dht);
 /* Keep the snapshot of a time, or go on keeping it. */
 void pin_hold(struct dht *dht, uint64_t at);
 
+/* Begin or end the pin of a prefix. */
+void pin_prefix(struct dht *dht, const struct wire_dht_pin_prefix *m);
+
 /**
  * pin_read() - what a key was at the time of a snapshot
  * @dht: dht

@@ -504,6 +504,7 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 		struct wire_dht_write write;
 		struct wire_dht_scan scan;
 		struct wire_dht_pin pin;
+		struct wire_dht_pin_prefix prefix;
 	} m;
 	int err;
 
@@ -528,6 +529,11 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 		err = wire_dht_pin_body_decode(h, &m.pin);
 		if (!err && grid_ok(dht, m.pin.grid))
 			pin_hold(dht, m.pin.at);
+		break;
+	case WIRE_DHT_PIN_PREFIX:
+		err = wire_dht_pin_prefix_body_decode(h, &m.prefix);
+		if (!err && grid_ok(dht, m.prefix.grid))
+			pin_prefix(dht, &m.prefix);
 		break;
 	default:
 		return false;

@@ -79,3 +79,18 @@ void dht_snapshot_stop(struct dht_snapshot *s)
 	ring_walk_stop(s->dht->ring, &s->walk);
 	env_timer_cancel(s->dht->env, &s->timer);
 }
+
+void dht_prefix_pin(struct dht *dht, uint64_t number, struct bytes prefix, uint64_t at)
+{
+	struct wire_dht_pin_prefix m = {
+		.grid = ring_grid(dht->ring), .reader = number, .prefix = prefix, .at = at
+	};
+	uint8_t mem[DHT_KEY_MAX];
+	struct bytes last = bytes_of(mem, sizeof(mem));
+
+	xassert(prefix.len && prefix.len <= WIRE_PIN_PREFIX_LEN);
+	memset(mem, 0xff, sizeof(mem));
+	memcpy(mem, prefix.data, prefix.len);
+	for (const struct dht_cached *c = NULL; (c = dht_cache_next(dht, c, prefix, last));)
+		ring_link_send(dht->link, &wire_dht_pin_prefix_msg, &m, &c->owner, true);
+}

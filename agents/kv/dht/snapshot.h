@@ -7,12 +7,15 @@
 #ifndef _XOS_DHT_SNAPSHOT_H
 #define _XOS_DHT_SNAPSHOT_H
 
+#include <common/wire/generated/dht.h>
 #include <kv/dht/dht.h>
 
 /* An owner keeps a snapshot for so long after it was pinned, or read there. */
-#define DHT_PIN_NS   (30 * ENV_SEC)
+#define DHT_PIN_NS	    (30 * ENV_SEC)
 /* ... and so many at once; then the one goes that was not used for longest. */
-#define DHT_PINS_MAX 4
+#define DHT_PINS_MAX	    4
+/* Pins of prefixes at an owner; further ones are refused. */
+#define DHT_PREFIX_PINS_MAX 64
 
 /**
  * struct dht_snapshot - pinning a time at all owners, in memory of the caller
@@ -57,7 +60,17 @@ int dht_snapshot_start(struct dht *dht, struct dht_snapshot *s);
  */
 void dht_snapshot_stop(struct dht_snapshot *s);
 
-struct wire_dht_stored;
+/**
+ * dht_prefix_pin() - pin a time for the keys with a prefix, at the owners that this node has cached
+ * @dht: dht
+ * @number: random; with @prefix it names the pin
+ * @prefix: at most WIRE_PIN_PREFIX_LEN bytes
+ * @at: a recent time; 0 ends the pin
+ *
+ * The caller must know that no further transaction up to @at can change these keys. A read of a key that
+ * was written after @at, and before the pin arrived, fails with -ESTALE.
+ */
+void dht_prefix_pin(struct dht *dht, uint64_t number, struct bytes prefix, uint64_t at);
 
 /**
  * dht_pins_offer() - a committed version comes to an owner's record, which is not changed yet

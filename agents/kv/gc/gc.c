@@ -148,3 +148,10 @@ const struct gc_counters *gc_counters(const struct gc *gc)
 {
 	return &gc->count;
 }
+
+uint64_t gc_recent_us(struct gc *gc)
+{
+	uint64_t now_us = ring_time_us(gc->home.ring), half_us = gc->cfg.grace_ns / 2000;
+
+	return half_us && now_us > half_us ? now_us - half_us : 0;
+}

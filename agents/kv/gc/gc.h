@@ -103,6 +103,9 @@ typedef bool (*gc_take_fn)(void *ctx, struct bytes key, size_t len);
  */
 uint64_t gc_expired(struct gc *gc, gc_take_fn take, void *ctx);
 
+/* A snapshot of this time or later, pinned now, is very likely to precede the removal of its tombstones. */
+uint64_t gc_recent_us(struct gc *gc);
+
 /* The records of this node. @collecting: a full batch of tombstones is being removed, so more are due. */
 struct gc_load {
 	uint64_t values;

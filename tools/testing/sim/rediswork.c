@@ -31,14 +31,21 @@
 #define ALIVE_NS    (90 * ENV_SEC)
 #define TEXT_MAX    (64 * 1024)
 
-/* KEYS are lists; ARGV has the number to append to each, or 0. The queue is not declared. */
-#define SCRIPT                                                                                \
-	"local out = {} for i, key in ipairs(KEYS) do "                                       \
-	"if ARGV[i] ~= '0' then redis.call('rpush', key, ARGV[i]) "                           \
-	"if key == 'list4' then redis.call('rpush', 'queue', ARGV[i]) end end "               \
-	"out[i] = redis.call('lrange', key, 0, -1) end "                                      \
-	"if KEYS[1] == 'list5' and #out[1] + redis.call('llen', 'queue') ~= "                 \
-	"redis.call('llen', 'list4') then return redis.error_reply('AUDIT jobs differ') end " \
+/*
+ * KEYS are lists; ARGV has the number to append to each, or 0. The queue is not declared. An audit
+ * reads all headers before any element, so that its snapshot holds.
+ */
+#define SCRIPT                                                                                   \
+	"local audit = KEYS[1] == 'list5' "                                                      \
+	"if audit then redis.call('exists', 'queue', 'list4', unpack(KEYS)) end "                \
+	"local out = {} for i, key in ipairs(KEYS) do "                                          \
+	"if ARGV[i] ~= '0' then redis.call('rpush', key, ARGV[i]) "                              \
+	"if key == 'list4' then redis.call('rpush', 'queue', ARGV[i]) end end "                  \
+	"out[i] = redis.call('lrange', key, 0, -1) end "                                         \
+	"if audit and (#out[1] + redis.call('llen', 'queue') ~= redis.call('llen', 'list4') or " \
+	"table.concat(redis.call('lrange', 'list4', #out[1], -1), ' ') ~= "                      \
+	"table.concat(redis.call('lrange', 'queue', 0, -1), ' ')) "                              \
+	"then return redis.error_reply('AUDIT jobs differ') end "                                \
 	"return out"
 
 enum redis_op { OP_SCRIPT, OP_EXEC, OP_POP };
@@ -140,7 +147,8 @@ static struct redis *engine_get(struct machine *m)
 						   .args_max = 64,
 						   .request_max = TEXT_MAX,
 						   .multi_bytes_max = TEXT_MAX,
-						   .reads_max = 8 },
+						   .reads_max = 8,
+						   .snapshot_bytes = m->index % 3 ? 1 : 0 },
 				       .version = "sim" };
 	struct arena arena;
 
@@ -306,7 +314,7 @@ static void request_write(struct redis_user *u, struct buf *b, bool for_ever)
 		return;
 	}
 	if (u->op == OP_SCRIPT) {
-		put(b, "EVAL \"%s\" %u", SCRIPT, u->steps);
+		put(b, "%s \"%s\" %u", txn_at(u)->append_n ? "EVAL" : "EVAL_RO", SCRIPT, u->steps);
 		for (uint32_t i = 0; i < u->steps; i++)
 			put(b, " list%u", u->list[i]);
 		for (uint32_t i = 0; i < u->steps; i++)
@@ -375,12 +383,14 @@ static void user_send(struct redis_user *u, bool for_ever, uint64_t patience_ns)
 static void steps_draw(struct redis_user *u)
 {
 	uint32_t list = (uint32_t)rng_below(&u->rng, PLAIN_LISTS);
+	/* Only a transaction that writes nothing takes a snapshot. */
+	bool writes = chance_hit(&u->rng, 85 * PERCENT);
 
 	if (chance_hit(&u->rng, 30 * PERCENT))
 		step_add(u, DONE, false);
-	step_add(u, list, chance_hit(&u->rng, 15 * PERCENT));
-	step_add(u, list ^ 1, chance_hit(&u->rng, 70 * PERCENT));
-	if (chance_hit(&u->rng, 35 * PERCENT))
+	step_add(u, list, writes && chance_hit(&u->rng, 15 * PERCENT));
+	step_add(u, list ^ 1, writes && chance_hit(&u->rng, 70 * PERCENT));
+	if (writes && chance_hit(&u->rng, 35 * PERCENT))
 		step_add(u, JOBS, true);
 }
 

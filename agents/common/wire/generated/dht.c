@@ -1415,6 +1415,50 @@ const struct wire_set wire_dht_versions_answer_set = {
 	.size = sizeof(struct wire_dht_versions_answer),
 };
 
+static const struct wire_field dht_pin_prefix_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_pin_prefix, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "reader",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_pin_prefix, reader),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "prefix",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 32ULL,
+		.offset = offsetof(struct wire_dht_pin_prefix, prefix),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "at",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_dht_pin_prefix, at),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_dht_pin_prefix_set = {
+	.name = "dht-pin-prefix",
+	.fields = dht_pin_prefix_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_dht_pin_prefix),
+};
+
 const struct wire_msg wire_dht_read_msg = {
 	.name = "dht-read",
 	.doc = "Read one replica of a key",
@@ -1525,4 +1569,11 @@ const struct wire_msg wire_dht_versions_answer_msg = {
 	.doc = "Response to dht-versions",
 	.set = &wire_dht_versions_answer_set,
 	.type = WIRE_DHT_VERSIONS_ANSWER,
+};
+
+const struct wire_msg wire_dht_pin_prefix_msg = {
+	.name = "dht-pin-prefix",
+	.doc = "As dht-pin, for the keys with a prefix",
+	.set = &wire_dht_pin_prefix_set,
+	.type = WIRE_DHT_PIN_PREFIX,
 };

@@ -16,6 +16,9 @@
 /* Bytes of key hashes in one dht-guard. */
 #define WIRE_GUARD_HASHES_LEN 8192
 
+/* Bytes of the prefix in a dht-pin-prefix. */
+#define WIRE_PIN_PREFIX_LEN 32
+
 /* Greatest length of a value, in bytes. */
 #define WIRE_DHT_VALUE_LEN 65536
 
@@ -824,6 +827,24 @@ struct wire_dht_versions_answer {
 
 extern const struct wire_set wire_dht_versions_answer_set;
 
+#define WIRE_DHT_PIN_PREFIX_PREFIX_LEN_MAX 32
+
+/**
+ * struct wire_dht_pin_prefix - As dht-pin, for the keys with a prefix
+ * @grid: Identity of the grid
+ * @reader: Chosen by the sender; with the prefix it names the pin
+ * @prefix: Start of the keys (1 to 32 bytes)
+ * @at: Time of the snapshot; 0 ends the pin
+ */
+struct wire_dht_pin_prefix {
+	uint64_t grid;
+	uint64_t reader;
+	struct bytes prefix;
+	uint64_t at;
+};
+
+extern const struct wire_set wire_dht_pin_prefix_set;
+
 /* A whole dht-read message is never longer. */
 #define WIRE_DHT_READ_SIZE_MAX 1151
 
@@ -1501,6 +1522,49 @@ static inline int wire_dht_versions_answer_body_decode(const struct wire_header 
 						       struct wire_dht_versions_answer *m)
 {
 	return wire_body_decode(&wire_dht_versions_answer_msg, h, m);
+}
+
+/* A whole dht-pin-prefix message is never longer. */
+#define WIRE_DHT_PIN_PREFIX_SIZE_MAX 96
+
+extern const struct wire_msg wire_dht_pin_prefix_msg;
+
+/**
+ * wire_dht_pin_prefix_encode() - append a whole message: As dht-pin, for the keys with a
+ *   prefix
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_dht_pin_prefix_encode(const struct wire_dht_pin_prefix *m, struct buf *out)
+{
+	return wire_encode(&wire_dht_pin_prefix_msg, m, out);
+}
+
+/**
+ * wire_dht_pin_prefix_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_pin_prefix_decode(struct bytes in, struct wire_dht_pin_prefix *m)
+{
+	return wire_decode(&wire_dht_pin_prefix_msg, in, m);
+}
+
+/**
+ * wire_dht_pin_prefix_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_dht_pin_prefix_body_decode(const struct wire_header *h,
+						  struct wire_dht_pin_prefix *m)
+{
+	return wire_body_decode(&wire_dht_pin_prefix_msg, h, m);
 }
 
 #endif

@@ -130,6 +130,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_dht_versions_msg;
 	case WIRE_DHT_VERSIONS_ANSWER:
 		return &wire_dht_versions_answer_msg;
+	case WIRE_DHT_PIN_PREFIX:
+		return &wire_dht_pin_prefix_msg;
 	case WIRE_LOOKUP_QUERY:
 		return &wire_lookup_query_msg;
 	case WIRE_LOOKUP_ANSWER:

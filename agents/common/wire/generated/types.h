@@ -84,6 +84,7 @@
  *   transaction
  * @WIRE_DHT_VERSIONS: Request the versions of several keys
  * @WIRE_DHT_VERSIONS_ANSWER: Response to dht-versions
+ * @WIRE_DHT_PIN_PREFIX: As dht-pin, for the keys with a prefix
  * @WIRE_LOOKUP_QUERY: Ask who owns a key
  * @WIRE_LOOKUP_ANSWER: Who owns the key, in the order of the replica classes
  * @WIRE_CTL_DONE: The end of an answer
@@ -451,6 +452,7 @@ enum wire_type {
 	WIRE_DHT_GUARD = 0x040e,
 	WIRE_DHT_VERSIONS = 0x040f,
 	WIRE_DHT_VERSIONS_ANSWER = 0x0410,
+	WIRE_DHT_PIN_PREFIX = 0x0411,
 	WIRE_LOOKUP_QUERY = 0x0701,
 	WIRE_LOOKUP_ANSWER = 0x0702,
 	WIRE_CTL_DONE = 0x0801,

@@ -12,6 +12,7 @@
 
 #include <frontends/redis/redis_priv.h>
 #include <kv/gc/gc.h>
+#include <kv/dht/snapshot.h>
 #include <kv/dht/watch.h>
 #include <pubsub/staged.h>
 
@@ -48,6 +49,16 @@ void dht_guard_range(struct dht_guard_list *list, struct bytes from, struct byte
 
 void dht_guard_end(struct dht_guard **guard)
 {
+}
+
+void dht_prefix_pin(struct dht *dht, uint64_t number, struct bytes prefix, uint64_t at)
+{
+	fail();
+}
+
+uint64_t gc_recent_us(struct gc *gc)
+{
+	return UINT64_MAX;
 }
 
 int txn_time_status(const struct txns *txns)
