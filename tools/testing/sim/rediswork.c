@@ -383,14 +383,12 @@ static void user_send(struct redis_user *u, bool for_ever, uint64_t patience_ns)
 static void steps_draw(struct redis_user *u)
 {
 	uint32_t list = (uint32_t)rng_below(&u->rng, PLAIN_LISTS);
-	/* Only a transaction that writes nothing takes a snapshot. */
-	bool writes = chance_hit(&u->rng, 85 * PERCENT);
 
 	if (chance_hit(&u->rng, 30 * PERCENT))
 		step_add(u, DONE, false);
-	step_add(u, list, writes && chance_hit(&u->rng, 15 * PERCENT));
-	step_add(u, list ^ 1, writes && chance_hit(&u->rng, 70 * PERCENT));
-	if (writes && chance_hit(&u->rng, 35 * PERCENT))
+	step_add(u, list, chance_hit(&u->rng, 15 * PERCENT));
+	step_add(u, list ^ 1, chance_hit(&u->rng, 70 * PERCENT));
+	if (chance_hit(&u->rng, 35 * PERCENT))
 		step_add(u, JOBS, true);
 }
 
