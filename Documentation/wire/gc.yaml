@@ -57,3 +57,4 @@ messages:
       - { name: keys, type: u64, required: true, doc: "Keys with a value, without the internal keys of the grid." }
       - { name: doubts, type: u64, required: true, doc: Keys that an undecided transaction creates or deletes. }
       - { name: next, type: binary, max-len: key-len, doc: "First key that was not counted; absent at the end of the range." }
+      - { name: expiring, type: u64, doc: "Those of the keys that have an expiry time and no votes." }

@@ -752,6 +752,8 @@ void census_exit(struct redis *r);
 /* Return: true if a census has to come first; info_reply() is called after it. */
 bool census_wait(struct cmd *info);
 void census_done(struct cmd *cmd);
+/* A census by the command itself, without a time limit. Inside a transaction it reads all keys. */
+enum call_result census_now(struct call *c, const struct db_count **count);
 
 /* types/buckets.c */
 void bucket_maps_free(struct redis *r);

@@ -98,7 +98,7 @@ const struct command command_reap = {
 	.name = "reap", .exec = cmd_reap, .arity = 2, .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL
 };
 
-/* When this section is named it is exact, which costs a scan of all keys. */
+/* When this section is named it is current, however long that takes. */
 static const struct command command_info_keyspace = {
 	.name = "info", .exec = cmd_info_keyspace, .arity = -2, .flags = B | CMD_LOOSE
 };

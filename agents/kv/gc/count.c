@@ -49,6 +49,8 @@ void gc_census_serve(struct gc *gc, const struct env_peer *from, const struct wi
 			a.status = WIRE_DHT_STATUS_BUSY;
 		a.keys = before[ZONE_LIVE] + after[ZONE_LIVE];
 		a.doubts = before[ZONE_DOUBT] + after[ZONE_DOUBT];
+		a.expiring = before[ZONE_EXPIRING] + after[ZONE_EXPIRING];
+		a.has_expiring = true;
 	}
 	ring_link_send(gc->home.link, &wire_gc_counted_msg, &a, from, true);
 }
@@ -74,6 +76,20 @@ static void attempt_stop(struct gc *gc)
 	gc->census.running = 0;
 }
 
+/* Locked keys are left out, so the highest count among the classes with @keys is the best. */
+static uint64_t expiring_of(const struct gc *gc, uint64_t keys)
+{
+	uint64_t most = 0;
+
+	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+		const struct gc_tally *t = &gc->census.tally[c];
+
+		if (t->done && t->keys == keys && t->expiring > most)
+			most = t->expiring;
+	}
+	return most;
+}
+
 static void census_end(struct gc *gc, int status, uint64_t keys)
 {
 	struct gc_census *s = &gc->census;
@@ -87,6 +103,7 @@ static void census_end(struct gc *gc, int status, uint64_t keys)
 		cds_list_del(&count->node);
 		count->status = status;
 		count->keys = keys;
+		count->expiring = expiring_of(gc, keys);
 		count->done(count);
 	}
 }
@@ -168,6 +185,7 @@ void gc_census_answer(struct gc *gc, const struct env_peer *from, const struct w
 			continue;
 		t->keys += a->keys;
 		t->doubts += a->doubts;
+		t->expiring += a->expiring;
 		t->tries = 0;
 		t->done = !a->has_next;
 		if (t->done || bytes_cmp(a->next, ring_key_bytes(&t->at)) <= 0) {
@@ -221,7 +239,7 @@ static void census_fire(void *ctx)
 		t->at = s->from;
 		t->tries = 0;
 		t->done = false;
-		t->keys = t->doubts = 0;
+		t->keys = t->doubts = t->expiring = 0;
 		gc_call_start(&t->call, ring_key_bytes(&t->at));
 	}
 }

@@ -59,6 +59,8 @@ struct gc_counters {
  * @status: 0, or -EAGAIN if the replicas differ or do not reply: read the range instead
  * @keys: result, without the grid's internal keys. It is exact if no key is created or deleted
  *	meanwhile and a majority of the replicas is up to date.
+ * @expiring: result: those with an expiry time that no transaction has locked; 0 without
+ *	struct gc_config.expiry
  * @node: private
  */
 struct gc_count {
@@ -68,6 +70,7 @@ struct gc_count {
 	struct bytes to;
 	int status;
 	uint64_t keys;
+	uint64_t expiring;
 	struct cds_list_head node;
 };
 

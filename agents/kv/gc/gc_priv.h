@@ -139,6 +139,7 @@ struct gc_tally {
 	bool done;
 	uint64_t keys;
 	uint64_t doubts;
+	uint64_t expiring;
 };
 
 /**

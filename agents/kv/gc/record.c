@@ -172,6 +172,15 @@ static uint64_t expiry_due(const struct gc *gc, struct bytes stored, const struc
 				 EXPIRY_STAGGER_US);
 }
 
+static void expiry_classify(const struct gc *gc, struct bytes stored, const struct gc_record *r,
+			    struct zone_facts *out)
+{
+	out->due_us[ZONE_EXPIRE] = expiry_due(gc, stored, r);
+	/* The kinds of a record must not change with gc_expiry_set(). */
+	if (out->due_us[ZONE_EXPIRE] != ZONE_NEVER && gc->cfg.expiry)
+		out->kinds |= 1U << ZONE_EXPIRING;
+}
+
 /* The owner in class 0 acts first. The others find work only if it has missed a record. */
 void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out)
 {
@@ -203,5 +212,5 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 			later(r.version.counter,
 			      gc->cfg.ids_ns / 1000 + class * (gc->cfg.grace_ns / 1000));
 	else
-		out->due_us[ZONE_EXPIRE] = expiry_due(gc, key, &r);
+		expiry_classify(gc, key, &r, out);
 }

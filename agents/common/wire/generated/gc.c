@@ -230,12 +230,19 @@ static const struct wire_field gc_counted_fields[] = {
 		.offset = offsetof(struct wire_gc_counted, next),
 		.has = offsetof(struct wire_gc_counted, has_next),
 	},
+	[5] = {
+		.name = "expiring",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_gc_counted, expiring),
+		.has = offsetof(struct wire_gc_counted, has_expiring),
+	},
 };
 
 const struct wire_set wire_gc_counted_set = {
 	.name = "gc-counted",
 	.fields = gc_counted_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_gc_counted),
 };

@@ -126,7 +126,9 @@ extern const struct wire_set wire_gc_count_set;
  * @doubts: Keys that an undecided transaction creates or deletes
  * @next: First key that was not counted; absent at the end of the range (at most 1024
  *   bytes)
+ * @expiring: Those of the keys that have an expiry time and no votes
  * @has_next: is @next there?
+ * @has_expiring: is @expiring there?
  */
 struct wire_gc_counted {
 	uint64_t op;
@@ -134,7 +136,9 @@ struct wire_gc_counted {
 	uint64_t keys;
 	uint64_t doubts;
 	struct bytes next;
+	uint64_t expiring;
 	bool has_next;
+	bool has_expiring;
 };
 
 extern const struct wire_set wire_gc_counted_set;
@@ -267,7 +271,7 @@ static inline int wire_gc_count_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole gc-counted message is never longer. */
-#define WIRE_GC_COUNTED_SIZE_MAX 1095
+#define WIRE_GC_COUNTED_SIZE_MAX 1109
 
 extern const struct wire_msg wire_gc_counted_msg;
 

@@ -157,7 +157,7 @@ enum call_result cmd_info_keyspace(struct call *c)
 	struct resp_reply text = { .grow = reply_grow };
 	const struct db_count *count = NULL;
 
-	if (may_count(c) && keys_count(c, 0, REDIS_DATABASES - 1, &count))
+	if (may_count(c) && census_now(c, &count))
 		return CALL_WAIT;
 	node_sections(c, &text);
 	keyspace_section(&text, count);

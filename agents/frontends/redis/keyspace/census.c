@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The Keyspace section of a plain INFO. Clients send INFO whenever they connect, and to a node that
+ * The Keyspace section of INFO. Clients send INFO whenever they connect, and to a node that
  * is cut off, so its cost and its wait are bounded. A census reads one page of each database. Of a
- * larger database it takes the number of keys as DBSIZE does, and extrapolates the rest.
+ * larger database it takes the numbers of keys as DBSIZE does, and the mean TTL from that page.
  */
 #include <frontends/redis/admin/admin.h>
 
@@ -12,6 +12,8 @@
 /* A census of more keys than this is reused for CENSUS_REUSE times the time that it took. */
 #define CENSUS_FEW     128
 #define CENSUS_REUSE   20
+/* In place of the number of a database: the replicas have no counts, so all keys are read. */
+#define SCANNING       UINT64_MAX
 
 /* Count the page that starts in database *@db, and advance *@db to the first incomplete one. */
 static enum call_result census_page(struct call *c, struct span *s, uint64_t *db)
@@ -19,7 +21,7 @@ static enum call_result census_page(struct call *c, struct span *s, uint64_t *db
 	struct db_count *count = &c->work->counts[*db];
 	struct call in = *c;
 	struct bytes key;
-	uint64_t keys = 0;
+	uint64_t keys = 0, expires;
 	bool whole = !s->more ||
 		     (s->n && db_key_split(s->items[s->n - 1].key, &in.db, &key) && in.db > *db);
 	enum call_result res;
@@ -34,25 +36,25 @@ static enum call_result census_page(struct call *c, struct span *s, uint64_t *db
 	res = db_size(&in, &keys);
 	if (res)
 		return res;
+	expires = c->work->size_count->expiring;
 	db_size_stop(c->work);
-	if (count->keys) {
-		count->ttl_ms *= (double)keys / (double)count->keys;
-		count->expires = count->expires * keys / count->keys;
-	}
+	if (count->expires)
+		count->ttl_ms *= (double)expires / (double)count->expires;
+	count->expires = expires;
 	count->keys = keys;
 	++*db;
 	return CALL_DONE;
 }
 
-static enum call_result cmd_census(struct call *c)
+/* Fill in struct work.counts. Return: CALL_FAILED if the replicas cannot count. */
+static enum call_result census_count(struct call *c)
 {
-	struct redis_census *census = &c->r->census;
-	uint64_t now = env_now(c->r->config.env), keys = 0, *db = &c->cmd->sum;
+	uint64_t *db = &c->cmd->sum;
 	enum call_result res = CALL_DONE;
 	struct work *w = c->work;
 	struct span *s;
 
-	w->counts = w->counts ?: work_mem(w, &w->keep, sizeof(census->count));
+	w->counts = w->counts ?: work_mem(w, &w->keep, sizeof(c->r->census.count));
 	if (!w->counts)
 		return CALL_WAIT;
 	while (*db < REDIS_DATABASES) {
@@ -63,7 +65,32 @@ static enum call_result cmd_census(struct call *c)
 			return res;
 		work_forget(w, s);
 	}
-	memcpy(census->count, w->counts, sizeof(census->count));
+	return CALL_DONE;
+}
+
+enum call_result census_now(struct call *c, const struct db_count **count)
+{
+	if (!work_strict(c->work) && c->cmd->sum != SCANNING) {
+		enum call_result res = census_count(c);
+
+		*count = c->work->counts;
+		if (res != CALL_FAILED)
+			return res;
+		c->cmd->sum = SCANNING;
+		c->work->counts = NULL;
+	}
+	return keys_count(c, 0, REDIS_DATABASES - 1, count);
+}
+
+static enum call_result cmd_census(struct call *c)
+{
+	struct redis_census *census = &c->r->census;
+	uint64_t now = env_now(c->r->config.env), keys = 0;
+	enum call_result res = census_count(c);
+
+	if (res)
+		return res;
+	memcpy(census->count, c->work->counts, sizeof(census->count));
 	for (uint32_t i = 0; i < REDIS_DATABASES; i++)
 		keys += census->count[i].keys;
 	census->known = true;

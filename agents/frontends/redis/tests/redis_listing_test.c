@@ -53,6 +53,22 @@ static void test_key_listings_leave_out_values(void **state)
 	assert_int_equal(strlen(call(c, "RANGE k77 k78")), strlen("[nil [k77 ]]") + 30000);
 }
 
+/* The keys with an expiry time come after the first page. */
+static void test_info_keyspace_does_not_scan(void **state)
+{
+	struct conn *c = filled("'set', 'k' .. i, v", 8000, 10);
+
+	check(c, "EVAL \"for i = 1, 700 do redis.call('set', 'z' .. i, 1, 'ex', 999) end\" 0",
+	      "nil");
+	check(c, "PERSIST z1", "1");
+	check(c, "DEL z2", "1");
+	check(c, "EXPIRE k7999 999", "1");
+	net_run(100 * ENV_MS);
+	scan_bytes = 0;
+	assert_non_null(strstr(call(c, "INFO keyspace"), "db0:keys=8699,expires=699,"));
+	assert_in_range(scan_bytes, 1, MIB / 2);
+}
+
 /* With whole values these are more pages than a transaction may lock. */
 static void test_script_deletes_by_pattern(void **state)
 {
@@ -214,6 +230,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		NET_TEST(test_key_listings_leave_out_values),
+		NET_TEST(test_info_keyspace_does_not_scan),
 		NET_TEST(test_script_deletes_by_pattern),
 		NET_TEST(test_flush_lists_each_key_about_once),
 		NET_TEST(test_keys_keeps_only_matches),

@@ -228,11 +228,17 @@ static inline void node_kill(uint32_t i)
 	crash(&net.g, i, 0);
 }
 
+static inline void node_configure(struct node_config *cfg, uint32_t i)
+{
+	cfg->expiry = redis_expiry;
+}
+
 static inline void net_start(uint64_t seed)
 {
 	memset(&net, 0, sizeof(net));
 	net.g.now_ns = ENV_SEC;
 	net.g.ops_max = 32;
+	net.g.configure = node_configure;
 	rng_seed(&net.g.rng, seed);
 	boot_settled(&net.g, NODES);
 	for (uint32_t i = 0; i < NODES; i++)

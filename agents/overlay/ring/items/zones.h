@@ -21,8 +21,17 @@
  * @ZONE_LIVE: it has a value
  * @ZONE_VOTES: it has votes
  * @ZONE_DOUBT: an undecided transaction creates or deletes the key
+ * @ZONE_EXPIRING: its value has an expiry time, and it has no votes
  */
-enum zone_kind { ZONE_ANY, ZONE_VISIBLE, ZONE_LIVE, ZONE_VOTES, ZONE_DOUBT, ZONE_KINDS };
+enum zone_kind {
+	ZONE_ANY,
+	ZONE_VISIBLE,
+	ZONE_LIVE,
+	ZONE_VOTES,
+	ZONE_DOUBT,
+	ZONE_EXPIRING,
+	ZONE_KINDS
+};
 
 /**
  * enum zone_job - why a record may need attention later
