@@ -52,7 +52,7 @@ bool snapshot_due(struct work *w);
 /* That validation has succeeded: go on reading. */
 void snapshot_take(struct work *w);
 
-/* Return: the time as of which @key, or the range that starts there, is read; 0 for now. */
+/* Return: the time as of which @key, or the range that starts there, is read; 0: the present. */
 uint64_t snapshot_time(const struct work *w, struct bytes key);
 
 /* Has the attempt read nothing but elements since its snapshot was taken? */

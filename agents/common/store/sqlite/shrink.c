@@ -137,12 +137,10 @@ void shrink_committed(struct shrink *s, const struct kv_db *db, struct store_ite
 		shrink_abandon(s);
 }
 
-bool shrink_abandon(struct shrink *s)
+void shrink_abandon(struct shrink *s)
 {
-	if (!s->compaction)
-		return false;
-	compaction_end(s, -ECANCELED);
-	return true;
+	if (s->compaction)
+		compaction_end(s, -ECANCELED);
 }
 
 enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager)

@@ -69,7 +69,7 @@ enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager);
 void shrink_committed(struct shrink *s, const struct kv_db *db, struct store_item *const *items,
 		      uint32_t n);
 
-/* Abandon the compaction, if there is one, and delete its copy. Return: whether there was one. */
-bool shrink_abandon(struct shrink *s);
+/* Abandon the compaction, if there is one, and delete its copy. */
+void shrink_abandon(struct shrink *s);
 
 #endif
