@@ -31,6 +31,9 @@
 /* The store is idle after so many looks with so few batches each. */
 #define IDLE_LOOKS	6
 #define IDLE_BATCHES	8
+/* After a look that found this many new items, the log keeps its free segments for this many looks. */
+#define BURST_ITEMS	256
+#define BURST_LOOKS	60
 /* Changes reach the database within so many looks; in an idle store at once from this size on. */
 #define MOVE_LOOKS	600
 #define MOVE_BYTES_IDLE 4096
@@ -49,8 +52,10 @@
  * @credit: disk space that added data may take before the free space is measured again
  * @low: space is so low that the files are kept as small as possible
  * @batches: accepted until the last look
+ * @items: their operations
  * @moves: completed until then
  * @idle: consecutive looks that found few new batches
+ * @burst: looks for which another burst of writes is still expected
  * @unmoved: looks since the last move
  * @folder: the directory
  */
@@ -64,8 +69,10 @@ struct store_disk {
 	uint64_t credit;
 	bool low;
 	uint64_t batches;
+	uint64_t items;
 	uint64_t moves;
 	uint32_t idle;
+	uint32_t burst;
 	uint32_t unmoved;
 	char folder[PATH_BYTES_MAX];
 };
@@ -118,7 +125,8 @@ static void space_measure(struct store_disk *d)
 	d->low = d->credit < reserve;
 	d->credit += pages_credit(d, free, reserve);
 	move_size_set(d);
-	store_log_file_shed(d->log, d->low || d->idle >= IDLE_LOOKS);
+	/* A new segment is filled with zeros first, so a burst without free ones writes twice as much. */
+	store_log_file_shed(d->log, d->low || (d->idle >= IDLE_LOOKS && !d->burst));
 }
 
 static bool may_grow(void *ctx, uint64_t bytes)
@@ -290,7 +298,9 @@ void store_disk_look(struct store_disk *d)
 	store_journal_stats(d->journal, &stats);
 	d->idle = stats.batches - d->batches < IDLE_BATCHES ? d->idle + 1 : 0;
 	d->unmoved = stats.moves == d->moves ? d->unmoved + 1 : 0;
+	d->burst = stats.items - d->items >= BURST_ITEMS ? BURST_LOOKS : d->burst - (d->burst > 0);
 	d->batches = stats.batches;
+	d->items = stats.items;
 	d->moves = stats.moves;
 	store_journal_unthrottle(d->journal);
 	store_log_file_retry(d->log);

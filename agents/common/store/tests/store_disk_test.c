@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include <glob.h>
 #include <signal.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
@@ -290,6 +291,46 @@ static void test_full_disk_uses_free_pages(void **state)
 	assert_true(db_size() >= 23 * MIB);
 }
 
+/* Look this many times. Return: the segments of the log afterwards. */
+static size_t segments_after(int looks)
+{
+	char pattern[128];
+	size_t n;
+	glob_t g;
+
+	for (int i = 0; i < looks; i++) {
+		store_disk_look(disk);
+		usleep(5000);
+		store_disk_poll(disk);
+	}
+	snprintf(pattern, sizeof(pattern), "%s/store.log/*.log", dir);
+	assert_int_equal(glob(pattern, 0, NULL, &g), 0);
+	n = g.gl_pathc;
+	globfree(&g);
+	return n;
+}
+
+static void test_segments_outlast_a_pause(void **state)
+{
+	struct store_disk_config config = { .folder = dir, .wakeup = on_wakeup };
+	char reason[STORE_REASON_MAX];
+	static char value[40001];
+	size_t n;
+
+	disk_size = disk_free = 4096 * MIB;
+	assert_int_equal(store_disk_open(&config, &disk, reason), 0);
+	for (int i = 0; i < 600; i++) {
+		memset(value, 'a' + i % 26, sizeof(value) - 1);
+		set(0, value);
+	}
+	n = segments_after(1);
+	assert_true(n >= 5);
+	/* One may have become the spare segment. */
+	assert_true(segments_after(50) >= n - 1);
+	for (int i = 0; segments_after(1) > 1; i++)
+		assert_true(i < 6000);
+}
+
 /* Close the store, and run a statement on its database. Return: the number that it yields. */
 static int64_t query(const char *sql)
 {
@@ -402,6 +443,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full_disk_uses_free_pages, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_segments_outlast_a_pause, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
