@@ -695,6 +695,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("link_sent", node->link.sent);
 	SHOW("link_batches", node->link.batches);
 	SHOW("link_looped", node->link.looped);
+	SHOW("link_peers_full", node->link.peers_full);
 	SHOW("link_refused", node->link.refused);
 	SHOW("suspect_pings", node->suspect.pings);
 	SHOW("suspect_pongs", node->suspect.pongs);

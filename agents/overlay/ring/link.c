@@ -40,23 +40,47 @@ bool ring_batch_next(struct bytes messages, size_t *pos, struct wire_header *h)
 	return true;
 }
 
-static struct ring_link_peer *peer_slot(struct ring_link *l, const struct xos_id *id)
+/* Slot @i of those that the node may take. */
+static struct ring_link_peer *peer_slot(struct ring_link *l, const struct xos_id *id, uint32_t i)
 {
-	return &l->peer[be32_load(id->b + XOS_ID_LEN - 4) % RING_LINK_PEERS];
+	return &l->peer[(be32_load(id->b + XOS_ID_LEN - 4) + i) % RING_LINK_PEERS];
+}
+
+/* Return: the node's entry, which may have expired, or NULL. */
+static struct ring_link_peer *peer_find(struct ring_link *l, const struct xos_id *id)
+{
+	for (uint32_t i = 0; i < RING_LINK_PROBES; i++) {
+		if (xos_id_eq(&peer_slot(l, id, i)->id, id))
+			return peer_slot(l, id, i);
+	}
+	return NULL;
 }
 
 void ring_link_heard(struct ring_link *l, const struct env_peer *from, const struct wire_header *h)
 {
-	if (h->flags & l->flags & WIRE_FLAG_BATCHES && !xos_id_is_zero(&from->id))
-		*peer_slot(l, &from->id) =
-			(struct ring_link_peer){ from->id, env_now(l->env) + ACCEPTS_NS };
+	struct ring_link_peer *p;
+	uint64_t now;
+
+	if (!(h->flags & l->flags & WIRE_FLAG_BATCHES) || xos_id_is_zero(&from->id))
+		return;
+	now = env_now(l->env);
+	p = peer_find(l, &from->id);
+	/* Active nodes keep their slots. If they evicted each other, neither would get bulk requests. */
+	for (uint32_t i = 0; !p && i < RING_LINK_PROBES; i++) {
+		if (now >= peer_slot(l, &from->id, i)->until_ns)
+			p = peer_slot(l, &from->id, i);
+	}
+	if (p)
+		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS };
+	else
+		l->peers_full++;
 }
 
 bool ring_link_accepts(struct ring_link *l, const struct xos_id *id)
 {
-	const struct ring_link_peer *p = peer_slot(l, id);
+	const struct ring_link_peer *p = peer_find(l, id);
 
-	return xos_id_eq(&p->id, id) && env_now(l->env) < p->until_ns;
+	return p && env_now(l->env) < p->until_ns;
 }
 
 /* Return: 0, or -ENOBUFS if the messages are still in the outbox. */
@@ -65,6 +89,7 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	uint8_t *front = o->messages.data - OUTBOX_FRONT;
 	size_t len = OUTBOX_FRONT + o->messages.len;
 	uint16_t type = be16_load(o->messages.data);
+	struct ring_link_peer *peer;
 	uint8_t first[WIRE_TLV_LEN];
 	int err;
 
@@ -84,8 +109,9 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	if (err == -ENOBUFS && env_now(l->env) < o->until_ns)
 		return err;
 	/* Later messages are sent at once, so that their senders see the error. */
-	if (err)
-		peer_slot(l, &o->to.id)->until_ns = 0;
+	peer = err ? peer_find(l, &o->to.id) : NULL;
+	if (peer)
+		peer->until_ns = 0;
 	l->refused += err ? o->n : 0;
 	l->batches += !err && o->n > 1;
 	o->n = 0;
@@ -203,7 +229,7 @@ static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer
 	l->outbox_n++;
 	o->to = *to;
 	o->urgent = false;
-	o->until_ns = peer_slot(l, &to->id)->until_ns;
+	o->until_ns = peer_find(l, &to->id)->until_ns;
 	link_arm(l);
 	return o;
 }

@@ -21,8 +21,9 @@
 /* Longest batch, and nodes for which one is collected at once. Other messages are sent singly. */
 #define RING_LINK_BATCH_MAX (32 * 1024)
 #define RING_LINK_OUTBOXES  16
-/* Slots of the cache of nodes that accept batches. */
+/* Slots of the cache of nodes that accept batches, and those that one node may take. */
 #define RING_LINK_PEERS	    256
+#define RING_LINK_PROBES    32
 
 /**
  * struct ring_link_peer - a node that accepts batches
@@ -65,6 +66,7 @@ struct ring_outbox {
  * @outbox_n: outboxes in use
  * @outbox: outboxes
  * @peer: nodes that accept batches
+ * @peers_full: messages from nodes that found no slot in @peer
  * @batches: batches sent
  * @sent: messages sent
  * @looped: messages to the node itself
@@ -84,6 +86,7 @@ struct ring_link {
 	uint32_t outbox_n;
 	struct ring_outbox outbox[RING_LINK_OUTBOXES];
 	struct ring_link_peer peer[RING_LINK_PEERS];
+	uint64_t peers_full;
 	uint64_t batches;
 	uint64_t sent;
 	uint64_t looped;

@@ -162,6 +162,27 @@ static void test_silent_peer_gets_no_batches(void **state)
 	assert_int_equal(t.packets, 2);
 }
 
+/* Node @i of some whose identifiers end as that of the peer. Return: whether it gets batches. */
+static bool similar_heard(uint8_t i)
+{
+	const struct env_peer other = { .id = { { 3, i } } };
+
+	ring_link_heard(&t.link, &other, &(struct wire_header){ .flags = WIRE_FLAG_BATCHES });
+	return ring_link_accepts(&t.link, &other.id);
+}
+
+static void test_similar_peers_all_get_batches(void **state)
+{
+	for (uint8_t i = 1; i < RING_LINK_PROBES; i++)
+		assert_true(similar_heard(i));
+	assert_false(similar_heard(0));
+	assert_int_equal(t.link.peers_full, 1);
+	assert_true(ring_link_accepts(&t.link, &peer.id));
+	pass(2 * ENV_SEC);
+	assert_true(similar_heard(0));
+	assert_false(ring_link_accepts(&t.link, &peer.id));
+}
+
 static void defer(void)
 {
 	struct wire_dht_write m = { .op = t.queued++, .key = bytes_str("k") };
@@ -197,6 +218,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_full_queue_loses_nothing, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_unreachable_peer_is_reported, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_silent_peer_gets_no_batches, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_similar_peers_all_get_batches, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_deferred_message_joins_the_next, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_deferred_message_waits_2_ms, setup, teardown),
