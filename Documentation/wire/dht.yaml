@@ -21,6 +21,10 @@ definitions:
     type: const
     value: 65536
     doc: Greatest length of a value, in bytes.
+  - name: group-values-len
+    type: const
+    value: 65792
+    doc: Bytes of the values in one dht-versions-answer. Any one value fits, with the lengths of 64.
   - name: dht-scope-len
     type: const
     value: 24576
@@ -609,6 +613,7 @@ messages:
       - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class that is asked. }
       - { name: epoch, type: u64, required: true, doc: Epoch of the arc as the sender knows it. }
       - { name: keys, type: binary, multi-attr: true, max-count: 64, min-len: 1, max-len: key-len, required: true, doc: Keys. }
+      - { name: with-values, type: flag, doc: "The sender is not a replica, and needs the values too." }
   - name: dht-versions-answer
     doc: Response to dht-versions.
     attributes:
@@ -617,6 +622,7 @@ messages:
       - { name: settled, type: u64, required: true, doc: "Bit N is set if the sender serves key N with these epochs, and its version is durable and not in doubt." }
       - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in dht-read-answer." }
       - { name: versions, type: binary, max-len: 1024, required: true, doc: "Counter and writer of each key, 8 bytes each; zeros if it has no item." }
+      - { name: values, type: binary, max-len: group-values-len, doc: "If requested: for each key a length (4 bytes) and the value, or only 2^32 - 1 if it has none or is not settled. A key whose value does not fit is not settled." }
   - name: dht-pin-prefix
     doc: As dht-pin, for the keys with a prefix. It does not restrict votes or load balancing.
     attributes:

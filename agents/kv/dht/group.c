@@ -2,16 +2,15 @@
 #include <kv/dht/group.h>
 
 #include <common/base/be.h>
-#include <overlay/ring/items/prefetch.h>
 
-/* Keys of a group; each has a bit in a word. */
-#define GROUP_KEYS  64
 /* Groups that take further keys; they differ in their replicas. */
-#define GROUPS_OPEN 4
+#define GROUPS_OPEN 32
 /* A node groups its reads for this long after it has had 1/32 of its limit in flight. */
 #define BUSY_NS	    (100 * ENV_MS)
 /* Longest wait for the other replicas. It is shorter when they usually respond quickly. */
 #define PATIENCE_NS (50 * ENV_MS)
+/* Bytes of values that a group aims at, so that longer ones than expected still fit. */
+#define VALUES_GOAL (WIRE_GROUP_VALUES_LEN / 2)
 
 enum group_state { GROUP_FREE, GROUP_OPEN, GROUP_ASKED, GROUP_ENDING };
 
@@ -22,6 +21,13 @@ struct group_replica {
 	bool answered;
 };
 
+/* The other replicas for a key. @remote: this node is not one of its replicas. */
+struct group_choice {
+	bool remote;
+	uint32_t n;
+	const struct dht_cached *owner[DHT_QUORUM_MAX];
+};
+
 /**
  * struct dht_group - reads that share their requests
  * @dht: dht
@@ -29,14 +35,17 @@ struct group_replica {
  * @id: number in the requests; its low 16 bits are the index of the group
  * @timer: sends the requests, or ends the wait for the responses
  * @started_ns: when the first read joined
+ * @remote: this node is not a replica, and the values come from the first of @replica
  * @replica_n: other replicas
  * @replica: these
  * @said_n: responses
  * @said: their epochs, and then those of this node
  * @settled: a bit for each key on which all responses agree
+ * @values_len: bytes of @values
  * @n: reads
  * @op: the reads; NULL for one that has ended
  * @version: their versions in the responses
+ * @values: as in the response
  */
 struct dht_group {
 	struct dht *dht;
@@ -44,22 +53,28 @@ struct dht_group {
 	uint64_t id;
 	struct env_timer timer;
 	uint64_t started_ns;
+	bool remote;
 	uint32_t replica_n;
 	struct group_replica replica[DHT_QUORUM_MAX];
 	uint32_t said_n;
 	struct ring_said said[DHT_QUORUM_MAX];
 	uint64_t settled;
+	uint32_t values_len;
 	uint32_t n;
 	struct dht_op *op[GROUP_KEYS];
 	struct dht_version version[GROUP_KEYS];
+	uint8_t *values;
 };
 
 /**
  * struct dht_groups - all groups of a node
  * @reads: reads in groups
  * @busy_until_ns: reads are grouped until then
+ * @late_until_ns: they are not until then, because a response was late
  * @rtt_ns: moving average of the time that a group waits
- * @open: groups in GROUP_OPEN, or NULL
+ * @value_len: mean length of the values in the last response
+ * @open_n: groups in GROUP_OPEN
+ * @open: these
  * @record: the record whose value a caller is being given
  * @n: groups
  * @group: groups
@@ -67,58 +82,15 @@ struct dht_group {
 struct dht_groups {
 	uint32_t reads;
 	uint64_t busy_until_ns;
+	uint64_t late_until_ns;
 	uint64_t rtt_ns;
+	uint32_t value_len;
+	uint32_t open_n;
 	struct dht_group *open[GROUPS_OPEN];
 	uint8_t *record;
 	uint32_t n;
 	struct dht_group group[];
 };
-
-/* Prefetch the records of as many of the first keys as the store takes at once. */
-static void keys_prefetch(struct dht *dht, uint8_t class, const struct bytes *keys, size_t n)
-{
-	struct page_prefetch ahead;
-
-	page_prefetch_init(&ahead);
-	for (size_t k = 0; k < n && k < STORE_PREFETCH_MAX; k++)
-		page_prefetch_add(&ahead, class, keys[k]);
-	page_prefetch_run(&ahead, dht->store);
-}
-
-/* --- replica ------------------------------------------------------------------------- */
-
-static void versions_serve(struct dht *dht, const struct env_peer *from,
-			   const struct wire_dht_versions *q)
-{
-	struct wire_dht_versions_answer a = { .op = q->op, .class = q->class };
-	uint8_t versions[16 * GROUP_KEYS], epochs[RING_EPOCHS_LEN];
-	struct ring_epochs first = { 0 };
-	struct dht_settled s;
-	struct bytes keys[GROUP_KEYS];
-	size_t pos = 0, n = 0;
-
-	while (n < GROUP_KEYS && wire_bytes_list_next(&q->keys, &pos, &keys[n]))
-		n++;
-	for (size_t i = 0; i < n; i++) {
-		bool ok;
-
-		if (i % STORE_PREFETCH_MAX == 0)
-			keys_prefetch(dht, q->class, keys + i, n - i);
-		ok = dht_replica_settled(dht, q->class, keys[i], dht->record, &s) &&
-		     s.epochs.v[q->class] == q->epoch;
-		if (ok && !a.settled)
-			first = s.epochs;
-		ok = ok && !memcmp(first.v, s.epochs.v, sizeof(first.v));
-		a.settled |= (uint64_t)ok << i;
-		be64_store(versions + 16 * i, ok ? s.item.counter : 0);
-		be64_store(versions + 16 * i + 8, ok ? s.item.writer : 0);
-	}
-	a.versions = bytes_of(versions, 16 * n);
-	a.epochs = ring_epochs_put(&first, epochs);
-	ring_link_send(dht->link, &wire_dht_versions_answer_msg, &a, from, true);
-}
-
-/* --- coordinator --------------------------------------------------------------------- */
 
 static struct dht_op *op_take(struct dht_group *g, uint32_t i)
 {
@@ -130,16 +102,35 @@ static struct dht_op *op_take(struct dht_group *g, uint32_t i)
 	return op;
 }
 
+/* End read @i with the version of the responses. @value: NULL if the key has none. */
+static void op_end(struct dht_group *g, uint32_t i, const struct bytes *value, uint64_t now)
+{
+	struct dht *dht = g->dht;
+	struct dht_op *op;
+
+	/* The chunks of a large value need a task. */
+	if (value && dht_head_len(*value))
+		return;
+	op = op_take(g, i);
+	op->status = value ? 0 : -ENOENT;
+	op->version = g->version[i];
+	op->value = value ? *value : bytes_of(NULL, 0);
+	op->len = (uint32_t)op->value.len;
+	dht->count.ops++;
+	dht->count.grouped_reads++;
+	histogram_add(&dht->latency, now - g->started_ns);
+	op->done(op);
+}
+
 /* End read @i if this node's replica completes its quorum. */
 static void op_confirm(struct dht_group *g, uint32_t i, uint64_t now)
 {
 	struct dht *dht = g->dht;
 	const struct ring_arc *arc = ring_arc(dht->ring);
-	struct dht_op *op = g->op[i];
 	struct dht_version own;
 	struct dht_settled s;
 
-	if (!arc || !dht_replica_settled(dht, arc->class, op->key, dht->groups->record, &s))
+	if (!arc || !dht_replica_settled(dht, arc->class, g->op[i]->key, dht->groups->record, &s))
 		return;
 	own = (struct dht_version){ s.item.counter, s.item.writer };
 	g->said[g->said_n] = (struct ring_said){ .class = arc->class, .epochs = s.epochs };
@@ -150,18 +141,8 @@ static void op_confirm(struct dht_group *g, uint32_t i, uint64_t now)
 		if (!ring_agree(&g->said[k], &g->said[g->said_n]) && !MUTANT(dht_group_any_epoch))
 			return;
 	}
-	if ((dht_version_cmp(&own, &g->version[i]) && !MUTANT(dht_group_trusts_own)) ||
-	    dht_head_len(s.item.value))
-		return;
-	op_take(g, i);
-	op->status = own.counter && !s.item.tombstone ? 0 : -ENOENT;
-	op->version = own;
-	op->value = op->status ? bytes_of(NULL, 0) : s.item.value;
-	op->len = (uint32_t)op->value.len;
-	dht->count.ops++;
-	dht->count.grouped_reads++;
-	histogram_add(&dht->latency, now - g->started_ns);
-	op->done(op);
+	if (!dht_version_cmp(&own, &g->version[i]) || MUTANT(dht_group_trusts_own))
+		op_end(g, i, own.counter && !s.item.tombstone ? &s.item.value : NULL, now);
 }
 
 static void group_confirm(struct dht_group *g, uint64_t now)
@@ -179,12 +160,33 @@ static void group_confirm(struct dht_group *g, uint64_t now)
 			if (g->op[i])
 				keys[n++] = g->op[i]->key;
 		}
-		keys_prefetch(g->dht, class, keys, n);
+		group_prefetch(g->dht, class, keys, n);
 		for (uint32_t i = first; i < end; i++) {
 			if (g->op[i] && g->settled >> i & 1)
 				op_confirm(g, i, now);
 		}
 	}
+}
+
+/* End the reads on which a majority of other nodes agrees. */
+static void values_deliver(struct dht_group *g, uint64_t now)
+{
+	struct bytes rest = bytes_of(g->values, g->values_len);
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < g->n && rest.len >= 4; i++) {
+		bool found = be32_load(rest.data) != GROUP_NO_VALUE;
+		struct bytes value = bytes_of(rest.data + 4, found ? be32_load(rest.data) : 0);
+
+		if (value.len > rest.len - 4 || value.len > DHT_INLINE_MAX)
+			return;
+		rest = bytes_of(value.data + value.len, rest.len - 4 - value.len);
+		n += found;
+		if (g->op[i] && g->settled >> i & 1)
+			op_end(g, i, found ? &value : NULL, now);
+	}
+	if (n)
+		g->dht->groups->value_len = g->values_len / n;
 }
 
 /* End all reads, or continue them singly. Their callers may start and stop other reads meanwhile. */
@@ -194,7 +196,10 @@ static void group_end(struct dht_group *g)
 
 	g->state = GROUP_ENDING;
 	env_timer_cancel(g->dht->env, &g->timer);
-	group_confirm(g, now);
+	if (g->remote)
+		values_deliver(g, now);
+	else
+		group_confirm(g, now);
 	for (uint32_t i = 0; i < g->n; i++) {
 		if (!g->op[i])
 			continue;
@@ -206,9 +211,11 @@ static void group_end(struct dht_group *g)
 
 static void group_close(struct dht_group *g)
 {
-	for (uint32_t i = 0; i < GROUPS_OPEN; i++) {
-		if (g->dht->groups->open[i] == g)
-			g->dht->groups->open[i] = NULL;
+	struct dht_groups *all = g->dht->groups;
+
+	for (uint32_t i = 0; i < all->open_n; i++) {
+		if (all->open[i] == g)
+			all->open[i] = all->open[--all->open_n];
 	}
 }
 
@@ -231,6 +238,7 @@ static void group_send(struct dht_group *g)
 	for (uint32_t i = 0; i < g->replica_n; i++) {
 		m.class = g->replica[i].class;
 		m.epoch = g->replica[i].epoch;
+		m.with_values = g->remote && !i;
 		if (!g->n || ring_link_send(dht->link, &wire_dht_versions_msg, &m,
 					    &g->replica[i].peer, true)) {
 			g->settled = 0;
@@ -258,6 +266,7 @@ static void group_fire(void *ctx)
 	}
 	rtt_sample(g);
 	g->dht->wide_until_ns = env_now(g->dht->env) + DHT_WIDE_NS;
+	g->dht->groups->late_until_ns = g->dht->wide_until_ns;
 	g->settled = 0;
 	group_end(g);
 }
@@ -291,6 +300,10 @@ static void versions_answered(struct dht *dht, const struct env_peer *from,
 	g = &dht->groups->group[a->op & 0xffff];
 	r->answered = true;
 	g->settled &= MUTANT(dht_group_ignores_doubt) ? UINT64_MAX : a->settled;
+	if (g->remote && r == g->replica && a->values.len) {
+		g->values_len = (uint32_t)a->values.len;
+		memcpy(g->values, a->values.data, a->values.len);
+	}
 	said = &g->said[g->said_n];
 	said->class = a->class;
 	ring_epochs_get(&said->epochs, a->epochs);
@@ -303,7 +316,7 @@ static void versions_answered(struct dht *dht, const struct env_peer *from,
 			g->settled &= ~(1ULL << i);
 		g->version[i] = v;
 	}
-	if (!ring_agreed(g->said, g->said_n + 1, g->said_n + 1))
+	if (!ring_agreed(g->said, g->said_n + 1, g->said_n + 1) && !MUTANT(dht_group_any_epoch))
 		g->settled = 0;
 	if (++g->said_n < g->replica_n)
 		return;
@@ -311,99 +324,102 @@ static void versions_answered(struct dht *dht, const struct env_peer *from,
 	group_end(g);
 }
 
-/* The other replicas of a majority for @key. Return: their number, or 0 if too few are known. */
-static uint32_t replicas_choose(struct dht *dht, uint8_t own, struct bytes key, uint64_t now,
-				const struct dht_cached **out)
+/* Choose the replicas that are a majority for @key, with this node if it is one. Return: success. */
+static bool replicas_choose(struct dht *dht, struct bytes key, uint64_t now, struct group_choice *c)
 {
-	uint32_t classes = ring_replicas(dht->ring), n = 0;
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	uint32_t classes = ring_replicas(dht->ring), others, wanted, base;
 	/* The choice changes slowly, so that reads of the same moment share a group. */
 	uint32_t first = (uint32_t)(now / DHT_HEDGE_NS);
 
-	for (uint32_t i = 0; i + 1 < classes && n < classes / 2; i++) {
-		uint8_t class = (uint8_t)((own + 1 + (first + i) % (classes - 1)) % classes);
+	c->remote = !arc || !ring_arc_has(arc, key);
+	c->n = 0;
+	base = c->remote ? 0 : arc->class + 1u;
+	others = classes - !c->remote;
+	wanted = classes / 2 + (c->remote && !MUTANT(dht_group_of_minority));
+	for (uint32_t i = 0; i < others && c->n < wanted; i++) {
+		uint8_t class = (uint8_t)((base + (first + i) % others) % classes);
 
-		out[n] = dht_cache_find(dht, class, key);
-		n += out[n] && ring_link_accepts(dht->link, &out[n]->owner.id);
+		c->owner[c->n] = dht_cache_find(dht, class, key);
+		c->n += c->owner[c->n] && ring_link_accepts(dht->link, &c->owner[c->n]->owner.id);
 	}
-	return n == classes / 2 ? n : 0;
+	return c->n && c->n == wanted;
 }
 
-static bool group_has(const struct dht_group *g, const struct dht_cached **owners, uint32_t n)
+static bool group_has(const struct dht_group *g, const struct group_choice *c)
 {
-	for (uint32_t i = 0; i < n; i++) {
-		if (!xos_id_eq(&g->replica[i].peer.id, &owners[i]->owner.id) ||
-		    g->replica[i].epoch != owners[i]->arc.epoch)
+	if (g->remote != c->remote)
+		return false;
+	for (uint32_t i = 0; i < c->n; i++) {
+		if (!xos_id_eq(&g->replica[i].peer.id, &c->owner[i]->owner.id) ||
+		    g->replica[i].epoch != c->owner[i]->arc.epoch)
 			return false;
 	}
 	return true;
 }
 
-static struct dht_group *group_open(struct dht *dht, const struct dht_cached **owners, uint32_t n)
+static struct dht_group *group_open(struct dht *dht, const struct group_choice *c)
 {
 	struct dht_groups *all = dht->groups;
 	struct dht_group *g = all->group;
 
 	while (g < all->group + all->n && g->state != GROUP_FREE)
 		g++;
-	if (g == all->group + all->n)
+	if (g == all->group + all->n || all->open_n == GROUPS_OPEN) {
+		dht->count.groups_full++;
 		return NULL;
+	}
 	memset(g, 0, offsetof(struct dht_group, op));
 	g->dht = dht;
 	g->state = GROUP_OPEN;
 	g->id = ++dht->gen << 16 | (uint64_t)(g - all->group);
 	g->started_ns = env_now(dht->env);
 	g->settled = UINT64_MAX;
-	g->replica_n = n;
-	for (uint32_t i = 0; i < n; i++)
-		g->replica[i] = (struct group_replica){ .peer = owners[i]->owner,
-							.epoch = owners[i]->arc.epoch,
-							.class = owners[i]->arc.class };
+	g->remote = c->remote;
+	g->replica_n = c->n;
+	for (uint32_t i = 0; i < c->n; i++)
+		g->replica[i] = (struct group_replica){ .peer = c->owner[i]->owner,
+							.epoch = c->owner[i]->arc.epoch,
+							.class = c->owner[i]->arc.class };
 	g->timer = (struct env_timer){ .fire = group_fire, .ctx = g };
 	env_timer_set(dht->env, &g->timer, 0);
+	all->open[all->open_n++] = g;
 	return g;
 }
 
 /* The open group for these replicas, a new one if there is none. Return: NULL over a limit. */
-static struct dht_group *group_get(struct dht *dht, const struct dht_cached **owners, uint32_t n)
+static struct dht_group *group_get(struct dht *dht, const struct group_choice *c)
 {
-	struct dht_group **open = dht->groups->open, **free = NULL;
+	const struct dht_groups *all = dht->groups;
 
-	for (uint32_t i = 0; i < GROUPS_OPEN; i++) {
-		if (open[i] && group_has(open[i], owners, n))
-			return open[i];
-		if (!open[i])
-			free = &open[i];
+	for (uint32_t i = 0; i < all->open_n; i++) {
+		if (group_has(all->open[i], c))
+			return all->open[i];
 	}
-	if (free)
-		*free = group_open(dht, owners, n);
-	dht->count.groups_full += !free || !*free;
-	return free ? *free : NULL;
+	return group_open(dht, c);
 }
 
 bool group_join(struct dht *dht, struct dht_op *op)
 {
-	const struct dht_cached *owners[DHT_QUORUM_MAX];
-	const struct ring_arc *arc = ring_arc(dht->ring);
 	struct dht_groups *all = dht->groups;
 	uint64_t now = env_now(dht->env);
+	struct group_choice c;
 	struct dht_group *g;
-	uint32_t n;
 
 	if (op->kind != DHT_GET || op->age || op->at || op->own || !ring_complete(dht->ring))
 		return false;
 	if (dht->tasks_used + all->reads + 1 >= dht->cfg.ops_max / 32)
 		all->busy_until_ns = now + BUSY_NS;
-	if (now >= all->busy_until_ns || now < dht->wide_until_ns || !arc ||
-	    !ring_arc_has(arc, op->key))
+	if (now >= all->busy_until_ns || now < all->late_until_ns ||
+	    !replicas_choose(dht, op->key, now, &c))
 		return false;
-	n = replicas_choose(dht, arc->class, op->key, now, owners);
-	g = n ? group_get(dht, owners, n) : NULL;
+	g = group_get(dht, &c);
 	if (!g)
 		return false;
 	g->op[g->n++] = op;
 	op->state = g;
 	all->reads++;
-	if (g->n == GROUP_KEYS)
+	if (g->n == GROUP_KEYS || (g->remote && (g->n + 1) * all->value_len > VALUES_GOAL))
 		group_close(g);
 	return true;
 }
@@ -440,7 +456,7 @@ bool group_recv(struct dht *dht, const struct env_peer *from, const struct wire_
 	else if (wire_dht_versions_body_decode(h, &q))
 		dht->count.strange++;
 	else if (q.grid == ring_grid(dht->ring))
-		versions_serve(dht, from, &q);
+		group_serve(dht, from, &q);
 	return true;
 }
 
@@ -451,7 +467,8 @@ static uint32_t groups_of(const struct dht_config *cfg)
 
 size_t groups_size(const struct dht_config *cfg)
 {
-	return sizeof(struct dht_groups) + groups_of(cfg) * sizeof(struct dht_group) +
+	return sizeof(struct dht_groups) +
+	       groups_of(cfg) * (sizeof(struct dht_group) + WIRE_GROUP_VALUES_LEN + 16) +
 	       PAGE_RECORD_MAX + 32;
 }
 
@@ -462,4 +479,6 @@ void groups_init(struct dht *dht, struct arena *arena)
 	dht->groups = arena_alloc(arena, sizeof(*dht->groups) + n * sizeof(struct dht_group));
 	dht->groups->n = n;
 	dht->groups->record = arena_alloc(arena, PAGE_RECORD_MAX);
+	for (uint32_t i = 0; i < n; i++)
+		dht->groups->group[i].values = arena_alloc(arena, WIRE_GROUP_VALUES_LEN);
 }

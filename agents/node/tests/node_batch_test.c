@@ -168,6 +168,100 @@ static void test_grouped_read_survives_silent_replica(void **state)
 	assert_in_range(script.g->now_ns - since_ns, 0, 100 * ENV_MS);
 }
 
+/* Start four nodes. Return: the one that is not a replica of the keys, and now knows those that are. */
+static uint32_t start_with_outsider(void)
+{
+	uint32_t via = 0;
+
+	script.g->batches = true;
+	start(4);
+	while (serves(via, class_of(via), keys[0]))
+		via++;
+	for (uint32_t i = 0; i < MANY; i++) {
+		assert_false(serves(via, class_of(via), keys[i]));
+		put_settled(via, keys[i], keys[i]);
+	}
+	return via;
+}
+
+static void test_reads_of_other_arcs_share_a_request(void **state)
+{
+	uint32_t via = start_with_outsider();
+	struct asked read[MANY], absent;
+
+	assert_int_equal(op_run(via, DHT_DEL, keys[0], NULL).op.status, 0);
+	put_settled(via, keys[2], "");
+	drop(ALL, ALL, WIRE_DHT_READ);
+	op_start(&absent, via, DHT_GET, "aa", NULL);
+	for (uint32_t i = 0; i < MANY; i++)
+		op_start(&read[i], via, DHT_GET, keys[i], NULL);
+	pass(0);
+	node_op_cancel(node_at(via), &read[1].op);
+	pass(2 * ENV_MS);
+	assert_true(absent.done && absent.op.status == -ENOENT);
+	assert_true(read[0].done && read[0].op.status == -ENOENT);
+	assert_true(read[2].done && !read[2].op.status && !read[2].op.len);
+	for (uint32_t i = 3; i < MANY; i++)
+		assert_string_equal(read[i].value, keys[i]);
+}
+
+/* One replica misses each write. The reads choose each pair of replicas. */
+static void test_read_of_other_arc_needs_a_majority(void **state)
+{
+	uint32_t via = start_with_outsider(), lagging = (via + 1) % 4, writer = (via + 2) % 4;
+	char key[] = "a0";
+
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+	drop(NODE(writer), NODE(lagging), WIRE_TXN_ASK);
+	drop(NODE(writer), NODE(lagging), WIRE_TXN_BULK);
+	drop(NODE(writer), NODE(lagging), WIRE_RING_BATCH);
+	for (key[1] = 'a'; key[1] <= 'x'; key[1]++) {
+		put_settled(writer, key, "new");
+		pass(rng_below(&script.g->rng, 20 * ENV_MS));
+		assert_false(stores(lagging, key, "new"));
+		assert_reads(via, key, "new");
+	}
+	assert_true(counters_of(via)->ungrouped_reads && counters_of(via)->grouped_reads);
+}
+
+static void on_length(struct dht_op *op)
+{
+	*(uint32_t *)op->ctx = op->status ? 1 : (uint32_t)op->value.len;
+}
+
+/* Read all keys at once. Return: how many of these reads were repeated singly. */
+static uint64_t read_long_values(uint32_t via, uint32_t len)
+{
+	uint64_t before = counters_of(via)->ungrouped_reads;
+	struct dht_op read[MANY];
+	uint32_t got[MANY] = { 0 };
+
+	for (uint32_t i = 0; i < MANY; i++) {
+		read[i] = (struct dht_op){ .done = on_length,
+					   .ctx = &got[i],
+					   .kind = DHT_GET,
+					   .key = bytes_str(keys[i]) };
+		assert_int_equal(node_op(node_at(via), &read[i]), 0);
+	}
+	pass(50 * ENV_MS);
+	for (uint32_t i = 0; i < MANY; i++)
+		assert_int_equal(got[i], len);
+	return counters_of(via)->ungrouped_reads - before;
+}
+
+static void test_values_that_exceed_a_response(void **state)
+{
+	uint32_t via = start_with_outsider();
+	static char value[15001];
+
+	memset(value, 'v', sizeof(value) - 1);
+	for (uint32_t i = 0; i < MANY; i++)
+		put_settled(via, keys[i], value);
+	assert_int_equal(read_long_values(via, sizeof(value) - 1), 2);
+	/* The next groups are smaller. */
+	assert_int_equal(read_long_values(via, sizeof(value) - 1), 0);
+}
+
 static void on_run(struct txn_run *run)
 {
 	run->ctx = run;
@@ -222,6 +316,9 @@ int main(void)
 		SCENARIO(test_grouped_read_with_five_replicas),
 		SCENARIO(test_grouped_read_needs_equal_epochs),
 		SCENARIO(test_grouped_read_survives_silent_replica),
+		SCENARIO(test_reads_of_other_arcs_share_a_request),
+		SCENARIO(test_read_of_other_arc_needs_a_majority),
+		SCENARIO(test_values_that_exceed_a_response),
 		SCENARIO(test_update_needs_no_read_request),
 		SCENARIO(test_lagging_replica_does_not_fail_a_step),
 		SCENARIO(test_lagging_replica_does_not_pass_a_step),

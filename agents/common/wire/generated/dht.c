@@ -1350,12 +1350,18 @@ static const struct wire_field dht_versions_fields[] = {
 		.count_max = 64,
 		.list = 0,
 	},
+	[5] = {
+		.name = "with-values",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_versions, with_values),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_versions_set = {
 	.name = "dht-versions",
 	.fields = dht_versions_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_versions),
 };
@@ -1401,6 +1407,13 @@ static const struct wire_field dht_versions_answer_fields[] = {
 		.offset = offsetof(struct wire_dht_versions_answer, versions),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "values",
+		.kind = WIRE_K_BYTES,
+		.max = 65792ULL,
+		.offset = offsetof(struct wire_dht_versions_answer, values),
+		.has = offsetof(struct wire_dht_versions_answer, has_values),
+	},
 };
 
 WIRE_UNROLLED(dht_versions_answer)
@@ -1410,7 +1423,7 @@ const struct wire_set wire_dht_versions_answer_set = {
 	.encode = dht_versions_answer_encode,
 	.decode_ordered = dht_versions_answer_decode,
 	.fields = dht_versions_answer_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_versions_answer),
 };

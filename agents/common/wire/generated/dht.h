@@ -22,6 +22,12 @@
 /* Greatest length of a value, in bytes. */
 #define WIRE_DHT_VALUE_LEN 65536
 
+/*
+ * Bytes of the values in one dht-versions-answer. Any one value fits, with the lengths of
+ * 64.
+ */
+#define WIRE_GROUP_VALUES_LEN 65792
+
 /* Greatest length of what tells all keys of a transaction, in bytes. */
 #define WIRE_DHT_SCOPE_LEN 24576
 
@@ -793,6 +799,7 @@ extern const struct wire_set wire_dht_guard_set;
  * @class: Replica class that is asked (0 to 6)
  * @epoch: Epoch of the arc as the sender knows it
  * @keys: Keys (1 to 1024 bytes, at most 64 elements)
+ * @with_values: The sender is not a replica, and needs the values too
  */
 struct wire_dht_versions {
 	uint64_t grid;
@@ -800,12 +807,14 @@ struct wire_dht_versions {
 	uint8_t class;
 	uint64_t epoch;
 	struct wire_bytes_list keys;
+	bool with_values;
 };
 
 extern const struct wire_set wire_dht_versions_set;
 
 #define WIRE_DHT_VERSIONS_ANSWER_EPOCHS_LEN_MAX	  56
 #define WIRE_DHT_VERSIONS_ANSWER_VERSIONS_LEN_MAX 1024
+#define WIRE_DHT_VERSIONS_ANSWER_VALUES_LEN_MAX	  65792
 
 /**
  * struct wire_dht_versions_answer - Response to dht-versions
@@ -816,6 +825,10 @@ extern const struct wire_set wire_dht_versions_set;
  * @epochs: As in dht-read-answer (at most 56 bytes)
  * @versions: Counter and writer of each key, 8 bytes each; zeros if it has no item (at
  *   most 1024 bytes)
+ * @values: If requested: for each key a length (4 bytes) and the value, or only 2^32 - 1
+ *   if it has none or is not settled. A key whose value does not fit is not settled (at
+ *   most 65792 bytes)
+ * @has_values: is @values there?
  */
 struct wire_dht_versions_answer {
 	uint64_t op;
@@ -823,6 +836,8 @@ struct wire_dht_versions_answer {
 	uint64_t settled;
 	struct bytes epochs;
 	struct bytes versions;
+	struct bytes values;
+	bool has_values;
 };
 
 extern const struct wire_set wire_dht_versions_answer_set;
@@ -1438,7 +1453,7 @@ static inline int wire_dht_guard_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole dht-versions message is never longer. */
-#define WIRE_DHT_VERSIONS_SIZE_MAX 65985
+#define WIRE_DHT_VERSIONS_SIZE_MAX 65991
 
 extern const struct wire_msg wire_dht_versions_msg;
 
@@ -1481,7 +1496,7 @@ static inline int wire_dht_versions_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-versions-answer message is never longer. */
-#define WIRE_DHT_VERSIONS_ANSWER_SIZE_MAX 1143
+#define WIRE_DHT_VERSIONS_ANSWER_SIZE_MAX 66941
 
 extern const struct wire_msg wire_dht_versions_answer_msg;
 
