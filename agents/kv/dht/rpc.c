@@ -6,6 +6,8 @@
 
 /* The pause after a refusal grows by DHT_AGAIN_NS with each attempt, up to this many times. */
 #define BACKOFF_STEPS 8
+/* Leases and epochs usually catch up within milliseconds. That pause starts at this and doubles. */
+#define SOON_NS	      (4 * ENV_MS)
 /* Attempts that follow a wrong owner without a pause. */
 #define REDIRECTS_MAX 3
 /* Pause while others search for the owner. It has no jitter, so the keys of a batch share one wake-up. */
@@ -20,10 +22,21 @@ void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns)
 	rpc->due_ns = env_now(env) + ns / 2 + env_random_below(env, ns);
 }
 
+static uint64_t backoff_ns(const struct dht_rpc *rpc)
+{
+	return DHT_AGAIN_NS * (rpc->tries < BACKOFF_STEPS ? rpc->tries + 1 : BACKOFF_STEPS);
+}
+
 void dht_rpc_backoff(struct dht_rpc *rpc)
 {
-	dht_rpc_pause(rpc,
-		      DHT_AGAIN_NS * (rpc->tries < BACKOFF_STEPS ? rpc->tries + 1 : BACKOFF_STEPS));
+	dht_rpc_pause(rpc, backoff_ns(rpc));
+}
+
+void dht_rpc_retry_soon(struct dht_rpc *rpc)
+{
+	uint64_t ns = SOON_NS << (rpc->tries < BACKOFF_STEPS ? rpc->tries : BACKOFF_STEPS);
+
+	dht_rpc_pause(rpc, ns < backoff_ns(rpc) ? ns : backoff_ns(rpc));
 }
 
 void dht_rpc_sending(struct dht_rpc *rpc)
@@ -112,7 +125,9 @@ void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring
 	/* A node without a lease may have been replaced by now. */
 	if (moved || status == WIRE_DHT_STATUS_NO_LEASE)
 		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-	if (!moved || rpc->tries >= REDIRECTS_MAX)
+	if (status == WIRE_DHT_STATUS_NO_LEASE)
+		dht_rpc_retry_soon(rpc);
+	else if (!moved || rpc->tries >= REDIRECTS_MAX)
 		dht_rpc_backoff(rpc);
 	else if (hint)
 		search(rpc, &hint->addr);

@@ -223,7 +223,7 @@ bool dht_task_agreed(struct dht_task *task)
 	task->dht->count.disagreed++;
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		if (task->leg[i].rpc.state == RPC_DONE)
-			dht_rpc_backoff(&task->leg[i].rpc);
+			dht_rpc_retry_soon(&task->leg[i].rpc);
 	}
 	return false;
 }

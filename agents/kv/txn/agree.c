@@ -96,7 +96,7 @@ bool txn_disagreed(struct txn_leg *leg)
 			continue;
 		any = true;
 		txn->txns->count.disagreed++;
-		dht_rpc_backoff(&other->rpc);
+		dht_rpc_retry_soon(&other->rpc);
 	}
 	return any;
 }

@@ -498,6 +498,49 @@ static void test_idle_takeover_does_not_pause(void **state)
 	assert_in_range(takeover_copy_ms(false), 1, 150);
 }
 
+/* Read KEY, and deliver the delayed messages every 20 ms. Return: how long the read took. */
+static uint64_t timed_read(uint32_t via)
+{
+	uint64_t since_ns = script.g->now_ns;
+	struct asked a;
+
+	op_start(&a, via, DHT_GET, KEY, NULL);
+	while (!a.done) {
+		uint32_t rules = script.rule_n;
+
+		pass(20 * ENV_MS);
+		script.rule_n = 0;
+		while (script.delayed) {
+			struct letter *l = script.delayed;
+
+			script.delayed = l->next;
+			deliver(script.g, l);
+		}
+		script.rule_n = rules;
+	}
+	assert_int_equal(a.op.status, 0);
+	return script.g->now_ns - since_ns;
+}
+
+/* The two remaining replicas learn of each new epoch at different times, and lose their leases. */
+static void test_takeover_hardly_delays_reads(void **state)
+{
+	uint32_t claimer = 0, early, late;
+
+	start(4);
+	while (class_of(claimer) != class_of(3))
+		claimer++;
+	early = (claimer + 1) % 3;
+	late = (claimer + 2) % 3;
+	put_settled(early, KEY, "v");
+	assert_true(serves(3, class_of(3), KEY));
+	crash(script.g, 3, 0);
+	delay(NODE(claimer), NODE(late), WIRE_RING_RENEW);
+	for (uint32_t i = 0; i < 1000; i++)
+		assert_in_range(timed_read(early), 0, 100 * ENV_MS);
+	assert_true(serves(claimer, class_of(claimer), KEY));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -520,6 +563,7 @@ int main(void)
 		SCENARIO(test_promise_is_not_narrowed),
 		SCENARIO(test_takeover_yields_to_clients),
 		SCENARIO(test_idle_takeover_does_not_pause),
+		SCENARIO(test_takeover_hardly_delays_reads),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

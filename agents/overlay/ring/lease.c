@@ -11,6 +11,8 @@
 
 /* A lease is renewed so many times while it holds. */
 #define RENEWALS       3
+/* First pause before a renewal is repeated that has left the arc without a lease after a change. */
+#define RETRY_NS       (10 * ENV_MS)
 /* Between two warnings about clocks. */
 #define DRIFT_QUIET_NS (60 * ENV_SEC)
 
@@ -604,17 +606,11 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		clocks_compare(ring, l, p->sent_ns, a);
 }
 
-static void renew_fire(void *ctx)
+static void renew_start(struct ring *ring)
 {
-	struct ring *ring = ctx;
 	struct ring_cover *c = &ring->renew;
-	uint64_t ns = ring->cfg.lease_ns / RENEWALS;
 
-	if (ring->state != RING_OWNER)
-		return;
 	xassert(ring->hard.has_arc);
-	env_timer_set(ring->env, &ring->renew_timer,
-		      ns - ns / 8 + env_random_below(ring->env, ns / 8));
 	if (!ring->hard.complete || ring->hard.replicas < 3 || ring->claim.phase == CLAIM_SAVE ||
 	    ring->join.save.busy)
 		return;
@@ -626,6 +622,31 @@ static void renew_fire(void *ctx)
 	}
 }
 
+static void renew_fire(void *ctx)
+{
+	struct ring *ring = ctx;
+	uint64_t ns = ring->cfg.lease_ns / RENEWALS;
+
+	if (ring->state != RING_OWNER)
+		return;
+	env_timer_set(ring->env, &ring->renew_timer,
+		      ns - ns / 8 + env_random_below(ring->env, ns / 8));
+	renew_start(ring);
+}
+
+/* A grantor that learns of a change after this node does has replied with a lease that does not count. */
+static void retry_fire(void *ctx)
+{
+	struct ring *ring = ctx;
+
+	if (ring->state != RING_OWNER || ring_leased(ring))
+		return;
+	ring->renew_retry_ns *= 2;
+	if (ring->renew_retry_ns < ring->cfg.lease_ns / RENEWALS / 2)
+		env_timer_set(ring->env, &ring->renew_retry, ring->renew_retry_ns);
+	renew_start(ring);
+}
+
 /* The arc, its epoch or the map have changed. */
 void ring_renew_soon(struct ring *ring)
 {
@@ -635,6 +656,8 @@ void ring_renew_soon(struct ring *ring)
 	/* What is under way asks for what is no longer so. */
 	ring_cover_stop(&ring->renew);
 	env_timer_set(ring->env, &ring->renew_timer, ENV_MS);
+	ring->renew_retry_ns = RETRY_NS;
+	env_timer_set(ring->env, &ring->renew_retry, RETRY_NS);
 }
 
 /* The node has become the owner of an arc, or of more than before. */
@@ -707,6 +730,7 @@ void ring_lease_init(struct ring *ring, struct arena *arena)
 	ring->map_synced = 1;
 	ring->renew_timer.fire = renew_fire;
 	ring->renew_timer.ctx = ring;
+	ring->renew_retry = (struct env_timer){ .fire = retry_fire, .ctx = ring };
 	ring_cover_init(ring, &ring->renew, NULL);
 }
 

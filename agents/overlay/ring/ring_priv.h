@@ -543,6 +543,8 @@ struct ring {
 	struct ring_note note[RING_NOTES_MAX];
 	struct ring_cover renew;
 	struct env_timer renew_timer;
+	struct env_timer renew_retry;
+	uint64_t renew_retry_ns;
 	struct ring_claim claim;
 	int (*merge)(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
 		     struct buf *out);
