@@ -6,7 +6,7 @@
 
 /* The pause after a refusal grows by DHT_AGAIN_NS with each attempt, up to this many times. */
 #define BACKOFF_STEPS 8
-/* Leases and epochs usually catch up within milliseconds. That pause starts at this and doubles. */
+/* First pause while the ring changes, which usually takes milliseconds. It doubles with each attempt. */
 #define SOON_NS	      (4 * ENV_MS)
 /* Attempts that follow a wrong owner without a pause. */
 #define REDIRECTS_MAX 3
@@ -125,7 +125,7 @@ void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring
 	/* A node without a lease may have been replaced by now. */
 	if (moved || status == WIRE_DHT_STATUS_NO_LEASE)
 		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-	if (status == WIRE_DHT_STATUS_NO_LEASE)
+	if (status == WIRE_DHT_STATUS_NO_LEASE || status == WIRE_DHT_STATUS_MOVING)
 		dht_rpc_retry_soon(rpc);
 	else if (!moved || rpc->tries >= REDIRECTS_MAX)
 		dht_rpc_backoff(rpc);

@@ -73,7 +73,7 @@ void dht_rpc_sending(struct dht_rpc *rpc);
 /* Pause for about @ns, or for longer with each attempt. A reply that has come no longer counts. */
 void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns);
 void dht_rpc_backoff(struct dht_rpc *rpc);
-/* The same with shorter first pauses, while the owners renew their leases or learn a new epoch. */
+/* The same with shorter first pauses, while the owners renew leases, learn an epoch or end a transfer. */
 void dht_rpc_retry_soon(struct dht_rpc *rpc);
 
 /* The owner has replied with an enum wire_dht_status other than OK. @hint may be NULL. */
