@@ -104,8 +104,10 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 	err = e->guard->ops->open(e->guard, bytes_of(buf->base, (size_t)len), &from.id, &msg);
 	if (err == -ENOKEY)
 		env_stream_meet(e, &from.addr);
-	if (!err)
-		env_uv_deliver(e, &from, ENV_DGRAM, msg);
+	if (err)
+		return;
+	env_stream_heard(e, &from.addr);
+	env_uv_deliver(e, &from, ENV_DGRAM, msg);
 }
 
 /*

@@ -19,6 +19,8 @@
 
 #define BACKOFF_MIN_MS	     50
 #define BACKOFF_DOUBLE_MAX   6 /* 50 ms << 6 = 3.2 s */
+/* A datagram after this much silence ends the backoff. A steady flow may just pass a firewall. */
+#define SILENCE_MS	     500
 #define TCP_USER_TIMEOUT_MS  10000
 /* A connection that carries datagrams' keys only must notice that its peer started anew. */
 #define TCP_KEEPALIVE_S	     5
@@ -143,6 +145,18 @@ static void peer_failed(struct env_uv *e, struct net_peer *p)
 	delay <<= p->failures - 1;
 	/* Half of it is drawn, so that peers do not come back all at once. */
 	p->retry_ns = env_now(&e->env) + delay / 2 + env_random_below(&e->env, delay / 2);
+}
+
+void env_stream_heard(struct env_uv *e, const struct xos_addr *from)
+{
+	struct net_peer *p = peer_find(e, from);
+	uint64_t now = env_now(&e->env);
+
+	if (!p)
+		return;
+	if (now - p->heard_ns >= SILENCE_MS * ENV_MS)
+		p->retry_ns = 0;
+	p->heard_ns = now;
 }
 
 /* --- life of a connection ---------------------------------------------------- */

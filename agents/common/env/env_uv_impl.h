@@ -22,6 +22,7 @@ struct net_conn;
  * @addr: key
  * @conn: connection that messages to it go to; NULL: none
  * @retry_ns: no attempt to connect before this time
+ * @heard_ns: when its last datagram came
  * @failures: attempts that failed in a row
  */
 struct net_peer {
@@ -29,6 +30,7 @@ struct net_peer {
 	struct xos_addr addr;
 	struct net_conn *conn;
 	uint64_t retry_ns;
+	uint64_t heard_ns;
 	uint32_t failures;
 };
 
@@ -215,6 +217,13 @@ int env_stream_send(struct env_uv *e, const struct env_peer *to, struct bytes ms
  * @to: peer; one with a stream, or just after another one, is left alone
  */
 void env_stream_meet(struct env_uv *e, const struct xos_addr *to);
+
+/**
+ * env_stream_heard() - end the backoff for a peer that is back
+ * @e: environment
+ * @from: source of an authenticated datagram
+ */
+void env_stream_heard(struct env_uv *e, const struct xos_addr *from);
 
 /**
  * env_stream_flush() - write what was queued since the loop last waited

@@ -4,7 +4,7 @@
 
 #include <kv/dht/guard.h>
 
-static void leg_send_read(struct dht_leg *leg)
+static int leg_send_read(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
 	struct wire_dht_read m = {
@@ -24,10 +24,10 @@ static void leg_send_read(struct dht_leg *leg)
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
 	m.age = m.waits ? task->op->age : 0;
 	m.has_age = m.age != 0;
-	ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->rpc.owner, true);
+	return ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->rpc.owner, true);
 }
 
-static void leg_send_write(struct dht_leg *leg)
+static int leg_send_write(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
 	struct wire_dht_write m = {
@@ -46,10 +46,10 @@ static void leg_send_write(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_WRITE && task->best.counter);
-	ring_link_send(task->dht->link, &wire_dht_write_msg, &m, &leg->rpc.owner, true);
+	return ring_link_send(task->dht->link, &wire_dht_write_msg, &m, &leg->rpc.owner, true);
 }
 
-static void leg_send_scan(struct dht_leg *leg)
+static int leg_send_scan(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
 	struct wire_dht_scan m = {
@@ -70,7 +70,7 @@ static void leg_send_scan(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_SCAN);
-	ring_link_send(task->dht->link, &wire_dht_scan_msg, &m, &leg->rpc.owner, true);
+	return ring_link_send(task->dht->link, &wire_dht_scan_msg, &m, &leg->rpc.owner, true);
 }
 
 /* Ask the owner that is known. */
@@ -87,11 +87,11 @@ void dht_leg_ask(struct dht_leg *leg)
 	task->dht->count.retries += leg->rpc.tries != 0;
 	dht_rpc_sending(&leg->rpc);
 	if (task->phase == PHASE_READ || task->phase == PHASE_COPY)
-		leg_send_read(leg);
+		dht_rpc_sent(&leg->rpc, leg_send_read(leg));
 	else if (task->phase == PHASE_WRITE)
-		leg_send_write(leg);
+		dht_rpc_sent(&leg->rpc, leg_send_write(leg));
 	else
-		leg_send_scan(leg);
+		dht_rpc_sent(&leg->rpc, leg_send_scan(leg));
 }
 
 static struct dht_leg *leg_of(struct dht_rpc *rpc)

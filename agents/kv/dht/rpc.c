@@ -49,6 +49,15 @@ void dht_rpc_sending(struct dht_rpc *rpc)
 	rpc->tries++;
 }
 
+void dht_rpc_sent(struct dht_rpc *rpc, int err)
+{
+	/* A full queue drains soon, and says nothing about the owner. */
+	if (err == -ENOBUFS)
+		dht_rpc_backoff(rpc);
+	else if (err == -EHOSTUNREACH)
+		rpc->due_ns = env_now(rpc->user->dht->env) + backoff_ns(rpc);
+}
+
 static void routed(struct ring_route *route, int status, const struct env_peer *from,
 		   const struct wire_ring_find_answer *a)
 {
@@ -58,7 +67,7 @@ static void routed(struct ring_route *route, int status, const struct env_peer *
 	rpc->state = RPC_IDLE;
 	if (status) {
 		rpc->tries++;
-		dht_rpc_backoff(rpc);
+		dht_rpc_retry_soon(rpc);
 		rpc->user->rearm(rpc);
 		return;
 	}
@@ -125,10 +134,10 @@ void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring
 	/* A node without a lease may have been replaced by now. */
 	if (moved || status == WIRE_DHT_STATUS_NO_LEASE)
 		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-	if (status == WIRE_DHT_STATUS_NO_LEASE || status == WIRE_DHT_STATUS_MOVING)
-		dht_rpc_retry_soon(rpc);
-	else if (!moved || rpc->tries >= REDIRECTS_MAX)
+	if (!moved && status != WIRE_DHT_STATUS_NO_LEASE && status != WIRE_DHT_STATUS_MOVING)
 		dht_rpc_backoff(rpc);
+	else if (!moved || rpc->tries >= REDIRECTS_MAX)
+		dht_rpc_retry_soon(rpc);
 	else if (hint)
 		search(rpc, &hint->addr);
 	else

@@ -69,6 +69,8 @@ void dht_rpc_search(struct dht_rpc *rpc, struct bytes key);
 
 /* The user is about to send the request. */
 void dht_rpc_sending(struct dht_rpc *rpc);
+/* The result of sending it. After an error it is repeated sooner than a request that gets no reply. */
+void dht_rpc_sent(struct dht_rpc *rpc, int err);
 
 /* Pause for about @ns, or for longer with each attempt. A reply that has come no longer counts. */
 void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns);

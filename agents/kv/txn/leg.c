@@ -160,9 +160,7 @@ static void leg_ask_owner(struct txn_leg *leg)
 {
 	xassert(leg->txn->used);
 	dht_rpc_sending(&leg->rpc);
-	/* A full queue drains soon, and says nothing about the owner. */
-	if (leg_send(leg, false) == -ENOBUFS)
-		dht_rpc_backoff(&leg->rpc);
+	dht_rpc_sent(&leg->rpc, leg_send(leg, false));
 }
 
 static void leg_found(struct dht_rpc *rpc, bool searched)

@@ -199,6 +199,25 @@ static void test_busy_node_asks_a_majority(void **state)
 	}
 }
 
+/* In a rolling restart, node 2 stops before node 0 has connected to node 1 again. */
+static void test_unsent_requests_are_repeated_soon(void **state)
+{
+	struct asked read, write;
+
+	start(3);
+	put_settled(0, "read", "v");
+	crash(script.g, 2, 0);
+	script.g->unconnected = NODE(1);
+	op_start(&read, 0, DHT_GET, "read", NULL);
+	op_start(&write, 0, DHT_PUT, "written", "v");
+	pass(50 * ENV_MS);
+	assert_false(read.done || write.done);
+	script.g->unconnected = 0;
+	pass(400 * ENV_MS);
+	assert_true(read.done && !read.op.status);
+	assert_true(write.done && !write.op.status);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -211,6 +230,7 @@ int main(void)
 		SCENARIO(test_repair_covers_all_arcs_and_deletes),
 		SCENARIO(test_own_read_has_a_slot),
 		SCENARIO(test_busy_node_asks_a_majority),
+		SCENARIO(test_unsent_requests_are_repeated_soon),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

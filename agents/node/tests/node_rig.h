@@ -70,6 +70,8 @@ struct grid {
 	struct trap trap;
 	/* Does the network lose it? NULL: it loses nothing. */
 	bool (*lost)(const struct letter *l);
+	/* A bit for each node to which stream messages fail at once. */
+	uint64_t unconnected;
 	/* Difference between neighbours that is made up for. */
 	uint32_t balance_min;
 	/* Items that a request a second weighs. */
@@ -137,8 +139,11 @@ static inline int test_send(struct env *env, const struct xos_addr *to, enum env
 			    struct bytes msg)
 {
 	struct grid *g = peer_of(env)->grid;
-	struct letter *l = malloc(sizeof(*l) + msg.len);
+	struct letter *l;
 
+	if (channel == ENV_STREAM && g->unconnected >> (to->ip[15] - 1) & 1)
+		return -EHOSTUNREACH;
+	l = malloc(sizeof(*l) + msg.len);
 	assert_non_null(l);
 	assert_true(msg.len <= (channel == ENV_DGRAM ? ENV_DGRAM_MSG_MAX : ENV_STREAM_MSG_MAX));
 	assert_true(to->ip[15] >= 1 && to->ip[15] <= NODES_MAX);

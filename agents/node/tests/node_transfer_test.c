@@ -61,6 +61,20 @@ static void test_write_during_join_is_kept(void **state)
 	assert_reads(1, KEY, "acknowledged");
 }
 
+/* The source refuses the write until the commit, and then names the new owner. */
+static void test_write_follows_the_commit_soon(void **state)
+{
+	struct asked write;
+
+	join_until_commit();
+	op_start(&write, 0, DHT_PUT, KEY, "acknowledged");
+	pass(10 * ENV_MS);
+	assert_false(write.done);
+	deliver_delayed();
+	pass(55 * ENV_MS);
+	assert_true(write.done && !write.op.status);
+}
+
 static void continue_until(uint32_t kind)
 {
 	heal();
@@ -282,6 +296,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_join_moves_all_items),
 		SCENARIO(test_write_during_join_is_kept),
+		SCENARIO(test_write_follows_the_commit_soon),
 		SCENARIO(test_writes_during_copy),
 		SCENARIO(test_changed_key_is_sent_once),
 		SCENARIO(test_write_while_change_is_sent),

@@ -377,6 +377,26 @@ static void expect_backoff(const struct xos_addr *to)
 	assert_int_equal(err, -EHOSTUNREACH);
 }
 
+static void test_datagram_ends_backoff(void **state)
+{
+	struct xos_addr gone;
+
+	side_open(0, (struct env_uv_config){ 0 });
+	side_open(1, (struct env_uv_config){ 0 });
+	gone = *addr_of(1);
+	env_uv_destroy(sides[1].e);
+	sides[1].e = NULL;
+	assert_int_equal(send_number(0, &gone, 0, 10), 0);
+	serve_until(env_uv_counters(sides[0].e)->connect_failed == 1);
+	sides[0].e->peers->retry_ns = UINT64_MAX;
+	side_open(1, (struct env_uv_config){ .listen = { .port = gone.port } });
+	assert_int_equal(send_number(0, &gone, 0, 10), -EHOSTUNREACH);
+	assert_int_equal(env_send(sides[1].env, addr_of(0), ENV_DGRAM, bytes_str("back")), 0);
+	serve_until(sides[0].msgs == 1);
+	assert_int_equal(send_number(0, &gone, 0, 10), 0);
+	serve_until(sides[1].msgs == 1);
+}
+
 static void test_refused_then_back(void **state)
 {
 	struct xos_addr gone;
@@ -751,6 +771,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_stream_together, teardown),
 		cmocka_unit_test_teardown(test_both_connect, teardown),
 		cmocka_unit_test_teardown(test_queue_limit, teardown),
+		cmocka_unit_test_teardown(test_datagram_ends_backoff, teardown),
 		cmocka_unit_test_teardown(test_refused_then_back, teardown),
 		cmocka_unit_test_teardown(test_handshake_limits, teardown),
 		cmocka_unit_test_teardown(test_wrong_peer, teardown),
