@@ -198,10 +198,13 @@ static void shared_send(struct txn_bulks *all, struct bulk **slot)
 
 static void shared_answered(const struct bulk *b)
 {
+	bool complete = ring_bits(b->answered) == ring_replicas(b->txns->ring);
 	struct txn_bulks *all = b->txns->bulks;
 
 	all->in_flight -= b->member_n;
-	all->expected += b->member_n;
+	/* A key that an owner has left out may be locked, and the next request must not wait for it. */
+	for (const struct member *m = b->member; m < b->member + b->member_n; m++)
+		all->expected += m->done || !complete;
 	all->rtt_ns = (7 * all->rtt_ns + env_now(b->txns->env) - b->sent_ns) / 8;
 }
 
@@ -326,9 +329,9 @@ static void bulk_end(struct bulk *b)
 	bool finals = false, waiting = false;
 
 	if (b->state == BULK_ASKED) {
+		members_judge(b);
 		if (b->shared)
 			shared_answered(b);
-		members_judge(b);
 		finals = finals_send(b);
 	}
 	b->state = BULK_ENDING;

@@ -247,6 +247,26 @@ static void test_one_of_many_managers_waits_for_all(void **state)
 	writes_finish();
 }
 
+static void test_request_does_not_wait_for_a_locked_key(void **state)
+{
+	start_bulk(3);
+	for (uint32_t i = 0; i < 3; i++) {
+		entry_add(keys[0], 7, "other");
+		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+	}
+	delay(ALL, ALL, WIRE_TXN_BULK_ANSWER);
+	writes_start();
+	pass(50 * ENV_MS);
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(writes[MANY - 1].done);
+	for (uint32_t i = 1; i < MANY; i++)
+		op_start(&writes[i], 0, DHT_PUT, keys[i], "next");
+	pass(2 * ENV_MS);
+	assert_true(writes[1].done);
+	writes_finish();
+}
+
 static void test_last_client_waits_once(void **state)
 {
 	start_slow_round();
@@ -487,6 +507,7 @@ int main(void)
 		SCENARIO(test_recovery_does_not_wait_for_a_dead_owner),
 		SCENARIO(test_recovery_reaches_its_own_replica),
 		SCENARIO(test_small_recovery_leaves_slots),
+		SCENARIO(test_request_does_not_wait_for_a_locked_key),
 		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
