@@ -21,6 +21,11 @@ struct group_replica {
 	bool answered;
 };
 
+struct group_late {
+	struct xos_id id;
+	uint64_t until_ns;
+};
+
 /* The other replicas for a key. @remote: this node is not one of its replicas. */
 struct group_choice {
 	bool remote;
@@ -70,7 +75,7 @@ struct dht_group {
  * struct dht_groups - all groups of a node
  * @reads: reads in groups
  * @busy_until_ns: reads are grouped until then
- * @late_until_ns: they are not until then, because a response was late
+ * @late: for each class, the last replica whose response was late, and until when it is avoided
  * @rtt_ns: moving average of the time that a group waits
  * @value_len: mean length of the values in the last response
  * @open_n: groups in GROUP_OPEN
@@ -82,7 +87,7 @@ struct dht_group {
 struct dht_groups {
 	uint32_t reads;
 	uint64_t busy_until_ns;
-	uint64_t late_until_ns;
+	struct group_late late[RING_CLASSES_MAX];
 	uint64_t rtt_ns;
 	uint32_t value_len;
 	uint32_t open_n;
@@ -266,7 +271,11 @@ static void group_fire(void *ctx)
 	}
 	rtt_sample(g);
 	g->dht->wide_until_ns = env_now(g->dht->env) + DHT_WIDE_NS;
-	g->dht->groups->late_until_ns = g->dht->wide_until_ns;
+	for (const struct group_replica *r = g->replica; r < g->replica + g->replica_n; r++) {
+		if (!r->answered)
+			g->dht->groups->late[r->class] =
+				(struct group_late){ r->peer.id, g->dht->wide_until_ns };
+	}
 	g->settled = 0;
 	group_end(g);
 }
@@ -324,6 +333,15 @@ static void versions_answered(struct dht *dht, const struct env_peer *from,
 	group_end(g);
 }
 
+static bool replica_suits(struct dht *dht, const struct dht_cached *replica, uint64_t now)
+{
+	const struct group_late *late = &dht->groups->late[replica->arc.class];
+
+	if (now < late->until_ns && xos_id_eq(&late->id, &replica->owner.id))
+		return false;
+	return ring_link_accepts(dht->link, &replica->owner.id);
+}
+
 /* Choose the replicas that are a majority for @key, with this node if it is one. Return: success. */
 static bool replicas_choose(struct dht *dht, struct bytes key, uint64_t now, struct group_choice *c)
 {
@@ -341,7 +359,7 @@ static bool replicas_choose(struct dht *dht, struct bytes key, uint64_t now, str
 		uint8_t class = (uint8_t)((base + (first + i) % others) % classes);
 
 		c->owner[c->n] = dht_cache_find(dht, class, key);
-		c->n += c->owner[c->n] && ring_link_accepts(dht->link, &c->owner[c->n]->owner.id);
+		c->n += c->owner[c->n] && replica_suits(dht, c->owner[c->n], now);
 	}
 	return c->n && c->n == wanted;
 }
@@ -410,8 +428,7 @@ bool group_join(struct dht *dht, struct dht_op *op)
 		return false;
 	if (dht->tasks_used + all->reads + 1 >= dht->cfg.ops_max / 32)
 		all->busy_until_ns = now + BUSY_NS;
-	if (now >= all->busy_until_ns || now < all->late_until_ns ||
-	    !replicas_choose(dht, op->key, now, &c))
+	if (now >= all->busy_until_ns || !replicas_choose(dht, op->key, now, &c))
 		return false;
 	g = group_get(dht, &c);
 	if (!g)

@@ -168,6 +168,22 @@ static void test_grouped_read_survives_silent_replica(void **state)
 	assert_in_range(script.g->now_ns - since_ns, 0, 100 * ENV_MS);
 }
 
+static void test_groups_avoid_a_silent_replica(void **state)
+{
+	uint64_t grouped;
+
+	script.g->batches = true;
+	start(3);
+	put_settled(1, "k", "old");
+	drop(NODE(1), NODE(2), ANY);
+	grouped = counters_of(1)->grouped_reads;
+	for (uint32_t i = 0; i < 50; i++) {
+		assert_reads(1, "k", "old");
+		pass(2 * ENV_MS);
+	}
+	assert_int_equal(counters_of(1)->grouped_reads - grouped, 49);
+}
+
 /* Start four nodes. Return: the one that is not a replica of the keys, and now knows those that are. */
 static uint32_t start_with_outsider(void)
 {
@@ -316,6 +332,7 @@ int main(void)
 		SCENARIO(test_grouped_read_with_five_replicas),
 		SCENARIO(test_grouped_read_needs_equal_epochs),
 		SCENARIO(test_grouped_read_survives_silent_replica),
+		SCENARIO(test_groups_avoid_a_silent_replica),
 		SCENARIO(test_reads_of_other_arcs_share_a_request),
 		SCENARIO(test_read_of_other_arc_needs_a_majority),
 		SCENARIO(test_values_that_exceed_a_response),
