@@ -245,8 +245,9 @@ static int take_done(struct client *c, struct bytes msg)
 
 	if (wire_ctl_done_decode(msg, &done))
 		return -EPROTO;
-	snprintf(c->text, sizeof(c->text), "%.*s", (int)done.text.len,
-		 done.text.len ? (const char *)done.text.data : "");
+	if (done.text.len)
+		snprintf(c->text, sizeof(c->text), "%.*s", (int)done.text.len,
+			 (const char *)done.text.data);
 	return -(int)done.error;
 }
 
