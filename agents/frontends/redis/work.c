@@ -321,9 +321,10 @@ static bool snapshot_step(struct work *w)
 {
 	bool taken = w->snapshot.state == SNAPSHOT_TAKEN;
 	bool changed = w->checking && w->changed && (taken || !MUTANT(redis_snapshot_unchecked));
-
 	/* An owner that has lost a pin may also leave a read without a response. */
-	if (w->status ? taken && (w->status == -ESTALE || w->status == -EHOSTUNREACH) : changed) {
+	bool pin_lost = taken && (w->status == -ESTALE || w->status == -EHOSTUNREACH);
+
+	if (pin_lost || (!w->status && changed)) {
 		/* After a wait for such a response, the next attempt needs its time. */
 		w->retry.deadline_ns += taken ? env_now(w->r->config.env) - w->attempt_ns : 0;
 		w->r->counters.snapshots_lost += taken;
