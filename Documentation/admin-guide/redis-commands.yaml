@@ -30,9 +30,12 @@ differences:
     which takes one such command per 8,000 elements. A request for more than 1,024 elements is
     uniform only if it is for at least 1/32 of them.
   randomkey: Not uniform above 128 keys.
-  linsert lrem: >-
-    The elements between the change and the nearer end are rewritten, and count against the
-    transaction's limits.
+  lrem: >-
+    Removing one element rewrites at most 256 others or 1/66 of the list. Removing hundreds that
+    are far apart rewrites most of those between them, which count against the transaction's limits.
+  linsert: >-
+    The elements up to an end of the list, or to the place of an earlier insertion or removal, are
+    rewritten, and count against the transaction's limits.
   sort sort_ro: >-
     ``ALPHA`` compares bytes, whatever the locale. ``BY`` and ``GET`` need read permission for each
     key that they reach. ``SORT`` needs write permission for its key, or with ``STORE`` for the

@@ -148,6 +148,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, guards);
 	SAY(req, "redis", c, snapshots);
 	SAY(req, "redis", c, snapshots_lost);
+	SAY(req, "redis", c, list_gaps_closed);
 	SAY(req, "redis", c, blocked);
 	SAY(req, "redis", c, wakeups);
 	SAY(req, "redis", c, gave_up);

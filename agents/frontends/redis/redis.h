@@ -146,6 +146,7 @@ struct redis_config {
  * @guards: transactions that kept younger writers waiting after they had lost
  * @snapshots: snapshots that long read-only transactions took
  * @snapshots_lost: those that were abandoned for another attempt
+ * @list_gaps_closed: gaps in the indexes of lists that were closed because of REDIS_GAPS_MAX
  * @blocked: commands that blocked because there was nothing to return
  * @wakeups: times that a blocked command ran again
  * @gave_up: commands that lost until their time was over
@@ -197,6 +198,7 @@ struct redis_counters {
 	uint64_t guards;
 	uint64_t snapshots;
 	uint64_t snapshots_lost;
+	uint64_t list_gaps_closed;
 	uint64_t blocked;
 	uint64_t wakeups;
 	uint64_t gave_up;

@@ -8,6 +8,7 @@
 #define FORMAT_AT	3
 #define FORMAT		1
 #define FORMAT_PACKED	2
+#define FORMAT_GAPS	3
 #define FORMAT_RESERVED 15
 #define PACKED_HEAD_LEN (REDIS_HEAD_LEN + 8)
 
@@ -35,6 +36,7 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 {
 	const uint8_t *at = raw.data;
 	uint8_t type;
+	bool gaps;
 
 	*v = (struct redis_value){ .type = REDIS_STRING, .str = raw };
 	if (!claims_header(raw) || (at[FORMAT_AT] == FORMAT && raw.len < REDIS_HEAD_LEN))
@@ -49,9 +51,10 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 		};
 		return;
 	}
-	type = at[FORMAT_AT] == FORMAT ? at[4] : REDIS_NONE;
+	gaps = at[FORMAT_AT] == FORMAT_GAPS && raw.len > REDIS_COLL_LEN && at[4] == REDIS_LIST;
+	type = at[FORMAT_AT] == FORMAT || gaps ? at[4] : REDIS_NONE;
 	if (type < REDIS_STRING || type > REDIS_STREAM ||
-	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN)) {
+	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN && !gaps)) {
 		*v = (struct redis_value){ .type = REDIS_UNKNOWN };
 		return;
 	}
@@ -62,10 +65,45 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 		v->str = bytes_of(at, raw.len - REDIS_HEAD_LEN);
 		return;
 	}
-	v->str = bytes_of(NULL, 0);
+	v->str = bytes_of(gaps ? raw.data + REDIS_COLL_LEN : NULL, raw.len - REDIS_COLL_LEN);
 	memcpy(v->id.b, at, REDIS_ID_LEN);
 	v->count = be64_load(at + REDIS_ID_LEN);
 	v->head = be64_load(at + REDIS_ID_LEN + 8);
+}
+
+static size_t gaps_len(const struct redis_value *v)
+{
+	return v->type == REDIS_LIST ? v->str.len : 0;
+}
+
+bool redis_collection_valid(const struct redis_value *v)
+{
+	/* A value that was read without its contents has only their length. */
+	size_t len = v->str.data ? gaps_len(v) : 0;
+	uint64_t index = v->head, rest = v->count;
+
+	if (!rest || rest > REDIS_COUNT_MAX || len % REDIS_GAP_LEN ||
+	    len / REDIS_GAP_LEN > REDIS_GAPS_MAX)
+		return false;
+	for (size_t at = 0; at < len; at += REDIS_GAP_LEN) {
+		uint64_t start = be64_load(v->str.data + at), n = be64_load(v->str.data + at + 8);
+
+		if (start <= index || start - index >= rest || !n || n > UINT64_MAX - start)
+			return false;
+		rest -= start - index;
+		index = start + n;
+	}
+	return index <= UINT64_MAX - rest;
+}
+
+uint64_t redis_list_index(const struct redis_value *v, uint64_t position)
+{
+	uint64_t index = v->head + position;
+
+	for (size_t at = 0; at < v->str.len && be64_load(v->str.data + at) <= index;
+	     at += REDIS_GAP_LEN)
+		index += be64_load(v->str.data + at + 8);
+	return index;
 }
 
 /* A string that lies in the map as it is: no expiry, and nobody takes it for more. */
@@ -79,7 +117,7 @@ size_t redis_value_len(const struct redis_value *v)
 	if (v->packed)
 		return PACKED_HEAD_LEN + v->str.len;
 	if (v->type != REDIS_STRING)
-		return REDIS_COLL_LEN;
+		return REDIS_COLL_LEN + gaps_len(v);
 	return v->str.len + (plain(v) ? 0 : REDIS_HEAD_LEN);
 }
 
@@ -89,7 +127,7 @@ size_t redis_header_encode(const struct redis_value *v, uint8_t *out)
 	if (plain(v))
 		return 0;
 	memcpy(out, magic, sizeof(magic));
-	out[FORMAT_AT] = v->packed ? FORMAT_PACKED : FORMAT;
+	out[FORMAT_AT] = v->packed ? FORMAT_PACKED : gaps_len(v) ? FORMAT_GAPS : FORMAT;
 	out[4] = (uint8_t)v->type;
 	be64_store(out + 5, v->expire_ms);
 	return REDIS_HEAD_LEN;
@@ -110,6 +148,8 @@ void redis_value_encode(const struct redis_value *v, uint8_t *out)
 	memcpy(out, v->id.b, REDIS_ID_LEN);
 	be64_store(out + REDIS_ID_LEN, v->count);
 	be64_store(out + REDIS_ID_LEN + 8, v->head);
+	if (gaps_len(v))
+		memcpy(out + REDIS_ID_LEN + 16, v->str.data, v->str.len);
 }
 
 const char *redis_type_name(enum redis_type type)

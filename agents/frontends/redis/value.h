@@ -14,7 +14,10 @@
  *
  *   magic (3) format (1) type (1) expiry (8) count (8) the only page of its tree
  *
- * 3 to 15 are reserved for later layouts. A string that could be mistaken for a
+ * Format 3 is a list with gaps in its indexes. The fields of format 1 are followed by the
+ * first index (8) and the length (8) of each gap, in ascending order.
+ *
+ * 4 to 15 are reserved for later layouts. A string that could be mistaken for a
  * header is stored behind a real one.
  *
  * Elements of a collection are items of their own, so that a large one is
@@ -51,6 +54,9 @@
 #define REDIS_STRING_MAX  (DHT_VALUE_MAX - REDIS_HEAD_LEN)
 /* Bytes of a collection's own item. */
 #define REDIS_COLL_LEN	  (REDIS_HEAD_LEN + REDIS_ID_LEN + 16)
+/* Bytes that each gap of a list adds to that, and the limit. Every change of the list rewrites them. */
+#define REDIS_GAPS_MAX	  64
+#define REDIS_GAP_LEN	  16
 /* A list begins in the middle of its indexes. */
 #define REDIS_LIST_START  (UINT64_C(1) << 63)
 
@@ -80,7 +86,7 @@ struct redis_id {
  * @type: type; REDIS_NONE: there is no such key
  * @expire_ms: when it ends, wall clock in milliseconds since 1970; 0: never
  * @packed: sorted set: it has no id and no other items
- * @str: string: the bytes; packed sorted set: its page. Borrowed
+ * @str: string: the bytes; packed sorted set: its page; list: its gaps. Borrowed
  * @id: collection: part of the keys of its elements
  * @count: collection: elements
  * @head: list: index of the first element; stream: number of entries
@@ -112,10 +118,10 @@ static inline bool redis_is_element(struct bytes key)
 }
 
 /* Can a collection have this length and these indexes? */
-static inline bool redis_collection_valid(const struct redis_value *v)
-{
-	return v->count && v->count <= REDIS_COUNT_MAX && v->head <= UINT64_MAX - v->count;
-}
+bool redis_collection_valid(const struct redis_value *v);
+
+/* The index of the element at @position of a valid list. */
+uint64_t redis_list_index(const struct redis_value *v, uint64_t position);
 
 /**
  * redis_value_decode() - read a value of the map

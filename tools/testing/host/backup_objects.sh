@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 56
+plan 59
 
 grid_built
 d=$XOS_TMP
@@ -73,6 +73,16 @@ is "$(objects)$(ctl 0 key range prefix '\xffrestore/')" "$before" "and completes
 ctl 0 key put '\xffe-a-binary-key-of-a-client' v
 ctl 0 restore "$d/changed" replace >"$d/out"
 is "$(elements)" 309 "a full replace leaves no element of the previous collections"
+
+# --- a list with gaps in its indexes ----------------------------------------------------------
+{
+	seq 1000 | xargs -n 100 echo rpush gaps
+	printf '%s\n' 'lrem gaps 1 400' 'linsert gaps before 700 new'
+} | redis 0 >"$d/out"
+run_ok "a strict backup takes a list with gaps" ctl 0 backup "$d/gaps" strict prefix gaps
+run_ok "and restores it" ctl 0 restore "$d/gaps" replace
+is "$(redis 0 lrange gaps 0 -1 | xargs)" "$(seq 1000 | sed '400d; 700i new' | xargs)" "in order"
+redis 0 del gaps >"$d/out"
 
 # --- a damaged collection ---------------------------------------------------------------------
 ctl 0 key put 'bad' '\xf5xR\x01\x02\x00\x00\x00\x00\x00\x00\x00\x00IIIIIIIIIIIIIIII\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00'

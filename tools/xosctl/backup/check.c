@@ -33,9 +33,9 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 
 	range_of_elements(&elements, &v->id);
 	index_for_each(ix, &elements, item) {
-		if (v->type == REDIS_LIST &&
+		if (v->type == REDIS_LIST && found.whole &&
 		    (item.key.len != REDIS_ELEM_PREFIX + sizeof(uint64_t) ||
-		     be64_load(item.key.b + REDIS_ELEM_PREFIX) != v->head + found.count))
+		     be64_load(item.key.b + REDIS_ELEM_PREFIX) != redis_list_index(v, found.count)))
 			found.whole = false;
 		if (item.key.len > REDIS_ELEM_PREFIX) {
 			members += item.key.b[REDIS_ELEM_PREFIX] == ZSET_MEMBER;

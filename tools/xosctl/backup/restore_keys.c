@@ -98,6 +98,8 @@ static void put_collection(struct merge *m, struct bytes key, const struct redis
 		v.count = found.count;
 		v.head = REDIS_LIST_START;
 	}
+	/* put_elements() closes the gaps of a list. */
+	v.str = bytes_of(NULL, 0);
 	for (size_t i = 0; i < REDIS_ID_LEN; i++)
 		v.id.b[i] ^= m->salt.b[i];
 	large = !grid_reserve(&r->grid, found.count + SWITCH_STEPS,

@@ -107,6 +107,32 @@ static void test_packed_layout(void **state)
 	assert_stored(RAW(PACKED "\0" PAGE_REST "\x09\0\x80\0\0\0\0\0\0\0m"));
 }
 
+#define INDEX(low)  "\x80\0\0\0\0\0\0" low
+#define NUMBER(low) "\0\0\0\0\0\0\0" low
+#define GAPPED	    "\xf5xR\x03\x03" NO_EXPIRY "0123456789abcdef" NUMBER("\3") INDEX("\0")
+
+static void test_gapped_list_layout(void **state)
+{
+	const struct bytes damaged[] = {
+		RAW(GAPPED INDEX("\0") NUMBER("\5")),
+		RAW(GAPPED INDEX("\3") NUMBER("\5")),
+		RAW(GAPPED INDEX("\2") NUMBER("\0")),
+		RAW(GAPPED INDEX("\2") INDEX("\0")),
+		RAW(GAPPED INDEX("\2")),
+	};
+	struct redis_value v;
+
+	redis_value_decode(RAW(GAPPED INDEX("\2") NUMBER("\5")), &v);
+	assert_true(v.type == REDIS_LIST && redis_collection_valid(&v));
+	assert_int_equal(redis_list_index(&v, 1), REDIS_LIST_START + 1);
+	assert_int_equal(redis_list_index(&v, 2), REDIS_LIST_START + 7);
+	for (size_t i = 0; i < sizeof(damaged) / sizeof(damaged[0]); i++) {
+		redis_value_decode(damaged[i], &v);
+		assert_false(redis_collection_valid(&v));
+	}
+	assert_refused(RAW("\xf5xR\x03\x02" NO_EXPIRY COLLECTION INDEX("\2") NUMBER("\5")));
+}
+
 static void test_damaged_packed_set(void **state)
 {
 	static const char *const requests[] = { "ZRANGE k 0 -1", "ZADD k 1 n", "ZPOPMIN k" };
@@ -135,7 +161,7 @@ int main(void)
 		TEST(test_unknown_format_is_refused), TEST(test_unknown_type_is_refused),
 		TEST(test_raw_values_are_strings),    TEST(test_any_string_can_be_stored),
 		TEST(test_released_layout),	      TEST(test_packed_layout),
-		TEST(test_damaged_packed_set),
+		TEST(test_damaged_packed_set),	      TEST(test_gapped_list_layout),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,51 +2,47 @@
 /*
  * Commands on the ends of lists. Elements are numbered; the key's item says the number of
  * the first one and how many there are, so that both ends grow and shrink
- * without touching the rest.
+ * without touching the rest. It also lists any gaps in the numbers (list_gaps.c).
  */
 #include <frontends/redis/types/types.h>
 
-#define INDEX_LEN     8
 /* Up to this many elements are read by their numbers instead of as a range. */
 #define READ_SINGLY   8
 /* From this size on, elements that go are left to the collector where that is cheaper. */
 #define CLEAR_AT_ONCE 64
 
-static struct bytes index_of(uint8_t room[static INDEX_LEN], uint64_t index)
-{
-	be64_store(room, index);
-	return bytes_of(room, INDEX_LEN);
-}
-
 enum call_result list_push(struct coll *k, bool left, struct bytes value)
 {
-	uint8_t room[INDEX_LEN];
-	uint64_t index = left ? --k->v.head : k->v.head + k->v.count;
-	struct item *item = elem_item(k->c, &k->v, index_of(room, index));
+	uint8_t room[LIST_INDEX_LEN];
+	uint64_t index = left ? --k->v.head : redis_list_index(&k->v, k->v.count);
+	struct item *item = elem_item(k->c, &k->v, list_field(room, index));
 
 	if (!item)
 		return CALL_WAIT;
 	/* Nothing is stored beyond the ends, unless this transaction has moved them. */
 	item->created = item->created || !item->dirty;
 	k->v.count++;
-	return elem_put(k->c, &k->v, index_of(room, index), value);
+	return elem_put(k->c, &k->v, list_field(room, index), value);
 }
 
-/* Read @n elements from index @first on. Beyond the ends of the list, a wider range costs nothing. */
-static enum call_result range_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
+/* Read @n elements from @position on. Beyond the ends of the list, a wider range costs nothing. */
+static enum call_result range_read(struct coll *k, uint64_t position, uint64_t n,
+				   struct entries *out)
 {
-	uint8_t low[INDEX_LEN], high[INDEX_LEN];
-	uint64_t from = first, to = first + n;
+	uint8_t low[LIST_INDEX_LEN], high[LIST_INDEX_LEN];
+	uint64_t first = redis_list_index(&k->v, position), from = first;
+	uint64_t to = redis_list_index(&k->v, position + n - 1) + 1, indexes = to - first;
 	size_t kept = out->n;
 	enum call_result res;
 
-	if (from == k->v.head)
+	if (!position)
 		from -= from % LIST_ALIGN;
-	if (to == k->v.head + k->v.count)
+	if (position + n == k->v.count)
 		to |= LIST_ALIGN - 1;
-	res = coll_range(k, index_of(low, from), index_of(high, to), 0, out);
+	res = coll_range(k, list_field(low, from), list_field(high, to), 0, out);
 	for (size_t i = kept; i < out->n; i++) {
-		if (out->at[i].key.len == INDEX_LEN && be64_load(out->at[i].key.data) - first < n)
+		if (out->at[i].key.len == LIST_INDEX_LEN &&
+		    be64_load(out->at[i].key.data) - first < indexes)
 			out->at[kept++] = out->at[i];
 	}
 	out->n = kept;
@@ -55,32 +51,48 @@ static enum call_result range_read(struct coll *k, uint64_t first, uint64_t n, s
 
 enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out)
 {
-	uint8_t low[INDEX_LEN];
+	uint8_t low[LIST_INDEX_LEN];
 	enum call_result res = CALL_DONE;
 	size_t before = out->n;
 	struct item *item;
 
-	first += k->v.head;
 	if (n > READ_SINGLY)
 		res = range_read(k, first, n, out);
 	for (uint64_t i = 0; n <= READ_SINGLY && i < n; i++) {
-		res = both(res, coll_get(k, index_of(low, first + i), &item));
+		res = both(res,
+			   coll_get(k, list_field(low, redis_list_index(&k->v, first + i)), &item));
 		if (!res && item)
 			res = entries_add(k->c, out, NO_BYTES, item->now);
 	}
 	return res ?: out->n - before == n ? CALL_DONE : call_damaged(k->c);
 }
 
+/* Remove the element at one end from the header, and the gap that this exposes. Return: its index. */
+static uint64_t end_remove(struct redis_value *v, bool left)
+{
+	uint64_t index = left ? v->head++ : redis_list_index(v, v->count - 1);
+	const uint8_t *gap;
+
+	v->count--;
+	if (!v->str.len)
+		return index;
+	gap = v->str.data + (left ? 0 : v->str.len - REDIS_GAP_LEN);
+	if (left && be64_load(gap) == v->head) {
+		v->head += be64_load(gap + 8);
+		v->str = bytes_of(gap + REDIS_GAP_LEN, v->str.len - REDIS_GAP_LEN);
+	} else if (!left && be64_load(gap) + be64_load(gap + 8) == index) {
+		v->str.len -= REDIS_GAP_LEN;
+	}
+	return index;
+}
+
 enum call_result list_cut(struct coll *k, bool left, uint64_t n)
 {
 	enum call_result res = CALL_DONE;
-	uint8_t room[INDEX_LEN];
+	uint8_t room[LIST_INDEX_LEN];
 
-	while (n-- && !res) {
-		k->v.count--;
-		res = elem_del(k->c, &k->v,
-			       index_of(room, left ? k->v.head++ : k->v.head + k->v.count));
-	}
+	while (n-- && !res)
+		res = elem_del(k->c, &k->v, list_field(room, end_remove(&k->v, left)));
 	return res;
 }
 
@@ -375,7 +387,7 @@ static enum call_result cmd_lindex(struct call *c)
 
 static enum call_result cmd_lset(struct call *c)
 {
-	uint8_t room[INDEX_LEN];
+	uint8_t room[LIST_INDEX_LEN];
 	struct coll k;
 	uint64_t at = 0;
 	enum call_result res = coll_open(c, c->argv[1], REDIS_LIST, &k);
@@ -385,7 +397,7 @@ static enum call_result cmd_lset(struct call *c)
 		return res;
 	if (at >= k.v.count)
 		return call_error(c, "ERR index out of range");
-	res = elem_put(c, &k.v, index_of(room, k.v.head + at), c->argv[3]);
+	res = elem_put(c, &k.v, list_field(room, redis_list_index(&k.v, at)), c->argv[3]);
 	return res ?: coll_save(&k, "lset") ?: reply_ok(c);
 }
 

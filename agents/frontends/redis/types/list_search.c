@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Commands that search a list for a value. The list is read from one end in growing chunks.
- * An insertion or removal renumbers the elements between it and the nearer end.
+ * An insertion or removal renumbers the elements between it and the nearer end, if they are few.
+ * Otherwise it uses gaps in the numbers.
  */
 #include <frontends/redis/types/types.h>
+
+#define RENUMBERED_MAX 256
 
 /* A search from one end. It is at @at of the elements @seen, which are in that order. */
 struct search {
@@ -81,11 +84,22 @@ static enum call_result splice(struct search *s, uint64_t from, uint64_t to,
 	return res;
 }
 
+/* Would splice() cost too much, and can all nodes read a list with gaps? */
+static enum call_result gaps_wanted(const struct search *s, uint64_t from, uint64_t to, size_t with,
+				    bool *wanted)
+{
+	bool costly = min_u64(from, s->k.v.count - to) + with > RENUMBERED_MAX;
+	int err = costly ? txn_large_status(s->k.c->r->config.txns) : 0;
+
+	*wanted = costly && !err;
+	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
+}
+
 static enum call_result cmd_linsert(struct call *c)
 {
 	struct entry element = { .value = c->argv[4] };
 	const struct entries with = { .at = &element, .n = 1 };
-	bool before = arg_is(c->argv[2], "before"), found = false;
+	bool before = arg_is(c->argv[2], "before"), found = false, gaps;
 	struct search s = { .left = true };
 	enum call_result res;
 
@@ -94,14 +108,42 @@ static enum call_result cmd_linsert(struct call *c)
 	res = coll_open(c, c->argv[1], REDIS_LIST, &s.k) ?: search_next(&s, c->argv[3], &found);
 	if (res || !found)
 		return res ?: reply_int(c, s.k.v.type ? -1 : 0);
-	res = splice(&s, s.at - before, s.at - before, &with) ?: coll_save(&s.k, "linsert");
-	return res ?: reply_int(c, (int64_t)s.k.v.count);
+	s.at -= before;
+	res = gaps_wanted(&s, s.at, s.at, 1, &gaps);
+	if (!res)
+		res = gaps ? list_insert(&s.k, s.at, element.value) : splice(&s, s.at, s.at, &with);
+	return res ?: coll_save(&s.k, "linsert") ?: reply_int(c, (int64_t)s.k.v.count);
+}
+
+/* Remove the @n elements at @at, which is counted and sorted in the direction of the search. */
+static enum call_result matches_remove(struct search *s, uint64_t *at, size_t n)
+{
+	uint64_t from = at[0], to = at[n - 1] + 1, last = s->k.v.count - 1;
+	struct entries kept = { 0 };
+	bool gaps;
+	enum call_result res = gaps_wanted(s, from, to, to - from - n, &gaps);
+
+	for (size_t i = 0, k = n - 1; gaps && !s->left && i < (n + 1) / 2; i++, k--) {
+		uint64_t first = at[i];
+
+		at[i] = last - at[k];
+		at[k] = last - first;
+	}
+	if (gaps)
+		return list_remove(&s->k, at, n);
+	for (uint64_t i = from; i < to && !res; i++) {
+		if (i == *at)
+			at++;
+		else
+			res = entries_add(s->k.c, &kept, NO_BYTES, s->seen.at[i].value);
+	}
+	return res ?: splice(s, from, to, &kept);
 }
 
 static enum call_result cmd_lrem(struct call *c)
 {
-	uint64_t removed = 0, from = 0, to = 0, wanted;
-	struct entries kept = { 0 };
+	size_t removed = 0, cap = 0;
+	uint64_t *at = NULL, wanted;
 	struct search s = { 0 };
 	bool found = true;
 	int64_t count = 0;
@@ -114,14 +156,13 @@ static enum call_result cmd_lrem(struct call *c)
 		res = search_next(&s, c->argv[3], &found);
 		if (res || !found)
 			break;
-		if (!removed++)
-			from = to = s.at - 1;
-		for (; to < s.at - 1 && !res; to++)
-			res = entries_add(c, &kept, NO_BYTES, s.seen.at[to].value);
-		to = s.at;
+		at = call_grow(c, at, removed, &cap, sizeof(*at));
+		if (!at)
+			return CALL_WAIT;
+		at[removed++] = s.at - 1;
 	}
 	if (!res && removed)
-		res = splice(&s, from, to, &kept) ?: coll_save(&s.k, "lrem");
+		res = matches_remove(&s, at, removed) ?: coll_save(&s.k, "lrem");
 	return res ?: reply_int(c, (int64_t)removed);
 }
 

@@ -215,6 +215,14 @@ uint64_t *ranks_sample(struct call *c, uint64_t total, int64_t count, size_t *n)
 enum call_result arg_sample(struct call *c, const char *with, int64_t *count, bool *values);
 
 /* list.c */
+#define LIST_INDEX_LEN 8
+
+static inline struct bytes list_field(uint8_t mem[static LIST_INDEX_LEN], uint64_t index)
+{
+	be64_store(mem, index);
+	return bytes_of(mem, LIST_INDEX_LEN);
+}
+
 /* Add an element at one end of a list that exists. */
 enum call_result list_push(struct coll *k, bool left, struct bytes value);
 /* Ranges end at multiples of this where they can, so commands share them although the list's ends move. */
@@ -223,6 +231,9 @@ enum call_result list_push(struct coll *k, bool left, struct bytes value);
 enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct entries *out);
 /* Delete @n elements at one end. */
 enum call_result list_cut(struct coll *k, bool left, uint64_t n);
+/* list_gaps.c. These write a header of format 3. @positions: ascending, and not all of the list. */
+enum call_result list_remove(struct coll *k, const uint64_t *positions, size_t n);
+enum call_result list_insert(struct coll *k, uint64_t position, struct bytes value);
 
 /* expire.c */
 /* A positive time in seconds or milliseconds, from now or since 1970, as an expiry time. */
