@@ -357,9 +357,10 @@ static bool replicas_choose(struct dht *dht, struct bytes key, uint64_t now, str
 	wanted = classes / 2 + (c->remote && !MUTANT(dht_group_of_minority));
 	for (uint32_t i = 0; i < others && c->n < wanted; i++) {
 		uint8_t class = (uint8_t)((base + (first + i) % others) % classes);
+		const struct dht_cached *replica = dht_cache_find(dht, class, key);
 
-		c->owner[c->n] = dht_cache_find(dht, class, key);
-		c->n += c->owner[c->n] && replica_suits(dht, c->owner[c->n], now);
+		if (replica && replica_suits(dht, replica, now))
+			c->owner[c->n++] = replica;
 	}
 	return c->n && c->n == wanted;
 }
