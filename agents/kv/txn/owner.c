@@ -254,6 +254,22 @@ static void vote_fill(struct wire_dht_vote *v, const struct wire_txn_ask *q, str
 	v->unsure = false;
 }
 
+/*
+ * Votes that recovery has decided are kept for TXN_RETAIN_NS. If they fill the record, the key would be
+ * unusable meanwhile, so one transaction at a time may use half of the reserve.
+ */
+static bool record_takes_vote(const struct txn_record *r)
+{
+	if (r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS)
+		return true;
+	for (const struct wire_dht_vote *v = r->vote; v < r->vote + r->vote_n; v++) {
+		if (v->state != WIRE_DHT_VOTE_STATE_COMMITTED &&
+		    v->state != WIRE_DHT_VOTE_STATE_ABORTED)
+			return false;
+	}
+	return r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS / 2;
+}
+
 /* Vote in t->record for a request that was judged. @v: its vote so far. Return: false over a limit. */
 bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
 		    struct bytes value, bool grouped)
@@ -261,8 +277,7 @@ bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dh
 	struct dht_version id = { q->counter, q->writer };
 	struct txn_record *r = &t->record;
 
-	if (!v && !table_full(t) && r->vote_n < WIRE_DHT_VOTES - TXN_BALLOTS &&
-	    !(grouped && txn_groups_full(t, &id))) {
+	if (!v && !table_full(t) && record_takes_vote(r) && !(grouped && txn_groups_full(t, &id))) {
 		v = txn_record_add(r, &id);
 		r->spare = TXN_SPARE_VOTE;
 	}
