@@ -12,6 +12,8 @@ top=$(cd "$(dirname "$0")/../../.." && pwd)
 prog=$top/build/release/bin/xos-cost
 recorded=$top/tools/testing/cost/recorded
 operations=500
+# One conflict adds a tenth to the messages of 500 operations, so these are counted in a longer run.
+message_operations=5000
 
 plan 10
 
@@ -22,6 +24,7 @@ measure() { # operation; prints instructions and messages of one
 	local out=$XOS_TMP/$1
 	valgrind --tool=callgrind --callgrind-out-file=/dev/null --log-file="$out.log" \
 		'--toggle-collect=xos_cost_measured*' "$prog" 3 "$1" $operations >"$out" || return 1
+	"$prog" 3 "$1" $message_operations >"$out" || return 1
 	jq -r --argjson ir "$(sed -n 's/.*Collected : //p' "$out.log")" --argjson n $operations \
 		'"\($ir / $n | floor) \(.messages)"' "$out"
 }
