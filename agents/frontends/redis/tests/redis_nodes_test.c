@@ -134,6 +134,8 @@ static void test_stale_guess_restarts(void **state)
 	struct conn *a = conn_to(0), *b = conn_to(1);
 
 	check(a, "HSET h f v", "1");
+	/* Node 1 could not find node 0 once that is silent. */
+	check(b, "SET other v", "OK");
 	net_run(100 * ENV_MS);
 	net.g.lost = silence_node_0;
 	say(a, "INCR n\nHGETALL h");
