@@ -240,6 +240,28 @@ static void test_read_of_other_arc_needs_a_majority(void **state)
 	assert_true(counters_of(via)->ungrouped_reads && counters_of(via)->grouped_reads);
 }
 
+/* The replica that sends the values has heard that the others were taken over. */
+static void raise_other_epochs(const struct letter *l)
+{
+	struct wire_dht_versions_answer a;
+	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
+
+	if (wire_dht_versions_answer_decode(letter_bytes(l), &a) || !a.has_values)
+		return;
+	for (size_t c = 0; c < 3; c++)
+		data[a.epochs.data - l->data + 8 * c] += c != a.class;
+	wire_header_encode(WIRE_DHT_VERSIONS_ANSWER, WIRE_FLAG_BATCHES, data, l->len);
+}
+
+static void test_read_of_other_arc_needs_equal_epochs(void **state)
+{
+	uint32_t via = start_with_outsider();
+
+	script.tap = raise_other_epochs;
+	assert_reads(via, keys[0], keys[0]);
+	assert_int_equal(counters_of(via)->ungrouped_reads, 1);
+}
+
 static void on_length(struct dht_op *op)
 {
 	*(uint32_t *)op->ctx = op->status ? 1 : (uint32_t)op->value.len;
@@ -335,6 +357,7 @@ int main(void)
 		SCENARIO(test_groups_avoid_a_silent_replica),
 		SCENARIO(test_reads_of_other_arcs_share_a_request),
 		SCENARIO(test_read_of_other_arc_needs_a_majority),
+		SCENARIO(test_read_of_other_arc_needs_equal_epochs),
 		SCENARIO(test_values_that_exceed_a_response),
 		SCENARIO(test_update_needs_no_read_request),
 		SCENARIO(test_lagging_replica_does_not_fail_a_step),
