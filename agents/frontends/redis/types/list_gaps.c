@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Changes in the middle of a long list. Its elements form runs of consecutive indexes, and the header
- * lists the gaps between them. A removal leaves a gap, and an insertion moves a part of the nearest
+ * lists the gaps between them. A removal leaves a gap, and an insertion moves a part of a nearby
  * one to its place. When there are too many, the shortest runs are renumbered to join their neighbours.
  */
 #include <frontends/redis/types/types.h>
 
 #define RUNS_MAX    (REDIS_GAPS_MAX + 1)
-/* Indexes of the gap that an insertion makes when an end of the list is nearer than any gap. */
+/* Indexes of the gap that an insertion makes by moving the elements up to an end of the list. */
 #define GAP_NEW	    (UINT64_C(1) << 20)
 /* A shorter gap is soon used up, so the work to get it counts this many times. */
 #define GAP_NARROW  16
@@ -90,7 +90,6 @@ static void runs_limit(struct layout *l, size_t most)
 
 	if (l->n <= most)
 		return;
-	l->k->c->r->counters.list_gaps_closed += l->n - most;
 	/* Find the length of the shortest run that stays. */
 	while (above - least > 1) {
 		uint64_t mid = least + (above - least) / 2;
@@ -200,6 +199,8 @@ static enum call_result compact(struct coll *k, const uint64_t *positions, size_
 		return res;
 	runs_limit(&l, runs);
 	res = moved_read(&l, &values) ?: moved_write(&l, NULL);
+	if (!res && l.n > runs)
+		k->c->r->counters.list_gaps_closed += l.n - runs;
 	for (size_t i = 0; i < n && !res; i++)
 		res = elem_del(k->c, &k->v,
 			       list_field(field, redis_list_index(&k->v, positions[i])));
