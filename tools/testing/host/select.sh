@@ -66,6 +66,9 @@ matches "$(ctl 3 select 'count true limit 3' 2>&1)" "^Error: column 12: 'count' 
 run_ok "an answer in time" test "$(field .outcome 'order by machine deadline 15s')" = complete
 
 is "$(field .found 'count disk-free > 0 fresh 100ms')" 7 "fresh attributes match"
+# The periodic reading may have come just before that query, but not before both.
+sleep 0.2
+field .found 'count disk-free > 0 fresh 100ms' >/dev/null
 run_ok "and were read for it" test "$(counter 5 select_refreshed)" -ge 1
 
 # For other programs.
