@@ -585,6 +585,7 @@ struct ring {
 	struct ring_call stabilize_call;
 	struct ring_call finger_call;
 	struct ring_route probe;
+	struct ring_key probe_key;
 	struct ring_save misc;
 	bool misc_dirty;
 	struct ring_call copy_call;

@@ -212,8 +212,10 @@ static void probe_start(struct ring *ring)
 	}
 	if (!found || xos_addr_eq(&peer.addr, &ring->cfg.addr))
 		return;
-	ring_route_start(&ring->probe, ring->hard.arc.class, ring_key_bytes(&ring->hard.arc.start),
-			 true, &peer.addr);
+	/* The arc may change during the search. */
+	ring->probe_key = ring->hard.arc.start;
+	ring_route_start(&ring->probe, ring->hard.arc.class, ring_key_bytes(&ring->probe_key), true,
+			 &peer.addr);
 }
 
 static void probe_done(struct ring_route *route, int status, const struct env_peer *from,
