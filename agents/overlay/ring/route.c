@@ -39,9 +39,20 @@ static void route_end(struct ring_route *r, int status, const struct env_peer *f
 	r->done(r, status, from, a);
 }
 
+/* A node that has failed and joined again may be the owner, so it is asked even after the last hop. */
+static struct ring_route_cand *cand_next(struct ring_route *r)
+{
+	for (uint32_t i = 0; i < r->cand_n && r->hops < RING_ROUTE_HOPS_MAX; i++) {
+		if (!r->cand[i].asked)
+			return &r->cand[i];
+	}
+	return r->failed.addr.port && !r->failed.asked ? &r->failed : NULL;
+}
+
 /* Ask the best node that was not asked yet. */
 static bool route_step(struct ring_route *r)
 {
+	struct ring_route_cand *c = cand_next(r);
 	struct ring *ring = r->ring;
 	struct wire_ring_find m = {
 		.grid = ring->hard.grid,
@@ -53,21 +64,17 @@ static bool route_step(struct ring_route *r)
 
 	xassert(r->active);
 	/* A node that its witnesses have not admitted yet may be a copy of another. */
-	if (ring->state == RING_IDLE)
+	if (ring->state == RING_IDLE || !c)
 		return false;
-	for (uint32_t i = 0; i < r->cand_n; i++) {
-		if (r->cand[i].asked || r->hops >= RING_ROUTE_HOPS_MAX)
-			continue;
-		r->cand[i].asked = true;
-		r->hops++;
-		ring->count.route_hops++;
-		m.query_id = ring_call_start(&r->call, WIRE_RING_FIND_ANSWER, ring->cfg.hop_ns);
-		/* Whoever is there may answer. */
-		ring_link_send(ring->link, &wire_ring_find_msg, &m,
-			       &(struct env_peer){ .addr = r->cand[i].addr }, false);
-		return true;
-	}
-	return false;
+	c->asked = true;
+	r->failed.asked |= xos_addr_eq(&c->addr, &r->failed.addr);
+	r->hops++;
+	ring->count.route_hops++;
+	m.query_id = ring_call_start(&r->call, WIRE_RING_FIND_ANSWER, ring->cfg.hop_ns);
+	/* Whoever is there may answer. */
+	ring_link_send(ring->link, &wire_ring_find_msg, &m, &(struct env_peer){ .addr = c->addr },
+		       false);
+	return true;
 }
 
 /*
@@ -107,6 +114,8 @@ static void route_answered(struct ring_call *call, const struct env_peer *from, 
 	}
 	past = a && route_past(r, a);
 	while (a && wire_ring_peer_list_next(&a->nearer, &pos, &p)) {
+		if (ring_buried(r->ring, &p.id) && !r->failed.asked && !cand_known(r, &p.addr))
+			r->failed.addr = p.addr;
 		/* Who failed lately is asked last. */
 		if (past || ring_buried(r->ring, &p.id))
 			cand_insert(r, r->cand_n, &p.addr);
@@ -173,6 +182,7 @@ void ring_route_start(struct ring_route *route, uint8_t class, struct bytes key,
 	route->key = key;
 	route->before = before;
 	route->cand_n = 0;
+	route->failed = (struct ring_route_cand){ 0 };
 	route->hops = 0;
 	route->vacant = 0;
 	route->ring->count.routes++;

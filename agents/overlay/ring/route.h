@@ -28,6 +28,7 @@
  * @key: key of the position; borrowed
  * @cand_n: nodes in @cand
  * @cand: nodes to ask, best first
+ * @failed: the last node named that has failed lately, as @cand may have had no room for it; port 0: none
  * @hops: questions asked
  * @vacant: nodes that knew nobody nearer and were not the owner
  * @active: under way
@@ -47,6 +48,7 @@ struct ring_route {
 		struct xos_addr addr;
 		bool asked;
 	} cand[RING_ROUTE_CANDS_MAX];
+	struct ring_route_cand failed;
 	uint32_t hops;
 	uint32_t vacant;
 };
