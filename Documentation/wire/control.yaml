@@ -550,3 +550,18 @@ messages:
       - { name: total, type: u32, required: true, doc: Length of the whole message. }
       - { name: offset, type: u32, required: true, doc: Where this part begins in it. }
       - { name: data, type: binary, min-len: 1, max-len: ctl-fragment-max, required: true, doc: The part. }
+
+  - name: ctl-request-pipe
+    doc: >-
+      Comes with the read end of a pipe in packet mode. After a ctl-done without an error, the client may
+      write requests of up to PIPE_BUF bytes to the pipe. The agent reads the pipe before the socket, so
+      the client uses it only when the last request that it sent on the socket has had a response.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: ctl-reply-pipe
+    doc: >-
+      Comes with the write end of a pipe. A ctl-done without an error is the agent's last message on the
+      socket. All further ones go through the pipe, as a byte stream.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }

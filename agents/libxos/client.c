@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/un.h>
@@ -63,16 +64,17 @@ int client_open(struct client *c, const char *path, unsigned int timeout_ms)
 	struct sockaddr_un sun = { .sun_family = AF_UNIX };
 	int err;
 
-	*c = (struct client){ .fd = -1, .timeout_ms = timeout_ms };
+	*c = (struct client){ .fd = -1, .reply_fd = -1, .timeout_ms = timeout_ms };
 	CDS_INIT_LIST_HEAD(&c->calls);
 	CDS_INIT_LIST_HEAD(&c->unread);
 	if (strlen(path) >= sizeof(sun.sun_path))
 		return -ENAMETOOLONG;
 	strcpy(sun.sun_path, path);
-	c->buf = malloc(CLIENT_MSG_MAX);
+	c->buf = malloc(2 * (size_t)CLIENT_MSG_MAX);
 	if (!c->buf)
 		return -ENOMEM;
 	err = connect_to(c, &sun);
+	c->reply_fd = c->fd;
 	if (!err)
 		err = say_packs(c);
 	if (err)
@@ -99,17 +101,37 @@ static void client_fail(struct client *c, int err)
 		request_over(c, cds_list_first_entry(&c->calls, struct client_request, node), err);
 }
 
-/* Put the next packet into @c->buf. Return: as recv(2). */
+/* Receive a packet, or the next bytes of the pipe. Return: as recv(2). */
+static ssize_t packet_read(const struct client *c, uint8_t *into, size_t len)
+{
+	if (c->reply_fd != c->fd)
+		return read(c->reply_fd, into, len);
+	return recv(c->fd, into, len, MSG_DONTWAIT);
+}
+
+/* Return: the bytes that packet_read() would give, or -1. */
+static ssize_t packet_len(const struct client *c)
+{
+	int len;
+
+	if (c->reply_fd == c->fd)
+		return recv(c->fd, NULL, 0, MSG_DONTWAIT | MSG_PEEK | MSG_TRUNC);
+	if (ioctl(c->reply_fd, FIONREAD, &len))
+		return -1;
+	return len < CLIENT_MSG_MAX ? len : CLIENT_MSG_MAX;
+}
+
+/* Append the next packet to what @c->buf has. Return: as recv(2). */
 static ssize_t packet_take(struct client *c)
 {
 	struct packet *p;
 	size_t len;
 
 	if (cds_list_empty(&c->unread))
-		return recv(c->fd, c->buf, CLIENT_MSG_MAX, MSG_DONTWAIT);
+		return packet_read(c, c->buf + c->partial, CLIENT_MSG_MAX);
 	p = cds_list_first_entry(&c->unread, struct packet, node);
 	len = p->len;
-	memcpy(c->buf, p->data, len);
+	memcpy(c->buf + c->partial, p->data, len);
 	cds_list_del(&p->node);
 	free(p);
 	return (ssize_t)len;
@@ -118,7 +140,7 @@ static ssize_t packet_take(struct client *c)
 /* Receive a packet for a later client_take(). */
 static int packet_keep(struct client *c)
 {
-	ssize_t n = recv(c->fd, NULL, 0, MSG_DONTWAIT | MSG_PEEK | MSG_TRUNC);
+	ssize_t n = packet_len(c);
 	struct packet *p;
 
 	if (n <= 0 || n > CLIENT_MSG_MAX)
@@ -127,7 +149,7 @@ static int packet_keep(struct client *c)
 	if (!p)
 		return -ENOMEM;
 	p->len = (size_t)n;
-	if (recv(c->fd, p->data, p->len, MSG_DONTWAIT) != n) {
+	if (packet_read(c, p->data, p->len) != n) {
 		free(p);
 		return -ECONNRESET;
 	}
@@ -140,13 +162,16 @@ void client_close(struct client *c)
 	if (c->fd < 0 && !c->buf)
 		return;
 	client_fail(c, -ECANCELED);
+	client_pipe_close(&c->pipe);
+	if (c->reply_fd != c->fd)
+		close(c->reply_fd);
 	if (c->fd >= 0)
 		close(c->fd);
 	while (!cds_list_empty(&c->unread))
 		packet_take(c);
 	free(c->buf);
 	fragments_drop(&c->arriving);
-	c->fd = -1;
+	c->fd = c->reply_fd = -1;
 	c->buf = NULL;
 }
 
@@ -191,7 +216,8 @@ static int send_packet(struct client *c, struct bytes packet, uint64_t wait_ms)
 	int err = 0;
 
 	while (!err && send(c->fd, packet.data, packet.len, MSG_NOSIGNAL | MSG_DONTWAIT) < 0) {
-		struct pollfd p = { .fd = c->fd, .events = POLLIN | POLLOUT };
+		struct pollfd p[] = { { .fd = c->reply_fd, .events = POLLIN },
+				      { .fd = c->fd, .events = POLLOUT } };
 		uint64_t now;
 
 		if (errno != EAGAIN || !wait_ms)
@@ -200,8 +226,8 @@ static int send_packet(struct client *c, struct bytes packet, uint64_t wait_ms)
 		until_ms = until_ms ?: now + wait_ms;
 		if (now >= until_ms)
 			return -ETIMEDOUT;
-		poll(&p, 1, until_ms - now < INT_MAX ? (int)(until_ms - now) : INT_MAX);
-		if (p.revents & POLLIN) {
+		poll(p, 2, until_ms - now < INT_MAX ? (int)(until_ms - now) : INT_MAX);
+		if (p->revents & POLLIN) {
 			err = packet_keep(c);
 			until_ms = 0;
 		}
@@ -223,20 +249,29 @@ static int send_fragments(struct client *c, struct bytes msg, uint64_t wait_ms)
 	return err;
 }
 
-int client_begin(struct client *c, struct client_request *req, struct bytes msg, bool wait)
+static int send_request(struct client *c, struct bytes msg, uint64_t wait_ms)
 {
-	bool large = msg.len > CLIENT_MSG_MAX;
-	uint64_t wait_ms = wait ? c->timeout_ms : 0;
-	int err = c->error;
+	if (client_pipe_send(&c->pipe, c->fd, c->seq, msg, now_ms()))
+		return 0;
+	if (msg.len > CLIENT_MSG_MAX)
+		return send_fragments(c, msg, wait_ms);
+	return send_packet(c, msg, wait_ms);
+}
 
-	if (!err)
-		err = large ? send_fragments(c, msg, wait_ms) : send_packet(c, msg, wait_ms);
-	if (err)
-		return err;
+static void request_await(struct client *c, struct client_request *req, uint64_t extra_ms)
+{
 	req->seq = c->seq;
 	c->under_way++;
-	renew(c, req, large ? msg.len / LARGE_BYTES_PER_MS : 0);
-	return 0;
+	renew(c, req, extra_ms);
+}
+
+int client_begin(struct client *c, struct client_request *req, struct bytes msg, bool wait)
+{
+	int err = c->error ?: send_request(c, msg, wait ? c->timeout_ms : 0);
+
+	if (!err)
+		request_await(c, req, msg.len > CLIENT_MSG_MAX ? msg.len / LARGE_BYTES_PER_MS : 0);
+	return err;
 }
 
 static int take_done(struct client *c, struct bytes msg)
@@ -266,13 +301,16 @@ static void hand_on(struct client *c, struct bytes msg)
 {
 	struct client_request *req;
 	struct wire_header h;
+	uint32_t seq;
 	int err = 0;
 
 	if (wire_header_decode(msg, &h)) {
 		client_fail(c, -EPROTO);
 		return;
 	}
-	req = request_of(c, wire_seq(h.body));
+	seq = wire_seq(h.body);
+	client_pipe_answered(&c->pipe, seq, msg);
+	req = request_of(c, seq);
 	/* Whoever asked for this did not wait for it. */
 	if (!req)
 		return;
@@ -306,13 +344,19 @@ static void take_fragment(struct client *c, struct bytes msg)
 		fragments_drop(&c->arriving);
 }
 
-/* One packet may hold several messages. */
+/* One packet may hold several messages. A read of the pipe may end inside one. */
 static void hand_all_on(struct client *c, size_t have)
 {
 	size_t at = 0, len;
 
 	while (at < have && !c->error) {
-		if (wire_frame_len(bytes_of(c->buf + at, have - at), &len) || len > have - at) {
+		int err = wire_frame_len(bytes_of(c->buf + at, have - at), &len);
+
+		if (!err && len > have - at)
+			err = len > CLIENT_MSG_MAX ? -EMSGSIZE : -EAGAIN;
+		if (err == -EAGAIN && c->reply_fd != c->fd)
+			break;
+		if (err) {
 			client_fail(c, -EPROTO);
 			return;
 		}
@@ -322,6 +366,9 @@ static void hand_all_on(struct client *c, size_t have)
 			hand_on(c, bytes_of(c->buf + at, len));
 		at += len;
 	}
+	c->partial = c->error ? 0 : have - at;
+	if (c->partial && at)
+		memmove(c->buf, c->buf + at, c->partial);
 }
 
 static void expire(struct client *c)
@@ -352,7 +399,7 @@ int client_left_ms(const struct client *c)
 
 bool client_take(struct client *c, bool wait)
 {
-	struct pollfd p = { .fd = c->fd, .events = POLLIN };
+	struct pollfd p = { .fd = c->reply_fd, .events = POLLIN };
 	ssize_t n;
 
 	if (c->error || c->inside)
@@ -361,7 +408,7 @@ bool client_take(struct client *c, bool wait)
 		poll(&p, 1, client_left_ms(c));
 	n = packet_take(c);
 	if (n > 0)
-		hand_all_on(c, (size_t)n);
+		hand_all_on(c, c->partial + (size_t)n);
 	else if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		expire(c);
 	else
@@ -396,4 +443,27 @@ int client_call(struct client *c, struct bytes msg, client_item_fn item, void *c
 	while (!w.over)
 		client_take(c, true);
 	return w.err;
+}
+
+void client_reply_pipe(struct client *c)
+{
+	struct waited w = { .req.done = waited_done };
+	int fd;
+
+	if (c->error || c->inside || c->under_way)
+		return;
+	fd = client_reply_pipe_offer(c->fd, client_next_seq(c));
+	if (fd < 0)
+		return;
+	request_await(c, &w.req, 0);
+	while (!w.over)
+		client_take(c, true);
+	c->text[0] = 0;
+	/* The agent may still change to the pipe, so the socket is of no use either. */
+	if (w.err == -ETIMEDOUT)
+		client_fail(c, -ECONNRESET);
+	if (w.err)
+		close(fd);
+	else
+		c->reply_fd = fd;
 }

@@ -14,6 +14,8 @@
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 
+#include "client_pipe.h"
+
 /* Largest packet on a control socket; a longer message is sent in fragments. */
 #define CLIENT_MSG_MAX	(128 * 1024)
 #define CLIENT_TEXT_MAX 512
@@ -21,6 +23,8 @@
 /**
  * struct client - a connection to an agent; it stays where it is in memory
  * @fd: control socket, -1 when not connected
+ * @reply_fd: where replies arrive: @fd, or a pipe after client_reply_pipe()
+ * @pipe: the pipe for short requests
  * @timeout_ms: longest silence of the agent within one answer
  * @seq: number of the last request
  * @under_way: requests in @calls
@@ -31,12 +35,15 @@
  * @calls: requests under way, the one that has been silent for longest first
  * @text: the agent's words about the request that ended last
  * @buf: the message being looked at
+ * @partial: bytes at the start of @buf that begin a message from the pipe
  * @arriving: a message of which only some fragments have come
  * @unread: packets that were received while a send had to wait
  * @renew_ms: from then on, the end of a request renews the deadlines of the later ones
  */
 struct client {
 	int fd;
+	int reply_fd;
+	struct client_pipe pipe;
 	unsigned int timeout_ms;
 	uint32_t seq;
 	uint32_t under_way;
@@ -47,6 +54,7 @@ struct client {
 	struct cds_list_head calls;
 	char text[CLIENT_TEXT_MAX];
 	uint8_t *buf;
+	size_t partial;
 	struct buf arriving;
 	struct cds_list_head unread;
 	uint64_t renew_ms;
@@ -91,6 +99,14 @@ struct client_request {
  * Return: 0 or a negative errno of socket(2), connect(2).
  */
 int client_open(struct client *c, const char *path, unsigned int timeout_ms);
+
+/**
+ * client_reply_pipe() - have the agent send all further replies through a pipe
+ * @c: client
+ *
+ * It waits for the agent. @c->reply_fd stays as it is if the agent declines, or if requests are in flight.
+ */
+void client_reply_pipe(struct client *c);
 
 /**
  * client_close() - disconnect; harmless when not connected

@@ -569,6 +569,20 @@ typedef void (*xos_done_fn)(void *ctx, int err);
 int xos_fd(const struct xos *x);
 
 /**
+ * xos_reply_fd() - a faster descriptor to poll for input
+ * @x: handle
+ *
+ * The first call asks the agent to reply through a pipe, and waits for its response. That saves CPU
+ * time for a program that makes many small calls. From then on, poll the result for POLLIN, and use
+ * xos_fd() only to wait for POLLOUT. If the agent does not respond in time, later calls on the handle
+ * fail with -ECONNRESET.
+ *
+ * Return: the descriptor, which stays the same until xos_close(). It is xos_fd() if calls were in
+ * flight at first, if the agent declines or is older, or if the program has few descriptors to spare.
+ */
+int xos_reply_fd(struct xos *x);
+
+/**
  * xos_timeout() - how long may a program wait before it calls xos_dispatch()?
  * @x: handle
  *

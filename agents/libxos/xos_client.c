@@ -63,6 +63,14 @@ int xos_fd(const struct xos *x)
 	return x->client.fd;
 }
 
+int xos_reply_fd(struct xos *x)
+{
+	if (!x->reply_fd_known)
+		client_reply_pipe(&x->client);
+	x->reply_fd_known = true;
+	return x->client.reply_fd;
+}
+
 int xos_timeout(const struct xos *x)
 {
 	return client_left_ms(&x->client);

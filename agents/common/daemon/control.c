@@ -1,71 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/daemon/control.h>
+#include <common/daemon/control_priv.h>
 
 #include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
-#include <common/base/escape.h>
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/health.h>
-#include <common/env/ratelimit.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
 
-#define GROUPS_MAX 256
 /* Messages of one turn of the loop that go to a client together: bytes. */
-#define PACK_MAX   4096
+#define PACK_MAX 4096
 
-/* A message that waits for its client. */
+/* A message that waits for its client. A pipe may have taken its first @sent bytes. */
 struct queued {
 	struct cds_list_head node;
 	size_t len;
+	size_t sent;
 	uint8_t data[];
-};
-
-struct control_client {
-	struct cds_list_head node;
-	struct control_server *server;
-	struct env_uv_poll *poll;
-	struct cds_list_head queue;
-	size_t queued;
-	struct cds_list_head waits;
-	struct cds_list_head holds;
-	unsigned int refs;
-	struct ucred cred;
-	int fd;
-	bool packs;
-	struct env_timer turn;
-	size_t packed;
-	uint8_t *pack;
-	bool large;
-	struct buf arriving;
-	struct budget_claim memory;
-	void (*sink)(void *ctx, struct bytes msg);
-	void *sink_ctx;
-	_Alignas(uint64_t) uint8_t state[CONTROL_STATE_BYTES];
-};
-
-struct control_server {
-	struct env_uv *env;
-	struct control_config config;
-	struct env_uv_poll *poll;
-	struct env_uv_async *wake;
-	struct env_timer again;
-	struct cds_list_head clients;
-	struct control_counters counters;
-	struct ratelimit limit;
-	unsigned int count;
-	struct budget memory;
-	int fd;
-	uint8_t room[CONTROL_MSG_MAX];
 };
 
 struct control_client *control_client_get(struct control_client *c)
@@ -129,7 +86,16 @@ static void client_remove(struct control_client *c)
 	client_drained(c);
 }
 
-static void client_close(struct control_client *c)
+/* Return: the bytes taken, or a negative errno. Only a pipe takes a part of @msg. */
+static ssize_t client_write(struct control_client *c, struct bytes msg)
+{
+	ssize_t n = c->replies.poll ? write(c->replies.fd, msg.data, msg.len) :
+				      send(c->fd, msg.data, msg.len, MSG_NOSIGNAL | MSG_DONTWAIT);
+
+	return n >= 0 ? n : errno == EAGAIN || errno == EINTR ? 0 : -errno;
+}
+
+void control_client_close(struct control_client *c)
 {
 	struct queued *q, *next;
 
@@ -137,7 +103,9 @@ static void client_close(struct control_client *c)
 		return;
 	env_timer_cancel(env_uv_env(c->server->env), &c->turn);
 	if (c->packed && !c->queued)
-		send(c->fd, c->pack, c->packed, MSG_NOSIGNAL | MSG_DONTWAIT);
+		client_write(c, bytes_of(c->pack, c->packed));
+	control_pipe_close(c, &c->requests);
+	control_pipe_close(c, &c->replies);
 	env_uv_poll_del(c->poll);
 	close(c->fd);
 	c->fd = -1;
@@ -167,10 +135,15 @@ static bool client_may_read(struct control_client *c)
 static void client_watch(void *ctx)
 {
 	struct control_client *c = ctx;
+	int in = client_may_read(c) ? ENV_UV_READ : 0, out = c->queued ? ENV_UV_WRITE : 0;
 
-	if (c->fd >= 0)
-		env_uv_poll_events(c->poll, (client_may_read(c) ? ENV_UV_READ : 0) |
-						    (c->queued ? ENV_UV_WRITE : 0));
+	if (c->fd < 0)
+		return;
+	env_uv_poll_events(c->poll, c->replies.poll ? in : in | out);
+	if (c->requests.poll)
+		env_uv_poll_events(c->requests.poll, in);
+	if (c->replies.poll)
+		env_uv_poll_events(c->replies.poll, out);
 }
 
 /* Most clients send nothing meanwhile, so the socket stays in the poll set until this one does. */
@@ -200,12 +173,15 @@ static void client_flush(struct control_client *c)
 	struct queued *q, *next;
 
 	cds_list_for_each_entry_safe(q, next, &c->queue, node) {
-		if (send(c->fd, q->data, q->len, MSG_NOSIGNAL | MSG_DONTWAIT) < 0) {
-			if (errno == EAGAIN || errno == EINTR)
-				return;
-			client_close(c);
+		ssize_t n = client_write(c, bytes_of(q->data + q->sent, q->len - q->sent));
+
+		if (n < 0) {
+			control_client_close(c);
 			return;
 		}
+		q->sent += (size_t)n;
+		if (q->sent < q->len)
+			return;
 		c->queued -= q->len;
 		cds_list_del(&q->node);
 		free(q);
@@ -222,10 +198,11 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 		q = malloc(sizeof(*q) + msg.len);
 	if (!q) {
 		c->server->counters.overflow++;
-		client_close(c);
+		control_client_close(c);
 		return -ECONNRESET;
 	}
 	q->len = msg.len;
+	q->sent = 0;
 	memcpy(q->data, msg.data, msg.len);
 	cds_list_add_tail(&q->node, &c->queue);
 	c->queued += msg.len;
@@ -242,14 +219,15 @@ struct buf control_room(void)
 
 static int client_send(struct control_client *c, struct bytes msg)
 {
-	if (c->queued)
-		return client_enqueue(c, msg);
-	if (send(c->fd, msg.data, msg.len, MSG_NOSIGNAL | MSG_DONTWAIT) >= 0)
+	ssize_t n = c->queued ? 0 : client_write(c, msg);
+
+	if (n < 0) {
+		control_client_close(c);
+		return -ECONNRESET;
+	}
+	if ((size_t)n == msg.len)
 		return 0;
-	if (errno == EAGAIN || errno == EINTR)
-		return client_enqueue(c, msg);
-	client_close(c);
-	return -ECONNRESET;
+	return client_enqueue(c, bytes_of(msg.data + n, msg.len - (size_t)n));
 }
 
 static int pack_send(struct control_client *c)
@@ -318,7 +296,7 @@ int control_send_fd(struct control_client *c, struct bytes msg, int fd)
 			    .msg_control = control.room,
 			    .msg_controllen = sizeof(control.room) };
 
-	if (c->fd < 0 || pack_send(c))
+	if (c->fd < 0 || c->replies.poll || pack_send(c))
 		return -ECONNRESET;
 	if (c->queued)
 		return -EAGAIN;
@@ -366,7 +344,7 @@ void control_undecoded(struct control_client *c, struct bytes msg)
 }
 
 /* Who waits for a client that has nothing queued is called from the loop, too. */
-static void wake_drained(void *ctx)
+void control_wake_drained(void *ctx)
 {
 	struct control_server *s = ctx;
 	struct control_client *c;
@@ -480,7 +458,7 @@ static void fragment_read(struct control_client *c, struct bytes msg)
 		return;
 	if (res < 0 || wire_header_decode(buf_bytes(&whole), &h)) {
 		s->counters.malformed++;
-		client_close(c);
+		control_client_close(c);
 		return;
 	}
 	/* The handler may close the client. */
@@ -491,26 +469,57 @@ static void fragment_read(struct control_client *c, struct bytes msg)
 	memory_release(c);
 }
 
-static void client_read(struct control_client *c)
+static void requests_ready(void *ctx, int events);
+
+static void replies_ready(void *ctx, int events)
+{
+	struct control_client *c = control_client_get(ctx);
+
+	client_flush(c);
+	control_client_put(c);
+}
+
+static void request_pipe_take(struct control_client *c, struct bytes msg, int fd)
+{
+	int err = control_pipe_open(c, &c->requests, fd, ENV_UV_READ, requests_ready);
+
+	client_watch(c);
+	control_done(c, control_number(msg), err, NULL);
+}
+
+/* The response is the last message on the socket, so nothing may be queued before or with it. */
+static void reply_pipe_take(struct control_client *c, struct bytes msg, int fd)
+{
+	struct control_pipe pipe = c->replies;
+	int err = control_pipe_open(c, &pipe, fd, ENV_UV_WRITE, replies_ready);
+	bool opened = !err;
+
+	if (opened && (pack_send(c) || c->queued))
+		err = -EBUSY;
+	control_done(c, control_number(msg), err, NULL);
+	if (!err && (pack_send(c) || c->queued))
+		control_client_close(c);
+	if (!err && c->fd >= 0)
+		c->replies = pipe;
+	else if (opened)
+		control_pipe_close(c, &pipe);
+}
+
+/* @n: the result of reading a packet into the server's buffer. @fd came with it, or is -1. */
+static void packet_handle(struct control_client *c, ssize_t n, int fd)
 {
 	struct control_server *s = c->server;
+	struct bytes msg = bytes_of(s->room, n > 0 ? (size_t)n : 0);
 	struct wire_header h;
-	struct bytes msg;
-	ssize_t n;
-	int fd;
 
-	n = client_recv(c, &fd);
-	if (n == -EAGAIN || n == -EINTR)
-		return;
-	msg = bytes_of(s->room, n > 0 ? (size_t)n : 0);
 	if (n <= 0 || wire_header_decode(msg, &h)) {
 		s->counters.malformed += n != 0;
 		if (fd >= 0)
 			close(fd);
-		client_close(c);
+		control_client_close(c);
 		return;
 	}
-	if (h.type == WIRE_CTL_PACKS) {
+	if (h.type == WIRE_CTL_PACKS && fd < 0) {
 		client_packs(c);
 		return;
 	}
@@ -523,8 +532,48 @@ static void client_read(struct control_client *c)
 	s->counters.requests++;
 	if (h.type == WIRE_CTL_PROBLEMS && fd < 0)
 		send_problems(c, msg);
+	else if (h.type == WIRE_CTL_REQUEST_PIPE)
+		request_pipe_take(c, msg, fd);
+	else if (h.type == WIRE_CTL_REPLY_PIPE)
+		reply_pipe_take(c, msg, fd);
 	else
 		s->config.request(s->config.ctx, c, h.type, msg, fd);
+}
+
+/* Return: false if the pipe has no request. Only the socket ends a connection. */
+static bool requests_read(struct control_client *c)
+{
+	ssize_t n = read(c->requests.fd, c->server->room, sizeof(c->server->room));
+
+	if (n > 0)
+		packet_handle(c, n, -1);
+	else if (!n || errno != EAGAIN)
+		control_pipe_close(c, &c->requests);
+	return n > 0;
+}
+
+static void requests_ready(void *ctx, int events)
+{
+	struct control_client *c = control_client_get(ctx);
+
+	if (client_may_read(c))
+		requests_read(c);
+	else
+		client_watch(c);
+	control_client_put(c);
+}
+
+static void client_read(struct control_client *c)
+{
+	ssize_t n;
+	int fd;
+
+	/* The requests in the pipe were sent before those in the socket. */
+	if (c->requests.poll && requests_read(c))
+		return;
+	n = client_recv(c, &fd);
+	if (n != -EAGAIN && n != -EINTR)
+		packet_handle(c, n, fd);
 }
 
 static void client_ready(void *ctx, int events)
@@ -540,75 +589,7 @@ static void client_ready(void *ctx, int events)
 	control_client_put(c);
 }
 
-static bool in_group(int fd, const struct ucred *cred, gid_t gid)
-{
-	gid_t groups[GROUPS_MAX];
-	socklen_t len = sizeof(groups);
-
-	if (gid == (gid_t)-1)
-		return false;
-	if (cred->gid == gid)
-		return true;
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups, &len))
-		return false;
-	for (size_t i = 0; i < len / sizeof(gid_t); i++) {
-		if (groups[i] == gid)
-			return true;
-	}
-	return false;
-}
-
-static bool is_admin(const struct ucred *cred)
-{
-	return !cred->uid || cred->uid == geteuid();
-}
-
-static bool may_connect(const struct control_server *s, int fd, struct ucred *cred)
-{
-	socklen_t len = sizeof(*cred);
-
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, cred, &len))
-		return false;
-	return is_admin(cred) || in_group(fd, cred, s->config.gid);
-}
-
-static void say_refused(struct control_server *s, const struct ucred *cred, const char *why)
-{
-	char who[64];
-
-	snprintf(who, sizeof(who), "user %u, process %d", (unsigned int)cred->uid, (int)cred->pid);
-	ratelimit_refused(&s->limit, env_uv_env(s->env), who, why);
-}
-
-bool control_client_admin(const struct control_client *c)
-{
-	return is_admin(&c->cred);
-}
-
-void control_client_who(const struct control_client *c, uid_t *uid, pid_t *pid)
-{
-	*uid = c->cred.uid;
-	*pid = c->cred.pid;
-}
-
-#define AUDIT_NAME_MAX 128
-
-void control_audit(struct env *env, const struct control_client *c, const char *what,
-		   struct bytes name, bool done)
-{
-	uint8_t text[4 * AUDIT_NAME_MAX];
-	struct buf out = buf_of(text, sizeof(text));
-
-	if (name.len > AUDIT_NAME_MAX)
-		name.len = AUDIT_NAME_MAX;
-	xassert(!escape_put(name, &out));
-	env_log(env, done ? ENV_INFO : ENV_WARN, ENV_SUB_CONTROL,
-		"audit: user %u, process %d: %s%s%.*s%s", (unsigned int)c->cred.uid,
-		(int)c->cred.pid, what, name.len ? " " : "", (int)out.len, text,
-		done ? "" : ", refused");
-}
-
-static int client_create(struct control_server *s, int fd, const struct ucred *cred)
+int control_client_create(struct control_server *s, int fd, const struct ucred *cred)
 {
 	struct control_client *c = calloc(1, sizeof(*c));
 	int err;
@@ -675,117 +656,4 @@ void control_local_close(struct control_client *c)
 	c->sink = NULL;
 	client_remove(c);
 	control_client_put(c);
-}
-
-static void listen_again(void *ctx)
-{
-	struct control_server *s = ctx;
-
-	env_uv_poll_events(s->poll, ENV_UV_READ);
-}
-
-static void server_ready(void *ctx, int events)
-{
-	struct control_server *s = ctx;
-	struct ucred cred;
-	int fd = accept4(s->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
-
-	if (fd < 0) {
-		if (errno == EAGAIN || errno == EINTR || errno == ECONNABORTED)
-			return;
-		/* The one that waits would keep the loop busy. */
-		s->counters.accept_failed++;
-		env_uv_poll_events(s->poll, 0);
-		env_timer_set(env_uv_env(s->env), &s->again, CONTROL_PAUSE_NS);
-		return;
-	}
-	if (!may_connect(s, fd, &cred)) {
-		s->counters.refused_credentials++;
-		say_refused(s, &cred, "the user is not in the socket's group");
-	} else if (s->count == CONTROL_CLIENTS_MAX) {
-		s->counters.refused_limit++;
-		say_refused(s, &cred, "there are too many clients");
-	} else if (!client_create(s, fd, &cred)) {
-		return;
-	}
-	close(fd);
-}
-
-/* Bind, with the group that may connect; nobody can until the mode is right. */
-static int server_bind(struct control_server *s)
-{
-	struct sockaddr_un sun = { .sun_family = AF_UNIX };
-	const char *path = s->config.path;
-	struct stat st;
-	mode_t mask;
-	int err = 0;
-
-	if (strlen(path) >= sizeof(sun.sun_path))
-		return -ENAMETOOLONG;
-	strcpy(sun.sun_path, path);
-	if (!lstat(path, &st) && S_ISSOCK(st.st_mode))
-		unlink(path);
-	s->fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (s->fd < 0)
-		return -errno;
-	mask = umask(0177);
-	if (bind(s->fd, (struct sockaddr *)&sun, sizeof(sun)))
-		err = -errno;
-	umask(mask);
-	if (err)
-		return err;
-	if (s->config.gid != (gid_t)-1 &&
-	    (chown(path, (uid_t)-1, s->config.gid) || chmod(path, 0660)))
-		return -errno;
-	return listen(s->fd, CONTROL_CLIENTS_MAX) ? -errno : 0;
-}
-
-int control_server_create(struct env_uv *env, const struct control_config *config,
-			  struct control_server **out)
-{
-	struct control_server *s = calloc(1, sizeof(*s));
-	int err;
-
-	if (!s)
-		return -ENOMEM;
-	s->env = env;
-	s->config = *config;
-	s->fd = -1;
-	s->again = (struct env_timer){ .fire = listen_again, .ctx = s };
-	CDS_INIT_LIST_HEAD(&s->clients);
-	budget_init(&s->memory, env_uv_env(env), CONTROL_LARGE_MAX, &s->counters.large_waits);
-	err = server_bind(s);
-	if (!err)
-		err = env_uv_async_add(env, wake_drained, s, &s->wake);
-	if (!err)
-		err = env_uv_poll_add(env, s->fd, ENV_UV_READ, server_ready, s, &s->poll);
-	if (err) {
-		control_server_destroy(s);
-		return err;
-	}
-	*out = s;
-	return 0;
-}
-
-void control_server_destroy(struct control_server *s)
-{
-	struct control_client *c, *next;
-
-	if (!s)
-		return;
-	cds_list_for_each_entry_safe(c, next, &s->clients, node)
-		client_close(c);
-	env_timer_cancel(env_uv_env(s->env), &s->again);
-	env_uv_poll_del(s->poll);
-	env_uv_async_del(s->wake);
-	if (s->fd >= 0) {
-		close(s->fd);
-		unlink(s->config.path);
-	}
-	free(s);
-}
-
-const struct control_counters *control_counters(const struct control_server *s)
-{
-	return &s->counters;
 }

@@ -4,6 +4,7 @@
  * request carries a number; the answer is any count of items with that number,
  * then ctl-done. Who may connect: root, the agent's own user, members of one
  * group; the file's mode says so and the peer's credentials are checked too.
+ * A busy client may add a pipe for each direction, which costs half as much per message.
  *
  * Everything runs on the thread of the event loop.
  */
@@ -23,6 +24,8 @@
 
 /* Clients at once; further ones are closed at once and counted. */
 #define CONTROL_CLIENTS_MAX 1024
+/* Pipes of all clients; further clients use only their socket. */
+#define CONTROL_PIPES_MAX   512
 /* How long nobody is taken after there was no descriptor for it. */
 #define CONTROL_PAUSE_NS    (200 * ENV_MS)
 /* Longest message. */
@@ -76,6 +79,8 @@ struct control_config {
  * @malformed: clients closed because of a message that could not be decoded
  * @overflow: clients closed because they did not read
  * @large_waits: large requests that waited for memory
+ * @pipes: pipes accepted
+ * @pipes_refused: pipes refused at CONTROL_PIPES_MAX
  */
 struct control_counters {
 	uint64_t accepted;
@@ -86,6 +91,8 @@ struct control_counters {
 	uint64_t malformed;
 	uint64_t overflow;
 	uint64_t large_waits;
+	uint64_t pipes;
+	uint64_t pipes_refused;
 };
 
 /**
@@ -242,7 +249,7 @@ struct buf control_room(void);
  * @fd: descriptor; stays the caller's
  *
  * Return: 0; -EAGAIN when the client has to read first (nothing is queued);
- * -ECONNRESET when it is gone.
+ * -ECONNRESET when it is gone, or takes its replies from a pipe.
  */
 int control_send_fd(struct control_client *c, struct bytes msg, int fd);
 

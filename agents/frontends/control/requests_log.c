@@ -311,6 +311,8 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "control", control_counters(all->control), malformed);
 	SAY(&req, "control", control_counters(all->control), overflow);
 	SAY(&req, "control", control_counters(all->control), large_waits);
+	SAY(&req, "control", control_counters(all->control), pipes);
+	SAY(&req, "control", control_counters(all->control), pipes_refused);
 	say_requests(&req, all);
 }
 

@@ -45,7 +45,7 @@ static inline int fleet_run(struct xos *const *x, size_t n, const uint32_t *busy
 
 	for (size_t i = 0; i < n && !err; i++) {
 		e[0] = (struct epoll_event){ .events = EPOLLIN, .data.u64 = i };
-		err = epoll_ctl(fd, EPOLL_CTL_ADD, xos_fd(x[i]), &e[0]) ? -errno : 0;
+		err = epoll_ctl(fd, EPOLL_CTL_ADD, xos_reply_fd(x[i]), &e[0]) ? -errno : 0;
 	}
 	while (*busy && !err) {
 		ready = epoll_wait(fd, e, FLEET_MAX, turn ? FLEET_TURN_MS : FLEET_WAIT_MS);

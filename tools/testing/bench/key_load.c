@@ -174,6 +174,8 @@ static int clients_run(struct client *clients, size_t n, char **dirs, size_t dir
 			return err;
 		}
 		x[i] = clients[i].xos;
+		/* It gives a pipe only while no call is in flight. */
+		xos_reply_fd(x[i]);
 		rng_seed(&clients[i].rng, i + 1);
 	}
 	run.busy = (uint32_t)n;

@@ -2441,6 +2441,44 @@ const struct wire_set wire_ctl_fragment_set = {
 	.size = sizeof(struct wire_ctl_fragment),
 };
 
+static const struct wire_field ctl_request_pipe_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_request_pipe, seq),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_request_pipe_set = {
+	.name = "ctl-request-pipe",
+	.fields = ctl_request_pipe_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ctl_request_pipe),
+};
+
+static const struct wire_field ctl_reply_pipe_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ctl_reply_pipe, seq),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_reply_pipe_set = {
+	.name = "ctl-reply-pipe",
+	.fields = ctl_reply_pipe_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_ctl_reply_pipe),
+};
+
 const struct wire_msg wire_ctl_done_msg = {
 	.name = "ctl-done",
 	.doc = "The end of an answer",
@@ -2824,4 +2862,18 @@ const struct wire_msg wire_ctl_fragment_msg = {
 	.doc = "A part of a message that is longer than a packet (128 KiB), in either direction",
 	.set = &wire_ctl_fragment_set,
 	.type = WIRE_CTL_FRAGMENT,
+};
+
+const struct wire_msg wire_ctl_request_pipe_msg = {
+	.name = "ctl-request-pipe",
+	.doc = "Comes with the read end of a pipe in packet mode",
+	.set = &wire_ctl_request_pipe_set,
+	.type = WIRE_CTL_REQUEST_PIPE,
+};
+
+const struct wire_msg wire_ctl_reply_pipe_msg = {
+	.name = "ctl-reply-pipe",
+	.doc = "Comes with the write end of a pipe",
+	.set = &wire_ctl_reply_pipe_set,
+	.type = WIRE_CTL_REPLY_PIPE,
 };

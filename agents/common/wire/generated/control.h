@@ -1276,6 +1276,26 @@ struct wire_ctl_fragment {
 
 extern const struct wire_set wire_ctl_fragment_set;
 
+/**
+ * struct wire_ctl_request_pipe - Comes with the read end of a pipe in packet mode
+ * @seq: Number of the request
+ */
+struct wire_ctl_request_pipe {
+	uint32_t seq;
+};
+
+extern const struct wire_set wire_ctl_request_pipe_set;
+
+/**
+ * struct wire_ctl_reply_pipe - Comes with the write end of a pipe
+ * @seq: Number of the request
+ */
+struct wire_ctl_reply_pipe {
+	uint32_t seq;
+};
+
+extern const struct wire_set wire_ctl_reply_pipe_set;
+
 /* A whole ctl-done message is never longer. */
 #define WIRE_CTL_DONE_SIZE_MAX 554
 
@@ -3613,6 +3633,93 @@ static inline int wire_ctl_fragment_body_decode(const struct wire_header *h,
 						struct wire_ctl_fragment *m)
 {
 	return wire_body_decode(&wire_ctl_fragment_msg, h, m);
+}
+
+/* A whole ctl-request-pipe message is never longer. */
+#define WIRE_CTL_REQUEST_PIPE_SIZE_MAX 26
+
+extern const struct wire_msg wire_ctl_request_pipe_msg;
+
+/**
+ * wire_ctl_request_pipe_encode() - append a whole message: Comes with the read end of a
+ *   pipe in packet mode
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_request_pipe_encode(const struct wire_ctl_request_pipe *m,
+					       struct buf *out)
+{
+	return wire_encode(&wire_ctl_request_pipe_msg, m, out);
+}
+
+/**
+ * wire_ctl_request_pipe_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_request_pipe_decode(struct bytes in, struct wire_ctl_request_pipe *m)
+{
+	return wire_decode(&wire_ctl_request_pipe_msg, in, m);
+}
+
+/**
+ * wire_ctl_request_pipe_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_request_pipe_body_decode(const struct wire_header *h,
+						    struct wire_ctl_request_pipe *m)
+{
+	return wire_body_decode(&wire_ctl_request_pipe_msg, h, m);
+}
+
+/* A whole ctl-reply-pipe message is never longer. */
+#define WIRE_CTL_REPLY_PIPE_SIZE_MAX 26
+
+extern const struct wire_msg wire_ctl_reply_pipe_msg;
+
+/**
+ * wire_ctl_reply_pipe_encode() - append a whole message: Comes with the write end of a
+ *   pipe
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ctl_reply_pipe_encode(const struct wire_ctl_reply_pipe *m, struct buf *out)
+{
+	return wire_encode(&wire_ctl_reply_pipe_msg, m, out);
+}
+
+/**
+ * wire_ctl_reply_pipe_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_reply_pipe_decode(struct bytes in, struct wire_ctl_reply_pipe *m)
+{
+	return wire_decode(&wire_ctl_reply_pipe_msg, in, m);
+}
+
+/**
+ * wire_ctl_reply_pipe_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ctl_reply_pipe_body_decode(const struct wire_header *h,
+						  struct wire_ctl_reply_pipe *m)
+{
+	return wire_body_decode(&wire_ctl_reply_pipe_msg, h, m);
 }
 
 #endif

@@ -246,6 +246,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ctl_node_remove_msg;
 	case WIRE_CTL_FRAGMENT:
 		return &wire_ctl_fragment_msg;
+	case WIRE_CTL_REQUEST_PIPE:
+		return &wire_ctl_request_pipe_msg;
+	case WIRE_CTL_REPLY_PIPE:
+		return &wire_ctl_reply_pipe_msg;
 	case WIRE_HCTL_STATUS:
 		return &wire_hctl_status_msg;
 	case WIRE_HCTL_STATUS_ITEM:

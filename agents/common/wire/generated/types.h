@@ -147,6 +147,8 @@
  * @WIRE_CTL_NODE_REMOVE: Retire a member that is down
  * @WIRE_CTL_FRAGMENT: A part of a message that is longer than a packet (128 KiB), in
  *   either direction
+ * @WIRE_CTL_REQUEST_PIPE: Comes with the read end of a pipe in packet mode
+ * @WIRE_CTL_REPLY_PIPE: Comes with the write end of a pipe
  * @WIRE_HCTL_STATUS: Ask how the agent is
  * @WIRE_HCTL_STATUS_ITEM: How the agent is
  * @WIRE_HCTL_VIP_SHOW: Ask for the addresses
@@ -510,6 +512,8 @@ enum wire_type {
 	WIRE_CTL_PROBLEM = 0x0835,
 	WIRE_CTL_NODE_REMOVE = 0x0836,
 	WIRE_CTL_FRAGMENT = 0x0837,
+	WIRE_CTL_REQUEST_PIPE = 0x0838,
+	WIRE_CTL_REPLY_PIPE = 0x0839,
 	WIRE_HCTL_STATUS = 0x0901,
 	WIRE_HCTL_STATUS_ITEM = 0x0902,
 	WIRE_HCTL_VIP_SHOW = 0x0903,
