@@ -329,6 +329,11 @@ void control_done(struct control_client *c, uint32_t seq, int error, const char 
 	}
 	xassert(!wire_ctl_done_encode(&m, &b));
 	control_send(c, buf_bytes(&b));
+	/* No further reply can share the packet, so the client need not wait for the agent's other work. */
+	if (c->unanswered && !--c->unanswered && c->fd >= 0) {
+		env_timer_cancel(env_uv_env(c->server->env), &c->turn);
+		pack_send(c);
+	}
 }
 
 uint32_t control_number(struct bytes msg)
@@ -464,6 +469,7 @@ static void fragment_read(struct control_client *c, struct bytes msg)
 	/* The handler may close the client. */
 	c->arriving = (struct buf){ 0 };
 	s->counters.requests++;
+	c->unanswered++;
 	s->config.request(s->config.ctx, c, h.type, buf_bytes(&whole), -1);
 	fragments_drop(&whole);
 	memory_release(c);
@@ -530,6 +536,7 @@ static void packet_handle(struct control_client *c, ssize_t n, int fd)
 	/* The sender has given up any large request that it had begun. */
 	arriving_drop(c);
 	s->counters.requests++;
+	c->unanswered++;
 	if (h.type == WIRE_CTL_PROBLEMS && fd < 0)
 		send_problems(c, msg);
 	else if (h.type == WIRE_CTL_REQUEST_PIPE)

@@ -27,6 +27,7 @@ struct control_client {
 	int fd;
 	struct control_pipe requests;
 	struct control_pipe replies;
+	uint32_t unanswered;
 	bool packs;
 	struct env_timer turn;
 	size_t packed;

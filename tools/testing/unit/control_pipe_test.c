@@ -41,6 +41,7 @@ struct fixture {
 	uint32_t seen;
 	uint32_t served;
 	bool reordered;
+	bool replied_at_once;
 	size_t echoed;
 	_Atomic bool quit;
 };
@@ -61,6 +62,7 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 	f->served++;
 	CONTROL_SAY(client, m.seq, ctl_key_item, .value = m.value);
 	control_done(client, m.seq, 0, NULL);
+	f->replied_at_once = !client->packed;
 }
 
 static int echo_check(void *ctx, uint16_t type, struct bytes msg)
@@ -217,6 +219,20 @@ static void test_busy_client_uses_pipe(void **state)
 	assert_int_equal(last_error, 0);
 }
 
+static void test_last_reply_does_not_wait(void **state)
+{
+	struct fixture *f = *state;
+
+	put(f, 1);
+	finish(f);
+	assert_true(f->replied_at_once);
+	/* As if an earlier request were still in flight. */
+	f->peer->unanswered++;
+	put(f, 1);
+	finish(f);
+	assert_false(f->replied_at_once);
+}
+
 /* A long request, and any that finds the pipe full, goes through the socket. */
 static void test_order_across_pipe_and_socket(void **state)
 {
@@ -371,6 +387,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_busy_client_uses_pipe, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_last_reply_does_not_wait, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_order_across_pipe_and_socket, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_held_requests_precede_the_end, setup,
 						teardown),

@@ -129,7 +129,7 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 	} else if (type == WIRE_CTL_ATTR_SHOW) {
 		wait_three(f, client);
 	} else if (type == WIRE_CTL_LOG_SHOW) {
-		control_done(client, 1, 0, NULL);
+		CONTROL_SAY(client, 1, ctl_done, .error = 0);
 		control_done(client, 2, 0, NULL);
 	}
 }
