@@ -2,10 +2,10 @@
 #include <common/env/env_uv.h>
 
 #include <errno.h>
+#include <gnutls/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 #include <sys/timerfd.h>
 #include <time.h>
 #include <unistd.h>
@@ -90,8 +90,8 @@ static uint64_t op_random(struct env *env)
 	uint64_t v;
 
 	if (e->random_left < sizeof(v)) {
-		/* Up to 256 bytes are never cut short nor interrupted (getrandom(2)). */
-		xassert(getrandom(e->random, sizeof(e->random), 0) == sizeof(e->random));
+		/* Each write draws several numbers, and getrandom(2) takes over twice as long. */
+		xassert(!gnutls_rnd(GNUTLS_RND_RANDOM, e->random, sizeof(e->random)));
 		e->random_left = sizeof(e->random);
 	}
 	e->random_left -= sizeof(v);

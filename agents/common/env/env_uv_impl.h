@@ -12,7 +12,7 @@
 #include <common/env/timers.h>
 
 #define ENV_UV_READ_BUF	  (64 * 1024)
-#define ENV_UV_RANDOM_BUF 256
+#define ENV_UV_RANDOM_BUF 1024
 
 struct net_conn;
 
@@ -46,7 +46,7 @@ struct net_peer {
  * @timer_fd: timerfd on CLOCK_BOOTTIME for the earliest timer
  * @armed_ns: what @timer_fd is set to; UINT64_MAX: nothing
  * @timers: heap
- * @random: bytes of getrandom(2) not yet used
+ * @random: random bytes not yet used
  * @random_left: how many
  * @in_event: a message, a timer or a wakeup is being handled
  * @event_now: env_now() of it; 0: nobody has asked yet
