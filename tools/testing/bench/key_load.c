@@ -24,6 +24,7 @@
 #include "row.h"
 
 #define KEYS	    10000
+#define KEY_PREFIX  "bench/"
 #define KEY_BYTES   16
 #define VALUE_BYTES 100
 #define HOT_KEY	    "bench/hot"
@@ -95,6 +96,14 @@ static void try_now(struct client *c)
 		over(c, err);
 }
 
+/* Fill @len bytes with a decimal number. snprintf() would take a twentieth of the CPU time of a write. */
+static void digits_put(char *to, size_t len, uint64_t number)
+{
+	memset(to, '0', len);
+	for (; len && number; number /= 10)
+		to[--len] = (char)('0' + number % 10);
+}
+
 static void begin(struct client *c)
 {
 	if (run.failed || !run.left) {
@@ -105,10 +114,11 @@ static void begin(struct client *c)
 	c->start_us = now_us();
 	c->write = run.mix == PUT || run.mix == GAP ||
 		   (run.mix == MIXED && rng_below(&c->rng, 10) == 0);
-	snprintf(c->key, sizeof(c->key), "bench/%010u", (unsigned int)rng_below(&c->rng, KEYS));
+	memcpy(c->key, KEY_PREFIX, sizeof(KEY_PREFIX));
+	digits_put(c->key + strlen(KEY_PREFIX), KEY_BYTES - strlen(KEY_PREFIX),
+		   rng_below(&c->rng, KEYS));
 	if (c->write || run.mix == RMW)
-		snprintf(c->value, sizeof(c->value), "%0*llu", VALUE_BYTES,
-			 (unsigned long long)rng_next(&c->rng));
+		digits_put(c->value, VALUE_BYTES, rng_next(&c->rng));
 	try_now(c);
 }
 
