@@ -377,7 +377,8 @@ static void expect_backoff(const struct xos_addr *to)
 	assert_int_equal(err, -EHOSTUNREACH);
 }
 
-static void test_datagram_ends_backoff(void **state)
+/* Side 0 fails to connect once. Return: the address that side 1 had. */
+static struct xos_addr connect_to_stopped_peer(void)
 {
 	struct xos_addr gone;
 
@@ -388,6 +389,13 @@ static void test_datagram_ends_backoff(void **state)
 	sides[1].e = NULL;
 	assert_int_equal(send_number(0, &gone, 0, 10), 0);
 	serve_until(env_uv_counters(sides[0].e)->connect_failed == 1);
+	return gone;
+}
+
+static void test_datagram_ends_backoff(void **state)
+{
+	struct xos_addr gone = connect_to_stopped_peer();
+
 	sides[0].e->peers->retry_ns = UINT64_MAX;
 	side_open(1, (struct env_uv_config){ .listen = { .port = gone.port } });
 	assert_int_equal(send_number(0, &gone, 0, 10), -EHOSTUNREACH);
@@ -399,15 +407,8 @@ static void test_datagram_ends_backoff(void **state)
 
 static void test_refused_then_back(void **state)
 {
-	struct xos_addr gone;
+	struct xos_addr gone = connect_to_stopped_peer();
 
-	side_open(0, (struct env_uv_config){ 0 });
-	side_open(1, (struct env_uv_config){ 0 });
-	gone = *addr_of(1);
-	env_uv_destroy(sides[1].e);
-	sides[1].e = NULL;
-	assert_int_equal(send_number(0, &gone, 0, 10), 0);
-	serve_until(env_uv_counters(sides[0].e)->connect_failed == 1);
 	assert_int_equal(env_uv_counters(sides[0].e)->msgs_lost, 1);
 	expect_backoff(&gone);
 	side_open(1, (struct env_uv_config){ .listen = { .port = gone.port } });
