@@ -126,22 +126,37 @@ void dht_rpc_start(struct dht_rpc *rpc, struct bytes key)
 	rpc->user->found(rpc, false);
 }
 
-void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint)
+/* The node no longer owns the key, or its arc has changed. */
+static void redirect(struct dht_rpc *rpc, const struct wire_ring_peer *hint)
 {
-	bool moved = status == WIRE_DHT_STATUS_NOT_OWNER || status == WIRE_DHT_STATUS_STALE;
-
-	xassert(rpc->state == RPC_ASKED && status != WIRE_DHT_STATUS_OK);
-	/* A node without a lease may have been replaced by now. */
-	if (moved || status == WIRE_DHT_STATUS_NO_LEASE)
-		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-	if (!moved && status != WIRE_DHT_STATUS_NO_LEASE && status != WIRE_DHT_STATUS_MOVING)
-		dht_rpc_backoff(rpc);
-	else if (!moved || rpc->tries >= REDIRECTS_MAX)
+	if (rpc->tries >= REDIRECTS_MAX)
 		dht_rpc_retry_soon(rpc);
 	else if (hint)
 		search(rpc, &hint->addr);
 	else
 		dht_rpc_start(rpc, rpc->key);
+}
+
+void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint)
+{
+	xassert(rpc->state == RPC_ASKED && status != WIRE_DHT_STATUS_OK);
+	switch (status) {
+	case WIRE_DHT_STATUS_NOT_OWNER:
+	case WIRE_DHT_STATUS_STALE:
+		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
+		redirect(rpc, hint);
+		break;
+	case WIRE_DHT_STATUS_NO_LEASE:
+		/* The node may have been replaced by now. */
+		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
+		dht_rpc_retry_soon(rpc);
+		break;
+	case WIRE_DHT_STATUS_MOVING:
+		dht_rpc_retry_soon(rpc);
+		break;
+	default:
+		dht_rpc_backoff(rpc);
+	}
 }
 
 void dht_rpc_due(struct dht_rpc *rpc)
