@@ -164,6 +164,19 @@ static enum call_result moved_write(const struct layout *l, const struct entries
 	return res;
 }
 
+/* Move the runs to their new indexes, which may be those of the elements at @removed. */
+static enum call_result runs_move(const struct layout *l, const uint64_t *removed, size_t n)
+{
+	struct entries values = { 0 };
+	enum call_result res = moved_read(l, &values) ?: moved_write(l, NULL);
+	uint8_t field[LIST_INDEX_LEN];
+	struct coll *k = l->k;
+
+	for (size_t i = 0; i < n && !res; i++)
+		res = elem_del(k->c, &k->v, list_field(field, redis_list_index(&k->v, removed[i])));
+	return res ?: moved_write(l, &values);
+}
+
 /* Describe the new layout in the header. */
 static enum call_result header_set(const struct layout *l)
 {
@@ -190,21 +203,16 @@ static enum call_result header_set(const struct layout *l)
 /* Remove the elements at @positions, and leave at most @runs runs. */
 static enum call_result compact(struct coll *k, const uint64_t *positions, size_t n, size_t runs)
 {
-	struct entries values = { 0 };
 	struct layout l = { .k = k };
-	uint8_t field[LIST_INDEX_LEN];
 	enum call_result res = layout_make(&l, positions, n, true);
 
 	if (res)
 		return res;
 	runs_limit(&l, runs);
-	res = moved_read(&l, &values) ?: moved_write(&l, NULL);
+	res = runs_move(&l, positions, n);
 	if (!res && l.n > runs)
 		k->c->r->counters.list_gaps_closed += l.n - runs;
-	for (size_t i = 0; i < n && !res; i++)
-		res = elem_del(k->c, &k->v,
-			       list_field(field, redis_list_index(&k->v, positions[i])));
-	return res ?: moved_write(&l, &values) ?: header_set(&l);
+	return res ?: header_set(&l);
 }
 
 enum call_result list_remove(struct coll *k, const uint64_t *positions, size_t n)
@@ -250,7 +258,6 @@ enum call_result list_insert(struct coll *k, uint64_t position, struct bytes val
 {
 	bool at_gap = redis_list_index(&k->v, position) - redis_list_index(&k->v, position - 1) > 1;
 	enum call_result res = CALL_DONE;
-	struct entries values = { 0 };
 	struct layout l = { .k = k };
 	uint8_t field[LIST_INDEX_LEN];
 	struct run *before;
@@ -267,7 +274,7 @@ enum call_result list_insert(struct coll *k, uint64_t position, struct bytes val
 	if (!gap_before(&l, i))
 		gap_make(&l, i);
 	before = &l.run[i - 1];
-	res = moved_read(&l, &values) ?: moved_write(&l, NULL) ?: moved_write(&l, &values);
+	res = runs_move(&l, NULL, 0);
 	res = res ?: elem_put(k->c, &k->v, list_field(field, before->to + before->n++), value);
 	return res ?: header_set(&l);
 }
