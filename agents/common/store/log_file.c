@@ -29,7 +29,7 @@
 #define MARK_BYTES	  12
 #define LAZY_NS		  (5 * 1000000ULL)
 /* Bytes of the segments that stay although all in them is trimmed, at most. */
-#define TRIMMED_KEPT	  (128ULL * 1024 * 1024)
+#define TRIMMED_KEPT	  (256ULL * 1024 * 1024)
 /* Of the next spare segment so much is written between two groups: they hardly notice. */
 #define SPARE_BYTES	  (256 * 1024)
 /* The mark is written so often at most. */

@@ -16,18 +16,22 @@
 #define LOG_BYTES_MAX	(1024ULL * 1024 * 1024)
 /* A move begins when the table has this many eighths of its limit; the next table gets the rest. */
 #define MOVE_EIGHTHS	5
-/* It also begins when the log is this many times the size of that table, or of a smaller database. */
-#define LOG_TABLES	3
+/* It also begins when the log is this many times that table or the database, or this share of the free space. */
+#define LOG_TABLES	6
+#define LOG_DATABASES	12
+#define LOG_SHARE	16
 /* The log must hold the records of a running move and of what comes meanwhile. */
 #define MOVE_BYTES_MAX	(LOG_BYTES_MAX / 8)
+#define MOVE_LOG_MAX	(LOG_BYTES_MAX / 8 * 3)
 /* Pause before a batch of a move that is ahead of the writers. */
 #define MOVE_PAUSE_NS	(50 * ENV_MS)
 /* Free space that only deletes may use: a quarter of the file system, up to this. */
 #define RESERVE_MAX	(64ULL * 1024 * 1024)
 /* A byte that is written takes space in the log, the write-ahead log and the database. */
 #define COPIES		3
-/* Size of a move while space is low, which keeps the log short. */
+/* Sizes of the table and of the log for a move while space is low. */
 #define MOVE_BYTES_LOW	(512ULL * 1024)
+#define MOVE_LOG_LOW	(3 * MOVE_BYTES_LOW)
 /* The store is idle after so many looks with so few batches each. */
 #define IDLE_LOOKS	6
 #define IDLE_BATCHES	8
@@ -77,20 +81,25 @@ struct store_disk {
 	char folder[PATH_BYTES_MAX];
 };
 
+static uint64_t least(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
 /*
  * A move rewrites each page that it changes, however few of its keys, so the table gets as large as it
- * may. The log grows with the database, from the table's limit on, which keeps a small store small.
+ * may. Keys that are written repeatedly fill only the log. That grows with the database, from the table's
+ * limit on, so moves take a bounded share of the time and a small store stays small.
  */
-static void move_size_set(struct store_disk *d)
+static void move_size_set(struct store_disk *d, uint64_t free)
 {
-	uint64_t limit = d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX;
-	uint64_t table = d->table_max / 8 * MOVE_EIGHTHS;
-	uint64_t log = LOG_TABLES * store_sqlite_space(d->base).used;
+	uint64_t table =
+		least(d->table_max / 8 * MOVE_EIGHTHS, d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX);
+	uint64_t log = least(LOG_DATABASES * store_sqlite_space(d->base).used, free / LOG_SHARE);
+	uint64_t most = least(LOG_TABLES * table, d->low ? MOVE_LOG_LOW : MOVE_LOG_MAX);
 
-	table = table < limit ? table : limit;
-	log = log > d->table_max ? log : d->table_max;
 	store_journal_move_at(d->journal, table,
-			      log < LOG_TABLES * table ? log : LOG_TABLES * table);
+			      least(log > d->table_max ? log : d->table_max, most));
 }
 
 /*
@@ -124,7 +133,7 @@ static void space_measure(struct store_disk *d)
 	d->credit = free > reserve ? free - reserve : 0;
 	d->low = d->credit < reserve;
 	d->credit += pages_credit(d, free, reserve);
-	move_size_set(d);
+	move_size_set(d, free);
 	/* A new segment is filled with zeros first, so a burst without free ones writes twice as much. */
 	store_log_file_shed(d->log, d->low || (d->idle >= IDLE_LOOKS && !d->burst));
 }

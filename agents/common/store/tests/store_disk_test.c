@@ -331,6 +331,46 @@ static void test_segments_outlast_a_pause(void **state)
 		assert_true(i < 6000);
 }
 
+/* Rewrite one key until the next move begins. Return: the bytes that this took. */
+static long bytes_until_move(void)
+{
+	static char value[20001];
+	uint64_t moved;
+	long bytes = 0;
+
+	for (int i = 0; store_disk_stats(disk).unmoved; i++) {
+		assert_true(i < 60000);
+		store_disk_look(disk);
+		usleep(1000);
+		store_disk_poll(disk);
+	}
+	store_disk_look(disk);
+	moved = store_disk_stats(disk).moved;
+	for (int i = 0; store_disk_stats(disk).moved == moved; i++, bytes += sizeof(value)) {
+		assert_true(i < 1000);
+		memset(value, 'a' + i % 26, sizeof(value) - 1);
+		set(0, value);
+	}
+	set(0, value);
+	return bytes;
+}
+
+/* The table's limit is 1 MiB, and a move begins at five eighths of it. */
+static void test_log_grows_with_database(void **state)
+{
+	static char value[901];
+
+	disk_size = disk_free = 4096 * MIB;
+	reopen();
+	assert_in_range(bytes_until_move(), MIB, MIB + MIB / 8);
+	memset(value, 'v', sizeof(value) - 1);
+	for (int i = 1; i <= 500; i++)
+		set(i, value);
+	assert_in_range(bytes_until_move(), 3 * MIB + MIB / 2, 4 * MIB);
+	disk_size = disk_free = 32 * MIB;
+	assert_in_range(bytes_until_move(), 2 * MIB - MIB / 8, 2 * MIB + MIB / 8);
+}
+
 /* Close the store, and run a statement on its database. Return: the number that it yields. */
 static int64_t query(const char *sql)
 {
@@ -444,6 +484,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_older_file_shrinks, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full_disk_uses_free_pages, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_segments_outlast_a_pause, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_log_grows_with_database, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
