@@ -166,6 +166,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, scripts_waited);
 	SAY(req, "redis", c, delete_steps_full);
 	SAY(req, "redis", c, batches_split);
+	SAY(req, "redis", c, batches_merged);
 	SAY(req, "redis", c, batches_resubmitted);
 	SAY(req, "redis", c, writes_throttled);
 	SAY(req, "redis", c, scripts_evicted);

@@ -222,6 +222,7 @@ void batches_release(struct work *w)
 		w->reservations = res->next;
 		index_del(&r->reserved, &res->node);
 	}
+	r->merging.batches -= w->class.batches;
 	work_mem_free(w, &w->reserved);
 	waiting_return(w);
 }
@@ -264,6 +265,7 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->cmds_cap = 2 * n;
 	}
 	class_need_batch(w, size.args - w->size.args, size.bytes - w->size.bytes);
+	w->r->merging.batches++;
 	w->size = size;
 	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
 		w->r->counters.combined += w->cmds_all > 0;
@@ -288,10 +290,26 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 		txn_retry_after(&w->retry, 0, linger_end);
 }
 
+/* Return: false if no open transaction for the same owners takes the batch. */
+static bool batch_merge(struct cmd *batch, uint64_t owners, struct cds_list_head *opened)
+{
+	struct work *w = owners ? merge_find(batch->r, owners) : NULL;
+
+	if (!w || !batch_join(w, batch))
+		return false;
+	batch->r->counters.batches_merged++;
+	if (w->reservations_n >= MERGE_KEYS) {
+		cds_list_del(&w->turn);
+		cds_list_add_tail(&w->turn, opened);
+	}
+	return true;
+}
+
 /* Return: false if there is no memory for a transaction. */
 static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
 {
 	struct conflict found = { 0 };
+	uint64_t owners;
 	struct work *w;
 
 	for (struct cmd *cmd = batch; cmd && r->reserved.n && !found.running; cmd = cmd->next)
@@ -303,15 +321,21 @@ static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head
 		batch_wait(batch, w, found.hash);
 		return true;
 	}
-	w = work_new(r);
-	if (w && batch_join(w, batch)) {
-		w->open = true;
-		cds_list_add_tail(&w->turn, opened);
+	owners = w ? 0 : merge_owners(batch);
+	if (batch_merge(batch, owners, opened))
 		return true;
+	w = work_new(r);
+	if (!w || !batch_join(w, batch)) {
+		if (w)
+			work_give_up(w);
+		return false;
 	}
-	if (w)
-		work_give_up(w);
-	return false;
+	w->open = true;
+	if (owners)
+		merge_open(w, owners);
+	else
+		cds_list_add_tail(&w->turn, opened);
+	return true;
 }
 
 static bool backlog_place(struct redis *r, struct cds_list_head *opened)
@@ -333,20 +357,24 @@ void batches_plug(struct redis *r)
 	r->plugged++;
 }
 
+void batches_start(struct cds_list_head *works)
+{
+	while (!cds_list_empty(works)) {
+		struct work *w = cds_list_first_entry(works, struct work, turn);
+
+		cds_list_del_init(&w->turn);
+		w->open = false;
+		throttle_enter(w);
+	}
+}
+
 void batches_unplug(struct redis *r)
 {
 	CDS_LIST_HEAD(opened);
 
 	/* A transaction may end before work_start() returns, which submits further batches. */
-	while (r->plugged == 1 && backlog_place(r, &opened)) {
-		while (!cds_list_empty(&opened)) {
-			struct work *w = cds_list_first_entry(&opened, struct work, turn);
-
-			cds_list_del_init(&w->turn);
-			w->open = false;
-			throttle_enter(w);
-		}
-	}
+	while (r->plugged == 1 && backlog_place(r, &opened))
+		batches_start(&opened);
 	r->plugged--;
 }
 

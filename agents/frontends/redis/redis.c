@@ -46,6 +46,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	census_init(r);
 	evict_init(r);
 	throttle_init(r);
+	merge_init(r);
 	garbage_start(r);
 	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
@@ -70,6 +71,7 @@ void redis_destroy(struct redis *r)
 	evict_exit(r);
 	works_free(r);
 	throttle_exit(r);
+	merge_exit(r);
 	posts_free(r);
 	remotes_free(r);
 	census_exit(r);

@@ -164,6 +164,7 @@ struct redis_config {
  * @scripts_waited: Pauses of such transactions because four others were running.
  * @delete_steps_full: Passes of a flush, expiry or eviction that stopped at DELETE_BYTES.
  * @batches_split: Batches of commands that were split.
+ * @batches_merged: Pipelines that joined the transaction of another client.
  * @batches_resubmitted: Transactions whose commands were grouped again after a conflict.
  * @writes_throttled: Transactions that waited because background deletion was falling behind.
  * @scripts_evicted: Scripts evicted from this node's script cache.
@@ -216,6 +217,7 @@ struct redis_counters {
 	uint64_t scripts_waited;
 	uint64_t delete_steps_full;
 	uint64_t batches_split;
+	uint64_t batches_merged;
 	uint64_t batches_resubmitted;
 	uint64_t writes_throttled;
 	uint64_t scripts_evicted;

@@ -13,6 +13,7 @@
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/buffers.h>
+#include <frontends/redis/sched/merge.h>
 #include <frontends/redis/sched/undeclared.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/keyspace/throttle.h>
@@ -120,6 +121,7 @@ struct call {
 #define CMD_TO_FIRST 0x1000000 /* writes only its first key, and reads the others */
 #define CMD_TO_LAST  0x2000000 /* the same for its last key */
 #define CMD_GUESSES  0x4000000 /* loose, but it writes what it reads, or tries again later */
+#define CMD_REPLACES 0x8000000 /* sets strings, usually without reading them */
 #define CMD_SETTING  0x100000 /* may change a setting of the grid */
 #define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
@@ -329,6 +331,7 @@ struct redis_census {
  * @chunks: memory kept for their arenas
  * @backlog: batches that wait for a transaction
  * @plugged: see batches_plug()
+ * @merging: see sched/merge.h
  * @read_queue: transactions that wait to start a read
  * @range_queue: those that wait to read only ranges
  * @cpu: CPU time of their passes
@@ -398,6 +401,7 @@ struct redis {
 	struct chunk_cache chunks;
 	struct cds_list_head backlog;
 	uint32_t plugged;
+	struct merging merging;
 	struct work_queue read_queue;
 	struct work_queue range_queue;
 	struct cpu_budget cpu;

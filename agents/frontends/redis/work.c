@@ -671,6 +671,7 @@ static bool work_again(struct work *w)
 	w->r->counters.conflicts++;
 	w->retry.lost++;
 	work_contended(w);
+	merge_lost(w);
 	if (undeclared_note(w) && !w->by_kind && !w->woken && cmd_shares(w->cmd[0])) {
 		batches_resubmit(w);
 		return false;

@@ -211,6 +211,7 @@ struct watch {
  * @at: index of the command that is running
  * @size: of all commands
  * @open: it has not started, and more commands may join
+ * @owners: see merge_owners(); 0 unless it was opened for merging
  * @writes: a command is declared to write a key, or an attempt has written one
  * @by_kind: a command has reserved its kind (sched/undeclared.h)
  * @adds: one may create keys or elements
@@ -304,6 +305,7 @@ struct work {
 	uint32_t at;
 	struct batch_size size;
 	struct work_class class;
+	uint64_t owners;
 	bool open;
 	bool writes;
 	bool by_kind;
@@ -424,6 +426,8 @@ bool batch_size_fits(const struct batch_size *size);
 /* Batches that are submitted between these two calls start together. They nest. */
 void batches_plug(struct redis *r);
 void batches_unplug(struct redis *r);
+/* Start a list of open transactions, between those calls. */
+void batches_start(struct cds_list_head *works);
 /*
  * The last @n commands of a transaction are about to reply. Return: true if several clients want its
  * keys. It then keeps them reserved for a moment, and calls work_give_up() itself.

@@ -2,6 +2,8 @@
 /* Arcs of other nodes, as these said themselves. Only hints: the owner checks each request. */
 #include <kv/dht/dht_priv.h>
 
+#include <common/base/crc32c.h>
+
 /* Searches that may start in one gap within this time, unless one succeeds. */
 #define GAP_SEARCHES 64
 #define GAP_NS	     (100 * ENV_MS)
@@ -143,6 +145,21 @@ const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct byt
 	if (c && arc)
 		*arc = &c->arc;
 	return c ? &c->owner : NULL;
+}
+
+uint64_t dht_owners_mark(struct dht *dht, struct bytes low, struct bytes high)
+{
+	uint64_t mark = 0;
+
+	for (uint32_t class = 0; class < ring_replicas(dht->ring); class ++) {
+		const struct dht_cached *c = dht_cache_find(dht, (uint8_t) class, low);
+
+		if (!c || !ring_arc_has(&c->arc, high))
+			return 0;
+		mark = mark << 1 ^
+		       ((uint64_t)crc32c(0, &c->owner.id, sizeof(c->owner.id)) << 1 | 1);
+	}
+	return mark;
 }
 
 void dht_owner_learn(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)

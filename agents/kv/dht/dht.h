@@ -400,6 +400,12 @@ void dht_doubt_set(struct dht *dht, void (*doubt)(void *ctx, struct bytes key), 
 const struct env_peer *dht_owner_find(struct dht *dht, uint8_t class, struct bytes key,
 				      const struct ring_arc **arc);
 
+/*
+ * Return: a hash of the cached owners of the keys from @low to @high, in all classes. It is 0 if one is
+ * not known, or if the keys have several in a class.
+ */
+uint64_t dht_owners_mark(struct dht *dht, struct bytes low, struct bytes high);
+
 /**
  * dht_grouped() - reads in flight that occupy no slot of struct dht_config.ops_max
  * @dht: dht
