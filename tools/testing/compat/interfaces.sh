@@ -124,7 +124,7 @@ prepare() { # version
 printf 'write t 1\nadd t 2\nread t\nrange t u\n' >script
 echo 'create fixed other' >failing
 printf '%s\n' 'put 0' 'put 0' 'get 0 3 one' 'item lib/a=one' 'item lib/n=40' 'range 0' 'del 0' \
-	'missing 1' 'txn 0 42' 'async 0 two' 'select 0 1 3 3' >client.expected
+	'missing 1' 'txn 0 42' 'async 0 two' 'busy 300' 'select 0 1 3 3' >client.expected
 must "a program links with the release's libxos" cc -I"$release/agents/libxos" -o client \
 	"$XOS_TOP/tools/testing/compat/lib/client.c" "${build[old]}/libxos.so.0"
 

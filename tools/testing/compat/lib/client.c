@@ -66,6 +66,20 @@ static void asynchronous(struct xos *x)
 	printf("async %d %s\n", status, value);
 }
 
+/* After this many calls in a row, a newer library offers the agent a pipe. */
+static void busy(struct xos *x)
+{
+	int right = 0;
+
+	for (int i = 0; i < 300; i++) {
+		char value[16];
+		size_t len = sizeof(value);
+
+		right += !xos_get(x, "lib/a", 5, value, &len) && len == 3;
+	}
+	printf("busy %d\n", right);
+}
+
 static int count_machine(void *ctx, const struct xos_machine *m)
 {
 	*(int *)ctx += m->name[0] == 'm';
@@ -93,6 +107,7 @@ int main(int argc, char **argv)
 	keys(x);
 	transaction(x);
 	asynchronous(x);
+	busy(x);
 	machines(x);
 	xos_close(x);
 	return 0;
