@@ -2,6 +2,7 @@
 #include <common/daemon/control_priv.h>
 
 #include <errno.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -245,6 +246,17 @@ static void pack_turn(void *ctx)
 	pack_send(ctx);
 }
 
+_Static_assert(PACK_MAX <= PIPE_BUF, "a pipe takes a pack whole or not at all");
+
+/* Send the pack now if that works. An error is left to the timer, so that callers keep their client. */
+static void pack_try(struct control_client *c)
+{
+	if (!c->packed || c->queued || client_write(c, bytes_of(c->pack, c->packed)) <= 0)
+		return;
+	c->packed = 0;
+	env_timer_cancel(env_uv_env(c->server->env), &c->turn);
+}
+
 void control_large_answer(struct control_client *c)
 {
 	c->large = true;
@@ -328,12 +340,9 @@ void control_done(struct control_client *c, uint32_t seq, int error, const char 
 		m.has_text = true;
 	}
 	xassert(!wire_ctl_done_encode(&m, &b));
-	control_send(c, buf_bytes(&b));
 	/* No further reply can share the packet, so the client need not wait for the agent's other work. */
-	if (c->unanswered && !--c->unanswered && c->fd >= 0) {
-		env_timer_cancel(env_uv_env(c->server->env), &c->turn);
-		pack_send(c);
-	}
+	if (!control_send(c, buf_bytes(&b)) && c->unanswered && !--c->unanswered)
+		pack_try(c);
 }
 
 uint32_t control_number(struct bytes msg)

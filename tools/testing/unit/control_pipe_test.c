@@ -42,6 +42,7 @@ struct fixture {
 	uint32_t served;
 	bool reordered;
 	bool replied_at_once;
+	bool open_after_reply;
 	size_t echoed;
 	_Atomic bool quit;
 };
@@ -63,6 +64,7 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 	CONTROL_SAY(client, m.seq, ctl_key_item, .value = m.value);
 	control_done(client, m.seq, 0, NULL);
 	f->replied_at_once = !client->packed;
+	f->open_after_reply = control_client_open(client);
 }
 
 static int echo_check(void *ctx, uint16_t type, struct bytes msg)
@@ -233,6 +235,19 @@ static void test_last_reply_does_not_wait(void **state)
 	assert_false(f->replied_at_once);
 }
 
+static void test_reply_to_closed_client(void **state)
+{
+	struct fixture *f = *state;
+
+	put(f, 1);
+	client_close(&f->client);
+	for (int i = 0; !f->served || f->server->count; i++) {
+		assert_true(i < ROUNDS_MAX);
+		serve(f);
+	}
+	assert_true(f->open_after_reply);
+}
+
 /* A long request, and any that finds the pipe full, goes through the socket. */
 static void test_order_across_pipe_and_socket(void **state)
 {
@@ -388,6 +403,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_busy_client_uses_pipe, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_last_reply_does_not_wait, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_reply_to_closed_client, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_order_across_pipe_and_socket, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_held_requests_precede_the_end, setup,
 						teardown),
