@@ -16,17 +16,17 @@
 #define OFFER_SEQ   0
 
 /* Programs count on one descriptor for each handle, so pipes must leave them enough. */
-static int pipe_make(int fd[2], int flags)
+static bool pipe_make(int fd[2], int flags)
 {
 	struct rlimit files;
 
 	if (getrlimit(RLIMIT_NOFILE, &files) || pipe2(fd, flags | O_CLOEXEC | O_NONBLOCK))
-		return -errno;
+		return false;
 	if ((rlim_t)fd[1] < files.rlim_cur / FILES_SHARE)
-		return 0;
+		return true;
 	close(fd[0]);
 	close(fd[1]);
-	return -EMFILE;
+	return false;
 }
 
 static int offer_send(int sock, const struct wire_msg *type, const void *offer, int fd)
@@ -57,7 +57,7 @@ static void request_pipe_offer(struct client_pipe *p, int sock)
 	const struct wire_ctl_request_pipe offer = { .seq = OFFER_SEQ };
 
 	/* O_DIRECT keeps the requests apart, so the agent can read one at a time. */
-	if (pipe_make(p->fd, O_DIRECT)) {
+	if (!pipe_make(p->fd, O_DIRECT)) {
 		p->state = CLIENT_PIPE_REFUSED;
 		return;
 	}
@@ -111,10 +111,10 @@ void client_pipe_close(struct client_pipe *p)
 int client_reply_pipe_offer(int sock, uint32_t seq)
 {
 	const struct wire_ctl_reply_pipe offer = { .seq = seq };
-	int fd[2], err = pipe_make(fd, 0);
+	int fd[2], err;
 
-	if (err)
-		return err;
+	if (!pipe_make(fd, 0))
+		return -EMFILE;
 	err = offer_send(sock, &wire_ctl_reply_pipe_msg, &offer, fd[1]);
 	close(fd[1]);
 	if (err)
