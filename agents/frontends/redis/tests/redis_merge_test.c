@@ -42,8 +42,12 @@ static void assert_stored(void)
 {
 	struct conn *c = conn_to(1);
 
-	for (uint32_t i = 0; i < CLIENTS * KEYS; i++)
-		assert_int_equal(atoi(call(c, "GET c%u:%u", i / KEYS, i % KEYS)), i / KEYS);
+	for (uint32_t i = 0; i < CLIENTS * KEYS; i++) {
+		char want[16];
+
+		snprintf(want, sizeof(want), "%u", i / KEYS);
+		assert_string_equal(call(c, "GET c%u:%u", i / KEYS, i % KEYS), want);
+	}
 }
 
 static void test_pipelines_share(void **state)
