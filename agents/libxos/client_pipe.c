@@ -5,10 +5,10 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <common/wire/generated/control.h>
+#include <common/wire/send_fd.h>
 
 /* Pipes take only descriptors below this fraction of the program's limit. */
 #define FILES_SHARE 4
@@ -31,25 +31,10 @@ static bool pipe_make(int fd[2], int flags)
 
 static int offer_send(int sock, const struct wire_msg *type, const void *offer, int fd)
 {
-	union {
-		char mem[CMSG_SPACE(sizeof(int))];
-		struct cmsghdr head;
-	} control = { .head = { .cmsg_len = CMSG_LEN(sizeof(int)),
-				.cmsg_level = SOL_SOCKET,
-				.cmsg_type = SCM_RIGHTS } };
 	uint8_t mem[64];
 	struct buf b = buf_of(mem, sizeof(mem));
-	int err = wire_encode(type, offer, &b);
-	struct iovec iov = { .iov_base = b.data, .iov_len = b.len };
-	struct msghdr m = { .msg_iov = &iov,
-			    .msg_iovlen = 1,
-			    .msg_control = control.mem,
-			    .msg_controllen = sizeof(control.mem) };
 
-	if (err)
-		return err;
-	memcpy(CMSG_DATA(&control.head), &fd, sizeof(fd));
-	return sendmsg(sock, &m, MSG_NOSIGNAL | MSG_DONTWAIT) < 0 ? -errno : 0;
+	return wire_encode(type, offer, &b) ?: wire_send_fd(sock, buf_bytes(&b), fd, MSG_DONTWAIT);
 }
 
 static void request_pipe_offer(struct client_pipe *p, int sock)

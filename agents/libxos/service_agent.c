@@ -10,17 +10,12 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <common/wire/send_fd.h>
+
 /* Send a message, with a descriptor unless @fd is -1. The lock is held. */
 int service_send(struct xos_service *s, const struct wire_msg *msg, const void *m, int fd)
 {
 	struct buf out = buf_of(s->out, sizeof(s->out));
-	union {
-		char buf[CMSG_SPACE(sizeof(int))];
-		struct cmsghdr align;
-	} control;
-	struct msghdr mh = { 0 };
-	struct cmsghdr *cm;
-	struct iovec iov;
 	int err;
 
 	if (s->agent < 0)
@@ -28,21 +23,8 @@ int service_send(struct xos_service *s, const struct wire_msg *msg, const void *
 	err = wire_encode(msg, m, &out);
 	if (err)
 		return err;
-	iov = (struct iovec){ .iov_base = out.data, .iov_len = out.len };
-	mh.msg_iov = &iov;
-	mh.msg_iovlen = 1;
-	if (fd >= 0) {
-		memset(&control, 0, sizeof(control));
-		mh.msg_control = control.buf;
-		mh.msg_controllen = sizeof(control.buf);
-		cm = CMSG_FIRSTHDR(&mh);
-		cm->cmsg_level = SOL_SOCKET;
-		cm->cmsg_type = SCM_RIGHTS;
-		cm->cmsg_len = CMSG_LEN(sizeof(int));
-		memcpy(CMSG_DATA(cm), &fd, sizeof(int));
-	}
 	/* May wait for the agent to read: it reads all the time. */
-	return sendmsg(s->agent, &mh, MSG_NOSIGNAL) < 0 ? -errno : 0;
+	return wire_send_fd(s->agent, buf_bytes(&out), fd, 0);
 }
 
 static void tick(struct xos_service *s, bool on)

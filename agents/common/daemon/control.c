@@ -14,6 +14,7 @@
 #include <common/daemon/health.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
+#include <common/wire/send_fd.h>
 
 /* Messages of one turn of the loop that go to a client together: bytes. */
 #define PACK_MAX 4096
@@ -298,27 +299,16 @@ int control_send(struct control_client *c, struct bytes msg)
 
 int control_send_fd(struct control_client *c, struct bytes msg, int fd)
 {
-	union {
-		char room[CMSG_SPACE(sizeof(int))];
-		struct cmsghdr align;
-	} control = { { 0 } };
-	struct iovec iov = { .iov_base = (void *)(uintptr_t)msg.data, .iov_len = msg.len };
-	struct msghdr m = { .msg_iov = &iov,
-			    .msg_iovlen = 1,
-			    .msg_control = control.room,
-			    .msg_controllen = sizeof(control.room) };
+	int err;
 
 	if (c->fd < 0 || c->replies.poll || pack_send(c))
 		return -ECONNRESET;
 	if (c->queued)
 		return -EAGAIN;
-	control.align.cmsg_level = SOL_SOCKET;
-	control.align.cmsg_type = SCM_RIGHTS;
-	control.align.cmsg_len = CMSG_LEN(sizeof(int));
-	memcpy(CMSG_DATA(&control.align), &fd, sizeof(int));
-	if (sendmsg(c->fd, &m, MSG_NOSIGNAL | MSG_DONTWAIT) >= 0)
+	err = wire_send_fd(c->fd, msg, fd, MSG_DONTWAIT);
+	if (!err)
 		return 0;
-	return errno == EAGAIN || errno == EINTR ? -EAGAIN : -ECONNRESET;
+	return err == -EAGAIN || err == -EINTR ? -EAGAIN : -ECONNRESET;
 }
 
 void control_done(struct control_client *c, uint32_t seq, int error, const char *fmt, ...)
