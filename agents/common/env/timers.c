@@ -21,32 +21,32 @@ static void place(struct timers *t, uint32_t at, struct timers_entry e)
 	e.timer->slot = at;
 }
 
-static void sift_up(struct timers *t, uint32_t at)
+/* Return: where @e belongs on the way from the free position @at to the root. */
+static uint32_t sift_up(struct timers *t, uint32_t at, const struct timers_entry *e)
 {
-	struct timers_entry e = t->heap[at];
-
-	for (; at > 1 && before(&e, &t->heap[at / 2]); at /= 2)
+	for (; at > 1 && before(e, &t->heap[at / 2]); at /= 2)
 		place(t, at, t->heap[at / 2]);
-	place(t, at, e);
+	return at;
 }
 
-static void sift_down(struct timers *t, uint32_t at)
+/* The same toward the leaves. */
+static uint32_t sift_down(struct timers *t, uint32_t at, const struct timers_entry *e)
 {
-	struct timers_entry e = t->heap[at];
-
-	for (;;) {
-		uint32_t child = at * 2;
-
-		if (child > t->count)
-			break;
+	for (uint32_t child; (child = at * 2) <= t->count; at = child) {
 		if (child < t->count && before(&t->heap[child + 1], &t->heap[child]))
 			child++;
-		if (!before(&t->heap[child], &e))
+		if (!before(&t->heap[child], e))
 			break;
 		place(t, at, t->heap[child]);
-		at = child;
 	}
-	place(t, at, e);
+	return at;
+}
+
+static void insert_at(struct timers *t, uint32_t at, struct timers_entry e)
+{
+	uint32_t up = sift_up(t, at, &e);
+
+	place(t, up != at ? up : sift_down(t, at, &e), e);
 }
 
 void timers_set(struct timers *t, struct env_timer *timer, uint64_t deadline_ns)
@@ -58,9 +58,7 @@ void timers_set(struct timers *t, struct env_timer *timer, uint64_t deadline_ns)
 	}
 	xassert(timer->slot <= t->count);
 	timer->deadline_ns = deadline_ns;
-	t->heap[timer->slot] = (struct timers_entry){ timer, deadline_ns, t->order++ };
-	sift_up(t, timer->slot);
-	sift_down(t, timer->slot);
+	insert_at(t, timer->slot, (struct timers_entry){ timer, deadline_ns, t->order++ });
 }
 
 void timers_cancel(struct timers *t, struct env_timer *timer)
@@ -73,11 +71,8 @@ void timers_cancel(struct timers *t, struct env_timer *timer)
 	xassert(at <= t->count && t->heap[at].timer == timer);
 	timer->slot = 0;
 	last = t->heap[t->count--];
-	if (last.timer == timer)
-		return;
-	place(t, at, last);
-	sift_up(t, at);
-	sift_down(t, last.timer->slot);
+	if (last.timer != timer)
+		insert_at(t, at, last);
 }
 
 uint64_t timers_next(const struct timers *t)
