@@ -33,8 +33,8 @@ int store_batch_encode(const struct store_op *ops, uint32_t n, const struct byte
 
 		if (!at)
 			return -EMSGSIZE;
-		if (old && len)
-			patch = store_patch_encode(old[i], op->value,
+		if (old && old[i].len && len)
+			patch = store_patch_encode(old[i], op->value, &op->kept,
 						   at + STORE_BATCH_OP_HDR + op->key.len);
 		*at = patch ? OP_PATCH : op->del ? OP_DEL : OP_SET;
 		be16_store(at + 1, (uint16_t)op->key.len);

@@ -343,6 +343,7 @@ static void journal_read(struct store *store, struct store_read *reads, uint32_t
 		if (item) {
 			r->err = item->del ? -ENOENT : 0;
 			r->value = store_item_value(item);
+			r->memo = item->memo;
 			store_prefetch_lines(r->value.data);
 		} else {
 			store_read_copies(j->config.base, r, 1, copies);
@@ -434,6 +435,7 @@ static void batch_apply(struct store_journal *j, const struct store_op *ops, uin
 		const struct journal_change *c = &j->changes[i];
 
 		store_map_rewrite(&j->table, c->item, c->overflow, ops[i].value, ops[i].del);
+		c->item->memo = ops[i].read ? ops[i].read->next_memo : 0;
 		if (c->new)
 			store_map_set_hashed(&j->table, c->item, c->hash);
 	}
@@ -441,8 +443,8 @@ static void batch_apply(struct store_journal *j, const struct store_op *ops, uin
 }
 
 /*
- * The values that the log may refer to. They are in @table, so a replay gets them from the log too; an
- * interrupted move may overwrite those of the base.
+ * The values that the log may refer to, after batch_prepare(); new and removed items have none. They are
+ * in @table, so a replay gets them from the log too; an interrupted move may overwrite those of the base.
  */
 static const struct bytes *batch_replaced(struct store_journal *j, const struct store_op *ops,
 					  uint32_t n)
@@ -451,13 +453,8 @@ static const struct bytes *batch_replaced(struct store_journal *j, const struct 
 
 	if (!keys_differ || !j->config.may_patch || !j->config.may_patch(j->config.ctx))
 		return NULL;
-	for (uint32_t i = 0; i < n; i++) {
-		const struct store_item *item = ops[i].value.len < STORE_PATCH_MIN ?
-							NULL :
-							store_map_get(&j->table, ops[i].key);
-
-		j->replaced[i] = item && !item->del ? store_item_value(item) : bytes_of(NULL, 0);
-	}
+	for (uint32_t i = 0; i < n; i++)
+		j->replaced[i] = store_item_value(j->changes[i].item);
 	return j->replaced;
 }
 
@@ -468,10 +465,7 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 
 	if (err)
 		return err;
-	j->scratch.len = 0;
-	if (bytes + (uint64_t)n * STORE_BATCH_OP_HDR > STORE_JOURNAL_BATCH_MAX ||
-	    store_batch_encode(ops, n, bytes < STORE_PATCH_MIN ? NULL : batch_replaced(j, ops, n),
-			       &j->scratch))
+	if (bytes + (uint64_t)n * STORE_BATCH_OP_HDR > STORE_JOURNAL_BATCH_MAX)
 		return -EINVAL;
 	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
 		return -ENOSPC;
@@ -524,6 +518,9 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 
 	if (!err)
 		err = batch_prepare(j, ops, n);
+	j->scratch.len = 0;
+	if (!err)
+		err = store_batch_encode(ops, n, batch_replaced(j, ops, n), &j->scratch);
 	if (!err)
 		err = batch_append(j, ticket);
 	if (!err)

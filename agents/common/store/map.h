@@ -21,6 +21,7 @@
  * @value_len: bytes of the value, after the key
  * @room: bytes that a value may have there; a longer one is in @overflow
  * @crc: CRC-32C of @data as it was allocated
+ * @memo: instead, in an item from store_map_item(): see struct store_read
  * @del: the key was removed, there is no value
  * @seq: number of the batch that wrote it
  * @overflow: instead, in an item from store_map_item(): an item without a key, or NULL
@@ -31,7 +32,10 @@ struct store_item {
 	uint32_t key_len;
 	uint32_t value_len;
 	uint32_t room;
-	uint32_t crc;
+	union {
+		uint32_t crc;
+		uint32_t memo;
+	};
 	bool del;
 	union {
 		uint64_t seq;

@@ -10,20 +10,19 @@
 #ifndef _XOS_STORE_PATCH_H
 #define _XOS_STORE_PATCH_H
 
-#include <common/base/buf.h>
-
-/* Shorter values are not worth the search. */
-#define STORE_PATCH_MIN 1024
+#include <common/store/store.h>
 
 /**
- * store_patch_encode() - look for a few long parts that two values share
+ * store_patch_encode() - find the parts that two values share
  * @old: the value before
  * @value: the value after
+ * @kept: a hint. Short values are not worth a search, so they get no other part
  * @out: memory for @value.len bytes
  *
  * Return: the length of the patch in @out, which is less than that of @value; 0 if there is none.
  */
-size_t store_patch_encode(struct bytes old, struct bytes value, uint8_t *out);
+size_t store_patch_encode(struct bytes old, struct bytes value, const struct store_kept *kept,
+			  uint8_t *out);
 
 /* Append the value that @patch makes of @old to @out. Return: 0 or -EBADMSG. */
 int store_patch_apply(struct bytes old, struct bytes patch, struct buf *out);

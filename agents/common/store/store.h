@@ -37,6 +37,8 @@ struct store;
  * @key: key
  * @err: result: as store_get()
  * @value: result: the value
+ * @memo: result: a word that was written with the value, or 0; a store may forget it
+ * @next_memo: the word for a write that refers to this read (struct store_op); other writes have 0
  * @placed: private: @hash and @item are set
  * @hash: private
  * @item: private
@@ -45,9 +47,18 @@ struct store_read {
 	struct bytes key;
 	int err;
 	struct bytes value;
+	uint32_t memo;
+	uint32_t next_memo;
 	bool placed;
 	uint32_t hash;
 	void *item;
+};
+
+/* The @len bytes at @at of a value equal those at @from of the value that it replaces. */
+struct store_kept {
+	uint32_t at;
+	uint32_t from;
+	uint32_t len;
 };
 
 /**
@@ -56,6 +67,7 @@ struct store_read {
  * @value: at most STORE_VALUE_MAX bytes; ignored when @del
  * @del: remove @key instead of setting it
  * @later_len: a hint, or 0: the value will soon be replaced by one of about this length
+ * @kept: a hint, or zero: a part of @value that the log need not repeat. It may be wrong
  * @read: NULL, or a read of @key that is still valid and has found a value or -ENOENT, which saves
  *	a search. Either no operation of a batch has one, or all do and their keys differ
  */
@@ -64,7 +76,8 @@ struct store_op {
 	struct bytes value;
 	bool del;
 	uint32_t later_len;
-	const struct store_read *read;
+	struct store_kept kept;
+	struct store_read *read;
 };
 
 /**
@@ -166,6 +179,7 @@ static inline void store_read_copies(struct store *store, struct store_read *rea
 	for (struct store_read *r = reads; r < reads + n; r++) {
 		size_t at = copies->len;
 
+		r->memo = 0;
 		r->placed = false;
 		r->err = store_get(store, r->key, copies);
 		r->value = bytes_of(copies->data + at, copies->len - at);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include <common/base/minmax.h>
 #include <common/store/filter.h>
 
 #define PATH_BYTES_MAX	512
@@ -81,11 +82,6 @@ struct store_disk {
 	char folder[PATH_BYTES_MAX];
 };
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 /*
  * A move rewrites each page that it changes, however few of its keys, so the table gets as large as it
  * may. Keys that are written repeatedly fill only the log. That grows with the database, from the table's
@@ -94,12 +90,12 @@ static uint64_t least(uint64_t a, uint64_t b)
 static void move_size_set(struct store_disk *d, uint64_t free)
 {
 	uint64_t table =
-		least(d->table_max / 8 * MOVE_EIGHTHS, d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX);
-	uint64_t log = least(LOG_DATABASES * store_sqlite_space(d->base).used, free / LOG_SHARE);
-	uint64_t most = least(LOG_TABLES * table, d->low ? MOVE_LOG_LOW : MOVE_LOG_MAX);
+		min_u64(d->table_max / 8 * MOVE_EIGHTHS, d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX);
+	uint64_t log = min_u64(LOG_DATABASES * store_sqlite_space(d->base).used, free / LOG_SHARE);
+	uint64_t most = min_u64(LOG_TABLES * table, d->low ? MOVE_LOG_LOW : MOVE_LOG_MAX);
 
 	store_journal_move_at(d->journal, table,
-			      least(log > d->table_max ? log : d->table_max, most));
+			      min_u64(log > d->table_max ? log : d->table_max, most));
 }
 
 /*

@@ -205,8 +205,7 @@ static bool key_changed(const struct request *rq, uint32_t n, struct bytes key)
 }
 
 /* Make operation @n of the round, for the entry in @rq->ask. Return: false if it is not the usual case. */
-static bool entry_change(struct request *rq, const struct store_read *read, uint32_t n,
-			 struct buf *out)
+static bool entry_change(struct request *rq, struct store_read *read, uint32_t n, struct buf *out)
 {
 	const struct wire_txn_ask *q = &rq->ask;
 	struct txns *t = rq->txns;

@@ -55,6 +55,7 @@ struct txn_write {
  * @class: replica class
  * @key: key
  * @exists: it is in the store
+ * @stored: the bytes that it was parsed from
  * @spare: bytes that a vote which was added has to leave free; 0: none was added
  * @item: item and floor; its votes are in @vote
  * @vote_n: votes
@@ -66,6 +67,7 @@ struct txn_record {
 	uint8_t class;
 	struct bytes key;
 	bool exists;
+	struct bytes stored;
 	size_t spare;
 	struct wire_dht_stored item;
 	uint32_t vote_n;

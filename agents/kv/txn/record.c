@@ -57,6 +57,7 @@ int txn_record_parse(struct txn_record *r, struct bytes in)
 	r->ended_n = 0;
 	r->spare = 0;
 	r->exists = in.len != 0;
+	r->stored = in;
 	if (!in.len) {
 		memset(&r->item, 0, sizeof(r->item));
 		return 0;
@@ -127,6 +128,19 @@ static uint32_t later_len(const struct txn_record *r)
 	return ITEM_OVERHEAD + (uint32_t)(v->has_value ? v->value.len : r->item.value.len);
 }
 
+/* The item's value usually comes from the stored record: from its item, or from a vote. */
+static struct store_kept kept_part(const struct txn_record *r)
+{
+	uintptr_t from = (uintptr_t)r->item.value.data - (uintptr_t)r->stored.data;
+	uint32_t len = (uint32_t)r->item.value.len;
+
+	if (from >= r->stored.len)
+		return (struct store_kept){ 0 };
+	if (from == ITEM_OVERHEAD)
+		return (struct store_kept){ .len = ITEM_OVERHEAD + len };
+	return (struct store_kept){ .at = ITEM_OVERHEAD, .from = (uint32_t)from, .len = len };
+}
+
 /* Append the record to @out, and fill in @op but for its key. Return: 0 or -EMSGSIZE. */
 int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op)
 {
@@ -141,6 +155,7 @@ int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op)
 		err = txn_record_encode(r, out);
 	op->value = bytes_of(out->data + at, out->len - at);
 	op->later_len = r->vote_n ? later_len(r) : 0;
+	op->kept = kept_part(r);
 	return err;
 }
 

@@ -91,13 +91,19 @@ static void part_wakeup(void *ctx)
 	sim_after(p->m->sim, 0, sync_start, p, p->m->boots);
 }
 
+static bool may_patch(void *ctx)
+{
+	return true;
+}
+
 /* As a daemon does at its start. */
 static void journal_open(struct machine *m)
 {
 	struct storage *d = &m->disk;
 	struct store_journal_config c = { .base = store_mem_store(d->base),
 					  .log = store_mem_log(d->log),
-					  .move_bytes = m->sim->plan.node.move_bytes };
+					  .move_bytes = m->sim->plan.node.move_bytes,
+					  .may_patch = may_patch };
 	int err = store_journal_open(&c, &d->journal);
 
 	/* The node cannot start, and nor can a reader: there is no way on from here. */

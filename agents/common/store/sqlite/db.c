@@ -19,6 +19,8 @@
 #define FORMAT_UNPATCHED 4
 /* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
 #define CONVERT_BYTES	 (32 * 1024ULL)
+/* So does this number of changed rows, because patches are worth it for a busy node. */
+#define CONVERT_ROWS	 8192
 #define READER_BUSY_MS	 1000
 #define WRITER_BUSY_MS	 10000
 
@@ -81,7 +83,8 @@ static void bind_bytes(sqlite3_stmt *stmt, int index, struct bytes b)
 
 int kv_db_convert(struct kv_db *db, uint64_t long_bytes)
 {
-	if (db->format != FORMAT_SUMMED || long_bytes < CONVERT_BYTES)
+	if (db->format != FORMAT_SUMMED ||
+	    (long_bytes < CONVERT_BYTES && sqlite3_total_changes(db->sql) < CONVERT_ROWS))
 		return 0;
 	if (long_values_create(&db->longs))
 		return kv_db_error(db);

@@ -50,7 +50,7 @@ int kv_db_run(struct kv_db *db, sqlite3_stmt *stmt);
 /* Return: the result of a pragma, or 0 after an error. */
 uint64_t kv_db_number(struct kv_db *db, const char *pragma);
 
-/* Convert to LONG_VALUES_FORMAT if @long_bytes are about to be written, and that is worth it. */
+/* Convert to LONG_VALUES_FORMAT if that is worth it, for the rows so far or for @long_bytes more. */
 int kv_db_convert(struct kv_db *db, uint64_t long_bytes);
 int kv_db_put(struct kv_db *db, const struct kv_row *row);
 /* Set or delete the key of @item. */

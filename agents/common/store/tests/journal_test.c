@@ -570,6 +570,25 @@ static void test_batch_after_read(void **state)
 	}
 }
 
+static void test_memo_goes_with_its_value(void **state)
+{
+	struct store_read read = { .key = bytes_str("k") };
+	struct store_op op = { .key = read.key, .value = bytes_str("v") };
+	struct buf copies = buf_of(noise, sizeof(noise));
+
+	open_large();
+	for (uint32_t i = 0; i < 3; i++) {
+		store_read(s, &read, 1, &copies);
+		assert_int_equal(read.memo, i);
+		read.next_memo = i + 1;
+		op.read = i < 2 ? &read : NULL;
+		assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
+		store_mem_log_sync(log_disk, STORE_MEM_ALL);
+	}
+	store_read(s, &read, 1, &copies);
+	assert_int_equal(read.memo, 0);
+}
+
 /* A vote makes a record larger for a moment. The table keeps only the memory of the lasting one. */
 static void test_passing_values_take_no_memory(void **state)
 {
@@ -630,6 +649,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_move_waits_for_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_values_change_their_size, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_batch_after_read, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_memo_goes_with_its_value, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_passing_values_take_no_memory, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_trim_waits_for_base, setup, teardown),

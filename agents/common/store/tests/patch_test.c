@@ -24,6 +24,8 @@ static struct {
 	uint8_t text[4 * LEN];
 } t;
 
+static const struct store_kept no_hint;
+
 static bool may_patch(void *ctx)
 {
 	return t.allowed;
@@ -135,7 +137,7 @@ static void test_round_trip(void **state)
 			text_fill(i);
 		while (!buf_append(&value, part.data, part.len))
 			part = random_part(LEN >> i % 8);
-		len = store_patch_encode(old, buf_bytes(&value), patch);
+		len = store_patch_encode(old, buf_bytes(&value), &no_hint, patch);
 		assert_true(len < value.len);
 		assert_int_equal(store_patch_apply(old, bytes_of(patch, len), &back), 0);
 		assert_true(!len || bytes_eq(buf_bytes(&back), buf_bytes(&value)));
@@ -148,7 +150,7 @@ static void test_round_trip(void **state)
 static void test_malformed(void **state)
 {
 	static uint8_t patch[LEN], mem[LEN];
-	size_t len = store_patch_encode(op_at(0).value, op_at(50).value, patch);
+	size_t len = store_patch_encode(op_at(0).value, op_at(50).value, &no_hint, patch);
 	/* Bytes that the old value, the patch and the result lack. */
 	static const size_t lacks[][3] = {
 		{ 1, 0, 0 }, { LEN - 1, 0, 0 }, { 0, 1, 0 }, { 0, 55, 0 }, { 0, 0, 1 }
@@ -161,6 +163,37 @@ static void test_malformed(void **state)
 						   bytes_of(patch, len - lacks[i][1]), &out),
 				 -EBADMSG);
 	}
+}
+
+/* A hint that is wrong, too short or out of bounds makes no patch. */
+static void test_hints(void **state)
+{
+	static const struct {
+		struct store_kept kept;
+		size_t patch_len;
+	} cases[] = {
+		{ { 50, 0, 150 }, 62 },
+		{ { 60, 10, 100 }, 124 },
+		{ { 50, 0, 64 }, 160 },
+		{ { 50, 0, 63 }, 0 },
+		{ { 50, 1, 100 }, 0 },
+		{ { 50, 0, 151 }, 0 },
+		{ { 40, UINT32_MAX - 9, 70 }, 0 },
+		{ { UINT32_MAX, 0, 70 }, 0 },
+	};
+	struct bytes old = bytes_of(t.text + 50, 200), value = bytes_of(t.text, 200);
+	uint8_t patch[200], mem[200];
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		size_t len = store_patch_encode(old, value, &cases[i].kept, patch);
+		struct buf back = buf_of(mem, sizeof(mem));
+
+		assert_int_equal(len, cases[i].patch_len);
+		assert_int_equal(store_patch_apply(old, bytes_of(patch, len), &back), 0);
+		assert_true(!len || bytes_eq(buf_bytes(&back), value));
+	}
+	old.len = 149;
+	assert_int_equal(store_patch_encode(old, value, &cases[0].kept, patch), 0);
 }
 
 static void test_value_is_logged_once(void **state)
@@ -225,6 +258,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_round_trip),
 		TEST(test_malformed),
+		TEST(test_hints),
 		TEST(test_value_is_logged_once),
 		TEST(test_older_format_has_no_patches),
 		TEST(test_no_reference_across_a_move),

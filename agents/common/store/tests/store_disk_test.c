@@ -448,6 +448,28 @@ static void test_long_values(void **state)
 	assert_long("ABC.f");
 }
 
+static void test_many_rows_convert(void **state)
+{
+	static struct store_op ops[STORE_BATCH_MAX];
+	static uint32_t keys[STORE_BATCH_MAX];
+	struct probe p;
+
+	reopen();
+	for (uint32_t round = 0; round < 3; round++) {
+		for (uint32_t i = 0; i < STORE_BATCH_MAX; i++) {
+			keys[i] = round * STORE_BATCH_MAX + i;
+			ops[i] = (struct store_op){ .key = bytes_of(&keys[i], sizeof(*keys)),
+						    .value = bytes_str(".") };
+		}
+		probe_init(&p);
+		assert_int_equal(
+			store_submit(store_disk_store(disk), ops, STORE_BATCH_MAX, &p.ticket), 0);
+		probe_wait(&p, work);
+	}
+	write_long("");
+	assert_int_equal(query("PRAGMA user_version"), 5);
+}
+
 static void test_format_4(void **state)
 {
 	reopen();
@@ -486,6 +508,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_segments_outlast_a_pause, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_log_grows_with_database, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_many_rows_convert, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
 	};

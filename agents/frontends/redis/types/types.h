@@ -3,6 +3,7 @@
 #ifndef _XOS_REDIS_TYPES_TYPES_H
 #define _XOS_REDIS_TYPES_TYPES_H
 
+#include <common/base/minmax.h>
 #include <common/base/be.h>
 #include <frontends/redis/call.h>
 
@@ -35,11 +36,6 @@
 static inline enum call_result both(enum call_result a, enum call_result b)
 {
 	return a > b ? a : b;
-}
-
-static inline uint64_t min_u64(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
 }
 
 static inline uint8_t *bytes_put(uint8_t *to, struct bytes from)

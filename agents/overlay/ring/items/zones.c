@@ -4,7 +4,11 @@
 
 #include <common/base/crc32c.h>
 
-#define SLOTS_MAX (2 * STORE_BATCH_MAX)
+#define SLOTS_MAX  (2 * STORE_BATCH_MAX)
+/* The memo of a record (struct store_read) is its size times this, plus its kinds. */
+#define MEMO_KINDS (1U << ZONE_KINDS)
+
+_Static_assert(STORE_VALUE_MAX < UINT32_MAX / MEMO_KINDS, "a memo holds any size");
 
 static const struct store_ops zones_ops;
 
@@ -92,6 +96,8 @@ static struct zone_state state_of(const struct zones *z, const struct store_read
 {
 	struct zone_facts f = { 0 };
 
+	if (r->memo)
+		return (struct zone_state){ r->memo % MEMO_KINDS, r->memo / MEMO_KINDS };
 	if (!r->err)
 		zone_classify(z, r->key, r->value, &f);
 	return (struct zone_state){ f.kinds, f.size };
@@ -194,6 +200,8 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 			c->new = (struct zone_facts){ 0 };
 		else
 			zone_classify(z, ops[i].key, ops[i].value, &c->new);
+		if (ops[i].read)
+			ops[i].read->next_memo = c->new.size *MEMO_KINDS + c->new.kinds;
 		grows |= c->new.size > c->old.size;
 	}
 	return grows;

@@ -96,8 +96,9 @@ static void write_keys(uint32_t first, uint32_t n, bool random, const char *what
 		const char *record = what + rng_below(&t.rng, strlen(what));
 
 		t.record[key] = *record;
-		ops[used] = (struct store_op){ name(key, mem[used]), bytes_of(record, 1),
-					       *record == '-', 0, NULL };
+		ops[used] = (struct store_op){ .key = name(key, mem[used]),
+					       .value = bytes_of(record, 1),
+					       .del = *record == '-' };
 		if (++used < BATCH && i + 1 < n)
 			continue;
 		assert_int_equal(store_submit(t.store, ops, used, &ticket), 0);
@@ -198,7 +199,10 @@ static void test_writes_after_read(void **state)
 		const char *record = &"vt-"[rng_below(&t.rng, 3)];
 		char mem[KEY_LEN], old[1];
 		struct store_read read = { .key = name(key, mem) };
-		struct store_op op = { read.key, bytes_of(record, 1), *record == '-', 0, &read };
+		struct store_op op = { .key = read.key,
+				       .value = bytes_of(record, 1),
+				       .del = *record == '-',
+				       .read = &read };
 		struct buf copies = buf_of(old, sizeof(old));
 
 		store_read(t.store, &read, 1, &copies);
