@@ -36,7 +36,7 @@ static const struct store_mem_config config = { .wakeup = on_wakeup };
 static void done(void *ctx, int status)
 {
 	struct probe *p = ctx;
-	struct store_op op = { bytes_str("again"), bytes_str("x"), false, 0, NULL };
+	struct store_op op = { .key = bytes_str("again"), .value = bytes_str("x") };
 
 	seen.order[seen.n] = p->id;
 	seen.status[seen.n++] = status;
@@ -234,7 +234,7 @@ static void test_limits(void **state)
 	struct store_mem *m = store_mem_create(&small);
 	struct store *s = store_mem_store(m);
 	static uint8_t big[STORE_VALUE_MAX + 1];
-	struct store_op op = { bytes_str("k"), bytes_of(big, sizeof(big)), false, 0, NULL };
+	struct store_op op = { .key = bytes_str("k"), .value = bytes_of(big, sizeof(big)) };
 	struct probe p;
 
 	probe_init(&p, 0);

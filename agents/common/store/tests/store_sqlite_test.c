@@ -177,7 +177,7 @@ static void test_limits(void **state)
 {
 	static uint8_t big[STORE_VALUE_MAX + 1];
 	struct probe p = { .ticket = { .done = probe_done, .ctx = &p } };
-	struct store_op op = { bytes_of(big, STORE_KEY_MAX + 1), bytes_str("v"), false, 0, NULL };
+	struct store_op op = { .key = bytes_of(big, STORE_KEY_MAX + 1), .value = bytes_str("v") };
 	struct store_sqlite_config config = {
 		.path = path,
 		.wakeup = on_wakeup,
@@ -275,8 +275,8 @@ static void child_main(int report)
 			snprintf(value, sizeof(value), "%u", n + i);
 			for (int k = 0; k < PAIRS; k++) {
 				snprintf(keys[k], sizeof(keys[k]), "key%d", k);
-				ops[k] = (struct store_op){ bytes_str(keys[k]), bytes_str(value),
-							    false, 0, NULL };
+				ops[k] = (struct store_op){ .key = bytes_str(keys[k]),
+							    .value = bytes_str(value) };
 			}
 			p[i] = (struct probe){ .ticket = { .done = probe_done, .ctx = &p[i] } };
 			if (store_submit(s, ops, PAIRS, &p[i].ticket))
