@@ -17,7 +17,9 @@
 #include <common/wire/send_fd.h>
 
 /* Messages of one turn of the loop that go to a client together: bytes. */
-#define PACK_MAX 4096
+#define PACK_MAX  4096
+/* Requests that are read from a client before the others get their turn. */
+#define READS_MAX 32
 
 /* A message that waits for its client. A pipe may have taken its first @sent bytes. */
 struct queued {
@@ -561,11 +563,14 @@ static bool requests_read(struct control_client *c)
 static void requests_ready(void *ctx, int events)
 {
 	struct control_client *c = control_client_get(ctx);
+	uint32_t turn = 0;
 
-	if (client_may_read(c))
-		requests_read(c);
-	else
+	if (!client_may_read(c))
 		client_watch(c);
+	/* A client with several requests in flight has probably sent more, and they can share their work. */
+	while (client_may_read(c) && c->requests.poll && requests_read(c) && c->unanswered > 1 &&
+	       ++turn < READS_MAX)
+		;
 	control_client_put(c);
 }
 
