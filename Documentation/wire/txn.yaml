@@ -24,6 +24,8 @@ definitions:
       - { name: prepare, doc: "Vote in the first round, and hold the key." }
       - { name: final, doc: "Commit a transaction of one key; no answer." }
       - { name: release, doc: Commit a key of an anchored transaction. }
+      - { name: commit, doc: "Commit a key of a small transaction for its manager, and keep the vote." }
+      - { name: forget, doc: "Delete such a vote; no answer." }
   - name: txn-what
     type: enum
     doc: What an owner is asked for.
@@ -288,7 +290,7 @@ messages:
   - name: txn-bulk
     doc: >-
       The same request for many keys, of one or several transactions. The owner serves a key only if
-      its record has no other vote. Only for nodes that accept batches.
+      the step succeeds as it usually does. Only for nodes that accept batches.
     attributes:
       - { name: grid, type: u64, required: true, doc: Identity of the grid. }
       - { name: op, type: u64, required: true, doc: "Chosen by the sender, returned in the answer." }
@@ -308,9 +310,9 @@ messages:
           spared and except; with delta, its head, tail and sum (u32); with write and without tombstone,
           the value or the delta. Each byte string follows its length (u16).
   - name: txn-bulk-answer
-    doc: Answer to txn-bulk, except to final; what it says is durable.
+    doc: Answer to txn-bulk, except to final and forget; what it says is durable.
     attributes:
       - { name: op, type: u64, required: true, doc: Chosen by the asker. }
       - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class of the sender. }
       - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in txn-answer, for all entries that are done. Empty if the sender serves none of the keys." }
-      - { name: done, type: binary, max-len: 32, required: true, doc: "A bit for each entry, the lowest of each byte first - prepared, or released. Nothing was stored for the others." }
+      - { name: done, type: binary, max-len: 32, required: true, doc: "A bit for each entry, the lowest of each byte first - prepared, committed or released. Nothing was stored for the others." }

@@ -10,7 +10,7 @@
  */
 #include <kv/txn/txn_priv.h>
 
-#include <kv/txn/bulk.h>
+#include <kv/txn/bulk/bulk.h>
 
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
 #define EAGER_KEYS	8
@@ -295,8 +295,8 @@ static void decide_step(struct txn *txn)
 	decide_end(txn);
 }
 
-/* The decision: tell the client, then the owners, until enough of them have it. */
-void txn_decide(struct txn *txn, bool abort)
+/* Begin the phase of the decision; @txn->status is then the result for the client. */
+void txn_decision_set(struct txn *txn, bool abort)
 {
 	struct txns *t = txn->txns;
 	uint64_t now = env_now(t->env);
@@ -310,6 +310,12 @@ void txn_decide(struct txn *txn, bool abort)
 	txn->status = status;
 	txn->limit_ns = txn->deadline_ns;
 	txn->deadline_ns = now + TXN_DECIDE_NS;
+}
+
+/* The decision: tell the client, then the owners, until enough of them have it. */
+void txn_decide(struct txn *txn, bool abort)
+{
+	txn_decision_set(txn, abort);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < classes(txn); c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
@@ -325,8 +331,8 @@ void txn_decide(struct txn *txn, bool abort)
 		}
 	}
 	txn_arm(txn);
-	if (!txn->large && !(txn->regrow && status == -ECANCELED))
-		txn_tell(txn, status);
+	if (!txn->large && !(txn->regrow && txn->status == -ECANCELED))
+		txn_tell(txn, txn->status);
 	if (txn->used && txn->phase == TXN_DECIDE && abort)
 		decide_step(txn);
 }

@@ -539,12 +539,8 @@ static void owner_commit(struct txns *t, const struct env_peer *from, const stru
 
 	/* Also where it counts as aborted: see "Taking over" of txn.rst, who was away for too long. */
 	xassert(!q->abort);
-	if (v && v->state != WIRE_DHT_VOTE_STATE_COMMITTED) {
-		v->state = WIRE_DHT_VOTE_STATE_COMMITTED;
-		v->managed = q->managed;
-		v->has_value = false;
-		v->value = bytes_of(NULL, 0);
-	}
+	if (v && v->state != WIRE_DHT_VOTE_STATE_COMMITTED)
+		txn_vote_commit(v, q->managed);
 	txn_record_unend(r, &id);
 	/* Stored again even when nothing changed: the answer says that it is durable. */
 	owner_save(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND, false);

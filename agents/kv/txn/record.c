@@ -219,6 +219,15 @@ struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_vers
 	return v;
 }
 
+/* The vote has been applied, and only records the decision from now on. */
+void txn_vote_commit(struct wire_dht_vote *v, bool managed)
+{
+	v->state = WIRE_DHT_VOTE_STATE_COMMITTED;
+	v->managed = managed;
+	v->has_value = false;
+	v->value = bytes_of(NULL, 0);
+}
+
 void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v)
 {
 	xassert(v >= r->vote && v < r->vote + r->vote_n);

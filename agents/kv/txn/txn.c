@@ -2,7 +2,7 @@
 /* Transactions of this node: their slots, their beginning and their end. */
 #include <kv/txn/txn_priv.h>
 
-#include <kv/txn/bulk.h>
+#include <kv/txn/bulk/bulk.h>
 #include <kv/txn/node_txn.h>
 #include <overlay/ring/items/prefetch.h>
 

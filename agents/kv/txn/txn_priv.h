@@ -175,6 +175,7 @@ struct txn_delta {
  * @refused: a majority of its owners will never accept to commit
  * @balloted: its owners may have promised or accepted something
  * @split: its value, if that is large, has been replaced by a head (split.c)
+ * @shard: number of its set of owners, while the transaction uses bulk requests
  * @clears: chunks of its value that the transaction writes or deletes
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
@@ -201,6 +202,7 @@ struct txn_part {
 	bool balloted;
 	bool refused;
 	bool split;
+	uint8_t shard;
 	uint16_t clears;
 	uint16_t old_chunks;
 	uint32_t chunk_of;
@@ -290,6 +292,8 @@ enum txn_phase {
  * @reads_only: it is an attempt of a run that writes nothing
  * @lazy: no client waits for the owners' responses
  * @batching: @part holds a batch of the keys of a large transaction
+ * @members: its places in the bulk requests of this phase, if it uses them
+ * @bulks_awaited: those requests that have not ended
  * @large: it is not small (large.c); NULL before its commit
  * @queue: where its commit waits or was admitted; NULL: it needs no admission
  * @queue_bytes: what it counts there
@@ -374,6 +378,8 @@ struct txn {
 	bool reads_only;
 	bool lazy;
 	bool batching;
+	struct bulk_member *members;
+	uint32_t bulks_awaited;
 	struct txn_large *large;
 	struct txn_queue *queue;
 	size_t queue_bytes;
@@ -565,6 +571,7 @@ int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_
 int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w);
 struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
 struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_version *id);
+void txn_vote_commit(struct wire_dht_vote *v, bool managed);
 void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v);
 struct wire_dht_vote *txn_record_aborted(struct txn_record *r, uint32_t *n);
 void txn_record_shut(struct txn_record *r, struct wire_dht_vote *v);
@@ -658,6 +665,7 @@ void txn_step_on(struct txn *txn);
 void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget);
 void txn_phase_set(struct txn *txn, enum txn_phase phase);
 void txn_arm(struct txn *txn);
+void txn_decision_set(struct txn *txn, bool abort);
 void txn_decide(struct txn *txn, bool abort);
 int txn_ask(struct txn *txn, uint8_t what);
 void txn_ask_all(struct txn *txn, uint8_t what);

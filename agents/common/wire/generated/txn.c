@@ -16,6 +16,10 @@ const char *wire_txn_bulk_what_name(uint64_t value)
 		return "final";
 	case WIRE_TXN_BULK_WHAT_RELEASE:
 		return "release";
+	case WIRE_TXN_BULK_WHAT_COMMIT:
+		return "commit";
+	case WIRE_TXN_BULK_WHAT_FORGET:
+		return "forget";
 	default:
 		return NULL;
 	}
@@ -781,7 +785,7 @@ const struct wire_msg wire_txn_bulk_msg = {
 
 const struct wire_msg wire_txn_bulk_answer_msg = {
 	.name = "txn-bulk-answer",
-	.doc = "Answer to txn-bulk, except to final; what it says is durable",
+	.doc = "Answer to txn-bulk, except to final and forget; what it says is durable",
 	.set = &wire_txn_bulk_answer_set,
 	.type = WIRE_TXN_BULK_ANSWER,
 };

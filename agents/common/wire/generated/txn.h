@@ -25,11 +25,16 @@
  * @WIRE_TXN_BULK_WHAT_PREPARE: Vote in the first round, and hold the key.
  * @WIRE_TXN_BULK_WHAT_FINAL: Commit a transaction of one key; no answer.
  * @WIRE_TXN_BULK_WHAT_RELEASE: Commit a key of an anchored transaction.
+ * @WIRE_TXN_BULK_WHAT_COMMIT: Commit a key of a small transaction for its manager, and
+ *   keep the vote.
+ * @WIRE_TXN_BULK_WHAT_FORGET: Delete such a vote; no answer.
  */
 enum wire_txn_bulk_what {
 	WIRE_TXN_BULK_WHAT_PREPARE = 0,
 	WIRE_TXN_BULK_WHAT_FINAL = 1,
 	WIRE_TXN_BULK_WHAT_RELEASE = 2,
+	WIRE_TXN_BULK_WHAT_COMMIT = 3,
+	WIRE_TXN_BULK_WHAT_FORGET = 4,
 };
 
 /**
@@ -428,14 +433,14 @@ extern const struct wire_set wire_txn_bulk_set;
 #define WIRE_TXN_BULK_ANSWER_DONE_LEN_MAX   32
 
 /**
- * struct wire_txn_bulk_answer - Answer to txn-bulk, except to final; what it says is
- *   durable
+ * struct wire_txn_bulk_answer - Answer to txn-bulk, except to final and forget; what it
+ *   says is durable
  * @op: Chosen by the asker
  * @class: Replica class of the sender (0 to 6)
  * @epochs: As in txn-answer, for all entries that are done. Empty if the sender serves
  *   none of the keys (at most 56 bytes)
- * @done: A bit for each entry, the lowest of each byte first - prepared, or released.
- *   Nothing was stored for the others (at most 32 bytes)
+ * @done: A bit for each entry, the lowest of each byte first - prepared, committed or
+ *   released. Nothing was stored for the others (at most 32 bytes)
  */
 struct wire_txn_bulk_answer {
 	uint64_t op;
@@ -665,7 +670,7 @@ extern const struct wire_msg wire_txn_bulk_answer_msg;
 
 /**
  * wire_txn_bulk_answer_encode() - append a whole message: Answer to txn-bulk, except to
- *   final; what it says is durable
+ *   final and forget; what it says is durable
  * @m: its contents
  * @out: where to; unchanged on failure
  *

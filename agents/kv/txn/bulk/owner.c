@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * An owner's side of bulk requests. The entries are served in rounds, each with one read of the store
- * and one write. The rules are those of owner.c; an entry that needs more than the usual case is left
+ * and one write. The rules are those of ../owner.c; an entry that needs more than the usual case is left
  * for a single request.
  */
-#include <kv/txn/bulk.h>
+#include <kv/txn/bulk/bulk.h>
 
 #include <kv/dht/snapshot.h>
 
@@ -12,10 +12,6 @@
 #define ROUNDS_MAX  (BULK_ENTRIES_MAX / ROUND_KEYS)
 /* A record usually has an old and a new value. */
 #define ROUND_BYTES (ROUND_KEYS * (2 * BULK_VALUE_MAX + 1024))
-
-_Static_assert(DHT_INLINE_MAX + BULK_VALUE_MAX + WIRE_DHT_SCOPE_LEN + 1024 + TXN_SPARE_VOTE <=
-		       PAGE_RECORD_MAX,
-	       "a record with one vote has space for ballots");
 
 /**
  * struct bulk_reply - a request whose changes are not durable yet
@@ -41,9 +37,10 @@ struct bulk_reply {
 	struct store_ticket ticket[ROUNDS_MAX];
 };
 
-/* What remains to be done for an entry once the store has accepted its record. */
+/* What remains to be done for an entry once the store has accepted its record, which has @votes. */
 struct change {
 	uint32_t entry;
+	uint32_t votes;
 	bool anchored;
 	struct bytes key;
 	struct wire_dht_vote vote;
@@ -73,7 +70,7 @@ struct txn_bulk_owner {
 
 /*
  * @ask is the entry before @rest. @uniform: all keys are served, with the same epochs. @changed: the
- * key_bit() of each key that the round has changed.
+ * key_bit() of each key that the round has changed. @silent: see bulk_silent().
  */
 struct request {
 	struct txns *txns;
@@ -81,6 +78,7 @@ struct request {
 	struct wire_txn_ask ask;
 	struct bytes rest;
 	uint32_t n;
+	bool silent;
 	bool uniform;
 	uint64_t changed;
 };
@@ -123,7 +121,7 @@ static bool key_served(const struct request *rq, struct bytes key)
 	if (ring_access(ring, rq->ask.class, key, true, &epoch) != RING_ACCESS_OK ||
 	    epoch != rq->ask.epoch)
 		return false;
-	if (rq->ask.final)
+	if (rq->silent)
 		return true;
 	ring_epochs(ring, key, &own);
 	if (!epochs->n)
@@ -149,7 +147,7 @@ static bool keys_uniform(const struct request *rq)
 		return false;
 	return bytes_eq(low, high) ||
 	       (ring_access_range(ring, rq->ask.class, low, high, &epoch) == RING_ACCESS_OK &&
-		(rq->ask.final || !ring_epochs_end(ring, low, &cut) || bytes_cmp(high, cut) < 0));
+		(rq->silent || !ring_epochs_end(ring, low, &cut) || bytes_cmp(high, cut) < 0));
 }
 
 /* Add a vote to t->record. */
@@ -160,31 +158,43 @@ static bool entry_vote(struct txns *t, const struct wire_txn_ask *q, struct chan
 	struct bytes value;
 
 	c->anchored = txn_scope_anchored(q->key, q->scope);
-	if (r->vote_n || txn_owner_judge(t, q, r, a) != WIRE_TXN_STATE_PREPARED || a->given_up ||
+	if (txn_owner_judge(t, q, r, a) != WIRE_TXN_STATE_PREPARED || a->given_up ||
 	    !txn_delta_apply(t, q, r->item.value, &value) || value.len > BULK_VALUE_MAX ||
 	    !txn_owner_vote(t, q, NULL, value, c->anchored))
 		return false;
 	ring_requested(t->ring, q->key);
-	c->vote = r->vote[0];
+	c->vote = r->vote[r->vote_n - 1];
 	return true;
 }
 
-/* Commit the only vote of t->record, and delete it. */
-static bool entry_commit(struct txns *t, const struct wire_txn_ask *q, struct change *c)
+/* Apply the decision to the vote @v of t->record, or forget it. */
+static bool entry_decide(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+			 struct change *c)
 {
-	struct txn_record *r = &t->record;
-	struct wire_dht_vote *v = r->vote;
-
-	if (r->vote_n != 1 || !dht_vote_holds(v->state) || v->range ||
-	    ((v->counter != q->counter || v->writer != q->writer) &&
-	     !MUTANT(txn_bulk_other_vote)) ||
-	    !txn_owner_apply(t, q, v))
+	if (q->what == WIRE_TXN_WHAT_FORGET ?
+		    v->state != WIRE_DHT_VOTE_STATE_COMMITTED && !MUTANT(txn_bulk_forgets_lock) :
+		    !dht_vote_holds(v->state) || v->range || !txn_owner_apply(t, q, v))
 		return false;
 	c->anchored = txn_scope_anchored(q->key, v->scope);
-	c->vote.counter = q->counter;
-	c->vote.writer = q->writer;
-	txn_record_drop(r, v);
+	if (q->managed)
+		txn_vote_commit(v, true);
+	c->vote = *v;
+	if (!q->managed)
+		txn_record_drop(&t->record, v);
 	return true;
+}
+
+static bool entry_step(struct txns *t, const struct wire_txn_ask *q, struct change *c)
+{
+	struct txn_record *r = &t->record;
+	struct wire_dht_vote *v =
+		txn_record_vote(r, &(struct dht_version){ q->counter, q->writer });
+
+	if (q->what == WIRE_TXN_WHAT_PREPARE)
+		return !v && entry_vote(t, q, c);
+	if (MUTANT(txn_bulk_other_vote) && r->vote_n)
+		v = r->vote;
+	return v && entry_decide(t, q, v, c);
 }
 
 static uint64_t key_bit(struct bytes key)
@@ -214,29 +224,37 @@ static bool entry_change(struct request *rq, struct store_read *read, uint32_t n
 	if ((!rq->uniform && !key_served(rq, q->key)) || key_changed(rq, n, q->key) ||
 	    txn_record_take(t, read, &t->record) || t->record.ended_n)
 		return false;
-	if (!(q->what == WIRE_TXN_WHAT_PREPARE ? entry_vote : entry_commit)(t, q, &o->change[n]))
+	if (!entry_step(t, q, &o->change[n]))
 		return false;
+	o->change[n].votes = t->record.vote_n;
 	o->change[n].key = q->key;
 	rq->changed |= key_bit(q->key);
 	o->op[n] = (struct store_op){ .key = read->key, .read = read };
-	return !txn_record_op(&t->record, out, &o->op[n]);
+	return !txn_record_op(&t->record, out, &o->op[n]) &&
+	       o->op[n].value.len <= PAGE_RECORD_MAX - t->record.spare;
 }
 
-static void change_stored(struct request *rq, const struct change *c)
+static void change_stored(struct request *rq, const struct change *c, const struct store_op *op)
 {
 	struct dht_version id = { c->vote.counter, c->vote.writer };
-	uint32_t votes = rq->ask.what == WIRE_TXN_WHAT_PREPARE;
+	bool prepare = rq->ask.what == WIRE_TXN_WHAT_PREPARE;
+	const struct wire_dht_vote *votes = &c->vote;
 	struct txns *t = rq->txns;
+	bool others = c->votes > (prepare || rq->ask.managed);
 
 	bulk_bit_set(&rq->reply->done, c->entry);
-	t->count.votes += votes;
-	if (!c->anchored)
-		txn_held_follow(t, c->key, &c->vote, votes);
-	else if (votes)
+	t->count.votes += prepare;
+	if (others) {
+		xassert(!txn_record_parse(&t->record, op->value));
+		votes = t->record.vote;
+	}
+	if (others || !c->anchored)
+		txn_held_follow(t, c->key, votes, c->votes);
+	if (c->anchored && prepare)
 		txn_group_add(t, c->key, &id, c->vote.age, &rq->reply->to);
-	else
+	else if (c->anchored)
 		txn_group_drop(t, &id);
-	txn_line_tell(t, c->key, &c->vote, votes);
+	txn_line_tell(t, c->key, votes, c->votes);
 }
 
 static void round_read(struct request *rq, uint32_t first, uint32_t n)
@@ -276,23 +294,26 @@ static void round_serve(struct request *rq, uint32_t first, uint32_t entries)
 	}
 	*ticket = (struct store_ticket){ .done = round_durable,
 					 .ctx = reply,
-					 .lazy = rq->ask.lazy || rq->ask.final };
+					 .lazy = rq->ask.lazy || rq->silent };
 	if (!n || store_submit(t->store, o->op, n, ticket))
 		return;
 	reply->pending++;
 	for (uint32_t i = 0; i < n; i++) {
 		txn_record_count(t, !o->op[i].read->err, &o->op[i]);
-		change_stored(rq, &o->change[i]);
+		change_stored(rq, &o->change[i], &o->op[i]);
 	}
 }
 
-/* The manager does not repeat a final decision, so the entries that are not @done are served singly. */
-static void finals_serve(struct txns *t, const struct env_peer *from, const struct wire_txn_bulk *m,
-			 const struct bulk_bits *done)
+/* A request without an answer is not repeated, so the entries that are not @done are served singly. */
+static void singles_serve(struct txns *t, const struct env_peer *from,
+			  const struct wire_txn_bulk *m, const struct bulk_bits *done)
 {
 	struct wire_txn_ask q = bulk_ask_of(m);
 	struct bytes rest = m->entries;
 
+	/* As in a single request, a transaction is forgotten in any epoch. */
+	if (q.what == WIRE_TXN_WHAT_FORGET)
+		q.epoch = 0;
 	for (uint32_t i = 0; rest.len && bulk_entry_take(&rest, &q); i++) {
 		if (!bulk_bit(done, i))
 			txn_owner_ask(t, from, &q);
@@ -307,15 +328,18 @@ static uint32_t entries_check(struct txns *t, const struct wire_txn_bulk *m)
 
 	while (n < BULK_ENTRIES_MAX && bulk_entry_skip(&rest, &t->bulk_owner->key[n]))
 		n++;
-	return rest.len || m->what > WIRE_TXN_BULK_WHAT_RELEASE ? 0 : n;
+	return rest.len || m->what > WIRE_TXN_BULK_WHAT_FORGET ? 0 : n;
 }
 
 static void request_serve(struct txns *t, const struct wire_txn_bulk *m, uint32_t n,
 			  struct bulk_reply *reply)
 {
-	struct request rq = {
-		.txns = t, .reply = reply, .ask = bulk_ask_of(m), .rest = m->entries, .n = n
-	};
+	struct request rq = { .txns = t,
+			      .reply = reply,
+			      .ask = bulk_ask_of(m),
+			      .rest = m->entries,
+			      .n = n,
+			      .silent = bulk_silent(m->what) };
 
 	rq.uniform = keys_uniform(&rq);
 	txn_held_sync(t);
@@ -337,7 +361,7 @@ void txn_bulk_serve(struct txns *t, const struct env_peer *from, const struct wi
 	struct bulk_reply *reply, refusal;
 	struct wire_txn_bulk m;
 	uint32_t n = wire_txn_bulk_body_decode(h, &m) ? 0 : entries_check(t, &m);
-	bool final = n && m.what == WIRE_TXN_BULK_WHAT_FINAL;
+	bool silent = n && bulk_silent(m.what);
 
 	t->count.strange += !n;
 	if (!n || m.grid != ring_grid(t->ring))
@@ -349,13 +373,13 @@ void txn_bulk_serve(struct txns *t, const struct env_peer *from, const struct wi
 	reply->to = *from;
 	reply->op = m.op;
 	reply->class = m.class;
-	reply->silent = final;
+	reply->silent = silent;
 	if (reply != &refusal)
 		request_serve(t, &m, n, reply);
 	else
 		t->count.bulks_full++;
-	if (final && !bits_all(&reply->done, n))
-		finals_serve(t, from, &m, &reply->done);
+	if (silent && !bits_all(&reply->done, n))
+		singles_serve(t, from, &m, &reply->done);
 	if (reply == &refusal || MUTANT(txn_bulk_unsynced))
 		reply_send(reply);
 	if (reply != &refusal && !reply->pending)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The entries of txn-bulk. Documentation/wire/txn.yaml gives their format. */
-#include <kv/txn/bulk.h>
+#include <kv/txn/bulk/bulk.h>
 
 #include <common/base/be.h>
 
@@ -10,13 +10,15 @@
 #define ENTRY_OVERHEAD (2 + 2 + 1 + 16 + 2 * (2 + SPARED_MAX) + 12 + 2)
 #define FIRST_OVERHEAD (24 + 2)
 
-size_t bulk_entries_len(const struct txn *txn)
+uint32_t bulk_entry_len(const struct txn_part *p)
 {
-	size_t len = FIRST_OVERHEAD + txn->scope.len;
+	return (uint32_t)(ENTRY_OVERHEAD + p->key.len + p->value.len - p->delta.head -
+			  p->delta.tail);
+}
 
-	for (const struct txn_part *p = txn->part; p < txn->part + txn->part_n; p++)
-		len += ENTRY_OVERHEAD + p->key.len + p->value.len - p->delta.head - p->delta.tail;
-	return len;
+uint32_t bulk_first_len(const struct txn *txn)
+{
+	return FIRST_OVERHEAD + (uint32_t)txn->scope.len;
 }
 
 static uint8_t *put_string(uint8_t *at, struct bytes s)
@@ -58,26 +60,30 @@ static uint8_t *put_part(uint8_t *at, const struct txn_part *p, uint8_t *flags)
 	return put_string(at, bytes_of(p->value.data + d->head, p->value.len - d->head - d->tail));
 }
 
-void bulk_entries_put(const struct txn *txn, uint8_t what, struct buf *out)
+void bulk_entries_put(const struct txn *txn, uint8_t shard, uint8_t what, struct buf *out)
 {
-	bool prepare = what == WIRE_TXN_BULK_WHAT_PREPARE;
+	bool prepare = what == WIRE_TXN_BULK_WHAT_PREPARE, first = true;
 	uint8_t *at = out->data + out->len;
 
 	for (const struct txn_part *p = txn->part; p < txn->part + txn->part_n; p++) {
-		uint8_t *start = at, *flags = put_string(at + 2, p->key);
+		uint8_t *start = at, *flags;
 
+		if (p->shard != shard)
+			continue;
+		flags = put_string(at + 2, p->key);
 		*flags = (p->write ? BULK_WRITE : 0) | (p->tombstone ? BULK_TOMBSTONE : 0);
 		at = flags + 1;
-		if (p == txn->part) {
+		if (first) {
 			*flags |= BULK_FIRST;
 			at = put_version(at, &txn->id);
 		}
-		if (p == txn->part && prepare) {
+		if (first && prepare) {
 			be64_store(at, txn->age);
 			at = put_string(at + 8, txn->scope);
 		}
 		if (prepare)
 			at = put_part(at, p, flags);
+		first = false;
 		be16_store(start, (uint16_t)(at - start - 2));
 		txn->txns->count.deltas += !!(*flags & BULK_DELTA);
 	}
@@ -154,15 +160,13 @@ static inline bool take_part(struct bytes *in, uint8_t flags, struct wire_txn_as
 
 struct wire_txn_ask bulk_ask_of(const struct wire_txn_bulk *m)
 {
-	bool prepare = m->what == WIRE_TXN_BULK_WHAT_PREPARE;
-
 	return (struct wire_txn_ask){ .class = m->class,
 				      .epoch = m->epoch,
-				      .what = prepare ? WIRE_TXN_WHAT_PREPARE :
-							WIRE_TXN_WHAT_DECIDE,
+				      .what = bulk_single_what(m->what),
 				      .final = m->what == WIRE_TXN_BULK_WHAT_FINAL,
 				      .release = m->what == WIRE_TXN_BULK_WHAT_RELEASE,
-				      .has_scope = prepare,
+				      .managed = m->what == WIRE_TXN_BULK_WHAT_COMMIT,
+				      .has_scope = m->what == WIRE_TXN_BULK_WHAT_PREPARE,
 				      .lazy = m->lazy };
 }
 
