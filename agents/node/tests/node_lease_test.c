@@ -320,12 +320,9 @@ static void no_first_page(const struct letter *l)
 	assert_false(bytes_eq(q.from, q.arc.start));
 }
 
-/* In the middle of the copy a source cannot read, or the new owner cannot write, for a moment. */
-static void interrupt_takeover(bool source)
+/* The first pages of a takeover have been copied. */
+static void start_long_takeover(void)
 {
-	static struct store_ops failing;
-	const struct store_ops *working;
-	struct store *store;
 	char key[16];
 
 	start_with_neighbour();
@@ -335,6 +332,16 @@ static void interrupt_takeover(bool source)
 	}
 	crash(script.g, OWNER, 0);
 	WAIT_UNTIL(ring_counters(node_ring(node_at(neighbour)))->claim_items > 15);
+}
+
+/* In the middle of the copy a source cannot read, or the new owner cannot write, for a moment. */
+static void interrupt_takeover(bool source)
+{
+	static struct store_ops failing;
+	const struct store_ops *working;
+	struct store *store;
+
+	start_long_takeover();
 	store = store_mem_store(script.g->peer[source ? fresh : neighbour].disk);
 	working = store->ops;
 	failing = *working;
@@ -359,6 +366,36 @@ static void test_takeover_resumes_after_busy_source(void **state)
 static void test_takeover_resumes_after_full_log(void **state)
 {
 	interrupt_takeover(false);
+}
+
+static const struct store_ops *readable;
+static struct store_ops unreadable;
+
+static void refuse_later_pages(const struct letter *l)
+{
+	struct store *store = store_mem_store(script.g->peer[fresh].disk);
+	struct wire_ring_fetch q;
+
+	if (l->to == fresh && !wire_ring_fetch_decode(letter_bytes(l), &q))
+		store->ops = bytes_eq(q.from, q.arc.start) ? readable : &unreadable;
+}
+
+/* Otherwise two takeovers that each hold a source of the other would block the grid for minutes. */
+static void test_stalled_takeover_is_abandoned(void **state)
+{
+	uint64_t attempts;
+
+	start_long_takeover();
+	attempts = ring_counters(node_ring(node_at(neighbour)))->claims;
+	readable = store_mem_store(script.g->peer[fresh].disk)->ops;
+	unreadable = *readable;
+	unreadable.scan = failing_scan;
+	script.tap = refuse_later_pages;
+	pass(15 * ENV_SEC);
+	assert_int_equal(ring_counters(node_ring(node_at(neighbour)))->claims, attempts);
+	pass(15 * ENV_SEC);
+	assert_false(taken_over());
+	assert_true(ring_counters(node_ring(node_at(neighbour)))->claims > attempts);
 }
 
 /* The pages of @fresh were read before it learned the current epoch of the class of @stale. */
@@ -558,6 +595,7 @@ int main(void)
 		SCENARIO(test_takeover_waits_for_unreadable_page),
 		SCENARIO(test_takeover_resumes_after_busy_source),
 		SCENARIO(test_takeover_resumes_after_full_log),
+		SCENARIO(test_stalled_takeover_is_abandoned),
 		SCENARIO(test_copies_must_agree_on_epochs),
 		SCENARIO(test_interrupted_takeovers_of_different_keys),
 		SCENARIO(test_promise_is_not_narrowed),

@@ -10,7 +10,9 @@
 
 /* How often others are asked to note an epoch, and copying may begin anew as epochs have changed. */
 #define RESTARTS_MAX 50
-/* Pause before that. */
+/* The same for copies that have waited for a page in vain. */
+#define STALLS_MAX   4
+/* Pause before a restart. */
 #define RESTART_NS   (200 * ENV_MS)
 
 /* Other classes that have to take part. */
@@ -58,6 +60,15 @@ void ring_claim_wait(struct ring *ring, uint64_t ns)
 	xassert(ns);
 	if (ns > ring->claim.wait_ns)
 		ring->claim.wait_ns = ns;
+}
+
+/*
+ * A page was refused for seconds. The source may be bound by a competing takeover, which in turn
+ * waits for a source of this one. Only giving up resolves that, so it must not take RESTARTS_MAX such waits.
+ */
+void ring_claim_stalled(struct ring *ring)
+{
+	ring->claim.restarts += RESTARTS_MAX / STALLS_MAX;
 }
 
 /* Try again when the lease that was in the way may have run out. */

@@ -768,6 +768,7 @@ void ring_claim_init(struct ring *ring);
 void ring_claim_tick(struct ring *ring);
 void ring_claim_stop(struct ring *ring);
 void ring_claim_wait(struct ring *ring, uint64_t ns);
+void ring_claim_stalled(struct ring *ring);
 bool ring_claim_has(const struct ring *ring, uint8_t class, struct bytes key);
 bool ring_claim_start(struct ring *ring, const struct ring_arc *arc);
 

@@ -60,11 +60,16 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 /* Most refusals are brief. If each restarted the copy, a long one would never end. */
 void ring_pass_refused(struct ring_pass *p)
 {
-	if (bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&p->cover->arc.start)) ||
-	    ++p->refusals > REFUSALS_MAX)
+	struct ring *ring = p->cover->ring;
+
+	if (bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&p->cover->arc.start))) {
 		ring_pass_end(p, false);
-	else
-		env_timer_set(p->cover->ring->env, &p->pause, REFUSED_NS);
+	} else if (++p->refusals > REFUSALS_MAX) {
+		ring_claim_stalled(ring);
+		ring_pass_end(p, false);
+	} else {
+		env_timer_set(ring->env, &p->pause, REFUSED_NS);
+	}
 }
 
 static void pass_resume(void *ctx)
