@@ -6,11 +6,13 @@
  */
 #include <kv/txn/bulk/request.h>
 
-/* A transaction with fewer keys uses bulk requests only for BUSY_NS after 1/32 of the slots were in use. */
-#define KEYS_MIN 4
-#define BUSY_NS	 (100 * ENV_MS)
+/* A node counts as busy for this long after 1/32 of its slots were in use. */
+#define BUSY_NS	     (100 * ENV_MS)
+/* Otherwise a small transaction needs this many keys, and no conflict in a request for this long. */
+#define KEYS_MIN     4
+#define CONTENDED_NS (100 * ENV_MS)
 /* Pause while the node has no free slots for single requests. */
-#define RETRY_NS (2 * ENV_MS)
+#define RETRY_NS     (2 * ENV_MS)
 
 static bool bulks_available(struct txns *t, uint32_t n)
 {
@@ -164,6 +166,8 @@ static void members_judge(struct bulk_request *b)
 		m->done = agreed;
 		for (uint32_t i = 0; i < m->keys && !MUTANT(txn_bulk_any_answer); i++)
 			m->done &= bulk_bit(&all, m->first + i);
+		if (agreed && !m->done)
+			b->txns->bulks->contended_until_ns = env_now(b->txns->env) + CONTENDED_NS;
 		if (!bulk_silent(b->what))
 			*(m->done ? &count->bulk_keys : &count->bulk_retries) += m->keys;
 	}
@@ -229,7 +233,8 @@ static bool bulk_pays(const struct txn *txn, uint64_t now)
 	if (t->cfg.txns_max - t->spare_n >= t->cfg.txns_max / 32)
 		t->bulks->busy_until_ns = now + BUSY_NS;
 	return t->link->flags && now >= t->bulks->refused_until_ns &&
-	       (txn->batching || txn->part_n >= KEYS_MIN || now < t->bulks->busy_until_ns);
+	       (txn->batching || now < t->bulks->busy_until_ns ||
+		(txn->part_n >= KEYS_MIN && now >= t->bulks->contended_until_ns));
 }
 
 bool txn_bulk_join(struct txn *txn, uint8_t what)

@@ -121,7 +121,8 @@ struct bulk_gather {
 
 /**
  * struct txn_bulks - all bulk requests of a node
- * @busy_until_ns: transactions with few keys use them until then
+ * @busy_until_ns: all transactions use them until then
+ * @contended_until_ns: until then small ones do only if the node is busy
  * @refused_until_ns: no transaction does until then
  * @open: the requests in BULK_OPEN
  * @gather: decides when those of BULK_VOTES are sent
@@ -133,6 +134,7 @@ struct bulk_gather {
  */
 struct txn_bulks {
 	uint64_t busy_until_ns;
+	uint64_t contended_until_ns;
 	uint64_t refused_until_ns;
 	struct cds_list_head open[BULK_LISTS];
 	struct bulk_gather gather;
