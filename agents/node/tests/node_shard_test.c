@@ -119,6 +119,31 @@ static void test_every_shard_must_vote(void **state)
 	assert_reads(0, spread[3], "new");
 }
 
+/* Return: whether a transaction of an otherwise idle node uses bulk requests. */
+static bool goes_in_bulk(void)
+{
+	uint64_t before = counters_of(manager())->bulk_keys;
+
+	spread_start("new");
+	spread_finish();
+	pass(20 * ENV_MS);
+	return counters_of(manager())->bulk_keys > before;
+}
+
+static void test_single_requests_after_a_conflict(void **state)
+{
+	script.g->ops_max = 128;
+	start_spread();
+	assert_true(goes_in_bulk());
+	entry_add(spread[3], 7, "other");
+	entries_send(upper_owner(), WIRE_TXN_BULK_WHAT_PREPARE);
+	spread_start("first");
+	spread_finish();
+	assert_false(goes_in_bulk());
+	pass(200 * ENV_MS);
+	assert_true(goes_in_bulk());
+}
+
 static void test_silent_owner_of_one_shard(void **state)
 {
 	start_spread();
@@ -189,6 +214,7 @@ int main(void)
 		SCENARIO(test_all_steps_are_in_bulk),
 		SCENARIO(test_large_transaction),
 		SCENARIO(test_every_shard_must_vote),
+		SCENARIO(test_single_requests_after_a_conflict),
 		SCENARIO(test_silent_owner_of_one_shard),
 		SCENARIO(test_votes_stay_until_the_commit_is_durable),
 		SCENARIO(test_lost_commit_is_repeated),

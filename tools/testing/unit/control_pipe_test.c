@@ -40,6 +40,8 @@ struct fixture {
 	uint32_t call_n;
 	uint32_t seen;
 	uint32_t served;
+	struct env_timer after_request;
+	uint32_t served_together;
 	bool reordered;
 	bool replied_at_once;
 	bool open_after_reply;
@@ -61,6 +63,8 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 	f->reordered |= m.seq <= f->seen;
 	f->seen = m.seq;
 	f->served++;
+	if (f->after_request.fire)
+		env_timer_set(env_uv_env(f->env), &f->after_request, 0);
 	CONTROL_SAY(client, m.seq, ctl_key_item, .value = m.value);
 	control_done(client, m.seq, 0, NULL);
 	f->replied_at_once = !client->packed;
@@ -235,6 +239,28 @@ static void test_last_reply_does_not_wait(void **state)
 	assert_false(f->replied_at_once);
 }
 
+static void count_served(void *ctx)
+{
+	struct fixture *f = ctx;
+
+	f->served_together = f->served;
+	f->after_request.fire = NULL;
+}
+
+static void test_pipelined_requests_are_read_together(void **state)
+{
+	struct fixture *f = *state;
+
+	become_busy(f);
+	f->served = 0;
+	f->peer->unanswered += 2;
+	f->after_request = (struct env_timer){ .fire = count_served, .ctx = f };
+	for (int i = 0; i < 8; i++)
+		put(f, 1);
+	finish(f);
+	assert_int_equal(f->served_together, 8);
+}
+
 static void test_reply_to_closed_client(void **state)
 {
 	struct fixture *f = *state;
@@ -403,6 +429,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_busy_client_uses_pipe, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_last_reply_does_not_wait, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_pipelined_requests_are_read_together, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_reply_to_closed_client, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_order_across_pipe_and_socket, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_held_requests_precede_the_end, setup,
