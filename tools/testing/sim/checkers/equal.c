@@ -15,7 +15,7 @@
 /**
  * struct equal - a comparison of a machine's items with those of the other classes
  * @m: machine
- * @until_us: the earliest clock when the check began
+ * @until_us: the earliest clock when the check began, less any step back since
  * @why: what is not the same, empty when all is
  */
 struct equal {
@@ -122,22 +122,31 @@ static bool equal_now(struct sim *s, struct equal *e)
 	return !e->why[0];
 }
 
-void check_equal(struct sim *s)
+/* The agreed time steps back when the nodes that were ahead have left. */
+static void clocks_sample(const struct sim *s, uint64_t began_ns, struct equal *e)
 {
-	uint64_t until = s->now_ns + EQUAL_TIME_NS;
-	struct equal e = { .until_us = UINT64_MAX };
-
 	for (uint32_t i = 0; i < s->plan.nodes; i++) {
 		const struct node *node = s->machines[i].node;
+		uint64_t us = node ? ring_time_us(node_ring(node)) : UINT64_MAX;
 
-		if (node && ring_time_us(node_ring(node)) < e.until_us)
-			e.until_us = ring_time_us(node_ring(node));
+		/* A slow clock is no step. */
+		if (us < e->until_us + (s->now_ns - began_ns) / 2000)
+			e->until_us = us - (s->now_ns - began_ns) / 1000;
 	}
+}
+
+void check_equal(struct sim *s)
+{
+	uint64_t began_ns = s->now_ns, until = began_ns + EQUAL_TIME_NS;
+	struct equal e = { .until_us = UINT64_MAX };
+
+	clocks_sample(s, began_ns, &e);
 	while (!s->failed && !equal_now(s, &e)) {
 		if (s->now_ns >= until) {
 			sim_fail(s, "equal", "%s", e.why);
 			return;
 		}
 		sim_run_until(s, s->now_ns + EQUAL_LOOK_NS);
+		clocks_sample(s, began_ns, &e);
 	}
 }
