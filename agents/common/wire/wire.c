@@ -161,7 +161,6 @@ static int list_copy(const struct wire_list *l, uint16_t attr, struct buf *out)
 int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in, struct buf *out,
 		     unsigned int depth)
 {
-	size_t size = elem_size(f);
 	struct wire_list l;
 	int err = 0;
 
@@ -170,8 +169,11 @@ int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in, 
 		return -EMSGSIZE;
 	if (!l.v)
 		return list_copy(&l, attr, out);
+	/* The usual record has one vote. */
+	if (l.n == 1 && f->kind == WIRE_K_NEST)
+		return nest_encode(f, attr, l.v, out, depth);
 	for (uint32_t i = 0; i < l.n && !err; i++)
-		err = value_encode(f, attr, (const uint8_t *)l.v + i * size, out, depth);
+		err = value_encode(f, attr, (const uint8_t *)l.v + i * elem_size(f), out, depth);
 	return err;
 }
 

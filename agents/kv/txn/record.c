@@ -231,7 +231,8 @@ void txn_vote_commit(struct wire_dht_vote *v, bool managed)
 void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v)
 {
 	xassert(v >= r->vote && v < r->vote + r->vote_n);
-	*v = r->vote[--r->vote_n];
+	if (v != &r->vote[--r->vote_n])
+		*v = r->vote[r->vote_n];
 }
 
 /* The oldest transaction that is known to be aborted, and how many there are. Return: NULL: none. */

@@ -27,7 +27,7 @@ void txn_bulk_seen(struct txns *t)
 	t->bulks->gather.shared_until_ns = env_now(t->env) + SEEN_NS;
 }
 
-void bulk_gather_add(struct txns *t)
+void bulk_gather_add(struct txns *t, uint64_t now)
 {
 	struct bulk_gather *g = &t->bulks->gather;
 	uint32_t clients, share;
@@ -37,7 +37,7 @@ void bulk_gather_add(struct txns *t)
 	if (g->ends)
 		return;
 	clients = g->waiting + g->in_flight + g->expected;
-	share = env_now(t->env) < g->shared_until_ns ? GATHER_SHARED : GATHER_ALONE;
+	share = now < g->shared_until_ns ? GATHER_SHARED : GATHER_ALONE;
 	g->ends = clients < bulk_gather_clients(t) || 16 * g->waiting >= share * clients;
 	if (g->ends)
 		env_timer_set(t->env, &g->timer, 0);

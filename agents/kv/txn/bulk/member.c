@@ -256,6 +256,6 @@ bool txn_bulk_join(struct txn *txn, uint8_t what)
 						      WIRE_TXN_BULK_WHAT_RELEASE,
 		      shards, n);
 	if (!txn->batching)
-		bulk_gather_add(t);
+		bulk_gather_add(t, now);
 	return true;
 }

@@ -37,12 +37,16 @@ struct bulk_reply {
 	struct store_ticket ticket[ROUNDS_MAX];
 };
 
-/* What remains to be done for an entry once the store has accepted its record, which has @votes. */
+/*
+ * What remains to be done for an entry once the store has accepted its record, which has @votes.
+ * @vote: that of the transaction @id, if it stays.
+ */
 struct change {
 	uint32_t entry;
 	uint32_t votes;
 	bool anchored;
 	struct bytes key;
+	struct dht_version id;
 	struct wire_dht_vote vote;
 };
 
@@ -69,8 +73,8 @@ struct txn_bulk_owner {
 };
 
 /*
- * @ask is the entry before @rest. @uniform: all keys are served, with the same epochs. @changed: the
- * key_bit() of each key that the round has changed. @silent: see bulk_silent().
+ * @ask is the entry before @rest. @uniform: all keys are served, with the same epochs. @met: the
+ * key_bit() of each key of the round so far. @silent: see bulk_silent().
  */
 struct request {
 	struct txns *txns;
@@ -80,7 +84,7 @@ struct request {
 	uint32_t n;
 	bool silent;
 	bool uniform;
-	uint64_t changed;
+	uint64_t met;
 };
 
 static void reply_send(struct bulk_reply *r)
@@ -176,20 +180,22 @@ static bool entry_decide(struct txns *t, const struct wire_txn_ask *q, struct wi
 		    !dht_vote_holds(v->state) || v->range || !txn_owner_apply(t, q, v))
 		return false;
 	c->anchored = txn_scope_anchored(q->key, v->scope);
-	if (q->managed)
+	if (q->managed) {
 		txn_vote_commit(v, true);
-	c->vote = *v;
-	if (!q->managed)
+		c->vote = *v;
+	} else {
 		txn_record_drop(&t->record, v);
+	}
 	return true;
 }
 
 static bool entry_step(struct txns *t, const struct wire_txn_ask *q, struct change *c)
 {
 	struct txn_record *r = &t->record;
-	struct wire_dht_vote *v =
-		txn_record_vote(r, &(struct dht_version){ q->counter, q->writer });
+	struct wire_dht_vote *v;
 
+	c->id = (struct dht_version){ q->counter, q->writer };
+	v = r->vote_n ? txn_record_vote(r, &c->id) : NULL;
 	if (q->what == WIRE_TXN_WHAT_PREPARE)
 		return !v && entry_vote(t, q, c);
 	if (MUTANT(txn_bulk_other_vote) && r->vote_n)
@@ -203,9 +209,12 @@ static uint64_t key_bit(struct bytes key)
 }
 
 /* A round has read its records before it writes any, so it can change a key only once. */
-static bool key_changed(const struct request *rq, uint32_t n, struct bytes key)
+static bool key_changed(struct request *rq, uint32_t n, struct bytes key)
 {
-	if (!(rq->changed & key_bit(key)) || MUTANT(txn_bulk_repeats_key))
+	uint64_t before = rq->met;
+
+	rq->met |= key_bit(key);
+	if (rq->met != before || MUTANT(txn_bulk_repeats_key))
 		return false;
 	while (n--) {
 		if (bytes_eq(rq->txns->bulk_owner->change[n].key, key))
@@ -228,7 +237,6 @@ static bool entry_change(struct request *rq, struct store_read *read, uint32_t n
 		return false;
 	o->change[n].votes = t->record.vote_n;
 	o->change[n].key = q->key;
-	rq->changed |= key_bit(q->key);
 	o->op[n] = (struct store_op){ .key = read->key, .read = read };
 	return !txn_record_op(&t->record, out, &o->op[n]) &&
 	       o->op[n].value.len <= PAGE_RECORD_MAX - t->record.spare;
@@ -236,7 +244,6 @@ static bool entry_change(struct request *rq, struct store_read *read, uint32_t n
 
 static void change_stored(struct request *rq, const struct change *c, const struct store_op *op)
 {
-	struct dht_version id = { c->vote.counter, c->vote.writer };
 	bool prepare = rq->ask.what == WIRE_TXN_WHAT_PREPARE;
 	const struct wire_dht_vote *votes = &c->vote;
 	struct txns *t = rq->txns;
@@ -251,9 +258,9 @@ static void change_stored(struct request *rq, const struct change *c, const stru
 	if (others || !c->anchored)
 		txn_held_follow(t, c->key, votes, c->votes);
 	if (c->anchored && prepare)
-		txn_group_add(t, c->key, &id, c->vote.age, &rq->reply->to);
+		txn_group_add(t, c->key, &c->id, c->vote.age, &rq->reply->to);
 	else if (c->anchored)
-		txn_group_drop(t, &id);
+		txn_group_drop(t, &c->id);
 	txn_line_tell(t, c->key, votes, c->votes);
 }
 
@@ -285,7 +292,7 @@ static void round_serve(struct request *rq, uint32_t first, uint32_t entries)
 	uint32_t n = 0;
 
 	round_read(rq, first, entries);
-	rq->changed = 0;
+	rq->met = 0;
 	for (uint32_t i = 0; i < entries; i++) {
 		if (!bulk_entry_take(&rq->rest, &rq->ask))
 			t->count.strange++;

@@ -192,7 +192,7 @@ void bulk_gather_init(struct txn_bulks *all);
 /* With this many clients, a request waits for more of them. */
 uint32_t bulk_gather_clients(const struct txns *t);
 /* A transaction has entered open requests for votes. */
-void bulk_gather_add(struct txns *t);
+void bulk_gather_add(struct txns *t, uint64_t now);
 void bulk_gather_sent(const struct bulk_request *b);
 void bulk_gather_answered(const struct bulk_request *b);
 
