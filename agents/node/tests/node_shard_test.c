@@ -163,7 +163,7 @@ static void test_votes_stay_until_the_commit_is_durable(void **state)
 	spread_start("new");
 	spread_finish();
 	script.stalled = ALL & ~NODE(manager());
-	pass(100 * ENV_MS);
+	pass(BULK_WAIT_NS + 100 * ENV_MS);
 	assert_true(stores(manager(), spread[0], "new"));
 	assert_int_equal(census_of(manager()).votes, KEYS);
 }
