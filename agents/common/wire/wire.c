@@ -169,11 +169,11 @@ int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in, 
 		return -EMSGSIZE;
 	if (!l.v)
 		return list_copy(&l, attr, out);
-	/* The usual record has one vote. */
+	/* The usual list of a stored record needs neither the loop nor the dispatch on the kind. */
 	if (l.n == 1 && f->kind == WIRE_K_NEST)
 		return nest_encode(f, attr, l.v, out, depth);
-	for (uint32_t i = 0; i < l.n && !err; i++)
-		err = value_encode(f, attr, (const uint8_t *)l.v + i * elem_size(f), out, depth);
+	for (size_t i = 0, size = elem_size(f); i < l.n && !err; i++)
+		err = value_encode(f, attr, (const uint8_t *)l.v + i * size, out, depth);
 	return err;
 }
 

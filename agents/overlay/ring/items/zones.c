@@ -201,7 +201,7 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 		else
 			zone_classify(z, ops[i].key, ops[i].value, &c->new);
 		if (ops[i].read)
-			ops[i].read->next_memo = c->new.size *MEMO_KINDS + c->new.kinds;
+			ops[i].read->next_memo = MEMO_KINDS * c->new.size + c->new.kinds;
 		grows |= c->new.size > c->old.size;
 	}
 	return grows;
