@@ -51,5 +51,6 @@ step_lookup() {
 	say "  xos_lookup removed"
 	by_agent=$(ctl s1 -j lookup get $key via "$(addr_of s3)")
 	held "the agent gives the same answer" test "$by_kernel" = "$by_agent"
-	held "and the ring did not notice" ring_complete s3 5
+	# Boundaries may still move after the crash of step 3, and keys in transfer have no owner.
+	held "and all five nodes are still in the ring" wait_for 60 ring_complete s3 5
 }

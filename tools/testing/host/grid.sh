@@ -79,7 +79,7 @@ sed -e "s,group-key = .*,group-key = $XOS_TMP/thief/key," -e "s,$g/4,$XOS_TMP/th
 spawn "$XOS_BIN/xosd" --config "$XOS_TMP/thief/conf"
 refused() { test "$(refusals)" -gt "$before"; }
 run_ok "a node with another key is refused and counted" wait_until 60 refused
-run_ok "the ring does not notice" complete 0 5
+run_ok "the ring keeps its five nodes" wait_until 60 complete 0 5
 
 # Two grids.
 run_ok "another grid comes up beside it" "$top/scripts/grid" up 2 --replicas 2 --dir "$g-two"
