@@ -147,7 +147,9 @@ attribute-sets:
         type: binary
         max-len: dht-scope-len
         required: true
-        doc: All keys of the transaction, a txn-scope.
+        doc: >-
+          All keys of the transaction, a txn-scope. For a thrifty transaction instead the byte 255, a bit
+          for the class of each voter (u8), the length of spared (u8), spared and except.
       - name: voters
         type: u8
         doc: Held - bit of each class whose owner had said prepared.

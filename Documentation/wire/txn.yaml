@@ -26,6 +26,7 @@ definitions:
       - { name: release, doc: Commit a key of an anchored transaction. }
       - { name: commit, doc: "Commit a key of a small transaction for its manager, and keep the vote." }
       - { name: forget, doc: "Delete such a vote; no answer." }
+      - { name: install, doc: "Store the result of a thrifty transaction; each refused key gets a txn-answer." }
   - name: txn-what
     type: enum
     doc: What an owner is asked for.
@@ -175,7 +176,7 @@ messages:
       - name: scope
         type: binary
         max-len: dht-scope-len
-        doc: All keys of the transaction, a txn-scope.
+        doc: The scope, as in dht-vote.
       - name: barren
         type: flag
         doc: "Decide, with abort - no ballot has ever proposed to commit it, and none will."
@@ -195,6 +196,8 @@ messages:
       - { name: takes-more, type: flag, doc: "The manager understands an answer with more-parts." }
       - { name: spared, type: binary, max-len: 8, doc: "Prepare - the key was not read, and the owner does not vote if its value starts with this. The request also has read and version 0, which only an older owner heeds." }
       - { name: except, type: binary, max-len: 8, doc: "With spared - a value that starts with this may be replaced all the same." }
+      - { name: install, type: flag, doc: "Decide, for an owner that was no voter of a thrifty transaction - store the value. Only a refusal is answered." }
+      - { name: nonce, type: u64, doc: "Promise, with the value of a thrifty transaction - vote late if this is still the nonce of the answers." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:
@@ -276,6 +279,10 @@ messages:
       - { name: chunks, type: u16, doc: "Behind - the value here has this many chunks, more than the request clears." }
       - { name: more-parts, type: u16, doc: "The same answer holds for this many of the following parts." }
       - { name: crowded, type: flag, doc: "Locked or busy - the key has no space for another read lock." }
+      - { name: nonce, type: u64, doc: "Promise for a thrifty transaction, as all below - the sender votes late if a request repeats this; 0 until it has stored a promise." }
+      - { name: superseded, type: flag, doc: It has a later version of the key. }
+      - { name: latest, type: u64, doc: Counter of the latest write that it knows of. }
+      - { name: spares, type: flag, doc: The transaction must not replace the value of that write. }
   - name: txn-probe
     doc: An owner asks the manager of an anchored transaction whether it is still working on it.
     attributes:
@@ -308,9 +315,9 @@ messages:
           and writer (u64) follow. A prepare continues, in this order and with the meanings of txn-ask:
           with first, age (u64) and scope; with read, the wanted counter and writer (u64); with spared,
           spared and except; with delta, its head, tail and sum (u32); with write and without tombstone,
-          the value or the delta. Each byte string follows its length (u16).
+          the value or the delta. An install continues with the value, unless it has tombstone. Each byte string follows its length (u16).
   - name: txn-bulk-answer
-    doc: Answer to txn-bulk, except to final and forget; what it says is durable.
+    doc: Answer to txn-bulk, except to final, forget and install; what it says is durable.
     attributes:
       - { name: op, type: u64, required: true, doc: Chosen by the asker. }
       - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class of the sender. }

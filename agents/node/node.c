@@ -649,6 +649,10 @@ static void txn_counters_show(const struct txn_counters *c, node_counter_fn visi
 	SHOW("txn_bulk_keys", c->bulk_keys);
 	SHOW("txn_bulk_retries", c->bulk_retries);
 	SHOW("txn_bulks_full", c->bulks_full);
+	SHOW("txn_thrifty", c->thrifty);
+	SHOW("txn_thrifty_aborts", c->thrifty_aborts);
+	SHOW("txn_installs_refused", c->installs_refused);
+	SHOW("txn_late_votes", c->late_votes);
 	SHOW("txn_disagreed", c->disagreed);
 }
 

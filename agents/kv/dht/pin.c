@@ -9,6 +9,7 @@
 
 #include <common/base/be.h>
 #include <kv/dht/stale.h>
+#include <kv/dht/votes.h>
 #include <overlay/ring/items/horizon.h>
 
 /* Store keys: this letter, the number of the pin, the key. */
@@ -25,6 +26,7 @@
  * @until_ns: when it ends
  * @changes: state of the arc when it began
  * @fenced: no more votes for transactions up to @at; only without a prefix
+ * @vouches: no write up to @at that this owner has given up was replaced by one after @at
  * @reader: with a prefix, the number that its sender has given it
  * @prefix_len: bytes of @prefix; 0 for a snapshot of all keys
  * @prefix: start of the keys that it keeps
@@ -35,6 +37,7 @@ struct pin {
 	uint64_t until_ns;
 	uint64_t changes;
 	bool fenced;
+	bool vouches;
 	uint64_t reader;
 	uint8_t prefix_len;
 	uint8_t prefix[WIRE_PIN_PREFIX_LEN];
@@ -155,6 +158,7 @@ static struct pin *pin_get(struct dht *dht, uint64_t at)
 	else
 		dht->count.pins_lost++;
 	pin_begin(dht, oldest, at);
+	oldest->vouches = ring_time_us(dht->ring) < at;
 	return oldest;
 }
 
@@ -189,6 +193,7 @@ void pin_prefix(struct dht *dht, const struct wire_dht_pin_prefix *m)
 	}
 	all->n++;
 	pin_begin(dht, p, m->at);
+	p->vouches = true;
 	p->reader = m->reader;
 	p->prefix_len = (uint8_t)m->prefix.len;
 	memcpy(p->prefix, m->prefix.data, m->prefix.len);
@@ -228,6 +233,25 @@ void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 	}
 }
 
+/* Has the owner given up a write of the snapshot, and nothing newer? */
+static bool given_up_before(const struct wire_dht_stored *s, uint64_t at)
+{
+	return dht_given_up(s) && s->given_up <= at && !MUTANT(dht_snapshot_trusts_given_up);
+}
+
+bool pin_unsure(struct dht *dht, uint64_t at, struct bytes key, const struct wire_dht_stored *s)
+{
+	const struct dht_pins *all = pins_now(dht);
+
+	if (!given_up_before(s, at))
+		return false;
+	for (const struct pin *p = all->pin; p < all->pin + all->n; p++) {
+		if (p->at == at && p->vouches && bytes_has_prefix(key, prefix_of(p)))
+			return false;
+	}
+	return true;
+}
+
 static int keep(struct dht *dht, struct bytes kept, const struct wire_dht_stored *have)
 {
 	struct buf b = buf_of(dht->pins->mem, DHT_PAGE_ROOM);
@@ -264,12 +288,26 @@ void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_sto
 
 		if (later == (have->counter > p->at) || !bytes_has_prefix(key, prefix_of(p)))
 			continue;
+		if (later && !p->vouches && given_up_before(have, p->at))
+			continue;
 		kept = kept_key(p->number, key, mem);
 		if (later ? keep(dht, kept, have) : overtaken(dht, kept, version)) {
 			dht->count.pins_lost++;
 			p->until_ns = 0;
 		}
 	}
+}
+
+void dht_pins_given_up(struct dht *dht, struct bytes key, const struct wire_dht_stored *have,
+		       const struct dht_version *version)
+{
+	struct dht_pins *all = pins_now(dht);
+
+	for (struct pin *p = all->pin; p < all->pin + all->n; p++)
+		p->vouches &= p->prefix_len || version->counter > p->at;
+	/* If a later version has come already, what was kept instead of it may be too old. */
+	if (have->counter > version->counter)
+		dht_pins_offer(dht, key, have, version);
 }
 
 bool dht_pins_any(struct dht *dht)

@@ -31,4 +31,7 @@ void pin_prefix(struct dht *dht, const struct wire_dht_pin_prefix *m);
 void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 	      struct wire_dht_record *item);
 
+/* May the record @s lack a write of the snapshot at @at that no majority has? See dht_pins_given_up(). */
+bool pin_unsure(struct dht *dht, uint64_t at, struct bytes key, const struct wire_dht_stored *s);
+
 #endif

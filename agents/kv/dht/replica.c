@@ -216,6 +216,10 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 			a.record = dht_stored_item(&s);
 		if (q->at)
 			pin_read(dht, q->at, q->key, &kept, &a.record);
+		/* A later version tells the reader to use other owners. */
+		if (q->at && !err && pin_unsure(dht, q->at, q->key, &s))
+			a.record =
+				(struct wire_dht_record){ .counter = q->at + 1, .tombstone = true };
 		a.has_record = a.record.counter;
 		a.epochs = replica_epochs(dht, q->key, epochs);
 		a.has_epochs = true;

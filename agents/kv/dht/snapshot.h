@@ -82,6 +82,13 @@ void dht_prefix_pin(struct dht *dht, uint64_t number, struct bytes prefix, uint6
 void dht_pins_offer(struct dht *dht, struct bytes key, const struct wire_dht_stored *have,
 		    const struct dht_version *version);
 
+/*
+ * Recovery has aborted the thrifty write of @version here. It may have been committed and replaced, and then
+ * no majority need have its value. The owner no longer counts for that key in a snapshot between the two.
+ */
+void dht_pins_given_up(struct dht *dht, struct bytes key, const struct wire_dht_stored *have,
+		       const struct dht_version *version);
+
 /**
  * dht_pins_fence() - may an owner still vote for a transaction of this time?
  * @dht: dht

@@ -77,6 +77,7 @@ static void held_add(struct txns *t, struct bytes key, uint32_t mark, const stru
 	h = &t->held[t->held_n++];
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
+	h->nonce = 0;
 	h->range = false;
 	h->awaited = false;
 	h->reading = t->held_reading;
@@ -164,23 +165,41 @@ const struct txn_held *txn_held_youngest(const struct txns *t, const struct byte
 	return best;
 }
 
+static struct txn_held *held_find(const struct txns *t, struct bytes key, uint32_t mark,
+				  const struct dht_version *id)
+{
+	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
+		if (held_at(t, at - 1, mark, key) && txn_id_eq(&t->held[at - 1].id, id))
+			return &t->held[at - 1];
+	}
+	return NULL;
+}
+
+/* A number that stays the same only while the vote has been here without a break. Return: 0 without one. */
+uint64_t txn_held_nonce(struct txns *t, struct bytes key, const struct dht_version *id)
+{
+	struct txn_held *h = held_find(t, key, mark_of(key), id);
+
+	if (h && !h->nonce)
+		h->nonce = env_random(t->env) | 1;
+	return h ? h->nonce : 0;
+}
+
 /* A vote that was read from the store. One that is known keeps its time: arcs may change all the time. */
 static void held_meet(struct txns *t, struct bytes key, uint32_t mark,
 		      const struct wire_dht_vote *v)
 {
-	struct dht_version id = { v->counter, v->writer };
+	struct txn_held *h =
+		held_find(t, key, mark, &(struct dht_version){ v->counter, v->writer });
 
 	xassert(t->held_n <= t->cfg.votes_max);
-	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
-		struct txn_held *h = &t->held[at - 1];
-
-		if (!held_at(t, at - 1, mark, key) || !txn_id_eq(&h->id, &id))
-			continue;
-		h->reading = t->held_reading;
-		held_fill(t, h, v);
+	if (!h) {
+		held_add(t, key, mark, v);
 		return;
 	}
-	held_add(t, key, mark, v);
+	h->reading = t->held_reading;
+	h->nonce = 0;
+	held_fill(t, h, v);
 }
 
 static bool held_visit(void *ctx, struct bytes key, struct bytes value)
@@ -334,7 +353,7 @@ static void held_recover(struct txns *t, struct txn_held *h)
 	v = txn_record_vote(&t->record, &h->id);
 	xassert(!v || v->state == h->state);
 	if (v && !txn_scope_anchored(t->record.key, v->scope))
-		txn_settle(t, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
+		txn_settle(t, t->record.key, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
 }
 
 /* Look for votes that have been there for too long, and settle what they belong to. */

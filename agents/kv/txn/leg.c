@@ -2,6 +2,8 @@
 /* The requests of a transaction to the owners of its keys, and their replies. */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/txn/thrifty/thrifty.h>
+
 /* Give every key a leg in every class. Return: 0 or -ENOBUFS. */
 int txn_legs_get(struct txn *txn)
 {
@@ -140,6 +142,8 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.proposer = txn->proposer;
 		m.has_round = m.has_proposer = true;
 	}
+	if (leg->what == WIRE_TXN_WHAT_PROMISE && leg->nonce)
+		thrifty_offer(leg, &m);
 	if (leg->what != WIRE_TXN_WHAT_CHECK && leg->what < WIRE_TXN_WHAT_DECIDE) {
 		m.scope = txn->scope;
 		m.has_scope = true;
@@ -224,6 +228,14 @@ void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *own
 	txn_disagreed(leg);
 }
 
+/* The owner is no voter of this thrifty transaction, which counts as a vote withheld. */
+void txn_leg_skip(struct txn_leg *leg)
+{
+	leg->what = WIRE_TXN_WHAT_PREPARE;
+	leg->rpc.state = RPC_DONE;
+	leg->answer = WIRE_TXN_STATE_NONE;
+}
+
 /* The leg that an answer belongs to, NULL when nobody waits for it. */
 static struct txn_leg *leg_find(struct txns *t, const struct env_peer *from,
 				const struct wire_txn_answer *a)
@@ -293,6 +305,20 @@ static bool leg_behind(struct txn_leg *leg, const struct wire_txn_answer *a)
 	return true;
 }
 
+static void promise_note(struct txn_leg *leg, const struct wire_txn_answer *a)
+{
+	leg->accepted_round = a->has_accepted_round ? a->accepted_round : 0;
+	leg->accepted_proposer = a->accepted_proposer;
+	leg->abort = a->abort;
+	leg->shut = a->shut;
+	leg->unvoted = a->unvoted;
+	leg->votes_late = a->has_nonce;
+	leg->nonce = a->nonce;
+	leg->superseded = a->superseded;
+	leg->spares = a->spares;
+	leg->latest = a->latest;
+}
+
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a)
 {
 	struct txn_leg *leg = leg_find(t, from, a);
@@ -343,13 +369,8 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		leg->takes_final = a->takes_final;
 	}
 	usual = !txn_disagreed(leg) && !full && !a->given_up;
-	if (leg->what == WIRE_TXN_WHAT_PROMISE) {
-		leg->accepted_round = a->has_accepted_round ? a->accepted_round : 0;
-		leg->accepted_proposer = a->accepted_proposer;
-		leg->abort = a->abort;
-		leg->shut = a->shut;
-		leg->unvoted = a->unvoted;
-	}
+	if (leg->what == WIRE_TXN_WHAT_PROMISE)
+		promise_note(leg, a);
 	if (a->state == WIRE_TXN_STATE_OVERTAKEN && a->has_round && a->round > txn->round)
 		txn->round = a->round;
 	txn->awaited--;

@@ -11,6 +11,7 @@
 #include <kv/txn/txn_priv.h>
 
 #include <kv/txn/bulk/bulk.h>
+#include <kv/txn/thrifty/thrifty.h>
 
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
 #define EAGER_KEYS	8
@@ -210,7 +211,7 @@ uint32_t txn_answered(const struct txn *txn, uint32_t part)
 	return n;
 }
 
-/* Commit again, under a new identity, now also deleting the chunks that owners have reported. */
+/* Commit again, under a new identity: not thriftily, or also deleting the chunks that owners have reported. */
 static void commit_again(struct txn *txn)
 {
 	txn_legs_put(txn);
@@ -315,6 +316,8 @@ void txn_decision_set(struct txn *txn, bool abort)
 /* The decision: tell the client, then the owners, until enough of them have it. */
 void txn_decide(struct txn *txn, bool abort)
 {
+	bool repeats = abort && (thrifty_repeats(txn) || txn->regrow);
+
 	txn_decision_set(txn, abort);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < classes(txn); c++) {
@@ -331,7 +334,7 @@ void txn_decide(struct txn *txn, bool abort)
 		}
 	}
 	txn_arm(txn);
-	if (!txn->large && !(txn->regrow && txn->status == -ECANCELED))
+	if (!txn->large && !(repeats && txn->status == -ECANCELED))
 		txn_tell(txn, txn->status);
 	if (txn->used && txn->phase == TXN_DECIDE && abort)
 		decide_step(txn);
@@ -436,7 +439,7 @@ static void lock_step(struct txn *txn)
 static void prepare_step(struct txn *txn)
 {
 	bool all = true, overtaken = false, aborted = false;
-	uint32_t bad = 0;
+	uint32_t needed = ring_bits(thrifty_voters(txn->scope)) ?: classes(txn), bad = 0;
 
 	xassert(txn->phase == TXN_PREPARE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
@@ -453,7 +456,7 @@ static void prepare_step(struct txn *txn)
 		}
 		overtaken |= n.overtaken;
 		aborted |= n.aborted;
-		all &= n.prepared == classes(txn) ||
+		all &= n.prepared == needed ||
 		       (MUTANT(txn_decides_on_majority) && n.prepared >= majority(txn)) ||
 		       (MUTANT(txn_first_key_decides) && i);
 	}

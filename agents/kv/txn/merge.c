@@ -12,6 +12,8 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/txn/thrifty/thrifty.h>
+
 /* Is it as good as a vote of this owner? Its own, or those of a majority of the others. */
 bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v)
 {
@@ -35,8 +37,9 @@ static void vote_copy(const struct txn_merge *m, struct wire_dht_vote *v)
 	v->has_copy = m->copy.attempt != 0;
 	if (!dht_vote_holds(v->state))
 		return;
+	v->voters = counts ? (uint8_t)(1u << m->copy.class) :
+			     thrifty_copied_voters(v, m->copy.class);
 	v->state = WIRE_DHT_VOTE_STATE_HELD;
-	v->voters = counts ? (uint8_t)(1u << m->copy.class) : 0;
 	v->has_voters = true;
 }
 

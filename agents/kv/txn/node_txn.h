@@ -43,6 +43,10 @@
  * @bulk_keys: keys that were locked or released by bulk requests alone
  * @bulk_retries: keys of bulk requests that continued with single requests
  * @bulks_full: bulk requests not sent or not served because too many were in flight
+ * @thrifty: writes that asked only a majority for votes
+ * @thrifty_aborts: those of them that were aborted
+ * @installs_refused: their results that another owner has not stored
+ * @late_votes: votes cast in the recovery of such a write
  */
 struct txn_counters {
 	uint64_t begun;
@@ -80,6 +84,10 @@ struct txn_counters {
 	uint64_t bulk_keys;
 	uint64_t bulk_retries;
 	uint64_t bulks_full;
+	uint64_t thrifty;
+	uint64_t thrifty_aborts;
+	uint64_t installs_refused;
+	uint64_t late_votes;
 };
 
 /**

@@ -5,120 +5,10 @@
  */
 #include <kv/txn/txn_priv.h>
 
-#include <kv/dht/guard.h>
 #include <kv/dht/line.h>
 #include <kv/dht/snapshot.h>
 #include <kv/dht/stale.h>
-
-/* The vote that holds the key against what is asked. */
-static const struct wire_dht_vote *record_conflict(const struct txn_record *r,
-						   const struct wire_txn_ask *q)
-{
-	xassert(q->counter);
-	for (uint32_t i = 0; i < r->vote_n; i++) {
-		const struct wire_dht_vote *v = &r->vote[i];
-
-		if (!dht_vote_holds(v->state) ||
-		    (v->counter == q->counter && v->writer == q->writer))
-			continue;
-		if (v->write || (q->write && !MUTANT(txn_read_votes_ignored)))
-			return v;
-	}
-	return NULL;
-}
-
-static uint8_t say_locked(struct txns *t, struct wire_txn_answer *a, uint64_t age, uint64_t writer)
-{
-	xassert(a->class < RING_CLASSES_MAX);
-	t->count.locked++;
-	a->holder_age = age;
-	a->holder_writer = writer;
-	a->has_holder_age = a->has_holder_writer = true;
-	return WIRE_TXN_STATE_LOCKED;
-}
-
-/* Are the items of the range those that the transaction has read? Return: enum wire_txn_state. */
-static uint8_t range_judge(struct txns *t, const struct wire_txn_ask *q, struct wire_txn_answer *a)
-{
-	struct txn_range_sum sum;
-
-	if (txn_range_sum(t, q, &sum))
-		return WIRE_TXN_STATE_BEHIND;
-	if (sum.locked)
-		return say_locked(t, a, sum.holder_age, sum.holder_writer);
-	a->given_up |= sum.given_up;
-	return sum.digest == q->digest || MUTANT(txn_range_not_validated) ?
-		       WIRE_TXN_STATE_PREPARED :
-		       WIRE_TXN_STATE_BEHIND;
-}
-
-/* Does another transaction hold or await a lock that conflicts with @q? If so, @a names it. */
-static bool is_locked(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
-		      struct wire_txn_answer *a)
-{
-	const struct wire_dht_vote *v = MUTANT(txn_locks_ignored) ? NULL : record_conflict(r, q);
-	const struct txn_held *h = v ? NULL : txn_held_conflict(t, q);
-	uint64_t age;
-
-	if (v || h) {
-		if (q->write && (v ? !v->write : h->range))
-			txn_writer_blocked(t, q);
-		say_locked(t, a, v ? v->age : h->age, v ? v->writer : h->id.writer);
-		return true;
-	}
-	age = q->write ? dht_guarded(t->dht, q->key, q->age) : txn_writer_ahead(t, q);
-	if (age)
-		say_locked(t, a, age, TXN_RESERVED);
-	return age;
-}
-
-/* Can the owner do its part? Return: enum wire_txn_state. */
-uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
-			struct wire_txn_answer *a)
-{
-	struct dht_version id = { q->counter, q->writer };
-	struct dht_version have = { r->item.counter, r->item.writer };
-	struct dht_version want = { q->want_counter, q->want_writer };
-	uint64_t fence = dht_pins_fence(t->dht, q->counter);
-	bool read = q->read && !q->has_spared;
-	int cmp;
-
-	xassert(id.counter);
-	a->seen = have.counter > r->item.floor ? have.counter : r->item.floor;
-	a->has_seen = true;
-	a->given_up = dht_given_up(&r->item);
-	if (id.counter <= r->item.floor)
-		return WIRE_TXN_STATE_REFUSED;
-	if (q->write && txn_id_eq(&have, &id))
-		return WIRE_TXN_STATE_COMMITTED;
-	if (q->write && txn_version_cmp(&have, &id) > 0)
-		return WIRE_TXN_STATE_REFUSED;
-	cmp = read && !MUTANT(txn_versions_not_validated) ? txn_version_cmp(&have, &want) : 0;
-	if (cmp > 0)
-		return WIRE_TXN_STATE_REFUSED;
-	if (cmp < 0)
-		return WIRE_TXN_STATE_BEHIND;
-	/* Not refused, which is for ever: a restart forgets the fence. */
-	if (fence && q->what == WIRE_TXN_WHAT_PREPARE) {
-		a->seen = fence > a->seen ? fence : a->seen;
-		return WIRE_TXN_STATE_BEHIND;
-	}
-	if (is_locked(t, q, r, a))
-		return WIRE_TXN_STATE_LOCKED;
-	/* Who has not read has not stood in line. No transaction is younger than this: it waits. */
-	if (q->write && !read && dht_line_taken(t->dht, q->key, q->age))
-		return say_locked(t, a, UINT64_MAX, UINT64_MAX);
-	/* A majority includes an owner that has the latest value, or a lock for it. */
-	if (q->has_spared && !MUTANT(txn_spared_replaced) &&
-	    txn_spares(&(struct txn_spared){ q->spared, q->except }, r->item.value))
-		return WIRE_TXN_STATE_BEHIND;
-	/* The chunks of a large value must go with it. */
-	a->chunks = dht_chunks(dht_head_len(r->item.value));
-	a->has_chunks = q->has_clears && a->chunks > q->clears && !MUTANT(txn_chunks_left);
-	if (a->has_chunks)
-		return WIRE_TXN_STATE_BEHIND;
-	return q->range ? range_judge(t, q, a) : WIRE_TXN_STATE_PREPARED;
-}
+#include <kv/txn/thrifty/thrifty.h>
 
 static void owner_say(struct txns *t, const struct env_peer *to, struct wire_txn_answer *a,
 		      uint8_t state)
@@ -200,7 +90,7 @@ static void owner_full(struct txns *t, const struct env_peer *from, const struct
 	txn_held_doubt(t, q->key);
 	txn_held_crowded(t);
 	if (h)
-		owner_say(t, from, a, say_locked(t, a, h->age, h->id.writer));
+		owner_say(t, from, a, txn_answer_locked(t, a, h->age, h->id.writer));
 	else
 		owner_busy(t, from, a);
 }
@@ -226,7 +116,7 @@ static void ballot_full(struct txns *t, const struct env_peer *from, const struc
 {
 	xassert(!txn_record_vote(&t->record, &(struct dht_version){ q->counter, q->writer }));
 	t->count.votes_refused++;
-	if (q->what != WIRE_TXN_WHAT_PROMISE) {
+	if (q->what != WIRE_TXN_WHAT_PROMISE || thrifty_voters(q->scope)) {
 		owner_busy(t, from, a);
 		return;
 	}
@@ -368,10 +258,11 @@ static struct wire_dht_vote *owner_ballot(struct txns *t, const struct env_peer 
 	struct dht_version have = { t->record.item.counter, t->record.item.writer };
 	struct dht_version asked = { q->round, q->proposer }, promised;
 	struct wire_dht_vote *v = txn_record_vote(&t->record, &id);
+	bool thrifty = thrifty_voters(q->scope);
 
 	if (owner_decided(t, from, a, v, &id))
 		return NULL;
-	if (!v && txn_id_eq(&have, &id)) {
+	if ((!v || thrifty) && txn_id_eq(&have, &id)) {
 		owner_say(t, from, a, WIRE_TXN_STATE_COMMITTED);
 		return NULL;
 	}
@@ -382,7 +273,7 @@ static struct wire_dht_vote *owner_ballot(struct txns *t, const struct env_peer 
 		return NULL;
 	}
 	/* The manager's own ballot aborts: nobody has ever proposed to commit, so this is enough. */
-	if (!v && q->abort && q->round == 1) {
+	if (!v && q->abort && q->round == 1 && (!thrifty || MUTANT(txn_thrifty_abort_unstored))) {
 		owner_shut(t, q);
 		owner_save(t, from, a, WIRE_TXN_STATE_DONE, false);
 		return NULL;
@@ -455,6 +346,8 @@ static void owner_promise(struct txns *t, const struct env_peer *from, const str
 	a->abort = v->abort;
 	a->shut = accept_shut(&t->record, q);
 	a->unvoted = v->state == WIRE_DHT_VOTE_STATE_NONE;
+	if (thrifty_voters(v->scope))
+		thrifty_promise(t, q, v, a);
 	ballot_save(t, from, q, a, v,
 		    txn_vote_counts(ring_replicas(t->ring) / 2 + 1, v) ? WIRE_TXN_STATE_PREPARED :
 									 WIRE_TXN_STATE_NONE);
@@ -529,6 +422,26 @@ static void owner_final(struct txns *t, const struct env_peer *from, const struc
 	owner_save(t, from, a, WIRE_TXN_STATE_DONE, true);
 }
 
+/* Store the result of a thrifty transaction in t->record. Return: false if nothing has changed. */
+bool txn_owner_install(struct txns *t, const struct wire_txn_ask *q)
+{
+	struct wire_dht_vote *v =
+		txn_record_vote(&t->record, &(struct dht_version){ q->counter, q->writer });
+
+	if (!txn_owner_apply(t, q, v))
+		return false;
+	if (v && dht_vote_holds(v->state))
+		txn_record_drop(&t->record, v);
+	return true;
+}
+
+static void owner_install(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a)
+{
+	if (txn_owner_install(t, q) && owner_store(t, from, a, WIRE_TXN_STATE_DONE, true))
+		owner_busy(t, from, a);
+}
+
 static void owner_commit(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q,
 			 struct wire_txn_answer *a)
 {
@@ -571,14 +484,20 @@ static void abort_keep(struct txns *t, struct txn_record *r, struct wire_dht_vot
 }
 
 /* Recovery has aborted a write that this owner holds; see dht_given_up(). */
-static void vote_give_up(struct txn_record *r, const struct wire_txn_ask *q,
+static void vote_give_up(struct txns *t, const struct wire_txn_ask *q,
 			 const struct wire_dht_vote *v)
 {
-	if (v && v->write && dht_vote_holds(v->state) && q->round > 1 &&
-	    q->counter > r->item.given_up) {
+	struct txn_record *r = &t->record;
+
+	if (!v || !v->write || !dht_vote_holds(v->state) || q->round <= 1)
+		return;
+	if (q->counter > r->item.given_up) {
 		r->item.given_up = q->counter;
 		r->item.has_given_up = true;
 	}
+	if (!thrifty_voters(v->scope))
+		return;
+	dht_pins_given_up(t->dht, r->key, &r->item, &(struct dht_version){ q->counter, q->writer });
 }
 
 /* The decision for a key of an anchored transaction. The anchor remembers it, so the vote can go. */
@@ -595,7 +514,7 @@ static void owner_release(struct txns *t, const struct env_peer *from, const str
 		return;
 	}
 	if (q->abort)
-		vote_give_up(r, q, v);
+		vote_give_up(t, q, v);
 	if (v)
 		txn_record_drop(r, v);
 	if (owner_store(t, from, a, known ? WIRE_TXN_STATE_DONE : WIRE_TXN_STATE_BEHIND, false))
@@ -622,7 +541,7 @@ static void owner_abort(struct txns *t, const struct env_peer *from, const struc
 		owner_say(t, from, a, WIRE_TXN_STATE_DONE);
 		return;
 	}
-	vote_give_up(r, q, v);
+	vote_give_up(t, q, v);
 	/* Of one that no ballot has proposed to commit nobody can have accepted that. */
 	if (v && v->round && !q->barren) {
 		abort_keep(t, r, v);
@@ -701,7 +620,9 @@ static void owner_act(struct txns *t, const struct env_peer *from, const struct 
 		owner_accept(t, from, q, a);
 		break;
 	case WIRE_TXN_WHAT_DECIDE:
-		if (q->final)
+		if (q->install)
+			owner_install(t, from, q, a);
+		else if (q->final)
 			owner_final(t, from, q, a);
 		else if (q->release)
 			owner_release(t, from, q, a);
@@ -731,6 +652,9 @@ static bool ask_ok(const struct wire_txn_ask *q)
 		return false;
 	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write &&
 	    q->has_value + q->has_delta + q->tombstone != 1)
+		return false;
+	if ((q->install || q->nonce) &&
+	    (!q->write || q->abort || q->range || q->has_delta || q->has_value == q->tombstone))
 		return false;
 	if ((ballot && !q->round) || (q->final && (q->what != WIRE_TXN_WHAT_DECIDE || q->abort)))
 		return false;

@@ -97,6 +97,7 @@ struct txn_merge {
  * @id: transaction
  * @age: when its client began
  * @due_ns: when to take over, or to forget
+ * @nonce: see txn_held_nonce(); 0 until one is needed
  * @reading: when it was last met in the store, see txns.held_reading
  * @state: enum wire_dht_vote_state
  * @awaited: a request has waited for it since recovery last began
@@ -110,6 +111,7 @@ struct txn_held {
 	struct dht_version id;
 	uint64_t age;
 	uint64_t due_ns;
+	uint64_t nonce;
 	uint32_t reading;
 	uint8_t state;
 	bool awaited;

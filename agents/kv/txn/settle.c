@@ -15,6 +15,8 @@
  */
 #include <kv/txn/txn_priv.h>
 
+#include <kv/txn/thrifty/thrifty.h>
+
 /* Shares of the node's transactions that may recover small and anchored ones. */
 #define SMALL_SHARE    2
 #define ANCHORED_SHARE 4
@@ -102,6 +104,7 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 
 void txn_accept_step(struct txn *txn)
 {
+	uint32_t voters = MUTANT(txn_thrifty_barren) ? 0 : thrifty_voters(txn->scope);
 	bool all = true;
 
 	xassert(txn->phase == TXN_ACCEPT);
@@ -119,7 +122,9 @@ void txn_accept_step(struct txn *txn)
 		all &= txn->part[i].chosen || done >= majority(txn);
 	}
 	if (all || MUTANT(txn_accept_not_awaited)) {
-		txn->barren = txn->abort && txn->round == 1;
+		/* While a voter does not know, the others' markers keep recovery from committing. */
+		txn->barren = txn->abort && txn->round == 1 &&
+			      (txn_agreed(txn, 0, WIRE_TXN_STATE_DONE) & voters) == voters;
 		txn_decide(txn, txn->abort);
 	} else {
 		txn_arm(txn);
@@ -141,7 +146,7 @@ void txn_promise(struct txn *txn, uint64_t round)
 }
 
 /* What a ballot may propose for a key. Return: 1 prepared, 0 to abort, -1 not known yet. */
-static int promise_value(const struct txn *txn, uint32_t part)
+static int promise_value(struct txn *txn, uint32_t part)
 {
 	uint32_t set = txn_agreed(txn, part, TXN_PROMISED), prepared = 0, shut = 0;
 	struct dht_version best = { 0 };
@@ -169,6 +174,8 @@ static int promise_value(const struct txn *txn, uint32_t part)
 		return 0;
 	if (txn->part[part].refused && ring_bits(set) < classes(txn))
 		return -1;
+	if (thrifty_voters(txn->scope))
+		return thrifty_value(txn, set, best.counter ? !abort : -1);
 	if (best.counter && !MUTANT(txn_accepted_ignored))
 		return !abort;
 	if (MUTANT(txn_takeover_aborts))
@@ -217,7 +224,15 @@ void txn_promise_step(struct txn *txn)
 	txn_accept(txn, part != UINT32_MAX, part);
 }
 
-static int settle_parts(struct txn *txn, const struct wire_dht_vote *v)
+/* The scope of a thrifty transaction does not name its only key. */
+static int thrifty_part(struct txn *txn, struct bytes key)
+{
+	txn->part[0] = (struct txn_part){ .write = true, .balloted = true };
+	txn->part_n = 1;
+	return txn_copy(txn, key, &txn->part->key) ?: txn_legs_get(txn);
+}
+
+static int settle_parts(struct txn *txn, struct bytes key, const struct wire_dht_vote *v)
 {
 	struct wire_txn_scope scope;
 	struct wire_txn_part part;
@@ -229,6 +244,8 @@ static int settle_parts(struct txn *txn, const struct wire_dht_vote *v)
 		return -EMSGSIZE;
 	memcpy(mem, v->scope.data, v->scope.len);
 	txn->scope = bytes_of(mem, v->scope.len);
+	if (thrifty_voters(txn->scope))
+		return thrifty_part(txn, key);
 	if (wire_set_decode(&wire_txn_scope_set, txn->scope, &scope))
 		return -EBADMSG;
 	while (txn->part_n < TXN_SMALL_KEYS && wire_txn_part_list_next(&scope.parts, &pos, &part)) {
@@ -266,7 +283,7 @@ struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64
 }
 
 /* Settle the transaction that a vote of this node belongs to, if nobody else does. */
-void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget)
+void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v, bool forget)
 {
 	struct txn *txn =
 		txn_settler_get(t, &(struct dht_version){ v->counter, v->writer }, v->age, false);
@@ -274,7 +291,7 @@ void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget)
 	if (!txn)
 		return;
 	txn->forget = forget;
-	if (settle_parts(txn, v)) {
+	if (settle_parts(txn, key, v)) {
 		txn_put(txn);
 		return;
 	}

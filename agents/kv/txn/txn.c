@@ -4,6 +4,7 @@
 
 #include <kv/txn/bulk/bulk.h>
 #include <kv/txn/node_txn.h>
+#include <kv/txn/thrifty/thrifty.h>
 #include <overlay/ring/items/prefetch.h>
 
 /* What a set of the scope takes besides its key; later versions have more attributes. */
@@ -113,6 +114,11 @@ static void answer_recv(struct txns *t, const struct env_peer *from, const struc
 
 	if (wire_txn_answer_body_decode(h, &a) || a.more_parts >= TXN_BATCH_KEYS) {
 		t->count.strange++;
+		return;
+	}
+	/* Only the result of a thrifty transaction is sent without a number. */
+	if (!a.op && a.what == WIRE_TXN_WHAT_DECIDE) {
+		thrifty_install_refused(t, from, a.status);
 		return;
 	}
 	for (uint32_t i = 0; i <= a.more_parts; i++, a.part++)

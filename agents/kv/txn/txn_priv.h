@@ -136,6 +136,11 @@ struct txn_op {
  * @unvoted: promise: there is no vote, and never will be
  * @takes_final: it understands a final decision
  * @given_up: it has said so, see dht_given_up()
+ * @votes_late: promise for a thrifty transaction, as all below: the answer had a nonce
+ * @superseded: see txn-answer
+ * @spares: see txn-answer
+ * @latest: see txn-answer
+ * @nonce: see txn-answer
  */
 struct txn_leg {
 	struct txn *txn;
@@ -154,6 +159,11 @@ struct txn_leg {
 	bool unvoted;
 	bool takes_final;
 	bool given_up;
+	bool votes_late;
+	bool superseded;
+	bool spares;
+	uint64_t latest;
+	uint64_t nonce;
 };
 
 /* Bytes at the start and end that a new value shares with the old one, and its CRC-32C (delta.c). */
@@ -287,6 +297,7 @@ enum txn_phase {
  * @guessed: it has done so: what it has read holds only if it commits
  * @chunked: it writes or deletes chunks
  * @regrow: an owner has reported more chunks than a part clears
+ * @unthrifty: it has failed to commit thriftily
  * @conflict: an owner has reported a lock of another transaction
  * @starved: the heap had no memory for it
  * @reads_only: it is an attempt of a run that writes nothing
@@ -373,6 +384,7 @@ struct txn {
 	bool own;
 	bool chunked;
 	bool regrow;
+	bool unthrifty;
 	bool conflict;
 	bool starved;
 	bool reads_only;
@@ -519,6 +531,10 @@ struct txns {
 	struct txn_winner winner;
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
+	struct {
+		uint64_t paused_until_ns;
+		uint64_t seek_ns;
+	} thrifty;
 	struct txn_bulks *bulks;
 	struct txn_bulk_owner *bulk_owner;
 	/* The request that is being served, and the last write that is still to be answered. */
@@ -598,13 +614,18 @@ void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vot
 		     uint32_t n);
 const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key);
 const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q);
+uint64_t txn_held_nonce(struct txns *t, struct bytes key, const struct dht_version *id);
 void txn_held_init(struct txns *t);
 void txn_held_crowded(struct txns *t);
 void txn_held_doubt(void *ctx, struct bytes key);
 
-/* owner.c */
+/* judge.c */
+uint8_t txn_answer_locked(struct txns *t, struct wire_txn_answer *a, uint64_t age, uint64_t writer);
 uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
 			struct wire_txn_answer *a);
+
+/* owner.c */
+bool txn_owner_install(struct txns *t, const struct wire_txn_ask *q);
 bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
 		    struct bytes value, bool grouped);
 bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v);
@@ -628,6 +649,7 @@ void txn_legs_put(struct txn *txn);
 void txn_leg_ask(struct txn_leg *leg, uint8_t what);
 void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
 		   const struct ring_epochs *epochs);
+void txn_leg_skip(struct txn_leg *leg);
 int txn_leg_final(struct txn_leg *leg);
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
 
@@ -662,7 +684,7 @@ void txn_locate(struct txn *txn);
 void txn_fire(void *ctx);
 void txn_manage(struct txn *txn);
 void txn_step_on(struct txn *txn);
-void txn_settle(struct txns *t, const struct wire_dht_vote *v, bool forget);
+void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v, bool forget);
 void txn_phase_set(struct txn *txn, enum txn_phase phase);
 void txn_arm(struct txn *txn);
 void txn_decision_set(struct txn *txn, bool abort);

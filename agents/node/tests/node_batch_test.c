@@ -126,6 +126,7 @@ static void test_grouped_read_with_five_replicas(void **state)
 	start(5);
 	drop(ALL, ALL, WIRE_DHT_COMPARE);
 	drop(NODE(0), NODE(1) | NODE(2), WIRE_TXN_ASK);
+	drop(NODE(0), NODE(1) | NODE(2), WIRE_TXN_BULK);
 	drop(NODE(0), NODE(1) | NODE(2), WIRE_RING_BATCH);
 	for (key[1] = 'a'; key[1] <= 'x'; key[1]++) {
 		put_settled(0, key, "new");

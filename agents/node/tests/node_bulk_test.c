@@ -7,11 +7,12 @@
 static const char *const keys[MANY] = { "a", "b", "c", "d", "e", "f" };
 static struct asked writes[MANY];
 
-/* Node 0 knows the owners afterwards. */
+/* Node 0 knows the owners afterwards. It asks all of them; node_thrifty_test.c has the other case. */
 static void start_bulk(uint32_t nodes)
 {
 	script.g->batches = true;
 	start(nodes);
+	node_txns(node_at(0))->thrifty.paused_until_ns = UINT64_MAX;
 	for (uint32_t i = 0; i < MANY; i++)
 		put_settled(0, keys[i], "old");
 }

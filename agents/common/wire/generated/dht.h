@@ -130,7 +130,9 @@ extern const struct wire_set wire_dht_record_set;
  * @value: What it writes (at most 65536 bytes)
  * @range: It has read a range that begins at the key
  * @end: Key behind the range; absent for all to the end (at most 1024 bytes)
- * @scope: All keys of the transaction, a txn-scope (at most 24576 bytes)
+ * @scope: All keys of the transaction, a txn-scope. For a thrifty transaction instead the
+ *   byte 255, a bit for the class of each voter (u8), the length of spared (u8), spared
+ *   and except (at most 24576 bytes)
  * @voters: Held - bit of each class whose owner had said prepared
  * @copy: Copied in a takeover - number of the attempt
  * @unsure: Copied where another owner may have forgotten that it was aborted; this owner

@@ -20,6 +20,8 @@ const char *wire_txn_bulk_what_name(uint64_t value)
 		return "commit";
 	case WIRE_TXN_BULK_WHAT_FORGET:
 		return "forget";
+	case WIRE_TXN_BULK_WHAT_INSTALL:
+		return "install";
 	default:
 		return NULL;
 	}
@@ -377,6 +379,19 @@ static const struct wire_field txn_ask_fields[] = {
 		.offset = offsetof(struct wire_txn_ask, except),
 		.has = offsetof(struct wire_txn_ask, has_except),
 	},
+	[36] = {
+		.name = "install",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_ask, install),
+		.has = WIRE_HAS_NONE,
+	},
+	[37] = {
+		.name = "nonce",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_ask, nonce),
+		.has = offsetof(struct wire_txn_ask, has_nonce),
+	},
 };
 
 WIRE_UNROLLED(txn_ask)
@@ -386,7 +401,7 @@ const struct wire_set wire_txn_ask_set = {
 	.encode = txn_ask_encode,
 	.decode_ordered = txn_ask_decode,
 	.fields = txn_ask_fields,
-	.n = 36,
+	.n = 38,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_txn_ask),
 };
@@ -557,6 +572,32 @@ static const struct wire_field txn_answer_fields[] = {
 		.offset = offsetof(struct wire_txn_answer, crowded),
 		.has = WIRE_HAS_NONE,
 	},
+	[23] = {
+		.name = "nonce",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_answer, nonce),
+		.has = offsetof(struct wire_txn_answer, has_nonce),
+	},
+	[24] = {
+		.name = "superseded",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_answer, superseded),
+		.has = WIRE_HAS_NONE,
+	},
+	[25] = {
+		.name = "latest",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_txn_answer, latest),
+		.has = offsetof(struct wire_txn_answer, has_latest),
+	},
+	[26] = {
+		.name = "spares",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_txn_answer, spares),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 WIRE_UNROLLED(txn_answer)
@@ -566,7 +607,7 @@ const struct wire_set wire_txn_answer_set = {
 	.encode = txn_answer_encode,
 	.decode_ordered = txn_answer_decode,
 	.fields = txn_answer_fields,
-	.n = 23,
+	.n = 27,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_txn_answer),
 };
@@ -785,7 +826,7 @@ const struct wire_msg wire_txn_bulk_msg = {
 
 const struct wire_msg wire_txn_bulk_answer_msg = {
 	.name = "txn-bulk-answer",
-	.doc = "Answer to txn-bulk, except to final and forget; what it says is durable",
+	.doc = "Answer to txn-bulk, except to final, forget and install; what it says is durable",
 	.set = &wire_txn_bulk_answer_set,
 	.type = WIRE_TXN_BULK_ANSWER,
 };

@@ -28,6 +28,8 @@
  * @WIRE_TXN_BULK_WHAT_COMMIT: Commit a key of a small transaction for its manager, and
  *   keep the vote.
  * @WIRE_TXN_BULK_WHAT_FORGET: Delete such a vote; no answer.
+ * @WIRE_TXN_BULK_WHAT_INSTALL: Store the result of a thrifty transaction; each refused
+ *   key gets a txn-answer.
  */
 enum wire_txn_bulk_what {
 	WIRE_TXN_BULK_WHAT_PREPARE = 0,
@@ -35,6 +37,7 @@ enum wire_txn_bulk_what {
 	WIRE_TXN_BULK_WHAT_RELEASE = 2,
 	WIRE_TXN_BULK_WHAT_COMMIT = 3,
 	WIRE_TXN_BULK_WHAT_FORGET = 4,
+	WIRE_TXN_BULK_WHAT_INSTALL = 5,
 };
 
 /**
@@ -195,7 +198,7 @@ extern const struct wire_set wire_txn_scope_set;
  * @range: The items of a range that begins at the key must be the wanted ones
  * @end: Key behind the range; absent for all to the end (at most 1024 bytes)
  * @digest: Digest of keys and versions in the range
- * @scope: All keys of the transaction, a txn-scope (at most 24576 bytes)
+ * @scope: The scope, as in dht-vote (at most 24576 bytes)
  * @barren: Decide, with abort - no ballot has ever proposed to commit it, and none will
  * @final: Decide, without abort - nothing follows. The owner writes what it has voted
  *   for, forgets the vote and does not answer. Only for who has said that it takes this
@@ -216,6 +219,10 @@ extern const struct wire_set wire_txn_scope_set;
  *   heeds (at most 8 bytes)
  * @except: With spared - a value that starts with this may be replaced all the same (at
  *   most 8 bytes)
+ * @install: Decide, for an owner that was no voter of a thrifty transaction - store the
+ *   value. Only a refusal is answered
+ * @nonce: Promise, with the value of a thrifty transaction - vote late if this is still
+ *   the nonce of the answers
  * @has_age: is @age there?
  * @has_round: is @round there?
  * @has_proposer: is @proposer there?
@@ -232,6 +239,7 @@ extern const struct wire_set wire_txn_scope_set;
  * @has_delta_sum: is @delta_sum there?
  * @has_spared: is @spared there?
  * @has_except: is @except there?
+ * @has_nonce: is @nonce there?
  */
 struct wire_txn_ask {
 	uint64_t grid;
@@ -270,6 +278,8 @@ struct wire_txn_ask {
 	bool takes_more;
 	struct bytes spared;
 	struct bytes except;
+	bool install;
+	uint64_t nonce;
 	bool has_age;
 	bool has_round;
 	bool has_proposer;
@@ -286,6 +296,7 @@ struct wire_txn_ask {
 	bool has_delta_sum;
 	bool has_spared;
 	bool has_except;
+	bool has_nonce;
 };
 
 extern const struct wire_set wire_txn_ask_set;
@@ -322,6 +333,11 @@ extern const struct wire_set wire_txn_ask_set;
  * @chunks: Behind - the value here has this many chunks, more than the request clears
  * @more_parts: The same answer holds for this many of the following parts
  * @crowded: Locked or busy - the key has no space for another read lock
+ * @nonce: Promise for a thrifty transaction, as all below - the sender votes late if a
+ *   request repeats this; 0 until it has stored a promise
+ * @superseded: It has a later version of the key
+ * @latest: Counter of the latest write that it knows of
+ * @spares: The transaction must not replace the value of that write
  * @has_seen: is @seen there?
  * @has_holder_age: is @holder_age there?
  * @has_holder_writer: is @holder_writer there?
@@ -332,6 +348,8 @@ extern const struct wire_set wire_txn_ask_set;
  * @has_epochs: is @epochs there?
  * @has_chunks: is @chunks there?
  * @has_more_parts: is @more_parts there?
+ * @has_nonce: is @nonce there?
+ * @has_latest: is @latest there?
  */
 struct wire_txn_answer {
 	uint64_t op;
@@ -357,6 +375,10 @@ struct wire_txn_answer {
 	uint16_t chunks;
 	uint16_t more_parts;
 	bool crowded;
+	uint64_t nonce;
+	bool superseded;
+	uint64_t latest;
+	bool spares;
 	bool has_seen;
 	bool has_holder_age;
 	bool has_holder_writer;
@@ -367,6 +389,8 @@ struct wire_txn_answer {
 	bool has_epochs;
 	bool has_chunks;
 	bool has_more_parts;
+	bool has_nonce;
+	bool has_latest;
 };
 
 extern const struct wire_set wire_txn_answer_set;
@@ -414,8 +438,8 @@ extern const struct wire_set wire_txn_probe_answer_set;
  *   continues, in this order and with the meanings of txn-ask: with first, age (u64) and
  *   scope; with read, the wanted counter and writer (u64); with spared, spared and
  *   except; with delta, its head, tail and sum (u32); with write and without tombstone,
- *   the value or the delta. Each byte string follows its length (u16) (at most 196608
- *   bytes)
+ *   the value or the delta. An install continues with the value, unless it has tombstone.
+ *   Each byte string follows its length (u16) (at most 196608 bytes)
  */
 struct wire_txn_bulk {
 	uint64_t grid;
@@ -433,8 +457,8 @@ extern const struct wire_set wire_txn_bulk_set;
 #define WIRE_TXN_BULK_ANSWER_DONE_LEN_MAX   32
 
 /**
- * struct wire_txn_bulk_answer - Answer to txn-bulk, except to final and forget; what it
- *   says is durable
+ * struct wire_txn_bulk_answer - Answer to txn-bulk, except to final, forget and install;
+ *   what it says is durable
  * @op: Chosen by the asker
  * @class: Replica class of the sender (0 to 6)
  * @epochs: As in txn-answer, for all entries that are done. Empty if the sender serves
@@ -452,7 +476,7 @@ struct wire_txn_bulk_answer {
 extern const struct wire_set wire_txn_bulk_answer_set;
 
 /* A whole txn-ask message is never longer. */
-#define WIRE_TXN_ASK_SIZE_MAX 158050
+#define WIRE_TXN_ASK_SIZE_MAX 158070
 
 extern const struct wire_msg wire_txn_ask_msg;
 
@@ -494,7 +518,7 @@ static inline int wire_txn_ask_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole txn-answer message is never longer. */
-#define WIRE_TXN_ANSWER_SIZE_MAX 1367
+#define WIRE_TXN_ANSWER_SIZE_MAX 1407
 
 extern const struct wire_msg wire_txn_answer_msg;
 
@@ -670,7 +694,7 @@ extern const struct wire_msg wire_txn_bulk_answer_msg;
 
 /**
  * wire_txn_bulk_answer_encode() - append a whole message: Answer to txn-bulk, except to
- *   final and forget; what it says is durable
+ *   final, forget and install; what it says is durable
  * @m: its contents
  * @out: where to; unchanged on failure
  *

@@ -222,8 +222,8 @@
  *   still working on it
  * @WIRE_TXN_PROBE_ANSWER: Answer to txn-probe
  * @WIRE_TXN_BULK: The same request for many keys, of one or several transactions
- * @WIRE_TXN_BULK_ANSWER: Answer to txn-bulk, except to final and forget; what it says is
- *   durable
+ * @WIRE_TXN_BULK_ANSWER: Answer to txn-bulk, except to final, forget and install; what it
+ *   says is durable
  * @WIRE_ORDER_BEAT: Heartbeats of the leaders of several groups on one node
  * @WIRE_ORDER_BEAT_ANSWER: Answers to heartbeats
  * @WIRE_ORDER_VOTE: May the sender lead? Datagram

@@ -40,7 +40,8 @@ static inline void bulk_bit_set(struct bulk_bits *bits, uint32_t i)
 /* @what: enum wire_txn_bulk_what. Return: true if the owners do not answer. */
 static inline bool bulk_silent(uint8_t what)
 {
-	return what == WIRE_TXN_BULK_WHAT_FINAL || what == WIRE_TXN_BULK_WHAT_FORGET;
+	return what == WIRE_TXN_BULK_WHAT_FINAL || what == WIRE_TXN_BULK_WHAT_FORGET ||
+	       what == WIRE_TXN_BULK_WHAT_INSTALL;
 }
 
 /* Return: the enum wire_txn_what for an enum wire_txn_bulk_what. */

@@ -83,6 +83,8 @@ void bulk_entries_put(const struct txn *txn, uint8_t shard, uint8_t what, struct
 		}
 		if (prepare)
 			at = put_part(at, p, flags);
+		else if (what == WIRE_TXN_BULK_WHAT_INSTALL && !p->tombstone)
+			at = put_string(at, p->value);
 		first = false;
 		be16_store(start, (uint16_t)(at - start - 2));
 		txn->txns->count.deltas += !!(*flags & BULK_DELTA);
@@ -164,6 +166,7 @@ struct wire_txn_ask bulk_ask_of(const struct wire_txn_bulk *m)
 				      .epoch = m->epoch,
 				      .what = bulk_single_what(m->what),
 				      .final = m->what == WIRE_TXN_BULK_WHAT_FINAL,
+				      .install = m->what == WIRE_TXN_BULK_WHAT_INSTALL,
 				      .release = m->what == WIRE_TXN_BULK_WHAT_RELEASE,
 				      .managed = m->what == WIRE_TXN_BULK_WHAT_COMMIT,
 				      .has_scope = m->what == WIRE_TXN_BULK_WHAT_PREPARE,
@@ -189,6 +192,14 @@ bool bulk_entry_skip(struct bytes *in, struct bytes *key)
 	return entry_next(in, key, &fields);
 }
 
+static bool take_result(struct bytes *in, uint8_t flags, struct wire_txn_ask *q)
+{
+	q->tombstone = flags & BULK_TOMBSTONE;
+	q->has_value = !q->tombstone;
+	q->value = bytes_of(NULL, 0);
+	return q->write && (q->tombstone || take_string(in, BULK_VALUE_MAX, &q->value));
+}
+
 static bool take_fields(struct bytes in, struct wire_txn_ask *q)
 {
 	const uint8_t *flags = take(&in, 1);
@@ -199,6 +210,8 @@ static bool take_fields(struct bytes in, struct wire_txn_ask *q)
 		return false;
 	q->write = *flags & BULK_WRITE;
 	if (q->what == WIRE_TXN_WHAT_PREPARE && !take_part(&in, *flags, q))
+		return false;
+	if (q->install && !take_result(&in, *flags, q))
 		return false;
 	return q->counter && !in.len;
 }

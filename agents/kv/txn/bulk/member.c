@@ -6,6 +6,8 @@
  */
 #include <kv/txn/bulk/request.h>
 
+#include <kv/txn/thrifty/thrifty.h>
+
 /* A node counts as busy for this long after 1/32 of its slots were in use. */
 #define BUSY_NS	     (100 * ENV_MS)
 /* Otherwise a small transaction needs this many keys, and no conflict in a request for this long. */
@@ -62,7 +64,9 @@ static bool singles_start(struct txn *txn)
 
 		for (uint32_t c = 0; c < classes; c++) {
 			p->leg[c]->sent = what == WIRE_TXN_WHAT_PREPARE;
-			if (bulk_bit(&b->owner[c].done, entry[p->shard]))
+			if (b->thrifty && !(b->asked >> c & 1))
+				txn_leg_skip(p->leg[c]);
+			else if (bulk_bit(&b->owner[c].done, entry[p->shard]))
 				txn_leg_adopt(p->leg[c], what, &b->owner[c].peer,
 					      &b->said[c].epochs);
 			else
@@ -85,6 +89,7 @@ static uint32_t shards_again(const struct txn *txn, struct bulk_shard *shards)
 			shards[n].epoch[c] = m->bulk->owner[c].epoch;
 		}
 		shards[n].asked = m->bulk->asked;
+		shards[n].thrifty = false;
 		shards[n].keys = m->keys;
 		shards[n].len = m->len;
 	}
@@ -147,18 +152,31 @@ static void txn_continue(struct txn *txn, bool finals)
 	}
 }
 
+/* Have the necessary owners answered, with epochs that agree? @all: result, the entries that all have done. */
+static bool answers_agree(const struct bulk_request *b, struct bulk_bits *all)
+{
+	uint32_t needed = b->thrifty ? b->asked : (1u << ring_replicas(b->txns->ring)) - 1, n = 0;
+	struct ring_said said[RING_CLASSES_MAX];
+
+	memset(all, 0xff, sizeof(*all));
+	if (b->answered != needed)
+		return false;
+	for (uint32_t c = 0; needed >> c; c++) {
+		if (!(needed >> c & 1))
+			continue;
+		said[n++] = b->said[c];
+		for (size_t i = 0; i < sizeof(all->byte); i++)
+			all->byte[i] &= b->owner[c].done.byte[i];
+	}
+	return ring_agreed(said, n, n) || MUTANT(txn_bulk_any_epoch);
+}
+
 static void members_judge(struct bulk_request *b)
 {
-	uint32_t classes = ring_replicas(b->txns->ring);
 	struct txn_counters *count = &b->txns->count;
-	struct bulk_bits all = b->owner[0].done;
-	bool agreed = b->answered == (1u << classes) - 1 &&
-		      (ring_agreed(b->said, classes, classes) || MUTANT(txn_bulk_any_epoch));
+	struct bulk_bits all;
+	bool agreed = answers_agree(b, &all);
 
-	for (uint32_t c = 1; c < classes; c++) {
-		for (size_t i = 0; i < sizeof(all.byte); i++)
-			all.byte[i] &= b->owner[c].done.byte[i];
-	}
 	for (struct bulk_member *m = b->member; m < b->member + b->member_n; m++) {
 		if (!bulk_member_txn(m))
 			continue;
@@ -173,16 +191,44 @@ static void members_judge(struct bulk_request *b)
 	}
 }
 
-/* The decisions must precede the next requests of their clients. Return: false if they were not sent. */
-static bool finals_send(const struct bulk_request *b)
+/* Send @what for the members that take a final decision. Return: false if it was not sent. */
+static bool results_send(const struct bulk_request *b, uint32_t classes, uint8_t what)
 {
 	struct buf entries = buf_of(b->txns->bulks->entries, WIRE_TXN_BULK_LEN);
 
 	for (const struct bulk_member *m = b->member; m < b->member + b->member_n; m++) {
 		if (takes_final(m))
-			bulk_entries_put(m->txn, 0, WIRE_TXN_BULK_WHAT_FINAL, &entries);
+			bulk_entries_put(m->txn, 0, what, &entries);
 	}
-	return entries.len && bulk_transmit(b, WIRE_TXN_BULK_WHAT_FINAL, true, buf_bytes(&entries));
+	return entries.len && bulk_transmit(b, classes, what, true, buf_bytes(&entries));
+}
+
+/* The owners that were no voters do not answer, so only their silence or the voters show a change. */
+static void installs_send(const struct bulk_request *b)
+{
+	struct txns *t = b->txns;
+	uint32_t others = ((1u << ring_replicas(t->ring)) - 1) & ~b->asked;
+	const struct ring_epochs *known = &b->said[__builtin_ctz(b->asked)].epochs;
+	const struct bulk_member *m = b->member;
+
+	results_send(b, others, WIRE_TXN_BULK_WHAT_INSTALL);
+	while (!takes_final(m))
+		m++;
+	for (uint8_t c = 0; others >> c; c++) {
+		if (others >> c & 1 && (known->v[c] > b->owner[c].epoch ||
+					!ring_link_accepts(t->link, &b->owner[c].peer.id)))
+			thrifty_owner_doubt(t, c, m->txn->part->key);
+	}
+}
+
+/* The decisions must precede the next requests of their clients. Return: false if they were not sent. */
+static bool finals_send(const struct bulk_request *b)
+{
+	if (!results_send(b, b->asked, WIRE_TXN_BULK_WHAT_FINAL))
+		return false;
+	if (b->thrifty)
+		installs_send(b);
+	return true;
 }
 
 /* The clients of the members may begin and abort other transactions meanwhile. */
@@ -245,10 +291,16 @@ bool txn_bulk_join(struct txn *txn, uint8_t what)
 	uint32_t n = bulk_pays(txn, now) && txn_suits(txn, what, now) ?
 			     bulk_shards_find(txn, shards) :
 			     0;
+	uint32_t voters;
 
 	if (!n || !bulks_available(t, n)) {
 		bulk_decisions_send(t);
 		return false;
+	}
+	voters = what == WIRE_TXN_WHAT_PREPARE ? thrifty_begin(txn, shards->asked) : 0;
+	if (voters) {
+		shards->asked = voters;
+		shards->thrifty = true;
 	}
 	env_timer_cancel(t->env, &txn->timer);
 	members_enter(txn,

@@ -198,6 +198,10 @@ static bool entry_step(struct txns *t, const struct wire_txn_ask *q, struct chan
 	v = r->vote_n ? txn_record_vote(r, &c->id) : NULL;
 	if (q->what == WIRE_TXN_WHAT_PREPARE)
 		return !v && entry_vote(t, q, c);
+	if (q->install) {
+		c->anchored = false;
+		return txn_owner_install(t, q);
+	}
 	if (MUTANT(txn_bulk_other_vote) && r->vote_n)
 		v = r->vote;
 	return v && entry_decide(t, q, v, c);
@@ -335,7 +339,7 @@ static uint32_t entries_check(struct txns *t, const struct wire_txn_bulk *m)
 
 	while (n < BULK_ENTRIES_MAX && bulk_entry_skip(&rest, &t->bulk_owner->key[n]))
 		n++;
-	return rest.len || m->what > WIRE_TXN_BULK_WHAT_FORGET ? 0 : n;
+	return rest.len || m->what > WIRE_TXN_BULK_WHAT_INSTALL ? 0 : n;
 }
 
 static void request_serve(struct txns *t, const struct wire_txn_bulk *m, uint32_t n,

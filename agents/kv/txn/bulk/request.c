@@ -9,16 +9,20 @@
 
 /* No requests are used for this long after an owner has served no key of one. */
 #define REFUSED_NS (100 * ENV_MS)
+/* Time that the last voters of thrifty transactions get: doing without them takes four round trips. */
+#define VOTERS_NS  (20 * ENV_MS)
 
 /* A request with many members is soon followed by another, which can carry their decisions. */
 static bool may_defer(const struct bulk_request *b, uint8_t what)
 {
-	if (what == WIRE_TXN_BULK_WHAT_FINAL || what == WIRE_TXN_BULK_WHAT_COMMIT)
+	if (what == WIRE_TXN_BULK_WHAT_FINAL || what == WIRE_TXN_BULK_WHAT_COMMIT ||
+	    what == WIRE_TXN_BULK_WHAT_INSTALL)
 		return b->member_n > bulk_gather_clients(b->txns) / 2;
 	return what == WIRE_TXN_BULK_WHAT_FORGET;
 }
 
-bool bulk_transmit(const struct bulk_request *b, uint8_t what, bool lazy, struct bytes entries)
+bool bulk_transmit(const struct bulk_request *b, uint32_t classes, uint8_t what, bool lazy,
+		   struct bytes entries)
 {
 	struct txns *t = b->txns;
 	struct wire_txn_bulk m = { .grid = ring_grid(t->ring),
@@ -28,10 +32,10 @@ bool bulk_transmit(const struct bulk_request *b, uint8_t what, bool lazy, struct
 				   .entries = entries };
 	bool defer = may_defer(b, what), all = true;
 
-	for (uint32_t classes = ring_replicas(t->ring); m.class < classes; m.class ++) {
+	for (; classes >> m.class; m.class ++) {
 		const struct env_peer *to = &b->owner[m.class].peer;
 
-		if (!(b->asked >> m.class & 1))
+		if (!(classes >> m.class & 1))
 			continue;
 		m.epoch = b->owner[m.class].epoch;
 		if (defer)
@@ -64,12 +68,12 @@ static void bulk_send(struct bulk_request *b)
 		m->first = (uint16_t)b->entries;
 		b->entries += m->keys;
 		lazy &= txn->lazy;
-		b->slack_ns = min_u64(b->slack_ns, txn_slack_ns(txn));
+		b->slack_ns = min_u64(b->slack_ns, b->thrifty ? VOTERS_NS : txn_slack_ns(txn));
 		bulk_entries_put(txn, m->shard, b->what, &entries);
 	}
 	b->state = BULK_ASKED;
 	b->sent_ns = env_now(t->env);
-	sent = b->entries && bulk_transmit(b, b->what, lazy, buf_bytes(&entries));
+	sent = b->entries && bulk_transmit(b, b->asked, b->what, lazy, buf_bytes(&entries));
 	env_timer_set(t->env, &b->timer, sent && !bulk_silent(b->what) ? BULK_WAIT_NS : 0);
 }
 
@@ -92,12 +96,18 @@ static void soon_fire(void *ctx)
 	bulk_send_all(&t->bulks->open[BULK_BATCHES]);
 }
 
+/* After this many answers, the other owners are waited for only briefly. */
+static uint32_t answers_enough(const struct bulk_request *b)
+{
+	return b->thrifty ? 1 : ring_replicas(b->txns->ring) / 2 + 1;
+}
+
 static void bulk_fire(void *ctx)
 {
 	struct bulk_request *b = ctx;
 
 	if (b->state == BULK_ASKED)
-		b->late = ring_bits(b->answered) > ring_replicas(b->txns->ring) / 2;
+		b->late = ring_bits(b->answered) >= answers_enough(b);
 	bulk_end(b);
 }
 
@@ -107,7 +117,7 @@ static struct bulk_request *answer_match(struct txns *t, const struct env_peer *
 	uint32_t at = a->op & 0xffff;
 	struct bulk_request *b = at < t->bulks->n ? &t->bulks->bulk[at] : NULL;
 
-	if (!b || b->state != BULK_ASKED || b->id != a->op || a->class >= ring_replicas(t->ring))
+	if (!b || b->state != BULK_ASKED || b->id != a->op || !(b->asked >> a->class & 1))
 		return NULL;
 	return b->answered >> a->class & 1 || !xos_id_eq(&b->owner[a->class].peer.id, &from->id) ?
 		       NULL :
@@ -142,7 +152,7 @@ void txn_bulk_answered(struct txns *t, const struct env_peer *from, const struct
 		t->bulks->refused_until_ns = now + REFUSED_NS;
 	if (b->answered == b->asked)
 		bulk_end(b);
-	else if (ring_bits(b->answered) == classes / 2 + 1 &&
+	else if (ring_bits(b->answered) == answers_enough(b) &&
 		 2 * (now - b->sent_ns) + b->slack_ns < BULK_WAIT_NS)
 		env_timer_set(t->env, &b->timer, now - b->sent_ns + b->slack_ns);
 }
@@ -155,7 +165,7 @@ static bool bulk_has_owners(const struct bulk_request *b, const struct bulk_shar
 		    !xos_id_eq(&b->owner[c].peer.id, &s->peer[c]->id))
 			return false;
 	}
-	return b->asked == s->asked;
+	return b->asked == s->asked && b->thrifty == s->thrifty;
 }
 
 static struct bulk_request *bulk_new(struct txns *t, uint8_t what, const struct bulk_shard *s)
@@ -173,6 +183,7 @@ static struct bulk_request *bulk_new(struct txns *t, uint8_t what, const struct 
 	b->id = ++t->gen << 16 | (uint64_t)(b - all->bulk);
 	b->what = what;
 	b->asked = s->asked;
+	b->thrifty = s->thrifty;
 	b->timer = (struct env_timer){ .fire = bulk_fire, .ctx = b };
 	for (uint32_t c = 0; c < ring_replicas(t->ring); c++)
 		b->owner[c] = (struct bulk_owner){ .peer = *s->peer[c], .epoch = s->epoch[c] };

@@ -62,7 +62,8 @@ struct bulk_owner {
  * @id: number in the messages; its low 16 bits are the index of the request
  * @what: enum wire_txn_bulk_what
  * @gathered: it was opened in BULK_VOTES
- * @late: a majority has answered, and the time for the others is over
+ * @thrifty: its members are thrifty transactions, and @asked are their voters
+ * @late: enough owners have answered, and the time for the others is over
  * @node: in a list of open requests
  * @timer: ends the wait, or retries the single requests
  * @sent_ns: when it was sent
@@ -83,6 +84,7 @@ struct bulk_request {
 	uint64_t id;
 	uint8_t what;
 	bool gathered;
+	bool thrifty;
 	bool late;
 	struct cds_list_head node;
 	struct env_timer timer;
@@ -150,6 +152,7 @@ struct txn_bulks {
  * @peer: the owners, by class; borrowed
  * @epoch: the epochs of their arcs
  * @asked: a bit for each class whose owner is to be asked
+ * @thrifty: they are the voters of a thrifty transaction
  * @keys: how many
  * @len: upper bound of the bytes of their entries
  */
@@ -157,6 +160,7 @@ struct bulk_shard {
 	const struct env_peer *peer[RING_CLASSES_MAX];
 	uint64_t epoch[RING_CLASSES_MAX];
 	uint32_t asked;
+	bool thrifty;
 	uint16_t keys;
 	uint32_t len;
 };
@@ -178,8 +182,9 @@ struct bulk_member *bulk_enter(struct txn *txn, uint8_t what, const struct bulk_
 void bulk_send_all(struct cds_list_head *open);
 /* Call this before any request for a vote, which must not overtake the decision that frees its key. */
 void bulk_decisions_send(struct txns *t);
-/* Return: false unless it was queued for all owners in @b->asked. */
-bool bulk_transmit(const struct bulk_request *b, uint8_t what, bool lazy, struct bytes entries);
+/* Return: false unless it was queued for the owners in all of @classes. */
+bool bulk_transmit(const struct bulk_request *b, uint32_t classes, uint8_t what, bool lazy,
+		   struct bytes entries);
 /* Free the request if no member needs it. */
 void bulk_release(struct bulk_request *b);
 

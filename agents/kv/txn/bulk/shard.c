@@ -91,6 +91,7 @@ uint32_t bulk_shards_find(struct txn *txn, struct bulk_shard shards[BULK_SHARDS_
 	}
 	for (struct bulk_shard *s = shards; s < shards + n; s++) {
 		s->asked = owners_to_ask(txn, s);
+		s->thrifty = false;
 		if (!s->asked || s->len > WIRE_TXN_BULK_LEN)
 			return 0;
 	}

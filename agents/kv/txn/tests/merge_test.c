@@ -8,6 +8,7 @@
 #include <errno.h>
 
 #include <kv/txn/txn_priv.h>
+#include <kv/txn/thrifty/thrifty.h>
 
 #define MAJORITY 2
 #define ATTEMPT	 77
@@ -279,14 +280,36 @@ static void test_too_many(void **state)
 	assert_int_equal(merge(1, 0), -ENOSPC);
 }
 
+/* Both voters of a thrifty write may be replaced before it is recovered. */
+static void test_copy_of_a_voters_vote(void **state)
+{
+	static const uint8_t voters_0_and_2[] = { THRIFTY_MARK, 5, 0 };
+	struct txn_record copy = record(5, 0), none = record(5, 0);
+
+	copy.vote[copy.vote_n++] = vote(9, WIRE_DHT_VOTE_STATE_HELD, 0, 0);
+	copy.vote->scope = bytes_of(voters_0_and_2, sizeof(voters_0_and_2));
+	copy.vote->voters = 4;
+	merge_two(&copy, &none);
+	assert_int_equal(have.vote->voters, 4);
+	/* Class 1 is no voter, and may have missed an abort that both voters have forgotten. */
+	merge_two(&none, &copy);
+	assert_int_equal(have.vote->voters, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_items),	     cmocka_unit_test(test_votes),
-		cmocka_unit_test(test_ballots),	     cmocka_unit_test(test_decided),
-		cmocka_unit_test(test_unsure),	     cmocka_unit_test(test_attempts),
-		cmocka_unit_test(test_ended),	     cmocka_unit_test(test_many_ended),
-		cmocka_unit_test(test_many_aborted), cmocka_unit_test(test_too_many),
+		cmocka_unit_test(test_items),
+		cmocka_unit_test(test_votes),
+		cmocka_unit_test(test_copy_of_a_voters_vote),
+		cmocka_unit_test(test_ballots),
+		cmocka_unit_test(test_decided),
+		cmocka_unit_test(test_unsure),
+		cmocka_unit_test(test_attempts),
+		cmocka_unit_test(test_ended),
+		cmocka_unit_test(test_many_ended),
+		cmocka_unit_test(test_many_aborted),
+		cmocka_unit_test(test_too_many),
 		cmocka_unit_test(test_item_decides),
 	};
 
