@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 15
+plan 25
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup)"
@@ -28,6 +28,18 @@ is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=3)" 1 "found: an abort leaves
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=6)" 1 "found: what was accepted before is ignored"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=9)" 1 "found: to accept the manager's abort leaves no floor"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=10)" 1 "found: one owner without room aborts"
+
+# Thrifty commits. The manager's own abort multiplies the states, so the larger models leave it out.
+is "$(check txn_thrifty -DTAKEOVERS=1)" 0 "the manager and recovery agree about a thrifty write"
+matches "$(grep 'states, stored' pan.log)" '^ *[0-9]{6,}' "and all states were searched"
+is "$(check txn_thrifty -DABORTS=0 -DTAKEOVERS=2)" 0 "also after two takeovers"
+is "$(check txn_thrifty -DABORTS=0 -DRECOVERIES=2)" 0 "and so do two recovery coordinators"
+is "$(check txn_thrifty -DBUG=1)" 1 "found: recovery aborts although no voter denies the commit"
+is "$(check txn_thrifty -DBUG=2)" 1 "found: an abort is accepted by the low watermark alone"
+is "$(check txn_thrifty -DBUG=3)" 1 "found: an abort is forgotten before all voters know of it"
+is "$(check txn_thrifty -DABORTS=0 -DRECOVERIES=2 -DBUG=4)" 1 "found: a late vote needs no nonce"
+is "$(check txn_thrifty -DABORTS=0 -DTAKEOVERS=1 -DBUG=5)" 1 "found: a successor denies a copied vote"
+is "$(check txn_thrifty -DABORTS=0 -DTAKEOVERS=2 -DBUG=6)" 1 "found: a copy of a copy names no voter"
 
 # Takeovers of two of three classes at once, by nodes that may stop at any point.
 two=(-DNODES=5 -DCLAIMS=2 -DWRITES=0)

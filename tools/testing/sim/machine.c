@@ -310,6 +310,13 @@ void machine_boot(struct machine *m)
 	machine_leave(m);
 }
 
+static void thrifty_count(struct sim_stats *stats, const struct txn_counters *c)
+{
+	stats->thrifty += c->thrifty;
+	stats->thrifty_aborts += c->thrifty_aborts;
+	stats->late_votes += c->late_votes;
+}
+
 void machine_crash(struct machine *m, bool power)
 {
 	struct sim *s = m->sim;
@@ -319,6 +326,7 @@ void machine_crash(struct machine *m, bool power)
 	sim_fold(s, m->index + 0x64656164);
 	s->stats.crashes++;
 	s->stats.power_losses += power;
+	thrifty_count(&s->stats, txns_counters(node_txns(m->node)));
 	rediswork_machine_died(m);
 	storage_crash(m);
 	net_machine_died(s, m->index, power);

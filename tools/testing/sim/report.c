@@ -91,6 +91,9 @@ void report_print(const struct report *r)
 	printf("txns       %llu committed, %llu not, %llu of unknown outcome\n",
 	       (ull)t->txns[HISTORY_OK], (ull)t->txns[HISTORY_FAILED],
 	       (ull)t->txns[HISTORY_UNKNOWN]);
+	if (t->thrifty)
+		printf("thrifty    %llu writes, %llu aborted, %llu late votes, in nodes that crashed\n",
+		       (ull)t->thrifty, (ull)t->thrifty_aborts, (ull)t->late_votes);
 	if (t->redis[HISTORY_OK])
 		printf("redis      %llu commands done, %llu refused, %llu of unknown outcome; "
 		       "%llu jobs delivered\n",

@@ -83,6 +83,9 @@ struct snapwork;
  * @kernel_hits: reads that a kernel answered with an item
  * @kernel_misses: ... without one
  * @kernel_owners: owner lookups that a kernel answered
+ * @thrifty: thrifty writes of nodes that crashed later
+ * @thrifty_aborts: those that were aborted
+ * @late_votes: late votes of such nodes
  * @attacks: what somebody hostile sent, or changed
  */
 struct sim_stats {
@@ -134,6 +137,9 @@ struct sim_stats {
 	uint64_t kernel_hits;
 	uint64_t kernel_misses;
 	uint64_t kernel_owners;
+	uint64_t thrifty;
+	uint64_t thrifty_aborts;
+	uint64_t late_votes;
 	uint64_t attacks;
 };
 

@@ -127,6 +127,38 @@ static void kernel_reads(struct plan *p)
 	p->work.txn_clients = 0;
 }
 
+/* Blind writes whose managers and voters fail at any point, and are replaced. */
+static void thrifty_writes(struct plan *p)
+{
+	p->nodes = 3 + (uint32_t)(p->seed % 4);
+	p->replicas = p->nodes >= 5 && p->seed & 4 ? p->nodes - 1 : 3;
+	p->active_ms = 20000;
+	p->settle = true;
+	p->net.latency_us = p->net.jitter_us = p->node.sync_us = 2000;
+	p->net.loose = p->seed & 8;
+	p->net.loss_ppm = p->seed & 16 ? 30000 : 0;
+	p->net.dup_ppm = 30000;
+	p->net.tail_ppm = 5000;
+	p->net.clog_every_ms = p->seed & 32 ? 1000 : 0;
+	p->net.clog_ms = 3000;
+	p->net.part_every_ms = p->seed & 64 ? 3000 : 0;
+	p->net.part_ms = 3000;
+	p->net.part_pair_ppm = 500000;
+	p->node.crash_every_ms = 2000;
+	p->node.sync_crash_ppm = 500;
+	p->node.power_ppm = 500000;
+	p->node.outage_ppm = 50000;
+	p->node.down_ms = 4000;
+	p->node.pause_every_ms = p->seed & 128 ? 2000 : 0;
+	p->node.pause_ms = 2000;
+	p->node.lose_every_ms = p->seed & 256 ? 2000 : 0;
+	p->work.clients = PLAN_CLIENTS_MAX;
+	p->work.keys = p->seed & 512 ? 16 : PLAN_KEYS_MAX;
+	p->work.think_ms = 8;
+	p->work.put_weight = 70;
+	p->work.txn_clients = 1;
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -143,6 +175,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-cloned-disk", .shape = cloned_disk },
 	{ "grid-operator", .shape = operator_events },
 	{ "grid-kernel-reads", .shape = kernel_reads },
+	{ "grid-thrifty", .shape = thrifty_writes },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },
 	{ "dserver", .run = ds_run },
