@@ -28,7 +28,7 @@ struct bloom {
  * @words_max: limit of &bloom.words
  * @active: has every key of @base; without words until the first scan has ended
  * @next: has every key before @at, and those written since the scan began; without words between scans
- * @scanned: records of the current scan, or else of the last one
+ * @scanned: records of the current scan, or else of the last one; at first an estimate
  * @written: keys written since the last scan began
  * @removed: keys removed since then
  * @budget: records that the current step may still read
@@ -188,7 +188,7 @@ void store_filter_step(struct store_filter *f, uint32_t records)
 	f->next = (struct bloom){ 0 };
 }
 
-struct store_filter *store_filter_open(struct store *base, size_t bytes_max)
+struct store_filter *store_filter_open(struct store *base, size_t bytes_max, uint64_t keys)
 {
 	struct store_filter *f = calloc(1, sizeof(*f));
 
@@ -196,6 +196,7 @@ struct store_filter *store_filter_open(struct store *base, size_t bytes_max)
 		return NULL;
 	f->store.ops = &filter_ops;
 	f->base = base;
+	f->scanned = keys;
 	f->words_max = bytes_max / sizeof(uint64_t) + 1;
 	return f;
 }

@@ -14,9 +14,10 @@ struct store_filter;
 /*
  * @base: all writes to it must pass through the filter from now on.
  * @bytes_max: size of the filter for a large store; two exist during a scan.
+ * @keys: estimate of the keys of @base. One that is over four times too low costs a second scan.
  * Return: the filter, or NULL without memory.
  */
-struct store_filter *store_filter_open(struct store *base, size_t bytes_max);
+struct store_filter *store_filter_open(struct store *base, size_t bytes_max, uint64_t keys);
 void store_filter_close(struct store_filter *f);
 
 struct store *store_filter_store(struct store_filter *f);

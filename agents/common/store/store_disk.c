@@ -45,6 +45,8 @@
 /* Records that the filter scans after each sync, and at each look. */
 #define FILTER_POLL	256
 #define FILTER_LOOK	4096
+/* Bytes of the database for each key, to size the first filter. */
+#define FILTER_ROW	256
 
 /**
  * struct store_disk - the store
@@ -196,7 +198,8 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 	int err;
 
 	d->table_max = table_max;
-	d->filter = store_filter_open(store_sqlite_store(d->base), table_max / 8);
+	d->filter = store_filter_open(store_sqlite_store(d->base), table_max / 8,
+				      store_sqlite_space(d->base).used / FILTER_ROW);
 	if (d->filter)
 		d->cache = store_cache_open(store_filter_store(d->filter), table_max / 8 * 3);
 	c.base = d->cache ? store_cache_store(d->cache) : NULL;

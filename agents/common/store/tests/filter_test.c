@@ -86,7 +86,7 @@ static int setup(void **state)
 {
 	memset(&model, 0, sizeof(model));
 	model.store.ops = &model_ops;
-	filter = store_filter_open(&model.store, (size_t)256 * 1024);
+	filter = store_filter_open(&model.store, (size_t)256 * 1024, 0);
 	return !filter;
 }
 
@@ -128,6 +128,17 @@ static void test_filter_grows(void **state)
 	assert_in_range(read_all(), 95, 100);
 }
 
+static void test_full_store_is_scanned_once(void **state)
+{
+	for (uint32_t i = 0; i < 200000; i++)
+		model.exists[i] = true;
+	store_filter_close(filter);
+	filter = store_filter_open(&model.store, (size_t)256 * 1024, 100000);
+	steps(500);
+	assert_in_range(model.scanned, 200000, 201000);
+	assert_in_range(read_all(), 95, 100);
+}
+
 static void test_deleted_keys_are_dropped(void **state)
 {
 	for (uint32_t i = 0; i < KEYS_MAX - 1000; i++) {
@@ -155,6 +166,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_keys_written_during_the_scan, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_failed_scan_is_not_used, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_filter_grows, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_full_store_is_scanned_once, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_deleted_keys_are_dropped, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_large_store_is_not_scanned_all_the_time, setup,
 						teardown),
