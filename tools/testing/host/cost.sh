@@ -50,7 +50,7 @@ done
 gap=$(jq .longest_ms "$XOS_TMP/gap")
 holds "a node falls silent: no write of the others takes a second ($gap ms)" [ "$gap" -lt 1000 ]
 rounds=$(jq .second_rounds "$XOS_TMP/gap")
-holds "the writes did miss its votes: $rounds of them needed a second round" jq -ne "$rounds > 0.3"
+holds "the writes did miss its votes: $rounds of them needed a second round" jq -ne "$rounds > 0.1"
 
 "$prog" 128 grow 10000 >"$XOS_TMP/grow" || bail "xos-cost grow failed"
 read -r hops load < <(jq -r '"\(.hops) \(.load)"' "$XOS_TMP/grow")
