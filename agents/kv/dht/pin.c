@@ -233,10 +233,10 @@ void pin_read(struct dht *dht, uint64_t at, struct bytes key, struct buf *room,
 	}
 }
 
-/* Has the owner given up a write of the snapshot, and nothing newer? */
+/* May the owner have given up a write of the snapshot? Its record tells only of the last one. */
 static bool given_up_before(const struct wire_dht_stored *s, uint64_t at)
 {
-	return dht_given_up(s) && s->given_up <= at && !MUTANT(dht_snapshot_trusts_given_up);
+	return dht_given_up(s) && s->counter <= at && !MUTANT(dht_snapshot_trusts_given_up);
 }
 
 bool pin_unsure(struct dht *dht, uint64_t at, struct bytes key, const struct wire_dht_stored *s)

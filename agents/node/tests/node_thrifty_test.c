@@ -488,7 +488,7 @@ static void on_pinned(struct dht_snapshot *s)
 }
 
 /* Only the partner has applied the write before it was replaced. Neither of the others can tell. */
-static void test_snapshot_does_not_omit_a_replaced_write(void **state)
+static void snapshot_of_a_replaced_write(bool abort_later)
 {
 	struct dht_snapshot s = { .done = on_pinned };
 	struct dht_op get = { .kind = DHT_GET, .key = bytes_str("a") };
@@ -504,10 +504,29 @@ static void test_snapshot_does_not_omit_a_replaced_write(void **state)
 	install(partner, &later);
 	install(third, &later);
 	WAIT_UNTIL(vote_state(MANAGER) != WIRE_DHT_VOTE_STATE_PREPARED);
+	if (abort_later) {
+		later = write_by(MANAGER, partner, "aborted");
+		REQUEST(MANAGER, &later, PREPARE, .write = true, .has_scope = true,
+			.scope = bytes_str("ordinary"));
+		REQUEST(MANAGER, &later, DECIDE, .abort = true, .round = 2, .has_scope = true,
+			.scope = bytes_str("ordinary"));
+		assert_int_equal(record_at(MANAGER, "a").given_up, later.counter);
+	}
 	get.at = s.at;
 	assert_string_equal(ask_op(script.g, MANAGER, get).value, "new");
 	partition(NODE(partner), ALL);
 	assert_int_not_equal(ask_op(script.g, MANAGER, get).op.status, 0);
+}
+
+static void test_snapshot_does_not_omit_a_replaced_write(void **state)
+{
+	snapshot_of_a_replaced_write(false);
+}
+
+/* A record keeps only the time of the last write that recovery has aborted. */
+static void test_later_abort_does_not_hide_a_replaced_write(void **state)
+{
+	snapshot_of_a_replaced_write(true);
 }
 
 int main(void)
@@ -535,6 +554,7 @@ int main(void)
 		SCENARIO(test_recovery_replaces_an_outdated_spared_value),
 		SCENARIO(test_successor_of_a_voter_votes_late),
 		SCENARIO(test_snapshot_does_not_omit_a_replaced_write),
+		SCENARIO(test_later_abort_does_not_hide_a_replaced_write),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
