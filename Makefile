@@ -57,6 +57,8 @@ PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
 # Not every program uses all of these.
 PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson \
 	      $(shell pkg-config --libs $(LUA_PKGS) 2>/dev/null) -Wl,--no-as-needed
+# Loaded when a store needs it.
+ROCKSDB_SONAME := $(shell CC=$(lastword $(CC)) scripts/rocksdb-soname)
 LUA_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(LUA_PKGS) 2>/dev/null))
 endif
 
@@ -178,6 +180,7 @@ CFLAGS_tools_xosctl_admin := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
+CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos
 CFLAGS_tools_samples_vnode := -Iagents/libxos

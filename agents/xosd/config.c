@@ -187,6 +187,9 @@ const struct config_option xosd_options[] = {
 	  "maximum memory for large values and large transactions in flight, in MiB"),
 	O("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
 	  "maximum size of the writes held in memory until they reach the database, in MiB"),
+	O("limits", "sqlite-mib", CONFIG_MIB, sqlite_mib, "128", 0, 1048576, NULL,
+	  "size in MiB from which a database of short values is converted from SQLite to RocksDB,"
+	  " which writes large data sets faster; 0 for never. The conversion cannot be undone"),
 	{ 0 },
 };
 

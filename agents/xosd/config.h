@@ -63,6 +63,7 @@
  * @conns_max: connections of peers at once
  * @large_mib: memory for large values and large transactions, in MiB
  * @pending_mib: data of the store that is not yet in its database, in MiB
+ * @sqlite_mib: size from which that database is converted to RocksDB, in MiB; 0: never
  */
 struct xosd_config {
 	struct agent_config agent;
@@ -118,6 +119,7 @@ struct xosd_config {
 	uint64_t conns_max;
 	uint64_t large_mib;
 	uint64_t pending_mib;
+	uint64_t sqlite_mib;
 };
 
 extern const struct config_option xosd_options[];

@@ -41,7 +41,7 @@ static bool make(const struct damage *d, const char *name)
 static int move_files(int dir)
 {
 	static const char *const names[] = { "store.log", "store.db-wal", "store.db-shm",
-					     "store.db" };
+					     "store.db.rocksdb", "store.db" };
 	char to[AGENT_PATH_MAX];
 
 	if (fsync(dir))
@@ -71,7 +71,7 @@ static int set_aside(const struct damage *d)
 	return 0;
 }
 
-int damage_open(struct damage *d, struct agent *a, uint64_t table_max)
+int damage_open(struct damage *d, struct agent *a, uint64_t table_max, uint64_t sqlite_max)
 {
 	int err;
 
@@ -80,7 +80,7 @@ int damage_open(struct damage *d, struct agent *a, uint64_t table_max)
 		return -1;
 	d->rejoins = exists(d, SET_ASIDE);
 	d->replicated = exists(d, REPLICATED);
-	err = agent_disk(a, table_max);
+	err = agent_disk(a, table_max, sqlite_max);
 	d->found = err == -EBADMSG;
 	return err ? -1 : 0;
 }

@@ -36,10 +36,11 @@ struct damage {
  * @d: zeroed
  * @a: agent that has locked its data folder
  * @table_max: see agent_disk()
+ * @sqlite_max: see agent_disk()
  *
  * Return: 0, or -1 after a line in the log.
  */
-int damage_open(struct damage *d, struct agent *a, uint64_t table_max);
+int damage_open(struct damage *d, struct agent *a, uint64_t table_max, uint64_t sqlite_max);
 
 /**
  * damage_watch() - end the agent when its store is damaged and the others can do without it

@@ -643,7 +643,8 @@ static int run(struct xosd *x)
 
 	agent_begin(&x->agent, &x->config.agent, PROGRAM);
 	if (setup_identity(x) || setup_network(x) ||
-	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024) ||
+	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
+			x->config.sqlite_mib * 1024 * 1024) ||
 	    setup_node(x) || setup_roster(x) ||
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;

@@ -214,10 +214,11 @@ int agent_store(struct agent *a)
 	return 0;
 }
 
-int agent_disk(struct agent *a, uint64_t table_max)
+int agent_disk(struct agent *a, uint64_t table_max, uint64_t sqlite_max)
 {
 	struct store_disk_config c = { .folder = a->config->data_dir,
 				       .table_max = table_max,
+				       .sqlite_max = sqlite_max,
 				       .env = env_uv_env(a->env),
 				       .flushed = true,
 				       .wakeup = store_wakeup,

@@ -196,10 +196,11 @@ int agent_store(struct agent *a);
  * agent_disk() - open the store in the data folder, as one that writes much needs it
  * @a: agent; it stops when a sync of the store fails
  * @table_max: bytes that are not yet in the database; 0: the default of struct store_disk_config
+ * @sqlite_max: see struct store_disk_config
  *
  * Return: 0, -EBADMSG when it is damaged, or another negative number.
  */
-int agent_disk(struct agent *a, uint64_t table_max);
+int agent_disk(struct agent *a, uint64_t table_max, uint64_t sqlite_max);
 
 /**
  * agent_signals() - stop at SIGTERM and SIGINT, read again at SIGHUP

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <common/daemon/health.h>
+#include <common/daemon/log.h>
 
 #define STALL_POLLS (DISK_WATCH_STALL_NS / DISK_WATCH_POLL_NS)
 
@@ -62,6 +63,26 @@ static void report_stalled(const struct disk_watch *w, uint32_t polls)
 		      w->directory, (unsigned int)(polls * DISK_WATCH_POLL_NS / ENV_SEC));
 }
 
+static void report_conversion(struct disk_watch *w)
+{
+	struct store_sqlite_space now = store_disk_space(w->disk);
+	const char *cause = strerror(-now.convert_error);
+
+	if (now.rocksdb && !w->space.rocksdb)
+		log_say(ENV_INFO, "the database uses RocksDB, in %s/store.db.rocksdb",
+			w->directory);
+	if (now.convert_error == -ENOSPC)
+		cause = "it needs free disk space for a copy of store.db and 1 GiB more";
+	else if (now.convert_error == -ELIBACC)
+		cause = "the library cannot be loaded; install librocksdb";
+	if (now.convert_error && now.convert_error != w->space.convert_error)
+		log_say(ENV_WARN,
+			"the database has outgrown SQLite, so writes are slower, but the conversion to "
+			"RocksDB is postponed: %s",
+			cause);
+	w->space = now;
+}
+
 static void poll_disk(void *ctx)
 {
 	struct disk_watch *w = ctx;
@@ -70,6 +91,8 @@ static void poll_disk(void *ctx)
 
 	report_full(w, full);
 	report_stalled(w, stalled);
+	if (w->disk)
+		report_conversion(w);
 	if (w->polled)
 		w->polled(w->ctx, !full && stalled < STALL_POLLS);
 	env_timer_set(w->env, &w->timer, DISK_WATCH_POLL_NS);

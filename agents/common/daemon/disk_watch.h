@@ -21,6 +21,7 @@
  * @env: private: event loop, NULL while stopped
  * @directory: private: named in reports
  * @timer: private
+ * @space: private: of @disk at the last poll
  */
 struct disk_watch {
 	struct store_disk *disk;
@@ -31,6 +32,7 @@ struct disk_watch {
 	struct env *env;
 	const char *directory;
 	struct env_timer timer;
+	struct store_sqlite_space space;
 };
 
 /**

@@ -215,6 +215,12 @@ struct store *store_filter_store(struct store_filter *f)
 	return &f->store;
 }
 
+/* An overfull filter counts too few. */
+uint64_t store_filter_keys(const struct store_filter *f)
+{
+	return f->active.word && f->scanned > f->active.keys ? f->scanned : f->active.keys;
+}
+
 uint64_t store_filter_answered(const struct store_filter *f)
 {
 	return f->answered;

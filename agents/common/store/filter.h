@@ -25,6 +25,9 @@ struct store *store_filter_store(struct store_filter *f);
 /* Scan up to @records, if a scan is due. Not to be called during another scan. */
 void store_filter_step(struct store_filter *f, uint32_t records);
 
+/* Return: an estimate of the keys, including recently deleted ones; 0 until the first scan ends. */
+uint64_t store_filter_keys(const struct store_filter *f);
+
 /* Reads that the filter has answered. */
 uint64_t store_filter_answered(const struct store_filter *f);
 

@@ -9,6 +9,7 @@
 
 #include <common/base/minmax.h>
 #include <common/store/filter.h>
+#include <common/store/rocksdb/rocks.h>
 
 #define PATH_BYTES_MAX	512
 #define TABLE_MAX	(64ULL * 1024 * 1024)
@@ -17,6 +18,8 @@
 #define LOG_BYTES_MAX	(1024ULL * 1024 * 1024)
 /* A move begins when the table has this many eighths of its limit; the next table gets the rest. */
 #define MOVE_EIGHTHS	5
+/* The same with RocksDB, which gains little from large moves and has buffers of its own. */
+#define ROCKS_EIGHTHS	2
 /* It also begins when the log is this many times that table or the database, or this share of the free space. */
 #define LOG_TABLES	6
 #define LOG_DATABASES	12
@@ -45,8 +48,12 @@
 /* Records that the filter scans after each sync, and at each look. */
 #define FILTER_POLL	256
 #define FILTER_LOOK	4096
-/* Bytes of the database for each key, to size the first filter. */
-#define FILTER_ROW	256
+/* RocksDB rewrites a row about ten times, which for longer rows costs more than a page of SQLite. */
+#define CONVERT_ROW	1024
+/* A node that writes fewer keys gains nothing, and keeps a format that an older release can read. */
+#define CONVERT_MOVED	8192
+/* Looks between two attempts. */
+#define CONVERT_LOOKS	60
 
 /**
  * struct store_disk - the store
@@ -56,6 +63,8 @@
  * @log: log
  * @journal: the journal over both
  * @table_max: limit of the journal's table
+ * @sqlite_max: see struct store_disk_config
+ * @convert_wait: looks until a conversion may be tried again
  * @credit: disk space that added data may take before the free space is measured again
  * @low: space is so low that the files are kept as small as possible
  * @batches: accepted until the last look
@@ -73,6 +82,8 @@ struct store_disk {
 	struct store_log_file *log;
 	struct store_journal *journal;
 	uint64_t table_max;
+	uint64_t sqlite_max;
+	uint32_t convert_wait;
 	uint64_t credit;
 	bool low;
 	uint64_t batches;
@@ -91,9 +102,10 @@ struct store_disk {
  */
 static void move_size_set(struct store_disk *d, uint64_t free)
 {
-	uint64_t table =
-		min_u64(d->table_max / 8 * MOVE_EIGHTHS, d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX);
-	uint64_t log = min_u64(LOG_DATABASES * store_sqlite_space(d->base).used, free / LOG_SHARE);
+	struct store_sqlite_space space = store_sqlite_space(d->base);
+	uint64_t table = min_u64(d->table_max / 8 * (space.rocksdb ? ROCKS_EIGHTHS : MOVE_EIGHTHS),
+				 d->low ? MOVE_BYTES_LOW : MOVE_BYTES_MAX);
+	uint64_t log = min_u64(LOG_DATABASES * space.used, free / LOG_SHARE);
 	uint64_t most = min_u64(LOG_TABLES * table, d->low ? MOVE_LOG_LOW : MOVE_LOG_MAX);
 
 	store_journal_move_at(d->journal, table,
@@ -122,8 +134,8 @@ static void space_measure(struct store_disk *d)
 		return;
 	}
 	free = (uint64_t)s.f_bavail * s.f_frsize;
-	reserve = (uint64_t)s.f_blocks * s.f_frsize / 4;
-	reserve = reserve < RESERVE_MAX ? reserve : RESERVE_MAX;
+	reserve = min_u64((uint64_t)s.f_blocks * s.f_frsize / 4,
+			  store_sqlite_space(d->base).rocksdb ? ROCKS_RESERVE : RESERVE_MAX);
 	store_journal_shut(d->journal, free < STORE_DISK_ROOM_MIN);
 	store_journal_stats(d->journal, &stats);
 	/* What is only in the log will take space in the database. */
@@ -198,8 +210,9 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 	int err;
 
 	d->table_max = table_max;
+	d->sqlite_max = config->sqlite_max;
 	d->filter = store_filter_open(store_sqlite_store(d->base), table_max / 8,
-				      store_sqlite_space(d->base).used / FILTER_ROW);
+				      store_sqlite_space(d->base).rows);
 	if (d->filter)
 		d->cache = store_cache_open(store_filter_store(d->filter), table_max / 8 * 3);
 	c.base = d->cache ? store_cache_store(d->cache) : NULL;
@@ -298,6 +311,19 @@ bool store_disk_damaged(struct store_disk *d)
 	return store_sqlite_damaged(d->base);
 }
 
+static void convert_if_large(struct store_disk *d, uint64_t moved)
+{
+	struct store_sqlite_space space = store_sqlite_space(d->base);
+
+	d->convert_wait -= d->convert_wait > 0;
+	if (space.rocksdb || !d->sqlite_max || space.used < d->sqlite_max || d->convert_wait)
+		return;
+	if (moved < CONVERT_MOVED || store_filter_keys(d->filter) < space.used / CONVERT_ROW)
+		return;
+	store_sqlite_convert(d->base);
+	d->convert_wait = CONVERT_LOOKS;
+}
+
 void store_disk_look(struct store_disk *d)
 {
 	struct store_journal_stats stats;
@@ -318,7 +344,11 @@ void store_disk_look(struct store_disk *d)
 	eager = d->low || d->idle >= IDLE_LOOKS;
 	if ((eager && stats.unmoved >= MOVE_BYTES_IDLE) || d->unmoved >= MOVE_LOOKS)
 		store_journal_move(d->journal);
-	store_sqlite_shrink(d->base, eager);
+	convert_if_large(d, stats.moved);
+	if (d->credit < STORE_DISK_ROOM_MIN)
+		store_sqlite_shrink(d->base, STORE_SHRINK_FULL);
+	else
+		store_sqlite_shrink(d->base, eager ? STORE_SHRINK_EAGER : STORE_SHRINK_ROUTINE);
 }
 
 uint32_t store_disk_stalled(struct store_disk *d)

@@ -2,7 +2,8 @@
 /*
  * The store of an agent that writes much: the journal (journal.h) over the append log
  * in files and SQLite, in one folder. "store.db" is the database and "store.log" the folder of
- * the log. A database of an older version, without a log, is taken as it is; the older
+ * the log. A large database moves its rows to RocksDB, in "store.db.rocksdb".
+ * A database of an older version, without a log, is taken as it is; the older
  * version then refuses it, as it would not see what is only in the log.
  */
 #ifndef _XOS_STORE_STORE_DISK_H
@@ -23,6 +24,7 @@ struct store_disk;
  * @folder: exists, and nobody else uses these names in it
  * @table_max: bytes in memory that are not in the database, more is refused; 0: 64 MiB.
  *	The cache of the database gets a quarter as much again.
+ * @sqlite_max: size from which a database of short rows is converted to RocksDB; 0: never
  * @env: of struct store_sqlite_config
  * @flushed: the owner calls store_disk_flush() before it waits; else each write is on its way at once
  * @wakeup: called on threads of the store: store_disk_poll() has something to do
@@ -31,6 +33,7 @@ struct store_disk;
 struct store_disk_config {
 	const char *folder;
 	uint64_t table_max;
+	uint64_t sqlite_max;
 	struct env *env;
 	bool flushed;
 	void (*wakeup)(void *ctx);
@@ -129,8 +132,8 @@ uint32_t store_disk_stalled(struct store_disk *d);
  * store_disk_full() - is the disk too full for batches that add data?
  * @d: store
  *
- * The last quarter of the file system, at most 64 MiB, is reserved for the others, so that keys can
- * be deleted.
+ * The last quarter of the file system, at most 64 MiB or ROCKS_RESERVE, is reserved for the others,
+ * so that keys can be deleted.
  *
  * Return: as store_disk_refuses_all().
  */

@@ -2,8 +2,6 @@
 #include <common/store/store_sqlite.h>
 
 #include <errno.h>
-#include <fcntl.h>
-#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +11,7 @@
 
 #include <common/store/batch.h>
 #include <common/store/merge.h>
+#include <common/store/rocksdb/rocks.h>
 #include <common/store/sqlite/shrink.h>
 #include <common/store/writer.h>
 
@@ -21,6 +20,8 @@
 /* Calls of store_sqlite_shrink() that are ignored after a failed attempt. */
 #define SHRINK_BACKOFF	  60
 #define SHRINK_STEP_NS	  (200 * 1000000ULL)
+/* Bytes of an SQLite file for each row, to estimate their number. */
+#define ROW_BYTES	  256
 
 /* A batch: its items are shared with the map of what is not committed. */
 struct sqlite_batch {
@@ -34,11 +35,15 @@ struct sqlite_batch {
 /*
  * @reader and @pending belong to the loop's thread, @db and @shrink to the writer's. @turn ends
  * the transaction that reads of one turn of the loop share: it is @reading while that is open. Either
- * thread may find it @damaged. The writer publishes @used_bytes, @free_bytes, @converted, and whether
- * shrinking is @wanted, is @useful at all, or must wait for @backoff more calls.
+ * thread may find it @damaged. The writer publishes @used_bytes, @free_bytes, @rows, @converted, and
+ * whether shrinking is @wanted, is @useful at all, or must wait for @backoff more calls.
  *
  * After a compaction the writer opens @new_reader. The loop exchanges its reader for that one, and leaves
  * @old_reader to the writer, which frees the old file; gradually, unless that is @linked elsewhere.
+ *
+ * With @rocks, both threads use that instead of their connections. It has all committed rows when it is
+ * set. What an interrupted conversion has left is @swept by the first step, and not when the store is
+ * opened: if the file was lost, the journal must refuse the start before any rows are deleted.
  */
 struct store_sqlite {
 	struct store store;
@@ -54,12 +59,15 @@ struct store_sqlite {
 	_Atomic bool damaged;
 	_Atomic uint64_t used_bytes;
 	_Atomic uint64_t free_bytes;
+	_Atomic uint64_t rows;
 	_Atomic bool converted;
 	_Atomic bool wanted;
 	_Atomic bool useful;
 	_Atomic uint32_t backoff;
-	_Atomic bool eager;
+	_Atomic enum store_shrink effort;
 	struct kv_db *db;
+	struct rocks *_Atomic rocks;
+	bool swept;
 	struct shrink shrink;
 	bool linked;
 	char path[PATH_MAX];
@@ -92,31 +100,51 @@ static int commit_jobs(struct kv_db *db, struct cds_list_head *jobs)
 	return err ?: kv_db_run(db, db->commit);
 }
 
+static int commit_to_rocks(struct store_sqlite *s, struct cds_list_head *jobs)
+{
+	struct sqlite_batch *b;
+	int err;
+
+	cds_list_for_each_entry(b, jobs, job.node) {
+		for (uint32_t i = 0; i < b->n; i++)
+			rocks_write(s->rocks, b->items[i]);
+	}
+	err = rocks_commit(s->rocks);
+	return !err || err == -ENOSPC ? err : io_error(s, err);
+}
+
 static void size_publish(struct store_sqlite *s, bool wal_used)
 {
 	struct shrink_size size;
 
 	if (!s->config.journal)
 		return;
+	s->converted = s->db->format >= LONG_VALUES_FORMAT;
+	if (s->rocks) {
+		s->used_bytes = rocks_bytes(s->rocks);
+		s->free_bytes = 0;
+		s->rows = rocks_rows(s->rocks);
+		s->wanted = true;
+		return;
+	}
 	size = shrink_measure(s->db);
 	s->used_bytes = size.used;
 	s->free_bytes = size.free;
-	s->converted = s->db->format == LONG_VALUES_FORMAT;
+	s->rows = size.used / ROW_BYTES;
 	s->wanted = shrink_wanted(&s->shrink, &size, false);
 	s->useful = wal_used || shrink_wanted(&s->shrink, &size, true);
 }
 
-static int directory_sync(const char *file)
+static int writer_open(struct store_sqlite *s, char *reason)
 {
-	char path[PATH_MAX];
-	int fd, err;
+	int err = kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason);
+	struct rocks *rocks;
 
-	snprintf(path, sizeof(path), "%s", file);
-	fd = open(dirname(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return -errno;
-	err = fsync(fd) ? -errno : 0;
-	close(fd);
+	if (err || s->db->format != ROCKSDB_FORMAT)
+		return err;
+	err = rocks_open(sqlite3_db_filename(s->db->sql, "main"), false, &rocks, reason);
+	if (!err)
+		s->rocks = rocks;
 	return err;
 }
 
@@ -128,7 +156,7 @@ static int files_switch(struct store_sqlite *s)
 
 	compact_close_old(s->db);
 	s->db = NULL;
-	if (directory_sync(s->path) || kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason) ||
+	if (compact_sync_directory(s->path) || writer_open(s, reason) ||
 	    kv_db_open(&s->config, KV_DB_READER, &reader, reason))
 		return -EIO;
 	s->new_reader = reader;
@@ -138,14 +166,23 @@ static int files_switch(struct store_sqlite *s)
 /* The writer was woken without jobs. */
 static int sqlite_shrink(struct store_sqlite *s)
 {
+	bool eager = s->effort != STORE_SHRINK_ROUTINE;
 	enum shrink_result result;
 	struct stat file;
 
 	if (s->new_reader || (s->old_reader && !s->linked && !compact_trim_old(s->old_reader)))
 		return 0;
 	compact_close_old(atomic_exchange(&s->old_reader, NULL));
+	if (s->rocks) {
+		rocks_reclaim(s->rocks, eager, s->effort == STORE_SHRINK_FULL);
+		size_publish(s, false);
+		return 0;
+	}
+	if (!s->swept)
+		rocks_remove(s->path);
+	s->swept = true;
 	s->linked = stat(s->path, &file) || file.st_nlink != 1;
-	result = shrink_step(&s->shrink, s->db, s->eager);
+	result = shrink_step(&s->shrink, s->db, eager);
 	if (result == SHRINK_REPLACED && files_switch(s))
 		return -EIO;
 	if (result == SHRINK_FAILED)
@@ -164,6 +201,8 @@ static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 
 	if (cds_list_empty(jobs))
 		return sqlite_shrink(s);
+	if (s->rocks)
+		return commit_to_rocks(s, jobs);
 	err = commit_jobs(s->db, jobs);
 	if (err == -ENOSPC) {
 		shrink_abandon(&s->shrink);
@@ -238,12 +277,23 @@ static void sqlite_release(void *ctx, struct store_job *job)
 	batch_free(b);
 }
 
+static int row_get(struct kv_db *db, struct bytes key, struct buf *value)
+{
+	struct kv_row row;
+	int err;
+
+	kv_db_seek(db->get, key);
+	err = kv_db_next(db, db->get, &row) ?: kv_db_value(db, db->get, &row);
+	if (!err)
+		err = buf_append(value, row.value.data, row.value.len);
+	kv_db_reset(db, db->get);
+	return err;
+}
+
 static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 {
 	struct store_sqlite *s = sqlite_of(store);
 	const struct store_item *item;
-	struct kv_row row;
-	struct kv_db *db;
 	int err;
 
 	if (store_writer_failed(&s->writer))
@@ -252,15 +302,8 @@ static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 	if (item)
 		return item->del ? -ENOENT :
 				   buf_append(value, store_item_value(item).data, item->value_len);
-	db = read_begin(s);
-	kv_db_seek(db->get, key);
-	err = kv_db_next(db, db->get, &row) ?: kv_db_value(db, db->get, &row);
-	if (!err)
-		err = buf_append(value, row.value.data, row.value.len);
-	else if (err != -ENOENT)
-		err = io_error(s, err);
-	kv_db_reset(db, db->get);
-	return err;
+	err = s->rocks ? rocks_get(s->rocks, key, value) : row_get(read_begin(s), key, value);
+	return !err || err == -ENOENT || err == -EMSGSIZE ? err : io_error(s, err);
 }
 
 /* The end is looked for here: SQLite would read all of a long row to compare its key. */
@@ -281,10 +324,26 @@ static int merge_rows(struct kv_db *db, struct store_merge *m)
 		if (m->ended)
 			return 0;
 	}
-	if (err && err != -ENOENT)
-		return err;
-	store_merge_rest(m);
-	return 0;
+	return err == -ENOENT ? 0 : err;
+}
+
+static int rows_scan(struct kv_db *db, struct bytes from, struct store_merge *m)
+{
+	int err;
+
+	kv_db_seek(db->scan, from);
+	err = merge_rows(db, m);
+	kv_db_reset(db, db->scan);
+	return err;
+}
+
+static bool merge_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	struct store_merge *m = ctx;
+
+	if (store_merge_row(m, key))
+		store_merge_visit(m, key, value);
+	return !m->ended;
 }
 
 static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
@@ -292,17 +351,17 @@ static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
 {
 	struct store_sqlite *s = sqlite_of(store);
 	struct store_merge m = { .map = { &s->pending }, .to = to, .visit = visit, .ctx = ctx };
-	struct kv_db *db;
 	int err;
 
 	if (store_writer_failed(&s->writer))
 		return -EIO;
 	store_merge_from(&m, from);
-	db = read_begin(s);
-	kv_db_seek(db->scan, from);
-	err = merge_rows(db, &m);
-	kv_db_reset(db, db->scan);
-	return err ? io_error(s, err) : 0;
+	err = s->rocks ? rocks_scan(s->rocks, from, to, merge_visit, &m) :
+			 rows_scan(read_begin(s), from, &m);
+	if (err)
+		return io_error(s, err);
+	store_merge_rest(&m);
+	return 0;
 }
 
 static int sqlite_submit(struct store *store, const struct store_op *ops, uint32_t n,
@@ -354,7 +413,7 @@ static const struct store_ops sqlite_ops = {
 
 static int db_setup(struct store_sqlite *s, char *reason)
 {
-	int err = kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason);
+	int err = writer_open(s, reason);
 
 	if (err)
 		return err;
@@ -374,6 +433,7 @@ static void db_close(struct store_sqlite *s)
 	compact_close_old(s->old_reader);
 	/* After a failure this may be a reader of a file that has been replaced. */
 	compact_close_old(s->reader);
+	rocks_close(s->rocks);
 	kv_db_close(s->db);
 	free(s);
 }
@@ -457,14 +517,21 @@ bool store_sqlite_full(struct store_sqlite *s)
 	return store_writer_full(&s->writer);
 }
 
-void store_sqlite_shrink(struct store_sqlite *s, bool eager)
+void store_sqlite_shrink(struct store_sqlite *s, enum store_shrink effort)
 {
-	s->eager = eager;
+	bool due = s->wanted || (effort != STORE_SHRINK_ROUTINE && s->useful) || s->old_reader ||
+		   s->shrink.convert;
+
+	s->effort = effort;
 	if (s->backoff)
 		s->backoff--;
-	else if ((s->wanted || (eager && s->useful) || s->old_reader) &&
-		 !store_writer_full(&s->writer))
+	else if (due && !store_writer_full(&s->writer))
 		store_writer_kick(&s->writer);
+}
+
+void store_sqlite_convert(struct store_sqlite *s)
+{
+	s->shrink.convert = true;
 }
 
 bool store_sqlite_converted(struct store_sqlite *s)
@@ -476,8 +543,11 @@ struct store_sqlite_space store_sqlite_space(struct store_sqlite *s)
 {
 	return (struct store_sqlite_space){ .used = s->used_bytes,
 					    .free = s->free_bytes,
+					    .rows = s->rows,
 					    .compactions = s->shrink.compacted,
-					    .compactions_failed = s->shrink.abandoned };
+					    .compactions_failed = s->shrink.abandoned,
+					    .rocksdb = s->rocks,
+					    .convert_error = s->shrink.convert_error };
 }
 
 uint32_t store_sqlite_stalled(struct store_sqlite *s)

@@ -5,6 +5,9 @@
  * while it was committing the last ones, in one transaction. What is submitted
  * and not committed lies in a map in front of the database, so that reads see
  * it. Every row carries a CRC-32C of key and value.
+ *
+ * A store with a journal can move its rows to RocksDB (store_sqlite_convert()). The file then
+ * only records that, and the interface stays the same.
  */
 #ifndef _XOS_STORE_STORE_SQLITE_H
 #define _XOS_STORE_STORE_SQLITE_H
@@ -101,29 +104,51 @@ bool store_sqlite_damaged(struct store_sqlite *s);
 bool store_sqlite_full(struct store_sqlite *s);
 
 /**
+ * enum store_shrink - how much a store is to do for space
+ * @STORE_SHRINK_ROUTINE: return large amounts
+ * @STORE_SHRINK_EAGER: also small ones, and the write-ahead log
+ * @STORE_SHRINK_FULL: all that it can, because writes are refused
+ */
+enum store_shrink { STORE_SHRINK_ROUTINE, STORE_SHRINK_EAGER, STORE_SHRINK_FULL };
+
+/**
  * store_sqlite_shrink() - let the writer give free pages back to the file system, one step
  * @s: store with struct store_sqlite_config.journal
- * @eager: also if they are less than a quarter of the file, and the write-ahead log too
+ * @effort: how much
  */
-void store_sqlite_shrink(struct store_sqlite *s, bool eager);
+void store_sqlite_shrink(struct store_sqlite *s, enum store_shrink effort);
+
+/**
+ * store_sqlite_convert() - try once to move the rows to RocksDB
+ * @s: store with struct store_sqlite_config.journal
+ *
+ * The work is done in the steps of store_sqlite_shrink(), while reads and writes continue.
+ */
+void store_sqlite_convert(struct store_sqlite *s);
 
 /**
  * struct store_sqlite_space - the file of a store with a journal, as of the last commit
- * @used: bytes of the pages in use
- * @free: bytes of the others
- * @compactions: times that it was replaced by a compact copy
+ * @used: bytes of the pages in use, or of RocksDB's tables
+ * @free: bytes of the other pages
+ * @rows: a rough estimate
+ * @compactions: times that it was replaced by a compact copy, or converted
  * @compactions_failed: copies that were abandoned
+ * @rocksdb: the rows are in RocksDB
+ * @convert_error: why the last conversion failed: -ENOSPC, -ELIBACC or another error; or 0
  */
 struct store_sqlite_space {
 	uint64_t used;
 	uint64_t free;
+	uint64_t rows;
 	uint64_t compactions;
 	uint64_t compactions_failed;
+	bool rocksdb;
+	int convert_error;
 };
 
 struct store_sqlite_space store_sqlite_space(struct store_sqlite *s);
 
-/* Does the database durably have the format for long values, which allows patches in its journal? */
+/* Does the database durably have a format that allows patches in its journal? */
 bool store_sqlite_converted(struct store_sqlite *s);
 
 /**

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/store/sqlite/compact.h>
 
+#include <fcntl.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/store/rocksdb/rocks.h>
 #include <common/store/writer.h>
 
 #define COPY_SUFFIX ".compact"
@@ -13,10 +16,15 @@
 #define SYNC_BYTES  (8ULL * 1024 * 1024)
 #define TRIM_BYTES  (64LL * 1024 * 1024)
 
-/* @copy has exactly the rows before @next, or all rows if it is @complete. */
+/*
+ * @copy has exactly the rows before @next, or all rows if it is @complete. In a conversion they are in
+ * @rocks instead, whose directory is @temporary until the file refers to it.
+ */
 struct compaction {
 	const char *target;
 	struct kv_db *copy;
+	struct rocks *rocks;
+	bool temporary;
 	bool complete;
 	size_t next_len;
 	uint8_t next[STORE_KEY_MAX];
@@ -34,7 +42,16 @@ void compact_clean(const char *path)
 	}
 }
 
-int compact_begin(const struct store_sqlite_config *config, struct compaction **out)
+static int conversion_begin(struct compaction *c, char *reason)
+{
+	char sql[32];
+
+	c->temporary = true;
+	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", ROCKSDB_FORMAT);
+	return kv_db_exec(c->copy, sql) ?: rocks_open(c->target, true, &c->rocks, reason);
+}
+
+int compact_begin(const struct store_sqlite_config *config, bool convert, struct compaction **out)
 {
 	struct compaction *c = calloc(1, sizeof(*c));
 	struct store_sqlite_config copy = *config;
@@ -48,6 +65,8 @@ int compact_begin(const struct store_sqlite_config *config, struct compaction **
 	copy.path = c->path;
 	/* Rows of an earlier copy that could not be deleted must not return. */
 	err = access(c->path, F_OK) ? kv_db_open(&copy, KV_DB_SCRATCH, &c->copy, reason) : -EEXIST;
+	if (!err && convert)
+		err = conversion_begin(c, reason);
 	if (err)
 		compact_end(c);
 	else
@@ -58,9 +77,34 @@ int compact_begin(const struct store_sqlite_config *config, struct compaction **
 /* The log may have patches as soon as @from has their format, so the copy needs it too. */
 static int copy_begin(struct compaction *c, const struct kv_db *from)
 {
-	int err = from->format == LONG_VALUES_FORMAT ? kv_db_convert(c->copy, UINT64_MAX) : 0;
+	int err = 0;
 
+	if (c->rocks)
+		return 0;
+	if (from->format == LONG_VALUES_FORMAT)
+		err = kv_db_convert(c->copy, UINT64_MAX);
 	return err ?: kv_db_run(c->copy, c->copy->begin);
+}
+
+static int copy_put(struct compaction *c, const struct kv_row *row)
+{
+	if (!c->rocks)
+		return kv_db_put(c->copy, row);
+	rocks_put(c->rocks, row->key, row->value);
+	return 0;
+}
+
+static int copy_write(struct compaction *c, const struct store_item *item)
+{
+	if (!c->rocks)
+		return kv_db_write(c->copy, item);
+	rocks_write(c->rocks, item);
+	return 0;
+}
+
+static int copy_commit(struct compaction *c)
+{
+	return c->rocks ? rocks_commit(c->rocks) : kv_db_run(c->copy, c->copy->commit);
 }
 
 /* Return: -ENOENT after the last row of @from, or 0 with the key of the next one in @row. */
@@ -72,7 +116,7 @@ static int rows_copy(struct compaction *c, struct kv_db *from, uint64_t end_ns, 
 		err = kv_db_value(from, from->scan, row);
 		if (err)
 			return err;
-		if (kv_db_put(c->copy, row))
+		if (copy_put(c, row))
 			return -EIO;
 		bytes += row->key.len + row->value.len;
 		err = kv_db_next(from, from->scan, row);
@@ -99,7 +143,7 @@ static int part_copy(struct compaction *c, struct kv_db *from, uint64_t end_ns)
 	kv_db_reset(from, from->scan);
 	if (err && !c->complete)
 		return err;
-	return kv_db_run(c->copy, c->copy->commit) ? -EIO : 0;
+	return copy_commit(c) ? -EIO : 0;
 }
 
 int compact_step(struct compaction *c, struct kv_db *from, uint64_t end_ns)
@@ -123,13 +167,15 @@ int compact_mirror(struct compaction *c, const struct kv_db *from, struct store_
 	for (uint32_t i = 0; i < n && !err; i++) {
 		if (c->complete ||
 		    bytes_cmp(store_item_key(items[i]), bytes_of(c->next, c->next_len)) < 0)
-			err = kv_db_write(c->copy, items[i]);
+			err = copy_write(c, items[i]);
 	}
-	return err ?: kv_db_run(c->copy, c->copy->commit);
+	return err ?: copy_commit(c);
 }
 
 uint64_t compact_bytes(struct compaction *c)
 {
+	if (c->rocks)
+		return rocks_bytes(c->rocks);
 	return kv_db_number(c->copy, "PRAGMA page_count") *
 	       kv_db_number(c->copy, "PRAGMA page_size");
 }
@@ -146,15 +192,32 @@ static int wal_empty(struct kv_db *db)
 	return wal->pMethods->xSync(wal, SQLITE_SYNC_FULL) ? -EIO : 0;
 }
 
+int compact_sync_directory(const char *path)
+{
+	char copy[PATH_MAX];
+	int fd, err;
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	err = fsync(fd) ? -errno : 0;
+	close(fd);
+	return err;
+}
+
 int compact_install(struct compaction *c, struct kv_db *from)
 {
 	int err = c->complete ? kv_db_exec(c->copy, "PRAGMA journal_mode = WAL") : -EINVAL;
 
 	kv_db_close(c->copy);
 	c->copy = NULL;
-	if (err || wal_empty(from))
+	if (err || (c->rocks && compact_sync_directory(c->target)) || wal_empty(from))
 		return -EIO;
-	return rename(c->path, c->target) ? -errno : 0;
+	if (rename(c->path, c->target))
+		return -errno;
+	c->temporary = false;
+	return 0;
 }
 
 /* The last connection to a file would otherwise delete the write-ahead log, which is the new file's. */
@@ -181,5 +244,8 @@ void compact_end(struct compaction *c)
 		return;
 	kv_db_close(c->copy);
 	compact_clean(c->target);
+	rocks_close(c->rocks);
+	if (c->temporary)
+		rocks_remove(c->target);
 	free(c);
 }

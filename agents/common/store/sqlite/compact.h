@@ -3,6 +3,8 @@
  * Compaction: the rows of a database are copied to a new file in key order, a part at a time, and that
  * file then takes its name. Changes of keys that have been copied go to both files. All of it runs on
  * the writer's thread. After any error the caller ends the compaction, and the database is as it was.
+ *
+ * A conversion is a compaction that copies the rows to RocksDB. Its new file only records that.
  */
 #ifndef _XOS_STORE_COMPACT_H
 #define _XOS_STORE_COMPACT_H
@@ -15,7 +17,7 @@ struct compaction;
 void compact_clean(const char *path);
 
 /* @config must outlast the compaction. Return: 0 or a negative errno. */
-int compact_begin(const struct store_sqlite_config *config, struct compaction **out);
+int compact_begin(const struct store_sqlite_config *config, bool convert, struct compaction **out);
 
 /*
  * Copy at least one row of @from, and further ones until CLOCK_MONOTONIC reaches @end_ns.
@@ -37,6 +39,9 @@ uint64_t compact_bytes(struct compaction *c);
  */
 int compact_install(struct compaction *c, struct kv_db *from);
 void compact_close_old(struct kv_db *db);
+
+/* Sync the directory that has the file @path. Return: 0 or a negative errno. */
+int compact_sync_directory(const char *path);
 
 /*
  * Cut a piece off the old file of @db, its last connection. Freeing gigabytes at once would delay all

@@ -7,6 +7,9 @@
 #include <common/store/sqlite/long_values.h>
 #include <common/store/store_sqlite.h>
 
+/* The file has no rows: they are in RocksDB (rocksdb/rocks.h). Its journal may have patches. */
+#define ROCKSDB_FORMAT 6
+
 /**
  * enum kv_db_role - what a connection is for
  * @KV_DB_WRITER: creates the database or checks its format; commits are durable

@@ -3,6 +3,8 @@
 
 #include <sys/statvfs.h>
 
+#include <common/base/minmax.h>
+#include <common/store/rocksdb/rocks.h>
 #include <common/store/writer.h>
 
 #define MIB	       (1024ULL * 1024)
@@ -85,7 +87,7 @@ static enum shrink_result pages_release(struct kv_db *db, struct shrink_size siz
 /* Has the disk space for the rest of a copy? One that has begun may use half of what was spared. */
 static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
 {
-	uint64_t spared = size->used < SPACE_SPARED ? size->used : SPACE_SPARED;
+	uint64_t spared = s->converting ? 2 * ROCKS_RESERVE : min_u64(size->used, SPACE_SPARED);
 	uint64_t copied = s->compaction ? compact_bytes(s->compaction) : 0;
 	uint64_t rest = size->used > copied ? size->used - copied : 0;
 	struct statvfs fs;
@@ -95,10 +97,25 @@ static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
 	return (uint64_t)fs.f_bavail * fs.f_frsize >= rest + (copied ? spared / 2 : spared);
 }
 
+/* Shall a compaction begin? This also decides whether it is a conversion. */
+static bool compaction_due(struct shrink *s, const struct shrink_size *size, uint64_t now_ns)
+{
+	s->converting = atomic_exchange(&s->convert, false);
+	if (now_ns < s->retry_ns)
+		return false;
+	if (s->converting && !copy_fits(s, size)) {
+		s->convert_error = -ENOSPC;
+		s->converting = false;
+	}
+	return s->converting || (compaction_pays(size) && copy_fits(s, size));
+}
+
 static void compaction_end(struct shrink *s, int err)
 {
 	compact_end(s->compaction);
 	s->compaction = NULL;
+	if (s->converting)
+		s->convert_error = err;
 	if (!err) {
 		s->compacted++;
 		s->failures = 0;
@@ -117,7 +134,7 @@ static enum shrink_result compaction_step(struct shrink *s, struct kv_db *db,
 	if (s->compaction)
 		err = copy_fits(s, size) ? 0 : -ENOSPC;
 	else
-		err = compact_begin(s->config, &s->compaction);
+		err = compact_begin(s->config, s->converting, &s->compaction);
 	if (!err)
 		err = compact_step(s->compaction, db, end_ns);
 	if (err == -EAGAIN)
@@ -152,8 +169,7 @@ enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager)
 	if (start < s->next_ns)
 		return SHRINK_OK;
 	size = shrink_measure(db);
-	if (s->compaction ||
-	    (start >= s->retry_ns && compaction_pays(&size) && copy_fits(s, &size)))
+	if (s->compaction || compaction_due(s, &size, start))
 		result = compaction_step(s, db, &size, start + s->step_ns);
 	else
 		result = pages_release(db, size, start + s->step_ns);

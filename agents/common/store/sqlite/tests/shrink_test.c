@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 
 #include <common/base/rng.h>
+#include <common/store/rocksdb/rocks.h>
 #include <common/store/sqlite/shrink.h>
 #include <common/store/tests/test_disk.h>
 
@@ -264,7 +265,7 @@ static void write_through_compaction(void)
 {
 	for (uint32_t n = 2; !store_sqlite_space(store).compactions || deleted_files_open(); n++) {
 		assert_true(n < 100000);
-		store_sqlite_shrink(store, true);
+		store_sqlite_shrink(store, STORE_SHRINK_EAGER);
 		store_write(n % KEYS, n);
 		assert_true(has_write(n % KEYS, n));
 	}
@@ -295,24 +296,34 @@ static void test_hard_link_keeps_the_old_file(void **state)
 	assert_true(file.st_size > 70 << 20);
 }
 
-/* Closing the old file must not delete the write-ahead log of the new one. */
-static void test_killed_after_compaction(void **state)
+static void run_and_kill(void (*child)(void))
 {
 	int status;
 	pid_t pid;
 
-	fill(OLDER, 2);
 	kv_db_close(db);
 	db = NULL;
 	pid = fork();
 	if (!pid) {
-		store_open();
-		write_through_compaction();
-		store_write(0, 777777);
+		child();
 		raise(SIGKILL);
 	}
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_true(WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL);
+}
+
+static void compact_while_writing(void)
+{
+	store_open();
+	write_through_compaction();
+	store_write(0, 777777);
+}
+
+/* Closing the old file must not delete the write-ahead log of the new one. */
+static void test_killed_after_compaction(void **state)
+{
+	fill(OLDER, 2);
+	run_and_kill(compact_while_writing);
 	store_open();
 	assert_true(has_write(0, 777777));
 }
@@ -337,6 +348,121 @@ static void test_killed_during_compaction(void **state)
 	assert_written();
 }
 
+/* --- conversion to RocksDB ----------------------------------------------------------- */
+
+static bool rocksdb_exists(void)
+{
+	char name[sizeof(path) + 16];
+
+	snprintf(name, sizeof(name), "%s" ROCKS_SUFFIX, path);
+	return !access(name, F_OK);
+}
+
+static void conversion_begin(void)
+{
+	shrink.convert = true;
+	assert_int_equal(step(), SHRINK_OK);
+	assert_true(rocksdb_exists());
+}
+
+static void convert_one_row(void)
+{
+	db_open();
+	conversion_begin();
+}
+
+static void convert_while_writing(void)
+{
+	store_open();
+	store_sqlite_convert(store);
+	write_through_compaction();
+	assert_true(store_sqlite_space(store).rocksdb);
+	store_write(0, 777777);
+}
+
+static void test_killed_during_conversion(void **state)
+{
+	fill("", 0);
+	run_and_kill(convert_one_row);
+	store_open();
+	assert_false(store_sqlite_space(store).rocksdb);
+	assert_true(rocksdb_exists());
+	assert_written();
+	for (uint32_t n = 2; rocksdb_exists(); n++) {
+		assert_true(n < 100000);
+		store_sqlite_shrink(store, STORE_SHRINK_EAGER);
+		store_write(0, n);
+	}
+}
+
+static void test_killed_after_conversion(void **state)
+{
+	fill("", 0);
+	run_and_kill(convert_while_writing);
+	store_open();
+	assert_true(store_sqlite_space(store).rocksdb && has_write(0, 777777));
+}
+
+static void test_writes_during_conversion(void **state)
+{
+	uint32_t steps = 0;
+	struct rng rng;
+
+	rng_seed(&rng, 1);
+	fill("", 0);
+	conversion_begin();
+	while (step() != SHRINK_REPLACED) {
+		assert_true(++steps < 2 * KEYS);
+		db_write((steps + (uint32_t)rng_below(&rng, 4)) % KEYS, 2 * steps);
+		db_write((uint32_t)rng_below(&rng, KEYS), 2 * steps + 1);
+	}
+	assert_true(steps > KEYS / 2);
+	reopen_compacted();
+	assert_int_equal(db->format, ROCKSDB_FORMAT);
+	assert_int_equal(kv_db_number(db, "SELECT count(*) FROM kv"), 0);
+	store_open();
+	assert_written();
+}
+
+static void test_reads_follow_the_conversion(void **state)
+{
+	fill(OLDER, 70);
+	convert_while_writing();
+	assert_written();
+	store_open();
+	assert_true(store_sqlite_converted(store));
+	assert_written();
+}
+
+static void test_conversion_leaves_the_reserve(void **state)
+{
+	fill("", 0);
+	disk_free = 2 * ROCKS_RESERVE;
+	shrink.convert = true;
+	assert_int_equal(step(), SHRINK_OK);
+	assert_false(rocksdb_exists());
+	assert_int_equal(shrink.convert_error, -ENOSPC);
+
+	disk_free = UINT32_MAX;
+	conversion_begin();
+	disk_free = ROCKS_RESERVE;
+	assert_int_equal(step(), SHRINK_OK);
+	assert_false(rocksdb_exists() || copy_exists());
+	store_open();
+	assert_written();
+}
+
+static void test_damaged_row_is_not_converted(void **state)
+{
+	fill("", 0);
+	assert_int_equal(kv_db_exec(db, "UPDATE kv SET c = c + 1 WHERE k = CAST('00100' AS BLOB)"),
+			 0);
+	conversion_begin();
+	shrink.step_ns = 1000 * ENV_SEC;
+	assert_int_equal(step(), SHRINK_DAMAGED);
+	assert_false(rocksdb_exists());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -349,6 +475,14 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_hard_link_keeps_the_old_file, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_killed_after_compaction, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_killed_during_compaction, setup, teardown),
+		/* These two fork, so they come before RocksDB has started its threads. */
+		cmocka_unit_test_setup_teardown(test_killed_during_conversion, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_killed_after_conversion, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_writes_during_conversion, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_reads_follow_the_conversion, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_conversion_leaves_the_reserve, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_damaged_row_is_not_converted, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

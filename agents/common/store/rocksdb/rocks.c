@@ -1,0 +1,385 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/store/rocksdb/rocks.h>
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <common/store/rocksdb/library.h>
+#include <common/store/store_sqlite.h>
+
+/* A file with this many deletes among twice as many adjacent rows is compacted, level by level. */
+#define DELETES_DENSE 128
+/* Scans step over the deletes in the memtable, so it is flushed when it has this many. */
+#define DELETES_FLUSH 4096
+/* Free space that a commit leaves for a flush of the memtable, and that opening needs. */
+#define COMMIT_BYTES  (16ULL * 1024 * 1024)
+#define OPEN_BYTES    (1024ULL * 1024)
+#define LEVELS	      7
+
+/* clang-format off */
+static const char tuning[] =
+	/* Small buffers and files bound the memory, and the space that a compaction needs. */
+	"write_buffer_size=8M;max_write_buffer_number=2;"
+	"target_file_size_base=16M;max_compaction_bytes=320M;"
+	"level_compaction_dynamic_level_bytes=true;"
+	"max_bytes_for_level_base=192M;max_bytes_for_level_multiplier=10;"
+	/* Writes slow down long before they stop, because a stop looks like a hung disk. */
+	"level0_file_num_compaction_trigger=8;"
+	"level0_slowdown_writes_trigger=24;level0_stop_writes_trigger=256;"
+	/* Nearly every write reads a row, which would decompress a block. */
+	"compression=kNoCompression;"
+	/* Output reaches the disk gradually, or its sync would delay those of the journal. */
+	"bytes_per_sync=1M;"
+	/* The store's own Bloom filter answers for absent keys, so the last level needs none. */
+	"optimize_filters_for_hits=true;"
+	"memtable_whole_key_filtering=true;memtable_prefix_bloom_size_ratio=0.02;"
+	/*
+	 * Each open file has its index in memory, about 50 KiB, and this limit bounds them all. Indexes
+	 * in the block cache would make a read twice as expensive.
+	 */
+	"max_open_files=2048;"
+	"block_based_table_factory={block_cache=4M;index_block_restart_interval=8;"
+		"filter_policy=bloomfilter:10:false};"
+	/* Opening needs almost no disk space. */
+	"avoid_flush_during_recovery=true;allow_fallocate=false;"
+	/* A damaged write-ahead log ends there. The journal replays the rest, or detects the gap. */
+	"wal_recovery_mode=kPointInTimeRecovery;"
+	"max_manifest_file_size=4M;"
+	/* Debian's build of 7.8 aborts if it cannot write its file LOG, so only the start goes there. */
+	"info_log_level=HEADER_LEVEL;keep_log_file_num=1;"
+	"stats_dump_period_sec=0;stats_persist_period_sec=0";
+/* clang-format on */
+
+/**
+ * struct rocks - an open database
+ * @lib: the library
+ * @db: its handle
+ * @getting: options of a point read
+ * @scanning: options of a scan; the members below belong to the writing thread
+ * @writing: options of a commit
+ * @flushing: options of a flush
+ * @batch: changes since the last commit, or NULL
+ * @batch_bytes: its keys and values
+ * @deletes: rows deleted since rocks_reclaim() last flushed the memtable
+ * @changes: rows changed since it last began to compact all levels
+ * @levels_left: rounds that this compaction may still need
+ * @directory: of the database
+ */
+struct rocks {
+	const struct rocksdb_library *lib;
+	rocksdb_t *db;
+	rocksdb_readoptions_t *getting;
+	rocksdb_readoptions_t *scanning;
+	rocksdb_writeoptions_t *writing;
+	rocksdb_flushoptions_t *flushing;
+	rocksdb_writebatch_t *batch;
+	uint64_t batch_bytes;
+	uint64_t deletes;
+	uint64_t changes;
+	uint32_t levels_left;
+	char directory[PATH_MAX];
+};
+
+/* The C interface reports a status only as text, which this frees. */
+static int status_take(const struct rocks *r, char *status)
+{
+	static const char corrupt[] = "Corruption:";
+	int err = -EIO;
+
+	if (!status)
+		return 0;
+	if (!strncmp(status, corrupt, sizeof(corrupt) - 1))
+		err = -EBADMSG;
+	else if (strstr(status, "No space left on device"))
+		err = -ENOSPC;
+	r->lib->free(status);
+	return err;
+}
+
+static const char *chars(struct bytes b)
+{
+	return b.len ? (const char *)b.data : "";
+}
+
+static bool disk_lacks(const char *directory, uint64_t bytes)
+{
+	struct statvfs fs;
+
+	return !statvfs(directory, &fs) && fs.f_blocks &&
+	       (uint64_t)fs.f_bavail * fs.f_frsize < bytes;
+}
+
+static uint64_t property(struct rocks *r, const char *name)
+{
+	uint64_t value = 0;
+
+	return r->lib->property_int(r->db, name, &value) ? 0 : value;
+}
+
+/* --- reading ----------------------------------------------------------------------- */
+
+int rocks_get(struct rocks *r, struct bytes key, struct buf *value)
+{
+	char *status = NULL;
+	rocksdb_pinnableslice_t *found =
+		r->lib->get_pinned(r->db, r->getting, chars(key), key.len, &status);
+	const char *data;
+	size_t len;
+	int err;
+
+	if (!found)
+		return status_take(r, status) ?: -ENOENT;
+	data = r->lib->pinnableslice_value(found, &len);
+	err = buf_append(value, data, len);
+	r->lib->pinnableslice_destroy(found);
+	return err;
+}
+
+int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_fn visit, void *ctx)
+{
+	const struct rocksdb_library *lib = r->lib;
+	rocksdb_iterator_t *it;
+	char *status = NULL;
+
+	if (to.len && bytes_cmp(from, to) >= 0)
+		return 0;
+	/* With a bound, the search for the next row does not step over deleted rows beyond it. */
+	lib->readoptions_set_iterate_upper_bound(r->scanning, to.len ? chars(to) : NULL, to.len);
+	it = lib->create_iterator(r->db, r->scanning);
+	for (lib->iter_seek(it, chars(from), from.len); lib->iter_valid(it); lib->iter_next(it)) {
+		struct bytes key, value;
+
+		key.data = (const uint8_t *)lib->iter_key(it, &key.len);
+		value.data = (const uint8_t *)lib->iter_value(it, &value.len);
+		if (!visit(ctx, key, value))
+			break;
+	}
+	lib->iter_get_error(it, &status);
+	lib->iter_destroy(it);
+	return status_take(r, status);
+}
+
+/* --- writing ----------------------------------------------------------------------- */
+
+static rocksdb_writebatch_t *batch_for_change(struct rocks *r, size_t bytes)
+{
+	if (!r->batch)
+		r->batch = r->lib->writebatch_create();
+	r->batch_bytes += bytes;
+	r->changes++;
+	return r->batch;
+}
+
+void rocks_put(struct rocks *r, struct bytes key, struct bytes value)
+{
+	r->lib->writebatch_put(batch_for_change(r, key.len + value.len), chars(key), key.len,
+			       chars(value), value.len);
+}
+
+void rocks_write(struct rocks *r, const struct store_item *item)
+{
+	struct bytes key = store_item_key(item);
+
+	if (!item->del) {
+		rocks_put(r, key, store_item_value(item));
+		return;
+	}
+	r->lib->writebatch_delete(batch_for_change(r, key.len), chars(key), key.len);
+	r->deletes++;
+}
+
+/* RocksDB 7.8 cannot always recover from a failed write to its log, so the space is checked first. */
+int rocks_commit(struct rocks *r)
+{
+	char *status = NULL;
+	bool full;
+
+	if (!r->batch)
+		return 0;
+	full = disk_lacks(r->directory, r->batch_bytes + COMMIT_BYTES);
+	if (!full)
+		r->lib->write(r->db, r->writing, r->batch, &status);
+	r->lib->writebatch_destroy(r->batch);
+	r->batch = NULL;
+	r->batch_bytes = 0;
+	return full ? -ENOSPC : status_take(r, status);
+}
+
+/* --- reclaiming space -------------------------------------------------------------- */
+
+/* RocksDB keeps a lasting error for the next commit, so the results of these calls are not needed. */
+static void memtable_flush(struct rocks *r)
+{
+	char *status = NULL;
+
+	r->lib->flush(r->db, r->flushing, &status);
+	status_take(r, status);
+	r->deletes = 0;
+}
+
+static void levels_compact_once(struct rocks *r)
+{
+	char *status = NULL;
+
+	r->lib->suggest_compact_range(r->db, NULL, 0, NULL, 0, &status);
+	status_take(r, status);
+	r->levels_left--;
+}
+
+void rocks_reclaim(struct rocks *r, bool eager, bool full)
+{
+	/*
+	 * A file that overlaps no other moves to the last level with its deletes. RocksDB looks for
+	 * such files only when a snapshot is released.
+	 */
+	r->lib->release_snapshot(r->db, r->lib->create_snapshot(r->db));
+	/* A flush would wait for compactions that are behind. */
+	if (property(r, "rocksdb.compaction-pending") ||
+	    property(r, "rocksdb.num-running-compactions"))
+		return;
+	if (r->levels_left) {
+		levels_compact_once(r);
+	} else if (full && r->changes >= DELETES_DENSE) {
+		memtable_flush(r);
+		r->changes = 0;
+		r->levels_left = LEVELS - 1;
+	} else if (r->deletes >= (eager ? DELETES_DENSE : DELETES_FLUSH)) {
+		memtable_flush(r);
+	}
+}
+
+uint64_t rocks_bytes(struct rocks *r)
+{
+	return property(r, "rocksdb.total-sst-files-size");
+}
+
+uint64_t rocks_rows(struct rocks *r)
+{
+	return property(r, "rocksdb.estimate-num-keys");
+}
+
+/* --- opening and closing ----------------------------------------------------------- */
+
+/* The library's threads inherit the signal mask. Return: its status. */
+static char *db_open(struct rocks *r, bool create)
+{
+	const struct rocksdb_library *lib = r->lib;
+	rocksdb_options_t *defaults = lib->options_create(), *options = lib->options_create();
+	char *status = NULL;
+	sigset_t all, old;
+
+	lib->get_options_from_string(defaults, tuning, options, &status);
+	lib->options_add_compact_on_deletion_collector_factory(options, 2 * (size_t)DELETES_DENSE,
+							       DELETES_DENSE);
+	lib->options_set_create_if_missing(options, create);
+	lib->options_set_error_if_exists(options, create);
+	sigfillset(&all);
+	pthread_sigmask(SIG_SETMASK, &all, &old);
+	if (!status)
+		r->db = lib->open(options, r->directory, &status);
+	pthread_sigmask(SIG_SETMASK, &old, NULL);
+	lib->options_destroy(options);
+	lib->options_destroy(defaults);
+	return status;
+}
+
+/* A file that is missing is damage; one that cannot be read for another reason is not. */
+static int open_error(const struct rocks *r, bool create, char *status)
+{
+	bool missing = strstr(status, "No such file or directory") ||
+		       strstr(status, "does not exist");
+	bool refused = strstr(status, "Permission denied") || strstr(status, "Too many open files");
+	int err = status_take(r, status);
+
+	if (refused)
+		return -EIO;
+	return missing && !create ? -EBADMSG : err;
+}
+
+static int db_setup(struct rocks *r, const char *file, bool create, char *reason)
+{
+	char *status;
+
+	snprintf(r->directory, sizeof(r->directory), "%s" ROCKS_SUFFIX, file);
+	if (disk_lacks(r->directory, OPEN_BYTES)) {
+		snprintf(reason, STORE_REASON_MAX,
+			 "%s" ROCKS_SUFFIX ": the disk is full; free 1 MiB to open it", file);
+		return -ENOSPC;
+	}
+	status = db_open(r, create);
+	if (!status)
+		return 0;
+	snprintf(reason, STORE_REASON_MAX, "%s" ROCKS_SUFFIX ": %s", file, status);
+	return open_error(r, create, status);
+}
+
+int rocks_open(const char *file, bool create, struct rocks **out, char *reason)
+{
+	const struct rocksdb_library *lib = rocksdb_library_load(reason);
+	struct rocks *r;
+	int err;
+
+	if (!lib)
+		return -ELIBACC;
+	r = calloc(1, sizeof(*r));
+	if (!r) {
+		snprintf(reason, STORE_REASON_MAX, "out of memory");
+		return -ENOMEM;
+	}
+	r->lib = lib;
+	err = db_setup(r, file, create, reason);
+	if (err) {
+		free(r);
+		return err;
+	}
+	r->getting = lib->readoptions_create();
+	r->scanning = lib->readoptions_create();
+	r->writing = lib->writeoptions_create();
+	r->flushing = lib->flushoptions_create();
+	/* The store caches single rows itself. */
+	lib->readoptions_set_fill_cache(r->getting, false);
+	lib->writeoptions_set_sync(r->writing, true);
+	/* The log may have brought changes back into the memtable. */
+	r->deletes = property(r, "rocksdb.num-deletes-active-mem-table");
+	r->changes = DELETES_DENSE;
+	*out = r;
+	return 0;
+}
+
+void rocks_close(struct rocks *r)
+{
+	if (!r)
+		return;
+	r->lib->close(r->db);
+	if (r->batch)
+		r->lib->writebatch_destroy(r->batch);
+	r->lib->readoptions_destroy(r->getting);
+	r->lib->readoptions_destroy(r->scanning);
+	r->lib->writeoptions_destroy(r->writing);
+	r->lib->flushoptions_destroy(r->flushing);
+	free(r);
+}
+
+void rocks_remove(const char *file)
+{
+	char path[PATH_MAX];
+	const struct dirent *entry;
+	DIR *directory;
+
+	snprintf(path, sizeof(path), "%s" ROCKS_SUFFIX, file);
+	directory = opendir(path);
+	if (!directory)
+		return;
+	while ((entry = readdir(directory)))
+		unlinkat(dirfd(directory), entry->d_name, 0);
+	closedir(directory);
+	rmdir(path);
+}
