@@ -9,9 +9,9 @@ set -eu
 . "$(dirname "$0")/lib/filled.sh"
 dir=$top/build/bench-grid
 keys=$((1000 * ops))
-# About three flushes of the table.
-count=$((50 * ops))
-turns=100
+# About 16 flushes of the table, and four compactions of RocksDB's first level.
+count=$((100 * ops))
+turns=200
 
 peer_has redis-benchmark || exit 1
 
@@ -55,8 +55,8 @@ alternate() { # turns
 
 grid_filled "$dir" $keys
 grid_filled "$dir-small" $((keys / 10))
-# The tables are partly filled at the start, as they are at the end.
-alternate $((turns / 5))
+# The tables and RocksDB's upper levels hold random keys at the start, as they do at the end.
+alternate $((turns / 2))
 large=$(used "$dir") small=$(used "$dir-small")
 alternate $turns
 rows=$(cost growth "$dir" "$large" && cost growth_small "$dir-small" "$small")
