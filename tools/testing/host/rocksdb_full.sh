@@ -12,12 +12,11 @@ fi
 
 export XOS_BIN=$top/build/release/bin
 disk=$XOS_TMP/disk
-g=$disk/grid
 keys=30000
 mkdir -p "$disk"
 mount -t tmpfs -o size=900m tmpfs "$disk" 2>/dev/null || skip_all "mounting a tmpfs needs root"
 # shellcheck disable=SC2016 # expanded at the end
-at_exit 'grid kill 0; umount -l "$disk"'
+at_exit 'grid kill 0; umount -l "$g/0/data" "$disk"'
 
 value=$(head -c 60000 /dev/zero | tr '\0' v)
 is_full() { ctl 0 status | grep 'the disk is full'; }
@@ -37,7 +36,12 @@ busy() { [ "$(tables_kib 0)" -gt 100000 ]; }
 shrunk() { [ "$(tables_kib 0)" -lt 30000 ]; }
 
 grid up 1 --replicas 1 >/dev/null || bail "no grid"
-run_ok "a node is filled" keys_set 0 short $keys
+grid kill 0
+cp -a "$g/0/data" "$disk"
+mount --bind "$disk/data" "$g/0/data"
+grid start 0 >/dev/null
+run_ok "a node serves" wait_until 60 ctl 0 key put short:1 1
+run_ok "it is filled" keys_set 0 short $keys
 run_ok "on a small disk it postpones the conversion" wait_until 60 logged 0 'postponed: it needs free disk space'
 mount -o remount,size=1200m "$disk"
 run_ok "on a larger one it converts" wait_until 120 converted 0
@@ -63,6 +67,7 @@ rm "$disk/other"
 run_ok "it recovers without a restart" wait_until 60 not_full
 run_ok "and accepts writes" wait_until 60 keys_set 0 last $keys
 run_fail "the store never failed" logged 0 'store failed'
-run_ok "it restarts again" restart
+cat /dev/zero >"$disk/other" 2>/dev/null
+run_ok "it restarts on a disk without any space" restart
 is "$(for set in short more last; do keys_wrong 0 $set $keys; done | xargs)" "0 0 0" "no key is lost"
 done_testing

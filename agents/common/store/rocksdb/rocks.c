@@ -19,8 +19,11 @@
 #define DELETES_DENSE 128
 /* Scans step over the deletes in the memtable, so it is flushed when it has this many. */
 #define DELETES_FLUSH 4096
-/* Free space that a commit leaves for a flush of the memtable, and that opening needs. */
+/* Free space that a commit leaves for a flush of the memtable. */
 #define COMMIT_BYTES  (16ULL * 1024 * 1024)
+/* Opening writes files, and perhaps the memtables. On a full disk it uses the space of this file. */
+#define SPARE_NAME    "/spare-space"
+#define SPARE_BYTES   (20ULL * 1024 * 1024)
 #define OPEN_BYTES    (1024ULL * 1024)
 #define LEVELS	      7
 
@@ -71,6 +74,7 @@ static const char tuning[] =
  * @deletes: rows deleted since rocks_reclaim() last flushed the memtable
  * @changes: rows changed since it last began to compact all levels
  * @levels_left: rounds that this compaction may still need
+ * @spare: SPARE_NAME has its space
  * @directory: of the database
  */
 struct rocks {
@@ -85,6 +89,7 @@ struct rocks {
 	uint64_t deletes;
 	uint64_t changes;
 	uint32_t levels_left;
+	bool spare;
 	char directory[PATH_MAX];
 };
 
@@ -234,8 +239,32 @@ static void levels_compact_once(struct rocks *r)
 	r->levels_left--;
 }
 
+static void spare_allocate(struct rocks *r)
+{
+	char path[sizeof(r->directory) + sizeof(SPARE_NAME)];
+	int fd;
+
+	if (r->spare || disk_lacks(r->directory, 4 * SPARE_BYTES))
+		return;
+	snprintf(path, sizeof(path), "%s" SPARE_NAME, r->directory);
+	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return;
+	r->spare = !posix_fallocate(fd, 0, SPARE_BYTES);
+	close(fd);
+}
+
+static void spare_release(struct rocks *r)
+{
+	char path[sizeof(r->directory) + sizeof(SPARE_NAME)];
+
+	snprintf(path, sizeof(path), "%s" SPARE_NAME, r->directory);
+	unlink(path);
+}
+
 void rocks_reclaim(struct rocks *r, bool eager, bool full)
 {
+	spare_allocate(r);
 	/*
 	 * A file that overlaps no other moves to the last level with its deletes. RocksDB looks for
 	 * such files only when a snapshot is released.
@@ -309,6 +338,8 @@ static int db_setup(struct rocks *r, const char *file, bool create, char *reason
 	char *status;
 
 	snprintf(r->directory, sizeof(r->directory), "%s" ROCKS_SUFFIX, file);
+	if (disk_lacks(r->directory, SPARE_BYTES))
+		spare_release(r);
 	if (disk_lacks(r->directory, OPEN_BYTES)) {
 		snprintf(reason, STORE_REASON_MAX,
 			 "%s" ROCKS_SUFFIX ": the disk is full; free 1 MiB to open it", file);
