@@ -21,16 +21,16 @@
 #define POLLS	6000
 #define POLL_US 10000
 
-static char directory[32], file[64];
+static char directory[32], db_file[64];
 static struct rocks *rocks;
 static uint8_t value[LONG];
 
 /* The free space that the file system reports; 0: it reports none. */
 static _Atomic uint64_t disk_free;
 
-int statvfs(const char *name, struct statvfs *out)
+int statvfs(const char *file, struct statvfs *buf)
 {
-	*out = (struct statvfs){ .f_frsize = 1,
+	*buf = (struct statvfs){ .f_frsize = 1,
 				 .f_blocks = disk_free ? UINT32_MAX : 0,
 				 .f_bavail = disk_free };
 	return 0;
@@ -42,7 +42,7 @@ static int reopen(bool create)
 
 	rocks_close(rocks);
 	rocks = NULL;
-	return rocks_open(file, create, &rocks, reason);
+	return rocks_open(db_file, create, &rocks, reason);
 }
 
 static int setup(void **state)
@@ -50,7 +50,7 @@ static int setup(void **state)
 	disk_free = 0;
 	snprintf(directory, sizeof(directory), "/tmp/xos-rocks-XXXXXX");
 	assert_non_null(mkdtemp(directory));
-	snprintf(file, sizeof(file), "%s/store.db", directory);
+	snprintf(db_file, sizeof(db_file), "%s/store.db", directory);
 	return reopen(true);
 }
 
@@ -58,7 +58,7 @@ static int teardown(void **state)
 {
 	rocks_close(rocks);
 	rocks = NULL;
-	rocks_remove(file);
+	rocks_remove(db_file);
 	return rmdir(directory);
 }
 
@@ -204,7 +204,7 @@ static void tables_close(glob_t *tables)
 	fill();
 	rocks_close(rocks);
 	rocks = NULL;
-	snprintf(pattern, sizeof(pattern), "%s" ROCKS_SUFFIX "/*.sst", file);
+	snprintf(pattern, sizeof(pattern), "%s" ROCKS_SUFFIX "/*.sst", db_file);
 	assert_int_equal(glob(pattern, 0, NULL, tables), 0);
 }
 
@@ -236,7 +236,7 @@ static void test_missing_file_is_damage(void **state)
 		assert_int_equal(unlink(tables.gl_pathv[i]), 0);
 	globfree(&tables);
 	assert_int_equal(reopen(false), -EBADMSG);
-	rocks_remove(file);
+	rocks_remove(db_file);
 	assert_int_equal(reopen(false), -EBADMSG);
 }
 
