@@ -331,6 +331,20 @@ uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 	return fence;
 }
 
+void dht_pins_unfence(struct dht *dht, uint64_t counter)
+{
+	struct dht_pins *all = dht->pins;
+
+	if (!dht_pins_fence(dht, counter))
+		return;
+	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
+		if (p->prefix_len || !p->fenced || counter > p->at)
+			continue;
+		dht->count.pins_lost++;
+		p->until_ns = 0;
+	}
+}
+
 bool dht_pins_before(struct dht *dht, uint64_t counter)
 {
 	const struct dht_pins *all = pins_now(dht);

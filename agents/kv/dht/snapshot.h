@@ -100,6 +100,9 @@ void dht_pins_given_up(struct dht *dht, struct bytes key, const struct wire_dht_
  */
 uint64_t dht_pins_fence(struct dht *dht, uint64_t counter);
 
+/* End the pins that forbid a vote for a transaction of time @counter. */
+void dht_pins_unfence(struct dht *dht, uint64_t counter);
+
 /* Does this node keep versions for a snapshot? dht_pins_offer() may then write to the store. */
 bool dht_pins_any(struct dht *dht);
 

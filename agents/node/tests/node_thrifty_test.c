@@ -529,6 +529,28 @@ static void test_later_abort_does_not_hide_a_replaced_write(void **state)
 	snapshot_of_a_replaced_write(true);
 }
 
+/* The reader of the snapshot waits for the write too, and renews its pins meanwhile. */
+static void test_snapshot_does_not_block_a_late_vote(void **state)
+{
+	struct dht_snapshot s = { .done = on_pinned };
+	struct dht_op get = { .kind = DHT_GET, .key = bytes_str("b") };
+	struct write w;
+
+	start_thrifty(3);
+	w = write_by(MANAGER, partner, "new");
+	assert_int_equal(dht_snapshot_start(node_dht(node_at(MANAGER)), &s), 0);
+	vote(MANAGER, &w);
+	vote(partner, &w);
+	WAIT_UNTIL(s.ctx);
+	crash(script.g, partner, 0);
+	get.at = s.at;
+	assert_int_equal(ask_op(script.g, third, get).op.status, -ENOENT);
+	assert_true(dht_pins_fence(node_dht(node_at(third)), w.counter));
+	get.key = bytes_str("a");
+	assert_string_equal(ask_op(script.g, third, get).value, "new");
+	assert_int_equal(dht_counters(node_dht(node_at(third)))->pins_lost, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -555,6 +577,7 @@ int main(void)
 		SCENARIO(test_successor_of_a_voter_votes_late),
 		SCENARIO(test_snapshot_does_not_omit_a_replaced_write),
 		SCENARIO(test_later_abort_does_not_hide_a_replaced_write),
+		SCENARIO(test_snapshot_does_not_block_a_late_vote),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -46,7 +46,8 @@ static bool vote_blocked(struct txns *t, const struct wire_txn_ask *q,
 		if (other != v && dht_vote_holds(other->state) && !precedes(other, v))
 			return !MUTANT(txn_thrifty_ignores_lock);
 	}
-	return txn_held_conflict(t, q) || dht_pins_fence(t->dht, q->counter);
+	return txn_held_conflict(t, q) ||
+	       (MUTANT(txn_thrifty_waits_for_pin) && dht_pins_fence(t->dht, q->counter));
 }
 
 static void vote_late(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
@@ -60,6 +61,8 @@ static void vote_late(struct txns *t, const struct wire_txn_ask *q, struct wire_
 		txn_held_doubt(t, q->key);
 		return;
 	}
+	/* It can neither restart with a later time, nor wait for a reader that waits for it. */
+	dht_pins_unfence(t->dht, q->counter);
 	txn_owner_vote(t, q, v, q->value, false);
 	t->record.spare = TXN_SPARE;
 	t->count.late_votes++;
