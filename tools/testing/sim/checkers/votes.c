@@ -9,8 +9,8 @@
 /* Virtual time in which what is left behind must be settled, and looks in it. */
 #define VOTES_TIME_NS	(60 * ENV_SEC)
 #define VOTES_LOOK_NS	(2 * ENV_SEC)
-/* A vote that goes with a border is kept anew by its next owner: that is waited for so often. */
-#define VOTES_MOVES_MAX 16
+/* Load balancing moves votes, and each new owner retains them again. This limits the wait for that. */
+#define VOTES_MOVING_NS (16 * VOTES_TIME_NS)
 
 /**
  * struct left - votes of any kind in a node's arc
@@ -55,25 +55,24 @@ static struct left votes_of(struct machine *m)
 
 void check_votes(struct sim *s)
 {
-	uint64_t until = s->now_ns + VOTES_TIME_NS;
-	uint32_t votes = 1, at = 0, moves = 0;
+	uint64_t until = s->now_ns + VOTES_TIME_NS, limit = s->now_ns + VOTES_MOVING_NS;
+	uint32_t votes = 1, at = 0, had[PLAN_NODES_MAX] = { 0 };
 	struct wire_dht_vote vote = { 0 };
 
-	while (votes && !s->failed && s->now_ns < until) {
-		uint32_t was = at;
-
+	while (votes && !s->failed && s->now_ns < until && s->now_ns < limit) {
 		votes = 0;
 		for (uint32_t i = 0; i < s->plan.nodes; i++) {
 			struct left left = votes_of(&s->machines[i]);
 
 			votes += left.n;
+			if (left.n > had[i])
+				until = s->now_ns + VOTES_TIME_NS;
+			had[i] = left.n;
 			if (!left.n)
 				continue;
 			at = i;
 			vote = left.vote;
 		}
-		if (at != was && moves++ < VOTES_MOVES_MAX)
-			until = s->now_ns + VOTES_TIME_NS;
 		if (votes)
 			sim_run_until(s, s->now_ns + VOTES_LOOK_NS);
 	}
