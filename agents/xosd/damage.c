@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/daemon/log.h>
+#include <common/store/store_disk.h>
 
 #define LOOK_NS (500 * ENV_MS)
 
@@ -41,7 +42,7 @@ static bool make(const struct damage *d, const char *name)
 static int move_files(int dir)
 {
 	static const char *const names[] = { "store.log", "store.db-wal", "store.db-shm",
-					     "store.db.rocksdb", "store.db" };
+					     STORE_DISK_ROCKSDB, "store.db" };
 	char to[AGENT_PATH_MAX];
 
 	if (fsync(dir))

@@ -69,7 +69,7 @@ static void report_conversion(struct disk_watch *w)
 	const char *cause = strerror(-now.convert_error);
 
 	if (now.rocksdb && !w->space.rocksdb)
-		log_say(ENV_INFO, "the database uses RocksDB, in %s/store.db.rocksdb",
+		log_say(ENV_INFO, "the database uses RocksDB, in %s/" STORE_DISK_ROCKSDB,
 			w->directory);
 	if (now.convert_error == -ENOSPC)
 		cause = "it needs free disk space for a copy of store.db and 1 GiB more";

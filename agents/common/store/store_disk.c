@@ -5,11 +5,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
 
 #include <common/base/minmax.h>
 #include <common/store/filter.h>
-#include <common/store/rocksdb/rocks.h>
+#include <common/store/space.h>
 
 #define PATH_BYTES_MAX	512
 #define TABLE_MAX	(64ULL * 1024 * 1024)
@@ -126,15 +125,14 @@ static uint64_t pages_credit(struct store_disk *d, uint64_t free, uint64_t reser
 static void space_measure(struct store_disk *d)
 {
 	struct store_journal_stats stats;
-	uint64_t free, reserve;
-	struct statvfs s;
+	struct store_space space = store_space_at(d->folder);
+	uint64_t free = space.free, reserve;
 
-	if (statvfs(d->folder, &s) || !s.f_blocks) {
+	if (space.size == UINT64_MAX) {
 		d->credit = RESERVE_MAX;
 		return;
 	}
-	free = (uint64_t)s.f_bavail * s.f_frsize;
-	reserve = min_u64((uint64_t)s.f_blocks * s.f_frsize / 4,
+	reserve = min_u64(space.size / 4,
 			  store_sqlite_space(d->base).rocksdb ? ROCKS_RESERVE : RESERVE_MAX);
 	store_journal_shut(d->journal, free < STORE_DISK_ROOM_MIN);
 	store_journal_stats(d->journal, &stats);

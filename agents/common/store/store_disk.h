@@ -12,10 +12,13 @@
 #include <common/store/cache.h>
 #include <common/store/journal.h>
 #include <common/store/log_file.h>
+#include <common/store/rocksdb/rocks.h>
 #include <common/store/store_sqlite.h>
 
 struct store_disk;
 
+/* The directory of a converted database. */
+#define STORE_DISK_ROCKSDB  "store.db" ROCKS_SUFFIX
 /* Bytes that must be free for writes to be accepted. */
 #define STORE_DISK_ROOM_MIN (256 * 1024)
 

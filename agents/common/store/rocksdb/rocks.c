@@ -9,10 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <common/store/rocksdb/library.h>
+#include <common/store/space.h>
 #include <common/store/store_sqlite.h>
 
 /* A file with this many deletes among twice as many adjacent rows is compacted, level by level. */
@@ -76,6 +76,7 @@ static const char tuning[] =
  * @levels_left: rounds that this compaction may still need
  * @spare: SPARE_NAME has its space
  * @directory: of the database
+ * @spare_path: of SPARE_NAME
  */
 struct rocks {
 	const struct rocksdb_library *lib;
@@ -91,6 +92,7 @@ struct rocks {
 	uint32_t levels_left;
 	bool spare;
 	char directory[PATH_MAX];
+	char spare_path[PATH_MAX + sizeof(SPARE_NAME)];
 };
 
 /* The C interface reports a status only as text, which this frees. */
@@ -116,10 +118,7 @@ static const char *chars(struct bytes b)
 
 static bool disk_lacks(const char *directory, uint64_t bytes)
 {
-	struct statvfs fs;
-
-	return !statvfs(directory, &fs) && fs.f_blocks &&
-	       (uint64_t)fs.f_bavail * fs.f_frsize < bytes;
+	return store_space_at(directory).free < bytes;
 }
 
 static uint64_t property(struct rocks *r, const char *name)
@@ -241,25 +240,15 @@ static void levels_compact_once(struct rocks *r)
 
 static void spare_allocate(struct rocks *r)
 {
-	char path[sizeof(r->directory) + sizeof(SPARE_NAME)];
 	int fd;
 
 	if (r->spare || disk_lacks(r->directory, 4 * SPARE_BYTES))
 		return;
-	snprintf(path, sizeof(path), "%s" SPARE_NAME, r->directory);
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	fd = open(r->spare_path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return;
 	r->spare = !posix_fallocate(fd, 0, SPARE_BYTES);
 	close(fd);
-}
-
-static void spare_release(struct rocks *r)
-{
-	char path[sizeof(r->directory) + sizeof(SPARE_NAME)];
-
-	snprintf(path, sizeof(path), "%s" SPARE_NAME, r->directory);
-	unlink(path);
 }
 
 void rocks_reclaim(struct rocks *r, bool eager, bool full)
@@ -338,8 +327,9 @@ static int db_setup(struct rocks *r, const char *file, bool create, char *reason
 	char *status;
 
 	snprintf(r->directory, sizeof(r->directory), "%s" ROCKS_SUFFIX, file);
+	snprintf(r->spare_path, sizeof(r->spare_path), "%s" SPARE_NAME, r->directory);
 	if (disk_lacks(r->directory, SPARE_BYTES))
-		spare_release(r);
+		unlink(r->spare_path);
 	if (disk_lacks(r->directory, OPEN_BYTES)) {
 		snprintf(reason, STORE_REASON_MAX,
 			 "%s" ROCKS_SUFFIX ": the disk is full; free 1 MiB to open it", file);

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/store/sqlite/shrink.h>
 
-#include <sys/statvfs.h>
-
 #include <common/base/minmax.h>
 #include <common/store/rocksdb/rocks.h>
+#include <common/store/space.h>
 #include <common/store/writer.h>
 
 #define MIB	       (1024ULL * 1024)
@@ -90,11 +89,8 @@ static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
 	uint64_t spared = s->converting ? 2 * ROCKS_RESERVE : min_u64(size->used, SPACE_SPARED);
 	uint64_t copied = s->compaction ? compact_bytes(s->compaction) : 0;
 	uint64_t rest = size->used > copied ? size->used - copied : 0;
-	struct statvfs fs;
 
-	if (statvfs(s->config->path, &fs) || !fs.f_blocks)
-		return true;
-	return (uint64_t)fs.f_bavail * fs.f_frsize >= rest + (copied ? spared / 2 : spared);
+	return store_space_at(s->config->path).free >= rest + (copied ? spared / 2 : spared);
 }
 
 /* Shall a compaction begin? This also decides whether it is a conversion. */

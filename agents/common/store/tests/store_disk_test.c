@@ -16,6 +16,7 @@
 static struct store_disk *disk;
 /* The size and the free space that the file system reports; 0: it reports none. */
 static _Atomic long disk_size, disk_free;
+static uint64_t sqlite_max;
 
 int statvfs(const char *file, struct statvfs *out)
 {
@@ -27,6 +28,7 @@ static int try_open(char *reason)
 {
 	struct store_disk_config config = { .folder = dir,
 					    .table_max = 1024 * 1024,
+					    .sqlite_max = sqlite_max,
 					    .wakeup = on_wakeup };
 	int err;
 
@@ -47,6 +49,7 @@ static int setup(void **state)
 {
 	disk_make("store.db");
 	disk_size = 0;
+	sqlite_max = 0;
 	return 0;
 }
 
@@ -495,6 +498,77 @@ static void test_lost_long_value(void **state)
 	assert_true(store_disk_damaged(disk));
 }
 
+/* Write @n keys from @first on, with values of @len bytes. */
+static void fill(uint32_t first, uint32_t n, size_t len)
+{
+	static const uint8_t value[2048];
+	struct store_op ops[64];
+	uint32_t keys[64];
+	struct probe p;
+
+	for (uint32_t at = first; at < first + n; at += 64) {
+		for (uint32_t i = 0; i < 64; i++) {
+			keys[i] = at + i;
+			ops[i] = (struct store_op){ .key = bytes_of(&keys[i], sizeof(*keys)),
+						    .value = bytes_of(value, len) };
+		}
+		probe_init(&p);
+		for (int i = 0; store_submit(store_disk_store(disk), ops, 64, &p.ticket); i++) {
+			assert_true(i < 60000);
+			usleep(1000);
+			work();
+		}
+		probe_wait(&p, work);
+	}
+}
+
+/* Without free space for a copy, a conversion fails at once, which shows that it was requested. */
+static bool conversion_requested(int looks)
+{
+	disk_size = 4096 * MIB;
+	disk_free = 512 * MIB;
+	for (int i = 0; i < looks && !store_disk_space(disk).convert_error; i++) {
+		store_disk_look(disk);
+		usleep(10000);
+		work();
+	}
+	assert_false(store_disk_space(disk).rocksdb);
+	return store_disk_space(disk).convert_error == -ENOSPC;
+}
+
+static void test_short_rows_leave_sqlite(void **state)
+{
+	sqlite_max = MIB;
+	reopen();
+	fill(0, 16384, 200);
+	assert_true(conversion_requested(3000));
+}
+
+static void test_long_rows_stay_in_sqlite(void **state)
+{
+	sqlite_max = MIB;
+	reopen();
+	fill(0, 16384, 2048);
+	assert_false(conversion_requested(100));
+}
+
+static void test_small_database_stays_in_sqlite(void **state)
+{
+	sqlite_max = 16 * MIB;
+	reopen();
+	fill(0, 16384, 200);
+	assert_false(conversion_requested(100));
+}
+
+static void test_idle_database_stays_in_sqlite(void **state)
+{
+	reopen();
+	fill(0, 16384, 200);
+	sqlite_max = MIB;
+	reopen();
+	assert_false(conversion_requested(100));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -511,6 +585,12 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_many_rows_convert, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_short_rows_leave_sqlite, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_long_rows_stay_in_sqlite, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_small_database_stays_in_sqlite, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_idle_database_stays_in_sqlite, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
