@@ -430,7 +430,10 @@ bool txn_owner_install(struct txns *t, const struct wire_txn_ask *q)
 
 	if (!txn_owner_apply(t, q, v))
 		return false;
-	if (v && dht_vote_holds(v->state))
+	/* A voter has counted the request with its vote. */
+	if (!v)
+		ring_requested(t->ring, q->key);
+	else if (dht_vote_holds(v->state))
 		txn_record_drop(&t->record, v);
 	return true;
 }

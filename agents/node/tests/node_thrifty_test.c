@@ -78,6 +78,21 @@ static void test_three_of_five_vote(void **state)
 	majority_votes(5);
 }
 
+/* Its transfers and repairs must yield to the writes, although it votes for none. */
+static void test_owner_of_results_is_busy(void **state)
+{
+	uint64_t before;
+
+	start_thrifty(3);
+	before = counters_of(third)->votes;
+	for (uint32_t i = 0; i < 500; i++) {
+		put(MANAGER, "a", "new");
+		pass(3 * ENV_MS);
+	}
+	assert_int_equal(counters_of(third)->votes, before);
+	assert_true(ring_busy(node_ring(node_at(third))));
+}
+
 static void test_write_waits_for_both_syncs(void **state)
 {
 	struct asked write;
@@ -556,6 +571,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_two_of_three_vote),
 		SCENARIO(test_three_of_five_vote),
+		SCENARIO(test_owner_of_results_is_busy),
 		SCENARIO(test_write_waits_for_both_syncs),
 		SCENARIO(test_acknowledged_write_survives_its_manager),
 		SCENARIO(test_power_loss_and_one_node_stays_down),
