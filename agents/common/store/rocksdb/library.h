@@ -40,6 +40,7 @@
 	X(readoptions_set_fill_cache)				\
 	X(readoptions_set_iterate_upper_bound)			\
 	X(release_snapshot)					\
+	X(set_options)						\
 	X(suggest_compact_range)				\
 	X(write)						\
 	X(writebatch_create)					\

@@ -19,6 +19,12 @@
 #define DELETES_DENSE 128
 /* Scans step over the deletes in the memtable, so it is flushed when it has this many. */
 #define DELETES_FLUSH 4096
+/* Under load, a compaction that deletes have caused is followed by a pause this many times as long, */
+#define PAUSE_TIMES   4
+/* until this much was written since none was pending. That is less than fills the first level. */
+#define PAUSE_BYTES   (40ULL * 1024 * 1024)
+/* What a row takes in the memtable besides its key and value. */
+#define ROW_BYTES     24
 /* Free space that a commit leaves for a flush of the memtable. */
 #define COMMIT_BYTES  (16ULL * 1024 * 1024)
 /* Opening writes files, and perhaps the memtables. On a full disk it uses the space of this file. */
@@ -62,6 +68,18 @@ static const char tuning[] =
 /* clang-format on */
 
 /**
+ * struct backlog - what was written since no compaction was pending
+ * @bytes: its size
+ * @deletes: its deleted rows
+ * @pause: calls of rocks_reclaim() until compactions may start again
+ */
+struct backlog {
+	uint64_t bytes;
+	uint64_t deletes;
+	uint32_t pause;
+};
+
+/**
  * struct rocks - an open database
  * @lib: the library
  * @db: its handle
@@ -74,6 +92,8 @@ static const char tuning[] =
  * @deletes: rows deleted since rocks_reclaim() last flushed the memtable
  * @changes: rows changed since it last began to compact all levels
  * @levels_left: rounds that this compaction may still need
+ * @backlog: decides about @paused
+ * @paused: no compaction starts
  * @spare: SPARE_NAME has its space
  * @directory: of the database
  * @spare_path: of SPARE_NAME
@@ -90,6 +110,8 @@ struct rocks {
 	uint64_t deletes;
 	uint64_t changes;
 	uint32_t levels_left;
+	struct backlog backlog;
+	bool paused;
 	bool spare;
 	char directory[PATH_MAX];
 	char spare_path[PATH_MAX + sizeof(SPARE_NAME)];
@@ -178,6 +200,7 @@ static rocksdb_writebatch_t *batch_for_change(struct rocks *r, size_t bytes)
 	if (!r->batch)
 		r->batch = r->lib->writebatch_create();
 	r->batch_bytes += bytes;
+	r->backlog.bytes += bytes + ROW_BYTES;
 	r->changes++;
 	return r->batch;
 }
@@ -198,6 +221,20 @@ void rocks_write(struct rocks *r, const struct store_item *item)
 	}
 	r->lib->writebatch_delete(batch_for_change(r, key.len), chars(key), key.len);
 	r->deletes++;
+	r->backlog.deletes++;
+}
+
+/* A change of options writes to the manifest, which needs space as a commit does. */
+static void compactions_pause(struct rocks *r, bool pause)
+{
+	const char *name = "disable_auto_compactions", *value = pause ? "true" : "false";
+	char *status = NULL;
+
+	if (pause == r->paused || disk_lacks(r->directory, COMMIT_BYTES))
+		return;
+	r->lib->set_options(r->db, 1, &name, &value, &status);
+	/* After an error the option may have either value, so the next call clears it. */
+	r->paused = status_take(r, status) || pause;
 }
 
 /* RocksDB 7.8 cannot always recover from a failed write to its log, so the space is checked first. */
@@ -208,6 +245,8 @@ int rocks_commit(struct rocks *r)
 
 	if (!r->batch)
 		return 0;
+	if (r->backlog.bytes >= PAUSE_BYTES)
+		compactions_pause(r, false);
 	full = disk_lacks(r->directory, r->batch_bytes + COMMIT_BYTES);
 	if (!full)
 		r->lib->write(r->db, r->writing, r->batch, &status);
@@ -251,6 +290,28 @@ static void spare_allocate(struct rocks *r)
 	close(fd);
 }
 
+/*
+ * Each memtable with many deletes starts a compaction of all that it overlaps, so a purge would keep
+ * a CPU busy. After a pause, one compaction takes several of them. Return: true if there is work left.
+ */
+static bool compactions_pace(struct rocks *r, bool eager)
+{
+	bool running = property(r, "rocksdb.num-running-compactions");
+	bool pending = running || property(r, "rocksdb.compaction-pending");
+	struct backlog *b = &r->backlog;
+
+	if (eager || b->bytes >= PAUSE_BYTES)
+		b->pause = 0;
+	else if (running && b->deletes >= DELETES_FLUSH)
+		b->pause += PAUSE_TIMES;
+	else if (b->pause)
+		b->pause--;
+	compactions_pause(r, b->pause);
+	if (!pending)
+		*b = (struct backlog){ .deletes = r->deletes, .pause = b->pause };
+	return pending;
+}
+
 void rocks_reclaim(struct rocks *r, bool eager, bool full)
 {
 	spare_allocate(r);
@@ -260,8 +321,7 @@ void rocks_reclaim(struct rocks *r, bool eager, bool full)
 	 */
 	r->lib->release_snapshot(r->db, r->lib->create_snapshot(r->db));
 	/* A flush would wait for compactions that are behind. */
-	if (property(r, "rocksdb.compaction-pending") ||
-	    property(r, "rocksdb.num-running-compactions"))
+	if (compactions_pace(r, eager || full))
 		return;
 	if (r->levels_left) {
 		levels_compact_once(r);

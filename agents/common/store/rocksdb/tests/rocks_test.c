@@ -176,6 +176,41 @@ static void test_deletes_of_absent_keys_go_away(void **state)
 	assert_int_equal(rows_in("00004999", ""), 1);
 }
 
+/* One compaction rewrites all rows. The deletes of all but the last then have to wait. */
+static void deletes_wait(void)
+{
+	fill();
+	change(0, 1, -1);
+	change(KEYS, 2 * KEYS, -1);
+	for (int n = 0; rocks_rows(rocks) != KEYS - 1; n++) {
+		assert_true(n < 10 * POLLS);
+		rocks_reclaim(rocks, false, false);
+		usleep(POLL_US / 10);
+	}
+	change(1, KEYS - 1, -1);
+	for (int n = 0; n < 4; n++) {
+		rocks_reclaim(rocks, false, false);
+		usleep(25 * POLL_US);
+	}
+	assert_true(rocks_bytes(rocks) > 70 * MIB);
+}
+
+static void test_compactions_pause_until_idle(void **state)
+{
+	deletes_wait();
+	reclaim_until(1, MIB, false);
+}
+
+static void test_writes_end_the_pause(void **state)
+{
+	deletes_wait();
+	change(KEYS, KEYS + 2700, LONG);
+	for (int n = 0; rocks_bytes(rocks) > 50 * MIB; n++) {
+		assert_true(n < POLLS);
+		usleep(POLL_US);
+	}
+}
+
 static void test_full_disk_frees_overwritten_rows(void **state)
 {
 	fill();
@@ -255,6 +290,8 @@ int main(void)
 						teardown),
 		cmocka_unit_test_setup_teardown(test_deletes_of_absent_keys_go_away, setup,
 						teardown),
+		cmocka_unit_test_setup_teardown(test_compactions_pause_until_idle, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_writes_end_the_pause, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full_disk_frees_overwritten_rows, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_nothing_is_written_to_a_full_disk, setup,
