@@ -3,7 +3,7 @@
 #
 # Rows: the rate of writes to 100 x XOS_BENCH_OPS keys while two nodes join, while the nodes even out
 # a fifth more keys that were added at one end, while one of the two leaves, and while the keys of the
-# other, which is killed, are taken over. Each is beside the rate of the three nodes before.
+# other, which is killed, are taken over. Each is beside the rate before it, measured from idle.
 # _time: how long the change took.
 set -eu
 
@@ -57,18 +57,38 @@ moves_takeover() {
 	ring_wait 3
 }
 
+# Purges and compactions that an earlier change has left would lower the rate before the next one.
+idle_wait() {
+	local pids used
+	mapfile -t pids < <("$top/scripts/grid" status --dir "$dir" | jq '.nodes[].pid // empty')
+	for _ in $(seq 200); do
+		used=$(cpu_us "${pids[@]}")
+		sleep 3
+		[ $(($(cpu_us "${pids[@]}") - used)) -gt 600000 ] || return 0
+	done
+	say "the nodes did not become idle"
+	return 1
+}
+
+sample() { # row
+	writes "$1" "$dir" $keys $((2 * ops))
+}
+
+mean() { # samples
+	jq -sc '.[0] + {value: (length / (map(1 / .value) | add) | floor)} | {name, value, unit}' <<<"$1"
+}
+
 grid_filled "$dir" $keys
-before=$(writes moves_before "$dir" $keys $((35 * ops)))
-echo "$before"
 for change in moves_join moves_rebalance moves_leave moves_takeover; do
+	idle_wait
+	before=$(mean "$(for _ in $(seq 15); do sample "${change/moves_/moves_before_}"; done)")
 	[ $change != moves_rebalance ] || skew
 	$change >/dev/null &
 	changing=$! began=$SECONDS during=
 	while kill -0 $changing 2>/dev/null || [ -z "$during" ]; do
-		during+=$(writes $change "$dir" $keys $((2 * ops)))
+		during+=$(sample $change)
 	done
 	wait $changing
-	jq -sc --argjson before "$before" '{name: .[0].name, unit: .[0].unit, peer: "before",
-		value: (length / (map(1 / .value) | add) | floor), peer_value: $before.value}' <<<"$during"
+	beside before "$(mean "$during")" "$before"
 	echo "{\"name\": \"${change}_time\", \"value\": $((SECONDS - began)), \"unit\": \"s\"}"
 done
