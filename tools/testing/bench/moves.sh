@@ -10,6 +10,8 @@ set -eu
 . "$(dirname "$0")/lib/filled.sh"
 dir=$top/build/bench-grid
 keys=$((100 * ops))
+# Of the rate before a change. They must span several compactions, as the change does.
+samples=40
 
 peer_has redis-benchmark || exit 1
 trap '"$top/scripts/grid" down --dir "$dir" >&2' EXIT
@@ -81,7 +83,7 @@ mean() { # samples
 grid_filled "$dir" $keys
 for change in moves_join moves_rebalance moves_leave moves_takeover; do
 	idle_wait
-	before=$(mean "$(for _ in $(seq 15); do sample "${change/moves_/moves_before_}"; done)")
+	before=$(mean "$(for _ in $(seq $samples); do sample "${change/moves_/moves_before_}"; done)")
 	[ $change != moves_rebalance ] || skew
 	$change >/dev/null &
 	changing=$! began=$SECONDS during=
