@@ -315,17 +315,22 @@ bool dht_pins_any(struct dht *dht)
 	return pins_now(dht)->n;
 }
 
+/* Does @p forbid a vote of time @counter? After a later one has asked, it forbids all earlier ones. */
+static bool pin_fences(struct pin *p, uint64_t counter)
+{
+	if (p->prefix_len)
+		return false;
+	p->fenced |= counter > p->at;
+	return p->fenced && counter <= p->at;
+}
+
 uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 {
 	struct dht_pins *all = pins_now(dht);
 	uint64_t fence = 0;
 
 	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
-		if (p->prefix_len)
-			continue;
-		if (counter > p->at)
-			p->fenced = true;
-		else if (p->fenced && p->at > fence)
+		if (pin_fences(p, counter) && p->at > fence)
 			fence = p->at;
 	}
 	return fence;
@@ -333,12 +338,10 @@ uint64_t dht_pins_fence(struct dht *dht, uint64_t counter)
 
 void dht_pins_unfence(struct dht *dht, uint64_t counter)
 {
-	struct dht_pins *all = dht->pins;
+	struct dht_pins *all = pins_now(dht);
 
-	if (!dht_pins_fence(dht, counter))
-		return;
 	for (struct pin *p = all->pin; p < all->pin + all->n; p++) {
-		if (p->prefix_len || !p->fenced || counter > p->at)
+		if (!pin_fences(p, counter))
 			continue;
 		dht->count.pins_lost++;
 		p->until_ns = 0;
