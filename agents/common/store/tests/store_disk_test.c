@@ -451,24 +451,34 @@ static void test_long_values(void **state)
 	assert_long("ABC.f");
 }
 
-static void test_many_rows_convert(void **state)
+/* Write @n keys with values of @len bytes. */
+static void fill(uint32_t n, size_t len)
 {
-	static struct store_op ops[STORE_BATCH_MAX];
-	static uint32_t keys[STORE_BATCH_MAX];
+	static const uint8_t value[2048];
+	struct store_op ops[64];
+	uint32_t keys[64];
 	struct probe p;
 
-	reopen();
-	for (uint32_t round = 0; round < 3; round++) {
-		for (uint32_t i = 0; i < STORE_BATCH_MAX; i++) {
-			keys[i] = round * STORE_BATCH_MAX + i;
+	for (uint32_t at = 0; at < n; at += 64) {
+		for (uint32_t i = 0; i < 64; i++) {
+			keys[i] = at + i;
 			ops[i] = (struct store_op){ .key = bytes_of(&keys[i], sizeof(*keys)),
-						    .value = bytes_str(".") };
+						    .value = bytes_of(value, len) };
 		}
 		probe_init(&p);
-		assert_int_equal(
-			store_submit(store_disk_store(disk), ops, STORE_BATCH_MAX, &p.ticket), 0);
+		for (int i = 0; store_submit(store_disk_store(disk), ops, 64, &p.ticket); i++) {
+			assert_true(i < 60000);
+			usleep(1000);
+			work();
+		}
 		probe_wait(&p, work);
 	}
+}
+
+static void test_many_rows_convert(void **state)
+{
+	reopen();
+	fill(3 * STORE_BATCH_MAX, 1);
 	write_long("");
 	assert_int_equal(query("PRAGMA user_version"), 5);
 }
@@ -498,30 +508,6 @@ static void test_lost_long_value(void **state)
 	assert_true(store_disk_damaged(disk));
 }
 
-/* Write @n keys from @first on, with values of @len bytes. */
-static void fill(uint32_t first, uint32_t n, size_t len)
-{
-	static const uint8_t value[2048];
-	struct store_op ops[64];
-	uint32_t keys[64];
-	struct probe p;
-
-	for (uint32_t at = first; at < first + n; at += 64) {
-		for (uint32_t i = 0; i < 64; i++) {
-			keys[i] = at + i;
-			ops[i] = (struct store_op){ .key = bytes_of(&keys[i], sizeof(*keys)),
-						    .value = bytes_of(value, len) };
-		}
-		probe_init(&p);
-		for (int i = 0; store_submit(store_disk_store(disk), ops, 64, &p.ticket); i++) {
-			assert_true(i < 60000);
-			usleep(1000);
-			work();
-		}
-		probe_wait(&p, work);
-	}
-}
-
 /* Without free space for a copy, a conversion fails at once, which shows that it was requested. */
 static bool conversion_requested(int looks)
 {
@@ -540,7 +526,7 @@ static void test_short_rows_leave_sqlite(void **state)
 {
 	sqlite_max = MIB;
 	reopen();
-	fill(0, 16384, 200);
+	fill(16384, 200);
 	assert_true(conversion_requested(3000));
 }
 
@@ -548,7 +534,7 @@ static void test_long_rows_stay_in_sqlite(void **state)
 {
 	sqlite_max = MIB;
 	reopen();
-	fill(0, 16384, 2048);
+	fill(16384, 2048);
 	assert_false(conversion_requested(100));
 }
 
@@ -556,14 +542,14 @@ static void test_small_database_stays_in_sqlite(void **state)
 {
 	sqlite_max = 16 * MIB;
 	reopen();
-	fill(0, 16384, 200);
+	fill(16384, 200);
 	assert_false(conversion_requested(100));
 }
 
 static void test_idle_database_stays_in_sqlite(void **state)
 {
 	reopen();
-	fill(0, 16384, 200);
+	fill(16384, 200);
 	sqlite_max = MIB;
 	reopen();
 	assert_false(conversion_requested(100));
