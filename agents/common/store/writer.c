@@ -2,20 +2,14 @@
 #include <common/store/writer.h>
 
 #include <errno.h>
-#include <sched.h>
 #include <signal.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/store/priority.h>
 
-#define SEC_NS	       1000000000
+#define SEC_NS	1000000000
 /* A full disk is looked at again so often. */
-#define FULL_NS	       250000000
-/* The shortest time slice that a thread may ask for. */
-#define SHORT_SLICE_NS 100000
-/* A time slice far above the default. */
-#define LONG_SLICE_NS  20000000
+#define FULL_NS 250000000
 
 uint64_t store_clock_ns(void)
 {
@@ -110,28 +104,6 @@ static bool writer_ready(struct store_writer *w)
 	return false;
 }
 
-/*
- * From Linux 6.12 on, a thread that wakes up may preempt one with a longer time slice; their shares
- * of the CPU stay the same. A log's writer wakes up several times for each sync and then runs for
- * microseconds, whereas a bulk writer would delay the event loop for milliseconds.
- */
-static void slice_set(uint64_t ns)
-{
-	/* struct sched_attr, which the C library does not declare. */
-	struct {
-		uint32_t size, policy;
-		uint64_t flags;
-		int32_t nice;
-		uint32_t priority;
-		uint64_t runtime, deadline, period;
-	} attr;
-
-	if (syscall(SYS_sched_getattr, 0, &attr, sizeof(attr), 0) || attr.policy != SCHED_OTHER)
-		return;
-	attr.runtime = ns;
-	syscall(SYS_sched_setattr, 0, &attr, 0);
-}
-
 static void *writer_main(void *arg)
 {
 	CDS_LIST_HEAD(group);
@@ -139,9 +111,9 @@ static void *writer_main(void *arg)
 	bool failed, look;
 
 	if (w->config.bulk)
-		slice_set(LONG_SLICE_NS);
+		store_priority_set(STORE_PRIORITY_FLUSH);
 	else if (w->config.flushed)
-		slice_set(SHORT_SLICE_NS);
+		store_priority_set(STORE_PRIORITY_LOG);
 	pthread_mutex_lock(&w->lock);
 	for (;;) {
 		while (!writer_ready(w))

@@ -11,8 +11,11 @@
 /* clang-format off */
 #define ROCKSDB_FUNCTIONS(X)					\
 	X(close)						\
+	X(create_default_env)					\
 	X(create_iterator)					\
 	X(create_snapshot)					\
+	X(env_destroy)						\
+	X(env_set_low_priority_background_threads)		\
 	X(flush)						\
 	X(flushoptions_create)					\
 	X(flushoptions_destroy)					\

@@ -5,12 +5,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include <common/store/priority.h>
 #include <common/store/rocksdb/library.h>
 #include <common/store/space.h>
 #include <common/store/store_sqlite.h>
@@ -346,6 +348,29 @@ uint64_t rocks_rows(struct rocks *r)
 
 /* --- opening and closing ----------------------------------------------------------- */
 
+static void *compactor_create(void *rocks)
+{
+	const struct rocksdb_library *lib = ((struct rocks *)rocks)->lib;
+	rocksdb_env_t *env = lib->create_default_env();
+
+	store_priority_set(STORE_PRIORITY_COMPACTION);
+	lib->env_set_low_priority_background_threads(env, 1);
+	lib->env_destroy(env);
+	return NULL;
+}
+
+/*
+ * The process has one thread for compactions, which inherits the priority of its creator. No thread can
+ * raise its priority again, so the creator is a temporary one. If that fails, opening creates the thread.
+ */
+static void compactor_start(struct rocks *r)
+{
+	pthread_t creator;
+
+	if (!pthread_create(&creator, NULL, compactor_create, r))
+		pthread_join(creator, NULL);
+}
+
 /* The library's threads inherit the signal mask. Return: its status. */
 static char *db_open(struct rocks *r, bool create)
 {
@@ -361,6 +386,7 @@ static char *db_open(struct rocks *r, bool create)
 	lib->options_set_error_if_exists(options, create);
 	sigfillset(&all);
 	pthread_sigmask(SIG_SETMASK, &all, &old);
+	compactor_start(r);
 	if (!status)
 		r->db = lib->open(options, r->directory, &status);
 	pthread_sigmask(SIG_SETMASK, &old, NULL);

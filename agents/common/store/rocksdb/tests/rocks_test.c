@@ -7,6 +7,8 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 #include <cmocka.h>
@@ -211,6 +213,20 @@ static void test_writes_end_the_pause(void **state)
 	}
 }
 
+/* Compactions could not write either, so the pause lasts until there is space again. */
+static void test_pause_ends_after_a_full_disk(void **state)
+{
+	deletes_wait();
+	disk_free = 8 * MIB;
+	for (int n = 0; n < 50; n++) {
+		rocks_reclaim(rocks, true, true);
+		usleep(POLL_US);
+	}
+	assert_true(rocks_bytes(rocks) > 70 * MIB);
+	disk_free = 32 * MIB;
+	reclaim_until(1, MIB, true);
+}
+
 static void test_full_disk_frees_overwritten_rows(void **state)
 {
 	fill();
@@ -281,6 +297,40 @@ static void test_existing_database_is_not_created(void **state)
 	assert_int_equal(reopen(true), -EIO);
 }
 
+/* Return: the nice value of the only thread with this name. */
+static int nice_of(const char *name)
+{
+	int nice = 0, found = 0;
+	glob_t threads;
+
+	assert_int_equal(glob("/proc/self/task/*/comm", 0, NULL, &threads), 0);
+	for (size_t i = 0; i < threads.gl_pathc; i++) {
+		const char *path = threads.gl_pathv[i];
+		FILE *comm = fopen(path, "r");
+		char line[32];
+
+		if (comm && fgets(line, sizeof(line), comm) && !strncmp(line, name, strlen(name))) {
+			nice = getpriority(PRIO_PROCESS,
+					   strtoul(path + strlen("/proc/self/task/"), NULL, 10));
+			found++;
+		}
+		assert_true(!comm || !fclose(comm));
+	}
+	globfree(&threads);
+	assert_int_equal(found, 1);
+	return nice;
+}
+
+static void test_only_compactions_have_low_priority(void **state)
+{
+	int own = getpriority(PRIO_PROCESS, 0);
+
+	assert_int_equal(reopen(false), 0);
+	assert_int_equal(getpriority(PRIO_PROCESS, 0), own);
+	assert_int_equal(nice_of("rocksdb:high"), own);
+	assert_int_equal(nice_of("rocksdb:low"), own < 10 ? own + 10 : 19);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -292,6 +342,7 @@ int main(void)
 						teardown),
 		cmocka_unit_test_setup_teardown(test_compactions_pause_until_idle, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_writes_end_the_pause, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_pause_ends_after_a_full_disk, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_full_disk_frees_overwritten_rows, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_nothing_is_written_to_a_full_disk, setup,
@@ -299,6 +350,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_changed_byte_is_damage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_missing_file_is_damage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_existing_database_is_not_created, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_only_compactions_have_low_priority, setup,
 						teardown),
 	};
 
