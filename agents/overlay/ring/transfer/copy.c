@@ -126,7 +126,9 @@ static void chunk_next(struct ring *ring)
 		ring->count.move_waits++;
 		env_timer_set(ring->env, &j->timer, wait_ns);
 	} else if (j->yield) {
-		env_timer_set(ring->env, &j->timer, ring_yield_ns(ring, j->pulled_ns, j->yield));
+		/* Unlike in a takeover, no replica is missing meanwhile, so the pause is longer. */
+		env_timer_set(ring->env, &j->timer,
+			      ring_yield_ns(ring, j->pulled_ns, j->yield) * 3 / 2);
 		j->yield = 0;
 	} else {
 		copy_pull(ring);

@@ -49,7 +49,7 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 	p->at = *next;
 	p->tries = 0;
 	p->refusals = 0;
-	/* All sources together get the share of the time that the source of a transfer gets. */
+	/* All sources together get the share of the time that a single one would get. */
 	if (p->yield)
 		env_timer_set(ring->env, &p->pause,
 			      p->cover->running * ring_yield_ns(ring, p->sent_ns, p->yield));
