@@ -4,7 +4,8 @@
 # Rows: the rate of writes to 100 x XOS_BENCH_OPS keys while two nodes join, while the nodes even out
 # a fifth more keys that were added at one end, while one of the two leaves, and while the keys of the
 # other, which is killed, are taken over. Each is beside the rate before it, measured from idle.
-# _time: how long the change took.
+# _time: how long the change took. _client_cpu: the CPU time that the same client needs for a write. If its
+# ratio is far from 1, the speed of the machine has changed.
 set -eu
 
 . "$(dirname "$0")/lib/filled.sh"
@@ -73,7 +74,15 @@ idle_wait() {
 }
 
 sample() { # row
-	writes "$1" "$dir" $keys $((2 * ops))
+	local TIMEFORMAT='%3U %3S' user system row
+	{ time row=$(writes "$1" "$dir" $keys $((2 * ops)) 2>&3); } 3>&2 2>"$dir/time"
+	read -r user system <"$dir/time"
+	jq -c ".cpu_ms = $((10#${user//[.,]/} + 10#${system//[.,]/}))" <<<"$row"
+}
+
+client_cpu() { # samples
+	jq -sc "{name: (.[0].name + \"_client_cpu\"), value: (map(.cpu_ms) | add * 1000 / length / $((2 * ops)) | round),
+		unit: \"us\"}" <<<"$1"
 }
 
 mean() { # samples
@@ -83,7 +92,7 @@ mean() { # samples
 grid_filled "$dir" $keys
 for change in moves_join moves_rebalance moves_leave moves_takeover; do
 	idle_wait
-	before=$(mean "$(for _ in $(seq $samples); do sample "${change/moves_/moves_before_}"; done)")
+	before=$(for _ in $(seq $samples); do sample "${change/moves_/moves_before_}"; done)
 	[ $change != moves_rebalance ] || skew
 	$change >/dev/null &
 	changing=$! began=$SECONDS during=
@@ -91,6 +100,7 @@ for change in moves_join moves_rebalance moves_leave moves_takeover; do
 		during+=$(sample $change)
 	done
 	wait $changing
-	beside before "$(mean "$during")" "$before"
+	beside before "$(mean "$during")" "$(mean "$before")"
+	beside before "$(client_cpu "$during")" "$(client_cpu "$before")"
 	echo "{\"name\": \"${change}_time\", \"value\": $((SECONDS - began)), \"unit\": \"s\"}"
 done
