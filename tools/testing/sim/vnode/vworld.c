@@ -11,6 +11,7 @@
 
 #define ACTIVE_NS   (8 * ENV_SEC)
 #define HEAL_NS	    (120 * ENV_SEC)
+#define HEAL_TRIES  10
 #define EVENTS_MAX  3000000
 #define POLICIES    (WIRE_VN_POLICY_HOT + 1)
 #define GROUP	    1
@@ -652,15 +653,28 @@ static void found(struct vworld *w)
 
 /* --- the verdict ------------------------------------------------------------------------- */
 
-/* In the end all replicas run the service, wherever they were. */
+static bool switched_since(const struct vworld *w, uint64_t n)
+{
+	struct wire_vn_switch m;
+
+	while (n < w->n && wire_vn_switch_decode(bytes_of(w->log[n].data, w->log[n].len), &m))
+		n++;
+	return n < w->n;
+}
+
+/* In the end all replicas run the service, wherever they were. A change of leader drops a proposal. */
 static void heal(struct vworld *w)
 {
 	struct wire_vn_switch m = { .policy = WIRE_VN_POLICY_ACTIVE, .scheduler = VSCHED_SAT };
 	uint8_t room[256];
 	struct buf b = buf_of(room, sizeof(room));
+	uint64_t n = w->n;
 
 	xassert(!wire_vn_switch_encode(&m, &b));
-	vworld_append(w, buf_bytes(&b));
+	for (int i = 0; i < HEAL_TRIES && !switched_since(w, n); i++) {
+		vworld_append(w, buf_bytes(&b));
+		vworld_run_until(w, w->now + ENV_SEC);
+	}
 }
 
 /* Does the request of the log count? A call does once, as long as its caller may wait for it. */
