@@ -477,8 +477,22 @@ static void fill(uint32_t n, size_t len)
 
 static void test_many_rows_convert(void **state)
 {
+	static struct store_op ops[STORE_BATCH_MAX];
+	static uint32_t keys[STORE_BATCH_MAX];
+	struct probe p;
+
 	reopen();
-	fill(3 * STORE_BATCH_MAX, 1);
+	for (uint32_t round = 0; round < 3; round++) {
+		for (uint32_t i = 0; i < STORE_BATCH_MAX; i++) {
+			keys[i] = round * STORE_BATCH_MAX + i;
+			ops[i] = (struct store_op){ .key = bytes_of(&keys[i], sizeof(*keys)),
+						    .value = bytes_str(".") };
+		}
+		probe_init(&p);
+		assert_int_equal(
+			store_submit(store_disk_store(disk), ops, STORE_BATCH_MAX, &p.ticket), 0);
+		probe_wait(&p, work);
+	}
 	write_long("");
 	assert_int_equal(query("PRAGMA user_version"), 5);
 }
