@@ -117,15 +117,20 @@ static void reclaim_until(uint64_t least, uint64_t most, bool full)
 	}
 }
 
+static void reclaim_while_full(void)
+{
+	for (int n = 0; n < 50; n++) {
+		rocks_reclaim(rocks, true, true);
+		usleep(POLL_US);
+	}
+}
+
 /* All rows are in table files afterwards. */
 static void fill(void)
 {
 	change(0, KEYS, LONG);
 	reclaim_until((uint64_t)KEYS * LONG, 82 * MIB, true);
-	for (int n = 0; n < 50; n++) {
-		rocks_reclaim(rocks, true, true);
-		usleep(POLL_US);
-	}
+	reclaim_while_full();
 }
 
 static void test_reads(void **state)
@@ -218,10 +223,7 @@ static void test_pause_ends_after_a_full_disk(void **state)
 {
 	deletes_wait();
 	disk_free = 8 * MIB;
-	for (int n = 0; n < 50; n++) {
-		rocks_reclaim(rocks, true, true);
-		usleep(POLL_US);
-	}
+	reclaim_while_full();
 	assert_true(rocks_bytes(rocks) > 70 * MIB);
 	disk_free = 32 * MIB;
 	reclaim_until(1, MIB, true);
