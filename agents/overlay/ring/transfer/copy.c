@@ -12,6 +12,9 @@
 #define COMMIT_NS (500 * ENV_MS)
 #define AGAIN_NS  (300 * ENV_MS)
 
+/* The pause after a page, in halves of that in a takeover: here no replica is missing meanwhile. */
+#define YIELD_HALVES 3
+
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */
 static bool copying(const struct ring *ring)
 {
@@ -126,9 +129,8 @@ static void chunk_next(struct ring *ring)
 		ring->count.move_waits++;
 		env_timer_set(ring->env, &j->timer, wait_ns);
 	} else if (j->yield) {
-		/* Unlike in a takeover, no replica is missing meanwhile, so the pause is longer. */
 		env_timer_set(ring->env, &j->timer,
-			      ring_yield_ns(ring, j->pulled_ns, j->yield) * 3 / 2);
+			      ring_yield_ns(ring, j->pulled_ns, j->yield) * YIELD_HALVES / 2);
 		j->yield = 0;
 	} else {
 		copy_pull(ring);
