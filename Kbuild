@@ -4,6 +4,6 @@ CONFIG_XOS_HANDOFF ?= m
 CONFIG_XOS_LOOKUP ?= m
 export CONFIG_XOS_HANDOFF CONFIG_XOS_LOOKUP
 
-subdir-ccflags-y := -I$(src)/include/uapi
+subdir-ccflags-y := -I$(src)/include/uapi -DXOS_VERSION=\"$(shell cat $(src)/VERSION)\"
 
 obj-m += kernel/

@@ -13,7 +13,8 @@
 # Without this, make searches its built-in rules for a way to remake each dependency file.
 MAKEFLAGS += --no-builtin-rules
 
-VERSION := 0.1.0
+VERSION := $(file <VERSION)
+COMMIT  := $(shell scripts/source-commit)
 # The running kernel; without its headers, as in a container, the distribution's default kernel.
 ifeq ($(origin KDIR),undefined)
 KDIR    := $(or $(wildcard /lib/modules/$(shell uname -r)/build), \
@@ -141,8 +142,17 @@ define compile
 	$(call say,CC,$<)
 	$(Q)$(CC) $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(patsubst %/,%,$(dir $<)))) -MMD -MP -c -o $@ $<
 endef
-$(O)/%.o: %.c
+$(O)/%.o: %.c VERSION
 	$(compile)
+
+# $(O)/commit is rewritten only when the commit has changed.
+ifneq ($(COMMIT),$(file <$(O)/commit))
+.PHONY: $(O)/commit
+endif
+$(O)/commit:
+	@mkdir -p $(@D) && echo $(COMMIT) >$@
+$(O)/agents/common/daemon/version.o: $(O)/commit
+$(O)/agents/common/daemon/version.o: CFLAGS_ALL += -DXOS_COMMIT=\"$(COMMIT)\"
 
 $(HELP_H): $(COUNTED) scripts/counter-help
 	@mkdir -p $(@D)

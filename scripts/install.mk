@@ -11,6 +11,8 @@ D            := $(DESTDIR)
 INSTALL_DATA := install -D -m 0644
 INSTALL_BIN  := install -D -m 0755
 INSTALLED_KO := $(strip $(foreach m,handoff lookup,$(wildcard kernel/$(m)/xos_$(m).ko)))
+INSTALLED_MAN := $(addprefix $(D)$(mandir)/,man3/libxos.3 $(PROGRAMS:%=man5/%.conf.5) \
+		   $(addprefix man8/,xosctl.8 $(notdir $(MAN8))))
 
 .PHONY: install install-agents install-modules uninstall
 install: install-agents install-modules
@@ -49,6 +51,7 @@ install-agents: agents
 			>$(D)$(mandir)/man5/$$p.conf.5 || exit 1; \
 	done
 	install -m 0644 $(MAN8) $(D)$(mandir)/man8/
+	sed -i '/^\.TH /s/ XOS / "XOS $(VERSION)" /' $(INSTALLED_MAN)
 	$(INSTALL_DATA) tools/monitoring/alerts.yml $(D)$(datadir)/xos/alerts.yml
 	$(INSTALL_DATA) agents/xosd/xos.sysusers $(D)$(sysusersdir)/xos.conf
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
@@ -65,10 +68,10 @@ uninstall:
 	rm -f $(D)$(includedir)/xos_sched.h
 	rm -f $(D)$(includedir)/xos.h $(D)$(includedir)/xos_service.h $(D)$(includedir)/xos_vnode.h
 	rm -f $(D)$(sbindir)/vnoded $(D)$(vnodedir)/xos-vnhost $(D)$(unitdir)/vnoded.service
-	rm -f $(D)$(compdir)/xosctl $(D)$(mandir)/man8/xosctl.8 $(D)$(mandir)/man3/libxos.3 $(D)$(sysusersdir)/xos.conf
+	rm -f $(D)$(compdir)/xosctl $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
-	rm -f $(addprefix $(D)$(mandir)/man8/,$(notdir $(MAN8))) $(PROGRAMS:%=$(D)$(mandir)/man5/%.conf.5)
+	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service
 	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko

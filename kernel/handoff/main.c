@@ -89,3 +89,6 @@ module_exit(xosh_exit);
 MODULE_DESCRIPTION("XOS: hand live TCP connections from one server to another");
 MODULE_AUTHOR("The XOS project");
 MODULE_LICENSE("GPL");
+#ifdef XOS_VERSION /* only in the out-of-tree build */
+MODULE_VERSION(XOS_VERSION);
+#endif

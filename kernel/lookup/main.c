@@ -63,3 +63,6 @@ module_exit(xosl_exit);
 MODULE_LICENSE("GPL");
 MODULE_DESCRIPTION("XOS: answers key lookups and reads in softirq");
 MODULE_ALIAS_GENL_FAMILY("xos_lookup");
+#ifdef XOS_VERSION /* only in the out-of-tree build */
+MODULE_VERSION(XOS_VERSION);
+#endif

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/daemon/version.h>
 #include <common/net/resolve.h>
 
 #include "cmd/cmd.h"
@@ -259,7 +260,7 @@ int complete_words(int argc, char **argv)
 static int run_help(const struct object *object)
 {
 	if (xosctl.version)
-		printf("xosctl %s\n", XOS_VERSION);
+		version_print("xosctl");
 	else if (object)
 		help_object(object, false);
 	else

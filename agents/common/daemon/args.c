@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/version.h>
 
 enum { OPT_CHECK = 256, OPT_PRINT };
 
@@ -50,7 +51,7 @@ static int take(const struct args_program *p, struct args *a, int option)
 		config_print(p->options, stdout);
 		return 0;
 	} else if (option == 'V') {
-		printf("%s " XOS_VERSION "\n", p->name);
+		version_print(p->name);
 		return 0;
 	} else {
 		usage(p, option == 'h' ? stdout : stderr);

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # Tombstones stay while a replica runs the release. After its upgrade they are collected,
 # and the files that the release wrote shrink.

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/../host/lib/grid.sh"
 . "$(dirname "$0")/../host/lib/clock.sh"
 
-release=$("$top/tools/testing/compat/build-release") || bail "the release does not build"
+release=$("$top/tools/testing/compat/build-release" 0.1.0) || bail "the release does not build"
 old=$(wrap old "$release/build/release/bin")
 start_old() { XOS_BIN=$old each start "$@"; }
 expires_after() { # node, day

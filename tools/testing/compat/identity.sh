@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # The checks of clocks and identities work in a grid that the release founded, while other nodes
 # still run the release.

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # Sizes that the release does not have are refused, with the reason, until its last node is upgraded.
 

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # In a grid of both versions, a query that the release understands is complete,
 # and one that it would misread is partial.

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # Databases that a release wrote are converted to RocksDB, one node at a time, and stay whole.
 # The release then refuses such a directory and leaves it as it is.

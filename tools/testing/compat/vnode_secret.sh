@@ -1,12 +1,12 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.1.0
 #
 # A virtual node of a release without group secrets keeps its rules while any replica is that
 # old, replays its log to the same state afterwards, and gets a secret when the last one is upgraded.
 
 . "$(dirname "$0")/lib/release.sh"
 
-[ ! -e "$release/agents/vnode/container/secret.c" ] || skip_all "the release has group secrets"
 XOS_VNODE_BUILD=${build[old]} XOS_VNODE_SERVICES=$XOS_TMP/services
 declare -A version=([old]=${build[old]} [new]=${build[new]})
 unset build

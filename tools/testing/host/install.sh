@@ -16,10 +16,12 @@ is "$(grep -c -e -Werror -e _FORTIFY_SOURCE=2 <<<"$flags")" 0 "without -Werror o
 matches "$(compile CFLAGS=-O3 WERROR=1)" ' -Werror ' "WERROR=1 makes warnings errors"
 run_ok "make install honours DESTDIR and prefix" \
 	make -s -C "$top" install DESTDIR="$root" prefix=/opt/xos libdir=/opt/xos/lib
+version=$(cat "$top/VERSION") commit=$("$top/scripts/source-commit")
 for p in xosd handoffd vnoded xosctl; do
 	option=--version
 	[ $p = xosctl ] && option=-V
-	is "$("$root/opt/xos/sbin/$p" $option)" "$p 0.1.0" "$p runs"
+	is "$("$root/opt/xos/sbin/$p" $option)" "$p $version (commit $commit)" "$p runs"
+	matches "$(grep '^\.TH' "$root/opt/xos/share/man/man8/$p.8")" "XOS $version" "its manual names the version"
 done
 for p in xosd handoffd vnoded; do
 	run_fail_with '\[node\] user|\[grid\] credentials' \

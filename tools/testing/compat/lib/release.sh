@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# For tests against a release. The test runs once for each released commit, or
-# for $XOS_RELEASE alone. A VERSION argument is "old" (the release) or "new"
-# (build/release of this tree).
+# For tests against a release. The test runs once for each version in ../releases, with
+# $XOS_RELEASE set to it. A line such as "# releases: 0.1.0" in the test restricts it to the
+# versions named, and so does XOS_RELEASE in the environment.
+#
+# A VERSION argument is "old" (the release) or "new" (build/release of this tree).
 
 compat=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 if [ -z "${XOS_RELEASE:-}" ]; then
-	commits=$("$compat/build-release" --list) || exit 1
-	for commit in $commits; do
-		XOS_RELEASE=$commit "$0" "$@" || exit
+	versions=$(sed -n 's/^# releases: //p' "$0")
+	for each in ${versions:-$(awk '/^[0-9a-f]/ { print $2 }' "$compat/releases")}; do
+		XOS_RELEASE=$each "$0" "$@" || exit
 	done
 	exit 0
 fi
@@ -19,11 +21,14 @@ fi
 # shellcheck source=tools/testing/selftests/xos/lib.sh
 . "$compat/../selftests/xos/lib.sh"
 
-release=$("$compat/build-release") || bail "release $XOS_RELEASE is not available"
+release=$("$compat/build-release" "$XOS_RELEASE") || bail "release $XOS_RELEASE is not available"
 declare -A build=([old]=$release/build/release [new]=$XOS_TOP/build/release)
 [ -x "${build[new]}/bin/xosd" ] || bail "build/release/bin/xosd is not built (make agents)"
-diag "release ${XOS_RELEASE:0:7}"
+diag "release $XOS_RELEASE"
 cd "$XOS_TMP" || bail "no scratch directory"
+
+# Is the release under test that version or a later one?
+release_since() { printf '%s\n' "$1" "$XOS_RELEASE" | sort -CV; }
 
 # The bounds only end a broken test; they measure nothing.
 eventually() { wait_until "${XOS_COMPAT_WAIT:-120}" "$@"; }
