@@ -84,6 +84,12 @@ attribute-sets:
         type: u64
         required: true
         doc: Term of the sender.
+      - name: mark
+        type: u64
+        doc: Sequence number of the sender's newest durable record with a vote or entries of this group.
+      - name: known
+        type: u64
+        doc: Highest mark that the sender has seen from the receiver. A receiver with a lower one has lost data.
   - name: order-entry
     doc: An entry of the log.
     attributes:
@@ -205,6 +211,11 @@ attribute-sets:
         max-len: 65536
         required: true
         doc: Reply to the last request.
+  - name: order-mark
+    doc: Stored - the highest mark seen from another replica.
+    attributes:
+      - { name: tag, type: u64, required: true, doc: The replica. }
+      - { name: mark, type: u64, required: true, doc: As in order-head. }
 
 messages:
   - name: order-beat
@@ -424,6 +435,18 @@ messages:
       - name: gone
         type: flag
         doc: The replica was deleted.
+      - name: marks
+        type: nest
+        multi-attr: true
+        max-count: 16
+        nested-attributes: order-mark
+        doc: Marks of the other replicas.
+      - name: commit
+        type: u64
+        doc: The entries of earlier records are committed up to this index.
+      - name: fence
+        type: u8
+        doc: The replica no longer takes part. 1 it has lost data, 2 the leader lacks entries that are committed here.
   - name: order-chunk
     doc: Stored and sent - a chunk of a snapshot.
     attributes:
@@ -473,3 +496,11 @@ messages:
         type: u64
         required: true
         doc: The snapshot has to cover this entry.
+  - name: order-check
+    doc: Exchanges marks between any two replicas. Datagram.
+    attributes:
+      - { name: head, type: nest, nested-attributes: order-head, required: true, doc: "Group, replicas, marks." }
+      - { name: request, type: u64, required: true, doc: "A nonce if the sender has restarted and waits for a response, else 0." }
+      - { name: response, type: u64, required: true, doc: "The nonce that this message responds to, else 0." }
+      - { name: last-index, type: u64, required: true, doc: "Index of the sender's newest entry; 0 if it cannot become the leader." }
+      - { name: last-term, type: u64, required: true, doc: Term of that entry. }

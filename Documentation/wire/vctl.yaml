@@ -10,7 +10,7 @@ imports: [vnhost, vnode]
 definitions:
   - name: vctl-chunk-max
     type: const
-    value: 98304
+    value: 106496
     doc: Longest chunk of a backup, in bytes.
 
 attribute-sets:
@@ -23,6 +23,7 @@ attribute-sets:
       - { name: time-ns, type: u64, required: true, doc: Its time. }
       - { name: chunks, type: u32, required: true, doc: How many chunks it has. }
       - { name: crc, type: u32, required: true, doc: CRC-32C of all of them. }
+      - { name: entries, type: u32, doc: "Log entries after the snapshot. Each is a further chunk, an order-record." }
 
 messages:
   - name: vctl-show
@@ -123,6 +124,7 @@ messages:
       - { name: number, type: u32, required: true, doc: "Which chunk, from 0." }
       - { name: fresh, type: flag, doc: Have a new snapshot made meanwhile. }
       - { name: here, type: flag, doc: "Of this replica, also when another one leads." }
+      - { name: log, type: flag, doc: Include the committed entries after the snapshot. }
 
   - name: vctl-chunk
     doc: A chunk of the newest snapshot.
@@ -133,6 +135,7 @@ messages:
       - { name: alone, type: flag, doc: No replica leads. }
       - { name: chunk, type: binary, max-len: vctl-chunk-max, required: true, doc: The chunk; empty when there is none of that number. }
       - { name: making, type: flag, doc: A newer snapshot is being made. }
+      - { name: stopped, type: flag, doc: "The service does not run here, so it cannot take a snapshot." }
 
   - name: vctl-restore
     doc: Make a virtual node of one replica from a backup. Answered by vctl-restored.
@@ -213,3 +216,9 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: index, type: u64, required: true, doc: Log index of the failing request. }
+
+  - name: vctl-resume
+    doc: Accept the results of a replay that differs from the log. Answered by vctl-reply, with EALREADY if none differs.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }

@@ -371,3 +371,22 @@ messages:
       - { name: offset, type: u32, required: true, doc: As in the vn-fetch. }
       - { name: reply, type: flag, doc: As in the vn-fetch. }
       - { name: data, type: binary, max-len: 262144, required: true, doc: Bytes. }
+
+  - name: vn-resume
+    doc: Entry - the administrator accepts that earlier requests replay with other results than the log records.
+    attributes: []
+
+  - name: vn-inspect
+    doc: The leader asks the vnoded of a silent member whether it still has the replica. Answered by vn-lost if it does not.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: tag, type: u64, required: true, doc: Identity of the replica. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+      - { name: demoted, type: u64, doc: A committed index at which the replica is no voter. The receiver may replace it by an empty one. }
+
+  - name: vn-lost
+    doc: To the leader - a replica is missing, damaged or rolled back.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: tag, type: u64, required: true, doc: Identity of the replica. }
+      - { name: successor, type: u64, doc: Identity of the empty replica that replaces it. }

@@ -115,12 +115,26 @@ static const struct wire_field order_head_fields[] = {
 		.offset = offsetof(struct wire_order_head, term),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "mark",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_head, mark),
+		.has = offsetof(struct wire_order_head, has_mark),
+	},
+	[5] = {
+		.name = "known",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_head, known),
+		.has = offsetof(struct wire_order_head, has_known),
+	},
 };
 
 const struct wire_set wire_order_head_set = {
 	.name = "order-head",
 	.fields = order_head_fields,
-	.n = 4,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_order_head),
 };
@@ -386,6 +400,33 @@ const struct wire_set wire_order_session_set = {
 	.n = 5,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_order_session),
+};
+
+static const struct wire_field order_mark_fields[] = {
+	[0] = {
+		.name = "tag",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_mark, tag),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "mark",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_mark, mark),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_order_mark_set = {
+	.name = "order-mark",
+	.fields = order_mark_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_order_mark),
 };
 
 static const struct wire_field order_beat_fields[] = {
@@ -842,12 +883,36 @@ static const struct wire_field order_record_fields[] = {
 		.offset = offsetof(struct wire_order_record, gone),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "marks",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_order_mark_set,
+		.offset = offsetof(struct wire_order_record, marks),
+		.has = WIRE_HAS_NONE,
+		.count_max = 16,
+		.list = 1,
+	},
+	[8] = {
+		.name = "commit",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_record, commit),
+		.has = offsetof(struct wire_order_record, has_commit),
+	},
+	[9] = {
+		.name = "fence",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_order_record, fence),
+		.has = offsetof(struct wire_order_record, has_fence),
+	},
 };
 
 const struct wire_set wire_order_record_set = {
 	.name = "order-record",
 	.fields = order_record_fields,
-	.n = 7,
+	.n = 10,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_order_record),
 };
@@ -958,6 +1023,57 @@ const struct wire_set wire_order_rebuild_set = {
 	.size = sizeof(struct wire_order_rebuild),
 };
 
+static const struct wire_field order_check_fields[] = {
+	[0] = {
+		.name = "head",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_REQUIRED,
+		.set = &wire_order_head_set,
+		.offset = offsetof(struct wire_order_check, head),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "request",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_check, request),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "response",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_check, response),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "last-index",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_check, last_index),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "last-term",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_check, last_term),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_order_check_set = {
+	.name = "order-check",
+	.fields = order_check_fields,
+	.n = 5,
+	.required = 0x1fULL,
+	.size = sizeof(struct wire_order_check),
+};
+
 const struct wire_msg wire_order_beat_msg = {
 	.name = "order-beat",
 	.doc = "Heartbeats of the leaders of several groups on one node",
@@ -1061,4 +1177,11 @@ const struct wire_msg wire_order_rebuild_msg = {
 	.doc = "To the leader - the state of this replica is wrong, it needs a snapshot",
 	.set = &wire_order_rebuild_set,
 	.type = WIRE_ORDER_REBUILD,
+};
+
+const struct wire_msg wire_order_check_msg = {
+	.name = "order-check",
+	.doc = "Exchanges marks between any two replicas",
+	.set = &wire_order_check_set,
+	.type = WIRE_ORDER_CHECK,
 };

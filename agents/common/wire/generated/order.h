@@ -117,12 +117,22 @@ extern const struct wire_set wire_order_members_set;
  * @to: Replica that it is for. Any other one drops it, also one on the same node
  * @from: Replica that sends it
  * @term: Term of the sender
+ * @mark: Sequence number of the sender's newest durable record with a vote or entries of
+ *   this group
+ * @known: Highest mark that the sender has seen from the receiver. A receiver with a
+ *   lower one has lost data
+ * @has_mark: is @mark there?
+ * @has_known: is @known there?
  */
 struct wire_order_head {
 	uint64_t group;
 	uint64_t to;
 	uint64_t from;
 	uint64_t term;
+	uint64_t mark;
+	uint64_t known;
+	bool has_mark;
+	bool has_known;
 };
 
 extern const struct wire_set wire_order_head_set;
@@ -366,6 +376,51 @@ static inline bool wire_order_session_list_next(const struct wire_order_session_
 	return wire_list_next(l, pos, &elem, out);
 }
 
+/**
+ * struct wire_order_mark - Stored - the highest mark seen from another replica
+ * @tag: The replica
+ * @mark: As in order-head
+ */
+struct wire_order_mark {
+	uint64_t tag;
+	uint64_t mark;
+};
+
+extern const struct wire_set wire_order_mark_set;
+
+/**
+ * struct wire_order_mark_list - list of struct wire_order_mark
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_order_mark_list {
+	const struct wire_order_mark *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_order_mark_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_order_mark_list_next(const struct wire_order_mark_list *l, size_t *pos,
+					     struct wire_order_mark *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_order_mark_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
 #define WIRE_ORDER_BEAT_BEATS_COUNT_MAX 12
 
 /**
@@ -545,6 +600,7 @@ struct wire_order_lead {
 extern const struct wire_set wire_order_lead_set;
 
 #define WIRE_ORDER_RECORD_ENTRIES_COUNT_MAX 512
+#define WIRE_ORDER_RECORD_MARKS_COUNT_MAX   16
 
 /**
  * struct wire_order_record - Stored - a record of the append log
@@ -556,9 +612,15 @@ extern const struct wire_set wire_order_lead_set;
  *   voids all behind it
  * @entries: Entries one after the other (at most 512 elements)
  * @gone: The replica was deleted
+ * @marks: Marks of the other replicas (at most 16 elements)
+ * @commit: The entries of earlier records are committed up to this index
+ * @fence: The replica no longer takes part. 1 it has lost data, 2 the leader lacks
+ *   entries that are committed here
  * @has_base: is @base there?
  * @has_hard: is @hard there?
  * @has_index: is @index there?
+ * @has_commit: is @commit there?
+ * @has_fence: is @fence there?
  */
 struct wire_order_record {
 	uint64_t group;
@@ -568,9 +630,14 @@ struct wire_order_record {
 	uint64_t index;
 	struct wire_order_entry_list entries;
 	bool gone;
+	struct wire_order_mark_list marks;
+	uint64_t commit;
+	uint8_t fence;
 	bool has_base;
 	bool has_hard;
 	bool has_index;
+	bool has_commit;
+	bool has_fence;
 };
 
 extern const struct wire_set wire_order_record_set;
@@ -623,8 +690,26 @@ struct wire_order_rebuild {
 
 extern const struct wire_set wire_order_rebuild_set;
 
+/**
+ * struct wire_order_check - Exchanges marks between any two replicas
+ * @head: Group, replicas, marks
+ * @request: A nonce if the sender has restarted and waits for a response, else 0
+ * @response: The nonce that this message responds to, else 0
+ * @last_index: Index of the sender's newest entry; 0 if it cannot become the leader
+ * @last_term: Term of that entry
+ */
+struct wire_order_check {
+	struct wire_order_head head;
+	uint64_t request;
+	uint64_t response;
+	uint64_t last_index;
+	uint64_t last_term;
+};
+
+extern const struct wire_set wire_order_check_set;
+
 /* A whole order-beat message is never longer. */
-#define WIRE_ORDER_BEAT_SIZE_MAX 1168
+#define WIRE_ORDER_BEAT_SIZE_MAX 1504
 
 extern const struct wire_msg wire_order_beat_msg;
 
@@ -667,7 +752,7 @@ static inline int wire_order_beat_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-beat-answer message is never longer. */
-#define WIRE_ORDER_BEAT_ANSWER_SIZE_MAX 1178
+#define WIRE_ORDER_BEAT_ANSWER_SIZE_MAX 1514
 
 extern const struct wire_msg wire_order_beat_answer_msg;
 
@@ -710,7 +795,7 @@ static inline int wire_order_beat_answer_body_decode(const struct wire_header *h
 }
 
 /* A whole order-vote message is never longer. */
-#define WIRE_ORDER_VOTE_SIZE_MAX 118
+#define WIRE_ORDER_VOTE_SIZE_MAX 146
 
 extern const struct wire_msg wire_order_vote_msg;
 
@@ -752,7 +837,7 @@ static inline int wire_order_vote_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-vote-answer message is never longer. */
-#define WIRE_ORDER_VOTE_ANSWER_SIZE_MAX 90
+#define WIRE_ORDER_VOTE_ANSWER_SIZE_MAX 118
 
 extern const struct wire_msg wire_order_vote_answer_msg;
 
@@ -837,7 +922,7 @@ static inline int wire_order_append_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-append-answer message is never longer. */
-#define WIRE_ORDER_APPEND_ANSWER_SIZE_MAX 120
+#define WIRE_ORDER_APPEND_ANSWER_SIZE_MAX 148
 
 extern const struct wire_msg wire_order_append_answer_msg;
 
@@ -881,7 +966,7 @@ static inline int wire_order_append_answer_body_decode(const struct wire_header 
 }
 
 /* A whole order-install message is never longer. */
-#define WIRE_ORDER_INSTALL_SIZE_MAX 197964
+#define WIRE_ORDER_INSTALL_SIZE_MAX 197992
 
 extern const struct wire_msg wire_order_install_msg;
 
@@ -924,7 +1009,7 @@ static inline int wire_order_install_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-install-answer message is never longer. */
-#define WIRE_ORDER_INSTALL_ANSWER_SIZE_MAX 108
+#define WIRE_ORDER_INSTALL_ANSWER_SIZE_MAX 136
 
 extern const struct wire_msg wire_order_install_answer_msg;
 
@@ -968,7 +1053,7 @@ static inline int wire_order_install_answer_body_decode(const struct wire_header
 }
 
 /* A whole order-read message is never longer. */
-#define WIRE_ORDER_READ_SIZE_MAX 92
+#define WIRE_ORDER_READ_SIZE_MAX 120
 
 extern const struct wire_msg wire_order_read_msg;
 
@@ -1011,7 +1096,7 @@ static inline int wire_order_read_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-read-answer message is never longer. */
-#define WIRE_ORDER_READ_ANSWER_SIZE_MAX 106
+#define WIRE_ORDER_READ_ANSWER_SIZE_MAX 134
 
 extern const struct wire_msg wire_order_read_answer_msg;
 
@@ -1055,7 +1140,7 @@ static inline int wire_order_read_answer_body_decode(const struct wire_header *h
 }
 
 /* A whole order-lead message is never longer. */
-#define WIRE_ORDER_LEAD_SIZE_MAX 78
+#define WIRE_ORDER_LEAD_SIZE_MAX 106
 
 extern const struct wire_msg wire_order_lead_msg;
 
@@ -1227,7 +1312,7 @@ static inline int wire_order_snapshot_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-rebuild message is never longer. */
-#define WIRE_ORDER_REBUILD_SIZE_MAX 92
+#define WIRE_ORDER_REBUILD_SIZE_MAX 120
 
 extern const struct wire_msg wire_order_rebuild_msg;
 
@@ -1267,6 +1352,49 @@ static inline int wire_order_rebuild_body_decode(const struct wire_header *h,
 						 struct wire_order_rebuild *m)
 {
 	return wire_body_decode(&wire_order_rebuild_msg, h, m);
+}
+
+/* A whole order-check message is never longer. */
+#define WIRE_ORDER_CHECK_SIZE_MAX 162
+
+extern const struct wire_msg wire_order_check_msg;
+
+/**
+ * wire_order_check_encode() - append a whole message: Exchanges marks between any two
+ *   replicas
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_order_check_encode(const struct wire_order_check *m, struct buf *out)
+{
+	return wire_encode(&wire_order_check_msg, m, out);
+}
+
+/**
+ * wire_order_check_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_order_check_decode(struct bytes in, struct wire_order_check *m)
+{
+	return wire_decode(&wire_order_check_msg, in, m);
+}
+
+/**
+ * wire_order_check_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_order_check_body_decode(const struct wire_header *h,
+					       struct wire_order_check *m)
+{
+	return wire_body_decode(&wire_order_check_msg, h, m);
 }
 
 #endif

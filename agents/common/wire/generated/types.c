@@ -412,6 +412,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_order_snapshot_msg;
 	case WIRE_ORDER_REBUILD:
 		return &wire_order_rebuild_msg;
+	case WIRE_ORDER_CHECK:
+		return &wire_order_check_msg;
 	case WIRE_VN_SPEC:
 		return &wire_vn_spec_msg;
 	case WIRE_VN_REQUEST:
@@ -488,6 +490,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vn_fetch_msg;
 	case WIRE_VN_PART:
 		return &wire_vn_part_msg;
+	case WIRE_VN_RESUME:
+		return &wire_vn_resume_msg;
+	case WIRE_VN_INSPECT:
+		return &wire_vn_inspect_msg;
+	case WIRE_VN_LOST:
+		return &wire_vn_lost_msg;
 	case WIRE_VH_BEGIN:
 		return &wire_vh_begin_msg;
 	case WIRE_VH_CHUNK:
@@ -590,6 +598,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vctl_read_msg;
 	case WIRE_VCTL_SKIP:
 		return &wire_vctl_skip_msg;
+	case WIRE_VCTL_RESUME:
+		return &wire_vctl_resume_msg;
 	case WIRE_MIP_TEST:
 		return &wire_mip_test_msg;
 	case WIRE_MIP_TOKEN:

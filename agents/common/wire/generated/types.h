@@ -241,6 +241,7 @@
  * @WIRE_ORDER_SNAPSHOT: Stored - what a complete snapshot is
  * @WIRE_ORDER_REBUILD: To the leader - the state of this replica is wrong, it needs a
  *   snapshot
+ * @WIRE_ORDER_CHECK: Exchanges marks between any two replicas
  * @WIRE_VN_SPEC: Entry - what the virtual node is; the first one counts
  * @WIRE_VN_REQUEST: Entry - a request
  * @WIRE_VN_WAKE: Entry - the time of a waiting thread is up
@@ -288,6 +289,11 @@
  * @WIRE_VN_FETCH: Requests more of the long arguments of a vn-call, or of the long reply
  *   to it
  * @WIRE_VN_PART: Part of long arguments or of a long reply
+ * @WIRE_VN_RESUME: Entry - the administrator accepts that earlier requests replay with
+ *   other results than the log records
+ * @WIRE_VN_INSPECT: The leader asks the vnoded of a silent member whether it still has
+ *   the replica
+ * @WIRE_VN_LOST: To the leader - a replica is missing, damaged or rolled back
  * @WIRE_VH_BEGIN: To the host, first - load the service
  * @WIRE_VH_CHUNK: A piece of a snapshot, in either direction
  * @WIRE_VH_READY: From the host - the service runs
@@ -349,6 +355,7 @@
  * @WIRE_VCTL_READ: As vctl-call, but only if the operation changes nothing
  * @WIRE_VCTL_SKIP: Allow the leader to skip a failing request whose reply may have been
  *   sent
+ * @WIRE_VCTL_RESUME: Accept the results of a replay that differs from the log
  * @WIRE_MIP_TEST: Member to contact node
  * @WIRE_MIP_TOKEN: Contact node to member
  * @WIRE_MIP_BOUND: Member to contact node
@@ -596,6 +603,7 @@ enum wire_type {
 	WIRE_ORDER_CHUNK = 0x0f0d,
 	WIRE_ORDER_SNAPSHOT = 0x0f0e,
 	WIRE_ORDER_REBUILD = 0x0f0f,
+	WIRE_ORDER_CHECK = 0x0f10,
 	WIRE_VN_SPEC = 0x1001,
 	WIRE_VN_REQUEST = 0x1002,
 	WIRE_VN_WAKE = 0x1003,
@@ -634,6 +642,9 @@ enum wire_type {
 	WIRE_VN_STATE = 0x1024,
 	WIRE_VN_FETCH = 0x1025,
 	WIRE_VN_PART = 0x1026,
+	WIRE_VN_RESUME = 0x1027,
+	WIRE_VN_INSPECT = 0x1028,
+	WIRE_VN_LOST = 0x1029,
 	WIRE_VH_BEGIN = 0x1101,
 	WIRE_VH_CHUNK = 0x1102,
 	WIRE_VH_READY = 0x1103,
@@ -685,6 +696,7 @@ enum wire_type {
 	WIRE_VCTL_ADVICE = 0x1214,
 	WIRE_VCTL_READ = 0x1215,
 	WIRE_VCTL_SKIP = 0x1216,
+	WIRE_VCTL_RESUME = 0x1217,
 	WIRE_MIP_TEST = 0x1301,
 	WIRE_MIP_TOKEN = 0x1302,
 	WIRE_MIP_BOUND = 0x1303,

@@ -54,12 +54,19 @@ static const struct wire_field vctl_backed_fields[] = {
 		.offset = offsetof(struct wire_vctl_backed, crc),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "entries",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_backed, entries),
+		.has = offsetof(struct wire_vctl_backed, has_entries),
+	},
 };
 
 const struct wire_set wire_vctl_backed_set = {
 	.name = "vctl-backed",
 	.fields = vctl_backed_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_vctl_backed),
 };
@@ -627,12 +634,18 @@ static const struct wire_field vctl_backup_fields[] = {
 		.offset = offsetof(struct wire_vctl_backup, here),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "log",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_backup, log),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_backup_set = {
 	.name = "vctl-backup",
 	.fields = vctl_backup_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vctl_backup),
 };
@@ -672,7 +685,7 @@ static const struct wire_field vctl_chunk_fields[] = {
 		.name = "chunk",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 98304ULL,
+		.max = 106496ULL,
 		.offset = offsetof(struct wire_vctl_chunk, chunk),
 		.has = WIRE_HAS_NONE,
 	},
@@ -682,12 +695,18 @@ static const struct wire_field vctl_chunk_fields[] = {
 		.offset = offsetof(struct wire_vctl_chunk, making),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "stopped",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_chunk, stopped),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_chunk_set = {
 	.name = "vctl-chunk",
 	.fields = vctl_chunk_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x17ULL,
 	.size = sizeof(struct wire_vctl_chunk),
 };
@@ -784,7 +803,7 @@ static const struct wire_field vctl_restore_chunk_fields[] = {
 		.name = "chunk",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 98304ULL,
+		.max = 106496ULL,
 		.offset = offsetof(struct wire_vctl_restore_chunk, chunk),
 		.has = WIRE_HAS_NONE,
 	},
@@ -1103,6 +1122,34 @@ const struct wire_set wire_vctl_skip_set = {
 	.size = sizeof(struct wire_vctl_skip),
 };
 
+static const struct wire_field vctl_resume_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_resume, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_vctl_resume, name),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vctl_resume_set = {
+	.name = "vctl-resume",
+	.fields = vctl_resume_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vctl_resume),
+};
+
 const struct wire_msg wire_vctl_show_msg = {
 	.name = "vctl-show",
 	.doc = "Ask for the virtual nodes that have a replica here",
@@ -1255,4 +1302,11 @@ const struct wire_msg wire_vctl_skip_msg = {
 	.doc = "Allow the leader to skip a failing request whose reply may have been sent",
 	.set = &wire_vctl_skip_set,
 	.type = WIRE_VCTL_SKIP,
+};
+
+const struct wire_msg wire_vctl_resume_msg = {
+	.name = "vctl-resume",
+	.doc = "Accept the results of a replay that differs from the log",
+	.set = &wire_vctl_resume_set,
+	.type = WIRE_VCTL_RESUME,
 };

@@ -15,7 +15,7 @@
 #include <common/wire/generated/vnode.h>
 
 /* Longest chunk of a backup, in bytes. */
-#define WIRE_VCTL_CHUNK_MAX 98304
+#define WIRE_VCTL_CHUNK_MAX 106496
 
 /**
  * struct wire_vctl_backed - A backup; its chunks are those of a snapshot of the log
@@ -25,6 +25,8 @@
  * @time_ns: Its time
  * @chunks: How many chunks it has
  * @crc: CRC-32C of all of them
+ * @entries: Log entries after the snapshot. Each is a further chunk, an order-record
+ * @has_entries: is @entries there?
  */
 struct wire_vctl_backed {
 	uint64_t snapshot;
@@ -33,6 +35,8 @@ struct wire_vctl_backed {
 	uint64_t time_ns;
 	uint32_t chunks;
 	uint32_t crc;
+	uint32_t entries;
+	bool has_entries;
 };
 
 extern const struct wire_set wire_vctl_backed_set;
@@ -269,6 +273,7 @@ extern const struct wire_set wire_vctl_replica_set;
  * @number: Which chunk, from 0
  * @fresh: Have a new snapshot made meanwhile
  * @here: Of this replica, also when another one leads
+ * @log: Include the committed entries after the snapshot
  */
 struct wire_vctl_backup {
 	uint32_t seq;
@@ -276,11 +281,12 @@ struct wire_vctl_backup {
 	uint32_t number;
 	bool fresh;
 	bool here;
+	bool log;
 };
 
 extern const struct wire_set wire_vctl_backup_set;
 
-#define WIRE_VCTL_CHUNK_CHUNK_LEN_MAX 98304
+#define WIRE_VCTL_CHUNK_CHUNK_LEN_MAX 106496
 
 /**
  * struct wire_vctl_chunk - A chunk of the newest snapshot
@@ -288,8 +294,9 @@ extern const struct wire_set wire_vctl_backup_set;
  * @backed: The snapshot
  * @applied: Last entry that the replica has applied
  * @alone: No replica leads
- * @chunk: The chunk; empty when there is none of that number (at most 98304 bytes)
+ * @chunk: The chunk; empty when there is none of that number (at most 106496 bytes)
  * @making: A newer snapshot is being made
+ * @stopped: The service does not run here, so it cannot take a snapshot
  */
 struct wire_vctl_chunk {
 	uint32_t seq;
@@ -298,6 +305,7 @@ struct wire_vctl_chunk {
 	bool alone;
 	struct bytes chunk;
 	bool making;
+	bool stopped;
 };
 
 extern const struct wire_set wire_vctl_chunk_set;
@@ -330,14 +338,14 @@ struct wire_vctl_restored {
 
 extern const struct wire_set wire_vctl_restored_set;
 
-#define WIRE_VCTL_RESTORE_CHUNK_CHUNK_LEN_MAX 98304
+#define WIRE_VCTL_RESTORE_CHUNK_CHUNK_LEN_MAX 106496
 
 /**
  * struct wire_vctl_restore_chunk - The next chunk of the backup
  * @seq: Number of the request
  * @group: Identity of the group
  * @number: Which chunk
- * @chunk: The chunk (at most 98304 bytes)
+ * @chunk: The chunk (at most 106496 bytes)
  */
 struct wire_vctl_restore_chunk {
 	uint32_t seq;
@@ -484,6 +492,20 @@ struct wire_vctl_skip {
 };
 
 extern const struct wire_set wire_vctl_skip_set;
+
+#define WIRE_VCTL_RESUME_NAME_LEN_MAX 63
+
+/**
+ * struct wire_vctl_resume - Accept the results of a replay that differs from the log
+ * @seq: Number of the request
+ * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
+ */
+struct wire_vctl_resume {
+	uint32_t seq;
+	struct bytes name;
+};
+
+extern const struct wire_set wire_vctl_resume_set;
 
 /* A whole vctl-show message is never longer. */
 #define WIRE_VCTL_SHOW_SIZE_MAX 26
@@ -866,7 +888,7 @@ static inline int wire_vctl_replica_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-backup message is never longer. */
-#define WIRE_VCTL_BACKUP_SIZE_MAX 117
+#define WIRE_VCTL_BACKUP_SIZE_MAX 123
 
 extern const struct wire_msg wire_vctl_backup_msg;
 
@@ -909,7 +931,7 @@ static inline int wire_vctl_backup_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-chunk message is never longer. */
-#define WIRE_VCTL_CHUNK_SIZE_MAX 98444
+#define WIRE_VCTL_CHUNK_SIZE_MAX 106652
 
 extern const struct wire_msg wire_vctl_chunk_msg;
 
@@ -951,7 +973,7 @@ static inline int wire_vctl_chunk_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-restore message is never longer. */
-#define WIRE_VCTL_RESTORE_SIZE_MAX 177
+#define WIRE_VCTL_RESTORE_SIZE_MAX 187
 
 extern const struct wire_msg wire_vctl_restore_msg;
 
@@ -1036,7 +1058,7 @@ static inline int wire_vctl_restored_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-restore-chunk message is never longer. */
-#define WIRE_VCTL_RESTORE_CHUNK_SIZE_MAX 98360
+#define WIRE_VCTL_RESTORE_CHUNK_SIZE_MAX 106552
 
 extern const struct wire_msg wire_vctl_restore_chunk_msg;
 
@@ -1123,7 +1145,7 @@ static inline int wire_vctl_restore_end_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-file message is never longer. */
-#define WIRE_VCTL_FILE_SIZE_MAX 177
+#define WIRE_VCTL_FILE_SIZE_MAX 187
 
 extern const struct wire_msg wire_vctl_file_msg;
 
@@ -1417,6 +1439,49 @@ static inline int wire_vctl_skip_decode(struct bytes in, struct wire_vctl_skip *
 static inline int wire_vctl_skip_body_decode(const struct wire_header *h, struct wire_vctl_skip *m)
 {
 	return wire_body_decode(&wire_vctl_skip_msg, h, m);
+}
+
+/* A whole vctl-resume message is never longer. */
+#define WIRE_VCTL_RESUME_SIZE_MAX 95
+
+extern const struct wire_msg wire_vctl_resume_msg;
+
+/**
+ * wire_vctl_resume_encode() - append a whole message: Accept the results of a replay that
+ *   differs from the log
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vctl_resume_encode(const struct wire_vctl_resume *m, struct buf *out)
+{
+	return wire_encode(&wire_vctl_resume_msg, m, out);
+}
+
+/**
+ * wire_vctl_resume_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_resume_decode(struct bytes in, struct wire_vctl_resume *m)
+{
+	return wire_decode(&wire_vctl_resume_msg, in, m);
+}
+
+/**
+ * wire_vctl_resume_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_resume_body_decode(const struct wire_header *h,
+					       struct wire_vctl_resume *m)
+{
+	return wire_body_decode(&wire_vctl_resume_msg, h, m);
 }
 
 #endif

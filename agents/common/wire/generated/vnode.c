@@ -1631,6 +1631,88 @@ const struct wire_set wire_vn_part_set = {
 	.size = sizeof(struct wire_vn_part),
 };
 
+const struct wire_set wire_vn_resume_set = {
+	.name = "vn-resume",
+	.size = sizeof(struct wire_vn_resume),
+};
+
+static const struct wire_field vn_inspect_fields[] = {
+	[0] = {
+		.name = "group",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_inspect, group),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "tag",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_inspect, tag),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_vn_inspect, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "demoted",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_inspect, demoted),
+		.has = offsetof(struct wire_vn_inspect, has_demoted),
+	},
+};
+
+const struct wire_set wire_vn_inspect_set = {
+	.name = "vn-inspect",
+	.fields = vn_inspect_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_vn_inspect),
+};
+
+static const struct wire_field vn_lost_fields[] = {
+	[0] = {
+		.name = "group",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_lost, group),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "tag",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_lost, tag),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "successor",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_lost, successor),
+		.has = offsetof(struct wire_vn_lost, has_successor),
+	},
+};
+
+const struct wire_set wire_vn_lost_set = {
+	.name = "vn-lost",
+	.fields = vn_lost_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vn_lost),
+};
+
 const struct wire_msg wire_vn_spec_msg = {
 	.name = "vn-spec",
 	.doc = "Entry - what the virtual node is; the first one counts",
@@ -1895,4 +1977,25 @@ const struct wire_msg wire_vn_part_msg = {
 	.doc = "Part of long arguments or of a long reply",
 	.set = &wire_vn_part_set,
 	.type = WIRE_VN_PART,
+};
+
+const struct wire_msg wire_vn_resume_msg = {
+	.name = "vn-resume",
+	.doc = "Entry - the administrator accepts that earlier requests replay with other results than the log records",
+	.set = &wire_vn_resume_set,
+	.type = WIRE_VN_RESUME,
+};
+
+const struct wire_msg wire_vn_inspect_msg = {
+	.name = "vn-inspect",
+	.doc = "The leader asks the vnoded of a silent member whether it still has the replica",
+	.set = &wire_vn_inspect_set,
+	.type = WIRE_VN_INSPECT,
+};
+
+const struct wire_msg wire_vn_lost_msg = {
+	.name = "vn-lost",
+	.doc = "To the leader - a replica is missing, damaged or rolled back",
+	.set = &wire_vn_lost_set,
+	.type = WIRE_VN_LOST,
 };

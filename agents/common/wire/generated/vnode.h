@@ -874,6 +874,55 @@ struct wire_vn_part {
 
 extern const struct wire_set wire_vn_part_set;
 
+/**
+ * struct wire_vn_resume - Entry - the administrator accepts that earlier requests replay
+ *   with other results than the log records
+ * @unused: the set has no attribute
+ */
+struct wire_vn_resume {
+	uint8_t unused;
+};
+
+extern const struct wire_set wire_vn_resume_set;
+
+#define WIRE_VN_INSPECT_NAME_LEN_MAX 63
+
+/**
+ * struct wire_vn_inspect - The leader asks the vnoded of a silent member whether it still
+ *   has the replica
+ * @group: Identity of the group
+ * @tag: Identity of the replica
+ * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
+ * @demoted: A committed index at which the replica is no voter. The receiver may replace
+ *   it by an empty one
+ * @has_demoted: is @demoted there?
+ */
+struct wire_vn_inspect {
+	uint64_t group;
+	uint64_t tag;
+	struct bytes name;
+	uint64_t demoted;
+	bool has_demoted;
+};
+
+extern const struct wire_set wire_vn_inspect_set;
+
+/**
+ * struct wire_vn_lost - To the leader - a replica is missing, damaged or rolled back
+ * @group: Identity of the group
+ * @tag: Identity of the replica
+ * @successor: Identity of the empty replica that replaces it
+ * @has_successor: is @successor there?
+ */
+struct wire_vn_lost {
+	uint64_t group;
+	uint64_t tag;
+	uint64_t successor;
+	bool has_successor;
+};
+
+extern const struct wire_set wire_vn_lost_set;
+
 /* A whole vn-spec message is never longer. */
 #define WIRE_VN_SPEC_SIZE_MAX 5323
 
@@ -2463,6 +2512,133 @@ static inline int wire_vn_part_decode(struct bytes in, struct wire_vn_part *m)
 static inline int wire_vn_part_body_decode(const struct wire_header *h, struct wire_vn_part *m)
 {
 	return wire_body_decode(&wire_vn_part_msg, h, m);
+}
+
+/* A whole vn-resume message is never longer. */
+#define WIRE_VN_RESUME_SIZE_MAX 16
+
+extern const struct wire_msg wire_vn_resume_msg;
+
+/**
+ * wire_vn_resume_encode() - append a whole message: Entry - the administrator accepts
+ *   that earlier requests replay with other results than the log records
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_resume_encode(const struct wire_vn_resume *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_resume_msg, m, out);
+}
+
+/**
+ * wire_vn_resume_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_resume_decode(struct bytes in, struct wire_vn_resume *m)
+{
+	return wire_decode(&wire_vn_resume_msg, in, m);
+}
+
+/**
+ * wire_vn_resume_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_resume_body_decode(const struct wire_header *h, struct wire_vn_resume *m)
+{
+	return wire_body_decode(&wire_vn_resume_msg, h, m);
+}
+
+/* A whole vn-inspect message is never longer. */
+#define WIRE_VN_INSPECT_SIZE_MAX 127
+
+extern const struct wire_msg wire_vn_inspect_msg;
+
+/**
+ * wire_vn_inspect_encode() - append a whole message: The leader asks the vnoded of a
+ *   silent member whether it still has the replica
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_inspect_encode(const struct wire_vn_inspect *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_inspect_msg, m, out);
+}
+
+/**
+ * wire_vn_inspect_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_inspect_decode(struct bytes in, struct wire_vn_inspect *m)
+{
+	return wire_decode(&wire_vn_inspect_msg, in, m);
+}
+
+/**
+ * wire_vn_inspect_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_inspect_body_decode(const struct wire_header *h,
+					      struct wire_vn_inspect *m)
+{
+	return wire_body_decode(&wire_vn_inspect_msg, h, m);
+}
+
+/* A whole vn-lost message is never longer. */
+#define WIRE_VN_LOST_SIZE_MAX 58
+
+extern const struct wire_msg wire_vn_lost_msg;
+
+/**
+ * wire_vn_lost_encode() - append a whole message: To the leader - a replica is missing,
+ *   damaged or rolled back
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_lost_encode(const struct wire_vn_lost *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_lost_msg, m, out);
+}
+
+/**
+ * wire_vn_lost_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_lost_decode(struct bytes in, struct wire_vn_lost *m)
+{
+	return wire_decode(&wire_vn_lost_msg, in, m);
+}
+
+/**
+ * wire_vn_lost_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_lost_body_decode(const struct wire_header *h, struct wire_vn_lost *m)
+{
+	return wire_body_decode(&wire_vn_lost_msg, h, m);
 }
 
 #endif
