@@ -105,7 +105,7 @@ attribute-sets:
       - name: time
         type: u64
         required: true
-        doc: Wall clock of that leader in nanoseconds, made monotone.
+        doc: Time of the group in nanoseconds, greater than that of the previous entry.
       - name: session
         type: u64
         doc: Session of the client.
@@ -239,6 +239,9 @@ messages:
       - name: full
         type: u32
         doc: Bits, one for each of the replies - its log has no room for requests of clients before the next snapshot.
+      - name: wall-ns
+        type: u64
+        doc: Wall clock of the sender. Absent if there are order-beats replies, which fill the datagram.
   - name: order-vote
     doc: May the sender lead? Datagram.
     attributes:
@@ -275,6 +278,9 @@ messages:
       - name: granted
         type: flag
         doc: Yes.
+      - name: wall-ns
+        type: u64
+        doc: Wall clock of the sender.
   - name: order-append
     doc: Entries, from the leader.
     attributes:
@@ -396,6 +402,9 @@ messages:
         type: u64
         required: true
         doc: All entries up to here.
+      - name: time-ns
+        type: u64
+        doc: Time of the group.
   - name: order-lead
     doc: Stand for election at once; from a leader that hands over.
     attributes:

@@ -59,6 +59,9 @@ messages:
       - { name: failure, type: string, max-len: 256, required: true, doc: What crashed last or why it does not run. }
       - { name: members, type: addr, multi-attr: true, max-count: 16, doc: Where the vnoded of its replicas listen. }
       - { name: keyed, type: flag, doc: The group has a secret for its random numbers. }
+      - { name: revision, type: u32, doc: The vn-revision that applies to new requests. }
+      - { name: fresh-entropy, type: flag, doc: As in vn-about. }
+      - { name: start-draws, type: flag, doc: As in vh-ready. }
 
   - name: vctl-create
     doc: Make a virtual node. Answered when each replica is there.
@@ -67,6 +70,7 @@ messages:
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: addr, multi-attr: true, max-count: vn-members-max, doc: Where the vnoded of its replicas listen. }
       - { name: wait-ms, type: u32, doc: "Wait this long for the service to start, and delete the virtual node if it fails to. Answered with EINPROGRESS if it is still starting then." }
+      - { name: report, type: flag, doc: Send a vctl-created if the virtual node was created. }
 
   - name: vctl-delete
     doc: Remove the replica here for good, or the virtual node.
@@ -222,3 +226,16 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+
+  - name: vctl-created
+    doc: The virtual node exists. Release 0.2.0, which ignores fresh-entropy, does not send this.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: start-draws, type: flag, doc: As in vh-ready. }
+
+  - name: vctl-entropy
+    doc: Choose the random bytes that the service draws in start. Answered by vctl-reply when it is ordered.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+      - { name: fresh, type: flag, doc: New bytes at each start. }

@@ -127,6 +127,8 @@ messages:
       - { name: restore, type: flag, doc: Pieces of a snapshot follow instead of a start from nothing. }
       - { name: observe, type: flag, doc: "Clocks and random numbers are what the leader's machine has, by decisions." }
       - { name: changes, type: flag, doc: "Requests end without a reply, by vh-ended; vh-collect asks for what they changed (hot)." }
+      - { name: fresh-entropy, type: flag, doc: Random bytes come from the kernel. }
+      - { name: other-machine, type: flag, doc: "Report other hardware and another kernel than the real ones, for xosctl vnode check." }
 
   - name: vh-chunk
     doc: A piece of a snapshot, in either direction.
@@ -140,6 +142,7 @@ messages:
       - { name: name, type: string, max-len: vh-op-max, required: true, doc: What the service calls itself. }
       - { name: operations, type: nest, nested-attributes: vh-operation, multi-attr: true, max-count: vh-operations-max, doc: What it says about its operations. }
       - { name: http, type: flag, doc: An operation ends at the first slash of the path. }
+      - { name: start-draws, type: flag, doc: "In start or restore the service drew random bytes that are the same at each start." }
 
   - name: vh-failed
     doc: From the host - the service does not run; the host ends.
@@ -159,6 +162,7 @@ messages:
       - { name: http, type: binary, max-len: vh-http-max, doc: A vh-http if the request came over HTTP. }
       - { name: length, type: u32, doc: The arguments are the preceding vh-piece messages and have this length. }
       - { name: quiet, type: flag, doc: Discard the output of the request. Another execution has logged it. }
+      - { name: now-ns, type: u64, doc: "Current time of the group, for a host that decides clock readings." }
 
   - name: vh-reply
     doc: From the host - a request ended.
@@ -211,6 +215,7 @@ messages:
     doc: To the host - decide, or follow, from now on.
     attributes:
       - { name: leader, type: flag, doc: Decide. }
+      - { name: now-ns, type: u64, doc: As in vh-request. }
 
   - name: vh-schedule
     doc: To the host, which has no request - go on with another scheduler.
@@ -323,3 +328,8 @@ messages:
       - { name: hash, type: u64, doc: Absent if the service cannot write its state. }
       - { name: cpu-ns, type: u64, required: true, doc: CPU time that hashing took. }
       - { name: canonical, type: flag, doc: The service's interface version requires equal states to have equal hashes. }
+
+  - name: vh-revise
+    doc: To the host, after vh-secret and before the first request that needs it - revision 3 of the execution rules applies.
+    attributes:
+      - { name: since, type: u64, required: true, doc: As in vh-secret. }

@@ -26,7 +26,7 @@ definitions:
     value: 2
     doc: >-
       Revision of the execution rules that this version implements. Revision 1 is implied where none is sent.
-      Revision 2 applies to the requests of a group that are ordered after its secret.
+      Revision 2 applies to the requests of a group that are ordered after its secret, revision 3 to those after a vn-revise.
   - name: vn-policy
     type: enum
     doc: Which replicas do the work.
@@ -82,6 +82,7 @@ attribute-sets:
       - { name: scheduler, type: u32, required: true, doc: enum vsched_kind. }
       - { name: time-max-ms, type: u64, required: true, doc: "Milliseconds that a request may take, 0 for any number." }
       - { name: memory-max, type: u64, required: true, doc: "Bytes that a request may allocate, 0 for any number." }
+      - { name: fresh-entropy, type: flag, doc: "Each start of the service draws new random bytes. Needs the policy hot and revision 3." }
 
 messages:
   - name: vn-spec
@@ -90,6 +91,7 @@ messages:
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: All of it. }
       - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, doc: Key of the random number generator of the group. }
       - { name: secret-since, type: u64, doc: "Log index after which the secret applies; 0 or absent: from the start." }
+      - { name: revision3-since, type: u64, doc: "Log index after which revision 3 applies; 0: from the start; absent: not yet." }
 
   - name: vn-request
     doc: Entry - a request.
@@ -138,6 +140,7 @@ messages:
       - { name: policy, type: u32, enum: vn-policy, required: true, doc: Which replicas do the work. }
       - { name: scheduler, type: u32, required: true, doc: enum vsched_kind. }
       - { name: path, type: string, min-len: 1, max-len: vh-path-max, doc: "File of the service from here on; without it the same as before." }
+      - { name: fresh-entropy, type: u8, checks: {max: 1}, doc: "As in vn-about, 0 or 1; absent: unchanged. Hosts are restarted with their state." }
 
   - name: vn-done
     doc: Entry - what the leader's replica answered; a replica that answers otherwise is rebuilt.
@@ -339,6 +342,7 @@ messages:
       - { name: revision, type: u32, required: true, doc: The vn-revision of the sender. }
       - { name: started, type: flag, doc: "The service has started here, or the policy runs none here." }
       - { name: failure, type: string, max-len: 256, doc: Why the service does not start. }
+      - { name: start-draws, type: flag, doc: As in vh-ready. }
 
   - name: vn-piece
     doc: Entry - part of the arguments of a later vn-request. Offset 0 abandons any unfinished upload.
@@ -390,3 +394,8 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: tag, type: u64, required: true, doc: Identity of the replica. }
       - { name: successor, type: u64, doc: Identity of the empty replica that replaces it. }
+
+  - name: vn-revise
+    doc: Entry - later requests follow this revision of the execution rules. The group must have a secret.
+    attributes:
+      - { name: revision, type: u32, required: true, doc: A vn-revision that all members implement. }

@@ -326,7 +326,7 @@ static bool stands_still(const struct vnode *v)
 
 void try_snapshot(struct vnode *v)
 {
-	struct wire_vn_spec m;
+	struct wire_vn_spec m = { .has_secret = false };
 	struct buf b;
 
 	if (!v->want_snapshot || v->imaging || v->host != VNODE_HOST_READY || v->awaits_skip ||

@@ -467,12 +467,19 @@ static const struct wire_field order_beat_answer_fields[] = {
 		.offset = offsetof(struct wire_order_beat_answer, full),
 		.has = offsetof(struct wire_order_beat_answer, has_full),
 	},
+	[2] = {
+		.name = "wall-ns",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_beat_answer, wall_ns),
+		.has = offsetof(struct wire_order_beat_answer, has_wall_ns),
+	},
 };
 
 const struct wire_set wire_order_beat_answer_set = {
 	.name = "order-beat-answer",
 	.fields = order_beat_answer_fields,
-	.n = 2,
+	.n = 3,
 	.size = sizeof(struct wire_order_beat_answer),
 };
 
@@ -544,12 +551,19 @@ static const struct wire_field order_vote_answer_fields[] = {
 		.offset = offsetof(struct wire_order_vote_answer, granted),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "wall-ns",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_vote_answer, wall_ns),
+		.has = offsetof(struct wire_order_vote_answer, has_wall_ns),
+	},
 };
 
 const struct wire_set wire_order_vote_answer_set = {
 	.name = "order-vote-answer",
 	.fields = order_vote_answer_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_order_vote_answer),
 };
@@ -800,12 +814,19 @@ static const struct wire_field order_read_answer_fields[] = {
 		.offset = offsetof(struct wire_order_read_answer, index),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "time-ns",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_order_read_answer, time_ns),
+		.has = offsetof(struct wire_order_read_answer, has_time_ns),
+	},
 };
 
 const struct wire_set wire_order_read_answer_set = {
 	.name = "order-read-answer",
 	.fields = order_read_answer_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_order_read_answer),
 };

@@ -143,7 +143,7 @@ extern const struct wire_set wire_order_head_set;
  * struct wire_order_entry - An entry of the log
  * @kind: What it is (enum wire_order_kind)
  * @term: Term in which a leader took it
- * @time: Wall clock of that leader in nanoseconds, made monotone
+ * @time: Time of the group in nanoseconds, greater than that of the previous entry
  * @session: Session of the client
  * @seq: Number of the request in the session
  * @data: Contents (at most 131072 bytes)
@@ -440,12 +440,17 @@ extern const struct wire_set wire_order_beat_set;
  * @replies: One a group (at most 12 elements)
  * @full: Bits, one for each of the replies - its log has no room for requests of clients
  *   before the next snapshot
+ * @wall_ns: Wall clock of the sender. Absent if there are order-beats replies, which fill
+ *   the datagram
  * @has_full: is @full there?
+ * @has_wall_ns: is @wall_ns there?
  */
 struct wire_order_beat_answer {
 	struct wire_order_beat_reply_list replies;
 	uint32_t full;
+	uint64_t wall_ns;
 	bool has_full;
+	bool has_wall_ns;
 };
 
 extern const struct wire_set wire_order_beat_answer_set;
@@ -473,11 +478,15 @@ extern const struct wire_set wire_order_vote_set;
  * @head: Group, replicas; the term asked for when granted, else that of the sender
  * @pre: From the question
  * @granted: Yes
+ * @wall_ns: Wall clock of the sender
+ * @has_wall_ns: is @wall_ns there?
  */
 struct wire_order_vote_answer {
 	struct wire_order_head head;
 	bool pre;
 	bool granted;
+	uint64_t wall_ns;
+	bool has_wall_ns;
 };
 
 extern const struct wire_set wire_order_vote_answer_set;
@@ -580,11 +589,15 @@ extern const struct wire_set wire_order_read_set;
  * @head: Group, replicas, term
  * @number: From the question; older ones are answered with it
  * @index: All entries up to here
+ * @time_ns: Time of the group
+ * @has_time_ns: is @time_ns there?
  */
 struct wire_order_read_answer {
 	struct wire_order_head head;
 	uint64_t number;
 	uint64_t index;
+	uint64_t time_ns;
+	bool has_time_ns;
 };
 
 extern const struct wire_set wire_order_read_answer_set;
@@ -752,7 +765,7 @@ static inline int wire_order_beat_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-beat-answer message is never longer. */
-#define WIRE_ORDER_BEAT_ANSWER_SIZE_MAX 1514
+#define WIRE_ORDER_BEAT_ANSWER_SIZE_MAX 1528
 
 extern const struct wire_msg wire_order_beat_answer_msg;
 
@@ -837,7 +850,7 @@ static inline int wire_order_vote_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-vote-answer message is never longer. */
-#define WIRE_ORDER_VOTE_ANSWER_SIZE_MAX 118
+#define WIRE_ORDER_VOTE_ANSWER_SIZE_MAX 132
 
 extern const struct wire_msg wire_order_vote_answer_msg;
 
@@ -1096,7 +1109,7 @@ static inline int wire_order_read_body_decode(const struct wire_header *h,
 }
 
 /* A whole order-read-answer message is never longer. */
-#define WIRE_ORDER_READ_ANSWER_SIZE_MAX 134
+#define WIRE_ORDER_READ_ANSWER_SIZE_MAX 148
 
 extern const struct wire_msg wire_order_read_answer_msg;
 

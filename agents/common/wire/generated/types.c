@@ -496,6 +496,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vn_inspect_msg;
 	case WIRE_VN_LOST:
 		return &wire_vn_lost_msg;
+	case WIRE_VN_REVISE:
+		return &wire_vn_revise_msg;
 	case WIRE_VH_BEGIN:
 		return &wire_vh_begin_msg;
 	case WIRE_VH_CHUNK:
@@ -554,6 +556,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vh_audit_msg;
 	case WIRE_VH_STATE:
 		return &wire_vh_state_msg;
+	case WIRE_VH_REVISE:
+		return &wire_vh_revise_msg;
 	case WIRE_VCTL_SHOW:
 		return &wire_vctl_show_msg;
 	case WIRE_VCTL_ITEM:
@@ -600,6 +604,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vctl_skip_msg;
 	case WIRE_VCTL_RESUME:
 		return &wire_vctl_resume_msg;
+	case WIRE_VCTL_CREATED:
+		return &wire_vctl_created_msg;
+	case WIRE_VCTL_ENTROPY:
+		return &wire_vctl_entropy_msg;
 	case WIRE_MIP_TEST:
 		return &wire_mip_test_msg;
 	case WIRE_MIP_TOKEN:

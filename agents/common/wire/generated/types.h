@@ -294,6 +294,7 @@
  * @WIRE_VN_INSPECT: The leader asks the vnoded of a silent member whether it still has
  *   the replica
  * @WIRE_VN_LOST: To the leader - a replica is missing, damaged or rolled back
+ * @WIRE_VN_REVISE: Entry - later requests follow this revision of the execution rules
  * @WIRE_VH_BEGIN: To the host, first - load the service
  * @WIRE_VH_CHUNK: A piece of a snapshot, in either direction
  * @WIRE_VH_READY: From the host - the service runs
@@ -331,6 +332,8 @@
  * @WIRE_VH_RESPONSE: Not sent by itself - the head of an HTTP response
  * @WIRE_VH_AUDIT: To the host, which has no request - hash the state
  * @WIRE_VH_STATE: From the host - the hash of the state
+ * @WIRE_VH_REVISE: To the host, after vh-secret and before the first request that needs
+ *   it - revision 3 of the execution rules applies
  * @WIRE_VCTL_SHOW: Ask for the virtual nodes that have a replica here
  * @WIRE_VCTL_ITEM: A virtual node, as its replica here sees it
  * @WIRE_VCTL_CREATE: Make a virtual node
@@ -356,6 +359,8 @@
  * @WIRE_VCTL_SKIP: Allow the leader to skip a failing request whose reply may have been
  *   sent
  * @WIRE_VCTL_RESUME: Accept the results of a replay that differs from the log
+ * @WIRE_VCTL_CREATED: The virtual node exists
+ * @WIRE_VCTL_ENTROPY: Choose the random bytes that the service draws in start
  * @WIRE_MIP_TEST: Member to contact node
  * @WIRE_MIP_TOKEN: Contact node to member
  * @WIRE_MIP_BOUND: Member to contact node
@@ -645,6 +650,7 @@ enum wire_type {
 	WIRE_VN_RESUME = 0x1027,
 	WIRE_VN_INSPECT = 0x1028,
 	WIRE_VN_LOST = 0x1029,
+	WIRE_VN_REVISE = 0x102a,
 	WIRE_VH_BEGIN = 0x1101,
 	WIRE_VH_CHUNK = 0x1102,
 	WIRE_VH_READY = 0x1103,
@@ -674,6 +680,7 @@ enum wire_type {
 	WIRE_VH_RESPONSE = 0x111b,
 	WIRE_VH_AUDIT = 0x111c,
 	WIRE_VH_STATE = 0x111d,
+	WIRE_VH_REVISE = 0x111e,
 	WIRE_VCTL_SHOW = 0x1201,
 	WIRE_VCTL_ITEM = 0x1202,
 	WIRE_VCTL_CREATE = 0x1203,
@@ -697,6 +704,8 @@ enum wire_type {
 	WIRE_VCTL_READ = 0x1215,
 	WIRE_VCTL_SKIP = 0x1216,
 	WIRE_VCTL_RESUME = 0x1217,
+	WIRE_VCTL_CREATED = 0x1218,
+	WIRE_VCTL_ENTROPY = 0x1219,
 	WIRE_MIP_TEST = 0x1301,
 	WIRE_MIP_TOKEN = 0x1302,
 	WIRE_MIP_BOUND = 0x1303,

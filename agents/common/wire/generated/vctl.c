@@ -287,12 +287,31 @@ static const struct wire_field vctl_item_fields[] = {
 		.offset = offsetof(struct wire_vctl_item, keyed),
 		.has = WIRE_HAS_NONE,
 	},
+	[25] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_item, revision),
+		.has = offsetof(struct wire_vctl_item, has_revision),
+	},
+	[26] = {
+		.name = "fresh-entropy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_item, fresh_entropy),
+		.has = WIRE_HAS_NONE,
+	},
+	[27] = {
+		.name = "start-draws",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_item, start_draws),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_item_set = {
 	.name = "vctl-item",
 	.fields = vctl_item_fields,
-	.n = 25,
+	.n = 28,
 	.required = 0x7fff3fULL,
 	.size = sizeof(struct wire_vctl_item),
 };
@@ -330,12 +349,18 @@ static const struct wire_field vctl_create_fields[] = {
 		.offset = offsetof(struct wire_vctl_create, wait_ms),
 		.has = offsetof(struct wire_vctl_create, has_wait_ms),
 	},
+	[4] = {
+		.name = "report",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_create, report),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vctl_create_set = {
 	.name = "vctl-create",
 	.fields = vctl_create_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vctl_create),
 };
@@ -1150,6 +1175,65 @@ const struct wire_set wire_vctl_resume_set = {
 	.size = sizeof(struct wire_vctl_resume),
 };
 
+static const struct wire_field vctl_created_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_created, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "start-draws",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_created, start_draws),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vctl_created_set = {
+	.name = "vctl-created",
+	.fields = vctl_created_fields,
+	.n = 2,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vctl_created),
+};
+
+static const struct wire_field vctl_entropy_fields[] = {
+	[0] = {
+		.name = "seq",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_entropy, seq),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_vctl_entropy, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "fresh",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vctl_entropy, fresh),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vctl_entropy_set = {
+	.name = "vctl-entropy",
+	.fields = vctl_entropy_fields,
+	.n = 3,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_vctl_entropy),
+};
+
 const struct wire_msg wire_vctl_show_msg = {
 	.name = "vctl-show",
 	.doc = "Ask for the virtual nodes that have a replica here",
@@ -1309,4 +1393,18 @@ const struct wire_msg wire_vctl_resume_msg = {
 	.doc = "Accept the results of a replay that differs from the log",
 	.set = &wire_vctl_resume_set,
 	.type = WIRE_VCTL_RESUME,
+};
+
+const struct wire_msg wire_vctl_created_msg = {
+	.name = "vctl-created",
+	.doc = "The virtual node exists",
+	.set = &wire_vctl_created_set,
+	.type = WIRE_VCTL_CREATED,
+};
+
+const struct wire_msg wire_vctl_entropy_msg = {
+	.name = "vctl-entropy",
+	.doc = "Choose the random bytes that the service draws in start",
+	.set = &wire_vctl_entropy_set,
+	.type = WIRE_VCTL_ENTROPY,
 };

@@ -85,7 +85,11 @@ extern const struct wire_set wire_vctl_show_set;
  * @failure: What crashed last or why it does not run (at most 256 bytes, UTF-8)
  * @members: Where the vnoded of its replicas listen (at most 16 elements)
  * @keyed: The group has a secret for its random numbers
+ * @revision: The vn-revision that applies to new requests
+ * @fresh_entropy: As in vn-about
+ * @start_draws: As in vh-ready
  * @has_leader_addr: is @leader_addr there?
+ * @has_revision: is @revision there?
  */
 struct wire_vctl_item {
 	uint32_t seq;
@@ -113,7 +117,11 @@ struct wire_vctl_item {
 	struct bytes failure;
 	struct wire_addr_list members;
 	bool keyed;
+	uint32_t revision;
+	bool fresh_entropy;
+	bool start_draws;
 	bool has_leader_addr;
+	bool has_revision;
 };
 
 extern const struct wire_set wire_vctl_item_set;
@@ -127,6 +135,7 @@ extern const struct wire_set wire_vctl_item_set;
  * @members: Where the vnoded of its replicas listen (at most 7 elements)
  * @wait_ms: Wait this long for the service to start, and delete the virtual node if it
  *   fails to. Answered with EINPROGRESS if it is still starting then
+ * @report: Send a vctl-created if the virtual node was created
  * @has_wait_ms: is @wait_ms there?
  */
 struct wire_vctl_create {
@@ -134,6 +143,7 @@ struct wire_vctl_create {
 	struct wire_vn_about about;
 	struct wire_addr_list members;
 	uint32_t wait_ms;
+	bool report;
 	bool has_wait_ms;
 };
 
@@ -507,6 +517,34 @@ struct wire_vctl_resume {
 
 extern const struct wire_set wire_vctl_resume_set;
 
+/**
+ * struct wire_vctl_created - The virtual node exists
+ * @seq: Number of the request
+ * @start_draws: As in vh-ready
+ */
+struct wire_vctl_created {
+	uint32_t seq;
+	bool start_draws;
+};
+
+extern const struct wire_set wire_vctl_created_set;
+
+#define WIRE_VCTL_ENTROPY_NAME_LEN_MAX 63
+
+/**
+ * struct wire_vctl_entropy - Choose the random bytes that the service draws in start
+ * @seq: Number of the request
+ * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
+ * @fresh: New bytes at each start
+ */
+struct wire_vctl_entropy {
+	uint32_t seq;
+	struct bytes name;
+	bool fresh;
+};
+
+extern const struct wire_set wire_vctl_entropy_set;
+
 /* A whole vctl-show message is never longer. */
 #define WIRE_VCTL_SHOW_SIZE_MAX 26
 
@@ -550,7 +588,7 @@ static inline int wire_vctl_show_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vctl-item message is never longer. */
-#define WIRE_VCTL_ITEM_SIZE_MAX 2045
+#define WIRE_VCTL_ITEM_SIZE_MAX 2067
 
 extern const struct wire_msg wire_vctl_item_msg;
 
@@ -592,7 +630,7 @@ static inline int wire_vctl_item_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vctl-create message is never longer. */
-#define WIRE_VCTL_CREATE_SIZE_MAX 5459
+#define WIRE_VCTL_CREATE_SIZE_MAX 5471
 
 extern const struct wire_msg wire_vctl_create_msg;
 
@@ -1482,6 +1520,91 @@ static inline int wire_vctl_resume_body_decode(const struct wire_header *h,
 					       struct wire_vctl_resume *m)
 {
 	return wire_body_decode(&wire_vctl_resume_msg, h, m);
+}
+
+/* A whole vctl-created message is never longer. */
+#define WIRE_VCTL_CREATED_SIZE_MAX 32
+
+extern const struct wire_msg wire_vctl_created_msg;
+
+/**
+ * wire_vctl_created_encode() - append a whole message: The virtual node exists
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vctl_created_encode(const struct wire_vctl_created *m, struct buf *out)
+{
+	return wire_encode(&wire_vctl_created_msg, m, out);
+}
+
+/**
+ * wire_vctl_created_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_created_decode(struct bytes in, struct wire_vctl_created *m)
+{
+	return wire_decode(&wire_vctl_created_msg, in, m);
+}
+
+/**
+ * wire_vctl_created_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_created_body_decode(const struct wire_header *h,
+						struct wire_vctl_created *m)
+{
+	return wire_body_decode(&wire_vctl_created_msg, h, m);
+}
+
+/* A whole vctl-entropy message is never longer. */
+#define WIRE_VCTL_ENTROPY_SIZE_MAX 101
+
+extern const struct wire_msg wire_vctl_entropy_msg;
+
+/**
+ * wire_vctl_entropy_encode() - append a whole message: Choose the random bytes that the
+ *   service draws in start
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vctl_entropy_encode(const struct wire_vctl_entropy *m, struct buf *out)
+{
+	return wire_encode(&wire_vctl_entropy_msg, m, out);
+}
+
+/**
+ * wire_vctl_entropy_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_entropy_decode(struct bytes in, struct wire_vctl_entropy *m)
+{
+	return wire_decode(&wire_vctl_entropy_msg, in, m);
+}
+
+/**
+ * wire_vctl_entropy_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vctl_entropy_body_decode(const struct wire_header *h,
+						struct wire_vctl_entropy *m)
+{
+	return wire_body_decode(&wire_vctl_entropy_msg, h, m);
 }
 
 #endif

@@ -179,12 +179,24 @@ static const struct wire_field vh_begin_fields[] = {
 		.offset = offsetof(struct wire_vh_begin, changes),
 		.has = WIRE_HAS_NONE,
 	},
+	[8] = {
+		.name = "fresh-entropy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_begin, fresh_entropy),
+		.has = WIRE_HAS_NONE,
+	},
+	[9] = {
+		.name = "other-machine",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_begin, other_machine),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_begin_set = {
 	.name = "vh-begin",
 	.fields = vh_begin_fields,
-	.n = 8,
+	.n = 10,
 	.required = 0x17ULL,
 	.size = sizeof(struct wire_vh_begin),
 };
@@ -239,12 +251,18 @@ static const struct wire_field vh_ready_fields[] = {
 		.offset = offsetof(struct wire_vh_ready, http),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "start-draws",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vh_ready, start_draws),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vh_ready_set = {
 	.name = "vh-ready",
 	.fields = vh_ready_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vh_ready),
 };
@@ -340,12 +358,19 @@ static const struct wire_field vh_request_fields[] = {
 		.offset = offsetof(struct wire_vh_request, quiet),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "now-ns",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_request, now_ns),
+		.has = offsetof(struct wire_vh_request, has_now_ns),
+	},
 };
 
 const struct wire_set wire_vh_request_set = {
 	.name = "vh-request",
 	.fields = vh_request_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vh_request),
 };
@@ -592,12 +617,19 @@ static const struct wire_field vh_lead_fields[] = {
 		.offset = offsetof(struct wire_vh_lead, leader),
 		.has = WIRE_HAS_NONE,
 	},
+	[1] = {
+		.name = "now-ns",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_lead, now_ns),
+		.has = offsetof(struct wire_vh_lead, has_now_ns),
+	},
 };
 
 const struct wire_set wire_vh_lead_set = {
 	.name = "vh-lead",
 	.fields = vh_lead_fields,
-	.n = 1,
+	.n = 2,
 	.size = sizeof(struct wire_vh_lead),
 };
 
@@ -1142,6 +1174,25 @@ const struct wire_set wire_vh_state_set = {
 	.size = sizeof(struct wire_vh_state),
 };
 
+static const struct wire_field vh_revise_fields[] = {
+	[0] = {
+		.name = "since",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vh_revise, since),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vh_revise_set = {
+	.name = "vh-revise",
+	.fields = vh_revise_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vh_revise),
+};
+
 const struct wire_msg wire_vh_begin_msg = {
 	.name = "vh-begin",
 	.doc = "To the host, first - load the service",
@@ -1343,4 +1394,11 @@ const struct wire_msg wire_vh_state_msg = {
 	.doc = "From the host - the hash of the state",
 	.set = &wire_vh_state_set,
 	.type = WIRE_VH_STATE,
+};
+
+const struct wire_msg wire_vh_revise_msg = {
+	.name = "vh-revise",
+	.doc = "To the host, after vh-secret and before the first request that needs it - revision 3 of the execution rules applies",
+	.set = &wire_vh_revise_set,
+	.type = WIRE_VH_REVISE,
 };

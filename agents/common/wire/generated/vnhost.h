@@ -240,6 +240,9 @@ static inline bool wire_vh_caller_list_next(const struct wire_vh_caller_list *l,
  * @observe: Clocks and random numbers are what the leader's machine has, by decisions
  * @changes: Requests end without a reply, by vh-ended; vh-collect asks for what they
  *   changed (hot)
+ * @fresh_entropy: Random bytes come from the kernel
+ * @other_machine: Report other hardware and another kernel than the real ones, for xosctl
+ *   vnode check
  */
 struct wire_vh_begin {
 	struct bytes path;
@@ -250,6 +253,8 @@ struct wire_vh_begin {
 	bool restore;
 	bool observe;
 	bool changes;
+	bool fresh_entropy;
+	bool other_machine;
 };
 
 extern const struct wire_set wire_vh_begin_set;
@@ -276,11 +281,14 @@ extern const struct wire_set wire_vh_chunk_set;
  * @name: What the service calls itself (at most 64 bytes, UTF-8)
  * @operations: What it says about its operations (at most 64 elements)
  * @http: An operation ends at the first slash of the path
+ * @start_draws: In start or restore the service drew random bytes that are the same at
+ *   each start
  */
 struct wire_vh_ready {
 	struct bytes name;
 	struct wire_vh_operation_list operations;
 	bool http;
+	bool start_draws;
 };
 
 extern const struct wire_set wire_vh_ready_set;
@@ -313,9 +321,11 @@ extern const struct wire_set wire_vh_failed_set;
  * @http: A vh-http if the request came over HTTP (at most 33792 bytes)
  * @length: The arguments are the preceding vh-piece messages and have this length
  * @quiet: Discard the output of the request. Another execution has logged it
+ * @now_ns: Current time of the group, for a host that decides clock readings
  * @has_cut: is @cut there?
  * @has_http: is @http there?
  * @has_length: is @length there?
+ * @has_now_ns: is @now_ns there?
  */
 struct wire_vh_request {
 	uint64_t index;
@@ -328,9 +338,11 @@ struct wire_vh_request {
 	struct bytes http;
 	uint32_t length;
 	bool quiet;
+	uint64_t now_ns;
 	bool has_cut;
 	bool has_http;
 	bool has_length;
+	bool has_now_ns;
 };
 
 extern const struct wire_set wire_vh_request_set;
@@ -444,9 +456,13 @@ extern const struct wire_set wire_vh_noop_set;
 /**
  * struct wire_vh_lead - To the host - decide, or follow, from now on
  * @leader: Decide
+ * @now_ns: As in vh-request
+ * @has_now_ns: is @now_ns there?
  */
 struct wire_vh_lead {
 	bool leader;
+	uint64_t now_ns;
+	bool has_now_ns;
 };
 
 extern const struct wire_set wire_vh_lead_set;
@@ -724,8 +740,19 @@ struct wire_vh_state {
 
 extern const struct wire_set wire_vh_state_set;
 
+/**
+ * struct wire_vh_revise - To the host, after vh-secret and before the first request that
+ *   needs it - revision 3 of the execution rules applies
+ * @since: As in vh-secret
+ */
+struct wire_vh_revise {
+	uint64_t since;
+};
+
+extern const struct wire_set wire_vh_revise_set;
+
 /* A whole vh-begin message is never longer. */
-#define WIRE_VH_BEGIN_SIZE_MAX 5196
+#define WIRE_VH_BEGIN_SIZE_MAX 5208
 
 extern const struct wire_msg wire_vh_begin_msg;
 
@@ -808,7 +835,7 @@ static inline int wire_vh_chunk_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vh-ready message is never longer. */
-#define WIRE_VH_READY_SIZE_MAX 6108
+#define WIRE_VH_READY_SIZE_MAX 6114
 
 extern const struct wire_msg wire_vh_ready_msg;
 
@@ -891,7 +918,7 @@ static inline int wire_vh_failed_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vh-request message is never longer. */
-#define WIRE_VH_REQUEST_SIZE_MAX 99492
+#define WIRE_VH_REQUEST_SIZE_MAX 99506
 
 extern const struct wire_msg wire_vh_request_msg;
 
@@ -1227,7 +1254,7 @@ static inline int wire_vh_noop_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vh-lead message is never longer. */
-#define WIRE_VH_LEAD_SIZE_MAX 22
+#define WIRE_VH_LEAD_SIZE_MAX 36
 
 extern const struct wire_msg wire_vh_lead_msg;
 
@@ -1940,6 +1967,48 @@ static inline int wire_vh_state_decode(struct bytes in, struct wire_vh_state *m)
 static inline int wire_vh_state_body_decode(const struct wire_header *h, struct wire_vh_state *m)
 {
 	return wire_body_decode(&wire_vh_state_msg, h, m);
+}
+
+/* A whole vh-revise message is never longer. */
+#define WIRE_VH_REVISE_SIZE_MAX 30
+
+extern const struct wire_msg wire_vh_revise_msg;
+
+/**
+ * wire_vh_revise_encode() - append a whole message: To the host, after vh-secret and
+ *   before the first request that needs it - revision 3 of the execution rules applies
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vh_revise_encode(const struct wire_vh_revise *m, struct buf *out)
+{
+	return wire_encode(&wire_vh_revise_msg, m, out);
+}
+
+/**
+ * wire_vh_revise_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_revise_decode(struct bytes in, struct wire_vh_revise *m)
+{
+	return wire_decode(&wire_vh_revise_msg, in, m);
+}
+
+/**
+ * wire_vh_revise_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vh_revise_body_decode(const struct wire_header *h, struct wire_vh_revise *m)
+{
+	return wire_body_decode(&wire_vh_revise_msg, h, m);
 }
 
 #endif

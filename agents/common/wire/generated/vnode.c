@@ -142,12 +142,18 @@ static const struct wire_field vn_about_fields[] = {
 		.offset = offsetof(struct wire_vn_about, memory_max),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "fresh-entropy",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_about, fresh_entropy),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vn_about_set = {
 	.name = "vn-about",
 	.fields = vn_about_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_vn_about),
 };
@@ -176,12 +182,19 @@ static const struct wire_field vn_spec_fields[] = {
 		.offset = offsetof(struct wire_vn_spec, secret_since),
 		.has = offsetof(struct wire_vn_spec, has_secret_since),
 	},
+	[3] = {
+		.name = "revision3-since",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_vn_spec, revision3_since),
+		.has = offsetof(struct wire_vn_spec, has_revision3_since),
+	},
 };
 
 const struct wire_set wire_vn_spec_set = {
 	.name = "vn-spec",
 	.fields = vn_spec_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vn_spec),
 };
@@ -440,12 +453,19 @@ static const struct wire_field vn_switch_fields[] = {
 		.offset = offsetof(struct wire_vn_switch, path),
 		.has = offsetof(struct wire_vn_switch, has_path),
 	},
+	[3] = {
+		.name = "fresh-entropy",
+		.kind = WIRE_K_U8,
+		.max = 1ULL,
+		.offset = offsetof(struct wire_vn_switch, fresh_entropy),
+		.has = offsetof(struct wire_vn_switch, has_fresh_entropy),
+	},
 };
 
 const struct wire_set wire_vn_switch_set = {
 	.name = "vn-switch",
 	.fields = vn_switch_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_switch),
 };
@@ -1481,12 +1501,18 @@ static const struct wire_field vn_probed_fields[] = {
 		.offset = offsetof(struct wire_vn_probed, failure),
 		.has = offsetof(struct wire_vn_probed, has_failure),
 	},
+	[4] = {
+		.name = "start-draws",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vn_probed, start_draws),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vn_probed_set = {
 	.name = "vn-probed",
 	.fields = vn_probed_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_probed),
 };
@@ -1711,6 +1737,25 @@ const struct wire_set wire_vn_lost_set = {
 	.n = 3,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_vn_lost),
+};
+
+static const struct wire_field vn_revise_fields[] = {
+	[0] = {
+		.name = "revision",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vn_revise, revision),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_vn_revise_set = {
+	.name = "vn-revise",
+	.fields = vn_revise_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_vn_revise),
 };
 
 const struct wire_msg wire_vn_spec_msg = {
@@ -1998,4 +2043,11 @@ const struct wire_msg wire_vn_lost_msg = {
 	.doc = "To the leader - a replica is missing, damaged or rolled back",
 	.set = &wire_vn_lost_set,
 	.type = WIRE_VN_LOST,
+};
+
+const struct wire_msg wire_vn_revise_msg = {
+	.name = "vn-revise",
+	.doc = "Entry - later requests follow this revision of the execution rules",
+	.set = &wire_vn_revise_set,
+	.type = WIRE_VN_REVISE,
 };

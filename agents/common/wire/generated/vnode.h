@@ -26,7 +26,7 @@
 /*
  * Revision of the execution rules that this version implements. Revision 1 is implied
  * where none is sent. Revision 2 applies to the requests of a group that are ordered
- * after its secret.
+ * after its secret, revision 3 to those after a vn-revise.
  */
 #define WIRE_VN_REVISION 2
 
@@ -152,6 +152,8 @@ static inline bool wire_vn_member_list_next(const struct wire_vn_member_list *l,
  * @scheduler: enum vsched_kind
  * @time_max_ms: Milliseconds that a request may take, 0 for any number
  * @memory_max: Bytes that a request may allocate, 0 for any number
+ * @fresh_entropy: Each start of the service draws new random bytes. Needs the policy hot
+ *   and revision 3
  */
 struct wire_vn_about {
 	struct bytes name;
@@ -161,6 +163,7 @@ struct wire_vn_about {
 	uint32_t scheduler;
 	uint64_t time_max_ms;
 	uint64_t memory_max;
+	bool fresh_entropy;
 };
 
 extern const struct wire_set wire_vn_about_set;
@@ -172,15 +175,20 @@ extern const struct wire_set wire_vn_about_set;
  * @about: All of it
  * @secret: Key of the random number generator of the group (32 bytes)
  * @secret_since: Log index after which the secret applies; 0 or absent: from the start
+ * @revision3_since: Log index after which revision 3 applies; 0: from the start; absent:
+ *   not yet
  * @has_secret: is @secret there?
  * @has_secret_since: is @secret_since there?
+ * @has_revision3_since: is @revision3_since there?
  */
 struct wire_vn_spec {
 	struct wire_vn_about about;
 	struct bytes secret;
 	uint64_t secret_since;
+	uint64_t revision3_since;
 	bool has_secret;
 	bool has_secret_since;
+	bool has_revision3_since;
 };
 
 extern const struct wire_set wire_vn_spec_set;
@@ -298,13 +306,18 @@ extern const struct wire_set wire_vn_skip_set;
  * @scheduler: enum vsched_kind
  * @path: File of the service from here on; without it the same as before (1 to 1024
  *   bytes, UTF-8)
+ * @fresh_entropy: As in vn-about, 0 or 1; absent: unchanged. Hosts are restarted with
+ *   their state (0 to 1)
  * @has_path: is @path there?
+ * @has_fresh_entropy: is @fresh_entropy there?
  */
 struct wire_vn_switch {
 	uint32_t policy;
 	uint32_t scheduler;
 	struct bytes path;
+	uint8_t fresh_entropy;
 	bool has_path;
+	bool has_fresh_entropy;
 };
 
 extern const struct wire_set wire_vn_switch_set;
@@ -788,6 +801,7 @@ extern const struct wire_set wire_vn_probe_set;
  * @revision: The vn-revision of the sender
  * @started: The service has started here, or the policy runs none here
  * @failure: Why the service does not start (at most 256 bytes, UTF-8)
+ * @start_draws: As in vh-ready
  * @has_failure: is @failure there?
  */
 struct wire_vn_probed {
@@ -795,6 +809,7 @@ struct wire_vn_probed {
 	uint32_t revision;
 	bool started;
 	struct bytes failure;
+	bool start_draws;
 	bool has_failure;
 };
 
@@ -923,8 +938,19 @@ struct wire_vn_lost {
 
 extern const struct wire_set wire_vn_lost_set;
 
+/**
+ * struct wire_vn_revise - Entry - later requests follow this revision of the execution
+ *   rules
+ * @revision: A vn-revision that all members implement
+ */
+struct wire_vn_revise {
+	uint32_t revision;
+};
+
+extern const struct wire_set wire_vn_revise_set;
+
 /* A whole vn-spec message is never longer. */
-#define WIRE_VN_SPEC_SIZE_MAX 5323
+#define WIRE_VN_SPEC_SIZE_MAX 5343
 
 extern const struct wire_msg wire_vn_spec_msg;
 
@@ -1176,7 +1202,7 @@ static inline int wire_vn_skip_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole vn-switch message is never longer. */
-#define WIRE_VN_SWITCH_SIZE_MAX 1066
+#define WIRE_VN_SWITCH_SIZE_MAX 1073
 
 extern const struct wire_msg wire_vn_switch_msg;
 
@@ -1469,7 +1495,7 @@ static inline int wire_vn_offer_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vn-found message is never longer. */
-#define WIRE_VN_FOUND_SIZE_MAX 5757
+#define WIRE_VN_FOUND_SIZE_MAX 5763
 
 extern const struct wire_msg wire_vn_found_msg;
 
@@ -2264,7 +2290,7 @@ static inline int wire_vn_probe_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole vn-probed message is never longer. */
-#define WIRE_VN_PROBED_SIZE_MAX 308
+#define WIRE_VN_PROBED_SIZE_MAX 314
 
 extern const struct wire_msg wire_vn_probed_msg;
 
@@ -2639,6 +2665,48 @@ static inline int wire_vn_lost_decode(struct bytes in, struct wire_vn_lost *m)
 static inline int wire_vn_lost_body_decode(const struct wire_header *h, struct wire_vn_lost *m)
 {
 	return wire_body_decode(&wire_vn_lost_msg, h, m);
+}
+
+/* A whole vn-revise message is never longer. */
+#define WIRE_VN_REVISE_SIZE_MAX 26
+
+extern const struct wire_msg wire_vn_revise_msg;
+
+/**
+ * wire_vn_revise_encode() - append a whole message: Entry - later requests follow this
+ *   revision of the execution rules
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_vn_revise_encode(const struct wire_vn_revise *m, struct buf *out)
+{
+	return wire_encode(&wire_vn_revise_msg, m, out);
+}
+
+/**
+ * wire_vn_revise_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_revise_decode(struct bytes in, struct wire_vn_revise *m)
+{
+	return wire_decode(&wire_vn_revise_msg, in, m);
+}
+
+/**
+ * wire_vn_revise_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_vn_revise_body_decode(const struct wire_header *h, struct wire_vn_revise *m)
+{
+	return wire_body_decode(&wire_vn_revise_msg, h, m);
 }
 
 #endif
