@@ -13,6 +13,7 @@
 #include "cmd/cmd.h"
 
 #define REDIS_PORT	6379
+#define DATABASES	16
 #define PAGE_KEYS	100
 /* A key that takes more memory in the source is copied in pieces. */
 #define WHOLE_BYTES_MAX (128LL * 1024)
@@ -21,6 +22,7 @@
 
 struct job {
 	struct import im;
+	bool one_shard;
 	long db;
 	uint64_t keys[KEY_RESULTS];
 };
@@ -140,16 +142,80 @@ static bool copy_database(struct job *job)
 	return ok && import_connected(im);
 }
 
-static int copy_all(struct job *job)
+/* An empty keyspace section may only mean that the user is not permitted to count keys. */
+static bool copy_unlisted(struct job *job)
+{
+	bool ok;
+
+	job->db = 0;
+	do
+		ok = copy_database(job);
+	while (ok && ++job->db < DATABASES &&
+	       reply_consume(server_call(&job->im, &job->im.from, "SELECT %ld", job->db)));
+	return ok && import_connected(&job->im);
+}
+
+static int copy_server(struct job *job)
 {
 	redisReply *info = server_call(&job->im, &job->im.from, "INFO keyspace");
 	bool ok = info && info->str;
 
+	job->im.no_field_expiry = false;
+	if (ok && !strstr(info->str, "\ndb"))
+		ok = copy_unlisted(job);
 	for (const char *at = ok ? info->str : ""; ok && (at = strstr(at, "\ndb")); at++) {
 		job->db = strtol(at + strlen("\ndb"), NULL, 10);
 		ok = copy_database(job);
 	}
 	freeReplyObject(info);
+	if (ok)
+		return EXIT_OK;
+	return fail(import_connected(&job->im) ? EXIT_REFUSED : EXIT_UNREACHABLE,
+		    "the import stopped in database %ld: %s; run it again to continue", job->db,
+		    job->im.error);
+}
+
+static int copy_cluster(struct job *job)
+{
+	struct cluster cluster = { 0 };
+	struct import *im = &job->im;
+	int status = cluster_discover(im, &cluster) ?: cluster_check(im, &cluster);
+
+	for (size_t i = 0; i < cluster.n && !status; i++)
+		status = shard_connect(im, &cluster.shards[i]) ?: copy_server(job);
+	status = status ?: cluster_check(im, &cluster);
+	cluster_free(&cluster);
+	return status;
+}
+
+static int copy_source(struct job *job)
+{
+	redisReply *info = server_call(&job->im, &job->im.from, "INFO");
+	int status;
+
+	if (!info || !info->str)
+		status = fail(import_connected(&job->im) ? EXIT_REFUSED : EXIT_UNREACHABLE,
+			      "the command INFO failed: %s", job->im.error);
+	else if (strstr(info->str, "_mode:sentinel"))
+		status = fail(EXIT_REFUSED,
+			      "the source is a Sentinel; import from the primary that it monitors");
+	else if (strstr(info->str, "\ncluster_enabled:1") && !job->one_shard)
+		status = copy_cluster(job);
+	else if (strstr(info->str, "\nmaster_link_status:down"))
+		status =
+			fail(EXIT_REFUSED,
+			     "the source is a replica that is not in sync, so keys may be missing; "
+			     "import from its primary, or promote it with REPLICAOF NO ONE");
+	else
+		status = copy_server(job);
+	freeReplyObject(info);
+	return status;
+}
+
+static int copy_all(struct job *job)
+{
+	int status = copy_source(job);
+
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "copied", "copied %s", job->keys[KEY_COPIED]);
 	print_uint(PRINT_ANY, "existing", " existing %s", job->keys[KEY_EXISTS]);
@@ -157,13 +223,9 @@ static int copy_all(struct job *job)
 	print_uint(PRINT_ANY, "failed", " failed %s", job->keys[KEY_FAILED]);
 	print_close_object();
 	print_nl();
-	if (!ok)
-		return fail(import_connected(&job->im) ? EXIT_REFUSED : EXIT_UNREACHABLE,
-			    "the import stopped in database %ld: %s; run it again to continue",
-			    job->db, job->im.error);
-	if (job->keys[KEY_FAILED])
+	if (!status && job->keys[KEY_FAILED])
 		return fail(EXIT_REFUSED, "some keys were not copied; all others were");
-	return EXIT_OK;
+	return status;
 }
 
 static int server_parse(struct args *args, const char *keyword, struct server *s)
@@ -194,15 +256,23 @@ static int import(struct args *args)
 	int status = server_parse(args, "from", &im->from) ?: server_parse(args, "to", &im->to);
 	void (*on_pipe)(int) = signal(SIGPIPE, SIG_IGN);
 
-	im->replace = !status && args_match(args, "replace");
-	status = status ?: args_end(args);
+	while (!status && args->argc) {
+		if (args_match(args, "replace"))
+			im->replace = true;
+		else if (args_match(args, "persist-fields"))
+			im->persist_fields = true;
+		else if (args_match(args, "one-shard"))
+			job.one_shard = true;
+		else
+			status = args_end(args);
+	}
 	if (!status && xos_addr_eq(&im->from.addr, &im->to.addr))
 		status = fail(EXIT_SYNTAX, "the source and the target are the same server");
 	status = status ?: server_connect(im, &im->from);
 	status = status ?: server_connect(im, &im->to);
 	status = status ?: copy_all(&job);
-	redisFree(im->from.context);
-	redisFree(im->to.context);
+	server_close(&im->from);
+	server_close(&im->to);
 	signal(SIGPIPE, on_pipe);
 	return status;
 }
@@ -210,8 +280,9 @@ static int import(struct args *args)
 static const struct command commands[] = {
 	{ "",
 	  "from ADDRESS [ user NAME ] [ password-file FILE ] to ADDRESS [ password-file FILE ] "
-	  "[ replace ]",
-	  "copy all keys of a running Redis server, with their expiry times, to a node's Redis port",
+	  "[ replace ] [ persist-fields ] [ one-shard ]",
+	  "copy all keys of a running Redis server or cluster, with their expiry times, to a "
+	  "node's Redis port",
 	  import },
 	{ 0 },
 };

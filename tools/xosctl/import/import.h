@@ -7,7 +7,9 @@
 
 #include "xosctl.h"
 
-#define IMPORT_ERROR_MAX 256
+#define IMPORT_ERROR_MAX    256
+#define IMPORT_PASSWORD_MAX 1024
+#define SHARD_HINT	    "import from each primary with 'one-shard'"
 
 /**
  * struct server - a connection to one of the two servers
@@ -15,6 +17,7 @@
  * @addr: where it is
  * @user: user to log in as, or NULL
  * @password_file: file whose first line is the password, or NULL
+ * @password: that line, once it has been read
  * @context: the connection
  */
 struct server {
@@ -22,6 +25,7 @@ struct server {
 	struct xos_addr addr;
 	const char *user;
 	const char *password_file;
+	char password[IMPORT_PASSWORD_MAX];
 	redisContext *context;
 };
 
@@ -30,12 +34,16 @@ struct server {
  * @from: the Redis server
  * @to: the node
  * @replace: overwrite keys that the grid has
+ * @persist_fields: copy hash fields that have an expiry time, without it
+ * @no_field_expiry: the source has been found to lack that feature
  * @error: the last error; "" if there was none
  */
 struct import {
 	struct server from;
 	struct server to;
 	bool replace;
+	bool persist_fields;
+	bool no_field_expiry;
 	char error[IMPORT_ERROR_MAX];
 };
 
@@ -45,8 +53,9 @@ enum key_result { KEY_COPIED, KEY_EXISTS, KEY_GONE, KEY_FAILED, KEY_RESULTS };
 #define REPLY_BYTES(reply) (reply)->str, (size_t)(reply)->len
 
 /* server.c */
-/* Return: an exit status. */
+/* Connect, in place of any earlier connection. Return: an exit status. */
 int server_connect(struct import *im, struct server *s);
+void server_close(struct server *s);
 /* The next reply. An error reply or a lost connection gives NULL, and sets @im->error. */
 redisReply *server_reply(struct import *im, struct server *s);
 /* Send a command in hiredis's format, and return server_reply(). */
@@ -54,6 +63,26 @@ redisReply *server_call(struct import *im, struct server *s, const char *format,
 /* Free a reply. Return: whether there was one. */
 bool reply_consume(redisReply *reply);
 bool import_connected(const struct import *im);
+
+/* cluster.c; the functions return an exit status */
+/* A primary of a Redis Cluster, and its slots as CLUSTER NODES lists them. */
+struct shard {
+	struct xos_addr addr;
+	char *slots;
+};
+
+struct cluster {
+	struct shard *shards;
+	size_t n;
+};
+
+/* List the shards of the source's cluster. Call cluster_free() whatever the result. */
+int cluster_discover(struct import *im, struct cluster *c);
+/* Make @shard the source. Fails if its slots have changed or are migrating. */
+int shard_connect(struct import *im, const struct shard *shard);
+/* Try that with every shard. */
+int cluster_check(struct import *im, const struct cluster *c);
+void cluster_free(struct cluster *c);
 
 /* pieces.c */
 /* Copy a key with the commands of its type, under another name until it is complete. */

@@ -67,6 +67,35 @@ static bool write_items(struct copy *c, const char *command, const redisReply *i
 	return queued_ok(c, 1);
 }
 
+/* Check that no field of an HSCAN page has an expiry time (Redis 7.4), which XOS cannot keep. */
+static bool fields_are_permanent(struct copy *c, const redisReply *pairs)
+{
+	struct import *im = c->im;
+	bool ok = true;
+
+	if (im->persist_fields || im->no_field_expiry)
+		return true;
+	for (size_t i = 0; i < pairs->elements; i += 2)
+		redisAppendCommand(im->from.context, "HPTTL %b FIELDS 1 %b", KEY(c),
+				   REPLY_BYTES(pairs->element[i]));
+	for (size_t i = 0; i < pairs->elements; i += 2) {
+		redisReply *ttl = server_reply(im, &im->from);
+
+		if (!ttl) {
+			im->no_field_expiry = strstr(im->error, "unknown command");
+			ok = ok && im->no_field_expiry;
+		} else if (ttl->elements != 1 || ttl->element[0]->integer != -1) {
+			snprintf(
+				im->error, sizeof(im->error),
+				"fields of this hash have expiry times, which XOS does not support; "
+				"add 'persist-fields' to copy them as permanent fields");
+			ok = false;
+		}
+		freeReplyObject(ttl);
+	}
+	return ok;
+}
+
 static bool copy_scanned(struct copy *c, const char *scan, const char *add)
 {
 	char cursor[ID_TEXT_MAX] = "0";
@@ -77,6 +106,7 @@ static bool copy_scanned(struct copy *c, const char *scan, const char *add)
 					       KEY(c), cursor, PIECE);
 
 		ok = page && page->elements == 2 && page->element[0]->str &&
+		     (strcmp(scan, "HSCAN") != 0 || fields_are_permanent(c, page->element[1])) &&
 		     write_items(c, add, page->element[1], !strcmp(add, "ZADD"));
 		if (ok)
 			snprintf(cursor, sizeof(cursor), "%s", page->element[0]->str);

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <stdio.h>
 
-#define PASSWORD_MAX	1024
 /* Seconds that a server may take for one reply. */
 #define REPLY_TIMEOUT_S 120
 
@@ -49,22 +48,31 @@ bool import_connected(const struct import *im)
 	return !im->from.context->err && !im->to.context->err;
 }
 
-static int log_in(struct import *im, struct server *s)
+static int password_read(struct server *s)
 {
 	FILE *file = fopen(s->password_file, "re");
-	char password[PASSWORD_MAX] = "";
 	bool ok;
 
 	if (!file)
 		return fail(EXIT_SYNTAX, "cannot read %s: %s", s->password_file, strerror(errno));
-	ok = fgets(password, sizeof(password), file);
+	ok = fgets(s->password, sizeof(s->password), file);
 	fclose(file);
 	if (!ok)
 		return fail(EXIT_SYNTAX, "%s contains no password", s->password_file);
-	password[strcspn(password, "\r\n")] = 0;
-	ok = reply_consume(s->user ? server_call(im, s, "AUTH %s %s", s->user, password) :
-				     server_call(im, s, "AUTH %s", password));
-	explicit_bzero(password, sizeof(password));
+	s->password[strcspn(s->password, "\r\n")] = 0;
+	return EXIT_OK;
+}
+
+static int log_in(struct import *im, struct server *s)
+{
+	/* The file may be a pipe, so it is read once for all shards. */
+	int status = *s->password ? EXIT_OK : password_read(s);
+	bool ok;
+
+	if (status)
+		return status;
+	ok = reply_consume(s->user ? server_call(im, s, "AUTH %s %s", s->user, s->password) :
+				     server_call(im, s, "AUTH %s", s->password));
 	return ok ? EXIT_OK : fail(EXIT_REFUSED, "cannot log in to the %s", im->error);
 }
 
@@ -76,6 +84,7 @@ int server_connect(struct import *im, struct server *s)
 	int brackets = *start == '[', status = EXIT_OK;
 
 	snprintf(host, sizeof(host), "%.*s", (int)(port - start) - 2 * brackets, start + brackets);
+	redisFree(s->context);
 	s->context = redisConnectWithTimeout(host, s->addr.port, limit);
 	if (!s->context || s->context->err)
 		return fail(EXIT_UNREACHABLE, "cannot connect to the %s at %s: %s", s->role, text,
@@ -86,4 +95,10 @@ int server_connect(struct import *im, struct server *s)
 	if (!status && !reply_consume(server_call(im, s, "PING")))
 		return fail(EXIT_REFUSED, "no service from the %s", im->error);
 	return status;
+}
+
+void server_close(struct server *s)
+{
+	redisFree(s->context);
+	explicit_bzero(s->password, sizeof(s->password));
 }
