@@ -7,6 +7,7 @@
 
 #include <common/base/textfile.h>
 
+#include "stream.h"
 #include "xosctl.h"
 
 #define BLANKS " \t"
@@ -14,6 +15,8 @@
 int lines_open(struct lines *l, const char *path)
 {
 	*l = (struct lines){ .in = strcmp(path, "-") ? fopen(path, "re") : stdin };
+	if (l->in == stdin)
+		stream_note_stdin();
 	return l->in ? EXIT_OK : fail(EXIT_SYNTAX, "%s: %s", path, strerror(errno));
 }
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +6,7 @@
 
 #include "lines.h"
 #include "options.h"
+#include "stream.h"
 #include "xosctl.h"
 
 struct xosctl xosctl = { .run_dir = "/run/xos", .timeout_ms = 10000 };
@@ -28,10 +28,10 @@ static int run_batch(const char *path)
 			status = fail(EXIT_SYNTAX, "%s:%u: %s", path, lines.number, lines.error);
 		else
 			status = run_line(n, words);
+		status = stream_flush_stdout() ?: status;
 		/* A JSON error has the file and the line. */
 		if (status != EXIT_OK && !print_options.json)
 			fprintf(stderr, "Command failed %s:%u\n", path, lines.number);
-		fflush(stdout);
 	}
 	lines_close(&lines);
 	return status;
@@ -55,8 +55,10 @@ int main(int argc, char **argv)
 {
 	struct args args = { .argc = argc - 1, .argv = argv + 1 };
 	const char *run_dir = getenv("XOS_RUN_DIR");
-	int status;
+	int status = stream_reserve_standard();
 
+	if (status != EXIT_OK)
+		return status;
 	if (run_dir && *run_dir)
 		xosctl.run_dir = run_dir;
 	print_options.color = isatty(STDOUT_FILENO) && !getenv("NO_COLOR");
@@ -71,7 +73,5 @@ int main(int argc, char **argv)
 		status = run_batch(xosctl.batch);
 	else
 		status = run_line(args.argc, args.argv);
-	if (fflush(stdout) || ferror(stdout))
-		return fail(EXIT_REFUSED, "writing the output: %s", strerror(errno));
-	return status;
+	return stream_flush_stdout() ?: status;
 }

@@ -9,6 +9,7 @@
 #include <common/base/textfile.h>
 
 #include "progress.h"
+#include "stream.h"
 
 #define DEPTH_MAX 16
 
@@ -154,7 +155,10 @@ void print_break(void)
 
 void print_flush_line(void)
 {
-	fflush(stdout);
+	int status = stream_flush_stdout();
+
+	if (status)
+		exit(status);
 }
 
 void print_color_string(enum print_type type, enum print_color color, const char *key,

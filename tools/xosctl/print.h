@@ -66,7 +66,8 @@ void print_break(void);
 /**
  * print_flush_line() - end one JSON document of a stream
  *
- * For monitor: each event is a document on a line of its own.
+ * For monitor: each event is a document on a line of its own. Exits if the output fails, so
+ * that a subscriber never confirms a message that was not written.
  */
 void print_flush_line(void);
 

@@ -243,13 +243,13 @@ static void print_report(const struct backup_index *ix, const struct backup_repo
 	print_nl();
 }
 
-int backup_verify(const char *path)
+int backup_verify(FILE *f, const char *path)
 {
 	int status = EXIT_OK;
 	struct backup_index ix = { .name = path, .status = &status };
 	struct backup_report report;
 
-	index_open(&ix, path);
+	index_open(&ix, f);
 	backup_check(&ix, &ix.header.range, true, &report);
 	if (!status)
 		print_report(&ix, &report);

@@ -60,7 +60,7 @@ int check_topic(struct backup_index *ix, const struct backup_item *item,
 		struct wire_pubsub_topic *head);
 
 /* "xosctl backup verify FILE". Return: an enum xosctl_exit. */
-int backup_verify(const char *path);
+int backup_verify(FILE *f, const char *path);
 
 /* Print "xosctl: ..." to standard error. */
 __attribute__((format(printf, 1, 2))) void backup_notice(const char *fmt, ...);

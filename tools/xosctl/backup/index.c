@@ -128,12 +128,12 @@ static void load_failed(struct backup_index *ix, int err)
 	*ix->status = EXIT_REFUSED;
 }
 
-void index_open(struct backup_index *ix, const char *path)
+void index_open(struct backup_index *ix, FILE *f)
 {
 	int res, err;
 
-	ix->file = (struct backup_file){ .f = fopen(path, "re") };
-	if (!ix->file.f || fseek(ix->file.f, 0, SEEK_SET)) {
+	ix->file = (struct backup_file){ .f = f };
+	if (fseek(f, 0, SEEK_SET)) {
 		*ix->status = fail(EXIT_REFUSED, "%s: %s", ix->name, strerror(errno));
 		return;
 	}
@@ -157,8 +157,6 @@ void index_close(struct backup_index *ix)
 	for (int i = 0; i < QUERIES; i++)
 		sqlite3_finalize(ix->query[i]);
 	sqlite3_close(ix->db);
-	if (ix->file.f)
-		fclose(ix->file.f);
 	if (ix->map.data)
 		munmap((void *)ix->map.data, ix->map.len);
 	free(ix->header.gaps);

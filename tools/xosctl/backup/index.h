@@ -41,8 +41,11 @@ struct backup_item {
 	uint8_t data[WIRE_CTL_VALUE_MAX];
 };
 
-/* Set @ix->name and @ix->status first, and call index_close() whatever the result. */
-void index_open(struct backup_index *ix, const char *path);
+/*
+ * Set @ix->name and @ix->status first, and call index_close() whatever the result. The caller
+ * closes @f after that.
+ */
+void index_open(struct backup_index *ix, FILE *f);
 void index_close(struct backup_index *ix);
 
 bool index_get(struct backup_index *ix, struct bytes key, struct backup_item *item);

@@ -18,6 +18,7 @@
  * @grid: the grid
  * @written: items written
  * @removed: items removed
+ * @topics_skipped: topics that were not restored because they have messages
  */
 struct restore {
 	int status;
@@ -30,6 +31,7 @@ struct restore {
 	struct grid grid;
 	uint64_t written;
 	uint64_t removed;
+	uint64_t topics_skipped;
 };
 
 /* Does the backup have data for all of @r? If not, a restore removes nothing there. */

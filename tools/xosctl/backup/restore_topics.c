@@ -9,7 +9,6 @@
 #include "restore.h"
 
 #include <errno.h>
-#include <inttypes.h>
 
 #include <common/base/be.h>
 
@@ -152,13 +151,12 @@ void restore_topics(struct restore *r)
 {
 	struct backup_item item, stored;
 	struct backup_range range;
-	uint64_t kept = 0;
 
 	if (r->replace)
 		remove_others(r);
 	range_of_topics(&range, TOPIC_HEAD);
 	index_for_each(&r->index, &range, item)
-		kept += !put_topic(r, &item);
+		r->topics_skipped += !put_topic(r, &item);
 	/* A named subscriber outlives a topic that retention has removed. */
 	range_of_topics(&range, TOPIC_CURSOR);
 	index_for_each(&r->index, &range, item) {
@@ -168,8 +166,4 @@ void restore_topics(struct restore *r)
 			grid_put(&r->grid, key, item.value);
 	}
 	grid_flush(&r->grid);
-	if (kept && !r->status)
-		backup_notice("%" PRIu64 " topics already have messages and were not changed; "
-			      "'replace' overwrites them",
-			      kept);
 }

@@ -25,6 +25,7 @@
 #include "backup/grid.h"
 #include "vnode_backup.h"
 #include "progress.h"
+#include "stream.h"
 
 #define PART_ITEMS    256
 /* How often all is read, at most; then the file tells of no single moment. */
@@ -221,17 +222,13 @@ static int read_part(struct reading *r, const struct backup_range *range, bool s
 	return err == -ESTALE && r->at ? SNAPSHOT_LOST : agent_verdict(r->agent, err);
 }
 
-static int write_verdict(int err)
-{
-	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
-}
-
 /* Write what was read last as the content of @range. */
 static int write_part(struct reading *r, const struct backup_range *range)
 {
 	int err = format_write_range(r->file, range);
 
-	return write_verdict(err ? err : backup_put(r->file, bytes_of(r->data, r->len)));
+	return backup_write_status(r->file,
+				   err ? err : backup_put(r->file, bytes_of(r->data, r->len)));
 }
 
 static int part_add(struct reading *r, const struct backup_range *range, bool system)
@@ -421,12 +418,12 @@ static int read_all(struct reading *r, struct job *job)
 }
 
 /* Read the new file back before it replaces the previous backup. */
-static int check_file(struct job *job)
+static int check_file(struct job *job, FILE *f)
 {
 	int status = EXIT_OK;
 	struct backup_index ix = { .name = job->path, .status = &status };
 
-	index_open(&ix, backup_part_path(job->path));
+	index_open(&ix, f);
 	backup_check(&ix, &job->header.range, true, &job->report);
 	index_close(&ix);
 	if (status == EXIT_OK && job->report.incomplete && job->strict)
@@ -438,7 +435,7 @@ static int check_file(struct job *job)
 static int backup_to(struct backup_file *f, struct client *agent, struct job *job)
 {
 	struct reading r = { .agent = agent, .file = f, .parts_end = &r.parts };
-	int status = write_verdict(format_write_header(f, &job->header));
+	int status = backup_write_status(f, format_write_header(f, &job->header));
 
 	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
 		status = SNAPSHOT_LOST;
@@ -446,8 +443,8 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 		status = read_all(&r, job);
 	reading_free(&r);
 	if (status == EXIT_OK)
-		status = write_verdict(format_write_end(f, !job->changed));
-	return status == EXIT_OK ? check_file(job) : status;
+		status = backup_write_status(f, format_write_end(f, !job->changed));
+	return status == EXIT_OK ? check_file(job, f->f) : status;
 }
 
 /* A full backup includes the system keys, unless the agent is too old to show them. */
@@ -470,19 +467,16 @@ static int run_job(struct job *job)
 {
 	struct backup_file f;
 	struct client *agent;
-	int status = agent_open(AGENT_XOSD, &agent), err;
+	int status = agent_open(AGENT_XOSD, &agent);
 
 	if (status == EXIT_OK)
 		status = choose_scope(job, agent);
 	if (status != EXIT_OK)
 		return status;
 	do {
-		err = backup_create(&f, job->path);
-		if (err)
-			return fail(EXIT_REFUSED, "%s: %s", job->path, strerror(-err));
-		status = backup_to(&f, agent, job);
-		if (backup_close(&f, job->path, status == EXIT_OK))
-			return fail(EXIT_REFUSED, "%s: %s", job->path, strerror(errno));
+		status = backup_create(&f, job->path);
+		if (status == EXIT_OK)
+			status = backup_close(&f, job->path, backup_to(&f, agent, job));
 	} while (status == SNAPSHOT_LOST);
 	if (status != EXIT_OK)
 		return status;
@@ -499,12 +493,19 @@ static int run_job(struct job *job)
 static int verify(struct args *args)
 {
 	const char *path = args_next(args);
+	int status;
+	FILE *f;
 
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected");
 	if (args_end(args))
 		return EXIT_SYNTAX;
-	return vnode_backup_is(path) ? vnode_backup_verify(path) : backup_verify(path);
+	status = stream_open_input(path, &f);
+	if (status != EXIT_OK)
+		return status;
+	status = vnode_backup_is(f) ? vnode_backup_verify(f, path) : backup_verify(f, path);
+	fclose(f);
+	return status;
 }
 
 static int backup(struct args *args)
@@ -528,8 +529,8 @@ static int backup(struct args *args)
 
 static const struct command commands[] = {
 	{ "", "FILE [ prefix KEY ] [ strict ]",
-	  "write keys, permissions, namespaces and topics to a file, as they were at one moment; "
-	  "'strict' fails if that is not possible",
+	  "write keys, permissions, namespaces and topics to a file ('-': standard output), as they "
+	  "were at one moment; 'strict' fails if that is not possible",
 	  backup },
 	{ "", "verify FILE", "check that a backup is undamaged and complete; needs no grid",
 	  verify },

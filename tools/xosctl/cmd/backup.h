@@ -25,10 +25,12 @@ struct backup_range {
  * struct backup_file - a file that is written or read
  * @f: file
  * @sum: CRC-32C of what was put or got
+ * @spooled: @f is a temporary file, which backup_close() copies to a stream
  */
 struct backup_file {
 	FILE *f;
 	uint32_t sum;
+	bool spooled;
 };
 
 static inline struct bytes backup_key_of(const struct backup_key *k)
@@ -49,19 +51,23 @@ void backup_key_set(struct backup_key *k, struct bytes from);
 bool backup_take_prefix(struct args *args, struct backup_range *range, int *status);
 
 /*
- * Write beside @path, so that an old backup stays until the new one is whole. Return: 0 or -errno;
- * -EBUSY when another program does so.
+ * Begin a backup in a temporary file, so that @path, a file or a stream, gets only a whole one.
+ * @f->f can be read back. Return: an enum xosctl_exit.
  */
 int backup_create(struct backup_file *f, const char *path);
-/* The name of the file until backup_close(); valid until the next call. */
-const char *backup_part_path(const char *path);
 int backup_put(struct backup_file *f, struct bytes data);
 
 /* The checksum, and everything onto the disk. Return: 0 or -errno. */
 int backup_finish(struct backup_file *f);
 
-/* Rename it and sync the directory, or remove it. Return: 0, or -1 with errno. */
-int backup_close(struct backup_file *f, const char *path, bool keep);
+/* Turn the result of a write, 0 or -errno, into an enum xosctl_exit. */
+int backup_write_status(const struct backup_file *f, int err);
+
+/*
+ * Put the file in its place if @status is EXIT_OK, or else discard it. If that place is standard
+ * output, later results go to standard error. Return: @status, or that of a failure.
+ */
+int backup_close(struct backup_file *f, const char *path, int status);
 
 /**
  * backup_next() - read the next message

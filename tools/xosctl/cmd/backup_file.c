@@ -15,6 +15,7 @@
 
 #include "agent.h"
 #include "backup/keys.h"
+#include "stream.h"
 #include "text.h"
 
 #define HEADER	 16
@@ -46,7 +47,7 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
 	return true;
 }
 
-const char *backup_part_path(const char *path)
+static const char *backup_part_path(const char *path)
 {
 	static char text[PATH_LEN];
 
@@ -61,7 +62,7 @@ static int open_alone(const char *path)
 	int fd;
 
 	for (;;) {
-		fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+		fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 		if (fd < 0)
 			return -errno;
 		if (flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
@@ -77,13 +78,27 @@ static int open_alone(const char *path)
 
 int backup_create(struct backup_file *f, const char *path)
 {
-	int fd = open_alone(backup_part_path(path));
+	int fd, err;
 
-	f->sum = 0;
+	*f = (struct backup_file){ .spooled = stream_is_output(path) };
+	if (f->spooled)
+		return stream_check_binary(path) ?: stream_temp_file(&f->f);
+	fd = open_alone(backup_part_path(path));
 	if (fd < 0)
-		return fd;
-	f->f = ftruncate(fd, 0) ? NULL : fdopen(fd, "w");
-	return f->f ? 0 : -errno;
+		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-fd));
+	f->f = ftruncate(fd, 0) ? NULL : fdopen(fd, "w+");
+	if (f->f)
+		return EXIT_OK;
+	err = errno;
+	close(fd);
+	return fail(EXIT_REFUSED, "%s: %s", path, strerror(err));
+}
+
+int backup_write_status(const struct backup_file *f, int err)
+{
+	if (err && f->spooled)
+		return stream_temp_failed(-err);
+	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
 }
 
 int backup_put(struct backup_file *f, struct bytes data)
@@ -99,7 +114,7 @@ int backup_finish(struct backup_file *f)
 	be32_store(sum, f->sum);
 	if (fwrite(sum, 1, sizeof(sum), f->f) != sizeof(sum) || fflush(f->f))
 		return -errno;
-	return fsync(fileno(f->f)) ? -errno : 0;
+	return !f->spooled && fsync(fileno(f->f)) ? -errno : 0;
 }
 
 /* Make the rename of @f to @path durable. Return: 0 or an errno. */
@@ -119,17 +134,34 @@ static int sync_directory(const struct backup_file *f, const char *path)
 	return err;
 }
 
-int backup_close(struct backup_file *f, const char *path, bool keep)
+static int rename_into_place(struct backup_file *f, const char *path)
 {
-	int err = keep && rename(backup_part_path(path), path) ? errno : 0;
+	int err = rename(backup_part_path(path), path) ? errno : 0;
 
-	if (!keep || err)
+	if (err)
 		unlink(backup_part_path(path));
 	else
 		err = sync_directory(f, path);
+	return err ? fail(EXIT_REFUSED, "%s: %s", path, strerror(err)) : EXIT_OK;
+}
+
+static int copy_to_stream(struct backup_file *f, const char *path)
+{
+	int status = stream_deliver(f->f, path);
+
+	if (status == EXIT_OK && stream_is_stdout(path) && dup2(STDERR_FILENO, STDOUT_FILENO) < 0)
+		return fail(EXIT_REFUSED, "cannot close standard output: %s", strerror(errno));
+	return status;
+}
+
+int backup_close(struct backup_file *f, const char *path, int status)
+{
+	if (status == EXIT_OK)
+		status = f->spooled ? copy_to_stream(f, path) : rename_into_place(f, path);
+	else if (!f->spooled)
+		unlink(backup_part_path(path));
 	fclose(f->f);
-	errno = err;
-	return err ? -1 : 0;
+	return status;
 }
 
 struct bytes backup_next(struct backup_file *f, uint16_t *type)

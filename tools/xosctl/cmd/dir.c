@@ -531,6 +531,9 @@ static int get(struct args *args)
 	if (status == EXIT_OK && !a.found && a.partial)
 		return fail(EXIT_REFUSED,
 			    "no record was found, but the result is partial; try again");
+	if (status == EXIT_OK && a.partial)
+		return fail(EXIT_REFUSED,
+			    "the result is partial, so records may be missing; try again");
 	if (status == EXIT_OK && !a.found)
 		return fail(EXIT_REFUSED, "there is no such record");
 	return status;

@@ -11,6 +11,7 @@
 
 #include "agent.h"
 #include "key_watch.h"
+#include "stream.h"
 #include "text.h"
 
 /* What is printed of an item: all, its value, or nothing but the bytes of that. */
@@ -97,6 +98,8 @@ static int take_value(struct args *args, uint8_t *room, struct bytes *out)
 		if (text_unescape(word, out))
 			return fail(EXIT_SYNTAX, "the value: a backslash starts \\\\ or \\xHH");
 	} else {
+		if (stream_claim_stdin())
+			return EXIT_SYNTAX;
 		while ((n = read(STDIN_FILENO, room + len, VALUE_MAX + 1 - len)) > 0)
 			len += (size_t)n;
 		if (n < 0)

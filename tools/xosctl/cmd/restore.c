@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "backup/restore.h"
+#include "stream.h"
 
 static void check(struct restore *r)
 {
@@ -46,17 +47,22 @@ static void restore_file(struct restore *r, bool keys_only)
 {
 	const struct backup_header *h = &r->index.header;
 	char text[RANGE_TEXT_MAX];
+	FILE *f;
 
-	index_open(&r->index, r->index.name);
+	r->status = stream_open_input(r->index.name, &f);
+	if (r->status)
+		return;
+	index_open(&r->index, f);
 	r->system = h->system && !keys_only && range_is_all(&r->want);
 	if (range_intersect(&r->want, &h->range)) {
 		check(r);
 		apply(r);
 	} else if (!r->status) {
-		backup_notice("nothing to restore: the backup is of %s",
-			      range_text(&h->range, text));
+		r->status = fail(EXIT_REFUSED, "nothing to restore: the backup is of %s",
+				 range_text(&h->range, text));
 	}
 	index_close(&r->index);
+	fclose(f);
 }
 
 static int restore(struct args *args)
@@ -87,6 +93,11 @@ static int restore(struct args *args)
 	print_uint(PRINT_ANY, "removed", ", %s removed", r.removed);
 	print_close_object();
 	print_nl();
+	if (r.topics_skipped)
+		return fail(EXIT_REFUSED,
+			    "%" PRIu64 " topics already have messages and were not restored; "
+			    "'replace' overwrites them",
+			    r.topics_skipped);
 	return EXIT_OK;
 }
 

@@ -28,6 +28,7 @@
 #include "agent.h"
 #include "backup/check.h"
 #include "backup/coverage.h"
+#include "stream.h"
 
 #define PATH_LEN 4096
 /* A merged record: both parts of its version, whether it was deleted, and its value. */
@@ -303,7 +304,7 @@ static int put_all(struct salvage *s)
 	err = err ? err : format_write_range(&s->file, &s->header.range);
 	err = err ? err : put_items(s);
 	err = err ? err : format_write_end(&s->file, false);
-	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
+	return backup_write_status(&s->file, err);
 }
 
 static int check_file(struct salvage *s, const char *path)
@@ -311,7 +312,7 @@ static int check_file(struct salvage *s, const char *path)
 	int status = EXIT_OK;
 	struct backup_index ix = { .name = path, .status = &status };
 
-	index_open(&ix, backup_part_path(path));
+	index_open(&ix, s->file.f);
 	backup_check(&ix, &s->header.range, true, &s->report);
 	index_close(&ix);
 	s->report.incomplete += s->large_lost;
@@ -355,30 +356,29 @@ static void say_done(const struct salvage *s)
 
 static int salvage_to(struct salvage *s, struct args *args, const char *path)
 {
-	int status = EXIT_OK, err;
+	int status = EXIT_OK;
 	const char *dir;
 
 	while (status == EXIT_OK && (dir = args_next(args)))
 		status = take_folder(s, dir);
 	if (status != EXIT_OK)
 		return status;
-	err = backup_create(&s->file, path);
-	if (err)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
+	status = backup_create(&s->file, path);
+	if (status != EXIT_OK)
+		return status;
 	status = put_all(s);
 	if (status == EXIT_OK)
 		status = check_file(s, path);
-	if (backup_close(&s->file, path, status == EXIT_OK))
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+	status = backup_close(&s->file, path, status);
 	if (status == EXIT_OK)
 		say_done(s);
 	return status;
 }
 
-static int salvage(struct args *args)
+/* The merged store is kept in the file @scratch.merge. */
+static int salvage_with(struct args *args, const char *path, const char *scratch)
 {
 	static struct salvage s;
-	const char *path = args_next(args);
 	char merged[PATH_LEN], reason[STORE_REASON_MAX];
 	struct store_sqlite_config config = { .path = merged, .wakeup = wakeup, .wakeup_ctx = &s };
 	struct arena arena;
@@ -397,7 +397,7 @@ static int salvage(struct args *args)
 	arena_init(&arena, memory, PAGE_ARENA_SIZE);
 	page_init(&s.page, &arena);
 	sem_init(&s.woken, 0, 0);
-	snprintf(merged, sizeof(merged), "%s.merge", path);
+	snprintf(merged, sizeof(merged), "%s.merge", scratch);
 	unlink(merged);
 	/* The merged store has all keys, so only its owner may read it. */
 	mask = umask(0077);
@@ -413,6 +413,23 @@ static int salvage(struct args *args)
 	free(s.header.gaps);
 	unlink(merged);
 	free(memory);
+	return status;
+}
+
+static int salvage(struct args *args)
+{
+	char dir[PATH_LEN / 2], scratch[sizeof(dir) + sizeof("/keys")];
+	const char *path = args_next(args);
+	int status;
+
+	if (!path || !stream_is_output(path))
+		return salvage_with(args, path, path);
+	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
+	if (!mkdtemp(dir))
+		return stream_temp_failed(errno);
+	snprintf(scratch, sizeof(scratch), "%s/keys", dir);
+	status = stream_check_binary(path) ?: salvage_with(args, path, scratch);
+	rmdir(dir);
 	return status;
 }
 

@@ -13,6 +13,7 @@
 
 #include "agent.h"
 #include "backup.h"
+#include "stream.h"
 
 /* Version 2 may contain the group's secret, which a reader of version 1 would ignore. */
 #define VERSION	  2
@@ -102,7 +103,7 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 	}
 	if (status == EXIT_OK && !err)
 		err = backup_finish(o);
-	return err ? fail(EXIT_REFUSED, "%s", strerror(-err)) : status;
+	return err ? backup_write_status(o, err) : status;
 }
 
 int vnode_snapshot(struct bytes name)
@@ -123,7 +124,7 @@ int vnode_snapshot(struct bytes name)
 int vnode_backup(struct bytes name, const char *path)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
-	int status = wait_fresh(name, false, &m), err;
+	int status = wait_fresh(name, false, &m);
 	struct backup_file o;
 
 	if (status != EXIT_OK)
@@ -131,13 +132,7 @@ int vnode_backup(struct bytes name, const char *path)
 	if (m.alone)
 		fprintf(stderr, "xosctl: no replica leads: "
 				"the most recently acknowledged requests may be missing\n");
-	err = backup_create(&o, path);
-	if (err)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-err));
-	status = write_chunks(name, &o, &m);
-	return backup_close(&o, path, status == EXIT_OK) ?
-		       fail(EXIT_REFUSED, "%s: %s", path, strerror(errno)) :
-		       status;
+	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(name, &o, &m));
 }
 
 /* --- restore ---------------------------------------------------------------------------- */
@@ -173,7 +168,8 @@ static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
 			return false;
 		crc = crc32c(crc, b.data, b.len);
 	}
-	return fread(sum, 1, sizeof(sum), f) == sizeof(sum) && be32_load(sum) == crc;
+	return fread(sum, 1, sizeof(sum), f) == sizeof(sum) && be32_load(sum) == crc &&
+	       fgetc(f) == EOF;
 }
 
 static int not_whole(const struct wire_vctl_file *m, const char *path)
@@ -186,31 +182,21 @@ static int not_whole(const struct wire_vctl_file *m, const char *path)
 		    path, m->version, VERSION);
 }
 
-bool vnode_backup_is(const char *path)
+bool vnode_backup_is(FILE *f)
 {
-	FILE *f = fopen(path, "re");
 	struct wire_vctl_file m;
-	bool is;
+	bool is = !wire_vctl_file_decode(next(f), &m);
 
-	if (!f)
-		return false;
-	is = !wire_vctl_file_decode(next(f), &m);
-	fclose(f);
+	rewind(f);
 	return is;
 }
 
-int vnode_backup_verify(const char *path)
+int vnode_backup_verify(FILE *f, const char *path)
 {
 	struct wire_vctl_file m = { .version = 0 };
 	char name[WIRE_VN_NAME_MAX + 1] = "";
-	FILE *f = fopen(path, "re");
-	bool ok;
 
-	if (!f)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
-	ok = whole(f, &m, name);
-	fclose(f);
-	if (!ok)
+	if (!whole(f, &m, name))
 		return not_whole(&m, path);
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "format", "format %s", m.version);
@@ -285,11 +271,11 @@ static int restore_from(FILE *f, struct bytes name, const char *path)
 
 int vnode_restore(struct bytes name, const char *path)
 {
-	FILE *f = fopen(path, "r");
-	int status;
+	FILE *f;
+	int status = stream_open_input(path, &f);
 
-	if (!f)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+	if (status != EXIT_OK)
+		return status;
 	status = restore_from(f, name, path);
 	fclose(f);
 	return status;

@@ -3,6 +3,8 @@
 #ifndef _XOS_XOSCTL_VNODE_BACKUP_H
 #define _XOS_XOSCTL_VNODE_BACKUP_H
 
+#include <stdio.h>
+
 #include <common/base/bytes.h>
 
 /**
@@ -32,9 +34,9 @@ int vnode_backup(struct bytes name, const char *path);
 int vnode_restore(struct bytes name, const char *path);
 
 /* Does the file begin as the backup of a virtual node? */
-bool vnode_backup_is(const char *path);
+bool vnode_backup_is(FILE *f);
 
 /* Check such a file without an agent. Return: an enum xosctl_exit. */
-int vnode_backup_verify(const char *path);
+int vnode_backup_verify(FILE *f, const char *path);
 
 #endif

@@ -15,6 +15,7 @@
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/token.h>
 
+#include "stream.h"
 #include "vo.h"
 #include "vo_bundle.h"
 
@@ -211,6 +212,8 @@ static int issue(struct args *args)
 	status = parse_words(args, &v);
 	if (status != EXIT_OK)
 		return status;
+	if (v.out && stream_is_output(v.out))
+		return fail(EXIT_SYNTAX, "out: credentials are several files; name a directory");
 	status = open_folder(&v, true, &a, passphrase);
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
@@ -278,16 +281,12 @@ static int retire(struct args *args)
 
 static int write_token(struct authority *a, const struct vo_args *v, const char *name)
 {
-	char reason[SECURE_REASON_MAX];
 	gnutls_datum_t text;
-	int status = EXIT_OK;
+	int status;
 
 	if (token_make(a, v->request.who.role, name, time(NULL) + (int64_t)v->minutes * 60, &text))
 		return fail(EXIT_REFUSED, "cannot sign the token");
-	if (v->out && secure_file_write(v->out, 0600, text.data, text.size, reason))
-		status = fail(EXIT_REFUSED, "%s", reason);
-	else if (!v->out && fwrite(text.data, 1, text.size, stdout) != text.size)
-		status = fail(EXIT_REFUSED, "%s", strerror(errno));
+	status = vo_write(v->out, 0600, &text);
 	explicit_bzero(text.data, text.size);
 	gnutls_free(text.data);
 	return status;
@@ -429,7 +428,7 @@ static int renew_with(struct authority *a, const struct vo_args *v, const struct
 	else if (v->request_file)
 		status = vo_bundle_write(&reply, v->out);
 	/* Standard output may carry the reply; the key's holder must still see what was signed. */
-	if (status == EXIT_OK && v->request_file && !v->out)
+	if (status == EXIT_OK && v->request_file && stream_is_stdout(v->out ?: "-"))
 		vo_bundle_describe(&reply, stderr);
 	else if (status == EXIT_OK)
 		print_renewed(a, &reply);

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "cmd.h"
+#include "stream.h"
 
 #define CREDENTIALS_DEFAULT "/var/lib/xos/credentials"
 /* A reply may carry the revocation list of every authority. */
@@ -44,17 +45,34 @@ int vo_bundle_read(const char *path, struct bundle *out)
 	return status;
 }
 
+int vo_write(const char *path, unsigned int mode, const gnutls_datum_t *text)
+{
+	char reason[SECURE_REASON_MAX];
+	int status;
+	FILE *f;
+
+	if (path && !stream_is_output(path)) {
+		if (secure_file_write(path, mode, text->data, text->size, reason))
+			return fail(EXIT_REFUSED, "%s", reason);
+		return EXIT_OK;
+	}
+	f = fmemopen(text->data, text->size, "r");
+	if (!f)
+		return fail(EXIT_REFUSED, "out of memory");
+	status = stream_deliver(f, path ?: "-");
+	fclose(f);
+	return status;
+}
+
 int vo_bundle_write(const struct bundle *b, const char *path)
 {
 	char reason[SECURE_REASON_MAX];
 	gnutls_datum_t text;
-	int status = EXIT_OK;
+	int status;
 
-	if (bundle_print(b, &text, reason) ||
-	    (path && secure_file_write(path, 0644, text.data, text.size, reason)))
-		status = fail(EXIT_REFUSED, "%s", reason);
-	else if (!path && (fwrite(text.data, 1, text.size, stdout) != text.size || fflush(stdout)))
-		status = fail(EXIT_REFUSED, "standard output: %s", strerror(errno));
+	if (bundle_print(b, &text, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	status = vo_write(path, 0644, &text);
 	gnutls_free(text.data);
 	return status;
 }

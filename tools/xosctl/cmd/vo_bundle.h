@@ -22,4 +22,7 @@ void vo_bundle_describe(const struct bundle *b, FILE *to);
 int vo_request(struct args *args);
 int vo_install(struct args *args);
 
+/* Write @text to a file or a stream; to standard output if @path is NULL. */
+int vo_write(const char *path, unsigned int mode, const gnutls_datum_t *text);
+
 #endif

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * File arguments that are streams: "-", pipes, devices and inherited descriptors. A stream cannot
+ * be renamed into place or read twice, so its data passes through a temporary file.
+ *
+ * Functions that return int print their error and return an enum xosctl_exit.
+ */
+#ifndef _XOS_XOSCTL_STREAM_H
+#define _XOS_XOSCTL_STREAM_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+/* Occupy closed standard descriptors, so that no socket or file takes their place. */
+int stream_reserve_standard(void);
+
+/* Fail if any output so far could not be written. */
+int stream_flush_stdout(void);
+
+/* Record that lines are read from standard input. */
+void stream_note_stdin(void);
+
+/* Call before reading all of standard input. Fails if some of it has been read. */
+int stream_claim_stdin(void);
+
+bool stream_is_output(const char *path);
+bool stream_is_stdout(const char *path);
+
+/* Fail if binary data written to @path would reach a terminal or be mixed with messages. */
+int stream_check_binary(const char *path);
+
+/* Copy all of the seekable file @from to the stream @path. */
+int stream_deliver(FILE *from, const char *path);
+
+/* Open a file or a stream for reading. The result is seekable, and NULL after an error. */
+int stream_open_input(const char *path, FILE **out);
+
+const char *stream_temp_dir(void);
+
+/* Create a file without a name in stream_temp_dir(). */
+int stream_temp_file(FILE **out);
+
+/* Report the errno @err of such a file. */
+int stream_temp_failed(int err);
+
+#endif
