@@ -113,6 +113,7 @@ messages:
       - { name: served, type: binary, max-len: ds-served-max, doc: "Ports of the vip on which it has accepted connections, two bytes each." }
       - { name: failing, type: flag, doc: A configured health check fails. }
       - { name: abandoned, type: u32, doc: "A program of the member has died; the backups are to take over the connections of this epoch." }
+      - { name: stored, type: flag, doc: "With standby: this version of the group is durable there." }
 
   - name: ds-group
     doc: >-
@@ -317,6 +318,8 @@ messages:
       - { name: record, type: binary, max-len: ds-copy-max, required: true, doc: An encoded ds-tcp. }
       - { name: app, type: binary, max-len: ds-app-max, doc: State of the application. }
       - { name: boot, type: u64, doc: "Of the owner, as in ds-join." }
+      - { name: authority, type: u64, doc: "Of an exclusive connection: identifies the term and incarnation of the contact node when the backup was assigned." }
+      - { name: sequence, type: u64, doc: "Of an exclusive connection: increases with each ds-copy and ds-uncopy of the owner's agent." }
 
   - name: ds-copied
     doc: Keeper to owner. It has the copy, or not.
@@ -338,6 +341,9 @@ messages:
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
       - { name: number, type: u64, doc: "Requests a ds-copied with this number, for which a move waits." }
       - { name: epoch, type: u32, doc: "With number: epoch of the owner. A keeper that knows another one does not answer." }
+      - { name: authority, type: u64, doc: "With number: as in ds-copy." }
+      - { name: boot, type: u64, doc: "With sequence: as in ds-copy." }
+      - { name: sequence, type: u64, doc: As in ds-copy. }
 
   - name: ds-claim
     doc: >-
@@ -351,6 +357,7 @@ messages:
       - { name: epoch, type: u32, required: true, doc: Epoch of the owner when the copy was made. }
       - { name: version, type: u64, required: true, doc: As in ds-copy. }
       - { name: retain, type: flag, doc: "The sender is the owner and wants to keep the connection. The version is 0, which earlier releases refuse." }
+      - { name: authority, type: u64, doc: "As in ds-copy. Any other contact node refuses the claim." }
 
   - name: ds-claimed
     doc: Contact node to keeper. The connection is the keeper's, or not.

@@ -29,6 +29,7 @@ messages:
       - { name: server, type: addr, required: true, doc: Address and port it listens on. }
       - { name: name, type: string, max-len: 64, doc: Name of the program. }
       - { name: rescues, type: flag, doc: It can go on with connections of a member that died. }
+      - { name: exclusive, type: flag, doc: The state of a connection must never be continued twice. }
 
   - name: svc-welcome
     doc: Agent to program. Registered, or refused.
@@ -98,7 +99,7 @@ messages:
   - name: svc-copy
     doc: >-
       Program to agent, with the descriptor. Were this machine to die now, another member should go on like
-      this. Answered by svc-copied.
+      this. Answered by svc-copied. An exclusive program omits the descriptor to revoke the previous copy.
     attributes:
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
       - { name: number, type: u64, required: true, doc: Of this copy. }
@@ -108,6 +109,8 @@ messages:
       - { name: keeper, type: u32, doc: As svc-copied said last. The agent may have been restarted since. }
       - { name: term, type: u32, doc: As svc-copied said last. }
       - { name: next-epoch, type: u32, doc: As svc-copied said last. }
+      - { name: version, type: u64, doc: From the last svc-copied. }
+      - { name: authority, type: u64, doc: From the last svc-copied. }
 
   - name: svc-copied
     doc: >-
@@ -117,9 +120,11 @@ messages:
       - { name: client, type: addr, required: true, doc: Address and port of the client end. }
       - { name: number, type: u64, required: true, doc: Of the copy. }
       - { name: error, type: u32, doc: Positive errno. }
-      - { name: keeper, type: u32, doc: Number of the member that has it. }
+      - { name: keeper, type: u32, doc: "Number of the member that has it. To an exclusive program, also with an error: the assigned backup, or 0." }
       - { name: term, type: u32, doc: As in ds-copy. }
       - { name: next-epoch, type: u32, doc: "One more than the epoch in which the copy was made." }
+      - { name: version, type: u64, doc: "To an exclusive program: as in ds-copy." }
+      - { name: authority, type: u64, doc: "To an exclusive program: as in ds-copy." }
 
   - name: svc-uncopy
     doc: Program to agent. The connection ends; its copy is void.

@@ -62,7 +62,8 @@ static int port_open(struct frontd *f, bool tls)
 	p->f = f;
 	p->tls = tls;
 	listener_init(&p->listener, f->env, front_accepted, p, &f->accept_failed);
-	err = xos_service_listen(&c, &p->service);
+	err = tls ? xos_service_listen_exclusive(&c, &p->service) :
+		    xos_service_listen(&c, &p->service);
 	if (!err)
 		err = env_uv_poll_add(f->env, xos_service_fd(p->service), ENV_UV_READ, agent_ready,
 				      p, &p->poll);

@@ -295,6 +295,7 @@ static void handle_listen(struct apps *a, struct control_client *client,
 		app->client = control_client_get(client);
 		app->server = m->server;
 		app->rescues = m->rescues;
+		app->exclusive = m->exclusive;
 		app->timer = (struct env_timer){ .fire = app_settled, .ctx = app };
 		cds_list_add_tail(&app->node, &a->list);
 		a->count++;

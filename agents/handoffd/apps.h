@@ -77,6 +77,7 @@ void apps_drop(struct apps *a, const struct xos_id *tx);
 void apps_copied(struct apps *a, const struct dserver_conn *conn, uint64_t number, int err,
 		 const struct dserver_kept *kept);
 bool apps_rescues(struct apps *a, const struct xos_addr *server);
+bool apps_exclusive(struct apps *a, const struct xos_addr *server);
 int apps_revive(struct apps *a, const struct xos_id *tx, struct bytes record, uint64_t age_ns,
 		struct dserver_why *why);
 int apps_where(struct apps *a, const struct xos_id *tx, bool ask, struct dserver_where *out);

@@ -25,16 +25,21 @@
 static void say_copied(struct app *app, const struct xos_addr *client, uint64_t number, int err,
 		       const struct dserver_kept *kept)
 {
+	bool where = !err || kept->exclusive;
 	struct wire_svc_copied m = { .client = *client,
 				     .number = number,
 				     .error = (uint32_t)-err,
 				     .has_error = err != 0,
 				     .keeper = kept->keeper,
-				     .has_keeper = !err,
+				     .has_keeper = where,
 				     .term = kept->term,
-				     .has_term = !err,
+				     .has_term = where,
 				     .next_epoch = kept->next_epoch,
-				     .has_next_epoch = !err };
+				     .has_next_epoch = where,
+				     .version = kept->version,
+				     .has_version = kept->exclusive,
+				     .authority = kept->authority,
+				     .has_authority = kept->exclusive };
 
 	app_tell(app, &wire_svc_copied_msg, &m, -1);
 }
@@ -88,7 +93,10 @@ void app_copy(struct app *app, const struct wire_svc_copy *m, int fd)
 	struct dserver_conn conn = { .server = app->server, .client = m->client };
 	const struct dserver_kept last = { .keeper = m->keeper,
 					   .term = m->term,
-					   .next_epoch = m->next_epoch };
+					   .next_epoch = m->next_epoch,
+					   .version = m->version,
+					   .authority = m->authority,
+					   .exclusive = app->exclusive };
 	struct buf record = buf_of(room, sizeof(room));
 	int err = g && fd >= 0 ? copy_record(app->all, fd, m, &record) : -ENOENT;
 
@@ -97,13 +105,16 @@ void app_copy(struct app *app, const struct wire_svc_copy *m, int fd)
 	if (!err)
 		err = dserver_copy(app->all->core, &conn, m->number, buf_bytes(&record), m->app,
 				   &last);
+	else if (g && last.exclusive && last.keeper)
+		err = dserver_copy(app->all->core, &conn, m->number, bytes_of(NULL, 0), m->app,
+				   &last);
 	else if (g)
 		dserver_uncopy(app->all->core, &conn);
 	if (err)
 		say_copied(app, &m->client, m->number, err, &last);
 	if (err)
 		guard_del(app->all, &conn);
-	else
+	else if (fd >= 0)
 		guard_add(app, &conn, fd);
 }
 
@@ -132,6 +143,13 @@ bool apps_rescues(struct apps *a, const struct xos_addr *server)
 	const struct app *app = app_serving(a, server);
 
 	return app && app->rescues;
+}
+
+bool apps_exclusive(struct apps *a, const struct xos_addr *server)
+{
+	const struct app *app = app_serving(a, server);
+
+	return app && app->exclusive;
 }
 
 /* --- connections of dead members --------------------------------------------------------- */

@@ -15,6 +15,7 @@
  * @server: address and port that it serves
  * @timer: it had the time to offer what it kept; or it is gone
  * @rescues: it can go on with connections of members that died
+ * @exclusive: its connections must never be continued twice
  */
 struct app {
 	struct cds_list_head node;
@@ -23,6 +24,7 @@ struct app {
 	struct xos_addr server;
 	struct env_timer timer;
 	bool rescues;
+	bool exclusive;
 };
 
 /**

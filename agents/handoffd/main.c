@@ -199,6 +199,11 @@ static void op_copied(void *ctx, const struct dserver_conn *conn, uint64_t numbe
 	apps_copied(&((struct handoffd *)ctx)->apps, conn, number, err, kept);
 }
 
+static bool op_exclusive(void *ctx, const struct xos_addr *server)
+{
+	return apps_exclusive(&((struct handoffd *)ctx)->apps, server);
+}
+
 static bool op_rescues(void *ctx, const struct xos_addr *server)
 {
 	return apps_rescues(&((struct handoffd *)ctx)->apps, server);
@@ -259,6 +264,7 @@ static const struct dserver_ops core_ops = {
 	.moved = op_moved,
 	.copied = op_copied,
 	.rescues = op_rescues,
+	.exclusive = op_exclusive,
 	.revive = op_revive,
 	.where = op_where,
 	.remake = op_remake,

@@ -72,7 +72,8 @@ void service_connect(struct xos_service *s)
 	struct sockaddr_un sun = { .sun_family = AF_UNIX };
 	struct epoll_event ev = { .events = EPOLLIN };
 	struct wire_svc_listen m = { .server = s->server,
-				     .rescues = s->config.ops->rescue != NULL };
+				     .rescues = s->config.ops->rescue != NULL,
+				     .exclusive = s->exclusive };
 	struct service_conn *c;
 	int err;
 
@@ -126,6 +127,12 @@ void service_uncopy(struct xos_service *s, struct service_conn *c)
 	c->next_epoch = 0;
 }
 
+/* Could a backup resume the connection, so that the program must not write without a copy? */
+static bool resumable(const struct xos_service *s, const struct service_conn *c)
+{
+	return s->exclusive && c->keeper;
+}
+
 int xos_service_copy(struct xos_service *s, int fd, const struct xos_service_copy *copy)
 {
 	struct wire_svc_copy m = {
@@ -152,10 +159,19 @@ int xos_service_copy(struct xos_service *s, int fd, const struct xos_service_cop
 		m.has_term = c->term != 0;
 		m.next_epoch = c->next_epoch;
 		m.has_next_epoch = c->next_epoch != 0;
+		m.version = c->version;
+		m.authority = c->authority;
+		m.has_version = m.has_authority = resumable(s, c);
 		err = -EMSGSIZE;
 		if (copy->in_len + copy->out_len <= XOS_SERVICE_COPY_MAX &&
 		    copy->state_len <= XOS_SERVICE_COPY_STATE_MAX)
 			err = service_send(s, &wire_svc_copy_msg, &m, fd);
+		if (err && resumable(s, c)) {
+			/* Revoke the last copy. Without an agent, copy_anew() will ask again. */
+			m.has_in = m.has_out = m.has_app = false;
+			service_send(s, &wire_svc_copy_msg, &m, -1);
+			err = 0;
+		}
 		if (err)
 			service_uncopy(s, c);
 		c->copied = !err;
@@ -167,8 +183,8 @@ int xos_service_copy(struct xos_service *s, int fd, const struct xos_service_cop
 static void on_copied(struct xos_service *s, const struct wire_svc_copied *m)
 {
 	struct service_conn *c;
+	int fd = -1, err = -(int)m->error;
 	void *data = NULL;
-	int fd = -1;
 
 	pthread_mutex_lock(&s->lock);
 	c = service_conn_by_client(s, &m->client);
@@ -182,15 +198,21 @@ static void on_copied(struct xos_service *s, const struct wire_svc_copied *m)
 		/* Without a copy no backup can have taken over, whatever the epoch. */
 		if (!c->copied)
 			c->next_epoch = 0;
-		if (!m->error) {
+		/* A request in flight may still rely on the backup that it names. */
+		if (s->exclusive ? m->has_keeper && m->number == c->number : !err) {
 			c->keeper = m->keeper;
 			c->term = m->term;
 			c->next_epoch = m->next_epoch;
+			c->version = m->version;
+			c->authority = m->authority;
+			c->unannounced = false;
 		}
+		if (err && err != -EAGAIN && m->number == c->number && resumable(s, c))
+			err = -ESTALE;
 	}
 	pthread_mutex_unlock(&s->lock);
 	if (fd >= 0 && s->config.ops->copied)
-		s->config.ops->copied(s->config.ctx, fd, data, m->number, -(int)m->error);
+		s->config.ops->copied(s->config.ctx, fd, data, m->number, err);
 }
 
 /* An agent that has just started knows of no copies: neither who has them, nor that they are needed. */
@@ -211,6 +233,7 @@ static void copy_anew(struct xos_service *s)
 		if (copies) {
 			data = c->data;
 			number = c->number;
+			c->unannounced = resumable(s, c);
 		}
 		pthread_mutex_unlock(&s->lock);
 		if (copies)
@@ -234,7 +257,8 @@ static void on_release(struct xos_service *s, const struct wire_svc_release *m)
 
 	pthread_mutex_lock(&s->lock);
 	c = service_conn_by_client(s, &m->client);
-	if (!c || c->state != CONN_OURS) {
+	/* An agent that does not know of the backup has not revoked its copy. */
+	if (!c || c->state != CONN_OURS || c->unannounced) {
 		refuse_release(s, &m->tx, c ? -EBUSY : -ENOENT);
 		pthread_mutex_unlock(&s->lock);
 		return;

@@ -45,6 +45,9 @@ enum service_conn_state {
  * @keeper: who has it, as the agent said; for one that is restarted
  * @term: the same
  * @next_epoch: as the agent said with @term
+ * @version: the same
+ * @authority: the same
+ * @unannounced: the present agent does not know of @keeper yet
  * @rescued: parked as the copy of a machine that died
  * @missing: bytes of the client that are lost
  * @moving: in the service's list of those that were asked or are parked
@@ -67,6 +70,9 @@ struct service_conn {
 	uint32_t keeper;
 	uint32_t term;
 	uint32_t next_epoch;
+	uint64_t version;
+	uint64_t authority;
+	bool unannounced;
 	bool rescued;
 	uint32_t missing;
 };
@@ -94,6 +100,7 @@ struct service_slot {
  * @timer: ticks while there is no agent
  * @wake: ends the thread
  * @welcome: the agent has accepted
+ * @exclusive: see xos_service_listen_exclusive()
  * @threaded: @thread runs
  * @thread: of xos_service_start()
  * @lock: all below, @agent's sending, and the connections; never held in callbacks
@@ -116,6 +123,7 @@ struct xos_service {
 	int timer;
 	int wake;
 	bool welcome;
+	bool exclusive;
 	bool threaded;
 	pthread_t thread;
 	pthread_mutex_t lock;

@@ -63,7 +63,8 @@ static int open_events(struct xos_service *s)
 	return s->wake < 0 ? -errno : 0;
 }
 
-int xos_service_listen(const struct xos_service_config *config, struct xos_service **out)
+static int service_open(const struct xos_service_config *config, bool exclusive,
+			struct xos_service **out)
 {
 	struct xos_service *s;
 	int err;
@@ -72,6 +73,7 @@ int xos_service_listen(const struct xos_service_config *config, struct xos_servi
 	if (!s)
 		return -ENOMEM;
 	s->config = *config;
+	s->exclusive = exclusive;
 	s->listener = s->epoll = s->agent = s->timer = s->wake = -1;
 	pthread_mutex_init(&s->lock, NULL);
 	for (int i = 0; i < SERVICE_BUCKETS; i++)
@@ -100,6 +102,16 @@ int xos_service_listen(const struct xos_service_config *config, struct xos_servi
 err_close:
 	xos_service_close(s);
 	return err;
+}
+
+int xos_service_listen(const struct xos_service_config *config, struct xos_service **out)
+{
+	return service_open(config, false, out);
+}
+
+int xos_service_listen_exclusive(const struct xos_service_config *config, struct xos_service **out)
+{
+	return service_open(config, true, out);
 }
 
 int xos_service_listener(const struct xos_service *s)

@@ -100,6 +100,23 @@ struct xos_service_config {
 int xos_service_listen(const struct xos_service_config *config, struct xos_service **out);
 
 /**
+ * xos_service_listen_exclusive() - listen, for connections that must never be continued twice
+ * @config: as for xos_service_listen()
+ * @out: as for xos_service_listen()
+ *
+ * Use this if the state of a connection contains cipher nonces, as with TLS. Where the agents
+ * cannot prove that no other member continues from the same state, the connection ends.
+ *
+ * xos_service_copy() and ops->copied then report a failure, other than -EAGAIN and -ESTALE, only
+ * when no member can resume an earlier copy; the program may then write without a copy. Until
+ * then it must wait, even while the agent is away. It should reset a connection that has waited
+ * for too long.
+ *
+ * Return: as xos_service_listen().
+ */
+int xos_service_listen_exclusive(const struct xos_service_config *config, struct xos_service **out);
+
+/**
  * xos_service_listener() - the listening socket, not blocking
  * @s: service
  *

@@ -320,6 +320,7 @@ static void counters_http(struct vnoded *d, const struct counter_sink *to)
 	SAY(to, "http", c, failed);
 	SAY(to, "http", c, copies);
 	SAY(to, "http", c, uncopied);
+	SAY(to, "http", c, copy_timeouts);
 	SAY(to, "http", c, rescued);
 	SAY(to, "http", c, lost);
 }

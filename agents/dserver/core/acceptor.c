@@ -473,6 +473,12 @@ void acceptor_service_up(struct move *m)
 		acceptor_live(m);
 		return;
 	}
+	/* The application may have used the stored state before the record "live" was durable. */
+	if (OPS(d, exclusive, &m->conn.server) && !MUTANT(dserver_exclusive_restored)) {
+		recover_present(m);
+		OPS(d, notify, &m->conn);
+		return;
+	}
 	err = OPS(d, restore, &m->tx, bytes_of(m->buf->record, m->buf->record_len), &m->why);
 	if (err == -EADDRINUSE) {
 		recover_present(m);

@@ -78,6 +78,9 @@ uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struc
 	owner = (struct group_member *)group_find_number(&v->group, m->owner);
 	if (!keeper || !owner)
 		return ENOENT;
+	if (m->has_authority && m->authority != exclusive_authority(v) &&
+	    !MUTANT(dserver_any_contact_grants))
+		return ESTALE;
 	if (!eligible(d, keeper, owner, m))
 		return ESTALE;
 	claim = claim_slot(d, &conn, m, &hash);
@@ -94,4 +97,17 @@ uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struc
 	if (owner->grace_ns)
 		owner->grace_ns = env_now(d->c.env) + DSERVER_GRACE_NS;
 	return 0;
+}
+
+void claim_recv(struct dserver *d, const struct env_peer *from, const struct wire_ds_claim *m)
+{
+	struct wire_ds_claimed answer = { .vip = m->vip, .server = m->server, .client = m->client };
+	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
+
+	answer.error = claim_judge(d, &from->addr, m);
+	answer.has_error = answer.error != 0;
+	answer.retained = m->epoch;
+	answer.has_retained = m->retain;
+	if (!wire_ds_claimed_encode(&answer, &out))
+		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
 }

@@ -149,7 +149,10 @@ static void say_copied(struct copy *c, int err)
 {
 	const struct dserver_kept kept = { .keeper = c->member,
 					   .term = c->term,
-					   .next_epoch = c->epoch + 1 };
+					   .next_epoch = c->epoch + 1,
+					   .version = c->version,
+					   .authority = c->authority,
+					   .exclusive = c->exclusive };
 
 	OPS(c->d, copied, &c->conn, c->number, err, &kept);
 }
@@ -216,6 +219,11 @@ static bool can_keep(const struct dserver *d, const struct group_member *m)
 	return m && group_can_keep(m) && !xos_addr_eq(&m->addr, &d->c.self);
 }
 
+static bool candidate(const struct vip *v, const struct copy *c, const struct group_member *m)
+{
+	return can_keep(v->d, m) && !(c->exclusive && exclusive_avoids(v, m));
+}
+
 /* The same as long as it can, so that there is only one. Connections spread over the members. */
 static const struct group_member *keeper_of(const struct vip *v, const struct copy *c)
 {
@@ -226,14 +234,14 @@ static const struct group_member *keeper_of(const struct vip *v, const struct co
 	if (can_keep(v->d, m))
 		return m;
 	for (uint32_t i = 0; i < v->group.n; i++)
-		n += can_keep(v->d, &v->group.member[i]);
+		n += candidate(v, c, &v->group.member[i]);
 	if (c->refused >= n)
 		return NULL;
 	front_steered(v->d, &c->conn, &hash);
 	nth = (uint32_t)(hash + c->refused) % n;
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		m = &v->group.member[i];
-		if (can_keep(v->d, m) && !nth--)
+		if (candidate(v, c, m) && !nth--)
 			return m;
 	}
 	return NULL;
@@ -251,7 +259,13 @@ void send_uncopy(const struct copy *c, uint32_t member, bool confirm)
 				    .number = c->void_number,
 				    .has_number = confirm,
 				    .epoch = c->epoch,
-				    .has_epoch = confirm };
+				    .has_epoch = confirm,
+				    .authority = c->authority,
+				    .has_authority = confirm && c->exclusive,
+				    .boot = d->boot,
+				    .has_boot = c->exclusive,
+				    .sequence = ++d->sequence,
+				    .has_sequence = c->exclusive };
 	const struct group_member *to = v ? group_find_number(&v->group, member) : NULL;
 
 	if (to && !wire_ds_uncopy_encode(&m, &out))
@@ -350,8 +364,6 @@ static struct copy *own_get(struct dserver *d, const struct dserver_conn *conn,
 /* Return: 1 if a copy may be sent now, 0 if the program has to wait, or a negative errno. */
 static int own_admit(struct copy *c, uint64_t number)
 {
-	const struct move *m = move_find_conn(c->d, &c->conn);
-
 	if (c->state == COPY_FENCED)
 		return -ESTALE;
 	c->number = number;
@@ -359,27 +371,73 @@ static int own_admit(struct copy *c, uint64_t number)
 		c->waits = true;
 		return 0;
 	}
-	if (!m || (m->state != DONOR_STORE && m->state != DONOR_RELEASE))
+	if (!owner_moving(c))
 		return 1;
 	c->step = OWN_VOID;
 	return -EBUSY;
 }
 
+/* Choose the keeper of the next copy. Return: 1, or a negative errno. */
+static int own_assign(struct vip *v, struct copy *c, const struct group_member *self, bool fits)
+{
+	const struct group_member *to = self ? keeper_of(v, c) : NULL;
+
+	if (!to || !fits) {
+		send_uncopy(c, c->member, false);
+		c->member = 0;
+		/* The reason for a refusal may pass without a change of the group. */
+		if (c->refused && !env_timer_armed(&c->timer))
+			copy_timer(c, DSERVER_ASK_NS);
+		return to ? -ENOSPC : -EHOSTDOWN;
+	}
+	if (c->member != to->number)
+		c->stored = c->unconfirming = false;
+	else if (c->exclusive)
+		return 1;
+	c->member = to->number;
+	c->epoch = self->epoch;
+	c->version = v->group.version;
+	c->authority = exclusive_authority(v);
+	return 1;
+}
+
+static void send_copy(struct vip *v, struct copy *c, struct bytes record, struct bytes app)
+{
+	const struct group_member *to = group_find_number(&v->group, c->member);
+	struct buf out = buf_of(v->d->msg, MSG_BUF_LEN);
+	struct wire_ds_copy m = { .vip = c->conn.vip,
+				  .server = c->conn.server,
+				  .client = c->conn.client,
+				  .number = c->number,
+				  .epoch = c->epoch,
+				  .version = c->version,
+				  .term = c->term,
+				  .record = record,
+				  .app = app,
+				  .has_app = app.len > 0,
+				  .boot = v->d->boot,
+				  .has_boot = true,
+				  .authority = c->authority,
+				  .has_authority = c->exclusive,
+				  .sequence = ++v->d->sequence,
+				  .has_sequence = c->exclusive };
+
+	c->waits = true;
+	copy_timer(c, DSERVER_RETRY_NS);
+	if (!wire_ds_copy_encode(&m, &out))
+		env_send(v->d->c.env, &to->addr, ENV_STREAM, buf_bytes(&out));
+	if (MUTANT(dserver_copied_unheard))
+		say_copied(c, 0);
+}
+
 int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t number,
 		 struct bytes record, struct bytes app, const struct dserver_kept *last)
 {
-	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
 	struct vip *v = vip_find(d, &conn->vip);
-	const struct group_member *self, *to;
+	const struct group_member *self;
 	struct copy *c = copy_find(d, conn, true);
 	bool first = !c || c->given, restarted = !c && last->keeper && last->next_epoch;
-	struct wire_ds_copy m = { .vip = conn->vip,
-				  .server = conn->server,
-				  .client = conn->client,
-				  .number = number,
-				  .record = record,
-				  .app = app,
-				  .has_app = app.len > 0 };
+	bool fits = record.len && record.len <= WIRE_DS_COPY_MAX;
 	int ret;
 
 	if (!v)
@@ -390,38 +448,29 @@ int dserver_copy(struct dserver *d, const struct dserver_conn *conn, uint64_t nu
 	self = group_find_addr(&v->group, &d->c.self);
 	if (first && self)
 		c->epoch = self->epoch;
+	c->exclusive = last->exclusive;
+	if (first && c->exclusive)
+		exclusive_restore(c, last);
 	/* An earlier life of this agent may have died before it could fence the connection. */
 	if (restarted && self && last->next_epoch <= self->epoch) {
 		c->epoch = last->next_epoch - 1;
 		owner_retain(c);
 	}
+	if (c->exclusive && (!fits || owner_moving(c) || !exclusive_usable(v, c)))
+		owner_revoke(c);
 	ret = own_admit(c, number);
-	if (ret <= 0)
+	if (ret > 0)
+		ret = own_assign(v, c, self, fits);
+	if (!ret || ret == -ESTALE)
 		return ret;
-	to = self ? keeper_of(v, c) : NULL;
-	if (!to || record.len > WIRE_DS_COPY_MAX) {
-		send_uncopy(c, c->member, false);
-		c->member = 0;
-		/* The reason for a refusal may pass without a change of the group. */
-		if (c->refused && !env_timer_armed(&c->timer))
-			copy_timer(c, DSERVER_ASK_NS);
-		return to ? -ENOSPC : -EHOSTDOWN;
-	}
-	c->stored = c->stored && c->member == to->number;
-	c->member = to->number;
-	if (first)
+	if (ret > 0 && first)
 		uncopy_others(v, c);
-	c->epoch = m.epoch = self->epoch;
-	c->version = m.version = v->group.version;
-	m.term = c->term;
-	m.boot = d->boot;
-	m.has_boot = true;
-	c->waits = true;
-	copy_timer(c, DSERVER_RETRY_NS);
-	if (!wire_ds_copy_encode(&m, &out))
-		env_send(d->c.env, &to->addr, ENV_STREAM, buf_bytes(&out));
-	if (MUTANT(dserver_copied_unheard))
-		say_copied(c, 0);
+	if (c->exclusive && !exclusive_recorded(c, last))
+		say_copied(c, -EAGAIN);
+	else if (ret > 0)
+		send_copy(v, c, record, app);
+	else
+		return ret;
 	return 0;
 }
 
@@ -476,6 +525,7 @@ static void recv_copied(struct dserver *d, const struct env_peer *from,
 {
 	struct dserver_conn conn = { .vip = m->vip, .server = m->server, .client = m->client };
 	struct copy *c = copy_find(d, &conn, true);
+	bool later;
 
 	if (!c || c->state != COPY_OWN || member_number(d, &m->vip, &from->addr) != c->member)
 		return;
@@ -493,12 +543,14 @@ static void recv_copied(struct dserver *d, const struct env_peer *from,
 		copy_fence(c);
 		return;
 	}
+	/* A backup that does not know the owner cannot tell what became of earlier copies. */
+	later = m->error == EAGAIN || (m->error == ENOENT && c->exclusive);
 	/* One that cannot keep it is not asked again, but for one that has not heard the news yet. */
-	if (m->error && m->error != EAGAIN) {
+	if (m->error && !later) {
 		c->refused++;
 		c->member = 0;
 	}
-	if (m->error == EAGAIN)
+	if (later)
 		copy_timer(c, DSERVER_RETRY_NS / 10);
 	else
 		say_copied(c, m->error ? -EAGAIN : 0);
@@ -543,12 +595,15 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 	owner = v ? group_find_addr(&v->group, &from->addr) : NULL;
 	if (!owner)
 		return ENOENT;
+	if (m->has_sequence && !exclusive_in_order(v, owner, m->boot, m->sequence))
+		return EAGAIN;
 	/* Until the contact node has decided, the suspected owner may still keep the connection. */
 	if (c && (c->state == COPY_ORPHAN || c->state == COPY_CLAIM) && m->epoch < owner->epoch)
 		return EAGAIN;
 	if (!is_owner(own, c, m, owner->number))
 		return ESTALE;
-	if (m->epoch != owner->epoch)
+	if (m->epoch != owner->epoch ||
+	    (m->has_authority && !exclusive_epoch_known(v, m->authority)))
 		return EAGAIN;
 	*term = c && c->term > m->term ? c->term : m->term;
 	end_own(own, c);
@@ -569,6 +624,7 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 	c->member = owner->number;
 	c->epoch = m->epoch;
 	c->version = m->version;
+	c->authority = exclusive_any_authority(v, owner) ? 0 : m->authority;
 	c->term = *term;
 	c->number = m->number;
 	c->heard_ns = env_now(d->c.env);
@@ -609,26 +665,14 @@ static void recv_uncopy(struct dserver *d, const struct env_peer *from,
 	struct vip *v = vip_find(d, &m->vip);
 	const struct group_member *owner = v ? group_find_addr(&v->group, &from->addr) : NULL;
 
-	if (!owner)
+	if (!owner || (m->has_sequence && !exclusive_in_order(v, owner, m->boot, m->sequence)))
 		return;
 	if (c && c->state == COPY_KEPT && owner->number == c->member)
 		copy_free(c);
+	else if (m->has_authority && !exclusive_epoch_known(v, m->authority))
+		return;
 	/* In a later epoch this node may have resumed the connection already. */
 	if (m->has_number && m->epoch >= owner->epoch && !wire_ds_copied_encode(&answer, &out))
-		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
-}
-
-static void recv_claim(struct dserver *d, const struct env_peer *from,
-		       const struct wire_ds_claim *m)
-{
-	struct wire_ds_claimed answer = { .vip = m->vip, .server = m->server, .client = m->client };
-	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
-
-	answer.error = claim_judge(d, &from->addr, m);
-	answer.has_error = answer.error != 0;
-	answer.retained = m->epoch;
-	answer.has_retained = m->retain;
-	if (!wire_ds_claimed_encode(&answer, &out))
 		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));
 }
 
@@ -661,7 +705,7 @@ bool copies_recv(struct dserver *d, const struct env_peer *from, const struct wi
 	} else if (h->type == WIRE_DS_UNCOPY && !wire_ds_uncopy_body_decode(h, &m.uncopy)) {
 		recv_uncopy(d, from, &m.uncopy);
 	} else if (h->type == WIRE_DS_CLAIM && !wire_ds_claim_body_decode(h, &m.claim)) {
-		recv_claim(d, from, &m.claim);
+		claim_recv(d, from, &m.claim);
 	} else if (h->type == WIRE_DS_CLAIMED && !wire_ds_claimed_body_decode(h, &m.claimed)) {
 		recv_claimed(d, &m.claimed);
 	} else {
@@ -683,6 +727,11 @@ static void own_changed(struct vip *v, struct copy *c)
 			copy_fence(c);
 		else
 			owner_retain(c);
+		return;
+	}
+	if (c->exclusive && c->member) {
+		if (!exclusive_usable(v, c))
+			owner_revoke(c);
 		return;
 	}
 	if (c->member ? can_keep(v->d, keeper) && keeper->since <= c->version : !keeper_of(v, c))

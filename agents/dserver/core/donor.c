@@ -243,6 +243,20 @@ static void donor_linger(struct move *m)
 }
 
 /*
+ * An acceptor that does not know the move may have served the connection, and then finished the move
+ * or lost its disk. An exclusive application must not get the connection back.
+ */
+static void donor_outcome_unknown(struct move *m)
+{
+	struct dserver *d = m->d;
+
+	if (!OPS(d, exclusive, &m->conn.server) || MUTANT(dserver_unknown_move_resumed))
+		return;
+	OPS(d, drop, &m->tx);
+	m->socket = false;
+}
+
+/*
  * An answer about a move from the store, before its socket was offered. An
  * acceptor that holds packets goes on until this node stops diverting, which it
  * does with the socket in hand. One that has forgotten the move does nothing more.
@@ -275,6 +289,8 @@ void donor_abort(struct move *m, uint32_t error, struct bytes text)
 		donor_abort_early(m, error);
 		return;
 	}
+	if (m->state == DONOR_SENT && error == ENOENT)
+		donor_outcome_unknown(m);
 	if (text.len && text.len < sizeof(why)) {
 		memcpy(why, text.data, text.len);
 		why[text.len] = 0;
@@ -372,6 +388,7 @@ void donor_reoffered(struct move *m)
 		/* Had it been committed, the socket had been closed before that was forgotten. */
 		m->state = DONOR_SENT;
 		m->socket = true;
+		donor_outcome_unknown(m);
 		donor_cancel(m, -ECANCELED, "the agent was restarted");
 		return;
 	}

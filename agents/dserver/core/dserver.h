@@ -131,6 +131,9 @@ struct dserver_where {
  * @keeper: number of the member that has it, 0 for none
  * @term: how often the connection had changed its machine
  * @next_epoch: one more than the owner's epoch then; 0 if it is not known
+ * @version: of the group when @keeper was assigned
+ * @authority: the contact node's incarnation then
+ * @exclusive: the connection must never be continued twice; set by the caller of dserver_copy()
  *
  * Its program remembers this for an agent that is restarted.
  */
@@ -138,6 +141,9 @@ struct dserver_kept {
 	uint32_t keeper;
 	uint32_t term;
 	uint32_t next_epoch;
+	uint64_t version;
+	uint64_t authority;
+	bool exclusive;
 };
 
 /**
@@ -199,6 +205,7 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  *	@text
  * @copied: copy @number of a connection is safe, and where; or why not: see dserver_copy()
  * @rescues: is there an application that can go on with this connection from a copy?
+ * @exclusive: did the application at @server use xos_service_listen_exclusive()?
  * @revive: as @restore, from a copy that is @age_ns old
  * @where: unfreeze the revived socket of @tx, ask the client where it is when @ask,
  *	and tell what it has said
@@ -238,6 +245,7 @@ struct dserver_ops {
 	void (*copied)(void *ctx, const struct dserver_conn *conn, uint64_t number, int err,
 		       const struct dserver_kept *kept);
 	bool (*rescues)(void *ctx, const struct xos_addr *server);
+	bool (*exclusive)(void *ctx, const struct xos_addr *server);
 	int (*revive)(void *ctx, const struct xos_id *tx, struct bytes record, uint64_t age_ns,
 		      struct dserver_why *why);
 	int (*where)(void *ctx, const struct xos_id *tx, bool ask, struct dserver_where *out);
@@ -502,6 +510,10 @@ const struct dserver_drain *dserver_drain(const struct dserver *d, const struct 
  *
  * @ops->copied says when it is safe. It may also say -EAGAIN, then or at any later time: the keeper
  * is gone, copy again; and -ESTALE: the connection lives elsewhere, and nothing of it gets out of here.
+ *
+ * For an exclusive connection @last is what the latest @ops->copied reported, also with -EAGAIN. An
+ * empty @record revokes the previous copy. After an error the program may send only if @last names
+ * no keeper.
  *
  * Return: 0; -ESTALE; -ENOENT for an unknown vip; -EHOSTDOWN when nobody can keep it;
  * -EBUSY while the connection is about to move; -ENOSPC.

@@ -160,6 +160,9 @@ struct drain {
 	struct dserver_drain info;
 };
 
+/* From this bit on, the version of a group counts the changes of its contact node. */
+#define TERM_SHIFT 40
+
 /**
  * struct front - the contact node and its standby
  * @peer: configured: contact node, standby
@@ -181,6 +184,7 @@ struct drain {
  * @clients: these
  * @members: who serves them
  * @doubt: of a member's own: it is giving the connection away
+ * @stored_version: (contact node) of the group on the disk of the standby
  */
 struct front {
 	struct xos_addr peer[2];
@@ -203,6 +207,13 @@ struct front {
 	struct dserver_conn clients[WIRE_DS_CLIENTS_MAX];
 	uint32_t members[WIRE_DS_CLIENTS_MAX];
 	bool doubt[WIRE_DS_CLIENTS_MAX];
+	uint64_t stored_version;
+};
+
+/* The latest ds-copy or ds-uncopy from one incarnation of an agent. */
+struct last_request {
+	uint64_t boot;
+	uint64_t sequence;
 };
 
 /**
@@ -227,6 +238,7 @@ struct front {
  * @abandoned_epoch: the epoch in which it died
  * @report_ns: when this member next reports its connections
  * @reported: connections in the last report
+ * @last_request: (backup) from each owner of exclusive connections
  */
 struct vip {
 	struct dserver *d;
@@ -249,6 +261,7 @@ struct vip {
 	uint32_t abandoned_epoch;
 	uint64_t report_ns;
 	uint32_t reported;
+	struct last_request last_request[GROUP_MEMBER_MAX];
 };
 
 /* Copies lie in pieces of this size. */
@@ -291,7 +304,7 @@ enum copy_state {
 /**
  * enum own_step - what the owner of a copied connection waits for
  * @OWN_COPYING: nothing
- * @OWN_VOIDING: the connection is to move; the keeper must confirm that its copy is void
+ * @OWN_VOIDING: the keeper must confirm that its copy is void
  * @OWN_VOID: no copy is valid; the move may proceed
  * @OWN_RETAINING: the owner's epoch has risen; the contact node must grant it the connection
  */
@@ -309,6 +322,8 @@ enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
  * @refused: (own) members that did not take it, one after the other
  * @epoch: of the owner when it was made
  * @version: of the group, when it was made
+ * @exclusive: (own) @member, @epoch, @version and @authority are an assignment (exclusive.c)
+ * @authority: that alone may grant the connection; 0: any
  * @term: how often the connection has changed its machine
  * @number: of the program
  * @waits: (own) the program has not been told yet
@@ -342,6 +357,8 @@ struct copy {
 	uint32_t refused;
 	uint32_t epoch;
 	uint64_t version;
+	bool exclusive;
+	uint64_t authority;
 	uint32_t term;
 	uint64_t number;
 	bool waits;
@@ -438,6 +455,7 @@ struct reported {
  * @reported_n: how many
  * @notify: next round of notifications
  * @watched_ns: when this agent last looked for silent peers
+ * @sequence: of the last ds-copy or ds-uncopy that was sent
  */
 struct dserver {
 	struct dserver_config c;
@@ -471,6 +489,7 @@ struct dserver {
 	uint32_t reported_n;
 	struct env_timer notify;
 	uint64_t watched_ns;
+	uint64_t sequence;
 };
 
 #define OPS(d, op, ...) ((d)->c.ops->op((d)->c.ops_ctx, ##__VA_ARGS__))
@@ -562,12 +581,26 @@ bool notify_recv(struct dserver *d, const struct env_peer *from, const struct wi
 /* owner.c */
 bool owner_has(struct dserver *d, const struct dserver_conn *conn);
 void owner_void(struct dserver *d, const struct dserver_conn *conn);
+void owner_revoke(struct copy *c);
+bool owner_moving(const struct copy *c);
 bool owner_may_move(struct dserver *d, const struct dserver_conn *conn);
 void owner_voided(struct copy *c, uint64_t number);
 void owner_stays(struct dserver *d, const struct dserver_conn *conn);
 void owner_retain(struct copy *c);
 void owner_retained(struct copy *c, uint32_t error);
 void owner_retry(struct copy *c);
+
+/* exclusive.c */
+uint64_t exclusive_authority(const struct vip *v);
+bool exclusive_any_authority(const struct vip *v, const struct group_member *owner);
+void exclusive_restore(struct copy *c, const struct dserver_kept *last);
+bool exclusive_recorded(const struct copy *c, const struct dserver_kept *last);
+bool exclusive_avoids(const struct vip *v, const struct group_member *backup);
+bool exclusive_usable(const struct vip *v, const struct copy *c);
+bool exclusive_ruled_out(const struct vip *v, const struct copy *c);
+bool exclusive_in_order(struct vip *v, const struct group_member *owner, uint64_t boot,
+			uint64_t sequence);
+bool exclusive_epoch_known(const struct vip *v, uint64_t authority);
 
 /* copy.c */
 void copies_init(struct dserver *d);
@@ -599,6 +632,7 @@ void rescue_recover(struct dserver *d);
 
 /* claim.c */
 bool claims_expected(const struct vip *v, const struct group_member *dead);
+void claim_recv(struct dserver *d, const struct env_peer *from, const struct wire_ds_claim *m);
 uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struct wire_ds_claim *m);
 
 /* drain.c */

@@ -26,18 +26,32 @@ bool owner_has(struct dserver *d, const struct dserver_conn *conn)
 
 /* --- moves ------------------------------------------------------------------------------- */
 
+/* Is a move about to take the connection from its program? */
+bool owner_moving(const struct copy *c)
+{
+	const struct move *m = move_find_conn(c->d, &c->conn);
+
+	return m && (m->state == DONOR_STORE || m->state == DONOR_RELEASE);
+}
+
+/* Make no further copy until the backup can no longer resume the connection. */
+void owner_revoke(struct copy *c)
+{
+	if (c->state != COPY_OWN || c->step != OWN_COPYING || !c->member)
+		return;
+	c->step = OWN_VOIDING;
+	c->stored = false;
+	c->void_number = env_random(c->d->c.env);
+	copy_timer(c, 0);
+}
+
 /* A move of the connection has been prepared. donor_proceed() follows if it has to wait. */
 void owner_void(struct dserver *d, const struct dserver_conn *conn)
 {
 	struct copy *c = own_of(d, conn);
 
-	if (!c || c->step != OWN_COPYING || !c->member || c->unconfirming ||
-	    MUTANT(dserver_void_unconfirmed))
-		return;
-	c->step = OWN_VOIDING;
-	c->stored = false;
-	c->void_number = env_random(d->c.env);
-	owner_retry(c);
+	if (c && !MUTANT(dserver_void_unconfirmed))
+		owner_revoke(c);
 }
 
 bool owner_may_move(struct dserver *d, const struct dserver_conn *conn)
@@ -54,12 +68,18 @@ void owner_voided(struct copy *c, uint64_t number)
 {
 	if (c->given || c->step != OWN_VOIDING || number != c->void_number)
 		return;
+	if (c->exclusive)
+		c->member = 0;
+	if (!owner_moving(c)) {
+		owner_stays(c->d, &c->conn);
+		return;
+	}
 	c->step = OWN_VOID;
 	/* The move continues from the timer, because this may be inside a walk over all copies. */
 	copy_timer(c, 0);
 }
 
-/* The move was cancelled: the connection needs a copy again. */
+/* No move follows: the connection needs a copy again. */
 void owner_stays(struct dserver *d, const struct dserver_conn *conn)
 {
 	struct copy *c = own_of(d, conn);
@@ -81,10 +101,16 @@ static void send_retain(struct copy *c, const struct vip *v)
 				   .client = c->conn.client,
 				   .owner = member_number(d, &c->conn.vip, &d->c.self),
 				   .epoch = c->epoch,
+				   .authority = c->authority,
+				   .has_authority = c->exclusive && c->member,
 				   .retain = true };
 
 	if (MUTANT(dserver_retain_unasked))
 		owner_retained(c, 0);
+	/* The standby would not know of this node's grant to itself. */
+	else if (m.has_authority &&
+		 exclusive_any_authority(v, group_find_number(&v->group, m.owner)))
+		owner_retained(c, ESTALE);
 	else if (v->group.self_contact)
 		owner_retained(c, claim_judge(d, &d->c.self, &m));
 	else if (!wire_ds_claim_encode(&m, &out))
@@ -130,6 +156,14 @@ void owner_retained(struct copy *c, uint32_t error)
 		donor_cancel(m, -ESTALE, "this member was suspected during the move");
 }
 
+static void send_void(struct copy *c, const struct vip *v)
+{
+	send_uncopy(c, c->member, true);
+	if (c->unconfirming ||
+	    (c->exclusive && (exclusive_ruled_out(v, c) || MUTANT(dserver_revoke_unconfirmed))))
+		owner_voided(c, c->void_number);
+}
+
 void owner_retry(struct copy *c)
 {
 	const struct vip *v = vip_find(c->d, &c->conn.vip);
@@ -144,7 +178,7 @@ void owner_retry(struct copy *c)
 	}
 	copy_timer(c, OWNER_RETRY_NS);
 	if (v && c->step == OWN_VOIDING)
-		send_uncopy(c, c->member, true);
+		send_void(c, v);
 	else if (v)
 		send_retain(c, v);
 }

@@ -91,7 +91,9 @@ static void send_claim(struct copy *c)
 				   .client = c->conn.client,
 				   .owner = c->member,
 				   .epoch = c->epoch,
-				   .version = c->version };
+				   .version = c->version,
+				   .authority = c->authority,
+				   .has_authority = c->authority != 0 };
 
 	copy_timer(c, CLAIM_NS);
 	if (!v)
@@ -169,6 +171,10 @@ void rescue_claimed(struct copy *c, uint32_t error)
 	}
 	if (error) {
 		rescue_fail(c, "the contact node refuses it");
+		return;
+	}
+	if (c->authority && now - c->orphaned_ns > CLAIM_KEPT_NS / 2) {
+		rescue_fail(c, "the contact node may have discarded an earlier grant to its owner");
 		return;
 	}
 	copy_load(c, &record, &app);

@@ -6,7 +6,6 @@
  */
 #include "internal.h"
 
-#define TERM_SHIFT    40
 /* Versions that others may have heard of and an agent that died had not written down. */
 #define UNWRITTEN_MAX 1024
 
@@ -203,6 +202,7 @@ static void ask(struct vip *v)
 		.version = v->group.version,
 		.standby = true,
 		.sync = !v->front.synced,
+		.stored = !v->syncing,
 	};
 
 	if (!wire_ds_join_encode(&j, &out))
@@ -379,6 +379,8 @@ void front_asked(struct vip *v, const struct wire_ds_join *j)
 	struct wire_ds_here h = { .vip = v->group.vip, .version = v->group.version };
 
 	v->front.heard_ns = env_now(v->d->c.env);
+	if (j->stored)
+		v->front.stored_version = j->version;
 	clients_send(v);
 	if (j->sync || !v->front.synced)
 		send_table(v);

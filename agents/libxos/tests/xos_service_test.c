@@ -118,7 +118,7 @@ static void client_connects(struct fixture *f)
 	assert_int_equal(xos_service_add(f->s, f->fd, f), 0);
 }
 
-static int setup(void **state)
+static int open_fixture(void **state, bool exclusive)
 {
 	struct fixture *f = calloc(1, sizeof(*f));
 	struct xos_service_config c = { .address = "::1", .ops = &ops, .ctx = f };
@@ -133,11 +133,22 @@ static int setup(void **state)
 	assert_int_equal(bind(f->listener, (struct sockaddr *)&sun, sizeof(sun)), 0);
 	assert_int_equal(listen(f->listener, 4), 0);
 	c.run_dir = f->dir;
-	assert_int_equal(xos_service_listen(&c, &f->s), 0);
+	assert_int_equal((exclusive ? xos_service_listen_exclusive : xos_service_listen)(&c, &f->s),
+			 0);
 	agent_starts(f);
 	client_connects(f);
 	*state = f;
 	return 0;
+}
+
+static int setup(void **state)
+{
+	return open_fixture(state, false);
+}
+
+static int setup_exclusive(void **state)
+{
+	return open_fixture(state, true);
 }
 
 static int teardown(void **state)
@@ -244,6 +255,60 @@ static void an_adopted_connection_keeps_its_term(void **state)
 	assert_int_equal(term_after_go(f, 4, 0), 4);
 }
 
+static void reply(struct fixture *f, uint64_t number, uint32_t error, uint32_t keeper)
+{
+	struct wire_svc_copied m = { .client = f->from,
+				     .number = number,
+				     .error = error,
+				     .has_error = true,
+				     .keeper = keeper,
+				     .has_keeper = true };
+
+	say(f, &wire_svc_copied_msg, &m);
+}
+
+static void exclusive_copy_fails_only_after_revocation(void **state)
+{
+	struct xos_service_copy large = { .number = 2, .out_len = XOS_SERVICE_COPY_MAX + 1 };
+	struct fixture *f = *state;
+	struct wire_svc_copy m;
+
+	copy(f, 1, &m);
+	reply(f, 1, EAGAIN, 3);
+	assert_int_equal(xos_service_copy(f->s, f->fd, &large), 0);
+	receive(f, &wire_svc_copy_msg, &m);
+	reply(f, 1, EAGAIN, 0);
+	copy(f, 3, &m);
+	assert_int_equal(m.keeper, 3);
+	reply(f, 3, EAGAIN, 0);
+	large.number = 4;
+	assert_int_equal(xos_service_copy(f->s, f->fd, &large), -EMSGSIZE);
+}
+
+static void exclusive_connection_waits_for_agent(void **state)
+{
+	struct fixture *f = *state;
+	struct wire_svc_release release = { .tx = { .b = { 1 } }, .client = f->from };
+	const struct xos_service_copy next = { .number = 2 };
+	struct wire_svc_released released;
+	struct wire_svc_copy m;
+
+	copy(f, 1, &m);
+	reply(f, 1, 0, 3);
+	close(f->agent);
+	xos_service_dispatch(f->s);
+	assert_int_equal(xos_service_copy(f->s, f->fd, &next), 0);
+	agent_starts(f);
+	assert_int_equal(f->err, -EAGAIN);
+	say(f, &wire_svc_release_msg, &release);
+	receive(f, &wire_svc_released_msg, &released);
+	assert_int_equal(released.error, EBUSY);
+	/* The new agent cannot revoke the copy. */
+	copy(f, 3, &m);
+	reply(f, 3, ENOENT, 3);
+	assert_int_equal(f->err, -ESTALE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -252,6 +317,10 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_new_agent_gets_all_copies_again, setup, teardown),
 		cmocka_unit_test_setup_teardown(an_adopted_connection_keeps_its_term, setup,
 						teardown),
+		cmocka_unit_test_setup_teardown(exclusive_copy_fails_only_after_revocation,
+						setup_exclusive, teardown),
+		cmocka_unit_test_setup_teardown(exclusive_connection_waits_for_agent,
+						setup_exclusive, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

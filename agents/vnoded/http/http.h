@@ -27,6 +27,8 @@
 #define HTTP_HANDSHAKE_NS (10 * ENV_SEC)
 #define HTTP_REQUEST_NS	  (30 * ENV_SEC)
 #define HTTP_REPLY_NS	  (60 * ENV_SEC)
+/* A TLS connection is reset if its copy is neither replaced nor revoked within this time. */
+#define HTTP_COPY_NS	  (20 * ENV_SEC)
 /* A connection without a request is closed after this. */
 #define HTTP_IDLE_NS	  (120 * ENV_SEC)
 /* Bytes that are taken while a request is under way: two records of TLS fit. */
@@ -83,6 +85,7 @@ struct http_server_config {
  * @failed: requests that none has
  * @copies: copies of connections made at other members
  * @uncopied: times that a connection went on without one
+ * @copy_timeouts: TLS connections reset at HTTP_COPY_NS
  * @rescued: connections of machines that died that go on here
  * @lost: of their requests those that were lost, and known not to be done
  */
@@ -107,6 +110,7 @@ struct http_counters {
 	uint64_t failed;
 	uint64_t copies;
 	uint64_t uncopied;
+	uint64_t copy_timeouts;
 	uint64_t rescued;
 	uint64_t lost;
 };
@@ -188,10 +192,11 @@ void http_vip_close(struct http_server *s);
  * @raw_len: bytes of it
  * @raw_cap: bytes of that memory
  * @look: looks whether there is still somebody who could answer
- * @then: goes on when the copy is safe, or there can be none; until then the socket is not used;
- *	NULL: no copy is being made
+ * @until_ns: with TLS: when the wait for @then ends in a reset
+ * @then: called when the copy is safe, there can be none, or @gone is set; until then the socket is
+ *	not used; NULL: no copy is being made
  * @ctx: argument of @then
- * @gone: the connection lives elsewhere
+ * @gone: the connection may live elsewhere; nothing more is sent
  * @guest: its TLS; NULL without
  */
 struct http_copy {
@@ -206,6 +211,7 @@ struct http_copy {
 	size_t raw_len;
 	size_t raw_cap;
 	struct env_timer look;
+	uint64_t until_ns;
 	void (*then)(void *ctx);
 	void *ctx;
 	bool gone;

@@ -28,16 +28,24 @@ static void copy_go_on(struct http_copy *c)
 		then(c->ctx);
 }
 
-/* Without the agent nobody answers, and nobody would go on with the connection. */
+/*
+ * Without the agent a plain connection continues uncopied. With TLS the backup could resume the
+ * last copy and use the same nonces, so the connection waits for the agent or is reset.
+ */
 static void copy_look(void *ctx)
 {
 	struct http_copy *c = ctx;
 
-	if (xos_service_connected(c->s->vip)) {
+	if (c->guest ? env_now(env_of(c)) < c->until_ns : xos_service_connected(c->s->vip)) {
 		env_timer_set(env_of(c), &c->look, LOOK_NS);
 		return;
 	}
-	c->s->counters.uncopied++;
+	if (c->guest) {
+		c->s->counters.copy_timeouts++;
+		c->gone = true;
+	} else {
+		c->s->counters.uncopied++;
+	}
 	copy_go_on(c);
 }
 
@@ -151,6 +159,10 @@ void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
 				      .state = state };
 	int err;
 
+	if (!c->then) {
+		c->until_ns = env_now(env_of(c)) + HTTP_COPY_NS;
+		env_timer_set(env_of(c), &c->look, LOOK_NS);
+	}
 	c->then = then;
 	for (size_t i = 0, at = 0; i < 3 && m.in_len <= sizeof(in); at += parts[i++].len) {
 		if (parts[i].len)
@@ -159,17 +171,15 @@ void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
 	/* libxos refuses what is too long, and voids the previous copy. */
 	m.state_len = len < 0 ? sizeof(state) + 1 : (size_t)len;
 	err = xos_service_copy(c->s->vip, c->fd, &m);
-	if (!err) {
-		env_timer_set(env_of(c), &c->look, LOOK_NS);
+	if (!err)
 		return;
-	}
 	c->s->counters.uncopied++;
 	copy_go_on(c);
 }
 
 bool http_copy_made(struct http_copy *c, uint64_t number, int err)
 {
-	if (err == -ESTALE) {
+	if (err == -ESTALE || c->gone) {
 		c->gone = true;
 		return true;
 	}

@@ -117,7 +117,7 @@ static void peer_time(struct http_peer *p, uint64_t ns, uint64_t *late)
 /* What is in the socket is being copied: to use it now would fail, or not be in the copy. */
 static bool peer_copying(const struct http_peer *p)
 {
-	return p->copy && p->copy->then;
+	return p->copy && (p->copy->then || p->copy->gone);
 }
 
 static void peer_flush(struct http_peer *p)
@@ -129,6 +129,8 @@ static void peer_flush(struct http_peer *p)
 /* Another machine is to know how things are; @then is called when it does. */
 static void peer_copy(struct http_peer *p, void (*then)(void *ctx))
 {
+	/* Output that is written from now on is not in this copy, and is held again. */
+	p->held = false;
 	http_copy_make(p->copy, conn_input(&p->conn), conn_seal(&p->conn), then);
 }
 
@@ -136,7 +138,6 @@ static void peer_let_go(void *ctx)
 {
 	struct http_peer *p = ctx;
 
-	p->held = false;
 	conn_wake(&p->conn);
 }
 
@@ -182,6 +183,10 @@ static void peer_ask(void *ctx)
 {
 	struct http_peer *p = ctx;
 
+	if (p->copy && p->copy->gone) {
+		peer_gone(p);
+		return;
+	}
 	p->whole = false;
 	http_call_begin(&p->call, web_request(p->reader), peer_who(p));
 	web_next(p->reader);
@@ -361,7 +366,7 @@ static void peer_ready(void *ctx, int events)
 	if (p->closing && !p->conn.ended && !p->conn.dead && !conn_sending(&p->conn) &&
 	    !peer_copying(p))
 		peer_end(p);
-	if (p->conn.dead) {
+	if (p->conn.dead || (p->copy && p->copy->gone)) {
 		peer_close(p);
 		return;
 	}
@@ -469,7 +474,7 @@ ssize_t http_peer_release(void *data, void *state, size_t max)
 	struct http_peer *p = data;
 	ssize_t len;
 
-	if (p->asking || p->closing || p->conn.dead || conn_input(&p->conn).len ||
+	if (p->asking || p->closing || p->conn.dead || p->copy->gone || conn_input(&p->conn).len ||
 	    conn_sending(&p->conn) || web_begun(p->reader) ||
 	    (p->conn.guest && guest_partial(p->conn.guest).len))
 		return -EAGAIN;
@@ -479,19 +484,12 @@ ssize_t http_peer_release(void *data, void *state, size_t max)
 	return len;
 }
 
-static void peer_copied_anew(void *ctx)
-{
-	struct http_peer *p = ctx;
-
-	conn_wake(&p->conn);
-}
-
 void http_peer_copied(void *data, uint64_t number, int err)
 {
 	struct http_peer *p = data;
 
 	if (!http_copy_made(p->copy, number, err))
-		peer_copy(p, p->copy->then ? p->copy->then : peer_copied_anew);
+		peer_copy(p, p->copy->then ? p->copy->then : peer_let_go);
 	else if (p->copy->gone)
 		peer_gone(p);
 }

@@ -49,7 +49,8 @@ int http_vip_open(struct http_server *s, const char *address, uint16_t port)
 					      .name = "vnoded",
 					      .ops = &ops,
 					      .ctx = s };
-	int err = xos_service_listen(&c, &s->vip);
+	int err = s->d->config.http_vip_tls ? xos_service_listen_exclusive(&c, &s->vip) :
+					      xos_service_listen(&c, &s->vip);
 
 	if (!err)
 		err = env_uv_poll_add(s->env, xos_service_fd(s->vip), ENV_UV_READ, agent_ready, s,

@@ -265,12 +265,18 @@ static const struct wire_field ds_join_fields[] = {
 		.offset = offsetof(struct wire_ds_join, abandoned),
 		.has = offsetof(struct wire_ds_join, has_abandoned),
 	},
+	[14] = {
+		.name = "stored",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_join, stored),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ds_join_set = {
 	.name = "ds-join",
 	.fields = ds_join_fields,
-	.n = 14,
+	.n = 15,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_join),
 };
@@ -1150,12 +1156,26 @@ static const struct wire_field ds_copy_fields[] = {
 		.offset = offsetof(struct wire_ds_copy, boot),
 		.has = offsetof(struct wire_ds_copy, has_boot),
 	},
+	[10] = {
+		.name = "authority",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_copy, authority),
+		.has = offsetof(struct wire_ds_copy, has_authority),
+	},
+	[11] = {
+		.name = "sequence",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_copy, sequence),
+		.has = offsetof(struct wire_ds_copy, has_sequence),
+	},
 };
 
 const struct wire_set wire_ds_copy_set = {
 	.name = "ds-copy",
 	.fields = ds_copy_fields,
-	.n = 10,
+	.n = 12,
 	.required = 0xffULL,
 	.size = sizeof(struct wire_ds_copy),
 };
@@ -1262,12 +1282,33 @@ static const struct wire_field ds_uncopy_fields[] = {
 		.offset = offsetof(struct wire_ds_uncopy, epoch),
 		.has = offsetof(struct wire_ds_uncopy, has_epoch),
 	},
+	[5] = {
+		.name = "authority",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_uncopy, authority),
+		.has = offsetof(struct wire_ds_uncopy, has_authority),
+	},
+	[6] = {
+		.name = "boot",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_uncopy, boot),
+		.has = offsetof(struct wire_ds_uncopy, has_boot),
+	},
+	[7] = {
+		.name = "sequence",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_uncopy, sequence),
+		.has = offsetof(struct wire_ds_uncopy, has_sequence),
+	},
 };
 
 const struct wire_set wire_ds_uncopy_set = {
 	.name = "ds-uncopy",
 	.fields = ds_uncopy_fields,
-	.n = 5,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_uncopy),
 };
@@ -1324,12 +1365,19 @@ static const struct wire_field ds_claim_fields[] = {
 		.offset = offsetof(struct wire_ds_claim, retain),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "authority",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_claim, authority),
+		.has = offsetof(struct wire_ds_claim, has_authority),
+	},
 };
 
 const struct wire_set wire_ds_claim_set = {
 	.name = "ds-claim",
 	.fields = ds_claim_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_ds_claim),
 };

@@ -235,6 +235,7 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @failing: A configured health check fails
  * @abandoned: A program of the member has died; the backups are to take over the
  *   connections of this epoch
+ * @stored: With standby: this version of the group is durable there
  * @has_left: is @left there?
  * @has_copies: is @copies there?
  * @has_moved: is @moved there?
@@ -259,6 +260,7 @@ struct wire_ds_join {
 	struct bytes served;
 	bool failing;
 	uint32_t abandoned;
+	bool stored;
 	bool has_left;
 	bool has_copies;
 	bool has_moved;
@@ -651,8 +653,14 @@ extern const struct wire_set wire_ds_donated_set;
  * @record: An encoded ds-tcp (at most 114688 bytes)
  * @app: State of the application (at most 65536 bytes)
  * @boot: Of the owner, as in ds-join
+ * @authority: Of an exclusive connection: identifies the term and incarnation of the
+ *   contact node when the backup was assigned
+ * @sequence: Of an exclusive connection: increases with each ds-copy and ds-uncopy of the
+ *   owner's agent
  * @has_app: is @app there?
  * @has_boot: is @boot there?
+ * @has_authority: is @authority there?
+ * @has_sequence: is @sequence there?
  */
 struct wire_ds_copy {
 	struct xos_addr vip;
@@ -665,8 +673,12 @@ struct wire_ds_copy {
 	struct bytes record;
 	struct bytes app;
 	uint64_t boot;
+	uint64_t authority;
+	uint64_t sequence;
 	bool has_app;
 	bool has_boot;
+	bool has_authority;
+	bool has_sequence;
 };
 
 extern const struct wire_set wire_ds_copy_set;
@@ -707,8 +719,14 @@ extern const struct wire_set wire_ds_copied_set;
  * @number: Requests a ds-copied with this number, for which a move waits
  * @epoch: With number: epoch of the owner. A keeper that knows another one does not
  *   answer
+ * @authority: With number: as in ds-copy
+ * @boot: With sequence: as in ds-copy
+ * @sequence: As in ds-copy
  * @has_number: is @number there?
  * @has_epoch: is @epoch there?
+ * @has_authority: is @authority there?
+ * @has_boot: is @boot there?
+ * @has_sequence: is @sequence there?
  */
 struct wire_ds_uncopy {
 	struct xos_addr vip;
@@ -716,8 +734,14 @@ struct wire_ds_uncopy {
 	struct xos_addr client;
 	uint64_t number;
 	uint32_t epoch;
+	uint64_t authority;
+	uint64_t boot;
+	uint64_t sequence;
 	bool has_number;
 	bool has_epoch;
+	bool has_authority;
+	bool has_boot;
+	bool has_sequence;
 };
 
 extern const struct wire_set wire_ds_uncopy_set;
@@ -732,6 +756,8 @@ extern const struct wire_set wire_ds_uncopy_set;
  * @version: As in ds-copy
  * @retain: The sender is the owner and wants to keep the connection. The version is 0,
  *   which earlier releases refuse
+ * @authority: As in ds-copy. Any other contact node refuses the claim
+ * @has_authority: is @authority there?
  */
 struct wire_ds_claim {
 	struct xos_addr vip;
@@ -741,6 +767,8 @@ struct wire_ds_claim {
 	uint32_t epoch;
 	uint64_t version;
 	bool retain;
+	uint64_t authority;
+	bool has_authority;
 };
 
 extern const struct wire_set wire_ds_claim_set;
@@ -807,7 +835,7 @@ struct wire_ds_conns {
 extern const struct wire_set wire_ds_conns_set;
 
 /* A whole ds-join message is never longer. */
-#define WIRE_DS_JOIN_SIZE_MAX 382
+#define WIRE_DS_JOIN_SIZE_MAX 388
 
 extern const struct wire_msg wire_ds_join_msg;
 
@@ -1562,7 +1590,7 @@ static inline int wire_ds_donated_body_decode(const struct wire_header *h,
 }
 
 /* A whole ds-copy message is never longer. */
-#define WIRE_DS_COPY_SIZE_MAX 180386
+#define WIRE_DS_COPY_SIZE_MAX 180414
 
 extern const struct wire_msg wire_ds_copy_msg;
 
@@ -1645,7 +1673,7 @@ static inline int wire_ds_copied_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole ds-uncopy message is never longer. */
-#define WIRE_DS_UNCOPY_SIZE_MAX 112
+#define WIRE_DS_UNCOPY_SIZE_MAX 154
 
 extern const struct wire_msg wire_ds_uncopy_msg;
 
@@ -1686,7 +1714,7 @@ static inline int wire_ds_uncopy_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole ds-claim message is never longer. */
-#define WIRE_DS_CLAIM_SIZE_MAX 128
+#define WIRE_DS_CLAIM_SIZE_MAX 142
 
 extern const struct wire_msg wire_ds_claim_msg;
 

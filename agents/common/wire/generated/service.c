@@ -26,12 +26,18 @@ static const struct wire_field svc_listen_fields[] = {
 		.offset = offsetof(struct wire_svc_listen, rescues),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "exclusive",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_svc_listen, exclusive),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_svc_listen_set = {
 	.name = "svc-listen",
 	.fields = svc_listen_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_svc_listen),
 };
@@ -358,12 +364,26 @@ static const struct wire_field svc_copy_fields[] = {
 		.offset = offsetof(struct wire_svc_copy, next_epoch),
 		.has = offsetof(struct wire_svc_copy, has_next_epoch),
 	},
+	[8] = {
+		.name = "version",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_copy, version),
+		.has = offsetof(struct wire_svc_copy, has_version),
+	},
+	[9] = {
+		.name = "authority",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_copy, authority),
+		.has = offsetof(struct wire_svc_copy, has_authority),
+	},
 };
 
 const struct wire_set wire_svc_copy_set = {
 	.name = "svc-copy",
 	.fields = svc_copy_fields,
-	.n = 8,
+	.n = 10,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_svc_copy),
 };
@@ -412,12 +432,26 @@ static const struct wire_field svc_copied_fields[] = {
 		.offset = offsetof(struct wire_svc_copied, next_epoch),
 		.has = offsetof(struct wire_svc_copied, has_next_epoch),
 	},
+	[6] = {
+		.name = "version",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_copied, version),
+		.has = offsetof(struct wire_svc_copied, has_version),
+	},
+	[7] = {
+		.name = "authority",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_svc_copied, authority),
+		.has = offsetof(struct wire_svc_copied, has_authority),
+	},
 };
 
 const struct wire_set wire_svc_copied_set = {
 	.name = "svc-copied",
 	.fields = svc_copied_fields,
-	.n = 6,
+	.n = 8,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_svc_copied),
 };

@@ -28,12 +28,14 @@
  * @server: Address and port it listens on
  * @name: Name of the program (at most 64 bytes, UTF-8)
  * @rescues: It can go on with connections of a member that died
+ * @exclusive: The state of a connection must never be continued twice
  * @has_name: is @name there?
  */
 struct wire_svc_listen {
 	struct xos_addr server;
 	struct bytes name;
 	bool rescues;
+	bool exclusive;
 	bool has_name;
 };
 
@@ -190,12 +192,16 @@ extern const struct wire_set wire_svc_reoffer_set;
  * @keeper: As svc-copied said last. The agent may have been restarted since
  * @term: As svc-copied said last
  * @next_epoch: As svc-copied said last
+ * @version: From the last svc-copied
+ * @authority: From the last svc-copied
  * @has_in: is @in there?
  * @has_out: is @out there?
  * @has_app: is @app there?
  * @has_keeper: is @keeper there?
  * @has_term: is @term there?
  * @has_next_epoch: is @next_epoch there?
+ * @has_version: is @version there?
+ * @has_authority: is @authority there?
  */
 struct wire_svc_copy {
 	struct xos_addr client;
@@ -206,12 +212,16 @@ struct wire_svc_copy {
 	uint32_t keeper;
 	uint32_t term;
 	uint32_t next_epoch;
+	uint64_t version;
+	uint64_t authority;
 	bool has_in;
 	bool has_out;
 	bool has_app;
 	bool has_keeper;
 	bool has_term;
 	bool has_next_epoch;
+	bool has_version;
+	bool has_authority;
 };
 
 extern const struct wire_set wire_svc_copy_set;
@@ -221,13 +231,18 @@ extern const struct wire_set wire_svc_copy_set;
  * @client: Address and port of the client end
  * @number: Of the copy
  * @error: Positive errno
- * @keeper: Number of the member that has it
+ * @keeper: Number of the member that has it. To an exclusive program, also with an error:
+ *   the assigned backup, or 0
  * @term: As in ds-copy
  * @next_epoch: One more than the epoch in which the copy was made
+ * @version: To an exclusive program: as in ds-copy
+ * @authority: To an exclusive program: as in ds-copy
  * @has_error: is @error there?
  * @has_keeper: is @keeper there?
  * @has_term: is @term there?
  * @has_next_epoch: is @next_epoch there?
+ * @has_version: is @version there?
+ * @has_authority: is @authority there?
  */
 struct wire_svc_copied {
 	struct xos_addr client;
@@ -236,10 +251,14 @@ struct wire_svc_copied {
 	uint32_t keeper;
 	uint32_t term;
 	uint32_t next_epoch;
+	uint64_t version;
+	uint64_t authority;
 	bool has_error;
 	bool has_keeper;
 	bool has_term;
 	bool has_next_epoch;
+	bool has_version;
+	bool has_authority;
 };
 
 extern const struct wire_set wire_svc_copied_set;
@@ -348,7 +367,7 @@ struct wire_svc_front {
 extern const struct wire_set wire_svc_front_set;
 
 /* A whole svc-listen message is never longer. */
-#define WIRE_SVC_LISTEN_SIZE_MAX 116
+#define WIRE_SVC_LISTEN_SIZE_MAX 122
 
 extern const struct wire_msg wire_svc_listen_msg;
 
@@ -725,7 +744,7 @@ static inline int wire_svc_reoffer_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-copy message is never longer. */
-#define WIRE_SVC_COPY_SIZE_MAX 200806
+#define WIRE_SVC_COPY_SIZE_MAX 200834
 
 extern const struct wire_msg wire_svc_copy_msg;
 
@@ -766,7 +785,7 @@ static inline int wire_svc_copy_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole svc-copied message is never longer. */
-#define WIRE_SVC_COPIED_SIZE_MAX 94
+#define WIRE_SVC_COPIED_SIZE_MAX 122
 
 extern const struct wire_msg wire_svc_copied_msg;
 

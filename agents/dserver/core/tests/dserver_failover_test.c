@@ -8,17 +8,6 @@
 #define SELF 1
 #define PEER 2
 
-#define CONN(c) .vip = (c).vip, .server = (c).server, .client = (c).client
-
-#define LATEST(name, type, out)                                                                 \
-	do {                                                                                    \
-		const struct message *last = latest(type, NULL);                                \
-                                                                                                \
-		assert_non_null(last);                                                          \
-		assert_int_equal(wire_ds_##name##_decode(bytes_of(last->data, last->len), out), \
-				 0);                                                            \
-	} while (0)
-
 /* --- owner and backup ------------------------------------------------------------ */
 
 static int copy(uint64_t number)

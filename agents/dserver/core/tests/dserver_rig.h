@@ -66,6 +66,11 @@ static struct rig {
 	/* The member whose epoch say_group() raises is alive again. */
 	bool back;
 	bool no_program;
+	bool exclusive;
+	/* Sockets given to the program. */
+	uint32_t resumed;
+	/* If not 0, in place of @boot for the contact node. */
+	uint64_t contact_boot;
 	struct xos_id rescue_tx;
 	struct {
 		bool here;
@@ -209,6 +214,11 @@ static inline bool op_serves(void *ctx, const struct xos_addr *server)
 	return !rig.no_program;
 }
 
+static inline bool op_exclusive(void *ctx, const struct xos_addr *server)
+{
+	return rig.exclusive;
+}
+
 static inline int op_release(void *ctx, const struct xos_id *tx, const struct dserver_conn *c,
 			     const struct xos_addr *peer)
 {
@@ -230,6 +240,7 @@ static inline void op_sock(void *ctx, const struct xos_id *tx)
 static inline void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
 {
 	rig.go_term = term;
+	rig.resumed++;
 }
 
 static inline void op_group_changed(void *ctx, const struct group *g)
@@ -337,6 +348,7 @@ static const struct dserver_ops ops = {
 	.moved = op_moved,
 	.copied = op_copied,
 	.rescues = op_serves,
+	.exclusive = op_exclusive,
 };
 
 static inline void pass(uint64_t ns)
@@ -449,6 +461,17 @@ static inline const struct message *latest(uint16_t type, uint32_t *n)
 	return last;
 }
 
+#define CONN(c) .vip = (c).vip, .server = (c).server, .client = (c).client
+
+#define LATEST(name, type, out)                                                                 \
+	do {                                                                                    \
+		const struct message *last = latest(type, NULL);                                \
+                                                                                                \
+		assert_non_null(last);                                                          \
+		assert_int_equal(wire_ds_##name##_decode(bytes_of(last->data, last->len), out), \
+				 0);                                                            \
+	} while (0)
+
 /* Members 1 to @n are the agents 0 to @n - 1; @dead is the number of one that was given up. */
 static inline void say_group(uint64_t version, uint32_t vips, uint32_t n, uint32_t dead)
 {
@@ -471,7 +494,7 @@ static inline void say_group(uint64_t version, uint32_t vips, uint32_t n, uint32
 			.has_life = true,
 			.epoch = i + 1 == dead,
 			.has_epoch = true,
-			.boot = rig.boot,
+			.boot = !i && rig.contact_boot ? rig.contact_boot : rig.boot,
 			.has_boot = true,
 		};
 	}

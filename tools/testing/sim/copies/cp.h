@@ -7,6 +7,10 @@
  *
  * Checked: no request takes effect twice; one that is said not to be done never is; no client ever hears two
  * different things at one place of its stream; and no connection ends.
+ *
+ * With exclusive connections each position of the stream stands for a TLS nonce, and only one program
+ * may encrypt for it. cp_run_nonces() adds replies that are too long to copy, a standby, and
+ * overlapping partitions, crashes and agent restarts on all nodes. Connections may end there.
  */
 #ifndef _XOS_SIM_CP_H
 #define _XOS_SIM_CP_H
@@ -27,6 +31,8 @@
 #define CP_ASK	    2
 #define CP_REPLY    4
 #define CP_REQUESTS 4096
+/* From this bit on, a reply segment identifies the socket whose program encrypted it. */
+#define CP_SEALER   20
 
 struct cp_world;
 
@@ -57,6 +63,8 @@ enum cp_phase { CP_READS, CP_COPIES_ASK, CP_EXECUTES, CP_COPIES_REPLY };
  * @request: its number
  * @copy: number of the last copy
  * @lost: the reply that is copied says that the request was lost
+ * @too_long: the reply does not fit into a copy
+ * @kept: of an exclusive connection, as libxos records it
  */
 struct cp_sock {
 	bool here;
@@ -75,6 +83,8 @@ struct cp_sock {
 	uint32_t request;
 	uint64_t copy;
 	bool lost;
+	bool too_long;
+	struct dserver_kept kept;
 };
 
 /* The kernel's gate of a connection; what is held is dropped, and comes again. */
@@ -97,7 +107,7 @@ struct cp_gate {
  * @disk: of the agent
  * @wake_ns: when the earliest timer event is scheduled
  * @dead: it does nothing at all
- * @cut: other agents and it do not hear each other
+ * @cut: its side of a partition between the agents
  * @gate: of each connection
  * @sock: of each connection
  * @table: (contact node) who serves each connection
@@ -142,6 +152,10 @@ struct cp_world {
 	uint64_t now_ns;
 	uint64_t hash;
 	bool verbose;
+	bool exclusive;
+	bool harsh;
+	bool standby;
+	uint32_t on_wire[CP_CONNS][CP_REQUESTS * CP_REPLY];
 	struct cp_node node[CP_NODES];
 	struct cp_client client[CP_CONNS];
 	uint8_t done[CP_CONNS][CP_REQUESTS];
@@ -152,6 +166,7 @@ struct cp_world {
 
 /* cp_world.c */
 void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out);
+void cp_run_nonces(uint64_t seed, const struct run_options *opt, struct run_result *out);
 void cp_after(struct cp_world *w, uint64_t delay_ns, event_fn fire, void *ctx, uint64_t arg);
 uint64_t cp_delay(struct cp_world *w);
 void cp_leave(struct cp_node *n);

@@ -14,12 +14,16 @@
 /* As of a connection on the way: place of its socket, then what is under way. */
 enum { R_CONN, R_NEXT, R_UNA, R_END, R_OUT, R_WORDS = R_OUT + 2 * CP_REPLY };
 
-static void put_reply(struct cp_sock *s)
+static void copy_ended(struct cp_node *n, uint32_t conn);
+
+static void put_reply(struct cp_sock *s, uint32_t node)
 {
+	uint32_t sealer = (s->life * CP_NODES + node) << CP_SEALER;
 	uint32_t n = s->lost ? 1 : CP_REPLY;
 
 	for (uint32_t i = 0; i < n; i++)
-		s->out[(s->end + i) % (2 * CP_REPLY)] = s->request << 8 | (s->lost ? SAYS_LOST : i);
+		s->out[(s->end + i) % (2 * CP_REPLY)] = sealer | s->request << 8 |
+							(s->lost ? SAYS_LOST : i);
 }
 
 /* How another machine is to go on: what was read comes again, what will be written is under way. */
@@ -29,11 +33,12 @@ void cp_app_copy(struct cp_node *n, uint32_t conn)
 	bool replies = s->phase == CP_COPIES_REPLY;
 	uint32_t end = s->end + (replies ? (s->lost ? 1 : CP_REPLY) : 0);
 	uint8_t record[4 * R_WORDS], app[8];
-	struct dserver_kept last = { 0 };
+	struct dserver_kept last = s->kept;
 	struct dserver_conn c;
+	int err;
 
 	if (replies)
-		put_reply(s);
+		put_reply(s, n->index);
 	be32_store(record + 4 * R_CONN, conn);
 	be32_store(record + 4 * R_NEXT, s->next);
 	be32_store(record + 4 * R_UNA, s->una);
@@ -43,9 +48,18 @@ void cp_app_copy(struct cp_node *n, uint32_t conn)
 	be32_store(app, s->request + replies);
 	be32_store(app + 4, s->read + (replies ? CP_ASK : 0));
 	cp_conn(conn, &c);
-	if (dserver_copy(n->core, &c, ++s->copy, bytes_of(record, sizeof(record)),
-			 bytes_of(app, sizeof(app)), &last))
+	last.exclusive = n->w->exclusive;
+	err = dserver_copy(n->core, &c, ++s->copy,
+			   bytes_of(record, s->too_long ? 0 : sizeof(record)),
+			   bytes_of(app, sizeof(app)), &last);
+	if (!err)
+		return;
+	if (!n->w->harsh)
 		cp_fail(n->w, "n%u finds nobody to copy c%u to", n->index, conn);
+	else if (err == -ESTALE || last.keeper)
+		s->here = false;
+	else
+		copy_ended(n, conn);
 }
 
 /* Through the log, where the request has a key: connection and number. */
@@ -62,6 +76,7 @@ static void executed(void *ctx, uint64_t arg)
 		return;
 	s->phase = CP_COPIES_REPLY;
 	s->lost = false;
+	s->too_long = n->w->harsh && !rng_below(&n->w->rng, 3);
 	cp_app_copy(n, conn);
 	cp_leave(n);
 }
@@ -89,6 +104,24 @@ static void copy_again(void *ctx, uint64_t arg)
 	cp_leave(n);
 }
 
+/* The copy is safe, or there is none: the program continues. */
+static void copy_ended(struct cp_node *n, uint32_t conn)
+{
+	struct cp_sock *s = &n->sock[conn];
+
+	if (s->phase == CP_COPIES_ASK) {
+		s->phase = CP_EXECUTES;
+		cp_after(n->w, chance_exp(&n->w->rng, LOG_NS), executed, n,
+			 (uint64_t)conn << 32 | s->request);
+	} else if (s->phase == CP_COPIES_REPLY) {
+		s->end += s->lost ? 1 : CP_REPLY;
+		s->read += CP_ASK;
+		s->request++;
+		s->phase = CP_READS;
+		s->too_long = false;
+	}
+}
+
 static void op_copied(void *ctx, const struct dserver_conn *c, uint64_t number, int err,
 		      const struct dserver_kept *kept)
 {
@@ -98,20 +131,15 @@ static void op_copied(void *ctx, const struct dserver_conn *c, uint64_t number, 
 
 	if (!s->here)
 		return;
+	if (n->w->exclusive && number == s->copy)
+		s->kept = *kept;
 	if (err == -ESTALE) {
 		cp_say(n->w, "n%u closes c%u, which others have", n->index, conn);
 		s->here = false;
 	} else if (number == s->copy && err) {
 		cp_after(n->w, 1, copy_again, n, (uint64_t)conn << 32 | s->life);
-	} else if (number == s->copy && s->phase == CP_COPIES_ASK) {
-		s->phase = CP_EXECUTES;
-		cp_after(n->w, chance_exp(&n->w->rng, LOG_NS), executed, n,
-			 (uint64_t)conn << 32 | s->request);
-	} else if (number == s->copy && s->phase == CP_COPIES_REPLY) {
-		s->end += s->lost ? 1 : CP_REPLY;
-		s->read += CP_ASK;
-		s->request++;
-		s->phase = CP_READS;
+	} else if (number == s->copy) {
+		copy_ended(n, conn);
 	}
 }
 
@@ -146,6 +174,9 @@ static int op_revive(void *ctx, const struct xos_id *tx, struct bytes record, ui
 	struct cp_node *n = ctx;
 	struct cp_sock *s = &n->sock[conn];
 
+	*why = (struct dserver_why){ "the socket exists" };
+	if (s->here && n->w->harsh)
+		return -EADDRINUSE;
 	if (s->here)
 		cp_fail(n->w, "n%u revives c%u, which it has", n->index, conn);
 	*s = (struct cp_sock){ .life = s->life, .tx = *tx };
@@ -164,8 +195,8 @@ static void client_says(void *ctx, uint64_t arg)
 		return;
 	s->answered = true;
 	s->client_next = n->w->client[conn].sent;
-	/* What is behind all that was said here makes no sense to TCP. */
-	if (n->w->client[conn].got > s->end)
+	/* What is behind all that was said here makes no sense to TCP. Nonces must not rely on it. */
+	if (n->w->client[conn].got > s->end && !n->w->harsh)
 		cp_fail(n->w, "n%u goes on with an old copy of c%u", n->index, conn);
 }
 
@@ -243,6 +274,7 @@ static void op_go(void *ctx, const struct xos_id *tx, uint32_t term)
 	uint32_t conn = (uint32_t)(s - n->sock);
 
 	s->tx = (struct xos_id){ .b = { 0 } };
+	s->kept.term = n->w->exclusive ? term : 0;
 	cp_say(n->w, "n%u goes on with c%u%s", n->index, conn,
 	       s->lost ? ", a request is lost" : "");
 	if (s->lost)
@@ -278,7 +310,7 @@ static int op_client_set(void *ctx, const struct dserver_conn *conn, uint32_t me
 	struct cp_node *n = ctx;
 
 	cp_say(n->w, "n%u steers c%u to n%u", n->index, cp_index(conn), member - 1);
-	n->table[cp_index(conn)] = member - 1;
+	n->w->node[0].table[cp_index(conn)] = member - 1;
 	return 0;
 }
 
@@ -295,22 +327,25 @@ static void op_group_changed(void *ctx, const struct group *g)
 	}
 }
 
+/* Host CP_NODES is the router. */
 static void answer_arrives(void *ctx, uint64_t host)
 {
 	struct xos_addr addr = cp_addr((uint32_t)host);
 	struct cp_node *n = ctx;
 
-	dserver_host_answers(n->core, addr.ip);
+	if (n->dead)
+		return;
+	dserver_host_answers(n->core, host < CP_NODES ? addr.ip : NULL);
 	cp_leave(n);
 }
 
 static void op_probe(void *ctx, const struct xos_addr *member)
 {
-	uint32_t host = member ? member->ip[15] - 1U : 0;
+	uint32_t host = member ? member->ip[15] - 1U : CP_NODES;
 	struct cp_node *n = ctx;
 
-	/* There is no router in this world. */
-	if (member && !n->w->node[host].dead && !n->w->node[host].cut)
+	/* A router that both sides of a partition reach lets each have a contact node. */
+	if (member ? !n->w->node[host].dead && n->w->node[host].cut == n->cut : n->w->standby)
 		cp_after(n->w, cp_delay(n->w), answer_arrives, n, host);
 }
 
@@ -323,9 +358,22 @@ static int op_conns(void *ctx, const struct xos_addr *vip, dserver_conn_fn fn, v
 	return 0;
 }
 
-/* Only whole machines start again: there are none. */
+/* Contact node and standby share one table here. */
+static int op_clients(void *ctx, const struct xos_addr *vip, dserver_client_fn fn, void *arg)
+{
+	return 0;
+}
+
 static int op_gates(void *ctx, dserver_gate_fn fn, void *arg)
 {
+	const struct cp_node *n = ctx;
+	struct dserver_conn conn;
+
+	for (uint32_t c = 0; c < CP_CONNS; c++) {
+		cp_conn(c, &conn);
+		if (n->gate[c].here)
+			fn(arg, &conn, n->gate[c].in);
+	}
 	return 0;
 }
 
@@ -344,6 +392,7 @@ const struct dserver_ops cp_ops = {
 	.gate_del = op_gate_del,
 	.gates = op_gates,
 	.client_set = op_client_set,
+	.clients = op_clients,
 	.front = op_front,
 	.probe = op_probe,
 	.conns = op_conns,

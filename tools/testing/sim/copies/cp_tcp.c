@@ -30,7 +30,7 @@ static void client_next(struct cp_world *w, uint32_t conn)
 static void client_receives(void *ctx, uint64_t arg)
 {
 	uint32_t conn = (uint32_t)(arg >> 56), at = (uint32_t)(arg >> 32) & 0xffffff;
-	uint32_t says = (uint32_t)arg;
+	uint32_t says = (uint32_t)arg & ((1U << CP_SEALER) - 1);
 	struct cp_world *w = ctx;
 	struct cp_client *c = &w->client[conn];
 
@@ -73,7 +73,8 @@ static void sock_receives(void *ctx, uint64_t arg)
 	if (n->dead || (g->here && g->in != DSERVER_LOCAL))
 		return;
 	if (!s->here) {
-		cp_fail(n->w, "n%u resets c%u", n->index, conn);
+		if (!n->w->harsh)
+			cp_fail(n->w, "n%u resets c%u", n->index, conn);
 		return;
 	}
 	if (s->frozen)
@@ -111,6 +112,19 @@ void cp_client_tick(void *ctx, uint64_t conn)
 	cp_after(w, chance_exp(&w->rng, RESEND_NS), cp_client_tick, w, conn);
 }
 
+/* An observer sees every segment, also those that the client discards. */
+static void transmit(struct cp_node *n, uint32_t conn, uint32_t at, uint32_t segment)
+{
+	uint32_t *seen = &n->w->on_wire[conn][at];
+
+	if (n->w->exclusive && *seen && *seen != segment)
+		cp_fail(n->w, "n%u uses nonce %u of c%u again: record %x after %x", n->index, at,
+			conn, segment, *seen);
+	*seen = segment;
+	cp_after(n->w, cp_delay(n->w), client_receives, n->w,
+		 (uint64_t)conn << 56 | (uint64_t)at << 32 | segment);
+}
+
 /* What was written and not acknowledged. */
 void cp_sock_tick(void *ctx, uint64_t arg)
 {
@@ -122,8 +136,7 @@ void cp_sock_tick(void *ctx, uint64_t arg)
 	if (n->dead || !s->here || s->life != (uint32_t)arg)
 		return;
 	for (uint32_t i = s->una; i < s->end && !s->frozen && (!g->here || g->pass); i++)
-		cp_after(n->w, cp_delay(n->w), client_receives, n->w,
-			 (uint64_t)conn << 56 | (uint64_t)i << 32 | s->out[i % (2 * CP_REPLY)]);
+		transmit(n, conn, i, s->out[i % (2 * CP_REPLY)]);
 	cp_after(n->w, chance_exp(&n->w->rng, RESEND_NS), cp_sock_tick, n, arg);
 }
 

@@ -12,6 +12,7 @@
 #define WALL_NS	    (1767225600ULL * ENV_SEC)
 #define BEGIN_NS    (8 * ENV_SEC)
 #define TROUBLES    4
+#define FAULTS	    16
 #define TROUBLE_NS  (14 * ENV_SEC)
 #define GIVEN_UP_NS (DSERVER_FAIL_NS + 2 * ENV_SEC)
 /* Until all agents have found each other, and all connections have a copy again. */
@@ -19,6 +20,8 @@
 #define EVENTS_MAX  4000000
 #define SERVER_PORT 80
 #define CLIENT_PORT 4000
+/* About one run in five exposes a missing revocation. */
+#define NONCE_RUNS  8
 
 /* A message under way between two agents. */
 struct message {
@@ -126,7 +129,7 @@ static void message_arrives(void *ctx, uint64_t arg)
 	struct env_peer from = { .addr = cp_addr(m->from) };
 
 	from.id.b[0] = (uint8_t)(m->from + 1);
-	if (!n->dead && !n->cut && !n->w->node[m->from].cut) {
+	if (!n->dead && n->cut == n->w->node[m->from].cut) {
 		dserver_recv(n->core, &from, bytes_of(m->data, m->len));
 		cp_leave(n);
 	}
@@ -142,11 +145,16 @@ static int node_send(struct env *env, const struct xos_addr *to, enum env_channe
 	struct message *m = malloc(sizeof(*m) + msg.len);
 	uint64_t at = n->w->now_ns + cp_delay(n->w);
 
-	xassert(m && index < CP_NODES && index != n->index);
+	/* A contact node that waits for its standby after a restart sends its claims to itself. */
+	xassert(m && index < CP_NODES && (index != n->index || n->w->standby));
 	*m = (struct message){ .to = &n->w->node[index], .from = n->index, .len = msg.len };
 	memcpy(m->data, msg.data, msg.len);
 	*last = at > *last ? at : *last + 1;
-	events_add(&n->w->events, *last, message_arrives, m, 0);
+	at = *last;
+	/* It was left in a broken stream, and arrives after the messages of the next one. */
+	if (n->w->harsh && !rng_below(&n->w->rng, 50))
+		at += chance_between(&n->w->rng, 1, 3 * ENV_SEC);
+	events_add(&n->w->events, at, message_arrives, m, 0);
 	return 0;
 }
 
@@ -219,7 +227,7 @@ static void disk_wakeup(void *ctx)
 
 static void boot(struct cp_node *n)
 {
-	struct xos_addr vip = vip_addr(), contact = cp_addr(0);
+	struct xos_addr vip = vip_addr(), contact = cp_addr(0), standby = cp_addr(1);
 	struct dserver_config c = { .env = &n->env,
 				    .store = store_mem_store(n->disk),
 				    .ops = &cp_ops,
@@ -239,7 +247,7 @@ static void boot(struct cp_node *n)
 	n->wake_ns = UINT64_MAX;
 	n->dead = false;
 	n->core = dserver_init(&c);
-	xassert(!dserver_vip_add(n->core, &vip, &contact, NULL));
+	xassert(!dserver_vip_add(n->core, &vip, &contact, n->w->standby ? &standby : NULL));
 	xassert(!dserver_recover(n->core));
 	cp_leave(n);
 }
@@ -253,6 +261,21 @@ static void die(struct cp_node *n)
 	memset(n->gate, 0, sizeof(n->gate));
 	for (uint32_t c = 0; c < CP_CONNS; c++)
 		n->sock[c] = (struct cp_sock){ .life = n->sock[c].life };
+}
+
+/* Its programs and its kernel keep running. */
+static void restart_agent(struct cp_node *n)
+{
+	cp_say(n->w, "n%u restarts its agent", n->index);
+	store_mem_crash(n->disk, 0);
+	boot(n);
+	for (uint32_t c = 0; c < CP_CONNS; c++) {
+		if (!xos_id_is_zero(&n->sock[c].tx))
+			n->sock[c].here = false;
+		if (n->sock[c].here)
+			cp_app_copy(n, c);
+	}
+	cp_leave(n);
 }
 
 /* --- a run ------------------------------------------------------------------------------- */
@@ -279,6 +302,8 @@ static void begin(struct cp_world *w)
 
 	for (uint32_t i = 0; i < CP_NODES; i++)
 		boot(&w->node[i]);
+	if (w->standby)
+		run_until(w, BEGIN_NS / 4);
 	for (uint32_t i = 1; i < CP_NODES; i++) {
 		struct group_member m = { .addr = cp_addr(i), .weight = 1 };
 
@@ -322,6 +347,29 @@ static void trouble(struct cp_world *w)
 	run_until(w, w->now_ns + TROUBLE_NS + CALM_NS);
 }
 
+/* The next fault may come before this one has been noticed. */
+static void fault(struct cp_world *w)
+{
+	struct cp_node *n = &w->node[rng_below(&w->rng, CP_NODES)];
+	uint64_t kind = rng_below(&w->rng, 8);
+
+	if (n->dead) {
+		boot(n);
+	} else if (!kind) {
+		die(n);
+	} else if (kind < 3) {
+		restart_agent(n);
+	} else {
+		uint64_t sides = kind < 6 ? rng_below(&w->rng, 1U << CP_NODES) : 0;
+
+		cp_say(w, "partition %x", (unsigned int)sides);
+		for (uint32_t i = 0; i < CP_NODES; i++)
+			w->node[i].cut = sides >> i & 1;
+	}
+	run_until(w, w->now_ns + chance_between(&w->rng, 1,
+						rng_below(&w->rng, 2) ? ENV_SEC : TROUBLE_NS));
+}
+
 /* All clients have to get on. */
 static void check_end(struct cp_world *w)
 {
@@ -331,7 +379,7 @@ static void check_end(struct cp_world *w)
 		request[c] = w->client[c].request;
 	run_until(w, w->now_ns + CALM_NS);
 	for (uint32_t c = 0; c < CP_CONNS && !w->out->failed; c++) {
-		if (w->client[c].request == request[c])
+		if (w->client[c].request == request[c] && !w->harsh)
 			cp_fail(w, "c%u has hung since its request %u", c, request[c]);
 		for (uint32_t i = 0; i < w->client[c].request; i++) {
 			lost += w->said_lost[c][i];
@@ -343,7 +391,7 @@ static void check_end(struct cp_world *w)
 	cp_say(w, "%u requests, %u of them lost", all, lost);
 }
 
-void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out)
+static void run(uint64_t seed, bool harsh, const struct run_options *opt, struct run_result *out)
 {
 	struct cp_world *w = calloc(1, sizeof(*w));
 	struct event e;
@@ -352,6 +400,9 @@ void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out
 	w->out = out;
 	w->verbose = opt->verbose;
 	rng_seed(&w->rng, seed * 7919 + 11);
+	w->harsh = harsh;
+	w->exclusive = harsh || rng_below(&w->rng, 2);
+	w->standby = harsh && rng_below(&w->rng, 2);
 	for (uint32_t i = 0; i < CP_NODES; i++) {
 		struct cp_node *n = &w->node[i];
 		struct store_mem_config disk = { .wakeup = disk_wakeup, .ctx = n };
@@ -364,8 +415,8 @@ void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out
 		xassert(n->disk);
 	}
 	begin(w);
-	for (int i = 0; i < TROUBLES && !opt->calm && !out->failed; i++)
-		trouble(w);
+	for (int i = 0; i < (harsh ? FAULTS : TROUBLES) && !opt->calm && !out->failed; i++)
+		(harsh ? fault : trouble)(w);
 	check_end(w);
 	out->hash ^= w->hash;
 	while (events_pop(&w->events, &e)) {
@@ -378,4 +429,17 @@ void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out
 		store_mem_destroy(w->node[i].disk);
 	}
 	free(w);
+}
+
+void cp_run_nonces(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	for (uint64_t i = 0; i < NONCE_RUNS && !out->failed; i++)
+		run(seed * NONCE_RUNS + i, true, opt, out);
+}
+
+void cp_run(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	run(seed, false, opt, out);
+	if (!out->failed)
+		run(seed, true, opt, out);
 }

@@ -323,6 +323,12 @@ static void op_notify(void *ctx, const struct dserver_conn *conn)
 	ds_say(n->w, "n%u notifies the client of c%u", n->index, ds_conn_index(conn));
 }
 
+/* No connection may end here, whatever fails. */
+static bool op_exclusive(void *ctx, const struct xos_addr *server)
+{
+	return false;
+}
+
 const struct dserver_ops ds_ops = {
 	.gate_set = ds_gate_set,
 	.gate_del = ds_gate_del,
@@ -347,6 +353,7 @@ const struct dserver_ops ds_ops = {
 	.moved = op_moved,
 	.copied = ds_copied,
 	.rescues = ds_rescues,
+	.exclusive = op_exclusive,
 	.revive = ds_revive,
 	.where = ds_where,
 	.remake = ds_remake,

@@ -180,6 +180,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-redis-faults", .run = run_redis },
 	{ "dserver", .run = ds_run },
 	{ "dserver-copies", .run = cp_run },
+	{ "dserver-nonces", .run = cp_run_nonces },
 	{ "mip6", .run = mip_run },
 	{ "select-rest", .select = sel_script_rest },
 	{ "select-clauses", .select = sel_script_clauses },
