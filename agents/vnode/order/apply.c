@@ -185,12 +185,9 @@ static enum order_status may_propose(struct order_group *g, size_t bytes, enum o
 void order_append_own(struct order_group *g, uint8_t kind, uint64_t session, uint64_t seq,
 		      struct bytes data)
 {
-	uint64_t before = g->snap.time, now = env_wall(g->o->env);
 	struct oentry e = { .term = g->term, .session = session, .seq = seq, .kind = kind };
 
-	if (g->log.last >= g->log.first)
-		before = olog_at(&g->log, g->log.last)->time;
-	e.time = now > before ? now : before + 1;
+	e.time = oclock_stamp(g);
 	olog_push(&g->log, &e, data);
 	g->uncommitted += data.len;
 	g->urgent = true;

@@ -11,7 +11,9 @@
  * Others hear this much later at most that entries are committed. Under load the next entries tell
  * them before that, and nobody waits: clients are answered by the leader, and a read brings a heartbeat.
  */
-#define TELL_NS (5 * ENV_MS)
+#define TELL_NS	  (5 * ENV_MS)
+/* Heartbeats in a datagram: the replies to one more would leave no space for the clock. */
+#define BEATS_MAX (WIRE_ORDER_BEATS - 1)
 
 /* --- heartbeats ------------------------------------------------------------------ */
 
@@ -38,7 +40,7 @@ static void packet_add(struct order *o, const struct order_member *to,
 			packet_send(o, p);
 		p = o->packets;
 	}
-	if (p->n == WIRE_ORDER_BEATS) {
+	if (p->n == BEATS_MAX) {
 		struct wire_order_beat m = { .beats = { .v = p->v, .n = p->n } };
 
 		order_send(o, &p->peer, ENV_DGRAM, &wire_order_beat_msg, &m);
@@ -129,6 +131,8 @@ static void beat_take(struct order *o, const struct env_peer *from, const struct
 		a.full |= (uint32_t)!apply_room(g, 0, ORDER_ROOM_NEW) << n++;
 	}
 	a.has_full = a.full != 0;
+	a.wall_ns = env_wall(o->env);
+	a.has_wall_ns = n <= BEATS_MAX;
 	a.replies = (struct wire_order_beat_reply_list){ .v = v, .n = n };
 	if (n)
 		order_send(o, from, ENV_DGRAM, &wire_order_beat_answer_msg, &a);
@@ -176,7 +180,8 @@ static void rescue_stuck(struct order_group *g, struct oprogress *p, uint64_t no
 	}
 }
 
-static void beat_answered(struct order_group *g, const struct wire_order_beat_reply *r, bool full)
+static void beat_answered(struct order_group *g, const struct wire_order_beat_reply *r, bool full,
+			  uint64_t wall_ns)
 {
 	struct oprogress *p = progress_of(g, r->head.from);
 	uint64_t now = env_now(g->o->env);
@@ -189,6 +194,7 @@ static void beat_answered(struct order_group *g, const struct wire_order_beat_re
 		return;
 	p->heard_ns = now;
 	p->full = full;
+	oclock_report(g, p->tag, wall_ns);
 	if (r->round > p->round && r->round <= g->round)
 		p->round = r->round;
 	replicate_match(g, p, r->match);
@@ -222,7 +228,7 @@ bool beat_recv(struct order *o, const struct env_peer *from, const struct wire_h
 		struct order_group *g = order_find(o, r.head.group);
 
 		if (g && g->open && g->tag == r.head.to)
-			beat_answered(g, &r, full & 1);
+			beat_answered(g, &r, full & 1, a.wall_ns);
 		else
 			o->stats.strange++;
 	}
@@ -298,6 +304,8 @@ static void remote_advance(struct order_group *g, struct oremote *r)
 	if (!r->number || !settle(g, &r->index, &r->round))
 		return;
 	m.index = r->index;
+	m.time_ns = order_time(g);
+	m.has_time_ns = true;
 	m.head = order_head(g, r->tag);
 	order_send(g->o, &r->peer, ENV_DGRAM, &wire_order_read_answer_msg, &m);
 	*r = (struct oremote){ 0 };
@@ -381,6 +389,8 @@ void read_recv_answer(struct order_group *g, const struct wire_order_read_answer
 	if (g->role == ORDER_LEADER || m->number != g->read_number || !g->read_sent_ns)
 		return;
 	g->read_sent_ns = 0;
+	g->clock.read_ns = m->time_ns;
+	oclock_observe(g, m->time_ns);
 	cds_list_for_each_entry(op, &g->ops, node) {
 		if (op->state != OOP_READ_ASKED || op->round != m->number)
 			continue;

@@ -191,8 +191,10 @@ void elect_start(struct order_group *g, bool pre)
 	xassert(may_stand(g) && g->role != ORDER_LEADER);
 	if (MUTANT(order_no_pre_vote))
 		pre = false;
-	for (uint32_t i = 0; i < g->members.n; i++)
+	for (uint32_t i = 0; i < g->members.n; i++) {
 		g->progress[i].vote = 0;
+		g->progress[i].clock = (struct oclock_report){ .replied = false };
+	}
 	g->leader = 0;
 	elect_deadline(g);
 	order_touch(g);
@@ -222,7 +224,7 @@ void elect_start(struct order_group *g, bool pre)
 
 void elect_durable(struct order_group *g)
 {
-	struct wire_order_vote_answer m = { .granted = true };
+	struct wire_order_vote_answer m = { .granted = true, .has_wall_ns = true };
 
 	if (g->role == ORDER_CANDIDATE && !g->asked) {
 		g->asked = true;
@@ -233,6 +235,7 @@ void elect_durable(struct order_group *g)
 		return;
 	xassert(g->vote == g->vote_to);
 	m.head = order_head(g, g->vote_to);
+	m.wall_ns = env_wall(g->o->env);
 	order_send(g->o, &g->vote_peer, ENV_DGRAM, &wire_order_vote_answer_msg, &m);
 	g->vote_to = 0;
 }
@@ -303,6 +306,8 @@ void elect_recv_vote_answer(struct order_group *g, const struct wire_order_vote_
 	if (m->granted && m->head.term != g->term + m->pre)
 		return;
 	p->vote = m->granted ? 1 : 2;
+	if (m->granted && !m->pre)
+		oclock_report(g, p->tag, m->wall_ns);
 	count_votes(g);
 }
 

@@ -121,7 +121,7 @@ struct order_members {
  * struct order_entry - an entry that is to be applied
  * @index: its place, from 1; not every index is shown (some entries are the log's own)
  * @term: in which it was ordered
- * @time_ns: wall clock of the leader that ordered it, made monotone: the only
+ * @time_ns: order_time() when it was ordered, strictly increasing: the only
  *	clock that all replicas agree on
  * @session: session of the client; 0 without
  * @seq: number of the request in its session
@@ -244,6 +244,7 @@ struct order_config {
  * @refused: proposals and reads refused over a limit (ORDER_BUSY)
  * @refused_writes: work put off because too much waits for the disk
  * @log_full: proposals, and entries of a leader, refused because the log in memory was full
+ * @clock_overruled: timestamps that differ from the local clock by more than the tolerance
  * @strange: messages that did not decode or are for nobody here
  */
 struct order_stats {
@@ -271,6 +272,7 @@ struct order_stats {
 	uint64_t refused;
 	uint64_t refused_writes;
 	uint64_t log_full;
+	uint64_t clock_overruled;
 	uint64_t strange;
 };
 
@@ -574,6 +576,14 @@ enum order_status order_group_drop(struct order *o, uint64_t id);
  * @out: result
  */
 void order_group_info(const struct order_group *g, struct order_info *out);
+
+/**
+ * order_time() - the time of the group, which follows the wall clocks of a majority
+ * @g: group
+ *
+ * Return: nanoseconds since the epoch. At a follower, the leader's time for the latest read.
+ */
+uint64_t order_time(struct order_group *g);
 
 /**
  * order_leader() - who leads, as far as this member knows

@@ -10,7 +10,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
-#include <vnode/order/order.h>
+#include <vnode/order/clock.h>
 #include <common/wire/generated/order.h>
 
 #define ORDER_SNAP_KEY_LEN    26
@@ -107,6 +107,7 @@ enum osend {
  * @full: its log has no room for requests of clients
  * @rebuild_until_ns: it gets the snapshot until then, whatever entries it has
  * @stuck_ns: since when it takes no entries although it is full; 0: it does, or there are none
+ * @clock: its wall clock
  * @vote: 0 not heard, 1 granted, 2 refused
  */
 struct oprogress {
@@ -127,6 +128,7 @@ struct oprogress {
 	bool full;
 	uint64_t rebuild_until_ns;
 	uint64_t stuck_ns;
+	struct oclock_report clock;
 	uint8_t vote;
 };
 
@@ -280,6 +282,7 @@ enum oop_state {
  * @applied: newest entry applied
  * @applied_term: its term
  * @applied_time: its time
+ * @clock: time of the group
  * @applied_members: membership at it
  * @matched: up to here the log equals that of the leader of @term; follower
  * @acked: what was last told the leader
@@ -386,6 +389,7 @@ struct order_group {
 	uint64_t applied;
 	uint64_t applied_term;
 	uint64_t applied_time;
+	struct oclock clock;
 	struct order_members applied_members;
 	uint64_t matched;
 	uint64_t acked;

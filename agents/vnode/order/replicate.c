@@ -238,6 +238,7 @@ static bool take_entry(struct order_group *g, uint64_t index, const struct wire_
 	e.session = in->has_session ? in->session : 0;
 	e.seq = in->has_seq ? in->seq : 0;
 	olog_push(&g->log, &e, in->data);
+	oclock_observe(g, e.time);
 	if (in->kind == WIRE_ORDER_KIND_MEMBERS)
 		members_set(g, &members, index);
 	return true;
