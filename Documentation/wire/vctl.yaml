@@ -59,7 +59,7 @@ messages:
       - { name: failure, type: string, max-len: 256, required: true, doc: What crashed last or why it does not run. }
       - { name: members, type: addr, multi-attr: true, max-count: 16, doc: Where the vnoded of its replicas listen. }
       - { name: keyed, type: flag, doc: The group has a secret for its random numbers. }
-      - { name: revision, type: u32, doc: The vn-revision that applies to new requests. }
+      - { name: revision, type: u32, doc: The revision of the execution rules that applies to new requests. }
       - { name: fresh-entropy, type: flag, doc: As in vn-about. }
       - { name: start-draws, type: flag, doc: As in vh-ready. }
 

@@ -25,8 +25,12 @@ definitions:
     type: const
     value: 2
     doc: >-
-      Revision of the execution rules that this version implements. Revision 1 is implied where none is sent.
-      Revision 2 applies to the requests of a group that are ordered after its secret, revision 3 to those after a vn-revise.
+      First revision of the execution rules that agents announce. Revision 1 is implied where none is sent.
+      Revision 2 applies to the requests of a group that are ordered after its secret.
+  - name: vn-revision-max
+    type: const
+    value: 3
+    doc: Latest revision that this version implements. Revision 3 applies to the requests after a vn-revise.
   - name: vn-policy
     type: enum
     doc: Which replicas do the work.
@@ -187,7 +191,7 @@ messages:
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: tag, type: u64, required: true, doc: "Identity of its replica; 0: it will not." }
-      - { name: revision, type: u32, doc: The vn-revision of the sender. }
+      - { name: revision, type: u32, doc: The vn-revision-max of the sender. }
 
   - name: vn-found
     doc: Found the group. Answered by vn-founded.
@@ -195,7 +199,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: nest, nested-attributes: vn-member, multi-attr: true, max-count: vn-members-max, doc: Its replicas. }
-      - { name: revision, type: u32, doc: The lowest vn-revision among the members. }
+      - { name: revision, type: u32, doc: The lowest vn-revision-max among the members. }
 
   - name: vn-founded
     doc: The replica is there.
@@ -248,7 +252,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: tag, type: u64, required: true, doc: Identity of the replica. }
       - { name: error, type: u32, required: true, doc: 0 or an errno. }
-      - { name: revision, type: u32, doc: The vn-revision of the sender. }
+      - { name: revision, type: u32, doc: The vn-revision-max of the sender. }
 
   - name: vn-leave
     doc: A replica is no member any more, which is committed; it can be deleted.
@@ -339,7 +343,7 @@ messages:
     doc: The revision of a member.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
-      - { name: revision, type: u32, required: true, doc: The vn-revision of the sender. }
+      - { name: revision, type: u32, required: true, doc: The vn-revision-max of the sender. }
       - { name: started, type: flag, doc: "The service has started here, or the policy runs none here." }
       - { name: failure, type: string, max-len: 256, doc: Why the service does not start. }
       - { name: start-draws, type: flag, doc: As in vh-ready. }
@@ -398,4 +402,4 @@ messages:
   - name: vn-revise
     doc: Entry - later requests follow this revision of the execution rules. The group must have a secret.
     attributes:
-      - { name: revision, type: u32, required: true, doc: A vn-revision that all members implement. }
+      - { name: revision, type: u32, required: true, doc: A revision of the execution rules that all members implement. }

@@ -34,6 +34,8 @@
  * @founded: bit of each that has its replica
  * @revision: lowest one among those that made an offer
  * @started: bit of each whose service has started
+ * @start_draws: one of them drew fixed random bytes meanwhile
+ * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
  * @fail_at_ns: all members must have their replica by then
  * @timer: repeats requests, and gives up
@@ -50,6 +52,8 @@ struct create {
 	uint32_t founded;
 	uint32_t revision;
 	uint32_t started;
+	bool start_draws;
+	bool report;
 	uint64_t wait_until_ns;
 	uint64_t fail_at_ns;
 	struct env_timer timer;
@@ -173,6 +177,11 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 
 	if (i < 0 || c->offered & 1U << i)
 		return;
+	if (c->about.fresh_entropy && m->revision < REVISION_STREAMS) {
+		create_fail(c, -EPROTO, &from->addr,
+			    "runs a vnoded that does not support entropy fresh; upgrade it first");
+		return;
+	}
 	if (!m->tag) {
 		create_fail(c, -EEXIST, &from->addr, "has a virtual node of that name");
 		return;
@@ -190,6 +199,8 @@ static void create_done(struct create *c, int err, const char *text)
 {
 	if (!replica_by_id(c->d, c->group))
 		place_note(c->d, bytes_str(c->about.name), c->group, &c->members);
+	if (c->report)
+		CONTROL_SAY(c->client, c->seq, vctl_created, .start_draws = c->start_draws);
 	if (err)
 		control_done(c->client, c->seq, err, "%s", text);
 	else
@@ -221,8 +232,10 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 	struct create *c = create_find(d, m->group);
 	int i = c && c->founded == all_of(c) ? member_at(c, &from->addr) : -1;
 
-	if (i >= 0)
-		member_started(c, (uint32_t)i, m->started, m->failure);
+	if (i < 0)
+		return;
+	c->start_draws |= m->start_draws;
+	member_started(c, (uint32_t)i, m->started, m->failure);
 }
 
 static void await_service(void *ctx)
@@ -234,6 +247,7 @@ static void await_service(void *ctx)
 	const char *failure = "";
 	bool started = r && replica_started(r, &failure);
 
+	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
 	if (env_now(env) >= c->wait_until_ns) {
@@ -265,7 +279,7 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 	if (c->founded != all_of(c))
 		return;
 	/* Members of revision 1 do not report on their service. */
-	if (!c->wait_until_ns || c->revision < WIRE_VN_REVISION) {
+	if (!c->wait_until_ns || c->revision < REVISION_SECRET) {
 		create_done(c, 0, NULL);
 		return;
 	}
@@ -280,7 +294,7 @@ static void take_ask(struct vnoded *d, const struct env_peer *from, const struct
 
 	SAY(d, &from->addr, vn_offer, .group = m->group,
 	    .tag = free ? env_random(env_uv_env(d->agent.env)) | 1 : 0, .has_revision = true,
-	    .revision = WIRE_VN_REVISION);
+	    .revision = WIRE_VN_REVISION_MAX);
 }
 
 static void take_found(struct vnoded *d, const struct env_peer *from, const struct wire_vn_found *m)
@@ -299,8 +313,7 @@ static void take_found(struct vnoded *d, const struct env_peer *from, const stru
 			tag = v.tag;
 	}
 	if (tag)
-		err = replica_found(d, m->group, tag, &members, &m->about,
-				    m->revision >= WIRE_VN_REVISION);
+		err = replica_found(d, m->group, tag, &members, &m->about, m->revision);
 	SAY(d, &from->addr, vn_founded, .group = m->group, .error = (uint32_t)-err);
 }
 
@@ -367,7 +380,8 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 	c->d = d;
 	c->client = control_client_get(client);
 	c->seq = m->seq;
-	c->revision = WIRE_VN_REVISION;
+	c->report = m->report;
+	c->revision = WIRE_VN_REVISION_MAX;
 	if (m->wait_ms)
 		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
@@ -425,7 +439,11 @@ static bool is_member(struct vnoded *d, const struct wire_addr_list *members)
 void create_from_client(struct vnoded *d, struct control_client *client,
 			const struct wire_vctl_create *m)
 {
-	if (!m->members.n) {
+	const char *obstacle = vnode_fresh_obstacle(m->about.policy, WIRE_VN_REVISION_MAX);
+
+	if (m->about.fresh_entropy && obstacle) {
+		control_done(client, m->seq, -EINVAL, "%s", obstacle);
+	} else if (!m->members.n) {
 		control_done(client, m->seq, -EINVAL, "a virtual node has 1 to 7 members");
 	} else if (named_twice(&m->members)) {
 		control_done(client, m->seq, -EINVAL, "a member is named twice");

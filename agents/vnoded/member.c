@@ -290,7 +290,7 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 	struct replica *r = replica_by_id(d, m->group), *other = replica_by_name(d, m->name);
 	struct wire_vn_joined answer = { .group = m->group,
 					 .has_revision = true,
-					 .revision = WIRE_VN_REVISION };
+					 .revision = WIRE_VN_REVISION_MAX };
 	struct order_info info;
 	uint8_t room[64];
 	struct buf b = buf_of(room, sizeof(room));

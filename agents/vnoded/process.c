@@ -17,7 +17,13 @@
 
 static int spawn(const char *program, int link, int memory, int output, pid_t *pid)
 {
-	static char *const environment[] = { "TZ=UTC", "LC_ALL=C", "PATH=/usr/bin:/bin", NULL };
+	/* The pool threads of OpenMP would outlive their request, so it gets none. */
+	static char *const environment[] = { "TZ=UTC",
+					     "LC_ALL=C",
+					     "PATH=/usr/bin:/bin",
+					     "OMP_NUM_THREADS=1",
+					     "OMP_THREAD_LIMIT=1",
+					     NULL };
 	char *argv[] = { (char *)"xos-vnhost", NULL };
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attr;

@@ -184,6 +184,20 @@ static bool op_usage(void *ctx, uint32_t tid, struct vnode_usage *out)
 	return usage_read(r->host.process.pid, (pid_t)tid, out);
 }
 
+static const char *op_blocked_in(void *ctx, uint32_t tid)
+{
+	struct replica *r = ctx;
+
+	return blocked_call(r->host.process.pid, (pid_t)tid);
+}
+
+static uint64_t op_time(void *ctx)
+{
+	struct replica *r = ctx;
+
+	return r->group ? order_time(r->group) : 0;
+}
+
 static void op_host_begin(void *ctx)
 {
 	struct replica *r = ctx;
@@ -351,6 +365,8 @@ static const struct vnode_ops core_ops = {
 	.current = op_current,
 	.peek = op_peek,
 	.usage = op_usage,
+	.blocked_in = op_blocked_in,
+	.time = op_time,
 	.host_begin = op_host_begin,
 	.host_send = op_host_send,
 	.host_end = op_host_end,
@@ -432,8 +448,9 @@ static void say_about(void *ctx)
 		return;
 	vnode_about_write(&r->about, &m.about);
 	vnode_secret_draw(env_of(r), secret);
-	m.has_secret = r->founded_keyed;
-	r->secret_proposed = m.has_secret;
+	m.has_secret = r->revisions.founded >= REVISION_SECRET;
+	m.has_revision3_since = r->revisions.founded >= REVISION_STREAMS;
+	r->revisions.proposed = r->revisions.founded;
 	xassert(!wire_vn_spec_encode(&m, &b));
 	op_propose(r, buf_bytes(&b));
 	env_timer_set(env_of(r), &r->spec, SPEC_RETRY_NS);
@@ -586,7 +603,7 @@ static void replica_free(struct replica *r)
 	vnode_stop(r->core);
 	env_timer_cancel(env_of(r), &r->resume);
 	env_timer_cancel(env_of(r), &r->spec);
-	env_timer_cancel(env_of(r), &r->probe);
+	env_timer_cancel(env_of(r), &r->revisions.probe);
 	replied_close(&r->replied);
 	hostio_end(&r->host);
 	image_exit(&r->image);
@@ -615,7 +632,7 @@ int replica_open(struct vnoded *d, uint64_t id)
 }
 
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about, bool keyed)
+		  const struct wire_vn_about *about, uint32_t revision)
 {
 	struct replica *r = replica_by_id(d, id);
 	enum order_status s;
@@ -627,7 +644,7 @@ int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct orde
 		return -ENOMEM;
 	vnode_about_read(about, &r->about);
 	r->founding = true;
-	r->founded_keyed = keyed;
+	r->revisions.founded = revision;
 	s = order_group_create(d->order, id, tag, members, &service, r, &r->group);
 	if (s == ORDER_OK)
 		return 0;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Replicas of different versions must execute requests alike. A vnoded of revision 1
- * ignores the secret of a group, so a group gets one only when none of its members
- * is that old, and accepts no such member afterwards.
+ * Replicas of different versions must execute requests alike. A vnoded ignores the entries
+ * that start a revision it does not implement. So a group moves to a revision only when all
+ * of its members implement it, and accepts no older member afterwards.
  */
 #include "vnoded.h"
 
@@ -15,32 +15,41 @@ static struct env *env_of(const struct replica *r)
 	return env_uv_env(r->d->agent.env);
 }
 
-static bool upgraded(const struct replica *r, const struct xos_id *id)
+/* Return: 0 if the member has not replied to the latest probe. */
+static uint32_t revision_of(const struct replica *r, const struct xos_id *id)
 {
-	for (uint32_t i = 0; i < r->upgraded_n; i++) {
-		if (xos_id_eq(&r->upgraded[i], id))
-			return true;
+	for (uint32_t i = 0; i < r->revisions.n; i++) {
+		if (xos_id_eq(&r->revisions.member[i], id))
+			return r->revisions.revision[i];
 	}
-	return xos_id_eq(id, &r->d->agent.id);
+	return xos_id_eq(id, &r->d->agent.id) ? WIRE_VN_REVISION_MAX : 0;
 }
 
-static bool needs_secret(const struct replica *r)
+static bool outdated(const struct replica *r)
 {
-	return r->role == ORDER_LEADER && vnode_about(r->core) && !vnode_keyed(r->core);
+	return r->role == ORDER_LEADER && vnode_about(r->core) &&
+	       vnode_revision(r->core) < WIRE_VN_REVISION_MAX;
 }
 
 static void propose_if_all_upgraded(struct replica *r)
 {
+	uint32_t lowest = WIRE_VN_REVISION_MAX;
 	struct order_info info;
 
 	order_group_info(r->group, &info);
-	if (!needs_secret(r) || r->change || info.changing)
+	if (!outdated(r) || r->change || info.changing)
 		return;
 	for (uint32_t i = 0; i < info.members.n; i++) {
-		if (!upgraded(r, &info.members.v[i].id))
-			return;
+		uint32_t revision = revision_of(r, &info.members.v[i].id);
+
+		if (revision < lowest)
+			lowest = revision;
 	}
-	r->secret_proposed |= vnode_secret_propose(r->core);
+	if (lowest <= vnode_revision(r->core))
+		return;
+	if (lowest > r->revisions.proposed)
+		r->revisions.proposed = lowest;
+	vnode_revision_propose(r->core, lowest);
 }
 
 static void probe(void *ctx)
@@ -51,15 +60,15 @@ static void probe(void *ctx)
 	struct buf b = buf_of(room, sizeof(room));
 	struct order_info info;
 
-	if (r->role != ORDER_LEADER || vnode_keyed(r->core))
+	if (r->role != ORDER_LEADER || vnode_revision(r->core) == WIRE_VN_REVISION_MAX)
 		return;
-	env_timer_set(env_of(r), &r->probe, PROBE_NS);
+	env_timer_set(env_of(r), &r->revisions.probe, PROBE_NS);
 	/* An earlier answer may be from before a rollback. */
-	r->upgraded_n = 0;
+	r->revisions.n = 0;
 	xassert(!wire_vn_probe_encode(&m, &b));
 	order_group_info(r->group, &info);
-	for (uint32_t i = 0; needs_secret(r) && i < info.members.n; i++) {
-		if (!upgraded(r, &info.members.v[i].id))
+	for (uint32_t i = 0; outdated(r) && i < info.members.n; i++) {
+		if (!revision_of(r, &info.members.v[i].id))
 			env_send(env_of(r), &info.members.v[i].addr, ENV_STREAM, buf_bytes(&b));
 	}
 	propose_if_all_upgraded(r);
@@ -67,26 +76,31 @@ static void probe(void *ctx)
 
 void revision_lead(struct replica *r)
 {
-	r->probe.fire = probe;
-	r->probe.ctx = r;
-	env_timer_set(env_of(r), &r->probe, 0);
+	r->revisions.probe.fire = probe;
+	r->revisions.probe.ctx = r;
+	env_timer_set(env_of(r), &r->revisions.probe, 0);
 }
 
 bool revision_admits(const struct replica *r, uint32_t revision)
 {
-	return revision >= WIRE_VN_REVISION ||
-	       (needs_secret(r) && replica_current(r) && !r->secret_proposed);
+	/* Revision 1 sends none. */
+	if (!revision)
+		revision = REVISION_FIRST;
+	return revision >= WIRE_VN_REVISION_MAX ||
+	       (outdated(r) && replica_current(r) && revision >= vnode_revision(r->core) &&
+		revision >= r->revisions.proposed);
 }
 
 static void take_probe(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probe *m)
 {
-	struct wire_vn_probed answer = { .group = m->group, .revision = WIRE_VN_REVISION };
+	struct wire_vn_probed answer = { .group = m->group, .revision = WIRE_VN_REVISION_MAX };
 	const struct replica *r = replica_by_id(d, m->group);
 	const char *failure = "";
 	uint8_t room[512];
 	struct buf b = buf_of(room, sizeof(room));
 
 	answer.started = r && replica_started(r, &failure);
+	answer.start_draws = r && vnode_start_draws(r->core);
 	answer.failure = bytes_str(failure);
 	answer.has_failure = answer.failure.len != 0;
 	xassert(!wire_vn_probed_encode(&answer, &b));
@@ -100,10 +114,10 @@ static void take_probed(struct vnoded *d, const struct env_peer *from,
 
 	create_probed(d, from, m);
 	r = replica_by_id(d, m->group);
-	if (!r || m->revision < WIRE_VN_REVISION || upgraded(r, &from->id) ||
-	    r->upgraded_n == ORDER_MEMBERS_MAX)
+	if (!r || revision_of(r, &from->id) || r->revisions.n == ORDER_MEMBERS_MAX)
 		return;
-	r->upgraded[r->upgraded_n++] = from->id;
+	r->revisions.member[r->revisions.n] = from->id;
+	r->revisions.revision[r->revisions.n++] = m->revision;
 	propose_if_all_upgraded(r);
 }
 

@@ -50,6 +50,8 @@ static void show_one(struct control_client *client, uint32_t seq, const struct r
 		    .applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
 		    .answered = s->answered, .reads = s->reads, .skipped = s->skipped,
 		    .restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
+		    .revision = vnode_revision(r->core), .has_revision = true,
+		    .fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
 		    .failure = bytes_str(vnode_failure(r->core)),
 		    .members = { .v = members, .n = info.members.n });
 }
@@ -125,13 +127,15 @@ static void session(struct vnoded *d, struct control_client *client,
 	call_named(d, client, m->seq, m->name, &q);
 }
 
+/* @fresh: the new entropy, or NULL to keep it. */
 static void change(struct vnoded *d, struct control_client *client,
-		   const struct wire_vctl_switch *m)
+		   const struct wire_vctl_switch *m, const bool *fresh)
 {
 	struct replica *r = need(d, client, m->seq, m->name);
 	const struct vnode_about *a = r ? vnode_about(r->core) : NULL;
 	struct call_request q = { .kind = CALL_ENTRY };
 	struct wire_vn_switch entry = { .policy = 0 };
+	const char *obstacle;
 	uint8_t room[256];
 	struct buf b = buf_of(room, sizeof(room));
 
@@ -145,10 +149,23 @@ static void change(struct vnoded *d, struct control_client *client,
 	}
 	entry.policy = m->has_policy ? m->policy : a->policy;
 	entry.scheduler = m->has_scheduler ? m->scheduler : a->scheduler;
+	entry.has_fresh_entropy = fresh != NULL;
+	entry.fresh_entropy = fresh && *fresh;
+	obstacle = vnode_switch_obstacle(r->core, &entry);
+	if (obstacle) {
+		control_done(client, m->seq, -EINVAL, "%s", obstacle);
+		return;
+	}
 	xassert(!wire_vn_switch_encode(&entry, &b));
 	q.group = r->id;
 	q.args = buf_bytes(&b);
 	call_from_client(d, client, m->seq, &q);
+}
+
+static void entropy(struct vnoded *d, struct control_client *client,
+		    const struct wire_vctl_entropy *m)
+{
+	change(d, client, &(struct wire_vctl_switch){ .seq = m->seq, .name = m->name }, &m->fresh);
 }
 
 /* Declare the request withheld. The leader then skips it if it fails once more. */
@@ -378,6 +395,7 @@ void vnoded_counters(struct vnoded *d, const struct counter_sink *to)
 	SAY(to, "order", o, won);
 	SAY(to, "order", o, snapshots);
 	SAY(to, "order", o, installed);
+	SAY(to, "order", o, clock_overruled);
 	say_counter(to, "calls_full", d->calls_full);
 	say_counter(to, "monitors_full", d->monitors_full);
 	SAY(to, "machines", d, suspected);
@@ -475,6 +493,7 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		struct wire_vctl_call call;
 		struct wire_vctl_read read;
 		struct wire_vctl_switch change;
+		struct wire_vctl_entropy entropy;
 		struct wire_vctl_upgrade upgrade;
 		struct wire_vctl_replica replica;
 		struct wire_vctl_advise advise;
@@ -501,7 +520,9 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 	else if (type == WIRE_VCTL_READ && !wire_vctl_read_decode(msg, &m.read))
 		read_only(d, client, &m.read);
 	else if (type == WIRE_VCTL_SWITCH && !wire_vctl_switch_decode(msg, &m.change))
-		change(d, client, &m.change);
+		change(d, client, &m.change, NULL);
+	else if (type == WIRE_VCTL_ENTROPY && !wire_vctl_entropy_decode(msg, &m.entropy))
+		entropy(d, client, &m.entropy);
 	else if (type == WIRE_VCTL_UPGRADE && !wire_vctl_upgrade_decode(msg, &m.upgrade))
 		upgrade(d, client, &m.upgrade);
 	else if (type == WIRE_VCTL_REPLICA && !wire_vctl_replica_decode(msg, &m.replica))

@@ -16,6 +16,7 @@
 #include <common/wire/generated/vctl.h>
 #include <common/wire/generated/vnode.h>
 
+#include "blocked.h"
 #include "config.h"
 #include "hostio.h"
 #include "image.h"
@@ -51,6 +52,24 @@ struct detector;
 struct http_server;
 
 /**
+ * struct revisions - how a replica agrees on the execution rules with the others; see revision.c
+ * @founded: lowest revision among the founding members
+ * @proposed: highest one that this process has proposed, which may be in the log
+ * @probe: queries the members until the group has the latest revision
+ * @member: members that replied to the latest probe
+ * @revision: their revisions
+ * @n: how many
+ */
+struct revisions {
+	uint32_t founded;
+	uint32_t proposed;
+	struct env_timer probe;
+	struct xos_id member[ORDER_MEMBERS_MAX];
+	uint32_t revision[ORDER_MEMBERS_MAX];
+	uint32_t n;
+};
+
+/**
  * struct replica - the replica of a virtual node here
  * @node: in the list of all
  * @d: daemon
@@ -62,11 +81,7 @@ struct http_server;
  * @image: newest snapshot
  * @about: what it was founded as, until the log says it
  * @founding: @about is to be ordered
- * @founded_keyed: all founding members can use a secret
- * @secret_proposed: this process has proposed a secret, which may be in the log
- * @probe: asks the members for their revisions until the group has a secret
- * @upgraded: members that answered the latest probe with the present revision
- * @upgraded_n: how many
+ * @revisions: of the members
  * @inherited: last entry of the log when this replica became the leader
  * @replied: which requests it may have replied to early
  * @role: in the group
@@ -96,11 +111,7 @@ struct replica {
 	struct image image;
 	struct vnode_about about;
 	bool founding;
-	bool founded_keyed;
-	bool secret_proposed;
-	struct env_timer probe;
-	struct xos_id upgraded[ORDER_MEMBERS_MAX];
-	uint32_t upgraded_n;
+	struct revisions revisions;
 	uint64_t inherited;
 	struct replied replied;
 	enum order_role role;
@@ -198,12 +209,12 @@ int replica_open(struct vnoded *d, uint64_t id);
  * @tag: of the replica
  * @members: all of them
  * @about: what it will be
- * @keyed: all members can use a secret
+ * @revision: lowest one among the members
  *
  * Return: 0 or a negative errno.
  */
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about, bool keyed);
+		  const struct wire_vn_about *about, uint32_t revision);
 
 /**
  * replica_join() - make an empty replica that the leader of a group may fill

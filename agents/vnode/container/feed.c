@@ -8,6 +8,7 @@
 
 static void send_request(struct vnode *v, struct kept *k)
 {
+	bool decides = v->host_decides && (v->observes || host_is_free(v));
 	struct wire_vn_request m;
 
 	k->sent = true;
@@ -17,12 +18,13 @@ static void send_request(struct vnode *v, struct kept *k)
 	}
 	xassert(!wire_vn_request_decode(kept_message(v, k), &m));
 	v->running++;
-	secret_send(v);
+	rules_send(v);
 	pieces_send(v, k);
 	HOST_SEND(v, vh_request, .index = k->index, .time_ns = k->time_ns, .operation = m.operation,
 		  .args = m.args, .cut = k->cut, .has_cut = k->skipped, .back = k->about != 0,
 		  .final = irrevocable(k), .http = m.http, .has_http = m.has_http,
 		  .length = m.length, .has_length = m.has_upload,
+		  .now_ns = decides ? rules_time(v) : 0, .has_now_ns = decides,
 		  .quiet = k->printed || !(k->owned || (k->hot && v->leader)));
 	k->printed = true;
 }
@@ -45,7 +47,9 @@ static void send_switch(struct vnode *v, struct kept *k)
 	v->host_scheduler = m.scheduler;
 	v->host_policy = m.policy;
 	v->host_switch = k->index;
-	if (m.has_path) {
+	if (m.has_fresh_entropy)
+		v->rules.host_fresh = m.fresh_entropy;
+	if (m.has_path || m.has_fresh_entropy) {
 		upgrade_begin(v, k->index);
 		return;
 	}
@@ -189,7 +193,7 @@ static bool host_leads(struct vnode *v, const struct feeding *f)
 	    v->host != VNODE_HOST_READY)
 		return false;
 	v->host_decides = true;
-	HOST_SEND(v, vh_lead, .leader = true);
+	HOST_SEND(v, vh_lead, .leader = true, .now_ns = rules_time(v), .has_now_ns = true);
 	return true;
 }
 
@@ -266,10 +270,12 @@ void host_load(struct vnode *v, const char *file, vnode_read_fn from)
 	hot_host_begins(v);
 	v->ops->host_begin(v->ctx);
 	v->host_keyed = false;
-	secret_send(v);
+	v->rules.host_revised = false;
+	rules_send(v);
 	HOST_SEND(v, vh_begin, .path = service_path(v, file, path, sizeof(path)),
 		  .config = bytes_str(v->about.config), .scheduler = v->host_scheduler,
 		  .memory_max = v->about.memory_max, .restore = from != NULL,
+		  .fresh_entropy = v->rules.host_fresh,
 		  .observe = v->host_policy == WIRE_VN_POLICY_SEMI_ACTIVE,
 		  .changes = v->host_policy == WIRE_VN_POLICY_HOT);
 	v->restore_from = from;
@@ -283,6 +289,8 @@ static void host_begin(struct vnode *v)
 	v->host_scheduler = v->base_scheduler;
 	v->host_policy = v->base_policy;
 	v->host_switch = v->base;
+	v->rules.host_fresh = MUTANT(vnode_fresh_on_replay) ? v->about.fresh_entropy :
+							      v->rules.base_fresh;
 	host_load(v, MUTANT(vnode_upgrade_early) ? v->about.path : v->base_path,
 		  v->base ? v->ops->image_read : NULL);
 }

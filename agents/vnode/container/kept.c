@@ -58,6 +58,7 @@ static void follow(struct vnode *v, uint64_t index)
 	v->base = index;
 	v->base_scheduler = v->about.scheduler;
 	v->base_policy = v->about.policy;
+	v->rules.base_fresh = v->about.fresh_entropy;
 	memcpy(v->base_path, v->about.path, sizeof(v->base_path));
 	v->running = 0;
 	v->calls_ended = 0;

@@ -143,6 +143,26 @@ static struct kept *overdue_request(struct vnode *v, uint64_t limit_ns, bool bus
 	return k;
 }
 
+/* Log what an overdue request waits for, if that is known. */
+static void explain(struct vnode *v, uint64_t index)
+{
+	const struct progress *p = v->ops->progress(v->ctx);
+
+	for (int i = 0; v->ops->blocked_in && i < PROGRESS_SLOTS; i++) {
+		const struct progress_slot *slot = &p->slot[i];
+		const char *call;
+
+		if (slot->index != index)
+			continue;
+		call = v->ops->blocked_in(v->ctx, slot->computing ? slot->tid : 0);
+		if (*call)
+			complain(v, "%s: the service blocks in %s; " PROGRESS_BLOCKED_ADVICE,
+				 v->about.name, call);
+		else if (slot->joining)
+			complain(v, "%s: " PROGRESS_JOINING, v->about.name);
+	}
+}
+
 /* Nothing is lost with the host when a read takes too long. */
 static void check_reads(struct vnode *v, uint64_t limit_ns)
 {
@@ -152,6 +172,7 @@ static void check_reads(struct vnode *v, uint64_t limit_ns)
 		if (!(w->index & READ_NUMBER) || w->computed_ns <= limit_ns)
 			continue;
 		v->stats.timeouts++;
+		explain(v, w->index);
 		complain(v, "%s: a read takes too long", v->about.name);
 		reads_give_back(v, w->index);
 		host_restart(v);
@@ -180,6 +201,7 @@ void overdue_check(struct vnode *v, uint64_t passed_ns)
 	if (!k)
 		return;
 	v->stats.timeouts++;
+	explain(v, k->index);
 	request_failed(v, k, FAULT_TIME);
 }
 

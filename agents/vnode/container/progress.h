@@ -16,13 +16,18 @@
 /* Start of the line of a host's standard error that reports why it dies. */
 #define PROGRESS_FATAL	"vnode service: "
 
+/* For reports of a request that does not finish. */
+#define PROGRESS_BLOCKED_ADVICE "wait with a condition variable or a semaphore instead"
+#define PROGRESS_JOINING \
+	"a thread from pthread_create() outlives its request; turn off the library's thread pool"
+
 /**
- * struct progress_slot - a request that has begun
+ * struct progress_slot - a request that has begun; hosts of other releases have the same layout
  * @index: its place in the log, 0 for a free slot
  * @cut: operations of its first thread after which it held no lock and had no other
  *	thread; see also WIRE_VH_CUT_WAIT
  * @computing: it is not waiting for a mutex, a condition or a time
- * @unused: keeps the layout, which a host shares with a vnoded of another version
+ * @joining: it has returned and waits for threads that it started
  * @operation: its name, ended by NUL
  * @tid: kernel ID of its first thread
  */
@@ -30,7 +35,7 @@ struct progress_slot {
 	_Atomic uint64_t index;
 	_Atomic uint32_t cut;
 	_Atomic uint32_t computing;
-	uint32_t unused;
+	_Atomic uint32_t joining;
 	char operation[PROGRESS_OP_LEN];
 	_Atomic uint32_t tid;
 };

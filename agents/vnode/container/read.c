@@ -104,7 +104,6 @@ static bool seen(const struct vnode *v, const struct vread *r)
 
 static void read_send(struct vnode *v, struct vread *r)
 {
-	uint64_t now = env_wall(v->env);
 	struct vnode_query q = { .args = { .data = NULL } };
 
 	if (!v->ops->read_get(v->ctx, r->ticket, &q)) {
@@ -117,9 +116,9 @@ static void read_send(struct vnode *v, struct vread *r)
 	v->reads_out++;
 	v->stats.reads++;
 	r->number = READ_NUMBER | ++v->read_count;
+	rules_send(v);
 	HOST_SEND(v, vh_read, .number = r->number, .operation = q.operation, .args = q.args,
-		  .http = q.http, .has_http = q.http.len != 0,
-		  .time_ns = v->applied_ns > now ? v->applied_ns : now);
+		  .http = q.http, .has_http = q.http.len != 0, .time_ns = rules_time(v));
 }
 
 /* Those that wait for the host's present work set a barrier behind what is applied now. */

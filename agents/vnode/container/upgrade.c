@@ -14,15 +14,28 @@ void upgrade_begin(struct vnode *v, uint64_t index)
 	HOST_SEND(v, vh_snapshot, .index = index);
 }
 
+/* The file of the service after the host's latest switch, which need not name one. */
+static struct bytes host_file(const struct vnode *v)
+{
+	struct bytes file = bytes_str(v->base_path);
+	struct wire_vn_switch m;
+
+	for (uint32_t i = 0; i < v->kept_n && v->kept[i].index <= v->host_switch; i++) {
+		if (v->kept[i].type == WIRE_VN_SWITCH &&
+		    !wire_vn_switch_decode(kept_message(v, &v->kept[i]), &m) && m.has_path)
+			file = m.path;
+	}
+	return file;
+}
+
 /* All of it is there; the old host is of no use any more. */
 static void upgrade_end(struct vnode *v)
 {
 	bool old = MUTANT(vnode_upgrade_from_snapshot);
 	char file[WIRE_VH_PATH_MAX + 1] = "";
-	struct wire_vn_switch m;
+	struct bytes name = host_file(v);
 
-	xassert(!wire_vn_switch_decode(kept_message(v, kept_find(v, v->host_switch)), &m));
-	memcpy(file, m.path.data, m.path.len);
+	memcpy(file, name.data, name.len);
 	v->ops->host_end(v->ctx);
 	decisions_forget(v);
 	host_load(v, file, old ? v->ops->image_read : v->ops->carry_read);
@@ -62,6 +75,7 @@ static bool repeat_begin(const struct vnode *from, struct vnode *to, const char 
 	struct buf b = buf_of(to->room, sizeof(to->room));
 
 	to->secret = from->secret;
+	to->rules = from->rules;
 	if (from->base) {
 		vnode_restored(to, from->base);
 	} else {

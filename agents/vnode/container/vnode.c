@@ -79,6 +79,7 @@ void vnode_about_read(const struct wire_vn_about *from, struct vnode_about *to)
 	to->scheduler = from->scheduler < VSCHED_COUNT ? from->scheduler : VSCHED_SEQ;
 	to->time_max_ms = from->time_max_ms;
 	to->memory_max = from->memory_max;
+	to->fresh_entropy = from->fresh_entropy;
 }
 
 void vnode_about_write(const struct vnode_about *from, struct wire_vn_about *to)
@@ -91,6 +92,7 @@ void vnode_about_write(const struct vnode_about *from, struct wire_vn_about *to)
 		.scheduler = from->scheduler,
 		.time_max_ms = from->time_max_ms,
 		.memory_max = from->memory_max,
+		.fresh_entropy = from->fresh_entropy,
 	};
 }
 
@@ -160,7 +162,7 @@ static void apply_spec(struct vnode *v, const struct wire_vn_spec *m)
 	if (v->known)
 		return;
 	vnode_about_read(&m->about, &v->about);
-	secret_set(v, m->secret, m->secret_since);
+	rules_load(v, m);
 	v->base_scheduler = v->about.scheduler;
 	v->base_policy = v->about.policy;
 	memcpy(v->base_path, v->about.path, sizeof(v->base_path));
@@ -192,11 +194,14 @@ static void apply_request(struct vnode *v, const struct vnode_entry *e,
 static void apply_switch(struct vnode *v, const struct vnode_entry *e,
 			 const struct wire_vn_switch *m)
 {
-	if (m->scheduler >= VSCHED_COUNT || m->policy > WIRE_VN_POLICY_HOT)
+	if (m->scheduler >= VSCHED_COUNT || m->policy > WIRE_VN_POLICY_HOT ||
+	    vnode_switch_obstacle(v, m))
 		return;
 	kept_add(v, e, WIRE_VN_SWITCH);
 	v->about.scheduler = m->scheduler;
 	v->about.policy = m->policy;
+	if (m->has_fresh_entropy)
+		v->about.fresh_entropy = m->fresh_entropy;
 	if (m->has_path)
 		text_copy(v->about.path, sizeof(v->about.path), m->path);
 	v->stats.switches++;
@@ -248,6 +253,7 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		struct wire_vn_update update;
 		struct wire_vn_return back;
 		struct wire_vn_secret secret;
+		struct wire_vn_revise revise;
 		struct wire_vn_piece piece;
 		struct wire_vn_state state;
 	} m;
@@ -272,6 +278,8 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		final_apply(v, &m.done);
 	else if (h->type == WIRE_VN_SECRET && !wire_vn_secret_body_decode(h, &m.secret))
 		secret_set(v, m.secret.secret, e->index);
+	else if (h->type == WIRE_VN_REVISE && !wire_vn_revise_body_decode(h, &m.revise))
+		rules_revise(v, m.revise.revision, e->index);
 	else if (h->type == WIRE_VN_SPEC && !wire_vn_spec_body_decode(h, &m.spec))
 		apply_spec(v, &m.spec);
 	else if (h->type == WIRE_VN_PIECE && !wire_vn_piece_body_decode(h, &m.piece))
@@ -347,7 +355,7 @@ void try_snapshot(struct vnode *v)
 	}
 	v->imaging = true;
 	vnode_about_write(&v->about, &m.about);
-	secret_save(v, &m);
+	rules_save(v, &m);
 	b = buf_of(v->room, sizeof(v->room));
 	xassert(!wire_vn_spec_encode(&m, &b));
 	v->ops->image_write(v->ctx, buf_bytes(&b));
@@ -400,6 +408,7 @@ void vnode_forget(struct vnode *v)
 	v->drain_until_ns = 0;
 	v->awaits_skip = 0;
 	v->secret.known = false;
+	v->rules.revised = false;
 	v->rebuilding = false;
 	env_timer_cancel(v->env, &v->again);
 	fault_clear(v);
@@ -432,7 +441,7 @@ void vnode_restored(struct vnode *v, uint64_t index)
 		return;
 	}
 	vnode_about_read(&m.about, &v->about);
-	secret_set(v, m.secret, m.secret_since);
+	rules_load(v, &m);
 	v->known = true;
 	v->applied = index;
 	kept_clear(v, index);
@@ -542,6 +551,7 @@ bool vnode_host_message(struct vnode *v, const struct wire_header *h)
 		v->host = VNODE_HOST_READY;
 		v->broken = v->died_loading = false;
 		reads_learn(v, &m.ready);
+		v->rules.start_draws = m.ready.start_draws;
 		feed(v);
 	} else if (h->type == WIRE_VH_RESULT && !wire_vh_result_body_decode(h, &m.result)) {
 		m.result.data = pieces_reply(v, m.result.data);

@@ -18,6 +18,7 @@
 #include <common/wire/generated/vnode.h>
 
 #include "progress.h"
+#include "revision.h"
 #include <vnode/sched/sched.h>
 
 /* Entries, and bytes of them, that are kept since the last snapshot. */
@@ -62,6 +63,7 @@ struct vnode;
  * @scheduler: which
  * @time_max_ms: milliseconds that a request may take, 0: any number
  * @memory_max: bytes that a request may allocate, 0: any number
+ * @fresh_entropy: each start of the service draws new random bytes
  */
 struct vnode_about {
 	char name[WIRE_VN_NAME_MAX + 1];
@@ -71,6 +73,7 @@ struct vnode_about {
 	enum vsched_kind scheduler;
 	uint64_t time_max_ms;
 	uint64_t memory_max;
+	bool fresh_entropy;
 };
 
 /**
@@ -193,6 +196,9 @@ typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
  * @current: has this leader applied all entries of earlier terms? NULL: always
  * @peek: a committed entry that is not applied yet; false: there is none. May be NULL
  * @usage: CPU use of a thread of the host, or with @tid 0 of all; false: unknown. May be NULL
+ * @blocked_in: the system call in which thread @tid sleeps, or with 0 any thread; or "".
+ *	May be NULL
+ * @time: current time of the group. NULL: the local wall clock
  * @host_begin: begin a host; then vnode_host_message() and vnode_host_gone() follow
  * @host_send: send it a message
  * @host_end: end it at once; nothing of it follows
@@ -222,6 +228,8 @@ struct vnode_ops {
 	bool (*current)(void *ctx);
 	bool (*peek)(void *ctx, uint64_t index, struct bytes *data);
 	bool (*usage)(void *ctx, uint32_t tid, struct vnode_usage *out);
+	const char *(*blocked_in)(void *ctx, uint32_t tid);
+	uint64_t (*time)(void *ctx);
 	void (*host_begin)(void *ctx);
 	void (*host_send)(void *ctx, struct bytes msg);
 	void (*host_end)(void *ctx);
@@ -412,8 +420,23 @@ void vnode_secret_draw(struct env *env, uint8_t *secret);
 /* Does the group have a secret? */
 bool vnode_keyed(const struct vnode *v);
 
-/* Order one; every member must implement WIRE_VN_REVISION. Return: false: try again. */
+/* Order one; every member must implement REVISION_SECRET. Return: false: try again. */
 bool vnode_secret_propose(struct vnode *v);
+
+/* The revision of the execution rules for new requests. */
+uint32_t vnode_revision(const struct vnode *v);
+
+/* Propose a higher one, which every member must implement. The proposal may be lost. */
+void vnode_revision_propose(struct vnode *v, uint32_t revision);
+
+/* Return: why such a group cannot have fresh entropy, or NULL. */
+const char *vnode_fresh_obstacle(uint32_t policy, uint32_t revision);
+
+/* Return: why the group would ignore this entry, or NULL. */
+const char *vnode_switch_obstacle(const struct vnode *v, const struct wire_vn_switch *m);
+
+/* Did the service draw random bytes that are the same each time it starts? */
+bool vnode_start_draws(const struct vnode *v);
 
 /* Hash of what a request came to: the same at all replicas. */
 uint64_t vnode_answer_hash(const struct vnode_answer *a);

@@ -7,6 +7,7 @@
 
 #include "audit.h"
 #include "piece.h"
+#include "rules.h"
 
 #include <errno.h>
 
@@ -219,6 +220,7 @@ struct vwait {
  * @peeked: last entry that it looked at
  * @secret: of the group
  * @host_keyed: the host has it
+ * @rules: revision and entropy
  * @diverged: its state is not that of the others: no host runs until it has a snapshot of theirs
  * @prints: what requests came to, by their places modulo VNODE_PRINTS_MAX
  * @tell_from: those before this place were told to the others
@@ -345,6 +347,7 @@ struct vnode {
 	uint64_t peeked;
 	struct vsecret secret;
 	bool host_keyed;
+	struct vrules rules;
 	bool diverged;
 	struct vprint *prints;
 	uint64_t tell_from;

@@ -140,7 +140,7 @@ static void guard_leave(uint64_t *guard)
 	futex_unlock(guard_lock(guard));
 	if (!self || !self->initialising)
 		return;
-	self->initialising--;
+	initialiser_leave(self);
 	if (!self->guards)
 		return;
 	runtime_op(self, VOP_UNLOCK, object_at(guard, VN_ONCE)->mutex, NULL);
@@ -160,7 +160,7 @@ int guard_acquire(uint64_t *guard)
 		runtime_op(self, VOP_LOCK, object_at(guard, VN_ONCE)->mutex, NULL);
 	}
 	if (self)
-		self->initialising++;
+		initialiser_enter(self);
 	futex_lock(guard_lock(guard));
 	if (!atomic_load((_Atomic uint8_t *)guard))
 		return 1;

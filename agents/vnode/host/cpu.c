@@ -2,7 +2,7 @@
 /*
  * Instructions with which a service can bypass the host. RDRAND and RDSEED cannot be trapped, but
  * CPUID can on most CPUs, so libraries are told that they are missing. System call instructions
- * in the service's own file are trapped by a seccomp filter.
+ * in the service's own file, and in libraries that wait with them, are trapped by a seccomp filter.
  */
 #include "runtime.h"
 
@@ -23,6 +23,13 @@
 #define INSTRUCTION_LEN 2
 #define CPUID_BYTES	"\x0f\xa2"
 #define SYSCALL_BYTES	"\x0f\x05"
+/* "mov $SYS_futex, REGISTER": the opcode without the register, and the operand. */
+#define MOV_OPCODE	0xb8
+#define MOV_MASK	0xf8
+#define FUTEX_OPERAND	"\xca\0\0\0"
+#define OPERAND_LEN	4
+/* Bytes between that and the system call. */
+#define FUTEX_DISTANCE	48
 /* Marks the traps of this filter in si_errno. */
 #define TRAP_MARK	0x7678
 #define IP_LOW		offsetof(struct seccomp_data, instruction_pointer)
@@ -67,7 +74,7 @@ bool cpu_trapped(int signo, const siginfo_t *info, void *context)
 		const long args[] = { regs[REG_RDI], regs[REG_RSI], regs[REG_RDX],
 				      regs[REG_R10], regs[REG_R8],  regs[REG_R9] };
 
-		regs[REG_RAX] = syscall_emulate(info->si_syscall, args);
+		regs[REG_RAX] = syscall_emulate(info->si_call_addr, info->si_syscall, args);
 	} else {
 		return false;
 	}
@@ -116,23 +123,65 @@ static bool contains(const struct dl_phdr_info *file, uintptr_t address)
 	return false;
 }
 
-static int trap_file(struct dl_phdr_info *file, size_t size, void *symbol)
+static bool calls_kernel(const uint8_t *code, size_t len)
 {
-	if (!contains(file, (uintptr_t)symbol))
-		return 0;
+	return memmem(code, len, SYSCALL_BYTES, INSTRUCTION_LEN) != NULL;
+}
+
+/* Most large libraries contain SYSCALL_BYTES by chance, and each filter slows the host down. */
+static bool calls_futex(const uint8_t *code, size_t len)
+{
+	const uint8_t *end = code + len, *at = code;
+
+	while (++at < end && (at = memmem(at, (size_t)(end - at), FUTEX_OPERAND, OPERAND_LEN))) {
+		size_t left = (size_t)(end - at);
+
+		if ((at[-1] & MOV_MASK) == MOV_OPCODE &&
+		    calls_kernel(at, left < FUTEX_DISTANCE ? left : FUTEX_DISTANCE))
+			return true;
+	}
+	return false;
+}
+
+static void trap_segments(const struct dl_phdr_info *file, bool (*wanted)(const uint8_t *, size_t))
+{
 	for (int i = 0; i < file->dlpi_phnum; i++) {
 		const Elf64_Phdr *segment = &file->dlpi_phdr[i];
 		uint64_t first = file->dlpi_addr + segment->p_vaddr,
 			 last = first + segment->p_filesz;
 
 		if (segment->p_type != PT_LOAD || !(segment->p_flags & PF_X) ||
-		    !memmem((const void *)first, segment->p_filesz, SYSCALL_BYTES, INSTRUCTION_LEN))
+		    !wanted((const uint8_t *)first, segment->p_filesz))
 			continue;
 		for (; first >> 32 != last >> 32; first = (first | UINT32_MAX) + 1)
 			trap_range(first, first | UINT32_MAX);
 		trap_range(first, last);
 	}
+}
+
+static int trap_file(struct dl_phdr_info *file, size_t size, void *symbol)
+{
+	if (!contains(file, (uintptr_t)symbol))
+		return 0;
+	trap_segments(file, calls_kernel);
 	return 1;
+}
+
+/* Files come in the order of loading. The symbol is cleared once its file has been passed. */
+static int trap_library(struct dl_phdr_info *file, size_t size, void *arg)
+{
+	const void **symbol = arg;
+
+	if (!*symbol)
+		trap_segments(file, calls_futex);
+	else if (contains(file, (uintptr_t)*symbol))
+		*symbol = NULL;
+	return 0;
+}
+
+void cpu_trap_libraries(const void *symbol)
+{
+	dl_iterate_phdr(trap_library, &symbol);
 }
 
 void cpu_trap_syscalls(const void *symbol)
@@ -141,6 +190,10 @@ void cpu_trap_syscalls(const void *symbol)
 }
 
 #else
+
+void cpu_trap_libraries(const void *symbol)
+{
+}
 
 void cpu_hide_random(bool hide)
 {

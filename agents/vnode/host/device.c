@@ -12,6 +12,7 @@
 #include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -72,7 +73,7 @@ static int open_uuid(void)
 	char text[40];
 	uint8_t u[16];
 
-	random_fill(u, sizeof(u));
+	random_fill(stream_source(NULL, VN_UUID, 0), u, sizeof(u));
 	/* version 4, variant 1 (RFC 9562, section 5.4) */
 	u[6] = (uint8_t)((u[6] & 0x0f) | 0x40);
 	u[8] = (uint8_t)((u[8] & 0x3f) | 0x80);
@@ -96,7 +97,7 @@ static int open_replaced(const char *path)
 		return -1;
 	if (request_keyed(vn_self->request))
 		return REAL(open, NULL)(URANDOM, O_RDONLY | O_CLOEXEC);
-	random_fill(bytes, sizeof(bytes));
+	random_fill(stream_source(NULL, VN_DEVICE, 0), bytes, sizeof(bytes));
 	return memory_file(bytes, sizeof(bytes), OLD_SEALS);
 }
 
@@ -105,8 +106,9 @@ static int open_file(int dir, const char *path, int flags, va_list args)
 	bool creates = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE;
 	int fd = open_replaced(path);
 
-	return fd >= 0 ? fd :
-			 REAL(openat64, NULL)(dir, path, flags, creates ? va_arg(args, mode_t) : 0);
+	if (fd >= 0 || machine_hides(path))
+		return fd;
+	return REAL(openat64, NULL)(dir, path, flags, creates ? va_arg(args, mode_t) : 0);
 }
 
 int open(const char *path, int flags, ...)
@@ -142,35 +144,41 @@ int checked_open64(const char *path, int flags) __attribute__((alias("__open_2")
 
 /* --- reading --------------------------------------------------------------------------- */
 
-static ssize_t generate(void *out, size_t len)
+static ssize_t generate(const void *caller, void *out, size_t len)
 {
-	random_fill(out, len);
+	random_fill(stream_source(caller, VN_DEVICE, len), out, len);
 	return (ssize_t)len;
+}
+
+static ssize_t read_for(const void *caller, int fd, void *out, size_t len)
+{
+	if (generated(fd))
+		return generate(caller, out, len);
+	blocking_check_read(fd);
+	return REAL(read, NULL)(fd, out, len);
 }
 
 ssize_t read(int fd, void *out, size_t len)
 {
-	if (generated(fd))
-		return generate(out, len);
-	blocking_check_read(fd);
-	return REAL(read, NULL)(fd, out, len);
+	return read_for(CALLER, fd, out, len);
 }
 
 ssize_t checked_read(int fd, void *out, size_t len, size_t size)
 {
 	if (len > size)
 		runtime_die("read() of %zu bytes into a buffer of %zu", len, size);
-	return read(fd, out, len);
+	return read_for(CALLER, fd, out, len);
 }
 
 ssize_t pread(int fd, void *out, size_t len, off_t offset)
 {
-	return generated(fd) ? generate(out, len) : REAL(pread, NULL)(fd, out, len, offset);
+	return generated(fd) ? generate(CALLER, out, len) : REAL(pread, NULL)(fd, out, len, offset);
 }
 
 ssize_t pread64(int fd, void *out, size_t len, off64_t offset)
 {
-	return generated(fd) ? generate(out, len) : REAL(pread64, NULL)(fd, out, len, offset);
+	return generated(fd) ? generate(CALLER, out, len) :
+			       REAL(pread64, NULL)(fd, out, len, offset);
 }
 
 ssize_t readv(int fd, const struct iovec *v, int n)
@@ -180,36 +188,51 @@ ssize_t readv(int fd, const struct iovec *v, int n)
 	if (!generated(fd))
 		return REAL(readv, NULL)(fd, v, n);
 	for (int i = 0; i < n; i++)
-		total += generate(v[i].iov_base, v[i].iov_len);
+		total += generate(CALLER, v[i].iov_base, v[i].iov_len);
 	return total;
 }
 
 /* --- stdio, whose own calls of read() cannot be replaced -------------------------------- */
 
-static ssize_t stream_read(void *cookie, char *out, size_t len)
-{
-	int fd = (int)(intptr_t)cookie;
+/* The C library chooses the lengths of its reads, so the source is only who opened the file. */
+struct device_file {
+	int fd;
+	struct vn_source source;
+};
 
-	if (vn_self && request_keyed(vn_self->request))
-		return generate(out, len);
-	return REAL(read, NULL)(fd, out, len);
+static ssize_t file_read(void *cookie, char *out, size_t len)
+{
+	const struct device_file *file = cookie;
+
+	if (!vn_self || !request_keyed(vn_self->request))
+		return REAL(read, NULL)(file->fd, out, len);
+	random_fill(file->source, out, len);
+	return (ssize_t)len;
 }
 
-static int stream_close(void *cookie)
+static int file_close(void *cookie)
 {
-	return close((int)(intptr_t)cookie);
+	int fd = ((struct device_file *)cookie)->fd;
+
+	free(cookie);
+	return close(fd);
 }
 
-static FILE *stream_open(int fd, const char *mode)
+static FILE *stream_open(const void *caller, int fd, const char *mode)
 {
-	const cookie_io_functions_t io = { .read = stream_read, .close = stream_close };
+	const cookie_io_functions_t io = { .read = file_read, .close = file_close };
+	struct device_file *file;
 	FILE *f;
 
 	if (!is_device(fd))
 		return REAL(fdopen, NULL)(fd, mode);
-	f = fopencookie((void *)(intptr_t)fd, mode, io);
-	if (!f)
+	file = malloc(sizeof(*file));
+	f = file ? fopencookie(file, mode, io) : NULL;
+	if (!f) {
+		free(file);
 		return NULL;
+	}
+	*file = (struct device_file){ .fd = fd, .source = stream_source(caller, VN_STDIO, 0) };
 	/* std::ifstream reads from fileno(). */
 	f->_fileno = fd;
 	/* A buffer would carry bytes from one request to the next. */
@@ -219,19 +242,23 @@ static FILE *stream_open(int fd, const char *mode)
 
 FILE *fdopen(int fd, const char *mode)
 {
-	return generated(fd) ? stream_open(fd, mode) : REAL(fdopen, NULL)(fd, mode);
+	return generated(fd) ? stream_open(CALLER, fd, mode) : REAL(fdopen, NULL)(fd, mode);
 }
 
 FILE *fopen(const char *restrict path, const char *restrict mode)
 {
 	int fd = open_replaced(path);
 
-	return fd >= 0 ? stream_open(fd, mode) : REAL(fopen, NULL)(path, mode);
+	if (fd < 0 && machine_hides(path))
+		return NULL;
+	return fd >= 0 ? stream_open(CALLER, fd, mode) : REAL(fopen, NULL)(path, mode);
 }
 
 FILE *fopen64(const char *restrict path, const char *restrict mode)
 {
 	int fd = open_replaced(path);
 
-	return fd >= 0 ? stream_open(fd, mode) : REAL(fopen64, NULL)(path, mode);
+	if (fd < 0 && machine_hides(path))
+		return NULL;
+	return fd >= 0 ? stream_open(CALLER, fd, mode) : REAL(fopen64, NULL)(path, mode);
 }

@@ -24,6 +24,8 @@
 static int link_fd = -1;
 /* The file of the service. */
 static void *object;
+/* The service has drawn random numbers in start or restore. */
+static bool start_draws;
 /* Arguments of the next request, if they come in pieces. */
 static struct buf pieces;
 /* What was read and not handled yet. */
@@ -221,12 +223,18 @@ static long image_read(void *ctx, void *data, size_t len)
 
 static int run_start(void *config)
 {
-	return runtime.service->start(&runtime.state, config);
+	int err = runtime.service->start(&runtime.state, config);
+
+	start_draws |= vn_self->random.drawn;
+	return err;
 }
 
 static int run_restore(void *arg)
 {
-	return runtime.service->restore(runtime.state, image_read, NULL);
+	int err = runtime.service->restore(runtime.state, image_read, NULL);
+
+	start_draws |= vn_self->random.drawn;
+	return err;
 }
 
 static int run_snapshot(void *arg)
@@ -276,6 +284,7 @@ static void ready(void)
 
 	changes_begin();
 	random_adopt_libraries(object);
+	m.start_draws = start_draws && !runtime.fresh_entropy;
 	m.http = runtime.service->abi >= ABI_HTTP && runtime.service->flags & XOS_VNODE_HTTP;
 	for (; o && o->name && n < WIRE_VH_OPERATIONS_MAX; o++)
 		v[n++] = (struct wire_vh_operation){
@@ -300,6 +309,8 @@ static void begin(const struct wire_vh_begin *m)
 	if (m->scheduler >= VSCHED_COUNT)
 		fail("scheduler %u is not known", m->scheduler);
 	runtime.memory_max = m->memory_max;
+	runtime.fresh_entropy = m->fresh_entropy;
+	runtime.other_machine = m->other_machine;
 	runtime_init(m->scheduler, m->leader);
 	observe_mode(m->observe);
 	changes_mode(m->changes);
@@ -325,6 +336,8 @@ static void begin(const struct wire_vh_begin *m)
 	cpu_hide_random(false);
 	if (err)
 		fail("%s does not start: %s", path, strerror(abs(err)));
+	if (runtime.service->abi >= ABI_HTTP && rules_apply(NULL, REVISION_STREAMS))
+		cpu_trap_libraries(runtime.service);
 	if (!m->restore)
 		ready();
 }
@@ -376,6 +389,8 @@ static void take_piece(const struct wire_vh_piece *m)
 
 static void request(const struct wire_vh_request *m)
 {
+	if (m->has_now_ns)
+		world_set_time(m->now_ns);
 	runtime_request(m, pieces);
 	pieces = buf_of(NULL, 0);
 }
@@ -439,8 +454,12 @@ static void apply(const struct wire_vh_apply *m)
 		fail("cannot apply the leader's state changes: %s", strerror(-err));
 }
 
-static void lead(bool leader)
+static void lead(const struct wire_vh_lead *m)
 {
+	bool leader = m->leader;
+
+	if (m->has_now_ns)
+		world_set_time(m->now_ns);
 	runtime_lock();
 	vsched_lead(runtime.sched, leader);
 	observe_lead(leader);
@@ -477,6 +496,7 @@ static int handle(struct bytes msg)
 		struct wire_vh_apply apply;
 		struct wire_vh_return back;
 		struct wire_vh_secret secret;
+		struct wire_vh_revise revise;
 		struct wire_vh_piece piece;
 		struct wire_vh_audit audit;
 	} m;
@@ -487,7 +507,9 @@ static int handle(struct bytes msg)
 	if (h.type == WIRE_VH_BEGIN && !wire_vh_begin_body_decode(&h, &m.begin))
 		begin(&m.begin);
 	else if (h.type == WIRE_VH_SECRET && !wire_vh_secret_body_decode(&h, &m.secret))
-		random_secret(&m.secret);
+		stream_secret(&m.secret);
+	else if (h.type == WIRE_VH_REVISE && !wire_vh_revise_body_decode(&h, &m.revise))
+		rules_set(REVISION_STREAMS, m.revise.since);
 	else if (!runtime.service)
 		return -EPROTO;
 	else if (h.type == WIRE_VH_CHUNK && !wire_vh_chunk_body_decode(&h, &m.chunk))
@@ -507,7 +529,7 @@ static int handle(struct bytes msg)
 	else if (h.type == WIRE_VH_NOOP && !wire_vh_noop_body_decode(&h, &m.noop))
 		noop(m.noop.count);
 	else if (h.type == WIRE_VH_LEAD && !wire_vh_lead_body_decode(&h, &m.lead))
-		lead(m.lead.leader);
+		lead(&m.lead);
 	else if (h.type == WIRE_VH_STABLE && !wire_vh_stable_body_decode(&h, &m.stable))
 		runtime_stable(m.stable.count);
 	else if (h.type == WIRE_VH_SCHEDULE && !wire_vh_schedule_body_decode(&h, &m.schedule))

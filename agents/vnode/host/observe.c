@@ -4,6 +4,10 @@
  * operation that is not deterministic: the host that leads takes what its machine
  * has and says so (vh-decisions), the others wait for that. Replies rest on it as on
  * the decisions of LSA.
+ *
+ * Lazy initialisation makes some executions of a request observe more than others. Under
+ * revision 3 each source therefore has its own sequence of decisions, and a last decision marks
+ * the end of the thread, so that a follower does not wait for a value that the leader never took.
  */
 #include "runtime.h"
 
@@ -34,21 +38,50 @@ static void remove_at(struct observed **at)
 	free(o);
 }
 
-static bool take(const struct vn_thread *self, uint64_t *value)
+/* The name under which the thread's decisions about @source are in the log. */
+static uint64_t name_of(const struct vn_thread *self, enum observe_source source)
 {
-	for (struct observed **at = &first; *at; at = &(*at)->next) {
-		if ((*at)->thread != self->t.name || (*at)->request != self->t.request)
-			continue;
-		*value = (*at)->value;
-		remove_at(at);
-		return true;
-	}
-	return false;
+	return revised() ? vsched_mix(~self->t.name, source) : self->t.name;
 }
 
-bool observe(struct vn_thread *self, uint64_t *value)
+/* Return: the link to the oldest such decision, which is NULL if there is none. */
+static struct observed **find(const struct vn_thread *self, enum observe_source source)
 {
+	uint64_t name = name_of(self, source);
+	struct observed **at = &first;
+
+	while (*at && ((*at)->thread != name || (*at)->request != self->t.request))
+		at = &(*at)->next;
+	return at;
+}
+
+/* The lock is held. Return: false if the leader's thread has ended without such a decision. */
+static bool await_decision(const struct vn_thread *self, enum observe_source source,
+			   uint64_t *value)
+{
+	struct observed **at;
 	uint32_t seen;
+
+	while (!*(at = find(self, source))) {
+		if (*find(self, OBSERVE_END))
+			return false;
+		if (leading) {
+			runtime_decide(0, name_of(self, source), self->t.request, value);
+			return true;
+		}
+		seen = atomic_load(&news);
+		runtime_unlock();
+		runtime_wait_change(&news, seen);
+		runtime_lock();
+	}
+	*value = (*at)->value;
+	remove_at(at);
+	return true;
+}
+
+bool observe(struct vn_thread *self, enum observe_source source, uint64_t *value)
+{
+	bool decided;
 
 	if (self->solo || !(observing || self->request->flags & XOS_VNODE_NONDETERMINISTIC))
 		return false;
@@ -57,19 +90,18 @@ bool observe(struct vn_thread *self, uint64_t *value)
 		return true;
 	vn_inside++;
 	runtime_lock();
-	while (!take(self, value)) {
-		if (leading) {
-			runtime_decide(0, self->t.name, self->t.request, value);
-			break;
-		}
-		seen = atomic_load(&news);
-		runtime_unlock();
-		runtime_wait_change(&news, seen);
-		runtime_lock();
-	}
+	decided = await_decision(self, source, value);
 	runtime_unlock();
 	vn_inside--;
-	return true;
+	return decided;
+}
+
+void observe_end(struct vn_thread *self)
+{
+	uint64_t unused = 0;
+
+	if (revised())
+		observe(self, OBSERVE_END, &unused);
 }
 
 static void tell(void)

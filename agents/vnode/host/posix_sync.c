@@ -227,9 +227,11 @@ int pthread_once(pthread_once_t *control, void (*fn)(void))
 	if (__atomic_load_n(control, __ATOMIC_ACQUIRE) != ONCE_DONE) {
 		bool keyed = request_keyed(self->request);
 
-		self->initialising += keyed;
+		if (keyed)
+			initialiser_enter(self);
 		fn();
-		self->initialising -= keyed;
+		if (keyed)
+			initialiser_leave(self);
 		__atomic_store_n(control, ONCE_DONE, __ATOMIC_RELEASE);
 	}
 	return leave(self, o, 0);

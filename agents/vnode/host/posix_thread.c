@@ -16,6 +16,7 @@ static void child_left(void *arg)
 		runtime_die("a thread of request %llu (%s) ended with a mutex held",
 			    (unsigned long long)self->request->call.index,
 			    self->request->operation);
+	observe_end(self);
 	runtime_op(self, VOP_LOCK, self->door, NULL);
 	self->done = true;
 	runtime_op(self, VOP_BROADCAST, NULL, self->left);
@@ -151,13 +152,21 @@ static struct vn_thread *uncollected(struct vn_request *rq)
 	return c;
 }
 
+static void publish_joining(const struct vn_request *rq, bool joining)
+{
+	if (rq->slot)
+		atomic_store(&rq->slot->joining, joining);
+}
+
 void children_collect(struct vn_thread *self)
 {
 	struct vn_request *rq = self->request;
 	struct vn_thread *c;
 
 	while ((c = uncollected(rq))) {
+		publish_joining(rq, true);
 		await_child(self, c);
+		publish_joining(rq, false);
 		REAL(pthread_join, NULL)(c->real, NULL);
 		c->collected = true;
 	}
@@ -169,6 +178,7 @@ void children_collect(struct vn_thread *self)
 		vsched_mutex_free(runtime.sched, c->door);
 		vsched_cond_free(runtime.sched, c->left);
 		runtime_unlock();
+		streams_reset(&c->random);
 		free(c);
 	}
 }

@@ -2,11 +2,8 @@
 /*
  * Random numbers that are equal on all replicas.
  *
- * Each thread has a ChaCha20 stream. Its key is HMAC-SHA256, under the secret
- * of the group, of the thread's name and the request's log index and time. Where
- * the leader's machine decides (semi-active, hot), 64 bits from its kernel are
- * added. rand() and its relatives use a second, fast generator, so that srand()
- * has no effect on the first one.
+ * The cryptographic interfaces read the streams of stream.c. rand() and its relatives
+ * use a fast generator, so that srand() has no effect on the streams.
  *
  * Requests that were ordered before the group had a secret (revision 1) take
  * everything from the fast generator. That must not change: they are replayed.
@@ -14,146 +11,87 @@
 #include "runtime.h"
 
 #include <dlfcn.h>
-#include <nettle/hmac.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
 #include <unistd.h>
 
 #include <common/base/be.h>
-#include <common/wire/generated/vnode.h>
 
-static struct hmac_sha256_ctx secret;
-/* The secret applies after this log index; 0: from the start; UINT64_MAX: there is none. */
-static _Atomic uint64_t secret_since = UINT64_MAX;
-
-void random_secret(const struct wire_vh_secret *m)
+static void fast_start(struct vn_stream *s, uint64_t seed)
 {
-	hmac_sha256_set_key(&secret, m->secret.len, m->secret.data);
-	atomic_store(&secret_since, m->since);
+	s->seeded = true;
+	s->generation = vn_self->random.generation;
+	rng_seed(&s->fast, seed);
 }
 
-bool request_keyed(const struct vn_request *rq)
+/* A seed of the service also makes its libraries repeatable. A library seeds only itself. */
+static void fast_seed(const void *caller, uint64_t seed)
 {
-	uint64_t since = atomic_load(&secret_since);
+	struct vn_source source = stream_source(caller, VN_RAND, 0);
 
-	return rq->read || !since || rq->call.index > since;
-}
-
-unsigned int xos_vnode_revision(void)
-{
-	return !vn_self || request_keyed(vn_self->request) ? WIRE_VN_REVISION : 1;
-}
-
-static void machine_random(void *out, size_t len)
-{
-	if (REAL(getrandom, NULL)(out, len, 0) != (ssize_t)len)
-		runtime_die("getrandom() failed");
-}
-
-/* Return: false if the policy leaves no decision to the leader's machine. */
-static bool leader_seed(struct vn_thread *self, uint64_t *seed)
-{
-	machine_random(seed, sizeof(*seed));
-	return observe(self, seed);
-}
-
-static void derive_key(struct vn_thread *self, uint8_t *key)
-{
-	struct hmac_sha256_ctx mac = secret;
-	uint8_t input[4 * sizeof(uint64_t)];
-	uint64_t seed;
-
-	be64_store(input, self->t.name);
-	be64_store(input + 8, self->request->call.index);
-	be64_store(input + 16, self->request->time_ns);
-	be64_store(input + 24, leader_seed(self, &seed) ? seed : 0);
-	hmac_sha256_update(&mac, sizeof(input), input);
-	hmac_sha256_digest(&mac, CHACHA_KEY_SIZE, key);
-}
-
-static void stream_start(struct vn_thread *self)
-{
-	static const uint8_t nonce[CHACHA_NONCE_SIZE];
-	struct vn_random *r = &self->random;
-	uint8_t key[CHACHA_KEY_SIZE];
-
-	/* No other replica repeats a read. */
-	if (self->request->read)
-		machine_random(key, sizeof(key));
-	else
-		derive_key(self, key);
-	chacha_set_key(&r->stream, key);
-	chacha_set_nonce(&r->stream, nonce);
-	explicit_bzero(key, sizeof(key));
-	r->left = 0;
-	r->keyed = true;
-}
-
-static void stream_read(struct vn_thread *self, uint8_t *out, size_t len)
-{
-	static const uint8_t zeros[CHACHA_BLOCK_SIZE];
-	struct vn_random *r = &self->random;
-
-	if (!r->keyed)
-		stream_start(self);
-	for (size_t n; len; out += n, len -= n) {
-		if (!r->left) {
-			chacha_crypt(&r->stream, sizeof(r->block), r->block, zeros);
-			r->left = sizeof(r->block);
-		}
-		n = len < r->left ? len : r->left;
-		memcpy(out, r->block + sizeof(r->block) - r->left, n);
-		r->left -= n;
+	if (!source.library && !vn_self->initialising) {
+		vn_self->random.seed = seed;
+		vn_self->random.generation++;
 	}
+	fast_start(stream_of(source), seed);
 }
 
-static void fast_seed(struct vn_thread *self, uint64_t seed)
+static struct rng *fast(const void *caller)
 {
-	self->random.seeded = true;
-	rng_seed(&self->random.fast, seed);
-}
-
-static struct rng *fast(struct vn_thread *self)
-{
+	struct vn_stream *s = stream_of(stream_source(caller, VN_RAND, 0));
+	struct vn_random *r = &vn_self->random;
 	uint8_t bytes[sizeof(uint64_t)];
 	uint64_t seed;
 
-	if (self->random.seeded)
-		return &self->random.fast;
-	if (request_keyed(self->request)) {
-		stream_read(self, bytes, sizeof(bytes));
+	if (s->generation != r->generation)
+		fast_start(s, r->seed ^ s->nonce);
+	if (s->seeded)
+		return &s->fast;
+	if (request_keyed(vn_self->request)) {
+		stream_read(s, bytes, sizeof(bytes));
 		seed = be64_load(bytes);
-	} else if (!leader_seed(self, &seed)) {
-		seed = self->t.name ^ self->request->time_ns;
+	} else if (!stream_leader_seed(&seed)) {
+		seed = vn_self->t.name ^ vn_self->request->time_ns;
 	}
-	fast_seed(self, seed);
-	return &self->random.fast;
+	r->drawn = true;
+	fast_start(s, seed);
+	return &s->fast;
 }
 
-void random_fill(void *out, size_t len)
+void random_fill(struct vn_source source, void *out, size_t len)
 {
 	uint8_t *at = out;
 	uint64_t word = 0;
 
 	if (request_keyed(vn_self->request)) {
-		stream_read(vn_self, out, len);
+		stream_read(stream_of(source), out, len);
 		return;
 	}
 	for (size_t i = 0; i < len; i++) {
 		if (i % 8 == 0)
-			word = rng_next(fast(vn_self));
+			word = rng_next(fast(NULL));
 		at[i] = (uint8_t)(word >> 8 * (i % 8));
 	}
 }
 
-void random_seed_fill(void *out, size_t len)
+void random_seed_fill(const void *caller, void *out, size_t len)
 {
 	struct vn_request *rq = vn_self->request;
 
 	if (vn_self == &rq->main && request_keyed(rq))
 		rq->seeded = true;
-	random_fill(out, len);
+	random_fill(stream_source(caller, VN_GETRANDOM, len), out, len);
+}
+
+static uint32_t random_word(const void *caller)
+{
+	uint8_t bytes[sizeof(uint32_t)];
+
+	if (!request_keyed(vn_self->request))
+		return (uint32_t)rng_next(fast(caller));
+	random_fill(stream_source(caller, VN_ARC4RANDOM, sizeof(bytes)), bytes, sizeof(bytes));
+	return be32_load(bytes);
 }
 
 /* --- cryptographic interfaces ---------------------------------------------------------- */
@@ -162,7 +100,7 @@ ssize_t getrandom(void *out, size_t len, unsigned int flags)
 {
 	if (!vn_self)
 		return REAL(getrandom, NULL)(out, len, flags);
-	random_seed_fill(out, len);
+	random_seed_fill(CALLER, out, len);
 	return (ssize_t)len;
 }
 
@@ -170,28 +108,21 @@ int getentropy(void *out, size_t len)
 {
 	if (!vn_self)
 		return REAL(getentropy, NULL)(out, len);
-	random_seed_fill(out, len);
+	random_seed_fill(CALLER, out, len);
 	return 0;
 }
 
 void arc4random_buf(void *out, size_t len)
 {
 	if (vn_self)
-		random_fill(out, len);
+		random_fill(stream_source(CALLER, VN_ARC4RANDOM, len), out, len);
 	else
 		REAL(arc4random_buf, NULL)(out, len);
 }
 
 uint32_t arc4random(void)
 {
-	uint8_t bytes[sizeof(uint32_t)];
-
-	if (!vn_self)
-		return REAL(arc4random, NULL)();
-	if (!request_keyed(vn_self->request))
-		return (uint32_t)rng_next(fast(vn_self));
-	stream_read(vn_self, bytes, sizeof(bytes));
-	return be32_load(bytes);
+	return vn_self ? random_word(CALLER) : REAL(arc4random, NULL)();
 }
 
 uint32_t arc4random_uniform(uint32_t n)
@@ -203,10 +134,10 @@ uint32_t arc4random_uniform(uint32_t n)
 	if (!n)
 		return 0;
 	if (!request_keyed(vn_self->request))
-		return (uint32_t)rng_below(fast(vn_self), n);
+		return (uint32_t)rng_below(fast(CALLER), n);
 	/* Reject the 2^32 mod n lowest values, which would bias the result. */
 	do
-		value = arc4random();
+		value = random_word(CALLER);
 	while (value < -n % n);
 	return value % n;
 }
@@ -215,9 +146,10 @@ uint32_t arc4random_uniform(uint32_t n)
 unsigned int random_device(void *self) __asm__("_ZNSt13random_device9_M_getvalEv");
 unsigned int random_device(void *self)
 {
-	if (vn_self)
-		random_seed_fill(NULL, 0);
-	return arc4random();
+	if (!vn_self)
+		return REAL(arc4random, NULL)();
+	random_seed_fill(CALLER, NULL, 0);
+	return random_word(CALLER);
 }
 
 /* --- OpenSSL, whose generators have state that no snapshot carries ----------------------- */
@@ -236,7 +168,11 @@ static int openssl_bytes(unsigned char *out, int len)
 {
 	if (len < 0)
 		return 0;
-	arc4random_buf(out, (size_t)len);
+	/* The return address depends on whether RAND_bytes() was compiled with a tail call. */
+	if (vn_self)
+		random_fill(stream_source(NULL, VN_OPENSSL, (size_t)len), out, (size_t)len);
+	else
+		REAL(arc4random_buf, NULL)(out, (size_t)len);
 	return 1;
 }
 
@@ -269,26 +205,26 @@ void random_adopt_libraries(void *object)
 
 int rand(void)
 {
-	return vn_self ? (int)(rng_next(fast(vn_self)) >> 33) : REAL(rand, NULL)();
+	return vn_self ? (int)(rng_next(fast(CALLER)) >> 33) : REAL(rand, NULL)();
 }
 
 void srand(unsigned int seed)
 {
 	if (vn_self)
-		fast_seed(vn_self, seed);
+		fast_seed(CALLER, seed);
 	else
 		REAL(srand, NULL)(seed);
 }
 
 long random(void)
 {
-	return vn_self ? (long)(rng_next(fast(vn_self)) >> 33) : REAL(random, NULL)();
+	return vn_self ? (long)(rng_next(fast(CALLER)) >> 33) : REAL(random, NULL)();
 }
 
 void srandom(unsigned int seed)
 {
 	if (vn_self)
-		fast_seed(vn_self, seed);
+		fast_seed(CALLER, seed);
 	else
 		REAL(srandom, NULL)(seed);
 }
@@ -297,23 +233,23 @@ double drand48(void)
 {
 	if (!vn_self)
 		return REAL(drand48, NULL)();
-	return (double)(rng_next(fast(vn_self)) >> 11) / (double)(1ULL << 53);
+	return (double)(rng_next(fast(CALLER)) >> 11) / (double)(1ULL << 53);
 }
 
 long lrand48(void)
 {
-	return vn_self ? (long)(rng_next(fast(vn_self)) >> 33) : REAL(lrand48, NULL)();
+	return vn_self ? (long)(rng_next(fast(CALLER)) >> 33) : REAL(lrand48, NULL)();
 }
 
 long mrand48(void)
 {
-	return vn_self ? (int32_t)(rng_next(fast(vn_self)) >> 32) : REAL(mrand48, NULL)();
+	return vn_self ? (int32_t)(rng_next(fast(CALLER)) >> 32) : REAL(mrand48, NULL)();
 }
 
 void srand48(long seed)
 {
 	if (vn_self)
-		fast_seed(vn_self, (uint64_t)seed);
+		fast_seed(CALLER, (uint64_t)seed);
 	else
 		REAL(srand48, NULL)(seed);
 }

@@ -95,6 +95,7 @@ void vn_thread_init(struct vn_thread *th, struct vn_request *rq, uint64_t name)
 
 void request_free(struct vn_request *rq)
 {
+	streams_reset(&rq->main.random);
 	free(rq->http);
 	free(rq->long_args);
 	free(rq->reply);
@@ -216,6 +217,7 @@ static void finish(struct worker *w, struct vn_request *rq)
 		runtime_die("request %llu (%s) ended with a mutex held",
 			    (unsigned long long)rq->call.index, rq->operation);
 	http_finish(rq);
+	observe_end(self);
 	profile_end(self);
 	runtime_lock();
 	self->t.op = VOP_END;
@@ -717,7 +719,7 @@ void runtime_solo_rewind(enum vn_phase phase)
 	if (!request_keyed(vn_self->request))
 		return;
 	vn_self->t.name = vsched_mix(NAME_OF_SOLO, phase);
-	vn_self->random = (struct vn_random){ .keyed = false };
+	streams_reset(&vn_self->random);
 }
 
 int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg)
@@ -734,6 +736,7 @@ int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg)
 	xassert(!REAL(pthread_create, NULL)(&thread, NULL, solo_main, s));
 	REAL(pthread_join, NULL)(thread, NULL);
 	result = s->result;
+	streams_reset(&s->rq.main.random);
 	free(s);
 	return result;
 }

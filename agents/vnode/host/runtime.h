@@ -12,7 +12,6 @@
 #ifndef _XOS_VNHOST_RUNTIME_H
 #define _XOS_VNHOST_RUNTIME_H
 
-#include <nettle/chacha.h>
 #include <pthread.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -21,11 +20,13 @@
 #include <stdint.h>
 #include <time.h>
 
-#include <common/base/rng.h>
 #include <libxos/xos_vnode.h>
 #include <vnode/container/progress.h>
+#include <vnode/container/revision.h>
 #include <vnode/sched/sched.h>
 #include <common/wire/generated/vnhost.h>
+
+#include "stream.h"
 
 /* First versions of the service interface with changes and apply, and with HTTP. */
 #define ABI_CHANGES 3
@@ -40,24 +41,6 @@ struct vn_call;
 struct vn_http;
 
 /**
- * struct vn_random - the random number generators of a thread; see random.c
- * @stream: the cryptographic one
- * @block: its latest output
- * @left: unused bytes at the end of @block
- * @keyed: @stream has its key
- * @fast: the one behind rand()
- * @seeded: @fast has its seed
- */
-struct vn_random {
-	struct chacha_ctx stream;
-	uint8_t block[CHACHA_BLOCK_SIZE];
-	size_t left;
-	bool keyed;
-	struct rng fast;
-	bool seeded;
-};
-
-/**
  * struct vn_thread - a thread of a request
  * @t: the scheduler's record
  * @go: futex: 1 when it may run
@@ -67,6 +50,9 @@ struct vn_random {
  * @fn: what a child runs
  * @arg: its argument
  * @now_ns: its clock
+ * @readings: how often it has read the clock
+ * @outer_ns: @now_ns when it entered the outermost one-time initialiser
+ * @outer_readings: @readings at that moment
  * @delay_ns: length of the wait that it begins
  * @call: what it asks of another virtual node, NULL when it waits for a time
  * @random: its random numbers
@@ -91,6 +77,9 @@ struct vn_thread {
 	void *(*fn)(void *arg);
 	void *arg;
 	uint64_t now_ns;
+	uint64_t readings;
+	uint64_t outer_ns;
+	uint64_t outer_readings;
 	uint64_t delay_ns;
 	struct vn_call *call;
 	struct vn_random random;
@@ -174,6 +163,8 @@ struct vn_request {
  * @state: its state
  * @config: text that it is started with
  * @memory_max: bytes that a request may allocate, 0: any number
+ * @fresh_entropy: random bytes come from the kernel
+ * @other_machine: report other hardware than the real one
  * @progress: shared memory
  * @requests: requests under way
  * @lock: futex lock of the scheduler and of the tables
@@ -184,6 +175,8 @@ struct runtime {
 	void *state;
 	char config[WIRE_VH_CONFIG_MAX + 1];
 	uint64_t memory_max;
+	bool fresh_entropy;
+	bool other_machine;
 	struct progress *progress;
 	_Atomic uint32_t requests;
 	_Atomic uint32_t lock;
@@ -351,7 +344,7 @@ long blocking_futex(const long *args);
 void blocking_check_read(int fd);
 
 /* A system call of the service, replaced if its result is the machine's. Return: as above. */
-long syscall_emulate(long number, const long *args);
+long syscall_emulate(const void *caller, long number, const long *args);
 
 /* --- cpu.c: instructions of the service; these do nothing except on x86-64 ------------ */
 
@@ -360,6 +353,9 @@ void cpu_hide_random(bool hide);
 
 /* Trap the system call instructions in the file that contains @symbol. */
 void cpu_trap_syscalls(const void *symbol);
+
+/* The same for the libraries that were loaded after that file and call futex by an instruction. */
+void cpu_trap_libraries(const void *symbol);
 
 /* Return: true if the signal was one of these traps and has been handled. */
 bool cpu_trapped(int signo, const siginfo_t *info, void *context);
@@ -381,19 +377,44 @@ void crash_report(const char *text);
 void crash_stack(void *memory, size_t size);
 void crash_stack_end(const void *memory);
 
+/* --- rules.c ------------------------------------------------------------------------- */
+
+/* @revision applies after log index @since; 0: also to start, restore and snapshot. */
+void rules_set(enum vnode_revision revision, uint64_t since);
+
+/* Does this revision, or a later one, apply to the request? NULL stands for start. */
+bool rules_apply(const struct vn_request *rq, enum vnode_revision revision);
+
+static inline bool request_keyed(const struct vn_request *rq)
+{
+	return rules_apply(rq, REVISION_SECRET);
+}
+
+/* Does the calling thread work for the service, under revision 3? */
+static inline bool revised(void)
+{
+	return vn_self && rules_apply(vn_self->request, REVISION_STREAMS);
+}
+
+/* The calling thread enters or leaves a one-time initialiser. */
+void initialiser_enter(struct vn_thread *self);
+void initialiser_leave(struct vn_thread *self);
+
+/* --- posix_world.c, machine.c -------------------------------------------------------- */
+
+/* The current time of the group, from which this host decides clock readings. */
+void world_set_time(uint64_t now_ns);
+
+/* Is the file hidden because the host pretends to be another machine? Sets errno if so. */
+bool machine_hides(const char *path);
+
 /* --- random.c ------------------------------------------------------------------------ */
 
-/* Take the secret of the group; at most once. */
-void random_secret(const struct wire_vh_secret *m);
-
-/* Does the secret apply to the request, and with it revision 2 of the execution rules? */
-bool request_keyed(const struct vn_request *rq);
-
 /* Random bytes for the calling thread, which works for the service. */
-void random_fill(void *out, size_t len);
+void random_fill(struct vn_source source, void *out, size_t len);
 
 /* The same, for interfaces with which libraries seed thread-local generators. */
-void random_seed_fill(void *out, size_t len);
+void random_seed_fill(const void *caller, void *out, size_t len);
 
 /* Make the libraries that are loaded by now draw from random_fill() instead of their own state. */
 void random_adopt_libraries(void *object);
@@ -434,14 +455,21 @@ void calls_over(uint64_t request);
 
 /* --- what the leader's machine decides (semi-active) ------------------------------ */
 
+/** enum observe_source - what a decision is about; the numbers are in the log */
+enum observe_source { OBSERVE_END, OBSERVE_SEED, OBSERVE_WALL_CLOCK, OBSERVE_OTHER_CLOCK };
+
 /**
  * observe() - what the calling thread sees of the machine
  * @self: calling thread
+ * @source: which clock, or OBSERVE_SEED
  * @value: what it would see here; replaced by what the leader decided
  *
  * Return: false: this policy has no such decisions, nor the operation; the value was not used.
  */
-bool observe(struct vn_thread *self, uint64_t *value);
+bool observe(struct vn_thread *self, enum observe_source source, uint64_t *value);
+
+/* The calling thread is about to end, and observes nothing more. */
+void observe_end(struct vn_thread *self);
 
 /* A decision of the log, the end of a request, the policy, and who decides; the lock is held. */
 void observe_value(uint64_t thread, uint64_t request, uint64_t value);

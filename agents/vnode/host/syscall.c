@@ -5,9 +5,9 @@
 #include <errno.h>
 #include <sched.h>
 #include <stdarg.h>
-#include <sys/random.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #define ARGS_MAX 6
@@ -32,15 +32,28 @@ static long with_errno(long result)
 	return result == -1 ? -errno : result;
 }
 
-long syscall_emulate(long number, const long *a)
+long syscall_emulate(const void *caller, long number, const long *a)
 {
 	switch (replaced() ? number : -1) {
 	case SYS_futex:
 		return blocking_futex(a);
 	case SYS_getrandom:
-		return getrandom((void *)a[0], (size_t)a[1], (unsigned int)a[2]);
+		random_seed_fill(caller, (void *)a[0], (size_t)a[1]);
+		return a[1];
 	case SYS_getpid:
 		return getpid();
+	case SYS_getppid:
+		return getppid();
+	case SYS_getuid:
+		return getuid();
+	case SYS_geteuid:
+		return geteuid();
+	case SYS_getgid:
+		return getgid();
+	case SYS_getegid:
+		return getegid();
+	case SYS_uname:
+		return with_errno(uname((struct utsname *)a[0]));
 	case SYS_gettid:
 		return gettid();
 	case SYS_clock_gettime:
@@ -73,7 +86,7 @@ long syscall(long number, ...)
 	for (int i = 0; i < ARGS_MAX; i++)
 		args[i] = va_arg(list, long);
 	va_end(list);
-	result = syscall_emulate(number, args);
+	result = syscall_emulate(CALLER, number, args);
 	/* The kernel's error numbers are -4095 to -1. */
 	if (result >= 0 || result < -4095) {
 		errno = before;

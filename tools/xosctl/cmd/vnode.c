@@ -32,6 +32,10 @@ static const char *const result_texts[] = {
 	"the operation is not declared read-only; not executed",
 };
 
+static const char start_draws_warning[] =
+	"the service draws random bytes in start, and gets the same ones after every restart and"
+	" failover; if they seed a generator of keys, use policy hot with entropy fresh";
+
 static void print_members(const struct wire_addr_list *members)
 {
 	struct xos_addr addr;
@@ -83,7 +87,15 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 	print_bool(PRINT_JSON, "keyed", NULL, m.keyed);
 	if (!m.keyed && m.service.len)
 		print_text("%s", "  random-numbers predictable");
+	if (m.has_revision)
+		print_uint(PRINT_JSON, "revision", NULL, m.revision);
+	print_string(m.fresh_entropy ? PRINT_ANY : PRINT_JSON, "entropy", "  entropy %s",
+		     m.fresh_entropy ? "fresh" : "fixed");
 	print_members(&m.members);
+	if (m.start_draws) {
+		print_break();
+		print_string(PRINT_ANY, "warning", "warning: %s", start_draws_warning);
+	}
 	if (m.failure.len) {
 		print_break();
 		print_string(PRINT_ANY, "failure", "failure: %s",
@@ -152,6 +164,16 @@ static int take_scheduler(struct args *args, uint32_t *out)
 		return fail(EXIT_SYNTAX, "scheduler: seq, sat, mat, lsa, pds or ord is expected");
 	*out = (uint32_t)kind;
 	return EXIT_OK;
+}
+
+static int take_entropy(struct args *args, bool *fresh)
+{
+	const char *word = args_next(args);
+
+	*fresh = word && !strcmp(word, "fresh");
+	if (*fresh || (word && !strcmp(word, "fixed")))
+		return EXIT_OK;
+	return fail(EXIT_SYNTAX, "entropy: fixed or fresh is expected");
 }
 
 struct members {
@@ -230,6 +252,8 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 			status = args_uint(args, "time-max", 86400000, &time_ms);
 		} else if (args_match(args, "memory-max")) {
 			status = args_uint(args, "memory-max", MEMORY_MIB_MAX, &memory);
+		} else if (args_match(args, "entropy")) {
+			status = take_entropy(args, &a->fresh_entropy);
 		} else if (args_match(args, "nowait")) {
 			*wait = false;
 		} else if (args_match(args, "vip")) {
@@ -247,13 +271,27 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 	return status;
 }
 
+static int created_item(void *reported, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_created m;
+
+	if (wire_vctl_created_decode(msg, &m))
+		return -EPROTO;
+	*(bool *)reported = true;
+	if (m.start_draws)
+		fprintf(stderr, "xosctl: warning: %s\n", start_draws_warning);
+	return 0;
+}
+
 static int vnode_create_cmd(struct args *args)
 {
 	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
-				      .has_wait_ms = true };
+				      .has_wait_ms = true,
+				      .report = true };
 	struct buf b = agent_buffer();
 	struct members members = { .n = 0 };
 	int status = take_name(args, &m.about.name), err;
+	bool reported = false;
 	struct client *c;
 
 	if (status == EXIT_OK)
@@ -268,7 +306,11 @@ static int vnode_create_cmd(struct args *args)
 	m.wait_ms = xosctl.timeout_ms / 3 * 2;
 	if (wire_vctl_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
-	err = client_call(c, buf_bytes(&b), NULL, NULL);
+	err = client_call(c, buf_bytes(&b), created_item, &reported);
+	if ((!err || err == -EINPROGRESS) && m.about.fresh_entropy && !reported)
+		return fail(EXIT_REFUSED,
+			    "this vnoded is too old for entropy fresh and created the virtual node"
+			    " without it; upgrade, then run 'xosctl vnode entropy NAME fresh'");
 	if (err != -EINPROGRESS)
 		return agent_verdict(c, err);
 	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show'\n",
@@ -418,6 +460,24 @@ static int switch_cmd(struct args *args, bool policy)
 	status = AGENT_REQUEST(AGENT_VNODED, vctl_switch, reply_item, &m, .name = name,
 			       .policy = value, .has_policy = policy, .scheduler = value,
 			       .has_scheduler = !policy);
+	return judge(status, &m);
+}
+
+static int entropy_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	bool fresh = false;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = take_entropy(args, &fresh);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_entropy, reply_item, &m, .name = name,
+			       .fresh = fresh);
 	return judge(status, &m);
 }
 
@@ -622,7 +682,8 @@ static const struct command vnode_commands[] = {
 	{ "show", "", "list the virtual nodes that have a replica here", vnode_show },
 	{ "create",
 	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
-	  " [ time-max MS ] [ memory-max MIB ] [ nowait ] { members ADDRESS... | vip ADDRESS }",
+	  " [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]"
+	  " { members ADDRESS... | vip ADDRESS }",
 	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
 	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
 	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },
@@ -652,6 +713,8 @@ static const struct command vnode_commands[] = {
 	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },
 	{ "delete", "NAME [ here ]", "permanently delete all its replicas, or only the local one",
 	  delete_cmd },
+	{ "entropy", "NAME fixed|fresh",
+	  "give start the same random bytes each time, or new ones (policy hot)", entropy_cmd },
 	{ 0 },
 };
 

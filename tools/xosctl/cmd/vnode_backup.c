@@ -15,8 +15,8 @@
 #include "backup.h"
 #include "stream.h"
 
-/* Version 2 may contain the group's secret, which a reader of version 1 would ignore. */
-#define VERSION	  2
+/* Older readers would ignore the group's secret (version 2), or its revision and entropy (3). */
+#define VERSION	  3
 #define HEADER	  16
 #define SUM_LEN	  4
 /* How often is asked again for what is not there yet, and how often at most. */

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * "xosctl vnode check": is a service deterministic? Three local hosts execute the same requests.
- * The third is restarted from its own snapshot between them, which reveals state that the
- * snapshot omits. Replies, digests and the whole state are compared after each request.
+ * The second pretends to be another machine. The third is restarted from its own snapshot between
+ * the requests, which reveals state that the snapshot omits.
+ * Replies, digests and the whole state are compared after each request.
  */
 #include "cmd.h"
 
@@ -59,6 +60,13 @@ static const char *const advice[HOSTS] = {
 	[RESTARTED] = ("the snapshot omits state, perhaps a library's, or writes equal states "
 		       "differently; complete it, or provide a fingerprint function"),
 };
+
+static const char needs_fresh[] =
+	"start draws random bytes: create the virtual node with 'policy hot entropy fresh',"
+	" or a generator that they seed repeats its output after a failover";
+static const char may_need_fresh[] =
+	"start draws random bytes, the same each time; if they seed a generator that these requests"
+	" did not use, create the virtual node with 'policy hot entropy fresh'";
 
 static struct bytes operation_of(const char *line)
 {
@@ -145,6 +153,8 @@ static int run(struct check *c)
 static int report(const struct check *c)
 {
 	bool good = !*c->finding, fix = c->advice == advice[REFERENCE];
+	bool draws = c->host[REFERENCE].start_draws || c->host[RESTARTED].start_draws;
+	bool fresh = draws && !good && !fix;
 
 	print_open_object(NULL);
 	print_text("%s", good ? "deterministic" : "not deterministic");
@@ -153,11 +163,16 @@ static int report(const struct check *c)
 	print_uint(PRINT_ANY, "requests", "  requests %s", c->executed);
 	print_uint(PRINT_ANY, "rejected", "  rejected %s", c->rejected);
 	print_uint(PRINT_ANY, "restarts", "  restarts %s", c->restarts);
+	print_string(PRINT_JSON, "entropy", NULL, fresh ? "fresh" : "fixed");
 	if (!good) {
 		print_break();
 		print_string(PRINT_ANY, "finding", "%s", c->finding);
 		print_break();
 		print_string(PRINT_ANY, "advice", "%s", c->advice);
+	}
+	if (draws) {
+		print_break();
+		print_string(PRINT_ANY, "warning", "%s", fresh ? needs_fresh : may_need_fresh);
 	}
 	print_close_object();
 	print_nl();
@@ -239,6 +254,7 @@ static int check_service(struct check *c, const char *requests)
 		return fail(EXIT_REFUSED, "getrandom: %s", strerror(errno));
 	for (int i = 0; i < HOSTS; i++) {
 		c->host[i].follower = i != REFERENCE;
+		c->host[i].other_machine = i == TWIN;
 		if (!local_start(&c->host[i], &c->service))
 			return fail(EXIT_REFUSED, "%s", c->host[i].error);
 	}

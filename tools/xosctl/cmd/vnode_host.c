@@ -11,6 +11,7 @@
 #include <common/base/crc32c.h>
 #include <common/wire/generated/vnode.h>
 #include <vnode/sched/sched.h>
+#include <vnoded/blocked.h>
 
 #include "xosctl.h"
 
@@ -43,13 +44,28 @@ static bool tell(struct local_host *h, const struct wire_msg *msg, const void *m
 
 #define TELL(h, msg, ...) tell((h), &wire_##msg##_msg, &(struct wire_##msg){ __VA_ARGS__ })
 
+static bool timed_out(struct local_host *h)
+{
+	/* Requests run one at a time, so each gets the first slot. */
+	const struct progress_slot *slot = h->process.progress->slot;
+	bool computing = slot->index && slot->computing;
+	const char *call = blocked_call(h->process.pid, computing ? (pid_t)slot->tid : 0);
+
+	if (!*call)
+		return broken(h, slot->joining ? PROGRESS_JOINING :
+						 "the service does not finish in time (see -w)");
+	snprintf(h->error, sizeof(h->error), "the service blocks in %s; " PROGRESS_BLOCKED_ADVICE,
+		 call);
+	return false;
+}
+
 static bool read_exactly(struct local_host *h, uint8_t *at, size_t len)
 {
 	struct pollfd p = { .fd = h->process.fd, .events = POLLIN };
 
 	for (ssize_t n; len; at += n, len -= (size_t)n) {
 		if (poll(&p, 1, (int)xosctl.timeout_ms) <= 0)
-			return broken(h, "the service does not finish in time (see -w)");
+			return timed_out(h);
 		n = read(p.fd, at, len);
 		if (n <= 0)
 			return broken(h, "the service has crashed");
@@ -99,8 +115,10 @@ static bool begin(struct local_host *h, const struct local_service *s, bool rest
 		return false;
 	}
 	return TELL(h, vh_secret, .secret = bytes_of(s->secret, sizeof(s->secret))) &&
+	       TELL(h, vh_revise, .since = 0) &&
 	       TELL(h, vh_begin, .path = bytes_str(s->path), .config = bytes_str(s->config),
-		    .scheduler = VSCHED_SAT, .restore = restore, .leader = !h->follower);
+		    .scheduler = VSCHED_SAT, .restore = restore, .leader = !h->follower,
+		    .other_machine = h->other_machine);
 }
 
 static bool await_ready(struct local_host *h)
@@ -112,6 +130,7 @@ static bool await_ready(struct local_host *h)
 
 	if (wire_vh_ready_decode(receive(h, &header), &m))
 		return false;
+	h->start_draws = m.start_draws;
 	for (h->operation_count = 0; wire_vh_operation_list_next(&m.operations, &pos, &o);) {
 		h->read_only[h->operation_count] = o.read_only;
 		snprintf(h->operations[h->operation_count++], sizeof(*h->operations), "%.*s",

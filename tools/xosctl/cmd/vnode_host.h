@@ -26,6 +26,8 @@ struct local_service {
  * struct local_host - a host
  * @process: its process
  * @follower: it follows the decisions of another host, and its output is discarded
+ * @other_machine: it pretends to run on other hardware
+ * @start_draws: the service drew random bytes while it started
  * @operations: what the service declares
  * @read_only: for each of them
  * @operation_count: how many
@@ -35,6 +37,8 @@ struct local_service {
 struct local_host {
 	struct process process;
 	bool follower;
+	bool other_machine;
+	bool start_draws;
 	char operations[WIRE_VH_OPERATIONS_MAX][WIRE_VH_OP_MAX + 1];
 	bool read_only[WIRE_VH_OPERATIONS_MAX];
 	uint32_t operation_count;

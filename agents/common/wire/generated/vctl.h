@@ -85,7 +85,7 @@ extern const struct wire_set wire_vctl_show_set;
  * @failure: What crashed last or why it does not run (at most 256 bytes, UTF-8)
  * @members: Where the vnoded of its replicas listen (at most 16 elements)
  * @keyed: The group has a secret for its random numbers
- * @revision: The vn-revision that applies to new requests
+ * @revision: The revision of the execution rules that applies to new requests
  * @fresh_entropy: As in vn-about
  * @start_draws: As in vh-ready
  * @has_leader_addr: is @leader_addr there?

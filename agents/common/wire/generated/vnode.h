@@ -24,11 +24,17 @@
 #define WIRE_VN_MEMBERS_MAX 7
 
 /*
- * Revision of the execution rules that this version implements. Revision 1 is implied
- * where none is sent. Revision 2 applies to the requests of a group that are ordered
- * after its secret, revision 3 to those after a vn-revise.
+ * First revision of the execution rules that agents announce. Revision 1 is implied where
+ * none is sent. Revision 2 applies to the requests of a group that are ordered after its
+ * secret.
  */
 #define WIRE_VN_REVISION 2
+
+/*
+ * Latest revision that this version implements. Revision 3 applies to the requests after
+ * a vn-revise.
+ */
+#define WIRE_VN_REVISION_MAX 3
 
 /**
  * enum wire_vn_policy - Which replicas do the work
@@ -428,7 +434,7 @@ extern const struct wire_set wire_vn_ask_set;
  * struct wire_vn_offer - A vnoded will take part
  * @group: Identity of the group
  * @tag: Identity of its replica; 0: it will not
- * @revision: The vn-revision of the sender
+ * @revision: The vn-revision-max of the sender
  * @has_revision: is @revision there?
  */
 struct wire_vn_offer {
@@ -447,7 +453,7 @@ extern const struct wire_set wire_vn_offer_set;
  * @group: Identity of the group
  * @about: What it is
  * @members: Its replicas (at most 7 elements)
- * @revision: The lowest vn-revision among the members
+ * @revision: The lowest vn-revision-max among the members
  * @has_revision: is @revision there?
  */
 struct wire_vn_found {
@@ -583,7 +589,7 @@ extern const struct wire_set wire_vn_join_set;
  * @group: Identity of the group
  * @tag: Identity of the replica
  * @error: 0 or an errno
- * @revision: The vn-revision of the sender
+ * @revision: The vn-revision-max of the sender
  * @has_revision: is @revision there?
  */
 struct wire_vn_joined {
@@ -798,7 +804,7 @@ extern const struct wire_set wire_vn_probe_set;
 /**
  * struct wire_vn_probed - The revision of a member
  * @group: Identity of the group
- * @revision: The vn-revision of the sender
+ * @revision: The vn-revision-max of the sender
  * @started: The service has started here, or the policy runs none here
  * @failure: Why the service does not start (at most 256 bytes, UTF-8)
  * @start_draws: As in vh-ready
@@ -941,7 +947,7 @@ extern const struct wire_set wire_vn_lost_set;
 /**
  * struct wire_vn_revise - Entry - later requests follow this revision of the execution
  *   rules
- * @revision: A vn-revision that all members implement
+ * @revision: A revision of the execution rules that all members implement
  */
 struct wire_vn_revise {
 	uint32_t revision;

@@ -92,7 +92,7 @@ static const struct env_ops env_ops = {
 	.log = env_line,
 };
 
-static void pass(uint64_t ns)
+static inline void pass(uint64_t ns)
 {
 	timers_pass(&w.timers, &w.now_ns, ns);
 }

@@ -138,6 +138,10 @@ build_service() { # name, libraries...
 	cc -Wall -shared -fPIC -I"$top/agents/libxos" -o "$XOS_VNODE_SERVICES/$1.so" \
 		"$top/tools/testing/host/lib/$1.c" "${@:2}" || bail "$1.c does not compile"
 }
+build_lazy_service() {
+	build_service lazy-library
+	build_service vn-lazy -fopenmp "$XOS_VNODE_SERVICES/lazy-library.so" -ljansson -luuid -lnettle
+}
 # Send a request exactly once, repeating it while its outcome is unknown; print the reply or the error.
 declare -A sessions
 once() { # node, virtual node, operation and arguments...

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """vnode_secret.py FILE HEX: print the secret in FILE from which start() draws HEX.
 
-This is a second implementation of the key derivation in agents/vnode/host/random.c,
+This is a second implementation of the key derivation in agents/vnode/host/stream.c,
 which must never change: logs are replayed with it.
 """
 import hmac
@@ -9,6 +9,8 @@ import struct
 import sys
 
 MASK32, MASK64 = 2**32 - 1, 2**64 - 1
+# The source: the service's own file, getrandom(), outside of initialisers, 16 bytes.
+NONCE = struct.pack(">IBBH", 0, 1, 0, 16)
 QUARTER_ROUNDS = [(0, 4, 8, 12), (1, 5, 9, 13), (2, 6, 10, 14), (3, 7, 11, 15),
                   (0, 5, 10, 15), (1, 6, 11, 12), (2, 7, 8, 13), (3, 4, 9, 14)]
 
@@ -21,7 +23,7 @@ def mix(a: int, b: int) -> int:
 
 
 def chacha20_block(key: bytes) -> bytes:
-    start = struct.unpack("<16I", b"expand 32-byte k" + key + bytes(16))
+    start = struct.unpack("<16I", b"expand 32-byte k" + key + bytes(8) + NONCE)
     x = list(start)
     for a, b, c, d in QUARTER_ROUNDS * 10:
         for total, add, out, bits in (a, b, d, 16), (c, d, b, 12), (a, b, d, 8), (c, d, b, 7):

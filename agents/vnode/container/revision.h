@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Revisions of the execution rules, shared by the container and the host. */
+#ifndef _XOS_VNODE_REVISION_H
+#define _XOS_VNODE_REVISION_H
+
+/**
+ * enum vnode_revision - the rules of a revision never change, because logs replay with them
+ * @REVISION_FIRST: release 0.1.0; random numbers are predictable
+ * @REVISION_SECRET: release 0.2.0; each thread has one stream, keyed by the secret of the group
+ * @REVISION_STREAMS: each source has its own stream, and reading a clock does not advance it
+ */
+enum vnode_revision {
+	REVISION_FIRST = 1,
+	REVISION_SECRET,
+	REVISION_STREAMS,
+};
+
+#endif

@@ -1,0 +1,54 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A generator that is seeded in start() is reported, and never repeats a key with fresh entropy.
+
+. "$(dirname "$0")/../selftests/xos/lib.sh"
+
+NODES=3 NET=142 adds=0 XOS_VNODE_SERVICES=$XOS_TMP/services
+. "$(dirname "$0")/lib/vnode.sh"
+build_lazy_service
+for i in 1 2 3; do start $i; done
+
+run_fail_with 'policy hot entropy fresh' "check recommends fresh entropy" \
+	"$bin/xosctl" -w 120000 vnode check "$d/services/vn-lazy.so" config seed requests <(echo generator)
+# shellcheck disable=SC2086
+found() { ctl 1 -w 120000 vnode create "$1" service vn-lazy.so "${@:2}" members $members; }
+for policy in active semi-active warm cold; do
+	run_fail_with 'needs the policy hot' "which $policy cannot have" found bad policy $policy entropy fresh
+done
+is "$(found plain) $(field 1 plain warning)" " null" "no warning if start draws nothing"
+is "$(found fresh config seed policy hot entropy fresh) $(field 1 fresh warning)" " null" "or has fresh entropy"
+matches "$(found later config seed)" 'warning: .*random bytes in start' "otherwise create warns"
+matches "$(ctl 2 vnode show)" 'warning: .*random bytes in start' "and so does show"
+
+keys() { for name in fresh later; do once "$1" $name generator; done >>"$d/keys"; }
+shows() { [ "$(field 1 later "$1")" = "$2" ]; }
+for name in fresh later; do wait_until 60 open_session $name; done
+keys 1
+run_fail_with 'needs the policy hot' "an active service cannot switch to it" ctl 1 vnode entropy later fresh
+wait_until 60 ctl 1 vnode policy later hot >"$d/out"
+run_ok "a hot one can" wait_until 60 ctl 1 vnode entropy later fresh
+run_ok "and the warning ends" wait_until 60 shows warning null
+run_fail_with 'entropy fixed' "it cannot leave the policy hot then" ctl 1 vnode policy later active
+keys 1
+for group in fresh later; do
+	leader=$(await_leader $group)
+	crash_nodes "$leader"
+	keys $((leader % 3 + 1))
+	start "$leader"
+done
+read_all fresh get >"$d/out"
+for i in 1 2 3; do wait_until 60 ctl $i vnode snapshot fresh >"$d/out"; done
+for _ in 1 2; do
+	state=$(read_all later get)
+	crash_nodes 1 2 3
+	for i in 1 2 3; do start $i; done
+	is "$(read_all later get)" "$state" "the log replays across the switch"
+	keys 1
+done
+is "$(grep -xE '[0-9]+' "$d/keys" | sort -u | wc -l)" 12 "no key repeats after failovers and restarts"
+run_ok "the service can return to fixed entropy" wait_until 60 ctl 1 vnode entropy later fixed
+run_ok "and to another policy" wait_until 60 ctl 1 vnode policy later active
+run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
+done_testing
