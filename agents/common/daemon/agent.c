@@ -184,6 +184,7 @@ static void store_synced(void *ctx)
 		store_sqlite_poll(a->store);
 	}
 	if (failed) {
+		disk_watch_log_error(&a->watch);
 		log_say(ENV_ERR, "the store failed; stopping");
 		env_uv_stop(a->env, 1);
 	}

@@ -83,12 +83,26 @@ static void report_conversion(struct disk_watch *w)
 	w->space = now;
 }
 
+void disk_watch_log_error(struct disk_watch *w)
+{
+	char reason[STORE_REASON_MAX];
+	bool found = (w->disk && store_disk_error(w->disk, reason)) ||
+		     (w->log && store_log_file_error(w->log, reason)) ||
+		     (w->sqlite && store_sqlite_error(w->sqlite, reason));
+
+	if (!found || !strcmp(reason, w->error))
+		return;
+	memcpy(w->error, reason, sizeof(reason));
+	log_say(ENV_ERR, "store: %s", reason);
+}
+
 static void poll_disk(void *ctx)
 {
 	struct disk_watch *w = ctx;
 	uint32_t stalled = poll_stalled(w);
 	int full = poll_full(w);
 
+	disk_watch_log_error(w);
 	report_full(w, full);
 	report_stalled(w, stalled);
 	if (w->disk)
@@ -108,7 +122,9 @@ void disk_watch_start(struct disk_watch *w, struct env *env, const char *directo
 
 void disk_watch_stop(struct disk_watch *w)
 {
-	if (w->env)
-		env_timer_cancel(w->env, &w->timer);
+	if (!w->env)
+		return;
+	disk_watch_log_error(w);
+	env_timer_cancel(w->env, &w->timer);
 	w->env = NULL;
 }

@@ -22,6 +22,7 @@
  * @directory: private: named in reports
  * @timer: private
  * @space: private: of @disk at the last poll
+ * @error: private: the last one that was logged
  */
 struct disk_watch {
 	struct store_disk *disk;
@@ -33,6 +34,7 @@ struct disk_watch {
 	const char *directory;
 	struct env_timer timer;
 	struct store_sqlite_space space;
+	char error[STORE_REASON_MAX];
 };
 
 /**
@@ -42,6 +44,9 @@ struct disk_watch {
  * @directory: data directory, valid until disk_watch_stop()
  */
 void disk_watch_start(struct disk_watch *w, struct env *env, const char *directory);
+
+/* Log the cause of the last error of a store, once. Each poll and disk_watch_stop() do so too. */
+void disk_watch_log_error(struct disk_watch *w);
 
 /**
  * disk_watch_stop() - stop polling, before a store is closed

@@ -41,6 +41,7 @@ static const char *const common[] = {
 	"pwrite64",
 	"pwritev",
 	"read",
+	"readahead",
 	"readlink",
 	"readlinkat",
 	"readv",

@@ -13,8 +13,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
-#include <common/base/be.h>
-#include <common/base/crc32c.h>
+#include <common/store/durable.h>
 #include <common/store/log_job.h>
 #include <common/store/record.h>
 #include <common/store/segment.h>
@@ -26,14 +25,12 @@
 /* Records written with one system call, at least one of the greatest. */
 #define CHUNK_BYTES	  (512 * 1024)
 #define RECORD_BYTES_MAX  (STORE_RECORD_HDR + STORE_LOG_RECORD_MAX + STORE_RECORD_ALIGN)
-#define MARK_BYTES	  12
 #define LAZY_NS		  (5 * 1000000ULL)
 /* Bytes of the segments that stay although all in them is trimmed, at most. */
 #define TRIMMED_KEPT	  (256ULL * 1024 * 1024)
 /* Of the next spare segment so much is written between two groups: they hardly notice. */
 #define SPARE_BYTES	  (256 * 1024)
-/* The mark is written so often at most. */
-#define MARK_NS		  (10 * 1000000ULL)
+
 /**
  * struct store_log_file - the log
  * @log: interface
@@ -41,6 +38,9 @@
  * @next_seq: of the next record; loop's thread, as all down to @replayed
  * @appended: records accepted
  * @refused: records refused
+ * @path: of the directory, for messages
+ * @lost: first synced record that the replay did not find, or 0
+ * @lost_in: first record of the segment that should have it
  * @replayed: the log was read; until then the writer has nothing to do
  * @jobs: spare jobs
  * @room: bytes that can be written without asking the disk for more; the
@@ -60,7 +60,6 @@
  * @spare: the file "spare" is there
  * @next_spare: it is being made
  * @durable: highest record that is synced
- * @marked_ns: when that was last written to @mark_fd
  * @chunk: what @current has from @current.at on, and records that are not written; memory of blocks
  * @written: bytes of @chunk that are written
  * @synced_at: @current.at after the last successful sync
@@ -75,6 +74,9 @@ struct store_log_file {
 	uint64_t next_seq;
 	uint64_t appended;
 	uint64_t refused;
+	char path[STORE_LOG_REASON_MAX / 2];
+	uint64_t lost;
+	uint64_t lost_in;
 	bool replayed;
 	struct log_jobs jobs;
 	_Atomic uint64_t room;
@@ -93,7 +95,6 @@ struct store_log_file {
 	bool spare;
 	struct segment_spare next_spare;
 	uint64_t durable;
-	uint64_t marked_ns;
 	struct buf chunk;
 	size_t written;
 	uint64_t synced_at;
@@ -198,27 +199,6 @@ static int write_record(struct store_log_file *l, uint64_t seq, struct bytes pay
 	return err ? err : store_record_encode(&r, l->current.salt, &l->chunk);
 }
 
-/* A hint: lost without harm. */
-static void write_mark(struct store_log_file *l)
-{
-	uint8_t mark[MARK_BYTES];
-
-	be64_store(mark, l->durable);
-	be32_store(mark + 8, crc32c(0, mark, 8));
-	if (pwrite(l->mark_fd, mark, sizeof(mark), 0) < 0)
-		return;
-}
-
-static uint64_t read_mark(const struct store_log_file *l)
-{
-	uint8_t mark[MARK_BYTES];
-
-	if (pread(l->mark_fd, mark, sizeof(mark), 0) != sizeof(mark) ||
-	    be32_load(mark + 8) != crc32c(0, mark, 8))
-		return 0;
-	return be64_load(mark);
-}
-
 /*
  * Let go of segments that hold nothing but trimmed records. While there is a
  * spare, some of them stay: each is the next spare in its turn. To make one takes writing it twice.
@@ -321,7 +301,6 @@ static int write_records(struct store_log_file *l, struct cds_list_head *jobs)
 static int log_commit(void *ctx, struct cds_list_head *jobs)
 {
 	struct store_log_file *l = ctx;
-	uint64_t now_ns;
 	int err;
 
 	if (cds_list_empty(jobs)) {
@@ -334,11 +313,7 @@ static int log_commit(void *ctx, struct cds_list_head *jobs)
 		return err;
 	}
 	l->syncs++;
-	now_ns = store_clock_ns();
-	if (now_ns - l->marked_ns >= MARK_NS) {
-		l->marked_ns = now_ns;
-		write_mark(l);
-	}
+	durable_write(l->mark_fd, l->durable);
 	/*
 	 * What takes longer comes after the report, with an empty group; but not when all that
 	 * can be appended until then might be refused for that.
@@ -391,6 +366,13 @@ static int resume(struct store_log_file *l, struct segment *s, struct bytes reco
 	return err;
 }
 
+static int record_lost(struct store_log_file *l, uint64_t segment, uint64_t seq)
+{
+	l->lost_in = segment;
+	l->lost = seq;
+	return -EBADMSG;
+}
+
 /* Read one segment; @next: number of its first record, then of the one behind its last. */
 static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t *next, bool last,
 			  store_log_visit_fn visit, void *ctx)
@@ -401,10 +383,10 @@ static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t 
 	int err = segment_read(s, &all);
 
 	if (err)
-		return err;
+		return err == -EBADMSG ? record_lost(l, s->first, *next) : err;
 	store_record_scan(all, 0, *next, s->salt, &scan);
-	if (scan.durable >= scan.next)
-		err = -EBADMSG;
+	if (scan.durable >= scan.next || (last && durable_read(l->mark_fd) >= scan.next))
+		err = record_lost(l, s->first, scan.next);
 	for (size_t at = 0; at < scan.end && !err; at += r.size) {
 		err = store_record_decode(bytes_of(all.data + at, all.len - at), s->salt, &r);
 		xassert(!err);
@@ -413,8 +395,7 @@ static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t 
 	}
 	*next = scan.next;
 	if (!err && last)
-		err = read_mark(l) < *next ? resume(l, s, bytes_of(all.data, scan.end), *next - 1) :
-					     -EBADMSG;
+		err = resume(l, s, bytes_of(all.data, scan.end), *next - 1);
 	free((void *)all.data);
 	return err;
 }
@@ -432,7 +413,7 @@ static int log_replay(struct store_log *log, store_log_visit_fn visit, void *ctx
 
 		/* A segment has its name from the record behind the last of the one before. */
 		if (l->firsts[i] != next)
-			return -EBADMSG;
+			return record_lost(l, l->firsts[i - 1], next);
 		err = segment_open(l->dir, next, &s);
 		if (err)
 			return err;
@@ -441,12 +422,13 @@ static int log_replay(struct store_log *log, store_log_visit_fn visit, void *ctx
 			segment_close(&s);
 	}
 	/* Not even segments: never taken for an empty log. */
-	if (!err && read_mark(l) >= next)
-		err = -EBADMSG;
+	if (!err && durable_read(l->mark_fd) >= next)
+		err = record_lost(l, next, next);
 	if (err)
 		return err;
 	l->next_seq = next;
 	l->durable = next - 1;
+	durable_write(l->mark_fd, l->durable);
 	l->replayed = true;
 	make_room(l);
 	return 0;
@@ -607,6 +589,7 @@ static struct store_log_file *log_alloc(const struct store_log_file_config *conf
 		return NULL;
 	l->log.ops = &log_ops;
 	l->config = *config;
+	snprintf(l->path, sizeof(l->path), "%s", config->path);
 	if (!l->config.segment_bytes)
 		l->config.segment_bytes = SEGMENT_BYTES;
 	if (!l->config.bytes_max)
@@ -680,8 +663,6 @@ void store_log_file_close(struct store_log_file *l)
 	if (!l)
 		return;
 	store_writer_stop(&l->writer);
-	if (l->durable)
-		write_mark(l);
 	log_free(l);
 }
 
@@ -703,6 +684,21 @@ void store_log_file_poll(struct store_log_file *l)
 bool store_log_file_failed(struct store_log_file *l)
 {
 	return store_writer_failed(&l->writer);
+}
+
+bool store_log_file_error(struct store_log_file *l, char *reason)
+{
+	char name[SEGMENT_NAME_MAX];
+	int err = l->writer.failed;
+
+	segment_name(l->lost_in, name);
+	if (l->lost)
+		snprintf(reason, STORE_LOG_REASON_MAX,
+			 "%s/%s: synced record %llu is damaged, or its segment is missing", l->path,
+			 name, (unsigned long long)l->lost);
+	else if (err)
+		snprintf(reason, STORE_LOG_REASON_MAX, "%s: %s", l->path, strerror(-err));
+	return l->lost || err;
 }
 
 int store_log_file_full(struct store_log_file *l)

@@ -117,6 +117,9 @@ void store_log_file_poll(struct store_log_file *l);
  */
 bool store_log_file_failed(struct store_log_file *l);
 
+/* Why the replay or a write has failed, in @reason (STORE_LOG_REASON_MAX bytes). Return: has one? */
+bool store_log_file_error(struct store_log_file *l, char *reason);
+
 /**
  * store_log_file_full() - why are records refused for lack of room?
  * @l: log

@@ -16,17 +16,33 @@
 #define PAGE_MAX    65536
 #define RESERVED_AT 20
 
+/* SQLite's header has its change counter twice. */
+#define HEADER_BYTES	100
+#define COUNTER_AT	24
+#define COUNTER_COPY_AT 92
+/* In bytes that SQLite does not use: a third copy, the checksum of the first page, and the position. */
+#define SUM_COUNTER_AT	72
+#define SUM_AT		76
+#define POSITION_AT	80
+#define POSITION_END	88
+
 /**
  * struct summed - what lies behind the default layer's own file
  * @methods: those of @plain, but for reading and writing
  * @plain: methods of the default layer
  * @on: this database has checksums
+ * @written: pages were written since the last sync
+ * @position: in the header, while @written
+ * @shared: see there
  * @wal: instead of all these, for a write-ahead log
  */
 struct summed {
 	sqlite3_io_methods methods;
 	const sqlite3_io_methods *plain;
 	bool on;
+	bool written;
+	uint64_t position;
+	struct page_sum_file shared;
 	struct wal_buffer wal;
 };
 
@@ -43,37 +59,131 @@ static uint32_t sum_of(const uint8_t *page, int len, sqlite3_int64 at)
 	return crc32c((uint32_t)(at / len), page, (size_t)len - PAGE_SUM_LEN);
 }
 
-/* The first page has no rows, and is read before SQLite's log has mended a torn write of it. */
-static bool has_sum(struct summed *s, const uint8_t *page, int len, sqlite3_int64 at)
+static uint32_t first_sum_of(const uint8_t *page, int len)
 {
-	if (!at && len > RESERVED_AT)
-		s->on = page[RESERVED_AT] == PAGE_SUM_LEN;
-	return s->on && at && len >= PAGE_MIN && len <= PAGE_MAX && !(len & (len - 1)) &&
-	       !(at % len);
+	return crc32c(crc32c(0, page, SUM_AT), page + POSITION_END, (size_t)len - POSITION_END);
 }
 
+/* Older releases and other programs leave the checksum stale, but they advance both counters. */
+static bool first_has_sum(const uint8_t *header)
+{
+	uint32_t counter = be32_load(header + SUM_COUNTER_AT);
+
+	return counter && (counter == be32_load(header + COUNTER_AT) ||
+			   counter == be32_load(header + COUNTER_COPY_AT));
+}
+
+static bool is_page(int len, sqlite3_int64 at)
+{
+	return len >= PAGE_MIN && len <= PAGE_MAX && !(len & (len - 1)) && !(at % len);
+}
+
+/* SQLite reads some new pages before it writes them. A part of a page means that the file was cut. */
+static bool is_cut(sqlite3_file *file, int rc, sqlite3_int64 at)
+{
+	sqlite3_int64 size;
+
+	return rc == SQLITE_IOERR_SHORT_READ && !file->pMethods->xFileSize(file, &size) &&
+	       size > at;
+}
+
+/* A page that a crash has torn is in the write-ahead log, so SQLite reads at most its header here. */
 static int summed_read(sqlite3_file *file, void *data, int len, sqlite3_int64 at)
 {
 	struct summed *s = summed_of(file);
 	int rc = s->plain->xRead(file, data, len, at);
 	const uint8_t *page = data;
+	bool bad;
 
-	if (rc || !has_sum(s, page, len, at))
+	if (!rc && !at && len > RESERVED_AT)
+		s->on = page[RESERVED_AT] == PAGE_SUM_LEN;
+	if ((rc && !is_cut(file, rc, at)) || !is_page(len, at))
 		return rc;
-	return be32_load(page + len - PAGE_SUM_LEN) == sum_of(page, len, at) ? SQLITE_OK :
-									       SQLITE_IOERR_DATA;
+	if (at) {
+		s->shared.reads++;
+		bad = s->on && be32_load(page + len - PAGE_SUM_LEN) != sum_of(page, len, at);
+	} else {
+		bad = first_has_sum(page) && be32_load(page + SUM_AT) != first_sum_of(page, len);
+	}
+	return bad ? SQLITE_IOERR_DATA : rc;
+}
+
+/* Bring the position up to the last commit. It never decreases. */
+static int position_advance(sqlite3_file *file, bool complete)
+{
+	struct summed *s = summed_of(file);
+	uint8_t data[POSITION_END - POSITION_AT];
+	int rc = s->plain->xRead(file, data, sizeof(data), POSITION_AT);
+
+	if (rc && rc != SQLITE_IOERR_SHORT_READ)
+		return rc;
+	s->position = be64_load(data);
+	if (s->position >= 2 * s->shared.commit)
+		return SQLITE_OK;
+	s->position = 2 * s->shared.commit - !complete;
+	be64_store(data, s->position);
+	return s->plain->xWrite(file, data, sizeof(data), POSITION_AT);
 }
 
 static int summed_write(sqlite3_file *file, const void *data, int len, sqlite3_int64 at)
 {
 	struct summed *s = summed_of(file);
+	bool current = s->written && s->position + 1 >= 2 * s->shared.commit;
+	int rc = current ? SQLITE_OK : position_advance(file, false);
 	uint8_t page[PAGE_MAX];
 
-	if (!has_sum(s, data, len, at))
-		return s->plain->xWrite(file, data, len, at);
+	s->written = !rc;
+	if (rc || !is_page(len, at) || (at && !s->on))
+		return rc ?: s->plain->xWrite(file, data, len, at);
 	memcpy(page, data, (size_t)len);
-	be32_store(page + len - PAGE_SUM_LEN, sum_of(page, len, at));
+	if (at) {
+		be32_store(page + len - PAGE_SUM_LEN, sum_of(page, len, at));
+	} else {
+		s->on = page[RESERVED_AT] == PAGE_SUM_LEN;
+		be32_store(page + SUM_COUNTER_AT, be32_load(page + COUNTER_AT));
+		be32_store(page + SUM_AT, first_sum_of(page, len));
+		be64_store(page + POSITION_AT, s->position);
+	}
 	return s->plain->xWrite(file, page, len, at);
+}
+
+/* SQLite syncs the file when it has all of the write-ahead log, and only then starts a new log. */
+static int summed_sync(sqlite3_file *file, int flags)
+{
+	struct summed *s = summed_of(file);
+	int rc = position_advance(file, true) ?: s->plain->xSync(file, flags);
+
+	s->written = false;
+	if (!rc)
+		s->shared.synced = s->position;
+	return rc;
+}
+
+static sqlite3_file *file_of(sqlite3 *db)
+{
+	sqlite3_file *file = NULL;
+
+	sqlite3_file_control(db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+	return file;
+}
+
+struct page_sum_file *page_sum_file(sqlite3 *db)
+{
+	return &summed_of(file_of(db))->shared;
+}
+
+bool page_sum_position(sqlite3 *db, uint64_t *position)
+{
+	sqlite3_file *file = file_of(db);
+	struct summed *s = summed_of(file);
+	uint8_t header[HEADER_BYTES];
+
+	if (s->plain->xRead(file, header, sizeof(header), 0) || !first_has_sum(header))
+		return false;
+	*position = be64_load(header + POSITION_AT);
+	if (!s->plain->xSync(file, SQLITE_SYNC_FULL))
+		s->shared.synced = *position;
+	return true;
 }
 
 static int summed_open(sqlite3_vfs *self, const char *name, sqlite3_file *file, int flags, int *out)
@@ -90,6 +200,7 @@ static int summed_open(sqlite3_vfs *self, const char *name, sqlite3_file *file, 
 	s->methods.iVersion = 2;
 	s->methods.xRead = summed_read;
 	s->methods.xWrite = summed_write;
+	s->methods.xSync = summed_sync;
 	file->pMethods = &s->methods;
 	return SQLITE_OK;
 }

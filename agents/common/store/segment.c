@@ -69,6 +69,9 @@ static int read_all(int fd, uint8_t *data, size_t len, uint64_t at)
 
 		if (n < 0 && errno == EINTR)
 			continue;
+		/* An unreadable sector is damage, as a changed one is. */
+		if (n < 0 && errno == EIO)
+			return -EBADMSG;
 		if (n <= 0)
 			return n ? -errno : -ENODATA;
 		data += n;
@@ -301,6 +304,8 @@ int segment_resume(struct segment *s, struct bytes records)
 	uint64_t end = s->at + records.len;
 	int err = write_all(s->fd, records.data, records.len, s->at);
 
+	/* The file may have been cut after its last record. */
+	s->size += -s->size % SEGMENT_BLOCK;
 	if (!err)
 		err = segment_erase(s, end);
 	s->at = end - end % SEGMENT_BLOCK;

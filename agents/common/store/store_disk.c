@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <common/base/minmax.h>
 #include <common/store/filter.h>
@@ -172,16 +174,23 @@ static int open_base(struct store_disk *d, const struct store_disk_config *confi
 					 .env = config->env,
 					 .wakeup = config->wakeup,
 					 .wakeup_ctx = config->wakeup_ctx };
-	char path[PATH_BYTES_MAX];
+	char path[PATH_BYTES_MAX], log[PATH_BYTES_MAX];
 
 	snprintf(path, sizeof(path), "%s/store.db", config->folder);
+	snprintf(log, sizeof(log), "%s/store.log", config->folder);
+	/* The log is created first, so that no crash leaves a database without one. */
+	if (access(path, F_OK) && mkdir(log, 0700) && errno != EEXIST) {
+		snprintf(reason, STORE_REASON_MAX, "%s/store.log: %s", config->folder,
+			 strerror(errno));
+		return -EIO;
+	}
 	c.path = path;
 	return store_sqlite_open(&c, &d->base, reason);
 }
 
 static int open_log(struct store_disk *d, const struct store_disk_config *config, char *reason)
 {
-	struct store_log_file_config c = { .segment_bytes = SEGMENT_BYTES,
+	struct store_log_file_config c = { .segment_bytes = config->segment_bytes ?: SEGMENT_BYTES,
 					   .bytes_max = LOG_BYTES_MAX,
 					   .flushed = config->flushed,
 					   .wakeup = config->wakeup,
@@ -190,6 +199,11 @@ static int open_log(struct store_disk *d, const struct store_disk_config *config
 
 	snprintf(path, sizeof(path), "%s/store.log", config->folder);
 	c.path = path;
+	if (store_sqlite_had_journal(d->base) && access(path, F_OK) && errno == ENOENT) {
+		snprintf(reason, STORE_REASON_MAX, "%s/store.log: the directory is missing",
+			 config->folder);
+		return -EBADMSG;
+	}
 	return store_log_file_open(&c, &d->log, reason);
 }
 
@@ -219,9 +233,9 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 		space_measure(d);
 	if (err && store_sqlite_damaged(d->base))
 		err = -EBADMSG;
-	if (err)
+	if (err && !store_disk_error(d, reason))
 		snprintf(reason, STORE_REASON_MAX, "%s/store.log: %s", config->folder,
-			 err == -EBADMSG ? "damaged, or not the log of this store.db" :
+			 err == -EBADMSG ? "does not continue store.db; one of them has lost data" :
 					   strerror(-err));
 	return err;
 }
@@ -307,6 +321,11 @@ bool store_disk_failed(struct store_disk *d)
 bool store_disk_damaged(struct store_disk *d)
 {
 	return store_sqlite_damaged(d->base);
+}
+
+bool store_disk_error(struct store_disk *d, char *reason)
+{
+	return store_log_file_error(d->log, reason) || store_sqlite_error(d->base, reason);
 }
 
 static void convert_if_large(struct store_disk *d, uint64_t moved)

@@ -28,6 +28,7 @@ struct store_disk;
  * @table_max: bytes in memory that are not in the database, more is refused; 0: 64 MiB.
  *	The cache of the database gets a quarter as much again.
  * @sqlite_max: size from which a database of short rows is converted to RocksDB; 0: never
+ * @segment_bytes: of the log; 0: 4 MiB
  * @env: of struct store_sqlite_config
  * @flushed: the owner calls store_disk_flush() before it waits; else each write is on its way at once
  * @wakeup: called on threads of the store: store_disk_poll() has something to do
@@ -37,6 +38,7 @@ struct store_disk_config {
 	const char *folder;
 	uint64_t table_max;
 	uint64_t sqlite_max;
+	uint64_t segment_bytes;
 	struct env *env;
 	bool flushed;
 	void (*wakeup)(void *ctx);
@@ -116,6 +118,9 @@ bool store_disk_failed(struct store_disk *d);
  * Return: true from then on. For what is met while it opens store_disk_open() says -EBADMSG.
  */
 bool store_disk_damaged(struct store_disk *d);
+
+/* As store_sqlite_error(), for the log too. */
+bool store_disk_error(struct store_disk *d, char *reason);
 
 /**
  * store_disk_look() - measure the free space, and give space that is not in use back

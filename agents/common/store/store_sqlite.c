@@ -70,6 +70,9 @@ struct store_sqlite {
 	bool swept;
 	struct shrink shrink;
 	bool linked;
+	bool had_journal;
+	pthread_mutex_t error_lock;
+	char error[STORE_REASON_MAX];
 	char path[PATH_MAX];
 };
 
@@ -78,12 +81,29 @@ static struct store_sqlite *sqlite_of(struct store *store)
 	return caa_container_of(store, struct store_sqlite, store);
 }
 
-/* @err: of kv_db_error(). */
-static int io_error(struct store_sqlite *s, int err)
+/* Record an error and its @reason, which names the file. */
+static int io_error(struct store_sqlite *s, int err, const char *reason)
 {
+	pthread_mutex_lock(&s->error_lock);
+	snprintf(s->error, sizeof(s->error), "%s", reason);
+	pthread_mutex_unlock(&s->error_lock);
 	if (err == -EBADMSG)
 		s->damaged = true;
 	return -EIO;
+}
+
+/* @err: of kv_db_error(). */
+static int db_error(struct store_sqlite *s, int err, const struct kv_db *db)
+{
+	char reason[PATH_MAX + STORE_REASON_MAX];
+
+	snprintf(reason, sizeof(reason), "%s: %s", s->path, db->error);
+	return io_error(s, err, reason);
+}
+
+static int read_error(struct store_sqlite *s, int err)
+{
+	return s->rocks ? io_error(s, err, rocks_error()) : db_error(s, err, s->reader);
 }
 
 /* --- the writer's thread --------------------------------------------------------- */
@@ -97,7 +117,7 @@ static int commit_jobs(struct kv_db *db, struct cds_list_head *jobs)
 		for (uint32_t i = 0; i < b->n && !err; i++)
 			err = kv_db_write(db, b->items[i]);
 	}
-	return err ?: kv_db_run(db, db->commit);
+	return err ?: commits_add(db);
 }
 
 static int commit_to_rocks(struct store_sqlite *s, struct cds_list_head *jobs)
@@ -110,7 +130,7 @@ static int commit_to_rocks(struct store_sqlite *s, struct cds_list_head *jobs)
 			rocks_write(s->rocks, b->items[i]);
 	}
 	err = rocks_commit(s->rocks);
-	return !err || err == -ENOSPC ? err : io_error(s, err);
+	return !err || err == -ENOSPC ? err : io_error(s, err, rocks_error());
 }
 
 static void size_publish(struct store_sqlite *s, bool wal_used)
@@ -188,7 +208,7 @@ static int sqlite_shrink(struct store_sqlite *s)
 	if (result == SHRINK_FAILED)
 		s->backoff = SHRINK_BACKOFF;
 	if (result == SHRINK_DAMAGED)
-		s->damaged = true;
+		db_error(s, -EBADMSG, s->db);
 	size_publish(s, false);
 	return 0;
 }
@@ -211,7 +231,7 @@ static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 											      -EIO;
 	}
 	if (err)
-		return io_error(s, err);
+		return db_error(s, err, s->db);
 	cds_list_for_each_entry(b, jobs, job.node)
 		shrink_committed(&s->shrink, s->db, b->items, b->n);
 	size_publish(s, true);
@@ -303,7 +323,7 @@ static int sqlite_get(struct store *store, struct bytes key, struct buf *value)
 		return item->del ? -ENOENT :
 				   buf_append(value, store_item_value(item).data, item->value_len);
 	err = s->rocks ? rocks_get(s->rocks, key, value) : row_get(read_begin(s), key, value);
-	return !err || err == -ENOENT || err == -EMSGSIZE ? err : io_error(s, err);
+	return !err || err == -ENOENT || err == -EMSGSIZE ? err : read_error(s, err);
 }
 
 /* The end is looked for here: SQLite would read all of a long row to compare its key. */
@@ -359,7 +379,7 @@ static int sqlite_scan(struct store *store, struct bytes from, struct bytes to,
 	err = s->rocks ? rocks_scan(s->rocks, from, to, merge_visit, &m) :
 			 rows_scan(read_begin(s), from, &m);
 	if (err)
-		return io_error(s, err);
+		return read_error(s, err);
 	store_merge_rest(&m);
 	return 0;
 }
@@ -420,6 +440,7 @@ static int db_setup(struct store_sqlite *s, char *reason)
 	/* A compaction must replace the file itself, not a symbolic link to it. */
 	snprintf(s->path, sizeof(s->path), "%s", sqlite3_db_filename(s->db->sql, "main"));
 	s->config.path = s->path;
+	s->had_journal = s->db->had_journal;
 	/* Only now is it certain that no other process has the database. */
 	compact_clean(s->path);
 	size_publish(s, true);
@@ -435,6 +456,7 @@ static void db_close(struct store_sqlite *s)
 	compact_close_old(s->reader);
 	rocks_close(s->rocks);
 	kv_db_close(s->db);
+	pthread_mutex_destroy(&s->error_lock);
 	free(s);
 }
 
@@ -460,6 +482,7 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
 	}
 	s->store.ops = &sqlite_ops;
 	s->next_seq = 1;
+	pthread_mutex_init(&s->error_lock, NULL);
 	s->config = *config;
 	s->shrink = (struct shrink){ .config = &s->config, .step_ns = SHRINK_STEP_NS };
 	s->turn = (struct env_timer){ .fire = read_end, .ctx = s };
@@ -489,6 +512,22 @@ void store_sqlite_close(struct store_sqlite *s)
 	db_close(s);
 }
 
+void store_sqlite_remove(const char *path)
+{
+	static const char *const ends[] = { STORE_SQLITE_DURABLE, "-wal", "" };
+	char name[PATH_MAX];
+
+	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {
+		snprintf(name, sizeof(name), "%s%s", path, ends[i]);
+		unlink(name);
+	}
+}
+
+bool store_sqlite_had_journal(const struct store_sqlite *s)
+{
+	return s->had_journal;
+}
+
 struct store *store_sqlite_store(struct store_sqlite *s)
 {
 	return &s->store;
@@ -510,6 +549,14 @@ bool store_sqlite_failed(struct store_sqlite *s)
 bool store_sqlite_damaged(struct store_sqlite *s)
 {
 	return s->damaged;
+}
+
+bool store_sqlite_error(struct store_sqlite *s, char *reason)
+{
+	pthread_mutex_lock(&s->error_lock);
+	memcpy(reason, s->error, sizeof(s->error));
+	pthread_mutex_unlock(&s->error_lock);
+	return *reason;
 }
 
 bool store_sqlite_full(struct store_sqlite *s)

@@ -17,6 +17,9 @@
 
 #define STORE_REASON_MAX 256
 
+/* Suffix of a file that belongs to a database without a journal, as the one with "-wal" does. */
+#define STORE_SQLITE_DURABLE "-durable"
+
 struct store_sqlite;
 
 /**
@@ -49,7 +52,7 @@ struct store_sqlite_config {
  * @reason: at least STORE_REASON_MAX bytes: what is wrong
  *
  * Return: 0, -ENOMEM, -EPROTO for a database of something else or another
- * format, -EIO for everything that SQLite reports.
+ * format, -EBADMSG if a file is damaged, missing or older than the others, -EIO for everything else.
  */
 int store_sqlite_open(const struct store_sqlite_config *config, struct store_sqlite **out,
 		      char *reason);
@@ -61,6 +64,12 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
  * Tickets that were not reported yet are forgotten.
  */
 void store_sqlite_close(struct store_sqlite *s);
+
+/* Delete the files of a closed store that has no journal. */
+void store_sqlite_remove(const char *path);
+
+/* Did a journal belong to the database before it was opened? */
+bool store_sqlite_had_journal(const struct store_sqlite *s);
 
 /**
  * store_sqlite_store() - the interface that cores get
@@ -93,6 +102,9 @@ bool store_sqlite_failed(struct store_sqlite *s);
  * Return: true from the first wrong checksum or broken page on.
  */
 bool store_sqlite_damaged(struct store_sqlite *s);
+
+/* Copy the file and cause of the last error to @reason (STORE_REASON_MAX bytes). Return: is there one? */
+bool store_sqlite_error(struct store_sqlite *s, char *reason);
 
 /**
  * store_sqlite_full() - is the disk full?

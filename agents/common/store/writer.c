@@ -68,7 +68,8 @@ static void group_commit(struct store_writer *w, struct cds_list_head *group, bo
 	if (err) {
 		cds_list_for_each_entry(job, group, node)
 			job->status = -EIO;
-		w->failed = true;
+		if (!failed)
+			w->failed = err;
 	}
 	w->full = false;
 	pthread_mutex_lock(&w->lock);

@@ -83,7 +83,7 @@ struct store_writer_config {
  * struct store_writer - the thread and its lists
  * @config: callbacks and limit
  * @thread: writer
- * @failed: a commit failed
+ * @failed: the error with which a commit failed, or 0
  * @full: a group waits for room on the disk
  * @attempts: incremented before and after each call of @config.commit, so odd during one
  * @attempts_seen: @attempts at the last store_writer_stalled(); loop's thread only
@@ -106,7 +106,7 @@ struct store_writer_config {
 struct store_writer {
 	struct store_writer_config config;
 	pthread_t thread;
-	_Atomic bool failed;
+	_Atomic int failed;
 	_Atomic bool full;
 	_Atomic uint64_t attempts;
 	uint64_t attempts_seen;

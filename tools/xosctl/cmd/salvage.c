@@ -398,7 +398,7 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 	page_init(&s.page, &arena);
 	sem_init(&s.woken, 0, 0);
 	snprintf(merged, sizeof(merged), "%s.merge", scratch);
-	unlink(merged);
+	store_sqlite_remove(merged);
 	/* The merged store has all keys, so only its owner may read it. */
 	mask = umask(0077);
 	if (store_sqlite_open(&config, &s.merged, reason)) {
@@ -411,7 +411,7 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 	umask(mask);
 	free(s.coverage.ranges);
 	free(s.header.gaps);
-	unlink(merged);
+	store_sqlite_remove(merged);
 	free(memory);
 	return status;
 }

@@ -30,6 +30,7 @@
 	X(iter_valid)						\
 	X(iter_value)						\
 	X(open)							\
+	X(open_for_read_only)					\
 	X(options_add_compact_on_deletion_collector_factory)	\
 	X(options_create)					\
 	X(options_destroy)					\
@@ -50,6 +51,7 @@
 	X(writebatch_delete)					\
 	X(writebatch_destroy)					\
 	X(writebatch_put)					\
+	X(writebatch_singledelete)				\
 	X(writeoptions_create)					\
 	X(writeoptions_destroy)					\
 	X(writeoptions_set_sync)

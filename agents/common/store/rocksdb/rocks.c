@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include <common/store/priority.h>
+#include <common/store/rocksdb/chain.h>
 #include <common/store/rocksdb/library.h>
 #include <common/store/space.h>
 #include <common/store/store_sqlite.h>
@@ -34,6 +35,8 @@
 #define SPARE_BYTES   (20ULL * 1024 * 1024)
 #define OPEN_BYTES    (1024ULL * 1024)
 #define LEVELS	      7
+/* This empty file records that the first link of the chain is in a table file. */
+#define CHAINED_NAME  "/chained"
 
 /* clang-format off */
 static const char tuning[] =
@@ -91,6 +94,8 @@ struct backlog {
  * @flushing: options of a flush
  * @batch: changes since the last commit, or NULL
  * @batch_bytes: its keys and values
+ * @chain: links the commits
+ * @created: the database is still being filled in key order, and links would make its files overlap
  * @deletes: rows deleted since rocks_reclaim() last flushed the memtable
  * @changes: rows changed since it last began to compact all levels
  * @levels_left: rounds that this compaction may still need
@@ -99,6 +104,7 @@ struct backlog {
  * @spare: SPARE_NAME has its space
  * @directory: of the database
  * @spare_path: of SPARE_NAME
+ * @chained_path: of CHAINED_NAME
  */
 struct rocks {
 	const struct rocksdb_library *lib;
@@ -109,6 +115,8 @@ struct rocks {
 	rocksdb_flushoptions_t *flushing;
 	rocksdb_writebatch_t *batch;
 	uint64_t batch_bytes;
+	struct chain chain;
+	bool created;
 	uint64_t deletes;
 	uint64_t changes;
 	uint32_t levels_left;
@@ -117,22 +125,48 @@ struct rocks {
 	bool spare;
 	char directory[PATH_MAX];
 	char spare_path[PATH_MAX + sizeof(SPARE_NAME)];
+	char chained_path[PATH_MAX + sizeof(CHAINED_NAME)];
 };
+
+static _Thread_local char last_error[STORE_REASON_MAX];
+
+const char *rocks_error(void)
+{
+	return last_error;
+}
 
 /* The C interface reports a status only as text, which this frees. */
 static int status_take(const struct rocks *r, char *status)
 {
-	static const char corrupt[] = "Corruption:";
-	int err = -EIO;
+	/* The first match counts: RocksDB also reports a file that it may not open as corruption. */
+	static const struct {
+		const char *text;
+		int err;
+	} causes[] = {
+		{ "Too many open files", -EMFILE },
+		{ "Permission denied", -EIO },
+		{ "Operation not permitted", -EIO },
+		{ "Cannot allocate memory", -EIO },
+		{ "No space left on device", -ENOSPC },
+		{ "Corruption:", -EBADMSG },
+		{ "No such file or directory", -EBADMSG },
+		{ "does not exist", -EBADMSG },
+		{ "While pread", -EBADMSG },
+		{ "", -EIO },
+	};
+	size_t i = 0;
 
 	if (!status)
 		return 0;
-	if (!strncmp(status, corrupt, sizeof(corrupt) - 1))
-		err = -EBADMSG;
-	else if (strstr(status, "No space left on device"))
-		err = -ENOSPC;
+	while (!strstr(status, causes[i].text))
+		i++;
+	if (strstr(status, r->directory))
+		snprintf(last_error, sizeof(last_error), "%s", status);
+	else
+		snprintf(last_error, sizeof(last_error), "%.120s: %s", r->directory, status);
 	r->lib->free(status);
-	return err;
+	/* Damage to an unfinished copy is not damage to the store. */
+	return r->created && causes[i].err == -EBADMSG ? -EIO : causes[i].err;
 }
 
 static const char *chars(struct bytes b)
@@ -187,7 +221,7 @@ int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_
 
 		key.data = (const uint8_t *)lib->iter_key(it, &key.len);
 		value.data = (const uint8_t *)lib->iter_value(it, &value.len);
-		if (!visit(ctx, key, value))
+		if (!chain_is_link(key) && !visit(ctx, key, value))
 			break;
 	}
 	lib->iter_get_error(it, &status);
@@ -239,35 +273,44 @@ static void compactions_pause(struct rocks *r, bool pause)
 	r->paused = status_take(r, status) || pause;
 }
 
+static int batch_write(struct rocks *r)
+{
+	char *status = NULL;
+
+	if (!r->created)
+		chain_extend(&r->chain, r->lib, r->batch);
+	r->lib->write(r->db, r->writing, r->batch, &status);
+	if (!r->created && !status)
+		chain_committed(&r->chain);
+	return status_take(r, status);
+}
+
 /* RocksDB 7.8 cannot always recover from a failed write to its log, so the space is checked first. */
 int rocks_commit(struct rocks *r)
 {
-	char *status = NULL;
-	bool full;
+	int err;
 
 	if (!r->batch)
 		return 0;
 	if (r->backlog.bytes >= PAUSE_BYTES)
 		compactions_pause(r, false);
-	full = disk_lacks(r->directory, r->batch_bytes + COMMIT_BYTES);
-	if (!full)
-		r->lib->write(r->db, r->writing, r->batch, &status);
+	err = disk_lacks(r->directory, r->batch_bytes + COMMIT_BYTES) ? -ENOSPC : batch_write(r);
 	r->lib->writebatch_destroy(r->batch);
 	r->batch = NULL;
 	r->batch_bytes = 0;
-	return full ? -ENOSPC : status_take(r, status);
+	return err;
 }
 
 /* --- reclaiming space -------------------------------------------------------------- */
 
-/* RocksDB keeps a lasting error for the next commit, so the results of these calls are not needed. */
-static void memtable_flush(struct rocks *r)
+/* RocksDB keeps a lasting error for the next commit, so reclaiming needs no results of these calls. */
+static int memtable_flush(struct rocks *r)
 {
 	char *status = NULL;
 
 	r->lib->flush(r->db, r->flushing, &status);
-	status_take(r, status);
 	r->deletes = 0;
+	return status_take(r, status);
 }
 
 static void levels_compact_once(struct rocks *r)
@@ -371,13 +414,49 @@ static void compactor_start(struct rocks *r)
 		pthread_join(creator, NULL);
 }
 
-/* The library's threads inherit the signal mask. Return: its status. */
-static char *db_open(struct rocks *r, bool create)
+/* Opening for writing would delete the files that a damaged manifest no longer lists. */
+static int db_verify(struct rocks *r, const rocksdb_options_t *options)
+{
+	char *status = NULL;
+	rocksdb_t *db = r->lib->open_for_read_only(options, r->directory, false, &status);
+	bool whole;
+
+	if (!db)
+		return status_take(r, status);
+	whole = chain_read(&r->chain, r->lib, db, &status);
+	r->lib->close(db);
+	if (status || (whole && (r->chain.last || access(r->chained_path, F_OK))))
+		return status_take(r, status);
+	snprintf(
+		last_error, sizeof(last_error),
+		"%.120s: synced commits are missing from the MANIFEST or a write-ahead log (*.log)",
+		r->directory);
+	return -EBADMSG;
+}
+
+/* The flush puts all earlier rows where they cannot be lost without the first link. A full disk defers it. */
+static void chain_start(struct rocks *r)
+{
+	int fd;
+
+	if (r->created || !access(r->chained_path, F_OK))
+		return;
+	batch_for_change(r, 0);
+	if (rocks_commit(r) || memtable_flush(r))
+		return;
+	fd = open(r->chained_path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd >= 0)
+		close(fd);
+}
+
+/* The library's threads inherit the signal mask. */
+static int db_open(struct rocks *r, bool create)
 {
 	const struct rocksdb_library *lib = r->lib;
 	rocksdb_options_t *defaults = lib->options_create(), *options = lib->options_create();
 	char *status = NULL;
 	sigset_t all, old;
+	int err = 0;
 
 	lib->get_options_from_string(defaults, tuning, options, &status);
 	lib->options_add_compact_on_deletion_collector_factory(options, 2 * (size_t)DELETES_DENSE,
@@ -387,33 +466,24 @@ static char *db_open(struct rocks *r, bool create)
 	sigfillset(&all);
 	pthread_sigmask(SIG_SETMASK, &all, &old);
 	compactor_start(r);
-	if (!status)
+	if (!status && !create)
+		err = db_verify(r, options);
+	if (!status && !err)
 		r->db = lib->open(options, r->directory, &status);
 	pthread_sigmask(SIG_SETMASK, &old, NULL);
 	lib->options_destroy(options);
 	lib->options_destroy(defaults);
-	return status;
-}
-
-/* A file that is missing is damage; one that cannot be read for another reason is not. */
-static int open_error(const struct rocks *r, bool create, char *status)
-{
-	bool missing = strstr(status, "No such file or directory") ||
-		       strstr(status, "does not exist");
-	bool refused = strstr(status, "Permission denied") || strstr(status, "Too many open files");
-	int err = status_take(r, status);
-
-	if (refused)
-		return -EIO;
-	return missing && !create ? -EBADMSG : err;
+	return err ?: status_take(r, status);
 }
 
 static int db_setup(struct rocks *r, const char *file, bool create, char *reason)
 {
-	char *status;
+	int err;
 
+	r->created = create;
 	snprintf(r->directory, sizeof(r->directory), "%s" ROCKS_SUFFIX, file);
 	snprintf(r->spare_path, sizeof(r->spare_path), "%s" SPARE_NAME, r->directory);
+	snprintf(r->chained_path, sizeof(r->chained_path), "%s" CHAINED_NAME, r->directory);
 	if (disk_lacks(r->directory, SPARE_BYTES))
 		unlink(r->spare_path);
 	if (disk_lacks(r->directory, OPEN_BYTES)) {
@@ -421,11 +491,10 @@ static int db_setup(struct rocks *r, const char *file, bool create, char *reason
 			 "%s" ROCKS_SUFFIX ": the disk is full; free 1 MiB to open it", file);
 		return -ENOSPC;
 	}
-	status = db_open(r, create);
-	if (!status)
-		return 0;
-	snprintf(reason, STORE_REASON_MAX, "%s" ROCKS_SUFFIX ": %s", file, status);
-	return open_error(r, create, status);
+	err = db_open(r, create);
+	if (err)
+		snprintf(reason, STORE_REASON_MAX, "%s", last_error);
+	return err;
 }
 
 int rocks_open(const char *file, bool create, struct rocks **out, char *reason)
@@ -457,6 +526,7 @@ int rocks_open(const char *file, bool create, struct rocks **out, char *reason)
 	/* The log may have brought changes back into the memtable. */
 	r->deletes = property(r, "rocksdb.num-deletes-active-mem-table");
 	r->changes = DELETES_DENSE;
+	chain_start(r);
 	*out = r;
 	return 0;
 }

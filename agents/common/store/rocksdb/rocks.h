@@ -28,6 +28,9 @@ void rocks_close(struct rocks *r);
 /* Delete the database beside @file, if there is one. It must not be open. */
 void rocks_remove(const char *file);
 
+/* Return: the cause of the calling thread's last error. */
+const char *rocks_error(void);
+
 /* As store_get() and store_scan(), for the reading thread. */
 int rocks_get(struct rocks *r, struct bytes key, struct buf *value);
 int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_fn visit,

@@ -208,8 +208,12 @@ int compact_sync_directory(const char *path)
 
 int compact_install(struct compaction *c, struct kv_db *from)
 {
-	int err = c->complete ? kv_db_exec(c->copy, "PRAGMA journal_mode = WAL") : -EINVAL;
+	int err = -EINVAL;
 
+	c->copy->commits.last = from->commits.last;
+	if (c->complete)
+		err = commits_add_empty(c->copy) ?:
+						   kv_db_exec(c->copy, "PRAGMA journal_mode = WAL");
 	kv_db_close(c->copy);
 	c->copy = NULL;
 	if (err || (c->rocks && compact_sync_directory(c->target)) || wal_empty(from))

@@ -24,15 +24,26 @@
 #define READER_BUSY_MS	 1000
 #define WRITER_BUSY_MS	 10000
 
+static int damage(struct kv_db *db, const char *what)
+{
+	snprintf(db->error, sizeof(db->error), "%s", what);
+	return -EBADMSG;
+}
+
 /* SQLite has a code for ENOSPC only from write(2); a sync or a quota gives an I/O error. */
-int kv_db_error(const struct kv_db *db)
+int kv_db_error(struct kv_db *db)
 {
 	int rc = sqlite3_extended_errcode(db->sql), kind = rc & 0xff;
+	int cause =
+		kind == SQLITE_IOERR || kind == SQLITE_CANTOPEN ? sqlite3_system_errno(db->sql) : 0;
 
-	if (rc == SQLITE_IOERR_DATA || kind == SQLITE_CORRUPT || rc == SQLITE_NOTADB)
-		return -EBADMSG;
-	if (kind == SQLITE_FULL ||
-	    (kind == SQLITE_IOERR && store_no_space(-sqlite3_system_errno(db->sql))))
+	if (rc == SQLITE_IOERR_DATA)
+		return damage(db, "a page has a wrong checksum");
+	if (kind == SQLITE_CORRUPT || rc == SQLITE_NOTADB || rc == SQLITE_IOERR_CORRUPTFS)
+		return damage(db, sqlite3_errmsg(db->sql));
+	snprintf(db->error, sizeof(db->error), "%s%s%s", sqlite3_errmsg(db->sql), cause ? ": " : "",
+		 cause ? strerror(cause) : "");
+	if (kind == SQLITE_FULL || (kind == SQLITE_IOERR && store_no_space(-cause)))
 		return -ENOSPC;
 	return -EIO;
 }
@@ -84,7 +95,8 @@ static void bind_bytes(sqlite3_stmt *stmt, int index, struct bytes b)
 int kv_db_convert(struct kv_db *db, uint64_t long_bytes)
 {
 	if (db->format != FORMAT_SUMMED ||
-	    (long_bytes < CONVERT_BYTES && sqlite3_total_changes(db->sql) < CONVERT_ROWS))
+	    (long_bytes < CONVERT_BYTES &&
+	     sqlite3_total_changes(db->sql) - db->commits.rows < CONVERT_ROWS))
 		return 0;
 	if (long_values_create(&db->longs))
 		return kv_db_error(db);
@@ -152,8 +164,10 @@ int kv_db_value(struct kv_db *db, sqlite3_stmt *stmt, struct kv_row *row)
 	else
 		row->value = column_bytes(stmt, 1);
 	if (rc)
-		return rc == SQLITE_CORRUPT ? -EBADMSG : kv_db_error(db);
-	return crc32c(crc, row->value.data, row->value.len) == row->crc ? 0 : -EBADMSG;
+		return rc == SQLITE_CORRUPT ? damage(db, "a long value is missing") :
+					      kv_db_error(db);
+	crc = crc32c(crc, row->value.data, row->value.len);
+	return crc == row->crc ? 0 : damage(db, "a row has a wrong checksum");
 }
 
 void kv_db_reset(struct kv_db *db, sqlite3_stmt *stmt)
@@ -164,10 +178,13 @@ void kv_db_reset(struct kv_db *db, sqlite3_stmt *stmt)
 
 /* --- opening and closing ----------------------------------------------------------- */
 
-static int db_fail(const struct kv_db *db, const char *path, char *reason)
+/* The statements are valid for every known format, so SQLITE_ERROR means a damaged header or schema. */
+int kv_db_fail(struct kv_db *db, const char *path, char *reason)
 {
-	snprintf(reason, STORE_REASON_MAX, "%s: %s", path, sqlite3_errmsg(db->sql));
-	return kv_db_error(db);
+	int err = kv_db_error(db);
+
+	snprintf(reason, STORE_REASON_MAX, "%s: %s", path, db->error);
+	return sqlite3_errcode(db->sql) == SQLITE_ERROR ? -EBADMSG : err;
 }
 
 /* Bytes of each page that SQLite leaves alone; @wanted, unless negative, holds for an empty database. */
@@ -175,6 +192,26 @@ static int db_reserve(struct kv_db *db, int wanted)
 {
 	sqlite3_file_control(db->sql, "main", SQLITE_FCNTL_RESERVE_BYTES, &wanted);
 	return wanted;
+}
+
+/* Without page checksums, a damaged key or page pointer would make a row read as absent. */
+static int rows_verify(struct kv_db *db, const char *path, char *reason)
+{
+	struct kv_row row;
+	int64_t sound = 0;
+	int err;
+
+	if (pragma_int(db, "SELECT quick_check = 'ok' FROM pragma_quick_check", &sound))
+		return kv_db_fail(db, path, reason);
+	err = sound ? 0 : damage(db, "the structure of the file is damaged");
+	kv_db_seek(db->scan, bytes_of(NULL, 0));
+	while (!err)
+		err = kv_db_next(db, db->scan, &row) ?: kv_db_value(db, db->scan, &row);
+	kv_db_reset(db, db->scan);
+	if (err == -ENOENT)
+		return 0;
+	snprintf(reason, STORE_REASON_MAX, "%s: %s", path, db->error);
+	return err;
 }
 
 /* A database is ours, or it is empty and becomes ours. */
@@ -190,20 +227,21 @@ static int db_format(struct kv_db *db, const struct store_sqlite_config *config,
 	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
 	int64_t app = 0, version = 0, pages = 0;
 	char sql[32];
-	bool older;
+	bool empty, older;
+	int err;
 
 	if (pragma_int(db, "PRAGMA application_id", &app) ||
 	    pragma_int(db, "PRAGMA user_version", &version) ||
 	    pragma_int(db, "PRAGMA schema_version", &pages))
-		return db_fail(db, config->path, reason);
+		return kv_db_fail(db, config->path, reason);
 	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
 		wanted = version < FORMAT_UNPATCHED ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
 	if (config->journal && version == ROCKSDB_FORMAT)
 		wanted = ROCKSDB_FORMAT;
 	db->format = wanted;
-	if (!app && !version && !pages) {
-		if (kv_db_exec(db, setup))
-			return db_fail(db, config->path, reason);
+	db->had_journal = version > FORMAT_PLAIN;
+	empty = !app && !version && !pages;
+	if (empty) {
 		app = APPLICATION_ID;
 		version = FORMAT_PLAIN;
 	}
@@ -215,9 +253,12 @@ static int db_format(struct kv_db *db, const struct store_sqlite_config *config,
 			 config->path, (long long)version, (long long)wanted);
 		return -EPROTO;
 	}
+	err = commits_check(db, config, reason);
+	if (err)
+		return err;
 	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", (int)wanted);
-	if (version != wanted && kv_db_exec(db, sql))
-		return db_fail(db, config->path, reason);
+	if ((empty && kv_db_exec(db, setup)) || (version != wanted && kv_db_exec(db, sql)))
+		return kv_db_fail(db, config->path, reason);
 	return 0;
 }
 
@@ -232,14 +273,14 @@ static int writer_setup(struct kv_db *db, const struct store_sqlite_config *conf
 				      "PRAGMA journal_size_limit = 67108864;";
 	struct stat file;
 	/* Checksums and incremental shrinking can be chosen only before the first page is written. */
-	bool fresh = config->journal && !stat(config->path, &file) && !file.st_size;
+	bool fresh = !stat(config->path, &file) && file.st_size <= 1;
 
 	if (fresh && !config->vfs)
 		db_reserve(db, PAGE_SUM_LEN);
-	if ((fresh && kv_db_exec(db, "PRAGMA auto_vacuum = INCREMENTAL")) ||
+	if ((fresh && config->journal && kv_db_exec(db, "PRAGMA auto_vacuum = INCREMENTAL")) ||
 	    kv_db_exec(db, scratch ? "PRAGMA journal_mode = OFF" : "PRAGMA journal_mode = WAL") ||
 	    kv_db_exec(db, pragmas))
-		return db_fail(db, config->path, reason);
+		return kv_db_fail(db, config->path, reason);
 	return db_format(db, config, reason);
 }
 
@@ -271,13 +312,15 @@ static int db_setup(struct kv_db *db, const struct store_sqlite_config *config,
 {
 	bool reader = role == KV_DB_READER;
 	int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | (reader ? 0 : SQLITE_OPEN_CREATE);
-	int err;
+	int err = reader ? 0 : commits_open(&db->commits, config, reason);
 
+	if (err)
+		return err;
 	if (sqlite3_open_v2(config->path, &db->sql, flags, config->vfs ?: page_sum_vfs()))
-		return db_fail(db, config->path, reason);
+		return kv_db_fail(db, config->path, reason);
 	sqlite3_extended_result_codes(db->sql, 1);
 	if (reader && kv_db_exec(db, "PRAGMA query_only = ON"))
-		return db_fail(db, config->path, reason);
+		return kv_db_fail(db, config->path, reason);
 	err = reader ? 0 : writer_setup(db, config, role == KV_DB_SCRATCH, reason);
 	if (err)
 		return err;
@@ -286,7 +329,11 @@ static int db_setup(struct kv_db *db, const struct store_sqlite_config *config,
 	 * writer a reader that met a header being written, and takes the lock to read it again.
 	 */
 	sqlite3_busy_timeout(db->sql, reader ? READER_BUSY_MS : WRITER_BUSY_MS);
-	return db_prepare(db, role) ? db_fail(db, config->path, reason) : 0;
+	if (db_prepare(db, role))
+		return kv_db_fail(db, config->path, reason);
+	if (!reader && db_reserve(db, -1) != PAGE_SUM_LEN)
+		return rows_verify(db, config->path, reason);
+	return 0;
 }
 
 int kv_db_open(const struct store_sqlite_config *config, enum kv_db_role role, struct kv_db **out,
@@ -299,7 +346,11 @@ int kv_db_open(const struct store_sqlite_config *config, enum kv_db_role role, s
 		snprintf(reason, STORE_REASON_MAX, "out of memory");
 		return -ENOMEM;
 	}
+	db->commits.durable_fd = -1;
 	err = db_setup(db, config, role, reason);
+	/* A checkpoint would write a log that was refused into the file. */
+	if (err && db->sql)
+		sqlite3_db_config(db->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
 	if (err)
 		kv_db_close(db);
 	else
@@ -317,6 +368,7 @@ void kv_db_close(struct kv_db *db)
 	sqlite3_finalize(db->scan);
 	sqlite3_finalize(db->set);
 	sqlite3_finalize(db->del);
+	commits_close(&db->commits);
 	long_values_close(&db->longs);
 	sqlite3_close(db->sql);
 	free(db);

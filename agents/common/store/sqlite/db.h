@@ -4,6 +4,7 @@
 #define _XOS_STORE_DB_H
 
 #include <common/store/map.h>
+#include <common/store/sqlite/commits.h>
 #include <common/store/sqlite/long_values.h>
 #include <common/store/store_sqlite.h>
 
@@ -18,10 +19,16 @@
  */
 enum kv_db_role { KV_DB_WRITER, KV_DB_READER, KV_DB_SCRATCH };
 
-/* @format is not set for a reader. @get and @scan take a key, and yield the columns k, v and c. */
+/*
+ * @format, @had_journal (before it was opened) and @commits are not set for a reader. @get and @scan take
+ * a key, and yield the columns k, v and c. @error describes the last error.
+ */
 struct kv_db {
 	sqlite3 *sql;
 	int64_t format;
+	bool had_journal;
+	char error[STORE_REASON_MAX / 2];
+	struct commits commits;
 	struct long_values longs;
 	sqlite3_stmt *begin;
 	sqlite3_stmt *commit;
@@ -45,7 +52,9 @@ int kv_db_open(const struct store_sqlite_config *config, enum kv_db_role role, s
 void kv_db_close(struct kv_db *db);
 
 /* The last error: -ENOSPC, -EBADMSG if the file is damaged, or -EIO. The functions below return it. */
-int kv_db_error(const struct kv_db *db);
+int kv_db_error(struct kv_db *db);
+/* The same while @path is being opened, with a message in @reason. */
+int kv_db_fail(struct kv_db *db, const char *path, char *reason);
 
 int kv_db_exec(struct kv_db *db, const char *sql);
 /* Run a statement that yields no row. */

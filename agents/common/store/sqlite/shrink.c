@@ -66,7 +66,8 @@ static bool vacuum_until(struct kv_db *db, uint64_t end_ns)
 		return false;
 	while (sqlite3_step(stmt) == SQLITE_ROW && store_clock_ns() < end_ns)
 		;
-	return !sqlite3_finalize(stmt);
+	/* Pages have moved, so an earlier write-ahead log no longer fits the file. */
+	return !sqlite3_finalize(stmt) && !commits_add_empty(db);
 }
 
 static enum shrink_result pages_release(struct kv_db *db, struct shrink_size size, uint64_t end_ns)

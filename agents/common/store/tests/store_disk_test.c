@@ -137,7 +137,7 @@ static void test_upgrade(void **state)
 	store_disk_close(disk);
 	disk = NULL;
 	assert_int_equal(store_sqlite_open(&old, &db, reason), -EPROTO);
-	assert_non_null(strstr(reason, "format 2"));
+	assert_non_null(strstr(reason, "format 3"));
 	reopen();
 	assert_value(5, "new");
 }

@@ -14,6 +14,7 @@
 
 #include <common/base/be.h>
 #include <common/base/rng.h>
+#include <common/store/page_sum.h>
 #include <common/store/store_mem.h>
 #include <common/store/store_sqlite.h>
 
@@ -350,7 +351,8 @@ static void test_damaged_row(void **state)
 	set("c", "fine");
 	store_sqlite_close(db);
 	db = NULL;
-	assert_int_equal(sqlite3_open(path, &raw), SQLITE_OK);
+	assert_int_equal(sqlite3_open_v2(path, &raw, SQLITE_OPEN_READWRITE, page_sum_vfs()),
+			 SQLITE_OK);
 	assert_int_equal(sqlite3_exec(raw, "UPDATE kv SET v = 'valuf' WHERE k = CAST('b' AS BLOB)",
 				      NULL, NULL, NULL),
 			 SQLITE_OK);
@@ -405,7 +407,7 @@ static int vfs_write(sqlite3_file *file, const void *data, int n, sqlite3_int64 
 
 static int vfs_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int flags, int *out)
 {
-	sqlite3_vfs *real = vfs->pAppData;
+	sqlite3_vfs *real = flags & SQLITE_OPEN_WAL ? sqlite3_vfs_find(NULL) : vfs->pAppData;
 	int rc = real->xOpen(real, name, file, flags, out);
 
 	/* Commits sync the log; the other files have locks of other kinds. */
@@ -423,8 +425,8 @@ static sqlite3_vfs vfs;
 
 static void reopen_failing(void)
 {
-	vfs = *sqlite3_vfs_find(NULL);
-	vfs.pAppData = sqlite3_vfs_find(NULL);
+	vfs = *sqlite3_vfs_find(page_sum_vfs());
+	vfs.pAppData = sqlite3_vfs_find(page_sum_vfs());
 	vfs.zName = "failing";
 	vfs.xOpen = vfs_open;
 	vfs.pNext = NULL;
@@ -528,7 +530,8 @@ static bool log_begins_anew(void)
 	sqlite3 *other;
 	int busy, rc;
 
-	assert_int_equal(sqlite3_open(path, &other), SQLITE_OK);
+	assert_int_equal(sqlite3_open_v2(path, &other, SQLITE_OPEN_READWRITE, page_sum_vfs()),
+			 SQLITE_OK);
 	assert_int_equal(sqlite3_exec(other, "SELECT * FROM kv", NULL, NULL, NULL), SQLITE_OK);
 	rc = sqlite3_wal_checkpoint_v2(other, NULL, SQLITE_CHECKPOINT_RESTART, &busy, NULL);
 	sqlite3_close(other);

@@ -270,13 +270,13 @@ static void test_changed_byte_is_damage(void **state)
 		FILE *table = fopen(tables.gl_pathv[i], "r+");
 
 		assert_non_null(table);
-		assert_int_equal(fseek(table, 100, SEEK_SET), 0);
+		assert_int_equal(fseek(table, LONG + LONG / 2, SEEK_SET), 0);
 		assert_int_equal(fputc('X', table), 'X');
 		assert_int_equal(fclose(table), 0);
 	}
 	globfree(&tables);
 	assert_int_equal(reopen(false), 0);
-	assert_int_equal(length_of(key_of(0)), -EBADMSG);
+	assert_int_equal(length_of(key_of(1)), -EBADMSG);
 	assert_int_equal(rows_in("", ""), -EBADMSG);
 }
 

@@ -99,7 +99,8 @@ static void fill(const char *sql, int mib)
 		assert_int_equal(kv_db_exec(db, "INSERT INTO t VALUES(zeroblob(1 << 20))"), 0);
 	for (uint32_t key = 0; key < KEYS; key++)
 		db_write(key, 1);
-	assert_int_equal(kv_db_exec(db, "DROP TABLE t; COMMIT"), 0);
+	assert_int_equal(kv_db_exec(db, "DROP TABLE t"), 0);
+	assert_int_equal(commits_add(db), 0);
 }
 
 static enum shrink_result step(void)
