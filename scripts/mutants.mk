@@ -34,7 +34,7 @@ $(call obj,$(filter-out $(MUTATED),$(MUTANT_SRC))): $(O)/%.o: $(BUILD)/release/%
 	@mkdir -p $(@D)
 	@cp $< $@
 
-$(BUILD)/release/%.o: %.c
+$(BUILD)/release/%.o: %.c VERSION
 	$(compile)
 $(BUILD)/release/agents/common/daemon/metrics.o: $(HELP_H)
 

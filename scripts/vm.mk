@@ -17,16 +17,21 @@ VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),21600,$(shell echo $$((3400 * (($
 # The kernels that are built from source.
 VM_BUILT = $(filter debug builtin,$(KERNEL))
 
-.PHONY: vm-test vm-tap vm-packages vm-build vm-shell debug-kernel
+.PHONY: vm-test vm-tap vm-packages vm-build vm-shell debug-kernel last-release
 debug-kernel:
 	@scripts/setup debug
 	@tools/testing/vm/build-kernel debug
+
+# For handoff_upgrade.sh. The VM may not see the cache of releases.
+last-release:
+	@dir=$$(tools/testing/compat/build-release $$(awk 'END { print $$2 }' tools/testing/compat/releases)) && \
+		install -D "$$dir/build/release/bin/handoffd" build/last-release/handoffd
 
 # Everything a VM run uses, for the kernel that it boots.
 vm-build:
 	@scripts/setup $(if $(VM_BUILT),debug,check)
 	$(if $(VM_BUILT),@tools/testing/vm/build-kernel $(KERNEL))
-	$(MAKE) agents helpers chaos VARIANT=release
+	$(MAKE) agents helpers chaos $(if $(wildcard .git),last-release) VARIANT=release
 ifneq ($(KERNEL),builtin)
 	tools/testing/vm/build-modules $(KERNEL)
 endif

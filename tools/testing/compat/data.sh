@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/dataset.sh"
 
 in_database() { # name
-	cat "$g"/0/data/store.db* | grep -aq "marker-of-$1"
+	grep -raq "marker-of-$1" "$g"/0/data/store.db*
 }
 only_in_log() { # name
 	! in_database "$1" && cat "$g"/0/data/store.log/*.log | grep -aq "marker-of-$1"
@@ -19,33 +19,58 @@ apply_log() {
 		eventually in_database early
 }
 
-db_format() { # number
-	[ "$(od -An -j63 -N1 -tu1 "$g/0/data/store.db" | xargs)" = "$1" ]
+all_have_format() { # number
+	for i in 0 1 2; do [ "$(db_format $i)" = "$1" ] || return 1; done
+}
+
+# Does the data set have the Redis value formats 2 and 3, and both heads of large values?
+has_value_formats() {
+	local head
+
+	[[ $(ctl old 0 key get early:packed) == '\xf5xR\x02'* ]] &&
+		[[ $(ctl old 0 key get early:gaps) == '\xf5xR\x03'* ]] || return 1
+	for head in 01 02; do
+		LC_ALL=C grep -raqP '\xf9\x3c\x8e\x07\xd1\x5a\xb4\x62.{7}\x'$head "$g/0/data" || return 1
+	done
+}
+
+short_keys() { seq -f 'short:%0100g' 12000; }
+convert_to_rocksdb() {
+	grid_stop TERM 0 1 2 || return 1
+	for i in 0 1 2; do printf '%s\n' '[limits]' 'sqlite-mib = 1' >>"$g/$i/xosd.conf"; done
+	grid_start old 0 1 2 || return 1
+	short_keys | sed 's/$/ v/' | xargs -n 200 echo MSET | redis 0 && eventually all_have_format 6
 }
 
 # Replace some of the long values that the release has stored.
-convert_database() {
-	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually db_format 5
+convert_database() { # resulting format
+	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually all_have_format "$1"
 }
 
 node_ids() { # version
 	for i in 0 1 2; do ctl "$1" $i -j status | jq -r .id; done
 }
 
-upgrade_stopped_grid() { # kind, signal
-	local kind=$1
+upgrade_stopped_grid() { # kind, signal, format of the database in the end
+	local kind=$1 format=$3
 
 	must "$kind: a grid of the release starts" grid_up old "$kind"
 	must "$kind: it stores a data set" write_set old 0 early
+	! release_since 0.2.0 || run_ok "$kind: with every value format" has_value_formats
 	must "$kind: which reaches the database" apply_log
+	! release_since 0.2.0 || must "$kind: of format 5" eventually all_have_format 5
+	[ "$format" != 6 ] || must "$kind: and then RocksDB" convert_to_rocksdb
 	must "$kind: it stores a second set" write_set old 1 late
 	must "$kind: the release reads the first" record_set old 2 early
 	must "$kind: and the second" record_set old 2 late
 	node_ids old >ids.expected
 	must "$kind: it writes a backup" ctl old 0 backup "$kind.backup"
+	must "$kind: and a last key" ctl old 0 key put last value
 	must "$kind: all agents stop on SIG$2" grid_stop "$2" 0 1 2
 	if [ "$2" = KILL ]; then
-		run_ok "$kind: the second set is in the log but not in the database" only_in_log late
+		# Later releases apply the log when they are idle; only the last key is still in it.
+		release_since 0.2.0 ||
+			run_ok "$kind: the second set is in the log but not in the database" only_in_log late
 		cp -a "$g/0/data" left-0
 		cp -a "$g/1/data" left-1
 	fi
@@ -55,16 +80,19 @@ upgrade_stopped_grid() { # kind, signal
 	same_file ids.expected ids.actual "$kind: the nodes keep their identities"
 	check_set new 0 early "$kind: the first set is whole"
 	check_set new 1 late "$kind: the second set is whole"
+	is "$(ctl new 2 key get last)" value "$kind: so is the last key"
 	is "$(bounded "${build[new]}/bin/xosctl" -r "$g/2/run" topic subscribe late as reader count 1)" \
 		two "$kind: a subscriber continues at its cursor"
 	is "$(printf '%s\n' 'RPUSH late:list x' 'HSET late:hash a 2 c 3' 'HLEN late:hash' 'INCR late:number' |
 		redis 2 | xargs)" "62 1 63 -41" "$kind: old values can be changed"
-	run_ok "$kind: long values convert the database to format 5" convert_database
+	run_ok "$kind: with new long values the format is $format" convert_database "$format"
 	must "$kind: the new agents stop" grid_stop KILL 0 1 2
 	must "$kind: and start again" grid_start new 0 1 2
 	check_set new 2 early "$kind: the first set is still whole"
 	is "$(seq -f 'GETRANGE filler:%g 59999 -1' 160 | redis 0 | uniq -c | xargs)" "5 1 155 0" \
 		"$kind: so are the long values of both formats"
+	[ "$format" != 6 ] || is "$(short_keys | xargs -n 100 echo MGET | redis 1 | grep -cx v)" 12000 \
+		"$kind: and the short ones"
 	grid old down
 }
 
@@ -79,8 +107,12 @@ restore_in_new_grid() { # file, description
 	grid old down
 }
 
-upgrade_stopped_grid secure TERM
-upgrade_stopped_grid group-key KILL
+! variant_for 0.2.0 || upgrade_stopped_grid secure TERM 5
+if release_since 0.2.0; then
+	upgrade_stopped_grid group-key KILL 6
+else
+	upgrade_stopped_grid group-key KILL 5
+fi
 restore_in_new_grid group-key.backup "a backup of the release"
 run_ok "the new xosctl salvages data directories of the release" \
 	"${build[new]}/bin/xosctl" salvage salvaged left-0 left-1

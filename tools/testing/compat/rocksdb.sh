@@ -17,7 +17,6 @@ keys_right() { # node, prefix
 	seq -f "$2:%.0f" $keys | xargs -n 50 echo MGET | redis "$1" |
 		awk '$0 == sprintf("%0100d", NR) { right++ } END { print right + 0 }'
 }
-db_format() { od -An -j63 -N1 -tu1 "$g/$1/data/store.db" | xargs; }
 converted() { [ "$(db_format "$1")" = 6 ]; }
 upgrade_node() {
 	must "node $1 stops" grid_stop KILL "$1"

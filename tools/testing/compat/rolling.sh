@@ -63,10 +63,14 @@ rolling_upgrade() { # kind
 	check_set new 2 mixed "$kind: so is the data from during the upgrade"
 }
 
-rolling_upgrade secure
-grid old down
-rolling_upgrade group-key
-must "a node of the release joins the upgraded grid" grid old add
-must "and takes its share" eventually grid_serves
-check_set old 4 before "it reads the data"
+if variant_for 0.2.0; then
+	rolling_upgrade secure
+	grid old down
+fi
+if variant_for 0.1.0; then
+	rolling_upgrade group-key
+	must "a node of the release joins the upgraded grid" grid old add
+	must "and takes its share" eventually grid_serves
+	check_set old 4 before "it reads the data"
+fi
 done_testing

@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 18
+plan 26
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 root=$XOS_TMP/root
@@ -23,6 +23,12 @@ for p in xosd handoffd vnoded xosctl; do
 	is "$("$root/opt/xos/sbin/$p" $option)" "$p $version (commit $commit)" "$p runs"
 	matches "$(grep '^\.TH' "$root/opt/xos/share/man/man8/$p.8")" "XOS $version" "its manual names the version"
 done
+is "$(cd / && bash -c '. "$0" && echo "$PACKAGE_VERSION"' "$top/dkms.conf")" "$version" "so does dkms.conf"
+"$top/scripts/make-dist" "$version" "$XOS_TMP/dist"
+is "$("$XOS_TMP/dist/scripts/source-commit")" "$commit" "a tarball knows its commit"
+is "$(make -n -C "$top" agents COMMIT=another | grep -c -e ' -c -o ')" 1 "a new commit recompiles one file"
+run_ok "the version is above that of the last release" dpkg --compare-versions "$version" gt \
+	"$(awk 'END { print $2 }' "$top/tools/testing/compat/releases")"
 for p in xosd handoffd vnoded; do
 	run_fail_with '\[node\] user|\[grid\] credentials' \
 		"the configuration of $p lacks only the user or the credentials" \

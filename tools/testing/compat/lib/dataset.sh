@@ -35,6 +35,52 @@ write_keys() { # version, node, name
 		seq -f "write $n/item%03g value" 100 | ctl "$1" "$2" txn run id "txn-$n" -
 }
 
+# What 0.2.0 added: sorted sets, packed and as a tree; a stream with a consumer group; a list with
+# a gap; large values, written whole and in part; another database; a topic's consumer group; and
+# a permanent record.
+write_since_0_2() { # version, node, name
+	local n=$3 key
+
+	for key in whole patched; do
+		eventually put_large "$1" "$2" "$n:$key" || return 1
+	done
+	redis "$2" >"$XOS_TMP/replies" <<-EOF || return 1
+		SETRANGE $n:patched 70000 patch
+		ZADD $n:packed 1.5 a -2 b
+		ZADD $n:tree $(seq 300 | sed 's/.*/& member-&/' | xargs)
+		$(seq -f "XADD $n:stream %g-1 field value" 4)
+		XDEL $n:stream 3-1
+		XGROUP CREATE $n:stream group 0
+		XREADGROUP GROUP group worker COUNT 2 STREAMS $n:stream >
+		XACK $n:stream group 1-1
+		RPUSH $n:gaps $(seq 600 | xargs)
+		LREM $n:gaps 1 300
+		SELECT 5
+		SET $n:string in-database-5
+	EOF
+	! grep -E 'ERR|TRYAGAIN' "$XOS_TMP/replies" &&
+		ctl "$1" "$2" topic fetch "$n" workers redeliver 1d &&
+		ctl "$1" "$2" dir provide "$n" lasting price=4 owned permanent
+}
+put_large() { seq 40000 | ctl "$1" "$2" key put "$3" -; }
+
+report_since_0_2() { # version, node, name
+	local n=$3 key
+
+	for key in whole patched; do ctl "$1" "$2" key get "$n:$key" raw | cksum; done
+	redis "$2" --no-raw <<-EOF
+		ZRANGE $n:packed 0 -1 WITHSCORES
+		ZRANGE $n:tree 0 -1 WITHSCORES
+		XRANGE $n:stream - +
+		XINFO GROUPS $n:stream
+		XPENDING $n:stream group
+		LRANGE $n:gaps 0 -1
+		SELECT 5
+		GET $n:string
+	EOF
+	ctl "$1" "$2" topic groups "$n"
+}
+
 write_set() { # version, node, name
 	local n=$3 message
 
@@ -48,7 +94,8 @@ write_set() { # version, node, name
 	for message in one two three; do
 		ctl "$1" "$2" topic publish "$n" "$message" || return 1
 	done
-	ctl "$1" "$2" topic subscribe "$n" as reader oldest count 1
+	ctl "$1" "$2" topic subscribe "$n" as reader oldest count 1 || return 1
+	! release_since 0.2.0 || write_since_0_2 "$@"
 }
 
 report_keys() { # version, node, name
@@ -63,6 +110,7 @@ report_keys() { # version, node, name
 		echo "$key expires in $(($(redis "$2" ttl "$n:$key") / 86400)) days"
 	done
 	ctl "$1" "$2" key range prefix "$n/"
+	! release_since 0.2.0 || report_since_0_2 "$@"
 }
 
 report_set() { # version, node, name
@@ -81,11 +129,13 @@ report_set() { # version, node, name
 
 # Is it a report of a whole set? Two reports of errors would compare equal too.
 report_is_whole() { # file
-	local line
+	local line later=()
 
+	! release_since 0.2.0 || later=(' 228894$' '"1.5"' '"member-300"' '"4-1"' '"worker"' '^599) "600"'
+		in-database-5 '^workers waiting 2 pending 1' '^\["lasting"')
 	for line in '^"marker-of-' '^"-42"' '^(integer) 62' '^(integer) 61' '^set expires in 30 days' \
 		'item100' '^committed' '^\["user-.*"read"' '^\["m[0-9]"\]' '^\["cheap"' '^\["dear"' \
-		'^\[3,' '^three'; do
+		'^\[3,' '^three' "${later[@]}"; do
 		grep -q "$line" "$1" || { echo "no line matches $line" && return 1; }
 	done
 }

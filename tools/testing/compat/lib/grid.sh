@@ -23,6 +23,8 @@ redis() { # node, arguments
 	bounded redis-cli -h "$(grid_address)" -p $((8400 + $1)) "${@:2}"
 }
 
+db_format() { od -An -j63 -N1 -tu1 "$g/$1/data/store.db" | xargs; } # node
+
 # Every node sees a complete ring in which every arc is leased.
 grid_serves() {
 	local nodes i

@@ -30,6 +30,12 @@ cd "$XOS_TMP" || bail "no scratch directory"
 # Is the release under test that version or a later one?
 release_since() { printf '%s\n' "$1" "$XOS_RELEASE" | sort -CV; }
 
+# "make check" shares the variants of a test among the releases. "make soak" sets FULL=1, and so
+# runs each variant with each release.
+variant_for() { # release
+	[ -n "${FULL:-}" ] || [ "$XOS_RELEASE" = "$1" ]
+}
+
 # The bounds only end a broken test; they measure nothing.
 eventually() { wait_until "${XOS_COMPAT_WAIT:-120}" "$@"; }
 bounded() { timeout "${XOS_COMPAT_WAIT:-120}" "$@"; }

@@ -1,0 +1,67 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 900
+#
+# A group whose handoffd is of the last release is upgraded one machine at a time, in the documented
+# order. Connections move between the two versions in both directions, and none breaks.
+
+. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/handoff_lib.sh"
+
+[ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
+old=$XOS_TOP/build/last-release/handoffd
+[ -x "$old" ] || skip_all "the last release is not built (make last-release)"
+
+all_alive() { ctl n -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+upgrade() { # namespace
+	agent_stop "$1" TERM
+	grid_agent "$1"
+	wait_until 60 grid_knows "$1" && wait_until 60 grid_serving s1 s2 && wait_until 60 all_alive
+}
+upgraded() {
+	local s
+
+	for s in n n2 s1 s2; do
+		[ "$(ctl $s -j vip agent | jq -r .version)" != "$(cat "$XOS_TOP/VERSION")" ] || echo $s
+	done | xargs
+}
+move_all() { # from, to
+	undrain "$2" && drain "$1" &&
+		[ "$(ns "$2" ss -Htn6 state established "( sport = :$port )" | wc -l)" -eq 4 ]
+}
+clients() { ctl "$1" -j conn show | jq -c '.clients[] | [.client, .member]' | sort; }
+same_clients() { [ "$(clients n | grep . || echo none)" = "$(clients n2)" ]; }
+
+grid_make s1 s2
+grid_standby n2 2001:db8:5::99
+grid_client_addresses 4
+run_ok "xos_handoff loads" mod_load xos_handoff
+handoffd=$old holds "agents of the release form a group" grid_start
+for s in s1 s2; do grid_serve $s "$XOS_HELPERS/handoff_load" server $vip $port; done
+wait_until 60 grid_serving s1 s2
+wait_until 60 all_alive
+mapfile -t addresses < <(grid_clients 4)
+spawn ip netns exec "$(ns_name cl)" "$XOS_HELPERS/handoff_load" client $vip $port 4 5000 1000 \
+	"${addresses[@]}" >"$XOS_TMP/load" 2>&1
+load=$!
+run_ok "clients connect" wait_until 60 grep -q connected "$XOS_TMP/load"
+
+holds "the standby is upgraded" upgrade n2
+holds "a member drains" move_all s1 s2
+holds "and is upgraded" upgrade s1
+is "$(upgraded)" "n2 s1" "the group has both versions"
+holds "connections move from old to new" move_all s2 s1
+holds "and from new to old" move_all s1 s2
+run_ok "the new standby has the table of the old contact node" wait_until 60 same_clients
+holds "the other member drains" move_all s2 s1
+holds "and is upgraded" upgrade s2
+holds "so is the contact node" upgrade n
+is "$(upgraded)" "n n2 s1 s2" "the group has one version"
+kill -USR1 $load
+wait $load
+is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
+is "$(resets)" 0 "no member sent a reset"
+[ "$_failed" -eq 0 ] || tail -n 15 "$XOS_TMP"/*.log | diag
+grid_stop
+run_unload "the module can be removed" xos_handoff
+done_testing
