@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-#: make check              every test, on this host and in the VM (ONLY='unit/*' for some)
+#: make check              the tests, on this host and in the VM (ONLY='unit/*' for some)
 #: make check-fast         build, static checks, the manual and unit tests
 #: make soak               full-size loads, chaos runs, all mutants, the debug kernel, fresh simulator
 #:                         seeds; takes hours (ONLY='sim*' for some, FIRST=s to repeat the seeds)

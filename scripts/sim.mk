@@ -40,7 +40,7 @@ DIST    ?= uniform
 PHASES  ?=
 CHECK   ?=
 
-#: make model              check the model of election and membership change (spin)
+#: make model              check the models of the protocols (spin)
 
 .PHONY: sim sim-mutants sim-select sim-directory model
 sim-directory: simulator
@@ -104,3 +104,4 @@ grid-large:
 model:
 	@scripts/setup check
 	@tools/testing/model/check
+	@tools/testing/model/model.sh

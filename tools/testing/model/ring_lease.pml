@@ -18,7 +18,7 @@
  *   exclusive   no two nodes of a class serve at once
  *   durable     of any two replicas that serve and agree one has the write, once it is acknowledged
  *
- * Run by tools/testing/host/model.sh; -DBUG=n plants a bug that must be found.
+ * Run by tools/testing/model/model.sh; -DBUG=n plants a bug that must be found.
  */
 #ifndef NODES
 #define NODES 5

@@ -21,7 +21,7 @@
  *   agreement   nobody decides to commit when another decides to abort
  *   validity    what is committed was prepared by a majority of each key
  *
- * Run by tools/testing/host/model.sh; -DBUG=n plants a bug that must be found.
+ * Run by tools/testing/model/model.sh; -DBUG=n plants a bug that must be found.
  */
 #ifndef KEYS
 #define KEYS 1

@@ -12,7 +12,7 @@
  *   agreement   the transaction is not both committed and aborted
  *   validity    a majority of the classes has voted for a committed transaction
  *
- * Run by tools/testing/host/model.sh. -DBUG=n selects a mutant that must be found.
+ * Run by tools/testing/model/model.sh. -DBUG=n selects a mutant that must be found.
  */
 #ifndef RECOVERIES
 #define RECOVERIES 1
