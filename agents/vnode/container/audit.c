@@ -9,6 +9,7 @@
  *
  * A follower whose hash differs is rebuilt from the leader's snapshot. If that does not help, the
  * rebuilds back off, and the follower forwards its reads until a comparison succeeds.
+ * A leader whose hash differs from a recorded one stops (verify.c).
  */
 #include "vnode_impl.h"
 
@@ -21,11 +22,16 @@
 /* How long later entries are delayed. Clients wait only for the leader. */
 #define LEADER_WAIT_NS	  (50 * ENV_MS)
 #define FOLLOWER_WAIT_NS  (2 * ENV_SEC)
+/* A recorded audit is abandoned only if no request ends for this long. */
+#define REPLAY_WAIT_NS	  (30 * ENV_SEC)
 /* Longest interval between rebuilds; older services need not write equal states alike. */
 #define REPAIR_MAX_NS	  (64 * ENV_SEC)
 #define OLD_REPAIR_MAX_NS (3600 * ENV_SEC)
 #define REPAIR_SHIFT_MAX  12
 #define REBUILD_WAIT_MAX  4
+
+static const char old[] = "; a service of interface version 3 may also write equal states"
+			  " differently, which is harmless";
 
 static void tell(struct vnode *v)
 {
@@ -41,7 +47,8 @@ static void abandon(struct vnode *v)
 {
 	struct vaudit *a = &v->audit;
 
-	env_timer_cancel(v->env, &a->timer);
+	if (!a->awaited)
+		env_timer_cancel(v->env, &a->timer);
 	if (!a->round.index || a->round.done)
 		return;
 	a->round.done = true;
@@ -74,8 +81,6 @@ static void report(struct vnode *v, uint64_t index, bool canonical)
 	static const char again[] =
 		"its state keeps differing from the leader's: the service is not deterministic or"
 		" its snapshot omits state; run 'xosctl vnode check' or use the policy hot";
-	static const char old[] = "; a service of interface version 3 may also write equal states"
-				  " differently, which is harmless";
 	bool repeated = v->audit.differences > 1;
 
 	if (canonical)
@@ -85,30 +90,56 @@ static void report(struct vnode *v, uint64_t index, bool canonical)
 		 (unsigned long long)index, repeated ? again : first, canonical ? "" : old);
 }
 
-static void compare(struct vnode *v)
+static void count_difference(struct vnode *v, const struct wire_vh_state *mine)
 {
 	struct vaudit *a = &v->audit;
-	struct vaudit_round *r = &a->round;
 
-	/* A later skip may have removed a request from only one of the two executions. */
-	if (!r->mine.has_hash || !r->theirs.has_hash || v->leader || r->index < v->skipped_at)
+	v->stats.states_differed++;
+	if (a->wrong)
 		return;
-	r->theirs.has_hash = false;
-	v->stats.states_compared++;
-	if (r->mine.hash == r->theirs.hash) {
+	a->differences++;
+	a->repair_max_ns = mine->canonical ? REPAIR_MAX_NS : OLD_REPAIR_MAX_NS;
+	v->stats.diverged += mine->canonical;
+}
+
+/* @replayed: the log had the leader's hash before the host reached the audit. May end the host. */
+static void compare(struct vnode *v, const struct wire_vn_state *theirs, bool replayed)
+{
+	struct vverify_host *h = &v->verify.host;
+	struct wire_vh_state mine = h->state;
+	struct vaudit *a = &v->audit;
+	bool first = replayed && !h->compared && !a->differences;
+
+	if (!mine.has_hash || mine.index != theirs->index || mine.index < v->verify.accepted)
+		return;
+	h->state.has_hash = false;
+	h->compared = true;
+	h->differs = mine.hash != theirs->hash && mine.canonical ? mine.index : 0;
+	v->stats.states_compared += replayed || !v->leader;
+	if (mine.hash == theirs->hash) {
 		a->wrong = false;
 		a->differences = a->repairs = 0;
 		a->repair_ns = 0;
 		return;
 	}
-	v->stats.states_differed++;
-	if (a->wrong)
-		return;
-	a->wrong = true;
-	a->differences++;
-	a->repair_max_ns = r->mine.canonical ? REPAIR_MAX_NS : OLD_REPAIR_MAX_NS;
-	v->stats.diverged += r->mine.canonical;
-	report(v, r->index, r->mine.canonical);
+	count_difference(v, &mine);
+	if (h->differs && (v->leader || first)) {
+		verify_failed(v, "the state", mine.index);
+	} else if (v->leader) {
+		complain(v, "%s: after a replay the state at log index %llu differs from the log%s",
+			 v->about.name, (unsigned long long)mine.index, old);
+	} else if (!a->wrong) {
+		a->wrong = true;
+		report(v, mine.index, mine.canonical);
+	}
+}
+
+void audit_distrust(struct vnode *v)
+{
+	v->audit.wrong = false;
+	v->audit.differences = 2;
+	v->audit.requests = UINT64_MAX;
+	v->audit.due_ns = 0;
 }
 
 bool vnode_suspect(const struct vnode *v)
@@ -122,6 +153,7 @@ void audit_apply(struct vnode *v, const struct vnode_entry *e)
 {
 	abandon(v);
 	kept_add(v, e, WIRE_VN_AUDIT);
+	verify_peek(v);
 	v->audit.round = (struct vaudit_round){ .index = e->index,
 						.ours = e->mine,
 						.done = v->ops->trial || (v->leader && !e->mine) };
@@ -129,12 +161,10 @@ void audit_apply(struct vnode *v, const struct vnode_entry *e)
 
 void audit_told(struct vnode *v, const struct wire_vn_state *m)
 {
-	if (m->index != v->audit.round.index)
-		return;
-	v->audit.round.theirs = *m;
-	if (m->has_hash)
-		compare(v);
-	else
+	verify_record(v, m);
+	if (m->has_hash && m->index > v->skipped_at)
+		compare(v, m, false);
+	else if (m->index == v->audit.round.index)
 		abandon(v);
 }
 
@@ -144,11 +174,41 @@ void audit_entry(struct vnode *v, uint16_t type)
 				type == WIRE_VN_DECISIONS || type == WIRE_VN_NOOP;
 }
 
+static void request_hash(struct vnode *v, uint64_t index)
+{
+	env_timer_cancel(v->env, &v->audit.timer);
+	if (index == v->audit.round.index)
+		v->audit.round.asked = !v->audit.round.done;
+	secret_send(v);
+	HOST_SEND(v, vh_audit, .index = index);
+}
+
+/* The leader had a hash here, so the earlier requests finish without the later entries. */
+static bool feed_recorded(struct vnode *v, uint64_t index, bool in_order)
+{
+	struct vaudit *a = &v->audit;
+
+	if (!v->running && in_order) {
+		v->verify.host.asked = v->verify.recorded;
+		request_hash(v, index);
+		return true;
+	}
+	if (a->awaited != index || !audit_holds(v)) {
+		a->awaited = index;
+		a->ended = v->host_ended;
+		env_timer_set(v->env, &a->timer, REPLAY_WAIT_NS);
+	}
+	return false;
+}
+
 bool audit_feed(struct vnode *v, struct kept *k, bool in_order)
 {
 	struct vaudit_round *r = &v->audit.round;
 
-	if (k->index == r->index && !r->done) {
+	if (k->index == v->verify.recorded.index && !MUTANT(vnode_replay_unaudited)) {
+		if (!feed_recorded(v, k->index, in_order))
+			return false;
+	} else if (k->index == r->index && !r->done) {
 		if (!in_order || v->host_policy == WIRE_VN_POLICY_HOT || (v->running && r->hurry)) {
 			abandon(v);
 		} else if (v->running) {
@@ -157,12 +217,13 @@ bool audit_feed(struct vnode *v, struct kept *k, bool in_order)
 					      v->leader ? LEADER_WAIT_NS : FOLLOWER_WAIT_NS);
 			return false;
 		} else {
-			env_timer_cancel(v->env, &v->audit.timer);
-			r->asked = true;
-			secret_send(v);
-			HOST_SEND(v, vh_audit, .index = k->index);
+			request_hash(v, k->index);
 		}
 	}
+	if (v->audit.awaited)
+		env_timer_cancel(v->env, &v->audit.timer);
+	v->audit.awaited = 0;
+	v->verify.host.passed = k->index;
 	k->sent = true;
 	return true;
 }
@@ -172,7 +233,7 @@ bool audit_holds(const struct vnode *v)
 	return env_timer_armed(&v->audit.timer);
 }
 
-void audit_hashed(struct vnode *v, const struct wire_vh_state *m)
+static void round_hashed(struct vnode *v, const struct wire_vh_state *m)
 {
 	struct vaudit *a = &v->audit;
 	uint64_t cost_ns = m->cpu_ns < IDLE_NS ? m->cpu_ns * COST_FACTOR : IDLE_NS * COST_FACTOR;
@@ -184,12 +245,27 @@ void audit_hashed(struct vnode *v, const struct wire_vh_state *m)
 	a->round.mine = *m;
 	a->due_ns = env_now(v->env) + (!m->has_hash ? IDLE_NS : INTERVAL_NS + cost_ns);
 	tell(v);
-	compare(v);
+}
+
+void audit_hashed(struct vnode *v, const struct wire_vh_state *m)
+{
+	struct vverify_host *h = &v->verify.host;
+	bool replayed = h->asked.index == m->index;
+	struct wire_vn_state theirs = replayed ? h->asked : v->verify.recorded;
+
+	round_hashed(v, m);
+	h->state = *m;
+	if (replayed)
+		h->asked.index = 0;
+	compare(v, &theirs, replayed);
+	try_snapshot(v);
 }
 
 void audit_host_ends(struct vnode *v)
 {
 	env_timer_cancel(v->env, &v->audit.timer);
+	v->audit.awaited = 0;
+	v->verify.host = (struct vverify_host){ .passed = 0 };
 	if (v->audit.round.asked)
 		abandon(v);
 }
@@ -199,8 +275,11 @@ void audit_role(struct vnode *v)
 	v->audit.round.ours = false;
 	abandon(v);
 	v->audit.due_ns = env_now(v->env) + INTERVAL_NS;
-	if (v->leader)
-		v->audit.wrong = false;
+	if (!v->leader)
+		return;
+	v->audit.wrong = false;
+	if (v->verify.host.differs && !MUTANT(vnode_wrong_state_leads))
+		verify_failed(v, "the state", v->verify.host.differs);
 }
 
 void audit_forget(struct vnode *v)
@@ -239,6 +318,15 @@ static void waited(void *ctx)
 {
 	struct vnode *v = ctx;
 
+	if (v->audit.awaited && v->audit.awaited == v->verify.recorded.index &&
+	    v->audit.ended == v->host_ended) {
+		complain(
+			v,
+			"%s: the state at log index %llu is not verified: earlier requests do not finish",
+			v->about.name, (unsigned long long)v->audit.awaited);
+		v->stats.states_uncompared++;
+		v->verify.recorded.index = 0;
+	}
 	/* The wait costs nothing while no entry follows. */
 	if (v->kept_n && v->kept[v->kept_n - 1].index != v->audit.round.index)
 		abandon(v);

@@ -15,7 +15,6 @@ struct kept;
  * @done: this replica has its hash, or will get none
  * @hurry: a later entry is one that running requests may need
  * @mine: result of the local host
- * @theirs: result of the leader
  */
 struct vaudit_round {
 	uint64_t index;
@@ -24,13 +23,14 @@ struct vaudit_round {
 	bool done;
 	bool hurry;
 	struct wire_vh_state mine;
-	struct wire_vn_state theirs;
 };
 
 /**
  * struct vaudit - audits of a replica
  * @round: the latest one
  * @timer: limits how long it delays later entries
+ * @ended: vnode.host_ended when @timer was set for a recorded audit
+ * @awaited: log index of that audit, 0 for none
  * @due_ns: earliest time of the next one
  * @requests: vnode_stats.requests when the state was last hashed
  * @differences: comparisons that failed since the last one that succeeded
@@ -42,6 +42,8 @@ struct vaudit_round {
 struct vaudit {
 	struct vaudit_round round;
 	struct env_timer timer;
+	uint64_t ended;
+	uint64_t awaited;
 	uint64_t due_ns;
 	uint64_t requests;
 	uint32_t differences;
@@ -74,5 +76,8 @@ void audit_hashed(struct vnode *v, const struct wire_vh_state *m);
 void audit_host_ends(struct vnode *v);
 void audit_role(struct vnode *v);
 void audit_forget(struct vnode *v);
+
+/* Replicas may have different states: forward reads until an audit has compared them. */
+void audit_distrust(struct vnode *v);
 
 #endif

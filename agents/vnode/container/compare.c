@@ -40,21 +40,11 @@ static struct vprint *slot_of(const struct vnode *v, uint64_t index)
 	return &v->prints[index % VNODE_PRINTS_MAX];
 }
 
-static void diverge(struct vnode *v, uint64_t index, const char *what)
-{
-	v->stats.diverged++;
-	complain(v,
-		 "%s: %s of request %llu differs between replicas; this one stops and is rebuilt",
-		 v->about.name, what, (unsigned long long)index);
-	service_diverged(v);
-}
-
 static void meet(struct vnode *v, const struct vprint *p)
 {
 	const struct kept *k;
 	struct vprint *was = slot_of(v, p->index);
-	/* Else all could stop, after a restart of all, for what no client has seen. */
-	bool effects = !v->leader && p->has_effect && was->has_effect && p->index > v->skipped_at;
+	bool effects = p->has_effect && was->has_effect && p->index > v->skipped_at;
 
 	if (v->diverged || p->index <= v->restored_at || p->index < was->index)
 		return;
@@ -69,9 +59,11 @@ static void meet(struct vnode *v, const struct vprint *p)
 	if (was->reply == p->reply && (!effects || was->effect == p->effect))
 		return;
 	k = kept_find(v, p->index);
-	if (!k || !k->skipped)
-		diverge(v, p->index,
-			was->reply != p->reply ? "the reply" : "the state, or the order of locks,");
+	if ((k && k->skipped) || p->index < v->verify.accepted)
+		return;
+	v->stats.diverged++;
+	verify_failed(v, was->reply != p->reply ? "the reply" : "the digest or lock order",
+		      p->index);
 }
 
 void compare_mine(struct vnode *v, const struct wire_vh_reply *m)

@@ -69,6 +69,21 @@ static void put_request(struct vnode *v, struct buf *b, const struct kept *k, co
 	put(b, why);
 }
 
+void failure_diverged(struct vnode *v, const char *what, uint64_t index)
+{
+	struct buf b = buf_of(v->failure, sizeof(v->failure) - 1);
+
+	put(&b, "diverged: ");
+	put(&b, what);
+	put(&b, " at index ");
+	put_number(&b, index);
+	put(&b, " differs from the log. If no replica can rebuild this one, make a backup and"
+		" accept the change with 'xosctl vnode resume ");
+	put(&b, v->about.name);
+	put(&b, "'");
+	v->failure[b.len] = '\0';
+}
+
 /* --- skipping --------------------------------------------------------------------------- */
 
 static uint32_t cut_of(struct vnode *v, uint64_t index)
@@ -120,13 +135,14 @@ void apply_skip(struct vnode *v, const struct wire_vn_skip *m)
 	bool awaited = v->awaits_skip == m->index;
 
 	v->skipped_at = v->applied;
+	verify_skipped(v, m->index);
 	if (awaited)
 		v->awaits_skip = 0;
-	if (!k && m->checked && m->index <= v->base) {
+	if (!k && m->checked && m->index <= v->base && v->applied > v->verify.accepted) {
 		complain(v,
 			 "%s: skipped request %llu is in the snapshot here; rebuilding the replica",
 			 v->about.name, (unsigned long long)m->index);
-		service_diverged(v);
+		verify_failed(v, "the snapshot", v->applied);
 		return;
 	}
 	if (!k || k->type != WIRE_VN_REQUEST || k->skipped || (k->hot && k->answered)) {

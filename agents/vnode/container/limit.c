@@ -74,6 +74,7 @@ static void tick(void *ctx)
 	check_upgrade(v);
 	check_fit(v);
 	audit_tick(v);
+	verify_tick(v);
 	if (!v->leader)
 		return;
 	hot_look(v);

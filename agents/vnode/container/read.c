@@ -189,7 +189,7 @@ bool vnode_reads(const struct vnode *v, struct bytes operation, bool get)
 {
 	return v->host == VNODE_HOST_READY && feeding(v) && orderly(v) &&
 	       (v->leader || !tentative(v)) && env_now(v->env) >= v->reads_not_before_ns &&
-	       !vnode_suspect(v) && vnode_read_only(v, operation, get);
+	       !vnode_suspect(v) && !verify_pending(v) && vnode_read_only(v, operation, get);
 }
 
 bool vnode_read(struct vnode *v, uint64_t ticket, struct bytes operation, bool get)

@@ -288,6 +288,8 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 		audit_told(v, &m.state);
 	else if (h->type == WIRE_VN_AUDIT)
 		audit_apply(v, e);
+	else if (h->type == WIRE_VN_RESUME)
+		verify_accept(v, e->index);
 }
 
 static bool take(struct vnode *v, const struct vnode_entry *e)
@@ -338,7 +340,7 @@ void try_snapshot(struct vnode *v)
 	struct buf b;
 
 	if (!v->want_snapshot || v->imaging || v->host != VNODE_HOST_READY || v->awaits_skip ||
-	    !stands_still(v))
+	    !stands_still(v) || verify_pending(v))
 		return;
 	/* the log counts an entry when vnode_apply() has returned; the snapshot would be one of before */
 	if (v->applying) {
@@ -403,7 +405,7 @@ void vnode_forget(struct vnode *v)
 	if (!MUTANT(vnode_transfer_keeps_host))
 		host_stop(v);
 	v->known = false;
-	v->diverged = false;
+	verify_forget(v);
 	v->want_snapshot = false;
 	v->drain_until_ns = 0;
 	v->awaits_skip = 0;
@@ -508,17 +510,6 @@ void service_rebuild(struct vnode *v, uint64_t wait_ns)
 	v->rebuilding = true;
 	v->ops->rebuild(v->ctx);
 	/* the log gives no snapshot while it waits for this replica */
-	unblock(v);
-}
-
-void service_diverged(struct vnode *v)
-{
-	text_copy(v->failure, sizeof(v->failure), bytes_str("it diverged from the others"));
-	v->diverged = true;
-	host_stop(v);
-	v->host = VNODE_HOST_BROKEN;
-	v->ops->rebuild(v->ctx);
-	/* the log gives no snapshot while it waits for this one */
 	unblock(v);
 }
 

@@ -562,6 +562,15 @@ const char *vnode_failure(const struct vnode *v);
 /* Is the state known to differ from the leader's, or has it differed after each rebuild? */
 bool vnode_suspect(const struct vnode *v);
 
+/* Has the service stopped because its results differ from those in the log? */
+bool vnode_diverged(const struct vnode *v);
+
+/* At the leader: are there results in the log that the host has yet to reproduce? */
+bool vnode_replaying(const struct vnode *v);
+
+/* A restart replays no request if the snapshot covers this log index. */
+uint64_t vnode_last_request(const struct vnode *v);
+
 /* Requests that the host works on. */
 uint32_t vnode_running(const struct vnode *v);
 

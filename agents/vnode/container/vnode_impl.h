@@ -8,6 +8,7 @@
 #include "audit.h"
 #include "piece.h"
 #include "rules.h"
+#include "verify.h"
 
 #include <errno.h>
 
@@ -266,6 +267,7 @@ struct vwait {
  * @part_next: number of its next piece
  * @part_from: where its first piece is kept
  * @audit: comparison of the whole state
+ * @verify: comparison of a replay with the log
  * @pieces: long arguments and replies
  * @stats: counters
  * @failure: see vnode_failure()
@@ -393,6 +395,7 @@ struct vnode {
 	uint32_t part_next;
 	uint32_t part_from;
 	struct vaudit audit;
+	struct vverify verify;
 	struct vpieces pieces;
 	struct vnode_stats stats;
 	char failure[VNODE_TEXT_MAX];
@@ -620,9 +623,6 @@ void service_broken(struct vnode *v, struct bytes why);
 /* Stop the service and request the leader's snapshot; replay again if none comes in @wait_ns. */
 void service_rebuild(struct vnode *v, uint64_t wait_ns);
 
-/* The state is not that of the others: nothing runs until the log has given theirs. */
-void service_diverged(struct vnode *v);
-
 /* --- final.c: replies and skips exclude each other ------------------------------------ */
 
 void final_start(struct vnode *v, struct arena *arena);
@@ -654,6 +654,9 @@ enum fault { FAULT_CRASH, FAULT_TIME };
 
 /* End the host and start it again shortly. */
 void host_retry(struct vnode *v);
+
+/* Describe a result that differs from the log, and the remedy, in the failure text. */
+void failure_diverged(struct vnode *v, const char *what, uint64_t index);
 
 /* Ends the host. */
 void request_failed(struct vnode *v, struct kept *k, enum fault fault);

@@ -192,5 +192,5 @@ none_missing keys.released keys.new "so does the new one"
 is "$(bounded curl -s "http://$net.1:7480/active/get")" \
 	"$((entries * (entries + 1) / 2)) $entries" "the HTTP gateway answers at the same path"
 run_fail "no replica diverged or lost its service" \
-	grep -hE 'service (does not run|died)|differs between' 1/log 2/log 3/log 4/log
+	grep -hE 'service (does not run|died)|differs (between|from the log)' 1/log 2/log 3/log 4/log
 done_testing

@@ -78,5 +78,5 @@ start_as new 1 2 3
 is "$(read_all dice last) $(read_all dice seed) $(rows)" "$last $seed 1,2" \
 	"the log replays across the change, and start() draws what it always did"
 is "$(draw_all dice)" "" "the snapshot has the secret"
-run_fail "no replica ever diverged" grep -hE 'service (does not run|died)|differs between' "$d"/?/log
+run_fail "no replica ever diverged" grep -hE 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
 done_testing

@@ -39,7 +39,7 @@ goes_wrong reply 1 1
 goes_wrong state 2 2
 goes_wrong locks 3 2
 is "$(counter $victim order_installed)" 3 "which came from the leader each time"
-is "$(cat "$d"/?/log | grep -c 'differs between replicas')" 3 "each was said, and by no other replica"
+is "$(cat "$d"/?/log | grep -c 'differs from the log')" 3 "each was said, and by no other replica"
 ctl 1 vnode delete fickle
 
 # Requests at once, so that they overtake each other.

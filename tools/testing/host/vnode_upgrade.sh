@@ -45,7 +45,7 @@ ctl 1 vnode call counter add 1 >"$d/out"
 run_fail_with 'trial of .* failed: ' "nor is that one" upgrade 1 breaks.so
 is "$(service)" "one.so " "all replicas run what they ran"
 run_ok "the log says what was tried" grep -q 'counter: not upgrading, because the trial of breaks.so failed: ' "$d/1/log"
-run_fail "and not that the service fails" grep -hE 'service (does not run|died)|differs between' "$d"/?/log
+run_fail "and not that the service fails" grep -hE 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
 
 # What is good is run from one moment on, at all of them.
 run_ok "one with another operation is made" version two.so 's/"get"/"total"/g'

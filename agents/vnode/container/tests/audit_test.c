@@ -122,6 +122,89 @@ static void test_audit_does_not_block(void **state)
 	end();
 }
 
+/* After a restart the log has a request and two audits, of which only the first has a hash. */
+static uint64_t replay_as(bool leader)
+{
+	uint64_t first, index;
+
+	begin(WIRE_VN_POLICY_ACTIVE);
+	vnode_role(w.v, leader);
+	first = request();
+	leader_did(first, "a", 1);
+	index = audit();
+	assert_true(APPLY(vn_state, .index = index, .hash = 1, .has_hash = true));
+	audit();
+	request();
+	ready();
+	assert_int_equal(w.requests, 1);
+	host_did(first, "a", 1);
+	return index;
+}
+
+static void host_hashed(uint64_t index, uint64_t hash)
+{
+	HOST_SAYS(vh_state, .index = index, .hash = hash, .has_hash = true, .canonical = true);
+}
+
+static void test_replay_with_other_state_stops(void **state)
+{
+	for (int leader = 0; leader < 2; leader++) {
+		host_hashed(replay_as(leader), 2);
+		pass(60 * ENV_SEC);
+		assert_int_equal(vnode_host_state(w.v), VNODE_HOST_BROKEN);
+		assert_non_null(strstr(vnode_failure(w.v), "'xosctl vnode resume test'"));
+		end();
+	}
+}
+
+static void test_unverified_state_is_not_used(void **state)
+{
+	uint64_t index = replay_as(true);
+
+	host_did(w.index, "b", 1);
+	leader_did(w.index, "b", 1);
+	vnode_snapshot_wanted(w.v);
+	assert_false(vnode_reads(w.v, bytes_str("get"), false));
+	assert_int_equal(w.snapshots, 0);
+	host_hashed(index, 1);
+	assert_true(vnode_reads(w.v, bytes_str("get"), false));
+	assert_int_equal(w.snapshots, 1);
+	end();
+}
+
+static void test_wrong_state_does_not_lead(void **state)
+{
+	begin_as(false);
+	host_hashed(audit(), 1);
+	assert_true(APPLY(vn_state, .index = w.index, .hash = 2, .has_hash = true));
+	vnode_role(w.v, true);
+	assert_true(vnode_diverged(w.v));
+	end();
+}
+
+static void test_resume_covers_only_earlier_entries(void **state)
+{
+	uint64_t index;
+
+	begin_as(true);
+	index = request();
+	leader_did(index, "old", 1);
+	host_did(index, "new", 1);
+	assert_true(vnode_diverged(w.v));
+	assert_true(APPLY(vn_resume, .unused = 0));
+	pass(250 * ENV_MS);
+	ready();
+	host_did(index, "new", 1);
+	assert_int_equal(w.snapshots, 1);
+	HOST_SAYS(vh_chunk, .last = true);
+	index = request();
+	leader_did(index, "old", 1);
+	host_did(index, "new", 1);
+	pass(60 * ENV_SEC);
+	assert_true(vnode_diverged(w.v));
+	end();
+}
+
 static void piece(uint64_t upload, uint32_t offset)
 {
 	static const uint8_t data[1000];
@@ -164,6 +247,10 @@ int main(void)
 		cmocka_unit_test(test_skip_voids_comparison),
 		cmocka_unit_test(test_later_requests_wait),
 		cmocka_unit_test(test_audit_does_not_block),
+		cmocka_unit_test(test_replay_with_other_state_stops),
+		cmocka_unit_test(test_unverified_state_is_not_used),
+		cmocka_unit_test(test_wrong_state_does_not_lead),
+		cmocka_unit_test(test_resume_covers_only_earlier_entries),
 		cmocka_unit_test(test_upload_outlives_snapshot),
 	};
 

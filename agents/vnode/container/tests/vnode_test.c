@@ -205,22 +205,20 @@ static void test_rebuilt(void **state)
 	end();
 }
 
-/* Who leads is what the others are rebuilt from: it stops only for what a client was told. */
+/* A leader stops if its replay has another reply, or another digest, than the log records. */
 static void test_leader_differs(void **state)
 {
-	uint64_t first, second;
+	for (int digest = 0; digest < 2; digest++) {
+		uint64_t index;
 
-	begin_ready();
-	first = request();
-	second = request();
-	leader_did(first, "a", 1);
-	leader_did(second, "a", 1);
-	vnode_role(w.v, true);
-	host_did(first, "a", 2);
-	assert_int_equal(w.rebuilds, 0);
-	host_did(second, "b", 1);
-	assert_int_equal(w.rebuilds, 1);
-	end();
+		begin_ready();
+		index = request();
+		leader_did(index, "a", 1);
+		vnode_role(w.v, true);
+		host_did(index, digest ? "a" : "b", 1 + digest);
+		assert_int_equal(w.rebuilds, 1);
+		end();
+	}
 }
 
 /* Each request is told once: more than fit an entry, before a snapshot, before it led. */
