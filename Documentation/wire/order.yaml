@@ -241,7 +241,7 @@ messages:
         doc: Bits, one for each of the replies - its log has no room for requests of clients before the next snapshot.
       - name: wall-ns
         type: u64
-        doc: Wall clock of the sender. Absent if there are order-beats replies, which fill the datagram.
+        doc: Wall clock of the sender.
   - name: order-vote
     doc: May the sender lead? Datagram.
     attributes:

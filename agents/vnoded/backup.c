@@ -16,7 +16,9 @@ static struct wire_vctl_backed backed_of(const struct order_backup *b)
 					  .term = b->term,
 					  .time_ns = b->time_ns,
 					  .chunks = b->chunks,
-					  .crc = b->crc };
+					  .crc = b->crc,
+					  .entries = b->entries,
+					  .has_entries = b->entries != 0 };
 }
 
 /*
@@ -41,12 +43,13 @@ void backup_from_client(struct replica *r, struct control_client *client,
 			"another replica leads; run the command there (see 'xosctl vnode show')");
 		return;
 	}
+	out.stopped = vnode_host_state(r->core) == VNODE_HOST_BROKEN;
 	/* Without a leader the latest requests never become final, which a snapshot waits for. */
-	if (m->fresh && !known && !m->here)
+	if (m->fresh && !out.stopped && !known && !m->here)
 		vnode_finalize(r->core);
-	if (m->fresh)
+	if (m->fresh && !out.stopped)
 		vnode_snapshot_wanted(r->core);
-	status = order_backup_chunk(r->group, m->number, &about, &out.chunk);
+	status = order_backup_chunk(r->group, m->number, m->log, &about, &out.chunk);
 	if (status == ORDER_CLOSED) {
 		control_done(client, m->seq, -EIO, "the snapshot of the replica here is damaged");
 		return;
@@ -70,10 +73,13 @@ void restore_from_client(struct vnoded *d, struct control_client *client,
 				     .term = m->backed.term,
 				     .time_ns = m->backed.time_ns,
 				     .chunks = m->backed.chunks,
-				     .crc = m->backed.crc };
+				     .crc = m->backed.crc,
+				     .entries = m->backed.entries };
 	uint64_t group = env_random(env_uv_env(d->agent.env)) | 1;
-	int err = replica_by_name(d, m->name) ? -EEXIST : replica_restore(d, group, m->name, &from);
+	int err = -EEXIST;
 
+	if (!replica_by_name(d, m->name))
+		err = storage_renew(d) ? replica_restore(d, group, m->name, &from) : -EIO;
 	if (err) {
 		control_done(
 			client, m->seq, err,
@@ -92,6 +98,9 @@ static void restore_done(struct control_client *client, uint32_t seq, enum order
 		control_done(client, seq, 0, NULL);
 	else if (status == ORDER_BUSY)
 		control_done(client, seq, -EAGAIN, "not yet");
+	else if (status == ORDER_TOO_LARGE)
+		control_done(client, seq, -EFBIG,
+			     "the log in the backup does not fit; raise log-scale");
 	else
 		control_done(client, seq, -EBADMSG,
 			     "the data does not match the backup's checksum");

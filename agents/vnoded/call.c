@@ -225,7 +225,7 @@ void call_settle(struct call *c, const struct wire_vn_answer *a)
 	c->sent = false;
 	c->large.term = 0;
 	c->maybe = c->maybe || a->result == WIRE_VN_RESULT_UNKNOWN;
-	if (again(c, a->result)) {
+	if (a->error != ENOTRECOVERABLE && again(c, a->result)) {
 		env_timer_set(env_of(c), &c->timer, RETRY_NS);
 		return;
 	}
@@ -574,6 +574,10 @@ static void call_try(void *ctx)
 	}
 	if (c->q.kind == CALL_CHANGE) {
 		call_change(c, r);
+		return;
+	}
+	if (r->role == ORDER_LEADER && leader_refuses(r, &c->q, &a)) {
+		call_settle(c, &a);
 		return;
 	}
 	if (r->role == ORDER_LEADER && (call_too_new(c, r) || call_changes(c, r)))

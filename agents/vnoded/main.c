@@ -6,33 +6,12 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include <common/base/assert.h>
 #include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
 
 #include <vnoded/http/http.h>
-
-/* Of a reply that a session remembers; longer ones are given once and then forgotten. */
-#define REPLY_REMEMBERED 8192
-/* Half of a log has to hold the longest update (hot): there is no snapshot before its end. */
-#define LOG_BYTES	 (2 * (WIRE_VH_UPDATE_MAX + VNODE_REPLIES_MAX) + 2 * 1024 * 1024)
-/* Clients go on while a large state is written and sent: that takes its time. */
-#define LOG_ENTRIES	 65536
-/* Of all groups, on the disk. These three are multiplied by log-scale. */
-#define LOG_FILES_BYTES	 (1024ULL * 1024 * 1024)
-/* A host that begins anew does these again; more when the state is large. */
-#define SNAPSHOT_ENTRIES 2048
-/* For a member that is late by so many a large state would be worse. */
-#define LOG_TRAILING	 (LOG_ENTRIES / 16)
-/* Pieces of 64 KiB on their way to a new member, and twice as many to the disk: each turn waits for a sync. */
-#define CHUNKS_INFLIGHT	 16
-/* Huge pages cost an idle group some MiB: not where there are more than so many. */
-#define HUGE_GROUPS_MAX	 32
-
-_Static_assert(VNODE_BYTES_MAX / 4 * 3 > LOG_BYTES && VNODE_ENTRIES_MAX > LOG_ENTRIES,
-	       "a container keeps what is in the log, and more");
 
 /* Before all else: it inherits what there is. */
 static int setup_keeper(struct vnoded *d)
@@ -74,7 +53,7 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	if (!d->detector || wire_header_decode(msg, &h) || detector_recv(d, from, &h) ||
 	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
 	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h) ||
-	    revision_recv(d, from, &h) || call_part_recv(d, from, &h))
+	    revision_recv(d, from, &h) || call_part_recv(d, from, &h) || repairs_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);
@@ -85,105 +64,15 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 		call_check(d, from, &m.check);
 }
 
-static void storage_wakeup(void *ctx)
+static int setup_replicas(struct vnoded *d)
 {
-	struct vnoded *d = ctx;
-
-	env_uv_async_send(d->wake);
-}
-
-void vnoded_disk_failed(struct vnoded *d)
-{
-	if (!d->disk_failed)
-		log_say(ENV_ERR, "the disk failed; stopping");
-	d->disk_failed = true;
-	env_uv_stop(d->agent.env, 1);
-}
-
-static void storage_synced(void *ctx)
-{
-	struct vnoded *d = ctx;
-
-	if (d->store)
-		store_sqlite_poll(d->store);
-	if (d->log)
-		store_log_file_poll(d->log);
-	if ((d->store && store_sqlite_failed(d->store)) ||
-	    (d->log && store_log_file_failed(d->log)) || (d->order && order_failed(d->order)))
-		vnoded_disk_failed(d);
-}
-
-static void disk_writable(void *ctx, bool writable)
-{
-	struct vnoded *d = ctx;
-
-	if (d->order)
-		order_read_only(d->order, !writable);
-}
-
-static int setup_storage(struct vnoded *d)
-{
-	struct store_sqlite_config store = { .env = env_uv_env(d->agent.env),
-					     .wakeup = storage_wakeup,
-					     .wakeup_ctx = d };
-	struct store_log_file_config log = { .wakeup = storage_wakeup, .wakeup_ctx = d };
-	char store_path[AGENT_PATH_MAX], log_path[AGENT_PATH_MAX], reason[STORE_REASON_MAX];
-	int err;
-
-	snprintf(store_path, sizeof(store_path), "%s/store.db", d->config.agent.data_dir);
-	snprintf(log_path, sizeof(log_path), "%s/log", d->config.agent.data_dir);
-	store.path = store_path;
-	log.path = log_path;
-	log.bytes_max = vnoded_scale(&d->config) * LOG_FILES_BYTES;
-	err = env_uv_async_add(d->agent.env, storage_synced, d, &d->wake);
-	if (err)
-		return agent_fail_errno("event loop", err);
-	if (store_sqlite_open(&store, &d->store, reason))
-		return agent_fail("store", reason);
-	if (store_log_file_open(&log, &d->log, reason))
-		return agent_fail("log", reason);
-	d->agent.watch = (struct disk_watch){
-		.sqlite = d->store, .log = d->log, .polled = disk_writable, .ctx = d
-	};
-	disk_watch_start(&d->agent.watch, store.env, d->config.agent.data_dir);
-	return 0;
-}
-
-static int setup_order(struct vnoded *d)
-{
-	struct order_config c = {
-		.groups_max = (uint32_t)d->config.groups_max,
-		.tick_ns = d->config.heartbeat_ms * ENV_MS,
-		.sessions_max = (uint32_t)d->config.sessions_max,
-		.keys_max = (uint32_t)d->config.keys_max,
-		.reply_max = REPLY_REMEMBERED,
-		.log_bytes = vnoded_scale(&d->config) * LOG_BYTES,
-		.log_entries = vnoded_scale(&d->config) * LOG_ENTRIES,
-		.snapshot_entries = SNAPSHOT_ENTRIES,
-		.trailing = LOG_TRAILING,
-		.chunks_inflight = CHUNKS_INFLIGHT,
-		.ops_max = 2 * VNODED_CALLS_MAX,
-	};
-	size_t size = (order_arena_size(&c) + 4095) & ~(size_t)4095;
 	uint64_t id = 0;
 	int err;
 
-	d->memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
-			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-	if (d->memory == MAP_FAILED)
-		return agent_fail_errno("memory", -ENOMEM);
-	/* the log runs through its memory; in a virtual machine a page may take longer than a request */
-	if (c.groups_max <= HUGE_GROUPS_MAX)
-		madvise(d->memory, size, MADV_HUGEPAGE);
-	arena_init(&d->arena, d->memory, size);
-	d->order = order_init(&d->arena, env_uv_env(d->agent.env), store_log_file_log(d->log),
-			      store_sqlite_store(d->store), &d->agent.id, &c);
 	env_uv_recv(d->agent.env, recv_message, d);
-	err = order_start(d->order);
-	if (err)
-		return agent_fail_errno("log", err);
 	while ((id = order_group_next(d->order, id)))
 		replica_open(d, id);
+	repairs_begin(d);
 	err = detector_begin(d);
 	return err ? agent_fail_errno("failure detector", err) : 0;
 }
@@ -278,24 +167,17 @@ static void read_again(void *ctx)
 
 static void teardown(struct vnoded *d)
 {
-	struct replica *r, *next;
-
 	http_server_destroy(d->http);
 	spares_end(d);
+	repairs_end(d);
 	detector_end(d);
 	nested_end_all(d);
 	calls_end(d, 0);
 	places_end(d);
 	creates_end(d);
-	cds_list_for_each_entry_safe(r, next, &d->replicas, node)
-		replica_close(r, false);
-	if (d->order)
-		order_stop(d->order);
+	storage_close(d);
 	rights_destroy(d->rights);
 	control_server_destroy(d->control);
-	disk_watch_stop(&d->agent.watch);
-	store_log_file_close(d->log);
-	store_sqlite_close(d->store);
 	if (d->keeper_watch)
 		env_uv_poll_del(d->keeper_watch);
 	if (d->agent.env)
@@ -328,11 +210,13 @@ int main(int argc, char **argv)
 	status = 1;
 	agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM);
 	if (!setup_keeper(d) && !setup_identity(d) && !agent_network(&d->agent, 0) &&
-	    !setup_keeper_watch(d) && !setup_storage(d) && !setup_order(d) && !setup_control(d) &&
-	    !setup_http(d) && !setup_spares(d) && !agent_signals(&d->agent, read_again, d) &&
-	    !agent_sandbox()) {
+	    !setup_keeper_watch(d) && !storage_begin(d) && !setup_replicas(d) &&
+	    !setup_control(d) && !setup_http(d) && !setup_spares(d) &&
+	    !agent_signals(&d->agent, read_again, d) && !agent_sandbox()) {
 		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
 		status = agent_run(&d->agent);
+		if (!status)
+			status = shutdown_snapshots(d);
 	}
 	teardown(d);
 	free(d);

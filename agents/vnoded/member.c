@@ -296,6 +296,9 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 	struct buf b = buf_of(room, sizeof(room));
 	int err = other && other != r ? -EEXIST : 0;
 
+	repair_allow(d, m->group);
+	if (!r && !err && !storage_renew(d))
+		err = -EIO;
 	if (!r && !err)
 		err = replica_join(d, m->group, env_random(env_uv_env(d->agent.env)) | 1, m->name);
 	r = replica_by_id(d, m->group);

@@ -46,7 +46,8 @@ bool replica_propose(struct replica *r, struct bytes entry, enum order_room room
 	struct order_request q = { .data = entry, .room = room };
 	struct proposal *p;
 
-	if (r->role != ORDER_LEADER)
+	/* A diverged replica applies nothing, so it would repeat its proposals forever. */
+	if (r->role != ORDER_LEADER || vnode_diverged(r->core))
 		return false;
 	p = calloc(1, sizeof(*p));
 	if (!p)
@@ -142,7 +143,9 @@ static void op_unfit(void *ctx)
 			replica_name(r));
 		r->unfit = true;
 	}
-	calls_lost(r->d, r->id);
+	/* Since op_rebuild() it has accepted no call but one to resume. */
+	if (!vnode_diverged(r->core))
+		calls_lost(r->d, r->id);
 }
 
 static void op_rebuild(void *ctx)
@@ -624,8 +627,8 @@ int replica_open(struct vnoded *d, uint64_t id)
 	if (s == ORDER_OK)
 		return 0;
 	log_say(ENV_ERR,
-		"group %016llx: %s; to delete the replica: xosctl vnode delete %016llx here",
-		(unsigned long long)id, order_status_name(s), (unsigned long long)id);
+		"group %016llx: its snapshot is damaged or missing; to delete the replica: xosctl vnode delete %016llx here",
+		(unsigned long long)id, (unsigned long long)id);
 	r->group = NULL;
 	replica_free(r);
 	return -EIO;
@@ -752,5 +755,5 @@ struct replica *replica_by_name(struct vnoded *d, struct bytes name)
 
 bool replica_unnamed(struct vnoded *d)
 {
-	return replica_by_name(d, bytes_str("")) != NULL;
+	return !d->store || replica_by_name(d, bytes_str("")) != NULL;
 }

@@ -442,6 +442,8 @@ void upgrade_from_client(struct replica *r, struct control_client *client,
 	else if (!service_there(r->d, m->path))
 		control_done(client, m->seq, -ENOENT, "there is no service %s in %s", path,
 			     r->d->config.services);
+	else if (vnode_diverged(r->core))
+		control_done(client, m->seq, -ENOTRECOVERABLE, "%s", vnode_failure(r->core));
 	else if (r->trial)
 		control_done(client, m->seq, -EBUSY, "another upgrade is in progress");
 	else if (m->untried)

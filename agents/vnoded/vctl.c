@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
 
@@ -52,7 +53,7 @@ static void show_one(struct control_client *client, uint32_t seq, const struct r
 		    .restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
 		    .revision = vnode_revision(r->core), .has_revision = true,
 		    .fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
-		    .failure = bytes_str(vnode_failure(r->core)),
+		    .failure = bytes_str(repair_reason(&info) ?: vnode_failure(r->core)),
 		    .members = { .v = members, .n = info.members.n });
 }
 
@@ -77,7 +78,9 @@ static struct replica *need(struct vnoded *d, struct control_client *client, uin
 {
 	struct replica *r = replica_by_name(d, name);
 
-	if (!r && replica_unnamed(d))
+	if (!d->store)
+		control_done(client, seq, -EIO, "%s", health_get(HEALTH_vnode_storage)->text);
+	else if (!r && replica_unnamed(d))
 		control_done(client, seq, -EAGAIN,
 			     "no replica of that virtual node is here yet: try again");
 	else if (!r)
@@ -180,6 +183,12 @@ static void skip(struct vnoded *d, struct control_client *client, const struct w
 
 	if (!r)
 		return;
+	if (vnode_diverged(r->core)) {
+		control_done(client, m->seq, -ENOTRECOVERABLE,
+			     "nothing is skipped, because the replica has %s",
+			     vnode_failure(r->core));
+		return;
+	}
 	err = vnode_may_withhold(r->core, m->index);
 	if (err) {
 		control_done(client, m->seq, err,
@@ -194,6 +203,17 @@ static void skip(struct vnoded *d, struct control_client *client, const struct w
 	q.group = r->id;
 	q.args = buf_bytes(&b);
 	call_from_client(d, client, m->seq, &q);
+}
+
+static void resume(struct vnoded *d, struct control_client *client,
+		   const struct wire_vctl_resume *m)
+{
+	struct replica *r = need(d, client, m->seq, m->name);
+
+	if (!r)
+		return;
+	audit(d, client, "resume virtual node", m->name);
+	resume_from_client(r, client, m->seq);
 }
 
 static void upgrade(struct vnoded *d, struct control_client *client,
@@ -282,6 +302,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 		delete_from_client(r, client, m->seq);
 		return;
 	}
+	repair_forbid(d, r ? r->id : group);
 	if (r)
 		replica_close(r, true);
 	control_done(client, m->seq, 0, NULL);
@@ -396,12 +417,14 @@ void vnoded_counters(struct vnoded *d, const struct counter_sink *to)
 	SAY(to, "order", o, snapshots);
 	SAY(to, "order", o, installed);
 	SAY(to, "order", o, clock_overruled);
+	SAY(to, "order", o, fenced);
 	say_counter(to, "calls_full", d->calls_full);
 	say_counter(to, "monitors_full", d->monitors_full);
 	SAY(to, "machines", d, suspected);
 	SAY(to, "machines", d, failed);
 	SAY(to, "machines", d, unwatched);
 	say_counter(to, "members_replaced", d->replaced);
+	say_counter(to, "members_repaired", d->repaired);
 	counters_replicas(d, to);
 	if (d->http)
 		counters_http(d, to);
@@ -434,7 +457,7 @@ void vctl_closed(void *ctx, struct control_client *client)
 	monitors_of_client_end(ctx, client);
 }
 
-/* Backups. Return: false: it is about something else. */
+/* Backups and recovery. Return: false: it is about something else. */
 static bool handle_backup(struct vnoded *d, struct control_client *client, uint16_t type,
 			  struct bytes msg)
 {
@@ -443,6 +466,7 @@ static bool handle_backup(struct vnoded *d, struct control_client *client, uint1
 		struct wire_vctl_restore restore;
 		struct wire_vctl_restore_chunk chunk;
 		struct wire_vctl_restore_end end;
+		struct wire_vctl_resume resume;
 	} m;
 
 	if (type == WIRE_VCTL_BACKUP && !wire_vctl_backup_decode(msg, &m.backup))
@@ -453,6 +477,8 @@ static bool handle_backup(struct vnoded *d, struct control_client *client, uint1
 		restore_chunk_from_client(d, client, &m.chunk);
 	else if (type == WIRE_VCTL_RESTORE_END && !wire_vctl_restore_end_decode(msg, &m.end))
 		restore_end_from_client(d, client, &m.end);
+	else if (type == WIRE_VCTL_RESUME && !wire_vctl_resume_decode(msg, &m.resume))
+		resume(d, client, &m.resume);
 	else
 		return false;
 	return true;
@@ -478,6 +504,7 @@ bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need)
 	NEED(SWITCH, switch, name)
 	NEED(UPGRADE, upgrade, name)
 	NEED(REPLICA, replica, name)
+	NEED(RESUME, resume, name)
 	NEED(SKIP, skip, name)
 #undef NEED
 	return false;

@@ -44,6 +44,7 @@
 #define VNODED_PROGRAM "vnoded " XOS_VERSION
 
 struct vnoded;
+struct call_request;
 struct change;
 struct trial;
 struct removal;
@@ -98,6 +99,7 @@ struct revisions {
  * @uploader: ticket of the call whose long arguments are being appended, if it still exists
  * @exporting: a snapshot is handed to the log
  * @export_pos: how far
+ * @stop_index: log index that the snapshot before a planned stop has to cover
  * @described: hash of what monitors were told of it last, 0 for nothing
  */
 struct replica {
@@ -128,6 +130,7 @@ struct replica {
 	uint64_t uploader;
 	bool exporting;
 	uint64_t export_pos;
+	uint64_t stop_index;
 	uint32_t described;
 };
 
@@ -169,6 +172,8 @@ struct vnoded {
 	uint64_t unwatched;
 	struct spares *spares;
 	uint64_t replaced;
+	struct env_timer repair_timer;
+	uint64_t repaired;
 	struct cds_list_head replicas;
 	struct cds_list_head nested;
 	struct cds_list_head places;
@@ -182,14 +187,51 @@ struct vnoded {
 	struct histogram call_latency;
 	uint64_t last_ticket;
 	bool disk_failed;
+	bool stopping;
 	struct cds_list_head creates;
 	uint32_t create_count;
 };
 
-/* --- main.c --------------------------------------------------------------------------- */
+/* --- storage.c ------------------------------------------------------------------------ */
 
 /* The disk does not take what has to be kept: stop behind the present event. */
 void vnoded_disk_failed(struct vnoded *d);
+
+/* Open the files and start the order core. Return: 0, also if they are damaged; or -1, logged. */
+int storage_begin(struct vnoded *d);
+
+/* Close the replicas and the files. */
+void storage_close(struct vnoded *d);
+
+/* Replace the files by empty ones if they are damaged and unused. Return: can a replica be created? */
+bool storage_renew(struct vnoded *d);
+
+/* --- repair.c -------------------------------------------------------------------------- */
+
+void repairs_begin(struct vnoded *d);
+void repairs_end(struct vnoded *d);
+
+/* Return: false if the message is not about repairs. */
+bool repairs_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
+/* The administrator deletes the replica here, so it must not be recreated; or adds it again. */
+void repair_forbid(struct vnoded *d, uint64_t group);
+void repair_allow(struct vnoded *d, uint64_t group);
+
+/* Why a replica does not count, and what to do; NULL if it counts. */
+const char *repair_reason(const struct order_info *info);
+
+/* --- resume.c -------------------------------------------------------------------------- */
+
+void resume_from_client(struct replica *r, struct control_client *client, uint32_t seq);
+
+/* Return: true if the call must not be ordered. Only a response @a without an error is retried. */
+bool leader_refuses(struct replica *r, const struct call_request *q, struct wire_vn_answer *a);
+
+/* --- shutdown.c ------------------------------------------------------------------------ */
+
+/* Run the event loop until the replicas have taken snapshots. Return: the exit status. */
+int shutdown_snapshots(struct vnoded *d);
 
 /* --- replica.c ------------------------------------------------------------------------- */
 
@@ -245,7 +287,7 @@ void replica_close(struct replica *r, bool forget);
 struct replica *replica_by_id(struct vnoded *d, uint64_t id);
 struct replica *replica_by_name(struct vnoded *d, struct bytes name);
 
-/* One that has just come back does not know its name until the log has said it. */
+/* May a replica be here whose name is unknown, because its log is not applied yet or is damaged? */
 bool replica_unnamed(struct vnoded *d);
 
 /* Last entry of its log that was applied. */

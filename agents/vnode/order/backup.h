@@ -7,12 +7,13 @@
 
 /**
  * struct order_backup - a snapshot outside of its group
- * @snapshot: identity
+ * @snapshot: identity, 0 for none
  * @index: last entry that it covers
  * @term: its term
  * @time_ns: its time
  * @chunks: how many
  * @crc: CRC-32C of all chunks
+ * @entries: committed log entries after the snapshot; each is a further chunk
  */
 struct order_backup {
 	uint64_t snapshot;
@@ -21,19 +22,21 @@ struct order_backup {
 	uint64_t time_ns;
 	uint32_t chunks;
 	uint32_t crc;
+	uint32_t entries;
 };
 
 /**
- * order_backup_chunk() - a chunk of the newest snapshot
+ * order_backup_chunk() - a chunk of the newest snapshot, or an entry after it
  * @g: group, at any member, also without a leader
  * @number: which, from 0
+ * @log: include the committed entries
  * @about: the snapshot; another one than before: begin again
  * @chunk: the bytes, valid until the next call into the order core
  *
- * Return: ORDER_OK; ORDER_BAD it has no such chunk (@about is set); ORDER_BUSY there is no
- * snapshot, or it is not durable yet; ORDER_CLOSED it is damaged.
+ * Return: ORDER_OK; ORDER_BAD it has no such chunk (@about is set); ORDER_BUSY the snapshot is
+ * not durable yet, or there is none and @log is false; ORDER_CLOSED it is damaged.
  */
-enum order_status order_backup_chunk(struct order_group *g, uint32_t number,
+enum order_status order_backup_chunk(struct order_group *g, uint32_t number, bool log,
 				     struct order_backup *about, struct bytes *chunk);
 
 /**
@@ -63,7 +66,7 @@ enum order_status order_group_restore(struct order *o, uint64_t id, const struct
  * @chunk: the bytes, copied
  *
  * Return: ORDER_OK; ORDER_BUSY try again; ORDER_BAD it is not the next one, or of another
- * snapshot; ORDER_CLOSED nothing is restored.
+ * snapshot; ORDER_TOO_LARGE the entries exceed the log; ORDER_CLOSED nothing is restored.
  */
 enum order_status order_restore_chunk(struct order_group *g, uint32_t number, struct bytes chunk);
 

@@ -11,9 +11,10 @@
  * Others hear this much later at most that entries are committed. Under load the next entries tell
  * them before that, and nobody waits: clients are answered by the leader, and a read brings a heartbeat.
  */
-#define TELL_NS	  (5 * ENV_MS)
-/* Heartbeats in a datagram: the replies to one more would leave no space for the clock. */
-#define BEATS_MAX (WIRE_ORDER_BEATS - 1)
+#define TELL_NS (5 * ENV_MS)
+
+/* With marks, fewer heartbeats fit into a datagram than the WIRE_ORDER_BEATS of older senders. */
+#define BEATS_MAX 9
 
 /* --- heartbeats ------------------------------------------------------------------ */
 
@@ -111,31 +112,35 @@ static void beat_one(struct order_group *g, const struct env_peer *from,
 	r->round = b->round;
 }
 
-static void beat_take(struct order *o, const struct env_peer *from, const struct wire_order_beat *m)
+/* Reply to the heartbeats from @pos on. Return: true if the datagram is full and more may follow. */
+static bool beat_take(struct order *o, const struct env_peer *from, const struct wire_order_beat *m,
+		      size_t *pos)
 {
-	struct wire_order_beat_reply v[WIRE_ORDER_BEATS];
+	struct wire_order_beat_reply v[BEATS_MAX];
 	struct wire_order_beat_answer a = { .full = 0 };
 	struct wire_order_beat_item b;
 	uint32_t n = 0;
-	size_t pos = 0;
 
-	while (wire_order_beat_item_list_next(&m->beats, &pos, &b)) {
+	while (n < BEATS_MAX && wire_order_beat_item_list_next(&m->beats, pos, &b)) {
 		struct order_group *g = order_find(o, b.head.group);
 
 		if (!g || !g->open || g->tag != b.head.to) {
 			o->stats.strange++;
 			continue;
 		}
+		if (!rollback_admit(g, from, &b.head))
+			continue;
 		v[n] = (struct wire_order_beat_reply){ 0 };
 		beat_one(g, from, &b, &v[n]);
 		a.full |= (uint32_t)!apply_room(g, 0, ORDER_ROOM_NEW) << n++;
 	}
 	a.has_full = a.full != 0;
 	a.wall_ns = env_wall(o->env);
-	a.has_wall_ns = n <= BEATS_MAX;
+	a.has_wall_ns = true;
 	a.replies = (struct wire_order_beat_reply_list){ .v = v, .n = n };
 	if (n)
 		order_send(o, from, ENV_DGRAM, &wire_order_beat_answer_msg, &a);
+	return n == BEATS_MAX;
 }
 
 /*
@@ -214,7 +219,8 @@ bool beat_recv(struct order *o, const struct env_peer *from, const struct wire_h
 		if (wire_order_beat_body_decode(h, &m))
 			o->stats.strange++;
 		else
-			beat_take(o, from, &m);
+			while (beat_take(o, from, &m, &pos))
+				;
 		return true;
 	}
 	if (h->type != WIRE_ORDER_BEAT_ANSWER)
@@ -227,10 +233,10 @@ bool beat_recv(struct order *o, const struct env_peer *from, const struct wire_h
 	for (; wire_order_beat_reply_list_next(&a.replies, &pos, &r); full >>= 1) {
 		struct order_group *g = order_find(o, r.head.group);
 
-		if (g && g->open && g->tag == r.head.to)
-			beat_answered(g, &r, full & 1, a.wall_ns);
-		else
+		if (!g || !g->open || g->tag != r.head.to)
 			o->stats.strange++;
+		else if (rollback_admit(g, from, &r.head))
+			beat_answered(g, &r, full & 1, a.wall_ns);
 	}
 	return true;
 }

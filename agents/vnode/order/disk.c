@@ -25,6 +25,7 @@ static void record_durable(struct order_group *g, const struct owrite *w)
 		order_slot_free(g);
 		return;
 	}
+	rollback_durable(g, w->ticket.seq);
 	if (w->hard)
 		g->hard_pending--;
 	if (w->gen == g->gen && w->index > g->stable)
@@ -55,7 +56,7 @@ static void write_done(void *ctx, int status)
 		order_fail(o, "a write failed", status);
 		return;
 	}
-	if (done.kind == OWRITE_RECORD)
+	if (done.kind == OWRITE_RECORD || done.kind == OWRITE_MARKS)
 		o->wal_durable = done.ticket.seq;
 	if (!g || !g->used || g->life != done.life)
 		return;
@@ -155,6 +156,7 @@ static bool write_base(struct order_group *g)
 	r.has_base = true;
 	snap_to_wire(&g->snap, v, &r.base);
 	r.base.fresh = g->base_fresh;
+	rollback_save(g, &r);
 	take_hard(g, &r, w);
 	w->base = true;
 	w->snapshot = g->snap.id;
@@ -184,16 +186,7 @@ static uint32_t take_entries(struct order_group *g, struct wire_order_record *r)
 		bytes += e->len + 80;
 		if (n && bytes > ORDER_RECORD_BYTES)
 			break;
-		v[n] = (struct wire_order_entry){
-			.kind = e->kind,
-			.term = e->term,
-			.time = e->time,
-			.session = e->session,
-			.seq = e->seq,
-			.has_session = e->session != 0,
-			.has_seq = e->session != 0,
-			.data = olog_data(&g->log, e),
-		};
+		v[n] = olog_to_wire(&g->log, e);
 	}
 	r->has_index = n != 0;
 	r->index = g->written + 1;
@@ -254,6 +247,15 @@ bool disk_gone(struct order_group *g)
 	r.gone = true;
 	w->gone = true;
 	return submit(g, &r, w);
+}
+
+bool disk_marks(struct order_group *g)
+{
+	struct owrite *w = disk_write_get(g, OWRITE_MARKS);
+	struct wire_order_record r = record_of(g);
+
+	rollback_save(g, &r);
+	return w && submit(g, &r, w);
 }
 
 /* --- trimming -------------------------------------------------------------------- */
@@ -372,6 +374,7 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 		order_slot_free(g);
 		return 0;
 	}
+	rollback_load(g, &r, seq);
 	if (r.has_hard) {
 		g->term = r.hard.term;
 		g->vote = r.hard.vote;
@@ -385,7 +388,7 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 static int replayed(struct order_group *g)
 {
 	if (!g->base_seq || g->log.first > g->snap.index + 1 || g->log.prev_term == TERM_UNKNOWN)
-		return -EPROTO;
+		return -EBADMSG;
 	g->written = g->log.last;
 	g->stable = g->log.last;
 	g->commit = g->snap.index;

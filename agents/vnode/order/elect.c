@@ -7,6 +7,7 @@
  * included, counts when it is durable.
  */
 #include <vnode/order/order_priv.h>
+#include <vnode/order/replay.h>
 
 uint64_t order_election_ns(const struct order *o)
 {
@@ -80,6 +81,8 @@ static bool up_to_date(const struct order_group *g, const struct wire_order_vote
 
 	if (MUTANT(order_vote_for_stale_log))
 		return true;
+	if (!rollback_electable(g, m->last_term, m->last_index))
+		return false;
 	return m->last_term > term || (m->last_term == term && m->last_index >= g->log.last);
 }
 
@@ -173,7 +176,8 @@ static bool may_stand(struct order_group *g)
 	const struct order_member *was;
 	struct order_members before;
 
-	if (g->o->read_only)
+	if (g->o->read_only || !rollback_cleared(g) ||
+	    !rollback_electable(g, olog_last_term(&g->log), g->log.last))
 		return false;
 	if (member_votes(g))
 		return true;
@@ -387,16 +391,12 @@ void elect_tick(struct order_group *g, uint64_t now)
 
 /* --- handing over ---------------------------------------------------------------- */
 
-enum order_status order_transfer(struct order_group *g, uint64_t tag)
+static const struct oprogress *transfer_target(struct order_group *g, uint64_t tag)
 {
 	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g->o);
 	const struct oprogress *self = progress_of(g, g->tag), *best = NULL;
 	uint32_t from = self ? (uint32_t)(self - g->progress) : 0;
 
-	if (g->role != ORDER_LEADER)
-		return ORDER_NOT_LEADER;
-	if (g->transfer)
-		return ORDER_CHANGING;
 	for (uint32_t i = 0; i < g->members.n; i++) {
 		uint32_t at = (from + i) % g->members.n;
 		const struct oprogress *p = &g->progress[at];
@@ -404,9 +404,29 @@ enum order_status order_transfer(struct order_group *g, uint64_t tag)
 		if (p->tag == g->tag || !(g->members.v[at].roles & ORDER_VOTER) ||
 		    (tag ? p->tag != tag : now - p->heard_ns >= patience))
 			continue;
+		/* Diverged replicas would pass the leadership round until the log is full. */
+		if (g->diverged && (now < p->diverged_until_ns || p->send == OSEND_SNAPSHOT) &&
+		    !MUTANT(order_diverged_rotate))
+			continue;
 		if (!best || p->match > best->match)
 			best = p;
 	}
+	return best;
+}
+
+bool order_rebuild_stuck(struct order_group *g)
+{
+	return g->role == ORDER_LEADER && g->diverged && !transfer_target(g, 0);
+}
+
+enum order_status order_transfer(struct order_group *g, uint64_t tag)
+{
+	const struct oprogress *best = transfer_target(g, tag);
+
+	if (g->role != ORDER_LEADER)
+		return ORDER_NOT_LEADER;
+	if (g->transfer)
+		return ORDER_CHANGING;
 	if (!best)
 		return ORDER_BAD;
 	g->transfer = best->tag;

@@ -144,6 +144,7 @@ enum order_status order_group_open(struct order *o, uint64_t id,
 	session_clear(g);
 	g->janitor = true;
 	group_begin(g, service, ctx);
+	rollback_open(g);
 	if (g->snap.id)
 		snap_restore_start(g);
 	*out = g;
@@ -199,6 +200,15 @@ void order_group_damaged(struct order_group *g, const char *what)
 		(unsigned long long)g->id, (unsigned long long)g->tag, what);
 	g->dead = true;
 	order_group_close(g);
+	if (g->service->role)
+		g->service->role(g->ctx, g->role, g->term, 0);
+}
+
+bool order_group_unreadable(struct order *o, uint64_t id)
+{
+	const struct order_group *g = order_find(o, id);
+
+	return g && g->dead && !g->gone;
 }
 
 uint64_t order_group_next(const struct order *o, uint64_t after)
@@ -233,6 +243,7 @@ void order_group_info(const struct order_group *g, struct order_info *out)
 		.members = g->members,
 		.changing = members_joint(&g->members) || g->members_index > g->commit,
 		.damaged = g->dead,
+		.fence = g->rollback.fence,
 		.making = g->make.active || g->snap_told != g->snap.id,
 	};
 	for (uint32_t i = 0; i < g->members.n && g->role == ORDER_LEADER; i++) {

@@ -105,7 +105,10 @@ void rebuild_recv(struct order_group *g, const struct wire_order_rebuild *m)
 {
 	struct oprogress *p = progress_of(g, m->head.from);
 
-	if (!p || g->role != ORDER_LEADER || m->head.term != g->term || g->diverged)
+	if (!p || g->role != ORDER_LEADER || m->head.term != g->term)
+		return;
+	p->diverged_until_ns = env_now(g->o->env) + 4 * order_election_ns(g->o);
+	if (g->diverged)
 		return;
 	if (g->snap.index < m->index) {
 		snap_ask(g);

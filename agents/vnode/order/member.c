@@ -209,7 +209,7 @@ void members_revert(struct order_group *g, uint64_t index)
 	members_set(g, &m, index);
 }
 
-static void append_members(struct order_group *g, const struct order_members *m)
+void members_append(struct order_group *g, const struct order_members *m)
 {
 	struct wire_order_member v[ORDER_MEMBERS_MAX];
 	uint8_t mem[WIRE_ORDER_SNAPSHOT_SIZE_MAX];
@@ -236,7 +236,7 @@ void members_finish(struct order_group *g)
 		m.v[m.n] = g->members.v[i];
 		m.v[m.n++].roles &= ORDER_VOTER;
 	}
-	append_members(g, &m);
+	members_append(g, &m);
 }
 
 void members_committed(struct order_group *g, const struct order_members *m, uint64_t index)
@@ -322,7 +322,7 @@ enum order_status order_change(struct order_group *g, const struct order_members
 	same_voters(&next);
 	if (MUTANT(order_no_joint))
 		next = *want;
-	append_members(g, &next);
+	members_append(g, &next);
 	op->index = g->log.last;
 	order_touch(g);
 	return ORDER_OK;

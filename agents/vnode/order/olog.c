@@ -25,6 +25,20 @@ struct bytes olog_data(const struct olog *l, const struct oentry *e)
 	return bytes_of(l->data + e->pos % l->size, e->len);
 }
 
+struct wire_order_entry olog_to_wire(const struct olog *l, const struct oentry *e)
+{
+	return (struct wire_order_entry){
+		.kind = e->kind,
+		.term = e->term,
+		.time = e->time,
+		.session = e->session,
+		.seq = e->seq,
+		.has_session = e->session != 0,
+		.has_seq = e->session != 0,
+		.data = olog_data(l, e),
+	};
+}
+
 /* Where contents of this length begin: behind the newest, or at the front again. */
 static uint64_t place(const struct olog *l, uint64_t bytes)
 {

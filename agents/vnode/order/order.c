@@ -38,6 +38,7 @@ static struct order_config filled(const struct order_config *cfg)
 #define FILL(field) (c.field = c.field ? c.field : defaults.field)
 	FILL(tick_ns);
 	FILL(election_ticks);
+	c.check_ns = c.check_ns ? c.check_ns : c.tick_ns;
 	FILL(groups_max);
 	FILL(log_bytes);
 	FILL(log_entries);
@@ -183,6 +184,7 @@ static void tick_fire(void *ctx)
 			order_group_forget(g);
 		if (!g->open)
 			continue;
+		rollback_tick(g, now);
 		if (!o->excused)
 			elect_tick(g, now);
 		rebuild_tick(g, now);
@@ -304,6 +306,10 @@ struct wire_order_head order_head(const struct order_group *g, uint64_t to)
 		.to = to,
 		.from = g->tag,
 		.term = g->term,
+		.mark = g->rollback.mark,
+		.has_mark = true,
+		.known = rollback_known(g, to),
+		.has_known = true,
 	};
 }
 
@@ -329,6 +335,7 @@ union order_msg {
 	struct wire_order_read_answer read_answer;
 	struct wire_order_lead lead;
 	struct wire_order_rebuild rebuild;
+	struct wire_order_check check;
 };
 
 static void dispatch(struct order_group *g, const struct env_peer *from, uint16_t type,
@@ -362,7 +369,7 @@ static bool ours(uint16_t type)
 	       type == WIRE_ORDER_VOTE || type == WIRE_ORDER_VOTE_ANSWER ||
 	       type == WIRE_ORDER_INSTALL || type == WIRE_ORDER_INSTALL_ANSWER ||
 	       type == WIRE_ORDER_READ || type == WIRE_ORDER_READ_ANSWER ||
-	       type == WIRE_ORDER_LEAD || type == WIRE_ORDER_REBUILD;
+	       type == WIRE_ORDER_LEAD || type == WIRE_ORDER_REBUILD || type == WIRE_ORDER_CHECK;
 }
 
 bool order_recv(struct order *o, const struct env_peer *from, const struct wire_header *h)
@@ -387,7 +394,9 @@ bool order_recv(struct order *o, const struct env_peer *from, const struct wire_
 	g = order_find(o, head->group);
 	if (!g || !g->open || g->tag != head->to)
 		o->stats.strange++;
-	else
+	else if (h->type == WIRE_ORDER_CHECK)
+		rollback_recv_check(g, from, &m.check);
+	else if (rollback_admit(g, from, head))
 		dispatch(g, from, h->type, &m);
 	return true;
 }

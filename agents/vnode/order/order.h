@@ -86,6 +86,16 @@ enum order_role {
 	ORDER_LEADER,
 };
 
+/** enum order_fence - why a replica no longer takes part in elections and commits; stored */
+enum order_fence {
+	/** @ORDER_UNFENCED: it does take part */
+	ORDER_UNFENCED,
+	/** @ORDER_ROLLED_BACK: it has lost records that it had synced */
+	ORDER_ROLLED_BACK,
+	/** @ORDER_CONFLICT: the leader lacks entries that are committed here */
+	ORDER_CONFLICT,
+};
+
 /* What a member may be, bits of order_member.roles; 0: a learner, which only follows. */
 #define ORDER_VOTER    0x01 /* counts in the majorities of the group */
 #define ORDER_OUTGOING 0x02 /* counts in those of before the change that is under way */
@@ -173,6 +183,7 @@ struct order_service {
  * @tick_ns: time between two heartbeats of a leader to a node (50 ms)
  * @election_ticks: ticks without a leader before a member asks for votes, and
  *	up to as many more at random (4)
+ * @check_ns: how long a restarted replica waits for members that do not respond (one tick)
  * @groups_max: groups (16)
  * @log_bytes: bytes of entries that a group keeps in memory (4 MiB); at least
  *	eight of the greatest entries
@@ -198,6 +209,7 @@ struct order_service {
 struct order_config {
 	uint64_t tick_ns;
 	uint32_t election_ticks;
+	uint64_t check_ns;
 	uint32_t groups_max;
 	uint32_t log_bytes;
 	uint32_t log_entries;
@@ -245,6 +257,7 @@ struct order_config {
  * @refused_writes: work put off because too much waits for the disk
  * @log_full: proposals, and entries of a leader, refused because the log in memory was full
  * @clock_overruled: timestamps that differ from the local clock by more than the tolerance
+ * @fenced: replicas that were excluded, see enum order_fence
  * @strange: messages that did not decode or are for nobody here
  */
 struct order_stats {
@@ -273,6 +286,7 @@ struct order_stats {
 	uint64_t refused_writes;
 	uint64_t log_full;
 	uint64_t clock_overruled;
+	uint64_t fenced;
 	uint64_t strange;
 };
 
@@ -354,6 +368,7 @@ struct order_request {
  * @members: newest membership, committed or not
  * @changing: it is not the final one yet, or not committed
  * @damaged: its snapshot cannot be read: it takes no part any more and is to be replaced
+ * @fence: why it is excluded; it can still be backed up
  * @match: of each member of @members: what it is known to have; only at the leader
  * @heard_ns: of each member: how long ago it answered; only at the leader
  */
@@ -373,6 +388,7 @@ struct order_info {
 	struct order_members members;
 	bool changing;
 	bool damaged;
+	enum order_fence fence;
 	uint64_t match[ORDER_MEMBERS_MAX];
 	uint64_t heard_ns[ORDER_MEMBERS_MAX];
 };
@@ -410,7 +426,7 @@ struct order *order_init(struct arena *arena, struct env *env, struct store_log 
  * nothing of this log may take part any more, because what its replicas
  * promised is not known; each is to be replaced by a new one with a new tag.
  *
- * Return: 0; -EBADMSG a record is damaged; -EPROTO one cannot be understood;
+ * Return: 0; -EBADMSG a record is damaged or missing; -EPROTO one cannot be understood;
  * -ENOSPC the groups do not fit into the configured limits.
  */
 int order_start(struct order *o);
@@ -569,6 +585,9 @@ void order_rebuild(struct order_group *g);
  * Return: ORDER_OK; ORDER_BAD it is not there, or it is open.
  */
 enum order_status order_group_drop(struct order *o, uint64_t id);
+
+/* Is the replica of group @id on the disk, but closed because its snapshot is damaged? */
+bool order_group_unreadable(struct order *o, uint64_t id);
 
 /**
  * order_group_info() - how the group is

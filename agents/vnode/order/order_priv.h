@@ -11,6 +11,9 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <vnode/order/clock.h>
+#include <vnode/order/order.h>
+#include <vnode/order/owrite.h>
+#include <vnode/order/rollback.h>
 #include <common/wire/generated/order.h>
 
 #define ORDER_SNAP_KEY_LEN    26
@@ -106,6 +109,7 @@ enum osend {
  * @probed: a probe is under way
  * @full: its log has no room for requests of clients
  * @rebuild_until_ns: it gets the snapshot until then, whatever entries it has
+ * @diverged_until_ns: it has requested a rebuild, and counts as diverged until then
  * @stuck_ns: since when it takes no entries although it is full; 0: it does, or there are none
  * @clock: its wall clock
  * @vote: 0 not heard, 1 granted, 2 refused
@@ -127,6 +131,7 @@ struct oprogress {
 	bool probed;
 	bool full;
 	uint64_t rebuild_until_ns;
+	uint64_t diverged_until_ns;
 	uint64_t stuck_ns;
 	struct oclock_report clock;
 	uint8_t vote;
@@ -208,6 +213,18 @@ struct oremote {
 	struct env_peer peer;
 	uint64_t index;
 	uint64_t round;
+};
+
+/**
+ * struct oimport - the log entries of a backup
+ * @self: the only voter once all have arrived
+ * @next: number of the chunk with the next one
+ * @left: how many are missing
+ */
+struct oimport {
+	struct order_member self;
+	uint32_t next;
+	uint32_t left;
 };
 
 /** enum oop_state - what an operation waits for */
@@ -336,6 +353,9 @@ enum oop_state {
  * @wanted_at: @applied when a snapshot was asked for
  * @janitor: chunks of abandoned snapshots may lie in the store
  *
+ * @rollback: detection of lost data
+ * @import: log entries of a backup that is being restored
+ *
  * @queued: in the list of what order_flush() looks at
  * @queue_node: there
  */
@@ -443,54 +463,11 @@ struct order_group {
 	uint64_t wanted_at;
 	bool janitor;
 
+	struct orollback rollback;
+	struct oimport import;
+
 	bool queued;
 	struct cds_list_head queue_node;
-};
-
-/** enum owrite_kind - what a write was for */
-enum owrite_kind {
-	/** @OWRITE_RECORD: a record of the append log */
-	OWRITE_RECORD,
-	/** @OWRITE_CHUNK: a chunk of a snapshot that is made */
-	OWRITE_CHUNK,
-	/** @OWRITE_META: the description of one that is made */
-	OWRITE_META,
-	/** @OWRITE_GET: a chunk of a snapshot that is received */
-	OWRITE_GET,
-	/** @OWRITE_GET_META: the description of one that is received */
-	OWRITE_GET_META,
-	/** @OWRITE_JANITOR: chunks that were deleted */
-	OWRITE_JANITOR,
-};
-
-/**
- * struct owrite - something on its way to the disk
- * @ticket: of the log or the store
- * @o: the whole
- * @group: whose; NULL for nobody's
- * @life: of the group's slot
- * @gen: of its log
- * @get_gen: generation of the snapshot transfer that it belongs to
- * @index: newest entry in it
- * @snapshot: identity of the snapshot
- * @kind: enum owrite_kind
- * @hard: promises are in it
- * @base: a base is in it, that of the group's newest snapshot
- * @gone: it ends the replica
- */
-struct owrite {
-	struct store_ticket ticket;
-	struct order *o;
-	struct order_group *group;
-	uint32_t life;
-	uint32_t gen;
-	uint32_t get_gen;
-	uint64_t index;
-	uint64_t snapshot;
-	uint8_t kind;
-	bool hard;
-	bool base;
-	bool gone;
 };
 
 /* Nodes for which heartbeats are collected at once. */
@@ -587,6 +564,7 @@ static inline struct oentry *olog_at(const struct olog *l, uint64_t index)
 	return &l->e[index & l->mask];
 }
 struct bytes olog_data(const struct olog *l, const struct oentry *e);
+struct wire_order_entry olog_to_wire(const struct olog *l, const struct oentry *e);
 /* Is there room for one more, with this much left over? */
 bool olog_room(const struct olog *l, uint64_t bytes, uint64_t spare_entries, uint64_t spare_bytes);
 /* @e's pos, len and wal are set here. The caller has asked for room. */
@@ -627,6 +605,7 @@ void order_append_own(struct order_group *g, uint8_t kind, uint64_t session, uin
 bool disk_flush(struct order_group *g);
 void disk_base(struct order_group *g, bool fresh);
 bool disk_gone(struct order_group *g);
+bool disk_marks(struct order_group *g);
 struct owrite *disk_write_get(struct order_group *g, enum owrite_kind kind);
 void disk_write_put(struct owrite *w);
 void disk_trim(struct order *o);
@@ -656,6 +635,7 @@ uint64_t members_before(const struct order_group *g, uint64_t index, struct orde
 /* Entries from @index on are gone: which membership is the newest now? */
 void members_revert(struct order_group *g, uint64_t index);
 int members_decode(struct bytes data, struct order_members *out);
+void members_append(struct order_group *g, const struct order_members *m);
 /* A change of the voters has its first half committed: order the second. */
 void members_finish(struct order_group *g);
 /* An entry with a membership was committed. */

@@ -24,4 +24,12 @@ bool order_peek(const struct order_group *g, uint64_t index, struct bytes *data)
  */
 bool order_rebuild_cancel(struct order_group *g);
 
+/**
+ * order_rebuild_stuck() - is there no replica to rebuild this leader from?
+ * @g: group
+ *
+ * Return: true if this replica leads and needs a rebuild, as does every voter that responds.
+ */
+bool order_rebuild_stuck(struct order_group *g);
+
 #endif

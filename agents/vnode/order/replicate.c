@@ -52,16 +52,7 @@ static uint32_t take_entries(struct order_group *g, uint64_t from)
 		bytes += e->len;
 		if (n && bytes > g->o->cfg.append_bytes)
 			break;
-		v[n] = (struct wire_order_entry){
-			.kind = e->kind,
-			.term = e->term,
-			.time = e->time,
-			.session = e->session,
-			.seq = e->seq,
-			.has_session = e->session != 0,
-			.has_seq = e->session != 0,
-			.data = olog_data(&g->log, e),
-		};
+		v[n] = olog_to_wire(&g->log, e);
 	}
 	return n;
 }
@@ -210,6 +201,26 @@ static void truncate(struct order_group *g, uint64_t index)
 	members_revert(g, index);
 }
 
+/* A leader that was reverted with its memory assigns an index a second time in the same term. */
+static bool same_entry(struct order_group *g, uint64_t index, const struct wire_order_entry *in)
+{
+	const struct oentry *e = olog_at(&g->log, index);
+
+	if ((e->time == in->time && bytes_eq(olog_data(&g->log, e), in->data)) ||
+	    MUTANT(order_fork_ignored))
+		return true;
+	rollback_leader_forked(g);
+	return false;
+}
+
+/* Any leader has the committed entries, unless a rollback of its voters went undetected. */
+static bool replaceable(struct order_group *g, uint64_t index)
+{
+	if (index <= g->commit)
+		rollback_fence(g, ORDER_CONFLICT);
+	return index > g->commit;
+}
+
 static bool take_entry(struct order_group *g, uint64_t index, const struct wire_order_entry *in)
 {
 	struct oentry e = { .term = in->term, .time = in->time, .kind = in->kind };
@@ -220,7 +231,9 @@ static bool take_entry(struct order_group *g, uint64_t index, const struct wire_
 		return true;
 	if (olog_term(&g->log, index, &term)) {
 		if (term == in->term)
-			return true;
+			return same_entry(g, index, in);
+		if (!replaceable(g, index))
+			return false;
 		if (!MUTANT(order_keeps_conflict))
 			truncate(g, index);
 		else
@@ -253,8 +266,8 @@ static bool prev_matches(struct order_group *g, const struct wire_order_append *
 		return true; /* committed, so it is */
 	if (olog_term(&g->log, at, &term) && term == m->prev_term)
 		return true;
-	/* Any leader has what is committed. */
-	xassert(at > g->commit);
+	if (!replaceable(g, at))
+		return false;
 	if (at <= g->log.last && MUTANT(order_skips_prev_check))
 		return true;
 	g->refused = at;

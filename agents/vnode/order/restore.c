@@ -7,7 +7,21 @@
 #include <vnode/order/backup.h>
 #include <vnode/order/order_priv.h>
 
-enum order_status order_backup_chunk(struct order_group *g, uint32_t number,
+static struct bytes export_entry(struct order_group *g, uint64_t index)
+{
+	struct wire_order_entry e = olog_to_wire(&g->log, olog_at(&g->log, index));
+	struct wire_order_record r = { .index = index,
+				       .has_index = true,
+				       .entries = { .v = &e, .n = 1 } };
+	int err;
+
+	g->o->chunk.len = 0;
+	err = wire_order_record_encode(&r, &g->o->chunk);
+	xassert(!err);
+	return buf_bytes(&g->o->chunk);
+}
+
+enum order_status order_backup_chunk(struct order_group *g, uint32_t number, bool log,
 				     struct order_backup *about, struct bytes *chunk)
 {
 	struct wire_order_chunk c;
@@ -15,7 +29,7 @@ enum order_status order_backup_chunk(struct order_group *g, uint32_t number,
 	if (!g->open)
 		return ORDER_CLOSED;
 	/* chunks of a snapshot that is not in force may still go */
-	if (!g->snap.id || g->snap_told != g->snap.id)
+	if ((!g->snap.id && !log) || g->snap_told != g->snap.id)
 		return ORDER_BUSY;
 	*about = (struct order_backup){ .snapshot = g->snap.id,
 					.index = g->snap.index,
@@ -23,8 +37,13 @@ enum order_status order_backup_chunk(struct order_group *g, uint32_t number,
 					.time_ns = g->snap.time,
 					.chunks = g->snap.chunks,
 					.crc = g->snap.crc };
-	if (number >= g->snap.chunks)
+	about->entries = log ? (uint32_t)(g->commit - g->snap.index) : 0;
+	if (number >= about->chunks + about->entries)
 		return ORDER_BAD;
+	if (number >= about->chunks) {
+		*chunk = export_entry(g, about->index + 1 + number - about->chunks);
+		return ORDER_OK;
+	}
 	if (!snap_read_chunk(g, g->snap.id, number, chunk, &c))
 		return ORDER_OK;
 	order_group_damaged(g, "a chunk of its snapshot is damaged");
@@ -39,13 +58,13 @@ enum order_status order_group_restore(struct order *o, uint64_t id, const struct
 	enum order_status status = ORDER_BAD;
 	struct order_group *g;
 
-	if (from->snapshot && from->index && from->chunks)
+	if (from->snapshot ? from->index && from->chunks : from->entries && !from->chunks)
 		status = order_group_join(o, id, self->tag, service, ctx, &g);
 	if (status != ORDER_OK)
 		return status;
 	/* terms go on behind those of the group that was */
 	g->term = from->term;
-	g->get = (struct omake){ .active = true,
+	g->get = (struct omake){ .active = from->snapshot != 0,
 				 .s = { .id = from->snapshot,
 					.index = from->index,
 					.term = from->term,
@@ -54,7 +73,39 @@ enum order_status order_group_restore(struct order *o, uint64_t id, const struct
 					.chunks = from->chunks } };
 	g->get.s.members.v[0].roles = ORDER_VOTER;
 	g->get_crc = from->crc;
+	g->import = (struct oimport){ g->get.s.members.v[0], from->chunks, from->entries };
+	/* The replica must not elect itself with a part of the log, even after a crash. */
+	if (from->entries)
+		g->get.s.members.v[0].tag = self->tag == 1 ? 2 : 1;
 	*out = g;
+	return ORDER_OK;
+}
+
+static enum order_status import_entry(struct order_group *g, uint32_t number, struct bytes chunk)
+{
+	struct wire_order_entry in;
+	struct wire_order_record r;
+	struct oentry e;
+	size_t pos = 0;
+
+	if (g->get.active)
+		return ORDER_BUSY;
+	if (number < g->import.next)
+		return ORDER_OK;
+	if (wire_order_record_decode(chunk, &r) || r.index != g->log.last + 1 ||
+	    !wire_order_entry_list_next(&r.entries, &pos, &in) || in.term < g->term)
+		return ORDER_BAD;
+	if (!olog_room(&g->log, in.data.len, 2, 2 * (uint64_t)WIRE_ORDER_SNAPSHOT_SIZE_MAX))
+		return ORDER_TOO_LARGE;
+	e = (struct oentry){
+		.term = in.term, .time = in.time, .session = in.session, .seq = in.seq
+	};
+	e.kind = in.kind == WIRE_ORDER_KIND_MEMBERS ? WIRE_ORDER_KIND_NOOP : in.kind;
+	olog_push(&g->log, &e, in.data);
+	elect_follow(g, in.term, 0);
+	g->import.next++;
+	if (!--g->import.left)
+		members_append(g, &(struct order_members){ .n = 1, .v = { g->import.self } });
 	return ORDER_OK;
 }
 
@@ -63,6 +114,8 @@ enum order_status order_restore_chunk(struct order_group *g, uint32_t number, st
 	struct omake *k = &g->get;
 	struct wire_order_chunk c;
 
+	if (g->open && g->import.left && number >= k->s.chunks)
+		return import_entry(g, number, chunk);
 	if (!g->open || !k->active)
 		return ORDER_CLOSED;
 	if (number < k->synced + k->pending)
@@ -84,5 +137,5 @@ enum order_status order_restored(const struct order_group *g)
 		return ORDER_CLOSED;
 	if (g->get.active || g->restoring)
 		return ORDER_BUSY;
-	return g->snap.id ? ORDER_OK : ORDER_BAD;
+	return member_votes(g) ? ORDER_OK : ORDER_BAD;
 }

@@ -125,7 +125,8 @@ static bool drop(struct order_group *g, const struct osnap *s)
 	struct store_op op[DROP_KEYS] = { 0 };
 	uint32_t n;
 
-	if (s->chunks <= ORDER_JANITOR_KEYS)
+	/* A scan would stop at a damaged chunk. */
+	if (s->chunks <= ORDER_JANITOR_KEYS && !g->dead)
 		return false;
 	for (uint32_t at = 0; at <= s->chunks; at += n) {
 		struct owrite *w = disk_write_get(g, OWRITE_JANITOR);
@@ -557,6 +558,9 @@ void snap_janitor(struct order_group *g)
 	if (!g->janitor || g->make.active || g->get.active || g->base_owed ||
 	    g->base_seq > g->o->wal_durable)
 		return;
+	/* If the log is older than the store, the chunks that look abandoned are the newest. */
+	if (!rollback_cleared(g))
+		return;
 	/* Until then a scan reads them all, to skip them: a GiB takes longer than heartbeats may. */
 	if (g->o->deleting)
 		return;
@@ -565,7 +569,7 @@ void snap_janitor(struct order_group *g)
 
 void snap_delete_all(struct order_group *g)
 {
-	uint64_t keep = drop(g, &g->snap) ? g->snap.id : 0;
+	uint64_t keep = drop(g, &g->snap) && g->snap.chunks ? g->snap.id : 0;
 
 	drop(g, &g->old);
 	if (g->make.s.id != g->snap.id)

@@ -148,6 +148,9 @@ static void answered(void *ctx, const struct wire_vn_answer *a)
 	c->s->counters.failed++;
 	f = a->result == WIRE_VN_RESULT_BAD && a->error == EPROTO ? too_old :
 								    fault_of(c, a->result);
+	if (f.status == 503 && a->error == ENOTRECOVERABLE)
+		f = (struct web_fault){ 503, "the service has stopped; see 'xosctl vnode show'",
+					"no" };
 	if (f.status == 503 || (f.status == 504 && c->keyed &&
 				key_kept(c, replica_by_id(c->s->d, c->group), c->index)))
 		c->reply.retry = RETRY_S;

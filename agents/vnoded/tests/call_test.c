@@ -182,6 +182,11 @@ struct replica *replica_by_id(struct vnoded *d, uint64_t id)
 	return &w.r;
 }
 
+bool leader_refuses(struct replica *r, const struct call_request *q, struct wire_vn_answer *a)
+{
+	return false;
+}
+
 bool replica_current(const struct replica *r)
 {
 	return true;

@@ -107,7 +107,7 @@ run_ok "which is the only one that is left" wait_until 30 last
 run_ok "it is deleted there" ctl "$down" vnode delete counter here
 is "$(holders)" "" "nothing is left"
 
-# A replica whose group is lost has nobody who tells it what it is.
+# A replica whose group is lost has only the number of its group, if it has no committed entry.
 run_ok "another one is made" create lost vn-counter.so
 wait_until 30 ready lost
 for i in 1 2 3; do
@@ -116,7 +116,7 @@ for i in 1 2 3; do
 done
 start 1
 number=$(ctl 1 -j vnode show | jq -r '.[].name')
-matches "$number" '^[0-9a-f]{16}$' "a replica without the others has the number of its group"
+matches "$number" '^([0-9a-f]{16}|lost)$' "a replica without the others is listed by number or name"
 run_ok "by which it is deleted" ctl 1 vnode delete "$number" here
 is "$(ctl 1 -j vnode show | jq length)" 0 "it is gone"
 start 2

@@ -342,6 +342,8 @@ static int reply_item(void *ctx, uint16_t type, struct bytes msg)
 	if (type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, &m))
 		return -EPROTO;
 	*out = m;
+	if (m.result != WIRE_VN_RESULT_OK && m.error == ENOTRECOVERABLE)
+		fail(EXIT_REFUSED, "%.*s", (int)m.data.len, (const char *)m.data.data);
 	if (out->result == WIRE_VN_RESULT_OK && m.data.len) {
 		fwrite(m.data.data, 1, m.data.len, stdout);
 		if (m.data.data[m.data.len - 1] != '\n')
@@ -356,6 +358,8 @@ static int judge(int status, const struct wire_vctl_reply *m)
 
 	if (status != EXIT_OK)
 		return status;
+	if (m->result == WIRE_VN_RESULT_BUSY && m->error == ENOTRECOVERABLE)
+		return fail(EXIT_REFUSED, "the service has stopped; not executed");
 	if (m->result != WIRE_VN_RESULT_OK)
 		return fail(EXIT_REFUSED, "%s", m->result < n ? result_texts[m->result] : "failed");
 	if (m->error)
@@ -663,6 +667,14 @@ static int snapshot_cmd(struct args *args)
 	return status == EXIT_OK ? vnode_snapshot(name) : status;
 }
 
+static int resume_cmd(struct args *args)
+{
+	struct bytes name;
+	int status = take_name(args, &name) ?: args_end(args);
+
+	return status == EXIT_OK ? vnode_resume(name, false) : status;
+}
+
 static int monitor_cmd(struct args *args)
 {
 	return monitor_agent(AGENT_VNODED, args);
@@ -702,6 +714,8 @@ static const struct command vnode_commands[] = {
 	  "add, remove or replace a replica, or change its address", replica_cmd },
 	{ "skip", "NAME INDEX",
 	  "let the leader skip a failing request that may have been acknowledged", skip_cmd },
+	{ "resume", "NAME",
+	  "continue after all replicas have diverged, with the results of the replay", resume_cmd },
 	{ "snapshot", "NAME", "take a snapshot of the local replica and truncate its log",
 	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",

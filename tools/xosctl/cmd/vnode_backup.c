@@ -15,7 +15,7 @@
 #include "backup.h"
 #include "stream.h"
 
-/* Older readers would ignore the group's secret (version 2), or its revision and entropy (3). */
+/* Older readers would ignore the group's secret (version 2), or its revision, entropy and log (3). */
 #define VERSION	  3
 #define HEADER	  16
 #define SUM_LEN	  4
@@ -58,6 +58,7 @@ static int put_header(struct backup_file *o, struct bytes name,
 /*
  * Wait for a snapshot that has all that is applied now; a large one takes as long as it takes.
  * Who led when it was asked first has all that was acknowledged before, whoever leads later.
+ * A service that does not run takes none; the backup is then its last snapshot and the log.
  */
 static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 {
@@ -69,6 +70,13 @@ static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 				       .fresh = !m->making, .here = here || target);
 		if (status != EXIT_OK)
 			return status;
+		if (m->stopped && here)
+			return fail(
+				EXIT_REFUSED,
+				"cannot take a snapshot, because the service does not run here; see 'xosctl vnode show'");
+		if (m->stopped && !m->making)
+			return AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
+					     .here = true, .log = true);
 		if (!target)
 			target = m->applied;
 		if (m->backed.snapshot && m->backed.index >= target)
@@ -81,10 +89,11 @@ static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vctl_chunk *m)
 {
 	struct wire_vctl_backed now = { .snapshot = 0 };
-	int status = EXIT_OK, newer = 0, err = 0;
+	int status = EXIT_OK, newer = 0, empty = 0, err = 0;
+	bool log = m->stopped;
 
 	for (uint32_t n = 0; status == EXIT_OK && !err;) {
-		if (m->backed.snapshot != now.snapshot) {
+		if (!newer || m->backed.snapshot != now.snapshot) {
 			if (newer++ == NEWER_MAX)
 				return fail(
 					EXIT_REFUSED,
@@ -92,14 +101,21 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 			now = m->backed;
 			n = 0;
 			err = put_header(o, name, &now);
+		} else if (!m->chunk.len) {
+			pause_ms(AGAIN_MS);
+			if (++empty == TRIES_MAX)
+				return fail(
+					EXIT_TIMEOUT,
+					"the new snapshot does not become durable; check the disk");
 		} else {
 			err = backup_put(o, m->chunk);
 			n++;
 		}
-		if (n == now.chunks || err)
+		/* While a new snapshot is being made durable, the response describes none. */
+		if ((n && n == now.chunks + now.entries) || err)
 			break;
 		status = AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-				       .number = n, .here = true);
+				       .number = n, .here = true, .log = log);
 	}
 	if (status == EXIT_OK && !err)
 		err = backup_finish(o);
@@ -129,6 +145,9 @@ int vnode_backup(struct bytes name, const char *path)
 
 	if (status != EXIT_OK)
 		return status;
+	if (m.stopped)
+		fputs("xosctl: the service does not run; saving its last snapshot and the log after it\n",
+		      stderr);
 	if (m.alone)
 		fprintf(stderr, "xosctl: no replica leads: "
 				"the most recently acknowledged requests may be missing\n");
@@ -162,7 +181,7 @@ static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
 	memcpy(name, m->name.data, m->name.len);
 	m->name.data = (uint8_t *)name;
 	crc = crc32c(0, b.data, b.len);
-	for (uint32_t i = 0; i < m->backed.chunks; i++) {
+	for (uint32_t i = 0; i < m->backed.chunks + m->backed.entries; i++) {
 		b = next(f);
 		if (!b.len)
 			return false;
@@ -239,13 +258,38 @@ static int send_chunks(FILE *f, const struct wire_vctl_file *m, uint64_t group)
 
 	rewind(f);
 	next(f);
-	for (uint32_t i = 0; status == EXIT_OK && i < m->backed.chunks; i++) {
+	for (uint32_t i = 0; status == EXIT_OK && i < m->backed.chunks + m->backed.entries; i++) {
 		struct bytes chunk = next(f);
 
 		status =
 			UNTIL_DONE(vctl_restore_chunk, .group = group, .number = i, .chunk = chunk);
 	}
 	return status == EXIT_OK ? UNTIL_DONE(vctl_restore_end, .group = group) : status;
+}
+
+static int resume_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, ctx) ? -EPROTO : 0;
+}
+
+int vnode_resume(struct bytes name, bool restored)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	int status = AGENT_REQUEST(AGENT_VNODED, vctl_resume, resume_item, &m, .name = name);
+
+	if (status != EXIT_OK || m.result != WIRE_VN_RESULT_OK)
+		return fail(
+			status ?: EXIT_REFUSED,
+			"the virtual node has no leader or is still replaying its log; see 'xosctl vnode show'");
+	if (m.error)
+		return restored ?
+			       EXIT_OK :
+			       fail(EXIT_REFUSED,
+				    "nothing to resume: the leader has not diverged from the log");
+	fputs("xosctl: the log replays with other results than it records; the service continues with"
+	      " these, so values that clients have seen may have changed\n",
+	      stderr);
+	return EXIT_OK;
 }
 
 static int restore_from(FILE *f, struct bytes name, const char *path)
@@ -266,6 +310,8 @@ static int restore_from(FILE *f, struct bytes name, const char *path)
 	status = send_chunks(f, &m, made.group);
 	if (status != EXIT_OK)
 		AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name);
+	else if (m.backed.entries)
+		status = vnode_resume(name, true);
 	return status;
 }
 

@@ -39,4 +39,7 @@ bool vnode_backup_is(FILE *f);
 /* Check such a file without an agent. Return: an enum xosctl_exit. */
 int vnode_backup_verify(FILE *f, const char *path);
 
+/* Accept a replay that differs from the log. @restored: it is no error if it does not differ. */
+int vnode_resume(struct bytes name, bool restored);
+
 #endif

@@ -440,8 +440,7 @@ extern const struct wire_set wire_order_beat_set;
  * @replies: One a group (at most 12 elements)
  * @full: Bits, one for each of the replies - its log has no room for requests of clients
  *   before the next snapshot
- * @wall_ns: Wall clock of the sender. Absent if there are order-beats replies, which fill
- *   the datagram
+ * @wall_ns: Wall clock of the sender
  * @has_full: is @full there?
  * @has_wall_ns: is @wall_ns there?
  */

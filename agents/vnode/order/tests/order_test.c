@@ -406,13 +406,13 @@ static void renew(struct node *n, struct node *from, bool damaged)
 	n->renewed = true;
 	node_boot(n);
 	self.tag = 77;
-	if (order_backup_chunk(from->g, UINT32_MAX, &begun_with, &chunk) != ORDER_BAD) {
+	if (order_backup_chunk(from->g, UINT32_MAX, false, &begun_with, &chunk) != ORDER_BAD) {
 		say("there is no snapshot\n");
 		return;
 	}
 	begun(order_group_restore(n->order, GROUP + 1, &self, &begun_with, &service, n, &n->g));
 	for (uint32_t i = 0; i < begun_with.chunks;) {
-		assert_int_equal(order_backup_chunk(from->g, i, &about, &chunk), ORDER_OK);
+		assert_int_equal(order_backup_chunk(from->g, i, false, &about, &chunk), ORDER_OK);
 		assert_true(about.snapshot == begun_with.snapshot);
 		memcpy(copy, chunk.data, chunk.len);
 		copy[chunk.len - 1] ^= damaged;

@@ -28,11 +28,14 @@
 #define SESSIONS   4
 /* Time for a sync and a reply; far less than an election timeout. */
 #define SOON_MS	   10
+/* How long the member waits for the others after a restart. */
+#define CHECK_MS   1000
 /* Many election timeouts. */
 #define LONG_MS	   3000
 
 static const struct order_config config = {
 	.groups_max = 1,
+	.check_ns = CHECK_MS * ENV_MS,
 	.log_entries = 256,
 	.log_bytes = 1024 * 1024,
 	.sessions_max = SESSIONS,
@@ -62,6 +65,9 @@ static struct rig {
 	uint64_t acknowledged;
 	uint32_t chunks_acknowledged;
 	uint64_t round;
+	uint32_t transfers;
+	/* The latest one to each tag. */
+	struct wire_order_check check[ORDER_VOTERS_MAX + 1];
 	/* What its service has seen. */
 	char applied[512];
 	uint64_t evicted;
@@ -108,6 +114,8 @@ static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel
 	struct wire_order_beat_item item;
 	struct wire_order_vote request;
 	struct wire_order_beat beat;
+	struct wire_order_check check;
+	struct wire_order_lead lead;
 	size_t pos = 0;
 
 	if (!wire_order_vote_answer_decode(msg, &vote))
@@ -118,6 +126,10 @@ static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel
 		rig.acknowledged = ack.match;
 	else if (!wire_order_install_answer_decode(msg, &chunks))
 		rig.chunks_acknowledged = chunks.next;
+	else if (!wire_order_check_decode(msg, &check))
+		rig.check[check.head.to] = check;
+	else if (!wire_order_lead_decode(msg, &lead))
+		rig.transfers++;
 	else if (!wire_order_beat_decode(msg, &beat) &&
 		 wire_order_beat_item_list_next(&beat.beats, &pos, &item))
 		rig.round = item.round;
@@ -300,13 +312,27 @@ static inline void start(uint8_t n)
 	pass(SOON_MS);
 }
 
-static inline void restart(void)
+static inline void restart_unchecked(void)
 {
 	store_mem_log_crash(rig.log, 0, 0);
 	store_mem_crash(rig.store, 0);
 	boot();
 	assert_int_equal(order_group_open(rig.order, GROUP, &service, NULL, &rig.g), ORDER_OK);
 	pass(SOON_MS);
+}
+
+static inline void respond_to_check(uint8_t from, struct wire_order_check m)
+{
+	m.head = m.head.from ? m.head : head(from, 0);
+	m.response = rig.check[from].request;
+	receive(from, &wire_order_check_msg, &m);
+}
+
+static inline void restart(void)
+{
+	restart_unchecked();
+	for (uint32_t tag = SELF + 1; tag <= rig.members.n; tag++)
+		respond_to_check(tag, (struct wire_order_check){ 0 });
 }
 
 /* Return: true if the vote is granted. */

@@ -340,6 +340,8 @@ void host_leave(struct host *h)
 
 	xassert(h->busy);
 	h->busy = false;
+	/* No disk is rolled back here, so a fence is a false alarm or a lost committed entry. */
+	xassert(!order_stats(h->order)->fenced);
 	if (h->doomed || order_failed(h->order)) {
 		host_crash(h, false);
 		return;

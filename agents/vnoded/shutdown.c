@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Snapshots before a planned stop. Such a stop often comes with new libraries, under which the log
+ * may replay with other results; after a snapshot there is nothing to replay.
+ */
+#include "vnoded.h"
+
+#include <common/daemon/health.h>
+#include <common/daemon/log.h>
+
+#define POLL_NS		  (10 * ENV_MS)
+/* Followers need the leader's next vn-done for their own snapshots. */
+#define LINGER_NS	  (150 * ENV_MS)
+/* Clients do not wait longer than this for a leader that is stopping. */
+#define TRANSFER_NS	  (300 * ENV_MS)
+/* Limits of the wait: while no snapshot is being written, and in total. systemd waits 90 s. */
+#define SHUTDOWN_IDLE_NS  (3 * ENV_SEC)
+#define SHUTDOWN_TOTAL_NS (60 * ENV_SEC)
+
+/**
+ * struct shutdown - a planned stop
+ * @d: daemon
+ * @timer: polls the replicas
+ * @since_ns: when it began
+ * @written_ns: when a snapshot was last being written
+ * @linger: a leader here has needed a snapshot
+ */
+struct shutdown {
+	struct vnoded *d;
+	struct env_timer timer;
+	uint64_t since_ns;
+	uint64_t written_ns;
+	bool linger;
+};
+
+static bool needs_snapshot(struct replica *r, struct order_info *info)
+{
+	uint64_t last = vnode_last_request(r->core);
+
+	order_group_info(r->group, info);
+	/* A follower would never catch up with a leader that keeps serving. */
+	if (r->role == ORDER_LEADER || !r->stop_index)
+		r->stop_index = last;
+	return !info->damaged && !info->fence && vnode_host_state(r->core) != VNODE_HOST_BROKEN &&
+	       (info->making || info->snapshot < r->stop_index);
+}
+
+static void poll_replicas(void *ctx)
+{
+	struct shutdown *s = ctx;
+	struct env *env = env_uv_env(s->d->agent.env);
+	uint64_t now = env_now(env), passed = now - s->since_ns;
+	bool waiting = s->linger && passed < LINGER_NS;
+	struct order_info info;
+	struct replica *r;
+
+	cds_list_for_each_entry(r, &s->d->replicas, node) {
+		if (passed >= TRANSFER_NS)
+			order_transfer(r->group, 0);
+		if (!needs_snapshot(r, &info))
+			continue;
+		waiting = true;
+		s->linger |= r->role == ORDER_LEADER;
+		if (info.making)
+			s->written_ns = now;
+		else
+			vnode_snapshot_wanted(r->core);
+	}
+	if (waiting && now - s->written_ns < SHUTDOWN_IDLE_NS && passed < SHUTDOWN_TOTAL_NS &&
+	    !health_get(HEALTH_disk_full)->level && !health_get(HEALTH_disk_stalled)->level)
+		env_timer_set(env, &s->timer, POLL_NS);
+	else
+		env_uv_stop(s->d->agent.env, s->d->disk_failed);
+}
+
+int shutdown_snapshots(struct vnoded *d)
+{
+	struct env *env = env_uv_env(d->agent.env);
+	struct shutdown s = { .d = d, .since_ns = env_now(env), .written_ns = env_now(env) };
+	struct order_info info;
+	struct replica *r;
+	int status;
+
+	d->stopping = true;
+	s.timer = (struct env_timer){ .fire = poll_replicas, .ctx = &s };
+	env_timer_set(env, &s.timer, 0);
+	status = env_uv_run(d->agent.env);
+	env_timer_cancel(env, &s.timer);
+	cds_list_for_each_entry(r, &d->replicas, node) {
+		if (needs_snapshot(r, &info))
+			log_say(ENV_WARN,
+				"%s: no snapshot was completed before the stop; the next start replays the log from index %llu",
+				replica_name(r), (unsigned long long)info.snapshot + 1);
+	}
+	return status;
+}
