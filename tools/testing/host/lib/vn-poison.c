@@ -29,12 +29,20 @@ static int start(void **state, const char *config)
 	return 0;
 }
 
+static pid_t parent;
+
+/* In start() and in requests, getppid() is the same at all replicas. */
+__attribute__((constructor)) static void find_parent(void)
+{
+	parent = getppid();
+}
+
 static int marked(const char *name)
 {
 	char all[512], here[512];
 
 	snprintf(all, sizeof(all), "%s/%s.all", directory, name);
-	snprintf(here, sizeof(here), "%s/%s.%d", directory, name, getppid());
+	snprintf(here, sizeof(here), "%s/%s.%d", directory, name, parent);
 	return !access(all, F_OK) || !access(here, F_OK);
 }
 
