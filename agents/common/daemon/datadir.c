@@ -4,13 +4,29 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/crc32c.h>
+#include <common/daemon/log.h>
+
 #define GRID_MAX 64
+#define TEXT_MAX 256
+#define IDENTITY "identity"
+#define COPY	 "identity.copy"
+#define CHECKSUM "checksum "
+
+/* @text: the contents that the file should have. @restored: it has others. @copied: the copy is intact. */
+struct identity {
+	char file[256];
+	char text[TEXT_MAX];
+	bool restored;
+	bool copied;
+};
 
 static int complain(char *reason, const char *path, const char *what, int err)
 {
@@ -85,21 +101,99 @@ static int parse_id(const char *hex, struct xos_id *id)
 	return 0;
 }
 
-static int read_identity(FILE *f, const char *file, const char *grid, struct xos_id *id,
+void datadir_checksum_add(char *text, size_t size)
+{
+	size_t len = strlen(text);
+
+	snprintf(text + len, size - len, CHECKSUM "%08x\n", crc32c(0, text, len));
+}
+
+int datadir_checksum_remove(char *text)
+{
+	char *line = strstr(text, "\n" CHECKSUM);
+	unsigned long sum;
+
+	if (!line++)
+		return -ENODATA;
+	sum = strtoul(line + strlen(CHECKSUM), NULL, 16);
+	*line = 0;
+	return sum == crc32c(0, text, strlen(text)) ? 0 : -EBADMSG;
+}
+
+/* @text: TEXT_MAX zeroed bytes. */
+static int text_read(const char *file, char *text)
+{
+	int fd = open(file, O_RDONLY | O_CLOEXEC), err;
+
+	if (fd < 0)
+		return -errno;
+	err = read(fd, text, TEXT_MAX - 1) < 0 ? -errno : 0;
+	close(fd);
+	return err;
+}
+
+/* A later release need not maintain the copy, so only a single changed bit counts as damage here. */
+static bool is_newer(const char *text, const char *copy)
+{
+	unsigned int format;
+	int bits = 0;
+
+	for (size_t i = 0; copy[i]; i++)
+		bits += __builtin_popcount((uint8_t)(text[i] ^ copy[i]));
+	return bits > 1 && sscanf(text, "format %u", &format) == 1 && format > DATADIR_FORMAT;
+}
+
+/* Return: 0, -ENOENT for a new directory, or the error of reading the file. */
+static int identity_load(const char *path, struct identity *out)
+{
+	char copy[TEXT_MAX] = "", file[256];
+	int err;
+
+	*out = (struct identity){ 0 };
+	snprintf(out->file, sizeof(out->file), "%.240s/" IDENTITY, path);
+	snprintf(file, sizeof(file), "%.240s/" COPY, path);
+	err = text_read(out->file, out->text);
+	out->copied = !text_read(file, copy) && !datadir_checksum_remove(copy);
+	if (!out->copied || (err && err != -ENOENT && err != -EIO) || is_newer(out->text, copy))
+		return err;
+	out->restored = strcmp(out->text, copy);
+	strcpy(out->text, copy);
+	return 0;
+}
+
+/* One intact file is enough to start, so a full disk only postpones this. */
+static void identity_repair(const char *path, struct identity *i)
+{
+	char reason[DATADIR_REASON_MAX];
+
+	if (i->restored)
+		log_say(ENV_WARN, "%s is damaged or missing; restoring it from " COPY, i->file);
+	else if (!i->copied)
+		datadir_checksum_add(i->text, sizeof(i->text));
+	else
+		return;
+	if (datadir_write(path, i->restored ? IDENTITY : COPY, i->text, reason))
+		log_say(ENV_WARN, "%s", reason);
+}
+
+static int read_identity(const char *text, const char *file, const char *grid, struct xos_id *id,
 			 char *reason)
 {
 	struct xos_id wanted = *id;
 	char hex[2 * XOS_ID_LEN + 1], name[GRID_MAX];
-	unsigned int format;
+	unsigned int format = 0;
+	int fields = sscanf(text, "format %u node %32[0-9a-f] grid %63[^\n]", &format, hex, name);
 
-	if (fscanf(f, "format %u node %32[0-9a-f] grid %63[^\n]", &format, hex, name) != 3 ||
-	    strlen(hex) != 2 * XOS_ID_LEN || parse_id(hex, id))
-		return complain(reason, file, "is damaged", -EBADMSG);
-	if (format != DATADIR_FORMAT)
+	if (format > DATADIR_FORMAT)
 		return complain(
 			reason, file,
 			"has a format that this version cannot read; install a later release",
 			-EPROTO);
+	if (fields != 3 || !format || strlen(hex) != 2 * XOS_ID_LEN || parse_id(hex, id))
+		return complain(
+			reason, file,
+			"is damaged; restore it, or empty the directory to join as a new node",
+			-EBADMSG);
 	if (strcmp(name, grid))
 		return complain(reason, file, "belongs to a node of another grid", -EEXIST);
 	if (!xos_id_is_zero(&wanted) && !xos_id_eq(&wanted, id))
@@ -113,17 +207,12 @@ static int read_identity(FILE *f, const char *file, const char *grid, struct xos
 int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason)
 {
 	struct xos_id found = *id;
-	char file[256];
-	FILE *f;
-	int err;
+	struct identity i;
+	int err = identity_load(path, &i);
 
-	snprintf(file, sizeof(file), "%.240s/identity", path);
-	f = fopen(file, "re");
-	if (!f)
-		return errno == ENOENT ? 0 : complain(reason, file, NULL, -errno);
-	err = read_identity(f, file, grid, &found, reason);
-	fclose(f);
-	return err;
+	if (err)
+		return err == -ENOENT ? 0 : complain(reason, i.file, NULL, err);
+	return read_identity(i.text, i.file, grid, &found, reason);
 }
 
 /* Written aside, synced, renamed: it is there whole or not at all. */
@@ -150,41 +239,39 @@ int datadir_write(const char *path, const char *name, const char *text, char *re
 	return err ? complain(reason, file, NULL, err) : 0;
 }
 
-static int write_identity(const char *path, const char *file, const char *grid, struct xos_id *id,
-			  char *reason)
+static int write_identity(const char *path, struct identity *out, const char *grid,
+			  struct xos_id *id, char *reason)
 {
-	char text[256];
+	char *text = out->text;
 	int n;
 
 	if (xos_id_is_zero(id) && getrandom(id->b, sizeof(id->b), 0) != sizeof(id->b))
-		return complain(reason, file, NULL, -EIO);
-	n = snprintf(text, sizeof(text), "format %d\nnode ", DATADIR_FORMAT);
+		return complain(reason, out->file, NULL, -EIO);
+	n = snprintf(text, TEXT_MAX, "format %d\nnode ", DATADIR_FORMAT);
 	for (int i = 0; i < XOS_ID_LEN; i++)
-		n += snprintf(text + n, sizeof(text) - (size_t)n, "%02x", id->b[i]);
-	snprintf(text + n, sizeof(text) - (size_t)n, "\ngrid %s\n", grid);
-	return datadir_write(path, "identity", text, reason);
+		n += snprintf(text + n, TEXT_MAX - (size_t)n, "%02x", id->b[i]);
+	snprintf(text + n, TEXT_MAX - (size_t)n, "\ngrid %s\n", grid);
+	return datadir_write(path, IDENTITY, text, reason);
 }
 
 int datadir_open(const char *path, const char *grid, struct xos_id *id, int *lock_fd, char *reason)
 {
-	char file[256];
-	FILE *f;
+	struct identity i;
 	int err;
 
 	err = lock_dir(path, lock_fd, reason);
 	if (err)
 		return err;
-	snprintf(file, sizeof(file), "%.240s/identity", path);
-	f = fopen(file, "re");
-	if (f) {
-		err = read_identity(f, file, grid, id, reason);
-		fclose(f);
-	} else if (errno == ENOENT) {
-		err = write_identity(path, file, grid, id, reason);
-	} else {
-		err = complain(reason, file, NULL, -errno);
-	}
+	err = identity_load(path, &i);
+	if (!err)
+		err = read_identity(i.text, i.file, grid, id, reason);
+	else if (err == -ENOENT)
+		err = write_identity(path, &i, grid, id, reason);
+	else
+		complain(reason, i.file, NULL, err);
 	if (err)
 		close(*lock_fd);
+	else
+		identity_repair(path, &i);
 	return err;
 }

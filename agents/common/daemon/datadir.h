@@ -3,6 +3,7 @@
  * The folder in which an agent keeps what must survive it. It belongs to one
  * agent at a time (a lock), and to one node of one grid for ever (the file
  * "identity"), so that a wrong configuration cannot mix two grids up.
+ * That file is restored from "identity.copy", which has a checksum, if it is damaged or missing.
  */
 #ifndef _XOS_DAEMON_DATADIR_H
 #define _XOS_DAEMON_DATADIR_H
@@ -60,5 +61,10 @@ int datadir_open(const char *path, const char *grid, struct xos_id *id, int *loc
  * Return: 0 or a negative errno.
  */
 int datadir_write(const char *path, const char *name, const char *text, char *reason);
+
+/* Append a line with the checksum of @text, a string in a buffer of @size bytes. */
+void datadir_checksum_add(char *text, size_t size);
+/* Remove that line. Return: 0, -ENODATA if there is none, or -EBADMSG if it does not match. */
+int datadir_checksum_remove(char *text);
 
 #endif

@@ -111,6 +111,11 @@ int place_open(struct agent *a)
 	p->accepted = text_read(a, ACCEPTED, text, sizeof(text));
 	/* "address ADDRESS\ncounter N\n". Without it, the agent starts as earlier releases did. */
 	text_read(a, PLACE, text, sizeof(text));
+	if (datadir_checksum_remove(text) == -EBADMSG) {
+		log_say(ENV_WARN, "%s/" PLACE " is damaged; writing a new one",
+			a->config->data_dir);
+		return 0;
+	}
 	counter = strstr(text, "\ncounter ");
 	if (!counter || strncmp(text, "address ", strlen("address ")) != 0)
 		return 0;
@@ -199,6 +204,7 @@ static void place_write(struct agent *a)
 
 	snprintf(text, sizeof(text), "address %s\ncounter %" PRIu64 "\n",
 		 xos_addr_format(&env_uv_self(a->env)->addr, addr), limit);
+	datadir_checksum_add(text, sizeof(text));
 	/* A full disk must not keep the agent from starting; the timer tries again. */
 	if (datadir_write(a->config->data_dir, PLACE, text, reason))
 		log_say(ENV_DEBUG, "%s", reason);
