@@ -172,6 +172,8 @@ enum shrink_result shrink_step(struct shrink *s, struct kv_db *db, bool eager)
 		result = pages_release(db, size, start + s->step_ns);
 	if (result == SHRINK_OK && kv_db_exec(db, CHECKPOINT_SQL))
 		result = SHRINK_FAILED;
+	if (result == SHRINK_FAILED && kv_db_error(db) == -EBADMSG)
+		result = SHRINK_DAMAGED;
 	took = store_clock_ns() - start;
 	if (took >= s->step_ns)
 		s->next_ns = start + took + (eager ? took / 2 : 3 * took);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/store/sqlite/wal_frame.h>
+
 static struct wal_buffer *buffer_of(sqlite3_file *file)
 {
 	return (struct wal_buffer *)file->pMethods;
@@ -26,6 +28,8 @@ static int buffer_write(sqlite3_file *file, const void *data, int len, sqlite3_i
 
 	if (rc)
 		return rc;
+	if (at < b->unsynced)
+		b->unsynced = at;
 	if (!b->data)
 		b->data = malloc((size_t)WAL_BUFFER_BYTES);
 	if (!b->data || len > WAL_BUFFER_BYTES)
@@ -39,11 +43,16 @@ static int buffer_write(sqlite3_file *file, const void *data, int len, sqlite3_i
 
 static int buffer_read(sqlite3_file *file, void *data, int len, sqlite3_int64 at)
 {
-	return drain(file) ?: buffer_of(file)->plain->xRead(file, data, len, at);
+	struct wal_buffer *b = buffer_of(file);
+
+	if (at + len <= b->unsynced)
+		return drain(file) ?: wal_frame_read(b->plain, file, data, len, at);
+	return drain(file) ?: b->plain->xRead(file, data, len, at);
 }
 
 static int buffer_sync(sqlite3_file *file, int flags)
 {
+	buffer_of(file)->unsynced = INT64_MAX;
 	return drain(file) ?: buffer_of(file)->plain->xSync(file, flags);
 }
 
@@ -68,7 +77,9 @@ static int buffer_close(sqlite3_file *file)
 
 void wal_buffer_attach(struct wal_buffer *b, sqlite3_file *file)
 {
-	*b = (struct wal_buffer){ .methods = *file->pMethods, .plain = file->pMethods };
+	*b = (struct wal_buffer){ .methods = *file->pMethods,
+				  .plain = file->pMethods,
+				  .unsynced = INT64_MAX };
 	b->methods.xWrite = buffer_write;
 	b->methods.xRead = buffer_read;
 	b->methods.xSync = buffer_sync;

@@ -12,13 +12,17 @@
 /* SQLite's Unix layer takes less than 128 KiB in one write. */
 #define WAL_BUFFER_BYTES (124 * 1024)
 
-/* @data, allocated by the first write, has @len bytes that belong at offset @at. */
+/*
+ * @data, allocated by the first write, has @len bytes that belong at offset @at. Nothing before offset
+ * @unsynced was written since the last sync; later frames may not have their checksums yet.
+ */
 struct wal_buffer {
 	sqlite3_io_methods methods;
 	const sqlite3_io_methods *plain;
 	uint8_t *data;
 	int len;
 	sqlite3_int64 at;
+	sqlite3_int64 unsynced;
 };
 
 /* Buffer the writes to @file. @b must last until the file is closed. */

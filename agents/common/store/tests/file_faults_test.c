@@ -496,6 +496,25 @@ static void test_log_lost_before_first_flush(void **state)
 	assert_int_equal(store_open(), -EBADMSG);
 }
 
+/* A changed key would read as absent, and the checkpoint would give its page a valid checksum. */
+static void test_wal_damaged_while_open(void **state)
+{
+	const struct store_op op = { .key = bytes_str("the key") };
+	struct buf value = buf_of(reason, sizeof(reason));
+	struct stat wal;
+
+	engine = PLAIN;
+	assert_int_equal(store_open(), 0);
+	submit(&op, 1);
+	assert_int_equal(stat(path_of("store.db-wal"), &wal), 0);
+	/* The commit has three frames, and the second one ends with the key and two checksums. */
+	bit_flip("store.db-wal", (size_t)wal.st_size - 4120 - 12, 0);
+	assert_int_equal(store_get(store, op.key, &value), -EIO);
+	assert_true(store_sqlite_damaged(plain));
+	store_close();
+	assert_int_equal(store_open(), -EBADMSG);
+}
+
 static int setup(void **state)
 {
 	disk_make("store.db");
@@ -523,6 +542,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_header_bits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_newer_format_is_not_damage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_log_lost_before_first_flush, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_wal_damaged_while_open, setup, teardown),
 		/* Last, because its threads outlive it, and the others fork. */
 		cmocka_unit_test_setup_teardown(test_faults_with_rocksdb, setup, teardown),
 	};
