@@ -12,6 +12,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/escape.h>
+#include <common/env/descriptors.h>
 
 #define GROUPS_MAX 256
 
@@ -94,8 +95,10 @@ static void server_ready(void *ctx, int events)
 {
 	struct control_server *s = ctx;
 	struct ucred cred;
-	int fd = accept4(s->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+	int fd = -1;
 
+	if (descriptors_admit(s->fd, DESCRIPTORS_CONTROL))
+		fd = accept4(s->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
 	if (fd < 0) {
 		if (errno == EAGAIN || errno == EINTR || errno == ECONNABORTED)
 			return;

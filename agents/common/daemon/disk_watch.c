@@ -17,7 +17,7 @@ static int poll_full(const struct disk_watch *w)
 		return store_disk_full(w->disk);
 	}
 	if (w->sqlite && store_sqlite_full(w->sqlite))
-		return -ENOSPC;
+		return store_sqlite_full(w->sqlite);
 	if (!w->log)
 		return 0;
 	store_log_file_retry(w->log);
@@ -40,6 +40,14 @@ static void report_full(const struct disk_watch *w, int err)
 
 	if (!err) {
 		health_clear(HEALTH_disk_full, "the disk has space again; writes are accepted");
+		return;
+	}
+	if (err == -EMFILE || err == -ENFILE) {
+		health_report(
+			HEALTH_disk_full, HEALTH_WARNING,
+			"too many open files: nothing is written to %s until some are closed; raise "
+			"LimitNOFILE of the service, or fs.file-max",
+			w->directory);
 		return;
 	}
 	if (err == -ENOSPC)

@@ -15,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/siphash.h>
+#include <common/env/descriptors.h>
 #include <common/env/socket.h>
 
 #define BACKOFF_MIN_MS	     50
@@ -496,10 +497,14 @@ void env_stream_accept(uv_stream_t *listener, int status)
 	struct sockaddr_storage sa;
 	int len = sizeof(sa);
 	struct net_conn *c;
-	int err;
+	int err, fd;
 
 	if (status)
 		return;
+	if (!uv_fileno((uv_handle_t *)listener, &fd) && !descriptors_admit(fd, DESCRIPTORS_PEER)) {
+		accept_refuse(e);
+		return;
+	}
 	e->counters.accepted++;
 	c = e->handshakes_n < e->config.handshakes_max ? conn_new(e, false) : NULL;
 	if (!c) {

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/env/descriptors.h>
 #include <common/env/socket.h>
 
 #define BACKLOG 4096
@@ -55,9 +56,11 @@ static void ready(void *ctx, int events)
 		struct sockaddr_in6 sin;
 		socklen_t len = sizeof(sin);
 		struct xos_addr from;
-		int fd = accept4(at->fd, (struct sockaddr *)&sin, &len,
-				 SOCK_NONBLOCK | SOCK_CLOEXEC);
+		int fd = -1;
 
+		if (descriptors_admit(at->fd, DESCRIPTORS_CLIENT))
+			fd = accept4(at->fd, (struct sockaddr *)&sin, &len,
+				     SOCK_NONBLOCK | SOCK_CLOEXEC);
 		if (fd < 0 && (errno == EINTR || errno == ECONNABORTED))
 			continue;
 		if (fd < 0) {

@@ -703,8 +703,10 @@ bool store_log_file_error(struct store_log_file *l, char *reason)
 
 int store_log_file_full(struct store_log_file *l)
 {
-	if (store_writer_full(&l->writer))
-		return -ENOSPC;
+	int err = store_writer_full(&l->writer);
+
+	if (err)
+		return err;
 	return atomic_load(&l->room) < 2 * RECORD_BYTES_MAX ? atomic_load(&l->spare_err) : 0;
 }
 

@@ -380,7 +380,9 @@ int store_disk_refuses_all(struct store_disk *d)
 	struct store_journal_stats stats;
 
 	store_journal_stats(d->journal, &stats);
-	return stats.shut || store_sqlite_full(d->base) ? -ENOSPC : store_log_file_full(d->log);
+	if (stats.shut)
+		return -ENOSPC;
+	return store_sqlite_full(d->base) ?: store_log_file_full(d->log);
 }
 
 int store_disk_full(struct store_disk *d)

@@ -67,6 +67,7 @@ struct store_sqlite {
 	_Atomic enum store_shrink effort;
 	struct kv_db *db;
 	struct rocks *_Atomic rocks;
+	bool switching;
 	bool swept;
 	struct shrink shrink;
 	bool linked;
@@ -130,7 +131,7 @@ static int commit_to_rocks(struct store_sqlite *s, struct cds_list_head *jobs)
 			rocks_write(s->rocks, b->items[i]);
 	}
 	err = rocks_commit(s->rocks);
-	return !err || err == -ENOSPC ? err : io_error(s, err, rocks_error());
+	return !err || store_may_retry(err) ? err : io_error(s, err, rocks_error());
 }
 
 static void size_publish(struct store_sqlite *s, bool wal_used)
@@ -157,10 +158,10 @@ static void size_publish(struct store_sqlite *s, bool wal_used)
 
 static int writer_open(struct store_sqlite *s, char *reason)
 {
-	int err = kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason);
+	int err = s->db ? 0 : kv_db_open(&s->config, KV_DB_WRITER, &s->db, reason);
 	struct rocks *rocks;
 
-	if (err || s->db->format != ROCKSDB_FORMAT)
+	if (err || s->rocks || s->db->format != ROCKSDB_FORMAT)
 		return err;
 	err = rocks_open(sqlite3_db_filename(s->db->sql, "main"), false, &rocks, reason);
 	if (!err)
@@ -168,18 +169,30 @@ static int writer_open(struct store_sqlite *s, char *reason)
 	return err;
 }
 
-/* A compaction has replaced the file. There is no way back, so an error fails the store. */
+/* A compaction has replaced the file. There is no way back, so this is repeated, or the store fails. */
 static int files_switch(struct store_sqlite *s)
 {
-	char reason[STORE_REASON_MAX];
+	char reason[PATH_MAX + STORE_REASON_MAX];
 	struct kv_db *reader;
+	int err;
 
-	compact_close_old(s->db);
-	s->db = NULL;
-	if (compact_sync_directory(s->path) || writer_open(s, reason) ||
-	    kv_db_open(&s->config, KV_DB_READER, &reader, reason))
-		return -EIO;
+	if (!s->switching) {
+		compact_close_old(s->db);
+		s->db = NULL;
+		s->switching = true;
+	}
+	err = compact_sync_directory(s->path);
+	if (err)
+		snprintf(reason, sizeof(reason), "the directory of %s: %s", s->path,
+			 strerror(-err));
+	else
+		err = writer_open(s, reason) ?:
+					       kv_db_open(&s->config, KV_DB_READER, &reader, reason);
+	if (err)
+		return store_may_retry(err) ? err : io_error(s, err, reason);
+	s->switching = false;
 	s->new_reader = reader;
+	size_publish(s, false);
 	return 0;
 }
 
@@ -190,6 +203,8 @@ static int sqlite_shrink(struct store_sqlite *s)
 	enum shrink_result result;
 	struct stat file;
 
+	if (s->switching)
+		return files_switch(s);
 	if (s->new_reader || (s->old_reader && !s->linked && !compact_trim_old(s->old_reader)))
 		return 0;
 	compact_close_old(atomic_exchange(&s->old_reader, NULL));
@@ -203,8 +218,10 @@ static int sqlite_shrink(struct store_sqlite *s)
 	s->swept = true;
 	s->linked = stat(s->path, &file) || file.st_nlink != 1;
 	result = shrink_step(&s->shrink, s->db, eager);
-	if (result == SHRINK_REPLACED && files_switch(s))
-		return -EIO;
+	if (result == SHRINK_REPLACED)
+		return files_switch(s);
+	if (s->shrink.converting && s->shrink.convert_error == -EIO && *rocks_error())
+		io_error(s, -EIO, rocks_error());
 	if (result == SHRINK_FAILED)
 		s->backoff = SHRINK_BACKOFF;
 	if (result == SHRINK_DAMAGED)
@@ -224,7 +241,7 @@ static int sqlite_commit(void *ctx, struct cds_list_head *jobs)
 	if (s->rocks)
 		return commit_to_rocks(s, jobs);
 	err = commit_jobs(s->db, jobs);
-	if (err == -ENOSPC) {
+	if (store_may_retry(err)) {
 		shrink_abandon(&s->shrink);
 		/* With no room for all of it the database is as it was. */
 		return sqlite3_get_autocommit(s->db->sql) || !kv_db_exec(s->db, "ROLLBACK") ? err :
@@ -559,7 +576,7 @@ bool store_sqlite_error(struct store_sqlite *s, char *reason)
 	return *reason;
 }
 
-bool store_sqlite_full(struct store_sqlite *s)
+int store_sqlite_full(struct store_sqlite *s)
 {
 	return store_writer_full(&s->writer);
 }

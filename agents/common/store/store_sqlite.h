@@ -112,8 +112,10 @@ bool store_sqlite_error(struct store_sqlite *s, char *reason);
  *
  * What was submitted is kept, read, and tried again until there is room; nothing more is
  * accepted meanwhile (-ENOSPC).
+ *
+ * Return: 0, -ENOSPC, or -EMFILE if the store lacks file descriptors instead.
  */
-bool store_sqlite_full(struct store_sqlite *s);
+int store_sqlite_full(struct store_sqlite *s);
 
 /**
  * enum store_shrink - how much a store is to do for space

@@ -28,14 +28,14 @@ static void time_in(struct timespec *t, uint64_t ns)
 }
 
 /* Return: false when the writer is to end, whether there is room or not. */
-static bool wait_for_room(struct store_writer *w)
+static bool wait_for_room(struct store_writer *w, int err)
 {
 	struct timespec due;
 	bool changed, stop;
 
 	time_in(&due, FULL_NS);
 	changed = !w->full;
-	w->full = true;
+	w->full = store_no_space(err) ? -ENOSPC : -EMFILE;
 	if (changed)
 		w->config.wakeup(w->config.wakeup_ctx);
 	pthread_mutex_lock(&w->lock);
@@ -54,7 +54,7 @@ static int commit_when_room(struct store_writer *w, struct cds_list_head *group)
 		w->attempts++;
 		err = w->config.commit(w->config.ctx, group);
 		w->attempts++;
-	} while (store_no_space(err) && wait_for_room(w));
+	} while (store_may_retry(err) && wait_for_room(w, err));
 	return err;
 }
 
@@ -71,7 +71,7 @@ static void group_commit(struct store_writer *w, struct cds_list_head *group, bo
 		if (!failed)
 			w->failed = err;
 	}
-	w->full = false;
+	w->full = 0;
 	pthread_mutex_lock(&w->lock);
 	w->groups++;
 	/* Behind the last one that is done. */
@@ -300,7 +300,7 @@ uint32_t store_writer_stalled(struct store_writer *w)
 	return w->stalled;
 }
 
-bool store_writer_full(struct store_writer *w)
+int store_writer_full(struct store_writer *w)
 {
 	return w->full;
 }

@@ -33,6 +33,12 @@ static inline bool store_no_space(int err)
 	return err == -ENOSPC || err == -EDQUOT;
 }
 
+/* A writer waits for disk space and for file descriptors. */
+static inline bool store_may_retry(int err)
+{
+	return store_no_space(err) || err == -EMFILE || err == -ENFILE;
+}
+
 /**
  * struct store_job - something to be made durable; embedded in the owner's object
  * @node: in one of the writer's lists
@@ -55,7 +61,7 @@ struct store_job {
  * struct store_writer_config - callbacks and limit
  * @commit: on the writer's thread: make all jobs of the list durable, 0 or a
  *	negative errno; may be called with an empty list after store_writer_kick(). After an
- *	error for which store_no_space() is true it is called again with the same list
+ *	error for which store_may_retry() is true it is called again with the same list
  * @release: on the loop's thread: a job is through, forget it; its ticket is
  *	reported afterwards
  * @ctx: argument of both
@@ -84,7 +90,7 @@ struct store_writer_config {
  * @config: callbacks and limit
  * @thread: writer
  * @failed: the error with which a commit failed, or 0
- * @full: a group waits for room on the disk
+ * @full: see store_writer_full()
  * @attempts: incremented before and after each call of @config.commit, so odd during one
  * @attempts_seen: @attempts at the last store_writer_stalled(); loop's thread only
  * @stalled: consecutive such calls that found the same commit running; loop's thread only
@@ -107,7 +113,7 @@ struct store_writer {
 	struct store_writer_config config;
 	pthread_t thread;
 	_Atomic int failed;
-	_Atomic bool full;
+	_Atomic int full;
 	_Atomic uint64_t attempts;
 	uint64_t attempts_seen;
 	uint32_t stalled;
@@ -196,8 +202,10 @@ bool store_writer_failed(struct store_writer *w);
 /**
  * store_writer_full() - does a group wait for room on the disk?
  * @w: writer; struct store_writer_config.wakeup is called when this changes
+ *
+ * Return: 0, -ENOSPC, or -EMFILE if it waits for a file descriptor instead.
  */
-bool store_writer_full(struct store_writer *w);
+int store_writer_full(struct store_writer *w);
 
 /**
  * store_writer_stalled() - sample whether the writer makes progress

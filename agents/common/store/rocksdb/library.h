@@ -36,6 +36,7 @@
 	X(options_destroy)					\
 	X(options_set_create_if_missing)			\
 	X(options_set_error_if_exists)				\
+	X(options_set_max_open_files)				\
 	X(pinnableslice_destroy)				\
 	X(pinnableslice_value)					\
 	X(property_int)						\

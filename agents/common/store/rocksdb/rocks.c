@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <common/env/descriptors.h>
 #include <common/store/priority.h>
 #include <common/store/rocksdb/chain.h>
 #include <common/store/rocksdb/library.h>
@@ -35,6 +36,8 @@
 #define SPARE_BYTES   (20ULL * 1024 * 1024)
 #define OPEN_BYTES    (1024ULL * 1024)
 #define LEVELS	      7
+/* Descriptors that must be free before a database is closed to open it again. */
+#define REOPEN_FILES  8
 /* This empty file records that the first link of the chain is in a table file. */
 #define CHAINED_NAME  "/chained"
 
@@ -55,11 +58,7 @@ static const char tuning[] =
 	/* The store's own Bloom filter answers for absent keys, so the last level needs none. */
 	"optimize_filters_for_hits=true;"
 	"memtable_whole_key_filtering=true;memtable_prefix_bloom_size_ratio=0.02;"
-	/*
-	 * Each open file has its index in memory, about 50 KiB, and this limit bounds them all. Indexes
-	 * in the block cache would make a read twice as expensive.
-	 */
-	"max_open_files=2048;"
+	/* Indexes stay with their open files: in the block cache they would make a read twice as expensive. */
 	"block_based_table_factory={block_cache=4M;index_block_restart_interval=8;"
 		"filter_policy=bloomfilter:10:false};"
 	/* Opening needs almost no disk space. */
@@ -67,6 +66,8 @@ static const char tuning[] =
 	/* A damaged write-ahead log ends there. The journal replays the rest, or detects the gap. */
 	"wal_recovery_mode=kPointInTimeRecovery;"
 	"max_manifest_file_size=4M;"
+	/* Each shard rounds its share of the open files up. */
+	"table_cache_numshardbits=2;"
 	/* Debian's build of 7.8 aborts if it cannot write its file LOG, so only the start goes there. */
 	"info_log_level=HEADER_LEVEL;keep_log_file_num=1;"
 	"stats_dump_period_sec=0;stats_persist_period_sec=0";
@@ -87,7 +88,8 @@ struct backlog {
 /**
  * struct rocks - an open database
  * @lib: the library
- * @db: its handle
+ * @db: its handle; NULL after db_reopen() has failed
+ * @db_lock: held by a reader, and by the writing thread while it replaces @db
  * @getting: options of a point read
  * @scanning: options of a scan; the members below belong to the writing thread
  * @writing: options of a commit
@@ -109,6 +111,7 @@ struct backlog {
 struct rocks {
 	const struct rocksdb_library *lib;
 	rocksdb_t *db;
+	pthread_rwlock_t db_lock;
 	rocksdb_readoptions_t *getting;
 	rocksdb_readoptions_t *scanning;
 	rocksdb_writeoptions_t *writing;
@@ -183,12 +186,12 @@ static uint64_t property(struct rocks *r, const char *name)
 {
 	uint64_t value = 0;
 
-	return r->lib->property_int(r->db, name, &value) ? 0 : value;
+	return !r->db || r->lib->property_int(r->db, name, &value) ? 0 : value;
 }
 
 /* --- reading ----------------------------------------------------------------------- */
 
-int rocks_get(struct rocks *r, struct bytes key, struct buf *value)
+static int row_get(struct rocks *r, struct bytes key, struct buf *value)
 {
 	char *status = NULL;
 	rocksdb_pinnableslice_t *found =
@@ -205,7 +208,8 @@ int rocks_get(struct rocks *r, struct bytes key, struct buf *value)
 	return err;
 }
 
-int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_fn visit, void *ctx)
+static int rows_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_fn visit,
+		     void *ctx)
 {
 	const struct rocksdb_library *lib = r->lib;
 	rocksdb_iterator_t *it;
@@ -227,6 +231,32 @@ int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_
 	lib->iter_get_error(it, &status);
 	lib->iter_destroy(it);
 	return status_take(r, status);
+}
+
+/* Return: 0, or an error while the database is closed. The lock is held in both cases. */
+static int read_lock(struct rocks *r)
+{
+	pthread_rwlock_rdlock(&r->db_lock);
+	if (r->db)
+		return 0;
+	snprintf(last_error, sizeof(last_error), "%.120s: %s", r->directory, strerror(EMFILE));
+	return -EMFILE;
+}
+
+int rocks_get(struct rocks *r, struct bytes key, struct buf *value)
+{
+	int err = read_lock(r) ?: row_get(r, key, value);
+
+	pthread_rwlock_unlock(&r->db_lock);
+	return err;
+}
+
+int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_fn visit, void *ctx)
+{
+	int err = read_lock(r) ?: rows_scan(r, from, to, visit, ctx);
+
+	pthread_rwlock_unlock(&r->db_lock);
+	return err;
 }
 
 /* --- writing ----------------------------------------------------------------------- */
@@ -273,10 +303,42 @@ static void compactions_pause(struct rocks *r, bool pause)
 	r->paused = status_take(r, status) || pause;
 }
 
+static bool descriptors_available(const struct rocks *r)
+{
+	int fds[REOPEN_FILES], n = 0;
+
+	while (n < REOPEN_FILES && (fds[n] = open(r->directory, O_RDONLY | O_CLOEXEC)) >= 0)
+		n++;
+	for (int i = 0; i < n; i++)
+		close(fds[i]);
+	return n == REOPEN_FILES;
+}
+
+static int db_open(struct rocks *r, bool create);
+
+/* Once RocksDB has failed to create a file, it refuses all writes, and its C interface cannot resume them. */
+static int db_reopen(struct rocks *r)
+{
+	int err;
+
+	if (r->created || !descriptors_available(r))
+		return -EMFILE;
+	pthread_rwlock_wrlock(&r->db_lock);
+	if (r->db)
+		r->lib->close(r->db);
+	r->db = NULL;
+	r->paused = false;
+	err = db_open(r, false);
+	pthread_rwlock_unlock(&r->db_lock);
+	return err;
+}
+
 static int batch_write(struct rocks *r)
 {
 	char *status = NULL;
 
+	if (!r->db)
+		return -EMFILE;
 	if (!r->created)
 		chain_extend(&r->chain, r->lib, r->batch);
 	r->lib->write(r->db, r->writing, r->batch, &status);
@@ -298,7 +360,7 @@ int rocks_commit(struct rocks *r)
 	r->lib->writebatch_destroy(r->batch);
 	r->batch = NULL;
 	r->batch_bytes = 0;
-	return err;
+	return err == -EMFILE ? db_reopen(r) ?: err : err;
 }
 
 /* --- reclaiming space -------------------------------------------------------------- */
@@ -359,6 +421,8 @@ static bool compactions_pace(struct rocks *r, bool eager)
 
 void rocks_reclaim(struct rocks *r, bool eager, bool full)
 {
+	if (!r->db)
+		return;
 	spare_allocate(r);
 	/*
 	 * A file that overlaps no other moves to the last level with its deletes. RocksDB looks for
@@ -461,6 +525,8 @@ static int db_open(struct rocks *r, bool create)
 	lib->get_options_from_string(defaults, tuning, options, &status);
 	lib->options_add_compact_on_deletion_collector_factory(options, 2 * (size_t)DELETES_DENSE,
 							       DELETES_DENSE);
+	/* This also bounds the memory for their indexes, about 50 KiB each. */
+	lib->options_set_max_open_files(options, (int)descriptors_reserve(descriptors_limit()) / 2);
 	lib->options_set_create_if_missing(options, create);
 	lib->options_set_error_if_exists(options, create);
 	sigfillset(&all);
@@ -516,6 +582,7 @@ int rocks_open(const char *file, bool create, struct rocks **out, char *reason)
 		free(r);
 		return err;
 	}
+	pthread_rwlock_init(&r->db_lock, NULL);
 	r->getting = lib->readoptions_create();
 	r->scanning = lib->readoptions_create();
 	r->writing = lib->writeoptions_create();
@@ -535,7 +602,9 @@ void rocks_close(struct rocks *r)
 {
 	if (!r)
 		return;
-	r->lib->close(r->db);
+	if (r->db)
+		r->lib->close(r->db);
+	pthread_rwlock_destroy(&r->db_lock);
 	if (r->batch)
 		r->lib->writebatch_destroy(r->batch);
 	r->lib->readoptions_destroy(r->getting);

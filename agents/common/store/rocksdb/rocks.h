@@ -3,7 +3,7 @@
  * The rows of a large store, in a RocksDB database beside its SQLite file. A B-tree rewrites a page for
  * each random key once it has more pages than a flush has keys; a log-structured tree does not.
  *
- * One thread may read while another one writes. Errors are -ENOSPC, -EBADMSG for damage, or -EIO.
+ * One thread may read while another one writes. Errors are -ENOSPC, -EMFILE, -EBADMSG for damage, or -EIO.
  */
 #ifndef _XOS_STORE_ROCKSDB_ROCKS_H
 #define _XOS_STORE_ROCKSDB_ROCKS_H

@@ -45,7 +45,7 @@ int kv_db_error(struct kv_db *db)
 		 cause ? strerror(cause) : "");
 	if (kind == SQLITE_FULL || (kind == SQLITE_IOERR && store_no_space(-cause)))
 		return -ENOSPC;
-	return -EIO;
+	return cause == EMFILE || cause == ENFILE ? -EMFILE : -EIO;
 }
 
 int kv_db_exec(struct kv_db *db, const char *sql)

@@ -51,7 +51,7 @@ int kv_db_open(const struct store_sqlite_config *config, enum kv_db_role role, s
 /* @db may be NULL. */
 void kv_db_close(struct kv_db *db);
 
-/* The last error: -ENOSPC, -EBADMSG if the file is damaged, or -EIO. The functions below return it. */
+/* The last error: -ENOSPC, -EMFILE, -EBADMSG for damage, or -EIO. The functions below return it. */
 int kv_db_error(struct kv_db *db);
 /* The same while @path is being opened, with a message in @reason. */
 int kv_db_fail(struct kv_db *db, const char *path, char *reason);

@@ -446,7 +446,7 @@ static void wait_full(bool full)
 	struct pollfd pfd = { .fd = wake_fd, .events = POLLIN };
 	uint64_t n;
 
-	while (store_sqlite_full(db) != full) {
+	while (store_sqlite_full(db) != (full ? -ENOSPC : 0)) {
 		assert_int_equal(poll(&pfd, 1, 20000), 1);
 		assert_int_equal(read(wake_fd, &n, sizeof(n)), sizeof(n));
 	}

@@ -293,6 +293,41 @@ static void test_missing_file_is_damage(void **state)
 	assert_int_equal(reopen(false), -EBADMSG);
 }
 
+/* With each further descriptor, a later step of starting a log or of a flush fails. */
+static void test_writes_resume_with_descriptors(void **state)
+{
+	struct rlimit all, few;
+	uint32_t n = 0;
+
+	assert_int_equal(getrlimit(RLIMIT_NOFILE, &all), 0);
+	for (int spare = 0; spare < 2; spare++) {
+		int next, err = 0;
+
+		assert_int_equal(reopen(false), 0);
+		next = dup(STDERR_FILENO);
+		close(next);
+		few = (struct rlimit){ next + spare, all.rlim_max };
+		assert_int_equal(setrlimit(RLIMIT_NOFILE, &few), 0);
+		while (!err && n < 2 * KEYS) {
+			for (uint32_t i = 0; i < 64; i++)
+				rocks_put(rocks, key_of(n + i), bytes_of(value, LONG));
+			err = rocks_commit(rocks);
+			n += err ? 0 : 64;
+		}
+		assert_int_equal(setrlimit(RLIMIT_NOFILE, &all), 0);
+		assert_int_equal(err, -EMFILE);
+		assert_non_null(strstr(rocks_error(), "Too many open files"));
+		for (int i = 0; err; i++) {
+			assert_true(i < 3);
+			rocks_put(rocks, key_of(n), bytes_of(value, LONG));
+			err = rocks_commit(rocks);
+		}
+	}
+	assert_int_equal(reopen(false), 0);
+	for (uint32_t i = 0; i <= n; i++)
+		assert_int_equal(length_of(key_of(i)), LONG);
+}
+
 /* Rows of an earlier conversion must not return. */
 static void test_existing_database_is_not_created(void **state)
 {
@@ -351,6 +386,8 @@ int main(void)
 						teardown),
 		cmocka_unit_test_setup_teardown(test_changed_byte_is_damage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_missing_file_is_damage, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_writes_resume_with_descriptors, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_existing_database_is_not_created, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_only_compactions_have_low_priority, setup,
