@@ -125,6 +125,10 @@ void disk_watch_start(struct disk_watch *w, struct env *env, const char *directo
 	w->env = env;
 	w->directory = directory;
 	w->timer = (struct env_timer){ .fire = poll_disk, .ctx = w };
+	if (w->disk && store_disk_log_skipped(w->disk))
+		log_say(ENV_WARN,
+			"%s/store.log is damaged, but the database has those records; check the disk",
+			directory);
 	poll_disk(w);
 }
 

@@ -591,24 +591,32 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 }
 
 /* How far was the log moved when the base was last written? */
-static int read_mark(struct store_journal *j)
+static int read_mark(struct store *base, uint64_t *upto)
 {
-	struct buf b = buf_of(j->mark, sizeof(j->mark));
-	int err = store_get(j->config.base, mark_bytes(), &b);
+	uint8_t mark[sizeof(*upto)];
+	struct buf b = buf_of(mark, sizeof(mark));
+	int err = store_get(base, mark_bytes(), &b);
 
 	if (err == -ENOENT)
 		return 0;
-	if (!err && b.len == sizeof(j->mark))
-		j->upto = be64_load(j->mark);
+	if (!err && b.len == sizeof(mark))
+		*upto = be64_load(mark);
 	else if (!err || err == -EMSGSIZE)
 		err = -EBADMSG;
 	return err;
 }
 
+uint64_t store_journal_moved(struct store *base)
+{
+	uint64_t upto = 0;
+
+	return read_mark(base, &upto) ? 0 : upto;
+}
+
 static int replay(struct store_journal *j)
 {
 	struct journal_replay r = { .j = j };
-	int err = read_mark(j);
+	int err = read_mark(j->config.base, &j->upto);
 
 	if (!err)
 		err = store_log_replay(j->config.log, replay_record, &r);

@@ -84,6 +84,9 @@ struct store_journal_stats {
  */
 int store_journal_open(const struct store_journal_config *config, struct store_journal **out);
 
+/* Return: the last record of the log that @base has; 0 if it has none or cannot be read. */
+uint64_t store_journal_moved(struct store *base);
+
 /**
  * store_journal_close() - forget the object; log and base belong to the caller
  * @j: journal; NULL is ignored

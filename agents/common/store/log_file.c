@@ -41,6 +41,7 @@
  * @path: of the directory, for messages
  * @lost: first synced record that the replay did not find, or 0
  * @lost_in: first record of the segment that should have it
+ * @skipped: see struct store_log_file_stats
  * @replayed: the log was read; until then the writer has nothing to do
  * @jobs: spare jobs
  * @room: bytes that can be written without asking the disk for more; the
@@ -77,6 +78,7 @@ struct store_log_file {
 	char path[STORE_LOG_REASON_MAX / 2];
 	uint64_t lost;
 	uint64_t lost_in;
+	bool skipped;
 	bool replayed;
 	struct log_jobs jobs;
 	_Atomic uint64_t room;
@@ -373,6 +375,30 @@ static int record_lost(struct store_log_file *l, uint64_t segment, uint64_t seq)
 	return -EBADMSG;
 }
 
+static bool segment_is_obsolete(const struct store_log_file *l, size_t i)
+{
+	return i + 1 < l->firsts_n && l->firsts[i + 1] <= l->config.obsolete + 1;
+}
+
+/* @scan has ended at an obsolete record: continue it after them. Return: where the intact run begins. */
+static size_t obsolete_skip(struct store_log_file *l, const struct segment *s, struct bytes all,
+			    struct store_record_scan *scan)
+{
+	l->skipped = true;
+	for (uint64_t seq = l->config.obsolete; seq <= l->config.obsolete + 1; seq++) {
+		size_t at = store_record_find(all, seq, s->salt);
+
+		if (at < all.len) {
+			store_record_scan(all, at, seq, s->salt, scan);
+			return at;
+		}
+	}
+	/* With a lower number there, the whole log is old, and later records may be lost with it. */
+	if (durable_read(l->mark_fd) >= l->config.obsolete)
+		scan->next = l->config.obsolete + 1;
+	return scan->end;
+}
+
 /* Read one segment; @next: number of its first record, then of the one behind its last. */
 static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t *next, bool last,
 			  store_log_visit_fn visit, void *ctx)
@@ -380,14 +406,17 @@ static int replay_segment(struct store_log_file *l, struct segment *s, uint64_t 
 	struct store_record_scan scan;
 	struct store_record r;
 	struct bytes all;
+	size_t at = 0;
 	int err = segment_read(s, &all);
 
 	if (err)
 		return err == -EBADMSG ? record_lost(l, s->first, *next) : err;
 	store_record_scan(all, 0, *next, s->salt, &scan);
+	if (scan.next <= l->config.obsolete)
+		at = obsolete_skip(l, s, all, &scan);
 	if (scan.durable >= scan.next || (last && durable_read(l->mark_fd) >= scan.next))
 		err = record_lost(l, s->first, scan.next);
-	for (size_t at = 0; at < scan.end && !err; at += r.size) {
+	for (; at < scan.end && !err; at += r.size) {
 		err = store_record_decode(bytes_of(all.data + at, all.len - at), s->salt, &r);
 		xassert(!err);
 		if (visit)
@@ -411,6 +440,10 @@ static int log_replay(struct store_log *log, store_log_visit_fn visit, void *ctx
 		bool last = i + 1 == l->firsts_n;
 		struct segment s;
 
+		if (segment_is_obsolete(l, i)) {
+			next = l->firsts[i + 1];
+			continue;
+		}
 		/* A segment has its name from the record behind the last of the one before. */
 		if (l->firsts[i] != next)
 			return record_lost(l, l->firsts[i - 1], next);
@@ -539,6 +572,8 @@ static int check_segments(struct store_log_file *l, const char *path, char *reas
 			segment_close(&s);
 			continue;
 		}
+		if (err == -EBADMSG && segment_is_obsolete(l, i))
+			continue;
 		segment_name(l->firsts[i], name);
 		snprintf(reason, STORE_LOG_REASON_MAX, "%s/%s: %s", path, name,
 			 err == -EBADMSG ? "the header is damaged" :
@@ -729,6 +764,7 @@ void store_log_file_stats(struct store_log_file *l, struct store_log_file_stats 
 		.syncs = atomic_load(&l->syncs),
 		.segments = atomic_load(&l->segments_n),
 		.recycled = atomic_load(&l->recycled),
+		.skipped = l->skipped,
 	};
 }
 

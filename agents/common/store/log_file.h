@@ -26,6 +26,7 @@ struct store_log_file;
  * @pending_bytes_max: unsynced bytes, more is refused; at most half a segment; 0: 4 MiB.
  *	Lazy records may use twice that: they finish accepted work, and their senders may not retry
  * @lazy_ns: the time that a lazy record waits for one that is not; 0: 5 ms
+ * @obsolete: the replay may leave out records up to this one, so damage to them is harmless
  * @flushed: the owner calls store_log_file_flush() when it has appended all that it has for now, so
  *	that this has one sync; else the log begins with the first record
  * @sync: instead of fdatasync(2), for tests; NULL: that
@@ -38,6 +39,7 @@ struct store_log_file_config {
 	uint64_t bytes_max;
 	uint64_t pending_bytes_max;
 	uint64_t lazy_ns;
+	uint64_t obsolete;
 	bool flushed;
 	int (*sync)(int fd);
 	void (*wakeup)(void *ctx);
@@ -54,6 +56,7 @@ struct store_log_file_config {
  * @syncs: syncs of records
  * @segments: segments there are now, the spare one left out
  * @recycled: segments that were used again
+ * @skipped: the replay has met damage in obsolete records
  */
 struct store_log_file_stats {
 	uint64_t appended;
@@ -61,6 +64,7 @@ struct store_log_file_stats {
 	uint64_t syncs;
 	uint64_t segments;
 	uint64_t recycled;
+	bool skipped;
 };
 
 /**

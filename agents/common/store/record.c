@@ -101,3 +101,15 @@ void store_record_scan(struct bytes in, size_t from, uint64_t next, uint64_t sal
 		at += err ? STORE_RECORD_ALIGN : r.size;
 	}
 }
+
+size_t store_record_find(struct bytes in, uint64_t seq, uint64_t salt)
+{
+	struct store_record r;
+
+	for (size_t at = 0; at + STORE_RECORD_HDR <= in.len; at += STORE_RECORD_ALIGN) {
+		if (be64_load(in.data + at + 8) == seq &&
+		    !store_record_decode(bytes_of(in.data + at, in.len - at), salt, &r))
+			return at;
+	}
+	return in.len;
+}

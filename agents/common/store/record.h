@@ -102,4 +102,7 @@ struct store_record_scan {
 void store_record_scan(struct bytes in, size_t from, uint64_t next, uint64_t salt,
 		       struct store_record_scan *out);
 
+/* Return: the offset of the intact record with number @seq in @in, or @in.len. */
+size_t store_record_find(struct bytes in, uint64_t seq, uint64_t salt);
+
 #endif

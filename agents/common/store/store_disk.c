@@ -204,6 +204,7 @@ static int open_log(struct store_disk *d, const struct store_disk_config *config
 			 config->folder);
 		return -EBADMSG;
 	}
+	c.obsolete = store_journal_moved(store_sqlite_store(d->base));
 	return store_log_file_open(&c, &d->log, reason);
 }
 
@@ -321,6 +322,14 @@ bool store_disk_failed(struct store_disk *d)
 bool store_disk_damaged(struct store_disk *d)
 {
 	return store_sqlite_damaged(d->base);
+}
+
+bool store_disk_log_skipped(struct store_disk *d)
+{
+	struct store_log_file_stats stats;
+
+	store_log_file_stats(d->log, &stats);
+	return stats.skipped;
 }
 
 bool store_disk_error(struct store_disk *d, char *reason)

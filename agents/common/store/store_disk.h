@@ -119,6 +119,9 @@ bool store_disk_failed(struct store_disk *d);
  */
 bool store_disk_damaged(struct store_disk *d);
 
+/* Did the log have damage, but only in records that the database has too? */
+bool store_disk_log_skipped(struct store_disk *d);
+
 /* As store_sqlite_error(), for the log too. */
 bool store_disk_error(struct store_disk *d, char *reason);
 

@@ -26,6 +26,7 @@ static bool sync_fails;
 static _Atomic int syncs_until_full;
 static uint64_t segment_bytes;
 static uint64_t bytes_max;
+static uint64_t obsolete;
 static bool flushed;
 
 static int sync_maybe(int fd)
@@ -43,6 +44,7 @@ static int try_open(void)
 		.path = path,
 		.segment_bytes = segment_bytes,
 		.bytes_max = bytes_max,
+		.obsolete = obsolete,
 		.flushed = flushed,
 		.sync = sync_maybe,
 		.wakeup = on_wakeup,
@@ -70,7 +72,7 @@ static int setup(void **state)
 	sync_fails = false;
 	syncs_until_full = 0;
 	segment_bytes = STORE_LOG_SEGMENT_MIN;
-	bytes_max = 0;
+	bytes_max = obsolete = 0;
 	flushed = false;
 	reopen();
 	return 0;
@@ -270,6 +272,27 @@ static void test_flip(void **state)
 		poke(1, bit / 8, &before[bit / 8], 1);
 	}
 	assert_log("123456781234567812345678");
+}
+
+static void test_damage_in_obsolete_records(void **state)
+{
+	append_synced("one.");
+	append_synced("two.");
+	append_synced("three.");
+	poke(1, 40 + 32, "x", 1);
+	obsolete = 1;
+	reopen();
+	assert_int_equal(store_log_replay(l, NULL, NULL), -EBADMSG);
+	obsolete = 2;
+	assert_log("three.");
+	poke(1, 80 + 32, "x", 1);
+	reopen();
+	assert_int_equal(store_log_replay(l, NULL, NULL), -EBADMSG);
+	obsolete = 3;
+	assert_log("");
+	append_synced("four.");
+	assert_log("four.");
+	assert_int_equal(store_log_last(l), 4);
 }
 
 static void test_missing(void **state)
@@ -631,6 +654,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_behind_the_tear, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stale_group, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_flip, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_damage_in_obsolete_records, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_missing, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_header, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_segments, setup, teardown),
