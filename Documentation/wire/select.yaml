@@ -275,3 +275,4 @@ messages:
       - { name: boot, type: binary, min-len: 36, max-len: 36, required: true, doc: The kernel's boot id; zeros if unknown. }
       - { name: uptime-ns, type: u64, required: true, doc: CLOCK_BOOTTIME when it was written. }
       - { name: claims, type: binary, max-len: select-reserved-bytes, required: true, doc: A select-reservations. }
+      - { name: checksum, type: u32, doc: CRC-32C of the three values above. Release 0.2.0 wrote none. }

@@ -10,6 +10,8 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
 #include <common/daemon/log.h>
 #include <common/wire/generated/select.h>
 
@@ -48,6 +50,15 @@ static uint64_t elapsed_ns(const struct claim_file *f, const struct wire_select_
 	return now - m->uptime_ns;
 }
 
+static uint32_t checksum_of(const struct wire_select_claim_file *m)
+{
+	uint32_t crc = crc32c(0, m->boot.data, m->boot.len);
+	uint8_t uptime[sizeof(m->uptime_ns)];
+
+	be64_store(uptime, m->uptime_ns);
+	return crc32c(crc32c(crc, uptime, sizeof(uptime)), m->claims.data, m->claims.len);
+}
+
 static int load(struct claim_file *f)
 {
 	struct wire_select_claim_file m;
@@ -61,6 +72,7 @@ static int load(struct claim_file *f)
 		return -1;
 	}
 	err = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
+	      (m.has_checksum && m.checksum != checksum_of(&m)) ||
 	      select_claims_load(f->select, m.claims, elapsed_ns(f, &m));
 	secure_blob_wipe(&blob);
 	if (err)
@@ -95,13 +107,15 @@ static void written(void *ctx)
 
 void claim_file_save(struct claim_file *f, struct bytes claims)
 {
-	const struct wire_select_claim_file m = { .boot = bytes_of(f->boot, sizeof(f->boot)),
-						  .uptime_ns = uptime_ns(),
-						  .claims = claims };
+	struct wire_select_claim_file m = { .boot = bytes_of(f->boot, sizeof(f->boot)),
+					    .uptime_ns = uptime_ns(),
+					    .claims = claims };
 	struct buf b = buf_of(f->data, FILE_MAX);
 	sigset_t all, old;
 
 	xassert(!f->writing);
+	m.has_checksum = true;
+	m.checksum = checksum_of(&m);
 	xassert(!wire_select_claim_file_encode(&m, &b));
 	f->len = b.len;
 	sigfillset(&all);

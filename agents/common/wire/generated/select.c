@@ -771,12 +771,19 @@ static const struct wire_field select_claim_file_fields[] = {
 		.offset = offsetof(struct wire_select_claim_file, claims),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "checksum",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_select_claim_file, checksum),
+		.has = offsetof(struct wire_select_claim_file, has_checksum),
+	},
 };
 
 const struct wire_set wire_select_claim_file_set = {
 	.name = "select-claim-file",
 	.fields = select_claim_file_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_select_claim_file),
 };

@@ -669,11 +669,15 @@ extern const struct wire_set wire_select_demand_set;
  * @boot: The kernel's boot id; zeros if unknown (36 bytes)
  * @uptime_ns: CLOCK_BOOTTIME when it was written
  * @claims: A select-reservations (at most 196608 bytes)
+ * @checksum: CRC-32C of the three values above. Release 0.2.0 wrote none
+ * @has_checksum: is @checksum there?
  */
 struct wire_select_claim_file {
 	struct bytes boot;
 	uint64_t uptime_ns;
 	struct bytes claims;
+	uint32_t checksum;
+	bool has_checksum;
 };
 
 extern const struct wire_set wire_select_claim_file_set;
@@ -1067,7 +1071,7 @@ static inline int wire_select_demand_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim-file message is never longer. */
-#define WIRE_SELECT_CLAIM_FILE_SIZE_MAX 196686
+#define WIRE_SELECT_CLAIM_FILE_SIZE_MAX 196696
 
 extern const struct wire_msg wire_select_claim_file_msg;
 
