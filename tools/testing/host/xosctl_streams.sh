@@ -89,8 +89,8 @@ run_fail_with 'Command failed -:1' "a batch stops when its output fails" \
 # --- input that is not there ----------------------------------------------------------------------
 run_fail_with 'Bad file descriptor' "closed input is no value" no_input key put k -
 run_fail_with 'already uses standard input' "nor is the input of a batch" x -b - <<<'key put k -'
-printf 'key put %s -\n' other k >batch
-run_fail_with 'batch:2' "nor input that was read before" x -b batch <<<new
+printf 'key put %s -\n' other k >puts
+run_fail_with 'puts:2' "nor input that was read before" x -b puts <<<new
 is "$(x key get k)" saved "the key is untouched"
 
 # --- commands without an agent --------------------------------------------------------------------
