@@ -23,7 +23,7 @@ bool chain_read(struct chain *c, const struct rocksdb_library *lib, rocksdb_t *d
 {
 	rocksdb_readoptions_t *options = lib->readoptions_create();
 	uint8_t from[LINK_BYTES], to[LINK_BYTES];
-	uint64_t links = 0, first = 1;
+	uint64_t links = 0, first = 0;
 	rocksdb_iterator_t *it;
 
 	*c = (struct chain){ 0 };
@@ -43,7 +43,7 @@ bool chain_read(struct chain *c, const struct rocksdb_library *lib, rocksdb_t *d
 	lib->iter_get_error(it, status);
 	lib->iter_destroy(it);
 	lib->readoptions_destroy(options);
-	return first == 1 && links <= 2;
+	return !links || (!first && links == 2);
 }
 
 /*
@@ -54,9 +54,11 @@ void chain_extend(struct chain *c, const struct rocksdb_library *lib, rocksdb_wr
 {
 	uint8_t key[LINK_BYTES];
 
-	if (c->last > 1 && c->written_once)
+	if (!c->last)
+		lib->writebatch_put(batch, link_key(0, key), LINK_BYTES, "", 0);
+	else if (c->written_once)
 		lib->writebatch_singledelete(batch, link_key(c->last, key), LINK_BYTES);
-	else if (c->last > 1)
+	else
 		lib->writebatch_delete(batch, link_key(c->last, key), LINK_BYTES);
 	lib->writebatch_put(batch, link_key(c->last + 1, key), LINK_BYTES, "", 0);
 	c->attempts++;

@@ -3,8 +3,8 @@
  * Detects a gap in the commits of a RocksDB database. RocksDB opens without an error when a write-ahead log
  * or the end of its manifest is lost, and applies the later logs to what is left.
  *
- * Commit N adds the row "link N" and deletes link N - 1, except link 1. A database with all commits up
- * to some point thus has link 1 and at most one more. A gap leaves a third one, or lacks the first.
+ * Commit N adds the row "link N" and deletes link N - 1; commit 1 adds link 0 instead. A database with
+ * all commits up to some point thus has link 0 and one more. A gap leaves a third one, or lacks link 0.
  */
 #ifndef _XOS_STORE_ROCKSDB_CHAIN_H
 #define _XOS_STORE_ROCKSDB_CHAIN_H

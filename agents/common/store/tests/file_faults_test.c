@@ -389,15 +389,15 @@ static void older_files(uint32_t older)
 	}
 }
 
-/* XOS_FAULT_STEPS=N damages each file at N places, and after every run instead of those from @first. */
-static void images_check(uint32_t first)
+/* XOS_FAULT_STEPS=N damages each file at N places, and after every run instead of those in @runs. */
+static void images_check(const char *runs)
 {
 	const char *steps = getenv("XOS_FAULT_STEPS");
 
 	for (run = 0; run < RUNS; run++) {
 		image_restore();
 		assert_int_equal(store_check(), 0);
-		if (run < first && !steps)
+		if (!strchr(runs, '0' + (int)run) && !steps)
 			continue;
 		image_restore();
 		for (int i = 0; i < images[run].n; i++)
@@ -428,23 +428,23 @@ static void sql_run(const char *sql, const char *vfs)
 static void test_faults_without_journal(void **state)
 {
 	images_make(PLAIN, sqlite_endings);
-	images_check(0);
+	images_check("012345");
 }
 
 static void test_faults_without_page_checksums(void **state)
 {
 	sql_run("PRAGMA journal_mode = WAL", NULL);
 	images_make(UNSUMMED, sqlite_endings);
-	images_check(3);
+	images_check("345");
 }
 
 static void test_faults_with_sqlite(void **state)
 {
 	images_make(SQLITE, sqlite_endings);
-	images_check(3);
+	images_check("345");
 }
 
-/* The last image has a flush at the end of its manifest, and two write-ahead logs after it. */
+/* Image 2 has the first commits in two write-ahead logs. Image 5 has two logs after a flush. */
 static void test_faults_with_rocksdb(void **state)
 {
 	static const enum ending endings[RUNS] = {
@@ -452,7 +452,7 @@ static void test_faults_with_rocksdb(void **state)
 	};
 
 	images_make(ROCKSDB, endings);
-	images_check(5);
+	images_check("25");
 }
 
 static void test_header_bits(void **state)
