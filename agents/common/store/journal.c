@@ -68,6 +68,7 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * @spare: batches that have been there, for the next ones
  * @appended: last record of the log
  * @durable: last one that is known to be synced
+ * @position: last of those that was not lazy
  * @logged: bytes of the log that have part in @table
  * @trimmed: last record that the log was told to forget
  * @move: state of the move of @old
@@ -99,6 +100,7 @@ struct store_journal {
 	struct cds_list_head spare;
 	uint64_t appended;
 	uint64_t durable;
+	uint64_t position;
 	uint64_t logged;
 	uint64_t trimmed;
 	enum journal_move move;
@@ -388,6 +390,8 @@ static void batch_logged(void *ctx, int status)
 		j->failed = true;
 	else
 		j->durable = b->ticket.seq;
+	if (!status && !b->ticket.lazy)
+		j->position = j->durable;
 	b->status = status;
 	cds_list_del(&b->node);
 	cds_list_add_tail(&b->node, &j->logged_batches);
@@ -532,12 +536,18 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 	return err;
 }
 
+static uint64_t journal_position(struct store *store)
+{
+	return journal_of(store)->position;
+}
+
 static const struct store_ops journal_ops = {
 	.get = journal_get,
 	.scan = journal_scan,
 	.submit = journal_submit,
 	.prefetch = journal_prefetch,
 	.read = journal_read,
+	.position = journal_position,
 };
 
 /* --- opening and closing -------------------------------------------------------------- */
@@ -622,7 +632,7 @@ static int replay(struct store_journal *j)
 		err = store_log_replay(j->config.log, replay_record, &r);
 	if (err)
 		return err;
-	j->appended = j->durable = store_log_last(j->config.log);
+	j->appended = j->durable = j->position = store_log_last(j->config.log);
 	if (!r.first)
 		r.first = j->appended + 1;
 	/* Nothing may be missing between what the base has and what the log has. */

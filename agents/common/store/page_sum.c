@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/store/page_sum.h>
 
+#include <fcntl.h>
 #include <pthread.h>
 #include <sqlite3.h>
 #include <stdbool.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
 #include <common/store/sqlite/wal_buffer.h>
+
+/* SQLite's default page size, and the searches for a wrong bit that may fail; each takes about 20 ms. */
+#define PAGE_BYTES   4096
+#define SEARCHES_MAX 16
 
 /* Of "Database File Format", section 1.3: sizes of pages, and where the first one says what is reserved. */
 #define PAGE_MIN    512
@@ -228,4 +234,45 @@ const char *page_sum_vfs(void)
 
 	pthread_once(&once, vfs_register);
 	return vfs.zName;
+}
+
+static bool page_intact(const uint8_t *page, off_t at)
+{
+	if (!at)
+		return first_has_sum(page) &&
+		       be32_load(page + SUM_AT) == first_sum_of(page, PAGE_BYTES);
+	return be32_load(page + PAGE_BYTES - PAGE_SUM_LEN) == sum_of(page, PAGE_BYTES, at);
+}
+
+/* Pages with the same CRC-32C differ in four bits or more, so at most one candidate fits. */
+static bool bit_correct(int fd, uint8_t *page, off_t at)
+{
+	for (int bit = 0; bit < 8 * PAGE_BYTES; bit++) {
+		uint8_t *byte = &page[bit / 8];
+
+		*byte ^= (uint8_t)(1 << bit % 8);
+		if (page_intact(page, at))
+			return pwrite(fd, byte, 1, at + bit / 8) == 1 && !fdatasync(fd);
+		*byte ^= (uint8_t)(1 << bit % 8);
+	}
+	return false;
+}
+
+uint32_t page_sum_correct(const char *path)
+{
+	int fd = open(path, O_RDWR | O_CLOEXEC);
+	uint32_t corrected = 0, failed = 0;
+	uint8_t page[PAGE_BYTES];
+
+	if (fd < 0)
+		return 0;
+	for (off_t at = 0; failed < SEARCHES_MAX && pread(fd, page, sizeof(page), at) == PAGE_BYTES;
+	     at += PAGE_BYTES) {
+		if (!page_intact(page, at))
+			++*(bit_correct(fd, page, at) ? &corrected : &failed);
+		if (!at && page[RESERVED_AT] != PAGE_SUM_LEN)
+			break;
+	}
+	close(fd);
+	return corrected;
 }

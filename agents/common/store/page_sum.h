@@ -13,6 +13,9 @@
 /* Bytes at the end of each page; only a database that has reserved just so many has checksums. */
 #define PAGE_SUM_LEN 4
 
+/* Correct the pages of a closed database that have one wrong bit. Return: their number. */
+uint32_t page_sum_correct(const char *path);
+
 /**
  * page_sum_vfs() - the file layer that writes and checks them, over SQLite's default one
  *

@@ -118,6 +118,7 @@ typedef bool (*store_visit_fn)(void *ctx, struct bytes key, struct bytes value);
  *	too much is unsynced, -EIO after a failure (then it does not follow)
  * @prefetch: see store_prefetch(); may be NULL
  * @read: see store_read(); may be NULL
+ * @position: see store_position(); may be NULL
  */
 struct store_ops {
 	int (*get)(struct store *store, struct bytes key, struct buf *value);
@@ -127,6 +128,7 @@ struct store_ops {
 		      struct store_ticket *ticket);
 	void (*prefetch)(struct store *store, const struct bytes *keys, uint32_t n);
 	void (*read)(struct store *store, struct store_read *reads, uint32_t n, struct buf *copies);
+	uint64_t (*position)(struct store *store);
 };
 
 /**
@@ -146,6 +148,15 @@ static inline int store_scan(struct store *store, struct bytes from, struct byte
 			     store_visit_fn visit, void *ctx)
 {
 	return store->ops->scan(store, from, to, visit, ctx);
+}
+
+/*
+ * A number that has risen when a batch that is not lazy is reported as durable. It never falls, not
+ * even in a crash, unless the store loses synced data. Return: 0 if the store keeps none.
+ */
+static inline uint64_t store_position(struct store *store)
+{
+	return store->ops->position ? store->ops->position(store) : 0;
 }
 
 /* The cost of scanning a record with a value of @len bytes, in units of a short record. */

@@ -74,6 +74,7 @@
  * @idle: consecutive looks that found few new batches
  * @burst: looks for which another burst of writes is still expected
  * @unmoved: looks since the last move
+ * @scrub: of @base
  * @folder: the directory
  */
 struct store_disk {
@@ -93,6 +94,7 @@ struct store_disk {
 	uint32_t idle;
 	uint32_t burst;
 	uint32_t unmoved;
+	struct store_scrub scrub;
 	char folder[PATH_BYTES_MAX];
 };
 
@@ -302,6 +304,11 @@ struct store_sqlite_space store_disk_space(const struct store_disk *d)
 	return store_sqlite_space(d->base);
 }
 
+const struct store_scrub *store_disk_scrub(const struct store_disk *d)
+{
+	return &d->scrub;
+}
+
 void store_disk_flush(struct store_disk *d)
 {
 	store_log_file_flush(d->log);
@@ -365,6 +372,7 @@ void store_disk_look(struct store_disk *d)
 	store_journal_unthrottle(d->journal);
 	store_log_file_retry(d->log);
 	store_filter_step(d->filter, FILTER_LOOK);
+	store_scrub_step(&d->scrub, d->base);
 	space_measure(d);
 	/* Deletes free nothing before they have reached the database. */
 	eager = d->low || d->idle >= IDLE_LOOKS;

@@ -12,6 +12,7 @@
 #include <common/store/cache.h>
 #include <common/store/journal.h>
 #include <common/store/log_file.h>
+#include <common/store/repair/scrub.h>
 #include <common/store/rocksdb/rocks.h>
 #include <common/store/store_sqlite.h>
 
@@ -90,6 +91,8 @@ struct store_journal_stats store_disk_stats(const struct store_disk *d);
 
 /* The size of the database, and its compactions. */
 struct store_sqlite_space store_disk_space(const struct store_disk *d);
+
+const struct store_scrub *store_disk_scrub(const struct store_disk *d);
 
 /**
  * store_disk_flush() - let all that was submitted become durable, with one sync

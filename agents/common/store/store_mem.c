@@ -34,6 +34,7 @@ struct store_mem {
 	uint32_t pending_n;
 	uint64_t pending_bytes;
 	uint64_t next_seq;
+	uint64_t position;
 	bool fail_next;
 	bool failed;
 	bool syncing;
@@ -154,10 +155,16 @@ static int mem_submit(struct store *store, const struct store_op *ops, uint32_t 
 	return 0;
 }
 
+static uint64_t mem_position(struct store *store)
+{
+	return mem_of(store)->position;
+}
+
 static const struct store_ops mem_ops = {
 	.get = mem_get,
 	.scan = mem_scan,
 	.submit = mem_submit,
+	.position = mem_position,
 };
 
 struct store_mem *store_mem_create(const struct store_mem_config *config)
@@ -234,6 +241,7 @@ uint32_t store_mem_sync(struct store_mem *m, uint32_t batches)
 
 		batch_free(b);
 		m->stats.synced++;
+		m->position += !ticket->lazy;
 		ticket->done(ticket->ctx, 0);
 	}
 	m->syncing = false;
@@ -262,6 +270,14 @@ void store_mem_crash(struct store_mem *m, uint32_t keep)
 	xassert(!store_map_copy(&m->visible, &m->durable));
 	m->fail_next = false;
 	m->failed = false;
+}
+
+void store_mem_copy(struct store_mem *to, struct store_mem *from)
+{
+	store_map_clear(&to->durable);
+	xassert(!store_map_copy(&to->durable, &from->durable));
+	to->position = from->position;
+	store_mem_crash(to, 0);
 }
 
 int store_mem_flip(struct store_mem *m, uint64_t pick)

@@ -116,6 +116,9 @@ void store_mem_fail_sync(struct store_mem *m);
  */
 void store_mem_crash(struct store_mem *m, uint32_t keep);
 
+/* Replace the contents of @to with what is durable in @from. Its pending batches are lost. */
+void store_mem_copy(struct store_mem *to, struct store_mem *from);
+
 /**
  * store_mem_flip() - flip one bit of a durable item
  * @m: object

@@ -593,6 +593,11 @@ void store_sqlite_shrink(struct store_sqlite *s, enum store_shrink effort)
 		store_writer_kick(&s->writer);
 }
 
+void store_sqlite_uncache(struct store_sqlite *s)
+{
+	sqlite3_db_release_memory(s->reader->sql);
+}
+
 void store_sqlite_convert(struct store_sqlite *s)
 {
 	s->shrink.convert = true;

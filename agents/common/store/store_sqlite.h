@@ -79,6 +79,9 @@ bool store_sqlite_had_journal(const struct store_sqlite *s);
  */
 struct store *store_sqlite_store(struct store_sqlite *s);
 
+/* Empty the page cache of the reading connection, so that reads check the file again. */
+void store_sqlite_uncache(struct store_sqlite *s);
+
 /**
  * store_sqlite_poll() - report what is synced; on the loop's thread, after a wakeup
  * @s: store

@@ -230,6 +230,7 @@ static void say_store(const struct counters_request *req, const struct store_dis
 	SAY(req, "store", &space, compactions_failed);
 	SAY(req, "store", &writes, refused);
 	SAY(req, "store", &writes, throttled);
+	SAY(req, "store_scrub", store_disk_scrub(store), passes);
 	SAY(req, "store_cache", &c, hits);
 	SAY(req, "store_cache", &c, misses);
 	SAY(req, "store_cache", &c, filtered);

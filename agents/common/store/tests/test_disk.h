@@ -21,7 +21,7 @@ static char dir[] = "/tmp/xos-store-XXXXXX";
 static char path[64];
 static int wake_fd;
 
-static void on_wakeup(void *ctx)
+static inline void on_wakeup(void *ctx)
 {
 	uint64_t one = 1;
 
@@ -61,13 +61,13 @@ static void probe_done(void *ctx, int status)
 	p->status = status;
 }
 
-static void probe_init(struct probe *p)
+static inline void probe_init(struct probe *p)
 {
 	*p = (struct probe){ .ticket = { .done = probe_done, .ctx = p } };
 }
 
 /* Until the ticket is completed; @work does what the thread woke the caller for. */
-static void probe_wait(struct probe *p, void (*work)(void))
+static inline void probe_wait(struct probe *p, void (*work)(void))
 {
 	struct pollfd pfd = { .fd = wake_fd, .events = POLLIN };
 	uint64_t n;
