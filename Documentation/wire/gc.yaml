@@ -33,6 +33,7 @@ messages:
         max-count: gc-batch
         nested-attributes: dht-seen
         doc: Keys and tombstone versions, in key order. Version 0 is a record without an item.
+      - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
   - name: gc-collected
     doc: Answer to gc-collect, sent when its effects are durable.
     attributes:

@@ -37,6 +37,8 @@ definitions:
         doc: Somebody else holds, or may hold, a lease for a part of the arc.
       - name: no-lease
         doc: The node has no lease for its own arc, or is not a full replica yet.
+      - name: lost
+        doc: The node has lost its records of these keys.
   - name: ring-verdict
     type: enum
     doc: A witness's verdict on the data directory of the node that reported to it.
@@ -261,6 +263,13 @@ attribute-sets:
         doc: >-
           A part of the arc that had a lower epoch before its neighbour handed over the rest, until its
           owner holds a lease with the new one.
+      - { name: lost, type: nest, multi-attr: true, max-count: 64, nested-attributes: ring-arc, doc: Key ranges whose records the node has lost. }
+      - { name: rolled-back, type: flag, doc: This record is older than one that the node has acted on. }
+  - name: ring-progress-record
+    doc: Stored - the history of the node's store, and the latest known states of other nodes' stores.
+    attributes:
+      - { name: runs, type: binary, max-len: 512, required: true, doc: "For each start of the node, its run and first position, 8 bytes each." }
+      - { name: peers, type: binary, max-len: 8192, required: true, doc: "For each other node, its identity, run and position." }
   - name: ring-known
     doc: Stored - members of the grid that the node has heard of.
     attributes:
@@ -738,6 +747,7 @@ messages:
         max-count: 256
         nested-attributes: ring-epoch
         doc: Epochs of the other classes, as the giver knew them when it gave.
+      - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
   - name: ring-settle
     doc: The joiner owns the arc durably; the giver may forget the transfer.
     attributes:
@@ -861,6 +871,8 @@ messages:
         required: true
         doc: First key wanted.
       - { name: takes-horizon, type: flag, doc: "The sender understands the collection horizon." }
+      - { name: repair, type: flag, doc: "The sender owns these keys and has lost their records." }
+      - { name: survey, type: flag, doc: "With repair - send no items, only the status and how far it holds." }
   - name: ring-fetch-answer
     doc: Answer to ring-fetch.
     attributes:
@@ -893,6 +905,7 @@ messages:
         doc: First key that is not covered; absent when all are, to the end of the class.
       - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
       - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
+      - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is

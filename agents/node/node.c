@@ -10,6 +10,7 @@
 #include <common/suspect/suspect.h>
 #include <kv/gc/gc.h>
 #include <kv/txn/node_txn.h>
+#include <overlay/ring/repair/repair.h>
 
 /* Defaults of struct node_config. */
 #define OPS_MAX	     128
@@ -331,11 +332,14 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 {
 	struct wire_ring_batch batch;
 	struct wire_header h;
+	int err;
 
 	xassert(from);
-	if (wire_header_decode(msg, &h) ||
-	    (h.type == WIRE_RING_BATCH &&
-	     (wire_ring_batch_body_decode(&h, &batch) || channel != ENV_STREAM))) {
+	err = wire_header_decode(msg, &h);
+	if (!err)
+		witness_stamp_check(node->witness, from, channel, &h);
+	if (err || (h.type == WIRE_RING_BATCH &&
+		    (wire_ring_batch_body_decode(&h, &batch) || channel != ENV_STREAM))) {
 		node->received++;
 		node->refused++;
 		return;
@@ -372,7 +376,8 @@ void node_view(const struct node *node, struct ring_view *out)
 bool node_serving(const struct node *node)
 {
 	xassert(node);
-	return ring_arc(node->ring) && ring_complete(node->ring) && ring_leased(node->ring);
+	return ring_arc(node->ring) && ring_complete(node->ring) && ring_leased(node->ring) &&
+	       !ring_repair_status(node->ring)->lost.n;
 }
 
 bool node_leased(const struct node *node)
@@ -545,6 +550,7 @@ static void witness_counters_show(const struct witness_counters *c, node_counter
 	SHOW("witness_malformed", c->malformed);
 	SHOW("witness_evicted", c->evicted);
 	SHOW("witness_copies_refused", c->copies_refused);
+	SHOW("witness_rollbacks", c->rollbacks);
 	SHOW("witness_foreign", c->foreign);
 	SHOW("witness_clock_steps", c->clock_steps);
 }
@@ -706,6 +712,9 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("suspect_refused", node->suspect.refused);
 	SHOW("suspect_strange", node->suspect.strange);
 	ring_counters_show(ring_counters(node->ring), visit, ctx);
+	SHOW("ring_ranges_repaired", ring_repair_status(node->ring)->repaired);
+	SHOW("ring_lost_ranges_merged", ring_repair_status(node->ring)->lost.merged);
+	SHOW("witness_progress_evicted", node->link.progress.evicted);
 	witness_counters_show(witness_counters(node->witness), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	hot_counters_show(hot_counters(node->hot), visit, ctx);

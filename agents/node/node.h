@@ -63,7 +63,7 @@ struct node;
  * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
  * @batch_off: neither send nor ask for batches of messages, like a node of release 0.1.0
  * @listen_ns: how long to listen for an existing grid before founding one
- * @accept_copy: the operator has declared the store valid, although it may be a copy
+ * @accept_copy: see struct witness_config
  * @hot: for reads that kernels answer; zero: the node takes no part in them
  */
 struct node_config {

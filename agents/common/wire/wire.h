@@ -128,12 +128,14 @@ struct wire_msg {
 
 /* Header flag: the sender accepts a ring-batch. */
 #define WIRE_FLAG_BATCHES 1
+/* Header flag: the last attribute is a stamp (overlay/ring/witness/progress.h). */
+#define WIRE_FLAG_STAMP	  2
 
 /**
  * struct wire_header - a message whose header was found good
  * @type: enum wire_type, or a number that this version does not know
  * @version: of the sender, at least 1
- * @flags: WIRE_FLAG_BATCHES
+ * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP
  * @body: the attributes
  */
 struct wire_header {

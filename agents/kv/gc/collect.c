@@ -23,6 +23,7 @@ static void round_send(struct gc_call *call)
 {
 	struct gc_round *r = &call->gc->round;
 	struct wire_dht_seen records[WIRE_GC_BATCH];
+	uint8_t progress[PROGRESS_LIST_MAX];
 	struct wire_gc_collect m = {
 		.grid = ring_grid(call->gc->home.ring),
 		.op = call->op,
@@ -37,6 +38,10 @@ static void round_send(struct gc_call *call)
 		if (r->phase == WIRE_GC_PHASE_CHECK || confirmed(r, i - r->first))
 			records[m.records.n++] = r->record[i];
 	}
+	/* An owner that goes back to before its confirmation must be recognised by all the others. */
+	m.has_progress = r->phase == WIRE_GC_PHASE_REMOVE;
+	if (m.has_progress)
+		m.progress = ring_progress_export(&call->gc->home.link->progress, progress);
 	ring_link_send(call->gc->home.link, &wire_gc_collect_msg, &m, &call->owner, true);
 }
 

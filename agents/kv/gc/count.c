@@ -6,6 +6,8 @@
  */
 #include <kv/gc/gc_priv.h>
 
+#include <overlay/ring/repair/repair.h>
+
 #define ATTEMPTS_MAX 3
 /* Pause between attempts, in which decisions reach the replicas. */
 #define ATTEMPT_NS   (5 * ENV_MS)
@@ -43,7 +45,8 @@ void gc_census_serve(struct gc *gc, const struct env_peer *from, const struct wi
 		if (a.has_next)
 			a.next = to = ring_key_bytes(&arc->end);
 		a.status = WIRE_DHT_STATUS_OK;
-		if (range_count(gc, q->class, q->from, bytes_cmp(to, own) < 0 ? to : own, before) ||
+		if (ring_lost_within(&ring_repair_status(gc->home.ring)->lost, q->from, to) ||
+		    range_count(gc, q->class, q->from, bytes_cmp(to, own) < 0 ? to : own, before) ||
 		    range_count(gc, q->class, bytes_cmp(q->from, own_end) > 0 ? q->from : own_end,
 				to, after))
 			a.status = WIRE_DHT_STATUS_BUSY;

@@ -150,6 +150,8 @@ static int serve(struct gc *gc, struct gc_reply *reply, const struct wire_gc_col
 	reply->answer.has_epochs = true;
 	reply->answer.epochs = ring_epochs_put(&epochs, reply->epochs);
 	reply_bound(gc, reply, q->from);
+	if (q->has_progress)
+		ring_progress_import(&gc->home.link->progress, q->progress);
 	if (q->phase == WIRE_GC_PHASE_FENCE)
 		err = fence(gc, q, &epochs);
 	else if (!fenced(gc, q, &epochs))

@@ -586,6 +586,9 @@ static uint8_t owner_check(struct txns *t, const struct wire_txn_ask *q, uint64_
 	xassert(q->class < RING_CLASSES_MAX);
 	switch (access) {
 	case RING_ACCESS_OK:
+		if (q->what == WIRE_TXN_WHAT_PREPARE && q->write &&
+		    ring_locks_lost(t->ring, q->key))
+			return WIRE_DHT_STATUS_RECOVERING;
 		return !q->epoch || q->epoch == *epoch ? WIRE_DHT_STATUS_OK : WIRE_DHT_STATUS_STALE;
 	case RING_ACCESS_INCOMPLETE:
 		return WIRE_DHT_STATUS_INCOMPLETE;

@@ -18,6 +18,7 @@
 #include <kv/txn/owner.h>
 #include <kv/txn/run/retry.h>
 #include <kv/txn/txn.h>
+#include <overlay/ring/repair/repair.h>
 #include <common/wire/generated/txn.h>
 
 /* First pause before a locked key is asked for again; it doubles five times. */

@@ -37,6 +37,9 @@ static bool copy_item(void *ctx, struct bytes key, struct bytes value)
 	struct store_ticket ticket = { .done = on_copied };
 	const struct store_op op = { .key = key, .value = value };
 
+	/* As a store of release 0.2.0, which only the witnesses can judge. */
+	if (bytes_eq(key, bytes_str("r/progress")))
+		return true;
 	assert_int_equal(store_submit(store_mem_store(ctx), &op, 1, &ticket), 0);
 	store_mem_sync(ctx, STORE_MEM_ALL);
 	return true;
@@ -151,11 +154,6 @@ static void test_copy_from_before_a_restart(void **state)
 	grid_free(g);
 }
 
-static void accept_copy(struct node_config *cfg, uint32_t i)
-{
-	cfg->accept_copy = true;
-}
-
 /* A machine is rolled back to a snapshot: same address, same name, and the original is gone. */
 static void test_snapshot_from_before_a_write(void **state)
 {
@@ -165,10 +163,10 @@ static void test_snapshot_from_before_a_write(void **state)
 	assert_int_equal(ask(g, 0, DHT_PUT, "later", "v").op.status, 0);
 	run(g, NOTICE_NS);
 	disk_copy(g, 3, 2);
-	assert_refused(g, 2, WITNESS_STALE);
-	g->configure = accept_copy;
 	boot(g, 2);
 	settle(g, 3);
+	assert_int_equal(witness_counters(node_witness(g->peer[2].node))->rollbacks, 1);
+	assert_true(ring_arc(node_ring(g->peer[2].node))->epoch > RING_EPOCH_FIRST);
 	grid_free(g);
 }
 

@@ -298,7 +298,8 @@ bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 	struct ring_claim *c = &ring->claim;
 
 	if (c->phase != CLAIM_NONE || c->save.busy || ring->hard.replicas < 3 || !ring->merge ||
-	    env_now(ring->env) < c->next_ns || MUTANT(ring_never_takes_over))
+	    env_now(ring->env) < c->next_ns || MUTANT(ring_never_takes_over) ||
+	    !ring_repair_yield(ring, arc))
 		return false;
 	xassert(!c->cover.running && !c->keep.running);
 	env_timer_cancel(ring->env, &c->timer);

@@ -86,7 +86,7 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 			.has_rack = true,
 			.custody = ring->hard.custody,
 			.moving = ring->give.active,
-			.leased = ring_leased(ring),
+			.leased = ring_leased(ring) && !ring->repair.status.lost.n,
 			.claiming = ring->claim.phase != CLAIM_NONE,
 			.behind = ring->behind,
 		};

@@ -269,7 +269,7 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 	    !ring_arc_has(&h->arc, ring_key_bytes(&q->at)) || !ring_arc_cut(&q->arc, &h->arc, both))
 		return WIRE_RING_STATUS_NO_CLASS;
 	/* A part of the arc that is not durably owned yet speaks for nobody. */
-	if (ring->claim.phase == CLAIM_SAVE)
+	if (ring->claim.phase == CLAIM_SAVE || ring_loss_forbids(ring, both, q->claim))
 		return WIRE_RING_STATUS_NO_LEASE;
 	most = ring_map_range(&ring->map, q->arc.class, both, NULL);
 	if (!probe && (most > q->arc.epoch || ring_was_passed(ring, q, both)) &&
@@ -601,6 +601,7 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;
+	ring->was_leased = true;
 	ring_serving_notify(ring, false);
 	if (!claim)
 		clocks_compare(ring, l, p->sent_ns, a);
@@ -696,6 +697,7 @@ void ring_rejoin(struct ring *ring)
 	struct ring_hard *h = &ring->hard;
 
 	xassert(h->has_arc);
+	ring_repair_reset(ring);
 	ring_claim_stop(ring);
 	ring_cover_stop(&ring->renew);
 	ring_call_stop(&ring->copy_call);

@@ -12,6 +12,9 @@
 #define RETRY_NS     (2 * ENV_MS)
 /* Space before the messages of an outbox, for the headers of a ring-batch. */
 #define OUTBOX_FRONT (WIRE_HEADER_LEN + WIRE_TLV_LEN)
+/* The attribute at the end of a stamped message. Earlier releases skip it as unknown. */
+#define STAMP_ATTR   0xffff
+#define STAMP_LEN    (WIRE_TLV_LEN + PROGRESS_STAMP_LEN)
 
 enum send_mode { SEND_ANY, SEND_STREAM, SEND_DEFERRED };
 
@@ -83,6 +86,46 @@ bool ring_link_accepts(struct ring_link *l, const struct xos_id *id)
 	return p && env_now(l->env) < p->until_ns;
 }
 
+static bool is_lease(uint16_t type)
+{
+	return type == WIRE_RING_RENEW || type == WIRE_RING_RENEW_ANSWER;
+}
+
+/* Other datagrams are only hints, and some of them do not prove which member sent them. */
+static bool takes_stamp(const struct ring_link *l, uint16_t type, enum env_channel channel)
+{
+	return l->progress.store && (channel == ENV_STREAM || is_lease(type));
+}
+
+bool ring_link_stamp_take(struct ring_link *l, const struct env_peer *from,
+			  enum env_channel channel, struct wire_header *h)
+{
+	if (!(h->flags & WIRE_FLAG_STAMP) || h->body.len < STAMP_LEN)
+		return true;
+	h->body.len -= STAMP_LEN;
+	return !takes_stamp(l, h->type, channel) || xos_id_is_zero(&from->id) ||
+	       ring_progress_heard(&l->progress, &from->id,
+				   h->body.data + h->body.len + WIRE_TLV_LEN, is_lease(h->type));
+}
+
+/* Complete the @len bytes at @msg with their header and a stamp, and send them. */
+static int transmit(struct ring_link *l, const struct env_peer *to, enum env_channel channel,
+		    uint16_t type, uint8_t *msg, size_t len)
+{
+	uint8_t flags = l->flags;
+
+	if (takes_stamp(l, type, channel)) {
+		be16_store(msg + len, STAMP_ATTR);
+		be32_store(msg + len + 2, PROGRESS_STAMP_LEN);
+		ring_progress_stamp(&l->progress, &to->id, msg + len + WIRE_TLV_LEN);
+		len += STAMP_LEN;
+		flags |= WIRE_FLAG_STAMP;
+	}
+	wire_header_encode(type, flags, msg, len);
+	return env_send_peer(l->env, to, len > ENV_DGRAM_MSG_MAX ? ENV_STREAM : channel,
+			     bytes_of(msg, len));
+}
+
 /* Return: 0, or -ENOBUFS if the messages are still in the outbox. */
 static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 {
@@ -103,8 +146,7 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 		be16_store(front + WIRE_HEADER_LEN, 1);
 		be32_store(front + WIRE_HEADER_LEN + 2, (uint32_t)o->messages.len);
 	}
-	wire_header_encode(type, l->flags, front, len);
-	err = env_send_peer(l->env, &o->to, ENV_STREAM, bytes_of(front, len));
+	err = transmit(l, &o->to, ENV_STREAM, type, front, len);
 	memcpy(o->messages.data, first, sizeof(first));
 	if (err == -ENOBUFS && env_now(l->env) < o->until_ns)
 		return err;
@@ -183,7 +225,7 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
 
 		l->outbox[i].messages =
-			buf_of(mem + OUTBOX_FRONT, RING_LINK_BATCH_MAX - OUTBOX_FRONT);
+			buf_of(mem + OUTBOX_FRONT, RING_LINK_BATCH_MAX - OUTBOX_FRONT - STAMP_LEN);
 	}
 	l->timer = (struct env_timer){ .fire = link_fire, .ctx = l };
 	l->retry = (struct env_timer){ .fire = retry_fire, .ctx = l };
@@ -204,15 +246,14 @@ static int loop_add(struct ring_link *l, const struct wire_msg *msg, const void 
 static int send_now(struct ring_link *l, const struct wire_msg *msg, const void *m,
 		    const struct env_peer *to, bool stream)
 {
-	struct buf b = buf_of(l->out + WIRE_HEADER_LEN, RING_LINK_MSG_MAX - WIRE_HEADER_LEN);
+	struct buf b =
+		buf_of(l->out + WIRE_HEADER_LEN, RING_LINK_MSG_MAX - WIRE_HEADER_LEN - STAMP_LEN);
 	int err = wire_nested_encode(msg->set, m, &b, 0);
-	size_t len = WIRE_HEADER_LEN + b.len;
 
 	if (err)
 		return err;
-	wire_header_encode(msg->type, l->flags, l->out, len);
-	return env_send_peer(l->env, to, stream || len > ENV_DGRAM_MSG_MAX ? ENV_STREAM : ENV_DGRAM,
-			     bytes_of(l->out, len));
+	return transmit(l, to, stream ? ENV_STREAM : ENV_DGRAM, msg->type, l->out,
+			WIRE_HEADER_LEN + b.len);
 }
 
 /* The outbox for @to. Return: NULL if it has none and cannot get one. */

@@ -13,6 +13,7 @@
 #include <common/base/arena.h>
 #include <common/env/env.h>
 #include <common/wire/wire.h>
+#include <overlay/ring/witness/progress.h>
 
 /* Longest message that a ring node sends. */
 #define RING_LINK_MSG_MAX   (256 * 1024)
@@ -71,6 +72,7 @@ struct ring_outbox {
  * @sent: messages sent
  * @looped: messages to the node itself
  * @refused: messages that found a queue full or no way
+ * @progress: supplies the stamps, once it has been loaded
  */
 struct ring_link {
 	struct env *env;
@@ -91,6 +93,7 @@ struct ring_link {
 	uint64_t sent;
 	uint64_t looped;
 	uint64_t refused;
+	struct ring_progress progress;
 };
 
 /* Memory that ring_link_init() takes. */
@@ -139,6 +142,10 @@ int ring_link_defer(struct ring_link *l, const struct wire_msg *msg, const void 
  * @h: header
  */
 void ring_link_heard(struct ring_link *l, const struct env_peer *from, const struct wire_header *h);
+
+/* Remove the stamp from a received message. Return: false if it proves a rollback of this node. */
+bool ring_link_stamp_take(struct ring_link *l, const struct env_peer *from,
+			  enum env_channel channel, struct wire_header *h);
 
 /**
  * ring_link_accepts() - has a node shown within the last second that it accepts batches?

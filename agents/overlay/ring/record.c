@@ -2,6 +2,7 @@
 /* The hard state of a node, in the store. */
 #include <overlay/ring/ring_priv.h>
 
+#include <common/store/repair/gap.h>
 #include <common/wire/generated/common.h>
 #include <overlay/ring/stored.h>
 
@@ -78,6 +79,19 @@ static int map_load(struct ring *ring, const struct wire_ring_record *r)
 	return 0;
 }
 
+static void lost_load(struct ring_repair_status *s, const struct wire_ring_record *r)
+{
+	struct wire_ring_arc wire;
+	struct ring_arc range;
+	size_t pos = 0;
+
+	s->rolled_back = r->rolled_back;
+	while (wire_ring_arc_list_next(&r->lost, &pos, &wire) && !MUTANT(repair_loss_forgotten)) {
+		ring_arc_get(&range, &wire);
+		ring_lost_add(&s->lost, &range);
+	}
+}
+
 /* Read the hard state. Return: 0, -ENOENT a new node, -EEXIST another grid, -EBADMSG, -EIO. */
 int ring_load(struct ring *ring)
 {
@@ -93,6 +107,7 @@ int ring_load(struct ring *ring)
 		return err;
 	if (r.has_grid_name && !bytes_eq(r.grid_name, bytes_str(ring->cfg.grid)))
 		return -EEXIST;
+	lost_load(&ring->repair.status, &r);
 	return map_load(ring, &r);
 }
 
@@ -101,6 +116,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 	const struct ring_hard *h = &ring->hard;
 	struct wire_ring_granted granted[RING_GRANTED_MAX];
 	struct wire_ring_epoch map[RING_SEGS_MAX];
+	struct wire_ring_arc lost[RING_LOST_MAX];
 	struct wire_ring_record r = {
 		.id = h->id,
 		.grid = h->grid,
@@ -122,6 +138,8 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		.map = { .v = map, .n = ring->map.n },
 		.has_was = h->has_was,
 		.was = ring_arc_wire(&h->was),
+		.lost = { .v = lost, .n = ring->repair.status.lost.n },
+		.rolled_back = ring->repair.status.rolled_back,
 	};
 
 	xassert(h->granted_n <= RING_GRANTED_MAX);
@@ -137,6 +155,8 @@ static int record_encode(const struct ring *ring, struct buf *out)
 			.start = ring_key_bytes(&ring->map.seg[i].start),
 			.epoch = ring->map.seg[i].epoch,
 		};
+	for (uint32_t i = 0; i < r.lost.n; i++)
+		lost[i] = ring_arc_wire(&ring->repair.status.lost.v[i]);
 	return wire_set_encode(&wire_ring_record_set, &r, out);
 }
 
@@ -194,8 +214,15 @@ void ring_save_misc(struct ring *ring)
 		ring->misc_dirty = false;
 }
 
+static bool gap_found(void *found, struct bytes key, struct bytes value)
+{
+	*(bool *)found = true;
+	return false;
+}
+
 int ring_stored_read(struct store *store, struct ring_stored *out)
 {
+	bool gaps = false;
 	uint8_t mem[RING_RECORD_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
 	struct wire_ring_record r;
@@ -208,6 +235,9 @@ int ring_stored_read(struct store *store, struct ring_stored *out)
 		return -EBADMSG;
 	out->grid = r.grid;
 	out->arcs_n = 0;
+	err = store_scan(store, STORE_GAPS_FROM, STORE_GAPS_TO, gap_found, &gaps);
+	if (err || gaps || r.lost.n)
+		return err;
 	if (r.has_arc)
 		ring_arc_get(&out->arcs[out->arcs_n++], &r.arc);
 	if (r.has_taken)

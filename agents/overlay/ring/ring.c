@@ -94,9 +94,10 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring_lease_init(ring, arena);
 	ring_claim_init(ring);
 	ring_shift_init(ring);
+	ring_repair_init(ring);
 	err = ring_load(ring);
 	if (!err || err == -ENOENT)
-		err = ring_horizon_load(ring);
+		err = ring_horizon_load(ring) ?: ring_loss_load(ring);
 	if (err)
 		return err;
 	ring->hard.id = cfg->id;
@@ -213,6 +214,8 @@ enum ring_access ring_access(const struct ring *ring, uint8_t class, struct byte
 			       RING_ACCESS_RECOVERING;
 	if (a->class != class || !ring_arc_has(a, key))
 		return RING_ACCESS_NOT_OWNER;
+	if (ring_lost_has(&ring->repair.status.lost, key) && !MUTANT(repair_lost_range_serves))
+		return RING_ACCESS_RECOVERING;
 	if (write && ring->give.active && ring->give.live.frozen &&
 	    ring->give.t.arc.class == class && ring_arc_has(&ring->give.t.arc, key) &&
 	    !MUTANT(ring_writes_while_frozen))
@@ -258,8 +261,14 @@ void ring_epochs_range(const struct ring *ring, struct bytes from, struct bytes 
 
 bool ring_epochs_end(const struct ring *ring, struct bytes key, struct bytes *end)
 {
-	xassert(end);
-	return ring_map_next(&ring->map, -1, key, end);
+	const struct ring_arc *lost = ring_lost_from(&ring->repair.status.lost, key);
+	bool found = ring_map_next(&ring->map, -1, key, end);
+
+	if (!lost || ring_arc_has(lost, key) || MUTANT(repair_scan_crosses_loss))
+		return found;
+	if (!found || bytes_cmp(ring_key_bytes(&lost->start), *end) < 0)
+		*end = ring_key_bytes(&lost->start);
+	return true;
 }
 
 uint64_t ring_changes(const struct ring *ring)
@@ -367,6 +376,8 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
 		return access;
 	if (!a->open && (last || bytes_cmp(to, ring_key_bytes(&a->end)) > 0))
 		return RING_ACCESS_NOT_OWNER;
+	if (ring_lost_within(&ring->repair.status.lost, from, to))
+		return RING_ACCESS_RECOVERING;
 	all.class = class;
 	all.epoch = 0;
 	all.open = last;

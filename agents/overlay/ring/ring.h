@@ -456,7 +456,7 @@ void ring_epochs_range(const struct ring *ring, struct bytes from, struct bytes 
  * ring_epochs_end() - as far as the epochs of a key hold
  * @ring: the ring
  * @key: key
- * @end: result: first key above @key whose epochs may be others
+ * @end: result: first key above @key whose epochs may be others, or at which a lost range starts
  *
  * Return: false when there is none.
  */

@@ -14,9 +14,11 @@
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/items/horizon.h>
 #include <overlay/ring/items/zones.h>
+#include <overlay/ring/repair/repair_priv.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
 #include <overlay/ring/transfer/live.h>
+#include <overlay/ring/transfer/pass.h>
 #include <overlay/ring/witness/clock.h>
 #include <common/store/store.h>
 #include <common/suspect/suspect.h>
@@ -284,73 +286,6 @@ struct ring_note {
 };
 
 /**
- * enum ring_cover_what - what the owners of a range in other classes are asked for
- * @COVER_RENEW: a lease
- * @COVER_PROBE: whether they would note a new epoch
- * @COVER_CLAIM: to note it
- * @COVER_FETCH: their items
- */
-enum ring_cover_what { COVER_RENEW, COVER_PROBE, COVER_CLAIM, COVER_FETCH };
-
-/**
- * struct ring_pass - asks the owners of a range in one class, one after the other
- * @cover: what it belongs to
- * @class: the class
- * @active: under way
- * @ok: all owners so far have said yes, and left no gap
- * @route: search for the owner of @at
- * @call: question to it
- * @at: where it is
- * @tries: attempts at @at
- * @refusals: fetch: of the page at @at, by its source or by the store
- * @peer: who is asked
- * @sent_ns: when
- * @ticket: fetch: write of a page
- * @writing: ... of this pass, not of one that was given up
- * @yield: fetch: ring_yield_percent() of the last page if its source is busy, else 0
- * @pause: fetch: delays the next request for that
- * @next_open: fetch: @next is the end of the class
- * @next: fetch: where to go on
- */
-struct ring_pass {
-	struct ring_cover *cover;
-	uint8_t class;
-	bool active;
-	bool ok;
-	struct ring_route route;
-	struct ring_call call;
-	struct ring_key at;
-	uint32_t tries;
-	struct env_peer peer;
-	uint64_t sent_ns;
-	struct store_ticket ticket;
-	bool writing;
-	uint32_t refusals;
-	uint32_t yield;
-	struct env_timer pause;
-	bool next_open;
-	struct ring_key next;
-};
-
-/**
- * struct ring_cover - one question to the owners of a range in all other classes
- * @ring: the ring
- * @what: the question
- * @arc: the range; its class is not asked
- * @running: passes under way
- * @pass: one a class
- * @done: called when no pass is under way any more; may be NULL
- */
-struct ring_cover {
-	struct ring *ring;
-	enum ring_cover_what what;
-	struct ring_arc arc;
-	uint32_t running;
-	struct ring_pass pass[RING_CLASSES_MAX];
-	void (*done)(struct ring *ring);
-};
-
-/**
  * enum ring_claim_phase - how far a takeover is
  * @CLAIM_NONE: there is none
  * @CLAIM_PROBE: asks whether it is possible
@@ -546,6 +481,9 @@ struct ring {
 	struct env_timer renew_retry;
 	uint64_t renew_retry_ns;
 	struct ring_claim claim;
+	struct ring_repair repair;
+	/* The node has received a lease since its start, so it may have served. */
+	bool was_leased;
 	int (*merge)(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
 		     struct buf *out);
 	void *merge_ctx;

@@ -9,7 +9,7 @@
 /**
  * struct ring_stored - the ranges that a store has a complete copy of
  * @grid: identity of the grid, 0 if the node never joined one
- * @arcs_n: number of @arcs
+ * @arcs_n: number of @arcs; 0 if the node has lost ranges
  * @arcs: the node's arc, and the arc of a transfer that it had finished copying
  */
 struct ring_stored {

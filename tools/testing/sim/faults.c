@@ -3,6 +3,7 @@
 
 #include <common/base/assert.h>
 #include <common/wire/wire.h>
+#include <overlay/ring/transfer/page.h>
 
 #include "chance.h"
 #include "checkers/check.h"
@@ -222,6 +223,25 @@ static bool has_peer(const struct machine *m)
 	return false;
 }
 
+/* The node restarts without the records between two of the clients' keys. */
+static void range_lose(struct machine *m)
+{
+	struct sim *s = m->sim;
+	uint8_t mem[2][PAGE_KEY_MAX];
+	struct bytes key[2];
+	bool swap;
+
+	for (int i = 0; i < 2; i++)
+		key[i] = page_key(m->view.arc.class,
+				  history_key(&s->history,
+					      (uint32_t)rng_below(&s->rng, s->history.key_count)),
+				  mem[i]);
+	swap = bytes_cmp(key[0], key[1]) > 0;
+	sim_say(s, (int)m->index, "loses a key range");
+	machine_crash(m, false);
+	storage_lose_range(m, key[swap], key[!swap]);
+}
+
 /*
  * One disk at a time: only when every key is served by all of its owners. What
  * was lost before must have been copied by then; that is what is promised.
@@ -232,7 +252,11 @@ static void strike_lose(struct sim *s)
 
 	if (!m->node || !operator_may_lose(s) || !check_served(s))
 		return;
-	machine_lose(m, m->index && has_peer(m) && chance_hit(&s->rng, s->plan.node.gone_ppm));
+	if (s->history.key_count && m->view.state == RING_OWNER && !rng_below(&s->rng, 3))
+		range_lose(m);
+	else
+		machine_lose(m,
+			     m->index && has_peer(m) && chance_hit(&s->rng, s->plan.node.gone_ppm));
 }
 
 /* As the daemon, it gives the disk up when the others can do without; else that turns out readable. */

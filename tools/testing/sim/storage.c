@@ -5,6 +5,8 @@
 
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
+#include <common/store/repair/gap.h>
+#include <overlay/ring/transfer/page.h>
 
 #include "chance.h"
 #include "faults.h"
@@ -173,8 +175,17 @@ static int seen_submit(struct store *seen, const struct store_op *ops, uint32_t 
 	return store_submit(storage_store(storage_of(seen)), ops, n, ticket);
 }
 
+static uint64_t seen_position(struct store *seen)
+{
+	return store_position(storage_store(storage_of(seen)));
+}
+
 static const struct store_ops seen_ops = {
-	.get = seen_get, .scan = seen_scan, .submit = seen_submit, .read = seen_read
+	.get = seen_get,
+	.scan = seen_scan,
+	.submit = seen_submit,
+	.read = seen_read,
+	.position = seen_position,
 };
 
 void storage_init(struct machine *m)
@@ -198,6 +209,30 @@ void storage_exit(struct storage *d)
 	store_mem_destroy(d->base);
 	store_mem_log_destroy(d->log);
 	*d = (struct storage){ 0 };
+}
+
+static void gap_stored(void *ctx, int status)
+{
+	xassert(!status);
+}
+
+void storage_lose_range(struct machine *m, struct bytes from, struct bytes to)
+{
+	uint8_t keys[4 * STORE_KEY_MAX], mem[STORE_GAP_MAX];
+	struct store_ticket ticket = { .done = gap_stored };
+	struct store *store = storage_store(&m->disk);
+	struct store_op ops[PAGE_REMOVALS_MAX];
+	int n = 1;
+
+	ops[0] = store_gap_encode((struct store_gap){ from, to }, rng_next(&m->sim->rng), mem);
+	m->busy = true;
+	while (n > 0 && !store_submit(store, ops, (uint32_t)n, &ticket)) {
+		store_mem_log_sync(m->disk.log, STORE_MEM_ALL);
+		while (store_mem_sync(m->disk.base, STORE_MEM_ALL))
+			;
+		n = page_removals(store, from, to, buf_of(keys, sizeof(keys)), ops, NULL);
+	}
+	m->busy = false;
 }
 
 void storage_crash(struct machine *m)

@@ -82,4 +82,7 @@ static inline bool storage_is_syncing(const struct storage *d)
  */
 void storage_crash(struct machine *m);
 
+/* Leave the disk of a stopped machine as a rebuild does when [@from, @to) was unreadable. */
+void storage_lose_range(struct machine *m, struct bytes from, struct bytes to);
+
 #endif

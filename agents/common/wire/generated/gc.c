@@ -79,12 +79,19 @@ static const struct wire_field gc_collect_fields[] = {
 		.count_max = 512,
 		.list = 0,
 	},
+	[7] = {
+		.name = "progress",
+		.kind = WIRE_K_BYTES,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_gc_collect, progress),
+		.has = offsetof(struct wire_gc_collect, has_progress),
+	},
 };
 
 const struct wire_set wire_gc_collect_set = {
 	.name = "gc-collect",
 	.fields = gc_collect_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_gc_collect),
 };

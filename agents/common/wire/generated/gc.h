@@ -40,6 +40,7 @@ const char *wire_gc_phase_name(uint64_t value);
 
 #define WIRE_GC_COLLECT_FROM_LEN_MAX	  1024
 #define WIRE_GC_COLLECT_RECORDS_COUNT_MAX 512
+#define WIRE_GC_COLLECT_PROGRESS_LEN_MAX  8192
 
 /**
  * struct wire_gc_collect - One phase of a round
@@ -51,6 +52,9 @@ const char *wire_gc_phase_name(uint64_t value);
  * @from: First key of the round (at most 1024 bytes)
  * @records: Keys and tombstone versions, in key order. Version 0 is a record without an
  *   item (at most 512 elements)
+ * @progress: What the sender knows of other nodes' stores, as peers in
+ *   ring-progress-record (at most 8192 bytes)
+ * @has_progress: is @progress there?
  */
 struct wire_gc_collect {
 	uint64_t grid;
@@ -60,6 +64,8 @@ struct wire_gc_collect {
 	uint64_t horizon;
 	struct bytes from;
 	struct wire_dht_seen_list records;
+	struct bytes progress;
+	bool has_progress;
 };
 
 extern const struct wire_set wire_gc_collect_set;
@@ -144,7 +150,7 @@ struct wire_gc_counted {
 extern const struct wire_set wire_gc_counted_set;
 
 /* A whole gc-collect message is never longer. */
-#define WIRE_GC_COLLECT_SIZE_MAX 545870
+#define WIRE_GC_COLLECT_SIZE_MAX 554068
 
 extern const struct wire_msg wire_gc_collect_msg;
 

@@ -28,6 +28,8 @@ const char *wire_ring_status_name(uint64_t value)
 		return "leased";
 	case WIRE_RING_STATUS_NO_LEASE:
 		return "no-lease";
+	case WIRE_RING_STATUS_LOST:
+		return "lost";
 	default:
 		return NULL;
 	}
@@ -466,14 +468,57 @@ static const struct wire_field ring_record_fields[] = {
 		.offset = offsetof(struct wire_ring_record, was),
 		.has = offsetof(struct wire_ring_record, has_was),
 	},
+	[11] = {
+		.name = "lost",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_ring_record, lost),
+		.has = WIRE_HAS_NONE,
+		.count_max = 64,
+		.list = 2,
+	},
+	[12] = {
+		.name = "rolled-back",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_record, rolled_back),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_record_set = {
 	.name = "ring-record",
 	.fields = ring_record_fields,
-	.n = 11,
+	.n = 13,
 	.required = 0x2bULL,
 	.size = sizeof(struct wire_ring_record),
+};
+
+static const struct wire_field ring_progress_record_fields[] = {
+	[0] = {
+		.name = "runs",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_ring_progress_record, runs),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "peers",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_ring_progress_record, peers),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ring_progress_record_set = {
+	.name = "ring-progress-record",
+	.fields = ring_progress_record_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_ring_progress_record),
 };
 
 static const struct wire_field ring_known_fields[] = {
@@ -1826,12 +1871,19 @@ static const struct wire_field ring_grant_fields[] = {
 		.count_max = 256,
 		.list = 1,
 	},
+	[7] = {
+		.name = "progress",
+		.kind = WIRE_K_BYTES,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_ring_grant, progress),
+		.has = offsetof(struct wire_ring_grant, has_progress),
+	},
 };
 
 const struct wire_set wire_ring_grant_set = {
 	.name = "ring-grant",
 	.fields = ring_grant_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_grant),
 };
@@ -2078,12 +2130,24 @@ static const struct wire_field ring_fetch_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch, takes_horizon),
 		.has = WIRE_HAS_NONE,
 	},
+	[5] = {
+		.name = "repair",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_fetch, repair),
+		.has = WIRE_HAS_NONE,
+	},
+	[6] = {
+		.name = "survey",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_fetch, survey),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_fetch_set = {
 	.name = "ring-fetch",
 	.fields = ring_fetch_fields,
-	.n = 5,
+	.n = 7,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ring_fetch),
 };
@@ -2151,12 +2215,19 @@ static const struct wire_field ring_fetch_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch_answer, busy),
 		.has = WIRE_HAS_NONE,
 	},
+	[8] = {
+		.name = "progress",
+		.kind = WIRE_K_BYTES,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_ring_fetch_answer, progress),
+		.has = offsetof(struct wire_ring_fetch_answer, has_progress),
+	},
 };
 
 const struct wire_set wire_ring_fetch_answer_set = {
 	.name = "ring-fetch-answer",
 	.fields = ring_fetch_answer_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_fetch_answer),
 };

@@ -34,6 +34,7 @@
  *   arc.
  * @WIRE_RING_STATUS_NO_LEASE: The node has no lease for its own arc, or is not a full
  *   replica yet.
+ * @WIRE_RING_STATUS_LOST: The node has lost its records of these keys.
  */
 enum wire_ring_status {
 	WIRE_RING_STATUS_OK = 0,
@@ -46,6 +47,7 @@ enum wire_ring_status {
 	WIRE_RING_STATUS_PASSED = 7,
 	WIRE_RING_STATUS_LEASED = 8,
 	WIRE_RING_STATUS_NO_LEASE = 9,
+	WIRE_RING_STATUS_LOST = 10,
 };
 
 /**
@@ -157,6 +159,39 @@ struct wire_ring_arc {
 };
 
 extern const struct wire_set wire_ring_arc_set;
+
+/**
+ * struct wire_ring_arc_list - list of struct wire_ring_arc
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_ring_arc_list {
+	const struct wire_ring_arc *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_ring_arc_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_ring_arc_list_next(const struct wire_ring_arc_list *l, size_t *pos,
+					   struct wire_ring_arc *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
 
 #define WIRE_RING_MEMBER_MACHINE_LEN_MAX 63
 #define WIRE_RING_MEMBER_RACK_LEN_MAX	 63
@@ -375,6 +410,7 @@ extern const struct wire_set wire_ring_taken_set;
 #define WIRE_RING_RECORD_GRID_NAME_LEN_MAX 63
 #define WIRE_RING_RECORD_GRANTED_COUNT_MAX 16
 #define WIRE_RING_RECORD_MAP_COUNT_MAX	   256
+#define WIRE_RING_RECORD_LOST_COUNT_MAX	   64
 
 /**
  * struct wire_ring_record - Stored - the hard state of a ring node
@@ -391,6 +427,8 @@ extern const struct wire_set wire_ring_taken_set;
  * @map: Epochs of the other classes, as far as the arc reaches (at most 256 elements)
  * @was: A part of the arc that had a lower epoch before its neighbour handed over the
  *   rest, until its owner holds a lease with the new one
+ * @lost: Key ranges whose records the node has lost (at most 64 elements)
+ * @rolled_back: This record is older than one that the node has acted on
  * @has_grid_name: is @grid_name there?
  * @has_arc: is @arc there?
  * @has_taken: is @taken there?
@@ -408,6 +446,8 @@ struct wire_ring_record {
 	struct wire_ring_granted_list granted;
 	struct wire_ring_epoch_list map;
 	struct wire_ring_arc was;
+	struct wire_ring_arc_list lost;
+	bool rolled_back;
 	bool has_grid_name;
 	bool has_arc;
 	bool has_taken;
@@ -415,6 +455,23 @@ struct wire_ring_record {
 };
 
 extern const struct wire_set wire_ring_record_set;
+
+#define WIRE_RING_PROGRESS_RECORD_RUNS_LEN_MAX	512
+#define WIRE_RING_PROGRESS_RECORD_PEERS_LEN_MAX 8192
+
+/**
+ * struct wire_ring_progress_record - Stored - the history of the node's store, and the
+ *   latest known states of other nodes' stores
+ * @runs: For each start of the node, its run and first position, 8 bytes each (at most
+ *   512 bytes)
+ * @peers: For each other node, its identity, run and position (at most 8192 bytes)
+ */
+struct wire_ring_progress_record {
+	struct bytes runs;
+	struct bytes peers;
+};
+
+extern const struct wire_set wire_ring_progress_record_set;
 
 #define WIRE_RING_KNOWN_NODES_COUNT_MAX 1024
 
@@ -1153,8 +1210,9 @@ struct wire_ring_commit {
 
 extern const struct wire_set wire_ring_commit_set;
 
-#define WIRE_RING_GRANT_SUCC_COUNT_MAX 8
-#define WIRE_RING_GRANT_MAP_COUNT_MAX  256
+#define WIRE_RING_GRANT_SUCC_COUNT_MAX	 8
+#define WIRE_RING_GRANT_MAP_COUNT_MAX	 256
+#define WIRE_RING_GRANT_PROGRESS_LEN_MAX 8192
 
 /**
  * struct wire_ring_grant - The source's reply to a commit
@@ -1167,7 +1225,10 @@ extern const struct wire_set wire_ring_commit_set;
  * @succ: Successors of the sender, nearest first (at most 8 elements)
  * @map: Epochs of the other classes, as the giver knew them when it gave (at most 256
  *   elements)
+ * @progress: What the sender knows of other nodes' stores, as peers in
+ *   ring-progress-record (at most 8192 bytes)
  * @has_self: is @self there?
+ * @has_progress: is @progress there?
  */
 struct wire_ring_grant {
 	uint64_t query_id;
@@ -1177,7 +1238,9 @@ struct wire_ring_grant {
 	struct wire_ring_peer self;
 	struct wire_ring_peer_list succ;
 	struct wire_ring_epoch_list map;
+	struct bytes progress;
 	bool has_self;
+	bool has_progress;
 };
 
 extern const struct wire_set wire_ring_grant_set;
@@ -1289,6 +1352,8 @@ extern const struct wire_set wire_ring_renew_answer_set;
  * @arc: What is taken over, with its new epoch
  * @from: First key wanted (at most 1024 bytes)
  * @takes_horizon: The sender understands the collection horizon
+ * @repair: The sender owns these keys and has lost their records
+ * @survey: With repair - send no items, only the status and how far it holds
  */
 struct wire_ring_fetch {
 	uint64_t grid;
@@ -1296,14 +1361,17 @@ struct wire_ring_fetch {
 	struct wire_ring_arc arc;
 	struct bytes from;
 	bool takes_horizon;
+	bool repair;
+	bool survey;
 };
 
 extern const struct wire_set wire_ring_fetch_set;
 
-#define WIRE_RING_FETCH_ANSWER_EPOCHS_LEN_MAX  56
-#define WIRE_RING_FETCH_ANSWER_ITEMS_COUNT_MAX 1024
-#define WIRE_RING_FETCH_ANSWER_NEXT_LEN_MAX    1024
-#define WIRE_RING_FETCH_ANSWER_HORIZON_LEN_MAX 256
+#define WIRE_RING_FETCH_ANSWER_EPOCHS_LEN_MAX	56
+#define WIRE_RING_FETCH_ANSWER_ITEMS_COUNT_MAX	1024
+#define WIRE_RING_FETCH_ANSWER_NEXT_LEN_MAX	1024
+#define WIRE_RING_FETCH_ANSWER_HORIZON_LEN_MAX	256
+#define WIRE_RING_FETCH_ANSWER_PROGRESS_LEN_MAX 8192
 
 /**
  * struct wire_ring_fetch_answer - Answer to ring-fetch
@@ -1318,9 +1386,12 @@ extern const struct wire_set wire_ring_fetch_set;
  *   most 1024 bytes)
  * @horizon: The sender's collection horizon (at most 256 bytes)
  * @busy: Clients are using the sender; pause before the next request
+ * @progress: What the sender knows of other nodes' stores, as peers in
+ *   ring-progress-record (at most 8192 bytes)
  * @has_epochs: is @epochs there?
  * @has_next: is @next there?
  * @has_horizon: is @horizon there?
+ * @has_progress: is @progress there?
  */
 struct wire_ring_fetch_answer {
 	uint64_t grid;
@@ -1331,9 +1402,11 @@ struct wire_ring_fetch_answer {
 	struct bytes next;
 	struct bytes horizon;
 	bool busy;
+	struct bytes progress;
 	bool has_epochs;
 	bool has_next;
 	bool has_horizon;
+	bool has_progress;
 };
 
 extern const struct wire_set wire_ring_fetch_answer_set;
@@ -1941,7 +2014,7 @@ static inline int wire_ring_commit_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-grant message is never longer. */
-#define WIRE_RING_GRANT_SIZE_MAX 280450
+#define WIRE_RING_GRANT_SIZE_MAX 288648
 
 extern const struct wire_msg wire_ring_grant_msg;
 
@@ -2157,7 +2230,7 @@ static inline int wire_ring_renew_answer_body_decode(const struct wire_header *h
 }
 
 /* A whole ring-fetch message is never longer. */
-#define WIRE_RING_FETCH_SIZE_MAX 3167
+#define WIRE_RING_FETCH_SIZE_MAX 3179
 
 extern const struct wire_msg wire_ring_fetch_msg;
 

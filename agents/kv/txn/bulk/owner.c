@@ -162,7 +162,8 @@ static bool entry_vote(struct txns *t, const struct wire_txn_ask *q, struct chan
 	struct bytes value;
 
 	c->anchored = txn_scope_anchored(q->key, q->scope);
-	if (txn_owner_judge(t, q, r, a) != WIRE_TXN_STATE_PREPARED || a->given_up ||
+	if (ring_locks_lost(t->ring, q->key) ||
+	    txn_owner_judge(t, q, r, a) != WIRE_TXN_STATE_PREPARED || a->given_up ||
 	    !txn_delta_apply(t, q, r->item.value, &value) || value.len > BULK_VALUE_MAX ||
 	    !txn_owner_vote(t, q, NULL, value, c->anchored))
 		return false;

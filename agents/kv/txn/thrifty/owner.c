@@ -46,7 +46,7 @@ static bool vote_blocked(struct txns *t, const struct wire_txn_ask *q,
 		if (other != v && dht_vote_holds(other->state) && !precedes(other, v))
 			return !MUTANT(txn_thrifty_ignores_lock);
 	}
-	return txn_held_conflict(t, q) ||
+	return txn_held_conflict(t, q) || ring_locks_lost(t->ring, q->key) ||
 	       (MUTANT(txn_thrifty_waits_for_pin) && dht_pins_fence(t->dht, q->counter));
 }
 

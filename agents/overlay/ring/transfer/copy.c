@@ -289,6 +289,7 @@ static void copy_granted(struct ring *ring, const struct wire_ring_grant *a)
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
+	ring_progress_import(&ring->link->progress, a->progress);
 	copy_add(ring, a);
 	if (ring_save_start(ring, &ring->join.save, copy_owned)) {
 		*h = old;

@@ -19,6 +19,10 @@ static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
 		to = cut;
 		open = false;
 	}
+	a->has_next = !open;
+	a->next = to;
+	if (q->survey)
+		return;
 	if (page_fill(p, ring->store, ring->hard.arc.class, q->from, to, open, PAGE_TRANSFER_ITEMS,
 		      ring->cfg.chunk_max)) {
 		/* No page is not the last page. This node is needed now: it serves what it can read. */
@@ -32,9 +36,21 @@ static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
 						    .record = p->item[i].record };
 	a->items.n = p->n;
 	a->busy = p->more && ring_busy(ring);
-	a->has_next = p->more || !open;
+	a->has_next |= p->more;
 	a->next = p->more ? ring_key_bytes(&p->next) : to;
 	ring->count.items_sent += p->n;
+}
+
+/*
+ * A repair replaces no owner, so no promise can be in its way. It needs no lease either: its
+ * sources agree on the epochs, and one of them or the requester takes part in any takeover.
+ */
+static bool source_entitled(const struct ring *ring, const struct env_peer *from, bool repair,
+			    const struct ring_arc *arc, const struct ring_arc *part)
+{
+	if (repair)
+		return !ring->hard.has_was;
+	return ring_leased_range(ring, part) && ring_noted_for(ring, &from->id, arc, part);
 }
 
 /* May this node hand out copies for that epoch? */
@@ -53,11 +69,14 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 	if (arc.class == h->arc.class || !ring_arc_has(&h->arc, q->from) ||
 	    !ring_arc_cut(&arc, &h->arc, part))
 		return WIRE_RING_STATUS_NO_CLASS;
+	if (ring_lost_has(&ring->repair.status.lost, q->from) && !MUTANT(repair_loss_copied))
+		return WIRE_RING_STATUS_LOST;
+	if (q->survey)
+		return WIRE_RING_STATUS_OK;
 	known = ring_map_get(&ring->map, arc.class, q->from);
 	if (known != arc.epoch)
 		return WIRE_RING_STATUS_PASSED;
-	if (ring->claim.phase == CLAIM_SAVE || !ring_leased_range(ring, part) ||
-	    !ring_noted_for(ring, &from->id, &arc, part))
+	if (ring->claim.phase == CLAIM_SAVE || !source_entitled(ring, from, q->repair, &arc, part))
 		return WIRE_RING_STATUS_NO_LEASE;
 	/* A restart must not forget what this node knows when it hands out the copy. */
 	if (ring->map_synced != ring->map_ver && !MUTANT(ring_epoch_unsynced))
@@ -76,7 +95,7 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 {
 	struct wire_ring_fetch_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
 	struct wire_ring_item items[PAGE_ITEMS_MAX];
-	uint8_t mem[RING_EPOCHS_LEN], horizon[RING_HORIZON_LEN];
+	uint8_t mem[RING_EPOCHS_LEN], horizon[RING_HORIZON_LEN], progress[PROGRESS_LIST_MAX];
 	struct ring_epochs epochs;
 	struct ring_arc part;
 
@@ -89,7 +108,16 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 		a.epochs = ring_epochs_put(&epochs, mem);
 		a.has_horizon = true;
 		a.horizon = ring_horizon_wire(ring, horizon);
+		a.has_progress = !q->repair && bytes_eq(q->from, q->arc.start);
+		if (a.has_progress)
+			a.progress = ring_progress_export(&ring->link->progress, progress);
 		fetch_fill(ring, q, &part, items, &a);
+	} else if (a.status == WIRE_RING_STATUS_LOST) {
+		const struct ring_arc *lost = ring_lost_from(&ring->repair.status.lost, q->from);
+
+		ring_arc_cut(&ring->hard.arc, lost, &part);
+		a.has_next = !part.open;
+		a.next = ring_key_bytes(&part.end);
 	}
 	ring_link_send(ring->link, &wire_ring_fetch_answer_msg, &a, from, true);
 }
@@ -106,6 +134,9 @@ static bool page_agrees(struct ring *ring, uint8_t source, const struct ring_arc
 	if (e.n != ring->hard.replicas)
 		return false;
 	for (uint8_t c = 0; c < e.n; c++) {
+		/* The source has checked the epoch of an owner, whose own map does not have it. */
+		if (ring->repair.phase == REPAIR_COPY && c == part->class)
+			continue;
 		if (ring_map_note(&ring->map, c, part, e.v[c]) > 0)
 			ring_map_changed(ring);
 		most = ring_map_range(&ring->map, c, part, &least);
@@ -139,7 +170,7 @@ static int item_merge(const struct ring_pass *p, const struct wire_ring_item *it
 	struct ring_copy copy = { .class = p->class, .attempt = ring->claim.attempt };
 	struct buf have = buf_of(ring->merge_mem, PAGE_RECORD_MAX), out;
 	uint8_t mem[PAGE_KEY_MAX], *key;
-	struct bytes at = page_key(ring->claim.arc.class, item->key, mem);
+	struct bytes at = page_key(p->cover->arc.class, item->key, mem);
 	size_t room = values->cap - values->len;
 	int err = store_get(ring->store, at, &have);
 
@@ -231,6 +262,8 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 		ring_pass_end(p, false);
 		return;
 	}
+	if (a->has_progress)
+		ring_progress_import(&ring->link->progress, a->progress);
 	p->yield = a->busy ? ring_yield_percent(&a->items) : 0;
 	p->next_open = !a->has_next;
 	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));

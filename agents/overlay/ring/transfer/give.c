@@ -120,7 +120,8 @@ static enum wire_ring_status give_begin(struct ring *ring, const struct env_peer
 	}
 	/* Who wants to leave takes joiners, too: it may need one to leave to. */
 	if (g->active || ring->hard.granted_n == RING_GRANTED_MAX ||
-	    ring->claim.phase != CLAIM_NONE || ring->take != TAKE_NONE || ring->hard.has_was) {
+	    ring->claim.phase != CLAIM_NONE || ring->take != TAKE_NONE || ring->hard.has_was ||
+	    (ring->repair.status.lost.n && !MUTANT(repair_loss_transferred))) {
 		ring->count.transfers_refused++;
 		return WIRE_RING_STATUS_BUSY;
 	}
@@ -205,6 +206,7 @@ static void give_answer(struct ring *ring, const struct env_peer *to, uint64_t q
 {
 	struct wire_ring_epoch map[RING_SEGS_MAX];
 	struct wire_ring_peer succ[RING_SUCC_MAX];
+	uint8_t progress[PROGRESS_LIST_MAX];
 	struct wire_ring_grant a = {
 		.query_id = query_id,
 		.transfer = transfer,
@@ -212,6 +214,8 @@ static void give_answer(struct ring *ring, const struct env_peer *to, uint64_t q
 		.complete = ring->hard.complete,
 		.succ = { .v = succ, .n = ring_succ_wire(ring, succ) },
 		.map = { .v = map },
+		.progress = ring_progress_export(&ring->link->progress, progress),
+		.has_progress = !MUTANT(progress_not_passed_on),
 	};
 	struct ring_peer self;
 

@@ -103,6 +103,8 @@ static void pass_fetch(struct ring_pass *p)
 		.arc = ring_arc_wire(&c->arc),
 		.from = ring_key_bytes(&p->at),
 		.takes_horizon = true,
+		.repair = c->ring->repair.phase != REPAIR_IDLE,
+		.survey = c->ring->repair.phase == REPAIR_SURVEY,
 	};
 
 	xassert(c->what == COVER_FETCH);
@@ -228,6 +230,8 @@ static void pass_ended(struct ring_call *call, const struct env_peer *from, cons
 	if (!answer || !xos_id_eq(&from->id, &p->peer.id)) {
 		ring_lease_drop(p->cover->ring, p->class, &p->peer.id);
 		pass_again(p);
+	} else if (p->cover == &p->cover->ring->repair.cover) {
+		ring_repair_fetched(p, answer);
 	} else if (p->cover->what == COVER_FETCH) {
 		ring_fetched(p, answer);
 	} else {

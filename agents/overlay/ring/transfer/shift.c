@@ -118,7 +118,8 @@ bool ring_shift_free(const struct ring *ring)
 	xassert(ring->state == RING_OWNER);
 	return h->complete && !h->has_taken && !h->has_was && h->granted_n < RING_GRANTED_MAX &&
 	       ring->take == TAKE_NONE && !ring->give.active && !ring->give.save.busy &&
-	       ring->claim.phase == CLAIM_NONE && !ring->claim.save.busy && ring_leased(ring);
+	       ring->claim.phase == CLAIM_NONE && !ring->claim.save.busy && ring_leased(ring) &&
+	       !ring->repair.status.lost.n;
 }
 
 /* Offer @arc, all of the node's or one end of it. */

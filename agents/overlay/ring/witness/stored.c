@@ -93,7 +93,8 @@ void witness_save(struct witness *w)
 
 	w->advance |= writes != w->writes && !MUTANT(witness_writes_not_counted);
 	w->writes = writes;
-	if (w->saving || !(w->dirty || w->advance) || w->ring->state == RING_FAILED)
+	if (w->saving || !(w->dirty || w->advance) || w->ring->state == RING_FAILED ||
+	    w->rollback == ROLLBACK_FOUND)
 		return;
 	w->saving_generation = w->self.generation + w->advance;
 	record_encode(w, w->saving_generation, &b);

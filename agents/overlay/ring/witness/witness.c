@@ -40,6 +40,9 @@ void witness_start_ring(struct witness *w)
 	w->phase = WITNESS_RUNNING;
 	if (ring_start(w->ring))
 		ring_fail(w->ring, "the store cannot be read or written");
+	if (w->rollback == ROLLBACK_NONE)
+		ring_progress_begin(&w->ring->link->progress, false);
+	witness_rollback_record(w);
 	if (founds)
 		w->founded = w->ring->hard.grid;
 	witness_clock_judge(w);
@@ -51,6 +54,8 @@ void witness_start_ring(struct witness *w)
 static void start_if_admitted(struct witness *w)
 {
 	if (w->phase != WITNESS_CHECKING || !witness_admitted(w))
+		return;
+	if (w->rollback == ROLLBACK_FOUND && witness_rollback_refused(w))
 		return;
 	if (witness_would_found(w) && env_now(w->env) - w->started_ns < w->cfg.listen_ns &&
 	    !MUTANT(witness_founds_at_once))
@@ -70,14 +75,21 @@ static bool is_urgent(const struct witness *w)
 	return w->phase == WITNESS_CHECKING || w->stepped_ns;
 }
 
+static bool is_copy(const struct witness *w)
+{
+	return w->phase > WITNESS_RUNNING && w->phase != WITNESS_SUPERSEDED;
+}
+
 static void tick(void *ctx)
 {
 	struct witness *w = ctx;
 	struct ring *ring = w->ring;
 
-	if (w->phase == WITNESS_STALE || w->phase == WITNESS_DUPLICATE)
+	if (is_copy(w))
 		return;
 	env_timer_set(w->env, &w->timer, WITNESS_TICK_NS);
+	witness_rollback_record(w);
+	ring_progress_save(&ring->link->progress);
 	witness_clock_poll(w);
 	if (w->round_open)
 		round_close(w);
@@ -114,6 +126,12 @@ struct witness *witness_init(struct arena *arena, struct ring *ring,
 	ring_clock_init(&w->clock, w->env);
 	ring->clock = &w->clock;
 	witness_load(w);
+	ring_progress_load(&ring->link->progress, w->env, zones_base(ring->store));
+	if (cfg->accept_copy && !MUTANT(witness_accepted_copy_counts))
+		witness_rollback_begin(w);
+	/* No majority can do without this node. */
+	if (cfg->accept_copy && ring->hard.replicas < 3)
+		ring_repair_accept_loss(ring);
 	return w;
 }
 
@@ -174,10 +192,12 @@ static void verdict_recv(struct witness *w, const struct wire_ring_describe_answ
 
 	if (a->has_verdict && a->has_original && a->verdict >= WIRE_RING_VERDICT_STALE) {
 		witness_place_get(&original, &a->original);
-		witness_stop(w,
-			     a->verdict == WIRE_RING_VERDICT_STALE ? WITNESS_STALE :
-								     WITNESS_DUPLICATE,
-			     &original);
+		if (a->verdict != WIRE_RING_VERDICT_STALE)
+			witness_stop(w, WITNESS_DUPLICATE, &original);
+		else if (!xos_addr_eq(&original.addr, &w->self.place.addr))
+			witness_stop(w, WITNESS_STALE, &original);
+		else if (w->rollback == ROLLBACK_NONE)
+			witness_rolled_back(w);
 	}
 	if (a->has_report)
 		superseded_heard(w, &a->report);
@@ -252,8 +272,7 @@ static bool report_recv(struct witness *w, const struct env_peer *from, enum env
 bool witness_recv(struct witness *w, const struct env_peer *from, enum env_channel channel,
 		  const struct wire_header *h)
 {
-	if (w->phase == WITNESS_STALE || w->phase == WITNESS_DUPLICATE ||
-	    report_recv(w, from, channel, h))
+	if (is_copy(w) || report_recv(w, from, channel, h))
 		return true;
 	if (w->phase == WITNESS_CHECKING && witness_would_found(w))
 		witness_inquire(w, &from->addr);

@@ -26,6 +26,7 @@ struct witness;
  * @WITNESS_RUNNING: the ring has been started
  * @WITNESS_STALE: stopped: its data directory is older than one that a witness has seen
  * @WITNESS_DUPLICATE: stopped: a node with its identity runs elsewhere
+ * @WITNESS_ROLLED_BACK: stopped: it has served with outdated data; see &witness_config.accept_copy
  * @WITNESS_SUPERSEDED: stopped: its grid was founded in place of an earlier one that still serves
  */
 enum witness_phase {
@@ -33,6 +34,7 @@ enum witness_phase {
 	WITNESS_RUNNING,
 	WITNESS_STALE,
 	WITNESS_DUPLICATE,
+	WITNESS_ROLLED_BACK,
 	WITNESS_SUPERSEDED,
 };
 
@@ -49,7 +51,7 @@ struct witness_place {
 /**
  * struct witness_config - parameters
  * @listen_ns: how long a founder listens for an existing grid before it founds one
- * @accept_copy: the operator has declared the data directory to be the valid one
+ * @accept_copy: the data directory is outdated, but no other node has this identity
  * @started: called after the ring has been started
  * @writes: returns a number that changes whenever the node writes for a client
  * @ctx: argument of both
@@ -69,6 +71,7 @@ struct witness_config {
  * @malformed: Reports and responses that were invalid or did not arrive on a stream.
  * @evicted: Records of other nodes evicted because the table was full.
  * @copies_refused: Starts of a copied data directory that this node refused.
+ * @rollbacks: Times that this node found its own data directory outdated.
  * @foreign: Responses from a different grid of the same name.
  * @clock_steps: Steps of this machine's wall clock.
  */
@@ -78,6 +81,7 @@ struct witness_counters {
 	uint64_t malformed;
 	uint64_t evicted;
 	uint64_t copies_refused;
+	uint64_t rollbacks;
 	uint64_t foreign;
 	uint64_t clock_steps;
 };
@@ -147,6 +151,10 @@ struct witness *witness_init(struct arena *arena, struct ring *ring,
  * A node that knows no other node starts the ring during this call.
  */
 void witness_start(struct witness *w);
+
+/* Check and remove the stamp of a message (progress.h). It comes before witness_recv(). */
+void witness_stamp_check(struct witness *w, const struct env_peer *from, enum env_channel channel,
+			 struct wire_header *h);
 
 /**
  * witness_recv() - offer a message before the ring sees it

@@ -104,6 +104,7 @@ struct witness {
 	bool dirty;
 	bool advance;
 	uint64_t writes;
+	enum { ROLLBACK_NONE, ROLLBACK_FOUND, ROLLBACK_RECORDED } rollback;
 
 	struct witness_peer peer[WITNESS_PEERS];
 	bool replaced;
@@ -165,6 +166,12 @@ void witness_original_answered(struct witness *w, const struct env_peer *from, u
 void witness_copy_seen(struct witness *w, const struct witness_place *copy,
 		       const struct witness_place *original);
 bool witness_admitted(const struct witness *w);
+
+/* rollback.c */
+void witness_rolled_back(struct witness *w);
+bool witness_rollback_refused(struct witness *w);
+void witness_rollback_begin(struct witness *w);
+void witness_rollback_record(struct witness *w);
 
 /* founding.c */
 bool witness_would_found(const struct witness *w);

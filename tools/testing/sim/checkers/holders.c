@@ -97,6 +97,8 @@ void check_holders(struct machine *m)
 		now.leased);
 	if (now.state == RING_FAILED && !m->doomed && !m->disk.rot && s->operator.clone != m)
 		sim_fail(s, "holders", "n%02u gave up although its disk is well", m->index);
+	if (witness_counters(node_witness(m->node))->rollbacks && s->operator.clone != m)
+		sim_fail(s, "holders", "n%02u takes a restart for a rollback", m->index);
 	for (uint32_t i = 0; i < s->plan.nodes && now.state == RING_OWNER; i++) {
 		if (i != m->index && s->machines[i].node)
 			check_pair(m, &s->machines[i]);

@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Repair of lost ranges. The node raises its epoch, so that no quorum forms with the replies that
+ * it sent before the loss. Then it takes one range after another through three phases: it finds
+ * out how far enough sources have the range, deletes what is left of that part, and copies it.
+ */
+#include <overlay/ring/ring_priv.h>
+
+#include <common/store/repair/gap.h>
+
+static void range_next(struct ring *ring);
+
+static uint32_t other_classes(const struct ring *ring)
+{
+	return ((1U << ring->hard.replicas) - 1) & ~(1U << ring->hard.arc.class);
+}
+
+static uint32_t sources_needed(const struct ring *ring)
+{
+	return ring->repair.accepted || MUTANT(repair_from_minority) ? 1 :
+								       ring->hard.replicas / 2U + 1;
+}
+
+/* The next round of ring maintenance starts again with the first range. */
+static void round_end(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	ring_cover_stop(&r->cover);
+	if (r->phase != REPAIR_IDLE)
+		ring_cover_stop(&ring->claim.keep);
+	r->phase = REPAIR_IDLE;
+}
+
+/* The node has no lost ranges any more, or no arc. */
+void ring_repair_reset(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	round_end(ring);
+	ring->misc_dirty |= r->status.lost.n || r->status.rolled_back;
+	r->status.lost.n = 0;
+	r->status.rolled_back = false;
+	r->status.waiting = false;
+	r->fenced = false;
+	r->accepted = false;
+}
+
+void ring_repair_accept_loss(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	if (!r->status.lost.n || r->accepted)
+		return;
+	round_end(ring);
+	r->accepted = true;
+	r->status.rolled_back = false;
+}
+
+/* Return: false, and end the round, if the arc has changed since the range was chosen. */
+static bool round_valid(struct ring *ring)
+{
+	if (ring->state == RING_OWNER && ring->repair.changes == ring->changes)
+		return true;
+	round_end(ring);
+	return false;
+}
+
+/* Continue after r->range. */
+static void range_leave(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	r->cursor = r->range.end;
+	if (r->range.open)
+		round_end(ring);
+	else
+		range_next(ring);
+}
+
+static void range_repaired(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	ring_lost_remove(&r->status.lost, &r->range);
+	r->status.repaired++;
+	r->status.waiting = false;
+	ring->items = ring_arc_count(ring);
+	ring->changes++;
+	ring->misc_dirty = true;
+	if (!r->status.lost.n)
+		ring_repair_reset(ring);
+	ring_save_misc(ring);
+	range_leave(ring);
+}
+
+/* --- copying ----------------------------------------------------------------------- */
+
+static void copy_start(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	r->phase = REPAIR_COPY;
+	r->map_ver = ring->map_ver;
+	/* Pages are merged as for the takeover of another node's keys. */
+	ring->claim.attempt = env_random(ring->env) | 1;
+	ring->claim.own = false;
+	ring->claim.parting = false;
+	ring_cover_start(&r->cover, COVER_FETCH, &r->range, r->sources);
+}
+
+static void copy_done(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	uint32_t copies = 0;
+
+	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++)
+		copies += r->cover.pass[c].ok;
+	if (copies >= (r->accepted ? ring_bits(r->sources) : sources_needed(ring)) &&
+	    r->map_ver == ring->map_ver)
+		range_repaired(ring);
+	else
+		range_leave(ring);
+}
+
+/* --- deleting ---------------------------------------------------------------------- */
+
+/* Delete a batch of the rows in [@from, @to). Return: their number, or a negative errno. */
+static int rows_delete(struct ring *ring, struct bytes from, struct bytes to)
+{
+	struct ring_repair *r = &ring->repair;
+	int n = page_removals(ring->store, from, to, buf_of(ring->page.mem, PAGE_ROOM), ring->ops,
+			      NULL);
+
+	if (n > 0)
+		n = store_submit(ring->store, ring->ops, (uint32_t)n, &r->ticket) ?: n;
+	r->deleting = n > 0;
+	return n;
+}
+
+/* A merge would keep outdated values of keys that the sources have deleted and collected. */
+static void delete_step(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	const uint8_t class_end[] = { PAGE_PREFIX, (uint8_t)(r->range.class + 1) };
+	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
+	struct bytes last, end = bytes_of(class_end, sizeof(class_end));
+	int n = 0;
+
+	if (!r->range.open)
+		end = page_key(r->range.class, ring_key_bytes(&r->range.end), to);
+	if (!MUTANT(repair_keeps_records))
+		n = rows_delete(ring, page_key(r->range.class, ring_key_bytes(&r->cursor), from),
+				end);
+	if (n < 0) {
+		round_end(ring);
+	} else if (!n) {
+		copy_start(ring);
+	} else {
+		last = ring->ops[n - 1].key;
+		ring_key_set(&r->cursor, bytes_of(last.data + 2, last.len - 2));
+	}
+}
+
+static void rows_deleted(void *ctx, int status)
+{
+	struct ring *ring = ctx;
+
+	ring->repair.deleting = false;
+	if (status)
+		ring_fail(ring, "a removal could not be stored");
+	else if (ring->repair.phase == REPAIR_DELETE && round_valid(ring))
+		delete_step(ring);
+}
+
+/* --- surveying --------------------------------------------------------------------- */
+
+static void end_lower(struct ring_arc *range, struct bytes end)
+{
+	if (!ring_arc_has(range, end) || bytes_eq(end, ring_key_bytes(&range->start)))
+		return;
+	range->open = false;
+	ring_key_set(&range->end, end);
+}
+
+/* A response to a survey. The range ends at the first key where any source changes its answer. */
+static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
+{
+	struct ring_repair *r = &p->cover->ring->repair;
+	bool first = bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&r->range.start));
+
+	if (a->status == WIRE_RING_STATUS_OK &&
+	    (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
+		r->sources |= 1U << p->class;
+		ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
+		ring_pass_on(p, !a->has_next, &p->next);
+		return;
+	}
+	if (first && a->status == WIRE_RING_STATUS_LOST) {
+		r->lacking = true;
+		if (a->has_next)
+			end_lower(&r->range, a->next);
+	} else if (first) {
+		r->undecided = true;
+	}
+	ring_pass_end(p, false);
+}
+
+/* The arc and the epochs of a node that was rolled back are outdated, so it starts as a new one. */
+static void rollback_surveyed(struct ring *ring)
+{
+	if (!ring->repair.range.open &&
+	    ring_arc_has(&ring->hard.arc, ring_key_bytes(&ring->repair.range.end))) {
+		range_leave(ring);
+		return;
+	}
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"the other replicas have all keys of this node; discarding its outdated data and joining again");
+	ring->hard.custody = 0;
+	ring_rejoin(ring);
+}
+
+static void survey_done(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	bool enough = ring_bits(r->sources) >= sources_needed(ring) &&
+		      !(r->accepted && r->undecided);
+
+	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+		if (r->sources >> c & 1 && !r->cover.pass[c].ok)
+			end_lower(&r->range, ring_key_bytes(&r->cover.pass[c].at));
+	}
+	r->status.waiting = !enough;
+	if (r->status.rolled_back && enough) {
+		rollback_surveyed(ring);
+	} else if (r->status.rolled_back) {
+		round_end(ring);
+	} else if (enough) {
+		r->phase = REPAIR_DELETE;
+		r->cursor = r->range.start;
+		delete_step(ring);
+	} else if (r->accepted && r->lacking && !r->undecided) {
+		/* No reachable replica has more than this one. */
+		range_repaired(ring);
+	} else {
+		range_leave(ring);
+	}
+}
+
+/* Sources of releases before 0.3.0 supply copies only to the holder of a takeover lease. */
+static void old_sources_prepare(struct ring *ring)
+{
+	if (ring->hard.replicas >= 3 && !ring->claim.keep.running)
+		ring_cover_start(&ring->claim.keep, COVER_CLAIM, &ring->repair.range,
+				 other_classes(ring));
+}
+
+static void range_next(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	const struct ring_arc *lost = ring_lost_from(&r->status.lost, ring_key_bytes(&r->cursor));
+
+	if (!lost || ring->state != RING_OWNER || !ring_arc_cut(&ring->hard.arc, lost, &r->range)) {
+		round_end(ring);
+		return;
+	}
+	if (ring_arc_has(&r->range, ring_key_bytes(&r->cursor)))
+		r->range.start = r->cursor;
+	r->phase = REPAIR_SURVEY;
+	r->changes = ring->changes;
+	r->sources = 0;
+	r->lacking = false;
+	r->undecided = false;
+	old_sources_prepare(ring);
+	ring_cover_start(&r->cover, COVER_FETCH, &r->range, other_classes(ring));
+}
+
+/* --- rounds ------------------------------------------------------------------------ */
+
+void ring_repair_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
+{
+	struct ring *ring = p->cover->ring;
+
+	if (!round_valid(ring))
+		return;
+	if (ring->repair.phase == REPAIR_SURVEY)
+		surveyed(p, a);
+	else
+		ring_fetched(p, a);
+}
+
+static void cover_done(struct ring *ring)
+{
+	if (!round_valid(ring))
+		return;
+	if (ring->repair.phase == REPAIR_SURVEY)
+		survey_done(ring);
+	else
+		copy_done(ring);
+}
+
+/* The new epoch is below that of any takeover, so it can override none. Renewals spread it. */
+static void fence(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	uint64_t step = ring->hard.replicas >= 3 && !MUTANT(repair_keeps_epoch);
+
+	ring->hard.arc.epoch += step;
+	r->fenced = !ring_save_start(ring, &ring->claim.save, NULL);
+	if (!r->fenced) {
+		ring->hard.arc.epoch -= step;
+		return;
+	}
+	ring->changes++;
+	ring_renew_soon(ring);
+}
+
+/* Neither the arc nor its epoch is about to change. */
+static bool arc_stable(const struct ring *ring)
+{
+	return !ring->hard.has_taken && !ring->hard.has_was && ring->take == TAKE_NONE &&
+	       !ring->give.active;
+}
+
+static void round_start(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	if (!r->status.rolled_back) {
+		if (!arc_stable(ring))
+			return;
+		ring_lost_clip(&r->status.lost, &ring->hard.arc);
+		/* An incomplete grid has no keys, and a single replica has no sources. */
+		if (!r->status.lost.n ||
+		    (r->accepted && (!ring->hard.complete || ring->hard.replicas == 1))) {
+			ring->misc_dirty = true;
+			ring_repair_reset(ring);
+			return;
+		}
+		if (!r->fenced) {
+			fence(ring);
+			return;
+		}
+	}
+	r->cursor = ring->hard.arc.start;
+	range_next(ring);
+}
+
+/* In each round of ring maintenance, after the hard state has been submitted. */
+void ring_repair_tick(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+
+	if (r->phase != REPAIR_IDLE) {
+		if (round_valid(ring))
+			old_sources_prepare(ring);
+		return;
+	}
+	if (r->gaps && !r->deleting && !ring->misc_dirty)
+		r->gaps = rows_delete(ring, STORE_GAPS_FROM, STORE_GAPS_TO) != 0;
+	if (!ring->hard.has_arc && !ring->hard.has_taken)
+		ring_repair_reset(ring);
+	if (r->status.lost.n && ring->state == RING_OWNER && !r->gaps && !ring->claim.save.busy &&
+	    !r->deleting && !ring->join.save.busy && ring->claim.phase == CLAIM_NONE)
+		round_start(ring);
+}
+
+/* A takeover goes first: without it the node may have no epoch under which to repair. */
+bool ring_repair_yield(struct ring *ring, const struct ring_arc *takeover)
+{
+	struct ring_arc own;
+
+	if (ring->repair.status.rolled_back ||
+	    (ring->repair.phase > REPAIR_SURVEY && !ring_arc_cut(takeover, &ring->hard.arc, &own)))
+		return false;
+	round_end(ring);
+	return true;
+}
+
+void ring_repair_init(struct ring *ring)
+{
+	ring_cover_init(ring, &ring->repair.cover, cover_done);
+	ring->repair.ticket = (struct store_ticket){ .done = rows_deleted, .ctx = ring };
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A request to all owners of a key range in the other classes. Private to the ring. */
+#ifndef _XOS_OVERLAY_PASS_H
+#define _XOS_OVERLAY_PASS_H
+
+#include <common/store/store.h>
+#include <overlay/ring/call.h>
+#include <overlay/ring/route.h>
+
+/**
+ * enum ring_cover_what - what the owners of a range in other classes are asked for
+ * @COVER_RENEW: a lease
+ * @COVER_PROBE: whether they would note a new epoch
+ * @COVER_CLAIM: to note it
+ * @COVER_FETCH: their items
+ */
+enum ring_cover_what { COVER_RENEW, COVER_PROBE, COVER_CLAIM, COVER_FETCH };
+
+/**
+ * struct ring_pass - asks the owners of a range in one class, one after the other
+ * @cover: what it belongs to
+ * @class: the class
+ * @active: under way
+ * @ok: all owners so far have said yes, and left no gap
+ * @route: search for the owner of @at
+ * @call: question to it
+ * @at: where it is
+ * @tries: attempts at @at
+ * @refusals: fetch: of the page at @at, by its source or by the store
+ * @peer: who is asked
+ * @sent_ns: when
+ * @ticket: fetch: write of a page
+ * @writing: ... of this pass, not of one that was given up
+ * @yield: fetch: ring_yield_percent() of the last page if its source is busy, else 0
+ * @pause: fetch: delays the next request for that
+ * @next_open: fetch: @next is the end of the class
+ * @next: fetch: where to go on
+ */
+struct ring_pass {
+	struct ring_cover *cover;
+	uint8_t class;
+	bool active;
+	bool ok;
+	struct ring_route route;
+	struct ring_call call;
+	struct ring_key at;
+	uint32_t tries;
+	struct env_peer peer;
+	uint64_t sent_ns;
+	struct store_ticket ticket;
+	bool writing;
+	uint32_t refusals;
+	uint32_t yield;
+	struct env_timer pause;
+	bool next_open;
+	struct ring_key next;
+};
+
+/**
+ * struct ring_cover - one question to the owners of a range in all other classes
+ * @ring: the ring
+ * @what: the question
+ * @arc: the range; its class is not asked
+ * @running: passes under way
+ * @pass: one a class
+ * @done: called when no pass is under way any more; may be NULL
+ */
+struct ring_cover {
+	struct ring *ring;
+	enum ring_cover_what what;
+	struct ring_arc arc;
+	uint32_t running;
+	struct ring_pass pass[RING_CLASSES_MAX];
+	void (*done)(struct ring *ring);
+};
+
+#endif
