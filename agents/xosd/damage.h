@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * A damaged store is repaired as a lost disk is. What is unreadable may have been a vote or a
- * promise, so no single record can be put back: the agent ends, sets the store aside when it is
- * started again, and its arc is copied from the other classes under a new epoch.
- */
+/* Watches a running node for damage and reports lost ranges. The next start recovers the store (recover.h). */
 #ifndef _XOS_XOSD_DAMAGE_H
 #define _XOS_XOSD_DAMAGE_H
 
@@ -18,8 +14,8 @@
  * @timer: looks
  * @rejoins: a store was set aside: the node founds no grid, whatever its configuration says
  * @replicated: the data folder says that others can take the keys over
- * @found: the store is damaged
- * @stays: the log has heard that the node goes on with it
+ * @waited: consecutive checks at which a lost range has had too few sources
+ * @repairing: the node has not served since its store was recovered
  */
 struct damage {
 	struct agent *agent;
@@ -27,12 +23,12 @@ struct damage {
 	struct env_timer timer;
 	bool rejoins;
 	bool replicated;
-	bool found;
-	bool stays;
+	uint32_t waited;
+	bool repairing;
 };
 
 /**
- * damage_open() - set aside a store that was given up, then agent_disk()
+ * damage_open() - open the store with recover_open()
  * @d: zeroed
  * @a: agent that has locked its data folder
  * @table_max: see agent_disk()
@@ -50,9 +46,9 @@ int damage_open(struct damage *d, struct agent *a, uint64_t table_max, uint64_t 
 void damage_watch(struct damage *d, struct node *node);
 
 /**
- * damage_failed() - the agent ends with an error: give the store up if it is damaged
+ * damage_record() - the agent ends: have the next start recover the store if it is damaged
  * @d: zeroed, or after damage_open(); before agent_end()
  */
-void damage_failed(struct damage *d);
+void damage_record(struct damage *d);
 
 #endif

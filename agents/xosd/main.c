@@ -676,8 +676,7 @@ int main(int argc, char **argv)
 		return status;
 	}
 	status = run(x);
-	if (status)
-		damage_failed(&x->damage);
+	damage_record(&x->damage);
 	teardown(x);
 	free(x);
 	return status;

@@ -203,6 +203,11 @@ static void poll_node(void *ctx)
 		copy_refuse(m, &v);
 		return;
 	}
+	if (v.phase == WITNESS_ROLLED_BACK) {
+		place_rolled_back(m->agent);
+		env_uv_stop(m->agent->env, 1);
+		return;
+	}
 	if (v.phase == WITNESS_RUNNING && !m->running)
 		admit(m, &ring);
 	if (v.generation > m->generation)

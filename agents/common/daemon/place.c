@@ -87,6 +87,18 @@ int place_refuse(struct agent *a, const char *why)
 	return -1;
 }
 
+void place_rolled_back(struct agent *a)
+{
+	char reason[DATADIR_REASON_MAX];
+
+	log_say(ENV_ERR,
+		"this machine has gone back in time, as after a restored snapshot: another node has seen "
+		"a later state of %s. The next start replaces the data with copies from the other replicas",
+		a->config->data_dir);
+	if (datadir_write(a->config->data_dir, ACCEPTED, "", reason))
+		log_say(ENV_ERR, "the rollback is not recorded: %s", reason);
+}
+
 void place_accepted(struct agent *a)
 {
 	char path[AGENT_PATH_MAX];

@@ -66,6 +66,9 @@ int place_check(struct agent *a);
  */
 int place_refuse(struct agent *a, const char *why);
 
+/* The running agent's state is outdated. Its next start repairs it as an accepted copy. */
+void place_rolled_back(struct agent *a);
+
 /**
  * place_accepted() - the operator's acceptance has taken effect and must not apply again
  * @a: agent

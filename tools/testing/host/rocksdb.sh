@@ -21,7 +21,7 @@ all_converted() { converted 0 && converted 1 && converted 2; }
 has_tables() { [ "$(tables_kib "$1")" -gt 4000 ]; }
 shrunk() { [ "$(tables_kib "$1")" -lt 2000 ]; }
 starts_in_vain() { grid start "$1" && wait_until 60 ended "$1"; }
-repaired() { serves "$1" && [ "$(counter "$1" ring_claims_done)" -ge 1 ]; }
+repaired() { serves "$1" && [ "$(counter "$1" ring_ranges_repaired)" -ge 1 ]; }
 collections() { printf '%s\n' 'HGETALL hash' 'LRANGE list 0 -1' 'ZRANGE sorted 0 -1' | redis "$1" | xargs; }
 
 grid up 3 >/dev/null || bail "no grid"
@@ -56,9 +56,9 @@ for table in "$g"/1/data/store.db.rocksdb/*.sst; do
 	printf XXXX | dd of="$table" bs=1 seek=$(($(stat -c %s "$table") / 2)) conv=notrunc status=none
 done
 run_ok "a node does not start with a damaged table" starts_in_vain 1
-run_ok "and logs why" logged 1 'the store is damaged: the next start replaces it'
+run_ok "and logs why" logged 1 'the store is damaged: the next start repairs it'
 grid start 1 >/dev/null
-run_ok "it copies its keys from the others" wait_until 240 repaired 1
+run_ok "it copies the lost ranges from the others" wait_until 240 repaired 1
 run_ok "and keeps the damaged files" test -s "$g/1/data/damaged/store.db.rocksdb/CURRENT"
 is "$(keys_wrong 1 second $keys)" 0 "the values are still right"
 
