@@ -379,6 +379,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: old, type: binary, max-len: ctl-acl-max, doc: "Rules that there are; absent: none." }
       - { name: new, type: binary, max-len: ctl-acl-max, required: true, doc: Rules from now on. }
+      - { name: widen, type: flag, doc: "A user who loses all permissions gets the default ones. Otherwise the agent adds the rule none for that user." }
 
   - name: ctl-select-clause
     doc: What a condition did, in the answer to a query with explain.

@@ -86,6 +86,7 @@ messages:
       - { name: owner, type: string, max-len: 63, doc: "The user that owns it; provider is then a hash of this name." }
       - { name: written, type: u64, doc: "Only in a permanent record: its version. The attribute version then lies far in the future, so that no release expires it." }
       - { name: counted, type: flag, doc: "Backend ring: it has a key in the expiry index." }
+      - { name: author, type: string, max-len: 63, doc: "In a record of a node: the user who provided it. Releases before 0.3.0 omit it." }
   - name: dir-ask
     doc: Who is nearest to a place, and what is there? Without a place, only whether the receiver is there.
     attributes:

@@ -127,6 +127,10 @@ attribute-sets:
       - name: losses
         type: u64
         doc: Of a consumer group - how often retention removed unacknowledged messages.
+      - name: owner
+        type: string
+        max-len: 63
+        doc: The user who created it. Releases before 0.3.0 omit it.
 
 messages:
   - name: pubsub-news

@@ -30,6 +30,7 @@ messages:
       - { name: job, type: string, max-len: sctl-job-max, required: true, doc: Job. }
       - { name: ttl-ms, type: u32, required: true, doc: "New lifetime, from now." }
       - { name: min, type: u32, doc: "Fail with ENOENT if fewer machines are renewed; default 1." }
+      - { name: owner, type: string, max-len: 63, doc: "For administrators: the user of the job." }
 
   - name: sctl-claim-release
     doc: End the claims of a job. The response is that of ctl-select.
@@ -37,6 +38,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: job, type: string, max-len: sctl-job-max, required: true, doc: Job. }
       - { name: machine, type: string, max-len: ctl-name-max, doc: Only on this machine. }
+      - { name: owner, type: string, max-len: 63, doc: "For administrators: the user of the job." }
 
   - name: sctl-claim-list
     doc: List claims. The response is sctl-claim items and a ctl-select-summary.
@@ -57,6 +59,7 @@ messages:
         max-count: 4
         nested-attributes: ctl-shown
         doc: The reserved amounts; none for the whole machine.
+      - { name: owner, type: string, max-len: 63, doc: The user of the job; absent if a release before 0.3.0 made the claim. }
 
   - name: sctl-group-fetch
     doc: >-

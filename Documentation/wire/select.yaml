@@ -40,6 +40,10 @@ definitions:
     type: const
     value: 196608
     doc: Bytes of the claims on one machine.
+  - name: select-releases-bytes
+    type: const
+    value: 16384
+    doc: Bytes of one bucket of the release log.
   - name: select-gossip-kind
     type: enum
     doc: What a message of the gossip says.
@@ -138,10 +142,23 @@ attribute-sets:
       - { name: job, type: binary, min-len: 1, max-len: 63, required: true, doc: Job. }
       - { name: left-ms, type: u32, required: true, doc: Remaining lifetime. }
       - { name: parts, type: nest, multi-attr: true, max-count: 4, nested-attributes: select-part, doc: None for the whole machine. }
+      - { name: owner, type: string, max-len: 63, doc: "The user; absent if a release before 0.3.0 made the claim." }
+      - { name: stamp, type: u64, doc: Logged releases up to this number precede the claim. }
   - name: select-reservations
     doc: The claims on a machine.
     attributes:
-      - { name: claims, type: nest, multi-attr: true, max-count: 256, nested-attributes: select-reservation, doc: Claims. }
+      - { name: claims, type: nest, multi-attr: true, max-count: 320, nested-attributes: select-reservation, doc: "Claims, oldest first. A stored job has several while it is being resized." }
+  - name: select-release
+    doc: A release that may not have reached every machine.
+    attributes:
+      - { name: number, type: u64, required: true, doc: "Hybrid time in microseconds; increases within a bucket." }
+      - { name: job, type: binary, min-len: 1, max-len: 63, required: true, doc: Job. }
+      - { name: owner, type: string, max-len: 63, required: true, doc: Its user. }
+      - { name: text, type: string, max-len: select-text-max, required: true, doc: The query. }
+  - name: select-releases
+    doc: Stored in the key store - a bucket of the release log.
+    attributes:
+      - { name: releases, type: nest, multi-attr: true, max-count: 512, nested-attributes: select-release, doc: Oldest first. }
 
 messages:
   - name: select-gossip
@@ -202,6 +219,7 @@ messages:
       - { name: want, type: u32, required: true, doc: "Machines wanted, 0 for all." }
       - { name: budget-ms, type: u32, required: true, doc: "Milliseconds until the answer is of no use." }
       - { name: text, type: string, max-len: select-text-max, required: true, doc: "The query, with its clauses." }
+      - { name: owner, type: string, max-len: 63, doc: The user whose claims the query changes. }
   - name: select-answer
     doc: What the region has.
     attributes:
@@ -231,12 +249,21 @@ messages:
       - { name: text, type: string, max-len: select-text-max, required: true, doc: "The query, with its claim." }
       - { name: release, type: flag, doc: "The job does not want the machine any more, which it got by the question of this number." }
       - { name: attempt, type: u64, doc: The same in all rounds of one client query. }
+      - { name: owner, type: string, max-len: 63, doc: "The user of the job. Releases before 0.3.0 send neither this nor the following." }
+      - { name: admin, type: flag, doc: "An administrator's renewal, which leaves a claim without an owner as it is." }
+      - { name: token, type: u64, doc: From the machine's last response. }
+      - { name: confirm, type: flag, doc: "The query has succeeded: the provisional grant of this number replaces what the job held." }
+      - { name: stamp, type: u64, doc: Highest number in the job's bucket of the release log; absent if that was not read. }
+      - { name: releases, type: binary, max-len: select-releases-bytes, doc: The job's entries in that bucket; a select-releases. }
   - name: select-claim-answer
     doc: Whether the machine is reserved now.
     attributes:
       - { name: ask-id, type: u64, required: true, doc: From the question. }
       - { name: given, type: flag, doc: "It is; else it does not match, or another job has it." }
       - { name: claims, type: binary, max-len: select-reserved-bytes, doc: "Of a listing: a select-reservations." }
+      - { name: token, type: u64, doc: Nothing was done; repeat the request with this token. }
+      - { name: provisional, type: flag, doc: The job also keeps what it held until the grant is confirmed. }
+      - { name: confirmed, type: flag, doc: The response to a confirmation. }
   - name: select-space-ask
     doc: Which space has the receiver joined? Answered by select-space.
     attributes: []

@@ -18,6 +18,7 @@
 #include <common/base/buf.h>
 #include <common/base/bytes.h>
 #include <common/base/list.h>
+#include <common/base/user.h>
 #include <common/env/budget.h>
 #include <common/env/env_uv.h>
 #include <common/wire/wire.h>
@@ -134,6 +135,12 @@ const struct control_counters *control_counters(const struct control_server *s);
  */
 struct control_client *control_local_open(struct control_server *s,
 					  void (*sink)(void *ctx, struct bytes msg), void *ctx);
+
+/* A local client acts for this user from now on. control_client_admin() stays true. */
+void control_local_set_user(struct control_client *c, const char *name, bool admin);
+
+/* The user for whom a client acts. Valid as long as @c. */
+const struct xos_user *control_client_user(struct control_client *c);
 
 /* While a local client is paused, control_on_drain() waits. */
 void control_local_pause(struct control_client *c, bool paused);

@@ -67,6 +67,22 @@ void control_client_who(const struct control_client *c, uid_t *uid, pid_t *pid)
 	*pid = c->cred.pid;
 }
 
+void control_local_set_user(struct control_client *c, const char *name, bool admin)
+{
+	snprintf(c->user.name, sizeof(c->user.name), "%s", name);
+	c->user.admin = admin;
+}
+
+const struct xos_user *control_client_user(struct control_client *c)
+{
+	if (!*c->user.name) {
+		c->user.admin = is_admin(&c->cred);
+		snprintf(c->user.name, sizeof(c->user.name), "@%u",
+			 c->user.admin ? 0 : c->cred.uid);
+	}
+	return &c->user;
+}
+
 #define AUDIT_NAME_MAX 128
 
 void control_audit(struct env *env, const struct control_client *c, const char *what,

@@ -24,6 +24,7 @@ struct control_client {
 	struct cds_list_head holds;
 	unsigned int refs;
 	struct ucred cred;
+	struct xos_user user;
 	int fd;
 	struct control_pipe requests;
 	struct control_pipe replies;

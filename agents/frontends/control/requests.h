@@ -81,6 +81,7 @@ struct api_counters {
  * @redis: server of the Redis protocol; NULL: none
  * @pages: status pages; NULL: none
  * @api: counters of the HTTP API
+ * @acl: the permissions of its users; NULL without it
  * @control: control socket, for its counters; set after it was made
  * @config: configuration of the node
  * @attributes: folder of attributes that were given to the node
@@ -101,6 +102,7 @@ struct api_counters {
  * @abandoned: writes that never started, because of an outage or a disconnect
  * @queued: requests that had to wait for admission
  * @refused: requests refused because there were too many
+ * @releases_unlogged: releases of claims that missed a machine and could not be logged
  * @denied: requests refused because of who asked
  */
 struct requests {
@@ -117,6 +119,7 @@ struct requests {
 	struct redis_server *redis;
 	struct pages *pages;
 	struct api_counters api;
+	const struct acl *acl;
 	const struct node_config *config;
 	char attributes[SECURE_PATH_MAX];
 	void (*attributes_changed)(void *ctx);
@@ -136,6 +139,7 @@ struct requests {
 	uint64_t abandoned;
 	uint64_t queued;
 	uint64_t refused;
+	uint64_t releases_unlogged;
 	uint64_t denied;
 };
 

@@ -1621,12 +1621,18 @@ static const struct wire_field ctl_acl_set_fields[] = {
 		.offset = offsetof(struct wire_ctl_acl_set, new),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "widen",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_acl_set, widen),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ctl_acl_set_set = {
 	.name = "ctl-acl-set",
 	.fields = ctl_acl_set_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x5ULL,
 	.size = sizeof(struct wire_ctl_acl_set),
 };

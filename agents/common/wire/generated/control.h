@@ -884,12 +884,15 @@ extern const struct wire_set wire_ctl_acl_set;
  * @seq: Number of the request
  * @old: Rules that there are; absent: none (at most 32768 bytes)
  * @new: Rules from now on (at most 32768 bytes)
+ * @widen: A user who loses all permissions gets the default ones. Otherwise the agent
+ *   adds the rule none for that user
  * @has_old: is @old there?
  */
 struct wire_ctl_acl_set {
 	uint32_t seq;
 	struct bytes old;
 	struct bytes new;
+	bool widen;
 	bool has_old;
 };
 
@@ -2651,7 +2654,7 @@ static inline int wire_ctl_acl_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole ctl-acl-set message is never longer. */
-#define WIRE_CTL_ACL_SET_SIZE_MAX 65574
+#define WIRE_CTL_ACL_SET_SIZE_MAX 65580
 
 extern const struct wire_msg wire_ctl_acl_set_msg;
 

@@ -197,12 +197,19 @@ static const struct wire_field dir_record_fields[] = {
 		.offset = offsetof(struct wire_dir_record, counted),
 		.has = WIRE_HAS_NONE,
 	},
+	[10] = {
+		.name = "author",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_dir_record, author),
+		.has = offsetof(struct wire_dir_record, has_author),
+	},
 };
 
 const struct wire_set wire_dir_record_set = {
 	.name = "dir-record",
 	.fields = dir_record_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dir_record),
 };

@@ -207,6 +207,7 @@ static inline bool wire_dir_watcher_list_next(const struct wire_dir_watcher_list
 #define WIRE_DIR_RECORD_KEY_LEN_MAX	128
 #define WIRE_DIR_RECORD_ATTRS_COUNT_MAX 64
 #define WIRE_DIR_RECORD_OWNER_LEN_MAX	63
+#define WIRE_DIR_RECORD_AUTHOR_LEN_MAX	63
 
 /**
  * struct wire_dir_record - A record, as it is stored and handed on
@@ -222,8 +223,11 @@ static inline bool wire_dir_watcher_list_next(const struct wire_dir_watcher_list
  * @written: Only in a permanent record: its version. The attribute version then lies far
  *   in the future, so that no release expires it
  * @counted: Backend ring: it has a key in the expiry index
+ * @author: In a record of a node: the user who provided it. Releases before 0.3.0 omit it
+ *   (at most 63 bytes, UTF-8)
  * @has_owner: is @owner there?
  * @has_written: is @written there?
+ * @has_author: is @author there?
  */
 struct wire_dir_record {
 	struct bytes space;
@@ -236,8 +240,10 @@ struct wire_dir_record {
 	struct bytes owner;
 	uint64_t written;
 	bool counted;
+	struct bytes author;
 	bool has_owner;
 	bool has_written;
+	bool has_author;
 };
 
 extern const struct wire_set wire_dir_record_set;
@@ -423,7 +429,7 @@ struct wire_dir_notify {
 extern const struct wire_set wire_dir_notify_set;
 
 /* A whole dir-record message is never longer. */
-#define WIRE_DIR_RECORD_SIZE_MAX 23753
+#define WIRE_DIR_RECORD_SIZE_MAX 23822
 
 extern const struct wire_msg wire_dir_record_msg;
 

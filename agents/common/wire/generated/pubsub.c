@@ -230,12 +230,19 @@ static const struct wire_field pubsub_cursor_fields[] = {
 		.offset = offsetof(struct wire_pubsub_cursor, losses),
 		.has = offsetof(struct wire_pubsub_cursor, has_losses),
 	},
+	[3] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_pubsub_cursor, owner),
+		.has = offsetof(struct wire_pubsub_cursor, has_owner),
+	},
 };
 
 const struct wire_set wire_pubsub_cursor_set = {
 	.name = "pubsub-cursor",
 	.fields = pubsub_cursor_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_pubsub_cursor),
 };

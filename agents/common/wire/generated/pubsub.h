@@ -179,6 +179,7 @@ static inline bool wire_pubsub_pending_list_next(const struct wire_pubsub_pendin
 }
 
 #define WIRE_PUBSUB_CURSOR_PENDING_COUNT_MAX 1024
+#define WIRE_PUBSUB_CURSOR_OWNER_LEN_MAX     63
 
 /**
  * struct wire_pubsub_cursor - Stored - how far a subscriber with a name has come in a
@@ -188,13 +189,18 @@ static inline bool wire_pubsub_pending_list_next(const struct wire_pubsub_pendin
  * @pending: Of a consumer group - its unacknowledged messages, oldest first (at most 1024
  *   elements)
  * @losses: Of a consumer group - how often retention removed unacknowledged messages
+ * @owner: The user who created it. Releases before 0.3.0 omit it (at most 63 bytes,
+ *   UTF-8)
  * @has_losses: is @losses there?
+ * @has_owner: is @owner there?
  */
 struct wire_pubsub_cursor {
 	uint64_t next;
 	struct wire_pubsub_pending_list pending;
 	uint64_t losses;
+	struct bytes owner;
 	bool has_losses;
+	bool has_owner;
 };
 
 extern const struct wire_set wire_pubsub_cursor_set;

@@ -37,12 +37,19 @@ static const struct wire_field sctl_claim_renew_fields[] = {
 		.offset = offsetof(struct wire_sctl_claim_renew, min),
 		.has = offsetof(struct wire_sctl_claim_renew, has_min),
 	},
+	[4] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_sctl_claim_renew, owner),
+		.has = offsetof(struct wire_sctl_claim_renew, has_owner),
+	},
 };
 
 const struct wire_set wire_sctl_claim_renew_set = {
 	.name = "sctl-claim-renew",
 	.fields = sctl_claim_renew_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_sctl_claim_renew),
 };
@@ -71,12 +78,19 @@ static const struct wire_field sctl_claim_release_fields[] = {
 		.offset = offsetof(struct wire_sctl_claim_release, machine),
 		.has = offsetof(struct wire_sctl_claim_release, has_machine),
 	},
+	[3] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_sctl_claim_release, owner),
+		.has = offsetof(struct wire_sctl_claim_release, has_owner),
+	},
 };
 
 const struct wire_set wire_sctl_claim_release_set = {
 	.name = "sctl-claim-release",
 	.fields = sctl_claim_release_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_sctl_claim_release),
 };
@@ -150,12 +164,19 @@ static const struct wire_field sctl_claim_fields[] = {
 		.count_max = 4,
 		.list = 0,
 	},
+	[5] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_sctl_claim, owner),
+		.has = offsetof(struct wire_sctl_claim, has_owner),
+	},
 };
 
 const struct wire_set wire_sctl_claim_set = {
 	.name = "sctl-claim",
 	.fields = sctl_claim_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_sctl_claim),
 };

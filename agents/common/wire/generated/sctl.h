@@ -22,7 +22,8 @@
 /* Most messages of one fetch or acknowledgement. */
 #define WIRE_SCTL_FETCH_MAX 256
 
-#define WIRE_SCTL_CLAIM_RENEW_JOB_LEN_MAX 63
+#define WIRE_SCTL_CLAIM_RENEW_JOB_LEN_MAX   63
+#define WIRE_SCTL_CLAIM_RENEW_OWNER_LEN_MAX 63
 
 /**
  * struct wire_sctl_claim_renew - Extend the claims of a job without taking other machines
@@ -30,33 +31,42 @@
  * @job: Job (at most 63 bytes, UTF-8)
  * @ttl_ms: New lifetime, from now
  * @min: Fail with ENOENT if fewer machines are renewed; default 1
+ * @owner: For administrators: the user of the job (at most 63 bytes, UTF-8)
  * @has_min: is @min there?
+ * @has_owner: is @owner there?
  */
 struct wire_sctl_claim_renew {
 	uint32_t seq;
 	struct bytes job;
 	uint32_t ttl_ms;
 	uint32_t min;
+	struct bytes owner;
 	bool has_min;
+	bool has_owner;
 };
 
 extern const struct wire_set wire_sctl_claim_renew_set;
 
 #define WIRE_SCTL_CLAIM_RELEASE_JOB_LEN_MAX	63
 #define WIRE_SCTL_CLAIM_RELEASE_MACHINE_LEN_MAX 64
+#define WIRE_SCTL_CLAIM_RELEASE_OWNER_LEN_MAX	63
 
 /**
  * struct wire_sctl_claim_release - End the claims of a job
  * @seq: Number of the request
  * @job: Job (at most 63 bytes, UTF-8)
  * @machine: Only on this machine (at most 64 bytes, UTF-8)
+ * @owner: For administrators: the user of the job (at most 63 bytes, UTF-8)
  * @has_machine: is @machine there?
+ * @has_owner: is @owner there?
  */
 struct wire_sctl_claim_release {
 	uint32_t seq;
 	struct bytes job;
 	struct bytes machine;
+	struct bytes owner;
 	bool has_machine;
+	bool has_owner;
 };
 
 extern const struct wire_set wire_sctl_claim_release_set;
@@ -80,6 +90,7 @@ extern const struct wire_set wire_sctl_claim_list_set;
 #define WIRE_SCTL_CLAIM_JOB_LEN_MAX	63
 #define WIRE_SCTL_CLAIM_MACHINE_LEN_MAX 64
 #define WIRE_SCTL_CLAIM_PARTS_COUNT_MAX 4
+#define WIRE_SCTL_CLAIM_OWNER_LEN_MAX	63
 
 /**
  * struct wire_sctl_claim - A claim on one machine
@@ -88,6 +99,9 @@ extern const struct wire_set wire_sctl_claim_list_set;
  * @machine: Machine (at most 64 bytes, UTF-8)
  * @left_ms: Remaining lifetime
  * @parts: The reserved amounts; none for the whole machine (at most 4 elements)
+ * @owner: The user of the job; absent if a release before 0.3.0 made the claim (at most
+ *   63 bytes, UTF-8)
+ * @has_owner: is @owner there?
  */
 struct wire_sctl_claim {
 	uint32_t seq;
@@ -95,6 +109,8 @@ struct wire_sctl_claim {
 	struct bytes machine;
 	uint32_t left_ms;
 	struct wire_ctl_shown_list parts;
+	struct bytes owner;
+	bool has_owner;
 };
 
 extern const struct wire_set wire_sctl_claim_set;
@@ -239,7 +255,7 @@ struct wire_sctl_group_delete {
 extern const struct wire_set wire_sctl_group_delete_set;
 
 /* A whole sctl-claim-renew message is never longer. */
-#define WIRE_SCTL_CLAIM_RENEW_SIZE_MAX 115
+#define WIRE_SCTL_CLAIM_RENEW_SIZE_MAX 184
 
 extern const struct wire_msg wire_sctl_claim_renew_msg;
 
@@ -283,7 +299,7 @@ static inline int wire_sctl_claim_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole sctl-claim-release message is never longer. */
-#define WIRE_SCTL_CLAIM_RELEASE_SIZE_MAX 165
+#define WIRE_SCTL_CLAIM_RELEASE_SIZE_MAX 234
 
 extern const struct wire_msg wire_sctl_claim_release_msg;
 
@@ -368,7 +384,7 @@ static inline int wire_sctl_claim_list_body_decode(const struct wire_header *h,
 }
 
 /* A whole sctl-claim message is never longer. */
-#define WIRE_SCTL_CLAIM_SIZE_MAX 2551
+#define WIRE_SCTL_CLAIM_SIZE_MAX 2620
 
 extern const struct wire_msg wire_sctl_claim_msg;
 

@@ -326,12 +326,26 @@ static const struct wire_field select_reservation_fields[] = {
 		.count_max = 4,
 		.list = 0,
 	},
+	[3] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_reservation, owner),
+		.has = offsetof(struct wire_select_reservation, has_owner),
+	},
+	[4] = {
+		.name = "stamp",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_reservation, stamp),
+		.has = offsetof(struct wire_select_reservation, has_stamp),
+	},
 };
 
 const struct wire_set wire_select_reservation_set = {
 	.name = "select-reservation",
 	.fields = select_reservation_fields,
-	.n = 3,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_select_reservation),
 };
@@ -344,7 +358,7 @@ static const struct wire_field select_reservations_fields[] = {
 		.set = &wire_select_reservation_set,
 		.offset = offsetof(struct wire_select_reservations, claims),
 		.has = WIRE_HAS_NONE,
-		.count_max = 256,
+		.count_max = 320,
 		.list = 0,
 	},
 };
@@ -354,6 +368,70 @@ const struct wire_set wire_select_reservations_set = {
 	.fields = select_reservations_fields,
 	.n = 1,
 	.size = sizeof(struct wire_select_reservations),
+};
+
+static const struct wire_field select_release_fields[] = {
+	[0] = {
+		.name = "number",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_release, number),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "job",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_release, job),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_release, owner),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "text",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4096ULL,
+		.offset = offsetof(struct wire_select_release, text),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_select_release_set = {
+	.name = "select-release",
+	.fields = select_release_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_select_release),
+};
+
+static const struct wire_field select_releases_fields[] = {
+	[0] = {
+		.name = "releases",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_select_release_set,
+		.offset = offsetof(struct wire_select_releases, releases),
+		.has = WIRE_HAS_NONE,
+		.count_max = 512,
+		.list = 0,
+	},
+};
+
+const struct wire_set wire_select_releases_set = {
+	.name = "select-releases",
+	.fields = select_releases_fields,
+	.n = 1,
+	.size = sizeof(struct wire_select_releases),
 };
 
 static const struct wire_field select_gossip_fields[] = {
@@ -509,12 +587,19 @@ static const struct wire_field select_query_fields[] = {
 		.offset = offsetof(struct wire_select_query, text),
 		.has = WIRE_HAS_NONE,
 	},
+	[9] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_query, owner),
+		.has = offsetof(struct wire_select_query, has_owner),
+	},
 };
 
 const struct wire_set wire_select_query_set = {
 	.name = "select-query",
 	.fields = select_query_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x1ffULL,
 	.size = sizeof(struct wire_select_query),
 };
@@ -629,12 +714,52 @@ static const struct wire_field select_claim_fields[] = {
 		.offset = offsetof(struct wire_select_claim, attempt),
 		.has = offsetof(struct wire_select_claim, has_attempt),
 	},
+	[4] = {
+		.name = "owner",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_select_claim, owner),
+		.has = offsetof(struct wire_select_claim, has_owner),
+	},
+	[5] = {
+		.name = "admin",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_select_claim, admin),
+		.has = WIRE_HAS_NONE,
+	},
+	[6] = {
+		.name = "token",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_claim, token),
+		.has = offsetof(struct wire_select_claim, has_token),
+	},
+	[7] = {
+		.name = "confirm",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_select_claim, confirm),
+		.has = WIRE_HAS_NONE,
+	},
+	[8] = {
+		.name = "stamp",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_claim, stamp),
+		.has = offsetof(struct wire_select_claim, has_stamp),
+	},
+	[9] = {
+		.name = "releases",
+		.kind = WIRE_K_BYTES,
+		.max = 16384ULL,
+		.offset = offsetof(struct wire_select_claim, releases),
+		.has = offsetof(struct wire_select_claim, has_releases),
+	},
 };
 
 const struct wire_set wire_select_claim_set = {
 	.name = "select-claim",
 	.fields = select_claim_fields,
-	.n = 4,
+	.n = 10,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_select_claim),
 };
@@ -661,12 +786,31 @@ static const struct wire_field select_claim_answer_fields[] = {
 		.offset = offsetof(struct wire_select_claim_answer, claims),
 		.has = offsetof(struct wire_select_claim_answer, has_claims),
 	},
+	[3] = {
+		.name = "token",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_select_claim_answer, token),
+		.has = offsetof(struct wire_select_claim_answer, has_token),
+	},
+	[4] = {
+		.name = "provisional",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_select_claim_answer, provisional),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "confirmed",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_select_claim_answer, confirmed),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_select_claim_answer_set = {
 	.name = "select-claim-answer",
 	.fields = select_claim_answer_fields,
-	.n = 3,
+	.n = 6,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_select_claim_answer),
 };

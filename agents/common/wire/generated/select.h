@@ -37,6 +37,9 @@
 /* Bytes of the claims on one machine. */
 #define WIRE_SELECT_RESERVED_BYTES 196608
 
+/* Bytes of one bucket of the release log. */
+#define WIRE_SELECT_RELEASES_BYTES 16384
+
 /**
  * enum wire_select_gossip_kind - What a message of the gossip says
  * @WIRE_SELECT_GOSSIP_KIND_SWAP: Part of the sender's random sample.
@@ -383,17 +386,27 @@ static inline bool wire_select_part_list_next(const struct wire_select_part_list
 
 #define WIRE_SELECT_RESERVATION_JOB_LEN_MAX	63
 #define WIRE_SELECT_RESERVATION_PARTS_COUNT_MAX 4
+#define WIRE_SELECT_RESERVATION_OWNER_LEN_MAX	63
 
 /**
  * struct wire_select_reservation - The claim of a job on a machine
  * @job: Job (1 to 63 bytes)
  * @left_ms: Remaining lifetime
  * @parts: None for the whole machine (at most 4 elements)
+ * @owner: The user; absent if a release before 0.3.0 made the claim (at most 63 bytes,
+ *   UTF-8)
+ * @stamp: Logged releases up to this number precede the claim
+ * @has_owner: is @owner there?
+ * @has_stamp: is @stamp there?
  */
 struct wire_select_reservation {
 	struct bytes job;
 	uint32_t left_ms;
 	struct wire_select_part_list parts;
+	struct bytes owner;
+	uint64_t stamp;
+	bool has_owner;
+	bool has_stamp;
 };
 
 extern const struct wire_set wire_select_reservation_set;
@@ -432,17 +445,83 @@ static inline bool wire_select_reservation_list_next(const struct wire_select_re
 	return wire_list_next(l, pos, &elem, out);
 }
 
-#define WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX 256
+#define WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX 320
 
 /**
  * struct wire_select_reservations - The claims on a machine
- * @claims: Claims (at most 256 elements)
+ * @claims: Claims, oldest first. A stored job has several while it is being resized (at
+ *   most 320 elements)
  */
 struct wire_select_reservations {
 	struct wire_select_reservation_list claims;
 };
 
 extern const struct wire_set wire_select_reservations_set;
+
+#define WIRE_SELECT_RELEASE_JOB_LEN_MAX	  63
+#define WIRE_SELECT_RELEASE_OWNER_LEN_MAX 63
+#define WIRE_SELECT_RELEASE_TEXT_LEN_MAX  4096
+
+/**
+ * struct wire_select_release - A release that may not have reached every machine
+ * @number: Hybrid time in microseconds; increases within a bucket
+ * @job: Job (1 to 63 bytes)
+ * @owner: Its user (at most 63 bytes, UTF-8)
+ * @text: The query (at most 4096 bytes, UTF-8)
+ */
+struct wire_select_release {
+	uint64_t number;
+	struct bytes job;
+	struct bytes owner;
+	struct bytes text;
+};
+
+extern const struct wire_set wire_select_release_set;
+
+/**
+ * struct wire_select_release_list - list of struct wire_select_release
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_select_release_list {
+	const struct wire_select_release *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_select_release_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_select_release_list_next(const struct wire_select_release_list *l,
+						 size_t *pos, struct wire_select_release *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_select_release_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
+#define WIRE_SELECT_RELEASES_RELEASES_COUNT_MAX 512
+
+/**
+ * struct wire_select_releases - Stored in the key store - a bucket of the release log
+ * @releases: Oldest first (at most 512 elements)
+ */
+struct wire_select_releases {
+	struct wire_select_release_list releases;
+};
+
+extern const struct wire_set wire_select_releases_set;
 
 #define WIRE_SELECT_GOSSIP_TARGET_LEN_MAX   16
 #define WIRE_SELECT_GOSSIP_CONTACTS_LEN_MAX 4096
@@ -496,6 +575,7 @@ extern const struct wire_set wire_select_gossip_set;
 
 #define WIRE_SELECT_QUERY_REGION_LEN_MAX 16
 #define WIRE_SELECT_QUERY_TEXT_LEN_MAX	 4096
+#define WIRE_SELECT_QUERY_OWNER_LEN_MAX	 63
 
 /**
  * struct wire_select_query - Cover a region
@@ -508,6 +588,8 @@ extern const struct wire_set wire_select_gossip_set;
  * @want: Machines wanted, 0 for all
  * @budget_ms: Milliseconds until the answer is of no use
  * @text: The query, with its clauses (at most 4096 bytes, UTF-8)
+ * @owner: The user whose claims the query changes (at most 63 bytes, UTF-8)
+ * @has_owner: is @owner there?
  */
 struct wire_select_query {
 	uint64_t query_id;
@@ -519,6 +601,8 @@ struct wire_select_query {
 	uint32_t want;
 	uint32_t budget_ms;
 	struct bytes text;
+	struct bytes owner;
+	bool has_owner;
 };
 
 extern const struct wire_set wire_select_query_set;
@@ -565,7 +649,9 @@ struct wire_select_answer {
 
 extern const struct wire_set wire_select_answer_set;
 
-#define WIRE_SELECT_CLAIM_TEXT_LEN_MAX 4096
+#define WIRE_SELECT_CLAIM_TEXT_LEN_MAX	   4096
+#define WIRE_SELECT_CLAIM_OWNER_LEN_MAX	   63
+#define WIRE_SELECT_CLAIM_RELEASES_LEN_MAX 16384
 
 /**
  * struct wire_select_claim - Reserve this machine for a job, or end that
@@ -574,14 +660,37 @@ extern const struct wire_set wire_select_answer_set;
  * @release: The job does not want the machine any more, which it got by the question of
  *   this number
  * @attempt: The same in all rounds of one client query
+ * @owner: The user of the job. Releases before 0.3.0 send neither this nor the following
+ *   (at most 63 bytes, UTF-8)
+ * @admin: An administrator's renewal, which leaves a claim without an owner as it is
+ * @token: From the machine's last response
+ * @confirm: The query has succeeded: the provisional grant of this number replaces what
+ *   the job held
+ * @stamp: Highest number in the job's bucket of the release log; absent if that was not
+ *   read
+ * @releases: The job's entries in that bucket; a select-releases (at most 16384 bytes)
  * @has_attempt: is @attempt there?
+ * @has_owner: is @owner there?
+ * @has_token: is @token there?
+ * @has_stamp: is @stamp there?
+ * @has_releases: is @releases there?
  */
 struct wire_select_claim {
 	uint64_t ask_id;
 	struct bytes text;
 	bool release;
 	uint64_t attempt;
+	struct bytes owner;
+	bool admin;
+	uint64_t token;
+	bool confirm;
+	uint64_t stamp;
+	struct bytes releases;
 	bool has_attempt;
+	bool has_owner;
+	bool has_token;
+	bool has_stamp;
+	bool has_releases;
 };
 
 extern const struct wire_set wire_select_claim_set;
@@ -593,13 +702,21 @@ extern const struct wire_set wire_select_claim_set;
  * @ask_id: From the question
  * @given: It is; else it does not match, or another job has it
  * @claims: Of a listing: a select-reservations (at most 196608 bytes)
+ * @token: Nothing was done; repeat the request with this token
+ * @provisional: The job also keeps what it held until the grant is confirmed
+ * @confirmed: The response to a confirmation
  * @has_claims: is @claims there?
+ * @has_token: is @token there?
  */
 struct wire_select_claim_answer {
 	uint64_t ask_id;
 	bool given;
 	struct bytes claims;
+	uint64_t token;
+	bool provisional;
+	bool confirmed;
 	bool has_claims;
+	bool has_token;
 };
 
 extern const struct wire_set wire_select_claim_answer_set;
@@ -725,7 +842,7 @@ static inline int wire_select_gossip_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-query message is never longer. */
-#define WIRE_SELECT_QUERY_SIZE_MAX 4212
+#define WIRE_SELECT_QUERY_SIZE_MAX 4281
 
 extern const struct wire_msg wire_select_query_msg;
 
@@ -809,7 +926,7 @@ static inline int wire_select_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim message is never longer. */
-#define WIRE_SELECT_CLAIM_SIZE_MAX 4152
+#define WIRE_SELECT_CLAIM_SIZE_MAX 20651
 
 extern const struct wire_msg wire_select_claim_msg;
 
@@ -852,7 +969,7 @@ static inline int wire_select_claim_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim-answer message is never longer. */
-#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 196650
+#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 196676
 
 extern const struct wire_msg wire_select_claim_answer_msg;
 

@@ -409,6 +409,8 @@ static int client_open(struct call *c)
 			&c->request, -EPERM,
 			"without TLS this node only answers queries for machines; use a client certificate, or set 'plain-api = yes' under [http]");
 	c->client = control_local_open(c->api->config.requests->control, received, c);
+	if (c->client)
+		control_local_set_user(c->client, c->name, c->request.admin);
 	return c->client ? 0 : -ENOMEM;
 }
 
@@ -510,6 +512,7 @@ struct api *api_create(const struct api_config *config)
 	acl.ctx = api;
 	arena_init(&arena, memory, acl_arena_size());
 	api->acl = acl_init(&arena, &acl);
+	config->requests->acl = api->acl;
 	CDS_INIT_LIST_HEAD(&api->waiting);
 	quota_init(&api->users, api->env, &config->quota, &api->refusals,
 		   &counters(api)->throttled);
@@ -525,6 +528,7 @@ void api_destroy(struct api *api)
 	api_worker_exit(&api->worker);
 	queue_spares_free(&api->spares);
 	acl_stop(api->acl);
+	api->config.requests->acl = NULL;
 	quota_exit(&api->users);
 	free(api->acl_memory);
 	free(api);
