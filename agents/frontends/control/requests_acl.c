@@ -19,7 +19,7 @@ _Static_assert(WIRE_CTL_ACL_MAX == ACL_TEXT_MAX, "length of the rules");
  * @run: of one step
  * @step: it
  * @may: what somebody wants to know, when it is that
- * @msg: the request, which the others point into
+ * @msg: the request, which the others point into; then the new rules
  */
 struct acl_request {
 	struct request req;
@@ -89,41 +89,53 @@ static void set_done(struct txn_run *run)
 }
 
 /* The agents must understand what they will read. */
-static int acl_check(struct control_client *client, uint32_t seq, struct bytes text)
+static int acl_check(const struct wire_ctl_acl_set *m, struct buf *text, char why[CONTROL_TEXT_MAX])
 {
 	struct acl_rules *rules = malloc(sizeof(*rules));
 	uint32_t line = 0;
-	int err = rules ? acl_parse(rules, text, &line) : -ENOMEM;
+	int err = rules ? buf_append(text, m->new.data, m->new.len) : -ENOMEM;
 
+	if (!err && !m->widen && acl_keep_restricted(m->old, text) < 0)
+		err = -E2BIG;
+	if (!err)
+		err = acl_parse(rules, buf_bytes(text), &line);
 	free(rules);
 	if (err == -EINVAL)
-		control_done(client, seq, err, "line %u is not a valid rule", line);
-	else if (err)
-		control_done(client, seq, err, "there are too many rules");
+		snprintf(why, CONTROL_TEXT_MAX, "line %u is not a valid rule", line);
+	else
+		snprintf(why, CONTROL_TEXT_MAX, "there are too many rules");
 	return err;
 }
 
 void handle_acl_set(struct requests *all, struct control_client *client, struct bytes msg)
 {
+	char why[CONTROL_TEXT_MAX];
 	struct wire_ctl_acl_set m;
 	struct acl_request *a;
+	struct buf text;
+	int err;
 
 	if (wire_ctl_acl_set_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_admin(all, client, m.seq, "change the permissions of users") ||
-	    acl_check(client, m.seq, m.new))
+	if (!request_admin(all, client, m.seq, "change the permissions of users"))
 		return;
-	a = request_start(all, client, m.seq, sizeof(*a) + msg.len, cancel_acl);
+	a = request_start(all, client, m.seq, sizeof(*a) + msg.len + ACL_TEXT_MAX, cancel_acl);
 	if (!a)
 		return;
 	memcpy(a->msg, msg.data, msg.len);
 	xassert(!wire_ctl_acl_set_decode(bytes_of(a->msg, msg.len), &m));
+	text = buf_of(a->msg + msg.len, ACL_TEXT_MAX);
+	err = acl_check(&m, &text, why);
+	if (err) {
+		request_end(&a->req, err, why);
+		return;
+	}
 	a->step.kind = TXN_TEST_SET;
 	a->step.absent = !m.has_old;
 	a->step.expect = m.old;
-	a->step.value = m.new;
+	a->step.value = buf_bytes(&text);
 	a->run.done = set_done;
 	acl_start(a);
 }

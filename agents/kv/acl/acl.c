@@ -136,6 +136,11 @@ bool acl_allows(const struct acl *a, const char *who, enum acl_right right, stru
 	return acl_rules_allow(a->now, who, right, key);
 }
 
+bool acl_read_only(const struct acl *a, const char *who)
+{
+	return acl_rules_read_only(a->now, who);
+}
+
 bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
 {
 	return acl_rules_allow_range(a->now, who, from, to);

@@ -18,6 +18,9 @@
  *
  * RIGHT may also be items=N: no right, but a quota. WHO adds nothing below PREFIX while there
  * are N items or more, whoever made them.
+ *
+ * The rule "none" names WHO and grants nothing. It is stored as read or place with a reserved
+ * prefix, which no user can access, so that all releases enforce it.
  */
 #ifndef _XOS_ACL_ACL_H
 #define _XOS_ACL_ACL_H
@@ -121,7 +124,7 @@ bool acl_rules_allow_range(const struct acl_rules *rules, const char *who, struc
 /**
  * acl_add() - the text with one more rule; nothing changes when it is there already
  * @text: text
- * @rule: rule
+ * @rule: rule; "none" replaces the permissions of its user, and a permission replaces "none"
  * @out: result
  *
  * Return: 0; -EINVAL a bad name or right, or not one of whom it is for; -EMSGSIZE @out is too small.
@@ -131,12 +134,27 @@ int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out);
 /**
  * acl_del() - the text without some rules
  * @text: text that acl_parse() takes
- * @rule: what they are like; @right ACL_NONE: of any right and prefix
+ * @rule: what they are like; @right ACL_NONE: all permissions of its user, and the quotas that
+ *	then limit no user
  * @out: result, at least as large as @text
  *
  * Return: how many there were.
  */
 int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out);
+
+/* The rule "none" for @who. */
+struct acl_rule acl_none(struct bytes who);
+
+bool acl_is_none(const struct acl_rule *rule);
+
+/**
+ * acl_keep_restricted() - keep users who lose their last permission from getting the default ones
+ * @old: the text before a change
+ * @text: the text after it; "none" is appended for each such user
+ *
+ * Return: the number of rules added; -EMSGSIZE.
+ */
+int acl_keep_restricted(struct bytes old, struct buf *text);
 
 /**
  * acl_right_parse() - read a right, or a quota
@@ -239,6 +257,10 @@ enum acl_state acl_state(struct acl *a);
  * @key: with which key
  */
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key);
+
+/* Is there no key that this user may write? */
+bool acl_rules_read_only(const struct acl_rules *rules, const char *who);
+bool acl_read_only(const struct acl *a, const char *who);
 
 /* As acl_rules_allow_range(). */
 bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to);

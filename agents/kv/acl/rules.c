@@ -5,7 +5,9 @@
 #include <errno.h>
 
 #include <common/base/escape.h>
+#include <common/base/mutant.h>
 
+static const char none_prefix[] = DHT_RESERVED "none";
 static const char items_word[] = "items=";
 static const char *const right_names[] = {
 	[ACL_NONE] = "none",	  [ACL_READ] = "read",	     [ACL_WRITE] = "write",
@@ -74,6 +76,20 @@ static bool is_operator(struct bytes name)
 static bool fits(const struct acl_rule *rule)
 {
 	return is_operator(rule->who) == (rule->right == ACL_PLACE || rule->right == ACL_HANDOFF);
+}
+
+struct acl_rule acl_none(struct bytes who)
+{
+	return (struct acl_rule){ .who = who,
+				  .right = is_operator(who) ? ACL_PLACE : ACL_READ,
+				  .prefix = bytes_of(none_prefix, sizeof(none_prefix) - 1) };
+}
+
+bool acl_is_none(const struct acl_rule *rule)
+{
+	const struct acl_rule none = acl_none(rule->who);
+
+	return rule->right == none.right && bytes_eq(rule->prefix, none.prefix);
 }
 
 /* Letters, digits, ".", "-" and "_", as in certificates; or everybody; or an operator. */
@@ -231,11 +247,13 @@ static bool covers(struct bytes prefix, struct bytes from, struct bytes to)
  * @right: what
  * @from: with which key, or from which one on
  * @to: behind the last one; empty: with @from only
+ * @any: with any key at all
  */
 struct question {
 	enum acl_right right;
 	struct bytes from;
 	struct bytes to;
+	bool any;
 };
 
 static bool includes(enum acl_right have, enum acl_right want)
@@ -257,8 +275,8 @@ static int ask(const struct acl_rules *rules, const char *name, const struct que
 		if (r->right == ACL_ITEMS)
 			continue;
 		if (includes(r->right, q->right) &&
-		    (q->to.len ? covers(r->prefix, q->from, q->to) :
-				 bytes_has_prefix(q->from, r->prefix)))
+		    (q->any || (q->to.len ? covers(r->prefix, q->from, q->to) :
+					    bytes_has_prefix(q->from, r->prefix))))
 			return 1;
 		res = 0;
 	}
@@ -284,6 +302,11 @@ bool acl_rules_allow_range(const struct acl_rules *rules, const char *who, struc
 			   struct bytes to)
 {
 	return allow(rules, who, &(struct question){ .right = ACL_READ, .from = from, .to = to });
+}
+
+bool acl_rules_read_only(const struct acl_rules *rules, const char *who)
+{
+	return !allow(rules, who, &(struct question){ .right = ACL_WRITE, .any = true });
 }
 
 /* The next quota with this name from @at on; @any: was there one for any key? */
@@ -327,9 +350,29 @@ const struct acl_rule *acl_rules_quota(const struct acl_rules *rules, const char
 
 static bool alike(const struct acl_rule *have, const struct acl_rule *want)
 {
-	return bytes_eq(have->who, want->who) &&
-	       (!want->right || (have->right == want->right && have->items == want->items &&
-				 bytes_eq(have->prefix, want->prefix)));
+	return bytes_eq(have->who, want->who) && have->right == want->right &&
+	       have->items == want->items && bytes_eq(have->prefix, want->prefix);
+}
+
+static bool replaces(const struct acl_rule *rule, const struct acl_rule *have)
+{
+	if (rule->right == ACL_ITEMS || have->right == ACL_ITEMS ||
+	    !(acl_is_none(rule) || acl_is_none(have)))
+		return alike(have, rule);
+	return bytes_eq(have->who, rule->who);
+}
+
+/* Does @who have a rule other than a quota? */
+static bool is_restricted(struct bytes text, struct bytes who)
+{
+	struct bytes line;
+
+	while (next_line(&text, &line)) {
+		if (bytes_eq(next_word(&line), who) &&
+		    !bytes_has_prefix(line, bytes_str(items_word)))
+			return true;
+	}
+	return false;
 }
 
 static int put_line(struct buf *out, struct bytes line)
@@ -339,21 +382,10 @@ static int put_line(struct buf *out, struct bytes line)
 	return buf_append(out, "\n", 1);
 }
 
-int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out)
+static int put_rule(struct buf *out, const struct acl_rule *rule)
 {
-	uint8_t room[PREFIX_TEXT_MAX];
 	char right[ACL_RIGHT_MAX];
-	struct acl_rule have;
-	struct bytes line;
 
-	if (!name_good(rule->who) || !rule->right || !fits(rule) || rule->prefix.len > DHT_KEY_MAX)
-		return -EINVAL;
-	while (next_line(&text, &line)) {
-		if (!read_rule(line, &have, room) && alike(&have, rule))
-			continue;
-		if (put_line(out, line))
-			return -EMSGSIZE;
-	}
 	acl_right_text(rule, right);
 	if (buf_append(out, rule->who.data, rule->who.len) || buf_append(out, " ", 1) ||
 	    buf_append(out, right, strlen(right)) ||
@@ -362,18 +394,65 @@ int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out)
 	return buf_append(out, "\n", 1);
 }
 
-int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out)
+int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out)
 {
 	uint8_t room[PREFIX_TEXT_MAX];
 	struct acl_rule have;
 	struct bytes line;
+
+	if (!name_good(rule->who) || !rule->right || !fits(rule) || rule->prefix.len > DHT_KEY_MAX)
+		return -EINVAL;
+	while (next_line(&text, &line)) {
+		if (!read_rule(line, &have, room) && replaces(rule, &have))
+			continue;
+		if (put_line(out, line))
+			return -EMSGSIZE;
+	}
+	return put_rule(out, rule);
+}
+
+static bool removes(struct bytes text, const struct acl_rule *rule, const struct acl_rule *have)
+{
+	if (rule->right || !bytes_eq(have->who, rule->who))
+		return alike(have, rule);
+	if (have->right != ACL_ITEMS || MUTANT(acl_del_lifts_quota))
+		return true;
+	/* The quotas of @client also limit the users who have permissions of their own. */
+	return is_restricted(text, rule->who) && !bytes_eq(rule->who, bytes_str(ACL_EVERYBODY));
+}
+
+int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out)
+{
+	uint8_t room[PREFIX_TEXT_MAX];
+	struct bytes rest = text, line;
+	struct acl_rule have;
 	int n = 0;
 
-	while (next_line(&text, &line)) {
-		if (!read_rule(line, &have, room) && alike(&have, rule))
+	while (next_line(&rest, &line)) {
+		if (!read_rule(line, &have, room) && removes(text, rule, &have))
 			n++;
 		else
 			put_line(out, line);
+	}
+	return n;
+}
+
+int acl_keep_restricted(struct bytes old, struct buf *text)
+{
+	uint8_t prefix[PREFIX_TEXT_MAX];
+	struct acl_rule rule;
+	struct bytes line;
+	int n = 0;
+
+	while (next_line(&old, &line) && !MUTANT(acl_del_grants_default)) {
+		if (read_rule(line, &rule, prefix) || rule.right == ACL_ITEMS ||
+		    is_restricted(buf_bytes(text), rule.who))
+			continue;
+		rule = acl_none(rule.who);
+		if ((text->len && text->data[text->len - 1] != '\n' && buf_append(text, "\n", 1)) ||
+		    put_rule(text, &rule))
+			return -EMSGSIZE;
+		n++;
 	}
 	return n;
 }

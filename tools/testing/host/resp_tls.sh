@@ -90,7 +90,8 @@ run_ok "but when there is a rule for everybody" ctl 2 acl add @client read
 run_ok "it may do that" wait_until 20 denied as mallory 1 set other 3
 is "$(as root 1 set other 4) $(as mallory 1 get other)" "OK 4" "an admin may do everything"
 run_fail_with 'no such rule' "a rule that there is not" ctl 0 acl del alice write other
-ctl 0 acl del @client && ctl 0 acl del alice
+unrestrict() { for who; do ctl 0 acl del "$who" 2>/dev/null && ctl 0 acl del "$who" none; done; }
+unrestrict @client alice
 allowed() { test OK = "$(said as alice 1 set other 5)"; }
 run_ok "without rules everything is as before" wait_until 20 allowed
 
@@ -119,7 +120,7 @@ left() { test 0 = "$(as bob 2 publish news/a second)"; }
 wait_until 20 left
 is "$(as bob 2 publish news/a second; grep -c second "$XOS_TMP/news")" "0
 0" "and it hears nothing"
-ctl 0 acl del alice && ctl 0 acl del bob
+unrestrict alice bob
 
 # --- how many items -------------------------------------------------------------------------
 for k in 1 2; do as root 0 set "q/$k" x >/dev/null; done
@@ -136,7 +137,7 @@ is "$(as mallory 1 set q/m x) $(as root 1 set q/r x) $(as alice 1 get q/1) $(as 
 	"OK OK x 5" "others do, and it reads and deletes"
 again() { test OK = "$(said as alice 1 set q/1 x)"; }
 run_ok "after which it may make items again" wait_until 20 again
-ctl 0 acl del alice
+ctl 0 acl del alice items=3 q/
 run_ok "who of its machine changed the rules" \
 	grep -qE "audit: user $(id -u), process [0-9]+: change the permissions of users\$" "$g/1/log"
 run_ok "and where an admin came from" grep -q 'audit: admin root at ' "$g/0/log"

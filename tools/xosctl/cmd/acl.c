@@ -58,8 +58,9 @@ static void print_rule(const struct acl_rule *rule)
 
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "user", "%s", text_of(rule->who, who, sizeof(who)));
-	print_string(PRINT_ANY, "right", " %s", acl_right_text(rule, right));
-	if (rule->prefix.len)
+	print_string(PRINT_ANY, "right", " %s",
+		     acl_is_none(rule) ? "none" : acl_right_text(rule, right));
+	if (rule->prefix.len && !acl_is_none(rule))
 		print_bytes(PRINT_ANY, "prefix", " %s", rule->prefix);
 	print_close_object();
 	print_nl();
@@ -98,12 +99,16 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 		return fail(EXIT_SYNTAX, "a user's name, " ACL_EVERYBODY
 					 ", @NUMBER or " ACL_OPERATORS " is missing");
 	rule->who = bytes_str(who);
+	if (right && !strcmp(right, "none")) {
+		*rule = acl_none(rule->who);
+		return prefix ? fail(EXIT_SYNTAX, "'none' takes no prefix") : EXIT_OK;
+	}
 	if (right)
 		acl_right_parse(bytes_str(right), rule);
 	if (!rule->right && (right || whole))
 		return fail(
 			EXIT_SYNTAX,
-			"the permission must be read, write, publish, subscribe or items=N; for an "
+			"the permission must be none, read, write, publish, subscribe or items=N; for an "
 			"operator, place or handoff");
 	if (prefix && text_unescape(prefix, &rule->prefix))
 		return fail(EXIT_SYNTAX, "the prefix: a backslash starts \\\\ or \\xHH");
@@ -111,10 +116,12 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 }
 
 /* Replace what was read by @text, unless it has changed: then *again. */
-static int write_text(struct bytes text, bool *again)
+static int write_text(struct bytes text, bool widen, bool *again)
 {
 	struct buf b = agent_buffer();
-	struct wire_ctl_acl_set m = { .has_old = have.there, .old = have_text(), .new = text };
+	struct wire_ctl_acl_set m = {
+		.has_old = have.there, .old = have_text(), .new = text, .widen = widen
+	};
 	struct client *c;
 	int status = agent_open(AGENT_XOSD, &c), err;
 
@@ -129,11 +136,12 @@ static int write_text(struct bytes text, bool *again)
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
 }
 
+/* Only "del WHO none" gives a user the default permissions. */
 static int change(const struct acl_rule *rule, bool add)
 {
 	static uint8_t room[ACL_TEXT_MAX];
-	bool again = true;
-	int status = EXIT_OK;
+	bool again = true, widen = !add && acl_is_none(rule);
+	int status = EXIT_OK, locked = 0, len = (int)rule->who.len;
 
 	for (int i = 0; i < TRIES && again; i++) {
 		struct buf out = buf_of(room, sizeof(room));
@@ -148,12 +156,19 @@ static int change(const struct acl_rule *rule, bool add)
 				EXIT_SYNTAX,
 				"a name must consist of letters, digits, '.', '-' and '_'; place and handoff are "
 				"for operators, the other permissions for users");
-		if (err < 0)
+		/* The agent does this too, unless it is of release 0.2.0 or older. */
+		locked = err < 0 || widen ? 0 : acl_keep_restricted(have_text(), &out);
+		if (err < 0 || locked < 0)
 			return fail(EXIT_REFUSED, "there are too many rules");
 		if (!add && !err)
-			return fail(EXIT_REFUSED, "there is no such rule");
-		status = write_text(buf_bytes(&out), &again);
+			return fail(EXIT_REFUSED, "there is no such rule%s",
+				    rule->right ? "" : "; to lift a quota, name it");
+		status = write_text(buf_bytes(&out), widen, &again);
 	}
+	if (status == EXIT_OK && locked)
+		fprintf(stderr,
+			"%.*s now has no permissions; 'xosctl acl del %.*s none' grants the default ones\n",
+			len, rule->who.data, len, rule->who.data);
 	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
 		       status;
 }
@@ -175,7 +190,7 @@ static int del(struct args *args)
 }
 
 #define WHO    "{ USER | " ACL_EVERYBODY " | @NUMBER | " ACL_OPERATORS " }"
-#define RIGHTS "{ read | write | publish | subscribe | items=N | place | handoff }"
+#define RIGHTS "{ read | write | publish | subscribe | items=N | place | handoff | none }"
 
 static const struct command commands[] = {
 	{ "show", "[ USER ]",
@@ -184,7 +199,8 @@ static const struct command commands[] = {
 	  "grant a permission or set a quota for the names that start with PREFIX; by "
 	  "default for all",
 	  add },
-	{ "del", WHO " [ " RIGHTS " [ PREFIX ] ]", "remove one rule, or all of a user", del },
+	{ "del", WHO " [ " RIGHTS " [ PREFIX ] ]",
+	  "remove one rule, or all permissions of a user; the last one leaves the rule none", del },
 	{ 0 },
 };
 

@@ -323,6 +323,54 @@ static void test_range(void **state)
 	assert_true(acl_rules_allow_range(&rules, "u", bytes_of(NULL, 0), B("\xff")));
 }
 
+/* Delete a rule as "xosctl acl del" does, and parse the result into @rules. */
+static struct bytes without(const char *text, struct acl_rule rule)
+{
+	static uint8_t mem[256];
+	struct buf out = buf_of(mem, sizeof(mem));
+
+	acl_del(bytes_str(text), &rule, &out);
+	assert_true(acl_keep_restricted(bytes_str(text), &out) >= 0);
+	assert_int_equal(acl_parse(&rules, buf_bytes(&out), &line), 0);
+	return buf_bytes(&out);
+}
+
+static void test_last_permission(void **state)
+{
+	const struct acl_rule reads = { B("bob"), B("a"), ACL_READ, 0 }, none = acl_none(B("bob"));
+	struct bytes locked = without("bob read a\nbob items=1\n@client write\n", reads);
+	uint8_t mem[256];
+	struct buf out = buf_of(mem, sizeof(mem));
+
+	for (int right = ACL_READ; right <= ACL_SUBSCRIBE; right++)
+		assert_false(acl_rules_allow(&rules, "bob", (enum acl_right)right, B("a")));
+	assert_true(acl_rules_read_only(&rules, "bob"));
+	assert_false(acl_rules_read_only(&rules, "alice"));
+	assert_int_equal(acl_add(locked, &reads, &out), 0);
+	assert_true(bytes_eq(buf_bytes(&out), B("bob items=1\n@client write\nbob read a\n")));
+	out.len = 0;
+	assert_int_equal(acl_del(locked, &none, &out), 1);
+
+	without("@client read a", (struct acl_rule){ .who = B("@client") });
+	assert_false(acl_rules_allow(&rules, "default", ACL_READ, B("a")));
+	without("@7 place a\n@7 handoff", (struct acl_rule){ .who = B("@7") });
+	assert_int_equal(rules.n, 1);
+	assert_false(acl_rules_allow(&rules, "@7", ACL_PLACE, B("a")));
+	without("@operator place a", (struct acl_rule){ .who = B("@operator") });
+	assert_false(acl_rules_allow(&rules, "@7", ACL_HANDOFF, B("a")));
+}
+
+static void test_quota_outlives_permissions(void **state)
+{
+	without("bob items=1", (struct acl_rule){ .who = B("bob") });
+	assert_non_null(acl_rules_quota(&rules, "bob", B("a"), &(uint32_t){ 0 }));
+	without("bob write\n@client read\n@client items=1",
+		(struct acl_rule){ .who = B("@client") });
+	assert_non_null(acl_rules_quota(&rules, "bob", B("a"), &(uint32_t){ 0 }));
+	without("bob items=1", (struct acl_rule){ B("bob"), B(""), ACL_ITEMS, 1 });
+	assert_int_equal(rules.n, 0);
+}
+
 static void test_edit(void **state)
 {
 	struct acl_rule rule = { B("bob"), B("a b\\"), ACL_READ, 0 };
@@ -478,6 +526,8 @@ int main(void)
 		cmocka_unit_test(test_no_right),
 		cmocka_unit_test(test_range),
 		cmocka_unit_test(test_edit),
+		cmocka_unit_test(test_last_permission),
+		cmocka_unit_test(test_quota_outlives_permissions),
 		cmocka_unit_test(test_round_trip),
 		cmocka_unit_test_setup_teardown(test_read, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_idle, setup, teardown),
