@@ -99,6 +99,7 @@ void held_describe(const struct directory *d, uint64_t bucket, struct wire_dir_a
  * @overflows: holders in this lookup that have refused records
  * @copies: most holders that any record had
  * @found_own: a record of this node was found
+ * @found_foreign: and the user may not replace it
  * @near_n: in @near
  * @near: the nodes nearest to the bucket
  * @silent_n: nodes that did not reply
@@ -120,6 +121,7 @@ struct dir_search {
 	uint32_t overflows;
 	uint32_t copies;
 	bool found_own;
+	bool found_foreign;
 	uint32_t near_n;
 	struct env_peer near[KAD_K];
 	uint32_t silent_n;
@@ -422,6 +424,8 @@ void task_retry(struct dir_task *t, void (*fn)(void *ctx));
 bool task_progress(struct dir_task *t);
 /* The record that a provide or withdraw operation stands for, without its attributes. */
 struct wire_dir_record task_record(struct dir_task *t, uint64_t version);
+/* May the user of a task replace or withdraw this live record? Counts a refusal. */
+bool task_may_replace(struct dir_task *t, const struct wire_dir_record *m);
 /* Microseconds since 1970, but for each call a later one. */
 uint64_t task_stamp(struct directory *d);
 struct dir_task *task_new(struct directory *d, struct directory_op *op);

@@ -94,6 +94,7 @@ struct directory_item {
  * @ttl_ms: provide: how long it counts, DIR_TTL_MIN_MS to DIR_TTL_MAX_MS; 0: as the namespace says
  * @text: query: expression and clauses of select; may be empty
  * @user: whose permissions apply; empty: an administrator's
+ * @read_only: @user may write only to namespaces that list it as a writer
  * @owner: provide, withdraw: the record belongs to this user; empty: to this node
  * @permanent: provide: the record does not expire
  * @unattended: provide: nobody reads the status, so a refused record is offered again
@@ -115,6 +116,8 @@ struct directory_item {
  *	-ENOKEY: provide, withdraw: the record cannot be signed;
  *	-EDQUOT: provide: the namespace is full;
  *	-EACCES: @user lacks permission;
+ *	-EROFS: see @read_only;
+ *	-EPERM: provide, withdraw: another user provided the record at this node;
  *	-EEXIST: the record does not have @if_version;
  *	-EOPNOTSUPP: this needs backend ring; changes: or the query has clauses;
  *	-ESTALE: changes: the log does not continue at @position;
@@ -151,6 +154,7 @@ struct directory_op {
 	uint32_t ttl_ms;
 	struct bytes text;
 	struct bytes user;
+	bool read_only;
 	struct bytes owner;
 	bool permanent;
 	bool unattended;

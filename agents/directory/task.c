@@ -3,6 +3,8 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <common/base/mutant.h>
+#include <common/base/user.h>
 
 #define RETRY_NS (10 * ENV_MS)
 
@@ -146,6 +148,8 @@ struct wire_dir_record task_record(struct dir_task *t, uint64_t version)
 				     .gone = gone,
 				     .owner = op->owner,
 				     .has_owner = op->owner.len != 0,
+				     .author = op->user.len ? op->user : bytes_str(USER_ROOT),
+				     .has_author = !op->owner.len,
 				     .counted = t->space.backend == DIR_RING };
 
 	if (op->owner.len)
@@ -160,6 +164,15 @@ struct wire_dir_record task_record(struct dir_task *t, uint64_t version)
 	return m;
 }
 
+bool task_may_replace(struct dir_task *t, const struct wire_dir_record *m)
+{
+	if (!t->op->user.len || !m->has_author || bytes_eq(m->author, t->op->user) ||
+	    MUTANT(dir_any_author))
+		return true;
+	t->d->count.denied++;
+	return false;
+}
+
 /* Records on the ring expire by the time of the node that writes or reads them. */
 static int time_status(const struct dir_task *t)
 {
@@ -170,10 +183,10 @@ static int time_status(const struct dir_task *t)
 	return t->space.backend == DIR_KAD ? 0 : -EHOSTUNREACH;
 }
 
-/* After a restart, only the holders know which records this node provides. */
+/* After a restart, only the holders know which records this node provides, and for whom. */
 static bool must_look(const struct dir_task *t)
 {
-	return t->op->kind == DIRECTORY_WITHDRAW && !own_is_live(t);
+	return (t->op->kind == DIRECTORY_WITHDRAW || t->op->user.len) && !own_is_live(t);
 }
 
 /* Return: 0, or why the namespace does not allow this operation. */
@@ -185,6 +198,10 @@ static int check_allowed(struct dir_task *t)
 	if (!dir_space_allows(&t->space, op->user, write)) {
 		t->d->count.denied++;
 		return -EACCES;
+	}
+	if (write && op->read_only && !t->space.writers[0]) {
+		t->d->count.denied++;
+		return -EROFS;
 	}
 	if (t->space.backend != DIR_RING &&
 	    (op->kind == DIRECTORY_CHANGES || op->owner.len || op->permanent || op->conditional))

@@ -7,6 +7,7 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <common/base/user.h>
 
 #define BUCKETS_SPARE (DIR_PARTS_MAX * 4)
 /* Records whose attributes directory_own_attributes() merges. */
@@ -412,6 +413,18 @@ bool own_is_live(const struct dir_task *t)
 	return e && !e->gone && table_until(e) > env_now(t->d->env);
 }
 
+static bool may_replace(struct dir_task *t)
+{
+	struct wire_dir_record m;
+	struct trie_key place;
+	struct version v;
+
+	if (!t->op->user.len || !own_is_live(t))
+		return true;
+	version_of(t->d, record_of(t, &place), &v);
+	return !wire_dir_record_decode(v.held.record, &m) && task_may_replace(t, &m);
+}
+
 void own_example(struct dir_task *t)
 {
 	struct trie_key place;
@@ -430,7 +443,8 @@ void own_example(struct dir_task *t)
 	}
 }
 
-static void add_attributes(struct directory *d, const struct table_entry *e, struct attr_set *set)
+static bool add_attributes(struct directory *d, const struct table_entry *e, bool admin,
+			   struct attr_set *set)
 {
 	struct wire_dir_record m;
 	struct attr a, known;
@@ -438,15 +452,19 @@ static void add_attributes(struct directory *d, const struct table_entry *e, str
 
 	version_of(d, e, &v);
 	xassert(!wire_dir_record_decode(v.held.record, &m));
+	if (bytes_eq(m.author, bytes_str(USER_ROOT)) != admin)
+		return false;
 	dir_record_attrs(&m, &d->set);
 	for (uint32_t i = 0; i < d->set.n; i++) {
 		attr_set_at(&d->set, i, &a);
 		if (!attr_set_get(set, a.name, &known))
 			(void)attr_set_put(set, &a);
 	}
+	return true;
 }
 
-void directory_own_attributes(struct directory *d, struct bytes space, struct attr_set *set)
+/* Merge the records of administrators, or those of other users. */
+static void merge_records(struct directory *d, struct bytes space, bool admin, struct attr_set *set)
 {
 	const struct dir_space *s = dir_spaces_find(&d->names.all, space);
 	const struct table *table = &d->own.table;
@@ -459,10 +477,16 @@ void directory_own_attributes(struct directory *d, struct bytes space, struct at
 		     e = table_next(table, e)) {
 			if (e->gone || table_until(e) <= env_now(d->env))
 				continue;
-			add_attributes(d, e, set);
-			left--;
+			left -= add_attributes(d, e, admin, set);
 		}
 	}
+}
+
+/* The first value of an attribute counts, so no user can override an administrator's. */
+void directory_own_attributes(struct directory *d, struct bytes space, struct attr_set *set)
+{
+	merge_records(d, space, true, set);
+	merge_records(d, space, false, set);
 }
 
 /* Return: 0 if there is space for one more record. */
@@ -505,6 +529,8 @@ int own_change(struct dir_task *t)
 	int err;
 
 	table_expire(&d->own.table, now);
+	if (!may_replace(t))
+		return -EPERM;
 	/* The version before this one is left for tombstones in indexes. */
 	task_stamp(d);
 	m = task_record(t, task_stamp(d));

@@ -15,10 +15,10 @@
 
 static void read_window(struct dir_task *t);
 
-/* A withdrawal looks for its record, as a query by key does. */
+/* A change looks for its record, as a query by key does. */
 static bool by_key(const struct dir_task *t)
 {
-	return t->op->by_key || t->op->kind == DIRECTORY_WITHDRAW;
+	return t->op->by_key || t->op->kind != DIRECTORY_QUERY;
 }
 
 static bool uses_index(const struct dir_task *t)
@@ -175,10 +175,14 @@ static void enter_bucket(struct dir_task *t)
 	read_window(t);
 }
 
-static void withdraw_found(struct dir_task *t)
+static void change_found(struct dir_task *t)
 {
-	int err = t->search.found_own || t->missing ? own_change(t) : -ESRCH;
+	int err = -ESRCH;
 
+	if (t->search.found_foreign)
+		err = -EPERM;
+	else if (t->op->kind == DIRECTORY_PROVIDE || t->search.found_own || t->missing)
+		err = own_change(t);
 	if (err)
 		task_end(t, err);
 }
@@ -197,8 +201,8 @@ static void window_done(struct dir_task *t)
 		enter_bucket(t);
 	} else if (!t->stopped && next_bucket(t)) {
 		enter_bucket(t);
-	} else if (t->op->kind == DIRECTORY_WITHDRAW) {
-		withdraw_found(t);
+	} else if (t->op->kind != DIRECTORY_QUERY) {
+		change_found(t);
 	} else {
 		task_end(t, 0);
 	}
@@ -246,7 +250,10 @@ static void take_window(struct dir_task *t)
 		if (p->gone)
 			continue;
 		xassert(!wire_dir_record_decode(held.record, &m));
-		s->found_own |= xos_id_eq(&m.provider, &t->d->kad.self.id);
+		if (t->op->kind != DIRECTORY_QUERY && xos_id_eq(&m.provider, &t->d->kad.self.id)) {
+			s->found_own = true;
+			s->found_foreign = !task_may_replace(t, &m);
+		}
 		held.left_ms = p->until_ns > now ? (uint32_t)((p->until_ns - now) / ENV_MS) : 0;
 		be64_store(pos + 18, p->id);
 		if (t->op->kind == DIRECTORY_QUERY && counts_here(t, &m))
@@ -397,6 +404,7 @@ void search_start(struct dir_task *t)
 	s->silent_n = 0;
 	s->copies = 0;
 	s->found_own = false;
+	s->found_foreign = false;
 	s->resuming = !t->ranked && t->after.len == POS_LEN && t->after.pos[1] <= PHT_DEPTH;
 	t->plan.n = 0;
 	if (!by_key(t)) {

@@ -154,6 +154,8 @@ static int change(struct dir_writer *w, const struct dir_write *c, const struct 
 		return -ESRCH;
 	if (op->conditional && op->if_version != (live ? dir_record_version(&old->m) : 0))
 		return -EEXIST;
+	if (live && !task_may_replace(c->task, &old->m))
+		return -EPERM;
 	if (op->kind == DIRECTORY_PROVIDE)
 		return provide(w, c, old, live);
 	remove_record(w, c, old);

@@ -8,6 +8,7 @@
 
 #include <common/base/assert.h>
 #include <directory/directory.h>
+#include <kv/acl/acl.h>
 #include <kv/txn/txn.h>
 
 _Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT && WIRE_DCTL_ATTRS_MAX == ATTR_SET_MAX &&
@@ -53,6 +54,8 @@ const char *request_dir_text(int status)
 		return "the namespace is full; withdraw records, or raise its quota (xosctl dir namespace set)";
 	case -EACCES:
 		return "the namespace does not list this user as a reader or writer (xosctl dir namespace)";
+	case -EPERM:
+		return "a machine or another user has the record with this key; choose another key";
 	case -EEXIST:
 		return "the record does not have the expected version; read it again";
 	case -EOPNOTSUPP:
@@ -134,6 +137,12 @@ static void changed(struct directory_op *op)
 	struct dir_request *r = op->ctx;
 	bool no_owned = op->status == -ESRCH && op->owner.len;
 
+	if (op->status == -EROFS) {
+		request_end(
+			&r->req, -EACCES,
+			"this user has no permission 'write' (xosctl acl), and the namespace does not list it as a writer");
+		return;
+	}
 	if (!op->status)
 		REQUEST_SAY(&r->req, dctl_provided, .holders = op->holders, .version = op->version,
 			    .has_version = op->kind == DIRECTORY_PROVIDE);
@@ -174,6 +183,26 @@ static bool take_owner(struct dir_request *r, const struct wire_dctl_update *m)
 	return !op->owner.len || !op->user.len || bytes_eq(op->owner, op->user);
 }
 
+/* The name of a machine is reserved at every node, whether or not its record exists. */
+static bool names_machine(const struct requests *all, const struct wire_dctl_update *m)
+{
+	if (!bytes_eq(m->space, bytes_str(DIR_NODES)))
+		return false;
+	for (uint32_t i = 0; i < all->roster->n; i++) {
+		if (bytes_eq(m->key, bytes_str(all->roster->members[i]->ring.machine)))
+			return true;
+	}
+	return false;
+}
+
+static bool is_read_only(const struct request *req)
+{
+	const struct xos_user *u = control_client_user(req->client);
+
+	return !u->admin && !user_is_local(u) &&
+	       (!req->all->acl || acl_read_only(req->all->acl, u->name));
+}
+
 /* @m borrows from the request's copy of the message. */
 static void update(struct dir_request *r, const struct wire_dctl_update *m)
 {
@@ -199,6 +228,12 @@ static void update(struct dir_request *r, const struct wire_dctl_update *m)
 			    "only an administrator may change the records of another user");
 		return;
 	}
+	if (r->op.user.len && !m->withdraw && names_machine(r->req.all, m)) {
+		r->req.all->denied++;
+		request_end(&r->req, -EPERM, request_dir_text(-EPERM));
+		return;
+	}
+	r->op.read_only = is_read_only(&r->req);
 	r->op.kind = m->withdraw ? DIRECTORY_WITHDRAW : DIRECTORY_PROVIDE;
 	r->op.done = changed;
 	r->op.space = m->space;

@@ -177,6 +177,15 @@ static int make_line(const char *name, struct bytes old, const char *options,
 	return EXIT_OK;
 }
 
+static bool restricts(struct bytes line)
+{
+	static struct dir_spaces all;
+	uint32_t at;
+
+	return !dir_spaces_parse(line, &all, &at) &&
+	       (*all.v->readers || *all.v->writers || all.v->quota);
+}
+
 /* The text that was read, with the change. */
 static int make_text(enum action action, const char *name, const char *options, struct buf *out)
 {
@@ -187,6 +196,10 @@ static int make_text(enum action action, const char *name, const char *options, 
 
 	if (action == SPACE_DELETE && !old.len)
 		return fail(EXIT_REFUSED, "there is no namespace '%s' that can be removed", name);
+	if (action == SPACE_DELETE && !strcmp(name, DIR_NODES) && restricts(old))
+		return fail(
+			EXIT_REFUSED,
+			"the default namespace 'nodes' would be open to all users; first remove its readers, writers and quota with 'namespace set'");
 	if (action == SPACE_ADD && old.len)
 		return fail(EXIT_REFUSED, "there is a namespace '%s' already", name);
 	if (action == SPACE_SET && !old.len && strcmp(name, DIR_NODES) != 0)
@@ -242,6 +255,11 @@ static int space_options(struct args *args, enum action action)
 			return fail(EXIT_SYNTAX, "'%s' is not expected here", option);
 		if (!value || strpbrk(value, " \n"))
 			return fail(EXIT_SYNTAX, "%s: a value is missing", option);
+		if (action == SPACE_SET && strstr(" readers writers ", word) &&
+		    !strcmp(value, "none"))
+			fprintf(stderr,
+				"Warning: '%s none' lifts the restriction; '%s @0' admits only administrators\n",
+				option, option);
 		len += (size_t)snprintf(options + len, sizeof(options) - len, " %s=%s", option,
 					value);
 		if (len >= sizeof(options))
