@@ -72,6 +72,14 @@ struct xos_claim {
 typedef int (*xos_claim_fn)(void *ctx, const struct xos_claim *c);
 
 /**
+ * xos_claim_owner() - the user whose job holds a claim
+ * @c: the argument of an xos_claim_fn, not a copy of it
+ *
+ * Return: the name, valid during the callback; "" for a claim of a release before 0.3.0.
+ */
+const char *xos_claim_owner(const struct xos_claim *c);
+
+/**
  * xos_claim_renew() - extend the claims that xos_select() made; takes no other machine
  * @x: handle
  * @job: job
@@ -81,7 +89,7 @@ typedef int (*xos_claim_fn)(void *ctx, const struct xos_claim *c);
  * @ctx: its argument
  * @answer: result; may be NULL
  *
- * Return: 0; -ENOENT if fewer than @min were renewed; -EINVAL.
+ * Return: 0; -ENOENT if the job holds fewer than @min, and none is renewed; -EINVAL.
  */
 int xos_claim_renew(struct xos *x, const char *job, uint32_t ttl_ms, uint32_t min,
 		    xos_machine_fn machine, void *ctx, struct xos_answer *answer);
@@ -92,7 +100,10 @@ int xos_claim_renew(struct xos *x, const char *job, uint32_t ttl_ms, uint32_t mi
  * @job: job
  * @machine: only on this machine; NULL for all
  *
- * Return: 0; -ENOENT if no such claim was found.
+ * A machine that does not respond ends its claim when it returns.
+ *
+ * Return: 0; -ENOENT if no such claim of this user was found; -EHOSTUNREACH if the release could
+ * not be stored for machines that do not respond.
  */
 int xos_claim_release(struct xos *x, const char *job, const char *machine);
 

@@ -52,25 +52,38 @@ static int machine_seen(struct select_op *s, struct bytes msg)
 	return s->stopped ? -ECANCELED : 0;
 }
 
+/* struct xos_claim is part of the ABI and cannot grow. */
+struct owned_claim {
+	struct xos_claim claim;
+	const char *owner;
+};
+
+const char *xos_claim_owner(const struct xos_claim *c)
+{
+	return ((const struct owned_claim *)c)->owner;
+}
+
 static int claim_seen(struct select_op *s, struct bytes msg)
 {
 	uint8_t texts[(XOS_PARTS_MAX + 1) * 2 * (CLIENT_TEXT_MAX + 1)];
 	struct buf mem = buf_of(texts, sizeof(texts));
-	struct xos_claim c = { .parts_n = 0 };
+	struct owned_claim owned = { .owner = "" };
+	struct xos_claim *c = &owned.claim;
 	struct wire_ctl_shown part;
 	struct wire_sctl_claim m;
 	size_t pos = 0;
 
 	if (wire_sctl_claim_decode(msg, &m))
 		return -EPROTO;
-	c.job = text_in(&mem, m.job);
-	c.machine = text_in(&mem, m.machine);
-	c.left_ms = m.left_ms;
-	while (c.parts_n < XOS_PARTS_MAX && wire_ctl_shown_list_next(&m.parts, &pos, &part)) {
-		c.parts[c.parts_n].name = text_in(&mem, part.name);
-		c.parts[c.parts_n++].amount = text_in(&mem, part.value);
+	c->job = text_in(&mem, m.job);
+	c->machine = text_in(&mem, m.machine);
+	owned.owner = text_in(&mem, m.owner);
+	c->left_ms = m.left_ms;
+	while (c->parts_n < XOS_PARTS_MAX && wire_ctl_shown_list_next(&m.parts, &pos, &part)) {
+		c->parts[c->parts_n].name = text_in(&mem, part.name);
+		c->parts[c->parts_n++].amount = text_in(&mem, part.value);
 	}
-	s->stopped = s->claim(s->ctx, &c);
+	s->stopped = s->claim(s->ctx, c);
 	return s->stopped ? -ECANCELED : 0;
 }
 

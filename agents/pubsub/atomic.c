@@ -210,7 +210,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 {
 	struct group *g = t->priv.group;
 
-	g->n = 0;
+	group_init(g, bytes_of(NULL, 0));
 	if (!read->status && group_decode(g, read->result))
 		return -EBADMSG;
 	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
@@ -220,7 +220,9 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 			continue;
 		p = group_find(g, a->number);
 		a->status = p ? 0 : -EALREADY;
-		if (!p)
+		if (!pubsub_may_use(&a->user, bytes_str(g->owner)))
+			a->status = PUBSUB_FOREIGN;
+		if (a->status)
 			return a->status;
 		group_remove(g, p);
 	}

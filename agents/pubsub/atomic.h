@@ -21,7 +21,9 @@ enum pubsub_verb { PUBSUB_PUBLISH, PUBSUB_ACK };
  * @topic: topic
  * @data: the message to publish; else the name of the group
  * @number: the message to acknowledge; result of a publication
- * @status: result: -EALREADY if the message is not pending, -EINVAL or -EMSGSIZE for a bad field
+ * @user: who acknowledges
+ * @status: result: -EALREADY if the message is not pending, PUBSUB_FOREIGN,
+ *	or -EINVAL or -EMSGSIZE for a bad field
  * @first: private: the first action on the same item; it keeps the item's key, version and value
  * @key: private
  * @version: private
@@ -33,6 +35,7 @@ struct pubsub_action {
 	struct bytes topic;
 	struct bytes data;
 	uint64_t number;
+	struct pubsub_user user;
 	int status;
 	struct pubsub_action *first;
 	struct bytes key;

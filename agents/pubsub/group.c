@@ -14,6 +14,15 @@ struct bytes group_key(uint8_t *mem, struct bytes topic, struct bytes name)
 	return bytes_of(mem, key.len + name.len);
 }
 
+void group_init(struct group *g, struct bytes owner)
+{
+	xassert(owner.len <= USER_NAME_MAX);
+	g->next = g->losses = g->n = 0;
+	if (owner.len)
+		memcpy(g->owner, owner.data, owner.len);
+	g->owner[owner.len] = 0;
+}
+
 int group_decode(struct group *g, struct bytes value)
 {
 	struct wire_pubsub_cursor cursor;
@@ -22,9 +31,9 @@ int group_decode(struct group *g, struct bytes value)
 
 	if (wire_set_decode(&wire_pubsub_cursor_set, value, &cursor))
 		return -EBADMSG;
+	group_init(g, cursor.owner);
 	g->next = cursor.next;
 	g->losses = cursor.losses;
-	g->n = 0;
 	while (wire_pubsub_pending_list_next(&cursor.pending, &pos, &p)) {
 		if (!p.back || p.back >= g->next || g->n == GROUP_PENDING_MAX)
 			return -EBADMSG;
@@ -41,7 +50,9 @@ struct bytes group_encode(const struct group *g, struct buf *mem)
 	const struct wire_pubsub_cursor cursor = { .next = g->next,
 						   .pending = { .v = pending, .n = g->n },
 						   .losses = g->losses,
-						   .has_losses = true };
+						   .has_losses = true,
+						   .owner = bytes_str(g->owner),
+						   .has_owner = *g->owner };
 	int err;
 
 	xassert(mem->cap - mem->len >= GROUP_ITEM_MAX);

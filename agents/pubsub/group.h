@@ -28,12 +28,14 @@
  * struct group - a consumer group, decoded
  * @next: first message that was never delivered
  * @losses: how often retention removed unacknowledged messages
+ * @owner: the user who created it; empty if that was before release 0.3.0
  * @n: entries of @pending
  * @pending: unacknowledged messages in ascending order, with the hybrid time of their redelivery
  */
 struct group {
 	uint64_t next;
 	uint64_t losses;
+	char owner[USER_NAME_MAX + 1];
 	uint32_t n;
 	struct group_pending {
 		uint64_t number;
@@ -44,6 +46,9 @@ struct group {
 
 /* The key of a group, in PUBSUB_KEY_MAX bytes at @mem. Without @name: the prefix of all. */
 struct bytes group_key(uint8_t *mem, struct bytes topic, struct bytes name);
+
+/* Make an empty group. */
+void group_init(struct group *g, struct bytes owner);
 
 /* Return: 0 or -EBADMSG. */
 int group_decode(struct group *g, struct bytes value);
@@ -97,13 +102,14 @@ struct group_round {
  * @mem: borrowed until @done
  * @topic: borrowed until @done
  * @name: of the group, which a fetch creates if necessary; borrowed until @done
+ * @user: the consumer
  * @numbers: the messages to acknowledge, all or none; NULL for a fetch. Borrowed until @done
  * @retry: leave @numbers pending, and set the time of their redelivery
  * @latest: (fetch) a new group starts with the next message instead of the oldest
  * @count: entries of @numbers, or the most messages to take; 1 to GROUP_FETCH_MAX
  * @wait_ns: (fetch) how long to wait if there is none
  * @ack_ns: time until the messages are redelivered
- * @status: result: 0, also without messages; -EALREADY, -ENOMEM, or as struct txn_run
+ * @status: result: 0, also without messages; -EALREADY, -ENOMEM, PUBSUB_FOREIGN, or as struct txn_run
  * @missing: result, with -EALREADY: the message that is not pending
  * @lost: result: retention removed messages that the group had not acknowledged
  * @n: result: messages in @mem->v, overdue ones first
@@ -117,6 +123,7 @@ struct group_call {
 	struct group_memory *mem;
 	struct bytes topic;
 	struct bytes name;
+	struct pubsub_user user;
 	const uint64_t *numbers;
 	bool retry;
 	bool latest;

@@ -210,7 +210,7 @@ static uint64_t patience_ns(struct group_round *r)
 	const struct group_call *c;
 
 	cds_list_for_each_entry(c, &r->calls, priv.node) {
-		if (!c->priv.in_round || c->priv.until_ns <= now)
+		if (!c->priv.in_round || c->status || c->priv.until_ns <= now)
 			return 0;
 		if (c->priv.until_ns < until_ns)
 			until_ns = c->priv.until_ns;
@@ -257,11 +257,11 @@ static void group_read(struct txn_run *t)
 	struct group_round *r = t->ctx;
 	struct group *g = group_of(r);
 	int err = t->status ? t->status : txn_time_status(r->p->home.txns);
-	struct group_call *c;
+	struct group_call *c = next_fetch(r, &r->calls);
 
 	r->is_new = t->steps->status == -ENOENT;
 	r->version = t->steps->version;
-	g->next = g->losses = g->n = 0;
+	group_init(g, c ? c->user.name : bytes_of(NULL, 0));
 	if (!err && !r->is_new)
 		err = group_decode(g, t->steps->result);
 	if (err) {
@@ -269,7 +269,9 @@ static void group_read(struct txn_run *t)
 		return;
 	}
 	cds_list_for_each_entry(c, &r->calls, priv.node) {
-		if (c->priv.in_round && c->numbers)
+		if (!pubsub_may_use(&c->user, bytes_str(g->owner)))
+			c->status = PUBSUB_FOREIGN;
+		else if (c->priv.in_round && c->numbers)
 			r->changed |= group_acknowledge(g, c, txn_now(r->p->home.txns));
 	}
 	c = next_fetch(r, &r->calls);

@@ -19,6 +19,7 @@
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 #include <kv/dht/dht.h>
+#include <common/base/user.h>
 #include <common/env/budget.h>
 #include <common/env/env.h>
 #include <overlay/ring/link.h>
@@ -121,6 +122,22 @@ struct pubsub_sub {
 	bool begun;
 };
 
+/* The status for a named subscriber or a consumer group of another user. */
+#define PUBSUB_FOREIGN (-EKEYREJECTED)
+
+/**
+ * struct pubsub_user - the user of a named subscriber or a consumer group
+ * @name: becomes the owner of a new one; at most USER_NAME_MAX bytes, borrowed
+ * @shares: may use those of other owners
+ */
+struct pubsub_user {
+	struct bytes name;
+	bool shares;
+};
+
+/* May @u use what belongs to @owner? An empty @owner stands for all users. */
+bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner);
+
 /**
  * struct pubsub_read - what is next for a subscriber with a name; in memory of the caller
  * @done: called once, never from inside pubsub_read(); the messages are there as long as it runs
@@ -129,11 +146,12 @@ struct pubsub_sub {
  * @topic: topic; borrowed until @done
  * @name: at most PUBSUB_NAME_MAX bytes; borrowed until @done. Empty: nothing is remembered on
  *	the grid, and @confirm says where to go on
+ * @user: who reads under @name
  * @oldest: a name that is new begins with the oldest message that there is; otherwise with the
  *	next one that is published
  * @confirm: messages with smaller numbers are not wanted again; 0: none are confirmed
  * @wait_ns: how long to wait when there is no message
- * @status: result: 0, also when there is none; as struct dht_op and struct txn_commit
+ * @status: result: 0, also when there is none; PUBSUB_FOREIGN; as struct dht_op and struct txn_commit
  * @next: result: what to confirm when all was received
  * @lost: result: the topic has not kept all until now
  * @state: private
@@ -146,6 +164,7 @@ struct pubsub_read {
 	void *ctx;
 	struct bytes topic;
 	struct bytes name;
+	struct pubsub_user user;
 	bool oldest;
 	uint64_t confirm;
 	uint64_t wait_ns;

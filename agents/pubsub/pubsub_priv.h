@@ -320,7 +320,7 @@ struct reading {
 	struct budget_claim turn;
 	struct change *change;
 	bool found;
-	uint8_t text[32];
+	uint8_t text[40 + USER_NAME_MAX];
 	uint8_t head[128];
 	uint64_t next;
 	struct queued_op get;

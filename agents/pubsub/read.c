@@ -5,6 +5,8 @@
  */
 #include <pubsub/pubsub_priv.h>
 
+#include <pubsub/group.h>
+
 /* Batches in one answer. */
 #define READ_ITEMS 16
 /* Pause before messages are looked for again that must be there. */
@@ -68,9 +70,16 @@ static void topic_write(struct reading *g)
 		     buf_bytes(&text));
 }
 
-static void cursor_write(struct reading *g)
+bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner)
 {
-	const struct wire_pubsub_cursor cursor = { .next = g->next };
+	return !owner.len || u->shares || bytes_eq(u->name, owner) || MUTANT(pubsub_any_owner);
+}
+
+static void cursor_write(struct reading *g, struct bytes owner)
+{
+	const struct wire_pubsub_cursor cursor = { .next = g->next,
+						   .owner = owner,
+						   .has_owner = owner.len };
 	struct buf text = buf_of(g->text, sizeof(g->text));
 	struct change *c = g->change;
 
@@ -96,7 +105,7 @@ static void begin_at_topic(struct reading *g, int status, struct bytes value)
 		g->next = g->read->oldest ? head.first : head.next;
 	}
 	if (g->read->name.len)
-		cursor_write(g);
+		cursor_write(g, g->read->user.name);
 	else if (g->read->confirm)
 		g->next = g->read->confirm;
 	if (c->n)
@@ -136,6 +145,10 @@ static void cursor_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, -EBADMSG);
 		return;
 	}
+	if (!pubsub_may_use(&g->read->user, cursor.owner)) {
+		change_give_up(c, PUBSUB_FOREIGN);
+		return;
+	}
 	g->next = cursor.next;
 	if (MUTANT(pubsub_confirms_all) && !g->read->confirm && g->next)
 		g->read->confirm = g->next + READ_ITEMS;
@@ -144,7 +157,9 @@ static void cursor_got(struct change *c, int status, struct bytes value)
 		return;
 	}
 	g->next = g->read->confirm;
-	cursor_write(g);
+	/* A position that an older release stored goes to the first user who advances it. */
+	cursor_write(g,
+		     cursor.has_owner || g->read->user.shares ? cursor.owner : g->read->user.name);
 	change_commit(c);
 }
 
@@ -330,7 +345,7 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 	read->state = NULL;
 	read->found = NULL;
 	read->lost = false;
-	if (!read->topic.len)
+	if (!read->topic.len || bytes_has_prefix(read->name, bytes_of(GROUP_MARK, GROUP_MARK_LEN)))
 		return -EINVAL;
 	if (read->topic.len > PUBSUB_TOPIC_MAX || read->name.len > PUBSUB_NAME_MAX)
 		return -EMSGSIZE;

@@ -23,6 +23,7 @@
 
 #include "attr_machine.h"
 #include "claim_file.h"
+#include "claim_poll.h"
 #include "claims.h"
 #include "config.h"
 #include "damage.h"
@@ -66,6 +67,7 @@ struct xosd {
 	struct select *select;
 	struct select_config select_config;
 	struct claim_file claim_file;
+	struct claim_poll claim_poll;
 	struct env_timer attributes;
 	struct attr_packages packages;
 	struct directory *directory;
@@ -344,6 +346,7 @@ static void services_run(void *ctx)
 
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
 	select_run(x->select);
+	claim_poll_start(&x->claim_poll, env_uv_env(x->agent.env), node_dht(x->node), x->select);
 	directory_run(x->directory);
 	publish_start(&x->publish, env_uv_env(x->agent.env), x->directory, &x->config,
 		      select_attributes(x->select));
@@ -625,6 +628,7 @@ static void teardown(struct xosd *x)
 	control_server_destroy(x->control);
 	kernel_lookup_detach(&x->kernel);
 	claims_exit(&x->claims);
+	claim_poll_stop(&x->claim_poll);
 	claim_file_close(&x->claim_file);
 	roster_stop(x->roster);
 	agent_end(&x->agent);

@@ -163,6 +163,10 @@ void request_end(struct request *req, int status, const char *text)
 	control_wait_stop(&req->wait);
 	if (status && req->ordered)
 		write_order_failed(req, status);
+	if (status == PUBSUB_FOREIGN) {
+		req->all->denied++;
+		status = -EACCES;
+	}
 	if (text)
 		control_done(req->client, req->seq, status, "%s", text);
 	else

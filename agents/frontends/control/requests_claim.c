@@ -8,9 +8,9 @@
 #include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
 
-/* A name in quotes, with every byte escaped, and a NUL. */
-#define QUOTED_MAX (2 * WIRE_CTL_NAME_MAX + 3)
-#define TEXT_MAX   (2 * QUOTED_MAX + 2 * QUERY_CURSOR_MAX + 64)
+#include "claim_query.h"
+
+#define TEXT_MAX (2 * CLAIM_QUOTED_MAX + 2 * QUERY_CURSOR_MAX + 64)
 
 /* A listing asks QUERY_CLAIM_MAX machines at a time. */
 struct list_request {
@@ -18,22 +18,8 @@ struct list_request {
 	struct select_op op;
 	uint32_t found;
 	bool partial;
-	char job[QUOTED_MAX];
+	char job[CLAIM_QUOTED_MAX];
 };
-
-static const char *quote(struct bytes name, char out[QUOTED_MAX])
-{
-	char *at = out;
-
-	*at++ = '"';
-	for (size_t i = 0; i < name.len; i++) {
-		if (name.data[i] == '"' || name.data[i] == '\\')
-			*at++ = '\\';
-		*at++ = (char)name.data[i];
-	}
-	memcpy(at, "\"", 2);
-	return out;
-}
 
 static bool job_valid(struct control_client *client, uint32_t seq, struct bytes job)
 {
@@ -44,7 +30,7 @@ static bool job_valid(struct control_client *client, uint32_t seq, struct bytes 
 
 void handle_claim_renew(struct requests *all, struct control_client *client, struct bytes msg)
 {
-	char text[TEXT_MAX], job[QUOTED_MAX];
+	char text[TEXT_MAX], job[CLAIM_QUOTED_MAX];
 	struct wire_sctl_claim_renew m;
 
 	if (wire_sctl_claim_renew_decode(msg, &m)) {
@@ -57,15 +43,16 @@ void handle_claim_renew(struct requests *all, struct control_client *client, str
 			     "a claim lasts from 1 second to 1 day, and has at most 256 machines");
 		return;
 	}
-	snprintf(text, sizeof(text), "true renew %ums as %s min %u", m.ttl_ms, quote(m.job, job),
-		 m.min ? m.min : 1);
+	snprintf(text, sizeof(text), "true renew %ums as %s min %u", m.ttl_ms,
+		 claim_quote(m.job, job), m.min ? m.min : 1);
 	if (job_valid(client, m.seq, m.job))
-		request_select(all, client, m.seq, bytes_str(text), 0);
+		request_select(all, client, m.seq,
+			       &(struct select_args){ .text = bytes_str(text), .owner = m.owner });
 }
 
 void handle_claim_release(struct requests *all, struct control_client *client, struct bytes msg)
 {
-	char text[TEXT_MAX], job[QUOTED_MAX], machine[QUOTED_MAX];
+	char text[TEXT_MAX], job[CLAIM_QUOTED_MAX], machine[CLAIM_QUOTED_MAX];
 	struct wire_sctl_claim_release m;
 
 	if (wire_sctl_claim_release_decode(msg, &m)) {
@@ -74,9 +61,12 @@ void handle_claim_release(struct requests *all, struct control_client *client, s
 	}
 	snprintf(text, sizeof(text), "%s%s release %s min 1",
 		 m.has_machine ? "machine == " : "true",
-		 m.has_machine ? quote(m.machine, machine) : "", quote(m.job, job));
+		 m.has_machine ? claim_quote(m.machine, machine) : "", claim_quote(m.job, job));
 	if (job_valid(client, m.seq, m.job))
-		request_select(all, client, m.seq, bytes_str(text), 0);
+		request_select(all, client, m.seq,
+			       &(struct select_args){ .text = bytes_str(text),
+						      .owner = m.owner,
+						      .one_machine = m.has_machine });
 }
 
 void request_say_claim(struct request *req, const struct found *f,
@@ -97,7 +87,8 @@ void request_say_claim(struct request *req, const struct found *f,
 		parts[n].value = bytes_of(text[n], attr_format(&a, text[n], sizeof(text[n])));
 	}
 	REQUEST_SAY(req, sctl_claim, .job = claim->job, .machine = bytes_str(f->name),
-		    .left_ms = claim->left_ms, .parts = { .v = parts, .n = n });
+		    .left_ms = claim->left_ms, .parts = { .v = parts, .n = n },
+		    .owner = claim->owner, .has_owner = claim->has_owner);
 }
 
 static void cancel_list(struct request *req)
@@ -161,7 +152,7 @@ void handle_claim_list(struct requests *all, struct control_client *client, stru
 	if (!r)
 		return;
 	if (m.job.len)
-		quote(m.job, r->job);
+		claim_quote(m.job, r->job);
 	r->op = (struct select_op){
 		.found = machine_listed, .listed = claim_listed, .done = page_done, .ctx = r
 	};

@@ -10,10 +10,15 @@
 #include <common/base/assert.h>
 #include <common/wire/generated/pubsub.h>
 #include <common/wire/generated/sctl.h>
+#include <kv/acl/acl.h>
 #include <pubsub/group.h>
 
 #define WAIT_MAX_MS    30000
 #define ACK_DEFAULT_MS 30000
+/* Attempts to remove a group that its consumers keep changing. */
+#define DELETE_TRIES   100
+/* The permission to write this prefix followed by a topic admits a user to all its groups. */
+#define SHARE_PREFIX   "group/"
 
 _Static_assert(WIRE_SCTL_FETCH_MAX == GROUP_FETCH_MAX && WIRE_SCTL_GROUP_MAX == GROUP_NAME_MAX,
 	       "limits of a call");
@@ -44,8 +49,28 @@ struct delete_request {
 	struct request req;
 	struct txn_run run;
 	struct txn_step step[2];
+	bool shares;
+	uint32_t tries;
 	uint8_t key[PUBSUB_KEY_MAX];
 };
+
+/* Operators, and consumers who may also publish, could delete all messages of the topic anyway. */
+struct pubsub_user request_consumer(const struct request *req, struct bytes topic)
+{
+	const struct xos_user *u = control_client_user(req->client);
+	uint8_t key[sizeof(SHARE_PREFIX) + PUBSUB_TOPIC_MAX];
+	bool shares = u->admin || user_is_local(u);
+	struct buf b = buf_of(key, sizeof(key));
+	const struct acl *acl = req->all->acl;
+
+	if (!shares && acl) {
+		buf_append(&b, SHARE_PREFIX, strlen(SHARE_PREFIX));
+		buf_append(&b, topic.data, topic.len);
+		shares = acl_allows(acl, u->name, ACL_PUBLISH, topic) ||
+			 acl_allows(acl, u->name, ACL_WRITE, buf_bytes(&b));
+	}
+	return (struct pubsub_user){ bytes_str(u->name), shares };
+}
 
 static void call_free(struct call_request *r)
 {
@@ -73,6 +98,7 @@ static void call_start(struct call_request *r, struct bytes topic, struct bytes 
 
 	xassert(topic.len <= sizeof(r->topic) && name.len <= sizeof(r->name));
 	c->ctx = r;
+	c->user = request_consumer(&r->req, topic);
 	c->topic = bytes_of(memcpy(r->topic, topic.data, topic.len), topic.len);
 	c->name = bytes_of(memcpy(r->name, name.data, name.len), name.len);
 	c->mem = malloc(sizeof(*c->mem));
@@ -268,19 +294,68 @@ static void cancel_delete(struct request *req)
 	txn_run_stop(node_txns(req->all->node), &((struct delete_request *)req)->run);
 }
 
+static void delete_run(struct delete_request *r, uint32_t steps_n,
+		       void (*done)(struct txn_run *run))
+{
+	int err;
+
+	r->run = (struct txn_run){
+		.done = done, .ctx = r, .steps = r->step, .steps_n = steps_n, .strict = true
+	};
+	err = txn_own_start(node_txns(r->req.all->node), &r->run);
+	if (err)
+		request_end(&r->req, err, request_txn_text(err));
+}
+
+static void owner_read(struct txn_run *run);
+
 static void deleted(struct txn_run *run)
 {
-	if (!run->status && run->steps->status)
-		request_end(run->ctx, -ENOENT, "the topic has no such consumer group");
-	else
-		request_end(run->ctx, run->status, request_txn_text(run->status));
+	struct delete_request *r = run->ctx;
+
+	if (run->status == -ECANCELED && ++r->tries < DELETE_TRIES) {
+		r->step[0] = (struct txn_step){ .kind = TXN_READ, .key = r->step->key };
+		delete_run(r, 1, owner_read);
+	} else {
+		request_end(&r->req, run->status, request_txn_text(run->status));
+	}
+}
+
+static bool may_delete(const struct delete_request *r, struct bytes stored)
+{
+	const struct xos_user *u = control_client_user(r->req.client);
+	struct wire_pubsub_cursor g;
+
+	if (u->admin || wire_set_decode(&wire_pubsub_cursor_set, stored, &g) || !g.has_owner)
+		return r->shares;
+	return bytes_eq(g.owner, bytes_str(u->name));
+}
+
+static void owner_read(struct txn_run *run)
+{
+	struct delete_request *r = run->ctx;
+	const struct txn_step read = r->step[0];
+
+	if (run->status) {
+		request_end(&r->req, run->status, request_txn_text(run->status));
+	} else if (read.status) {
+		request_end(&r->req, -ENOENT, "the topic has no such consumer group");
+	} else if (!may_delete(r, read.result)) {
+		request_end(&r->req, PUBSUB_FOREIGN,
+			    "only its owner or an administrator may remove this consumer group");
+	} else {
+		r->step[0] = (struct txn_step){ .kind = TXN_EXPECT,
+						.key = read.key,
+						.version = read.version };
+		r->step[1] = (struct txn_step){ .kind = TXN_DELETE, .key = read.key };
+		delete_run(r, 2, deleted);
+	}
 }
 
 void handle_group_delete(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_sctl_group_delete m;
 	struct delete_request *r;
-	int err;
 
 	if (wire_sctl_group_delete_decode(msg, &m)) {
 		control_undecoded(client, msg);
@@ -291,11 +366,6 @@ void handle_group_delete(struct requests *all, struct control_client *client, st
 		return;
 	r->step[0] =
 		(struct txn_step){ .kind = TXN_READ, .key = group_key(r->key, m.topic, m.group) };
-	r->step[1] = (struct txn_step){ .kind = TXN_DELETE, .key = r->step->key };
-	r->run = (struct txn_run){
-		.done = deleted, .ctx = r, .steps = r->step, .steps_n = 2, .strict = true
-	};
-	err = txn_own_start(node_txns(all->node), &r->run);
-	if (err)
-		request_end(&r->req, err, request_txn_text(err));
+	r->shares = request_consumer(&r->req, m.topic).shares;
+	delete_run(r, 1, owner_read);
 }

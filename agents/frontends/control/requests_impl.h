@@ -5,6 +5,7 @@
 
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
+#include <pubsub/pubsub.h>
 
 #include "requests.h"
 
@@ -176,9 +177,23 @@ void handle_attr_show(struct requests *all, struct control_client *client, struc
 /* Write the warnings about a select query that has ended. */
 void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
 			     char out[NOTES_TEXT_MAX]);
-/* Run a select query. @where_at: characters before the text of "where", if that came separately. */
+
+/**
+ * struct select_args - a select query of a client
+ * @text: the query
+ * @where_at: characters before the text of "where", if that came separately
+ * @owner: the user of the job, if the request names one
+ * @one_machine: a release that names its machine
+ */
+struct select_args {
+	struct bytes text;
+	uint32_t where_at;
+	struct bytes owner;
+	bool one_machine;
+};
+
 void request_select(struct requests *all, struct control_client *client, uint32_t seq,
-		    struct bytes text, uint32_t where_at);
+		    const struct select_args *args);
 /* Copy lines that begin with "column N", counting columns after @where_at from there. */
 void request_where_columns(const char *lines, uint32_t where_at, char *out, size_t size);
 void request_say_claim(struct request *req, const struct found *f,
@@ -186,6 +201,8 @@ void request_say_claim(struct request *req, const struct found *f,
 void handle_claim_renew(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_claim_release(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_claim_list(struct requests *all, struct control_client *client, struct bytes msg);
+/* The client as a consumer in the groups of a topic. */
+struct pubsub_user request_consumer(const struct request *req, struct bytes topic);
 void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_group_ack(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg);

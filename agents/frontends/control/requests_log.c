@@ -273,6 +273,8 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "select", select_counters(all->select), denied);
 	SAY(&req, "select", select_counters(all->select), claims_full);
 	SAY(&req, "select", select_counters(all->select), claims_unsaved);
+	SAY(&req, "select", select_counters(all->select), released_late);
+	SAY(&req, "select", all, releases_unlogged);
 	SAY(&req, "select", select_counters(all->select), unwanted);
 	SAY(&req, "select", select_counters(all->select), crowded);
 	SAY(&req, "select", select_counters(all->select), refreshed);

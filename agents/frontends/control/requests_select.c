@@ -9,6 +9,8 @@
 
 #include <select/attributes/attr_devices.h>
 
+#include "claim_query.h"
+
 /* Of a key, so many first bits are looked at: a grid of half a million machines is cut by them. */
 #define AXIS_BITS 16
 
@@ -18,6 +20,8 @@ struct select_request {
 	uint32_t where_at;
 	size_t len;
 	char text[QUERY_TEXT_MAX];
+	bool claims;
+	struct claim_query claim[];
 };
 
 static const char *const outcomes[] = {
@@ -31,6 +35,8 @@ static void cancel_select(struct request *req)
 	struct select_request *r = (struct select_request *)req;
 
 	select_cancel(req->all->select, &r->op);
+	if (r->claims)
+		claim_query_stop(r->claim);
 }
 
 static void machine_found(struct select_op *op, const struct found *f)
@@ -119,22 +125,18 @@ void request_where_columns(const char *lines, uint32_t where_at, char *out, size
 	}
 }
 
-static const char *too_few(const struct select_op *op)
-{
-	if (op->claims != QUERY_CLAIM_RENEW && op->claims != QUERY_CLAIM_RELEASE)
-		return "fewer machines match, or are free, than are needed";
-	if (op->outcome == SELECT_PARTIAL)
-		return "too few claims of this job were found, and some machines did not respond; try again";
-	return op->matched ?
-		       "the job holds fewer machines than are needed; the others are unchanged or renewed" :
-		       "the job holds no such machine; its claim may have expired";
-}
-
 static void select_done(struct select_op *op)
 {
 	struct select_request *r = op->ctx;
 	char notes[NOTES_TEXT_MAX], warnings[2 * NOTES_TEXT_MAX];
+	const char *error = r->claims ? r->claim->error :
+					"fewer machines match, or are free, than are needed";
 
+	/* The query has not run. */
+	if (op->status == -EPERM || op->status == -ENOBUFS) {
+		request_end(&r->req, op->status, error);
+		return;
+	}
 	request_select_warnings(r->req.all, op, bytes_of(r->text, r->len), notes);
 	request_where_columns(notes, r->where_at, warnings, sizeof(warnings));
 	say_conditions(r);
@@ -146,34 +148,50 @@ static void select_done(struct select_op *op)
 		    .has_cursor = op->cursor[0] != 0, .refused = op->refused,
 		    .has_refused = op->refused != 0, .warnings = bytes_str(warnings),
 		    .has_warnings = warnings[0] != 0);
-	request_end(&r->req, op->status, op->status ? too_few(op) : NULL);
+	request_end(&r->req, op->status, op->status ? error : NULL);
+}
+
+static void claim_ran(struct select_op *op)
+{
+	claim_query_ran(((struct select_request *)op->ctx)->claim);
 }
 
 void request_select(struct requests *all, struct control_client *client, uint32_t seq,
-		    struct bytes text, uint32_t where_at)
+		    const struct select_args *args)
 {
-	struct select_request *r = request_start(all, client, seq, sizeof(*r), cancel_select);
 	char line[QUERY_ERROR_MAX + 24], moved[QUERY_ERROR_MAX + 32];
+	struct select_request *r;
 	struct query_error why;
-	int err;
+	struct query q;
+	int err = query_parse(args->text, &q, &why);
+	bool claims = !err && query_changes_claims(&q);
 
+	r = request_start(all, client, seq, sizeof(*r) + claims * sizeof(*r->claim), cancel_select);
 	if (!r)
 		return;
-	r->where_at = where_at;
+	r->claims = claims;
+	r->where_at = args->where_at;
 	r->op = (struct select_op){ .found = machine_found,
 				    .listed = claim_found,
-				    .done = select_done,
+				    .done = claims ? claim_ran : select_done,
 				    .wanted = client_there,
 				    .ctx = r };
-	r->len = text.len < sizeof(r->text) ? text.len : sizeof(r->text);
-	memcpy(r->text, text.data, r->len);
-	err = select_start(all->select, &r->op, text, &why);
-	if (err == -EINVAL) {
+	r->len = args->text.len < sizeof(r->text) ? args->text.len : sizeof(r->text);
+	memcpy(r->text, args->text.data, r->len);
+	if (err) {
 		query_error_format(&why, line, sizeof(line));
-		request_where_columns(line, where_at, moved, sizeof(moved));
-		request_end(&r->req, err, moved);
-	} else if (err) {
-		request_end(&r->req, err, "the node has too many queries in flight; try again");
+		request_where_columns(line, r->where_at, moved, sizeof(moved));
+		request_end(&r->req, -EINVAL, moved);
+	} else if (claims) {
+		r->claim->all = all;
+		r->claim->op = &r->op;
+		r->claim->text = bytes_of(r->text, r->len);
+		r->claim->done = select_done;
+		r->claim->one_machine = args->one_machine;
+		claim_query_start(r->claim, &q, control_client_user(client), args->owner);
+	} else if (select_start(all->select, &r->op, args->text, &why)) {
+		request_end(&r->req, -ENOBUFS,
+			    "the node has too many queries in flight; try again");
 	}
 }
 
@@ -184,7 +202,7 @@ void handle_select(struct requests *all, struct control_client *client, struct b
 	if (wire_ctl_select_decode(msg, &m))
 		control_undecoded(client, msg);
 	else
-		request_select(all, client, m.seq, m.query, 0);
+		request_select(all, client, m.seq, &(struct select_args){ .text = m.query });
 }
 
 /* How many of the first bits of a key are of this attribute? */

@@ -111,6 +111,7 @@ static void has_read(struct pubsub_read *read)
 
 void handle_topic_read(struct requests *all, struct control_client *client, struct bytes msg)
 {
+	const struct xos_user *user = control_client_user(client);
 	struct wire_ctl_topic_read m;
 	struct topic_request *t;
 	int err;
@@ -127,12 +128,16 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 		.ctx = t,
 		.topic = m.topic,
 		.name = m.name,
+		.user = { bytes_str(user->name), user->admin },
 		.oldest = m.oldest,
 		.confirm = m.confirm,
 		.wait_ns = (m.wait_ms < WAIT_MS ? m.wait_ms : WAIT_MS) * ENV_MS,
 	};
 	err = pubsub_read(node_pubsub(all->node), &t->read);
-	if (err)
+	if (err == -EINVAL)
+		request_end(&t->req, err,
+			    "the topic is empty, or the name has the reserved prefix \\x00g");
+	else if (err)
 		refuse(t, err);
 }
 

@@ -71,6 +71,8 @@ const char *request_txn_text(int status)
 		return "invalid step: the key is empty, or the value is not a number or not a list";
 	case -EALREADY:
 		return "the message is not pending in this consumer group: it was acknowledged already, or never delivered; nothing was done";
+	case PUBSUB_FOREIGN:
+		return "another user owns this subscriber or consumer group; choose another name. Joining a group needs 'publish' on its topic or 'write' on group/TOPIC";
 	case -EACCES:
 		return "a step names one of the grid's own keys";
 	case -ERANGE:
@@ -282,6 +284,7 @@ static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
 		(struct pubsub_action){ .verb = publish ? PUBSUB_PUBLISH : PUBSUB_ACK,
 					.topic = in->key,
 					.data = in->value,
+					.user = request_consumer(&t->req, in->key),
 					.number = in->number };
 	return 0;
 }

@@ -172,7 +172,8 @@ static void records_done(struct directory_op *op)
 static void run_joined(struct where_request *w)
 {
 	budget_move(&w->req.all->admitted, &w->req.claim);
-	request_select(w->req.all, w->req.client, w->req.seq, w->joined, w->where_at);
+	request_select(w->req.all, w->req.client, w->req.seq,
+		       &(struct select_args){ .text = w->joined, .where_at = w->where_at });
 	budget_return(&w->req.all->admitted);
 	free(w->v);
 	request_free(&w->req);

@@ -191,6 +191,40 @@ static void test_unconfirmed_messages_come_again(void **state)
 	read_by_name(2, read_by_name(1, 0, "a"), "");
 }
 
+static void on_status(struct pubsub_read *read)
+{
+	*(bool *)read->ctx = true;
+}
+
+static int confirm_as(const char *user, uint64_t confirm)
+{
+	bool done = false;
+	struct pubsub_read read = { .done = on_status,
+				    .ctx = &done,
+				    .topic = bytes_str("topic"),
+				    .name = bytes_str("reader"),
+				    .user.name = bytes_str(user),
+				    .confirm = confirm };
+
+	assert_int_equal(pubsub_read(node_pubsub(node_at(1)), &read), 0);
+	WAIT_UNTIL(done);
+	return read.status;
+}
+
+/* The position starts without an owner, as release 0.2.0 stores it. */
+static void test_subscriber_has_owner(void **state)
+{
+	uint64_t next;
+
+	start(3);
+	publish(0, "a");
+	next = read_by_name(0, 0, "a");
+	assert_int_equal(confirm_as("alice", next), 0);
+	publish(0, "b");
+	assert_int_equal(confirm_as("bob", next + 1), PUBSUB_FOREIGN);
+	assert_int_equal(confirm_as("alice", next + 1), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -201,6 +235,7 @@ int main(void)
 		SCENARIO(test_conflicting_publish_is_retried),
 		SCENARIO(test_confirmed_subscription_misses_nothing),
 		SCENARIO(test_unconfirmed_messages_come_again),
+		SCENARIO(test_subscriber_has_owner),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

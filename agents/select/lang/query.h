@@ -369,4 +369,15 @@ static inline uint16_t query_conditions(const struct query *q)
 	return q->node[q->root].kind == QUERY_AND ? q->node[q->root].a : q->root;
 }
 
+/* The job that a query names; empty if there is none. */
+static inline struct bytes query_job(const struct query *q)
+{
+	return q->job ? query_text(q, &q->node[q->job]) : bytes_of(NULL, 0);
+}
+
+static inline bool query_changes_claims(const struct query *q)
+{
+	return q->claim && q->claim != QUERY_CLAIM_LIST;
+}
+
 #endif

@@ -1,69 +1,108 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+/* The table of the claims on this machine. */
 #include <select/routing/select_priv.h>
 
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/base/mutant.h>
+#include <select/lang/eval.h>
 
-static struct bytes job_of(const struct query *q)
+struct job {
+	struct bytes name;
+	struct bytes owner;
+};
+
+static struct reservation *table_end(struct select *s)
 {
-	return q->job ? query_text(q, &q->node[q->job]) : bytes_of(NULL, 0);
+	return s->reserved.v + s->reserved.n;
 }
 
-static bool is_of(const struct reservation *r, struct bytes job)
+static uint64_t until_of(const struct reservation *r)
 {
-	return bytes_eq(job, bytes_of(r->job, r->job_len));
+	return r->term.until_ns > r->renewal.until_ns ? r->term.until_ns : r->renewal.until_ns;
 }
 
 static bool is_live(const struct select *s, const struct reservation *r)
 {
-	return env_now(s->env) < r->until_ns || (MUTANT(select_claims_forever) && r->until_ns);
+	return env_now(s->env) < until_of(r) || (MUTANT(select_claims_forever) && until_of(r));
 }
 
-/* The entry of a job, expired or not. */
-static struct reservation *find(struct select *s, struct bytes job)
+static void drop(struct reservation *r)
 {
-	for (uint32_t i = 0; i < s->reserved.n; i++) {
-		if (is_of(&s->reserved.v[i], job))
-			return &s->reserved.v[i];
+	r->term = r->renewal = (struct reserve_term){ 0 };
+}
+
+static struct job holder_of(const struct reservation *r)
+{
+	return (struct job){ bytes_of(r->job, r->job_len), bytes_str(r->owner) };
+}
+
+static bool is_of(const struct reservation *r, struct job job)
+{
+	return bytes_eq(job.name, bytes_of(r->job, r->job_len)) &&
+	       (!*r->owner || bytes_eq(job.owner, bytes_str(r->owner)) ||
+		MUTANT(select_claims_any_owner));
+}
+
+/* The job's next live entry after @r, or its first one. */
+static struct reservation *next_of(struct select *s, struct job job, struct reservation *r)
+{
+	for (r = r ? r + 1 : s->reserved.v; r < table_end(s); r++) {
+		if (is_of(r, job) && is_live(s, r))
+			return r;
 	}
 	return NULL;
 }
 
-/* Return: the index of a free entry, SELECT_RESERVED_MAX if there is none. */
-static uint32_t first_free(const struct select *s)
+/* Is this the oldest live entry of its job? */
+static bool is_first(struct select *s, const struct reservation *r)
 {
-	uint32_t i = 0;
-
-	while (i < s->reserved.n && (is_live(s, &s->reserved.v[i]) || s->reserved.v[i].waiting))
-		i++;
-	return i;
+	return is_live(s, r) && (!r->follows || next_of(s, holder_of(r), NULL) == r);
 }
 
-static struct reservation *add(struct select *s, struct bytes job)
+/* A node of an older release names no owner; it means the first job of that name. */
+static struct job job_of(struct select *s, const struct query *q, struct bytes owner)
 {
-	uint32_t i = first_free(s);
-	struct reservation *r = &s->reserved.v[i];
-
-	xassert(i < SELECT_RESERVED_MAX && job.data && job.len <= QUERY_JOB_MAX);
-	s->reserved.n += i == s->reserved.n;
-	*r = (struct reservation){ .job_len = (uint8_t)job.len };
-	memcpy(r->job, job.data, job.len);
-	return r;
+	for (const struct reservation *r = s->reserved.v; r < table_end(s) && !owner.len; r++) {
+		if (bytes_eq(holder_of(r).name, query_job(q)) && is_live(s, r))
+			return holder_of(r);
+	}
+	return (struct job){ query_job(q), owner };
 }
 
-bool reserve_holds(struct select *s, const struct query *q)
+bool reserve_holds(struct select *s, const struct query *q, struct bytes owner)
 {
-	const struct reservation *r = q->job ? find(s, job_of(q)) : NULL;
+	return next_of(s, job_of(s, q, owner), NULL);
+}
 
-	return r && is_live(s, r);
+static uint64_t amount_of(const struct reservation *r, struct bytes name)
+{
+	for (const struct reserved_part *p = r->part; p < r->part + r->parts_n; p++) {
+		if (bytes_eq(name, bytes_of(p->name, p->name_len)))
+			return p->amount;
+	}
+	return 0;
+}
+
+/* What @r adds to the older entries of its job: a job uses the largest of its amounts. */
+static uint64_t amount_added(struct select *s, const struct reservation *r, struct bytes name)
+{
+	uint64_t amount = amount_of(r, name), before = 0;
+	struct reservation *old = NULL;
+
+	while (r->follows && (old = next_of(s, holder_of(r), old)) && old < r) {
+		if (amount_of(old, name) > before)
+			before = amount_of(old, name);
+	}
+	return amount > before ? amount - before : 0;
 }
 
 /* Is enough of an attribute left after the claims of the other jobs? */
-static bool part_fits(struct select *s, const struct query *q, const struct query_take *take)
+static bool part_fits(struct select *s, struct job job, struct bytes name,
+		      const struct query_take *take)
 {
-	struct bytes name = query_word(q, &take->name);
 	uint64_t left;
 	struct attr a;
 
@@ -71,117 +110,93 @@ static bool part_fits(struct select *s, const struct query *q, const struct quer
 	    a.unit != take->unit)
 		return false;
 	left = (uint64_t)a.num;
-	for (const struct reservation *r = s->reserved.v; r < s->reserved.v + s->reserved.n; r++) {
-		if (!is_live(s, r) || is_of(r, job_of(q)))
+	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
+		if (!is_live(s, r) || is_of(r, job))
 			continue;
-		for (const struct reserved_part *p = r->part; p < r->part + r->parts_n; p++) {
-			if (bytes_eq(name, bytes_of(p->name, p->name_len)))
-				left -= p->amount < left ? p->amount : left;
-		}
+		/* A job of the same name may follow an entry without an owner, which was skipped. */
+		left -= min_u64(left, bytes_eq(holder_of(r).name, job.name) ?
+					      amount_of(r, name) :
+					      amount_added(s, r, name));
 	}
 	return take->amount <= left;
 }
 
-static bool fits(struct select *s, const struct query *q)
+static bool fits(struct select *s, const struct query *q, struct job job)
 {
-	for (const struct reservation *r = s->reserved.v; r < s->reserved.v + s->reserved.n; r++) {
-		if (is_live(s, r) && !is_of(r, job_of(q)) && !(r->parts_n && q->takes_n) &&
-		    !MUTANT(select_claims_twice))
+	uint32_t entries = 0, others = 0;
+
+	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
+		if (!is_live(s, r))
+			continue;
+		entries++;
+		if (is_of(r, job))
+			continue;
+		others += is_first(s, r);
+		if (!(r->parts_n && q->takes_n) && !MUTANT(select_claims_twice))
 			return false;
 	}
 	for (uint32_t i = 0; i < q->takes_n; i++) {
-		if (!part_fits(s, q, &q->take[i]))
+		if (!part_fits(s, job, query_word(q, &q->take[i].name), &q->take[i]))
 			return false;
 	}
-	if (find(s, job_of(q)) || first_free(s) < SELECT_RESERVED_MAX)
+	if (others < SELECT_RESERVED_MAX && entries < RESERVE_ENTRIES_MAX)
 		return true;
 	s->count.claims_full++;
 	return false;
 }
 
-bool reserve_possible(struct select *s, const struct query *q)
+bool reserve_possible(struct select *s, const struct query *q, struct bytes owner)
 {
 	if (q->claim == QUERY_CLAIM_TAKE)
-		return fits(s, q);
+		return fits(s, q, job_of(s, q, owner));
 	if (q->job)
-		return reserve_holds(s, q);
-	for (uint32_t i = 0; i < s->reserved.n; i++) {
-		if (is_live(s, &s->reserved.v[i]))
-			return true;
-	}
-	return false;
+		return reserve_holds(s, q, owner);
+	return select_claims_job(s, &(uint32_t){ 0 }).len;
 }
 
-/* The live claims of @job, or of all jobs, as a select-reservations. */
-static struct bytes encode(struct select *s, struct bytes job)
+struct bytes select_claims_job(struct select *s, uint32_t *pos)
 {
-	struct buf b = buf_of(s->reserved_out, WIRE_SELECT_RESERVED_BYTES);
-	uint64_t now = env_now(s->env);
+	while (*pos < s->reserved.n) {
+		const struct reservation *r = &s->reserved.v[(*pos)++];
 
-	for (const struct reservation *r = s->reserved.v; r < s->reserved.v + s->reserved.n; r++) {
-		struct wire_select_part parts[QUERY_TAKES_MAX];
-		struct wire_select_reservation one = { .job = bytes_of(r->job, r->job_len),
-						       .parts = { .v = parts, .n = r->parts_n } };
-		const struct wire_select_reservations list = { .claims = { .v = &one, .n = 1 } };
-
-		if (now >= r->until_ns || (job.len && !is_of(r, job)))
-			continue;
-		one.left_ms = (uint32_t)((r->until_ns - now + ENV_MS - 1) / ENV_MS);
-		for (uint32_t i = 0; i < r->parts_n; i++) {
-			const struct reserved_part *p = &r->part[i];
-
-			parts[i] =
-				(struct wire_select_part){ .name = bytes_of(p->name, p->name_len),
-							   .amount = p->amount,
-							   .unit = p->unit };
-		}
-		/* Encoded lists can be concatenated. */
-		xassert(!wire_set_encode(&wire_select_reservations_set, &list, &b));
+		if (is_first(s, r))
+			return holder_of(r).name;
 	}
-	return buf_bytes(&b);
+	return bytes_of(NULL, 0);
 }
 
-static void save(struct select *s)
-{
-	struct reservations *t = &s->reserved;
+/* --- changes ------------------------------------------------------------------------ */
 
-	if (!s->cfg.save) {
-		t->saved = t->version;
-	} else if (!t->saving) {
-		t->saving = t->version;
-		s->cfg.save(s->cfg.ctx, encode(s, bytes_of(NULL, 0)));
+static void compact(struct select *s)
+{
+	uint32_t n = 0;
+
+	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
+		if (is_live(s, r))
+			memmove(&s->reserved.v[n++], r, sizeof(*r));
 	}
+	s->reserved.n = n;
 }
 
-static void changed(struct select *s, struct reservation *r)
+static void set_owner(struct reservation *r, struct bytes owner)
 {
-	r->version = ++s->reserved.version;
-	save(s);
+	xassert(!*r->owner && owner.len <= USER_NAME_MAX);
+	if (owner.len)
+		memcpy(r->owner, owner.data, owner.len);
 }
 
-void select_claims_saved(struct select *s, int err)
+static struct reservation *add(struct select *s, struct job job)
 {
-	struct reservations *t = &s->reserved;
-	uint64_t version = t->saving;
+	struct reservation *r = table_end(s);
 
-	xassert(version > t->saved);
-	t->saving = 0;
-	if (err)
-		s->count.claims_unsaved++;
-	else
-		t->saved = version;
-	for (struct reservation *r = t->v; r < t->v + t->n; r++) {
-		if (!r->waiting || r->version > version)
-			continue;
-		r->waiting = false;
-		/* A repetition of the request must write again. */
-		r->version = err ? 0 : r->version;
-		if (err && !r->renewed)
-			r->until_ns = 0;
-		select_claim_reply(s, &r->asker, r->ask, !err);
-	}
-	if (t->version > version)
-		save(s);
+	xassert(s->reserved.n < RESERVE_ENTRIES_MAX && job.name.data &&
+		job.name.len <= QUERY_JOB_MAX);
+	*r = (struct reservation){ .job_len = (uint8_t)job.name.len,
+				   .follows = next_of(s, job, NULL) };
+	memcpy(r->job, job.name.data, job.name.len);
+	set_owner(r, job.owner);
+	s->reserved.n++;
+	return r;
 }
 
 static void set_part(struct reservation *r, struct bytes name, uint64_t amount, uint8_t unit)
@@ -193,6 +208,184 @@ static void set_part(struct reservation *r, struct bytes name, uint64_t amount, 
 				     .unit = unit,
 				     .name_len = (uint8_t)name.len };
 	memcpy(p->name, name.data, name.len);
+}
+
+/* All rounds of one query use the same entry. */
+static struct reservation *take(struct select *s, const struct query *q, struct job job,
+				uint64_t attempt)
+{
+	struct reservation *r = next_of(s, job, NULL);
+
+	while (r && !(r->term.ask && r->term.attempt == attempt))
+		r = next_of(s, job, r);
+	r = r ? r : add(s, job);
+	r->parts_n = 0;
+	for (const struct query_take *t = q->take; t < q->take + q->takes_n; t++)
+		set_part(r, query_word(q, &t->name), t->amount, t->unit);
+	return r;
+}
+
+static void renew(struct reservation *r, struct reserve_term term)
+{
+	/* The query of an unconfirmed renewal may have succeeded. */
+	if (r->renewal.attempt != term.attempt)
+		r->term.until_ns = until_of(r);
+	r->renewal = term;
+}
+
+bool reserve_apply(struct select *s, const struct query *q, const struct wire_select_claim *m)
+{
+	const struct reserve_term term = { env_now(s->env) + q->claim_ms * ENV_MS, m->attempt,
+					   m->ask_id };
+	struct reservation *r = NULL;
+	struct job job;
+
+	compact(s);
+	job = job_of(s, q, m->owner);
+	s->count.claimed += q->claim != QUERY_CLAIM_RELEASE;
+	if (q->claim == QUERY_CLAIM_TAKE) {
+		r = take(s, q, job, m->attempt);
+		r->term = term;
+		r->stamp = m->has_stamp ? m->stamp : env_wall(s->env) / 1000;
+		return r->follows;
+	}
+	while ((r = next_of(s, job, r))) {
+		if (q->claim == QUERY_CLAIM_RENEW)
+			renew(r, term);
+		else
+			drop(r);
+	}
+	return q->claim == QUERY_CLAIM_RENEW;
+}
+
+static bool confirm_renewal(struct select *s, struct reservation *r,
+			    const struct wire_select_claim *m)
+{
+	bool shortens = r->renewal.until_ns < r->term.until_ns;
+	bool adopts = !*r->owner && m->owner.len && !m->admin;
+
+	r->term.until_ns = r->renewal.until_ns;
+	r->renewal = (struct reserve_term){ 0 };
+	/* The client now relies on the claim, even if the query that made it still fails. */
+	if (is_first(s, r))
+		r->term.ask = 0;
+	if (adopts)
+		set_owner(r, m->owner);
+	return shortens || adopts;
+}
+
+bool reserve_confirm(struct select *s, const struct wire_select_claim *m)
+{
+	bool changed = false;
+
+	for (struct reservation *r = s->reserved.v; r < table_end(s) && m->ask_id; r++) {
+		struct reservation *old = NULL;
+
+		if (r->renewal.ask == m->ask_id)
+			changed |= confirm_renewal(s, r, m);
+		if (r->term.ask != m->ask_id)
+			continue;
+		r->term.ask = 0;
+		r->follows = false;
+		while ((old = next_of(s, holder_of(r), old)) && old < r)
+			drop(old);
+		changed = true;
+	}
+	return changed;
+}
+
+bool reserve_withdraw(struct select *s, uint64_t ask)
+{
+	bool changed = false;
+
+	for (struct reservation *r = s->reserved.v; r < table_end(s) && ask; r++) {
+		changed |= r->term.ask == ask || r->renewal.ask == ask;
+		if (r->renewal.ask == ask)
+			r->renewal = (struct reserve_term){ 0 };
+		else if (r->term.ask == ask && r->renewal.ask && is_first(s, r))
+			r->term = (struct reserve_term){ 0 };
+		else if (r->term.ask == ask)
+			drop(r);
+	}
+	return changed;
+}
+
+bool reserve_catch_up(struct select *s, struct bytes releases)
+{
+	struct wire_select_releases all;
+	struct wire_select_release one;
+	struct query_error err;
+	bool changed = false;
+	size_t pos = 0;
+
+	if (wire_set_decode(&wire_select_releases_set, releases, &all)) {
+		s->count.malformed++;
+		return false;
+	}
+	while (wire_select_release_list_next(&all.releases, &pos, &one) &&
+	       !MUTANT(select_release_missed)) {
+		struct reservation *r = NULL;
+
+		while ((r = next_of(s, (struct job){ one.job, one.owner }, r))) {
+			if (r->stamp >= one.number && !MUTANT(select_release_any_age))
+				continue;
+			/* The condition is evaluated only once, because attributes change. */
+			r->stamp = one.number;
+			changed = true;
+			if (query_parse(one.text, &s->scratch, &err) ||
+			    query_eval(&s->scratch, &s->attributes) != TRI_TRUE)
+				continue;
+			s->count.released_late++;
+			drop(r);
+		}
+	}
+	return changed;
+}
+
+/* --- the stored form ---------------------------------------------------------------- */
+
+static void encode(const struct reservation *r, uint64_t now, struct buf *out)
+{
+	struct wire_select_part parts[QUERY_TAKES_MAX];
+	const struct wire_select_reservation one = {
+		.job = holder_of(r).name,
+		.left_ms = (uint32_t)((until_of(r) - now + ENV_MS - 1) / ENV_MS),
+		.parts = { .v = parts, .n = r->parts_n },
+		.owner = holder_of(r).owner,
+		.has_owner = *r->owner,
+		.stamp = r->stamp,
+		.has_stamp = true,
+	};
+	const struct wire_select_reservations list = { .claims = { .v = &one, .n = 1 } };
+	int err;
+
+	for (uint32_t i = 0; i < r->parts_n; i++) {
+		const struct reserved_part *p = &r->part[i];
+
+		parts[i] = (struct wire_select_part){ .name = bytes_of(p->name, p->name_len),
+						      .amount = p->amount,
+						      .unit = p->unit };
+	}
+	/* Encoded lists can be concatenated. */
+	err = wire_set_encode(&wire_select_reservations_set, &list, out);
+	xassert(!err);
+}
+
+static bool is_listed(struct select *s, const struct reservation *r, const struct query *q)
+{
+	return is_first(s, r) && (!q->job || bytes_eq(holder_of(r).name, query_job(q)));
+}
+
+struct bytes reserve_encode(struct select *s, const struct query *listing)
+{
+	struct buf b = buf_of(s->reserved_out, WIRE_SELECT_RESERVED_BYTES);
+	uint64_t now = env_now(s->env);
+
+	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
+		if (now < until_of(r) && (!listing || is_listed(s, r, listing)))
+			encode(r, now, &b);
+	}
+	return buf_bytes(&b);
 }
 
 int select_claims_load(struct select *s, struct bytes saved, uint64_t elapsed_ns)
@@ -211,82 +404,11 @@ int select_claims_load(struct select *s, struct bytes saved, uint64_t elapsed_ns
 
 		if (one.left_ms * ENV_MS <= elapsed_ns)
 			continue;
-		r = add(s, one.job);
-		r->until_ns = env_now(s->env) + one.left_ms * ENV_MS - elapsed_ns;
-		r->renewed = true;
+		r = add(s, (struct job){ one.job, one.owner });
+		r->term.until_ns = env_now(s->env) + one.left_ms * ENV_MS - elapsed_ns;
+		r->stamp = one.has_stamp ? one.stamp : (env_wall(s->env) - elapsed_ns) / 1000;
 		while (wire_select_part_list_next(&one.parts, &at, &part))
 			set_part(r, part.name, part.amount, part.unit);
 	}
 	return 0;
-}
-
-static bool was_withdrawn(const struct reservations *t, uint64_t ask)
-{
-	for (uint32_t i = 0; i < t->ended_n && i < RESERVE_ENDED_MAX; i++) {
-		if (t->ended[i] == ask)
-			return true;
-	}
-	return false;
-}
-
-/* The query failed or found better machines. What the job held before the query stays. */
-static void withdraw(struct select *s, struct reservation *r, uint64_t ask)
-{
-	s->reserved.ended[s->reserved.ended_n++ % RESERVE_ENDED_MAX] = ask;
-	if (!r || r->ask != ask || r->renewed)
-		return;
-	r->until_ns = 0;
-	r->waiting = false;
-	changed(s, r);
-}
-
-static void grant(struct select *s, struct reservation *r, const struct query *q,
-		  const struct reserve_request *req)
-{
-	r->renewed = is_live(s, r) && (r->renewed || r->attempt != req->attempt);
-	r->attempt = req->attempt;
-	r->ask = req->ask;
-	r->until_ns = q->claim_ms ? env_now(s->env) + q->claim_ms * ENV_MS : 0;
-	s->count.claimed += q->claim_ms != 0;
-	if (q->claim == QUERY_CLAIM_TAKE)
-		r->parts_n = 0;
-	for (const struct query_take *t = q->take; t < q->take + q->takes_n; t++)
-		set_part(r, query_word(q, &t->name), t->amount, t->unit);
-	changed(s, r);
-}
-
-enum reserve_result reserve_handle(struct select *s, const struct reserve_request *req,
-				   struct bytes *list)
-{
-	const struct query *q = &s->scratch;
-	struct query_error err;
-	struct reservation *r;
-	bool repeated;
-
-	*list = bytes_of(NULL, 0);
-	if (query_parse(req->text, &s->scratch, &err) || !q->claim) {
-		s->count.malformed++;
-		return RESERVE_REFUSED;
-	}
-	if (q->claim == QUERY_CLAIM_LIST) {
-		*list = encode(s, job_of(q));
-		return RESERVE_GIVEN;
-	}
-	r = find(s, job_of(q));
-	if (req->withdraw) {
-		withdraw(s, r, req->ask);
-		return RESERVE_REFUSED;
-	}
-	repeated = r && r->version && r->ask == req->ask &&
-		   (is_live(s, r) || q->claim == QUERY_CLAIM_RELEASE);
-	if (was_withdrawn(&s->reserved, req->ask) || (!repeated && !select_matches(s, q))) {
-		s->count.denied++;
-		return RESERVE_REFUSED;
-	}
-	r = r ? r : add(s, job_of(q));
-	if (!repeated)
-		grant(s, r, q, req);
-	r->asker = *req->from;
-	r->waiting = r->version > s->reserved.saved;
-	return r->waiting ? RESERVE_LATER : RESERVE_GIVEN;
 }

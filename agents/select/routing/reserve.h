@@ -3,15 +3,24 @@
  * The claims on this machine. The machine is the only authority for them: it grants a claim
  * if it fits, and replies only when the table is durable, so no restart can make it grant
  * the same resources twice.
+ *
+ * A job is an owner and a name. A grant never changes what the job already holds: it is
+ * provisional, and both are reserved until the querying node confirms or withdraws it.
  */
 #ifndef _XOS_SELECT_RESERVE_H
 #define _XOS_SELECT_RESERVE_H
 
 #include <common/base/buf.h>
+#include <common/base/user.h>
+#include <common/wire/generated/select.h>
 #include <select/routing/select.h>
 
-/* Withdrawn requests that are remembered, in case they arrive after their withdrawal. */
-#define RESERVE_ENDED_MAX 32
+/* One entry for each job, and some for provisional grants. */
+#define RESERVE_ENTRIES_MAX (SELECT_RESERVED_MAX + 64)
+/* Requests whose result is kept for their retransmissions. */
+#define RESERVE_RECENT_MAX  256
+/* Jobs share this many tokens, by the hash of their name. */
+#define RESERVE_TOKENS	    64
 
 struct reserved_part {
 	uint64_t amount;
@@ -21,73 +30,93 @@ struct reserved_part {
 };
 
 /**
- * struct reservation - the claim of one job
- * @until_ns: when it expires
- * @attempt: the client query that last requested it
- * @ask: the request of that query
- * @version: of the table, when this entry last changed
- * @asker: sender of @ask
- * @waiting: the reply to @ask is sent when @version is durable
- * @renewed: the job held the machine before @attempt, so a failure of @attempt keeps it
- * @job_len: bytes of @job
- * @parts_n: 0 for the whole machine
- * @job: name
- * @part: reserved amounts
+ * struct reserve_term - a lifetime, and the request that set it
+ * @until_ns: when it ends
+ * @attempt: the client query
+ * @ask: the last request of that query; 0 if it cannot be withdrawn
  */
-struct reservation {
+struct reserve_term {
 	uint64_t until_ns;
 	uint64_t attempt;
 	uint64_t ask;
-	uint64_t version;
-	struct env_peer asker;
-	bool waiting;
-	bool renewed;
-	uint8_t job_len;
-	uint8_t parts_n;
-	uint8_t job[QUERY_JOB_MAX];
-	struct reserved_part part[QUERY_TAKES_MAX];
 };
 
 /**
- * struct reservations - the table
- * @version: counts changes
+ * struct reservation - one grant to a job
+ * @term: its lifetime
+ * @renewal: a provisional renewal, or zero; the later of the two ends applies
+ * @stamp: logged releases up to this number precede the grant (releases.h)
+ * @follows: the job had an entry when this one was added
+ * @job_len: bytes of @job
+ * @parts_n: 0 for the whole machine
+ * @job: name
+ * @owner: user; empty if a release before 0.3.0 made the claim, which any user may then use
+ * @part: reserved amounts
+ */
+struct reservation {
+	struct reserve_term term;
+	struct reserve_term renewal;
+	uint64_t stamp;
+	bool follows;
+	uint8_t job_len;
+	uint8_t parts_n;
+	uint8_t job[QUERY_JOB_MAX];
+	char owner[USER_NAME_MAX + 1];
+	struct reserved_part part[QUERY_TAKES_MAX];
+};
+
+/* The table, oldest entry first. reserve.c owns it. */
+struct reservations {
+	uint32_t n;
+	struct reservation v[RESERVE_ENTRIES_MAX];
+};
+
+/* A request that was handled. Its reply waits until @version is durable; 0 if it has been sent. */
+struct reserve_recent {
+	struct env_peer from;
+	uint64_t ask;
+	uint64_t version;
+	bool given;
+	bool provisional;
+};
+
+/**
+ * struct reserve_server - the state of reserve_serve.c
+ * @version: counts changes of the table
  * @saving: version that is being written, 0 if none is
  * @saved: version that is durable
- * @ended: withdrawn requests
- * @ended_n: how many there have been
- * @n: entries that were ever used
- * @v: entries; an expired one is free
+ * @token: random at first; increases with each request
+ * @recent_n: requests so far
+ * @recent: the last ones
  */
-struct reservations {
+struct reserve_server {
 	uint64_t version;
 	uint64_t saving;
 	uint64_t saved;
-	uint64_t ended[RESERVE_ENDED_MAX];
-	uint32_t ended_n;
-	uint32_t n;
-	struct reservation v[SELECT_RESERVED_MAX];
+	uint64_t token[RESERVE_TOKENS];
+	uint64_t recent_n;
+	struct reserve_recent recent[RESERVE_RECENT_MAX];
 };
-
-/* A select-claim message. */
-struct reserve_request {
-	const struct env_peer *from;
-	struct bytes text;
-	uint64_t ask;
-	uint64_t attempt;
-	bool withdraw;
-};
-
-/* RESERVE_LATER: select_claim_reply() follows when the table is durable. */
-enum reserve_result { RESERVE_REFUSED, RESERVE_GIVEN, RESERVE_LATER };
 
 /* Does the job of the query hold this machine, or a part of it? */
-bool reserve_holds(struct select *s, const struct query *q);
+bool reserve_holds(struct select *s, const struct query *q, struct bytes owner);
 
 /* Can this machine grant the claim, renewal, release or listing of the query? */
-bool reserve_possible(struct select *s, const struct query *q);
+bool reserve_possible(struct select *s, const struct query *q, struct bytes owner);
 
-/* Handle a request. @list: result of a listing, valid until the next call. */
-enum reserve_result reserve_handle(struct select *s, const struct reserve_request *r,
-				   struct bytes *list);
+/* Apply a claim, renewal or release that is possible. Return: whether it is provisional. */
+bool reserve_apply(struct select *s, const struct query *q, const struct wire_select_claim *m);
+
+/* These three return whether the table must be saved. The last one overwrites @s->scratch. */
+bool reserve_confirm(struct select *s, const struct wire_select_claim *m);
+bool reserve_withdraw(struct select *s, uint64_t ask);
+bool reserve_catch_up(struct select *s, struct bytes releases);
+
+/* A select-reservations, valid until the next call: the result of @listing, or the whole table. */
+struct bytes reserve_encode(struct select *s, const struct query *listing);
+
+/* Handle a request. Return: true if @out is the reply; else select_claim_reply() may follow. */
+bool reserve_serve(struct select *s, const struct env_peer *from, const struct wire_select_claim *m,
+		   struct wire_select_claim_answer *out);
 
 #endif

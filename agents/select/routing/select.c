@@ -83,7 +83,7 @@ size_t select_arena_size(const struct select_config *in)
 
 /* --- what the cores need ------------------------------------------------------------ */
 
-int select_plan_new(struct select *s, const struct map *m, struct bytes text,
+int select_plan_new(struct select *s, const struct map *m, struct bytes text, struct bytes owner,
 		    struct query_error *err, struct forward_plan **out)
 {
 	struct text_plan *p;
@@ -107,6 +107,9 @@ int select_plan_new(struct select *s, const struct map *m, struct bytes text,
 	p->plan.space = m->space->id;
 	rank_of_query(&s->scratch, &p->rank);
 	p->plan.refs = 1;
+	xassert(owner.len <= USER_NAME_MAX);
+	if (owner.len && query_changes_claims(&s->scratch))
+		memcpy(p->owner, owner.data, owner.len);
 	p->len = (uint32_t)text.len;
 	memcpy(p->text, text.data, text.len);
 	*out = &p->plan;

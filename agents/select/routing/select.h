@@ -53,6 +53,22 @@ struct select_condition {
 };
 
 /**
+ * struct select_claimant - for whom a query changes claims; its bytes are borrowed until the end
+ * @owner: the user of the job; empty: USER_ROOT
+ * @admin: a renewal does not make @owner the owner of a claim that has none
+ * @stamped: the job's bucket of the release log was read before the query (releases.h)
+ * @stamp: its highest number
+ * @releases: its entries for the job
+ */
+struct select_claimant {
+	struct bytes owner;
+	bool admin;
+	bool stamped;
+	uint64_t stamp;
+	struct bytes releases;
+};
+
+/**
  * struct select_op - one query, in memory of the caller until @done
  * @found: called for each machine that is given, once; of the caller. Of a query that
  *	claims, the machine is reserved
@@ -61,6 +77,7 @@ struct select_condition {
  *	else. Of the caller; NULL: yes
  * @listed: called for each claim that a query with "claims" finds; of the caller, may be NULL
  * @ctx: of the caller
+ * @claimant: of the caller
  * @status: result: 0; -ENOENT when fewer than "min" machines match, or could be claimed: then
  *	none is
  * @mode: result of select_start(): what is wanted
@@ -88,6 +105,7 @@ struct select_op {
 	void (*listed)(struct select_op *op, const struct found *f,
 		       const struct wire_select_reservation *claim);
 	void *ctx;
+	struct select_claimant claimant;
 	int status;
 	enum query_mode mode;
 	enum query_claim claims;
@@ -154,6 +172,7 @@ struct select_config {
  * @denied: claims of it that were refused
  * @claims_full: Claims refused because this machine's table of claims was full.
  * @claims_unsaved: Failed writes of the claims on this machine.
+ * @released_late: Claims that ended because they were released while this machine was unreachable.
  * @unwanted: queries that this machine matches, and whose job it refuses
  * @crowded: machines and counts of answers under way that found no room
  * @refreshed: attributes that were read again for a query that wants them fresh
@@ -168,6 +187,7 @@ struct select_counters {
 	uint64_t denied;
 	uint64_t claims_full;
 	uint64_t claims_unsaved;
+	uint64_t released_late;
 	uint64_t unwanted;
 	uint64_t crowded;
 	uint64_t refreshed;
@@ -235,6 +255,12 @@ int select_claims_load(struct select *s, struct bytes saved, uint64_t elapsed_ns
  * @err: 0 if it is durable
  */
 void select_claims_saved(struct select *s, int err);
+
+/* The name of the next job with a claim on this machine; empty at the end. @pos is 0 at first. */
+struct bytes select_claims_job(struct select *s, uint32_t *pos);
+
+/* Apply a bucket of the release log (releases.h) to the claims on this machine. */
+void select_claims_catch_up(struct select *s, struct bytes releases);
 
 /**
  * select_dynamic() - the dynamic attributes of this machine

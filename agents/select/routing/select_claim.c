@@ -6,7 +6,7 @@
  * match any more, who is for this one does. So the next candidates are found in
  * the order of the query, and spread as it wants.
  *
- * A renewal, a release and a listing find the machines in the same way. reserve.c is the
+ * A renewal, a release and a listing find the machines in the same way. reserve_serve.c is the
  * machine's side.
  */
 #include <select/routing/select_priv.h>
@@ -22,31 +22,42 @@
 /* Fewer than the limit are believed when so many queries in a row say so. */
 #define FEW_MAX	   3
 
-static struct bytes text_of(const struct claiming *k)
+static struct wire_select_claim request_of(const struct claiming *k, uint64_t ask)
 {
 	const struct text_plan *p = (const struct text_plan *)k->plan;
+	const struct select_claimant *who = &k->c->op->claimant;
 
-	return bytes_of(p->text, p->len);
+	return (struct wire_select_claim){ .ask_id = ask,
+					   .text = bytes_of(p->text, p->len),
+					   .attempt = k->attempt,
+					   .has_attempt = true,
+					   .owner = bytes_str(p->owner),
+					   .has_owner = true,
+					   .admin = who->admin,
+					   .stamp = who->stamp,
+					   .has_stamp = who->stamped,
+					   .releases = who->releases,
+					   .has_releases = who->releases.len };
 }
 
-static struct reserve_request request_of(const struct claiming *k, uint64_t ask, bool withdraw)
+/* Return: true if the machine is this one and has replied in @reply. */
+static bool send_request(struct select *s, const struct env_peer *to,
+			 const struct wire_select_claim *m, struct wire_select_claim_answer *reply)
 {
-	return (struct reserve_request){ &k->c->s->atlas.self, text_of(k), ask, k->attempt,
-					 withdraw };
+	if (xos_id_eq(&to->id, &s->atlas.self.id))
+		return reserve_serve(s, to, m, reply);
+	select_send_claim(s, to, m);
+	return false;
 }
 
 static void release(struct claiming *k, const struct env_peer *peer, uint64_t ask)
 {
-	const struct reserve_request r = request_of(k, ask, true);
-	struct select *s = k->c->s;
-	struct bytes list;
+	struct wire_select_claim m = request_of(k, ask);
+	struct wire_select_claim_answer reply;
 
-	if (k->c->claim != QUERY_CLAIM_TAKE)
-		return;
-	if (xos_id_eq(&peer->id, &s->atlas.self.id))
-		reserve_handle(s, &r, &list);
-	else
-		select_send_claim(s, peer, &r);
+	m.release = true;
+	if (k->c->claim == QUERY_CLAIM_TAKE || k->c->claim == QUERY_CLAIM_RENEW)
+		send_request(k->c->s, peer, &m, &reply);
 }
 
 static void free_machines(struct claiming *k)
@@ -74,35 +85,37 @@ static void answered(struct claiming *k, uint32_t i, enum claim_state state)
 	k->waiting--;
 }
 
-static void replied(struct claiming *k, uint32_t i, bool given, struct bytes list)
+/* Return: true if the request must be repeated with a new token. */
+static bool replied(struct claiming *k, uint32_t i, const struct wire_select_claim_answer *m)
 {
 	struct select_op *op = k->c->op;
 	struct wire_select_reservations all;
 	struct wire_select_reservation one;
+	bool given = m->given && !wire_set_decode(&wire_select_reservations_set, m->claims, &all);
 	size_t pos = 0;
 
-	given = given && !wire_set_decode(&wire_select_reservations_set, list, &all);
+	if (m->has_token) {
+		bool is_new = m->token != k->v[i].token;
+
+		k->v[i].token = m->token;
+		return is_new;
+	}
 	while (given && op->listed && wire_select_reservation_list_next(&all.claims, &pos, &one))
 		op->listed(op, &k->v[i].f, &one);
+	k->v[i].provisional = m->provisional;
 	answered(k, i, given ? CLAIM_GIVEN : CLAIM_REFUSED);
+	return false;
 }
 
 static void ask(struct claiming *k, uint32_t i)
 {
-	const struct reserve_request r = request_of(k, k->base + i, false);
-	const struct env_peer *peer = &k->v[i].f.peer;
-	struct select *s = k->c->s;
-	enum reserve_result result;
-	struct bytes list;
+	struct wire_select_claim m = request_of(k, k->base + i);
+	struct wire_select_claim_answer reply;
 
-	k->v[i].tries++;
-	if (!xos_id_eq(&peer->id, &s->atlas.self.id)) {
-		select_send_claim(s, peer, &r);
-		return;
-	}
-	result = reserve_handle(s, &r, &list);
-	if (result != RESERVE_LATER)
-		replied(k, i, result == RESERVE_GIVEN, list);
+	do {
+		m.token = k->v[i].token;
+		m.has_token = m.token;
+	} while (send_request(k->c->s, &k->v[i].f.peer, &m, &reply) && replied(k, i, &reply));
 }
 
 static bool is_given(const struct claiming *k, const struct xos_id *id)
@@ -127,6 +140,7 @@ static uint32_t keep_given(struct claiming *k)
 		if (k->v[i].state != CLAIM_GIVEN)
 			continue;
 		k->held[n].peer = k->v[i].f.peer;
+		k->held[n].provisional = k->v[i].provisional;
 		k->held[n++].ask = k->base + i;
 	}
 	k->held_n = n;
@@ -138,6 +152,49 @@ static bool is_wanted(const struct claiming *k)
 	const struct select_op *op = k->c->op;
 
 	return !op->wanted || op->wanted(op);
+}
+
+static void claiming_end(struct claiming *k)
+{
+	struct client_query *c = k->c;
+
+	claiming_free(k);
+	select_query_end(c);
+}
+
+/* The query has succeeded. A machine that misses this keeps the job's old claim beside the new. */
+static void confirm(void *ctx)
+{
+	struct claiming *k = ctx;
+	struct select *s = k->c->s;
+
+	k->waiting = 0;
+	for (uint32_t i = 0; i < k->held_n; i++) {
+		struct wire_select_claim m = request_of(k, k->held[i].ask);
+		struct wire_select_claim_answer reply;
+
+		m.confirm = true;
+		if (k->held[i].provisional && send_request(s, &k->held[i].peer, &m, &reply))
+			k->held[i].provisional = false;
+		k->waiting += k->held[i].provisional;
+	}
+	k->timer.fire = confirm;
+	if (k->waiting && ++k->confirms < TRIES_MAX)
+		env_timer_set(s->env, &k->timer, s->cfg.wait_ns);
+	else
+		claiming_end(k);
+}
+
+static void confirmed(struct claiming *k, uint64_t ask)
+{
+	for (uint32_t i = 0; i < k->held_n; i++) {
+		if (k->held[i].ask == ask && k->held[i].provisional) {
+			k->held[i].provisional = false;
+			k->waiting--;
+		}
+	}
+	if (!k->waiting)
+		claiming_end(k);
 }
 
 static void finish(struct claiming *k)
@@ -158,8 +215,10 @@ static void finish(struct claiming *k)
 	keep = keep && is_wanted(k);
 	for (uint32_t i = 0; i < k->held_n && !keep && !MUTANT(select_claims_on); i++)
 		release(k, &k->held[i].peer, k->held[i].ask);
-	claiming_free(k);
-	select_query_end(c);
+	if (keep)
+		confirm(k);
+	else
+		claiming_end(k);
 }
 
 /*
@@ -208,7 +267,7 @@ static void repeat(void *ctx)
 	for (uint32_t i = 0; i < k->n; i++) {
 		if (k->v[i].state != CLAIM_ASKED)
 			continue;
-		if (k->v[i].tries < TRIES_MAX) {
+		if (++k->v[i].tries < TRIES_MAX) {
 			ask(k, i);
 			continue;
 		}
@@ -251,6 +310,9 @@ void select_claim_chosen(struct client_query *c, uint32_t n)
 	struct select *s = c->s;
 
 	xassert(n <= QUERY_CLAIM_MAX && !k->n);
+	/* A round that cannot reach the minimum changes no machine. */
+	if (n < c->min)
+		n = 0;
 	k->n = n;
 	k->waiting = n;
 	k->base = env_random(s->env);
@@ -259,6 +321,7 @@ void select_claim_chosen(struct client_query *c, uint32_t n)
 		s->ranked[i]->extra = NULL;
 		k->v[i].state = CLAIM_ASKED;
 		k->v[i].tries = 0;
+		k->v[i].token = 0;
 	}
 	for (uint32_t i = 0; i < n; i++)
 		ask(k, i);
@@ -266,41 +329,51 @@ void select_claim_chosen(struct client_query *c, uint32_t n)
 	env_timer_set(s->env, &k->timer, k->waiting ? s->cfg.wait_ns : 0);
 }
 
-void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given,
-			   struct bytes list)
+static void take_reply(struct claiming *k, uint32_t i, const struct wire_select_claim_answer *m)
+{
+	if (k->confirms && m->confirmed) {
+		confirmed(k, m->ask_id);
+		return;
+	}
+	if (k->v[i].state != CLAIM_ASKED)
+		return;
+	if (replied(k, i, m))
+		ask(k, i);
+	if (!k->waiting) {
+		env_timer_cancel(k->c->s->env, &k->timer);
+		round_end(k);
+	}
+}
+
+void select_claim_answered(struct select *s, const struct env_peer *from,
+			   const struct wire_select_claim_answer *m)
 {
 	struct claiming *k;
 
 	cds_list_for_each_entry(k, &s->claiming, node) {
-		uint64_t i = ask - k->base;
+		uint64_t i = m->ask_id - k->base;
 
-		if (i >= k->n || k->v[i].state != CLAIM_ASKED ||
-		    !xos_id_eq(&k->v[i].f.peer.id, &from->id))
-			continue;
-		replied(k, (uint32_t)i, given, list);
-		if (!k->waiting) {
-			env_timer_cancel(s->env, &k->timer);
-			round_end(k);
+		if (i < k->n && xos_id_eq(&k->v[i].f.peer.id, &from->id)) {
+			take_reply(k, (uint32_t)i, m);
+			return;
 		}
-		return;
 	}
 }
 
-void select_claim_reply(struct select *s, const struct env_peer *to, uint64_t ask, bool given)
+void select_claim_reply(struct select *s, const struct env_peer *to,
+			const struct wire_select_claim_answer *m)
 {
-	const struct wire_select_claim_answer m = { .ask_id = ask, .given = given };
-
 	if (xos_id_eq(&to->id, &s->atlas.self.id))
-		select_claim_answered(s, to, ask, given, bytes_of(NULL, 0));
+		select_claim_answered(s, to, m);
 	else
-		select_send(s, &wire_select_claim_answer_msg, &m, to);
+		select_send(s, &wire_select_claim_answer_msg, m, to);
 }
 
 void select_claim_cancel(struct claiming *k)
 {
-	for (uint32_t i = 0; i < k->held_n; i++)
+	for (uint32_t i = 0; i < k->held_n && !k->confirms; i++)
 		release(k, &k->held[i].peer, k->held[i].ask);
-	for (uint32_t i = 0; i < k->n; i++)
+	for (uint32_t i = 0; i < k->n && !k->confirms; i++)
 		release(k, &k->v[i].f.peer, k->base + i);
 	claiming_free(k);
 }

@@ -111,6 +111,11 @@ static void put_held_first(struct found_extra *e)
 	e->key[0] = 0;
 }
 
+static struct bytes owner_of(const struct forward_plan *plan)
+{
+	return bytes_str(((const struct text_plan *)plan)->owner);
+}
+
 /* A machine that matches, and what the query wants to know of it. */
 static bool add(struct select *s, const struct forward_plan *plan, const struct query *q,
 		const struct attr_set *set, struct found_list *out)
@@ -130,7 +135,7 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 		chance |= UINT64_C(1) << 63;
 	if (rank.on)
 		e.key_len = (uint8_t)rank_key(q, set, chance, e.key);
-	if (q->claim == QUERY_CLAIM_TAKE && reserve_holds(s, q))
+	if (q->claim == QUERY_CLAIM_TAKE && reserve_holds(s, q, owner_of(plan)))
 		put_held_first(&e);
 	self.extra = &e;
 	if (!behind(q, &self))
@@ -178,9 +183,10 @@ static bool explain(struct select *s, const struct query *q, const struct attr_s
 }
 
 /* A job keeps its machines although its own load has made the dynamic conditions false. */
-static bool conditions_hold(struct select *s, const struct query *q, const struct attr_set *set)
+static bool conditions_hold(struct select *s, const struct query *q, struct bytes owner,
+			    const struct attr_set *set)
 {
-	if (!q->where || q->claim != QUERY_CLAIM_TAKE || !reserve_holds(s, q))
+	if (!q->where || q->claim != QUERY_CLAIM_TAKE || !reserve_holds(s, q, owner))
 		return query_eval(q, set) == TRI_TRUE;
 	for (uint16_t c = query_conditions(q); c != q->where; c = q->node[c].next) {
 		if (query_eval_node(q, c, set) != TRI_TRUE)
@@ -189,14 +195,16 @@ static bool conditions_hold(struct select *s, const struct query *q, const struc
 	return true;
 }
 
-static bool matches(struct select *s, const struct query *q, const struct attr_set *set)
+static bool matches(struct select *s, const struct query *q, struct bytes owner,
+		    const struct attr_set *set)
 {
-	return conditions_hold(s, q, set) && accepts(s, q) && (!q->claim || reserve_possible(s, q));
+	return conditions_hold(s, q, owner, set) && accepts(s, q) &&
+	       (!q->claim || reserve_possible(s, q, owner));
 }
 
-bool select_matches(struct select *s, const struct query *q)
+bool select_matches(struct select *s, const struct query *q, struct bytes owner)
 {
-	return matches(s, q, view_of(s, q));
+	return matches(s, q, owner, view_of(s, q));
 }
 
 /* By the attributes of this moment, whatever others believe where the machine lies. */
@@ -213,7 +221,7 @@ bool select_look(void *ctx, const struct forward_plan *plan, struct found_list *
 	notes_take(&out->notes, q, set);
 	if (q->mode == QUERY_EXPLAIN)
 		return explain(s, q, set, out);
-	if (!matches(s, q, set))
+	if (!matches(s, q, owner_of(plan), set))
 		return true;
 	if (q->mode == QUERY_FIND)
 		return add(s, plan, q, set, out);

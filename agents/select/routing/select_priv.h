@@ -15,12 +15,14 @@
  * struct text_plan - a plan with the text that it comes from
  * @plan: the plan
  * @rank: what is kept of what is found
+ * @owner: the user whose claims it changes; empty if a node of an older release forwarded it
  * @len: bytes of @text
  * @text: query
  */
 struct text_plan {
 	struct forward_plan plan;
 	struct rank rank;
+	char owner[USER_NAME_MAX + 1];
 	uint32_t len;
 	uint8_t text[QUERY_TEXT_MAX];
 };
@@ -43,6 +45,7 @@ enum claim_state { CLAIM_ASKED, CLAIM_GIVEN, CLAIM_REFUSED };
  * @few: rounds that were given all that they found, which was less than the limit
  * @n: machines asked in this round
  * @waiting: of these, have not answered
+ * @confirms: times that the confirmations were sent; then @waiting counts those
  * @held_n: machines that were reserved by the round before
  * @held: these, and the questions that they were reserved by
  * @v: machines of this round, best first, and questions to each; the extra is owned
@@ -59,15 +62,19 @@ struct claiming {
 	uint32_t few;
 	uint32_t n;
 	uint32_t waiting;
+	uint32_t confirms;
 	uint32_t held_n;
 	struct {
 		struct env_peer peer;
 		uint64_t ask;
+		bool provisional;
 	} held[QUERY_CLAIM_MAX];
 	struct {
 		struct found f;
 		enum claim_state state;
 		uint32_t tries;
+		uint64_t token;
+		bool provisional;
 	} v[QUERY_CLAIM_MAX];
 };
 
@@ -93,6 +100,7 @@ struct claiming {
  * @claiming: queries that claim, under way
  * @reserved: the claims on this machine
  * @reserved_out: buffer for their encoding
+ * @server: handles the requests for them
  * @view: the static and dynamic attributes that a query with "where" names
  * @ranked: room to sort the machines of an answer
  * @scratch: a query, for the time of one call
@@ -125,6 +133,7 @@ struct select {
 	struct cds_list_head claiming;
 	struct reservations reserved;
 	uint8_t *reserved_out;
+	struct reserve_server server;
 	struct attr_set view;
 	struct found **ranked;
 	struct query scratch;
@@ -142,12 +151,13 @@ struct select {
  * @s: selection
  * @m: map that it is for
  * @text: query
+ * @owner: see struct text_plan
  * @err: filled when it is none
  * @out: result, with one reference; the query itself is in @s->scratch
  *
  * Return: 0, -EINVAL, -ENOBUFS.
  */
-int select_plan_new(struct select *s, const struct map *m, struct bytes text,
+int select_plan_new(struct select *s, const struct map *m, struct bytes text, struct bytes owner,
 		    struct query_error *err, struct forward_plan **out);
 
 /**
@@ -197,21 +207,22 @@ void select_query_cursor(const struct client_query *c, const struct found *last,
  * give up. */
 int select_claim_start(struct client_query *c, struct forward_plan *plan, uint64_t budget_ns);
 void select_claim_chosen(struct client_query *c, uint32_t n);
-void select_claim_answered(struct select *s, const struct env_peer *from, uint64_t ask, bool given,
-			   struct bytes list);
+void select_claim_answered(struct select *s, const struct env_peer *from,
+			   const struct wire_select_claim_answer *m);
 void select_claim_cancel(struct claiming *k);
 
 /* Send a reply that had to wait for the disk. */
-void select_claim_reply(struct select *s, const struct env_peer *to, uint64_t ask, bool given);
+void select_claim_reply(struct select *s, const struct env_peer *to,
+			const struct wire_select_claim_answer *m);
 
 /* Does this machine match, serve the job, and allow what the query does with claims? */
-bool select_matches(struct select *s, const struct query *q);
+bool select_matches(struct select *s, const struct query *q, struct bytes owner);
 
 /* select_wire.c: send a message; ask a machine. */
 void select_send(struct select *s, const struct wire_msg *msg, const void *m,
 		 const struct env_peer *to);
 void select_send_claim(struct select *s, const struct env_peer *to,
-		       const struct reserve_request *r);
+		       const struct wire_select_claim *m);
 
 /* Give a plan back: of struct forward_config. */
 void select_plan_put(void *ctx, struct forward_plan *plan);

@@ -222,6 +222,7 @@ static void remember(struct client_query *c, const struct query *q, struct selec
 
 int select_start(struct select *s, struct select_op *op, struct bytes text, struct query_error *err)
 {
+	struct bytes owner = op->claimant.owner.len ? op->claimant.owner : bytes_str(USER_ROOT);
 	struct client_query *c;
 	struct forward_plan *plan;
 	uint64_t budget_ns;
@@ -234,7 +235,7 @@ int select_start(struct select *s, struct select_op *op, struct bytes text, stru
 	op->notes = (struct query_notes){ .v = { 0 } };
 	op->conditions_n = 0;
 	op->cursor[0] = 0;
-	ret = select_plan_new(s, atlas_now(&s->atlas), text, err, &plan);
+	ret = select_plan_new(s, atlas_now(&s->atlas), text, owner, err, &plan);
 	if (ret == -EINVAL)
 		return ret;
 	c = ret ? NULL : pool_get(&s->queries);

@@ -115,6 +115,8 @@ void select_send_query(void *ctx, const struct env_peer *to, const struct forwar
 		.want = q->want,
 		.budget_ms = q->budget_ms,
 		.text = bytes_of(p->text, p->len),
+		.owner = bytes_str(p->owner),
+		.has_owner = *p->owner,
 	};
 
 	key_put(region, &q->region);
@@ -134,7 +136,8 @@ static void query_arrived(struct select *s, const struct env_peer *from, struct 
 	}
 	/* By a space that is not in use here nobody is asked; forward_query() says so. */
 	map = atlas_find(&s->atlas, m.space);
-	if (select_plan_new(s, map ? map : atlas_now(&s->atlas), m.text, &err, &q.plan) == -EINVAL)
+	if (select_plan_new(s, map ? map : atlas_now(&s->atlas), m.text, m.owner, &err, &q.plan) ==
+	    -EINVAL)
 		s->count.malformed++;
 	if (!q.plan)
 		return;
@@ -312,35 +315,21 @@ static void answer_arrived(struct select *s, const struct env_peer *from, struct
 	forward_answer(&s->forward, from, &a);
 }
 
-void select_send_claim(struct select *s, const struct env_peer *to, const struct reserve_request *r)
+void select_send_claim(struct select *s, const struct env_peer *to,
+		       const struct wire_select_claim *m)
 {
-	struct wire_select_claim m = { .ask_id = r->ask,
-				       .text = r->text,
-				       .release = r->withdraw,
-				       .attempt = r->attempt,
-				       .has_attempt = true };
-
 	/* A machine that does not hear that it is free is kept from all others for the whole time. */
-	send_on(s, &wire_select_claim_msg, &m, to, r->withdraw);
+	send_on(s, &wire_select_claim_msg, m, to, m->release);
 }
 
 static void claim_arrived(struct select *s, const struct env_peer *from, struct bytes in)
 {
-	struct wire_select_claim_answer answer = { .given = false };
-	enum reserve_result result;
+	struct wire_select_claim_answer answer;
 	struct wire_select_claim m;
-	struct reserve_request r;
 
-	if (wire_select_claim_decode(in, &m)) {
+	if (wire_select_claim_decode(in, &m))
 		s->count.malformed++;
-		return;
-	}
-	r = (struct reserve_request){ from, m.text, m.ask_id, m.attempt, m.release };
-	result = reserve_handle(s, &r, &answer.claims);
-	answer.ask_id = m.ask_id;
-	answer.given = result == RESERVE_GIVEN;
-	answer.has_claims = answer.claims.len;
-	if (!m.release && result != RESERVE_LATER)
+	else if (reserve_serve(s, from, &m, &answer))
 		select_send(s, &wire_select_claim_answer_msg, &answer, from);
 }
 
@@ -351,7 +340,7 @@ static void claim_answer_arrived(struct select *s, const struct env_peer *from, 
 	if (wire_select_claim_answer_decode(in, &m))
 		s->count.malformed++;
 	else
-		select_claim_answered(s, from, m.ask_id, m.given, m.claims);
+		select_claim_answered(s, from, &m);
 }
 
 void select_recv(struct select *s, const struct env_peer *from, struct bytes msg)

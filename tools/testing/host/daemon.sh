@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 37
+plan 40
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 bin=$top/build/asan/bin
@@ -104,6 +104,10 @@ member() { setpriv --reuid 12345 --regid "$(getent group users | cut -d: -f3)" -
 run_ok "a member of the group may" member status
 run_fail_with 'only root' "but may not change the agent" member log set dht debug
 run_ok "which the log says for the audit" grep -q 'audit: user 12345, .* set a log level, refused' "$d/log"
+wait_until 30 "$bin/xosctl" -r "$d/run" select 'limit 1 min 1 claim 1min as job' >/dev/null
+run_fail_with 'fewer machines' "nor share the claim of root's job" member select 'limit 1 min 1 claim 1min as job'
+run_fail "nor release it" member claim release job
+run_fail_with 'only an administrator' "nor name its owner" member claim release job owner @0
 
 # Folders.
 run_fail_with 'another agent uses it' "its folder is locked" "$bin/xosd" --config "$conf"

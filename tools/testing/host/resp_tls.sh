@@ -113,7 +113,7 @@ run_ok "nor does it subscribe to others, or to a pattern that others match" wait
 run_ok "it subscribes to what it may" wait_until 20 heard news subscribe
 is "$(as bob 2 publish news/a first)" 1 "the other one publishes"
 run_ok "which it hears" wait_until 20 heard news first
-ctl 0 acl del alice && ctl 0 acl add alice read
+ctl 0 acl del alice 2>/dev/null && ctl 0 acl add alice read
 run_ok "when it may not any more its subscription ends" wait_until 20 heard news unsubscribe
 # Who keeps the topic hears of it a moment later.
 left() { test 0 = "$(as bob 2 publish news/a second)"; }

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 
+#include <common/base/user.h>
 #include <common/wire/generated/sctl.h>
 #include <select/lang/query.h>
 
@@ -30,6 +31,9 @@ static int print_claim(struct bytes msg)
 		print_string(PRINT_ANY, name, "%s", text_of(part.value, text, sizeof(text)));
 	}
 	print_close_object();
+	if (m.has_owner)
+		print_bytes(print_options.details ? PRINT_ANY : PRINT_JSON, "owner", "  owner %s",
+			    m.owner);
 	print_close_object();
 	print_nl();
 	return 0;
@@ -80,11 +84,24 @@ static int list(struct args *args)
 	return finish(status, partial);
 }
 
+/* [ owner USER ], at the end of the arguments. */
+static int take_owner(struct args *args, struct bytes *owner)
+{
+	*owner = bytes_of(NULL, 0);
+	if (args->argc == 2 && args_match(args, "owner")) {
+		*owner = bytes_str(args_next(args));
+		if (!owner->len || owner->len > USER_NAME_MAX)
+			return fail(EXIT_SYNTAX, "the name of the owner has 1 to 63 bytes");
+	}
+	return args_end(args);
+}
+
 static int renew(struct args *args)
 {
 	const char *job = args_next(args), *time = args_next(args);
 	unsigned long min = 1;
 	bool partial = false;
+	struct bytes owner;
 	struct number ttl;
 	int status;
 
@@ -92,37 +109,43 @@ static int renew(struct args *args)
 	    ttl.value < QUERY_CLAIM_MIN_MS || ttl.value > QUERY_CLAIM_MAX_MS)
 		return fail(EXIT_SYNTAX, "a job and a time from 1s to 1d are expected");
 	if ((args_match(args, "min") && args_uint(args, "min", QUERY_CLAIM_MAX, &min)) ||
-	    args_end(args) != EXIT_OK)
+	    take_owner(args, &owner) != EXIT_OK)
 		return EXIT_SYNTAX;
 	print_open_array(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, sctl_claim_renew, item, &partial, .job = bytes_str(job),
-			       .ttl_ms = (uint32_t)ttl.value, .has_min = true,
-			       .min = (uint32_t)min);
+			       .ttl_ms = (uint32_t)ttl.value, .has_min = true, .min = (uint32_t)min,
+			       .owner = owner, .has_owner = owner.len);
 	return finish(status, partial);
 }
 
 static int release(struct args *args)
 {
-	const char *job = args_next(args), *machine = args_next(args);
+	const char *job = args_next(args);
+	const char *machine = args->argc == 2 ? NULL : args_next(args);
+	struct bytes owner;
 	bool partial = false;
 	int status;
 
 	if (!job)
 		return fail(EXIT_SYNTAX, "the job is missing");
-	if (args_end(args) != EXIT_OK)
+	if (take_owner(args, &owner) != EXIT_OK)
 		return EXIT_SYNTAX;
 	print_open_array(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, sctl_claim_release, item, &partial,
 			       .job = bytes_str(job), .has_machine = machine,
-			       .machine = bytes_str(machine ? machine : ""));
-	return finish(status, partial);
+			       .machine = bytes_str(machine ? machine : ""), .owner = owner,
+			       .has_owner = owner.len);
+	if (partial && status == EXIT_OK)
+		fprintf(stderr,
+			"Warning: some machines did not respond; the release reaches them when they return\n");
+	return finish(status, false);
 }
 
 static const struct command commands[] = {
 	{ "list", "[ JOB ]", "the claims of all jobs, or of one", list },
-	{ "renew", "JOB TIME [ min N ]", "extend the claims of a job; takes no other machine",
-	  renew },
-	{ "release", "JOB [ MACHINE ]", "end the claims of a job", release },
+	{ "renew", "JOB TIME [ min N ] [ owner USER ]",
+	  "extend the claims of a job; takes no other machine", renew },
+	{ "release", "JOB [ MACHINE ] [ owner USER ]", "end the claims of a job", release },
 	{ 0 },
 };
 

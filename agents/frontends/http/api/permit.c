@@ -176,7 +176,7 @@ static bool changes_claims(struct bytes text, struct query *q)
 {
 	struct query_error why;
 
-	return !query_parse(text, q, &why) && q->claim && q->claim != QUERY_CLAIM_LIST;
+	return !query_parse(text, q, &why) && query_changes_claims(q);
 }
 
 int permit_select(struct api_request *r)
@@ -184,7 +184,7 @@ int permit_select(struct api_request *r)
 	const struct wire_ctl_select *m = r->m;
 	struct query q;
 
-	return changes_claims(m->query, &q) ? need_job(r, query_text(&q, &q.node[q.job])) : 0;
+	return changes_claims(m->query, &q) ? need_job(r, query_job(&q)) : 0;
 }
 
 /* The directory has its own readers and writers; it is told who the user is. */
@@ -204,8 +204,7 @@ int permit_select_from(struct api_request *r)
 	uint8_t text[WHERE_TEXT_MAX];
 	struct query q;
 
-	if (changes_claims(request_where_text(m, text), &q) &&
-	    need_job(r, query_text(&q, &q.node[q.job])))
+	if (changes_claims(request_where_text(m, text), &q) && need_job(r, query_job(&q)))
 		return -EACCES;
 	return permit_directory(r);
 }

@@ -27,14 +27,15 @@
 		.msg = &wire_##m##_msg \
 	}
 
-#define KEY    MUST("key", "The key.")
-#define TOPIC  MUST("topic", "The topic.")
-#define GROUP  MUST("group", "The consumer group.")
-#define JOB    MUST("job", "The job, as after 'claim TIME as'.")
-#define WAIT   MAY("wait_ms", "How long to wait if there is no message; at most 30000.")
-#define OLDEST MAY("oldest", "Start with the oldest message instead of the next one.")
-#define SPACE  MUST("space", "The namespace.")
-#define RECORD MUST("key", "The key of the record.")
+#define KEY	  MUST("key", "The key.")
+#define TOPIC	  MUST("topic", "The topic.")
+#define GROUP	  MUST("group", "The consumer group.")
+#define JOB	  MUST("job", "The job, as after 'claim TIME as'.")
+#define JOB_OWNER MAY("owner", "For administrators: the user whose job it is.")
+#define WAIT	  MAY("wait_ms", "How long to wait if there is no message; at most 30000.")
+#define OLDEST	  MAY("oldest", "Start with the oldest message instead of the next one.")
+#define SPACE	  MUST("space", "The namespace.")
+#define RECORD	  MUST("key", "The key of the record.")
 #define OWNED \
 	MAY("owned", "The record belongs to the user instead of the node. Needs backend ring.")
 #define IF_VERSION        \
@@ -142,14 +143,15 @@ const struct api_route api_routes[] = {
 	  .doc = "Extend the claims of a job. It never takes another machine.",
 	  .msg = &wire_sctl_claim_renew_msg,
 	  .fields = FIELDS(JOB, MUST("ttl_ms", "The new lifetime, from 1 second to 1 day."),
-			   MAY("min", "Fail with ENOENT if the job holds fewer machines.")),
+			   MAY("min", "Fail with ENOENT if the job holds fewer machines."),
+			   JOB_OWNER),
 	  .defaults = "{\"min\": 1}",
 	  .permit = permit_claim_renew,
 	  .items = { MACHINES } },
 	{ .path = "claims/release",
 	  .doc = "End the claims of a job. Fails with ENOENT if it has none.",
 	  .msg = &wire_sctl_claim_release_msg,
-	  .fields = FIELDS(JOB, MAY("machine", "Only on this machine.")),
+	  .fields = FIELDS(JOB, MAY("machine", "Only on this machine."), JOB_OWNER),
 	  .permit = permit_claim_release,
 	  .items = { MACHINES } },
 	{ .path = "directory/provide",

@@ -9,17 +9,11 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <common/env/timers_pass.h>
+#include <common/env/timers_env.h>
 #include <select/routing/select.h>
 
-#define TIMERS_MAX 256
-
 struct world {
-	struct env env;
-	struct timers timers;
-	struct timers_entry heap[TIMERS_MAX + 1];
-	uint64_t now;
-	uint64_t random;
+	struct timers_env env;
 	struct select *s;
 	struct select_op op;
 	uint32_t found;
@@ -34,37 +28,9 @@ struct world {
 
 static struct world w;
 
-static uint64_t w_now(struct env *env)
-{
-	return w.now;
-}
-
-static uint64_t w_random(struct env *env)
-{
-	return ++w.random;
-}
-
-static void w_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&w.timers, timer, w.now + delay_ns);
-}
-
-static void w_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&w.timers, timer);
-}
-
-static const struct env_ops ops = {
-	.now = w_now,
-	.wall = w_now,
-	.random = w_random,
-	.timer_set = w_timer_set,
-	.timer_cancel = w_timer_cancel,
-};
-
 static void run(uint64_t ns)
 {
-	timers_pass(&w.timers, &w.now, ns);
+	timers_env_pass(&w.env, ns);
 }
 
 static bool nobody(void *ctx, struct env_peer *out)
@@ -124,12 +90,11 @@ static int start(struct select_config cfg)
 	size_t size = (select_arena_size(&cfg) + 63) & ~(size_t)63;
 
 	memset(&w, 0, sizeof(w));
-	w.env.ops = &ops;
-	timers_init(&w.timers, w.heap, TIMERS_MAX);
+	timers_env_init(&w.env, 1, 0);
 	w.mem = aligned_alloc(64, size);
 	memset(w.mem, 0, size);
 	arena_init(&arena, w.mem, size);
-	w.s = select_init(&arena, &w.env, &self, &cfg);
+	w.s = select_init(&arena, &w.env.env, &self, &cfg);
 	assert_int_equal(attr_set_put(select_attributes(w.s), &cores), 0);
 	assert_int_equal(attr_set_put(select_attributes(w.s), &name), 0);
 	select_run(w.s);
@@ -287,7 +252,7 @@ static void test_claim(void **state)
 	/* It is over, for the next one; who has it renews it, and keeps it when that fails. */
 	ask("limit 1 claim 50s as b");
 	assert_int_equal(w.found, 1);
-	ask("limit 1 claim 50s as b");
+	ask("limit 1 claim 70s as b");
 	assert_int_equal(w.found, 1);
 	ask("limit 2 min 2 claim 50s as b");
 	assert_int_equal(w.found, 0);
@@ -299,8 +264,8 @@ static void test_claim(void **state)
 	ask("limit 2 min 2 claim 1h as b");
 	ask("limit 1 claim 1s as c");
 	assert_int_equal(w.found, 1);
-	/* One that gets less than its limit looks three times. */
-	assert_int_equal(select_counters(w.s)->claimed, 10);
+	/* A query that cannot reach its minimum reserves nothing. */
+	assert_int_equal(select_counters(w.s)->claimed, 4);
 }
 
 static uint32_t count(const char *text)

@@ -29,6 +29,7 @@ static int message(void *ctx, const struct xos_message *m)
 
 static int claim(void *ctx, const struct xos_claim *c)
 {
+	CHECK(!strcmp(xos_claim_owner(c), "@0"));
 	snprintf(seen, sizeof(seen), "%s %s=%s", c->machine, c->parts[0].name, c->parts[0].amount);
 	return 0;
 }

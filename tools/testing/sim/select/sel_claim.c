@@ -32,6 +32,7 @@ struct claimer {
 	uint32_t got[SEL_NODES_MAX];
 	uint32_t n;
 	bool done;
+	bool leaves;
 };
 
 static void found(struct select_op *op, const struct found *f)
@@ -47,6 +48,13 @@ static void done(struct select_op *op)
 	((struct claimer *)op->ctx)->done = true;
 }
 
+static bool wanted(const struct select_op *op)
+{
+	const struct claimer *c = op->ctx;
+
+	return !c->leaves || !c->n;
+}
+
 static void start(struct sel_world *w, struct claimer *c)
 {
 	struct query_error err;
@@ -55,7 +63,7 @@ static void start(struct sel_world *w, struct claimer *c)
 	c->n = 0;
 	c->done = false;
 	c->at = sel_alive(w);
-	c->op = (struct select_op){ .found = found, .done = done, .ctx = c };
+	c->op = (struct select_op){ .found = found, .done = done, .wanted = wanted, .ctx = c };
 	xassert(!select_start(w->node[c->at].s, &c->op, bytes_str(c->text), &err));
 }
 
@@ -143,6 +151,7 @@ static bool give_up(struct sel_world *w, uint32_t all)
 static void check_rest(struct sel_world *w, const struct claimer c[RACERS], uint32_t left,
 		       uint32_t all)
 {
+	struct claimer gone = { .text = "limit 256 claim " CLAIM " as job1", .leaves = true };
 	uint32_t n;
 
 	for (uint32_t i = 0; i < RACERS; i++) {
@@ -153,6 +162,10 @@ static void check_rest(struct sel_world *w, const struct claimer c[RACERS], uint
 	n = claim(w, "greedy", all, left + 1);
 	if (n)
 		sel_fail(w, "sel-claim", "a claim that fails got %u machines", n);
+	/* A client that leaves while it gets its result keeps only what the job held. */
+	start(w, &gone);
+	wait_all(w, &gone, 1);
+	sel_pass(w, ENV_SEC);
 	n = left ? claim(w, "late", left, left) : 0;
 	if (n != left)
 		sel_fail(w, "sel-claim", "of %u that are left %u were given", left, n);

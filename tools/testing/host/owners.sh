@@ -1,0 +1,122 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 400
+#
+# One user cannot change the claims, records, subscribers or consumer groups of another. alice and
+# bob may write; eve may only read and subscribe.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+plan 47
+
+grid_built
+
+machines() { test "$(ctl 0 select count 2>&1)" = "complete, $1 found"; }
+post() { # status, user, operation, body
+	local c=$XOS_TMP/$2
+	test "$1" = "$(curl -s -m 30 --noproxy '*' -o "$XOS_TMP/reply" -w '%{http_code}' \
+		--cacert "$c/authorities.pem" --cert "$c/certificate.pem" --key "$c/key.pem" \
+		--json "$4" "https://$host:9500/v1/$3")"
+}
+# A busy machine may fail a request, and new rules take a moment.
+must() { wait_until 60 post 200 "$@" || bail "$*: $(cat "$XOS_TMP/reply")"; }
+gets() { run_ok "$1" wait_until 30 post "${@:2}"; }
+listed() { test "$(ctl 0 -j claim list | jq -r '[.[] | "\(.machine):\(.owner)"] | sort | join(" ")')" = "$1"; }
+claims() { run_ok "$1" wait_until 60 listed "$2"; }
+train() { echo "{\"query\": \"$1 order by machine limit ${2:-1} min ${2:-1} claim 1h as train\"}"; }
+
+run_ok "a secure grid comes up" grid up 3 --secure
+host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
+for user in alice bob eve; do
+	"$XOS_BIN/xosctl" vo issue client $user out "$XOS_TMP/$user" dir "$g/vo" passphrase-fd 3 \
+		3<"$g/vo.passphrase" >/dev/null
+done
+for rule in {alice,bob}\ {write\ claim/,publish,subscribe} eve\ {read,subscribe}; do
+	read -ra words <<<"$rule"
+	wait_until 30 ctl 0 acl add "${words[@]}"
+done
+for backend in kad ring; do wait_until 30 ctl 0 dir namespace add $backend backend $backend ttl 1h; done
+wait_until 30 ctl 0 dir namespace add invited writers eve
+wait_until 60 machines 3
+
+# --- claims -----------------------------------------------------------------------------------
+must alice select "$(train true)"
+gets "a user cannot renew another's job" 404 bob claims/renew '{"job": "train", "ttl_ms": 1000}'
+gets "or release it" 404 bob claims/release '{"job": "train"}'
+gets "or do so in a query" 404 bob select/from '{"space": "nodes", "where": "true release train min 1"}'
+gets "or name its owner" 403 bob claims/release '{"job": "train", "owner": "alice"}'
+must bob select "$(train true)"
+claims "jobs of the same name get different machines" "m0:alice m1:bob"
+run_fail "an administrator must say which one to release" ctl 1 claim release train
+wait_until 30 ctl 1 claim release train owner bob >/dev/null
+claims "and can" "m0:alice"
+run_ok "a unique name needs no owner" wait_until 30 ctl 1 claim renew train 1h
+
+must alice select "$(train true 3)"
+grid kill 2
+gets "a release succeeds while a machine is down" 200 alice claims/release '{"job": "train"}'
+must alice select "$(train 'machine == m1')"
+
+# --- records ----------------------------------------------------------------------------------
+record() { echo "{\"space\": \"$1\", \"key\": \"$2\"}"; }
+for space in kad ring; do
+	must alice directory/provide "$(record $space offer)"
+	gets "$space: a user cannot replace another's record" 403 bob directory/provide "$(record $space offer)"
+	gets "$space: a read-only user adds none" 403 eve directory/provide "$(record $space new)"
+done
+gets "unless the namespace lists it as a writer" 200 eve directory/provide "$(record invited new)"
+gets "a machine's record cannot be replaced" 403 bob directory/provide "$(record nodes m0)"
+gets "or withdrawn" 403 bob directory/withdraw "$(record nodes m0)"
+gets "or forged at another node" 403 bob directory/provide "$(record nodes m2)"
+
+grid kill 0
+run_fail_with "keep their claims" "a release that cannot be stored fails" ctl 1 -w 60000 claim release other
+grid start 0
+grid start 2
+wait_until 60 machines 3
+caught_up() { test "$(counter 2 select_released_late)" = 1; }
+run_ok "the machine that was down ends the released claim" wait_until 60 caught_up
+claims "a later claim of the job stays" "m1:alice"
+for space in kad ring; do
+	gets "$space: after a restart, the record cannot be replaced" 403 bob directory/provide "$(record $space offer)"
+	gets "$space: or withdrawn" 403 bob directory/withdraw "$(record $space offer)"
+	gets "$space: except by its user" 200 alice directory/withdraw "$(record $space offer)"
+done
+
+# --- topics -----------------------------------------------------------------------------------
+group='"topic": "t", "group": "g"'
+must alice topics/publish '{"topic": "t", "message": "m"}'
+n=$(grep -o '"number":[0-9]*' "$XOS_TMP/reply" | cut -d: -f2)
+must alice topics/read '{"topic": "t", "name": "log", "oldest": true}'
+must alice groups/fetch "{$group, \"count\": 9}"
+gets "a user cannot advance another's subscriber" 403 bob topics/read "{\"topic\": \"t\", \"name\": \"log\", \"confirm\": $((n + 1))}"
+gets "or overwrite a group as a subscriber" 400 eve topics/read '{"topic": "t", "name": "\u0000gg"}'
+gets "a read-only user cannot take a group's messages" 403 eve groups/fetch "{$group}"
+gets "or acknowledge them" 403 eve groups/ack "{$group, \"numbers\": [$n]}"
+gets "or do so in a transaction" 403 eve txn/run "{\"steps\": [{\"kind\": \"ack\", $group, \"number\": $n}]}"
+gets "or delete the topic" 403 eve topics/delete '{"topic": "t"}'
+gets "but can have a group of its own" 200 eve groups/fetch '{"topic": "t", "group": "mine"}'
+gets "a user who may publish can join a group" 200 bob groups/ack "{$group, \"numbers\": [$n]}"
+gets "but not remove it" 403 bob groups/delete "{$group}"
+wait_until 30 ctl 0 acl add eve write group/t
+gets "a rule admits other consumers" 200 eve groups/fetch "{$group}"
+gets "the owner removes the group" 200 alice groups/delete "{$group}"
+
+# --- rules ------------------------------------------------------------------------------------
+wait_until 30 ctl 0 backup "$XOS_TMP/backup" >/dev/null
+run_ok "the permissions of a user are removed" wait_until 30 ctl 0 acl del eve
+run_ok "twice" wait_until 30 ctl 0 acl del eve
+is "$(ctl 0 acl show eve)" "eve none" "which leaves a rule"
+gets "that allows nothing" 403 eve keys/get '{"key": "k"}'
+wait_until 30 ctl 0 acl del eve none
+gets "until it is removed by name" 200 eve keys/put '{"key": "k", "value": ""}'
+wait_until 30 ctl 0 acl add newcomer read public/
+wait_until 60 ctl 0 restore "$XOS_TMP/backup" replace >/dev/null 2>&1
+is "$(ctl 0 acl show newcomer)" "newcomer none" "a restore does not open the grid to a newer user"
+wait_until 30 ctl 0 acl add @client items=5
+run_fail_with "name it" "a quota is lifted only by name" ctl 0 acl del @client
+wait_until 30 ctl 0 dir namespace set nodes writers alice
+run_fail_with "open to all" "deleting the namespace nodes does not open it" ctl 0 dir namespace delete nodes
+
+cat "$g"/*/log >"$XOS_TMP/logs"
+run_fail "no agent has a sanitizer report" grep -q 'Sanitizer\|runtime error' "$XOS_TMP/logs"
