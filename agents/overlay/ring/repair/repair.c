@@ -43,6 +43,7 @@ void ring_repair_reset(struct ring *ring)
 	r->status.rolled_back = false;
 	r->status.waiting = false;
 	r->fenced = false;
+	r->old_sources = false;
 	r->accepted = false;
 }
 
@@ -188,14 +189,17 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 {
 	struct ring_repair *r = &p->cover->ring->repair;
 	bool first = bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&r->range.start));
+	/* A source of an earlier release has no lost ranges, and only objects to the outdated epoch. */
+	bool intact = a->status == WIRE_RING_STATUS_OK ||
+		      (a->status == WIRE_RING_STATUS_PASSED && r->status.rolled_back);
 
-	if (a->status == WIRE_RING_STATUS_OK &&
-	    (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
+	if (intact && (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
 		r->sources |= 1U << p->class;
 		ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
 		ring_pass_on(p, !a->has_next, &p->next);
 		return;
 	}
+	r->old_sources |= a->status == WIRE_RING_STATUS_NO_LEASE;
 	if (first && a->status == WIRE_RING_STATUS_LOST) {
 		r->lacking = true;
 		if (a->has_next)
@@ -250,7 +254,7 @@ static void survey_done(struct ring *ring)
 /* Sources of releases before 0.3.0 supply copies only to the holder of a takeover lease. */
 static void old_sources_prepare(struct ring *ring)
 {
-	if (ring->hard.replicas >= 3 && !ring->claim.keep.running)
+	if (ring->repair.old_sources && !ring->claim.keep.running)
 		ring_cover_start(&ring->claim.keep, COVER_CLAIM, &ring->repair.range,
 				 other_classes(ring));
 }

@@ -120,6 +120,9 @@ static void refuse(struct witness *w, struct witness_record *rec,
 	/* A delayed report from before a restart is no copy, and its sender is gone. */
 	if (copy->nonce == rec->before || copy->nonce == rec->refused)
 		return;
+	/* A node that was rolled back in its place repairs itself. */
+	if (xos_addr_eq(&rec->last.place.addr, &copy->place.addr) && w->ring->hard.replicas >= 3)
+		return;
 	rec->refused = copy->nonce;
 	w->count.copies_refused++;
 	witness_copy_seen(w, &copy->place, &rec->last.place);

@@ -25,8 +25,9 @@ void witness_stop(struct witness *w, enum witness_phase phase, const struct witn
 	w->phase = phase;
 	w->other = *other;
 	w->ring->stopped = true;
-	ring_fail(w->ring, phase == WITNESS_SUPERSEDED ? "it belongs to a second grid" :
-							 "its data directory is a copy");
+	ring_fail(w->ring, phase == WITNESS_SUPERSEDED	? "it belongs to a second grid" :
+			   phase == WITNESS_ROLLED_BACK ? "it has gone back in time" :
+							  "its data directory is a copy");
 	/* The other members of a second grid must stop, too. */
 	if (phase == WITNESS_SUPERSEDED)
 		witness_peers_report(w);
