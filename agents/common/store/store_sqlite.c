@@ -86,7 +86,7 @@ static struct store_sqlite *sqlite_of(struct store *store)
 static int io_error(struct store_sqlite *s, int err, const char *reason)
 {
 	pthread_mutex_lock(&s->error_lock);
-	snprintf(s->error, sizeof(s->error), "%s", reason);
+	snprintf(s->error, sizeof(s->error), "%.*s", STORE_REASON_MAX - 1, reason);
 	pthread_mutex_unlock(&s->error_lock);
 	if (err == -EBADMSG)
 		s->damaged = true;

@@ -197,7 +197,7 @@ static int db_reserve(struct kv_db *db, int wanted)
 /* Without page checksums, a damaged key or page pointer would make a row read as absent. */
 static int rows_verify(struct kv_db *db, const char *path, char *reason)
 {
-	struct kv_row row;
+	struct kv_row row = { 0 };
 	int64_t sound = 0;
 	int err;
 

@@ -496,6 +496,31 @@ static void test_log_lost_before_first_flush(void **state)
 	assert_int_equal(store_open(), -EBADMSG);
 }
 
+/* The file has pages of two states. Its header must show that, whichever rows are read later. */
+static void assert_mix_refused(void)
+{
+	assert_int_equal(unlink(path_of("store.db" STORE_SQLITE_DURABLE)), 0);
+	assert_int_equal(store_open(), -EBADMSG);
+	assert_non_null(strstr(reason, "store.db-wal"));
+}
+
+static void test_mixed_pages_are_refused(void **state)
+{
+	images_make(PLAIN, sqlite_endings);
+	for (int i = 0; i < images[3].n; i++) {
+		if (strstr(images[3].files[i].name, "-wal"))
+			file_restore(&images[3].files[i]);
+	}
+	assert_mix_refused();
+
+	/* An interrupted checkpoint without its log. SQLite itself notices only if the file is too short. */
+	run = 4;
+	image_restore();
+	assert_int_equal(unlink(path_of("store.db-wal")), 0);
+	assert_int_equal(truncate(path, 4L << 20), 0);
+	assert_mix_refused();
+}
+
 /* A changed key would read as absent, and the checkpoint would give its page a valid checksum. */
 static void test_wal_damaged_while_open(void **state)
 {
@@ -543,6 +568,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_newer_format_is_not_damage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_log_lost_before_first_flush, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wal_damaged_while_open, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_mixed_pages_are_refused, setup, teardown),
 		/* Last, because its threads outlive it, and the others fork. */
 		cmocka_unit_test_setup_teardown(test_faults_with_rocksdb, setup, teardown),
 	};
