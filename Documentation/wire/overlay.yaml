@@ -849,6 +849,10 @@ messages:
         type: nest
         nested-attributes: ring-arc
         doc: With passed - the lease is granted for these keys, which no takeover concerns.
+      - name: was
+        type: nest
+        nested-attributes: ring-arc
+        doc: As in ring-renew, for the arc of the sender.
   - name: ring-fetch
     doc: Ask for items, to copy them into an arc that is taken over.
     attributes:

@@ -2,6 +2,8 @@
 /* Directed scenarios for the safety rules of leases and takeovers (Documentation/design/ring.rst). */
 #include "script_rig.h"
 
+#include <overlay/ring/items/horizon.h>
+
 #define LEASE_NS   (3 * ENV_SEC)
 /* The default of grid.drift-ppm, 1000, as a divisor. */
 #define DRIFT_PART 1000
@@ -480,6 +482,119 @@ static void test_interrupted_takeovers_of_different_keys(void **state)
 	assert_true(all_serve());
 }
 
+/*
+ * Cut @owner off. The other two of the first three nodes then record a takeover of all its keys
+ * that begin with one of @letters.
+ */
+static void supersede(uint32_t owner, const char *letters)
+{
+	heal();
+	partition(NODE(owner), ALL);
+	pass(2 * LEASE_NS);
+	for (; *letters; letters++) {
+		struct wire_ring_renew m = { .query_id = 1,
+					     .claim = true,
+					     .at = bytes_of(letters, 1) };
+		char end = (char)(*letters + 1);
+
+		m.arc = (struct wire_ring_arc){ .class = class_of(owner),
+						.epoch = 2ULL << 32,
+						.start = m.at,
+						.end = bytes_of(&end, 1),
+						.has_end = true };
+		request((owner + 1) % 3, &m);
+		request((owner + 2) % 3, &m);
+		pass(LEASE_NS / 2);
+	}
+}
+
+static bool superseded_at(uint32_t at, uint32_t owner, const char *key)
+{
+	struct ring_epochs epochs;
+
+	ring_epochs(node_ring(node_at(at)), bytes_str(key), &epochs);
+	return epochs.v[class_of(owner)] == 2ULL << 32;
+}
+
+/* Node 0 and node 1 each need the other as a source. Each has missed a write. */
+static void block_each_other(const char *first, const char *second)
+{
+	start(3);
+	put_settled(2, "b-collected", "old");
+	supersede(0, first);
+	put_settled(2, first, "first");
+	supersede(1, second);
+	put_settled(2, second, "second");
+	assert_true(superseded_at(2, 0, first) && superseded_at(2, 1, second));
+}
+
+static void assert_both_recover(const char *first, const char *second)
+{
+	heal();
+	drop(ALL, ALL, WIRE_DHT_COMPARE);
+	WAIT_UNTIL(node_serving(node_at(0)) && node_serving(node_at(1)));
+	assert_true(stores(0, first, "first") && stores(1, second, "second"));
+}
+
+static void test_interrupted_takeovers_in_the_same_arcs(void **state)
+{
+	block_each_other("b", "f");
+	assert_both_recover("b", "f");
+}
+
+static void test_interleaved_interrupted_takeovers(void **state)
+{
+	block_each_other("bk", "fp");
+	assert_both_recover("bk", "fp");
+}
+
+static void on_removed(void *ctx, int status)
+{
+	assert_int_equal(status, 0);
+}
+
+/* As if both successors had served, and collected a key, before they failed. */
+static void test_outdated_range_is_replaced(void **state)
+{
+	static struct store_ticket tickets[3];
+	struct ring_horizon horizon = { 0 };
+	uint8_t mem[PAGE_KEY_MAX];
+
+	block_each_other("b", "f");
+	horizon.epoch[class_of(0)] = horizon.epoch[class_of(1)] = 2ULL << 32;
+	for (uint32_t i = 1; i < 3; i++) {
+		struct store_op op = { .key = page_key(class_of(i), bytes_str("b-collected"), mem),
+				       .del = true };
+
+		tickets[i].done = on_removed;
+		assert_int_equal(store_submit(store_mem_store(script.g->peer[i].disk), &op, 1,
+					      &tickets[i]),
+				 0);
+		assert_int_equal(ring_horizon_raise(node_ring(node_at(i)), &horizon), 0);
+	}
+	assert_true(stores(0, "b-collected", "old"));
+	heal();
+	drop(NODE(1), ALL, WIRE_RING_FETCH);
+	WAIT_UNTIL(node_serving(node_at(0)));
+	assert_false(stores(0, "b-collected", "old"));
+	assert_both_recover("b", "f");
+}
+
+/* A node has raised the epoch of its old keys, which are taken over before it gets a lease. */
+static void test_raised_epoch_overrides_no_takeover(void **state)
+{
+	start_with_neighbour();
+	crash(script.g, OWNER, 0);
+	WAIT_UNTIL(view_of(neighbour).arc.open);
+	supersede(neighbour, "b");
+	heal();
+	drop(NODE(neighbour), ALL, WIRE_RING_RENEW);
+	pass(5 * LEASE_NS);
+	assert_true(superseded_at(fresh, neighbour, "b"));
+	heal();
+	WAIT_UNTIL(node_serving(node_at(neighbour)));
+}
+
 /* The grantor learns of a takeover from a third node, and the holder never gets its reply. */
 static void test_promise_is_not_narrowed(void **state)
 {
@@ -598,6 +713,10 @@ int main(void)
 		SCENARIO(test_stalled_takeover_is_abandoned),
 		SCENARIO(test_copies_must_agree_on_epochs),
 		SCENARIO(test_interrupted_takeovers_of_different_keys),
+		SCENARIO(test_interrupted_takeovers_in_the_same_arcs),
+		SCENARIO(test_interleaved_interrupted_takeovers),
+		SCENARIO(test_outdated_range_is_replaced),
+		SCENARIO(test_raised_epoch_overrides_no_takeover),
 		SCENARIO(test_promise_is_not_narrowed),
 		SCENARIO(test_takeover_yields_to_clients),
 		SCENARIO(test_idle_takeover_does_not_pause),

@@ -386,7 +386,7 @@ static struct grid *two_takeovers_half_way(void)
 	claim_and_die(g, 0, 1);
 	claim_and_die(g, 2, 1);
 	g->lost = NULL;
-	run(g, 5 * ENV_SEC);
+	run(g, 2 * ENV_SEC);
 	assert_false(node_serving(g->peer[1].node));
 	return g;
 }

@@ -5,6 +5,9 @@
  * do so only when no lease of the old owner binds them; copy the items of as
  * many; then own the keys. Until that is durable they count in no quorum.
  * Nothing of it is kept over a restart: who had not finished begins anew.
+ *
+ * An owner that an interrupted takeover has superseded takes its arc back in the same way. If a
+ * source is itself superseded in other keys, the owner takes back only the ranges without a lease.
  */
 #include <overlay/ring/ring_priv.h>
 
@@ -92,6 +95,7 @@ static void claim_abort(struct ring *ring)
 	uint64_t ns = ring->cfg.lease_ns;
 
 	xassert(c->phase != CLAIM_NONE && c->phase != CLAIM_SAVE);
+	c->whole_refused = c->own && !c->partial && c->phase == CLAIM_PROBE;
 	if (c->phase == CLAIM_PROBE && c->wait_ns && ring->state == RING_OWNER) {
 		claim_later(ring);
 		return;
@@ -134,8 +138,11 @@ static struct ring_arc claim_sum(const struct ring *ring)
 	if (!h->has_arc)
 		return sum;
 	xassert(sum.class == h->arc.class);
-	if (claim_own(ring))
+	if (claim_own(ring)) {
+		sum = h->arc;
+		sum.epoch = ring->claim.arc.epoch;
 		return sum;
+	}
 	if (!h->arc.open && bytes_eq(ring_key_bytes(&h->arc.end), ring_key_bytes(&sum.start))) {
 		sum.start = h->arc.start;
 	} else {
@@ -167,7 +174,7 @@ static void claim_save(struct ring *ring)
 
 	xassert(!c->save.busy);
 	/* The epoch is new for the old part, too, and nobody has noted it there. */
-	h->has_was = h->has_arc && !claim_own(ring);
+	h->has_was = h->has_arc && (!claim_own(ring) || c->partial);
 	h->was = old.arc;
 	h->arc = claim_sum(ring);
 	h->has_arc = true;
@@ -190,20 +197,22 @@ static void claim_copy(struct ring *ring)
 
 	xassert(c->phase == CLAIM_COPY && !c->cover.running);
 	c->map_ver = ring->map_ver;
-	c->misled = false;
-	c->attempt = c->own ? 0 : env_random(ring->env) | 1;
+	c->attempt = c->own && !c->emptied ? 0 : env_random(ring->env) | 1;
 	ring_cover_start(&c->cover, COVER_FETCH, &c->arc, claim_others(ring));
 }
 
 static void claim_note(struct ring *ring)
 {
 	struct ring_claim *c = &ring->claim;
-	uint64_t most = ring_map_range(&ring->map, c->arc.class, &c->arc, NULL);
+	uint64_t most = ring_map_range(&ring->map, c->arc.class,
+				       c->partial ? &ring->hard.arc : &c->arc, NULL);
 
 	xassert(c->phase == CLAIM_PROBE);
 	if (ring->hard.has_arc && ring->hard.arc.epoch > most)
 		most = ring->hard.arc.epoch;
-	c->arc.epoch = ((most >> 32) + 1) << 32 | env_random(ring->env) >> 32;
+	/* All ranges of a partial takeover get the epoch of the first. */
+	if (!c->arc.epoch)
+		c->arc.epoch = ((most >> 32) + 1) << 32 | env_random(ring->env) >> 32;
 	c->phase = CLAIM_NOTE;
 	ring_cover_start(&c->cover, COVER_CLAIM, &c->arc, claim_others(ring));
 }
@@ -215,13 +224,101 @@ static void claim_again(struct ring *ring)
 
 	xassert(c->phase == CLAIM_NOTE || c->phase == CLAIM_COPY);
 	c->restarts++;
-	/* What it knows only grows, so it will never agree with the others: can they do without it? */
-	c->parting = c->restarts > RESTARTS_MAX && c->phase == CLAIM_COPY && c->misled &&
-		     claim_own(ring);
-	if (c->restarts <= RESTARTS_MAX || c->parting)
+	c->parting = false;
+	if (c->restarts <= RESTARTS_MAX)
 		env_timer_set(ring->env, &c->timer, RESTART_NS);
 	else
 		claim_abort(ring);
+}
+
+/* Advance @at to the next key at which a lease begins or ends. Return: false at the end of @a. */
+static bool next_boundary(const struct ring *ring, const struct ring_arc *a, struct bytes *at)
+{
+	struct bytes from = *at;
+	bool found = false;
+
+	for (uint32_t i = 0; i < 2 * ring->held.n; i++) {
+		const struct ring_arc *lease = &ring->held.v[i / 2].arc;
+		struct bytes key = ring_key_bytes(i % 2 ? &lease->end : &lease->start);
+
+		if (bytes_cmp(key, from) > 0 && ring_arc_has(a, key) &&
+		    (!found || bytes_cmp(key, *at) < 0)) {
+			*at = key;
+			found = true;
+		}
+	}
+	return found;
+}
+
+/* Narrow @a to its first range without a lease. Return: false if there is none. */
+static bool first_unleased(const struct ring *ring, struct ring_arc *a)
+{
+	const struct ring_arc all = *a;
+	struct bytes at = ring_key_bytes(&all.start);
+
+	while (ring_leased_key(ring, at)) {
+		if (!next_boundary(ring, &all, &at))
+			return false;
+	}
+	ring_key_set(&a->start, at);
+	while (next_boundary(ring, a, &at)) {
+		if (ring_leased_key(ring, at)) {
+			a->open = false;
+			ring_key_set(&a->end, at);
+		}
+	}
+	return true;
+}
+
+/* A range is copied. What the node has learned meanwhile has voided its leases; let it renew them. */
+static void claim_pause(struct ring *ring)
+{
+	struct ring_claim *c = &ring->claim;
+
+	ring_cover_stop(&c->keep);
+	c->phase = CLAIM_PROBE;
+	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
+}
+
+static void claim_probe(struct ring *ring, const struct ring_arc *arc, uint64_t epoch)
+{
+	struct ring_claim *c = &ring->claim;
+
+	c->phase = CLAIM_PROBE;
+	c->arc = *arc;
+	c->arc.epoch = epoch;
+	c->restarts = 0;
+	c->wait_ns = 0;
+	c->parting = false;
+	c->emptied = false;
+	ring_cover_start(&c->cover, COVER_PROBE, &c->arc, claim_others(ring));
+}
+
+/* A lease proves that the node is still the owner of a key, so the key needs no copy. */
+static void claim_next_range(struct ring *ring)
+{
+	struct ring_claim *c = &ring->claim;
+	struct ring_arc rest = ring->hard.arc;
+
+	if (ring_arc_after(&rest, &c->arc) && first_unleased(ring, &rest))
+		claim_probe(ring, &rest, c->arc.epoch);
+	else
+		claim_save(ring);
+}
+
+/* The sources have served every page, so they can do without this node's outdated items. */
+static void claim_discard(struct ring *ring)
+{
+	struct ring_claim *c = &ring->claim;
+
+	if (!c->partial) {
+		ring_disown(ring);
+		return;
+	}
+	c->phase = CLAIM_PURGE;
+	c->parting = false;
+	c->emptied = true;
+	ring_purge_start(ring, NULL);
 }
 
 static void claim_step(struct ring *ring)
@@ -256,13 +353,15 @@ static void claim_step(struct ring *ring)
 		break;
 	case CLAIM_COPY:
 		if (c->parting && enough)
-			ring_disown(ring);
+			claim_discard(ring);
 		else if (c->parting)
 			claim_abort(ring);
-		else if (MUTANT(ring_claim_skips_copy) || (enough && c->map_ver == ring->map_ver))
-			claim_save(ring);
-		else
+		else if (!MUTANT(ring_claim_skips_copy) && (!enough || c->map_ver != ring->map_ver))
 			claim_again(ring);
+		else if (c->partial)
+			claim_pause(ring);
+		else
+			claim_save(ring);
 		break;
 	default:
 		xassert(!"a phase without questions");
@@ -280,15 +379,23 @@ static void claim_fire(void *ctx)
 			ring_claim_tick(ring);
 		return;
 	}
+	if (c->phase == CLAIM_PROBE) {
+		claim_next_range(ring);
+		return;
+	}
 	if (c->phase == CLAIM_NOTE) {
 		ring_cover_start(&c->cover, COVER_CLAIM, &c->arc, claim_others(ring));
 		return;
 	}
-	xassert(c->phase == CLAIM_COPY);
+	if (c->phase == CLAIM_PURGE && !ring->purge.active) {
+		c->phase = CLAIM_COPY;
+		ring->changes++;
+	}
+	xassert(c->phase == CLAIM_COPY || c->phase == CLAIM_PURGE);
 	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
 	if (!c->keep.running)
 		ring_cover_start(&c->keep, COVER_CLAIM, &c->arc, claim_others(ring));
-	if (!c->cover.running)
+	if (c->phase == CLAIM_COPY && !c->cover.running)
 		claim_copy(ring);
 }
 
@@ -303,15 +410,11 @@ bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 		return false;
 	xassert(!c->cover.running && !c->keep.running);
 	env_timer_cancel(ring->env, &c->timer);
-	c->phase = CLAIM_PROBE;
-	c->arc = *arc;
-	c->arc.epoch = 0;
-	c->restarts = 0;
-	c->wait_ns = 0;
 	c->own = false;
-	c->parting = false;
+	c->partial = false;
+	c->whole_refused = false;
 	ring->count.claims++;
-	ring_cover_start(&c->cover, COVER_PROBE, &c->arc, claim_others(ring));
+	claim_probe(ring, arc, 0);
 	return true;
 }
 
@@ -351,7 +454,7 @@ void ring_claim_tick(struct ring *ring)
 {
 	struct ring_claim *c = &ring->claim;
 	uint64_t now = env_now(ring->env);
-	bool passed;
+	bool passed, partial;
 	struct ring_arc gap;
 
 	xassert(ring->state == RING_OWNER);
@@ -374,8 +477,14 @@ void ring_claim_tick(struct ring *ring)
 		return;
 	if (!passed && (!ring_leased(ring) || ring->hard.has_was))
 		return;
-	if (ring_claim_start(ring, &gap))
+	/* Raising the epoch of the other keys is safe if each takeover involves all other classes. */
+	partial = passed && c->whole_refused && claim_need(ring) == ring->hard.replicas - 1U &&
+		  !MUTANT(ring_takes_back_whole_arc) && first_unleased(ring, &gap) &&
+		  !ring_arc_same(&gap, &ring->hard.arc);
+	if (ring_claim_start(ring, &gap)) {
 		c->own = passed;
+		c->partial = partial;
+	}
 }
 
 void ring_claim_init(struct ring *ring)

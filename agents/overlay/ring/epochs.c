@@ -89,6 +89,14 @@ bool ring_arc_cut(const struct ring_arc *a, const struct ring_arc *b, struct rin
 	return out->open || bytes_cmp(ring_key_bytes(&out->start), ring_key_bytes(&out->end)) < 0;
 }
 
+bool ring_arc_after(struct ring_arc *a, const struct ring_arc *part)
+{
+	if (part->open || !ring_arc_has(a, ring_key_bytes(&part->end)))
+		return false;
+	a->start = part->end;
+	return true;
+}
+
 bool ring_arc_same(const struct ring_arc *a, const struct ring_arc *b)
 {
 	xassert(a && b);
@@ -205,13 +213,14 @@ static void seg_join(struct ring_map *m)
 	m->n = n;
 }
 
-int ring_map_note(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t epoch)
+/* Bring the epochs of a range to between @min and @max. Return: as ring_map_note(). */
+static int map_clamp(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t min,
+		     uint64_t max)
 {
-	uint64_t least;
+	uint64_t least, most = ring_map_range(m, class, a, &least);
 	uint32_t from;
 
-	ring_map_range(m, class, a, &least);
-	if (least >= epoch)
+	if (least >= min && most <= max)
 		return 0;
 	if (m->n + 2 >= RING_SEGS_MAX || m->bytes + a->start.len + a->end.len > RING_SEG_BYTES_MAX)
 		return -ENOBUFS;
@@ -223,11 +232,23 @@ int ring_map_note(struct ring_map *m, uint8_t class, const struct ring_arc *a, u
 		if (!a->open &&
 		    bytes_cmp(ring_key_bytes(&m->seg[from].start), ring_key_bytes(&a->end)) >= 0)
 			break;
-		if (m->seg[from].epoch < epoch)
-			m->seg[from].epoch = epoch;
+		if (m->seg[from].epoch < min)
+			m->seg[from].epoch = min;
+		if (m->seg[from].epoch > max)
+			m->seg[from].epoch = max;
 	}
 	seg_join(m);
 	return 1;
+}
+
+int ring_map_note(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t epoch)
+{
+	return map_clamp(m, class, a, epoch, UINT64_MAX);
+}
+
+int ring_map_lower(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t epoch)
+{
+	return map_clamp(m, class, a, 0, epoch);
 }
 
 void ring_map_trim(struct ring_map *m, const struct ring_arc *a)

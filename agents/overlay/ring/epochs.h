@@ -186,6 +186,9 @@ uint64_t ring_map_range(const struct ring_map *m, uint8_t class, const struct ri
  */
 int ring_map_note(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t epoch);
 
+/* The reverse of ring_map_note(): epochs above @epoch are lowered to it. */
+int ring_map_lower(struct ring_map *m, uint8_t class, const struct ring_arc *a, uint64_t epoch);
+
 /**
  * ring_map_trim() - forget what lies outside of a range
  * @m: map
@@ -202,6 +205,9 @@ void ring_map_trim(struct ring_map *m, const struct ring_arc *a);
  * Return: false when that is nothing.
  */
 bool ring_arc_cut(const struct ring_arc *a, const struct ring_arc *b, struct ring_arc *out);
+
+/* Narrow @a to the keys after its range @part. Return: false if there are none. */
+bool ring_arc_after(struct ring_arc *a, const struct ring_arc *part);
 
 /**
  * ring_arc_same() - do two arcs hold the same keys, whatever their classes?

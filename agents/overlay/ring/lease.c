@@ -32,8 +32,9 @@ size_t ring_lease_size(void)
 	return 2 * RING_LEASES_MAX * sizeof(struct ring_lease) + RING_MAP_ARENA_SIZE + 64;
 }
 
+/* @part: the keys of a partial lease, which has an entry of its own; else NULL. */
 struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint8_t class,
-				  const struct xos_id *id, bool claim)
+				  const struct xos_id *id, bool claim, const struct ring_arc *part)
 {
 	uint64_t now = env_now(ring->env), keep_ns = 0;
 	struct ring_lease *l = NULL;
@@ -47,7 +48,8 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 		keep_ns = ring->cfg.lease_ns;
 	for (uint32_t i = 0; i < t->n; i++) {
 		if (t->v[i].class == class && t->v[i].claim == claim &&
-		    xos_id_eq(&t->v[i].peer.id, id))
+		    xos_id_eq(&t->v[i].peer.id, id) && t->v[i].partial == !!part &&
+		    (!part || ring_arc_same(&t->v[i].arc, part)))
 			return &t->v[i];
 		if (t->v[i].until_ns + keep_ns <= now)
 			l = &t->v[i];
@@ -61,6 +63,7 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 	memset(l, 0, sizeof(*l));
 	l->class = class;
 	l->claim = claim;
+	l->partial = part;
 	l->peer.id = *id;
 	return l;
 }
@@ -317,24 +320,22 @@ static void lease_promise(struct ring *ring, struct ring_lease *l, const struct 
 static bool grant_part(struct ring *ring, const struct ring_note *q, struct ring_arc *part)
 {
 	struct ring_lease *l;
-	struct ring_arc kept;
 	uint64_t least;
 
-	if (q->claim || q->has_was || ring->map_synced != ring->map_ver ||
-	    !ring_map_current(ring, q->arc.class, q->arc.epoch, part) || given_binds(ring, q, part))
+	part->start = q->at;
+	if (q->claim || ring->map_synced != ring->map_ver ||
+	    !ring_map_current(ring, &q->arc, q->has_was ? &q->was : NULL, part) ||
+	    given_binds(ring, q, part))
 		return false;
 	ring_map_range(&ring->map, q->arc.class, part, &least);
-	l = least == q->arc.epoch ?
-		    ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, false) :
-		    NULL;
-	if (!l)
+	if (least != q->arc.epoch)
 		return false;
-	/* The new promise replaces the old one, which the requester may still rely on. */
-	if (l->until_ns > env_now(ring->env) && !MUTANT(ring_promise_narrowed) &&
-	    !(ring_arc_cut(&l->arc, part, &kept) && ring_arc_same(&kept, &l->arc)))
-		return false;
-	lease_promise(ring, l, q, part);
-	return true;
+	/* The requester may still rely on an earlier promise for other keys. */
+	l = ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, false,
+			   MUTANT(ring_promise_narrowed) ? NULL : part);
+	if (l)
+		lease_promise(ring, l, q, part);
+	return l;
 }
 
 static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t status,
@@ -357,6 +358,8 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 	if (ring->state == RING_OWNER) {
 		a.has_arc = true;
 		a.arc = ring_arc_wire(&ring->hard.arc);
+		a.has_was = ring->hard.has_was && !MUTANT(ring_raised_epoch_adopted);
+		a.was = ring_arc_wire(&ring->hard.was);
 	}
 	if (status == WIRE_RING_STATUS_LEASED) {
 		a.left = lease_left(ring, q, both);
@@ -376,7 +379,7 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 static void renew_grant(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
 {
 	struct ring_lease *l =
-		ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, q->claim);
+		ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, q->claim, NULL);
 
 	if (!l) {
 		ring->count.leases_refused++;
@@ -429,7 +432,8 @@ static void renew_note(struct ring *ring, const struct ring_note *q, const struc
 static void probe_hold(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
 {
 	uint64_t ns = ring->cfg.lease_ns / 2, now = env_now(ring->env);
-	struct ring_lease *l = ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, true);
+	struct ring_lease *l =
+		ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, true, NULL);
 
 	if (!l || (l->until_ns > now && l->arc.epoch))
 		return;
@@ -543,21 +547,51 @@ static void clocks_compare(struct ring *ring, struct ring_lease *l, uint64_t ask
 		xos_addr_format(&l->peer.addr, addr), off > 0 ? "gained" : "lost");
 }
 
-/*
- * The keys of @both for which a reply is a lease: those that were granted, and in which the grantor
- * is not superseded. Return: false if there are none.
- */
-static bool leased_part(const struct ring_pass *p, const struct wire_ring_renew_answer *a,
-			const struct ring_arc *both, struct ring_arc *part)
+/* The keys of @rest, up to the next takeover, in which the sender of @a is not superseded. */
+static bool grantor_current(const struct ring *ring, const struct wire_ring_renew_answer *a,
+			    const struct ring_arc *rest, struct ring_arc *part)
 {
-	struct ring_arc granted;
+	struct ring_arc arc, was;
 
-	*part = *both;
-	if (a->has_granted)
+	ring_arc_get(&arc, &a->arc);
+	if (a->has_was)
+		ring_arc_get(&was, &a->was);
+	*part = *rest;
+	return ring_map_current(ring, &arc, a->has_was ? &was : NULL, part);
+}
+
+/* Adopt the epochs of a reply for @part of @both, and record the lease that it grants there. */
+static void part_renewed(struct ring_pass *p, const struct env_peer *from,
+			 const struct wire_ring_renew_answer *a, const struct ring_arc *both,
+			 struct ring_arc part)
+{
+	struct ring *ring = p->cover->ring;
+	bool claim = p->cover->what != COVER_RENEW;
+	bool same = ring_map_hear(ring, &a->map, both, &part, claim);
+	struct ring_arc granted, heard = part;
+	struct ring_lease *l;
+
+	if (a->has_granted) {
 		ring_arc_get(&granted, &a->granted);
-	if (a->has_granted ? !ring_arc_cut(both, &granted, part) : a->status != WIRE_RING_STATUS_OK)
-		return false;
-	return ring_map_current(p->cover->ring, p->class, a->arc.epoch, part);
+		if (!ring_arc_cut(&heard, &granted, &part))
+			return;
+		same = ring_map_hear(ring, &a->map, both, &part, claim);
+	} else if (a->status != WIRE_RING_STATUS_OK) {
+		return;
+	}
+	l = ring_lease_get(ring, &ring->held, p->class, &from->id, claim,
+			   ring_arc_same(&part, both) ? NULL : &part);
+	if (!l)
+		return;
+	l->peer = *from;
+	l->arc = part;
+	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
+		      ring->cfg.lease_ns;
+	l->map_ver = same ? ring->map_ver : 0;
+	ring->was_leased = true;
+	ring_serving_notify(ring, false);
+	if (!claim)
+		clocks_compare(ring, l, p->sent_ns, a);
 }
 
 /* The answer to a question for a lease, or for the note of an epoch. */
@@ -566,9 +600,8 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 {
 	struct ring_cover *c = p->cover;
 	struct ring *ring = c->ring;
-	bool claim = c->what != COVER_RENEW, same, passed, partial;
-	struct ring_arc part;
-	struct ring_lease *l;
+	bool claim = c->what != COVER_RENEW;
+	struct ring_arc rest = *both, part;
 
 	xassert(both->class == c->arc.class);
 	if (claim && !ring->hard.grid)
@@ -578,33 +611,20 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 			ring_disown(ring);
 		return;
 	}
+	if (claim && a->status == WIRE_RING_STATUS_LEASED && a->has_left)
+		ring_claim_wait(ring, a->left * ENV_MS);
 	/*
 	 * An owner that is being replaced may know of a takeover in another class that ended half-way.
 	 * To believe it would leave two classes without a lease, and nobody to take anything over.
 	 */
-	passed = ring_map_range(&ring->map, p->class, both, NULL) > a->arc.epoch;
-	if (!claim && !passed && a->status == WIRE_RING_STATUS_PASSED)
-		ring->passed_ns = env_now(ring->env);
-	if (claim && a->status == WIRE_RING_STATUS_LEASED && a->has_left)
-		ring_claim_wait(ring, a->left * ENV_MS);
-	same = !passed && ring_map_hear(ring, &a->map, both, both, claim);
-	partial = !claim && (passed || a->has_granted) && leased_part(p, a, both, &part);
-	if (partial)
-		same = ring_map_hear(ring, &a->map, both, &part, false);
-	else if (a->status != WIRE_RING_STATUS_OK)
-		return;
-	l = ring_lease_get(ring, &ring->held, p->class, &from->id, claim);
-	if (!l)
-		return;
-	l->peer = *from;
-	l->arc = partial ? part : *both;
-	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
-		      ring->cfg.lease_ns;
-	l->map_ver = same ? ring->map_ver : 0;
-	ring->was_leased = true;
-	ring_serving_notify(ring, false);
-	if (!claim)
-		clocks_compare(ring, l, p->sent_ns, a);
+	while (grantor_current(ring, a, &rest, &part)) {
+		if (!claim && a->status == WIRE_RING_STATUS_PASSED &&
+		    (ring_arc_same(&part, both) || !ring_leased_range(ring, &part)))
+			ring->passed_ns = env_now(ring->env);
+		part_renewed(p, from, a, both, part);
+		if (!ring_arc_after(&rest, &part))
+			break;
+	}
 }
 
 static void renew_start(struct ring *ring)

@@ -100,20 +100,52 @@ bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
 }
 
 /*
- * Narrow @a to its first stretch in which no takeover has superseded @epoch of @class.
- * Return: false if there is none.
+ * This node is taking @a back, and a source in @class has a lease for @epoch there. No takeover with
+ * a higher epoch has replaced that source, so discard those that this node has recorded.
  */
-bool ring_map_current(const struct ring *ring, uint8_t class, uint64_t epoch, struct ring_arc *a)
+void ring_map_discard(struct ring *ring, uint8_t class, const struct ring_arc *a, uint64_t epoch)
+{
+	if (MUTANT(ring_dead_epoch_kept) || ring_map_lower(&ring->map, class, a, epoch) <= 0)
+		return;
+	ring_map_changed(ring);
+	/* One that is still running must be recorded again: the source may get a lease from here. */
+	for (struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+		if (l->claim && l->class == class && !MUTANT(ring_discarded_still_recorded))
+			l->until_ns = 0;
+	}
+}
+
+/* Has a takeover superseded @owner in the map's entry at @key? */
+static bool superseded(const struct ring_map *m, const struct ring_arc *owner,
+		       const struct ring_arc *was, struct bytes key)
+{
+	uint64_t known = ring_map_get(m, owner->class, key);
+	struct bytes end;
+
+	if (!was || known >= owner->epoch || known <= was->epoch)
+		return known > owner->epoch;
+	if (bytes_cmp(key, ring_key_bytes(&was->start)) >= 0)
+		return ring_arc_has(was, key);
+	return !ring_map_next(m, owner->class, key, &end) ||
+	       bytes_cmp(end, ring_key_bytes(&was->start)) > 0;
+}
+
+/*
+ * Narrow @a to its first stretch in which no takeover has superseded @owner. @was: the keys whose
+ * epoch that owner has raised by itself, or NULL. Return: false if there is no such stretch.
+ */
+bool ring_map_current(const struct ring *ring, const struct ring_arc *owner,
+		      const struct ring_arc *was, struct ring_arc *a)
 {
 	const struct ring_map *m = &ring->map;
 	struct bytes start = ring_key_bytes(&a->start), end;
 
-	while (ring_map_get(m, class, start) > epoch) {
-		if (!ring_map_next(m, class, start, &start) || !ring_arc_has(a, start))
+	while (superseded(m, owner, was, start)) {
+		if (!ring_map_next(m, owner->class, start, &start) || !ring_arc_has(a, start))
 			return false;
 	}
-	for (end = start; ring_map_next(m, class, end, &end) && ring_arc_has(a, end);) {
-		if (ring_map_get(m, class, end) > epoch) {
+	for (end = start; ring_map_next(m, owner->class, end, &end) && ring_arc_has(a, end);) {
+		if (superseded(m, owner, was, end)) {
 			a->open = false;
 			ring_key_set(&a->end, end);
 		}

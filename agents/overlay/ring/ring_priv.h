@@ -234,6 +234,7 @@ struct ring_balance {
 /**
  * struct ring_lease - a lease given or held
  * @claim: for keys that are being taken over
+ * @partial: for one of several ranges that a takeover has left of the common keys
  * @class: held: class of who gave it; given: class of who holds it
  * @peer: who holds it, or who gave it
  * @arc: which keys, and for which epoch
@@ -243,6 +244,7 @@ struct ring_balance {
  */
 struct ring_lease {
 	bool claim;
+	bool partial;
 	uint8_t class;
 	struct env_peer peer;
 	struct ring_arc arc;
@@ -291,9 +293,10 @@ struct ring_note {
  * @CLAIM_PROBE: asks whether it is possible
  * @CLAIM_NOTE: lets the other classes note the new epoch
  * @CLAIM_COPY: copies the items of enough of them
+ * @CLAIM_PURGE: deletes outdated items, and then copies again
  * @CLAIM_SAVE: makes the arc its own
  */
-enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_SAVE };
+enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_PURGE, CLAIM_SAVE };
 
 /**
  * struct ring_claim - keys of a failed owner, on their way to this node
@@ -306,8 +309,10 @@ enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_S
  * @save: write of the hard state
  * @map_ver: state of the map when copying began
  * @attempt: number of this attempt to copy, 0: into the node's own arc
- * @misled: this node knows a greater epoch of a source than the one that this has a lease for
- * @parting: pages are fetched only to see that the others serve all of the arc; then it is given up
+ * @partial: with @own: only the ranges without a lease are taken back; @arc is the present one
+ * @whole_refused: the last attempt was for the whole own arc, and failed at its probe
+ * @emptied: with @partial: the outdated items of @arc are deleted before the copy
+ * @parting: pages are fetched only to see that the others serve all of @arc; then its items are discarded
  * @restarts: how often it had to begin anew
  * @gap: where the vacant keys begin that were seen last
  * @gap_ns: when these were seen first, 0: there are none
@@ -324,7 +329,9 @@ struct ring_claim {
 	struct ring_save save;
 	uint64_t map_ver;
 	uint64_t attempt;
-	bool misled;
+	bool partial;
+	bool whole_refused;
+	bool emptied;
 	bool parting;
 	uint32_t restarts;
 	struct ring_arc gap;
@@ -668,7 +675,9 @@ bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
 		   const struct ring_arc *a, const struct ring_arc *within, bool own);
 uint32_t ring_map_wire(const struct ring *ring, const struct ring_arc *a,
 		       struct wire_ring_epoch *out);
-bool ring_map_current(const struct ring *ring, uint8_t class, uint64_t epoch, struct ring_arc *a);
+void ring_map_discard(struct ring *ring, uint8_t class, const struct ring_arc *a, uint64_t epoch);
+bool ring_map_current(const struct ring *ring, const struct ring_arc *owner,
+		      const struct ring_arc *was, struct ring_arc *a);
 
 /* lease.c */
 void ring_lease_init(struct ring *ring, struct arena *arena);
@@ -681,7 +690,7 @@ bool ring_leased_key(const struct ring *ring, struct bytes key);
 bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const struct ring_arc *arc,
 		    const struct ring_arc *part);
 struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint8_t class,
-				  const struct xos_id *id, bool claim);
+				  const struct xos_id *id, bool claim, const struct ring_arc *part);
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key);
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id);
 uint64_t ring_lease_wait(const struct ring *ring);

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 25
+plan 26
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup)"
@@ -51,3 +51,4 @@ is "$(check ring_lease "${two[@]}" -DBUG=2)" 1 "found: a lease counts though its
 is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DWRITES=0 -DBUG=3)" 1 "found: an epoch is noted although a lease binds"
 is "$(check ring_lease "${two[@]}" -DBUG=4)" 1 "found: copies come from who has only heard of the epoch"
 is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DBUG=5)" 1 "found: replicas that do not agree are a majority"
+is "$(check ring_lease "${two[@]}" -DBUG=6)" 1 "found: a discarded epoch still counts as recorded"

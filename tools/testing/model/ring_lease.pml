@@ -187,6 +187,15 @@ inline copy(a, b)
 	if
 	:: claim[a] && noted[a] == OTHERS(a) && SERVES(b) &&
 	   map[b * 3 + CLASS(a)] == claim[a] && (bound[b] == a + 1 || BUG == 4) ->
+		/* An owner that takes the key back discards an epoch that the source's lease refutes. */
+		if
+		:: own[a] && map[a * 3 + CLASS(b)] > own[b] ->
+			map[a * 3 + CLASS(b)] = own[b];
+			bound[a] = (BUG != 6 && bound[a] && CLASS(bound[a] - 1) == CLASS(b) -> 0 : bound[a]);
+			held[a] = 0;
+			copied[a] = 0
+		:: else
+		fi;
 		hear(a, b, 1);
 		if
 		:: same ->

@@ -76,6 +76,7 @@ struct plan_net {
  * @pause_ms: longest pause
  * @sleep_every_ms: mean time between pauses that outlast a lease
  * @siege_every_ms: mean time between owners that are cut off step by step, see siege.h
+ * @interrupt_every_ms: mean time between series of interrupted takeovers, see siege.h
  * @drift_ppm: fastest a clock runs wrong
  * @wall_jump_every_ms: mean time between steps of some wall clock
  * @wrong_clock_every_ms: mean time between attempts to set a wall clock far off
@@ -105,6 +106,7 @@ struct plan_node {
 	uint32_t pause_ms;
 	uint32_t sleep_every_ms;
 	uint32_t siege_every_ms;
+	uint32_t interrupt_every_ms;
 	uint32_t drift_ppm;
 	uint32_t wall_jump_every_ms;
 	uint32_t wrong_clock_every_ms;

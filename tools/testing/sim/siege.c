@@ -2,6 +2,7 @@
 #include "siege.h"
 
 #include <common/base/assert.h>
+#include <common/wire/generated/overlay.h>
 
 #include "chance.h"
 #include "faults.h"
@@ -14,6 +15,8 @@
 /* A process that ends comes back after so long at most. */
 #define BACK_NS	   (50 * ENV_MS)
 #define LEASES	   4
+/* Takeovers in a series, at most. */
+#define SERIES_MAX 8
 
 static uint64_t lease_ns(const struct sim *s)
 {
@@ -142,6 +145,81 @@ void siege_begin(struct sim *s)
 	net_cut(s, &g->cut);
 	sim_after(s, step_ns(s, NOTICED_NS + chance_between(&s->rng, 1, LEASES * lease_ns(s))),
 		  siege_late, s, 0);
+}
+
+/* Request a new epoch for the victim's keys between two keys of the workload. */
+static void request_takeover(struct sim *s, const struct ring_arc *victim)
+{
+	struct env_peer from = { .id.b = { 0xff }, .addr = net_addr(s->plan.nodes) };
+	uint32_t first = (uint32_t)rng_below(&s->rng, s->plan.work.keys);
+	uint32_t end = first + 1 + (uint32_t)rng_below(&s->rng, 3);
+	struct ring_arc keys = { .open = end >= s->plan.work.keys }, arc, both;
+	struct wire_ring_renew q = { .query_id = UINT64_MAX, .claim = true };
+	uint8_t mem[4 * RING_KEY_MAX];
+
+	ring_key_set(&keys.start, history_key(&s->history, first));
+	if (!keys.open)
+		ring_key_set(&keys.end, history_key(&s->history, end));
+	if (!ring_arc_cut(victim, &keys, &arc))
+		return;
+	from.id.b[1] = (uint8_t)rng_next(&s->rng);
+	q.arc = (struct wire_ring_arc){ .class = arc.class,
+					.epoch = ((arc.epoch >> 32) + 1) << 32 |
+						 rng_next(&s->rng) >> 32,
+					.start = ring_key_bytes(&arc.start),
+					.end = ring_key_bytes(&arc.end),
+					.has_end = !arc.open };
+	sim_say(s, (int)s->siege.victim, "interrupted takeover of keys %u to %u", first, end - 1);
+	for (struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		struct buf b = buf_of(mem, sizeof(mem));
+
+		if (!is_owner(m) || m->paused_until_ns > s->now_ns || !rng_below(&s->rng, 3) ||
+		    !ring_arc_cut(&arc, &m->view.arc, &both))
+			continue;
+		q.at = ring_key_bytes(&both.start);
+		if (wire_ring_renew_encode(&q, &b))
+			continue;
+		machine_enter(m);
+		node_recv(m->node, &from, ENV_DGRAM, buf_bytes(&b));
+		machine_leave(m);
+	}
+}
+
+static void series_next(struct sim *s, uint64_t left);
+
+static void series_step(void *ctx, uint64_t left)
+{
+	struct sim *s = ctx;
+	const struct machine *v = &s->machines[s->siege.victim];
+
+	if (!s->siege.on)
+		return;
+	if (is_owner(v))
+		request_takeover(s, &v->view.arc);
+	siege_over(s);
+	series_next(s, left - 1);
+}
+
+/* A victim that stays connected to some nodes lets the owners disagree on who is superseded. */
+static void series_next(struct sim *s, uint64_t left)
+{
+	struct machine *v = &s->machines[rng_below(&s->rng, s->plan.nodes)];
+	struct siege *g = &s->siege;
+
+	if (!left)
+		return;
+	*g = (struct siege){ .on = true, .victim = v->index };
+	for (uint32_t i = 0; i < s->plan.nodes; i++)
+		g->cut.side[i] = rng_below(&s->rng, 6) ? CUT_FAR : CUT_NONE;
+	g->cut.side[v->index] = CUT_NEAR;
+	net_cut(s, &g->cut);
+	sim_after(s, chance_between(&s->rng, lease_ns(s), 2 * lease_ns(s)), series_step, s, left);
+}
+
+void siege_interrupt(struct sim *s)
+{
+	if (!s->siege.on)
+		series_next(s, chance_between(&s->rng, 2, SERIES_MAX));
 }
 
 void siege_over(struct sim *s)

@@ -37,6 +37,15 @@ struct siege {
 void siege_begin(struct sim *s);
 
 /**
+ * siege_interrupt() - leave a series of interrupted takeovers behind
+ * @s: run
+ *
+ * One owner after another is cut off until its leases have expired. A node then requests the
+ * takeover of some of its keys, and fails for good. No owner has time to take its keys back.
+ */
+void siege_interrupt(struct sim *s);
+
+/**
  * siege_over() - give up the one that is under way, if any
  * @s: run
  */

@@ -2081,12 +2081,19 @@ static const struct wire_field ring_renew_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_renew_answer, granted),
 		.has = offsetof(struct wire_ring_renew_answer, has_granted),
 	},
+	[10] = {
+		.name = "was",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_ring_renew_answer, was),
+		.has = offsetof(struct wire_ring_renew_answer, has_was),
+	},
 };
 
 const struct wire_set wire_ring_renew_answer_set = {
 	.name = "ring-renew-answer",
 	.fields = ring_renew_answer_fields,
-	.n = 10,
+	.n = 11,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_renew_answer),
 };

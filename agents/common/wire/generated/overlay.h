@@ -1316,11 +1316,13 @@ extern const struct wire_set wire_ring_renew_set;
  * @clock: What the clock shows that the sender's promises go by, in nanoseconds
  * @life: With clock - not 0, and another number after each start of the sender
  * @granted: With passed - the lease is granted for these keys, which no takeover concerns
+ * @was: As in ring-renew, for the arc of the sender
  * @has_left: is @left there?
  * @has_arc: is @arc there?
  * @has_clock: is @clock there?
  * @has_life: is @life there?
  * @has_granted: is @granted there?
+ * @has_was: is @was there?
  */
 struct wire_ring_renew_answer {
 	uint64_t grid;
@@ -1333,11 +1335,13 @@ struct wire_ring_renew_answer {
 	uint64_t clock;
 	uint64_t life;
 	struct wire_ring_arc granted;
+	struct wire_ring_arc was;
 	bool has_left;
 	bool has_arc;
 	bool has_clock;
 	bool has_life;
 	bool has_granted;
+	bool has_was;
 };
 
 extern const struct wire_set wire_ring_renew_answer_set;
@@ -2187,7 +2191,7 @@ static inline int wire_ring_renew_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-renew-answer message is never longer. */
-#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 274861
+#define WIRE_RING_RENEW_ANSWER_SIZE_MAX 276948
 
 extern const struct wire_msg wire_ring_renew_answer_msg;
 

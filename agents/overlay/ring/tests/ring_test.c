@@ -528,6 +528,24 @@ static void test_old_part(void **state)
 	assert_int_equal(ask(20, &m), WIRE_RING_STATUS_OK);
 }
 
+/* Otherwise that takeover could continue in spite of the leases that this node grants from now on. */
+static void test_discarded_epoch_is_not_recorded(void **state)
+{
+	const struct ring_arc taken = { .class = 2, .open = true, .epoch = 9 };
+	const struct xos_id id = { { 20 } };
+	struct ring_lease *promise = ring_lease_get(ring, &ring->given, 2, &id, true, NULL);
+
+	ring_map_reset(&ring->map, 3, 5);
+	assert_int_equal(ring_map_note(&ring->map, 2, &taken, 9), 1);
+	promise->arc = taken;
+	promise->until_ns = UINT64_MAX;
+	ring_map_discard(ring, 2, &taken, 9);
+	assert_true(ring_noted_for(ring, &id, &taken, &taken));
+	ring_map_discard(ring, 2, &taken, 5);
+	assert_int_equal(ring_map_range(&ring->map, 2, &taken, NULL), 5);
+	assert_false(ring_noted_for(ring, &id, &taken, &taken));
+}
+
 /* The owner of all keys of class 0 says that those from @from to @to have a new owner in class 1. */
 static void told_passed(const char *from, const char *to)
 {
@@ -611,6 +629,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_leaves_with_lease, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_epochs_range, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_old_part, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_discarded_epoch_is_not_recorded, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_part_passed, setup, teardown),
 	};
 

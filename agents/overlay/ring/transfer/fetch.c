@@ -139,8 +139,9 @@ static bool page_agrees(struct ring *ring, uint8_t source, const struct ring_arc
 			continue;
 		if (ring_map_note(&ring->map, c, part, e.v[c]) > 0)
 			ring_map_changed(ring);
+		if (c == source && ring->claim.own)
+			ring_map_discard(ring, c, part, e.v[c]);
 		most = ring_map_range(&ring->map, c, part, &least);
-		ring->claim.misled |= c == source && most > e.v[c];
 		same &= least == e.v[c] && most == e.v[c];
 	}
 	xassert(e.n <= RING_CLASSES_MAX);
@@ -233,7 +234,8 @@ static bool items_outdated(const struct ring *ring, const struct wire_ring_fetch
 {
 	const struct ring_hard *h = &ring->hard;
 
-	return ring->claim.own && h->has_arc && !MUTANT(gc_stale_disk_merged) &&
+	return ring->claim.own && !ring->claim.emptied && h->has_arc &&
+	       !MUTANT(gc_stale_disk_merged) &&
 	       ring_horizon_decode(a->horizon).epoch[h->arc.class] >
 		       (h->has_was ? h->was.epoch : h->arc.epoch);
 }

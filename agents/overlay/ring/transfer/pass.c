@@ -219,6 +219,13 @@ static void pass_renewed(struct ring_pass *p, const struct env_peer *from,
 		return;
 	if (a->status != WIRE_RING_STATUS_OK)
 		p->ok = false;
+	/* A reply grants one range. The same node may grant more after it. */
+	if (a->has_granted && a->granted.has_end && ring_arc_has(&both, a->granted.end) &&
+	    bytes_cmp(a->granted.end, ring_key_bytes(&p->at)) > 0 &&
+	    !MUTANT(ring_leases_first_range)) {
+		both.open = false;
+		ring_key_set(&both.end, a->granted.end);
+	}
 	ring_pass_on(p, both.open, &both.end);
 }
 

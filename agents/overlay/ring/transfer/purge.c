@@ -22,6 +22,27 @@ static int purge_range(struct ring *ring, struct store_read *reads, struct bytes
 			     reads);
 }
 
+static struct bytes end_key(const struct ring_arc *a, uint8_t *mem)
+{
+	struct bytes at = page_key(a->class, ring_key_bytes(&a->end), mem);
+
+	if (a->open) {
+		mem[1] = (uint8_t)(a->class + 1);
+		at.len = 2;
+	}
+	return at;
+}
+
+/* The outdated items of a range that the node is taking back. */
+static int purge_claimed(struct ring *ring, struct store_read *reads)
+{
+	const struct ring_arc *a = &ring->claim.arc;
+	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
+
+	return purge_range(ring, reads, page_key(a->class, ring_key_bytes(&a->start), from),
+			   end_key(a, to));
+}
+
 /* Collect a batch: what lies before the arc, then what lies behind it. Return: its size or -EIO. */
 static int purge_collect(struct ring *ring, struct store_read *reads)
 {
@@ -34,15 +55,11 @@ static int purge_collect(struct ring *ring, struct store_read *reads)
 		return purge_range(ring, reads, bytes_of(&first, 1), bytes_of(&end, 1));
 	at = page_key(a->class, ring_key_bytes(&a->start), mem);
 	n = purge_range(ring, reads, bytes_of(&first, 1), at);
+	if (!n && ring->claim.phase == CLAIM_PURGE && !MUTANT(ring_outdated_range_merged))
+		n = purge_claimed(ring, reads);
 	if (n)
 		return n;
-	at = page_key(a->class, ring_key_bytes(&a->end), mem);
-	if (a->open) {
-		mem[1] = (uint8_t)(a->class + 1);
-		at.len = 2;
-	}
-	xassert(at.len >= 2);
-	return purge_range(ring, reads, at, bytes_of(&end, 1));
+	return purge_range(ring, reads, end_key(a, mem), bytes_of(&end, 1));
 }
 
 static void purge_step(struct ring *ring)

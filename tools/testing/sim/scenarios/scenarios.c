@@ -159,6 +159,19 @@ static void thrifty_writes(struct plan *p)
 	p->work.txn_clients = 1;
 }
 
+/* Takeovers of overlapping ranges in all classes are recorded and never completed. */
+static void interrupted_takeovers(struct plan *p)
+{
+	p->nodes = p->seed & 1 ? 3 : 4 + (uint32_t)(p->seed % 3);
+	p->replicas = p->seed % 8 ? 3 : 4;
+	p->active_ms = 40000;
+	p->node.interrupt_every_ms = 2000;
+	p->node.crash_every_ms = p->seed & 2 ? 10000 : 0;
+	p->node.power_ppm = 500000;
+	p->node.down_ms = 1000;
+	p->work.think_ms = 300;
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -176,6 +189,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-operator", .shape = operator_events },
 	{ "grid-kernel-reads", .shape = kernel_reads },
 	{ "grid-thrifty", .shape = thrifty_writes },
+	{ "grid-interrupted-takeovers", .shape = interrupted_takeovers },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },
 	{ "dserver", .run = ds_run },
