@@ -403,8 +403,6 @@ static void test_stalled_takeover_is_abandoned(void **state)
 /* The pages of @fresh were read before it learned the current epoch of the class of @stale. */
 static void age_pages(const struct letter *l)
 {
-	uint8_t mem[4096], aged[RING_EPOCHS_LEN];
-	struct buf b = buf_of(mem, sizeof(mem));
 	struct wire_ring_fetch_answer a;
 	struct ring_epochs epochs;
 
@@ -412,10 +410,7 @@ static void age_pages(const struct letter *l)
 		return;
 	ring_epochs_get(&epochs, a.epochs);
 	epochs.v[class_of(stale)]--;
-	a.epochs = ring_epochs_put(&epochs, aged);
-	assert_int_equal(wire_ring_fetch_answer_encode(&a, &b), 0);
-	assert_int_equal(b.len, l->len);
-	memcpy((uint8_t *)l->data, mem, b.len);
+	ring_epochs_put(&epochs, (uint8_t *)a.epochs.data);
 }
 
 static void test_copies_must_agree_on_epochs(void **state)
