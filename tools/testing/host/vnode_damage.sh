@@ -3,7 +3,7 @@
 #
 # Files of vnoded's data directory are removed, truncated, flipped and replaced by older copies. With
 # a healthy majority the replica is repaired. Without one it reports the damage and discards nothing.
-# XOS_DAMAGE=all enumerates every file with every fault; the default is a sample.
+# The default is a sample. XOS_DAMAGE=REGEX applies every fault to every path that matches.
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
@@ -99,16 +99,16 @@ try() { # fault, file
 }
 
 cd "$d/1" || bail "no directory"
-if [ "${XOS_DAMAGE:-}" = all ]; then
-	mapfile -t files < <(find data -type f | sort)
+if [ -n "${XOS_DAMAGE:-}" ]; then
+	mapfile -t files < <(find data | grep -E "$XOS_DAMAGE" | sort)
 	for file in "${files[@]}"; do
-		for fault in remove older cut-{start,middle,end} flip-{start,header,middle,end}; do
+		try remove "$file"
+		try older "$file"
+		[ -f "$d/new.1${file#data}" ] || continue
+		for fault in cut-{start,middle,end} flip-{start,header,middle,end}; do
 			try "$fault" "$file"
 		done
 	done
-	try remove data
-	try remove data/log
-	try older data/log
 else
 	try flip-middle "$(find data/log -type f -size +512k | sort | head -n 1)"
 fi
