@@ -9,7 +9,7 @@
 #include <common/daemon/log.h>
 
 #define POLL_NS		  (10 * ENV_MS)
-/* Followers need the leader's next vn-done for their own snapshots. */
+/* Time for the leader's next vn-done and its commit index, which followers need for a snapshot. */
 #define LINGER_NS	  (150 * ENV_MS)
 /* Clients do not wait longer than this for a leader that is stopping. */
 #define TRANSFER_NS	  (300 * ENV_MS)
@@ -23,26 +23,44 @@
  * @timer: polls the replicas
  * @since_ns: when it began
  * @written_ns: when a snapshot was last being written
- * @linger: a leader here has needed a snapshot
+ * @linger_ns: do not exit before this time; 0 unless a leader here has needed a snapshot
  */
 struct shutdown {
 	struct vnoded *d;
 	struct env_timer timer;
 	uint64_t since_ns;
 	uint64_t written_ns;
-	bool linger;
+	uint64_t linger_ns;
 };
 
-static bool needs_snapshot(struct replica *r, struct order_info *info)
+static bool needs_snapshot(const struct replica *r, const struct order_info *info)
 {
-	uint64_t last = vnode_last_request(r->core);
-
-	order_group_info(r->group, info);
-	/* A follower would never catch up with a leader that keeps serving. */
-	if (r->role == ORDER_LEADER || !r->stop_index)
-		r->stop_index = last;
 	return !info->damaged && !info->fence && vnode_host_state(r->core) != VNODE_HOST_BROKEN &&
 	       (info->making || info->snapshot < r->stop_index);
+}
+
+/* Return: true if the stop has to wait for the replica. */
+static bool poll_replica(struct shutdown *s, struct replica *r, uint64_t now)
+{
+	bool early = now - s->since_ns < LINGER_NS, leads = r->role == ORDER_LEADER;
+	struct order_info info;
+
+	order_group_info(r->group, &info);
+	/* A follower would never catch up with a leader that keeps serving. */
+	if (leads || early || !r->stop_index)
+		r->stop_index = vnode_last_request(r->core);
+	/* Not back and forth between machines that all stop. */
+	if (now - s->since_ns >= TRANSFER_NS && !r->stop_transferred)
+		r->stop_transferred = order_transfer(r->group, 0) == ORDER_OK;
+	if (leads && (s->linger_ns ? info.commit < info.last : needs_snapshot(r, &info)))
+		s->linger_ns = now + LINGER_NS;
+	if (!needs_snapshot(r, &info))
+		return early && info.applied < info.last;
+	if (info.making)
+		s->written_ns = now;
+	else
+		vnode_snapshot_wanted(r->core);
+	return true;
 }
 
 static void poll_replicas(void *ctx)
@@ -50,22 +68,11 @@ static void poll_replicas(void *ctx)
 	struct shutdown *s = ctx;
 	struct env *env = env_uv_env(s->d->agent.env);
 	uint64_t now = env_now(env), passed = now - s->since_ns;
-	bool waiting = s->linger && passed < LINGER_NS;
-	struct order_info info;
+	bool waiting = now < s->linger_ns;
 	struct replica *r;
 
-	cds_list_for_each_entry(r, &s->d->replicas, node) {
-		if (passed >= TRANSFER_NS)
-			order_transfer(r->group, 0);
-		if (!needs_snapshot(r, &info))
-			continue;
-		waiting = true;
-		s->linger |= r->role == ORDER_LEADER;
-		if (info.making)
-			s->written_ns = now;
-		else
-			vnode_snapshot_wanted(r->core);
-	}
+	cds_list_for_each_entry(r, &s->d->replicas, node)
+		waiting |= poll_replica(s, r, now);
 	if (waiting && now - s->written_ns < SHUTDOWN_IDLE_NS && passed < SHUTDOWN_TOTAL_NS &&
 	    !health_get(HEALTH_disk_full)->level && !health_get(HEALTH_disk_stalled)->level)
 		env_timer_set(env, &s->timer, POLL_NS);
@@ -87,6 +94,7 @@ int shutdown_snapshots(struct vnoded *d)
 	status = env_uv_run(d->agent.env);
 	env_timer_cancel(env, &s.timer);
 	cds_list_for_each_entry(r, &d->replicas, node) {
+		order_group_info(r->group, &info);
 		if (needs_snapshot(r, &info))
 			log_say(ENV_WARN,
 				"%s: no snapshot was completed before the stop; the next start replays the log from index %llu",

@@ -100,6 +100,7 @@ struct revisions {
  * @exporting: a snapshot is handed to the log
  * @export_pos: how far
  * @stop_index: log index that the snapshot before a planned stop has to cover
+ * @stop_transferred: the leadership has been offered to another replica during that stop
  * @described: hash of what monitors were told of it last, 0 for nothing
  */
 struct replica {
@@ -131,6 +132,7 @@ struct replica {
 	bool exporting;
 	uint64_t export_pos;
 	uint64_t stop_index;
+	bool stop_transferred;
 	uint32_t described;
 };
 

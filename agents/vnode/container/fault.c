@@ -71,7 +71,8 @@ static void put_request(struct vnode *v, struct buf *b, const struct kept *k, co
 
 void failure_diverged(struct vnode *v, const char *what, uint64_t index)
 {
-	struct buf b = buf_of(v->failure, sizeof(v->failure) - 1);
+	char text[VNODE_TEXT_MAX] = "";
+	struct buf b = buf_of(text, sizeof(text) - 1);
 
 	put(&b, "diverged: ");
 	put(&b, what);
@@ -81,7 +82,7 @@ void failure_diverged(struct vnode *v, const char *what, uint64_t index)
 		" accept the change with 'xosctl vnode resume ");
 	put(&b, v->about.name);
 	put(&b, "'");
-	v->failure[b.len] = '\0';
+	memcpy(v->failure, text, sizeof(text));
 }
 
 /* --- skipping --------------------------------------------------------------------------- */

@@ -28,6 +28,7 @@ audited() { once 1 state nothing && [ "$(compared)" -gt $(($1 + 2)) ]; }
 
 create_ready state vn-drift.so config "$version"
 once 1 state state >"$d/out"
+read_all state get >"$d/out"
 kill -TERM "${pids[@]:1:3}"
 for i in 1 2 3; do wait "${pids[$i]}" || not_ok "node $i ended with an error"; done
 echo b >"$version"
