@@ -405,12 +405,15 @@ static void age_pages(const struct letter *l)
 {
 	struct wire_ring_fetch_answer a;
 	struct ring_epochs epochs;
+	struct wire_header h;
 
 	if (l->from != fresh || wire_ring_fetch_answer_decode(letter_bytes(l), &a) || !a.has_epochs)
 		return;
+	assert_int_equal(wire_header_decode(letter_bytes(l), &h), 0);
 	ring_epochs_get(&epochs, a.epochs);
 	epochs.v[class_of(stale)]--;
 	ring_epochs_put(&epochs, (uint8_t *)a.epochs.data);
+	wire_header_encode(h.type, h.flags, (uint8_t *)l->data, l->len);
 }
 
 static void test_copies_must_agree_on_epochs(void **state)
