@@ -115,11 +115,29 @@ static bool refuse_busy(struct redis_client *c, struct cmd *cmd)
 	return true;
 }
 
+/* A web page or a misdirected webhook must not have the body of its HTTP request run as commands. */
+static bool refuse_http(struct redis_client *c, struct cmd *cmd)
+{
+	struct bytes name = cmd->argv[0];
+	bool request_line = cmd->argc == 3 && bytes_has_prefix(cmd->argv[2], bytes_str("HTTP/"));
+
+	if (!request_line && !arg_is(name, "post") && !arg_is(name, "host:"))
+		return false;
+	c->r->counters.bad_requests++;
+	ratelimit_refused(&c->r->denials, c->r->config.env, c->addr,
+			  "it sent an HTTP request to the Redis port; use the port under [http]");
+	cmd->silent = true;
+	c->closing = true;
+	client_drop_unstarted(c);
+	return true;
+}
+
 /* What is wrong with a command that cannot be begun; NULL: nothing. The reply is written. */
 static bool refuse(struct redis_client *c, struct cmd *cmd)
 {
 	const struct command *def = cmd->def;
 	int argc = (int)cmd->argc;
+	bool well_formed = def && cmd_arity_ok(cmd);
 
 	/* The parser has discarded its arguments. */
 	if (!argc) {
@@ -129,6 +147,8 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 			   c->r->config.limits.args_max, c->r->config.limits.request_max >> 10);
 		return true;
 	}
+	if (!well_formed && refuse_http(c, cmd))
+		return true;
 	if (!def) {
 		char args[128] = "";
 		size_t len = 0;
@@ -142,7 +162,7 @@ static bool refuse(struct redis_client *c, struct cmd *cmd)
 			   args);
 		return true;
 	}
-	if (!cmd_arity_ok(cmd)) {
+	if (!well_formed) {
 		resp_error(&cmd->reply, "ERR wrong number of arguments for '%s' command",
 			   def->name);
 		return true;
@@ -584,6 +604,7 @@ void redis_client_free(struct redis_client *c)
 	c->r->held -= c->held;
 	cds_list_for_each_entry_safe(cmd, next, &c->cmds, node) {
 		cds_list_del(&cmd->node);
+		snprintf(cmd->gone_user, sizeof(cmd->gone_user), "%s", c->admin ? "" : client_user(c));
 		cmd->client = NULL;
 		cds_list_for_each_entry(sub, &cmd->queue, node)
 			sub->client = NULL;

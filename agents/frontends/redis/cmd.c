@@ -144,6 +144,7 @@ void cmd_free(struct cmd *cmd)
 	cmd->watch = NULL;
 	cmd->watches_n = 0;
 	cmd->client = NULL;
+	cmd->gone_user[0] = 0;
 	cmd->def = NULL;
 	cmd->key_hash = 0;
 	cmd->state = CMD_NEW;

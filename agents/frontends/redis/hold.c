@@ -5,9 +5,11 @@
  *
  * They are counted, by reading the prefix, when somebody wants to add one and the last
  * count is old; what this agent has added since is added. What others have added meanwhile is
- * not known before the next count.
+ * not known before the next count. A transaction reserves the items that it adds before it commits.
  */
 #include <frontends/redis/redis_priv.h>
+
+#include <common/base/minmax.h>
 
 /* Prefixes that are remembered. */
 #define HOLDS_MAX     256
@@ -58,6 +60,13 @@ struct hold {
 	uint8_t to[DHT_KEY_MAX];
 	size_t len;
 	uint8_t prefix[DHT_KEY_MAX];
+};
+
+/* A quota that applies to a pass, and the items that the pass has reserved under it. */
+struct work_quota {
+	struct work_quota *next;
+	struct acl_rule rule;
+	uint64_t reserved;
 };
 
 static struct hold *hold_find(struct redis *r, struct bytes prefix)
@@ -130,6 +139,15 @@ void holds_free(struct redis *r)
 
 /* --- counting ---------------------------------------------------------------------- */
 
+/* A key and its elements. */
+static uint64_t items_of(struct bytes stored)
+{
+	struct redis_value v;
+
+	redis_value_decode(stored, &v);
+	return 1 + v.count;
+}
+
 static void hold_page(struct hold *h);
 
 static void hold_counted(struct hold *h, int status)
@@ -151,7 +169,6 @@ static void hold_counted(struct hold *h, int status)
 static void hold_read(struct dht_op *op)
 {
 	struct hold *h = op->ctx;
-	struct redis_value v;
 	struct dht_item item;
 	size_t pos = 0;
 
@@ -159,10 +176,8 @@ static void hold_read(struct dht_op *op)
 		hold_counted(h, op->status);
 		return;
 	}
-	while (dht_op_item(op, &pos, &item)) {
-		redis_value_decode(item.value, &v);
-		h->found += 1 + v.count;
-	}
+	while (dht_op_item(op, &pos, &item))
+		h->found += items_of(item.value);
 	if (!op->more) {
 		hold_counted(h, 0);
 		return;
@@ -206,7 +221,7 @@ static bool hold_serves(const struct hold *h, uint64_t now_ns)
 	return h->known && now_ns - h->at_ns < HOLD_OLD_NS;
 }
 
-static enum hold_state hold_ask(struct redis *r, const struct acl_rule *rule)
+static enum hold_state hold_ask(struct redis *r, const struct acl_rule *rule, uint64_t more)
 {
 	uint64_t now_ns = env_now(r->config.env);
 	struct hold *h = hold_get(r, rule->prefix);
@@ -214,7 +229,7 @@ static enum hold_state hold_ask(struct redis *r, const struct acl_rule *rule)
 
 	if (!h)
 		return HOLD_FAILED;
-	full = h->known && h->items + h->added >= rule->items;
+	full = h->known && h->items + h->added + more > rule->items;
 	if (!h->reading && (!h->known || full || h->failed || now_ns - h->at_ns >= HOLD_FRESH_NS) &&
 	    (!h->tried_ns || now_ns - h->tried_ns >= HOLD_AGAIN_NS))
 		hold_count(h);
@@ -230,57 +245,88 @@ enum hold_state holds_state(struct redis *r, const char *user, struct bytes key)
 	uint32_t at = 0;
 
 	while ((rule = acl_quota(r->config.acl, user, key, &at))) {
-		s = hold_ask(r, rule);
+		s = hold_ask(r, rule, 1);
 		if (s > worst)
 			worst = s;
 	}
 	return worst;
 }
 
-static bool is_new(const struct item *item)
+/* By how many items the pass makes a prefix grow. */
+static uint64_t items_added(const struct work *w, struct bytes prefix)
 {
-	return item->dirty && item->exists && !item->found && !dht_key_reserved(item->key);
+	uint64_t before = 0, after = 0;
+
+	for (uint32_t i = 0; i < w->items_n; i++) {
+		const struct item *item = w->item[i];
+
+		if (!item->dirty || item->key.data[0] == REDIS_HIDDEN ||
+		    !bytes_has_prefix(item->key, prefix) || dht_key_reserved(item->key))
+			continue;
+		before += item->found ? items_of(item->old) : 0;
+		after += item->exists ? items_of(item->now) : 0;
+	}
+	return after > before ? after - before : 0;
 }
 
-static uint64_t packed_count(bool exists, struct bytes raw)
+static struct work_quota *quota_find(const struct work *w, struct bytes prefix)
 {
-	struct redis_value v = { 0 };
+	struct work_quota *q = w->quotas;
 
-	if (exists)
-		redis_value_decode(raw, &v);
-	return v.packed ? v.count : 0;
+	while (q && !bytes_eq(q->rule.prefix, prefix))
+		q = q->next;
+	return q;
 }
 
-/* Members that were added inside the item of a key. */
-static uint64_t packed_added(const struct item *item)
+bool holds_note(struct work *w, const struct acl_rule *rule)
 {
-	uint64_t now = packed_count(item->exists, item->now);
-	uint64_t before = packed_count(item->found, item->old);
+	struct work_quota *q = quota_find(w, rule->prefix);
 
-	return item->dirty && now > before ? now - before : 0;
+	if (q) {
+		q->rule.items = min_u64(q->rule.items, rule->items);
+		return true;
+	}
+	q = work_mem(w, &w->pass, sizeof(*q));
+	if (!q)
+		return false;
+	*q = (struct work_quota){ .next = w->quotas, .rule.items = rule->items };
+	w->quotas = q;
+	/* The rules may be replaced while the transaction runs. */
+	return work_copy(w, &w->pass, rule->prefix, &q->rule.prefix);
 }
 
-/* Elements lie elsewhere: they count where a key of the transaction lies. */
+static uint64_t items_reserved(struct redis *r, struct bytes prefix)
+{
+	const struct work *w;
+	uint64_t sum = 0;
+
+	cds_list_for_each_entry(w, &r->works, node) {
+		const struct work_quota *q = quota_find(w, prefix);
+
+		sum += q ? q->reserved : 0;
+	}
+	return sum;
+}
+
+enum hold_state holds_reserve(struct work *w)
+{
+	enum hold_state state = HOLD_ROOM;
+
+	for (struct work_quota *q = w->quotas; q && state == HOLD_ROOM; q = q->next) {
+		q->reserved = items_added(w, q->rule.prefix);
+		if (q->reserved)
+			state = hold_ask(w->r, &q->rule, items_reserved(w->r, q->rule.prefix));
+	}
+	if (state != HOLD_ROOM)
+		w->quotas = NULL;
+	return state;
+}
+
 void holds_added(struct work *w)
 {
-	uint64_t elements = 0, keys;
 	struct hold *h;
-	bool touched;
 
-	if (cds_list_empty(&w->r->holds))
-		return;
-	for (uint32_t i = 0; i < w->items_n; i++)
-		elements += w->item[i]->key.data[0] == REDIS_HIDDEN && is_new(w->item[i]);
-	cds_list_for_each_entry(h, &w->r->holds, node) {
-		keys = 0;
-		touched = false;
-		for (uint32_t i = 0; i < w->items_n; i++) {
-			if (!bytes_has_prefix(w->item[i]->key, bytes_of(h->prefix, h->len)) ||
-			    w->item[i]->key.data[0] == REDIS_HIDDEN)
-				continue;
-			touched = true;
-			keys += is_new(w->item[i]) + packed_added(w->item[i]);
-		}
-		h->added += touched ? keys + elements : 0;
-	}
+	w->quotas = NULL;
+	cds_list_for_each_entry(h, &w->r->holds, node)
+		h->added += items_added(w, bytes_of(h->prefix, h->len));
 }

@@ -185,6 +185,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 {
 	size_t len = redis_value_len(v);
 	uint8_t room[DHT_KEY_MAX], *raw;
+	enum call_result res;
 	struct item *item;
 
 	if (key_check(c, key))
@@ -197,8 +198,9 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	item = work_spend(c->work, 2 * EFFORT_ITEM) ? key_item(c, key) : NULL;
 	if (!item)
 		return CALL_WAIT;
-	if (!item->exists && key_may_add(c, key))
-		return CALL_FAILED;
+	res = key_quotas_apply(c, key, !item->exists);
+	if (res)
+		return res;
 	if (!item->exists && item->known && !item->dirty)
 		call_notify(c, NOTIFY_NEW, "new", key);
 	raw = value_encode(item, v, len);

@@ -191,6 +191,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @bytes: of the arguments
  * @held: of both these and the reply, as its client counts them
  * @claim: on the memory for long requests, while it runs
+ * @gone_user: whose item quotas apply after its client has disconnected; empty if none do
  * @sent: bytes of the reply that the client's owner has taken
  * @db: the database that was selected when it began; EXEC: also @db_after, at its end
  * @db_after: see @db
@@ -227,6 +228,7 @@ struct cmd {
 	size_t bytes;
 	size_t held;
 	struct budget_claim claim;
+	char gone_user[CLIENT_USER_MAX];
 	size_t sent;
 	uint8_t db;
 	uint8_t db_after;
@@ -642,8 +644,10 @@ size_t memory_used(const struct redis *r);
 bool cmd_rights_pending(struct redis_client *c, const struct cmd *cmd);
 /* The error, as static text, if the user may not run the command; otherwise NULL. */
 const char *cmd_denied(struct redis_client *c, const struct cmd *cmd);
-/* Refuse to create a key where the user's quota would not count it. */
-enum call_result key_may_add(struct call *c, struct bytes key);
+/* A key is being written: apply the user's item quotas to the transaction. */
+enum call_result key_quotas_apply(struct call *c, struct bytes key, bool creates);
+/* At the end of a pass: refuse it if it exceeds a quota, or make it wait for a count. */
+void work_check_quotas(struct work *w);
 /* Who a client is: its certificate's name, or "default". */
 const char *client_user(const struct redis_client *c);
 /* It wanted what its user may not do: counted, and worth a line, but not one for each attempt. */
@@ -656,6 +660,10 @@ enum hold_state { HOLD_ROOM, HOLD_FULL, HOLD_FAILED, HOLD_WAIT };
 
 /* With this key; HOLD_WAIT: its clients are pumped when it is known. */
 enum hold_state holds_state(struct redis *r, const char *user, struct bytes key);
+/* The pass is subject to this quota. Return: false without memory. */
+bool holds_note(struct work *w, const struct acl_rule *rule);
+/* Do the items that the pass adds fit into its quotas? They then count until the attempt ends. */
+enum hold_state holds_reserve(struct work *w);
 /* A transaction was committed. */
 void holds_added(struct work *w);
 void holds_free(struct redis *r);

@@ -81,34 +81,67 @@ bool cmd_rights_pending(struct redis_client *c, const struct cmd *cmd)
 	       (c->authenticated && state == ACL_READY && hold_of(c, cmd) == HOLD_WAIT);
 }
 
-static const char *items_denied(struct redis_client *c, const struct cmd *cmd)
+static const char *items_denied(const struct cmd *cmd, enum hold_state state)
 {
-	switch (hold_of(c, cmd)) {
+	switch (state) {
 	case HOLD_ROOM:
 		return NULL;
 	case HOLD_FULL:
-		c->r->counters.quota_items++;
-		say_denied(c, cmd->def->name);
+		cmd->r->counters.quota_items++;
+		if (cmd->client)
+			say_denied(cmd->client, cmd->def->name);
 		return "QUOTA this user has reached the item quota";
 	default:
 		return "TRYAGAIN the items of this user cannot be counted";
 	}
 }
 
-/* Quotas count the items of database 0. */
-static bool has_quota(const struct redis_client *c, struct bytes key)
+/* The user whose quotas apply to a command; empty for administrators and the node itself. */
+static const char *quota_user(const struct cmd *cmd)
 {
-	uint32_t at = 0;
-
-	return !c->admin && acl_quota(c->r->config.acl, client_user(c), key, &at);
+	if (!cmd->client)
+		return cmd->gone_user;
+	return cmd->client->admin ? "" : client_user(cmd->client);
 }
 
-enum call_result key_may_add(struct call *c, struct bytes key)
+enum call_result key_quotas_apply(struct call *c, struct bytes key, bool creates)
 {
-	if (!c->db || !c->cmd->client || !has_quota(c->cmd->client, key))
+	struct work *w = c->work;
+	const struct acl_rule *rule;
+	const char *user;
+	uint32_t at = 0;
+
+	/* If a quota applied, cmd_denied() would have had its prefix counted. */
+	if (!c->db && !c->r->holds_n && c->cmd->def->flags & CMD_ADDS)
 		return CALL_DONE;
-	return call_refuse(c,
-			   "QUOTA a user with a quota of items can create keys only in database 0");
+	user = quota_user(w->cmd[w->at]);
+	while (*user && (rule = acl_quota(c->r->config.acl, user, key, &at))) {
+		/* Quotas count the items of database 0. */
+		if (c->db && creates)
+			return call_refuse(
+				c,
+				"QUOTA a user with a quota of items can create keys only in database 0");
+		if (!holds_note(w, rule))
+			return CALL_WAIT;
+	}
+	return CALL_DONE;
+}
+
+void work_check_quotas(struct work *w)
+{
+	enum hold_state state = holds_reserve(w);
+
+	if (state == HOLD_ROOM)
+		return;
+	if (state == HOLD_WAIT) {
+		w->wait = true;
+	} else if (w->cmds_n > 1) {
+		/* The transaction is halved until the command that exceeds the quota is alone. */
+		w->at = w->cmds_n / 2;
+		w->refusal = "QUOTA";
+	} else {
+		w->refusal = items_denied(w->cmd[0], state);
+	}
 }
 
 /* Scans check the keys that they find themselves. */
@@ -136,5 +169,5 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 		client_denied(c, cmd->def->name);
 		return NOPERM_KEYS;
 	}
-	return items_denied(c, cmd);
+	return items_denied(cmd, hold_of(c, cmd));
 }

@@ -51,6 +51,7 @@ void work_clear(struct work *w)
 	w->has_read = false;
 	w->class.ranged = 0;
 	w->counts = NULL;
+	w->quotas = NULL;
 	index_clear(&w->items);
 	index_clear(&w->span_index);
 	work_mem_free(w, &w->keep);
@@ -370,6 +371,7 @@ void work_step(struct work *w)
 static void work_undo(struct work *w)
 {
 	CDS_INIT_LIST_HEAD(&w->staged);
+	w->quotas = NULL;
 	w->expired = 0;
 	w->garbage_n = 0;
 	w->position_next.len = 0;
@@ -541,6 +543,8 @@ static void pass_end(struct work *w)
 {
 	if (w->sizing)
 		return;
+	if (w->quotas && !w->status && !w->wait && !w->refusal)
+		work_check_quotas(w);
 	if (w->status == WORK_NEEDS_SLICES)
 		pass_too_long(w);
 	else if (w->status == WORK_NEEDS_CLASS)

@@ -249,6 +249,7 @@ struct watch {
  * @snapshot: see snapshot.h
  * @status: error that ends the attempt, or 0
  * @refusal: first error given to call_refuse() in this pass, or NULL
+ * @quotas: the item quotas that apply to this pass; in @pass
  * @damaged: this pass found a collection that does not match its elements
  * @restarts: attempts that were abandoned because of guesses_stale()
  * @has_read: this attempt has completed a round of reads
@@ -343,6 +344,7 @@ struct work {
 	struct work_snapshot snapshot;
 	int status;
 	const char *refusal;
+	struct work_quota *quotas;
 	bool damaged;
 	uint32_t restarts;
 	bool has_read;

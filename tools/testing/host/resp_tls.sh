@@ -127,6 +127,7 @@ for k in 1 2; do as root 0 set "q/$k" x >/dev/null; done
 run_fail_with 'items=N' "a right that nothing enforces is refused" ctl 0 acl add alice own q/
 run_ok "a quota of items is made" ctl 0 acl add alice items=3 q/
 is "$(ctl 1 acl show)" "alice items=3 q/" "and shown"
+as root 0 sadd q/set a >/dev/null
 full() { test "QUOTA this user has reached the item quota" = "$(said as alice 1 sadd q/set a b)"; }
 run_ok "who has as many items as it may have makes no more" wait_until 20 full
 run_ok "which is counted" more 1 redis_quota_items 0
