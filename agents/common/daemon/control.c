@@ -638,6 +638,7 @@ struct control_client *control_local_open(struct control_server *s,
 				      .refs = 1,
 				      .cred = { .pid = getpid(), .uid = geteuid() },
 				      .fd = -1,
+				      .local = true,
 				      .sink = sink,
 				      .sink_ctx = ctx };
 	CDS_INIT_LIST_HEAD(&c->queue);
@@ -645,6 +646,11 @@ struct control_client *control_local_open(struct control_server *s,
 	CDS_INIT_LIST_HEAD(&c->holds);
 	cds_list_add_tail(&c->node, &s->clients);
 	return c;
+}
+
+bool control_client_local(const struct control_client *c)
+{
+	return c->local;
 }
 
 void control_local_pause(struct control_client *c, bool paused)

@@ -142,6 +142,9 @@ void control_local_set_user(struct control_client *c, const char *name, bool adm
 /* The user for whom a client acts. Valid as long as @c. */
 const struct xos_user *control_client_user(struct control_client *c);
 
+/* Was it made by control_local_open()? */
+bool control_client_local(const struct control_client *c);
+
 /* While a local client is paused, control_on_drain() waits. */
 void control_local_pause(struct control_client *c, bool paused);
 

@@ -36,6 +36,7 @@ struct control_client {
 	bool large;
 	struct buf arriving;
 	struct budget_claim memory;
+	bool local;
 	void (*sink)(void *ctx, struct bytes msg);
 	void *sink_ctx;
 	_Alignas(uint64_t) uint8_t state[CONTROL_STATE_BYTES];

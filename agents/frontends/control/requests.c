@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <directory/spaces.h>
-
 #include "requests_impl.h"
 #include "write_order.h"
 
@@ -101,19 +99,6 @@ bool request_admin(struct requests *all, struct control_client *client, uint32_t
 		return true;
 	all->denied++;
 	control_done(client, seq, -EPERM, "only root and the agent's own user may do this");
-	return false;
-}
-
-bool request_may_write(struct requests *all, struct control_client *client, uint32_t seq,
-		       struct bytes key)
-{
-	if (!dir_owns_key(key) || control_client_admin(client))
-		return true;
-	control_audit(env_uv_env(all->env), client, "write a key of the directory",
-		      bytes_of(NULL, 0), false);
-	all->denied++;
-	control_done(client, seq, -EPERM,
-		     "keys that begin with \\xffd belong to the directory; use 'xosctl dir'");
 	return false;
 }
 

@@ -6,6 +6,7 @@
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
 #include <pubsub/pubsub.h>
+#include <kv/txn/txn.h>
 
 #include "requests.h"
 
@@ -61,11 +62,19 @@ bool request_admin(struct requests *all, struct control_client *client, uint32_t
 		   const char *what);
 
 /*
- * Only administrators write the keys of the directory directly; others would bypass the
- * permissions and quotas of namespaces. Return: false if the request was refused.
+ * Only administrators write the keys of the directory, and headers of Redis collections.
+ * Return: why the client may not store @value, or NULL.
  */
+const char *request_write_denied(const struct control_client *client, struct bytes key,
+				 struct bytes value);
+/* The same, with a response. Return: false if the request was refused. */
 bool request_may_write(struct requests *all, struct control_client *client, uint32_t seq,
-		       struct bytes key);
+		       struct bytes key, struct bytes value);
+
+/* How the value of @key is decoded for this client; NULL if it gets the stored bytes. */
+txn_decode_fn request_decoder(const struct request *req, struct bytes key);
+/* Apply that. Return: as txn_decode(). */
+int request_decode(const struct request *req, struct bytes key, struct bytes *value);
 
 /**
  * request_start() - make a request

@@ -23,6 +23,7 @@ struct key_request {
 	uint64_t room_ns;
 	uint64_t left;
 	bool limited;
+	bool omits;
 	int64_t bytes_left;
 	uint16_t to_len;
 	uint16_t resume_len;
@@ -50,6 +51,7 @@ const char *request_key_text(int status)
 	case -EMSGSIZE:
 		return "the key or the value is too long: the limits are 1024 bytes and 16 MiB";
 	case -EPROTONOSUPPORT:
+	case -ENOSTR:
 	case -EIO:
 		return request_txn_text(status);
 	case -ESTALE:
@@ -137,6 +139,8 @@ static void op_done(struct dht_op *op)
 		return;
 	}
 	if (!op->status && op->kind == DHT_GET)
+		op->status = request_decode(&k->req, op->key, &op->value);
+	if (!op->status && op->kind == DHT_GET)
 		REQUEST_SAY(&k->req, ctl_key_item, .key = op->key, .value = op->value,
 			    .version = op->version.counter);
 	request_end(&k->req, op->status, request_key_text(op->status));
@@ -170,7 +174,7 @@ void handle_key_put(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_may_write(all, client, m.seq, m.key))
+	if (!request_may_write(all, client, m.seq, m.key, m.value))
 		return;
 	k = key_start(all, client, m.seq, m.key, m.value, false);
 	if (!k)
@@ -190,7 +194,7 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_may_write(all, client, m.seq, m.key))
+	if (!request_may_write(all, client, m.seq, m.key, bytes_of(NULL, 0)))
 		return;
 	k = key_start(all, client, m.seq, m.key, bytes_of(NULL, 0), false);
 	if (!k)
@@ -204,8 +208,8 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 static void range_page(struct key_request *k)
 {
 	k->op.limit = PAGE_ITEMS;
-	/* A page of reserved keys may contain any number that are not shown. */
-	if (k->limited && k->left < PAGE_ITEMS && !k->op.own)
+	/* A page of reserved keys or of collections may contain any number that are not shown. */
+	if (k->limited && k->left < PAGE_ITEMS && !k->omits)
 		k->op.limit = (uint32_t)k->left;
 	key_submit(k);
 }
@@ -232,8 +236,15 @@ static void range_done(struct dht_op *op)
 		return;
 	}
 	while ((!k->limited || k->left) && k->bytes_left > 0 && dht_op_item(op, &pos, &item)) {
-		if (!key_in_backup(item.key))
+		int err = request_decode(&k->req, item.key, &item.value);
+
+		k->omits |= err != 0;
+		if (!key_in_backup(item.key) || err == -ENOENT || err == -ENOSTR)
 			continue;
+		if (err) {
+			key_end(k, err);
+			return;
+		}
 		REQUEST_SAY(&k->req, ctl_key_item, .key = item.key, .value = item.value,
 			    .version = item.version.counter);
 		k->left -= k->limited;
@@ -267,6 +278,7 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 	k->op.kind = DHT_RANGE;
 	k->op.at = m.at;
 	k->op.own = m.system;
+	k->omits = m.system;
 	k->op.done = range_done;
 	k->limited = m.limit;
 	k->left = m.limit;

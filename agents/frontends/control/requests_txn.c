@@ -65,6 +65,8 @@ const char *request_txn_text(int status)
 		       "upgraded, and a node runs an older release; nothing was done";
 	case -EIO:
 		return "a part of a large value is missing; write or delete the key, or restore it";
+	case -ENOSTR:
+		return "the key holds a Redis collection, not a string; use the Redis port";
 	case -EEXIST:
 		return "a key has another value than the transaction expects";
 	case -EINVAL:
@@ -158,21 +160,38 @@ static void say_action(struct txn_request *t, uint32_t i)
 		    .number = a->number, .has_number = true);
 }
 
+/* The next item of a range that the client sees at @now_us. */
+static bool item_next(const struct txn_request *t, const struct txn_step *s, uint64_t now_us,
+		      size_t *pos, struct dht_item *item)
+{
+	while (s->kind == TXN_RANGE && txn_step_item(s, pos, item)) {
+		txn_decode_fn decode = request_decoder(&t->req, item->key);
+		uint64_t expires_us;
+
+		if (!decode ||
+		    (!decode(&item->value, &expires_us) && (!expires_us || expires_us > now_us)))
+			return true;
+	}
+	return false;
+}
+
 static void say_step(struct txn_request *t, uint32_t i)
 {
 	const struct txn_step *s = &t->steps[i];
 	bool found = s->kind != TXN_RANGE && s->result.data;
-	uint32_t at = position_of(t, i);
+	uint64_t now_us = t->run.version.counter ?: txn_now(node_txns(t->req.all->node));
+	uint32_t at = position_of(t, i), count = 0;
 	struct dht_item item;
-	size_t pos = 0;
 
+	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item);)
+		count++;
 	REQUEST_SAY(&t->req, ctl_txn_result, .step = at, .kind = (uint8_t)s->kind,
 		    .error = (uint32_t)-s->status, .key = s->key, .value = s->result,
 		    .has_value = found, .number = (uint64_t)s->number,
 		    .has_number = s->kind == TXN_ADD && !s->status, .counter = s->version.counter,
-		    .writer = s->version.writer, .count = s->count, .resume = s->resume,
+		    .writer = s->version.writer, .count = count, .resume = s->resume,
 		    .has_resume = s->more);
-	while (s->kind == TXN_RANGE && txn_step_item(s, &pos, &item))
+	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item);)
 		REQUEST_SAY(&t->req, ctl_txn_item, .step = at, .key = item.key,
 			    .value = item.value);
 }
@@ -187,7 +206,7 @@ static uint32_t failed_step(const struct txn_run *run)
 			return t->action_at[i] + 1;
 	}
 	if (run->status != -EEXIST && run->status != -EINVAL && run->status != -ERANGE &&
-	    run->status != -EMSGSIZE)
+	    run->status != -EMSGSIZE && run->status != -ENOSTR)
 		return 0;
 	for (uint32_t i = 0; run->steps_n + t->topics.actions_n > 1 && i < run->steps_n; i++) {
 		if (run->steps[i].status == run->status)
@@ -268,7 +287,8 @@ static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
 	bool publish = in->kind == WIRE_CTL_TXN_KIND_PUBLISH;
 
 	if (!publish && in->kind != WIRE_CTL_TXN_KIND_ACK) {
-		t->steps[t->run.steps_n++] = step_of(in);
+		t->steps[t->run.steps_n] = step_of(in);
+		t->steps[t->run.steps_n++].decode = request_decoder(&t->req, in->key);
 		return 0;
 	}
 	if (!p->actions_n) {
@@ -380,7 +400,7 @@ static bool writes_allowed(struct requests *all, struct control_client *client,
 
 	while (!control_client_admin(client) &&
 	       wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
-		if (writes_key(&step) && !request_may_write(all, client, m->seq, step.key))
+		if (writes_key(&step) && !request_may_write(all, client, m->seq, step.key, step.value))
 			return false;
 	}
 	return true;

@@ -13,7 +13,6 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
-#include <directory/spaces.h>
 #include <kv/txn/txn.h>
 
 /* What a key adds to its length toward TXN_SMALL_KEY_BYTES. */
@@ -391,7 +390,7 @@ static bool decode_batchable(struct queued_write *w)
 		w->key = del.key;
 	}
 	return w->key.len && w->value.len <= DHT_INLINE_MAX && !dht_key_reserved(w->key) &&
-	       (!dir_owns_key(w->key) || control_client_admin(w->req.client));
+	       !request_write_denied(w->req.client, w->key, w->value);
 }
 
 static void queue_add(struct write_order *o, struct queued_write *w)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <frontends/redis/value.h>
 
+#include <errno.h>
+
 #include <common/base/assert.h>
 #include <common/base/be.h>
 
@@ -69,6 +71,18 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 	memcpy(v->id.b, at, REDIS_ID_LEN);
 	v->count = be64_load(at + REDIS_ID_LEN);
 	v->head = be64_load(at + REDIS_ID_LEN + 8);
+}
+
+int redis_string_decode(struct bytes *value, uint64_t *expires_us)
+{
+	struct redis_value v;
+
+	redis_value_decode(*value, &v);
+	*expires_us = v.expire_ms < UINT64_MAX / 1000 ? v.expire_ms * 1000 : 0;
+	if (v.type != REDIS_STRING)
+		return -ENOSTR;
+	*value = v.str;
+	return 0;
 }
 
 static size_t gaps_len(const struct redis_value *v)

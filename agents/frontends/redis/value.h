@@ -159,6 +159,15 @@ size_t redis_header_encode(const struct redis_value *v, uint8_t *out);
  */
 const char *redis_type_name(enum redis_type type);
 
+/* Is it the stored key of a Redis value, in any database? */
+static inline bool redis_is_key(struct bytes key)
+{
+	return key.len && key.data[0] != REDIS_HIDDEN && !dht_key_reserved(key);
+}
+
+/* A txn_decode_fn for clients that know only strings. Any other type gives -ENOSTR. */
+int redis_string_decode(struct bytes *value, uint64_t *expires_us);
+
 /* All values that are not strings, and a few plain strings. */
 extern const struct txn_spared redis_not_strings;
 

@@ -98,9 +98,8 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 	return 0;
 }
 
-static int step_test_set(struct txn *txn, struct txn_part *p, struct txn_step *s)
+static int step_test_set(struct txn *txn, struct txn_part *p, struct txn_step *s, struct bytes old)
 {
-	struct bytes old = part_value(p);
 	bool same = s->absent ? !old.data : old.data && bytes_eq(old, s->expect);
 
 	xassert(s->kind == TXN_TEST_SET);
@@ -110,40 +109,88 @@ static int step_test_set(struct txn *txn, struct txn_part *p, struct txn_step *s
 	return -EEXIST;
 }
 
+int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
+	       uint64_t *expires_us)
+{
+	int err = decode(value, expires_us);
+
+	if (!*expires_us)
+		return err;
+	return txn_time_status(txns) ?: *expires_us <= txn_now(txns) ? -ENOENT : err;
+}
+
+/* A transaction that has used a value must commit before that value expires. */
+static int step_decode(struct txn *txn, const struct txn_step *s, struct bytes *value)
+{
+	uint64_t expires_us;
+	int err = txn_decode(txn->txns, s->decode, value, &expires_us);
+
+	if (err == -ENOENT) {
+		*value = bytes_of(NULL, 0);
+		return 0;
+	}
+	if (expires_us && (!txn->until || expires_us < txn->until))
+		txn->until = expires_us;
+	return err;
+}
+
+/* Replace @old, the end of the key's value, by @value, which is in the transaction's arena. */
+static int part_update(struct txn *txn, struct txn_part *p, struct bytes old, struct bytes value)
+{
+	struct bytes stored = part_value(p);
+	size_t header = old.data ? stored.len - old.len : 0;
+	uint8_t *mem;
+
+	if (!header)
+		return part_write(txn, p, value);
+	if (header + value.len > DHT_VALUE_MAX)
+		return -EMSGSIZE;
+	mem = txn_mem(txn, header + value.len);
+	if (!mem)
+		return -E2BIG;
+	memcpy(mem, stored.data, header);
+	memcpy(mem + header, value.data, value.len);
+	return part_write(txn, p, bytes_of(mem, header + value.len));
+}
+
 /* Do a step on a key whose value is known when it needs to be. Return: its status. */
 static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
 {
-	struct bytes out;
+	struct bytes old, out;
 	int err;
 
 	s->version = p->want;
 	p->spared = s->spared ?: p->spared;
+	if (s->kind == TXN_WRITE)
+		return part_set(txn, p, s->value);
+	if (s->kind == TXN_DELETE)
+		return part_write(txn, p, bytes_of(NULL, 0));
+	old = part_value(p);
+	err = s->decode && old.data ? step_decode(txn, s, &old) : 0;
+	if (err)
+		return err;
 	switch (s->kind) {
 	case TXN_READ:
-		s->result = part_value(p);
-		return s->result.data ? 0 : -ENOENT;
-	case TXN_WRITE:
-		return part_set(txn, p, s->value);
-	case TXN_DELETE:
-		return part_write(txn, p, bytes_of(NULL, 0));
+		s->result = old;
+		return old.data ? 0 : -ENOENT;
 	case TXN_TEST_SET:
-		return step_test_set(txn, p, s);
+		return step_test_set(txn, p, s, old);
 	case TXN_ADD:
-		err = txn_value_add(txn, part_value(p), &s->number, &out);
+		err = txn_value_add(txn, old, &s->number, &out);
 		break;
 	case TXN_APPEND:
-		err = txn_value_append(txn, part_value(p), s->value, &out);
+		err = txn_value_append(txn, old, s->value, &out);
 		break;
 	default:
 		xassert(s->kind == TXN_REMOVE);
-		err = txn_value_remove(txn, part_value(p), s->value, &out);
+		err = txn_value_remove(txn, old, s->value, &out);
 		break;
 	}
 	if (err)
 		return err;
 	if (s->kind != TXN_ADD)
 		s->result = out;
-	return part_write(txn, p, out);
+	return part_update(txn, p, old, out);
 }
 
 static void op_ready(struct txn_op *op, int status)

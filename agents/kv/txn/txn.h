@@ -88,6 +88,12 @@ static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
 	return bytes_has_prefix(value, s->prefix) && !bytes_has_prefix(value, s->except);
 }
 
+/*
+ * Splits a stored value into a front end's header and the rest, which it leaves in *@value. *@expires_us: from
+ * this txn_now() on the key counts as absent; 0: never. Return: 0, or an error for the client.
+ */
+typedef int (*txn_decode_fn)(struct bytes *value, uint64_t *expires_us);
+
 /**
  * struct txn_step - one operation of a transaction, in memory of the caller
  * @done: called once, never from inside the call that starts the step; unused in a run
@@ -103,6 +109,8 @@ static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
  * @known_len: expect: instead of @known, only its length; or 0
  * @spared: write or delete of a key that the transaction does not read: the commit fails with -ECANCELED
  *	if it would replace such a value. May be NULL; borrowed until the transaction ends
+ * @decode: applied to the key's value before the step uses it, or NULL. Add, append and remove keep
+ *	the header. Not for ranges
  * @absent: test-and-set: instead, the key must not exist
  * @listing: range: see struct dht_op
  * @number: add: what to add; result: the sum
@@ -143,6 +151,7 @@ struct txn_step {
 	struct bytes expect;
 	struct bytes known;
 	const struct txn_spared *spared;
+	txn_decode_fn decode;
 	bool absent;
 	bool listing;
 	uint32_t known_len;
@@ -279,6 +288,10 @@ uint64_t txn_now(const struct txns *txns);
  * Return: as ring_time_status().
  */
 int txn_time_status(const struct txns *txns);
+
+/* Apply @decode at the present time. Return: 0, -ENOENT if expired, its error, or txn_time_status(). */
+int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
+	       uint64_t *expires_us);
 
 /**
  * txn_large_status() - may a transaction that is not small (TXN_SMALL_KEYS) write?

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 13
+plan 19
 
 grid_built
 d=$XOS_TMP
@@ -29,6 +29,9 @@ cat >"$d/xosd.conf" <<-CONF
 	run-dir = $g/0/run
 	user =
 	group = users
+	[redis]
+	listen = 127.53.201.1
+	port = 8400
 CONF
 (umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$d/group.key")
 spawn setpriv --groups users "$XOS_BIN/xosd" --config "$d/xosd.conf" 2>"$d/log"
@@ -60,3 +63,16 @@ run_ok "its restore succeeds" operator restore "$d/files/records" replace keys-o
 is "$(records)" later "and leaves the records as they are"
 ctl 0 restore "$d/files/records" replace keys-only >"$d/out"
 is "$(records)" saved "root restores them"
+
+redis() { redis-cli -h 127.53.201.1 -p 8400 "$@"; }
+redis hset prices pear 100 >"$d/out"
+header=$(operator key get prices raw | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
+run_fail_with "internal header" "an operator cannot copy the header of a hash" \
+	operator key put alias "$header"
+run_fail_with "internal header" "nor in a transaction" operator txn run - <<<"write alias $header"
+operator backup "$d/files/hash" >"$d/out"
+redis mset k changed prices gone >"$d/out"
+run_fail_with "has Redis collections" "nor restore it" operator restore "$d/files/hash" replace keys-only
+is "$(redis get k)" changed "which fails before the first write"
+run_ok "root restores it" ctl 0 restore "$d/files/hash" replace
+is "$(redis hget prices pear)" 100 "with its elements"

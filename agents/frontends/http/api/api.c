@@ -91,6 +91,7 @@ static int http_status(int error)
 		return 405;
 	case ECANCELED:
 	case EALREADY:
+	case ENOSTR:
 		return 409;
 	case ESTALE:
 		return 410;
@@ -383,7 +384,7 @@ static void parse(void *ctx)
 	else if (!json_is_object(c->body))
 		c->status = api_fail(r, -EINVAL, "the body must be a JSON object");
 	else
-		c->status = api_from_json(r, c->route, c->body);
+		c->status = api_from_json(r, c->route, c->body) ?: api_values_encode(r);
 }
 
 static int take_quota(struct call *c, size_t bytes)

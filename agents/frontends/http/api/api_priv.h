@@ -121,6 +121,11 @@ json_t *api_text(struct bytes text);
 /* The name of a positive errno, such as ENOENT. */
 const char *api_errno_name(int error);
 
+/* --- values.c --------------------------------------------------------------------------- */
+
+/* Convert the values that @r->m writes to their stored form. Return: as api_from_json(). */
+int api_values_encode(struct api_request *r);
+
 /* --- permit.c: values of api_route.permit ------------------------------------------------ */
 
 int permit_all(struct api_request *r);
