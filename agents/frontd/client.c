@@ -8,6 +8,7 @@
 
 /* After the last response a client may go on sending for this long (RFC 9112, section 9.6). */
 #define LINGER_NS (2 * ENV_SEC)
+#define TOO_MANY  "too many connections; raise [front] clients"
 
 static struct env *env_of(const struct client *c)
 {
@@ -30,7 +31,7 @@ void front_free(struct client *c)
 	conn_exit(&c->conn);
 	front_keys_put(c->keys);
 	cds_list_del(&c->node);
-	c->port->f->client_count--;
+	slot_release(&c->slot);
 	free(c);
 }
 
@@ -51,6 +52,37 @@ void front_reset(struct client *c, const char *why)
 	front_log(c, why);
 	setsockopt(c->conn.fd, SOL_SOCKET, SO_LINGER, &at_once, sizeof(at_once));
 	conn_kill(&c->conn);
+}
+
+static void progress(struct client *c)
+{
+	c->progress_ns = env_now(env_of(c));
+	env_timer_set(env_of(c), &c->timer, c->port->f->config.timeout_s * ENV_SEC);
+}
+
+static uint64_t idle_ns(void *ctx)
+{
+	struct client *c = ctx;
+
+	return c->x || conn_sending(&c->conn) ? 0 : env_now(env_of(c)) - c->progress_ns + 1;
+}
+
+static void displaced(void *ctx)
+{
+	struct client *c = ctx;
+
+	if (!idle_ns(c)) {
+		front_reset(c, TOO_MANY);
+		return;
+	}
+	front_log(c, TOO_MANY);
+	conn_kill(&c->conn);
+}
+
+void front_slots_init(struct frontd *f)
+{
+	slots_init(&f->slots, (uint32_t)f->config.clients,
+		   &(struct slots_policy){ idle_ns, 1, displaced });
 }
 
 static void expired(void *ctx)
@@ -98,8 +130,7 @@ void front_run(struct client *c)
 			more |= proxy_step(c);
 			/* Input alone is no progress: a head must be complete within the limit. */
 			if (more && !c->keys)
-				env_timer_set(env_of(c), &c->timer,
-					      c->port->f->config.timeout_s * ENV_SEC);
+				progress(c);
 		}
 	}
 	/* Pipelined requests may still be waiting for the output to drain. */
@@ -153,12 +184,13 @@ struct client *front_new(struct front_port *port, int fd)
 	c->timer = (struct env_timer){ .fire = expired, .ctx = c };
 	conn_init(&c->conn, &f->pool, fd, ready, c);
 	cds_list_add_tail(&c->node, &f->clients);
-	f->client_count++;
-	if (conn_start(&c->conn) || xos_service_add(port->service, fd, c)) {
+	c->slot.ctx = c;
+	if (!slots_add(&f->slots, &c->slot, bytes_of(c->from.ip, sizeof(c->from.ip))) ||
+	    conn_start(&c->conn) || xos_service_add(port->service, fd, c)) {
 		front_free(c);
 		return NULL;
 	}
-	env_timer_set(env_of(c), &c->timer, f->config.timeout_s * ENV_SEC);
+	progress(c);
 	return c;
 }
 
@@ -175,12 +207,13 @@ static int begin_tls(struct client *c)
 void front_accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
 	struct front_port *port = ctx;
+	bool admitted = slots_reclaim(&port->f->slots, bytes_of(from->ip, sizeof(from->ip)));
 	struct client *c = front_new(port, fd);
 
 	if (!c) {
 		close(fd);
-	} else if (port->f->client_count > port->f->config.clients) {
-		front_log(c, "too many connections; raise [front] clients");
+	} else if (!admitted) {
+		front_log(c, TOO_MANY);
 		front_close(c);
 	} else if (port->tls && begin_tls(c)) {
 		front_close(c);

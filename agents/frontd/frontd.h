@@ -11,6 +11,7 @@
 #include <common/base/list.h>
 #include <common/daemon/config.h>
 #include <common/env/ratelimit.h>
+#include <common/env/slots.h>
 #include <common/net/conn.h>
 #include <common/net/listener.h>
 #include <libxos/xos_service.h>
@@ -83,7 +84,7 @@ struct front_port {
  * @pool: buffers of all connections
  * @port: without and with TLS
  * @clients: all connections
- * @client_count: how many
+ * @slots: their limit, shared by address
  * @limit: of log lines about clients
  * @accept_failed: times that no client could be accepted
  */
@@ -96,7 +97,7 @@ struct frontd {
 	struct conn_pool pool;
 	struct front_port port[2];
 	struct cds_list_head clients;
-	uint32_t client_count;
+	struct slots slots;
 	struct ratelimit limit;
 	uint64_t accept_failed;
 };
@@ -163,6 +164,8 @@ struct exchange {
  * @conn: socket, TLS and buffers
  * @keys: during the handshake: the certificate; else NULL
  * @timer: closes it when it makes no progress
+ * @slot: in struct frontd
+ * @progress_ns: when it last made progress
  * @x: the exchange in progress, or NULL
  * @last: no request follows the present one
  * @wanted: handoffd waits for it to be released ...
@@ -175,6 +178,8 @@ struct client {
 	struct conn conn;
 	struct front_keys *keys;
 	struct env_timer timer;
+	struct slot slot;
+	uint64_t progress_ns;
 	struct exchange *x;
 	bool last;
 	bool wanted;
@@ -182,6 +187,7 @@ struct client {
 };
 
 /* client.c */
+void front_slots_init(struct frontd *f);
 struct client *front_new(struct front_port *port, int fd);
 void front_accepted(void *ctx, int fd, const struct xos_addr *from, bool tls);
 void front_free(struct client *c);

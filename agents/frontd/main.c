@@ -103,6 +103,7 @@ static int setup(struct frontd *f, struct agent *a)
 		return agent_fail_errno("event loop", err);
 	f->env = a->env;
 	f->pool = (struct conn_pool){ .env = f->env, .limits = &limits };
+	front_slots_init(f);
 	xassert(!xos_addr_parse(f->config.server, 0, &f->server));
 	return load_keys(f) || port_open(f, false) || port_open(f, true) ||
 	       agent_become(a, no_caps) || agent_signals(a, reload, f) || agent_sandbox();

@@ -183,6 +183,8 @@ const struct config_option xosd_options[] = {
 	  "maximum number of grid members that this node tracks"),
 	O("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
 	  "maximum number of connections to other agents"),
+	O("limits", "client-mib", CONFIG_MIB, client_mib, "1024", 128, 1048576, NULL,
+	  "maximum memory for the requests and replies of all Redis, HTTP and libxos clients, in MiB"),
 	O("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,
 	  "maximum memory for large values and large transactions in flight, in MiB"),
 	O("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,

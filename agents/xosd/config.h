@@ -61,6 +61,7 @@
  * @ops_max: operations of clients at once
  * @known_max: members of the grid remembered
  * @conns_max: connections of peers at once
+ * @client_mib: memory for the requests and replies of clients, in MiB
  * @large_mib: memory for large values and large transactions, in MiB
  * @pending_mib: data of the store that is not yet in its database, in MiB
  * @sqlite_mib: size from which that database is converted to RocksDB, in MiB; 0: never
@@ -117,6 +118,7 @@ struct xosd_config {
 	uint64_t ops_max;
 	uint64_t known_max;
 	uint64_t conns_max;
+	uint64_t client_mib;
 	uint64_t large_mib;
 	uint64_t pending_mib;
 	uint64_t sqlite_mib;

@@ -486,6 +486,7 @@ static int setup_control(struct xosd *x)
 	x->requests.attributes_changed = attributes_changed;
 	x->requests.ctx = x;
 	x->requests.started_ns = env_now(env_uv_env(x->agent.env));
+	env_uv_client_memory(x->agent.env)->limit = x->config.client_mib << 20;
 	requests_init(&x->requests);
 	err = control_server_create(x->agent.env, &c, &x->control);
 	if (err)

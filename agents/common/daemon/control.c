@@ -76,10 +76,18 @@ static void client_drained(struct control_client *c)
 	}
 }
 
+static void client_charge(struct control_client *c)
+{
+	size_t request = c->memory.budget && !c->memory.waits ? c->memory.amount : 0;
+
+	account_set(&c->account, c->queued + request);
+}
+
 static void arriving_drop(struct control_client *c)
 {
 	fragments_drop(&c->arriving);
 	budget_return(&c->memory);
+	client_charge(c);
 }
 
 static void client_remove(struct control_client *c)
@@ -119,7 +127,9 @@ void control_client_close(struct control_client *c)
 	}
 	c->queued = 0;
 	arriving_drop(c);
-	c->server->count--;
+	account_close(&c->account);
+	env_timer_cancel(env_uv_env(c->server->env), &c->evicted);
+	slot_release(&c->slot);
 	client_remove(c);
 	if (c->server->config.closed)
 		c->server->config.closed(c->server->config.ctx, c);
@@ -128,7 +138,12 @@ void control_client_close(struct control_client *c)
 
 bool control_client_behind(const struct control_client *c)
 {
-	return c->queued > CONTROL_QUEUE_MAX;
+	return c->queued && (c->queued > CONTROL_QUEUE_MAX || account_is_tight(&c->account));
+}
+
+bool control_client_admits(struct control_client *c, size_t bytes)
+{
+	return account_admits(c->sink ? c->local_account : &c->account, bytes);
 }
 
 static bool client_may_read(struct control_client *c)
@@ -143,6 +158,8 @@ static void client_watch(void *ctx)
 
 	if (c->fd < 0)
 		return;
+	client_charge(c);
+	account_output(&c->account, c->queued, false);
 	env_uv_poll_events(c->poll, c->replies.poll ? in : in | out);
 	if (c->requests.poll)
 		env_uv_poll_events(c->requests.poll, in);
@@ -162,6 +179,7 @@ static void memory_release(struct control_client *c)
 {
 	if (!c->arriving.data && cds_list_empty(&c->holds))
 		budget_return(&c->memory);
+	client_charge(c);
 }
 
 void control_release(struct control_client *c, struct control_wait *w)
@@ -184,9 +202,11 @@ static void client_flush(struct control_client *c)
 			return;
 		}
 		q->sent += (size_t)n;
+		account_output(&c->account, true, n > 0);
 		if (q->sent < q->len)
 			return;
 		c->queued -= q->len;
+		client_charge(c);
 		cds_list_del(&q->node);
 		free(q);
 	}
@@ -198,7 +218,8 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 {
 	struct queued *q = NULL;
 
-	if (c->queued + msg.len <= (c->large ? CONTROL_LARGE_MAX : CONTROL_QUEUE_MAX))
+	if (c->account.user &&
+	    c->queued + msg.len <= (c->large ? CONTROL_LARGE_MAX : CONTROL_QUEUE_MAX))
 		q = malloc(sizeof(*q) + msg.len);
 	if (!q) {
 		c->server->counters.overflow++;
@@ -446,7 +467,8 @@ static int fragment_take(struct control_client *c, struct bytes msg)
 	res = fragment_add(&c->arriving, &m);
 	/* The rest of the buffer is not touched until the claim is granted. */
 	if (!res && !m.offset)
-		budget_take(&s->memory, &c->memory, m.total);
+		s->counters.large_waits += !account_claim(&c->account, &c->memory, m.total);
+	client_charge(c);
 	if (res != -ENOMEM)
 		return res;
 	control_done(c, m.seq, -ENOBUFS, "the agent has no memory for this request");
@@ -600,6 +622,32 @@ static void client_ready(void *ctx, int events)
 	control_client_put(c);
 }
 
+static void evicted_close(void *ctx)
+{
+	control_client_close(ctx);
+}
+
+static void client_evict(void *ctx)
+{
+	struct control_client *c = ctx;
+
+	c->evicted = (struct env_timer){ .fire = evicted_close, .ctx = c };
+	env_timer_set(env_uv_env(c->server->env), &c->evicted, 0);
+}
+
+/* Count the client against the limits of its user. Return: 0 or -ENOMEM. */
+static int client_register(struct control_client *c)
+{
+	char user[16];
+
+	snprintf(user, sizeof(user), "@%u", (unsigned int)c->cred.uid);
+	c->account = (struct account){ .evict = client_evict, .ctx = c };
+	c->slot.ctx = c;
+	if (!slots_add(&c->server->slots, &c->slot, bytes_of(&c->cred.uid, sizeof(c->cred.uid))))
+		return -ENOMEM;
+	return account_open(&c->account, env_uv_client_memory(c->server->env), user) ? 0 : -ENOMEM;
+}
+
 int control_client_create(struct control_server *s, int fd, const struct ucred *cred)
 {
 	struct control_client *c = calloc(1, sizeof(*c));
@@ -616,18 +664,20 @@ int control_client_create(struct control_server *s, int fd, const struct ucred *
 	CDS_INIT_LIST_HEAD(&c->waits);
 	CDS_INIT_LIST_HEAD(&c->holds);
 	c->memory = (struct budget_claim){ .granted = client_watch, .ctx = c };
-	err = env_uv_poll_add(s->env, fd, ENV_UV_READ, client_ready, c, &c->poll);
+	err = client_register(c) ?:
+		      env_uv_poll_add(s->env, fd, ENV_UV_READ, client_ready, c, &c->poll);
 	if (err) {
+		account_close(&c->account);
+		slot_release(&c->slot);
 		free(c);
 		return err;
 	}
 	cds_list_add_tail(&c->node, &s->clients);
-	s->count++;
 	s->counters.accepted++;
 	return 0;
 }
 
-struct control_client *control_local_open(struct control_server *s,
+struct control_client *control_local_open(struct control_server *s, struct account *account,
 					  void (*sink)(void *ctx, struct bytes msg), void *ctx)
 {
 	struct control_client *c = malloc(sizeof(*c));
@@ -639,6 +689,7 @@ struct control_client *control_local_open(struct control_server *s,
 				      .cred = { .pid = getpid(), .uid = geteuid() },
 				      .fd = -1,
 				      .local = true,
+				      .local_account = account,
 				      .sink = sink,
 				      .sink_ctx = ctx };
 	CDS_INIT_LIST_HEAD(&c->queue);
@@ -665,6 +716,11 @@ void control_claim_return(struct control_client *c, struct budget_claim *claim)
 	if (c->sink && !c->memory.budget && !claim->waits)
 		budget_move(&c->memory, claim);
 	budget_return(claim);
+}
+
+void control_local_shut(struct control_client *c)
+{
+	c->sink = NULL;
 }
 
 void control_local_close(struct control_client *c)

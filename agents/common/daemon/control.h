@@ -19,11 +19,11 @@
 #include <common/base/bytes.h>
 #include <common/base/list.h>
 #include <common/base/user.h>
-#include <common/env/budget.h>
+#include <common/env/client_memory.h>
 #include <common/env/env_uv.h>
 #include <common/wire/wire.h>
 
-/* Clients at once; further ones are closed at once and counted. */
+/* Clients at once; their users share the limit (env/slots.h). */
 #define CONTROL_CLIENTS_MAX 1024
 /* Pipes of all clients; further clients use only their socket. */
 #define CONTROL_PIPES_MAX   512
@@ -33,7 +33,7 @@
 #define CONTROL_MSG_MAX	    (128 * 1024)
 /* Bytes queued to a client that does not read; then it is closed and counted. */
 #define CONTROL_QUEUE_MAX   (4 * 1024 * 1024)
-/* The same after control_large_answer(); also the memory for all large requests that are arriving. */
+/* The same after control_large_answer(). */
 #define CONTROL_LARGE_MAX   ((size_t)256 * 1024 * 1024)
 /* Longest text of a ctl-done. */
 #define CONTROL_TEXT_MAX    512
@@ -125,6 +125,7 @@ const struct control_counters *control_counters(const struct control_server *s);
 /**
  * control_local_open() - a client inside the agent, such as a front end for another protocol
  * @s: server
+ * @account: of the connection that it stands for; used until control_local_shut()
  * @sink: gets each message that is sent to the client; must not close it
  * @ctx: its argument
  *
@@ -133,7 +134,7 @@ const struct control_counters *control_counters(const struct control_server *s);
  *
  * Return: the client, until control_local_close(); NULL without memory.
  */
-struct control_client *control_local_open(struct control_server *s,
+struct control_client *control_local_open(struct control_server *s, struct account *account,
 					  void (*sink)(void *ctx, struct bytes msg), void *ctx);
 
 /* A local client acts for this user from now on. control_client_admin() stays true. */
@@ -150,6 +151,9 @@ void control_local_pause(struct control_client *c, bool paused);
 
 /* Return the claim of a request that ends. A local client still has the answer, and keeps it until it is closed. */
 void control_claim_return(struct control_client *c, struct budget_claim *claim);
+
+/* Send a local client nothing more; it counts as disconnected. Its sink may call this. */
+void control_local_shut(struct control_client *c);
 
 /* Disconnect a local client, before its server is destroyed. */
 void control_local_close(struct control_client *c);
@@ -221,7 +225,10 @@ int control_send(struct control_client *c, struct bytes msg);
  */
 void control_large_answer(struct control_client *c);
 
-/* Do more than CONTROL_QUEUE_MAX bytes wait for it? Its requests are not read meanwhile. */
+/* account_admits() for a reply to this client. */
+bool control_client_admits(struct control_client *c, size_t bytes);
+
+/* Do more than CONTROL_QUEUE_MAX bytes wait for it, or any while memory is tight? Its requests are not read meanwhile. */
 bool control_client_behind(const struct control_client *c);
 
 /**

@@ -100,6 +100,23 @@ void control_audit(struct env *env, const struct control_client *c, const char *
 		done ? "" : ", refused");
 }
 
+/* A client without a request in progress is closed first. */
+static uint64_t client_idle_ns(void *ctx)
+{
+	const struct control_client *c = ctx;
+
+	return !c->unanswered;
+}
+
+static void client_displaced(void *ctx)
+{
+	struct control_client *c = ctx;
+
+	c->server->counters.refused_limit++;
+	say_refused(c->server, &c->cred, "there are too many clients, and this user has the most");
+	control_client_close(c);
+}
+
 static void listen_again(void *ctx)
 {
 	struct control_server *s = ctx;
@@ -127,7 +144,7 @@ static void server_ready(void *ctx, int events)
 	if (!may_connect(s, fd, &cred)) {
 		s->counters.refused_credentials++;
 		say_refused(s, &cred, "the user is not in the socket's group");
-	} else if (s->count == CONTROL_CLIENTS_MAX) {
+	} else if (!slots_reclaim(&s->slots, bytes_of(&cred.uid, sizeof(cred.uid)))) {
 		s->counters.refused_limit++;
 		say_refused(s, &cred, "there are too many clients");
 	} else if (!control_client_create(s, fd, &cred)) {
@@ -178,7 +195,8 @@ int control_server_create(struct env_uv *env, const struct control_config *confi
 	s->fd = -1;
 	s->again = (struct env_timer){ .fire = listen_again, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->clients);
-	budget_init(&s->memory, env_uv_env(env), CONTROL_LARGE_MAX, &s->counters.large_waits);
+	slots_init(&s->slots, CONTROL_CLIENTS_MAX,
+		   &(struct slots_policy){ client_idle_ns, SLOTS_NEVER, client_displaced });
 	err = server_bind(s);
 	if (!err)
 		err = env_uv_async_add(env, control_wake_drained, s, &s->wake);

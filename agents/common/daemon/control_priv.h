@@ -7,6 +7,7 @@
 
 #include <common/daemon/control.h>
 #include <common/env/ratelimit.h>
+#include <common/env/slots.h>
 
 /* A pipe that carries one direction of a connection. @fd is valid if @poll is not NULL. */
 struct control_pipe {
@@ -36,6 +37,10 @@ struct control_client {
 	bool large;
 	struct buf arriving;
 	struct budget_claim memory;
+	struct account account;
+	struct account *local_account;
+	struct env_timer evicted;
+	struct slot slot;
 	bool local;
 	void (*sink)(void *ctx, struct bytes msg);
 	void *sink_ctx;
@@ -51,9 +56,8 @@ struct control_server {
 	struct cds_list_head clients;
 	struct control_counters counters;
 	struct ratelimit limit;
-	unsigned int count;
+	struct slots slots;
 	unsigned int pipes;
-	struct budget memory;
 	int fd;
 	uint8_t room[CONTROL_MSG_MAX];
 };

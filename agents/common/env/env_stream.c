@@ -29,6 +29,8 @@
 /* An incoming connection stays longer: the end that opened it closes it. */
 #define IDLE_INCOMING_FACTOR 2
 
+#define TOO_MANY "refused: there are too many connections"
+
 enum net_state { NET_CONNECTING, NET_GREETING, NET_OPEN, NET_CLOSED };
 
 /**
@@ -50,6 +52,7 @@ struct waiting {
  * @connect: request of an outgoing one
  * @write: request; @written belongs to it
  * @state: step
+ * @handshake: in env_uv.handshakes
  * @outgoing: opened by this agent
  * @flushing: @out has to be written before the loop waits
  * @writing: @write is under way
@@ -73,6 +76,7 @@ struct net_conn {
 	uv_connect_t connect;
 	uv_write_t write;
 	enum net_state state;
+	struct slot handshake;
 	bool outgoing;
 	bool flushing;
 	bool writing;
@@ -169,7 +173,6 @@ static void conn_freed(uv_handle_t *handle)
 	if (c->session)
 		c->e->guard->ops->session_free(c->session);
 	cds_list_del(&c->node);
-	c->e->conns_n--;
 	free(c->wait.data);
 	free(c->kept.data);
 	free(c->out.data);
@@ -208,12 +211,9 @@ static void conn_close(struct net_conn *c)
 		e->guard->ops->session_close(c->session);
 		try_write(c);
 	}
-	if (c->state != NET_OPEN) {
-		if (c->outgoing)
-			e->counters.connect_failed++;
-		else
-			e->handshakes_n--;
-	}
+	e->counters.connect_failed += c->state != NET_OPEN && c->outgoing;
+	slot_release(&c->handshake);
+	e->conns_n--;
 	if (c->slot) {
 		c->slot->conn = NULL;
 		if (c->state != NET_OPEN)
@@ -349,7 +349,7 @@ static int on_opened(void *ctx, const struct env_peer *peer)
 	if (c->outgoing) {
 		e->counters.connected++;
 	} else {
-		e->handshakes_n--;
+		slot_release(&c->handshake);
 		p = peer_find(e, &c->peer.addr);
 		if (!p)
 			p = peer_add(e, &c->peer.addr);
@@ -476,19 +476,32 @@ static void accept_refuse(struct env_uv *e)
 	struct xos_addr addr;
 
 	e->counters.accept_refused++;
-	if (!tcp)
-		return;
-	if (uv_tcp_init(&e->loop, tcp)) {
+	if (!tcp || uv_tcp_init(&e->loop, tcp)) {
 		free(tcp);
 		return;
 	}
 	if (!uv_accept((uv_stream_t *)&e->tcp, (uv_stream_t *)tcp) &&
 	    !uv_tcp_getpeername(tcp, (struct sockaddr *)&sa, &len)) {
 		env_addr_from_sock((struct sockaddr *)&sa, &addr);
-		env_net_log_by(&e->limit_refused, e, ENV_WARN, &addr,
-			       "refused: there are too many connections", 0);
+		env_net_log_by(&e->limit_refused, e, ENV_WARN, &addr, TOO_MANY, 0);
 	}
 	uv_close((uv_handle_t *)tcp, refused_closed);
+}
+
+static uint64_t handshake_age_ns(void *ctx)
+{
+	struct net_conn *c = ctx;
+
+	return env_now(&c->e->env) - c->used_ns;
+}
+
+static void handshake_refuse(void *ctx)
+{
+	struct net_conn *c = ctx;
+
+	c->e->counters.accept_refused++;
+	env_net_log_by(&c->e->limit_refused, c->e, ENV_WARN, &c->addr, TOO_MANY, 0);
+	conn_close(c);
 }
 
 void env_stream_accept(uv_stream_t *listener, int status)
@@ -506,19 +519,23 @@ void env_stream_accept(uv_stream_t *listener, int status)
 		return;
 	}
 	e->counters.accepted++;
-	c = e->handshakes_n < e->config.handshakes_max ? conn_new(e, false) : NULL;
+	c = conn_new(e, false);
 	if (!c) {
 		accept_refuse(e);
 		return;
 	}
 	c->state = NET_GREETING;
-	e->handshakes_n++;
+	c->handshake.ctx = c;
+	c->used_ns = env_now(&e->env);
 	err = uv_accept(listener, (uv_stream_t *)&c->tcp);
-	if (!err)
-		err = uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&sa, &len);
+	err = err ?: uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&sa, &len);
 	if (!err) {
 		env_addr_from_sock((struct sockaddr *)&sa, &c->addr);
-		err = conn_greet(c);
+		if (slots_take(&e->handshakes, &c->handshake,
+			       bytes_of(c->addr.ip, sizeof(c->addr.ip))))
+			err = conn_greet(c);
+		else
+			handshake_refuse(c);
 	}
 	if (err)
 		conn_fail(c, "cannot accept", err);
@@ -757,8 +774,10 @@ void env_stream_meet(struct env_uv *e, const struct xos_addr *to)
 
 int env_stream_setup(struct env_uv *e)
 {
+	const struct slots_policy policy = { handshake_age_ns, ENV_SEC, handshake_refuse };
 	uint32_t buckets = 16;
 
+	slots_init(&e->handshakes, e->config.handshakes_max, &policy);
 	/* One for four peers: it is memory in use from the beginning, a peer is not. */
 	while (buckets < e->config.peers_max / 4)
 		buckets *= 2;

@@ -284,6 +284,7 @@ int env_uv_create(const struct env_uv_config *config, struct env_uv **out)
 	e->armed_ns = UINT64_MAX;
 	CDS_INIT_LIST_HEAD(&e->conns);
 	CDS_INIT_LIST_HEAD(&e->flush);
+	client_memory_init(&e->client_memory, &e->env);
 	e->hash_key[0] = op_random(&e->env);
 	e->hash_key[1] = op_random(&e->env);
 	/* The connections' own timers come on top of those of the cores. */
@@ -338,6 +339,7 @@ void env_uv_destroy(struct env_uv *e)
 	while (uv_loop_close(&e->loop))
 		uv_run(&e->loop, UV_RUN_DEFAULT);
 	close(e->timer_fd);
+	client_memory_exit(&e->client_memory);
 	queue_spares_free(&e->spare);
 	free(e->timers.heap);
 	free(e->buckets);
@@ -446,6 +448,11 @@ void env_uv_stop(struct env_uv *e, int status)
 const struct env_uv_counters *env_uv_counters(const struct env_uv *e)
 {
 	return &e->counters;
+}
+
+struct client_memory *env_uv_client_memory(struct env_uv *e)
+{
+	return &e->client_memory;
 }
 
 uint32_t env_uv_conns(const struct env_uv *e)

@@ -6,9 +6,11 @@
 #include <uv.h>
 
 #include <common/base/list.h>
+#include <common/env/client_memory.h>
 #include <common/env/env_uv.h>
 #include <common/env/queue.h>
 #include <common/env/ratelimit.h>
+#include <common/env/slots.h>
 #include <common/env/timers.h>
 
 #define ENV_UV_READ_BUF	  (64 * 1024)
@@ -59,9 +61,10 @@ struct net_peer {
  * @listening: @udp and @tcp are open
  * @conns: all connections
  * @flush: connections with output to write
- * @conns_n: length of @conns
+ * @conns_n: those of @conns that are not closed
  * @spare: memory for what connections have to send
- * @handshakes_n: incoming ones that are not authenticated
+ * @handshakes: incoming ones that are not authenticated
+ * @client_memory: see env_uv_client_memory()
  * @buckets: of @peers, by address
  * @bucket_mask: number of buckets less one
  * @peers: table
@@ -106,7 +109,8 @@ struct env_uv {
 	struct cds_list_head flush;
 	uint32_t conns_n;
 	struct queue_spares spare;
-	uint32_t handshakes_n;
+	struct slots handshakes;
+	struct client_memory client_memory;
 	struct cds_list_head *buckets;
 	uint32_t bucket_mask;
 	struct net_peer *peers;

@@ -90,8 +90,7 @@ static bool output_add(struct conn *c, struct conn_queue *q, struct bytes data)
 	struct conn_pool *pool = c->pool;
 	const struct conn_limits *l = pool->limits;
 
-	if (!queue_reserve(c, q, data.len, l->out_max, &pool->out_held) ||
-	    (l->out_all_max && pool->out_held > l->out_all_max))
+	if (!queue_reserve(c, q, data.len, l->out_max, &pool->out_held))
 		return overflow(c);
 	queue_add(q, data);
 	return true;
@@ -102,8 +101,7 @@ static bool input_reserve(struct conn *c, size_t more)
 	struct conn_pool *pool = c->pool;
 	const struct conn_limits *l = pool->limits;
 
-	if (!queue_reserve(c, &c->in, more, l->in_max, &pool->in_held) ||
-	    (l->in_all_max && pool->in_held > l->in_all_max && c->in.cap > l->buffer_keep))
+	if (!queue_reserve(c, &c->in, more, l->in_max, &pool->in_held))
 		return overflow(c);
 	return true;
 }
@@ -207,6 +205,12 @@ void conn_kill(struct conn *c)
 {
 	c->dead = true;
 	conn_wake(c);
+}
+
+void conn_abort(struct conn *c)
+{
+	queue_free(&c->out, &c->pool->out_held);
+	conn_kill(c);
 }
 
 void conn_end(struct conn *c)

@@ -23,8 +23,6 @@
  * @keep_all_max: so is any above @buffer_min, while those of its direction take more than this; or 0
  * @in_max: input of one connection that was not consumed
  * @out_max: output of one connection that was not sent
- * @in_all_max: input buffers of all connections; those up to @buffer_keep are exempt. 0: no limit
- * @out_all_max: output buffers of all connections; 0: no limit
  * @half_close: the end of the input sets @eof of the connection instead of @dead
  */
 struct conn_limits {
@@ -33,8 +31,6 @@ struct conn_limits {
 	size_t keep_all_max;
 	size_t in_max;
 	size_t out_max;
-	size_t in_all_max;
-	size_t out_all_max;
 	bool half_close;
 };
 
@@ -126,6 +122,9 @@ void conn_wake(struct conn *c);
 /* Mark it dead, and have @ready called to close it. */
 void conn_kill(struct conn *c);
 
+/* As conn_kill(), and free its output at once. */
+void conn_abort(struct conn *c);
+
 /* The client's certificate; NULL without one, without TLS, and during the handshake. */
 static inline const struct cert_who *conn_who(const struct conn *c)
 {
@@ -135,6 +134,12 @@ static inline const struct cert_who *conn_who(const struct conn *c)
 static inline struct bytes conn_queued(const struct conn_queue *q)
 {
 	return bytes_of(q->data ? q->data + q->at : NULL, q->len - q->at);
+}
+
+/* Bytes of its buffers that are in use. */
+static inline size_t conn_buffered(const struct conn *c)
+{
+	return c->in.len + c->out.len + c->sealed.len;
 }
 
 /* Queue output; nothing is sent before conn_flush(). With TLS the handshake must be complete. */

@@ -29,22 +29,11 @@ static void listen_again(void *ctx)
 	watch(ctx, ENV_UV_READ);
 }
 
-void listener_pause(struct listener *l, uint64_t ns)
-{
-	watch(l, 0);
-	env_timer_set(env_uv_env(l->env), &l->again, ns);
-}
-
-void listener_resume(struct listener *l)
-{
-	env_timer_cancel(env_uv_env(l->env), &l->again);
-	listen_again(l);
-}
-
 static void rest(struct listener *l)
 {
 	(*l->failed)++;
-	listener_pause(l, LISTENER_PAUSE_NS);
+	watch(l, 0);
+	env_timer_set(env_uv_env(l->env), &l->again, LISTENER_PAUSE_NS);
 }
 
 static void ready(void *ctx, int events)

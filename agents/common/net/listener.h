@@ -66,10 +66,6 @@ int listener_open(struct listener *l, const struct xos_addr *addr, const struct 
  */
 int listener_take(struct listener *l, int fd);
 
-/* Leave new clients in the kernel's queue for @ns, or until listener_resume(). */
-void listener_pause(struct listener *l, uint64_t ns);
-void listener_resume(struct listener *l);
-
 /**
  * listener_close() - listen no more
  * @l: listener, may be closed already

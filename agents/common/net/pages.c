@@ -11,6 +11,7 @@
 #include <common/net/listener.h>
 #include <common/env/budget.h>
 #include <common/env/ratelimit.h>
+#include <common/env/slots.h>
 #include <common/net/conn.h>
 #include <common/net/http/web.h>
 
@@ -29,9 +30,8 @@ struct pages {
 	struct conn_pool pool;
 	struct listener listener;
 	struct cds_list_head open;
-	uint32_t count;
-	uint32_t api_count;
-	struct budget memory;
+	struct slots pending;
+	struct slots api;
 	struct pages_counters counters;
 	struct ratelimit limit;
 };
@@ -47,7 +47,12 @@ struct pages {
  * @ctx: argument of both
  * @input: bytes of the current request
  * @memory: for the body of a large one
- * @api: it has made a request of the API, and counts in @s->api_count
+ * @charged: memory of the request outside of @conn
+ * @account: has that and the buffers of @conn
+ * @slot: in @s->pending or @s->api
+ * @from: the client's address
+ * @active_ns: when its socket was last ready
+ * @api: it has made a request of the API
  * @keep: another request may follow this one
  * @bare: only the head of the reply is wanted
  * @asked: the request has come; what follows waits
@@ -64,6 +69,11 @@ struct page {
 	void *ctx;
 	size_t input;
 	struct budget_claim memory;
+	size_t charged;
+	struct account account;
+	struct slot slot;
+	struct xos_addr from;
+	uint64_t active_ns;
 	bool api;
 	bool keep;
 	bool bare;
@@ -77,12 +87,6 @@ static struct env *env_of(const struct page *p)
 	return env_uv_env(p->s->config.env);
 }
 
-static void slot_free(struct pages *s)
-{
-	if (s->count-- == PAGES_CLIENTS_MAX)
-		listener_resume(&s->listener);
-}
-
 static void page_close(struct page *p)
 {
 	if (p->cancel)
@@ -93,19 +97,53 @@ static void page_close(struct page *p)
 	web_reader_free(p->reader);
 	budget_return(&p->memory);
 	cds_list_del(&p->node);
-	if (p->api)
-		p->s->api_count--;
-	else
-		slot_free(p->s);
+	account_close(&p->account);
+	slot_release(&p->slot);
 	free(p);
+}
+
+static uint64_t page_idle_ns(void *ctx)
+{
+	struct page *p = ctx;
+	bool idle = p->conn.ended || (p->api && !p->asked && !web_begun(p->reader));
+
+	return idle ? env_now(env_of(p)) - p->active_ns + 1 : 0;
+}
+
+static void page_abort(void *ctx)
+{
+	struct page *p = ctx;
+
+	conn_abort(&p->conn);
+}
+
+static void page_displaced(void *ctx)
+{
+	struct page *p = ctx;
+	char text[XOS_ADDR_STR_MAX];
+
+	p->s->counters.full++;
+	ratelimit_refused(&p->s->limit, env_of(p), xos_addr_format(&p->from, text),
+			  "too many HTTP connections");
+	conn_abort(&p->conn);
+}
+
+struct account *page_account(struct page *page)
+{
+	return &page->account;
+}
+
+void page_charge(struct page *page, size_t bytes)
+{
+	page->charged = bytes;
+	account_set(&page->account, bytes + conn_buffered(&page->conn));
 }
 
 static void page_late(void *ctx)
 {
 	struct page *p = ctx;
-	bool idle = p->api && !p->asked && !web_begun(p->reader);
 
-	p->s->counters.late += !p->conn.ended && !idle;
+	p->s->counters.late += !page_idle_ns(p);
 	conn_kill(&p->conn);
 }
 
@@ -125,6 +163,9 @@ static void page_say(struct page *p, struct bytes data)
 	p->cancel = NULL;
 	p->drained = NULL;
 	p->answered = true;
+	free(web_body_take(p->reader));
+	budget_return(&p->memory);
+	page_charge(p, 0);
 }
 
 const struct web_request *page_request(const struct page *page)
@@ -238,6 +279,11 @@ void page_refuse(struct page *page, int status, const char *why)
 
 /* --- input ----------------------------------------------------------------------------- */
 
+static const char *user_of(const struct page *p)
+{
+	return page_who(p) ? page_who(p)->name : "default";
+}
+
 /* Long polls and streams of the API must not use up the connections that monitoring needs. */
 static bool api_enter(struct page *p)
 {
@@ -245,13 +291,11 @@ static bool api_enter(struct page *p)
 
 	if (p->api)
 		return true;
-	if (s->api_count == PAGES_API_CLIENTS_MAX) {
+	if (!slots_take(&s->api, &p->slot, bytes_str(user_of(p)))) {
 		s->counters.full++;
 		page_refuse(p, 503, "the API has too many connections; use another node");
 		return false;
 	}
-	slot_free(s);
-	s->api_count++;
 	p->api = true;
 	return true;
 }
@@ -298,14 +342,17 @@ static void memory_granted(void *ctx)
 
 static void memory_claim(struct page *p)
 {
-	if (!p->memory.budget && !budget_take(&p->s->memory, &p->memory, web_body_bound(p->reader)))
-		env_timer_cancel(env_of(p), &p->timer);
+	if (p->memory.budget || account_claim(&p->account, &p->memory, web_body_bound(p->reader)))
+		return;
+	p->s->counters.large_waits++;
+	env_timer_cancel(env_of(p), &p->timer);
 }
 
 /* Short requests are always served. Return: true if this one was refused for its size. */
 static bool is_excessive(struct page *p, size_t more, bool whole)
 {
 	p->input += more;
+	p->charged = p->input;
 	if (p->input <= PAGES_ANONYMOUS_MAX)
 		return false;
 	if (p->conn.guest && !page_who(p))
@@ -322,6 +369,11 @@ static void page_input(struct page *p)
 	enum web_result state = web_read(p->reader, conn_input(&p->conn), &used);
 
 	conn_consume(&p->conn, used);
+	if (!p->account.user && (!p->conn.guest || page_who(p)) &&
+	    !account_open(&p->account, env_uv_client_memory(p->s->config.env), user_of(p))) {
+		conn_kill(&p->conn);
+		return;
+	}
 	if (is_excessive(p, used, state != WEB_MORE))
 		return;
 	p->asked = state != WEB_MORE;
@@ -336,7 +388,10 @@ static void page_input(struct page *p)
 
 static void page_flush(struct page *p)
 {
-	if (!conn_flush(&p->conn) || p->conn.dead)
+	bool sent = conn_flush(&p->conn);
+
+	account_output(&p->account, conn_sending(&p->conn), sent);
+	if (!sent || p->conn.dead)
 		return;
 	if (p->api && p->asked)
 		env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
@@ -349,7 +404,6 @@ static void page_flush(struct page *p)
 	} else if (p->answered && p->keep) {
 		p->asked = false;
 		p->answered = false;
-		budget_return(&p->memory);
 		p->input = 0;
 		web_next(p->reader);
 	} else if (p->answered) {
@@ -367,6 +421,8 @@ static void page_ready(void *ctx, int events)
 	if (!p->asked && !p->memory.waits && !c->dead && conn_input(c).len)
 		page_input(p);
 	page_flush(p);
+	page_charge(p, p->charged);
+	p->active_ns = env_now(env_of(p));
 	if (c->dead) {
 		page_close(p);
 		return;
@@ -380,17 +436,12 @@ static void page_ready(void *ctx, int events)
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
 	struct pages *s = ctx;
-	char text[XOS_ADDR_STR_MAX];
-	struct page *p = NULL;
+	struct page *p = calloc(1, sizeof(*p));
 
-	if (s->count < PAGES_CLIENTS_MAX)
-		p = calloc(1, sizeof(*p));
 	if (p)
 		p->reader = web_reader_new(s->config.api ? PAGES_BODY_MAX : 0);
 	if (!p || !p->reader) {
-		s->counters.full++;
-		ratelimit_refused(&s->limit, env_uv_env(s->config.env), xos_addr_format(from, text),
-				  "too many HTTP connections");
+		s->counters.accept_failed++;
 		close(fd);
 		free(p);
 		return;
@@ -400,10 +451,12 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 	p->timer = (struct env_timer){ .fire = page_late, .ctx = p };
 	p->memory = (struct budget_claim){ .granted = memory_granted, .ctx = p };
 	cds_list_add_tail(&p->node, &s->open);
-	if (++s->count == PAGES_CLIENTS_MAX)
-		listener_pause(&s->listener, PAGES_STALL_NS);
+	p->account = (struct account){ .evict = page_abort, .ctx = p };
+	p->slot.ctx = p;
+	p->from = *from;
 	env_timer_set(env_of(p), &p->timer, PAGES_TIME_NS);
-	if ((tls && conn_tls(&p->conn, s->config.secure, from)) || conn_start(&p->conn))
+	if (!slots_take(&s->pending, &p->slot, bytes_of(from->ip, sizeof(from->ip))) ||
+	    (tls && conn_tls(&p->conn, s->config.secure, from)) || conn_start(&p->conn))
 		page_close(p);
 	else
 		s->counters.accepted++;
@@ -441,7 +494,10 @@ int pages_create(const struct pages_config *config, struct pages **out, char *re
 	s->pool = (struct conn_pool){ .env = config->env, .limits = &limits };
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
 	CDS_INIT_LIST_HEAD(&s->open);
-	budget_init(&s->memory, env_uv_env(config->env), PAGES_INPUT_MAX, &s->counters.large_waits);
+	slots_init(&s->pending, SLOTS_PENDING_MAX,
+		   &(struct slots_policy){ .evict = page_displaced });
+	slots_init(&s->api, PAGES_API_CLIENTS_MAX,
+		   &(struct slots_policy){ page_idle_ns, 1, page_displaced });
 	err = listen_all(s, reason);
 	if (err) {
 		pages_destroy(s);

@@ -15,23 +15,20 @@
 
 #include <common/base/addr.h>
 #include <common/base/bytes.h>
+#include <common/env/client_memory.h>
 #include <common/env/env_uv.h>
 #include <common/net/http/web.h>
 #include <common/secure/pki/cert.h>
 #include <common/secure/secure.h>
 
-/* Connections at once; further ones wait, and are closed if none has ended for PAGES_STALL_NS. */
-#define PAGES_CLIENTS_MAX     64
-#define PAGES_STALL_NS	      (2 * ENV_SEC)
 /* A connection lasts at most so long, handshake, answer and all. */
 #define PAGES_TIME_NS	      (20 * ENV_SEC)
 /* Bytes of a page. */
 #define PAGES_SIZE_MAX	      (4 * 1024 * 1024)
-/* Connections of the API; they do not count against PAGES_CLIENTS_MAX. */
+/* Connections of the API. All others count against SLOTS_PENDING_MAX. */
 #define PAGES_API_CLIENTS_MAX 1024
-/* Bytes of a request to the API, of all large ones together, and of one without credentials. */
+/* Bytes of a request to the API, and of one without credentials. */
 #define PAGES_BODY_MAX	      (56UL * 1024 * 1024)
-#define PAGES_INPUT_MAX	      (112UL * 1024 * 1024)
 #define PAGES_ANONYMOUS_MAX   (64UL * 1024)
 /* Bytes that are read ahead while a request is in progress. */
 #define PAGES_AHEAD_MAX	      (40UL * 1024)
@@ -160,6 +157,12 @@ void *page_body_take(struct page *page);
 
 /* The client's certificate; NULL on the port without TLS. */
 const struct cert_who *page_who(const struct page *page);
+
+/* The account of the connection, which is valid as long as @page. */
+struct account *page_account(struct page *page);
+
+/* Until it responds, the API keeps @bytes for this request, in place of the body. */
+void page_charge(struct page *page, size_t bytes);
 
 /* As page_show(), for the API: without its limit of size. */
 void page_respond(struct page *page, int status, const char *type, struct bytes data);

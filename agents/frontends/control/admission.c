@@ -16,6 +16,9 @@
 /* Large values that are read at once, and their bytes. */
 #define LONG_READS	  16
 #define LONG_READ_BYTES	  ((size_t)32 * 1024 * 1024)
+/* Such a read waits for memory at most this long, and checks at this interval. */
+#define MEMORY_WAIT_NS	  (30 * ENV_SEC)
+#define MEMORY_RETRY_NS	  (50 * ENV_MS)
 /* Renewals have a queue of their own, because a claim can expire behind slow selections. */
 #define SELECTIONS	  16
 #define RENEWALS	  16
@@ -143,6 +146,35 @@ static void next_after_drain(struct request *req)
 	control_on_drain(req->client, &req->wait);
 }
 
+static void next_retry(void *ctx)
+{
+	struct request *req = ctx;
+
+	control_release(req->client, &req->wait);
+	next_enqueue(req);
+}
+
+/* The read waits outside of its queue, where it does not delay other users. */
+static bool next_waits_for_memory(struct request *req)
+{
+	struct env *env = env_uv_env(req->all->env);
+	struct request_next *next = &req->next;
+
+	if (next->queue != QUEUE_READ_LONG || control_client_admits(req->client, next->amount))
+		return false;
+	if (!next->memory_until_ns) {
+		next->memory_until_ns = env_now(env) + MEMORY_WAIT_NS;
+		env_uv_client_memory(req->all->env)->reply_waits++;
+	}
+	if (env_now(env) >= next->memory_until_ns)
+		return false;
+	budget_return(&req->claim);
+	control_hold(req->client, &req->wait);
+	next->memory_retry = (struct env_timer){ .fire = next_retry, .ctx = req };
+	env_timer_set(env, &next->memory_retry, MEMORY_RETRY_NS);
+	return true;
+}
+
 static void next_admitted(void *ctx)
 {
 	struct request *req = ctx;
@@ -150,7 +182,7 @@ static void next_admitted(void *ctx)
 	control_release(req->client, &req->wait);
 	if (control_client_behind(req->client))
 		next_after_drain(req);
-	else
+	else if (!next_waits_for_memory(req))
 		req->next.run(req);
 }
 

@@ -135,6 +135,8 @@ void request_free(struct request *req)
 {
 	if (req->ordered)
 		write_order_leave(req);
+	if (env_timer_armed(&req->next.memory_retry))
+		env_timer_cancel(env_uv_env(req->all->env), &req->next.memory_retry);
 	control_claim_return(req->client, &req->claim);
 	cds_list_del(&req->node);
 	req->all->count -= req->limited;

@@ -21,6 +21,8 @@ struct request_next {
 	void (*run)(void *req);
 	enum request_queue queue;
 	size_t amount;
+	uint64_t memory_until_ns;
+	struct env_timer memory_retry;
 };
 
 /**

@@ -238,6 +238,11 @@ static void say_store(const struct counters_request *req, const struct store_dis
 
 static void say_requests(const struct counters_request *req, const struct requests *all)
 {
+	const struct client_memory *memory = env_uv_client_memory(all->env);
+
+	SAY(req, "client_memory", memory, evicted);
+	SAY(req, "client_memory", memory, reply_waits);
+	SAY(req, "client_memory", memory, upload_waits);
 	SAY(req, "requests", all, refused);
 	SAY(req, "requests", all, queued);
 	SAY(req, "requests", all, contended);

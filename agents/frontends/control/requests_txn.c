@@ -219,6 +219,9 @@ static void say_results(struct txn_request *t)
 {
 	for (uint32_t step = 0, action = 0;
 	     step < t->run.steps_n || action < t->topics.actions_n;) {
+		/* The results may be far above the client's limit: each step can repeat a large value. */
+		if (!control_client_open(t->req.client))
+			return;
 		if (action < t->topics.actions_n && t->action_at[action] == step + action)
 			say_action(t, action++);
 		else
@@ -400,7 +403,8 @@ static bool writes_allowed(struct requests *all, struct control_client *client,
 
 	while (!control_client_admin(client) &&
 	       wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
-		if (writes_key(&step) && !request_may_write(all, client, m->seq, step.key, step.value))
+		if (writes_key(&step) &&
+		    !request_may_write(all, client, m->seq, step.key, step.value))
 			return false;
 	}
 	return true;

@@ -102,6 +102,9 @@ static void put_gauges(FILE *f, const struct requests *all)
 		      (double)node_items(all->node));
 	metrics_gauge(f, "ring_known_nodes", NULL, "Other nodes that this one tracks, up or down.",
 		      v.known_n);
+	metrics_gauge(f, "client_memory_bytes", "bytes",
+		      "Requests and replies that count against limits.client-mib.",
+		      (double)env_uv_client_memory(all->env)->used);
 	metrics_gauge(f, "store_full", NULL, "1 when the disk is full and the node refuses writes.",
 		      store_disk_full(all->store) != 0);
 	metrics_gauge(f, "kernel_lookup_attached", NULL, "1 when the kernel answers lookups.",

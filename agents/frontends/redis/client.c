@@ -251,6 +251,25 @@ static void hold(struct redis_client *c, struct cmd *cmd, size_t bytes)
 	cmd->held = bytes;
 }
 
+void cmd_hold(struct cmd *cmd, size_t reply_len)
+{
+	hold(cmd->client, cmd,
+	     cmd->bytes + cmd->argc * sizeof(*cmd->argv) + cmd->queue_bytes + reply_len);
+}
+
+void client_charge(struct redis_client *c)
+{
+	account_set(&c->account, c->held + c->multi_bytes + c->buffered +
+					 c->parser.args_cap * sizeof(*c->parser.args));
+}
+
+void redis_client_buffers(struct redis_client *c, size_t bytes, bool waits, bool taken)
+{
+	c->buffered = bytes;
+	client_charge(c);
+	account_output(&c->account, waits, taken);
+}
+
 /* Return: false if the client has paused before the end of the reply. */
 static bool reply_send(struct redis_client *c, struct cmd *cmd)
 {
@@ -297,7 +316,7 @@ static bool room(const struct redis_client *c)
 	/* What comes behind AUTH may be longer than what a stranger says: it is read later. */
 	if (!c->authenticated && c->cmds_n)
 		return false;
-	if (c->upload.claim.waits || (c->held > REQUEST_LONG && c->r->held > 2 * REQUESTS_BUDGET))
+	if (c->upload.claim.waits || (c->held > REQUEST_LONG && account_is_tight(&c->account)))
 		return false;
 	return !c->paused && !c->closing && c->held < HELD_MAX &&
 	       c->cmds_n < c->r->config.limits.pipeline_max;
@@ -337,7 +356,7 @@ static bool start_all(struct redis_client *c)
 		if (cmd == c->upload.cmd && cmd->state == CMD_RUNNING &&
 		    !(cmd->def->flags & CMD_BLOCKS))
 			budget_move(&cmd->claim, &c->upload.claim);
-		hold(c, cmd, cmd->bytes + cmd->reply.len);
+		cmd_hold(cmd, cmd->reply.len);
 	}
 	batch = c->batch;
 	c->batch = NULL;
@@ -358,6 +377,7 @@ static void pump(struct redis_client *c)
 		progress = flush(c) || progress;
 	} while (progress && c->next);
 	c->pumping = false;
+	client_charge(c);
 	if (c->blocked && !c->feeding && room(c)) {
 		c->blocked = false;
 		c->owner.ready(c->owner.ctx);
@@ -376,7 +396,7 @@ void client_cmd_ready(struct cmd *cmd)
 	}
 	block_free(cmd);
 	cmd->state = CMD_READY;
-	hold(c, cmd, cmd->bytes + cmd->reply.len);
+	cmd_hold(cmd, cmd->reply.len);
 	if (is_exec(cmd))
 		c->db = cmd->db_after;
 	if (!(cmd->def->flags & CMD_LOCAL))
@@ -428,7 +448,7 @@ static bool take(struct redis_client *c, const uint8_t *data)
 		cmd_identify(cmd);
 	cds_list_add_tail(&cmd->node, &c->cmds);
 	c->cmds_n++;
-	hold(c, cmd, cmd->bytes);
+	cmd_hold(cmd, 0);
 	if (!c->next)
 		c->next = cmd;
 	return true;
@@ -543,20 +563,10 @@ void redis_client_pause(struct redis_client *c, bool paused)
 struct redis_client *redis_client_new(struct redis *r, const struct redis_owner *owner,
 				      const char *addr, bool must_log_in)
 {
-	struct redis_client *c = NULL;
+	struct redis_client *c = calloc(1, sizeof(*c));
 
-	if (r->clients_n < r->config.limits.clients_max)
-		c = calloc(1, sizeof(*c));
-	if (c && !must_log_in)
-		c->user = quota_get(&r->users, "default");
-	if (!c || (!c->user && !must_log_in)) {
-		r->counters.clients_refused++;
-		if (r->clients_n == r->config.limits.clients_max)
-			ratelimit_refused(&r->denials, r->config.env, addr,
-					  "there are too many clients of the Redis protocol");
-		free(c);
+	if (!c)
 		return NULL;
-	}
 	c->r = r;
 	c->parser.grow = args_grow;
 	c->owner = *owner;
@@ -567,7 +577,11 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
 	c->pace = (struct env_timer){ .fire = client_resume, .ctx = c };
 	c->proto = 2;
 	c->must_log_in = must_log_in || r->config.password[0];
-	c->authenticated = !c->must_log_in;
+	if (!client_enter(c)) {
+		client_leave(c);
+		free(c);
+		return NULL;
+	}
 	CDS_INIT_LIST_HEAD(&c->multi);
 	CDS_INIT_LIST_HEAD(&c->subs);
 	CDS_INIT_LIST_HEAD(&c->cmds);
@@ -579,11 +593,6 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
 
 int redis_client_user(struct redis_client *c, const char *name, bool admin)
 {
-	if (!admin) {
-		c->user = quota_get(&c->r->users, name ? name : "default");
-		if (!c->user)
-			return -EUSERS;
-	}
 	if (!name)
 		return 0;
 	if (admin)
@@ -591,8 +600,7 @@ int redis_client_user(struct redis_client *c, const char *name, bool admin)
 			c->addr);
 	snprintf(c->known_as, sizeof(c->known_as), "%s", name);
 	c->admin = admin;
-	c->authenticated = true;
-	return 0;
+	return client_admit(c) ? 0 : -EUSERS;
 }
 
 void redis_client_free(struct redis_client *c)
@@ -604,7 +612,8 @@ void redis_client_free(struct redis_client *c)
 	c->r->held -= c->held;
 	cds_list_for_each_entry_safe(cmd, next, &c->cmds, node) {
 		cds_list_del(&cmd->node);
-		snprintf(cmd->gone_user, sizeof(cmd->gone_user), "%s", c->admin ? "" : client_user(c));
+		snprintf(cmd->gone_user, sizeof(cmd->gone_user), "%s",
+			 c->admin ? "" : client_user(c));
 		cmd->client = NULL;
 		cds_list_for_each_entry(sub, &cmd->queue, node)
 			sub->client = NULL;
@@ -616,7 +625,7 @@ void redis_client_free(struct redis_client *c)
 	cds_list_del(&c->node);
 	c->r->clients_n--;
 	env_timer_cancel(c->r->config.env, &c->pace);
-	quota_put(&c->r->users, c->user);
+	client_leave(c);
 	free(c->parser.args);
 	free(c);
 }

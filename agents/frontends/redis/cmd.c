@@ -158,6 +158,7 @@ void cmd_free(struct cmd *cmd)
 	cmd->blocks = NULL;
 	cmd->argc = 0;
 	cmd->held = 0;
+	cmd->queue_bytes = 0;
 	cmd->reply.len = 0;
 	cmd->reply.full = false;
 	cmd->reply.proto = 2;

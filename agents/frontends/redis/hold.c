@@ -260,7 +260,8 @@ static uint64_t items_added(const struct work *w, struct bytes prefix)
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		const struct item *item = w->item[i];
 
-		if (!item->dirty || !redis_is_key(item->key) || !bytes_has_prefix(item->key, prefix))
+		if (!item->dirty || !redis_is_key(item->key) ||
+		    !bytes_has_prefix(item->key, prefix))
 			continue;
 		before += item->found ? items_of(item->old) : 0;
 		after += item->exists ? items_of(item->now) : 0;

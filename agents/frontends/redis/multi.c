@@ -25,6 +25,13 @@ void multi_queue(struct redis_client *c, struct cmd *cmd)
 			max >> 10, MULTI_ALL_TIMES * max >> 10);
 		return;
 	}
+	if (c->multi_bytes + bytes > REQUEST_LONG && !account_admits(&c->account, bytes)) {
+		c->r->counters.multi_full++;
+		c->multi_bad = true;
+		resp_error(&cmd->reply,
+			   "TRYAGAIN this user has used up its share of limits.client-mib");
+		return;
+	}
 	copy = cmd_new(c->r, 0, NULL, NULL);
 	if (!copy) {
 		c->multi_bad = true;
@@ -122,6 +129,7 @@ bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 		return false;
 	}
 	cds_list_splice(&c->multi, &cmd->queue);
+	cmd->queue_bytes = c->multi_bytes;
 	CDS_INIT_LIST_HEAD(&c->multi);
 	client_multi_drop(c);
 	cmd->watch = c->watch;

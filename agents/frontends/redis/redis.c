@@ -31,6 +31,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	work_queue_init(&r->range_queue, r);
 	cpu_init(r);
 	buffers_init(r);
+	admission_limits_init(r);
 	for (int i = 0; i < 2; i++) {
 		r->hash_key[i] = env_random(config->env);
 		r->run_id[i] = env_random(config->env);
@@ -62,6 +63,7 @@ void redis_destroy(struct redis *r)
 		return;
 	xassert(cds_list_empty(&r->clients));
 	quota_exit(&r->users);
+	quota_exit(&r->admission.hosts);
 	holds_free(r);
 	env_timer_cancel(r->config.env, &r->garbage_timer);
 	env_timer_cancel(r->config.env, &r->reap_timer);

@@ -19,6 +19,7 @@
 
 #include <kv/acl/acl.h>
 #include <kv/dht/dht.h>
+#include <common/env/client_memory.h>
 #include <common/env/env.h>
 #include <common/env/quota.h>
 #include <pubsub/pubsub.h>
@@ -38,7 +39,7 @@ struct redis_client;
 
 /**
  * struct redis_limits - what is refused, or waits, as too much
- * @clients_max: clients at once
+ * @clients_max: authenticated clients at once
  * @pipeline_max: commands of one client that are under way or wait for their turn
  * @works_max: small transactions at once, over all clients; further ones wait
  * @args_max: arguments of a command, its name included
@@ -96,6 +97,7 @@ struct redis_node_state {
  * @peers_ctx: its argument
  * @watchdog: have @tick called from a signal handler every few milliseconds of this thread's CPU
  *	time, with that time, until it returns false. May be NULL
+ * @memory: budget for requests and replies; must outlive the result. NULL: one of its own
  * @fibers: for long scripts. May be NULL: they are stopped instead
  */
 struct redis_config {
@@ -105,6 +107,7 @@ struct redis_config {
 	struct pubsub *pubsub;
 	struct gc *gc;
 	struct acl *acl;
+	struct client_memory *memory;
 	struct redis_limits limits;
 	struct quota quota;
 	char password[REDIS_PASSWORD_MAX];
@@ -233,11 +236,13 @@ struct redis_counters {
  * @output: bytes for the client, in order, copied before it returns
  * @ready: the client takes commands again, after redis_client_feed() took less
  *	than it was given
- * @ctx: argument of both
+ * @abort: discard its output and close it soon, at any time. NULL: @ready is called instead
+ * @ctx: argument of all
  */
 struct redis_owner {
 	void (*output)(void *ctx, struct bytes data);
 	void (*ready)(void *ctx);
+	void (*abort)(void *ctx);
 	void *ctx;
 };
 
@@ -303,6 +308,9 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
  * Return: 0; -EUSERS the user has too many connections, -ENOMEM.
  */
 int redis_client_user(struct redis_client *c, const char *name, bool admin);
+
+/* The owner buffers @bytes for the client. @waits and @taken are those of account_output(). */
+void redis_client_buffers(struct redis_client *c, size_t bytes, bool waits, bool taken);
 
 /**
  * redis_rights_ready() - what users may do is known now, or cannot be known

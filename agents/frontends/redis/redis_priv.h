@@ -12,6 +12,7 @@
 #include <frontends/redis/keyspace/evict.h>
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/redis.h>
+#include <frontends/redis/sched/admission.h>
 #include <frontends/redis/sched/buffers.h>
 #include <frontends/redis/sched/merge.h>
 #include <frontends/redis/sched/undeclared.h>
@@ -38,8 +39,7 @@
 #define WORK_NS		   (5 * ENV_SEC)
 /* Bytes of a client's commands and replies, from which on it has one command under way. */
 #define HELD_MAX	   (16 * 1024 * 1024)
-/* The same for all clients: above it, a command with a reply over REPLY_LONG waits. */
-#define HELD_ALL_MAX	   (1024UL * 1024 * 1024)
+/* A longer reply waits for memory. */
 #define REPLY_LONG	   (1024UL * 1024)
 /* A longer reply is passed to the socket in pieces, as the client reads. */
 #define REPLY_PIECE	   (16UL * 1024)
@@ -191,6 +191,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @bytes: of the arguments
  * @held: of both these and the reply, as its client counts them
  * @claim: on the memory for long requests, while it runs
+ * @queue_bytes: memory of the commands of an EXEC
  * @gone_user: whose item quotas apply after its client has disconnected; empty if none do
  * @sent: bytes of the reply that the client's owner has taken
  * @db: the database that was selected when it began; EXEC: also @db_after, at its end
@@ -228,6 +229,7 @@ struct cmd {
 	size_t bytes;
 	size_t held;
 	struct budget_claim claim;
+	size_t queue_bytes;
 	char gone_user[CLIENT_USER_MAX];
 	size_t sent;
 	uint8_t db;
@@ -321,6 +323,7 @@ struct redis_census {
  * @config: what it stands on
  * @clients: clients
  * @clients_n: how many
+ * @admission: their connection limits
  * @users: those behind them, and what they have taken
  * @holds: prefixes with quotas of items
  * @holds_n: how many
@@ -390,6 +393,7 @@ struct redis_census {
 struct redis {
 	struct redis_config config;
 	struct cds_list_head clients;
+	struct admission admission;
 	uint32_t clients_n;
 	struct quota_users users;
 	struct cds_list_head holds;
@@ -478,7 +482,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @since_ns: env_now() when it connected
  * @proto: version of the protocol
  * @known_as: who it is without a password, "" when nobody has found out
- * @user: whose quota counts; NULL for an admin, and before redis_client_user()
+ * @user: whose quota counts; NULL for an admin. Before client_admit(): its address
  * @pace: when that user may go on
  * @admin: may do everything
  * @authenticated: may give commands
@@ -503,6 +507,10 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @subs_confirmed: arguments of @subscribing that have been confirmed
  * @subscribing: SUBSCRIBE or PSUBSCRIBE under way
  * @parser: of requests
+ * @admitted: client_admit() has succeeded
+ * @slot: in struct admission
+ * @account: its memory; open from client_admit() on
+ * @buffered: the part of it that its owner has
  * @upload: the long request that is being parsed
  * @cmds: commands, in order
  * @cmds_n: how many
@@ -558,6 +566,10 @@ struct redis_client {
 	uint32_t subs_confirmed;
 	struct cmd *subscribing;
 	struct resp_parser parser;
+	bool admitted;
+	struct slot slot;
+	struct account account;
+	size_t buffered;
 	struct upload upload;
 	struct cds_list_head cmds;
 	uint32_t cmds_n;

@@ -18,6 +18,7 @@
 #include <common/net/listener.h>
 #include <common/env/quota.h>
 #include <libxos/xos_service.h>
+#include <common/env/slots.h>
 #include <common/net/conn.h>
 #include <common/net/http/web.h>
 
@@ -119,14 +120,14 @@ struct http_counters {
  * struct http_server - all connections, and the sockets that they come from
  * @d: daemon
  * @env: event loop
- * @clients_max: connections at once
  * @users: those behind the connections, and what they have taken
  * @listener: sockets
  * @vip: the address of a distributed server, NULL without
  * @vip_poll: watches what its agent says
  * @vip_listener: its socket
  * @peers: connections
- * @peer_count: how many
+ * @pending: slots of those whose user is not known
+ * @admitted: slots of the others
  * @buffered_in: bytes of the requests that are being read
  * @pool: buffers of the connections
  * @limit: for lines about those that are refused
@@ -135,14 +136,14 @@ struct http_counters {
 struct http_server {
 	struct vnoded *d;
 	struct env_uv *env;
-	uint32_t clients_max;
 	struct quota_users users;
 	struct listener listener;
 	struct xos_service *vip;
 	struct env_uv_poll *vip_poll;
 	struct listener vip_listener;
 	struct cds_list_head peers;
-	uint32_t peer_count;
+	struct slots pending;
+	struct slots admitted;
 	size_t buffered_in;
 	struct conn_pool pool;
 	struct ratelimit limit;
@@ -286,6 +287,9 @@ void http_peer_copied(void *data, uint64_t number, int err);
 
 /* Close all connections. */
 void http_peers_close(struct http_server *s);
+
+/* Allow @limit connections of known users. */
+void http_peers_init(struct http_server *s, uint32_t limit);
 
 /* --- http_call.c -------------------------------------------------------------------- */
 

@@ -16,6 +16,8 @@
  * @conn: socket, TLS and buffers
  * @timer: ends what takes too long
  * @late: what that counts as
+ * @since_ns: when @timer was set
+ * @slot: in struct http_server.pending or .admitted
  * @user: whose quota counts; NULL: none does
  * @pace: when that user may go on
  * @from: address of the client
@@ -34,6 +36,8 @@ struct http_peer {
 	struct conn conn;
 	struct env_timer timer;
 	uint64_t *late;
+	uint64_t since_ns;
+	struct slot slot;
 	struct quota_user *user;
 	struct env_timer pace;
 	struct xos_addr from;
@@ -63,7 +67,7 @@ static void peer_free(struct http_peer *p)
 	conn_exit(&p->conn);
 	web_reader_free(p->reader);
 	cds_list_del(&p->node);
-	p->s->peer_count--;
+	slot_release(&p->slot);
 	p->s->buffered_in -= p->taken;
 	free(p);
 }
@@ -109,6 +113,7 @@ static void peer_late(void *ctx)
 static void peer_time(struct http_peer *p, uint64_t ns, uint64_t *late)
 {
 	p->late = late;
+	p->since_ns = env_now(env_of(p));
 	env_timer_set(env_of(p), &p->timer, ns);
 }
 
@@ -305,20 +310,54 @@ static void peer_feed(struct http_peer *p)
 
 /* --- the socket ------------------------------------------------------------------------ */
 
+static void peer_excess(void *ctx)
+{
+	struct http_peer *p = ctx;
+
+	p->s->counters.clients_full++;
+	say_refused(p->s, &p->from, "too many HTTP connections; raise [http] clients");
+	conn_kill(&p->conn);
+}
+
+/* A request that is still arriving has had no effect, so its connection counts as idle. */
+static uint64_t peer_idle_ns(void *ctx)
+{
+	struct http_peer *p = ctx;
+
+	return p->asking || conn_sending(&p->conn) ? 0 : env_now(env_of(p)) - p->since_ns + 1;
+}
+
+void http_peers_init(struct http_server *s, uint32_t limit)
+{
+	CDS_INIT_LIST_HEAD(&s->peers);
+	slots_init(&s->pending, limit > SLOTS_PENDING_MAX ? limit : SLOTS_PENDING_MAX,
+		   &(struct slots_policy){ .evict = peer_excess });
+	slots_init(&s->admitted, limit, &(struct slots_policy){ peer_idle_ns, 1, peer_excess });
+}
+
 /* Now it is known whose quota counts. Requests that came with the handshake have not been read. */
 static bool peer_has_user(struct http_peer *p)
 {
 	const struct cert_who *who = conn_who(&p->conn);
 	struct xos_addr machine = p->from;
 	char text[XOS_ADDR_STR_MAX];
+	const char *name = who ? who->name : p->copy ? text : "default";
 
-	if (who && who->role == SECURE_ROLE_ADMIN)
+	/* A client that lacks a required certificate takes nothing from any user. */
+	if (!peer_who(p))
 		return true;
 	/* At the address of a distributed server each machine without a certificate is a user. */
 	machine.port = 0;
 	xos_addr_format(&machine, text);
-	p->user = quota_get(&p->s->users, who ? who->name : p->copy ? text : "default");
-	return p->user;
+	if (!who || who->role != SECURE_ROLE_ADMIN) {
+		p->user = quota_get(&p->s->users, name);
+		if (!p->user)
+			return false;
+	}
+	if (slots_take(&p->s->admitted, &p->slot, bytes_str(name)))
+		return true;
+	peer_excess(p);
+	return false;
 }
 
 static int peer_begin_tls(struct http_peer *p)
@@ -381,14 +420,8 @@ static void peer_ready(void *ctx, int events)
 
 static struct http_peer *peer_new(struct http_server *s, const struct xos_addr *from, int fd)
 {
-	struct http_peer *p = NULL;
+	struct http_peer *p = calloc(1, sizeof(*p));
 
-	if (s->peer_count < s->clients_max)
-		p = calloc(1, sizeof(*p));
-	if (!p && s->peer_count == s->clients_max) {
-		s->counters.clients_full++;
-		say_refused(s, from, "too many HTTP connections; raise [http] clients");
-	}
 	if (p)
 		p->reader = web_reader_new(WIRE_VH_BODY_MAX);
 	if (!p || !p->reader) {
@@ -402,9 +435,12 @@ static struct http_peer *peer_new(struct http_server *s, const struct xos_addr *
 	p->timer = (struct env_timer){ .fire = peer_late, .ctx = p };
 	p->pace = (struct env_timer){ .fire = peer_goes_on, .ctx = p };
 	cds_list_add_tail(&p->node, &s->peers);
-	s->peer_count++;
 	peer_time(p, HTTP_IDLE_NS, &s->counters.idle);
-	return p;
+	p->slot.ctx = p;
+	if (slots_take(&s->pending, &p->slot, bytes_of(from->ip, sizeof(from->ip))))
+		return p;
+	peer_free(p);
+	return NULL;
 }
 
 void http_peer_new(struct http_server *s, const struct xos_addr *from, int fd, bool tls)

@@ -53,10 +53,9 @@ int http_server_create(const struct http_server_config *config, struct http_serv
 	s->d = config->d;
 	s->env = config->d->agent.env;
 	s->pool = (struct conn_pool){ .env = s->env, .limits = &limits };
-	s->clients_max = config->clients_max;
 	listener_init(&s->listener, s->env, accepted, s, &s->counters.accept_failed);
 	listener_init(&s->vip_listener, s->env, accepted_vip, s, &s->counters.accept_failed);
-	CDS_INIT_LIST_HEAD(&s->peers);
+	http_peers_init(s, config->clients_max);
 	quota_init(&s->users, env_uv_env(s->env), &config->quota, &s->limit,
 		   &s->counters.quota_connections);
 	err = listen_all(s, config, reason);

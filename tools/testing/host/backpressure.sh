@@ -68,11 +68,11 @@ run_ok "so do messages" beside "-c 400 -t set" flood publish 2 20 2 20
 run_ok "and records" beside "-c 400 -t set" flood provide 2 20 20 20
 run_ok "ranges get their turn beside scans" beside "-c 100 scan 0" flood range 2 50 50 20
 
-# Two uploads announce all the memory that there is for bodies, and stall.
-for _ in 1 2; do
+# Four uploads announce all the memory that their user has for bodies, and stall.
+for _ in 1 2 3 4; do
 	exec {fd}<>"/dev/tcp/$host/9400" && uploads+=("$fd")
 	printf 'POST /v1/keys/put HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%200000s' \
-		$((56 << 20)) "" >&"$fd"
+		$((32 << 20)) "" >&"$fd"
 done
 uploads_close() { for fd in "${uploads[@]}"; do exec {fd}>&-; done; }
 run_ok "short requests pass stalled uploads" http_flood get 20 -n 50

@@ -106,17 +106,15 @@ is "$(tls 0 /healthz)" serving "but for the health"
 run_fail "a node's certificate makes no client" as n7 0 /healthz -f
 
 # --- nobody keeps the agent busy -----------------------------------------------------------------
-accepted=$(counter 1 pages_accepted)
 for _ in $(seq 80); do
 	exec {fd}<>"/dev/tcp/$host/9401" && idle+=("$fd")
 done
-refused() { test "$(counter 1 pages_full)" -ge 16; }
-run_ok "of 80 clients that say nothing 16 are closed" wait_until 20 refused
-is "$(($(counter 1 pages_accepted) - accepted))" 64 "the others wait"
+is "$(status 1 /healthz)" 200 "the health check passes 80 clients that send nothing"
+is "$(counter 1 pages_full)" 0 "none of them is closed for it"
 is "$(ctl 1 key get k1)" v "the agent works on"
-again() { test "$(status 1 /healthz)" = 200; }
+again() { test "$(counter 1 pages_late)" -ge 80; }
 run_ok "and they are given up after a while" wait_until 40 again
-is "$(counter 1 pages_late)" 64 "which is counted"
+is "$(counter 1 pages_late)" 80 "which is counted"
 for fd in "${idle[@]}"; do exec {fd}>&-; done
 
 # --- trouble ---------------------------------------------------------------------------------------

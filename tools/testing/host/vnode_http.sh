@@ -106,9 +106,9 @@ for _ in $(seq 9); do
 	holders+=($!)
 done
 run_ok "a connection more than allowed is closed and counted" wait_until 20 more 1 clients_full "$before"
+run_ok "a request replaces an idle connection" web 1 /counter/get -f -o "$d/out"
 kill "${holders[@]}"
 wait "${holders[@]}" 2>"$d/out"
-run_ok "then others are served again" wait_until 20 web 1 /counter/get -f -o "$d/out"
 before=$(count 2 gone)
 timeout 1 curl -s "http://127.53.$NET.2:7480/queue/take" -d '' >"$d/out"
 run_ok "a client that goes away while it waits is noticed" wait_until 20 more 2 gone "$before"

@@ -364,7 +364,7 @@ static void step_add(struct redis_user *u, uint32_t list, bool append)
 
 static void user_send(struct redis_user *u, bool for_ever, uint64_t patience_ns)
 {
-	struct redis_owner owner = { conn_output, conn_ready, u };
+	struct redis_owner owner = { .output = conn_output, .ready = conn_ready, .ctx = u };
 	uint8_t request[2048];
 	struct buf b = buf_of(request, sizeof(request));
 

@@ -267,7 +267,7 @@ static void test_reply_to_closed_client(void **state)
 
 	put(f, 1);
 	client_close(&f->client);
-	for (int i = 0; !f->served || f->server->count; i++) {
+	for (int i = 0; !f->served || f->server->slots.count; i++) {
 		assert_true(i < ROUNDS_MAX);
 		serve(f);
 	}

@@ -305,9 +305,10 @@ static void check_collections_allowed(struct restore *r)
 	index_for_each(&r->index, &r->want, item)
 		any = any || collection_decode(backup_key_of(&item.key), item.value, &v);
 	if (any && !agent_open(AGENT_XOSD, &c) && grid_probe_system(c, true) == -EPERM)
-		r->status = fail(EXIT_REFUSED,
-				 "the backup has Redis collections, which an operator may not write;"
-				 " run the restore as root");
+		r->status =
+			fail(EXIT_REFUSED,
+			     "the backup has Redis collections, which an operator may not write;"
+			     " run the restore as root");
 }
 
 void restore_keys_check(struct restore *r)

@@ -331,7 +331,8 @@ static int child_large_waits(const struct fixture *f)
 	int first = begin_largest(f), items;
 	struct wire_ctl_done done;
 
-	for (size_t i = 0; i < CONTROL_LARGE_MAX / WIRE_CTL_MESSAGE_MAX; i++)
+	for (size_t i = 0;
+	     i < CLIENT_MEMORY_DEFAULT / CLIENT_MEMORY_UPLOAD_PART / WIRE_CTL_MESSAGE_MAX; i++)
 		last.fd = begin_largest(f);
 	send_status(last.fd, 7, -1);
 	if (poll(&last, 1, 100))

@@ -13,6 +13,7 @@
 #include "worker.h"
 
 #define FOLLOW_WAIT_MS 15000
+#define RESPONSE_LONG  ((size_t)1024 * 1024)
 /* A message is at most this many times as long as its JSON, plus what is added here. */
 #define WIRE_GROWTH    8
 #define WIRE_FIXED     4096
@@ -40,8 +41,7 @@ struct api {
  * @job: parses the request, and later makes the response
  * @input: the body, from the heap, until it is parsed
  * @input_len: its bytes
- * @body: the request, parsed
- * @request: the request, translated
+ * @request: the request, translated; freed when it is sent, unless it is repeated
  * @name: of the user
  * @user: whose quota it uses; NULL for an administrator
  * @client: stands for the HTTP client before the handlers
@@ -61,7 +61,6 @@ struct call {
 	struct api_job job;
 	char *input;
 	size_t input_len;
-	json_t *body;
 	struct api_request request;
 	char name[CERT_NAME_MAX];
 	struct quota_user *user;
@@ -122,6 +121,8 @@ static void call_free(void *ctx)
 	struct call *c = ctx;
 
 	c->page = NULL;
+	if (c->client)
+		control_local_shut(c->client);
 	if (!api_job_cancel(&c->job))
 		return;
 	if (c->client)
@@ -130,7 +131,6 @@ static void call_free(void *ctx)
 	cds_list_del(&c->node);
 	quota_put(&c->api->users, c->user);
 	api_request_free(&c->request);
-	json_decref(c->body);
 	queue_drop(&c->items, &c->api->spares);
 	free(c->input);
 	free((void *)c->output.data);
@@ -184,20 +184,19 @@ static json_t *problem_of(const struct call *c, const json_t *response)
 			 json_object_get(response, "warnings"));
 }
 
-/* Runs as a job. Freeing a large request takes long too. */
+/* Runs as a job. */
 static void render(void *ctx)
 {
 	struct call *c = ctx;
 	json_t *response = json_object();
-	int err = 0;
+	struct bytes items = queue_bytes(&c->items);
+	int err = api_body_summary(c->route, items, response);
 
-	api_request_free(&c->request);
-	json_decref(c->body);
-	c->body = NULL;
-	if (c->route && !c->route->stream)
-		err = api_items_to_json(c->route, queue_bytes(&c->items), response);
 	c->status = c->status ?: err;
-	c->output = line_of(c->status ? problem_of(c, response) : json_incref(response));
+	if (!c->status)
+		c->status = api_body_render(&c->request, c->route, items, response, &c->output);
+	if (c->status)
+		c->output = line_of(problem_of(c, response));
 	json_decref(response);
 }
 
@@ -207,7 +206,7 @@ static void finish(struct call *c, int status)
 	c->ending = true;
 	c->job = (struct api_job){ .run = render, .done = respond, .ctx = c };
 	/* A stream has further callbacks, and its last line is short. */
-	api_job_start(&c->api->worker, &c->job, c->streaming ? 0 : c->input_len + c->items.len);
+	api_job_start(&c->api->worker, &c->job, c->streaming ? 0 : c->items.len);
 }
 
 /* --- the response of the handler -------------------------------------------------------- */
@@ -254,6 +253,14 @@ static int collect_item(struct call *c, struct bytes msg)
 			&c->request, -E2BIG,
 			"the response is larger than %lu MiB; request fewer items at a time",
 			API_RESPONSE_MAX >> 20);
+	/* A range cannot wait for memory, because it already has some. */
+	if (c->items.len > RESPONSE_LONG && c->route->msg == &wire_ctl_key_range_msg &&
+	    !account_admits(page_account(c->page), msg.len))
+		return api_fail(
+			&c->request, -ENOBUFS,
+			"the requests of user %s have used up their share of limits.client-mib; try again later",
+			c->name);
+	page_charge(c->page, c->items.len + msg.len);
 	return queue_add(&c->items, &c->api->spares, msg.data, msg.len);
 }
 
@@ -276,8 +283,11 @@ static void received(void *ctx, struct bytes msg)
 	if (!item)
 		return;
 	c->status = c->route->stream ? stream_item(c, item, msg) : collect_item(c, msg);
-	if (c->status)
-		env_timer_set(c->api->env, &c->timer, 0);
+	if (!c->status)
+		return;
+	control_local_shut(c->client);
+	queue_drop(&c->items, &c->api->spares);
+	env_timer_set(c->api->env, &c->timer, 0);
 }
 
 static void send_request(struct call *c)
@@ -289,6 +299,9 @@ static void send_request(struct call *c)
 
 	*(uint32_t *)((uint8_t *)c->request.m + type->set->fields->offset) = SEQ;
 	err = b.data ? wire_encode(type, c->request.m, &b) : -ENOMEM;
+	if (c->route->stream != API_FOLLOW)
+		api_request_free(&c->request);
+	page_charge(c->page, b.len);
 	if (!err)
 		requests_handle(c->api->config.requests, c->client, type->type, buf_bytes(&b), -1);
 	free(b.data);
@@ -370,21 +383,10 @@ static void handled(void *ctx)
 static void parse(void *ctx)
 {
 	struct call *c = ctx;
-	struct api_request *r = &c->request;
-	json_error_t why;
 
-	c->body = c->input_len ? json_loadb(c->input, c->input_len,
-					    JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &why) :
-				 json_object();
+	c->status = api_body_parse(&c->request, c->route, bytes_of(c->input, c->input_len));
 	free(c->input);
 	c->input = NULL;
-	if (!c->body && c->input_len)
-		c->status = api_fail(r, -EINVAL, "the body is not JSON: line %d, column %d: %s",
-				     why.line, why.column, why.text);
-	else if (!json_is_object(c->body))
-		c->status = api_fail(r, -EINVAL, "the body must be a JSON object");
-	else
-		c->status = api_from_json(r, c->route, c->body) ?: api_values_encode(r);
 }
 
 static int take_quota(struct call *c, size_t bytes)
@@ -403,13 +405,23 @@ static int take_quota(struct call *c, size_t bytes)
 			c->request.user);
 }
 
-static int client_open(struct call *c)
+/* @looks: the request only queries for machines, as far as is known yet. */
+static int port_check(struct call *c, bool looks)
 {
-	if (!page_who(c->page) && !c->api->config.plain && !api_only_looks(c->route, &c->request))
+	if (!looks && !page_who(c->page) && !c->api->config.plain)
 		return api_fail(
 			&c->request, -EPERM,
 			"without TLS this node only answers queries for machines; use a client certificate, or set 'plain-api = yes' under [http]");
-	c->client = control_local_open(c->api->config.requests->control, received, c);
+	return 0;
+}
+
+static int client_open(struct call *c)
+{
+	if (port_check(c, api_only_looks(c->route, &c->request)))
+		return -EPERM;
+	page_charge(c->page, c->request.allocated);
+	c->client = control_local_open(c->api->config.requests->control, page_account(c->page),
+				       received, c);
 	if (c->client)
 		control_local_set_user(c->client, c->name, c->request.admin);
 	return c->client ? 0 : -ENOMEM;
@@ -439,6 +451,7 @@ static void call_start(struct call *c)
 	if (!err && !web_has_type(q, PAGE_JSON))
 		err = api_fail(&c->request, -EMEDIUMTYPE,
 			       "send the header 'Content-Type: " PAGE_JSON "'");
+	err = err ?: port_check(c, c->route->msg == &wire_ctl_select_msg);
 	if (err) {
 		finish(c, err);
 		return;

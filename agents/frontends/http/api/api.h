@@ -12,7 +12,10 @@
 #include <frontends/control/requests.h>
 
 /* Bytes of the items in one response that is not a stream. */
-#define API_RESPONSE_MAX (56UL * 1024 * 1024)
+#define API_RESPONSE_MAX   (56UL * 1024 * 1024)
+/* JSON values of a request: this many, and API_ELEMENT_VALUES for each element that its arrays may have. */
+#define API_VALUES_MAX	   4096
+#define API_ELEMENT_VALUES 6
 
 struct api;
 

@@ -50,6 +50,7 @@ struct api_request {
 	const char *user;
 	bool admin;
 	struct api_block *blocks;
+	size_t allocated;
 	char error[CONTROL_TEXT_MAX];
 };
 
@@ -103,7 +104,7 @@ const char *api_name(const struct wire_field *f, char out[API_NAME_MAX]);
 enum api_form { API_PLAIN, API_PAIRS, API_ERRNO, API_OPAQUE, API_SIGNED };
 enum api_form api_form(const struct wire_field *f);
 
-/* Make @r->m from @body, which it borrows. Return: 0, or a negative errno after api_fail(). */
+/* Make @r->m from @body. Return: 0, or a negative errno after api_fail(). */
 int api_from_json(struct api_request *r, const struct api_route *route, json_t *body);
 
 /* Add the attributes of a message to @object. Return: 0 or a negative errno. */
@@ -112,14 +113,23 @@ int api_to_json(const struct wire_msg *type, struct bytes msg, json_t *object);
 /* The item of a route that has this type of message, or NULL. */
 const struct api_item *api_item_of(const struct api_route *route, uint16_t type);
 
-/* Fill @response from consecutive messages, all items of the route. Return: 0 or a negative errno. */
-int api_items_to_json(const struct api_route *route, struct bytes messages, json_t *response);
-
 /* A JSON string; bytes that are not UTF-8 become '?'. */
 json_t *api_text(struct bytes text);
 
 /* The name of a positive errno, such as ENOENT. */
 const char *api_errno_name(int error);
+
+/* --- body.c ----------------------------------------------------------------------------- */
+
+/* Make @r->m from the text of a request. Return: as api_from_json(). */
+int api_body_parse(struct api_request *r, const struct api_route *route, struct bytes text);
+
+/* Add the unnamed items among consecutive @messages to @response. Return: 0 or a negative errno. */
+int api_body_summary(const struct api_route *route, struct bytes messages, json_t *response);
+
+/* *@text, from the heap: the arrays of the named items, then @summary. Return: as api_from_json(). */
+int api_body_render(struct api_request *r, const struct api_route *route, struct bytes messages,
+		    const json_t *summary, struct bytes *text);
 
 /* --- values.c --------------------------------------------------------------------------- */
 

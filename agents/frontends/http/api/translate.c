@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/base/be.h>
 #include <common/base/suggest.h>
 #include <common/wire/generated/control.h>
 
@@ -20,9 +19,11 @@
 #define NUMBER_TEXT_MAX 352
 /* Enough for the struct of any message. */
 #define DECODED_MAX	1024
+#define BLOCK_SPARE	512
 
 struct api_block {
 	struct api_block *next;
+	size_t left;
 	max_align_t data[];
 };
 
@@ -38,13 +39,33 @@ int api_fail(struct api_request *r, int err, const char *fmt, ...)
 
 void *api_alloc(struct api_request *r, size_t size)
 {
-	struct api_block *b = calloc(1, sizeof(*b) + size);
+	struct api_block *b = r->blocks;
 
-	if (!b)
-		return NULL;
-	b->next = r->blocks;
-	r->blocks = b;
-	return b->data;
+	size += -size % _Alignof(max_align_t);
+	if (!b || size > b->left) {
+		/* Blocks grow with the request, so that a large one is freed quickly. */
+		size_t cap = size + BLOCK_SPARE + r->allocated / 1024 * 64;
+
+		b = calloc(1, sizeof(*b) + cap);
+		if (!b)
+			return NULL;
+		*b = (struct api_block){ .next = r->blocks, .left = cap };
+		r->blocks = b;
+		r->allocated += cap;
+	}
+	b->left -= size;
+	return (uint8_t *)b->data + b->left;
+}
+
+/* Copy *@text into the memory of the request, because the parsed JSON is freed first. */
+static int keep(struct api_request *r, struct bytes *text)
+{
+	uint8_t *copy = api_alloc(r, text->len + 1);
+
+	if (!copy)
+		return -ENOMEM;
+	text->data = memcpy(copy, text->data, text->len);
+	return 0;
 }
 
 void api_request_free(struct api_request *r)
@@ -55,6 +76,8 @@ void api_request_free(struct api_request *r)
 		r->blocks = b->next;
 		free(b);
 	}
+	r->allocated = 0;
+	r->m = NULL;
 }
 
 const char *api_name(const struct wire_field *f, char out[API_NAME_MAX])
@@ -186,7 +209,7 @@ static int bytes_from(struct api_request *r, const struct wire_field *f, const c
 	if (out->len > f->max)
 		return api_fail(r, -EMSGSIZE, "'%s' is longer than %" PRIu64 " bytes", name,
 				f->max);
-	return 0;
+	return strstr(name, API_BASE64) ? 0 : keep(r, out);
 }
 
 /* The shortest text that reads back as the same number. Queries know no exponents. */
@@ -207,7 +230,7 @@ static void real_text(double x, char *out)
 static int pair_from(struct api_request *r, const char *name, const json_t *v,
 		     struct wire_ctl_shown *out)
 {
-	char text[NUMBER_TEXT_MAX] = "", *kept;
+	char text[NUMBER_TEXT_MAX] = "";
 
 	if (json_is_integer(v))
 		snprintf(text, NUMBER_TEXT_MAX, "%lld", json_integer_value(v));
@@ -218,17 +241,13 @@ static int pair_from(struct api_request *r, const char *name, const json_t *v,
 	else if (!json_is_string(v))
 		return api_fail(r, -EINVAL, "attribute '%s' must be a string, number or boolean",
 				name);
-	kept = api_alloc(r, strlen(text) + 1);
-	if (!kept)
-		return -ENOMEM;
-	memcpy(kept, text, strlen(text) + 1);
 	out->name = bytes_str(name);
-	out->value = *kept ? bytes_str(kept) :
+	out->value = *text ? bytes_str(text) :
 			     bytes_of(json_string_value(v), json_string_length(v));
 	if (out->name.len > WIRE_CTL_NAME_MAX || out->value.len > WIRE_CTL_TEXT_MAX)
 		return api_fail(r, -EMSGSIZE,
 				"the name or the value of attribute '%.64s' is too long", name);
-	return 0;
+	return keep(r, &out->name) ?: keep(r, &out->value);
 }
 
 static int value_from(struct api_request *r, const struct wire_field *f,
@@ -372,7 +391,6 @@ int api_from_json(struct api_request *r, const struct api_route *route, json_t *
 	r->type = route->msg;
 	r->m = api_alloc(r, set->size);
 	err = r->m && defaults ? 0 : -ENOMEM;
-	/* No default is a string, so the message does not borrow from them. */
 	json_object_foreach(defaults, name, v)
 		err = err ? err : attr_from(r, api_attr(set, name), NULL, name, v, r->m);
 	json_decref(defaults);
@@ -509,31 +527,4 @@ const struct api_item *api_item_of(const struct api_route *route, uint16_t type)
 			return &route->items[i];
 	}
 	return NULL;
-}
-
-static int item_to_json(const struct api_route *route, struct bytes msg, json_t *response)
-{
-	const struct api_item *item = api_item_of(route, be16_load(msg.data + WIRE_OFF_TYPE));
-	json_t *object = item->name ? json_object() : response;
-
-	if (item->name && json_array_append_new(json_object_get(response, item->name), object))
-		return -ENOMEM;
-	return api_to_json(item->msg, msg, object);
-}
-
-int api_items_to_json(const struct api_route *route, struct bytes messages, json_t *response)
-{
-	size_t len = 0;
-	int err = 0;
-
-	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX; i++) {
-		if (i->name && json_object_set_new(response, i->name, json_array()))
-			return -ENOMEM;
-	}
-	for (size_t at = 0; at < messages.len && !err; at += len) {
-		err = wire_local_frame_len(bytes_of(messages.data + at, messages.len - at), &len);
-		if (!err)
-			err = item_to_json(route, bytes_of(messages.data + at, len), response);
-	}
-	return err;
 }

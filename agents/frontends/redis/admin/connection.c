@@ -79,8 +79,10 @@ static enum call_result log_in(struct call *c, struct bytes user, struct bytes p
 		return call_error(c,
 				  "WRONGPASS invalid username-password pair or user is disabled.");
 	}
-	c->cmd->client->authenticated = true;
-	return CALL_DONE;
+	if (client_admit(c->cmd->client))
+		return CALL_DONE;
+	c->cmd->client->closing = true;
+	return call_error(c, "ERR max number of clients reached");
 }
 
 enum call_result cmd_auth(struct call *c)

@@ -3,8 +3,8 @@
 
 void buffers_init(struct redis *r)
 {
-	budget_init(&r->buffers.requests, r->config.env, REQUESTS_BUDGET,
-		    &r->counters.buffer_waits);
+	client_memory_init(&r->buffers.own, r->config.env);
+	r->config.memory = r->config.memory ?: &r->buffers.own;
 	work_queue_init(&r->buffers.replies, r);
 	r->buffers.replies.patient = true;
 }
@@ -12,6 +12,7 @@ void buffers_init(struct redis *r)
 void buffers_exit(struct redis *r)
 {
 	env_timer_cancel(r->config.env, &r->buffers.replies.timer);
+	client_memory_exit(&r->buffers.own);
 }
 
 static void upload_late(void *ctx)
@@ -48,17 +49,46 @@ void upload_update(struct redis_client *c)
 	u->begun = true;
 	u->claim = (struct budget_claim){ .granted = upload_granted, .ctx = c };
 	u->timer = (struct env_timer){ .fire = upload_late, .ctx = u };
-	if (budget_take(&c->r->buffers.requests, &u->claim, bytes))
+	if (account_claim(&c->account, &u->claim, bytes))
 		upload_granted(c);
+	else
+		c->r->counters.buffer_waits++;
+}
+
+static void replies_charge(struct work *w, bool counted)
+{
+	for (uint32_t i = 0; i < w->cmds_n; i++) {
+		struct cmd *cmd = w->cmd[i];
+
+		if (!cmd->client)
+			continue;
+		cmd_hold(cmd, counted ? cmd->reply.len : 0);
+		client_charge(cmd->client);
+	}
+}
+
+/* Return: false if a user has no memory for its replies. */
+static bool replies_commit(struct work *w)
+{
+	for (uint32_t i = 0; i < w->cmds_n; i++) {
+		struct redis_client *c = w->cmd[i]->client;
+
+		if (c && !account_admits(&c->account, w->replies))
+			return false;
+	}
+	replies_charge(w, true);
+	work_commit(w);
+	return true;
 }
 
 static bool replies_resume(struct work *w)
 {
-	struct redis *r = w->r;
+	struct buffers *b = &w->r->buffers;
+	uint64_t now = env_now(w->r->config.env);
 
-	if (r->held + w->replies <= HELD_ALL_MAX)
-		work_commit(w);
-	else if (env_now(r->config.env) >= r->buffers.sent_ns + WORK_NS)
+	if (replies_commit(w))
+		b->sent_ns = now;
+	else if (now >= b->sent_ns + WORK_NS && now >= w->queued_ns + WORK_NS)
 		work_end(w, -ENOBUFS);
 	else
 		return false;
@@ -67,6 +97,14 @@ static bool replies_resume(struct work *w)
 
 void replies_await(struct work *w)
 {
-	w->r->counters.buffer_waits += w->r->held + w->replies > HELD_ALL_MAX;
+	/* An earlier attempt may have been charged. */
+	replies_charge(w, false);
+	if (w->replies > w->r->config.memory->limit) {
+		work_end(w, -E2BIG);
+		return;
+	}
+	if (replies_commit(w))
+		return;
+	w->r->counters.buffer_waits++;
 	work_queue_enter(&w->r->buffers.replies, w, replies_resume);
 }

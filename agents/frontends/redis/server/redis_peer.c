@@ -38,10 +38,9 @@ static void peer_close(struct redis_peer *p)
 	free(p);
 }
 
-/* Many clients that read long replies at once must together stay below REDIS_OUTPUT_ALL_MAX. */
 static size_t pause_bytes(const struct redis_peer *p)
 {
-	return p->s->pool.out_held > REDIS_OUTPUT_ALL_MAX / 4 ? CONN_READ_MAX : REDIS_OUTPUT_PAUSE;
+	return p->s->pool.out_held > REDIS_OUTPUT_SCARCE ? CONN_READ_MAX : REDIS_OUTPUT_PAUSE;
 }
 
 static void peer_pause(struct redis_peer *p)
@@ -53,6 +52,19 @@ static void peer_pause(struct redis_peer *p)
 	redis_client_pause(p->client, true);
 }
 
+static void peer_charge(struct redis_peer *p, bool sent)
+{
+	redis_client_buffers(p->client, conn_buffered(&p->conn),
+			     conn_sending(&p->conn) || p->paused, sent);
+}
+
+static void peer_abort(void *ctx)
+{
+	struct redis_peer *p = ctx;
+
+	conn_abort(&p->conn);
+}
+
 static void peer_output(void *ctx, struct bytes data)
 {
 	struct redis_peer *p = ctx;
@@ -60,6 +72,9 @@ static void peer_output(void *ctx, struct bytes data)
 	if (p->conn.dead)
 		return;
 	conn_write(&p->conn, data);
+	/* One event can copy a message to every subscriber. */
+	if (data.len > CLIENT_MEMORY_UNIT)
+		peer_charge(p, false);
 	peer_pause(p);
 	conn_wake(&p->conn);
 }
@@ -161,16 +176,16 @@ static void peer_read(struct redis_peer *p)
 static void peer_ready(void *ctx, int events)
 {
 	struct redis_peer *p = ctx;
+	bool sent = conn_sending(&p->conn) && conn_flush(&p->conn);
 
-	if (conn_sending(&p->conn))
-		conn_flush(&p->conn);
 	peer_pace(p);
 	peer_feed(p);
 	if (events & ENV_UV_READ && peer_reads(p))
 		peer_read(p);
 	/* Most replies can go at once. */
 	if (!p->conn.dead && conn_sending(&p->conn))
-		conn_flush(&p->conn);
+		sent |= conn_flush(&p->conn);
+	peer_charge(p, sent);
 	/* All whole requests are taken. */
 	if (p->conn.eof && !peer_stopped(p))
 		redis_client_end(p->client);
@@ -215,7 +230,9 @@ static void peer_local(struct redis_peer *p)
 void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from, bool tls)
 {
 	struct redis_peer *p = calloc(1, sizeof(*p));
-	struct redis_owner owner = { .output = peer_output, .ready = peer_takes, .ctx = p };
+	struct redis_owner owner = {
+		.output = peer_output, .ready = peer_takes, .abort = peer_abort, .ctx = p
+	};
 	char text[XOS_ADDR_STR_MAX];
 
 	if (p)

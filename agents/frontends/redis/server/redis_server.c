@@ -18,11 +18,9 @@
 /* The parser refuses a request before it fills the input buffer. */
 static const struct conn_limits limits = { .buffer_min = CONN_READ_MAX,
 					   .buffer_keep = REDIS_OUTPUT_PAUSE,
-					   .keep_all_max = REDIS_OUTPUT_ALL_MAX / 16,
+					   .keep_all_max = REDIS_OUTPUT_SCARCE / 4,
 					   .in_max = 3 * (size_t)REDIS_REQUEST_MAX,
 					   .out_max = REDIS_OUTPUT_MAX,
-					   .in_all_max = REDIS_INPUT_ALL_MAX,
-					   .out_all_max = REDIS_OUTPUT_ALL_MAX,
 					   .half_close = true };
 
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
@@ -120,6 +118,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.txns = node_txns(config->node),
 		.pubsub = node_pubsub(config->node),
 		.gc = node_gc(config->node),
+		.memory = env_uv_client_memory(config->env),
 		.limits = { .clients_max = config->clients_max,
 			    .pipeline_max = PIPELINE_MAX,
 			    .works_max = WORKS_MAX,

@@ -4,8 +4,7 @@
  *
  * No further command of a client that does not read its replies is begun until it
  * has. Its requests are still buffered, since it may send all before it reads. One that lets more than
- * REDIS_OUTPUT_MAX come together is closed, and so is one that wants more when
- * those of all clients take REDIS_OUTPUT_ALL_MAX.
+ * REDIS_OUTPUT_MAX come together is closed. All buffers count against env/client_memory.h.
  *
  * There are two ports: one without encryption, one with TLS (secure/guest.h). Who shows
  * a certificate there is a user of that name; everybody else has to say the password.
@@ -21,18 +20,17 @@
 #include <node/node.h>
 
 /* Bytes of replies from which on a client is not served further, and those that end it. */
-#define REDIS_OUTPUT_PAUSE   (1024 * 1024)
-#define REDIS_OUTPUT_MAX     (64 * 1024 * 1024)
-#define REDIS_OUTPUT_ALL_MAX (256 * 1024 * 1024)
+#define REDIS_OUTPUT_PAUSE  (1024 * 1024)
+#define REDIS_OUTPUT_MAX    (64 * 1024 * 1024)
+/* Above this much output for all clients, each is paused much earlier. */
+#define REDIS_OUTPUT_SCARCE (64UL * 1024 * 1024)
 /* Buffered requests of a paused client, and of all clients, from which on none are read ahead. */
-#define REDIS_AHEAD_MAX	     (32UL * 1024 * 1024)
-#define REDIS_AHEAD_ALL_MAX  (256UL * 1024 * 1024)
-/* Buffered requests of all clients; one that needs more is closed. */
-#define REDIS_INPUT_ALL_MAX  (2048UL * 1024 * 1024)
+#define REDIS_AHEAD_MAX	    (32UL * 1024 * 1024)
+#define REDIS_AHEAD_ALL_MAX (256UL * 1024 * 1024)
 /* A handshake takes at most so long. */
-#define REDIS_HANDSHAKE_NS   (10 * ENV_SEC)
+#define REDIS_HANDSHAKE_NS  (10 * ENV_SEC)
 /* And then, or without TLS from the beginning, the password so long. */
-#define REDIS_LOGIN_NS	     (10 * ENV_SEC)
+#define REDIS_LOGIN_NS	    (10 * ENV_SEC)
 
 struct redis_server;
 
@@ -71,7 +69,7 @@ struct redis_server_config {
  * struct redis_server_counters - since start
  * @accepted: connections accepted
  * @paused: how often a client did not read its replies
- * @overflow: clients closed because too many replies waited for them, or for all
+ * @overflow: clients closed because too many replies waited for them
  * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
  * @handshake_late: clients closed because their TLS handshake took too long
  * @login_late: clients closed because they did not say the password in time

@@ -203,7 +203,7 @@ static struct conn *upload_begin(void)
 	struct conn *c = conn_to(0);
 
 	net.redis[0]->config.limits.request_max = 1024 * 1024;
-	net.redis[0]->buffers.requests.limit = 2 * REQUEST_LONG;
+	net.redis[0]->config.memory->limit = CLIENT_MEMORY_UPLOAD_PART * 2UL * REQUEST_LONG;
 	say(c, "*3\r\n$3\r\nSET\r\n$1\r\nv\r\n$%zu\r", REQUEST_LONG);
 	conn_feed(c);
 	return c;
@@ -227,7 +227,7 @@ static void test_long_request_waits_until_another_has_run(void **state)
 		assert_true(redis_client_blocked(second->client));
 	upload_finish(second);
 	assert_string_equal(reply(second), "OK");
-	assert_int_equal(net.redis[0]->buffers.requests.used, 0);
+	assert_int_equal(net.redis[0]->config.memory->used, 0);
 }
 
 static void test_stalled_request_loses_its_claim(void **state)
@@ -245,16 +245,16 @@ static void test_stalled_request_loses_its_claim(void **state)
 static void test_long_reply_waits_while_clients_read(void **state)
 {
 	const char *script = "EVAL \"redis.call('incr', 'n') return ('a'):rep(2^21)\" 0";
-	struct conn *c = client();
+	struct conn *c = client(), *other = conn_to(0);
 
 	call(c, "%s", script);
-	net.redis[0]->held += HELD_ALL_MAX;
+	redis_client_buffers(other->client, CLIENT_MEMORY_DEFAULT / 2, false, false);
 	say(c, "%s", script);
 	net_run(ENV_SEC);
 	assert_false(has_reply(c));
-	net.redis[0]->held -= HELD_ALL_MAX;
+	redis_client_buffers(other->client, 0, false, false);
 	assert_int_equal(strlen(reply(c)), 2 * REPLY_LONG);
-	net.redis[0]->held += HELD_ALL_MAX;
+	redis_client_buffers(other->client, CLIENT_MEMORY_DEFAULT / 2, false, false);
 	assert_non_null(strstr(call(c, "%s", script), "TRYAGAIN"));
 	check(c, "GET n", "2");
 }

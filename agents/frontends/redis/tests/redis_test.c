@@ -459,11 +459,11 @@ static void test_strangers(void **state)
 	for (int i = 0; i < 2; i++) {
 		size_t at;
 
-		/* The second time all users together have had their share, so that AUTH waits. */
+		/* The second time its address has used up its rate, so that AUTH waits. */
 		grid.r->users.quota.requests = (uint64_t)i;
-		if (i)
-			grid_say("PING\nPING");
 		c = grid_client();
+		if (i)
+			grid_say_as(c, "AUTH guess\nAUTH again");
 		at = (size_t)feed(c, in_time, 20000);
 		assert_int_equal(redis_client_authenticated(c), !i);
 		grid_run(4 * ENV_SEC);

@@ -642,7 +642,7 @@ static inline void grid_answers(const char *text, const char *answer)
 
 static struct redis_client *grid_client(void)
 {
-	struct redis_owner owner = { grid_output, grid_ready, NULL };
+	struct redis_owner owner = { .output = grid_output, .ready = grid_ready };
 	struct redis_client *c = redis_client_new(grid.r, &owner, "::1", false);
 
 	assert_non_null(c);

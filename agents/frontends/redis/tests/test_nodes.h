@@ -59,8 +59,8 @@ static inline struct conn *conn_to(uint32_t node)
 	assert_true(net.conns <= CONNS_MAX);
 	c->node = node;
 	c->client = redis_client_new(net.redis[node],
-				     &(struct redis_owner){ conn_output, conn_ready, c }, "[::1]:9",
-				     false);
+				     &(struct redis_owner){ conn_output, conn_ready, NULL, c },
+				     "[::1]:9", false);
 	assert_non_null(c->client);
 	return c;
 }

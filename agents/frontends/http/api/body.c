@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The text of requests and responses. A Jansson tree takes up to 80 times the memory of its text. So a request
+ * is measured before it is parsed, and a response is written one item at a time.
+ */
+#include "api_priv.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/base/be.h>
+
+#define TEXT_MAX (PAGES_OUTPUT_MAX - WEB_REPLY_MAX)
+
+/* Objects and arrays of a JSON text, and an upper bound of all its values. */
+struct json_size {
+	size_t containers;
+	size_t values;
+};
+
+static struct json_size size_of_text(struct bytes text)
+{
+	struct json_size size = { 0 };
+	bool in_string = false;
+	int depth = 0;
+
+	/* The parser stops at the same depth. */
+	for (size_t i = 0; i < text.len && depth <= JSON_PARSER_MAX_DEPTH; i++) {
+		uint8_t c = text.data[i];
+
+		if (c == '"') {
+			in_string = !in_string;
+		} else if (in_string) {
+			i += c == '\\';
+		} else if (c == '{' || c == '[') {
+			size.containers++;
+			size.values++;
+			depth++;
+		} else {
+			size.values += c == ',';
+			depth -= c == '}' || c == ']';
+		}
+	}
+	return size;
+}
+
+static int size_check(struct api_request *r, const struct wire_set *set, struct bytes text)
+{
+	struct json_size size = size_of_text(text);
+	size_t elements = 0, values;
+
+	for (const struct wire_field *f = set->fields; f < set->fields + set->n; f++)
+		elements += f->flags & WIRE_F_LIST ? f->count_max : 0;
+	values = API_VALUES_MAX + API_ELEMENT_VALUES * elements;
+	if (size.containers <= API_VALUES_MAX + elements && size.values <= values)
+		return 0;
+	return api_fail(
+		r, -E2BIG,
+		"the body has more than %zu elements in arrays or %zu JSON values, the limits of this operation; split the request",
+		elements, values);
+}
+
+int api_body_parse(struct api_request *r, const struct api_route *route, struct bytes text)
+{
+	int err = text.len > API_VALUES_MAX ? size_check(r, route->msg->set, text) : 0;
+	json_error_t why;
+	json_t *body;
+
+	if (err)
+		return err;
+	if (!text.len)
+		text = bytes_str("{}");
+	body = json_loadb((const char *)text.data, text.len,
+			  JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &why);
+	if (!body)
+		return api_fail(r, -EINVAL, "the body is not JSON: line %d, column %d: %s",
+				why.line, why.column, why.text);
+	err = json_is_object(body) ? api_from_json(r, route, body) :
+				     api_fail(r, -EINVAL, "the body must be a JSON object");
+	json_decref(body);
+	return err ?: api_values_encode(r);
+}
+
+/* Move the first of *@messages to *@msg. Return: its item, or NULL at the end. */
+static const struct api_item *item_next(const struct api_route *route, struct bytes *messages,
+					struct bytes *msg)
+{
+	size_t len;
+
+	if (!messages->len || wire_local_frame_len(*messages, &len))
+		return NULL;
+	*msg = bytes_of(messages->data, len);
+	*messages = bytes_of(msg->data + len, messages->len - len);
+	return api_item_of(route, be16_load(msg->data + WIRE_OFF_TYPE));
+}
+
+int api_body_summary(const struct api_route *route, struct bytes messages, json_t *response)
+{
+	const struct api_item *item;
+	struct bytes msg;
+	int err = 0;
+
+	while (!err && (item = item_next(route, &messages, &msg)))
+		err = item->name ? 0 : api_to_json(item->msg, msg, response);
+	return err ?: messages.len ? -EPROTO : 0;
+}
+
+/* Text that grows. Nothing is added after an error. */
+struct output {
+	struct buf text;
+	int err;
+};
+
+static int output_add(const char *data, size_t len, void *ctx)
+{
+	struct output *out = ctx;
+	struct buf *b = &out->text;
+
+	if (!out->err && len > TEXT_MAX - b->len)
+		out->err = -E2BIG;
+	if (!out->err && len > b->cap - b->len) {
+		size_t cap = 2 * b->cap + len + 256;
+		uint8_t *grown = realloc(b->data, cap);
+
+		if (grown) {
+			b->data = grown;
+			b->cap = cap;
+		} else {
+			out->err = -ENOMEM;
+		}
+	}
+	return out->err ? -1 : buf_append(b, data, len);
+}
+
+static void output_text(struct output *out, const char *text)
+{
+	output_add(text, strlen(text), out);
+}
+
+static void output_json(struct output *out, const json_t *v, size_t flags)
+{
+	if (!out->err && json_dump_callback(v, output_add, out, JSON_COMPACT | flags))
+		out->err = out->err ?: -ENOMEM;
+}
+
+static void output_array(struct output *out, const struct api_route *route,
+			 const struct api_item *wanted, struct bytes messages)
+{
+	const struct api_item *item;
+	const char *separator = "";
+	struct bytes msg;
+
+	output_text(out, out->text.len > 1 ? ",\"" : "\"");
+	output_text(out, wanted->name);
+	output_text(out, "\":[");
+	while (!out->err && (item = item_next(route, &messages, &msg))) {
+		json_t *object;
+
+		if (item != wanted)
+			continue;
+		object = json_object();
+		out->err = api_to_json(item->msg, msg, object);
+		output_text(out, separator);
+		output_json(out, object, 0);
+		json_decref(object);
+		separator = ",";
+	}
+	output_text(out, "]");
+}
+
+int api_body_render(struct api_request *r, const struct api_route *route, struct bytes messages,
+		    const json_t *summary, struct bytes *text)
+{
+	struct output out = { 0 };
+
+	output_text(&out, "{");
+	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX; i++) {
+		if (i->name && !route->stream)
+			output_array(&out, route, i, messages);
+	}
+	if (out.text.len > 1 && json_object_size(summary))
+		output_text(&out, ",");
+	output_json(&out, summary, JSON_EMBED);
+	output_text(&out, "}\n");
+	if (!out.err) {
+		*text = buf_bytes(&out.text);
+		return 0;
+	}
+	free(out.text.data);
+	return api_fail(r, out.err,
+			"the response cannot be converted to JSON; request fewer items at a time");
+}
