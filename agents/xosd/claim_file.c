@@ -12,6 +12,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/wire/generated/select.h>
 
@@ -63,7 +64,6 @@ static int load(struct claim_file *f)
 {
 	struct wire_select_claim_file m;
 	struct secure_blob blob;
-	int err;
 
 	if (access(f->path, F_OK) && errno == ENOENT)
 		return 0;
@@ -71,15 +71,25 @@ static int load(struct claim_file *f)
 		log_say(ENV_ERR, "cannot read the claims on this machine: %s", f->reason);
 		return -1;
 	}
-	err = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
-	      (m.has_checksum && m.checksum != checksum_of(&m)) ||
-	      select_claims_load(f->select, m.claims, elapsed_ns(f, &m));
+	f->damaged = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
+		     (m.has_checksum && m.checksum != checksum_of(&m)) ||
+		     select_claims_load(f->select, m.claims, elapsed_ns(f, &m));
 	secure_blob_wipe(&blob);
-	if (err)
-		log_say(ENV_ERR,
-			"%s is damaged; remove it to start without the claims that jobs hold on this machine",
+	claim_file_check(f);
+	return 0;
+}
+
+void claim_file_check(struct claim_file *f)
+{
+	f->damaged = f->damaged && !access(f->path, F_OK);
+	if (f->damaged)
+		health_report(
+			HEALTH_claims_damaged, HEALTH_WARNING,
+			"%.300s is damaged, so this machine accepts no claims; remove the file when "
+			"the jobs that hold claims here have ended",
 			f->path);
-	return err ? -1 : 0;
+	else
+		health_clear(HEALTH_claims_damaged, "this machine accepts claims again");
 }
 
 static void *write_file(void *ctx)
@@ -114,6 +124,13 @@ void claim_file_save(struct claim_file *f, struct bytes claims)
 	sigset_t all, old;
 
 	xassert(!f->writing);
+	claim_file_check(f);
+	if (f->damaged) {
+		f->err = -EBADMSG;
+		snprintf(f->reason, sizeof(f->reason), "the file of claims is damaged");
+		env_uv_async_send(f->wake);
+		return;
+	}
 	m.has_checksum = true;
 	m.checksum = checksum_of(&m);
 	xassert(!wire_select_claim_file_encode(&m, &b));

@@ -20,6 +20,7 @@
  * @wake: the thread has finished
  * @thread: runs for one write, if @writing
  * @writing: see @thread
+ * @damaged: the claims in the file are unknown, so every write fails until it is removed
  * @data: contents to write
  * @len: their length
  * @err: result of the write
@@ -32,6 +33,7 @@ struct claim_file {
 	struct env_uv_async *wake;
 	pthread_t thread;
 	bool writing;
+	bool damaged;
 	uint8_t *data;
 	size_t len;
 	int err;
@@ -43,6 +45,9 @@ struct claim_file {
 /* Load the claims into @select. Return: 0, or -1 after logging why. */
 int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_dir,
 		    struct select *select);
+
+/* Report a damaged file, or notice that the administrator has removed it. */
+void claim_file_check(struct claim_file *f);
 
 /* select_config.save */
 void claim_file_save(struct claim_file *f, struct bytes claims);

@@ -228,6 +228,7 @@ static void read_attributes(void *ctx)
 
 	attr_machine_read(select_attributes(x->select), &x->packages, &x->config);
 	select_changed(x->select);
+	claim_file_check(&x->claim_file);
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
 }
 

@@ -104,11 +104,16 @@ for engine in SQLite RocksDB; do
 	rm -r "$XOS_TMP"/{older,saved?}
 done
 
-# No other node has this file, so the agent must refuse it.
+# No other node has this file, so the machine must refuse claims.
 grid up 1 --replicas 1 >/dev/null || bail "no grid"
 run_ok "a job claims the machine" wait_until 60 ctl 0 select 'limit 1 claim 1h as alpha'
 grid kill 0 >/dev/null
 LC_ALL=C sed -i s/alpha/clpha/ "$g/0/data/claims"
 start 0
 run_ok "a changed bit in the claims is a named error" wait_until 60 logged 0 'claims is damaged'
+run_ok "the replica serves" wait_until 60 ctl 0 key put k v
+run_ok "the machine is found" wait_until 60 ctl 0 select 'limit 1 min 1'
+run_fail "but no second job gets it" ctl 0 select 'limit 1 min 1 claim 1h as beta'
+rm "$g/0/data/claims"
+run_ok "until the file is removed" wait_until 60 ctl 0 select 'limit 1 min 1 claim 1h as beta'
 done_testing
