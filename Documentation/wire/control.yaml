@@ -320,6 +320,7 @@ messages:
       - { name: strict, type: flag, doc: A step that fails ends the whole; otherwise it is left out. }
       - { name: steps, type: nest, multi-attr: true, max-count: ctl-large-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
       - { name: system, type: flag, doc: "All keys are reserved keys of topics. Only an administrator may write them." }
+      - { name: restore, type: flag, doc: "The values are from a backup, so an operator may write headers of Redis collections." }
 
   - name: ctl-txn-outcome
     doc: >-

@@ -398,13 +398,16 @@ bool request_txn_writes(struct bytes msg)
 static bool writes_allowed(struct requests *all, struct control_client *client,
 			   const struct wire_ctl_txn *m)
 {
+	/* An operator has access to all data, so a restored header gives it no more. */
+	bool any_value = m->restore && !control_client_local(client);
 	struct wire_ctl_txn_step step;
 	size_t pos = 0;
 
 	while (!control_client_admin(client) &&
 	       wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
 		if (writes_key(&step) &&
-		    !request_may_write(all, client, m->seq, step.key, step.value))
+		    !request_may_write(all, client, m->seq, step.key,
+				       any_value ? bytes_of(NULL, 0) : step.value))
 			return false;
 	}
 	return true;

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 19
+plan 17
 
 grid_built
 d=$XOS_TMP
@@ -72,7 +72,5 @@ run_fail_with "internal header" "an operator cannot copy the header of a hash" \
 run_fail_with "internal header" "nor in a transaction" operator txn run - <<<"write alias $header"
 operator backup "$d/files/hash" >"$d/out"
 redis mset k changed prices gone >"$d/out"
-run_fail_with "has Redis collections" "nor restore it" operator restore "$d/files/hash" replace keys-only
-is "$(redis get k)" changed "which fails before the first write"
-run_ok "root restores it" ctl 0 restore "$d/files/hash" replace
+run_ok "but can restore it" operator restore "$d/files/hash" replace keys-only
 is "$(redis hget prices pear)" 100 "with its elements"

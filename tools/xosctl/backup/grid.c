@@ -56,6 +56,7 @@ static int transact(struct client *c, const struct wire_ctl_txn_step *steps, uin
 	struct wire_ctl_txn m = { .seq = client_next_seq(c),
 				  .strict = true,
 				  .system = system,
+				  .restore = true,
 				  .steps = { .v = steps, .n = n } };
 
 	if (wire_ctl_txn_encode(&m, &out))

@@ -1332,12 +1332,18 @@ static const struct wire_field ctl_txn_fields[] = {
 		.offset = offsetof(struct wire_ctl_txn, system),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "restore",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ctl_txn, restore),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ctl_txn_set = {
 	.name = "ctl-txn",
 	.fields = ctl_txn_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x11ULL,
 	.size = sizeof(struct wire_ctl_txn),
 };

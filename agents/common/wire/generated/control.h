@@ -747,6 +747,8 @@ extern const struct wire_set wire_ctl_event_set;
  * @strict: A step that fails ends the whole; otherwise it is left out
  * @steps: Steps (at most 200000 elements)
  * @system: All keys are reserved keys of topics. Only an administrator may write them
+ * @restore: The values are from a backup, so an operator may write headers of Redis
+ *   collections
  * @has_id: is @id there?
  * @has_timeout_ms: is @timeout_ms there?
  */
@@ -757,6 +759,7 @@ struct wire_ctl_txn {
 	bool strict;
 	struct wire_ctl_txn_step_list steps;
 	bool system;
+	bool restore;
 	bool has_id;
 	bool has_timeout_ms;
 };
