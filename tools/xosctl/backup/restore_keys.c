@@ -292,32 +292,12 @@ void restore_keys(struct restore *r)
 		merge_range(&m, &hidden);
 }
 
-/* Only an administrator may write the header of a collection. */
-static void check_collections_allowed(struct restore *r)
-{
-	struct backup_item item;
-	struct redis_value v;
-	struct client *c;
-	bool any = false;
-
-	if (r->status || r->system)
-		return;
-	index_for_each(&r->index, &r->want, item)
-		any = any || collection_decode(backup_key_of(&item.key), item.value, &v);
-	if (any && !agent_open(AGENT_XOSD, &c) && grid_probe_system(c, true) == -EPERM)
-		r->status =
-			fail(EXIT_REFUSED,
-			     "the backup has Redis collections, which an operator may not write;"
-			     " run the restore as root");
-}
-
 void restore_keys_check(struct restore *r)
 {
 	char text[KEY_TEXT_MAX];
 	struct grid_scan scan;
 	struct redis_id id;
 
-	check_collections_allowed(r);
 	grid_scan_begin(&scan, &r->grid, &r->want, false);
 	while (!r->replace && grid_scan_next(&scan)) {
 		if (collection_part(scan.key, scan.value, &id) == PART_NONE)
