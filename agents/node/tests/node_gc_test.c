@@ -329,8 +329,6 @@ static void test_late_fetch(void **state)
 static void falsify(const struct letter *l, bool epochs)
 {
 	struct wire_gc_collected a;
-	uint8_t mem[1024];
-	struct buf b = buf_of(mem, sizeof(mem));
 
 	if (wire_gc_collected_decode(letter_bytes(l), &a) || !a.confirmed.len)
 		return;
@@ -338,9 +336,7 @@ static void falsify(const struct letter *l, bool epochs)
 		((uint8_t *)a.epochs.data)[8 * class_of(l->to) + 7]++;
 	else
 		((uint8_t *)a.confirmed.data)[0] = 0;
-	assert_int_equal(wire_gc_collected_encode(&a, &b), 0);
-	assert_int_equal(b.len, l->len);
-	memcpy((uint8_t *)l->data, mem, b.len);
+	letter_rewrite(l, &wire_gc_collected_msg, &a);
 }
 
 static void falsify_epochs(const struct letter *l)

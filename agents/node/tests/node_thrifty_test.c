@@ -179,19 +179,13 @@ static void test_voters_need_equal_epochs(void **state)
 /* The third owner gets a result with another epoch than that of its arc. */
 static void change_epoch(const struct letter *l)
 {
-	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
-	struct buf b = buf_of(data, l->len);
-	uint8_t copy[256];
 	struct wire_txn_bulk m;
 
-	if (l->to != third || l->len > sizeof(copy))
-		return;
-	memcpy(copy, data, l->len);
-	if (wire_txn_bulk_decode(bytes_of(copy, l->len), &m) ||
+	if (l->to != third || wire_txn_bulk_decode(letter_bytes(l), &m) ||
 	    m.what != WIRE_TXN_BULK_WHAT_INSTALL)
 		return;
 	m.epoch++;
-	assert_int_equal(wire_encode(&wire_txn_bulk_msg, &m, &b), 0);
+	letter_rewrite(l, &wire_txn_bulk_msg, &m);
 }
 
 static void test_refused_result_pauses_thrifty_writes(void **state)

@@ -289,6 +289,9 @@ static void test_range_busy(void **state)
 	struct asked stuck[7] = { 0 }, put = { 0 }, range;
 
 	boot_settled(g, 3);
+	/* The writer knows the owners, so its votes precede the range. */
+	assert_int_equal(ask(g, 1, DHT_GET, "k", NULL).op.status, -ENOENT);
+	run(g, ENV_SEC);
 	g->lost = lost_stuck;
 	for (uint32_t i = 0; i < 7; i++) {
 		stuck[i].op = (struct dht_op){ .done = on_done, .ctx = &stuck[i] };
@@ -327,6 +330,8 @@ static void test_disk_stalls(void **state)
 	struct store_ops counting = *disk->ops;
 	char key[32];
 
+	/* Until the first repair passes, which scan too, are over. */
+	run(g, 30 * ENV_SEC);
 	disk_ops = disk->ops;
 	counting.scan = count_scan;
 	disk->ops = &counting;

@@ -50,6 +50,18 @@ static inline struct bytes letter_bytes(const struct letter *l)
 	return bytes_of(l->data, l->len);
 }
 
+/* Replace a message with @m, which must not be longer. The stamp is dropped. */
+static inline void letter_rewrite(const struct letter *l, const struct wire_msg *type,
+				  const void *m)
+{
+	struct buf b = buf_of(test_malloc(l->len), l->len);
+
+	assert_int_equal(wire_encode(type, m, &b), 0);
+	memcpy((uint8_t *)l->data, b.data, b.len);
+	((struct letter *)l)->len = b.len;
+	test_free(b.data);
+}
+
 static inline bool letter_is(const struct letter *l, uint32_t kind)
 {
 	struct wire_txn_ask ask;

@@ -166,7 +166,7 @@ for i in 1 2 3; do
 	as alice 0 <"$XOS_TMP/say" >/dev/null 2>&1 &
 done
 exec 6<>"$XOS_TMP/say"
-connections() { test "$(as root 0 info clients | tr -d '\r' | sed -n 's/^connected_clients://p')" -ge 4; }
+connections() { test "$(as root 0 client list | grep -c 'user=alice')" -ge 3; }
 wait_until 20 connections
 matches "$(said as alice 0 ping)" 'max number of clients' "nor more connections than its share"
 run_ok "which the log says" grep -q 'alice refused: it has as many connections' "$g/0/log"
