@@ -2,7 +2,6 @@
 #include "recover.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <ftw.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -11,6 +10,7 @@
 #include <common/daemon/log.h>
 #include <common/store/page_sum.h>
 #include <common/store/repair/rebuild.h>
+#include <common/store/sqlite/compact.h>
 #include <common/store/store_disk.h>
 
 #define DATABASE   "store.db"
@@ -41,16 +41,12 @@ bool recover_mark(const struct agent *a, const char *name)
 	return !mkdir(recover_path(a, name, path), 0700) || errno == EEXIST;
 }
 
-static int directory_sync(const struct agent *a, const char *name)
+/* Sync the directory that contains @name. */
+static int parent_sync(const struct agent *a, const char *name)
 {
 	char path[AGENT_PATH_MAX];
-	int dir = open(recover_path(a, name, path), O_RDONLY | O_DIRECTORY | O_CLOEXEC), err;
 
-	if (dir < 0)
-		return -errno;
-	err = fsync(dir) ? -errno : 0;
-	close(dir);
-	return err;
+	return compact_sync_directory(recover_path(a, name, path));
 }
 
 /* A file that does not exist counts as moved. */
@@ -60,7 +56,7 @@ static int move(const struct agent *a, const char *from, const char *to)
 
 	if (rename(recover_path(a, from, old), recover_path(a, to, new)))
 		return errno == ENOENT ? 0 : -errno;
-	return directory_sync(a, ".");
+	return parent_sync(a, DATABASE);
 }
 
 static int entry_remove(const char *path, const struct stat *file, int type, struct FTW *at)
@@ -99,7 +95,7 @@ static int complete(const struct agent *a)
 	static const char *const names[] = { DATABASE "-wal", DATABASE "-shm", STORE_DISK_ROCKSDB,
 					     DATABASE };
 	bool discarded = is_discarded(a), old = discarded || recover_marked(a, REBUILT);
-	int err = directory_sync(a, RECOVER_PENDING) ?: directory_sync(a, ".");
+	int err = parent_sync(a, REBUILT) ?: parent_sync(a, RECOVER_PENDING);
 	char to[AGENT_PATH_MAX];
 
 	if (!err && discarded)

@@ -724,6 +724,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a);
 bool ring_fetch_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* purge.c */
+struct bytes ring_items_end(const struct ring_arc *a, uint8_t *mem);
 void ring_purge_init(struct ring *ring);
 void ring_purge_start(struct ring *ring, void (*done)(struct ring *ring));
 

@@ -143,16 +143,13 @@ static int rows_delete(struct ring *ring, struct bytes from, struct bytes to)
 static void delete_step(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
-	const uint8_t class_end[] = { PAGE_PREFIX, (uint8_t)(r->range.class + 1) };
 	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
-	struct bytes last, end = bytes_of(class_end, sizeof(class_end));
+	struct bytes last;
 	int n = 0;
 
-	if (!r->range.open)
-		end = page_key(r->range.class, ring_key_bytes(&r->range.end), to);
 	if (!MUTANT(repair_keeps_records))
 		n = rows_delete(ring, page_key(r->range.class, ring_key_bytes(&r->cursor), from),
-				end);
+				ring_items_end(&r->range, to));
 	if (n < 0) {
 		round_end(ring);
 	} else if (!n) {
@@ -213,8 +210,9 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 /* The arc and the epochs of a node that was rolled back are outdated, so it starts as a new one. */
 static void rollback_surveyed(struct ring *ring)
 {
-	if (!ring->repair.range.open &&
-	    ring_arc_has(&ring->hard.arc, ring_key_bytes(&ring->repair.range.end))) {
+	struct ring_arc rest = ring->hard.arc;
+
+	if (ring_arc_after(&rest, &ring->repair.range)) {
 		range_leave(ring);
 		return;
 	}

@@ -22,7 +22,8 @@ static int purge_range(struct ring *ring, struct store_read *reads, struct bytes
 			     reads);
 }
 
-static struct bytes end_key(const struct ring_arc *a, uint8_t *mem)
+/* The store key after the items of @a. @mem: PAGE_KEY_MAX bytes. */
+struct bytes ring_items_end(const struct ring_arc *a, uint8_t *mem)
 {
 	struct bytes at = page_key(a->class, ring_key_bytes(&a->end), mem);
 
@@ -40,7 +41,7 @@ static int purge_claimed(struct ring *ring, struct store_read *reads)
 	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
 
 	return purge_range(ring, reads, page_key(a->class, ring_key_bytes(&a->start), from),
-			   end_key(a, to));
+			   ring_items_end(a, to));
 }
 
 /* Collect a batch: what lies before the arc, then what lies behind it. Return: its size or -EIO. */
@@ -59,7 +60,7 @@ static int purge_collect(struct ring *ring, struct store_read *reads)
 		n = purge_claimed(ring, reads);
 	if (n)
 		return n;
-	return purge_range(ring, reads, end_key(a, mem), bytes_of(&end, 1));
+	return purge_range(ring, reads, ring_items_end(a, mem), bytes_of(&end, 1));
 }
 
 static void purge_step(struct ring *ring)
