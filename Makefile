@@ -53,11 +53,14 @@ endif
 PKGS    := libmnl libuv gnutls nettle sqlite3 liburcu libcap-ng libseccomp
 # For Redis scripts; only xosd uses them.
 LUA_PKGS := lua5.1 lua5.1-cjson lua5.1-bitop mpack
+# Only some programs use these.
+SOME_PKGS := ldns libnl-route-3.0 libnghttp2 fuse3
 ifneq ($(MAKECMDGOALS),help)
-PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null)
+PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null) \
+	      $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(SOME_PKGS) 2>/dev/null))
 # Not every program uses all of these.
 PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson \
-	      $(shell pkg-config --libs $(LUA_PKGS) 2>/dev/null) -Wl,--no-as-needed
+	      $(shell pkg-config --libs $(LUA_PKGS) $(SOME_PKGS) 2>/dev/null) -Wl,--no-as-needed
 # Loaded when a store needs it.
 ROCKSDB_SONAME := $(shell CC=$(lastword $(CC)) scripts/rocksdb-soname)
 LUA_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(LUA_PKGS) 2>/dev/null))
