@@ -360,6 +360,7 @@ attribute-sets:
       - { name: owner, type: flag, doc: "The sender owns an arc." }
       - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 4, doc: "Members that are down, or were just retired." }
       - { name: services, type: flag, doc: "Asks for the services and problems of the machine's other agents." }
+      - { name: desired, type: u64, doc: "The sender's version of the desired state." }
   - name: roster-problem
     doc: A problem that a node reports about itself.
     attributes:
@@ -374,6 +375,13 @@ attribute-sets:
       - { name: state, type: string, max-len: 127, required: true, doc: "Its state there, as text." }
       - { name: vnode, type: flag, doc: "It is a virtual node." }
       - { name: good, type: flag, doc: "It needs no attention." }
+  - name: roster-agent
+    doc: How far an agent has followed the desired state.
+    attributes:
+      - { name: name, type: string, max-len: 15, required: true, doc: "Name of the agent." }
+      - { name: saved, type: u64, required: true, doc: "Version that it has applied and saved." }
+      - { name: busy, type: string, max-len: 199, required: true, doc: "On a drained machine, why it cannot stop yet." }
+      - { name: silent, type: flag, doc: "It has stopped reporting." }
   - name: roster-detail
     doc: The detail of a ring-describe-answer.
     attributes:
@@ -388,6 +396,8 @@ attribute-sets:
       - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 8, doc: "Members that are down, and those of the query that are retired." }
       - { name: services, type: nest, nested-attributes: roster-service, multi-attr: true, max-count: 32, doc: "If the query asks for them." }
       - { name: omitted, type: u32, doc: "Services that did not fit." }
+      - { name: agents, type: nest, nested-attributes: roster-agent, multi-attr: true, max-count: 4, doc: "The machine's agents, if the query asks for services." }
+      - { name: drained, type: flag, doc: "The machine is drained." }
 messages:
   - name: ring-find
     doc: Who owns a position, or who is the last before it?

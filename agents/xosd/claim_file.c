@@ -2,7 +2,6 @@
 #include "claim_file.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -65,10 +64,10 @@ static int load(struct claim_file *f)
 	struct wire_select_claim_file m;
 	struct secure_blob blob;
 
-	if (access(f->path, F_OK) && errno == ENOENT)
+	if (access(f->file.path, F_OK) && errno == ENOENT)
 		return 0;
-	if (secure_file_read(f->path, false, &blob, f->reason)) {
-		log_say(ENV_ERR, "cannot read the claims on this machine: %s", f->reason);
+	if (secure_file_read(f->file.path, false, &blob, f->file.reason)) {
+		log_say(ENV_ERR, "cannot read the claims on this machine: %s", f->file.reason);
 		return -1;
 	}
 	f->damaged = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
@@ -81,38 +80,26 @@ static int load(struct claim_file *f)
 
 void claim_file_check(struct claim_file *f)
 {
-	f->damaged = f->damaged && !access(f->path, F_OK);
+	f->damaged = f->damaged && !access(f->file.path, F_OK);
 	if (f->damaged)
 		health_report(
 			HEALTH_claims_damaged, HEALTH_WARNING,
 			"%.300s is damaged, so this machine accepts no claims; remove the file when "
 			"the jobs that hold claims here have ended",
-			f->path);
+			f->file.path);
 	else
 		health_clear(HEALTH_claims_damaged, "this machine accepts claims again");
-}
-
-static void *write_file(void *ctx)
-{
-	struct claim_file *f = ctx;
-
-	f->err = secure_file_write(f->path, 0600, f->data, f->len, f->reason);
-	env_uv_async_send(f->wake);
-	return NULL;
 }
 
 static void written(void *ctx)
 {
 	struct claim_file *f = ctx;
 
-	if (f->writing)
-		pthread_join(f->thread, NULL);
-	f->writing = false;
-	if (f->err)
+	if (f->file.err)
 		log_say(ENV_WARN,
 			"a claim on this machine is refused because it cannot be saved: %s",
-			f->reason);
-	select_claims_saved(f->select, f->err);
+			f->file.reason);
+	select_claims_saved(f->select, f->file.err);
 }
 
 void claim_file_save(struct claim_file *f, struct bytes claims)
@@ -121,36 +108,27 @@ void claim_file_save(struct claim_file *f, struct bytes claims)
 					    .uptime_ns = uptime_ns(),
 					    .claims = claims };
 	struct buf b = buf_of(f->data, FILE_MAX);
-	sigset_t all, old;
 
-	xassert(!f->writing);
 	claim_file_check(f);
 	if (f->damaged) {
-		f->err = -EBADMSG;
-		snprintf(f->reason, sizeof(f->reason), "the file of claims is damaged");
-		env_uv_async_send(f->wake);
+		file_writer_fail(&f->file, -EBADMSG, "the file of claims is damaged");
 		return;
 	}
 	m.has_checksum = true;
 	m.checksum = checksum_of(&m);
 	xassert(!wire_select_claim_file_encode(&m, &b));
-	f->len = b.len;
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &old);
-	f->writing = !pthread_create(&f->thread, NULL, write_file, f);
-	pthread_sigmask(SIG_SETMASK, &old, NULL);
-	if (!f->writing)
-		write_file(f);
+	file_writer_start(&f->file, buf_bytes(&b));
 }
 
 int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_dir,
 		    struct select *select)
 {
 	f->select = select;
-	secure_path(f->path, data_dir, "claims");
+	f->file = (struct file_writer){ .done = written, .ctx = f };
+	secure_path(f->file.path, data_dir, "claims");
 	read_boot_id(f);
 	f->data = malloc(FILE_MAX);
-	if (!f->data || env_uv_async_add(env, written, f, &f->wake)) {
+	if (!f->data || file_writer_open(&f->file, env)) {
 		log_say(ENV_ERR, "cannot load the claims on this machine: out of memory");
 		return -1;
 	}
@@ -159,8 +137,6 @@ int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_d
 
 void claim_file_close(struct claim_file *f)
 {
-	if (f->writing)
-		pthread_join(f->thread, NULL);
-	env_uv_async_del(f->wake);
+	file_writer_close(&f->file);
 	free(f->data);
 }

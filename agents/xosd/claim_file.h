@@ -6,10 +6,7 @@
 #ifndef _XOS_XOSD_CLAIM_FILE_H
 #define _XOS_XOSD_CLAIM_FILE_H
 
-#include <pthread.h>
-
-#include <common/env/env_uv.h>
-#include <common/secure/file.h>
+#include <common/daemon/file_writer.h>
 #include <select/routing/select.h>
 
 #define CLAIM_BOOT_ID_LEN 36
@@ -17,29 +14,17 @@
 /**
  * struct claim_file - the file and its writer
  * @select: is told when a write has ended
- * @wake: the thread has finished
- * @thread: runs for one write, if @writing
- * @writing: see @thread
+ * @file: writes it
  * @damaged: the claims in the file are unknown, so every write fails until it is removed
  * @data: contents to write
- * @len: their length
- * @err: result of the write
- * @reason: why it failed
  * @boot: identifies this boot of the machine; zero if unknown
- * @path: the file
  */
 struct claim_file {
 	struct select *select;
-	struct env_uv_async *wake;
-	pthread_t thread;
-	bool writing;
+	struct file_writer file;
 	bool damaged;
 	uint8_t *data;
-	size_t len;
-	int err;
-	char reason[SECURE_REASON_MAX];
 	char boot[CLAIM_BOOT_ID_LEN];
-	char path[SECURE_PATH_MAX];
 };
 
 /* Load the claims into @select. Return: 0, or -1 after logging why. */

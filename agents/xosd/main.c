@@ -37,6 +37,7 @@
 #include "trim.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
+#include <frontends/desired/hub.h>
 
 /* The attributes of the machine are read again so often. */
 #define ATTRIBUTES_PERIOD_NS (10 * ENV_SEC)
@@ -59,6 +60,7 @@ struct xosd {
 	struct node_config node_config;
 	struct node *node;
 	struct membership membership;
+	struct desired_hub hub;
 	struct roster *roster;
 	struct claims claims;
 	struct lookup_service lookup;
@@ -223,6 +225,7 @@ static void read_attributes(void *ctx)
 	struct xosd *x = ctx;
 
 	attr_machine_read(select_attributes(x->select), &x->packages, &x->config);
+	hub_attributes(&x->hub, select_attributes(x->select));
 	select_changed(x->select);
 	claim_file_check(&x->claim_file);
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
@@ -234,6 +237,7 @@ static void refresh_attributes(void *ctx)
 	struct xosd *x = ctx;
 
 	attr_machine_read(select_attributes(x->select), &x->packages, &x->config);
+	hub_attributes(&x->hub, select_attributes(x->select));
 	env_timer_set(env_uv_env(x->agent.env), &x->attributes, 0);
 }
 
@@ -349,7 +353,22 @@ static void services_run(void *ctx)
 		      select_attributes(x->select));
 	kernel_lookup_start(&x->kernel, x->node);
 	roster_start(x->roster);
+	desired_sync_start(x->hub.sync);
 	trim_start(&x->trim, env_uv_env(x->agent.env));
+}
+
+static int setup_hub(struct xosd *x)
+{
+	int err;
+
+	x->agent.has_store = true;
+	x->hub = (struct desired_hub){ .desired = x->agent.desired,
+				       .select = x->select,
+				       .attributes_changed = attributes_changed,
+				       .ctx = x };
+	x->requests.hub = &x->hub;
+	err = hub_open(&x->hub, x->node, x->config.machine);
+	return err ? agent_fail_errno("desired state", err) : 0;
 }
 
 static int setup_roster(struct xosd *x)
@@ -360,7 +379,8 @@ static int setup_roster(struct xosd *x)
 					 .store = store_disk_store(x->agent.disk),
 					 .secure = x->agent.secure,
 					 .data_dir = x->config.agent.data_dir,
-					 .run_dir = x->config.agent.run_dir };
+					 .run_dir = x->config.agent.run_dir,
+					 .hub = &x->hub };
 
 	x->roster = roster_create(&c);
 	x->requests.roster = x->roster;
@@ -511,6 +531,7 @@ static void teardown(struct xosd *x)
 	claim_poll_stop(&x->claim_poll);
 	claim_file_close(&x->claim_file);
 	roster_stop(x->roster);
+	hub_close(&x->hub);
 	agent_end(&x->agent);
 	roster_destroy(x->roster);
 	kernel_reads_exit(&x->reads);
@@ -529,7 +550,7 @@ static int run(struct xosd *x)
 	if (setup_identity(x) || setup_network(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||
-	    setup_node(x) || setup_roster(x) ||
+	    setup_node(x) || setup_hub(x) || setup_roster(x) ||
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
 	x->socket_group = privs_socket_group(x->config.agent.group);

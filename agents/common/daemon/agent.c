@@ -12,6 +12,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
+#include <common/daemon/desired/source.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
@@ -93,7 +94,8 @@ int agent_identify(struct agent *a)
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
-	return place_open(a);
+	a->desired = desired_open(a);
+	return a->desired ? place_open(a) : -1;
 }
 
 /* The limit that a process begins with is for programs that use select(2). */
@@ -145,7 +147,7 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	xassert(!xos_addr_parse(c->listen, (uint16_t)c->port, &env_config.listen));
 	if (*c->advertise)
 		xassert(!xos_addr_parse(c->advertise, 0, &env_config.advertise));
-	err = env_uv_create(&env_config, &a->env);
+	err = env_uv_create(&env_config, &a->env) ?: desired_attach(a->desired);
 	if (err)
 		return agent_fail_errno("event loop", err);
 	log_pairs_apply(env_uv_env(a->env), &c->log);
@@ -327,6 +329,11 @@ static void check_expiry(void *ctx)
 
 int agent_run(struct agent *a)
 {
+	if (!a->has_store) {
+		a->follower = desired_follow(a->desired);
+		if (!a->follower)
+			return -agent_fail_errno("desired state", -ENOMEM);
+	}
 	a->expiry = (struct env_timer){ .fire = check_expiry, .ctx = a };
 	check_expiry(a);
 	a->watchdog = (struct env_timer){ .fire = feed_watchdog, .ctx = a };
@@ -338,6 +345,8 @@ int agent_run(struct agent *a)
 
 void agent_end(struct agent *a)
 {
+	desired_unfollow(a->follower);
+	desired_detach(a->desired);
 	disk_watch_stop(&a->watch);
 	store_sqlite_close(a->store);
 	store_disk_close(a->disk);
@@ -351,6 +360,7 @@ void agent_end(struct agent *a)
 	secure_stop(a->secure);
 	env_uv_destroy(a->env);
 	secure_destroy(a->secure);
+	desired_close(a->desired);
 	credentials_exit(&a->credentials);
 	secure_key_wipe(&a->key);
 	if (a->lock_fd >= 0)

@@ -95,6 +95,9 @@ struct agent_config {
  * @renewal: set by xosd before agent_network(); other agents leave it zero
  * @expiry: checks the expiry of certificates
  * @watchdog: tells the service manager that the loop runs
+ * @desired: the grid's desired state, from agent_identify() on
+ * @has_store: set by xosd, which updates @desired itself
+ * @follower: updates @desired in the other agents
  */
 struct agent {
 	struct agent_config *config;
@@ -118,6 +121,9 @@ struct agent {
 	struct secure_renewal_config renewal;
 	struct env_timer expiry;
 	struct env_timer watchdog;
+	struct desired *desired;
+	bool has_store;
+	struct desired_follower *follower;
 };
 
 /**

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/wire/generated/desired.h>
+
 #include "requests_impl.h"
 #include "write_order.h"
 
@@ -56,6 +58,10 @@ static const struct {
 	{ WIRE_CTL_RING_LEAVE, QUEUE_NONE, handle_ring_leave },
 	{ WIRE_CTL_KEY_TRACE, QUEUE_READ, handle_key_trace },
 	{ WIRE_CTL_KEY_PIN, QUEUE_NONE, handle_key_pin },
+	{ WIRE_DESIRED_READ, QUEUE_NONE, handle_desired_read },
+	{ WIRE_DESIRED_FOLLOW, QUEUE_NONE, handle_desired_follow },
+	{ WIRE_DESIRED_UPDATE, QUEUE_NONE, handle_desired_update },
+	{ WIRE_DESIRED_SELECT, QUEUE_SELECT, handle_desired_select },
 };
 
 void requests_init(struct requests *r)

@@ -72,6 +72,7 @@ struct api_counters {
  * @env: event loop
  * @node: ring node
  * @roster: members of the grid
+ * @hub: the desired state
  * @lookup: lookups over the network
  * @select: selection of machines
  * @directory: directory
@@ -109,6 +110,7 @@ struct requests {
 	struct env_uv *env;
 	struct node *node;
 	struct roster *roster;
+	struct desired_hub *hub;
 	struct lookup_service *lookup;
 	struct select *select;
 	struct directory *directory;

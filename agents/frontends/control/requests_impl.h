@@ -239,6 +239,10 @@ void handle_dir_query(struct requests *all, struct control_client *client, struc
 void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_spaces_show(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_spaces_set(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_read(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_follow(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_update(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_select(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_counters(struct requests *all, struct control_client *client, struct bytes msg);
 
 #endif

@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include <common/daemon/log_ctl.h>
+#include <frontends/desired/hub.h>
 
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg)
 {
@@ -41,6 +42,15 @@ static void say_counter(const struct counters_request *req, const char *name, ui
 }
 
 #define SAY(req, prefix, from, name) say_counter(req, prefix "_" #name, (from)->name)
+
+static void say_desired(const struct counters_request *req, const struct desired_counters *c)
+{
+	SAY(req, "desired", c, versions);
+	SAY(req, "desired", c, malformed);
+	SAY(req, "desired", c, save_failed);
+	SAY(req, "desired", c, too_large);
+	SAY(req, "desired", c, restored);
+}
 
 static void say_net(const struct counters_request *req, const struct env_uv_counters *c)
 {
@@ -260,6 +270,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	SAY(&req, "roster", &all->roster->count, walks);
 	SAY(&req, "roster", &all->roster->count, malformed);
 	SAY(&req, "roster", &all->roster->count, full);
+	say_desired(&req, desired_counters(all->hub->desired));
 	SAY(&req, "api", &all->api, requests);
 	SAY(&req, "api", &all->api, failed);
 	SAY(&req, "api", &all->api, denied);

@@ -10,6 +10,7 @@
 
 #include <common/base/be.h>
 #include <common/daemon/health.h>
+#include <frontends/desired/hub.h>
 #include <kv/txn/node_txn.h>
 
 #define QUERY_ABSENT_MAX  WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX
@@ -41,6 +42,8 @@ struct bytes roster_query(struct roster *r, struct roster_walk *walk)
 	node_view(r->config.node, &view);
 	walk->leaving = !c->client && node_has_left(r->config.node);
 	q.services = walk->services;
+	q.desired = desired_current(r->config.hub->desired)->version;
+	q.has_desired = true;
 	q.owner = view.state == RING_OWNER;
 	q.sender = (struct wire_roster_entry){ .id = *node_id(r->config.node),
 					       .addr = c->addr,
@@ -141,6 +144,7 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 				  bool others)
 {
 	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
+	struct wire_roster_agent agents[WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX];
 	uint8_t reads[HISTOGRAM_BUCKETS * 4], commits[HISTOGRAM_BUCKETS * 4];
 	struct buf b = buf_of(r->detail, sizeof(r->detail));
 	struct wire_roster_problem problems[PROBLEMS_MAX];
@@ -163,6 +167,8 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 		.problems = { .v = problems, .n = list_problems(problems) },
 		.absent = absent,
 		.services.v = services,
+		.agents = { .v = agents, .n = others ? hub_list(r->config.hub, agents) : 0 },
+		.drained = r->config.hub->drained,
 	};
 	if (others)
 		roster_agents_list(r, &d, services, problems);
@@ -183,6 +189,8 @@ struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes
 	}
 	if (roster_is_self(r, &from->id))
 		return encode_detail(r, list, q.services);
+	if (r->config.hub->sync && q.desired > desired_current(r->config.hub->desired)->version)
+		desired_sync_poke(r->config.hub->sync);
 	if (q.has_sender && xos_id_eq(&q.sender.id, &from->id))
 		learn_sender(r, &q);
 	while (wire_roster_entry_list_next(&q.absent, &pos, &e)) {

@@ -66,6 +66,7 @@ struct roster_member {
  * @secure: its certificates
  * @data_dir: its data directory
  * @run_dir: directory of the control sockets of the machine's agents
+ * @hub: the desired state
  */
 struct roster_config {
 	struct env_uv *env;
@@ -75,6 +76,7 @@ struct roster_config {
 	struct secure *secure;
 	const char *data_dir;
 	const char *run_dir;
+	struct desired_hub *hub;
 };
 
 /**

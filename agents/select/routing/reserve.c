@@ -125,6 +125,8 @@ static bool fits(struct select *s, const struct query *q, struct job job)
 {
 	uint32_t entries = 0, others = 0;
 
+	if (s->reserved.closed && !next_of(s, job, NULL))
+		return false;
 	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
 		if (!is_live(s, r))
 			continue;
@@ -152,6 +154,11 @@ bool reserve_possible(struct select *s, const struct query *q, struct bytes owne
 	if (q->job)
 		return reserve_holds(s, q, owner);
 	return select_claims_job(s, &(uint32_t){ 0 }).len;
+}
+
+void select_claims_close(struct select *s, bool closed)
+{
+	s->reserved.closed = closed;
 }
 
 struct bytes select_claims_job(struct select *s, uint32_t *pos)

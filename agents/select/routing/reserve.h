@@ -65,8 +65,9 @@ struct reservation {
 	struct reserved_part part[QUERY_TAKES_MAX];
 };
 
-/* The table, oldest entry first. reserve.c owns it. */
+/* The table, oldest entry first. reserve.c owns it. While @closed, it admits no new job. */
 struct reservations {
+	bool closed;
 	uint32_t n;
 	struct reservation v[RESERVE_ENTRIES_MAX];
 };

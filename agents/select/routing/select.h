@@ -256,6 +256,9 @@ int select_claims_load(struct select *s, struct bytes saved, uint64_t elapsed_ns
  */
 void select_claims_saved(struct select *s, int err);
 
+/* While @closed, only jobs that hold a claim on this machine can claim it. */
+void select_claims_close(struct select *s, bool closed);
+
 /* The name of the next job with a claim on this machine; empty at the end. @pos is 0 at first. */
 struct bytes select_claims_job(struct select *s, uint32_t *pos);
 

@@ -37,4 +37,8 @@ void members_free(struct grid_members *members);
 const char *member_level(const struct grid_member *m);
 enum print_color member_color(const struct grid_member *m);
 
+/* drain.c */
+int node_drain(struct args *args);
+int node_undrain(struct args *args);
+
 #endif

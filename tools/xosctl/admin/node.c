@@ -73,6 +73,10 @@ static void show_detail(const struct wire_roster_detail *d)
 	struct problem p;
 	size_t pos = 0;
 
+	if (d->drained) {
+		print_text("  drained");
+		print_bool(PRINT_JSON, "drained", NULL, true);
+	}
 	print_string(where, "version", "  version %s", text_of(d->version, text, sizeof(text)));
 	print_uint(PRINT_JSON, "uptime-ms", NULL, d->uptime_ms);
 	print_uint(PRINT_JSON, "disk-free", NULL, d->disk_free);
@@ -186,6 +190,10 @@ static const struct command commands[] = {
 	  show },
 	{ "remove", "NODE", "retire a failed node, given by machine, address or identity",
 	  remove_member },
+	{ "drain", "MACHINE [ wait SECONDS ]",
+	  "move leaders and clients off a machine, and say whether it is safe to stop",
+	  node_drain },
+	{ "undrain", "MACHINE", "return a drained machine to service", node_undrain },
 	{ 0 },
 };
 

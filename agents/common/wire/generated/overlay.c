@@ -887,12 +887,19 @@ static const struct wire_field roster_query_fields[] = {
 		.offset = offsetof(struct wire_roster_query, services),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "desired",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_query, desired),
+		.has = offsetof(struct wire_roster_query, has_desired),
+	},
 };
 
 const struct wire_set wire_roster_query_set = {
 	.name = "roster-query",
 	.fields = roster_query_fields,
-	.n = 4,
+	.n = 5,
 	.size = sizeof(struct wire_roster_query),
 };
 
@@ -973,6 +980,47 @@ const struct wire_set wire_roster_service_set = {
 	.n = 4,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_roster_service),
+};
+
+static const struct wire_field roster_agent_fields[] = {
+	[0] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 15ULL,
+		.offset = offsetof(struct wire_roster_agent, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "saved",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_agent, saved),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "busy",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 199ULL,
+		.offset = offsetof(struct wire_roster_agent, busy),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "silent",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_agent, silent),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_roster_agent_set = {
+	.name = "roster-agent",
+	.fields = roster_agent_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_roster_agent),
 };
 
 static const struct wire_field roster_detail_fields[] = {
@@ -1066,12 +1114,28 @@ static const struct wire_field roster_detail_fields[] = {
 		.offset = offsetof(struct wire_roster_detail, omitted),
 		.has = offsetof(struct wire_roster_detail, has_omitted),
 	},
+	[11] = {
+		.name = "agents",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_agent_set,
+		.offset = offsetof(struct wire_roster_detail, agents),
+		.has = WIRE_HAS_NONE,
+		.count_max = 4,
+		.list = 3,
+	},
+	[12] = {
+		.name = "drained",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_roster_detail, drained),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_roster_detail_set = {
 	.name = "roster-detail",
 	.fields = roster_detail_fields,
-	.n = 11,
+	.n = 13,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_roster_detail),
 };

@@ -698,14 +698,18 @@ extern const struct wire_set wire_roster_record_set;
  * @owner: The sender owns an arc
  * @absent: Members that are down, or were just retired (at most 4 elements)
  * @services: Asks for the services and problems of the machine's other agents
+ * @desired: The sender's version of the desired state
  * @has_sender: is @sender there?
+ * @has_desired: is @desired there?
  */
 struct wire_roster_query {
 	struct wire_roster_entry sender;
 	bool owner;
 	struct wire_roster_entry_list absent;
 	bool services;
+	uint64_t desired;
 	bool has_sender;
+	bool has_desired;
 };
 
 extern const struct wire_set wire_roster_query_set;
@@ -817,12 +821,65 @@ static inline bool wire_roster_service_list_next(const struct wire_roster_servic
 	return wire_list_next(l, pos, &elem, out);
 }
 
+#define WIRE_ROSTER_AGENT_NAME_LEN_MAX 15
+#define WIRE_ROSTER_AGENT_BUSY_LEN_MAX 199
+
+/**
+ * struct wire_roster_agent - How far an agent has followed the desired state
+ * @name: Name of the agent (at most 15 bytes, UTF-8)
+ * @saved: Version that it has applied and saved
+ * @busy: On a drained machine, why it cannot stop yet (at most 199 bytes, UTF-8)
+ * @silent: It has stopped reporting
+ */
+struct wire_roster_agent {
+	struct bytes name;
+	uint64_t saved;
+	struct bytes busy;
+	bool silent;
+};
+
+extern const struct wire_set wire_roster_agent_set;
+
+/**
+ * struct wire_roster_agent_list - list of struct wire_roster_agent
+ * @v: elements to encode; NULL in a decoded list
+ * @n: number of elements
+ * @raw: where the elements of a decoded list are
+ * @attr: attribute number of the elements in @raw
+ */
+struct wire_roster_agent_list {
+	const struct wire_roster_agent *v;
+	uint32_t n;
+	struct bytes raw;
+	uint16_t attr;
+};
+
+/**
+ * wire_roster_agent_list_next() - the next element
+ * @l: list, to encode or decoded
+ * @pos: 0 before the first; opaque
+ * @out: the element; borrows what the list borrows
+ *
+ * Return: true and an element, or false at the end.
+ */
+static inline bool wire_roster_agent_list_next(const struct wire_roster_agent_list *l, size_t *pos,
+					       struct wire_roster_agent *out)
+{
+	static const struct wire_field elem = {
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_agent_set,
+	};
+
+	return wire_list_next(l, pos, &elem, out);
+}
+
 #define WIRE_ROSTER_DETAIL_VERSION_LEN_MAX    63
 #define WIRE_ROSTER_DETAIL_READS_LEN_MAX      256
 #define WIRE_ROSTER_DETAIL_COMMITS_LEN_MAX    256
 #define WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX 4
 #define WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX   8
 #define WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX 32
+#define WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX   4
 
 /**
  * struct wire_roster_detail - The detail of a ring-describe-answer
@@ -838,6 +895,8 @@ static inline bool wire_roster_service_list_next(const struct wire_roster_servic
  *   elements)
  * @services: If the query asks for them (at most 32 elements)
  * @omitted: Services that did not fit
+ * @agents: The machine's agents, if the query asks for services (at most 4 elements)
+ * @drained: The machine is drained
  * @has_expires: is @expires there?
  * @has_reads: is @reads there?
  * @has_commits: is @commits there?
@@ -855,6 +914,8 @@ struct wire_roster_detail {
 	struct wire_roster_entry_list absent;
 	struct wire_roster_service_list services;
 	uint32_t omitted;
+	struct wire_roster_agent_list agents;
+	bool drained;
 	bool has_expires;
 	bool has_reads;
 	bool has_commits;

@@ -7,6 +7,7 @@
 
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
+#include <common/wire/generated/desired.h>
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/directory.h>
@@ -704,6 +705,20 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_redis_clients_answer_msg;
 	case WIRE_REDIS_LOAD:
 		return &wire_redis_load_msg;
+	case WIRE_DESIRED_READ:
+		return &wire_desired_read_msg;
+	case WIRE_DESIRED_FOLLOW:
+		return &wire_desired_follow_msg;
+	case WIRE_DESIRED_HEAD:
+		return &wire_desired_head_msg;
+	case WIRE_DESIRED_PART:
+		return &wire_desired_part_msg;
+	case WIRE_DESIRED_UPDATE:
+		return &wire_desired_update_msg;
+	case WIRE_DESIRED_SELECT:
+		return &wire_desired_select_msg;
+	case WIRE_DESIRED_RANKED:
+		return &wire_desired_ranked_msg;
 	default:
 		return NULL;
 	}

@@ -416,6 +416,14 @@
  *   apply an action
  * @WIRE_REDIS_CLIENTS_ANSWER: The result
  * @WIRE_REDIS_LOAD: A node with a Redis listener sends it to the members in turn
+ * @WIRE_DESIRED_READ: Compare xosd's copy with the store
+ * @WIRE_DESIRED_FOLLOW: An agent reports its status, and waits up to a second for a later
+ *   version
+ * @WIRE_DESIRED_HEAD: Describes xosd's copy
+ * @WIRE_DESIRED_PART: The next bytes of the encoded state
+ * @WIRE_DESIRED_UPDATE: Apply all changes or none; for administrators
+ * @WIRE_DESIRED_SELECT: Find machines for a service
+ * @WIRE_DESIRED_RANKED: Precedes the machines of a desired-select whose query orders them
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -754,6 +762,13 @@ enum wire_type {
 	WIRE_REDIS_CLIENTS = 0x1f01,
 	WIRE_REDIS_CLIENTS_ANSWER = 0x1f02,
 	WIRE_REDIS_LOAD = 0x1f03,
+	WIRE_DESIRED_READ = 0x2001,
+	WIRE_DESIRED_FOLLOW = 0x2002,
+	WIRE_DESIRED_HEAD = 0x2003,
+	WIRE_DESIRED_PART = 0x2004,
+	WIRE_DESIRED_UPDATE = 0x2005,
+	WIRE_DESIRED_SELECT = 0x2006,
+	WIRE_DESIRED_RANKED = 0x2007,
 };
 
 #endif

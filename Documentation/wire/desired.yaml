@@ -1,0 +1,69 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+name: desired
+protocol: xos-wire
+type-base: 0x2000
+doc: >-
+  Requests to xosd about the grid's desired state. A request carries a number; the
+  response is any count of item messages with that number, then ctl-done.
+
+attribute-sets:
+  - name: desired-change
+    doc: Sets or removes one entry.
+    attributes:
+      - { name: kind, type: string, max-len: 31, required: true, doc: Kind of the entry. }
+      - { name: name, type: string, max-len: 255, required: true, doc: Its name. }
+      - { name: value, type: binary, max-len: 98304, doc: Its new value; absent to remove it. }
+      - { name: expected, type: u64, doc: "Version that the entry must have; 0 if it must not exist." }
+
+messages:
+  - name: desired-read
+    doc: Compare xosd's copy with the store. The response is a desired-head and desired-part items.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: desired-follow
+    doc: >-
+      An agent reports its status, and waits up to a second for a later version. The response is
+      a desired-head, and desired-part items if there is such a version.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: agent, type: string, max-len: 15, required: true, doc: Name of the agent. }
+      - { name: addr, type: addr, required: true, doc: Where it listens for peers. }
+      - { name: origin, type: u64, required: true, doc: Origin of its copy. }
+      - { name: version, type: u64, required: true, doc: Version of its copy. }
+      - { name: saved, type: u64, required: true, doc: Version in its data directory. }
+      - { name: busy, type: string, max-len: 199, required: true, doc: "On a drained machine, why it cannot stop yet." }
+
+  - name: desired-head
+    doc: Describes xosd's copy.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: origin, type: u64, required: true, doc: Its origin. }
+      - { name: version, type: u64, required: true, doc: Its version. }
+      - { name: machine, type: string, max-len: 63, required: true, doc: Name of this machine. }
+      - { name: fresh, type: flag, doc: It has just been compared with the store. }
+      - { name: filtered, type: flag, doc: Secret entries are left out. }
+
+  - name: desired-part
+    doc: The next bytes of the encoded state.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: data, type: binary, max-len: 49152, required: true, doc: The bytes. }
+
+  - name: desired-update
+    doc: Apply all changes or none; for administrators. The response is a desired-head.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 64, doc: The changes. }
+
+  - name: desired-select
+    doc: Find machines for a service. The response is that of ctl-select, with the agent's address and the rack shown.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: agent, type: string, max-len: 15, required: true, doc: Name of the agent. }
+      - { name: query, type: string, max-len: 4000, required: true, doc: It must not change claims. }
+
+  - name: desired-ranked
+    doc: Precedes the machines of a desired-select whose query orders them.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Follows and updates the desired state through the control socket of xosd. */
+#include "source.h"
+
+#include <stdlib.h>
+
+#include <common/daemon/agent.h>
+#include <common/daemon/control.h>
+
+#include "messages.h"
+
+#define RETRY_NS ENV_SEC
+/* Usually enough to save a version, so that the next request reports it. */
+#define PAUSE_NS (50 * ENV_MS)
+
+struct desired_follower {
+	struct desired *desired;
+	struct env_timer timer;
+	struct desired_response response;
+	int err;
+	struct ask ask;
+};
+
+static void request_next(void *ctx)
+{
+	struct desired_follower *f = ctx;
+	const struct desired_state *s = desired_current(f->desired);
+	const struct agent *a = desired_agent(f->desired);
+	uint8_t mem[WIRE_DESIRED_FOLLOW_SIZE_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+	char why[DESIRED_BUSY_MAX];
+	const struct wire_desired_follow m = {
+		.seq = 1,
+		.agent = bytes_of(a->program, strcspn(a->program, " ")),
+		.addr = env_uv_self(a->env)->addr,
+		.origin = s->origin,
+		.version = s->version,
+		.saved = desired_saved(f->desired),
+		.busy = bytes_str(desired_busy(f->desired, why)),
+	};
+
+	if (wire_desired_follow_encode(&m, &b) ||
+	    ask_begin(&f->ask, a->config->run_dir, buf_bytes(&b)))
+		env_timer_set(env_uv_env(a->env), &f->timer, RETRY_NS);
+}
+
+static void response_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct desired_follower *f = ctx;
+
+	f->err = f->err ?: desired_response_add(&f->response, type, msg);
+}
+
+static int apply(struct desired *d, const struct desired_response *r)
+{
+	const struct desired_state *current = desired_current(d);
+	struct desired_state *s;
+	int err;
+
+	desired_set_machine(d, r->machine);
+	if (!r->len) {
+		if (r->head.fresh && r->head.origin == current->origin &&
+		    r->head.version == current->version)
+			desired_confirm(d);
+		return 0;
+	}
+	err = desired_state_decode(bytes_of(r->data, r->len), &s);
+	if (err)
+		desired_counters(d)->malformed++;
+	else
+		desired_adopt(d, s, r->head.fresh);
+	return err;
+}
+
+static void response_done(void *ctx, int err, struct bytes text)
+{
+	struct desired_follower *f = ctx;
+
+	err = err ?: f->err ?: apply(f->desired, &f->response);
+	free(f->response.data);
+	f->response = (struct desired_response){ .len = 0 };
+	f->err = 0;
+	env_timer_set(env_uv_env(f->ask.env), &f->timer, err ? RETRY_NS : PAUSE_NS);
+}
+
+struct desired_follower *desired_follow(struct desired *d)
+{
+	struct desired_follower *f = calloc(1, sizeof(*f));
+
+	if (!f)
+		return NULL;
+	f->desired = d;
+	f->timer = (struct env_timer){ .fire = request_next, .ctx = f };
+	f->ask.env = desired_agent(d)->env;
+	f->ask.item = response_item;
+	f->ask.done = response_done;
+	f->ask.ctx = f;
+	request_next(f);
+	return f;
+}
+
+void desired_unfollow(struct desired_follower *f)
+{
+	if (!f)
+		return;
+	ask_end(&f->ask);
+	env_timer_cancel(env_uv_env(f->ask.env), &f->timer);
+	free(f->response.data);
+	free(f);
+}
+
+static void update_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct desired_update *u = ctx;
+	struct wire_desired_head head;
+
+	if (type == WIRE_DESIRED_HEAD && !wire_desired_head_decode(msg, &head))
+		u->version = head.version;
+}
+
+static void update_done(void *ctx, int err, struct bytes text)
+{
+	struct desired_update *u = ctx;
+
+	u->done(u->ctx, err == -ECONNRESET || err == -ESHUTDOWN ? -ETIMEDOUT : err, text);
+}
+
+int desired_update(struct desired *d, struct desired_update *u,
+		   const struct desired_change *changes, uint32_t n)
+{
+	struct buf b = buf_of(malloc(CONTROL_MSG_MAX), CONTROL_MSG_MAX);
+	int err = b.data ? desired_update_encode(1, changes, n, &b) : -ENOMEM;
+
+	u->ask.env = desired_agent(d)->env;
+	u->ask.item = update_item;
+	u->ask.done = update_done;
+	u->ask.ctx = u;
+	if (!err)
+		err = ask_begin(&u->ask, desired_agent(d)->config->run_dir, buf_bytes(&b));
+	free(b.data);
+	return err;
+}
+
+void desired_update_cancel(struct desired_update *u)
+{
+	ask_end(&u->ask);
+}

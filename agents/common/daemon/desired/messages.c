@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "messages.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct desired_response *r = ctx;
+	struct wire_desired_part part;
+	uint8_t *data;
+
+	if (type == WIRE_DESIRED_HEAD) {
+		if (wire_desired_head_decode(msg, &r->head))
+			return -EPROTO;
+		snprintf(r->machine, sizeof(r->machine), "%.*s", (int)r->head.machine.len,
+			 r->head.machine.data);
+		r->head.machine = bytes_str(r->machine);
+		return 0;
+	}
+	if (type != WIRE_DESIRED_PART)
+		return 0;
+	if (wire_desired_part_decode(msg, &part) || !part.data.len ||
+	    r->len + part.data.len > DESIRED_STATE_MAX)
+		return -EPROTO;
+	data = realloc(r->data, r->len + part.data.len);
+	if (!data)
+		return -ENOMEM;
+	memcpy(data + r->len, part.data.data, part.data.len);
+	r->data = data;
+	r->len += part.data.len;
+	return 0;
+}
+
+int desired_update_encode(uint32_t seq, const struct desired_change *changes, uint32_t n,
+			  struct buf *out)
+{
+	struct wire_desired_change v[DESIRED_CHANGES_MAX];
+	const struct wire_desired_update m = { .seq = seq, .changes = { .v = v, .n = n } };
+
+	if (n > DESIRED_CHANGES_MAX)
+		return -EMSGSIZE;
+	for (uint32_t i = 0; i < n; i++)
+		v[i] = (struct wire_desired_change){ .kind = bytes_str(changes[i].kind),
+						     .name = bytes_str(changes[i].name),
+						     .value = changes[i].value,
+						     .has_value = !changes[i].remove,
+						     .expected = changes[i].expected,
+						     .has_expected = changes[i].conditional };
+	return wire_desired_update_encode(&m, out) ? -EMSGSIZE : 0;
+}

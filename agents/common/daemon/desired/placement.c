@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "placement.h"
+
+#include <stdlib.h>
+
+#include <common/base/siphash.h>
+#include <common/daemon/agent.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/desired.h>
+
+#include "source.h"
+
+static char *copy_text(char *to, size_t size, struct bytes text)
+{
+	snprintf(to, size, "%.*s", (int)text.len, text.len ? (const char *)text.data : "");
+	return to;
+}
+
+static bool decode_machine(struct bytes msg, struct placement_machine *out)
+{
+	struct wire_ctl_shown addr, rack;
+	struct wire_ctl_select_item m;
+	char text[XOS_ADDR_STR_MAX];
+	size_t pos = 0;
+
+	if (wire_ctl_select_item_decode(msg, &m) ||
+	    !wire_ctl_shown_list_next(&m.shown, &pos, &addr) ||
+	    !wire_ctl_shown_list_next(&m.shown, &pos, &rack))
+		return false;
+	copy_text(out->name, sizeof(out->name), m.machine);
+	copy_text(out->rack, sizeof(out->rack), rack.value);
+	return !xos_addr_parse(copy_text(text, sizeof(text), addr.value), 0, &out->addr);
+}
+
+/* Insert by rank. In a larger grid the worst ranks drop out. */
+static void insert(struct placement *p, const struct placement_machine *m)
+{
+	uint32_t at = p->n;
+
+	while (at && p->machines[at - 1].rank > m->rank)
+		at--;
+	if (at == PLACEMENT_MAX)
+		return;
+	p->n += p->n < PLACEMENT_MAX;
+	memmove(p->machines + at + 1, p->machines + at, (p->n - at - 1) * sizeof(*m));
+	p->machines[at] = *m;
+}
+
+static void response_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct placement_machine m = { .used = false };
+	struct placement *p = ctx;
+	const uint64_t key[2] = { p->seed, 0 };
+
+	p->ranked |= type == WIRE_DESIRED_RANKED;
+	if (type != WIRE_CTL_SELECT_ITEM || !decode_machine(msg, &m))
+		return;
+	for (uint32_t i = 0; i < p->used_n; i++)
+		m.used |= xos_addr_eq(&p->used[i], &m.addr);
+	if (!m.used && desired_find(desired_current(p->desired), DESIRED_DRAIN, m.name))
+		return;
+	if (!m.used)
+		m.rank = p->ranked ? 1 : siphash(key, m.name, strlen(m.name)) | 1;
+	insert(p, &m);
+}
+
+static int by_round(const void *left, const void *right)
+{
+	const struct placement_machine *a = left, *b = right;
+
+	return (a->rank > b->rank) - (a->rank < b->rank);
+}
+
+void placement_spread(struct placement_machine *v, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		uint64_t round = 0;
+
+		for (uint32_t j = 0; j < i && !v[i].used; j++)
+			round += !strcmp(v[j].rack, v[i].rack);
+		v[i].rank = round << 32 | i;
+	}
+	qsort(v, n, sizeof(*v), by_round);
+}
+
+static void response_done(void *ctx, int err, struct bytes text)
+{
+	struct placement *p = ctx;
+
+	placement_spread(p->machines, p->n);
+	p->done(p->ctx, err, text);
+}
+
+int placement_start(struct desired *d, struct placement *p, struct bytes query)
+{
+	const struct wire_desired_select m = { .seq = 1,
+					       .agent = bytes_str(p->agent),
+					       .query = query };
+	uint8_t mem[WIRE_DESIRED_SELECT_SIZE_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	if (wire_desired_select_encode(&m, &b))
+		return -EMSGSIZE;
+	p->n = 0;
+	p->ranked = false;
+	p->desired = d;
+	p->ask.env = desired_agent(d)->env;
+	p->ask.item = response_item;
+	p->ask.done = response_done;
+	p->ask.ctx = p;
+	return ask_begin(&p->ask, desired_agent(d)->config->run_dir, buf_bytes(&b));
+}
+
+void placement_cancel(struct placement *p)
+{
+	ask_end(&p->ask);
+}

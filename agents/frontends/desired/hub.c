@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "hub.h"
+
+#include <common/daemon/agent.h>
+
+/* A follower reports every second. After this time it counts as stopped. */
+#define SILENT_NS (8 * ENV_SEC)
+
+static uint64_t now_ns(const struct desired_hub *h)
+{
+	return env_now(env_uv_env(desired_agent(h->desired)->env));
+}
+
+static bool runs(const struct desired_hub *h, const struct hub_follower *f)
+{
+	return *f->name && now_ns(h) - f->seen_ns < SILENT_NS;
+}
+
+static void state_changed(void *ctx)
+{
+	struct desired_hub *h = ctx;
+
+	if (h->drained == desired_drained(h->desired))
+		return;
+	h->drained = !h->drained;
+	select_claims_close(h->select, h->drained);
+	h->attributes_changed(h->ctx);
+}
+
+static bool has_claims(void *ctx, char why[DESIRED_BUSY_MAX])
+{
+	struct desired_hub *h = ctx;
+	uint32_t n = 0, pos = 0;
+
+	while (select_claims_job(h->select, &pos).len)
+		n++;
+	snprintf(why, DESIRED_BUSY_MAX, "claims remain (%u); see \"xosctl claim list\"", n);
+	return n;
+}
+
+int hub_open(struct desired_hub *h, struct node *node, const char *machine)
+{
+	desired_set_machine(h->desired, machine);
+	h->drained = desired_drained(h->desired);
+	select_claims_close(h->select, h->drained);
+	hub_attributes(h, select_attributes(h->select));
+	h->watch = (struct desired_watch){ .changed = state_changed, .busy = has_claims, .ctx = h };
+	desired_watch(h->desired, &h->watch);
+	h->sync = desired_sync_create(h->desired, node);
+	return h->sync ? 0 : -ENOMEM;
+}
+
+void hub_close(struct desired_hub *h)
+{
+	desired_unwatch(&h->watch);
+	desired_sync_destroy(h->sync);
+	h->sync = NULL;
+}
+
+bool hub_follower_seen(struct desired_hub *h, const struct wire_desired_follow *m)
+{
+	struct hub_follower *f = h->followers, *last = f + HUB_FOLLOWERS_MAX - 1;
+	bool appeared;
+
+	while (f < last && *f->name && !bytes_eq(bytes_str(f->name), m->agent))
+		f++;
+	appeared = !runs(h, f) || !xos_addr_eq(&f->addr, &m->addr);
+	snprintf(f->name, sizeof(f->name), "%.*s", (int)m->agent.len, m->agent.data);
+	snprintf(f->busy, sizeof(f->busy), "%.*s", (int)m->busy.len, m->busy.data);
+	f->addr = m->addr;
+	f->saved = m->origin == desired_current(h->desired)->origin ? m->saved : 0;
+	f->seen_ns = now_ns(h);
+	if (appeared)
+		h->attributes_changed(h->ctx);
+	return appeared;
+}
+
+void hub_attributes(const struct desired_hub *h, struct attr_set *set)
+{
+	const struct attr drained = { .name = bytes_str("drained"), .type = ATTR_BOOL, .num = 1 };
+	char name[ATTR_NAME_MAX], addr[XOS_ADDR_STR_MAX];
+
+	if (h->drained)
+		attr_set_put(set, &drained);
+	for (int i = 0; i < HUB_FOLLOWERS_MAX; i++) {
+		const struct hub_follower *f = &h->followers[i];
+
+		if (!runs(h, f))
+			continue;
+		snprintf(name, sizeof(name), "agent.%s", f->name);
+		attr_set_put(set,
+			     &(struct attr){ .name = bytes_str(name),
+					     .type = ATTR_STRING,
+					     .text = bytes_str(xos_addr_format(&f->addr, addr)) });
+	}
+}
+
+uint32_t hub_list(struct desired_hub *h, struct wire_roster_agent *out)
+{
+	uint32_t n = 0;
+
+	out[n++] =
+		(struct wire_roster_agent){ .name = bytes_str("xosd"),
+					    .saved = desired_saved(h->desired),
+					    .busy = bytes_str(desired_busy(h->desired, h->busy)) };
+	for (int i = 0; i < HUB_FOLLOWERS_MAX && *h->followers[i].name; i++) {
+		const struct hub_follower *f = &h->followers[i];
+
+		out[n++] = (struct wire_roster_agent){ .name = bytes_str(f->name),
+						       .saved = f->saved,
+						       .busy = bytes_str(f->busy),
+						       .silent = !runs(h, f) };
+	}
+	return n;
+}

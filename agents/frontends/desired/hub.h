@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The desired state in xosd, and the status of the machine's other agents, which follow it. */
+#ifndef _XOS_DESIRED_HUB_H
+#define _XOS_DESIRED_HUB_H
+
+#include <common/wire/generated/desired.h>
+#include <common/wire/generated/overlay.h>
+#include <select/routing/select.h>
+
+#include "sync.h"
+
+#define HUB_FOLLOWERS_MAX (WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX - 1)
+
+/* The last desired-follow of an agent. @name is empty in an unused entry. */
+struct hub_follower {
+	char name[WIRE_DESIRED_FOLLOW_AGENT_LEN_MAX + 1];
+	struct xos_addr addr;
+	uint64_t saved;
+	char busy[DESIRED_BUSY_MAX];
+	uint64_t seen_ns;
+};
+
+/**
+ * struct desired_hub - the fields up to @ctx are set by the caller
+ * @desired: xosd's copy
+ * @select: takes no new claims while the machine is drained
+ * @attributes_changed: hub_attributes() has a new result
+ * @ctx: its argument
+ * @sync: connects the copy to the store
+ * @watch: follows drains
+ * @drained: as @select was last told
+ * @busy: why xosd cannot stop yet
+ * @followers: the other agents
+ */
+struct desired_hub {
+	struct desired *desired;
+	struct select *select;
+	void (*attributes_changed)(void *ctx);
+	void *ctx;
+	struct desired_sync *sync;
+	struct desired_watch watch;
+	bool drained;
+	char busy[DESIRED_BUSY_MAX];
+	struct hub_follower followers[HUB_FOLLOWERS_MAX];
+};
+
+/* Return: 0 or -ENOMEM. */
+int hub_open(struct desired_hub *h, struct node *node, const char *machine);
+/* Harmless for a zeroed @h. */
+void hub_close(struct desired_hub *h);
+
+/* Record a report. Return: whether the agent has just appeared. */
+bool hub_follower_seen(struct desired_hub *h, const struct wire_desired_follow *m);
+
+/* Add "drained", and "agent.NAME" for each running agent. */
+void hub_attributes(const struct desired_hub *h, struct attr_set *set);
+
+/* Describe xosd and its followers for a roster-detail. Return: their number. */
+uint32_t hub_list(struct desired_hub *h, struct wire_roster_agent *out);
+
+#endif

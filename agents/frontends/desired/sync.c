@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * One round reads the digest, reads the state if the digest differs from that of the copy, and
+ * then commits at most one update, on the condition that the digest is unchanged.
+ */
+#include "sync.h"
+
+#include <stdlib.h>
+
+#include <common/daemon/agent.h>
+#include <common/daemon/log.h>
+#include <kv/txn/txn.h>
+
+#define POLL_NS	   ENV_SEC
+#define READ_NS	   (3 * ENV_SEC)
+/* An update starts no new attempt after this time. */
+#define UPDATE_NS  (6 * ENV_SEC)
+#define BACKOFF_NS (50 * ENV_MS)
+
+#define STATE_KEY  bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)
+#define DIGEST_KEY bytes_of(DESIRED_DIGEST_KEY, sizeof(DESIRED_DIGEST_KEY) - 1)
+
+/**
+ * struct desired_sync - the connection between the copy and the store
+ * @desired: the copy
+ * @node: the store
+ * @env: environment
+ * @timer: starts the next round
+ * @round: number of rounds started
+ * @running: a round is in progress
+ * @poked: the next one starts at once
+ * @jobs: in the order of arrival
+ * @committing: the job whose update is in @run, or NULL
+ * @next: the version that it makes; NULL while @run writes the copy back
+ * @stored: the digest in the store; empty if there is none
+ * @digests: memory of @stored, and of the digest that @run writes
+ * @digest_read: reads the digest
+ * @state_read: reads the state
+ * @run: the commit
+ * @steps: its steps
+ */
+struct desired_sync {
+	struct desired *desired;
+	struct node *node;
+	struct env *env;
+	struct env_timer timer;
+	uint64_t round;
+	bool running;
+	bool poked;
+	struct cds_list_head jobs;
+	struct desired_job *committing;
+	struct desired_state *next;
+	struct buf stored;
+	uint8_t digests[2][DESIRED_DIGEST_LEN];
+	struct dht_op digest_read;
+	struct dht_op state_read;
+	struct txn_run run;
+	struct txn_step steps[2];
+};
+
+static void job_end(struct desired_job *job, int err)
+{
+	cds_list_del_init(&job->node);
+	job->done(job->ctx, err);
+}
+
+/* The oldest job that was submitted before this round began, or NULL. */
+static struct desired_job *due_job(struct desired_sync *s)
+{
+	struct desired_job *job;
+
+	if (cds_list_empty(&s->jobs))
+		return NULL;
+	job = cds_list_first_entry(&s->jobs, struct desired_job, node);
+	return job->round <= s->round ? job : NULL;
+}
+
+static void round_end(struct desired_sync *s)
+{
+	s->running = false;
+	env_timer_set(s->env, &s->timer, s->poked || !cds_list_empty(&s->jobs) ? 0 : POLL_NS);
+}
+
+/* No job has been attempted, so none has an unknown outcome. */
+static void round_failed(struct desired_sync *s, int err)
+{
+	struct desired_job *job;
+
+	while ((job = due_job(s)))
+		job_end(job, err == -ETIMEDOUT ? -EHOSTUNREACH : err);
+	round_end(s);
+}
+
+static void committed(struct txn_run *run)
+{
+	struct desired_sync *s = run->ctx;
+	bool conflict = run->status == -EEXIST || run->status == -ECANCELED;
+	struct desired_state *next = s->next;
+
+	s->next = NULL;
+	if (next && !run->status)
+		desired_adopt(s->desired, next, true);
+	else
+		free(next);
+	if (conflict) {
+		s->running = false;
+		env_timer_set(s->env, &s->timer, env_random_below(s->env, BACKOFF_NS));
+	} else if (s->committing) {
+		job_end(s->committing, run->status);
+		round_end(s);
+	} else if (run->status) {
+		round_failed(s, run->status);
+	} else {
+		round_end(s);
+	}
+	s->committing = NULL;
+}
+
+static void commit(struct desired_sync *s, const struct desired_state *state)
+{
+	int err;
+
+	s->steps[0] = (struct txn_step){ .kind = TXN_TEST_SET,
+					 .key = DIGEST_KEY,
+					 .absent = !s->stored.len,
+					 .expect = buf_bytes(&s->stored),
+					 .value = desired_state_digest(state, s->digests[1]) };
+	s->steps[1] =
+		(struct txn_step){ .kind = TXN_WRITE, .key = STATE_KEY, .value = state->encoded };
+	s->run = (struct txn_run){
+		.done = committed, .ctx = s, .steps = s->steps, .steps_n = 2, .strict = true
+	};
+	err = txn_own_start(node_txns(s->node), &s->run);
+	if (err) {
+		s->run.status = err;
+		committed(&s->run);
+	}
+}
+
+static int prepare(struct desired_sync *s, const struct desired_job *job)
+{
+	int err;
+
+	if (env_now(s->env) > job->deadline_ns)
+		return -ECANCELED;
+	err = desired_state_apply(desired_current(s->desired), job->changes, job->n,
+				  env_random(s->env) | 1, &s->next);
+	desired_counters(s->desired)->too_large += err == -E2BIG;
+	return err;
+}
+
+/* The copy is up to date. */
+static void run_jobs(struct desired_sync *s)
+{
+	struct desired_job *job;
+
+	desired_confirm(s->desired);
+	while ((job = due_job(s))) {
+		int err = job->n ? prepare(s, job) : 0;
+
+		if (s->next) {
+			s->committing = job;
+			commit(s, s->next);
+			return;
+		}
+		job_end(job, err);
+	}
+	round_end(s);
+}
+
+static void state_read(struct dht_op *op)
+{
+	struct desired_sync *s = op->ctx;
+	const struct desired_state *copy = desired_current(s->desired);
+	struct desired_state *state;
+	int err = op->status;
+
+	if (!err || err == -ENOENT)
+		err = desired_state_decode(err ? bytes_of(NULL, 0) : op->value, &state);
+	if (err) {
+		desired_counters(s->desired)->malformed += !op->status;
+		round_failed(s, err);
+		return;
+	}
+	/* Reads are linearisable, so this happens only after an accepted loss of data. */
+	if (state->version < copy->version) {
+		free(state);
+		desired_counters(s->desired)->restored++;
+		log_say(ENV_WARN,
+			"the store has lost the desired state; restoring this node's copy");
+		commit(s, copy);
+		return;
+	}
+	if (bytes_eq(state->encoded, copy->encoded))
+		free(state);
+	else
+		desired_adopt(s->desired, state, true);
+	run_jobs(s);
+}
+
+static void read_key(struct desired_sync *s, struct dht_op *op, struct bytes key,
+		     void (*done)(struct dht_op *op))
+{
+	int err;
+
+	*op = (struct dht_op){ .done = done,
+			       .ctx = s,
+			       .kind = DHT_GET,
+			       .key = key,
+			       .own = true,
+			       .timeout_ns = READ_NS };
+	err = dht_op_start(node_dht(s->node), op);
+	if (err)
+		round_failed(s, err);
+}
+
+static void digest_read(struct dht_op *op)
+{
+	struct desired_sync *s = op->ctx;
+	struct bytes own = desired_state_digest(desired_current(s->desired), s->digests[1]);
+	int err;
+
+	s->stored = buf_of(s->digests[0], DESIRED_DIGEST_LEN);
+	err = op->status ?: buf_append(&s->stored, op->value.data, op->value.len);
+	if (err && err != -ENOENT)
+		round_failed(s, err);
+	else if (bytes_eq(buf_bytes(&s->stored), own))
+		run_jobs(s);
+	else
+		read_key(s, &s->state_read, STATE_KEY, state_read);
+}
+
+static void round_start(void *ctx)
+{
+	struct desired_sync *s = ctx;
+
+	s->running = true;
+	s->poked = false;
+	s->round++;
+	read_key(s, &s->digest_read, DIGEST_KEY, digest_read);
+}
+
+void desired_sync_start(struct desired_sync *s)
+{
+	round_start(s);
+}
+
+void desired_sync_poke(struct desired_sync *s)
+{
+	s->poked = true;
+	if (s->round && !s->running)
+		env_timer_set(s->env, &s->timer, 0);
+}
+
+void desired_sync_submit(struct desired_sync *s, struct desired_job *job)
+{
+	job->round = s->round + 1;
+	job->deadline_ns = env_now(s->env) + UPDATE_NS;
+	cds_list_add_tail(&job->node, &s->jobs);
+	desired_sync_poke(s);
+}
+
+void desired_sync_cancel(struct desired_sync *s, struct desired_job *job)
+{
+	cds_list_del_init(&job->node);
+	if (s->committing == job)
+		s->committing = NULL;
+}
+
+struct desired_sync *desired_sync_create(struct desired *d, struct node *node)
+{
+	struct desired_sync *s = calloc(1, sizeof(*s));
+
+	if (!s)
+		return NULL;
+	s->desired = d;
+	s->node = node;
+	s->env = env_uv_env(desired_agent(d)->env);
+	s->timer = (struct env_timer){ .fire = round_start, .ctx = s };
+	CDS_INIT_LIST_HEAD(&s->jobs);
+	return s;
+}
+
+void desired_sync_destroy(struct desired_sync *s)
+{
+	if (!s)
+		return;
+	dht_op_stop(node_dht(s->node), &s->digest_read);
+	dht_op_stop(node_dht(s->node), &s->state_read);
+	txn_run_stop(node_txns(s->node), &s->run);
+	env_timer_cancel(s->env, &s->timer);
+	free(s->next);
+	free(s);
+}

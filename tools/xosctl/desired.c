@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "desired.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+#include <uv.h>
+
+#include <common/daemon/desired/messages.h>
+
+#include "admin/members.h"
+#include "agent.h"
+
+#define AWAIT_NS (5 * 1000000000ULL)
+#define POLL_US	 100000
+
+int desired_read(struct desired_state **out)
+{
+	struct desired_response r = { .len = 0 };
+	int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
+	int err = status == EXIT_OK ? desired_state_decode(bytes_of(r.data, r.len), out) : 0;
+
+	free(r.data);
+	if (err)
+		return fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd: %s",
+			    strerror(-err));
+	if (status == EXIT_OK && !r.head.fresh)
+		fputs("Warning: the store is unavailable, so this machine's copy of the desired "
+		      "state is used; it may be out of date.\n",
+		      stderr);
+	return status;
+}
+
+int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version)
+{
+	struct desired_response r = { .len = 0 };
+	struct buf b = agent_buffer();
+	struct client *c;
+	int status = agent_open(AGENT_XOSD, &c);
+
+	if (status != EXIT_OK)
+		return status;
+	if (desired_update_encode(client_next_seq(c), changes, n, &b))
+		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
+	status = agent_call(c, buf_bytes(&b), desired_response_add, &r);
+	free(r.data);
+	if (version)
+		*version = r.head.version;
+	return status;
+}
+
+/* With @warn, name what lacks @version. Return: whether it is worth waiting for this member. */
+static bool member_lags(const struct grid_member *m, uint64_t version, bool warn)
+{
+	struct wire_roster_agent a;
+	bool lags = false;
+	size_t pos = 0;
+
+	if (m->node.level || !m->has_detail || !m->detail.agents.n) {
+		if (warn)
+			fprintf(stderr, "Warning: %s %s.\n", m->machine,
+				m->node.level ?
+					"is unreachable; it applies the change when it reconnects" :
+					"runs an earlier release; it applies the change after its upgrade");
+		return false;
+	}
+	while (wire_roster_agent_list_next(&m->detail.agents, &pos, &a)) {
+		if (a.saved >= version)
+			continue;
+		lags |= !a.silent;
+		if (warn)
+			fprintf(stderr, "Warning: %.*s on %s %s.\n", (int)a.name.len, a.name.data,
+				m->machine,
+				a.silent ?
+					"does not respond; it applies the change when it reconnects" :
+					"has not confirmed the change; check \"xosctl status\" there");
+	}
+	return lags;
+}
+
+int desired_await(uint64_t version)
+{
+	uint64_t deadline = uv_hrtime() + AWAIT_NS;
+	struct grid_members members;
+	bool waiting;
+	int status;
+
+	do {
+		waiting = false;
+		status = members_get(&members);
+		for (uint32_t i = 0; i < members.n; i++)
+			waiting |= member_lags(&members.v[i], version, false);
+		waiting = waiting && status == EXIT_OK && uv_hrtime() < deadline;
+		for (uint32_t i = 0; i < members.n && !waiting; i++)
+			member_lags(&members.v[i], version, true);
+		members_free(&members);
+	} while (waiting && !usleep(POLL_US));
+	if (status != EXIT_OK)
+		fputs("Warning: the change is stored, but it is unknown which machines have applied it.\n",
+		      stderr);
+	return status;
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The grid's desired state, through xosd. Each function reports its error and returns an exit status. */
+#ifndef _XOS_XOSCTL_DESIRED_H
+#define _XOS_XOSCTL_DESIRED_H
+
+#include <common/daemon/desired/state.h>
+
+/* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
+int desired_read(struct desired_state **out);
+
+/* Apply all @changes or none; for administrators. @version may be NULL. */
+int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version);
+
+/*
+ * Wait a few seconds until every reachable agent has applied @version. A warning on standard error
+ * names the machines and agents that have not; they are no error.
+ */
+int desired_await(uint64_t version);
+
+#endif
