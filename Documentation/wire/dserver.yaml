@@ -68,6 +68,16 @@ definitions:
         doc: Its agent is silent. The member gets no new clients and keeps those that it has.
       - name: failed
         doc: Its host is silent as well. The member is given nothing.
+  - name: ds-fitness
+    type: enum
+    doc: Whether a node should be the contact node, best first.
+    entries:
+      - name: fit
+        doc: It can be.
+      - name: leaving
+        doc: Its machine is drained, or its agent is stopping.
+      - name: no-uplink
+        doc: The clients' packets cannot reach it.
 
 attribute-sets:
   - name: ds-member
@@ -84,6 +94,8 @@ attribute-sets:
       - { name: since, type: u64, doc: "Version of the group since which it can keep copies; it may have missed earlier ones." }
       - { name: boot, type: u64, doc: "As in ds-join." }
       - { name: unhealthy, type: flag, doc: "Its server is down; it gets no new clients while another member can take them." }
+      - { name: self-drained, type: flag, doc: "It drains at its own request, and only while that lasts." }
+      - { name: deadline-s, type: u32, doc: Time after which its drain closes the connections that cannot move. }
 
   - name: ds-client
     doc: An entry of the contact node's client table.
@@ -114,6 +126,8 @@ messages:
       - { name: failing, type: flag, doc: A configured health check fails. }
       - { name: abandoned, type: u32, doc: "A program of the member has died; the backups are to take over the connections of this epoch." }
       - { name: stored, type: flag, doc: "With standby: this version of the group is durable there." }
+      - { name: drain, type: flag, doc: The member requests to be drained. }
+      - { name: fitness, type: u32, enum: ds-fitness, doc: Whether it should be the contact node. }
 
   - name: ds-group
     doc: >-
@@ -129,6 +143,7 @@ messages:
         multi-attr: true
         max-count: ds-member-max
         doc: Members, the contact node among them.
+      - { name: generation, type: u64, doc: "As in ds-roles, of the pair that issued this version." }
 
   - name: ds-here
     doc: Contact node to standby. It lives.
@@ -136,6 +151,7 @@ messages:
       - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
       - { name: version, type: u64, required: true, doc: Version of the group. }
       - { name: entries, type: u64, required: true, doc: Entries of the client table sent since the standby last got all. }
+      - { name: fitness, type: u32, enum: ds-fitness, doc: A standby with a better one takes over. }
 
   - name: ds-clients
     doc: >-
@@ -394,3 +410,13 @@ messages:
         multi-attr: true
         max-count: ds-clients-max
         doc: Connections.
+
+  - name: ds-roles
+    doc: >-
+      The contact node and standby that the grid has picked. It precedes ds-group, and is the reply to
+      a node that may be acting on an earlier choice.
+    attributes:
+      - { name: vip, type: addr, required: true, doc: Address and port of the vip. }
+      - { name: generation, type: u64, required: true, doc: The highest one counts. }
+      - { name: contact, type: addr, required: true, doc: The agent that takes the role if neither has it. }
+      - { name: standby, type: addr, doc: The other one. }

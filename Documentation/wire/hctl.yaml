@@ -68,6 +68,8 @@ messages:
       - { name: moved, type: u64, required: true, doc: Connections that it has moved away since it drains. }
       - { name: failed, type: u64, required: true, doc: Moves that did not happen since it drains. }
       - { name: tunnel, type: flag, doc: Its answers go through the contact node. }
+      - { name: closed, type: u64, doc: Connections that its drain has closed at the deadline. }
+      - { name: broken, type: flag, doc: This node reports a problem of the vip. }
 
   - name: hctl-member-show
     doc: Ask for the members of all addresses. Answered by hctl-member items.
@@ -93,6 +95,7 @@ messages:
       - { name: addr, type: addr, doc: Where its agent listens; needed for a new one. }
       - { name: weight, type: u32, checks: {max: 1000}, doc: Share of new clients. }
       - { name: state, type: u32, enum: ds-member-state, doc: What it is given. }
+      - { name: deadline-s, type: u32, doc: "With state: as in ds-member." }
 
   - name: hctl-member-del
     doc: Remove a member; at the contact node.

@@ -79,7 +79,7 @@ uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struc
 	if (!keeper || !owner)
 		return ENOENT;
 	if (m->has_authority && m->authority != exclusive_authority(v) &&
-	    !MUTANT(dserver_any_contact_grants))
+	    m->authority != v->group.generation && !MUTANT(dserver_any_contact_grants))
 		return ESTALE;
 	if (!eligible(d, keeper, owner, m))
 		return ESTALE;

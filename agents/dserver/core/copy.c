@@ -624,7 +624,9 @@ static uint32_t keep(struct dserver *d, const struct env_peer *from, const struc
 	c->member = owner->number;
 	c->epoch = m->epoch;
 	c->version = m->version;
-	c->authority = exclusive_any_authority(v, owner) ? 0 : m->authority;
+	c->authority = m->authority;
+	if (m->has_authority && exclusive_any_authority(v, owner))
+		c->authority = MUTANT(dserver_any_pair_grants) ? 0 : v->group.generation;
 	c->term = *term;
 	c->number = m->number;
 	c->heard_ns = env_now(d->c.env);

@@ -39,11 +39,35 @@ static void drain_see(void *arg, const struct dserver_conn *conn, bool movable)
 		r->list[r->n++] = *conn;
 }
 
+static void drain_close(void *arg, const struct dserver_conn *conn, bool movable)
+{
+	struct vip *v = arg;
+
+	if (move_find_conn(v->d, conn) || OPS(v->d, close, conn))
+		return;
+	v->drain.info.closed++;
+	v->d->stats.closed++;
+}
+
+/* Connections are closed when a whole round that began after the deadline has moved none. */
+static void drain_deadline(struct vip *v)
+{
+	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
+	struct drain *r = &v->drain;
+	bool stuck = r->overdue && r->failed >= r->n && r->info.left;
+
+	r->overdue = self && self->deadline_s &&
+		     env_now(v->d->c.env) - r->begun_ns >= self->deadline_s * ENV_SEC;
+	if (stuck && r->overdue)
+		OPS(v->d, conns, &v->group.vip, drain_close, v);
+}
+
 static void drain_list(struct vip *v)
 {
 	struct drain *r = &v->drain;
 	uint32_t before = r->info.left;
 
+	drain_deadline(v);
 	r->next = r->n = r->failed = 0;
 	r->info.left = 0;
 	if (OPS(v->d, conns, &v->group.vip, drain_see, v)) {
@@ -117,6 +141,31 @@ void drain_ended(struct move *m, int err)
 			      r->failed && !r->under_way && r->next == r->n ? DSERVER_RETRY_NS : 0);
 }
 
+/*
+ * (contact node) Drain the members that request it, for as long as they do and another member can
+ * take their clients. Return: whether the group changed.
+ */
+bool drain_requests(struct vip *v)
+{
+	struct group *g = &v->group;
+	uint64_t version = g->version;
+	bool others = false;
+
+	for (uint32_t i = 0; i < g->n; i++)
+		others |= group_can_keep(&g->member[i]) && !g->member[i].health.drain;
+	for (uint32_t i = 0; i < g->n; i++) {
+		struct group_member m = g->member[i];
+
+		if (!m.reported || (!m.self_drained && m.state != WIRE_DS_MEMBER_STATE_ACTIVE))
+			continue;
+		m.self_drained = m.health.drain && (others || !m.weight);
+		m.state = m.self_drained ? WIRE_DS_MEMBER_STATE_DRAINING :
+					   WIRE_DS_MEMBER_STATE_ACTIVE;
+		group_member_set(g, &m, GROUP_SET_STATE);
+	}
+	return g->version != version;
+}
+
 /* Begin or end, as the group says about this node. */
 void drain_group_changed(struct vip *v)
 {
@@ -134,6 +183,7 @@ void drain_group_changed(struct vip *v)
 	}
 	r->info = (struct dserver_drain){ .on = true };
 	r->begun_ns = env_now(v->d->c.env);
+	r->overdue = false;
 	r->next = r->n = r->failed = 0;
 	r->timer = (struct env_timer){ .fire = drain_fire, .ctx = v };
 	env_timer_set(v->d->c.env, &r->timer, 0);

@@ -214,6 +214,7 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  * @rescue: as @park, for the socket of @remake
  * @notify: make the client of a connection send a segment, which is reset unless some
  *	member has the connection
+ * @close: reset a connection that has a socket here
  */
 struct dserver_ops {
 	int (*gate_set)(void *ctx, const struct dserver_conn *conn, enum dserver_gate in, bool pass,
@@ -254,6 +255,7 @@ struct dserver_ops {
 	int (*rescue)(void *ctx, const struct xos_id *tx, const struct dserver_conn *conn,
 		      const struct xos_addr *peer, struct bytes app, uint32_t missing);
 	void (*notify)(void *ctx, const struct dserver_conn *conn);
+	int (*close)(void *ctx, const struct dserver_conn *conn);
 };
 
 /**
@@ -302,6 +304,7 @@ struct dserver_config {
  * @failovers: (contact node) times that backups took over before a member was declared failed
  * @retained: connections that this member kept after such a failover
  * @notified: segments sent to clients of failed members
+ * @closed: connections that drains closed at their deadline
  */
 struct dserver_stats {
 	uint64_t moves_out;
@@ -325,6 +328,7 @@ struct dserver_stats {
 	uint64_t failovers;
 	uint64_t retained;
 	uint64_t notified;
+	uint64_t closed;
 };
 
 /**
@@ -334,6 +338,7 @@ struct dserver_stats {
  * @moved: connections moved away since it began
  * @failed: moves that were tried and did not happen since; they are tried again
  * @rate: connections moved in a second, from the beginning until the last one
+ * @closed: connections closed at the deadline
  */
 struct dserver_drain {
 	bool on;
@@ -341,6 +346,7 @@ struct dserver_drain {
 	uint64_t moved;
 	uint64_t failed;
 	uint32_t rate;
+	uint64_t closed;
 };
 
 /**
@@ -394,6 +400,54 @@ int dserver_recover(struct dserver *d);
  */
 int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct xos_addr *contact,
 		    const struct xos_addr *standby);
+
+/**
+ * struct dserver_roles - the contact node and its standby
+ * @generation: rises when the grid picks another pair; 0 if files name the pair
+ * @contact: the agent that takes the role if neither has it
+ * @standby: the other one; zero if there is none
+ */
+struct dserver_roles {
+	uint64_t generation;
+	struct xos_addr contact;
+	struct xos_addr standby;
+};
+
+/**
+ * dserver_roles_set() - take part in a vip of the grid, or change its pair
+ * @d: core
+ * @vip: address and port
+ * @r: ignored unless its generation is the highest so far
+ *
+ * Return: 0; -ENOSPC; -EEXIST if the vip came from dserver_vip_add().
+ */
+int dserver_roles_set(struct dserver *d, const struct xos_addr *vip, const struct dserver_roles *r);
+
+/**
+ * struct dserver_view - what a node knows about the pair
+ * @roles: the latest pair
+ * @ours: this node is one of it
+ * @waiting: it does not know yet whether it is the contact node
+ * @isolated: it is one of the pair and receives nothing from any node or router
+ * @silent_ns: time since the last message of the contact node; there, of the standby
+ */
+struct dserver_view {
+	struct dserver_roles roles;
+	bool ours;
+	bool waiting;
+	bool isolated;
+	uint64_t silent_ns;
+};
+
+/* This node must take part in @vip. */
+struct dserver_view dserver_view(struct dserver *d, const struct xos_addr *vip);
+
+/* (contact node) Make @list the members: their names, addresses, weights, states and deadlines. */
+void dserver_members_set(struct dserver *d, const struct xos_addr *vip,
+			 const struct group_member *list, uint32_t n);
+
+/* (contact node) Report whether connections through the tunnel reach the member @number. */
+void dserver_path_set(struct dserver *d, const struct xos_addr *vip, uint32_t number, bool works);
 
 /**
  * dserver_vip_del() - leave a group

@@ -13,12 +13,12 @@ static const struct group_member *self_of(const struct vip *v)
 }
 
 /*
- * Identifies one incarnation of a contact node in one term. The versions of the group that it
- * issues form a single history; its successor may have missed the last of them. Never 0.
+ * Identifies one incarnation of a contact node in one term and one pair. The versions of the group
+ * that it issues form a single history; its successor may have missed the last of them. Never 0.
  */
 uint64_t exclusive_authority(const struct vip *v)
 {
-	uint64_t id = v->group.version >> TERM_SHIFT;
+	uint64_t id = (v->group.version >> TERM_SHIFT) + (v->group.generation << (64 - TERM_SHIFT));
 
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		if (v->group.member[i].contact)
@@ -30,7 +30,7 @@ uint64_t exclusive_authority(const struct vip *v)
 /* Only the standby can grant the connections of a contact node that has failed. */
 bool exclusive_any_authority(const struct vip *v, const struct group_member *owner)
 {
-	return v->front.pair && owner && owner->contact;
+	return (v->front.pair || v->group.generation) && owner && owner->contact;
 }
 
 /* --- the owner --------------------------------------------------------------------------- */
@@ -102,8 +102,9 @@ bool exclusive_ruled_out(const struct vip *v, const struct copy *c)
 		return false;
 	if (!exclusive_any_authority(v, self_of(v)) || MUTANT(dserver_standby_uninformed))
 		return true;
-	/* Every later authority starts from one of these two disks. */
-	return !v->syncing && v->front.stored_version == v->group.version;
+	/* Every later authority of this pair starts from one of these two disks. */
+	return !v->syncing && v->front.generation == v->group.generation &&
+	       (!v->front.pair || v->front.stored_version == v->group.version);
 }
 
 /* --- the backup -------------------------------------------------------------------------- */

@@ -88,10 +88,16 @@ int group_member_set(struct group *g, const struct group_member *m, unsigned int
 	}
 	if (fields & GROUP_SET_WEIGHT)
 		new.weight = m->weight;
-	if (fields & GROUP_SET_STATE)
+	if (fields & GROUP_SET_STATE) {
 		new.state = m->state;
+		new.self_drained = m->self_drained;
+		new.has_left &= new.state == old->state;
+	}
+	if (fields & GROUP_SET_DEADLINE)
+		new.deadline_s = m->deadline_s;
 	if (new.weight == old->weight &&new.state == old->state &&
-	    xos_addr_eq(&new.addr, &old->addr))
+	    old->self_drained == new.self_drained &&
+	    old->deadline_s == new.deadline_s &&xos_addr_eq(&new.addr, &old->addr))
 		return 0;
 	g->version++;
 	if (!group_gets_clients(old) && group_gets_clients(&new))
@@ -137,6 +143,8 @@ int group_encode(const struct group *g, struct buf *out)
 		.vip = g->vip,
 		.version = g->version,
 		.next_number = g->next_number,
+		.generation = g->generation,
+		.has_generation = g->generation != 0,
 		.members = { .v = v, .n = g->n },
 	};
 
@@ -159,6 +167,9 @@ int group_encode(const struct group *g, struct buf *out)
 			.boot = gm->boot,
 			.has_boot = gm->boot != 0,
 			.unhealthy = gm->unhealthy,
+			.self_drained = gm->self_drained,
+			.deadline_s = gm->deadline_s,
+			.has_deadline_s = gm->deadline_s != 0,
 		};
 	}
 	return wire_ds_group_encode(&m, out);
@@ -193,6 +204,8 @@ static bool members_decode(struct group *g, const struct wire_ds_group *m)
 			.since = wm.since,
 			.boot = wm.boot,
 			.unhealthy = wm.unhealthy,
+			.self_drained = wm.self_drained,
+			.deadline_s = wm.deadline_s,
 		};
 		memcpy(gm->name, wm.name.data, wm.name.len);
 		g->n++;
@@ -208,6 +221,7 @@ int group_apply(struct group *g, const struct wire_ds_group *m)
 	if (m->version <= g->version)
 		return 0;
 	new.version = m->version;
+	new.generation = m->generation;
 	new.next_number = m->next_number;
 	if (!members_decode(&new, m))
 		return -EBADMSG;

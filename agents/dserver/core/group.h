@@ -14,9 +14,10 @@
 #define GROUP_MEMBER_MAX WIRE_DS_MEMBER_MAX
 
 /* What group_member_set() changes. */
-#define GROUP_SET_ADDR	 0x1
-#define GROUP_SET_WEIGHT 0x2
-#define GROUP_SET_STATE	 0x4
+#define GROUP_SET_ADDR	   0x1
+#define GROUP_SET_WEIGHT   0x2
+#define GROUP_SET_STATE	   0x4
+#define GROUP_SET_DEADLINE 0x8
 
 #define GROUP_LISTENING_MAX (WIRE_DS_LISTENING_MAX / 2)
 #define GROUP_SERVED_MAX    (WIRE_DS_SERVED_MAX / 2)
@@ -25,12 +26,16 @@
  * struct group_health - what a member reports about its servers; unused ports are 0
  * @known: @listening is complete
  * @failing: a configured health check fails
+ * @drain: it requests to be drained
+ * @fitness: enum wire_ds_fitness
  * @listening: ports of the vip that have a listener
  * @served: ports of the vip on which it has accepted connections
  */
 struct group_health {
 	bool known;
 	bool failing;
+	bool drain;
+	uint32_t fitness;
 	uint16_t listening[GROUP_LISTENING_MAX];
 	uint16_t served[GROUP_SERVED_MAX];
 };
@@ -75,6 +80,9 @@ struct group_probes {
  * @boot: life of its agent, 0 when not known
  * @grace_ns: (contact node) until then others take over what it had; not part of the group
  * @unhealthy: its server is down, as the contact node judges
+ * @self_drained: @state is "draining" at its own request
+ * @deadline_s: time after which its drain closes the connections that cannot move; 0: never
+ * @unreachable: (contact node) connections through the tunnel fail; not part of the group
  * @reported: (contact node) @health has been received; not part of the group
  * @health: (contact node) its last report; not part of the group
  * @probes: (contact node) state of the fast failure detector; not part of the group
@@ -100,6 +108,9 @@ struct group_member {
 	uint64_t boot;
 	uint64_t grace_ns;
 	bool unhealthy;
+	bool self_drained;
+	uint32_t deadline_s;
+	bool unreachable;
 	bool reported;
 	struct group_health health;
 	struct group_probes probes;
@@ -111,6 +122,7 @@ struct group_member {
  * @contact: where the contact node's agent listens
  * @self_contact: this node is the contact node
  * @version: 0 until a group is known
+ * @generation: of the pair that issued this version; 0 if files name the pair
  * @next_number: number of the next new member
  * @n: members
  * @member: ordered by number
@@ -120,6 +132,7 @@ struct group {
 	struct xos_addr contact;
 	bool self_contact;
 	uint64_t version;
+	uint64_t generation;
 	uint32_t next_number;
 	uint32_t n;
 	struct group_member member[GROUP_MEMBER_MAX];

@@ -27,6 +27,9 @@ static void ports_decode(struct bytes in, uint16_t *ports)
 void health_write(const struct vip *v, struct wire_ds_join *j, uint8_t *listening, uint8_t *served)
 {
 	j->failing = v->health.failing;
+	j->drain = v->health.drain;
+	j->fitness = v->health.fitness;
+	j->has_fitness = j->fitness;
 	j->has_listening = j->has_served = v->health.known;
 	j->listening = ports_encode(v->health.listening, GROUP_LISTENING_MAX, listening);
 	j->served = ports_encode(v->health.served, GROUP_SERVED_MAX, served);
@@ -66,7 +69,7 @@ static bool is_unhealthy(const struct group *g, const struct group_member *m)
 		    !o->health.failing && worse_than(&m->health, &o->health))
 			return true;
 	}
-	return m->health.failing;
+	return m->health.failing || m->unreachable;
 }
 
 /* (contact node) Return: whether the group changed. */
@@ -95,16 +98,33 @@ bool health_judge(struct vip *v)
 		v->d->stats.unhealthy += m->unhealthy;
 		env_log(v->d->c.env, ENV_WARN, ENV_SUB_DSERVER, "member %.*s %s", (int)m->name_len,
 			m->name,
-			!m->unhealthy	  ? "is healthy again" :
-			m->health.failing ? "gets no new clients: its health check fails" :
-					    "gets no new clients: its server is not listening");
+			!m->unhealthy ? "is healthy again" :
+			m->health.failing ?
+					"gets no new clients: its health check fails" :
+			m->unreachable ?
+					"gets no new clients: connections through the tunnel fail" :
+					"gets no new clients: its server is not listening");
 	}
-	return changed;
+	return drain_requests(v) || changed;
+}
+
+void dserver_path_set(struct dserver *d, const struct xos_addr *vip, uint32_t number, bool works)
+{
+	struct vip *v = vip_find(d, vip);
+	struct group_member *m = v ? (struct group_member *)group_find_number(&v->group, number) :
+				     NULL;
+
+	if (!m || !v->group.self_contact || m->unreachable != works)
+		return;
+	m->unreachable = !works;
+	if (health_judge(v))
+		vip_changed(v);
 }
 
 static bool health_eq(const struct group_health *a, const struct group_health *b)
 {
-	return a->known == b->known && a->failing == b->failing &&
+	return a->known == b->known && a->failing == b->failing && a->drain == b->drain &&
+	       a->fitness == b->fitness &&
 	       !memcmp(a->listening, b->listening, sizeof(a->listening)) &&
 	       !memcmp(a->served, b->served, sizeof(a->served));
 }
@@ -112,7 +132,10 @@ static bool health_eq(const struct group_health *a, const struct group_health *b
 /* (contact node) Take a member's report. Return: whether the group changed. */
 bool health_read(struct vip *v, struct group_member *m, const struct wire_ds_join *j)
 {
-	struct group_health h = { .known = j->has_listening, .failing = j->failing };
+	struct group_health h = { .known = j->has_listening,
+				  .failing = j->failing,
+				  .drain = j->drain,
+				  .fitness = j->fitness };
 
 	ports_decode(j->listening, h.listening);
 	ports_decode(j->served, h.served);
@@ -135,4 +158,6 @@ void dserver_health_set(struct dserver *d, const struct xos_addr *vip,
 		vip_report(v);
 	else if (health_judge(v))
 		vip_changed(v);
+	if (v->group.self_contact && v->front.pair && v->front.synced && health->fitness)
+		front_tell(v);
 }

@@ -143,6 +143,7 @@ struct move {
  * @next: first of @list that was not tried
  * @n: connections in @list
  * @failed: of @list
+ * @overdue: @list was made after the deadline
  * @list: connections, some may have ended since
  * @credit: of each member of the group: who has most gets the next connection
  * @info: for those who look
@@ -155,6 +156,7 @@ struct drain {
 	uint32_t next;
 	uint32_t n;
 	uint32_t failed;
+	bool overdue;
 	struct dserver_conn *list;
 	int32_t credit[GROUP_MEMBER_MAX];
 	struct dserver_drain info;
@@ -166,6 +168,7 @@ struct drain {
 /**
  * struct front - the contact node and its standby
  * @peer: configured: contact node, standby
+ * @generation: see struct dserver_roles
  * @pair: there is a standby
  * @ours: this node is one of the two
  * @waiting: it was started and listens whether the other one is the contact node
@@ -188,6 +191,7 @@ struct drain {
  */
 struct front {
 	struct xos_addr peer[2];
+	uint64_t generation;
 	bool pair;
 	bool ours;
 	bool waiting;
@@ -323,7 +327,7 @@ enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
  * @epoch: of the owner when it was made
  * @version: of the group, when it was made
  * @exclusive: (own) @member, @epoch, @version and @authority are an assignment (exclusive.c)
- * @authority: that alone may grant the connection; 0: any
+ * @authority: that alone may grant the connection, or the generation of a pair that may; 0: any
  * @term: how often the connection has changed its machine
  * @number: of the program
  * @waits: (own) the program has not been told yet
@@ -523,15 +527,20 @@ int record_load(struct move *m);
 int record_recover(struct dserver *d);
 int record_group_put(struct vip *v);
 void record_group_get(struct vip *v);
+void record_group_del(struct vip *v);
 
 /* vip.c */
+int vip_create(struct dserver *d, const struct xos_addr *vip, const struct dserver_roles *r);
 int vip_changed(struct vip *v);
 void vip_apply(struct vip *v);
 void vip_report(struct vip *v);
 void vip_report_soon(struct vip *v);
 
 /* standby.c */
-void front_init(struct vip *v, const struct xos_addr *contact, const struct xos_addr *standby);
+void front_init(struct vip *v, const struct dserver_roles *r);
+void front_replace(struct vip *v, const struct dserver_roles *r);
+void front_tell(struct vip *v);
+void front_relieve(struct vip *v, const struct wire_ds_here *here);
 void front_start(struct vip *v);
 void front_stop(struct vip *v);
 void front_above(struct vip *v, uint64_t version);
@@ -548,6 +557,10 @@ void front_here(struct vip *v, uint64_t version);
 void front_entries(struct vip *v, uint64_t entries);
 void front_clients(struct vip *v, const struct xos_addr *from, const struct wire_ds_clients *m);
 bool front_steps_down(struct vip *v, uint64_t version);
+
+/* roles.c */
+void roles_send(struct vip *v, const struct xos_addr *to);
+bool roles_recv(struct dserver *d, const struct wire_header *h);
 
 /* reach.c */
 void reach_look(struct dserver *d);
@@ -574,7 +587,7 @@ bool failover_requested(struct vip *v, struct group_member *m, uint32_t epoch);
 
 /* notify.c */
 void notify_init(struct dserver *d);
-void notify_report(struct vip *v);
+void notify_report(struct vip *v, const struct xos_addr *to);
 void notify_member_down(struct vip *v, const struct group_member *m);
 bool notify_recv(struct dserver *d, const struct env_peer *from, const struct wire_header *h);
 
@@ -636,6 +649,7 @@ void claim_recv(struct dserver *d, const struct env_peer *from, const struct wir
 uint32_t claim_judge(struct dserver *d, const struct xos_addr *from, const struct wire_ds_claim *m);
 
 /* drain.c */
+bool drain_requests(struct vip *v);
 void drain_group_changed(struct vip *v);
 void drain_ended(struct move *m, int err);
 

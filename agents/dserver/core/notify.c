@@ -18,6 +18,7 @@
 /**
  * struct report - a member's list, while it is being sent
  * @v: vip
+ * @to: recipient
  * @self: number of this member
  * @total: connections so far
  * @n: those in @clients, which are not sent yet
@@ -25,6 +26,7 @@
  */
 struct report {
 	struct vip *v;
+	const struct xos_addr *to;
 	uint32_t self;
 	uint32_t total;
 	uint32_t n;
@@ -40,7 +42,7 @@ static void report_flush(struct report *r)
 				   .clients = { .v = r->clients, .n = r->n } };
 
 	if (!wire_ds_conns_encode(&m, &out))
-		env_send(d->c.env, &r->v->group.contact, ENV_STREAM, buf_bytes(&out));
+		env_send(d->c.env, r->to, ENV_STREAM, buf_bytes(&out));
 	r->n = 0;
 }
 
@@ -60,15 +62,18 @@ static void report_add(void *arg, const struct dserver_conn *conn, bool movable)
 	r->total++;
 }
 
-/* (member) Called with each heartbeat; reports with every second one at most. */
-void notify_report(struct vip *v)
+/*
+ * Called with each heartbeat; reports with every second one at most. The contact node reports to
+ * its standby.
+ */
+void notify_report(struct vip *v, const struct xos_addr *to)
 {
 	const struct group_member *self = group_find_addr(&v->group, &v->d->c.self);
 	uint64_t now = env_now(v->d->c.env);
-	struct report r = { .v = v };
+	struct report r = { .v = v, .to = to };
 
 	if (!self || (!self->weight && !v->reported) || now < v->report_ns ||
-	    xos_addr_eq(&v->group.contact, &v->d->c.self))
+	    xos_addr_eq(to, &v->d->c.self))
 		return;
 	r.self = self->number;
 	OPS(v->d, conns, &v->group.vip, report_add, &r);
@@ -119,7 +124,7 @@ bool notify_recv(struct dserver *d, const struct env_peer *from, const struct wi
 		return false;
 	v = vip_find(d, &m.vip);
 	member = member_number(d, &m.vip, &from->addr);
-	if (!member || !v->group.self_contact)
+	if (!member || !v->front.ours)
 		return true;
 	if (m.first)
 		reported_clear(v, member);

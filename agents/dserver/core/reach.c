@@ -146,6 +146,10 @@ bool reach_recv(struct dserver *d, const struct env_peer *from, const struct wir
 	struct vip *v;
 
 	if (h->type == WIRE_DS_PROBE && !wire_ds_probe_body_decode(h, &probe)) {
+		/* The sender is about to take over, and may have been replaced. */
+		v = vip_find(d, &probe.vip);
+		if (v)
+			roles_send(v, &from->addr);
 		v = vip_of_sender(d, &probe.vip, &from->addr);
 		if (v)
 			probe_recv(v, &from->addr);

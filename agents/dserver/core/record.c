@@ -253,6 +253,21 @@ static void group_stored(void *ctx, int status)
 	v->syncing = false;
 	if (v->used && v->again)
 		record_group_put(v);
+	else if (v->again && !vip_find(v->d, &v->group.vip))
+		record_group_del(v);
+}
+
+/* A vip that is created again later must not start with this group. */
+void record_group_del(struct vip *v)
+{
+	uint8_t mem[KEY_MAX];
+	struct store_op op = { .key = group_key(mem, &v->group.vip), .del = true };
+
+	v->again = v->syncing;
+	if (v->syncing)
+		return;
+	v->ticket = (struct store_ticket){ .done = group_stored, .ctx = v };
+	v->syncing = !store_submit(v->d->c.store, &op, 1, &v->ticket);
 }
 
 /* Write the group down; changes during a write are written once more afterwards. */

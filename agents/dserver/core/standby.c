@@ -9,14 +9,14 @@
 /* Versions that others may have heard of and an agent that died had not written down. */
 #define UNWRITTEN_MAX 1024
 
-void front_init(struct vip *v, const struct xos_addr *contact, const struct xos_addr *standby)
+void front_init(struct vip *v, const struct dserver_roles *r)
 {
 	struct front *f = &v->front;
 
-	f->peer[0] = f->peer[1] = *contact;
-	f->pair = standby != NULL;
-	if (standby)
-		f->peer[1] = *standby;
+	f->generation = r->generation;
+	f->pair = r->standby.port;
+	f->peer[0] = r->contact;
+	f->peer[1] = f->pair ? r->standby : r->contact;
 	f->ours = xos_addr_eq(&f->peer[0], &v->d->c.self) ||
 		  xos_addr_eq(&f->peer[1], &v->d->c.self);
 	f->waiting = f->ours;
@@ -48,27 +48,36 @@ static const struct group_member *named(const struct group *g)
 	return NULL;
 }
 
+/* The contact node as far as this node knows: the one in the group, unless it has been replaced. */
+static const struct xos_addr *due(const struct vip *v)
+{
+	const struct group_member *m = named(&v->group);
+
+	return &v->front.peer[m && xos_addr_eq(&m->addr, &v->front.peer[1])];
+}
+
 /*
  * Make the group newer than one that is known. Both of a pair may do so without
  * knowing of each other: the random bits keep their groups apart.
  */
 void front_above(struct vip *v, uint64_t version)
 {
-	if (v->front.pair)
+	if (v->front.pair || v->front.generation)
 		v->group.version = ((version >> TERM_SHIFT) + 1) << TERM_SHIFT |
 				   (env_random_below(v->d->c.env, UINT16_MAX) + 1);
 	else
 		v->group.version = version + 1;
 }
 
-/* Vips with the same two contact nodes share the address that routers send to. */
+/* In files, vips with the same two contact nodes share the address that routers send to. */
 static bool same_pair(const struct vip *a, const struct vip *b)
 {
 	const struct xos_addr *p = a->front.peer, *q = b->front.peer;
 	bool swapped = xos_addr_eq(&p[0], &q[1]);
 
-	return a == b || (b->used && a->front.pair && b->front.pair &&
-			  xos_addr_eq(&p[0], &q[swapped]) && xos_addr_eq(&p[1], &q[!swapped]));
+	return a == b || (b->used && a->front.pair && b->front.pair && !a->front.generation &&
+			  !b->front.generation && xos_addr_eq(&p[0], &q[swapped]) &&
+			  xos_addr_eq(&p[1], &q[!swapped]));
 }
 
 /* This node steers @v: it gets the address, unless another vip that shares it is not ready. */
@@ -81,6 +90,13 @@ static void front_on(struct vip *v)
 			return;
 	}
 	OPS(v->d, front, &v->group.vip, true);
+}
+
+/* (contact node) The versions of another pair are those of another authority (exclusive.c). */
+static void stamp(struct vip *v)
+{
+	v->group.version += v->group.generation != v->front.generation;
+	v->group.generation = v->front.generation;
 }
 
 /* This node is the contact node from now on; front_on() follows. */
@@ -98,14 +114,20 @@ static void become_contact(struct vip *v)
 		front_above(v, g->version);
 		d->stats.takeovers++;
 		env_log(d->c.env, ENV_WARN, ENV_SUB_DSERVER,
-			"the contact node is silent: this standby takes over");
+			"the contact node %s: this standby takes over",
+			other_lives(v) ? "gives up its role" : "is silent");
+		/* If it serves clients too, it gets no new ones. */
+		if (!other_lives(v) && former->weight && former->life == WIRE_DS_MEMBER_LIFE_ALIVE)
+			watch_set(v, (struct group_member *)former, WIRE_DS_MEMBER_LIFE_SUSPECTED);
 	} else if (!g->version) {
 		/* Members must take this for newer than what an earlier disk held. */
 		g->version = env_wall(d->c.env) / ENV_SEC;
 	}
 	self.name_len = (uint8_t)strlen(d->c.name);
 	memcpy(self.name, d->c.name, self.name_len);
-	group_member_set(g, &self, GROUP_SET_ADDR);
+	if (!group_find_addr(g, &d->c.self))
+		group_member_set(g, &self, GROUP_SET_ADDR);
+	stamp(v);
 	me = (struct group_member *)group_find_addr(g, &d->c.self);
 	/* The former one may have thought that it does not live, and nobody tells a contact node so. */
 	if (me)
@@ -143,7 +165,7 @@ static void report_fire(void *ctx)
  */
 void front_again(struct vip *v)
 {
-	if (v->front.pair && !v->isolated_ns)
+	if ((v->front.pair || v->front.generation) && !v->isolated_ns)
 		front_on(v);
 }
 
@@ -173,10 +195,7 @@ bool front_steps_down(struct vip *v, uint64_t version)
 /* The group that an earlier life left names the contact node. */
 void front_loaded(struct vip *v)
 {
-	const struct group_member *m = named(&v->group);
-
-	if (m)
-		v->group.contact = m->addr;
+	v->group.contact = *due(v);
 }
 
 /* The other one of the pair speaks as the contact node, and has this group. */
@@ -372,21 +391,40 @@ void dserver_clients_missed(struct dserver *d)
 	}
 }
 
-/* (contact node) The standby asks. */
-void front_asked(struct vip *v, const struct wire_ds_join *j)
+/* (contact node) Send the standby a heartbeat. */
+void front_tell(struct vip *v)
 {
 	struct buf out = buf_of(v->d->msg, MSG_BUF_LEN);
-	struct wire_ds_here h = { .vip = v->group.vip, .version = v->group.version };
+	struct wire_ds_here h = { .vip = v->group.vip,
+				  .version = v->group.version,
+				  .fitness = v->health.fitness,
+				  .has_fitness = v->health.fitness };
 
-	v->front.heard_ns = env_now(v->d->c.env);
-	if (j->stored)
-		v->front.stored_version = j->version;
 	clients_send(v);
-	if (j->sync || !v->front.synced)
-		send_table(v);
 	h.entries = v->front.entries;
 	if (!wire_ds_here_encode(&h, &out))
 		env_send(v->d->c.env, other(v), ENV_STREAM, buf_bytes(&out));
+}
+
+/* (standby) Take over from a contact node that is less fit, once this node has all its state. */
+void front_relieve(struct vip *v, const struct wire_ds_here *here)
+{
+	if (v->front.ours && may_take_over(v) && v->health.fitness < here->fitness &&
+	    here->version == v->group.version &&
+	    (v->front.synced || MUTANT(dserver_handover_unsynced)))
+		take_over(v);
+}
+
+/* (contact node) The standby asks. */
+void front_asked(struct vip *v, const struct wire_ds_join *j)
+{
+	v->front.heard_ns = env_now(v->d->c.env);
+	if (j->stored)
+		v->front.stored_version = j->version;
+	if (j->sync || !v->front.synced)
+		send_table(v);
+	front_tell(v);
+	notify_report(v, other(v));
 }
 
 /* (standby) Has everything come that was sent? */
@@ -467,10 +505,8 @@ void front_clients(struct vip *v, const struct xos_addr *from, const struct wire
  */
 void front_peer_waits(struct vip *v, const struct wire_ds_join *j)
 {
-	const struct group_member *m = named(&v->group);
-	const struct xos_addr *due = m ? &m->addr : &v->front.peer[0];
-
-	if (v->front.waiting && j->version <= v->group.version && xos_addr_eq(due, &v->d->c.self)) {
+	if (v->front.waiting && j->version <= v->group.version &&
+	    xos_addr_eq(due(v), &v->d->c.self)) {
 		become_contact(v);
 		front_on(v);
 	}
@@ -511,6 +547,7 @@ void front_start(struct vip *v)
 	f->timer = (struct env_timer){ .fire = front_fire, .ctx = v };
 	f->flush = (struct env_timer){ .fire = flush_fire, .ctx = v };
 	f->report = (struct env_timer){ .fire = report_fire, .ctx = v };
+	f->heard_ns = f->looked_ns = env_now(v->d->c.env);
 	if (!f->ours)
 		return;
 	if (!f->pair) {
@@ -518,8 +555,37 @@ void front_start(struct vip *v)
 		front_on(v);
 		return;
 	}
-	f->heard_ns = f->looked_ns = env_now(v->d->c.env);
 	env_timer_set(v->d->c.env, &f->timer, ENV_MS);
+}
+
+/* The grid has picked another pair. A contact node that is in it keeps its role. */
+void front_replace(struct vip *v, const struct dserver_roles *r)
+{
+	bool was_ours = v->front.ours;
+	struct front *f = &v->front;
+
+	front_init(v, r);
+	f->synced = false;
+	f->stored_version = 0;
+	if (v->group.self_contact && f->ours) {
+		f->waiting = false;
+		f->n = 0;
+		f->looked_ns = env_now(v->d->c.env);
+		env_timer_set(v->d->c.env, &f->timer, DSERVER_STANDBY_NS);
+		stamp(v);
+		vip_changed(v);
+		return;
+	}
+	if (!v->group.self_contact)
+		clients_send(v);
+	v->group.self_contact = false;
+	front_stop(v);
+	f->n = 0;
+	if (was_ours)
+		OPS(v->d, front, &v->group.vip, false);
+	if (was_ours && v->group.version)
+		vip_apply(v);
+	front_start(v);
 }
 
 void front_stop(struct vip *v)

@@ -52,8 +52,10 @@ static void tell_all(struct vip *v)
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		const struct group_member *m = &v->group.member[i];
 
-		if (!xos_addr_eq(&m->addr, &d->c.self))
-			env_send(d->c.env, &m->addr, ENV_STREAM, buf_bytes(&out));
+		if (xos_addr_eq(&m->addr, &d->c.self))
+			continue;
+		roles_send(v, &m->addr);
+		env_send(d->c.env, &m->addr, ENV_STREAM, buf_bytes(&out));
 	}
 }
 
@@ -125,7 +127,7 @@ static void vip_fire(void *ctx)
 		front_again(v);
 	} else {
 		ask(v, &v->group.contact);
-		notify_report(v);
+		notify_report(v, &v->group.contact);
 	}
 	env_timer_set(v->d->c.env, &v->timer,
 		      v->group.self_contact ? GROUP_TELL_NS : DSERVER_BEAT_NS);
@@ -152,6 +154,15 @@ int vip_changed(struct vip *v)
 int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct xos_addr *contact,
 		    const struct xos_addr *standby)
 {
+	struct dserver_roles r = { .contact = *contact };
+
+	if (standby)
+		r.standby = *standby;
+	return vip_create(d, vip, &r);
+}
+
+int vip_create(struct dserver *d, const struct xos_addr *vip, const struct dserver_roles *r)
+{
 	struct dserver_conn *list;
 	struct vip *v = NULL;
 
@@ -173,9 +184,9 @@ int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct 
 	v->timer = (struct env_timer){ .fire = vip_fire, .ctx = v };
 	v->beat = (struct env_timer){ .fire = beat_fire, .ctx = v };
 	v->group.vip = *vip;
-	v->group.contact = *contact;
+	v->group.contact = r->contact;
 	v->group.next_number = 1;
-	front_init(v, contact, standby);
+	front_init(v, r);
 	/* A member that starts again must know where its gates lead. */
 	record_group_get(v);
 	front_loaded(v);
@@ -204,6 +215,7 @@ int dserver_vip_del(struct dserver *d, const struct xos_addr *vip)
 	watch_stop(v);
 	copies_vip_gone(v);
 	v->used = false;
+	record_group_del(v);
 	return 0;
 }
 
@@ -241,6 +253,8 @@ static void recv_group(struct dserver *d, const struct env_peer *from,
 	int ret;
 
 	if (!v || !front_is_peer(v, &from->addr)) {
+		if (v)
+			roles_send(v, &from->addr);
 		d->stats.dropped++;
 		return;
 	}
@@ -280,6 +294,8 @@ static void recv_join(struct dserver *d, const struct env_peer *from, const stru
 
 	if (v && j->standby && front_is_peer(v, &from->addr))
 		front_peer_waits(v, j);
+	else if (v && j->standby)
+		roles_send(v, &from->addr);
 	if (v && v->group.self_contact)
 		m = (struct group_member *)group_find_addr(&v->group, &from->addr);
 	if (!m) {
@@ -371,10 +387,11 @@ static bool recv_vip(struct dserver *d, const struct env_peer *from, const struc
 		if (wire_ds_here_body_decode(h, &here))
 			return false;
 		v = vip_find(d, &here.vip);
-		if (v && front_is_peer(v, &from->addr))
-			front_entries(v, here.entries);
-		if (v && front_is_peer(v, &from->addr))
-			front_here(v, here.version);
+		if (!v || !front_is_peer(v, &from->addr))
+			return true;
+		front_entries(v, here.entries);
+		front_here(v, here.version);
+		front_relieve(v, &here);
 		return true;
 	case WIRE_DS_CLIENTS:
 		if (wire_ds_clients_body_decode(h, &clients))
@@ -399,7 +416,8 @@ static bool recv_vip(struct dserver *d, const struct env_peer *from, const struc
 		recv_repoint(d, from, &repoint);
 		return true;
 	default:
-		return reach_recv(d, from, h) || notify_recv(d, from, h) || copies_recv(d, from, h);
+		return roles_recv(d, h) || reach_recv(d, from, h) || notify_recv(d, from, h) ||
+		       copies_recv(d, from, h);
 	}
 }
 

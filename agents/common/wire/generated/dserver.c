@@ -33,6 +33,20 @@ const char *wire_ds_member_life_name(uint64_t value)
 	}
 }
 
+const char *wire_ds_fitness_name(uint64_t value)
+{
+	switch (value) {
+	case WIRE_DS_FITNESS_FIT:
+		return "fit";
+	case WIRE_DS_FITNESS_LEAVING:
+		return "leaving";
+	case WIRE_DS_FITNESS_NO_UPLINK:
+		return "no-uplink";
+	default:
+		return NULL;
+	}
+}
+
 static const struct wire_field ds_member_fields[] = {
 	[0] = {
 		.name = "number",
@@ -117,12 +131,25 @@ static const struct wire_field ds_member_fields[] = {
 		.offset = offsetof(struct wire_ds_member, unhealthy),
 		.has = WIRE_HAS_NONE,
 	},
+	[11] = {
+		.name = "self-drained",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_member, self_drained),
+		.has = WIRE_HAS_NONE,
+	},
+	[12] = {
+		.name = "deadline-s",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_member, deadline_s),
+		.has = offsetof(struct wire_ds_member, has_deadline_s),
+	},
 };
 
 const struct wire_set wire_ds_member_set = {
 	.name = "ds-member",
 	.fields = ds_member_fields,
-	.n = 11,
+	.n = 13,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_ds_member),
 };
@@ -271,12 +298,26 @@ static const struct wire_field ds_join_fields[] = {
 		.offset = offsetof(struct wire_ds_join, stored),
 		.has = WIRE_HAS_NONE,
 	},
+	[15] = {
+		.name = "drain",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ds_join, drain),
+		.has = WIRE_HAS_NONE,
+	},
+	[16] = {
+		.name = "fitness",
+		.kind = WIRE_K_U32,
+		.enum_name = wire_ds_fitness_name,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_join, fitness),
+		.has = offsetof(struct wire_ds_join, has_fitness),
+	},
 };
 
 const struct wire_set wire_ds_join_set = {
 	.name = "ds-join",
 	.fields = ds_join_fields,
-	.n = 15,
+	.n = 17,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_join),
 };
@@ -315,12 +356,19 @@ static const struct wire_field ds_group_fields[] = {
 		.count_max = 128,
 		.list = 0,
 	},
+	[4] = {
+		.name = "generation",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_group, generation),
+		.has = offsetof(struct wire_ds_group, has_generation),
+	},
 };
 
 const struct wire_set wire_ds_group_set = {
 	.name = "ds-group",
 	.fields = ds_group_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_group),
 };
@@ -349,12 +397,20 @@ static const struct wire_field ds_here_fields[] = {
 		.offset = offsetof(struct wire_ds_here, entries),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "fitness",
+		.kind = WIRE_K_U32,
+		.enum_name = wire_ds_fitness_name,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_ds_here, fitness),
+		.has = offsetof(struct wire_ds_here, has_fitness),
+	},
 };
 
 const struct wire_set wire_ds_here_set = {
 	.name = "ds-here",
 	.fields = ds_here_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ds_here),
 };
@@ -1504,6 +1560,45 @@ const struct wire_set wire_ds_conns_set = {
 	.size = sizeof(struct wire_ds_conns),
 };
 
+static const struct wire_field ds_roles_fields[] = {
+	[0] = {
+		.name = "vip",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ds_roles, vip),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "generation",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ds_roles, generation),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "contact",
+		.kind = WIRE_K_ADDR,
+		.flags = WIRE_F_REQUIRED,
+		.offset = offsetof(struct wire_ds_roles, contact),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "standby",
+		.kind = WIRE_K_ADDR,
+		.offset = offsetof(struct wire_ds_roles, standby),
+		.has = offsetof(struct wire_ds_roles, has_standby),
+	},
+};
+
+const struct wire_set wire_ds_roles_set = {
+	.name = "ds-roles",
+	.fields = ds_roles_fields,
+	.n = 4,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_ds_roles),
+};
+
 const struct wire_msg wire_ds_join_msg = {
 	.name = "ds-join",
 	.doc = "A member asks the contact node for the group of a vip",
@@ -1684,4 +1779,11 @@ const struct wire_msg wire_ds_conns_msg = {
 	.doc = "Member to contact node, periodically",
 	.set = &wire_ds_conns_set,
 	.type = WIRE_DS_CONNS,
+};
+
+const struct wire_msg wire_ds_roles_msg = {
+	.name = "ds-roles",
+	.doc = "The contact node and standby that the grid has picked",
+	.set = &wire_ds_roles_set,
+	.type = WIRE_DS_ROLES,
 };

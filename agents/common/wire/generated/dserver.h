@@ -84,6 +84,26 @@ enum wire_ds_member_life {
  */
 const char *wire_ds_member_life_name(uint64_t value);
 
+/**
+ * enum wire_ds_fitness - Whether a node should be the contact node, best first
+ * @WIRE_DS_FITNESS_FIT: It can be.
+ * @WIRE_DS_FITNESS_LEAVING: Its machine is drained, or its agent is stopping.
+ * @WIRE_DS_FITNESS_NO_UPLINK: The clients' packets cannot reach it.
+ */
+enum wire_ds_fitness {
+	WIRE_DS_FITNESS_FIT = 0,
+	WIRE_DS_FITNESS_LEAVING = 1,
+	WIRE_DS_FITNESS_NO_UPLINK = 2,
+};
+
+/**
+ * wire_ds_fitness_name() - name of a value
+ * @value: value
+ *
+ * Return: the name, NULL when it has none.
+ */
+const char *wire_ds_fitness_name(uint64_t value);
+
 #define WIRE_DS_MEMBER_NAME_LEN_MAX 64
 
 /**
@@ -102,10 +122,13 @@ const char *wire_ds_member_life_name(uint64_t value);
  * @boot: As in ds-join
  * @unhealthy: Its server is down; it gets no new clients while another member can take
  *   them
+ * @self_drained: It drains at its own request, and only while that lasts
+ * @deadline_s: Time after which its drain closes the connections that cannot move
  * @has_life: is @life there?
  * @has_epoch: is @epoch there?
  * @has_since: is @since there?
  * @has_boot: is @boot there?
+ * @has_deadline_s: is @deadline_s there?
  */
 struct wire_ds_member {
 	uint32_t number;
@@ -119,10 +142,13 @@ struct wire_ds_member {
 	uint64_t since;
 	uint64_t boot;
 	bool unhealthy;
+	bool self_drained;
+	uint32_t deadline_s;
 	bool has_life;
 	bool has_epoch;
 	bool has_since;
 	bool has_boot;
+	bool has_deadline_s;
 };
 
 extern const struct wire_set wire_ds_member_set;
@@ -236,6 +262,8 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @abandoned: A program of the member has died; the backups are to take over the
  *   connections of this epoch
  * @stored: With standby: this version of the group is durable there
+ * @drain: The member requests to be drained
+ * @fitness: Whether it should be the contact node (enum wire_ds_fitness)
  * @has_left: is @left there?
  * @has_copies: is @copies there?
  * @has_moved: is @moved there?
@@ -244,6 +272,7 @@ static inline bool wire_ds_client_list_next(const struct wire_ds_client_list *l,
  * @has_listening: is @listening there?
  * @has_served: is @served there?
  * @has_abandoned: is @abandoned there?
+ * @has_fitness: is @fitness there?
  */
 struct wire_ds_join {
 	struct xos_addr vip;
@@ -261,6 +290,8 @@ struct wire_ds_join {
 	bool failing;
 	uint32_t abandoned;
 	bool stored;
+	bool drain;
+	uint32_t fitness;
 	bool has_left;
 	bool has_copies;
 	bool has_moved;
@@ -269,6 +300,7 @@ struct wire_ds_join {
 	bool has_listening;
 	bool has_served;
 	bool has_abandoned;
+	bool has_fitness;
 };
 
 extern const struct wire_set wire_ds_join_set;
@@ -281,12 +313,16 @@ extern const struct wire_set wire_ds_join_set;
  * @version: Rises with each change
  * @next_number: Number that the next new member gets
  * @members: Members, the contact node among them (at most 128 elements)
+ * @generation: As in ds-roles, of the pair that issued this version
+ * @has_generation: is @generation there?
  */
 struct wire_ds_group {
 	struct xos_addr vip;
 	uint64_t version;
 	uint32_t next_number;
 	struct wire_ds_member_list members;
+	uint64_t generation;
+	bool has_generation;
 };
 
 extern const struct wire_set wire_ds_group_set;
@@ -296,11 +332,15 @@ extern const struct wire_set wire_ds_group_set;
  * @vip: Address and port of the vip
  * @version: Version of the group
  * @entries: Entries of the client table sent since the standby last got all
+ * @fitness: A standby with a better one takes over (enum wire_ds_fitness)
+ * @has_fitness: is @fitness there?
  */
 struct wire_ds_here {
 	struct xos_addr vip;
 	uint64_t version;
 	uint64_t entries;
+	uint32_t fitness;
+	bool has_fitness;
 };
 
 extern const struct wire_set wire_ds_here_set;
@@ -834,8 +874,26 @@ struct wire_ds_conns {
 
 extern const struct wire_set wire_ds_conns_set;
 
+/**
+ * struct wire_ds_roles - The contact node and standby that the grid has picked
+ * @vip: Address and port of the vip
+ * @generation: The highest one counts
+ * @contact: The agent that takes the role if neither has it
+ * @standby: The other one
+ * @has_standby: is @standby there?
+ */
+struct wire_ds_roles {
+	struct xos_addr vip;
+	uint64_t generation;
+	struct xos_addr contact;
+	struct xos_addr standby;
+	bool has_standby;
+};
+
+extern const struct wire_set wire_ds_roles_set;
+
 /* A whole ds-join message is never longer. */
-#define WIRE_DS_JOIN_SIZE_MAX 388
+#define WIRE_DS_JOIN_SIZE_MAX 404
 
 extern const struct wire_msg wire_ds_join_msg;
 
@@ -877,7 +935,7 @@ static inline int wire_ds_join_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole ds-group message is never longer. */
-#define WIRE_DS_GROUP_SIZE_MAX 24384
+#define WIRE_DS_GROUP_SIZE_MAX 26446
 
 extern const struct wire_msg wire_ds_group_msg;
 
@@ -919,7 +977,7 @@ static inline int wire_ds_group_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole ds-here message is never longer. */
-#define WIRE_DS_HERE_SIZE_MAX 68
+#define WIRE_DS_HERE_SIZE_MAX 78
 
 extern const struct wire_msg wire_ds_here_msg;
 
@@ -1918,6 +1976,48 @@ static inline int wire_ds_conns_decode(struct bytes in, struct wire_ds_conns *m)
 static inline int wire_ds_conns_body_decode(const struct wire_header *h, struct wire_ds_conns *m)
 {
 	return wire_body_decode(&wire_ds_conns_msg, h, m);
+}
+
+/* A whole ds-roles message is never longer. */
+#define WIRE_DS_ROLES_SIZE_MAX 102
+
+extern const struct wire_msg wire_ds_roles_msg;
+
+/**
+ * wire_ds_roles_encode() - append a whole message: The contact node and standby that the
+ *   grid has picked
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_ds_roles_encode(const struct wire_ds_roles *m, struct buf *out)
+{
+	return wire_encode(&wire_ds_roles_msg, m, out);
+}
+
+/**
+ * wire_ds_roles_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_roles_decode(struct bytes in, struct wire_ds_roles *m)
+{
+	return wire_decode(&wire_ds_roles_msg, in, m);
+}
+
+/**
+ * wire_ds_roles_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_ds_roles_body_decode(const struct wire_header *h, struct wire_ds_roles *m)
+{
+	return wire_body_decode(&wire_ds_roles_msg, h, m);
 }
 
 #endif

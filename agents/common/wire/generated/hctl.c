@@ -373,12 +373,25 @@ static const struct wire_field hctl_vip_fields[] = {
 		.offset = offsetof(struct wire_hctl_vip, tunnel),
 		.has = WIRE_HAS_NONE,
 	},
+	[11] = {
+		.name = "closed",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_hctl_vip, closed),
+		.has = offsetof(struct wire_hctl_vip, has_closed),
+	},
+	[12] = {
+		.name = "broken",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_hctl_vip, broken),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_hctl_vip_set = {
 	.name = "hctl-vip",
 	.fields = hctl_vip_fields,
-	.n = 11,
+	.n = 13,
 	.required = 0x3b7ULL,
 	.size = sizeof(struct wire_hctl_vip),
 };
@@ -503,12 +516,19 @@ static const struct wire_field hctl_member_set_fields[] = {
 		.offset = offsetof(struct wire_hctl_member_set, state),
 		.has = offsetof(struct wire_hctl_member_set, has_state),
 	},
+	[6] = {
+		.name = "deadline-s",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_hctl_member_set, deadline_s),
+		.has = offsetof(struct wire_hctl_member_set, has_deadline_s),
+	},
 };
 
 const struct wire_set wire_hctl_member_set_set = {
 	.name = "hctl-member-set",
 	.fields = hctl_member_set_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_hctl_member_set),
 };

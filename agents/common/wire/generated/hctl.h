@@ -156,6 +156,9 @@ extern const struct wire_set wire_hctl_vip_show_set;
  * @moved: Connections that it has moved away since it drains
  * @failed: Moves that did not happen since it drains
  * @tunnel: Its answers go through the contact node
+ * @closed: Connections that its drain has closed at the deadline
+ * @broken: This node reports a problem of the vip
+ * @has_closed: is @closed there?
  */
 struct wire_hctl_vip {
 	uint32_t seq;
@@ -169,6 +172,9 @@ struct wire_hctl_vip {
 	uint64_t moved;
 	uint64_t failed;
 	bool tunnel;
+	uint64_t closed;
+	bool broken;
+	bool has_closed;
 };
 
 extern const struct wire_set wire_hctl_vip_set;
@@ -219,9 +225,11 @@ extern const struct wire_set wire_hctl_member_set;
  * @addr: Where its agent listens; needed for a new one
  * @weight: Share of new clients (0 to 1000)
  * @state: What it is given (enum wire_ds_member_state)
+ * @deadline_s: With state: as in ds-member
  * @has_addr: is @addr there?
  * @has_weight: is @weight there?
  * @has_state: is @state there?
+ * @has_deadline_s: is @deadline_s there?
  */
 struct wire_hctl_member_set {
 	uint32_t seq;
@@ -230,9 +238,11 @@ struct wire_hctl_member_set {
 	struct xos_addr addr;
 	uint32_t weight;
 	uint32_t state;
+	uint32_t deadline_s;
 	bool has_addr;
 	bool has_weight;
 	bool has_state;
+	bool has_deadline_s;
 };
 
 extern const struct wire_set wire_hctl_member_set_set;
@@ -399,7 +409,7 @@ static inline int wire_hctl_vip_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-vip message is never longer. */
-#define WIRE_HCTL_VIP_SIZE_MAX 154
+#define WIRE_HCTL_VIP_SIZE_MAX 174
 
 extern const struct wire_msg wire_hctl_vip_msg;
 
@@ -484,7 +494,7 @@ static inline int wire_hctl_member_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-member message is never longer. */
-#define WIRE_HCTL_MEMBER_SIZE_MAX 274
+#define WIRE_HCTL_MEMBER_SIZE_MAX 290
 
 extern const struct wire_msg wire_hctl_member_msg;
 
@@ -526,7 +536,7 @@ static inline int wire_hctl_member_body_decode(const struct wire_header *h,
 }
 
 /* A whole hctl-member-set message is never longer. */
-#define WIRE_HCTL_MEMBER_SET_SIZE_MAX 164
+#define WIRE_HCTL_MEMBER_SET_SIZE_MAX 174
 
 extern const struct wire_msg wire_hctl_member_set_msg;
 

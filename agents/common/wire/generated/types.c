@@ -29,6 +29,7 @@
 #include <common/wire/generated/vnhost.h>
 #include <common/wire/generated/vnode.h>
 #include <common/wire/generated/vctl.h>
+#include <common/wire/generated/vip.h>
 
 const struct wire_msg *wire_msg_find(uint16_t type)
 {
@@ -321,6 +322,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_ds_alive_msg;
 	case WIRE_DS_CONNS:
 		return &wire_ds_conns_msg;
+	case WIRE_DS_ROLES:
+		return &wire_ds_roles_msg;
 	case WIRE_SVC_LISTEN:
 		return &wire_svc_listen_msg;
 	case WIRE_SVC_WELCOME:
@@ -719,6 +722,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_desired_select_msg;
 	case WIRE_DESIRED_RANKED:
 		return &wire_desired_ranked_msg;
+	case WIRE_VIP_SPEC:
+		return &wire_vip_spec_msg;
+	case WIRE_VIP_PLACEMENT:
+		return &wire_vip_placement_msg;
 	default:
 		return NULL;
 	}

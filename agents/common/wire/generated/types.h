@@ -188,6 +188,7 @@
  *   it to the contact node
  * @WIRE_DS_ALIVE: Answer to ds-probe
  * @WIRE_DS_CONNS: Member to contact node, periodically
+ * @WIRE_DS_ROLES: The contact node and standby that the grid has picked
  * @WIRE_SVC_LISTEN: Program to agent
  * @WIRE_SVC_WELCOME: Agent to program
  * @WIRE_SVC_RELEASE: Agent to program
@@ -424,6 +425,8 @@
  * @WIRE_DESIRED_UPDATE: Apply all changes or none; for administrators
  * @WIRE_DESIRED_SELECT: Find machines for a service
  * @WIRE_DESIRED_RANKED: Precedes the machines of a desired-select whose query orders them
+ * @WIRE_VIP_SPEC: The entry "vip ADDRESS", which says what the administrator wants
+ * @WIRE_VIP_PLACEMENT: The entry "vip-placement ADDRESS", which handoffd maintains
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -570,6 +573,7 @@ enum wire_type {
 	WIRE_DS_PROBE = 0x0a18,
 	WIRE_DS_ALIVE = 0x0a19,
 	WIRE_DS_CONNS = 0x0a1a,
+	WIRE_DS_ROLES = 0x0a1b,
 	WIRE_SVC_LISTEN = 0x0b01,
 	WIRE_SVC_WELCOME = 0x0b02,
 	WIRE_SVC_RELEASE = 0x0b03,
@@ -769,6 +773,8 @@ enum wire_type {
 	WIRE_DESIRED_UPDATE = 0x2005,
 	WIRE_DESIRED_SELECT = 0x2006,
 	WIRE_DESIRED_RANKED = 0x2007,
+	WIRE_VIP_SPEC = 0x2501,
+	WIRE_VIP_PLACEMENT = 0x2502,
 };
 
 #endif

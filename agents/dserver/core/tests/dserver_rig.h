@@ -71,6 +71,9 @@ static struct rig {
 	uint32_t resumed;
 	/* If not 0, in place of @boot for the contact node. */
 	uint64_t contact_boot;
+	/* If not 0, the grid has picked the pair. */
+	uint64_t generation;
+	uint32_t deadline_s;
 	struct xos_id rescue_tx;
 	struct {
 		bool here;
@@ -320,7 +323,14 @@ static inline void op_notify(void *ctx, const struct dserver_conn *c)
 	rig.notified++;
 }
 
+static inline int op_close(void *ctx, const struct dserver_conn *c)
+{
+	rig.conns--;
+	return 0;
+}
+
 static const struct dserver_ops ops = {
+	.close = op_close,
 	.notify = op_notify,
 	.client_set = op_client_set,
 	.restore = op_restore,
@@ -495,11 +505,14 @@ static inline void say_group(uint64_t version, uint32_t vips, uint32_t n, uint32
 			.epoch = i + 1 == dead,
 			.has_epoch = true,
 			.boot = !i && rig.contact_boot ? rig.contact_boot : rig.boot,
+			.deadline_s = rig.deadline_s,
+			.has_deadline_s = true,
 			.has_boot = true,
 		};
 	}
 	for (uint32_t i = 0; i < vips; i++)
 		SAY(0, group, .vip = vip(i), .version = version, .next_number = n + 1,
+		    .generation = rig.generation, .has_generation = true,
 		    .members = { .v = m, .n = n });
 }
 

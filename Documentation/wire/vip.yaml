@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+name: vip
+protocol: xos-wire
+type-base: 0x2500
+doc: >-
+  The values of a distributed server in the grid's desired state. They are stored, not sent.
+
+definitions:
+  - name: vip-ports-max
+    type: const
+    value: 16
+    doc: Ports of one vip.
+  - name: vip-members-max
+    type: const
+    value: 64
+    doc: Members of one vip.
+  - name: vip-name-max
+    type: const
+    value: 63
+    doc: Longest name of a machine, in bytes.
+  - name: vip-state
+    type: enum
+    doc: The state of a member, as its contact node sees it.
+    entries:
+      - name: starting
+        doc: It has not reported yet.
+      - name: serving
+        doc: It gets new clients.
+      - name: unhealthy
+        doc: Its server or the path to it fails.
+      - name: down
+        doc: Its agent does not respond.
+      - name: draining
+        doc: It gets no new clients and still has connections.
+      - name: drained
+        doc: It gets no new clients and has no connections.
+
+attribute-sets:
+  - name: vip-port
+    doc: A TCP port of a vip.
+    attributes:
+      - { name: port, type: u16, required: true, doc: Its number. }
+      - { name: server, type: addr, doc: The HTTP server to which frontd forwards the port's requests. }
+      - { name: tls, type: flag, doc: "frontd accepts HTTPS, with the certificates in the entry secret-vip ADDRESS:PORT." }
+
+  - name: vip-override
+    doc: What an administrator has set for one member.
+    attributes:
+      - { name: name, type: string, min-len: 1, max-len: vip-name-max, required: true, doc: Name of the machine. }
+      - { name: weight, type: u32, required: true, checks: {max: 1000}, doc: Its share of new clients. }
+      - { name: drain, type: flag, doc: It is drained. }
+      - { name: deadline-s, type: u32, doc: Replaces the vip's drain deadline. }
+
+  - name: vip-member
+    doc: A machine that the grid has picked.
+    attributes:
+      - { name: name, type: string, min-len: 1, max-len: vip-name-max, required: true, doc: Name of the machine. }
+      - { name: addr, type: addr, required: true, doc: Where its handoffd listens. }
+      - { name: state, type: u32, enum: vip-state, required: true, doc: Its last known state. }
+      - { name: leaving, type: flag, doc: It is removed when it has drained. }
+
+messages:
+  - name: vip-spec
+    doc: The entry "vip ADDRESS", which says what the administrator wants.
+    attributes:
+      - { name: ports, type: nest, nested-attributes: vip-port, multi-attr: true, max-count: vip-ports-max, doc: Ports that the members serve. }
+      - { name: query, type: string, max-len: 2048, required: true, doc: Selects the members; empty for all machines. }
+      - { name: machines, type: string, max-len: 4096, required: true, doc: "If not empty, the only eligible machines: names or IP addresses, separated by commas." }
+      - { name: members, type: u32, required: true, checks: {max: 64}, doc: Number of members; 0 for all eligible machines. }
+      - { name: via, type: addr, doc: The router's next hop for a routed vip. }
+      - { name: dev, type: string, max-len: 15, required: true, doc: "The interface towards the clients; if empty, the one in whose subnet the address is." }
+      - { name: check, type: string, max-len: 255, required: true, doc: "URL of a health check, or empty." }
+      - { name: deadline-s, type: u32, required: true, doc: "Time after which a drain closes the connections that cannot move; 0 for never." }
+      - { name: owner, type: string, max-len: 255, required: true, doc: "The virtual node that maintains this entry, or empty." }
+      - { name: overrides, type: nest, nested-attributes: vip-override, multi-attr: true, max-count: vip-members-max, doc: Settings of single members. }
+
+  - name: vip-placement
+    doc: The entry "vip-placement ADDRESS", which handoffd maintains.
+    attributes:
+      - { name: generation, type: u64, required: true, doc: Rises when the pair of contact node and standby changes. }
+      - { name: contact, type: addr, required: true, doc: The agent that was the contact node when this was written. }
+      - { name: standby, type: addr, doc: The other one of the pair. }
+      - { name: applied, type: u64, required: true, doc: Version of the vip-spec that the states refer to. }
+      - { name: announced, type: flag, doc: The contact node has the address on a working link. }
+      - { name: members, type: nest, nested-attributes: vip-member, multi-attr: true, max-count: vip-members-max, doc: The members. }
