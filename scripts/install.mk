@@ -54,6 +54,9 @@ install-agents: agents
 	sed -i '/^\.TH /s/ XOS / "XOS $(VERSION)" /' $(INSTALLED_MAN)
 	$(INSTALL_DATA) tools/monitoring/alerts.yml $(D)$(datadir)/xos/alerts.yml
 	$(INSTALL_DATA) agents/xosd/xos.sysusers $(D)$(sysusersdir)/xos.conf
+	$(INSTALL_DATA) agents/xosd/xos.tmpfiles $(D)$(prefix)/lib/tmpfiles.d/xos.conf
+	$(INSTALL_DATA) agents/xosd/xos-backup.timer $(D)$(unitdir)/xos-backup.timer
+	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-backup.service >$(D)$(unitdir)/xos-backup.service
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
 	$(INSTALL_DATA) agents/xosd/xos-probe.timer $(D)$(unitdir)/xos-probe.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-probe.service >$(D)$(unitdir)/xos-probe.service
@@ -71,6 +74,7 @@ uninstall:
 	rm -f $(D)$(compdir)/xosctl $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
+	rm -f $(D)$(unitdir)/xos-backup.service $(D)$(unitdir)/xos-backup.timer $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service
 	rm -f $(D)$(datadir)/xos/alerts.yml

@@ -14,6 +14,22 @@ attribute-sets:
       - { name: name, type: string, max-len: 255, required: true, doc: Its name. }
       - { name: value, type: binary, max-len: 98304, doc: Its new value; absent to remove it. }
       - { name: expected, type: u64, doc: "Version that the entry must have; 0 if it must not exist." }
+  - name: backup-schedule
+    doc: The value of the entry "schedule" of the kind "backup".
+    attributes:
+      - { name: every-s, type: u32, checks: {min: 1}, required: true, doc: Interval. }
+      - { name: keep, type: u32, required: true, doc: Complete backups that each machine retains. }
+      - { name: copies, type: u32, required: true, doc: Machines that make backups. }
+      - { name: directory, type: string, max-len: 512, required: true, doc: Has a subdirectory for each machine. }
+      - { name: where, type: string, max-len: 2048, required: true, doc: Query for the machines. }
+      - { name: since, type: u64, required: true, doc: "Last change, in seconds since 1970." }
+  - name: backup-result
+    doc: The value of a machine's entry of the kind "backup-result". Times are seconds since 1970.
+    attributes:
+      - { name: ended, type: u64, required: true, doc: End of the last attempt. }
+      - { name: error, type: binary, max-len: 300, required: true, doc: Why it failed; empty if it did not. }
+      - { name: complete, type: u64, required: true, doc: Start of the last complete backup; 0 for none. }
+      - { name: path, type: binary, max-len: 2048, required: true, doc: Its directory. }
 
 messages:
   - name: desired-read
@@ -42,7 +58,6 @@ messages:
       - { name: version, type: u64, required: true, doc: Its version. }
       - { name: machine, type: string, max-len: 63, required: true, doc: Name of this machine. }
       - { name: fresh, type: flag, doc: It has just been compared with the store. }
-      - { name: filtered, type: flag, doc: Secret entries are left out. }
 
   - name: desired-part
     doc: The next bytes of the encoded state.

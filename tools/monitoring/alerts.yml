@@ -55,6 +55,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A certificate of {{ $labels.instance }} expires within 30 days. Run "xosctl vo renew".
+      - alert: XosBackupOverdue
+        expr: min by (job) (xos_backup_age_seconds) > max by (job) (xos_backup_max_age_seconds)
+        labels: {severity: warning}
+        annotations:
+          summary: The newest backup is {{ $value | humanizeDuration }} old. Run "xosctl backup schedule show".
       - alert: XosClockDrift
         expr: increase(xos_ring_clock_drifts_total[10m]) > 0
         labels: {severity: critical}

@@ -64,3 +64,15 @@ tests:
             exp_annotations:
               summary: Machine m3 (a3) is down. Start it, or run "xosctl node remove".
       - {alertname: XosUnderReplicated, eval_time: 2m, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'xos_backup_age_seconds{job="xos", instance="a"}', values: 0+60x20}
+      - {series: 'xos_backup_max_age_seconds{job="xos", instance="a"}', values: 600+0x20}
+    alert_rule_test:
+      - {alertname: XosBackupOverdue, eval_time: 9m, exp_alerts: []}
+      - alertname: XosBackupOverdue
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {job: xos, severity: warning}
+            exp_annotations:
+              summary: The newest backup is 11m 0s old. Run "xosctl backup schedule show".

@@ -14,12 +14,20 @@
 #define AWAIT_NS (5 * 1000000000ULL)
 #define POLL_US	 100000
 
+static char local_machine[WIRE_DESIRED_HEAD_MACHINE_LEN_MAX + 1];
+
+const char *desired_local_machine(void)
+{
+	return local_machine;
+}
+
 int desired_read(struct desired_state **out)
 {
 	struct desired_response r = { .len = 0 };
 	int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
 	int err = status == EXIT_OK ? desired_state_decode(bytes_of(r.data, r.len), out) : 0;
 
+	memcpy(local_machine, r.machine, sizeof(local_machine));
 	free(r.data);
 	if (err)
 		return fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd: %s",

@@ -8,6 +8,9 @@
 /* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
 int desired_read(struct desired_state **out);
 
+/* The name of this machine, after desired_read(). */
+const char *desired_local_machine(void);
+
 /* Apply all @changes or none; for administrators. @version may be NULL. */
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version);
 

@@ -53,8 +53,7 @@ static void respond(struct request *req, bool fresh, bool with_state)
 		return;
 	}
 	REQUEST_SAY(req, desired_head, .origin = s->origin, .version = s->version,
-		    .machine = bytes_str(desired_machine(d)), .fresh = fresh,
-		    .filtered = filtered && filtered->n != s->n);
+		    .machine = bytes_str(desired_machine(d)), .fresh = fresh);
 	if (with_state)
 		send_parts(req, filtered ? filtered->encoded : s->encoded);
 	free(filtered);

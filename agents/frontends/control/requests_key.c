@@ -228,6 +228,7 @@ static void range_drained(void *ctx)
 static void range_done(struct dht_op *op)
 {
 	struct key_request *k = op->ctx;
+	bool admin = control_client_user(k->req.client)->admin;
 	struct dht_item item;
 	size_t pos = 0;
 
@@ -239,7 +240,7 @@ static void range_done(struct dht_op *op)
 		int err = request_decode(&k->req, item.key, &item.value);
 
 		k->omits |= err != 0;
-		if (!key_in_backup(item.key) || err == -ENOENT || err == -ENOSTR)
+		if (!key_in_backup(item.key, admin) || err == -ENOENT || err == -ENOSTR)
 			continue;
 		if (err) {
 			key_end(k, err);

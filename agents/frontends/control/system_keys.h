@@ -8,6 +8,7 @@
 #define _XOS_CONTROL_SYSTEM_KEYS_H
 
 #include <directory/spaces.h>
+#include <frontends/desired/sync.h>
 #include <kv/acl/acl.h>
 #include <pubsub/pubsub.h>
 
@@ -27,9 +28,11 @@ static inline bool system_key_of_topic(struct bytes key)
 	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_CURSOR;
 }
 
-/* Does a full backup contain this key? */
-static inline bool key_in_backup(struct bytes key)
+/* Does a full backup contain this key? The desired state has secrets, so it needs an @admin. */
+static inline bool key_in_backup(struct bytes key, bool admin)
 {
+	if (bytes_eq(key, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)))
+		return admin;
 	return !dht_key_reserved(key) || bytes_eq(key, bytes_of(ACL_KEY, ACL_KEY_LEN)) ||
 	       bytes_eq(key, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)) ||
 	       system_key_of_topic(key);

@@ -3,12 +3,20 @@
 
 #include <common/daemon/agent.h>
 
+#include "backups.h"
+
 /* A follower reports every second. After this time it counts as stopped. */
-#define SILENT_NS (8 * ENV_SEC)
+#define SILENT_NS  (8 * ENV_SEC)
+#define BACKUPS_NS (10 * ENV_SEC)
+
+static struct env *env_of(const struct desired_hub *h)
+{
+	return env_uv_env(desired_agent(h->desired)->env);
+}
 
 static uint64_t now_ns(const struct desired_hub *h)
 {
-	return env_now(env_uv_env(desired_agent(h->desired)->env));
+	return env_now(env_of(h));
 }
 
 static bool runs(const struct desired_hub *h, const struct hub_follower *f)
@@ -16,10 +24,19 @@ static bool runs(const struct desired_hub *h, const struct hub_follower *f)
 	return *f->name && now_ns(h) - f->seen_ns < SILENT_NS;
 }
 
+static void check_backups(void *ctx)
+{
+	struct desired_hub *h = ctx;
+
+	backups_report(desired_current(h->desired), env_wall(env_of(h)) / ENV_SEC);
+	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
+}
+
 static void state_changed(void *ctx)
 {
 	struct desired_hub *h = ctx;
 
+	check_backups(h);
 	if (h->drained == desired_drained(h->desired))
 		return;
 	h->drained = !h->drained;
@@ -46,12 +63,16 @@ int hub_open(struct desired_hub *h, struct node *node, const char *machine)
 	hub_attributes(h, select_attributes(h->select));
 	h->watch = (struct desired_watch){ .changed = state_changed, .busy = has_claims, .ctx = h };
 	desired_watch(h->desired, &h->watch);
+	h->timer = (struct env_timer){ .fire = check_backups, .ctx = h };
+	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
 	h->sync = desired_sync_create(h->desired, node);
 	return h->sync ? 0 : -ENOMEM;
 }
 
 void hub_close(struct desired_hub *h)
 {
+	if (env_timer_armed(&h->timer))
+		env_timer_cancel(env_of(h), &h->timer);
 	desired_unwatch(&h->watch);
 	desired_sync_destroy(h->sync);
 	h->sync = NULL;

@@ -28,6 +28,7 @@ struct hub_follower {
  * @ctx: its argument
  * @sync: connects the copy to the store
  * @watch: follows drains
+ * @timer: checks the age of the scheduled backups
  * @drained: as @select was last told
  * @busy: why xosd cannot stop yet
  * @followers: the other agents
@@ -39,6 +40,7 @@ struct desired_hub {
 	void *ctx;
 	struct desired_sync *sync;
 	struct desired_watch watch;
+	struct env_timer timer;
 	bool drained;
 	char busy[DESIRED_BUSY_MAX];
 	struct hub_follower followers[HUB_FOLLOWERS_MAX];

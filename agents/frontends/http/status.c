@@ -6,6 +6,8 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
+#include <frontends/desired/backups.h>
+#include <frontends/desired/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
 #include <kv/txn/node_txn.h>
 
@@ -122,6 +124,23 @@ static void put_gauges(FILE *f, const struct requests *all)
 			(double)expiry.until);
 }
 
+static void put_desired(FILE *f, const struct requests *all)
+{
+	const struct desired_state *s = desired_current(all->hub->desired);
+	struct backups_summary backups;
+
+	metrics_gauge(f, "desired_version", NULL, "Version of the desired state on this node.",
+		      (double)s->version);
+	if (!backups_summarize(s, env_wall(env_uv_env(all->env)) / ENV_SEC, &backups))
+		return;
+	metrics_gauge(f, "backup_age_seconds", "seconds",
+		      "Age of the newest complete scheduled backup; without one, of the schedule.",
+		      (double)backups.age_s);
+	metrics_gauge(f, "backup_max_age_seconds", "seconds",
+		      "Age above which the scheduled backups are overdue.",
+		      (double)backups.max_age_s);
+}
+
 static void put_clocks(FILE *f, const struct requests *all)
 {
 	char addr[XOS_ADDR_STR_MAX];
@@ -218,6 +237,7 @@ static void put_metrics(FILE *f, const void *ctx)
 	metrics_info(f, "node", "Version, grid, machine and rack.", labels);
 	put_gauges(f, all);
 	put_clocks(f, all);
+	put_desired(f, all);
 	put_roster(f, all->roster);
 	put_module(f, all);
 	metrics_histogram(f, "read_duration_seconds",

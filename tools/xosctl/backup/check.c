@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdlib.h>
 
 #include <common/base/be.h>
 
@@ -153,13 +154,29 @@ static uint64_t count_lines(struct backup_index *ix, struct bytes key)
 	return n;
 }
 
+struct desired_state *check_desired(struct backup_index *ix)
+{
+	struct desired_state *s = NULL;
+	struct backup_item item;
+
+	if (index_get(ix, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN), &item) &&
+	    desired_state_decode(item.value, &s))
+		*ix->status = fail(EXIT_REFUSED,
+				   "%s: the desired state is damaged, or is from a later release",
+				   ix->name);
+	return s;
+}
+
 static void check_system(struct backup_index *ix, struct backup_report *report)
 {
+	struct desired_state *desired = check_desired(ix);
 	struct wire_pubsub_topic head;
 	struct backup_range range;
 	char text[KEY_TEXT_MAX];
 	struct backup_item item;
 
+	report->desired = desired ? desired->n : 0;
+	free(desired);
 	report->rules = count_lines(ix, bytes_of(ACL_KEY, ACL_KEY_LEN));
 	report->namespaces = count_lines(ix, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN));
 	range_of_topics(&range, TOPIC_HEAD);
@@ -234,6 +251,11 @@ static void print_report(const struct backup_index *ix, const struct backup_repo
 		print_uint(PRINT_ANY, "topics", ", %s topics", report->topics);
 		print_uint(PRINT_ANY, "messages", " with %s messages", report->messages);
 		print_uint(PRINT_ANY, "subscriptions", ", %s subscriptions", report->subscriptions);
+		print_uint(PRINT_JSON, "desired", NULL, report->desired);
+		if (report->desired) {
+			print_break();
+			print_text("%" PRIu64 " entries of the desired state", report->desired);
+		}
 	} else {
 		print_text("does not restore permissions, namespaces, topics or subscriptions");
 	}

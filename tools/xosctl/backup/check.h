@@ -15,6 +15,7 @@
  * @topics: topics
  * @messages: in them
  * @subscriptions: named subscribers
+ * @desired: entries of the desired state
  * @incomplete: collections and topics that lack data
  * @gaps: key ranges without data
  */
@@ -25,6 +26,7 @@ struct backup_report {
 	uint64_t topics;
 	uint64_t messages;
 	uint64_t subscriptions;
+	uint64_t desired;
 	uint64_t incomplete;
 	uint64_t gaps;
 };
@@ -58,6 +60,9 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
  */
 int check_topic(struct backup_index *ix, const struct backup_item *item,
 		struct wire_pubsub_topic *head);
+
+/* The desired state in the backup, for free(). NULL if there is none, or after an error. */
+struct desired_state *check_desired(struct backup_index *ix);
 
 /* "xosctl backup verify FILE". Return: an enum xosctl_exit. */
 int backup_verify(FILE *f, const char *path);

@@ -10,14 +10,14 @@
  *	CRC-32C of the above (4)
  *
  * Version 1 lacks the first line. It has no gaps and no system keys, and a backup of a prefix
- * lacks the elements of its collections.
+ * lacks the elements of its collections. Version 2 lacks the desired state.
  */
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
 
 #include "cmd/backup.h"
 
-#define BACKUP_VERSION	2
+#define BACKUP_VERSION	3
 #define BACKUP_GAPS_MAX 65536
 
 /**

@@ -43,6 +43,7 @@ void restore_keys_check(struct restore *r);
 
 /* Permissions and namespaces. Returns when every node enforces the permissions. */
 void restore_settings(struct restore *r);
+void restore_desired(struct restore *r);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
 

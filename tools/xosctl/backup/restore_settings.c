@@ -84,7 +84,7 @@ void restore_settings_check(struct restore *r)
 		warn_without_system(r);
 		return;
 	}
-	if (empty && !r->replace)
+	if (empty && !has->desired && !r->replace)
 		return;
 	err = grid_probe_system(c, true);
 	if (empty && (err == -EOPNOTSUPP || err == -EPERM))
@@ -97,6 +97,10 @@ void restore_settings_check(struct restore *r)
 						 "xosd is older than xosctl; restart it");
 	else
 		r->status = agent_verdict(c, err);
+	if (!r->system && has->desired)
+		backup_notice(
+			"settings, users and services are not restored; that needs root and a "
+			"current xosd");
 	if (r->replace)
 		return;
 	refuse_conflict(r, RULES, "permission rules");
@@ -163,4 +167,5 @@ void restore_settings(struct restore *r)
 {
 	restore_rules(r);
 	restore_namespaces(r);
+	restore_desired(r);
 }

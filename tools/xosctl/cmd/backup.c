@@ -23,6 +23,7 @@
 #include "agent.h"
 #include "backup/check.h"
 #include "backup/grid.h"
+#include "backup/scheduled.h"
 #include "vnode_backup.h"
 #include "progress.h"
 #include "stream.h"
@@ -508,6 +509,18 @@ static int verify(struct args *args)
 	return status;
 }
 
+/* Alone, or before an option of a backup, these words name its file. */
+static bool match_command(struct args *args, const char *word)
+{
+	struct args rest = *args;
+
+	if (!args_match(&rest, word) || !rest.argc || args_match(&rest, "strict") ||
+	    args_match(&rest, "prefix"))
+		return false;
+	*args = rest;
+	return true;
+}
+
 static int backup(struct args *args)
 {
 	struct job job = { .snapshots = SNAPSHOTS_MAX };
@@ -515,6 +528,10 @@ static int backup(struct args *args)
 
 	if (args_match(args, "verify"))
 		return verify(args);
+	if (match_command(args, "schedule"))
+		return backup_schedule(args);
+	if (match_command(args, "run"))
+		return backup_run(args);
 	job.path = args_next(args);
 	if (!job.path)
 		return fail(EXIT_SYNTAX, "a file is expected");
@@ -534,6 +551,13 @@ static const struct command commands[] = {
 	  backup },
 	{ "", "verify FILE", "check that a backup is undamaged and complete; needs no grid",
 	  verify },
+	{ "",
+	  "schedule [ every TIME ] [ keep N ] [ copies N ] [ dir DIRECTORY ] [ where QUERY... ]",
+	  "let the grid back up keys and virtual nodes regularly", backup_schedule },
+	{ "", "schedule { show | off }", "show the schedule and the newest backups, or end it",
+	  backup_schedule },
+	{ "", "run { now | due }",
+	  "make a scheduled backup on this machine, at once or if it is due", backup_run },
 	{ 0 },
 };
 

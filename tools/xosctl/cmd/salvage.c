@@ -133,7 +133,7 @@ static int take_page(struct salvage *s)
 		const struct page_item *item = &s->page.item[i];
 		struct wire_dht_stored r = { 0 };
 
-		if (!key_in_backup(item->key) && !dht_key_internal(item->key))
+		if (!key_in_backup(item->key, true) && !dht_key_internal(item->key))
 			continue;
 		if (wire_set_decode(&wire_dht_stored_set, item->record, &r)) {
 			err = -EBADMSG;

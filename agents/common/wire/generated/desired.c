@@ -46,6 +46,109 @@ const struct wire_set wire_desired_change_set = {
 	.size = sizeof(struct wire_desired_change),
 };
 
+static const struct wire_field backup_schedule_fields[] = {
+	[0] = {
+		.name = "every-s",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.min = 1,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_backup_schedule, every_s),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "keep",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_backup_schedule, keep),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "copies",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_backup_schedule, copies),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "directory",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_backup_schedule, directory),
+		.has = WIRE_HAS_NONE,
+	},
+	[4] = {
+		.name = "where",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_backup_schedule, where),
+		.has = WIRE_HAS_NONE,
+	},
+	[5] = {
+		.name = "since",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_backup_schedule, since),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_backup_schedule_set = {
+	.name = "backup-schedule",
+	.fields = backup_schedule_fields,
+	.n = 6,
+	.required = 0x3fULL,
+	.size = sizeof(struct wire_backup_schedule),
+};
+
+static const struct wire_field backup_result_fields[] = {
+	[0] = {
+		.name = "ended",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_backup_result, ended),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "error",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 300ULL,
+		.offset = offsetof(struct wire_backup_result, error),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "complete",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_backup_result, complete),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "path",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_backup_result, path),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_backup_result_set = {
+	.name = "backup-result",
+	.fields = backup_result_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_backup_result),
+};
+
 static const struct wire_field desired_read_fields[] = {
 	[0] = {
 		.name = "seq",
@@ -170,18 +273,12 @@ static const struct wire_field desired_head_fields[] = {
 		.offset = offsetof(struct wire_desired_head, fresh),
 		.has = WIRE_HAS_NONE,
 	},
-	[5] = {
-		.name = "filtered",
-		.kind = WIRE_K_FLAG,
-		.offset = offsetof(struct wire_desired_head, filtered),
-		.has = WIRE_HAS_NONE,
-	},
 };
 
 const struct wire_set wire_desired_head_set = {
 	.name = "desired-head",
 	.fields = desired_head_fields,
-	.n = 6,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_desired_head),
 };

@@ -69,6 +69,48 @@ static inline bool wire_desired_change_list_next(const struct wire_desired_chang
 	return wire_list_next(l, pos, &elem, out);
 }
 
+#define WIRE_BACKUP_SCHEDULE_DIRECTORY_LEN_MAX 512
+#define WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX     2048
+
+/**
+ * struct wire_backup_schedule - The value of the entry "schedule" of the kind "backup"
+ * @every_s: Interval (1 to 4294967295)
+ * @keep: Complete backups that each machine retains
+ * @copies: Machines that make backups
+ * @directory: Has a subdirectory for each machine (at most 512 bytes, UTF-8)
+ * @where: Query for the machines (at most 2048 bytes, UTF-8)
+ * @since: Last change, in seconds since 1970
+ */
+struct wire_backup_schedule {
+	uint32_t every_s;
+	uint32_t keep;
+	uint32_t copies;
+	struct bytes directory;
+	struct bytes where;
+	uint64_t since;
+};
+
+extern const struct wire_set wire_backup_schedule_set;
+
+#define WIRE_BACKUP_RESULT_ERROR_LEN_MAX 300
+#define WIRE_BACKUP_RESULT_PATH_LEN_MAX	 2048
+
+/**
+ * struct wire_backup_result - The value of a machine's entry of the kind "backup-result"
+ * @ended: End of the last attempt
+ * @error: Why it failed; empty if it did not (at most 300 bytes)
+ * @complete: Start of the last complete backup; 0 for none
+ * @path: Its directory (at most 2048 bytes)
+ */
+struct wire_backup_result {
+	uint64_t ended;
+	struct bytes error;
+	uint64_t complete;
+	struct bytes path;
+};
+
+extern const struct wire_set wire_backup_result_set;
+
 /**
  * struct wire_desired_read - Compare xosd's copy with the store
  * @seq: Number of the request
@@ -114,7 +156,6 @@ extern const struct wire_set wire_desired_follow_set;
  * @version: Its version
  * @machine: Name of this machine (at most 63 bytes, UTF-8)
  * @fresh: It has just been compared with the store
- * @filtered: Secret entries are left out
  */
 struct wire_desired_head {
 	uint32_t seq;
@@ -122,7 +163,6 @@ struct wire_desired_head {
 	uint64_t version;
 	struct bytes machine;
 	bool fresh;
-	bool filtered;
 };
 
 extern const struct wire_set wire_desired_head_set;
@@ -269,7 +309,7 @@ static inline int wire_desired_follow_body_decode(const struct wire_header *h,
 }
 
 /* A whole desired-head message is never longer. */
-#define WIRE_DESIRED_HEAD_SIZE_MAX 135
+#define WIRE_DESIRED_HEAD_SIZE_MAX 129
 
 extern const struct wire_msg wire_desired_head_msg;
 

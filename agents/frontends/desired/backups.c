@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "backups.h"
+
+#include <inttypes.h>
+
+#include <common/daemon/health.h>
+
+/* Covers the period of the timer and the allowed difference of clocks. */
+#define SLACK_S 360
+
+bool backups_schedule(const struct desired_state *s, struct wire_backup_schedule *out)
+{
+	const struct desired_entry *e = desired_find(s, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME);
+
+	return e && !wire_set_decode(&wire_backup_schedule_set, e->value, out);
+}
+
+struct wire_backup_result backups_result(const struct desired_state *s, const char *machine)
+{
+	const struct desired_entry *e = desired_find(s, BACKUP_RESULT_KIND, machine);
+	struct wire_backup_result r;
+
+	if (e && !wire_set_decode(&wire_backup_result_set, e->value, &r))
+		return r;
+	return (struct wire_backup_result){ .ended = 0 };
+}
+
+bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out)
+{
+	struct wire_backup_schedule schedule;
+	uint64_t newest = 0;
+
+	if (!backups_schedule(s, &schedule))
+		return false;
+	*out = (struct backups_summary){ .max_age_s = schedule.every_s * 3ULL / 2 + SLACK_S };
+	desired_for_each(e, s, BACKUP_RESULT_KIND) {
+		struct wire_backup_result r = backups_result(s, e->name);
+
+		if (r.complete > newest && r.complete < now_s + SLACK_S)
+			newest = r.complete;
+		/* A machine that is no longer chosen does not try again, so its failure expires. */
+		if (r.error.len && now_s < r.ended + 3 * BACKUP_RETRY_S)
+			out->failed = e->name;
+	}
+	newest = newest ?: schedule.since;
+	out->age_s = now_s > newest ? now_s - newest : 0;
+	return true;
+}
+
+void backups_report(const struct desired_state *s, uint64_t now_s)
+{
+	struct backups_summary sum;
+
+	if (!backups_summarize(s, now_s, &sum)) {
+		health_clear(HEALTH_backup, "no backups are scheduled");
+	} else if (sum.failed) {
+		struct bytes why = backups_result(s, sum.failed).error;
+
+		health_report(HEALTH_backup, HEALTH_WARNING,
+			      "the scheduled backup on %s failed: %.*s; correct that and run "
+			      "\"xosctl backup run now\" there",
+			      sum.failed, (int)why.len, why.data);
+	} else if (sum.age_s > sum.max_age_s) {
+		health_report(HEALTH_backup, HEALTH_WARNING,
+			      "no scheduled backup has completed for %" PRIu64 " minutes; check "
+			      "\"xosctl backup schedule show\" and xos-backup.timer",
+			      sum.age_s / 60);
+	} else {
+		health_clear(HEALTH_backup, "the scheduled backups are up to date");
+	}
+}
