@@ -192,6 +192,7 @@ CFLAGS_tools_xosctl       := -Itools/xosctl
 CFLAGS_tools_xosctl_admin := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
+CFLAGS_tools_xosctl_config := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)

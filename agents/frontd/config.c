@@ -5,6 +5,7 @@
 
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/rows.h>
 
 static const char *check_server(const char *value)
 {
@@ -13,11 +14,7 @@ static const char *check_server(const char *value)
 	return xos_addr_parse(value, 0, &a) || !a.port ? "not 'ADDRESS:PORT'" : NULL;
 }
 
-#define O(section, name, type, field, def, min, max, check, doc)                                  \
-	{                                                                                         \
-		section, name, type, offsetof(struct frontd_config, field), def, min, max, check, \
-			doc                                                                       \
-	}
+#define CONFIG_STRUCT struct frontd_config
 
 const struct config_option frontd_options[] = {
 	O("front", "vip", CONFIG_STRING, vip, "::1", 1, 0, config_check_address,

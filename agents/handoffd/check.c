@@ -53,7 +53,7 @@ static void attempt_end(struct check *c, const char *why)
 
 	if (why && c->failures + 1 == fall)
 		env_log(env, ENV_WARN, ENV_SUB_DSERVER, "health check %s fails: %s", c->text, why);
-	else if (!why && c->failures == fall)
+	else if (!why && c->failures >= fall)
 		env_log(env, ENV_INFO, ENV_SUB_DSERVER, "health check %s passes again", c->text);
 	c->failures = why ? c->failures + (c->failures < fall) : 0;
 	attempt_close(c);
@@ -172,7 +172,7 @@ const char *checks_add(struct checks *c, const char *text)
 bool checks_failing(const struct checks *c)
 {
 	for (uint32_t i = 0; i < c->n; i++) {
-		if (c->v[i].failures == c->fall)
+		if (c->v[i].failures >= c->fall)
 			return true;
 	}
 	return false;

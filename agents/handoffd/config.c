@@ -11,6 +11,7 @@
 #include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/preflight.h>
+#include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
 #include <common/net/resolve.h>
 #include <handoffd/check.h>
@@ -79,11 +80,7 @@ static const char *check_url(const char *value)
 	return check_url_parse(value, &url);
 }
 
-#define O(section, name, type, field, def, min, max, check, doc)                             \
-	{                                                                                    \
-		section, name, type, offsetof(struct handoffd_config, field), def, min, max, \
-			check, doc                                                           \
-	}
+#define CONFIG_STRUCT struct handoffd_config
 
 const struct config_option handoffd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, 63, NULL,
@@ -119,28 +116,28 @@ const struct config_option handoffd_options[] = {
 	O("node", "contact-address", CONFIG_STRING, contact_address, NULL, 0, 0, check_front,
 	  "ADDRESS/LENGTH dev NAME: the router's next hop for the vips; held by the active one"
 	  " of contact node and standby"),
-	O("node", "route-optimisation", CONFIG_BOOL, optimise, "yes", 0, 0, NULL,
-	  "exchange packets directly with clients that support Mobile IPv6 (RFC 6275); takes"
-	  " effect where both the member and the contact node have it"),
-	O("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
-	  "return path of replies: direct; tunnel (through the contact node, for networks that"
-	  " filter source addresses); or auto (detect it)"),
-	O("node", "probe-ms", CONFIG_UINT, probe_ms, "75", 0, 1000, NULL,
-	  "interval at which a contact node probes its members while connections are copied; backups"
-	  " take over after four unanswered probes. 0 leaves it to the 5-second failure detector"),
-	CONF_HTTP_OPTIONS(O, "the metrics"),
-	CONF_TLS_OPTIONS(O),
+	RESTART("node", "route-optimisation", CONFIG_BOOL, optimise, "yes", 0, 0, NULL,
+		"exchange packets directly with clients that support Mobile IPv6 (RFC 6275); takes"
+		" effect where both the member and the contact node have it"),
+	RESTART("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
+		"return path of replies: direct; tunnel (through the contact node, for networks that"
+		" filter source addresses); or auto (detect it)"),
+	RESTART("node", "probe-ms", CONFIG_UINT, probe_ms, "75", 0, 1000, NULL,
+		"interval at which a contact node probes its members while connections are copied; backups"
+		" take over after four unanswered probes. 0 leaves it to the 5-second failure detector"),
+	CONF_HTTP_OPTIONS("the metrics"),
+	CONF_TLS_OPTIONS,
 	O("check", "url", CONFIG_LIST, check, NULL, 1, 0, check_url,
 	  "health check of this member: tcp://HOST:PORT must accept a connection, and"
 	  " http://HOST:PORT/PATH must return a status of 200 to 399; may be repeated"),
-	O("check", "interval-ms", CONFIG_UINT, check_interval_ms, "1000", 50, 3600000, NULL,
-	  "time between health checks, in milliseconds"),
-	O("check", "timeout-ms", CONFIG_UINT, check_timeout_ms, "2000", 50, 3600000, NULL,
-	  "time after which a health check has failed, in milliseconds"),
-	O("check", "fall", CONFIG_UINT, check_fall, "2", 1, 1000, NULL,
-	  "consecutive failed health checks after which this member gets no new clients"),
-	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
-	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
+	LIVE("check", "interval-ms", CONFIG_UINT, check_interval_ms, "1000", 50, 3600000, NULL,
+	     "time between health checks, in milliseconds"),
+	LIVE("check", "timeout-ms", CONFIG_UINT, check_timeout_ms, "2000", 50, 3600000, NULL,
+	     "time after which a health check has failed, in milliseconds"),
+	LIVE("check", "fall", CONFIG_UINT, check_fall, "2", 1, 1000, NULL,
+	     "consecutive failed health checks after which this member gets no new clients"),
+	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
+	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
 };
 
@@ -182,7 +179,7 @@ static void preflight(struct args *a, const struct handoffd_config *c)
 	conf_http_preflight(&p);
 }
 
-int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const char **path)
+int handoffd_config_args(int argc, char **argv, struct handoffd_config *c)
 {
 	static const struct args_program program = { .name = "handoffd",
 						     .path = HANDOFFD_CONFIG_PATH,
@@ -196,7 +193,7 @@ int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const
 	status = args_load(argc, argv, &program, c, &a);
 	if (status >= 0)
 		return status;
-	*path = a.path;
+	settings_origin(&c->agent, &a, sizeof(*c));
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
 	if (!*c->name && gethostname(c->name, WIRE_DS_NAME_MAX - 1))

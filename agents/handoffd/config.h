@@ -52,10 +52,9 @@ int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr 
  * @argc: of main
  * @argv: of main
  * @c: result
- * @path: result: the file that was read
  *
  * Return: -1 to go on; otherwise the exit status, after what had to be said.
  */
-int handoffd_config_args(int argc, char **argv, struct handoffd_config *c, const char **path);
+int handoffd_config_args(int argc, char **argv, struct handoffd_config *c);
 
 #endif

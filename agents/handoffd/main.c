@@ -13,6 +13,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/agent.h>
 #include <common/daemon/log.h>
+#include <common/daemon/settings/settings.h>
 
 #include "apps.h"
 #include "check.h"
@@ -37,7 +38,6 @@
  */
 struct handoffd {
 	struct handoffd_config config;
-	const char *config_path;
 	struct agent agent;
 	struct kernel kernel;
 	struct apps apps;
@@ -472,14 +472,22 @@ static void report_health(void *ctx)
 	}
 }
 
+static void configure_checks(void *ctx)
+{
+	struct handoffd *h = ctx;
+	struct checks *c = &h->checks;
+
+	c->interval_ns = h->config.check_interval_ms * ENV_MS;
+	c->timeout_ns = h->config.check_timeout_ms * ENV_MS;
+	c->fall = (uint32_t)h->config.check_fall;
+}
+
 static int setup_health(struct handoffd *h)
 {
 	struct checks *c = &h->checks;
 
 	c->env = h->agent.env;
-	c->interval_ns = h->config.check_interval_ms * ENV_MS;
-	c->timeout_ns = h->config.check_timeout_ms * ENV_MS;
-	c->fall = (uint32_t)h->config.check_fall;
+	configure_checks(h);
 	for (uint32_t i = 0; i < h->config.check.n; i++) {
 		const char *why = checks_add(c, h->config.check.v[i]);
 
@@ -491,12 +499,10 @@ static int setup_health(struct handoffd *h)
 	return 0;
 }
 
-static void read_again(void *ctx)
+static int setup_settings(struct handoffd *h)
 {
-	struct handoffd_config fresh = { .name = "" };
-	struct handoffd *h = ctx;
-
-	agent_read_again(&h->agent, handoffd_options, h->config_path, &fresh, &fresh.agent);
+	monitor_init(&h->monitor);
+	return settings_start(h->agent.settings, configure_checks, h);
 }
 
 static void teardown(struct handoffd *h)
@@ -527,7 +533,7 @@ int main(int argc, char **argv)
 	if (!h)
 		return 1;
 	a = &h->agent;
-	status = handoffd_config_args(argc, argv, &h->config, &h->config_path);
+	status = handoffd_config_args(argc, argv, &h->config);
 	if (status >= 0) {
 		free(h);
 		return status;
@@ -537,8 +543,8 @@ int main(int argc, char **argv)
 	agent_begin(a, &h->config.agent, PROGRAM);
 	if (!setup_identity(h) && !agent_network(a, 0) && !setup_kernel(h) && !agent_store(a) &&
 	    !setup_sockets(h) && !setup_echo(h) && !setup_core(h) && !setup_events(h) &&
-	    !setup_mip(h) && !setup_health(h) && !monitor_open(&h->monitor) &&
-	    !agent_signals(a, read_again, h) && !agent_sandbox()) {
+	    !setup_mip(h) && !setup_health(h) && !setup_settings(h) &&
+	    !agent_signals(a, agent_reload, a) && !agent_sandbox()) {
 		h->hctl.core = h->core;
 		log_say(ENV_INFO, PROGRAM ", grid %s, node %s, writer generation %llu",
 			h->config.agent.grid, h->config.name,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "monitor.h"
 
+#include <errno.h>
+
 #include <stdlib.h>
 
 #include <common/daemon/conf/http.h>
@@ -91,9 +93,19 @@ static void show(void *ctx, struct page *page, struct bytes path)
 	}
 }
 
-int monitor_open(struct monitor *m)
+static int move(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
 {
-	const struct pages_config handlers = { .show = show, .ctx = m };
+	struct monitor *m = ctx;
+	const struct pages_config c = {
+		.env = m->agent->env, .secure = m->agent->secure, .show = show, .ctx = m
+	};
 
-	return conf_http_serve(m->agent, &handlers, &m->pages);
+	if (!m->pages)
+		m->pages = pages_create(&c);
+	return m->pages ? pages_listen(m->pages, tls, addr) : -ENOMEM;
+}
+
+void monitor_init(struct monitor *m)
+{
+	conf_http_listen(m->agent, move, m);
 }

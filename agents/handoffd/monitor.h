@@ -20,7 +20,7 @@ struct monitor {
 	struct pages *pages;
 };
 
-/* Listen on the configured ports: 0, or -1 after logging why not. */
-int monitor_open(struct monitor *m);
+/* Register its listeners, before settings_start(). */
+void monitor_init(struct monitor *m);
 
 #endif

@@ -8,9 +8,13 @@
 #include <common/wire/generated/txn.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
-#include <kv/gc/gc.h>
+#include <kv/dht/repair.h>
+#include <kv/gc/retention.h>
 #include <kv/txn/node_txn.h>
+#include <node/tune.h>
 #include <overlay/ring/repair/repair.h>
+#include <overlay/ring/transfer/balance.h>
+#include <pubsub/retain.h>
 
 /* Defaults of struct node_config. */
 #define OPS_MAX	     128
@@ -310,6 +314,20 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	node->pubsub = pubsub_init(arena, &topics, &pubsub);
 	*out = node;
 	return 0;
+}
+
+void node_tune(struct node *node, const struct node_config *cfg, bool keep_all)
+{
+	struct pubsub_config pubsub = pubsub_config_fill(cfg);
+	struct dht_config dht = dht_config_fill(cfg);
+	struct gc_config gc = gc_config_fill(cfg);
+	struct ring_config ring;
+
+	ring_config_fill(&ring, cfg);
+	ring_balance_configure(node->ring, &ring);
+	repair_configure(node->dht, &dht);
+	gc_retention_set(node->gc, &gc, keep_all);
+	pubsub_retention_set(node->pubsub, &pubsub, keep_all);
 }
 
 const struct xos_id *node_id(const struct node *node)

@@ -8,11 +8,21 @@
 #include <pubsub/pubsub_priv.h>
 
 #include <common/base/be.h>
+#include <pubsub/retain.h>
 
 /* Subscribers read a large message from the store, so no size limit removes it before this age. */
 #define LARGE_KEEP_US (10 * ENV_SEC / 1000)
+/* No topic reaches this limit, and an eighth can be added to it. */
+#define UNLIMITED     (UINT64_MAX / 2)
 
 static void trim_read(struct trimmer *t);
+
+void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, bool keep_all)
+{
+	p->cfg.keep = keep_all ? UNLIMITED : cfg->keep;
+	p->cfg.keep_bytes = keep_all ? UNLIMITED : cfg->keep_bytes;
+	p->cfg.keep_ns = keep_all ? UNLIMITED : cfg->keep_ns;
+}
 
 bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 {

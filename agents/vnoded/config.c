@@ -11,15 +11,12 @@
 #include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/preflight.h>
+#include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
 #include <select/lang/query.h>
 #include <vnode/container/vnode.h>
 
-#define O(section, name, type, field, def, min, max, check, doc)                                  \
-	{                                                                                         \
-		section, name, type, offsetof(struct vnoded_config, field), def, min, max, check, \
-			doc                                                                       \
-	}
+#define CONFIG_STRUCT struct vnoded_config
 
 const struct config_option vnoded_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, 63, NULL,
@@ -51,48 +48,49 @@ const struct config_option vnoded_options[] = {
 	  "directory of the services; files elsewhere are not loaded"),
 	O("vnode", "host", CONFIG_STRING, host, "/usr/lib/xos/xos-vnhost", 1, 0, NULL,
 	  "program in which services run; services can read its directory"),
-	O("vnode", "groups-max", CONFIG_UINT, groups_max, "16", 1, 256, NULL,
-	  "maximum number of virtual nodes with a replica on this machine"),
-	O("vnode", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "50", 5, 1000, NULL,
-	  "interval between a leader's heartbeats; four missed heartbeats start an election"),
-	O("vnode", "log-scale", CONFIG_UINT, log_scale, "1", 1, VNODE_SCALE_MAX, NULL,
-	  "multiplier for the maximum log length, a power of two; large states then need fewer"
-	  " snapshots"),
-	O("vnode", "sessions-max", CONFIG_UINT, sessions_max, "256", 1, 4096, NULL,
-	  "maximum sessions per virtual node; a further one evicts the least recently used"),
-	O("vnode", "keys-max", CONFIG_UINT, keys_max, "4096", 1, 65536, NULL,
-	  "idempotency keys that a virtual node retains; must be the same on all its replicas"),
+	RESTART("vnode", "groups-max", CONFIG_UINT, groups_max, "16", 1, 256, NULL,
+		"maximum number of virtual nodes with a replica on this machine"),
+	ROW(CONFIG_RESTART | CONFIG_SHARED, "vnode", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "50",
+	    5, 1000, NULL,
+	    "interval between a leader's heartbeats; four missed heartbeats start an election"),
+	FIXED("vnode", "log-scale", CONFIG_UINT, log_scale, "1", 1, VNODE_SCALE_MAX, NULL,
+	      "multiplier for the maximum log length, a power of two; large states then need fewer"
+	      " snapshots"),
+	FIXED("vnode", "sessions-max", CONFIG_UINT, sessions_max, "256", 1, 4096, NULL,
+	      "maximum sessions per virtual node; a further one evicts the least recently used"),
+	FIXED("vnode", "keys-max", CONFIG_UINT, keys_max, "4096", 1, 65536, NULL,
+	      "idempotency keys that a virtual node retains; must be the same on all its replicas"),
 	O("vnode", "neighbour", CONFIG_LIST, neighbour, NULL, 1, 0, config_check_address,
 	  "address of a vnoded to query for the location of a virtual node that a service calls,"
 	  " in addition to the agents that share a virtual node with this one; may be repeated"),
-	O("vnode", "spares", CONFIG_STRING, spares, NULL, 0, 0, NULL,
-	  "select expression for the machines that may replace failed replicas; empty disables"
-	  " automatic replacement"),
-	O("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
-	  "seconds of silence after which a machine's replicas are replaced"),
-	CONF_HTTP_OPTIONS(O, "calls and metrics"),
-	O("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
-	  "address of a distributed server at which clients call the virtual nodes; any client may,"
-	  " unless vip-certificates is set"),
-	O("http", "vip-port", CONFIG_UINT, http_vip_port, "8080", 1, 65535, NULL,
-	  "port at that address"),
-	O("http", "vip-tls", CONFIG_BOOL, http_vip_tls, "no", 0, 0, NULL,
-	  "serve HTTPS at that port; must be the same on all members"),
-	O("http", "vip-certificates", CONFIG_BOOL, http_vip_certificates, "no", 0, 0, NULL,
-	  "with vip-tls: serve only clients with a certificate of the role client or admin"),
-	O("http", "clients", CONFIG_UINT, http_clients, "1000", 1, 60000, NULL,
-	  "maximum number of HTTP connections"),
-	O("http", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
-	  "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
-	  " clients are the user default. Admins have no quota"),
-	O("http", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
-	  "requests per second per user, above which the user is throttled; 0 for no limit"),
-	O("http", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
-	  "bytes of requests and replies per second per user, above which the user is throttled;"
-	  " 0 for no limit"),
-	CONF_TLS_OPTIONS(O),
-	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
-	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
+	LIVE("vnode", "spares", CONFIG_STRING, spares, NULL, 0, 0, NULL,
+	     "select expression for the machines that may replace failed replicas; empty disables"
+	     " automatic replacement"),
+	LIVE("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
+	     "seconds of silence after which a machine's replicas are replaced"),
+	CONF_HTTP_OPTIONS("calls and metrics"),
+	LIVE("http", "vip", CONFIG_STRING, http_vip, NULL, 0, 0, config_check_address,
+	     "address of a distributed server at which clients call the virtual nodes; any client may,"
+	     " unless vip-certificates is set"),
+	LIVE("http", "vip-port", CONFIG_UINT, http_vip_port, "8080", 1, 65535, NULL,
+	     "port at that address"),
+	LIVE("http", "vip-tls", CONFIG_BOOL, http_vip_tls, "no", 0, 0, NULL,
+	     "serve HTTPS at that port; must be the same on all members"),
+	LIVE("http", "vip-certificates", CONFIG_BOOL, http_vip_certificates, "no", 0, 0, NULL,
+	     "with vip-tls: serve only clients with a certificate of the role client or admin"),
+	LIVE("http", "clients", CONFIG_UINT, http_clients, "1000", 1, 60000, NULL,
+	     "maximum number of HTTP connections"),
+	LIVE("http", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
+	     "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
+	     " clients are the user default. Admins have no quota"),
+	LIVE("http", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
+	     "requests per second per user, above which the user is throttled; 0 for no limit"),
+	LIVE("http", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
+	     "bytes of requests and replies per second per user, above which the user is throttled;"
+	     " 0 for no limit"),
+	CONF_TLS_OPTIONS,
+	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
+	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
 };
 
@@ -125,7 +123,7 @@ static void preflight(struct args *a, const struct vnoded_config *c)
 	conf_http_preflight(&p);
 }
 
-int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const char **path)
+int vnoded_config_args(int argc, char **argv, struct vnoded_config *c)
 {
 	static const struct args_program program = { .name = "vnoded",
 						     .path = VNODED_CONFIG_PATH,
@@ -139,7 +137,7 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const cha
 	status = args_load(argc, argv, &program, c, &a);
 	if (status >= 0)
 		return status;
-	*path = a.path;
+	settings_origin(&c->agent, &a, sizeof(*c));
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
 	if (c->log_scale & (c->log_scale - 1))

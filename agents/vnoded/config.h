@@ -64,10 +64,9 @@ extern const struct config_option vnoded_options[];
  * @argc: of main
  * @argv: of main
  * @c: result
- * @path: result: the file that was read
  *
  * Return: -1 to go on; otherwise the exit status, after what had to be said.
  */
-int vnoded_config_args(int argc, char **argv, struct vnoded_config *c, const char **path);
+int vnoded_config_args(int argc, char **argv, struct vnoded_config *c);
 
 #endif

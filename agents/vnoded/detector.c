@@ -77,14 +77,25 @@ enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *i
 	return suspect_state(&d->detector->suspect, d->detector->consumer, id);
 }
 
+static uint32_t failed_level(const struct vnoded *d)
+{
+	return (uint32_t)(d->config.replace_after_s * 1000 / d->config.heartbeat_ms) *
+	       SUSPECT_LEVEL_PER_GAP;
+}
+
+void detector_configure(struct vnoded *d)
+{
+	if (d->detector)
+		d->detector->suspect.consumer[d->detector->consumer].failed_at = failed_level(d);
+}
+
 int detector_begin(struct vnoded *d)
 {
 	uint64_t ping_ns = d->config.heartbeat_ms * ENV_MS;
 	struct detector *f = calloc(1, sizeof(*f));
 	struct suspect_consumer c = {
 		.suspect_at = SUSPECT_PINGS * SUSPECT_LEVEL_PER_GAP,
-		.failed_at = (uint32_t)(d->config.replace_after_s * ENV_SEC / ping_ns) *
-			     SUSPECT_LEVEL_PER_GAP,
+		.failed_at = failed_level(d),
 		.changed = changed,
 		.ctx = f,
 	};

@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
 
 #include <vnoded/http/http.h>
+#include <vnoded/settings.h>
 
 /* Before all else: it inherits what there is. */
 static int setup_keeper(struct vnoded *d)
@@ -106,29 +106,6 @@ static int setup_control(struct vnoded *d)
 	return err ? agent_fail_errno(d->control_path, err) : 0;
 }
 
-/* Clients of HTTP, when the configuration wants them. */
-static int setup_http(struct vnoded *d)
-{
-	const struct vnoded_config *config = &d->config;
-	struct http_server_config c = {
-		.d = d,
-		.vip = config->http_vip,
-		.vip_port = (uint16_t)config->http_vip_port,
-		.clients_max = (uint32_t)config->http_clients,
-		.quota = { .connections = (uint32_t)config->user_connections,
-			   .requests = config->user_requests,
-			   .bytes = config->user_bytes },
-	};
-	char reason[HTTP_REASON_MAX];
-
-	if (!conf_http_addresses(&config->agent, &c.addr, &c.tls_addr) && !*c.vip)
-		return 0;
-	if (*c.vip)
-		log_say(ENV_INFO, "serving HTTP at the distributed server %s, port %u", c.vip,
-			c.vip_port);
-	return http_server_create(&c, &d->http, reason) ? agent_fail("http", reason) : 0;
-}
-
 /* Without the keeper there are no hosts any more: begin anew. */
 static void keeper_ready(void *ctx, int events)
 {
@@ -155,14 +132,6 @@ static int setup_spares(struct vnoded *d)
 	int err = spares_begin(d);
 
 	return err ? agent_fail_errno("spares", err) : 0;
-}
-
-static void read_again(void *ctx)
-{
-	struct vnoded_config fresh = { .groups_max = 0 };
-	struct vnoded *d = ctx;
-
-	agent_read_again(&d->agent, vnoded_options, d->config_path, &fresh, &fresh.agent);
 }
 
 static void teardown(struct vnoded *d)
@@ -202,7 +171,7 @@ int main(int argc, char **argv)
 		CDS_INIT_LIST_HEAD(&d->peer_buckets[i]);
 	}
 	CDS_INIT_LIST_HEAD(&d->creates);
-	status = vnoded_config_args(argc, argv, &d->config, &d->config_path);
+	status = vnoded_config_args(argc, argv, &d->config);
 	if (status >= 0) {
 		free(d);
 		return status;
@@ -211,8 +180,8 @@ int main(int argc, char **argv)
 	agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM);
 	if (!setup_keeper(d) && !setup_identity(d) && !agent_network(&d->agent, 0) &&
 	    !setup_keeper_watch(d) && !storage_begin(d) && !setup_replicas(d) &&
-	    !setup_control(d) && !setup_http(d) && !setup_spares(d) &&
-	    !agent_signals(&d->agent, read_again, d) && !agent_sandbox()) {
+	    !setup_control(d) && !vnoded_settings_start(d) && !setup_spares(d) &&
+	    !agent_signals(&d->agent, agent_reload, &d->agent) && !agent_sandbox()) {
 		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
 		status = agent_run(&d->agent);
 		if (!status)

@@ -264,7 +264,7 @@ static void look(void *ctx)
 	int err;
 
 	env_timer_set(env_of(s), &s->timer, LOOK_NS);
-	if (env_now(env_of(s)) < s->not_before_ns)
+	if (!*s->d->config.spares || env_now(env_of(s)) < s->not_before_ns)
 		return;
 	cds_list_for_each_entry(r, &s->d->replicas, node) {
 		if (!find_dead(s, r))
@@ -284,8 +284,6 @@ int spares_begin(struct vnoded *d)
 {
 	struct spares *s;
 
-	if (!*d->config.spares)
-		return 0;
 	s = calloc(1, sizeof(*s));
 	if (!s)
 		return -ENOMEM;

@@ -151,7 +151,6 @@ struct monitor {
  */
 struct vnoded {
 	struct vnoded_config config;
-	const char *config_path;
 	struct keeper keeper;
 	struct env_uv_poll *keeper_watch;
 	struct agent agent;
@@ -592,6 +591,7 @@ void monitor_machine(struct vnoded *d, const struct xos_addr *addr, const char *
 /* --- detector.c ------------------------------------------------------------------------ */
 
 int detector_begin(struct vnoded *d);
+void detector_configure(struct vnoded *d);
 void detector_end(struct vnoded *d);
 
 /* Any message is a sign of life. Return: false when it is more than that. */

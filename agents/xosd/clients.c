@@ -3,52 +3,21 @@
 
 #include <errno.h>
 
-#include <common/base/assert.h>
 #include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/status.h>
 #include <frontends/redis/server/redis_server.h>
+#include <frontends/roster/settings_reports.h>
 
-static void redis_where(const char *listen, uint64_t port, const char *how, struct xos_addr *out)
-{
-	char text[XOS_ADDR_STR_MAX];
-
-	if (!*listen)
-		return;
-	xassert(!xos_addr_parse(listen, (uint16_t)port, out));
-	log_say(ENV_INFO, "listening for Redis clients on %s%s", xos_addr_format(out, text), how);
-}
-
-/* Another node has Redis clients, whose keys must expire here too. After a failure its next message retries. */
-static void redis_start_without_listener(struct clients *x)
-{
-	const struct redis_server_config c = { .env = x->agent->env,
-					       .node = x->node,
-					       .operations = (uint32_t)x->config->ops_max,
-					       .password_file = "" };
-	char reason[REDIS_REASON_MAX];
-
-	if (!redis_server_create(&c, &x->redis, reason))
-		x->requests->redis = x->redis;
-}
-
-static bool frontend_recv(void *ctx, const struct env_peer *from, const struct wire_header *h)
-{
-	struct clients *x = ctx;
-
-	if (!x->redis && h->type == WIRE_REDIS_LOAD)
-		redis_start_without_listener(x);
-	return redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
-			  h);
-}
+#include "tls_names.h"
 
 static uint32_t running_peers(void *ctx, struct env_peer *out)
 {
 	const struct clients *x = ctx;
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < x->requests->roster->n; i++) {
+	for (uint32_t i = 0; x->redis_clients && i < x->requests->roster->n; i++) {
 		const struct roster_member *m = x->requests->roster->members[i];
 
 		if (m->state >= ROSTER_DOWN || xos_id_eq(&m->ring.id, node_id(x->node)))
@@ -60,77 +29,135 @@ static uint32_t running_peers(void *ctx, struct env_peer *out)
 	return n;
 }
 
-/* Clients of the Redis protocol, when the configuration wants them. */
-static int setup_redis(struct clients *x)
+static struct quota quota_of(const struct xosd_config *config)
+{
+	return (struct quota){ .connections = (uint32_t)config->user_connections,
+			       .requests = config->user_requests,
+			       .bytes = config->user_bytes };
+}
+
+static int create_redis(struct clients *x, char *reason)
 {
 	const struct xosd_config *config = x->config;
 	struct redis_server_config c = { .env = x->agent->env,
 					 .node = x->node,
 					 .secure = x->agent->secure,
 					 .clients_max = (uint32_t)config->redis_clients,
-					 .quota = { .connections =
-							    (uint32_t)config->user_connections,
-						    .requests = config->user_requests,
-						    .bytes = config->user_bytes },
+					 .quota = quota_of(config),
 					 .sentinel_name = config->redis_sentinel_name,
 					 .operations = (uint32_t)config->ops_max,
 					 .peers = running_peers,
 					 .peers_ctx = x,
 					 .password_file = config->redis_password };
-	char reason[REDIS_REASON_MAX];
+	int err = x->redis ? 0 : redis_server_create(&c, &x->redis, reason);
 
-	node_frontend_set(x->node, frontend_recv, x);
-	redis_where(config->redis_listen, config->redis_port, "", &c.addr);
-	redis_where(config->redis_tls_listen, config->redis_tls_port, " with TLS", &c.tls_addr);
-	if (!c.addr.port && !c.tls_addr.port)
-		return 0;
-	if (redis_server_create(&c, &x->redis, reason))
-		return agent_fail("redis", reason);
 	x->requests->redis = x->redis;
-	return 0;
+	return err;
 }
 
-static struct api *create_api(struct clients *x)
+static int move_redis(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
+{
+	struct clients *x = ctx;
+	int err = create_redis(x, reason);
+
+	if (err)
+		return err;
+	if (addr->port && !tls && !*x->config->redis_password && !xos_addr_is_loopback(addr)) {
+		snprintf(reason, CONFIG_REASON_MAX,
+			 "clients from other machines need a password (password-file)");
+		return -EPERM;
+	}
+	x->redis_clients = true;
+	return redis_server_listen(x->redis, tls, addr);
+}
+
+static bool frontend_recv(void *ctx, const struct env_peer *from, const struct wire_header *h)
+{
+	char reason[REDIS_REASON_MAX];
+	struct clients *x = ctx;
+
+	/* Another node has Redis clients, whose keys must expire here too. Each message retries. */
+	if (h->type == WIRE_REDIS_LOAD)
+		create_redis(x, reason);
+	return reports_recv(x->requests->reports, from, h) ||
+	       redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
+			  h);
+}
+
+static struct api_config api_config_of(const struct clients *x)
 {
 	const struct xosd_config *config = x->config;
+	struct xos_addr addr;
 	/* Such a port already gives every local user the permissions of "default". */
-	bool open_redis = *config->redis_listen && config->redis_port && !*config->redis_password;
-	const struct api_config c = { .requests = x->requests,
-				      .plain = config->http_plain_api || open_redis,
-				      .quota = { .connections = (uint32_t)config->user_connections,
-						 .requests = config->user_requests,
-						 .bytes = config->user_bytes } };
+	bool open_redis = settings_address(x->agent->settings, &config->redis_port, &addr) &&
+			  xos_addr_is_loopback(&addr) && !*config->redis_password;
 
-	return api_create(&c);
+	return (struct api_config){ .requests = x->requests,
+				    .plain = config->http_plain_api || open_redis,
+				    .quota = quota_of(config) };
 }
 
-/* The status pages and metrics, when the configuration wants them. */
-static int setup_pages(struct clients *x)
+static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
 {
-	const struct agent_http_config *http = &x->config->agent.http;
-	struct pages_config c = { .show = status_show, .ctx = x->requests };
+	struct clients *x = ctx;
+	const struct api_config api = api_config_of(x);
 
-	if (!http->port && !http->tls_port)
-		return 0;
-	x->api = create_api(x);
 	if (!x->api)
-		return agent_fail_errno("http", -ENOMEM);
-	c.api = api_serve;
-	c.api_ctx = x->api;
-	if (conf_http_serve(x->agent, &c, &x->pages))
-		return -1;
+		x->api = api_create(&api);
+	if (x->api && !x->pages)
+		x->pages = pages_create(&(struct pages_config){ .env = x->agent->env,
+								.secure = x->agent->secure,
+								.show = status_show,
+								.ctx = x->requests,
+								.api = api_serve,
+								.api_ctx = x->api });
 	x->requests->pages = x->pages;
-	return 0;
+	return x->pages ? pages_listen(x->pages, tls, addr) : -ENOMEM;
 }
 
-int clients_start(struct clients *x, struct agent *agent, const struct xosd_config *config,
+static void add_name(struct clients *x, const char *name)
+{
+	if (!tls_names_add(x->config, name))
+		log_say(ENV_WARN,
+			"the server certificate has no space for the name %s; shorten tls.name",
+			name);
+}
+
+void clients_configure(struct clients *x)
+{
+	const struct api_config api = api_config_of(x);
+	struct xosd_config *config = x->config;
+
+	env_uv_client_memory(x->agent->env)->limit = config->client_mib << 20;
+	if (x->redis)
+		redis_limits_set(redis_server_redis(x->redis), (uint32_t)config->redis_clients,
+				 &api.quota);
+	if (x->api)
+		api_configure(x->api, &api);
+	memcpy(config->agent.tls.names, x->names, sizeof(x->names));
+	tls_names_add_listeners(config);
+	for (uint32_t i = 0; i < config->tls_names.n; i++)
+		add_name(x, config->tls_names.v[i]);
+}
+
+void clients_init(struct clients *x, struct agent *agent, struct xosd_config *config,
 		  struct requests *requests)
 {
+	const struct settings_listener listeners[] = {
+		{ config->redis_listen, &config->redis_port, PREFLIGHT_ANY, move_redis, x, false },
+		{ config->redis_tls_listen, &config->redis_tls_port, PREFLIGHT_TLS, move_redis, x,
+		  false },
+	};
+
 	x->agent = agent;
 	x->config = config;
 	x->requests = requests;
 	x->node = requests->node;
-	return setup_redis(x) || setup_pages(x) ? -1 : 0;
+	memcpy(x->names, config->agent.tls.names, sizeof(x->names));
+	node_frontend_set(x->node, frontend_recv, x);
+	for (size_t i = 0; i < sizeof(listeners) / sizeof(*listeners); i++)
+		settings_listen(agent->settings, &listeners[i]);
+	conf_http_listen(agent, move_http, x);
 }
 
 void clients_stop(struct clients *x)

@@ -7,19 +7,25 @@
 
 #include "config.h"
 
+/* A server is created when its first listener opens. @names are those of the machine itself. */
 struct clients {
 	struct agent *agent;
-	const struct xosd_config *config;
+	struct xosd_config *config;
 	struct requests *requests;
 	struct node *node;
 	struct redis_server *redis;
+	bool redis_clients;
 	struct pages *pages;
 	struct api *api;
+	char names[SECURE_NAMES_MAX];
 };
 
-/* After the control socket has been set up. Return: 0, or -1 after logging the reason. */
-int clients_start(struct clients *x, struct agent *agent, const struct xosd_config *config,
+/* Register the listeners, after the control socket has been set up. */
+void clients_init(struct clients *x, struct agent *agent, struct xosd_config *config,
 		  struct requests *requests);
+
+/* After each change of the settings. */
+void clients_configure(struct clients *x);
 
 /* Harmless for a zeroed @x. */
 void clients_stop(struct clients *x);

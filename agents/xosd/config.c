@@ -10,6 +10,7 @@
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/conf/http.h>
 #include <common/daemon/conf/legacy.h>
+#include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
 #include <overlay/ring/ring.h>
 #include <select/lang/query.h>
@@ -30,45 +31,42 @@ static const char *check_expr(const char *value)
 	return text;
 }
 
-#define O(section, name, type, field, def, min, max, check, doc)                                \
-	{                                                                                       \
-		section, name, type, offsetof(struct xosd_config, field), def, min, max, check, \
-			doc                                                                     \
-	}
-#define NAME_LEN (RING_NAME_MAX - 1)
+#define CONFIG_STRUCT struct xosd_config
+#define NAME_LEN      (RING_NAME_MAX - 1)
 
 const struct config_option xosd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, NAME_LEN, NULL,
 	  "name of the grid; if empty, the name of the virtual organisation"),
-	O("grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
-	  "replicas of each key, each on a different machine; fixed when the grid is founded"),
-	O("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
-	  "how long a node may keep serving its keys without contact to the other nodes"),
-	O("grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250", 50, 10000, NULL,
-	  "interval between pings to a neighbour; ring maintenance runs half as often; must be"
-	  " the same on all nodes"),
-	O("grid", "drift-ppm", CONFIG_UINT, drift_ppm, "1000", 1, 100000, NULL,
-	  "maximum clock drift of a machine, in parts per million; must be the same on all nodes"),
-	O("grid", "balance-items", CONFIG_UINT, balance_items, "64", 0, 1000000000, NULL,
-	  "move keys to a neighbour that holds less by at least this many items of average size;"
-	  " 0 disables balancing"),
-	O("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
-	  "weight of one request per second when balancing, in items; must be the same on all"
-	  " nodes"),
-	O("grid", "move-kib", CONFIG_KIB, move_kib, "32768", 256, 16777216, NULL,
-	  "rate limit in KiB/s for copying keys when this node joins or takes keys from a"
-	  " neighbour"),
-	O("grid", "repair-minutes", CONFIG_MINUTES, repair_minutes, "60", 1, 100000, NULL,
-	  "interval between repair passes, which compare this node's items with the other"
-	  " replicas; a pass also runs after an outage"),
-	O("grid", "collect-seconds", CONFIG_SECONDS, collect_seconds, "30", 0, 2592000, NULL,
-	  "time after which the tombstone of a deleted key is removed; 0 disables collection"),
-	O("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
-	  NULL,
-	  "time for which the outcome of a transaction with an idempotency ID is kept; use the"
-	  " same value on all nodes"),
-	O("grid", "repair-kib", CONFIG_KIB, repair_kib, "4096", 0, 16777216, NULL,
-	  "rate limit in KiB/s for repair traffic; 0 disables repair"),
+	ROW(CONFIG_FIXED, "grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
+	    "replicas of each key, each on a different machine; fixed when the grid is founded"),
+	FIXED("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
+	      "how long a node may keep serving its keys without contact to the other nodes"),
+	ROW(CONFIG_RESTART | CONFIG_SHARED, "grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250",
+	    50, 10000, NULL,
+	    "interval between pings to a neighbour; ring maintenance runs half as often; must be"
+	    " the same on all nodes"),
+	FIXED("grid", "drift-ppm", CONFIG_UINT, drift_ppm, "1000", 1, 100000, NULL,
+	      "maximum clock drift of a machine, in parts per million; must be the same on all nodes"),
+	LIVE("grid", "balance-items", CONFIG_UINT, balance_items, "64", 0, 1000000000, NULL,
+	     "move keys to a neighbour that holds less by at least this many items of average size;"
+	     " 0 disables balancing"),
+	SHARED("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
+	       "weight of one request per second when balancing, in items; must be the same on all"
+	       " nodes"),
+	LIVE("grid", "move-kib", CONFIG_KIB, move_kib, "32768", 256, 16777216, NULL,
+	     "rate limit in KiB/s for copying keys when this node joins or takes keys from a"
+	     " neighbour"),
+	LIVE("grid", "repair-minutes", CONFIG_MINUTES, repair_minutes, "60", 1, 100000, NULL,
+	     "interval between repair passes, which compare this node's items with the other"
+	     " replicas; a pass also runs after an outage"),
+	SHARED("grid", "collect-seconds", CONFIG_SECONDS, collect_seconds, "30", 0, 2592000, NULL,
+	       "time after which the tombstone of a deleted key is removed; 0 disables collection"),
+	SHARED("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
+	       NULL,
+	       "time for which the outcome of a transaction with an idempotency ID is kept; use the"
+	       " same value on all nodes"),
+	LIVE("grid", "repair-kib", CONFIG_KIB, repair_kib, "4096", 0, 16777216, NULL,
+	     "rate limit in KiB/s for repair traffic; 0 disables repair"),
 	O("grid", "credentials", CONFIG_STRING, agent.credentials, NULL, 0, 0, NULL,
 	  "directory of this node's credentials (xosctl vo issue node); if empty, the"
 	  " subdirectory credentials of data-dir"),
@@ -86,12 +84,12 @@ const struct config_option xosd_options[] = {
 	O("grid", "token-file", CONFIG_STRING, token_file, NULL, 0, 0, NULL,
 	  "file with a token (xosctl vo token), mode 0600; a node without credentials exchanges"
 	  " it for a certificate at a seed node"),
-	O("grid", "certificate-days", CONFIG_DAYS, certificate_days, "365", 1, 3650, NULL,
-	  "on an issuer: lifetime of the node certificates that it signs; nodes renew them after a"
-	  " third of it"),
-	O("grid", "renew-expired-days", CONFIG_DAYS, renew_expired_days, "30", 0, 365, NULL,
-	  "on an issuer: renew an expired node certificate until the issuer has run on this many days"
-	  " since the expiry; 0 for never"),
+	LIVE("grid", "certificate-days", CONFIG_DAYS, certificate_days, "365", 1, 3650, NULL,
+	     "on an issuer: lifetime of the node certificates that it signs; nodes renew them after a"
+	     " third of it"),
+	LIVE("grid", "renew-expired-days", CONFIG_DAYS, renew_expired_days, "30", 0, 365, NULL,
+	     "on an issuer: renew an expired node certificate until the issuer has run on this many days"
+	     " since the expiry; 0 for never"),
 	O("node", "machine", CONFIG_STRING, machine, NULL, 0, NAME_LEN, NULL,
 	  "name of the machine; if empty, the host name"),
 	O("node", "rack", CONFIG_STRING, rack, NULL, 0, NAME_LEN, NULL, "rack of the machine"),
@@ -112,86 +110,90 @@ const struct config_option xosd_options[] = {
 	  "user to switch to when started as root; empty to stay root"),
 	O("node", "group", CONFIG_STRING, agent.group, "xos", 0, 0, NULL,
 	  "group that may use the control socket, if the group exists"),
-	O("node", "kernel-lookup", CONFIG_BOOL, kernel_lookup, "yes", 0, 0, NULL,
-	  "let the kernel module xos_lookup answer lookups if it is loaded"),
-	O("node", "kernel-items", CONFIG_UINT, kernel_items, "4096", 0, XOS_LOOKUP_ITEMS_MAX, NULL,
-	  "keys for which xos_lookup can answer reads, rounded down to a power of two; each pins"
-	  " 1.2 KiB of memory. With 0 this node neither serves nor sends such reads"),
-	O("redis", "listen", CONFIG_STRING, redis_listen, NULL, 0, 0, config_check_address,
-	  "address for Redis clients without TLS; empty disables the listener"),
-	O("redis", "port", CONFIG_UINT, redis_port, "6379", 1, 65535, NULL,
-	  "port for Redis clients without TLS"),
-	O("redis", "tls-listen", CONFIG_STRING, redis_tls_listen, NULL, 0, 0, config_check_address,
-	  "address for Redis clients with TLS; empty disables the listener. Clients with a"
-	  " certificate (role client or admin) need no password"),
-	O("redis", "tls-port", CONFIG_UINT, redis_tls_port, "6380", 1, 65535, NULL,
-	  "port for Redis clients with TLS"),
+	RESTART("node", "kernel-lookup", CONFIG_BOOL, kernel_lookup, "yes", 0, 0, NULL,
+		"let the kernel module xos_lookup answer lookups if it is loaded"),
+	RESTART("node", "kernel-items", CONFIG_UINT, kernel_items, "4096", 0, XOS_LOOKUP_ITEMS_MAX,
+		NULL,
+		"keys for which xos_lookup can answer reads, rounded down to a power of two; each pins"
+		" 1.2 KiB of memory. With 0 this node neither serves nor sends such reads"),
+	LIVE("redis", "listen", CONFIG_STRING, redis_listen, NULL, 0, 0, setting_check_listen,
+	     "address for Redis clients without TLS; empty disables the listener"),
+	LIVE("redis", "port", CONFIG_UINT, redis_port, "6379", 0, 65535, NULL,
+	     "port for Redis clients without TLS; 0 disables the listener"),
+	LIVE("redis", "tls-listen", CONFIG_STRING, redis_tls_listen, NULL, 0, 0,
+	     setting_check_listen,
+	     "address for Redis clients with TLS; empty disables the listener. Clients with a"
+	     " certificate (role client or admin) need no password"),
+	LIVE("redis", "tls-port", CONFIG_UINT, redis_tls_port, "6380", 0, 65535, NULL,
+	     "port for Redis clients with TLS; 0 disables the listener"),
 	O("redis", "password-file", CONFIG_STRING, redis_password, NULL, 0, 0, NULL,
 	  "file with the password for Redis clients, mode 0600; required if listen is not a"
 	  " loopback address"),
-	O("redis", "clients", CONFIG_UINT, redis_clients, "1000", 1, 60000, NULL,
-	  "maximum number of Redis connections"),
-	O("redis", "sentinel-name", CONFIG_STRING, redis_sentinel_name, "mymaster", 0, 0, NULL,
-	  "name of the master that Redis Sentinel clients are configured with"),
-	O("redis", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
-	  "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
-	  " clients are the user default"),
-	O("redis", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
-	  "requests per second per user, above which the user is throttled; 0 for no limit"),
-	O("redis", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
-	  "bytes of requests and replies per second per user, above which the user is throttled;"
-	  " 0 for no limit"),
-	CONF_HTTP_OPTIONS(O, "the console, the API and the metrics"),
-	O("http", "plain-api", CONFIG_BOOL, http_plain_api, "no", 0, 0, NULL,
-	  "let every local user use the HTTP API without TLS, as the user default; implied if the Redis port has no password"),
-	CONF_TLS_OPTIONS(O),
-	O("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
-	  "further host name or address by which clients reach this machine, for the certificate that an"
-	  " issuer signs; may be given several times"),
-	O("topics", "messages", CONFIG_UINT, topic_messages, "10000", 1, 1000000000, NULL,
-	  "maximum number of messages that a topic retains; the oldest are removed first"),
-	O("topics", "mib", CONFIG_MIB, topic_mib, "16", 1, 1048576, NULL,
-	  "maximum size of the messages that a topic retains, in MiB"),
-	O("topics", "seconds", CONFIG_SECONDS, topic_seconds, "86400", 1, 1000000000, NULL,
-	  "how long a topic retains a message"),
-	O("select", "accept", CONFIG_STRING, accept, NULL, 0, 0, check_expr,
-	  "expression over a query's job attributes (with NAME = VALUE); this machine matches a"
-	  " job only if it is true. If empty, all jobs are accepted. Queries without job"
-	  " attributes are always answered"),
+	LIVE("redis", "clients", CONFIG_UINT, redis_clients, "1000", 1, 60000, NULL,
+	     "maximum number of Redis connections"),
+	LIVE("redis", "sentinel-name", CONFIG_STRING, redis_sentinel_name, "mymaster", 0, 0, NULL,
+	     "name of the master that Redis Sentinel clients are configured with"),
+	LIVE("redis", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
+	     "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
+	     " clients are the user default"),
+	LIVE("redis", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
+	     "requests per second per user, above which the user is throttled; 0 for no limit"),
+	LIVE("redis", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
+	     "bytes of requests and replies per second per user, above which the user is throttled;"
+	     " 0 for no limit"),
+	CONF_HTTP_OPTIONS("the console, the API and the metrics"),
+	O("http", "console", CONFIG_BOOL, http_console, "no", 0, 0, NULL,
+	  "change the defaults of tls-listen and tls-port to :: and 9443; xosctl init and join set it"),
+	LIVE("http", "plain-api", CONFIG_BOOL, http_plain_api, "no", 0, 0, NULL,
+	     "let every local user use the HTTP API without TLS, as the user default; implied if the Redis port has no password"),
+	CONF_TLS_OPTIONS,
+	LIVE("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
+	     "further host name or address by which clients reach this machine, for the certificate that an"
+	     " issuer signs; may be given several times"),
+	SHARED("topics", "messages", CONFIG_UINT, topic_messages, "10000", 1, 1000000000, NULL,
+	       "maximum number of messages that a topic retains; the oldest are removed first"),
+	SHARED("topics", "mib", CONFIG_MIB, topic_mib, "16", 1, 1048576, NULL,
+	       "maximum size of the messages that a topic retains, in MiB"),
+	SHARED("topics", "seconds", CONFIG_SECONDS, topic_seconds, "86400", 1, 1000000000, NULL,
+	       "how long a topic retains a message"),
+	LIVE("select", "accept", CONFIG_STRING, accept, NULL, 0, 0, check_expr,
+	     "expression over a query's job attributes (with NAME = VALUE); this machine matches a"
+	     " job only if it is true. If empty, all jobs are accepted. Queries without job"
+	     " attributes are always answered"),
 	O("select", "folder", CONFIG_STRING, attributes_folder, "/run/xos-attributes", 0, 0, NULL,
 	  "directory of files with additional attributes, one NAME = VALUE per line; xos-probe"
 	  " writes them"),
-	O("select", "packages", CONFIG_STRING, packages, NULL, 0, 0, NULL,
-	  "space-separated patterns; each installed Debian package that matches becomes an"
-	  " attribute package.NAME with its version, up to 32 packages"),
-	O("directory", "publish", CONFIG_BOOL, directory_publish, "yes", 0, 0, NULL,
-	  "publish this machine's load, free memory and free disk space in the directory"),
-	O("directory", "namespace", CONFIG_STRING, directory_space, "nodes", 1, 32, NULL,
-	  "namespace in which this machine publishes its record"),
-	O("directory", "period", CONFIG_SECONDS, directory_period, "15", 1, 3600, NULL,
-	  "seconds between two publications; a record is valid for four periods"),
-	O("directory", "records", CONFIG_UINT, directory_records, "131072", 16, 4194304, NULL,
-	  "maximum number of records of one namespace with backend kad that this node provides, and"
-	  " that it stores; memory is used only for existing records"),
+	LIVE("select", "packages", CONFIG_STRING, packages, NULL, 0, 0, NULL,
+	     "space-separated patterns; each installed Debian package that matches becomes an"
+	     " attribute package.NAME with its version, up to 32 packages"),
+	LIVE("directory", "publish", CONFIG_BOOL, directory_publish, "yes", 0, 0, NULL,
+	     "publish this machine's load, free memory and free disk space in the directory"),
+	LIVE("directory", "namespace", CONFIG_STRING, directory_space, "nodes", 1, 32, NULL,
+	     "namespace in which this machine publishes its record"),
+	LIVE("directory", "period", CONFIG_SECONDS, directory_period, "15", 1, 3600, NULL,
+	     "seconds between two publications; a record is valid for four periods"),
+	RESTART("directory", "records", CONFIG_UINT, directory_records, "131072", 16, 4194304, NULL,
+		"maximum number of records of one namespace with backend kad that this node provides, and"
+		" that it stores; memory is used only for existing records"),
 	O("attributes", NULL, CONFIG_PAIRS, attributes, NULL, 0, 0, NULL,
 	  "attributes of this machine for select, in addition to the detected ones"),
-	O("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
-	  "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
-	O("limits", "operations", CONFIG_UINT, ops_max, "128", 1, 65536, NULL,
-	  "maximum number of concurrent client operations"),
-	O("limits", "members", CONFIG_UINT, known_max, "256", 8, NODE_KNOWN_MAX, NULL,
-	  "maximum number of grid members that this node tracks"),
-	O("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
-	  "maximum number of connections to other agents"),
-	O("limits", "client-mib", CONFIG_MIB, client_mib, "1024", 128, 1048576, NULL,
-	  "maximum memory for the requests and replies of all Redis, HTTP and libxos clients, in MiB"),
-	O("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,
-	  "maximum memory for large values and large transactions in flight, in MiB"),
-	O("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
-	  "maximum size of the writes held in memory until they reach the database, in MiB"),
-	O("limits", "sqlite-mib", CONFIG_MIB, sqlite_mib, "128", 0, 1048576, NULL,
-	  "size in MiB from which a database of short values is converted from SQLite to RocksDB,"
-	  " which writes large data sets faster; 0 for never. The conversion cannot be undone"),
+	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
+	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
+	RESTART("limits", "operations", CONFIG_UINT, ops_max, "128", 1, 65535, NULL,
+		"maximum number of concurrent client operations"),
+	RESTART("limits", "members", CONFIG_UINT, known_max, "256", 8, NODE_KNOWN_MAX, NULL,
+		"maximum number of grid members that this node tracks"),
+	RESTART("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
+		"maximum number of connections to other agents"),
+	LIVE("limits", "client-mib", CONFIG_MIB, client_mib, "1024", 128, 1048576, NULL,
+	     "maximum memory for the requests and replies of all Redis, HTTP and libxos clients, in MiB"),
+	RESTART("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,
+		"maximum memory for large values and large transactions in flight, in MiB"),
+	RESTART("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
+		"maximum size of the writes held in memory until they reach the database, in MiB"),
+	RESTART("limits", "sqlite-mib", CONFIG_MIB, sqlite_mib, "128", 0, 1048576, NULL,
+		"size in MiB from which a database of short values is converted from SQLite to RocksDB,"
+		" which writes large data sets faster; 0 for never. The conversion cannot be undone"),
 	{ 0 },
 };
 
@@ -273,6 +275,10 @@ static void check_whole(struct args *a, const struct xosd_config *c)
 /* Before host names are replaced by their addresses. */
 static void setup_tls(struct args *a, struct xosd_config *c)
 {
+	if (c->http_console && !args_source(a, c->agent.http.tls_listen)->line)
+		strcpy(c->agent.http.tls_listen, "::");
+	if (c->http_console && !args_source(a, &c->agent.http.tls_port)->line)
+		c->agent.http.tls_port = XOSD_CONSOLE_PORT;
 	c->agent.tls.in_use = *c->redis_tls_listen;
 	tls_names_add_listeners(c);
 	for (uint32_t i = 0; i < c->tls_names.n; i++) {
@@ -287,13 +293,13 @@ static void resolve_names(struct args *a, struct xosd_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
 	conf_resolve_peers(a, &c->join, c->agent.listen);
-	conf_resolve_listen(a, c->redis_listen, false);
-	conf_resolve_listen(a, c->redis_tls_listen, false);
+	conf_resolve_listener(a, c->redis_listen);
+	conf_resolve_listener(a, c->redis_tls_listen);
 	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, false);
 }
 
-int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **path)
+int xosd_config_args(int argc, char **argv, struct xosd_config *c)
 {
 	struct asked asked = { .create = false };
 	const struct args_program program = { .name = "xosd",
@@ -310,7 +316,7 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **
 	status = args_load(argc, argv, &program, c, &a);
 	if (status >= 0)
 		return status;
-	*path = a.path;
+	settings_origin(&c->agent, &a, sizeof(*c));
 	c->create = c->create || asked.create || asked.init;
 	c->init = asked.init;
 	c->replicas_set = args_source(&a, &c->replicas)->line != 0;

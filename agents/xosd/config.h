@@ -5,8 +5,9 @@
 
 #include <common/daemon/agent.h>
 
-#define XOSD_CONFIG_PATH "/etc/xos/xosd.conf"
-#define XOSD_PORT	 7400
+#define XOSD_CONFIG_PATH  "/etc/xos/xosd.conf"
+#define XOSD_PORT	  7400
+#define XOSD_CONSOLE_PORT 9443
 
 /**
  * struct xosd_config - what the file says
@@ -35,6 +36,7 @@
  * @user_connections: of each user at once; 0: no limit
  * @user_requests: of each user a second; 0: no limit
  * @user_bytes: of its requests and replies a second; 0: no limit
+ * @http_console: HTTPS is on by default
  * @http_plain_api: serve the whole API on that port
  * @tls_names: further names for the server certificate
  * @topic_messages: messages that a topic keeps
@@ -92,6 +94,7 @@ struct xosd_config {
 	uint64_t user_connections;
 	uint64_t user_requests;
 	uint64_t user_bytes;
+	bool http_console;
 	bool http_plain_api;
 	struct config_list tls_names;
 	uint64_t topic_messages;
@@ -131,10 +134,9 @@ extern const struct config_option xosd_options[];
  * @argc: of main
  * @argv: of main
  * @c: result
- * @path: result: the file that was read
  *
  * Return: -1 to go on; otherwise the exit status, after what had to be said.
  */
-int xosd_config_args(int argc, char **argv, struct xosd_config *c, const char **path);
+int xosd_config_args(int argc, char **argv, struct xosd_config *c);
 
 #endif

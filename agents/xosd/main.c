@@ -35,6 +35,7 @@
 #include "publish.h"
 #include "tls_names.h"
 #include "trim.h"
+#include "tuning.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <frontends/desired/hub.h>
@@ -48,7 +49,6 @@
  */
 struct xosd {
 	struct xosd_config config;
-	const char *config_path;
 	struct agent agent;
 	struct secure_blob token;
 	struct kernel_lookup kernel;
@@ -77,6 +77,8 @@ struct xosd {
 	struct requests requests;
 	gid_t socket_group;
 	struct control_server *control;
+	struct tuning tuning;
+	bool settings_applied;
 	struct clients clients;
 	char control_path[AGENT_PATH_MAX];
 };
@@ -118,7 +120,7 @@ static bool needs_token(const struct xosd *x)
 
 static int setup_identity(struct xosd *x)
 {
-	const int caps[] = { CAP_NET_ADMIN, -1 };
+	const int caps[] = { CAP_NET_ADMIN, CAP_NET_BIND_SERVICE, -1 };
 	char reason[SECURE_REASON_MAX];
 	bool join;
 	int err;
@@ -175,7 +177,7 @@ static void setup_renewal(struct xosd *x)
 		xassert(!xos_addr_parse(join->v[c->seeds_n], XOSD_PORT, &c->seeds[c->seeds_n]));
 }
 
-/* The network, with everything that needs a capability; the last one is dropped here. */
+/* The network, with everything that needs CAP_NET_ADMIN, which is dropped here. */
 static int setup_network(struct xosd *x)
 {
 	struct agent *a = &x->agent;
@@ -195,7 +197,7 @@ static int setup_network(struct xosd *x)
 		tell_kernel_keys(x);
 	}
 	kernel_reads_init(&x->reads, a->env, &x->kernel, (uint32_t)x->config.kernel_items);
-	err = privs_drop_all();
+	err = privs_keep_only(CAP_NET_BIND_SERVICE);
 	return err ? agent_fail_errno("privileges", err) : 0;
 }
 
@@ -407,25 +409,13 @@ static void configure_node(struct xosd *x)
 		.ping_ns = x->config.heartbeat_ms * ENV_MS,
 		.stabilize_ns = 2 * x->config.heartbeat_ms * ENV_MS,
 		.drift_ppm = (uint32_t)x->config.drift_ppm,
-		.balance_min = (uint32_t)x->config.balance_items,
-		.balance_load = (uint32_t)x->config.balance_load,
-		.balance_off = !x->config.balance_items,
-		.move_rate = x->config.move_kib * 1024,
-		.repair_every_ns = x->config.repair_minutes * 60 * ENV_SEC,
-		.repair_rate = x->config.repair_kib * 1024,
-		.repair_off = !x->config.repair_kib,
-		.collect_ns = x->config.collect_seconds * ENV_SEC,
-		.collect_off = !x->config.collect_seconds,
-		.ids_ns = x->config.idempotency_minutes * 60 * ENV_SEC,
 		.ops_max = (uint32_t)x->config.ops_max,
 		.large_bytes = x->config.large_mib << 20,
 		.discard = discard,
 		.hot = x->reads.host,
 		.known_max = (uint32_t)x->config.known_max,
-		.keep_messages = x->config.topic_messages,
-		.keep_bytes = x->config.topic_mib << 20,
-		.keep_ns = x->config.topic_seconds * ENV_SEC,
 	};
+	tuning_fill(&x->config, c);
 	snprintf(c->grid, sizeof(c->grid), "%.63s", x->config.agent.grid);
 	snprintf(c->machine, sizeof(c->machine), "%.63s", x->config.machine);
 	snprintf(c->rack, sizeof(c->rack), "%.63s", x->config.rack);
@@ -503,7 +493,6 @@ static int setup_control(struct xosd *x)
 	x->requests.attributes_changed = attributes_changed;
 	x->requests.ctx = x;
 	x->requests.started_ns = env_now(env_uv_env(x->agent.env));
-	env_uv_client_memory(x->agent.env)->limit = x->config.client_mib << 20;
 	requests_init(&x->requests);
 	err = control_server_create(x->agent.env, &c, &x->control);
 	if (err)
@@ -512,12 +501,25 @@ static int setup_control(struct xosd *x)
 	return 0;
 }
 
-static void read_again(void *ctx)
+static void apply_settings(void *ctx)
 {
-	struct xosd_config fresh = { .replicas = 0 };
+	struct query_error err;
 	struct xosd *x = ctx;
 
-	agent_read_again(&x->agent, xosd_options, x->config_path, &fresh, &fresh.agent);
+	tuning_apply(&x->tuning);
+	clients_configure(&x->clients);
+	xassert(!select_accept(x->select, bytes_str(x->config.accept), &err));
+	x->packages = (struct attr_packages){ 0 };
+	if (x->settings_applied && x->membership.running)
+		attributes_changed(x);
+	x->settings_applied = true;
+}
+
+static int setup_settings(struct xosd *x)
+{
+	x->requests.reports = &x->tuning.reports;
+	clients_init(&x->clients, &x->agent, &x->config, &x->requests);
+	return settings_start(x->agent.settings, apply_settings, x);
 }
 
 static void teardown(struct xosd *x)
@@ -526,6 +528,7 @@ static void teardown(struct xosd *x)
 	if (x->control)
 		requests_exit(&x->requests);
 	control_server_destroy(x->control);
+	tuning_exit(&x->tuning);
 	kernel_lookup_detach(&x->kernel);
 	claims_exit(&x->claims);
 	claim_poll_stop(&x->claim_poll);
@@ -553,14 +556,15 @@ static int run(struct xosd *x)
 	    setup_node(x) || setup_hub(x) || setup_roster(x) ||
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
+	tuning_init(&x->tuning, &x->agent, &x->config, x->roster);
 	x->socket_group = privs_socket_group(x->config.agent.group);
-	if (agent_signals(&x->agent, read_again, x) || agent_sandbox())
+	if (agent_signals(&x->agent, agent_reload, &x->agent) || agent_sandbox())
 		return 1;
 	/* Clients are let in when the node can serve them. */
 	status = membership_wait(&x->membership);
 	if (status >= 0)
 		return status;
-	if (setup_control(x) || clients_start(&x->clients, &x->agent, &x->config, &x->requests))
+	if (setup_control(x) || setup_settings(x))
 		return 1;
 	log_say(ENV_INFO, PROGRAM ", grid %s, machine %s, listens on %s", x->config.agent.grid,
 		x->config.machine, xos_addr_format(&x->node_config.addr, text));
@@ -575,7 +579,7 @@ int main(int argc, char **argv)
 
 	if (!x)
 		return 1;
-	status = xosd_config_args(argc, argv, &x->config, &x->config_path);
+	status = xosd_config_args(argc, argv, &x->config);
 	if (status >= 0) {
 		free(x);
 		return status;

@@ -58,7 +58,7 @@ static void preflight_redis(struct preflight *p, const struct xosd_config *c)
 
 void xosd_preflight(struct args *a, struct xosd_config *c)
 {
-	struct preflight p = { .args = a, .config = &c->agent };
+	struct preflight p = { .args = a, .config = &c->agent, .low_ports = true };
 	char certificate[SECURE_PATH_MAX];
 	struct xos_addr seed, self;
 	int err = 0;

@@ -97,6 +97,8 @@ static void publish(void *ctx)
 	uint64_t full_ns = p->config->directory_period * ENV_SEC;
 	struct query_error err;
 
+	if (!p->config->directory_publish)
+		return;
 	if (!p->busy) {
 		read_changing(&p->attrs, p->config);
 		copy_static(&p->attrs, p->machine);
@@ -121,8 +123,6 @@ void publish_start(struct publish *p, struct env *env, struct directory *directo
 	*p = (struct publish){
 		.env = env, .directory = directory, .config = config, .machine = machine
 	};
-	if (!config->directory_publish)
-		return;
 	p->period_ns = FIRST_NS;
 	p->timer = (struct env_timer){ .fire = publish, .ctx = p };
 	env_timer_set(env, &p->timer, FIRST_NS);

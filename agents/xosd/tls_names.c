@@ -7,6 +7,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include <common/daemon/settings/names.h>
 #include <common/secure/pki/sign.h>
 
 const char *tls_name_check(const char *value)
@@ -52,6 +53,8 @@ bool tls_names_add(struct xosd_config *c, const char *text)
 	char host[CONFIG_TEXT_MAX];
 	struct xos_addr addr;
 
+	if (!strcmp(text, SETTING_SELF))
+		return true;
 	if (!xos_addr_parse(text, 0, &addr))
 		return add_address(c, &addr);
 	snprintf(host, sizeof(host), "%.*s", (int)strcspn(text, ":"), text);

@@ -17,6 +17,7 @@
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
+#include <common/daemon/settings/settings.h>
 #include <common/secure/pki/lifetime.h>
 
 #define EXPIRY_NS ENV_SEC
@@ -95,7 +96,7 @@ int agent_identify(struct agent *a)
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
 	a->desired = desired_open(a);
-	return a->desired ? place_open(a) : -1;
+	return a->desired && !settings_open(a) ? place_open(a) : -1;
 }
 
 /* The limit that a process begins with is for programs that use select(2). */
@@ -270,22 +271,15 @@ int agent_signals(struct agent *a, void (*reload)(void *ctx), void *ctx)
 	return 0;
 }
 
-void agent_read_again(struct agent *a, const struct config_option *options, const char *path,
-		      void *fresh, const struct agent_config *common)
+void agent_reload(void *ctx)
 {
-	char reason[CONFIG_REASON_MAX];
+	struct agent *a = ctx;
 
-	config_defaults(options, fresh);
-	if (config_load(options, path, fresh, NULL, reason)) {
-		log_say(ENV_WARN,
-			"cannot reload the configuration, so the log levels are unchanged: %s",
-			reason);
+	if (!settings_reload(a->settings))
 		return;
-	}
 	secure_reload(a->secure);
-	a->config->log = common->log;
-	log_pairs_apply(env_uv_env(a->env), &common->log);
-	log_say(ENV_INFO, "log levels reloaded");
+	log_pairs_apply(env_uv_env(a->env), &a->config->log);
+	log_say(ENV_INFO, "configuration and log levels reloaded");
 }
 
 int agent_sandbox(void)
@@ -345,6 +339,7 @@ int agent_run(struct agent *a)
 
 void agent_end(struct agent *a)
 {
+	settings_close(a->settings);
 	desired_unfollow(a->follower);
 	desired_detach(a->desired);
 	disk_watch_stop(&a->watch);

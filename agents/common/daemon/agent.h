@@ -51,6 +51,7 @@ struct agent_http_config {
  * @http: HTTP listeners
  * @tls: certificate of the client ports
  * @log: levels
+ * @origin: see settings_origin()
  */
 struct agent_config {
 	char grid[CONFIG_TEXT_MAX];
@@ -68,6 +69,7 @@ struct agent_config {
 	struct agent_http_config http;
 	struct secure_server_config tls;
 	struct config_pairs log;
+	struct config_origin origin;
 };
 
 #define AGENT_SIGNALS 3
@@ -92,6 +94,7 @@ struct agent_config {
  * @signals: that are caught
  * @reload: on SIGHUP; NULL: nothing can be read again
  * @ctx: its argument
+ * @settings: keeps @config up to date, from agent_identify() on
  * @renewal: set by xosd before agent_network(); other agents leave it zero
  * @expiry: checks the expiry of certificates
  * @watchdog: tells the service manager that the loop runs
@@ -118,6 +121,7 @@ struct agent {
 	struct env_uv_signal *signals[AGENT_SIGNALS];
 	void (*reload)(void *ctx);
 	void *ctx;
+	struct settings *settings;
 	struct secure_renewal_config renewal;
 	struct env_timer expiry;
 	struct env_timer watchdog;
@@ -218,16 +222,8 @@ int agent_disk(struct agent *a, uint64_t table_max, uint64_t sqlite_max);
  */
 int agent_signals(struct agent *a, void (*reload)(void *ctx), void *ctx);
 
-/**
- * agent_read_again() - read log levels and credentials again
- * @a: agent
- * @options: table of the program's configuration
- * @path: its file
- * @fresh: zeroed struct that the table describes
- * @common: the agent's part of @fresh
- */
-void agent_read_again(struct agent *a, const struct config_option *options, const char *path,
-		      void *fresh, const struct agent_config *common);
+/* For agent_signals(): read the file and the credentials of the agent @ctx again. */
+void agent_reload(void *ctx);
 
 /**
  * agent_sandbox() - no system calls but those that agents need, from now on

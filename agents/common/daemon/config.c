@@ -116,8 +116,8 @@ static int add_pair(const char *name, const char *value, struct config_pairs *fi
 	return 0;
 }
 
-static int set_option(const struct config_option *o, const char *name, const char *value, void *out,
-		      char *reason)
+int config_set(const struct config_option *o, const char *name, const char *value, void *out,
+	       char *reason)
 {
 	void *field = (char *)out + o->offset;
 	const char *wrong = o->check && *value ? o->check(value) : NULL;
@@ -190,7 +190,7 @@ void config_defaults(const struct config_option *table, void *out)
 	for (const struct config_option *o = table; o->section; o++) {
 		xassert(o - table < CONFIG_OPTIONS_MAX);
 		if (o->def)
-			xassert(!set_option(o, o->name, o->def, out, reason));
+			xassert(!config_set(o, o->name, o->def, out, reason));
 	}
 }
 
@@ -218,10 +218,10 @@ static int load_option(struct load *l, const struct config_option *o, struct con
 	}
 	l->list = o->type == CONFIG_LIST ? o : NULL;
 	if (!l->list || o->check != config_check_address)
-		return set_option(o, name, line->value, l->out, l->reason);
+		return config_set(o, name, line->value, l->out, l->reason);
 	for (char *word = strtok_r(line->value, SEPARATORS, &rest); word;
 	     word = strtok_r(NULL, SEPARATORS, &rest)) {
-		if (set_option(o, name, word, l->out, l->reason))
+		if (config_set(o, name, word, l->out, l->reason))
 			return -EINVAL;
 	}
 	return 0;

@@ -74,6 +74,24 @@ enum config_type {
 };
 
 /**
+ * enum config_scope - where an option is set besides the file; flags
+ * @CONFIG_MACHINE: nowhere, because it belongs to one machine
+ * @CONFIG_LIVE: in the grid, and a change applies at once
+ * @CONFIG_RESTART: in the grid, and a change applies at the next start
+ * @CONFIG_GRID: either of these two
+ * @CONFIG_FIXED: nowhere, because a running grid cannot change it safely
+ * @CONFIG_SHARED: it is a problem if machines have different values
+ */
+enum config_scope {
+	CONFIG_MACHINE = 0,
+	CONFIG_LIVE = 1,
+	CONFIG_RESTART = 2,
+	CONFIG_GRID = CONFIG_LIVE | CONFIG_RESTART,
+	CONFIG_FIXED = 4,
+	CONFIG_SHARED = 8
+};
+
+/**
  * struct config_option - one row of a table, which ends with a row without section
  * @section: section of the file
  * @name: name in the section
@@ -84,6 +102,7 @@ enum config_type {
  * @max: greatest value of a number; greatest length of a string, 0 for CONFIG_TEXT_MAX - 1
  * @check: further check of a value, or NULL; returns what is wrong with it, NULL when nothing is
  * @doc: what it is for, one line
+ * @scope: see enum config_scope
  */
 struct config_option {
 	const char *section;
@@ -95,7 +114,28 @@ struct config_option {
 	uint64_t max;
 	const char *(*check)(const char *value);
 	const char *doc;
+	unsigned int scope;
 };
+
+/**
+ * struct config_origin - where an agent's configuration comes from
+ * @agent: name of the program
+ * @path: its file
+ * @options: its table
+ * @size: of the struct that the table describes
+ * @in_file: for each option, whether the file sets it
+ */
+struct config_origin {
+	const char *agent;
+	const char *path;
+	const struct config_option *options;
+	size_t size;
+	bool in_file[CONFIG_OPTIONS_MAX];
+};
+
+/* Check @value and store it in the struct @out, or append it. Return: 0, or -EINVAL with @reason. */
+int config_set(const struct config_option *o, const char *name, const char *value, void *out,
+	       char *reason);
 
 /**
  * struct config_source - where a file sets an option

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <grp.h>
 #include <pwd.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -76,8 +77,12 @@ gid_t privs_socket_group(const char *name)
 	return gr && group_member(gr->gr_gid) ? gr->gr_gid : (gid_t)-1;
 }
 
-int privs_drop_all(void)
+int privs_keep_only(unsigned int cap)
 {
+	bool held = !capng_get_caps_process() && capng_have_capability(CAPNG_PERMITTED, cap);
+
 	capng_clear(CAPNG_SELECT_BOTH);
+	if (held)
+		capng_update(CAPNG_ADD, CAPNG_EFFECTIVE | CAPNG_PERMITTED, cap);
 	return capng_apply(CAPNG_SELECT_CAPS) ? -EPERM : 0;
 }

@@ -57,10 +57,11 @@ int privs_become(const struct privs *p, const int *caps, char *reason);
 gid_t privs_socket_group(const char *name);
 
 /**
- * privs_drop_all() - give the last capabilities up
+ * privs_keep_only() - drop all capabilities but one
+ * @cap: kept if the process has it
  *
  * Return: 0 or a negative errno.
  */
-int privs_drop_all(void);
+int privs_keep_only(unsigned int cap);
 
 #endif

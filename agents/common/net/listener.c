@@ -89,11 +89,24 @@ static int open_socket(struct listener_socket *at, const struct xos_addr *addr)
 	return env_uv_poll_add(at->l->env, at->fd, ENV_UV_READ, ready, at, &at->poll);
 }
 
-int listener_open(struct listener *l, const struct xos_addr *addr, const struct xos_addr *tls_addr)
+static void close_socket(struct listener_socket *at)
 {
-	int err = addr->port ? open_socket(&l->at[0], addr) : 0;
+	env_uv_poll_del(at->poll);
+	at->poll = NULL;
+	if (at->fd >= 0)
+		close(at->fd);
+	at->fd = -1;
+}
 
-	return !err && tls_addr->port ? open_socket(&l->at[1], tls_addr) : err;
+int listener_move(struct listener *l, bool tls, const struct xos_addr *addr)
+{
+	int err;
+
+	close_socket(&l->at[tls]);
+	err = addr->port ? open_socket(&l->at[tls], addr) : 0;
+	if (err)
+		close_socket(&l->at[tls]);
+	return err;
 }
 
 int listener_take(struct listener *l, int fd)
@@ -109,11 +122,6 @@ int listener_take(struct listener *l, int fd)
 void listener_close(struct listener *l)
 {
 	env_timer_cancel(env_uv_env(l->env), &l->again);
-	for (int i = 0; i < 2; i++) {
-		env_uv_poll_del(l->at[i].poll);
-		l->at[i].poll = NULL;
-		if (l->at[i].fd >= 0)
-			close(l->at[i].fd);
-		l->at[i].fd = -1;
-	}
+	for (int i = 0; i < 2; i++)
+		close_socket(&l->at[i]);
 }

@@ -48,14 +48,14 @@ void listener_init(struct listener *l, struct env_uv *env,
 		   void *ctx, uint64_t *failed);
 
 /**
- * listener_open() - listen
+ * listener_move() - close one of the sockets, and open it at another address
  * @l: listener
- * @addr: where, port 0: nowhere
- * @tls_addr: the same for clients with TLS
+ * @tls: the socket for clients with TLS
+ * @addr: where; with port 0 it stays closed
  *
- * Return: 0 or a negative errno; listener_close() is due in any case.
+ * Return: 0, or a negative errno with the socket closed.
  */
-int listener_open(struct listener *l, const struct xos_addr *addr, const struct xos_addr *tls_addr);
+int listener_move(struct listener *l, bool tls, const struct xos_addr *addr);
 
 /**
  * listener_take() - listen on a socket that somebody else has made

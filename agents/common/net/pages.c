@@ -464,32 +464,12 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 
 /* --- all ------------------------------------------------------------------------------- */
 
-static int complain(char *reason, int err, const char *what)
-{
-	snprintf(reason, PAGES_REASON_MAX, "%s: %s", what, strerror(-err));
-	return err;
-}
-
-static int listen_all(struct pages *s, char *reason)
-{
-	const struct pages_config *c = &s->config;
-	int err;
-
-	if (c->addr.port && !xos_addr_is_loopback(&c->addr))
-		return complain(reason, -EPERM, "clients from other machines need TLS (tls-port)");
-	if (c->tls_addr.port && !secure_who(c->secure))
-		return complain(reason, -EPERM, "TLS needs credentials");
-	err = listener_open(&s->listener, &c->addr, &c->tls_addr);
-	return err ? complain(reason, err, "cannot listen") : 0;
-}
-
-int pages_create(const struct pages_config *config, struct pages **out, char *reason)
+struct pages *pages_create(const struct pages_config *config)
 {
 	struct pages *s = calloc(1, sizeof(*s));
-	int err;
 
 	if (!s)
-		return complain(reason, -ENOMEM, "pages");
+		return NULL;
 	s->config = *config;
 	s->pool = (struct conn_pool){ .env = config->env, .limits = &limits };
 	listener_init(&s->listener, config->env, accepted, s, &s->counters.accept_failed);
@@ -498,13 +478,12 @@ int pages_create(const struct pages_config *config, struct pages **out, char *re
 		   &(struct slots_policy){ .evict = page_displaced });
 	slots_init(&s->api, PAGES_API_CLIENTS_MAX,
 		   &(struct slots_policy){ page_idle_ns, 1, page_displaced });
-	err = listen_all(s, reason);
-	if (err) {
-		pages_destroy(s);
-		return err;
-	}
-	*out = s;
-	return 0;
+	return s;
+}
+
+int pages_listen(struct pages *s, bool tls, const struct xos_addr *addr)
+{
+	return listener_move(&s->listener, tls, addr);
 }
 
 void pages_destroy(struct pages *s)

@@ -35,7 +35,6 @@
 /* Bytes of the output that waits for one client. */
 #define PAGES_OUTPUT_MAX      (256UL * 1024 * 1024)
 #define PAGES_API	      "/v1/"
-#define PAGES_REASON_MAX      256
 #define PAGES_HEALTH	      "/healthz"
 
 #define PAGE_HTML	 "text/html; charset=utf-8"
@@ -53,8 +52,6 @@ struct page;
  * struct pages_config - where, and what is shown
  * @env: event loop
  * @secure: who clients with TLS are
- * @addr: where to listen; port 0: nowhere
- * @tls_addr: the same with TLS
  * @show: asked for the page of a path ("/metrics"), which is valid during the call; answers
  *	with page_show() or page_refuse(), at once or later
  * @ctx: its argument
@@ -64,8 +61,6 @@ struct page;
 struct pages_config {
 	struct env_uv *env;
 	struct secure *secure;
-	struct xos_addr addr;
-	struct xos_addr tls_addr;
 	void (*show)(void *ctx, struct page *page, struct bytes path);
 	void *ctx;
 	void (*api)(void *ctx, struct page *page, struct bytes path);
@@ -90,15 +85,11 @@ struct pages_counters {
 	uint64_t large_waits;
 };
 
-/**
- * pages_create() - listen
- * @config: copied
- * @out: result
- * @reason: room for PAGES_REASON_MAX characters: why it failed
- *
- * Return: 0 or a negative errno.
- */
-int pages_create(const struct pages_config *config, struct pages **out, char *reason);
+/* @config is copied; no port is open yet. Return: NULL without memory. */
+struct pages *pages_create(const struct pages_config *config);
+
+/* See listener_move(). Without @tls, @addr must be a loopback address. */
+int pages_listen(struct pages *s, bool tls, const struct xos_addr *addr);
 
 /**
  * pages_destroy() - close all; what was to be shown later is given up

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <common/wire/generated/desired.h>
+#include <common/wire/generated/settings.h>
 
 #include "requests_impl.h"
 #include "write_order.h"
@@ -24,6 +25,7 @@ static const struct {
 	{ WIRE_CTL_KEY_DEL, QUEUE_WRITE, handle_key_del },
 	{ WIRE_CTL_KEY_RANGE, QUEUE_RANGE, handle_key_range },
 	{ WIRE_CTL_LOOKUP, QUEUE_READ, handle_lookup },
+	{ WIRE_SETTINGS_SHOW, QUEUE_NONE, handle_settings_show },
 	{ WIRE_CTL_LOG_SET, QUEUE_NONE, handle_log_set },
 	{ WIRE_CTL_LOG_SHOW, QUEUE_NONE, handle_log_show },
 	{ WIRE_CTL_COUNTERS, QUEUE_NONE, handle_counters },

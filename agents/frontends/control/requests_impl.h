@@ -219,6 +219,7 @@ void handle_group_ack(struct requests *all, struct control_client *client, struc
 void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_group_delete(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_settings_show(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_log_show(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_txn(struct requests *all, struct control_client *client, struct bytes msg);

@@ -261,6 +261,9 @@ int redis_create(const struct redis_config *config, struct redis **out);
  */
 void redis_destroy(struct redis *r);
 
+/* Change the limits. Connections above a lowered limit stay open. */
+void redis_limits_set(struct redis *r, uint32_t clients_max, const struct quota *quota);
+
 /* When an item of the store expires; a gc_expiry_fn. */
 uint64_t redis_expiry(struct bytes key, struct bytes value, uint64_t written_us);
 

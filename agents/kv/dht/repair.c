@@ -69,9 +69,8 @@ static void repair_wait(struct dht_repair *r, enum repair_state state, uint64_t 
 static void repair_pause(struct dht_repair *r)
 {
 	uint64_t ns = r->behind ? BEHIND_NS : CALM_NS, rate = r->dht->cfg.repair_rate;
-	uint64_t paid = r->debt * (ENV_SEC / 1000) / rate * 1000;
+	uint64_t paid = rate ? r->debt * (ENV_SEC / 1000) / rate * 1000 : 0;
 
-	xassert(rate);
 	r->dht->count.repair_bytes += r->debt;
 	r->debt = 0;
 	if (ring_busy(r->dht->ring) && r->scanned * YIELD_NS > ns)
@@ -106,8 +105,8 @@ static bool repair_may(const struct dht_repair *r)
 	struct ring *ring = r->dht->ring;
 
 	xassert(r->dht);
-	return ring_arc(ring) && ring_complete(ring) && ring_leased(ring) &&
-	       ring_changes(ring) == r->changes;
+	return r->dht->cfg.repair_rate && ring_arc(ring) && ring_complete(ring) &&
+	       ring_leased(ring) && ring_changes(ring) == r->changes;
 }
 
 static void repair_rest(struct dht_repair *r)
@@ -115,6 +114,11 @@ static void repair_rest(struct dht_repair *r)
 	struct ring *ring = r->dht->ring;
 
 	repair_wait(r, REPAIR_REST, REST_NS);
+	if (!r->dht->cfg.repair_rate) {
+		r->behind = false;
+		ring_behind_set(ring, false);
+		return;
+	}
 	/* Who serves nothing may be missing what the others agree about. */
 	if (!ring_arc(ring) || !ring_complete(ring) || !ring_leased(ring) ||
 	    ring_changes(ring) != r->changes) {
@@ -537,8 +541,18 @@ void repair_init(struct dht *dht, struct arena *arena)
 void repair_start(struct dht *dht)
 {
 	xassert(dht->repair);
-	if (dht->cfg.repair_rate && dht->cfg.repair_every_ns)
+	if (dht->cfg.repair_every_ns)
 		repair_wait(dht->repair, REPAIR_REST, REST_NS);
+}
+
+void repair_configure(struct dht *dht, const struct dht_config *cfg)
+{
+	uint64_t latest_ns = env_now(dht->env) + cfg->repair_every_ns;
+
+	if (cfg->repair_every_ns < dht->cfg.repair_every_ns && dht->repair->next_ns > latest_ns)
+		dht->repair->next_ns = latest_ns;
+	dht->cfg.repair_every_ns = cfg->repair_every_ns;
+	dht->cfg.repair_rate = cfg->repair_rate;
 }
 
 bool repair_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)

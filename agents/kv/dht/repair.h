@@ -146,6 +146,9 @@ void repair_init(struct dht *dht, struct arena *arena);
  */
 void repair_start(struct dht *dht);
 
+/* Take the interval and the rate from @cfg. A rate of 0 abandons the current pass. */
+void repair_configure(struct dht *dht, const struct dht_config *cfg);
+
 /**
  * repair_recv() - take a message that belongs to a repair
  * @dht: dht

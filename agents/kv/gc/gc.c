@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Setup, message dispatch, and the pacing that all background searches share. */
 #include <kv/gc/gc_priv.h>
+#include <kv/gc/retention.h>
 
 #define TICK_NS	    (5 * ENV_SEC)
 /* Ticks for which the horizon must lie in the future before it is lowered. */
@@ -34,7 +35,8 @@ uint64_t gc_sweep(struct gc *gc, struct zone_sweep *s)
 	uint64_t now_us = ring_time_us(ring);
 
 	if (!ring_complete(ring) || !ring_leased(ring) || ring_time_status(ring) ||
-	    (s->job == ZONE_COLLECT && !gc_ready(gc)) ||
+	    (s->job != ZONE_EXPIRE && gc->keep_all) ||
+	    (s->job == ZONE_COLLECT && (!gc->cfg.grace_ns || !gc_ready(gc))) ||
 	    zones_sweep(gc->home.store, s, now_us, now_us + AGAIN_US))
 		return GC_PASS_NS;
 	gc->count.scanned += s->idle;
@@ -91,8 +93,20 @@ void gc_start(struct gc *gc)
 {
 	env_timer_set(gc->home.env, &gc->tick, TICK_NS);
 	env_timer_set(gc->home.env, &gc->ids.timer, GC_PASS_NS);
-	if (gc->cfg.grace_ns && !MUTANT(gc_never_collects))
+	if (!MUTANT(gc_never_collects))
 		env_timer_set(gc->home.env, &gc->round.timer, GC_PASS_NS);
+}
+
+void gc_retention_set(struct gc *gc, const struct gc_config *cfg, bool keep_all)
+{
+	/* The zone map has due times that were computed from the longer retention. */
+	if (cfg->grace_ns < gc->cfg.grace_ns)
+		zones_review(gc->home.store, ZONE_COLLECT);
+	if (cfg->grace_ns < gc->cfg.grace_ns || cfg->ids_ns < gc->cfg.ids_ns)
+		zones_review(gc->home.store, ZONE_FORGET);
+	gc->cfg.grace_ns = cfg->grace_ns;
+	gc->cfg.ids_ns = cfg->ids_ns;
+	gc->keep_all = keep_all;
 }
 
 bool gc_recv(struct gc *gc, const struct env_peer *from, const struct wire_header *h)

@@ -172,6 +172,7 @@ struct gc {
 	struct txn_home home;
 	struct txns *txns;
 	struct gc_config cfg;
+	bool keep_all;
 	uint64_t op;
 	struct env_timer tick;
 	/* Consecutive ticks at which the horizon lay in the future. */

@@ -42,27 +42,6 @@
 #define HTTP_BUFFERED_MAX (256 * 1024 * 1024)
 /* The name of a client without a certificate at the address of a distributed server. */
 #define HTTP_ANYBODY	  "(anybody)"
-#define HTTP_REASON_MAX	  256
-
-/**
- * struct http_server_config - where, and for whom
- * @d: daemon; must outlive the server
- * @addr: where to listen; port 0: nowhere
- * @tls_addr: the same with TLS
- * @vip: address of a distributed server where to listen; empty: nowhere
- * @vip_port: port there
- * @clients_max: connections at once
- * @quota: what each user may take
- */
-struct http_server_config {
-	struct vnoded *d;
-	struct xos_addr addr;
-	struct xos_addr tls_addr;
-	const char *vip;
-	uint16_t vip_port;
-	uint32_t clients_max;
-	struct quota quota;
-};
 
 /**
  * struct http_counters - since start
@@ -123,6 +102,7 @@ struct http_counters {
  * @users: those behind the connections, and what they have taken
  * @listener: sockets
  * @vip: the address of a distributed server, NULL without
+ * @vip_tls: it was opened for HTTPS
  * @vip_poll: watches what its agent says
  * @vip_listener: its socket
  * @peers: connections
@@ -139,6 +119,7 @@ struct http_server {
 	struct quota_users users;
 	struct listener listener;
 	struct xos_service *vip;
+	bool vip_tls;
 	struct env_uv_poll *vip_poll;
 	struct listener vip_listener;
 	struct cds_list_head peers;
@@ -152,17 +133,14 @@ struct http_server {
 
 /* --- http_server.c ------------------------------------------------------------------ */
 
-/**
- * http_server_create() - listen
- * @config: used during the call
- * @out: result
- * @reason: result: what is wrong, at least HTTP_REASON_MAX bytes
- *
- * Return: 0, -EPERM without TLS on an address that is not loopback, or for TLS without
- * credentials, -ENOMEM, or a negative errno of the socket.
- */
-int http_server_create(const struct http_server_config *config, struct http_server **out,
-		       char *reason);
+/* No port is open yet. Return: NULL without memory. */
+struct http_server *http_server_create(struct vnoded *d);
+
+/* Take the limits from the configuration. */
+void http_server_configure(struct http_server *s);
+
+/* Serve the configured vip, unless @port is 0. Leaving a vip closes all connections. */
+int http_server_move_vip(struct http_server *s, uint16_t port);
 
 /**
  * http_server_destroy() - close all
@@ -289,7 +267,7 @@ void http_peer_copied(void *data, uint64_t number, int err);
 void http_peers_close(struct http_server *s);
 
 /* Allow @limit connections of known users. */
-void http_peers_init(struct http_server *s, uint32_t limit);
+void http_peers_init(struct http_server *s);
 
 /* --- http_call.c -------------------------------------------------------------------- */
 

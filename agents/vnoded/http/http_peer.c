@@ -327,12 +327,11 @@ static uint64_t peer_idle_ns(void *ctx)
 	return p->asking || conn_sending(&p->conn) ? 0 : env_now(env_of(p)) - p->since_ns + 1;
 }
 
-void http_peers_init(struct http_server *s, uint32_t limit)
+void http_peers_init(struct http_server *s)
 {
 	CDS_INIT_LIST_HEAD(&s->peers);
-	slots_init(&s->pending, limit > SLOTS_PENDING_MAX ? limit : SLOTS_PENDING_MAX,
-		   &(struct slots_policy){ .evict = peer_excess });
-	slots_init(&s->admitted, limit, &(struct slots_policy){ peer_idle_ns, 1, peer_excess });
+	slots_init(&s->pending, 0, &(struct slots_policy){ .evict = peer_excess });
+	slots_init(&s->admitted, 0, &(struct slots_policy){ peer_idle_ns, 1, peer_excess });
 }
 
 /* Now it is known whose quota counts. Requests that came with the handshake have not been read. */

@@ -20,51 +20,49 @@ static void accepted_vip(void *ctx, int fd, const struct xos_addr *from, bool tl
 	http_peer_vip(ctx, fd, bytes_of(NULL, 0), 0);
 }
 
-static int complain(char *reason, int err, const char *what)
-{
-	snprintf(reason, HTTP_REASON_MAX, "%s: %s", what, strerror(-err));
-	return err;
-}
-
-static int listen_all(struct http_server *s, const struct http_server_config *config, char *reason)
+int http_server_move_vip(struct http_server *s, uint16_t port)
 {
 	int err;
 
-	if (config->addr.port && !xos_addr_is_loopback(&config->addr))
-		return complain(reason, -EPERM, "clients from other machines need TLS (tls-port)");
-	if ((config->tls_addr.port || s->d->config.http_vip_tls) && !secure_who(s->d->agent.secure))
-		return complain(reason, -EPERM, "TLS needs credentials");
-	err = listener_open(&s->listener, &config->addr, &config->tls_addr);
-	if (!err && *config->vip)
-		err = http_vip_open(s, config->vip, config->vip_port);
+	/* Connections refer to the vip. */
+	if (s->vip)
+		http_peers_close(s);
+	http_vip_close(s);
+	s->vip_tls = s->d->config.http_vip_tls;
+	err = port ? http_vip_open(s, s->d->config.http_vip, port) : 0;
 	if (err)
-		complain(reason, err, "cannot listen for clients");
+		http_vip_close(s);
 	return err;
 }
 
-int http_server_create(const struct http_server_config *config, struct http_server **out,
-		       char *reason)
+void http_server_configure(struct http_server *s)
+{
+	const struct vnoded_config *c = &s->d->config;
+	uint32_t limit = (uint32_t)c->http_clients;
+
+	s->admitted.limit = limit;
+	s->pending.limit = limit > SLOTS_PENDING_MAX ? limit : SLOTS_PENDING_MAX;
+	s->users.quota = (struct quota){ .connections = (uint32_t)c->user_connections,
+					 .requests = c->user_requests,
+					 .bytes = c->user_bytes };
+}
+
+struct http_server *http_server_create(struct vnoded *d)
 {
 	struct http_server *s = calloc(1, sizeof(*s));
-	int err;
 
 	if (!s)
-		return complain(reason, -ENOMEM, "http");
-	s->d = config->d;
-	s->env = config->d->agent.env;
+		return NULL;
+	s->d = d;
+	s->env = d->agent.env;
 	s->pool = (struct conn_pool){ .env = s->env, .limits = &limits };
 	listener_init(&s->listener, s->env, accepted, s, &s->counters.accept_failed);
 	listener_init(&s->vip_listener, s->env, accepted_vip, s, &s->counters.accept_failed);
-	http_peers_init(s, config->clients_max);
-	quota_init(&s->users, env_uv_env(s->env), &config->quota, &s->limit,
+	http_peers_init(s);
+	quota_init(&s->users, env_uv_env(s->env), &(struct quota){ 0 }, &s->limit,
 		   &s->counters.quota_connections);
-	err = listen_all(s, config, reason);
-	if (err) {
-		http_server_destroy(s);
-		return err;
-	}
-	*out = s;
-	return 0;
+	http_server_configure(s);
+	return s;
 }
 
 void http_server_destroy(struct http_server *s)

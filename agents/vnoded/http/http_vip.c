@@ -63,4 +63,6 @@ void http_vip_close(struct http_server *s)
 	listener_close(&s->vip_listener);
 	env_uv_poll_del(s->vip_poll);
 	xos_service_close(s->vip);
+	s->vip_poll = NULL;
+	s->vip = NULL;
 }

@@ -57,7 +57,7 @@ refused "another machine's address" ':8: \[node\] listen: cannot listen' 'listen
 refused "another machine's name" "'far' resolves to 192.0.2.9" 'listen = far'
 refused "an unknown name" ":9: \[grid\] join: cannot resolve 'gone'" '[grid]' 'join = gone'
 refused "a seed without a route" 'join: no local address has a route' '[grid]' 'join = far'
-user=nobody refused "a privileged port" 'port: .*Permission denied' '[http]' 'port = 80'
+agent=vnoded user=nobody refused "a privileged port" 'port: .*Permission denied' 'port = 80'
 refused "one port for two listeners" 'another listener' '[http]' 'port = 7400'
 refused "public HTTP without TLS" 'not a loopback' '[http]' 'listen = one' 'port = 9400'
 refused "TLS without certificates" 'TLS needs certificates' '[http]' 'tls-port = 9443'

@@ -17,10 +17,9 @@
 #include "cmd/text.h"
 #include "usage.h"
 
-#define HTTPS_PORT "9443"
 /* After this the node goes on joining alone, which can take long in a grid with much data. */
-#define WAIT_S	   90
-#define POLL_NS	   (300L * 1000 * 1000)
+#define WAIT_S	90
+#define POLL_NS (300L * 1000 * 1000)
 
 static int load(struct setup *s)
 {
@@ -169,8 +168,7 @@ int setup_configure(struct setup *s, const struct xos_addr *seed, const struct s
 		{ "node", "advertise", s->advertise },
 		{ "node", "machine", s->machine },
 		{ "node", "rack", s->rack },
-		{ "http", "tls-listen", https ? "::" : NULL },
-		{ "http", "tls-port", https ? HTTPS_PORT : NULL },
+		{ "http", "console", https ? "yes" : NULL },
 		{ 0 },
 	};
 	int status = check_words(s);

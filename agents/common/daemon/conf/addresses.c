@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <common/daemon/args.h>
+#include <common/daemon/settings/names.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
 
@@ -63,6 +64,12 @@ void conf_resolve_listen(struct args *a, char *field, bool v6)
 	}
 	args_refuse_option(a, field, "'%s' resolves to %s, which is not an address of this machine",
 			   field, xos_addr_format(&r.v[0], text));
+}
+
+void conf_resolve_listener(struct args *a, char *field)
+{
+	if (strcmp(field, SETTING_SELF))
+		conf_resolve_listen(a, field, false);
 }
 
 void conf_resolve_advertised(struct args *a, char *field, const char *listen, bool v6)

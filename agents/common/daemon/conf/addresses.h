@@ -24,6 +24,9 @@ int conf_bind_error(const struct xos_addr *addr);
  */
 void conf_resolve_listen(struct args *a, char *field, bool v6);
 
+/* The same for a client listener, whose address may be SETTING_SELF. */
+void conf_resolve_listener(struct args *a, char *field);
+
 /**
  * conf_resolve_advertised() - resolve the address that other agents are given
  * @a: arguments; a failure is reported with args_refuse_option()

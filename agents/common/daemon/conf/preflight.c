@@ -14,6 +14,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/datadir.h>
+#include <common/daemon/settings/names.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
 
@@ -181,10 +182,14 @@ void preflight_listener(struct preflight *p, const char *listen, const uint64_t 
 {
 	char text[XOS_ADDR_STR_MAX];
 	struct xos_addr addr;
+	bool self = !strcmp(listen, SETTING_SELF);
 	int err;
 
-	if (p->args->refused || xos_addr_parse(listen, (uint16_t)*port, &addr))
+	if (p->args->refused ||
+	    xos_addr_parse(self ? p->config->listen : listen, (uint16_t)*port, &addr))
 		return;
+	if (self)
+		addr.port = (uint16_t)*port;
 	xos_addr_format(&addr, text);
 	if (kind == PREFLIGHT_LOOPBACK && !xos_addr_is_loopback(&addr))
 		args_refuse_option(p->args, listen,

@@ -86,7 +86,7 @@ static bool legacy_read(const char *text, char *out)
 	return true;
 }
 
-static const char *check_characters(const char *value)
+const char *conf_value_check(const char *value)
 {
 	uint32_t code;
 	size_t n;
@@ -127,7 +127,7 @@ const char *conf_value_parse(char *text, struct conf_line *out)
 	}
 	out->value = value;
 	out->legacy_differs = legacy && strcmp(value, out->legacy) != 0;
-	return check_characters(value);
+	return conf_value_check(value);
 }
 
 const char *conf_line_parse(char *text, struct conf_line *out)

@@ -49,4 +49,7 @@ const char *conf_value_parse(char *text, struct conf_line *out);
  */
 bool conf_name_eq(const char *known, const char *typed);
 
+/* Check the characters of a value. Return: NULL, or what is wrong. */
+const char *conf_value_check(const char *value);
+
 #endif

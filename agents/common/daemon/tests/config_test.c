@@ -23,9 +23,9 @@ static struct settings {
 	struct config_pairs attributes;
 } got;
 
-#define O(section, name, type, field, max, check)                                              \
-	{                                                                                      \
-		section, name, type, offsetof(struct settings, field), NULL, 0, max, check, "" \
+#define O(section, name, type, field, max, check)                                                 \
+	{                                                                                         \
+		section, name, type, offsetof(struct settings, field), NULL, 0, max, check, "", 0 \
 	}
 
 static const struct config_option table[] = {

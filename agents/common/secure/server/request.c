@@ -131,7 +131,9 @@ static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "the new server certificate is ignored: %s",
 			reason);
 	} else {
-		server->ask_at = secure_up_s(s) + RENEWAL_AGAIN_S;
+		/* The names may have changed since the request. */
+		if (sign_server_covers(server->issued.leaf, server->config.names))
+			server->ask_at = secure_up_s(s) + RENEWAL_AGAIN_S;
 		gnutls_x509_privkey_deinit(server->key);
 		server->key = NULL;
 		secure_path(path, s->member->credentials.dir, SERVER_FILE);

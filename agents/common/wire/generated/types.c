@@ -24,6 +24,7 @@
 #include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
 #include <common/wire/generated/service.h>
+#include <common/wire/generated/settings.h>
 #include <common/wire/generated/suspect.h>
 #include <common/wire/generated/txn.h>
 #include <common/wire/generated/vnhost.h>
@@ -722,6 +723,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_desired_select_msg;
 	case WIRE_DESIRED_RANKED:
 		return &wire_desired_ranked_msg;
+	case WIRE_SETTINGS_REPORT:
+		return &wire_settings_report_msg;
+	case WIRE_SETTINGS_SHOW:
+		return &wire_settings_show_msg;
+	case WIRE_SETTINGS_MACHINE:
+		return &wire_settings_machine_msg;
 	case WIRE_VIP_SPEC:
 		return &wire_vip_spec_msg;
 	case WIRE_VIP_PLACEMENT:

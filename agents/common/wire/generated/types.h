@@ -425,6 +425,10 @@
  * @WIRE_DESIRED_UPDATE: Apply all changes or none; for administrators
  * @WIRE_DESIRED_SELECT: Find machines for a service
  * @WIRE_DESIRED_RANKED: Precedes the machines of a desired-select whose query orders them
+ * @WIRE_SETTINGS_REPORT: A node sends its report to another one, which responds with its
+ *   own
+ * @WIRE_SETTINGS_SHOW: Collect the current reports of all machines
+ * @WIRE_SETTINGS_MACHINE: The report of one machine
  * @WIRE_VIP_SPEC: The entry "vip ADDRESS", which says what the administrator wants
  * @WIRE_VIP_PLACEMENT: The entry "vip-placement ADDRESS", which handoffd maintains
  */
@@ -773,6 +777,9 @@ enum wire_type {
 	WIRE_DESIRED_UPDATE = 0x2005,
 	WIRE_DESIRED_SELECT = 0x2006,
 	WIRE_DESIRED_RANKED = 0x2007,
+	WIRE_SETTINGS_REPORT = 0x2101,
+	WIRE_SETTINGS_SHOW = 0x2102,
+	WIRE_SETTINGS_MACHINE = 0x2103,
 	WIRE_VIP_SPEC = 0x2501,
 	WIRE_VIP_PLACEMENT = 0x2502,
 };

@@ -535,6 +535,12 @@ struct api *api_create(const struct api_config *config)
 	return api;
 }
 
+void api_configure(struct api *api, const struct api_config *config)
+{
+	api->config = *config;
+	api->users.quota = config->quota;
+}
+
 void api_destroy(struct api *api)
 {
 	if (!api)

@@ -41,4 +41,7 @@ void api_destroy(struct api *api);
 /* pages_config.api; @ctx is the struct api. */
 void api_serve(void *ctx, struct page *page, struct bytes path);
 
+/* Change the quota, and the access without TLS. */
+void api_configure(struct api *api, const struct api_config *config);
+
 #endif

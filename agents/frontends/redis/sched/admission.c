@@ -30,16 +30,24 @@ static uint64_t client_idle_ns(void *ctx)
 	return c->cmds_n || c->subs_n ? 0 : env_now(c->r->config.env) - c->active_ns;
 }
 
+void redis_limits_set(struct redis *r, uint32_t clients_max, const struct quota *quota)
+{
+	r->config.limits.clients_max = clients_max;
+	r->admission.users.limit = clients_max;
+	/* All clients may connect at once, for example after a restart. */
+	r->admission.pending.limit = clients_max > SLOTS_PENDING_MAX ? clients_max :
+								       SLOTS_PENDING_MAX;
+	r->users.quota = *quota;
+}
+
 void admission_limits_init(struct redis *r)
 {
 	const struct slots_policy pending = { .evict = client_displaced };
 	const struct slots_policy users = { client_idle_ns, SLOTS_NEVER, client_displaced };
-	uint32_t limit = r->config.limits.clients_max;
 
-	/* All clients may connect at once, for example after a restart. */
-	slots_init(&r->admission.pending, limit > SLOTS_PENDING_MAX ? limit : SLOTS_PENDING_MAX,
-		   &pending);
-	slots_init(&r->admission.users, limit, &users);
+	slots_init(&r->admission.pending, 0, &pending);
+	slots_init(&r->admission.users, 0, &users);
+	redis_limits_set(r, r->config.limits.clients_max, &r->config.quota);
 	quota_init(&r->admission.hosts, r->config.env, &(struct quota){ 0 }, NULL, NULL);
 }
 

@@ -64,20 +64,9 @@ int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], cha
 	return err;
 }
 
-static int listen_all(struct redis_server *s, const struct redis_server_config *config,
-		      bool password, char *reason)
+int redis_server_listen(struct redis_server *s, bool tls, const struct xos_addr *addr)
 {
-	int err;
-
-	if (config->addr.port && !password && !xos_addr_is_loopback(&config->addr))
-		return complain(reason, -EPERM,
-				"clients from other machines need a password (password-file)");
-	if (config->tls_addr.port && !secure_who(config->secure))
-		return complain(reason, -EPERM, "TLS needs credentials");
-	err = listener_open(&s->listener, &config->addr, &config->tls_addr);
-	if (err)
-		complain(reason, err, "cannot listen for clients of the Redis protocol");
-	return err;
+	return listener_move(&s->listener, tls, addr);
 }
 
 static void rights_ready(void *ctx)
@@ -157,8 +146,6 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		err = redis_password_read(config->password_file, c.password, reason);
 	if (!err && (make_acl(s, &c) || redis_create(&c, &s->redis)))
 		err = complain(reason, -ENOMEM, "redis");
-	if (!err)
-		err = listen_all(s, config, c.password[0], reason);
 	explicit_bzero(c.password, sizeof(c.password));
 	if (err) {
 		redis_server_destroy(s);

@@ -39,8 +39,6 @@ struct redis_server;
  * @env: event loop
  * @node: node, started; must outlive the server
  * @secure: guard, for TLS; must outlive the server
- * @addr: where to listen; port 0: nowhere
- * @tls_addr: the same with TLS
  * @clients_max: clients at once
  * @operations: reads that the node can have in flight; commands use three quarters
  * @sentinel_name: see struct redis_config
@@ -54,8 +52,6 @@ struct redis_server_config {
 	struct env_uv *env;
 	struct node *node;
 	struct secure *secure;
-	struct xos_addr addr;
-	struct xos_addr tls_addr;
 	uint32_t clients_max;
 	uint32_t operations;
 	const char *sentinel_name;
@@ -84,17 +80,19 @@ struct redis_server_counters {
 };
 
 /**
- * redis_server_create() - listen
+ * redis_server_create() - create a server without an open port
  * @config: used during the call
  * @out: result
  * @reason: result: what is wrong, at least REDIS_REASON_MAX bytes
  *
- * Return: 0, -EPERM without a password on an address that is not loopback, or for TLS
- * without credentials, -ENOMEM, or a negative errno of the socket or the file.
+ * Return: 0, -ENOMEM, or a negative errno of the password file.
  */
 int redis_server_create(const struct redis_server_config *config, struct redis_server **out,
 			char *reason);
 #define REDIS_REASON_MAX 256
+
+/* See listener_move(). */
+int redis_server_listen(struct redis_server *s, bool tls, const struct xos_addr *addr);
 
 /**
  * redis_password_read() - read the first line of a file that no other user can access

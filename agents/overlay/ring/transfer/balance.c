@@ -6,6 +6,7 @@
  * undoes what the other has done.
  */
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/transfer/balance.h>
 
 /* Time between two attempts. */
 #define BALANCE_NS	 (2 * ENV_SEC)
@@ -150,4 +151,11 @@ void ring_balance_hold(struct ring *ring, uint64_t ns)
 {
 	xassert(ns);
 	ring->balance.next_ns = env_now(ring->env) + ns;
+}
+
+void ring_balance_configure(struct ring *ring, const struct ring_config *cfg)
+{
+	ring->cfg.balance_min = cfg->balance_min;
+	ring->cfg.balance_load = cfg->balance_load;
+	ring->cfg.move_rate = cfg->move_rate;
 }

@@ -125,7 +125,7 @@ for unit in xosd handoffd vnoded; do
 	[ "$_failed" -eq 0 ] || { tail -n 60 $log | diag; bail "$unit does not start"; }
 	is "$(in_systemd ps -o user= -p "$(main_pid $unit)")" xos "$unit runs as xos"
 done
-is "$(status_field xosd CapEff)" 0000000000000000 "xosd has no capability left"
+is "$(status_field xosd CapEff)" 0000000000000400 "xosd keeps only CAP_NET_BIND_SERVICE"
 run_ok "its grid serves" wait_until 60 xosctl key put greeting hello
 run_ok "the kernel answers for it" wait_until 60 kernel_answers
 run_ok "a virtual node runs a service" wait_until 60 xosctl vnode create c service vn-counter.so members ::1

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "settings_reports.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/wire/generated/settings.h>
+
+#include "roster_priv.h"
+
+/* Requests in one call of reports_poll(). */
+#define REQUESTS_EACH 64
+/* An exchange is repeated after this time, plus a second for each machine. */
+#define PERIOD_NS     (30 * ENV_SEC)
+
+_Static_assert((ROSTER_AGENTS + 1) * REPORT_MAX <= WIRE_SETTINGS_REPORT_LEN,
+	       "all reports must fit");
+
+static uint64_t now_of(const struct settings_reports *r)
+{
+	return env_now(roster_env(r->roster));
+}
+
+/* Return: whether the text has changed. */
+static bool set_text(struct machine_report *m, struct bytes text)
+{
+	uint8_t *copy = bytes_eq(m->text, text) ? NULL : malloc(text.len + 1);
+
+	if (!copy)
+		return false;
+	if (text.len)
+		memcpy(copy, text.data, text.len);
+	free((void *)m->text.data);
+	m->text = bytes_of(copy, text.len);
+	return true;
+}
+
+static size_t read_agent(const struct settings_reports *r, const char *agent, uint8_t *out)
+{
+	char path[AGENT_PATH_MAX];
+	ssize_t n;
+	int fd;
+
+	snprintf(path, sizeof(path), REPORT_FILE, r->roster->config.run_dir, agent);
+	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	if (fd < 0)
+		return 0;
+	n = read(fd, out, REPORT_MAX);
+	close(fd);
+	return n > 0 ? (size_t)n : 0;
+}
+
+static void update_own(struct settings_reports *r)
+{
+	struct bytes xosd = settings_report(r->settings);
+	uint8_t text[WIRE_SETTINGS_REPORT_LEN];
+	size_t len = xosd.len;
+
+	memcpy(text, xosd.data, len);
+	len += read_agent(r, "vnoded", text + len);
+	len += read_agent(r, "handoffd", text + len);
+	if (set_text(&r->own, bytes_of(text, len)))
+		r->stale_ns = now_of(r);
+}
+
+static struct machine_report *find_or_add(struct settings_reports *r, const struct env_peer *peer,
+					  struct bytes machine)
+{
+	struct machine_report *m, *found = NULL;
+
+	cds_list_for_each_entry(m, &r->machines, node) {
+		if (xos_id_eq(&m->peer.id, &peer->id)) {
+			found = m;
+			break;
+		}
+	}
+	if (!found) {
+		found = r->n < ROSTER_MAX ? calloc(1, sizeof(*found)) : NULL;
+		if (!found) {
+			r->roster->count.full++;
+			return NULL;
+		}
+		cds_list_add_tail(&found->node, &r->machines);
+		r->n++;
+	}
+	found->peer = *peer;
+	snprintf(found->machine, sizeof(found->machine), "%.*s", (int)machine.len, machine.data);
+	return found;
+}
+
+static void drop(struct settings_reports *r, struct machine_report *m)
+{
+	cds_list_del(&m->node);
+	free((void *)m->text.data);
+	if (m != &r->own)
+		free(m);
+	r->n--;
+}
+
+static bool is_silent(const struct settings_reports *r, const struct machine_report *m)
+{
+	return m->silent_ns && now_of(r) - m->silent_ns >= REPORTS_WAIT_NS;
+}
+
+static void follow_roster(struct settings_reports *r)
+{
+	struct machine_report *m, *next;
+
+	for (uint32_t i = 0; i < r->roster->n; i++) {
+		const struct ring_member *member = &r->roster->members[i]->ring;
+
+		if (r->roster->members[i]->state != ROSTER_RETIRED &&
+		    !roster_is_self(r->roster, &member->id))
+			find_or_add(r, &(struct env_peer){ member->id, member->addr },
+				    bytes_str(member->machine));
+	}
+	cds_list_for_each_entry_safe(m, next, &r->machines, node) {
+		const struct roster_member *member = roster_find(r->roster, &m->peer.id);
+		bool down = member && member->state == ROSTER_DOWN;
+
+		if (m->down && !down)
+			m->asked_ns = m->silent_ns = 0;
+		m->down = down;
+		if (m != &r->own && (member ? member->state == ROSTER_RETIRED : is_silent(r, m)))
+			drop(r, m);
+	}
+}
+
+static void send_own(struct settings_reports *r, const struct env_peer *to, uint64_t sent_ns,
+		     bool response)
+{
+	const struct wire_settings_report m = { .machine = bytes_str(r->own.machine),
+						.text = r->own.text,
+						.sent = sent_ns,
+						.response = response };
+
+	ring_link_send(node_link(r->roster->config.node), &wire_settings_report_msg, &m, to, true);
+}
+
+static bool is_due(const struct settings_reports *r, const struct machine_report *m)
+{
+	bool retry = m->silent_ns && !is_silent(r, m);
+
+	return m != &r->own && !m->down &&
+	       (m->asked_ns < r->stale_ns ||
+		now_of(r) - m->asked_ns >= (retry ? ENV_SEC : PERIOD_NS + r->n * ENV_SEC));
+}
+
+void reports_poll(struct settings_reports *r)
+{
+	struct machine_report *m;
+	uint32_t sent = 0;
+
+	update_own(r);
+	follow_roster(r);
+	/* Before roster_start(), the node may be a copy and must not send. */
+	if (!env_timer_armed(&r->roster->timer))
+		return;
+	cds_list_for_each_entry(m, &r->machines, node) {
+		if (!is_due(r, m))
+			continue;
+		m->asked_ns = now_of(r);
+		if (!m->silent_ns)
+			m->silent_ns = m->asked_ns;
+		send_own(r, &m->peer, m->asked_ns, false);
+		if (++sent == REQUESTS_EACH)
+			break;
+	}
+}
+
+uint64_t reports_refresh(struct settings_reports *r)
+{
+	struct machine_report *m;
+
+	cds_list_for_each_entry(m, &r->machines, node) {
+		if (is_silent(r, m))
+			m->silent_ns = 0;
+	}
+	r->stale_ns = now_of(r);
+	return r->stale_ns;
+}
+
+bool reports_complete(const struct settings_reports *r, uint64_t since_ns)
+{
+	struct machine_report *m;
+
+	cds_list_for_each_entry(m, &r->machines, node) {
+		if (m->answered_ns < since_ns && !m->down && !is_silent(r, m))
+			return false;
+	}
+	return true;
+}
+
+bool reports_recv(struct settings_reports *r, const struct env_peer *from,
+		  const struct wire_header *h)
+{
+	struct wire_settings_report in;
+	struct machine_report *m;
+
+	if (h->type != WIRE_SETTINGS_REPORT)
+		return false;
+	if (wire_settings_report_body_decode(h, &in) || roster_is_self(r->roster, &from->id)) {
+		r->roster->count.malformed++;
+		return true;
+	}
+	m = find_or_add(r, from, in.machine);
+	if (m)
+		set_text(m, in.text);
+	if (!in.response) {
+		update_own(r);
+		send_own(r, from, in.sent, true);
+	} else if (m && in.sent <= m->asked_ns) {
+		m->answered_ns = in.sent;
+		if (in.sent == m->asked_ns)
+			m->silent_ns = 0;
+	}
+	return true;
+}
+
+void reports_init(struct settings_reports *r, struct roster *roster,
+		  const struct settings *settings)
+{
+	*r = (struct settings_reports){ .roster = roster, .settings = settings, .n = 1 };
+	r->own.peer = *env_uv_self(roster->config.env);
+	r->own.answered_ns = UINT64_MAX;
+	memcpy(r->own.machine, roster->config.node_config->machine, sizeof(r->own.machine));
+	CDS_INIT_LIST_HEAD(&r->machines);
+	cds_list_add(&r->own.node, &r->machines);
+}
+
+void reports_exit(struct settings_reports *r)
+{
+	struct machine_report *m, *next;
+
+	if (!r->roster)
+		return;
+	cds_list_for_each_entry_safe(m, next, &r->machines, node)
+		drop(r, m);
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "tuning.h"
+
+#include <common/daemon/conf/units.h>
+#include <common/daemon/desired/desired.h>
+#include <common/daemon/health.h>
+#include <common/secure/server/update.h>
+#include <node/tune.h>
+
+#define POLL_NS	      ENV_SEC
+#define POLL_FIRST_NS (100 * ENV_MS)
+/* A change reaches the machines at different times. */
+#define DIFFER_NS     (5 * ENV_SEC)
+
+void tuning_fill(const struct xosd_config *config, struct node_config *c)
+{
+	c->balance_min = (uint32_t)config->balance_items;
+	c->balance_load = (uint32_t)config->balance_load;
+	c->balance_off = !config->balance_items;
+	c->move_rate = config->move_kib * 1024;
+	c->repair_every_ns = config->repair_minutes * 60 * ENV_SEC;
+	c->repair_rate = config->repair_kib * 1024;
+	c->repair_off = !config->repair_kib;
+	c->collect_ns = config->collect_seconds * ENV_SEC;
+	c->collect_off = !config->collect_seconds;
+}
+
+/* A default gives way to a longer retention in another member's file. */
+static uint64_t retention(const struct tuning *t, const uint64_t *field)
+{
+	const struct config_option *o =
+		setting_at(xosd_options, (size_t)((const char *)field - (const char *)t->config));
+	char name[SETTING_NAME_MAX], reason[CONFIG_REASON_MAX];
+	uint64_t longest = *field, theirs;
+	struct machine_report *m;
+	struct report_line line;
+
+	if (!settings_is_default(t->agent->settings, field))
+		return longest;
+	settings_name_of(t->agent->settings, field, name);
+	cds_list_for_each_entry(m, &t->reports.machines, node) {
+		if (report_find(m->text, REPORT_OVERRIDE, name, &line) &&
+		    !conf_number_parse(o, line.value, &theirs, reason) && theirs > longest)
+			longest = theirs;
+	}
+	return longest;
+}
+
+static void tune(struct tuning *t)
+{
+	const struct roster_config *own = &t->reports.roster->config;
+	struct node_config c = *own->node_config;
+
+	tuning_fill(t->config, &c);
+	c.ids_ns = retention(t, &t->config->idempotency_minutes) * 60 * ENV_SEC;
+	c.keep_messages = retention(t, &t->config->topic_messages);
+	c.keep_bytes = retention(t, &t->config->topic_mib) << 20;
+	c.keep_ns = retention(t, &t->config->topic_seconds) * ENV_SEC;
+	node_tune(own->node, &c, !t->informed || !desired_fresh(t->agent->desired));
+}
+
+static const struct machine_report *find_difference(const struct tuning *t, struct report_line *own,
+						    struct report_line *theirs)
+{
+	struct bytes rest = t->reports.own.text;
+	struct machine_report *m;
+
+	while (report_next(&rest, REPORT_SHARED, own)) {
+		cds_list_for_each_entry(m, &t->reports.machines, node) {
+			if (!m->down && report_find(m->text, REPORT_SHARED, own->name, theirs) &&
+			    strcmp(own->value, theirs->value))
+				return m;
+		}
+	}
+	return NULL;
+}
+
+static void report_difference(struct tuning *t, uint64_t now)
+{
+	struct report_line own, theirs;
+	const struct machine_report *m = find_difference(t, &own, &theirs);
+
+	if (!m) {
+		t->differ_ns = 0;
+		health_clear(HEALTH_setting_differs, "the machines agree on their shared settings");
+	} else if (!t->differ_ns) {
+		t->differ_ns = now;
+	} else if (now - t->differ_ns >= DIFFER_NS) {
+		health_report(
+			HEALTH_setting_differs, HEALTH_WARNING,
+			"the setting %s differs: it is %s on %s and %s on %s, but must be the "
+			"same on all machines; \"xosctl config show\" lists the files that set it",
+			own.name, own.value, t->reports.own.machine, theirs.value, m->machine);
+	}
+}
+
+static void poll_members(void *ctx)
+{
+	struct tuning *t = ctx;
+	struct env *env = env_uv_env(t->agent->env);
+
+	reports_poll(&t->reports);
+	/* The roster has ranges once a walk of the ring has found the members. */
+	t->informed |= t->reports.roster->ranges && desired_fresh(t->agent->desired) &&
+		       reports_complete(&t->reports, t->started_ns);
+	tune(t);
+	report_difference(t, env_now(env));
+	env_timer_set(env, &t->timer, t->informed ? POLL_NS : POLL_FIRST_NS);
+}
+
+void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config *config,
+		 struct roster *roster)
+{
+	t->agent = agent;
+	t->config = config;
+	t->timer = (struct env_timer){ .fire = poll_members, .ctx = t };
+	reports_init(&t->reports, roster, agent->settings);
+	t->started_ns = reports_refresh(&t->reports);
+	tune(t);
+}
+
+void tuning_apply(struct tuning *t)
+{
+	secure_lifetimes_set(t->agent->secure, (uint32_t)t->config->certificate_days,
+			     (uint32_t)t->config->renew_expired_days);
+	tune(t);
+	env_timer_set(env_uv_env(t->agent->env), &t->timer, 0);
+}
+
+void tuning_exit(struct tuning *t)
+{
+	if (t->agent)
+		env_timer_cancel(env_uv_env(t->agent->env), &t->timer);
+	reports_exit(&t->reports);
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "catalog.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+
+#include <common/base/suggest.h>
+#include <common/daemon/log.h>
+#include <handoffd/config.h>
+#include <select/lang/query.h>
+#include <vnoded/config.h>
+#include <xosd/config.h>
+#include <xosd/tls_names.h>
+
+#include "xosctl.h"
+
+#define AGENTS 3
+
+/* The configuration of a machine whose files are empty. */
+static struct {
+	struct xosd_config xosd;
+	struct vnoded_config vnoded;
+	struct handoffd_config handoffd;
+} model;
+
+static const struct {
+	const char *name;
+	const struct config_option *options;
+	struct agent_config *config;
+} agents[AGENTS] = {
+	{ "xosd", xosd_options, &model.xosd.agent },
+	{ "vnoded", vnoded_options, &model.vnoded.agent },
+	{ "handoffd", handoffd_options, &model.handoffd.agent },
+};
+
+const char *catalog_agent(const struct catalog_entry *e)
+{
+	return agents[e->agent].name;
+}
+
+bool catalog_next(struct catalog_entry *e)
+{
+	e->option = e->option ? e->option + 1 : agents[0].options;
+	if (!e->option->section) {
+		if (++e->agent == AGENTS)
+			return false;
+		e->option = agents[e->agent].options;
+	}
+	setting_name(catalog_agent(e), e->option, e->option->name ? e->option->name : "NAME",
+		     e->name);
+	return true;
+}
+
+static int check_scope(const struct catalog_entry *e)
+{
+	const struct config_option *o = e->option;
+
+	if (o->scope & CONFIG_GRID)
+		return EXIT_OK;
+	if (o->scope == CONFIG_FIXED)
+		return fail(EXIT_REFUSED, "%s cannot be changed (%s)", e->name, o->doc);
+	if (o->scope & CONFIG_FIXED)
+		return fail(
+			EXIT_REFUSED,
+			"%s is no grid setting, because it is unsafe for machines to have different "
+			"values even during a restart; stop %s everywhere and set it in each %s.conf",
+			e->name, catalog_agent(e), catalog_agent(e));
+	return fail(EXIT_REFUSED,
+		    "%s belongs to one machine (%s); set it under [%s] in /etc/xos/%s.conf there",
+		    e->name, o->doc, o->section, catalog_agent(e));
+}
+
+int catalog_find(const char *typed, struct catalog_entry *out)
+{
+	char name[SETTING_NAME_MAX];
+	struct suggestion similar = { .typed = name };
+
+	snprintf(name, sizeof(name), "%s", typed + (strncmp(typed, "xosd.", 5) ? 0 : 5));
+	for (char *c = name; *c; c++)
+		*c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
+	for (*out = (struct catalog_entry){ 0 }; catalog_next(out);) {
+		const char *key = setting_key(catalog_agent(out), out->option, name);
+
+		if (!key)
+			key = setting_key("xosd", out->option, name);
+		if (key) {
+			setting_name(catalog_agent(out), out->option, key, out->name);
+			return check_scope(out);
+		}
+		suggest_offer(&similar, out->name);
+	}
+	if (*similar.best)
+		return fail(EXIT_SYNTAX, "there is no setting '%s'; did you mean '%s'?", typed,
+			    similar.best);
+	return fail(EXIT_SYNTAX, "there is no setting '%s'; \"xosctl config show all\" lists them",
+		    typed);
+}
+
+/* Settings that a later release has stored are skipped. */
+static int load_model(const struct desired_state *s)
+{
+	char reason[CONFIG_REASON_MAX];
+
+	memset(&model, 0, sizeof(model));
+	for (int i = 0; i < AGENTS; i++)
+		config_defaults(agents[i].options, agents[i].config);
+	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
+		desired_for_each(e, s, SETTING_KIND)
+		{
+			const char *key = setting_key(catalog_agent(&c), c.option, e->name);
+
+			/* The reason begins with the key. */
+			if (key &&
+			    setting_parse(c.option, key, e->value, agents[c.agent].config, reason))
+				return fail(EXIT_SYNTAX, "%.*s%s", (int)(key - e->name), e->name,
+					    reason);
+		}
+	}
+	return EXIT_OK;
+}
+
+/* The port that @c opens, or 0. In each table, a client listener's port follows its address. */
+static uint64_t port_of(const struct desired_state *s, const struct catalog_entry *c)
+{
+	const char *config = (const char *)agents[c->agent].config;
+	const struct config_option *o = c->option;
+
+	if (o->offset == offsetof(struct agent_config, port))
+		return agents[c->agent].config->port;
+	if (o == agents[c->agent].options || o[-1].check != setting_check_listen ||
+	    (!config[o[-1].offset] && !desired_find(s, SETTING_KIND, c->name)))
+		return 0;
+	return *(const uint64_t *)(config + o->offset);
+}
+
+static int check_ports(const struct desired_state *s)
+{
+	for (struct catalog_entry a = { 0 }; catalog_next(&a);) {
+		uint64_t port = port_of(s, &a);
+
+		for (struct catalog_entry b = a; port && catalog_next(&b);) {
+			if (port_of(s, &b) == port)
+				return fail(EXIT_SYNTAX, "%s and %s would both use port %u", a.name,
+					    b.name, (unsigned int)port);
+		}
+	}
+	return EXIT_OK;
+}
+
+static int check_agents(void)
+{
+	for (int i = 0; i < AGENTS; i++) {
+		const struct agent_config *c = agents[i].config;
+		struct xos_addr addr;
+
+		if (log_pairs_bad(&c->log))
+			return fail(EXIT_SYNTAX,
+				    "log: there is no subsystem '%s'; see \"xosctl log show\"",
+				    log_pairs_bad(&c->log));
+		if (xos_addr_parse(c->http.listen, 0, &addr) || !xos_addr_is_loopback(&addr))
+			return fail(EXIT_SYNTAX,
+				    "http.listen: a loopback address is expected; clients on "
+				    "other machines need TLS (http.tls-port)");
+	}
+	return EXIT_OK;
+}
+
+static int check_services(void)
+{
+	static struct query query;
+	char text[QUERY_ERROR_MAX + 24];
+	struct query_error err;
+
+	for (uint32_t i = 0; i < model.xosd.tls_names.n; i++) {
+		if (!tls_names_add(&model.xosd, model.xosd.tls_names.v[i]))
+			return fail(EXIT_SYNTAX,
+				    "tls.name: all names together may have %d characters",
+				    SECURE_NAMES_MAX - 1);
+	}
+	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
+		return fail(EXIT_SYNTAX, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
+	if (!*model.vnoded.spares || !query_parse(bytes_str(model.vnoded.spares), &query, &err))
+		return EXIT_OK;
+	query_error_format(&err, text, sizeof(text));
+	return fail(EXIT_SYNTAX, "vnoded.vnode.spares: %s", text);
+}
+
+int catalog_check(const struct desired_state *state, const struct desired_change *changes,
+		  uint32_t n)
+{
+	struct desired_state *next;
+	int status, err = desired_state_apply(state, changes, n, 1, &next);
+
+	if (err)
+		return fail(EXIT_SYNTAX, "these names and values cannot be stored: %s",
+			    strerror(-err));
+	status = load_model(next);
+	if (status == EXIT_OK)
+		status = check_ports(next);
+	if (status == EXIT_OK)
+		status = check_agents();
+	free(next);
+	return status == EXIT_OK ? check_services() : status;
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The settings of all agents: finding one by its name, and checking a set of values. */
+#ifndef _XOS_XOSCTL_CONFIG_CATALOG_H
+#define _XOS_XOSCTL_CONFIG_CATALOG_H
+
+#include <common/daemon/desired/state.h>
+#include <common/daemon/settings/names.h>
+
+/* @name is the full name; in a section of pairs, catalog_next() puts NAME for the key. */
+struct catalog_entry {
+	int agent;
+	const struct config_option *option;
+	char name[SETTING_NAME_MAX];
+};
+
+/* Go to the next option; @e is zeroed at first. Return: false after the last. */
+bool catalog_next(struct catalog_entry *e);
+
+const char *catalog_agent(const struct catalog_entry *e);
+
+/* The functions below report their error and return an exit status. */
+
+/* The agent's name may be left out if no earlier agent has the option. Only grid settings pass. */
+int catalog_find(const char *typed, struct catalog_entry *out);
+
+/* Check each change, and the settings that result from all of them. */
+int catalog_check(const struct desired_state *state, const struct desired_change *changes,
+		  uint32_t n);
+
+#endif

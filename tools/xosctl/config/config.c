@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* config: the settings of the grid. */
+#include <stdlib.h>
+
+#include "cmd/cmd.h"
+#include "desired.h"
+#include "catalog.h"
+#include "machines.h"
+
+struct update {
+	uint32_t n;
+	struct catalog_entry settings[DESIRED_CHANGES_MAX];
+	struct desired_change changes[DESIRED_CHANGES_MAX];
+};
+
+/* @value is the grid's; NULL for the default. */
+static void print_setting(const struct config_option *o, const char *name,
+			  const struct bytes *value, bool bare)
+{
+	struct bytes shown = value ? *value : bytes_str(o->def ? o->def : "");
+	char text[SETTING_VALUE_MAX];
+
+	snprintf(text, sizeof(text), "%.*s", (int)shown.len,
+		 shown.len ? (const char *)shown.data : "");
+	print_open_object(NULL);
+	print_string(bare ? PRINT_JSON : PRINT_ANY, "name", "%s = ", name);
+	print_string(PRINT_ANY, "value", "%s", text);
+	print_string(bare || value ? PRINT_JSON : PRINT_ANY, "source", "  (%s)",
+		     value ? "grid" : "default");
+	print_bool(PRINT_JSON, "needs-restart", NULL, o->scope & CONFIG_RESTART);
+	if (!bare && o->scope & CONFIG_RESTART)
+		print_text("  (a change needs a restart)");
+	if (print_options.details) {
+		print_break();
+		print_string(PRINT_ANY, "description", "    %s", o->doc);
+	}
+	print_close_object();
+	if (!print_options.json)
+		print_nl();
+}
+
+static bool begins(const char *name, const char *prefix)
+{
+	return !strncmp(name, prefix, strlen(prefix));
+}
+
+/* Return: the number of settings printed. */
+static uint32_t print_settings(const struct desired_state *state, const char *prefix, bool defaults)
+{
+	uint32_t n = 0;
+
+	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
+		uint32_t before = n;
+
+		desired_for_each(e, state, SETTING_KIND)
+		{
+			if (!setting_key(catalog_agent(&c), c.option, e->name) ||
+			    !begins(e->name, prefix))
+				continue;
+			print_setting(c.option, e->name, &e->value, false);
+			n++;
+		}
+		if (n == before && defaults && c.option->scope & CONFIG_GRID &&
+		    begins(c.name, prefix)) {
+			print_setting(c.option, c.name, NULL, false);
+			n++;
+		}
+	}
+	return n;
+}
+
+static bool is_prefix(const char *prefix)
+{
+	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
+		if (begins(c.name, prefix))
+			return true;
+	}
+	return false;
+}
+
+static int show(struct args *args)
+{
+	const char *word = args_next(args), *prefix = word && strcmp(word, "all") ? word : "";
+	struct desired_state *state;
+	struct catalog_entry setting;
+	int status = args_end(args);
+
+	if (status == EXIT_OK && !is_prefix(prefix)) {
+		status = catalog_find(prefix, &setting);
+		prefix = setting.name;
+	}
+	if (status == EXIT_OK)
+		status = desired_read(&state);
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_open_array("settings");
+	if (!print_settings(state, prefix, word) && !word)
+		print_text(
+			"All settings of the grid have their defaults; \"xosctl config show all\" lists them.\n");
+	print_close_array();
+	free(state);
+	status = config_machines_show(prefix);
+	print_close_object();
+	return status;
+}
+
+static int get(struct args *args)
+{
+	const char *name = args_next(args);
+	const struct desired_entry *e;
+	struct catalog_entry setting;
+	struct desired_state *state;
+	int status;
+
+	if (!name)
+		return fail(EXIT_SYNTAX, "the name of a setting is missing");
+	status = args_end(args);
+	if (status == EXIT_OK)
+		status = catalog_find(name, &setting);
+	if (status == EXIT_OK)
+		status = desired_read(&state);
+	if (status != EXIT_OK)
+		return status;
+	e = desired_find(state, SETTING_KIND, setting.name);
+	print_setting(setting.option, setting.name, e ? &e->value : NULL, true);
+	free(state);
+	return config_machines_warn(&(struct desired_change){ .name = setting.name }, 1);
+}
+
+/* Also accepts NAME=VALUE and NAME = VALUE. */
+static int read_change(struct args *args, struct update *u, bool remove)
+{
+	char *name = args_next(args), *value = remove ? NULL : strchr(name, '=');
+	struct catalog_entry *setting = &u->settings[u->n];
+	int status;
+
+	if (u->n == DESIRED_CHANGES_MAX)
+		return fail(EXIT_SYNTAX, "one command changes at most %d settings",
+			    DESIRED_CHANGES_MAX);
+	if (value) {
+		*value++ = 0;
+	} else if (!remove) {
+		args_match(args, "=");
+		value = args_next(args);
+	}
+	status = catalog_find(name, setting);
+	if (status != EXIT_OK)
+		return status;
+	if (!remove && !value)
+		return fail(EXIT_SYNTAX, "%s: the value is missing", setting->name);
+	for (uint32_t i = 0; i < u->n; i++) {
+		if (!strcmp(u->settings[i].name, setting->name))
+			return fail(EXIT_SYNTAX, "%s is given twice", setting->name);
+	}
+	u->changes[u->n++] = (struct desired_change){ .kind = SETTING_KIND,
+						      .name = setting->name,
+						      .value = bytes_str(remove ? "" : value),
+						      .remove = remove };
+	return EXIT_OK;
+}
+
+static int change(struct args *args, bool remove)
+{
+	int status = args->argc ? EXIT_OK : fail(EXIT_SYNTAX, "the name of a setting is missing");
+	struct desired_state *state = NULL;
+	struct update u = { .n = 0 };
+	uint64_t version;
+
+	while (status == EXIT_OK && args->argc)
+		status = read_change(args, &u, remove);
+	if (status == EXIT_OK)
+		status = desired_read(&state);
+	if (status == EXIT_OK)
+		status = catalog_check(state, u.changes, u.n);
+	free(state);
+	if (status == EXIT_OK)
+		status = desired_write(u.changes, u.n, &version);
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	for (uint32_t i = 0; i < u.n; i++)
+		print_setting(u.settings[i].option, u.changes[i].name,
+			      remove ? NULL : &u.changes[i].value, false);
+	print_close_array();
+	status = desired_await(version);
+	return status == EXIT_OK ? config_machines_warn(u.changes, u.n) : status;
+}
+
+static int set(struct args *args)
+{
+	return change(args, false);
+}
+
+static int unset(struct args *args)
+{
+	return change(args, true);
+}
+
+static const struct command commands[] = {
+	{ "show", "[ all | SECTION ]",
+	  "the settings, and each machine's overrides and listeners; -d describes them", show },
+	{ "get", "SETTING", "the value of one setting", get },
+	{ "set", "SETTING VALUE [ SETTING VALUE ]...", "change settings on all machines", set },
+	{ "unset", "SETTING...", "return settings to their defaults", unset },
+	{ 0 },
+};
+
+const struct object object_config = {
+	.name = "config",
+	.help = "settings of the grid",
+	.commands = commands,
+	.exact = true,
+};
