@@ -5,6 +5,7 @@
 
 #include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
+#include <common/net/dns/server.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/status.h>
 #include <frontends/redis/server/redis_server.h>
@@ -115,6 +116,32 @@ static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *rea
 	return x->pages ? pages_listen(x->pages, tls, addr) : -ENOMEM;
 }
 
+static int move_dns(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
+{
+	struct clients *x = ctx;
+
+	if (!x->dns)
+		x->dns = dns_server_create(x->agent->env, &x->zone.dns);
+	x->requests->dns = &x->zone.dns.count;
+	return x->dns ? dns_server_listen(x->dns, addr) : -ENOMEM;
+}
+
+static void init_zone(struct clients *x)
+{
+	x->zone = (struct grid_zone){
+		.dns = { .domain = x->config->dns_domain,
+			 .machine = x->config->machine,
+			 .lookup = grid_zone_lookup,
+			 .ctx = &x->zone },
+		.sources = { .env = env_uv_env(x->agent->env),
+			     .roster = x->requests->roster,
+			     .select = x->requests->select },
+		.reports = x->requests->reports,
+		.desired = x->agent->desired,
+		.selections = &x->config->selections,
+	};
+}
+
 static void add_name(struct clients *x, const char *name)
 {
 	if (!tls_names_add(x->config, name))
@@ -123,11 +150,26 @@ static void add_name(struct clients *x, const char *name)
 			name);
 }
 
+/* TLS clients can then verify this machine under its names in the grid's domain. */
+static void add_dns_names(struct clients *x)
+{
+	const struct xosd_config *config = x->config;
+	char name[3 * CONFIG_TEXT_MAX];
+
+	snprintf(name, sizeof(name), "%s." DNS_MACHINES ".%s", config->machine, config->dns_domain);
+	add_name(x, name);
+	snprintf(name, sizeof(name), GRID_ZONE_NODES ".%s", config->dns_domain);
+	add_name(x, name);
+	add_name(x, config->dns_domain);
+}
+
 void clients_configure(struct clients *x)
 {
 	const struct api_config api = api_config_of(x);
 	struct xosd_config *config = x->config;
+	struct xos_addr dns;
 
+	x->zone.dns.ttl = (uint32_t)config->dns_ttl;
 	env_uv_client_memory(x->agent->env)->limit = config->client_mib << 20;
 	if (x->redis)
 		redis_limits_set(redis_server_redis(x->redis), (uint32_t)config->redis_clients,
@@ -138,6 +180,8 @@ void clients_configure(struct clients *x)
 	tls_names_add_listeners(config);
 	for (uint32_t i = 0; i < config->tls_names.n; i++)
 		add_name(x, config->tls_names.v[i]);
+	if (settings_address(x->agent->settings, &config->dns_port, &dns))
+		add_dns_names(x);
 }
 
 void clients_init(struct clients *x, struct agent *agent, struct xosd_config *config,
@@ -147,6 +191,7 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 		{ config->redis_listen, &config->redis_port, PREFLIGHT_ANY, move_redis, x, false },
 		{ config->redis_tls_listen, &config->redis_tls_port, PREFLIGHT_TLS, move_redis, x,
 		  false },
+		{ config->dns_listen, &config->dns_port, PREFLIGHT_ANY, move_dns, x, false },
 	};
 
 	x->agent = agent;
@@ -154,6 +199,7 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 	x->requests = requests;
 	x->node = requests->node;
 	memcpy(x->names, config->agent.tls.names, sizeof(x->names));
+	init_zone(x);
 	node_frontend_set(x->node, frontend_recv, x);
 	for (size_t i = 0; i < sizeof(listeners) / sizeof(*listeners); i++)
 		settings_listen(agent->settings, &listeners[i]);
@@ -162,6 +208,8 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 
 void clients_stop(struct clients *x)
 {
+	dns_server_destroy(x->dns);
+	sources_exit(&x->zone.sources);
 	pages_destroy(x->pages);
 	api_destroy(x->api);
 	if (x->node)

@@ -4,6 +4,7 @@
 #define _XOS_XOSD_CLIENTS_H
 
 #include <frontends/control/requests.h>
+#include <frontends/discovery/zone.h>
 
 #include "config.h"
 
@@ -17,6 +18,8 @@ struct clients {
 	bool redis_clients;
 	struct pages *pages;
 	struct api *api;
+	struct grid_zone zone;
+	struct dns_server *dns;
 	char names[SECURE_NAMES_MAX];
 };
 

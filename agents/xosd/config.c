@@ -12,6 +12,7 @@
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <frontends/discovery/sources.h>
 #include <overlay/ring/ring.h>
 #include <select/lang/query.h>
 
@@ -150,6 +151,16 @@ const struct config_option xosd_options[] = {
 	LIVE("tls", "name", CONFIG_LIST, tls_names, NULL, 1, 0, tls_name_check,
 	     "further host name or address by which clients reach this machine, for the certificate that an"
 	     " issuer signs; may be given several times"),
+	LIVE("dns", "listen", CONFIG_STRING, dns_listen, NULL, 0, 0, setting_check_listen,
+	     "address for DNS queries, which need no credentials; empty disables the listener"),
+	LIVE("dns", "port", CONFIG_UINT, dns_port, "53", 0, 65535, NULL,
+	     "UDP and TCP port for DNS queries; 0 disables the listener"),
+	LIVE("dns", "domain", CONFIG_STRING, dns_domain, "xos.internal", 1, DNS_DOMAIN_MAX,
+	     dns_check_name, "domain of the grid's names, without a final dot"),
+	LIVE("dns", "ttl", CONFIG_SECONDS, dns_ttl, "5", 0, 86400, NULL,
+	     "time for which clients may cache an answer"),
+	LIVE("selections", NULL, CONFIG_PAIRS, selections, NULL, 0, 0, selection_check,
+	     "NAME = QUERY: the machines that the query finds have the DNS name NAME.select.DOMAIN"),
 	SHARED("topics", "messages", CONFIG_UINT, topic_messages, "10000", 1, 1000000000, NULL,
 	       "maximum number of messages that a topic retains; the oldest are removed first"),
 	SHARED("topics", "mib", CONFIG_MIB, topic_mib, "16", 1, 1048576, NULL,
@@ -261,6 +272,9 @@ static void check_whole(struct args *a, const struct xosd_config *c)
 		args_refuse_option(a, &c->client, "a client cannot create the grid");
 	if (c->create && c->join.n)
 		args_refuse_option(a, &c->join, "a node creates the grid or joins it, not both");
+	if (selections_bad(&c->selections))
+		args_refuse_option(a, &c->selections, "'%s' is not valid in a domain name",
+				   selections_bad(&c->selections));
 	for (uint32_t i = 0; i < c->attributes.n; i++) {
 		const char *name = c->attributes.v[i].name;
 		struct attr attr;
@@ -295,6 +309,7 @@ static void resolve_names(struct args *a, struct xosd_config *c)
 	conf_resolve_peers(a, &c->join, c->agent.listen);
 	conf_resolve_listener(a, c->redis_listen);
 	conf_resolve_listener(a, c->redis_tls_listen);
+	conf_resolve_listener(a, c->dns_listen);
 	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, false);
 }

@@ -39,6 +39,11 @@
  * @http_console: HTTPS is on by default
  * @http_plain_api: serve the whole API on that port
  * @tls_names: further names for the server certificate
+ * @dns_listen: address for DNS; empty: none
+ * @dns_port: port for it
+ * @dns_domain: the domain that it answers for
+ * @dns_ttl: lifetime of its answers, in seconds
+ * @selections: queries whose results have names in DNS
  * @topic_messages: messages that a topic keeps
  * @topic_mib: ... MiB of them
  * @topic_seconds: ... for how long
@@ -97,6 +102,11 @@ struct xosd_config {
 	bool http_console;
 	bool http_plain_api;
 	struct config_list tls_names;
+	char dns_listen[CONFIG_TEXT_MAX];
+	uint64_t dns_port;
+	char dns_domain[CONFIG_TEXT_MAX];
+	uint64_t dns_ttl;
+	struct config_pairs selections;
 	uint64_t topic_messages;
 	uint64_t topic_mib;
 	uint64_t topic_seconds;

@@ -79,5 +79,6 @@ void xosd_preflight(struct args *a, struct xosd_config *c)
 		preflight_token(a, c);
 	preflight_agent(&p);
 	preflight_redis(&p, c);
+	preflight_listener(&p, c->dns_listen, &c->dns_port, PREFLIGHT_ANY);
 	conf_http_preflight(&p);
 }

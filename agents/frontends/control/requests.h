@@ -81,6 +81,7 @@ struct api_counters {
  * @store: store of the node
  * @redis: server of the Redis protocol; NULL: none
  * @pages: status pages; NULL: none
+ * @dns: counters of the DNS server; NULL if there is none
  * @reports: the members' reports on their settings
  * @api: counters of the HTTP API
  * @acl: the permissions of its users; NULL without it
@@ -121,6 +122,7 @@ struct requests {
 	struct control_server *control;
 	struct redis_server *redis;
 	struct pages *pages;
+	const struct dns_counters *dns;
 	struct settings_reports *reports;
 	struct api_counters api;
 	const struct acl *acl;

@@ -7,6 +7,7 @@
 
 #include <common/daemon/log_ctl.h>
 #include <frontends/desired/hub.h>
+#include <common/net/dns/answer.h>
 
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg)
 {
@@ -246,6 +247,17 @@ static void say_store(const struct counters_request *req, const struct store_dis
 	SAY(req, "store_cache", &c, filtered);
 }
 
+static void say_dns(const struct counters_request *req, const struct dns_counters *c)
+{
+	SAY(req, "dns", c, responses);
+	SAY(req, "dns", c, malformed);
+	SAY(req, "dns", c, refused);
+	SAY(req, "dns", c, failed);
+	SAY(req, "dns", c, truncated);
+	SAY(req, "dns", c, sampled);
+	SAY(req, "dns", c, dropped);
+}
+
 static void say_requests(const struct counters_request *req, const struct requests *all)
 {
 	const struct client_memory *memory = env_uv_client_memory(all->env);
@@ -260,6 +272,8 @@ static void say_requests(const struct counters_request *req, const struct reques
 	SAY(req, "requests", all, batches_waited);
 	SAY(req, "requests", all, batches_split);
 	SAY(req, "requests", all, abandoned);
+	if (all->dns)
+		say_dns(req, all->dns);
 }
 
 void requests_counters(const struct requests *all, node_counter_fn visit, void *ctx)

@@ -9,6 +9,7 @@
 #include <frontends/desired/backups.h>
 #include <frontends/desired/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
+#include <frontends/discovery/targets.h>
 #include <kv/txn/node_txn.h>
 
 #include "console/console.h"
@@ -287,6 +288,8 @@ void status_show(void *ctx, struct page *page, struct bytes path)
 		show_ring(all, page, PAGE_JSON, status_json);
 	else if (bytes_eq(path, bytes_str("/metrics")))
 		show_metrics(all, page);
+	else if (bytes_eq(path, bytes_str(TARGETS_PATH)))
+		targets_show(all->reports, page);
 	else if (bytes_eq(path, bytes_str(PAGES_HEALTH)))
 		show_health(all, page);
 	else

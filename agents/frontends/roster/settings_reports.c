@@ -107,6 +107,9 @@ static void follow_roster(struct settings_reports *r)
 {
 	struct machine_report *m, *next;
 
+	if (r->followed == r->roster->count.walks + r->roster->n)
+		return;
+	r->followed = r->roster->count.walks + r->roster->n;
 	for (uint32_t i = 0; i < r->roster->n; i++) {
 		const struct ring_member *member = &r->roster->members[i]->ring;
 
@@ -177,6 +180,7 @@ uint64_t reports_refresh(struct settings_reports *r)
 		if (is_silent(r, m))
 			m->silent_ns = 0;
 	}
+	r->followed = 0;
 	r->stale_ns = now_of(r);
 	return r->stale_ns;
 }

@@ -44,6 +44,8 @@ struct settings_reports {
 	uint32_t n;
 	struct machine_report own;
 	uint64_t stale_ns;
+	/* Sum of the roster's walks and members when @machines was last compared with it. */
+	uint64_t followed;
 };
 
 void reports_init(struct settings_reports *r, struct roster *roster,

@@ -6,6 +6,7 @@
 
 #include <common/base/suggest.h>
 #include <common/daemon/log.h>
+#include <frontends/discovery/sources.h>
 #include <handoffd/config.h>
 #include <select/lang/query.h>
 #include <vnoded/config.h>
@@ -105,8 +106,7 @@ static int load_model(const struct desired_state *s)
 	for (int i = 0; i < AGENTS; i++)
 		config_defaults(agents[i].options, agents[i].config);
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
-		desired_for_each(e, s, SETTING_KIND)
-		{
+		desired_for_each(e, s, SETTING_KIND) {
 			const char *key = setting_key(catalog_agent(&c), c.option, e->name);
 
 			/* The reason begins with the key. */
@@ -177,6 +177,9 @@ static int check_services(void)
 				    "tls.name: all names together may have %d characters",
 				    SECURE_NAMES_MAX - 1);
 	}
+	if (selections_bad(&model.xosd.selections))
+		return fail(EXIT_SYNTAX, "selections: '%s' is not valid in a domain name",
+			    selections_bad(&model.xosd.selections));
 	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
 		return fail(EXIT_SYNTAX, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
 	if (!*model.vnoded.spares || !query_parse(bytes_str(model.vnoded.spares), &query, &err))
