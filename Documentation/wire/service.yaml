@@ -65,6 +65,7 @@ messages:
       - { name: app, type: binary, max-len: ds-app-max, doc: State of the application. }
       - { name: rescued, type: flag, doc: Its member died; this is what was copied. }
       - { name: missing, type: u32, doc: Bytes of the client that are lost; it will not send them again. }
+      - { name: committed, type: flag, doc: "The move was decided before a restart, so the program cannot refuse it." }
 
   - name: svc-parked
     doc: Program to agent. It is parked, or cannot be.
@@ -163,3 +164,14 @@ messages:
       - { name: offset, type: u64, doc: Position of its next byte in the resource. }
       - { name: left, type: u64, doc: Bytes that the client is still to get. }
       - { name: last, type: flag, doc: The connection closes after the download. }
+
+  - name: svc-drain
+    doc: >-
+      Program to agent. The program is about to exit, so drain this member until it has.
+      Answered by svc-draining; the program repeats it to learn of changes.
+    attributes: []
+
+  - name: svc-draining
+    doc: Agent to program. The state of its drain.
+    attributes:
+      - { name: error, type: u32, required: true, doc: "0: new clients go elsewhere. EINPROGRESS: not yet. EHOSTDOWN: no other member can take them." }

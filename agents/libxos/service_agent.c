@@ -44,6 +44,8 @@ void service_lost(struct xos_service *s)
 		close(s->agent);
 	s->agent = -1;
 	s->welcome = false;
+	s->drain_asked = false;
+	s->drain = -EINPROGRESS;
 	/* Nobody waits for an answer any more. */
 	cds_list_for_each_entry_safe(c, next, &s->moving, moving) {
 		if (c->state == CONN_ASKED)
@@ -299,6 +301,7 @@ static void on_park(struct xos_service *s, const struct wire_svc_park *m, int fd
 	}
 	if (!err) {
 		c->arriving = true;
+		c->offered = true;
 		c->tx = m->tx;
 		c->peer = m->peer;
 		c->rescued = m->rescued;
@@ -308,9 +311,23 @@ static void on_park(struct xos_service *s, const struct wire_svc_park *m, int fd
 			service_conn_del(s, c);
 		if (fd >= 0)
 			close(fd);
+		answer.error = (uint32_t)-err;
+		service_send(s, &wire_svc_parked_msg, &answer, -1);
 	}
-	answer.error = (uint32_t)-err;
-	service_send(s, &wire_svc_parked_msg, &answer, -1);
+	pthread_mutex_unlock(&s->lock);
+	if (err)
+		return;
+	if (s->move_ops.offer && !m->rescued && !m->committed)
+		err = s->move_ops.offer(s->config.ctx, fd, m->app.data, m->app.len);
+	if (err != XOS_SERVICE_LATER)
+		xos_service_confirm(s, fd, err);
+}
+
+static void on_draining(struct xos_service *s, const struct wire_svc_draining *m)
+{
+	pthread_mutex_lock(&s->lock);
+	s->drain = -(int)m->error;
+	s->drain_asked = false;
 	pthread_mutex_unlock(&s->lock);
 }
 
@@ -340,6 +357,8 @@ static void on_end(struct xos_service *s, const struct xos_id *tx, bool go, uint
 		s->by_fd[it.fd].term = term > it.term ? term : it.term;
 	}
 	pthread_mutex_unlock(&s->lock);
+	if (it.fd >= 0 && !go && s->move_ops.dropped)
+		s->move_ops.dropped(s->config.ctx, it.fd);
 	if (it.fd >= 0 && (!go || give(s, it.fd, &it)))
 		close(it.fd);
 	free(it.app);
@@ -347,6 +366,7 @@ static void on_end(struct xos_service *s, const struct xos_id *tx, bool go, uint
 
 static void on_message(struct xos_service *s, struct bytes in, int fd)
 {
+	struct wire_svc_draining draining;
 	struct wire_svc_welcome welcome;
 	struct wire_svc_release release;
 	struct wire_svc_copied copied;
@@ -386,6 +406,10 @@ static void on_message(struct xos_service *s, struct bytes in, int fd)
 	case WIRE_SVC_COPIED:
 		if (!wire_svc_copied_body_decode(&h, &copied))
 			on_copied(s, &copied);
+		break;
+	case WIRE_SVC_DRAINING:
+		if (!wire_svc_draining_body_decode(&h, &draining))
+			on_draining(s, &draining);
 		break;
 	default:
 		break;

@@ -35,6 +35,7 @@ enum service_conn_state {
  * @data: of the program
  * @state: enum service_conn_state
  * @arriving: parked as it comes
+ * @offered: the agent waits for xos_service_confirm()
  * @tx: move, when asked or parked
  * @peer: the other agent
  * @app: state of the program, when parked; owned
@@ -60,6 +61,7 @@ struct service_conn {
 	void *data;
 	enum service_conn_state state;
 	bool arriving;
+	bool offered;
 	struct xos_id tx;
 	struct xos_addr peer;
 	void *app;
@@ -92,6 +94,9 @@ struct service_slot {
 /**
  * struct xos_service - a service
  * @config: as given; strings copied
+ * @move_ops: as given
+ * @drain: the last answer to xos_service_drain()
+ * @drain_asked: the next answer is due
  * @server: address and port
  * @path: agent's socket
  * @listener: listening socket
@@ -114,6 +119,9 @@ struct service_slot {
  */
 struct xos_service {
 	struct xos_service_config config;
+	struct xos_service_move_ops move_ops;
+	int drain;
+	bool drain_asked;
 	struct xos_addr server;
 	char path[108];
 	char name[64];

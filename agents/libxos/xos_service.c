@@ -74,6 +74,7 @@ static int service_open(const struct xos_service_config *config, bool exclusive,
 		return -ENOMEM;
 	s->config = *config;
 	s->exclusive = exclusive;
+	s->drain = -EINPROGRESS;
 	s->listener = s->epoll = s->agent = s->timer = s->wake = -1;
 	pthread_mutex_init(&s->lock, NULL);
 	for (int i = 0; i < SERVICE_BUCKETS; i++)
@@ -255,6 +256,45 @@ int xos_service_keep(struct xos_service *s, int fd, int why)
 		service_released(s, c, why < 0 ? why : -EBUSY);
 		err = 0;
 	}
+	pthread_mutex_unlock(&s->lock);
+	return err;
+}
+
+void xos_service_set_move_ops(struct xos_service *s, const struct xos_service_move_ops *ops)
+{
+	s->move_ops = *ops;
+}
+
+int xos_service_confirm(struct xos_service *s, int fd, int err)
+{
+	/* To the donor, ENOENT means that the outcome of the move is unknown. */
+	struct wire_svc_parked m = { .error = err > 0 || err == -ENOENT ? ECANCELED :
+									  (uint32_t)-err };
+	struct service_conn *c;
+	bool offered;
+
+	pthread_mutex_lock(&s->lock);
+	c = service_conn_by_fd(s, fd);
+	offered = c && c->offered;
+	if (offered) {
+		c->offered = false;
+		m.tx = c->tx;
+		service_send(s, &wire_svc_parked_msg, &m, -1);
+	}
+	pthread_mutex_unlock(&s->lock);
+	return offered ? 0 : -ENOENT;
+}
+
+int xos_service_drain(struct xos_service *s)
+{
+	static const struct wire_svc_drain m;
+	int err;
+
+	pthread_mutex_lock(&s->lock);
+	/* One request at a time, so that a stopped agent cannot block the program. */
+	if (!s->drain_asked)
+		s->drain_asked = !service_send(s, &wire_svc_drain_msg, &m, -1);
+	err = s->drain_asked ? s->drain : -ENOTCONN;
 	pthread_mutex_unlock(&s->lock);
 	return err;
 }

@@ -230,6 +230,51 @@ int xos_service_release(struct xos_service *s, int fd, const void *state, size_t
 int xos_service_keep(struct xos_service *s, int fd, int err);
 
 /**
+ * struct xos_service_move_ops - optional callbacks, for a program that checks a move before it commits
+ * @offer: a connection is arriving with @state. @fd identifies it; use it only for getpeername(2).
+ *	Returns 0 if the program can continue it; a negative errno to leave it on the old member
+ *	(-EAGAIN does not count as a failure of a drain); or XOS_SERVICE_LATER, followed by
+ *	xos_service_confirm() within three seconds. The client waits meanwhile. After a restart,
+ *	ops->adopt may come without an offer
+ * @dropped: @fd continues on another member, and the library is about to close it. Each offer and
+ *	each release ends in either this or ops->adopt, with the same @fd. A program can therefore
+ *	keep the resources of a connection until the outcome is known
+ */
+struct xos_service_move_ops {
+	int (*offer)(void *ctx, int fd, const void *state, size_t len);
+	void (*dropped)(void *ctx, int fd);
+};
+
+/**
+ * xos_service_set_move_ops() - set these callbacks, before the first dispatch
+ * @s: service
+ * @ops: copied; either callback may be NULL
+ */
+void xos_service_set_move_ops(struct xos_service *s, const struct xos_service_move_ops *ops);
+
+/**
+ * xos_service_confirm() - after XOS_SERVICE_LATER: answer an offer
+ * @s: service
+ * @fd: as in the offer
+ * @err: 0 or a negative errno, as the callback would have returned
+ *
+ * Return: 0; -ENOENT if no offer is waiting for an answer.
+ */
+int xos_service_confirm(struct xos_service *s, int fd, int err);
+
+/**
+ * xos_service_drain() - drain this member until the service is closed
+ * @s: service
+ *
+ * Call this every 100 ms or so before the program exits, and keep dispatching and accepting. Its
+ * connections are released as in any drain. An agent older than 0.3.0 never answers.
+ *
+ * Return: the agent's latest answer. 0: new clients go to other members; -EINPROGRESS: not yet;
+ * -EHOSTDOWN: no other member can take them. -ENOTCONN without the agent.
+ */
+int xos_service_drain(struct xos_service *s);
+
+/**
  * xos_service_connected() - is the agent there and did it accept this service?
  * @s: service
  *

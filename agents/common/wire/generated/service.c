@@ -182,12 +182,18 @@ static const struct wire_field svc_park_fields[] = {
 		.offset = offsetof(struct wire_svc_park, missing),
 		.has = offsetof(struct wire_svc_park, has_missing),
 	},
+	[6] = {
+		.name = "committed",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_svc_park, committed),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_svc_park_set = {
 	.name = "svc-park",
 	.fields = svc_park_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_svc_park),
 };
@@ -648,6 +654,30 @@ const struct wire_set wire_svc_front_set = {
 	.size = sizeof(struct wire_svc_front),
 };
 
+const struct wire_set wire_svc_drain_set = {
+	.name = "svc-drain",
+	.size = sizeof(struct wire_svc_drain),
+};
+
+static const struct wire_field svc_draining_fields[] = {
+	[0] = {
+		.name = "error",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_svc_draining, error),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_svc_draining_set = {
+	.name = "svc-draining",
+	.fields = svc_draining_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_svc_draining),
+};
+
 const struct wire_msg wire_svc_listen_msg = {
 	.name = "svc-listen",
 	.doc = "Program to agent",
@@ -751,4 +781,18 @@ const struct wire_msg wire_svc_front_msg = {
 	.doc = "Not sent on this socket - the state of a connection of frontd",
 	.set = &wire_svc_front_set,
 	.type = WIRE_SVC_FRONT,
+};
+
+const struct wire_msg wire_svc_drain_msg = {
+	.name = "svc-drain",
+	.doc = "Program to agent",
+	.set = &wire_svc_drain_set,
+	.type = WIRE_SVC_DRAIN,
+};
+
+const struct wire_msg wire_svc_draining_msg = {
+	.name = "svc-draining",
+	.doc = "Agent to program",
+	.set = &wire_svc_draining_set,
+	.type = WIRE_SVC_DRAINING,
 };

@@ -103,6 +103,7 @@ extern const struct wire_set wire_svc_released_set;
  * @app: State of the application (at most 65536 bytes)
  * @rescued: Its member died; this is what was copied
  * @missing: Bytes of the client that are lost; it will not send them again
+ * @committed: The move was decided before a restart, so the program cannot refuse it
  * @has_app: is @app there?
  * @has_missing: is @missing there?
  */
@@ -113,6 +114,7 @@ struct wire_svc_park {
 	struct bytes app;
 	bool rescued;
 	uint32_t missing;
+	bool committed;
 	bool has_app;
 	bool has_missing;
 };
@@ -366,6 +368,27 @@ struct wire_svc_front {
 
 extern const struct wire_set wire_svc_front_set;
 
+/**
+ * struct wire_svc_drain - Program to agent
+ * @unused: the set has no attribute
+ */
+struct wire_svc_drain {
+	uint8_t unused;
+};
+
+extern const struct wire_set wire_svc_drain_set;
+
+/**
+ * struct wire_svc_draining - Agent to program
+ * @error: 0: new clients go elsewhere. EINPROGRESS: not yet. EHOSTDOWN: no other member
+ *   can take them
+ */
+struct wire_svc_draining {
+	uint32_t error;
+};
+
+extern const struct wire_set wire_svc_draining_set;
+
 /* A whole svc-listen message is never longer. */
 #define WIRE_SVC_LISTEN_SIZE_MAX 122
 
@@ -535,7 +558,7 @@ static inline int wire_svc_released_body_decode(const struct wire_header *h,
 }
 
 /* A whole svc-park message is never longer. */
-#define WIRE_SVC_PARK_SIZE_MAX 65644
+#define WIRE_SVC_PARK_SIZE_MAX 65650
 
 extern const struct wire_msg wire_svc_park_msg;
 
@@ -992,6 +1015,89 @@ static inline int wire_svc_front_decode(struct bytes in, struct wire_svc_front *
 static inline int wire_svc_front_body_decode(const struct wire_header *h, struct wire_svc_front *m)
 {
 	return wire_body_decode(&wire_svc_front_msg, h, m);
+}
+
+/* A whole svc-drain message is never longer. */
+#define WIRE_SVC_DRAIN_SIZE_MAX 16
+
+extern const struct wire_msg wire_svc_drain_msg;
+
+/**
+ * wire_svc_drain_encode() - append a whole message: Program to agent
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_drain_encode(const struct wire_svc_drain *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_drain_msg, m, out);
+}
+
+/**
+ * wire_svc_drain_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_drain_decode(struct bytes in, struct wire_svc_drain *m)
+{
+	return wire_decode(&wire_svc_drain_msg, in, m);
+}
+
+/**
+ * wire_svc_drain_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_drain_body_decode(const struct wire_header *h, struct wire_svc_drain *m)
+{
+	return wire_body_decode(&wire_svc_drain_msg, h, m);
+}
+
+/* A whole svc-draining message is never longer. */
+#define WIRE_SVC_DRAINING_SIZE_MAX 26
+
+extern const struct wire_msg wire_svc_draining_msg;
+
+/**
+ * wire_svc_draining_encode() - append a whole message: Agent to program
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_svc_draining_encode(const struct wire_svc_draining *m, struct buf *out)
+{
+	return wire_encode(&wire_svc_draining_msg, m, out);
+}
+
+/**
+ * wire_svc_draining_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_draining_decode(struct bytes in, struct wire_svc_draining *m)
+{
+	return wire_decode(&wire_svc_draining_msg, in, m);
+}
+
+/**
+ * wire_svc_draining_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_svc_draining_body_decode(const struct wire_header *h,
+						struct wire_svc_draining *m)
+{
+	return wire_body_decode(&wire_svc_draining_msg, h, m);
 }
 
 #endif

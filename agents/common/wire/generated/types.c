@@ -355,6 +355,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_svc_guest_msg;
 	case WIRE_SVC_FRONT:
 		return &wire_svc_front_msg;
+	case WIRE_SVC_DRAIN:
+		return &wire_svc_drain_msg;
+	case WIRE_SVC_DRAINING:
+		return &wire_svc_draining_msg;
 	case WIRE_SELECT_GOSSIP:
 		return &wire_select_gossip_msg;
 	case WIRE_SELECT_QUERY:

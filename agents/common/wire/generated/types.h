@@ -206,6 +206,8 @@
  *   part of a program's state
  * @WIRE_SVC_GUEST: Not sent on this socket - a TLS client of an agent
  * @WIRE_SVC_FRONT: Not sent on this socket - the state of a connection of frontd
+ * @WIRE_SVC_DRAIN: Program to agent
+ * @WIRE_SVC_DRAINING: Agent to program
  * @WIRE_SELECT_GOSSIP: Nodes that the sender knows
  * @WIRE_SELECT_QUERY: Cover a region
  * @WIRE_SELECT_ANSWER: What the region has
@@ -593,6 +595,8 @@ enum wire_type {
 	WIRE_SVC_TLS = 0x0b0d,
 	WIRE_SVC_GUEST = 0x0b0e,
 	WIRE_SVC_FRONT = 0x0b0f,
+	WIRE_SVC_DRAIN = 0x0b10,
+	WIRE_SVC_DRAINING = 0x0b11,
 	WIRE_SELECT_GOSSIP = 0x0c01,
 	WIRE_SELECT_QUERY = 0x0c02,
 	WIRE_SELECT_ANSWER = 0x0c03,
