@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "frontd.h"
 
-#include <stdlib.h>
-
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/conf/rows.h>
+
+static const char *check_trusted(const char *value)
+{
+	struct front_trusted t = { .n = 0 };
+
+	return front_trusted_add(&t, value) ? NULL : "not a list of 'ADDRESS' or 'ADDRESS/LENGTH'";
+}
 
 static const char *check_server(const char *value)
 {
@@ -22,20 +27,34 @@ const struct config_option frontd_options[] = {
 	O("front", "port", CONFIG_UINT, port, "80", 0, 65535, NULL,
 	  "port for HTTP at that address; 0 disables the listener"),
 	O("front", "tls-port", CONFIG_UINT, tls_port, "0", 0, 65535, NULL,
-	  "port for HTTPS (TLS 1.3) at that address; 0 disables the listener"),
+	  "port for HTTPS at that address; 0 disables the listener"),
 	O("front", "server", CONFIG_STRING, server, "127.0.0.1:8080", 1, 0, check_server,
 	  "ADDRESS:PORT of the local HTTP server that gets the requests"),
+	O("front", "server-keep-alive", CONFIG_UINT, server_keep_alive, "1024", 0, 20000, NULL,
+	  "idle connections to that server that are kept for a second; 0 opens one per request"),
 	O("front", "clients", CONFIG_UINT, clients, "4096", 1, 20000, NULL,
 	  "connections above which new clients are refused"),
 	O("front", "timeout", CONFIG_SECONDS, timeout_s, "60", 1, 86400, NULL,
 	  "time after which a connection that is idle or makes no progress is closed"),
 	O("front", "move-downloads", CONFIG_BOOL, move_downloads, "yes", 0, 0, NULL,
-	  "move connections during responses that have a strong ETag; the servers of all members"
-	  " must then use the same ETag for a resource"),
+	  "move connections during responses that have a strong ETag, if the new member's"
+	  " server has the same one"),
+	O("front", "stop-timeout", CONFIG_SECONDS, stop_timeout_s, "300", 0, 86400, NULL,
+	  "time after SIGTERM at which connections that have neither moved nor ended are reset"),
+	O("front", "http2", CONFIG_BOOL, http2, "yes", 0, 0, NULL,
+	  "accept HTTP/2; its connections do not move, but end gracefully in a drain"),
+	O("front", "trusted-proxy", CONFIG_LIST, trusted, NULL, 0, 0, check_trusted,
+	  "addresses or prefixes of proxies whose X-Forwarded-For, X-Forwarded-Proto and"
+	  " Forwarded are kept"),
+	O("front", "access-log", CONFIG_STRING, access_log, NULL, 0, 0, NULL,
+	  "file that gets a line per request, or - for standard output; SIGHUP reopens it"),
 	O("tls", "certificate", CONFIG_STRING, certificate, NULL, 0, 0, NULL,
 	  "PEM file with the certificate chain for HTTPS; SIGHUP reloads it"),
 	O("tls", "key", CONFIG_STRING, key, NULL, 0, 0, NULL,
 	  "PEM file with its private key; if empty, the certificate file"),
+	O("tls", "certificate-dir", CONFIG_STRING, certificate_dir, NULL, 0, 0, NULL,
+	  "directory with further chains, selected by server name: NAME.pem or NAME.crt, with the"
+	  " key in NAME.key or in the same file; SIGHUP reloads it"),
 	O("node", "run-dir", CONFIG_STRING, run_dir, "/run/xos", 1, 0, NULL,
 	  "directory of handoffd's sockets"),
 	O("node", "user", CONFIG_STRING, user, "xos", 0, 0, NULL,
@@ -43,40 +62,13 @@ const struct config_option frontd_options[] = {
 	{ 0 },
 };
 
-struct front_keys *front_keys_load(const struct frontd_config *c, const char **reason)
-{
-	struct front_keys *k = calloc(1, sizeof(*k));
-	int err = k ? gnutls_certificate_allocate_credentials(&k->tls) : GNUTLS_E_MEMORY_ERROR;
-
-	if (!err) {
-		k->users = 1;
-		err = gnutls_certificate_set_x509_key_file(k->tls, c->certificate,
-							   *c->key ? c->key : c->certificate,
-							   GNUTLS_X509_FMT_PEM);
-		if (err >= 0)
-			return k;
-		gnutls_certificate_free_credentials(k->tls);
-	}
-	free(k);
-	*reason = gnutls_strerror(err);
-	return NULL;
-}
-
-void front_keys_put(struct front_keys *k)
-{
-	if (!k || --k->users)
-		return;
-	gnutls_certificate_free_credentials(k->tls);
-	free(k);
-}
-
 int frontd_config_args(int argc, char **argv, struct frontd_config *c)
 {
 	static const struct args_program program = { .name = "frontd",
 						     .path = "/etc/xos/frontd.conf",
 						     .options = frontd_options,
 						     .more_usage = "" };
-	const char *reason = NULL;
+	char reason[CONFIG_REASON_MAX] = "";
 	struct args a;
 	int status = args_load(argc, argv, &program, c, &a);
 
@@ -85,11 +77,11 @@ int frontd_config_args(int argc, char **argv, struct frontd_config *c)
 	conf_resolve_v6(&a, c->vip, c->vip);
 	if (c->port == c->tls_port)
 		args_refuse_option(&a, &c->port, "port and tls-port must differ");
-	if (c->tls_port && !*c->certificate)
+	if (c->tls_port && !*c->certificate && !*c->certificate_dir)
 		args_refuse_option(&a, &c->tls_port, "HTTPS needs [tls] certificate");
 	else if (c->tls_port)
-		front_keys_put(front_keys_load(c, &reason));
-	if (reason)
-		args_refuse_option(&a, c->certificate, "cannot load it or its key: %s", reason);
+		front_keys_put(front_keys_load(c, reason));
+	if (*reason)
+		args_refuse_option(&a, c->certificate, "%s", reason);
 	return args_finish(&a);
 }

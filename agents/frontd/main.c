@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include <inttypes.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 
@@ -9,33 +10,47 @@
 
 #include "frontd.h"
 
-#define PROGRAM	 "frontd " XOS_VERSION
-#define PRIORITY "NORMAL:-VERS-ALL:+VERS-TLS1.3"
-
-static const struct conn_limits limits = { .buffer_min = FRONT_PIECE,
-					   .buffer_keep = FRONT_PIECE,
-					   .in_max = HEAD_MAX + 2 * FRONT_PIECE,
-					   .out_max = 16 * FRONT_PIECE,
-					   .half_close = true };
+#define PROGRAM "frontd " XOS_VERSION
 
 static int load_keys(struct frontd *f)
 {
-	const char *reason;
+	char reason[CONFIG_REASON_MAX];
 	struct front_keys *k;
 
 	if (!f->config.tls_port)
 		return 0;
-	k = front_keys_load(&f->config, &reason);
+	k = front_keys_load(&f->config, reason);
 	if (!k)
-		return agent_fail(f->config.certificate, reason);
+		return agent_fail("TLS", reason);
 	front_keys_put(f->keys);
 	f->keys = k;
 	return 0;
 }
 
+static int open_log(struct frontd *f)
+{
+	int err = access_log_open(&f->log, env_uv_env(f->env), f->config.access_log);
+
+	return err ? agent_fail_errno(f->config.access_log, err) : 0;
+}
+
+static void log_totals(const struct frontd *f)
+{
+	const struct proxy_totals *t = &f->proxy.totals;
+
+	log_say(ENV_INFO,
+		"requests %" PRIu64 ", failed %" PRIu64 " (malformed %" PRIu64
+		", timed out %" PRIu64 "), retried %" PRIu64 "; clients over the limit %" PRIu64,
+		t->requests, t->failed, t->malformed, t->timeouts, t->retries, f->clients_full);
+}
+
 static void reload(void *ctx)
 {
-	if (!load_keys(ctx))
+	struct frontd *f = ctx;
+
+	open_log(f);
+	log_totals(f);
+	if (f->keys && !load_keys(f))
 		log_say(ENV_INFO, "certificate read again");
 }
 
@@ -64,6 +79,8 @@ static int port_open(struct frontd *f, bool tls)
 	listener_init(&p->listener, f->env, front_accepted, p, &f->accept_failed);
 	err = tls ? xos_service_listen_exclusive(&c, &p->service) :
 		    xos_service_listen(&c, &p->service);
+	if (!err)
+		xos_service_set_move_ops(p->service, &move_checks);
 	if (!err)
 		err = env_uv_poll_add(f->env, xos_service_fd(p->service), ENV_UV_READ, agent_ready,
 				      p, &p->poll);
@@ -96,44 +113,42 @@ static int setup(struct frontd *f, struct agent *a)
 	}
 	if (privs_find(f->config.user, &a->privs, reason))
 		return agent_fail("user", reason);
-	if (gnutls_priority_init(&f->priority, PRIORITY, NULL))
-		return agent_fail("TLS", "GnuTLS does not offer TLS 1.3");
 	err = env_uv_create(&loop, &a->env);
 	if (err)
 		return agent_fail_errno("event loop", err);
 	f->env = a->env;
-	f->pool = (struct conn_pool){ .env = f->env, .limits = &limits };
-	front_slots_init(f);
+	frontd_init(f);
 	xassert(!xos_addr_parse(f->config.server, 0, &f->server));
 	return load_keys(f) || port_open(f, false) || port_open(f, true) ||
-	       agent_become(a, no_caps) || agent_signals(a, reload, f) || agent_sandbox();
+	       agent_become(a, no_caps) || open_log(f) || agent_signals(a, reload, f) ||
+	       agent_sandbox();
 }
 
 int main(int argc, char **argv)
 {
 	static struct frontd f;
-	struct client *c, *next;
 	struct agent a;
 	int status = frontd_config_args(argc, argv, &f.config);
 
 	if (status >= 0)
 		return status;
 	status = 1;
-	CDS_INIT_LIST_HEAD(&f.clients);
 	agent_begin(&a, NULL, PROGRAM);
 	if (!setup(&f, &a)) {
 		log_say(ENV_INFO, PROGRAM ", forwarding from %s to %s", f.config.vip,
 			f.config.server);
 		notify_send("READY=1");
 		status = env_uv_run(f.env);
+		if (!status)
+			status = frontd_stop(&f);
+		log_totals(&f);
 	}
-	cds_list_for_each_entry_safe(c, next, &f.clients, node)
-		front_close(c);
+	if (f.env)
+		frontd_exit(&f);
+	access_log_close(&f.log);
 	port_close(&f.port[0]);
 	port_close(&f.port[1]);
 	agent_end(&a);
 	front_keys_put(f.keys);
-	if (f.priority)
-		gnutls_priority_deinit(f.priority);
 	return status;
 }

@@ -118,15 +118,21 @@ static void woken(void *ctx)
 void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(void *ctx, int events),
 	       void *ctx)
 {
-	int one = 1;
-
 	xassert(pool->limits->buffer_min <= CONN_READ_MAX);
 	c->pool = pool;
-	c->fd = fd;
 	c->ready = ready;
 	c->ctx = ctx;
 	c->wake = (struct env_timer){ .fire = woken, .ctx = c };
-	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
+	conn_set_socket(c, fd);
+}
+
+void conn_set_socket(struct conn *c, int fd)
+{
+	int one = 1;
+
+	c->fd = fd;
+	if (fd >= 0)
+		setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
 }
 
 static int tls_output(void *ctx, struct bytes data)

@@ -94,6 +94,9 @@ struct conn {
 void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(void *ctx, int events),
 	       void *ctx);
 
+/* Supply the socket of a connection that was initialised with -1. */
+void conn_set_socket(struct conn *c, int fd);
+
 /* Expect a TLS handshake. Return: as guest_new(). */
 int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from);
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/net/hello.h>
 #include <common/secure/secure_impl.h>
 #include <common/secure/tls_record.h>
 #include <common/wire/generated/service.h>
@@ -14,6 +15,7 @@
  * struct guest - a client of a service
  * @node: in member.guests
  * @secure: guard; NULL for a site (guest_new_site())
+ * @site: the site that the handshake is with, or NULL
  * @from: where the client is
  * @owner: callbacks
  * @io: TLS; nothing is left in @io.in between calls
@@ -25,6 +27,7 @@
  * @open: the handshake is done
  * @ended: the owner was told to close
  * @notified: guest_end() was called
+ * @http2: ALPN has selected HTTP/2
  * @early: bytes received before
  * @failure: see guest_failure()
  * @der: the client's certificate and its issuer's, if the connection can move
@@ -32,6 +35,7 @@
 struct guest {
 	struct cds_list_head node;
 	struct secure *secure;
+	const struct guest_site *site;
 	struct xos_addr from;
 	struct guest_owner owner;
 	struct tls_io io;
@@ -43,6 +47,7 @@ struct guest {
 	bool open;
 	bool ended;
 	bool notified;
+	bool http2;
 	size_t early;
 	const char *failure;
 	gnutls_datum_t der[2];
@@ -55,10 +60,8 @@ static int output(void *ctx, struct bytes data)
 	return g->owner.output(g->owner.ctx, data);
 }
 
-static int choose_chain(gnutls_session_t tls, unsigned int type, unsigned int when,
-			unsigned int incoming, const gnutls_datum_t *hello)
+static int choose_chain(struct guest *g, gnutls_session_t tls, const gnutls_datum_t *hello)
 {
-	struct guest *g = ((struct tls_io *)gnutls_transport_get_ptr(tls))->ctx;
 	struct member_keys *keys;
 	int err;
 
@@ -69,6 +72,47 @@ static int choose_chain(gnutls_session_t tls, unsigned int type, unsigned int wh
 	member_keys_put(err ? keys : g->keys);
 	if (!err)
 		g->keys = keys;
+	return err;
+}
+
+static int site_choose(struct guest *g, gnutls_session_t tls, const struct tls_hello *hello)
+{
+	const gnutls_datum_t key = { (uint8_t *)g->site->ticket_key[hello->tls13],
+				     GUEST_TICKET_KEY_LEN };
+	int err = gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE,
+					 g->site->choose(g->site, hello->name));
+
+	/* After a HelloRetryRequest this is the second ClientHello. */
+	if (err || gnutls_handshake_get_last_out(tls) == GNUTLS_HANDSHAKE_HELLO_RETRY_REQUEST)
+		return err;
+	return gnutls_session_ticket_enable_server(tls, &key);
+}
+
+/* Connections that can never move stay on the record layer of GnuTLS. */
+static int site_negotiated(struct guest *g, gnutls_session_t tls)
+{
+	gnutls_datum_t alpn;
+
+	g->http2 = !gnutls_alpn_get_selected_protocol(tls, &alpn) &&
+		   bytes_eq(bytes_of(alpn.data, alpn.size), bytes_str("h2"));
+	if (g->http2 || g->io.record || gnutls_protocol_get_version(tls) != GNUTLS_TLS1_3)
+		return 0;
+	return guest_movable(g) ? GNUTLS_E_MEMORY_ERROR : 0;
+}
+
+static int on_hello(gnutls_session_t tls, unsigned int type, unsigned int when,
+		    unsigned int incoming, const gnutls_datum_t *raw)
+{
+	struct guest *g = ((struct tls_io *)gnutls_transport_get_ptr(tls))->ctx;
+	struct tls_hello hello;
+	int err;
+
+	tls_hello_read(bytes_of(raw->data, raw->size), &hello);
+	if (when == GNUTLS_HOOK_PRE)
+		return g->site ? site_choose(g, tls, &hello) : choose_chain(g, tls, raw);
+	err = g->site ? site_negotiated(g, tls) : 0;
+	if (g->io.record && hello.record_max)
+		tls_record_limit(&g->io, hello.record_max);
 	return err;
 }
 
@@ -99,29 +143,36 @@ static int guest_alloc(struct secure *s, const struct xos_addr *from,
 static int session_begin(struct guest *g, gnutls_priority_t priority,
 			 gnutls_certificate_credentials_t keys)
 {
-	int err = tls_io_init(&g->io, GNUTLS_SERVER | GNUTLS_NO_TICKETS, priority);
+	int err = tls_io_init(&g->io, GNUTLS_SERVER | (g->site ? 0 : GNUTLS_NO_TICKETS), priority);
 
 	if (!err && gnutls_credentials_set(g->io.tls, GNUTLS_CRD_CERTIFICATE, keys))
 		err = -EIO;
 	if (err)
 		guest_free(g);
+	else
+		gnutls_handshake_set_hook_function(g->io.tls, GNUTLS_HANDSHAKE_CLIENT_HELLO,
+						   GNUTLS_HOOK_BOTH, on_hello);
 	return err;
 }
 
 int guest_new_site(const struct guest_site *site, const struct xos_addr *from,
 		   const struct guest_owner *owner, struct guest **out)
 {
-	const gnutls_datum_t alpn = { (uint8_t *)site->protocol,
-				      (unsigned int)strlen(site->protocol) };
+	static const gnutls_datum_t alpn[] = { { (uint8_t *)"h2", 2 },
+					       { (uint8_t *)"http/1.1", 8 } };
 	struct guest *g;
 	int err = guest_alloc(NULL, from, owner, &g);
 
-	if (!err)
-		err = session_begin(g, site->priority, site->keys);
+	if (err)
+		return err;
+	g->site = site;
+	err = session_begin(g, site->priority, site->choose(site, ""));
 	if (err)
 		return err;
 	*out = g;
-	return gnutls_alpn_set_protocols(g->io.tls, &alpn, 1, 0) ? -EIO : 0;
+	err = gnutls_alpn_set_protocols(g->io.tls, alpn + !site->http2, 1U + site->http2,
+					GNUTLS_ALPN_SERVER_PRECEDENCE);
+	return err ? -EIO : 0;
 }
 
 int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_owner *owner,
@@ -134,8 +185,6 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 		err = session_begin(g, s->member->server.priority, g->keys->tls);
 	if (err)
 		return err;
-	gnutls_handshake_set_hook_function(g->io.tls, GNUTLS_HANDSHAKE_CLIENT_HELLO,
-					   GNUTLS_HOOK_PRE, choose_chain);
 	gnutls_certificate_server_set_request(g->io.tls, GNUTLS_CERT_REQUEST);
 	*out = g;
 	return 0;
@@ -309,6 +358,16 @@ void guest_end(struct guest *g)
 int guest_movable(struct guest *g)
 {
 	return tls_record_want(&g->io);
+}
+
+bool guest_can_move(const struct guest *g)
+{
+	return g->open && g->io.record;
+}
+
+bool guest_http2(const struct guest *g)
+{
+	return g->open && g->http2;
 }
 
 struct bytes guest_partial(const struct guest *g)

@@ -17,7 +17,8 @@
 #include <common/secure/secure.h>
 
 /* What a guest may send before its handshake is done. */
-#define GUEST_EARLY_MAX (64 * 1024)
+#define GUEST_EARLY_MAX	     (64 * 1024)
+#define GUEST_TICKET_KEY_LEN 64
 
 struct guest;
 
@@ -49,17 +50,22 @@ int guest_new(struct secure *s, const struct xos_addr *from, const struct guest_
 
 /**
  * struct guest_site - a server that is no member of the grid; it requests no client certificate
- * @keys: its certificate and key, which must outlive the handshake
+ * @choose: returns the certificate and key for the server name of a client, which may be ""
  * @priority: what may be negotiated
- * @protocol: its ALPN name
+ * @http2: offer HTTP/2 besides HTTP/1.1
+ * @ticket_key: protects session tickets: of TLS 1.2, and of TLS 1.3
  */
 struct guest_site {
-	gnutls_certificate_credentials_t keys;
+	gnutls_certificate_credentials_t (*choose)(const struct guest_site *site, const char *name);
 	gnutls_priority_t priority;
-	const char *protocol;
+	bool http2;
+	uint8_t ticket_key[2][GUEST_TICKET_KEY_LEN];
 };
 
-/* As guest_new(), for a site. If it fails and has set @out, that must be freed. */
+/*
+ * As guest_new(), for a site, which must outlive the guest. If it fails and has set @out, that must
+ * be freed. The guest is movable if it negotiates TLS 1.3 and not HTTP/2.
+ */
 int guest_new_site(const struct guest_site *site, const struct xos_addr *from,
 		   const struct guest_owner *owner, struct guest **out);
 
@@ -110,6 +116,12 @@ void guest_end(struct guest *g);
 
 /* Before the handshake: allow guest_export(). Return: 0 or -ENOMEM. */
 int guest_movable(struct guest *g);
+
+/* Has the handshake ended in a way that allows guest_export()? */
+bool guest_can_move(const struct guest *g);
+
+/* Has the handshake ended, and selected HTTP/2? */
+bool guest_http2(const struct guest *g);
 
 /* Input that is no whole record yet. The importer must be fed these bytes again. */
 struct bytes guest_partial(const struct guest *g);

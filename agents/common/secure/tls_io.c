@@ -92,7 +92,9 @@ ssize_t tls_io_recv(struct tls_io *io, void *mem, size_t cap)
 
 		if (n >= 0 || (n == GNUTLS_E_AGAIN && !io->in.len))
 			return n;
-		if (n != GNUTLS_E_AGAIN && gnutls_error_is_fatal((int)n))
+		/* TLS 1.2 renegotiation is refused. */
+		if (n == GNUTLS_E_REHANDSHAKE ||
+		    (n != GNUTLS_E_AGAIN && gnutls_error_is_fatal((int)n)))
 			return n;
 	}
 }

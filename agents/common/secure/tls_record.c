@@ -135,8 +135,15 @@ int tls_record_want(struct tls_io *io)
 	io->record = calloc(1, sizeof(*io->record));
 	if (!io->record)
 		return -ENOMEM;
+	io->record->send_max = TLS_RECORD_MAX;
 	gnutls_session_set_keylog_function(io->tls, take_secret);
 	return 0;
+}
+
+void tls_record_limit(struct tls_io *io, size_t max)
+{
+	if (max < io->record->send_max)
+		io->record->send_max = max;
 }
 
 /* Return: 0 or an error of GnuTLS. */
@@ -155,7 +162,7 @@ int tls_record_start(struct tls_io *io)
 	r->cipher = gnutls_cipher_get(io->tls);
 	r->rx.seq = be64_load(rx);
 	r->tx.seq = be64_load(tx);
-	r->send_max = gnutls_record_get_max_size(io->tls);
+	tls_record_limit(io, gnutls_record_get_max_size(io->tls));
 	err = half_derive(&r->rx, r->cipher);
 	return err ? err : half_derive(&r->tx, r->cipher);
 }
@@ -179,8 +186,10 @@ static int seal(struct tls_io *io, uint8_t type, struct bytes data)
 	struct tls_record *r = io->record;
 	size_t tag = gnutls_cipher_get_tag_size(r->cipher), len = CIPHERTEXT_MAX;
 	uint8_t inner[TLS_RECORD_MAX + 1], nonce[IV_LEN];
-	uint8_t out[HEADER_LEN + CIPHERTEXT_MAX] = { TYPE_DATA, 3, 3 };
+	uint8_t out[HEADER_LEN + CIPHERTEXT_MAX];
 
+	out[0] = TYPE_DATA;
+	out[1] = out[2] = 3;
 	memcpy(inner, data.data, data.len);
 	inner[data.len] = type;
 	be16_store(out + 3, (uint16_t)(data.len + 1 + tag));

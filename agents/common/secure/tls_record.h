@@ -15,6 +15,9 @@
  */
 int tls_record_want(struct tls_io *io);
 
+/* Send at most @max bytes per record. GnuTLS does not reveal the client's record size limit. */
+void tls_record_limit(struct tls_io *io, size_t max);
+
 /* The beginning of a record that is not complete yet. */
 struct bytes tls_record_partial(const struct tls_io *io);
 

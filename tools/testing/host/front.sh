@@ -12,7 +12,7 @@
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 29
+plan 30
 
 handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
@@ -32,9 +32,9 @@ print(*re.findall(r"HTTP/1.1 (\d+)", s.makefile().read()))' $vip "$1"; }
 
 is "$(fetch "http://[$vip]/from" -H 'X-Forwarded-For: forged')" "2001:db8:c::2 http" "the server learns the client's address"
 for cipher in AES_128_GCM_SHA256 AES_256_GCM_SHA384 CHACHA20_POLY1305_SHA256; do
-	is "$(fetch --tls13-ciphers TLS_$cipher "$url/from")" "2001:db8:c::2 https" "HTTPS with $cipher"
+	is "$(fetch --http1.1 --tls13-ciphers TLS_$cipher "$url/from")" "2001:db8:c::2 https" "HTTPS with $cipher"
 done
-run_fail "TLS 1.2 is refused" fetch --tls-max 1.2 "$url/from"
+is "$(fetch --tls-max 1.2 "$url/from")" "2001:db8:c::2 https" "TLS 1.2"
 is "$(fetch -w '%{num_connects}' -o /dev/null -o /dev/null -I "$url/file" "$url/file")" 10 "HEAD keeps the connection"
 is "$(fetch --compressed "$url/text" | cksum)" "$(cksum <"$www/text")" "a chunked response"
 is "$(fetch -0 --compressed "$url/text" | cksum)" "$(cksum <"$www/text")" "the same for HTTP/1.0"
@@ -46,8 +46,8 @@ get='GET /who HTTP/1.1\r\nHost: a\r\n'
 is "$(raw "$get\r\nGET /none HTTP/1.1\r\nHost: a\r\n\r\n$get\r\n")" "200 404 200" "pipelined requests"
 is "$(raw "${get}Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n")" 400 "two framings are refused"
 is "$(raw "${get}A: b\nC: d\r\n\r\n") $(raw "${get}A : b\r\n\r\n") $(raw "${get}A: b\r\n c\r\n\r\n")" "400 400 400" "so are ambiguous lines"
-is "$(raw "${get}A: $(printf %020000d 0)\r\n\r\n")" 431 "and a long head"
-is "$(raw "$get$(printf 'A%d: b\\r\\n' {1..128})\r\n")" 431 "and too many fields"
+is "$(raw "${get}A: $(printf %070000d 0)\r\n\r\n")" 431 "and a long head"
+is "$(raw "$get$(printf 'A%d: b\\r\\n' {1..256})\r\n")" 431 "and too many fields"
 is "$(raw "\r\n${get}Empty:\r\nA: b \r\n\r\n")" 200 "a leading empty line and an empty value are accepted"
 # The line "K" makes s_client update its keys and request the same of the server.
 key_update() {
@@ -75,9 +75,11 @@ done
 session_begin https 2001:db8:c::2 changed
 wait_until 60 downloading changed
 from=$(holders)
-touch -d yesterday "$www/file"
-drain "$from"
-matches "$(session_end changed)" "^$from cut " "a download whose ETag has changed is reset, not spliced"
+# Now only the response that is already open has the old version.
+cp "$www/file" "$www/new" && touch -d yesterday "$www/new" && mv "$www/new" "$www/file"
+ctl n member drain "$from" vip $vip
+holds "a member with another ETag refuses a download" wait_until 60 grep -q 'ETag for it differs' "$XOS_TMP/$(other "$from").service.log"
+matches "$(session_end changed)" "^$from whole s. 1" "which ends on its old member"
 undrain "$from"
 
 for s in s1 s2; do v=nginx_$s && stop "${!v}"; done

@@ -6,8 +6,7 @@
  *
  * Sources: RFC 9110 (semantics), RFC 9112 (messages), RFC 9457 (problems), SOAP 1.1
  * (W3C note of 8 May 2000, sections 4.4 and 6), draft-ietf-httpapi-idempotency-key-header.
- * Messages are taken apart by http-parser, which libgit2 uses, too; only read.c and
- * target.c know it.
+ * Messages are taken apart by http1.h.
  */
 #ifndef _XOS_WEB_WEB_H
 #define _XOS_WEB_WEB_H

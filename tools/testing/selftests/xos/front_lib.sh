@@ -63,7 +63,7 @@ session_begin() { # scheme, client address, name
 	local at="$1://[$vip]" out=$XOS_TMP/session.$3
 
 	port=$([ "$1" = http ] && echo 80 || echo 443)
-	fetch --interface "$2" -w '%{stderr}%{num_connects}\n' -o "$out.first" "$at/who" -o - "$at/file" \
+	fetch --http1.1 --interface "$2" -w '%{stderr}%{num_connects}\n' -o "$out.first" "$at/who" -o - "$at/file" \
 		-o "$out.last" "$at/who" 2>"$out.connects" | {
 		dd bs=1 count=1 status=none
 		wait_until 600 test -e "$out.go"

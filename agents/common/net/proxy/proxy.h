@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A streaming HTTP reverse proxy: HTTP/1 and HTTP/2 towards clients, HTTP/1 towards servers. Heads
+ * are rewritten and bodies framed again, so both sides agree with the proxy on where a message ends.
+ *
+ * The owner accepts the sockets, supplies a server connection for each request, decides on retries
+ * and may delay responses. Apart from proxy_client_exit(), no function here frees a client or an
+ * exchange or calls the owner back, so they may be called from any callback and in any loop.
+ */
+#ifndef _XOS_PROXY_PROXY_H
+#define _XOS_PROXY_PROXY_H
+
+#include <common/env/queue.h>
+#include <common/net/http/http1.h>
+#include <common/net/proxy/upstream.h>
+
+/* A request can be sent again until this many of its bytes have been forwarded. */
+#define PROXY_REPLAY_MAX    (192UL * 1024)
+/* Concurrent requests on an HTTP/2 connection. */
+#define PROXY_STREAMS_MAX   100
+/* A draining connection is closed when it has been idle for this long. */
+#define PROXY_DRAIN_IDLE_NS (3 * ENV_SEC)
+
+struct exchange;
+struct proxy_client;
+
+/**
+ * struct proxy_ops - the owner; only @request and @closed are required
+ * @request: the head of a request has arrived. Call exchange_send() or exchange_fail(), now or later
+ * @failed: the server connection ended before the final response began. Continue as for @request;
+ *	see exchange_may_retry(). NULL: the client gets 502
+ * @received: the server has sent more, which is held until exchange_release() with @mark or a later
+ *	one. This includes interim responses and upgraded connections. NULL: nothing is held
+ * @response: the head of the final response is about to be forwarded; exchange_fail() prevents that
+ * @ended: the exchange is about to be freed. A malformed request ends without a call of @request
+ * @before_io: called after each read and before each write of the client's socket, and between two
+ *	HTTP/1 requests. proxy_client_pause() prevents the write, and the next request
+ * @closed: the connection has ended. Call proxy_client_exit() and close the socket
+ */
+struct proxy_ops {
+	void (*request)(struct exchange *x);
+	void (*failed)(struct exchange *x);
+	void (*received)(struct exchange *x, uint64_t mark);
+	void (*response)(struct exchange *x);
+	void (*ended)(struct exchange *x);
+	void (*before_io)(struct proxy_client *c);
+	void (*closed)(struct proxy_client *c);
+};
+
+/**
+ * struct proxy_totals - events since the start
+ * @requests: requests, including malformed ones
+ * @malformed: requests refused as malformed, or at HEAD_MAX or HEAD_FIELDS_MAX
+ * @retries: requests that were given another server connection
+ * @failed: exchanges that ended with an error of the proxy
+ * @timeouts: exchanges that made no progress for too long
+ */
+struct proxy_totals {
+	uint64_t requests;
+	uint64_t malformed;
+	uint64_t retries;
+	uint64_t failed;
+	uint64_t timeouts;
+};
+
+/**
+ * struct proxy - what the clients of a proxy share; the owner sets the first four fields
+ * @ops: the owner
+ * @idle_ns: limit for a handshake, for a request head, and between requests
+ * @stall_ns: an exchange fails after this long without progress; 0: never
+ * @http2: accept HTTP/2, by ALPN or, without TLS, by prior knowledge
+ * @buffers: of the clients
+ * @spares: memory for queues
+ * @totals: see there
+ */
+struct proxy {
+	const struct proxy_ops *ops;
+	uint64_t idle_ns;
+	uint64_t stall_ns;
+	bool http2;
+	struct conn_pool buffers;
+	struct queue_spares spares;
+	struct proxy_totals totals;
+};
+
+/**
+ * enum proxy_forwarded - what happens to X-Forwarded-For, X-Forwarded-Proto and Forwarded
+ * @PROXY_FORWARDED_REPLACE: the client's are removed, and the first two are set
+ * @PROXY_FORWARDED_APPEND: the client is a trusted proxy; its address is appended
+ * @PROXY_FORWARDED_KEEP: they pass unchanged
+ */
+enum proxy_forwarded { PROXY_FORWARDED_REPLACE, PROXY_FORWARDED_APPEND, PROXY_FORWARDED_KEEP };
+
+/**
+ * struct proxy_client - a client's connection, embedded in a structure of the owner
+ * @proxy: its proxy
+ * @conn: socket and buffers; the owner may add TLS before proxy_client_start()
+ * @address: the client's IP address
+ * @forwarded: see there; the owner may change it
+ * @h1: the current HTTP/1 request, from its first byte; or NULL
+ * @h2: the HTTP/2 session, or NULL
+ * @exchanges: requests in progress
+ * @timer: enforces the time limits outside exchanges
+ * @active_ns: when the socket last took output, or an exchange ended
+ * @served_ns: when an exchange last ended; 0 if none has
+ * @input_ns: when input last arrived
+ * @paused: see proxy_client_pause()
+ * @draining: see proxy_client_drain()
+ * @last: no further request is read
+ * @again: there is more to do without waiting
+ */
+struct proxy_client {
+	struct proxy *proxy;
+	struct conn conn;
+	char address[XOS_ADDR_STR_MAX];
+	enum proxy_forwarded forwarded;
+	struct h1_request *h1;
+	struct h2_session *h2;
+	uint32_t exchanges;
+	struct env_timer timer;
+	uint64_t active_ns;
+	uint64_t served_ns;
+	uint64_t input_ns;
+	bool paused;
+	bool draining;
+	bool last;
+	bool again;
+};
+
+/**
+ * enum exchange_state - how far an exchange is
+ * @EXCHANGE_UNUSED: its head is incomplete, or it has ended
+ * @EXCHANGE_WAITING: the client has no final response yet
+ * @EXCHANGE_RESPONDING: the body of the response is being forwarded
+ * @EXCHANGE_DONE: the whole response is queued for the client
+ * @EXCHANGE_BROKEN: the response cannot be completed; the connection or stream is reset
+ */
+enum exchange_state {
+	EXCHANGE_UNUSED,
+	EXCHANGE_WAITING,
+	EXCHANGE_RESPONDING,
+	EXCHANGE_DONE,
+	EXCHANGE_BROKEN
+};
+
+/**
+ * struct exchange_out - the request on its way to the server (request.c)
+ * @replay: all of it so far, unless @overflowed
+ * @overflowed: it cannot be sent again
+ * @chunked: its body is sent in chunks
+ * @upgrade: it asks for another protocol
+ * @done: the client has sent all of it
+ * @eof: the client has closed its side of the connection
+ * @shutdown: pass that on when all is sent
+ */
+struct exchange_out {
+	struct queue replay;
+	bool overflowed;
+	bool chunked;
+	bool upgrade;
+	bool done;
+	bool eof;
+	bool shutdown;
+};
+
+/**
+ * struct exchange_in - the response on its way from the server (response.c)
+ * @parser: its parser
+ * @trailer: its trailer fields
+ * @received: bytes read in all attempts; the end of a connection counts as one
+ * @released: of these, those that may be forwarded
+ * @consumed: of these, those that were forwarded or discarded
+ */
+struct exchange_in {
+	struct http1 parser;
+	struct head trailer;
+	uint64_t received;
+	uint64_t released;
+	uint64_t consumed;
+};
+
+/**
+ * struct exchange - a request and its response; the owner may write @data and read the rest
+ * @client: its connection
+ * @data: of the owner; NULL at first
+ * @state: see there
+ * @request: head of the request
+ * @response: head of the response, after EXCHANGE_WAITING and in ops->response
+ * @begun_ns: when the head of the request was complete
+ * @body_bytes: bytes of the response's body that were queued for the client
+ * @attempts: calls of exchange_send()
+ * @delivered: a server may have seen the request in an attempt that has ended
+ * @reused: the last attempt used a connection that had been idle
+ * @tunnel: the server has switched protocols; bytes pass unchanged
+ * @continued: see proxy_client_continue()
+ * @error: the reason given to exchange_fail(), or NULL
+ * @upstream: the server connection, or NULL
+ * @unreachable: exchange_send() got no connection, and ops->failed is due
+ * @down: the client's protocol
+ * @timer: enforces the time limits
+ * @progress_ns: when bytes were last forwarded
+ * @out: see there
+ * @in: see there
+ */
+struct exchange {
+	struct proxy_client *client;
+	void *data;
+	enum exchange_state state;
+	struct head request;
+	struct head response;
+	uint64_t begun_ns;
+	uint64_t body_bytes;
+	uint32_t attempts;
+	bool delivered;
+	bool reused;
+	bool tunnel;
+	bool continued;
+	const char *error;
+	struct upstream *upstream;
+	bool unreachable;
+	const struct downstream *down;
+	struct env_timer timer;
+	uint64_t progress_ns;
+	struct exchange_out out;
+	struct exchange_in in;
+};
+
+void proxy_init(struct proxy *p, struct env_uv *env);
+
+/* After all clients have exited. */
+void proxy_exit(struct proxy *p);
+
+/* Initialise a zeroed client. It is paused, and has no socket yet. */
+void proxy_client_init(struct proxy_client *c, struct proxy *p, const struct xos_addr *from);
+
+/* Serve the socket @fd, or continue on it after a pause. Return: 0 or a negative errno. */
+int proxy_client_start(struct proxy_client *c, int fd);
+
+/* Until proxy_client_start(): leave the socket and the buffers alone, and do not call ops->closed. */
+void proxy_client_pause(struct proxy_client *c);
+
+/* End the connection without failing a request: by "Connection: close" or GOAWAY, or when idle. */
+void proxy_client_drain(struct proxy_client *c);
+
+/* End it with a TCP reset, so that the client does not take a part of a response for all of it. */
+void proxy_client_reset(struct proxy_client *c);
+
+/* Have ops->before_io called soon. */
+void proxy_client_wake(struct proxy_client *c);
+
+/* End its exchanges and free its memory. The socket stays open. Of the callbacks, only in @closed. */
+void proxy_client_exit(struct proxy_client *c);
+
+/* The exchange of an HTTP/1 connection; NULL between requests and with HTTP/2. */
+struct exchange *proxy_client_exchange(const struct proxy_client *c);
+
+/*
+ * Begin an exchange on an HTTP/1 connection whose client has the head of its response from another
+ * machine. Only the body is forwarded; ops->response is called even during a pause. @request has no
+ * body, and is moved. Return: the exchange, for exchange_send(); NULL without memory.
+ */
+struct exchange *proxy_client_continue(struct proxy_client *c, struct head *request);
+
+/* Send the request on @u, which is taken over. NULL counts as a connection that was refused. */
+void exchange_send(struct exchange *x, struct upstream *u);
+
+/* Close the server connection, and discard what is held. Continue as in ops->failed. */
+void exchange_detach(struct exchange *x);
+
+/*
+ * After a failure: can the request be sent again without the risk of a second effect? It can if no
+ * server has seen it, or if its method is safe (RFC 9110, section 9.2.1).
+ */
+bool exchange_may_retry(const struct exchange *x);
+
+/* Forward the response up to a @mark of ops->received. Marks of earlier attempts have no effect. */
+void exchange_release(struct exchange *x, uint64_t mark);
+
+/* Respond with an error, or reset a response that has begun. @why must outlive the exchange. */
+void exchange_fail(struct exchange *x, int status, const char *why);
+
+#endif

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reads a response from the server, and forwards what the owner has released. */
+#include "internal.h"
+
+#define MALFORMED "the response of the server is malformed, or its header is too long"
+
+static void forward_body(void *exchange, struct bytes data)
+{
+	struct exchange *x = exchange;
+
+	x->body_bytes += data.len;
+	x->down->body(x, data);
+}
+
+void proxy_response_expect(struct exchange *x)
+{
+	http1_init(&x->in.parser,
+		   head_method_is(&x->request, "HEAD") ? HTTP1_HEAD_RESPONSE : HTTP1_RESPONSE,
+		   &x->response, (struct http1_sink){ forward_body, x });
+	x->in.parser.trailer = &x->in.trailer;
+}
+
+static bool closed(const struct upstream *u)
+{
+	return u->conn.eof || u->conn.dead;
+}
+
+/* Reading continues while bytes are held, so that one release covers many of them. */
+bool proxy_response_wanted(const struct exchange *x)
+{
+	return conn_can_read(&x->upstream->conn) && x->in.released - x->in.consumed < PROXY_WINDOW;
+}
+
+void proxy_response_ready(void *exchange, int events)
+{
+	struct exchange *x = exchange;
+	const struct proxy_ops *ops = x->client->proxy->ops;
+	struct conn *conn = &x->upstream->conn;
+	size_t before = conn_input(conn).len, n;
+
+	proxy_client_wake(x->client);
+	if (!(events & ENV_UV_READ) || !proxy_response_wanted(x))
+		return;
+	do {
+		conn_read(conn);
+		n = conn_input(conn).len - before;
+	} while (conn->in.len == conn->in.cap && n < 2 * PROXY_WINDOW && conn_can_read(conn));
+	/* The end of the connection may be what completes the response, so it is held too. */
+	n += closed(x->upstream) && (conn->in.len || x->state == EXCHANGE_RESPONDING);
+	x->in.received += n;
+	if (!ops->received)
+		x->in.released = x->in.received;
+	else if (n)
+		ops->received(x, x->in.received);
+}
+
+static void complete(struct exchange *x)
+{
+	upstream_put(x->upstream,
+		     x->in.parser.keep_alive && x->out.done && !x->out.eof && !x->tunnel);
+	x->upstream = NULL;
+	x->delivered = true;
+	x->state = EXCHANGE_DONE;
+	head_drop_hop_fields(&x->in.trailer);
+}
+
+static void forward_head(struct exchange *x)
+{
+	const struct proxy_ops *ops = x->client->proxy->ops;
+	unsigned int status = x->response.status;
+	bool final = status >= 200 || status == 101, has_body = x->in.parser.state == HTTP1_BODY;
+	uint32_t attempt = x->attempts;
+
+	if (status < 100 || (status == 101 && !x->out.upgrade)) {
+		exchange_fail(x, 502, MALFORMED);
+		return;
+	}
+	head_drop_hop_fields(&x->response);
+	if (status < 200 || status == 204)
+		x->response.has_length = false;
+	if (final && ops->response)
+		ops->response(x);
+	if (!x->upstream || x->attempts != attempt)
+		return;
+	x->tunnel = status == 101;
+	if (final)
+		x->state = EXCHANGE_RESPONDING;
+	if (!x->continued && x->down->head(x, has_body))
+		exchange_fail(x, 502, MALFORMED);
+	else if (!final)
+		proxy_response_expect(x);
+	else if (!has_body && !x->tunnel)
+		complete(x);
+}
+
+static void connection_ended(struct exchange *x)
+{
+	const struct upstream *u = x->upstream;
+	/* A server that refuses a body without reading it causes a reset when it closes. */
+	bool refused = x->response.status >= 300 && (x->out.chunked || x->request.length);
+	bool orderly = !u->conn.dead && !u->write_closed;
+
+	if (x->state == EXCHANGE_RESPONDING && (orderly || refused))
+		http1_eof(&x->in.parser);
+	if (x->in.parser.state == HTTP1_DONE)
+		complete(x);
+	else
+		exchange_lost(x);
+}
+
+static size_t client_space(struct exchange *x)
+{
+	if (x->continued && x->state == EXCHANGE_WAITING)
+		return PROXY_WINDOW;
+	return x->client->paused ? 0 : proxy_space(x->down->queued(x));
+}
+
+bool proxy_response_step(struct exchange *x)
+{
+	struct bytes in = conn_input(&x->upstream->conn);
+	struct http1 *p = &x->in.parser;
+	size_t space;
+
+	if (!in.len && (!closed(x->upstream) || x->in.released != x->in.received))
+		return false;
+	space = client_space(x);
+	if (!in.len && space) {
+		connection_ended(x);
+		return true;
+	}
+	in.len = MIN(in.len, space);
+	in.len = MIN(in.len, (size_t)(x->in.released - x->in.consumed));
+	if (!in.len)
+		return false;
+	if (x->tunnel)
+		forward_body(x, in);
+	else
+		in.len = http1_parse(p, in);
+	conn_consume(&x->upstream->conn, in.len);
+	x->in.consumed += in.len;
+	if (p->state == HTTP1_BAD)
+		exchange_fail(x, 502, MALFORMED);
+	else if (x->state == EXCHANGE_WAITING && p->state != HTTP1_HEAD)
+		forward_head(x);
+	else if (p->state == HTTP1_DONE && !x->tunnel)
+		complete(x);
+	return true;
+}
+
+/* A response of the proxy itself. Return: 0 or a negative errno. */
+int proxy_response_error(struct exchange *x, int status, const char *why)
+{
+	bool has_body = !head_method_is(&x->request, "HEAD");
+	struct head *h = &x->response;
+
+	head_clear(h);
+	h->status = (unsigned int)status;
+	h->has_length = true;
+	h->length = strlen(why) + 1;
+	if (head_extend(h, &h->reason, bytes_str(http_status_str((enum http_status)status))) ||
+	    head_add(h, bytes_str("Content-Type"), bytes_str("text/plain")) ||
+	    x->down->head(x, has_body))
+		return -ENOMEM;
+	if (has_body) {
+		forward_body(x, bytes_str(why));
+		forward_body(x, bytes_str("\n"));
+	}
+	return 0;
+}

@@ -1,0 +1,392 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The cases of front_http.sh. Usage: FRONTD DIRECTORY CASE..."""
+import contextlib
+import http.client
+import http.server
+import json
+import os
+import queue
+import re
+import signal
+import socket
+import ssl
+import struct
+import subprocess
+import sys
+import threading
+import time
+import traceback
+import zlib
+from pathlib import Path
+
+FRONTD = os.path.abspath(sys.argv[1])
+PORT, TLS_PORT = 18480, 18443
+PLAIN, SECURE = f"http://[::1]:{PORT}", f"https://[::1]:{TLS_PORT}"
+VERSIONS = ("--http1.1", "--http2")
+BULK = os.urandom(3_000_000)
+events, proceed = queue.Queue(), threading.Semaphore(0)
+
+
+class Site(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def log_message(self, *_):
+        pass
+
+    def __getattr__(self, name):
+        if not name.startswith("do_"):
+            raise AttributeError(name)
+        return getattr(self, "page_" + self.path[1:].split("?")[0])
+
+    def reply(self, body, fields=b""):
+        self.wfile.write(b"HTTP/1.1 200 OK\r\n%sContent-Length: %d\r\n\r\n%s"
+                         % (fields, len(body), b"" if self.command == "HEAD" else body))
+
+    def last(self, text):
+        self.wfile.write(text)
+        self.close_connection = True
+
+    def page_echo(self):
+        body, trailer = bytearray(self.rfile.read(int(self.headers["Content-Length"] or 0))), {}
+        if self.headers["Transfer-Encoding"]:
+            while size := int(self.rfile.readline(), 16):
+                body += self.rfile.read(size + 2)[:-2]
+            trailer = dict(http.client.parse_headers(self.rfile))
+        fields = {k.lower(): "|".join(self.headers.get_all(k)) for k in self.headers}
+        self.reply(json.dumps(dict(fields, method=self.command, crc=zlib.crc32(body),
+                                   port=self.client_address[1], trailer=trailer)).encode())
+
+    def page_bulk(self):
+        self.reply(BULK)
+
+    def page_cookies(self):
+        self.reply(b"", b"Set-Cookie: %s\r\n" % (b"c" * 4000) * 10)
+
+    def page_hints(self):
+        self.wfile.write(b"HTTP/1.1 103 Early Hints\r\nlink: </a>\r\n\r\nHTTP/1.1 200 OK\r\n"
+                         b"Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\nsum: 7\r\n\r\n")
+
+    def page_refuse(self):
+        self.last(b"HTTP/1.0 413 Too Large\r\n\r\nno")
+
+    def page_cut(self):
+        self.last(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")
+
+    def page_vanish(self):
+        events.put(self.command)
+        self.last(b"")
+
+    def page_extra(self):
+        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\na" * 2)
+
+    def page_quiet(self):
+        events.put("asked")
+        try:
+            self.rfile.read(1)
+        finally:
+            events.put("gone")
+
+    def page_slow(self):
+        events.put("asked")
+        proceed.acquire(timeout=60)
+        self.reply(BULK)
+
+    def page_socket(self):
+        self.last(b"HTTP/1.1 101 OK\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n")
+        while data := self.rfile.read1(65536):
+            self.wfile.write(data)
+
+
+class Server(http.server.ThreadingHTTPServer):
+    request_queue_size = 256
+
+    def handle_error(self, *_):
+        pass
+
+
+def run(*args, **more):
+    return subprocess.run(args, capture_output=True, timeout=100, **more)
+
+
+def until(condition):
+    for _ in range(1200):
+        with contextlib.suppress(OSError):
+            if condition():
+                return
+        time.sleep(0.05)
+    raise TimeoutError
+
+
+def certificate(path, name):
+    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+        "-subj", "/CN=" + name, "-addext", "subjectAltName=DNS:" + name,
+        "-keyout", path + ".key", "-out", path + ".pem", check=True)
+
+
+def connect(port=PORT):
+    return socket.create_connection(("::1", port), 60)
+
+
+@contextlib.contextmanager
+def frontd(*options):
+    Path("conf").write_text("\n".join([
+        "[node]", "run-dir = .", "user =", "[tls]", "certificate = site.pem", "key = site.key",
+        "certificate-dir = more", "[front]", f"port = {PORT}", f"tls-port = {TLS_PORT}",
+        f"server = 127.0.0.1:{server.server_port}", *options, ""]))
+    with open("log", "w") as log:
+        p = subprocess.Popen([FRONTD, "--config", "conf"], stderr=log)
+    try:
+        until(lambda: "forwarding" in Path("log").read_text())
+        yield p
+        p.terminate()
+        assert p.wait(60) == 0
+    finally:
+        p.kill()
+        p.wait()
+
+
+CURL = ("curl", "-sSgk", "--noproxy", "*", "-m", "60")
+
+
+def curl(*args, **more):
+    return run(*CURL, *args, check=True, **more).stdout
+
+
+def echo(*args, **more):
+    return json.loads(curl(*args, SECURE + "/echo", **more))
+
+
+def raw(request):
+    with connect() as s:
+        s.sendall(request)
+        s.shutdown(socket.SHUT_WR)
+        return s.makefile("rb").read()
+
+
+def s_client(*args):
+    return run("openssl", "s_client", "-ign_eof", "-connect", f"[::1]:{TLS_PORT}", *args,
+               input="GET /echo HTTP/1.0\r\n\r\n", text=True, check=True).stdout
+
+
+def test_bodies_pass_in_each_version_of_http_and_tls():
+    with frontd():
+        for version, shown in zip(VERSIONS, (b"1.1", b"2")):
+            for tls in ("1.2", "1.3"):
+                how = version, "--tls-max", tls
+                assert curl(*how, "-w", "%{http_version}", SECURE + "/bulk") == BULK + shown
+                assert echo(*how, "-T", "bulk")["crc"] == zlib.crc32(BULK)
+            assert echo(version, "-T", "-", input=BULK)["crc"] == zlib.crc32(BULK)
+            assert b"ength: 3000000" in curl(version, "-I", SECURE + "/bulk")
+        assert curl("--http2-prior-knowledge", PLAIN + "/bulk") == BULK
+        assert b" 40 succeeded" in run("h2load", "-n40", "-m20", "-dbulk", PLAIN + "/echo").stdout
+    with frontd("http2 = no"):
+        assert curl("-w", "%{http_version}", SECURE + "/cookies") == b"1.1"
+
+
+def test_any_method_large_headers_and_trailers_pass():
+    cookie = "a=" + "x" * 40000
+    with frontd():
+        for version in VERSIONS:
+            seen = echo(version, "-X", "VERSION-CONTROL", "-H", "Cookie: " + cookie)
+            assert (seen["method"], seen["cookie"]) == ("VERSION-CONTROL", cookie)
+            assert curl(version, "-i", SECURE + "/cookies").count(b"c" * 4000) == 10
+            assert re.search(b"(?s) 103 .*link: </a>.* 200 .*sum: 7",
+                             curl(version, "-i", SECURE + "/hints"))
+            many = [f"-HA{i}: b" for i in range(300)]
+            assert b" 431 " in curl(version, "-i", *many, SECURE + "/echo")
+        assert echo("--http2", "-HCookie: a=1", "-HCookie: b=2")["cookie"] == "a=1; b=2"
+        assert b'{"Sum": "7"}' in raw(b"PUT /echo HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"
+                                      b"0\r\nSum: 7\r\nX-Forwarded-For: ::2\r\n\r\n")
+
+
+def test_an_upgraded_connection_passes_bytes():
+    request = b"GET /%s HTTP/1.1\r\nConnection: keep-alive, Upgrade\r\nUpgrade: %s\r\n\r\n"
+    with frontd():
+        head, rest = raw(request % (b"socket", b"websocket") + BULK[:100000]).split(b"\r\n\r\n", 1)
+        assert b" 101 " in head and b"Upgrade: websocket" in head and rest == BULK[:100000]
+        assert b"h2c" not in raw(request % (b"echo", b"h2c"))
+
+
+def test_server_connections_are_reused_safely():
+    def connections():
+        ports = re.findall(rb'"port": (\d+)', raw(b"GET /echo HTTP/1.1\r\n\r\n" * 10))
+        assert len(ports) == 10
+        return len(set(ports))
+
+    with frontd():
+        assert connections() < 5
+        assert b'"crc"' in raw(b"GET /extra HTTP/1.1\r\n\r\nGET /echo HTTP/1.1\r\n\r\n")
+        for method, attempts in ("POST", 1), ("GET", 2):
+            requests = f"GET /echo HTTP/1.1\r\n\r\n{method} /vanish HTTP/1.1\r\n\r\n"
+            assert b" 502 " in raw(requests.encode())
+            assert [events.get() for _ in range(events.qsize())] == [method] * attempts
+    with frontd("server-keep-alive = 0"):
+        assert connections() > 5
+
+
+def test_an_early_response_arrives():
+    with frontd():
+        for version in VERSIONS * 3:
+            assert curl(version, "-HExpect:", "-Tbulk", "-w%{http_code}",
+                        SECURE + "/refuse") == b"no413"
+        assert b" 413 " in raw(b"PUT /refuse HTTP/1.1\r\nContent-Length: 30000000\r\n\r\n" + BULK * 10)
+
+
+def test_a_cut_response_is_an_error():
+    with frontd():
+        for version in (*VERSIONS, "--http1.0"):
+            assert run(*CURL, version, SECURE + "/cut").returncode in (18, 56, 92)
+
+
+def test_the_server_sees_a_client_leave():
+    with frontd("timeout = 600"):
+        for version in VERSIONS:
+            with subprocess.Popen([*CURL, version, SECURE + "/quiet"]) as client:
+                assert events.get(timeout=60) == "asked"
+                client.kill()
+            assert events.get(timeout=60) == "gone"
+
+
+def test_silence_times_out():
+    with frontd("timeout = 3"), connect() as head, connect() as body, connect() as response:
+        head.sendall(b"GET / HT")
+        body.sendall(b"PUT /echo HTTP/1.1\r\nContent-Length: 1\r\n\r\n")
+        response.sendall(b"GET /quiet HTTP/1.1\r\n\r\n")
+        assert [s.recv(999)[9:12] for s in (head, body, response)] == [b"", b"408", b"504"]
+        assert [events.get(timeout=60) for _ in range(2)] == ["asked", "gone"]
+
+
+def test_only_trusted_proxies_name_the_client():
+    claims = ("-HX-Forwarded-For: 192.0.2.1, 192.0.2.2", "-HX-Forwarded-For: 198.51.100.9",
+              "-HX-Forwarded-Proto: http")
+    with frontd("trusted-proxy = ::2/127"):
+        seen = echo(*claims, "-HX_Forwarded_For: 192.0.2.1")
+        assert (seen["x-forwarded-for"], seen["x-forwarded-proto"]) == ("::1", "https")
+        assert "x_forwarded_for" not in seen
+    with frontd("trusted-proxy = 198.51.100.0/28, ::/127", "access-log = trusted.log"):
+        seen = echo(*claims)
+        assert seen["x-forwarded-for"] == "192.0.2.1, 192.0.2.2, 198.51.100.9, ::1"
+        assert seen["x-forwarded-proto"] == "http"
+    assert Path("trusted.log").read_text().startswith("192.0.2.2 ")
+
+
+def test_the_access_log_is_escaped_and_reopened():
+    with frontd("access-log = access.log") as p:
+        curl("-A", 'a "b"', "-e", "/from", SECURE + "/bulk?q")
+        until(Path("access.log").read_text)
+        os.rename("access.log", "old.log")
+        p.send_signal(signal.SIGHUP)
+        until(Path("access.log").exists)
+        raw(b"\x01\n")
+    assert re.fullmatch(r'::1 - - \[\d\d/\w+/[\d:]+ \+0000\] "GET /bulk\?q HTTP/2.0" 200 3000000 '
+                        r'"/from" "a \\x22b\\x22" [\d.]+\n', Path("old.log").read_text())
+    assert '"- - HTTP/1.1" 400 ' in Path("access.log").read_text()
+
+
+def test_the_server_name_selects_the_certificate():
+    def subject(name, *more):
+        return re.search(r"subject=CN ?= ?(.*)", s_client("-servername", name, *more))[1]
+
+    certificate("more/a", "*.shop.test")
+    with frontd() as p:
+        assert (subject("www.shop.test"), subject("other.test")) == ("*.shop.test", "site.test")
+        certificate("more/b", "www.shop.test")
+        p.send_signal(signal.SIGHUP)
+        until(lambda: subject("WWW.shop.test", "-tls1_2") == "www.shop.test")
+        Path("more/c.pem").write_text("broken")
+        p.send_signal(signal.SIGHUP)
+        until(lambda: "more/c.pem" in Path("log").read_text())
+        os.remove("more/c.pem")
+        assert subject("www.shop.test") == "www.shop.test"
+
+
+def test_sessions_resume():
+    def resumes(version):
+        out = s_client(version, "-sess_in", "session" + version)
+        assert "200 OK" in out
+        return "Reused," in out
+
+    with frontd():
+        for version in "-tls1_2", "-tls1_3":
+            s_client(version, "-sess_out", "session" + version)
+            assert resumes(version)
+    with frontd():
+        assert resumes("-tls1_3") and not resumes("-tls1_2")
+
+
+def test_record_size_limits_hold():
+    with frontd():
+        for size, priority in (512, "NORMAL"), (3000, "NORMAL"), (1024, "NORMAL:-VERS-TLS1.3"):
+            out = run("gnutls-cli", "--insecure", f"--recordsize={size}", "--priority", priority,
+                      "-p", str(TLS_PORT), "::1", input=b"GET /cookies HTTP/1.0\r\n\r\n").stdout
+            assert out.count(b"c" * 4000) == 10
+
+
+def test_a_stop_finishes_requests():
+    with frontd() as p:
+        clients = [subprocess.Popen([*CURL, v, "-o", "got" + v, SECURE + "/slow"]) for v in VERSIONS]
+        assert [events.get(timeout=60) for _ in clients] == ["asked"] * 2
+        p.terminate()
+        until(lambda: "waiting" in Path("log").read_text())
+        assert echo()["method"] == "GET"
+        proceed.release(2)
+        assert [c.wait(60) for c in (*clients, p)] == [0, 0, 0]
+        assert all(Path("got" + v).read_bytes() == BULK for v in VERSIONS)
+    with frontd("stop-timeout = 1", "timeout = 600") as p, connect() as s:
+        s.sendall(b"GET /quiet HTTP/1.1\r\n\r\n")
+        assert events.get(timeout=60) == "asked"
+        p.terminate()
+        assert p.wait(60) == 0 and events.get(timeout=60) == "gone"
+        assert "closing 1 connections" in Path("log").read_text()
+
+
+def test_a_request_that_crosses_goaway_is_served():
+    data, headers, settings, ping, goaway = 0, 1, 4, 6, 7
+
+    def send(kind, flags, stream, payload):
+        s.sendall(struct.pack(">IBI", len(payload) << 8 | kind, flags, stream) + payload)
+
+    def get(stream, path):
+        send(headers, 5, stream, b"\x82\x87\x01\x01a\x04\x05" + path)
+
+    def expect(kind):
+        while True:
+            word = struct.unpack(">IBI", stream.read(9))[0]
+            payload = stream.read(word >> 8)
+            if word & 255 == kind:
+                return payload
+
+    tls = ssl.create_default_context(cafile="site.pem")
+    tls.set_alpn_protocols(["h2"])
+    with frontd() as p:
+        with tls.wrap_socket(connect(TLS_PORT), server_hostname="site.test") as s, \
+                s.makefile("rb") as stream:
+            s.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
+            send(settings, 0, 0, b"")
+            get(1, b"/slow")
+            assert events.get(timeout=60) == "asked"
+            p.terminate()
+            assert expect(goaway) == struct.pack(">II", 2**31 - 1, 0)
+            token = expect(ping)
+            get(3, b"/echo")
+            assert b'"crc"' in expect(data)
+            send(ping, 1, 0, token)
+            assert expect(goaway) == struct.pack(">II", 3, 0)
+            proceed.release()
+            assert BULK.startswith(expect(data))
+        assert p.wait(60) == 0
+
+
+os.chdir(sys.argv[2])
+os.mkdir("more")
+certificate("site", "site.test")
+Path("bulk").write_bytes(BULK)
+server = Server(("127.0.0.1", 0), Site)
+threading.Thread(target=server.serve_forever, daemon=True).start()
+for case in sys.argv[3:]:
+    try:
+        globals()["test_" + case]()
+        Path("passed." + case).touch()
+    except Exception as e:
+        print(traceback.format_exc()[-1500:], getattr(e, "stderr", ""), Path("log").read_text())
