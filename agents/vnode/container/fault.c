@@ -146,6 +146,8 @@ void apply_skip(struct vnode *v, const struct wire_vn_skip *m)
 		verify_failed(v, "the snapshot", v->applied);
 		return;
 	}
+	if (k && k->type == WIRE_VN_SWITCH && !k->skipped)
+		upgrade_cancel(v, k);
 	if (!k || k->type != WIRE_VN_REQUEST || k->skipped || (k->hot && k->answered)) {
 		host_update(v);
 		return;

@@ -49,7 +49,7 @@ static void send_switch(struct vnode *v, struct kept *k)
 	v->host_switch = k->index;
 	if (m.has_fresh_entropy)
 		v->rules.host_fresh = m.fresh_entropy;
-	if (m.has_path || m.has_fresh_entropy) {
+	if ((m.has_path && !k->skipped) || m.has_fresh_entropy) {
 		upgrade_begin(v, k->index);
 		return;
 	}
@@ -233,11 +233,12 @@ void feed(struct vnode *v)
 /* A file of the folder, nowhere else: who creates a virtual node is not who installs services. */
 static struct bytes service_path(struct vnode *v, const char *file, uint8_t *room, size_t size)
 {
+	const char *dir = v->ops->directory ? v->ops->directory(v->ctx, file) : v->folder;
 	struct buf b = buf_of(room, size);
 
 	if (strchr(file, '/'))
 		file = "";
-	if (buf_append(&b, v->folder, strlen(v->folder)) || buf_append(&b, "/", 1) ||
+	if (buf_append(&b, dir, strlen(dir)) || buf_append(&b, "/", 1) ||
 	    buf_append(&b, file, strlen(file)))
 		return bytes_str("/");
 	return buf_bytes(&b);

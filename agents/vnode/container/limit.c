@@ -32,7 +32,9 @@ static void check_drain(struct vnode *v)
 /* Until a snapshot is behind it, an upgrade needs both files. */
 static void check_upgrade(struct vnode *v)
 {
-	if (v->host != VNODE_HOST_BROKEN && strcmp(v->base_path, v->about.path))
+	if (v->host == VNODE_HOST_BROKEN)
+		upgrade_recover(v);
+	else if (strcmp(v->base_path, v->about.path))
 		vnode_snapshot_wanted(v);
 }
 

@@ -14,17 +14,29 @@ void upgrade_begin(struct vnode *v, uint64_t index)
 	HOST_SEND(v, vh_snapshot, .index = index);
 }
 
+/* The switch that names the file in force at @index, or NULL for the file of the snapshot. */
+static struct kept *file_at(const struct vnode *v, uint64_t index, struct bytes *file)
+{
+	struct kept *found = NULL;
+	struct wire_vn_switch m;
+
+	*file = bytes_str(v->base_path);
+	for (struct kept *k = v->kept; k < v->kept + v->kept_n && k->index <= index; k++) {
+		if (k->type == WIRE_VN_SWITCH && !k->skipped &&
+		    !wire_vn_switch_decode(kept_message(v, k), &m) && m.has_path) {
+			*file = m.path;
+			found = k;
+		}
+	}
+	return found;
+}
+
 /* The file of the service after the host's latest switch, which need not name one. */
 static struct bytes host_file(const struct vnode *v)
 {
-	struct bytes file = bytes_str(v->base_path);
-	struct wire_vn_switch m;
+	struct bytes file;
 
-	for (uint32_t i = 0; i < v->kept_n && v->kept[i].index <= v->host_switch; i++) {
-		if (v->kept[i].type == WIRE_VN_SWITCH &&
-		    !wire_vn_switch_decode(kept_message(v, &v->kept[i]), &m) && m.has_path)
-			file = m.path;
-	}
+	file_at(v, v->host_switch, &file);
 	return file;
 }
 
@@ -49,6 +61,94 @@ void upgrade_take(struct vnode *v, const struct wire_vh_chunk *m)
 	v->ops->carry_write(v->ctx, buf_bytes(&b));
 	if (m->last)
 		upgrade_end(v);
+}
+
+const char *vnode_snapshot_file(const struct vnode *v)
+{
+	return v->base_path;
+}
+
+bool vnode_runs_file(const struct vnode *v, struct bytes file)
+{
+	if (!v->known || !bytes_eq(file, bytes_str(v->about.path)))
+		return false;
+	if (v->host == VNODE_HOST_NONE)
+		return bytes_eq(file, bytes_str(v->base_path));
+	return v->host == VNODE_HOST_READY && bytes_eq(file, host_file(v));
+}
+
+/* --- a file that does not run --------------------------------------------------------------- */
+
+/* A callback of an earlier request passes the switch. */
+static bool runs_after(const struct kept *k, const struct kept *change)
+{
+	return k->type == WIRE_VN_REQUEST && !k->skipped && (!k->about || k->about > change->index);
+}
+
+/*
+ * The old file will execute the requests after the switch, so no client may have a reply of the new
+ * one, now or later. That is the condition for skipping a request (final.c).
+ */
+static void propose_cancel(struct vnode *v, struct kept *change)
+{
+	for (const struct kept *k = change; k < v->kept + v->kept_n; k++) {
+		if (runs_after(k, change) && !skippable(k) && !MUTANT(vnode_cancel_acknowledged))
+			return;
+	}
+	if (!PROPOSE(v, vn_skip, .index = change->index, .checked = true))
+		return;
+	for (struct kept *k = change; k < v->kept + v->kept_n; k++)
+		k->withheld |= runs_after(k, change);
+	v->awaits_skip = change->index;
+	v->host = VNODE_HOST_NONE;
+}
+
+void upgrade_recover(struct vnode *v)
+{
+	struct bytes file;
+	struct kept *change = file_at(v, v->host_switch, &file);
+
+	if (!v->known || v->diverged || v->rebuilding || v->ops->trial)
+		return;
+	if (change && leads_current(v) && vnode_revision(v) >= REVISION_STREAMS)
+		propose_cancel(v, change);
+	/* The group has left that file behind, so the leader's snapshot does not need it. */
+	else if (!v->leader && !bytes_eq(file, bytes_str(v->about.path)))
+		service_rebuild(v, BROKEN_NS);
+}
+
+static void path_set(char *to, struct bytes file)
+{
+	memcpy(to, file.data, file.len);
+	to[file.len] = '\0';
+}
+
+void upgrade_cancel(struct vnode *v, struct kept *k)
+{
+	struct bytes file;
+
+	k->skipped = true;
+	file_at(v, v->applied, &file);
+	path_set(v->about.path, file);
+	complain(v, "%s: the upgrade at log index %llu is rolled back; continuing with %s",
+		 v->about.name, (unsigned long long)k->index, v->about.path);
+	fault_clear(v);
+	if (v->rebuilding)
+		return;
+	env_timer_cancel(v->env, &v->again);
+	host_stop(v);
+}
+
+void vnode_load(const struct vnode *from, struct vnode *to, const char *file)
+{
+	to->secret = from->secret;
+	to->rules = from->rules;
+	to->about = from->about;
+	path_set(to->about.path, bytes_str(file));
+	to->known = to->catch_up = true;
+	to->applied = from->base;
+	kept_clear(to, from->base);
+	host_update(to);
 }
 
 /* --- the same again, with another file ------------------------------------------------------ */

@@ -203,6 +203,7 @@ typedef struct bytes (*vnode_read_fn)(void *ctx, uint64_t *pos);
  * @host_send: send it a message
  * @host_end: end it at once; nothing of it follows
  * @progress: memory shared with it, NULL without one
+ * @directory: of a service file. May be NULL for the one given to vnode_create()
  * @last_words: the host's own report of why it died, or "". May be NULL
  * @image_read: the next bytes of the last snapshot: from 0 on, a message at a time,
  *	into memory of the callee; empty at the end
@@ -234,6 +235,7 @@ struct vnode_ops {
 	void (*host_send)(void *ctx, struct bytes msg);
 	void (*host_end)(void *ctx);
 	const struct progress *(*progress)(void *ctx);
+	const char *(*directory)(void *ctx, const char *file);
 	const char *(*last_words)(void *ctx);
 	vnode_read_fn image_read;
 	bool (*image_begin)(void *ctx);
@@ -570,6 +572,15 @@ bool vnode_replaying(const struct vnode *v);
 
 /* A restart replays no request if the snapshot covers this log index. */
 uint64_t vnode_last_request(const struct vnode *v);
+
+/* Have the new container @to load the last snapshot of @from with @file. */
+void vnode_load(const struct vnode *from, struct vnode *to, const char *file);
+
+/* The service file that wrote the last snapshot. */
+const char *vnode_snapshot_file(const struct vnode *v);
+
+/* Is @file the current one, and has it taken over the state here? */
+bool vnode_runs_file(const struct vnode *v, struct bytes file);
 
 /* Requests that the host works on. */
 uint32_t vnode_running(const struct vnode *v);

@@ -489,6 +489,12 @@ void host_stop(struct vnode *v);
 /* The host comes to a vn-switch with a file: its state goes to one that runs that. */
 void upgrade_begin(struct vnode *v, uint64_t index);
 
+/* The service is broken: get past a file that does not run, if that is safe. */
+void upgrade_recover(struct vnode *v);
+
+/* A vn-skip names this vn-switch. */
+void upgrade_cancel(struct vnode *v, struct kept *k);
+
 /* A piece of that state. */
 void upgrade_take(struct vnode *v, const struct wire_vh_chunk *m);
 

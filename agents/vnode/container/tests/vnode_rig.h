@@ -245,6 +245,9 @@ static const struct vnode_ops ops = {
 	.image_begin = op_image_begin,
 	.image_write = op_take,
 	.image_end = op_image_end,
+	.carry_begin = op_nothing,
+	.carry_write = op_take,
+	.carry_read = op_image_read,
 };
 
 static bool apply(struct bytes entry)
