@@ -194,6 +194,7 @@ CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_xosctl_config := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
+CFLAGS_tools_xosctl_vnode := -Itools/xosctl
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos

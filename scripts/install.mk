@@ -23,7 +23,7 @@ install-agents: agents
 	$(INSTALL_BIN) $(O)/bin/vnoded $(D)$(sbindir)/vnoded
 	$(INSTALL_BIN) $(O)/bin/frontd $(D)$(sbindir)/frontd
 	$(INSTALL_BIN) $(O)/bin/xos-vnhost $(D)$(vnodedir)/xos-vnhost
-	install -d $(D)$(vnodedir)/services
+	$(INSTALL_DATA) $(O)/lib/vn-sqlite.so $(D)$(vnodedir)/services/vn-sqlite.so
 	$(INSTALL_BIN) $(O)/bin/xosctl $(D)$(sbindir)/xosctl
 	$(INSTALL_BIN) $(O)/libxos.so.0 $(D)$(libdir)/libxos.so.0
 	ln -sf libxos.so.0 $(D)$(libdir)/libxos.so
@@ -71,6 +71,7 @@ uninstall:
 	rm -f $(D)$(includedir)/xos_sched.h
 	rm -f $(D)$(includedir)/xos.h $(D)$(includedir)/xos_service.h $(D)$(includedir)/xos_vnode.h
 	rm -f $(D)$(sbindir)/vnoded $(D)$(vnodedir)/xos-vnhost $(D)$(unitdir)/vnoded.service
+	rm -f $(D)$(vnodedir)/services/vn-sqlite.so
 	rm -f $(D)$(compdir)/xosctl $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer

@@ -129,6 +129,7 @@ messages:
       - { name: fresh, type: flag, doc: Have a new snapshot made meanwhile. }
       - { name: here, type: flag, doc: "Of this replica, also when another one leads." }
       - { name: log, type: flag, doc: Include the committed entries after the snapshot. }
+      - { name: at, type: addr, doc: Of the replica at this vnoded; see deploy-info. }
 
   - name: vctl-chunk
     doc: A chunk of the newest snapshot.
@@ -147,6 +148,9 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: "Its name, the same as before." }
       - { name: backed, type: nest, nested-attributes: vctl-backed, required: true, doc: The backup. }
+      - { name: service, type: string, max-len: vh-path-max, doc: A service file that has to be present. }
+      - { name: replicas, type: u32, checks: {max: 7}, doc: As in deploy-entry. }
+      - { name: where, type: string, max-len: 2048, doc: As in deploy-entry. }
 
   - name: vctl-restored
     doc: The empty replica is there.
@@ -174,9 +178,10 @@ messages:
       - { name: version, type: u32, required: true, doc: Of the file. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: backed, type: nest, nested-attributes: vctl-backed, required: true, doc: The backup. }
+      - { name: prologue, type: u32, doc: "Number of records before the chunks: a deploy-info, then the deploy-data of its distributed files." }
 
   - name: vctl-upgrade
-    doc: Run another file of the service, while it serves. Answered by vctl-tried, if it was tried here, and vctl-reply when it is ordered.
+    doc: Run another file of the service, while it serves. Answered by vctl-tried, if it was tried here, and vctl-reply when the replicas run it.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }

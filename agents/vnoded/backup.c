@@ -6,8 +6,11 @@
 #include "vnoded.h"
 
 #include <errno.h>
+#include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <vnoded/lifecycle/names.h>
+#include <vnoded/service/files.h>
 
 static struct wire_vctl_backed backed_of(const struct order_backup *b)
 {
@@ -40,7 +43,7 @@ void backup_from_client(struct replica *r, struct control_client *client,
 	if (known && r->role != ORDER_LEADER && !m->here) {
 		control_done(
 			client, m->seq, -EAGAIN,
-			"another replica leads; run the command there (see 'xosctl vnode show')");
+			"another replica leads; try again, or run the command there (see 'xosctl vnode show')");
 		return;
 	}
 	out.stopped = vnode_host_state(r->core) == VNODE_HOST_BROKEN;
@@ -65,31 +68,77 @@ void backup_from_client(struct replica *r, struct control_client *client,
 		control_done(client, m->seq, 0, NULL);
 }
 
+/* A restore that waits for its name. */
+struct restore {
+	struct vnoded *d;
+	struct control_client *client;
+	uint32_t seq;
+	struct order_backup from;
+	struct name_claim claim;
+};
+
+static void restore_claimed(void *ctx, int err, const char *why)
+{
+	struct restore *x = ctx;
+	const struct listing *l = &x->claim.listing;
+
+	if (!err && !control_client_open(x->client))
+		err = -ECONNRESET;
+	if (!err) {
+		why = "cannot create the replica: groups-max is reached, or the backup is invalid";
+		err = storage_renew(x->d) ?
+			      replica_restore(x->d, l->group, bytes_str(l->name), &x->from) :
+			      -EIO;
+	}
+	if (err) {
+		control_done(x->client, x->seq, err, "%s", why);
+	} else {
+		CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);
+		control_done(x->client, x->seq, 0, NULL);
+	}
+	name_claim_end(&x->claim, err != 0);
+	control_client_put(x->client);
+	free(x);
+}
+
 void restore_from_client(struct vnoded *d, struct control_client *client,
 			 const struct wire_vctl_restore *m)
 {
-	struct order_backup from = { .snapshot = m->backed.snapshot,
-				     .index = m->backed.index,
-				     .term = m->backed.term,
-				     .time_ns = m->backed.time_ns,
-				     .chunks = m->backed.chunks,
-				     .crc = m->backed.crc,
-				     .entries = m->backed.entries };
-	uint64_t group = env_random(env_uv_env(d->agent.env)) | 1;
-	int err = -EEXIST;
+	int err = m->service.len ? files_prepare(d, m->service, NULL) : 0;
+	struct restore *x;
+	struct listing *l;
 
-	if (!replica_by_name(d, m->name))
-		err = storage_renew(d) ? replica_restore(d, group, m->name, &from) : -EIO;
 	if (err) {
-		control_done(
-			client, m->seq, err,
-			err == -EEXIST ?
-				"a virtual node of that name exists already" :
-				"cannot create the replica: groups-max is reached, or the backup is invalid");
+		control_done(client, m->seq, err, "%s", files_explain(d, m->service, err));
 		return;
 	}
-	CONTROL_SAY(client, m->seq, vctl_restored, .group = group);
-	control_done(client, m->seq, 0, NULL);
+	x = lifecycle_full(d, &d->lifecycle->claims) ? NULL : calloc(1, sizeof(*x));
+	if (!x) {
+		control_done(client, m->seq, -EBUSY,
+			     "too many commands are in progress; try again");
+		return;
+	}
+	x->d = d;
+	x->client = control_client_get(client);
+	x->seq = m->seq;
+	x->from = (struct order_backup){ .snapshot = m->backed.snapshot,
+					 .index = m->backed.index,
+					 .term = m->backed.term,
+					 .time_ns = m->backed.time_ns,
+					 .chunks = m->backed.chunks,
+					 .crc = m->backed.crc,
+					 .entries = m->backed.entries };
+	l = &x->claim.listing;
+	string_set(l->name, sizeof(l->name), m->name);
+	string_set(l->where, sizeof(l->where), m->where);
+	l->group = env_random(vnoded_env(d)) | 1;
+	l->replicas = m->replicas;
+	l->moving = m->where.len != 0;
+	l->members[l->n++].addr = *vnoded_addr(d);
+	x->claim.recovery = true;
+	x->claim.done = restore_claimed;
+	x->claim.ctx = x;
+	name_claim(d, &x->claim);
 }
 
 static void restore_done(struct control_client *client, uint32_t seq, enum order_status status)
@@ -124,5 +173,7 @@ void restore_end_from_client(struct vnoded *d, struct control_client *client,
 
 	if (status == ORDER_OK && r->role != ORDER_LEADER)
 		status = ORDER_BUSY;
+	if (status == ORDER_OK)
+		place_announce(r);
 	restore_done(client, m->seq, status);
 }

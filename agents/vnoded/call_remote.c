@@ -68,6 +68,8 @@ static void relay(struct call *c)
 	} else if (searching && (!c->search_ns || now - c->search_ns < NOT_FOUND_NS)) {
 		c->search_ns = c->search_ns ? c->search_ns : now;
 		env_timer_set(env_of(c), &c->timer, POLL_NS);
+	} else if (place_registered(c->d, c->q.name)) {
+		call_result(c, c->maybe ? WIRE_VN_RESULT_UNKNOWN : WIRE_VN_RESULT_NOT_LEADER);
 	} else {
 		call_settle(c, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_NO_GROUP });
 	}

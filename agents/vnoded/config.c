@@ -45,7 +45,9 @@ const struct config_option vnoded_options[] = {
 	O("node", "group", CONFIG_STRING, agent.group, "xos", 0, 0, NULL,
 	  "group that may use the control socket, if the group exists"),
 	O("vnode", "services", CONFIG_STRING, services, "/usr/lib/xos/services", 1, 0, NULL,
-	  "directory of the services; files elsewhere are not loaded"),
+	  "directory of the installed services"),
+	O("vnode", "accept-code", CONFIG_BOOL, accept_code, "yes", 0, 0, NULL,
+	  "run service files that an administrator has deployed from another machine"),
 	O("vnode", "host", CONFIG_STRING, host, "/usr/lib/xos/xos-vnhost", 1, 0, NULL,
 	  "program in which services run; services can read its directory"),
 	RESTART("vnode", "groups-max", CONFIG_UINT, groups_max, "16", 1, 256, NULL,
@@ -64,8 +66,8 @@ const struct config_option vnoded_options[] = {
 	  "address of a vnoded to query for the location of a virtual node that a service calls,"
 	  " in addition to the agents that share a virtual node with this one; may be repeated"),
 	LIVE("vnode", "spares", CONFIG_STRING, spares, NULL, 0, 0, NULL,
-	     "select expression for the machines that may replace failed replicas; empty disables"
-	     " automatic replacement"),
+	     "select expression for the machines that may replace lost replicas of virtual nodes that"
+	     " were placed by hand; if empty, only deployed ones are repaired"),
 	LIVE("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
 	     "seconds of silence after which a machine's replicas are replaced"),
 	CONF_HTTP_OPTIONS("calls and metrics"),

@@ -13,6 +13,7 @@
  * @agent: what every agent has
  * @services: folder of the services
  * @host: program that hosts a service
+ * @accept_code: fetch service files from other machines
  * @groups_max: virtual nodes at once
  * @heartbeat_ms: time between two heartbeats of a leader
  * @log_scale: a log may be so many times as long as by default
@@ -34,6 +35,7 @@ struct vnoded_config {
 	struct agent_config agent;
 	char services[CONFIG_TEXT_MAX];
 	char host[CONFIG_TEXT_MAX];
+	bool accept_code;
 	uint64_t groups_max;
 	uint64_t heartbeat_ms;
 	uint64_t log_scale;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * How a virtual node comes into being: the vnoded that was asked by a client
- * asks the others whether they take part (vn-ask, vn-offer), then has each of
+ * claims the name, asks the others whether they take part (vn-ask, vn-offer), then has each of
  * them found its replica of the group (vn-found, vn-founded). Whoever becomes
  * the leader orders what the virtual node is.
  */
@@ -11,9 +11,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <common/base/assert.h>
+#include <vnoded/lifecycle/names.h>
+#include <vnoded/service/files.h>
 
 #define CREATE_NS (5 * ENV_SEC)
 /* Interval of retransmissions: the transport drops messages to a node that was recently down. */
@@ -38,6 +39,7 @@
  * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
  * @fail_at_ns: all members must have their replica by then
+ * @claim: of the name
  * @timer: repeats requests, and gives up
  */
 struct create {
@@ -56,6 +58,7 @@ struct create {
 	bool report;
 	uint64_t wait_until_ns;
 	uint64_t fail_at_ns;
+	struct name_claim claim;
 	struct env_timer timer;
 };
 
@@ -85,6 +88,7 @@ static void say(struct vnoded *d, const struct xos_addr *to, struct bytes msg)
 static void create_free(struct create *c)
 {
 	env_timer_cancel(env_uv_env(c->d->agent.env), &c->timer);
+	name_claim_end(&c->claim, false);
 	control_client_put(c->client);
 	cds_list_del(&c->node);
 	c->d->create_count--;
@@ -105,6 +109,7 @@ static void create_fail(struct create *c, int err, const struct xos_addr *who, c
 	for (uint32_t i = 0; c->offered == all_of(c) && i < c->members.n; i++)
 		SAY(c->d, &c->members.v[i].addr, vn_leave, .group = c->group,
 		    .tag = c->members.v[i].tag);
+	name_claim_end(&c->claim, true);
 	create_free(c);
 }
 
@@ -197,7 +202,11 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 
 static void create_done(struct create *c, int err, const char *text)
 {
-	if (!replica_by_id(c->d, c->group))
+	const struct replica *r = replica_by_id(c->d, c->group);
+
+	if (r)
+		place_announce(r);
+	else
 		place_note(c->d, bytes_str(c->about.name), c->group, &c->members);
 	if (c->report)
 		CONTROL_SAY(c->client, c->seq, vctl_created, .start_draws = c->start_draws);
@@ -386,7 +395,6 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
 	vnode_about_read(&m->about, &c->about);
-	c->fail_at_ns = env_now(env_uv_env(d->agent.env)) + CREATE_NS;
 	c->timer.fire = resend;
 	c->timer.ctx = c;
 	cds_list_add_tail(&c->node, &d->creates);
@@ -394,8 +402,35 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 	while (wire_addr_list_next(&m->members, &pos, &addr) && c->members.n < ORDER_VOTERS_MAX)
 		c->members.v[c->members.n++] =
 			(struct order_member){ .addr = addr, .roles = ORDER_VOTER };
-	env_timer_set(env_uv_env(d->agent.env), &c->timer, RESEND_NS);
 	return c;
+}
+
+static void claimed(void *ctx, int err, const char *why)
+{
+	struct create *c = ctx;
+
+	if (err) {
+		control_done(c->client, c->seq, err, "%s", why);
+		name_claim_end(&c->claim, true);
+		create_free(c);
+		return;
+	}
+	c->fail_at_ns = vnoded_now(c->d) + CREATE_NS;
+	resend(c);
+}
+
+static void claim_name(struct create *c, const struct listing *placement)
+{
+	struct listing *l = &c->claim.listing;
+
+	if (placement)
+		*l = *placement;
+	memcpy(l->name, c->about.name, sizeof(l->name));
+	l->group = c->group;
+	listing_set_members(l, &c->members);
+	c->claim.done = claimed;
+	c->claim.ctx = c;
+	name_claim(c->d, &c->claim);
 }
 
 static bool named_twice(const struct wire_addr_list *members)
@@ -414,15 +449,6 @@ static bool named_twice(const struct wire_addr_list *members)
 	return false;
 }
 
-bool service_there(struct vnoded *d, struct bytes file)
-{
-	char path[CONFIG_TEXT_MAX + WIRE_VH_PATH_MAX + 2];
-
-	snprintf(path, sizeof(path), "%s/%.*s", d->config.services, (int)file.len,
-		 (const char *)file.data);
-	return !access(path, R_OK);
-}
-
 static bool is_member(struct vnoded *d, const struct wire_addr_list *members)
 {
 	const struct xos_addr *self = &env_uv_self(d->agent.env)->addr;
@@ -437,8 +463,9 @@ static bool is_member(struct vnoded *d, const struct wire_addr_list *members)
 }
 
 void create_from_client(struct vnoded *d, struct control_client *client,
-			const struct wire_vctl_create *m)
+			const struct wire_vctl_create *m, const struct listing *placement)
 {
+	int err = files_prepare(d, m->about.path, NULL);
 	const char *obstacle = vnode_fresh_obstacle(m->about.policy, WIRE_VN_REVISION_MAX);
 
 	if (m->about.fresh_entropy && obstacle) {
@@ -447,21 +474,15 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 		control_done(client, m->seq, -EINVAL, "a virtual node has 1 to 7 members");
 	} else if (named_twice(&m->members)) {
 		control_done(client, m->seq, -EINVAL, "a member is named twice");
-	} else if (memchr(m->about.path.data, '/', m->about.path.len)) {
-		control_done(
-			client, m->seq, -EINVAL,
-			"a service must be a file name without a directory; see [vnode] services");
-	} else if (is_member(d, &m->members) && !service_there(d, m->about.path)) {
-		control_done(client, m->seq, -ENOENT, "there is no service %.*s in %s",
-			     (int)m->about.path.len, (const char *)m->about.path.data,
-			     d->config.services);
+	} else if (err == -EINVAL || (err && is_member(d, &m->members))) {
+		control_done(client, m->seq, err, "%s", files_explain(d, m->about.path, err));
 	} else if (replica_by_name(d, m->about.name)) {
 		control_done(client, m->seq, -EEXIST, "a virtual node of that name exists already");
 	} else if (d->create_count == VNODED_CREATES_MAX) {
 		control_done(client, m->seq, -EBUSY,
 			     "%d virtual nodes are being created; try again", VNODED_CREATES_MAX);
 	} else {
-		ask_all(create_new(d, client, m), m->about.name);
+		claim_name(create_new(d, client, m), placement);
 	}
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * How a virtual node goes: the vnoded that is asked has the other members delete their replicas
- * (vn-delete, vn-deleted), then deletes its own. One that does not answer keeps its replica, which
- * the client is told. A replica that was removed from the group long ago, and does not know it,
+ * (vn-delete, vn-deleted), then deletes its own. One that does not answer keeps its replica until
+ * it sees the tombstone; without xosd the client is told.
+ * A replica that was removed from the group long ago, and does not know it,
  * is refused by the others: it has no say about them.
  */
 #include "vnoded.h"
@@ -14,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <vnoded/lifecycle/names.h>
 
 /* The others are asked so often, for so long. */
 #define ASK_NS	   (500 * ENV_MS)
@@ -64,25 +66,18 @@ void removal_abandon(struct replica *r)
 
 static void removal_end(struct removal *x)
 {
-	struct control_client *client = control_client_get(x->client);
-	char text[ORDER_MEMBERS_MAX * (XOS_ADDR_STR_MAX + 1)] = "", addr[XOS_ADDR_STR_MAX];
+	char text[CONTROL_TEXT_MAX + ORDER_MEMBERS_MAX * XOS_ADDR_STR_MAX] =
+		"deleted, except for the replicas that do not respond; run 'vnode delete NAME here' at:";
+	char addr[XOS_ADDR_STR_MAX];
 	struct replica *r = x->r;
-	uint32_t seq = x->seq;
-	size_t len = 0;
+	size_t len = strlen(text);
 
 	for (uint32_t i = 0; i < x->others.n; i++)
 		len += (size_t)snprintf(text + len, sizeof(text) - len, " %s",
 					xos_addr_format(&x->others.v[i].addr, addr));
+	name_release(r->d, replica_name(r), r->id, x->client, x->seq, x->others.n ? text : NULL);
 	removal_free(x);
 	replica_close(r, true);
-	if (len)
-		control_done(
-			client, seq, -ETIMEDOUT,
-			"deleted, except for the replicas that do not respond; run 'vnode delete NAME here' at:%s",
-			text);
-	else
-		control_done(client, seq, 0, NULL);
-	control_client_put(client);
 }
 
 static void ask(void *ctx)

@@ -2,7 +2,7 @@
 /*
  * The failure detector over the machines that share a virtual node with this one, with two
  * thresholds (section 4.3 of the paper). Suspicion comes soon and costs an election at most. Failure
- * comes late, and only then may a leader have the log replace a replica (spare.c).
+ * comes late, and only then may a leader have the log replace a replica (lifecycle/).
  */
 #include "vnoded.h"
 

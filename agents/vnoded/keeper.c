@@ -170,7 +170,8 @@ static int confine(const struct keeper_config *c, char *reason)
 	const char *const paths[] = { "/usr",	   "/lib",	   "/lib32",
 				      "/lib64",	   "/libx32",	   "/etc/ld.so.cache",
 				      "/dev/null", "/dev/urandom", c->program,
-				      c->services, folder,	   NULL };
+				      c->services, folder,	   c->deployed,
+				      NULL };
 	int err;
 
 	folder_of(c->program, folder, sizeof(folder));

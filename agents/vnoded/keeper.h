@@ -36,11 +36,13 @@ struct keeper {
  * struct keeper_config - what it may
  * @program: path of xos-vnhost; its folder can be read
  * @services: folder of the services
+ * @deployed: directory of the distributed services; may be NULL
  * @user: that it becomes when started as root, "" to stay
  */
 struct keeper_config {
 	const char *program;
 	const char *services;
+	const char *deployed;
 	const char *user;
 };
 

@@ -11,6 +11,7 @@
 #include <common/daemon/log.h>
 
 #include <vnoded/http/http.h>
+#include <vnoded/service/files.h>
 #include <vnoded/settings.h>
 
 /* Before all else: it inherits what there is. */
@@ -18,6 +19,7 @@ static int setup_keeper(struct vnoded *d)
 {
 	const struct keeper_config c = { .program = d->config.host,
 					 .services = d->config.services,
+					 .deployed = d->files_dir,
 					 .user = d->config.agent.user };
 	char reason[KEEPER_REASON_MAX];
 	int err = keeper_begin(&d->keeper, &c, reason);
@@ -53,7 +55,8 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	if (!d->detector || wire_header_decode(msg, &h) || detector_recv(d, from, &h) ||
 	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
 	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h) ||
-	    revision_recv(d, from, &h) || call_part_recv(d, from, &h) || repairs_recv(d, from, &h))
+	    revision_recv(d, from, &h) || call_part_recv(d, from, &h) ||
+	    repairs_recv(d, from, &h) || lifecycle_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);
@@ -127,17 +130,9 @@ static int setup_keeper_watch(struct vnoded *d)
 	return err ? agent_fail_errno("service spawner", err) : 0;
 }
 
-static int setup_spares(struct vnoded *d)
-{
-	int err = spares_begin(d);
-
-	return err ? agent_fail_errno("spares", err) : 0;
-}
-
 static void teardown(struct vnoded *d)
 {
 	http_server_destroy(d->http);
-	spares_end(d);
 	repairs_end(d);
 	detector_end(d);
 	nested_end_all(d);
@@ -145,6 +140,7 @@ static void teardown(struct vnoded *d)
 	places_end(d);
 	creates_end(d);
 	storage_close(d);
+	lifecycle_end(d);
 	rights_destroy(d->rights);
 	control_server_destroy(d->control);
 	if (d->keeper_watch)
@@ -178,10 +174,11 @@ int main(int argc, char **argv)
 	}
 	status = 1;
 	agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM);
-	if (!setup_keeper(d) && !setup_identity(d) && !agent_network(&d->agent, 0) &&
-	    !setup_keeper_watch(d) && !storage_begin(d) && !setup_replicas(d) &&
-	    !setup_control(d) && !vnoded_settings_start(d) && !setup_spares(d) &&
-	    !agent_signals(&d->agent, agent_reload, &d->agent) && !agent_sandbox()) {
+	if (!files_make_directory(d) && !setup_keeper(d) && !setup_identity(d) &&
+	    !agent_network(&d->agent, 0) && !setup_keeper_watch(d) && !storage_begin(d) &&
+	    !lifecycle_begin(d) && !setup_replicas(d) && !setup_control(d) &&
+	    !vnoded_settings_start(d) && !agent_signals(&d->agent, agent_reload, &d->agent) &&
+	    !agent_sandbox()) {
 		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
 		status = agent_run(&d->agent);
 		if (!status)

@@ -15,6 +15,8 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <vnoded/lifecycle/plan.h>
+#include <vnoded/service/service.h>
 
 #define STEP_NS	   (100 * ENV_MS)
 /* The new node is asked so often, for so long. */
@@ -22,6 +24,8 @@
 #define SILENCE_NS (4 * ENV_SEC)
 /* A change that is not through after this is given up; a learner stays one. */
 #define GIVE_UP_NS (600 * ENV_SEC)
+/* A learner whose service fails, or that is silent, for this long is removed again. */
+#define UNFIT_NS   (15 * ENV_SEC)
 
 /**
  * struct change - a change of the members under way; at the leader
@@ -36,6 +40,10 @@
  * @asked_ns: when the new node was asked last
  * @heard: the new node has answered
  * @moved: the replica stays, at a new address
+ * @survey: of the new node
+ * @file: the service file that it needs
+ * @fit_ns: when it last responded without a failure
+ * @failure: why it is being removed again, or empty
  * @timer: next step
  */
 struct change {
@@ -52,6 +60,10 @@ struct change {
 	uint64_t asked_ns;
 	bool heard;
 	bool moved;
+	struct survey survey;
+	char file[WIRE_VH_PATH_MAX + 1];
+	uint64_t fit_ns;
+	char failure[WIRE_DEPLOY_TEXT_MAX];
 	struct env_timer timer;
 };
 
@@ -79,22 +91,30 @@ static void change_free(struct change *c)
 	env_timer_cancel(env_of(c), &c->timer);
 	if (c->ordered)
 		order_cancel(&c->op);
+	survey_stop(&c->survey);
 	c->r->change = NULL;
 	free(c);
 }
 
 static void change_end(struct change *c, enum wire_vn_result result, int err, const char *text)
 {
-	struct wire_vn_answer a = { .result = result,
-				    .error = (uint32_t)err,
-				    .data = bytes_str(text) };
+	char copy[sizeof(c->failure)];
+	struct wire_vn_answer a = { .result = result, .error = (uint32_t)err };
 	struct vnoded *d = c->r->d;
 	uint64_t group = c->r->id;
 
+	if (c->unasked && err)
+		string_set(c->r->grid.problem, sizeof(c->r->grid.problem), bytes_str(text));
 	if (c->unasked)
 		log_say(result == WIRE_VN_RESULT_OK && !err ? ENV_INFO : ENV_WARN,
-			"%s: the replica is %sreplaced%s%s", replica_name(c->r),
-			result == WIRE_VN_RESULT_OK && !err ? "" : "not ", *text ? ": " : "", text);
+			"%s: the replica is %s%s%s%s", replica_name(c->r),
+			result == WIRE_VN_RESULT_OK && !err ? "" : "not ",
+			!c->has_add   ? "removed" :
+			c->has_remove ? "replaced" :
+					"added",
+			*text ? ": " : "", text);
+	string_set(copy, sizeof(copy), bytes_str(text));
+	a.data = bytes_str(copy);
 	change_free(c);
 	calls_changed(d, group, &a);
 }
@@ -164,21 +184,54 @@ static void order_it(struct change *c, const struct order_members *want)
 		env_timer_set(env_of(c), &c->timer, STEP_NS);
 }
 
+static void note_failure(struct change *c, const char *why)
+{
+	char addr[XOS_ADDR_STR_MAX];
+
+	snprintf(c->failure, sizeof(c->failure), "%s cannot take a replica: %.300s",
+		 xos_addr_format(&c->add, addr), why);
+}
+
+/* A learner becomes a voter only if it can run the service, provided that the leader can. */
+static bool learner_fit(struct change *c)
+{
+	const struct survey_peer *p = c->survey.peers;
+	bool silent = survey_silent(&c->survey, p);
+	uint64_t now = env_now(env_of(c));
+	const char *failure;
+
+	if (!p->heard_ns)
+		return silent;
+	if (!c->fit_ns || (!silent && !p->status.broken))
+		c->fit_ns = now;
+	if (now - c->fit_ns > UNFIT_NS)
+		note_failure(c, silent ? "it has stopped responding" : p->failure);
+	return !silent && !*c->failure && (p->status.started || !replica_started(c->r, &failure));
+}
+
 /* Have the new node make an empty replica, until it answers. */
 static void ask_new(struct change *c)
 {
 	struct wire_vn_join m = { .group = c->r->id, .name = bytes_str(replica_name(c->r)) };
 	uint64_t now = env_now(env_of(c));
+	const struct survey_peer *p = c->survey.peers;
+	/* An earlier release does not reply to the survey. */
+	bool has_file = p->heard_ns ? !p->status.file_error : survey_silent(&c->survey, p);
 	uint8_t room[256];
 	struct buf b = buf_of(room, sizeof(room));
 
-	if (!c->heard && now - c->since_ns > SILENCE_NS) {
+	if (p->status.file_error && p->status.file_error != EINPROGRESS) {
+		note_failure(c, p->failure);
+		change_end(c, WIRE_VN_RESULT_OK, ENOEXEC, c->failure);
+		return;
+	}
+	if (!c->heard && now - (p->heard_ns ?: c->since_ns) > SILENCE_NS) {
 		change_end(
 			c, WIRE_VN_RESULT_OK, ETIMEDOUT,
 			"the new node does not respond; check that its vnoded is running and reachable");
 		return;
 	}
-	if (!c->asked_ns || now - c->asked_ns >= JOIN_NS) {
+	if (has_file && (!c->asked_ns || now - c->asked_ns >= JOIN_NS)) {
 		c->asked_ns = now;
 		xassert(!wire_vn_join_encode(&m, &b));
 		send_to(c->r->d, &c->add, &b);
@@ -228,14 +281,27 @@ static void step(void *ctx)
 			"the new replica has not caught up within 10 minutes; raise log-scale or reduce the load");
 	} else if (info.changing) {
 		env_timer_set(env_of(c), &c->timer, STEP_NS);
+	} else if (*c->failure && add >= 0) {
+		swap(c, &info.members, -1, add);
+	} else if (*c->failure) {
+		change_end(c, WIRE_VN_RESULT_OK, ENOEXEC, c->failure);
+	} else if (c->has_remove && !c->left.tag && add < 0) {
+		change_end(c, WIRE_VN_RESULT_OK, ENOENT,
+			   "the old node has no replica; see 'xosctl vnode show'");
 	} else if (!c->has_add && info.members.n == 1) {
 		change_end(c, WIRE_VN_RESULT_OK, EINVAL,
 			   "it is the last replica: delete the virtual node");
+	} else if (!c->has_add && !plan_may_remove(&info, (uint32_t)remove)) {
+		change_end(
+			c, WIRE_VN_RESULT_OK, EBUSY,
+			"the other replicas would have no majority; first remove those that are down");
 	} else if (c->has_add && add < 0 && remove >= 0 && c->left.tag == info.tag &&
 		   xos_addr_eq(&c->add, &env_uv_self(c->r->d->agent.env)->addr)) {
 		move(c, &info.members, remove);
 	} else if (c->has_add && add < 0) {
 		ask_new(c);
+	} else if (c->has_add && !info.members.v[add].roles && !learner_fit(c)) {
+		env_timer_set(env_of(c), &c->timer, STEP_NS);
 	} else {
 		swap(c, &info.members, add, remove);
 	}
@@ -276,6 +342,10 @@ void change_begin(struct replica *r, uint64_t ticket, const struct wire_vn_chang
 	c->timer.fire = step;
 	c->timer.ctx = c;
 	r->change = c;
+	string_set(c->file, sizeof(c->file), bytes_str(service_file(r)));
+	c->survey.query = (struct wire_deploy_query){ .group = r->id, .file = bytes_str(c->file) };
+	if (c->has_add)
+		survey_start(r->d, &c->survey, &c->add, 1);
 	env_timer_set(env_of(c), &c->timer, 0);
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Where virtual nodes are that have no replica here. Nobody keeps a list: the
- * vnodeds that share a virtual node with this one, and those of the configuration, are
- * asked when a service or a client calls one, and who has a replica of it says where all are.
+ * Where virtual nodes are that have no replica here. When a service or a client calls one, this
+ * vnoded asks the members in the grid's registry, the vnodeds that share a virtual node with it, and
+ * its configured neighbours. Any of them that has a replica reports where all replicas are.
  */
 #include "vnoded.h"
 
@@ -10,16 +10,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-
-#define SAY(d, to, msg, ...)                                                            \
-	do {                                                                            \
-		uint8_t _room[4096];                                                    \
-		struct buf _b = buf_of(_room, sizeof(_room));                           \
-		struct wire_##msg _m = { __VA_ARGS__ };                                 \
-                                                                                        \
-		xassert(!wire_##msg##_encode(&_m, &_b));                                \
-		env_send(env_uv_env((d)->agent.env), (to), ENV_STREAM, buf_bytes(&_b)); \
-	} while (0)
+#include <vnoded/lifecycle/registry.h>
 
 bool place_name_valid(struct bytes name)
 {
@@ -77,69 +68,98 @@ void places_end(struct vnoded *d)
 
 /* --- questions --------------------------------------------------------------------------- */
 
-static void ask(struct vnoded *d, const struct xos_addr *to, struct bytes name, uint64_t ticket)
+void peer_set_add(struct peer_set *set, const struct xos_addr *addr)
 {
-	SAY(d, to, vn_find, .name = name, .ticket = ticket, .has_ticket = ticket != 0);
+	for (uint32_t i = 0; i < set->n; i++) {
+		if (xos_addr_eq(&set->v[i], addr))
+			return;
+	}
+	if (set->n < VNODED_PEERS_MAX)
+		set->v[set->n++] = *addr;
 }
 
-static uint32_t ask_members(struct vnoded *d, const struct replica *r, struct bytes name,
-			    uint64_t ticket)
+static void add_other(struct vnoded *d, struct peer_set *set, const struct xos_addr *addr)
+{
+	if (!xos_addr_eq(addr, vnoded_addr(d)))
+		peer_set_add(set, addr);
+}
+
+static void add_cached(struct vnoded *d, struct peer_set *set, const struct place *p)
+{
+	for (uint32_t i = 0; p && i < p->n; i++)
+		add_other(d, set, &p->member[i]);
+}
+
+static void add_neighbours(struct vnoded *d, struct peer_set *set)
+{
+	struct xos_addr addr;
+
+	for (uint32_t i = 0; i < d->config.neighbour.n; i++) {
+		if (!xos_addr_parse(d->config.neighbour.v[i], VNODED_PORT, &addr))
+			add_other(d, set, &addr);
+	}
+}
+
+void place_peers(struct vnoded *d, struct bytes name, struct peer_set *out)
 {
 	struct order_info info;
-	uint32_t asked = 0;
+	struct replica *r;
+	struct listing l;
 
-	order_group_info(r->group, &info);
-	for (uint32_t i = 0; i < info.members.n; i++) {
-		if (info.members.v[i].tag == info.tag)
-			continue;
-		ask(d, &info.members.v[i].addr, name, ticket);
-		asked++;
+	out->n = 0;
+	registry_find(d, name, &l);
+	for (uint32_t i = 0; i < l.n; i++)
+		add_other(d, out, &l.members[i].addr);
+	add_cached(d, out, place_by_name(d, name));
+	add_neighbours(d, out);
+	cds_list_for_each_entry(r, &d->replicas, node) {
+		order_group_info(r->group, &info);
+		for (uint32_t i = 0; i < info.members.n; i++)
+			add_other(d, out, &info.members.v[i].addr);
 	}
-	return asked;
+}
+
+bool place_registered(struct vnoded *d, struct bytes name)
+{
+	struct listing l;
+
+	return registry_find(d, name, &l);
+}
+
+bool place_uncertain(struct vnoded *d, struct bytes name)
+{
+	return replica_unnamed(d) && !place_registered(d, name);
 }
 
 uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket)
 {
-	const struct config_list *more = &d->config.neighbour;
 	struct place *p = place_by_name(d, name);
-	uint32_t asked = more->n;
-	struct xos_addr addr;
-	struct replica *r;
+	struct peer_set peers = { .n = 0 };
 
-	if (p) {
-		p->asked_ns = env_now(env_uv_env(d->agent.env));
-		for (uint32_t i = 0; i < p->n; i++, asked++)
-			ask(d, &p->member[i], name, ticket);
-		/* While one of them responds, it reports any change of the members. */
-		for (uint32_t i = 0; i < p->n; i++) {
-			if (p->heard_ns[i] && p->asked_ns - p->heard_ns[i] < ENV_SEC)
-				return asked;
-		}
+	if (p)
+		p->asked_ns = vnoded_now(d);
+	/* While one member responds, it reports any change of the members. */
+	for (uint32_t i = 0; p && i < p->n && !peers.n; i++) {
+		if (p->heard_ns[i] && p->asked_ns - p->heard_ns[i] < ENV_SEC)
+			add_cached(d, &peers, p);
 	}
-	cds_list_for_each_entry(r, &d->replicas, node)
-		asked += ask_members(d, r, name, ticket);
-	for (uint32_t i = 0; i < more->n; i++) {
-		xassert(!xos_addr_parse(more->v[i], VNODED_PORT, &addr));
-		ask(d, &addr, name, ticket);
-	}
-	return asked;
+	if (!peers.n)
+		place_peers(d, name, &peers);
+	for (uint32_t i = 0; i < peers.n; i++)
+		VNODED_SEND(d, &peers.v[i], vn_find, .name = name, .ticket = ticket,
+			    .has_ticket = ticket != 0);
+	return peers.n + (!ticket && registry_in_use(d));
 }
 
 /* --- answers ----------------------------------------------------------------------------- */
 
-static void take_find(struct vnoded *d, const struct env_peer *from, const struct wire_vn_find *m)
+void place_tell(const struct replica *r, const struct xos_addr *to)
 {
-	struct replica *r = replica_by_name(d, m->name);
 	struct wire_vn_member v[WIRE_VN_MEMBERS_MAX];
 	struct order_member leader = { .tag = 0 };
 	struct order_info info;
 	uint32_t n = 0;
 
-	if (!r && m->ticket && !replica_unnamed(d))
-		SAY(d, &from->addr, vn_answer, .ticket = m->ticket,
-		    .result = WIRE_VN_RESULT_NO_GROUP);
-	if (!r || !r->group)
-		return;
 	order_group_info(r->group, &info);
 	order_leader(r->group, &leader);
 	for (uint32_t i = 0; i < info.members.n && n < WIRE_VN_MEMBERS_MAX; i++) {
@@ -152,8 +172,29 @@ static void take_find(struct vnoded *d, const struct env_peer *from, const struc
 							  .tag = o->tag };
 	}
 	if (n)
-		SAY(d, &from->addr, vn_place, .name = m->name, .group = r->id,
-		    .members = { .v = v, .n = n }, .applied = info.applied, .has_applied = true);
+		VNODED_SEND(r->d, to, vn_place, .name = bytes_str(replica_name(r)), .group = r->id,
+			    .members = { .v = v, .n = n }, .applied = info.applied,
+			    .has_applied = true);
+}
+
+void place_announce(const struct replica *r)
+{
+	struct peer_set peers = { .n = 0 };
+
+	add_neighbours(r->d, &peers);
+	for (uint32_t i = 0; i < peers.n; i++)
+		place_tell(r, &peers.v[i]);
+}
+
+static void take_find(struct vnoded *d, const struct env_peer *from, const struct wire_vn_find *m)
+{
+	struct replica *r = replica_by_name(d, m->name);
+
+	if (!r && m->ticket && !replica_unnamed(d))
+		VNODED_SEND(d, &from->addr, vn_answer, .ticket = m->ticket,
+			    .result = WIRE_VN_RESULT_NO_GROUP);
+	if (r && r->group)
+		place_tell(r, &from->addr);
 }
 
 static struct place *place_new(struct vnoded *d, struct bytes name, uint64_t group)
@@ -209,6 +250,8 @@ static void take_place(struct vnoded *d, const struct env_peer *from, const stru
 	struct place *p;
 	size_t pos = 0;
 
+	if (registry_fate(d, m->group) != REGISTRY_LIVE)
+		return;
 	while (wire_vn_member_list_next(&m->members, &pos, &v))
 		members.v[members.n++] =
 			(struct order_member){ .addr = v.addr, .roles = ORDER_VOTER };

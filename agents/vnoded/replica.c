@@ -3,6 +3,7 @@
 #include "vnoded.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -10,6 +11,8 @@
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
 #include <vnode/order/replay.h>
+#include <vnoded/service/files.h>
+#include <vnoded/service/service.h>
 
 #define SPEC_RETRY_NS (100 * ENV_MS)
 #define ENTRY_MAX     (WIRE_VH_ARGS_MAX + 4096)
@@ -241,6 +244,14 @@ static const struct progress *op_progress(void *ctx)
 	return r->host.process.progress;
 }
 
+static const char *op_directory(void *ctx, const char *file)
+{
+	struct replica *r = ctx;
+
+	files_request(r, file);
+	return files_directory(r->d, bytes_str(file));
+}
+
 static const char *op_last_words(void *ctx)
 {
 	return ((struct replica *)ctx)->host.output.last_words;
@@ -374,6 +385,7 @@ static const struct vnode_ops core_ops = {
 	.host_send = op_host_send,
 	.host_end = op_host_end,
 	.progress = op_progress,
+	.directory = op_directory,
 	.last_words = op_last_words,
 	.image_read = op_image_read,
 	.image_begin = op_image_begin,
@@ -601,6 +613,8 @@ static struct replica *replica_new(struct vnoded *d, uint64_t id)
 static void replica_free(struct replica *r)
 {
 	change_abandon(r);
+	upgrade_abandon(r);
+	drain_forget(r);
 	trial_abandon(r);
 	removal_abandon(r);
 	vnode_stop(r->core);
@@ -722,7 +736,15 @@ const char *replica_name(const struct replica *r)
 {
 	const struct vnode_about *a = vnode_about(r->core);
 
+	if (*r->grid.alias)
+		return r->grid.alias;
 	return a ? a->name : r->about.name;
+}
+
+const char *group_format(uint64_t group, char out[GROUP_DIGITS + 1])
+{
+	snprintf(out, GROUP_DIGITS + 1, "%016llx", (unsigned long long)group);
+	return out;
 }
 
 bool replica_started(const struct replica *r, const char **failure)

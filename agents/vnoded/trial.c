@@ -5,6 +5,8 @@
  * file. Each reply, and the state in the end, has to be what it was. That end is the
  * moment of the next snapshot, when no request runs and the old file's state is
  * written anyway. The service goes on meanwhile.
+ *
+ * A trial of the kind TRIAL_LOAD only has the file read a recent snapshot and write its state.
  */
 #include "vnoded.h"
 
@@ -17,11 +19,14 @@
 
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
-#include <common/daemon/log.h>
+#include <vnoded/service/files.h>
 
 #define LOOK_NS	    (50 * ENV_MS)
 /* A moment without requests for the snapshot has to come within. */
 #define SNAPSHOT_NS (30 * ENV_SEC)
+/* After this TRIAL_LOAD uses an older snapshot. */
+#define RECENT_NS   (3 * ENV_SEC)
+#define UNPOLLED_NS (3 * ENV_SEC)
 #define TRIAL_NS    (600 * ENV_SEC)
 
 /* What a request came to. */
@@ -40,8 +45,12 @@ struct state {
 /**
  * struct trial - a trial under way
  * @r: replica
- * @client: who asked
- * @seq: number of its request
+ * @id: identifies it to trial_poll()
+ * @kind: what is tested
+ * @over: it has a result
+ * @polled_ns: last call of trial_poll()
+ * @applied: last log entry when it began
+ * @digest: of the file
  * @path: the other file
  * @core: the second container, NULL until the snapshot begins
  * @memory: of @core
@@ -58,8 +67,12 @@ struct state {
  */
 struct trial {
 	struct replica *r;
-	struct control_client *client;
-	uint32_t seq;
+	uint64_t id;
+	enum trial_kind kind;
+	bool over;
+	uint64_t polled_ns;
+	uint64_t applied;
+	uint64_t digest;
 	char path[WIRE_VH_PATH_MAX + 1];
 	struct vnode *core;
 	void *memory;
@@ -173,6 +186,11 @@ static const struct progress *op_progress(void *ctx)
 	return ((struct trial *)ctx)->host.process.progress;
 }
 
+static const char *op_directory(void *ctx, const char *file)
+{
+	return files_directory(((struct trial *)ctx)->r->d, bytes_str(file));
+}
+
 static struct bytes op_image_read(void *ctx, uint64_t *pos)
 {
 	return image_message(&((struct trial *)ctx)->image, pos);
@@ -234,6 +252,7 @@ static const struct vnode_ops trial_ops = {
 	.host_send = op_host_send,
 	.host_end = op_host_end,
 	.progress = op_progress,
+	.directory = op_directory,
 	.image_read = op_image_read,
 	.image_begin = op_image_begin,
 	.image_write = op_image_write,
@@ -269,78 +288,111 @@ static void host_gone(void *ctx)
 
 /* --- the end ------------------------------------------------------------------------------------ */
 
-/* Order the change, or say why not. */
-static void upgrade_order(struct replica *r, struct control_client *client, uint32_t seq,
-			  const char *path)
-{
-	const struct vnode_about *a = vnode_about(r->core);
-	struct wire_vn_switch entry = { .policy = a->policy,
-					.scheduler = a->scheduler,
-					.path = bytes_str(path),
-					.has_path = true };
-	struct call_request q = { .kind = CALL_ENTRY, .group = r->id };
-	uint8_t room[WIRE_VH_PATH_MAX + 256];
-	struct buf b = buf_of(room, sizeof(room));
-
-	xassert(!wire_vn_switch_encode(&entry, &b));
-	q.args = buf_bytes(&b);
-	call_from_client(r->d, client, seq, &q);
-}
-
-static void trial_free(struct trial *t)
+/* Release the second container; the result stays. */
+static void trial_stop(struct trial *t)
 {
 	if (t->core)
 		vnode_stop(t->core);
-	env_timer_cancel(env_of(t), &t->look);
 	hostio_end(&t->host);
 	image_exit(&t->image);
 	image_exit(&t->carried);
 	if (t->memory)
 		munmap(t->memory, vnode_arena_size(vnoded_scale(&t->r->d->config)));
-	control_client_put(t->client);
-	t->r->trial = NULL;
-	free(t);
+	t->core = t->memory = NULL;
+	t->over = true;
 }
 
 void trial_abandon(struct replica *r)
 {
-	if (r->trial)
-		trial_free(r->trial);
+	if (!r->trial)
+		return;
+	trial_stop(r->trial);
+	env_timer_cancel(env_of(r->trial), &r->trial->look);
+	free(r->trial);
+	r->trial = NULL;
 }
 
-static void trial_end(struct trial *t)
+static bool container_create(struct trial *t)
 {
-	if (t->why[0]) {
-		log_say(ENV_WARN, "%s: not upgrading, because the trial of %s failed: %s",
-			replica_name(t->r), t->path, t->why);
-		control_done(t->client, t->seq, -EINVAL, "the trial of %s failed: %s", t->path,
-			     t->why);
-	} else {
-		CONTROL_SAY(t->client, t->seq, vctl_tried, .requests = t->told_n,
-			    .bytes = t->new.len);
-		upgrade_order(t->r, t->client, t->seq, t->path);
+	struct replica *r = t->r;
+	size_t size = vnode_arena_size(vnoded_scale(&r->d->config));
+	struct arena arena;
+
+	t->memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
+			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+	if (t->memory == MAP_FAILED || image_share(&t->image, &r->image)) {
+		t->memory = t->memory == MAP_FAILED ? NULL : t->memory;
+		fail(t, "out of memory");
+		return false;
 	}
-	trial_free(t);
+	arena_init(&arena, t->memory, size);
+	t->core = vnode_create(&arena, vnoded_scale(&r->d->config), env_of(t), &trial_ops, t,
+			       r->d->config.services, r->id);
+	t->until_ns = env_now(env_of(t)) + TRIAL_NS;
+	return true;
+}
+
+static void replay_begin(struct trial *t);
+
+/* Both kinds wait for a snapshot, unless the last one has all that is applied. */
+static void await_snapshot(struct trial *t)
+{
+	struct replica *r = t->r;
+	bool late = env_now(env_of(t)) >= t->until_ns;
+	struct order_info info;
+	struct bytes piece;
+	uint64_t pos = 0;
+
+	order_group_info(r->group, &info);
+	if (info.making || !vnode_about(r->core))
+		return;
+	if (t->kind == TRIAL_LOAD && (late || info.snapshot >= t->applied)) {
+		if (container_create(t))
+			vnode_load(r->core, t->core, t->path);
+	} else if (info.snapshot >= info.applied) {
+		replay_begin(t);
+		while ((piece = image_message(&t->image, &pos)).len)
+			state_add(&t->old, piece);
+		t->old.whole = true;
+	} else if (late) {
+		fail(t, "no snapshot was possible, because requests kept running");
+	} else {
+		vnode_snapshot_wanted(r->core);
+	}
+}
+
+static void judge(struct trial *t)
+{
+	bool compared = t->new.whole && t->old.whole;
+
+	if (vnode_host_state(t->core) == VNODE_HOST_BROKEN)
+		fail(t, "%s", vnode_failure(t->core));
+	if (compared && (t->new.crc != t->old.crc || t->new.len != t->old.len))
+		fail(t, "its state differs: %llu bytes, %llu before",
+		     (unsigned long long)t->new.len, (unsigned long long)t->old.len);
+	if (env_now(env_of(t)) >= t->until_ns)
+		fail(t, "it takes too long");
+	/* A file that cannot write its state could never be replaced. */
+	if (compared || (t->new.whole && t->kind == TRIAL_LOAD))
+		trial_stop(t);
+	else if (!t->new.whole)
+		vnode_snapshot_wanted(t->core);
 }
 
 static void look(void *ctx)
 {
 	struct trial *t = ctx;
 
-	if (t->core && vnode_host_state(t->core) == VNODE_HOST_BROKEN)
-		fail(t, "%s", vnode_failure(t->core));
-	if (t->new.whole && t->old.whole && (t->new.crc != t->old.crc || t->new.len != t->old.len))
-		fail(t, "its state differs: %llu bytes, %llu before",
-		     (unsigned long long)t->new.len, (unsigned long long)t->old.len);
-	if (env_now(env_of(t)) >= t->until_ns)
-		fail(t, t->core ? "it takes too long" :
-				  "no snapshot was possible, because requests kept running");
-	if (t->why[0] || (t->new.whole && t->old.whole)) {
-		trial_end(t);
+	if (env_now(env_of(t)) - t->polled_ns > UNPOLLED_NS) {
+		trial_abandon(t->r);
 		return;
 	}
-	if (!t->new.whole)
-		vnode_snapshot_wanted(t->core ? t->core : t->r->core);
+	if (t->core)
+		judge(t);
+	else if (!t->over)
+		await_snapshot(t);
+	if (t->why[0] && !t->over)
+		trial_stop(t);
 	env_timer_set(env_of(t), &t->look, LOOK_NS);
 }
 
@@ -353,32 +405,23 @@ static void answered(void *ctx, uint64_t index, uint64_t hash)
 	t->told[t->told_n++] = (struct told){ .index = index, .hash = hash };
 }
 
-void trial_snapshot_begins(struct replica *r)
+static void replay_begin(struct trial *t)
 {
-	struct trial *t = r->trial;
-	size_t size = vnode_arena_size(vnoded_scale(&r->d->config));
-	struct arena arena;
-	int err;
+	int err = container_create(t) ? vnode_repeat(t->r->core, t->core, t->path, answered, t) : 0;
 
-	if (!t || t->core || t->why[0])
-		return;
-	t->memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
-			 MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-	if (t->memory == MAP_FAILED || image_share(&t->image, &r->image)) {
-		t->memory = t->memory == MAP_FAILED ? NULL : t->memory;
-		fail(t, "out of memory");
-		return;
-	}
-	arena_init(&arena, t->memory, size);
-	t->core = vnode_create(&arena, vnoded_scale(&r->d->config), env_of(t), &trial_ops, t,
-			       r->d->config.services, r->id);
-	t->until_ns = env_now(env_of(t)) + TRIAL_NS;
-	err = vnode_repeat(r->core, t->core, t->path, answered, t);
 	if (err)
 		fail(t,
 		     err == -EOPNOTSUPP ?
 			     "there is no trial under the policy hot; change the policy, or add 'untried'" :
 			     "the log has a recent upgrade or an unfinished upload; try again");
+}
+
+void trial_snapshot_begins(struct replica *r)
+{
+	struct trial *t = r->trial;
+
+	if (t && t->kind == TRIAL_REPLAY && !t->core && !t->over && !t->why[0])
+		replay_begin(t);
 }
 
 void trial_snapshot_piece(struct replica *r, struct bytes msg)
@@ -391,24 +434,25 @@ void trial_snapshot_ends(struct replica *r, bool good)
 {
 	struct trial *t = r->trial;
 
-	if (!t || !t->core || t->old.whole)
+	if (!t || t->kind != TRIAL_REPLAY || !t->core || t->old.whole)
 		return;
 	t->old.whole = true;
 	if (!good)
 		fail(t, "the state could not be written, try again");
 }
 
-static void trial_begin(struct replica *r, struct control_client *client, uint32_t seq,
-			const char *path)
+static void trial_begin(struct replica *r, uint64_t id, struct bytes file, enum trial_kind kind)
 {
 	struct trial *t = calloc(1, sizeof(*t) + vnoded_scale(&r->d->config) * VNODE_ENTRIES_MAX *
 							 sizeof(*t->told));
 
 	xassert(t);
 	t->r = r;
-	t->client = control_client_get(client);
-	t->seq = seq;
-	memcpy(t->path, path, sizeof(t->path));
+	t->id = id;
+	t->kind = kind;
+	t->applied = replica_applied(r);
+	t->digest = files_digest(r->d, file);
+	string_set(t->path, sizeof(t->path), file);
 	t->host = (struct hostio){ .env = r->d->agent.env,
 				   .keeper = &r->d->keeper,
 				   .process = { .fd = -1 },
@@ -421,43 +465,26 @@ static void trial_begin(struct replica *r, struct control_client *client, uint32
 	image_init(&t->carried, r->d->config.agent.data_dir, r->id);
 	t->look.fire = look;
 	t->look.ctx = t;
-	t->until_ns = env_now(env_of(t)) + SNAPSHOT_NS;
+	t->until_ns = env_now(env_of(t)) + (kind == TRIAL_LOAD ? RECENT_NS : SNAPSHOT_NS);
 	r->trial = t;
-	look(t);
+	env_timer_set(env_of(t), &t->look, 0);
 }
 
-void upgrade_from_client(struct replica *r, struct control_client *client,
-			 const struct wire_vctl_upgrade *m)
+int trial_poll(struct replica *r, uint64_t id, struct bytes file, enum trial_kind kind,
+	       struct trial_result *out)
 {
-	char path[WIRE_VH_PATH_MAX + 1] = "";
+	struct trial *t;
 
-	memcpy(path, m->path.data, m->path.len);
-	if (!vnode_about(r->core))
-		control_done(client, m->seq, -EAGAIN,
-			     "the replica has not received its definition yet; try again");
-	else if (strchr(path, '/'))
-		control_done(
-			client, m->seq, -EINVAL,
-			"a service must be a file name without a directory; see [vnode] services");
-	else if (!service_there(r->d, m->path))
-		control_done(client, m->seq, -ENOENT, "there is no service %s in %s", path,
-			     r->d->config.services);
-	else if (vnode_diverged(r->core))
-		control_done(client, m->seq, -ENOTRECOVERABLE, "%s", vnode_failure(r->core));
-	else if (r->trial)
-		control_done(client, m->seq, -EBUSY, "another upgrade is in progress");
-	else if (m->untried)
-		upgrade_order(r, client, m->seq, path);
-	else
-		trial_begin(r, client, m->seq, path);
-}
-
-void trials_of_client_end(struct vnoded *d, struct control_client *client)
-{
-	struct replica *r;
-
-	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (r->trial && r->trial->client == client)
-			trial_abandon(r);
-	}
+	if (r->trial && r->trial->id != id && r->trial->over)
+		trial_abandon(r);
+	if (!r->trial)
+		trial_begin(r, id, file, kind);
+	t = r->trial;
+	*out = (struct trial_result){ .why = "" };
+	if (t->id == id)
+		t->polled_ns = env_now(env_of(t));
+	if (!t->over)
+		return -EINPROGRESS;
+	*out = (struct trial_result){ t->why, t->told_n, t->new.len, t->digest };
+	return t->why[0] ? -ENOEXEC : 0;
 }

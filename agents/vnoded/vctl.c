@@ -12,19 +12,11 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
+#include <vnoded/lifecycle/plan.h>
+#include <vnoded/lifecycle/registry.h>
+#include <vnoded/service/service.h>
 
-#define GROUP_DIGITS 16
-
-static uint32_t voters(const struct order_members *m)
-{
-	uint32_t n = 0;
-
-	for (uint32_t i = 0; i < m->n; i++)
-		n += (m->v[i].roles & ORDER_VOTER) != 0;
-	return n;
-}
-
-static void show_one(struct control_client *client, uint32_t seq, const struct replica *r)
+void vctl_show_replica(struct control_client *client, uint32_t seq, const struct replica *r)
 {
 	const struct vnode_about *a = vnode_about(r->core);
 	const struct vnode_stats *s = vnode_stats(r->core);
@@ -36,16 +28,17 @@ static void show_one(struct control_client *client, uint32_t seq, const struct r
 
 	if (!a)
 		a = &r->about;
-	snprintf(number, sizeof(number), "%016llx", (unsigned long long)r->id);
 	order_group_info(r->group, &info);
 	for (uint32_t i = 0; i < info.members.n; i++)
 		members[i] = info.members.v[i].addr;
 	CONTROL_SAY(client, seq, vctl_item, .group = r->id,
-		    .name = bytes_str(*a->name ? a->name : number), .service = bytes_str(a->path),
-		    .policy = a->policy, .scheduler = bytes_str(vsched_name(a->scheduler)),
+		    .name = bytes_str(*replica_name(r) ? replica_name(r) :
+							 group_format(r->id, number)),
+		    .service = bytes_str(a->path), .policy = a->policy,
+		    .scheduler = bytes_str(vsched_name(a->scheduler)),
 		    .leader = r->role == ORDER_LEADER, .leader_addr = leader.addr,
 		    .has_leader_addr = known, .term = info.term, .replicas = info.members.n,
-		    .voters = voters(&info.members),
+		    .voters = plan_voters(&info.members),
 		    .host = bytes_str(vnode_host_name(vnode_host_state(r->core))),
 		    .running = vnode_running(r->core), .committed = info.commit,
 		    .applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
@@ -62,7 +55,7 @@ static void show(struct vnoded *d, struct control_client *client, uint32_t seq)
 	struct replica *r;
 
 	cds_list_for_each_entry(r, &d->replicas, node)
-		show_one(client, seq, r);
+		vctl_show_replica(client, seq, r);
 	control_done(client, seq, 0, NULL);
 }
 
@@ -73,8 +66,8 @@ static void audit(struct vnoded *d, struct control_client *client, const char *w
 	control_audit(env_uv_env(d->agent.env), client, what, name, true);
 }
 
-static struct replica *need(struct vnoded *d, struct control_client *client, uint32_t seq,
-			    struct bytes name)
+struct replica *vctl_replica(struct vnoded *d, struct control_client *client, uint32_t seq,
+			     struct bytes name)
 {
 	struct replica *r = replica_by_name(d, name);
 
@@ -94,7 +87,7 @@ static void call_named(struct vnoded *d, struct control_client *client, uint32_t
 {
 	struct replica *r = replica_by_name(d, name);
 
-	if (!r && replica_unnamed(d) && !need(d, client, seq, name))
+	if (!r && place_uncertain(d, name) && !vctl_replica(d, client, seq, name))
 		return;
 	if (r)
 		q->group = r->id;
@@ -134,7 +127,7 @@ static void session(struct vnoded *d, struct control_client *client,
 static void change(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_switch *m, const bool *fresh)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	const struct vnode_about *a = r ? vnode_about(r->core) : NULL;
 	struct call_request q = { .kind = CALL_ENTRY };
 	struct wire_vn_switch entry = { .policy = 0 };
@@ -175,7 +168,7 @@ static void entropy(struct vnoded *d, struct control_client *client,
 static void skip(struct vnoded *d, struct control_client *client, const struct wire_vctl_skip *m)
 {
 	struct wire_vn_done entry = { .withheld = { .v = &m->index, .n = 1 } };
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_ENTRY };
 	uint8_t room[128];
 	struct buf b = buf_of(room, sizeof(room));
@@ -208,7 +201,7 @@ static void skip(struct vnoded *d, struct control_client *client, const struct w
 static void resume(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_resume *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -219,7 +212,7 @@ static void resume(struct vnoded *d, struct control_client *client,
 static void upgrade(struct vnoded *d, struct control_client *client,
 		    const struct wire_vctl_upgrade *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -230,7 +223,7 @@ static void upgrade(struct vnoded *d, struct control_client *client,
 static void advise_about(struct vnoded *d, struct control_client *client,
 			 const struct wire_vctl_advise *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 
 	if (r)
 		advise_client(r, client, m->seq);
@@ -239,7 +232,7 @@ static void advise_about(struct vnoded *d, struct control_client *client,
 static void replicas(struct vnoded *d, struct control_client *client,
 		     const struct wire_vctl_replica *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_CHANGE };
 	struct wire_vn_change change = { .add = m->add,
 					 .has_add = m->has_add,
@@ -247,9 +240,17 @@ static void replicas(struct vnoded *d, struct control_client *client,
 					 .has_remove = m->has_remove };
 	uint8_t room[128];
 	struct buf b = buf_of(room, sizeof(room));
+	struct listing l;
 
 	if (!r)
 		return;
+	if (m->has_add != m->has_remove && registry_of(r, &l) && l.replicas) {
+		control_done(
+			client, m->seq, -EINVAL,
+			"the grid keeps it at %u replicas; use 'xosctl vnode place %s replicas N'",
+			l.replicas, l.name);
+		return;
+	}
 	if (m->has_add && m->has_remove && xos_addr_eq(&m->add, &m->remove)) {
 		control_done(client, m->seq, -EINVAL, "the new node is the old one");
 		return;
@@ -265,7 +266,7 @@ static void create(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_create *m)
 {
 	audit(d, client, "create virtual node", m->about.name);
-	create_from_client(d, client, m);
+	create_from_client(d, client, m, NULL);
 }
 
 /*
@@ -280,6 +281,14 @@ static uint64_t group_of(struct bytes name)
 		return 0;
 	memcpy(text, name.data, name.len);
 	return strspn(text, "0123456789abcdef") == name.len ? strtoull(text, NULL, 16) : 0;
+}
+
+static bool is_last_replica(const struct replica *r)
+{
+	struct order_info info;
+
+	order_group_info(r->group, &info);
+	return r->role == ORDER_LEADER && info.members.n == 1;
 }
 
 static void forget(struct vnoded *d, struct control_client *client,
@@ -298,7 +307,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 	audit(d, client,
 	      m->everywhere ? "delete virtual node" : "delete the replica of virtual node",
 	      m->name);
-	if (r && m->everywhere) {
+	if (r && (m->everywhere || is_last_replica(r))) {
 		delete_from_client(r, client, m->seq);
 		return;
 	}
@@ -311,7 +320,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 static void backup(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_backup *m)
 {
-	struct replica *r = need(d, client, m->seq, m->name);
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -419,6 +428,8 @@ void vnoded_counters(struct vnoded *d, const struct counter_sink *to)
 	SAY(to, "order", o, clock_overruled);
 	SAY(to, "order", o, fenced);
 	say_counter(to, "calls_full", d->calls_full);
+	say_counter(to, "commands_full", d->commands_full);
+	say_counter(to, "transfers_full", d->transfers_full);
 	say_counter(to, "monitors_full", d->monitors_full);
 	SAY(to, "machines", d, suspected);
 	SAY(to, "machines", d, failed);
@@ -453,7 +464,6 @@ static void counters(struct vnoded *d, struct control_client *client, uint32_t s
 void vctl_closed(void *ctx, struct control_client *client)
 {
 	calls_of_client_end(ctx, client);
-	trials_of_client_end(ctx, client);
 	monitors_of_client_end(ctx, client);
 }
 
@@ -484,33 +494,7 @@ static bool handle_backup(struct vnoded *d, struct control_client *client, uint1
 	return true;
 }
 
-/* All that changes virtual nodes begins with one of these. */
-bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need)
-{
-#define NEED(TYPE, message, named)                         \
-	if (type == WIRE_VCTL_##TYPE) {                    \
-		struct wire_vctl_##message m;              \
-                                                           \
-		if (wire_vctl_##message##_decode(msg, &m)) \
-			return false;                      \
-		need->seq = m.seq;                         \
-		need->object = m.named;                    \
-		return true;                               \
-	}
-	need->right = "place";
-	NEED(CREATE, create, about.name)
-	NEED(RESTORE, restore, name)
-	NEED(DELETE, delete, name)
-	NEED(SWITCH, switch, name)
-	NEED(UPGRADE, upgrade, name)
-	NEED(REPLICA, replica, name)
-	NEED(RESUME, resume, name)
-	NEED(SKIP, skip, name)
-#undef NEED
-	return false;
-}
-
-void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd)
+void vctl_execute(struct vnoded *d, struct control_client *client, uint16_t type, struct bytes msg)
 {
 	union {
 		struct wire_vctl_show show;
@@ -530,10 +514,7 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		struct wire_ctl_log_show log_show;
 		struct wire_ctl_log_set log_set;
 	} m;
-	struct vnoded *d = ctx;
 
-	if (fd >= 0)
-		close(fd);
 	if (type == WIRE_VCTL_SHOW && !wire_vctl_show_decode(msg, &m.show))
 		show(d, client, m.show.seq);
 	else if (type == WIRE_VCTL_CREATE && !wire_vctl_create_decode(msg, &m.create))
@@ -566,8 +547,16 @@ void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		log_ctl_show(env_uv_env(d->agent.env), client, m.log_show.seq);
 	else if (type == WIRE_CTL_LOG_SET && !wire_ctl_log_set_decode(msg, &m.log_set))
 		log_ctl_set(env_uv_env(d->agent.env), client, &m.log_set);
-	else if (!handle_backup(d, client, type, msg))
+	else if (!handle_backup(d, client, type, msg) && !lifecycle_request(d, client, type, msg))
 		control_done(client, control_number(msg), -EOPNOTSUPP,
 			     "vnoded does not know, or cannot decode, requests of type 0x%04x",
 			     type);
+}
+
+void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd)
+{
+	if (fd >= 0)
+		close(fd);
+	if (!forward_request(ctx, client, type, msg))
+		vctl_execute(ctx, client, type, msg);
 }

@@ -33,8 +33,10 @@
 #define VNODED_CREATES_MAX    16
 /* Virtual nodes without a replica here whose places are known; one more makes the oldest forgotten. */
 #define VNODED_PLACES_MAX     256
-/* Machines that are considered for a replica; what xosd finds beyond is not looked at. */
-#define SPARES_MAX	      64
+/* Other vnodeds that are asked about a name; those that are likely to have it come first. */
+#define VNODED_PEERS_MAX      256
+/* Length of the identity of a group in hexadecimal. */
+#define GROUP_DIGITS	      16
 /* Machines that the failure detector watches; of further ones only the log misses heartbeats. */
 #define VNODED_WATCHED_MAX    256
 /* Clients of xosctl vnode monitor at once; further ones are refused. */
@@ -48,7 +50,11 @@ struct call_request;
 struct change;
 struct trial;
 struct removal;
-struct spares;
+struct upgrade;
+struct drain;
+struct files;
+struct lifecycle;
+struct listing;
 struct detector;
 struct http_server;
 
@@ -68,6 +74,28 @@ struct revisions {
 	struct xos_id member[ORDER_MEMBERS_MAX];
 	uint32_t revision[ORDER_MEMBERS_MAX];
 	uint32_t n;
+};
+
+/**
+ * struct replica_grid - the state that lifecycle/ keeps for a replica
+ * @turn_ns: earliest time of its next turn in the reconciler
+ * @attempts: machines that were tried since the voters last changed
+ * @lookup_ns: earliest time to look up the machines of its members again
+ * @lookups: how often that was done
+ * @orphan_ns: when it next asks whether it is still a member
+ * @drain: NULL unless the machine is drained
+ * @alias: replaces its name after a restore has superseded the group; otherwise empty
+ * @problem: why it is not placed as desired, or empty
+ */
+struct replica_grid {
+	uint64_t turn_ns;
+	uint32_t attempts;
+	uint64_t lookup_ns;
+	uint32_t lookups;
+	uint64_t orphan_ns;
+	struct drain *drain;
+	char alias[GROUP_DIGITS + 1];
+	char problem[256];
 };
 
 /**
@@ -95,6 +123,8 @@ struct revisions {
  * @change: change of the members under way, NULL for none
  * @carried: state that one host gives the next, which runs another file
  * @trial: of another file of the service, NULL for none
+ * @upgrade: that this replica coordinates, or NULL
+ * @grid: its name and placement
  * @removal: the virtual node is being deleted, NULL: not
  * @uploader: ticket of the call whose long arguments are being appended, if it still exists
  * @exporting: a snapshot is handed to the log
@@ -127,6 +157,8 @@ struct replica {
 	struct change *change;
 	struct image carried;
 	struct trial *trial;
+	struct upgrade *upgrade;
+	struct replica_grid grid;
 	struct removal *removal;
 	uint64_t uploader;
 	bool exporting;
@@ -171,7 +203,11 @@ struct vnoded {
 	uint64_t suspected;
 	uint64_t failed;
 	uint64_t unwatched;
-	struct spares *spares;
+	struct lifecycle *lifecycle;
+	uint64_t commands_full;
+	struct files *files;
+	char files_dir[AGENT_PATH_MAX];
+	uint64_t transfers_full;
 	uint64_t replaced;
 	struct env_timer repair_timer;
 	uint64_t repaired;
@@ -302,6 +338,9 @@ bool replica_propose(struct replica *r, struct bytes entry, enum order_room room
 
 /* Has the service started, or does the policy run none here? @failure: why not, or "". */
 bool replica_started(const struct replica *r, const char **failure);
+
+/* Return: @out. */
+const char *group_format(uint64_t group, char out[GROUP_DIGITS + 1]);
 
 /* Its name, "" while it is not known. */
 const char *replica_name(const struct replica *r);
@@ -465,6 +504,26 @@ struct place {
 	uint64_t applied;
 };
 
+struct peer_set {
+	uint32_t n;
+	struct xos_addr v[VNODED_PEERS_MAX];
+};
+
+void peer_set_add(struct peer_set *set, const struct xos_addr *addr);
+
+/* The other vnodeds that may have a replica of this name. */
+void place_peers(struct vnoded *d, struct bytes name, struct peer_set *out);
+
+/* Is the name registered in the grid? */
+bool place_registered(struct vnoded *d, struct bytes name);
+
+/* May a replica here that does not know its name yet have this one? */
+bool place_uncertain(struct vnoded *d, struct bytes name);
+
+/* Send the location of @r to one vnoded, or to the configured neighbours. */
+void place_tell(const struct replica *r, const struct xos_addr *to);
+void place_announce(const struct replica *r);
+
 /* Can a virtual node have this name? */
 bool place_name_valid(struct bytes name);
 
@@ -473,7 +532,7 @@ struct place *place_by_group(struct vnoded *d, uint64_t group);
 
 /*
  * Ask the known vnodeds for a replica. With a @ticket, those without one answer too.
- * Return: the number of queries sent.
+ * Return: the number of queries sent. Without a ticket the registry counts too, as its copy may lag.
  */
 uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket);
 
@@ -493,11 +552,9 @@ void places_end(struct vnoded *d);
 
 /* --- create.c -------------------------------------------------------------------------- */
 
-/* Is there such a file in this machine's folder of services? What others lack they say later. */
-bool service_there(struct vnoded *d, struct bytes file);
-
+/* @placement: how the members were selected; NULL if the user named them. */
 void create_from_client(struct vnoded *d, struct control_client *client,
-			const struct wire_vctl_create *m);
+			const struct wire_vctl_create *m, const struct listing *placement);
 
 /* A message of another vnoded about a creation. Return: false when it is none. */
 bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
@@ -563,9 +620,23 @@ void advise_client(struct replica *r, struct control_client *client, uint32_t se
 
 /* --- trial.c --------------------------------------------------------------------------- */
 
-/* Have a virtual node run another file of its service, after a trial here unless @m says without. */
-void upgrade_from_client(struct replica *r, struct control_client *client,
-			 const struct wire_vctl_upgrade *m);
+/* Replay the log since the last snapshot and compare the results, or only load a snapshot. */
+enum trial_kind { TRIAL_REPLAY, TRIAL_LOAD };
+
+/* @why is valid until the caller returns to the event loop. @digest is that of files_digest(). */
+struct trial_result {
+	const char *why;
+	uint32_t requests;
+	uint64_t bytes;
+	uint64_t digest;
+};
+
+/*
+ * Start or continue the trial @id of @file. It ends when it is no longer polled.
+ * Return: 0 if the file has passed, -EINPROGRESS, or -ENOEXEC.
+ */
+int trial_poll(struct replica *r, uint64_t id, struct bytes file, enum trial_kind kind,
+	       struct trial_result *out);
 
 /* The replica writes a snapshot; a piece of it; it is whole, or given up. */
 void trial_snapshot_begins(struct replica *r);
@@ -574,9 +645,6 @@ void trial_snapshot_ends(struct replica *r, bool good);
 
 /* Nobody waits for it any more. */
 void trial_abandon(struct replica *r);
-
-/* The client of trials went away. */
-void trials_of_client_end(struct vnoded *d, struct control_client *client);
 
 /* --- monitor.c ------------------------------------------------------------------------- */
 
@@ -600,17 +668,44 @@ bool detector_recv(struct vnoded *d, const struct env_peer *from, const struct w
 /* SUSPECT_UP also of a machine that is not watched. */
 enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *id);
 
-/* --- spare.c --------------------------------------------------------------------------- */
-
-/* Replace replicas of machines that are gone, when the configuration wants it. */
-int spares_begin(struct vnoded *d);
-
-void spares_end(struct vnoded *d);
-
 /* --- vctl.c ---------------------------------------------------------------------------- */
 
 void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd);
 void vctl_closed(void *ctx, struct control_client *client);
+
+/* Handle a request here, without forwarding it. */
+void vctl_execute(struct vnoded *d, struct control_client *client, uint16_t type, struct bytes msg);
+
+/* Return: the local replica, or NULL after refusing the request. */
+struct replica *vctl_replica(struct vnoded *d, struct control_client *client, uint32_t seq,
+			     struct bytes name);
+void vctl_show_replica(struct control_client *client, uint32_t seq, const struct replica *r);
+
+/* Where a request runs: here, at any replica, at the leader if there is one, or at a given vnoded. */
+enum vctl_route { VCTL_HERE, VCTL_REPLICA, VCTL_LEADER, VCTL_AT };
+
+/**
+ * struct vctl_target - a request that manages a virtual node; see lifecycle/target.c
+ * @type: message type
+ * @seq: its number
+ * @name: of the virtual node; points into the message
+ * @route: where it runs
+ * @at: for VCTL_AT
+ * @restricted: an operator needs the permission "place"
+ * @audit: logged when it is forwarded; may be NULL
+ */
+struct vctl_target {
+	uint16_t type;
+	uint32_t seq;
+	struct bytes name;
+	enum vctl_route route;
+	struct xos_addr at;
+	bool restricted;
+	const char *audit;
+};
+
+/* Return: false for any other request. */
+bool vctl_target(uint16_t type, struct bytes msg, struct vctl_target *out);
 
 /* See struct rights_config. */
 bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need);

@@ -142,6 +142,13 @@ static const struct command *find_exact(const struct object *object, const char 
 	return NULL;
 }
 
+/* Abbreviations of these commands were released with another meaning. */
+static bool needs_full_name(const struct object *object, const struct command *c)
+{
+	return !strcmp(object->name, "vnode") &&
+	       (!strcmp(c->name, "deploy") || !strcmp(c->name, "place"));
+}
+
 static const struct command *find_command(const struct object *object, const char *name)
 {
 	const struct command *found = find_exact(object, name);
@@ -149,7 +156,7 @@ static const struct command *find_command(const struct object *object, const cha
 	if (found)
 		return found;
 	for (const struct command *c = object->commands; c->name; c++) {
-		if (strncasecmp(c->name, name, strlen(name)))
+		if (strncasecmp(c->name, name, strlen(name)) || needs_full_name(object, c))
 			continue;
 		if (found)
 			return NULL;

@@ -9,7 +9,7 @@
 #include "stream.h"
 #include "xosctl.h"
 
-struct xosctl xosctl = { .run_dir = "/run/xos", .timeout_ms = 10000 };
+struct xosctl xosctl = { .run_dir = "/run/xos", .timeout_ms = XOSCTL_TIMEOUT_MS };
 
 static int run_batch(const char *path)
 {

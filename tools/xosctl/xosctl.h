@@ -69,6 +69,8 @@ struct object {
 
 extern const struct object *const objects[];
 
+#define XOSCTL_TIMEOUT_MS 10000
+
 /**
  * struct xosctl - what the options said
  * @run_dir: folder of the control sockets

@@ -19,6 +19,8 @@ void elect_deadline(struct order_group *g)
 	uint64_t t = order_election_ns(g->o);
 
 	g->deadline_ns = env_now(g->o->env) + t + env_random_below(g->o->env, t);
+	if (g->o->avoids)
+		g->deadline_ns += 3 * t;
 }
 
 void elect_notify(struct order_group *g)
@@ -474,7 +476,7 @@ void order_suspect(struct order *o, const struct xos_id *id, bool suspected)
 		soon = env_now(o->env) + env_random_below(o->env, order_election_ns(o) / 2);
 		if (!suspected)
 			elect_deadline(g);
-		else if (soon < g->deadline_ns)
+		else if (soon < g->deadline_ns && !o->avoids)
 			g->deadline_ns = soon;
 	}
 }

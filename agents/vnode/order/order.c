@@ -289,6 +289,11 @@ void order_read_only(struct order *o, bool read_only)
 	o->read_only = read_only;
 }
 
+void order_avoid_leadership(struct order *o, bool avoid)
+{
+	o->avoids = avoid;
+}
+
 bool order_failed(const struct order *o)
 {
 	return o->failed;

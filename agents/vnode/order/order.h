@@ -471,6 +471,9 @@ void order_suspect(struct order *o, const struct xos_id *id, bool suspected);
  */
 void order_read_only(struct order *o, bool read_only);
 
+/* While @avoid is set, a replica here stands for election only after the others had their chance. */
+void order_avoid_leadership(struct order *o, bool avoid);
+
 /**
  * order_failed() - did the log or the store report a failure?
  * @o: object

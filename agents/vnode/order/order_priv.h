@@ -501,6 +501,7 @@ struct opacket {
  * @excused: the last tick was late, and judged nobody
  * @failed: the disk failed
  * @read_only: see order_read_only()
+ * @avoids: see order_avoid_leadership()
  * @flushing: inside order_flush()
  * @started: order_start() succeeded
  * @group: slots
@@ -534,6 +535,7 @@ struct order {
 	bool excused;
 	bool failed;
 	bool read_only;
+	bool avoids;
 	bool flushing;
 	bool started;
 	struct order_group *group;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/desired/desired.h>
 #include <common/base/be.h>
 
 /* Seconds after which a client may try again what is known not to be done. */
@@ -222,7 +223,7 @@ static bool locate(struct http_call *c, const struct web_call *w, struct call_re
 		refuse(c, &no_operation);
 	} else if (r) {
 		return true;
-	} else if (replica_unnamed(c->s->d)) {
+	} else if (place_uncertain(c->s->d, w->name)) {
 		c->reply.retry = RETRY_S;
 		refuse(c, &starting);
 	} else if (c->copy || !place_name_valid(w->name)) {
@@ -305,6 +306,9 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 	good = web_call_of(q, who && !*who, &room, &w, &f);
 	c->reply =
 		(struct web_reply){ .form = w.form, .keep = q->keep, .bare = q->verb == WEB_HEAD };
+	/* The client of a drained machine should reconnect elsewhere; handoffd moves those of a vip. */
+	if (!c->copy && desired_drained(c->s->d->agent.desired))
+		c->reply.keep = false;
 	if (good && bytes_eq(w.operation, bytes_str("wsdl")))
 		c->reply.type = "text/xml; charset=utf-8";
 	c->keyed = good && !w.read_only && w.key.len;

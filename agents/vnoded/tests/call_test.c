@@ -212,6 +212,11 @@ struct place *place_by_name(struct vnoded *d, struct bytes name)
 	return NULL;
 }
 
+bool place_registered(struct vnoded *d, struct bytes name)
+{
+	return false;
+}
+
 uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket)
 {
 	return 0;

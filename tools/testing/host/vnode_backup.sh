@@ -25,11 +25,11 @@ working=$!
 wait_until 30 grep -q '^10010' "$d/history.1"
 leader=$(await_leader counter)
 other=$((leader % 3 + 1))
-run_fail_with 'another replica leads' "a replica that may be behind gives no backup" \
-	ctl $other vnode backup counter "$d/none"
+run_fail_with 'no replica of that' "a machine that knows no replica gives no backup" \
+	ctl 4 vnode backup counter "$d/none"
 run_fail "and leaves no file" test -e "$d/none"
 cp "$d/history.1" "$d/before"
-run_ok "the leader does, while it serves" ctl "$leader" vnode backup counter "$d/file"
+run_ok "a follower gets it from the leader, which keeps serving" wait_until 30 ctl $other vnode backup counter "$d/file"
 wait $working
 is "$(wc -l <"$d/history.1")" $adds "the client was served meanwhile"
 

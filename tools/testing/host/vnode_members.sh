@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 39
+plan 40
 
 NODES=5 NET=31
 clients=2
@@ -57,13 +57,15 @@ wait "${pids[$victim]}" 2>"$d/out"
 run_ok "a dead replica is replaced" replica replace counter "$(address $victim)" "$(address 5)"
 is "$(field "$(await_leader counter)" counter voters)" 4 "there are as many as before"
 start $victim
-run_fail_with 'old replica' "the one that came back does not become a member again" \
-	replica add counter "$(address $victim)"
-run_fail_with 'no longer a member' "nor does it delete those that are" ctl $victim vnode delete counter
-run_ok "it is deleted" ctl $victim vnode delete counter here
+retired() { [ "$(ctl $victim -j vnode show | jq length)" = 0 ]; }
+holds "the one that comes back retires" wait_until 60 retired
+run_ok "and its machine forwards calls" wait_until 30 ctl $victim vnode call counter get
+at=$victim run_fail_with 'old node has no replica' "and commands, which are checked" \
+	replica replace counter "127.53.$NET.99" "$(address $victim)"
+run_fail_with 'exists already' "and does not reuse the name" \
+	ctl $victim vnode create counter service vn-counter.so members "$(address $victim)"
 audited() { grep -hqE "audit: user $(id -u), process [0-9]+: $1\$" "$d/$2/log"; }
-run_ok "the log says who did that" audited 'delete the replica of virtual node counter' "$victim"
-run_ok "and who changed the replicas" audited 'change the replicas of virtual node counter' 1
+run_ok "the log says who changed the replicas" audited 'change the replicas of virtual node counter' 1
 run_ok "then a new one is made there" replica add counter "$(address $victim)"
 
 # The leader goes.
@@ -105,6 +107,7 @@ start "$down"
 last() { [ "$(holders)" = "$down" ]; }
 run_ok "which is the only one that is left" wait_until 30 last
 run_ok "it is deleted there" ctl "$down" vnode delete counter here
+run_ok "the log says who did that" audited 'delete the replica of virtual node counter' "$down"
 is "$(holders)" "" "nothing is left"
 
 # A replica whose group is lost has only the number of its group, if it has no committed entry.

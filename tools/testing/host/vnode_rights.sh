@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 17
+plan 19
 
 NODES=1 NET=38
 adds=0
@@ -55,6 +55,9 @@ run_ok "a rule lets one of them place some" ctl 1 acl add @12345 place web-
 run_ok "which it does" make_one 12345 web-2
 run_fail_with 'rules of the grid do not allow' "but no others" make_one 12345 mail-1
 run_fail_with 'rules of the grid do not allow' "nor does it delete them" operator 12345 vnode delete root-1
+run_ok "it deploys an installed service" wait_until 60 operator 12345 vnode deploy web-3 vn-counter.so replicas 1
+install -m 644 "$build/lib/vn-counter.so" "$d/own.so"
+run_fail_with 'only root' "but not its own code" operator 12345 vnode deploy web-4 "$d/own.so" replicas 1
 run_ok "calling is no change" wait_until 30 operator 12345 vnode call root-1 get
 run_ok "who is not named may all" make_one 12346 mail-1
 run_ok "until a rule is for all" ctl 1 acl add @operator place none

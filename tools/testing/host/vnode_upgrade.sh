@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 18
+plan 22
 
 NODES=3 NET=37
 adds=120
@@ -26,6 +26,9 @@ version one.so '' || bail "the sample does not compile"
 upgrade() { ctl "$1" -w 60000 vnode upgrade counter "${@:2}"; }
 service() { for i in 1 2 3; do field $i counter service; done | sort -u | tr '\n' ' '; }
 
+# The third machine has its own service directory, and runs nothing else.
+cp -r "$XOS_VNODE_SERVICES" "$d/3/services"
+sed -i "s|^services = .*|services = $d/3/services\naccept-code = no|" "$d/3/conf"
 for i in 1 2 3; do start $i; done
 run_ok "a virtual node is made" create counter one.so
 run_ok "it gets a leader" wait_until 30 ready counter
@@ -49,6 +52,12 @@ run_fail "and not that the service fails" grep -hE 'service (does not run|died)|
 
 # What is good is run from one moment on, at all of them.
 run_ok "one with another operation is made" version two.so 's/"get"/"total"/g'
+run_fail_with 'cannot run the new file: there is no service' "each replica must have it" upgrade 1 two.so
+run_fail_with 'accept-code' "a machine can refuse a copy" upgrade 1 "$XOS_VNODE_SERVICES/two.so"
+cp "$XOS_VNODE_SERVICES/talks.so" "$d/3/services/two.so"
+run_fail_with 'other contents' "the files must be equal" upgrade 1 two.so untried
+is "$(service)" "one.so " "nothing has changed"
+cp --remove-destination "$XOS_VNODE_SERVICES/two.so" "$d/3/services"
 before=$(ctl 1 vnode call counter get | cut -d' ' -f2)
 client 1 &
 first=$!

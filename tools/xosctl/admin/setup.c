@@ -252,7 +252,8 @@ int setup_start(struct setup *s)
 {
 	static const char *const enable[] = { "systemctl", "enable", "xosd", NULL };
 	static const char *const restart[] = { "systemctl", "restart", "xosd", NULL };
-	char text[CLIENT_TEXT_MAX];
+	static const char *const vnoded[] = { "systemctl", "enable", "--now", "vnoded", NULL };
+	char text[CLIENT_TEXT_MAX], failure[CLIENT_TEXT_MAX];
 	int status;
 
 	print_string(PRINT_JSON, "machine", NULL, s->config.machine);
@@ -270,6 +271,10 @@ int setup_start(struct setup *s)
 	status = wait_joined(text);
 	if (status != EXIT_OK)
 		return status;
+	if (machine_run(vnoded, failure, sizeof(failure)))
+		fprintf(stderr,
+			"xosctl: warning: vnoded does not start; see \"journalctl -u vnoded\": %s\n",
+			failure);
 	print_text("Machine %s runs xosd at %s: ", s->config.machine, s->config.agent.listen);
 	print_string(PRINT_ANY, "state", "%s.\n", text);
 	return EXIT_OK;

@@ -12,6 +12,7 @@
 
 #include "agent.h"
 #include "text.h"
+#include "vnode/deploy.h"
 #include "vnode_backup.h"
 
 #define VNODED_PORT	 7430
@@ -31,92 +32,6 @@ static const char *const result_texts[] = {
 	"there is no such virtual node",
 	"the operation is not declared read-only; not executed",
 };
-
-static const char start_draws_warning[] =
-	"the service draws random bytes in start, and gets the same ones after every restart and"
-	" failover; if they seed a generator of keys, use policy hot with entropy fresh";
-
-static void print_members(const struct wire_addr_list *members)
-{
-	struct xos_addr addr;
-	size_t pos = 0;
-
-	if (!members->n)
-		return;
-	print_break();
-	print_text("members");
-	print_open_array("members");
-	while (wire_addr_list_next(members, &pos, &addr))
-		print_addr(PRINT_ANY, NULL, " %s", &addr);
-	print_close_array();
-}
-
-static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
-{
-	struct wire_vctl_item m;
-	char text[CLIENT_TEXT_MAX];
-
-	if (type != WIRE_VCTL_ITEM || wire_vctl_item_decode(msg, &m))
-		return -EPROTO;
-	print_open_object(NULL);
-	print_string(PRINT_ANY, "name", "%s", text_of(m.name, text, sizeof(text)));
-	print_string(PRINT_ANY, "service", "  service %s", text_of(m.service, text, sizeof(text)));
-	print_string(PRINT_ANY, "policy", "  policy %s", vnode_policy_name(m.policy));
-	print_string(PRINT_ANY, "scheduler", "  scheduler %s",
-		     text_of(m.scheduler, text, sizeof(text)));
-	print_break();
-	print_text("%s", m.leader ? "leads" : "follows");
-	print_bool(PRINT_JSON, "leader", NULL, m.leader);
-	if (m.has_leader_addr)
-		print_addr(PRINT_ANY, "leader-addr", "  leader %s", &m.leader_addr);
-	print_uint(PRINT_ANY, "term", "  term %s", m.term);
-	print_uint(PRINT_ANY, "replicas", "  replicas %s", m.replicas);
-	print_uint(PRINT_ANY, "voters", "  voters %s", m.voters);
-	print_string(PRINT_ANY, "host", "  host %s", text_of(m.host, text, sizeof(text)));
-	print_uint(PRINT_ANY, "running", "  running %s", m.running);
-	print_break();
-	print_uint(PRINT_ANY, "committed", "committed %s", m.committed);
-	print_uint(PRINT_ANY, "applied", "  applied %s", m.applied);
-	print_uint(PRINT_ANY, "snapshot", "  snapshot %s", m.snapshot);
-	print_uint(PRINT_ANY, "requests", "  requests %s", m.requests);
-	print_uint(PRINT_ANY, "answered", "  answered %s", m.answered);
-	print_uint(PRINT_ANY, "reads", "  reads %s", m.reads);
-	print_uint(PRINT_ANY, "skipped", "  skipped %s", m.skipped);
-	print_uint(PRINT_ANY, "restarts", "  restarts %s", m.restarts);
-	print_uint(PRINT_ANY, "diverged", "  diverged %s", m.diverged);
-	print_bool(PRINT_JSON, "keyed", NULL, m.keyed);
-	if (!m.keyed && m.service.len)
-		print_text("%s", "  random-numbers predictable");
-	if (m.has_revision)
-		print_uint(PRINT_JSON, "revision", NULL, m.revision);
-	print_string(m.fresh_entropy ? PRINT_ANY : PRINT_JSON, "entropy", "  entropy %s",
-		     m.fresh_entropy ? "fresh" : "fixed");
-	print_members(&m.members);
-	if (m.start_draws) {
-		print_break();
-		print_string(PRINT_ANY, "warning", "warning: %s", start_draws_warning);
-	}
-	if (m.failure.len) {
-		print_break();
-		print_string(PRINT_ANY, "failure", "failure: %s",
-			     text_of(m.failure, text, sizeof(text)));
-	}
-	print_close_object();
-	print_nl();
-	return 0;
-}
-
-static int vnode_show(struct args *args)
-{
-	int status = args_end(args);
-
-	if (status != EXIT_OK)
-		return status;
-	print_open_array(NULL);
-	status = AGENT_REQUEST(AGENT_VNODED, vctl_show, vnode_item, NULL);
-	print_close_array();
-	return status;
-}
 
 static int counters_cmd(struct args *args)
 {
@@ -233,14 +148,15 @@ static int take_vip(struct args *args, struct members *out)
 	return EXIT_OK;
 }
 
+/* "create" passes @members, and "deploy" passes @placement. */
 static int take_about(struct args *args, struct wire_vn_about *a, struct members *members,
-		      bool *wait)
+		      struct wire_deploy_place *placement, bool *wait)
 {
 	unsigned long time_ms = TIME_MAX_DEFAULT, memory = MEMORY_MIB;
 	int status = EXIT_OK;
 
 	while (status == EXIT_OK && args->argc) {
-		if (args_match(args, "service")) {
+		if (members && args_match(args, "service")) {
 			a->path = bytes_str(args->argc ? args_next(args) : "");
 		} else if (args_match(args, "config")) {
 			a->config = bytes_str(args->argc ? args_next(args) : "");
@@ -256,17 +172,17 @@ static int take_about(struct args *args, struct wire_vn_about *a, struct members
 			status = take_entropy(args, &a->fresh_entropy);
 		} else if (args_match(args, "nowait")) {
 			*wait = false;
-		} else if (args_match(args, "vip")) {
+		} else if (members && args_match(args, "vip")) {
 			status = take_vip(args, members);
-		} else if (args_match(args, "members")) {
+		} else if (members && args_match(args, "members")) {
 			status = take_members(args, members);
-		} else {
+		} else if (!placement || !vnode_take_placement(args, placement, &status)) {
 			return args_end(args);
 		}
 	}
 	a->time_max_ms = time_ms;
 	a->memory_max = (uint64_t)memory << 20;
-	if (status == EXIT_OK && (!a->path.len || !members->n))
+	if (status == EXIT_OK && members && (!a->path.len || !members->n))
 		return fail(EXIT_SYNTAX, "service FILE and members ADDRESS... are expected");
 	return status;
 }
@@ -283,6 +199,15 @@ static int created_item(void *reported, uint16_t type, struct bytes msg)
 	return 0;
 }
 
+static int created_verdict(struct client *c, int err)
+{
+	if (err != -EINPROGRESS)
+		return agent_verdict(c, err);
+	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show'\n",
+	      stderr);
+	return EXIT_OK;
+}
+
 static int vnode_create_cmd(struct args *args)
 {
 	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
@@ -295,7 +220,7 @@ static int vnode_create_cmd(struct args *args)
 	struct client *c;
 
 	if (status == EXIT_OK)
-		status = take_about(args, &m.about, &members, &m.has_wait_ms);
+		status = take_about(args, &m.about, &members, NULL, &m.has_wait_ms);
 	if (status == EXIT_OK)
 		status = agent_open(AGENT_VNODED, &c);
 	if (status != EXIT_OK)
@@ -311,11 +236,44 @@ static int vnode_create_cmd(struct args *args)
 		return fail(EXIT_REFUSED,
 			    "this vnoded is too old for entropy fresh and created the virtual node"
 			    " without it; upgrade, then run 'xosctl vnode entropy NAME fresh'");
-	if (err != -EINPROGRESS)
-		return agent_verdict(c, err);
-	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show'\n",
-	      stderr);
-	return EXIT_OK;
+	return created_verdict(c, err);
+}
+
+static int deploy_cmd(struct args *args)
+{
+	struct wire_deploy_create m = { .about = { .scheduler = VSCHED_SAT } };
+	struct wire_deploy_place placement = { 0 };
+	int status = take_name(args, &m.about.name);
+	const char *path = args_next(args);
+	bool wait = true, reported = false;
+	char file[FILE_NAME_SIZE];
+	struct client *c;
+	struct buf b;
+
+	if (status == EXIT_OK && (!path || !*path))
+		return fail(EXIT_SYNTAX, "a service file is expected");
+	status = status ?: take_about(args, &m.about, NULL, &placement, &wait);
+	status = status ?: vnode_open_patient(&c);
+	status = status ?: vnode_stage(m.about.name, path, file);
+	if (status != EXIT_OK)
+		return status;
+	m.seq = client_next_seq(c);
+	m.about.path = bytes_str(file);
+	m.replicas = placement.replicas;
+	m.where = placement.where;
+	m.wait_ms = wait ? c->timeout_ms / 3 : 0;
+	b = agent_buffer();
+	if (wire_deploy_create_encode(&m, &b))
+		return fail(EXIT_SYNTAX, "an argument is too long");
+	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, &reported));
+	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
+}
+
+static int place_cmd(struct args *args)
+{
+	struct bytes name;
+
+	return take_name(args, &name) ?: vnode_place(name, args);
 }
 
 static int delete_cmd(struct args *args)
@@ -564,6 +522,7 @@ static int upgrade_item(void *ctx, uint16_t type, struct bytes msg)
 static int upgrade_cmd(struct args *args)
 {
 	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	char staged[FILE_NAME_SIZE];
 	const char *file = NULL;
 	bool untried = false;
 	struct bytes name;
@@ -572,9 +531,9 @@ static int upgrade_cmd(struct args *args)
 	if (status == EXIT_OK) {
 		file = args_next(args);
 		if (!file || !*file)
-			return fail(EXIT_SYNTAX, "a file in the service directory is expected");
+			return fail(EXIT_SYNTAX, "a service file is expected");
 		untried = args_match(args, "untried");
-		status = args_end(args);
+		status = args_end(args) ?: vnode_stage_upgrade(name, &file, staged);
 	}
 	if (status != EXIT_OK)
 		return status;
@@ -691,7 +650,14 @@ static int restore_cmd(struct args *args)
 }
 
 static const struct command vnode_commands[] = {
-	{ "show", "", "list the virtual nodes that have a replica here", vnode_show },
+	{ "show", "[ NAME | all ]",
+	  "show the replicas here, or one or all virtual nodes of the grid", vnode_show },
+	{ "deploy",
+	  "NAME FILE [ replicas N ] [ where QUERY ] [ config TEXT ] [ policy POLICY ]"
+	  " [ scheduler SCHEDULER ] [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]",
+	  "run a service on machines that the grid selects and replaces", deploy_cmd },
+	{ "place", "NAME [ replicas N ] [ where QUERY ] [ nowait ]",
+	  "change the number of its replicas, or the query for their machines", place_cmd },
 	{ "create",
 	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
 	  " [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]"
@@ -720,7 +686,7 @@ static const struct command vnode_commands[] = {
 	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",
 	  backup_cmd },
-	{ "restore", "NAME FILE", "recreate it from such a file, with one local replica",
+	{ "restore", "NAME FILE", "recreate it from such a file, starting on this machine",
 	  restore_cmd },
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
 	  monitor_cmd },

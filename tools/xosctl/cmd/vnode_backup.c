@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include <common/base/be.h>
@@ -14,8 +14,9 @@
 #include "agent.h"
 #include "backup.h"
 #include "stream.h"
+#include "vnode/deploy.h"
 
-/* Older readers would ignore the group's secret (version 2), or its revision, entropy and log (3). */
+/* Older readers would ignore the group's secret (version 2), or its revision, entropy, log and files (3). */
 #define VERSION	  3
 #define HEADER	  16
 #define SUM_LEN	  4
@@ -24,13 +25,6 @@
 #define TRIES_MAX 600
 /* Snapshots that may replace each other while one is read. */
 #define NEWER_MAX 20
-
-static void pause_ms(long ms)
-{
-	struct timespec t = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000 };
-
-	nanosleep(&t, NULL);
-}
 
 /* --- backup ----------------------------------------------------------------------------- */
 
@@ -41,10 +35,18 @@ static int chunk_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-static int put_header(struct backup_file *o, struct bytes name,
+#define CHUNK_REQUEST(from, out, ...)                                                   \
+	AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, out, .name = (from)->name, \
+		      .at = (from)->info.m.at, .has_at = (from)->info.m.has_at, __VA_ARGS__)
+
+static int put_header(struct backup_file *o, const struct vnode_source *from,
 		      const struct wire_vctl_backed *backed)
 {
-	struct wire_vctl_file m = { .version = VERSION, .name = name, .backed = *backed };
+	struct wire_vctl_file m = { .version = VERSION,
+				    .name = from->name,
+				    .backed = *backed,
+				    .prologue = from->records,
+				    .has_prologue = from->records != 0 };
 	uint8_t room[512];
 	struct buf b = buf_of(room, sizeof(room));
 
@@ -52,7 +54,11 @@ static int put_header(struct backup_file *o, struct bytes name,
 		return -EMSGSIZE;
 	o->sum = 0;
 	rewind(o->f);
-	return ftruncate(fileno(o->f), 0) ? -errno : backup_put(o, buf_bytes(&b));
+	if (ftruncate(fileno(o->f), 0))
+		return -errno;
+	return backup_put(o, buf_bytes(&b)) ?:
+		       from->records	    ? backup_put(o, buf_bytes(&from->prologue)) :
+					      0;
 }
 
 /*
@@ -60,14 +66,13 @@ static int put_header(struct backup_file *o, struct bytes name,
  * Who led when it was asked first has all that was acknowledged before, whoever leads later.
  * A service that does not run takes none; the backup is then its last snapshot and the log.
  */
-static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
+static int wait_fresh(const struct vnode_source *from, bool here, struct wire_vctl_chunk *m)
 {
 	uint64_t target = 0;
 	int status;
 
 	for (int i = 0; i < TRIES_MAX; i += !m->making) {
-		status = AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-				       .fresh = !m->making, .here = here || target);
+		status = CHUNK_REQUEST(from, m, .fresh = !m->making, .here = here || target);
 		if (status != EXIT_OK)
 			return status;
 		if (m->stopped && here)
@@ -75,8 +80,7 @@ static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 				EXIT_REFUSED,
 				"cannot take a snapshot, because the service does not run here; see 'xosctl vnode show'");
 		if (m->stopped && !m->making)
-			return AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-					     .here = true, .log = true);
+			return CHUNK_REQUEST(from, m, .here = true, .log = true);
 		if (!target)
 			target = m->applied;
 		if (m->backed.snapshot && m->backed.index >= target)
@@ -86,7 +90,8 @@ static int wait_fresh(struct bytes name, bool here, struct wire_vctl_chunk *m)
 	return fail(EXIT_TIMEOUT, "cannot take a snapshot, because running requests do not finish");
 }
 
-static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vctl_chunk *m)
+static int write_chunks(const struct vnode_source *from, struct backup_file *o,
+			struct wire_vctl_chunk *m)
 {
 	struct wire_vctl_backed now = { .snapshot = 0 };
 	int status = EXIT_OK, newer = 0, empty = 0, err = 0;
@@ -100,7 +105,7 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 					"new snapshots replace the one being read; raise log-scale or reduce the load");
 			now = m->backed;
 			n = 0;
-			err = put_header(o, name, &now);
+			err = put_header(o, from, &now);
 		} else if (!m->chunk.len) {
 			pause_ms(AGAIN_MS);
 			if (++empty == TRIES_MAX)
@@ -114,9 +119,10 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 		/* While a new snapshot is being made durable, the response describes none. */
 		if ((n && n == now.chunks + now.entries) || err)
 			break;
-		status = AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, m, .name = name,
-				       .number = n, .here = true, .log = log);
+		status = CHUNK_REQUEST(from, m, .number = n, .here = true, .log = log);
 	}
+	if (status == EXIT_OK && !err)
+		status = vnode_prologue_check(from);
 	if (status == EXIT_OK && !err)
 		err = backup_finish(o);
 	return err ? backup_write_status(o, err) : status;
@@ -125,7 +131,7 @@ static int write_chunks(struct bytes name, struct backup_file *o, struct wire_vc
 int vnode_snapshot(struct bytes name)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
-	int status = wait_fresh(name, true, &m);
+	int status = wait_fresh(&(struct vnode_source){ .name = name }, true, &m);
 
 	if (status != EXIT_OK)
 		return status;
@@ -137,10 +143,10 @@ int vnode_snapshot(struct bytes name)
 	return EXIT_OK;
 }
 
-int vnode_backup(struct bytes name, const char *path)
+static int back_up(struct vnode_source *from, const char *path)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
-	int status = wait_fresh(name, false, &m);
+	int status = wait_fresh(from, false, &m) ?: vnode_prologue_read(from, m.stopped);
 	struct backup_file o;
 
 	if (status != EXIT_OK)
@@ -151,7 +157,16 @@ int vnode_backup(struct bytes name, const char *path)
 	if (m.alone)
 		fprintf(stderr, "xosctl: no replica leads: "
 				"the most recently acknowledged requests may be missing\n");
-	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(name, &o, &m));
+	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(from, &o, &m));
+}
+
+int vnode_backup(struct bytes name, const char *path)
+{
+	struct vnode_source from = { .name = name };
+	int status = vnode_describe(name, &from.info) ?: back_up(&from, path);
+
+	free(from.prologue.data);
+	return status;
 }
 
 /* --- restore ---------------------------------------------------------------------------- */
@@ -181,7 +196,7 @@ static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
 	memcpy(name, m->name.data, m->name.len);
 	m->name.data = (uint8_t *)name;
 	crc = crc32c(0, b.data, b.len);
-	for (uint32_t i = 0; i < m->backed.chunks + m->backed.entries; i++) {
+	for (uint32_t i = 0; i < m->prologue + m->backed.chunks + m->backed.entries; i++) {
 		b = next(f);
 		if (!b.len)
 			return false;
@@ -256,8 +271,6 @@ static int send_chunks(FILE *f, const struct wire_vctl_file *m, uint64_t group)
 {
 	int status = EXIT_OK;
 
-	rewind(f);
-	next(f);
 	for (uint32_t i = 0; status == EXIT_OK && i < m->backed.chunks + m->backed.entries; i++) {
 		struct bytes chunk = next(f);
 
@@ -297,19 +310,29 @@ static int restore_from(FILE *f, struct bytes name, const char *path)
 	struct wire_vctl_restored made = { .group = 0 };
 	char its_name[WIRE_VN_NAME_MAX + 1] = "";
 	struct wire_vctl_file m = { .version = 0 };
-	int status;
+	struct vnode_info info = { 0 };
+	int status = EXIT_OK;
 
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, path);
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", path, its_name);
-	status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
-			       .backed = m.backed);
+	rewind(f);
+	next(f);
+	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
+		status = vnode_prologue_apply(next(f), &info);
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
+				       .backed = m.backed, .service = info.m.file,
+				       .has_service = true, .replicas = info.m.replicas,
+				       .has_replicas = true, .where = info.m.where,
+				       .has_where = true);
 	if (status != EXIT_OK)
 		return status;
-	status = send_chunks(f, &m, made.group);
+	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
 	if (status != EXIT_OK)
-		AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name);
+		AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
+			      .everywhere = true);
 	else if (m.backed.entries)
 		status = vnode_resume(name, true);
 	return status;

@@ -7,6 +7,9 @@
 
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
+#include <common/wire/generated/vnhost.h>
+#include <common/wire/generated/vnode.h>
+#include <common/wire/generated/deploy.h>
 #include <common/wire/generated/desired.h>
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/dht.h>
@@ -27,8 +30,6 @@
 #include <common/wire/generated/settings.h>
 #include <common/wire/generated/suspect.h>
 #include <common/wire/generated/txn.h>
-#include <common/wire/generated/vnhost.h>
-#include <common/wire/generated/vnode.h>
 #include <common/wire/generated/vctl.h>
 #include <common/wire/generated/vip.h>
 
@@ -733,6 +734,38 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_settings_show_msg;
 	case WIRE_SETTINGS_MACHINE:
 		return &wire_settings_machine_msg;
+	case WIRE_DEPLOY_QUERY:
+		return &wire_deploy_query_msg;
+	case WIRE_DEPLOY_STATUS:
+		return &wire_deploy_status_msg;
+	case WIRE_DEPLOY_FETCH:
+		return &wire_deploy_fetch_msg;
+	case WIRE_DEPLOY_ORPHAN:
+		return &wire_deploy_orphan_msg;
+	case WIRE_DEPLOY_COMMAND:
+		return &wire_deploy_command_msg;
+	case WIRE_DEPLOY_RESPONSE:
+		return &wire_deploy_response_msg;
+	case WIRE_DEPLOY_DATA:
+		return &wire_deploy_data_msg;
+	case WIRE_DEPLOY_DOWNLOAD:
+		return &wire_deploy_download_msg;
+	case WIRE_DEPLOY_IMPORT:
+		return &wire_deploy_import_msg;
+	case WIRE_DEPLOY_CREATE:
+		return &wire_deploy_create_msg;
+	case WIRE_DEPLOY_PLACE:
+		return &wire_deploy_place_msg;
+	case WIRE_DEPLOY_PLACED:
+		return &wire_deploy_placed_msg;
+	case WIRE_DEPLOY_DESCRIBE:
+		return &wire_deploy_describe_msg;
+	case WIRE_DEPLOY_INFO:
+		return &wire_deploy_info_msg;
+	case WIRE_DEPLOY_LIST:
+		return &wire_deploy_list_msg;
+	case WIRE_DEPLOY_NAME:
+		return &wire_deploy_name_msg;
 	case WIRE_VIP_SPEC:
 		return &wire_vip_spec_msg;
 	case WIRE_VIP_PLACEMENT:

@@ -431,6 +431,26 @@
  *   own
  * @WIRE_SETTINGS_SHOW: Collect the current reports of all machines
  * @WIRE_SETTINGS_MACHINE: The report of one machine
+ * @WIRE_DEPLOY_QUERY: Requests a deploy-status
+ * @WIRE_DEPLOY_STATUS: The state of a vnoded and of one of its replicas
+ * @WIRE_DEPLOY_FETCH: Requests a deploy-data
+ * @WIRE_DEPLOY_ORPHAN: A replica without a leader asks whether it is still a member
+ * @WIRE_DEPLOY_COMMAND: A control request that the sender has authorised, for a vnoded
+ *   that has a replica
+ * @WIRE_DEPLOY_RESPONSE: One message of the response to a deploy-command
+ * @WIRE_DEPLOY_DATA: Part of a service file
+ * @WIRE_DEPLOY_DOWNLOAD: Read a service file of a virtual node
+ * @WIRE_DEPLOY_IMPORT: Make a file of the service directory available by its hash
+ * @WIRE_DEPLOY_CREATE: Select machines and create a virtual node on them
+ * @WIRE_DEPLOY_PLACE: Change the placement
+ * @WIRE_DEPLOY_PLACED: The new placement is stored
+ * @WIRE_DEPLOY_DESCRIBE: Requests a deploy-info from the leader, or from another replica
+ *   if there is no leader
+ * @WIRE_DEPLOY_INFO: The files and the placement of a virtual node; also a record of a
+ *   backup
+ * @WIRE_DEPLOY_LIST: Requests a deploy-name for each virtual node that is registered in
+ *   the grid or has a replica here
+ * @WIRE_DEPLOY_NAME: A virtual node
  * @WIRE_VIP_SPEC: The entry "vip ADDRESS", which says what the administrator wants
  * @WIRE_VIP_PLACEMENT: The entry "vip-placement ADDRESS", which handoffd maintains
  */
@@ -784,6 +804,22 @@ enum wire_type {
 	WIRE_SETTINGS_REPORT = 0x2101,
 	WIRE_SETTINGS_SHOW = 0x2102,
 	WIRE_SETTINGS_MACHINE = 0x2103,
+	WIRE_DEPLOY_QUERY = 0x2301,
+	WIRE_DEPLOY_STATUS = 0x2302,
+	WIRE_DEPLOY_FETCH = 0x2303,
+	WIRE_DEPLOY_ORPHAN = 0x2304,
+	WIRE_DEPLOY_COMMAND = 0x2305,
+	WIRE_DEPLOY_RESPONSE = 0x2306,
+	WIRE_DEPLOY_DATA = 0x2307,
+	WIRE_DEPLOY_DOWNLOAD = 0x2308,
+	WIRE_DEPLOY_IMPORT = 0x2309,
+	WIRE_DEPLOY_CREATE = 0x230a,
+	WIRE_DEPLOY_PLACE = 0x230b,
+	WIRE_DEPLOY_PLACED = 0x230c,
+	WIRE_DEPLOY_DESCRIBE = 0x230d,
+	WIRE_DEPLOY_INFO = 0x230e,
+	WIRE_DEPLOY_LIST = 0x230f,
+	WIRE_DEPLOY_NAME = 0x2310,
 	WIRE_VIP_SPEC = 0x2501,
 	WIRE_VIP_PLACEMENT = 0x2502,
 };

@@ -665,12 +665,18 @@ static const struct wire_field vctl_backup_fields[] = {
 		.offset = offsetof(struct wire_vctl_backup, log),
 		.has = WIRE_HAS_NONE,
 	},
+	[6] = {
+		.name = "at",
+		.kind = WIRE_K_ADDR,
+		.offset = offsetof(struct wire_vctl_backup, at),
+		.has = offsetof(struct wire_vctl_backup, has_at),
+	},
 };
 
 const struct wire_set wire_vctl_backup_set = {
 	.name = "vctl-backup",
 	.fields = vctl_backup_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vctl_backup),
 };
@@ -762,12 +768,33 @@ static const struct wire_field vctl_restore_fields[] = {
 		.offset = offsetof(struct wire_vctl_restore, backed),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "service",
+		.kind = WIRE_K_STRING,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_vctl_restore, service),
+		.has = offsetof(struct wire_vctl_restore, has_service),
+	},
+	[4] = {
+		.name = "replicas",
+		.kind = WIRE_K_U32,
+		.max = 7ULL,
+		.offset = offsetof(struct wire_vctl_restore, replicas),
+		.has = offsetof(struct wire_vctl_restore, has_replicas),
+	},
+	[5] = {
+		.name = "where",
+		.kind = WIRE_K_STRING,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_vctl_restore, where),
+		.has = offsetof(struct wire_vctl_restore, has_where),
+	},
 };
 
 const struct wire_set wire_vctl_restore_set = {
 	.name = "vctl-restore",
 	.fields = vctl_restore_fields,
-	.n = 3,
+	.n = 6,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vctl_restore),
 };
@@ -895,12 +922,19 @@ static const struct wire_field vctl_file_fields[] = {
 		.offset = offsetof(struct wire_vctl_file, backed),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "prologue",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_file, prologue),
+		.has = offsetof(struct wire_vctl_file, has_prologue),
+	},
 };
 
 const struct wire_set wire_vctl_file_set = {
 	.name = "vctl-file",
 	.fields = vctl_file_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_vctl_file),
 };

@@ -284,6 +284,8 @@ extern const struct wire_set wire_vctl_replica_set;
  * @fresh: Have a new snapshot made meanwhile
  * @here: Of this replica, also when another one leads
  * @log: Include the committed entries after the snapshot
+ * @at: Of the replica at this vnoded; see deploy-info
+ * @has_at: is @at there?
  */
 struct wire_vctl_backup {
 	uint32_t seq;
@@ -292,6 +294,8 @@ struct wire_vctl_backup {
 	bool fresh;
 	bool here;
 	bool log;
+	struct xos_addr at;
+	bool has_at;
 };
 
 extern const struct wire_set wire_vctl_backup_set;
@@ -320,18 +324,32 @@ struct wire_vctl_chunk {
 
 extern const struct wire_set wire_vctl_chunk_set;
 
-#define WIRE_VCTL_RESTORE_NAME_LEN_MAX 63
+#define WIRE_VCTL_RESTORE_NAME_LEN_MAX	  63
+#define WIRE_VCTL_RESTORE_SERVICE_LEN_MAX 1024
+#define WIRE_VCTL_RESTORE_WHERE_LEN_MAX	  2048
 
 /**
  * struct wire_vctl_restore - Make a virtual node of one replica from a backup
  * @seq: Number of the request
  * @name: Its name, the same as before (1 to 63 bytes, UTF-8)
  * @backed: The backup
+ * @service: A service file that has to be present (at most 1024 bytes, UTF-8)
+ * @replicas: As in deploy-entry (0 to 7)
+ * @where: As in deploy-entry (at most 2048 bytes, UTF-8)
+ * @has_service: is @service there?
+ * @has_replicas: is @replicas there?
+ * @has_where: is @where there?
  */
 struct wire_vctl_restore {
 	uint32_t seq;
 	struct bytes name;
 	struct wire_vctl_backed backed;
+	struct bytes service;
+	uint32_t replicas;
+	struct bytes where;
+	bool has_service;
+	bool has_replicas;
+	bool has_where;
 };
 
 extern const struct wire_set wire_vctl_restore_set;
@@ -385,11 +403,16 @@ extern const struct wire_set wire_vctl_restore_end_set;
  * @version: Of the file
  * @name: Name of the virtual node (1 to 63 bytes, UTF-8)
  * @backed: The backup
+ * @prologue: Number of records before the chunks: a deploy-info, then the deploy-data of
+ *   its distributed files
+ * @has_prologue: is @prologue there?
  */
 struct wire_vctl_file {
 	uint32_t version;
 	struct bytes name;
 	struct wire_vctl_backed backed;
+	uint32_t prologue;
+	bool has_prologue;
 };
 
 extern const struct wire_set wire_vctl_file_set;
@@ -926,7 +949,7 @@ static inline int wire_vctl_replica_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-backup message is never longer. */
-#define WIRE_VCTL_BACKUP_SIZE_MAX 123
+#define WIRE_VCTL_BACKUP_SIZE_MAX 147
 
 extern const struct wire_msg wire_vctl_backup_msg;
 
@@ -1011,7 +1034,7 @@ static inline int wire_vctl_chunk_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-restore message is never longer. */
-#define WIRE_VCTL_RESTORE_SIZE_MAX 187
+#define WIRE_VCTL_RESTORE_SIZE_MAX 3281
 
 extern const struct wire_msg wire_vctl_restore_msg;
 
@@ -1183,7 +1206,7 @@ static inline int wire_vctl_restore_end_body_decode(const struct wire_header *h,
 }
 
 /* A whole vctl-file message is never longer. */
-#define WIRE_VCTL_FILE_SIZE_MAX 187
+#define WIRE_VCTL_FILE_SIZE_MAX 197
 
 extern const struct wire_msg wire_vctl_file_msg;
 

@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Lets any machine manage any virtual node. The vnoded of the client checks the permission, finds
+ * a replica and sends it the request, once. There it runs as the request of a local client. Both
+ * sides give up when keepalives stop.
+ */
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/daemon/log.h>
+#include <common/wire/generated/control.h>
+
+#include "names.h"
+
+#define KEEPALIVE_NS (500 * ENV_MS)
+#define SILENCE_NS   (4 * ENV_SEC)
+
+/**
+ * struct command - one side of a forwarded request
+ * @node: in &lifecycle.forwarded or &lifecycle.accepted
+ * @d: daemon
+ * @client: the real client, or the local one that stands for it
+ * @peer: the other side
+ * @ticket: 0 until the request is sent
+ * @heard_ns: last message from @peer
+ * @timer: keepalive, or expiry
+ * @survey: finds a replica
+ * @version: of the registry entry on which @survey is based
+ * @target: of @request
+ * @len: of @request
+ * @request: only at the sender
+ */
+struct command {
+	struct cds_list_head node;
+	struct vnoded *d;
+	struct control_client *client;
+	struct xos_addr peer;
+	uint64_t ticket;
+	uint64_t heard_ns;
+	struct env_timer timer;
+	struct survey survey;
+	uint64_t version;
+	struct vctl_target target;
+	size_t len;
+	uint8_t request[];
+};
+
+static struct command *command_find(struct cds_list_head *list, const struct env_peer *from,
+				    uint64_t ticket)
+{
+	struct command *c;
+
+	cds_list_for_each_entry(c, list, node) {
+		if (ticket && c->ticket == ticket && xos_addr_eq(&c->peer, &from->addr))
+			return c;
+	}
+	return NULL;
+}
+
+static void command_free(struct command *c)
+{
+	env_timer_cancel(vnoded_env(c->d), &c->timer);
+	survey_stop(&c->survey);
+	control_client_put(c->client);
+	cds_list_del(&c->node);
+	free(c);
+}
+
+static bool is_last(struct bytes msg)
+{
+	struct wire_header h;
+
+	return !wire_header_decode(msg, &h) && h.type == WIRE_CTL_DONE;
+}
+
+/* --- the sender ------------------------------------------------------------------------- */
+
+static void keepalive(void *ctx)
+{
+	struct command *c = ctx;
+	char addr[XOS_ADDR_STR_MAX];
+
+	if (control_client_open(c->client) && vnoded_now(c->d) - c->heard_ns < SILENCE_NS) {
+		VNODED_SEND(c->d, &c->peer, deploy_command, .ticket = c->ticket);
+		env_timer_set(vnoded_env(c->d), &c->timer, KEEPALIVE_NS);
+		return;
+	}
+	control_done(
+		c->client, c->target.seq, -ETIMEDOUT,
+		"the replica at %s stopped responding, so the outcome is unknown; see 'xosctl vnode show all'",
+		xos_addr_format(&c->peer, addr));
+	command_free(c);
+}
+
+static void send_request(struct command *c, struct xos_addr to)
+{
+	survey_stop(&c->survey);
+	c->peer = to;
+	c->ticket = env_random(vnoded_env(c->d)) | 1;
+	c->heard_ns = vnoded_now(c->d);
+	c->timer = (struct env_timer){ .fire = keepalive, .ctx = c };
+	env_timer_set(vnoded_env(c->d), &c->timer, KEEPALIVE_NS);
+	VNODED_SEND(c->d, &to, deploy_command, .ticket = c->ticket,
+		    .request = bytes_of(c->request, c->len), .has_request = true);
+}
+
+static void locate(struct command *c)
+{
+	struct peer_set peers;
+	struct listing l;
+
+	registry_find(c->d, c->target.name, &l);
+	c->version = l.version;
+	c->survey.query.name = c->target.name;
+	place_peers(c->d, c->target.name, &peers);
+	survey_start(c->d, &c->survey, peers.v, peers.n);
+}
+
+static void no_replica(struct command *c, const struct listing *l)
+{
+	if (!l->group)
+		control_done(c->client, c->target.seq, -ENOENT, VNODED_NOT_FOUND);
+	else if (c->target.type == WIRE_VCTL_DELETE)
+		name_release(
+			c->d, l->name, l->group, c->client, c->target.seq,
+			"no replica responds, and the grid's store is unavailable; see 'xosctl status'");
+	else
+		control_done(
+			c->client, c->target.seq, -EHOSTUNREACH,
+			"no replica of that virtual node responds; start its machines, or restore it from a backup");
+}
+
+/* The leader, or else the most recent replica. */
+static const struct survey_peer *best_replica(const struct survey *s)
+{
+	const struct survey_peer *best = NULL;
+
+	for (const struct survey_peer *p = s->peers; p < s->peers + s->n; p++) {
+		if (!p->status.group || xos_addr_eq(&p->addr, vnoded_addr(s->d)))
+			continue;
+		if (p->status.leader)
+			return p;
+		if (!best || p->status.applied > best->status.applied)
+			best = p;
+	}
+	return best;
+}
+
+static void located(void *ctx)
+{
+	struct command *c = ctx;
+	const struct survey_peer *best = best_replica(&c->survey);
+	/* An election may be in progress, or the copy of the registry may lag. */
+	bool patient = vnoded_now(c->d) - c->survey.since_ns < SURVEY_SILENCE_NS &&
+		       (best || registry_in_use(c->d) || !survey_complete(&c->survey));
+	bool local = replica_by_name(c->d, c->target.name);
+	struct listing l;
+
+	registry_find(c->d, c->target.name, &l);
+	if (best && (best->status.leader || (!patient && !local))) {
+		send_request(c, best->addr);
+	} else if (l.version != c->version) {
+		locate(c);
+	} else if (!patient) {
+		if (local)
+			vctl_execute(c->d, c->client, c->target.type, bytes_of(c->request, c->len));
+		else
+			no_replica(c, &l);
+		command_free(c);
+	}
+}
+
+static bool runs_here(struct vnoded *d, const struct vctl_target *t)
+{
+	struct replica *r = replica_by_name(d, t->name);
+	struct order_member leader;
+
+	if (t->route == VCTL_AT)
+		return false;
+	if (!r)
+		return t->route == VCTL_HERE || place_uncertain(d, t->name);
+	return t->route != VCTL_LEADER || r->role == ORDER_LEADER ||
+	       !order_leader(r->group, &leader);
+}
+
+bool forward_request(struct vnoded *d, struct control_client *client, uint16_t type,
+		     struct bytes msg)
+{
+	struct vctl_target t;
+	struct command *c;
+
+	if (!vctl_target(type, msg, &t) || runs_here(d, &t))
+		return false;
+	c = lifecycle_full(d, &d->lifecycle->forwarded) ? NULL : calloc(1, sizeof(*c) + msg.len);
+	if (!c) {
+		control_done(client, t.seq, -EBUSY, "too many commands are in progress; try again");
+		return true;
+	}
+	if (t.audit)
+		control_audit(vnoded_env(d), client, t.audit, t.name, true);
+	c->d = d;
+	c->client = control_client_get(client);
+	c->len = msg.len;
+	memcpy(c->request, msg.data, msg.len);
+	vctl_target(type, bytes_of(c->request, c->len), &c->target);
+	c->survey.poll = located;
+	c->survey.ctx = c;
+	cds_list_add(&c->node, &d->lifecycle->forwarded);
+	if (t.route == VCTL_AT)
+		send_request(c, t.at);
+	else
+		locate(c);
+	return true;
+}
+
+static void take_response(struct vnoded *d, const struct env_peer *from,
+			  const struct wire_deploy_response *m)
+{
+	struct command *c = command_find(&d->lifecycle->forwarded, from, m->ticket);
+
+	if (!c)
+		return;
+	c->heard_ns = vnoded_now(d);
+	if (m->message.len && (control_send(c->client, m->message) || is_last(m->message)))
+		command_free(c);
+}
+
+/* --- the receiver ----------------------------------------------------------------------- */
+
+static void expire(void *ctx)
+{
+	struct command *c = ctx;
+
+	control_local_close(control_client_get(c->client));
+	vctl_closed(c->d, c->client);
+	command_free(c);
+}
+
+static void respond(void *ctx, struct bytes msg)
+{
+	struct command *c = ctx;
+
+	VNODED_SEND(c->d, &c->peer, deploy_response, .ticket = c->ticket, .message = msg,
+		    .has_message = true);
+	if (!is_last(msg))
+		return;
+	c->ticket = 0;
+	env_timer_set(vnoded_env(c->d), &c->timer, 0);
+}
+
+static void take_command(struct vnoded *d, const struct env_peer *from,
+			 const struct wire_deploy_command *m)
+{
+	struct command *c = command_find(&d->lifecycle->accepted, from, m->ticket);
+	char addr[XOS_ADDR_STR_MAX];
+	struct vctl_target t;
+	struct wire_header h;
+
+	if (c) {
+		env_timer_set(vnoded_env(d), &c->timer, SILENCE_NS);
+		VNODED_SEND(d, &c->peer, deploy_response, .ticket = c->ticket);
+		return;
+	}
+	if (wire_header_decode(m->request, &h) || !vctl_target(h.type, m->request, &t) ||
+	    t.route == VCTL_HERE || lifecycle_full(d, &d->lifecycle->accepted))
+		return;
+	c = calloc(1, sizeof(*c));
+	if (c)
+		c->client = control_local_open(d->control, NULL, respond, c);
+	if (!c || !c->client) {
+		free(c);
+		return;
+	}
+	if (t.audit)
+		log_say(ENV_INFO, "audit: %s forwards a request to %s",
+			xos_addr_format(&from->addr, addr), t.audit);
+	c->d = d;
+	c->peer = from->addr;
+	c->ticket = m->ticket;
+	c->timer = (struct env_timer){ .fire = expire, .ctx = c };
+	env_timer_set(vnoded_env(d), &c->timer, SILENCE_NS);
+	cds_list_add(&c->node, &d->lifecycle->accepted);
+	vctl_execute(d, c->client, h.type, m->request);
+}
+
+const struct xos_addr *forward_origin(struct vnoded *d, const struct control_client *client)
+{
+	struct command *c;
+
+	cds_list_for_each_entry(c, &d->lifecycle->accepted, node) {
+		if (c->client == client)
+			return &c->peer;
+	}
+	return NULL;
+}
+
+bool forward_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_deploy_response response;
+	struct wire_deploy_command command;
+
+	if (h->type == WIRE_DEPLOY_COMMAND && !wire_deploy_command_body_decode(h, &command))
+		take_command(d, from, &command);
+	else if (h->type == WIRE_DEPLOY_RESPONSE && !wire_deploy_response_body_decode(h, &response))
+		take_response(d, from, &response);
+	else
+		return false;
+	return true;
+}
+
+void forwards_end(struct vnoded *d)
+{
+	struct command *c, *next;
+
+	cds_list_for_each_entry_safe(c, next, &d->lifecycle->forwarded, node)
+		command_free(c);
+	cds_list_for_each_entry_safe(c, next, &d->lifecycle->accepted, node)
+		expire(c);
+}

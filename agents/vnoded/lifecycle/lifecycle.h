@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What keeps a virtual node named, placed and reachable. None of it depends on the container. */
+#ifndef _XOS_VNODED_LIFECYCLE_H
+#define _XOS_VNODED_LIFECYCLE_H
+
+#include <common/daemon/desired/desired.h>
+#include <common/wire/generated/deploy.h>
+#include <vnoded/vnoded.h>
+
+/* Forwarded commands in each direction, and selections; further ones are refused. */
+#define LIFECYCLE_COMMANDS_MAX 64
+
+struct reconciler;
+
+/**
+ * struct lifecycle - the operations in progress
+ * @surveys: see survey.h
+ * @claims: see names.h
+ * @releases: see names.h
+ * @selections: see selection.h
+ * @placings: "vnode place" commands
+ * @forwarded: commands that another vnoded executes
+ * @accepted: commands of other vnodeds
+ * @reconciler: see reconcile.c
+ * @watch: reports whether a drained machine can stop
+ * @timer: polls the replicas
+ */
+struct lifecycle {
+	struct cds_list_head surveys;
+	struct cds_list_head claims;
+	struct cds_list_head releases;
+	struct cds_list_head selections;
+	struct cds_list_head placings;
+	struct cds_list_head forwarded;
+	struct cds_list_head accepted;
+	struct reconciler *reconciler;
+	struct desired_watch watch;
+	struct env_timer timer;
+};
+
+static inline struct env *vnoded_env(const struct vnoded *d)
+{
+	return env_uv_env(d->agent.env);
+}
+
+static inline uint64_t vnoded_now(const struct vnoded *d)
+{
+	return env_now(vnoded_env(d));
+}
+
+static inline const struct xos_addr *vnoded_addr(const struct vnoded *d)
+{
+	return &env_uv_self(d->agent.env)->addr;
+}
+
+/* Copy @from into a string of @size bytes, truncating it. */
+void string_set(char *to, size_t size, struct bytes from);
+
+void vnoded_send(struct vnoded *d, const struct xos_addr *to, const struct wire_msg *type,
+		 const void *m);
+
+#define VNODED_SEND(d, to, msg, ...) \
+	vnoded_send(d, to, &wire_##msg##_msg, &(struct wire_##msg){ __VA_ARGS__ })
+
+/* Return: 0, or -1 after logging the reason. */
+int lifecycle_begin(struct vnoded *d);
+/* After the replicas are closed, and before the control server is. */
+void lifecycle_end(struct vnoded *d);
+bool lifecycle_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+
+/* Does @list have LIFECYCLE_COMMANDS_MAX entries? Counts the refusal. */
+bool lifecycle_full(struct vnoded *d, const struct cds_list_head *list);
+
+/* --- reconcile.c ------------------------------------------------------------------------ */
+
+struct reconciler *reconciler_create(struct vnoded *d);
+void reconciler_destroy(struct reconciler *c);
+void reconciler_poll(struct reconciler *c);
+
+/* --- retire.c --------------------------------------------------------------------------- */
+
+/* May close the replica. */
+void retire_poll(struct replica *r);
+bool retire_recv(struct vnoded *d, const struct wire_header *h);
+
+/* --- drain.c ---------------------------------------------------------------------------- */
+
+void drain_poll(struct replica *r);
+void drain_forget(struct replica *r);
+/* See &desired_watch.busy; @ctx is the daemon. */
+bool drain_busy(void *ctx, char why[DESIRED_BUSY_MAX]);
+
+/* --- forward.c -------------------------------------------------------------------------- */
+
+/* Return: false if the request has to be handled here. */
+bool forward_request(struct vnoded *d, struct control_client *client, uint16_t type,
+		     struct bytes msg);
+bool forward_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+/* The vnoded for which @client stands, or NULL for a client of this machine. */
+const struct xos_addr *forward_origin(struct vnoded *d, const struct control_client *client);
+void forwards_end(struct vnoded *d);
+
+/* --- commands.c ------------------------------------------------------------------------- */
+
+/* Return: false if it is no deploy-* request. */
+bool lifecycle_request(struct vnoded *d, struct control_client *client, uint16_t type,
+		       struct bytes msg);
+/* After selections_end(). */
+void placings_end(struct vnoded *d);
+
+#endif

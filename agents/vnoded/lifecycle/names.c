@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A claim first asks every vnoded that may know the name, which is all that can be done without
+ * xosd. In a grid it then writes the entry with a compare-and-swap. An existing entry holds the
+ * name only while its group may exist: it can be left by a crash, or come from a backup.
+ */
+#include "names.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <common/base/assert.h>
+
+#define CLAIM_NS (8 * ENV_SEC)
+
+struct release {
+	struct cds_list_head node;
+	struct vnoded *d;
+	struct desired_update update;
+	uint64_t group;
+	struct control_client *client;
+	uint32_t seq;
+	char otherwise[CONTROL_TEXT_MAX];
+};
+
+static void claim_done(struct name_claim *c, int err, const char *why)
+{
+	survey_stop(&c->survey);
+	c->done(c->ctx, err, why);
+}
+
+static void ask_peers(struct name_claim *c)
+{
+	struct bytes name = bytes_str(c->listing.name);
+	struct listing holder;
+	struct peer_set peers;
+
+	place_peers(c->d, name, &peers);
+	peer_set_add(&peers, vnoded_addr(c->d));
+	if (registry_find(c->d, name, &holder) && !registry_foreign(c->d, holder.origin))
+		peer_set_add(&peers, &holder.creator);
+	c->listing.version = holder.version;
+	c->survey.query = (struct wire_deploy_query){ .group = holder.group, .name = name };
+	survey_start(c->d, &c->survey, peers.v, peers.n);
+	/* Earlier releases reply only to this. */
+	place_ask(c->d, name, 0);
+}
+
+/* Return: a vnoded that uses the name for another group, or NULL. */
+static const struct xos_addr *find_rival(const struct name_claim *c)
+{
+	struct place *place = place_by_name(c->d, bytes_str(c->listing.name));
+	uint64_t own = c->listing.group;
+
+	for (uint32_t i = 0; i < c->survey.n; i++) {
+		const struct wire_deploy_status *s = &c->survey.peers[i].status;
+
+		if ((s->group && s->group != own) || (s->claiming && s->claiming != own))
+			return &c->survey.peers[i].addr;
+	}
+	if (place && place->group != own && place_choose(place, c->survey.since_ns))
+		return &place->member[place->at];
+	return NULL;
+}
+
+static uint32_t silent_members(const struct name_claim *c, const struct listing *holder)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < holder->n && !registry_foreign(c->d, holder->origin); i++) {
+		const struct survey_peer *p = survey_find(&c->survey, &holder->members[i].addr);
+
+		n += !p || !p->heard_ns;
+	}
+	return n;
+}
+
+static void stored(void *ctx, int err, struct bytes why)
+{
+	struct name_claim *c = ctx;
+	uint64_t rejected = c->listing.version;
+	char text[CONTROL_TEXT_MAX], reason[200];
+
+	if (err == -EEXIST) {
+		c->written = c->exclusive = false;
+		ask_peers(c);
+		c->outdated = c->listing.version == rejected;
+	} else if (!err || c->recovery || !registry_in_use(c->d)) {
+		claim_done(c, 0, "");
+	} else {
+		string_set(reason, sizeof(reason), why.len ? why : bytes_str(strerror(-err)));
+		snprintf(
+			text, sizeof(text),
+			"cannot register the name with xosd, so nothing was created: %s; see 'xosctl status'",
+			reason);
+		claim_done(c, err, text);
+	}
+}
+
+static void store(struct name_claim *c, uint64_t superseded)
+{
+	int err = -EAGAIN;
+
+	survey_stop(&c->survey);
+	c->exclusive = true;
+	if (!c->recovery || desired_fresh(c->d->agent.desired))
+		err = registry_update(c->d, &c->update, &c->listing, superseded);
+	c->written = !err;
+	if (err)
+		stored(c, err, bytes_of(NULL, 0));
+}
+
+static void claim_poll(void *ctx)
+{
+	struct name_claim *c = ctx;
+	const struct xos_addr *rival = find_rival(c);
+	char text[CONTROL_TEXT_MAX], addr[XOS_ADDR_STR_MAX];
+	struct listing holder;
+	uint32_t silent;
+
+	registry_find(c->d, bytes_str(c->listing.name), &holder);
+	silent = silent_members(c, &holder);
+	if (holder.group == c->listing.group) {
+		claim_done(c, 0, "");
+	} else if (rival) {
+		snprintf(text, sizeof(text),
+			 "a virtual node of that name exists already, with a replica at %s",
+			 xos_addr_format(rival, addr));
+		claim_done(c, -EEXIST, text);
+	} else if (vnoded_now(c->d) - c->since_ns > CLAIM_NS) {
+		claim_done(c, -EAGAIN, "another command is changing that name; try again");
+	} else if (holder.version != c->listing.version) {
+		c->outdated = false;
+		ask_peers(c);
+	} else if (c->outdated || !survey_complete(&c->survey)) {
+		return;
+	} else if (silent && (!c->recovery || silent == holder.n)) {
+		snprintf(
+			text, sizeof(text),
+			"a virtual node of that name exists, but its replicas do not respond; if they"
+			" are lost for good, run 'xosctl vnode delete %s' first",
+			holder.name);
+		claim_done(c, -EEXIST, text);
+	} else {
+		store(c, silent ? holder.group : 0);
+	}
+}
+
+void name_claim(struct vnoded *d, struct name_claim *c)
+{
+	c->d = d;
+	c->listing.creator = *vnoded_addr(d);
+	c->written = c->outdated = false;
+	/* Without a store to pick the winner, two simultaneous claims may both fail. */
+	c->exclusive = !desired_fresh(d->agent.desired);
+	c->since_ns = vnoded_now(d);
+	c->survey.poll = claim_poll;
+	c->survey.ctx = c;
+	c->update.done = stored;
+	c->update.ctx = c;
+	cds_list_add_tail(&c->node, &d->lifecycle->claims);
+	ask_peers(c);
+}
+
+void name_claim_end(struct name_claim *c, bool abandon)
+{
+	if (!c->d)
+		return;
+	survey_stop(&c->survey);
+	desired_update_cancel(&c->update);
+	cds_list_del(&c->node);
+	if (abandon && c->written)
+		name_release(c->d, c->listing.name, c->listing.group, NULL, 0, NULL);
+	c->d = NULL;
+}
+
+uint64_t name_claimed_for(struct vnoded *d, struct bytes name)
+{
+	struct name_claim *c;
+
+	cds_list_for_each_entry(c, &d->lifecycle->claims, node) {
+		if (c->exclusive && bytes_eq(bytes_str(c->listing.name), name))
+			return c->listing.group;
+	}
+	return 0;
+}
+
+static void released(void *ctx, int err, struct bytes why)
+{
+	struct release *x = ctx;
+
+	/* The tombstone is enough; reconcile.c removes an entry that it has made obsolete. */
+	if (err == -EEXIST && !registry_update(x->d, &x->update, NULL, x->group))
+		return;
+	if (x->client && err && *x->otherwise)
+		control_done(x->client, x->seq, -ETIMEDOUT, "%s", x->otherwise);
+	else if (x->client)
+		control_done(x->client, x->seq, 0, NULL);
+	if (x->client)
+		control_client_put(x->client);
+	desired_update_cancel(&x->update);
+	cds_list_del(&x->node);
+	free(x);
+}
+
+void name_release(struct vnoded *d, const char *name, uint64_t group, struct control_client *client,
+		  uint32_t seq, const char *otherwise)
+{
+	struct release *x = calloc(1, sizeof(*x));
+	struct listing l;
+	bool listed = registry_find(d, bytes_str(name), &l) && l.group == group;
+
+	xassert(x);
+	x->d = d;
+	x->group = group;
+	x->client = client ? control_client_get(client) : NULL;
+	x->seq = seq;
+	string_set(x->otherwise, sizeof(x->otherwise), bytes_str(otherwise ?: ""));
+	x->update.done = released;
+	x->update.ctx = x;
+	cds_list_add(&x->node, &d->lifecycle->releases);
+	l.group = 0;
+	if (!desired_fresh(d->agent.desired) ||
+	    registry_update(d, &x->update, listed ? &l : NULL, group))
+		released(x, -EAGAIN, bytes_of(NULL, 0));
+}
+
+void names_end(struct vnoded *d)
+{
+	struct name_claim *c, *next_claim;
+	struct release *x, *next;
+
+	cds_list_for_each_entry_safe(c, next_claim, &d->lifecycle->claims, node)
+		claim_done(c, -ESHUTDOWN, "vnoded is stopping");
+	cds_list_for_each_entry_safe(x, next, &d->lifecycle->releases, node)
+		released(x, -ESHUTDOWN, bytes_of(NULL, 0));
+}

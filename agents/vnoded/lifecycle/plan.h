@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Decisions about the members of a group, as pure functions. */
+#ifndef _XOS_VNODED_PLAN_H
+#define _XOS_VNODED_PLAN_H
+
+#include <common/wire/generated/deploy.h>
+#include <vnode/order/order.h>
+
+/* A member that has not responded to its leader for this long is not counted on. */
+#define PLAN_SILENCE_NS (2 * ENV_SEC)
+#define PLAN_NONE	(-1)
+#define PLAN_NEW	(-2)
+
+/**
+ * struct plan_member - what the grid knows about a member
+ * @lost: its machine has been silent for too long, or was removed
+ * @misplaced: its machine does not match a changed query
+ * @rack: name of its rack
+ */
+struct plan_member {
+	bool lost;
+	bool misplaced;
+	const char *rack;
+};
+
+/* Indexes of members, or PLAN_NONE. @add is a learner, or PLAN_NEW for a further machine. */
+struct plan {
+	int add;
+	int remove;
+};
+
+uint32_t plan_voters(const struct order_members *members);
+
+/* The leader's next step towards @wanted voters. @facts has an entry for each member. */
+struct plan plan_next(const struct order_info *info, const struct plan_member *facts,
+		      uint32_t wanted);
+
+/* At the leader: would a majority of the remaining voters respond? */
+bool plan_may_remove(const struct order_info *info, uint32_t member);
+
+/* Can the replica with @info be sure that the sender of @m has been removed from the group? */
+bool plan_may_retire(const struct order_info *info, const struct wire_deploy_orphan *m);
+
+#endif

@@ -1,0 +1,466 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The leader of each group keeps its entry in the registry up to date, and changes the members
+ * until they are as the entry says. A majority follows the leader, so it is not the one that is cut
+ * off. Groups take turns, and a turn makes at most one change:
+ *
+ * 1. Register the name, or store the voters if they have changed.
+ * 2. Query xosd for the members' machines, for the roster and for eligible machines.
+ * 3. Start the change that plan.c proposes.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <common/base/crc32c.h>
+#include <common/daemon/health.h>
+#include <common/daemon/log.h>
+#include <common/wire/generated/control.h>
+
+#include "names.h"
+#include "plan.h"
+
+/* Pauses of a group after a turn: that changed something, and that could not. */
+#define NEXT_NS		 (500 * ENV_MS)
+#define AGAIN_NS	 (3 * ENV_SEC)
+/* A member without xosd never gets a machine name, so these lookups back off. */
+#define LOOKUP_DOUBLINGS 8
+
+/**
+ * struct reconciler - the current turn
+ * @d: daemon
+ * @busy: a turn is in progress
+ * @group: whose
+ * @listing: its entry
+ * @dirty: @listing has to be stored
+ * @members: its members when the turn began
+ * @addrs: their addresses
+ * @racks: their racks
+ * @in_roster: for each member of @listing
+ * @roster_known: @in_roster is valid
+ * @swept: version of the desired state that has no obsolete entries
+ * @placement: query for machines
+ * @roster: query for the members of the grid
+ * @claim: takes the name from an entry of another group
+ * @update: stores @listing
+ */
+struct reconciler {
+	struct vnoded *d;
+	bool busy;
+	uint64_t group;
+	struct listing listing;
+	bool dirty;
+	struct order_members members;
+	struct xos_addr addrs[ORDER_MEMBERS_MAX];
+	char racks[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
+	bool in_roster[WIRE_VN_MEMBERS_MAX];
+	bool roster_known;
+	uint64_t swept;
+	struct placement placement;
+	struct ask roster;
+	struct name_claim claim;
+	struct desired_update update;
+};
+
+#define SET_PROBLEM(r, ...) snprintf((r)->grid.problem, sizeof((r)->grid.problem), __VA_ARGS__)
+
+static void turn_end(struct reconciler *c, uint64_t pause_ns)
+{
+	struct replica *r = replica_by_id(c->d, c->group);
+
+	if (r)
+		r->grid.turn_ns = vnoded_now(c->d) + pause_ns;
+	c->busy = false;
+}
+
+static void stored(void *ctx, int err, struct bytes why)
+{
+	turn_end(ctx, err && err != -EEXIST ? AGAIN_NS : NEXT_NS);
+}
+
+static void store(struct reconciler *c)
+{
+	if (registry_update(c->d, &c->update, &c->listing, 0))
+		turn_end(c, AGAIN_NS);
+}
+
+static bool may_change(const struct replica *r, struct order_info *info)
+{
+	order_group_info(r->group, info);
+	return r->role == ORDER_LEADER && !info->changing && !r->change && !r->removal &&
+	       !r->upgrade && *replica_name(r) && !*r->grid.alias;
+}
+
+static bool is_silent(const struct order_info *info, uint32_t i)
+{
+	return info->members.v[i].tag != info->tag && info->heard_ns[i] >= PLAN_SILENCE_NS;
+}
+
+/* --- 3: the change ---------------------------------------------------------------------- */
+
+static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_t i)
+{
+	const struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
+
+	if (!is_silent(info, i))
+		return false;
+	if (m && m->in_roster && c->roster_known && !c->in_roster[m - c->listing.members])
+		return true;
+	/* A machine that is only slow, or briefly away, must not cost a transfer of all state. */
+	return info->heard_ns[i] >= c->d->config.replace_after_s * ENV_SEC &&
+	       detector_state(c->d, &info->members.v[i].id) != SUSPECT_SUSPECTED;
+}
+
+static const struct placement_machine *machine_at(const struct placement *p,
+						  const struct xos_addr *addr)
+{
+	for (uint32_t i = 0; i < p->n; i++) {
+		if (xos_addr_eq(&p->machines[i].addr, addr))
+			return &p->machines[i];
+	}
+	return NULL;
+}
+
+/* The racks of all members that stay count, also of those that do not match the query. */
+static bool choose(const struct reconciler *c, int leaving, uint32_t attempt, struct xos_addr *out)
+{
+	static struct placement_machine v[ORDER_MEMBERS_MAX + PLACEMENT_MAX];
+	uint32_t n = 0, staying;
+
+	for (uint32_t i = 0; i < c->members.n; i++) {
+		if ((int)i == leaving)
+			continue;
+		v[n] = (struct placement_machine){ .used = true };
+		memcpy(v[n++].rack, c->racks[i], sizeof(c->racks[i]));
+	}
+	staying = n;
+	for (uint32_t i = 0; i < c->placement.n; i++) {
+		if (!c->placement.machines[i].used)
+			v[n++] = c->placement.machines[i];
+	}
+	if (n == staying)
+		return false;
+	placement_spread(v, n);
+	*out = v[staying + attempt % (n - staying)].addr;
+	return true;
+}
+
+/* Return: whether a change has begun. */
+static bool carry_out(struct reconciler *c, struct replica *r, const struct order_info *info,
+		      struct plan plan, bool lost)
+{
+	struct wire_vn_change m = { .has_add = plan.add != PLAN_NONE,
+				    .has_remove = plan.remove != PLAN_NONE };
+	char old[XOS_ADDR_STR_MAX], new[XOS_ADDR_STR_MAX];
+
+	if (m.has_remove)
+		m.remove = c->addrs[plan.remove];
+	if (plan.add >= 0)
+		m.add = c->addrs[plan.add];
+	xos_addr_format(&m.remove, old);
+	if (!c->listing.replicas && !*c->d->config.spares) {
+		SET_PROBLEM(r,
+			    "the replica at %s is lost; to have it replaced, run 'xosctl vnode"
+			    " place %s replicas %u'",
+			    old, c->listing.name, c->listing.n);
+		return false;
+	}
+	if (plan.add == PLAN_NEW && !choose(c, plan.remove, r->grid.attempts++, &m.add)) {
+		SET_PROBLEM(r, "no machine can take %s%s; add one, or see 'xosctl vnode place'",
+			    m.has_remove ? "the replica of " : "a further replica",
+			    m.has_remove ? old : "");
+		r->grid.attempts = 0;
+		return false;
+	}
+	xos_addr_format(&m.add, new);
+	if (lost && m.has_add)
+		log_say(ENV_WARN,
+			"%s: %s has been silent for %llu s; replacing its replica with one at %s",
+			c->listing.name, old,
+			(unsigned long long)(info->heard_ns[plan.remove] / ENV_SEC), new);
+	else
+		log_say(ENV_INFO, "%s: changing the replicas: add %s, remove %s", c->listing.name,
+			m.has_add ? new : "none", m.has_remove ? old : "none");
+	if (r->grid.attempts <= 1)
+		r->grid.problem[0] = '\0';
+	c->d->replaced += lost && m.has_add;
+	change_begin(r, 0, &m);
+	return true;
+}
+
+/* Have the members and the entry stayed the same during the queries? */
+static bool turn_valid(const struct reconciler *c, const struct order_info *info)
+{
+	struct listing now;
+
+	registry_find(c->d, bytes_str(c->listing.name), &now);
+	for (uint32_t i = 0; i < info->members.n; i++) {
+		if (info->members.v[i].tag != c->members.v[i].tag)
+			return false;
+	}
+	return info->members.n == c->members.n && now.version == c->listing.version;
+}
+
+static void decide(void *ctx, int err, struct bytes why)
+{
+	struct reconciler *c = ctx;
+	struct replica *r = replica_by_id(c->d, c->group);
+	struct plan_member facts[ORDER_MEMBERS_MAX] = { 0 };
+	bool misplaced = false, lost, begun = false;
+	struct order_info info;
+	struct plan plan;
+
+	if (!r || !may_change(r, &info) || !turn_valid(c, &info)) {
+		turn_end(c, NEXT_NS);
+		return;
+	}
+	/* An incomplete result has usable machines, but does not show that a member is misplaced. */
+	for (uint32_t i = 0; i < c->members.n; i++) {
+		facts[i].lost = is_lost(c, &info, i);
+		facts[i].misplaced = c->listing.moving && !err &&
+				     !machine_at(&c->placement, &c->addrs[i]);
+		facts[i].rack = c->racks[i];
+		misplaced |= facts[i].misplaced;
+	}
+	plan = plan_next(&info, facts, c->listing.replicas ?: c->listing.n);
+	lost = plan.remove >= 0 && facts[plan.remove].lost;
+	if (lost || (c->listing.replicas && (plan.add != PLAN_NONE || plan.remove != PLAN_NONE)))
+		begun = carry_out(c, r, &info, plan, lost);
+	else
+		r->grid.problem[0] = '\0';
+	if (c->listing.moving && !err && !misplaced) {
+		c->listing.moving = false;
+		c->dirty = true;
+	}
+	if (c->dirty && desired_fresh(c->d->agent.desired))
+		store(c);
+	else
+		turn_end(c, begun && r->grid.attempts <= 1 ? NEXT_NS : AGAIN_NS);
+}
+
+/* --- 2: queries to xosd ----------------------------------------------------------------- */
+
+static void find_machines(struct reconciler *c, const char *query,
+			  void (*done)(void *ctx, int err, struct bytes why))
+{
+	c->placement.done = done;
+	if (placement_start(c->d->agent.desired, &c->placement, bytes_str(query)))
+		turn_end(c, AGAIN_NS);
+}
+
+static void roster_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct reconciler *c = ctx;
+	struct wire_ctl_ring_node node;
+
+	if (type != WIRE_CTL_RING_NODE || wire_ctl_ring_node_decode(msg, &node))
+		return;
+	for (uint32_t i = 0; i < c->listing.n; i++)
+		c->in_roster[i] |= bytes_eq(node.machine, bytes_str(c->listing.members[i].machine));
+}
+
+/* A machine that owns no keys is never in the roster, so only leaving it shows a removal. */
+static void roster_done(void *ctx, int err, struct bytes why)
+{
+	struct reconciler *c = ctx;
+
+	c->roster_known = !err;
+	for (uint32_t i = 0; i < c->listing.n && !err; i++) {
+		struct listing_member *m = &c->listing.members[i];
+
+		if (!*m->machine || m->in_roster || (m->checked && !c->in_roster[i]))
+			continue;
+		m->in_roster = c->in_roster[i];
+		m->checked = c->dirty = true;
+	}
+	find_machines(c, c->listing.replicas ? c->listing.where : c->d->config.spares, decide);
+}
+
+static void members_found(void *ctx, int err, struct bytes why)
+{
+	uint8_t memory[WIRE_CTL_RING_SHOW_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	struct reconciler *c = ctx;
+
+	for (uint32_t i = 0; i < c->members.n; i++) {
+		const struct placement_machine *found = machine_at(&c->placement, &c->addrs[i]);
+		struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
+
+		string_set(c->racks[i], sizeof(c->racks[i]), bytes_str(found ? found->rack : ""));
+		if (found && m && strcmp(m->machine, found->name)) {
+			*m = (struct listing_member){ .addr = found->addr };
+			memcpy(m->machine, found->name, sizeof(m->machine));
+		}
+	}
+	memset(c->in_roster, 0, sizeof(c->in_roster));
+	if (wire_ctl_ring_show_encode(&(struct wire_ctl_ring_show){ .seq = 1, .all = true }, &b) ||
+	    ask_begin(&c->roster, c->d->config.agent.run_dir, buf_bytes(&b)))
+		turn_end(c, AGAIN_NS);
+}
+
+/* --- 1: the entry ----------------------------------------------------------------------- */
+
+static void claimed(void *ctx, int err, const char *why)
+{
+	struct reconciler *c = ctx;
+	struct replica *r = replica_by_id(c->d, c->group);
+
+	if (r && err == -EEXIST)
+		SET_PROBLEM(
+			r, "the grid routes this name to another virtual node; back up one of them,"
+			   " and delete it on a machine that has a replica of it");
+	name_claim_end(&c->claim, false);
+	turn_end(c, AGAIN_NS);
+}
+
+static bool needs_change(const struct listing *l, const struct order_info *info)
+{
+	for (uint32_t i = 0; i < info->members.n; i++) {
+		if (is_silent(info, i))
+			return true;
+	}
+	return l->replicas && (l->moving || l->n != l->replicas || info->members.n != l->n);
+}
+
+static bool lookup_due(struct replica *r, const struct listing *l)
+{
+	uint64_t now = vnoded_now(r->d);
+	bool checked = true;
+
+	for (uint32_t i = 0; i < l->n; i++)
+		checked &= l->members[i].checked;
+	if (checked || now < r->grid.lookup_ns)
+		return false;
+	r->grid.lookup_ns = now + (ENV_SEC << r->grid.lookups);
+	r->grid.lookups += r->grid.lookups < LOOKUP_DOUBLINGS;
+	return true;
+}
+
+static void turn_begin(struct reconciler *c, struct replica *r, const struct order_info *info)
+{
+	const struct desired *desired = c->d->agent.desired;
+	struct listing *l = &c->listing;
+	bool listed = registry_find(c->d, bytes_str(replica_name(r)), l);
+	bool contested = listed && l->group != r->id;
+
+	c->busy = true;
+	c->group = l->group = r->id;
+	c->dirty = listing_set_members(l, &info->members) ||
+		   l->origin != desired_current(desired)->origin;
+	if (!listed)
+		l->creator = *vnoded_addr(c->d);
+	if (contested) {
+		c->claim.listing = *l;
+		name_claim(c->d, &c->claim);
+	} else if (c->dirty && desired_fresh(desired)) {
+		r->grid.attempts = r->grid.lookups = 0;
+		r->grid.lookup_ns = 0;
+		store(c);
+	} else if (needs_change(l, info) || lookup_due(r, l)) {
+		c->members = info->members;
+		for (uint32_t i = 0; i < c->members.n; i++)
+			c->addrs[i] = c->members.v[i].addr;
+		c->placement.used_n = c->members.n;
+		c->placement.seed = crc32c(0, l->name, strlen(l->name));
+		find_machines(c, "", members_found);
+	} else {
+		r->grid.problem[0] = '\0';
+		turn_end(c, NEXT_NS);
+	}
+}
+
+/* Remove an entry whose group has a tombstone. */
+static void sweep(struct reconciler *c)
+{
+	const struct desired_state *state = desired_current(c->d->agent.desired);
+
+	if (c->swept == state->version || !desired_fresh(c->d->agent.desired))
+		return;
+	c->swept = state->version;
+	desired_for_each(e, state, REGISTRY_KIND) {
+		if (registry_find(c->d, bytes_str(e->name), &c->listing))
+			continue;
+		c->busy = true;
+		c->group = 0;
+		store(c);
+		return;
+	}
+}
+
+static void report_problems(struct vnoded *d)
+{
+	struct replica *r;
+
+	cds_list_for_each_entry(r, &d->replicas, node) {
+		if (r->role != ORDER_LEADER && !*r->grid.alias)
+			r->grid.problem[0] = '\0';
+		if (!*r->grid.problem)
+			continue;
+		health_report(HEALTH_vnode_placement, HEALTH_WARNING, "virtual node %s: %s",
+			      replica_name(r), r->grid.problem);
+		return;
+	}
+	health_clear(HEALTH_vnode_placement,
+		     "no virtual node that is led here waits for a machine");
+}
+
+/* The group that has waited longest, and its state. */
+static struct replica *next_due(struct vnoded *d, uint64_t now, struct order_info *info)
+{
+	struct replica *r, *next = NULL;
+
+	cds_list_for_each_entry(r, &d->replicas, node) {
+		if (r->grid.turn_ns <= (next ? next->grid.turn_ns : now) && may_change(r, info))
+			next = r;
+	}
+	if (next)
+		order_group_info(next->group, info);
+	return next;
+}
+
+void reconciler_poll(struct reconciler *c)
+{
+	uint64_t now = vnoded_now(c->d);
+	struct order_info info;
+
+	report_problems(c->d);
+	if (!c->busy)
+		sweep(c);
+	while (!c->busy && registry_in_use(c->d)) {
+		struct replica *r = next_due(c->d, now, &info);
+
+		if (!r)
+			break;
+		turn_begin(c, r, &info);
+	}
+}
+
+struct reconciler *reconciler_create(struct vnoded *d)
+{
+	struct reconciler *c = calloc(1, sizeof(*c));
+
+	if (!c)
+		return NULL;
+	c->d = d;
+	c->placement.agent = "vnoded";
+	c->placement.used = c->addrs;
+	c->roster.env = d->agent.env;
+	c->roster.item = roster_item;
+	c->roster.done = roster_done;
+	c->claim.recovery = true;
+	c->claim.done = claimed;
+	c->update.done = stored;
+	c->placement.ctx = c->roster.ctx = c->claim.ctx = c->update.ctx = c;
+	return c;
+}
+
+void reconciler_destroy(struct reconciler *c)
+{
+	if (!c)
+		return;
+	placement_cancel(&c->placement);
+	ask_end(&c->roster);
+	name_claim_end(&c->claim, false);
+	desired_update_cancel(&c->update);
+	free(c);
+}

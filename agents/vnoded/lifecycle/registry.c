@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "registry.h"
+
+#include <errno.h>
+
+#define TOMBSTONE_KIND "vnode-ended"
+
+static const struct desired_state *state_of(const struct vnoded *d)
+{
+	return desired_current(d->agent.desired);
+}
+
+bool registry_in_use(const struct vnoded *d)
+{
+	return *desired_machine(d->agent.desired);
+}
+
+bool registry_foreign(const struct vnoded *d, uint64_t origin)
+{
+	return origin && origin != state_of(d)->origin;
+}
+
+enum registry_fate registry_fate(const struct vnoded *d, uint64_t group)
+{
+	char name[GROUP_DIGITS + 1];
+	const struct desired_entry *e =
+		desired_find(state_of(d), TOMBSTONE_KIND, group_format(group, name));
+	struct wire_deploy_tombstone m;
+
+	if (!e || wire_set_decode(&wire_deploy_tombstone_set, e->value, &m) ||
+	    registry_foreign(d, m.origin))
+		return REGISTRY_LIVE;
+	return m.superseded ? REGISTRY_SUPERSEDED : REGISTRY_DELETED;
+}
+
+bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out)
+{
+	struct wire_deploy_member member;
+	const struct desired_entry *e;
+	struct wire_deploy_entry m;
+	size_t pos = 0;
+
+	memset(out, 0, sizeof(*out));
+	string_set(out->name, sizeof(out->name), name);
+	e = desired_find(state_of(d), REGISTRY_KIND, out->name);
+	if (!e)
+		return false;
+	out->version = e->version;
+	if (wire_set_decode(&wire_deploy_entry_set, e->value, &m) ||
+	    registry_fate(d, m.group) != REGISTRY_LIVE)
+		return false;
+	out->group = m.group;
+	out->origin = m.origin;
+	out->replicas = m.replicas;
+	out->moving = m.moving;
+	out->creator = m.creator;
+	string_set(out->where, sizeof(out->where), m.where);
+	while (wire_deploy_member_list_next(&m.members, &pos, &member)) {
+		struct listing_member *to = &out->members[out->n++];
+
+		to->addr = member.addr;
+		to->checked = member.has_in_roster;
+		to->in_roster = member.in_roster;
+		string_set(to->machine, sizeof(to->machine), member.machine);
+	}
+	return true;
+}
+
+bool registry_of(const struct replica *r, struct listing *out)
+{
+	return registry_find(r->d, bytes_str(replica_name(r)), out) && out->group == r->id;
+}
+
+const char *registry_name(const struct vnoded *d, uint64_t group)
+{
+	struct wire_deploy_entry m;
+
+	desired_for_each(e, state_of(d), REGISTRY_KIND) {
+		if (!wire_set_decode(&wire_deploy_entry_set, e->value, &m) && m.group == group)
+			return e->name;
+	}
+	return "";
+}
+
+static int encode(const struct vnoded *d, const struct listing *l, struct buf *out)
+{
+	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
+	const struct wire_deploy_entry m = { .group = l->group,
+					     .origin = state_of(d)->origin,
+					     .members = { .v = members, .n = l->n },
+					     .replicas = l->replicas,
+					     .where = bytes_str(l->where),
+					     .moving = l->moving,
+					     .creator = l->creator };
+
+	for (uint32_t i = 0; i < l->n; i++) {
+		const struct listing_member *from = &l->members[i];
+
+		members[i] = (struct wire_deploy_member){ .addr = from->addr,
+							  .machine = bytes_str(from->machine),
+							  .in_roster = from->in_roster,
+							  .has_in_roster = from->checked };
+	}
+	return wire_set_encode(&wire_deploy_entry_set, &m, out);
+}
+
+static const struct desired_entry *surplus_tombstone(const struct vnoded *d)
+{
+	const struct desired_entry *oldest = NULL;
+	uint32_t n = 0;
+
+	desired_for_each(e, state_of(d), TOMBSTONE_KIND) {
+		if (!oldest || e->version < oldest->version)
+			oldest = e;
+		n++;
+	}
+	return n >= REGISTRY_TOMBSTONES_MAX ? oldest : NULL;
+}
+
+int registry_update(struct vnoded *d, struct desired_update *u, const struct listing *l,
+		    uint64_t ended)
+{
+	const struct wire_deploy_tombstone m = { .origin = state_of(d)->origin,
+						 .superseded = l && l->group };
+	const struct desired_entry *surplus = ended ? surplus_tombstone(d) : NULL;
+	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
+	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
+	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
+	struct desired_change changes[3];
+	char group[GROUP_DIGITS + 1];
+	uint32_t n = 0;
+
+	if ((l && l->group && encode(d, l, &entry)) ||
+	    wire_set_encode(&wire_deploy_tombstone_set, &m, &tombstone))
+		return -EINVAL;
+	if (l)
+		changes[n++] = (struct desired_change){ .kind = REGISTRY_KIND,
+							.name = l->name,
+							.value = buf_bytes(&entry),
+							.remove = !l->group,
+							.conditional = true,
+							.expected = l->version };
+	if (ended)
+		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
+							.name = group_format(ended, group),
+							.value = buf_bytes(&tombstone) };
+	if (surplus && strcmp(surplus->name, group))
+		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
+							.name = surplus->name,
+							.remove = true };
+	return desired_update(d->agent.desired, u, changes, n);
+}
+
+struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr)
+{
+	for (uint32_t i = 0; i < l->n; i++) {
+		if (xos_addr_eq(&l->members[i].addr, addr))
+			return &l->members[i];
+	}
+	return NULL;
+}
+
+bool listing_set_members(struct listing *l, const struct order_members *members)
+{
+	struct listing before = *l;
+	bool added = false;
+
+	l->n = 0;
+	for (uint32_t i = 0; i < members->n && l->n < WIRE_VN_MEMBERS_MAX; i++) {
+		const struct order_member *m = &members->v[i];
+		const struct listing_member *known = listing_member(&before, &m->addr);
+
+		if (!(m->roles & ORDER_VOTER))
+			continue;
+		l->members[l->n++] = known ? *known : (struct listing_member){ .addr = m->addr };
+		added |= !known;
+	}
+	return added || l->n != before.n;
+}

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The control requests that bring a service file into the grid and create a virtual node of it. */
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/base/assert.h>
+#include <vnoded/lifecycle/selection.h>
+
+#include "files.h"
+#include "service.h"
+
+struct deployment {
+	struct vnoded *d;
+	struct control_client *client;
+	struct wire_vctl_create request;
+	struct vnode_about about;
+	struct selection selection;
+};
+
+static void file_done(struct vnoded *d, struct control_client *client, uint32_t seq,
+		      struct bytes file, int err)
+{
+	if (err)
+		control_done(client, seq, err, "%s", files_explain(d, file, err));
+	else
+		control_done(client, seq, 0, NULL);
+}
+
+static void selected(void *ctx, int err, const char *why)
+{
+	struct deployment *x = ctx;
+	const struct listing *l = &x->selection.listing;
+	struct xos_addr members[WIRE_VN_MEMBERS_MAX];
+
+	for (uint32_t i = 0; i < l->n; i++)
+		members[i] = l->members[i].addr;
+	x->request.members = (struct wire_addr_list){ .v = members, .n = l->n };
+	if (err)
+		control_done(x->client, x->request.seq, err, "%s", why);
+	else if (control_client_open(x->client))
+		create_from_client(x->d, x->client, &x->request, l);
+	control_client_put(x->client);
+	free(x);
+}
+
+static void deploy(struct vnoded *d, struct control_client *client,
+		   const struct wire_deploy_create *m)
+{
+	int err = files_prepare(d, m->about.path, NULL);
+	struct deployment *x;
+	struct listing *l;
+
+	if (err) {
+		file_done(d, client, m->seq, m->about.path, err);
+		return;
+	}
+	control_audit(vnoded_env(d), client, "deploy virtual node", m->about.name, true);
+	x = calloc(1, sizeof(*x));
+	xassert(x);
+	x->d = d;
+	x->client = control_client_get(client);
+	x->request =
+		(struct wire_vctl_create){ .seq = m->seq, .wait_ms = m->wait_ms, .report = true };
+	vnode_about_read(&m->about, &x->about);
+	vnode_about_write(&x->about, &x->request.about);
+	l = &x->selection.listing;
+	string_set(l->name, sizeof(l->name), m->about.name);
+	string_set(l->where, sizeof(l->where), m->where);
+	l->replicas = m->replicas;
+	x->selection.file = x->request.about.path;
+	x->selection.done = selected;
+	x->selection.ctx = x;
+	selection_start(d, &x->selection);
+}
+
+/* A service runs as the agents' user on other machines, so operators cannot bring their own. */
+static void upload(struct vnoded *d, struct control_client *client,
+		   const struct wire_deploy_data *m)
+{
+	bool admin = control_client_admin(client);
+	int err = files_prepare(d, m->part.file, NULL);
+
+	if (err && (!admin || !m->part.offset))
+		control_audit(vnoded_env(d), client, "upload service", m->part.file, admin);
+	if (err && !admin) {
+		control_done(
+			client, m->seq, -EPERM,
+			"only root and the agents' user may deploy new code; operators may use the services in %s",
+			d->config.services);
+		return;
+	}
+	if (err)
+		err = files_write(d, &m->part);
+	file_done(d, client, m->seq, m->part.file, err == -EINPROGRESS ? 0 : err);
+}
+
+static void import(struct vnoded *d, struct control_client *client,
+		   const struct wire_deploy_import *m)
+{
+	char name[FILE_NAME_SIZE];
+	int err = files_import(d, m->file, name);
+
+	if (!err)
+		CONTROL_SAY(client, m->seq, deploy_data, .part = { .file = bytes_str(name) });
+	file_done(d, client, m->seq, m->file, err);
+}
+
+static void download(struct vnoded *d, struct control_client *client,
+		     const struct wire_deploy_download *m)
+{
+	struct wire_deploy_part part = { .file = m->file, .offset = m->offset };
+	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	int err;
+
+	if (!r)
+		return;
+	if (!service_uses(r, m->file)) {
+		control_done(client, m->seq, -EAGAIN,
+			     "the service was upgraded meanwhile; try again");
+		return;
+	}
+	err = files_read(d, &part);
+	if (!err)
+		CONTROL_SAY(client, m->seq, deploy_data, .part = part);
+	file_done(d, client, m->seq, m->file, err);
+}
+
+bool service_request(struct vnoded *d, struct control_client *client, uint16_t type,
+		     struct bytes msg)
+{
+	union {
+		struct wire_deploy_create create;
+		struct wire_deploy_data data;
+		struct wire_deploy_import import;
+		struct wire_deploy_download download;
+	} m;
+
+	if (type == WIRE_DEPLOY_CREATE && !wire_deploy_create_decode(msg, &m.create))
+		deploy(d, client, &m.create);
+	else if (type == WIRE_DEPLOY_DATA && !wire_deploy_data_decode(msg, &m.data))
+		upload(d, client, &m.data);
+	else if (type == WIRE_DEPLOY_IMPORT && !wire_deploy_import_decode(msg, &m.import))
+		import(d, client, &m.import);
+	else if (type == WIRE_DEPLOY_DOWNLOAD && !wire_deploy_download_decode(msg, &m.download))
+		download(d, client, &m.download);
+	else
+		return false;
+	return true;
+}

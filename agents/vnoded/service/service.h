@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The part of the life cycle that concerns a service's shared object and its container. */
+#ifndef _XOS_VNODED_SERVICE_H
+#define _XOS_VNODED_SERVICE_H
+
+#include <vnoded/lifecycle/survey.h>
+
+/* The file that the log names, and the one that wrote the latest snapshot; "" if unknown. */
+const char *service_file(const struct replica *r);
+const char *service_snapshot_file(const struct replica *r);
+bool service_uses(const struct replica *r, struct bytes file);
+
+/* Add the state of the service and of the file to a reply to @q. @r and @asker may be NULL. */
+void service_status(struct vnoded *d, struct replica *r, const struct xos_addr *asker,
+		    const struct wire_deploy_query *q, struct survey_peer *out);
+
+/* Return: false if the request is not about deploying a service. */
+bool service_request(struct vnoded *d, struct control_client *client, uint16_t type,
+		     struct bytes msg);
+
+void upgrade_from_client(struct replica *r, struct control_client *client,
+			 const struct wire_vctl_upgrade *m);
+/* The replica is being closed. */
+void upgrade_abandon(struct replica *r);
+
+#endif

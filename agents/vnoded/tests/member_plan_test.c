@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <ctype.h>
+
+#include <vnoded/lifecycle/plan.h>
+
+static struct order_info info;
+static struct plan_member facts[ORDER_MEMBERS_MAX];
+
+/* A letter for each member: Up, Silent, Lost or Misplaced; in lower case a learner. The first leads. */
+static void group(const char *members)
+{
+	static const char *const racks[] = { "a", "b", "c", "a", "d" };
+
+	info = (struct order_info){ .role = ORDER_LEADER, .tag = 1, .term = 5, .commit = 100 };
+	for (uint32_t i = 0; members[i]; i++) {
+		int state = toupper(members[i]);
+		struct order_member *m = &info.members.v[info.members.n++];
+
+		*m = (struct order_member){ .tag = i + 1,
+					    .roles = isupper(members[i]) ? ORDER_VOTER : 0 };
+		memset(&m->id, (int)m->tag, sizeof(m->id));
+		info.heard_ns[i] = state == 'S' || state == 'L' ? PLAN_SILENCE_NS : 0;
+		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i] };
+	}
+}
+
+static void test_next_step(void **state)
+{
+	static const struct {
+		const char *members;
+		uint32_t wanted;
+		struct plan plan;
+	} rows[] = {
+		{ "UUU", 3, { PLAN_NONE, PLAN_NONE } },	 { "UUS", 3, { PLAN_NONE, PLAN_NONE } },
+		{ "U", 3, { PLAN_NEW, PLAN_NONE } },	 { "MUU", 3, { PLAN_NEW, 0 } },
+		{ "UML", 3, { PLAN_NEW, 2 } },		 { "UULu", 3, { 3, 2 } },
+		{ "UULs", 3, { PLAN_NONE, PLAN_NONE } }, { "UULl", 3, { PLAN_NONE, 3 } },
+		{ "UUUu", 3, { PLAN_NONE, 3 } },	 { "UUUUU", 3, { PLAN_NONE, 3 } },
+		{ "USUUU", 3, { PLAN_NONE, 1 } },	 { "UMS", 1, { PLAN_NONE, PLAN_NONE } },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+		struct plan plan;
+
+		group(rows[i].members);
+		plan = plan_next(&info, facts, rows[i].wanted);
+		if (plan.add != rows[i].plan.add || plan.remove != rows[i].plan.remove)
+			fail_msg("%s: add %d, remove %d", rows[i].members, plan.add, plan.remove);
+	}
+}
+
+static void test_retire(void **state)
+{
+	struct wire_deploy_orphan m = { .replica = { .tag = 9 }, .term = 5 };
+
+	group("UUU");
+	assert_true(plan_may_retire(&info, &m));
+	info.changing = true;
+	assert_false(plan_may_retire(&info, &m));
+	group("UUU");
+	info.role = ORDER_FOLLOWER;
+	assert_false(plan_may_retire(&info, &m));
+	group("UUU");
+	m.replica.id = info.members.v[1].id;
+	assert_false(plan_may_retire(&info, &m));
+}
+
+static void test_deposed_leader_retires_no_newer_member(void **state)
+{
+	struct wire_deploy_orphan m = { .replica = { .tag = 9 }, .term = 6, .last = 100 };
+
+	group("UUU");
+	assert_false(plan_may_retire(&info, &m));
+	m.has_last = true;
+	assert_true(plan_may_retire(&info, &m));
+	m.last++;
+	assert_false(plan_may_retire(&info, &m));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_next_step),
+		cmocka_unit_test(test_retire),
+		cmocka_unit_test(test_deposed_leader_retires_no_newer_member),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

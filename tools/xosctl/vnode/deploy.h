@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Files and placement of virtual nodes. Unless noted, functions report errors and return an exit status. */
+#ifndef _XOS_XOSCTL_VNODE_DEPLOY_H
+#define _XOS_XOSCTL_VNODE_DEPLOY_H
+
+#include <common/wire/generated/deploy.h>
+#include <common/wire/generated/vctl.h>
+#include <vnoded/service/file_name.h>
+
+#include "agent.h"
+
+/* @m points into @message, whose @len is 0 if vnoded is too old to send one. */
+struct vnode_info {
+	struct wire_deploy_info m;
+	size_t len;
+	uint8_t message[WIRE_DEPLOY_INFO_SIZE_MAX];
+};
+
+/* The replica that is backed up, and the @records that precede its snapshot; free() @prologue. */
+struct vnode_source {
+	struct bytes name;
+	struct vnode_info info;
+	struct buf prologue;
+	uint32_t records;
+};
+
+extern const char start_draws_warning[];
+
+void pause_ms(long ms);
+
+int vnode_show(struct args *args);
+int vnode_show_one(struct bytes name);
+
+/* A client_item_fn that fills a struct vnode_info. */
+int vnode_info_item(void *ctx, uint16_t type, struct bytes msg);
+/* @item gets a deploy-info, and also a vctl-item unless it is vnode_info_item(). Return: an errno. */
+int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item,
+			struct vnode_info *out);
+int vnode_describe(struct bytes name, struct vnode_info *out);
+
+/* Connect for a command that copies files or state, with a longer default timeout. */
+int vnode_open_patient(struct client **out);
+/* Fails only if the service is known not to start. */
+int vnode_await_start(struct bytes name);
+
+/* Return: false if the next word is neither "replicas" nor "where". */
+bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status);
+int vnode_place(struct bytes name, struct args *args);
+
+/* Give vnoded the file at @path, or else the installed one of that name, as @file. */
+int vnode_stage(struct bytes name, const char *path, char file[FILE_NAME_SIZE]);
+/* The same, and point *@path to @file, unless the virtual node stays with installed files. */
+int vnode_stage_upgrade(struct bytes name, const char **path, char file[FILE_NAME_SIZE]);
+
+/* @with_log: the backup begins with an older snapshot, which may need an older file. */
+int vnode_prologue_read(struct vnode_source *from, bool with_log);
+/* Fails if the service was upgraded during the backup. */
+int vnode_prologue_check(const struct vnode_source *from);
+/* Give a record of a prologue to vnoded, or store it in @info. */
+int vnode_prologue_apply(struct bytes record, struct vnode_info *info);
+
+#endif

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* "vnode place", and waiting for a virtual node. */
+#include <errno.h>
+#include <time.h>
+
+#include "deploy.h"
+
+#define PATIENT_MS 600000
+#define POLL_MS	   100
+/* The leader tries other machines after a failure, so a problem may pass. */
+#define PROBLEM_MS 20000
+
+void pause_ms(long ms)
+{
+	struct timespec t = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000 };
+
+	nanosleep(&t, NULL);
+}
+
+int vnode_info_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct vnode_info *info = ctx;
+
+	if (!msg.len || msg.len > sizeof(info->message))
+		return -EPROTO;
+	memcpy(info->message, msg.data, msg.len);
+	info->len = msg.len;
+	return wire_deploy_info_decode(bytes_of(info->message, info->len), &info->m) ? -EPROTO : 0;
+}
+
+int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item,
+			struct vnode_info *out)
+{
+	const struct wire_deploy_describe m = { .seq = client_next_seq(c),
+						.name = name,
+						.item = item != vnode_info_item };
+	struct buf b = agent_buffer();
+
+	memset(out, 0, sizeof(*out));
+	return wire_deploy_describe_encode(&m, &b) ?: client_call(c, buf_bytes(&b), item, out);
+}
+
+int vnode_describe(struct bytes name, struct vnode_info *out)
+{
+	struct client *c;
+	int err, status = agent_open(AGENT_VNODED, &c);
+
+	if (status != EXIT_OK)
+		return status;
+	err = vnode_describe_call(c, name, vnode_info_item, out);
+	return err == -EOPNOTSUPP ? EXIT_OK : agent_verdict(c, err);
+}
+
+int vnode_open_patient(struct client **out)
+{
+	int status = agent_open(AGENT_VNODED, out);
+
+	if (status == EXIT_OK && xosctl.timeout_ms == XOSCTL_TIMEOUT_MS)
+		(*out)->timeout_ms = PATIENT_MS;
+	return status;
+}
+
+int vnode_await_start(struct bytes name)
+{
+	struct vnode_info info;
+	struct client *c;
+	int status = agent_open(AGENT_VNODED, &c);
+
+	for (uint32_t ms = 0; status == EXIT_OK && ms < xosctl.timeout_ms; ms += POLL_MS) {
+		if (vnode_describe_call(c, name, vnode_info_item, &info) || info.m.started)
+			break;
+		if (info.m.failure.len)
+			return fail(EXIT_REFUSED, "the service does not start: %.*s",
+				    (int)info.m.failure.len, (const char *)info.m.failure.data);
+		pause_ms(POLL_MS);
+	}
+	return status;
+}
+
+bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status)
+{
+	unsigned long replicas = 0;
+
+	if (args_match(args, "replicas")) {
+		*status = args_uint(args, "replicas", WIRE_VN_MEMBERS_MAX, &replicas);
+		if (*status == EXIT_OK && !replicas)
+			*status = fail(EXIT_SYNTAX, "replicas: at least 1 is expected");
+		out->replicas = (uint32_t)replicas;
+		return true;
+	}
+	if (!args_match(args, "where"))
+		return false;
+	out->has_where = true;
+	if (args->argc)
+		out->where = bytes_str(args_next(args));
+	else
+		*status = fail(EXIT_SYNTAX, "where: a query is expected, as one argument");
+	return true;
+}
+
+static int placed_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return wire_deploy_placed_decode(msg, ctx) ? -EPROTO : 0;
+}
+
+static int await_placement(struct client *c, struct bytes name, uint64_t version)
+{
+	time_t until = time(NULL) + c->timeout_ms / 1000;
+	uint32_t problem_ms = 0;
+	struct vnode_info info;
+
+	do {
+		int err = vnode_describe_call(c, name, vnode_info_item, &info);
+
+		/* The leader may be leaving the group at this moment. */
+		problem_ms = err || info.m.problem.len ? problem_ms + POLL_MS : 0;
+		if (err && (!*c->text || problem_ms > 5 * POLL_MS))
+			return agent_verdict(c, err);
+		if (info.m.settled >= version)
+			return EXIT_OK;
+		if (problem_ms > PROBLEM_MS)
+			return fail(EXIT_REFUSED, "the placement is stored, but %.*s",
+				    (int)info.m.problem.len, (const char *)info.m.problem.data);
+		pause_ms(POLL_MS);
+	} while (time(NULL) <= until);
+	return fail(
+		EXIT_TIMEOUT,
+		"the placement is stored, and the replicas are still moving; see 'xosctl vnode show all'");
+}
+
+int vnode_place(struct bytes name, struct args *args)
+{
+	struct wire_deploy_placed placed = { 0 };
+	struct wire_deploy_place m = { 0 };
+	int status = EXIT_OK;
+	bool wait = true;
+	struct client *c;
+
+	while (status == EXIT_OK && args->argc) {
+		if (args_match(args, "nowait"))
+			wait = false;
+		else if (!vnode_take_placement(args, &m, &status))
+			return args_end(args);
+	}
+	if (status == EXIT_OK && !m.replicas && !m.has_where)
+		return fail(EXIT_SYNTAX, "replicas N or where QUERY is expected");
+	status = status ?: vnode_open_patient(&c);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, deploy_place, placed_item, &placed, .name = name,
+			       .replicas = m.replicas, .where = m.where, .has_where = m.has_where);
+	return status == EXIT_OK && wait ? await_placement(c, name, placed.version) : status;
+}
