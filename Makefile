@@ -190,6 +190,7 @@ CFLAGS_tools_testing_sim_order := -Itools/testing/sim
 CFLAGS_tools_testing_chaos := -Itools/testing/sim
 CFLAGS_tools_xosctl       := -Itools/xosctl
 CFLAGS_tools_xosctl_admin := -Itools/xosctl
+CFLAGS_tools_xosctl_identity := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_xosctl_config := -Itools/xosctl

@@ -23,6 +23,10 @@ definitions:
     type: const
     value: 1023
     doc: Maximum length of the names in a request for a server certificate, in bytes.
+  - name: peer-pem-len
+    type: const
+    value: 8192
+    doc: Maximum length of a key or of a certificate chain as PEM, in bytes.
 
 attribute-sets:
   - name: peer-key
@@ -92,6 +96,14 @@ messages:
         type: string
         max-len: 63
         doc: Machine that the sender runs on, for the log.
+      - name: records
+        type: u64
+        doc: >-
+          Digest of the sender's trust records. Without it, the sender accepts
+          neither peer-records nor the messages after that one.
+      - name: issuer-rank
+        type: u64
+        doc: As the rank in peer-issuer.
 
   - name: peer-authority
     doc: >-
@@ -236,3 +248,34 @@ messages:
         multi-attr: true
         max-count: 2
         doc: With server - a certificate for the same key with an ECDSA signature, and its root.
+
+  - name: peer-records
+    doc: Trust records, which the receiver adds to its own. Also the contents of the file trust-records.
+    attributes:
+      - { name: records, type: binary, max-len: peer-list-len, required: true, doc: "For each, one byte of enum record_kind and 16 bytes." }
+
+  - name: peer-issuer
+    doc: The issuer on the sender's machine has changed since peer-hello.
+    attributes:
+      - { name: issuer, type: flag, doc: The sender can sign certificates. }
+      - { name: rank, type: u64, doc: "Orders issuer certificates by age; 0 without one. Absent if the sender accepts no issuer key." }
+
+  - name: peer-issuer-key
+    doc: The grid's issuer, for a node that is recorded as its holder and has an older one or none.
+    attributes:
+      - { name: certificate, type: binary, max-len: peer-pem-len, required: true, doc: The file issuer.pem. }
+      - { name: key, type: binary, max-len: peer-pem-len, required: true, doc: The file issuer.key. }
+      - { name: browser, type: binary, max-len: peer-pem-len, required: true, doc: The file browser-issuer.pem; may be empty. }
+
+  - name: peer-user-request
+    doc: Request a client certificate with a new identity from an issuer.
+    attributes:
+      - { name: name, type: string, max-len: 63, required: true, doc: The user. }
+      - { name: key, type: binary, max-len: 128, required: true, doc: SubjectPublicKeyInfo as DER. }
+      - { name: days, type: u16, required: true, doc: Lifetime. }
+
+  - name: peer-user-issued
+    doc: Response to peer-user-request. An issuer that cannot sign sends none.
+    attributes:
+      - { name: key, type: binary, max-len: 128, required: true, doc: From the request. }
+      - { name: chain, type: binary, max-len: peer-pem-len, required: true, doc: The certificates of user and issuer as PEM. }

@@ -371,6 +371,7 @@ static int setup_sockets(struct handoffd *h)
 					.ctx = &h->hctl };
 	struct control_config c = { .path = h->control_path,
 				    .gid = privs_socket_group(h->config.agent.group),
+				    .users = h->agent.users,
 				    .request = rights_request };
 	int err;
 

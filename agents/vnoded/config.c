@@ -99,7 +99,7 @@ const struct config_option vnoded_options[] = {
 static void resolve_names(struct args *a, struct vnoded_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
-	conf_resolve_peers(a, &c->neighbour, c->agent.listen);
+	conf_resolve_peers(a, &c->neighbour, c->agent.listen, c->agent.data_dir);
 	conf_http_resolve(a, &c->agent);
 	c->agent.tls.in_use |= c->http_vip_tls;
 	conf_resolve_v6(a, c->http_vip, c->http_vip);

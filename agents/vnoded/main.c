@@ -95,6 +95,7 @@ static int setup_control(struct vnoded *d)
 					.ctx = d };
 	struct control_config c = { .path = d->control_path,
 				    .gid = privs_socket_group(d->config.agent.group),
+				    .users = d->agent.users,
 				    .request = control_request,
 				    .closed = vctl_closed,
 				    .ctx = d };

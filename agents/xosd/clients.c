@@ -42,6 +42,7 @@ static int create_redis(struct clients *x, char *reason)
 	const struct xosd_config *config = x->config;
 	struct redis_server_config c = { .env = x->agent->env,
 					 .node = x->node,
+					 .users = x->agent->users,
 					 .secure = x->agent->secure,
 					 .clients_max = (uint32_t)config->redis_clients,
 					 .quota = quota_of(config),

@@ -306,7 +306,7 @@ static void setup_tls(struct args *a, struct xosd_config *c)
 static void resolve_names(struct args *a, struct xosd_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
-	conf_resolve_peers(a, &c->join, c->agent.listen);
+	conf_resolve_peers(a, &c->join, c->agent.listen, c->agent.data_dir);
 	conf_resolve_listener(a, c->redis_listen);
 	conf_resolve_listener(a, c->redis_tls_listen);
 	conf_resolve_listener(a, c->dns_listen);

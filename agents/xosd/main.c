@@ -27,6 +27,7 @@
 #include "clients.h"
 #include "config.h"
 #include "damage.h"
+#include "identity/identity.h"
 #include "membership.h"
 #include <node/kernel_lookup.h>
 #include <node/kernel_reads.h>
@@ -75,6 +76,7 @@ struct xosd {
 	struct publish publish;
 	struct trim trim;
 	struct requests requests;
+	struct identity identity;
 	gid_t socket_group;
 	struct control_server *control;
 	struct tuning tuning;
@@ -158,6 +160,9 @@ static int find_address(struct xosd *x)
 	if (*listen)
 		return 0;
 	xassert(!xos_addr_parse(join->n ? join->v[0] : "::1", XOSD_PORT, &to));
+	/* The name of the seed node may be gone. */
+	if (!join->n && x->agent.place.was.port)
+		to = x->agent.place.was;
 	err = env_uv_source(&to, &self);
 	if (err)
 		return agent_fail_errno("listen: no local address has a route to the seed node",
@@ -475,8 +480,9 @@ static int setup_control(struct xosd *x)
 {
 	struct control_config c = { .path = x->control_path,
 				    .gid = x->socket_group,
-				    .request = requests_handle,
-				    .ctx = &x->requests };
+				    .users = x->agent.users,
+				    .request = identity_request,
+				    .ctx = &x->identity };
 	int err;
 
 	snprintf(x->control_path, sizeof(x->control_path), "%s/xosd.sock", x->config.agent.run_dir);
@@ -494,7 +500,8 @@ static int setup_control(struct xosd *x)
 	x->requests.ctx = x;
 	x->requests.started_ns = env_now(env_uv_env(x->agent.env));
 	requests_init(&x->requests);
-	err = control_server_create(x->agent.env, &c, &x->control);
+	err = identity_start(&x->identity, &x->agent, &x->config, &x->requests) ?:
+		      control_server_create(x->agent.env, &c, &x->control);
 	if (err)
 		return agent_fail_errno(x->control_path, err);
 	x->requests.control = x->control;
@@ -529,6 +536,7 @@ static void teardown(struct xosd *x)
 		requests_exit(&x->requests);
 	control_server_destroy(x->control);
 	tuning_exit(&x->tuning);
+	identity_stop(&x->identity);
 	kernel_lookup_detach(&x->kernel);
 	claims_exit(&x->claims);
 	claim_poll_stop(&x->claim_poll);

@@ -18,6 +18,7 @@
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
 #include <common/daemon/settings/settings.h>
+#include <common/daemon/users/users.h>
 #include <common/secure/pki/lifetime.h>
 
 #define EXPIRY_NS ENV_SEC
@@ -156,6 +157,9 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	secure_key_wipe(&a->key);
 	if (err)
 		return agent_fail_errno("authentication", err);
+	a->users = users_create(a);
+	if (!a->users)
+		return agent_fail_errno("users", -ENOMEM);
 	if (c->insecure)
 		log_say(ENV_WARN,
 			"INSECURE: anyone who has the group key is a member of this grid");
@@ -352,6 +356,7 @@ void agent_end(struct agent *a)
 			env_uv_signal_del(a->signals[i]);
 		env_uv_async_del(a->store_wake);
 	}
+	users_destroy(a->users);
 	secure_stop(a->secure);
 	env_uv_destroy(a->env);
 	secure_destroy(a->secure);

@@ -87,6 +87,7 @@ struct agent_config {
  * @place: where the agent runs and ran before
  * @env: event loop, from agent_network() on
  * @secure: guard of the network
+ * @users: users and revocations, from agent_network() on
  * @store: from agent_store() on, or NULL
  * @disk: from agent_disk() on, or NULL
  * @store_wake: wakes the loop when the store has synced
@@ -114,6 +115,7 @@ struct agent {
 	struct agent_place place;
 	struct env_uv *env;
 	struct secure *secure;
+	struct users *users;
 	struct store_sqlite *store;
 	struct store_disk *disk;
 	struct env_uv_async *store_wake;

@@ -648,7 +648,8 @@ static int client_register(struct control_client *c)
 	return account_open(&c->account, env_uv_client_memory(c->server->env), user) ? 0 : -ENOMEM;
 }
 
-int control_client_create(struct control_server *s, int fd, const struct ucred *cred)
+int control_client_create(struct control_server *s, int fd, const struct ucred *cred,
+			  const char *user)
 {
 	struct control_client *c = calloc(1, sizeof(*c));
 	int err;
@@ -658,6 +659,8 @@ int control_client_create(struct control_server *s, int fd, const struct ucred *
 	c->server = s;
 	c->fd = fd;
 	c->cred = *cred;
+	c->mapped = *user;
+	control_local_set_user(c, user, false);
 	c->refs = 1;
 	c->turn = (struct env_timer){ .fire = pack_turn, .ctx = c };
 	CDS_INIT_LIST_HEAD(&c->queue);

@@ -3,7 +3,7 @@
  * Control socket of an agent: UNIX SOCK_SEQPACKET, a wire message a packet. A
  * request carries a number; the answer is any count of items with that number,
  * then ctl-done. Who may connect: root, the agent's own user, members of one
- * group; the file's mode says so and the peer's credentials are checked too.
+ * group, and accounts that are mapped to users of the grid. The peer's credentials are checked.
  * A busy client may add a pipe for each direction, which costs half as much per message.
  *
  * Everything runs on the thread of the event loop.
@@ -58,6 +58,7 @@ typedef void (*control_request_fn)(void *ctx, struct control_client *client, uin
  * struct control_config - a control socket
  * @path: where; what is there and is a socket is replaced
  * @gid: group that may connect; (gid_t)-1 for none
+ * @users: also admit mapped accounts, whose requests @request must check; may be NULL
  * @request: called for each request
  * @closed: called when a client is gone, before its last reference is put; may be NULL
  * @ctx: argument of both
@@ -65,6 +66,7 @@ typedef void (*control_request_fn)(void *ctx, struct control_client *client, uin
 struct control_config {
 	const char *path;
 	gid_t gid;
+	struct users *users;
 	control_request_fn request;
 	void (*closed)(void *ctx, struct control_client *client);
 	void *ctx;
@@ -142,6 +144,9 @@ void control_local_set_user(struct control_client *c, const char *name, bool adm
 
 /* The user for whom a client acts. Valid as long as @c. */
 const struct xos_user *control_client_user(struct control_client *c);
+
+/* For an account that is mapped to a user of the grid, &control_config.users; otherwise NULL. */
+const struct users *control_client_mapped(const struct control_client *c);
 
 /* Was it made by control_local_open()? */
 bool control_client_local(const struct control_client *c);

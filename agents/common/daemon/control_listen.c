@@ -39,13 +39,53 @@ static bool is_admin(const struct ucred *cred)
 	return !cred->uid || cred->uid == geteuid();
 }
 
-static bool may_connect(const struct control_server *s, int fd, struct ucred *cred)
+static struct credential mapping_of(const struct control_server *s, const struct ucred *cred)
+{
+	struct credential c = { NULL };
+
+	if (s->config.users && !is_admin(cred))
+		credential_by_uid(users_view(s->config.users), cred->uid, &c);
+	return c;
+}
+
+/* A mapping overrides the group, so that an account gains nothing when its user is deleted. */
+static bool may_connect(const struct control_server *s, int fd, struct ucred *cred,
+			struct credential *mapping)
 {
 	socklen_t len = sizeof(*cred);
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, cred, &len))
 		return false;
+	*mapping = mapping_of(s, cred);
+	if (mapping->entry)
+		return !mapping->revoked;
 	return is_admin(cred) || in_group(fd, cred, s->config.gid);
+}
+
+static void accounts_changed(void *ctx)
+{
+	struct control_server *s = ctx;
+	mode_t mode = s->config.gid == (gid_t)-1 ? 0600 : 0660;
+	struct control_client *c, *next;
+
+	credential_for_each(mapping, users_view(s->config.users)) {
+		if (mapping.value.has_uid && !mapping.revoked)
+			mode = 0666;
+	}
+	if (chmod(s->config.path, mode))
+		env_log(env_uv_env(s->env), ENV_WARN, ENV_SUB_CONTROL,
+			"cannot set the mode of %s: %s", s->config.path, strerror(errno));
+	cds_list_for_each_entry_safe(c, next, &s->clients, node) {
+		const struct credential now = mapping_of(s, &c->cred);
+
+		if (now.revoked || strcmp(now.user, c->mapped ? c->user.name : "") != 0)
+			control_client_close(c);
+	}
+}
+
+const struct users *control_client_mapped(const struct control_client *c)
+{
+	return c->mapped ? c->server->config.users : NULL;
 }
 
 static void say_refused(struct control_server *s, const struct ucred *cred, const char *why)
@@ -127,6 +167,7 @@ static void listen_again(void *ctx)
 static void server_ready(void *ctx, int events)
 {
 	struct control_server *s = ctx;
+	struct credential mapping = { NULL };
 	struct ucred cred;
 	int fd = -1;
 
@@ -141,13 +182,15 @@ static void server_ready(void *ctx, int events)
 		env_timer_set(env_uv_env(s->env), &s->again, CONTROL_PAUSE_NS);
 		return;
 	}
-	if (!may_connect(s, fd, &cred)) {
+	if (!may_connect(s, fd, &cred, &mapping)) {
 		s->counters.refused_credentials++;
-		say_refused(s, &cred, "the user is not in the socket's group");
+		say_refused(s, &cred,
+			    mapping.revoked ? "the account is mapped to a user that was deleted" :
+					      "the user is not in the socket's group");
 	} else if (!slots_reclaim(&s->slots, bytes_of(&cred.uid, sizeof(cred.uid)))) {
 		s->counters.refused_limit++;
 		say_refused(s, &cred, "there are too many clients");
-	} else if (!control_client_create(s, fd, &cred)) {
+	} else if (!control_client_create(s, fd, &cred, mapping.user)) {
 		return;
 	}
 	close(fd);
@@ -206,6 +249,11 @@ int control_server_create(struct env_uv *env, const struct control_config *confi
 		control_server_destroy(s);
 		return err;
 	}
+	if (config->users) {
+		s->accounts = (struct desired_watch){ .changed = accounts_changed, .ctx = s };
+		users_watch(config->users, &s->accounts);
+		accounts_changed(s);
+	}
 	*out = s;
 	return 0;
 }
@@ -218,6 +266,7 @@ void control_server_destroy(struct control_server *s)
 		return;
 	cds_list_for_each_entry_safe(c, next, &s->clients, node)
 		control_client_close(c);
+	desired_unwatch(&s->accounts);
 	env_timer_cancel(env_uv_env(s->env), &s->again);
 	env_uv_poll_del(s->poll);
 	env_uv_async_del(s->wake);

@@ -26,6 +26,9 @@ int control_pipe_open(struct control_client *c, struct control_pipe *p, int fd, 
 	struct control_server *s = c->server;
 	int err = fd < 0 ? -EBADF : p->poll ? -EEXIST : pipe_check(s, fd, events);
 
+	/* A client could make the shared pipe blocking, and stop the agent with it. */
+	if (!err && c->mapped)
+		err = -EPERM;
 	/* This also makes the descriptor non-blocking. */
 	if (!err)
 		err = env_uv_poll_add(s->env, fd, 0, ready, c, &p->poll);

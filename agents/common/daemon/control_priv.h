@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include <common/daemon/control.h>
+#include <common/daemon/users/users.h>
 #include <common/env/ratelimit.h>
 #include <common/env/slots.h>
 
@@ -26,6 +27,7 @@ struct control_client {
 	unsigned int refs;
 	struct ucred cred;
 	struct xos_user user;
+	bool mapped;
 	int fd;
 	struct control_pipe requests;
 	struct control_pipe replies;
@@ -57,13 +59,15 @@ struct control_server {
 	struct control_counters counters;
 	struct ratelimit limit;
 	struct slots slots;
+	struct desired_watch accounts;
 	unsigned int pipes;
 	int fd;
 	uint8_t room[CONTROL_MSG_MAX];
 };
 
-/* control.c */
-int control_client_create(struct control_server *s, int fd, const struct ucred *cred);
+/* control.c. @user is the one that the account is mapped to, or empty. */
+int control_client_create(struct control_server *s, int fd, const struct ucred *cred,
+			  const char *user);
 void control_client_close(struct control_client *c);
 void control_wake_drained(void *server);
 

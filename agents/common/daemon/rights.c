@@ -10,6 +10,8 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/ask.h>
+#include <common/daemon/users/users.h>
+#include <common/env/ratelimit.h>
 #include <common/wire/generated/control.h>
 
 /**
@@ -34,12 +36,14 @@ struct waiting {
  * @ask: question to xosd
  * @waiting: requests, the oldest first
  * @count: how many
+ * @refusals: limits the log lines about mapped accounts
  */
 struct rights {
 	struct rights_config config;
 	struct ask ask;
 	struct cds_list_head waiting;
 	uint32_t count;
+	struct ratelimit refusals;
 };
 
 static struct waiting *first(struct rights *r)
@@ -122,6 +126,23 @@ static void answered(void *ctx, int err, struct bytes text)
 	go_on(r);
 }
 
+static bool refuse_mapped(struct rights *r, struct control_client *client, uint16_t type,
+			  struct bytes msg)
+{
+	const struct users *users = control_client_mapped(client);
+	const char *user = control_client_user(client)->name;
+	char text[CONTROL_TEXT_MAX];
+
+	if (!users || users_permit_service(users, user, type, msg))
+		return false;
+	snprintf(text, sizeof(text),
+		 "user %s may only call the virtual nodes that 'xosctl user show' lists for it",
+		 user);
+	ratelimit_refused(&r->refusals, env_uv_env(r->config.env), "audit: request", text);
+	control_done(client, control_number(msg), -EACCES, "%s", text);
+	return true;
+}
+
 void rights_request(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
 		    int fd)
 {
@@ -129,6 +150,11 @@ void rights_request(void *ctx, struct control_client *client, uint16_t type, str
 	struct rights *r = ctx;
 	struct waiting *w;
 
+	if (refuse_mapped(r, client, type, msg)) {
+		if (fd >= 0)
+			close(fd);
+		return;
+	}
 	if (control_client_admin(client) || !r->config.need(type, msg, &need)) {
 		r->config.handle(r->config.ctx, client, type, msg, fd);
 		return;

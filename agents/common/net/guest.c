@@ -233,6 +233,18 @@ static int refuse(struct guest *g, enum trust_verdict v)
 	return -EACCES;
 }
 
+/* Browsers cannot build a chain through an Ed25519 issuer, and send only their own certificate. */
+static uint32_t chain_complete(const struct credentials *c, gnutls_x509_crt_t *chain, uint32_t n)
+{
+	const gnutls_x509_crt_t known[] = { c->issuer, c->chain_n > 1 ? c->chain[1] : NULL };
+
+	for (int i = 0; i < 2 && n == 1; i++) {
+		if (known[i] && gnutls_x509_crt_check_issuer(chain[0], known[i]) == 1)
+			n += !sign_crt_copy(known[i], &chain[1]);
+	}
+	return n;
+}
+
 /* A certificate is not needed, but one that is shown has to be good. */
 static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int shown)
 {
@@ -246,6 +258,7 @@ static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int sh
 		return 0;
 	trust = &g->secure->member->credentials.trust;
 	n = member_chain_import(raw, shown, chain);
+	n = chain_complete(&g->secure->member->credentials, chain, n);
 	v = trust_check(trust, chain, n, secure_wall_s(g->secure), &g->who);
 	g->has_issuer = n == 2 && !cert_read(chain[1], &g->issuer);
 	if (v == TRUST_GOOD && g->who.role != SECURE_ROLE_CLIENT &&

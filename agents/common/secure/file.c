@@ -205,6 +205,15 @@ int secure_file_write(const char *path, unsigned int mode, const void *data, siz
 	return err;
 }
 
+uint64_t secure_file_stamp(const char *path)
+{
+	struct stat st;
+
+	if (stat(path, &st))
+		return 0;
+	return (uint64_t)st.st_ctim.tv_sec * 1000000000 + (uint64_t)st.st_ctim.tv_nsec + st.st_ino;
+}
+
 const char *secure_path(char *out, const char *dir, const char *name)
 {
 	if (snprintf(out, SECURE_PATH_MAX, "%s/%s", dir, name) >= SECURE_PATH_MAX)

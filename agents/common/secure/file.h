@@ -64,6 +64,9 @@ int secure_text_read(const char *path, bool secret, struct secure_blob *out, cha
 int secure_file_write(const char *path, unsigned int mode, const void *data, size_t len,
 		      char *reason);
 
+/* Changes when the file is replaced, rewritten or given other permissions; 0 if it is missing. */
+uint64_t secure_file_stamp(const char *path);
+
 /**
  * secure_path() - join a folder and a name
  * @out: SECURE_PATH_MAX bytes

@@ -149,6 +149,7 @@ static int redeem(struct secure_claim *claim)
 			"audit: %s %s joins with a token, identity %02x%02x%02x%02x",
 			secure_role_name(who.role), who.name, who.id.b[0], who.id.b[1], who.id.b[2],
 			who.id.b[3]);
+	grid_enrol(s, crt);
 	err = issued_send(session, crt, ISSUED_JOIN);
 	gnutls_x509_crt_deinit(crt);
 	return err;

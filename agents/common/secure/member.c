@@ -105,6 +105,7 @@ int member_create(struct secure *s, const struct secure_config *config)
 		m->renewal.config.node_days = LIFETIME_NODE_DAYS;
 		m->renewal.config.grace_days = GRACE_DAYS_DEFAULT;
 	}
+	grid_start(s);
 	grace_load(&m->renewal.grace, m->credentials.dir);
 	renewal_survey(s);
 	if (peers && *peers)
@@ -144,6 +145,7 @@ void member_destroy(struct secure *s)
 	if (!m)
 		return;
 	joins_destroy(m);
+	grid_exit(s);
 	server_exit(&m->server);
 	member_forget_tickets(s);
 	keyring_exit(&m->keyring);
@@ -234,6 +236,8 @@ int member_replace(struct secure *s, struct credentials *fresh)
 		swap_chain(fresh, m->credentials.chain);
 	else
 		*m->renewal.unsaved = 0;
+	fresh->trust.records = m->credentials.trust.records;
+	fresh->trust.invitations = m->credentials.trust.invitations;
 	credentials_exit(&m->credentials);
 	m->credentials = *fresh;
 	memset(fresh, 0, sizeof(*fresh));
@@ -548,6 +552,8 @@ enum trust_verdict member_still_good(const struct secure *s, const struct cert_w
 {
 	enum trust_verdict v = one_good(s, who);
 
+	if (issuer && trust_unenrolled(&s->member->credentials.trust, who))
+		return TRUST_REVOKED;
 	return v == TRUST_GOOD && issuer ? one_good(s, issuer) : v;
 }
 

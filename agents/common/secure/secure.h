@@ -130,6 +130,7 @@ struct secure_config {
  * @trust_taken: authorities and revocation lists learnt from peers
  * @trust_refused: those of peers that are not to be believed
  * @trust_stale: checks that found the newest revocation list too old
+ * @records_full: trust records that were refused because of RECORDS_MAX
  * @joins: certificates given for tokens
  * @join_refused: tokens that were refused
  * @renewals: certificates given to members anew
@@ -175,6 +176,7 @@ struct secure_counters {
 	uint64_t trust_taken;
 	uint64_t trust_refused;
 	uint64_t trust_stale;
+	uint64_t records_full;
 	uint64_t joins;
 	uint64_t join_refused;
 	uint64_t renewals;

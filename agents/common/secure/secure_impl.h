@@ -10,6 +10,7 @@
 #include <common/env/queue.h>
 #include <common/env/ratelimit.h>
 #include <common/secure/pki/sign.h>
+#include <common/secure/grid/grid_impl.h>
 #include <common/secure/keyring.h>
 #include <common/secure/pair.h>
 #include <common/secure/renewal/renewal.h>
@@ -74,6 +75,9 @@ struct signer {
  * @pairs: keys of datagrams with their other ends
  * @renewal: of the certificate
  * @server: TLS for clients
+ * @records: trust records
+ * @holder: copies of the issuer key
+ * @signed_users: certificates for "xosctl user"
  * @list_reported: the log has said that the revocation list is old
  * @fast_cipher: see sender_fast_cipher()
  * @keyring: keys of datagrams that prove membership
@@ -98,6 +102,9 @@ struct member {
 	struct pairs pairs;
 	struct renewal renewal;
 	struct server server;
+	struct records_state records;
+	struct holder_state holder;
+	struct signed_users signed_users;
 	bool list_reported;
 	gnutls_cipher_algorithm_t fast_cipher;
 	struct keyring keyring;
@@ -201,6 +208,7 @@ enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_LAPSED, STEP_GRANTED, STEP_H
  * @claim: of the token that the other end joins with, while it is being used up
  * @granted_at: when the other end was last given a certificate on this stream, or 0
  * @granted_by: not_before of the issuer that signed it
+ * @grid: exchange of trust records and issuer keys
  * @early: bytes received before the greeting
  * @step: how far it is
  * @plain: received text up to the end of a message
@@ -226,6 +234,7 @@ struct env_session {
 	struct secure_claim *claim;
 	int64_t granted_at;
 	int64_t granted_by;
+	struct grid_peer grid;
 	size_t early;
 	enum session_step step;
 	struct queue plain;

@@ -102,6 +102,7 @@ static int hello_send(struct env_session *s)
 	if (s->secure->member) {
 		hello.trust = trust_digest(&s->secure->member->credentials.trust);
 		hello.keys = keyring_digest(&s->secure->member->keyring);
+		grid_hello_fill(s, &hello);
 	}
 	err = wire_peer_hello_encode(&hello, &out);
 	xassert(!err);
@@ -154,6 +155,8 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 	if (!err && sec->member && hello.has_trust &&
 	    hello.trust != trust_digest(&sec->member->credentials.trust))
 		err = trust_send(s);
+	if (!err && sec->member)
+		err = grid_hello_recv(s, &hello);
 	if (!err && sec->member && hello.has_keys)
 		err = keys_meet(s, hello.keys);
 	if (!err && sec->member && hello.issuer)
@@ -202,7 +205,7 @@ static int frame_bad(struct env_session *s)
 /* Messages that the guard keeps for itself. */
 static int guard_recv(struct env_session *s, uint16_t type, struct bytes msg)
 {
-	int err = -EBADMSG;
+	int err;
 
 	if (type == WIRE_PEER_AUTHORITY || type == WIRE_PEER_REVOKED)
 		err = trust_recv(s, type, msg);
@@ -212,6 +215,8 @@ static int guard_recv(struct env_session *s, uint16_t type, struct bytes msg)
 		err = renew_recv(s, msg);
 	else if (type == WIRE_PEER_ISSUED)
 		err = issued_recv(s, msg);
+	else
+		err = grid_recv(s, type, msg);
 	/* There may have been secrets in it; it lies in our own buffer. */
 	explicit_bzero((void *)msg.data, msg.len);
 	return err ? frame_bad(s) : 0;

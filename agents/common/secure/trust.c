@@ -10,6 +10,7 @@
 
 #include <common/base/be.h>
 #include <common/base/mutant.h>
+#include <common/secure/grid/records.h>
 
 #define PEM_END "-----END "
 
@@ -82,9 +83,39 @@ static uint32_t revoked_upto(const struct trust_entry *v, uint32_t n, const stru
 	return upto;
 }
 
+static bool is_authority(const struct trust *t, const struct xos_id *id)
+{
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < t->n; i++) {
+		if (!cert_read(t->authorities[i], &who) && xos_id_eq(&who.id, id))
+			return true;
+	}
+	return false;
+}
+
+/* Members cannot revoke an authority, which must remain able to recover the grid. */
 bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq)
 {
-	return seq <= revoked_upto(t->revoked, t->revoked_n, id);
+	return seq <= revoked_upto(t->revoked, t->revoked_n, id) ||
+	       (records_has(t->records, RECORD_REVOKED, id) && !is_authority(t, id));
+}
+
+bool trust_unenrolled(const struct trust *t, const struct cert_who *who)
+{
+	return t->records && t->records->enrolled_only &&
+	       !records_has(t->records, RECORD_ENROLLED, &who->fingerprint);
+}
+
+bool trust_related(const struct trust *a, const struct trust *b)
+{
+	for (uint32_t i = 0; i < a->n; i++) {
+		for (uint32_t j = 0; j < b->n; j++) {
+			if (cert_same_key(a->authorities[i], b->authorities[j]))
+				return true;
+		}
+	}
+	return false;
 }
 
 static int list_entries(const struct trust_list *list, struct trust_entry *v, uint32_t *n)
@@ -315,10 +346,25 @@ static int list_number(gnutls_x509_crl_t crl, uint64_t *number)
 	return 0;
 }
 
+/* The revoked authorities that are older than authority @at, as bits. */
+static uint32_t retired_before(const struct trust *t, int at)
+{
+	struct cert_who signer, who;
+	uint32_t bits = 0;
+
+	for (uint32_t i = 0; i < t->n && !cert_read(t->authorities[at], &signer); i++) {
+		if (!cert_read(t->authorities[i], &who) && who.seq < signer.seq &&
+		    trust_revoked(t, &who.id, who.seq))
+			bits |= 1U << i;
+	}
+	return bits;
+}
+
 static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_t *der)
 {
 	struct trust_list list = { .number = 0 }, old;
 	int at = list_signer(t, crl), err;
+	uint32_t retired;
 
 	if (at < 0)
 		return -EACCES;
@@ -332,9 +378,15 @@ static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_
 		return -ENOMEM;
 	memcpy(list.der.data, der->data, der->size);
 	list.der.size = der->size;
+	retired = retired_before(t, at);
 	old = t->lists[at];
 	t->lists[at] = list;
 	err = rebuild(t);
+	/* The list comes from a backup of the authority that was made before "vo retire". */
+	if (!err && retired & ~retired_before(t, at)) {
+		t->lists[at] = old;
+		err = rebuild(t) ?: -EACCES;
+	}
 	if (err) {
 		t->lists[at] = old;
 		gnutls_free(list.der.data);
@@ -519,7 +571,9 @@ enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *c
 		return TRUST_AUTHORITY;
 	if (!trust_anchor(t, chain, n, &anchor))
 		return TRUST_AUTHORITY;
-	v = check_one(t, who, now_s);
+	if (n == 2)
+		who->fingerprint = cert_fingerprint(chain[0]);
+	v = n == 2 && trust_unenrolled(t, who) ? TRUST_REVOKED : check_one(t, who, now_s);
 	if (v == TRUST_GOOD && n == 2) {
 		v = check_one(t, &issuer, now_s);
 		if (v == TRUST_GOOD && who->role != SECURE_ROLE_NODE &&

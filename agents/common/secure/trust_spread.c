@@ -100,6 +100,7 @@ void trust_changed(struct secure *s, const struct env_session *from)
 	member_recheck(s);
 	keys_replace(s);
 	tell_all(s, from);
+	grid_keep_revocations(s);
 }
 
 int trust_recv(struct env_session *session, uint16_t type, struct bytes msg)
@@ -197,6 +198,7 @@ static void tick(void *ctx)
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
 	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
 		secure_reload(s);
+	secure_records_commit(s);
 	member_recheck(s);
 	keys_tick(s);
 	grant_tick(s);

@@ -84,7 +84,8 @@ struct api_counters {
  * @dns: counters of the DNS server; NULL if there is none
  * @reports: the members' reports on their settings
  * @api: counters of the HTTP API
- * @acl: the permissions of its users; NULL without it
+ * @acl: the permissions of users
+ * @access: owner of @acl
  * @control: control socket, for its counters; set after it was made
  * @config: configuration of the node
  * @attributes: folder of attributes that were given to the node
@@ -126,6 +127,7 @@ struct requests {
 	struct settings_reports *reports;
 	struct api_counters api;
 	const struct acl *acl;
+	struct access *access;
 	const struct node_config *config;
 	char attributes[SECURE_PATH_MAX];
 	void (*attributes_changed)(void *ctx);

@@ -93,7 +93,9 @@ static struct bytes local_user(const struct control_client *client, char name[DI
 bool request_dir_user(struct request *req, struct bytes named, char name[DIR_USER_MAX + 1],
 		      struct directory_op *op)
 {
-	if (control_client_admin(req->client)) {
+	/* The request of a mapped account names its user (access/permit.c). */
+	if (control_client_admin(req->client) ||
+	    (named.len && control_client_mapped(req->client))) {
 		if (named.len)
 			memcpy(name, named.data, named.len);
 		op->user = bytes_of(name, named.len);

@@ -106,6 +106,7 @@ static void say_secure(const struct counters_request *req, const struct secure_c
 	SAY(req, "secure", c, trust_taken);
 	SAY(req, "secure", c, trust_refused);
 	SAY(req, "secure", c, trust_stale);
+	SAY(req, "secure", c, records_full);
 	SAY(req, "secure", c, joins);
 	SAY(req, "secure", c, join_refused);
 	SAY(req, "secure", c, renewals);

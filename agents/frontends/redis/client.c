@@ -598,9 +598,14 @@ int redis_client_user(struct redis_client *c, const char *name, bool admin)
 	if (admin)
 		env_log(c->r->config.env, ENV_INFO, ENV_SUB_CONTROL, "audit: admin %s at %s", name,
 			c->addr);
-	snprintf(c->known_as, sizeof(c->known_as), "%s", name);
-	c->admin = admin;
-	return client_admit(c) ? 0 : -EUSERS;
+	snprintf(c->certified.name, sizeof(c->certified.name), "%s", name);
+	c->certified.admin = admin;
+	return client_log_in(c, &(struct redis_login){ .user = c->certified }) ? 0 : -EUSERS;
+}
+
+const struct xos_id *redis_client_credential(const struct redis_client *c)
+{
+	return &c->credential;
 }
 
 void redis_client_free(struct redis_client *c)

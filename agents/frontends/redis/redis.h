@@ -19,6 +19,7 @@
 
 #include <kv/acl/acl.h>
 #include <kv/dht/dht.h>
+#include <common/base/user.h>
 #include <common/env/client_memory.h>
 #include <common/env/env.h>
 #include <common/env/quota.h>
@@ -75,6 +76,12 @@ struct redis_node_state {
 	uint8_t replicas;
 };
 
+/* Who a client is. @credential is zero unless it has used the password of a user of the grid. */
+struct redis_login {
+	struct xos_user user;
+	struct xos_id credential;
+};
+
 /**
  * struct redis_config - what commands stand on
  * @env: environment
@@ -87,6 +94,9 @@ struct redis_node_state {
  * @limits: limits
  * @quota: what each user may take
  * @password: what AUTH wants; empty: no client needs it. Copied
+ * @login: finds the user of the grid that has a password; @user is NULL if the client names none.
+ *	May be NULL
+ * @login_ctx: its argument
  * @version: of this program, static
  * @sentinel_name: the master's name in SENTINEL MASTERS; must outlive the result. NULL: the default
  * @node_state: fills in the state; may be NULL
@@ -111,6 +121,9 @@ struct redis_config {
 	struct redis_limits limits;
 	struct quota quota;
 	char password[REDIS_PASSWORD_MAX];
+	bool (*login)(void *ctx, const struct bytes *user, struct bytes password,
+		      struct redis_login *out);
+	void *login_ctx;
 	const char *version;
 	const char *sentinel_name;
 	void (*node_state)(void *ctx, struct redis_node_state *state);
@@ -311,6 +324,9 @@ struct redis_client *redis_client_new(struct redis *r, const struct redis_owner 
  * Return: 0; -EUSERS the user has too many connections, -ENOMEM.
  */
 int redis_client_user(struct redis_client *c, const char *name, bool admin);
+
+/* The identity of the password that the client has logged in with; zero if there is none. */
+const struct xos_id *redis_client_credential(const struct redis_client *c);
 
 /* The owner buffers @bytes for the client. @waits and @taken are those of account_output(). */
 void redis_client_buffers(struct redis_client *c, size_t bytes, bool waits, bool taken);

@@ -481,7 +481,9 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @reply_skip: CLIENT REPLY SKIP
  * @since_ns: env_now() when it connected
  * @proto: version of the protocol
- * @known_as: who it is without a password, "" when nobody has found out
+ * @known_as: its user; empty for "default"
+ * @certified: the user in its certificate, if it has one
+ * @credential: see redis_client_credential()
  * @user: whose quota counts; NULL for an admin. Before client_admit(): its address
  * @pace: when that user may go on
  * @admin: may do everything
@@ -541,6 +543,8 @@ struct redis_client {
 	uint64_t since_ns;
 	uint8_t proto;
 	char known_as[CLIENT_USER_MAX];
+	struct xos_user certified;
+	struct xos_id credential;
 	struct quota_user *user;
 	struct env_timer pace;
 	bool admin;

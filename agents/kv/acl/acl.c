@@ -131,6 +131,21 @@ enum acl_state acl_state(struct acl *a)
 	return a->reading ? ACL_WAIT : ACL_FAILED;
 }
 
+void acl_outdate(struct acl *a)
+{
+	uint64_t now = env_now(a->config.env);
+
+	if (now - a->read_ns < ACL_OLD_NS)
+		a->read_ns = now - ACL_OLD_NS;
+	if (!a->reading)
+		return;
+	dht_op_stop(a->config.dht, &a->op);
+	a->reading = false;
+	read_start(a);
+	if (!a->reading)
+		a->config.ready(a->config.ctx);
+}
+
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)
 {
 	return acl_rules_allow(a->now, who, right, key);

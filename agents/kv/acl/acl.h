@@ -249,6 +249,9 @@ void acl_stop(struct acl *a);
  */
 enum acl_state acl_state(struct acl *a);
 
+/* The rules may have changed: read them again before the next request is served. */
+void acl_outdate(struct acl *a);
+
 /**
  * acl_allows() - may a user do this?
  * @a: acl in state ACL_READY

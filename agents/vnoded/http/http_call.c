@@ -9,6 +9,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/desired/desired.h>
 #include <common/base/be.h>
+#include <common/daemon/users/users.h>
 
 /* Seconds after which a client may try again what is known not to be done. */
 #define RETRY_S 1
@@ -295,6 +296,9 @@ void http_call_lost(struct http_call *c)
 void http_call_begin(struct http_call *c, const struct web_request *q, const char *who)
 {
 	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
+	static const struct web_fault denied = {
+		403, "the user lacks the permission 'call' for this virtual node", "no"
+	};
 	static struct web_call_room room;
 	struct web_fault f;
 	struct web_call w;
@@ -317,6 +321,8 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 		refuse(c, &nobody);
 	} else if (!good) {
 		refuse(c, &f);
+	} else if (!user_may_call(desired_current(c->s->d->agent.desired), who, w.name)) {
+		refuse(c, &denied);
 	} else {
 		ask(c, q, &w, who);
 	}

@@ -9,7 +9,6 @@
 
 grid_built
 export HOME=$XOS_TMP
-vo() { "$XOS_BIN/xosctl" vo "$@" dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase"; }
 start_vnoded() { # node
 	cat >"$g/$1/vnoded.conf" <<-END
 		[grid]
@@ -36,10 +35,9 @@ import_certificates() {
 	local db=sql:$HOME/.pki/nssdb bob=$XOS_TMP/bob
 
 	mkdir -p "${db#sql:}" && certutil -d "$db" -N --empty-password &&
-		vo issue admin bob ecdsa out "$bob" &&
-		openssl pkcs12 -export -passout pass: -in "$bob/certificate.pem" -inkey "$bob/key.pem" -out "$bob.p12" &&
-		pk12util -d "$db" -W '' -i "$bob.p12" &&
-		certutil -d "$db" -A -t C,, -n xos -i "$g/0/data/credentials/browser-authority.pem"
+		wait_until 60 ctl 1 user add bob none out "$bob" &&
+		pk12util -d "$db" -w "$bob/password" -i "$bob/browser.p12" &&
+		certutil -d "$db" -A -t C,, -n xos -i "$bob/browser-authority.pem"
 }
 
 run_ok "a secure grid comes up" grid up 3 --secure

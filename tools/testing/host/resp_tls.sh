@@ -42,7 +42,7 @@ matches "$(as alice 0 client info)" 'user=alice' "CLIENT INFO says who it is"
 is "$(printf 'reset\nacl whoami\n' | as alice 0 | tail -n 1)" alice "RESET does not take its certificate away"
 is "$(said tls 0 get fruit)" "NOAUTH Authentication required." "without a certificate nothing is read"
 is "$(printf 'reset\nget fruit\n' | tls 0 2>&1 | tr -s '\n' ' ')" "RESET NOAUTH Authentication required. " "nor after RESET"
-is "$(said tls 0 auth guess)" "ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?" \
+is "$(said tls 0 auth guess)" "WRONGPASS invalid username-password pair or user is disabled." \
 	"and there is no password to guess"
 head -c 3000000 /dev/urandom | base64 -w 40000 | head -n 50 | sed 's/^/set big:x /' >"$XOS_TMP/big"
 is "$(as alice 1 <"$XOS_TMP/big" 2>&1 | sort | uniq -c | tr -s ' ')" " 50 OK" "large values go through"

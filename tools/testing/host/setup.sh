@@ -88,7 +88,7 @@ for round in first second; do
 	run_ok "the $round revocation ends a line" wait_until 90 is_revoked
 done
 mv ~/.xos/vo/passphrase "$XOS_TMP/passphrase"
-run_fail_with 'passphrase' "without the stored passphrase, invite needs it" setsid -w xosctl invite config "$(conf 0)"
+run_fail_with 'passphrase' "without the stored passphrase, the authority needs it" setsid -w xosctl invite dir ~/.xos/vo config "$(conf 0)"
 line=$(xosctl -j invite passphrase-fd 3 config "$(conf 0)" 3<"$XOS_TMP/passphrase" | jq -r .join)
 mv "$XOS_TMP/passphrase" ~/.xos/vo/
 machine 5

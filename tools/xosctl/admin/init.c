@@ -9,10 +9,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/secure/grid/grid.h>
 #include <common/secure/pki/token.h>
 
 #include "cmd/cmd.h"
 #include "cmd/vo.h"
+#include "identity/revoke.h"
 #include "invitation.h"
 
 #define MINUTES		 60
@@ -104,18 +106,25 @@ static int issue(struct setup *s, struct authority *a, enum secure_role role, co
 	struct sign_request request = { .who.role = role };
 	char reason[SECURE_REASON_MAX];
 
+	/* An earlier grid may have revoked the old identity. Other agents' data may still need it. */
+	if (role == SECURE_ROLE_ISSUER ||
+	    (access(SETUP_VNODED_IDENTITY, F_OK) && access(SETUP_HANDOFFD_IDENTITY, F_OK)))
+		request.who.id = authority_new_id();
 	snprintf(request.who.name, sizeof(request.who.name), "%.55s%s", s->config.machine, suffix);
 	if (authority_issue(a, &request, 0, s->config.agent.credentials, time(NULL), reason))
 		return fail(EXIT_REFUSED, "%s", reason);
 	return EXIT_OK;
 }
 
-static void write_seed(FILE *f, const struct agent_config *c)
+static void write_seed(FILE *f, const struct agent_config *c, const struct local_node *l)
 {
 	const char *self = *c->advertise ? c->advertise : c->listen;
 	char text[XOS_ADDR_STR_MAX];
 	struct xos_addr addr;
 
+	if (l->running && (!l->own.issuer || !*self))
+		self = xos_addr_format(l->own.issuer ? &l->status.address : &l->status.issuer,
+				       text);
 	if (!xos_addr_parse(self, (uint16_t)c->port, &addr)) {
 		addr.port = addr.port == XOSD_PORT ? 0 : addr.port;
 		self = xos_addr_format(&addr, text);
@@ -127,28 +136,46 @@ static void write_seed(FILE *f, const struct agent_config *c)
 	}
 }
 
+/* A token without the authority's signature is valid once the issuers know its digest. */
+static int announce(struct local_node *l, const gnutls_datum_t *text)
+{
+	struct wire_identity_update m = { .has_invite = true };
+	struct token token;
+	struct trust trust;
+
+	if (token_load(&(struct secure_blob){ text->data, text->size }, time(NULL), &token, &trust))
+		return fail(EXIT_REFUSED, "cannot make a token");
+	m.invite = token_digest(&token);
+	explicit_bzero(&token, sizeof(token));
+	trust_exit(&trust);
+	return local_update(l, m);
+}
+
 /* The shell passes the token on standard input, so it appears in no argument list. */
-static int print_join_line(const struct setup *s, const struct signing *g, struct authority *a)
+static int print_join_line(const struct setup *s, const struct signing *g, struct local_node *l,
+			   gnutls_privkey_t key)
 {
 	int64_t expires = time(NULL) + (int64_t)g->minutes * 60;
 	gnutls_datum_t token;
 	char *line = NULL;
 	size_t len = 0;
+	int status;
 	FILE *f;
 
-	if (token_make_reusable(a, expires, &token))
+	if (token_make_reusable(&l->trust, key, expires, &token))
 		return fail(EXIT_REFUSED, "cannot sign a token");
-	f = open_memstream(&line, &len);
+	status = key ? EXIT_OK : announce(l, &token);
+	f = status == EXIT_OK ? open_memstream(&line, &len) : NULL;
 	if (f) {
 		fputs("xosctl join ", f);
-		write_seed(f, &s->config.agent);
+		write_seed(f, &s->config.agent, l);
 		fputs(" <<< ", f);
 		invitation_write(f, (const char *)token.data);
 	}
 	explicit_bzero(token.data, token.size);
 	gnutls_free(token.data);
 	if (!f || fclose(f))
-		return fail(EXIT_REFUSED, "out of memory");
+		return status ?: fail(EXIT_REFUSED, "out of memory");
 	print_text("To add machines, run this as root on each of them within %lu minutes. Keep it "
 		   "secret.\n\n",
 		   g->minutes);
@@ -162,9 +189,10 @@ static int print_join_line(const struct setup *s, const struct signing *g, struc
 static int found_grid(struct setup *s, const struct signing *g, struct authority *a)
 {
 	int status = issue(s, a, SECURE_ROLE_NODE, "");
+	struct local_node l = { .running = false };
 
 	if (status == EXIT_OK)
-		status = issue(s, a, SECURE_ROLE_ISSUER, "-issuer");
+		status = issue(s, a, SECURE_ROLE_ISSUER, ISSUER_SHARED_SUFFIX);
 	if (status == EXIT_OK)
 		status = machine_give(s->config.agent.credentials, &s->user);
 	if (status == EXIT_OK)
@@ -180,7 +208,9 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 		     g->dir);
 	status = setup_start(s);
 	if (status == EXIT_OK)
-		status = print_join_line(s, g, a);
+		status = local_load(&l, s->config.agent.credentials) ?:
+				 print_join_line(s, g, &l, a->key);
+	local_close(&l);
 	print_close_object();
 	print_nl();
 	return status;
@@ -222,19 +252,11 @@ static int init(struct args *args)
 	return status;
 }
 
-/* xosd notices the new list in its credentials, and sends it to the other nodes. */
-static int revoke_join_lines(struct setup *s, struct authority *a)
+static int revoke_join_lines(struct local_node *l, struct authority *a)
 {
-	const char *credentials = s->config.agent.credentials;
-	char reason[SECURE_REASON_MAX];
-	int status = setup_data_dir(s);
+	const struct id_list ids = { 1, { token_reusable_id(&l->trust) } };
+	int status = revoke_ids(l, a, &ids);
 
-	if (status != EXIT_OK)
-		return status;
-	if (token_revoke_reusable(a, time(NULL), reason) ||
-	    credentials_write_trust(&a->trust, credentials, reason))
-		return fail(EXIT_REFUSED, "%s", reason);
-	status = machine_give(credentials, &s->user);
 	if (status != EXIT_OK)
 		return status;
 	print_text("All join lines printed so far stop working within seconds. Members are not "
@@ -243,31 +265,75 @@ static int revoke_join_lines(struct setup *s, struct authority *a)
 	return EXIT_OK;
 }
 
+static bool needs_authority(const struct setup *s, const struct signing *g,
+			    const struct local_node *l, bool revoke)
+{
+	char path[SECURE_PATH_MAX];
+
+	if (!l->running || s->dir || s->passphrase_fd)
+		return true;
+	if (revoke)
+		return !access(secure_path(path, g->dir, VO_PASSPHRASE_FILE), F_OK);
+	return l->own.issuer && !l->status.shares;
+}
+
+static int invite_with(const struct setup *s, const struct signing *g, struct local_node *l,
+		       bool revoke)
+{
+	struct authority a = { .key = NULL };
+	char path[SECURE_PATH_MAX];
+	int status = EXIT_OK;
+
+	if (!*l->dir)
+		return fail(EXIT_REFUSED, "machines join an insecure grid with its group key");
+	if (!revoke &&
+	    !(l->own.issuer ? l->running || *s->config.agent.listen : l->status.has_issuer))
+		return fail(EXIT_REFUSED,
+			    "no running machine with an issuer key is known here; see "
+			    "\"xosctl issuer show\"");
+	if (needs_authority(s, g, l, revoke)) {
+		if (access(secure_path(path, g->dir, "authority.pem"), F_OK))
+			return fail(EXIT_REFUSED,
+				    "%s has no authority; to invite without it, xosd must run, and "
+				    "share its issuer (\"xosctl issuer share\")",
+				    g->dir);
+		status = vo_open(g->dir, g->fd, &a);
+		if (status == EXIT_OK && !trust_related(&l->trust, &a.trust))
+			status = fail(EXIT_REFUSED, "%s has the authority of another grid", g->dir);
+		status = status ?: local_inform(l, &a) ?: local_publish(l, &a);
+	}
+	if (status == EXIT_OK) {
+		print_open_object(NULL);
+		status = revoke ? revoke_join_lines(l, a.key ? &a : NULL) :
+				  print_join_line(s, g, l, a.key);
+		print_close_object();
+		print_nl();
+	}
+	authority_close(&a);
+	return status;
+}
+
 static int invite(struct args *args)
 {
 	static struct setup s;
 	bool revoke = args_match(args, "revoke");
 	int status = setup_begin(&s, args, INVITE_USAGE " [ config FILE ]");
-	char path[SECURE_PATH_MAX];
-	struct authority a;
+	struct local_node l = { .running = false };
+	const char *run_dir = xosctl.run_dir;
 	struct signing g;
 
 	if (status == EXIT_OK)
 		status = read_signing(&s, &g);
 	if (status != EXIT_OK)
 		return status;
-	if (access(secure_path(path, s.config.agent.credentials, CREDENTIALS_ISSUER), F_OK) ||
-	    !*s.config.agent.listen)
-		return fail(EXIT_REFUSED, "run this as root on the machine where \"xosctl init\" "
-					  "ran, or on another issuer whose \"listen\" is set");
-	status = vo_open(g.dir, g.fd, &a);
-	if (status != EXIT_OK)
-		return status;
-	print_open_object(NULL);
-	status = revoke ? revoke_join_lines(&s, &a) : print_join_line(&s, &g, &a);
-	print_close_object();
-	print_nl();
-	authority_close(&a);
+	if (strcmp(s.path, XOSD_CONFIG_PATH) != 0 || !local_reachable())
+		xosctl.run_dir = s.config.agent.run_dir;
+	status = local_reachable() ? local_open(&l) : local_load(&l, s.config.agent.credentials);
+	if (status == EXIT_OK && l.running && !l.own.issuer && !revoke)
+		status = local_update_members(&l, (struct wire_identity_update){ 0 });
+	status = status ?: invite_with(&s, &g, &l, revoke);
+	local_close(&l);
+	xosctl.run_dir = run_dir;
 	return status;
 }
 

@@ -114,5 +114,5 @@ int invitation_read(struct secure_blob *out)
 		return EXIT_OK;
 	secure_blob_wipe(out);
 	return fail(EXIT_SYNTAX, "standard input has no token; paste the whole line that \"xosctl "
-				 "invite\" prints on the first machine");
+				 "invite\" prints on any member");
 }

@@ -17,7 +17,7 @@ static const char *advice(int err)
 	if (err == -EBADMSG)
 		return "paste the whole line again";
 	if (err == -EACCES)
-		return "check the clock, and get a new line with \"xosctl invite\" on the first machine";
+		return "check the clock, and get a new line with \"xosctl invite\" on any member";
 	return "check that xosd runs there and that its port is open for TCP and UDP";
 }
 
@@ -47,10 +47,10 @@ static bool is_foreign(const struct setup *s, const struct secure_blob *text)
 
 	if (token_load(text, time(NULL), &token, &theirs))
 		return true;
-	trust_exit(&theirs);
 	foreign = credentials_read_trust(s->config.agent.credentials, token.vo, time(NULL), &ours,
 					 reason) ||
-		  token_check(&token, &ours, time(NULL)) == -EACCES;
+		  !trust_related(&ours, &theirs);
+	trust_exit(&theirs);
 	trust_exit(&ours);
 	explicit_bzero(&token, sizeof(token));
 	return foreign;
@@ -104,7 +104,7 @@ static int join(struct args *args)
 	seed = args_next(args);
 	if (!seed)
 		return fail(EXIT_SYNTAX, "the address is missing; paste the line that \"xosctl "
-					 "invite\" prints on the first machine");
+					 "invite\" prints on any member");
 	status = setup_begin(&s, args, SETUP_USAGE);
 	if (status != EXIT_OK)
 		return status;

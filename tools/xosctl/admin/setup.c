@@ -150,10 +150,9 @@ static int configure_others(const struct setup *s)
 	if (strcmp(s->path, XOSD_CONFIG_PATH) != 0 || resolve(self, 0, &r) || r.v[0].port)
 		return EXIT_OK;
 	resolve_prefer(&r, false);
-	if (access("/var/lib/xos-vnode/identity", F_OK))
+	if (access(SETUP_VNODED_IDENTITY, F_OK))
 		status = machine_configure("/etc/xos/vnoded.conf", settings);
-	if (status == EXIT_OK && !resolve_is_v4(&r.v[0]) &&
-	    access("/var/lib/xos-handoff/identity", F_OK))
+	if (status == EXIT_OK && !resolve_is_v4(&r.v[0]) && access(SETUP_HANDOFFD_IDENTITY, F_OK))
 		status = machine_configure("/etc/xos/handoffd.conf", settings);
 	return status;
 }

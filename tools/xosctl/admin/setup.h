@@ -6,6 +6,10 @@
 #include "machine.h"
 #include "xosctl.h"
 
+/* These exist once the other agents have run. */
+#define SETUP_VNODED_IDENTITY	"/var/lib/xos-vnode/identity"
+#define SETUP_HANDOFFD_IDENTITY "/var/lib/xos-handoff/identity"
+
 #define SETUP_USAGE                                                               \
 	"[ listen ADDRESS ] [ advertise ADDRESS ] [ machine NAME ] [ rack NAME ]" \
 	"\n           [ config FILE ] [ no-start ]"

@@ -7,6 +7,7 @@
 #include <kv/acl/acl.h>
 #include <common/wire/generated/control.h>
 
+#include "acl.h"
 #include "agent.h"
 #include "text.h"
 
@@ -66,24 +67,33 @@ static void print_rule(const struct acl_rule *rule)
 	print_nl();
 }
 
-static int show(struct args *args)
+int acl_rules_get(const struct acl_rules **out)
 {
 	static struct acl_rules rules;
-	const char *who = args_next(args);
+	int status = read_text();
 	uint32_t line;
+
+	*out = &rules;
+	if (status == EXIT_OK && acl_parse(&rules, have_text(), &line))
+		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
+	return status;
+}
+
+static int show(struct args *args)
+{
+	const struct acl_rules *rules;
+	const char *who = args_next(args);
 	int status;
 
 	if (args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
-	status = read_text();
+	status = acl_rules_get(&rules);
 	if (status != EXIT_OK)
 		return status;
-	if (acl_parse(&rules, have_text(), &line))
-		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
 	print_open_array(NULL);
-	for (uint32_t i = 0; i < rules.n; i++) {
-		if (!who || bytes_eq(rules.v[i].who, bytes_str(who)))
-			print_rule(&rules.v[i]);
+	for (uint32_t i = 0; i < rules->n; i++) {
+		if (!who || bytes_eq(rules->v[i].who, bytes_str(who)))
+			print_rule(&rules->v[i]);
 	}
 	print_close_array();
 	return EXIT_OK;
@@ -171,6 +181,43 @@ static int change(const struct acl_rule *rule, bool add)
 			len, rule->who.data, len, rule->who.data);
 	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
 		       status;
+}
+
+/* Add or delete a rule in place. Return: as acl_add() or acl_del(). */
+static int edit(struct text *t, int (*how)(struct bytes, const struct acl_rule *, struct buf *),
+		const struct acl_rule *rule)
+{
+	uint8_t mem[ACL_TEXT_MAX];
+	struct buf out = buf_of(mem, sizeof(mem));
+	int ret = how(bytes_of(t->data, t->len), rule, &out);
+
+	memcpy(t->data, mem, out.len);
+	t->len = out.len;
+	return ret;
+}
+
+int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
+{
+	const struct acl_rule all = { .who = bytes_str(who) }, none = acl_none(all.who);
+	bool again = true;
+
+	for (int i = 0; i < TRIES; i++) {
+		int status = read_text(), err;
+		struct text t = have;
+
+		if (status != EXIT_OK)
+			return status;
+		edit(&t, acl_del, &all);
+		err = edit(&t, acl_add, &none);
+		for (uint32_t k = 0; k < n && !err; k++)
+			err = edit(&t, acl_add, &rules[k]);
+		if (err)
+			return fail(EXIT_REFUSED, "there are too many rules");
+		status = write_text(bytes_of(t.data, t.len), false, &again);
+		if (!again)
+			return status;
+	}
+	return fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again");
 }
 
 static int add(struct args *args)

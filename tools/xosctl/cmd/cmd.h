@@ -29,6 +29,8 @@ extern const struct object object_log;
 extern const struct object object_monitor;
 extern const struct object object_vo;
 extern const struct object object_acl;
+extern const struct object object_user;
+extern const struct object object_issuer;
 extern const struct object object_init;
 extern const struct object object_join;
 extern const struct object object_invite;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vo: the authority of a virtual organisation. Works on its folder, asks no agent. */
+/* vo: the authority of a virtual organisation. Works on its folder, and with the local xosd if that is of the same grid. */
 #include "cmd.h"
 
 #include <errno.h>
@@ -15,6 +15,7 @@
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/token.h>
 
+#include "identity/revoke.h"
 #include "stream.h"
 #include "vo.h"
 #include "vo_bundle.h"
@@ -155,6 +156,17 @@ int vo_open(const char *dir, int passphrase_fd, struct authority *a)
 	return status;
 }
 
+/* Leaves @l zeroed unless this machine runs a node of the authority's grid. */
+static int open_grid(struct local_node *l, struct authority *a)
+{
+	int status = local_reachable() ? local_open(l) : EXIT_OK;
+
+	if (status == EXIT_OK && trust_related(&l->trust, &a->trust))
+		return local_inform(l, a);
+	local_close(l);
+	return status;
+}
+
 static int init(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
@@ -200,6 +212,7 @@ static int issue(struct args *args)
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
 	const char *role = args_next(args), *name = role ? args_next(args) : NULL;
 	struct vo_args v = { .passphrase_fd = -1, .more = issue_word };
+	struct local_node l = { .running = false };
 	struct authority a;
 	int status;
 
@@ -218,8 +231,10 @@ static int issue(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	if (authority_issue(&a, &v.request, (uint32_t)v.days, v.out ? v.out : name, time(NULL),
-			    reason))
+	status = open_grid(&l, &a);
+	local_close(&l);
+	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
+						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
 	authority_close(&a);
 	return status;
@@ -227,42 +242,66 @@ static int issue(struct args *args)
 
 static int revoke_member(struct args *args)
 {
-	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
+	struct local_node l = { .running = false };
 	struct vo_args v = { .passphrase_fd = -1 };
 	const char *name = args_next(args);
+	bool options = args->argc;
+	char path[SECURE_PATH_MAX];
 	struct authority a;
 	int status;
 
 	if (!name)
 		return fail(EXIT_SYNTAX, "a name, or an identity, is missing");
 	status = parse_words(args, &v);
-	if (status == EXIT_OK)
-		status = open_folder(&v, true, &a, passphrase);
-	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	if (authority_revoke(&a, name, time(NULL), reason))
-		status = fail(EXIT_REFUSED, "%s", reason);
-	authority_close(&a);
+	if (!options && access(secure_path(path, v.dir, "authority.pem"), F_OK)) {
+		status = local_open(&l) ?: revoke_name(&l, NULL, name);
+	} else {
+		status = vo_open(v.dir, v.passphrase_fd, &a);
+		if (status != EXIT_OK)
+			return status;
+		status = open_grid(&l, &a) ?: revoke_name(&l, &a, name);
+		authority_close(&a);
+	}
+	local_close(&l);
 	return status;
+}
+
+static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,
+			 bool retire)
+{
+	char reason[SECURE_REASON_MAX];
+	struct cert_who anchor;
+
+	if (retire && l->running &&
+	    trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
+	    anchor.seq < a->self.seq)
+		return fail(
+			EXIT_REFUSED,
+			"this node still depends on %s; renew what 'xosctl doctor' reports first",
+			anchor.name);
+	if (retire ? authority_retire(a, time(NULL), reason) :
+		     authority_rotate(a, passphrase, time(NULL), reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	return l->running ? local_publish(l, a) : EXIT_OK;
 }
 
 /* rotate, and retire when @retire. */
 static int change_authority(struct args *args, bool retire)
 {
-	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
+	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "";
+	struct local_node l = { .running = false };
 	struct vo_args v = { .passphrase_fd = -1 };
 	struct authority a;
-	int status, err;
+	int status;
 
 	status = parse_words(args, &v);
 	if (status == EXIT_OK)
 		status = open_folder(&v, true, &a, passphrase);
 	if (status == EXIT_OK) {
-		err = retire ? authority_retire(&a, time(NULL), reason) :
-			       authority_rotate(&a, passphrase, time(NULL), reason);
-		if (err)
-			status = fail(EXIT_REFUSED, "%s", reason);
+		status = open_grid(&l, &a) ?: change_opened(&l, &a, passphrase, retire);
+		local_close(&l);
 		authority_close(&a);
 	}
 	explicit_bzero(passphrase, sizeof(passphrase));
@@ -479,7 +518,8 @@ static const struct command commands[] = {
 	{ "token", "{ node | client } [ name NAME ] [ out FILE ] [ minutes N ] " WHERE,
 	  "create a token for one certificate (xosd --join ADDRESS --token-file FILE)", token },
 	{ "revoke", "{ NAME | ID } " WHERE,
-	  "revoke all present and future certificates of an identity", revoke_member },
+	  "revoke a user, a machine or an identity for good; on a member, needs no authority",
+	  revoke_member },
 	{ "rotate", WHERE, "create a new authority; the old ones stay trusted", rotate },
 	{ "retire", WHERE, "trust the newest authority only", retire },
 	{ "renew",

@@ -9,6 +9,7 @@
 #include <common/daemon/settings/names.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
+#include <common/secure/file.h>
 
 #define UNRESOLVED "cannot resolve '%s': %s"
 
@@ -110,8 +111,11 @@ void conf_resolve_v6(struct args *a, const void *field, char *text)
 		xos_addr_format(&r.v[0], text);
 }
 
-void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen)
+void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen,
+			const char *data_dir)
 {
+	char path[SECURE_PATH_MAX];
+	bool member = !access(secure_path(path, data_dir, "identity"), F_OK);
 	struct config_list out = { .n = 0 };
 	struct xos_addr self;
 	bool v4 = xos_addr_parse(listen, 0, &self) || resolve_is_v4(&self);
@@ -121,7 +125,7 @@ void conf_resolve_peers(struct args *a, struct config_list *list, const char *li
 		struct resolved r;
 		const char *wrong = resolve(list->v[i], 0, &r);
 
-		if (wrong && (out.n || later)) {
+		if (wrong && (out.n || later || member)) {
 			args_warn_option(a, list, UNRESOLVED, list->v[i], wrong);
 		} else if (wrong) {
 			args_refuse_option(a, list, UNRESOLVED, list->v[i], wrong);

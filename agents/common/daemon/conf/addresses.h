@@ -52,7 +52,9 @@ void conf_resolve_v6(struct args *a, const void *field, char *text);
  * @a: arguments; a failure is reported with args_refuse_option()
  * @list: the option's field; unknown names only cause a warning if another entry is usable
  * @listen: this agent's numeric address, whose family is preferred; empty prefers IPv4
+ * @data_dir: an agent that has run there knows its peers, and needs no usable entry
  */
-void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen);
+void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen,
+			const char *data_dir);
 
 #endif

@@ -299,7 +299,8 @@ int authority_write_list(struct authority *a, const struct trust_entry *more, ui
 	uint32_t total = a->trust.revoked_n + n;
 	struct trust_entry *all;
 	gnutls_x509_crl_t crl;
-	uint64_t number = 0;
+	/* A list from an old backup must count as newer too. Agents keep the entries that it lacks. */
+	uint64_t number = n ? (uint64_t)now_s : 0;
 	int err;
 
 	if (total > TRUST_REVOKED_MAX)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <common/base/be.h>
+#include <common/secure/grid/records.h>
 
 static const char *const role_names[SECURE_ROLE_COUNT] = {
 	[SECURE_ROLE_NONE] = "none",	 [SECURE_ROLE_NODE] = "node",
@@ -120,6 +121,26 @@ bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b)
 	return !gnutls_x509_crt_get_key_id(a, GNUTLS_KEYID_USE_SHA256, x, &xn) &&
 	       !gnutls_x509_crt_get_key_id(b, GNUTLS_KEYID_USE_SHA256, y, &yn) && xn == yn &&
 	       !memcmp(x, y, xn);
+}
+
+struct xos_id cert_fingerprint(gnutls_x509_crt_t crt)
+{
+	struct {
+		uint8_t key[32];
+		struct xos_id id;
+		uint8_t role;
+		char name[CERT_NAME_MAX];
+	} text = { .role = 0 };
+	size_t len = sizeof(text.key);
+	struct cert_who who;
+
+	if (cert_read(crt, &who) ||
+	    gnutls_x509_crt_get_key_id(crt, GNUTLS_KEYID_USE_SHA256, text.key, &len))
+		return (struct xos_id){ { 0 } };
+	text.id = who.id;
+	text.role = (uint8_t)who.role;
+	memcpy(text.name, who.name, strlen(who.name));
+	return records_digest_of(bytes_of(&text, sizeof(text)));
 }
 
 /* Users may have an ECDSA P-256 key, for browsers. */

@@ -24,6 +24,7 @@
 #include <gnutls/x509.h>
 
 #include <common/base/addr.h>
+#include <common/base/bytes.h>
 #include <common/base/id.h>
 
 #define CERT_NAME_MAX	      64
@@ -71,6 +72,7 @@ enum secure_role {
  * @not_before: seconds since 1970
  * @not_after: seconds since 1970
  * @bound: it may be used at the addresses that it names only (cert_at())
+ * @fingerprint: set by trust_check() if an issuer signed it
  */
 struct cert_who {
 	char vo[CERT_NAME_MAX];
@@ -81,6 +83,7 @@ struct cert_who {
 	int64_t not_before;
 	int64_t not_after;
 	bool bound;
+	struct xos_id fingerprint;
 };
 
 /**
@@ -134,6 +137,8 @@ struct trust_entry {
  * @lists: newest revocation list of each authority, at the authority's index
  * @revoked: all entries, sorted
  * @revoked_n: how many
+ * @records: those of the grid (grid/records.h), borrowed; may be NULL
+ * @invitations: a token in @records needs no signature of an authority
  */
 struct trust {
 	char vo[CERT_NAME_MAX];
@@ -142,6 +147,8 @@ struct trust {
 	struct trust_list lists[TRUST_AUTHORITIES_MAX];
 	struct trust_entry *revoked;
 	uint32_t revoked_n;
+	const struct records *records;
+	bool invitations;
 };
 
 /* A name of a VO or of a holder: letters, digits, ".", "-" and "_", 1 to 63. */
@@ -172,6 +179,14 @@ bool cert_at(gnutls_x509_crt_t crt, const struct xos_addr *addr);
 
 /* The addresses that a certificate is bound to; returns how many of them fit in @out. */
 uint32_t cert_addrs(gnutls_x509_crt_t crt, struct xos_addr *out, uint32_t max);
+
+/* Digest of identity, role, name and public key, all of which a renewal keeps; zero on failure. */
+struct xos_id cert_fingerprint(gnutls_x509_crt_t crt);
+
+static inline gnutls_datum_t cert_datum(struct bytes b)
+{
+	return (gnutls_datum_t){ (unsigned char *)b.data, (unsigned int)b.len };
+}
 
 /* Do two certificates have the same public key? */
 bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b);
@@ -242,6 +257,12 @@ int trust_print(const struct trust *t, bool lists, gnutls_datum_t *out);
 
 /* Is this certificate revoked? */
 bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq);
+
+/* Could a revoked machine have signed this certificate, of an issuer, without the grid's knowledge? */
+bool trust_unenrolled(const struct trust *t, const struct cert_who *who);
+
+/* Do they have an authority in common? */
+bool trust_related(const struct trust *a, const struct trust *b);
 
 /* A number that changes when authorities or lists change, equal on nodes that have the same. */
 uint64_t trust_digest(const struct trust *t);

@@ -35,7 +35,7 @@ static int load_chain(struct credentials *c, char *reason)
 	return err;
 }
 
-static bool fits(gnutls_x509_privkey_t key, gnutls_x509_crt_t crt)
+bool credentials_key_fits(gnutls_x509_privkey_t key, gnutls_x509_crt_t crt)
 {
 	uint8_t x[64], y[64];
 	size_t xn = sizeof(x), yn = sizeof(y);
@@ -59,7 +59,7 @@ static int load_key(struct credentials *c, char *reason)
 		err = -ENOMEM;
 	else if (gnutls_x509_privkey_import2(c->key, &in, GNUTLS_X509_FMT_PEM, NULL, 0))
 		err = damaged(reason, path, "no private key");
-	else if (!fits(c->key, c->chain[0]))
+	else if (!credentials_key_fits(c->key, c->chain[0]))
 		err = damaged(reason, path, "does not match the certificate");
 	secure_blob_wipe(&pem);
 	return err;
@@ -268,8 +268,8 @@ int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
 	err = import_chain(issued, chain, &n);
 	if (!err && n == CERT_CHAIN_MAX)
 		v = trust_check(trust, chain, n, now_s, &who);
-	if (v == TRUST_GOOD &&
-	    (who.role != role || !fits(key, chain[0]) || (id && !xos_id_eq(id, &who.id))))
+	if (v == TRUST_GOOD && (who.role != role || !credentials_key_fits(key, chain[0]) ||
+				(id && !xos_id_eq(id, &who.id))))
 		v = TRUST_ROLE;
 	if (v == TRUST_GOOD)
 		return 0;

@@ -101,6 +101,9 @@ int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
 		       const struct xos_id *id, int64_t now_s, gnutls_x509_crt_t *chain,
 		       char *reason);
 
+/* Is @key the private key of @crt? */
+bool credentials_key_fits(gnutls_x509_privkey_t key, gnutls_x509_crt_t crt);
+
 /* Write certificate.pem: 0 or a negative errno. */
 int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
 			    char *reason);

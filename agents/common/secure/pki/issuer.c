@@ -103,12 +103,19 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
 	}
 	err = token_check(token, &c->trust, now_s);
 	if (err) {
-		snprintf(why, SECURE_REASON_MAX, "%s",
-			 err == -ESTALE	     ? "the token has expired" :
-			 err == -EKEYREVOKED ? "the token is revoked" :
-			 err == -EXDEV	     ? "the token belongs to another virtual organisation" :
-			 err == -EPERM	     ? "an issuer cannot grant the token's role" :
-					       "no authority signed the token");
+		snprintf(
+			why, SECURE_REASON_MAX, "%s",
+			err == -ESTALE ?
+				"the token has expired" :
+			err == -EKEYREVOKED ?
+				"the token is revoked" :
+			err == -EXDEV ?
+				"the token belongs to another virtual organisation" :
+			err == -EPERM ?
+				"an issuer cannot grant the token's role" :
+			token->reusable ?
+				"the token is unknown, or this issuer is not shared ('xosctl issuer share')" :
+				"no authority signed the token");
 		return err;
 	}
 	if (*token->name)

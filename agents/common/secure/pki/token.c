@@ -4,10 +4,12 @@
 #include <errno.h>
 #include <string.h>
 
+#include <common/secure/grid/records.h>
 #include <common/secure/pki/authority_impl.h>
 #include <common/wire/generated/peer.h>
 
-#define PEM_NAME "XOS TOKEN"
+#define PEM_NAME      "XOS TOKEN"
+#define SIGNATURE_LEN 64
 
 static void message_of(const struct token *t, struct wire_peer_token *m)
 {
@@ -35,7 +37,14 @@ static int signed_part(const struct token *t, uint8_t *mem, gnutls_datum_t *out)
 	return 0;
 }
 
-static int sign(struct authority *a, struct token *t)
+/* Without a key, a secret takes the place of the signature. */
+static int signature_make(gnutls_privkey_t key, const gnutls_datum_t *text, gnutls_datum_t *out)
+{
+	return key ? gnutls_privkey_sign_data2(key, GNUTLS_SIGN_EDDSA_ED25519, 0, text, out) :
+		     gnutls_key_generate(out, SIGNATURE_LEN);
+}
+
+static int sign(gnutls_privkey_t key, struct token *t)
 {
 	struct buf b = buf_of(t->raw, sizeof(t->raw));
 	gnutls_datum_t text, signature;
@@ -46,7 +55,7 @@ static int sign(struct authority *a, struct token *t)
 	err = signed_part(t, mem, &text);
 	if (err)
 		return err;
-	if (gnutls_privkey_sign_data2(a->key, GNUTLS_SIGN_EDDSA_ED25519, 0, &text, &signature))
+	if (signature_make(key, &text, &signature))
 		return -EIO;
 	message_of(t, &m);
 	m.signature = bytes_of(signature.data, signature.size);
@@ -61,7 +70,7 @@ static int sign(struct authority *a, struct token *t)
  * Reusable tokens share one ID, so that one entry of the revocation list ends them all. The ID
  * has a generation number: the first that is not revoked.
  */
-static struct xos_id reusable_id(const struct trust *trust)
+struct xos_id token_reusable_id(const struct trust *trust)
 {
 	struct xos_id id = { "xos-join-line" };
 
@@ -71,17 +80,18 @@ static struct xos_id reusable_id(const struct trust *trust)
 	}
 	return id;
 }
-_Static_assert(TRUST_REVOKED_MAX < UINT16_MAX, "a generation is always free");
+_Static_assert(TRUST_REVOKED_MAX + RECORDS_MAX < UINT16_MAX, "a generation is always free");
 
-static int make_pem(struct authority *a, const struct token *terms, gnutls_datum_t *pem)
+static int make_pem(const struct trust *trust, gnutls_privkey_t key, const struct token *terms,
+		    gnutls_datum_t *pem)
 {
 	struct token t = *terms;
 	gnutls_datum_t raw;
 	int err;
 
-	strcpy(t.vo, a->self.vo);
-	t.id = t.reusable ? reusable_id(&a->trust) : authority_new_id();
-	err = sign(a, &t);
+	strcpy(t.vo, trust->vo);
+	t.id = t.reusable ? token_reusable_id(trust) : authority_new_id();
+	err = sign(key, &t);
 	raw = (gnutls_datum_t){ t.raw, (unsigned int)t.raw_len };
 	if (!err && gnutls_pem_base64_encode2(PEM_NAME, &raw, pem))
 		err = -ENOMEM;
@@ -104,16 +114,17 @@ static int print_list(const struct trust *t, gnutls_datum_t *pem)
 	return newest && gnutls_pem_base64_encode2("X509 CRL", &newest->der, pem) ? -ENOMEM : 0;
 }
 
-static int make_file(struct authority *a, const struct token *terms, gnutls_datum_t *out)
+static int make_file(const struct trust *trust, gnutls_privkey_t key, const struct token *terms,
+		     gnutls_datum_t *out)
 {
 	gnutls_datum_t parts[3] = { { NULL, 0 } };
 	size_t len = 0;
-	int err = a->key ? make_pem(a, terms, &parts[0]) : -EINVAL;
+	int err = make_pem(trust, key, terms, &parts[0]);
 
 	if (!err)
-		err = trust_print(&a->trust, false, &parts[1]);
+		err = trust_print(trust, false, &parts[1]);
 	if (!err)
-		err = print_list(&a->trust, &parts[2]);
+		err = print_list(trust, &parts[2]);
 	for (int i = 0; i < 3; i++)
 		len += parts[i].size;
 	out->data = err ? NULL : gnutls_malloc(len + 1);
@@ -140,23 +151,17 @@ int token_make(struct authority *a, enum secure_role role, const char *name, int
 	    (role != SECURE_ROLE_NODE && role != SECURE_ROLE_CLIENT))
 		return -EINVAL;
 	memcpy(terms.name, name, strlen(name) + 1);
-	return make_file(a, &terms, out);
+	return a->key ? make_file(&a->trust, a->key, &terms, out) : -EINVAL;
 }
 
-int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *out)
+int token_make_reusable(const struct trust *trust, gnutls_privkey_t key, int64_t expires,
+			gnutls_datum_t *out)
 {
 	const struct token terms = { .role = SECURE_ROLE_NODE,
 				     .expires = expires,
 				     .reusable = true };
 
-	return make_file(a, &terms, out);
-}
-
-int token_revoke_reusable(struct authority *a, int64_t now_s, char *reason)
-{
-	const struct trust_entry entry = { reusable_id(&a->trust), CERT_SEQ_ALL };
-
-	return authority_write_list(a, &entry, 1, now_s, reason);
+	return make_file(trust, key, &terms, out);
 }
 
 static int take_name(struct bytes in, char out[CERT_NAME_MAX])
@@ -223,12 +228,18 @@ static bool signed_by(gnutls_x509_crt_t authority, const gnutls_datum_t *text,
 	return good;
 }
 
+struct xos_id token_digest(const struct token *t)
+{
+	return records_digest_of(bytes_of(t->raw, t->raw_len));
+}
+
 int token_check(const struct token *t, const struct trust *trust, int64_t now_s)
 {
 	struct wire_peer_token m;
 	gnutls_datum_t text, signature;
 	uint8_t mem[TOKEN_MAX];
-	bool good = false;
+	const struct xos_id digest = token_digest(t);
+	bool good = trust->invitations && records_has(trust->records, RECORD_INVITED, &digest);
 
 	if (strcmp(t->vo, trust->vo))
 		return -EXDEV;

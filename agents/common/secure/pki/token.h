@@ -50,11 +50,16 @@ struct token {
 int token_make(struct authority *a, enum secure_role role, const char *name, int64_t expires,
 	       gnutls_datum_t *out);
 
-/* As token_make(), for a node token without a name that works until it expires. */
-int token_make_reusable(struct authority *a, int64_t expires, gnutls_datum_t *out);
+/*
+ * As token_make(), for a node token without a name that works until it expires. Without the
+ * authority's @key, it works once its token_digest() is in the grid's records.
+ */
+int token_make_reusable(const struct trust *trust, gnutls_privkey_t key, int64_t expires,
+			gnutls_datum_t *out);
+struct xos_id token_digest(const struct token *t);
 
-/* Revoke all reusable tokens made so far: 0, or a negative errno with a text in @reason. */
-int token_revoke_reusable(struct authority *a, int64_t now_s, char *reason);
+/* The identity that all valid reusable tokens share. */
+struct xos_id token_reusable_id(const struct trust *trust);
 
 /**
  * token_read() - read a token; the signature is not checked

@@ -193,6 +193,6 @@ void secure_expiry(const struct secure *s, struct secure_expiry *out)
 	check_issuer(r, now_s, &out->issuer);
 	server_check(s, &out->server);
 	if (user_reported(s))
-		report(&out->user, &r->user, now_s, "run 'xosctl vo renew' for its credentials",
-		       "");
+		report(&out->user, &r->user, now_s,
+		       "run 'xosctl user renew', or 'xosctl vo renew' for its credentials", "");
 }

@@ -15,8 +15,6 @@
 
 #include <common/base/be.h>
 
-/* In an issuer's credentials: private key and certificate of the root as PEM; mode 0600. */
-#define ROOT_FILE		 "browser-issuer.pem"
 /* RFC 8446, sections 4.2 and 4.2.3. */
 #define EXT_SIGNATURE_ALGORITHMS 13
 #define SIGNATURE_ED25519	 0x0807
@@ -90,7 +88,7 @@ bool browser_sign(struct secure *s, const struct server_order *order, gnutls_dat
 
 	if (!*s->member->credentials.dir)
 		return false;
-	secure_path(path, s->member->credentials.dir, ROOT_FILE);
+	secure_path(path, s->member->credentials.dir, SERVER_ROOT_FILE);
 	err = root_sign(path, order, der, reason);
 	if (err == -ENOENT || err == -ESTALE) {
 		*reason = 0;
@@ -100,7 +98,7 @@ bool browser_sign(struct secure *s, const struct server_order *order, gnutls_dat
 	}
 	if (err)
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot sign a certificate for browsers: %s",
-			*reason ? reason : ROOT_FILE " is unusable; remove it");
+			*reason ? reason : SERVER_ROOT_FILE " is unusable; remove it");
 	return !err;
 }
 

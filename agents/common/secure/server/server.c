@@ -87,16 +87,6 @@ static gnutls_datum_t datum_of(const struct secure_blob *blob)
 	return (gnutls_datum_t){ blob->data, (unsigned int)blob->len };
 }
 
-/* Changes when the file is replaced, rewritten or given other permissions; 0 if it is missing. */
-static uint64_t stamp_of(const char *path)
-{
-	struct stat st;
-
-	if (stat(path, &st))
-		return 0;
-	return (uint64_t)st.st_ctim.tv_sec * ENV_SEC + (uint64_t)st.st_ctim.tv_nsec + st.st_ino;
-}
-
 /* --- the administrator's certificate ----------------------------------------------------- */
 
 static int own_parse(struct server *server, const struct secure_blob *crt,
@@ -128,7 +118,7 @@ static int own_load(struct server *server, char *reason)
 	struct stat st;
 	int err;
 
-	server->own.stamp = stamp_of(c->certificate) * 31 + stamp_of(c->key);
+	server->own.stamp = secure_file_stamp(c->certificate) * 31 + secure_file_stamp(c->key);
 	if (!stat(c->key, &st) && st.st_mode & S_IRWXO) {
 		snprintf(reason, SECURE_REASON_MAX,
 			 "%.160s: a private key must not be accessible to all users (chmod o=)",
@@ -151,7 +141,8 @@ static void own_reload(struct secure *s)
 	const struct secure_server_config *c = &server->config;
 
 	if (!*c->certificate ||
-	    server->own.stamp == stamp_of(c->certificate) * 31 + stamp_of(c->key) ||
+	    server->own.stamp ==
+		    secure_file_stamp(c->certificate) * 31 + secure_file_stamp(c->key) ||
 	    own_load(server, server->own_error))
 		return;
 	*server->own_error = 0;
@@ -189,7 +180,8 @@ static void issued_reload(struct secure *s)
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	struct server *server = &s->member->server;
 	struct secure_blob text = { NULL, 0 };
-	uint64_t stamp = stamp_of(secure_path(path, s->member->credentials.dir, SERVER_FILE));
+	uint64_t stamp =
+		secure_file_stamp(secure_path(path, s->member->credentials.dir, SERVER_FILE));
 	gnutls_datum_t pem;
 	int err;
 

@@ -20,6 +20,8 @@
 #define SERVER_FILE	    "server.pem"
 /* The root of that chain, for administrators to import into a browser. */
 #define SERVER_BROWSER_FILE "browser-authority.pem"
+/* In an issuer's credentials: private key and certificate of the root as PEM; mode 0600. */
+#define SERVER_ROOT_FILE    "browser-issuer.pem"
 /* Certificates in SERVER_FILE. */
 #define SERVER_CHAINS_MAX   (2 * CERT_CHAIN_MAX)
 

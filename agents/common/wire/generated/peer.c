@@ -113,12 +113,26 @@ static const struct wire_field peer_hello_fields[] = {
 		.offset = offsetof(struct wire_peer_hello, machine),
 		.has = offsetof(struct wire_peer_hello, has_machine),
 	},
+	[8] = {
+		.name = "records",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_peer_hello, records),
+		.has = offsetof(struct wire_peer_hello, has_records),
+	},
+	[9] = {
+		.name = "issuer-rank",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_peer_hello, issuer_rank),
+		.has = offsetof(struct wire_peer_hello, has_issuer_rank),
+	},
 };
 
 const struct wire_set wire_peer_hello_set = {
 	.name = "peer-hello",
 	.fields = peer_hello_fields,
-	.n = 8,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_peer_hello),
 };
@@ -384,6 +398,145 @@ const struct wire_set wire_peer_issued_set = {
 	.size = sizeof(struct wire_peer_issued),
 };
 
+static const struct wire_field peer_records_fields[] = {
+	[0] = {
+		.name = "records",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 524288ULL,
+		.offset = offsetof(struct wire_peer_records, records),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_peer_records_set = {
+	.name = "peer-records",
+	.fields = peer_records_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_peer_records),
+};
+
+static const struct wire_field peer_issuer_fields[] = {
+	[0] = {
+		.name = "issuer",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_peer_issuer, issuer),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "rank",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_peer_issuer, rank),
+		.has = offsetof(struct wire_peer_issuer, has_rank),
+	},
+};
+
+const struct wire_set wire_peer_issuer_set = {
+	.name = "peer-issuer",
+	.fields = peer_issuer_fields,
+	.n = 2,
+	.size = sizeof(struct wire_peer_issuer),
+};
+
+static const struct wire_field peer_issuer_key_fields[] = {
+	[0] = {
+		.name = "certificate",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_peer_issuer_key, certificate),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_peer_issuer_key, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "browser",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_peer_issuer_key, browser),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_peer_issuer_key_set = {
+	.name = "peer-issuer-key",
+	.fields = peer_issuer_key_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_peer_issuer_key),
+};
+
+static const struct wire_field peer_user_request_fields[] = {
+	[0] = {
+		.name = "name",
+		.kind = WIRE_K_STRING,
+		.flags = WIRE_F_REQUIRED,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_peer_user_request, name),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 128ULL,
+		.offset = offsetof(struct wire_peer_user_request, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "days",
+		.kind = WIRE_K_U16,
+		.flags = WIRE_F_REQUIRED,
+		.max = 65535ULL,
+		.offset = offsetof(struct wire_peer_user_request, days),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_peer_user_request_set = {
+	.name = "peer-user-request",
+	.fields = peer_user_request_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_peer_user_request),
+};
+
+static const struct wire_field peer_user_issued_fields[] = {
+	[0] = {
+		.name = "key",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 128ULL,
+		.offset = offsetof(struct wire_peer_user_issued, key),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "chain",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_peer_user_issued, chain),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_peer_user_issued_set = {
+	.name = "peer-user-issued",
+	.fields = peer_user_issued_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_peer_user_issued),
+};
+
 const struct wire_msg wire_peer_hello_msg = {
 	.name = "peer-hello",
 	.doc = "First message in both directions of a stream",
@@ -438,4 +591,39 @@ const struct wire_msg wire_peer_issued_msg = {
 	.doc = "Answer to peer-join and peer-renew",
 	.set = &wire_peer_issued_set,
 	.type = WIRE_PEER_ISSUED,
+};
+
+const struct wire_msg wire_peer_records_msg = {
+	.name = "peer-records",
+	.doc = "Trust records, which the receiver adds to its own",
+	.set = &wire_peer_records_set,
+	.type = WIRE_PEER_RECORDS,
+};
+
+const struct wire_msg wire_peer_issuer_msg = {
+	.name = "peer-issuer",
+	.doc = "The issuer on the sender's machine has changed since peer-hello",
+	.set = &wire_peer_issuer_set,
+	.type = WIRE_PEER_ISSUER,
+};
+
+const struct wire_msg wire_peer_issuer_key_msg = {
+	.name = "peer-issuer-key",
+	.doc = "The grid's issuer, for a node that is recorded as its holder and has an older one or none",
+	.set = &wire_peer_issuer_key_set,
+	.type = WIRE_PEER_ISSUER_KEY,
+};
+
+const struct wire_msg wire_peer_user_request_msg = {
+	.name = "peer-user-request",
+	.doc = "Request a client certificate with a new identity from an issuer",
+	.set = &wire_peer_user_request_set,
+	.type = WIRE_PEER_USER_REQUEST,
+};
+
+const struct wire_msg wire_peer_user_issued_msg = {
+	.name = "peer-user-issued",
+	.doc = "Response to peer-user-request",
+	.set = &wire_peer_user_issued_set,
+	.type = WIRE_PEER_USER_ISSUED,
 };

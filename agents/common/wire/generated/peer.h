@@ -24,6 +24,9 @@
 /* Maximum length of the names in a request for a server certificate, in bytes. */
 #define WIRE_PEER_NAMES_LEN 1023
 
+/* Maximum length of a key or of a certificate chain as PEM, in bytes. */
+#define WIRE_PEER_PEM_LEN 8192
+
 #define WIRE_PEER_KEY_SECRET_LEN_MAX 32
 
 /**
@@ -96,10 +99,15 @@ static inline bool wire_peer_key_list_next(const struct wire_peer_key_list *l, s
  *   sends them
  * @issuer: The sender can sign certificates
  * @machine: Machine that the sender runs on, for the log (at most 63 bytes, UTF-8)
+ * @records: Digest of the sender's trust records. Without it, the sender accepts neither
+ *   peer-records nor the messages after that one
+ * @issuer_rank: As the rank in peer-issuer
  * @has_program: is @program there?
  * @has_trust: is @trust there?
  * @has_keys: is @keys there?
  * @has_machine: is @machine there?
+ * @has_records: is @records there?
+ * @has_issuer_rank: is @issuer_rank there?
  */
 struct wire_peer_hello {
 	struct xos_id id;
@@ -110,10 +118,14 @@ struct wire_peer_hello {
 	uint64_t keys;
 	bool issuer;
 	struct bytes machine;
+	uint64_t records;
+	uint64_t issuer_rank;
 	bool has_program;
 	bool has_trust;
 	bool has_keys;
 	bool has_machine;
+	bool has_records;
+	bool has_issuer_rank;
 };
 
 extern const struct wire_set wire_peer_hello_set;
@@ -267,8 +279,88 @@ struct wire_peer_issued {
 
 extern const struct wire_set wire_peer_issued_set;
 
+#define WIRE_PEER_RECORDS_RECORDS_LEN_MAX 524288
+
+/**
+ * struct wire_peer_records - Trust records, which the receiver adds to its own
+ * @records: For each, one byte of enum record_kind and 16 bytes (at most 524288 bytes)
+ */
+struct wire_peer_records {
+	struct bytes records;
+};
+
+extern const struct wire_set wire_peer_records_set;
+
+/**
+ * struct wire_peer_issuer - The issuer on the sender's machine has changed since
+ *   peer-hello
+ * @issuer: The sender can sign certificates
+ * @rank: Orders issuer certificates by age; 0 without one. Absent if the sender accepts
+ *   no issuer key
+ * @has_rank: is @rank there?
+ */
+struct wire_peer_issuer {
+	bool issuer;
+	uint64_t rank;
+	bool has_rank;
+};
+
+extern const struct wire_set wire_peer_issuer_set;
+
+#define WIRE_PEER_ISSUER_KEY_CERTIFICATE_LEN_MAX 8192
+#define WIRE_PEER_ISSUER_KEY_KEY_LEN_MAX	 8192
+#define WIRE_PEER_ISSUER_KEY_BROWSER_LEN_MAX	 8192
+
+/**
+ * struct wire_peer_issuer_key - The grid's issuer, for a node that is recorded as its
+ *   holder and has an older one or none
+ * @certificate: The file issuer.pem (at most 8192 bytes)
+ * @key: The file issuer.key (at most 8192 bytes)
+ * @browser: The file browser-issuer.pem; may be empty (at most 8192 bytes)
+ */
+struct wire_peer_issuer_key {
+	struct bytes certificate;
+	struct bytes key;
+	struct bytes browser;
+};
+
+extern const struct wire_set wire_peer_issuer_key_set;
+
+#define WIRE_PEER_USER_REQUEST_NAME_LEN_MAX 63
+#define WIRE_PEER_USER_REQUEST_KEY_LEN_MAX  128
+
+/**
+ * struct wire_peer_user_request - Request a client certificate with a new identity from
+ *   an issuer
+ * @name: The user (at most 63 bytes, UTF-8)
+ * @key: SubjectPublicKeyInfo as DER (at most 128 bytes)
+ * @days: Lifetime
+ */
+struct wire_peer_user_request {
+	struct bytes name;
+	struct bytes key;
+	uint16_t days;
+};
+
+extern const struct wire_set wire_peer_user_request_set;
+
+#define WIRE_PEER_USER_ISSUED_KEY_LEN_MAX   128
+#define WIRE_PEER_USER_ISSUED_CHAIN_LEN_MAX 8192
+
+/**
+ * struct wire_peer_user_issued - Response to peer-user-request
+ * @key: From the request (at most 128 bytes)
+ * @chain: The certificates of user and issuer as PEM (at most 8192 bytes)
+ */
+struct wire_peer_user_issued {
+	struct bytes key;
+	struct bytes chain;
+};
+
+extern const struct wire_set wire_peer_user_issued_set;
+
 /* A whole peer-hello message is never longer. */
-#define WIRE_PEER_HELLO_SIZE_MAX 243
+#define WIRE_PEER_HELLO_SIZE_MAX 271
 
 extern const struct wire_msg wire_peer_hello_msg;
 
@@ -605,6 +697,222 @@ static inline int wire_peer_issued_body_decode(const struct wire_header *h,
 					       struct wire_peer_issued *m)
 {
 	return wire_body_decode(&wire_peer_issued_msg, h, m);
+}
+
+/* A whole peer-records message is never longer. */
+#define WIRE_PEER_RECORDS_SIZE_MAX 524310
+
+extern const struct wire_msg wire_peer_records_msg;
+
+/**
+ * wire_peer_records_encode() - append a whole message: Trust records, which the receiver
+ *   adds to its own
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_peer_records_encode(const struct wire_peer_records *m, struct buf *out)
+{
+	return wire_encode(&wire_peer_records_msg, m, out);
+}
+
+/**
+ * wire_peer_records_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_records_decode(struct bytes in, struct wire_peer_records *m)
+{
+	return wire_decode(&wire_peer_records_msg, in, m);
+}
+
+/**
+ * wire_peer_records_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_records_body_decode(const struct wire_header *h,
+						struct wire_peer_records *m)
+{
+	return wire_body_decode(&wire_peer_records_msg, h, m);
+}
+
+/* A whole peer-issuer message is never longer. */
+#define WIRE_PEER_ISSUER_SIZE_MAX 36
+
+extern const struct wire_msg wire_peer_issuer_msg;
+
+/**
+ * wire_peer_issuer_encode() - append a whole message: The issuer on the sender's machine
+ *   has changed since peer-hello
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_peer_issuer_encode(const struct wire_peer_issuer *m, struct buf *out)
+{
+	return wire_encode(&wire_peer_issuer_msg, m, out);
+}
+
+/**
+ * wire_peer_issuer_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_issuer_decode(struct bytes in, struct wire_peer_issuer *m)
+{
+	return wire_decode(&wire_peer_issuer_msg, in, m);
+}
+
+/**
+ * wire_peer_issuer_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_issuer_body_decode(const struct wire_header *h,
+					       struct wire_peer_issuer *m)
+{
+	return wire_body_decode(&wire_peer_issuer_msg, h, m);
+}
+
+/* A whole peer-issuer-key message is never longer. */
+#define WIRE_PEER_ISSUER_KEY_SIZE_MAX 24610
+
+extern const struct wire_msg wire_peer_issuer_key_msg;
+
+/**
+ * wire_peer_issuer_key_encode() - append a whole message: The grid's issuer, for a node
+ *   that is recorded as its holder and has an older one or none
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_peer_issuer_key_encode(const struct wire_peer_issuer_key *m, struct buf *out)
+{
+	return wire_encode(&wire_peer_issuer_key_msg, m, out);
+}
+
+/**
+ * wire_peer_issuer_key_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_issuer_key_decode(struct bytes in, struct wire_peer_issuer_key *m)
+{
+	return wire_decode(&wire_peer_issuer_key_msg, in, m);
+}
+
+/**
+ * wire_peer_issuer_key_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_issuer_key_body_decode(const struct wire_header *h,
+						   struct wire_peer_issuer_key *m)
+{
+	return wire_body_decode(&wire_peer_issuer_key_msg, h, m);
+}
+
+/* A whole peer-user-request message is never longer. */
+#define WIRE_PEER_USER_REQUEST_SIZE_MAX 227
+
+extern const struct wire_msg wire_peer_user_request_msg;
+
+/**
+ * wire_peer_user_request_encode() - append a whole message: Request a client certificate
+ *   with a new identity from an issuer
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_peer_user_request_encode(const struct wire_peer_user_request *m,
+						struct buf *out)
+{
+	return wire_encode(&wire_peer_user_request_msg, m, out);
+}
+
+/**
+ * wire_peer_user_request_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_user_request_decode(struct bytes in, struct wire_peer_user_request *m)
+{
+	return wire_decode(&wire_peer_user_request_msg, in, m);
+}
+
+/**
+ * wire_peer_user_request_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_user_request_body_decode(const struct wire_header *h,
+						     struct wire_peer_user_request *m)
+{
+	return wire_body_decode(&wire_peer_user_request_msg, h, m);
+}
+
+/* A whole peer-user-issued message is never longer. */
+#define WIRE_PEER_USER_ISSUED_SIZE_MAX 8348
+
+extern const struct wire_msg wire_peer_user_issued_msg;
+
+/**
+ * wire_peer_user_issued_encode() - append a whole message: Response to peer-user-request
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_peer_user_issued_encode(const struct wire_peer_user_issued *m,
+					       struct buf *out)
+{
+	return wire_encode(&wire_peer_user_issued_msg, m, out);
+}
+
+/**
+ * wire_peer_user_issued_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_user_issued_decode(struct bytes in, struct wire_peer_user_issued *m)
+{
+	return wire_decode(&wire_peer_user_issued_msg, in, m);
+}
+
+/**
+ * wire_peer_user_issued_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_peer_user_issued_body_decode(const struct wire_header *h,
+						    struct wire_peer_user_issued *m)
+{
+	return wire_body_decode(&wire_peer_user_issued_msg, h, m);
 }
 
 #endif

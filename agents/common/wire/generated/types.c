@@ -18,10 +18,11 @@
 #include <common/wire/generated/gc.h>
 #include <common/wire/generated/hctl.h>
 #include <common/wire/generated/hot.h>
+#include <common/wire/generated/peer.h>
+#include <common/wire/generated/identity.h>
 #include <common/wire/generated/lookup.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
-#include <common/wire/generated/peer.h>
 #include <common/wire/generated/pubsub.h>
 #include <common/wire/generated/redis.h>
 #include <common/wire/generated/sctl.h>
@@ -52,6 +53,16 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_peer_renew_msg;
 	case WIRE_PEER_ISSUED:
 		return &wire_peer_issued_msg;
+	case WIRE_PEER_RECORDS:
+		return &wire_peer_records_msg;
+	case WIRE_PEER_ISSUER:
+		return &wire_peer_issuer_msg;
+	case WIRE_PEER_ISSUER_KEY:
+		return &wire_peer_issuer_key_msg;
+	case WIRE_PEER_USER_REQUEST:
+		return &wire_peer_user_request_msg;
+	case WIRE_PEER_USER_ISSUED:
+		return &wire_peer_user_issued_msg;
 	case WIRE_SUSPECT_PING:
 		return &wire_suspect_ping_msg;
 	case WIRE_SUSPECT_PONG:
@@ -734,6 +745,14 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_settings_show_msg;
 	case WIRE_SETTINGS_MACHINE:
 		return &wire_settings_machine_msg;
+	case WIRE_IDENTITY_UPDATE:
+		return &wire_identity_update_msg;
+	case WIRE_IDENTITY_STATUS:
+		return &wire_identity_status_msg;
+	case WIRE_IDENTITY_SIGN:
+		return &wire_identity_sign_msg;
+	case WIRE_IDENTITY_SIGNED:
+		return &wire_identity_signed_msg;
 	case WIRE_DEPLOY_QUERY:
 		return &wire_deploy_query_msg;
 	case WIRE_DEPLOY_STATUS:

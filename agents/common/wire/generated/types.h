@@ -37,6 +37,13 @@
  * @WIRE_PEER_RENEW: Ask an issuer for a new certificate with the identity and name of the
  *   old
  * @WIRE_PEER_ISSUED: Answer to peer-join and peer-renew
+ * @WIRE_PEER_RECORDS: Trust records, which the receiver adds to its own
+ * @WIRE_PEER_ISSUER: The issuer on the sender's machine has changed since peer-hello
+ * @WIRE_PEER_ISSUER_KEY: The grid's issuer, for a node that is recorded as its holder and
+ *   has an older one or none
+ * @WIRE_PEER_USER_REQUEST: Request a client certificate with a new identity from an
+ *   issuer
+ * @WIRE_PEER_USER_ISSUED: Response to peer-user-request
  * @WIRE_SUSPECT_PING: Are you there?
  * @WIRE_SUSPECT_PONG: I am
  * @WIRE_RING_FIND: Who owns a position, or who is the last before it?
@@ -431,6 +438,10 @@
  *   own
  * @WIRE_SETTINGS_SHOW: Collect the current reports of all machines
  * @WIRE_SETTINGS_MACHINE: The report of one machine
+ * @WIRE_IDENTITY_UPDATE: Make the given changes, if any
+ * @WIRE_IDENTITY_STATUS: The node's view
+ * @WIRE_IDENTITY_SIGN: Request a client certificate
+ * @WIRE_IDENTITY_SIGNED: A client certificate
  * @WIRE_DEPLOY_QUERY: Requests a deploy-status
  * @WIRE_DEPLOY_STATUS: The state of a vnoded and of one of its replicas
  * @WIRE_DEPLOY_FETCH: Requests a deploy-data
@@ -463,6 +474,11 @@ enum wire_type {
 	WIRE_PEER_JOIN = 0x0106,
 	WIRE_PEER_RENEW = 0x0107,
 	WIRE_PEER_ISSUED = 0x0108,
+	WIRE_PEER_RECORDS = 0x0109,
+	WIRE_PEER_ISSUER = 0x010a,
+	WIRE_PEER_ISSUER_KEY = 0x010b,
+	WIRE_PEER_USER_REQUEST = 0x010c,
+	WIRE_PEER_USER_ISSUED = 0x010d,
 	WIRE_SUSPECT_PING = 0x0201,
 	WIRE_SUSPECT_PONG = 0x0202,
 	WIRE_RING_FIND = 0x0301,
@@ -804,6 +820,10 @@ enum wire_type {
 	WIRE_SETTINGS_REPORT = 0x2101,
 	WIRE_SETTINGS_SHOW = 0x2102,
 	WIRE_SETTINGS_MACHINE = 0x2103,
+	WIRE_IDENTITY_UPDATE = 0x2201,
+	WIRE_IDENTITY_STATUS = 0x2202,
+	WIRE_IDENTITY_SIGN = 0x2203,
+	WIRE_IDENTITY_SIGNED = 0x2204,
 	WIRE_DEPLOY_QUERY = 0x2301,
 	WIRE_DEPLOY_STATUS = 0x2302,
 	WIRE_DEPLOY_FETCH = 0x2303,

@@ -9,6 +9,8 @@
 
 #include <common/env/queue.h>
 #include <common/env/ratelimit.h>
+#include <frontends/control/access/access.h>
+#include <frontends/control/access/permit.h>
 
 #include "worker.h"
 
@@ -23,7 +25,6 @@
 struct api {
 	struct api_config config;
 	struct env *env;
-	void *acl_memory;
 	struct acl *acl;
 	struct cds_list_head waiting;
 	struct quota_users users;
@@ -330,6 +331,11 @@ static void check_and_send(struct call *c)
 {
 	struct api_request *r = &c->request;
 	enum acl_state state = r->admin ? ACL_READY : acl_state(c->api->acl);
+	struct permit permit = { .type = c->route->msg,
+				 .m = r->m,
+				 .acl = c->api->acl,
+				 .user = r->user,
+				 .error = r->error };
 	int err = 0;
 
 	if (state == ACL_WAIT) {
@@ -342,8 +348,7 @@ static void check_and_send(struct call *c)
 		return;
 	}
 	if (!r->admin)
-		err = c->route->permit ? c->route->permit(r) :
-					 api_fail(r, -EACCES, "only administrators may do this");
+		err = permit_check(&permit);
 	if (err) {
 		deny(c, err);
 		return;
@@ -417,7 +422,7 @@ static int port_check(struct call *c, bool looks)
 
 static int client_open(struct call *c)
 {
-	if (port_check(c, api_only_looks(c->route, &c->request)))
+	if (port_check(c, permit_only_looks(c->route->msg, c->request.m)))
 		return -EPERM;
 	page_charge(c->page, c->request.allocated);
 	c->client = control_local_open(c->api->config.requests->control, page_account(c->page),
@@ -485,8 +490,7 @@ void api_serve(void *ctx, struct page *page, struct bytes path)
 	counters(api)->requests++;
 	*c = (struct call){ .api = api, .page = page, .route = route_of(name) };
 	c->timer = (struct env_timer){ .fire = handled, .ctx = c };
-	c->request = (struct api_request){ .acl = api->acl,
-					   .user = c->name,
+	c->request = (struct api_request){ .user = c->name,
 					   .admin = who && who->role == SECURE_ROLE_ADMIN };
 	snprintf(c->name, sizeof(c->name), "%s", who ? who->name : "default");
 	CDS_INIT_LIST_HEAD(&c->node);
@@ -506,27 +510,19 @@ void api_serve(void *ctx, struct page *page, struct bytes path)
 
 struct api *api_create(const struct api_config *config)
 {
-	struct acl_config acl = { .env = env_uv_env(config->requests->env),
-				  .dht = node_dht(config->requests->node),
-				  .ready = permissions_read };
+	struct access *access = config->requests->access;
 	struct api *api = calloc(1, sizeof(*api));
-	void *memory = calloc(1, acl_arena_size());
-	struct arena arena;
 
-	if (!api || !memory ||
-	    api_worker_init(&api->worker, config->requests->env,
-			    &config->requests->api.json_waits)) {
+	if (!api || api_worker_init(&api->worker, config->requests->env,
+				    &config->requests->api.json_waits)) {
 		free(api);
-		free(memory);
 		return NULL;
 	}
 	api->config = *config;
-	api->env = acl.env;
-	api->acl_memory = memory;
-	acl.ctx = api;
-	arena_init(&arena, memory, acl_arena_size());
-	api->acl = acl_init(&arena, &acl);
-	config->requests->acl = api->acl;
+	api->env = env_uv_env(config->requests->env);
+	api->acl = access->acl;
+	access->ready = permissions_read;
+	access->ctx = api;
 	CDS_INIT_LIST_HEAD(&api->waiting);
 	quota_init(&api->users, api->env, &config->quota, &api->refusals,
 		   &counters(api)->throttled);
@@ -547,9 +543,7 @@ void api_destroy(struct api *api)
 		return;
 	api_worker_exit(&api->worker);
 	queue_spares_free(&api->spares);
-	acl_stop(api->acl);
-	api->config.requests->acl = NULL;
+	api->config.requests->access->ready = NULL;
 	quota_exit(&api->users);
-	free(api->acl_memory);
 	free(api);
 }

@@ -46,7 +46,6 @@ struct api_item {
 struct api_request {
 	const struct wire_msg *type;
 	void *m;
-	const struct acl *acl;
 	const char *user;
 	bool admin;
 	struct api_block *blocks;
@@ -65,8 +64,6 @@ enum api_stream { API_ONCE, API_STREAM, API_FOLLOW };
  * @fields: what a client may set; all other attributes are out of its reach
  * @defaults: JSON object with the values of attributes that the client did not set, or NULL
  * @prepare: completes the request of any user, or NULL
- * @permit: checks the request of a user that is no administrator, and may adapt it to the user.
- *	Returns 0, or -EACCES after api_fail(). NULL: only administrators may send it
  * @items: the messages of its response
  * @stream: how they are sent
  */
@@ -77,7 +74,6 @@ struct api_route {
 	const struct api_field *fields;
 	const char *defaults;
 	void (*prepare)(struct api_request *r);
-	int (*permit)(struct api_request *r);
 	struct api_item items[API_ITEMS_MAX];
 	enum api_stream stream;
 };
@@ -135,32 +131,6 @@ int api_body_render(struct api_request *r, const struct api_route *route, struct
 
 /* Convert the values that @r->m writes to their stored form. Return: as api_from_json(). */
 int api_values_encode(struct api_request *r);
-
-/* --- permit.c: values of api_route.permit ------------------------------------------------ */
-
-int permit_all(struct api_request *r);
-int permit_key_get(struct api_request *r);
-int permit_key_put(struct api_request *r);
-int permit_key_del(struct api_request *r);
-int permit_key_range(struct api_request *r);
-int permit_txn(struct api_request *r);
-int permit_txn_outcome(struct api_request *r);
-int permit_select(struct api_request *r);
-int permit_select_from(struct api_request *r);
-int permit_directory(struct api_request *r);
-int permit_claim_renew(struct api_request *r);
-int permit_claim_release(struct api_request *r);
-int permit_topic_list(struct api_request *r);
-int permit_topic_publish(struct api_request *r);
-int permit_topic_read(struct api_request *r);
-int permit_topic_delete(struct api_request *r);
-int permit_group_fetch(struct api_request *r);
-int permit_group_ack(struct api_request *r);
-int permit_group_list(struct api_request *r);
-int permit_group_delete(struct api_request *r);
-
-/* Is it a query for machines that changes nothing? */
-bool api_only_looks(const struct api_route *route, const struct api_request *r);
 
 /* --- openapi.c --------------------------------------------------------------------------- */
 

@@ -47,7 +47,10 @@ enum call_result cmd_reset(struct call *c)
 	client->replies_off = false;
 	c->cmd->silent = false;
 	client->name[0] = 0;
-	client->authenticated = !client->must_log_in || client->known_as[0];
+	if (client->must_log_in && !client->certified.name[0])
+		client->authenticated = false;
+	else if (!client_log_in(client, &(struct redis_login){ .user = client->certified }))
+		client->closing = true;
 	resp_simple(c->reply, "RESET");
 	return CALL_DONE;
 }
@@ -65,21 +68,34 @@ static bool password_is(const struct redis *r, struct bytes said)
 }
 
 /* @named: the user was named; where no password is set any one is right for it, then. */
+static bool is_default(const struct call *c, struct bytes password, bool named)
+{
+	const struct redis_client *client = c->cmd->client;
+
+	if (c->r->config.password[0])
+		return password_is(c->r, password);
+	return named && (!client->must_log_in || client->certified.name[0]);
+}
+
 static enum call_result log_in(struct call *c, struct bytes user, struct bytes password, bool named)
 {
-	if (!c->r->config.password[0] && named && arg_is(user, "default") &&
-	    c->cmd->client->authenticated)
-		return CALL_DONE;
-	if (!c->r->config.password[0])
+	struct redis_login login = { .user = c->cmd->client->certified };
+	const struct redis_config *config = &c->r->config;
+	bool as_default = arg_is(user, "default");
+	/* Clients that are given only a password send the name "default" in HELLO. */
+	bool good = (config->login && config->login(config->login_ctx, as_default ? NULL : &user,
+						    password, &login)) ||
+		    (as_default && is_default(c, password, named));
+
+	c->r->counters.auth_failed += !good;
+	if (!good && !named && !config->password[0] && c->cmd->client->authenticated)
 		return call_error(c, "ERR AUTH <password> called without any password configured "
 				     "for the default user. Are you sure your configuration is "
 				     "correct?");
-	if (!arg_is(user, "default") || !password_is(c->r, password)) {
-		c->r->counters.auth_failed++;
+	if (!good)
 		return call_error(c,
 				  "WRONGPASS invalid username-password pair or user is disabled.");
-	}
-	if (client_admit(c->cmd->client))
+	if (client_log_in(c->cmd->client, &login))
 		return CALL_DONE;
 	c->cmd->client->closing = true;
 	return call_error(c, "ERR max number of clients reached");
@@ -174,7 +190,7 @@ enum call_result cmd_hello(struct call *c)
 	return CALL_DONE;
 }
 
-/* Users come from certificates; they cannot be made here. */
+/* Users come from "xosctl user" and from certificates; they cannot be made here. */
 enum call_result cmd_acl(struct call *c)
 {
 	if (!arg_is(c->argv[1], "whoami") || c->argc != 2)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <frontends/redis/redis_priv.h>
 
+#include <stdio.h>
+
 static void client_abort(void *ctx)
 {
 	struct redis_client *c = ctx;
@@ -93,6 +95,21 @@ bool client_admit(struct redis_client *c)
 	c->admitted = true;
 	c->authenticated = true;
 	return true;
+}
+
+bool client_log_in(struct redis_client *c, const struct redis_login *login)
+{
+	if (c->admitted &&
+	    (c->admin != login->user.admin || strcmp(c->known_as, login->user.name) != 0)) {
+		client_leave(c);
+		c->user = NULL;
+		c->admitted = false;
+		c->authenticated = false;
+	}
+	snprintf(c->known_as, sizeof(c->known_as), "%s", login->user.name);
+	c->admin = login->user.admin;
+	c->credential = login->credential;
+	return client_admit(c);
 }
 
 void client_leave(struct redis_client *c)

@@ -20,6 +20,9 @@ void admission_limits_init(struct redis *r);
 /* A client has connected, or has authenticated. Return: false if it must be closed. */
 bool client_enter(struct redis_client *c);
 bool client_admit(struct redis_client *c);
+/* As client_admit(), for a client that may have been another user so far. */
+struct redis_login;
+bool client_log_in(struct redis_client *c, const struct redis_login *login);
 void client_leave(struct redis_client *c);
 
 #endif

@@ -255,6 +255,18 @@ void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from,
 	s->counters.accepted++;
 }
 
+void redis_peers_recheck(struct redis_server *s)
+{
+	struct redis_peer *p;
+
+	cds_list_for_each_entry(p, &s->peers, node) {
+		const struct xos_id *id = redis_client_credential(p->client);
+
+		if (!xos_id_is_zero(id) && user_view_revoked(users_view(s->users), id))
+			conn_abort(&p->conn);
+	}
+}
+
 void redis_peers_close(struct redis_server *s)
 {
 	struct redis_peer *p, *next;

@@ -4,6 +4,7 @@
 #define _XOS_XOSD_REDIS_PEER_H
 
 #include <common/base/list.h>
+#include <common/daemon/users/users.h>
 #include <common/net/listener.h>
 #include <common/env/ratelimit.h>
 #include <common/net/conn.h>
@@ -20,6 +21,8 @@
  * @redis: what they talk to
  * @acl: what their users may do
  * @memory: of @acl
+ * @users: the users of the grid
+ * @watch: for their changes
  * @listener: sockets
  * @peers: connections
  * @pool: their buffers
@@ -32,6 +35,8 @@ struct redis_server {
 	struct redis *redis;
 	struct acl *acl;
 	void *memory;
+	struct users *users;
+	struct desired_watch watch;
 	struct listener listener;
 	struct cds_list_head peers;
 	struct conn_pool pool;
@@ -49,6 +54,9 @@ struct redis_peer;
  * @tls: it is to speak TLS
  */
 void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from, bool tls);
+
+/* Close the connections whose password is revoked. */
+void redis_peers_recheck(struct redis_server *s);
 
 /**
  * redis_peers_close() - close all of them

@@ -84,6 +84,26 @@ static void state_get(void *ctx, struct redis_node_state *state)
 	state->replicas = ring_replicas(node_ring(node));
 }
 
+static bool login(void *users, const struct bytes *user, struct bytes password,
+		  struct redis_login *out)
+{
+	struct credential c;
+
+	if (!credential_by_password(users_view(users), user, password, &c))
+		return false;
+	*out = (struct redis_login){ .credential = c.id };
+	memcpy(out->user.name, c.user, strlen(c.user));
+	return true;
+}
+
+static void users_changed(void *ctx)
+{
+	struct redis_server *s = ctx;
+
+	redis_peers_recheck(s);
+	acl_outdate(s->acl);
+}
+
 static int make_acl(struct redis_server *s, struct redis_config *c)
 {
 	struct acl_config config = { .env = c->env, .dht = c->dht, .ready = rights_ready, .ctx = s };
@@ -95,6 +115,10 @@ static int make_acl(struct redis_server *s, struct redis_config *c)
 	arena_init(&arena, s->memory, acl_arena_size());
 	s->acl = acl_init(&arena, &config);
 	c->acl = s->acl;
+	c->login = login;
+	c->login_ctx = s->users;
+	s->watch = (struct desired_watch){ .changed = users_changed, .ctx = s };
+	users_watch(s->users, &s->watch);
 	return 0;
 }
 
@@ -134,6 +158,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		return err;
 	s->env = config->env;
 	s->secure = config->secure;
+	s->users = config->users;
 	s->pool = (struct conn_pool){ .env = s->env,
 				      .limits = &limits,
 				      .overflow = &s->counters.overflow };
@@ -159,6 +184,7 @@ void redis_server_destroy(struct redis_server *s)
 {
 	if (!s)
 		return;
+	desired_unwatch(&s->watch);
 	redis_peers_close(s);
 	listener_close(&s->listener);
 	if (s->acl)

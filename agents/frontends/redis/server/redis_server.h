@@ -44,6 +44,7 @@ struct redis_server;
  * @sentinel_name: see struct redis_config
  * @peers: see struct redis_config
  * @peers_ctx: its argument
+ * @users: whose passwords are accepted; must outlive the server
  * @quota: what each user may take
  * @password_file: file of the password, mode 0600; empty: nobody needs one,
  *	which is allowed on a loopback address only, or with TLS and a certificate
@@ -57,6 +58,7 @@ struct redis_server_config {
 	const char *sentinel_name;
 	uint32_t (*peers)(void *ctx, struct env_peer *out);
 	void *peers_ctx;
+	struct users *users;
 	struct quota quota;
 	const char *password_file;
 };

@@ -269,8 +269,9 @@ static void test_lists(void **state)
 	open_vo("vo", &a);
 	open_vo("other", &b);
 	for (uint64_t number = 100; number >= 99; number--) {
-		assert_int_equal(
-			sign_list(&entry, number == 100, number, NOW, 1, a.crt, a.key, &crl), 0);
+		assert_int_equal(sign_list(&entry, number == 100, 2 * NOW + number, NOW, 1, a.crt,
+					   a.key, &crl),
+				 0);
 		assert_int_equal(gnutls_x509_crl_export2(crl, GNUTLS_X509_FMT_DER, &der), 0);
 		assert_int_equal(trust_add_list(&a.trust, &der), number == 100);
 		assert_int_equal(trust_add_list(&b.trust, &der), -EACCES);
@@ -327,7 +328,7 @@ static void test_rotate(void **state)
 	assert_int_equal(verdict(&a, after.chain[0], NULL), TRUST_GOOD);
 	/* Whoever has the old one now cannot take revenge. */
 	entry = (struct trust_entry){ a.self.id, CERT_SEQ_ALL };
-	assert_int_equal(sign_list(&entry, 1, 1000000, NOW, 1, old.crt, old.key, &crl), 0);
+	assert_int_equal(sign_list(&entry, 1, 3 * NOW, NOW, 1, old.crt, old.key, &crl), 0);
 	assert_int_equal(gnutls_x509_crl_export2(crl, GNUTLS_X509_FMT_DER, &der), 0);
 	trust_add_list(&a.trust, &der);
 	gnutls_free(der.data);

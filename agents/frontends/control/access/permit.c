@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The permissions that each operation needs: the rules of "xosctl acl", as for Redis clients. */
-#include "api_priv.h"
+#include "permit.h"
 
 #include <errno.h>
 #include <nettle/sha2.h>
-#include <string.h>
+#include <stdarg.h>
+#include <stdio.h>
 
 #include <common/wire/generated/dctl.h>
 #include <common/wire/generated/sctl.h>
+#include <frontends/control/requests.h>
 #include <frontends/redis/keyspace/keyspace.h>
 
 /* The claims of a job need the permission to write this prefix followed by its name. */
@@ -15,15 +16,25 @@
 /* Of a name in an error message. */
 #define SHOWN_MAX    128
 
-static int need(struct api_request *r, enum acl_right right, struct bytes name)
+__attribute__((format(printf, 2, 3))) static int deny(struct permit *r, const char *fmt, ...)
+{
+	va_list args;
+
+	va_start(args, fmt);
+	vsnprintf(r->error, CONTROL_TEXT_MAX, fmt, args);
+	va_end(args);
+	return -EACCES;
+}
+
+static int need(struct permit *r, enum acl_right right, struct bytes name)
 {
 	const struct acl_rule rule = { .right = right };
 	char text[ACL_RIGHT_MAX];
 
 	if (acl_allows(r->acl, r->user, right, name))
 		return 0;
-	return api_fail(
-		r, -EACCES,
+	return deny(
+		r,
 		"user %s lacks the permission '%s' for '%.*s'; an administrator can grant it with 'xosctl acl'",
 		r->user, acl_right_text(&rule, text),
 		(int)(name.len < SHOWN_MAX ? name.len : SHOWN_MAX),
@@ -37,16 +48,15 @@ static struct bytes first_internal_key(void)
 }
 
 /* The services that store their data under internal keys have their own permissions and quotas. */
-static int need_key(struct api_request *r, enum acl_right right, struct bytes key)
+static int need_key(struct permit *r, enum acl_right right, struct bytes key)
 {
 	if (!dht_key_reserved(key) && bytes_cmp(key, first_internal_key()) < 0)
 		return need(r, right, key);
-	return api_fail(r, -EACCES,
-			"this key has a reserved prefix; only administrators may access it");
+	return deny(r, "this key has a reserved prefix; only administrators may access it");
 }
 
 /* Only the Redis front end counts items, so the API must not be a way around a quota. */
-static int need_add(struct api_request *r, struct bytes key)
+static int need_add(struct permit *r, struct bytes key)
 {
 	uint32_t at = 0;
 
@@ -54,20 +64,19 @@ static int need_add(struct api_request *r, struct bytes key)
 		return -EACCES;
 	if (!acl_quota(r->acl, r->user, key, &at))
 		return 0;
-	return api_fail(r, -EACCES,
-			"user %s has an item quota for this key; write it through the Redis port",
-			r->user);
+	return deny(r, "user %s has an item quota for this key; write it through the Redis port",
+		    r->user);
 }
 
 /* Ends the range before the internal keys. Ranges never contain those of dht_key_reserved(). */
-static int need_range(struct api_request *r, struct bytes from, struct bytes *to)
+static int need_range(struct permit *r, struct bytes from, struct bytes *to)
 {
 	if (bytes_cmp(from, first_internal_key()) >= 0)
 		return need_key(r, ACL_READ, from);
 	if (to->len ? !acl_allows_range(r->acl, r->user, from, *to) :
 		      !acl_allows(r->acl, r->user, ACL_READ, *to))
-		return api_fail(
-			r, -EACCES,
+		return deny(
+			r,
 			"user %s may not read the whole range; keep 'from' and 'to' within one permitted prefix",
 			r->user);
 	if (!to->len || bytes_cmp(*to, first_internal_key()) > 0)
@@ -75,7 +84,7 @@ static int need_range(struct api_request *r, struct bytes from, struct bytes *to
 	return 0;
 }
 
-static int need_job(struct api_request *r, struct bytes job)
+static int need_job(struct permit *r, struct bytes job)
 {
 	uint8_t key[sizeof(CLAIM_PREFIX) + QUERY_JOB_MAX];
 	struct buf b = buf_of(key, sizeof(key));
@@ -86,49 +95,48 @@ static int need_job(struct api_request *r, struct bytes job)
 }
 
 /* Each user has its own idempotency ids, and cannot use up or inspect those of another. */
-static int own_id(struct api_request *r, struct bytes *id)
+static int own_id(struct permit *r, struct bytes *id)
 {
-	uint8_t *digest = api_alloc(r, SHA256_DIGEST_SIZE);
 	struct sha256_ctx ctx;
 
-	if (!digest)
-		return -ENOMEM;
 	sha256_init(&ctx);
 	sha256_update(&ctx, strlen(r->user) + 1, (const uint8_t *)r->user);
 	sha256_update(&ctx, id->len, id->data);
-	sha256_digest(&ctx, SHA256_DIGEST_SIZE, digest);
-	*id = bytes_of(digest, SHA256_DIGEST_SIZE);
+	sha256_digest(&ctx, sizeof(r->id), r->id);
+	*id = bytes_of(r->id, sizeof(r->id));
 	return 0;
 }
 
-int permit_all(struct api_request *r)
+static int permit_all(struct permit *r)
 {
 	return 0;
 }
 
-int permit_key_get(struct api_request *r)
+static int permit_key_get(struct permit *r)
 {
 	return need_key(r, ACL_READ, ((const struct wire_ctl_key_get *)r->m)->key);
 }
 
-int permit_key_put(struct api_request *r)
+static int permit_key_put(struct permit *r)
 {
 	return need_add(r, ((const struct wire_ctl_key_put *)r->m)->key);
 }
 
-int permit_key_del(struct api_request *r)
+static int permit_key_del(struct permit *r)
 {
 	return need_key(r, ACL_WRITE, ((const struct wire_ctl_key_del *)r->m)->key);
 }
 
-int permit_key_range(struct api_request *r)
+static int permit_key_range(struct permit *r)
 {
 	struct wire_ctl_key_range *m = r->m;
 
+	if (m->system || m->at)
+		return deny(r, "only administrators may make a backup");
 	return need_range(r, m->from, &m->to);
 }
 
-static int permit_step(struct api_request *r, struct wire_ctl_txn_step *s)
+static int permit_step(struct permit *r, struct wire_ctl_txn_step *s)
 {
 	switch (s->kind) {
 	case WIRE_CTL_TXN_KIND_READ:
@@ -150,14 +158,16 @@ static int permit_step(struct api_request *r, struct wire_ctl_txn_step *s)
 	case WIRE_CTL_TXN_KIND_ACK:
 		return need(r, ACL_SUBSCRIBE, s->key);
 	default:
-		return api_fail(r, -EACCES, "only administrators may use this kind of step");
+		return deny(r, "only administrators may use this kind of step");
 	}
 }
 
-int permit_txn(struct api_request *r)
+static int permit_txn(struct permit *r)
 {
 	struct wire_ctl_txn *m = r->m;
 
+	if (m->system || m->restore)
+		return deny(r, "only administrators may restore a backup");
 	/* The steps are in the memory of the request. */
 	for (uint32_t i = 0; i < m->steps.n; i++) {
 		if (permit_step(r, (struct wire_ctl_txn_step *)&m->steps.v[i]))
@@ -166,7 +176,7 @@ int permit_txn(struct api_request *r)
 	return m->id.len ? own_id(r, &m->id) : 0;
 }
 
-int permit_txn_outcome(struct api_request *r)
+static int permit_txn_outcome(struct permit *r)
 {
 	return own_id(r, &((struct wire_ctl_txn_outcome *)r->m)->id);
 }
@@ -179,7 +189,7 @@ static bool changes_claims(struct bytes text, struct query *q)
 	return !query_parse(text, q, &why) && query_changes_claims(q);
 }
 
-int permit_select(struct api_request *r)
+static int permit_select(struct permit *r)
 {
 	const struct wire_ctl_select *m = r->m;
 	struct query q;
@@ -188,17 +198,24 @@ int permit_select(struct api_request *r)
 }
 
 /* The directory has its own readers and writers; it is told who the user is. */
-int permit_directory(struct api_request *r)
+static int permit_directory(struct permit *r)
 {
-	const struct wire_field *user = api_attr(r->type->set, "user");
+	const struct wire_set *set = r->type->set;
 	uint8_t *m = r->m;
 
-	*(struct bytes *)(m + user->offset) = bytes_str(r->user);
-	*(bool *)(m + user->has) = true;
+	for (const struct wire_field *f = set->fields; f < set->fields + set->n; f++) {
+		if (!f->name || strcmp(f->name, "user") != 0)
+			continue;
+		if (*(bool *)(m + f->has) && ((struct bytes *)(m + f->offset))->len)
+			return deny(r,
+				    "only root and the agent's own user may act as another user");
+		*(struct bytes *)(m + f->offset) = bytes_str(r->user);
+		*(bool *)(m + f->has) = true;
+	}
 	return 0;
 }
 
-int permit_select_from(struct api_request *r)
+static int permit_select_from(struct permit *r)
 {
 	const struct wire_dctl_select *m = r->m;
 	uint8_t text[WHERE_TEXT_MAX];
@@ -209,64 +226,105 @@ int permit_select_from(struct api_request *r)
 	return permit_directory(r);
 }
 
-bool api_only_looks(const struct api_route *route, const struct api_request *r)
+bool permit_only_looks(const struct wire_msg *type, const void *m)
 {
-	const struct wire_ctl_select *m = r->m;
 	struct query q;
 
-	return route->msg == &wire_ctl_select_msg && !changes_claims(m->query, &q);
+	return type == &wire_ctl_select_msg &&
+	       !changes_claims(((const struct wire_ctl_select *)m)->query, &q);
 }
 
-int permit_claim_renew(struct api_request *r)
+static int permit_claim_renew(struct permit *r)
 {
 	return need_job(r, ((const struct wire_sctl_claim_renew *)r->m)->job);
 }
 
-int permit_claim_release(struct api_request *r)
+static int permit_claim_release(struct permit *r)
 {
 	return need_job(r, ((const struct wire_sctl_claim_release *)r->m)->job);
 }
 
-int permit_topic_list(struct api_request *r)
+static int permit_topic_list(struct permit *r)
 {
 	const struct wire_ctl_topic_list *m = r->m;
 
 	return need(r, ACL_PUBLISH, m->topic) ? need(r, ACL_SUBSCRIBE, m->topic) : 0;
 }
 
-int permit_topic_publish(struct api_request *r)
+static int permit_topic_publish(struct permit *r)
 {
 	return need(r, ACL_PUBLISH, ((const struct wire_ctl_topic_publish *)r->m)->topic);
 }
 
-int permit_topic_read(struct api_request *r)
+static int permit_topic_read(struct permit *r)
 {
 	return need(r, ACL_SUBSCRIBE, ((const struct wire_ctl_topic_read *)r->m)->topic);
 }
 
-int permit_topic_delete(struct api_request *r)
+static int permit_topic_delete(struct permit *r)
 {
 	const struct wire_ctl_topic_delete *m = r->m;
 
 	return need(r, ACL_PUBLISH, m->topic) ? -EACCES : need(r, ACL_SUBSCRIBE, m->topic);
 }
 
-int permit_group_fetch(struct api_request *r)
+static int permit_group_fetch(struct permit *r)
 {
 	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_fetch *)r->m)->topic);
 }
 
-int permit_group_ack(struct api_request *r)
+static int permit_group_ack(struct permit *r)
 {
 	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_ack *)r->m)->topic);
 }
 
-int permit_group_list(struct api_request *r)
+static int permit_group_list(struct permit *r)
 {
 	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_list *)r->m)->topic);
 }
 
-int permit_group_delete(struct api_request *r)
+static int permit_group_delete(struct permit *r)
 {
 	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_delete *)r->m)->topic);
+}
+
+static const struct {
+	const struct wire_msg *type;
+	int (*check)(struct permit *r);
+} checks[] = {
+	{ &wire_ctl_key_get_msg, permit_key_get },
+	{ &wire_ctl_key_put_msg, permit_key_put },
+	{ &wire_ctl_key_del_msg, permit_key_del },
+	{ &wire_ctl_key_range_msg, permit_key_range },
+	{ &wire_ctl_txn_msg, permit_txn },
+	{ &wire_ctl_txn_outcome_msg, permit_txn_outcome },
+	{ &wire_ctl_select_msg, permit_select },
+	{ &wire_dctl_select_msg, permit_select_from },
+	{ &wire_sctl_claim_list_msg, permit_all },
+	{ &wire_sctl_claim_renew_msg, permit_claim_renew },
+	{ &wire_sctl_claim_release_msg, permit_claim_release },
+	{ &wire_dctl_provide_msg, permit_directory },
+	{ &wire_dctl_withdraw_msg, permit_directory },
+	{ &wire_dctl_update_msg, permit_directory },
+	{ &wire_dctl_query_msg, permit_directory },
+	{ &wire_dctl_watch_msg, permit_directory },
+	{ &wire_dctl_unwatch_msg, permit_all },
+	{ &wire_dctl_spaces_show_msg, permit_all },
+	{ &wire_ctl_topic_list_msg, permit_topic_list },
+	{ &wire_ctl_topic_publish_msg, permit_topic_publish },
+	{ &wire_ctl_topic_read_msg, permit_topic_read },
+	{ &wire_ctl_topic_delete_msg, permit_topic_delete },
+	{ &wire_sctl_group_fetch_msg, permit_group_fetch },
+	{ &wire_sctl_group_ack_msg, permit_group_ack },
+	{ &wire_sctl_group_list_msg, permit_group_list },
+	{ &wire_sctl_group_delete_msg, permit_group_delete },
+};
+
+int permit_check(struct permit *r)
+{
+	for (size_t i = 0; i < sizeof(checks) / sizeof(*checks); i++) {
+		if (checks[i].type == r->type)
+			return checks[i].check(r);
+	}
+	return deny(r, "only administrators may do this");
 }

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/secure/grid/records.h>
+
+#include <errno.h>
+#include <nettle/sha2.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <common/base/siphash.h>
+#include <common/secure/file.h>
+#include <common/wire/generated/peer.h>
+
+#define RECORD_LEN  (1 + XOS_ID_LEN)
+#define HEADERS_LEN 64
+
+_Static_assert(offsetof(struct trust_record, unsent) == RECORD_LEN, "a record is its encoding");
+_Static_assert(HEADERS_LEN + RECORD_LEN * RECORDS_MAX <= SECURE_FILE_MAX, "all fit the file");
+
+void records_exit(struct records *r)
+{
+	free(r->v);
+	*r = (struct records){ .n = 0 };
+}
+
+/* Return: whether @key is at *@at; otherwise it belongs there. */
+static bool locate(const struct records *r, const struct trust_record *key, uint32_t *at)
+{
+	*at = 0;
+	for (uint32_t n = r->n; n; n /= 2) {
+		if (memcmp(&r->v[*at + n / 2], key, RECORD_LEN) < 0)
+			*at += n-- / 2 + 1;
+	}
+	return *at < r->n && !memcmp(&r->v[*at], key, RECORD_LEN);
+}
+
+bool records_has(const struct records *r, enum record_kind kind, const struct xos_id *id)
+{
+	uint32_t at;
+
+	return r && locate(r, &(struct trust_record){ .kind = (uint8_t)kind, .id = *id }, &at);
+}
+
+uint32_t records_first(const struct records *r, unsigned int kind)
+{
+	uint32_t at;
+
+	locate(r, &(struct trust_record){ .kind = (uint8_t)kind }, &at);
+	return at;
+}
+
+static int reserve(struct records *r, enum record_kind kind)
+{
+	uint32_t others = r->n - records_first(r, RECORD_REVOKED + 1);
+	uint32_t capacity = 2 * r->capacity + 16;
+	struct trust_record *v;
+
+	if (r->n == RECORDS_MAX || (kind != RECORD_REVOKED && others >= RECORDS_OTHER_MAX))
+		return -ENOSPC;
+	if (r->n < r->capacity)
+		return 0;
+	v = realloc(r->v, capacity * sizeof(*v));
+	if (!v)
+		return -ENOMEM;
+	r->v = v;
+	r->capacity = capacity;
+	return 0;
+}
+
+int records_add(struct records *r, enum record_kind kind, const struct xos_id *id)
+{
+	const struct trust_record record = { (uint8_t)kind, *id, true };
+	static const uint64_t hash_key[2];
+	uint32_t at;
+	int err;
+
+	if (locate(r, &record, &at))
+		return 0;
+	err = reserve(r, kind);
+	if (err) {
+		r->refused++;
+		return err;
+	}
+	memmove(r->v + at + 1, r->v + at, (r->n++ - at) * sizeof(record));
+	r->v[at] = record;
+	r->digest += siphash(hash_key, &record, RECORD_LEN);
+	r->enrolled_only |= records_has(r, RECORD_HOLDER, id) && records_has(r, RECORD_REVOKED, id);
+	return 1;
+}
+
+struct bytes records_encode(struct records *r, bool unsent_only)
+{
+	size_t size = (size_t)r->n * RECORD_LEN + HEADERS_LEN;
+	uint8_t *mem = malloc(2 * size);
+	struct buf out, list;
+
+	if (!mem)
+		return bytes_of(NULL, 0);
+	out = buf_of(mem, size);
+	list = buf_of(mem + size, size);
+	for (uint32_t i = 0; i < r->n; i++) {
+		if (!unsent_only || r->v[i].unsent)
+			buf_append(&list, &r->v[i], RECORD_LEN);
+		r->v[i].unsent &= !unsent_only;
+	}
+	if (!wire_peer_records_encode(&(struct wire_peer_records){ buf_bytes(&list) }, &out))
+		return bytes_of(mem, out.len);
+	free(mem);
+	return bytes_of(NULL, 0);
+}
+
+int records_merge(struct records *r, struct bytes msg)
+{
+	struct wire_peer_records m;
+	struct xos_id id;
+
+	if (wire_peer_records_decode(msg, &m) || m.records.len % RECORD_LEN)
+		return -EBADMSG;
+	for (size_t at = 0; at < m.records.len; at += RECORD_LEN) {
+		memcpy(id.b, m.records.data + at + 1, XOS_ID_LEN);
+		records_add(r, m.records.data[at], &id);
+	}
+	return (int)(m.records.len / RECORD_LEN);
+}
+
+int records_load(struct records *r, const char *dir, char *reason)
+{
+	char path[SECURE_PATH_MAX];
+	struct secure_blob file;
+	int ret = secure_file_read(secure_path(path, dir, RECORDS_FILE), false, &file, reason);
+
+	if (ret)
+		return ret == -ENOENT ? 0 : ret;
+	ret = records_merge(r, bytes_of(file.data, file.len));
+	if (ret < 0)
+		snprintf(reason, SECURE_REASON_MAX, "%.200s is damaged", path);
+	secure_blob_wipe(&file);
+	return ret;
+}
+
+int records_save(struct records *r, const char *dir, char *reason)
+{
+	struct bytes msg = records_encode(r, false);
+	char path[SECURE_PATH_MAX];
+	int err = -ENOMEM;
+
+	snprintf(reason, SECURE_REASON_MAX, "out of memory");
+	if (msg.data)
+		err = secure_file_write(secure_path(path, dir, RECORDS_FILE), 0644, msg.data,
+					msg.len, reason);
+	free((void *)msg.data);
+	return err;
+}
+
+struct xos_id records_digest_of(struct bytes data)
+{
+	struct sha256_ctx ctx;
+	struct xos_id id;
+
+	sha256_init(&ctx);
+	sha256_update(&ctx, data.len, data.data);
+	sha256_digest(&ctx, sizeof(id.b), id.b);
+	return id;
+}

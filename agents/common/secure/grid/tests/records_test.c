@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Trust records and copies of the issuer key, between guards with streams in memory. */
+#include <common/secure/tests/test_members.h>
+
+#include <common/secure/pki/issuer.h>
+
+static void record(struct secure *s, enum record_kind kind, struct xos_id id)
+{
+	assert_true(records_add(secure_records(s), kind, &id) >= 0);
+	assert_int_equal(secure_records_commit(s), 0);
+}
+
+static bool meet(struct secure *from, struct secure *to)
+{
+	bool good;
+
+	open_between(from, to);
+	tick(from);
+	pump(1000);
+	good = opened();
+	close_both();
+	return good;
+}
+
+static struct secure *node(const char *name)
+{
+	issue(&vo, SECURE_ROLE_NODE, name, 10, NULL);
+	return make(name);
+}
+
+/* As xosd; with an issuer of this name, unless that is NULL. */
+static struct secure *holder(const char *name, const char *issuer)
+{
+	struct secure *s;
+
+	if (issuer)
+		issue_to(&vo, SECURE_ROLE_ISSUER, issuer, 10, name);
+	s = node(name);
+	secure_hold_issuer(s, &(struct secure_holding){ .accepts = true });
+	return s;
+}
+
+/* A node with a new key, signed with the issuer key of @by; with the identity of @as, if any. */
+static struct secure *signed_node(struct secure *by, const char *name, struct secure *as)
+{
+	const struct credentials *c = &by->member->credentials;
+	char path[SECURE_PATH_MAX];
+	uint8_t public[SIGN_PUBLIC_LEN];
+	struct secure *s = node(name);
+	gnutls_x509_crt_t crt;
+
+	assert_int_equal(sign_key_public(s->member->credentials.key, public), 0);
+	assert_int_equal(issuer_renew(c, secure_who(as ?: s), public, 5, NOW, &crt), 0);
+	write_pair(secure_path(path, dir(name), CREDENTIALS_CERTIFICATE), crt, c->issuer);
+	gnutls_x509_crt_deinit(crt);
+	secure_destroy(s);
+	return make(name);
+}
+
+static void test_concurrent_revocations(void **state)
+{
+	struct secure *x = node("x"), *y = node("y");
+
+	record(a, RECORD_REVOKED, x->id);
+	record(b, RECORD_REVOKED, y->id);
+	assert_true(meet(a, b));
+	secure_destroy(b);
+	b = make("b");
+	assert_false(meet(x, b) || meet(y, b) || meet(x, a) || meet(y, a));
+	secure_destroy(x);
+	secure_destroy(y);
+}
+
+static void test_old_authority_backup(void **state)
+{
+	struct secure *first = node("first"), *second = node("second");
+	struct authority backup;
+
+	assert_int_equal(authority_open(dir("vo"), PASSWORD, NOW, &backup, reason), 0);
+	assert_int_equal(authority_revoke(&vo, "first", NOW, reason), 0);
+	copy_list("a");
+	tick(a);
+	assert_int_equal(authority_revoke(&backup, "second", NOW + 9, reason), 0);
+	assert_int_equal(credentials_write_trust(&backup.trust, dir("a"), reason), 0);
+	secure_destroy(a);
+	a = make("a");
+	assert_false(meet(first, a));
+	assert_false(meet(second, a));
+	authority_close(&backup);
+	secure_destroy(first);
+	secure_destroy(second);
+}
+
+static void test_authority_stays(void **state)
+{
+	record(a, RECORD_REVOKED, vo.self.id);
+	assert_true(meet(a, b));
+}
+
+static void test_key_needs_record(void **state)
+{
+	struct secure *from = holder("from", "from-issuer"), *to = holder("to", NULL);
+
+	assert_true(meet(from, to));
+	assert_false(secure_is_issuer(to));
+	record(from, RECORD_HOLDER, to->id);
+	assert_true(meet(from, to));
+	assert_true(secure_shares_issuer(to));
+	secure_destroy(from);
+	secure_destroy(to);
+}
+
+static void test_key_kept(void **state)
+{
+	struct secure *from = holder("kept", "i0"), *to = holder("eager", NULL);
+
+	record(to, RECORD_HOLDER, to->id);
+	assert_true(meet(from, to));
+	assert_false(secure_is_issuer(to));
+	assert_false(from->member->credentials.trust.invitations);
+	assert_int_equal(secure_share_issuer(from, true, reason), 0);
+	assert_true(meet(from, to));
+	assert_true(secure_is_issuer(to));
+	secure_destroy(from);
+	secure_destroy(to);
+}
+
+static void test_revoked_holder(void **state)
+{
+	struct secure *lost = holder("lost", "lost-issuer");
+	struct secure *member = signed_node(lost, "member", NULL);
+	struct secure *unknown = signed_node(lost, "unknown", NULL);
+	struct secure *twin = signed_node(lost, "twin", member);
+
+	assert_true(meet(lost, a) && meet(member, a));
+	record(a, RECORD_REVOKED, lost->id);
+	assert_true(meet(member, a));
+	assert_false(meet(unknown, a));
+	assert_false(meet(twin, a));
+	secure_destroy(lost);
+	secure_destroy(member);
+	secure_destroy(unknown);
+	secure_destroy(twin);
+}
+
+static void test_records_full(void **state)
+{
+	struct records set = { .n = 0 }, copy = { .n = 0 };
+	struct xos_id id = { { 0 } };
+
+	for (uint32_t i = 0; i <= RECORDS_OTHER_MAX; i++) {
+		id = (struct xos_id){ { (uint8_t)(i >> 8), (uint8_t)i } };
+		assert_int_equal(records_add(&set, RECORD_INVITED, &id),
+				 i < RECORDS_OTHER_MAX ? 1 : -ENOSPC);
+	}
+	assert_int_equal(records_add(&set, RECORD_REVOKED, &id), 1);
+	assert_int_equal(records_save(&set, top, reason), 0);
+	assert_int_equal(records_load(&copy, top, reason), RECORDS_OTHER_MAX + 1);
+	assert_int_equal(copy.digest, set.digest);
+	assert_int_equal(truncate(dir(RECORDS_FILE), 1000), 0);
+	assert_int_equal(records_load(&copy, top, reason), -EBADMSG);
+	records_exit(&set);
+	records_exit(&copy);
+}
+
+static void test_retirement_stays(void **state)
+{
+	const struct cert_who old = other.self;
+	struct authority backup;
+
+	assert_int_equal(authority_rotate(&other, PASSWORD, NOW, reason), 0);
+	issue(&other, SECURE_ROLE_CLIENT, "any", 1, NULL);
+	assert_int_equal(authority_open(dir("other"), PASSWORD, NOW, &backup, reason), 0);
+	assert_int_equal(authority_retire(&other, NOW, reason), 0);
+	assert_int_equal(authority_revoke(&backup, "any", NOW + 9, reason), 0);
+	assert_int_equal(trust_add_list(&other.trust, &backup.trust.lists[1].der), -EACCES);
+	assert_true(trust_revoked(&other.trust, &old.id, old.seq));
+	authority_close(&backup);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(test_concurrent_revocations, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_old_authority_backup, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_authority_stays, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_key_needs_record, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_key_kept, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_revoked_holder, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_records_full, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_retirement_stays, setup, teardown),
+	};
+
+	return cmocka_run_group_tests(tests, group_setup, group_teardown);
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "identity.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include <common/base/hex.h>
+#include <common/daemon/settings/settings.h>
+#include <common/secure/grid/grid.h>
+
+static void audit(struct identity *x, struct control_client *client, const char *what,
+		  const char *name)
+{
+	control_audit(env_uv_env(x->agent->env), client, what, bytes_str(name), true);
+}
+
+static int add_records(struct identity *x, struct control_client *client,
+		       const struct wire_identity_update *m, char *reason)
+{
+	struct records *records = secure_records(x->agent->secure);
+	uint64_t refused = records->refused;
+	char name[ID_TEXT_MAX];
+	struct xos_id id;
+	size_t pos = 0;
+
+	while (wire_id_list_next(&m->revoke, &pos, &id)) {
+		audit(x, client, "revoke", hex_format(id.b, XOS_ID_LEN, name));
+		records_add(records, RECORD_REVOKED, &id);
+	}
+	if (m->has_invite) {
+		audit(x, client, "make a join line", "");
+		records_add(records, RECORD_INVITED, &m->invite);
+	}
+	/* A full disk must not prevent a revocation: the peers and the store keep it. */
+	secure_records_commit(x->agent->secure);
+	snprintf(reason, SECURE_REASON_MAX, "the grid's table of trust records is full");
+	return records->refused == refused ? 0 : -ENOSPC;
+}
+
+static int apply(struct identity *x, struct control_client *client,
+		 const struct wire_identity_update *m, char *reason)
+{
+	int err = 0;
+
+	if (m->reload)
+		secure_reload(x->agent->secure);
+	if (m->has_share) {
+		audit(x, client, m->share ? "share the issuer key" : "keep the issuer key", "");
+		err = secure_share_issuer(x->agent->secure, m->share, reason);
+	}
+	err = err ?: add_records(x, client, m, reason);
+	if (m->reload || m->revoke.n)
+		mirror_flush(&x->mirror);
+	return err;
+}
+
+static void find_node(const struct identity *x, struct bytes machine,
+		      struct wire_identity_status *s)
+{
+	const struct roster *roster = x->issuers.roster;
+
+	for (uint32_t i = 0; machine.len && i < roster->n; i++) {
+		const struct ring_member *m = &roster->members[i]->ring;
+
+		if (!bytes_eq(machine, bytes_str(m->machine)) ||
+		    user_view_revoked(users_view(x->agent->users), &m->id))
+			continue;
+		s->several = s->has_node;
+		s->has_node = true;
+		s->node = m->id;
+	}
+}
+
+static void update(struct identity *x, struct control_client *client,
+		   const struct wire_identity_update *m)
+{
+	struct wire_identity_status s = { .seq = m->seq,
+					  .address = env_uv_self(x->agent->env)->addr };
+	const struct xosd_config *c = x->config;
+	char reason[SECURE_REASON_MAX];
+	int err = c->agent.insecure ? 0 : apply(x, client, m, reason);
+	struct buf b = control_room();
+
+	if (err) {
+		control_done(client, m->seq, err, "%s", reason);
+		return;
+	}
+	if (!c->agent.insecure) {
+		find_node(x, m->machine, &s);
+		s.credentials = bytes_str(c->agent.credentials);
+		s.shares = secure_shares_issuer(x->agent->secure);
+		s.issuer = issuers_other(&x->issuers);
+		s.has_issuer = s.issuer.port;
+		s.stored = desired_current(x->agent->desired)->version;
+		s.has_stored = mirror_complete(&x->mirror);
+		s.has_redis = settings_address(x->agent->settings, &c->redis_tls_port, &s.redis);
+		s.has_https =
+			settings_address(x->agent->settings, &c->agent.http.tls_port, &s.https);
+	}
+	err = wire_identity_status_encode(&s, &b) ?: control_send(client, buf_bytes(&b));
+	control_done(client, m->seq, err, NULL);
+}
+
+static void sign(struct identity *x, struct control_client *client,
+		 const struct wire_identity_sign *m)
+{
+	const struct wire_peer_user_request request = { .name = m->name,
+							.key = m->key,
+							.days = m->days };
+	struct bytes chain;
+
+	if (x->config->agent.insecure) {
+		control_done(client, m->seq, -ENOKEY, "an insecure grid has no certificates");
+		return;
+	}
+	chain = secure_sign_user(x->agent->secure, &request);
+	if (chain.len)
+		CONTROL_SAY(client, m->seq, identity_signed, .chain = chain);
+	control_done(client, m->seq, 0, NULL);
+}
+
+void identity_request(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
+		      int fd)
+{
+	struct wire_identity_update change;
+	struct wire_identity_sign order;
+	struct identity *x = ctx;
+
+	if (fd >= 0)
+		close(fd);
+	if (type != WIRE_IDENTITY_UPDATE && type != WIRE_IDENTITY_SIGN)
+		access_request(&x->access, client, type, msg);
+	else if (!control_client_admin(client))
+		control_done(client, control_number(msg), -EPERM,
+			     "only root and the agent's own user may do this");
+	else if (type == WIRE_IDENTITY_UPDATE && !wire_identity_update_decode(msg, &change))
+		update(x, client, &change);
+	else if (type == WIRE_IDENTITY_SIGN && !wire_identity_sign_decode(msg, &order))
+		sign(x, client, &order);
+	else
+		control_undecoded(client, msg);
+}
+
+int identity_start(struct identity *x, struct agent *agent, const struct xosd_config *config,
+		   struct requests *requests)
+{
+	x->agent = agent;
+	x->config = config;
+	if (!config->agent.insecure) {
+		issuers_start(&x->issuers, agent, requests->roster, !config->client);
+		mirror_start(&x->mirror, agent);
+	}
+	return access_init(&x->access, requests, agent->users);
+}
+
+void identity_stop(struct identity *x)
+{
+	mirror_stop(&x->mirror);
+	issuers_stop(&x->issuers);
+	access_exit(&x->access);
+}

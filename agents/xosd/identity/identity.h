@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Issuers, revocations and users in xosd, and the entry point of its control socket. */
+#ifndef _XOS_XOSD_IDENTITY_H
+#define _XOS_XOSD_IDENTITY_H
+
+#include <frontends/control/access/access.h>
+#include <xosd/config.h>
+
+#include "issuers.h"
+#include "mirror.h"
+
+struct identity {
+	struct agent *agent;
+	const struct xosd_config *config;
+	struct access access;
+	struct issuers issuers;
+	struct mirror mirror;
+};
+
+/* Before the control socket opens. Return: 0 or -ENOMEM. */
+int identity_start(struct identity *x, struct agent *agent, const struct xosd_config *config,
+		   struct requests *requests);
+/* After it was closed. Harmless for a zeroed @x. */
+void identity_stop(struct identity *x);
+
+/* A control_request_fn: handles the messages of identity.yaml, and passes on the others. */
+void identity_request(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
+		      int fd);
+
+#endif

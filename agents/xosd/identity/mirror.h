@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Copies revocations and issuers from the trust records into the desired state, and so into backups. */
+#ifndef _XOS_XOSD_MIRROR_H
+#define _XOS_XOSD_MIRROR_H
+
+#include <common/daemon/users/users.h>
+#include <common/daemon/agent.h>
+
+/* @busy: @update is in flight. */
+struct mirror {
+	struct agent *agent;
+	struct env_timer timer;
+	bool busy;
+	struct desired_update update;
+};
+
+/* For an agent with certificates. */
+void mirror_start(struct mirror *m, struct agent *agent);
+/* Harmless for a zeroed @m. */
+void mirror_stop(struct mirror *m);
+
+/* Write what is missing at once. */
+void mirror_flush(struct mirror *m);
+
+/* Does the agent's copy of the desired state have all of them? */
+bool mirror_complete(const struct mirror *m);
+
+#endif

@@ -1,0 +1,109 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# "xosctl user" with stock clients: passwords, certificates, Unix accounts, and their revocation.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+redis() { redis-cli --no-auth-warning --tls --cacert app/authorities.pem -h "$(address "$1")" -p 6380 "${@:2}" 2>&1; }
+by_password() { redis "$1" -a "$(cat "$2/password")" "${@:3}"; } # machine, directory, command
+https() { # machine:port/path, directory, options
+	curl -sSN --fail-with-body --noproxy '*' --cacert "$2/authorities.pem" --cert "$2/certificate.pem" \
+		--key "$2/key.pem" "${@:3}" "https://$(address "$1")"
+}
+put() { https "$1:9443/v1/keys/put" "$2" --json "{\"key\": \"$3\", \"value\": \"v\"}"; }
+locked_out() { [[ $(by_password "$1" "$2" ping) == *WRONGPASS* ]] && ! https "$1:9443/metrics" "$2"; }
+account() { setpriv --reuid "$1" --regid "$1" --clear-groups xosctl -r "$g/2/run" "${@:2}"; }
+running() { # how many of the waiting clients
+	local p n=0
+	for p in "${clients[@]}"; do kill -0 "$p" 2>/dev/null && n=$((n + 1)); done
+	[ $n = "$1" ]
+}
+all_receive() { on 1 topic publish news/x hello && [ -z "$(grep -L hello ./*.out)" ]; }
+
+machines_up 3
+cd "$XOS_TMP" || bail "no directory"
+chmod 755 "$XOS_TMP" "$g" "$g/2"
+agent_start 2 vnoded
+wait_until 90 on 2 key put secret 1
+run_ok "one command opens the ports" on 3 config set redis.tls-port 6380 http.tls-port 9443 vnoded.http.tls-port 8443
+wait_until 30 on 2 vnode show || bail "vnoded does not start: $(cat "$g/2/vnoded.log")"
+for name in mine other; do
+	run_ok "virtual node $name exists" on 2 vnode create $name service vn-counter.so members "$(address 2):7430"
+done
+
+run_fail_with 'prefix is missing' "a forgotten prefix grants nothing" on 2 user add app read write x
+run_fail_with 'pattern' "a pattern is no prefix" on 2 user add app write 'app:*'
+run_fail_with 'other credentials' "a node's key is not overwritten" on 2 user add app all out "$g/2/data/credentials"
+url=$(on 2 -j user add app write app/ subscribe news/ call mine | jq -r .redis)
+is "$(redis-cli --no-auth-warning --cacert app/authorities.pem -u "$url" set app/k 1)" OK "the printed URL works"
+run_fail_with 'exists' "a name is unique" on 3 user add app all
+is "$(by_password 3 app acl whoami)" app "the password alone names its user, on any machine"
+matches "$(redis 1 hello 3 auth app "$(cat app/password)")" 'proto.3' "HELLO accepts it"
+matches "$(redis 1 auth other "$(cat app/password)")" WRONGPASS "but not for another name"
+matches "$(printf '%s\n' reset 'auth default x' 'get app/k' | by_password 1 app)" NOAUTH "RESET logs out"
+matches "$(by_password 1 app get secret)" NOPERM "other keys are out of reach"
+matches "$(by_password 1 app publish news/x 1)" NOPERM "and so are other permissions"
+is "$(redis 1 --cert app/certificate.pem --key app/key.pem get app/k)" 1 "the certificate works for Redis"
+run_ok "and HTTP" wait_until 60 put 3 app app/h
+run_fail_with 'lacks the permission' "within its permissions" put 3 app secret
+run_ok "and for its virtual node" wait_until 60 https 2:8443/mine/add app -d 1
+run_fail_with "permission 'call'" "but no other" https 2:8443/other/add app -d 1
+on 3 user add idle >/dev/null 2>&1
+matches "$(by_password 1 idle get secret)" NOPERM "a user starts without permissions"
+on 1 user set idle read ''
+is "$(by_password 1 idle get secret)" 1 "a change applies when the command returns"
+matches "$(on 1 user show app)" 'app  write app/  subscribe news/  call mine' "show lists them"
+
+clients=()
+if [ "$(id -u)" = 0 ]; then
+	on 1 user map app 40001
+	run_ok "a mapped account writes its keys" account 40001 key put app/u 1
+	matches "$(account 40001 key range prefix app/)" app/u "lists them"
+	run_ok "uses them in a transaction" account 40001 txn run id once <<<$'read app/u\nwrite app/t 2'
+	run_ok "sees the status" account 40001 status
+	run_ok "queries the directory" account 40001 dir query nodes
+	run_ok "and calls its virtual node" account 40001 vnode call mine add 1
+	for words in 'key get secret' 'key range' 'key trace secret' 'txn run' \
+		'topic publish news/x 1' 'acl show' 'user add x all' 'vnode call other add 1' 'vnode del mine'; do
+		# shellcheck disable=SC2086
+		run_fail_with 'permission|may' "it is refused: $words" account 40001 $words <<<$'write app/t 1\nwrite secret 2'
+	done
+	run_fail "another account is refused altogether" account 40002 status
+	run_fail_with 'mapped to user app' "an account has one user" on 1 user map idle 40001
+	spawn account 40001 topic subscribe news/x >account.out 2>&1
+	clients+=($!)
+fi
+
+run_ok "a backup has the users" wait_until 60 on 1 backup old.backup
+run_ok "renew makes new credentials" on 3 user renew idle out idle2
+run_ok "and ends the old ones" wait_until 30 locked_out 1 idle
+spawn by_password 2 app blpop app/empty 0 >/dev/null
+clients+=($!)
+spawn by_password 1 app subscribe news/x >password.out
+clients+=($!)
+spawn redis 2 --cert app/certificate.pem --key app/key.pem subscribe news/x >certificate.out
+clients+=($!)
+spawn https 1:9443/v1/topics/subscribe app --json '{"topic": "news/x"}' >http.out 2>&1
+clients+=($!)
+run_ok "clients subscribe" wait_until 60 all_receive
+run_ok "and wait" running ${#clients[@]}
+agent_stop 3
+matches "$(on 2 user del app 2>&1)" 'm3 is unreachable' "del names the machine that it missed"
+run_ok "every waiting client is disconnected" wait_until 30 running 0
+run_fail "vnoded refuses the user too" https 2:8443/mine/add app -d 1
+agent_start 3
+run_ok "and so does the machine that returns" wait_until 90 locked_out 3 app
+run_ok "the old backup is restored" wait_until 90 on 1 restore old.backup replace
+run_ok "the user stays deleted" locked_out 1 app
+run_fail "with its account" account 40001 status
+run_ok "replaced credentials stay revoked" locked_out 1 idle
+is "$(by_password 1 idle2 get secret)" 1 "and their successors work"
+
+agent_stop 3
+agent_stop 1
+matches "$(on 2 user del idle 2>&1)" 'revocation is in force' "a revocation needs no quorum"
+run_ok "to take effect" locked_out 2 idle2
+
+done_testing

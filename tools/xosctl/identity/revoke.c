@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "revoke.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <common/base/hex.h>
+#include <common/secure/pki/token.h>
+
+#include "admin/members.h"
+#include "desired.h"
+
+#define STORE_POLLS 80
+#define POLL_US	    100000
+
+int id_list_add(struct id_list *list, const struct xos_id *id)
+{
+	if (list->n == WIRE_IDENTITY_IDS_MAX)
+		return fail(EXIT_REFUSED,
+			    "more than %d identities match; revoke some with 'xosctl vo revoke ID'",
+			    WIRE_IDENTITY_IDS_MAX);
+	list->v[list->n++] = *id;
+	return EXIT_OK;
+}
+
+/* xosd has sent the revocation to its peers already. The store confirms who has it. */
+static int await_grid(struct local_node *l)
+{
+	int status = EXIT_OK;
+
+	for (int i = 0; i < STORE_POLLS && status == EXIT_OK && !l->status.has_stored; i++) {
+		usleep(POLL_US);
+		status = local_update(l, (struct wire_identity_update){ 0 });
+	}
+	if (status != EXIT_OK)
+		return status;
+	if (!l->status.has_stored)
+		fputs("Warning: the store is unavailable. The revocation is in force on this machine "
+		      "and was sent to the reachable ones, which cannot confirm it.\n",
+		      stderr);
+	return desired_await(l->status.stored);
+}
+
+/* An insecure grid has no trust records, and only passwords and accounts to revoke. */
+static int revoke_in_store(const struct id_list *ids)
+{
+	char name[ID_TEXT_MAX];
+	const struct desired_change change = { .kind = DESIRED_REVOKED, .name = name };
+	int status = EXIT_OK;
+	uint64_t version = 0;
+
+	for (uint32_t i = 0; i < ids->n && status == EXIT_OK; i++) {
+		hex_format(ids->v[i].b, XOS_ID_LEN, name);
+		status = desired_write(&change, 1, &version);
+	}
+	return status ?: desired_await(version);
+}
+
+static int revoke_at_authority(struct local_node *l, struct authority *a, const struct id_list *ids)
+{
+	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
+
+	for (uint32_t i = 0; i < ids->n; i++) {
+		if (authority_revoke(a, hex_format(ids->v[i].b, XOS_ID_LEN, id), time(NULL),
+				     reason))
+			return fail(EXIT_REFUSED, "%s", reason);
+		if (!l->running)
+			fprintf(stderr,
+				"Warning: no xosd of this grid and release is reachable here, so the "
+				"grid may not yet know. Run 'xosctl vo revoke %s' on any member, or "
+				"copy %s/revoked.pem into its credentials.\n",
+				id, a->dir);
+	}
+	return *l->dir ? local_publish(l, a) : EXIT_OK;
+}
+
+int revoke_ids(struct local_node *l, struct authority *a, const struct id_list *ids)
+{
+	const struct wire_identity_update m = { .revoke = { .v = ids->v, .n = ids->n } };
+	int status = EXIT_OK;
+
+	if (l->running && !*l->dir)
+		return revoke_in_store(ids);
+	if (l->running)
+		status = local_update(l, m);
+	/* Nodes of earlier releases know only the authority's list. */
+	if (status == EXIT_OK && a)
+		status = revoke_at_authority(l, a, ids);
+	return status == EXIT_OK && l->running ? await_grid(l) : status;
+}
+
+static int find_user(const struct local_node *l, const char *name, struct id_list *ids)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read(&state);
+	const struct user_view view = { state, &l->records };
+
+	if (status != EXIT_OK)
+		return status;
+	credential_for_each(c, view) {
+		if (!c.revoked && !strcmp(c.user, name))
+			status = status ?: id_list_add(ids, &c.id);
+	}
+	free(state);
+	return status;
+}
+
+static int find_machine(struct local_node *l, const char *name, struct id_list *ids)
+{
+	int status =
+		local_update_members(l, (struct wire_identity_update){ .machine = bytes_str(name),
+								       .has_machine = true });
+	char id[ID_TEXT_MAX];
+
+	if (status != EXIT_OK || !l->status.has_node)
+		return status;
+	if (l->status.several || ids->n > 1 || (ids->n && !xos_id_eq(ids->v, &l->status.node)))
+		return fail(EXIT_REFUSED,
+			    "'%s' names several nodes or users, among them the node %s; give an "
+			    "identity from 'xosctl -j node show' or 'xosctl -j vo show'",
+			    name, hex_format(l->status.node.b, XOS_ID_LEN, id));
+	return ids->n ? EXIT_OK : id_list_add(ids, &l->status.node);
+}
+
+static int find_ids(struct local_node *l, const struct authority *a, const char *name,
+		    struct id_list *ids)
+{
+	int status = EXIT_OK;
+	struct xos_id id;
+
+	if (!authority_parse_id(name, &id))
+		return id_list_add(ids, &id);
+	for (uint32_t i = 0; a && i < a->issued_n; i++) {
+		if (!a->issued[i].revoked && !strcmp(a->issued[i].who.name, name))
+			status = status ?: id_list_add(ids, &a->issued[i].who.id);
+	}
+	if (status == EXIT_OK && l->running && cert_name_good(name))
+		status = find_user(l, name, ids) ?: find_machine(l, name, ids);
+	if (status != EXIT_OK || ids->n)
+		return status;
+	return fail(
+		EXIT_REFUSED,
+		"no certificate with this name is known here, or it is revoked already; give "
+		"its identity (xosctl -j node show, or the first 32 digits of its serial number)");
+}
+
+static bool is_identity_of(gnutls_x509_crt_t crt, const struct xos_id *id)
+{
+	struct cert_who who;
+
+	return crt && !cert_read(crt, &who) && xos_id_eq(&who.id, id);
+}
+
+/* A revocation cannot be taken back. */
+static int check_id(const struct local_node *l, const struct xos_id *id)
+{
+	if (xos_id_eq(id, &l->who.id))
+		return fail(EXIT_REFUSED,
+			    "that is this machine; run the command on another member");
+	if (is_identity_of(l->own.chain[1], id) ||
+	    (l->status.shares && is_identity_of(l->own.issuer, id)))
+		return fail(EXIT_REFUSED,
+			    "the nodes of this grid depend on that issuer; revoke the machine that "
+			    "held its key, or replace the issuer first");
+	for (uint32_t i = 0; i < l->trust.n; i++) {
+		if (is_identity_of(l->trust.authorities[i], id))
+			return fail(EXIT_REFUSED, "that is an authority; use 'xosctl vo retire'");
+	}
+	return EXIT_OK;
+}
+
+static bool is_node(const struct local_node *l, const struct xos_id *id)
+{
+	bool found = l->status.has_node || records_has(&l->records, RECORD_HOLDER, id);
+	struct grid_members members = { .n = 0 };
+
+	if (!found)
+		members_get(&members);
+	for (uint32_t i = 0; i < members.n; i++)
+		found |= xos_id_eq(&members.v[i].node.id, id);
+	members_free(&members);
+	return found;
+}
+
+int revoke_name(struct local_node *l, struct authority *a, const char *name)
+{
+	struct id_list ids = { .n = 0 };
+	int status = find_ids(l, a, name, &ids);
+
+	for (uint32_t i = 0; l->running && i < ids.n; i++)
+		status = status ?: check_id(l, &ids.v[i]);
+	/* The machine could return with the line in its shell history. */
+	if (status == EXIT_OK && l->running && is_node(l, ids.v)) {
+		const struct xos_id lines = token_reusable_id(&l->trust);
+
+		status = id_list_add(&ids, &lines);
+		fputs("The join lines printed so far are revoked too.\n", stderr);
+	}
+	status = status ?: revoke_ids(l, a, &ids);
+	if (status == EXIT_OK && records_has(&l->records, RECORD_HOLDER, ids.v))
+		fprintf(stderr,
+			"%s held the issuer key. Agents now refuse what it signs, but TLS clients do "
+			"not; if it was stolen, rotate the authority.\n",
+			name);
+	return status;
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "user.h"
+
+#include <pwd.h>
+
+#include "cmd/text.h"
+#include "stream.h"
+
+#define CALL_PREFIX_MAX 128
+
+static bool is_keyword(const char *word)
+{
+	static const char *const words[] = { "all", "none", "call", "account", "out", "days" };
+	struct acl_rule rule;
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++) {
+		if (!strcmp(word, words[i]))
+			return true;
+	}
+	return acl_right_parse(bytes_str(word), &rule);
+}
+
+/* A forgotten prefix must not grant everything, nor turn the next keyword into one. */
+static int take_prefix(struct args *args, size_t max, struct bytes *out)
+{
+	const char *right = args_next(args);
+	char *word = args_next(args);
+
+	if (!word || is_keyword(word))
+		return fail(EXIT_SYNTAX, "%s: a prefix is missing; '' stands for all names", right);
+	if (*word && word[strlen(word) - 1] == '*')
+		return fail(
+			EXIT_SYNTAX,
+			"%s: '%s' is a pattern; give the prefix without '*', or write \\x2a for it",
+			right, word);
+	if (text_unescape(word, out))
+		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", right);
+	if (out->len > max)
+		return fail(EXIT_SYNTAX, "%s: the prefix is longer than %zu bytes", right, max);
+	return EXIT_OK;
+}
+
+static int add_rule(struct user_args *u, struct acl_rule rule)
+{
+	if (u->rules_n == USER_RULES_MAX)
+		return fail(EXIT_SYNTAX, "more than %d permissions; add the rest with 'xosctl acl'",
+			    USER_RULES_MAX);
+	rule.who = bytes_str(u->name);
+	u->rules[u->rules_n++] = rule;
+	return EXIT_OK;
+}
+
+static int take_permission(struct args *args, struct user_args *u)
+{
+	struct acl_rule rule = { .right = ACL_NONE };
+
+	u->permissions = true;
+	if (args_match(args, "none"))
+		return EXIT_OK;
+	if (args_match(args, "all"))
+		return add_rule(u, (struct acl_rule){ .right = ACL_WRITE })	      ?:
+			       add_rule(u, (struct acl_rule){ .right = ACL_PUBLISH }) ?:
+			       add_rule(u, (struct acl_rule){ .right = ACL_SUBSCRIBE });
+	if (!strcmp(*args->argv, "call")) {
+		if (u->calls_n == WIRE_IDENTITY_CALLS_MAX)
+			return fail(EXIT_SYNTAX, "call: more than %u prefixes", u->calls_n);
+		return take_prefix(args, CALL_PREFIX_MAX, &u->calls[u->calls_n++]);
+	}
+	if (!acl_right_parse(bytes_str(*args->argv), &rule) || rule.right >= ACL_PLACE)
+		return args_end(args);
+	return take_prefix(args, DHT_KEY_MAX, &rule.prefix) ?: add_rule(u, rule);
+}
+
+static int take_account(struct args *args, struct user_args *u)
+{
+	const char *word = args->argc ? *args->argv : "";
+	const struct passwd *account = getpwnam(word);
+	unsigned long uid = account ? account->pw_uid : 0;
+
+	if (account)
+		args_next(args);
+	else if (*word < '0' || *word > '9')
+		return fail(EXIT_SYNTAX, "account: '%s' is no account of this machine; give a UID",
+			    word);
+	else if (args_uint(args, "account", UINT32_MAX - 1, &uid))
+		return EXIT_SYNTAX;
+	if (!uid)
+		return fail(EXIT_SYNTAX, "account: root always has all permissions");
+	for (uint32_t i = 0; i < u->uids_n; i++) {
+		if (u->uids[i] == uid)
+			return EXIT_OK;
+	}
+	if (u->uids_n == USER_ACCOUNTS_MAX)
+		return fail(EXIT_SYNTAX, "more than %d accounts in one command", USER_ACCOUNTS_MAX);
+	u->uids[u->uids_n++] = (uint32_t)uid;
+	return EXIT_OK;
+}
+
+static int take_word(struct args *args, unsigned int words, struct user_args *u)
+{
+	if (words & WORDS_FILES && args_match(args, "out")) {
+		u->out = args_next(args);
+		if (!u->out || stream_is_output(u->out))
+			return fail(EXIT_SYNTAX, "out: a directory is expected");
+	} else if (words & WORDS_FILES && args_match(args, "days")) {
+		if (args_uint(args, "days", AUTHORITY_DAYS, &u->days))
+			return EXIT_SYNTAX;
+		if (!u->days)
+			return fail(EXIT_SYNTAX, "days: the minimum is 1");
+	} else if (words & WORDS_KEEP && args_match(args, "keep")) {
+		u->keep = true;
+	} else if (words & WORDS_ACCOUNTS &&
+		   (args_match(args, "account") || words == WORDS_ACCOUNTS)) {
+		return take_account(args, u);
+	} else {
+		return words & WORDS_PERMISSIONS ? take_permission(args, u) : args_end(args);
+	}
+	return EXIT_OK;
+}
+
+int user_args_parse(struct args *args, unsigned int words, struct user_args *u)
+{
+	int status = EXIT_OK;
+
+	*u = (struct user_args){ .name = args_next(args), .days = LIFETIME_USER_DAYS };
+	u->out = u->name;
+	if (!u->name || !cert_name_good(u->name))
+		return fail(EXIT_SYNTAX,
+			    "a name is expected: 1 to 63 letters, digits, '.', '-' and '_'");
+	if (!strcasecmp(u->name, "default"))
+		return fail(EXIT_SYNTAX, "'default' stands for the clients without a name; choose "
+					 "another name");
+	while (args->argc && status == EXIT_OK)
+		status = take_word(args, words, u);
+	if (status == EXIT_OK && words == WORDS_ACCOUNTS && !u->uids_n)
+		return fail(EXIT_SYNTAX, "a Unix account is missing");
+	if (status == EXIT_OK && words == WORDS_PERMISSIONS && !u->permissions)
+		return fail(EXIT_SYNTAX, "the permissions are missing; 'none' removes all");
+	return status;
+}
