@@ -326,8 +326,8 @@ void node_tune(struct node *node, const struct node_config *cfg, bool keep_all)
 	ring_config_fill(&ring, cfg);
 	ring_balance_configure(node->ring, &ring);
 	repair_configure(node->dht, &dht);
-	gc_retention_set(node->gc, &gc, keep_all);
-	pubsub_retention_set(node->pubsub, &pubsub, keep_all);
+	gc_retention_set(node->gc, &gc, keep_all && !MUTANT(gc_unknown_retention));
+	pubsub_retention_set(node->pubsub, &pubsub, keep_all && !MUTANT(pubsub_unknown_retention));
 }
 
 const struct xos_id *node_id(const struct node *node)

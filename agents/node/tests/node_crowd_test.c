@@ -2,6 +2,7 @@
 /* Topics with many readers and consumers, and many topics (Documentation/design/pubsub.rst). */
 #include "script_rig.h"
 
+#include <node/tune.h>
 #include <pubsub/atomic.h>
 
 #define MANY   60
@@ -215,6 +216,20 @@ static void test_delete_keeps_later_messages(void **state)
 	assert_int_equal(received, 1);
 }
 
+static void test_unknown_retention_keeps_messages(void **state)
+{
+	const struct node_config cfg = { .keep_messages = 8 };
+
+	begin();
+	node_tune(node_at(0), &cfg, true);
+	publish(0, 20);
+	pass(30 * ENV_SEC);
+	assert_int_equal(pubsub_counters(topics(0))->trimmed, 0);
+	node_tune(node_at(0), &cfg, false);
+	publish(0, 1);
+	WAIT_UNTIL(pubsub_counters(topics(0))->trimmed == 21 - 8);
+}
+
 /* A page holds only a few of these. */
 static void test_delete_of_long_messages_replies_early(void **state)
 {
@@ -389,6 +404,7 @@ int main(void)
 		SCENARIO(test_expired_topics_go_in_one_pass),
 		SCENARIO(test_patterns_wait_together),
 		SCENARIO(test_deletes_wait_for_their_turn),
+		SCENARIO(test_unknown_retention_keeps_messages),
 		SCENARIO(test_delete_keeps_later_messages),
 		SCENARIO(test_delete_of_long_messages_replies_early),
 		SCENARIO(test_nodes_share_the_messages),

@@ -5,6 +5,7 @@
 #include <common/wire/generated/gc.h>
 #include <kv/dht/snapshot.h>
 #include <kv/gc/gc.h>
+#include <node/tune.h>
 #include <overlay/ring/items/horizon.h>
 
 #define GRACE_NS ENV_SEC
@@ -475,6 +476,30 @@ static void test_idempotency_record_goes(void **state)
 	assert_reads(0, "n", "1");
 }
 
+static void tune_all(uint64_t retention_ns, bool keep_all)
+{
+	const struct node_config cfg = { .collect_ns = retention_ns, .ids_ns = retention_ns };
+
+	for (uint32_t i = 0; i < 3; i++)
+		node_tune(node_at(i), &cfg, keep_all);
+}
+
+static void test_unknown_retention_keeps_records(void **state)
+{
+	start_with_key(3);
+	tune_all(GRACE_NS, true);
+	assert_false(run_repeated());
+	del(0, "k");
+	pass(20 * ENV_SEC);
+	/* The records are overdue by the old value, but not by the one that the nodes now learn. */
+	tune_all(86400 * ENV_SEC, false);
+	pass(20 * ENV_SEC);
+	assert_false(collected("k"));
+	assert_true(run_repeated());
+	tune_all(GRACE_NS, false);
+	WAIT_UNTIL(node_items(node_at(0)) == 1);
+}
+
 static void test_clocks_set_back(void **state)
 {
 	for (uint32_t i = 0; i < 3; i++)
@@ -548,6 +573,7 @@ int main(void)
 		SCENARIO(test_stale_disk_returns),
 		SCENARIO(test_snapshot_keeps_tombstone),
 		SCENARIO(test_idempotency_record_goes),
+		SCENARIO(test_unknown_retention_keeps_records),
 		SCENARIO(test_clocks_set_back),
 		SCENARIO(test_count),
 		SCENARIO(test_count_reports_disagreement),

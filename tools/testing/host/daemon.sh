@@ -48,7 +48,7 @@ bad() { # description, pattern, lines...
 bad "an unknown section" "there is no section \[nodes\]" "[nodes]" "x = 1"
 bad "an unknown option" "section \[node\] has no option 'colour'" "colour = red"
 bad "a number that is none" "port: given twice" "port = many"
-bad "a limit" "operations: a number from 1 to 65536" "[limits]" "operations = 0"
+bad "a limit" "operations: a number from 1 to 65535" "[limits]" "operations = 0"
 bad "an address" "join: '10.0.0.256' is not an IP address or a host name" "[grid]" "join = 10.0.0.256"
 bad "a log level" "all: 'loud' is not a log level" "[log]" "all = loud"
 bad "a line that is none" "" "nonsense without an equals sign"

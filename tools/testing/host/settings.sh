@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/machines.sh"
 
-plan 44
+plan 45
 
 config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
@@ -40,6 +40,7 @@ refused "another agent's port" 'both use port 7430' redis.tls-port 7430
 refused "public HTTP without TLS" 'loopback' http.listen ::
 refused "an unknown subsystem" "no subsystem 'nets'" log.nets debug
 refused "a line break" 'control character' redis.sentinel-name $'a\nb'
+refused "a limit that could prevent a start" 'would not start' vnode.groups-max 2
 refused "a malformed query" 'spares: column' vnode.spares 'cores >'
 
 is "$(config 2 set redis.tls-port 6380 http.tls-port=9443)" $'redis.tls-port = 6380\nhttp.tls-port = 9443' "two settings in one command"

@@ -188,6 +188,28 @@ static int check_services(void)
 	return fail(EXIT_SYNTAX, "vnoded.vnode.spares: %s", text);
 }
 
+/* vnoded does not start with more replicas than this limit, and so would never see a correction. */
+static int check_groups(const struct desired_state *before)
+{
+	const struct config_option *o =
+		setting_at(vnoded_options, offsetof(struct vnoded_config, groups_max));
+	char name[SETTING_NAME_MAX], reason[CONFIG_REASON_MAX];
+	const struct desired_entry *old =
+		desired_find(before, SETTING_KIND, setting_name("vnoded", o, o->name, name));
+	uint64_t wanted = model.vnoded.groups_max, deployed = 0;
+	bool lowered = old && !setting_parse(o, o->name, old->value, &model.vnoded, reason) &&
+		       wanted < model.vnoded.groups_max;
+
+	desired_for_each(e, before, "vnode")
+		deployed++;
+	if (wanted < strtoul(o->def, NULL, 10) || (lowered && wanted < deployed))
+		return fail(EXIT_REFUSED,
+			    "%s cannot be lowered below %s or the number of deployed virtual "
+			    "nodes, because a machine with more replicas would not start",
+			    name, o->def);
+	return EXIT_OK;
+}
+
 int catalog_check(const struct desired_state *state, const struct desired_change *changes,
 		  uint32_t n)
 {
@@ -202,6 +224,8 @@ int catalog_check(const struct desired_state *state, const struct desired_change
 		status = check_ports(next);
 	if (status == EXIT_OK)
 		status = check_agents();
+	if (status == EXIT_OK)
+		status = check_groups(state);
 	free(next);
 	return status == EXIT_OK ? check_services() : status;
 }

@@ -416,7 +416,7 @@ static int port_check(struct call *c, bool looks)
 	if (!looks && !page_who(c->page) && !c->api->config.plain)
 		return api_fail(
 			&c->request, -EPERM,
-			"without TLS this node only answers queries for machines; use a client certificate, or set 'plain-api = yes' under [http]");
+			"without TLS this node only answers queries for machines; use a client certificate, or run 'xosctl config set http.plain-api yes'");
 	return 0;
 }
 
