@@ -103,7 +103,7 @@ matches "$(tr '\n' ' ' <"$d/trace")" "fsync.[0-9]+<$d/synced.part>.* rename.* fs
 	"the file is synced before the rename, its directory after"
 cp "$d/prefix" "$d/later"
 printf '\x04' | dd of="$d/later" bs=1 seek=11 conv=notrunc status=none
-run_fail_with "format version 3.*later release" "a later format is refused" ctl 0 restore "$d/later"
+run_fail_with "format version 4.*later release" "a later format is refused" ctl 0 restore "$d/later"
 head -c -1 "$d/prefix" >"$d/short"
 run_fail_with "not a whole backup" "verify refuses a truncated file" ctl 0 backup verify "$d/short"
 run_fail_with "Is a directory" "and a directory" ctl 0 backup verify "$d"
