@@ -180,6 +180,7 @@ int apps_park(struct apps *a, const struct xos_id *tx, const struct dserver_conn
 	s->app = app_serving(a, &conn->server);
 	s->waits = true;
 	s->arriving = true;
+	m.committed = dserver_committed(a->core, tx);
 	return tell(s, &wire_svc_park_msg, &m, s->fd);
 }
 
@@ -416,6 +417,8 @@ static void app_request(void *ctx, struct control_client *client, uint16_t type,
 		app_copy(app, &m.copy, fd);
 	} else if (app && type == WIRE_SVC_UNCOPY && !wire_svc_uncopy_decode(msg, &m.uncopy)) {
 		app_uncopy(app, &m.uncopy);
+	} else if (app && type == WIRE_SVC_DRAIN) {
+		app_drain(app);
 	}
 	if (fd >= 0)
 		close(fd);

@@ -59,6 +59,9 @@ int apps_open(struct apps *a, const char *path, gid_t gid);
  */
 void apps_close(struct apps *a);
 
+/* Does a program that serves @vip want this member drained? */
+bool apps_draining(struct apps *a, const struct xos_addr *vip);
+
 /* See struct dserver_ops for the meaning of these; @ctx is struct apps. */
 bool apps_serves(struct apps *a, const struct xos_addr *server);
 int apps_release(struct apps *a, const struct xos_id *tx, const struct dserver_conn *conn,

@@ -16,6 +16,7 @@
  * @timer: it had the time to offer what it kept; or it is gone
  * @rescues: it can go on with connections of members that died
  * @exclusive: its connections must never be continued twice
+ * @draining: it is about to exit, and has requested a drain
  */
 struct app {
 	struct cds_list_head node;
@@ -25,6 +26,7 @@ struct app {
 	struct env_timer timer;
 	bool rescues;
 	bool exclusive;
+	bool draining;
 };
 
 /**
@@ -69,6 +71,9 @@ struct app_sock *app_sock_find(struct apps *a, const struct xos_id *tx);
 struct app_sock *app_sock_get(struct apps *a, const struct xos_id *tx);
 void app_sock_forget(struct app_sock *s);
 int app_tell(struct app *app, const struct wire_msg *msg, const void *m, int fd);
+
+/* apps_drain.c */
+void app_drain(struct app *app);
 
 /* apps_copy.c: what a program says about copies of its connections */
 void app_copy(struct app *app, const struct wire_svc_copy *m, int fd);

@@ -460,7 +460,8 @@ static void report_health(void *ctx)
 	env_timer_set(env_uv_env(h->agent.env), &h->health, HEALTH_NS);
 	while ((g = dserver_vip_next(h->core, &pos))) {
 		const struct group_member *self = group_find_addr(g, &h->kernel.self);
-		struct group_health health = { .failing = checks_failing(&h->checks) };
+		struct group_health health = { .failing = checks_failing(&h->checks),
+					       .drain = apps_draining(&h->apps, &g->vip) };
 
 		if (!self || !self->weight)
 			continue;

@@ -232,6 +232,13 @@ static void acceptor_live(struct move *m)
 		acceptor_repointed(m, 0);
 }
 
+bool dserver_committed(struct dserver *d, const struct xos_id *tx)
+{
+	const struct move *m = move_find(d, tx);
+
+	return m && m->state == ACC_REPARK;
+}
+
 void acceptor_parked(struct move *m, int err)
 {
 	if (m->state == ACC_REPARK) {

@@ -645,6 +645,9 @@ void dserver_released(struct dserver *d, const struct xos_id *tx, int err, struc
  */
 void dserver_parked(struct dserver *d, const struct xos_id *tx, int err);
 
+/* During @ops->park: was the move committed before a restart, so that it cannot be refused? */
+bool dserver_committed(struct dserver *d, const struct xos_id *tx);
+
 /**
  * dserver_reoffered() - an application came back with a socket that was parked
  * @d: core

@@ -18,6 +18,7 @@
 
 #include <common/base/buf.h>
 #include <common/wire/generated/service.h>
+#include <common/wire/send_fd.h>
 
 #include <libxos/xos_service.h>
 
@@ -37,6 +38,8 @@ struct fixture {
 	uint64_t number;
 	int err;
 	int heard;
+	int offered;
+	int dropped;
 };
 
 static ssize_t op_release(void *ctx, int fd, void *data, void *state, size_t max)
@@ -309,9 +312,55 @@ static void exclusive_connection_waits_for_agent(void **state)
 	assert_int_equal(f->err, -ESTALE);
 }
 
+static int op_offer(void *ctx, int fd, const void *state, size_t len)
+{
+	((struct fixture *)ctx)->offered = fd;
+	return XOS_SERVICE_LATER;
+}
+
+static void op_dropped(void *ctx, int fd)
+{
+	((struct fixture *)ctx)->dropped = fd;
+}
+
+static void arrive(struct fixture *f, bool committed)
+{
+	const struct wire_svc_park m = { .tx = { .b = { 1 } }, .committed = committed };
+	uint8_t out[256];
+	struct buf b = buf_of(out, sizeof(out));
+
+	f->offered = -1;
+	assert_int_equal(wire_svc_park_encode(&m, &b), 0);
+	assert_int_equal(wire_send_fd(f->agent, buf_bytes(&b), f->client, 0), 0);
+	xos_service_dispatch(f->s);
+}
+
+static void only_an_undecided_move_can_be_refused(void **state)
+{
+	const struct wire_svc_drop drop = { .tx = { .b = { 1 } } };
+	struct fixture *f = *state;
+	struct wire_svc_parked parked;
+
+	xos_service_set_move_ops(f->s, &(struct xos_service_move_ops){ op_offer, op_dropped });
+	arrive(f, false);
+	assert_int_equal(xos_service_confirm(f->s, f->offered, -ENOENT), 0);
+	assert_int_equal(xos_service_confirm(f->s, f->offered, 0), -ENOENT);
+	receive(f, &wire_svc_parked_msg, &parked);
+	assert_int_equal(parked.error, ECANCELED);
+	say(f, &wire_svc_drop_msg, &drop);
+	assert_int_equal(f->dropped, f->offered);
+
+	arrive(f, true);
+	receive(f, &wire_svc_parked_msg, &parked);
+	assert_int_equal(parked.error, 0);
+	assert_int_equal(f->offered, -1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(only_an_undecided_move_can_be_refused, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(a_connection_that_stays_keeps_its_copy, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(a_new_agent_gets_all_copies_again, setup, teardown),

@@ -12,7 +12,7 @@
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 30
+plan 32
 
 handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
@@ -71,6 +71,12 @@ for scheme in http https; do
 	is "$(session_end "$scheme")" "$from whole $(other "$from") 1" "$scheme: the download and the next request use the one connection"
 	undrain "$from"
 done
+
+session_begin https 2001:db8:c::2 stopped
+wait_until 60 downloading stopped
+from=$(holders)
+holds "frontd restarts during a download" front_restart "$from"
+is "$(session_end stopped)" "$from whole $(other "$from") 1" "which has moved"
 
 session_begin https 2001:db8:c::2 changed
 wait_until 60 downloading changed

@@ -35,6 +35,10 @@ front_member() { # namespace
 		run-dir = $XOS_TMP/run/$1
 		user =
 	CONF
+	front_proxy "$1"
+}
+
+front_proxy() { # namespace
 	spawn ip netns exec "$(ns_name "$1")" "${XOS_FRONTD:-$XOS_BIN/frontd}" --config "$XOS_TMP/$1.frontd" 2>>"$XOS_TMP/$1.service.log"
 	eval "service_$1=$!"
 }
@@ -92,3 +96,8 @@ holders() { # the members that have connections
 	done
 }
 other() { [ "$1" = s1 ] && echo s2 || echo s1; }
+
+front_stop() { local v=service_$1 && stop "${!v}"; }
+front_return() { front_proxy "$1" && wait_until 120 front_ready "$1" && wait_until 120 front_active "$1"; }
+front_restart() { front_stop "$1" && front_return "$1"; }
+front_active() { ctl n -j member show | jq -e --arg s "$1" '.[] | select(.name == $s) | .state == "active" and .healthy'; }

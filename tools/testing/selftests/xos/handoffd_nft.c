@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The agent handoffd without its kernel module, for tests on a kernel that has none: nft plays the gates,
- * and the contact node steers all clients together, by its route to the vip.
+ * and the contact node steers all clients together, by its route to the vip. With XOS_NFT_PORT set, it
+ * steers each connection separately, and a member must listen on that port to be healthy.
  */
 #include <arpa/inet.h>
 
@@ -26,6 +27,36 @@ static int run(const char *fmt, ...)
 	vsnprintf(cmd, sizeof(cmd), fmt, ap);
 	va_end(ap);
 	return system(cmd) ? -EIO : 0;
+}
+
+/* New connections go to the first active member. A map holds the member of each client port. */
+static void steer_new(const struct group *group)
+{
+	char ip[INET6_ADDRSTRLEN];
+
+	for (const struct group_member *m = group->member; m < group->member + group->n; m++) {
+		if (!m->weight || group_given(group, m) != WIRE_DS_MEMBER_STATE_ACTIVE)
+			continue;
+		run("ip -6 -batch - 2>/dev/null <<'E'\nroute replace default via %s table %u\n"
+		    "rule add pref 0 fwmark %u lookup %u\nE",
+		    inet_ntop(AF_INET6, m->addr.ip, ip, sizeof(ip)), m->number, m->number,
+		    m->number);
+		run("nft -f - <<'E'\ntable ip6 steer\nflush table ip6 steer\ntable ip6 steer {\n"
+		    "map member { type inet_service : mark; flags dynamic; size 65535; }\n"
+		    "chain c { type filter hook prerouting priority -200; ip6 daddr != " VIP
+		    " accept;"
+		    " tcp flags syn meta mark set %u add @member { tcp sport : meta mark };"
+		    " meta mark set tcp sport map @member; }\n}\nE",
+		    m->number);
+		return;
+	}
+}
+
+static int steer_moved(uint16_t port, uint32_t member)
+{
+	return run(
+		"nft 'delete element ip6 steer member { %u }; add element ip6 steer member { %u : %u }'",
+		port, port, member);
 }
 
 int kernel_open(struct kernel *k)
@@ -67,6 +98,8 @@ int kernel_client_set(struct kernel *k, const struct dserver_conn *conn, uint32_
 	const struct group_member *m = group_find_number(&members, member);
 	char ip[INET6_ADDRSTRLEN];
 
+	if (conn && getenv("XOS_NFT_PORT"))
+		return steer_moved(conn->client.port, member);
 	if (!m)
 		return -ENOENT;
 	steered_to = member;
@@ -79,6 +112,8 @@ void kernel_group(struct kernel *k, const struct group *group, bool tunnel)
 	const struct group_member *m = group_find_number(group, steered_to);
 
 	members = *group;
+	if (group->self_contact && getenv("XOS_NFT_PORT"))
+		steer_new(group);
 	if (!group->self_contact || (m && group_given(group, m) != WIRE_DS_MEMBER_STATE_DOWN))
 		return;
 	for (uint32_t i = 0; i < group->n; i++) {
@@ -115,6 +150,10 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
 
 void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_health *out)
 {
+	const char *port = getenv("XOS_NFT_PORT");
+
+	if (port)
+		out->served[0] = (uint16_t)strtoul(port, NULL, 10);
 }
 
 void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes record)
