@@ -12,7 +12,7 @@
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 32
+plan 33
 
 handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
@@ -35,13 +35,14 @@ for cipher in AES_128_GCM_SHA256 AES_256_GCM_SHA384 CHACHA20_POLY1305_SHA256; do
 	is "$(fetch --http1.1 --tls13-ciphers TLS_$cipher "$url/from")" "2001:db8:c::2 https" "HTTPS with $cipher"
 done
 is "$(fetch --tls-max 1.2 "$url/from")" "2001:db8:c::2 https" "TLS 1.2"
-is "$(fetch -w '%{num_connects}' -o /dev/null -o /dev/null -I "$url/file" "$url/file")" 10 "HEAD keeps the connection"
-is "$(fetch --compressed "$url/text" | cksum)" "$(cksum <"$www/text")" "a chunked response"
+is "$(fetch --http1.1 -w '%{num_connects}' -o /dev/null -o /dev/null -I "$url/file" "$url/file")" 10 "HEAD keeps the connection"
+is "$(fetch --http1.1 --compressed "$url/text" | cksum)" "$(cksum <"$www/text")" "a chunked response"
 is "$(fetch -0 --compressed "$url/text" | cksum)" "$(cksum <"$www/text")" "the same for HTTP/1.0"
 fetch -T "$www/file" "$url/up/sized"
 run_ok "an upload" cmp "$www/file" "$www/up/sized"
 fetch -T - "$url/up/chunked" <"$www/file"
 run_ok "a chunked upload" cmp "$www/file" "$www/up/chunked"
+is "$(fetch --http2 -T "$www/file" -o /dev/null -w '%{http_code}' "$url/who")" 200 "a response that overtakes an HTTP/2 upload"
 get='GET /who HTTP/1.1\r\nHost: a\r\n'
 is "$(raw "$get\r\nGET /none HTTP/1.1\r\nHost: a\r\n\r\n$get\r\n")" "200 404 200" "pipelined requests"
 is "$(raw "${get}Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n")" 400 "two framings are refused"

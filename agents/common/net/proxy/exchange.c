@@ -21,7 +21,7 @@ static void expired(void *ctx)
 		return;
 	/* An HTTP/2 stream may have to wait for streams of higher priority. */
 	if (x->down->queued(x))
-		x->progress_ns = MAX(x->progress_ns, c->active_ns);
+		x->progress_ns = MAX(x->progress_ns, c->h2 ? c->data_ns : c->active_ns);
 	if (c->paused)
 		x->progress_ns = now;
 	if (now - x->progress_ns >= limit) {

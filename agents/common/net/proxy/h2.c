@@ -61,12 +61,10 @@ static int on_frame(nghttp2_session *ng, const nghttp2_frame *f, void *client)
 
 static int on_sent(nghttp2_session *ng, const nghttp2_frame *f, void *client)
 {
-	int32_t id = f->hd.stream_id;
+	struct h2_stream *s = stream_of(ng, f->hd.stream_id);
 
-	/* The response is complete, so the client can stop sending (section 8.1). */
-	if (is_message(f) && f->hd.flags & NGHTTP2_FLAG_END_STREAM &&
-	    !nghttp2_session_get_stream_remote_close(ng, id))
-		return nghttp2_submit_rst_stream(ng, 0, id, NGHTTP2_NO_ERROR);
+	if (s && is_message(f) && f->hd.flags & NGHTTP2_FLAG_END_STREAM)
+		h2_stream_responded(s);
 	/* Not submitted together with the GOAWAY, because a PING overtakes other frames. */
 	if (f->hd.type == NGHTTP2_GOAWAY && f->goaway.last_stream_id == INT32_MAX)
 		return nghttp2_submit_ping(ng, 0, NULL);

@@ -34,6 +34,9 @@ int h2_stream_data(struct h2_stream *s, struct bytes data);
 /* A HEADERS or DATA frame is complete. */
 void h2_stream_frame(struct h2_stream *s, bool last);
 
+/* The last frame of the response has been sent. */
+void h2_stream_responded(struct h2_stream *s);
+
 bool h2_streams_step(struct h2_session *h);
 void h2_streams_free(struct h2_session *h);
 

@@ -7,6 +7,11 @@
 /* This many uploads of a connection get a receive window for long paths; the others have 64 KiB. */
 #define WIDE_STREAMS 2
 #define WIDE_WINDOW  (1024 * 1024)
+/*
+ * After an early response the rest of the request is discarded for this long, and then refused
+ * (RFC 9113, section 8.1). curl 7.88 loses a response that arrives together with the RST_STREAM.
+ */
+#define DISCARD_NS   (2 * ENV_SEC)
 
 /* Bytes of a body; those before @at have been passed on. */
 struct body {
@@ -28,7 +33,8 @@ struct body {
  * @has_end: so is its body
  * @wide: it has WIDE_WINDOW
  * @deferred: nghttp2 waits for more of @out
- * @reset: the exchange has ended, and RST_STREAM was submitted
+ * @ended: the exchange has ended before the stream
+ * @discard: ends the stream after an early response
  */
 struct h2_stream {
 	struct exchange x;
@@ -43,7 +49,8 @@ struct h2_stream {
 	bool has_end;
 	bool wide;
 	bool deferred;
-	bool reset;
+	bool ended;
+	struct env_timer discard;
 };
 
 static struct h2_stream *stream_of(struct exchange *x)
@@ -113,9 +120,11 @@ static ssize_t provide(nghttp2_session *ng, int32_t id, uint8_t *to, size_t max,
 	if (!s)
 		return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
 	n = MIN(max, body_len(&s->out));
-	if (n)
+	if (n) {
 		memcpy(to, s->out.q.data + s->out.at, n);
-	s->out.at += n;
+		s->out.at += n;
+		s->x.client->data_ns = env_now(proxy_env(client));
+	}
 	if (s->x.state == EXCHANGE_DONE && !body_len(&s->out))
 		*flags |= NGHTTP2_DATA_FLAG_EOF |
 			  (send_trailer(s) ? NGHTTP2_DATA_FLAG_NO_END_STREAM : 0);
@@ -196,6 +205,8 @@ int h2_stream_field(struct h2_stream *s, struct bytes name, struct bytes value)
 
 int h2_stream_data(struct h2_stream *s, struct bytes data)
 {
+	if (s->ended)
+		return nghttp2_session_consume_stream(ng_of(s), s->id, data.len) ? -ENOMEM : 0;
 	return body_add(s, &s->in, data);
 }
 
@@ -247,19 +258,38 @@ static bool forward_body(struct h2_stream *s)
 
 /* --- life cycle ---------------------------------------------------------------------- */
 
+static void refuse_rest(void *ctx)
+{
+	struct h2_stream *s = ctx;
+
+	nghttp2_submit_rst_stream(ng_of(s), 0, s->id, NGHTTP2_NO_ERROR);
+	proxy_client_wake(s->x.client);
+}
+
+void h2_stream_responded(struct h2_stream *s)
+{
+	if (s->has_end || s->ended)
+		return;
+	s->ended = true;
+	exchange_exit(&s->x);
+	nghttp2_session_consume_stream(ng_of(s), s->id, body_len(&s->in));
+	s->discard = (struct env_timer){ .fire = refuse_rest, .ctx = s };
+	env_timer_set(proxy_env(s->x.client), &s->discard, DISCARD_NS);
+}
+
 static bool step(struct h2_stream *s)
 {
 	struct exchange *x = &s->x;
 	bool progress;
 
-	if (!s->has_head || s->reset)
+	if (!s->has_head || s->ended)
 		return false;
 	if (x->state == EXCHANGE_UNUSED)
 		begin(s);
 	progress = !x->out.done && forward_body(s);
 	progress |= exchange_step(x);
 	if (x->state == EXCHANGE_BROKEN) {
-		s->reset = true;
+		s->ended = true;
 		nghttp2_submit_rst_stream(ng_of(s), 0, s->id, NGHTTP2_INTERNAL_ERROR);
 		exchange_exit(x);
 	} else if (s->deferred && (body_len(&s->out) || x->state == EXCHANGE_DONE)) {
@@ -304,6 +334,7 @@ void h2_stream_free(struct h2_stream *s)
 {
 	nghttp2_session_set_stream_user_data(ng_of(s), s->id, NULL);
 	exchange_exit(&s->x);
+	env_timer_cancel(proxy_env(s->x.client), &s->discard);
 	s->x.client->h2->wide -= s->wide;
 	cds_list_del(&s->node);
 	head_clear(&s->trailer);

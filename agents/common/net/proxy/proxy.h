@@ -103,6 +103,7 @@ enum proxy_forwarded { PROXY_FORWARDED_REPLACE, PROXY_FORWARDED_APPEND, PROXY_FO
  * @timer: enforces the time limits outside exchanges
  * @active_ns: when the socket last took output, or an exchange ended
  * @served_ns: when an exchange last ended; 0 if none has
+ * @data_ns: when an HTTP/2 stream last sent a part of its body
  * @input_ns: when input last arrived
  * @paused: see proxy_client_pause()
  * @draining: see proxy_client_drain()
@@ -120,6 +121,7 @@ struct proxy_client {
 	struct env_timer timer;
 	uint64_t active_ns;
 	uint64_t served_ns;
+	uint64_t data_ns;
 	uint64_t input_ns;
 	bool paused;
 	bool draining;

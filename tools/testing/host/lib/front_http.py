@@ -313,6 +313,8 @@ def test_sessions_resume():
             assert resumes(version)
     with frontd():
         assert resumes("-tls1_3") and not resumes("-tls1_2")
+        retried = s_client("-msg", "-groups", "ffdhe2048:P-256", "-sess_in", "session-tls1_3")
+        assert retried.count("ClientHello") == 2 and "Reused," in retried and "200 OK" in retried
 
 
 def test_record_size_limits_hold():
