@@ -17,6 +17,7 @@ front_member() { # namespace
 		  uwsgi_temp_path $d; scgi_temp_path $d; client_max_body_size 0; send_timeout 600;
 		  server { listen 127.0.0.1:8080; root $www;
 		    location /who { return 200 "$1"; }
+		    location /counted { access_log $XOS_TMP/counted; return 200; }
 		    location /from { return 200 "\$http_x_forwarded_for \$http_x_forwarded_proto"; }
 		    location /text { gzip on; gzip_types *; gzip_http_version 1.0; }
 		    location /up { dav_methods PUT; } } }
