@@ -359,7 +359,7 @@ attribute-sets:
       - { name: sender, type: nest, nested-attributes: roster-entry, doc: "The sender; absent for a client." }
       - { name: owner, type: flag, doc: "The sender owns an arc." }
       - { name: absent, type: nest, nested-attributes: roster-entry, multi-attr: true, max-count: 4, doc: "Members that are down, or were just retired." }
-      - { name: services, type: flag, doc: "Asks for the services and problems of the machine's other agents." }
+      - { name: services, type: flag, doc: "Asks for the services of the machine's other agents." }
       - { name: desired, type: u64, doc: "The sender's version of the desired state." }
   - name: roster-problem
     doc: A problem that a node reports about itself.
@@ -382,6 +382,13 @@ attribute-sets:
       - { name: saved, type: u64, required: true, doc: "Version that it has applied and saved." }
       - { name: busy, type: string, max-len: 199, required: true, doc: "On a drained machine, why it cannot stop yet." }
       - { name: silent, type: flag, doc: "It has stopped reporting." }
+  - name: roster-load
+    doc: How busy a machine is.
+    attributes:
+      - { name: load1, type: u32, required: true, doc: "Load average of the last minute, times 1000." }
+      - { name: cores, type: u32, required: true, doc: "CPU cores." }
+      - { name: memory, type: u64, required: true, doc: "Bytes of memory." }
+      - { name: memory-free, type: u64, required: true, doc: "Bytes of it that are available." }
   - name: roster-detail
     doc: The detail of a ring-describe-answer.
     attributes:
@@ -398,6 +405,9 @@ attribute-sets:
       - { name: omitted, type: u32, doc: "Services that did not fit." }
       - { name: agents, type: nest, nested-attributes: roster-agent, multi-attr: true, max-count: 4, doc: "The machine's agents, if the query asks for services." }
       - { name: drained, type: flag, doc: "The machine is drained." }
+      - { name: more-problems, type: nest, nested-attributes: roster-problem, multi-attr: true, max-count: 14, doc: "Continues problems, whose limit release 0.2.0 enforces." }
+      - { name: vnodes, type: binary, max-len: 512, doc: "For each virtual node with a replica there, the low 16 bits of the CRC-32C of its name." }
+      - { name: load, type: nest, nested-attributes: roster-load, doc: "If the query asks for services." }
 messages:
   - name: ring-find
     doc: Who owns a position, or who is the last before it?

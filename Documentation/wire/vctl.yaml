@@ -62,6 +62,8 @@ messages:
       - { name: revision, type: u32, doc: The revision of the execution rules that applies to new requests. }
       - { name: fresh-entropy, type: flag, doc: As in vn-about. }
       - { name: start-draws, type: flag, doc: As in vh-ready. }
+      - { name: responding, type: u32, doc: "Voters that respond to probes, this one included." }
+      - { name: outage, type: string, max-len: 255, doc: "Why calls fail; absent while they succeed." }
 
   - name: vctl-create
     doc: Make a virtual node. Answered when each replica is there.

@@ -69,7 +69,7 @@ static void follow_members(void *ctx)
 bool detector_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h)
 {
 	suspect_heard(&d->detector->suspect, &from->id);
-	return suspect_recv(&d->detector->suspect, from, h);
+	return suspect_recv(&d->detector->suspect, from, h) || vnode_health_recv(d, from, h);
 }
 
 enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *id)
@@ -110,6 +110,7 @@ int detector_begin(struct vnoded *d)
 	f->timer = (struct env_timer){ .fire = follow_members, .ctx = f };
 	d->detector = f;
 	follow_members(f);
+	vnode_health_start(d);
 	return 0;
 }
 
@@ -121,6 +122,7 @@ void detector_end(struct vnoded *d)
 		return;
 	env_timer_cancel(f->suspect.env, &f->timer);
 	env_timer_cancel(f->suspect.env, &f->suspect.timer);
+	vnode_health_stop(d);
 	free(f);
 	d->detector = NULL;
 }

@@ -708,6 +708,7 @@ int replica_restore(struct vnoded *d, uint64_t id, struct bytes name,
 
 void replica_close(struct replica *r, bool forget)
 {
+	order_cancel(&r->health.read);
 	change_abandon(r);
 	vnode_stop(r->core);
 	calls_end(r->d, r->id);

@@ -18,6 +18,7 @@
 
 #include "blocked.h"
 #include "config.h"
+#include "health/health.h"
 #include "hostio.h"
 #include "image.h"
 #include "replied.h"
@@ -112,6 +113,7 @@ struct replica_grid {
  * @founding: @about is to be ordered
  * @revisions: of the members
  * @inherited: last entry of the log when this replica became the leader
+ * @health: whether calls succeed
  * @replied: which requests it may have replied to early
  * @role: in the group
  * @term: of the group
@@ -146,6 +148,7 @@ struct replica {
 	bool founding;
 	struct revisions revisions;
 	uint64_t inherited;
+	struct replica_health health;
 	struct replied replied;
 	enum order_role role;
 	uint64_t term;
@@ -203,6 +206,7 @@ struct vnoded {
 	uint64_t suspected;
 	uint64_t failed;
 	uint64_t unwatched;
+	struct vnode_health health;
 	struct lifecycle *lifecycle;
 	uint64_t commands_full;
 	struct files *files;

@@ -7,6 +7,7 @@
 #include <common/daemon/log.h>
 #include <common/net/dns/server.h>
 #include <frontends/http/api/api.h>
+#include <frontends/http/console/console.h>
 #include <frontends/http/status.h>
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/roster/settings_reports.h>
@@ -110,6 +111,7 @@ static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *rea
 		x->pages = pages_create(&(struct pages_config){ .env = x->agent->env,
 								.secure = x->agent->secure,
 								.show = status_show,
+								.welcome = console_welcome,
 								.ctx = x->requests,
 								.api = api_serve,
 								.api_ctx = x->api });

@@ -17,6 +17,7 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/daemon/log.h>
+#include <common/daemon/probe/padding.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
 
@@ -40,6 +41,7 @@
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <frontends/desired/hub.h>
+#include <frontends/health/node_health.h>
 
 /* The attributes of the machine are read again so often. */
 #define ATTRIBUTES_PERIOD_NS (10 * ENV_SEC)
@@ -75,6 +77,7 @@ struct xosd {
 	struct directory_config directory_config;
 	struct publish publish;
 	struct trim trim;
+	struct node_health *health;
 	struct requests requests;
 	struct identity identity;
 	gid_t socket_group;
@@ -222,6 +225,8 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 		select_recv(x->select, from, msg);
 	else if (directory_takes(h.type))
 		directory_recv(x->directory, from, msg);
+	else if (h.type == WIRE_HEALTH_PADDING && !wire_header_decode(msg, &h))
+		padding_recv(env_uv_env(x->agent.env), from, &h);
 	else
 		node_recv(x->node, from, channel, msg);
 }
@@ -529,8 +534,15 @@ static int setup_settings(struct xosd *x)
 	return settings_start(x->agent.settings, apply_settings, x);
 }
 
+static int setup_health(struct xosd *x)
+{
+	x->health = node_health_create(&x->requests, x->agent.desired);
+	return x->health ? 0 : agent_fail_errno("memory", -ENOMEM);
+}
+
 static void teardown(struct xosd *x)
 {
+	node_health_destroy(x->health);
 	clients_stop(&x->clients);
 	if (x->control)
 		requests_exit(&x->requests);
@@ -573,6 +585,8 @@ static int run(struct xosd *x)
 	if (status >= 0)
 		return status;
 	if (setup_control(x) || setup_settings(x))
+		return 1;
+	if (setup_health(x))
 		return 1;
 	log_say(ENV_INFO, PROGRAM ", grid %s, machine %s, listens on %s", x->config.agent.grid,
 		x->config.machine, xos_addr_format(&x->node_config.addr, text));

@@ -5,13 +5,13 @@ groups:
     rules:
       - alert: XosAgentUnreachable
         expr: up{job=~"xos.*"} == 0
-        for: 2m
+        for: 15s
         labels: {severity: warning}
         annotations:
           summary: Prometheus cannot scrape {{ $labels.instance }}. Check the agent and the network.
       - alert: XosNodeDown
         expr: max by (job, machine, address) (xos_peer_down) == 1
-        for: 1m
+        for: 10s
         labels: {severity: warning}
         annotations:
           summary: >-
@@ -29,15 +29,28 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} serves no keys. Run "xosctl status" there.'
+      # The agents have already waited before they report these, so the rules do not.
+      - alert: XosServiceFailing
+        expr: xos_failure == 1
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.agent }} on {{ $labels.instance }} reports {{ $labels.problem }}. Run
+            "xosctl doctor".
+      - alert: XosVirtualNodeDown
+        expr: max by (job, vnode) (xos_vnode_up) == 0
+        labels: {severity: critical}
+        annotations:
+          summary: Calls of virtual node {{ $labels.vnode }} fail. Run "xosctl status" on its machines.
       - alert: XosCriticalProblem
         expr: label_replace({__name__=~"xos_problem_.+"}, "problem", "$1", "__name__", "xos_problem_(.+)") == 2
-        for: 1m
+        for: 10s
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} reports {{ $labels.problem }}. Run "xosctl status" there.'
       - alert: XosProblem
         expr: >-
-          label_replace({__name__=~"xos_problem_.+", __name__!~"xos_problem_(node_down|under_replicated)"},
+          label_replace({__name__=~"xos_problem_.+", __name__!~"xos_problem_(node_down|under_replicated|peer_failure)"},
           "problem", "$1", "__name__", "xos_problem_(.+)") == 1
         for: 10m
         labels: {severity: warning}

@@ -40,6 +40,10 @@ tests:
       - {series: 'xos_transaction_duration_seconds_bucket{job="xos", instance="good", le="1.0"}', values: 0+100x20}
       - {series: 'xos_transaction_duration_seconds_bucket{job="xos", instance="good", le="2.5"}', values: 0+100x20}
       - {series: 'xos_transaction_duration_seconds_bucket{job="xos", instance="good", le="+Inf"}', values: 0+100x20}
+      - {series: 'xos_failure{job="xos", instance="bad", agent="xosd", problem="keys_failing"}', values: 1+0x20}
+      - {series: 'xos_vnode_up{job="xos", instance="bad", vnode="down"}', values: 0+0x20}
+      - {series: 'xos_vnode_up{job="xos", instance="bad", vnode="up"}', values: 0+0x20}
+      - {series: 'xos_vnode_up{job="xos", instance="good", vnode="up"}', values: 1+0x20}
     promql_expr_test:
       - expr: sum by (alertname, instance, problem) (ALERTS{alertstate="firing"})
         eval_time: 20m
@@ -54,6 +58,8 @@ tests:
           - {labels: '{alertname="XosCriticalProblem", instance="bad", problem="disk_stalled"}', value: 1}
           - {labels: '{alertname="XosProblem", instance="bad", problem="clock"}', value: 1}
           - {labels: '{alertname="XosProblem", instance="bad", problem="peer_clock"}', value: 1}
+          - {labels: '{alertname="XosServiceFailing", instance="bad", problem="keys_failing"}', value: 1}
+          - {labels: '{alertname="XosVirtualNodeDown"}', value: 1}
           - {labels: '{alertname="XosNodeDown"}', value: 1}
           - {labels: '{alertname="XosUnderReplicated"}', value: 1}
     alert_rule_test:

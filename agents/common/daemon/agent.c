@@ -19,6 +19,7 @@
 #include <common/daemon/sandbox.h>
 #include <common/daemon/settings/settings.h>
 #include <common/daemon/users/users.h>
+#include <common/net/listener_probe.h>
 #include <common/secure/pki/lifetime.h>
 
 #define EXPIRY_NS ENV_SEC
@@ -325,6 +326,22 @@ static void check_expiry(void *ctx)
 	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
 }
 
+static void check_listeners(void *ctx)
+{
+	const struct xos_addr *failing = listener_probe_all();
+	char addr[XOS_ADDR_STR_MAX];
+	struct agent *a = ctx;
+
+	if (failing)
+		health_report(HEALTH_listener_failing, HEALTH_WARNING,
+			      "the listener at %s accepts no connections; check the firewall, the "
+			      "machine's addresses and the limit on open files",
+			      xos_addr_format(failing, addr));
+	else
+		health_clear(HEALTH_listener_failing, "all listeners accept connections again");
+	env_timer_set(env_uv_env(a->env), &a->listeners, LISTENER_PROBE_NS);
+}
+
 int agent_run(struct agent *a)
 {
 	if (!a->has_store) {
@@ -334,6 +351,8 @@ int agent_run(struct agent *a)
 	}
 	a->expiry = (struct env_timer){ .fire = check_expiry, .ctx = a };
 	check_expiry(a);
+	a->listeners = (struct env_timer){ .fire = check_listeners, .ctx = a };
+	env_timer_set(env_uv_env(a->env), &a->listeners, LISTENER_PROBE_NS);
 	a->watchdog = (struct env_timer){ .fire = feed_watchdog, .ctx = a };
 	if (notify_watchdog_ns())
 		feed_watchdog(a);

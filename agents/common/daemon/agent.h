@@ -98,6 +98,7 @@ struct agent_config {
  * @settings: keeps @config up to date, from agent_identify() on
  * @renewal: set by xosd before agent_network(); other agents leave it zero
  * @expiry: checks the expiry of certificates
+ * @listeners: probes the ports for clients
  * @watchdog: tells the service manager that the loop runs
  * @desired: the grid's desired state, from agent_identify() on
  * @has_store: set by xosd, which updates @desired itself
@@ -126,6 +127,7 @@ struct agent {
 	struct settings *settings;
 	struct secure_renewal_config renewal;
 	struct env_timer expiry;
+	struct env_timer listeners;
 	struct env_timer watchdog;
 	struct desired *desired;
 	bool has_store;

@@ -51,6 +51,14 @@ const struct health_problem *health_get(enum health_id id)
 	return &problems[id];
 }
 
+void health_list_add(char *list, size_t size, const char *name)
+{
+	size_t len = strlen(list);
+
+	if ((size_t)snprintf(list + len, size - len, "%s%s", len ? ", " : "", name) >= size - len)
+		memcpy(list + size - sizeof("..."), "...", sizeof("..."));
+}
+
 bool health_problem_of(enum health_id id, const char *agent, struct problem *out)
 {
 	const struct health_problem *p = &problems[id];

@@ -30,6 +30,16 @@ static inline const char *problem_label(const struct problem *p)
 	return p->critical ? "CRITICAL" : "WARNING";
 }
 
+/* Do requests fail? A warning says so if taking this node out of service would not help. */
+static inline bool problem_is_failure(const struct problem *p)
+{
+	const struct bytes suffix = bytes_str("_failing");
+
+	return p->critical ||
+	       (p->name.len > suffix.len &&
+		bytes_eq(bytes_of(p->name.data + p->name.len - suffix.len, suffix.len), suffix));
+}
+
 /* Return the JSON key of field @i, and its value in @value. */
 static inline const char *problem_field(const struct problem *p, int i, struct bytes *value)
 {

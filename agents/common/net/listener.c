@@ -59,7 +59,10 @@ static void ready(void *ctx, int events)
 		}
 		memcpy(from.ip, &sin.sin6_addr, sizeof(from.ip));
 		from.port = ntohs(sin.sin6_port);
-		l->accepted(l->ctx, fd, &from, at == &l->at[1]);
+		if (listener_probe_accepted(&at->probe, &from))
+			close(fd);
+		else
+			l->accepted(l->ctx, fd, &from, at == &l->at[1]);
 	}
 }
 
@@ -86,11 +89,13 @@ static int open_socket(struct listener_socket *at, const struct xos_addr *addr)
 	setsockopt(at->fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
 	if (bind(at->fd, (struct sockaddr *)&sin, sizeof(sin)) || listen(at->fd, BACKLOG))
 		return -errno;
+	listener_probe_add(&at->probe, addr);
 	return env_uv_poll_add(at->l->env, at->fd, ENV_UV_READ, ready, at, &at->poll);
 }
 
 static void close_socket(struct listener_socket *at)
 {
+	listener_probe_remove(&at->probe);
 	env_uv_poll_del(at->poll);
 	at->poll = NULL;
 	if (at->fd >= 0)

@@ -9,6 +9,7 @@
 
 #include <common/base/addr.h>
 #include <common/env/env_uv.h>
+#include <common/net/listener_probe.h>
 
 /* How long nobody is taken after it failed. */
 #define LISTENER_PAUSE_NS (200 * ENV_MS)
@@ -32,6 +33,7 @@ struct listener {
 		struct listener *l;
 		struct env_uv_poll *poll;
 		int fd;
+		struct listener_probe probe;
 	} at[2];
 };
 

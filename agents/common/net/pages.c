@@ -13,6 +13,7 @@
 #include <common/env/ratelimit.h>
 #include <common/env/slots.h>
 #include <common/net/conn.h>
+#include <common/net/dismissal.h>
 #include <common/net/http/web.h>
 
 /* A page may load nothing from elsewhere, and runs no inline script. */
@@ -34,6 +35,7 @@ struct pages {
 	struct slots api;
 	struct pages_counters counters;
 	struct ratelimit limit;
+	bool dismissing;
 };
 
 /**
@@ -306,9 +308,21 @@ static void api_asked(struct page *p, const struct web_request *q, struct bytes 
 
 	if (!api_enter(p))
 		return;
-	p->keep = q->keep;
+	p->keep = q->keep && !s->dismissing;
 	env_timer_cancel(env_of(p), &p->timer);
 	s->config.api(s->config.api_ctx, p, path);
+}
+
+static void refuse_anonymous(struct page *p, struct bytes path)
+{
+	const char *welcome = p->s->config.welcome;
+
+	if (!welcome || !bytes_eq(path, bytes_str("/")) || !page_prefers(p, PAGE_HTML, PAGE_JSON)) {
+		page_refuse(p, 403, "a client certificate is required");
+		return;
+	}
+	p->s->counters.refused++;
+	page_show(p, 403, PAGE_HTML, bytes_str(welcome));
 }
 
 static void page_asked(struct page *p, const struct web_request *q)
@@ -324,7 +338,7 @@ static void page_asked(struct page *p, const struct web_request *q)
 	if (api ? !web_api_of(q, tls, &path, &f) : !web_page_of(q, !tls, &path, &f))
 		page_refuse(p, f.status, f.why);
 	else if (tls && !page_who(p) && !bytes_eq(path, bytes_str(PAGES_HEALTH)))
-		page_refuse(p, 403, "a client certificate is required");
+		refuse_anonymous(p, path);
 	else if (api)
 		api_asked(p, q, path);
 	else
@@ -496,6 +510,26 @@ void pages_destroy(struct pages *s)
 		page_close(p);
 	listener_close(&s->listener);
 	free(s);
+}
+
+uint32_t pages_dismiss(struct pages *s, bool on)
+{
+	uint32_t remaining = 0;
+	struct page *p;
+
+	s->dismissing = on;
+	if (!on)
+		return 0;
+	cds_list_for_each_entry(p, &s->open, node) {
+		if (!p->api || p->conn.ended)
+			continue;
+		/* A busy client gets "Connection: close" instead, which cannot cross a request. */
+		if (page_idle_ns(p) > DISMISS_MIN_AGE_NS)
+			conn_kill(&p->conn);
+		p->keep = p->keep && p->answered;
+		remaining++;
+	}
+	return remaining;
 }
 
 const struct pages_counters *pages_counters(const struct pages *s)

@@ -57,6 +57,7 @@ struct page;
  * @ctx: its argument
  * @api: as @show, for paths below PAGES_API; it has no time limit. NULL: there is no API
  * @api_ctx: its argument
+ * @welcome: HTML for a browser that requests "/" without a certificate; may be NULL
  */
 struct pages_config {
 	struct env_uv *env;
@@ -65,6 +66,7 @@ struct pages_config {
 	void *ctx;
 	void (*api)(void *ctx, struct page *page, struct bytes path);
 	void *api_ctx;
+	const char *welcome;
 };
 
 /**
@@ -96,6 +98,12 @@ int pages_listen(struct pages *s, bool tls, const struct xos_addr *addr);
  * @s: pages; NULL is ignored
  */
 void pages_destroy(struct pages *s);
+
+/*
+ * While @on, connections of the API end after their current request; repeat the call to close
+ * idle ones. Return: those that remain.
+ */
+uint32_t pages_dismiss(struct pages *s, bool on);
 
 /**
  * pages_counters() - what has happened
@@ -142,6 +150,16 @@ void page_refuse(struct page *page, int status, const char *why);
 
 /* The request, valid until it is answered. */
 const struct web_request *page_request(const struct page *page);
+
+/* What follows the "?" of a request for PAGES_HEALTH. */
+static inline struct bytes pages_health_query(const struct web_request *q)
+{
+	const struct bytes start = bytes_str(PAGES_HEALTH "?");
+
+	if (!bytes_has_prefix(q->target, start))
+		return bytes_str("");
+	return bytes_of(q->target.data + start.len, q->target.len - start.len);
+}
 
 /* Remove the body from the request. Return: its memory, for free(3); NULL if it is empty. */
 void *page_body_take(struct page *page);

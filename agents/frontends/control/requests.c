@@ -169,6 +169,37 @@ void request_end(struct request *req, int status, const char *text)
 	request_free(req);
 }
 
+void request_may_dismiss(struct request *req, enum dismissal from)
+{
+	/* A client of the control socket has no other node to go to. */
+	req->ends_at = control_client_local(req->client) ? from : DISMISS_OUTAGE;
+	req->waits_since_ns = env_now(env_uv_env(req->all->env));
+}
+
+void requests_dismiss(struct requests *r, enum dismissal how)
+{
+	int status = how == DISMISS_OUTAGE ? -EHOSTUNREACH : -ESHUTDOWN;
+	uint64_t now = env_now(env_uv_env(r->env));
+	struct request *req, *next;
+	CDS_LIST_HEAD(ending);
+
+	r->dismissal = how;
+	if (how == DISMISS_NONE)
+		return;
+	cds_list_for_each_entry_safe(req, next, &r->in_flight, node) {
+		if (req->ends_at && how >= req->ends_at &&
+		    now - req->waits_since_ns >= DISMISS_MIN_AGE_NS)
+			cds_list_move(&req->node, &ending);
+	}
+	while (!cds_list_empty(&ending)) {
+		req = cds_list_first_entry(&ending, struct request, node);
+		r->health.waits_ended++;
+		req->cancel(req);
+		control_release(req->client, &req->wait);
+		request_end(req, status, request_txn_text(status) ?: REQUESTS_DISMISSED);
+	}
+}
+
 void requests_exit(struct requests *r)
 {
 	/* Others may end with one, when their client is gone. */

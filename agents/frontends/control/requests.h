@@ -8,6 +8,7 @@
 #define _XOS_XOSD_REQUESTS_H
 
 #include <common/daemon/control.h>
+#include <common/net/dismissal.h>
 #include <common/net/pages.h>
 #include <directory/directory.h>
 #include <common/env/budget.h>
@@ -68,6 +69,18 @@ struct api_counters {
 };
 
 /**
+ * struct health_counters - since start
+ * @probes: Requests that the node has made to check its own services.
+ * @probes_failed: Health probes that failed.
+ * @waits_ended: Waiting requests that were ended because the node could not serve or was drained.
+ */
+struct health_counters {
+	uint64_t probes;
+	uint64_t probes_failed;
+	uint64_t waits_ended;
+};
+
+/**
  * struct requests - what requests need, filled by main
  * @env: event loop
  * @node: ring node
@@ -86,6 +99,8 @@ struct api_counters {
  * @api: counters of the HTTP API
  * @acl: the permissions of users
  * @access: owner of @acl
+ * @health: counters of the health probes
+ * @dismissal: whether clients are being sent away
  * @control: control socket, for its counters; set after it was made
  * @config: configuration of the node
  * @attributes: folder of attributes that were given to the node
@@ -126,6 +141,8 @@ struct requests {
 	const struct dns_counters *dns;
 	struct settings_reports *reports;
 	struct api_counters api;
+	struct health_counters health;
+	enum dismissal dismissal;
 	const struct acl *acl;
 	struct access *access;
 	const struct node_config *config;
@@ -190,6 +207,11 @@ struct wire_dctl_select;
 
 /* Both steps of a dctl-select as one query, in @out. */
 struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WHERE_TEXT_MAX]);
+
+#define REQUESTS_DISMISSED "this node is out of service; use another node"
+
+/* End the waiting requests that @how applies to. Repeat the call for as long as it holds. */
+void requests_dismiss(struct requests *r, enum dismissal how);
 
 /**
  * requests_exit() - give all requests up, before the node and the control socket go

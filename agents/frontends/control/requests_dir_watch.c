@@ -398,6 +398,7 @@ void handle_dir_watch(struct requests *all, struct control_client *client, struc
 	CDS_INIT_LIST_HEAD(&w->seen);
 	w->next = (struct env_timer){ .fire = read_next, .ctx = w };
 	w->tick = (struct env_timer){ .fire = tick, .ctx = w };
+	request_may_dismiss(&w->req, DISMISS_GRACEFUL);
 	directory_on_change(all->directory, log_grown, all);
 	env_timer_set(env_of(w), &w->tick, TICK_NS);
 	read_now(w);

@@ -157,6 +157,8 @@ void handle_group_fetch(struct requests *all, struct control_client *client, str
 		.wait_ns = (m.wait_ms < WAIT_MAX_MS ? m.wait_ms : WAIT_MAX_MS) * ENV_MS,
 		.ack_ns = (m.ack_ms ? m.ack_ms : ACK_DEFAULT_MS) * ENV_MS,
 	};
+	if (m.wait_ms)
+		request_may_dismiss(&r->req, DISMISS_GRACEFUL);
 	call_start(r, m.topic, m.group);
 }
 

@@ -35,6 +35,8 @@ struct request_next {
  * @ordered: later writes of its client wait for it (write_order.c)
  * @claim: its admission
  * @next: its next operation, while that waits
+ * @ends_at: the mildest dismissal that ends it; DISMISS_NONE: none does
+ * @waits_since_ns: when that was set
  * @seq: number of the request
  * @cancel: gives up what is under way for it, so that it can be freed
  */
@@ -47,6 +49,8 @@ struct request {
 	bool ordered;
 	struct budget_claim claim;
 	struct request_next next;
+	enum dismissal ends_at;
+	uint64_t waits_since_ns;
 	uint32_t seq;
 	void (*cancel)(struct request *req);
 };
@@ -102,6 +106,9 @@ void *request_new(struct requests *all, struct control_client *client, uint32_t 
  * @text: why, NULL for what the errno says
  */
 void request_end(struct request *req, int status, const char *text);
+
+/* The request may wait for long, and its client can repeat it at another node. */
+void request_may_dismiss(struct request *req, enum dismissal from);
 
 /* Free a request whose response another request sends. */
 void request_free(struct request *req);

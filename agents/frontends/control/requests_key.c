@@ -284,6 +284,7 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 	k->limited = m.limit;
 	k->left = m.limit;
 	k->bytes_left = m.bytes ? m.bytes : INT64_MAX;
+	request_may_dismiss(&k->req, DISMISS_OUTAGE);
 	range_page(k);
 }
 

@@ -136,6 +136,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", n, accept_failed);
 	SAY(req, "redis", n, handshake_late);
 	SAY(req, "redis", n, login_late);
+	SAY(req, "redis", n, dismissed);
 	SAY(req, "redis", c, clients_refused);
 	SAY(req, "redis", c, commands);
 	SAY(req, "redis", c, commands_failed);
@@ -277,14 +278,22 @@ static void say_requests(const struct counters_request *req, const struct reques
 		say_dns(req, all->dns);
 }
 
+static void say_health(const struct counters_request *req, const struct requests *all)
+{
+	SAY(req, "roster", &all->roster->count, walks);
+	SAY(req, "roster", &all->roster->count, malformed);
+	SAY(req, "roster", &all->roster->count, full);
+	SAY(req, "health", &all->health, probes);
+	SAY(req, "health", &all->health, probes_failed);
+	SAY(req, "health", &all->health, waits_ended);
+}
+
 void requests_counters(const struct requests *all, node_counter_fn visit, void *ctx)
 {
 	const struct counters_request req = { visit, ctx };
 
 	node_counters(all->node, visit, ctx);
-	SAY(&req, "roster", &all->roster->count, walks);
-	SAY(&req, "roster", &all->roster->count, malformed);
-	SAY(&req, "roster", &all->roster->count, full);
+	say_health(&req, all);
 	say_desired(&req, desired_counters(all->hub->desired));
 	SAY(&req, "api", &all->api, requests);
 	SAY(&req, "api", &all->api, failed);

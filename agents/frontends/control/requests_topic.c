@@ -133,6 +133,8 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 		.confirm = m.confirm,
 		.wait_ns = (m.wait_ms < WAIT_MS ? m.wait_ms : WAIT_MS) * ENV_MS,
 	};
+	if (m.wait_ms)
+		request_may_dismiss(&t->req, DISMISS_GRACEFUL);
 	err = pubsub_read(node_pubsub(all->node), &t->read);
 	if (err == -EINVAL)
 		request_end(&t->req, err,

@@ -87,19 +87,8 @@ static bool is_available(const struct search *s, const struct machine_report *m)
 
 static bool is_healthy(const struct roster_member *member)
 {
-	struct wire_roster_detail detail;
-	struct problem p;
-	size_t pos = 0;
-
-	if (!member || member->state != ROSTER_UP || !member->ring.leased)
-		return false;
-	if (!roster_detail_of(member, &detail))
-		return true;
-	while (detail_problem_next(&detail, &pos, &p)) {
-		if (p.critical && bytes_eq(p.agent, bytes_str("xosd")))
-			return false;
-	}
-	return true;
+	return member && member->state == ROSTER_UP && member->ring.leased &&
+	       !detail_is_failing(member->ring.detail);
 }
 
 /* A node that is cut off must not deny what the rest of the grid may have. */

@@ -198,6 +198,27 @@ static void put_roster(FILE *f, struct roster *r)
 	}
 }
 
+/* Prometheus need not scrape the other agents to alert on them. */
+static void put_failures(FILE *f, const struct roster *r)
+{
+	bool any = false;
+	uint32_t pos = 0;
+	struct problem p;
+
+	while (roster_machine_problem(r, &pos, &p)) {
+		const char *const labels[] = { "agent", (const char *)p.agent.data, "problem",
+					       (const char *)p.name.data, NULL };
+
+		if (!problem_is_failure(&p))
+			continue;
+		if (!any)
+			metrics_gauge_family(f, "failure", NULL,
+					     "1 for each failure of an agent on this machine.");
+		any = true;
+		metrics_gauge_sample(f, "failure", labels, 1);
+	}
+}
+
 struct module_stats {
 	const struct xos_id *id;
 	struct xos_lookup_responder own;
@@ -240,6 +261,7 @@ static void put_metrics(FILE *f, const void *ctx)
 	put_clocks(f, all);
 	put_desired(f, all);
 	put_roster(f, all->roster);
+	put_failures(f, all->roster);
 	put_module(f, all);
 	metrics_histogram(f, "read_duration_seconds",
 			  "Duration of the quorum reads of single keys that this node coordinates.",
@@ -258,20 +280,36 @@ static void show_metrics(const struct requests *all, struct page *page)
 		     ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
 }
 
-static void show_health(const struct requests *all, struct page *page)
+/* Return: why a load balancer should avoid this node, or NULL. */
+static const char *out_of_service(const struct requests *all)
 {
 	const struct health_problem *problem = health_critical();
-	char text[HEALTH_TEXT_MAX + 1];
 
-	if (problem) {
-		snprintf(text, sizeof(text), "%s\n", problem->text);
-		page_show(page, 503, PAGE_TEXT, bytes_str(text));
-		return;
+	if (problem)
+		return problem->text;
+	if (!node_serving(all->node) && !(all->config->client && node_has_left(all->node)))
+		return "not serving";
+	return all->dismissal == DISMISS_NONE ? NULL : "drained";
+}
+
+/* Clients without a certificate read this, so other failures appear only by name. */
+static void show_health(const struct requests *all, struct page *page)
+{
+	bool strict = bytes_eq(pages_health_query(page_request(page)), bytes_str("all"));
+	char names[HEALTH_TEXT_MAX] = "", text[3 * HEALTH_TEXT_MAX];
+	const char *reason = out_of_service(all);
+	uint32_t pos = 0;
+	struct problem p;
+
+	while (roster_machine_problem(all->roster, &pos, &p)) {
+		if (problem_is_failure(&p))
+			health_list_add(names, sizeof(names), (const char *)p.name.data);
 	}
-	if (node_serving(all->node) || (all->config->client && node_has_left(all->node)))
-		page_show(page, 200, PAGE_TEXT, bytes_str("serving\n"));
-	else
-		page_show(page, 503, PAGE_TEXT, bytes_str("not serving\n"));
+	if (strict && health_get(HEALTH_peer_failure)->level)
+		health_list_add(names, sizeof(names), health_get(HEALTH_peer_failure)->name);
+	snprintf(text, sizeof(text), "%s%s%s\n", reason ?: "serving", *names ? "\nfailures: " : "",
+		 names);
+	page_show(page, reason || (strict && *names) ? 503 : 200, PAGE_TEXT, bytes_str(text));
 }
 
 void status_show(void *ctx, struct page *page, struct bytes path)

@@ -5,7 +5,7 @@
  *   /             the web console (console/)
  *   /status.json  for programs, with the keys of "xosctl -j status" and "ring show"
  *   /metrics      of this node and its module xos_lookup
- *   /healthz      200 when the node serves its keys and has no critical problem, else 503
+ *   /healthz      200 when the node serves, is not drained and has no critical problem, else 503
  */
 #ifndef _XOS_XOSD_STATUS_H
 #define _XOS_XOSD_STATUS_H

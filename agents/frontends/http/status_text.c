@@ -65,15 +65,14 @@ static void json_member(FILE *f, const struct status_view *v, const struct ring_
 }
 
 /* As in "xosctl -j status", the key is absent when there is no problem. */
-static void json_problems(FILE *f)
+static void json_problems(FILE *f, const struct roster *r)
 {
 	struct bytes value;
 	bool any = false;
+	uint32_t pos = 0;
 	struct problem p;
 
-	for (int id = 0; id < HEALTH_COUNT; id++) {
-		if (!health_problem_of(id, "xosd", &p))
-			continue;
+	while (roster_machine_problem(r, &pos, &p)) {
 		fputs(any ? ",{" : "\"problems\":[{", f);
 		any = true;
 		for (int i = 0; i < PROBLEM_FIELDS; i++) {
@@ -108,7 +107,7 @@ void status_json(FILE *f, const struct status_view *v)
 		fprintf(f, "\"credentials-until\":%" PRIu64 ",", s->credentials_until);
 	if (s->insecure)
 		fputs("\"insecure\":true,", f);
-	json_problems(f);
+	json_problems(f, v->roster);
 	fputs("\"ring\":{\"nodes\":[", f);
 	for (uint32_t i = 0, n = 0; i < v->roster->n; i++) {
 		if (v->roster->members[i]->state != ROSTER_UP)

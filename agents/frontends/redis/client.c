@@ -526,6 +526,32 @@ void redis_client_end(struct redis_client *c)
 	}
 }
 
+void redis_client_abandon(struct redis_client *c)
+{
+	redis_client_end(c);
+	/* It is checking its keys again, which would take until the deadline of the read. */
+	c->killed |= c->blocked_cmd != NULL;
+	while (c->next) {
+		struct cmd *cmd = c->next;
+
+		c->next = next_of(c, cmd);
+		cmd->state = CMD_READY;
+		cmd->silent = c->replies_off;
+		resp_error(&cmd->reply, "CLUSTERDOWN no majority of a key's replicas responds");
+	}
+	pump(c);
+}
+
+bool redis_client_at_rest(const struct redis_client *c)
+{
+	return c->blocked_cmd || (!c->cmds_n && !c->in_multi && !c->watches_n);
+}
+
+bool redis_client_discovers(const struct redis_client *c)
+{
+	return c->last_command && !strcmp(c->last_command, "sentinel");
+}
+
 bool redis_client_authenticated(const struct redis_client *c)
 {
 	return c->authenticated;

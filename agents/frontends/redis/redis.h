@@ -366,6 +366,15 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len);
  */
 void redis_client_end(struct redis_client *c);
 
+/* As redis_client_end(), but commands that have not started fail, and none keeps blocking. */
+void redis_client_abandon(struct redis_client *c);
+
+/* Would closing the connection now interrupt no command and no transaction? */
+bool redis_client_at_rest(const struct redis_client *c);
+
+/* Was its last command SENTINEL? Such a connection only looks for a node. */
+bool redis_client_discovers(const struct redis_client *c);
+
 /**
  * redis_client_authenticated() - may the client give commands?
  * @c: client

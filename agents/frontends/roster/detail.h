@@ -16,13 +16,36 @@
 static inline bool detail_problem_next(const struct wire_roster_detail *d, size_t *pos,
 				       struct problem *out)
 {
+	/* Positions from here on are in the second list. */
+	const size_t more = WIRE_RING_DESCRIBE_ANSWER_DETAIL_LEN_MAX + 1;
 	struct wire_roster_problem p;
 
-	if (!wire_roster_problem_list_next(&d->problems, pos, &p))
-		return false;
+	if (*pos >= more || !wire_roster_problem_list_next(&d->problems, pos, &p)) {
+		size_t at = *pos >= more ? *pos - more : 0;
+
+		if (!wire_roster_problem_list_next(&d->more_problems, &at, &p))
+			return false;
+		*pos = more + at;
+	}
 	*out = (struct problem){ p.has_agent ? p.agent : bytes_str("xosd"), p.name, p.text,
 				 p.critical };
 	return true;
+}
+
+/* Does an encoded detail, which may be empty, have a critical problem of xosd? */
+static inline bool detail_is_failing(struct bytes encoded)
+{
+	struct wire_roster_detail d;
+	struct problem p;
+	size_t pos = 0;
+
+	if (!encoded.len || wire_set_decode(&wire_roster_detail_set, encoded, &d))
+		return false;
+	while (detail_problem_next(&d, &pos, &p)) {
+		if (p.critical && bytes_eq(p.agent, bytes_str("xosd")))
+			return true;
+	}
+	return false;
 }
 
 /* The count of bucket @i of a packed histogram, modulo 2^32. */

@@ -9,13 +9,16 @@
 #include <sys/statvfs.h>
 
 #include <common/base/be.h>
+#include <common/base/minmax.h>
 #include <common/daemon/health.h>
 #include <frontends/desired/hub.h>
 #include <kv/txn/node_txn.h>
+#include <select/routing/select.h>
 
 #define QUERY_ABSENT_MAX  WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX
 #define DETAIL_ABSENT_MAX WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX
-#define PROBLEMS_MAX	  WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX
+#define FIRST_PROBLEMS	  WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX
+#define PROBLEMS_MAX	  (FIRST_PROBLEMS + WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX)
 #define DISK_PERIOD_NS	  (5 * ENV_SEC)
 
 /* Successive calls list different members if not all of them fit. */
@@ -107,25 +110,71 @@ static struct bytes pack_histogram(const struct histogram *h, uint8_t out[HISTOG
 	return bytes_of(out, HISTOGRAM_BUCKETS * 4UL);
 }
 
-/* Critical ones first. Every node reports the problems of the whole grid, so those are left out. */
-static uint32_t list_problems(struct wire_roster_problem *v)
+/* Every node reports the problems of the whole grid itself. */
+static bool concerns_grid(const struct problem *p)
 {
+	static const enum health_id ids[] = { HEALTH_node_down, HEALTH_under_replicated,
+					      HEALTH_peer_clock, HEALTH_peer_failure,
+					      HEALTH_deployment_failing };
+
+	for (size_t i = 0; i < sizeof(ids) / sizeof(*ids); i++) {
+		if (bytes_eq(p->name, bytes_str(health_get(ids[i])->name)))
+			return true;
+	}
+	return false;
+}
+
+/* Critical ones first, then other failures, then the rest. */
+static void list_problems(const struct roster *r, struct wire_roster_detail *d,
+			  struct wire_roster_problem v[PROBLEMS_MAX])
+{
+	struct problem p;
 	uint32_t n = 0;
 
-	for (enum health_level level = HEALTH_CRITICAL; level > HEALTH_OK; level--) {
-		for (int id = 0; id < HEALTH_COUNT && n < PROBLEMS_MAX; id++) {
-			const struct health_problem *p = health_get(id);
-
-			if (p->level != level || id == HEALTH_node_down ||
-			    id == HEALTH_under_replicated || id == HEALTH_peer_clock)
+	for (int rank = 2; rank >= 0; rank--) {
+		for (uint32_t pos = 0; n < PROBLEMS_MAX && roster_machine_problem(r, &pos, &p);) {
+			if (p.critical + problem_is_failure(&p) != rank || concerns_grid(&p))
 				continue;
-			v[n++] = (struct wire_roster_problem){ .name = bytes_str(p->name),
-							       .text = bytes_str(p->text),
-							       .critical = level ==
-									   HEALTH_CRITICAL };
+			v[n++] = (struct wire_roster_problem){
+				.name = p.name,
+				.text = p.text,
+				.critical = p.critical,
+				.agent = p.agent,
+				.has_agent = !bytes_eq(p.agent, bytes_str("xosd")),
+			};
 		}
 	}
-	return n;
+	d->problems.v = v;
+	d->problems.n = min_u64(n, FIRST_PROBLEMS);
+	d->more_problems.v = v + d->problems.n;
+	d->more_problems.n = n - d->problems.n;
+}
+
+static uint64_t number_of(const struct attr_set *set, const char *name)
+{
+	struct attr a;
+
+	return set && attr_set_get(set, bytes_str(name), &a) && a.type == ATTR_INT ? a.num : 0;
+}
+
+static void measure_load(const struct roster *r, struct wire_roster_detail *d)
+{
+	const struct attr_set *fixed = select_attributes(r->config.hub->select);
+	const struct attr_set *now = select_dynamic(r->config.hub->select);
+
+	d->has_load = now != NULL;
+	d->load.load1 = number_of(now, "load1");
+	d->load.cores = number_of(fixed, "cores");
+	d->load.memory = number_of(fixed, "memory");
+	d->load.memory_free = min_u64(number_of(now, "memory-free"), d->load.memory);
+}
+
+/* A longer response would travel on a stream, and the streams of this node fail. */
+static void fit_datagram(struct wire_roster_detail *d)
+{
+	d->problems.n = 1;
+	d->more_problems.n = d->absent.n = d->services.n = d->agents.n = 0;
+	d->has_reads = d->has_commits = d->has_vnodes = d->has_load = false;
 }
 
 void roster_measure_disk(struct roster *r)
@@ -141,7 +190,7 @@ void roster_measure_disk(struct roster *r)
 }
 
 static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_list absent,
-				  bool others)
+				  bool others, bool remote)
 {
 	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
 	struct wire_roster_agent agents[WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX];
@@ -164,14 +213,27 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 		.has_reads = true,
 		.commits = pack_histogram(txns_latency(node_txns(r->config.node)), commits),
 		.has_commits = true,
-		.problems = { .v = problems, .n = list_problems(problems) },
+		.vnodes = roster_agents_vnodes(r),
+		.has_vnodes = true,
 		.absent = absent,
 		.services.v = services,
 		.agents = { .v = agents, .n = others ? hub_list(r->config.hub, agents) : 0 },
 		.drained = r->config.hub->drained,
 	};
-	if (others)
-		roster_agents_list(r, &d, services, problems);
+	list_problems(r, &d, problems);
+	if (others) {
+		roster_agents_list(r, &d, services);
+		measure_load(r, &d);
+	}
+	if (remote && health_get(HEALTH_requests_failing)->level && node_leased(r->config.node))
+		fit_datagram(&d);
+	if (!wire_set_encode(&wire_roster_detail_set, &d, &b))
+		return buf_bytes(&b);
+	/* Many problems leave no space for the services. */
+	d.omitted += d.services.n;
+	d.has_omitted = true;
+	d.services.n = 0;
+	b = buf_of(r->detail, sizeof(r->detail));
 	return wire_set_encode(&wire_roster_detail_set, &d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
 }
 
@@ -188,7 +250,7 @@ struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes
 		return bytes_of(NULL, 0);
 	}
 	if (roster_is_self(r, &from->id))
-		return encode_detail(r, list, q.services);
+		return encode_detail(r, list, q.services, false);
 	if (r->config.hub->sync && q.desired > desired_current(r->config.hub->desired)->version)
 		desired_sync_poke(r->config.hub->sync);
 	if (q.has_sender && xos_id_eq(&q.sender.id, &from->id))
@@ -202,7 +264,7 @@ struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes
 			absent[list.n++] = roster_entry_of(m);
 	}
 	list_absent(r, ROSTER_DOWN, absent, &list.n, DETAIL_ABSENT_MAX);
-	return encode_detail(r, list, q.services);
+	return encode_detail(r, list, q.services, true);
 }
 
 void roster_learn(struct roster *r, struct bytes detail)

@@ -32,6 +32,7 @@ static void member_found(struct ring_walk *ring, const struct ring_member *found
 		return;
 	}
 	ranges_add(walk->ranges, &found->arc);
+	roster_failures_add(walk->roster, &walk->failures, found);
 	if (found->detail.len && !roster_is_self(walk->roster, &found->id))
 		roster_learn(walk->roster, found->detail);
 }
@@ -74,6 +75,7 @@ static void walked(struct ring_walk *ring)
 	}
 	walk->ranges = NULL;
 	roster_report_grid(r, ring);
+	roster_failures_report(r, &walk->failures);
 	if (walk->done)
 		walk->done(walk);
 }
@@ -83,6 +85,7 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 	int err;
 
 	walk->roster = r;
+	memset(&walk->failures, 0, sizeof(walk->failures));
 	walk->started_ns = env_now(roster_env(r));
 	walk->ring = (struct ring_walk){ .member = member_found, .done = walked, .ctx = walk };
 	walk->ring.detail = roster_query(r, walk);

@@ -16,6 +16,7 @@
 #include <common/wire/generated/overlay.h>
 #include <node/node.h>
 
+#include "failures.h"
 #include "ranges.h"
 
 /* Members that are listed; retired ones are evicted first. */
@@ -101,6 +102,7 @@ struct roster_counters {
  * @started_ns: private
  * @leaving: private: the query announces that this node has left
  * @ranges: private
+ * @failures: private
  * @query: private
  */
 struct roster_walk {
@@ -112,6 +114,7 @@ struct roster_walk {
 	uint64_t started_ns;
 	bool leaving;
 	struct ranges *ranges;
+	struct roster_failures failures;
 	uint8_t query[ENV_DGRAM_MSG_MAX * 2];
 };
 
@@ -128,6 +131,7 @@ struct roster_walk {
  * @started_ns: creation of the roster
  * @ranges_ns: since when all walks have found under-replicated ranges; 0 if the last did not
  * @seeking_ns: since when the node has been trying to join; 0 if it is not
+ * @missing_ns: since when all walks have missed a deployed virtual node; 0 if the last did not
  * @events: sum of the node's event counters at the last periodic walk
  * @urgent: the next periodic walk should start as soon as it may
  * @farewell: other nodes have been informed that this one has left
@@ -155,6 +159,7 @@ struct roster {
 	uint64_t started_ns;
 	uint64_t ranges_ns;
 	uint64_t seeking_ns;
+	uint64_t missing_ns;
 	uint64_t events;
 	bool urgent;
 	bool farewell;
@@ -202,6 +207,9 @@ const char *roster_state_name(enum roster_state state);
 
 /* Decode what a member said about its health. False if it is down or runs an earlier release. */
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out);
+
+/* Iterate over the problems of this machine's agents; *@pos starts at 0. The texts end with NUL. */
+bool roster_machine_problem(const struct roster *r, uint32_t *pos, struct problem *out);
 
 /**
  * roster_remove() - retire a member that does not respond

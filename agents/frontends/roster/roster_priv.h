@@ -3,6 +3,8 @@
 #ifndef _XOS_ROSTER_PRIV_H
 #define _XOS_ROSTER_PRIV_H
 
+#include <common/base/crc32c.h>
+
 #include "roster.h"
 
 static inline struct env *roster_env(const struct roster *r)
@@ -18,6 +20,11 @@ static inline bool roster_is_self(const struct roster *r, const struct xos_id *i
 static inline bool roster_is_absent(const struct roster_member *m)
 {
 	return m->state == ROSTER_SUSPECT || m->state == ROSTER_DOWN;
+}
+
+static inline uint16_t roster_vnode_bit(struct bytes name)
+{
+	return crc32c(0, name.data, name.len) % FAILURES_VNODE_BITS;
 }
 
 /* members.c */
@@ -40,7 +47,12 @@ void roster_learn(struct roster *r, struct bytes detail);
 /* agents.c */
 void roster_agents_start(struct roster *r);
 void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
-			struct wire_roster_service *services, struct wire_roster_problem *problems);
+			struct wire_roster_service *services);
+struct bytes roster_agents_vnodes(const struct roster *r);
+
+/* failures.c */
+void roster_failures_add(struct roster *r, struct roster_failures *f, const struct ring_member *m);
+void roster_failures_report(struct roster *r, const struct roster_failures *f);
 
 /* report.c */
 void roster_report_grid(struct roster *r, const struct ring_walk *walk);

@@ -5,17 +5,34 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/daemon/desired/desired.h>
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/net/pages.h>
 
-static void write_health(FILE *f, struct web_reply *reply)
+/* With "?vnode=NAME", the outage of another virtual node does not count. */
+static const char *failure_of(struct vnoded *d, struct bytes query)
 {
 	const struct health_problem *problem = health_critical();
+	const struct bytes key = bytes_str("vnode=");
+	const struct replica *r;
 
-	reply->status = problem ? 503 : 200;
-	reply->type = PAGE_TEXT;
-	fprintf(f, "%s\n", problem ? problem->text : "serving");
+	if (desired_drained(d->agent.desired))
+		return "drained";
+	if (!bytes_has_prefix(query, key) ||
+	    (problem && problem != health_get(HEALTH_vnode_failing)))
+		return problem ? problem->text : NULL;
+	r = replica_by_name(d, bytes_of(query.data + key.len, query.len - key.len));
+	return r ? replica_outage(r) : "no replica of that virtual node is here";
+}
+
+static void write_health(FILE *f, struct http_call *c, const struct web_request *q)
+{
+	const char *failure = failure_of(c->s->d, pages_health_query(q));
+
+	c->reply.status = failure ? 503 : 200;
+	c->reply.type = PAGE_TEXT;
+	fprintf(f, "%s\n", failure ?: "serving");
 }
 
 static void put_counter(void *ctx, const char *name, uint64_t value)
@@ -37,6 +54,7 @@ static void put_metrics(FILE *f, const void *ctx)
 	metrics_histogram(f, "vnode_call_duration_seconds",
 			  "Duration of the calls that clients make through this vnoded.",
 			  &d->call_latency);
+	vnode_health_metrics(f, d);
 	vnoded_counters(d, &(struct counter_sink){ put_counter, f });
 }
 
@@ -72,7 +90,7 @@ bool http_status_serve(struct http_call *c, const struct web_request *q, const c
 		return false;
 	c->reply = (struct web_reply){ .keep = q->keep, .bare = q->verb == WEB_HEAD };
 	if (health)
-		write_health(f, &c->reply);
+		write_health(f, c, q);
 	else
 		write_metrics(f, c, q);
 	c->reply.data = bytes_of(page, (size_t)ftell(f));

@@ -78,6 +78,7 @@ run_ok "in the log, after 5 s" grep -q 'has not completed for 5 s' "$g/0/log"
 matches "$(curl -s "http://$addr:9400/")" '>CRITICAL</span> [^/]*xosd on m0:</span> a disk sync' "on the status page"
 is "$(curl -s "http://$addr:9400/status.json" | jq -r '.problems[0].name')" disk_stalled "in status.json"
 is "$(healthz) $(metric xos_problem_disk_stalled)" "503 2" "by /healthz and the metrics"
+run_ok "the probe of writes fails too" wait_until 120 has_problem writes_failing
 rm "$XOS_BAD_DISK/hang"
 run_ok "the report ends when the sync does" wait_until 60 healthy
 is "$(healthz) $(metric xos_problem_disk_stalled)" "200 0" "everywhere"

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 52
+plan 53
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -47,9 +47,9 @@ for i in 1 2 3; do ctl 0 key put "k$i" v; done
 is "$(metric 0 xos_txn_committed_total)" $((begun + 3)) "they count"
 run_ok "and are timed" test "$(metric 0 xos_transaction_duration_seconds_count)" -ge 3
 run_ok "the alert rules pass their tests" promtool test rules "$top/tools/monitoring/alerts_test.yml"
-# xos_peer_down exists only while a node is down; see members.sh.
+# These exist only during a failure, or in vnoded; see members.sh and health.sh.
 is "$(grep -oE 'xos_[a-z_]*[a-z]\b' "$top/tools/monitoring/alerts.yml" | sort -u | grep -vxFf <(samples))" \
-	xos_peer_down "and name metrics that exist"
+	$'xos_failure\nxos_peer_down\nxos_vnode_up' "and name metrics that exist"
 rated() { ctl 0 -j top count 1 | jq -e '[.nodes[].commits."per-second" | numbers] | length == 4'; }
 run_ok "top has the rates of all nodes" wait_until 60 rated
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
@@ -102,6 +102,7 @@ as() { tls "$2" "$3" --cert "$XOS_TMP/$1/certificate.pem" --key "$XOS_TMP/$1/key
 is "$(as alice 0 /status.json | jq .replicas)" 3 "with TLS, a client with a certificate reads"
 is "$(as alice 0 /metrics -H "$open" | "$top/tools/testing/openmetrics" xos_ring_complete)" 1 "metrics, too"
 is "$(tls 0 /metrics -o "$XOS_TMP/body" -w '%{http_code}')" 403 "without one it does not"
+matches "$(tls 0 / -H 'Accept: text/html' -w '%{http_code}')" 'xosctl user add.*403' "a browser is told how to get one"
 is "$(tls 0 /healthz)" serving "but for the health"
 run_fail "a node's certificate makes no client" as n7 0 /healthz -f
 

@@ -135,7 +135,7 @@ static void check_version(struct doctor *d, const struct grid_member *m)
 
 static void report_problem(struct doctor *d, const char *where, const struct problem *p)
 {
-	bool serious = p->critical || bytes_eq(p->name, bytes_str("cannot_join"));
+	bool serious = problem_is_failure(p) || bytes_eq(p->name, bytes_str("cannot_join"));
 	bool clock = memmem(p->name.data, p->name.len, "clock", strlen("clock"));
 
 	report(d, serious ? FAIL : WARN, clock ? "clocks" : "problems", "%.*s on %s: %.*s",
@@ -145,7 +145,9 @@ static void report_problem(struct doctor *d, const char *where, const struct pro
 
 static void local_problem(void *ctx, const struct problem *p)
 {
-	report_problem(ctx, "this machine", p);
+	/* It summarises problems that are listed one by one. */
+	if (!bytes_eq(p->name, bytes_str("peer_failure")))
+		report_problem(ctx, "this machine", p);
 }
 
 static void check_problems(struct doctor *d)

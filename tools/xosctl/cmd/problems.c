@@ -59,7 +59,7 @@ static int problem_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-/* An agent that does not run, or whose release does not know the request, has none to show. */
+/* An agent that was stopped, or whose release does not know the request, has none to show. */
 static void query_agent(struct problems *p, const char *agent)
 {
 	struct buf request = agent_buffer();
@@ -67,11 +67,18 @@ static void query_agent(struct problems *p, const char *agent)
 		bytes_str(agent), bytes_str("not_responding"),
 		bytes_str("the agent does not respond on its control socket; check its log"), true
 	};
+	const struct problem dead = { bytes_str(agent), bytes_str("not_running"),
+				      bytes_str("the agent has died; check its log and restart it"),
+				      true };
 	struct wire_ctl_problems m;
 	struct client client;
+	int err = agent_connect(agent, PROBLEMS_TIMEOUT_MS, &client);
 
 	p->agent = agent;
-	if (agent_connect(agent, PROBLEMS_TIMEOUT_MS, &client))
+	/* The callers report a missing xosd themselves. */
+	if (err == -ECONNREFUSED && strcmp(agent, AGENT_XOSD))
+		p->visit(p->ctx, &dead);
+	if (err)
 		return;
 	m = (struct wire_ctl_problems){ .seq = client_next_seq(&client) };
 	if (!wire_ctl_problems_encode(&m, &request) &&

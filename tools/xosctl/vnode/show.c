@@ -99,6 +99,13 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 		print_break();
 		print_string(PRINT_ANY, "warning", "warning: %s", start_draws_warning);
 	}
+	if (m.has_responding)
+		print_uint(PRINT_JSON, "responding", NULL, m.responding);
+	if (m.has_outage) {
+		print_break();
+		print_string(PRINT_ANY, "outage", "calls fail: %s",
+			     text_of(m.outage, text, sizeof(text)));
+	}
 	if (m.failure.len) {
 		print_break();
 		print_string(PRINT_ANY, "failure", "failure: %s",

@@ -1023,6 +1023,49 @@ const struct wire_set wire_roster_agent_set = {
 	.size = sizeof(struct wire_roster_agent),
 };
 
+static const struct wire_field roster_load_fields[] = {
+	[0] = {
+		.name = "load1",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_roster_load, load1),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "cores",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_roster_load, cores),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "memory",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_load, memory),
+		.has = WIRE_HAS_NONE,
+	},
+	[3] = {
+		.name = "memory-free",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_roster_load, memory_free),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_roster_load_set = {
+	.name = "roster-load",
+	.fields = roster_load_fields,
+	.n = 4,
+	.required = 0xfULL,
+	.size = sizeof(struct wire_roster_load),
+};
+
 static const struct wire_field roster_detail_fields[] = {
 	[0] = {
 		.name = "version",
@@ -1130,12 +1173,36 @@ static const struct wire_field roster_detail_fields[] = {
 		.offset = offsetof(struct wire_roster_detail, drained),
 		.has = WIRE_HAS_NONE,
 	},
+	[13] = {
+		.name = "more-problems",
+		.kind = WIRE_K_NEST,
+		.flags = WIRE_F_LIST,
+		.set = &wire_roster_problem_set,
+		.offset = offsetof(struct wire_roster_detail, more_problems),
+		.has = WIRE_HAS_NONE,
+		.count_max = 14,
+		.list = 4,
+	},
+	[14] = {
+		.name = "vnodes",
+		.kind = WIRE_K_BYTES,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_roster_detail, vnodes),
+		.has = offsetof(struct wire_roster_detail, has_vnodes),
+	},
+	[15] = {
+		.name = "load",
+		.kind = WIRE_K_NEST,
+		.set = &wire_roster_load_set,
+		.offset = offsetof(struct wire_roster_detail, load),
+		.has = offsetof(struct wire_roster_detail, has_load),
+	},
 };
 
 const struct wire_set wire_roster_detail_set = {
 	.name = "roster-detail",
 	.fields = roster_detail_fields,
-	.n = 13,
+	.n = 16,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_roster_detail),
 };

@@ -697,7 +697,7 @@ extern const struct wire_set wire_roster_record_set;
  * @sender: The sender; absent for a client
  * @owner: The sender owns an arc
  * @absent: Members that are down, or were just retired (at most 4 elements)
- * @services: Asks for the services and problems of the machine's other agents
+ * @services: Asks for the services of the machine's other agents
  * @desired: The sender's version of the desired state
  * @has_sender: is @sender there?
  * @has_desired: is @desired there?
@@ -873,13 +873,31 @@ static inline bool wire_roster_agent_list_next(const struct wire_roster_agent_li
 	return wire_list_next(l, pos, &elem, out);
 }
 
-#define WIRE_ROSTER_DETAIL_VERSION_LEN_MAX    63
-#define WIRE_ROSTER_DETAIL_READS_LEN_MAX      256
-#define WIRE_ROSTER_DETAIL_COMMITS_LEN_MAX    256
-#define WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX 4
-#define WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX   8
-#define WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX 32
-#define WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX   4
+/**
+ * struct wire_roster_load - How busy a machine is
+ * @load1: Load average of the last minute, times 1000
+ * @cores: CPU cores
+ * @memory: Bytes of memory
+ * @memory_free: Bytes of it that are available
+ */
+struct wire_roster_load {
+	uint32_t load1;
+	uint32_t cores;
+	uint64_t memory;
+	uint64_t memory_free;
+};
+
+extern const struct wire_set wire_roster_load_set;
+
+#define WIRE_ROSTER_DETAIL_VERSION_LEN_MAX	   63
+#define WIRE_ROSTER_DETAIL_READS_LEN_MAX	   256
+#define WIRE_ROSTER_DETAIL_COMMITS_LEN_MAX	   256
+#define WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX	   4
+#define WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX	   8
+#define WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX	   32
+#define WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX	   4
+#define WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX 14
+#define WIRE_ROSTER_DETAIL_VNODES_LEN_MAX	   512
 
 /**
  * struct wire_roster_detail - The detail of a ring-describe-answer
@@ -897,10 +915,17 @@ static inline bool wire_roster_agent_list_next(const struct wire_roster_agent_li
  * @omitted: Services that did not fit
  * @agents: The machine's agents, if the query asks for services (at most 4 elements)
  * @drained: The machine is drained
+ * @more_problems: Continues problems, whose limit release 0.2.0 enforces (at most 14
+ *   elements)
+ * @vnodes: For each virtual node with a replica there, the low 16 bits of the CRC-32C of
+ *   its name (at most 512 bytes)
+ * @load: If the query asks for services
  * @has_expires: is @expires there?
  * @has_reads: is @reads there?
  * @has_commits: is @commits there?
  * @has_omitted: is @omitted there?
+ * @has_vnodes: is @vnodes there?
+ * @has_load: is @load there?
  */
 struct wire_roster_detail {
 	struct bytes version;
@@ -916,10 +941,15 @@ struct wire_roster_detail {
 	uint32_t omitted;
 	struct wire_roster_agent_list agents;
 	bool drained;
+	struct wire_roster_problem_list more_problems;
+	struct bytes vnodes;
+	struct wire_roster_load load;
 	bool has_expires;
 	bool has_reads;
 	bool has_commits;
 	bool has_omitted;
+	bool has_vnodes;
+	bool has_load;
 };
 
 extern const struct wire_set wire_roster_detail_set;

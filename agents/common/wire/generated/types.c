@@ -17,6 +17,7 @@
 #include <common/wire/generated/dserver.h>
 #include <common/wire/generated/gc.h>
 #include <common/wire/generated/hctl.h>
+#include <common/wire/generated/health.h>
 #include <common/wire/generated/hot.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/generated/identity.h>
@@ -785,6 +786,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_deploy_list_msg;
 	case WIRE_DEPLOY_NAME:
 		return &wire_deploy_name_msg;
+	case WIRE_HEALTH_PADDING:
+		return &wire_health_padding_msg;
+	case WIRE_HEALTH_SERVICE_DOWN:
+		return &wire_health_service_down_msg;
 	case WIRE_VIP_SPEC:
 		return &wire_vip_spec_msg;
 	case WIRE_VIP_PLACEMENT:

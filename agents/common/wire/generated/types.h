@@ -462,6 +462,10 @@
  * @WIRE_DEPLOY_LIST: Requests a deploy-name for each virtual node that is registered in
  *   the grid or has a replica here
  * @WIRE_DEPLOY_NAME: A virtual node
+ * @WIRE_HEALTH_PADDING: Precedes a probe on the same stream, so that the probe succeeds
+ *   only if the path carries full-size packets
+ * @WIRE_HEALTH_SERVICE_DOWN: A leader repeats it to the other replicas while its virtual
+ *   node cannot execute calls
  * @WIRE_VIP_SPEC: The entry "vip ADDRESS", which says what the administrator wants
  * @WIRE_VIP_PLACEMENT: The entry "vip-placement ADDRESS", which handoffd maintains
  */
@@ -840,6 +844,8 @@ enum wire_type {
 	WIRE_DEPLOY_INFO = 0x230e,
 	WIRE_DEPLOY_LIST = 0x230f,
 	WIRE_DEPLOY_NAME = 0x2310,
+	WIRE_HEALTH_PADDING = 0x2401,
+	WIRE_HEALTH_SERVICE_DOWN = 0x2402,
 	WIRE_VIP_SPEC = 0x2501,
 	WIRE_VIP_PLACEMENT = 0x2502,
 };

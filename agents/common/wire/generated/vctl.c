@@ -306,12 +306,26 @@ static const struct wire_field vctl_item_fields[] = {
 		.offset = offsetof(struct wire_vctl_item, start_draws),
 		.has = WIRE_HAS_NONE,
 	},
+	[28] = {
+		.name = "responding",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_vctl_item, responding),
+		.has = offsetof(struct wire_vctl_item, has_responding),
+	},
+	[29] = {
+		.name = "outage",
+		.kind = WIRE_K_STRING,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_vctl_item, outage),
+		.has = offsetof(struct wire_vctl_item, has_outage),
+	},
 };
 
 const struct wire_set wire_vctl_item_set = {
 	.name = "vctl-item",
 	.fields = vctl_item_fields,
-	.n = 28,
+	.n = 30,
 	.required = 0x7fff3fULL,
 	.size = sizeof(struct wire_vctl_item),
 };

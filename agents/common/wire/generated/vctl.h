@@ -57,6 +57,7 @@ extern const struct wire_set wire_vctl_show_set;
 #define WIRE_VCTL_ITEM_HOST_LEN_MAX	 16
 #define WIRE_VCTL_ITEM_FAILURE_LEN_MAX	 256
 #define WIRE_VCTL_ITEM_MEMBERS_COUNT_MAX 16
+#define WIRE_VCTL_ITEM_OUTAGE_LEN_MAX	 255
 
 /**
  * struct wire_vctl_item - A virtual node, as its replica here sees it
@@ -88,8 +89,12 @@ extern const struct wire_set wire_vctl_show_set;
  * @revision: The revision of the execution rules that applies to new requests
  * @fresh_entropy: As in vn-about
  * @start_draws: As in vh-ready
+ * @responding: Voters that respond to probes, this one included
+ * @outage: Why calls fail; absent while they succeed (at most 255 bytes, UTF-8)
  * @has_leader_addr: is @leader_addr there?
  * @has_revision: is @revision there?
+ * @has_responding: is @responding there?
+ * @has_outage: is @outage there?
  */
 struct wire_vctl_item {
 	uint32_t seq;
@@ -120,8 +125,12 @@ struct wire_vctl_item {
 	uint32_t revision;
 	bool fresh_entropy;
 	bool start_draws;
+	uint32_t responding;
+	struct bytes outage;
 	bool has_leader_addr;
 	bool has_revision;
+	bool has_responding;
+	bool has_outage;
 };
 
 extern const struct wire_set wire_vctl_item_set;
@@ -611,7 +620,7 @@ static inline int wire_vctl_show_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vctl-item message is never longer. */
-#define WIRE_VCTL_ITEM_SIZE_MAX 2067
+#define WIRE_VCTL_ITEM_SIZE_MAX 2338
 
 extern const struct wire_msg wire_vctl_item_msg;
 

@@ -378,6 +378,8 @@ static void handled(void *ctx)
 
 	if (c->status || c->route->stream != API_FOLLOW)
 		finish(c, c->status);
+	else if (c->api->config.requests->dismissal == DISMISS_GRACEFUL)
+		finish(c, api_fail(&c->request, -ESHUTDOWN, REQUESTS_DISMISSED));
 	else if (page_stream_busy(c->page))
 		c->blocked = true;
 	else

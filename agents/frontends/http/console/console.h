@@ -11,6 +11,9 @@
 #define CONSOLE_SCRIPT "/console.js"
 #define CONSOLE_STYLE  "/console.css"
 
+/* The page for a browser that has presented no certificate. */
+extern const char console_welcome[];
+
 /* Write the page. */
 void console_page(FILE *f, const struct status_view *v);
 

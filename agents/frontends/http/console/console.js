@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Refreshes the page that xosd renders, draws the graphs, and uses the HTTP API for topics and
-// selections. Text from the grid enters the document only through textContent.
+// Refreshes the page that xosd renders, draws the graphs, and uses the HTTP API for topics,
+// claims and selections. Text from the grid enters the document only through textContent.
 'use strict';
 
 const REFRESH_MS = 2000;
 const HISTORY_MS = 5 * 60 * 1000;
-const TOPICS_MS = 5000;
+const LISTS_MS = 5000;
+// Each costs a request for its backlog.
+const TOPICS_MAX = 50;
 const ROWS_MAX = 200;
 const TIMEOUT_MS = 15000;
 const KINDS = ['reads', 'commits'];
@@ -137,24 +139,69 @@ function note(text, style = 'dim') {
 	return p;
 }
 
-async function refreshTopics() {
-	let parts;
+function scaled(value, units) {
+	const [size, name] = units.findLast(([least]) => value >= least) ?? units[0];
+
+	return `${format(value / size)} ${name}`;
+}
+
+const bytes = n => scaled(n, ['B', 'KiB', 'MiB', 'GiB', 'TiB'].map((name, i) => [1024 ** i, name]));
+const duration = ms => scaled(Math.max(0, Math.round(ms / 1000)), [[1, 's'], [60, 'min'], [3600, 'h'], [86400, 'd']]);
+const count = n => n.toLocaleString('en');
+const nameOf = (item, field) => item[field] ?? `base64:${item[`${field}_base64`]}`;
+
+// The messages that the slowest consumer group has not acknowledged.
+async function backlog({ topic, topic_base64 }) {
+	const size = group => group.waiting + group.pending;
 
 	try {
-		const topics = (await api('topics/list', {})).topics ?? [];
-		const rows = topics.slice(0, ROWS_MAX).map(t => [
-			t.topic ?? `base64:${t.topic_base64}`, t.next - t.first, t.bytes,
-			t.time ? new Date(t.time / 1000).toLocaleString() : '',
-		]);
+		const groups = (await api('groups/list', { topic, topic_base64 })).groups ?? [];
+		const [slowest] = groups.sort((a, b) => size(b) - size(a));
 
-		parts = [table(['Topic', 'Messages', 'Bytes', 'Last published'], rows)];
-		if (!rows.length || topics.length > rows.length)
-			parts.push(note(`${rows.length} of ${topics.length} topics are shown.`));
-	} catch (error) {
-		parts = [note(`Topics cannot be listed: ${error.message}`)];
+		return slowest ? `${count(size(slowest))} in ${nameOf(slowest, 'group')}` : 'no groups';
+	} catch {
+		return 'unknown';
 	}
-	byId('topic-list').replaceChildren(...parts);
-	setTimeout(refreshTopics, TOPICS_MS);
+}
+
+function listing(heads, rows, total, what) {
+	if (!total)
+		return [note(`There are no ${what}.`)];
+	if (total === rows.length)
+		return [table(heads, rows)];
+	return [table(heads, rows), note(`${rows.length} of ${count(total)} ${what} are shown.`)];
+}
+
+async function topicList() {
+	const topics = (await api('topics/list', {})).topics ?? [];
+	const messages = t => t.next - t.first;
+	const rows = [];
+
+	for (const t of topics.sort((a, b) => messages(b) - messages(a)).slice(0, TOPICS_MAX))
+		rows.push([nameOf(t, 'topic'), count(messages(t)), bytes(t.bytes), await backlog(t),
+			   t.time ? `${duration(Date.now() - t.time / 1000)} ago` : '']);
+	return listing(['Topic', 'Messages', 'Size', 'Backlog', 'Last published'], rows, topics.length, 'topics');
+}
+
+async function claimList() {
+	const { claims = [], outcome } = await api('claims/list', {});
+	const amounts = c => Object.entries(c.parts ?? {}).map(part => part.join(' ')).join(', ');
+	const rows = claims.map(c => [
+		nameOf(c, 'job'), c.owner ?? '', c.machine, amounts(c) || 'whole machine', duration(c.left_ms),
+	]).sort().slice(0, ROWS_MAX);
+	const parts = listing(['Job', 'User', 'Machine', 'Reserved', 'Ends in'], rows, claims.length, 'claims');
+
+	return outcome === 'partial' ? [...parts, note('Some machines did not respond.', 'warn')] : parts;
+}
+
+async function refreshList(id, what, list) {
+	try {
+		if (!document.hidden)
+			byId(id).replaceChildren(...await list());
+	} catch (error) {
+		byId(id).replaceChildren(note(`${what} cannot be listed: ${error.message}`));
+	}
+	setTimeout(refreshList, LISTS_MS, id, what, list);
 }
 
 function selection(result) {
@@ -223,5 +270,6 @@ for (const part of document.querySelectorAll('.scripted'))
 	part.hidden = false;
 byId('select').addEventListener('submit', runQuery);
 sample();
-refreshTopics();
+refreshList('topic-list', 'Topics', topicList);
+refreshList('claim-list', 'Claims', claimList);
 setTimeout(refresh, REFRESH_MS / 2);

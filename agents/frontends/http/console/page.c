@@ -18,10 +18,25 @@ static const char charts[] = "<div class=\"pair scripted\" hidden>" CHART("rate"
 
 static const char api_parts[] =
 	"<div class=\"pair scripted\" hidden><section><h2>Topics</h2><div id=\"topic-list\"></div>"
-	"</section><section><h2>Select machines</h2><form id=\"select\"><input id=\"query\" "
+	"</section><section><h2>Claims</h2><div id=\"claim-list\"></div></section></div>"
+	"<div class=\"scripted\" hidden>"
+	"<section><h2>Select machines</h2><form id=\"select\"><input id=\"query\" "
 	"aria-label=\"Query\" spellcheck=\"false\" placeholder=\"cores >= 4 show memory\">"
 	"<button>Run</button></form><div id=\"machines\" aria-live=\"polite\"></div></section>"
 	"</div>\n";
+
+const char console_welcome[] =
+	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+	"<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">"
+	"<meta name=\"color-scheme\" content=\"light dark\"><title>XOS console</title></head><body>"
+	"<h1>The XOS console needs a client certificate</h1>"
+	"<p>Your browser has not presented one. To sign in:</p><ol>"
+	"<li>Have an administrator run <code>xosctl user add NAME</code> on a machine of the grid. "
+	"It writes your credentials, among them <code>browser.p12</code>.</li>"
+	"<li>Import that file in your browser's settings, under <i>Your certificates</i>.</li>"
+	"<li>Restart the browser, open this page again and choose the certificate.</li></ol>"
+	"<p>The <a href=\"" PAGES_HEALTH "\">health check</a> needs no certificate.</p>"
+	"</body></html>\n";
 
 static const char footer[] =
 	"<footer>xosd " XOS_VERSION ". For programs: <a href=\"/status.json\">status.json</a>, "
@@ -47,7 +62,7 @@ static unsigned int put_problem(FILE *f, const char *machine, const struct probl
 	if (p->critical != critical || !f)
 		return p->critical == critical;
 	fprintf(f, "<p><span class=\"state %s\">%s</span> <span class=\"dim\">",
-		critical ? "bad" : "warn", problem_label(p));
+		problem_is_failure(p) ? "bad" : "warn", problem_label(p));
 	console_text(f, p->agent);
 	fputs(" on ", f);
 	console_text(f, bytes_str(machine));
@@ -63,8 +78,8 @@ static unsigned int put_problems(FILE *f, const struct status_view *v, bool crit
 	unsigned int n = 0;
 	struct problem p;
 
-	for (int id = 0; id < HEALTH_COUNT; id++) {
-		if (health_problem_of(id, "xosd", &p))
+	for (uint32_t pos = 0; roster_machine_problem(v->roster, &pos, &p);) {
+		if (!bytes_eq(p.name, bytes_str(health_get(HEALTH_peer_failure)->name)))
 			n += put_problem(f, v->roster->config.node_config->machine, &p, critical);
 	}
 	for (uint32_t i = 0; i < v->roster->n; i++) {
@@ -72,12 +87,10 @@ static unsigned int put_problems(FILE *f, const struct status_view *v, bool crit
 		bool self = xos_id_eq(&m->ring.id, &v->node.id);
 		size_t pos = 0;
 
-		if (!roster_detail_of(m, &d))
+		if (self || !roster_detail_of(m, &d))
 			continue;
-		while (detail_problem_next(&d, &pos, &p)) {
-			if (!self || !bytes_eq(p.agent, bytes_str("xosd")))
-				n += put_problem(f, m->ring.machine, &p, critical);
-		}
+		while (detail_problem_next(&d, &pos, &p))
+			n += put_problem(f, m->ring.machine, &p, critical);
 	}
 	return n;
 }

@@ -7,10 +7,19 @@
 
 #include <frontends/roster/detail.h>
 
+static bool is_drained(const struct roster_member *m)
+{
+	struct wire_roster_detail d;
+
+	return roster_detail_of(m, &d) && d.drained;
+}
+
 const char *console_member_class(const struct roster_member *m)
 {
-	if (m->state == ROSTER_DOWN)
+	if (m->state == ROSTER_DOWN || detail_is_failing(m->ring.detail))
 		return "bad";
+	if (is_drained(m))
+		return "warn";
 	return m->state == ROSTER_UP && m->ring.leased && !m->ring.claiming ? "good" : "warn";
 }
 
@@ -18,6 +27,10 @@ const char *console_member_state(const struct roster_member *m)
 {
 	if (m->state != ROSTER_UP)
 		return roster_state_name(m->state);
+	if (detail_is_failing(m->ring.detail))
+		return "failing";
+	if (is_drained(m))
+		return "drained";
 	if (m->ring.claiming)
 		return "taking over";
 	if (!m->ring.leased)
@@ -87,12 +100,33 @@ static void put_histogram(FILE *f, const char *name, struct bytes packed)
 	fputc('"', f);
 }
 
+static void put_space(FILE *f, uint64_t available, uint64_t size, bool low)
+{
+	static const char prefixes[] = "KMGTPE";
+	const char *prefix = prefixes;
+	uint64_t unit = 1024;
+
+	for (; size / unit >= 1024; prefix++)
+		unit *= 1024;
+	fprintf(f, "<td class=\"%s\">", low ? "state warn" : "");
+	if (size)
+		fprintf(f, "%.1f of %.1f %ciB", (double)available / (double)unit,
+			(double)size / (double)unit, *prefix);
+	fputs("</td>", f);
+}
+
 static void put_detail(FILE *f, const struct roster_member *m, const struct wire_roster_detail *d)
 {
 	long days = detail_days_left(d, time(NULL));
 
-	fprintf(f, "<td class=\"%s\">%.1f of %.0f GiB</td>", detail_disk_low(d) ? "state warn" : "",
-		(double)d->disk_free / (1 << 30), (double)d->disk_size / (1 << 30));
+	if (d->has_load)
+		fprintf(f, "<td class=\"%s\">%.1f on %u core%s</td>",
+			d->load.load1 / 1000 > d->load.cores ? "state warn" : "",
+			d->load.load1 / 1000.0, d->load.cores, d->load.cores == 1 ? "" : "s");
+	else
+		fputs("<td></td>", f);
+	put_space(f, d->load.memory_free, d->load.memory, false);
+	put_space(f, d->disk_free, d->disk_size, detail_disk_low(d));
 	if (!d->has_expires)
 		fputs("<td>none</td>", f);
 	else if (days < 0)
@@ -126,7 +160,7 @@ static void put_node(FILE *f, const struct roster_member *m)
 	put_cell(f, "", bytes_str(m->ring.rack));
 	fprintf(f, "<td>%u</td>", m->ring.arc.class);
 	if (m->state != ROSTER_UP) {
-		fputs("<td colspan=\"5\" class=\"dim\">", f);
+		fputs("<td colspan=\"7\" class=\"dim\">", f);
 		if (missing && gmtime_r(&missing, &tm) &&
 		    strftime(since, sizeof(since), "%F %T", &tm))
 			fprintf(f, "no response since %s UTC", since);
@@ -138,15 +172,16 @@ static void put_node(FILE *f, const struct roster_member *m)
 	if (roster_detail_of(m, &d))
 		put_detail(f, m, &d);
 	else
-		fputs("<td colspan=\"3\" class=\"dim\">runs an earlier release</td>", f);
+		fputs("<td colspan=\"5\" class=\"dim\">runs an earlier release</td>", f);
 	fputs("</tr>\n", f);
 }
 
 void console_nodes(FILE *f, const struct status_view *v)
 {
-	static const char *const heads[] = { "Machine",	    "State",	 "Address", "Rack",
-					     "Class",	    "Keys from", "Items",   "Disk free",
-					     "Certificate", "Version",	 NULL };
+	static const char *const heads[] = { "Machine",	    "State",	 "Address",	"Rack",
+					     "Class",	    "Keys from", "Items",	"Load",
+					     "Memory free", "Disk free", "Certificate", "Version",
+					     NULL };
 
 	table_begin(f, "nodes", "Nodes", heads);
 	/* Those that need attention come first. */

@@ -8,6 +8,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+/* Time for a client that is sent away to finish its transaction or pipeline. */
+#define LEAVE_NS  (2 * ENV_SEC)
+/* After its last reply, its input is discarded for this long: a reset could destroy that reply. */
+#define LINGER_NS ENV_SEC
+
 static const char too_many[] = "-ERR max number of clients reached\r\n";
 
 /**
@@ -18,6 +23,8 @@ static const char too_many[] = "-ERR max number of clients reached\r\n";
  * @conn: socket, TLS and buffers
  * @timer: closes who takes too long for its handshake, or to say who it is
  * @paused: does not read its replies
+ * @accepted_ns: when it connected
+ * @dismissed_ns: since when it is being sent away; 0 if it is not
  */
 struct redis_peer {
 	struct cds_list_head node;
@@ -26,6 +33,8 @@ struct redis_peer {
 	struct conn conn;
 	struct env_timer timer;
 	bool paused;
+	uint64_t accepted_ns;
+	uint64_t dismissed_ns;
 };
 
 static void peer_close(struct redis_peer *p)
@@ -173,6 +182,41 @@ static void peer_read(struct redis_peer *p)
 	peer_feed(p);
 }
 
+static void linger_over(void *ctx)
+{
+	struct redis_peer *p = ctx;
+
+	conn_kill(&p->conn);
+}
+
+static void peer_leave(struct redis_peer *p)
+{
+	bool late = env_now(env_uv_env(p->s->env)) - p->dismissed_ns >= LEAVE_NS;
+
+	if (p->s->dismissal == DISMISS_NONE)
+		p->dismissed_ns = 0;
+	else if (p->s->dismissal == DISMISS_OUTAGE)
+		redis_client_abandon(p->client);
+	else if (late || (redis_client_at_rest(p->client) && !conn_input(&p->conn).len))
+		redis_client_end(p->client);
+}
+
+/* Return: true if the connection is to be closed now. */
+static bool peer_finish(struct redis_peer *p)
+{
+	if (p->conn.dead || redis_client_killed(p->client))
+		return true;
+	if (!redis_client_closing(p->client) || conn_sending(&p->conn))
+		return false;
+	if (!p->dismissed_ns || p->conn.eof)
+		return true;
+	if (!p->conn.ended) {
+		conn_end(&p->conn);
+		peer_time(p, linger_over, LINGER_NS);
+	}
+	return false;
+}
+
 static void peer_ready(void *ctx, int events)
 {
 	struct redis_peer *p = ctx;
@@ -189,8 +233,9 @@ static void peer_ready(void *ctx, int events)
 	/* All whole requests are taken. */
 	if (p->conn.eof && !peer_stopped(p))
 		redis_client_end(p->client);
-	if (p->conn.dead || redis_client_killed(p->client) ||
-	    (redis_client_closing(p->client) && !conn_sending(&p->conn))) {
+	if (p->dismissed_ns)
+		peer_leave(p);
+	if (peer_finish(p)) {
 		peer_close(p);
 		return;
 	}
@@ -243,6 +288,7 @@ void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from,
 		return;
 	}
 	p->s = s;
+	p->accepted_ns = env_now(env_uv_env(s->env));
 	conn_init(&p->conn, &s->pool, fd, peer_ready, p);
 	cds_list_add_tail(&p->node, &s->peers);
 	peer_local(p);
@@ -265,6 +311,30 @@ void redis_peers_recheck(struct redis_server *s)
 		if (!xos_id_is_zero(id) && user_view_revoked(users_view(s->users), id))
 			conn_abort(&p->conn);
 	}
+}
+
+uint32_t redis_server_dismiss(struct redis_server *s, enum dismissal how)
+{
+	uint64_t now = env_now(env_uv_env(s->env));
+	uint32_t remaining = 0;
+	struct redis_peer *p;
+
+	s->dismissal = how;
+	if (how == DISMISS_NONE)
+		return 0;
+	cds_list_for_each_entry(p, &s->peers, node) {
+		if (p->conn.ended || redis_client_discovers(p->client))
+			continue;
+		remaining++;
+		if (now - p->accepted_ns < DISMISS_MIN_AGE_NS)
+			continue;
+		if (!p->dismissed_ns) {
+			p->dismissed_ns = now;
+			s->counters.dismissed++;
+		}
+		conn_wake(&p->conn);
+	}
+	return remaining;
 }
 
 void redis_peers_close(struct redis_server *s)

@@ -28,6 +28,8 @@
  * @pool: their buffers
  * @late: for lines about handshakes and passwords that took too long
  * @counters: counters
+ * @node: the node
+ * @dismissal: whether clients are being sent away
  */
 struct redis_server {
 	struct env_uv *env;
@@ -42,6 +44,8 @@ struct redis_server {
 	struct conn_pool pool;
 	struct ratelimit late;
 	struct redis_server_counters counters;
+	struct node *node;
+	enum dismissal dismissal;
 };
 
 struct redis_peer;

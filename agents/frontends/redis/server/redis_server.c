@@ -77,9 +77,11 @@ static void rights_ready(void *ctx)
 /* A node that has an arc and no lease for it is cut off from the others. */
 static void state_get(void *ctx, struct redis_node_state *state)
 {
-	struct node *node = ctx;
+	const struct redis_server *s = ctx;
+	struct node *node = s->node;
 
-	state->serving = !txn_time_status(node_txns(node)) && ring_complete(node_ring(node)) &&
+	state->serving = s->dismissal == DISMISS_NONE && !txn_time_status(node_txns(node)) &&
+			 ring_complete(node_ring(node)) &&
 			 (!dht_arc(node_dht(node)) || node_leased(node));
 	state->replicas = ring_replicas(node_ring(node));
 }
@@ -144,7 +146,6 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.version = XOS_VERSION,
 		.sentinel_name = config->sentinel_name,
 		.node_state = state_get,
-		.node_ctx = config->node,
 		.link = node_link(config->node),
 		.peers = config->peers,
 		.peers_ctx = config->peers_ctx,
@@ -156,6 +157,8 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 
 	if (err)
 		return err;
+	c.node_ctx = s;
+	s->node = config->node;
 	s->env = config->env;
 	s->secure = config->secure;
 	s->users = config->users;

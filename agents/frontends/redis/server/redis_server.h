@@ -14,6 +14,7 @@
 
 #include <common/base/addr.h>
 #include <common/env/env_uv.h>
+#include <common/net/dismissal.h>
 #include <frontends/redis/redis.h>
 #include <common/secure/secure.h>
 
@@ -71,6 +72,7 @@ struct redis_server_config {
  * @accept_failed: how often nobody could be accepted, for want of descriptors or memory
  * @handshake_late: clients closed because their TLS handshake took too long
  * @login_late: clients closed because they did not say the password in time
+ * @dismissed: clients closed because the node could not serve or was drained
  */
 struct redis_server_counters {
 	uint64_t accepted;
@@ -79,6 +81,7 @@ struct redis_server_counters {
 	uint64_t accept_failed;
 	uint64_t handshake_late;
 	uint64_t login_late;
+	uint64_t dismissed;
 };
 
 /**
@@ -111,6 +114,12 @@ int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], cha
  * @s: server; NULL is ignored
  */
 void redis_server_destroy(struct redis_server *s);
+
+/*
+ * Disconnect the clients, and report this node as down to Sentinel clients. Repeat the call for as
+ * long as @how holds. Return: the clients that remain.
+ */
+uint32_t redis_server_dismiss(struct redis_server *s, enum dismissal how);
 
 /**
  * redis_server_counters() - counters of the sockets

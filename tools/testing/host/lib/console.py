@@ -95,13 +95,18 @@ def main():
     if not shows("Chromium verifies a joined node", "h1", "^Grid ", lambda: browser.get(URL)):
         return
     browser.execute_script("window.sameDocument = true")
-    shows("all nodes are listed with disk and certificate", "#nodes",
-          r"(m\d\s+serving.*?GiB\s+\d+ days.*?){3}")
+    shows("all nodes are listed with load, disk and certificate", "#nodes",
+          r"(m\d\s+serving.*?on \d+ core.*?[GT]iB\s+\d+ days.*?){3}")
     shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+leader")
     shows("the throughput graph follows the load", "#rate-commits", r"[1-9].*/s", load)
     shows("so does the latency graph", "#p99-commits", r"\d ms", load)
     shows("topics are listed", "#topic-list", r"news\s+\d+\s+\d+",
           lambda: xosctl("topic", "publish", "news", "hello"))
+    xosctl("topic", "fetch", "news", "mailer")
+    shows("with their backlog", "#topic-list", r"\d B\s+[1-9]\d* in mailer")
+    claim = "rack == r0 limit 1 claim 2h as render take cores = 1"
+    shows("claims are listed", "#claim-list", r"render\s+\S+\s+m0\s+cores 1\s+[\d.]+ h",
+          lambda: xosctl("select", claim))
     shows("a wrong query is explained", "#machines", "column", lambda: query("cores >"))
     shows("a query finds machines", "#machines", r"1 found.*m1\s+\S+\s+r1",
           lambda: query("rack == r1 show rack"))

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "node_health.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <frontends/redis/server/redis_server.h>
+
+#include "probes.h"
+
+/* @redis_clients and @http_clients: those that remain while clients are sent away. */
+struct node_health {
+	struct requests *all;
+	struct desired *desired;
+	struct desired_watch watch;
+	struct env_timer timer;
+	struct quorum_probe quorum;
+	struct service_probes *services;
+	uint32_t redis_clients;
+	uint32_t http_clients;
+};
+
+static enum dismissal dismissal_of(const struct node_health *h)
+{
+	if (h->quorum.failing)
+		return DISMISS_OUTAGE;
+	if (desired_drained(h->desired) || txn_time_status(node_txns(h->all->node)) == -ETIME)
+		return DISMISS_GRACEFUL;
+	return DISMISS_NONE;
+}
+
+static void dismiss_clients(void *ctx)
+{
+	struct node_health *h = ctx;
+	enum dismissal how = dismissal_of(h);
+	struct requests *all = h->all;
+
+	requests_dismiss(all, how);
+	h->redis_clients = all->redis ? redis_server_dismiss(all->redis, how) : 0;
+	h->http_clients = all->pages ? pages_dismiss(all->pages, how != DISMISS_NONE) : 0;
+}
+
+static bool clients_remain(void *ctx, char why[DESIRED_BUSY_MAX])
+{
+	const struct node_health *h = ctx;
+
+	snprintf(why, DESIRED_BUSY_MAX, "%u Redis and %u HTTP clients are still connected",
+		 h->redis_clients, h->http_clients);
+	return h->redis_clients || h->http_clients;
+}
+
+static void tick(void *ctx)
+{
+	struct node_health *h = ctx;
+
+	env_timer_set(env_uv_env(h->all->env), &h->timer, PROBE_TICK_NS);
+	quorum_probe_tick(&h->quorum);
+	if (h->quorum.active)
+		service_probes_tick(h->services, h->quorum.failing);
+	dismiss_clients(h);
+}
+
+struct node_health *node_health_create(struct requests *all, struct desired *desired)
+{
+	struct node_health *h = calloc(1, sizeof(*h));
+
+	if (h)
+		h->services = service_probes_create(all);
+	if (!h || !h->services) {
+		free(h);
+		return NULL;
+	}
+	h->all = all;
+	h->quorum.all = all;
+	h->desired = desired;
+	h->watch = (struct desired_watch){ .changed = dismiss_clients,
+					   .busy = clients_remain,
+					   .ctx = h };
+	desired_watch(desired, &h->watch);
+	h->timer = (struct env_timer){ .fire = tick, .ctx = h };
+	tick(h);
+	return h;
+}
+
+void node_health_destroy(struct node_health *h)
+{
+	if (!h)
+		return;
+	env_timer_cancel(env_uv_env(h->all->env), &h->timer);
+	desired_unwatch(&h->watch);
+	quorum_probe_stop(&h->quorum);
+	service_probes_destroy(h->services);
+	free(h);
+}
