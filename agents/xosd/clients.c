@@ -60,12 +60,16 @@ static int create_redis(struct clients *x, char *reason)
 
 static int move_redis(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
 {
+	const struct config_option *listen =
+		setting_at(xosd_options, offsetof(struct xosd_config, redis_listen));
 	struct clients *x = ctx;
 	int err = create_redis(x, reason);
 
 	if (err)
 		return err;
-	if (addr->port && !tls && !*x->config->redis_password && !xos_addr_is_loopback(addr)) {
+	/* In a file this is a forgotten password. With a grid setting, only users can log in. */
+	if (addr->port && !tls && !*x->config->redis_password && !xos_addr_is_loopback(addr) &&
+	    x->config->agent.origin.in_file[listen - xosd_options]) {
 		snprintf(reason, CONFIG_REASON_MAX,
 			 "clients from other machines need a password (password-file)");
 		return -EPERM;

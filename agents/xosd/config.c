@@ -128,7 +128,7 @@ const struct config_option xosd_options[] = {
 	LIVE("redis", "tls-port", CONFIG_UINT, redis_tls_port, "6380", 0, 65535, NULL,
 	     "port for Redis clients with TLS; 0 disables the listener"),
 	O("redis", "password-file", CONFIG_STRING, redis_password, NULL, 0, 0, NULL,
-	  "file with the password for Redis clients, mode 0600; required if listen is not a"
+	  "file with the password for Redis clients, mode 0600; required if the file's listen is not a"
 	  " loopback address"),
 	LIVE("redis", "clients", CONFIG_UINT, redis_clients, "1000", 1, 60000, NULL,
 	     "maximum number of Redis connections"),

@@ -6,7 +6,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/machines.sh"
 
-plan 35
+plan 36
 
 port=5300
 z=xos.internal
@@ -40,6 +40,8 @@ run_ok "follows the attributes" wait_until 60 has '2 3' +tcp fast.select.$z
 wait_until 60 on 1 vnode create count service vn-counter.so members "$(address 2)" "$(address 1)"
 server=3 run_ok "a virtual node" wait_until 60 has '1 2' count.vnode.$z
 run_ok "and its HTTPS port" wait_until 60 says "7481 m2.machine" SRV _https._tcp.count.vnode.$z
+wait_until 60 on 1 vnode deploy placed vn-counter.so replicas 1 where 'machine == "m2"'
+run_ok "a deployed one" wait_until 60 has 2 placed.vnode.$z
 
 for name in m9.machine other.vnode _ftp._tcp 'm1\.machine'; do
 	matches "$(ask "$name.$z")" 'NXDOMAIN.*flags: qr aa rd;.*SOA' "$name does not exist"

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/machines.sh"
 
-plan 45
+plan 48
 
 config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
@@ -68,6 +68,15 @@ stop "$squatter"
 run_ok "the problem ends when the port is free" wait_until 60 solved 3 setting_failed
 run_ok "and the listener is open" is_open 3 6381
 wait_until 120 machines_serve 3 3
+
+# The machines share one network stack, so one of them gets the wildcard.
+config 1 set redis.listen 0.0.0.0 redis.port 6390 >/dev/null
+matches "$(redis get k)" NOAUTH "without TLS, a port that other machines reach needs a login"
+matches "$(printf '%s\n' 'auth ""' 'auth default x' 'hello 2 auth default ""' reset 'get k' | redis | grep . | tail -n 1)" NOAUTH \
+	"which the user default does not have"
+password=$(on 2 -j user add app all out "$g/app" | jq -r .password)
+is "$(REDISCLI_AUTH=$password redis set k v)" OK "a user's password works there"
+config 1 unset redis.listen redis.port >/dev/null
 
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390' '[topics]' 'messages = 50000'
 run_ok "a reload applies the file" wait_until 30 redis ping

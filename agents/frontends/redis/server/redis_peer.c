@@ -281,7 +281,8 @@ void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from,
 	char text[XOS_ADDR_STR_MAX];
 
 	if (p)
-		p->client = redis_client_new(s->redis, &owner, xos_addr_format(from, text), tls);
+		p->client = redis_client_new(s->redis, &owner, xos_addr_format(from, text),
+					     tls || s->exposed);
 	if (!p || !p->client) {
 		refuse(fd, tls);
 		free(p);

@@ -24,6 +24,7 @@
  * @users: the users of the grid
  * @watch: for their changes
  * @listener: sockets
+ * @exposed: other machines can reach the one without TLS, so its clients must log in
  * @peers: connections
  * @pool: their buffers
  * @late: for lines about handshakes and passwords that took too long
@@ -40,6 +41,7 @@ struct redis_server {
 	struct users *users;
 	struct desired_watch watch;
 	struct listener listener;
+	bool exposed;
 	struct cds_list_head peers;
 	struct conn_pool pool;
 	struct ratelimit late;

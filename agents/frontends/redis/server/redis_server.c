@@ -66,6 +66,8 @@ int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], cha
 
 int redis_server_listen(struct redis_server *s, bool tls, const struct xos_addr *addr)
 {
+	if (!tls)
+		s->exposed = !xos_addr_is_loopback(addr);
 	return listener_move(&s->listener, tls, addr);
 }
 
