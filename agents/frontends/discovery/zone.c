@@ -139,6 +139,11 @@ static bool serves_vnode(struct search *s, const struct roster_member *member, c
 			return !bytes_has_prefix(service.state, bytes_str("down")) &&
 			       !bytes_has_prefix(service.state, bytes_str("no leader"));
 	}
+	/* Replicas that did not fit the list are known by hashes. After a collision, vnoded forwards. */
+	for (pos = 0; deployed && detail.omitted && pos + 2 <= detail.vnodes.len; pos += 2) {
+		if (be16_load(detail.vnodes.data + pos) == roster_vnode_bit(bytes_str(deployed)))
+			return true;
+	}
 	return false;
 }
 
