@@ -32,6 +32,8 @@ struct body {
  * @has_head: the head of the request is complete
  * @has_end: so is its body
  * @wide: it has WIDE_WINDOW
+ * @discarding: the server has responded, and gets no more of the request
+ * @head_due: the head of the response waits for its body
  * @deferred: nghttp2 waits for more of @out
  * @ended: the exchange has ended before the stream
  * @discard: ends the stream after an early response
@@ -48,6 +50,8 @@ struct h2_stream {
 	bool has_head;
 	bool has_end;
 	bool wide;
+	bool discarding;
+	bool head_due;
 	bool deferred;
 	bool ended;
 	struct env_timer discard;
@@ -142,7 +146,7 @@ static size_t queued(struct exchange *x)
 	return body_len(&stream_of(x)->out);
 }
 
-static int send_head(struct exchange *x, bool has_body)
+static int submit_head(struct exchange *x, bool has_body)
 {
 	const nghttp2_data_provider body = { .read_callback = provide };
 	uint8_t status[HTTP1_NUMBER_MAX], length[HTTP1_NUMBER_MAX];
@@ -160,6 +164,18 @@ static int send_head(struct exchange *x, bool has_body)
 	else
 		err = nghttp2_submit_response(ng_of(s), s->id, nv, n, has_body ? &body : NULL);
 	return err ? -ENOMEM : 0;
+}
+
+/*
+ * On an error status, curl ends its upload short of the Content-Length, and nghttp2 then resets the
+ * stream. A short refusal is therefore sent in one piece.
+ */
+static int send_head(struct exchange *x, bool has_body)
+{
+	struct h2_stream *s = stream_of(x);
+
+	s->head_due = has_body && !s->has_end && x->request.has_length && x->response.status >= 300;
+	return s->head_due ? 0 : submit_head(x, has_body);
 }
 
 static void send_body(struct exchange *x, struct bytes data)
@@ -205,9 +221,7 @@ int h2_stream_field(struct h2_stream *s, struct bytes name, struct bytes value)
 
 int h2_stream_data(struct h2_stream *s, struct bytes data)
 {
-	if (s->ended)
-		return nghttp2_session_consume_stream(ng_of(s), s->id, data.len) ? -ENOMEM : 0;
-	return body_add(s, &s->in, data);
+	return s->discarding ? 0 : body_add(s, &s->in, data);
 }
 
 void h2_stream_frame(struct h2_stream *s, bool last)
@@ -272,7 +286,6 @@ void h2_stream_responded(struct h2_stream *s)
 		return;
 	s->ended = true;
 	exchange_exit(&s->x);
-	nghttp2_session_consume_stream(ng_of(s), s->id, body_len(&s->in));
 	s->discard = (struct env_timer){ .fire = refuse_rest, .ctx = s };
 	env_timer_set(proxy_env(s->x.client), &s->discard, DISCARD_NS);
 }
@@ -288,6 +301,16 @@ static bool step(struct h2_stream *s)
 		begin(s);
 	progress = !x->out.done && forward_body(s);
 	progress |= exchange_step(x);
+	/* A client may read no window update once it has the whole response. */
+	if (x->state == EXCHANGE_DONE && !s->has_end && !s->discarding) {
+		s->discarding = true;
+		nghttp2_session_set_local_window_size(ng_of(s), 0, s->id, 1 << 30);
+	}
+	if (s->head_due && (x->state == EXCHANGE_DONE || s->has_end || !proxy_space(queued(x)))) {
+		s->head_due = false;
+		if (submit_head(x, true))
+			x->state = EXCHANGE_BROKEN;
+	}
 	if (x->state == EXCHANGE_BROKEN) {
 		s->ended = true;
 		nghttp2_submit_rst_stream(ng_of(s), 0, s->id, NGHTTP2_INTERNAL_ERROR);

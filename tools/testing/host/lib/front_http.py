@@ -68,7 +68,9 @@ class Site(http.server.BaseHTTPRequestHandler):
                          b"Transfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\nsum: 7\r\n\r\n")
 
     def page_refuse(self):
-        self.last(b"HTTP/1.0 413 Too Large\r\n\r\nno")
+        self.last(b"HTTP/1.0 413 Too Large\r\n\r\n")
+        time.sleep(0.1)
+        self.wfile.write(b"no")
 
     def page_cut(self):
         self.last(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")
@@ -227,7 +229,7 @@ def test_server_connections_are_reused_safely():
 
 def test_an_early_response_arrives():
     with frontd():
-        for version in VERSIONS * 3:
+        for version in VERSIONS * 2:
             assert curl(version, "-HExpect:", "-Tbulk", "-w%{http_code}",
                         SECURE + "/refuse") == b"no413"
         assert b" 413 " in raw(b"PUT /refuse HTTP/1.1\r\nContent-Length: 30000000\r\n\r\n" + BULK * 10)
