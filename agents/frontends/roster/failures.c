@@ -56,8 +56,7 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 	uint64_t now = env_now(roster_env(r));
 	char names[HEALTH_TEXT_MAX / 2] = "";
 
-	desired_for_each(e, desired_current(r->config.hub->desired), "vnode")
-	{
+	desired_for_each(e, desired_current(r->config.hub->desired), "vnode") {
 		uint16_t bit = roster_vnode_bit(bytes_str(e->name));
 
 		if (!(f->vnodes[bit / 8] & 1U << bit % 8))

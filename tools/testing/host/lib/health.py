@@ -196,7 +196,7 @@ def service_file_lost():
 def all_replicas_gone():
     file = GRID / "services/vn-counter.so"
     shows("a single replica is deployed",
-          lambda: str(ctl(0, f"vnode deploy solo {file} replicas 1 where rack == r2")), "code=0")
+          lambda: str(ctl(0, f"vnode deploy solo {file} replicas 1 where rack==r2")), "code=0")
     since = now()
     grid("kill", 2)
     named("deployment_failing", "a replica of virtual node solo", 0, 1, since)
