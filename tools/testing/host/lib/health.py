@@ -237,7 +237,7 @@ for scenario in (drain, large_packets_dropped, large_packets_not_received, cut_o
         print("#", scenario.__name__, flush=True)
         try:
             scenario()
+            all_is_well()
         except Exception as error:
             check(scenario.__name__, False, error)
             raise
-        all_is_well()

@@ -58,7 +58,10 @@ def pid(node, agent="xosd"):
 
 def get(port, path):
     with contextlib.closing(http.client.HTTPConnection(HOST, port, timeout=60)) as c:
-        c.request("GET", path)
+        try:
+            c.request("GET", path)
+        except ConnectionRefusedError:
+            return "the agent does not listen"
         response = c.getresponse()
         return f"{response.status} {response.read().decode()}"
 
