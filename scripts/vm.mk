@@ -4,7 +4,8 @@
 
 #: make vm-test            selftests in the VM      (KERNEL=stock|6.12|debug|builtin TESTS='vm_* lookup_*' SMP=2;
 #:                         TESTS=handoff_load XOS_SCALE=500: five times the load, in percent;
-#:                         XOS_MANY=10000: so many connections leave a member)
+#:                         XOS_MANY=10000: so many connections leave a member;
+#:                         XOS_FAMILIES=46: only an IPv4 vip on an IPv6 grid)
 #: make vm-packages        install, upgrade and remove the Debian packages under systemd in the VM
 #: make debug-kernel       build the debug kernel into its cache outside the tree
 #: make vm-shell           a shell in the VM        (KERNEL=...)
@@ -13,7 +14,7 @@ KERNEL ?= stock
 TESTS  ?=
 SMP    ?=
 # Five times the load may take five times as long.
-VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),21600,$(shell echo $$((3400 * (($${XOS_SCALE:-100} + 99) / 100)))))
+VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),21600,$(shell echo $$((7000 * (($${XOS_SCALE:-100} + 99) / 100)))))
 # The kernels that are built from source.
 VM_BUILT = $(filter debug builtin,$(KERNEL))
 
@@ -40,7 +41,7 @@ endif
 vm-tap:
 	@tools/testing/vm/run --kernel $(KERNEL) --time-limit $(VM_TIME_LIMIT) \
 		$(if $(SMP),--smp $(SMP)) --log build/vm/console-$(KERNEL).log \
-		--env XOS_SCALE --env XOS_MANY --env MIP6D \
+		--env XOS_SCALE --env XOS_MANY --env XOS_QUICK --env XOS_FAMILIES --env MIP6D \
 		-- tools/testing/vm/selftests $(foreach t,$(TESTS),'$(t)')
 
 vm-test: vm-build

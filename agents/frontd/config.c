@@ -74,7 +74,7 @@ int frontd_config_args(int argc, char **argv, struct frontd_config *c)
 
 	if (status >= 0)
 		return status;
-	conf_resolve_v6(&a, c->vip, c->vip);
+	conf_resolve_address(&a, c->vip, c->vip, NULL);
 	if (c->port == c->tls_port)
 		args_refuse_option(&a, &c->port, "port and tls-port must differ");
 	if (c->tls_port && !*c->certificate && !*c->certificate_dir)

@@ -11,6 +11,8 @@
 
 #include <common/net/resolve.h>
 
+#include "link.h"
+
 #define HTTP_PORT 80
 
 const char *check_url_parse(const char *text, struct check_url *out)
@@ -116,6 +118,17 @@ static void attempt_ready(void *ctx, int events)
 		attempt_end(c, NULL);
 }
 
+/* With a hop limit of 1, a connection to a vip reaches this member instead of any member. */
+static void stay_local(const struct check *c)
+{
+	const int one = 1;
+
+	if (xos_addr_is_loopback(&c->addr) || !link_is_local(&c->addr))
+		return;
+	setsockopt(c->fd, IPPROTO_IP, IP_TTL, &one, sizeof(one));
+	setsockopt(c->fd, IPPROTO_IPV6, IPV6_UNICAST_HOPS, &one, sizeof(one));
+}
+
 static int attempt_start(struct check *c)
 {
 	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(c->addr.port) };
@@ -128,6 +141,7 @@ static int attempt_start(struct check *c)
 	c->fd = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	if (c->fd < 0)
 		return -errno;
+	stay_local(c);
 	if (setsockopt(c->fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof(off)) ||
 	    (connect(c->fd, (struct sockaddr *)&to, sizeof(to)) && errno != EINPROGRESS))
 		err = -errno;

@@ -122,6 +122,11 @@ const struct config_option handoffd_options[] = {
 	RESTART("node", "replies", CONFIG_STRING, replies, "auto", 1, 0, check_replies,
 		"return path of replies: direct; tunnel (through the contact node, for networks that"
 		" filter source addresses); or auto (detect it)"),
+	RESTART("node", "udp-tunnel", CONFIG_BOOL, udp_tunnel, "no", 0, 0, NULL,
+		"send to other members through UDP port 4754 instead of IP in IPv6; members with IPv4"
+		" addresses always do"),
+	RESTART("node", "client-affinity", CONFIG_BOOL, client_affinity, "no", 0, 0, NULL,
+		"give all connections of a client address to one member; set it on all machines alike"),
 	RESTART("node", "probe-ms", CONFIG_UINT, probe_ms, "75", 0, 1000, NULL,
 		"interval at which a contact node probes its members while connections are copied; backups"
 		" take over after four unanswered probes. 0 leaves it to the 5-second failure detector"),
@@ -150,13 +155,11 @@ static void resolve_names(struct args *a, struct handoffd_config *c)
 	conf_resolve_listen(a, c->agent.listen, true);
 	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, true);
-	if (c->vip.n)
-		conf_refuse_v4(a, self, self);
 	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
 		int n = vip_split(c->vip.v[i], host);
 
 		for (int j = 0; j < n; j++)
-			conf_resolve_v6(a, &c->vip, host[j]);
+			conf_resolve_address(a, &c->vip, host[j], j ? self : NULL);
 		snprintf(c->vip.v[i], CONFIG_TEXT_MAX, "%.63s contact %.63s%s%.63s", host[0],
 			 host[1], n == 3 ? " standby " : "", n == 3 ? host[2] : "");
 		if (handoffd_config_vip(c->vip.v[i], &vip[i], &contact, &standby))

@@ -16,6 +16,8 @@
  * @contact_address: address, prefix length and interface that the contact node has; may be empty
  * @optimise: packets go directly to and from clients that know Mobile IPv6
  * @replies: how answers leave, see ways_rule_parse()
+ * @udp_tunnel: use the UDP tunnel between IPv6 members too
+ * @client_affinity: balance client addresses instead of connections
  * @probe_ms: interval of the fast failure detector; 0: off
  * @vip: addresses that this node takes part in
  */
@@ -25,6 +27,8 @@ struct handoffd_config {
 	char contact_address[CONFIG_TEXT_MAX];
 	bool optimise;
 	char replies[CONFIG_TEXT_MAX];
+	bool udp_tunnel;
+	bool client_affinity;
 	uint64_t probe_ms;
 	struct config_list vip;
 	struct config_list check;

@@ -10,6 +10,9 @@
 #include <sys/socket.h>
 #include <time.h>
 
+#include <common/env/socket.h>
+#include <common/net/resolve.h>
+
 #define STATE(s)	 (1U << (s))
 #define OPEN		 (STATE(TCP_ESTABLISHED) | STATE(TCP_CLOSE_WAIT))
 /* The server has ended its half; it may still hold the socket. */
@@ -32,28 +35,58 @@ struct dump {
 	void *arg;
 };
 
-static bool is_for(const struct inet_diag_msg *m, const struct xos_addr *vip)
+static void map_v4(uint32_t *ip)
 {
-	return !memcmp(m->id.idiag_src, vip->ip, sizeof(vip->ip)) ||
-	       (m->idiag_state == TCP_LISTEN &&
-		!memcmp(m->id.idiag_src, &in6addr_any, sizeof(in6addr_any)));
+	ip[3] = ip[0];
+	ip[2] = htonl(0xffff);
+	ip[1] = ip[0] = 0;
+}
+
+static int find_v6only(const struct nlattr *a, void *v6only)
+{
+	if (mnl_attr_get_type(a) == INET_DIAG_SKV6ONLY)
+		*(bool *)v6only = mnl_attr_get_u8(a);
+	return MNL_CB_OK;
+}
+
+static bool is_for(const struct nlmsghdr *h, const struct inet_diag_msg *m,
+		   const struct xos_addr *vip)
+{
+	struct xos_addr bound = { .port = 0 };
+	bool v6only = false;
+
+	/* A client on this machine has the vip at both ends of its socket. */
+	if (!memcmp(m->id.idiag_dst, vip->ip, sizeof(vip->ip)))
+		return false;
+	memcpy(bound.ip, m->id.idiag_src, sizeof(bound.ip));
+	if (m->idiag_state != TCP_LISTEN || !socket_is_wildcard(&bound))
+		return !memcmp(bound.ip, vip->ip, sizeof(vip->ip));
+	mnl_attr_parse(h, sizeof(*m), find_v6only, &v6only);
+	return resolve_is_v4(vip) ? !v6only : !resolve_is_v4(&bound);
 }
 
 static int see(const struct nlmsghdr *h, void *arg)
 {
-	const struct inet_diag_msg *m = mnl_nlmsg_get_payload(h);
 	const struct dump *d = arg;
+	struct inet_diag_msg m;
 
-	if (mnl_nlmsg_get_payload_len(h) >= sizeof(*m) && is_for(m, d->vip) &&
-	    (!d->vip->port || d->vip->port == ntohs(m->id.idiag_sport)))
-		d->see(d->arg, m);
+	if (mnl_nlmsg_get_payload_len(h) < sizeof(m))
+		return MNL_CB_OK;
+	memcpy(&m, mnl_nlmsg_get_payload(h), sizeof(m));
+	if (m.idiag_family == AF_INET) {
+		map_v4(m.id.idiag_src);
+		map_v4(m.id.idiag_dst);
+	}
+	if (is_for(h, &m, d->vip) && (!d->vip->port || d->vip->port == ntohs(m.id.idiag_sport)))
+		d->see(d->arg, &m);
 	return MNL_CB_OK;
 }
 
-static int ask(struct mnl_socket *nl, const struct dump *d, uint8_t *room, unsigned int seq)
+static int ask(struct mnl_socket *nl, const struct dump *d, uint8_t family, uint8_t *room,
+	       unsigned int seq)
 {
 	struct inet_diag_req_v2 req = {
-		.sdiag_family = AF_INET6,
+		.sdiag_family = family,
 		.sdiag_protocol = IPPROTO_TCP,
 		.idiag_states = d->states,
 		/* The kernel filters by port; by address it would need a program. */
@@ -68,7 +101,7 @@ static int ask(struct mnl_socket *nl, const struct dump *d, uint8_t *room, unsig
 	return mnl_socket_sendto(nl, h, h->nlmsg_len) < 0 ? -errno : 0;
 }
 
-static int dump(struct dump *d)
+static int dump_family(struct dump *d, uint8_t family)
 {
 	static _Alignas(NLMSG_ALIGNTO) uint8_t room[32768];
 	unsigned int seq = (unsigned int)time(NULL);
@@ -79,7 +112,7 @@ static int dump(struct dump *d)
 	nl = mnl_socket_open2(NETLINK_SOCK_DIAG, SOCK_CLOEXEC);
 	if (!nl)
 		return -errno;
-	err = mnl_socket_bind(nl, 0, MNL_SOCKET_AUTOPID) ? -errno : ask(nl, d, room, seq);
+	err = mnl_socket_bind(nl, 0, MNL_SOCKET_AUTOPID) ? -errno : ask(nl, d, family, room, seq);
 	while (!err && more > MNL_CB_STOP) {
 		n = mnl_socket_recvfrom(nl, room, sizeof(room));
 		if (n >= 0)
@@ -89,6 +122,14 @@ static int dump(struct dump *d)
 	}
 	mnl_socket_close(nl);
 	return err;
+}
+
+/* Sockets of both families can serve an IPv4 address. */
+static int dump(struct dump *d)
+{
+	int err = dump_family(d, AF_INET6);
+
+	return err || !resolve_is_v4(d->vip) ? err : dump_family(d, AF_INET);
 }
 
 /* Who wants to know how each gets on. */

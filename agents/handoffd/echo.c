@@ -2,18 +2,21 @@
 #include "echo.h"
 
 #include <errno.h>
-#include <ifaddrs.h>
-#include <net/if.h>
 #include <netinet/icmp6.h>
 #include <netinet/in.h>
+#include <netinet/ip_icmp.h>
 #include <string.h>
 #include <sys/random.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "link.h"
+#include "raw.h"
+
 /* Answers read in one go, so that a flood leaves time for the rest. */
 #define READ_MAX 64
 
+/* The layout is the same in ICMP. */
 struct echo_packet {
 	struct icmp6_hdr head;
 	uint8_t cookie[ECHO_COOKIE_LEN];
@@ -39,31 +42,35 @@ static void echo_ready(void *ctx, int events)
 	}
 }
 
-/* Return: the interface that has this agent's address, or 0. */
-static unsigned int own_interface(const struct echo *e)
+static void echo_ready4(void *ctx, int events)
 {
-	const uint8_t *ip = env_uv_self(e->env)->addr.ip;
-	unsigned int index = 0;
-	struct ifaddrs *all;
+	uint8_t from[16] = { [10] = 0xff, [11] = 0xff };
+	struct echo *e = ctx;
+	struct {
+		struct iphdr ip;
+		struct echo_packet echo;
+	} p;
 
-	if (getifaddrs(&all))
-		return 0;
-	for (const struct ifaddrs *a = all; a; a = a->ifa_next) {
-		const struct sockaddr_in6 *sa = (const struct sockaddr_in6 *)a->ifa_addr;
+	for (int i = 0; i < READ_MAX; i++) {
+		ssize_t n = recv(e->fd4, &p, sizeof(p), MSG_DONTWAIT);
 
-		if (sa && sa->sin6_family == AF_INET6 && !(a->ifa_flags & IFF_LOOPBACK) &&
-		    !memcmp(&sa->sin6_addr, ip, sizeof(sa->sin6_addr)))
-			index = if_nametoindex(a->ifa_name);
+		if (n < 0)
+			return;
+		if (n != sizeof(p) || p.echo.head.icmp6_type != ICMP_ECHOREPLY ||
+		    memcmp(p.echo.cookie, e->cookie, sizeof(e->cookie)))
+			continue;
+		memcpy(from + RAW_V4_AT, &p.ip.saddr, sizeof(p.ip.saddr));
+		e->answered(e->ctx, p.echo.head.icmp6_id ? NULL : from);
 	}
-	freeifaddrs(all);
-	return index;
 }
 
 int echo_open(struct echo *e)
 {
 	struct icmp6_filter filter;
 	const int off = 0;
+	int err;
 
+	e->fd = e->fd4 = -1;
 	ICMP6_FILTER_SETBLOCKALL(&filter);
 	ICMP6_FILTER_SETPASS(ICMP6_ECHO_REPLY, &filter);
 	if (getrandom(e->cookie, sizeof(e->cookie), 0) != sizeof(e->cookie))
@@ -74,8 +81,12 @@ int echo_open(struct echo *e)
 	/* This node may be a router itself, and must not answer its own probe. */
 	if (setsockopt(e->fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, &off, sizeof(off)))
 		return -errno;
-	e->interface = own_interface(e);
-	return env_uv_poll_add(e->env, e->fd, ENV_UV_READ, echo_ready, e, &e->poll);
+	e->fd4 = socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMP);
+	if (e->fd4 < 0)
+		return -errno;
+	e->interface = link_of(&env_uv_self(e->env)->addr);
+	err = env_uv_poll_add(e->env, e->fd4, ENV_UV_READ, echo_ready4, e, &e->poll4);
+	return err ? err : env_uv_poll_add(e->env, e->fd, ENV_UV_READ, echo_ready, e, &e->poll);
 }
 
 void echo_close(struct echo *e)
@@ -85,23 +96,39 @@ void echo_close(struct echo *e)
 	env_uv_poll_del(e->poll);
 	if (e->fd >= 0)
 		close(e->fd);
+	env_uv_poll_del(e->poll4);
+	if (e->fd4 >= 0)
+		close(e->fd4);
 	e->answered = NULL;
+}
+
+static void echo_send(struct echo *e, const struct xos_addr *to, bool router)
+{
+	bool v4 = resolve_is_v4(to);
+	struct echo_packet p = { .head.icmp6_type = v4 ? ICMP_ECHO : ICMP6_ECHO_REQUEST };
+	int err;
+
+	p.head.icmp6_id = router;
+	p.head.icmp6_seq = htons(++e->seq);
+	memcpy(p.cookie, e->cookie, sizeof(p.cookie));
+	if (v4)
+		p.head.icmp6_cksum = htons(raw_checksum(0, (const uint8_t *)&p, sizeof(p)));
+	err = raw_send(v4 ? e->fd4 : e->fd, to, router ? e->interface : 0, &p, sizeof(p));
+	if (err)
+		env_log(env_uv_env(e->env), ENV_DEBUG, ENV_SUB_DSERVER, "echo request: %s",
+			strerror(-err));
 }
 
 void echo_ask(struct echo *e, const struct xos_addr *host)
 {
-	static const uint8_t all_routers[16] = { 0xff, 0x02, [15] = 2 };
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6 };
-	struct echo_packet p = { .head.icmp6_type = ICMP6_ECHO_REQUEST };
+	static const struct xos_addr all_routers = { .ip = { 0xff, 0x02, [15] = 2 } };
+	struct xos_addr gateway;
 
-	if (!host && !e->interface)
-		return;
-	memcpy(&to.sin6_addr, host ? host->ip : all_routers, sizeof(to.sin6_addr));
-	to.sin6_scope_id = host ? 0 : e->interface;
-	p.head.icmp6_id = !host;
-	memcpy(p.cookie, e->cookie, sizeof(p.cookie));
-	p.head.icmp6_seq = htons(++e->seq);
-	if (sendto(e->fd, &p, sizeof(p), MSG_DONTWAIT, (struct sockaddr *)&to, sizeof(to)) < 0)
-		env_log(env_uv_env(e->env), ENV_DEBUG, ENV_SUB_DSERVER, "echo request: %s",
-			strerror(errno));
+	if (host) {
+		echo_send(e, host, false);
+	} else if (e->interface) {
+		echo_send(e, &all_routers, true);
+		if (link_gateway(e->interface, &gateway))
+			echo_send(e, &gateway, true);
+	}
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Does a host live whose agent is silent? Its kernel answers echo requests
- * (ICMPv6, RFC 4443, section 4).
+ * (RFC 792; RFC 4443, section 4).
  */
 #ifndef _XOS_HANDOFFD_ECHO_H
 #define _XOS_HANDOFFD_ECHO_H
@@ -18,6 +18,8 @@
  * @ctx: first argument of @answered
  * @fd: raw socket, -1 when closed
  * @poll: watches @fd
+ * @fd4: raw socket for IPv4
+ * @poll4: watches @fd4
  * @cookie: in each request, so that only who saw one can answer
  * @seq: of the last request
  * @interface: of the link whose routers are probed; 0 if it is not known
@@ -28,6 +30,8 @@ struct echo {
 	void *ctx;
 	int fd;
 	struct env_uv_poll *poll;
+	int fd4;
+	struct env_uv_poll *poll4;
 	uint8_t cookie[ECHO_COOKIE_LEN];
 	uint16_t seq;
 	unsigned int interface;
@@ -50,7 +54,7 @@ void echo_close(struct echo *e);
 /**
  * echo_ask() - ask a host
  * @e: open echo
- * @host: its address; the port does not count. NULL: all routers of the link
+ * @host: its address; the port does not count. NULL: the link's IPv6 routers and IPv4 gateway
  *
  * A request may get lost, or be refused by the network: ask again.
  */

@@ -1,42 +1,47 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "fin.h"
 
-#include <errno.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#include <common/base/be.h>
+#include "raw.h"
 
-#define IP6_LEN	 40
-#define TCP_LEN	 20
-#define FLAG_FIN 0x01
-#define FLAG_SYN 0x02
-#define FLAG_ACK 0x10
+#define IP4_LEN	  20
+#define IP6_LEN	  40
+#define TCP_LEN	  20
+#define HOP_LIMIT 64
+#define FLAG_FIN  0x01
+#define FLAG_SYN  0x02
+#define FLAG_ACK  0x10
 
-/* Ones' complement sum (RFC 1071) of an even number of bytes. */
-static uint32_t sum16(uint32_t sum, const uint8_t *p, size_t len)
+/* The kernel fills in the length and checksum of an IPv4 header. */
+static void header_build(const struct xos_addr *from, const struct xos_addr *to, uint8_t *packet)
 {
-	for (size_t i = 0; i < len; i += 2)
-		sum += be16_load(p + i);
-	return sum;
-}
-
-/* A segment without data; @seq, @ack and @window as they go into the header. */
-static void segment_build(const struct xos_addr *from, const struct xos_addr *to, uint8_t flags,
-			  uint32_t seq, uint32_t ack, uint16_t window, uint8_t *packet)
-{
-	uint8_t *tcp = packet + IP6_LEN;
-	uint32_t sum = TCP_LEN + IPPROTO_TCP;
-
-	memset(packet, 0, FIN_PACKET_LEN);
+	if (resolve_is_v4(to)) {
+		packet[0] = 0x40 | IP4_LEN / 4;
+		packet[8] = HOP_LIMIT;
+		packet[9] = IPPROTO_TCP;
+		memcpy(packet + 12, from->ip + RAW_V4_AT, 4);
+		memcpy(packet + 16, to->ip + RAW_V4_AT, 4);
+		return;
+	}
 	packet[0] = 0x60;
 	be16_store(packet + 4, TCP_LEN);
 	packet[6] = IPPROTO_TCP;
-	packet[7] = 64;
+	packet[7] = HOP_LIMIT;
 	memcpy(packet + 8, from->ip, 16);
 	memcpy(packet + 24, to->ip, 16);
+}
 
+/* A segment without data; @seq, @ack and @window as they go into the header. */
+static int segment_send(const struct xos_addr *from, const struct xos_addr *to, uint8_t flags,
+			uint32_t seq, uint32_t ack, uint16_t window)
+{
+	bool v4 = resolve_is_v4(to);
+	size_t header = v4 ? IP4_LEN : IP6_LEN, addresses = v4 ? 8 : 32;
+	uint8_t packet[IP6_LEN + TCP_LEN] = { 0 }, *tcp = packet + header;
+	int fd, err;
+
+	header_build(from, to, packet);
 	be16_store(tcp, from->port);
 	be16_store(tcp + 2, to->port);
 	be32_store(tcp + 4, seq);
@@ -44,53 +49,30 @@ static void segment_build(const struct xos_addr *from, const struct xos_addr *to
 	tcp[12] = (TCP_LEN / 4) << 4;
 	tcp[13] = flags;
 	be16_store(tcp + 14, window);
-	sum = sum16(sum, packet + 8, 32);
-	sum = sum16(sum, tcp, TCP_LEN);
-	while (sum >> 16)
-		sum = (sum & 0xffff) + (sum >> 16);
-	be16_store(tcp + 16, (uint16_t)~sum);
-}
+	/* The IP header ends with the two addresses in both families. */
+	be16_store(tcp + 16,
+		   raw_checksum(TCP_LEN + IPPROTO_TCP, tcp - addresses, addresses + TCP_LEN));
 
-static int segment_send(const uint8_t *packet)
-{
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6 };
-	int fd, err = 0;
-	ssize_t n;
-
-	memcpy(&to.sin6_addr, packet + 24, 16);
 	/* IPPROTO_RAW: the packet brings its own header. */
-	fd = socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_RAW);
+	fd = socket(v4 ? AF_INET : AF_INET6, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_RAW);
 	if (fd < 0)
 		return -errno;
-	n = sendto(fd, packet, FIN_PACKET_LEN, MSG_DONTWAIT, (struct sockaddr *)&to, sizeof(to));
-	if (n != FIN_PACKET_LEN)
-		err = n < 0 ? -errno : -EIO;
+	err = raw_send(fd, to, 0, packet, header + TCP_LEN);
 	close(fd);
 	return err;
 }
 
-void fin_build(const struct wire_ds_tcp *r, uint8_t *packet)
+int fin_replay(const struct wire_ds_tcp *r)
 {
 	uint32_t window = r->snd_wnd >> r->snd_wscale;
 
 	/* Acknowledges nothing new: the oldest byte that is still unacknowledged. */
-	segment_build(&r->client, &r->server, FLAG_FIN | FLAG_ACK,
-		      r->rcv_seq + (uint32_t)r->rcv_queue.len, r->snd_seq,
-		      (uint16_t)(window > UINT16_MAX ? UINT16_MAX : window), packet);
-}
-
-int fin_replay(const struct wire_ds_tcp *r)
-{
-	uint8_t packet[FIN_PACKET_LEN];
-
-	fin_build(r, packet);
-	return segment_send(packet);
+	return segment_send(&r->client, &r->server, FLAG_FIN | FLAG_ACK,
+			    r->rcv_seq + (uint32_t)r->rcv_queue.len, r->snd_seq,
+			    (uint16_t)(window > UINT16_MAX ? UINT16_MAX : window));
 }
 
 int fin_challenge(const struct xos_addr *server, const struct xos_addr *client)
 {
-	uint8_t packet[FIN_PACKET_LEN];
-
-	segment_build(server, client, FLAG_SYN | FLAG_ACK, 0, 0, 0, packet);
-	return segment_send(packet);
+	return segment_send(server, client, FLAG_SYN | FLAG_ACK, 0, 0, 0);
 }

@@ -8,15 +8,6 @@
 
 #include <common/wire/generated/dserver.h>
 
-#define FIN_PACKET_LEN 60
-
-/**
- * fin_build() - the client's FIN as an IPv6 packet (RFC 8200, RFC 9293)
- * @r: the connection, in state CLOSE_WAIT
- * @packet: FIN_PACKET_LEN bytes
- */
-void fin_build(const struct wire_ds_tcp *r, uint8_t *packet);
-
 /**
  * fin_replay() - let this host receive the client's FIN
  * @r: the connection, in state CLOSE_WAIT; its server address is local

@@ -244,8 +244,11 @@ static void member_set(struct hctl *h, struct control_client *client,
 	};
 	int err;
 
-	if (m->has_addr && resolve_is_v4(&m->addr)) {
-		done_text(client, m->seq, -EAFNOSUPPORT, "a member needs an IPv6 address");
+	if (m->has_addr && resolve_is_v4(&m->addr) != resolve_is_v4(&env_uv_self(h->env)->addr)) {
+		done_text(client, m->seq, -EAFNOSUPPORT,
+			  resolve_is_v4(&m->addr) ?
+				  "a member needs an IPv6 address, like the contact node" :
+				  "a member needs an IPv4 address, like the contact node");
 		return;
 	}
 	memcpy(member.name, m->name.data, m->name.len);
@@ -352,7 +355,10 @@ bool hctl_need(uint16_t type, struct bytes msg, struct rights_need *need)
 		return false;
 	}
 	need->right = "handoff";
-	inet_ntop(AF_INET6, vip->ip, need->text, sizeof(need->text));
+	if (resolve_is_v4(vip))
+		inet_ntop(AF_INET, vip->ip + 12, need->text, sizeof(need->text));
+	else
+		inet_ntop(AF_INET6, vip->ip, need->text, sizeof(need->text));
 	need->object = bytes_str(need->text);
 	return true;
 }

@@ -7,6 +7,11 @@
 #include <common/base/be.h>
 #include <common/nl/generated/xos_handoff_user.h>
 
+#include "link.h"
+
+/* How long a connection that has moved may be idle. */
+#define MOVED_TIMEOUT_S (48 * 3600)
+
 static int said(struct kernel *k, int err, const char *what)
 {
 	if (!err)
@@ -14,6 +19,18 @@ static int said(struct kernel *k, int err, const char *what)
 	k->refused++;
 	env_log(k->env, ENV_WARN, ENV_SUB_KERNEL, "%s: %s", what, xnl_error_text(k->sock));
 	return err;
+}
+
+/* After a package upgrade, the previous module stays loaded until it is removed. */
+static void check_version(struct kernel *k)
+{
+	struct xos_handoff_sock req = { .generation = 0 }, rep;
+
+	k->outdated = xos_handoff_sock_get(k->sock, &req, &rep) == -EOPNOTSUPP;
+	if (k->outdated)
+		env_log(k->env, ENV_WARN, ENV_SUB_KERNEL,
+			"the loaded xos_handoff module is older than handoffd and lacks IPv4 and the"
+			" UDP tunnel; drain this machine, then reload the module or reboot");
 }
 
 int kernel_open(struct kernel *k)
@@ -30,6 +47,7 @@ int kernel_open(struct kernel *k)
 		return err;
 	}
 	k->generation = rep.generation;
+	check_version(k);
 	return 0;
 }
 
@@ -122,6 +140,11 @@ int kernel_client_set(struct kernel *k, const struct dserver_conn *conn, uint32_
 		xos_handoff_client_put_port(&m, conn->client.port);
 		xos_handoff_client_put_server_port(&m, conn->server.port);
 	}
+	if (!member) {
+		int err = xos_handoff_client_del(k->sock, &m);
+
+		return err == -ENOENT ? 0 : said(k, err, "client");
+	}
 	xos_handoff_client_put_member_id(&m, member);
 	return said(k, xos_handoff_client_set(k->sock, &m), "client");
 }
@@ -139,6 +162,9 @@ static int see_client(void *arg, const struct xos_handoff_client *c)
 
 	if (!c)
 		return 0; /* once more from the beginning */
+	/* A standby derives these from the hash. */
+	if (c->implicit)
+		return 0;
 	memcpy(conn.vip.ip, c->vip_addr, sizeof(conn.vip.ip));
 	conn.vip.port = c->vip_port;
 	memcpy(conn.client.ip, c->addr, sizeof(conn.client.ip));
@@ -176,10 +202,14 @@ static void take_event(void *arg, const struct xnl_event *ev)
 	struct xos_handoff_client c;
 	const struct seen *s = arg;
 
-	if (!ev)
+	if (!ev) {
 		s->fn(s->arg, NULL, 0);
-	else if (!xos_handoff_client_ntf_parse(ev, &c))
+	} else if (!xos_handoff_client_ntf_parse(ev, &c)) {
 		see_client(arg, &c);
+	} else if (!xos_handoff_client_del_ntf_parse(ev, &c)) {
+		c.member_id = 0;
+		see_client(arg, &c);
+	}
 }
 
 void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
@@ -187,6 +217,23 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
 	struct seen s = { fn, arg };
 
 	said(k, xnl_events(k->events, take_event, &s), "events");
+}
+
+/* Add the attributes that modules before 0.3.0 reject. */
+static void put_options(struct kernel *k, const struct group *g, struct xos_handoff_vip *m)
+{
+	struct xos_handoff_vip req = { .generation = 0 }, rep;
+	struct xos_addr source = { .port = 0 };
+
+	xos_handoff_vip_put_addr(&req, g->vip.ip);
+	xos_handoff_vip_put_port(&req, g->vip.port);
+	if (!xos_handoff_vip_get(k->sock, &req, &rep))
+		memcpy(source.ip, rep.source, sizeof(source.ip));
+	link_source(&k->self, &g->vip, &source);
+	xos_handoff_vip_put_source(m, source.ip);
+	xos_handoff_vip_put_moved_timeout(m, MOVED_TIMEOUT_S);
+	m->flags |= (k->udp ? XOS_HANDOFF_VIP_FLAGS_UDP : 0) |
+		    (k->per_client ? 0 : XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION);
 }
 
 static int set_vip(struct kernel *k, const struct group *g, uint32_t flags)
@@ -199,6 +246,8 @@ static int set_vip(struct kernel *k, const struct group *g, uint32_t flags)
 	xos_handoff_vip_put_port(&m, g->vip.port);
 	xos_handoff_vip_put_flags(&m, flags);
 	xos_handoff_vip_put_seed(&m, k->seed);
+	if (!k->outdated)
+		put_options(k, g, &m);
 	for (uint32_t i = 0; i < g->n; i++) {
 		if (g->member[i].contact)
 			xos_handoff_vip_put_contact_id(&m, g->member[i].number);
@@ -297,6 +346,22 @@ void kernel_group(struct kernel *k, const struct group *g, bool tunnel)
 		set_member(k, g, &g->member[i]);
 }
 
+static void put_sock(struct xos_handoff_sock *m, const struct dserver_conn *conn)
+{
+	xos_handoff_sock_put_addr(m, conn->server.ip);
+	xos_handoff_sock_put_port(m, conn->server.port);
+	xos_handoff_sock_put_client_addr(m, conn->client.ip);
+	xos_handoff_sock_put_client_port(m, conn->client.port);
+}
+
+bool kernel_tied(struct kernel *k, const struct dserver_conn *conn)
+{
+	struct xos_handoff_sock req = { .generation = 0 }, rep;
+
+	put_sock(&req, conn);
+	return !xos_handoff_sock_get(k->sock, &req, &rep) && rep.tied;
+}
+
 void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes record)
 {
 	struct xos_handoff_sock req = { .generation = 0 }, rep;
@@ -305,10 +370,7 @@ void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes
 	if (wire_ds_tcp_decode(record, &tcp))
 		return;
 	xos_handoff_sock_put_generation(&req, k->generation);
-	xos_handoff_sock_put_addr(&req, conn->server.ip);
-	xos_handoff_sock_put_port(&req, conn->server.port);
-	xos_handoff_sock_put_client_addr(&req, conn->client.ip);
-	xos_handoff_sock_put_client_port(&req, conn->client.port);
+	put_sock(&req, conn);
 	if (tcp.cwnd && tcp.cwnd <= 65535)
 		xos_handoff_sock_put_cwnd(&req, tcp.cwnd);
 	if (tcp.ssthresh >= 2)

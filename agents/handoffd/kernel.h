@@ -19,6 +19,9 @@
  * @seed: spreads clients over members; the same at all contact nodes of a grid
  * @self: address of this node's agent, its IP is the care-of address
  * @events: socket for events, NULL without
+ * @udp: use the UDP tunnel between IPv6 members too
+ * @per_client: choose a member for each client address instead of each connection
+ * @outdated: the loaded module is older than 0.3.0
  * @refused: requests that the module refused
  */
 struct kernel {
@@ -28,6 +31,9 @@ struct kernel {
 	uint64_t generation;
 	uint8_t seed[KERNEL_SEED_LEN];
 	struct xos_addr self;
+	bool udp;
+	bool per_client;
+	bool outdated;
 	uint64_t refused;
 };
 
@@ -82,7 +88,7 @@ int kernel_gates(struct kernel *k, dserver_gate_fn fn, void *arg);
  * kernel_client_set() - see struct dserver_ops
  * @k: kernel
  * @conn: connection; client port 0 for all of the client's
- * @member: who serves it
+ * @member: who serves it; 0 removes the entry
  *
  * Return: 0 or a negative errno.
  */
@@ -118,7 +124,8 @@ int kernel_events_fd(const struct kernel *k);
 /**
  * kernel_events() - take all events
  * @k: kernel with events
- * @fn: called for each entry that is new or changed; with NULL when some were lost
+ * @fn: called for each entry that is new or changed, with member 0 for one that is gone, and
+ *	with NULL when some were lost
  * @arg: its first argument
  */
 void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg);
@@ -138,6 +145,15 @@ void kernel_group(struct kernel *k, const struct group *group, bool tunnel);
  * @out: its served ports are set; unchanged if the module does not know the vip
  */
 void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_health *out);
+
+/**
+ * kernel_tied() - would a connection break if it left this machine?
+ * @k: kernel
+ * @conn: connection
+ *
+ * Return: true if DNAT applies to it, or other members cannot reach its client.
+ */
+bool kernel_tied(struct kernel *k, const struct dserver_conn *conn);
 
 /**
  * kernel_tune() - let TCP compute anew what a restored socket has forgotten

@@ -124,7 +124,9 @@ static bool op_serves(void *ctx, const struct xos_addr *server)
 static int op_release(void *ctx, const struct xos_id *tx, const struct dserver_conn *conn,
 		      const struct xos_addr *peer)
 {
-	return apps_release(&((struct handoffd *)ctx)->apps, tx, conn, peer);
+	struct handoffd *h = ctx;
+
+	return kernel_tied(&h->kernel, conn) ? -EXDEV : apps_release(&h->apps, tx, conn, peer);
 }
 
 static int op_dump(void *ctx, const struct xos_id *tx, struct buf *out, struct dserver_why *why)
@@ -352,6 +354,8 @@ static int setup_kernel(struct handoffd *h)
 
 	h->kernel.env = env_uv_env(h->agent.env);
 	h->kernel.self = env_uv_self(h->agent.env)->addr;
+	h->kernel.udp = h->config.udp_tunnel;
+	h->kernel.per_client = h->config.client_affinity;
 	err = kernel_open(&h->kernel);
 	if (err)
 		return agent_fail(

@@ -10,6 +10,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/net/resolve.h>
+
 #include "conns.h"
 
 #define SCAN_NS	   (1 * ENV_SEC)
@@ -100,7 +102,8 @@ static void scan(void *ctx)
 	env_timer_set(env_uv_env(m->env), &m->scan, SCAN_NS);
 	mip6_scan_begin(m->core);
 	while (!err && (g = dserver_vip_next(m->groups, &pos))) {
-		if (group_find_addr(g, &m->kernel->self))
+		if (group_find_addr(g, &m->kernel->self) && !resolve_is_v4(&g->vip) &&
+		    !resolve_is_v4(&m->kernel->self))
 			err = conns_watch(&g->vip, see_conn, m);
 	}
 	/* A list with gaps must not make bindings go. */

@@ -13,6 +13,8 @@
 #include <unistd.h>
 
 #include <common/env/env.h>
+#include <common/env/socket.h>
+#include <common/net/resolve.h>
 #include <handoffd/fin.h>
 
 #define RECORD_FORMAT  1
@@ -163,7 +165,9 @@ static int dump_options(int fd, struct wire_ds_tcp *r)
 	if (!err)
 		err = get_int(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &r->user_timeout_ms);
 	if (!err)
-		err = get_int(fd, IPPROTO_IPV6, IPV6_TCLASS, &r->tclass);
+		err = resolve_is_v4(&r->server) ?
+			      get_int(fd, IPPROTO_IP, IP_TOS, &r->tclass) :
+			      get_int(fd, IPPROTO_IPV6, IPV6_TCLASS, &r->tclass);
 	r->has_keepidle_s = r->has_keepintvl_s = r->has_keepcnt = true;
 	r->has_user_timeout_ms = r->has_tclass = true;
 	return err;
@@ -478,7 +482,9 @@ static int restore_options(int fd, const struct wire_ds_tcp *r)
 	if (!err && r->has_user_timeout_ms)
 		err = set_int(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, (int)r->user_timeout_ms);
 	if (!err && r->has_tclass)
-		err = set_int(fd, IPPROTO_IPV6, IPV6_TCLASS, (int)r->tclass);
+		err = resolve_is_v4(&r->server) ?
+			      set_int(fd, IPPROTO_IP, IP_TOS, (int)r->tclass) :
+			      set_int(fd, IPPROTO_IPV6, IPV6_TCLASS, (int)r->tclass);
 	if (!err && r->keepalive)
 		err = set_int(fd, SOL_SOCKET, SO_KEEPALIVE, 1);
 	/* A congestion control that is not there is no reason to lose a connection. */
@@ -497,7 +503,7 @@ int repair_restore(const struct wire_ds_tcp *r, int *out, struct repair_why *why
 		return refuse(why, -EPROTONOSUPPORT, "record of a newer version");
 	if (!movable(r->state) || r->unsent > r->snd_queue.len)
 		return refuse(why, -EBADMSG, "invalid record");
-	fd = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
+	fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 	if (fd < 0)
 		return fail(why, -errno, "socket");
 	err = fail(why, restore_identity(fd, r), "address or sequence numbers");

@@ -30,12 +30,14 @@ static int open_listener(struct xos_service *s)
 {
 	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(s->config.port) };
 	int one = 1, backlog = s->config.backlog ? s->config.backlog : BACKLOG_DEFAULT;
+	int v6only;
 
 	memcpy(&sa.sin6_addr, s->server.ip, sizeof(s->server.ip));
+	v6only = !IN6_IS_ADDR_V4MAPPED(&sa.sin6_addr);
 	s->listener = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	if (s->listener < 0 ||
 	    setsockopt(s->listener, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one)) ||
-	    setsockopt(s->listener, IPPROTO_IPV6, IPV6_V6ONLY, &one, sizeof(one)) ||
+	    setsockopt(s->listener, IPPROTO_IPV6, IPV6_V6ONLY, &v6only, sizeof(v6only)) ||
 	    bind(s->listener, (struct sockaddr *)&sa, sizeof(sa)) || listen(s->listener, backlog))
 		return -errno;
 	return 0;
@@ -86,7 +88,7 @@ static int service_open(const struct xos_service_config *config, bool exclusive,
 		     run_dir_of(config->run_dir)) >= (int)sizeof(s->path))
 		goto err_close;
 	err = -EINVAL;
-	if (inet_pton(AF_INET6, config->address, s->server.ip) != 1)
+	if (xos_addr_parse(config->address, 0, &s->server) || s->server.port)
 		goto err_close;
 	s->server.port = config->port;
 	err = open_listener(s);

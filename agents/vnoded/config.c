@@ -102,7 +102,7 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 	conf_resolve_peers(a, &c->neighbour, c->agent.listen, c->agent.data_dir);
 	conf_http_resolve(a, &c->agent);
 	c->agent.tls.in_use |= c->http_vip_tls;
-	conf_resolve_v6(a, c->http_vip, c->http_vip);
+	conf_resolve_address(a, c->http_vip, c->http_vip, NULL);
 	if (c->http_vip_certificates && !c->http_vip_tls)
 		args_refuse_option(a, &c->http_vip_certificates, "it needs vip-tls = yes");
 	preflight_advertised(a, &c->agent, false);

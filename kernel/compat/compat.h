@@ -49,24 +49,18 @@ static inline struct nlattr **xos_genl_dump_attrs(struct netlink_callback *cb)
 #if LINUX_VERSION_CODE < KERNEL_VERSION(6, 18, 0)
 #define __inet6_lookup_established(net, ...) \
 	__inet6_lookup_established(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
+#define __inet_lookup_established(net, ...) \
+	__inet_lookup_established(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
+#define __inet_lookup_listener(net, ...) \
+	__inet_lookup_listener(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
 #define inet6_lookup_listener(net, ...) \
 	inet6_lookup_listener(net, (net)->ipv4.tcp_death_row.hashinfo, __VA_ARGS__)
 #endif
 
-/**
- * xos_tcp_cookie_check() - does a segment acknowledge a SYN cookie of this host?
- * @ip6: its IPv6 header
- * @th: its TCP header
- *
- * Return: the MSS in the cookie, 0 when it is none.
- */
-static inline int xos_tcp_cookie_check(const struct ipv6hdr *ip6, const struct tcphdr *th)
-{
+/* The SYN cookie checks take the cookie as an argument of its own before 6.8. */
 #if LINUX_VERSION_CODE < KERNEL_VERSION(6, 8, 0)
-	return __cookie_v6_check(ip6, th, ntohl(th->ack_seq) - 1);
-#else
-	return __cookie_v6_check(ip6, th);
+#define __cookie_v4_check(iph, th) __cookie_v4_check(iph, th, ntohl((th)->ack_seq) - 1)
+#define __cookie_v6_check(iph, th) __cookie_v6_check(iph, th, ntohl((th)->ack_seq) - 1)
 #endif
-}
 
 #endif /* _XOS_COMPAT_COMPAT_H */

@@ -15,8 +15,8 @@
 #include <net/dst.h>
 #include <net/ipv6.h>
 
-#include "../compat/compat.h"
 #include "header.h"
+#include "ip.h"
 #include "member.h"
 #include "net.h"
 #include "packet.h"
@@ -237,9 +237,7 @@ static bool binding_fits(const struct sk_buff *skb)
 
 	if (skb->len + XOSH_OPTION_LEN - sizeof(struct ipv6hdr) > IPV6_MAXPLEN)
 		return false;
-	if (skb_is_gso(skb))
-		return skb_gso_validate_network_len(skb, mtu - XOSH_OPTION_LEN);
-	return skb->len + XOSH_OPTION_LEN <= mtu;
+	return xosh_ip_fits(skb, mtu - XOSH_OPTION_LEN);
 }
 
 /**

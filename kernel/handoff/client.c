@@ -2,31 +2,60 @@
 #include "client.h"
 
 #include <linux/moduleparam.h>
-#include <linux/rculist.h>
+#include <linux/rhashtable.h>
 #include <linux/sched.h>
 #include <linux/slab.h>
 
+#include "event.h"
 #include "net.h"
+#include "steer.h"
 #include "vip.h"
 
-#define CLIENT_BUCKETS 8192
-#define CLIENT_GC_S    5
+#define CLIENT_GC_S	 5
+/* Entries that a sweep visits in one RCU read-side critical section. */
+#define CLIENT_GC_BATCH	 256
+/* A standby sees no packets, so its copy of an entry has to be refreshed. */
+#define CLIENT_REFRESH_S 3600
 
 static unsigned int clients_max = 262144;
 module_param(clients_max, uint, 0644);
 MODULE_PARM_DESC(clients_max, "Entries in the client table of a network namespace");
 
-static struct xosh_client_bucket *client_bucket(struct xosh_net *xn,
-						const struct xosh_client_key *key)
+static const struct rhashtable_params client_params = {
+	.head_offset = offsetof(struct xosh_client, node),
+	.key_offset = offsetof(struct xosh_client, key),
+	.key_len = sizeof(struct xosh_client_key),
+	.automatic_shrinking = true,
+};
+
+/**
+ * xosh_client_lifetime_s() - how long an entry lives without a packet
+ * @c: the entry; under RCU
+ *
+ * Return: seconds.
+ */
+u32 xosh_client_lifetime_s(const struct xosh_client *c)
 {
-	return &xn->clients[siphash(key, sizeof(*key), &xn->hash_key) % CLIENT_BUCKETS];
+	u32 timeout_s = READ_ONCE(c->vip->client_timeout_s);
+	u32 moved_s = 0;
+
+	if (c->key.client_port && READ_ONCE(c->value.by_agent))
+		moved_s = READ_ONCE(c->vip->moved_timeout_s);
+	switch (READ_ONCE(c->value.state)) {
+	case XOS_HANDOFF_CLIENT_STATE_NEW:
+		return min_t(u32, timeout_s, XOSH_CLIENT_NEW_S);
+	case XOS_HANDOFF_CLIENT_STATE_CLOSING:
+		/* The client may have closed only its own direction. */
+		return moved_s ? timeout_s : min_t(u32, timeout_s, XOSH_CLIENT_CLOSING_S);
+	default:
+		return max(timeout_s, moved_s);
+	}
 }
 
 /* How long an entry lives without a packet, in jiffies. */
 static unsigned long client_life(const struct xosh_client *c)
 {
-	return (unsigned long)HZ *
-	       xosh_client_lifetime_s(READ_ONCE(c->state), READ_ONCE(c->vip->client_timeout_s));
+	return (unsigned long)HZ * xosh_client_lifetime_s(c);
 }
 
 static bool client_expired(const struct xosh_client *c)
@@ -34,45 +63,85 @@ static bool client_expired(const struct xosh_client *c)
 	return time_after(jiffies, READ_ONCE(c->seen) + client_life(c));
 }
 
-/* Entry of a key, alive or not. Under RCU or the bucket's lock. */
-static struct xosh_client *client_lookup(struct xosh_client_bucket *b,
-					 const struct xosh_client_key *key)
+/* Closed connections give way early when the table is three quarters full. */
+static bool client_evictable(const struct xosh_net *xn, const struct xosh_client *c)
 {
-	struct xosh_client *c;
+	unsigned long idle_s = c->value.implicit ? CLIENT_GC_S : XOSH_CLIENT_CLOSING_S;
 
-	hlist_for_each_entry_rcu(c, &b->head, node, lockdep_is_held(&b->lock))
-		if (!memcmp(&c->key, key, sizeof(*key)))
-			return c;
-	return NULL;
+	return READ_ONCE(c->value.state) == XOS_HANDOFF_CLIENT_STATE_CLOSING &&
+	       atomic_read(&xn->clients_n) > READ_ONCE(clients_max) / 4 * 3 &&
+	       time_after(jiffies, READ_ONCE(c->seen) + idle_s * HZ);
 }
 
 static void client_unlink(struct xosh_net *xn, struct xosh_client *c)
 {
-	hlist_del_rcu(&c->node);
+	lockdep_assert_held(&c->lock);
+	if (c->removed)
+		return;
+	c->removed = true;
+	rhashtable_remove_fast(&xn->clients, &c->node, client_params);
 	atomic_dec(&xn->clients_n);
 	atomic_dec(&c->vip->clients_n);
 	kfree_rcu(c, rcu);
 }
 
-/* Remove the entries of a vip, or, without one, those that have expired. */
+static void client_announce(struct xosh_net *xn, struct xosh_client *c)
+{
+	lockdep_assert_held(&c->lock);
+	WRITE_ONCE(c->value.implicit, false);
+	c->announced = jiffies;
+	xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_NTF);
+}
+
+static bool client_needs_announcing(const struct xosh_client *c)
+{
+	if (!c->value.implicit)
+		return time_after(READ_ONCE(c->seen), c->announced + CLIENT_REFRESH_S * HZ);
+	return READ_ONCE(c->value.state) == XOS_HANDOFF_CLIENT_STATE_LIVE &&
+	       !xosh_steer_is_implied(c);
+}
+
+static void client_review(struct xosh_net *xn, struct xosh_client *c)
+{
+	lockdep_assert_held(&c->lock);
+	if (c->removed)
+		return;
+	if (client_expired(c) || client_evictable(xn, c)) {
+		if (!c->value.implicit)
+			xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_DEL_NTF);
+		client_unlink(xn, c);
+	} else if (client_needs_announcing(c)) {
+		client_announce(xn, c);
+	}
+}
+
+/* Remove the entries of a vip or, without one, review all entries. May miss some. */
 static void client_sweep(struct xosh_net *xn, const struct xosh_vip *vip)
 {
-	struct xosh_client_bucket *b;
-	struct hlist_node *tmp;
+	struct rhashtable_iter iter;
 	struct xosh_client *c;
-	unsigned int i;
+	unsigned int n = 0;
 
-	for (i = 0; i < CLIENT_BUCKETS; i++) {
-		b = &xn->clients[i];
-		if (hlist_empty(&b->head))
+	rhashtable_walk_enter(&xn->clients, &iter);
+	rhashtable_walk_start(&iter);
+	while ((c = rhashtable_walk_next(&iter))) {
+		/* The table was resized, and the walk starts again. */
+		if (IS_ERR(c))
 			continue;
-		spin_lock_bh(&b->lock);
-		hlist_for_each_entry_safe(c, tmp, &b->head, node)
-			if (vip ? c->vip == vip : client_expired(c))
-				client_unlink(xn, c);
-		spin_unlock_bh(&b->lock);
+		spin_lock_bh(&c->lock);
+		if (!vip)
+			client_review(xn, c);
+		else if (c->vip == vip)
+			client_unlink(xn, c);
+		spin_unlock_bh(&c->lock);
+		if (++n % CLIENT_GC_BATCH)
+			continue;
+		rhashtable_walk_stop(&iter);
 		cond_resched();
+		rhashtable_walk_start(&iter);
 	}
+	rhashtable_walk_stop(&iter);
+	rhashtable_walk_exit(&iter);
 }
 
 static void client_gc(struct work_struct *work)
@@ -84,34 +153,35 @@ static void client_gc(struct work_struct *work)
 }
 
 /**
- * xosh_client_setup() - make the table
- * @xn: network namespace; its lock is held
+ * xosh_client_sweep_soon() - start the periodic sweep, or bring it forward
+ * @xn: network namespace with a vip; its lock is held
  *
- * Return: 0 or -ENOMEM.
+ * The short delay lets the agent change several members first.
+ */
+void xosh_client_sweep_soon(struct xosh_net *xn)
+{
+	mod_delayed_work(system_power_efficient_wq, &xn->gc, HZ / 10);
+}
+
+/**
+ * xosh_client_setup() - make the table
+ * @xn: network namespace
+ *
+ * Return: 0 or a negative error.
  */
 int xosh_client_setup(struct xosh_net *xn)
 {
-	unsigned int i;
-
-	xn->clients = kvcalloc(CLIENT_BUCKETS, sizeof(*xn->clients), GFP_KERNEL);
-	if (!xn->clients)
-		return -ENOMEM;
-	for (i = 0; i < CLIENT_BUCKETS; i++)
-		spin_lock_init(&xn->clients[i].lock);
 	INIT_DELAYED_WORK(&xn->gc, client_gc);
-	queue_delayed_work(system_power_efficient_wq, &xn->gc, CLIENT_GC_S * HZ);
-	return 0;
+	return rhashtable_init(&xn->clients, &client_params);
 }
 
 /**
  * xosh_client_teardown() - free the table
- * @xn: network namespace; its lock is held, no vip is left
+ * @xn: network namespace; no vip is left
  */
 void xosh_client_teardown(struct xosh_net *xn)
 {
-	cancel_delayed_work_sync(&xn->gc);
-	kvfree(xn->clients);
-	xn->clients = NULL;
+	rhashtable_destroy(&xn->clients);
 }
 
 /**
@@ -119,11 +189,15 @@ void xosh_client_teardown(struct xosh_net *xn)
  * @xn: network namespace
  * @vip: a vip that no packet sees any more
  *
- * When this returns nothing in the table points to @vip.
+ * When this returns, neither the table nor a concurrent sweep refers to @vip.
  */
 void xosh_client_purge(struct xosh_net *xn, struct xosh_vip *vip)
 {
-	client_sweep(xn, vip);
+	while (atomic_read(&vip->clients_n)) {
+		client_sweep(xn, vip);
+		cond_resched();
+	}
+	synchronize_rcu();
 }
 
 /**
@@ -155,7 +229,7 @@ void xosh_client_key(struct xosh_client_key *key, const struct xosh_vip *vip,
  */
 struct xosh_client *xosh_client_find(struct xosh_net *xn, const struct xosh_client_key *key)
 {
-	struct xosh_client *c = client_lookup(client_bucket(xn, key), key);
+	struct xosh_client *c = rhashtable_lookup(&xn->clients, key, client_params);
 
 	return c && !client_expired(c) ? c : NULL;
 }
@@ -175,11 +249,11 @@ bool xosh_client_waning(const struct xosh_client *c)
  * Room for one more, counted. What packets of strangers have filled has an eighth more for the
  * agent, or no client could be moved.
  */
-static bool client_reserve(struct xosh_net *xn, u32 state)
+static bool client_reserve(struct xosh_net *xn, bool by_agent)
 {
 	unsigned int max = READ_ONCE(clients_max);
 
-	if (state == XOS_HANDOFF_CLIENT_STATE_LIVE)
+	if (by_agent)
 		max += max / 8;
 	if (atomic_inc_return(&xn->clients_n) <= max)
 		return true;
@@ -187,21 +261,60 @@ static bool client_reserve(struct xosh_net *xn, u32 state)
 	return false;
 }
 
-static struct xosh_client *client_alloc(struct xosh_net *xn, struct xosh_vip *vip,
-					const struct xosh_client_key *key, u32 state)
+/* Return: 0, -EAGAIN if another CPU has inserted the key meanwhile, -ENOSPC or -ENOMEM. */
+static int client_insert(struct xosh_net *xn, struct xosh_vip *vip,
+			 const struct xosh_client_key *key, const struct xosh_client_value *value)
 {
 	struct xosh_client *c;
+	int err = -ENOMEM;
 
-	if (!client_reserve(xn, state))
-		return ERR_PTR(-ENOSPC);
+	if (!client_reserve(xn, value->by_agent))
+		return -ENOSPC;
 	c = kzalloc(sizeof(*c), GFP_ATOMIC | __GFP_NOWARN);
-	if (!c) {
-		atomic_dec(&xn->clients_n);
-		return ERR_PTR(-ENOMEM);
-	}
+	if (!c)
+		goto err_unreserve;
 	c->key = *key;
 	c->vip = vip;
-	return c;
+	c->value = *value;
+	c->seen = jiffies;
+	spin_lock_init(&c->lock);
+	spin_lock_bh(&c->lock);
+	err = rhashtable_lookup_insert_fast(&xn->clients, &c->node, client_params);
+	if (!err) {
+		atomic_inc(&vip->clients_n);
+		if (!value->implicit)
+			client_announce(xn, c);
+	}
+	spin_unlock_bh(&c->lock);
+	if (!err)
+		return 0;
+	kfree(c);
+err_unreserve:
+	atomic_dec(&xn->clients_n);
+	return err == -EEXIST ? -EAGAIN : -ENOMEM;
+}
+
+/* Return: 0, or -EAGAIN if the entry has been removed meanwhile. */
+static int client_update(struct xosh_net *xn, struct xosh_client *c,
+			 const struct xosh_client_value *value)
+{
+	int err = -EAGAIN;
+
+	spin_lock_bh(&c->lock);
+	if (!c->removed) {
+		WRITE_ONCE(c->value.previous_id, value->previous_id);
+		WRITE_ONCE(c->value.member_id, value->member_id);
+		WRITE_ONCE(c->value.by_agent, value->by_agent);
+		xosh_client_touch(c, value->state);
+		if (!value->implicit)
+			client_announce(xn, c);
+		else if (!c->value.implicit)
+			xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_DEL_NTF);
+		WRITE_ONCE(c->value.implicit, value->implicit);
+		err = 0;
+	}
+	spin_unlock_bh(&c->lock);
+	return err;
 }
 
 /**
@@ -209,40 +322,24 @@ static struct xosh_client *client_alloc(struct xosh_net *xn, struct xosh_vip *vi
  * @xn: network namespace
  * @vip: the vip, that of @key
  * @key: the client or connection
- * @member_id: the member
- * @state: state of the entry from now on
+ * @value: new contents of the entry
  *
- * Makes the entry when there is none; the agent makes them alive, packets new. Any context under
- * RCU or xosh_net.lock.
+ * Creates the entry if there is none, and notifies listeners. Under RCU or xosh_net.lock.
  *
  * Return: 0, -ENOSPC when the table is full, -ENOMEM.
  */
 int xosh_client_set(struct xosh_net *xn, struct xosh_vip *vip, const struct xosh_client_key *key,
-		    u32 member_id, u32 state)
+		    const struct xosh_client_value *value)
 {
-	struct xosh_client_bucket *b = client_bucket(xn, key);
 	struct xosh_client *c;
-	bool fresh;
-	int err = 0;
+	int err;
 
-	spin_lock_bh(&b->lock);
-	c = client_lookup(b, key);
-	fresh = !c;
-	if (fresh)
-		c = client_alloc(xn, vip, key, state);
-	if (IS_ERR(c)) {
-		err = PTR_ERR(c);
-		goto out_unlock;
-	}
-	WRITE_ONCE(c->member_id, member_id);
-	WRITE_ONCE(c->state, state);
-	WRITE_ONCE(c->seen, jiffies);
-	if (fresh) {
-		atomic_inc(&vip->clients_n);
-		hlist_add_head_rcu(&c->node, &b->head);
-	}
-out_unlock:
-	spin_unlock_bh(&b->lock);
+	rcu_read_lock();
+	do {
+		c = rhashtable_lookup(&xn->clients, key, client_params);
+		err = c ? client_update(xn, c, value) : client_insert(xn, vip, key, value);
+	} while (err == -EAGAIN);
+	rcu_read_unlock();
 	return err;
 }
 
@@ -255,14 +352,16 @@ out_unlock:
  */
 int xosh_client_del(struct xosh_net *xn, const struct xosh_client_key *key)
 {
-	struct xosh_client_bucket *b = client_bucket(xn, key);
 	struct xosh_client *c;
 
-	spin_lock_bh(&b->lock);
-	c = client_lookup(b, key);
-	if (c)
+	rcu_read_lock();
+	c = rhashtable_lookup(&xn->clients, key, client_params);
+	if (c) {
+		spin_lock_bh(&c->lock);
 		client_unlink(xn, c);
-	spin_unlock_bh(&b->lock);
+		spin_unlock_bh(&c->lock);
+	}
+	rcu_read_unlock();
 	return c ? 0 : -ENOENT;
 }
 
@@ -278,31 +377,34 @@ void xosh_client_touch(struct xosh_client *c, u32 state)
 	/* Write only what changes: all CPUs share the line. */
 	if (READ_ONCE(c->seen) != now)
 		WRITE_ONCE(c->seen, now);
-	if (READ_ONCE(c->state) != state)
-		WRITE_ONCE(c->state, state);
+	if (READ_ONCE(c->value.state) != state)
+		WRITE_ONCE(c->value.state, state);
 }
 
-int xosh_client_walk(struct xosh_net *xn, unsigned long *bucket, unsigned long *skip,
+/**
+ * xosh_client_walk() - call a function for each entry
+ * @iter: position in xosh_net.clients
+ * @fn: called under RCU; if it does not return 0, the next walk starts with the same entry
+ * @arg: for @fn
+ *
+ * If the table changes between two calls, entries may be missed or met twice.
+ *
+ * Return: 0 at the end, or the result of @fn.
+ */
+int xosh_client_walk(struct rhashtable_iter *iter,
 		     int (*fn)(const struct xosh_client *c, void *arg), void *arg)
 {
 	const struct xosh_client *c;
-	unsigned long i;
-	int ret;
+	int ret = 0;
 
-	for (; *bucket < CLIENT_BUCKETS; (*bucket)++, *skip = 0) {
-		i = 0;
-		rcu_read_lock();
-		hlist_for_each_entry_rcu(c, &xn->clients[*bucket].head, node) {
-			if (i++ < *skip || client_expired(c))
-				continue;
-			ret = fn(c, arg);
-			if (ret) {
-				*skip = i - 1;
-				rcu_read_unlock();
-				return ret;
-			}
-		}
-		rcu_read_unlock();
+	rhashtable_walk_start(iter);
+	for (c = rhashtable_walk_peek(iter); c; c = rhashtable_walk_next(iter)) {
+		if (IS_ERR(c) || client_expired(c))
+			continue;
+		ret = fn(c, arg);
+		if (ret)
+			break;
 	}
-	return 0;
+	rhashtable_walk_stop(iter);
+	return ret;
 }

@@ -5,8 +5,8 @@
 
 #include <linux/in6.h>
 #include <linux/jiffies.h>
-#include <linux/list.h>
 #include <linux/rcupdate.h>
+#include <linux/rhashtable-types.h>
 #include <linux/spinlock.h>
 #include <linux/types.h>
 
@@ -37,84 +37,60 @@ struct xosh_client_key {
 };
 
 /**
+ * struct xosh_client_value - the contents of an entry
+ * @member_id: the member; a number, so that the next packet finds out if it is gone
+ * @previous_id: the member that had the entry before a SYN changed it, or 0
+ * @state: enum xos_handoff_client_state; packets write it without the lock
+ * @by_agent: the agent has set the entry
+ * @implicit: listeners have not been notified, because the hash selects the same member
+ */
+struct xosh_client_value {
+	u32 member_id;
+	u32 previous_id;
+	u32 state;
+	bool by_agent;
+	bool implicit;
+};
+
+/**
  * struct xosh_client - an entry
- * @node: in its bucket; under the bucket's lock, RCU for readers
+ * @node: in xosh_net.clients
  * @key: what it is for
  * @vip: the vip, which outlives the entry
- * @member_id: the member; written under the bucket's lock
- * @state: enum xos_handoff_client_state; may be written by any packet
  * @seen: jiffies of the last packet; may be written by any packet
+ * @value: written under @lock, read under RCU
+ * @lock: orders changes, the removal and their notifications; taken in softirq
+ * @removed: no longer in the table; under @lock
+ * @announced: jiffies of the last notification; under @lock
  * @rcu: for freeing
- *
- * The member is a number, not a pointer: a member that is gone is found out
- * when the next packet comes.
  */
 struct xosh_client {
-	struct hlist_node node;
+	struct rhash_head node;
 	struct xosh_client_key key;
 	struct xosh_vip *vip;
-	u32 member_id;
-	u32 state;
 	unsigned long seen;
+	struct xosh_client_value value;
+	spinlock_t lock;
+	bool removed;
+	unsigned long announced;
 	struct rcu_head rcu;
 };
 
-/**
- * struct xosh_client_bucket - a chain of entries
- * @head: the entries
- * @lock: for changes; taken in softirq
- */
-struct xosh_client_bucket {
-	struct hlist_head head;
-	spinlock_t lock;
-};
-
-/**
- * xosh_client_lifetime_s() - how long an entry lives without a packet
- * @state: its state
- * @timeout_s: the vip's timeout for living clients
- *
- * Return: seconds.
- */
-static inline u32 xosh_client_lifetime_s(u32 state, u32 timeout_s)
-{
-	switch (state) {
-	case XOS_HANDOFF_CLIENT_STATE_NEW:
-		return min_t(u32, timeout_s, XOSH_CLIENT_NEW_S);
-	case XOS_HANDOFF_CLIENT_STATE_CLOSING:
-		return min_t(u32, timeout_s, XOSH_CLIENT_CLOSING_S);
-	default:
-		return timeout_s;
-	}
-}
-
 int xosh_client_setup(struct xosh_net *xn);
 void xosh_client_teardown(struct xosh_net *xn);
+void xosh_client_sweep_soon(struct xosh_net *xn);
 void xosh_client_purge(struct xosh_net *xn, struct xosh_vip *vip);
 
 void xosh_client_key(struct xosh_client_key *key, const struct xosh_vip *vip,
 		     const struct in6_addr *addr, __be16 client_port, __be16 port);
 struct xosh_client *xosh_client_find(struct xosh_net *xn, const struct xosh_client_key *key);
 int xosh_client_set(struct xosh_net *xn, struct xosh_vip *vip, const struct xosh_client_key *key,
-		    u32 member_id, u32 state);
+		    const struct xosh_client_value *value);
 int xosh_client_del(struct xosh_net *xn, const struct xosh_client_key *key);
 void xosh_client_touch(struct xosh_client *c, u32 state);
 bool xosh_client_waning(const struct xosh_client *c);
-
-/**
- * xosh_client_walk() - call a function for each entry
- * @xn: network namespace with a table
- * @bucket: where to begin; where to go on when the function said stop
- * @skip: entries to skip in that bucket, likewise
- * @fn: function; not 0 means stop before this entry
- * @arg: for @fn
- *
- * Takes the RCU read lock. Entries that come or go meanwhile may be missed or
- * met twice.
- *
- * Return: 0 at the end, or what @fn gave.
- */
-int xosh_client_walk(struct xosh_net *xn, unsigned long *bucket, unsigned long *skip,
+u32 xosh_client_lifetime_s(const struct xosh_client *c);
+int xosh_client_walk(struct rhashtable_iter *iter,
 		     int (*fn)(const struct xosh_client *c, void *arg), void *arg);
 
 #endif /* _XOS_HANDOFF_CLIENT_H */

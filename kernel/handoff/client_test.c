@@ -17,22 +17,65 @@ struct client_fixture {
 	struct xosh_net net;
 	struct xosh_vip vip;
 	struct xosh_vip other;
+	atomic_t announced;
+	atomic_t withdrawn;
 };
+
+/* What the rest of the module does for client.c. The hash always selects member 1. */
+bool xosh_steer_is_implied(const struct xosh_client *c)
+{
+	return c->value.member_id == 1;
+}
+
+void xosh_event_client(struct xosh_net *xn, const struct xosh_client *c, u8 cmd)
+{
+	struct client_fixture *f = container_of(xn, struct client_fixture, net);
+
+	atomic_inc(cmd == XOS_HANDOFF_CMD_CLIENT_NTF ? &f->announced : &f->withdrawn);
+}
 
 static void key_of(struct xosh_client_key *key, const struct xosh_vip *vip, unsigned int n)
 {
 	struct in6_addr addr = { .s6_addr = { 0x20, 0x01, 0x0d, 0xb8 } };
 
 	addr.s6_addr32[3] = htonl(n);
-	xosh_client_key(key, vip, &addr, 0, 0);
+	xosh_client_key(key, vip, &addr, htons(4000), htons(80));
 }
 
 static int set(struct client_fixture *f, struct xosh_vip *vip, unsigned int n, u32 member)
 {
+	struct xosh_client_value value = {
+		.member_id = member,
+		.state = XOS_HANDOFF_CLIENT_STATE_LIVE,
+		.by_agent = true,
+	};
 	struct xosh_client_key key;
 
 	key_of(&key, vip, n);
-	return xosh_client_set(&f->net, vip, &key, member, XOS_HANDOFF_CLIENT_STATE_LIVE);
+	return xosh_client_set(&f->net, vip, &key, &value);
+}
+
+/* Create the entry that a packet would. */
+static int learn(struct client_fixture *f, unsigned int n, u32 member, u32 state)
+{
+	struct xosh_client_value value = { .member_id = member, .state = state, .implicit = true };
+	struct xosh_client_key key;
+
+	key_of(&key, &f->vip, n);
+	return xosh_client_set(&f->net, &f->vip, &key, &value);
+}
+
+static void idle_for(struct client_fixture *f, unsigned int n, unsigned long seconds)
+{
+	struct xosh_client_key key;
+	struct xosh_client *c;
+
+	key_of(&key, &f->vip, n);
+	rcu_read_lock();
+	c = xosh_client_find(&f->net, &key);
+	if (c)
+		WRITE_ONCE(c->seen, jiffies - seconds * HZ);
+	rcu_read_unlock();
 }
 
 /* Member of a client's entry, 0 when there is none. */
@@ -45,7 +88,7 @@ static u32 member_of(struct client_fixture *f, struct xosh_vip *vip, unsigned in
 	key_of(&key, vip, n);
 	rcu_read_lock();
 	c = xosh_client_find(&f->net, &key);
-	member = c ? READ_ONCE(c->member_id) : 0;
+	member = c ? READ_ONCE(c->value.member_id) : 0;
 	rcu_read_unlock();
 	return member;
 }
@@ -93,23 +136,62 @@ static void limit(struct kunit *test)
 static void expiry(struct kunit *test)
 {
 	struct client_fixture *f = test->priv;
-	struct xosh_client_key key;
-	struct xosh_client *c;
 
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 1, 1), 0);
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 2, 1), 0);
-	key_of(&key, &f->vip, 1);
-	rcu_read_lock();
-	c = xosh_client_find(&f->net, &key);
-	if (c)
-		WRITE_ONCE(c->seen, jiffies - (XOSH_CLIENT_TIMEOUT_DEFAULT_S + 1UL) * HZ);
-	rcu_read_unlock();
-	KUNIT_EXPECT_NOT_NULL(test, c);
+	idle_for(f, 1, XOSH_CLIENT_TIMEOUT_DEFAULT_S + 1);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 1), 0);
 	KUNIT_EXPECT_EQ(test, atomic_read(&f->net.clients_n), 2);
 	client_sweep(&f->net, NULL);
 	KUNIT_EXPECT_EQ(test, atomic_read(&f->net.clients_n), 1);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 1);
+}
+
+static void moved_outlives_a_day(struct kunit *test)
+{
+	struct client_fixture *f = test->priv;
+
+	f->vip.moved_timeout_s = 48 * 3600;
+	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 1, 2), 0);
+	KUNIT_EXPECT_EQ(test, learn(f, 2, 1, XOS_HANDOFF_CLIENT_STATE_LIVE), 0);
+	idle_for(f, 1, 25 * 3600);
+	idle_for(f, 2, 25 * 3600);
+	client_sweep(&f->net, NULL);
+	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 1), 2);
+	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 0);
+}
+
+static void only_exceptions_are_announced(struct kunit *test)
+{
+	struct client_fixture *f = test->priv;
+
+	KUNIT_EXPECT_EQ(test, learn(f, 1, 1, XOS_HANDOFF_CLIENT_STATE_LIVE), 0);
+	KUNIT_EXPECT_EQ(test, learn(f, 2, 2, XOS_HANDOFF_CLIENT_STATE_LIVE), 0);
+	client_sweep(&f->net, NULL);
+	client_sweep(&f->net, NULL);
+	KUNIT_EXPECT_EQ(test, atomic_read(&f->announced), 1);
+	idle_for(f, 1, XOSH_CLIENT_TIMEOUT_DEFAULT_S + 1);
+	idle_for(f, 2, XOSH_CLIENT_TIMEOUT_DEFAULT_S + 1);
+	client_sweep(&f->net, NULL);
+	KUNIT_EXPECT_EQ(test, atomic_read(&f->withdrawn), 1);
+}
+
+static void closed_give_way(struct kunit *test)
+{
+	struct client_fixture *f = test->priv;
+	unsigned int before = clients_max;
+
+	KUNIT_EXPECT_EQ(test, learn(f, 1, 1, XOS_HANDOFF_CLIENT_STATE_LIVE), 0);
+	KUNIT_EXPECT_EQ(test, learn(f, 2, 1, XOS_HANDOFF_CLIENT_STATE_CLOSING), 0);
+	idle_for(f, 1, 2 * CLIENT_GC_S);
+	idle_for(f, 2, 2 * CLIENT_GC_S);
+	client_sweep(&f->net, NULL);
+	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 1);
+	clients_max = 2;
+	client_sweep(&f->net, NULL);
+	clients_max = before;
+	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 1), 1);
+	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 0);
 }
 
 struct walk_seen {
@@ -138,11 +220,13 @@ static void walk(struct kunit *test)
 		KUNIT_ASSERT_EQ(test, set(f, &f->vip, n, 1), 0);
 	for (piece = 1; piece <= KEYS + 1; piece++) {
 		struct walk_seen seen = { 0 };
-		unsigned long bucket = 0, skip = 0;
+		struct rhashtable_iter iter;
 
+		rhashtable_walk_enter(&f->net.clients, &iter);
 		do {
 			seen.left = piece;
-		} while (xosh_client_walk(&f->net, &bucket, &skip, walk_one, &seen));
+		} while (xosh_client_walk(&iter, walk_one, &seen));
+		rhashtable_walk_exit(&iter);
 		KUNIT_EXPECT_EQ(test, seen.keys, (1ULL << KEYS) - 1);
 	}
 }
@@ -210,7 +294,7 @@ static void fixture_exit(struct kunit *test)
 {
 	struct client_fixture *f = test->priv;
 
-	if (!f || !f->net.clients)
+	if (!f || !rcu_access_pointer(f->net.clients.tbl))
 		return;
 	xosh_client_purge(&f->net, &f->vip);
 	xosh_client_purge(&f->net, &f->other);
@@ -219,9 +303,15 @@ static void fixture_exit(struct kunit *test)
 	rcu_barrier();
 }
 
-static struct kunit_case client_cases[] = { KUNIT_CASE(set_and_find), KUNIT_CASE(limit),
-					    KUNIT_CASE(expiry),	      KUNIT_CASE(walk),
-					    KUNIT_CASE(many_threads), {} };
+static struct kunit_case client_cases[] = { KUNIT_CASE(set_and_find),
+					    KUNIT_CASE(limit),
+					    KUNIT_CASE(expiry),
+					    KUNIT_CASE(walk),
+					    KUNIT_CASE(many_threads),
+					    KUNIT_CASE(moved_outlives_a_day),
+					    KUNIT_CASE(only_exceptions_are_announced),
+					    KUNIT_CASE(closed_give_way),
+					    {} };
 
 static struct kunit_suite client_suite = {
 	.name = "xos_handoff_client",

@@ -60,25 +60,14 @@ void xosh_event_member(struct xosh_net *xn, const struct xosh_vip *vip, const st
 }
 
 /**
- * xosh_event_client() - tell that a client or connection got a member
+ * xosh_event_client() - notify listeners of a change in the client table
  * @xn: network namespace
- * @vip: the vip
- * @key: the client or connection
- * @member_id: the member
- *
- * Any context under RCU or xosh_net.lock.
+ * @c: the entry; its lock is held
+ * @cmd: kind of message
  */
-void xosh_event_client(struct xosh_net *xn, const struct xosh_vip *vip,
-		       const struct xosh_client_key *key, u32 member_id)
+void xosh_event_client(struct xosh_net *xn, const struct xosh_client *c, u8 cmd)
 {
-	struct xosh_client c = {
-		.key = *key,
-		.vip = (struct xosh_vip *)vip,
-		.member_id = member_id,
-		.seen = jiffies,
-	};
-
-	event_send(xn, XOSH_NLGRP_CLIENTS, XOS_HANDOFF_CMD_CLIENT_NTF, xosh_nl_fill_client, &c);
+	event_send(xn, XOSH_NLGRP_CLIENTS, cmd, xosh_nl_fill_client, c);
 }
 
 /**

@@ -10,11 +10,14 @@
 
 #include <linux/xos_handoff.h>
 
+#include "conntrack.h"
 #include "event.h"
 #include "hook.h"
+#include "ip.h"
 #include "member.h"
 #include "net.h"
 #include "pin.h"
+#include "sock.h"
 #include "trace.h"
 #include "tunnel.h"
 #include "vip.h"
@@ -149,35 +152,53 @@ static void gate_divert(struct xosh_net *xn, struct xosh_gate *g, struct xosh_me
 			struct sk_buff *skb)
 {
 	gate_count(g, XOSH_GATE_DIVERTED);
-	xosh_tunnel_xmit(xn, rcu_dereference(g->vip->set), to, skb, XOSH_TUNNEL_LAST);
+	xosh_tunnel_xmit(xn, g->vip, to, skb, &g->tuple, XOSH_TUNNEL_LAST);
+}
+
+/*
+ * Let a segment pass if the gate is still open. The agent may close the gate and replace the socket
+ * before the segment reaches TCP, and a socket that is being restored must receive nothing.
+ */
+static bool gate_admit(struct xosh_net *xn, struct xosh_gate *g, struct sk_buff *skb)
+{
+	bool open;
+
+	spin_lock_bh(&g->lock);
+	open = g->in == XOS_HANDOFF_GATE_IN_LOCAL;
+	if (open)
+		xosh_sock_assign(xn->net, skb, &g->tuple);
+	spin_unlock_bh(&g->lock);
+	return open;
 }
 
 /**
  * xosh_gate_in() - pass a packet that arrived through the gate of its connection
  * @xn: network namespace
  * @skb: the packet
- * @tuple: its connection
+ * @p: the parsed packet
  * @state: of the hook that it came by
  *
  * Under RCU in softirq.
  *
  * Return: true to deliver the packet here; false when it was taken.
  */
-bool xosh_gate_in(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_tuple *tuple,
+bool xosh_gate_in(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_packet *p,
 		  const struct nf_hook_state *state)
 {
 	struct xosh_gate *g;
 
 	if (!READ_ONCE(xn->gates_n))
 		return true;
-	g = xosh_gate_find(xn, tuple);
+	g = xosh_gate_find(xn, &p->tuple);
 	if (!g)
 		return true;
 	for (;;) {
 		/* Pairs with the release in gate_switch(). */
 		switch (smp_load_acquire(&g->in)) {
 		case XOS_HANDOFF_GATE_IN_LOCAL:
-			return true;
+			if (p->kind != XOSH_KIND_TCP || gate_admit(xn, g, skb))
+				return true;
+			break;
 		case XOS_HANDOFF_GATE_IN_DIVERT:
 			gate_divert(xn, g, READ_ONCE(g->member), skb);
 			return false;
@@ -205,7 +226,7 @@ bool xosh_gate_in(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_tu
  */
 bool xosh_gate_out(struct xosh_net *xn, const struct xosh_tuple *tuple)
 {
-	struct xosh_gate *g = xosh_gate_find(xn, tuple);
+	struct xosh_gate *g = READ_ONCE(xn->gates_n) ? xosh_gate_find(xn, tuple) : NULL;
 
 	if (!g || READ_ONCE(g->out) == XOS_HANDOFF_GATE_OUT_PASS)
 		return true;
@@ -362,8 +383,9 @@ static struct xosh_member *gate_member(const struct xosh_vip *vip, const struct 
  * @to: what is to change
  * @extack: told why not
  *
- * Sleeps: when it returns no CPU treats a packet of the connection by the
- * former rule any more.
+ * Does not wait for packets that have already passed the gate. Such a segment may reach the socket
+ * after the agent has dumped it. The dump takes the socket lock, so the acknowledgement then meets
+ * the closed gate, and the client retransmits the segment as if the network had lost it.
  *
  * Return: 0, -ENOENT without such a vip or member, -EINVAL, -ENOSPC, -ENOMEM,
  * -ENODEV when the module is being removed.
@@ -374,7 +396,6 @@ int xosh_gate_set(struct xosh_net *xn, const struct xosh_tuple *tuple,
 	struct xosh_member *member;
 	struct xosh_vip *vip;
 	struct xosh_gate *g;
-	bool held;
 
 	lockdep_assert_held(&xn->lock);
 	vip = xosh_vip_find(xn, &tuple->addr, ntohs(tuple->port));
@@ -393,18 +414,15 @@ int xosh_gate_set(struct xosh_net *xn, const struct xosh_tuple *tuple,
 		g = gate_add(xn, vip, tuple, extack);
 	if (IS_ERR(g))
 		return PTR_ERR(g);
+	if (g->in == XOS_HANDOFF_GATE_IN_HOLD && to->has_in &&
+	    to->in == XOS_HANDOFF_GATE_IN_LOCAL && xosh_sock_exists(xn->net, tuple) &&
+	    xosh_conntrack_add(xn->net, tuple))
+		xosh_count(vip->counters, XOSH_VIP_CONNTRACK_FAILED, 1);
 	if (to->has_out)
 		WRITE_ONCE(g->out, to->out);
-	held = g->in == XOS_HANDOFF_GATE_IN_HOLD;
 	if (to->has_in || member)
 		gate_change_in(xn, g, to->has_in ? to->in : g->in, member);
 	trace_xosh_gate(tuple, g->in, g->out, skb_queue_len(&g->queue));
-	/*
-	 * Whoever saw that the gate holds has looked again under its lock. For
-	 * the rest somebody waits, with a connection that stands still.
-	 */
-	if (!held)
-		synchronize_rcu_expedited();
 	return 0;
 }
 
@@ -435,6 +453,10 @@ int xosh_gate_del(struct xosh_net *xn, struct xosh_gate *g, struct netlink_ext_a
 		NL_SET_ERR_MSG_MOD(extack, "the gate holds packets back; change it first");
 		return -EBUSY;
 	}
+	/* Conntrack will not see the end of a connection that has left, unless its client is here. */
+	if (g->in != XOS_HANDOFF_GATE_IN_LOCAL && !xosh_sock_exists(xn->net, &g->tuple) &&
+	    !xosh_ip_is_local(xn->net, &g->tuple.client, NULL))
+		xosh_conntrack_del(xn->net, &g->tuple);
 	gate_unlink(xn, g);
 	kfree_rcu(g, rcu);
 	return 0;

@@ -88,7 +88,7 @@ int xosh_gate_set(struct xosh_net *xn, const struct xosh_tuple *tuple,
 		  const struct xosh_gate_change *to, struct netlink_ext_ack *extack);
 int xosh_gate_del(struct xosh_net *xn, struct xosh_gate *g, struct netlink_ext_ack *extack);
 
-bool xosh_gate_in(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_tuple *tuple,
+bool xosh_gate_in(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_packet *p,
 		  const struct nf_hook_state *state);
 bool xosh_gate_out(struct xosh_net *xn, const struct xosh_tuple *tuple);
 

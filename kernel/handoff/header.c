@@ -86,7 +86,8 @@ static bool header_is_ours(const struct xosh_vip *vip, const struct in6_addr *da
 {
 	const struct xosh_set *set = rcu_dereference(vip->set);
 
-	return set->local && ipv6_addr_equal(&set->local->care_of, daddr);
+	return set->local && ipv6_addr_equal(&set->local->care_of, daddr) &&
+	       !ipv6_addr_v4mapped(&vip->addr) && !ipv6_addr_v4mapped(daddr);
 }
 
 /* Cut @len bytes out behind the first @keep bytes of the packet. */

@@ -4,20 +4,26 @@
 #include <linux/hash.h>
 #include <linux/netdevice.h>
 #include <linux/netfilter.h>
+#include <linux/netfilter_ipv4.h>
 #include <linux/netfilter_ipv6.h>
 #include <linux/skbuff.h>
 #include <net/ipv6.h>
+#include <net/netfilter/ipv4/nf_defrag_ipv4.h>
 #include <net/netfilter/ipv6/nf_defrag_ipv6.h>
 
 #include <linux/xos_handoff.h>
 
 #include "binding.h"
-#include "../compat/compat.h"
+#include "conntrack.h"
 #include "gate.h"
 #include "header.h"
+#include "ip.h"
+#include "local.h"
 #include "member.h"
+#include "mss.h"
 #include "net.h"
 #include "packet.h"
+#include "sock.h"
 #include "steer.h"
 #include "tunnel.h"
 #include "vip.h"
@@ -27,73 +33,15 @@
 /* An address that no client can have: what is from it is a mistake or an attack. */
 static bool hook_is_martian(const struct xosh_tuple *t)
 {
-	int type = ipv6_addr_type(&t->client);
-
-	return type == IPV6_ADDR_ANY ||
-	       type & (IPV6_ADDR_MULTICAST | IPV6_ADDR_LOOPBACK | IPV6_ADDR_LINKLOCAL) ||
-	       ipv6_addr_equal(&t->client, &t->addr);
+	return !xosh_ip_is_routable(&t->client) || ipv6_addr_equal(&t->client, &t->addr);
 }
 
-/* How a packet came: sent to the vip, in a tunnel, or directly with a routing header. */
-enum hook_way { HOOK_PLAIN, HOOK_TUNNELLED, HOOK_ROUTED };
-
-/* Header of a segment whose data begin with the IPv6 header, or NULL. */
-static const struct tcphdr *hook_tcp(const struct sk_buff *skb, struct tcphdr *_th)
-{
-	u8 nexthdr = ipv6_hdr(skb)->nexthdr;
-	__be16 frag_off;
-	int offset;
-
-	offset = ipv6_skip_exthdr(skb, sizeof(struct ipv6hdr), &nexthdr, &frag_off);
-	return offset < 0 ? NULL : skb_header_pointer(skb, offset, sizeof(*_th), _th);
-}
-
-/* Does the segment end a handshake by a SYN cookie of ours? There is no socket for it yet. */
-static bool hook_is_cookie(const struct xosh_net *xn, const struct sk_buff *skb,
-			   const struct xosh_tuple *t)
-{
-	const struct tcphdr *th;
-	struct tcphdr _th;
-	struct sock *sk;
-
-	sk = inet6_lookup_listener(xn->net, NULL, 0, &t->client, t->client_port, &t->addr,
-				   ntohs(t->port), skb->dev->ifindex, 0);
-	if (!sk || tcp_synq_no_recent_overflow(sk))
-		return false;
-	th = hook_tcp(skb, &_th);
-	return th && th->ack && !th->rst && xos_tcp_cookie_check(ipv6_hdr(skb), th);
-}
-
-/*
- * Is the segment for this socket? One that waits for the end of a handshake may belong to a SYN that
- * the client had repeated, and the segment to the answer of another member: TCP would reset it.
- */
-static bool hook_fits(const struct sock *sk, const struct sk_buff *skb)
-{
-	const struct tcphdr *th;
-	struct tcphdr _th;
-
-	if (sk->sk_state != TCP_NEW_SYN_RECV)
-		return true;
-	th = hook_tcp(skb, &_th);
-	return !th || !th->ack || ntohl(th->ack_seq) == tcp_rsk(inet_reqsk(sk))->snt_isn + 1;
-}
-
-/* Has TCP here something for the packet, if only a socket that waits? */
-static bool hook_has_socket(const struct xosh_net *xn, const struct sk_buff *skb,
-			    const struct xosh_tuple *t)
-{
-	struct sock *sk;
-	bool fits;
-
-	sk = __inet6_lookup_established(xn->net, &t->client, t->client_port, &t->addr,
-					ntohs(t->port), skb->dev->ifindex, 0);
-	if (!sk)
-		return hook_is_cookie(xn, skb, t);
-	fits = hook_fits(sk, skb);
-	sock_gen_put(sk);
-	return fits;
-}
+enum hook_way {
+	HOOK_PLAIN, /* sent to the vip */
+	HOOK_TUNNELLED, /* from another member */
+	HOOK_ROUTED, /* sent to the care-of address, with a routing header */
+	HOOK_LOOPBACK, /* from a client on this machine */
+};
 
 /* Is the segment for a connection that this node has, or is about to get? */
 static bool hook_is_known(const struct xosh_net *xn, const struct sk_buff *skb,
@@ -101,20 +49,7 @@ static bool hook_is_known(const struct xosh_net *xn, const struct sk_buff *skb,
 {
 	if (READ_ONCE(xn->gates_n) && xosh_gate_find(xn, &p->tuple))
 		return true;
-	return hook_has_socket(xn, skb, &p->tuple);
-}
-
-/* Does a packet of another member, or of a client that knows our own address, belong here? */
-static bool hook_is_mine(const struct xosh_net *xn, const struct xosh_vip *vip,
-			 const struct sk_buff *skb, const struct xosh_packet *p)
-{
-	const struct xosh_set *set = rcu_dereference(vip->set);
-
-	if (p->kind != XOSH_KIND_TCP || hook_is_known(xn, skb, p))
-		return true;
-	/* What a client begins on its own path is welcome here, unless this node drains. */
-	return p->tcp & XOSH_TCP_SYN && !(READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT) &&
-	       set->local && READ_ONCE(set->local->state) == XOS_HANDOFF_MEMBER_STATE_ACTIVE;
+	return xosh_sock_expects(xn->net, skb, p) || xosh_conntrack_will_dnat(xn->net, p);
 }
 
 /* Record the ports that clients use, so that the agent knows which listeners matter. */
@@ -123,9 +58,7 @@ static void hook_note_served(const struct xosh_net *xn, struct xosh_vip *vip,
 {
 	__be16 *slot = &vip->served[hash_32(ntohs(t->port), XOSH_SERVED_BITS)];
 
-	if (READ_ONCE(*slot) != t->port &&
-	    inet6_lookup_listener(xn->net, NULL, 0, &t->client, t->client_port, &t->addr,
-				  ntohs(t->port), skb->dev->ifindex, 0))
+	if (READ_ONCE(*slot) != t->port && xosh_sock_listens(xn->net, skb, t))
 		WRITE_ONCE(*slot, t->port);
 }
 
@@ -133,7 +66,7 @@ static void hook_note_served(const struct xosh_net *xn, struct xosh_vip *vip,
 static unsigned int hook_local(struct xosh_net *xn, struct xosh_vip *vip, struct sk_buff *skb,
 			       const struct xosh_packet *p, const struct nf_hook_state *state)
 {
-	if (!xosh_gate_in(xn, skb, &p->tuple, state))
+	if (!xosh_gate_in(xn, skb, p, state))
 		return NF_STOLEN;
 	if (p->kind == XOSH_KIND_TCP && p->tcp & XOSH_TCP_SYN)
 		hook_note_served(xn, vip, skb, &p->tuple);
@@ -157,11 +90,11 @@ static unsigned int hook_steered(struct xosh_net *xn, struct xosh_vip *vip, stru
 
 	if (p->kind == XOSH_KIND_TCP && (other || !(p->tcp & XOSH_TCP_SYN)) &&
 	    !hook_is_known(xn, skb, p))
-		m = xosh_set_choose_other(set, &p->tuple.client, other);
+		m = xosh_set_choose_other(set, xosh_steer_slot(vip, set, &p->tuple), other);
 	if (!m)
 		return hook_local(xn, vip, skb, p, state);
 	xosh_count(xn->counters, XOSH_STAT_PASSED_ON, 1);
-	xosh_tunnel_xmit(xn, set, m, skb, XOSH_TUNNEL_LAST);
+	xosh_tunnel_xmit(xn, vip, m, skb, &p->tuple, XOSH_TUNNEL_LAST);
 	return NF_STOLEN;
 }
 
@@ -189,7 +122,7 @@ static unsigned int hook_contact(struct xosh_net *xn, struct xosh_vip *vip, stru
 		xosh_count(m->counters, XOSH_MEMBER_TX_BYTES, skb->len);
 		return hook_steered(xn, vip, skb, p, other, state);
 	}
-	xosh_tunnel_xmit(xn, set, m, skb, xosh_tunnel_label(other));
+	xosh_tunnel_xmit(xn, vip, m, skb, &p->tuple, xosh_tunnel_label(other));
 	return NF_STOLEN;
 }
 
@@ -199,7 +132,7 @@ static unsigned int hook_contact(struct xosh_net *xn, struct xosh_vip *vip, stru
  * would be a reason for a reset. From there it comes by the tunnel.
  */
 static unsigned int hook_direct(struct xosh_net *xn, struct xosh_vip *vip, struct sk_buff *skb,
-				const struct xosh_packet *p, enum hook_way way,
+				struct xosh_packet *p, enum hook_way way,
 				const struct nf_hook_state *state)
 {
 	bool contact = READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT;
@@ -210,8 +143,19 @@ static unsigned int hook_direct(struct xosh_net *xn, struct xosh_vip *vip, struc
 		return hook_local(xn, vip, skb, p, state);
 	if (way == HOOK_TUNNELLED && !contact)
 		return hook_steered(xn, vip, skb, p, p->label, state);
-	if (hook_is_mine(xn, vip, skb, p))
+	if (p->kind != XOSH_KIND_TCP || hook_is_known(xn, skb, p))
 		return hook_local(xn, vip, skb, p, state);
+	/*
+	 * A client's new connections stay with the member that has its binding. A contact node that
+	 * steers per connection has to see the SYN, to find the connection after the binding ends.
+	 */
+	if (way == HOOK_ROUTED && p->tcp & XOSH_TCP_SYN && set->local &&
+	    READ_ONCE(set->local->state) == XOS_HANDOFF_MEMBER_STATE_ACTIVE) {
+		if (READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION)
+			p->label = xosh_tunnel_label(set->local->id);
+		else if (!contact)
+			return hook_local(xn, vip, skb, p, state);
+	}
 	if (!contact)
 		m = xosh_set_find(set, READ_ONCE(vip->contact_id));
 	if (!contact && (!m || m->local))
@@ -219,12 +163,12 @@ static unsigned int hook_direct(struct xosh_net *xn, struct xosh_vip *vip, struc
 	xosh_count(xn->counters, XOSH_STAT_RELAYED, 1);
 	if (contact)
 		return hook_contact(xn, vip, skb, p, state);
-	xosh_tunnel_xmit(xn, set, m, skb, false);
+	xosh_tunnel_xmit(xn, vip, m, skb, &p->tuple, p->label);
 	return NF_STOLEN;
 }
 
 /* A packet whose destination is the address of a vip. */
-static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_packet *p,
+static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xosh_packet *p,
 			     enum hook_way way, const struct nf_hook_state *state)
 {
 	struct xosh_vip *vip;
@@ -244,7 +188,8 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, const str
 		xosh_drop(xn, skb, XOSH_DROP_MARTIAN);
 		return NF_STOLEN;
 	}
-	if (p->kind == XOSH_KIND_TCP)
+	/* A tunnelled SYN may be one that hook_direct() has sent to the contact node. */
+	if (p->kind == XOSH_KIND_TCP && !(way == HOOK_TUNNELLED && p->tcp & XOSH_TCP_SYN))
 		xosh_binding_in(xn, &p->tuple, way == HOOK_ROUTED);
 	if (way != HOOK_PLAIN && !(roles & XOS_HANDOFF_VIP_FLAGS_MEMBER)) {
 		xosh_drop(xn, skb, XOSH_DROP_NO_MEMBER);
@@ -257,93 +202,182 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, const str
 	return hook_local(xn, vip, skb, p, state);
 }
 
-/*
- * What a host sends to itself stays there, but for errors about packets that the contact node
- * sends on for its members: they are for the member.
+/**
+ * xosh_hook_prerouting() - the PRE_ROUTING hooks of a family
+ * @net: network namespace
+ * @family: NFPROTO_IPV4 or NFPROTO_IPV6
+ *
+ * Return: the hooks, valid under RCU, or NULL.
  */
-static unsigned int hook_loopback(struct xosh_net *xn, struct sk_buff *skb,
+const struct nf_hook_entries *xosh_hook_prerouting(const struct net *net, u8 family)
+{
+	if (family == NFPROTO_IPV4)
+		return rcu_dereference(net->nf.hooks_ipv4[NF_INET_PRE_ROUTING]);
+	return rcu_dereference(net->nf.hooks_ipv6[NF_INET_PRE_ROUTING]);
+}
+
+static nf_hookfn hook_pre;
+
+/* Run the hooks that follow ours, and deliver the packet. */
+static void hook_continue(struct sk_buff *skb, struct nf_hook_state *state)
+{
+	const struct nf_hook_entries *e = xosh_hook_prerouting(state->net, state->pf);
+	unsigned int i = 0;
+
+	while (e && i < e->num_hook_entries && e->hooks[i].hook != hook_pre)
+		i++;
+	/* Our hook is being removed, so the position of the firewall is unknown. */
+	if (!e || i == e->num_hook_entries)
+		kfree_skb(skb);
+	else if (nf_hook_slow(skb, state, e, i + 1) == 1)
+		state->okfn(state->net, NULL, skb);
+}
+
+/*
+ * Handle a packet that was decapsulated or translated: @p if it is for a vip, or a reply to a
+ * local client if @p is NULL. The caller of the hook cannot always deliver such a packet.
+ */
+static unsigned int hook_rewritten(struct xosh_net *xn, struct sk_buff *skb, struct xosh_packet *p,
+				   enum hook_way way, const struct nf_hook_state *state)
+{
+	struct nf_hook_state inner = *state;
+
+	inner.pf = xosh_ip_family(skb);
+	inner.okfn = xosh_ip_input;
+	if (inner.pf == state->pf && !xosh_ip_has_own_source(xn->net, skb))
+		return p ? hook_vip(xn, skb, p, way, state) : NF_ACCEPT;
+	if (!p || hook_vip(xn, skb, p, way, &inner) == NF_ACCEPT)
+		hook_continue(skb, &inner);
+	return NF_STOLEN;
+}
+
+/* A packet whose source is the address of a vip. */
+static unsigned int hook_reply(struct xosh_net *xn, struct sk_buff *skb, enum hook_way way,
+			       const struct nf_hook_state *state)
+{
+	int ret = xosh_local_reply(xn, skb);
+
+	if (ret > 0)
+		return hook_rewritten(xn, skb, NULL, way, state);
+	if (!ret && way != HOOK_TUNNELLED)
+		return NF_ACCEPT;
+	xosh_drop(xn, skb, ret ? XOSH_DROP_MEMORY : XOSH_DROP_NO_ROUTE);
+	return NF_STOLEN;
+}
+
+/* A packet that this host sends to the address of @vip. */
+static unsigned int hook_loopback(struct xosh_net *xn, const struct xosh_vip *vip,
+				  struct sk_buff *skb, struct xosh_packet *p,
 				  const struct nf_hook_state *state)
 {
+	int ret;
+
+	/* Errors about packets that the contact node forwards for a member are for that member. */
+	if (p->kind == XOSH_KIND_ICMP && READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT)
+		return hook_vip(xn, skb, p, HOOK_PLAIN, state);
+	ret = xosh_local_request(xn, skb, p);
+	if (ret < 0) {
+		xosh_drop(xn, skb, XOSH_DROP_MEMORY);
+		return NF_STOLEN;
+	}
+	return ret ? hook_rewritten(xn, skb, p, HOOK_LOOPBACK, state) : NF_ACCEPT;
+}
+
+/* A packet that has no tunnel or Mobile IPv6 header, or no longer has one. */
+static unsigned int hook_bare(struct xosh_net *xn, struct sk_buff *skb, enum hook_way way,
+			      const struct nf_hook_state *state)
+{
+	struct in6_addr saddr, daddr;
 	const struct xosh_vip *vip;
 	struct xosh_packet p;
 
-	if (ipv6_hdr(skb)->nexthdr != IPPROTO_ICMPV6)
+	if (!xosh_ip_addrs(skb, &saddr, &daddr))
 		return NF_ACCEPT;
-	vip = xosh_vip_find_addr(xn, &ipv6_hdr(skb)->daddr);
-	if (!vip || !(READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT))
-		return NF_ACCEPT;
-	xosh_packet_parse(skb, 0, &p);
-	return p.kind == XOSH_KIND_ICMP ? hook_vip(xn, skb, &p, HOOK_PLAIN, state) : NF_ACCEPT;
-}
-
-static unsigned int hook_pre(void *priv, struct sk_buff *skb, const struct nf_hook_state *state)
-{
-	struct xosh_net *xn = xosh_net_get(state->net);
-	const struct ipv6hdr *ip6 = ipv6_hdr(skb);
-	enum hook_way way = HOOK_PLAIN;
-	struct xosh_packet p;
-
-	if (state->in->flags & IFF_LOOPBACK)
-		return hook_loopback(xn, skb, state);
-	/* A VRF has addresses of its own. */
-	if (netif_is_l3_slave(state->in) || netif_is_l3_master(state->in))
-		return NF_ACCEPT;
-	if (ip6->nexthdr == IPPROTO_IPV6) {
-		switch (xosh_tunnel_recv(xn, skb, &p)) {
-		case 0:
-			return NF_ACCEPT;
-		case 1:
-			return hook_vip(xn, skb, &p, HOOK_TUNNELLED, state);
-		default:
-			return NF_STOLEN;
-		}
-	}
-	if (ip6->nexthdr == NEXTHDR_ROUTING) {
-		switch (xosh_header_pull_routing(xn, skb)) {
-		case 0:
-			break;
-		case 1:
-			way = HOOK_ROUTED;
-			break;
-		default:
-			return NF_STOLEN;
-		}
-	} else if (ip6->nexthdr == IPPROTO_ICMPV6 && xosh_header_translate(xn, skb)) {
-		way = HOOK_ROUTED;
-	}
-	ip6 = ipv6_hdr(skb);
-	if (!xosh_vip_find_addr(xn, &ip6->daddr)) {
-		if (ip6->nexthdr == IPPROTO_ICMPV6)
+	vip = xosh_vip_find_addr(xn, &daddr);
+	if (!vip) {
+		if (xosh_ip_is_icmp(skb))
 			xosh_tunnel_pmtu(xn, skb);
+		else if (xosh_vip_find_addr(xn, &saddr))
+			return hook_reply(xn, skb, way, state);
 		return NF_ACCEPT;
 	}
 	xosh_packet_parse(skb, 0, &p);
 	if (p.kind == XOSH_KIND_OTHER)
 		return NF_ACCEPT;
+	if (way == HOOK_LOOPBACK)
+		return hook_loopback(xn, vip, skb, &p, state);
 	return hook_vip(xn, skb, &p, way, state);
+}
+
+static unsigned int hook_tunnel(struct xosh_net *xn, struct sk_buff *skb,
+				const struct nf_hook_state *state)
+{
+	struct xosh_packet p;
+
+	switch (xosh_tunnel_recv(xn, skb, &p)) {
+	case XOSH_TUNNEL_FOREIGN:
+		return NF_ACCEPT;
+	case XOSH_TUNNEL_REQUEST:
+		return hook_rewritten(xn, skb, &p, HOOK_TUNNELLED, state);
+	case XOSH_TUNNEL_REPLY:
+		return hook_reply(xn, skb, HOOK_TUNNELLED, state);
+	default:
+		return NF_STOLEN;
+	}
+}
+
+static unsigned int hook_pre(void *priv, struct sk_buff *skb, const struct nf_hook_state *state)
+{
+	struct xosh_net *xn = xosh_net_get(state->net);
+	u8 proto = xosh_ip_proto(skb);
+	int routed = 0;
+
+	if (state->in->flags & IFF_LOOPBACK)
+		return hook_bare(xn, skb, HOOK_LOOPBACK, state);
+	/* A VRF has addresses of its own. */
+	if (netif_is_l3_slave(state->in) || netif_is_l3_master(state->in))
+		return NF_ACCEPT;
+	if (proto == IPPROTO_UDP || proto == IPPROTO_IPV6 || proto == IPPROTO_IPIP)
+		return hook_tunnel(xn, skb, state);
+	if (state->pf == NFPROTO_IPV6 && proto == NEXTHDR_ROUTING)
+		routed = xosh_header_pull_routing(xn, skb);
+	else if (state->pf == NFPROTO_IPV6 && proto == IPPROTO_ICMPV6)
+		routed = xosh_header_translate(xn, skb);
+	if (routed < 0)
+		return NF_STOLEN;
+	return hook_bare(xn, skb, routed ? HOOK_ROUTED : HOOK_PLAIN, state);
 }
 
 static unsigned int hook_post(void *priv, struct sk_buff *skb, const struct nf_hook_state *state)
 {
 	struct xosh_net *xn = xosh_net_get(state->net);
+	struct in6_addr saddr, daddr;
 	const struct xosh_vip *vip;
 	struct xosh_packet p;
 
-	if (!READ_ONCE(xn->gates_n) && !READ_ONCE(xn->bindings_n) && !READ_ONCE(xn->reverse))
+	if (!xosh_ip_addrs(skb, &saddr, &daddr))
 		return NF_ACCEPT;
-	vip = xosh_vip_find_addr(xn, &ipv6_hdr(skb)->saddr);
-	if (!vip || state->out->flags & IFF_LOOPBACK || IP6CB(skb)->flags & IP6SKB_FORWARDED)
+	vip = xosh_vip_find_addr(xn, &saddr);
+	/* The replies of a container behind DNAT are forwarded, but are this member's own. */
+	if (!vip || (xosh_ip_is_forwarded(skb) && !xosh_conntrack_skb_is_dnat(skb)))
 		return NF_ACCEPT;
-	xosh_packet_parse_out(skb, skb_network_offset(skb), &p);
+	xosh_packet_parse_out(skb, 0, &p);
+	/* A raw socket can send a header of the wrong version. */
+	if (!ipv6_addr_equal(&p.tuple.addr, &saddr))
+		return NF_ACCEPT;
 	if (p.kind == XOSH_KIND_TCP) {
 		if (!xosh_gate_out(xn, &p.tuple))
 			return NF_DROP;
-		if (xosh_binding_out(xn, skb, &p.tuple))
-			return NF_ACCEPT;
-		vip = xosh_vip_find(xn, &p.tuple.addr, ntohs(p.tuple.port));
+		vip = xosh_vip_find(xn, &saddr, ntohs(p.tuple.port));
+		if (vip && p.tcp & XOSH_TCP_SYNACK)
+			xosh_mss_clamp(xn, vip, skb, p.thoff);
 	}
+	if (state->out->flags & IFF_LOOPBACK)
+		return NF_ACCEPT;
+	if (p.kind == XOSH_KIND_TCP && xosh_binding_out(xn, skb, &p.tuple))
+		return NF_ACCEPT;
 	if (vip && READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_REVERSE &&
-	    xosh_tunnel_reverse(xn, vip, skb))
+	    xosh_tunnel_reverse(xn, vip, skb, &p.tuple))
 		return NF_STOLEN;
 	return NF_ACCEPT;
 }
@@ -354,6 +388,18 @@ static unsigned int hook_post(void *priv, struct sk_buff *skb, const struct nf_h
  * not see what only passes. What leaves is seen last of all.
  */
 static const struct nf_hook_ops hook_ops[] = {
+	{
+		.hook = hook_pre,
+		.pf = NFPROTO_IPV4,
+		.hooknum = NF_INET_PRE_ROUTING,
+		.priority = NF_IP_PRI_CONNTRACK_DEFRAG + 1,
+	},
+	{
+		.hook = hook_post,
+		.pf = NFPROTO_IPV4,
+		.hooknum = NF_INET_POST_ROUTING,
+		.priority = NF_IP_PRI_LAST,
+	},
 	{
 		.hook = hook_pre,
 		.pf = NFPROTO_IPV6,
@@ -378,14 +424,22 @@ int xosh_hook_setup(struct xosh_net *xn)
 {
 	int err;
 
-	err = nf_defrag_ipv6_enable(xn->net);
+	err = nf_defrag_ipv4_enable(xn->net);
 	if (err)
 		return err;
+	err = nf_defrag_ipv6_enable(xn->net);
+	if (err)
+		goto err_disable_ipv4;
 	err = nf_register_net_hooks(xn->net, hook_ops, ARRAY_SIZE(hook_ops));
 	if (err)
-		nf_defrag_ipv6_disable(xn->net);
-	else
-		xn->hooked = true;
+		goto err_disable_ipv6;
+	xn->hooked = true;
+	return 0;
+
+err_disable_ipv6:
+	nf_defrag_ipv6_disable(xn->net);
+err_disable_ipv4:
+	nf_defrag_ipv4_disable(xn->net);
 	return err;
 }
 
@@ -402,16 +456,23 @@ void xosh_hook_teardown(struct xosh_net *xn)
 	xn->hooked = false;
 	nf_unregister_net_hooks(xn->net, hook_ops, ARRAY_SIZE(hook_ops));
 	nf_defrag_ipv6_disable(xn->net);
+	nf_defrag_ipv4_disable(xn->net);
 	synchronize_net();
 }
 
 /**
  * struct hook_cb - what a held packet needs to go on
- * @ip6: what IPv6 has noted; iif tells the device
+ * @ip4: control block of IPv4
+ * @ip6: control block of IPv6
+ * @ifindex: the device on which the packet arrived
  * @okfn: what follows when all hooks have accepted the packet
  */
 struct hook_cb {
-	struct inet6_skb_parm ip6;
+	union {
+		struct inet_skb_parm ip4;
+		struct inet6_skb_parm ip6;
+	};
+	int ifindex;
 	int (*okfn)(struct net *net, struct sock *sk, struct sk_buff *skb);
 };
 
@@ -433,7 +494,7 @@ void xosh_hook_suspend(struct sk_buff *skb, const struct nf_hook_state *state)
 	skb_orphan(skb);
 	skb_dst_force(skb);
 	hook_cb(skb)->okfn = state->okfn;
-	hook_cb(skb)->ip6.iif = skb->dev->ifindex;
+	hook_cb(skb)->ifindex = skb->dev->ifindex;
 	skb->dev = NULL;
 }
 
@@ -449,7 +510,7 @@ void xosh_hook_suspend(struct sk_buff *skb, const struct nf_hook_state *state)
  */
 bool xosh_hook_restore(struct net *net, struct sk_buff *skb)
 {
-	skb->dev = dev_get_by_index_rcu(net, hook_cb(skb)->ip6.iif);
+	skb->dev = dev_get_by_index_rcu(net, hook_cb(skb)->ifindex);
 	return skb->dev;
 }
 
@@ -462,16 +523,9 @@ bool xosh_hook_restore(struct net *net, struct sk_buff *skb)
  */
 void xosh_hook_resume(struct net *net, struct sk_buff *skb)
 {
-	int (*okfn)(struct net * net, struct sock * sk, struct sk_buff * skb) = hook_cb(skb)->okfn;
-	const struct nf_hook_entries *e = rcu_dereference(net->nf.hooks_ipv6[NF_INET_PRE_ROUTING]);
 	struct nf_hook_state state;
-	unsigned int i = 0;
 
-	hook_cb(skb)->okfn = NULL;
-	nf_hook_state_init(&state, NF_INET_PRE_ROUTING, NFPROTO_IPV6, skb->dev, NULL, NULL, net,
-			   okfn);
-	while (e && i < e->num_hook_entries && e->hooks[i].hook != hook_pre)
-		i++;
-	if (!e || nf_hook_slow(skb, &state, e, i + 1) == 1)
-		okfn(net, NULL, skb);
+	nf_hook_state_init(&state, NF_INET_PRE_ROUTING, xosh_ip_family(skb), skb->dev, NULL, NULL,
+			   net, hook_cb(skb)->okfn);
+	hook_continue(skb, &state);
 }

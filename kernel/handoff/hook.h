@@ -6,6 +6,7 @@
 #include <linux/types.h>
 
 struct net;
+struct nf_hook_entries;
 struct nf_hook_state;
 struct sk_buff;
 struct xosh_net;
@@ -13,6 +14,7 @@ struct xosh_net;
 int xosh_hook_setup(struct xosh_net *xn);
 void xosh_hook_teardown(struct xosh_net *xn);
 
+const struct nf_hook_entries *xosh_hook_prerouting(const struct net *net, u8 family);
 void xosh_hook_suspend(struct sk_buff *skb, const struct nf_hook_state *state);
 bool xosh_hook_restore(struct net *net, struct sk_buff *skb);
 void xosh_hook_resume(struct net *net, struct sk_buff *skb);

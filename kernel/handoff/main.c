@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 /*
- * xos_handoff: one IPv6 address in front of a group of servers, and live TCP
+ * xos_handoff: one IP address in front of a group of servers, and live TCP
  * connections that move between them. Tables and packets are handled here; what
  * is in the tables is decided by the agent.
  */
@@ -9,6 +9,7 @@
 #include <net/net_namespace.h>
 #include <net/netns/generic.h>
 
+#include "client.h"
 #include "net.h"
 #include "netlink.h"
 #include "vip.h"
@@ -29,10 +30,16 @@ struct xosh_net *xosh_net_get(const struct net *net)
 static int __net_init xosh_net_init(struct net *net)
 {
 	struct xosh_net *xn = xosh_net_get(net);
+	int err;
 
 	xn->counters = alloc_percpu(struct xosh_counters);
 	if (!xn->counters)
 		return -ENOMEM;
+	err = xosh_client_setup(xn);
+	if (err) {
+		free_percpu(xn->counters);
+		return err;
+	}
 	xn->net = net;
 	xn->seq = 1;
 	mutex_init(&xn->lock);
@@ -47,6 +54,7 @@ static void __net_exit xosh_net_exit(struct net *net)
 	mutex_lock(&xn->lock);
 	xosh_vip_purge(xn);
 	mutex_unlock(&xn->lock);
+	xosh_client_teardown(xn);
 	free_percpu(xn->counters);
 	mutex_destroy(&xn->lock);
 }

@@ -74,23 +74,40 @@ struct xosh_member *xosh_set_find_addr(const struct xosh_set *set, const struct 
 /**
  * xosh_set_choose() - the member for a client of which nothing is known
  * @set: snapshot
- * @client: the client's address
+ * @slot: result of xosh_steer_slot()
  *
  * All contact nodes with the same members and seed choose the same.
  *
  * Return: an active member with weight, or NULL.
  */
-struct xosh_member *xosh_set_choose(const struct xosh_set *set, const struct in6_addr *client)
+struct xosh_member *xosh_set_choose(const struct xosh_set *set, u32 slot)
 {
-	u8 i = set->table[xosh_maglev_slot(siphash(client, sizeof(*client), &set->seed))];
+	u8 i = set->table[slot];
 
 	return i == XOSH_MAGLEV_NONE ? NULL : set->member[i];
 }
 
 /**
+ * xosh_set_choose_draining() - the member for a connection while no member is active
+ * @set: snapshot
+ * @slot: result of xosh_steer_slot()
+ *
+ * Return: the member that had the slot before, if it is draining; otherwise NULL.
+ */
+struct xosh_member *xosh_set_choose_draining(const struct xosh_set *set, u32 slot)
+{
+	u8 i = set->previous[slot];
+
+	if (i == XOSH_MAGLEV_NONE ||
+	    READ_ONCE(set->member[i]->state) != XOS_HANDOFF_MEMBER_STATE_DRAINING)
+		return NULL;
+	return set->member[i];
+}
+
+/**
  * xosh_set_choose_other() - who else may have a client's connection
  * @set: snapshot
- * @client: the client's address
+ * @slot: result of xosh_steer_slot()
  * @told: number of the member that the contact node names, or 0
  *
  * Without a name, the member of new clients when that is not this node, else the one before
@@ -98,10 +115,8 @@ struct xosh_member *xosh_set_choose(const struct xosh_set *set, const struct in6
  *
  * Return: another member that is not down, or NULL.
  */
-struct xosh_member *xosh_set_choose_other(const struct xosh_set *set, const struct in6_addr *client,
-					  u32 told)
+struct xosh_member *xosh_set_choose_other(const struct xosh_set *set, u32 slot, u32 told)
 {
-	u32 slot = xosh_maglev_slot(siphash(client, sizeof(*client), &set->seed));
 	struct xosh_member *m = told ? xosh_set_find(set, told) : NULL;
 	u8 i = set->table[slot];
 
@@ -198,11 +213,14 @@ int xosh_set_rebuild(struct xosh_vip *vip)
 	memset(set->by_id, XOSH_SET_NONE, sizeof(set->by_id));
 	memset(set->by_addr, XOSH_SET_NONE, sizeof(set->by_addr));
 	set->seed = vip->seed;
+	set->source = vip->source;
 	list_for_each_entry(m, &vip->members, node) {
 		set_index_add(set->by_id, set_hash_id(m->id), set->n);
 		set_index_add(set->by_addr, set_hash_addr(&m->care_of), set->n);
 		if (m->local)
 			set->local = m;
+		/* The route depends on the address of the local member. */
+		dst_cache_reset(&m->dst_cache);
 		set->member[set->n++] = m;
 	}
 	set_fill_table(set, e);
@@ -246,6 +264,10 @@ static int member_check(const struct xosh_vip *vip, const struct xosh_member *in
 		if (ipv6_addr_equal(&m->care_of, &init->care_of)) {
 			NL_SET_ERR_MSG_MOD(extack, "another member has this care-of address");
 			return -EEXIST;
+		}
+		if (ipv6_addr_v4mapped(&m->care_of) != ipv6_addr_v4mapped(&init->care_of)) {
+			NL_SET_ERR_MSG_MOD(extack, "the other members have another address family");
+			return -EAFNOSUPPORT;
 		}
 		if (m->local && init->local) {
 			NL_SET_ERR_MSG_MOD(extack, "another member is local");

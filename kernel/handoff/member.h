@@ -61,6 +61,7 @@ struct xosh_member {
  * @previous: the same before the latest change of @table
  * @changed: when that was, in jiffies
  * @seed: hash key that @table was made with
+ * @source: copy of xosh_vip.source
  * @member: the members
  *
  * Immutable; replaced whole under xosh_net.lock.
@@ -75,14 +76,15 @@ struct xosh_set {
 	u8 previous[XOSH_MAGLEV_SIZE];
 	unsigned long changed;
 	siphash_key_t seed;
+	struct in6_addr source;
 	struct xosh_member *member[];
 };
 
 struct xosh_member *xosh_set_find(const struct xosh_set *set, u32 id);
 struct xosh_member *xosh_set_find_addr(const struct xosh_set *set, const struct in6_addr *addr);
-struct xosh_member *xosh_set_choose(const struct xosh_set *set, const struct in6_addr *client);
-struct xosh_member *xosh_set_choose_other(const struct xosh_set *set, const struct in6_addr *client,
-					  u32 told);
+struct xosh_member *xosh_set_choose(const struct xosh_set *set, u32 slot);
+struct xosh_member *xosh_set_choose_draining(const struct xosh_set *set, u32 slot);
+struct xosh_member *xosh_set_choose_other(const struct xosh_set *set, u32 slot, u32 told);
 int xosh_set_rebuild(struct xosh_vip *vip);
 
 struct xosh_member *xosh_member_find(const struct xosh_vip *vip, u32 id);

@@ -5,6 +5,7 @@
 
 #include <linux/atomic.h>
 #include <linux/mutex.h>
+#include <linux/rhashtable-types.h>
 #include <linux/siphash.h>
 #include <linux/types.h>
 #include <linux/workqueue.h>
@@ -40,8 +41,7 @@ struct xosh_writer {
  * @vips: by address; changed under @lock, read under RCU
  * @vips_n: their number; under @lock
  * @vip_id: number of the vip made last; under @lock
- * @reverse: some vip has XOS_HANDOFF_VIP_FLAGS_REVERSE; changed under @lock, read anywhere
- * @clients: buckets of the client table, made with the first vip
+ * @clients: the client table
  * @clients_n: entries in it
  * @gc: forgets idle clients; runs while there are vips
  * @gates: buckets of the gate table, made with the first vip
@@ -62,8 +62,7 @@ struct xosh_net {
 	struct hlist_head vips[XOSH_VIP_BUCKETS];
 	unsigned int vips_n;
 	u32 vip_id;
-	bool reverse;
-	struct xosh_client_bucket *clients;
+	struct rhashtable clients;
 	atomic_t clients_n;
 	struct delayed_work gc;
 	struct hlist_head *gates;

@@ -13,6 +13,7 @@ struct xosh_gate;
 struct xosh_member;
 struct xosh_net;
 struct xosh_tuple;
+struct xosh_tuple;
 struct xosh_vip;
 
 extern struct genl_family xosh_nl_family;
@@ -32,6 +33,7 @@ struct xosh_nl_vip_attrs {
 int xosh_nl_require(const struct genl_info *info, int attr, const char *msg);
 int xosh_nl_refuse(const struct genl_info *info, int attr, int err, const char *msg);
 struct xosh_vip *xosh_nl_vip(const struct genl_info *info, struct xosh_nl_vip_attrs attrs);
+int xosh_nl_tuple(const struct genl_info *info, struct xosh_tuple *t);
 int xosh_nl_put_counters(struct sk_buff *skb, int nest, int pad,
 			 const struct xosh_counters __percpu *c, unsigned int n);
 int xosh_nl_reply(struct genl_info *info, u8 cmd, int (*fill)(struct sk_buff *skb, const void *arg),

@@ -78,6 +78,9 @@ int xosh_nl_binding_set_doit(struct sk_buff *skb, struct genl_info *info)
 		return PTR_ERR(vip);
 	if (xosh_nl_require(info, XOS_HANDOFF_A_BINDING_LIFETIME_MS, "the lifetime is missing"))
 		return -EINVAL;
+	if (ipv6_addr_v4mapped(&vip->addr))
+		return xosh_nl_refuse(info, XOS_HANDOFF_A_BINDING_VIP_ADDR, -EAFNOSUPPORT,
+				      "route optimisation needs an IPv6 vip");
 	client = nla_get_in6_addr(a[XOS_HANDOFF_A_BINDING_ADDR]);
 	if (!(ipv6_addr_type(&client) & IPV6_ADDR_UNICAST))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_BINDING_ADDR, -EINVAL,

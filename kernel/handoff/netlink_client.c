@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "netlink.h"
 
+#include <linux/rhashtable.h>
+
 #include "client.h"
-#include "event.h"
 #include "member.h"
 #include "net.h"
 #include "vip.h"
@@ -22,8 +23,8 @@ static const struct xosh_nl_vip_attrs client_vip_attrs = {
 int xosh_nl_fill_client(struct sk_buff *skb, const void *arg)
 {
 	const struct xosh_client *c = arg;
-	u32 state = READ_ONCE(c->state);
-	u32 life_ms = xosh_client_lifetime_s(state, READ_ONCE(c->vip->client_timeout_s)) * 1000;
+	u32 state = READ_ONCE(c->value.state);
+	u32 life_ms = min(xosh_client_lifetime_s(c), U32_MAX / 1000) * 1000;
 	u32 idle_ms = jiffies_to_msecs(jiffies - READ_ONCE(c->seen));
 
 	if (nla_put_in6_addr(skb, XOS_HANDOFF_A_CLIENT_VIP_ADDR, &c->vip->addr) ||
@@ -34,11 +35,13 @@ int xosh_nl_fill_client(struct sk_buff *skb, const void *arg)
 	    (nla_put_u16(skb, XOS_HANDOFF_A_CLIENT_PORT, ntohs(c->key.client_port)) ||
 	     nla_put_u16(skb, XOS_HANDOFF_A_CLIENT_SERVER_PORT, ntohs(c->key.port))))
 		return -EMSGSIZE;
-	if (nla_put_u32(skb, XOS_HANDOFF_A_CLIENT_MEMBER_ID, READ_ONCE(c->member_id)) ||
+	if (nla_put_u32(skb, XOS_HANDOFF_A_CLIENT_MEMBER_ID, READ_ONCE(c->value.member_id)) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_CLIENT_STATE, state) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_CLIENT_IDLE_MS, idle_ms) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_CLIENT_EXPIRES_MS,
 			life_ms > idle_ms ? life_ms - idle_ms : 0))
+		return -EMSGSIZE;
+	if (READ_ONCE(c->value.implicit) && nla_put_flag(skb, XOS_HANDOFF_A_CLIENT_IMPLICIT))
 		return -EMSGSIZE;
 	return 0;
 }
@@ -76,10 +79,11 @@ static struct xosh_vip *client_key(const struct genl_info *info, struct xosh_cli
 
 int xosh_nl_client_set_doit(struct sk_buff *skb, struct genl_info *info)
 {
+	struct xosh_client_value value = { .state = XOS_HANDOFF_CLIENT_STATE_LIVE,
+					   .by_agent = true };
 	struct xosh_net *xn = xosh_nl_net(info);
 	struct xosh_client_key key;
 	struct xosh_vip *vip;
-	u32 id;
 	int err;
 
 	vip = client_key(info, &key);
@@ -87,17 +91,16 @@ int xosh_nl_client_set_doit(struct sk_buff *skb, struct genl_info *info)
 		return PTR_ERR(vip);
 	if (xosh_nl_require(info, XOS_HANDOFF_A_CLIENT_MEMBER_ID, "the member's number is missing"))
 		return -EINVAL;
-	id = nla_get_u32(info->attrs[XOS_HANDOFF_A_CLIENT_MEMBER_ID]);
-	if (!xosh_member_find(vip, id))
+	value.member_id = nla_get_u32(info->attrs[XOS_HANDOFF_A_CLIENT_MEMBER_ID]);
+	if (!xosh_member_find(vip, value.member_id))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_CLIENT_MEMBER_ID, -ENOENT,
 				      "the vip has no such member");
-	err = xosh_client_set(xn, vip, &key, id, XOS_HANDOFF_CLIENT_STATE_LIVE);
+	err = xosh_client_set(xn, vip, &key, &value);
 	if (err == -ENOSPC)
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_CLIENT_ADDR, err,
 				      "the client table is full");
 	if (err)
 		return xosh_nl_refuse(info, 0, err, "out of memory");
-	xosh_event_client(xn, vip, &key, id);
 	return 0;
 }
 
@@ -149,14 +152,34 @@ static int client_dump_one(const struct xosh_client *c, void *arg)
 	return xosh_nl_dump_one(d->skb, d->cb, XOS_HANDOFF_CMD_CLIENT_GET, xosh_nl_fill_client, c);
 }
 
+int xosh_nl_client_get_start(struct netlink_callback *cb)
+{
+	struct rhashtable_iter *iter = kmalloc(sizeof(*iter), GFP_KERNEL);
+
+	if (!iter)
+		return -ENOMEM;
+	rhashtable_walk_enter(&xosh_net_get(sock_net(cb->skb->sk))->clients, iter);
+	cb->args[0] = (long)iter;
+	return 0;
+}
+
 int xosh_nl_client_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb)
 {
 	struct client_dump d = { .skb = skb, .cb = cb };
 	struct xosh_net *xn = xosh_nl_dump_begin(cb);
 
-	if (xn->clients)
-		xosh_client_walk(xn, (unsigned long *)&cb->args[0], (unsigned long *)&cb->args[1],
-				 client_dump_one, &d);
+	/* args[1]: the walk has ended. A resize would otherwise start it again. */
+	if (!cb->args[1])
+		cb->args[1] = !xosh_client_walk((void *)cb->args[0], client_dump_one, &d);
 	xosh_nl_dump_end(xn);
 	return skb->len;
+}
+
+int xosh_nl_client_get_done(struct netlink_callback *cb)
+{
+	struct rhashtable_iter *iter = (void *)cb->args[0];
+
+	rhashtable_walk_exit(iter);
+	kfree(iter);
+	return 0;
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "netlink.h"
 
+#include <net/ipv6.h>
+
 #include "gate.h"
 #include "member.h"
 #include "net.h"
@@ -43,8 +45,14 @@ int xosh_nl_fill_gate(struct sk_buff *skb, const void *arg)
 	return 0;
 }
 
-/* The connection that a request names. */
-static int gate_tuple(const struct genl_info *info, struct xosh_tuple *t)
+/**
+ * xosh_nl_tuple() - read the connection that a request about a gate or a socket names
+ * @info: the request
+ * @t: result
+ *
+ * Return: 0 or -EINVAL.
+ */
+int xosh_nl_tuple(const struct genl_info *info, struct xosh_tuple *t)
 {
 	struct nlattr **a = info->attrs;
 
@@ -58,6 +66,9 @@ static int gate_tuple(const struct genl_info *info, struct xosh_tuple *t)
 	t->port = htons(nla_get_u16(a[XOS_HANDOFF_A_GATE_PORT]));
 	t->client = nla_get_in6_addr(a[XOS_HANDOFF_A_GATE_CLIENT_ADDR]);
 	t->client_port = htons(nla_get_u16(a[XOS_HANDOFF_A_GATE_CLIENT_PORT]));
+	if (ipv6_addr_v4mapped(&t->addr) != ipv6_addr_v4mapped(&t->client))
+		return xosh_nl_refuse(info, XOS_HANDOFF_A_GATE_CLIENT_ADDR, -EINVAL,
+				      "the client and the vip have different address families");
 	return 0;
 }
 
@@ -67,7 +78,7 @@ static int gate_find(const struct genl_info *info, struct xosh_gate **g)
 	struct xosh_tuple tuple;
 	int err;
 
-	err = gate_tuple(info, &tuple);
+	err = xosh_nl_tuple(info, &tuple);
 	if (err)
 		return err;
 	*g = xn->gates ? xosh_gate_find(xn, &tuple) : NULL;
@@ -88,7 +99,7 @@ int xosh_nl_gate_set_doit(struct sk_buff *skb, struct genl_info *info)
 	struct xosh_tuple tuple;
 	int err;
 
-	err = gate_tuple(info, &tuple);
+	err = xosh_nl_tuple(info, &tuple);
 	if (err)
 		return err;
 	if (to.has_in)

@@ -12,6 +12,11 @@ static struct netlink_range_validation xosh_vip_client_timeout_range = {
 	.max = 31536000ULL,
 };
 
+static struct netlink_range_validation xosh_vip_moved_timeout_range = {
+	.min = 0ULL,
+	.max = 31536000ULL,
+};
+
 static struct netlink_range_validation xosh_sock_cwnd_range = {
 	.min = 1ULL,
 	.max = 65535ULL,
@@ -27,26 +32,32 @@ static const struct nla_policy xosh_nl_writer_claim_policy[XOS_HANDOFF_A_WRITER_
 	[XOS_HANDOFF_A_WRITER_FORCE] = { .type = NLA_FLAG },
 };
 
-static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_CONTACT_ID + 1] = {
+static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_SOURCE + 1] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
-	[XOS_HANDOFF_A_VIP_FLAGS] = NLA_POLICY_MASK(NLA_U32, 0x7),
+	[XOS_HANDOFF_A_VIP_FLAGS] = NLA_POLICY_MASK(NLA_U32, 0x1f),
 	[XOS_HANDOFF_A_VIP_SEED] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_CLIENT_TIMEOUT] =
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_vip_client_timeout_range),
 	[XOS_HANDOFF_A_VIP_CONTACT_ID] = { .type = NLA_U32 },
+	[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_vip_moved_timeout_range),
+	[XOS_HANDOFF_A_VIP_SOURCE] = NLA_POLICY_EXACT_LEN(16),
 };
 
-static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_CONTACT_ID + 1] = {
+static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_SOURCE + 1] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
-	[XOS_HANDOFF_A_VIP_FLAGS] = NLA_POLICY_MASK(NLA_U32, 0x7),
+	[XOS_HANDOFF_A_VIP_FLAGS] = NLA_POLICY_MASK(NLA_U32, 0x1f),
 	[XOS_HANDOFF_A_VIP_SEED] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_CLIENT_TIMEOUT] =
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_vip_client_timeout_range),
 	[XOS_HANDOFF_A_VIP_CONTACT_ID] = { .type = NLA_U32 },
+	[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_vip_moved_timeout_range),
+	[XOS_HANDOFF_A_VIP_SOURCE] = NLA_POLICY_EXACT_LEN(16),
 };
 
 static const struct nla_policy xosh_nl_vip_del_policy[XOS_HANDOFF_A_VIP_PORT + 1] = {
@@ -179,7 +190,14 @@ static const struct nla_policy xosh_nl_binding_get_policy[XOS_HANDOFF_A_BINDING_
 	[XOS_HANDOFF_A_BINDING_ADDR] = NLA_POLICY_EXACT_LEN(16),
 };
 
-const struct genl_ops xosh_nl_ops[21] = {
+static const struct nla_policy xosh_nl_sock_get_policy[XOS_HANDOFF_A_SOCK_CLIENT_PORT + 1] = {
+	[XOS_HANDOFF_A_SOCK_ADDR] = NLA_POLICY_EXACT_LEN(16),
+	[XOS_HANDOFF_A_SOCK_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
+	[XOS_HANDOFF_A_SOCK_CLIENT_ADDR] = NLA_POLICY_EXACT_LEN(16),
+	[XOS_HANDOFF_A_SOCK_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
+};
+
+const struct genl_ops xosh_nl_ops[22] = {
 	{
 		.cmd = XOS_HANDOFF_CMD_WRITER_CLAIM,
 		.doit = xosh_nl_writer_claim_doit,
@@ -264,7 +282,9 @@ const struct genl_ops xosh_nl_ops[21] = {
 	{
 		.cmd = XOS_HANDOFF_CMD_CLIENT_GET,
 		.doit = xosh_nl_client_get_doit,
+		.start = xosh_nl_client_get_start,
 		.dumpit = xosh_nl_client_get_dumpit,
+		.done = xosh_nl_client_get_done,
 		.policy = xosh_nl_client_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_client_get_policy) - 1,
 	},
@@ -320,6 +340,12 @@ const struct genl_ops xosh_nl_ops[21] = {
 		.dumpit = xosh_nl_binding_get_dumpit,
 		.policy = xosh_nl_binding_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_binding_get_policy) - 1,
+	},
+	{
+		.cmd = XOS_HANDOFF_CMD_SOCK_GET,
+		.doit = xosh_nl_sock_get_doit,
+		.policy = xosh_nl_sock_get_policy,
+		.maxattr = ARRAY_SIZE(xosh_nl_sock_get_policy) - 1,
 	},
 };
 

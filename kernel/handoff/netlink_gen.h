@@ -23,7 +23,7 @@ enum xosh_nlgrp {
 	XOSH_NLGRP_GATES,
 };
 
-extern const struct genl_ops xosh_nl_ops[21];
+extern const struct genl_ops xosh_nl_ops[22];
 extern const struct genl_multicast_group xosh_nl_mcgrps[3];
 
 /*
@@ -58,7 +58,9 @@ int xosh_nl_member_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb);
 int xosh_nl_client_set_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_client_del_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_client_get_doit(struct sk_buff *skb, struct genl_info *info);
+int xosh_nl_client_get_start(struct netlink_callback *cb);
 int xosh_nl_client_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb);
+int xosh_nl_client_get_done(struct netlink_callback *cb);
 int xosh_nl_gate_set_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_gate_del_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_gate_get_doit(struct sk_buff *skb, struct genl_info *info);
@@ -69,5 +71,6 @@ int xosh_nl_binding_set_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_binding_del_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_binding_get_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_binding_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb);
+int xosh_nl_sock_get_doit(struct sk_buff *skb, struct genl_info *info);
 
 #endif

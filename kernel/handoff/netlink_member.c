@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "netlink.h"
 
+#include "client.h"
 #include "event.h"
+#include "ip.h"
 #include "member.h"
 #include "net.h"
 #include "vip.h"
@@ -67,9 +69,7 @@ int xosh_nl_member_new_doit(struct sk_buff *skb, struct genl_info *info)
 		return -EINVAL;
 	init.id = nla_get_u32(a[XOS_HANDOFF_A_MEMBER_ID]);
 	init.care_of = nla_get_in6_addr(a[XOS_HANDOFF_A_MEMBER_CARE_OF]);
-	if (!(ipv6_addr_type(&init.care_of) & IPV6_ADDR_UNICAST) ||
-	    ipv6_addr_type(&init.care_of) & (IPV6_ADDR_LINKLOCAL | IPV6_ADDR_LOOPBACK) ||
-	    ipv6_addr_equal(&init.care_of, &vip->addr))
+	if (!xosh_ip_is_routable(&init.care_of) || ipv6_addr_equal(&init.care_of, &vip->addr))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_MEMBER_CARE_OF, -EINVAL,
 				      "not an address that a member can have");
 	if (a[XOS_HANDOFF_A_MEMBER_WEIGHT])
@@ -83,6 +83,7 @@ int xosh_nl_member_new_doit(struct sk_buff *skb, struct genl_info *info)
 	if (err)
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_MEMBER_ID, err,
 				      "the member could not be added");
+	xosh_client_sweep_soon(xosh_nl_net(info));
 	xosh_event_member(xosh_nl_net(info), vip, xosh_member_find(vip, init.id),
 			  XOS_HANDOFF_CMD_MEMBER_NTF);
 	return 0;
@@ -108,6 +109,7 @@ int xosh_nl_member_set_doit(struct sk_buff *skb, struct genl_info *info)
 	err = xosh_member_change(vip, m, weight, state);
 	if (err)
 		return xosh_nl_refuse(info, 0, err, "out of memory");
+	xosh_client_sweep_soon(xosh_nl_net(info));
 	xosh_event_member(xosh_nl_net(info), vip, m, XOS_HANDOFF_CMD_MEMBER_NTF);
 	return 0;
 }

@@ -2,10 +2,10 @@
 #include "netlink.h"
 
 #include <linux/netdevice.h>
-#include <net/addrconf.h>
 
 #include "binding.h"
 #include "event.h"
+#include "ip.h"
 #include "member.h"
 #include "net.h"
 #include "vip.h"
@@ -48,30 +48,56 @@ int xosh_nl_fill_vip(struct sk_buff *skb, const void *arg)
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_GATES, vip->gates_n) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_CONTACT_ID, vip->contact_id) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_BINDINGS, vip->bindings_n) ||
+	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_MOVED_TIMEOUT, vip->moved_timeout_s) ||
+	    nla_put_in6_addr(skb, XOS_HANDOFF_A_VIP_SOURCE, &vip->source) ||
 	    vip_put_served(skb, vip))
 		return -EMSGSIZE;
 	return xosh_nl_put_counters(skb, XOS_HANDOFF_A_VIP_STATS, XOS_HANDOFF_A_VIP_STATS_PAD,
 				    vip->counters, XOSH_VIP_STATS_N);
 }
 
-/* Take over what a request changes. Only a new seed can fail. */
-static int vip_apply(struct xosh_net *xn, struct xosh_vip *vip, const struct genl_info *info)
+/* Apply the attributes that packets read from the snapshot of the members. */
+static int vip_apply_snapshot(struct xosh_vip *vip, const struct genl_info *info)
+{
+	const struct nlattr *source = info->attrs[XOS_HANDOFF_A_VIP_SOURCE];
+	const struct nlattr *seed = info->attrs[XOS_HANDOFF_A_VIP_SEED];
+	struct in6_addr old_source = vip->source;
+	siphash_key_t old_seed = vip->seed;
+
+	if (source) {
+		struct in6_addr addr = nla_get_in6_addr(source);
+
+		if (!ipv6_addr_any(&addr) &&
+		    (!xosh_ip_is_routable(&addr) || ipv6_addr_equal(&addr, &vip->addr) ||
+		     ipv6_addr_v4mapped(&addr) != ipv6_addr_v4mapped(&vip->addr)))
+			return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_SOURCE, -EINVAL,
+					      "not an address that a client of the vip can have");
+		vip->source = addr;
+	}
+	if (seed)
+		memcpy(&vip->seed, nla_data(seed), sizeof(vip->seed));
+	if ((!source && !seed) || !xosh_set_rebuild(vip))
+		return 0;
+	vip->source = old_source;
+	vip->seed = old_seed;
+	return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_SEED, -ENOMEM, "out of memory");
+}
+
+/* Take over what a request changes: all of it, or nothing. */
+static int vip_apply(struct xosh_vip *vip, const struct genl_info *info)
 {
 	struct nlattr **a = info->attrs;
-	siphash_key_t old = vip->seed;
+	int err;
 
-	if (a[XOS_HANDOFF_A_VIP_SEED]) {
-		memcpy(&vip->seed, nla_data(a[XOS_HANDOFF_A_VIP_SEED]), sizeof(vip->seed));
-		if (xosh_set_rebuild(vip)) {
-			vip->seed = old;
-			return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_SEED, -ENOMEM,
-					      "out of memory");
-		}
-	}
+	err = vip_apply_snapshot(vip, info);
+	if (err)
+		return err;
+	if (a[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT])
+		WRITE_ONCE(vip->moved_timeout_s, nla_get_u32(a[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT]));
 	if (a[XOS_HANDOFF_A_VIP_CLIENT_TIMEOUT])
 		WRITE_ONCE(vip->client_timeout_s, nla_get_u32(a[XOS_HANDOFF_A_VIP_CLIENT_TIMEOUT]));
 	if (a[XOS_HANDOFF_A_VIP_FLAGS])
-		xosh_vip_set_flags(xn, vip, nla_get_u32(a[XOS_HANDOFF_A_VIP_FLAGS]));
+		WRITE_ONCE(vip->flags, nla_get_u32(a[XOS_HANDOFF_A_VIP_FLAGS]));
 	if (a[XOS_HANDOFF_A_VIP_CONTACT_ID])
 		WRITE_ONCE(vip->contact_id, nla_get_u32(a[XOS_HANDOFF_A_VIP_CONTACT_ID]));
 	return 0;
@@ -85,7 +111,7 @@ static bool vip_is_in_vrf(struct net *net, const struct in6_addr *addr)
 
 	rcu_read_lock();
 	for_each_netdev_rcu(net, dev)
-		is = is || (netif_is_l3_master(dev) && ipv6_chk_addr(net, addr, dev, 0));
+		is = is || (netif_is_l3_master(dev) && xosh_ip_is_local(net, addr, dev));
 	rcu_read_unlock();
 	return is;
 }
@@ -103,8 +129,7 @@ int xosh_nl_vip_new_doit(struct sk_buff *skb, struct genl_info *info)
 	if (xosh_nl_require(info, XOS_HANDOFF_A_VIP_ADDR, "the vip's address is missing"))
 		return -EINVAL;
 	addr = nla_data(a[XOS_HANDOFF_A_VIP_ADDR]);
-	if (!(ipv6_addr_type(addr) & IPV6_ADDR_UNICAST) ||
-	    ipv6_addr_type(addr) & (IPV6_ADDR_LINKLOCAL | IPV6_ADDR_LOOPBACK | IPV6_ADDR_MAPPED))
+	if (!xosh_ip_is_routable(addr))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_ADDR, -EINVAL,
 				      "not an address that a vip can have");
 	if (vip_is_in_vrf(xn->net, addr))
@@ -116,7 +141,7 @@ int xosh_nl_vip_new_doit(struct sk_buff *skb, struct genl_info *info)
 	if (IS_ERR(vip))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_ADDR, PTR_ERR(vip),
 				      "the vip could not be made");
-	err = vip_apply(xn, vip, info);
+	err = vip_apply(vip, info);
 	if (err) {
 		xosh_vip_del(xn, vip, info->extack);
 		return err;
@@ -132,7 +157,7 @@ int xosh_nl_vip_set_doit(struct sk_buff *skb, struct genl_info *info)
 
 	if (IS_ERR(vip))
 		return PTR_ERR(vip);
-	err = vip_apply(xosh_nl_net(info), vip, info);
+	err = vip_apply(vip, info);
 	if (!err)
 		xosh_event_vip(xosh_nl_net(info), vip, XOS_HANDOFF_CMD_VIP_NTF);
 	return err;

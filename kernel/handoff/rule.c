@@ -51,6 +51,34 @@ enum xosh_rule xosh_rule_apply(const struct xosh_rule_entry *conn,
 }
 
 /**
+ * xosh_rule_per_connection() - xosh_rule_apply() for a vip that is balanced per connection
+ * @conn: entry of the packet's connection
+ * @client: entry of its client, left from balancing per client; used only without @conn
+ * @tcp: XOSH_TCP_* of the packet
+ *
+ * Return: the rule. XOSH_RULE_PIN leaves it to a draining member to decide whether a SYN is a
+ * retransmission or reuses the ports of a connection whose end the contact node did not see.
+ */
+enum xosh_rule xosh_rule_per_connection(const struct xosh_rule_entry *conn,
+					const struct xosh_rule_entry *client, u8 tcp)
+{
+	bool syn = tcp & XOSH_TCP_SYN;
+
+	if (conn->fit == XOSH_FIT_NONE) {
+		if (syn || client->fit == XOSH_FIT_NONE || client->fit == XOSH_FIT_GONE)
+			return XOSH_RULE_NEW;
+		return XOSH_RULE_CLIENT;
+	}
+	if (conn->fit == XOSH_FIT_GONE)
+		return XOSH_RULE_REMAP_CONN;
+	if (syn && conn->state == XOS_HANDOFF_CLIENT_STATE_CLOSING)
+		return XOSH_RULE_NEW;
+	if (syn && conn->fit == XOSH_FIT_DRAINING && !conn->by_agent)
+		return XOSH_RULE_PIN;
+	return XOSH_RULE_CONN;
+}
+
+/**
  * xosh_rule_next_state() - state of an entry after a packet
  * @state: enum xos_handoff_client_state before it
  * @tcp: XOSH_TCP_* of the packet

@@ -25,7 +25,7 @@ enum xosh_rule {
 	XOSH_RULE_PIN, /* choose, and make an entry for the connection */
 	XOSH_RULE_REMAP_CONN, /* choose, and change the connection's entry */
 	XOSH_RULE_REMAP_CLIENT, /* choose, and change the client's entry */
-	XOSH_RULE_NEW, /* choose, and make an entry for the client */
+	XOSH_RULE_NEW, /* choose, and make an entry for the unit of balancing */
 };
 
 /**
@@ -33,15 +33,19 @@ enum xosh_rule {
  * @fit: of the member
  * @state: enum xos_handoff_client_state
  * @waning: it is new, and half of its life is over
+ * @by_agent: the agent has set it
  */
 struct xosh_rule_entry {
 	enum xosh_fit fit;
 	u32 state;
 	bool waning;
+	bool by_agent;
 };
 
 enum xosh_rule xosh_rule_apply(const struct xosh_rule_entry *conn,
 			       const struct xosh_rule_entry *client, u8 tcp);
+enum xosh_rule xosh_rule_per_connection(const struct xosh_rule_entry *conn,
+					const struct xosh_rule_entry *client, u8 tcp);
 u32 xosh_rule_next_state(u32 state, u8 tcp, bool is_conn);
 bool xosh_rule_refreshes(const struct xosh_rule_entry *entry, u8 tcp);
 

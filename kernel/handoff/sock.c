@@ -1,15 +1,144 @@
 // SPDX-License-Identifier: GPL-2.0-only
-/* What TCP leaves undone when a connection was restored by TCP_REPAIR. */
-#include "netlink.h"
+#include "sock.h"
 
-#include <net/dst.h>
 #include <net/inet6_hashtables.h>
 #include <net/tcp.h>
 
 #include "../compat/compat.h"
-#include "net.h"
-#include "sock.h"
-#include "vip.h"
+#include "ip.h"
+#include "packet.h"
+
+/* Return: a reference to a full, request or time-wait socket, or NULL. */
+static struct sock *sock_lookup(struct net *net, const struct xosh_tuple *t, int ifindex)
+{
+	struct sock *sk;
+
+	rcu_read_lock();
+	if (ipv6_addr_v4mapped(&t->addr))
+		sk = __inet_lookup_established(net, t->client.s6_addr32[3], t->client_port,
+					       t->addr.s6_addr32[3], ntohs(t->port), ifindex, 0);
+	else
+		sk = __inet6_lookup_established(net, &t->client, t->client_port, &t->addr,
+						ntohs(t->port), ifindex, 0);
+	rcu_read_unlock();
+	return sk;
+}
+
+/* Under RCU; takes no reference. */
+static struct sock *sock_listener(struct net *net, const struct xosh_tuple *t, int ifindex)
+{
+	if (ipv6_addr_v4mapped(&t->addr))
+		return __inet_lookup_listener(net, NULL, 0, t->client.s6_addr32[3], t->client_port,
+					      t->addr.s6_addr32[3], ntohs(t->port), ifindex, 0);
+	return inet6_lookup_listener(net, NULL, 0, &t->client, t->client_port, &t->addr,
+				     ntohs(t->port), ifindex, 0);
+}
+
+/**
+ * xosh_sock_find() - look up the full socket of a connection
+ * @net: network namespace
+ * @t: connection
+ *
+ * Return: a reference to the socket, or NULL.
+ */
+struct sock *xosh_sock_find(struct net *net, const struct xosh_tuple *t)
+{
+	struct sock *sk = sock_lookup(net, t, 0);
+
+	if (!sk || sk_fullsock(sk))
+		return sk;
+	sock_gen_put(sk);
+	return NULL;
+}
+
+/**
+ * xosh_sock_exists() - test for the socket of a connection, in any state
+ * @net: network namespace
+ * @t: connection
+ *
+ * Return: whether there is one.
+ */
+bool xosh_sock_exists(struct net *net, const struct xosh_tuple *t)
+{
+	struct sock *sk = sock_lookup(net, t, 0);
+
+	if (!sk)
+		return false;
+	sock_gen_put(sk);
+	return true;
+}
+
+/**
+ * xosh_sock_listens() - test whether a SYN will reach a listener
+ * @net: network namespace
+ * @skb: the SYN; under RCU
+ * @t: its connection
+ *
+ * Return: whether it will.
+ */
+bool xosh_sock_listens(struct net *net, const struct sk_buff *skb, const struct xosh_tuple *t)
+{
+	return sock_listener(net, t, skb->dev->ifindex);
+}
+
+/* Does the segment end a handshake by a SYN cookie of ours? There is no socket for it yet. */
+static bool sock_is_cookie(struct net *net, const struct sk_buff *skb, const struct xosh_tuple *t,
+			   const struct tcphdr *th)
+{
+	struct sock *sk = sock_listener(net, t, skb->dev->ifindex);
+
+	if (!sk || tcp_synq_no_recent_overflow(sk) || !th->ack || th->rst)
+		return false;
+	return xosh_ip_is_v4(skb) ? __cookie_v4_check(ip_hdr(skb), th) :
+				    __cookie_v6_check(ipv6_hdr(skb), th);
+}
+
+/**
+ * xosh_sock_expects() - test whether a segment belongs to a connection of this host's TCP
+ * @net: network namespace
+ * @skb: segment whose data begin with the IP header; under RCU
+ * @p: the parsed segment
+ *
+ * Return: whether it does.
+ */
+bool xosh_sock_expects(struct net *net, const struct sk_buff *skb, const struct xosh_packet *p)
+{
+	const struct tcphdr *th;
+	bool expects = true;
+	struct tcphdr _th;
+	struct sock *sk;
+
+	th = skb_header_pointer(skb, p->thoff, sizeof(_th), &_th);
+	if (!th)
+		return false;
+	sk = sock_lookup(net, &p->tuple, skb->dev->ifindex);
+	if (!sk)
+		return sock_is_cookie(net, skb, &p->tuple, th);
+	/* After a retransmitted SYN, the client may be acknowledging another member's SYN-ACK. */
+	if (sk->sk_state == TCP_NEW_SYN_RECV && th->ack)
+		expects = ntohl(th->ack_seq) == tcp_rsk(inet_reqsk(sk))->snt_isn + 1;
+	else if (sk->sk_state == TCP_TIME_WAIT)
+		expects = !(p->tcp & XOSH_TCP_SYN);
+	sock_gen_put(sk);
+	return expects;
+}
+
+/**
+ * xosh_sock_assign() - deliver a segment to the socket that its connection has now
+ * @net: network namespace
+ * @skb: segment in PRE_ROUTING
+ * @t: its connection
+ */
+void xosh_sock_assign(struct net *net, struct sk_buff *skb, const struct xosh_tuple *t)
+{
+	struct sock *sk = xosh_sock_find(net, t);
+
+	if (!sk)
+		return;
+	skb_orphan(skb);
+	skb->sk = sk;
+	skb->destructor = sock_edemux;
+}
 
 /**
  * xosh_sock_make_room() - have TCP leave room for headers that follow
@@ -23,124 +152,11 @@ void xosh_sock_make_room(const struct sk_buff *skb, u16 len)
 	struct inet_connection_sock *icsk;
 	struct sock *sk = skb->sk;
 
-	if (!sk || !sk_fullsock(sk) || sk->sk_type != SOCK_STREAM ||
-	    sk->sk_protocol != IPPROTO_TCP || sk->sk_family != AF_INET6)
+	if (!sk || !sk_fullsock(sk) || sk->sk_type != SOCK_STREAM || sk->sk_protocol != IPPROTO_TCP)
 		return;
 	icsk = inet_csk(sk);
 	if (READ_ONCE(icsk->icsk_ext_hdr_len) >= len)
 		return;
 	WRITE_ONCE(icsk->icsk_ext_hdr_len, icsk->icsk_ext_hdr_len + len);
 	WRITE_ONCE(icsk->icsk_pmtu_cookie, 0);
-}
-
-/**
- * struct sock_tune - what is set, and what came of it
- * @cwnd: congestion window, in segments; 0 leaves it
- * @ssthresh: slow start threshold, in segments; 0 leaves it
- * @ecn: the connection had negotiated ECN
- * @mss: segment size now, in bytes
- * @mtu: path MTU that it comes from, in bytes
- */
-struct sock_tune {
-	u32 cwnd;
-	u32 ssthresh;
-	bool ecn;
-	u32 mss;
-	u32 mtu;
-};
-
-/* The established socket of a connection, with a reference; or NULL. */
-static struct sock *sock_find(struct net *net, const struct genl_info *info)
-{
-	struct nlattr **a = info->attrs;
-	struct sock *sk;
-
-	local_bh_disable();
-	sk = __inet6_lookup_established(net, nla_data(a[XOS_HANDOFF_A_SOCK_CLIENT_ADDR]),
-					htons(nla_get_u16(a[XOS_HANDOFF_A_SOCK_CLIENT_PORT])),
-					nla_data(a[XOS_HANDOFF_A_SOCK_ADDR]),
-					nla_get_u16(a[XOS_HANDOFF_A_SOCK_PORT]), 0, 0);
-	local_bh_enable();
-	if (sk && !sk_fullsock(sk)) {
-		sock_gen_put(sk);
-		sk = NULL;
-	}
-	return sk;
-}
-
-/*
- * In repair mode tcp_v6_connect() leaves an mss_cache of 1208 bytes that stands
- * until the path MTU changes; computing it anew from the MTU of the route gives
- * the connection the segments that it had before it moved.
- */
-static int sock_apply(struct sock *sk, struct sock_tune *t)
-{
-	struct tcp_sock *tp = tcp_sk(sk);
-	struct dst_entry *dst;
-	int err = -ENOTCONN;
-
-	lock_sock(sk);
-	if (sk->sk_state == TCP_CLOSE || sk->sk_state == TCP_LISTEN)
-		goto out_release;
-	err = -EHOSTUNREACH;
-	dst = __sk_dst_get(sk);
-	if (!dst)
-		goto out_release;
-	t->mtu = dst_mtu(dst);
-	t->mss = inet_csk(sk)->icsk_sync_mss(sk, t->mtu);
-	if (t->cwnd)
-		tcp_snd_cwnd_set(tp, min(t->cwnd, tp->snd_cwnd_clamp));
-	if (t->ssthresh)
-		tp->snd_ssthresh = t->ssthresh;
-	if (t->ecn)
-		tp->ecn_flags |= TCP_ECN_MODE_RFC3168;
-	err = 0;
-out_release:
-	release_sock(sk);
-	return err;
-}
-
-static int sock_fill(struct sk_buff *skb, const void *arg)
-{
-	const struct sock_tune *t = arg;
-
-	if (nla_put_u32(skb, XOS_HANDOFF_A_SOCK_MSS, t->mss) ||
-	    nla_put_u32(skb, XOS_HANDOFF_A_SOCK_MTU, t->mtu))
-		return -EMSGSIZE;
-	return 0;
-}
-
-int xosh_nl_sock_tune_doit(struct sk_buff *skb, struct genl_info *info)
-{
-	struct xosh_net *xn = xosh_nl_net(info);
-	struct nlattr **a = info->attrs;
-	struct sock_tune t = {};
-	struct sock *sk;
-	int err;
-
-	if (xosh_nl_require(info, XOS_HANDOFF_A_SOCK_ADDR, "the vip's address is missing") ||
-	    xosh_nl_require(info, XOS_HANDOFF_A_SOCK_PORT, "the server's port is missing") ||
-	    xosh_nl_require(info, XOS_HANDOFF_A_SOCK_CLIENT_ADDR,
-			    "the client's address is missing") ||
-	    xosh_nl_require(info, XOS_HANDOFF_A_SOCK_CLIENT_PORT, "the client's port is missing"))
-		return -EINVAL;
-	if (!xosh_vip_find(xn, nla_data(a[XOS_HANDOFF_A_SOCK_ADDR]),
-			   nla_get_u16(a[XOS_HANDOFF_A_SOCK_PORT])))
-		return xosh_nl_refuse(info, XOS_HANDOFF_A_SOCK_ADDR, -ENOENT,
-				      "no vip has this address and port");
-	if (a[XOS_HANDOFF_A_SOCK_CWND])
-		t.cwnd = nla_get_u32(a[XOS_HANDOFF_A_SOCK_CWND]);
-	if (a[XOS_HANDOFF_A_SOCK_SSTHRESH])
-		t.ssthresh = nla_get_u32(a[XOS_HANDOFF_A_SOCK_SSTHRESH]);
-	t.ecn = nla_get_flag(a[XOS_HANDOFF_A_SOCK_ECN]);
-	sk = sock_find(xn->net, info);
-	if (!sk)
-		return xosh_nl_refuse(info, XOS_HANDOFF_A_SOCK_CLIENT_ADDR, -ENOENT,
-				      "there is no such connection");
-	err = sock_apply(sk, &t);
-	sock_put(sk);
-	if (err)
-		return xosh_nl_refuse(info, XOS_HANDOFF_A_SOCK_CLIENT_ADDR, err,
-				      "the connection has ended, or has no route");
-	return xosh_nl_reply(info, XOS_HANDOFF_CMD_SOCK_TUNE, sock_fill, &t);
 }

@@ -2,7 +2,6 @@
 #include "steer.h"
 
 #include "client.h"
-#include "event.h"
 #include "member.h"
 #include "net.h"
 #include "packet.h"
@@ -24,6 +23,43 @@ struct steer_entry {
 	struct xosh_rule_entry rule;
 };
 
+/**
+ * xosh_steer_slot() - hash a connection, or its client, as all members of the vip do
+ * @vip: the vip
+ * @set: its members
+ * @t: the connection; the address of the vip is not used
+ *
+ * Return: a slot of the Maglev table.
+ */
+u32 xosh_steer_slot(const struct xosh_vip *vip, const struct xosh_set *set,
+		    const struct xosh_tuple *t)
+{
+	size_t start = offsetof(struct xosh_tuple, client), len = sizeof(t->client);
+
+	if (READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION)
+		len = sizeof(*t) - start;
+	return xosh_maglev_slot(siphash((const u8 *)t + start, len, &set->seed));
+}
+
+/**
+ * xosh_steer_is_implied() - test whether the hash alone selects the member of an entry
+ * @c: entry of a connection; under RCU
+ *
+ * Return: true if a standby needs no copy of the entry.
+ */
+bool xosh_steer_is_implied(const struct xosh_client *c)
+{
+	const struct xosh_set *set = rcu_dereference(c->vip->set);
+	const struct xosh_tuple t = {
+		.client = c->key.addr,
+		.port = c->key.port,
+		.client_port = c->key.client_port,
+	};
+	const struct xosh_member *m = xosh_set_choose(set, xosh_steer_slot(c->vip, set, &t));
+
+	return m && m->id == READ_ONCE(c->value.member_id);
+}
+
 static void steer_lookup(struct xosh_net *xn, const struct xosh_set *set, struct steer_entry *e)
 {
 	e->c = xosh_client_find(xn, &e->key);
@@ -32,10 +68,11 @@ static void steer_lookup(struct xosh_net *xn, const struct xosh_set *set, struct
 		e->rule.fit = XOSH_FIT_NONE;
 		return;
 	}
-	e->rule.state = READ_ONCE(e->c->state);
+	e->rule.state = READ_ONCE(e->c->value.state);
+	e->rule.by_agent = READ_ONCE(e->c->value.by_agent);
 	e->rule.waning = e->rule.state == XOS_HANDOFF_CLIENT_STATE_NEW && xosh_client_waning(e->c);
 	e->rule.fit = XOSH_FIT_GONE;
-	e->member = xosh_set_find(set, READ_ONCE(e->c->member_id));
+	e->member = xosh_set_find(set, READ_ONCE(e->c->value.member_id));
 	if (!e->member)
 		return;
 	switch (READ_ONCE(e->member->state)) {
@@ -59,18 +96,14 @@ static struct xosh_member *steer_known(const struct steer_entry *e, const struct
 	return e->member;
 }
 
-/* Remember a choice. ICMPv6 errors come from anybody and leave no trace. */
+/* Remember a choice. ICMP errors come from anybody and leave no trace. */
 static int steer_remember(struct xosh_net *xn, struct xosh_vip *vip, const struct steer_entry *e,
 			  const struct xosh_member *m, const struct xosh_packet *p)
 {
-	int err;
+	struct xosh_client_value value = { .member_id = m->id,
+					   .state = XOS_HANDOFF_CLIENT_STATE_NEW };
 
-	if (p->kind != XOSH_KIND_TCP)
-		return 0;
-	err = xosh_client_set(xn, vip, &e->key, m->id, XOS_HANDOFF_CLIENT_STATE_NEW);
-	if (!err)
-		xosh_event_client(xn, vip, &e->key, m->id);
-	return err;
+	return p->kind == XOSH_KIND_TCP ? xosh_client_set(xn, vip, &e->key, &value) : 0;
 }
 
 /*
@@ -104,6 +137,115 @@ static struct xosh_member *steer_new(struct xosh_net *xn, struct xosh_vip *vip,
 	return chosen;
 }
 
+static struct xosh_member *steer_per_client(struct xosh_net *xn, struct xosh_vip *vip,
+					    const struct xosh_set *set, const struct xosh_packet *p,
+					    u32 *other)
+{
+	const struct xosh_tuple *t = &p->tuple;
+	struct steer_entry client, conn;
+	struct xosh_member *chosen;
+	enum xosh_rule rule;
+
+	xosh_client_key(&conn.key, vip, &t->client, t->client_port, t->port);
+	steer_lookup(xn, set, &conn);
+	xosh_client_key(&client.key, vip, &t->client, 0, 0);
+	steer_lookup(xn, set, &client);
+
+	/* The client's member may have answered a SYN before it drained. */
+	if (!(p->tcp & XOSH_TCP_SYN) && conn.member && client.member &&
+	    conn.member != client.member)
+		*other = client.member->id;
+	rule = xosh_rule_apply(&conn.rule, &client.rule, p->tcp);
+	trace_xosh_steer(vip->id, p, rule);
+	if (rule == XOSH_RULE_CONN)
+		return steer_known(&conn, p, true);
+	if (rule == XOSH_RULE_CLIENT)
+		return steer_known(&client, p, false);
+
+	chosen = client.rule.fit == XOSH_FIT_ACTIVE ?
+			 client.member :
+			 xosh_set_choose(set, xosh_steer_slot(vip, set, t));
+	if (rule == XOSH_RULE_PIN)
+		return steer_pin(xn, vip, &conn, &client, chosen, p, other);
+	if (rule == XOSH_RULE_REMAP_CONN) {
+		if (!chosen && conn.member)
+			return steer_known(&conn, p, true);
+		return steer_new(xn, vip, &conn, chosen, p, XOSH_VIP_CLIENT_REMAPPED);
+	}
+	return steer_new(xn, vip, &client, chosen, p,
+			 rule == XOSH_RULE_NEW ? XOSH_VIP_CLIENT_NEW : XOSH_VIP_CLIENT_REMAPPED);
+}
+
+/* Choose the member of a connection and the state of its entry. Return: the member or NULL. */
+static struct xosh_member *steer_choose(struct xosh_vip *vip, const struct xosh_set *set,
+					const struct xosh_packet *p,
+					struct xosh_client_value *value)
+{
+	struct xosh_member *m = p->label ? xosh_set_find(set, p->label) : NULL;
+	u32 slot;
+
+	/* The SYN comes from the member that has the client's binding; no more packets follow. */
+	if (m && p->tcp & XOSH_TCP_SYN && READ_ONCE(m->state) == XOS_HANDOFF_MEMBER_STATE_ACTIVE) {
+		value->state = XOS_HANDOFF_CLIENT_STATE_LIVE;
+		return m;
+	}
+	value->state = XOS_HANDOFF_CLIENT_STATE_NEW;
+	slot = xosh_steer_slot(vip, set, &p->tuple);
+	m = xosh_set_choose(set, slot);
+	if (m)
+		return m;
+	m = xosh_set_choose_draining(set, slot);
+	if (m)
+		xosh_count(vip->counters, XOSH_VIP_CONN_UNPINNED, 1);
+	return m;
+}
+
+static struct xosh_member *steer_per_connection(struct xosh_net *xn, struct xosh_vip *vip,
+						const struct xosh_set *set,
+						const struct xosh_packet *p, u32 *other)
+{
+	struct steer_entry conn, client = { .rule.fit = XOSH_FIT_NONE };
+	struct xosh_client_value value = { .implicit = true };
+	const struct xosh_tuple *t = &p->tuple;
+	bool syn = p->tcp & XOSH_TCP_SYN;
+	struct xosh_member *chosen;
+	enum xosh_vip_stat stat;
+	enum xosh_rule rule;
+
+	xosh_client_key(&conn.key, vip, &t->client, t->client_port, t->port);
+	steer_lookup(xn, set, &conn);
+	if (conn.c) {
+		value.previous_id = READ_ONCE(conn.c->value.previous_id);
+	} else if (!syn) {
+		xosh_client_key(&client.key, vip, &t->client, 0, 0);
+		steer_lookup(xn, set, &client);
+	}
+	if (!syn)
+		*other = value.previous_id;
+	rule = xosh_rule_per_connection(&conn.rule, &client.rule, p->tcp);
+	trace_xosh_steer(vip->id, p, rule);
+	if (rule == XOSH_RULE_CONN)
+		return steer_known(&conn, p, true);
+	if (rule == XOSH_RULE_CLIENT)
+		return steer_known(&client, p, false);
+
+	chosen = steer_choose(vip, set, p, &value);
+	/* An entry with port 0 would apply to all connections of the client. */
+	if (!chosen || p->kind != XOSH_KIND_TCP || !t->client_port || !t->port)
+		return chosen ?: conn.member;
+	value.member_id = chosen->id;
+	if (conn.member && conn.member != chosen)
+		value.previous_id = conn.member->id;
+	stat = rule == XOSH_RULE_NEW ? XOSH_VIP_CLIENT_NEW : XOSH_VIP_CLIENT_REMAPPED;
+	if (xosh_client_set(xn, vip, &conn.key, &value))
+		stat = XOSH_VIP_CLIENT_FULL;
+	xosh_count(vip->counters, stat, 1);
+	if (rule != XOSH_RULE_PIN)
+		return chosen;
+	*other = chosen->id;
+	return conn.member;
+}
+
 /**
  * xosh_steer() - the member that a client's packet goes to
  * @xn: network namespace
@@ -119,37 +261,8 @@ static struct xosh_member *steer_new(struct xosh_net *xn, struct xosh_vip *vip,
 struct xosh_member *xosh_steer(struct xosh_net *xn, struct xosh_vip *vip,
 			       const struct xosh_set *set, const struct xosh_packet *p, u32 *other)
 {
-	const struct xosh_tuple *t = &p->tuple;
-	struct steer_entry client, conn;
-	struct xosh_member *chosen;
-	enum xosh_rule rule;
-
-	xosh_client_key(&conn.key, vip, &t->client, t->client_port, t->port);
-	steer_lookup(xn, set, &conn);
-	xosh_client_key(&client.key, vip, &t->client, 0, 0);
-	steer_lookup(xn, set, &client);
-
 	*other = 0;
-	/* The client's member may have answered a SYN before it drained. */
-	if (!(p->tcp & XOSH_TCP_SYN) && conn.member && client.member &&
-	    conn.member != client.member)
-		*other = client.member->id;
-	rule = xosh_rule_apply(&conn.rule, &client.rule, p->tcp);
-	trace_xosh_steer(vip->id, p, rule);
-	if (rule == XOSH_RULE_CONN)
-		return steer_known(&conn, p, true);
-	if (rule == XOSH_RULE_CLIENT)
-		return steer_known(&client, p, false);
-
-	chosen = client.rule.fit == XOSH_FIT_ACTIVE ? client.member :
-						      xosh_set_choose(set, &t->client);
-	if (rule == XOSH_RULE_PIN)
-		return steer_pin(xn, vip, &conn, &client, chosen, p, other);
-	if (rule == XOSH_RULE_REMAP_CONN) {
-		if (!chosen && conn.member)
-			return steer_known(&conn, p, true);
-		return steer_new(xn, vip, &conn, chosen, p, XOSH_VIP_CLIENT_REMAPPED);
-	}
-	return steer_new(xn, vip, &client, chosen, p,
-			 rule == XOSH_RULE_NEW ? XOSH_VIP_CLIENT_NEW : XOSH_VIP_CLIENT_REMAPPED);
+	if (READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION)
+		return steer_per_connection(xn, vip, set, p, other);
+	return steer_per_client(xn, vip, set, p, other);
 }

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-only */
-/* IPv6 in IPv6 between the members of a vip (RFC 2473, without options). */
+/* Tunnels between the members of a vip; encap.h has their formats. */
 #ifndef _XOS_HANDOFF_TUNNEL_H
 #define _XOS_HANDOFF_TUNNEL_H
 
 #include <linux/types.h>
 
+struct dst_entry;
 struct sk_buff;
 struct xosh_member;
 struct xosh_net;
 struct xosh_packet;
-struct xosh_set;
+struct xosh_tuple;
 struct xosh_vip;
 
 /*
- * Flow label of a packet that stays with whoever gets it. Other labels are the number of another
+ * Label of a packet that stays with whoever gets it. Other labels are the number of another
  * member that may know it, or 0. Nobody on the way changes a label that is not 0
  * (RFC 6437, section 2).
  */
@@ -25,10 +26,21 @@ static inline u32 xosh_tunnel_label(u32 id)
 	return id < XOSH_TUNNEL_LAST ? id : 0;
 }
 
-void xosh_tunnel_xmit(struct xosh_net *xn, const struct xosh_set *set, struct xosh_member *to,
-		      struct sk_buff *skb, u32 label);
-bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb);
-int xosh_tunnel_recv(struct xosh_net *xn, struct sk_buff *skb, struct xosh_packet *p);
+enum xosh_tunnel_result {
+	XOSH_TUNNEL_FOREIGN, /* not one of our tunnels; unchanged */
+	XOSH_TUNNEL_CONSUMED, /* forwarded or dropped */
+	XOSH_TUNNEL_REQUEST, /* decapsulated, to a vip */
+	XOSH_TUNNEL_REPLY, /* decapsulated, from a vip, and without a route to another host */
+};
+
+void xosh_tunnel_xmit(struct xosh_net *xn, const struct xosh_vip *vip, struct xosh_member *to,
+		      struct sk_buff *skb, const struct xosh_tuple *tuple, u32 label);
+struct dst_entry *xosh_tunnel_path(struct xosh_net *xn, const struct xosh_vip *vip,
+				   unsigned int *mtu);
+bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb,
+			 const struct xosh_tuple *tuple);
+enum xosh_tunnel_result xosh_tunnel_recv(struct xosh_net *xn, struct sk_buff *skb,
+					 struct xosh_packet *p);
 void xosh_tunnel_pmtu(struct xosh_net *xn, struct sk_buff *skb);
 
 #endif /* _XOS_HANDOFF_TUNNEL_H */

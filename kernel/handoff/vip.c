@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "vip.h"
 
+#include <linux/hash.h>
 #include <linux/rculist.h>
 #include <linux/slab.h>
 #include <net/ipv6.h>
@@ -16,7 +17,8 @@
 
 static struct hlist_head *vip_bucket(const struct xosh_net *xn, const struct in6_addr *addr)
 {
-	return (struct hlist_head *)&xn->vips[ipv6_addr_hash(addr) % XOSH_VIP_BUCKETS];
+	return (struct hlist_head *)&xn
+		->vips[hash_32(ipv6_addr_hash(addr), ilog2(XOSH_VIP_BUCKETS))];
 }
 
 #define vip_for_each(vip, xn, addr) \
@@ -92,26 +94,22 @@ static int vip_first(struct xosh_net *xn)
 {
 	int err;
 
-	err = xosh_client_setup(xn);
-	if (err)
-		return err;
 	err = xosh_gate_setup(xn);
 	if (err)
-		goto err_client_teardown;
+		return err;
 	err = xosh_binding_setup(xn);
 	if (err)
 		goto err_gate_teardown;
 	err = xosh_hook_setup(xn);
 	if (err)
 		goto err_binding_teardown;
+	xosh_client_sweep_soon(xn);
 	return 0;
 
 err_binding_teardown:
 	xosh_binding_teardown(xn);
 err_gate_teardown:
 	xosh_gate_teardown(xn);
-err_client_teardown:
-	xosh_client_teardown(xn);
 	return err;
 }
 
@@ -120,7 +118,7 @@ static void vip_last(struct xosh_net *xn)
 	xosh_hook_teardown(xn);
 	xosh_binding_teardown(xn);
 	xosh_gate_teardown(xn);
-	xosh_client_teardown(xn);
+	cancel_delayed_work_sync(&xn->gc);
 }
 
 /**
@@ -184,26 +182,6 @@ err_extack:
 	return ERR_PTR(err);
 }
 
-/**
- * xosh_vip_set_flags() - change what this namespace does for a vip
- * @xn: network namespace; its lock is held
- * @vip: the vip
- * @flags: XOS_HANDOFF_VIP_FLAGS_*
- */
-void xosh_vip_set_flags(struct xosh_net *xn, struct xosh_vip *vip, u32 flags)
-{
-	struct xosh_vip *v;
-	bool any = false;
-	unsigned int i;
-
-	lockdep_assert_held(&xn->lock);
-	WRITE_ONCE(vip->flags, flags);
-	for (i = 0; i < XOSH_VIP_BUCKETS; i++)
-		hlist_for_each_entry(v, &xn->vips[i], node)
-			any |= v->flags & XOS_HANDOFF_VIP_FLAGS_REVERSE;
-	WRITE_ONCE(xn->reverse, any);
-}
-
 /* @vip is out of sight of new readers; wait for the others and take it apart. */
 static void vip_free(struct xosh_net *xn, struct xosh_vip *vip)
 {
@@ -238,7 +216,7 @@ int xosh_vip_del(struct xosh_net *xn, struct xosh_vip *vip, struct netlink_ext_a
 		NL_SET_ERR_MSG_MOD(extack, "the vip has bindings");
 		return -EBUSY;
 	}
-	xosh_vip_set_flags(xn, vip, 0);
+	WRITE_ONCE(vip->flags, 0);
 	hlist_del_rcu(&vip->node);
 	vip_free(xn, vip);
 	return 0;

@@ -25,6 +25,8 @@ struct xosh_set;
  * @port: TCP port in host byte order; 0 for all
  * @flags: XOS_HANDOFF_VIP_FLAGS_*; changed under xosh_net.lock, read anywhere
  * @client_timeout_s: after which an idle client is forgotten; like @flags
+ * @moved_timeout_s: the same for a connection that the agent has set, if longer
+ * @source: address of clients on this machine (local.h), or all zero; like @seed
  * @seed: hash key of the group; changed under xosh_net.lock, which rebuilds @set
  * @members: struct xosh_member, ordered by care-of address; under xosh_net.lock
  * @set: snapshot of the members that packets see; RCU
@@ -45,6 +47,8 @@ struct xosh_vip {
 	u16 port;
 	u32 flags;
 	u32 client_timeout_s;
+	u32 moved_timeout_s;
+	struct in6_addr source;
 	siphash_key_t seed;
 	struct list_head members;
 	struct xosh_set __rcu *set;
@@ -62,7 +66,6 @@ struct xosh_vip *xosh_vip_find_exact(const struct xosh_net *xn, const struct in6
 struct xosh_vip *xosh_vip_find_addr(const struct xosh_net *xn, const struct in6_addr *addr);
 struct xosh_vip *xosh_vip_add(struct xosh_net *xn, const struct in6_addr *addr, u16 port,
 			      struct netlink_ext_ack *extack);
-void xosh_vip_set_flags(struct xosh_net *xn, struct xosh_vip *vip, u32 flags);
 int xosh_vip_del(struct xosh_net *xn, struct xosh_vip *vip, struct netlink_ext_ack *extack);
 void xosh_vip_purge(struct xosh_net *xn);
 

@@ -96,7 +96,7 @@ prepare_vip() {
 	done
 }
 
-# Addresses that stand for many clients: the unit of steering is the client.
+# Addresses that stand for many clients.
 client_addresses() { # count
 	local i
 	for ((i = 1; i <= $1; i++)); do

@@ -5,9 +5,12 @@ protocol: genetlink
 uapi-header: linux/xos_handoff.h
 
 doc: |
-  Control of the handoff module: one IPv6 address (vip) in front of a group of
+  Control of the handoff module: one IP address (vip) in front of a group of
   servers (members), and the gates through which the packets of a connection
   pass while it moves from one member to another.
+
+  IPv4 addresses are given in their IPv4-mapped form. The members of a vip have
+  addresses of one family, which need not be that of the vip.
 
   Everything belongs to one network namespace. The tables survive the process
   that filled them. Changes are fenced by a generation number: a writer claims
@@ -42,6 +45,11 @@ definitions:
     value: 1000
     doc: Largest weight of a member.
   -
+    name: udp-port
+    type: const
+    value: 4754
+    doc: Destination port of the UDP tunnel (GRE in UDP, RFC 8086).
+  -
     name: vip-flags
     type: flags
     doc: What this network namespace does for a vip.
@@ -57,6 +65,14 @@ definitions:
         doc: |
           Send what leaves from the vip through the contact node, in a tunnel: a filter of source
           addresses on the way lets nobody else use the vip.
+      -
+        name: udp
+        doc: |
+          Send through the UDP tunnel between IPv6 members too. Both tunnel formats
+          are always accepted.
+      -
+        name: per-connection
+        doc: Choose a member for each connection instead of each client address.
   -
     name: member-flags
     type: flags
@@ -228,6 +244,24 @@ attribute-sets:
         doc: |
           Ports on which a SYN for the vip has reached a listener here, two bytes each
           in network order. A port may displace an earlier one.
+      -
+        name: moved-timeout
+        type: u32
+        checks:
+          max: 31536000
+        doc: |
+          Replaces client-timeout, if it is longer, for connections that were set
+          with client-set. 0 by default.
+      -
+        name: source
+        type: binary
+        display-hint: ipv6
+        checks:
+          exact-len: addr-len
+        doc: |
+          A local address of the vip's family. Connections from this machine to the
+          vip are steered like any other, and use this address if their source is the
+          vip. With all zeros, the default, they stay on this machine.
   -
     name: vip-stats
     attributes:
@@ -271,7 +305,7 @@ attribute-sets:
       -
         name: icmp-steered
         type: u64
-        doc: ICMPv6 errors steered by the client that they quote.
+        doc: ICMP errors steered by the client that they quote.
       -
         name: reversed
         type: u64
@@ -280,6 +314,14 @@ attribute-sets:
         name: returned
         type: u64
         doc: Packets from the vip that the contact node sent on for other members.
+      -
+        name: mss-clamped
+        type: u64
+        doc: SYN-ACKs whose MSS was lowered to fit the tunnel.
+      -
+        name: conntrack-failed
+        type: u64
+        doc: Connections that moved here and could not be added to connection tracking.
   -
     name: member
     attributes:
@@ -435,6 +477,12 @@ attribute-sets:
         name: expires-ms
         type: u32
         doc: Milliseconds after which the entry is forgotten when no packet comes.
+      -
+        name: implicit
+        type: flag
+        doc: |
+          There has been no notification, because the hash selects the same member.
+          One follows if that changes while the connection is live.
   -
     name: gate
     attributes:
@@ -583,6 +631,12 @@ attribute-sets:
         name: ecn
         type: flag
         doc: The connection had negotiated ECN (RFC 3168), which TCP_REPAIR does not restore.
+      -
+        name: tied
+        type: flag
+        doc: |
+          The connection would break if it moved, because this host applies DNAT to
+          it or other members cannot reach the client's address.
   -
     name: stats
     attributes:
@@ -806,7 +860,16 @@ operations:
       flags: [admin-perm]
       do:
         request:
-          attributes: [generation, addr, port, flags, seed, client-timeout, contact-id]
+          attributes:
+            - generation
+            - addr
+            - port
+            - flags
+            - seed
+            - client-timeout
+            - contact-id
+            - moved-timeout
+            - source
     -
       name: vip-set
       doc: Change a vip. What is missing stays as it is.
@@ -814,7 +877,16 @@ operations:
       flags: [admin-perm]
       do:
         request:
-          attributes: [generation, addr, port, flags, seed, client-timeout, contact-id]
+          attributes:
+            - generation
+            - addr
+            - port
+            - flags
+            - seed
+            - client-timeout
+            - contact-id
+            - moved-timeout
+            - source
     -
       name: vip-del
       doc: |
@@ -845,6 +917,8 @@ operations:
             - contact-id
             - bindings
             - served-ports
+            - moved-timeout
+            - source
       dump:
         reply: *vip-reply
     -
@@ -954,7 +1028,10 @@ operations:
             - state
             - idle-ms
             - expires-ms
+            - implicit
       dump:
+        pre: xosh-nl-client-get-start
+        post: xosh-nl-client-get-done
         request:
           attributes: [vip-addr, vip-port]
         reply: *client-reply
@@ -966,8 +1043,8 @@ operations:
     -
       name: gate-set
       doc: |
-        Make or change the gate of one connection. When the answer comes, no CPU
-        handles a packet of the connection by the former rule any more. Going from
+        Make or change the gate of one connection. A segment that has already passed
+        may still reach the socket, but TCP's response meets the new rule. Going from
         hold to local or divert empties the queue in order before anything newer
         passes.
       attribute-set: gate
@@ -1101,6 +1178,20 @@ operations:
           attributes: [vip-addr, vip-port, addr, expires-ms, stats]
       dump:
         reply: *binding-reply
+    -
+      name: client-del-ntf
+      doc: An entry that client-ntf announced has expired or become implicit.
+      notify: client-get
+      mcgrp: clients
+    -
+      name: sock-get
+      doc: Check whether a connection can move to another member.
+      attribute-set: sock
+      do:
+        request:
+          attributes: [addr, port, client-addr, client-port]
+        reply:
+          attributes: [tied]
 
 mcast-groups:
   list:

@@ -135,7 +135,11 @@ void donor_proceed(struct move *m)
 	move_timer(m, DSERVER_PREPARE_NS);
 	err = OPS(d, release, &m->tx, &m->conn, &m->peer);
 	if (err)
-		donor_cancel(m, err, "no application released the connection");
+		donor_cancel(
+			m, err,
+			err == -EXDEV ?
+				"DNAT or a local client address ties the connection to this machine" :
+				"no application released the connection");
 }
 
 void donor_stored(struct move *m, int err)

@@ -76,10 +76,10 @@ static void drain_list(struct vip *v)
 	}
 }
 
-/* No program can move the connection, its program is busy with it, or it is moving already. */
+/* The connection cannot move, its program is busy with it, or it is moving already. */
 static bool only_waits(int err)
 {
-	return err == -ESRCH || err == -EAGAIN || err == -EALREADY;
+	return err == -ESRCH || err == -EAGAIN || err == -EALREADY || err == -EXDEV;
 }
 
 static void drain_one(struct vip *v, const struct dserver_conn *conn)

@@ -3,9 +3,12 @@
  *	Documentation/netlink/specs/xos_handoff.yaml
  * by scripts/gen.
  *
- * Control of the handoff module: one IPv6 address (vip) in front of a group of servers
+ * Control of the handoff module: one IP address (vip) in front of a group of servers
  * (members), and the gates through which the packets of a connection pass while it moves
  * from one member to another.
+ *
+ * IPv4 addresses are given in their IPv4-mapped form. The members of a vip have addresses
+ * of one family, which need not be that of the vip.
  *
  * Everything belongs to one network namespace. The tables survive the process that filled
  * them. Changes are fenced by a generation number: a writer claims a generation, each
@@ -33,6 +36,9 @@
 /* Largest weight of a member. */
 #define XOS_HANDOFF_WEIGHT_MAX 1000
 
+/* Destination port of the UDP tunnel (GRE in UDP, RFC 8086). */
+#define XOS_HANDOFF_UDP_PORT 4754
+
 /**
  * enum xos_handoff_vip_flags - What this network namespace does for a vip
  * @XOS_HANDOFF_VIP_FLAGS_CONTACT: Steer what clients send to the vip to its members.
@@ -40,11 +46,17 @@
  *   members.
  * @XOS_HANDOFF_VIP_FLAGS_REVERSE: Send what leaves from the vip through the contact node,
  *   in a tunnel: a filter of source addresses on the way lets nobody else use the vip.
+ * @XOS_HANDOFF_VIP_FLAGS_UDP: Send through the UDP tunnel between IPv6 members too. Both
+ *   tunnel formats are always accepted.
+ * @XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION: Choose a member for each connection instead of
+ *   each client address.
  */
 enum xos_handoff_vip_flags {
 	XOS_HANDOFF_VIP_FLAGS_CONTACT = 1,
 	XOS_HANDOFF_VIP_FLAGS_MEMBER = 2,
 	XOS_HANDOFF_VIP_FLAGS_REVERSE = 4,
+	XOS_HANDOFF_VIP_FLAGS_UDP = 8,
+	XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION = 16,
 };
 
 /**
@@ -153,6 +165,11 @@ enum xos_handoff_writer_attr {
  * @XOS_HANDOFF_A_VIP_BINDINGS: (u32) Number of bindings.
  * @XOS_HANDOFF_A_VIP_SERVED_PORTS: (binary) Ports on which a SYN for the vip has reached
  *   a listener here, two bytes each in network order. A port may displace an earlier one.
+ * @XOS_HANDOFF_A_VIP_MOVED_TIMEOUT: (u32) Replaces client-timeout, if it is longer, for
+ *   connections that were set with client-set. 0 by default.
+ * @XOS_HANDOFF_A_VIP_SOURCE: (binary) A local address of the vip's family. Connections
+ *   from this machine to the vip are steered like any other, and use this address if
+ *   their source is the vip. With all zeros, the default, they stay on this machine.
  * @__XOS_HANDOFF_A_VIP_MAX: One more than the last.
  * @XOS_HANDOFF_A_VIP_MAX: The last.
  */
@@ -170,6 +187,8 @@ enum xos_handoff_vip_attr {
 	XOS_HANDOFF_A_VIP_CONTACT_ID = 11,
 	XOS_HANDOFF_A_VIP_BINDINGS = 12,
 	XOS_HANDOFF_A_VIP_SERVED_PORTS = 13,
+	XOS_HANDOFF_A_VIP_MOVED_TIMEOUT = 14,
+	XOS_HANDOFF_A_VIP_SOURCE = 15,
 	__XOS_HANDOFF_A_VIP_MAX,
 	XOS_HANDOFF_A_VIP_MAX = (__XOS_HANDOFF_A_VIP_MAX - 1)
 };
@@ -191,12 +210,16 @@ enum xos_handoff_vip_attr {
  *   as the client's member drains.
  * @XOS_HANDOFF_A_VIP_STATS_CONN_UNPINNED: (u64) Connections given to a draining member
  *   after all, as the table was full or no member was active.
- * @XOS_HANDOFF_A_VIP_STATS_ICMP_STEERED: (u64) ICMPv6 errors steered by the client that
+ * @XOS_HANDOFF_A_VIP_STATS_ICMP_STEERED: (u64) ICMP errors steered by the client that
  *   they quote.
  * @XOS_HANDOFF_A_VIP_STATS_REVERSED: (u64) Packets from the vip that left through the
  *   contact node.
  * @XOS_HANDOFF_A_VIP_STATS_RETURNED: (u64) Packets from the vip that the contact node
  *   sent on for other members.
+ * @XOS_HANDOFF_A_VIP_STATS_MSS_CLAMPED: (u64) SYN-ACKs whose MSS was lowered to fit the
+ *   tunnel.
+ * @XOS_HANDOFF_A_VIP_STATS_CONNTRACK_FAILED: (u64) Connections that moved here and could
+ *   not be added to connection tracking.
  * @__XOS_HANDOFF_A_VIP_STATS_MAX: One more than the last.
  * @XOS_HANDOFF_A_VIP_STATS_MAX: The last.
  */
@@ -213,6 +236,8 @@ enum xos_handoff_vip_stats_attr {
 	XOS_HANDOFF_A_VIP_STATS_ICMP_STEERED = 10,
 	XOS_HANDOFF_A_VIP_STATS_REVERSED = 11,
 	XOS_HANDOFF_A_VIP_STATS_RETURNED = 12,
+	XOS_HANDOFF_A_VIP_STATS_MSS_CLAMPED = 13,
+	XOS_HANDOFF_A_VIP_STATS_CONNTRACK_FAILED = 14,
 	__XOS_HANDOFF_A_VIP_STATS_MAX,
 	XOS_HANDOFF_A_VIP_STATS_MAX = (__XOS_HANDOFF_A_VIP_STATS_MAX - 1)
 };
@@ -297,6 +322,8 @@ enum xos_handoff_member_stats_attr {
  * @XOS_HANDOFF_A_CLIENT_IDLE_MS: (u32) Milliseconds since the last packet.
  * @XOS_HANDOFF_A_CLIENT_EXPIRES_MS: (u32) Milliseconds after which the entry is forgotten
  *   when no packet comes.
+ * @XOS_HANDOFF_A_CLIENT_IMPLICIT: (flag) There has been no notification, because the hash
+ *   selects the same member. One follows if that changes while the connection is live.
  * @__XOS_HANDOFF_A_CLIENT_MAX: One more than the last.
  * @XOS_HANDOFF_A_CLIENT_MAX: The last.
  */
@@ -311,6 +338,7 @@ enum xos_handoff_client_attr {
 	XOS_HANDOFF_A_CLIENT_STATE = 8,
 	XOS_HANDOFF_A_CLIENT_IDLE_MS = 9,
 	XOS_HANDOFF_A_CLIENT_EXPIRES_MS = 10,
+	XOS_HANDOFF_A_CLIENT_IMPLICIT = 11,
 	__XOS_HANDOFF_A_CLIENT_MAX,
 	XOS_HANDOFF_A_CLIENT_MAX = (__XOS_HANDOFF_A_CLIENT_MAX - 1)
 };
@@ -390,6 +418,8 @@ enum xos_handoff_gate_stats_attr {
  * @XOS_HANDOFF_A_SOCK_MTU: (u32) Path MTU that it was computed from, in bytes.
  * @XOS_HANDOFF_A_SOCK_ECN: (flag) The connection had negotiated ECN (RFC 3168), which
  *   TCP_REPAIR does not restore.
+ * @XOS_HANDOFF_A_SOCK_TIED: (flag) The connection would break if it moved, because this
+ *   host applies DNAT to it or other members cannot reach the client's address.
  * @__XOS_HANDOFF_A_SOCK_MAX: One more than the last.
  * @XOS_HANDOFF_A_SOCK_MAX: The last.
  */
@@ -404,6 +434,7 @@ enum xos_handoff_sock_attr {
 	XOS_HANDOFF_A_SOCK_MSS = 8,
 	XOS_HANDOFF_A_SOCK_MTU = 9,
 	XOS_HANDOFF_A_SOCK_ECN = 10,
+	XOS_HANDOFF_A_SOCK_TIED = 11,
 	__XOS_HANDOFF_A_SOCK_MAX,
 	XOS_HANDOFF_A_SOCK_MAX = (__XOS_HANDOFF_A_SOCK_MAX - 1)
 };
@@ -568,9 +599,10 @@ enum xos_handoff_binding_stats_attr {
  * @XOS_HANDOFF_CMD_CLIENT_DEL: Forget a client or, with port, one connection of it.
  * @XOS_HANDOFF_CMD_CLIENT_GET: Get one entry of the client table, all of a vip, or all.
  * @XOS_HANDOFF_CMD_CLIENT_NTF: A client, or a connection, got a member or another one.
- * @XOS_HANDOFF_CMD_GATE_SET: Make or change the gate of one connection. When the answer
- *   comes, no CPU handles a packet of the connection by the former rule any more. Going
- *   from hold to local or divert empties the queue in order before anything newer passes.
+ * @XOS_HANDOFF_CMD_GATE_SET: Make or change the gate of one connection. A segment that
+ *   has already passed may still reach the socket, but TCP's response meets the new rule.
+ *   Going from hold to local or divert empties the queue in order before anything newer
+ *   passes.
  * @XOS_HANDOFF_CMD_GATE_DEL: Remove a gate; the connection is then local. Refused while
  *   the gate holds (set local, divert or drop first).
  * @XOS_HANDOFF_CMD_GATE_GET: Get one gate, or all.
@@ -587,6 +619,9 @@ enum xos_handoff_binding_stats_attr {
  * @XOS_HANDOFF_CMD_BINDING_DEL: Remove a binding. Segments to the client leave from the
  *   vip again.
  * @XOS_HANDOFF_CMD_BINDING_GET: Get one binding, or all.
+ * @XOS_HANDOFF_CMD_CLIENT_DEL_NTF: An entry that client-ntf announced has expired or
+ *   become implicit.
+ * @XOS_HANDOFF_CMD_SOCK_GET: Check whether a connection can move to another member.
  * @__XOS_HANDOFF_CMD_MAX: One more than the last.
  * @XOS_HANDOFF_CMD_MAX: The last.
  */
@@ -618,6 +653,8 @@ enum xos_handoff_cmd {
 	XOS_HANDOFF_CMD_BINDING_SET = 25,
 	XOS_HANDOFF_CMD_BINDING_DEL = 26,
 	XOS_HANDOFF_CMD_BINDING_GET = 27,
+	XOS_HANDOFF_CMD_CLIENT_DEL_NTF = 28,
+	XOS_HANDOFF_CMD_SOCK_GET = 29,
 	__XOS_HANDOFF_CMD_MAX,
 	XOS_HANDOFF_CMD_MAX = (__XOS_HANDOFF_CMD_MAX - 1)
 };

@@ -10,20 +10,23 @@
 
 #include "kernel/handoff/packet.c"
 
-#define ADDR_OFF 8
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 /* A kind that promises a tuple has the addresses of the header, this way or the other. */
-static void check(const struct xosh_packet *p, const uint8_t *ip6, size_t len, bool out)
+static void check(const struct xosh_packet *p, const uint8_t *ip, size_t len, bool out)
 {
-	const uint8_t *first = ip6 + ADDR_OFF, *second = first + sizeof(struct in6_addr);
+	const struct in6_addr *from = out ? &p->tuple.addr : &p->tuple.client;
+	const struct in6_addr *to = out ? &p->tuple.client : &p->tuple.addr;
+	bool v4 = ip[0] >> 4 == 4;
+	size_t at = v4 ? offsetof(struct iphdr, saddr) : offsetof(struct ipv6hdr, saddr);
+	size_t n = v4 ? 4 : 16;
 
 	if (p->kind != XOSH_KIND_TCP)
 		return;
-	if (len < sizeof(struct ipv6hdr) + sizeof(struct packet_ports) ||
-	    memcmp(out ? &p->tuple.addr : &p->tuple.client, first, sizeof(struct in6_addr)) ||
-	    memcmp(out ? &p->tuple.client : &p->tuple.addr, second, sizeof(struct in6_addr)))
+	if (p->thoff < at + 2 * n || len < p->thoff + sizeof(struct tcphdr) ||
+	    ipv6_addr_v4mapped(from) != v4 || ipv6_addr_v4mapped(to) != v4 ||
+	    memcmp(from->s6_addr + 16 - n, ip + at, n) ||
+	    memcmp(to->s6_addr + 16 - n, ip + at + n, n))
 		abort();
 }
 
@@ -37,8 +40,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (!copy)
 		return 0;
 	memcpy(copy, data, size);
-	/* Else one input in sixteen gets behind the first check. */
-	copy[0] = 0x60 | (copy[0] & 0xf);
+	/* Else one input in eight gets behind the first check. */
+	copy[0] = 0x40 | (copy[0] & 0x2f);
 	xosh_packet_parse(&skb, 0, &p);
 	check(&p, copy, size, false);
 	xosh_packet_parse_out(&skb, 0, &p);

@@ -69,11 +69,14 @@ printf '[node]\nuser =\ndata-dir = %s\nrun-dir = %s\n' "$d/c" "$d/c-run" >"$d/c.
 run_fail_with 'credentials: .*No such file' "missing credentials" check c
 agent=vnoded refused "vnoded: a missing host program" 'host: cannot execute' '[vnode]' "host = $d/none"
 agent=vnoded refused "vnoded: a malformed query" 'spares: column' '[vnode]' 'spares = cores >'
-agent=handoffd refused "handoffd: a vip without IPv6" "'one' has no IPv6" 'vip = one contact six'
-agent=handoffd refused "handoffd: an IPv4 vip" 'vip: 192.0.2.7 is IPv4' 'vip = 192.0.2.7 contact six'
-agent=handoffd refused "handoffd: an IPv4 contact node" 'vip: 192.0.2.2 is IPv4' 'vip = service contact 192.0.2.2'
-agent=handoffd refused "handoffd: an IPv4 member" 'listen: .* is IPv4' 'listen = two' 'vip = service contact six'
-agent=vnoded refused "vnoded: an IPv4 vip" 'vip: 192.0.2.7 is IPv4' '[http]' 'vip = 192.0.2.7'
+conf c 'listen = six' 'vip = 192.0.2.7 contact six'
+agent=handoffd run_ok "handoffd: an IPv4 vip on an IPv6 grid" check c
+conf c 'listen = two' 'vip = service contact one'
+agent=handoffd run_ok "handoffd: an IPv6 vip on an IPv4 grid" check c
+conf c 'listen = two' 'vip = far contact one'
+agent=handoffd run_ok "handoffd: only IPv4" check c
+agent=handoffd refused "handoffd: an IPv4 contact node" 'vip: 192.0.2.2 is IPv4' 'listen = six' 'vip = service contact 192.0.2.2'
+agent=handoffd refused "handoffd: an IPv6 contact node" 'vip: ::1 is IPv6' 'listen = two' 'vip = service contact six'
 agent=handoffd refused "handoffd: one vip twice" 'given twice' 'vip = service contact six' 'vip = 2001:db8::1 contact ::1'
 conf c 'listen = six' 'vip = service:80 contact six'
 agent=handoffd run_ok "handoffd takes names" check c

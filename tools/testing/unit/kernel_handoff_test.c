@@ -138,6 +138,29 @@ static void test_refresh(void **state)
 	assert_true(xosh_rule_refreshes(&e, XOSH_TCP_SYN));
 }
 
+static void test_per_connection(void **state)
+{
+	struct xosh_rule_entry e = { .fit = XOSH_FIT_ACTIVE,
+				     .state = XOS_HANDOFF_CLIENT_STATE_LIVE };
+	const struct xosh_rule_entry none = { .fit = XOSH_FIT_NONE };
+
+	/* The entry of a client keeps its old connections, and attracts no new ones. */
+	assert_int_equal(xosh_rule_per_connection(&none, &e, 0), XOSH_RULE_CLIENT);
+	assert_int_equal(xosh_rule_per_connection(&none, &e, XOSH_TCP_SYN), XOSH_RULE_NEW);
+	assert_int_equal(xosh_rule_per_connection(&e, &none, XOSH_TCP_SYN), XOSH_RULE_CONN);
+	e.fit = XOSH_FIT_DRAINING;
+	assert_int_equal(xosh_rule_per_connection(&e, &none, 0), XOSH_RULE_CONN);
+	assert_int_equal(xosh_rule_per_connection(&e, &none, XOSH_TCP_SYN), XOSH_RULE_PIN);
+	e.by_agent = true;
+	assert_int_equal(xosh_rule_per_connection(&e, &none, XOSH_TCP_SYN), XOSH_RULE_CONN);
+	e.state = XOS_HANDOFF_CLIENT_STATE_CLOSING;
+	assert_int_equal(xosh_rule_per_connection(&e, &none, 0), XOSH_RULE_CONN);
+	assert_int_equal(xosh_rule_per_connection(&e, &none, XOSH_TCP_SYN), XOSH_RULE_NEW);
+	e.fit = XOSH_FIT_GONE;
+	assert_int_equal(xosh_rule_per_connection(&e, &none, 0), XOSH_RULE_REMAP_CONN);
+	assert_int_equal(xosh_rule_per_connection(&none, &e, 0), XOSH_RULE_NEW);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -149,6 +172,7 @@ int main(void)
 		cmocka_unit_test(test_gone),
 		cmocka_unit_test(test_states),
 		cmocka_unit_test(test_refresh),
+		cmocka_unit_test(test_per_connection),
 	};
 
 	return cmocka_run_group_tests_name("kernel_handoff", tests, NULL, NULL);

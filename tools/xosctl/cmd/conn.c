@@ -36,6 +36,8 @@ static int client_item(void *arg, const struct xos_handoff_client *c)
 	print_uint(PRINT_ANY, "member", "  member %s", c->member_id);
 	print_string(PRINT_ANY, "state", "  %s", c->state < 4 ? client_states[c->state] : "?");
 	print_uint(PRINT_ANY, "idle-ms", "  idle %s ms", c->idle_ms);
+	print_uint(PRINT_JSON, "expires-ms", NULL, c->expires_ms);
+	print_bool(PRINT_JSON, "implicit", NULL, c->implicit);
 	print_close_object();
 	print_nl();
 	return 0;

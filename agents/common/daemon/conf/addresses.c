@@ -89,26 +89,20 @@ void conf_resolve_advertised(struct args *a, char *field, const char *listen, bo
 	xos_addr_format(&r.v[0], field);
 }
 
-void conf_refuse_v4(struct args *a, const void *field, const char *text)
+void conf_resolve_address(struct args *a, const void *field, char *text, const char *listen)
 {
-	struct xos_addr addr;
-
-	if (!a->refused && !xos_addr_parse(text, 0, &addr) && resolve_is_v4(&addr))
-		args_refuse_option(a, field, "%s is IPv4; a distributed server needs IPv6", text);
-}
-
-void conf_resolve_v6(struct args *a, const void *field, char *text)
-{
+	struct xos_addr self, addr;
+	bool bound = listen && !xos_addr_parse(listen, 0, &self);
+	bool v4 = bound && resolve_is_v4(&self);
 	struct resolved r;
 
-	conf_refuse_v4(a, field, text);
-	if (!lookup(a, field, text, &r))
-		return;
-	resolve_prefer(&r, false);
-	if (resolve_is_v4(&r.v[0]))
-		args_refuse_option(a, field, "'%s' has no IPv6 address", text);
-	else
+	if (lookup(a, field, text, &r)) {
+		resolve_prefer(&r, v4);
 		xos_addr_format(&r.v[0], text);
+	}
+	if (bound && !a->refused && !xos_addr_parse(text, 0, &addr) && resolve_is_v4(&addr) != v4)
+		args_refuse_option(a, field, "%s is IPv%d, but this node has the IPv%d address %s",
+				   text, v4 ? 6 : 4, v4 ? 4 : 6, listen);
 }
 
 void conf_resolve_peers(struct args *a, struct config_list *list, const char *listen,

@@ -36,16 +36,14 @@ void conf_resolve_listener(struct args *a, char *field);
  */
 void conf_resolve_advertised(struct args *a, char *field, const char *listen, bool v6);
 
-/* Report @text, the value of the option @field, if it is a numeric IPv4 address. */
-void conf_refuse_v4(struct args *a, const void *field, const char *text);
-
 /**
- * conf_resolve_v6() - resolve one address that has to be IPv6
+ * conf_resolve_address() - resolve one address
  * @a: arguments; a failure is reported with args_refuse_option()
  * @field: the option's field
  * @text: the address, in a buffer of CONFIG_TEXT_MAX bytes; may be empty
+ * @listen: numeric address whose family is required; NULL accepts both and prefers IPv6
  */
-void conf_resolve_v6(struct args *a, const void *field, char *text);
+void conf_resolve_address(struct args *a, const void *field, char *text, const char *listen);
 
 /**
  * conf_resolve_peers() - replace each name in a list of other agents by all of its addresses

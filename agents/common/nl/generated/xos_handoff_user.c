@@ -14,6 +14,10 @@ const char *xos_handoff_vip_flags_name(uint64_t value)
 		return "member";
 	case XOS_HANDOFF_VIP_FLAGS_REVERSE:
 		return "reverse";
+	case XOS_HANDOFF_VIP_FLAGS_UDP:
+		return "udp";
+	case XOS_HANDOFF_VIP_FLAGS_PER_CONNECTION:
+		return "per-connection";
 	default:
 		return NULL;
 	}
@@ -199,13 +203,27 @@ static const struct xnl_field vip_stats_fields[] = {
 		.offset = offsetof(struct xos_handoff_vip_stats, returned),
 		.has = offsetof(struct xos_handoff_vip_stats, has_returned),
 	},
+	[12] = {
+		.name = "mss-clamped",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_handoff_vip_stats, mss_clamped),
+		.has = offsetof(struct xos_handoff_vip_stats, has_mss_clamped),
+	},
+	[13] = {
+		.name = "conntrack-failed",
+		.kind = XNL_K_INT,
+		.size = 8,
+		.offset = offsetof(struct xos_handoff_vip_stats, conntrack_failed),
+		.has = offsetof(struct xos_handoff_vip_stats, has_conntrack_failed),
+	},
 };
 
 const struct xnl_set xos_handoff_vip_stats_attrs = {
 	.name = "vip-stats",
 	.fields = vip_stats_fields,
 	.size = sizeof(struct xos_handoff_vip_stats),
-	.n = 12,
+	.n = 14,
 };
 
 static const struct xnl_field vip_fields[] = {
@@ -302,13 +320,28 @@ static const struct xnl_field vip_fields[] = {
 		.offset = offsetof(struct xos_handoff_vip, served_ports),
 		.has = offsetof(struct xos_handoff_vip, has_served_ports),
 	},
+	[13] = {
+		.name = "moved-timeout",
+		.kind = XNL_K_INT,
+		.size = 4,
+		.offset = offsetof(struct xos_handoff_vip, moved_timeout),
+		.has = offsetof(struct xos_handoff_vip, has_moved_timeout),
+	},
+	[14] = {
+		.name = "source",
+		.kind = XNL_K_ARRAY,
+		.flags = XNL_F_IPV6,
+		.size = 16,
+		.offset = offsetof(struct xos_handoff_vip, source),
+		.has = offsetof(struct xos_handoff_vip, has_source),
+	},
 };
 
 const struct xnl_set xos_handoff_vip_attrs = {
 	.name = "vip",
 	.fields = vip_fields,
 	.size = sizeof(struct xos_handoff_vip),
-	.n = 13,
+	.n = 15,
 };
 
 static const struct xnl_field member_stats_fields[] = {
@@ -528,13 +561,19 @@ static const struct xnl_field client_fields[] = {
 		.offset = offsetof(struct xos_handoff_client, expires_ms),
 		.has = offsetof(struct xos_handoff_client, has_expires_ms),
 	},
+	[10] = {
+		.name = "implicit",
+		.kind = XNL_K_FLAG,
+		.offset = offsetof(struct xos_handoff_client, implicit),
+		.has = XNL_HAS_NONE,
+	},
 };
 
 const struct xnl_set xos_handoff_client_attrs = {
 	.name = "client",
 	.fields = client_fields,
 	.size = sizeof(struct xos_handoff_client),
-	.n = 10,
+	.n = 11,
 };
 
 static const struct xnl_field gate_stats_fields[] = {
@@ -752,13 +791,19 @@ static const struct xnl_field sock_fields[] = {
 		.offset = offsetof(struct xos_handoff_sock, ecn),
 		.has = XNL_HAS_NONE,
 	},
+	[10] = {
+		.name = "tied",
+		.kind = XNL_K_FLAG,
+		.offset = offsetof(struct xos_handoff_sock, tied),
+		.has = XNL_HAS_NONE,
+	},
 };
 
 const struct xnl_set xos_handoff_sock_attrs = {
 	.name = "sock",
 	.fields = sock_fields,
 	.size = sizeof(struct xos_handoff_sock),
-	.n = 10,
+	.n = 11,
 };
 
 static const struct xnl_field stats_fields[] = {
@@ -1066,7 +1111,7 @@ const struct xnl_set xos_handoff_binding_attrs = {
 	.n = 7,
 };
 
-const struct xnl_op xos_handoff_ops[27] = {
+const struct xnl_op xos_handoff_ops[29] = {
 	{ "writer-claim", &xos_handoff_writer_attrs, XOS_HANDOFF_CMD_WRITER_CLAIM },
 	{ "writer-get", &xos_handoff_writer_attrs, XOS_HANDOFF_CMD_WRITER_GET },
 	{ "vip-new", &xos_handoff_vip_attrs, XOS_HANDOFF_CMD_VIP_NEW },
@@ -1094,6 +1139,8 @@ const struct xnl_op xos_handoff_ops[27] = {
 	{ "binding-set", &xos_handoff_binding_attrs, XOS_HANDOFF_CMD_BINDING_SET },
 	{ "binding-del", &xos_handoff_binding_attrs, XOS_HANDOFF_CMD_BINDING_DEL },
 	{ "binding-get", &xos_handoff_binding_attrs, XOS_HANDOFF_CMD_BINDING_GET },
+	{ "client-del-ntf", &xos_handoff_client_attrs, XOS_HANDOFF_CMD_CLIENT_DEL_NTF },
+	{ "sock-get", &xos_handoff_sock_attrs, XOS_HANDOFF_CMD_SOCK_GET },
 };
 
 static const struct xnl_set *const sets[12] = {
@@ -1117,7 +1164,7 @@ const struct xnl_family xos_handoff_family = {
 	.name = XOS_HANDOFF_FAMILY_NAME,
 	.version = XOS_HANDOFF_FAMILY_VERSION,
 	.ops = xos_handoff_ops,
-	.ops_n = 27,
+	.ops_n = 29,
 	.sets = sets,
 	.sets_n = 12,
 };

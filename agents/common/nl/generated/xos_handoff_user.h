@@ -3,9 +3,12 @@
  *	Documentation/netlink/specs/xos_handoff.yaml
  * by scripts/gen.
  *
- * Control of the handoff module: one IPv6 address (vip) in front of a group of servers
+ * Control of the handoff module: one IP address (vip) in front of a group of servers
  * (members), and the gates through which the packets of a connection pass while it moves
  * from one member to another.
+ *
+ * IPv4 addresses are given in their IPv4-mapped form. The members of a vip have addresses
+ * of one family, which need not be that of the vip.
  *
  * Everything belongs to one network namespace. The tables survive the process that filled
  * them. Changes are fenced by a generation number: a writer claims a generation, each
@@ -20,7 +23,7 @@
 #include <common/nl/nl_sock.h>
 
 extern const struct xnl_family xos_handoff_family;
-extern const struct xnl_op xos_handoff_ops[27];
+extern const struct xnl_op xos_handoff_ops[29];
 
 /**
  * xos_handoff_vip_flags_name() - name of a value of enum xos_handoff_vip_flags
@@ -109,9 +112,12 @@ static inline void xos_handoff_writer_put_generation(struct xos_handoff_writer *
  * @conn_pinned: Connections that got an entry of their own, as the client's member drains
  * @conn_unpinned: Connections given to a draining member after all, as the table was full
  *   or no member was active
- * @icmp_steered: ICMPv6 errors steered by the client that they quote
+ * @icmp_steered: ICMP errors steered by the client that they quote
  * @reversed: Packets from the vip that left through the contact node
  * @returned: Packets from the vip that the contact node sent on for other members
+ * @mss_clamped: SYN-ACKs whose MSS was lowered to fit the tunnel
+ * @conntrack_failed: Connections that moved here and could not be added to connection
+ *   tracking
  * @has_steered_packets: is @steered_packets there?
  * @has_steered_bytes: is @steered_bytes there?
  * @has_local_packets: is @local_packets there?
@@ -123,6 +129,8 @@ static inline void xos_handoff_writer_put_generation(struct xos_handoff_writer *
  * @has_icmp_steered: is @icmp_steered there?
  * @has_reversed: is @reversed there?
  * @has_returned: is @returned there?
+ * @has_mss_clamped: is @mss_clamped there?
+ * @has_conntrack_failed: is @conntrack_failed there?
  */
 struct xos_handoff_vip_stats {
 	uint64_t steered_packets;
@@ -136,6 +144,8 @@ struct xos_handoff_vip_stats {
 	uint64_t icmp_steered;
 	uint64_t reversed;
 	uint64_t returned;
+	uint64_t mss_clamped;
+	uint64_t conntrack_failed;
 	bool has_steered_packets;
 	bool has_steered_bytes;
 	bool has_local_packets;
@@ -147,6 +157,8 @@ struct xos_handoff_vip_stats {
 	bool has_icmp_steered;
 	bool has_reversed;
 	bool has_returned;
+	bool has_mss_clamped;
+	bool has_conntrack_failed;
 };
 
 extern const struct xnl_set xos_handoff_vip_stats_attrs;
@@ -171,6 +183,11 @@ extern const struct xnl_set xos_handoff_vip_stats_attrs;
  * @bindings: Number of bindings
  * @served_ports: Ports on which a SYN for the vip has reached a listener here, two bytes
  *   each in network order. A port may displace an earlier one
+ * @moved_timeout: Replaces client-timeout, if it is longer, for connections that were set
+ *   with client-set. 0 by default
+ * @source: A local address of the vip's family. Connections from this machine to the vip
+ *   are steered like any other, and use this address if their source is the vip. With all
+ *   zeros, the default, they stay on this machine
  * @has_generation: is @generation there?
  * @has_addr: is @addr there?
  * @has_port: is @port there?
@@ -184,6 +201,8 @@ extern const struct xnl_set xos_handoff_vip_stats_attrs;
  * @has_contact_id: is @contact_id there?
  * @has_bindings: is @bindings there?
  * @has_served_ports: is @served_ports there?
+ * @has_moved_timeout: is @moved_timeout there?
+ * @has_source: is @source there?
  */
 struct xos_handoff_vip {
 	uint64_t generation;
@@ -199,6 +218,8 @@ struct xos_handoff_vip {
 	uint32_t contact_id;
 	uint32_t bindings;
 	struct bytes served_ports;
+	uint32_t moved_timeout;
+	uint8_t source[16];
 	bool has_generation;
 	bool has_addr;
 	bool has_port;
@@ -212,6 +233,8 @@ struct xos_handoff_vip {
 	bool has_contact_id;
 	bool has_bindings;
 	bool has_served_ports;
+	bool has_moved_timeout;
+	bool has_source;
 };
 
 extern const struct xnl_set xos_handoff_vip_attrs;
@@ -263,6 +286,20 @@ static inline void xos_handoff_vip_put_contact_id(struct xos_handoff_vip *m, uin
 {
 	m->contact_id = v;
 	m->has_contact_id = true;
+}
+
+/* Set moved-timeout. */
+static inline void xos_handoff_vip_put_moved_timeout(struct xos_handoff_vip *m, uint32_t v)
+{
+	m->moved_timeout = v;
+	m->has_moved_timeout = true;
+}
+
+/* Set source. */
+static inline void xos_handoff_vip_put_source(struct xos_handoff_vip *m, const uint8_t v[16])
+{
+	memcpy(m->source, v, 16);
+	m->has_source = true;
 }
 
 /**
@@ -422,6 +459,8 @@ static inline void xos_handoff_member_put_flags(struct xos_handoff_member *m, ui
  * @state: How far the entry has come
  * @idle_ms: Milliseconds since the last packet
  * @expires_ms: Milliseconds after which the entry is forgotten when no packet comes
+ * @implicit: There has been no notification, because the hash selects the same member.
+ *   One follows if that changes while the connection is live
  * @has_generation: is @generation there?
  * @has_vip_addr: is @vip_addr there?
  * @has_vip_port: is @vip_port there?
@@ -444,6 +483,7 @@ struct xos_handoff_client {
 	uint32_t state;
 	uint32_t idle_ms;
 	uint32_t expires_ms;
+	bool implicit;
 	bool has_generation;
 	bool has_vip_addr;
 	bool has_vip_port;
@@ -660,6 +700,8 @@ static inline void xos_handoff_gate_put_member_id(struct xos_handoff_gate *m, ui
  * @mss: Segment size that TCP uses now, in bytes
  * @mtu: Path MTU that it was computed from, in bytes
  * @ecn: The connection had negotiated ECN (RFC 3168), which TCP_REPAIR does not restore
+ * @tied: The connection would break if it moved, because this host applies DNAT to it or
+ *   other members cannot reach the client's address
  * @has_generation: is @generation there?
  * @has_addr: is @addr there?
  * @has_port: is @port there?
@@ -681,6 +723,7 @@ struct xos_handoff_sock {
 	uint32_t mss;
 	uint32_t mtu;
 	bool ecn;
+	bool tied;
 	bool has_generation;
 	bool has_addr;
 	bool has_port;
@@ -997,7 +1040,7 @@ static inline int xos_handoff_writer_get(struct xnl_sock *s, struct xos_handoff_
  * xos_handoff_vip_new() - Make a vip
  * @s: socket of the family
  * @req: attributes of the request: generation, addr, port, flags, seed, client-timeout,
- *   contact-id
+ *   contact-id, moved-timeout, source
  *
  * Return: as xnl_do().
  */
@@ -1010,7 +1053,7 @@ static inline int xos_handoff_vip_new(struct xnl_sock *s, const struct xos_hando
  * xos_handoff_vip_set() - Change a vip
  * @s: socket of the family
  * @req: attributes of the request: generation, addr, port, flags, seed, client-timeout,
- *   contact-id
+ *   contact-id, moved-timeout, source
  *
  * Return: as xnl_do().
  */
@@ -1036,7 +1079,8 @@ static inline int xos_handoff_vip_del(struct xnl_sock *s, const struct xos_hando
  * @s: socket of the family
  * @req: attributes of the request: addr, port
  * @rep: reply; borrows the socket until the next request. Attributes: addr, port, flags,
- *   client-timeout, members, clients, gates, stats, contact-id, bindings, served-ports
+ *   client-timeout, members, clients, gates, stats, contact-id, bindings, served-ports,
+ *   moved-timeout, source
  *
  * Return: as xnl_do().
  */
@@ -1207,7 +1251,7 @@ static inline int xos_handoff_client_del(struct xnl_sock *s, const struct xos_ha
  * @s: socket of the family
  * @req: attributes of the request: vip-addr, vip-port, addr, port, server-port
  * @rep: reply; borrows the socket until the next request. Attributes: vip-addr, vip-port,
- *   addr, port, server-port, member-id, state, idle-ms, expires-ms
+ *   addr, port, server-port, member-id, state, idle-ms, expires-ms, implicit
  *
  * Return: as xnl_do().
  */
@@ -1394,5 +1438,33 @@ static inline int xos_handoff_binding_get(struct xnl_sock *s, const struct xos_h
 int xos_handoff_binding_get_dump(struct xnl_sock *s,
 				 int (*fn)(void *arg, const struct xos_handoff_binding *item),
 				 void *arg);
+
+/**
+ * xos_handoff_client_del_ntf_parse() - An entry that client-ntf announced has expired or
+ *   become implicit
+ * @ev: event of the group clients
+ * @out: its attributes, borrowed
+ *
+ * Return: as xnl_event_parse(): -ENOMSG when it is another event.
+ */
+static inline int xos_handoff_client_del_ntf_parse(const struct xnl_event *ev,
+						   struct xos_handoff_client *out)
+{
+	return xnl_event_parse(ev, &xos_handoff_ops[27], out);
+}
+
+/**
+ * xos_handoff_sock_get() - Check whether a connection can move to another member
+ * @s: socket of the family
+ * @req: attributes of the request: addr, port, client-addr, client-port
+ * @rep: reply; borrows the socket until the next request. Attributes: tied
+ *
+ * Return: as xnl_do().
+ */
+static inline int xos_handoff_sock_get(struct xnl_sock *s, const struct xos_handoff_sock *req,
+				       struct xos_handoff_sock *rep)
+{
+	return xnl_do(s, &xos_handoff_ops[28], req, rep);
+}
 
 #endif

@@ -65,7 +65,7 @@ fetch() { ns cl curl -s -g --noproxy '*' -m 600 --cacert "$XOS_TMP/certificate" 
 # One curl asks which member it has, downloads the file, and asks again. The download stalls after its
 # first byte until session_end.
 session_begin() { # scheme, client address, name
-	local at="$1://[$vip]" out=$XOS_TMP/session.$3
+	local at="$1://$vip_host" out=$XOS_TMP/session.$3
 
 	port=$([ "$1" = http ] && echo 80 || echo 443)
 	fetch --http1.1 --interface "$2" -w '%{stderr}%{num_connects}\n' -o "$out.first" "$at/who" -o - "$at/file" \

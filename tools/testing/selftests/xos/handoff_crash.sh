@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# families: 44 66
 #
 # Members die under load. An agent that dies costs its member new clients and no
 # connection; with a host its connections are lost, at once and not by hanging, and
@@ -74,7 +75,7 @@ is "$(wc -l <"$XOS_TMP/lost")" 0 "which nobody loses"
 
 # As if it had died while it took connections over, and while it silenced one that others have.
 no_gates() { test "$(ns s2 "$XOS_HELPERS/handoff_tool" <<<gates)" -eq 0; }
-is "$(printf "gate $vip $port 2001:db8:c::1:99 %s\n" '1 hold drop' '2 local pass' '3 drop drop' |
+is "$(printf "gate $vip $port $(client_addr 99) %s\n" '1 hold drop' '2 local pass' '3 drop drop' |
 	sed '1i claim' | ns s2 "$XOS_HELPERS/handoff_tool" | sort | uniq -c | tr -s ' ')" " 4 ok" "it leaves gates"
 grid_agent s2
 run_ok "its next life is welcome" wait_until 60 is_life s2 alive

@@ -29,7 +29,7 @@ has_front() { ns "$1" ip -6 addr show dev eth0 | grep -q "$front/"; }
 run_ok "the contact node has the address that the router sends to" has_front n
 run_fail "its standby has not" has_front n2
 
-entries() { ns "$1" "$XOS_BIN/xosctl" -j conn show | jq -c '.clients[] | [.client, .member]' | sort; }
+entries() { ns "$1" "$XOS_BIN/xosctl" -j conn show | jq -c '.clients[] | select(.implicit | not) | [.client, .member]' | sort; }
 same_tables() { [ "$(entries n)" = "$(entries n2)" ]; }
 
 # shellcheck disable=SC2046

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# families: 46 44 66
 #
 # A member with frontd and nginx drains during HTTP and HTTPS downloads: no curl reconnects or
 # sees an error.
@@ -23,7 +24,7 @@ holds "with frontd and nginx on each member" front_start 1000000
 all_downloading() { for n in "${sessions[@]}"; do downloading "$n" || return; done; }
 ns cl sysctl -qw net.ipv4.tcp_ecn=1
 ctl n member drain s2 vip $vip
-for n in "${sessions[@]}"; do session_begin "${n%?}" "2001:db8:c::1:${n: -1}" "$n"; done
+for n in "${sessions[@]}"; do session_begin "${n%?}" "$(client_addr "${n: -1}")" "$n"; done
 holds "downloads from s1 have begun" wait_until 120 all_downloading
 undrain s2
 holds "s1 drains" drain s1

@@ -7,8 +7,19 @@
 #	          \==== s1, s2, ... (members)
 #
 # each a namespace, each member with an agent and a service of its own.
+# XOS_FAMILIES names the address families of the vip and of the grid: 66 (default), 44, 46 or 64.
 
-vip=2001:db8:5:1::100
+: "${XOS_FAMILIES:=66}"
+vip_family=${XOS_FAMILIES:0:1}
+grid_family=${XOS_FAMILIES:1}
+if [ "$vip_family" = 6 ]; then
+	vip=2001:db8:5:1::100 client_net=2001:db8:c:: nft_ip=ip6
+	vip_host=[$vip] subnet=/64
+else
+	vip=203.0.113.100 client_net=198.51.100. nft_ip=ip
+	vip_host=$vip subnet=/24
+fi
+client=${client_net}2
 port=8000
 members=()
 contact=n
@@ -16,49 +27,78 @@ handoffd=$XOS_BIN/handoffd
 standby=
 front=
 
+lan_addr() { # family, host part
+	if [ "$1" = 6 ]; then echo "2001:db8:5::$2"; else echo "192.0.2.$2"; fi
+}
+
+client_addr() { # number
+	if [ "$vip_family" = 6 ]; then echo "2001:db8:c::1:$1"; else echo "198.51.100.$((10 + $1))"; fi
+}
+
+# A line for "ip -batch".
+addr_add() { # address, device
+	if [[ $1 = *:* ]]; then echo "addr add $1/64 dev $2 nodad"; else echo "addr add $1/24 dev $2"; fi
+}
+
 grid_lan() { # namespace, host part of its address
+	local family
 	veth "$1" eth0 rt "v$1"
 	ns rt ip link set "v$1" master br0
-	ns "$1" ip -6 -batch - <<-BATCH
-		addr add 2001:db8:5::$2/64 dev eth0 nodad
-		route add default via 2001:db8:5::1
-	BATCH
+	for family in $vip_family ${grid_family#"$vip_family"}; do
+		addr_add "$(lan_addr "$family" "$2")" eth0
+		echo "route add default via $(lan_addr "$family" 1)"
+	done | ns "$1" ip -batch -
+	[ "$vip_family" = 6 ] || ns "$1" sysctl -qw net.ipv4.conf.all.arp_announce=2 \
+		"net.ipv6.conf.eth0.disable_ipv6=$((grid_family == 4))"
+	# A stateful firewall. Outside the VM there is no module to update connection tracking.
+	[ -z "${XOS_VM:-}" ] || ns "$1" nft 'table inet stateful { chain input {
+		type filter hook input priority 10; ct state invalid counter drop; }; }'
 }
 
 grid_member() { # namespace
 	grid_lan "$1" "1${1#s}"
-	ns "$1" ip -6 addr add $vip/128 dev lo nodad preferred_lft 0
+	if [ "$vip_family" = 6 ]; then
+		ns "$1" ip addr add $vip dev lo nodad preferred_lft 0
+	else
+		ns "$1" ip addr add $vip/32 dev lo scope host
+	fi
 }
 
 grid_addr() { # namespace
 	case $1 in
-	n) echo 2001:db8:5::10 ;;
-	n2) echo 2001:db8:5::20 ;;
-	s*) echo "2001:db8:5::1${1#s}" ;;
+	n) lan_addr "$grid_family" 10 ;;
+	n2) lan_addr "$grid_family" 20 ;;
+	s*) lan_addr "$grid_family" "1${1#s}" ;;
 	esac
 }
 
 grid_make() { # members
-	local s
+	local s family
 	members=("$@")
 	modprobe -a veth bridge sch_netem 2>/dev/null
 	ns_add rt cl n "$@"
 	# Else it has that of one of its ports, and another one when a machine comes back.
 	ns rt ip link add br0 address 02:00:00:00:00:01 type bridge
 	ns rt ip link set br0 up
-	ns rt ip -6 addr add 2001:db8:5::1/64 dev br0 nodad
+	for family in $vip_family ${grid_family#"$vip_family"}; do
+		addr_add "$(lan_addr "$family" 1)" br0
+	done | ns rt ip -batch -
 	grid_lan n 10
 	for s in "$@"; do
 		grid_member "$s"
 	done
 	veth cl eth0 rt vcl
-	ns cl ip -6 addr add 2001:db8:c::2/64 dev eth0 nodad
-	ns rt ip -6 addr add 2001:db8:c::1/64 dev vcl nodad
-	ns cl ip -6 route add default via 2001:db8:c::1
-	ns rt sysctl -qw net.ipv6.conf.all.forwarding=1
-	ns n ip -6 route add local $vip/128 dev lo
-	ns rt ip -6 route add $vip/128 via 2001:db8:5::10
-	ns rt nft 'table ip6 seen { chain resets {
+	ns cl ip -batch - <<-BATCH
+		$(addr_add ${client_net}2 eth0)
+		route add default via ${client_net}1
+	BATCH
+	ns rt ip -batch - <<-BATCH
+		$(addr_add ${client_net}1 vcl)
+		route add $vip via $(lan_addr "$vip_family" 10)
+	BATCH
+	ns rt sysctl -qw "net.ipv$vip_family.conf.all.forwarding=1"
+	ns n ip route add local $vip dev lo
+	ns rt nft 'table inet seen { chain resets {
 		type filter hook forward priority 0; iifname br0 tcp flags & rst == rst counter; }; }'
 	(umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$XOS_TMP/group.key")
 }
@@ -66,13 +106,14 @@ grid_make() { # members
 # In front of the clients: nothing comes in but answers, and no segment that does not fit its connection.
 grid_firewall() {
 	ns rt sysctl -qw net.netfilter.nf_conntrack_tcp_loose=0
-	ns rt nft 'table ip6 firewall { chain forward { type filter hook forward priority 10;
+	ns rt nft 'table inet firewall { chain forward { type filter hook forward priority 10;
 		ct state invalid drop; oifname vcl ct state new drop; oifname vcl ct state established counter; }; }'
 }
 
 # Packets that a rule of the router has counted.
 counted() { # table, chain
-	ns rt nft -j list chain ip6 "$1" "$2" | jq 'first(.. | .counter? // empty | .packets)'
+	ns rt nft -j list ruleset | jq --arg table "$1" --arg chain "$2" \
+		'first(.nftables[].rule | select(.table == $table and .chain == $chain) | .. | .counter? // empty | .packets)'
 }
 
 # What it has let in.
@@ -84,19 +125,20 @@ grid_standby() { # namespace, address
 	front=$2
 	ns_add "$1"
 	grid_lan "$1" 20
-	ns "$1" ip -6 route add local $vip/128 dev lo
-	ns rt ip -6 route replace $vip/128 via "$2"
+	ns "$1" ip route add local $vip dev lo
+	ns rt ip route replace $vip via "$2"
 }
 
-# Addresses that stand for many clients: the unit of steering is the client.
+# Addresses that stand for many clients.
 grid_client_addresses() { # count
-	grid_clients "$1" | sed 's,.*,addr add &/64 dev eth0 nodad,' | ns cl ip -6 -batch -
+	local a
+	for a in $(grid_clients "$1"); do addr_add "$a" eth0; done | ns cl ip -batch -
 }
 
 grid_clients() { # count
 	local i
 	for ((i = 1; i <= $1; i++)); do
-		echo "2001:db8:c::1:$i"
+		client_addr $i
 	done
 }
 
@@ -117,7 +159,7 @@ grid_agent() { # namespace
 		vip = $vip contact $(grid_addr n)${standby:+ standby $(grid_addr "$standby")}
 	CONF
 	case $1 in
-	n | n2) [ -z "$front" ] || echo "contact-address = $front/64 dev eth0" >>"$XOS_TMP/$1.conf" ;;
+	n | n2) [ -z "$front" ] || echo "contact-address = $front$subnet dev eth0" >>"$XOS_TMP/$1.conf" ;;
 	esac
 	echo "${more_conf:-}" >>"$XOS_TMP/$1.conf"
 	spawn ip netns exec "$(ns_name "$1")" "$handoffd" --config "$XOS_TMP/$1.conf" </dev/null 2>>"$XOS_TMP/$1.log"
@@ -158,6 +200,8 @@ grid_knows() { # namespace
 	test "$(ctl "$1" -j member show | jq length)" -eq $((${#members[@]} + 1 + (${#standby} > 0)))
 }
 
+all_healthy() { ctl "$contact" -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+
 grid_serve() { # namespace, program, arguments; its last argument is the folder of the sockets
 	local name=$1
 	shift
@@ -196,7 +240,7 @@ drain() { # namespace
 
 drained() { # namespace
 	ctl "$1" -j vip show | jq -e '.[0] | .draining and .left == 0' >/dev/null &&
-		[ "$(ns "$1" ss -Htn6 "( sport = :$port )" | wc -l)" -eq 0 ]
+		[ "$(ns "$1" ss -Htn "( sport = :$port )" | wc -l)" -eq 0 ]
 }
 
 undrain() { # namespace

@@ -338,12 +338,19 @@ static _Noreturn void server(char **arg)
 
 /* --- client ------------------------------------------------------------------------- */
 
+static bool parse_ip(const char *text, struct in6_addr *out)
+{
+	*out = (struct in6_addr){ .s6_addr = { [10] = 0xff, [11] = 0xff } };
+	return inet_pton(AF_INET, text, &out->s6_addr[12]) == 1 ||
+	       inet_pton(AF_INET6, text, out) == 1;
+}
+
 static int connect_from(const char *from, const struct sockaddr_in6 *to)
 {
 	struct sockaddr_in6 sa = { .sin6_family = AF_INET6 };
 	int fd = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-	if (inet_pton(AF_INET6, from, &sa.sin6_addr) != 1 || fd < 0 ||
+	if (!parse_ip(from, &sa.sin6_addr) || fd < 0 ||
 	    bind(fd, (struct sockaddr *)&sa, sizeof(sa)) ||
 	    connect(fd, (const struct sockaddr *)to, sizeof(*to)))
 		die(from);
@@ -518,7 +525,7 @@ static int client(int argc, char **arg, uint64_t talker)
 				   .sin6_port = htons((uint16_t)atoi(arg[1])) };
 	struct stream *s = calloc(n, sizeof(*s));
 
-	if (inet_pton(AF_INET6, arg[0], &to.sin6_addr) != 1 || !s || !n)
+	if (!parse_ip(arg[0], &to.sin6_addr) || !s || !n)
 		die("arguments");
 	for (uint32_t i = 0; i < n; i++)
 		client_begin(&s[i], connect_from(arg[5 + i % froms], &to),

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 900
+# families: 44 66
 #
 # Connections of plain clients behind a stateful firewall, under load in both
 # directions, are moved round between the members again and again, over links that
@@ -11,7 +12,6 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 32
 
 conns=$(scaled 40)
 rounds=$(scaled 4)
@@ -95,7 +95,7 @@ scenario() { # what, bytes a second, kind of client
 	holds "$1: $(($(moves) - before)) moves" test $(($(moves) - before)) -ge $((conns * rounds))
 }
 
-scenario "clean links" 20000
+quick || scenario "clean links" 20000
 scenario "the server has ended its half" 20000 talker
 ns rt tc qdisc add dev vcl root netem delay 20ms 10ms 25% loss 1% reorder 10% 50% limit 5000
 ns cl tc qdisc add dev eth0 root netem delay 20ms 10ms 25% loss 1% reorder 10% 50% limit 5000
@@ -140,3 +140,4 @@ is $moved "$many" "with one move each"
 is "$(ns n "$XOS_BIN/xosctl" -j conn show | jq '.gates | length')" 0 "the contact node has no gates"
 grid_stop
 run_unload "the module can be removed" xos_handoff
+done_testing

@@ -14,7 +14,6 @@
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 modprobe xfrm_user 2>/dev/null || skip_all "this kernel has no xfrm_user"
-plan 49
 
 plain=2001:db8:d::2
 
@@ -47,6 +46,14 @@ unbound() { # or was its removal
 	grep -E '^(un)?bind' "$XOS_TMP/peer" | tail -n 1 | grep -q "^unbind $vip"
 }
 
+finish() {
+	[ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log "$XOS_TMP/peer" | tail -n 60 | diag
+	grid_stop
+	run_unload "the module can be removed" xos_handoff
+	done_testing
+	exit
+}
+
 # The direct path.
 holds "$conns connections of the client" load cl $client
 at=$(where)
@@ -76,6 +83,15 @@ holds "and come there" grows "$to" received
 is "$(binding "$at" sent)" 0 "$at has no binding any more"
 is "$(resets)" 0 "no member sent a reset"
 
+# The hash would choose the other member for these, so they depend on the contact node's entries.
+undrain "$at"
+ctl n member set "$at" vip $vip weight 1000
+spawn ip netns exec "$(ns_name cl)" "$XOS_HELPERS/handoff_load" client $vip $port 2 5000 1000 $client >"$XOS_TMP/bound" 2>&1
+bound=$!
+wait_until 60 grep -q connected "$XOS_TMP/bound"
+is "$(where)" "$to" "new connections stay with the member that has the binding"
+ctl n member set "$at" vip $vip weight 1
+
 # The client loses its memory: it sends to the vip, and so is it answered until it has a binding again.
 before=$(binding "$to" plain)
 kill -USR1 $peer
@@ -83,13 +99,16 @@ holds "a client forgets everything" wait_until 60 grep -q "^forgot" "$XOS_TMP/pe
 # Its segments tell the kernel, or its errors the agent, which removes the binding.
 lost() { more "$to" plain "$before" || test "$(binding "$to" sent)" -eq 0; }
 holds "and is sent to from the vip" wait_until 30 lost
-undrain "$at"
+kill -USR1 $bound
+wait $bound
+is $? 0 "connections that began on the direct path continue"
 holds "$to drains" drain "$to"
 holds "the client accepts a binding to $at" wait_until 60 bound_to "$at"
 holds "segments leave from there" grows "$at" sent
 
 holds "all are whole" load_end cl $client
 is "$(resets)" 0 "no member sent a reset"
+! quick || finish
 holds "the client is told when nobody needs the binding" wait_until 60 unbound
 
 # A member that dies takes no client along that still sends to it.
@@ -180,6 +199,4 @@ else
 	skip "none is malformed" "no tshark"
 fi
 
-[ "$_failed" -eq 0 ] || cat "$XOS_TMP"/*.log "$XOS_TMP/peer" | tail -n 60 | diag
-grid_stop
-run_unload "the module can be removed" xos_handoff
+finish

@@ -4,7 +4,6 @@
 # For tests of route optimisation: the grid of handoff_lib.sh with a service on each member,
 # and a client at $client with $conns connections.
 
-client=2001:db8:c::2
 conns=4
 
 # Two members with agents and services.
@@ -18,7 +17,7 @@ mip_grid() {
 	holds "with a service on each" wait_until 60 grid_serving s1 s2
 }
 
-# All connections of a client are at one member, but for a member that is suspected meanwhile: it gets no new
+# The weights put all connections on one member, but for a member that is suspected meanwhile: it gets no new
 # ones, which on a busy host happens to one that lives. Then they are made once more.
 load() { # namespace, address
 	local before
@@ -26,7 +25,9 @@ load() { # namespace, address
 	for _ in 1 2 3; do
 		wait_until 60 all_alive
 		before=$(suspicions)
+		ctl n member set s2 vip "$vip" weight 0 >/dev/null
 		load_begin "$1" "$2" || return
+		ctl n member set s2 vip "$vip" weight 1 >/dev/null
 		[ "$(where | wc -l)" -ne 1 ] || return 0
 		[ "$(suspicions)" -gt "$before" ] || return
 		diag "a member was suspected: connections are at both" >&2

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# families: 64 44 66 46
 #
 # A router lets nobody but the contact node use the address of a distributed server (BCP 38). The
 # members find out that their answers do not get through and send them by the contact node.
@@ -10,7 +11,7 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 18
+plan 19
 
 conns=$(scaled 10)
 
@@ -51,13 +52,15 @@ run_ok "whose answers go directly" direct s1
 is "$(counter s1 reversed) $(counter n returned)" "0 0" "and not by the contact node"
 
 mac=$(ns n ip -j link show eth0 | jq -r '.[0].address')
-ns rt nft "table ip6 bcp38 { chain f { type filter hook forward priority 0;
-	ip6 saddr $vip ether saddr != $mac counter drop; }; }"
+ns rt nft "table inet bcp38 { chain f { type filter hook forward priority 0;
+	$nft_ip saddr $vip ether saddr != $mac counter drop; }; }"
 holds "a filter comes up: the members go by the contact node" wait_until 60 served
 new_connection() {
-	ns cl "$XOS_HELPERS/handoff_load" client $vip $port 2 100000 2 2001:db8:c::2 2001:db8:c::1:1
+	ns cl "$XOS_HELPERS/handoff_load" client $vip $port 2 100000 2 $client "$(client_addr 1)"
 }
 run_ok "new connections are served" new_connection
+run_ok "also those of a client on the contact node" \
+	ns n "$XOS_HELPERS/handoff_load" client $vip $port 2 100000 1 "$(lan_addr "$vip_family" 10)"
 returned() { test $(($(counter s1 reversed) + $(counter s2 reversed))) -gt 10 -a "$(counter n returned)" -gt 20; }
 run_ok "answers went that way" wait_until 60 returned
 before=$(moves)
@@ -68,16 +71,16 @@ undrain s2
 run_ok "so that $(($(moves) - before)) connections have moved" test $(($(moves) - before)) -ge "$conns"
 
 # The contact node tells the member itself that a packet is too large for the way on.
-ns n ip -6 route replace default via 2001:db8:5::1 mtu 1300
+ns n ip route replace default via "$(lan_addr "$vip_family" 1)" mtu 1300
 run_ok "a smaller MTU behind the contact node does no harm" new_connection
-mtu_known() { ns "$1" ip -6 route get 2001:db8:c::2 from $vip | grep -q 'mtu 1300'; }
+mtu_known() { ns "$1" ip route get $client from $vip | grep -q 'mtu 1300'; }
 run_ok "as it tells the member" wait_until 60 eval 'mtu_known s1 || mtu_known s2'
 
 is "$(resets)" 0 "no member sent a reset"
 kill -USR1 "$load_pid"
 wait "$load_pid"
 is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
-frags=$(ns s1 nstat -asz Ip6FragCreates | awk '/Frag/ { print $2 }')
+frags=$(ns s1 nstat -asz IpFragCreates Ip6FragCreates | awk '/Frag/ { n += $2 } END { print n }')
 run_ok "TCP leaves room for the tunnel: $frags fragments" test "$frags" -lt 200
 [ "$_failed" -eq 0 ] || {
 	evidence

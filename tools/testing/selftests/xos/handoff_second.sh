@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 240
+# families: 44 66
 #
 # xos_handoff: a contact node that has forgotten its clients steers some of them to a
 # member that does not have their connections. That member gives each segment to
@@ -11,14 +12,13 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 27
 
 tool=$XOS_HELPERS/handoff_tool
 count=8
 
 cat >"$XOS_TMP/server.py" <<'PY'
 import socket, sys, threading
-l = socket.create_server((sys.argv[1], int(sys.argv[2])), family=socket.AF_INET6, backlog=256)
+l = socket.create_server((sys.argv[1], int(sys.argv[2])), family=socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET, backlog=256)
 def one(c):
     c.sendall(sys.argv[3].encode())
     while d := c.recv(4096):
@@ -43,15 +43,6 @@ def alive(s):
 for line in sys.stdin:
     good = [name for s, name in conns if alive(s)]
     print(good.count("s1"), good.count("s2"), flush=True)
-PY
-
-# One segment without SYN of a connection that nobody has.
-cat >"$XOS_TMP/stray.py" <<'PY'
-import socket, struct, sys
-s = socket.socket(socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_TCP)
-s.setsockopt(socket.IPPROTO_IPV6, 7, 16)  # IPV6_CHECKSUM
-s.bind((sys.argv[3], 0))
-s.sendto(struct.pack("!HHIIBBHHH", 1234, int(sys.argv[2]), 7, 7, 5 << 4, 0x10, 1000, 0, 0), (sys.argv[1], 0))
 PY
 
 knows() { # namespace, role, weights of s1 and s2
@@ -87,7 +78,7 @@ is "$(knows n contact 1 0)" " 5 ok" "the contact node gives new clients to s1"
 for s in s1 s2; do
 	is "$(knows $s member 1 0)" " 5 ok" "$s knows that"
 	spawn ip netns exec "$(ns_name $s)" python3 "$XOS_TMP/server.py" $vip $port $s
-	wait_until 30 ns $s bash -c "ss -Hltn6 | grep -q :$port"
+	wait_until 30 ns $s bash -c "ss -Hltn | grep -q :$port"
 done
 mkfifo "$XOS_TMP/in" "$XOS_TMP/out"
 exec 7<>"$XOS_TMP/in" 8<>"$XOS_TMP/out"
@@ -112,7 +103,7 @@ is "$(resets)" 0 "no member sent a reset"
 
 # What nobody has.
 before=$(passed s2)
-ns cl python3 "$XOS_TMP/stray.py" $vip $port 2001:db8:c::1:1
+ns cl python3 "$(dirname "$0")/segment.py" "$(client_addr 1)" $vip $port stray
 passed_more() { test "$(passed s2)" -gt "$before"; }
 wait_until 30 passed_more
 is "$(passed s2) $(passed s1)" "$((before + 1)) 0" "a segment for no connection is passed on once"
@@ -125,18 +116,18 @@ run_ok "and reset" wait_until 30 was_reset
 # drain meanwhile. That one knows the next repetition; the one behind it goes to another member, which answers
 # too. The client takes the first answer.
 half_open() { # namespace
-	test "$(ns "$1" ss -Htn6 state syn-recv "( sport = :$port )" | wc -l)" -eq 1
+	test "$(ns "$1" ss -Htn state syn-recv "( sport = :$port )" | wc -l)" -eq 1
 }
 # It does not last, and to enter a namespace takes its time.
 half_opens() { # namespace
 	# shellcheck disable=SC2016
-	ns "$1" timeout 30 bash -c 'until [ "$(ss -Htn6 state syn-recv "( sport = :$0 )" | wc -l)" -eq 1 ]; do :; done' $port
+	ns "$1" timeout 30 bash -c 'until [ "$(ss -Htn state syn-recv "( sport = :$0 )" | wc -l)" -eq 1 ]; do :; done' $port
 }
 # An answer that is so late neighbours take for none: they have to know each other for good.
 neighbours_stay() { # namespace, device
 	local addr mac
-	ns "$1" ip -6 neigh show dev "$2" | awk '$2 == "lladdr" { print $1, $3 }' | while read -r addr mac; do
-		ns "$1" ip -6 neigh replace "$addr" lladdr "$mac" dev "$2" nud permanent </dev/null
+	ns "$1" ip neigh show dev "$2" | awk '$2 == "lladdr" { print $1, $3 }' | while read -r addr mac; do
+		ns "$1" ip neigh replace "$addr" lladdr "$mac" dev "$2" nud permanent </dev/null
 	done
 }
 slow_begins() { # delay of the answer
@@ -145,7 +136,7 @@ slow_begins() { # delay of the answer
 	ns rt tc qdisc add dev vcl root netem delay "$1"
 	# shellcheck disable=SC2016
 	spawn ip netns exec "$(ns_name cl)" bash -c 'exec python3 "$0/client.py" "$@" <<<"" >"$0/slow"' \
-		"$XOS_TMP" $vip $port 2001:db8:c::1:1
+		"$XOS_TMP" $vip $port "$(client_addr 1)"
 	slow=$!
 	run_ok "s2 has half a connection" half_opens s2
 	is "$(printf 'claim\nmember-set %s 1 1 active\nmember-set %s 2 1 draining\n' $vip $vip |
@@ -163,9 +154,11 @@ slow_begins 2500ms
 slow_ends
 run_fail "and s1 was not asked" half_open s1
 # Two more repetitions (after 7 and 15 seconds) come between the drain and the answer, however slow this machine is.
-slow_begins 15500ms
-run_ok "s1 has half of the same" wait_until 30 half_open s1
-slow_ends
+if ! quick; then
+	slow_begins 15500ms
+	run_ok "s1 has half of the same" wait_until 30 half_open s1
+	slow_ends
+fi
 
 # The last segment of a handshake by cookies.
 ns s2 sysctl -qw net.ipv4.tcp_syncookies=2
@@ -176,4 +169,4 @@ is "$(alive)" "$count 0" "and those at s1 still live"
 
 # The end.
 run_unload "the module can be removed" xos_handoff
-true
+done_testing

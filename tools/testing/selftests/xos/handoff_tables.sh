@@ -1,17 +1,17 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# families: 66 44
 #
 # xos_handoff: who may write, what is refused and why, steering by weights, drain,
 # gates, tunnels from strangers, isolation, and removal under traffic.
 
 . "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 50
+plan 52
 
 tool=$XOS_HELPERS/handoff_tool
-vip=2001:db8:5:1::100
-port=8000
 
 # A writer in a namespace; its words and answers go through two pipes.
 writer_start() { # namespace
@@ -50,7 +50,7 @@ for source in sys.argv[3:]:
 serve() { # namespace: a server that says its name to whoever connects, and echoes
 	spawn ip netns exec "$(ns_name "$1")" python3 -c '
 import socket, sys, threading
-l = socket.create_server((sys.argv[1], int(sys.argv[2])), family=socket.AF_INET6, backlog=256)
+l = socket.create_server((sys.argv[1], int(sys.argv[2])), family=socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET, backlog=256)
 def one(c):
     c.sendall(sys.argv[3].encode() + b"\n")
     while True:
@@ -62,37 +62,11 @@ while True:
     threading.Thread(target=one, args=(l.accept()[0],), daemon=True).start()' "$vip" $port "$1"
 }
 
-clients() { # count
-	local i
-	for ((i = 1; i <= $1; i++)); do
-		echo "2001:db8:c::1:$i"
-	done
-}
-
-lan() { # namespace, host part
-	veth "$1" eth0 rt "v$1"
-	ns rt ip link set "v$1" master br0
-	ns "$1" ip -6 addr add "2001:db8:5::$2/64" dev eth0 nodad
-	ns "$1" ip -6 route add default via 2001:db8:5::1
-}
-
-ns_add rt cl n s1 s2
-ns rt ip link add br0 type bridge
-ns rt ip link set br0 up
-ns rt ip -6 addr add 2001:db8:5::1/64 dev br0 nodad
-lan n 10
-lan s1 11
-lan s2 12
-veth cl eth0 rt vcl
-ns cl ip -6 addr add 2001:db8:c::2/64 dev eth0 nodad
-ns rt ip -6 addr add 2001:db8:c::1/64 dev vcl nodad
-ns cl ip -6 route add default via 2001:db8:c::1
-ns rt sysctl -qw net.ipv6.conf.all.forwarding=1
-ns rt ip -6 route add $vip/128 via 2001:db8:5::10
-for s in s1 s2; do
-	ns $s ip -6 addr add $vip/128 dev lo nodad preferred_lft 0
-done
-clients 24 | sed 's,.*,addr add &/64 dev eth0 nodad,' | ns cl ip -6 -batch -
+grid_make s1 s2
+grid_client_addresses 24
+at_n=$(grid_addr n) at_s1=$(grid_addr s1) at_s2=$(grid_addr s2)
+multicast=ff02::1
+[ "$vip_family" = 6 ] || multicast=224.0.0.1
 
 run_ok "xos_handoff loads" mod_load xos_handoff
 
@@ -107,60 +81,66 @@ is "$(ns s1 "$tool" <<<'claim')" ok "another namespace has a writer of its own"
 # What is refused.
 is "$(tell vip $vip 0 contact)" ok "a vip is made"
 matches "$(tell vip $vip 0 contact)" 'exist' "not twice"
-matches "$(tell vip ff02::1 0 contact)" 'attribute addr' "a multicast address is no vip"
+matches "$(tell vip $multicast 0 contact)" 'attribute addr' "a multicast address is no vip"
 in_vrf() {
 	modprobe -q vrf
 	ns n ip link add vrf0 type vrf table 100 2>/dev/null && ns n ip link set vrf0 up &&
-		ns n ip -6 addr add 2001:db8:9::1/128 dev vrf0 nodad
+		ns n ip -batch - <<<"$(addr_add ${client_net}3 vrf0)"
 }
 if in_vrf; then
 	ok "an address in a VRF"
-	matches "$(tell vip 2001:db8:9::1 0 member)" 'VRF' "is no vip"
+	matches "$(tell vip ${client_net}3 0 member)" 'VRF' "is no vip"
 else
 	skip "an address in a VRF" "this kernel has none"
 	skip "is no vip" "this kernel has no VRF"
 fi
-matches "$(tell member $vip 1 2001:db8:5::11 2000 active)" 'attribute weight' "a weight has a limit"
-matches "$(tell member 2001:db8::77 1 2001:db8:5::11 1 active)" 'vip' "a member needs its vip"
-matches "$(tell gate $vip $port 2001:db8:c::2 5 divert drop 9)" 'member' "a gate leads to a member that there is"
+matches "$(tell member $vip 1 "$at_s1" 2000 active)" 'attribute weight' "a weight has a limit"
+matches "$(tell member 2001:db8::77 1 "$at_s1" 1 active)" 'vip' "a member needs its vip"
+matches "$(tell gate $vip $port $client 5 divert drop 9)" 'member' "a gate leads to a member that there is"
 
 # Bindings.
-is "$(tell binding $vip 2001:db8:c::9 60000)" ok "a binding is made"
-is "$(tell binding $vip 2001:db8:c::9 60000)" ok "and may live longer"
-matches "$(tell binding $vip 2001:db8:c::9 262140001)" 'attribute lifetime-ms' "but not for ever"
-matches "$(tell binding $vip ff02::1 60000)" 'attribute addr' "a multicast address is no client"
-matches "$(tell vip-del $vip 0)" 'bindings' "a vip with bindings stays"
-is "$(tell binding-del $vip 2001:db8:c::9)" ok "a binding is removed"
+home=2001:db8::99
+tell vip $home 0 contact >/dev/null
+tell vip 203.0.113.99 0 contact >/dev/null
+matches "$(tell binding 203.0.113.99 2001:db8:c::9 60000)" 'IPv6' "an IPv4 vip has no bindings"
+is "$(tell binding $home 2001:db8:c::9 60000)" ok "a binding is made"
+is "$(tell binding $home 2001:db8:c::9 60000)" ok "and may live longer"
+matches "$(tell binding $home 2001:db8:c::9 262140001)" 'attribute lifetime-ms' "but not for ever"
+matches "$(tell binding $home ff02::1 60000)" 'attribute addr' "a multicast address is no client"
+matches "$(tell vip-del $home 0)" 'bindings' "a vip with bindings stays"
+is "$(tell binding-del $home 2001:db8:c::9)" ok "a binding is removed"
 tell vip 2001:db8::88 0 contact >/dev/null
 is "$(tell binding 2001:db8::88 2001:db8:c::9 1)" ok "one may live for a millisecond"
 sleep 0.1
 is "$(tell vip-del 2001:db8::88 0)" ok "and is in nobody's way after that"
-matches "$(tell binding-del $vip 2001:db8:c::9)" 'no binding' "not twice"
+matches "$(tell binding-del $home 2001:db8:c::9)" 'no binding' "not twice"
 
 # Steering.
-is "$(tell member $vip 1 2001:db8:5::11 1 active)" ok "member s1"
-is "$(tell member $vip 2 2001:db8:5::12 1 active)" ok "member s2"
-is "$(tell member $vip 3 2001:db8:5::10 0 active local)" ok "the contact node itself, for tunnels"
+is "$(tell member $vip 1 "$at_s1" 1 active)" ok "member s1"
+is "$(tell member $vip 2 "$at_s2" 1 active)" ok "member s2"
+is "$(tell member $vip 3 "$at_n" 0 active local)" ok "the contact node itself, for tunnels"
+matches "$(tell member $vip 4 "$(lan_addr $((10 - grid_family)) 13)" 1 active)" 'family' "members share one address family"
 for s in s1 s2; do
-	printf 'claim\nvip %s 0 member\nmember %s 3 2001:db8:5::10 0 active\nmember %s %s 2001:db8:5::1%s 1 active local\nmember %s %s 2001:db8:5::1%s 1 active\n' \
-		$vip $vip $vip ${s#s} ${s#s} $vip $((3 - ${s#s})) $((3 - ${s#s})) >"$XOS_TMP/$s.words"
+	printf '%s\n' claim "vip $vip 0 member" "member $vip 3 $at_n 0 active" \
+		"member $vip ${s#s} $(grid_addr $s) 1 active local" \
+		"member $vip $((3 - ${s#s})) $(grid_addr s$((3 - ${s#s}))) 1 active" >"$XOS_TMP/$s.words"
 	is "$(ns $s "$tool" <"$XOS_TMP/$s.words" | sort | uniq -c | tr -s ' ')" " 5 ok" "$s knows its group"
 	serve $s
 done
-wait_until 20 ask 2001:db8:c::2 >/dev/null
+wait_until 20 ask $client >/dev/null
 # shellcheck disable=SC2046
-got=$(ask $(clients 24) | sort | uniq -c | tr -s ' \n' ' ')
+got=$(ask $(grid_clients 24) | sort | uniq -c | tr -s ' \n' ' ')
 matches "$got" '^ [0-9]+ s1 [0-9]+ s2 $' "24 clients are spread over both members ($got)"
 # shellcheck disable=SC2046
-before=$(ask $(clients 24) | tr '\n' ' ')
+before=$(ask $(grid_clients 24) | tr '\n' ' ')
 is "$(tell member-set $vip 1 100 active)" ok "the weights change"
 # shellcheck disable=SC2046
-is "$(ask $(clients 24) | tr '\n' ' ')" "$before" "and no living client is given to another member"
+is "$(ask $(grid_clients 24) | tr '\n' ' ')" "$before" "and no living client is given to another member"
 
 # Drain.
 is "$(tell member-set $vip 1 100 draining)" ok "s1 drains"
 # shellcheck disable=SC2046
-is "$(ask $(clients 24) | sort -u | tr '\n' ' ')" "s2 " "new connections go to s2, also of clients of s1"
+is "$(ask $(grid_clients 24) | sort -u | tr '\n' ' ')" "s2 " "new connections go to s2, also of clients of s1"
 is "$(tell member-set $vip 1 100 active)" ok "s1 takes new connections again"
 
 # Gates: a connection is held for a while, and nothing of it is lost.
@@ -192,10 +172,10 @@ spawn ip netns exec "$(ns_name cl)" bash -c 'exec python3 "$0/bulk.py" "$1" "$2"
 read -r -t 60 cport at <&9
 ns "$at" "$tool" >"$XOS_TMP/gates" <<-WORDS
 	claim
-	gate $vip $port 2001:db8:c::2 $cport hold drop
+	gate $vip $port $client $cport hold drop
 	gates
-	gate $vip $port 2001:db8:c::2 $cport local pass
-	gate-del $vip $port 2001:db8:c::2 $cport
+	gate $vip $port $client $cport local pass
+	gate-del $vip $port $client $cport
 	gates
 WORDS
 is "$(tr '\n' ' ' <"$XOS_TMP/gates")" "ok ok 1 ok ok 0 " "a gate holds a connection under load and lets it go on"
@@ -205,25 +185,24 @@ is "$verdict" equal "and of $bulk bytes in both directions none was lost, double
 # A tunnel from somebody who is no member.
 drops() { ns s1 "$tool" <<<drops | cut -d' ' -f1; }
 first=$(drops)
-ns cl ip link add tun0 type ip6tnl mode ip6ip6 local 2001:db8:c::2 remote 2001:db8:5::11 encaplimit none
-ns cl ip link set tun0 up
-ns cl ip -6 route replace $vip/128 dev tun0
-ask 2001:db8:c::1:1 >/dev/null
-ns cl ip -6 route del $vip/128 dev tun0
+printf '%s\n' claim "vip $vip 0 contact" "member $vip 1 $at_s1 1 active" \
+	"member $vip 9 $(lan_addr "$grid_family" 1) 0 active local" | ns rt "$tool" >/dev/null
+ns cl python3 "$(dirname "$0")/segment.py" $client $vip $port stray
+printf '%s\n' claim "vip-del $vip 0" | ns rt "$tool" >/dev/null
 run_ok "a tunnel from a stranger is dropped and counted" test "$(drops)" -gt "$first"
 
 # Limits.
 n=$(($(cat /sys/module/xos_handoff/parameters/gates_max)))
 echo 4 >/sys/module/xos_handoff/parameters/gates_max
 for i in 1 2 3 4 5; do
-	echo "gate $vip $port 2001:db8:c::9 $i drop drop"
+	echo "gate $vip $port $client $i drop drop"
 done >"$XOS_TMP/words"
 is "$(sed '1i claim' "$XOS_TMP/words" | ns s2 "$tool" | sort | uniq -c | tr -s ' ' | tr '\n' ';')" \
 	" 5 ok; 1 xos_handoff: too many gates (attribute addr);" "a fifth gate is too many"
 echo "$n" >/sys/module/xos_handoff/parameters/gates_max
 is "$(ns s2 "$tool" <<<drops | cut -d' ' -f4)" 1 "and that is counted"
 for i in 1 2 3 4; do
-	echo "gate-del $vip $port 2001:db8:c::9 $i"
+	echo "gate-del $vip $port $client $i"
 done | sed '1i claim' | ns s2 "$tool" >/dev/null
 is "$(ns s2 "$tool" <<<gates)" 0 "gates are gone when they are removed"
 
@@ -231,7 +210,7 @@ is "$(ns s2 "$tool" <<<gates)" 0 "gates are gone when they are removed"
 if mod_builtin xos_handoff; then
 	for _ in 1 2 3 4; do skip "a gate pins the module" "xos_handoff is built in"; done
 else
-	printf 'claim\ngate %s %s 2001:db8:c::9 1 drop drop\n' $vip $port | ns s2 "$tool" >/dev/null
+	printf 'claim\ngate %s %s %s 1 drop drop\n' $vip $port $client | ns s2 "$tool" >/dev/null
 	if rmmod xos_handoff 2>"$XOS_TMP/refused"; then
 		not_ok "the module stays while there is a gate"
 	else
@@ -241,7 +220,7 @@ else
 	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "but for who insists"
 	echo 0 >/sys/module/xos_handoff/parameters/unload_always
 	is "$(cat /sys/module/xos_handoff/refcnt)" 1 "and changes his mind"
-	printf 'claim\ngate-del %s %s 2001:db8:c::9 1\n' $vip $port | ns s2 "$tool" >/dev/null
+	printf 'claim\ngate-del %s %s %s 1\n' $vip $port $client | ns s2 "$tool" >/dev/null
 	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "it may go when the gate is gone"
 fi
 is "$(ns cl "$XOS_BIN/xosctl" -j conn show | jq -c .)" '{"clients":[],"gates":[],"bindings":[]}' "another namespace sees nothing of it"

@@ -156,6 +156,11 @@ void kernel_served(struct kernel *k, const struct xos_addr *vip, struct group_he
 		out->served[0] = (uint16_t)strtoul(port, NULL, 10);
 }
 
+bool kernel_tied(struct kernel *k, const struct dserver_conn *conn)
+{
+	return false;
+}
+
 void kernel_tune(struct kernel *k, const struct dserver_conn *conn, struct bytes record)
 {
 }

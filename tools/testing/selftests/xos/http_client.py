@@ -42,7 +42,7 @@ def ask(connection, operation, body, stop):
 # The standard library's, which knows nothing of any of this.
 connection = http.client.HTTPConnection(sys.argv[1], int(sys.argv[2]))
 connection.auto_open = 0
-connection.sock = socket.socket(socket.AF_INET6)
+connection.sock = socket.socket(socket.AF_INET6 if ":" in sys.argv[1] else socket.AF_INET)
 # What is not read yet is to be at the server.
 connection.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
 connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

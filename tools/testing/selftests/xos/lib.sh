@@ -19,6 +19,7 @@
 #   XOS_KERNEL   the VM's kernel, or host   XOS_DATA     directory on a real disk
 #   XOS_SCALE    load in percent: 100 on the stock kernel, 10 on the debug one
 #   XOS_SLOWDOWN  factor for timeouts and intervals: 1, on the debug kernel 5
+#   XOS_QUICK    set by make check: leave out the slowest steps
 # XOS_TMP is a scratch directory of this test alone.
 
 XOS_TOP=${XOS_TOP:-$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../../../..")}
@@ -203,6 +204,11 @@ scaled() {
 	local count=$(($1 * XOS_SCALE / 100))
 
 	echo $((count > 0 ? count : 1))
+}
+
+# quick: should the slowest steps be left out?
+quick() {
+	[ -n "${XOS_QUICK:-}" ]
 }
 
 # slowed TIME: a timeout or an interval under XOS_SLOWDOWN.

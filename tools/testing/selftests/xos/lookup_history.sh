@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# quick: no
 #
 # Clients mostly read, so that kernels answer, while others write and agents join, leave, die and
 # stop for longer than their lease. The simulator's checkers judge the history (tools/testing/chaos).

@@ -35,6 +35,7 @@ HOSTS = [IPv6Address(f"2001:db8:5::1{i}").packed for i in range(5)]
 # Memory for an item table of xos_lookup.
 ITEMS = mmap.mmap(-1, 1 << 17, flags=mmap.MAP_PRIVATE)
 POOLS = {"addr": SERVERS, "vip-addr": SERVERS, "client-addr": CLIENTS, "care-of": HOSTS,
+         "source": HOSTS,
          "port": [0, 80, 8000], "vip-port": [0, 8000], "server-port": [80, 8000],
          "client-port": [4000, 4001], "class": [0, 1, 2], "id": [1, 2, 3], "member-id": [1, 2, 3],
          "contact-id": [0, 1, 2], "key-id": [1, 2], "classes": [3], "capacity": [4, 64],

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# quick: no
 #
 # What `make install` installs, started by systemd as the units say: with their sandbox, as their
 # user, with the module. systemd is the first process of a PID namespace and knows no other units.

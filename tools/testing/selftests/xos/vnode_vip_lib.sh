@@ -259,6 +259,11 @@ vnode_vip() {
 	crash_between_requests
 	comes_back
 	false_suspicion
+	# The host tests run all steps.
+	! quick || {
+		crash_in_reply
+		return
+	}
 	crash_in_service "a machine" crash
 	comes_back
 	crash_in_service vnoded kill_vnoded

@@ -30,4 +30,14 @@ static inline bool ipv6_addr_equal(const struct in6_addr *a, const struct in6_ad
 	return !memcmp(a, b, sizeof(*a));
 }
 
+static inline void ipv6_addr_set_v4mapped(__be32 v4, struct in6_addr *a)
+{
+	*a = (struct in6_addr){ .s6_addr32 = { 0, 0, htonl(0xffff), v4 } };
+}
+
+static inline bool ipv6_addr_v4mapped(const struct in6_addr *a)
+{
+	return !a->s6_addr32[0] && !a->s6_addr32[1] && a->s6_addr32[2] == htonl(0xffff);
+}
+
 #endif

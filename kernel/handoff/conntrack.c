@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "conntrack.h"
+
+#include <linux/netfilter_ipv4.h>
+#include <net/netfilter/nf_conntrack.h>
+#include <net/netfilter/nf_conntrack_core.h>
+#include <net/netfilter/nf_conntrack_l4proto.h>
+#include <net/netfilter/nf_conntrack_zones.h>
+#include <net/tcp.h>
+
+#include "hook.h"
+#include "packet.h"
+
+/* The original direction is from the client to the vip. */
+static void conntrack_tuple(struct nf_conntrack_tuple *out, const struct xosh_tuple *t,
+			    enum ip_conntrack_dir dir)
+{
+	memset(out, 0, sizeof(*out));
+	if (ipv6_addr_v4mapped(&t->addr)) {
+		out->src.l3num = NFPROTO_IPV4;
+		out->src.u3.ip = t->client.s6_addr32[3];
+		out->dst.u3.ip = t->addr.s6_addr32[3];
+	} else {
+		out->src.l3num = NFPROTO_IPV6;
+		out->src.u3.in6 = t->client;
+		out->dst.u3.in6 = t->addr;
+	}
+	out->src.u.tcp.port = t->client_port;
+	out->dst.u.tcp.port = t->port;
+	out->dst.protonum = IPPROTO_TCP;
+	out->dst.dir = dir;
+	if (dir == IP_CT_DIR_REPLY) {
+		swap(out->src.u3, out->dst.u3);
+		swap(out->src.u.tcp.port, out->dst.u.tcp.port);
+	}
+}
+
+/* Return: a reference to the entry, or NULL. */
+static struct nf_conn *conntrack_find(struct net *net, const struct xosh_tuple *t,
+				      enum ip_conntrack_dir dir)
+{
+	struct nf_conntrack_tuple_hash *h;
+	struct nf_conntrack_tuple tuple;
+
+	conntrack_tuple(&tuple, t, dir);
+	rcu_read_lock();
+	h = nf_conntrack_find_get(net, &nf_ct_zone_dflt, &tuple);
+	rcu_read_unlock();
+	return h ? nf_ct_tuplehash_to_ctrack(h) : NULL;
+}
+
+/* Conntrack registers its hooks only while a rule needs it. Without them no entry is closed. */
+static bool conntrack_is_active(struct net *net, u8 family)
+{
+	const struct nf_hook_entries *e;
+	bool active = false;
+	unsigned int i;
+
+	rcu_read_lock();
+	e = xosh_hook_prerouting(net, family);
+	for (i = 0; e && i < e->num_hook_entries; i++)
+		active |= nf_hook_entries_get_hook_ops(e)[i]->priority == NF_IP_PRI_CONNTRACK;
+	rcu_read_unlock();
+	return active;
+}
+
+/**
+ * xosh_conntrack_del() - remove the entry of a connection, if there is one
+ * @net: network namespace
+ * @t: connection
+ */
+void xosh_conntrack_del(struct net *net, const struct xosh_tuple *t)
+{
+	struct nf_conn *ct = conntrack_find(net, t, IP_CT_DIR_ORIGINAL);
+
+	if (!ct)
+		return;
+	nf_ct_kill(ct);
+	nf_ct_put(ct);
+}
+
+/**
+ * xosh_conntrack_add() - track a connection that has moved here as established
+ * @net: network namespace
+ * @t: connection; its gate passes no packets yet
+ *
+ * Otherwise a firewall would see a new connection without a SYN or, if the connection has been
+ * here before, segments outside the window. May sleep.
+ *
+ * Return: 0 or a negative error.
+ */
+int xosh_conntrack_add(struct net *net, const struct xosh_tuple *t)
+{
+	struct nf_conntrack_tuple orig, reply;
+	struct nf_conn *ct;
+	int dir, err;
+
+	conntrack_tuple(&orig, t, IP_CT_DIR_ORIGINAL);
+	conntrack_tuple(&reply, t, IP_CT_DIR_REPLY);
+	if (!conntrack_is_active(net, orig.src.l3num))
+		return 0;
+	xosh_conntrack_del(net, t);
+	ct = nf_conntrack_alloc(net, &nf_ct_zone_dflt, &orig, &reply, GFP_KERNEL);
+	if (IS_ERR(ct))
+		return PTR_ERR(ct);
+	memset(&ct->proto, 0, sizeof(ct->proto));
+	ct->proto.tcp.state = TCP_CONNTRACK_ESTABLISHED;
+	for (dir = 0; dir < IP_CT_DIR_MAX; dir++) {
+		/* As for any connection picked up in mid-stream, only TCP checks the window. */
+		ct->proto.tcp.seen[dir].flags = IP_CT_TCP_FLAG_SACK_PERM |
+						IP_CT_TCP_FLAG_BE_LIBERAL;
+		ct->proto.tcp.seen[dir].td_scale = TCP_MAX_WSCALE;
+	}
+	ct->status = IPS_CONFIRMED | IPS_SEEN_REPLY;
+	ct->timeout = nfct_time_stamp + nf_tcp_pernet(net)->timeouts[TCP_CONNTRACK_ESTABLISHED];
+	rcu_read_lock();
+	err = nf_conntrack_hash_check_insert(ct);
+	rcu_read_unlock();
+	if (err)
+		nf_conntrack_free(ct);
+	else
+		nf_ct_put(ct);
+	return err;
+}
+
+/**
+ * xosh_conntrack_will_dnat() - test whether a segment belongs to a redirected connection
+ * @net: network namespace
+ * @p: segment that conntrack has not seen yet
+ *
+ * Return: true if this host serves the connection at another address or port.
+ */
+bool xosh_conntrack_will_dnat(struct net *net, const struct xosh_packet *p)
+{
+	struct nf_conn *ct = conntrack_find(net, &p->tuple, IP_CT_DIR_ORIGINAL);
+	bool dnat;
+
+	if (!ct)
+		return false;
+	dnat = test_bit(IPS_DST_NAT_BIT, &ct->status);
+	/* A SYN after the end starts another connection. */
+	if (p->tcp & XOSH_TCP_SYN && READ_ONCE(ct->proto.tcp.state) > TCP_CONNTRACK_ESTABLISHED)
+		dnat = false;
+	nf_ct_put(ct);
+	return dnat;
+}
+
+/**
+ * xosh_conntrack_is_dnat_target() - test whether a socket is the target of a redirection
+ * @net: network namespace
+ * @t: addresses and ports of the socket
+ *
+ * Return: true if the client uses another address or port.
+ */
+bool xosh_conntrack_is_dnat_target(struct net *net, const struct xosh_tuple *t)
+{
+	struct nf_conn *ct = conntrack_find(net, t, IP_CT_DIR_REPLY);
+	bool dnat;
+
+	if (!ct)
+		return false;
+	dnat = test_bit(IPS_DST_NAT_BIT, &ct->status);
+	nf_ct_put(ct);
+	return dnat;
+}
+
+/**
+ * xosh_conntrack_skb_is_dnat() - test whether this host has redirected a packet's connection
+ * @skb: packet in either direction that conntrack has seen
+ *
+ * Return: whether it has.
+ */
+bool xosh_conntrack_skb_is_dnat(const struct sk_buff *skb)
+{
+	enum ip_conntrack_info info;
+	const struct nf_conn *ct = nf_ct_get(skb, &info);
+
+	return ct && test_bit(IPS_DST_NAT_BIT, &ct->status);
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-only */
+/* Keeps the host's connection tracking (default zone) in step with connections that move. */
+#ifndef _XOS_HANDOFF_CONNTRACK_H
+#define _XOS_HANDOFF_CONNTRACK_H
+
+#include <linux/types.h>
+
+struct net;
+struct sk_buff;
+struct xosh_packet;
+struct xosh_tuple;
+
+int xosh_conntrack_add(struct net *net, const struct xosh_tuple *t);
+void xosh_conntrack_del(struct net *net, const struct xosh_tuple *t);
+
+bool xosh_conntrack_will_dnat(struct net *net, const struct xosh_packet *p);
+bool xosh_conntrack_is_dnat_target(struct net *net, const struct xosh_tuple *t);
+bool xosh_conntrack_skb_is_dnat(const struct sk_buff *skb);
+
+#endif /* _XOS_HANDOFF_CONNTRACK_H */
