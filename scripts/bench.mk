@@ -42,6 +42,7 @@ bench-handoff:
 	@tools/testing/vm/build-modules stock
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/handoff.sh >$(BUILD)/bench-handoff.rows
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/contact.sh >>$(BUILD)/bench-handoff.rows
+	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/contact.sh 4 >>$(BUILD)/bench-handoff.rows
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/direct.sh >>$(BUILD)/bench-handoff.rows
 	@tools/testing/bench/run --out $(BUILD)/bench-handoff.json tools/testing/bench/handoff_rows.sh \
 		tools/testing/bench/front.sh \

@@ -19,6 +19,8 @@
 #
 # xos_handoff works in PRE_ROUTING, before the routing decision; IPVS in LOCAL_IN, behind
 # it. Both choose by Maglev hashing (IPVS: scheduler mh) among two members.
+#
+# With the argument 4 all addresses are IPv4, and the names of the rows end in _ipv4.
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 . "$(dirname "$0")/lib/rows.sh"
 
@@ -27,11 +29,17 @@ exec 3>&1 >&2
 
 tool=$XOS_HELPERS/handoff_tool
 load=$XOS_TOP/build/release/bench/contact_load
-vip=2001:db8:5:1::100
 port=8000
-contact=2001:db8:5::10
-care_of=(2001:db8:5::11 2001:db8:5::12)
-clients=2001:db8:c
+# $clients is a format for a prefix number and a host number.
+if [ "${1:-6}" = 6 ]; then
+	vip=2001:db8:5:1::100 lan=2001:db8:5:: uplink=2001:db8:a:: clients=2001:db8:c:%d::%d
+	subnet=(64 nodad) all_clients=48 suffix='' tunnel=(ip6tnl mode ip6ip6 encaplimit none)
+else
+	vip=203.0.113.100 lan=192.0.2. uplink=198.51.100. clients=10.%d.0.%d
+	subnet=(24) all_clients=8 suffix=_ipv4 tunnel=(ipip)
+fi
+contact=${lan}10
+care_of=("${lan}11" "${lan}12")
 turns=${XOS_BENCH_TURNS:-3}
 packets=40000
 new_packets=8000
@@ -41,27 +49,37 @@ mac() { # namespace, device
 	ns "$1" cat "/sys/class/net/$2/address"
 }
 
+# shellcheck disable=SC2059 # a format on purpose
+client() { printf "$clients\n" "$@"; } # pairs of prefix number and host number
+
+endpoint() { if [[ $1 = *:* ]]; then echo "[$1]:$port"; else echo "$1:$port"; fi; }
+
+address() { # namespace, device, address
+	ns "$1" ip addr add "$3/${subnet[0]}" dev "$2" "${subnet[@]:1}"
+}
+
 topology() { # who
 	local g=g$1 n=n$1 s=s$1 a
 	ns_add "$g" "$n" "$s"
 	veth "$g" eth0 "$n" eth0
 	veth "$n" eth1 "$s" eth0
 	veth "$g" eth1 "$s" eth1
-	ns "$n" sysctl -qw net.ipv6.conf.all.forwarding=1
-	ns "$n" ip -6 addr add 2001:db8:a::1/64 dev eth0 nodad
-	ns "$n" ip -6 addr add $contact/64 dev eth1 nodad
-	ns "$n" ip -6 route add local $vip/128 dev lo
-	ns "$g" ip -6 addr add 2001:db8:a::2/64 dev eth0 nodad
-	ns "$g" ip -6 route add $vip/128 via 2001:db8:a::1
-	ns "$s" ip -6 addr add $vip/128 dev lo nodad preferred_lft 0
+	ns "$n" sysctl -qw net.ipv6.conf.all.forwarding=1 net.ipv4.ip_forward=1
+	address "$n" eth0 ${uplink}1
+	address "$n" eth1 $contact
+	ns "$n" ip route add local $vip dev lo
+	address "$g" eth0 ${uplink}2
+	ns "$g" ip route add $vip via ${uplink}1
+	ns "$s" ip addr add $vip dev lo preferred_lft 0
 	for a in "${care_of[@]}"; do
-		ns "$s" ip -6 addr add "$a/64" dev eth0 nodad
-		ns "$n" ip -6 neigh replace "$a" lladdr "$(mac "$s" eth0)" dev eth1 nud permanent
+		address "$s" eth0 "$a"
+		ns "$n" ip neigh replace "$a" lladdr "$(mac "$s" eth0)" dev eth1 nud permanent
 	done
 	# In setup_rate answers go past the contact node.
-	ns "$s" ip -6 route add $clients::/48 dev eth1
+	ns "$s" ip route add "$(client 0 0)/$all_clients" dev eth1
+	ns "$n" ip route add "$(client 0 0)/$all_clients" via ${uplink}2
 	for a in 1 2 3 4; do
-		ns "$g" ip -6 addr add "$clients::$a/48" dev eth1 nodad
+		address "$g" eth1 "$(client 0 $a)"
 	done
 }
 
@@ -78,7 +96,7 @@ sunk() { # namespace, device
 group() { # namespace, role, number of the local member
 	local i
 	{
-		printf 'claim\nvip %s 0 %s\n' $vip "$2"
+		printf 'claim\nvip %s 0 %s per-connection\n' $vip "$2"
 		printf 'member %s 9 %s 0 active%s\n' $vip $contact "$([ "$3" = 9 ] && echo " local")"
 		for i in 1 2; do
 			echo "member $vip $i ${care_of[$((i - 1))]} 1 active$([ "$3" = $i ] && echo " local")"
@@ -88,9 +106,9 @@ group() { # namespace, role, number of the local member
 
 contact_ipvs() {
 	local a
-	ns nipvs ipvsadm -A -t "[$vip]:$port" -s mh
+	ns nipvs ipvsadm -A -t "$(endpoint $vip)" -s mh
 	for a in "${care_of[@]}"; do
-		ns nipvs ipvsadm -a -t "[$vip]:$port" -r "[$a]:$port" -i
+		ns nipvs ipvsadm -a -t "$(endpoint $vip)" -r "$(endpoint "$a")" -i
 	done
 	[ "$(ns nipvs sysctl -n net.ipv4.vs.conntrack)" = 0 ] || bail "IPVS tracks connections"
 }
@@ -101,7 +119,7 @@ flood() { # who, new or known, number of the turn
 	[ "$1" != nobody ] || at=n$1
 	[ "$2" = known ] || count=$new_packets all=$new_packets
 	before=$(sunk "$at" eth0)
-	us=$(ns "g$1" taskset -c $(($(nproc) - 1)) "$load" segments eth0 "$(mac "n$1" eth0)" "$clients:$3::" \
+	us=$(ns "g$1" taskset -c $(($(nproc) - 1)) "$load" segments eth0 "$(mac "n$1" eth0)" "$(client "$3" 0)" \
 		$vip $port "$([ "$2" = known ] && echo 1024 || echo $count)" $count "$2")
 	got=$(($(sunk "$at" eth0) - before))
 	[ "$got" -ge "$all" ] || bail "$1: $got of $all segments passed"
@@ -138,14 +156,14 @@ serving_xos() {
 }
 
 serving_ipvs() {
-	ns nipvs ipvsadm -d -t "[$vip]:$port" -r "[${care_of[1]}]:$port"
-	ns sipvs ip link add tun0 type ip6tnl mode ip6ip6 local "${care_of[0]}" remote :: encaplimit none
+	ns nipvs ipvsadm -d -t "$(endpoint $vip)" -r "$(endpoint "${care_of[1]}")"
+	ns sipvs ip link add tun0 type "${tunnel[@]}" local "${care_of[0]}" remote any
 	ns sipvs ip link set tun0 up
 }
 
 connections() { # who, count: microseconds
 	# shellcheck disable=SC2046
-	ns "g$1" "$load" connect $vip $port "$2" $(printf "$clients::%s " 1 2 3 4)
+	ns "g$1" "$load" connect $vip $port "$2" $(client 0 1 0 2 0 3 0 4)
 }
 
 setup() {
@@ -163,7 +181,7 @@ setup() {
 }
 
 command -v ipvsadm >/dev/null || bail "no ipvsadm (scripts/setup bench)"
-modprobe -a veth ip_vs ip_vs_mh ip6_tunnel sch_ingress cls_matchall act_gact
+modprobe -a veth ip_vs ip_vs_mh ip6_tunnel ipip sch_ingress cls_matchall act_gact
 mod_load xos_handoff || bail "no module"
 for who in xos ipvs nobody; do
 	topology $who
@@ -174,11 +192,11 @@ sink sxos eth0
 sink sipvs eth0
 sink nnobody eth0
 known
-row_of_turns contact_pps_vs_ipvs 1/s IPVS "$XOS_TMP/pps"
-row_of_turns contact_cpu ns IPVS "$XOS_TMP/cpu"
+row_of_turns "contact_pps_vs_ipvs$suffix" 1/s IPVS "$XOS_TMP/pps"
+row_of_turns "contact_cpu$suffix" ns IPVS "$XOS_TMP/cpu"
 new
-row_of_turns contact_new_pps 1/s IPVS "$XOS_TMP/new"
+row_of_turns "contact_new_pps$suffix" 1/s IPVS "$XOS_TMP/new"
 setup
-row_of_turns setup_rate_vs_ipvs 1/s IPVS "$XOS_TMP/setup"
+row_of_turns "setup_rate_vs_ipvs$suffix" 1/s IPVS "$XOS_TMP/setup"
 exec 1>/dev/null
 done_testing

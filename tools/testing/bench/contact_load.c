@@ -18,9 +18,11 @@
 #include <linux/if_packet.h>
 #include <net/ethernet.h>
 #include <net/if.h>
+#include <netinet/ip.h>
 #include <netinet/ip6.h>
 #include <netinet/tcp.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,11 +36,17 @@
 #define CLIENT_PORT 40000
 #define ASK_LEN	    8
 
-/* A frame as it goes to the device. */
+/* A frame as it goes to the device. An IPv4 frame starts at @ip4. */
 struct frame {
-	struct ip6_hdr ip;
+	union {
+		struct ip6_hdr ip;
+		struct {
+			uint8_t unused[sizeof(struct ip6_hdr) - sizeof(struct iphdr)];
+			struct iphdr ip4;
+		};
+	};
 	struct tcphdr tcp;
-} __attribute__((packed));
+};
 
 static _Noreturn void die(const char *what)
 {
@@ -59,7 +67,9 @@ static struct sockaddr_in6 address(const char *ip, const char *port)
 	struct sockaddr_in6 a = { .sin6_family = AF_INET6,
 				  .sin6_port = htons((uint16_t)atoi(port)) };
 
-	if (inet_pton(AF_INET6, ip, &a.sin6_addr) != 1) {
+	a.sin6_addr.s6_addr32[2] = htonl(0xffff);
+	if (inet_pton(AF_INET, ip, &a.sin6_addr.s6_addr32[3]) != 1 &&
+	    inet_pton(AF_INET6, ip, &a.sin6_addr) != 1) {
 		fprintf(stderr, "contact_load: %s is no address\n", ip);
 		exit(2);
 	}
@@ -77,28 +87,35 @@ static uint32_t sum16(uint32_t sum, const void *p, size_t len)
 	return sum;
 }
 
-static uint16_t checksum(const struct frame *f)
+static uint16_t checksum(uint32_t sum, const void *p, size_t len)
 {
-	uint32_t sum = IPPROTO_TCP + (uint32_t)sizeof(f->tcp);
-
-	sum = sum16(sum, &f->ip.ip6_src, 2 * sizeof(f->ip.ip6_src));
-	sum = sum16(sum, &f->tcp, sizeof(f->tcp));
+	sum = sum16(sum, p, len);
 	while (sum >> 16)
 		sum = (sum & 0xffff) + (sum >> 16);
 	return htons((uint16_t)~sum);
 }
 
-static void make_segment(struct frame *f, uint32_t client, bool syn)
+static void make_segment(struct frame *f, bool v4, uint32_t client, bool syn)
 {
-	client = htonl(client);
-	memcpy(&f->ip.ip6_src.s6_addr[12], &client, sizeof(client));
+	/* The checksum covers the addresses, with which both IP headers end. */
+	size_t start = v4 ? offsetof(struct frame, ip4.saddr) : offsetof(struct frame, ip.ip6_src);
+
+	if (v4) {
+		f->ip4.saddr = (f->ip4.saddr & htonl(0xffff0000)) | htonl(client);
+		f->ip4.check = 0;
+		f->ip4.check = checksum(0, &f->ip4, sizeof(f->ip4));
+	} else {
+		f->ip.ip6_src.s6_addr32[3] = htonl(client);
+	}
 	f->tcp.th_flags = syn ? TH_SYN : TH_ACK;
 	f->tcp.th_sum = 0;
-	f->tcp.th_sum = checksum(f);
+	f->tcp.th_sum =
+		checksum(IPPROTO_TCP + sizeof(f->tcp), (uint8_t *)f + start, sizeof(*f) - start);
 }
 
 /* Where segments go, and the batch that they go in. */
 struct sender {
+	bool v4;
 	int fd;
 	struct sockaddr_ll to;
 	struct frame frame[BATCH];
@@ -112,11 +129,12 @@ static void sender_open(struct sender *s, char **arg)
 	unsigned int mac[ETH_ALEN];
 	const int on = 1;
 
+	s->v4 = IN6_IS_ADDR_V4MAPPED(&to.sin6_addr);
 	s->fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 	if (s->fd < 0 || setsockopt(s->fd, SOL_PACKET, PACKET_QDISC_BYPASS, &on, sizeof(on)))
 		die("packet socket");
 	s->to = (struct sockaddr_ll){ .sll_family = AF_PACKET,
-				      .sll_protocol = htons(ETH_P_IPV6),
+				      .sll_protocol = htons(s->v4 ? ETH_P_IP : ETH_P_IPV6),
 				      .sll_ifindex = (int)if_nametoindex(arg[0]),
 				      .sll_halen = ETH_ALEN };
 	if (sscanf(arg[1], "%x:%x:%x:%x:%x:%x", &mac[0], &mac[1], &mac[2], &mac[3], &mac[4],
@@ -138,6 +156,17 @@ static void sender_open(struct sender *s, char **arg)
 		f->tcp.th_off = sizeof(f->tcp) / 4;
 		f->tcp.th_win = 0xffff;
 		s->iov[i] = (struct iovec){ f, sizeof(*f) };
+		if (s->v4) {
+			f->ip4 = (struct iphdr){ .version = 4,
+						 .ihl = sizeof(f->ip4) / 4,
+						 .tot_len = htons(sizeof(f->ip4) + sizeof(f->tcp)),
+						 .frag_off = htons(IP_DF),
+						 .ttl = 64,
+						 .protocol = IPPROTO_TCP,
+						 .saddr = from.sin6_addr.s6_addr32[3],
+						 .daddr = to.sin6_addr.s6_addr32[3] };
+			s->iov[i] = (struct iovec){ &f->ip4, ntohs(f->ip4.tot_len) };
+		}
 		s->msg[i].msg_hdr = (struct msghdr){ .msg_name = &s->to,
 						     .msg_namelen = sizeof(s->to),
 						     .msg_iov = &s->iov[i],
@@ -151,7 +180,7 @@ static void send_all(struct sender *s, uint32_t clients, uint32_t count, bool sy
 		unsigned int n = count - sent < BATCH ? count - sent : BATCH;
 
 		for (unsigned int i = 0; i < n; i++)
-			make_segment(&s->frame[i], (sent + i) % clients + 1, syn);
+			make_segment(&s->frame[i], s->v4, (sent + i) % clients + 1, syn);
 		if (sendmmsg(s->fd, s->msg, n, 0) != (int)n)
 			die("sendmmsg");
 	}

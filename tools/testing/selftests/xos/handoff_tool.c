@@ -3,7 +3,7 @@
  * A writer of xos_handoff that obeys words on standard input, one line of answer each:
  *
  *	claim [GENERATION] [force]
- *	vip ADDRESS PORT ROLES			roles: contact, member or both
+ *	vip ADDRESS PORT ROLES			roles: contact, member, and other flags of the vip
  *	vip-del ADDRESS PORT
  *	member VIP ID CARE-OF WEIGHT STATE [local]
  *	member-set VIP ID WEIGHT STATE
@@ -76,6 +76,8 @@ static int claim(void)
 
 static int vip(bool del)
 {
+	static const char *const names[] = { "contact", "member",	  "reverse",
+					     "udp",	"per-connection", NULL };
 	struct xos_handoff_vip m = { .generation = 0 };
 	uint32_t flags = 0;
 
@@ -85,8 +87,7 @@ static int vip(bool del)
 	if (del)
 		return xos_handoff_vip_del(nl, &m);
 	for (int i = 3; i < count; i++)
-		flags |= !strcmp(words[i], "contact") ? XOS_HANDOFF_VIP_FLAGS_CONTACT :
-							XOS_HANDOFF_VIP_FLAGS_MEMBER;
+		flags |= 1U << choice(i, names);
 	xos_handoff_vip_put_flags(&m, flags);
 	xos_handoff_vip_put_seed(&m, (const uint8_t *)"seed of selftest");
 	return xos_handoff_vip_new(nl, &m);
