@@ -75,7 +75,7 @@ static void removal_end(struct removal *x)
 	for (uint32_t i = 0; i < x->others.n; i++)
 		len += (size_t)snprintf(text + len, sizeof(text) - len, " %s",
 					xos_addr_format(&x->others.v[i].addr, addr));
-	name_release(r->d, replica_name(r), r->id, x->client, x->seq, x->others.n ? text : NULL);
+	name_release(r->d, r->id, x->client, x->seq, x->others.n ? text : NULL);
 	removal_free(x);
 	replica_close(r, true);
 }

@@ -36,6 +36,7 @@
  * @op: at the log
  * @ordered: @op is under way
  * @left: the replica that goes, 0 while it is not known
+ * @left_silent: it does not respond
  * @since_ns: when it began
  * @asked_ns: when the new node was asked last
  * @heard: the new node has answered
@@ -56,6 +57,7 @@ struct change {
 	struct order_op op;
 	bool ordered;
 	struct order_member left;
+	bool left_silent;
 	uint64_t since_ns;
 	uint64_t asked_ns;
 	bool heard;
@@ -151,12 +153,14 @@ static void leave_send(struct vnoded *d, uint64_t group, uint64_t tag, const str
 static void leave_done(struct change *c)
 {
 	struct order_member left = c->left;
+	/* It may be fenced with requests that the others have lost, so retire.c decides there. */
+	bool spared = c->unasked && c->left_silent;
 	struct replica *r = c->r;
 
 	change_end(c, WIRE_VN_RESULT_OK, 0, "");
 	if (xos_addr_eq(&left.addr, &env_uv_self(r->d->agent.env)->addr))
 		replica_leave(r);
-	else
+	else if (!spared)
 		leave_send(r->d, r->id, left.tag, &left.addr);
 }
 
@@ -202,11 +206,12 @@ static bool learner_fit(struct change *c)
 
 	if (!p->heard_ns)
 		return silent;
-	if (!c->fit_ns || (!silent && !p->status.broken))
+	if (!c->fit_ns || (!silent && !*p->failure))
 		c->fit_ns = now;
 	if (now - c->fit_ns > UNFIT_NS)
 		note_failure(c, silent ? "it has stopped responding" : p->failure);
-	return !silent && !*c->failure && (p->status.started || !replica_started(c->r, &failure));
+	return !silent && !*c->failure && !p->status.broken &&
+	       (p->status.started || !replica_started(c->r, &failure));
 }
 
 /* Have the new node make an empty replica, until it answers. */
@@ -265,8 +270,10 @@ static void step(void *ctx)
 	order_group_info(c->r->group, &info);
 	add = c->has_add ? member_at(&info.members, &c->add) : -1;
 	remove = c->has_remove ? member_at(&info.members, &c->remove) : -1;
-	if (remove >= 0)
+	if (remove >= 0) {
 		c->left = info.members.v[remove];
+		c->left_silent = info.heard_ns[remove] >= PLAN_SILENCE_NS;
+	}
 	if ((!c->has_add || (add >= 0 && info.members.v[add].roles & ORDER_VOTER)) && remove < 0 &&
 	    !info.changing) {
 		if (c->left.tag && !c->moved)

@@ -298,6 +298,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 {
 	struct replica *r = replica_by_name(d, m->name);
 	uint64_t group = r ? 0 : group_of(m->name);
+	struct listing l;
 
 	if (group)
 		r = replica_by_id(d, group);
@@ -313,7 +314,8 @@ static void forget(struct vnoded *d, struct control_client *client,
 		delete_from_client(r, client, m->seq);
 		return;
 	}
-	repair_forbid(d, r ? r->id : group);
+	if (!r || !registry_of(r, &l) || !l.replicas)
+		repair_forbid(d, r ? r->id : group);
 	if (r)
 		replica_close(r, true);
 	control_done(client, m->seq, 0, NULL);

@@ -122,7 +122,7 @@ static void no_replica(struct command *c, const struct listing *l)
 		control_done(c->client, c->target.seq, -ENOENT, VNODED_NOT_FOUND);
 	else if (c->target.type == WIRE_VCTL_DELETE)
 		name_release(
-			c->d, l->name, l->group, c->client, c->target.seq,
+			c->d, l->group, c->client, c->target.seq,
 			"no replica responds, and the grid's store is unavailable; see 'xosctl status'");
 	else
 		control_done(

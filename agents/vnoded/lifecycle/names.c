@@ -12,12 +12,14 @@
 
 #include <common/base/assert.h>
 
-#define CLAIM_NS (8 * ENV_SEC)
+#define CLAIM_NS   (8 * ENV_SEC)
+#define RELEASE_NS (2 * ENV_SEC)
 
 struct release {
 	struct cds_list_head node;
 	struct vnoded *d;
 	struct desired_update update;
+	struct env_timer retry;
 	uint64_t group;
 	struct control_client *client;
 	uint32_t seq;
@@ -171,7 +173,7 @@ void name_claim_end(struct name_claim *c, bool abandon)
 	desired_update_cancel(&c->update);
 	cds_list_del(&c->node);
 	if (abandon && c->written)
-		name_release(c->d, c->listing.name, c->listing.group, NULL, 0, NULL);
+		name_release(c->d, c->listing.group, NULL, 0, NULL);
 	c->d = NULL;
 }
 
@@ -189,27 +191,46 @@ uint64_t name_claimed_for(struct vnoded *d, struct bytes name)
 static void released(void *ctx, int err, struct bytes why)
 {
 	struct release *x = ctx;
+	bool failed = err && *x->otherwise;
 
 	/* The tombstone is enough; reconcile.c removes an entry that it has made obsolete. */
 	if (err == -EEXIST && !registry_update(x->d, &x->update, NULL, x->group))
 		return;
-	if (x->client && err && *x->otherwise)
-		control_done(x->client, x->seq, -ETIMEDOUT, "%s", x->otherwise);
-	else if (x->client)
-		control_done(x->client, x->seq, 0, NULL);
-	if (x->client)
+	if (x->client) {
+		if (failed)
+			control_done(x->client, x->seq, -ETIMEDOUT, "%s", x->otherwise);
+		else
+			control_done(x->client, x->seq, 0, NULL);
 		control_client_put(x->client);
+		x->client = NULL;
+	}
+	/* All replicas are gone, so the entry has to follow when the store is back. */
+	if (err && err != -ESHUTDOWN && !failed && registry_in_use(x->d)) {
+		env_timer_set(vnoded_env(x->d), &x->retry, RELEASE_NS);
+		return;
+	}
+	env_timer_cancel(vnoded_env(x->d), &x->retry);
 	desired_update_cancel(&x->update);
 	cds_list_del(&x->node);
 	free(x);
 }
 
-void name_release(struct vnoded *d, const char *name, uint64_t group, struct control_client *client,
-		  uint32_t seq, const char *otherwise)
+static void release_store(void *ctx)
+{
+	struct release *x = ctx;
+	struct listing l;
+	bool listed = registry_find(x->d, bytes_str(registry_name(x->d, x->group)), &l);
+
+	l.group = 0;
+	if (!desired_fresh(x->d->agent.desired) ||
+	    registry_update(x->d, &x->update, listed ? &l : NULL, x->group))
+		released(x, -EAGAIN, bytes_of(NULL, 0));
+}
+
+void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
+		  const char *otherwise)
 {
 	struct release *x = calloc(1, sizeof(*x));
-	struct listing l;
-	bool listed = registry_find(d, bytes_str(name), &l) && l.group == group;
 
 	xassert(x);
 	x->d = d;
@@ -220,10 +241,8 @@ void name_release(struct vnoded *d, const char *name, uint64_t group, struct con
 	x->update.done = released;
 	x->update.ctx = x;
 	cds_list_add(&x->node, &d->lifecycle->releases);
-	l.group = 0;
-	if (!desired_fresh(d->agent.desired) ||
-	    registry_update(d, &x->update, listed ? &l : NULL, group))
-		released(x, -EAGAIN, bytes_of(NULL, 0));
+	x->retry = (struct env_timer){ .fire = release_store, .ctx = x };
+	release_store(x);
 }
 
 void names_end(struct vnoded *d)

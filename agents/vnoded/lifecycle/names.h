@@ -48,14 +48,13 @@ uint64_t name_claimed_for(struct vnoded *d, struct bytes name);
 /**
  * name_release() - free the name of a deleted group, whose remaining replicas then delete themselves
  * @d: daemon
- * @name: the name
  * @group: the group
  * @client: gets the ctl-done; may be NULL
  * @seq: number of its request
  * @otherwise: the error if the deletion cannot be stored; NULL if no replica remains
  */
-void name_release(struct vnoded *d, const char *name, uint64_t group, struct control_client *client,
-		  uint32_t seq, const char *otherwise);
+void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
+		  const char *otherwise);
 
 /* Active claims end with -ESHUTDOWN. */
 void names_end(struct vnoded *d);

@@ -378,7 +378,7 @@ static void sweep(struct reconciler *c)
 		return;
 	c->swept = state->version;
 	desired_for_each(e, state, REGISTRY_KIND) {
-		if (registry_find(c->d, bytes_str(e->name), &c->listing))
+		if (registry_find(c->d, bytes_str(e->name), &c->listing) || !c->listing.ended)
 			continue;
 		c->busy = true;
 		c->group = 0;

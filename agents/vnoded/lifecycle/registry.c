@@ -46,8 +46,10 @@ bool registry_find(const struct vnoded *d, struct bytes name, struct listing *ou
 	if (!e)
 		return false;
 	out->version = e->version;
-	if (wire_set_decode(&wire_deploy_entry_set, e->value, &m) ||
-	    registry_fate(d, m.group) != REGISTRY_LIVE)
+	if (wire_set_decode(&wire_deploy_entry_set, e->value, &m))
+		return false;
+	out->ended = registry_fate(d, m.group) != REGISTRY_LIVE;
+	if (out->ended)
 		return false;
 	out->group = m.group;
 	out->origin = m.origin;

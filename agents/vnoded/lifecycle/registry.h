@@ -18,10 +18,14 @@ struct listing_member {
 	bool in_roster;
 };
 
-/* A decoded deploy-entry. @version is that of the entry, or 0 if the name has none. */
+/*
+ * A decoded deploy-entry. @version is that of the entry, or 0 if the name has none. @ended: the
+ * entry names a group that has a tombstone.
+ */
 struct listing {
 	char name[WIRE_VN_NAME_MAX + 1];
 	uint64_t version;
+	bool ended;
 	uint64_t group;
 	uint64_t origin;
 	uint32_t replicas;
@@ -37,7 +41,7 @@ enum registry_fate { REGISTRY_LIVE, REGISTRY_DELETED, REGISTRY_SUPERSEDED };
 /* Has this vnoded ever reached an xosd? */
 bool registry_in_use(const struct vnoded *d);
 
-/* Return: false if no live group has the name; then only @out->name and @out->version are set. */
+/* Return: false if no live group has the name; then only the fields before the group are set. */
 bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out);
 /* The same for the name of @r, if the entry is about its group. */
 bool registry_of(const struct replica *r, struct listing *out);

@@ -34,7 +34,7 @@
  * @survey: drives the current step
  * @call: orders a switch
  * @answer: its result
- * @healthy_ns: when no voter was last known to fail
+ * @broken_ns: when a voter first failed after the switch, or 0
  * @failure: why the upgrade is being reverted; empty if it is not
  */
 struct upgrade {
@@ -47,7 +47,7 @@ struct upgrade {
 	struct survey survey;
 	struct call *call;
 	struct wire_vn_answer answer;
-	uint64_t healthy_ns;
+	uint64_t broken_ns;
 	char failure[WIRE_DEPLOY_TEXT_MAX];
 };
 
@@ -125,7 +125,6 @@ static void order_switch(struct upgrade *u, const char *file)
 	err = wire_vn_switch_encode(&entry, &b);
 	xassert(!err);
 	q.args = buf_bytes(&b);
-	u->healthy_ns = vnoded_now(u->r->d);
 	u->survey.query = (struct wire_deploy_query){ .file = entry.path };
 	u->survey.poll = confirm;
 	survey_voters(u->r, &u->survey);
@@ -174,10 +173,10 @@ static void confirm(void *ctx)
 	uint64_t now = vnoded_now(u->r->d);
 	char addr[XOS_ADDR_STR_MAX];
 
-	if (u->call || !broken)
-		u->healthy_ns = now;
 	if (u->call)
 		return;
+	if (broken && !u->broken_ns)
+		u->broken_ns = now;
 	if (u->answer.result != WIRE_VN_RESULT_OK ||
 	    (applied && !waiting && (!broken || *u->failure))) {
 		finish(u);
@@ -187,7 +186,7 @@ static void confirm(void *ctx)
 				 "the new file failed at the leader. %s",
 				 vnode_failure(u->r->core));
 		finish(u);
-	} else if (applied && broken && !*u->failure && now - u->healthy_ns > BROKEN_NS) {
+	} else if (applied && broken && !*u->failure && now - u->broken_ns > BROKEN_NS) {
 		snprintf(u->failure, sizeof(u->failure), "the service fails at %s: %.256s",
 			 xos_addr_format(&broken->addr, addr), broken->failure);
 		order_switch(u, u->previous);

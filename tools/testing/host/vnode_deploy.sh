@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 33
+plan 36
 grid_built
 t=$XOS_TMP
 grid up 4 --vnodes >"$t/grid.json" || bail "no grid"
@@ -28,6 +28,7 @@ shows() { ctl "$1" -j vnode show "$2" | jq -e ".[0] | $3" >/dev/null; } # machin
 has_sum() { [ "$(vnode "$1" call sum get)" = '7 1' ]; }
 published() { ctl 0 -j select 'has agent.vnoded' | jq -e ".found == $1" >/dev/null; }
 wait_until 60 published 4 || bail "xosd does not publish vnoded"
+ctl 0 -w 60000 config set vnoded.vnode.replace-after 3600 >/dev/null || bail "replace-after cannot be set"
 
 run_fail_with 'not a shared object' "a script is refused" vnode 0 deploy sum "$0"
 run_fail_with 'cannot select machines' "a malformed query is refused" vnode 0 deploy sum "$t/sum.so" where 'cores >'
@@ -86,7 +87,6 @@ holds "the new one has fetched the file" cmp "$t/sum-2.so" "$g/3/vnode/deployed/
 reported() { { ctl 0 status; ctl 1 status; } 2>&1 | grep -q 'vnode place other'; }
 holds "a replica that was placed by hand is reported instead" wait_until 120 reported
 run_ok "that virtual node is deleted although a replica is down" vnode 3 delete other
-echo damage >>"$g/2/vnode/deployed/sum-2.so@$hash"
 grid start 2
 holds "the replaced replica retires on its return" wait_until 60 held_by sum 013
 holds "so does the deleted one" wait_until 120 held_by other ''
@@ -101,4 +101,12 @@ holds "a restored entry starts no service" wait_until 60 without_replica
 run_ok "the backup alone restores it" vnode 0 restore sum "$t/sum.backup"
 grown() { shows 0 sum '.voters == 2 and (.placement | test("no machine"))' && has_sum 1; }
 holds "it grows as far as there are machines" wait_until 120 grown
+
+kill -STOP "$(cat "$g/1/vnoded.pid")"
+vnode 0 delete sum here
+run_ok "after the loss of its majority it is restored again" vnode 0 restore sum "$t/sum.backup"
+kill -CONT "$(cat "$g/1/vnoded.pid")"
+superseded() { ctl 1 status 2>&1 | grep -q 'a restore has replaced it'; }
+holds "the old replica keeps its data and is reported" wait_until 60 superseded
+holds "and its machine serves the new group" wait_until 120 grown
 run_fail "the sanitizers found nothing" grep -hE 'Sanitizer|runtime error' "$t/logs" "$g"/?/vnoded.log

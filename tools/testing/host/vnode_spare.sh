@@ -8,14 +8,14 @@
 
 plan 17
 
-NODES=4 NET=34
+NODES=6 NET=34
 clients=2
 adds=9999
 . "$(dirname "$0")/lib/vnode.sh"
 
-# Machines 3 to 7 say that they are spare ones; 5 to 7 have an xosd only. 5 has a rack for itself,
-# 4 shares one with the replica that will die, 6 and 7 with those that stay.
-racks=(- a b c c d a b)
+# Machines 3 to 7 say that they are spare ones; 7 has an xosd only, and a rack for itself.
+# 4 shares one with the replica that will die, 5 and 6 with those that stay.
+racks=(- a b c c a b d)
 xosds=()
 start_xosd() { # node
 	local join=create=yes
@@ -39,9 +39,7 @@ start_xosd() { # node
 	spawn "$bin/xosd" --config "$d/$1/xosd.conf" 2>>"$d/$1/xosd.log"
 	xosds[$1]=$!
 }
-for i in 5 6 7; do
-	mkdir -p "$d/$i" && vo issue node n$i out "$d/$i/credentials" >"$d/out"
-done
+mkdir -p "$d/7" && vo issue node n7 out "$d/7/credentials" >"$d/out"
 for i in $(seq 7); do start_xosd "$i"; done
 found() { ctl 1 -j select 'spare == "yes"' limit 10 | jq -e ".found == $1"; }
 run_ok "a grid of seven comes up" wait_until 60 found 5
@@ -53,6 +51,8 @@ for i in $(seq $NODES); do
 	CONF
 	start "$i"
 done
+published() { ctl 1 -j select 'has agent.vnoded' | jq -e ".found == $NODES"; }
+wait_until 60 published >"$d/out" || bail "xosd does not publish vnoded"
 run_ok "a virtual node is made" create counter vn-counter.so
 run_ok "it gets a leader" wait_until 30 ready counter
 working=()
@@ -77,21 +77,22 @@ members_are() { # how many, seen at each
 }
 run_ok "a machine that is gone is replaced by one that matches and can" wait_until 90 moved
 run_ok "there are three replicas, as before" wait_until 30 members_are 3
-run_ok "the machine without a vnoded has none" test ! -e "$d/5/run/vnoded.sock"
+run_fail "the machine without a vnoded was not tried" grep -h "replica with one at 127.53.$NET.7" "$d"/?/log
 run_ok "it was said, and counted" test "$(all_replaced)" -ge 1
 matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 has been silent for .* s; replacing its replica" \
 	"with the machine that was silent"
 matches "$(cat "$d"/?/log)" 'counter: the replica is replaced' "and that it worked"
 run_fail "no machine was tried in a rack that has a replica" \
-	grep -h "replica with one at 127.53.$NET.[67]" "$d"/?/log
+	grep -h "replica with one at 127.53.$NET.[56]" "$d"/?/log
 is "$(grep -h 'replacing its replica' "$d"/?/log | grep -vc "127.53.$NET.3:7430 has been silent")" 0 \
 	"no other one was replaced"
 
 # The next one: nobody is left that could.
+crash_nodes 5 6
 victim=2
 kill -KILL "${pids[$victim]}"
 wait "${pids[$victim]}" 2>"$d/out"
-complains() { grep -qh "no machine can take the replica of\|not replaced" "$d"/1/log "$d"/4/log; }
+complains() { grep -qh "no machine can take the replica of" "$d"/1/log "$d"/4/log; }
 run_ok "when nobody can, that is said" wait_until 90 complains
 at=$(cat "$d"/history.* | wc -l)
 goes_on() { [ "$(cat "$d"/history.* | wc -l)" -gt "$at" ]; }
