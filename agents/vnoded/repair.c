@@ -61,7 +61,7 @@ const char *repair_reason(const struct order_info *info)
 		return "this replica was rolled back to an older state" REMEDY;
 	if (info->fence)
 		return "the other replicas were rolled back and have lost requests that this one has;"
-		       " save them with 'xosctl vnode backup' here, then remove and add this replica";
+		       " save them with 'xosctl vnode backup' here, then 'vnode delete NAME here' (if placed by hand: remove and add this replica)";
 	return NULL;
 }
 

@@ -28,7 +28,7 @@ shows() { ctl "$1" -j vnode show "$2" | jq -e ".[0] | $3" >/dev/null; } # machin
 has_sum() { [ "$(vnode "$1" call sum get)" = '7 1' ]; }
 published() { ctl 0 -j select 'has agent.vnoded' | jq -e ".found == $1" >/dev/null; }
 wait_until 60 published 4 || bail "xosd does not publish vnoded"
-ctl 0 -w 60000 config set vnoded.vnode.replace-after 3600 >/dev/null || bail "replace-after cannot be set"
+ctl 0 -w 60000 config set vnode.replace-after 3600 >/dev/null || bail "replace-after cannot be set"
 
 run_fail_with 'not a shared object' "a script is refused" vnode 0 deploy sum "$0"
 run_fail_with 'cannot select machines' "a malformed query is refused" vnode 0 deploy sum "$t/sum.so" where 'cores >'

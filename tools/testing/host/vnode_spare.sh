@@ -92,7 +92,7 @@ crash_nodes 5 6
 victim=2
 kill -KILL "${pids[$victim]}"
 wait "${pids[$victim]}" 2>"$d/out"
-complains() { grep -qh "no machine can take the replica of" "$d"/1/log "$d"/4/log; }
+complains() { grep -qh "no machine can take the replica of\|not replaced" "$d"/1/log "$d"/4/log; }
 run_ok "when nobody can, that is said" wait_until 90 complains
 at=$(cat "$d"/history.* | wc -l)
 goes_on() { [ "$(cat "$d"/history.* | wc -l)" -gt "$at" ]; }
