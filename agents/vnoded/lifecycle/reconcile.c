@@ -23,6 +23,8 @@
 /* Pauses of a group after a turn: that changed something, and that could not. */
 #define NEXT_NS		 (500 * ENV_MS)
 #define AGAIN_NS	 (3 * ENV_SEC)
+/* A silent replica that nothing will replace is reported after this. */
+#define REPORT_NS	 (20 * ENV_SEC)
 /* A member without xosd never gets a machine name, so these lookups back off. */
 #define LOOKUP_DOUBLINGS 8
 
@@ -98,6 +100,11 @@ static bool is_silent(const struct order_info *info, uint32_t i)
 
 /* --- 3: the change ---------------------------------------------------------------------- */
 
+static bool placed_by_hand(const struct reconciler *c)
+{
+	return !c->listing.replicas && !*c->d->config.spares;
+}
+
 static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_t i)
 {
 	const struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
@@ -106,6 +113,8 @@ static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_
 		return false;
 	if (m && m->in_roster && c->roster_known && !c->in_roster[m - c->listing.members])
 		return true;
+	if (placed_by_hand(c))
+		return info->heard_ns[i] >= REPORT_NS;
 	/* A machine that is only slow, or briefly away, must not cost a transfer of all state. */
 	return info->heard_ns[i] >= c->d->config.replace_after_s * ENV_SEC &&
 	       detector_state(c->d, &info->members.v[i].id) != SUSPECT_SUSPECTED;
@@ -158,9 +167,9 @@ static bool carry_out(struct reconciler *c, struct replica *r, const struct orde
 	if (plan.add >= 0)
 		m.add = c->addrs[plan.add];
 	xos_addr_format(&m.remove, old);
-	if (!c->listing.replicas && !*c->d->config.spares) {
+	if (placed_by_hand(c)) {
 		SET_PROBLEM(r,
-			    "the replica at %s is lost; to have it replaced, run 'xosctl vnode"
+			    "the replica at %s is down; to have it replaced, run 'xosctl vnode"
 			    " place %s replicas %u'",
 			    old, c->listing.name, c->listing.n);
 		return false;
@@ -270,7 +279,8 @@ static void roster_done(void *ctx, int err, struct bytes why)
 
 		if (!*m->machine || m->in_roster || (m->checked && !c->in_roster[i]))
 			continue;
-		m->in_roster = c->in_roster[i];
+		/* One that is in neither list was removed before this first check. */
+		m->in_roster = c->in_roster[i] || !machine_at(&c->placement, &m->addr);
 		m->checked = c->dirty = true;
 	}
 	find_machines(c, c->listing.replicas ? c->listing.where : c->d->config.spares, decide);
