@@ -35,7 +35,7 @@ import_certificates() {
 	local db=sql:$HOME/.pki/nssdb bob=$XOS_TMP/bob
 
 	mkdir -p "${db#sql:}" && certutil -d "$db" -N --empty-password &&
-		wait_until 60 ctl 1 user add bob none out "$bob" &&
+		wait_until 60 ctl 1 user add bob all out "$bob" &&
 		pk12util -d "$db" -w "$bob/password" -i "$bob/browser.p12" &&
 		certutil -d "$db" -A -t C,, -n xos -i "$bob/browser-authority.pem"
 }

@@ -20,7 +20,11 @@ running() { # how many of the waiting clients
 	for p in "${clients[@]}"; do kill -0 "$p" 2>/dev/null && n=$((n + 1)); done
 	[ $n = "$1" ]
 }
-all_receive() { on 1 topic publish news/x hello && [ -z "$(grep -L hello ./*.out)" ]; }
+all_receive() {
+	local file
+	on 1 topic publish news/x hello
+	for file in ./*.out; do grep -q hello "$file" || return; done
+}
 
 machines_up 3
 cd "$XOS_TMP" || bail "no directory"
@@ -54,6 +58,10 @@ on 3 user add idle >/dev/null 2>&1
 matches "$(by_password 1 idle get secret)" NOPERM "a user starts without permissions"
 on 1 user set idle read ''
 is "$(by_password 1 idle get secret)" 1 "a change applies when the command returns"
+is "$(printf '%s\n' "auth app $(cat app/password)" 'acl whoami' reset 'acl whoami' |
+	redis 1 --cert idle/certificate.pem --key idle/key.pem | xargs)" 'OK app RESET idle' "AUTH changes the user"
+openssl x509 -in app/certificate.pem -out leaf.pem
+is "$(redis 3 --cert leaf.pem --key app/key.pem acl whoami)" app "a client need not send its issuer"
 matches "$(on 1 user show app)" 'app  write app/  subscribe news/  call mine' "show lists them"
 
 clients=()
@@ -70,8 +78,12 @@ if [ "$(id -u)" = 0 ]; then
 		# shellcheck disable=SC2086
 		run_fail_with 'permission|may' "it is refused: $words" account 40001 $words <<<$'write app/t 1\nwrite secret 2'
 	done
-	run_fail "another account is refused altogether" account 40002 status
 	run_fail_with 'mapped to user app' "an account has one user" on 1 user map idle 40001
+	run_fail "another account is refused altogether" account 40002 status
+	on 3 user map idle 40002
+	run_ok "until it is mapped" account 40002 key get secret
+	on 3 user unmap idle 40002
+	run_fail "and after that has ended" account 40002 key get secret
 	spawn account 40001 topic subscribe news/x >account.out 2>&1
 	clients+=($!)
 fi

@@ -9,7 +9,7 @@
 file() { echo "$g/$1/data/credentials/$2"; }
 holds_key() { cmp "$(file "$1" issuer.pem)" "$(file 2 issuer.pem)"; }
 reports() { on "$1" status | grep -q "$2"; }
-recovered() { on "$1" status && ! reports "$@"; }
+recovered() { on "$1" status && ! on "$1" status | grep "$2"; }
 invite() { join_line=$(on "$1" invite | grep '^xosctl join'); }
 try_join() {
 	rm -rf "${g:?}/9"
