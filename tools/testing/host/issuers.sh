@@ -8,6 +8,7 @@
 
 file() { echo "$g/$1/data/credentials/$2"; }
 holds_key() { cmp "$(file "$1" issuer.pem)" "$(file 2 issuer.pem)"; }
+# shellcheck disable=SC2317 # called through wait_until
 reports() { on "$1" status | grep -q "$2"; }
 recovered() { on "$1" status && ! on "$1" status | grep "$2"; }
 invite() { join_line=$(on "$1" invite | grep '^xosctl join'); }
