@@ -41,7 +41,7 @@ static bool is_admin(const struct ucred *cred)
 
 static struct credential mapping_of(const struct control_server *s, const struct ucred *cred)
 {
-	struct credential c = { NULL };
+	struct credential c = { 0 };
 
 	if (s->config.users && !is_admin(cred))
 		credential_by_uid(users_view(s->config.users), cred->uid, &c);
@@ -167,7 +167,7 @@ static void listen_again(void *ctx)
 static void server_ready(void *ctx, int events)
 {
 	struct control_server *s = ctx;
-	struct credential mapping = { NULL };
+	struct credential mapping = { 0 };
 	struct ucred cred;
 	int fd = -1;
 

@@ -72,7 +72,7 @@ bool credential_by_password(struct user_view v, const struct bytes *user, struct
 
 bool credential_by_uid(struct user_view v, uint32_t uid, struct credential *out)
 {
-	struct credential c = { NULL };
+	struct credential c = { 0 };
 
 	*out = c;
 	while ((!out->entry || out->revoked) && value_next(v, &c)) {

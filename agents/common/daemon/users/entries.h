@@ -46,7 +46,7 @@ bool user_view_revoked(struct user_view v, const struct xos_id *id);
 /* Advance @c, which is zeroed at first. Return: false after the last. */
 bool credential_next(struct user_view v, struct credential *c);
 
-#define credential_for_each(c, v) for (struct credential c = { NULL }; credential_next(v, &(c));)
+#define credential_for_each(c, v) for (struct credential c = { 0 }; credential_next(v, &(c));)
 
 /* Find a valid credential with this password; of any user if @user is NULL. */
 bool credential_by_password(struct user_view v, const struct bytes *user, struct bytes password,

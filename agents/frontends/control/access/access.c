@@ -64,7 +64,7 @@ static void check(struct access *a, struct control_client *client, uint16_t type
 			    .user = control_client_user(client)->name,
 			    .error = error };
 	struct env *env = env_uv_env(a->requests->env);
-	struct buf out = { NULL };
+	struct buf out = { 0 };
 	int err = -EOPNOTSUPP;
 	uint32_t more;
 
@@ -146,6 +146,7 @@ static void rules_read(void *ctx)
 	while (!cds_list_empty(&a->waiting) && acl_state(a->acl) != ACL_WAIT) {
 		struct waiting *w = cds_list_first_entry(&a->waiting, struct waiting, node);
 
+		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): waiting_free() unlinks the entry */
 		control_release(w->client, &w->hold);
 		access_request(a, w->client, w->type, bytes_of(w->msg, w->len));
 		waiting_free(w);
