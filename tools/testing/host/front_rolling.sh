@@ -12,7 +12,8 @@
 
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
-[ -x "$nginx" ] && command -v chromium >/dev/null || skip_all "no nginx, or no chromium"
+[ -x "$nginx" ] || skip_all "no nginx"
+command -v chromium >/dev/null || skip_all "no chromium"
 plan 8
 
 export XOS_NFT_PORT=443
@@ -20,7 +21,8 @@ handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
 ns n ip -6 route del local $vip dev lo
 ns n sysctl -qw net.ipv6.conf.all.forwarding=1
-grid_start && front_start 100000 || bail "the site does not start"
+grid_start || bail "the agents form no group"
+front_start 100000 || bail "the site does not start"
 
 cat >"$www/index.html" <<'HTML'
 <script type="module">

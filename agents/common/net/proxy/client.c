@@ -9,6 +9,8 @@
 /* After the last response, input is discarded until it pauses (RFC 9112, section 9.6). */
 #define LINGER_NS     (2 * ENV_SEC)
 #define LINGER_MAX_NS (30 * ENV_SEC)
+/* A drain waits longer for a first request, which clients do not retry. */
+#define DRAIN_NEW_NS  (10 * ENV_SEC)
 #define H2_PREFACE    "PRI * HTTP/2"
 
 static const struct conn_limits limits = { .buffer_min = CONN_READ_MAX,
@@ -62,7 +64,7 @@ static void expired(void *ctx)
 	uint64_t quiet = c->paused || c->exchanges ? 0 : now - c->active_ns;
 
 	if (c->draining && !c->h1 && !conn_sending(&c->conn))
-		limit = MIN(limit, (uint64_t)PROXY_DRAIN_IDLE_NS);
+		limit = MIN(limit, (uint64_t)(c->served_ns ? PROXY_DRAIN_IDLE_NS : DRAIN_NEW_NS));
 	if (c->conn.ended) {
 		if (!must_linger(c, now))
 			conn_kill(&c->conn);

@@ -232,7 +232,8 @@ def test_an_early_response_arrives():
         for version in VERSIONS * 2:
             assert curl(version, "-HExpect:", "-Tbulk", "-w%{http_code}",
                         SECURE + "/refuse") == b"no413"
-        assert b" 413 " in raw(b"PUT /refuse HTTP/1.1\r\nContent-Length: 30000000\r\n\r\n" + BULK * 10)
+        head = b"PUT /refuse HTTP/1.1\r\nContent-Length: 30000000\r\n\r\n"
+        assert b" 413 " in raw(head + BULK * 10)
 
 
 def test_a_cut_response_is_an_error():
@@ -329,7 +330,7 @@ def test_record_size_limits_hold():
 
 def test_a_stop_finishes_requests():
     with frontd() as p:
-        clients = [subprocess.Popen([*CURL, v, "-o", "got" + v, SECURE + "/slow"]) for v in VERSIONS]
+        clients = [subprocess.Popen([*CURL, v, "-ogot" + v, SECURE + "/slow"]) for v in VERSIONS]
         assert [events.get(timeout=60) for _ in clients] == ["asked"] * 2
         p.terminate()
         until(lambda: "waiting" in Path("log").read_text())
