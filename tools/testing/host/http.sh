@@ -47,6 +47,7 @@ for i in 1 2 3; do ctl 0 key put "k$i" v; done
 is "$(metric 0 xos_txn_committed_total)" $((begun + 3)) "they count"
 run_ok "and are timed" test "$(metric 0 xos_transaction_duration_seconds_count)" -ge 3
 run_ok "the alert rules pass their tests" promtool test rules "$top/tools/monitoring/alerts_test.yml"
+ctl 0 backup schedule every 1d >/dev/null 2>&1
 # These exist only during a failure, or in vnoded; see members.sh and health.sh.
 is "$(grep -oE 'xos_[a-z_]*[a-z]\b' "$top/tools/monitoring/alerts.yml" | sort -u | grep -vxFf <(samples))" \
 	$'xos_failure\nxos_peer_down\nxos_vnode_up' "and name metrics that exist"

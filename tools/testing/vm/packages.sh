@@ -1,15 +1,15 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The installation in the README, under systemd: apt install, init, join, reboot, upgrade, remove
-# and purge. Runs in the VM (make vm-packages). Each of the three machines is a container with its
-# own systemd, journal and minimal Debian system, which has no source tree and no compiler.
+# The installation in the README, under systemd: apt install, init, join, services, the loss of the
+# first machine, reboot, upgrade, remove and purge. Runs in the VM (make vm-packages). Each machine is a
+# container with its own systemd, journal and minimal Debian system, which has no source tree and no compiler.
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
 [ -n "${XOS_VM:-}" ] || bail "run make vm-packages"
 
-machines=(alpha beta gamma)
+machines=(alpha beta gamma delta)
 declare -A container first
 
 on() { # name, command line for a root shell
@@ -32,12 +32,15 @@ boot() {
 unit() { on "$1" systemctl show -P "$3" "$2"; } # machine, unit, property
 has_key() { [ "$(on "$1" xosctl key get greeting)" = hello ]; }
 serves() { on "$1" xosctl -j ring show | jq -e '.complete and (.nodes | length == 3 and all(.leased))'; }
-has_sum() { [ "$(on beta xosctl vnode call c get)" = "5 1" ]; }
+ctl() { on "$1" xosctl -w 300000 "${@:2}"; }
+has_sum() { [ "$(on "$1" xosctl vnode call db query "'SELECT sum(n) FROM t'")" = 5 ]; }
+has_replica() { on "$1" xosctl -j vnode show | jq -e '.[0] | .voters == 3 and .replicas == 3'; }
+no_problem() { on "$1" xosctl -j status | jq -e '.problems // [] | length == 0'; }
 show_journals() {
 	[ "$_failed" -eq 0 ] && return
 	for m in "${!container[@]}"; do
 		tail -n 10 "$XOS_TMP/$m/console"
-		on "$m" journalctl -n 40 --no-pager
+		on "$m" "xosctl status; journalctl -n 40 --no-pager"
 	done 2>&1 | diag
 }
 
@@ -53,20 +56,19 @@ make_machine() { # name, last byte of its address
 	ns "$1" ip addr add "192.0.2.$2/24" dev eth0
 }
 
-plan 34
 mkdir "$XOS_TMP/image"
 modprobe -a loop bridge veth
 mount -o loop,ro "$XOS_TOP/build/deb-test/root.img" "$XOS_TMP/image" || bail "no image; run make deb-prebuilt"
 at_exit "umount -l $XOS_TMP/image"
 ns_add switch "${machines[@]}"
 ns switch ip link add name lan up type bridge
-for i in 0 1 2; do
+for i in 0 1 2 3; do
 	make_machine "${machines[i]}" $((i + 1))
 done
 at_exit show_journals
 
 # --- install, init and join ------------------------------------------------------------------
-for m in "${machines[@]}"; do
+for m in alpha beta gamma; do
 	boot "$m"
 	run_ok "$m: apt installs the package" apt_on "$m" install './xos_*.deb'
 done
@@ -83,12 +85,6 @@ run_ok "all three serve" wait_until 300 serves alpha
 run_ok "the grid stores a key" wait_until 300 on gamma xosctl key put greeting hello
 is "$(ps -o uid= -C xosd | sort -u | xargs)" "$(on beta id -u xos)" "xosd runs as xos"
 run_ok "doctor finds no failure" wait_until 300 on alpha xosctl doctor
-run_ok "a user gets a certificate" on alpha xosctl vo issue client alice out /root/alice
-alice=$XOS_TMP/alpha/root/root/alice
-https() { ns alpha curl -fsS --cacert "$alice/authorities.pem" "$@" https://192.0.2.2:9443/metrics; }
-run_ok "and reads another machine's metrics, verifying its certificate" \
-	wait_until 300 https --cert "$alice/certificate.pem" --key "$alice/key.pem"
-run_fail_with 403 "which are refused without one" https
 passphrase=$(on alpha cat /root/.xos/vo/passphrase)
 for m in alpha beta; do
 	on $m 'journalctl -o export; cat /var/log/*.log /etc/xos/*.conf /proc/[0-9]*/cmdline'
@@ -98,19 +94,52 @@ run_fail "and no error of the unit" grep -aE 'xos_lookup/parameters|Unknown (key
 run_fail "no secret is in a log, a configuration file or an argument list" \
 	grep -aqF -e "${line:40:60}" -e "$passphrase" "$XOS_TMP/traces"
 
-# --- a second agent, which join has configured -----------------------------------------------
-cp "$XOS_BIN/../lib/vn-counter.so" "$XOS_TMP/beta/root/usr/lib/xos/services/"
-run_ok "vnoded starts" on beta systemctl enable --now vnoded
-wait_until 300 on beta xosctl vnode create c service vn-counter.so members 192.0.2.2
-wait_until 300 on beta xosctl vnode call c get
-on beta xosctl -w 300000 vnode call c add 5 >/dev/null
-run_ok "and runs a service" wait_until 300 has_sum
+# --- services, without editing or copying a file ---------------------------------------------
+run_ok "one command opens the Redis and DNS ports" ctl gamma config set redis.tls-port 6380 dns.port 53
+run_ok "and one adds a user" ctl beta user add shop write shop: out /root/shop
+shop=$XOS_TMP/beta/root/root/shop
+redis() { # last byte of the address, command
+	ns gamma redis-cli -e --no-auth-warning --cacert "$shop/authorities.pem" \
+		-u "rediss://shop:$(cat "$shop/password")@192.0.2.$1:6380" "${@:2}"
+}
+https() { ns gamma curl -fsS --cacert "$shop/authorities.pem" "$@" https://192.0.2.2:9443/metrics; }
+run_ok "whose application connects" wait_until 120 redis 1 set shop:cart full
+run_ok "the user reads a machine's metrics, verifying its certificate" \
+	wait_until 120 https --cert "$shop/certificate.pem" --key "$shop/key.pem"
+run_fail_with 403 "which are refused without one" https
+run_ok "xosd answers on the privileged DNS port" wait_until 120 ns gamma dig @192.0.2.2 example.org
+run_ok "one command deploys replicated SQLite" ctl gamma vnode deploy db vn-sqlite.so
+ctl alpha vnode call db sql "'CREATE TABLE t(n); INSERT INTO t VALUES (2), (3)'" >/dev/null
+run_ok "which serves on every machine" wait_until 300 has_sum beta
+run_ok "one command schedules backups" ctl alpha backup schedule copies 1 where machine == gamma
+
+# --- the first machine is destroyed and replaced ---------------------------------------------
+kill -KILL "${first[alpha]}"
+wait "${container[alpha]}"
+unset 'container[alpha]'
+ns switch ip link del dev alpha
+boot delta
+apt_on delta install './xos_*.deb' >/dev/null 2>&1
+run_ok "the first machine is removed" wait_until 300 ctl gamma node remove alpha
+line=$(ctl gamma invite | grep '^xosctl join ')
+matches "$(on delta "$line -w 300000" 2>&1)" "runs xosd at 192.0.2.4|keeps trying" "a survivor admits a new one"
+run_ok "the keys have three replicas again" wait_until 300 serves delta
+run_ok "so has the database" wait_until 300 has_replica delta
+run_ok "and the issuer key" wait_until 300 on delta test -s /var/lib/xos/credentials/issuer.key
+wait_until 120 redis 4 get shop:cart
+is "$(redis 4 get shop:cart)" full "the application connects to the new machine"
+run_ok "the timer has made a backup" wait_until 300 on gamma 'journalctl -u xos-backup | grep -E "verified|incomplete"'
+run_ok "and root makes one" wait_until 120 ctl gamma backup run now
+run_ok "with the database" on gamma 'ls /var/backups/xos/gamma/2*/vnode-db'
+holds "no problem remains" wait_until 300 no_problem delta
 
 # --- reboot ----------------------------------------------------------------------------------
+run_ok "a machine is drained" ctl beta node drain gamma wait 300
 # systemd-nspawn turns SIGTERM into an orderly shutdown.
 stop "${container[gamma]}"
 boot gamma
-run_ok "a machine rejoins after a reboot" wait_until 300 serves gamma
+run_ok "it rejoins after a reboot" wait_until 300 serves gamma
+run_ok "and is undrained" wait_until 120 ctl beta node undrain gamma
 
 # --- upgrade ---------------------------------------------------------------------------------
 before=$(unit beta xosd InvocationID)/$(unit beta vnoded InvocationID)
@@ -121,16 +150,18 @@ run_fail "and vnoded" test "$(unit beta vnoded InvocationID)" = "${before#*/}"
 is "$(unit beta handoffd ActiveState)" inactive "but starts no agent that was off"
 is "$(on beta cat /etc/xos/xosd.conf)" "$config" "and keeps the configuration"
 run_ok "the node serves again" wait_until 300 serves beta
-run_ok "and so does the service, with its state" wait_until 300 has_sum
+run_ok "and so does the service, with its state" wait_until 300 has_sum beta
 
 # --- remove and purge ------------------------------------------------------------------------
-for m in alpha gamma; do apt_on $m remove xos >/dev/null 2>&1; done
+for m in delta gamma; do apt_on $m remove xos >/dev/null 2>&1; done
 run_ok "apt purges the package" apt_on beta purge xos
 is "$(pgrep -c -x 'xosd|vnoded')" 0 "removing and purging stop the agents"
 run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
-for m in alpha gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
+for m in delta gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
 run_ok "installed again, a majority starts by itself and has the data" wait_until 300 has_key gamma
 run_ok "the purged machine is removed by its host name" wait_until 300 on gamma xosctl node remove beta.example
 is "$(on beta 'find /etc/systemd /etc/xos -name "*xos*" -o -name "vnoded*"' 2>/dev/null)" "" "purging left no unit enabled"
 run_ok "the library and its headers install" on beta dpkg -i '/mnt/libxos*.deb'
+
+done_testing
