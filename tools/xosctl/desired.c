@@ -70,7 +70,8 @@ static bool member_lags(const struct grid_member *m, uint64_t version, bool warn
 				m->node.level ?
 					"is unreachable; it applies the change when it reconnects" :
 					"runs an earlier release; it applies the change after its upgrade");
-		return false;
+		/* Just after a failure, a walk of the ring can miss members that are running. */
+		return m->node.level == 1;
 	}
 	while (wire_roster_agent_list_next(&m->detail.agents, &pos, &a)) {
 		if (a.saved >= version)
