@@ -298,8 +298,8 @@ if [ -x "$top/build/release/bin/xosd" ]; then
 	run_ok "where the name of its folder is found" in_memory "$pid" "$XOS_TMP/canary"
 	is "$(awk '/^Max core file size/ { print $5, $6 }' "/proc/$pid/limits")" "0 0" "it makes no core dumps"
 	is "$(awk '/^Seccomp:/ { print $2 }' "/proc/$pid/status")" 2 "an agent is in its sandbox"
-	is "$(awk '/^Cap(Eff|Prm|Bnd):/ { print $2 }' "/proc/$pid/status" | sort -u | head -n 1)" 0000000000000000 \
-		"and has no capabilities"
+	is "$(awk '/^Cap(Eff|Prm|Bnd):/ { print $2 }' "/proc/$pid/status" | sort -u | head -n 1)" "$(printf %016x $((EUID ? 0 : 0x400)))" \
+		"and can at most bind low ports"
 	"$top/scripts/grid" down --dir "$g-three"
 else
 	skip 5 "build/release is not there"
