@@ -87,7 +87,7 @@ LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 PROGRAMS   := xosd handoffd vnoded frontd
 AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host,$(AGENT_DIRS))
-LAYERS     := $(filter-out libxos $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
+LAYERS     := $(filter-out libxos runner $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 # The HELP texts of the counters in /metrics.
 HELP_H   := $(BUILD)/gen/counter_help.h
@@ -122,7 +122,7 @@ HELPERS    := $(patsubst tools/testing/selftests/xos/%.c,$(O)/selftests/%,$(HELP
 FUZZ_SRC   := $(wildcard tools/testing/fuzz/*.c)
 FUZZERS    := $(patsubst tools/testing/fuzz/%.c,$(BUILD)/fuzz/%,$(FUZZ_SRC))
 BINS       := $(foreach p,$(PROGRAMS),$(if $(wildcard agents/$(p)/main.c),$(O)/bin/$(p))) \
-	      $(if $(XOSCTL_SRC),$(O)/bin/xosctl) $(O)/bin/xos-vnhost $(SAMPLES) $(SERVICES)
+	      $(if $(XOSCTL_SRC),$(O)/bin/xosctl) $(O)/bin/xos-runner $(O)/bin/xos-vnhost $(SAMPLES) $(SERVICES)
 SHARED     := $(if $(LIBXOS_SRC),$(O)/libxos.so.0)
 
 .PHONY: all agents modules modules-clean clean help generate seeds tests helpers simulator benches \
@@ -194,6 +194,7 @@ CFLAGS_tools_xosctl_identity := -Itools/xosctl
 CFLAGS_tools_xosctl_backup := -Itools/xosctl
 CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
 CFLAGS_tools_xosctl_config := -Itools/xosctl
+CFLAGS_tools_xosctl_program := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
 CFLAGS_tools_xosctl_vnode := -Itools/xosctl
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
@@ -230,6 +231,13 @@ $(O)/bin/xos-vnhost: $(call obj,$(VNHOST_SRC)) $(VNHOST_LIBS) $(VNHOST_SHOWS)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--dynamic-list=$(VNHOST_SHOWS) -o $@ $(filter %.o,$^) \
 		-Wl,--start-group $(VNHOST_LIBS) -Wl,--end-group -ldl -lnettle
+
+# It runs as root, and links no library but libc.
+RUNNER_LIBS := $(foreach l,runner common/daemon common/wire common/base,$(O)/agents/$(l).a)
+$(O)/bin/xos-runner: $(O)/agents/runner/main.o $(RUNNER_LIBS)
+	@mkdir -p $(@D)
+	$(call say,LD,$@)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^
 
 $(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)

@@ -24,6 +24,14 @@ bench:
 	@tools/testing/bench/run --out $(BUILD)/bench.json \
 		$(foreach b,$(BENCH),tools/testing/bench/$(b).sh)
 
+#: make bench-programs     PostgreSQL under "xosctl vnode run", as root: build/bench-programs.json
+.PHONY: bench-programs
+bench-programs:
+	@scripts/setup bench
+	@$(MAKE) --no-print-directory -s agents
+	@tools/testing/isolated tools/testing/bench/run --out $(BUILD)/bench-programs.json tools/testing/bench/programs.sh
+	@jq -r -f tools/testing/bench/programs_floors.jq $(BUILD)/bench-programs.json
+
 #: make bench-select       selection by 200 agents on this host, beside serf: build/bench-select.json
 .PHONY: bench-select
 bench-select:

@@ -57,6 +57,8 @@ install-agents: agents
 	$(INSTALL_DATA) agents/xosd/xos.tmpfiles $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	$(INSTALL_DATA) agents/xosd/xos-backup.timer $(D)$(unitdir)/xos-backup.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-backup.service >$(D)$(unitdir)/xos-backup.service
+	$(INSTALL_BIN) $(O)/bin/xos-runner $(D)$(sbindir)/xos-runner
+	sed 's,/usr/sbin,$(sbindir),' agents/runner/xos-runner.service >$(D)$(unitdir)/xos-runner.service
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
 	$(INSTALL_DATA) agents/xosd/xos-probe.timer $(D)$(unitdir)/xos-probe.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-probe.service >$(D)$(unitdir)/xos-probe.service
@@ -77,6 +79,7 @@ uninstall:
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
 	rm -f $(D)$(unitdir)/xos-backup.service $(D)$(unitdir)/xos-backup.timer $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
+	rm -f $(D)$(sbindir)/xos-runner $(D)$(unitdir)/xos-runner.service
 	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service
 	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko

@@ -45,6 +45,8 @@ definitions:
         doc: All of them; what a request sees of clocks and chance the leader decides.
       - name: hot
         doc: The leader; the others take over what its requests changed.
+      - name: program
+        doc: The leader runs an unmodified program; the others store its volume.
   - name: vn-result
     type: enum
     doc: What became of a call.
@@ -212,7 +214,7 @@ messages:
     attributes:
       - { name: ticket, type: u64, required: true, doc: Number of the call at its sender. }
       - { name: group, type: u64, required: true, doc: Identity of the group. }
-      - { name: kind, type: u32, required: true, doc: "0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a request if its operation changes nothing, 5 a request that only revision 2 can execute." }
+      - { name: kind, type: u32, required: true, doc: "0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a request if its operation changes nothing, 5 a request that only revision 2 can execute, 6 the body of a prog-request." }
       - { name: session, type: u64, required: true, doc: "Session, 0 for none." }
       - { name: number, type: u64, required: true, doc: Number of the request in its session. }
       - { name: operation, type: string, max-len: vh-op-max, required: true, doc: What to do. }

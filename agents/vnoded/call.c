@@ -677,7 +677,7 @@ void call_from_peer(struct vnoded *d, const struct env_peer *from, const struct 
 	       wire_vh_caller_list_next(&m->callers, &pos, &q.chain.v[q.chain.n]))
 		q.chain.n++;
 	q.chain.ended_before = m->ended_before;
-	if (m->kind <= CALL_EXTENDED &&
+	if (m->kind <= CALL_PROGRAM &&
 	    m->length <= (m->kind == CALL_EXTENDED ? WIRE_VH_BODY_MAX : 0))
 		c = call_new(d, &q, missing);
 	if (!c) {

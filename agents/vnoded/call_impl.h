@@ -115,7 +115,7 @@ static inline bool call_is_request(const struct call *c)
 static inline bool call_repeatable(const struct call *c)
 {
 	return c->q.session || c->q.chain.n || c->read_only || c->q.kind == CALL_CHANGE ||
-	       c->q.kind == CALL_READ;
+	       c->q.kind == CALL_READ || c->q.kind == CALL_PROGRAM;
 }
 
 /* --- call.c ----------------------------------------------------------------------------- */

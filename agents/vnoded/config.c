@@ -91,6 +91,14 @@ const struct config_option vnoded_options[] = {
 	     "bytes of requests and replies per second per user, above which the user is throttled;"
 	     " 0 for no limit"),
 	CONF_TLS_OPTIONS,
+	LIVE("programs", "allow", CONFIG_BOOL, programs, "yes", 0, 0, NULL,
+	     "host the programs of xosctl vnode run on this machine"),
+	O("programs", "runner", CONFIG_STRING, runner, "/run/xos-runner/runner.sock", 1, 0, NULL,
+	  "socket of xos-runner"),
+	O("programs", "listen", CONFIG_STRING, program_listen, "::", 1, 0, config_check_address,
+	  "address at which the clients of programs connect"),
+	O("programs", "port-offset", CONFIG_UINT, program_port_offset, "0", 0, 65535, NULL,
+	  "number that is added to their listen ports, for nodes that share an address"),
 	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },
@@ -99,6 +107,7 @@ const struct config_option vnoded_options[] = {
 static void resolve_names(struct args *a, struct vnoded_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
+	conf_resolve_listen(a, c->program_listen, false);
 	conf_resolve_peers(a, &c->neighbour, c->agent.listen, c->agent.data_dir);
 	conf_http_resolve(a, &c->agent);
 	c->agent.tls.in_use |= c->http_vip_tls;

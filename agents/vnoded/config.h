@@ -22,6 +22,10 @@
  * @neighbour: vnodeds that are asked where a virtual node is
  * @spares: which machines take replicas of those that are gone; empty for none
  * @replace_after_s: seconds of silence after which a machine is gone
+ * @programs: this machine hosts unmodified programs
+ * @runner: socket of xos-runner
+ * @program_listen: address of their gateways
+ * @program_port_offset: added to their listen ports
  * @http_vip: address of a distributed server where HTTP is spoken; empty for none
  * @http_vip_port: port there
  * @http_vip_tls: clients speak TLS there
@@ -44,6 +48,10 @@ struct vnoded_config {
 	struct config_list neighbour;
 	char spares[CONFIG_TEXT_MAX];
 	uint64_t replace_after_s;
+	bool programs;
+	char runner[CONFIG_TEXT_MAX];
+	char program_listen[CONFIG_TEXT_MAX];
+	uint64_t program_port_offset;
 	char http_vip[CONFIG_TEXT_MAX];
 	uint64_t http_vip_port;
 	bool http_vip_tls;

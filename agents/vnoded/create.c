@@ -470,6 +470,9 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 
 	if (m->about.fresh_entropy && obstacle) {
 		control_done(client, m->seq, -EINVAL, "%s", obstacle);
+	} else if (m->about.policy == WIRE_VN_POLICY_PROGRAM &&
+		   (!placement || !control_client_admin(client))) {
+		control_done(client, m->seq, -EPERM, PROGRAM_ADMINS_ONLY);
 	} else if (!m->members.n) {
 		control_done(client, m->seq, -EINVAL, "a virtual node has 1 to 7 members");
 	} else if (named_twice(&m->members)) {

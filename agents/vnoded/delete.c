@@ -135,7 +135,7 @@ static int delete_here(struct vnoded *d, const struct wire_vn_delete *m)
 
 	if (!r) {
 		/* it may be damaged */
-		order_group_drop(d->order, m->group);
+		replica_drop(d, m->group);
 		return 0;
 	}
 	order_group_info(r->group, &info);

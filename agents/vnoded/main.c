@@ -38,6 +38,7 @@ static int setup_identity(struct vnoded *d)
 	const int caps[] = { -1 };
 	struct agent *a = &d->agent;
 
+	programs_prepare(d);
 	return agent_as_root(a) || agent_become(a, caps) || agent_identify(a) ? -1 : 0;
 }
 
@@ -56,7 +57,7 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
 	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h) ||
 	    revision_recv(d, from, &h) || call_part_recv(d, from, &h) ||
-	    repairs_recv(d, from, &h) || lifecycle_recv(d, from, &h))
+	    repairs_recv(d, from, &h) || programs_recv(d, from, &h) || lifecycle_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);

@@ -261,6 +261,12 @@ static void move(struct change *c, struct order_members *m, int member)
 	order_it(c, m);
 }
 
+/* A program stops in order before its replica is removed; the next leader completes the change. */
+static bool program_leaves(struct change *c, uint64_t self)
+{
+	return c->r->program && c->left.tag == self && replica_transfer(c->r, 0) == ORDER_OK;
+}
+
 static void step(void *ctx)
 {
 	struct change *c = ctx;
@@ -307,7 +313,8 @@ static void step(void *ctx)
 		move(c, &info.members, remove);
 	} else if (c->has_add && add < 0) {
 		ask_new(c);
-	} else if (c->has_add && !info.members.v[add].roles && !learner_fit(c)) {
+	} else if ((c->has_add && !info.members.v[add].roles && !learner_fit(c)) ||
+		   program_leaves(c, info.tag)) {
 		env_timer_set(env_of(c), &c->timer, STEP_NS);
 	} else {
 		swap(c, &info.members, add, remove);

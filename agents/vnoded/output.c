@@ -51,6 +51,8 @@ static bool take(struct output *o)
 	static unsigned char data[READ_MAX];
 	ssize_t n = read(o->fd, data, sizeof(data));
 
+	if (n > 0 && o->copy)
+		o->copy(o->copy_ctx, bytes_of(data, (size_t)n));
 	for (ssize_t i = 0; i < n; i++) {
 		/* A service must not be able to forge or hide lines of the log. */
 		if (data[i] != '\n')

@@ -22,6 +22,8 @@
  * @lines: lines in that second
  * @unreported: dropped lines that the log has not mentioned yet
  * @dropped: all dropped lines
+ * @copy: also gets the output unchanged, if it is set after output_begin()
+ * @copy_ctx: its argument
  * @last_words: the host's report of why it dies, or ""
  */
 struct output {
@@ -35,6 +37,8 @@ struct output {
 	uint32_t lines;
 	uint32_t unreported;
 	uint64_t dropped;
+	void (*copy)(void *ctx, struct bytes text);
+	void *copy_ctx;
 	char last_words[OUTPUT_LINE_MAX + 1];
 };
 

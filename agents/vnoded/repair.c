@@ -208,7 +208,7 @@ static uint64_t create_successor(struct vnoded *d, struct replica *r,
 	if (!storage_renew(d))
 		return 0;
 	if (order_group_next(d->order, m->group - 1) == m->group) {
-		order_group_drop(d->order, m->group);
+		replica_drop(d, m->group);
 		return 0;
 	}
 	log_say(ENV_WARN, "%.*s: the replica here has lost data; copying it from the leader",

@@ -3,7 +3,6 @@
 #include "vnoded.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -411,6 +410,10 @@ static bool on_apply(void *ctx, const struct order_entry *e)
 		.data = e->data,
 	};
 
+	if (r->program)
+		return volume_apply(program_volume(r->program), e);
+	if (!vnode_about(r->core) && program_recognize(e->data))
+		return program_open(r, e->data);
 	return vnode_apply(r->core, &v);
 }
 
@@ -421,6 +424,9 @@ static void on_restore_begin(void *ctx, uint64_t index)
 
 	r->exporting = false;
 	r->restore_index = index;
+	r->restore_begun = false;
+	if (r->program)
+		return;
 	vnode_forget(r->core);
 	calls_lost(r->d, r->id);
 	err = image_begin(&r->image);
@@ -431,8 +437,12 @@ static void on_restore_begin(void *ctx, uint64_t index)
 static bool on_restore_data(void *ctx, struct bytes data)
 {
 	struct replica *r = ctx;
-	int err = r->d->disk_failed ? 0 : image_write(&r->image, data);
+	int err;
 
+	if (!r->restore_begun && program_recognize(data))
+		return program_restore(r, data);
+	r->restore_begun = true;
+	err = r->d->disk_failed ? 0 : image_write(&r->image, data);
 	if (err)
 		image_failed(r, err);
 	return true;
@@ -442,7 +452,7 @@ static void on_restore_end(void *ctx)
 {
 	struct replica *r = ctx;
 
-	if (r->d->disk_failed)
+	if (r->d->disk_failed || r->program)
 		return;
 	image_end(&r->image, true);
 	vnode_restored(r->core, r->restore_index);
@@ -503,6 +513,8 @@ static void on_role(void *ctx, enum order_role role, uint64_t term, uint64_t lea
 	r->role = role;
 	r->term = term;
 	vnode_role(r->core, role == ORDER_LEADER);
+	if (r->program)
+		volume_role_changed(program_volume(r->program));
 	if (led && role != ORDER_LEADER && !works(r))
 		calls_lost(r->d, r->id);
 	if (leader)
@@ -515,6 +527,10 @@ static void on_snapshot_wanted(void *ctx, uint64_t applied)
 {
 	struct replica *r = ctx;
 
+	if (r->program) {
+		volume_checkpoint(program_volume(r->program));
+		return;
+	}
 	/* It is busy, and writes its memory from one end to the other. An idle one needs few pages. */
 	if (!vnode_stats(r->core)->snapshots)
 		madvise(r->memory, memory_size(r->d), MADV_HUGEPAGE);
@@ -534,6 +550,7 @@ static const struct order_service service = {
 	.role = on_role,
 	.snapshot_wanted = on_snapshot_wanted,
 	.snapshot_room = on_snapshot_room,
+	.installable = program_installable,
 };
 
 /* --- what the host says ----------------------------------------------------------------- */
@@ -712,6 +729,7 @@ void replica_close(struct replica *r, bool forget)
 	change_abandon(r);
 	vnode_stop(r->core);
 	calls_end(r->d, r->id);
+	program_close(r, forget);
 	if (forget) {
 		monitor_deleted(r);
 		replied_delete(r->d->config.agent.run_dir, r->id);
@@ -720,63 +738,4 @@ void replica_close(struct replica *r, bool forget)
 		order_group_close(r->group);
 	}
 	replica_free(r);
-}
-
-struct replica *replica_by_id(struct vnoded *d, uint64_t id)
-{
-	struct replica *r;
-
-	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (r->id == id)
-			return r;
-	}
-	return NULL;
-}
-
-const char *replica_name(const struct replica *r)
-{
-	const struct vnode_about *a = vnode_about(r->core);
-
-	if (*r->grid.alias)
-		return r->grid.alias;
-	return a ? a->name : r->about.name;
-}
-
-const char *group_format(uint64_t group, char out[GROUP_DIGITS + 1])
-{
-	snprintf(out, GROUP_DIGITS + 1, "%016llx", (unsigned long long)group);
-	return out;
-}
-
-bool replica_started(const struct replica *r, const char **failure)
-{
-	const struct vnode_about *a = vnode_about(r->core);
-
-	*failure = vnode_described(r->core) ? "" : vnode_failure(r->core);
-	return vnode_described(r->core) ||
-	       (a && a->policy == WIRE_VN_POLICY_COLD && r->role != ORDER_LEADER && !**failure);
-}
-
-uint64_t replica_applied(const struct replica *r)
-{
-	struct order_info info;
-
-	order_group_info(r->group, &info);
-	return info.applied;
-}
-
-struct replica *replica_by_name(struct vnoded *d, struct bytes name)
-{
-	struct replica *r;
-
-	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (bytes_eq(bytes_str(replica_name(r)), name))
-			return r;
-	}
-	return NULL;
-}
-
-bool replica_unnamed(struct vnoded *d)
-{
-	return !d->store || replica_by_name(d, bytes_str("")) != NULL;
 }

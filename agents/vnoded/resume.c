@@ -32,6 +32,8 @@ bool leader_refuses(struct replica *r, const struct call_request *q, struct wire
 	bool diverged = vnode_diverged(r->core);
 	bool stuck = diverged && order_rebuild_stuck(r->group);
 
+	if (program_answers(r, q, a))
+		return true;
 	*a = (struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY };
 	/* A replica that still has the right state must get the chance to rebuild the others. */
 	if (is_resume(q)) {

@@ -35,8 +35,19 @@ struct shutdown {
 
 static bool needs_snapshot(const struct replica *r, const struct order_info *info)
 {
-	return !info->damaged && !info->fence && vnode_host_state(r->core) != VNODE_HOST_BROKEN &&
+	return !r->program && !info->damaged && !info->fence &&
+	       vnode_host_state(r->core) != VNODE_HOST_BROKEN &&
 	       (info->making || info->snapshot < r->stop_index);
+}
+
+/* A program exits in order, and another replica takes over without an election timeout. */
+static bool poll_program(struct shutdown *s, struct replica *r, uint64_t now)
+{
+	if (!r->stop_transferred)
+		r->stop_transferred = replica_transfer(r, 0) == ORDER_OK;
+	if (program_active(r->program))
+		s->written_ns = now;
+	return r->role == ORDER_LEADER && now - s->written_ns < TRANSFER_NS;
 }
 
 /* Return: true if the stop has to wait for the replica. */
@@ -72,7 +83,7 @@ static void poll_replicas(void *ctx)
 	struct replica *r;
 
 	cds_list_for_each_entry(r, &s->d->replicas, node)
-		waiting |= poll_replica(s, r, now);
+		waiting |= r->program ? poll_program(s, r, now) : poll_replica(s, r, now);
 	if (waiting && now - s->written_ns < SHUTDOWN_IDLE_NS && passed < SHUTDOWN_TOTAL_NS &&
 	    !health_get(HEALTH_disk_full)->level && !health_get(HEALTH_disk_stalled)->level)
 		env_timer_set(env, &s->timer, POLL_NS);

@@ -16,6 +16,23 @@
 #include <vnoded/lifecycle/registry.h>
 #include <vnoded/service/service.h>
 
+/* The limit of vctl-item. */
+#define FAILURE_MAX 256
+
+static const char *host_state(const struct replica *r)
+{
+	return r->program ? program_state_name(r->program) :
+			    vnode_host_name(vnode_host_state(r->core));
+}
+
+static struct bytes failure_of(const struct replica *r, const struct order_info *info)
+{
+	const char *text = r->program ? program_problem(r->program) : vnode_failure(r->core);
+
+	text = repair_reason(info) ?: text;
+	return bytes_of(text, strnlen(text, FAILURE_MAX));
+}
+
 void vctl_show_replica(struct control_client *client, uint32_t seq, const struct replica *r)
 {
 	const struct vnode_about *a = vnode_about(r->core);
@@ -31,25 +48,23 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 	order_group_info(r->group, &info);
 	for (uint32_t i = 0; i < info.members.n; i++)
 		members[i] = info.members.v[i].addr;
-	CONTROL_SAY(client, seq, vctl_item, .group = r->id,
-		    .name = bytes_str(*replica_name(r) ? replica_name(r) :
-							 group_format(r->id, number)),
-		    .service = bytes_str(a->path), .policy = a->policy,
-		    .scheduler = bytes_str(vsched_name(a->scheduler)),
-		    .leader = r->role == ORDER_LEADER, .leader_addr = leader.addr,
-		    .has_leader_addr = known, .term = info.term, .replicas = info.members.n,
-		    .voters = plan_voters(&info.members), .responding = r->health.responding,
-		    .has_responding = r->health.responding != 0,
-		    .outage = bytes_str(r->health.reason), .has_outage = replica_outage(r) != NULL,
-		    .host = bytes_str(vnode_host_name(vnode_host_state(r->core))),
-		    .running = vnode_running(r->core), .committed = info.commit,
-		    .applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
-		    .answered = s->answered, .reads = s->reads, .skipped = s->skipped,
-		    .restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
-		    .revision = vnode_revision(r->core), .has_revision = true,
-		    .fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
-		    .failure = bytes_str(repair_reason(&info) ?: vnode_failure(r->core)),
-		    .members = { .v = members, .n = info.members.n });
+	CONTROL_SAY(
+		client, seq, vctl_item, .group = r->id,
+		.name = bytes_str(*replica_name(r) ? replica_name(r) : group_format(r->id, number)),
+		.service = bytes_str(a->path), .policy = a->policy,
+		.scheduler = bytes_str(vsched_name(a->scheduler)),
+		.leader = r->role == ORDER_LEADER, .leader_addr = leader.addr,
+		.has_leader_addr = known, .term = info.term, .replicas = info.members.n,
+		.voters = plan_voters(&info.members), .responding = r->health.responding,
+		.has_responding = r->health.responding != 0, .outage = bytes_str(r->health.reason),
+		.has_outage = replica_outage(r) != NULL, .host = bytes_str(host_state(r)),
+		.running = vnode_running(r->core), .committed = info.commit,
+		.applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
+		.answered = s->answered, .reads = s->reads, .skipped = s->skipped,
+		.restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
+		.revision = vnode_revision(r->core), .has_revision = true,
+		.fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
+		.failure = failure_of(r, &info), .members = { .v = members, .n = info.members.n });
 }
 
 static void show(struct vnoded *d, struct control_client *client, uint32_t seq)
@@ -83,9 +98,19 @@ struct replica *vctl_replica(struct vnoded *d, struct control_client *client, ui
 	return r;
 }
 
-/* Without a replica here the call is relayed. */
-static void call_named(struct vnoded *d, struct control_client *client, uint32_t seq,
-		       struct bytes name, struct call_request *q)
+static struct replica *service_replica(struct vnoded *d, struct control_client *client,
+				       uint32_t seq, struct bytes name)
+{
+	struct replica *r = vctl_replica(d, client, seq, name);
+
+	if (!r || !r->program)
+		return r;
+	control_done(client, seq, -ENOEXEC, PROGRAM_NOT_A_SERVICE);
+	return NULL;
+}
+
+void vctl_call_named(struct vnoded *d, struct control_client *client, uint32_t seq,
+		     struct bytes name, struct call_request *q)
 {
 	struct replica *r = replica_by_name(d, name);
 
@@ -106,7 +131,7 @@ static void call(struct vnoded *d, struct control_client *client, const struct w
 				  .operation = m->operation,
 				  .args = m->args };
 
-	call_named(d, client, m->seq, m->name, &q);
+	vctl_call_named(d, client, m->seq, m->name, &q);
 }
 
 static void read_only(struct vnoded *d, struct control_client *client,
@@ -114,7 +139,7 @@ static void read_only(struct vnoded *d, struct control_client *client,
 {
 	struct call_request q = { .kind = CALL_READ, .operation = m->operation, .args = m->args };
 
-	call_named(d, client, m->seq, m->name, &q);
+	vctl_call_named(d, client, m->seq, m->name, &q);
 }
 
 static void session(struct vnoded *d, struct control_client *client,
@@ -122,14 +147,14 @@ static void session(struct vnoded *d, struct control_client *client,
 {
 	struct call_request q = { .kind = CALL_SESSION };
 
-	call_named(d, client, m->seq, m->name, &q);
+	vctl_call_named(d, client, m->seq, m->name, &q);
 }
 
 /* @fresh: the new entropy, or NULL to keep it. */
 static void change(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_switch *m, const bool *fresh)
 {
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 	const struct vnode_about *a = r ? vnode_about(r->core) : NULL;
 	struct call_request q = { .kind = CALL_ENTRY };
 	struct wire_vn_switch entry = { .policy = 0 };
@@ -170,7 +195,7 @@ static void entropy(struct vnoded *d, struct control_client *client,
 static void skip(struct vnoded *d, struct control_client *client, const struct wire_vctl_skip *m)
 {
 	struct wire_vn_done entry = { .withheld = { .v = &m->index, .n = 1 } };
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 	struct call_request q = { .kind = CALL_ENTRY };
 	uint8_t room[128];
 	struct buf b = buf_of(room, sizeof(room));
@@ -203,7 +228,7 @@ static void skip(struct vnoded *d, struct control_client *client, const struct w
 static void resume(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_resume *m)
 {
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -214,7 +239,7 @@ static void resume(struct vnoded *d, struct control_client *client,
 static void upgrade(struct vnoded *d, struct control_client *client,
 		    const struct wire_vctl_upgrade *m)
 {
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -225,7 +250,7 @@ static void upgrade(struct vnoded *d, struct control_client *client,
 static void advise_about(struct vnoded *d, struct control_client *client,
 			 const struct wire_vctl_advise *m)
 {
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 
 	if (r)
 		advise_client(r, client, m->seq);
@@ -303,7 +328,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 	if (group)
 		r = replica_by_id(d, group);
 	if ((group && r && *replica_name(r)) ||
-	    (!r && (!group || m->everywhere || order_group_drop(d->order, group) != ORDER_OK))) {
+	    (!r && (!group || m->everywhere || replica_drop(d, group) != ORDER_OK))) {
 		control_done(client, m->seq, -ENOENT, "no replica of that virtual node is here");
 		return;
 	}
@@ -324,7 +349,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 static void backup(struct vnoded *d, struct control_client *client,
 		   const struct wire_vctl_backup *m)
 {
-	struct replica *r = vctl_replica(d, client, m->seq, m->name);
+	struct replica *r = service_replica(d, client, m->seq, m->name);
 
 	if (!r)
 		return;
@@ -441,6 +466,7 @@ void vnoded_counters(struct vnoded *d, const struct counter_sink *to)
 	say_counter(to, "members_replaced", d->replaced);
 	say_counter(to, "members_repaired", d->repaired);
 	counters_replicas(d, to);
+	programs_counters(d, to);
 	if (d->http)
 		counters_http(d, to);
 }
@@ -551,7 +577,8 @@ void vctl_execute(struct vnoded *d, struct control_client *client, uint16_t type
 		log_ctl_show(env_uv_env(d->agent.env), client, m.log_show.seq);
 	else if (type == WIRE_CTL_LOG_SET && !wire_ctl_log_set_decode(msg, &m.log_set))
 		log_ctl_set(env_uv_env(d->agent.env), client, &m.log_set);
-	else if (!handle_backup(d, client, type, msg) && !lifecycle_request(d, client, type, msg))
+	else if (!handle_backup(d, client, type, msg) && !lifecycle_request(d, client, type, msg) &&
+		 !programs_control(d, client, msg))
 		control_done(client, control_number(msg), -EOPNOTSUPP,
 			     "vnoded does not know, or cannot decode, requests of type 0x%04x",
 			     type);

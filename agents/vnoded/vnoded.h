@@ -21,6 +21,7 @@
 #include "health/health.h"
 #include "hostio.h"
 #include "image.h"
+#include "program/program.h"
 #include "replied.h"
 #include "usage.h"
 
@@ -107,6 +108,7 @@ struct replica_grid {
  * @group: its log
  * @core: its container
  * @memory: of the container
+ * @program: NULL unless it runs an unmodified program; the container then has no service
  * @host: process of the service
  * @image: newest snapshot
  * @about: what it was founded as, until the log says it
@@ -121,6 +123,7 @@ struct replica_grid {
  * @resume: lets the log go on
  * @spec: proposes @about
  * @restore_index: last entry of the snapshot that is being restored
+ * @restore_begun: some of that snapshot has arrived
  * @proposals: entries of the container on their way
  * @change: change of the members under way, NULL for none
  * @carried: state that one host gives the next, which runs another file
@@ -142,6 +145,7 @@ struct replica {
 	struct order_group *group;
 	struct vnode *core;
 	void *memory;
+	struct program *program;
 	struct hostio host;
 	struct image image;
 	struct vnode_about about;
@@ -156,6 +160,7 @@ struct replica {
 	struct env_timer resume;
 	struct env_timer spec;
 	uint64_t restore_index;
+	bool restore_begun;
 	struct cds_list_head proposals;
 	struct change *change;
 	struct image carried;
@@ -202,6 +207,7 @@ struct vnoded {
 	struct monitor monitors[VNODED_MONITORS_MAX];
 	struct env_timer monitor_timer;
 	uint64_t monitors_full;
+	struct programs programs;
 	struct detector *detector;
 	uint64_t suspected;
 	uint64_t failed;
@@ -360,7 +366,9 @@ enum call_kind {
 	/** @CALL_READ: as CALL_REQUEST, but only if the operation changes nothing */
 	CALL_READ,
 	/** @CALL_EXTENDED: only in vn-call: a CALL_REQUEST with call_request.extended */
-	CALL_EXTENDED
+	CALL_EXTENDED,
+	/** @CALL_PROGRAM: the body of a prog-request */
+	CALL_PROGRAM
 };
 
 /**
@@ -675,6 +683,9 @@ enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *i
 /* --- vctl.c ---------------------------------------------------------------------------- */
 
 void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd);
+/* Without a replica here the call is relayed. */
+void vctl_call_named(struct vnoded *d, struct control_client *client, uint32_t seq,
+		     struct bytes name, struct call_request *q);
 void vctl_closed(void *ctx, struct control_client *client);
 
 /* Handle a request here, without forwarding it. */

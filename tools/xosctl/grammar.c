@@ -146,7 +146,9 @@ static const struct command *find_exact(const struct object *object, const char 
 static bool needs_full_name(const struct object *object, const struct command *c)
 {
 	return !strcmp(object->name, "vnode") &&
-	       (!strcmp(c->name, "deploy") || !strcmp(c->name, "place"));
+	       (!strcmp(c->name, "deploy") || !strcmp(c->name, "place") ||
+		!strcmp(c->name, "move") || !strcmp(c->name, "export") ||
+		!strcmp(c->name, "restart"));
 }
 
 static const struct command *find_command(const struct object *object, const char *name)

@@ -264,6 +264,8 @@ int options_extract(struct args *args, const char *usage)
 				fputs("Warning: '--help' is a value here.\n", stderr);
 			keep(&kept, args_next(args));
 		} else if (args_match(args, "--")) {
+			if (strstr(usage, " -- "))
+				keep(&kept, word);
 			while (args->argc)
 				keep(&kept, args_next(args));
 		} else if (word[1] == '-' && usage_has_keyword(usage, word + 2)) {

@@ -46,6 +46,9 @@ static int no_core_dumps(void)
 
 int privs_become(const struct privs *p, const int *caps, char *reason)
 {
+	/* A unit may grant a capability that is needed only at the start. */
+	bool surplus = *caps < 0 && !capng_get_caps_process() &&
+		       capng_have_capabilities(CAPNG_SELECT_CAPS) > CAPNG_NONE;
 	int err = 0;
 
 	capng_clear(CAPNG_SELECT_BOTH);
@@ -57,6 +60,8 @@ int privs_become(const struct privs *p, const int *caps, char *reason)
 				      CAPNG_DROP_SUPP_GRP | CAPNG_CLEAR_BOUNDING);
 	else if (!getuid())
 		err = capng_apply(CAPNG_SELECT_BOTH);
+	else if (surplus)
+		err = capng_apply(CAPNG_SELECT_CAPS);
 	if (err) {
 		snprintf(reason, PRIVS_REASON_MAX, "cannot drop privileges (error %d)", err);
 		return -EPERM;

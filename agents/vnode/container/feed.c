@@ -298,7 +298,7 @@ static void host_begin(struct vnode *v)
 
 void host_update(struct vnode *v)
 {
-	bool wanted = v->known && !v->awaits_skip &&
+	bool wanted = v->known && v->about.policy != WIRE_VN_POLICY_PROGRAM && !v->awaits_skip &&
 		      (feeding(v) || v->about.policy == WIRE_VN_POLICY_WARM);
 
 	if (v->diverged)

@@ -652,7 +652,8 @@ const char *vnode_host_name(enum vnode_host host)
 
 const char *vnode_policy_name(uint32_t policy)
 {
-	static const char *const names[] = { "active", "warm", "cold", "semi-active", "hot" };
+	static const char *const names[] = { "active",	    "warm", "cold",
+					     "semi-active", "hot",  "program" };
 
-	return policy <= WIRE_VN_POLICY_HOT ? names[policy] : "unknown";
+	return policy <= WIRE_VN_POLICY_PROGRAM ? names[policy] : "unknown";
 }

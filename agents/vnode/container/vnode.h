@@ -52,6 +52,14 @@
 #define VNODE_CALLED_MAX    1024
 #define VNODE_CALLERS_MAX   64
 
+/* Stands for the service file under the policy program. */
+#define VNODE_PROGRAM_FILE "(program)"
+
+static inline bool vnode_file_is_program(struct bytes file)
+{
+	return bytes_eq(file, bytes_str(VNODE_PROGRAM_FILE));
+}
+
 struct vnode;
 
 /**

@@ -213,6 +213,18 @@ static enum order_status propose(struct order_group *g, uint8_t kind, const stru
 	return ORDER_OK;
 }
 
+uint64_t order_append(struct order_group *g, struct bytes data)
+{
+	bool urgent = g->urgent;
+
+	if (may_propose(g, data.len, ORDER_ROOM_NEW) != ORDER_OK)
+		return 0;
+	order_append_own(g, WIRE_ORDER_KIND_DATA, 0, 0, data);
+	g->urgent = urgent;
+	g->o->stats.proposed++;
+	return g->log.last;
+}
+
 enum order_status order_session_open(struct order_group *g, struct order_op *op)
 {
 	return propose(g, WIRE_ORDER_KIND_SESSION, &(struct order_request){ 0 }, op);
@@ -414,17 +426,22 @@ void order_resume(struct order_group *g)
 	order_touch(g);
 }
 
-bool order_peek(const struct order_group *g, uint64_t index, struct bytes *data)
+bool order_entry_data(const struct order_group *g, uint64_t index, struct bytes *data)
 {
 	const struct oentry *e;
 
+	if (index < g->log.first || index > g->log.last)
+		return false;
+	e = olog_at(&g->log, index);
+	*data = e->kind == WIRE_ORDER_KIND_DATA && !e->session ? olog_data(&g->log, e) :
+								 bytes_of(NULL, 0);
+	return true;
+}
+
+bool order_peek(const struct order_group *g, uint64_t index, struct bytes *data)
+{
 	*data = bytes_of(NULL, 0);
 	if (index > g->commit || g->restoring)
 		return false;
-	if (index <= g->applied)
-		return true;
-	e = olog_at(&g->log, index);
-	if (e->kind == WIRE_ORDER_KIND_DATA && !e->session)
-		*data = olog_data(&g->log, e);
-	return true;
+	return index <= g->applied || order_entry_data(g, index, data);
 }

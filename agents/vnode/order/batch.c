@@ -24,6 +24,14 @@ void batch_fire(void *ctx)
 	order_touch(ctx);
 }
 
+void order_hurry(struct order_group *g)
+{
+	if (g->written == g->log.last)
+		return;
+	g->urgent = true;
+	order_touch(g);
+}
+
 void batch_begun(struct order_group *g)
 {
 	if (g->batch_last == g->written)

@@ -21,6 +21,13 @@ void elect_deadline(struct order_group *g)
 	g->deadline_ns = env_now(g->o->env) + t + env_random_below(g->o->env, t);
 	if (g->o->avoids)
 		g->deadline_ns += 3 * t;
+	if (g->leader)
+		g->deadline_ns += g->grace_ns;
+}
+
+void order_slow_elections(struct order_group *g, uint32_t factor)
+{
+	g->grace_ns = (factor - 1) * order_election_ns(g->o);
 }
 
 void elect_notify(struct order_group *g)
@@ -34,7 +41,7 @@ bool elect_leader_lives(const struct order_group *g)
 	if (g->role == ORDER_LEADER)
 		return true;
 	return g->leader && !g->suspected &&
-	       env_now(g->o->env) - g->contact_ns < order_election_ns(g->o);
+	       env_now(g->o->env) - g->contact_ns < order_election_ns(g->o) + g->grace_ns;
 }
 
 static void lead_end(struct order_group *g)
@@ -338,7 +345,7 @@ bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 
 static void check_quorum(struct order_group *g, uint64_t now)
 {
-	uint64_t patience = 2 * order_election_ns(g->o);
+	uint64_t patience = 2 * (order_election_ns(g->o) + g->grace_ns);
 	uint32_t heard = 0;
 
 	if (now - g->lead_ns < patience || MUTANT(order_no_check_quorum))
@@ -468,7 +475,7 @@ void order_suspect(struct order *o, const struct xos_id *id, bool suspected)
 		struct order_group *g = &o->group[i];
 		uint64_t soon;
 
-		if (!g->open || !g->leader || g->role == ORDER_LEADER ||
+		if (!g->open || !g->leader || g->role == ORDER_LEADER || g->grace_ns ||
 		    !xos_id_eq(&g->leader_id, id) || g->suspected == suspected)
 			continue;
 		g->suspected = suspected;

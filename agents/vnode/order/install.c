@@ -315,11 +315,26 @@ void install_written(struct order_group *g, const struct owrite *w)
 	g->get_owed = true;
 }
 
+static bool installable(struct order_group *g)
+{
+	struct env_peer leader = { g->leader_id, g->leader_addr };
+	struct wire_order_chunk c;
+	struct bytes stored;
+
+	if (!g->service->installable || g->get.s.chunks != 1)
+		return true;
+	if (!snap_read_chunk(g, g->get.s.id, 0, &stored, &c))
+		return g->service->installable(g->ctx, g->get.s.index, c.data, &leader);
+	g->o->stats.bad_chunks++;
+	g->get.active = false;
+	return false;
+}
+
 void install_run(struct order_group *g)
 {
 	struct wire_order_install_answer m = { .snapshot = g->get.s.id, .next = g->get.synced };
 
-	if (g->get.active && g->get.synced == g->get.s.chunks && !g->get.meta)
+	if (g->get.active && g->get.synced == g->get.s.chunks && !g->get.meta && installable(g))
 		get_meta(g);
 	if (!g->get_owed || !g->leader || g->role == ORDER_LEADER)
 		return;

@@ -161,6 +161,8 @@ struct order_entry {
  * @snapshot_room: after ORDER_BUSY, order_snapshot_write() takes bytes again. May be NULL
  * @snapshot_done: the snapshot of @index is durable (ORDER_OK), or was given up. May be NULL
  * @evicted: the log decided to forget a session. May be NULL
+ * @installable: may the leader's snapshot, which is the one chunk @data, replace the log up to
+ *	@index? Repeated at each tick and after order_resume() until it may. NULL: always
  *
  * A callback may call any function of this header but order_group_close() and
  * order_group_delete().
@@ -176,6 +178,8 @@ struct order_service {
 	void (*snapshot_room)(void *ctx);
 	void (*snapshot_done)(void *ctx, uint64_t index, enum order_status status);
 	void (*evicted)(void *ctx, uint64_t session);
+	bool (*installable)(void *ctx, uint64_t index, struct bytes data,
+			    const struct env_peer *leader);
 };
 
 /**

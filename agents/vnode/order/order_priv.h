@@ -11,6 +11,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <vnode/order/clock.h>
+#include <vnode/order/external.h>
 #include <vnode/order/order.h>
 #include <vnode/order/owrite.h>
 #include <vnode/order/rollback.h>
@@ -290,6 +291,7 @@ enum oop_state {
  * @suspected: a detector says that it does not answer
  * @contact_ns: when it was heard last
  * @deadline_ns: when to ask for votes
+ * @grace_ns: added to the election time; see order_slow_elections()
  * @force: the election was wanted by the leader
  * @asked: as a candidate it has asked for votes
  * @vote_to: where a granted vote goes once it is durable; tag 0: nowhere
@@ -400,6 +402,7 @@ struct order_group {
 	bool suspected;
 	uint64_t contact_ns;
 	uint64_t deadline_ns;
+	uint64_t grace_ns;
 	bool force;
 	bool asked;
 	uint64_t vote_to;
@@ -587,8 +590,6 @@ struct order_group *order_slot(struct order *o, uint64_t id, uint64_t tag);
 void order_slot_free(struct order_group *g);
 /* Remove a deleted replica from the disk, when the disk takes it. */
 void order_group_forget(struct order_group *g);
-/* This replica cannot go on: its snapshot is damaged. */
-void order_group_damaged(struct order_group *g, const char *what);
 /* order_flush() shall look at the group. */
 void order_touch(struct order_group *g);
 void order_fail(struct order *o, const char *what, int err);

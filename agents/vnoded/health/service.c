@@ -47,7 +47,8 @@ bool service_fault(struct replica *r, const struct order_info *info, char why[VN
 {
 	struct service_sample *sample = &r->health.sample;
 	bool stalled = info->commit == sample->commit && info->commit < sample->last;
-	const char *cause = "", *fault = container_fault(r, &cause);
+	const char *cause = "", *fault = r->program ? program_fault(r->program, &cause) :
+						      container_fault(r, &cause);
 
 	sample->commit = info->commit;
 	sample->last = info->last;

@@ -89,7 +89,7 @@ void drain_poll(struct replica *r)
 	if (r->role != ORDER_LEADER || !n || now < x->transfer_ns)
 		return;
 	x->transfer_ns = now + TRANSFER_NS;
-	order_transfer(r->group, tags[env_random_below(vnoded_env(r->d), n)]);
+	replica_transfer(r, tags[env_random_below(vnoded_env(r->d), n)]);
 }
 
 bool drain_busy(void *ctx, char why[DESIRED_BUSY_MAX])

@@ -234,6 +234,8 @@ int files_prepare(struct vnoded *d, struct bytes file, const struct xos_addr *so
 	int err = check_present(d, file);
 	struct transfer *t;
 
+	if (vnode_file_is_program(file))
+		return 0;
 	if (!err || !file_is_hashed(file))
 		return err;
 	if (!transfer_find(d, file) && adopt_installed(d, file))

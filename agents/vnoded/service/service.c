@@ -28,6 +28,7 @@ void service_status(struct vnoded *d, struct replica *r, const struct xos_addr *
 {
 	int err = q->file.len ? files_prepare(d, q->file, asker) : 0;
 	struct wire_deploy_status *s = &out->status;
+	const char *refusal = vnode_file_is_program(q->file) ? programs_refusal(d) : NULL;
 	const char *failure = "";
 	struct trial_result trial;
 
@@ -36,8 +37,12 @@ void service_status(struct vnoded *d, struct replica *r, const struct xos_addr *
 		s->broken = vnode_host_state(r->core) == VNODE_HOST_BROKEN;
 		s->runs_file = vnode_runs_file(r->core, q->file);
 		failure = s->broken ? vnode_failure(r->core) : failure;
+		s->broken |= r->program && *failure;
 	}
-	if (err) {
+	if (refusal) {
+		err = -EPERM;
+		failure = refusal;
+	} else if (err) {
 		failure = files_explain(d, q->file, err);
 	} else if (r && q->load && q->file.len) {
 		err = trial_poll(r, q->ticket, q->file, TRIAL_LOAD, &trial);

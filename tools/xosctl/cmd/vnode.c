@@ -11,6 +11,7 @@
 #include <common/wire/generated/vctl.h>
 
 #include "agent.h"
+#include "program/program.h"
 #include "text.h"
 #include "vnode/deploy.h"
 #include "vnode_backup.h"
@@ -603,7 +604,8 @@ static int replica_cmd(struct args *args)
 				     change_replicas(name, &first, NULL);
 }
 
-static int file_cmd(struct args *args, int (*fn)(struct bytes name, const char *path))
+static int file_cmd(struct args *args,
+		    int (*fn)(struct bytes name, const char *path, struct args *rest))
 {
 	const char *path = NULL;
 	struct bytes name;
@@ -611,9 +613,9 @@ static int file_cmd(struct args *args, int (*fn)(struct bytes name, const char *
 
 	if (status == EXIT_OK) {
 		path = args_next(args);
-		status = path ? args_end(args) : fail(EXIT_SYNTAX, "a file is expected");
+		status = path ? EXIT_OK : fail(EXIT_SYNTAX, "a file is expected");
 	}
-	return status == EXIT_OK ? fn(name, path) : status;
+	return status == EXIT_OK ? fn(name, path, args) : status;
 }
 
 static int snapshot_cmd(struct args *args)
@@ -656,6 +658,18 @@ static const struct command vnode_commands[] = {
 	  "NAME FILE [ replicas N ] [ where QUERY ] [ config TEXT ] [ policy POLICY ]"
 	  " [ scheduler SCHEDULER ] [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]",
 	  "run a service on machines that the grid selects and replaces", deploy_cmd },
+	{ "run",
+	  "NAME data DIRECTORY [ from DIRECTORY ] port PORT [ replicas N ] [ where QUERY ] " PROGRAM_USAGE
+	  " -- COMMAND...",
+	  "run an unmodified program with a replicated directory", program_run_cmd },
+	{ "status", "NAME [ here ]", "show where and how a program runs", program_status_cmd },
+	{ "logs", "NAME [ follow ] [ here ]", "print its latest output", program_logs_cmd },
+	{ "restart", "NAME [ data DIRECTORY ] [ port PORT ] " PROGRAM_USAGE " [ -- COMMAND... ]",
+	  "restart it, optionally with other options or another command", program_restart_cmd },
+	{ "grow", "NAME SIZE", "enlarge its volume, which restarts it", program_grow_cmd },
+	{ "move", "NAME [ to NODE ]", "stop it and start it at another replica", program_move_cmd },
+	{ "export", "NAME DIRECTORY", "copy its files into a plain directory, while it serves",
+	  program_export_cmd },
 	{ "place", "NAME [ replicas N ] [ where QUERY ] [ nowait ]",
 	  "change the number of its replicas, or the query for their machines", place_cmd },
 	{ "create",
@@ -686,8 +700,8 @@ static const struct command vnode_commands[] = {
 	  snapshot_cmd },
 	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",
 	  backup_cmd },
-	{ "restore", "NAME FILE", "recreate it from such a file, starting on this machine",
-	  restore_cmd },
+	{ "restore", "NAME FILE [ listen PORT ] [ replicas N ] [ where QUERY ]",
+	  "recreate it from such a file; a program takes the options of run", restore_cmd },
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
 	  monitor_cmd },
 	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },

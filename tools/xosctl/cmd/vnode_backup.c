@@ -10,9 +10,11 @@
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
 #include <common/wire/generated/vctl.h>
+#include <vnode/container/vnode.h>
 
 #include "agent.h"
 #include "backup.h"
+#include "program/program.h"
 #include "stream.h"
 #include "vnode/deploy.h"
 
@@ -160,11 +162,14 @@ static int back_up(struct vnode_source *from, const char *path)
 	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(from, &o, &m));
 }
 
-int vnode_backup(struct bytes name, const char *path)
+int vnode_backup(struct bytes name, const char *path, struct args *rest)
 {
 	struct vnode_source from = { .name = name };
-	int status = vnode_describe(name, &from.info) ?: back_up(&from, path);
+	int status = args_end(rest) ?: vnode_describe(name, &from.info);
 
+	if (status == EXIT_OK && vnode_file_is_program(from.info.m.file))
+		return program_backup(name, path, from.info.m.replicas, from.info.m.where);
+	status = status ?: back_up(&from, path);
 	free(from.prologue.data);
 	return status;
 }
@@ -222,7 +227,7 @@ bool vnode_backup_is(FILE *f)
 	bool is = !wire_vctl_file_decode(next(f), &m);
 
 	rewind(f);
-	return is;
+	return is || program_backup_is(f);
 }
 
 int vnode_backup_verify(FILE *f, const char *path)
@@ -230,6 +235,8 @@ int vnode_backup_verify(FILE *f, const char *path)
 	struct wire_vctl_file m = { .version = 0 };
 	char name[WIRE_VN_NAME_MAX + 1] = "";
 
+	if (program_backup_is(f))
+		return program_backup_verify(f, path);
 	if (!whole(f, &m, name))
 		return not_whole(&m, path);
 	print_open_object(NULL);
@@ -338,14 +345,17 @@ static int restore_from(FILE *f, struct bytes name, const char *path)
 	return status;
 }
 
-int vnode_restore(struct bytes name, const char *path)
+int vnode_restore(struct bytes name, const char *path, struct args *rest)
 {
 	FILE *f;
 	int status = stream_open_input(path, &f);
 
 	if (status != EXIT_OK)
 		return status;
-	status = restore_from(f, name, path);
+	if (program_backup_is(f))
+		status = program_backup_restore(name, f, path, rest);
+	else
+		status = args_end(rest) ?: restore_from(f, name, path);
 	fclose(f);
 	return status;
 }

@@ -24,6 +24,8 @@
 #include <common/wire/generated/lookup.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
+#include <common/wire/generated/volume.h>
+#include <common/wire/generated/program.h>
 #include <common/wire/generated/pubsub.h>
 #include <common/wire/generated/redis.h>
 #include <common/wire/generated/sctl.h>
@@ -794,6 +796,48 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_vip_spec_msg;
 	case WIRE_VIP_PLACEMENT:
 		return &wire_vip_placement_msg;
+	case WIRE_VOL_CHANGE:
+		return &wire_vol_change_msg;
+	case WIRE_VOL_CONFIG:
+		return &wire_vol_config_msg;
+	case WIRE_VOL_FETCH:
+		return &wire_vol_fetch_msg;
+	case WIRE_VOL_BATCH:
+		return &wire_vol_batch_msg;
+	case WIRE_PROG_SPEC:
+		return &wire_prog_spec_msg;
+	case WIRE_PROG_REQUEST:
+		return &wire_prog_request_msg;
+	case WIRE_PROG_QUERY:
+		return &wire_prog_query_msg;
+	case WIRE_PROG_STATUS:
+		return &wire_prog_status_msg;
+	case WIRE_PROG_LOAD:
+		return &wire_prog_load_msg;
+	case WIRE_PROG_LOGS:
+		return &wire_prog_logs_msg;
+	case WIRE_PROG_MOVE:
+		return &wire_prog_move_msg;
+	case WIRE_PROG_SYNC:
+		return &wire_prog_sync_msg;
+	case WIRE_PROG_FILE:
+		return &wire_prog_file_msg;
+	case WIRE_RUN_START:
+		return &wire_run_start_msg;
+	case WIRE_RUN_DESCRIPTOR:
+		return &wire_run_descriptor_msg;
+	case WIRE_RUN_READY:
+		return &wire_run_ready_msg;
+	case WIRE_RUN_USAGE:
+		return &wire_run_usage_msg;
+	case WIRE_RUN_SYNC:
+		return &wire_run_sync_msg;
+	case WIRE_RUN_STOP:
+		return &wire_run_stop_msg;
+	case WIRE_RUN_FAILED:
+		return &wire_run_failed_msg;
+	case WIRE_GW_SEGMENT:
+		return &wire_gw_segment_msg;
 	default:
 		return NULL;
 	}

@@ -468,6 +468,27 @@
  *   node cannot execute calls
  * @WIRE_VIP_SPEC: The entry "vip ADDRESS", which says what the administrator wants
  * @WIRE_VIP_PLACEMENT: The entry "vip-placement ADDRESS", which handoffd maintains
+ * @WIRE_VOL_CHANGE: Log entry, or part of a batch or backup
+ * @WIRE_VOL_CONFIG: Log entry, and the whole snapshot of the log
+ * @WIRE_VOL_FETCH: Requests the extents that have changed
+ * @WIRE_VOL_BATCH: Changed extents, or log entries
+ * @WIRE_PROG_SPEC: How a program is run
+ * @WIRE_PROG_REQUEST: Control request, answered by vctl-reply
+ * @WIRE_PROG_QUERY: Answered by prog-status
+ * @WIRE_PROG_STATUS: A program as one replica sees it
+ * @WIRE_PROG_LOAD: First contents of a volume
+ * @WIRE_PROG_LOGS: Requests the program's output, and is the reply
+ * @WIRE_PROG_MOVE: Stop the program and transfer the leadership
+ * @WIRE_PROG_SYNC: Commit what the program has written without syncing it
+ * @WIRE_PROG_FILE: Start of a backup file
+ * @WIRE_RUN_START: First message to xos-runner
+ * @WIRE_RUN_DESCRIPTOR: Comes with a file descriptor
+ * @WIRE_RUN_READY: The program accepts connections and has passed its check
+ * @WIRE_RUN_USAGE: State of the file system
+ * @WIRE_RUN_SYNC: Requests syncfs(2), and reports its success
+ * @WIRE_RUN_STOP: Have the program exit, and unmount
+ * @WIRE_RUN_FAILED: The program cannot start or has ended
+ * @WIRE_GW_SEGMENT: Part of a client's connection, between its gateway and the primary's
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -848,6 +869,27 @@ enum wire_type {
 	WIRE_HEALTH_SERVICE_DOWN = 0x2402,
 	WIRE_VIP_SPEC = 0x2501,
 	WIRE_VIP_PLACEMENT = 0x2502,
+	WIRE_VOL_CHANGE = 0x2601,
+	WIRE_VOL_CONFIG = 0x2602,
+	WIRE_VOL_FETCH = 0x2603,
+	WIRE_VOL_BATCH = 0x2604,
+	WIRE_PROG_SPEC = 0x2701,
+	WIRE_PROG_REQUEST = 0x2702,
+	WIRE_PROG_QUERY = 0x2703,
+	WIRE_PROG_STATUS = 0x2704,
+	WIRE_PROG_LOAD = 0x2705,
+	WIRE_PROG_LOGS = 0x2706,
+	WIRE_PROG_MOVE = 0x2707,
+	WIRE_PROG_SYNC = 0x2708,
+	WIRE_PROG_FILE = 0x2709,
+	WIRE_RUN_START = 0x270a,
+	WIRE_RUN_DESCRIPTOR = 0x270b,
+	WIRE_RUN_READY = 0x270c,
+	WIRE_RUN_USAGE = 0x270d,
+	WIRE_RUN_SYNC = 0x270e,
+	WIRE_RUN_STOP = 0x270f,
+	WIRE_RUN_FAILED = 0x2710,
+	WIRE_GW_SEGMENT = 0x2711,
 };
 
 #endif

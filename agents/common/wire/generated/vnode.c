@@ -18,6 +18,8 @@ const char *wire_vn_policy_name(uint64_t value)
 		return "semi-active";
 	case WIRE_VN_POLICY_HOT:
 		return "hot";
+	case WIRE_VN_POLICY_PROGRAM:
+		return "program";
 	default:
 		return NULL;
 	}

@@ -45,6 +45,8 @@
  * @WIRE_VN_POLICY_SEMI_ACTIVE: All of them; what a request sees of clocks and chance the
  *   leader decides.
  * @WIRE_VN_POLICY_HOT: The leader; the others take over what its requests changed.
+ * @WIRE_VN_POLICY_PROGRAM: The leader runs an unmodified program; the others store its
+ *   volume.
  */
 enum wire_vn_policy {
 	WIRE_VN_POLICY_ACTIVE = 0,
@@ -52,6 +54,7 @@ enum wire_vn_policy {
 	WIRE_VN_POLICY_COLD = 2,
 	WIRE_VN_POLICY_SEMI_ACTIVE = 3,
 	WIRE_VN_POLICY_HOT = 4,
+	WIRE_VN_POLICY_PROGRAM = 5,
 };
 
 /**
@@ -489,7 +492,7 @@ extern const struct wire_set wire_vn_founded_set;
  * @group: Identity of the group
  * @kind: 0 a request, 1 a new session, 2 an entry of the container, 3 a vn-change, 4 a
  *   request if its operation changes nothing, 5 a request that only revision 2 can
- *   execute
+ *   execute, 6 the body of a prog-request
  * @session: Session, 0 for none
  * @number: Number of the request in its session
  * @operation: What to do (at most 64 bytes, UTF-8)

@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+name: program
+protocol: xos-wire
+type-base: 0x2700
+doc: >-
+  Virtual nodes that run an unmodified program. Requests of xosctl (prog), messages between vnoded and
+  xos-runner (run), and client connections between gateways (gw).
+imports: [vnhost, vnode, volume]
+
+definitions:
+  - { name: prog-text-max, type: const, value: 1024, doc: "Longest path, check or message, in bytes." }
+  - { name: prog-words-max, type: const, value: 12288, doc: "Most bytes of a command, and of its environment." }
+  - { name: prog-piece-max, type: const, value: 57344, doc: Most bytes of changes or output in one request or reply. }
+  - { name: gw-window, type: const, value: 262144, doc: Unacknowledged bytes in one direction of a connection. }
+  - name: prog-state
+    type: enum
+    doc: What a replica does with its program.
+    entries:
+      - { name: empty, doc: The volume is being filled. }
+      - { name: standby, doc: This replica is not the primary. }
+      - { name: starting, doc: The program does not accept connections yet. }
+      - { name: running, doc: It serves. }
+      - { name: draining, doc: Requests finish before a planned stop. }
+      - { name: stopping, doc: It was told to exit. }
+      - { name: failed, doc: It has ended and will be started again. }
+  - name: run-role
+    type: enum
+    doc: What a descriptor is for.
+    entries:
+      - { name: output, doc: Pipe with the program's standard output and error. }
+      - { name: device, doc: FUSE connection of the volume. }
+      - { name: sockets, doc: Delivers TCP sockets of the program's network namespace. }
+      - { name: listener, doc: Listening socket with a privileged port. }
+
+messages:
+  - name: prog-spec
+    doc: How a program is run.
+    attributes:
+      - { name: command, type: binary, min-len: 2, max-len: prog-words-max, required: true, doc: "Arguments, each ended by NUL." }
+      - { name: env, type: binary, max-len: prog-words-max, required: true, doc: "NAME=VALUE pairs, each ended by NUL." }
+      - { name: data, type: string, min-len: 2, max-len: prog-text-max, required: true, doc: Where the program sees its directory. }
+      - { name: user, type: string, min-len: 1, max-len: 64, required: true, doc: Account that runs it. }
+      - { name: port, type: u16, required: true, doc: Where the program listens. }
+      - { name: listen, type: u16, required: true, doc: Where clients connect. }
+      - { name: check, type: string, max-len: prog-text-max, required: true, doc: "Shell command or HTTP path that tests it, or empty." }
+      - { name: http, type: flag, doc: Clients speak HTTP. }
+      - { name: proxy, type: flag, doc: Connections begin with a PROXY protocol header. }
+      - { name: vip, type: addr, doc: Distributed server at which clients also connect. }
+
+  - name: prog-request
+    doc: Control request, answered by vctl-reply. With an error, the reply's data is a text.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+      - { name: body, type: binary, max-len: vh-args-max, required: true, doc: "A prog-query, prog-load, prog-logs, prog-move, prog-sync, vol-config or vol-fetch." }
+      - { name: here, type: flag, doc: For the local replica instead of the leader. }
+
+  - name: prog-query
+    doc: Answered by prog-status.
+    attributes: []
+
+  - name: prog-status
+    doc: A program as one replica sees it.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: node, type: addr, required: true, doc: The vnoded that responds. }
+      - { name: term, type: u64, required: true, doc: "Term in which it is the primary, or 0." }
+      - { name: state, type: u32, enum: prog-state, required: true, doc: What it does. }
+      - { name: state-ms, type: u64, required: true, doc: For how long. }
+      - { name: version, type: u64, required: true, doc: As in vol-config. }
+      - { name: started, type: u64, required: true, doc: Version that was last started here. }
+      - { name: spec, type: binary, max-len: vol-meta-max, required: true, doc: The prog-spec. }
+      - { name: size, type: u64, required: true, doc: Bytes of the volume. }
+      - { name: available, type: u64, doc: Free bytes of its file system. }
+      - { name: failures, type: u32, required: true, doc: Consecutive failures of that version here. }
+      - { name: problem, type: binary, max-len: prog-text-max, required: true, doc: "What is wrong, or empty." }
+      - { name: current, type: addr, multi-attr: true, max-count: 16, doc: Replicas that follow the log. }
+      - { name: lagging, type: addr, multi-attr: true, max-count: 16, doc: Replicas that are silent or are being copied. }
+      - { name: leaderless, type: flag, doc: It knows no leader. }
+      - { name: syncs, type: u64, required: true, doc: Syncs that it has begun for a prog-sync. }
+      - { name: port-taken, type: flag, doc: Its gateway cannot listen. }
+
+  - name: prog-load
+    doc: First contents of a volume. Without changes, succeeds when the earlier ones are committed.
+    attributes:
+      - { name: term, type: u64, required: true, doc: "From prog-status. In another term the request fails with ESTALE." }
+      - { name: changes, type: binary, max-len: prog-piece-max, required: true, doc: A sequence of vol-change messages. }
+
+  - name: prog-logs
+    doc: Requests the program's output, and is the reply.
+    attributes:
+      - { name: source, type: u64, required: true, doc: Identifies the buffer that the position refers to. }
+      - { name: position, type: u64, required: true, doc: Next byte to read. }
+      - { name: text, type: binary, max-len: prog-piece-max, required: true, doc: Output. }
+
+  - name: prog-move
+    doc: Stop the program and transfer the leadership.
+    attributes:
+      - { name: term, type: u64, required: true, doc: From prog-status. In another term nothing is done. }
+      - { name: to, type: addr, doc: The vnoded of the next primary. }
+
+  - name: prog-sync
+    doc: Commit what the program has written without syncing it.
+    attributes:
+      - { name: term, type: u64, required: true, doc: From prog-status. In another term nothing is done. }
+      - { name: syncs, type: u64, required: true, doc: From prog-status. }
+
+  - name: prog-file
+    doc: Start of a backup file. vol-change messages follow, then a vol-config, then the CRC-32C of all of this.
+    attributes:
+      - { name: version, type: u32, required: true, doc: Format of the file. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
+      - { name: replicas, type: u32, required: true, doc: As in deploy-entry. }
+      - { name: where, type: string, max-len: 2048, required: true, doc: As in deploy-entry. }
+
+  - name: run-start
+    doc: First message to xos-runner. Closing the connection kills the program.
+    attributes:
+      - { name: spec, type: binary, max-len: vol-meta-max, required: true, doc: The prog-spec. }
+      - { name: verify, type: flag, doc: Only check that this machine could run it. }
+      - { name: listen, type: addr, doc: With verify - also open this listening socket. }
+
+  - name: run-descriptor
+    doc: Comes with a file descriptor.
+    attributes:
+      - { name: role, type: u32, enum: run-role, required: true, doc: What it is for. }
+
+  - name: run-ready
+    doc: The program accepts connections and has passed its check.
+    attributes:
+      - { name: addr, type: addr, required: true, doc: Its address in its network namespace. }
+
+  - name: run-usage
+    doc: State of the file system.
+    attributes:
+      - { name: available, type: u64, required: true, doc: "Free bytes; 0 if no inode is free." }
+
+  - name: run-sync
+    doc: Requests syncfs(2), and reports its success.
+    attributes: []
+
+  - name: run-stop
+    doc: Have the program exit, and unmount.
+    attributes: []
+
+  - name: run-failed
+    doc: The program cannot start or has ended.
+    attributes:
+      - { name: text, type: binary, max-len: prog-text-max, required: true, doc: Why. }
+      - { name: setup, type: flag, doc: The cause lies in this machine. }
+
+  - name: gw-segment
+    doc: Part of a client's connection, between its gateway and the primary's.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: stream, type: u64, required: true, doc: Receiving end. The program's end has the client's number plus 1. }
+      - { name: offset, type: u64, required: true, doc: "Bytes sent before; the end of the stream counts as one." }
+      - { name: consumed, type: u64, required: true, doc: Bytes of the other direction that were written to the socket. }
+      - { name: data, type: binary, max-len: gw-window, required: true, doc: Bytes. }
+      - { name: end, type: flag, doc: No more bytes follow. }
+      - { name: reset, type: flag, doc: The sender's end no longer exists. }
+      - { name: client, type: addr, doc: Requests a connection for this client. }
+      - { name: server, type: addr, doc: Address to which it has connected. }

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Whether the program serves: it accepts connections, and passes the administrator's check. */
+#include "runner.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <common/env/socket.h>
+
+#define PORT_POLL_US	   10000
+#define FIRST_RETRY_US	   20000
+#define CHECK_INTERVAL_S   2
+#define CHECK_TIMEOUT_MS   5000
+#define CHECK_FAILURES_MAX 3
+
+static int connect_to(const struct xos_addr *addr)
+{
+	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
+	int fd = socket_dual_stack(SOCK_STREAM);
+
+	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
+	if (fd < 0 || !connect(fd, (struct sockaddr *)&sin, sizeof(sin)))
+		return fd;
+	close(fd);
+	return -1;
+}
+
+static void await_port(uint16_t port, struct xos_addr *addr)
+{
+	int fd = -1;
+
+	for (bool v4 = true; fd < 0; v4 = !v4) {
+		if (v4)
+			usleep(PORT_POLL_US);
+		xos_addr_parse(v4 ? "127.0.0.1" : "::1", port, addr);
+		fd = connect_to(addr);
+	}
+	close(fd);
+}
+
+static bool http_succeeds(const struct job *j, const struct xos_addr *addr, const char *path)
+{
+	char head[sizeof("HTTP/1.1 2") - 1], rest[4096];
+	int fd = connect_to(addr);
+
+	if (fd < 0 ||
+	    dprintf(fd, "%sGET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n",
+		    j->spec.proxy ? "PROXY UNKNOWN\r\n" : "", path) < 0 ||
+	    recv(fd, head, sizeof(head), MSG_WAITALL) != sizeof(head))
+		return false;
+	while (read(fd, rest, sizeof(rest)) > 0)
+		;
+	return head[sizeof(head) - 1] == '2' || head[sizeof(head) - 1] == '3';
+}
+
+static _Noreturn void check_once(const struct job *j, const struct xos_addr *addr)
+{
+	char check[WIRE_PROG_TEXT_MAX + 1] = "", as_dir[sizeof(check) + 1];
+
+	memcpy(check, j->spec.check.data, j->spec.check.len);
+	snprintf(as_dir, sizeof(as_dir), "%s/", check);
+	command_become_user(j);
+	if (*check == '/' && !strchr(check, ' ') && (access(check, X_OK) || !access(as_dir, F_OK)))
+		_exit(!http_succeeds(j, addr, check));
+	dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDOUT_FILENO);
+	execl("/bin/sh", "sh", "-c", check, NULL);
+	_exit(127);
+}
+
+static bool passes(const struct job *j, const struct xos_addr *addr)
+{
+	struct pollfd ended = { .events = POLLIN };
+	int status = -1;
+	pid_t pid;
+
+	if (!j->spec.check.len)
+		return true;
+	pid = job_fork(j);
+	if (!pid)
+		check_once(j, addr);
+	ended.fd = (int)syscall(SYS_pidfd_open, pid, 0);
+	poll(&ended, 1, CHECK_TIMEOUT_MS);
+	close(ended.fd);
+	kill(-pid, SIGKILL);
+	waitpid(pid, &status, 0);
+	return !status;
+}
+
+void check_run(const struct job *j)
+{
+	useconds_t pause_us = FIRST_RETRY_US;
+	struct wire_run_ready m;
+
+	await_port(j->spec.port, &m.addr);
+	while (!passes(j, &m.addr)) {
+		usleep(pause_us);
+		if (pause_us < CHECK_INTERVAL_S * 1000000 / 4)
+			pause_us += pause_us / 4;
+	}
+	job_send(j, &wire_run_ready_msg, &m);
+	for (int failures = 0; failures < CHECK_FAILURES_MAX;) {
+		sleep(CHECK_INTERVAL_S);
+		failures = passes(j, &m.addr) ? 0 : failures + 1;
+	}
+	job_report(j, "the program failed its check %d times in a row", CHECK_FAILURES_MAX);
+	_exit(1);
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The account, environment and executable file of a program. */
+#include "runner.h"
+
+#include <glob.h>
+#include <grp.h>
+#include <pwd.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "loop.h"
+
+/* These groups could read the agents' files, or other volumes through their loop devices. */
+static bool privileged_group(const struct job *j, gid_t gid)
+{
+	const struct group *disk = getgrnam("disk");
+
+	return !gid || gid == j->agent_gid || (disk && gid == disk->gr_gid);
+}
+
+void command_find_user(struct job *j)
+{
+	const struct passwd *pw = getpwnam(j->user);
+	int n = JOB_GROUPS_MAX;
+
+	if (!pw)
+		job_die(j, "there is no user '%s'; create it on every machine", j->user);
+	j->uid = pw->pw_uid;
+	j->gid = pw->pw_gid;
+	if (!j->uid || j->uid == j->agent_uid || privileged_group(j, j->gid))
+		job_die(j,
+			"a program cannot run as root or with the agents' account or group; choose another user than '%s'",
+			j->user);
+	if (getgrouplist(j->user, j->gid, j->groups, &n) < 0)
+		job_die(j, "user '%s' is in more than %d groups", j->user, JOB_GROUPS_MAX);
+	for (int i = 0; i < n; i++) {
+		if (!privileged_group(j, j->groups[i]))
+			j->groups[j->groups_n++] = j->groups[i];
+	}
+}
+
+void command_become_user(const struct job *j)
+{
+	char *env = (char *)j->spec.env.data;
+	sigset_t none;
+
+	if (setsid() < 0 || setgroups((size_t)j->groups_n, j->groups) || setgid(j->gid) ||
+	    setuid(j->uid) || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) ||
+	    close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC))
+		job_die(j, "cannot become user '%s': %m", j->user);
+	for (int signo = 1; signo < NSIG; signo++)
+		signal(signo, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	clearenv();
+	setenv("PATH", LOOP_SEARCH_PATH, 1);
+	setenv("LANG", "C.UTF-8", 1);
+	setenv("HOME", j->data, 1);
+	setenv("USER", j->user, 1);
+	setenv("LOGNAME", j->user, 1);
+	for (size_t at = 0; at < j->spec.env.len; at += strlen(env + at) + 1)
+		putenv(env + at);
+}
+
+static bool executable(const char *path)
+{
+	struct stat st;
+
+	errno = EISDIR;
+	return !stat(path, &st) && S_ISREG(st.st_mode) && !access(path, X_OK);
+}
+
+/* Debian keeps servers of which several versions can be installed in /usr/lib/NAME/VERSION/bin. */
+static bool find_versioned(const char *name, char *path)
+{
+	glob_t found = { 0 };
+	bool unique;
+
+	snprintf(path, PATH_MAX, "/usr/lib/*/*/bin/%s", name);
+	unique = !glob(path, 0, NULL, &found) && found.gl_pathc == 1;
+	if (unique)
+		snprintf(path, PATH_MAX, "%s", found.gl_pathv[0]);
+	globfree(&found);
+	return unique;
+}
+
+void command_find(const struct job *j, char *path)
+{
+	const char *name = (const char *)j->spec.command.data, *dir = getenv("PATH");
+
+	if (strchr(name, '/')) {
+		if (!executable(name))
+			job_die(j, "user '%s' cannot execute %s: %m; install it on every machine",
+				j->user, name);
+		snprintf(path, PATH_MAX, "%s", name);
+		return;
+	}
+	while (dir && *dir) {
+		int len = (int)strcspn(dir, ":");
+
+		snprintf(path, PATH_MAX, "%.*s/%s", len, dir, name);
+		if (executable(path))
+			return;
+		dir += len + (dir[len] == ':');
+	}
+	if (!find_versioned(name, path))
+		job_die(j,
+			"%s: command not found; install it on every machine, or give its full path",
+			name);
+}
+
+void command_exec(const struct job *j)
+{
+	static char *argv[WIRE_PROG_WORDS_MAX + 1], path[PATH_MAX];
+	char *words = (char *)j->spec.command.data;
+	size_t argc = 0;
+
+	command_become_user(j);
+	if (access(j->data, X_OK))
+		job_die(j, "user '%s' cannot reach %s: %m; check the directories above it", j->user,
+			j->data);
+	command_find(j, path);
+	for (size_t at = 0; at < j->spec.command.len; at += strlen(words + at) + 1)
+		argv[argc++] = words + at;
+	argv[0] = path;
+	execvp(path, argv);
+	job_die(j, "cannot execute %s: %m", path);
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The process that serves one connection of vnoded. It stays outside the program's namespaces. */
+#include "runner.h"
+
+#include <poll.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <common/env/socket.h>
+#include <common/wire/send_fd.h>
+
+static void send_with(const struct job *j, const struct wire_msg *type, const void *m, int fd)
+{
+	uint8_t memory[WIRE_RUN_FAILED_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+
+	if (wire_encode(type, m, &b) || wire_send_fd(j->agent, buf_bytes(&b), fd, 0))
+		_exit(1);
+}
+
+void job_send(const struct job *j, const struct wire_msg *type, const void *m)
+{
+	send_with(j, type, m, -1);
+}
+
+void job_pass(const struct job *j, enum wire_run_role role, int fd)
+{
+	send_with(j, &wire_run_descriptor_msg, &(struct wire_run_descriptor){ .role = role }, fd);
+	close(fd);
+}
+
+static void report(const struct job *j, bool setup, const char *fmt, va_list args)
+{
+	char text[WIRE_PROG_TEXT_MAX];
+
+	vsnprintf(text, sizeof(text), fmt, args);
+	job_send(j, &wire_run_failed_msg,
+		 &(struct wire_run_failed){ .text = bytes_str(text), .setup = setup });
+}
+
+void job_report(const struct job *j, const char *fmt, ...)
+{
+	va_list args;
+
+	va_start(args, fmt);
+	report(j, false, fmt, args);
+	va_end(args);
+}
+
+void job_die(const struct job *j, const char *fmt, ...)
+{
+	va_list args;
+
+	va_start(args, fmt);
+	report(j, true, fmt, args);
+	va_end(args);
+	_exit(1);
+}
+
+pid_t job_fork(const struct job *j)
+{
+	pid_t pid = fork();
+
+	if (pid < 0)
+		job_die(j, "cannot create a process: %m");
+	return pid;
+}
+
+static void open_listener(const struct job *j, const struct xos_addr *addr)
+{
+	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
+	int fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK), on = 1;
+
+	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
+	if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) ||
+	    bind(fd, (struct sockaddr *)&sin, sizeof(sin)) || listen(fd, SOMAXCONN))
+		job_die(j, "cannot listen on port %u: %m", addr->port);
+	job_pass(j, WIRE_RUN_ROLE_LISTENER, fd);
+}
+
+static void verify(const struct job *j)
+{
+	const char *name = (const char *)j->spec.command.data;
+	char path[PATH_MAX];
+
+	if (access("/dev/fuse", F_OK) || access("/dev/loop-control", F_OK))
+		job_die(j,
+			"/dev/fuse or /dev/loop-control is missing; load the modules fuse and loop");
+	/* The command may be in the volume, which is not mounted here. */
+	if (*name == '/' ? bytes_has_prefix(j->spec.command, j->spec.data) :
+			   strchr(name, '/') != NULL)
+		return;
+	command_become_user(j);
+	command_find(j, path);
+}
+
+/*
+ * The end of process 1 kills the others. The kernel then destroys the namespaces, which unmounts
+ * the volume and frees the loop device. vnoded sees its connection close only after that.
+ */
+static void run(const struct job *j)
+{
+	struct pollfd wait[2] = { { j->agent, POLLRDHUP, 0 }, { -1, POLLIN, 0 } };
+	pid_t init;
+
+	if (unshare(CLONE_NEWPID))
+		job_die(j, "cannot create a PID namespace: %m");
+	init = job_fork(j);
+	if (!init) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		init_run(j);
+	}
+	wait[1].fd = (int)syscall(SYS_pidfd_open, init, 0);
+	while (wait[1].fd >= 0 && poll(wait, 2, -1) < 0 && errno == EINTR)
+		;
+	kill(init, SIGKILL);
+	waitpid(init, NULL, 0);
+}
+
+static bool terminated(struct bytes words)
+{
+	return !words.len || !words.data[words.len - 1];
+}
+
+void job_serve(struct job *j)
+{
+	static uint8_t request[WIRE_RUN_START_SIZE_MAX];
+	ssize_t len = recv(j->agent, request, sizeof(request), 0);
+	struct wire_run_start m;
+
+	if (len <= 0 || wire_run_start_decode(bytes_of(request, (size_t)len), &m) ||
+	    wire_prog_spec_decode(m.spec, &j->spec) || !terminated(j->spec.command) ||
+	    !terminated(j->spec.env) || j->spec.data.data[0] != '/')
+		job_die(j, "xos-runner cannot decode the request; check that the versions match");
+	memcpy(j->data, j->spec.data.data, j->spec.data.len);
+	memcpy(j->user, j->spec.user.data, j->spec.user.len);
+	if (m.has_listen)
+		open_listener(j, &m.listen);
+	command_find_user(j);
+	if (m.verify)
+		verify(j);
+	else
+		run(j);
+	_exit(0);
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The image and its table. Both change in place and in no particular order. A power cut can tear
+ * only blocks that changed after the base, and the log or a copy writes those again.
+ */
+#include "volume_impl.h"
+
+#include <common/base/crc32c.h>
+
+#define RECORD		  sizeof(struct extent_record)
+/* Extents that one tick verifies, and the pause between two passes. */
+#define SCRUB_EXTENTS	  4
+#define SCRUB_INTERVAL_NS (86400 * ENV_SEC)
+
+bool extents_valid(const struct wire_vol_change *c)
+{
+	if (!c->length || (c->offset | c->length) % VOLUME_BLOCK ||
+	    c->length > VOLUME_DISCARD_MAX || c->offset > VOLUME_SIZE_MAX - c->length)
+		return false;
+	return !c->data.len ||
+	       (c->data.len == c->length && c->offset % VOLUME_EXTENT + c->length <= VOLUME_EXTENT);
+}
+
+bool volume_change_next(struct bytes *changes, struct wire_vol_change *out)
+{
+	size_t len;
+
+	if (!changes->len || wire_frame_len(*changes, &len) || len > changes->len ||
+	    wire_vol_change_decode(bytes_of(changes->data, len), out) || !extents_valid(out))
+		return false;
+	*changes = bytes_of(changes->data + len, changes->len - len);
+	return true;
+}
+
+static uint32_t block_sum(const struct volume *v, const uint8_t *block)
+{
+	return crc32c(0, block, VOLUME_BLOCK) ^ v->image.zero_sum;
+}
+
+static uint8_t *sum_at(struct extent_record *r, uint64_t offset)
+{
+	return r->sum[offset % VOLUME_EXTENT / VOLUME_BLOCK];
+}
+
+static int read_file(struct volume *v, enum volume_file file, uint64_t offset, void *out,
+		     size_t len)
+{
+	if (v->damage)
+		return -EIO;
+	if (v->io.ops->read(v->io.ctx, file, offset, out, len))
+		return volume_damaged(v, "the image of its volume cannot be read");
+	return 0;
+}
+
+static int store(struct volume *v, const struct wire_vol_change *c, struct bytes records)
+{
+	uint64_t first = c->offset / VOLUME_EXTENT, end = first + records.len / RECORD;
+	const struct volume_ops *ops = v->io.ops;
+	int err = c->data.len ? ops->write(v->io.ctx, VOLUME_DATA, c->offset, c->data) :
+				ops->discard(v->io.ctx, c->offset, c->length);
+
+	if (!err)
+		err = ops->write(v->io.ctx, VOLUME_TABLE, first * RECORD, records);
+	v->state.full = err == -ENOSPC;
+	if (err && !v->state.full)
+		return volume_damaged(v, "the image of its volume cannot be written");
+	if (end > v->image.extents)
+		v->image.extents = end;
+	return err;
+}
+
+int extents_apply(struct volume *v, const struct wire_vol_change *c, uint64_t index)
+{
+	uint64_t first = c->offset / VOLUME_EXTENT;
+	size_t bytes = ((c->offset + c->length - 1) / VOLUME_EXTENT + 1 - first) * RECORD;
+
+	_Static_assert(VOLUME_DISCARD_MAX / VOLUME_EXTENT < REGION_EXTENTS, "records of a change");
+	if (read_file(v, VOLUME_TABLE, first * RECORD, v->region, bytes))
+		return -EIO;
+	for (uint32_t at = 0; at < c->length; at += VOLUME_BLOCK) {
+		uint64_t extent = (c->offset + at) / VOLUME_EXTENT;
+		struct extent_record *r = &v->region[extent - first];
+
+		be64_store(r->index, index);
+		be32_store(sum_at(r, c->offset + at),
+			   c->data.len ? block_sum(v, c->data.data + at) : 0);
+		v->image.recent[extent / REGION_EXTENTS % REGION_SLOTS] = index;
+	}
+	v->io.stats->written_bytes += c->data.len;
+	return store(v, c, bytes_of(v->region, bytes));
+}
+
+int extents_install(struct volume *v, const struct wire_vol_change *c)
+{
+	v->image.exact = false;
+	volume_cancel_catch_up(v);
+	v->io.stats->copied_bytes += c->data.len;
+	return store(v, c, c->record);
+}
+
+/* The only replica cannot be rebuilt, so it keeps serving its other blocks. */
+static int bad_block(struct volume *v)
+{
+	struct order_info info;
+
+	v->io.stats->bad_blocks++;
+	order_group_info(v->io.group, &info);
+	return info.members.n == 1 ? -EIO :
+				     volume_damaged(v, "a block of its volume fails its checksum");
+}
+
+int extents_read(struct volume *v, uint64_t offset, uint8_t *out, size_t len)
+{
+	struct extent_record r;
+
+	if (read_file(v, VOLUME_DATA, offset, out, len))
+		return -EIO;
+	/* A full disk may have taken half of a change. */
+	if (!v->image.exact || v->state.full || MUTANT(volume_unverified))
+		return 0;
+	for (uint64_t at = offset; at < offset + len; at += VOLUME_BLOCK) {
+		if ((at == offset || at % VOLUME_EXTENT == 0) &&
+		    read_file(v, VOLUME_TABLE, at / VOLUME_EXTENT * RECORD, &r, RECORD))
+			return -EIO;
+		if (be32_load(sum_at(&r, at)) != block_sum(v, out + (at - offset)))
+			return bad_block(v);
+	}
+	return 0;
+}
+
+int extents_load_region(struct volume *v, uint64_t first)
+{
+	int n = (int)min_u64(REGION_EXTENTS - first % REGION_EXTENTS, v->image.extents - first);
+
+	return read_file(v, VOLUME_TABLE, first * RECORD, v->region, n * RECORD) ?: n;
+}
+
+void extents_scrub(struct volume *v)
+{
+	uint64_t now = env_now(v->io.env);
+	int n, left = SCRUB_EXTENTS;
+
+	if (!v->image.exact || now < v->scrub_ns)
+		return;
+	if (v->scrub_extent >= v->image.extents) {
+		v->scrub_extent = 0;
+		v->scrub_ns = now + SCRUB_INTERVAL_NS;
+		return;
+	}
+	n = extents_load_region(v, v->scrub_extent);
+	for (int i = 0; i < n && left; i++, v->scrub_extent++) {
+		if (!be64_load(v->region[i].index))
+			continue;
+		extents_read(v, v->scrub_extent * VOLUME_EXTENT, v->extent, VOLUME_EXTENT);
+		left--;
+	}
+}

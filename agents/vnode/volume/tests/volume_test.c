@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A scenario for each rule, then random faults. XOS_SEED is the first seed, XOS_SEEDS their number. */
+#include "volume_rig.h"
+
+#define STEPS 20000
+
+static uint64_t from_env(const char *name, uint64_t otherwise)
+{
+	const char *text = getenv(name);
+
+	return text ? strtoull(text, NULL, 0) : otherwise;
+}
+
+static int setup(void **state)
+{
+	world_create(from_env("XOS_SEED", 1));
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	world_destroy();
+	return 0;
+}
+
+/* Writes more than the log retains. */
+static void fill(struct node *p, uint32_t blocks, uint32_t value)
+{
+	for (uint32_t i = 0; i < BLOCKS; i++)
+		commit(p, i % blocks, value);
+}
+
+static void test_flush_needs_majority(void **state)
+{
+	struct node *p = primary();
+	uint64_t term = term_of(p);
+
+	commit(p, 0, 1);
+	p->cut_off = true;
+	assert_int_equal(try_write(p, term, 0, 2), 0);
+	AWAIT(volume_flush(p->volume, term) != -EAGAIN);
+	assert_int_equal(volume_flush(p->volume, term), -ESTALE);
+	assert_int_equal(value_at(primary(), 0), 1);
+	converge();
+}
+
+static void test_read_sees_own_write(void **state)
+{
+	struct node *p = primary();
+
+	assert_int_equal(try_write(p, term_of(p), 3, 7), 0);
+	assert_int_equal(value_at(p, 3), 7);
+}
+
+static void move_to(struct node *n)
+{
+	pass(100);
+	assert_int_equal(order_transfer(primary()->group, n->self.addr.port), ORDER_OK);
+	AWAIT(term_of(n));
+}
+
+static void test_old_device_stays_failed(void **state)
+{
+	struct node *p = primary();
+	uint64_t term = term_of(p);
+
+	move_to(after(p));
+	move_to(p);
+	assert_int_equal(try_write(p, term, 0, 1), -ESTALE);
+}
+
+static void test_successor_applies_log_first(void **state)
+{
+	struct node *p = primary();
+
+	commit(p, 0, 1);
+	p->cut_off = true;
+	assert_int_equal(value_at(primary(), 0), 1);
+}
+
+static void test_checkpoint_waits_for_image(void **state)
+{
+	struct node *p = primary();
+
+	commit(p, 0, 1);
+	p->sync_stalled = true;
+	volume_checkpoint(p->volume);
+	pass(100);
+	power_cut(p);
+	converge();
+}
+
+static void test_copies_only_changes(void **state)
+{
+	struct node *p = primary(), *late = after(p);
+
+	fill(p, BLOCKS, 1);
+	converge();
+	late->cut_off = true;
+	late->stats.copied_bytes = 0;
+	fill(p, 2 * PER_EXTENT, 2);
+	converge();
+	assert_int_equal(late->stats.copied_bytes, 2 * VOLUME_EXTENT);
+}
+
+/* Return: a replica that has received the first batch of a copy, and gets no more. */
+static struct node *begin_copy(struct node *p)
+{
+	struct node *late = after(p);
+
+	pass(100);
+	late->cut_off = true;
+	fill(p, BLOCKS, 1);
+	pass(100);
+	world.batches = 1;
+	late->cut_off = false;
+	AWAIT(!world.batches);
+	return late;
+}
+
+static void test_incomplete_image_acknowledges_nothing(void **state)
+{
+	struct node *p = primary(), *late = begin_copy(p);
+
+	after(late)->cut_off = true;
+	assert_int_equal(try_write(p, term_of(p), 0, 2), 0);
+	pass(3000);
+	assert_int_equal(volume_flush(p->volume, term_of(p)), -EAGAIN);
+	world.batches = UINT32_MAX;
+	AWAIT(!volume_flush(p->volume, term_of(p)));
+	converge();
+}
+
+static void test_write_during_copy(void **state)
+{
+	struct node *p = primary();
+
+	begin_copy(p);
+	commit(p, 0, 2);
+	converge();
+}
+
+/* A new leader may still have the entries that the previous one had trimmed. */
+static void test_old_entry_during_copy(void **state)
+{
+	struct node *p = primary(), *late;
+	struct wire_vol_change old;
+	struct order_entry e;
+
+	late = begin_copy(p);
+	old = change_of(1, 99);
+	e = (struct order_entry){ .index = info_of(late).applied + 1,
+				  .data = volume_encode(p->volume, &wire_vol_change_msg, &old) };
+	assert_true(volume_apply(late->volume, &e));
+	converge();
+}
+
+static void test_copy_converges_under_load(void **state)
+{
+	struct node *p = primary(), *late = begin_copy(p);
+
+	for (uint32_t ms = 1; info_of(late).applied < BLOCKS; ms++) {
+		assert_true(ms < PATIENCE_MS);
+		world.batches = UINT32_MAX;
+		late->sync_stalled = ms % 200 > 40;
+		try_write(p, term_of(p), below(BLOCKS), ms);
+		try_write(p, term_of(p), below(BLOCKS), ms);
+		pass(1);
+	}
+	converge();
+}
+
+static void test_bad_block_is_not_served(void **state)
+{
+	struct node *p = primary();
+	uint32_t value;
+
+	commit(p, 5, 1);
+	p->cache.data[5 * VOLUME_BLOCK + 100] ^= 1;
+	assert_int_equal(try_read(p, 5, &value), -EIO);
+	assert_int_equal(value_at(primary(), 5), 1);
+	assert_true(info_of(p).damaged);
+}
+
+static void test_scrub_finds_bad_block(void **state)
+{
+	struct node *p = primary(), *other = after(p);
+
+	fill(p, BLOCKS, 1);
+	converge();
+	other->cache.data[0] ^= 1;
+	other->durable.data[0] ^= 1;
+	power_cut(other);
+	AWAIT(info_of(other).damaged);
+}
+
+enum outcome { WAITING, PASSED, FAILED };
+
+static void record_outcome(void *outcome, bool passed)
+{
+	*(enum outcome *)outcome = passed ? PASSED : FAILED;
+}
+
+static void test_late_output_needs_own_round(void **state)
+{
+	enum outcome first = WAITING, second = WAITING;
+	struct barrier_wait a = { .done = record_outcome, .ctx = &first };
+	struct barrier_wait b = { .done = record_outcome, .ctx = &second };
+	struct node *p = primary();
+
+	barrier_reset(&p->barrier, term_of(p));
+	barrier_enter(&p->barrier, &a, true);
+	pass(100);
+	assert_int_equal(p->syncfs_calls, 1);
+	assert_int_equal(first, WAITING);
+	p->paused = true;
+	primary();
+	p->paused = false;
+	barrier_enter(&p->barrier, &b, false);
+	barrier_synced(&p->barrier);
+	AWAIT(second != WAITING);
+	assert_int_equal(first, PASSED);
+	assert_int_equal(second, FAILED);
+}
+
+static void test_deposed_output_is_dropped(void **state)
+{
+	enum outcome outcome = WAITING;
+	struct barrier_wait w = { .done = record_outcome, .ctx = &outcome };
+	struct node *p = primary();
+
+	barrier_reset(&p->barrier, term_of(p));
+	move_to(after(p));
+	pass(100);
+	barrier_enter(&p->barrier, &w, false);
+	AWAIT(outcome != WAITING);
+	assert_int_equal(outcome, FAILED);
+}
+
+static void test_successor_waits_for_lease(void **state)
+{
+	struct node *p = primary(), *next = after(p);
+
+	barrier_reset(&p->barrier, term_of(p));
+	AWAIT(barrier_leased(&p->barrier));
+	assert_int_equal(order_transfer(p->group, next->self.addr.port), ORDER_OK);
+	AWAIT(info_of(next).term > term_of(p));
+	p->cut_off = true;
+	AWAIT(term_of(next));
+	barrier_reset(&next->barrier, term_of(next));
+	AWAIT(barrier_leased(&next->barrier));
+	assert_false(barrier_leased(&p->barrier));
+}
+
+static void test_slow_round_gives_no_lease(void **state)
+{
+	struct node *p = primary();
+
+	barrier_reset(&p->barrier, term_of(p));
+	barrier_leased(&p->barrier);
+	AWAIT(p->barrier.reading);
+	world.now_ns += 100 * ENV_MS;
+	AWAIT(!p->barrier.reading);
+	assert_false(barrier_leased(&p->barrier));
+}
+
+/* The flushed contents, and the writes after them that the primary of @term has accepted. */
+static struct {
+	struct node *node;
+	uint64_t term;
+	uint32_t flushed[BLOCKS];
+	struct {
+		uint32_t block;
+		uint32_t value;
+	} writes[STEPS];
+	uint32_t n;
+} model;
+
+/* A new primary must see the flushed writes and a prefix of the others, as after a power cut. */
+static void check_successor(struct node *p)
+{
+	uint32_t seen[BLOCKS];
+
+	for (uint32_t i = 0; i < BLOCKS; i++)
+		assert_int_equal(try_read(p, i, &seen[i]), 0);
+	for (uint32_t i = 0; memcmp(seen, model.flushed, sizeof(seen)); i++) {
+		assert_true(i < model.n);
+		model.flushed[model.writes[i].block] = model.writes[i].value;
+	}
+	model.n = 0;
+	model.node = p;
+	model.term = term_of(p);
+}
+
+static void use_volume(uint32_t step)
+{
+	uint32_t block = below(below(2) ? BLOCKS : PER_EXTENT), value = below(10) ? step : 0;
+	struct node *p = find_primary();
+
+	if (p && term_of(p) > model.term)
+		check_successor(p);
+	if (!model.node || model.node->paused)
+		return;
+	if (!volume_flush(model.node->volume, model.term)) {
+		for (uint32_t i = 0; i < model.n; i++)
+			model.flushed[model.writes[i].block] = model.writes[i].value;
+		model.n = 0;
+	}
+	if (!below(6) && !try_write(model.node, model.term, block, value)) {
+		model.writes[model.n].block = block;
+		model.writes[model.n++].value = value;
+	}
+}
+
+static void inject_fault(void)
+{
+	struct node *victim = &world.node[below(NODES)];
+	uint32_t kind = below(24);
+
+	victim->cut_off = kind < 3;
+	victim->paused = kind == 3;
+	victim->sync_stalled = kind == 4;
+	victim->full = kind == 5;
+	world.loss_percent = kind == 6 ? 10 : 0;
+	world.delay_ms = below(5);
+	if (kind == 7)
+		order_transfer(victim->group, 0);
+	for_each_node(n) {
+		if (kind == 8 || (kind > 20 && n == victim))
+			power_cut(n);
+	}
+}
+
+static void test_random_faults(void **state)
+{
+	uint64_t first = from_env("XOS_SEED", 1), seeds = from_env("XOS_SEEDS", 10), copied = 0;
+
+	for (uint64_t seed = first; seed < first + seeds; seed++) {
+		print_message("# seed %llu\n", (unsigned long long)seed);
+		world_destroy();
+		world_create(seed);
+		memset(&model, 0, sizeof(model));
+		for (uint32_t step = 1; step < STEPS; step++) {
+			if (!below(300))
+				inject_fault();
+			for_each_node(n) {
+				if (volume_state(n->volume)->copying && !below(60))
+					power_cut(n);
+			}
+			use_volume(step);
+			pass(1);
+		}
+		converge();
+		check_successor(primary());
+		for_each_node(n)
+			copied += n->stats.copied_bytes;
+	}
+	assert_true(copied);
+}
+
+#define SCENARIO(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_flush_needs_majority),
+		SCENARIO(test_read_sees_own_write),
+		SCENARIO(test_old_device_stays_failed),
+		SCENARIO(test_successor_applies_log_first),
+		SCENARIO(test_checkpoint_waits_for_image),
+		SCENARIO(test_copies_only_changes),
+		SCENARIO(test_incomplete_image_acknowledges_nothing),
+		SCENARIO(test_write_during_copy),
+		SCENARIO(test_old_entry_during_copy),
+		SCENARIO(test_copy_converges_under_load),
+		SCENARIO(test_bad_block_is_not_served),
+		SCENARIO(test_scrub_finds_bad_block),
+		SCENARIO(test_late_output_needs_own_round),
+		SCENARIO(test_deposed_output_is_dropped),
+		SCENARIO(test_successor_waits_for_lease),
+		SCENARIO(test_slow_round_gives_no_lease),
+		SCENARIO(test_random_faults),
+	};
+
+	cmocka_set_message_output(CM_OUTPUT_TAP);
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

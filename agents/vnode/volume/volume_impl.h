@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef _XOS_VOLUME_VOLUME_IMPL_H
+#define _XOS_VOLUME_VOLUME_IMPL_H
+
+#include <common/base/assert.h>
+#include <common/base/be.h>
+#include <common/base/minmax.h>
+#include <common/base/mutant.h>
+#include <vnode/order/external.h>
+#include <vnode/volume/volume.h>
+
+/* Extents whose records are read at once. */
+#define REGION_EXTENTS 1024
+#define REGION_SLOTS   4096
+
+/* Stored, big-endian. A record of zeros describes an extent that was never written. */
+struct extent_record {
+	uint8_t index[8];
+	uint8_t sum[VOLUME_EXTENT / VOLUME_BLOCK][4];
+};
+
+/**
+ * struct volume_image - see extents.c
+ * @index: each block has contents that it had at this log index or a later one
+ * @base: the same after a power cut
+ * @syncing: the base that is being stored, plus 1; 0 for none
+ * @exact: no block is ahead of the applied entries or torn, so the checksums hold
+ * @extents: records in the table
+ * @zero_sum: CRC of a block of zeros
+ * @recent_from: @recent covers the changes after this index
+ * @recent: last change of the regions that share a slot
+ */
+struct volume_image {
+	uint64_t index;
+	uint64_t base;
+	uint64_t syncing;
+	bool exact;
+	uint64_t extents;
+	uint32_t zero_sum;
+	uint64_t recent_from;
+	uint64_t recent[REGION_SLOTS];
+};
+
+/* The primary's writes that are not applied yet, a ring in log order. */
+struct volume_pending {
+	struct pending_write {
+		uint64_t index;
+		uint64_t offset;
+		uint64_t end;
+	} v[VOLUME_PENDING_MAX];
+	uint32_t head;
+	uint32_t tail;
+};
+
+/**
+ * struct volume_copy - a pass over the leader's image; see copy.c
+ * @request: the next or outstanding one
+ * @resend_ns: when to send it
+ * @index: lowest index among the batches so far
+ * @unsynced: bytes written since the last sync
+ */
+struct volume_copy {
+	struct wire_vol_fetch request;
+	uint64_t resend_ns;
+	uint64_t index;
+	uint64_t unsynced;
+};
+
+/* Until @until_ns, the primary accepts only @credit writes, so that a copy converges. */
+struct volume_throttle {
+	uint64_t until_ns;
+	uint32_t credit;
+};
+
+struct volume {
+	struct volume_setup io;
+	struct volume_state state;
+	struct volume_image image;
+	struct volume_pending pending;
+	struct volume_copy copy;
+	struct volume_throttle throttle;
+	/* Index of the snapshot that waits for the image to be synced, or 0. */
+	uint64_t checkpoint;
+	uint64_t checkpoint_version;
+	/* Completes when everything that was committed before is applied. */
+	struct order_op catch_up;
+	bool catching_up;
+	const char *damage;
+	uint64_t scrub_extent;
+	uint64_t scrub_ns;
+	struct env_timer tick;
+	struct env_timer notify;
+	uint8_t meta[WIRE_VOL_META_MAX];
+	uint8_t label[WIRE_VOL_LABEL_MAX];
+	struct extent_record region[REGION_EXTENTS];
+	uint8_t extent[VOLUME_EXTENT];
+	uint8_t batch[WIRE_VOL_BATCH_MAX];
+	uint8_t message[WIRE_VOL_BATCH_SIZE_MAX];
+};
+
+/* volume.c */
+struct bytes volume_encode(struct volume *v, const struct wire_msg *type, const void *m);
+void volume_notify(struct volume *v);
+void volume_sync(struct volume *v);
+void volume_cancel_catch_up(struct volume *v);
+/* Exclude the replica at the next tick, so that it is rebuilt. Return: -EIO. */
+int volume_damaged(struct volume *v, const char *why);
+
+/* extents.c; errors are -ENOSPC or -EIO */
+bool extents_valid(const struct wire_vol_change *c);
+int extents_apply(struct volume *v, const struct wire_vol_change *c, uint64_t index);
+int extents_install(struct volume *v, const struct wire_vol_change *c);
+int extents_read(struct volume *v, uint64_t offset, uint8_t *out, size_t len);
+/* Read the records from extent @first to the end of its region. Return: their number. */
+int extents_load_region(struct volume *v, uint64_t first);
+void extents_scrub(struct volume *v);
+
+/* primary.c */
+void primary_applied(struct volume *v, uint64_t index);
+
+#endif

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "disk.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+
+#define FORMAT	     1
+/* The table's file begins with a block for the header. */
+#define HEADER_BYTES 4096
+
+/* Big-endian. It lies in one sector, so it is replaced atomically. */
+struct header {
+	uint8_t format[4];
+	uint8_t base[8];
+	uint8_t crc[4];
+};
+
+/* The thread frees this: closing a large deleted file would stall the event loop. */
+struct volume_disk {
+	struct volume_disk_config config;
+	int fd[VOLUME_FILES];
+	pthread_mutex_t lock;
+	pthread_cond_t work;
+	/* These are protected by the lock. Without @wake the files are to be closed. */
+	struct env_uv_async *wake;
+	bool requested;
+	uint64_t base;
+	int result;
+};
+
+static const char *path_of(const char *data_dir, uint64_t group, int file, char *out)
+{
+	snprintf(out, PATH_MAX, "%s/volumes/%016llx.%s", data_dir, (unsigned long long)group,
+		 file == VOLUME_DATA ? "img" : "table");
+	return out;
+}
+
+static int last_error(void)
+{
+	return errno == EDQUOT || errno == EFBIG ? -ENOSPC : -errno;
+}
+
+static int write_at(int fd, uint64_t offset, struct bytes data)
+{
+	ssize_t n = pwrite(fd, data.data, data.len, (off_t)offset);
+
+	if (n < 0)
+		return last_error();
+	return (size_t)n == data.len ? 0 : -ENOSPC;
+}
+
+static uint64_t position(enum volume_file file, uint64_t offset)
+{
+	return file == VOLUME_TABLE ? offset + HEADER_BYTES : offset;
+}
+
+int volume_disk_read(struct volume_disk *f, enum volume_file file, uint64_t offset, void *out,
+		     size_t len)
+{
+	uint8_t *to = out;
+	size_t done = 0;
+
+	while (done < len) {
+		ssize_t n = pread(f->fd[file], to + done, len - done,
+				  (off_t)position(file, offset + done));
+
+		if (n < 0)
+			return -errno;
+		if (!n)
+			break;
+		done += (size_t)n;
+	}
+	memset(to + done, 0, len - done);
+	return 0;
+}
+
+int volume_disk_write(struct volume_disk *f, enum volume_file file, uint64_t offset,
+		      struct bytes data)
+{
+	return write_at(f->fd[file], position(file, offset), data);
+}
+
+int volume_disk_discard(struct volume_disk *f, uint64_t offset, uint64_t len)
+{
+	static const uint8_t zeros[VOLUME_BLOCK];
+	int fd = f->fd[VOLUME_DATA], err = 0;
+
+	if (!fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, (off_t)offset, (off_t)len))
+		return 0;
+	if (errno != EOPNOTSUPP)
+		return last_error();
+	for (uint64_t at = 0; at < len && !err; at += sizeof(zeros))
+		err = write_at(fd, offset + at, bytes_of(zeros, sizeof(zeros)));
+	return err;
+}
+
+static int write_header(struct volume_disk *f, uint64_t base)
+{
+	struct header h;
+
+	be32_store(h.format, FORMAT);
+	be64_store(h.base, base);
+	be32_store(h.crc, crc32c(0, &h, offsetof(struct header, crc)));
+	return write_at(f->fd[VOLUME_TABLE], 0, bytes_of(&h, sizeof(h)));
+}
+
+static int store_base(struct volume_disk *f, uint64_t base)
+{
+	if (fdatasync(f->fd[VOLUME_DATA]) || fdatasync(f->fd[VOLUME_TABLE]))
+		return -errno;
+	return write_header(f, base) ?: fdatasync(f->fd[VOLUME_TABLE]) ? -errno : 0;
+}
+
+static void release(struct volume_disk *f)
+{
+	for (int i = 0; i < VOLUME_FILES; i++) {
+		if (f->fd[i] >= 0)
+			close(f->fd[i]);
+	}
+	free(f);
+}
+
+static void *sync_thread(void *ctx)
+{
+	struct volume_disk *f = ctx;
+
+	pthread_mutex_lock(&f->lock);
+	while (f->wake) {
+		uint64_t base = f->base;
+		int err;
+
+		if (!f->requested) {
+			pthread_cond_wait(&f->work, &f->lock);
+			continue;
+		}
+		f->requested = false;
+		pthread_mutex_unlock(&f->lock);
+		err = store_base(f, base);
+		pthread_mutex_lock(&f->lock);
+		f->result = err;
+		if (f->wake)
+			env_uv_async_send(f->wake);
+	}
+	pthread_mutex_unlock(&f->lock);
+	release(f);
+	return NULL;
+}
+
+void volume_disk_sync(struct volume_disk *f, uint64_t base)
+{
+	pthread_mutex_lock(&f->lock);
+	f->base = base;
+	f->requested = true;
+	pthread_cond_signal(&f->work);
+	pthread_mutex_unlock(&f->lock);
+}
+
+static void report_sync(void *ctx)
+{
+	struct volume_disk *f = ctx;
+	int err;
+
+	pthread_mutex_lock(&f->lock);
+	err = f->result;
+	pthread_mutex_unlock(&f->lock);
+	f->config.synced(f->config.ctx, err);
+}
+
+void volume_disk_close(struct volume_disk *f)
+{
+	pthread_mutex_lock(&f->lock);
+	env_uv_async_del(f->wake);
+	f->wake = NULL;
+	pthread_cond_signal(&f->work);
+	pthread_mutex_unlock(&f->lock);
+}
+
+static int sync_directory(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int err = fd < 0 || fsync(fd) ? -errno : 0;
+
+	if (fd >= 0)
+		close(fd);
+	return err;
+}
+
+/* Without a valid header the base is 0; the volume notices if its log needs more. */
+static int load(struct volume_disk *f, struct volume_setup *setup)
+{
+	const struct volume_disk_config *c = &f->config;
+	char dir[PATH_MAX], path[PATH_MAX];
+	bool has_data = !access(path_of(c->data_dir, c->group, VOLUME_DATA, path), F_OK);
+	struct header h = { 0 };
+	off_t len;
+
+	snprintf(dir, sizeof(dir), "%s/volumes", c->data_dir);
+	if (mkdir(dir, 0700) && errno != EEXIST)
+		return -errno;
+	for (int i = 0; i < VOLUME_FILES; i++) {
+		f->fd[i] = open(path_of(c->data_dir, c->group, i, path),
+				O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+		if (f->fd[i] < 0)
+			return -errno;
+	}
+	len = lseek(f->fd[VOLUME_TABLE], 0, SEEK_END);
+	if (len < 0 || pread(f->fd[VOLUME_TABLE], &h, sizeof(h), 0) < 0)
+		return -errno;
+	setup->table_bytes = len > HEADER_BYTES ? (uint64_t)len - HEADER_BYTES : 0;
+	if (!has_data || be32_load(h.crc) != crc32c(0, &h, offsetof(struct header, crc)))
+		return write_header(f, 0) ?: sync_directory(dir) ?: sync_directory(c->data_dir);
+	setup->base = be64_load(h.base);
+	return be32_load(h.format) == FORMAT ? 0 : -EPROTO;
+}
+
+int volume_disk_open(const struct volume_disk_config *config, struct volume_setup *setup,
+		     struct volume_disk **out)
+{
+	struct volume_disk *f = malloc(sizeof(*f));
+	pthread_t thread;
+	int err;
+
+	if (!f)
+		return -ENOMEM;
+	*f = (struct volume_disk){ .config = *config,
+				   .fd = { -1, -1 },
+				   .lock = PTHREAD_MUTEX_INITIALIZER,
+				   .work = PTHREAD_COND_INITIALIZER };
+	err = load(f, setup) ?: env_uv_async_add(config->env, report_sync, f, &f->wake);
+	if (!err)
+		err = -pthread_create(&thread, NULL, sync_thread, f);
+	if (err) {
+		env_uv_async_del(f->wake);
+		release(f);
+		return err;
+	}
+	pthread_detach(thread);
+	*out = f;
+	return 0;
+}
+
+void volume_disk_delete(const char *data_dir, uint64_t group)
+{
+	char path[PATH_MAX];
+
+	for (int i = 0; i < VOLUME_FILES; i++)
+		unlink(path_of(data_dir, group, i, path));
+}

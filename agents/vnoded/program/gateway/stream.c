@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Moves bytes between a socket and the other end, with flow control and the output barrier. */
+#include "stream.h"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/base/assert.h>
+#include <common/base/minmax.h>
+
+/* Idle connections keep no buffers. */
+static void queue_append(struct buf *q, struct bytes data)
+{
+	if (!data.len)
+		return;
+	q->cap = q->len + data.len;
+	q->data = realloc(q->data, q->cap);
+	xassert(q->data);
+	buf_append(q, data.data, data.len);
+}
+
+static void queue_drop(struct buf *q, size_t len)
+{
+	q->len -= len;
+	if (q->len) {
+		memmove(q->data, q->data + len, q->len);
+		return;
+	}
+	free(q->data);
+	*q = buf_of(NULL, 0);
+}
+
+static void stream_close(struct stream *s)
+{
+	struct wire_gw_segment m = { .stream = s->id ^ 1, .reset = true };
+
+	barrier_cancel(&s->out.barrier);
+	env_uv_poll_del(s->poll);
+	close(s->fd);
+	s->fd = -1;
+	cds_list_del(&s->bucket);
+	s->gateway->stream_count--;
+	if (s->connected)
+		gateway_send(s->gateway, &s->peer, &m);
+}
+
+void stream_reset(struct stream *s)
+{
+	const struct linger abort = { .l_onoff = 1 };
+
+	if (s->fd < 0)
+		return;
+	setsockopt(s->fd, SOL_SOCKET, SO_LINGER, &abort, sizeof(abort));
+	stream_close(s);
+}
+
+void stream_free(struct stream *s)
+{
+	cds_list_del(&s->node);
+	free(s->in.queue.data);
+	free(s->out.queue.data);
+	free(s);
+}
+
+static size_t readable_bytes(const struct stream *s)
+{
+	if (!s->connected || s->out.end_read || s->out.queue.len)
+		return 0;
+	return WIRE_GW_WINDOW - min_u64(s->out.sent - s->out.consumed, WIRE_GW_WINDOW);
+}
+
+/* A socket is seldom readable while its output waits, so reading stays enabled until it is. */
+static void watch(struct stream *s, bool keep_reading)
+{
+	int events = s->in.queue.len ? ENV_UV_WRITE : 0;
+
+	if (readable_bytes(s) || (keep_reading && s->events & ENV_UV_READ))
+		events |= ENV_UV_READ;
+	if (events != s->events)
+		env_uv_poll_events(s->poll, events);
+	s->events = events;
+}
+
+static void send_segment(struct stream *s, bool always)
+{
+	struct wire_gw_segment m = { .stream = s->id ^ 1, .offset = s->out.sent };
+	__typeof__(s->out) before = s->out;
+	uint64_t reported = s->in.reported;
+
+	m.consumed = s->in.received - min_u64(s->in.queue.len, s->in.received);
+	if (!barrier_waiting(&s->out.barrier)) {
+		m.data = buf_bytes(&s->out.queue);
+		m.end = s->out.end_read && !s->out.end_sent;
+	}
+	if (!always && !m.data.len && !m.end && m.consumed - reported < WIRE_GW_WINDOW / 4)
+		return;
+	/* The state changes first, because a local end responds from inside gateway_send(). */
+	s->in.reported = m.consumed;
+	s->out.sent += m.data.len + m.end;
+	s->out.end_sent |= m.end;
+	if (m.data.len)
+		s->out.queue = buf_of(NULL, 0);
+	if (!gateway_send(s->gateway, &s->peer, &m)) {
+		s->out = before;
+		s->in.reported = reported;
+		return;
+	}
+	s->sent_ns = env_now(s->gateway->program->env);
+	if (m.data.len)
+		free(before.queue.data);
+}
+
+void stream_flush(struct stream *s, bool always)
+{
+	if (s->fd >= 0 && s->connected)
+		send_segment(s, always);
+	if (s->fd < 0)
+		return;
+	if (s->in.end_received && !s->in.queue.len && !s->in.end_written) {
+		s->in.end_written = true;
+		shutdown(s->fd, SHUT_WR);
+	}
+	if (s->out.end_sent && (s->in.end_written || s->broken))
+		stream_close(s);
+	else
+		watch(s, true);
+}
+
+void stream_orphan(struct stream *s)
+{
+	s->connected = false;
+	s->out.end_sent = true;
+	if (s->in.end_received)
+		stream_flush(s, false);
+	else
+		stream_reset(s);
+}
+
+static void barrier_done(void *ctx, bool passed)
+{
+	if (passed)
+		stream_flush(ctx, false);
+	else
+		stream_reset(ctx);
+}
+
+/* After an error the bytes are discarded, while what the socket has received is still read. */
+static size_t write_socket(struct stream *s, struct bytes data)
+{
+	ssize_t n = s->broken ? 0 : send(s->fd, data.data, data.len, MSG_NOSIGNAL);
+
+	s->broken |= n < 0 && errno != EAGAIN;
+	if (s->broken)
+		return data.len;
+	return n < 0 ? 0 : (size_t)n;
+}
+
+static void read_socket(struct stream *s)
+{
+	static uint8_t data[WIRE_GW_WINDOW];
+	struct program *p = s->gateway->program;
+	ssize_t n = recv(s->fd, data, readable_bytes(s), 0);
+
+	if (n < 0 && errno == EAGAIN)
+		return;
+	/* An aborted upload must not look complete to the program. */
+	if (n < 0 && !stream_of_program(s)) {
+		stream_reset(s);
+		return;
+	}
+	s->broken |= n < 0;
+	s->out.end_read = n <= 0;
+	if (n > 0)
+		queue_append(&s->out.queue, bytes_of(data, (size_t)n));
+	if (!stream_of_program(s))
+		return;
+	s->gateway->active_ns = env_now(p->env);
+	if (p->spec.http || !barrier_leased(&p->barrier))
+		barrier_enter(&p->barrier, &s->out.barrier, p->spec.http);
+}
+
+static void socket_ready(void *ctx, int events)
+{
+	struct stream *s = ctx;
+
+	if (events & ENV_UV_WRITE && s->in.queue.len)
+		queue_drop(&s->in.queue, write_socket(s, buf_bytes(&s->in.queue)));
+	if (events & ENV_UV_READ && readable_bytes(s))
+		read_socket(s);
+	else if (events & ENV_UV_READ)
+		watch(s, false);
+	stream_flush(s, false);
+}
+
+void stream_prepend(struct stream *s, const char *text)
+{
+	queue_append(&s->in.queue, bytes_str(text));
+}
+
+void stream_recv(struct stream *s, const struct wire_gw_segment *m)
+{
+	size_t written = 0;
+
+	if (m->reset) {
+		stream_orphan(s);
+		return;
+	}
+	s->connected = true;
+	/* Segments are lost when the connection between the machines breaks. */
+	if (m->offset != s->in.received || s->in.queue.len > 2 * WIRE_GW_WINDOW) {
+		stream_reset(s);
+		return;
+	}
+	s->heard_ns = env_now(s->gateway->program->env);
+	if (m->data.len) {
+		if (!s->in.queue.len)
+			written = write_socket(s, m->data);
+		queue_append(&s->in.queue, bytes_of(m->data.data + written, m->data.len - written));
+		s->gateway->active_ns = s->heard_ns;
+	}
+	s->in.received += m->data.len + m->end;
+	s->in.end_received |= m->end;
+	s->out.consumed = m->consumed;
+	stream_flush(s, false);
+}
+
+struct stream *stream_find(struct gateway *g, uint64_t id)
+{
+	struct stream *s;
+
+	cds_list_for_each_entry(s, &g->buckets[id % GATEWAY_BUCKETS], bucket) {
+		if (s->id == id)
+			return s;
+	}
+	return NULL;
+}
+
+void stream_set_id(struct stream *s, uint64_t id)
+{
+	s->id = id;
+	cds_list_move(&s->bucket, &s->gateway->buckets[id % GATEWAY_BUCKETS]);
+}
+
+struct stream *stream_create(struct gateway *g, int fd, uint64_t id)
+{
+	struct stream *s = g->stream_count < GATEWAY_STREAMS_MAX ? calloc(1, sizeof(*s)) : NULL;
+	struct program *p = g->program;
+	const int on = 1;
+
+	if (!s || env_uv_poll_add(p->d->agent.env, fd, 0, socket_ready, s, &s->poll)) {
+		p->d->programs.stats.connections_full++;
+		close(fd);
+		free(s);
+		return NULL;
+	}
+	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+	setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
+	s->gateway = g;
+	s->fd = fd;
+	s->heard_ns = env_now(p->env);
+	s->out.barrier = (struct barrier_wait){ .done = barrier_done, .ctx = s };
+	CDS_INIT_LIST_HEAD(&s->bucket);
+	stream_set_id(s, id);
+	cds_list_add_tail(&s->node, &g->streams);
+	g->stream_count++;
+	return s;
+}

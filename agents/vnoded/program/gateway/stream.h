@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A connection has two streams: one with the client's socket, and one at the primary with the
+ * program's. They exchange gw-segment messages, by a function call if both are on one machine.
+ */
+#ifndef _XOS_VNODED_PROGRAM_STREAM_H
+#define _XOS_VNODED_PROGRAM_STREAM_H
+
+#include <common/net/listener.h>
+#include <vnoded/program/program_impl.h>
+
+#include "gateway.h"
+
+#define GATEWAY_BUCKETS 1024
+
+/**
+ * struct stream - one end of a connection
+ * @node: in &gateway.streams
+ * @bucket: in &gateway.buckets
+ * @gateway: owner
+ * @id: even for a client's socket; the other end has this number with the lowest bit inverted
+ * @peer: vnoded of the other end
+ * @term: of the log when the other end was requested
+ * @client: address of the client
+ * @connected: the other end exists
+ * @heard_ns: when it last sent a segment; at first, when the stream was created
+ * @sent_ns: when a segment was last sent
+ * @fd: the socket; -1 after the stream was closed
+ * @poll: watches it
+ * @events: for these
+ * @broken: it takes no more bytes
+ * @out: direction from the socket
+ * @in: direction to the socket
+ */
+struct stream {
+	struct cds_list_head node;
+	struct cds_list_head bucket;
+	struct gateway *gateway;
+	uint64_t id;
+	struct env_peer peer;
+	uint64_t term;
+	struct xos_addr client;
+	bool connected;
+	uint64_t heard_ns;
+	uint64_t sent_ns;
+	int fd;
+	struct env_uv_poll *poll;
+	int events;
+	bool broken;
+	struct {
+		/* Read, and waiting for the barrier or the network. */
+		struct buf queue;
+		struct barrier_wait barrier;
+		bool end_read;
+		bool end_sent;
+		uint64_t sent;
+		uint64_t consumed;
+	} out;
+	struct {
+		struct buf queue;
+		bool end_received;
+		bool end_written;
+		uint64_t received;
+		uint64_t reported;
+	} in;
+};
+
+struct gateway {
+	struct program *program;
+	struct listener listener;
+	struct xos_addr addr;
+	int listen_error;
+	/* When a leader was last known. */
+	uint64_t leader_ns;
+	/* When bytes last passed to or from the program here. */
+	uint64_t active_ns;
+	uint32_t stream_count;
+	struct cds_list_head streams;
+	struct cds_list_head buckets[GATEWAY_BUCKETS];
+};
+
+static inline bool stream_of_program(const struct stream *s)
+{
+	return s->id & 1;
+}
+
+/* gateway.c. Return: false if the network does not take it now. */
+bool gateway_send(struct gateway *g, const struct env_peer *to, struct wire_gw_segment *m);
+
+/* stream.c. Takes @fd, also when it returns NULL. */
+struct stream *stream_create(struct gateway *g, int fd, uint64_t id);
+struct stream *stream_find(struct gateway *g, uint64_t id);
+void stream_set_id(struct stream *s, uint64_t id);
+void stream_recv(struct stream *s, const struct wire_gw_segment *m);
+/* Write @text to the socket before the other end's bytes. */
+void stream_prepend(struct stream *s, const char *text);
+/* Send what is due; with @always, at least an empty segment. */
+void stream_flush(struct stream *s, bool always);
+/* Reset both ends. The memory stays valid until the next tick calls stream_free(). */
+void stream_reset(struct stream *s);
+/* The other end is gone. If all its bytes have arrived, they are still delivered. */
+void stream_orphan(struct stream *s);
+void stream_free(struct stream *s);
+
+#endif

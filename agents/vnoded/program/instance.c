@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One start of the program: its processes at xos-runner, its device and its output. */
+#include "program_impl.h"
+
+#include <netinet/in.h>
+#include <unistd.h>
+
+#include "device.h"
+#include "gateway/gateway.h"
+
+static void keep_output(void *ctx, struct bytes text)
+{
+	struct program_log *log = ctx;
+
+	for (size_t i = 0; i < text.len; i++)
+		log->ring[log->end++ % PROGRAM_LOG_BYTES] = text.data[i];
+}
+
+static void take_descriptor(struct program *p, uint32_t role, int fd)
+{
+	struct instance *i = &p->instance;
+
+	if (role == WIRE_RUN_ROLE_DEVICE && !i->device) {
+		i->device = device_open(p->d->agent.env, fd, p->volume, i->term);
+	} else if (role == WIRE_RUN_ROLE_SOCKETS && i->sockets < 0) {
+		i->sockets = fd;
+	} else if (role == WIRE_RUN_ROLE_OUTPUT && !i->output.poll) {
+		output_begin(&i->output, p->d->agent.env, fd, replica_name(p->replica));
+		i->output.copy = keep_output;
+		i->output.copy_ctx = &p->log;
+	} else {
+		close(fd);
+	}
+}
+
+static void received(void *ctx, struct bytes msg, int fd)
+{
+	union {
+		struct wire_run_descriptor descriptor;
+		struct wire_run_sync sync;
+		struct wire_run_usage usage;
+		struct wire_run_ready ready;
+		struct wire_run_failed failed;
+	} m;
+	struct program *p = ctx;
+
+	if (fd >= 0) {
+		if (wire_run_descriptor_decode(msg, &m.descriptor))
+			close(fd);
+		else
+			take_descriptor(p, m.descriptor.role, fd);
+	} else if (!wire_run_sync_decode(msg, &m.sync)) {
+		barrier_synced(&p->barrier);
+	} else if (!wire_run_usage_decode(msg, &m.usage)) {
+		p->instance.available = m.usage.available;
+	} else if (!wire_run_ready_decode(msg, &m.ready)) {
+		p->instance.addr = m.ready.addr;
+		supervisor_ready(p);
+	} else if (!wire_run_failed_decode(msg, &m.failed)) {
+		supervisor_failed(p, m.failed.text, m.failed.setup);
+	}
+}
+
+static void closed(void *ctx)
+{
+	instance_kill(ctx);
+	supervisor_ended(ctx);
+}
+
+void instance_start(struct program *p)
+{
+	const struct volume_state *volume = volume_state(p->volume);
+	struct wire_run_start m = { .spec = volume->config.meta };
+	const char *refusal = programs_refusal(p->d);
+	struct instance *i = &p->instance;
+
+	i->term = volume->term;
+	i->version = volume->config.version;
+	i->link = (struct runner_link){ .received = received, .closed = closed, .ctx = p };
+	if (refusal || runner_link_open(&i->link, p->d->agent.env, p->d->config.runner, &m))
+		supervisor_failed(p, bytes_str(refusal ?: "cannot connect to xos-runner"), true);
+	else
+		barrier_reset(&p->barrier, i->term);
+}
+
+void instance_stop(struct program *p)
+{
+	gateway_disconnect(p->gateway);
+	runner_link_send(&p->instance.link, &wire_run_stop_msg, &(struct wire_run_stop){ 0 });
+}
+
+void instance_kill(struct program *p)
+{
+	struct instance *i = &p->instance;
+
+	barrier_reset(&p->barrier, 0);
+	gateway_disconnect(p->gateway);
+	runner_link_close(&i->link);
+	device_close(i->device);
+	i->device = NULL;
+	output_end(&i->output);
+	if (i->sockets >= 0)
+		close(i->sockets);
+	i->sockets = -1;
+}
+
+void instance_syncfs(void *program)
+{
+	struct program *p = program;
+
+	runner_link_send(&p->instance.link, &wire_run_sync_msg, &(struct wire_run_sync){ 0 });
+}
+
+int instance_connect(struct program *p)
+{
+	const struct instance *i = &p->instance;
+	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(i->addr.port) };
+	int fd = -1;
+	char byte;
+
+	if (program_serving(p))
+		runner_receive(i->sockets, &byte, 1, &fd);
+	memcpy(&to.sin6_addr, i->addr.ip, sizeof(i->addr.ip));
+	if (fd < 0 || !connect(fd, (struct sockaddr *)&to, sizeof(to)) || errno == EINPROGRESS)
+		return fd;
+	close(fd);
+	return -1;
+}

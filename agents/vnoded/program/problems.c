@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What an administrator must know about a program, before a failover needs this machine. */
+#include "program_impl.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include <common/daemon/health.h>
+
+#include "gateway/gateway.h"
+
+#define READINESS_NS	(10 * ENV_SEC)
+#define SLOW_START_NS	(20 * ENV_SEC)
+/* A volume counts as full when less than this part of it is free. */
+#define FULL_BELOW_PART 20
+
+const char *programs_refusal(const struct vnoded *d)
+{
+	int fd;
+
+	if (!d->config.programs)
+		return "this machine refuses programs; see [programs] allow";
+	fd = runner_connect(d->config.runner);
+	if (fd < 0)
+		return "xos-runner is not running; start xos-runner.service, or run scripts/grid as root";
+	close(fd);
+	return NULL;
+}
+
+void program_text_set(char to[PROGRAM_TEXT_MAX], struct bytes from)
+{
+	snprintf(to, PROGRAM_TEXT_MAX, "%.*s", (int)from.len, (const char *)from.data);
+	for (; *to; to++) {
+		if (!isascii(*to))
+			*to = '?';
+	}
+}
+
+static void received(void *ctx, struct bytes msg, int fd)
+{
+	struct program *p = ctx;
+	struct wire_run_failed m;
+
+	if (fd >= 0) {
+		gateway_take_listener(p->gateway, fd);
+		close(fd);
+	} else if (!wire_run_failed_decode(msg, &m)) {
+		program_text_set(p->readiness.found, m.text);
+	}
+}
+
+static void checked(void *ctx)
+{
+	struct readiness *r = &((struct program *)ctx)->readiness;
+
+	memcpy(r->problem, r->found, sizeof(r->problem));
+}
+
+void readiness_check(struct program *p)
+{
+	struct wire_run_start m = { .spec = volume_state(p->volume)->config.meta, .verify = true };
+	struct readiness *r = &p->readiness;
+
+	if (!p->version || env_now(p->env) < r->next_ns)
+		return;
+	r->next_ns = env_now(p->env) + READINESS_NS;
+	m.has_listen = gateway_listen(p->gateway, &m.listen) == -EACCES;
+	runner_link_close(&r->link);
+	r->link = (struct runner_link){ .received = received, .closed = checked, .ctx = p };
+	*r->found = '\0';
+	if (!p->d->config.programs ||
+	    runner_link_open(&r->link, p->d->agent.env, p->d->config.runner, &m))
+		snprintf(r->problem, sizeof(r->problem), "%s", programs_refusal(p->d) ?: "");
+}
+
+const char *program_obstacle(const struct program *p)
+{
+	return p->readiness.problem;
+}
+
+const char *program_problem(const struct program *p)
+{
+	const struct volume_state *volume = volume_state(p->volume);
+	const struct supervisor *s = &p->supervisor;
+	static char text[PROGRAM_TEXT_MAX + 128];
+
+	if (volume->full)
+		return "the disk of this machine is full, so its replica takes no writes; free some space";
+	if (p->instance.available < volume->config.size / FULL_BELOW_PART)
+		snprintf(
+			text, sizeof(text),
+			"the volume is full or nearly so (%llu KiB free); enlarge it with 'xosctl vnode grow %s SIZE'",
+			(unsigned long long)p->instance.available >> 10, replica_name(p->replica));
+	else if (s->failures > 1)
+		snprintf(text, sizeof(text),
+			 "%s (%u failures in a row; see 'xosctl vnode logs %s')", s->failure,
+			 s->failures, replica_name(p->replica));
+	else if (s->failures)
+		return s->failure;
+	else if (s->state == WIRE_PROG_STATE_STARTING &&
+		 env_now(p->env) - s->since_ns > SLOW_START_NS)
+		snprintf(text, sizeof(text),
+			 "the program does not listen on port %u%s yet; see 'xosctl vnode logs %s'",
+			 p->spec.port, p->spec.check.len ? " or pass its check" : "",
+			 replica_name(p->replica));
+	else
+		return *p->readiness.problem ? p->readiness.problem : gateway_problem(p->gateway);
+	return text;
+}
+
+const char *program_fault(const struct program *p, const char **cause)
+{
+	*cause = program_problem(p);
+	if (p->replica->role != ORDER_LEADER)
+		return *p->readiness.problem ? "its program cannot run" : NULL;
+	if (program_serving(p) || !p->version)
+		return NULL;
+	return p->supervisor.failures ? "its program keeps failing" : "its program has not started";
+}
+
+void programs_report_health(struct vnoded *d)
+{
+	const struct replica *r;
+
+	cds_list_for_each_entry(r, &d->replicas, node) {
+		const char *problem = r->program ? program_problem(r->program) : "";
+
+		if (!*problem)
+			continue;
+		health_report(HEALTH_vnode_program, HEALTH_WARNING, "%s: %s", replica_name(r),
+			      problem);
+		return;
+	}
+	health_clear(HEALTH_vnode_program, "no program here has a problem any more");
+}

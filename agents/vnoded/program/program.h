@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Virtual nodes that run an unmodified program: what the rest of vnoded uses. */
+#ifndef _XOS_VNODED_PROGRAM_PROGRAM_H
+#define _XOS_VNODED_PROGRAM_PROGRAM_H
+
+#include <common/daemon/control.h>
+#include <common/wire/generated/vnode.h>
+#include <vnode/volume/volume.h>
+
+#define PROGRAM_ADMINS_ONLY "only administrators may manage programs; run the command as root"
+#define PROGRAM_NOT_A_SERVICE \
+	"this virtual node runs a program, not a service; see 'xosctl vnode status'"
+
+struct call_request;
+struct counter_sink;
+struct program;
+struct replica;
+struct vnoded;
+
+/**
+ * struct program_stats - counters of all programs
+ * @starts: programs started
+ * @failures: programs that could not start or ended unexpectedly
+ * @connections: client connections accepted
+ * @connections_full: connections refused at GATEWAY_STREAMS_MAX
+ * @connections_unserved: connections reset because no primary took them in time
+ * @accept_failed: times that no client could be accepted for lack of descriptors or memory
+ */
+struct program_stats {
+	uint64_t starts;
+	uint64_t failures;
+	uint64_t connections;
+	uint64_t connections_full;
+	uint64_t connections_unserved;
+	uint64_t accept_failed;
+};
+
+/* What the programs of one vnoded share. */
+struct programs {
+	struct program_stats stats;
+	struct volume_stats volumes;
+	bool warn_flusher;
+};
+
+/* After the keeper has forked, before the first thread starts and root is given up. */
+void programs_prepare(struct vnoded *d);
+
+/* Why this machine hosts no programs, or NULL if it does. */
+const char *programs_refusal(const struct vnoded *d);
+
+/* Return: false if the message is not about programs. */
+bool programs_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
+bool programs_control(struct vnoded *d, struct control_client *client, struct bytes msg);
+
+void programs_counters(struct vnoded *d, const struct counter_sink *to);
+
+/* Is this first log entry, or this first chunk of a snapshot, that of a program? */
+bool program_recognize(struct bytes data);
+
+/* Set &replica.program from such data. Return: false: not now; the log is resumed later. */
+bool program_open(struct replica *r, struct bytes data);
+void program_close(struct replica *r, bool forget);
+
+/* The callbacks restore_data and installable of a replica's log. */
+bool program_restore(struct replica *r, struct bytes snapshot);
+bool program_installable(void *replica, uint64_t index, struct bytes snapshot,
+			 const struct env_peer *leader);
+
+/* Its other events go to the volume. */
+struct volume *program_volume(const struct program *p);
+
+/* At the leader of any virtual node. Return: false if the call is for its service. */
+bool program_answers(struct replica *r, const struct call_request *q, struct wire_vn_answer *a);
+
+/* As order_transfer(), but requests finish and the program exits first. */
+enum order_status program_transfer(struct program *p, uint64_t tag);
+
+/* The same for any replica. */
+enum order_status replica_transfer(struct replica *r, uint64_t tag);
+
+/* Delete a replica that is not open, and its image. Return: as order_group_drop(). */
+enum order_status replica_drop(struct vnoded *d, uint64_t id);
+
+/* Does it have processes here? */
+bool program_active(const struct program *p);
+/* Does it accept connections here? */
+bool program_serving(const struct program *p);
+/* Why it could not run here, or "". */
+const char *program_obstacle(const struct program *p);
+/* Return: NULL, or why this replica does not do its part; @cause has details. */
+const char *program_fault(const struct program *p, const char **cause);
+const char *program_state_name(const struct program *p);
+/* What is wrong here and what to do, or "". Valid until the next call. */
+const char *program_problem(const struct program *p);
+
+#endif

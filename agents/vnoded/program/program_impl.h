@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef _XOS_VNODED_PROGRAM_PROGRAM_IMPL_H
+#define _XOS_VNODED_PROGRAM_PROGRAM_IMPL_H
+
+#include <vnode/volume/barrier.h>
+#include <vnoded/vnoded.h>
+
+#include "link.h"
+
+/* Latest output that "xosctl vnode logs" shows. */
+#define PROGRAM_LOG_BYTES (256 * 1024)
+#define PROGRAM_TEXT_MAX  400
+
+/**
+ * struct instance - one start of the program; see instance.c
+ * @link: open while it has processes
+ * @term: in which it was started
+ * @version: of the configuration that it was started with
+ * @device: its volume
+ * @sockets: delivers sockets of its network namespace, or -1
+ * @addr: where it listens there
+ * @available: free bytes of its file system; UINT64_MAX if unknown
+ * @output: its standard output and error
+ */
+struct instance {
+	struct runner_link link;
+	uint64_t term;
+	uint64_t version;
+	struct device *device;
+	int sockets;
+	struct xos_addr addr;
+	uint64_t available;
+	struct output output;
+};
+
+/**
+ * struct supervisor - when the program runs here; see supervisor.c
+ * @state: current state
+ * @since_ns: when it was entered
+ * @not_before_ns: no start or transfer before then
+ * @transfer: pass the leadership on instead of running the program
+ * @transfer_to: tag of the target, or 0 for any
+ * @full_transfer_ns: no transfer because of a full disk before then
+ * @failures: consecutive ones
+ * @failure: reason of the latest, or ""
+ */
+struct supervisor {
+	enum wire_prog_state state;
+	uint64_t since_ns;
+	uint64_t not_before_ns;
+	bool transfer;
+	uint64_t transfer_to;
+	uint64_t full_transfer_ns;
+	uint32_t failures;
+	char failure[PROGRAM_TEXT_MAX];
+};
+
+/* Whether this machine could take over; see problems.c. */
+struct readiness {
+	struct runner_link link;
+	uint64_t next_ns;
+	char found[PROGRAM_TEXT_MAX];
+	char problem[PROGRAM_TEXT_MAX];
+};
+
+/* A ring of output; @end counts all bytes so far. */
+struct program_log {
+	uint64_t id;
+	uint64_t end;
+	uint8_t ring[PROGRAM_LOG_BYTES];
+};
+
+struct program {
+	struct replica *replica;
+	struct vnoded *d;
+	struct env *env;
+	struct volume_disk *files;
+	struct volume *volume;
+	struct barrier barrier;
+	struct gateway *gateway;
+	/* The sync before a backup, and how many have begun. */
+	struct barrier_wait sync;
+	uint64_t syncs;
+	/* Decoded from @encoded_spec; valid if @version is not 0. */
+	struct wire_prog_spec spec;
+	uint64_t version;
+	uint8_t encoded_spec[WIRE_VOL_META_MAX];
+	struct instance instance;
+	struct supervisor supervisor;
+	struct readiness readiness;
+	struct program_log log;
+	struct env_timer tick;
+};
+
+/* instance.c */
+void instance_start(struct program *p);
+/* Reset the clients' connections and have the program exit. */
+void instance_stop(struct program *p);
+/* End it as a power cut would. Harmless if there is none. */
+void instance_kill(struct program *p);
+void instance_syncfs(void *program);
+/* Return: a non-blocking socket that is connecting to the program, or -1: try again later. */
+int instance_connect(struct program *p);
+
+/* supervisor.c */
+void supervisor_step(struct program *p);
+void supervisor_ready(struct program *p);
+/* With @setup, the cause lies in this machine. */
+void supervisor_failed(struct program *p, struct bytes why, bool setup);
+void supervisor_ended(struct program *p);
+/* At the leader: does member @i respond and follow the log? */
+bool program_member_current(const struct order_info *info, uint32_t i);
+
+/* problems.c */
+/* Keeps only ASCII, so that messages can truncate the text anywhere. */
+void program_text_set(char to[PROGRAM_TEXT_MAX], struct bytes from);
+void readiness_check(struct program *p);
+void programs_report_health(struct vnoded *d);
+
+#endif

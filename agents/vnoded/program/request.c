@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Requests of xosctl. All are idempotent, and travel to the leader as calls. */
+#include "program_impl.h"
+
+#include <common/base/assert.h>
+#include <common/base/minmax.h>
+
+#include "gateway/gateway.h"
+
+static const struct wire_vn_answer done = { .result = WIRE_VN_RESULT_OK };
+static const struct wire_vn_answer busy = { .result = WIRE_VN_RESULT_BUSY };
+
+static struct wire_vn_answer reply(const struct wire_msg *type, const void *m)
+{
+	static uint8_t memory[WIRE_VH_REPLY_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	int err = wire_encode(type, m, &b);
+
+	xassert(!err);
+	return (struct wire_vn_answer){ .data = buf_bytes(&b) };
+}
+
+static struct wire_vn_answer refuse(int error, const char *why)
+{
+	return (struct wire_vn_answer){ .error = (uint32_t)error, .data = bytes_str(why) };
+}
+
+static struct wire_vn_answer status(struct program *p)
+{
+	struct xos_addr current[ORDER_MEMBERS_MAX], lagging[ORDER_MEMBERS_MAX];
+	const struct volume_state *volume = volume_state(p->volume);
+	struct wire_prog_status m = {
+		.group = p->replica->id,
+		.node = env_uv_self(p->d->agent.env)->addr,
+		.term = volume->term,
+		.state = p->supervisor.state,
+		.state_ms = (env_now(p->env) - p->supervisor.since_ns) / ENV_MS,
+		.version = volume->config.version,
+		.started = p->instance.version,
+		.spec = volume->config.meta,
+		.size = volume->config.size,
+		.available = p->instance.available,
+		.has_available = p->instance.available != UINT64_MAX,
+		.failures = p->supervisor.failures,
+		.problem = bytes_str(program_problem(p)),
+		.port_taken = !gateway_listening(p->gateway) && !p->readiness.link.poll,
+		.syncs = p->syncs,
+		.current.v = current,
+		.lagging.v = lagging,
+	};
+	struct order_info info;
+
+	order_group_info(p->replica->group, &info);
+	for (uint32_t i = 0; i < info.members.n && info.role == ORDER_LEADER; i++) {
+		if (program_member_current(&info, i))
+			current[m.current.n++] = info.members.v[i].addr;
+		else
+			lagging[m.lagging.n++] = info.members.v[i].addr;
+	}
+	m.leaderless = !info.leader;
+	return reply(&wire_prog_status_msg, &m);
+}
+
+static struct wire_vn_answer load(struct program *p, struct wire_prog_load *m)
+{
+	struct wire_vol_change change;
+	int err = m->changes.len ? 0 : volume_flush(p->volume, m->term);
+
+	if (volume_state(p->volume)->config.version)
+		return refuse(EEXIST, "the volume is in use");
+	while (m->changes.len && !err)
+		err = volume_change_next(&m->changes, &change) ?
+			      volume_write(p->volume, m->term, &change) :
+			      -EINVAL;
+	if (err == -EAGAIN)
+		return busy;
+	return err ? refuse(-err,
+			    err == -ESTALE ? "the leader has changed" : "invalid block range") :
+		     done;
+}
+
+/* The call is repeated until the entry is applied. */
+static struct wire_vn_answer configure(struct program *p, const struct wire_vol_config *m)
+{
+	const struct wire_vol_config *now = &volume_state(p->volume)->config;
+	struct wire_prog_spec spec;
+
+	if (!volume_state(p->volume)->term)
+		return busy;
+	if (m->version == now->version && m->size == now->size && bytes_eq(m->meta, now->meta))
+		return done;
+	if (m->version != now->version + 1)
+		return refuse(EBUSY,
+			      "another command has changed the program meanwhile; try again");
+	if (wire_prog_spec_decode(m->meta, &spec) || volume_configure(p->volume, m) == -EINVAL)
+		return refuse(EINVAL, "the size or the program's specification is invalid");
+	return busy;
+}
+
+static struct wire_vn_answer fetch(struct program *p, const struct wire_vol_fetch *m)
+{
+	struct wire_vol_batch batch;
+	int err;
+
+	if (m->group != p->replica->id)
+		return refuse(ENOENT, "the virtual node was deleted meanwhile");
+	err = volume_fetch(p->volume, m, WIRE_PROG_PIECE_MAX, &batch);
+	if (err)
+		return refuse(-err, err == -EIO ? "the replica's image is damaged" :
+						  "the log lacks an entry");
+	return reply(&wire_vol_batch_msg, &batch);
+}
+
+static struct wire_vn_answer logs(const struct program_log *log, struct wire_prog_logs *m)
+{
+	uint64_t oldest = log->end - min_u64(log->end, PROGRAM_LOG_BYTES), at, len;
+
+	if (m->source != log->id || m->position < oldest || m->position > log->end)
+		m->position = oldest;
+	at = m->position % PROGRAM_LOG_BYTES;
+	len = min_u64(min_u64(log->end - m->position, PROGRAM_LOG_BYTES - at), WIRE_PROG_PIECE_MAX);
+	m->source = log->id;
+	m->position += len;
+	m->text = bytes_of(log->ring + at, len);
+	return reply(&wire_prog_logs_msg, m);
+}
+
+static struct wire_vn_answer move(struct program *p, const struct wire_prog_move *m)
+{
+	struct order_info info;
+	uint64_t tag = 0;
+
+	order_group_info(p->replica->group, &info);
+	for (uint32_t i = 0; i < info.members.n && m->has_to; i++) {
+		if (xos_addr_eq(&info.members.v[i].addr, &m->to))
+			tag = info.members.v[i].tag;
+	}
+	if (m->has_to && !tag)
+		return refuse(
+			ENOENT,
+			"that node has no replica; see 'xosctl vnode status', or add one with 'xosctl vnode replica'");
+	if (m->term != info.term || program_transfer(p, tag) == ORDER_OK)
+		return done;
+	return refuse(EHOSTDOWN, tag ? "that replica is down or has not caught up" :
+				       "no other replica is up to date");
+}
+
+/* If the program has ended instead, nothing is left to sync. */
+static void sync_done(void *ctx, bool passed)
+{
+}
+
+/* The call is repeated until a sync that began after the request has ended. */
+static struct wire_vn_answer sync_files(struct program *p, const struct wire_prog_sync *m)
+{
+	bool syncing = barrier_waiting(&p->sync);
+
+	if (m->term != p->barrier.term || p->syncs - syncing > m->syncs)
+		return done;
+	if (!syncing) {
+		p->syncs++;
+		p->sync.done = sync_done;
+		barrier_enter(&p->barrier, &p->sync, true);
+	}
+	return busy;
+}
+
+static struct wire_vn_answer serve(struct program *p, struct bytes body, bool here)
+{
+	union {
+		struct wire_prog_load load;
+		struct wire_vol_fetch fetch;
+		struct wire_prog_query query;
+		struct wire_vol_config config;
+		struct wire_prog_logs logs;
+		struct wire_prog_move move;
+		struct wire_prog_sync sync;
+	} m;
+
+	if (!wire_prog_load_decode(body, &m.load))
+		return load(p, &m.load);
+	if (!wire_vol_fetch_decode(body, &m.fetch))
+		return here || volume_state(p->volume)->term ? fetch(p, &m.fetch) : busy;
+	if (!wire_prog_query_decode(body, &m.query))
+		return status(p);
+	if (!wire_vol_config_decode(body, &m.config))
+		return configure(p, &m.config);
+	if (!wire_prog_logs_decode(body, &m.logs))
+		return logs(&p->log, &m.logs);
+	if (!wire_prog_move_decode(body, &m.move))
+		return move(p, &m.move);
+	if (!wire_prog_sync_decode(body, &m.sync))
+		return sync_files(p, &m.sync);
+	return refuse(EOPNOTSUPP,
+		      "vnoded does not know this request; check that the versions match");
+}
+
+bool program_answers(struct replica *r, const struct call_request *q, struct wire_vn_answer *a)
+{
+	bool ours = q->kind == CALL_PROGRAM;
+
+	/* The log of a program must get no sessions, because its snapshot is a single chunk. */
+	if (!vnode_about(r->core) && (ours || q->kind == CALL_SESSION || q->session))
+		*a = busy;
+	else if (r->program)
+		*a = ours ? serve(r->program, q->args, false) :
+			    refuse(ENOEXEC, PROGRAM_NOT_A_SERVICE);
+	else if (ours)
+		*a = refuse(ENOEXEC,
+			    "it runs a service and not a program; see 'xosctl vnode show'");
+	else
+		return false;
+	return true;
+}
+
+bool programs_control(struct vnoded *d, struct control_client *client, struct bytes msg)
+{
+	struct call_request q = { .kind = CALL_PROGRAM };
+	struct wire_prog_request m;
+	struct wire_vol_config config;
+	struct wire_vn_answer a;
+	const struct replica *r;
+
+	if (wire_prog_request_decode(msg, &m))
+		return false;
+	r = replica_by_name(d, m.name);
+	if (!wire_vol_config_decode(m.body, &config))
+		control_audit(env_uv_env(d->agent.env), client, "run program", m.name,
+			      control_client_admin(client));
+	if (!control_client_admin(client)) {
+		control_done(client, m.seq, -EPERM, PROGRAM_ADMINS_ONLY);
+	} else if (!m.here) {
+		q.args = m.body;
+		vctl_call_named(d, client, m.seq, m.name, &q);
+	} else if (r && r->program) {
+		a = serve(r->program, m.body, true);
+		CONTROL_SAY(client, m.seq, vctl_reply, .result = a.result, .error = a.error,
+			    .data = a.data);
+		control_done(client, m.seq, 0, NULL);
+	} else {
+		control_done(client, m.seq, r ? -ENOEXEC : -ENOENT,
+			     "no replica of such a program is here");
+	}
+	return true;
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Between a plain directory and a volume, by way of an ext4 image in a temporary file. */
+#include "program_impl.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <sched.h>
+#include <stdlib.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <runner/loop.h>
+
+#include "stream.h"
+
+#define TOOL(...) loop_tool((const char *[]){ __VA_ARGS__, NULL })
+
+static const char *path_of(FILE *image)
+{
+	static char path[32];
+
+	fcntl(fileno(image), F_SETFD, 0);
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fileno(image));
+	return path;
+}
+
+static int copy_mounted(FILE *image, const char *point, const char *dir, bool into_image)
+{
+	char device[LOOP_PATH_MAX], data[PATH_MAX + sizeof(LOOP_DATA_DIR)];
+	int failed = 0;
+
+	snprintf(data, sizeof(data), "%s/" LOOP_DATA_DIR, point);
+	if (unshare(CLONE_NEWNS) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) ||
+	    loop_attach(fileno(image), false, device) < 0 ||
+	    mount(device, point, "ext4", MS_NOSUID | MS_NODEV | MS_NOEXEC, "noinit_itable") ||
+	    (into_image && mkdir(data, 0700)))
+		return fail(EXIT_REFUSED,
+			    "cannot mount an image of the volume on a loop device: %m");
+	if (dir)
+		failed = TOOL("cp", "-aHT", "--", into_image ? dir : data, into_image ? data : dir);
+	if (failed)
+		return fail(
+			EXIT_REFUSED,
+			into_image ?
+				"cannot copy %s into the volume; if it is full, give a larger size" :
+				"cannot copy the volume into %s",
+			dir);
+	/* Files of any owner then get the program's account when it first starts. */
+	if ((into_image && chown(data, 0, 0)) || syncfs(open(into_image ? data : dir, O_RDONLY)))
+		return fail(EXIT_REFUSED,
+			    "cannot write the copy: %m; check the free space, also in %s",
+			    stream_temp_dir());
+	return EXIT_OK;
+}
+
+/* A child mounts the image in its own namespace, so no way of ending leaves it mounted. */
+static int copy(FILE *image, const char *dir, bool into_image)
+{
+	char point[PATH_MAX];
+	int status = -1;
+	pid_t pid;
+
+	snprintf(point, sizeof(point), "%s/xos-volume.XXXXXX", stream_temp_dir());
+	if (!mkdtemp(point))
+		return stream_temp_failed(errno);
+	fflush(NULL);
+	pid = fork();
+	if (!pid)
+		_exit(copy_mounted(image, point, dir, into_image));
+	if (pid > 0)
+		waitpid(pid, &status, 0);
+	rmdir(point);
+	return WIFEXITED(status) ? WEXITSTATUS(status) :
+				   fail(EXIT_REFUSED, "the copy was interrupted");
+}
+
+static int need_root(void)
+{
+	return geteuid() ?
+		       fail(EXIT_REFUSED,
+			    "only administrators may manage programs; run the command as root") :
+		       EXIT_OK;
+}
+
+int image_create(FILE *image, uint64_t size, const char *from)
+{
+	DIR *dir = opendir(from ?: "/");
+
+	if (!dir)
+		return fail(EXIT_REFUSED, "from: %s: %m", from);
+	closedir(dir);
+	if (need_root())
+		return EXIT_REFUSED;
+	if (ftruncate(fileno(image), (off_t)size))
+		return stream_temp_failed(errno);
+	if (TOOL("mke2fs", "-qF", "-text4", "-Tdefault", "-b4096", "-m0",
+		 "-Elazy_itable_init=1,lazy_journal_init=1", path_of(image)))
+		return fail(EXIT_REFUSED,
+			    "mke2fs cannot create the volume; it is in the package e2fsprogs");
+	return copy(image, from, true);
+}
+
+int image_contents(FILE *image, change_fn take, void *ctx)
+{
+	static uint8_t data[VOLUME_EXTENT], memory[WIRE_VOL_CHANGE_SIZE_MAX];
+	struct wire_vol_change c = { .length = VOLUME_EXTENT,
+				     .data = bytes_of(data, sizeof(data)) };
+	int fd = fileno(image), status = EXIT_OK;
+
+	for (off_t at = 0; status == EXIT_OK; at += VOLUME_EXTENT) {
+		struct buf b = buf_of(memory, sizeof(memory));
+
+		at = lseek(fd, at, SEEK_DATA);
+		if (at < 0)
+			return errno == ENXIO ? EXIT_OK : stream_temp_failed(errno);
+		at -= at % VOLUME_EXTENT;
+		c.offset = (uint64_t)at;
+		if (pread(fd, data, sizeof(data), at) != sizeof(data) ||
+		    wire_vol_change_encode(&c, &b))
+			return stream_temp_failed(EIO);
+		if (!volume_is_zero(c.data))
+			status = take(ctx, buf_bytes(&b));
+	}
+	return status;
+}
+
+static int write_change(void *image, struct bytes change)
+{
+	struct wire_vol_change c;
+	bool written = volume_change_next(&change, &c);
+	int fd = fileno(image);
+
+	errno = ENOSPC;
+	if (written && c.data.len)
+		written = pwrite(fd, c.data.data, c.length, (off_t)c.offset) == c.length;
+	else if (written)
+		written = !fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+				     (off_t)c.offset, c.length);
+	return written ? EXIT_OK : stream_temp_failed(errno);
+}
+
+static int export_to(struct remote *r, FILE *image, const char *dir)
+{
+	int status = transfer_download(r, write_change, image);
+
+	if (status == EXIT_OK && ftruncate(fileno(image), (off_t)r->status.size))
+		return stream_temp_failed(errno);
+	/* Mounting replays the journal, which has to precede the check. */
+	status = status ?: copy(image, dir, false);
+	if (status == EXIT_OK && TOOL("sh", "-c", "e2fsck -fn \"$0\" 2>&1", path_of(image)))
+		return fail(EXIT_REFUSED,
+			    "exported, but e2fsck finds errors in the volume; check the files");
+	return status;
+}
+
+int program_export_cmd(struct args *args)
+{
+	struct remote r = { .here = false };
+	int status = remote_name(args, &r), entries = 0;
+	const char *path = args_next(args);
+	FILE *image;
+	DIR *dir;
+
+	if (status != EXIT_OK || !path)
+		return status ?: fail(EXIT_SYNTAX, "a directory is expected");
+	dir = opendir(path);
+	if (!dir && errno != ENOENT)
+		return fail(EXIT_REFUSED, "%s: %m", path);
+	while (dir && readdir(dir))
+		entries++;
+	if (dir)
+		closedir(dir);
+	if (entries > 2)
+		return fail(EXIT_REFUSED, "%s is not empty", path);
+	status = args_end(args) ?: need_root() ?: stream_temp_file(&image);
+	if (status != EXIT_OK)
+		return status;
+	status = export_to(&r, image, path);
+	fclose(image);
+	return status;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef _XOS_XOSCTL_PROGRAM_IMPL_H
+#define _XOS_XOSCTL_PROGRAM_IMPL_H
+
+#include <common/wire/generated/program.h>
+#include <vnode/volume/volume.h>
+
+#include "agent.h"
+#include "program.h"
+
+#define POLL_US	   50000
+#define POLLS_IN_S (1000000 / POLL_US)
+/* For printf("%.*s"). */
+#define TEXT(b)	   (int)(b).len, (const char *)(b).data
+
+/**
+ * struct remote - a program at vnoded
+ * @name: of its virtual node
+ * @here: requests go to the local replica instead of the leader
+ * @reply: to the last request, until the next
+ * @error: its errno
+ * @tolerated: an errno that is not reported as a failure
+ * @status: from the last remote_status()
+ * @reply_memory: backs @reply
+ * @status_memory: backs @status
+ */
+struct remote {
+	struct bytes name;
+	bool here;
+	struct bytes reply;
+	uint32_t error;
+	uint32_t tolerated;
+	struct wire_prog_status status;
+	uint8_t reply_memory[WIRE_VH_REPLY_MAX];
+	uint8_t status_memory[WIRE_VH_REPLY_MAX];
+};
+
+/* What the command line says about a program. */
+struct definition {
+	struct wire_prog_spec spec;
+	uint64_t size;
+	const char *from;
+	unsigned long replicas;
+	const char *where;
+	uint8_t command[WIRE_PROG_WORDS_MAX];
+	uint8_t env[WIRE_PROG_WORDS_MAX];
+	uint8_t encoded[WIRE_VOL_META_MAX];
+};
+
+/* Takes one encoded vol-change. */
+typedef int (*change_fn)(void *ctx, struct bytes change);
+/* Passes all contents of a volume to @take. */
+typedef int (*contents_fn)(FILE *from, change_fn take, void *ctx);
+
+/* remote.c */
+int remote_name(struct args *args, struct remote *r);
+int remote_call(struct remote *r, const struct wire_msg *type, const void *m);
+int remote_decode(const struct remote *r, const struct wire_msg *type, void *out);
+int remote_status(struct remote *r);
+/* The same, but from the local replica if its group has no leader. */
+int remote_status_anyway(struct remote *r);
+int remote_print_logs(struct remote *r, struct wire_prog_logs *cursor, FILE *to);
+
+/* definition.c */
+int definition_size(struct args *args, uint64_t *size);
+int definition_parse(struct args *args, struct definition *d);
+/* Check @d, and set the size and meta of @out. */
+int definition_encode(struct definition *d, struct wire_vol_config *out);
+
+/* run.c: create the virtual node, fill its volume, and start the program. */
+int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from);
+/* Wait until @version serves. EXIT_REFUSED: it has failed. */
+int program_await(struct remote *r, uint64_t version);
+
+/* transfer.c */
+int transfer_upload(struct remote *r, contents_fn contents, FILE *from);
+/* Changes that, applied in order, give the volume at one moment. Updates @r->status. */
+int transfer_download(struct remote *r, change_fn take, void *ctx);
+
+/* image.c */
+int image_create(FILE *image, uint64_t size, const char *from);
+int image_contents(FILE *image, change_fn take, void *ctx);
+
+#endif
