@@ -199,7 +199,8 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xo
 		return hook_direct(xn, vip, skb, p, way, state);
 	if (roles & XOS_HANDOFF_VIP_FLAGS_CONTACT)
 		return hook_contact(xn, vip, skb, p, state);
-	return hook_local(xn, vip, skb, p, state);
+	/* After a handover, routers send to the former contact node for a while. */
+	return hook_direct(xn, vip, skb, p, way, state);
 }
 
 /**
