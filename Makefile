@@ -197,6 +197,7 @@ CFLAGS_tools_xosctl_config := -Itools/xosctl
 CFLAGS_tools_xosctl_program := -Itools/xosctl
 CFLAGS_tools_xosctl_import := -Itools/xosctl
 CFLAGS_tools_xosctl_vnode := -Itools/xosctl
+CFLAGS_tools_xosctl_vip   := -Itools/xosctl
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos

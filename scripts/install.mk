@@ -45,6 +45,7 @@ install-agents: agents
 		  $(O)/bin/$$p --print-config | sed 's,/usr/lib/xos,$(vnodedir),' \
 			>$(D)$(sysconfdir)/xos/$$p.conf; } || exit 1; \
 	done
+	sed -f agents/frontd/frontd-sites.sed $(D)$(unitdir)/frontd.service >$(D)$(unitdir)/frontd-sites.service
 	install -d $(D)$(mandir)/man5
 	for p in $(PROGRAMS); do \
 		$(O)/bin/$$p --print-config | scripts/config-man -v agent=$$p \
@@ -80,6 +81,6 @@ uninstall:
 	rm -f $(D)$(unitdir)/xos-backup.service $(D)$(unitdir)/xos-backup.timer $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/xos-runner $(D)$(unitdir)/xos-runner.service
-	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service
+	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service $(D)$(unitdir)/frontd-sites.service
 	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko

@@ -42,6 +42,7 @@ attribute-sets:
       - { name: port, type: u16, required: true, doc: Its number. }
       - { name: server, type: addr, doc: The HTTP server to which frontd forwards the port's requests. }
       - { name: tls, type: flag, doc: "frontd accepts HTTPS, with the certificates in the entry secret-vip ADDRESS:PORT." }
+      - { name: options, type: binary, max-len: 1024, doc: "Further lines for the section [front] of frontd.conf." }
 
   - name: vip-override
     doc: What an administrator has set for one member.

@@ -64,10 +64,13 @@ const struct config_option frontd_options[] = {
 
 int frontd_config_args(int argc, char **argv, struct frontd_config *c)
 {
-	static const struct args_program program = { .name = "frontd",
-						     .path = "/etc/xos/frontd.conf",
-						     .options = frontd_options,
-						     .more_usage = "" };
+	static const struct args_program program = {
+		.name = "frontd",
+		.path = "/etc/xos/frontd.conf",
+		.options = frontd_options,
+		.more_usage =
+			"      --sites DIR      run the proxies of the grid's vips; takes no other option\n"
+	};
 	char reason[CONFIG_REASON_MAX] = "";
 	struct args a;
 	int status = args_load(argc, argv, &program, c, &a);

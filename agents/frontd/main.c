@@ -9,6 +9,7 @@
 #include <common/daemon/notify.h>
 
 #include "frontd.h"
+#include "sites.h"
 
 #define PROGRAM "frontd " XOS_VERSION
 
@@ -128,8 +129,11 @@ int main(int argc, char **argv)
 {
 	static struct frontd f;
 	struct agent a;
-	int status = frontd_config_args(argc, argv, &f.config);
+	int status;
 
+	if (argc == 3 && !strcmp(argv[1], "--sites"))
+		return sites_supervise(argv[2]);
+	status = frontd_config_args(argc, argv, &f.config);
 	if (status >= 0)
 		return status;
 	status = 1;

@@ -141,6 +141,9 @@ const struct config_option handoffd_options[] = {
 	     "time after which a health check has failed, in milliseconds"),
 	LIVE("check", "fall", CONFIG_UINT, check_fall, "2", 1, 1000, NULL,
 	     "consecutive failed health checks after which this member gets no new clients"),
+	LIVE("check", "path-ms", CONFIG_UINT, check_path_ms, "2000", 0, 3600000, NULL,
+	     "interval and timeout of the contact node's test connections through the vip to each"
+	     " member, in milliseconds; 0 disables them"),
 	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
 	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
 	{ 0 },

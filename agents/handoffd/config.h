@@ -35,6 +35,7 @@ struct handoffd_config {
 	uint64_t check_interval_ms;
 	uint64_t check_timeout_ms;
 	uint64_t check_fall;
+	uint64_t check_path_ms;
 };
 
 extern const struct config_option handoffd_options[];

@@ -245,3 +245,49 @@ int conns_way(const struct xos_addr *vip, bool (*skip)(void *arg, const void *cl
 	*seen = (struct way_seen){ .stuck = 0 };
 	return dump(&d);
 }
+
+static int take_cookie(const struct nlmsghdr *h, void *arg)
+{
+	const struct inet_diag_msg *m = mnl_nlmsg_get_payload(h);
+	struct inet_diag_req_v2 *req = arg;
+
+	memcpy(req->id.idiag_cookie, m->id.idiag_cookie, sizeof(m->id.idiag_cookie));
+	errno = ENOENT;
+	return STATE(m->idiag_state) & LIVE ? MNL_CB_STOP : MNL_CB_ERROR;
+}
+
+static int ask_one(struct mnl_socket *nl, uint16_t type, struct inet_diag_req_v2 *req)
+{
+	_Alignas(NLMSG_ALIGNTO) uint8_t mem[2048];
+	struct nlmsghdr *h = mnl_nlmsg_put_header(mem);
+	ssize_t n = -1;
+
+	h->nlmsg_type = type;
+	h->nlmsg_flags = NLM_F_REQUEST | (type == SOCK_DESTROY ? NLM_F_ACK : 0);
+	*(struct inet_diag_req_v2 *)mnl_nlmsg_put_extra_header(h, sizeof(*req)) = *req;
+	if (mnl_socket_sendto(nl, h, h->nlmsg_len) >= 0)
+		n = mnl_socket_recvfrom(nl, mem, sizeof(mem));
+	return n < 0 || mnl_cb_run(mem, (size_t)n, 0, 0, take_cookie, req) < 0 ? -errno : 0;
+}
+
+/* The lookup of a connection that has just ended finds the listener; the cookie protects that. */
+int conns_close(const struct dserver_conn *conn)
+{
+	struct inet_diag_req_v2 req = {
+		.sdiag_family = AF_INET6,
+		.sdiag_protocol = IPPROTO_TCP,
+		.id = { .idiag_sport = htons(conn->server.port),
+			.idiag_dport = htons(conn->client.port),
+			.idiag_cookie = { INET_DIAG_NOCOOKIE, INET_DIAG_NOCOOKIE } },
+	};
+	struct mnl_socket *nl = mnl_socket_open2(NETLINK_SOCK_DIAG, SOCK_CLOEXEC);
+	int err;
+
+	if (!nl)
+		return -errno;
+	memcpy(req.id.idiag_src, conn->server.ip, sizeof(conn->server.ip));
+	memcpy(req.id.idiag_dst, conn->client.ip, sizeof(conn->client.ip));
+	err = ask_one(nl, SOCK_DIAG_BY_FAMILY, &req) ?: ask_one(nl, SOCK_DESTROY, &req);
+	mnl_socket_close(nl);
+	return err;
+}

@@ -57,4 +57,7 @@ int conns_way(const struct xos_addr *vip, bool (*skip)(void *arg, const void *cl
  */
 void conns_listening(const struct xos_addr *vip, struct group_health *out);
 
+/* Reset a connection. Return: 0, or a negative errno; -EOPNOTSUPP without CONFIG_INET_DIAG_DESTROY. */
+int conns_close(const struct dserver_conn *conn);
+
 #endif

@@ -3,16 +3,17 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <libmnl/libmnl.h>
-#include <linux/if_addr.h>
-#include <linux/rtnetlink.h>
 #include <netinet/icmp6.h>
+#include <netinet/if_ether.h>
 #include <netinet/in.h>
+#include <netpacket/packet.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+#include <common/net/resolve.h>
 
 #define MAC_LEN	     6
 /* A neighbour that misses one advertisement hears another. */
@@ -22,51 +23,46 @@ int front_parse(const char *text, struct front_address *out)
 {
 	char ip[64], rest;
 	unsigned int length;
+	struct xos_addr addr;
 
 	memset(out, 0, sizeof(*out));
 	if (sscanf(text, "%63[^/]/%u dev %15s %c", ip, &length, out->dev, &rest) != 3 ||
-	    length > 128 || inet_pton(AF_INET6, ip, out->ip) != 1)
+	    xos_addr_parse(ip, 0, &addr) || addr.port || length > (resolve_is_v4(&addr) ? 32 : 128))
 		return -EINVAL;
+	memcpy(out->ip, addr.ip, sizeof(addr.ip));
 	out->length = (uint8_t)length;
 	return 0;
 }
 
-/* One request to rtnetlink and its acknowledgement. */
-static int change(const struct front_address *a, unsigned int index, bool on)
+static int send_repeated(int fd, const void *msg, size_t len, const void *to, socklen_t to_len)
 {
-	/* Deprecated at once: it must not become the source of this node's own connections. */
-	const struct ifa_cacheinfo life = { .ifa_prefered = 0, .ifa_valid = UINT32_MAX };
-	_Alignas(NLMSG_ALIGNTO) uint8_t room[1024];
-	struct nlmsghdr *h = mnl_nlmsg_put_header(room);
-	struct ifaddrmsg *m;
-	struct mnl_socket *nl;
-	ssize_t n = -1;
-	int ret = 0;
-
-	h->nlmsg_type = on ? RTM_NEWADDR : RTM_DELADDR;
-	h->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK | (on ? NLM_F_CREATE | NLM_F_REPLACE : 0);
-	m = mnl_nlmsg_put_extra_header(h, sizeof(*m));
-	m->ifa_family = AF_INET6;
-	m->ifa_prefixlen = a->length;
-	/* Who had it before may not have given it up: detection would refuse it. */
-	m->ifa_flags = IFA_F_NODAD;
-	m->ifa_index = index;
-	mnl_attr_put(h, IFA_LOCAL, sizeof(a->ip), a->ip);
-	mnl_attr_put(h, IFA_ADDRESS, sizeof(a->ip), a->ip);
-	mnl_attr_put(h, IFA_CACHEINFO, sizeof(life), &life);
-	nl = mnl_socket_open2(NETLINK_ROUTE, SOCK_CLOEXEC);
-	if (!nl)
-		return -errno;
-	if (!mnl_socket_bind(nl, 0, MNL_SOCKET_AUTOPID) &&
-	    mnl_socket_sendto(nl, h, h->nlmsg_len) >= 0)
-		n = mnl_socket_recvfrom(nl, room, sizeof(room));
-	if (n < 0 || mnl_cb_run(room, (size_t)n, 0, mnl_socket_get_portid(nl), NULL, NULL) < 0)
-		ret = -errno;
-	mnl_socket_close(nl);
-	return !on && ret == -EADDRNOTAVAIL ? 0 : ret;
+	for (int i = 0; i < ADVERTISED_N; i++) {
+		if (sendto(fd, msg, len, MSG_DONTWAIT, to, to_len) < 0)
+			return -errno;
+	}
+	return 0;
 }
 
-static int advertise(const struct front_address *a, unsigned int index)
+static int announce_arp(int fd, const struct xos_addr *a, unsigned int index, const void *mac)
+{
+	struct ether_arp msg = { .ea_hdr = { .ar_hrd = htons(ARPHRD_ETHER),
+					     .ar_pro = htons(ETHERTYPE_IP),
+					     .ar_hln = MAC_LEN,
+					     .ar_pln = sizeof(msg.arp_spa),
+					     .ar_op = htons(ARPOP_REQUEST) } };
+	struct sockaddr_ll to = { .sll_family = AF_PACKET,
+				  .sll_protocol = htons(ETHERTYPE_ARP),
+				  .sll_ifindex = (int)index,
+				  .sll_halen = MAC_LEN };
+
+	memset(to.sll_addr, 0xff, MAC_LEN);
+	memcpy(msg.arp_sha, mac, MAC_LEN);
+	memcpy(msg.arp_spa, a->ip + sizeof(a->ip) - sizeof(msg.arp_spa), sizeof(msg.arp_spa));
+	memcpy(msg.arp_tpa, msg.arp_spa, sizeof(msg.arp_tpa));
+	return send_repeated(fd, &msg, sizeof(msg), &to, sizeof(to));
+}
+
+static int advertise(int fd, const struct xos_addr *a, unsigned int index, const void *mac)
 {
 	struct {
 		struct nd_neighbor_advert na;
@@ -75,42 +71,44 @@ static int advertise(const struct front_address *a, unsigned int index)
 	} msg = { .na.nd_na_type = ND_NEIGHBOR_ADVERT,
 		  .na.nd_na_flags_reserved = ND_NA_FLAG_OVERRIDE,
 		  .opt = { ND_OPT_TARGET_LINKADDR, 1 } };
-	struct sockaddr_in6 from = { .sin6_family = AF_INET6 };
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_scope_id = index };
-	int fd = socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_ICMPV6), hops = 255, err = 0;
-	struct ifreq ifr;
+	struct sockaddr_in6 from = { .sin6_family = AF_INET6, .sin6_scope_id = index };
+	struct sockaddr_in6 to = from;
+	int hops = 255;
+
+	memcpy(&from.sin6_addr, a->ip, sizeof(a->ip));
+	memcpy(&msg.na.nd_na_target, a->ip, sizeof(a->ip));
+	memcpy(msg.mac, mac, MAC_LEN);
+	inet_pton(AF_INET6, "ff02::1", &to.sin6_addr);
+	if (bind(fd, (struct sockaddr *)&from, sizeof(from)) ||
+	    setsockopt(fd, IPPROTO_IPV6, IPV6_MULTICAST_HOPS, &hops, sizeof(hops)))
+		return -errno;
+	return send_repeated(fd, &msg, sizeof(msg), &to, sizeof(to));
+}
+
+/* It stays open, because closing a packet socket waits for an RCU grace period. */
+static int packet_socket(void)
+{
+	static int fd = -1;
+
+	if (fd < 0)
+		fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+	return fd;
+}
+
+int front_announce(const struct xos_addr *a, unsigned int index)
+{
+	bool v4 = resolve_is_v4(a);
+	int fd = v4 ? packet_socket() : socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_ICMPV6);
+	struct ifreq ifr = { .ifr_name = "" };
+	int err;
 
 	if (fd < 0)
 		return -errno;
-	memcpy(&from.sin6_addr, a->ip, sizeof(a->ip));
-	memcpy(&msg.na.nd_na_target, a->ip, sizeof(a->ip));
-	inet_pton(AF_INET6, "ff02::1", &to.sin6_addr);
-	memset(&ifr, 0, sizeof(ifr));
-	memcpy(ifr.ifr_name, a->dev, sizeof(a->dev));
-	if (ioctl(fd, SIOCGIFHWADDR, &ifr) || bind(fd, (struct sockaddr *)&from, sizeof(from)) ||
-	    setsockopt(fd, IPPROTO_IPV6, IPV6_MULTICAST_HOPS, &hops, sizeof(hops)))
+	if (!if_indextoname(index, ifr.ifr_name) || ioctl(fd, SIOCGIFHWADDR, &ifr))
 		err = -errno;
-	memcpy(msg.mac, ifr.ifr_hwaddr.sa_data, MAC_LEN);
-	for (int i = 0; !err && i < ADVERTISED_N; i++) {
-		if (sendto(fd, &msg, sizeof(msg), 0, (struct sockaddr *)&to, sizeof(to)) < 0)
-			err = -errno;
-	}
-	close(fd);
+	else
+		err = (v4 ? announce_arp : advertise)(fd, a, index, ifr.ifr_hwaddr.sa_data);
+	if (!v4)
+		close(fd);
 	return err;
-}
-
-int front_set(const char *text, bool on)
-{
-	struct front_address a;
-	unsigned int index;
-	int err;
-
-	err = front_parse(text, &a);
-	if (err)
-		return err;
-	index = if_nametoindex(a.dev);
-	if (!index)
-		return -errno;
-	err = change(&a, index, on);
-	return err || !on ? err : advertise(&a, index);
 }

@@ -7,9 +7,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <common/base/addr.h>
+
 /**
  * struct front_address - an address and where it belongs
- * @ip: IPv6 address, in network order
+ * @ip: IPv6 or IPv4-mapped address, in network order
  * @length: of its prefix
  * @dev: name of the interface
  */
@@ -29,13 +31,15 @@ struct front_address {
 int front_parse(const char *text, struct front_address *out);
 
 /**
- * front_set() - have the address, or not
- * @text: as for front_parse()
- * @on: add it and tell the neighbours (unsolicited neighbour advertisement, RFC 4861,
- *	section 7.2.6), or remove it
+ * front_announce() - tell the neighbours that this machine has an address
+ * @a: the address
+ * @index: the interface that has it
  *
- * Harmless when it is so already. Return: 0 or a negative errno.
+ * Sends ARP announcements (RFC 5227, section 2.3) or unsolicited neighbour advertisements
+ * (RFC 4861, section 7.2.6).
+ *
+ * Return: 0 or a negative errno.
  */
-int front_set(const char *text, bool on);
+int front_announce(const struct xos_addr *a, unsigned int index);
 
 #endif

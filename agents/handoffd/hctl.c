@@ -174,7 +174,8 @@ static void vip_show(struct hctl *h, struct control_client *client, uint32_t seq
 		CONTROL_SAY(client, seq, hctl_vip, .vip = g->vip, .contact = g->contact,
 			    .self_contact = g->self_contact, .version = g->version, .members = g->n,
 			    .draining = d->on, .left = d->left, .moved = d->moved,
-			    .failed = d->failed,
+			    .failed = d->failed, .closed = d->closed, .has_closed = true,
+			    .broken = vips_broken(h->vips, &g->vip),
 			    .tunnel = !g->self_contact && ways_tunnel(h->ways, &g->vip));
 	}
 	control_done(client, seq, 0, NULL);
@@ -216,6 +217,8 @@ static const char *member_text(int err)
 		return "this is not the contact node of the address";
 	case -EEXIST:
 		return "another member has that address";
+	case -EROFS:
+		return "the grid picks the members of this vip; changes need xosd, see \"xosctl vip help\"";
 	case -ENOSPC:
 		return "the group has too many members";
 	case -EBUSY:
@@ -241,6 +244,7 @@ static void member_set(struct hctl *h, struct control_client *client,
 		.addr = m->addr,
 		.weight = m->has_weight ? m->weight : 1,
 		.state = m->has_state ? m->state : WIRE_DS_MEMBER_STATE_ACTIVE,
+		.deadline_s = m->deadline_s,
 	};
 	int err;
 
@@ -251,12 +255,16 @@ static void member_set(struct hctl *h, struct control_client *client,
 				  "a member needs an IPv4 address, like the contact node");
 		return;
 	}
+	if (vips_managed(h->vips, &m->vip)) {
+		done_text(client, m->seq, -EROFS, member_text(-EROFS));
+		return;
+	}
 	memcpy(member.name, m->name.data, m->name.len);
 	control_audit(env_uv_env(h->env), client, "set member", m->name, true);
 	err = dserver_member_set(h->core, &m->vip, &member,
 				 (m->has_addr ? GROUP_SET_ADDR : 0) |
 					 (m->has_weight ? GROUP_SET_WEIGHT : 0) |
-					 (m->has_state ? GROUP_SET_STATE : 0));
+					 (m->has_state ? GROUP_SET_STATE | GROUP_SET_DEADLINE : 0));
 	done_text(client, m->seq, err, member_text(err));
 }
 
@@ -391,7 +399,9 @@ void hctl_handle(void *ctx, struct control_client *client, uint16_t type, struct
 		member_set(h, client, &m.member_set);
 	else if (type == WIRE_HCTL_MEMBER_DEL && !wire_hctl_member_del_decode(msg, &m.member_del)) {
 		control_audit(env_uv_env(h->env), client, "delete member", m.member_del.name, true);
-		err = dserver_member_del(h->core, &m.member_del.vip, m.member_del.name);
+		err = vips_managed(h->vips, &m.member_del.vip) ?
+			      -EROFS :
+			      dserver_member_del(h->core, &m.member_del.vip, m.member_del.name);
 		done_text(client, m.member_del.seq, err, member_text(err));
 	} else if (type == WIRE_HCTL_MOVE && !wire_hctl_move_decode(msg, &m.move))
 		move(h, client, &m.move);

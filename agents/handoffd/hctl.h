@@ -8,6 +8,7 @@
 #include "apps.h"
 #include "kernel.h"
 #include "mip.h"
+#include "vips/vips.h"
 #include "ways.h"
 
 /* Moves that somebody waits for; further ones are refused. */
@@ -21,6 +22,7 @@
  * @apps: programs
  * @mip: route optimisation, perhaps switched off
  * @ways: the way back to the clients
+ * @vips: the state of the vips
  * @name: name of this node
  * @moves: private: moves that somebody waits for
  * @count: private: how many
@@ -33,6 +35,7 @@ struct hctl {
 	struct apps *apps;
 	const struct mip *mip;
 	const struct ways *ways;
+	struct vips *vips;
 	const char *name;
 	struct cds_list_head moves;
 	uint32_t count;

@@ -222,13 +222,9 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
 /* Add the attributes that modules before 0.3.0 reject. */
 static void put_options(struct kernel *k, const struct group *g, struct xos_handoff_vip *m)
 {
-	struct xos_handoff_vip req = { .generation = 0 }, rep;
-	struct xos_addr source = { .port = 0 };
+	struct xos_addr source;
 
-	xos_handoff_vip_put_addr(&req, g->vip.ip);
-	xos_handoff_vip_put_port(&req, g->vip.port);
-	if (!xos_handoff_vip_get(k->sock, &req, &rep))
-		memcpy(source.ip, rep.source, sizeof(source.ip));
+	kernel_source(k, &g->vip, &source);
 	link_source(&k->self, &g->vip, &source);
 	xos_handoff_vip_put_source(m, source.ip);
 	xos_handoff_vip_put_moved_timeout(m, MOVED_TIMEOUT_S);
@@ -450,4 +446,75 @@ void kernel_bindings_forget(struct kernel *k)
 			kernel_binding(k, &vip, f.v[i].addr, 0);
 		}
 	} while (f.n == sizeof(f.v) / sizeof(f.v[0]));
+}
+
+bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out)
+{
+	struct xos_handoff_vip req = { .generation = 0 }, rep;
+
+	*out = (struct xos_addr){ .port = 0 };
+	xos_handoff_vip_put_addr(&req, vip->ip);
+	xos_handoff_vip_put_port(&req, vip->port);
+	if (!xos_handoff_vip_get(k->sock, &req, &rep))
+		memcpy(out->ip, rep.source, sizeof(out->ip));
+	return !xos_addr_is_zero(out);
+}
+
+/* Vips and some of the gates that the module has, and for which @core has no group. */
+struct leftovers {
+	const struct dserver *core;
+	uint32_t vips_n;
+	struct xos_addr vips[DSERVER_VIP_MAX];
+	uint32_t gates_n;
+	struct dserver_conn gates[256];
+};
+
+static int find_leftover_vip(void *arg, const struct xos_handoff_vip *m)
+{
+	struct leftovers *l = arg;
+
+	if (!m) {
+		l->vips_n = 0;
+	} else if (l->vips_n < DSERVER_VIP_MAX) {
+		struct xos_addr *vip = &l->vips[l->vips_n];
+
+		memcpy(vip->ip, m->addr, sizeof(vip->ip));
+		vip->port = m->port;
+		l->vips_n += !dserver_group(l->core, vip);
+	}
+	return 0;
+}
+
+static void find_leftover_gate(void *arg, const struct dserver_conn *conn, enum dserver_gate in)
+{
+	struct leftovers *l = arg;
+
+	if (l->gates_n < sizeof(l->gates) / sizeof(l->gates[0]) &&
+	    !dserver_vip_find(l->core, &conn->server))
+		l->gates[l->gates_n++] = *conn;
+}
+
+int kernel_prune(struct kernel *k, const struct dserver *core)
+{
+	struct leftovers l = { .core = core };
+	int err = xos_handoff_vip_get_dump(k->sock, find_leftover_vip, &l);
+
+	if (err || !l.vips_n)
+		return err;
+	kernel_gates(k, find_leftover_gate, &l);
+	for (uint32_t i = 0; i < l.gates_n; i++) {
+		kernel_gate_set(k, &l.gates[i], DSERVER_DROP, false, 0);
+		kernel_gate_del(k, &l.gates[i]);
+	}
+	for (uint32_t i = 0; i < l.vips_n; i++) {
+		struct xos_handoff_vip m = { .generation = 0 };
+
+		xos_handoff_vip_put_generation(&m, k->generation);
+		xos_handoff_vip_put_addr(&m, l.vips[i].ip);
+		xos_handoff_vip_put_port(&m, l.vips[i].port);
+		err = xos_handoff_vip_del(k->sock, &m);
+		if (err != -EBUSY)
+			said(k, err, "vip");
+	}
+	return 0;
 }

@@ -179,4 +179,18 @@ void kernel_binding(struct kernel *k, const struct xos_addr *vip, const uint8_t 
  */
 void kernel_bindings_forget(struct kernel *k);
 
+/* The address from which this machine's own connections to @vip are steered; false if none. */
+bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out);
+
+/**
+ * kernel_prune() - remove the vips that the core does not have
+ * @k: kernel
+ * @core: core
+ *
+ * A vip with bindings or many gates needs further calls.
+ *
+ * Return: 0, -ENOENT if the module has been unloaded, or another negative errno.
+ */
+int kernel_prune(struct kernel *k, const struct dserver *core);
+
 #endif

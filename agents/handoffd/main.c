@@ -21,16 +21,14 @@
 #include "conns.h"
 #include "echo.h"
 #include "fin.h"
-#include "front.h"
 #include "hctl.h"
 #include "kernel.h"
 #include "mip.h"
 #include "monitor.h"
+#include "vips/vips.h"
 #include "ways.h"
 
 #define PROGRAM	   "handoffd " XOS_VERSION
-/* Interval at which the listeners are listed. */
-#define HEALTH_NS  (250 * ENV_MS)
 #define SEED_LABEL "xos handoff seed v1"
 
 /**
@@ -48,7 +46,7 @@ struct handoffd {
 	struct ways ways;
 	struct echo echo;
 	struct checks checks;
-	struct env_timer health;
+	struct vips vips;
 	struct hctl hctl;
 	struct monitor monitor;
 	struct rights *rights;
@@ -56,7 +54,6 @@ struct handoffd {
 	char control_path[AGENT_PATH_MAX];
 	char apps_path[AGENT_PATH_MAX];
 	struct env_uv_poll *events;
-	bool fronts;
 };
 
 /* --- what the core asks for --------------------------------------------------------- */
@@ -93,17 +90,7 @@ static int op_clients(void *ctx, const struct xos_addr *vip, dserver_client_fn f
 
 static void op_front(void *ctx, const struct xos_addr *vip, bool on)
 {
-	struct handoffd *h = ctx;
-	int err;
-
-	if (!*h->config.contact_address)
-		return;
-	err = front_set(h->config.contact_address, on);
-	if (err)
-		log_say(ENV_ERR, "%s: %s", h->config.contact_address, strerror(-err));
-	else if (on != h->fronts)
-		log_say(ENV_INFO, "%s %s", on ? "took" : "gave up", h->config.contact_address);
-	h->fronts = on && !err;
+	vips_front(&((struct handoffd *)ctx)->vips, vip, on);
 }
 
 static void op_probe(void *ctx, const struct xos_addr *member)
@@ -242,6 +229,11 @@ static void op_notify(void *ctx, const struct dserver_conn *conn)
 		log_say(ENV_DEBUG, "cannot notify a client of a failed member: %s", strerror(-err));
 }
 
+static int op_close(void *ctx, const struct dserver_conn *conn)
+{
+	return conns_close(conn);
+}
+
 static const struct dserver_ops core_ops = {
 	.gate_set = op_gate_set,
 	.gate_del = op_gate_del,
@@ -272,6 +264,7 @@ static const struct dserver_ops core_ops = {
 	.remake = op_remake,
 	.rescue = op_rescue,
 	.notify = op_notify,
+	.close = op_close,
 };
 
 /* --- setting up ------------------------------------------------------------------- */
@@ -314,10 +307,21 @@ static int setup_echo(struct handoffd *h)
 	return err ? agent_fail_errno("echo requests", err) : 0;
 }
 
+static int setup_vips(struct handoffd *h)
+{
+	h->vips.agent = &h->agent;
+	h->vips.config = &h->config;
+	h->vips.core = h->core;
+	h->vips.kernel = &h->kernel;
+	h->vips.apps = &h->apps;
+	h->vips.ways = &h->ways;
+	h->vips.checks = &h->checks;
+	return vips_open(&h->vips);
+}
+
 static int setup_core(struct handoffd *h)
 {
 	struct dserver_config c = { .ops = &core_ops, .ops_ctx = h, .name = h->config.name };
-	struct xos_addr vip, contact, standby;
 	int err;
 
 	h->memory = calloc(1, DSERVER_ARENA_LEN);
@@ -335,12 +339,8 @@ static int setup_core(struct handoffd *h)
 	h->core = dserver_init(&c);
 	env_uv_recv(h->agent.env, recv_message, h);
 	h->apps.core = h->core;
-	for (uint32_t i = 0; i < h->config.vip.n; i++) {
-		xassert(!handoffd_config_vip(h->config.vip.v[i], &vip, &contact, &standby));
-		err = dserver_vip_add(h->core, &vip, &contact, standby.port ? &standby : NULL);
-		if (err)
-			return agent_fail_errno(h->config.vip.v[i], err);
-	}
+	if (setup_vips(h))
+		return -1;
 	h->ways.groups = h->core;
 	h->ways.mip = &h->mip;
 	ways_open(&h->ways);
@@ -393,6 +393,7 @@ static int setup_sockets(struct handoffd *h)
 	h->hctl.apps = &h->apps;
 	h->hctl.mip = &h->mip;
 	h->hctl.ways = &h->ways;
+	h->hctl.vips = &h->vips;
 	h->hctl.name = h->config.name;
 	hctl_init(&h->hctl);
 	h->apps.env = h->agent.env;
@@ -421,21 +422,11 @@ static void events_ready(void *ctx, int events)
 	kernel_events(&h->kernel, client_event, h);
 }
 
-/* Only a contact node with a standby wants to know whom the kernel steers. */
+/* Any member can become a contact node, which passes these events on to its standby. */
 static int setup_events(struct handoffd *h)
 {
-	struct xos_addr vip, contact, standby;
-	bool wanted = false;
-	int err;
+	int err = kernel_events_open(&h->kernel);
 
-	for (uint32_t i = 0; i < h->config.vip.n; i++) {
-		xassert(!handoffd_config_vip(h->config.vip.v[i], &vip, &contact, &standby));
-		wanted |= standby.port && (xos_addr_eq(&contact, &h->kernel.self) ||
-					   xos_addr_eq(&standby, &h->kernel.self));
-	}
-	if (!wanted)
-		return 0;
-	err = kernel_events_open(&h->kernel);
 	if (!err)
 		err = env_uv_poll_add(h->agent.env, kernel_events_fd(&h->kernel), ENV_UV_READ,
 				      events_ready, h, &h->events);
@@ -453,29 +444,6 @@ static int setup_mip(struct handoffd *h)
 	h->mip.groups = h->core;
 	err = mip_open(&h->mip);
 	return err ? agent_fail_errno("route optimisation", err) : 0;
-}
-
-static void report_health(void *ctx)
-{
-	struct handoffd *h = ctx;
-	const struct group *g;
-	uint32_t pos = 0;
-
-	env_timer_set(env_uv_env(h->agent.env), &h->health, HEALTH_NS);
-	while ((g = dserver_vip_next(h->core, &pos))) {
-		const struct group_member *self = group_find_addr(g, &h->kernel.self);
-		struct group_health health = { .failing = checks_failing(&h->checks),
-					       .drain = apps_draining(&h->apps, &g->vip) };
-
-		if (!self || !self->weight)
-			continue;
-		conns_listening(&g->vip, &health);
-		if (g->vip.port)
-			health.served[0] = g->vip.port;
-		else
-			kernel_served(&h->kernel, &g->vip, &health);
-		dserver_health_set(h->core, &g->vip, &health);
-	}
 }
 
 static void configure_checks(void *ctx)
@@ -500,8 +468,6 @@ static int setup_health(struct handoffd *h)
 		if (why)
 			return agent_fail(h->config.check.v[i], why);
 	}
-	h->health = (struct env_timer){ .fire = report_health, .ctx = h };
-	report_health(h);
 	return 0;
 }
 
@@ -518,6 +484,7 @@ static void teardown(struct handoffd *h)
 	control_server_destroy(h->control);
 	if (h->control)
 		hctl_exit(&h->hctl);
+	vips_close(&h->vips);
 	checks_close(&h->checks);
 	ways_close(&h->ways);
 	mip_close(&h->mip);
@@ -556,6 +523,8 @@ int main(int argc, char **argv)
 			h->config.agent.grid, h->config.name,
 			(unsigned long long)h->kernel.generation);
 		status = agent_run(a);
+		if (!status)
+			vips_hand_over(&h->vips);
 	}
 	teardown(h);
 	free(h);

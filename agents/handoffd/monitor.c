@@ -33,6 +33,7 @@ static void put_agent(FILE *f, struct hctl *h)
 	metrics_counter(f, "handoff_failovers", s->failovers);
 	metrics_counter(f, "handoff_retained", s->retained);
 	metrics_counter(f, "handoff_notified", s->notified);
+	metrics_counter(f, "handoff_drain_closed", s->closed);
 	metrics_counter(f, "handoff_refused", s->refused);
 	metrics_counter(f, "handoff_dropped", s->dropped);
 	metrics_histogram(f, "handoff_pause_seconds",

@@ -64,6 +64,16 @@ static struct way *way_of(struct ways *w, const struct xos_addr *vip)
 	return &w->way[w->n++].way;
 }
 
+void ways_forget(struct ways *w, const struct xos_addr *vip)
+{
+	for (uint32_t i = w->n; i--;) {
+		if (!xos_addr_eq(&w->way[i].vip, vip))
+			continue;
+		w->way[i] = w->way[--w->n];
+		memset(&w->way[w->n], 0, sizeof(w->way[0]));
+	}
+}
+
 static void say(struct ways *w, const struct xos_addr *vip, enum way_state state)
 {
 	static const char *const text[] = {

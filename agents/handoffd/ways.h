@@ -81,4 +81,7 @@ void ways_close(struct ways *w);
  */
 bool ways_tunnel(const struct ways *w, const struct xos_addr *vip);
 
+/* This node has left the vip. */
+void ways_forget(struct ways *w, const struct xos_addr *vip);
+
 #endif

@@ -19,6 +19,9 @@ handoffd_conf() { # namespace
 		run-dir = $run/$1
 		user = xos
 		vip = $vip contact $(addr_of n)
+		# The demo picks connections from the list of sockets, where a probe could appear.
+		[check]
+		path-ms = 0
 	CONF
 }
 

@@ -20,14 +20,10 @@ static const struct {
 	const char *word;
 	const char *commands[3];
 } aliases[] = {
-	{ "list", { "show", "range" } },
-	{ "ls", { "list", "show", "range" } },
-	{ "delete", { "del", "remove" } },
-	{ "del", { "remove" } },
-	{ "remove", { "del", "delete" } },
-	{ "rm", { "del", "delete", "remove" } },
-	{ "set", { "put" } },
-	{ "put", { "set" } },
+	{ "list", { "show", "range" } },   { "ls", { "list", "show", "range" } },
+	{ "delete", { "del", "remove" } }, { "del", { "remove" } },
+	{ "remove", { "del", "delete" } }, { "rm", { "del", "delete", "remove" } },
+	{ "set", { "put", "change" } },	   { "put", { "set" } },
 };
 
 /* Usage text of the command that is running. */
@@ -145,6 +141,8 @@ static const struct command *find_exact(const struct object *object, const char 
 /* Abbreviations of these commands were released with another meaning. */
 static bool needs_full_name(const struct object *object, const struct command *c)
 {
+	if (!strcmp(object->name, "vip"))
+		return !strcmp(c->name, "add");
 	return !strcmp(object->name, "vnode") &&
 	       (!strcmp(c->name, "deploy") || !strcmp(c->name, "place") ||
 		!strcmp(c->name, "move") || !strcmp(c->name, "export") ||

@@ -66,6 +66,8 @@ static void drain_list(struct vip *v)
 {
 	struct drain *r = &v->drain;
 	uint32_t before = r->info.left;
+	struct group_member *self =
+		(struct group_member *)group_find_addr(&v->group, &v->d->c.self);
 
 	drain_deadline(v);
 	r->next = r->n = r->failed = 0;
@@ -73,6 +75,13 @@ static void drain_list(struct vip *v)
 	if (OPS(v->d, conns, &v->group.vip, drain_see, v)) {
 		r->n = 0;
 		r->info.left = before;
+	}
+	/* A contact node sends itself no heartbeat. */
+	if (self && v->group.self_contact) {
+		self->has_left = true;
+		self->left = r->info.left;
+		self->moved = r->info.moved;
+		self->rate = r->info.rate;
 	}
 }
 

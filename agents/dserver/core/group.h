@@ -40,6 +40,8 @@ struct group_health {
 	uint16_t served[GROUP_SERVED_MAX];
 };
 
+bool group_health_listens(const struct group_health *h, uint16_t port);
+
 /**
  * struct group_probes - what the fast failure detector knows of a member
  * @answers: its host has answered a probe, so that silence means something

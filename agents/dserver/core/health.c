@@ -35,7 +35,7 @@ void health_write(const struct vip *v, struct wire_ds_join *j, uint8_t *listenin
 	j->served = ports_encode(v->health.served, GROUP_SERVED_MAX, served);
 }
 
-static bool listens(const struct group_health *h, uint16_t port)
+bool group_health_listens(const struct group_health *h, uint16_t port)
 {
 	for (uint32_t i = 0; i < GROUP_LISTENING_MAX && h->listening[i]; i++) {
 		if (h->listening[i] == port)
@@ -50,11 +50,12 @@ static bool worse_than(const struct group_health *h, const struct group_health *
 	uint32_t wanted = 0, open = 0;
 
 	for (uint32_t i = 0; i < GROUP_SERVED_MAX; i++) {
-		if (!listens(h, h->served[i]) && listens(other, h->served[i]))
+		if (!group_health_listens(h, h->served[i]) &&
+		    group_health_listens(other, h->served[i]))
 			return true;
-		if (listens(other, other->served[i])) {
+		if (group_health_listens(other, other->served[i])) {
 			wanted++;
-			open += listens(h, other->served[i]);
+			open += group_health_listens(h, other->served[i]);
 		}
 	}
 	return wanted && !open;

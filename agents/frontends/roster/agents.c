@@ -110,7 +110,7 @@ static void item(void *ctx, uint16_t type, struct bytes msg)
 			 h.self_contact ? "contact node" : "member", h.draining ? ", draining" : "",
 			 h.members);
 		add_service(f, false, bytes_str(xos_addr_format(&h.vip, addr)), state,
-			    h.version != 0);
+			    h.version != 0 && !h.broken);
 	} else if (type == WIRE_CTL_PROBLEM && n < PROBLEMS && !wire_ctl_problem_decode(msg, &p)) {
 		f->problems[f->problems_n++] = (struct problem){
 			.name = keep(f->names[n], sizeof(f->names[n]), p.name),

@@ -29,7 +29,7 @@ static void test_no_address(void **state)
 		"2001:db8::99/64",
 		"2001:db8::99/64 eth0",
 		"2001:db8::99/129 dev eth0",
-		"192.0.2.1/24 dev eth0",
+		"192.0.2.1/33 dev eth0",
 		"2001:db8::99/64 dev eth0 more",
 		"2001:db8::99/64 dev a-name-that-is-too-long",
 	};

@@ -11,6 +11,7 @@
 #                  these
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 . "$(dirname "$0")/../selftests/xos/handoff_lib.sh"
+path_ms=0
 . "$(dirname "$0")/lib/rows.sh"
 
 [ -n "${XOS_VM:-}" ] || bail "not in the VM (make bench-handoff)"

@@ -147,7 +147,7 @@ config=$(on beta cat /etc/xos/xosd.conf)
 run_ok "apt upgrades the package" apt_on beta install ./upgrade.deb
 run_fail "which restarts xosd" test "$(unit beta xosd InvocationID)" = "${before%/*}"
 run_fail "and vnoded" test "$(unit beta vnoded InvocationID)" = "${before#*/}"
-is "$(unit beta handoffd ActiveState)" inactive "but starts no agent that was off"
+is "$(unit beta frontd ActiveState)" inactive "but starts no agent that was off"
 is "$(on beta cat /etc/xos/xosd.conf)" "$config" "and keeps the configuration"
 run_ok "the node serves again" wait_until 300 serves beta
 run_ok "and so does the service, with its state" wait_until 300 has_sum beta

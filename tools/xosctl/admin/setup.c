@@ -149,10 +149,9 @@ static int configure_others(const struct setup *s)
 
 	if (strcmp(s->path, XOSD_CONFIG_PATH) != 0 || resolve(self, 0, &r) || r.v[0].port)
 		return EXIT_OK;
-	resolve_prefer(&r, false);
 	if (access(SETUP_VNODED_IDENTITY, F_OK))
 		status = machine_configure("/etc/xos/vnoded.conf", settings);
-	if (status == EXIT_OK && !resolve_is_v4(&r.v[0]) && access(SETUP_HANDOFFD_IDENTITY, F_OK))
+	if (status == EXIT_OK && access(SETUP_HANDOFFD_IDENTITY, F_OK))
 		status = machine_configure("/etc/xos/handoffd.conf", settings);
 	return status;
 }
@@ -247,12 +246,22 @@ static int wait_joined(char state[CLIENT_TEXT_MAX])
 	}
 }
 
+static void start_agent(const char *unit)
+{
+	const char *const argv[] = { "systemctl", "enable", "--now", unit, NULL };
+	char failure[CLIENT_TEXT_MAX];
+
+	if (machine_run(argv, failure, sizeof(failure)))
+		fprintf(stderr,
+			"xosctl: warning: %s does not start; see \"journalctl -u %s\": %s\n", unit,
+			unit, failure);
+}
+
 int setup_start(struct setup *s)
 {
 	static const char *const enable[] = { "systemctl", "enable", "xosd", NULL };
 	static const char *const restart[] = { "systemctl", "restart", "xosd", NULL };
-	static const char *const vnoded[] = { "systemctl", "enable", "--now", "vnoded", NULL };
-	char text[CLIENT_TEXT_MAX], failure[CLIENT_TEXT_MAX];
+	char text[CLIENT_TEXT_MAX];
 	int status;
 
 	print_string(PRINT_JSON, "machine", NULL, s->config.machine);
@@ -270,10 +279,9 @@ int setup_start(struct setup *s)
 	status = wait_joined(text);
 	if (status != EXIT_OK)
 		return status;
-	if (machine_run(vnoded, failure, sizeof(failure)))
-		fprintf(stderr,
-			"xosctl: warning: vnoded does not start; see \"journalctl -u vnoded\": %s\n",
-			failure);
+	start_agent("vnoded");
+	/* Its unit is skipped for as long as the machine lacks the module. */
+	start_agent("handoffd");
 	print_text("Machine %s runs xosd at %s: ", s->config.machine, s->config.agent.listen);
 	print_string(PRINT_ANY, "state", "%s.\n", text);
 	return EXIT_OK;

@@ -2,14 +2,19 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <common/nl/nl_sock.h>
 #include <common/nl/generated/xos_handoff_user.h>
 #include <common/wire/generated/hctl.h>
+#include <dserver/core/dserver.h>
 
 #include "agent.h"
+#include "progress.h"
 #include "text.h"
+#include "vip/grid.h"
 #include "vip_kernel.h"
 
 static const char *const state_names[] = { "active", "draining", "down" };
@@ -21,8 +26,17 @@ static int take_addr(struct args *args, const char *what, uint16_t port, struct 
 	return args_address(args, what, port, true, out);
 }
 
+/* The desired state, if xosd runs, and the @n vips that handoffd has listed. */
+struct listing {
+	struct desired_state *state;
+	uint32_t n;
+	struct xos_addr local[DSERVER_VIP_MAX];
+};
+
 static int vip_item(void *ctx, uint16_t type, struct bytes msg)
 {
+	struct listing *l = ctx;
+	struct grid_vip grid;
 	struct wire_hctl_vip m;
 
 	if (type != WIRE_HCTL_VIP || wire_hctl_vip_decode(msg, &m))
@@ -39,21 +53,59 @@ static int vip_item(void *ctx, uint16_t type, struct bytes msg)
 	print_uint(m.draining ? PRINT_ANY : PRINT_JSON, "left", " left %s", m.left);
 	print_uint(m.draining ? PRINT_ANY : PRINT_JSON, "moved", "  moved %s", m.moved);
 	print_uint(m.draining ? PRINT_ANY : PRINT_JSON, "failed", "  failed %s", m.failed);
+	if (m.has_closed)
+		print_uint(m.draining && m.closed ? PRINT_ANY : PRINT_JSON, "closed", "  closed %s",
+			   m.closed);
 	print_bool(PRINT_JSON, "tunnel", NULL, m.tunnel);
 	print_text("%s", m.tunnel ? "  answers by the contact node" : "");
+	if (!m.vip.port && l->n < DSERVER_VIP_MAX && grid_vip_find(l->state, &m.vip, &grid)) {
+		grid_vip_print(&grid);
+		l->local[l->n++] = m.vip;
+	}
 	print_close_object();
 	print_nl();
 	return 0;
 }
 
+static void show_remote(const struct listing *l)
+{
+	struct xos_addr addr;
+	struct grid_vip grid;
+
+	desired_for_each(e, l->state, VIP_KIND) {
+		bool skip = xos_addr_parse(e->name, 0, &addr);
+
+		for (uint32_t i = 0; i < l->n && !skip; i++)
+			skip = xos_addr_eq(&l->local[i], &addr);
+		if (!skip && grid_vip_find(l->state, &addr, &grid))
+			grid_vip_show(&grid);
+	}
+}
+
+static bool handoffd_runs(void)
+{
+	struct client c;
+
+	if (agent_connect(AGENT_HANDOFFD, xosctl.timeout_ms, &c))
+		return false;
+	client_close(&c);
+	return true;
+}
+
 static int vip_show(struct args *args)
 {
+	struct listing l = { .n = 0 };
 	int status = args_end(args);
 
 	if (status != EXIT_OK)
 		return status;
 	print_open_array(NULL);
-	status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_vip_show, vip_item, NULL);
+	l.state = grid_vip_state();
+	if (!l.state || !desired_next(l.state, VIP_KIND, NULL) || handoffd_runs())
+		status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_vip_show, vip_item, &l);
+	if (l.state)
+		show_remote(&l);
+	free(l.state);
 	print_close_array();
 	return status;
 }
@@ -125,7 +177,13 @@ static int vip_agent(struct args *args)
 }
 
 static const struct command vip_commands[] = {
-	{ "show", "", "list the addresses that this node serves", vip_show },
+	{ "show", "", "list the vips of the grid and of this machine", vip_show },
+	{ "add", "ADDRESS port N " VIP_PORT_USAGE,
+	  "create a distributed server, or add a port to one", vip_add },
+	{ "change", "ADDRESS [ port N ] " VIP_PORT_USAGE,
+	  "change its settings; the value none removes one", vip_change },
+	{ "del", "ADDRESS [ port N ] [ nowait ] [ force ]", "delete it, or one of its ports",
+	  vip_del },
 	{ "agent", "", "show the state and the counters of handoffd", vip_agent },
 	{ "kernel", "", "show the tables of xos_handoff; -s adds counters", vip_kernel },
 	{ 0 },
@@ -193,34 +251,116 @@ static int take_member(struct args *args, const char **name, struct xos_addr *vi
 	return take_addr(args, "vip", 0, vip);
 }
 
-static int member_change(struct args *args, bool has_state, uint32_t state)
+static int take_settings(struct args *args, struct wire_hctl_member_set *m, bool *wait)
 {
-	struct xos_addr vip, addr = { .port = 0 };
-	bool has_addr = false, has_weight = false;
-	unsigned long weight = 0;
-	const char *name;
-	int status;
+	bool drain = m->state == WIRE_DS_MEMBER_STATE_DRAINING;
+	int status = EXIT_OK;
+	unsigned long n = 0;
 
-	status = take_member(args, &name, &vip);
-	while (status == EXIT_OK && args->argc && !has_state) {
-		if (args_match(args, "addr")) {
-			status = take_addr(args, "addr", 7410, &addr);
-			has_addr = true;
-		} else if (args_match(args, "weight")) {
-			status = args_uint(args, "weight", 1000, &weight);
-			has_weight = true;
+	while (status == EXIT_OK && args->argc) {
+		if (!m->has_state && args_match(args, "addr")) {
+			status = take_addr(args, "addr", 7410, &m->addr);
+			m->has_addr = true;
+		} else if (!m->has_state && args_match(args, "weight")) {
+			status = args_uint(args, "weight", 1000, &n);
+			m->weight = (uint32_t)n;
+			m->has_weight = true;
+		} else if (drain && args_match(args, "deadline")) {
+			status = args_uint(args, "deadline", VIP_DEADLINE_MAX_S, &n);
+			m->deadline_s = (uint32_t)n;
+			m->has_deadline_s = true;
+		} else if (drain && args_match(args, "wait")) {
+			*wait = true;
 		} else {
-			break;
+			status = args_end(args);
 		}
 	}
-	if (status == EXIT_OK)
-		status = args_end(args);
+	return status;
+}
+
+/* @latest is what the contact node knows of the member that @request names. */
+struct drain_watch {
+	const struct wire_hctl_member_set *request;
+	struct wire_hctl_member latest;
+};
+
+static int drain_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct drain_watch *w = ctx;
+	struct wire_hctl_member m;
+
+	if (type != WIRE_HCTL_MEMBER || wire_hctl_member_decode(msg, &m))
+		return -EPROTO;
+	if (xos_addr_eq(&m.vip, &w->request->vip) && bytes_eq(m.member.name, w->request->name))
+		w->latest = m;
+	return 0;
+}
+
+static int await_drained(const struct wire_hctl_member_set *m)
+{
+	for (;;) {
+		struct drain_watch w = { .request = m };
+		int status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_show, drain_item, &w);
+
+		if (status != EXIT_OK || (w.latest.has_left && !w.latest.left)) {
+			progress_clear();
+			return status;
+		}
+		if (w.latest.member.state != m->state ||
+		    w.latest.member.life == WIRE_DS_MEMBER_LIFE_FAILED)
+			return fail(EXIT_REFUSED, "%s is down or has been undrained", m->name.data);
+		progress_show("%u connections left", w.latest.left);
+		usleep(VIP_POLL_US);
+	}
+}
+
+static int change_at_contact(const struct wire_hctl_member_set *m, bool wait)
+{
+	int status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_set, NULL, NULL, .vip = m->vip,
+				   .name = m->name, .addr = m->addr, .has_addr = m->has_addr,
+				   .weight = m->weight, .has_weight = m->has_weight,
+				   .state = m->state, .has_state = m->has_state,
+				   .deadline_s = m->deadline_s,
+				   .has_deadline_s = m->has_deadline_s);
+
+	return status == EXIT_OK && wait ? await_drained(m) : status;
+}
+
+static int change_in_grid(struct grid_vip *v, const struct wire_hctl_member_set *m, bool wait)
+{
+	struct wire_vip_override o = vip_spec_override(&v->spec, m->name);
+
+	if (m->has_addr)
+		return fail(EXIT_REFUSED,
+			    "the grid picks the members of %s; use \"xosctl vip change\"", v->name);
+	o.name = m->name;
+	if (m->has_weight)
+		o.weight = m->weight;
+	if (m->has_state) {
+		o.drain = m->state == WIRE_DS_MEMBER_STATE_DRAINING;
+		o.deadline_s = m->deadline_s;
+		o.has_deadline_s = m->has_deadline_s;
+	}
+	return grid_vip_override(v, &o, wait);
+}
+
+static int member_change(struct args *args, bool has_state, uint32_t state)
+{
+	struct wire_hctl_member_set m = { .state = state, .has_state = has_state };
+	struct desired_state *s;
+	struct grid_vip grid;
+	bool wait = false;
+	const char *name;
+	int status = take_member(args, &name, &m.vip) ?: take_settings(args, &m, &wait);
+
 	if (status != EXIT_OK)
 		return status;
-	return AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_set, NULL, NULL, .vip = vip,
-			     .name = bytes_str(name), .addr = addr, .has_addr = has_addr,
-			     .weight = (uint32_t)weight, .has_weight = has_weight, .state = state,
-			     .has_state = has_state);
+	m.name = bytes_str(name);
+	s = grid_vip_state();
+	status = grid_vip_find(s, &m.vip, &grid) ? change_in_grid(&grid, &m, wait) :
+						   change_at_contact(&m, wait);
+	free(s);
+	return status;
 }
 
 static int member_set(struct args *args)
@@ -255,14 +395,13 @@ static int member_del(struct args *args)
 
 static const struct command member_commands[] = {
 	{ "show", "", "members of all addresses, as this node knows them", member_show },
-	{ "add", "NAME vip ADDRESS addr ADDRESS [ weight N ]", "add a member; at the contact node",
-	  member_set },
-	{ "set", "NAME vip ADDRESS [ addr ADDRESS ] [ weight N ]",
-	  "change a member; at the contact node", member_set },
-	{ "drain", "NAME vip ADDRESS",
+	{ "add", "NAME vip ADDRESS addr ADDRESS [ weight N ]",
+	  "add a member to a vip of handoffd.conf", member_set },
+	{ "set", "NAME vip ADDRESS [ addr ADDRESS ] [ weight N ]", "change a member", member_set },
+	{ "drain", "NAME vip ADDRESS [ wait ] [ deadline SECONDS ]",
 	  "send a member no new connections, and move its existing ones away", member_drain },
 	{ "undrain", "NAME vip ADDRESS", "send a member new connections again", member_undrain },
-	{ "del", "NAME vip ADDRESS", "remove a member; at the contact node", member_del },
+	{ "del", "NAME vip ADDRESS", "remove a member from a vip of handoffd.conf", member_del },
 	{ 0 },
 };
 

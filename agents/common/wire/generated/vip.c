@@ -46,12 +46,19 @@ static const struct wire_field vip_port_fields[] = {
 		.offset = offsetof(struct wire_vip_port, tls),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "options",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_vip_port, options),
+		.has = offsetof(struct wire_vip_port, has_options),
+	},
 };
 
 const struct wire_set wire_vip_port_set = {
 	.name = "vip-port",
 	.fields = vip_port_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_vip_port),
 };

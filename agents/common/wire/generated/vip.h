@@ -47,18 +47,24 @@ enum wire_vip_state {
  */
 const char *wire_vip_state_name(uint64_t value);
 
+#define WIRE_VIP_PORT_OPTIONS_LEN_MAX 1024
+
 /**
  * struct wire_vip_port - A TCP port of a vip
  * @port: Its number
  * @server: The HTTP server to which frontd forwards the port's requests
  * @tls: frontd accepts HTTPS, with the certificates in the entry secret-vip ADDRESS:PORT
+ * @options: Further lines for the section [front] of frontd.conf (at most 1024 bytes)
  * @has_server: is @server there?
+ * @has_options: is @options there?
  */
 struct wire_vip_port {
 	uint16_t port;
 	struct xos_addr server;
 	bool tls;
+	struct bytes options;
 	bool has_server;
+	bool has_options;
 };
 
 extern const struct wire_set wire_vip_port_set;
@@ -266,7 +272,7 @@ struct wire_vip_placement {
 extern const struct wire_set wire_vip_placement_set;
 
 /* A whole vip-spec message is never longer. */
-#define WIRE_VIP_SPEC_SIZE_MAX 13927
+#define WIRE_VIP_SPEC_SIZE_MAX 30407
 
 extern const struct wire_msg wire_vip_spec_msg;
 

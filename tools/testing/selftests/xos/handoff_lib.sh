@@ -162,6 +162,9 @@ grid_agent() { # namespace
 	n | n2) [ -z "$front" ] || echo "contact-address = $front$subnet dev eth0" >>"$XOS_TMP/$1.conf" ;;
 	esac
 	echo "${more_conf:-}" >>"$XOS_TMP/$1.conf"
+	# A test that counts sockets or table entries sets path_ms=0, so that no probe is among them.
+	[ "$handoffd" != "$XOS_BIN/handoffd" ] ||
+		printf '[check]\npath-ms = %s\n' "$(slowed "${path_ms:-2000}")" >>"$XOS_TMP/$1.conf"
 	spawn ip netns exec "$(ns_name "$1")" "$handoffd" --config "$XOS_TMP/$1.conf" </dev/null 2>>"$XOS_TMP/$1.log"
 	eval "agent_$1=$!"
 }

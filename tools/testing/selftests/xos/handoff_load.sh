@@ -10,6 +10,7 @@
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/handoff_lib.sh"
+path_ms=0
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 

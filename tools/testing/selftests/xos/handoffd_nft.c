@@ -5,6 +5,7 @@
  * steers each connection separately, and a member must listen on that port to be healthy.
  */
 #include <arpa/inet.h>
+#include <sys/eventfd.h>
 
 #include <common/daemon/agent.h>
 
@@ -111,6 +112,12 @@ void kernel_group(struct kernel *k, const struct group *group, bool tunnel)
 {
 	const struct group_member *m = group_find_number(group, steered_to);
 
+	/* A vip of the grid is not steered: its contact node serves it. */
+	if (group->generation)
+		return;
+	/* handoffd has put the vip on lo, but this contact node has to forward its packets. */
+	if (group->self_contact && group->n > 1 && members.n <= 1)
+		run("ip -6 route del local " VIP " dev lo; ip -6 route del " VIP " dev lo");
 	members = *group;
 	if (group->self_contact && getenv("XOS_NFT_PORT"))
 		steer_new(group);
@@ -136,12 +143,12 @@ int kernel_clients(struct kernel *k, const struct xos_addr *vip, dserver_client_
 
 int kernel_events_open(struct kernel *k)
 {
-	return -EOPNOTSUPP;
+	return 0;
 }
 
 int kernel_events_fd(const struct kernel *k)
 {
-	return -1;
+	return eventfd(0, EFD_CLOEXEC);
 }
 
 void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
@@ -172,4 +179,14 @@ void kernel_binding(struct kernel *k, const struct xos_addr *vip, const uint8_t 
 
 void kernel_bindings_forget(struct kernel *k)
 {
+}
+
+bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out)
+{
+	return false;
+}
+
+int kernel_prune(struct kernel *k, const struct dserver *core)
+{
+	return 0;
 }

@@ -104,7 +104,7 @@ check_metrics() {
 	done
 }
 
-plan 25
+plan 26
 run_ok "make install" install_agents
 run_ok "a virtual organisation, credentials for its first node" found_vo
 configure
@@ -127,6 +127,7 @@ for unit in xosd handoffd vnoded; do
 	is "$(in_systemd ps -o user= -p "$(main_pid $unit)")" xos "$unit runs as xos"
 done
 is "$(status_field xosd CapEff)" 0000000000000400 "xosd keeps only CAP_NET_BIND_SERVICE"
+run_ok "handoffd brings up frontd-sites" wait_until 60 ctl is-active frontd-sites
 run_ok "its grid serves" wait_until 60 xosctl key put greeting hello
 run_ok "the kernel answers for it" wait_until 60 kernel_answers
 run_ok "a virtual node runs a service" wait_until 60 xosctl vnode create c service vn-counter.so members ::1
@@ -138,4 +139,4 @@ pid=$(main_pid xosd)
 ctl kill -s KILL xosd
 run_ok "xosd is started again when it was killed" wait_until 60 restarted "$pid"
 is "$(wait_until 60 xosctl key get greeting && xosctl key get greeting)" hello "with its data"
-run_ok "all stop" ctl stop xosd handoffd vnoded
+run_ok "all stop" ctl stop xosd handoffd vnoded frontd-sites

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * frontd --sites: one proxy process for each directory that handoffd has written. A new
+ * frontd.conf restarts the proxy, and any other change of the directory makes it reload its
+ * certificates. The proxies do not depend on handoffd, so they outlive its restarts.
+ */
+#include "sites.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <common/base/list.h>
+#include <common/daemon/log.h>
+#include <common/daemon/notify.h>
+#include <common/secure/file.h>
+
+#include "frontd.h"
+
+#define SCAN_NS	      (250L * 1000 * 1000)
+#define BACKOFF_SCANS 8
+
+/**
+ * struct site - one proxy
+ * @node: in the list
+ * @dir: its directory
+ * @config: its configuration file
+ * @dir_time: modification time of @dir at the last load
+ * @config_time: the same for @config
+ * @pid: 0 if it does not run
+ * @stopping: it has been sent SIGTERM; a second one would cut its drain short
+ * @backoff: scans until it may be started again
+ */
+struct site {
+	struct cds_list_head node;
+	char dir[SECURE_PATH_MAX];
+	char config[SECURE_PATH_MAX];
+	struct timespec dir_time;
+	struct timespec config_time;
+	pid_t pid;
+	bool stopping;
+	unsigned int backoff;
+};
+
+const char *sites_check_options(struct bytes lines, char reason[CONFIG_REASON_MAX])
+{
+	int fd = memfd_create("options", MFD_CLOEXEC), err;
+	struct frontd_config c = { .port = 0 };
+	char path[32];
+
+	if (fd < 0)
+		return strerror(errno);
+	dprintf(fd, "[front]\n%.*s", (int)lines.len, lines.data);
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	err = config_load(frontd_options, path, &c, NULL, reason);
+	close(fd);
+	/* The reason begins with the file and the line. */
+	if (err)
+		return strchr(reason, ' ') + 1;
+	return *c.vip || *c.server || c.port || c.tls_port ?
+		       "the vip, its ports and the server cannot be set in this way" :
+		       NULL;
+}
+
+static void site_add(struct cds_list_head *sites, const char *dir)
+{
+	struct site *s;
+
+	cds_list_for_each_entry(s, sites, node) {
+		if (!strcmp(s->dir, dir))
+			return;
+	}
+	s = calloc(1, sizeof(*s));
+	if (!s)
+		return;
+	memcpy(s->dir, dir, strlen(dir));
+	secure_path(s->config, dir, "frontd.conf");
+	cds_list_add_tail(&s->node, sites);
+}
+
+static void scan(struct cds_list_head *sites, const char *top)
+{
+	char dir[SECURE_PATH_MAX];
+	const struct dirent *e;
+	DIR *d = opendir(top);
+
+	if (!d)
+		return;
+	while ((e = readdir(d))) {
+		if (*e->d_name != '.')
+			site_add(sites, secure_path(dir, top, e->d_name));
+	}
+	closedir(d);
+}
+
+static void site_start(struct site *s, char *program)
+{
+	char *const argv[] = { program, "--config", s->config, NULL };
+	posix_spawnattr_t attr;
+	sigset_t none;
+	int err;
+
+	sigemptyset(&none);
+	posix_spawnattr_init(&attr);
+	posix_spawnattr_setsigmask(&attr, &none);
+	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK);
+	err = posix_spawn(&s->pid, program, NULL, &attr, argv, environ);
+	posix_spawnattr_destroy(&attr);
+	if (err) {
+		log_say(ENV_ERR, "cannot run %s: %s", program, strerror(err));
+		s->pid = 0;
+	}
+	s->stopping = false;
+	s->backoff = BACKOFF_SCANS;
+}
+
+static bool modified(const char *path, struct timespec *last)
+{
+	struct stat st;
+
+	if (stat(path, &st) || !memcmp(&st.st_mtim, last, sizeof(*last)))
+		return false;
+	*last = st.st_mtim;
+	return true;
+}
+
+/* Return: false if the site has ended. */
+static bool site_tend(struct site *s, char *program, bool exiting, bool reload)
+{
+	bool wanted = !exiting && !access(s->config, R_OK);
+	bool restart = modified(s->config, &s->config_time);
+
+	reload |= modified(s->dir, &s->dir_time);
+	s->backoff -= s->backoff > 0;
+	if (s->pid && waitpid(s->pid, NULL, WNOHANG) == s->pid) {
+		if (!s->stopping)
+			log_say(ENV_WARN, "the proxy of %s has exited; starting it again", s->dir);
+		s->pid = 0;
+	}
+	if (!s->pid) {
+		if (wanted && !s->backoff)
+			site_start(s, program);
+	} else if (!s->stopping && (!wanted || restart || reload)) {
+		s->stopping = !wanted || restart;
+		kill(s->pid, s->stopping ? SIGTERM : SIGHUP);
+	}
+	return wanted || s->pid;
+}
+
+int sites_supervise(const char *dir)
+{
+	static const int caught[] = { SIGTERM, SIGINT, SIGHUP, SIGCHLD };
+	char program[PATH_MAX] = "";
+	struct site *s, *next;
+	bool exiting = false;
+	CDS_LIST_HEAD(sites);
+	sigset_t signals;
+
+	if (readlink("/proc/self/exe", program, sizeof(program) - 1) < 0) {
+		log_say(ENV_ERR, "cannot read /proc/self/exe; mount /proc");
+		return 1;
+	}
+	sigemptyset(&signals);
+	for (size_t i = 0; i < sizeof(caught) / sizeof(*caught); i++)
+		sigaddset(&signals, caught[i]);
+	sigprocmask(SIG_BLOCK, &signals, NULL);
+	notify_send("READY=1");
+	unsetenv("NOTIFY_SOCKET");
+	while (!exiting || !cds_list_empty(&sites)) {
+		int signo = sigtimedwait(&signals, NULL, &(struct timespec){ .tv_nsec = SCAN_NS });
+
+		exiting |= signo == SIGTERM || signo == SIGINT;
+		scan(&sites, dir);
+		cds_list_for_each_entry_safe(s, next, &sites, node) {
+			if (site_tend(s, program, exiting, signo == SIGHUP))
+				continue;
+			cds_list_del(&s->node);
+			free(s);
+		}
+	}
+	return 0;
+}

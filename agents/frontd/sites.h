@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef _XOS_FRONTD_SITES_H
+#define _XOS_FRONTD_SITES_H
+
+#include <common/base/bytes.h>
+#include <common/daemon/config.h>
+
+/* Check a user's lines for the section [front]. Return: NULL, or what is wrong, perhaps in @reason. */
+const char *sites_check_options(struct bytes lines, char reason[CONFIG_REASON_MAX]);
+
+/* Run a frontd for each DIR/NAME/frontd.conf until SIGTERM or SIGINT. Return: the exit status. */
+int sites_supervise(const char *dir);
+
+#endif

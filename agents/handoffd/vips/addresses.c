@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Every machine of a vip has it on the loopback device. The contact node also holds an address on
+ * its uplink: the vip itself, or the router's next hop for it. That address has a lifetime, so the
+ * kernel removes it when the agent has died or hangs and another machine takes over.
+ */
+#include "local.h"
+
+#include <stdio.h>
+
+#include <common/daemon/log.h>
+#include <common/net/resolve.h>
+#include <handoffd/front.h>
+
+#define LEASE_S	       5
+/* Without a working standby nothing takes over sooner, so a restart may take longer. */
+#define LONE_LEASE_S   15
+#define ARP_NS	       (10 * ENV_SEC)
+#define ROUTER_NS      ENV_SEC
+#define UNANSWERED_MAX 4
+
+#define FAULT(u, ...) snprintf((u)->fault, sizeof((u)->fault), __VA_ARGS__)
+
+static struct host_address single(const struct xos_addr *addr, int index)
+{
+	struct host_address a = { .length = resolve_is_v4(addr) ? 32 : 128, .index = index };
+
+	memcpy(a.addr.ip, addr->ip, sizeof(addr->ip));
+	return a;
+}
+
+static const char *ensure_loopback(struct local_vip *v)
+{
+	const struct host_address a = single(&v->addr, HOST_LOOPBACK);
+	struct vips *all = v->all;
+	bool present = host_find(&all->host, &a);
+	const char *why = NULL;
+
+	if (resolve_is_v4(&a.addr) && (!present || env_now(all->env) >= all->arp_ns)) {
+		all->arp_ns = env_now(all->env) + ARP_NS;
+		why = host_hide_loopback(&all->host);
+	}
+	return why && !present ? why : host_ensure(&all->host, &a, HOST_FOREVER);
+}
+
+static void uplink_locate(struct local_vip *v)
+{
+	struct host *host = &v->all->host;
+	struct uplink *u = &v->uplink;
+	struct front_address file;
+	char dev[IF_NAMESIZE] = "";
+
+	u->address = single(xos_addr_is_zero(&v->spec.via) ? &v->addr : &v->spec.via, 0);
+	if (v->spec.dev.len)
+		memcpy(dev, v->spec.dev.data, v->spec.dev.len);
+	if (!v->managed && !front_parse(v->all->config->contact_address, &file)) {
+		memcpy(u->address.addr.ip, file.ip, sizeof(file.ip));
+		u->address.length = file.length;
+		memcpy(dev, file.dev, sizeof(dev));
+	}
+	u->address.index = *dev ? (int)if_nametoindex(dev) : host_subnet_of(host, &u->address.addr);
+	if (!u->address.index && *dev)
+		FAULT(u, "there is no interface %s", dev);
+	else if (!u->address.index && v->managed)
+		FAULT(u, "no interface is in the address's subnet; set \"via\" or \"dev\" with "
+			 "\"xosctl vip change\"");
+	/* Earlier releases did not mark the contact address. */
+	if (!v->managed && *dev && host_find(host, &u->address))
+		host_find(host, &u->address)->ours = true;
+}
+
+static void router_answers(void *ctx, const uint8_t *ip)
+{
+	struct uplink *u = ctx;
+
+	u->router_known = true;
+	u->unanswered = 0;
+}
+
+/* Probes are counted, not timed, so an agent that did not run suspects nothing. */
+static void uplink_check(struct local_vip *v)
+{
+	uint64_t now = env_now(v->all->env);
+	struct uplink *u = &v->uplink;
+	char dev[IF_NAMESIZE] = "";
+
+	if (u->routers.interface != (unsigned int)u->address.index) {
+		echo_close(&u->routers);
+		u->routers = (struct echo){ .env = v->all->agent->env,
+					    .answered = router_answers,
+					    .ctx = u };
+		u->router_known = false;
+		u->routers.interface = echo_open(&u->routers) ? 0 : (unsigned int)u->address.index;
+	}
+	if_indextoname((unsigned int)u->address.index, dev);
+	if (!host_link_works(&v->all->host, u->address.index))
+		FAULT(u, "the link of %s is down", dev);
+	else if (u->router_known && u->unanswered >= UNANSWERED_MAX)
+		FAULT(u, "the router on %s does not respond", dev);
+	if (now < u->probe_ns)
+		return;
+	u->probe_ns = now + ROUTER_NS * 3 / 4;
+	u->unanswered++;
+	echo_ask(&u->routers, NULL);
+}
+
+static uint32_t lease_s(const struct local_vip *v, const struct dserver_view *view)
+{
+	if (!view->roles.standby.port)
+		return v->managed ? LONE_LEASE_S : HOST_FOREVER;
+	return view->silent_ns < DSERVER_TAKEOVER_NS || view->isolated ? LEASE_S : LONE_LEASE_S;
+}
+
+static void uplink_hold(struct local_vip *v)
+{
+	const struct dserver_view view = dserver_view(v->all->core, &v->addr);
+	struct uplink *u = &v->uplink;
+	bool present = host_find(&v->all->host, &u->address);
+	bool hold = view.ours && (u->hold == UPLINK_HOLD || (u->hold == UPLINK_KEEP && present));
+	const char *why = hold ? host_ensure(&v->all->host, &u->address, lease_s(v, &view)) : NULL;
+	char text[XOS_ADDR_STR_MAX];
+	int err;
+
+	xos_addr_format(&u->address.addr, text);
+	if (why)
+		FAULT(u, "cannot add the address %s: %s", text, why);
+	else if (hold != u->held)
+		log_say(ENV_INFO, "%s %s", hold ? "took" : "gave up", text);
+	u->held = hold && !why;
+	if (!u->held || view.isolated || (present && !u->announce))
+		return;
+	u->announce -= u->announce > 0;
+	err = front_announce(&u->address.addr, (unsigned int)u->address.index);
+	if (err && host_link_works(&v->all->host, u->address.index))
+		log_say(ENV_WARN, "cannot announce %s: %s", text, strerror(-err));
+}
+
+void addresses_sync(struct vips *all)
+{
+	const char *why = host_read(&all->host);
+	struct local_vip *v;
+
+	/* A dump that a change has interrupted is repeated in the next pass. */
+	if (why) {
+		log_say(ENV_DEBUG, "cannot list this machine's addresses: %s", why);
+		all->host_ns = 0;
+		return;
+	}
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (!local_serves(v))
+			continue;
+		v->address_error = ensure_loopback(v);
+		*v->uplink.fault = 0;
+		uplink_locate(v);
+		if (!v->uplink.address.index) {
+			v->uplink.held = false;
+			continue;
+		}
+		uplink_hold(v);
+		if (v->managed || dserver_view(all->core, &v->addr).ours)
+			uplink_check(v);
+	}
+	why = host_sweep(&all->host);
+	if (why)
+		log_say(ENV_ERR, "cannot remove an address that is no longer needed: %s", why);
+}

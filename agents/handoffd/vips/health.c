@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What this member reports to its contact node, and how a contact node reads such reports. */
+#include "local.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <handoffd/conns.h>
+
+/* A contact node that cannot follow the desired state for this long yields to one that can. */
+#define STALE_NS (15 * ENV_SEC)
+
+/* The checks of a vip of the grid: its own, and one for each server behind frontd. */
+struct backends {
+	char urls[CONFIG_LIST_MAX][CONFIG_TEXT_MAX];
+	struct checks checks;
+};
+
+void local_health_close(struct local_vip *v)
+{
+	if (v->backends)
+		checks_close(&v->backends->checks);
+	free(v->backends);
+	v->backends = NULL;
+}
+
+static bool backends_failing(struct local_vip *v)
+{
+	char urls[CONFIG_LIST_MAX][CONFIG_TEXT_MAX] = { "" }, server[XOS_ADDR_STR_MAX];
+	const struct checks *model = v->all->checks;
+	struct backends *b = v->backends;
+	uint32_t n = 0;
+
+	if (v->spec.check.len)
+		memcpy(urls[n++], v->spec.check.data, v->spec.check.len);
+	for (uint32_t i = 0; i < v->spec.ports_n && n < CONFIG_LIST_MAX; i++) {
+		if (v->spec.ports[i].has_server)
+			snprintf(urls[n++], CONFIG_TEXT_MAX, "tcp://%s",
+				 xos_addr_format(&v->spec.ports[i].server, server));
+	}
+	if (!b || memcmp(b->urls, urls, sizeof(urls))) {
+		local_health_close(v);
+		b = v->backends = n ? calloc(1, sizeof(*b)) : NULL;
+		if (!b)
+			return false;
+		memcpy(b->urls, urls, sizeof(urls));
+		b->checks.env = model->env;
+		for (uint32_t i = 0; i < n; i++)
+			checks_add(&b->checks, b->urls[i]);
+	}
+	b->checks.interval_ns = model->interval_ns;
+	b->checks.timeout_ns = model->timeout_ns;
+	b->checks.fall = model->fall;
+	return b->checks.n < n || checks_failing(&b->checks);
+}
+
+static uint32_t fitness(const struct local_vip *v)
+{
+	const struct vips *all = v->all;
+	const struct wire_vip_member *self = vip_placement_find(&v->placement, &all->kernel->self);
+
+	if (*v->uplink.fault || v->address_error)
+		return WIRE_DS_FITNESS_NO_UPLINK;
+	if (desired_drained(all->agent->desired) ||
+	    (self &&
+	     (self->leaving || all->stop_ns || env_now(all->env) - all->fresh_ns > STALE_NS)))
+		return WIRE_DS_FITNESS_LEAVING;
+	return WIRE_DS_FITNESS_FIT;
+}
+
+void local_health_update(struct local_vip *v)
+{
+	struct vips *all = v->all;
+	const struct group_member *self = group_find_addr(v->group, &all->kernel->self);
+	struct group_health health = {
+		.failing = backends_failing(v) || checks_failing(all->checks) || v->address_error ||
+			   (v->managed && v->uplink.address.index && *v->uplink.fault),
+		.drain = desired_drained(all->agent->desired) || apps_draining(all->apps, &v->addr),
+		.fitness = fitness(v),
+		.served = { v->addr.port },
+	};
+
+	if (!self || self->weight) {
+		conns_listening(&v->addr, &health);
+		for (uint32_t i = 0; i < v->spec.ports_n; i++)
+			health.served[i] = v->spec.ports[i].port;
+		if (!health.served[0])
+			kernel_served(all->kernel, &v->addr, &health);
+	}
+	dserver_health_set(all->core, &v->addr, &health);
+}
+
+/* Has the member no listener on any port that it should serve? */
+static bool all_closed(const struct group_health *h)
+{
+	for (uint32_t i = 0; i < GROUP_SERVED_MAX; i++) {
+		if (group_health_listens(h, h->served[i]))
+			return false;
+	}
+	return h->known && h->served[0];
+}
+
+const char *local_member_fault(const struct local_vip *v, const struct group_member *m)
+{
+	enum path_state path = paths_state(v, m->number);
+
+	if (m->life != WIRE_DS_MEMBER_LIFE_ALIVE)
+		return "does not respond; check the machine and its handoffd";
+	if (!m->weight)
+		return NULL;
+	if (m->health.failing && m->health.fitness == WIRE_DS_FITNESS_NO_UPLINK)
+		return "has no working uplink; see \"xosctl status\" there";
+	if (m->health.failing)
+		return "fails its health check; check its server";
+	if (path == PATH_SILENT)
+		return "does not answer through the tunnel; check the firewalls";
+	/* A port that is redirected to a container works without a listener. */
+	if (m->unhealthy || path == PATH_REFUSED || (path != PATH_WORKS && all_closed(&m->health)))
+		return "has no listener at the vip; start its server";
+	return NULL;
+}

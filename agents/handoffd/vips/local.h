@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* One vip on this machine, as the files of this directory share it. */
+#ifndef _XOS_HANDOFFD_VIPS_LOCAL_H
+#define _XOS_HANDOFFD_VIPS_LOCAL_H
+
+#include <dserver/grid/entry.h>
+#include <handoffd/echo.h>
+#include <handoffd/vips/vips.h>
+
+/* A contact node sends the group every 5 s. After this silence the vip has none. */
+#define VIP_ORPHANED_NS (12 * ENV_SEC)
+#define VIP_FAULT_MAX	200
+
+/* After a start, an address that is there stays until the role is known. */
+enum uplink_hold { UPLINK_KEEP, UPLINK_HOLD, UPLINK_RELEASE };
+
+/**
+ * struct uplink - where the clients' packets arrive; owned by addresses.c
+ * @address: that the contact node holds; its interface is 0 if there is none
+ * @hold: what the core has decided
+ * @held: this machine has the address
+ * @announce: announcements that are still to be sent
+ * @routers: probes the routers of the interface
+ * @router_known: one has answered
+ * @unanswered: probes since then
+ * @probe_ns: time of the next probe
+ * @fault: why no packets can arrive; empty if they can
+ */
+struct uplink {
+	struct host_address address;
+	enum uplink_hold hold;
+	bool held;
+	uint32_t announce;
+	struct echo routers;
+	bool router_known;
+	uint32_t unanswered;
+	uint64_t probe_ns;
+	char fault[VIP_FAULT_MAX];
+};
+
+/**
+ * struct local_vip - a vip of the file, or any vip of the grid
+ * @node: in &vips.list
+ * @all: all vips
+ * @addr: its address; a vip of the grid covers all ports
+ * @name: the same as text
+ * @managed: it comes from the desired state
+ * @wanted: this machine should take part
+ * @group: NULL unless it does
+ * @join_error: why it does not, as a negative errno
+ * @spec_version: of its entry; 0 if that is gone
+ * @spec_ns: when that version arrived
+ * @spec: borrows the desired state, so it is valid only during a pass
+ * @placement_version: 0 if there is no placement
+ * @placement: as @spec
+ * @uplink: see there
+ * @address_error: why the loopback device does not have the address, or NULL
+ * @failing_ns: since when it has had a problem; 0 if it has none
+ * @broken: the problem is reported
+ * @planner: owned by planner.c
+ * @paths: owned by paths.c
+ * @backends: owned by health.c
+ */
+struct local_vip {
+	struct cds_list_head node;
+	struct vips *all;
+	struct xos_addr addr;
+	char name[XOS_ADDR_STR_MAX];
+	bool managed;
+	bool wanted;
+	const struct group *group;
+	int join_error;
+	uint64_t spec_version;
+	uint64_t spec_ns;
+	struct vip_spec spec;
+	uint64_t placement_version;
+	struct vip_placement placement;
+	struct uplink uplink;
+	const char *address_error;
+	uint64_t failing_ns;
+	bool broken;
+	struct planner *planner;
+	struct paths *paths;
+	struct backends *backends;
+};
+
+static inline bool local_serves(const struct local_vip *v)
+{
+	return v->wanted && v->group;
+}
+
+/* addresses.c */
+void addresses_sync(struct vips *all);
+
+/* health.c */
+void local_health_update(struct local_vip *v);
+void local_health_close(struct local_vip *v);
+/* (contact node) Why a member cannot serve, as the end of a sentence; NULL if it can. */
+const char *local_member_fault(const struct local_vip *v, const struct group_member *m);
+
+/* paths.c: (contact node) connections to each member, through the vip */
+enum path_state { PATH_UNKNOWN, PATH_PENDING, PATH_WORKS, PATH_REFUSED, PATH_SILENT };
+void paths_probe(struct local_vip *v);
+enum path_state paths_state(const struct local_vip *v, uint32_t member);
+void paths_close(struct local_vip *v);
+
+/* planner.c */
+void planner_run(struct local_vip *v);
+/* Did the last search find no eligible machine? */
+bool planner_found_none(const struct local_vip *v);
+/* Does no member of the placement run? */
+bool planner_abandoned(const struct local_vip *v);
+void planner_close(struct local_vip *v);
+
+/* problems.c */
+void problems_report(struct vips *all);
+bool problems_busy(void *ctx, char why[DESIRED_BUSY_MAX]);
+
+/* sites.c */
+void sites_sync(struct vips *all);
+
+#endif

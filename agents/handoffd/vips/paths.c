@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The contact node connects to the vip once per member and port, with a table entry that selects
+ * the member. This tests the steering, the tunnel, the member's address, its firewall and its
+ * listener. The connection is reset before its handshake ends, so the server does not accept it.
+ */
+#include "local.h"
+
+#include <errno.h>
+#include <netinet/tcp.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/env/socket.h>
+
+#define SILENT_ROUNDS 2
+#define RETRY_NS      (500 * ENV_MS)
+
+/**
+ * struct path - the probes of one member
+ * @vip: its vip
+ * @member: its number; 0 if the slot is free
+ * @state: result of the last rounds
+ * @silent: consecutive rounds without a reply
+ * @port: index of the port in this round
+ * @due_ns: when the probe times out, or the next round starts
+ * @conn: the probe
+ * @fd: its socket
+ * @poll: NULL between probes
+ */
+struct path {
+	struct local_vip *vip;
+	uint32_t member;
+	enum path_state state;
+	uint32_t silent;
+	uint32_t port;
+	uint64_t due_ns;
+	struct dserver_conn conn;
+	int fd;
+	struct env_uv_poll *poll;
+};
+
+/* @proven: a probe has passed the tunnel, so the firewalls admit this machine as a client. */
+struct paths {
+	bool proven;
+	struct path v[GROUP_MEMBER_MAX];
+};
+
+static struct path *path_of(struct paths *all, uint32_t member)
+{
+	for (uint32_t i = 0; all && i < GROUP_MEMBER_MAX; i++) {
+		if (all->v[i].member == member)
+			return &all->v[i];
+	}
+	return NULL;
+}
+
+enum path_state paths_state(const struct local_vip *v, uint32_t member)
+{
+	const struct path *p = path_of(v->paths, member);
+
+	return p ? p->state : v->paths ? PATH_PENDING : PATH_UNKNOWN;
+}
+
+/* A vip of the file may name no port; then one that clients use is taken. Return: 0 if none. */
+static uint16_t port_at(const struct local_vip *v, uint32_t index)
+{
+	if (v->spec.ports_n || index)
+		return index < v->spec.ports_n ? v->spec.ports[index].port : 0;
+	for (uint32_t i = 0; i < v->group->n; i++) {
+		const struct group_health *h = &v->group->member[i].health;
+
+		if (group_health_listens(h, h->served[0]))
+			return h->served[0];
+	}
+	return 0;
+}
+
+static uint64_t interval_ns(const struct local_vip *v)
+{
+	return v->all->config->check_path_ms * ENV_MS;
+}
+
+static void probe_close(struct path *p)
+{
+	if (!p->poll)
+		return;
+	env_uv_poll_del(p->poll);
+	p->poll = NULL;
+	close(p->fd);
+	kernel_client_set(p->vip->all->kernel, &p->conn, 0);
+}
+
+static void round_end(struct path *p, enum path_state result)
+{
+	struct local_vip *v = p->vip;
+
+	/* The core compares the listeners of a vip of the file, whose firewall rules may be older. */
+	if (!v->managed && (result == PATH_REFUSED || (result == PATH_SILENT && !v->paths->proven)))
+		result = PATH_UNKNOWN;
+	p->silent = result == PATH_SILENT ? p->silent + 1 : 0;
+	if (!p->silent || p->silent >= SILENT_ROUNDS)
+		p->state = result;
+	p->port = 0;
+	p->due_ns = env_now(v->all->env) + (result >= PATH_REFUSED ? RETRY_NS : interval_ns(v));
+	dserver_path_set(v->all->core, &v->addr, p->member, p->state < PATH_REFUSED);
+}
+
+static void probe_ready(void *ctx, int events)
+{
+	struct path *p = ctx;
+	const struct group_member *m = group_find_number(p->vip->group, p->member);
+	socklen_t len = sizeof(int);
+	int err = 0;
+
+	getsockopt(p->fd, SOL_SOCKET, SO_ERROR, &err, &len);
+	probe_close(p);
+	p->vip->paths->proven |= !err && m && !m->contact;
+	p->due_ns = 0;
+	if (err)
+		round_end(p, err == ECONNREFUSED ? PATH_REFUSED : PATH_SILENT);
+	else if (!port_at(p->vip, ++p->port))
+		round_end(p, PATH_WORKS);
+}
+
+static bool probe_bind(struct path *p)
+{
+	struct sockaddr_in6 from = { .sin6_family = AF_INET6 };
+	const struct linger reset = { .l_onoff = 1 };
+	socklen_t len = sizeof(from);
+	const int on = 1;
+
+	memcpy(&from.sin6_addr, p->conn.client.ip, sizeof(from.sin6_addr));
+	/* On a client, TCP_DEFER_ACCEPT delays the last segment of the handshake. */
+	if (setsockopt(p->fd, SOL_SOCKET, SO_LINGER, &reset, sizeof(reset)) ||
+	    setsockopt(p->fd, IPPROTO_TCP, TCP_DEFER_ACCEPT, &on, sizeof(on)) ||
+	    bind(p->fd, (struct sockaddr *)&from, len) ||
+	    getsockname(p->fd, (struct sockaddr *)&from, &len))
+		return false;
+	p->conn.client.port = ntohs(from.sin6_port);
+	return true;
+}
+
+/* Return: false if this machine cannot probe, as without an address of the vip's family. */
+static bool probe_start(struct path *p)
+{
+	struct sockaddr_in6 to = { .sin6_family = AF_INET6 };
+	struct local_vip *v = p->vip;
+	struct vips *all = v->all;
+
+	p->conn = (struct dserver_conn){ .vip = v->addr, .server = v->addr };
+	p->conn.server.port = port_at(v, p->port);
+	if (!p->conn.server.port || !kernel_source(all->kernel, &v->addr, &p->conn.client))
+		return false;
+	p->fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
+	if (p->fd < 0)
+		return false;
+	if (!probe_bind(p) ||
+	    env_uv_poll_add(all->agent->env, p->fd, ENV_UV_WRITE, probe_ready, p, &p->poll)) {
+		close(p->fd);
+		return false;
+	}
+	memcpy(&to.sin6_addr, v->addr.ip, sizeof(to.sin6_addr));
+	to.sin6_port = htons(p->conn.server.port);
+	p->due_ns = env_now(all->env) + interval_ns(v);
+	return !kernel_client_set(all->kernel, &p->conn, p->member) &&
+	       (!connect(p->fd, (struct sockaddr *)&to, sizeof(to)) || errno == EINPROGRESS);
+}
+
+static bool is_probed(const struct group_member *m)
+{
+	return m && group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE;
+}
+
+static void path_advance(struct path *p)
+{
+	bool timed_out = p->poll;
+
+	if (!is_probed(group_find_number(p->vip->group, p->member))) {
+		probe_close(p);
+		p->member = 0;
+	} else if (env_now(p->vip->all->env) >= p->due_ns && (timed_out || !probe_start(p))) {
+		probe_close(p);
+		round_end(p, timed_out ? PATH_SILENT : PATH_UNKNOWN);
+	}
+}
+
+void paths_probe(struct local_vip *v)
+{
+	if (!v->group->self_contact || !interval_ns(v) || v->address_error) {
+		for (uint32_t i = 0; v->paths && i < v->group->n; i++)
+			dserver_path_set(v->all->core, &v->addr, v->group->member[i].number, true);
+		paths_close(v);
+		return;
+	}
+	v->paths = v->paths ?: calloc(1, sizeof(*v->paths));
+	for (uint32_t i = 0; i < v->group->n; i++) {
+		const struct group_member *m = &v->group->member[i];
+		struct path *slot = path_of(v->paths, 0);
+
+		if (slot && is_probed(m) && !path_of(v->paths, m->number))
+			*slot = (struct path){ .vip = v,
+					       .member = m->number,
+					       .state = PATH_PENDING };
+	}
+	for (uint32_t i = 0; v->paths && i < GROUP_MEMBER_MAX; i++) {
+		if (v->paths->v[i].member)
+			path_advance(&v->paths->v[i]);
+	}
+}
+
+void paths_close(struct local_vip *v)
+{
+	for (uint32_t i = 0; v->paths && i < GROUP_MEMBER_MAX; i++)
+		probe_close(&v->paths->v[i]);
+	free(v->paths);
+	v->paths = NULL;
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The problems vip_down and vip_degraded, and the reasons why a drained machine is still needed. */
+#include "local.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include <common/daemon/health.h>
+
+/* Shorter faults are part of a start or a handover. */
+#define REPORT_AFTER_NS (4 * ENV_SEC)
+#define TEXT_MAX	320
+
+#define FOUND(level, ...) (snprintf(text, TEXT_MAX, __VA_ARGS__), level)
+
+static enum health_level judge_members(const struct local_vip *v, char *text)
+{
+	const struct group_member *bad = NULL;
+	uint32_t weighted = 0, serving = 0;
+
+	for (uint32_t i = 0; i < v->group->n; i++) {
+		const struct group_member *m = &v->group->member[i];
+
+		weighted += m->weight > 0;
+		if (m->state != WIRE_DS_MEMBER_STATE_ACTIVE)
+			continue;
+		if (local_member_fault(v, m))
+			bad = m;
+		else
+			serving += m->weight > 0;
+	}
+	if (bad)
+		return FOUND(serving ? HEALTH_WARNING : HEALTH_CRITICAL,
+			     "%u of %u members serve; %.*s %s", serving, weighted,
+			     (int)bad->name_len, bad->name, local_member_fault(v, bad));
+	if (!serving && (weighted || v->managed))
+		return FOUND(
+			HEALTH_CRITICAL,
+			"all members are drained or have weight 0; see \"xosctl member show\"");
+	if (planner_found_none(v))
+		return FOUND(HEALTH_WARNING, "no machine matches, so the previous members stay; "
+					     "correct it with \"xosctl vip change\"");
+	if (v->group->n < v->spec.members)
+		return FOUND(HEALTH_WARNING, "only %u of %u members; add eligible machines",
+			     v->group->n, v->spec.members);
+	return HEALTH_OK;
+}
+
+static enum health_level judge_self(const struct local_vip *v, bool in_pair, char *text)
+{
+	struct xos_addr at = v->addr;
+
+	if (v->address_error)
+		return FOUND(HEALTH_WARNING, "cannot add it to lo: %s", v->address_error);
+	if (*v->uplink.fault && (in_pair || v->uplink.address.index))
+		return FOUND(HEALTH_WARNING, "%s", v->uplink.fault);
+	for (uint32_t i = 0; i < v->spec.ports_n && !desired_drained(v->all->agent->desired); i++) {
+		at.port = v->spec.ports[i].port;
+		if (v->spec.ports[i].has_server && !apps_serves(v->all->apps, &at))
+			return FOUND(HEALTH_WARNING,
+				     "frontd does not serve port %u; check that no other program "
+				     "listens there, and see \"journalctl -u frontd-sites\"",
+				     at.port);
+	}
+	return HEALTH_OK;
+}
+
+static enum health_level judge(const struct local_vip *v, char *text)
+{
+	struct dserver_view view;
+
+	if (v->join_error)
+		return FOUND(
+			HEALTH_WARNING, "%s",
+			v->join_error == -EEXIST ?
+				"it is also in handoffd.conf; remove it there and restart handoffd" :
+				"this machine has too many vips to serve it");
+	if (!local_serves(v) && v->spec_version && planner_abandoned(v))
+		return FOUND(HEALTH_CRITICAL,
+			     "no eligible machine runs handoffd; see \"xosctl vip show\"");
+	if (!local_serves(v))
+		return HEALTH_OK;
+	view = dserver_view(v->all->core, &v->addr);
+	if (view.isolated)
+		return FOUND(HEALTH_CRITICAL,
+			     "no member and no router responds; check this machine's link");
+	if (v->group->self_contact && *v->uplink.fault)
+		return FOUND(HEALTH_CRITICAL, "clients cannot reach the contact node: %s",
+			     v->uplink.fault);
+	if (v->group->self_contact)
+		return judge_members(v, text) ?: judge_self(v, true, text);
+	if ((v->managed || v->group->version) && view.silent_ns > VIP_ORPHANED_NS)
+		return FOUND(HEALTH_CRITICAL,
+			     "its contact node does not respond; see \"xosctl vip show\"");
+	return judge_self(v, view.ours, text);
+}
+
+/* The first vip is described, and the others are named. */
+static void append(char *list, const struct local_vip *v, const char *text)
+{
+	size_t len = strlen(list);
+
+	if (!len)
+		snprintf(list, HEALTH_TEXT_MAX, "vip %s: %s", v->name, text);
+	else if (len + sizeof(v->name) + 8 < HEALTH_TEXT_MAX)
+		sprintf(list + len, "; also %s", v->name);
+}
+
+void problems_report(struct vips *all)
+{
+	char down[HEALTH_TEXT_MAX] = "", degraded[HEALTH_TEXT_MAX] = "", text[TEXT_MAX];
+	uint64_t now = env_now(all->env);
+	struct local_vip *v;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		enum health_level level = judge(v, text);
+
+		if (!level || !v->failing_ns)
+			v->failing_ns = level ? now : 0;
+		v->broken = level && now - v->failing_ns >= REPORT_AFTER_NS;
+		if (v->broken)
+			append(level == HEALTH_CRITICAL ? down : degraded, v, text);
+	}
+	if (*down)
+		health_report(HEALTH_vip_down, HEALTH_CRITICAL, "%s", down);
+	else
+		health_clear(HEALTH_vip_down, "no vip is down any more");
+	if (*degraded)
+		health_report(HEALTH_vip_degraded, HEALTH_WARNING, "%s", degraded);
+	else
+		health_clear(HEALTH_vip_degraded, "no vip is degraded any more");
+}
+
+static bool vip_busy(const struct local_vip *v, char why[DESIRED_BUSY_MAX])
+{
+	const struct group_member *self = group_find_addr(v->group, &v->all->kernel->self);
+	const struct dserver_drain *drain = dserver_drain(v->all->core, &v->addr);
+
+	if (self && !drain->on)
+		snprintf(why, DESIRED_BUSY_MAX, "no other member takes the clients of vip %s yet",
+			 v->name);
+	else if (self && drain->left)
+		snprintf(why, DESIRED_BUSY_MAX, "vip %s has %u connection%s here", v->name,
+			 drain->left, drain->left == 1 ? "" : "s");
+	else if (v->group->self_contact || v->uplink.held)
+		snprintf(why, DESIRED_BUSY_MAX, "no standby has taken over vip %s yet", v->name);
+	else
+		return false;
+	return true;
+}
+
+bool problems_busy(void *ctx, char why[DESIRED_BUSY_MAX])
+{
+	struct dserver_move_info move;
+	struct vips *all = ctx;
+	struct local_vip *v;
+	uint32_t pos = 0;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (local_serves(v) && vip_busy(v, why))
+			return true;
+	}
+	while (dserver_move_next(all->core, &pos, &move)) {
+		if (!strcmp(move.state, "lingering"))
+			continue;
+		snprintf(why, DESIRED_BUSY_MAX, "a connection is still moving");
+		return true;
+	}
+	return false;
+}

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "local.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include <common/daemon/log.h>
+
+#define PASS_NS	    (250 * ENV_MS)
+#define HOST_NS	    ENV_SEC
+#define SITES_NS    (10 * ENV_SEC)
+#define HANDOVER_NS (2 * ENV_SEC)
+
+static struct local_vip *find(struct vips *all, const struct xos_addr *addr, bool managed)
+{
+	struct local_vip *v;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (v->managed == managed && xos_addr_eq(&v->addr, addr))
+			return v;
+	}
+	return NULL;
+}
+
+static struct local_vip *find_any(struct vips *all, const struct xos_addr *addr)
+{
+	return find(all, addr, false) ?: find(all, addr, true);
+}
+
+static struct local_vip *create(struct vips *all, const struct xos_addr *addr, bool managed)
+{
+	struct local_vip *v = calloc(1, sizeof(*v));
+
+	if (!v)
+		return NULL;
+	v->all = all;
+	v->addr = *addr;
+	v->managed = managed;
+	xos_addr_format(addr, v->name);
+	cds_list_add_tail(&v->node, &all->list);
+	return v;
+}
+
+static void stop_checks(struct local_vip *v)
+{
+	paths_close(v);
+	local_health_close(v);
+	echo_close(&v->uplink.routers);
+	v->uplink = (struct uplink){ .hold = UPLINK_RELEASE };
+}
+
+static void destroy(struct local_vip *v)
+{
+	stop_checks(v);
+	planner_close(v);
+	cds_list_del(&v->node);
+	free(v);
+}
+
+static void read_entries(struct local_vip *v, const struct desired_state *s)
+{
+	const struct desired_entry *e = desired_find(s, VIP_KIND, v->name);
+
+	if (e && e->version != v->spec_version)
+		v->spec_ns = env_now(v->all->env);
+	v->spec_version = e && !vip_spec_decode(e->value, &v->spec) ? e->version : 0;
+	e = desired_find(s, VIP_PLACEMENT_KIND, v->name);
+	v->placement_version = e ? e->version : 0;
+	if (!e || vip_placement_decode(e->value, &v->placement))
+		memset(&v->placement, 0, sizeof(v->placement));
+	v->wanted = v->spec_version && v->placement.generation &&
+		    vip_placement_find(&v->placement, &v->all->kernel->self);
+}
+
+static void join_or_leave(struct local_vip *v)
+{
+	const struct vip_placement *p = &v->placement;
+	const struct dserver_roles roles = { p->generation, p->contact, p->standby };
+	struct vips *all = v->all;
+
+	v->join_error = v->wanted ? dserver_roles_set(all->core, &v->addr, &roles) : 0;
+	if (v->wanted && !v->group && !v->join_error) {
+		v->group = dserver_group(all->core, &v->addr);
+		log_say(ENV_INFO, "this machine is a member of vip %s", v->name);
+	} else if (!v->wanted && v->group && !dserver_vip_del(all->core, &v->addr)) {
+		v->group = NULL;
+		ways_forget(all->ways, &v->addr);
+		stop_checks(v);
+		log_say(ENV_INFO, "this machine has left vip %s", v->name);
+	}
+}
+
+static void follow_desired(struct vips *all)
+{
+	const struct desired_state *s = desired_current(all->agent->desired);
+	struct local_vip *v, *next;
+	struct xos_addr addr;
+
+	desired_for_each(e, s, VIP_KIND) {
+		if (!xos_addr_parse(e->name, 0, &addr) && !addr.port && vip_address_usable(&addr) &&
+		    !find(all, &addr, true))
+			create(all, &addr, true);
+	}
+	cds_list_for_each_entry_safe(v, next, &all->list, node) {
+		if (!v->managed)
+			continue;
+		read_entries(v, s);
+		join_or_leave(v);
+		if (!v->spec_version && !v->group)
+			destroy(v);
+	}
+}
+
+static void cleaned(void *ctx, int err, struct bytes why)
+{
+	((struct vips *)ctx)->cleaning = false;
+}
+
+static void remove_orphan(struct vips *all)
+{
+	struct desired *d = all->agent->desired;
+	const struct desired_state *s = desired_current(d);
+
+	desired_for_each(e, s, VIP_PLACEMENT_KIND) {
+		const struct desired_change change = { .kind = e->kind,
+						       .name = e->name,
+						       .remove = true,
+						       .conditional = true,
+						       .expected = e->version };
+
+		if (!all->cleaning && desired_fresh(d) && !desired_find(s, VIP_KIND, e->name))
+			all->cleaning = !desired_update(d, &all->cleanup, &change, 1);
+	}
+}
+
+static void sync_machine(struct vips *all, uint64_t now)
+{
+	if (now >= all->host_ns) {
+		all->host_ns = now + (cds_list_empty(&all->list) ? SITES_NS : HOST_NS);
+		addresses_sync(all);
+		if (kernel_prune(all->kernel, all->core) == -ENOENT) {
+			log_say(ENV_ERR, "xos_handoff was unloaded; exiting, so that a restart "
+					 "fills its tables again");
+			env_uv_stop(all->agent->env, 1);
+		}
+	}
+	if (now >= all->sites_ns) {
+		all->sites_ns = now + SITES_NS;
+		sites_sync(all);
+		remove_orphan(all);
+	}
+}
+
+static bool awaits_standby(struct vips *all)
+{
+	struct local_vip *v;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		struct dserver_view view;
+
+		if (!v->managed || !local_serves(v) || !(v->group->self_contact || v->uplink.held))
+			continue;
+		view = dserver_view(all->core, &v->addr);
+		if (view.roles.standby.port && view.silent_ns < DSERVER_TAKEOVER_NS)
+			return true;
+	}
+	return false;
+}
+
+static void pass(void *ctx)
+{
+	struct vips *all = ctx;
+	uint64_t now = env_now(all->env);
+	struct local_vip *v;
+
+	env_timer_set(all->env, &all->timer, PASS_NS);
+	if (desired_fresh(all->agent->desired))
+		all->fresh_ns = now;
+	follow_desired(all);
+	sync_machine(all, now);
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (local_serves(v)) {
+			local_health_update(v);
+			paths_probe(v);
+		}
+		if (v->spec_version)
+			planner_run(v);
+	}
+	problems_report(all);
+	if (all->stop_ns && (now >= all->stop_ns || !awaits_standby(all)))
+		env_uv_stop(all->agent->env, 0);
+}
+
+static void pass_soon(struct vips *all)
+{
+	all->host_ns = 0;
+	env_timer_set(all->env, &all->timer, 0);
+}
+
+static void desired_changed(void *ctx)
+{
+	struct vips *all = ctx;
+
+	all->sites_ns = 0;
+	pass_soon(all);
+}
+
+void vips_front(struct vips *all, const struct xos_addr *vip, bool on)
+{
+	enum uplink_hold hold = on ? UPLINK_HOLD : UPLINK_RELEASE;
+	struct local_vip *named = find_any(all, vip), *v;
+	/* The vips of the file share its contact address. */
+	bool shared = named && !named->managed && *all->config->contact_address;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (v != named && (!shared || v->managed))
+			continue;
+		if (v->uplink.hold != hold)
+			pass_soon(all);
+		if (v == named && on)
+			v->uplink.announce = v->uplink.hold == hold ? 1 : 3;
+		v->uplink.hold = hold;
+	}
+}
+
+bool vips_managed(struct vips *all, const struct xos_addr *vip)
+{
+	const struct local_vip *v = find_any(all, vip);
+
+	return v && v->managed;
+}
+
+bool vips_broken(struct vips *all, const struct xos_addr *vip)
+{
+	const struct local_vip *v = find_any(all, vip);
+
+	return v && v->broken;
+}
+
+static int add_configured(struct vips *all, const char *line)
+{
+	struct xos_addr addr, contact, standby;
+	int err = handoffd_config_vip(line, &addr, &contact, &standby);
+	struct local_vip *v = err ? NULL : create(all, &addr, false);
+
+	if (!v)
+		return err ? err : -ENOMEM;
+	v->wanted = true;
+	err = dserver_vip_add(all->core, &addr, &contact, standby.port ? &standby : NULL);
+	v->group = dserver_group(all->core, &addr);
+	return err;
+}
+
+int vips_open(struct vips *all)
+{
+	all->env = env_uv_env(all->agent->env);
+	all->fresh_ns = env_now(all->env);
+	all->timer = (struct env_timer){ .fire = pass, .ctx = all };
+	all->cleanup.done = cleaned;
+	all->cleanup.ctx = all;
+	all->watch = (struct desired_watch){ .changed = desired_changed,
+					     .busy = problems_busy,
+					     .ctx = all };
+	CDS_INIT_LIST_HEAD(&all->list);
+	desired_watch(all->agent->desired, &all->watch);
+	/* The first pass precedes the first heartbeats, which carry its results. */
+	pass_soon(all);
+	for (uint32_t i = 0; i < all->config->vip.n; i++) {
+		int err = add_configured(all, all->config->vip.v[i]);
+
+		if (err)
+			return agent_fail_errno(all->config->vip.v[i], err);
+	}
+	follow_desired(all);
+	/* Servers that start after this agent can bind to the vips. */
+	addresses_sync(all);
+	return 0;
+}
+
+void vips_hand_over(struct vips *all)
+{
+	if (!awaits_standby(all))
+		return;
+	all->stop_ns = env_now(all->env) + HANDOVER_NS;
+	pass_soon(all);
+	env_uv_run(all->agent->env);
+}
+
+void vips_close(struct vips *all)
+{
+	struct local_vip *v, *next;
+
+	if (!all->env)
+		return;
+	cds_list_for_each_entry_safe(v, next, &all->list, node)
+		destroy(v);
+	env_timer_cancel(all->env, &all->timer);
+	desired_unwatch(&all->watch);
+	desired_update_cancel(&all->cleanup);
+	host_close(&all->host);
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Makes this machine match the vips of handoffd.conf and of the grid's desired state: the core's
+ * groups, the addresses, the module's tables and the configuration of frontd. It also reports
+ * their health.
+ */
+#ifndef _XOS_HANDOFFD_VIPS_VIPS_H
+#define _XOS_HANDOFFD_VIPS_VIPS_H
+
+#include <common/daemon/desired/desired.h>
+#include <handoffd/apps.h>
+#include <handoffd/check.h>
+#include <handoffd/config.h>
+#include <handoffd/kernel.h>
+#include <handoffd/vips/host.h>
+#include <handoffd/ways.h>
+
+/**
+ * struct vips - all vips; the caller zeroes it and sets the fields up to @checks
+ * @agent: the agent
+ * @config: its configuration
+ * @core: the core
+ * @kernel: the module
+ * @apps: the server programs
+ * @ways: the return paths
+ * @checks: the health checks of the configuration file
+ * @env: that of @agent
+ * @list: of struct local_vip
+ * @host: the machine's addresses
+ * @watch: follows the desired state
+ * @cleanup: removes the placement of a deleted vip
+ * @cleaning: @cleanup is in flight
+ * @timer: the next pass
+ * @host_ns: when addresses and tables are checked next
+ * @arp_ns: when the ARP settings are checked next
+ * @sites_ns: when the files for frontd are checked next
+ * @fresh_ns: when the desired state was last known to be current
+ * @stop_ns: when a stopping agent stops waiting for its standbys; otherwise 0
+ */
+struct vips {
+	struct agent *agent;
+	const struct handoffd_config *config;
+	struct dserver *core;
+	struct kernel *kernel;
+	struct apps *apps;
+	struct ways *ways;
+	const struct checks *checks;
+	struct env *env;
+	struct cds_list_head list;
+	struct host host;
+	struct desired_watch watch;
+	struct desired_update cleanup;
+	bool cleaning;
+	struct env_timer timer;
+	uint64_t host_ns;
+	uint64_t arp_ns;
+	uint64_t sites_ns;
+	uint64_t fresh_ns;
+	uint64_t stop_ns;
+};
+
+/* Add the vips to the core, before dserver_recover(). Return: 0, or -1 after logging why not. */
+int vips_open(struct vips *all);
+
+/* Before the agent exits: run the event loop until the standbys have taken over, for at most 2 s. */
+void vips_hand_over(struct vips *all);
+
+/* Addresses and tables stay, so that the kernel keeps serving. */
+void vips_close(struct vips *all);
+
+/* The operation "front" of struct dserver_ops. */
+void vips_front(struct vips *all, const struct xos_addr *vip, bool on);
+
+/* Is this vip in the desired state rather than in the file? */
+bool vips_managed(struct vips *all, const struct xos_addr *vip);
+
+/* Does this agent report a problem of the vip? */
+bool vips_broken(struct vips *all, const struct xos_addr *vip);
+
+#endif

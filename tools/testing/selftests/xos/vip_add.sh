@@ -1,0 +1,48 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# On a new IPv4-only grid, one command puts nginx behind an address. Downloads survive a drain and
+# a handover of the contact node, and a member whose tunnel is blocked gets no clients.
+
+. "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/vip_lib.sh"
+
+[ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
+[ -x "$nginx" ] || skip_all "no nginx"
+plan 10
+
+mod_load xos_handoff || bail "xos_handoff does not load"
+lan_make m1 m2
+lan_grid replicas 1 || bail "the grid does not start"
+run_ok "one command creates the vip" on m2 vip add $vip port 80 where 'cores >= 1' server 127.0.0.1:8080
+
+answers() { fetch --http1.1 -H 'Connection: close' "http://$vip/who?[1-8]" --no-globoff 2>&1 | sort -u | xargs; }
+both_serve() { [ "$(answers)" = "m1 m2" ]; }
+run_ok "both machines serve it" wait_until 60 both_serve
+
+download_begin http://$vip/file
+run_ok "the member of a download drains" on m1 member drain "$serving" vip $vip wait
+unit_stop "$serving" nginx
+former=$(holders)
+unit_stop "$former" handoffd
+contact=$(holders)
+is "$(echo "$former" "$contact" | xargs -n 1 | sort | xargs)" "m1 m2" "a contact node that stops hands over the address"
+# As a router that ignores announcements does.
+ns rt ip neigh replace $vip dev br0 lladdr "$(ns "$former" cat /sys/class/net/eth0/address)"
+holds "the download completes" download_end
+is "$(answers)" "$([ "$serving" = m1 ] && echo m2 || echo m1)" "packets for the former contact node are still steered"
+ns rt ip neigh del $vip dev br0
+
+unit_start "$former" handoffd
+unit_start "$serving" nginx
+ns "$former" nft 'table ip wall { chain in { type filter hook prerouting priority -500; udp dport 4754 drop; }; }'
+on m1 member undrain "$serving" vip $vip
+blocked() { on "$contact" status | grep "vip $vip: 1 of 2 members serve; $former does not answer through the tunnel"; }
+run_ok "status names a member whose tunnel is blocked" wait_until 60 blocked
+is "$(answers)" "$contact" "and the other one gets all clients"
+
+run_ok "the vip is deleted" on m1 vip del $vip
+clean() { ! { on "$contact" vip kernel; ns "$contact" ip addr; } | grep -F $vip; }
+run_ok "its addresses and tables are removed" wait_until 60 clean
+[ "$_failed" -eq 0 ] || lan_logs

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+#
+# Machines m1, m2, ... on an IPv4 LAN, set up with "xosctl init" and "xosctl join". Each runs what
+# the package's units would, and nginx on port 8080. The router rt knows nothing of the vips.
+#
+#	cl 198.51.100.2 ---- rt 192.0.2.1 ==== m1 192.0.2.11, m2 192.0.2.12, ...
+
+vip=192.0.2.100
+nginx=/usr/sbin/nginx
+handoffd=$XOS_BIN/handoffd
+www=$XOS_TMP/www
+declare -A pid
+
+on() { HOME=$XOS_TMP/$1 XOS_RUN_DIR=$XOS_TMP/$1/run ns "$1" xosctl "${@:2}"; } # machine, arguments
+
+launch() { # machine, name, command
+	spawn ip netns exec "$(ns_name "$1")" "${@:3}" </dev/null >>"$XOS_TMP/$1/$2.log" 2>&1
+	pid[$1.$2]=$!
+}
+
+unit_start() { # machine, units
+	local d=$XOS_TMP/$1 unit
+	for unit in "${@:2}"; do
+		case $unit in
+		xosd) launch "$1" xosd xosd --config "$d/xosd.conf" ;;
+		handoffd) launch "$1" handoffd "$handoffd" --config "$d/handoffd.conf" ;;
+		sites) launch "$1" sites frontd --sites "$d/run/sites" ;;
+		nginx) launch "$1" nginx "$nginx" -e stderr -c "$d/nginx.conf" ;;
+		esac
+	done
+}
+
+unit_stop() { stop "${pid[$1.$2]}" "${3:-TERM}"; } # machine, unit, [signal]
+
+lan_machine() { # machine
+	local d=$XOS_TMP/$1
+	mkdir -p "$d"
+	printf '%s\n' "link add v$1 up master br0 type veth peer name eth0 netns $(ns_name "$1")" | ns rt ip -batch -
+	printf '%s\n' "addr add 192.0.2.1${1#m}/24 dev eth0" 'link set eth0 addrgenmode none' 'link set eth0 up' \
+		'route add default via 192.0.2.1' | ns "$1" ip -batch -
+	printf '%s\n' '[node]' "data-dir = $d/data" "run-dir = $d/run" 'user =' >"$d/xosd.conf"
+	printf '%s\n' '[grid]' "credentials = $d/data/credentials" '[node]' "listen = 192.0.2.1${1#m}" \
+		"data-dir = $d/handoff" "run-dir = $d/run" 'user =' '[check]' "path-ms = $(slowed 2000)" >"$d/handoffd.conf"
+	cat >"$d/nginx.conf" <<-CONF
+		daemon off; master_process off; user root; pid $d/nginx.pid; error_log stderr; events {}
+		http { access_log off; client_body_temp_path $d; proxy_temp_path $d; fastcgi_temp_path $d;
+		  uwsgi_temp_path $d; scgi_temp_path $d; send_timeout 600;
+		  server { listen 8080; listen [::]:8080; root $www; add_header Machine $1;
+		    location /who { return 200 "$1\n"; } } }
+	CONF
+}
+
+lan_make() { # machines
+	local m
+	machines=("$@")
+	modprobe -a veth bridge 2>/dev/null
+	ns_add rt cl "$@"
+	printf '%s\n' 'link add br0 address 02:00:00:00:00:01 up type bridge' 'addr add 192.0.2.1/24 dev br0' \
+		"link add vcl up type veth peer name eth0 netns $(ns_name cl)" 'addr add 198.51.100.1/24 dev vcl' |
+		ns rt ip -batch -
+	printf '%s\n' 'addr add 198.51.100.2/24 dev eth0' 'link set eth0 up' 'route add default via 198.51.100.1' |
+		ns cl ip -batch -
+	ns rt sysctl -qw net.ipv4.ip_forward=1
+	# A client that stops reading stops its download soon.
+	ns cl sysctl -qw net.ipv4.tcp_rmem='4096 16384 32768'
+	mkdir "$www"
+	head -c 1500000 /dev/urandom >"$www/file"
+	for m in "$@"; do
+		lan_machine "$m"
+		unit_start "$m" nginx
+	done
+}
+
+lan_ready() {
+	[ "$(on m1 select 'has agent.handoffd' | grep -cw 'm[0-9]')" = ${#machines[@]} ] && on m1 key put ready yes
+}
+
+lan_join() { on "$1" join "$2" machine "$1" config "$XOS_TMP/$1/xosd.conf" <<<"$3"; } # machine, address, token
+
+lan_grid() { # options of init
+	local m join
+	read -ra join < <(on m1 init machine m1 config "$XOS_TMP/m1/xosd.conf" "$@" | grep '^xosctl join') || return
+	for m in "${machines[@]}"; do
+		[ "$m" = m1 ] || wait_until 90 lan_join "$m" "${join[2]}" "${join[4]}" || return
+		unit_start "$m" xosd handoffd sites
+	done
+	wait_until 180 lan_ready
+}
+
+certificate_make() { # name, subjectAltName
+	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$1" \
+		-addext "subjectAltName=$2" -keyout "$XOS_TMP/$1.key" -out "$XOS_TMP/$1.pem" 2>/dev/null
+}
+
+fetch() { ns cl curl -sSf -g --noproxy '*' --connect-timeout "$(slowed 5)" -m 300 --cacert "$XOS_TMP/site.pem" "$@"; }
+
+# The download stalls after its first byte until download_end. Sets $serving to its machine.
+download_begin() { # URL
+	local out=$XOS_TMP/download
+	rm -f "$out"*
+	mkfifo "$out.go"
+	fetch --http1.1 -D "$out.head" "$1" | {
+		dd bs=1 count=1 status=none
+		read -r -t 300 <>"$out.go"
+		cat
+	} >"$out" &
+	download=$!
+	wait_until 60 test -s "$out" && serving=$(grep -oiP 'machine: \K\w+' "$out.head")
+}
+
+download_end() {
+	echo >"$XOS_TMP/download.go"
+	wait "$download"
+	cmp -s "$XOS_TMP/download" "$www/file"
+}
+
+holders() { # the machines that have $vip on the LAN
+	local m
+	for m in "${machines[@]}"; do
+		[ -z "$(ip -n "$(ns_name "$m")" addr show dev eth0 to "$vip")" ] || echo "$m"
+	done
+}
+
+placement() { on "$1" -j vip show | jq -er ".[] | select(.vip == \"$vip\").placement | $2"; } # machine, filter
+
+lan_logs() { (cd "$XOS_TMP" && tail -n 40 m?/{handoffd,sites}.log | diag); }

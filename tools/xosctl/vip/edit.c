@@ -1,0 +1,357 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* vip add, vip change and vip del. The command line is applied to each of its addresses. */
+#include "grid.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <common/net/resolve.h>
+
+#include "desired.h"
+#include "usage.h"
+
+/* One for each family. */
+#define ADDRESSES_MAX 2
+
+enum edit_kind { EDIT_ADD, EDIT_CHANGE, EDIT_DEL };
+
+/* What the command line gives for a port. @chains.data is NULL unless it names certificates. */
+struct port_edit {
+	char secret_name[XOS_ADDR_STR_MAX];
+	char options[WIRE_VIP_PORT_OPTIONS_LEN_MAX + 1];
+	struct buf chains;
+	uint8_t chains_mem[DESIRED_VALUE_MAX];
+};
+
+/**
+ * struct edit - the change of one address
+ * @kind: the command
+ * @old: the vip before it
+ * @vip: and after it
+ * @port: the port that the following words apply to, or NULL
+ * @nowait: "nowait"
+ * @force: "force"
+ * @query: the words of the query, joined
+ * @ports: parallel to the ports of @vip
+ * @removed: names of the secrets of @old
+ * @encoded: the new spec
+ */
+struct edit {
+	enum edit_kind kind;
+	struct grid_vip old;
+	struct grid_vip vip;
+	struct wire_vip_port *port;
+	bool nowait;
+	bool force;
+	char query[WIRE_VIP_SPEC_QUERY_LEN_MAX + 1];
+	struct port_edit ports[VIP_PORTS_MAX];
+	char removed[VIP_PORTS_MAX][XOS_ADDR_STR_MAX];
+	uint8_t encoded[WIRE_VIP_SPEC_SIZE_MAX];
+};
+
+static struct wire_vip_port *find_port(struct vip_spec *s, unsigned long port)
+{
+	for (uint32_t i = 0; i < s->ports_n; i++) {
+		if (s->ports[i].port == port)
+			return &s->ports[i];
+	}
+	return NULL;
+}
+
+static int use_port(struct edit *e, unsigned long port)
+{
+	struct vip_spec *s = &e->vip.spec;
+
+	if (!port)
+		return fail(EXIT_SYNTAX, "port: a number from 1 to 65535 is expected");
+	e->port = find_port(s, port);
+	if (e->port && e->kind == EDIT_ADD)
+		return fail(EXIT_REFUSED, "vip %s has port %lu already; use \"xosctl vip change\"",
+			    e->vip.name, port);
+	if (!e->port && e->kind != EDIT_ADD)
+		return fail(EXIT_REFUSED, "vip %s has no port %lu; see \"xosctl vip show\"",
+			    e->vip.name, port);
+	if (!e->port && s->ports_n == VIP_PORTS_MAX)
+		return fail(EXIT_REFUSED, "a vip has at most %d ports", VIP_PORTS_MAX);
+	if (!e->port) {
+		e->port = &s->ports[s->ports_n++];
+		e->port->port = (uint16_t)port;
+	} else if (e->kind == EDIT_DEL) {
+		*e->port = s->ports[--s->ports_n];
+	}
+	return EXIT_OK;
+}
+
+static int take_text(struct args *args, const char *keyword, struct bytes *out)
+{
+	const char *word = args_next(args);
+
+	if (!word)
+		return fail(EXIT_SYNTAX, "%s: a value is missing", keyword);
+	*out = bytes_str(strcmp(word, "none") ? word : "");
+	return EXIT_OK;
+}
+
+static int take_number(struct args *args, const char *keyword, unsigned long max, uint32_t *out)
+{
+	unsigned long n = 0;
+	int status = args_uint(args, keyword, max, &n);
+
+	*out = (uint32_t)n;
+	return status;
+}
+
+/* An unquoted query ends at the next keyword. */
+static int take_query(struct edit *e, struct args *args)
+{
+	size_t len = 0;
+
+	while (args->argc && (!len || !usage_has_keyword("port " VIP_PORT_USAGE, *args->argv))) {
+		len += (size_t)snprintf(e->query + len, sizeof(e->query) - len, "%s ",
+					args_next(args));
+		if (len >= sizeof(e->query))
+			return fail(EXIT_SYNTAX, "where: the query is too long");
+	}
+	if (!len)
+		return fail(EXIT_SYNTAX, "where: a query is missing");
+	e->vip.spec.query = bytes_of(e->query, len - 1);
+	return EXIT_OK;
+}
+
+/* Of the addresses of a name such as localhost, servers are more likely to have the IPv4 one. */
+static int take_server(struct wire_vip_port *p, const char *word)
+{
+	struct resolved r;
+	const char *why;
+
+	if (!*word) {
+		*p = (struct wire_vip_port){ .port = p->port };
+		return EXIT_OK;
+	}
+	why = resolve(word, 0, &r);
+	if (why)
+		return fail(EXIT_SYNTAX, "server: cannot resolve '%s': %s", word, why);
+	resolve_prefer(&r, true);
+	p->server = r.v[0];
+	p->has_server = true;
+	return EXIT_OK;
+}
+
+static int take_option(struct wire_vip_port *p, struct port_edit *given, const char *word)
+{
+	size_t len = strlen(given->options), free = sizeof(given->options) - len;
+
+	if (*word && (*word < 'a' || !strchr(word, '=') || strpbrk(word, "\r\n")))
+		return fail(EXIT_SYNTAX, "option: NAME=VALUE is expected; see frontd.conf(5)");
+	if (*word && (size_t)snprintf(given->options + len, free, "%s\n", word) >= free)
+		return fail(EXIT_SYNTAX, "the options are too long");
+	p->options = bytes_str(given->options);
+	p->has_options = true;
+	return EXIT_OK;
+}
+
+static int take_port_setting(struct edit *e, struct args *args, const char *keyword)
+{
+	struct bytes value = bytes_str(""), key = { 0 };
+	struct port_edit *given;
+
+	if (!e->port && e->kind == EDIT_CHANGE && e->vip.spec.ports_n == 1)
+		e->port = e->vip.spec.ports;
+	if (!e->port)
+		return fail(EXIT_SYNTAX, "%s: give \"port N\" before it", keyword);
+	given = &e->ports[e->port - e->vip.spec.ports];
+	if (take_text(args, keyword, &value))
+		return EXIT_SYNTAX;
+	if (!strcmp(keyword, "server"))
+		return take_server(e->port, (const char *)value.data);
+	if (!strcmp(keyword, "option"))
+		return take_option(e->port, given, (const char *)value.data);
+	e->port->tls = value.len;
+	if (!value.len)
+		return EXIT_OK;
+	if (args_match(args, "key") && take_text(args, "key", &key))
+		return EXIT_SYNTAX;
+	if (!given->chains.data)
+		given->chains = buf_of(given->chains_mem, sizeof(given->chains_mem));
+	return vip_load_certificate((const char *)value.data, (const char *)key.data,
+				    &given->chains);
+}
+
+static int take_word(struct edit *e, struct args *args)
+{
+	struct vip_spec *s = &e->vip.spec;
+	const char *word = *args->argv;
+	uint32_t port;
+
+	if (args_match(args, "port"))
+		return take_number(args, word, UINT16_MAX, &port) ?: use_port(e, port);
+	if (args_match(args, "force") || args_match(args, "nowait")) {
+		e->force |= !strcmp(word, "force");
+		e->nowait |= !strcmp(word, "nowait");
+		return EXIT_OK;
+	}
+	if (e->kind == EDIT_DEL)
+		return args_end(args);
+	if (args_match(args, "server") || args_match(args, "certificate") ||
+	    args_match(args, "option"))
+		return take_port_setting(e, args, word);
+	if (args_match(args, "where"))
+		return take_query(e, args);
+	if (args_match(args, "machines"))
+		return take_text(args, word, &s->machines);
+	if (args_match(args, "dev"))
+		return take_text(args, word, &s->dev);
+	if (args_match(args, "check"))
+		return take_text(args, word, &s->check);
+	if (args_match(args, "members"))
+		return take_number(args, word, VIP_MEMBERS_MAX, &s->members);
+	if (args_match(args, "drain-deadline"))
+		return take_number(args, word, VIP_DEADLINE_MAX_S, &s->deadline_s);
+	if (!args_match(args, "via"))
+		return args_end(args);
+	s->via = (struct xos_addr){ .port = 0 };
+	return args_match(args, "none") ? EXIT_OK : args_address(args, word, 0, false, &s->via);
+}
+
+static int edit_parse(struct edit *e, char *address, struct args args,
+		      const struct desired_state *s)
+{
+	const struct vip_spec *was = &e->old.spec, *is = &e->vip.spec;
+	struct xos_addr addr;
+	int status = args_address(&(struct args){ 1, &address }, "vip", 0, false, &addr);
+
+	if (status != EXIT_OK)
+		return status;
+	if (!grid_vip_find(s, &addr, &e->old) && e->kind != EDIT_ADD)
+		return fail(EXIT_REFUSED, "the grid has no vip %s; see \"xosctl vip show\"",
+			    e->old.name);
+	e->vip = e->old;
+	status = addr.port ? use_port(e, addr.port) : EXIT_OK;
+	while (status == EXIT_OK && args.argc)
+		status = take_word(e, &args);
+	if (status != EXIT_OK)
+		return status;
+	if (was->owner.len && !e->force)
+		return fail(
+			EXIT_REFUSED,
+			"vip %s belongs to the virtual node %.*s; change that, or add \"force\"",
+			e->old.name, (int)was->owner.len, was->owner.data);
+	if (e->kind == EDIT_DEL) {
+		e->vip.spec.ports_n = e->port ? is->ports_n : 0;
+		return EXIT_OK;
+	}
+	if (e->kind == EDIT_ADD && !e->port)
+		return fail(EXIT_SYNTAX, "\"port N\" is missing");
+	if (e->kind == EDIT_ADD && e->old.version &&
+	    (!bytes_eq(was->query, is->query) || !bytes_eq(was->machines, is->machines) ||
+	     was->members != is->members))
+		return fail(EXIT_REFUSED,
+			    "vip %s exists, and all its ports have the same members; use another "
+			    "address, or \"xosctl vip change\"",
+			    e->old.name);
+	return vip_validate(&e->vip, s) ?: vip_preflight(&e->vip, &e->old, e->force);
+}
+
+static const char *secret_name(const struct edit *e, uint16_t port, char *out)
+{
+	struct xos_addr at = e->vip.addr;
+
+	at.port = port;
+	return xos_addr_format(&at, out);
+}
+
+static struct desired_change removal(const char *kind, const char *name)
+{
+	return (struct desired_change){ .kind = kind, .name = name, .remove = true };
+}
+
+/* Append at most VIP_PORTS_MAX + 2 changes. */
+static int edit_changes(struct edit *e, struct desired_change *out, uint32_t *n)
+{
+	struct vip_spec *s = &e->vip.spec;
+	int status = grid_vip_change(&e->vip, e->encoded, &out[*n]);
+	bool gone = e->kind == EDIT_DEL && !s->ports_n;
+
+	out[(*n)++].remove = gone;
+	if (gone)
+		out[(*n)++] = removal(VIP_PLACEMENT_KIND, e->vip.name);
+	for (uint32_t i = 0; i < e->old.spec.ports_n; i++) {
+		const struct wire_vip_port *was = &e->old.spec.ports[i],
+					   *is = find_port(s, was->port);
+
+		if (was->tls && !(is && is->tls))
+			out[(*n)++] =
+				removal(VIP_SECRET_KIND, secret_name(e, was->port, e->removed[i]));
+	}
+	for (uint32_t i = 0; i < s->ports_n; i++) {
+		if (s->ports[i].tls && e->ports[i].chains.len)
+			out[(*n)++] = (struct desired_change){
+				.kind = VIP_SECRET_KIND,
+				.name = secret_name(e, s->ports[i].port, e->ports[i].secret_name),
+				.value = buf_bytes(&e->ports[i].chains)
+			};
+	}
+	return status;
+}
+
+static int edits_await(const struct edit *edits, uint32_t n, uint64_t version)
+{
+	int status = EXIT_OK;
+
+	if (edits->nowait)
+		return EXIT_OK;
+	if (edits->kind == EDIT_DEL)
+		return desired_await(version);
+	print_open_array(NULL);
+	for (uint32_t i = 0; i < n && status == EXIT_OK; i++)
+		status = grid_vip_await(&edits[i].vip.addr, version);
+	print_close_array();
+	return status;
+}
+
+static int edit_run(struct args *args, enum edit_kind kind)
+{
+	struct desired_change changes[ADDRESSES_MAX * (VIP_PORTS_MAX + 2)];
+	char *addresses = args_next(args);
+	struct desired_state *s = NULL;
+	uint32_t n = 0, changes_n = 0;
+	uint64_t version = 0;
+	struct edit *edits;
+	int status;
+
+	if (!addresses)
+		return fail(EXIT_SYNTAX, "the address is missing");
+	edits = calloc(ADDRESSES_MAX, sizeof(*edits));
+	if (!edits)
+		return fail(EXIT_REFUSED, "out of memory");
+	for (status = desired_read(&s); status == EXIT_OK && addresses && n < ADDRESSES_MAX; n++) {
+		edits[n].kind = kind;
+		status = edit_parse(&edits[n], strsep(&addresses, ","), *args, s) ?:
+				 edit_changes(&edits[n], changes, &changes_n);
+	}
+	if (status == EXIT_OK &&
+	    (addresses ||
+	     (n > 1 && resolve_is_v4(&edits[0].vip.addr) == resolve_is_v4(&edits[1].vip.addr))))
+		status = fail(EXIT_SYNTAX, "give one address, or one IPv4 and one IPv6 address");
+	if (status == EXIT_OK)
+		status = desired_write(changes, changes_n, &version) ?:
+								       edits_await(edits, n, version);
+	free(edits);
+	free(s);
+	return status;
+}
+
+int vip_add(struct args *args)
+{
+	return edit_run(args, EDIT_ADD);
+}
+
+int vip_change(struct args *args)
+{
+	return edit_run(args, EDIT_CHANGE);
+}
+
+int vip_del(struct args *args)
+{
+	return edit_run(args, EDIT_DEL);
+}

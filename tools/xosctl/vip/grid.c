@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "grid.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+#include <uv.h>
+
+#include <common/daemon/desired/messages.h>
+
+#include "agent.h"
+#include "cmd/text.h"
+#include "desired.h"
+#include "progress.h"
+
+#define SECOND_NS 1000000000ULL
+#define AWAIT_NS  (45 * SECOND_NS)
+/* Time for the proxies to start and the checks to pass, once the vip has a contact node. */
+#define SETTLE_NS (10 * SECOND_NS)
+
+struct desired_state *grid_vip_state(void)
+{
+	struct desired_response r = { .len = 0 };
+	struct desired_state *s = NULL;
+	struct buf b = agent_buffer();
+	struct client c;
+
+	if (agent_connect(AGENT_XOSD, xosctl.timeout_ms, &c))
+		return NULL;
+	if (!wire_desired_read_encode(&(struct wire_desired_read){ .seq = client_next_seq(&c) },
+				      &b) &&
+	    !client_call(&c, buf_bytes(&b), desired_response_add, &r) &&
+	    desired_state_decode(bytes_of(r.data, r.len), &s))
+		s = NULL;
+	free(r.data);
+	client_close(&c);
+	return s;
+}
+
+bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, struct grid_vip *out)
+{
+	const struct desired_entry *e;
+
+	*out = (struct grid_vip){ .addr = *addr };
+	out->addr.port = 0;
+	vip_entry_name(addr, out->name);
+	e = s ? desired_find(s, VIP_KIND, out->name) : NULL;
+	if (!e)
+		return false;
+	out->version = e->version;
+	vip_spec_decode(e->value, &out->spec);
+	e = desired_find(s, VIP_PLACEMENT_KIND, out->name);
+	if (e)
+		vip_placement_decode(e->value, &out->placement);
+	return true;
+}
+
+static void print_setting(const char *key, struct bytes value)
+{
+	char text[WIRE_VIP_SPEC_MACHINES_LEN_MAX + 1];
+
+	if (!value.len)
+		return;
+	print_break();
+	print_text("%s ", key);
+	print_string(PRINT_ANY, key, "%s", text_of(value, text, sizeof(text)));
+}
+
+static void print_port(const struct wire_vip_port *p)
+{
+	char options[WIRE_VIP_PORT_OPTIONS_LEN_MAX + 1], *rest = options;
+
+	print_break();
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "port", "port %s", p->port);
+	if (p->has_server)
+		print_addr(PRINT_ANY, "server", p->tls ? "  https  server %s" : "  http  server %s",
+			   &p->server);
+	print_bool(PRINT_JSON, "tls", NULL, p->tls);
+	text_of(p->options, options, sizeof(options));
+	print_open_array("options");
+	while (rest && *rest)
+		print_string(PRINT_ANY, NULL, "  %s", strsep(&rest, "\n"));
+	print_close_array();
+	print_close_object();
+}
+
+static void print_member(const struct grid_vip *v, const struct wire_vip_member *m)
+{
+	static const char *const states[] = { "starting", "serving", "unhealthy", "down",
+					      "draining", "drained", "unknown" };
+	char name[WIRE_VIP_NAME_MAX + 1];
+
+	print_break();
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "name", "%-12s", text_of(m->name, name, sizeof(name)));
+	print_color_string(
+		PRINT_ANY, m->state == WIRE_VIP_STATE_SERVING ? COLOR_GOOD : COLOR_WARN, "state",
+		" %-9s",
+		states[m->state <= WIRE_VIP_STATE_DRAINED ? m->state : WIRE_VIP_STATE_DRAINED + 1]);
+	print_uint(PRINT_ANY, "weight", "  weight %s", vip_spec_override(&v->spec, m->name).weight);
+	if (xos_addr_eq(&m->addr, &v->placement.contact))
+		print_string(PRINT_ANY, "role", "  %s", "contact");
+	else if (xos_addr_eq(&m->addr, &v->placement.standby))
+		print_string(PRINT_ANY, "role", "  %s", "standby");
+	print_text("%s", m->leaving ? "  leaving" : "");
+	print_bool(PRINT_JSON, "leaving", NULL, m->leaving);
+	print_close_object();
+}
+
+void grid_vip_print(const struct grid_vip *v)
+{
+	const struct vip_spec *s = &v->spec;
+
+	print_bool(PRINT_JSON, "announced", NULL, v->placement.announced);
+	print_text("%s", v->placement.announced ? "" : "  not announced");
+	if (!xos_addr_is_zero(&s->via))
+		print_addr(PRINT_ANY, "via", "  via %s", &s->via);
+	if (s->members)
+		print_uint(PRINT_ANY, "wanted", "  wanted %s", s->members);
+	if (s->deadline_s)
+		print_uint(PRINT_ANY, "drain-deadline", "  drain-deadline %s", s->deadline_s);
+	print_open_array("ports");
+	for (uint32_t i = 0; i < s->ports_n; i++)
+		print_port(&s->ports[i]);
+	print_close_array();
+	print_setting("where", s->query);
+	print_setting("machines", s->machines);
+	print_setting("dev", s->dev);
+	print_setting("check", s->check);
+	print_setting("vnode", s->owner);
+	print_open_array("placement");
+	for (uint32_t i = 0; i < v->placement.n; i++)
+		print_member(v, &v->placement.members[i]);
+	print_close_array();
+}
+
+void grid_vip_show(const struct grid_vip *v)
+{
+	print_open_object(NULL);
+	print_addr(PRINT_ANY, "vip", "vip %s", &v->addr);
+	if (v->placement.n)
+		print_addr(PRINT_ANY, "contact", "  contact %s", &v->placement.contact);
+	print_uint(PRINT_ANY, "members", "  members %s", v->placement.n);
+	grid_vip_print(v);
+	print_close_object();
+	print_nl();
+}
+
+int grid_vip_change(const struct grid_vip *v, uint8_t *mem, struct desired_change *out)
+{
+	struct buf b = buf_of(mem, WIRE_VIP_SPEC_SIZE_MAX);
+
+	if (vip_spec_encode(&v->spec, &b))
+		return fail(EXIT_SYNTAX, "a setting of vip %s is too long", v->name);
+	*out = (struct desired_change){ .kind = VIP_KIND,
+					.name = v->name,
+					.value = buf_bytes(&b),
+					.conditional = true,
+					.expected = v->version };
+	return EXIT_OK;
+}
+
+/* Replace @s and @v by their latest versions, after a pause. */
+static int poll_vip(struct desired_state **s, struct grid_vip *v)
+{
+	const struct xos_addr addr = v->addr;
+
+	usleep(VIP_POLL_US);
+	free(*s);
+	*s = grid_vip_state();
+	if (grid_vip_find(*s, &addr, v))
+		return EXIT_OK;
+	if (*s)
+		return fail(EXIT_REFUSED, "another command has deleted vip %s", v->name);
+	return fail(EXIT_UNREACHABLE, "the change is stored, but xosd has stopped responding");
+}
+
+static int not_applied(const struct grid_vip *v)
+{
+	return fail(EXIT_TIMEOUT,
+		    "the change of vip %s is stored, but no contact node serves it yet; see "
+		    "\"xosctl doctor\"",
+		    v->name);
+}
+
+static const struct wire_vip_member *member_named(const struct grid_vip *v, struct bytes name)
+{
+	for (uint32_t i = 0; i < v->placement.n; i++) {
+		if (bytes_eq(v->placement.members[i].name, name))
+			return &v->placement.members[i];
+	}
+	return NULL;
+}
+
+static int await_member(struct grid_vip *v, struct bytes name, uint64_t version, bool drained)
+{
+	uint64_t deadline = uv_hrtime() + AWAIT_NS;
+	struct desired_state *s = NULL;
+	int status = EXIT_OK;
+
+	while (status == EXIT_OK && (status = poll_vip(&s, v)) == EXIT_OK) {
+		const struct wire_vip_member *m = member_named(v, name);
+
+		if (v->placement.applied < version)
+			status = uv_hrtime() < deadline ? EXIT_OK : not_applied(v);
+		else if (!drained || !m || m->state == WIRE_VIP_STATE_DRAINED)
+			break;
+		else if (m->state != WIRE_VIP_STATE_DRAINING)
+			status = fail(EXIT_REFUSED, "%.*s is down or has been undrained",
+				      (int)name.len, name.data);
+		else
+			progress_show("waiting for connections to move or end");
+	}
+	progress_clear();
+	free(s);
+	return status;
+}
+
+int grid_vip_override(struct grid_vip *v, const struct wire_vip_override *o, bool drained)
+{
+	uint8_t mem[WIRE_VIP_SPEC_SIZE_MAX];
+	struct vip_spec *s = &v->spec;
+	struct desired_change change;
+	uint64_t version = 0;
+	uint32_t n = 0;
+	int status;
+
+	for (uint32_t i = 0; i < s->overrides_n; i++) {
+		if (!bytes_eq(s->overrides[i].name, o->name))
+			s->overrides[n++] = s->overrides[i];
+	}
+	if (n == s->overrides_n && !member_named(v, o->name))
+		return fail(EXIT_REFUSED, "vip %s has no member %.*s; see \"xosctl vip show\"",
+			    v->name, (int)o->name.len, o->name.data);
+	if (n == VIP_MEMBERS_MAX)
+		return fail(EXIT_REFUSED, "%d machines already have a weight or are drained", n);
+	if (o->drain || o->weight != 1)
+		s->overrides[n++] = *o;
+	s->overrides_n = n;
+	status = grid_vip_change(v, mem, &change) ?: desired_write(&change, 1, &version);
+	return status ?: await_member(v, o->name, version, drained);
+}
+
+static uint32_t count_failing(const struct vip_placement *p)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < p->n; i++)
+		n += p->members[i].state != WIRE_VIP_STATE_SERVING &&
+		     p->members[i].state < WIRE_VIP_STATE_DRAINING;
+	return n;
+}
+
+int grid_vip_await(const struct xos_addr *addr, uint64_t version)
+{
+	uint64_t deadline = uv_hrtime() + AWAIT_NS;
+	struct grid_vip v = { .addr = *addr };
+	struct desired_state *s = NULL;
+	bool applied = false;
+	int status;
+
+	while ((status = poll_vip(&s, &v)) == EXIT_OK && uv_hrtime() < deadline) {
+		if (!applied && v.placement.applied >= version && v.placement.announced) {
+			applied = true;
+			deadline = uv_hrtime() + SETTLE_NS;
+		}
+		if (applied && !count_failing(&v.placement))
+			break;
+		progress_show("waiting for the members of %s", v.name);
+	}
+	progress_clear();
+	if (status == EXIT_OK && !applied)
+		status = not_applied(&v);
+	if (status == EXIT_OK)
+		grid_vip_show(&v);
+	if (status == EXIT_OK && count_failing(&v.placement))
+		fprintf(stderr,
+			"Warning: %u of %u members do not serve yet; see \"xosctl doctor\".\n",
+			count_failing(&v.placement), v.placement.n);
+	free(s);
+	return status;
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The vips of the grid's desired state. Functions that return int return an enum xosctl_exit. */
+#ifndef _XOS_XOSCTL_VIP_GRID_H
+#define _XOS_XOSCTL_VIP_GRID_H
+
+#include <common/daemon/desired/state.h>
+#include <dserver/grid/entry.h>
+
+#include "xosctl.h"
+
+#define VIP_PORT_USAGE                                                                        \
+	"[ server HOST:PORT ] [ certificate FILE [ key FILE ] ]"                              \
+	"\n           [ option NAME=VALUE ] [ where QUERY ] [ machines NAMES ] [ members N ]" \
+	"\n           [ via ADDRESS ] [ dev NAME ] [ check URL ] [ drain-deadline SECONDS ]"  \
+	"\n           [ nowait ] [ force ]"
+
+#define VIP_POLL_US	   250000
+#define VIP_DEADLINE_MAX_S (7 * 86400)
+
+/* Both entries of a vip; they borrow the state. @version is that of @spec, or 0 if there is none. */
+struct grid_vip {
+	struct xos_addr addr;
+	char name[XOS_ADDR_STR_MAX];
+	uint64_t version;
+	struct vip_spec spec;
+	struct vip_placement placement;
+};
+
+/* grid.c */
+
+/* The desired state, for free(); NULL, without a message, if xosd does not give it. */
+struct desired_state *grid_vip_state(void);
+
+/* @s may be NULL, and the port of @addr is ignored. Return: whether the vip exists. */
+bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr,
+		   struct grid_vip *out);
+
+/* Print the settings and the members, as part of an open object. */
+void grid_vip_print(const struct grid_vip *v);
+
+/* The same as an object of its own. */
+void grid_vip_show(const struct grid_vip *v);
+
+/* Make the change that stores @v->spec. @mem has WIRE_VIP_SPEC_SIZE_MAX bytes. */
+int grid_vip_change(const struct grid_vip *v, uint8_t *mem, struct desired_change *out);
+
+/* Store the settings of a member and wait until they apply; with @drained, until it has drained. */
+int grid_vip_override(struct grid_vip *v, const struct wire_vip_override *o, bool drained);
+
+/* Wait until the vip serves as @version of the desired state says, and show it. */
+int grid_vip_await(const struct xos_addr *addr, uint64_t version);
+
+/* edit.c */
+int vip_add(struct args *args);
+int vip_change(struct args *args);
+int vip_del(struct args *args);
+
+/* validate.c */
+
+/* Append a chain and its key to @out, if they belong together. */
+int vip_load_certificate(const char *certificate, const char *key, struct buf *out);
+
+/* Check the spec by itself. */
+int vip_validate(const struct grid_vip *v, const struct desired_state *s);
+
+/* Check it against the machines and the network; with @force, only the query's syntax. */
+int vip_preflight(const struct grid_vip *v, const struct grid_vip *old, bool force);
+
+#endif

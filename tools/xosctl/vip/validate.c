@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Checks of a vip before it is stored. */
+#include "grid.h"
+
+#include <errno.h>
+#include <net/if.h>
+#include <unistd.h>
+
+#include <gnutls/gnutls.h>
+
+#include <common/env/socket.h>
+#include <common/net/resolve.h>
+#include <common/secure/file.h>
+#include <common/wire/generated/desired.h>
+#include <frontd/sites.h>
+#include <handoffd/check.h>
+#include <handoffd/vips/host.h>
+
+#include "agent.h"
+#include "cmd/text.h"
+
+#define IN_USE_US 300000
+
+static int check_pair(const char *certificate, const char *key, struct bytes pem)
+{
+	const gnutls_datum_t both = { (unsigned char *)pem.data, (unsigned int)pem.len };
+	gnutls_certificate_credentials_t tls;
+	int err = gnutls_certificate_allocate_credentials(&tls);
+
+	if (!err) {
+		err = gnutls_certificate_set_x509_key_mem(tls, &both, &both, GNUTLS_X509_FMT_PEM);
+		gnutls_certificate_free_credentials(tls);
+	}
+	if (err >= 0)
+		return EXIT_OK;
+	return fail(EXIT_REFUSED,
+		    "cannot use the certificate in %s with the key in %s: %s Give PEM files, with "
+		    "\"certificate FILE key FILE\"",
+		    certificate, key ? key : certificate, gnutls_strerror(err));
+}
+
+static int append_file(const char *path, char end, struct buf *out)
+{
+	char reason[SECURE_REASON_MAX];
+	struct secure_blob file;
+	int err;
+
+	if (secure_text_read(path, false, &file, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	err = buf_append(out, file.data, strlen((char *)file.data)) ?: buf_append(out, &end, 1);
+	secure_blob_wipe(&file);
+	return err ? fail(EXIT_REFUSED, "the certificates exceed %zu bytes", out->cap) : EXIT_OK;
+}
+
+int vip_load_certificate(const char *certificate, const char *key, struct buf *out)
+{
+	size_t start = out->len;
+	int status = append_file(certificate, key ? '\n' : 0, out);
+
+	if (status == EXIT_OK && key)
+		status = append_file(key, 0, out);
+	return status ?:
+			check_pair(certificate, key,
+				   bytes_of(out->data + start, out->len - start - 1));
+}
+
+static int validate_port(const struct grid_vip *v, const struct wire_vip_port *p)
+{
+	char reason[CONFIG_REASON_MAX];
+	const char *why = p->options.len ? sites_check_options(p->options, reason) : NULL;
+
+	if (!p->has_server && (p->tls || p->options.len))
+		return fail(EXIT_SYNTAX,
+			    "port %u: a certificate or an option needs \"server HOST:PORT\"",
+			    p->port);
+	if (p->has_server && (!p->server.port || !memcmp(p->server.ip, v->addr.ip, 16)))
+		return fail(EXIT_SYNTAX,
+			    "server: give each member's own server with its port, such "
+			    "as 127.0.0.1:8080");
+	return why ? fail(EXIT_SYNTAX, "option: %s", why) : EXIT_OK;
+}
+
+/* The agents cannot wait for DNS. */
+static int validate_check(struct bytes check)
+{
+	char text[CONFIG_TEXT_MAX];
+	struct check_url url;
+	struct xos_addr addr;
+	const char *why = check_url_parse(text_of(check, text, sizeof(text)), &url);
+
+	if (!why && xos_addr_parse(url.host, 0, &addr))
+		why = "needs a numeric address, such as 127.0.0.1";
+	return why ? fail(EXIT_SYNTAX, "check: the URL %s", why) : EXIT_OK;
+}
+
+static const struct xos_addr *announced(const struct grid_vip *v)
+{
+	return xos_addr_is_zero(&v->spec.via) ? &v->addr : &v->spec.via;
+}
+
+int vip_validate(const struct grid_vip *v, const struct desired_state *s)
+{
+	int status = v->spec.check.len ? validate_check(v->spec.check) : EXIT_OK;
+	struct grid_vip other;
+	struct xos_addr addr;
+
+	for (uint32_t i = 0; i < v->spec.ports_n && status == EXIT_OK; i++)
+		status = validate_port(v, &v->spec.ports[i]);
+	if (status != EXIT_OK)
+		return status;
+	if (!vip_address_usable(&v->addr))
+		return fail(EXIT_SYNTAX,
+			    "%s cannot be a vip; give a unicast address of your network", v->name);
+	if (!vip_address_usable(announced(v)) || announced(v)->port ||
+	    resolve_is_v4(announced(v)) != resolve_is_v4(&v->addr))
+		return fail(EXIT_SYNTAX, "via: give a unicast address of the same family as %s",
+			    v->name);
+	if (v->spec.dev.len >= IF_NAMESIZE || bytes_eq(v->spec.dev, bytes_str("lo")))
+		return fail(EXIT_SYNTAX, "dev: give the name of a network interface");
+	desired_for_each(e, s, VIP_KIND) {
+		if (strcmp(e->name, v->name) && !xos_addr_parse(e->name, 0, &addr) &&
+		    grid_vip_find(s, &addr, &other) && xos_addr_eq(announced(&other), announced(v)))
+			return fail(EXIT_REFUSED,
+				    "vip %s uses that address already; each vip needs its own",
+				    e->name);
+	}
+	return EXIT_OK;
+}
+
+/**
+ * struct survey - the machines that match the query
+ * @vip: the vip
+ * @host: this machine's addresses
+ * @matching: their number
+ * @eligible: those that run handoffd
+ * @here: this machine is one of them
+ * @taken: one of them has the vip's address as its own
+ */
+struct survey {
+	const struct grid_vip *vip;
+	struct host host;
+	uint32_t matching;
+	uint32_t eligible;
+	bool here;
+	bool taken;
+};
+
+static int survey_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_select_item m;
+	struct wire_ctl_shown agent;
+	struct survey *s = ctx;
+	size_t pos = 0;
+
+	if (type != WIRE_CTL_SELECT_ITEM || wire_ctl_select_item_decode(msg, &m))
+		return 0;
+	m.addr.port = 0;
+	s->taken |= xos_addr_eq(&m.addr, announced(s->vip)) || xos_addr_eq(&m.addr, &s->vip->addr);
+	if (!vip_spec_allows(&s->vip->spec, m.machine, &m.addr))
+		return 0;
+	s->matching++;
+	s->eligible += wire_ctl_shown_list_next(&m.shown, &pos, &agent) && agent.value.len;
+	for (uint32_t i = 0; i < s->host.n; i++)
+		s->here |= xos_addr_eq(&s->host.v[i].addr, &m.addr);
+	return 0;
+}
+
+/* Does a host accept or refuse a connection at this address? */
+static bool in_use(const struct xos_addr *addr, uint16_t port)
+{
+	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(port) };
+	const struct timeval limit = { .tv_usec = IN_USE_US };
+	int fd = socket_dual_stack(SOCK_STREAM);
+	bool used;
+
+	if (fd < 0)
+		return false;
+	memcpy(&to.sin6_addr, addr->ip, sizeof(addr->ip));
+	used = !setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) &&
+	       (!connect(fd, (struct sockaddr *)&to, sizeof(to)) || errno == ECONNREFUSED);
+	close(fd);
+	return used;
+}
+
+static int judge_survey(const struct survey *s, const struct grid_vip *old)
+{
+	const struct grid_vip *v = s->vip;
+	bool on_link = host_subnet_of(&s->host, announced(v));
+	uint32_t listed = v->spec.machines.len > 0;
+	char text[XOS_ADDR_STR_MAX];
+
+	for (size_t i = 0; i < v->spec.machines.len; i++)
+		listed += v->spec.machines.data[i] == ',';
+	if (!s->matching)
+		return fail(EXIT_REFUSED,
+			    "no machine matches; see \"xosctl select\", or add \"force\"");
+	if (!s->eligible)
+		return fail(EXIT_REFUSED,
+			    "no matching machine runs handoffd; install xos-dkms there, "
+			    "and see \"systemctl status handoffd\"");
+	if (s->eligible < listed && !bytes_eq(v->spec.machines, old->spec.machines))
+		return fail(
+			EXIT_REFUSED,
+			"only %u of the %u machines run handoffd; check the names, or add \"force\"",
+			s->eligible, listed);
+	if (s->eligible < s->matching)
+		fprintf(stderr, "Warning: %u of the %u matching machines do not run handoffd.\n",
+			s->matching - s->eligible, s->matching);
+	if (old->version && xos_addr_eq(announced(v), announced(old)))
+		return EXIT_OK;
+	xos_addr_format(announced(v), text);
+	if (s->here && !on_link && !v->spec.dev.len)
+		return fail(
+			EXIT_REFUSED,
+			"%s is in no subnet of this machine; give the router's next hop for the "
+			"vip with \"via ADDRESS\", or the interface with \"dev NAME\"",
+			text);
+	/* Members answer at an existing vip themselves. */
+	if (s->here && on_link && (!old->version || announced(v) != &v->addr) &&
+	    in_use(announced(v), v->spec.ports[0].port))
+		return fail(EXIT_REFUSED,
+			    "a host uses %s already; remove it there, or add \"force\"", text);
+	return EXIT_OK;
+}
+
+int vip_preflight(const struct grid_vip *v, const struct grid_vip *old, bool force)
+{
+	struct survey s = { .vip = v };
+	int status;
+
+	host_read(&s.host);
+	status = AGENT_REQUEST(AGENT_XOSD, desired_select, survey_item, &s,
+			       .agent = bytes_str(AGENT_HANDOFFD), .query = v->spec.query);
+	if (status == EXIT_OK && s.taken)
+		status = fail(EXIT_REFUSED,
+			      "a machine of the grid has that address; give an unused one");
+	if (status == EXIT_OK && !force)
+		status = judge_survey(&s, old);
+	host_close(&s.host);
+	return status;
+}
