@@ -52,6 +52,7 @@ bench-handoff:
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/contact.sh >>$(BUILD)/bench-handoff.rows
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/contact.sh 4 >>$(BUILD)/bench-handoff.rows
 	@$(BENCH_VM) --icount $(CURDIR)/tools/testing/bench/direct.sh >>$(BUILD)/bench-handoff.rows
+	@$(BENCH_VM) $(CURDIR)/tools/testing/bench/availability.sh >>$(BUILD)/bench-handoff.rows
 	@tools/testing/bench/run --out $(BUILD)/bench-handoff.json tools/testing/bench/handoff_rows.sh \
 		tools/testing/bench/front.sh \
 		$(if $(filter 0,$(shell id -u)),tools/testing/bench/repair.sh tools/testing/bench/vip_pause.sh)
