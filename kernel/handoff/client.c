@@ -93,6 +93,14 @@ static void client_announce(struct xosh_net *xn, struct xosh_client *c)
 	xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_NTF);
 }
 
+static void client_withdraw(struct xosh_net *xn, struct xosh_client *c)
+{
+	lockdep_assert_held(&c->lock);
+	if (!c->value.implicit)
+		xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_DEL_NTF);
+	WRITE_ONCE(c->value.implicit, true);
+}
+
 static bool client_needs_announcing(const struct xosh_client *c)
 {
 	if (!c->value.implicit)
@@ -107,8 +115,7 @@ static void client_review(struct xosh_net *xn, struct xosh_client *c)
 	if (c->removed)
 		return;
 	if (client_expired(c) || client_evictable(xn, c)) {
-		if (!c->value.implicit)
-			xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_DEL_NTF);
+		client_withdraw(xn, c);
 		client_unlink(xn, c);
 	} else if (client_needs_announcing(c)) {
 		client_announce(xn, c);
@@ -308,9 +315,8 @@ static int client_update(struct xosh_net *xn, struct xosh_client *c,
 		xosh_client_touch(c, value->state);
 		if (!value->implicit)
 			client_announce(xn, c);
-		else if (!c->value.implicit)
-			xosh_event_client(xn, c, XOS_HANDOFF_CMD_CLIENT_DEL_NTF);
-		WRITE_ONCE(c->value.implicit, value->implicit);
+		else
+			client_withdraw(xn, c);
 		err = 0;
 	}
 	spin_unlock_bh(&c->lock);
@@ -358,6 +364,7 @@ int xosh_client_del(struct xosh_net *xn, const struct xosh_client_key *key)
 	c = rhashtable_lookup(&xn->clients, key, client_params);
 	if (c) {
 		spin_lock_bh(&c->lock);
+		client_withdraw(xn, c);
 		client_unlink(xn, c);
 		spin_unlock_bh(&c->lock);
 	}

@@ -111,6 +111,7 @@ static void set_and_find(struct kunit *test)
 	key_of(&key, &f->vip, 1);
 	KUNIT_EXPECT_EQ(test, xosh_client_del(&f->net, &key), 0);
 	KUNIT_EXPECT_EQ(test, xosh_client_del(&f->net, &key), -ENOENT);
+	KUNIT_EXPECT_EQ(test, atomic_read(&f->withdrawn), 1);
 	xosh_client_purge(&f->net, &f->vip);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 0);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->other, 1), 13);
