@@ -4,6 +4,7 @@
  *
  *	claim [GENERATION] [force]
  *	vip ADDRESS PORT ROLES			roles: contact, member, and other flags of the vip
+ *	vip-set ADDRESS CONTACT-ID SOURCE
  *	vip-del ADDRESS PORT
  *	member VIP ID CARE-OF WEIGHT STATE [local]
  *	member-set VIP ID WEIGHT STATE
@@ -91,6 +92,17 @@ static int vip(bool del)
 	xos_handoff_vip_put_flags(&m, flags);
 	xos_handoff_vip_put_seed(&m, (const uint8_t *)"seed of selftest");
 	return xos_handoff_vip_new(nl, &m);
+}
+
+static int vip_set(void)
+{
+	struct xos_handoff_vip m = { .generation = 0 };
+
+	xos_handoff_vip_put_generation(&m, generation);
+	xos_handoff_vip_put_addr(&m, ip(1));
+	xos_handoff_vip_put_contact_id(&m, number(2));
+	xos_handoff_vip_put_source(&m, ip(3));
+	return xos_handoff_vip_set(nl, &m);
 }
 
 static int member(bool set)
@@ -186,6 +198,8 @@ static int obey(void)
 		return claim();
 	if (!strcmp(words[0], "vip"))
 		return vip(false);
+	if (!strcmp(words[0], "vip-set"))
+		return vip_set();
 	if (!strcmp(words[0], "vip-del"))
 		return vip(true);
 	if (!strcmp(words[0], "member"))
