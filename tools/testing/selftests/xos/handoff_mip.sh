@@ -52,7 +52,6 @@ finish() {
 	grid_stop
 	run_unload "the module can be removed" xos_handoff
 	done_testing
-	exit
 }
 
 # The direct path.
@@ -109,7 +108,10 @@ holds "segments leave from there" grows "$at" sent
 
 holds "all are whole" load_end cl $client
 is "$(resets)" 0 "no member sent a reset"
-! quick || finish
+if quick; then
+	finish
+	exit
+fi
 holds "the client is told when nobody needs the binding" wait_until 60 unbound
 
 # A member that dies takes no client along that still sends to it.
