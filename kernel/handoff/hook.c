@@ -199,6 +199,9 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xo
 		return hook_direct(xn, vip, skb, p, way, state);
 	if (roles & XOS_HANDOFF_VIP_FLAGS_CONTACT)
 		return hook_contact(xn, vip, skb, p, state);
+	/* Other members could not reply to a container of this one. */
+	if (netif_is_bridge_master(skb->dev) && xosh_local_is_guest(xn, vip, &p->tuple))
+		return hook_local(xn, vip, skb, p, state);
 	/* After a handover, routers send to the former contact node for a while. */
 	return hook_direct(xn, vip, skb, p, way, state);
 }

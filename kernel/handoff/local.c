@@ -3,6 +3,7 @@
 
 #include <linux/tcp.h>
 #include <net/checksum.h>
+#include <net/ip6_route.h>
 
 #include "conntrack.h"
 #include "ip.h"
@@ -10,6 +11,7 @@
 #include "net.h"
 #include "packet.h"
 #include "sock.h"
+#include "tunnel.h"
 #include "vip.h"
 
 /* Replace the source or the destination address of a segment. Return: 1 or -ENOMEM. */
@@ -105,4 +107,37 @@ int xosh_local_reply(struct xosh_net *xn, struct sk_buff *skb)
 		return local_translate(skb, p.thoff, false, &p.tuple.addr);
 	return xosh_ip_is_routable(&p.tuple.client) &&
 	       xosh_ip_is_local(xn->net, &p.tuple.client, NULL);
+}
+
+static bool local_has_gateway(const struct dst_entry *dst)
+{
+	if (dst->ops->family == AF_INET)
+		return container_of(dst, struct rtable, dst)->rt_uses_gateway;
+	return container_of(dst, struct rt6_info, dst)->rt6i_flags & RTF_GATEWAY;
+}
+
+/**
+ * xosh_local_is_guest() - test for a client in a container or virtual machine of this host
+ * @xn: network namespace
+ * @vip: the vip
+ * @t: connection
+ *
+ * Return: true if the client is on a bridge that does not lead to the other members.
+ */
+bool xosh_local_is_guest(struct xosh_net *xn, const struct xosh_vip *vip,
+			 const struct xosh_tuple *t)
+{
+	struct dst_entry *client, *group;
+	unsigned int mtu;
+	bool guest;
+
+	rcu_read_lock();
+	client = xosh_ip_route(xn->net, &t->addr, &t->client, IPPROTO_TCP);
+	group = xosh_tunnel_path(xn, vip, &mtu);
+	guest = client && group && client->dev != group->dev &&
+		netif_is_bridge_master(client->dev) && !local_has_gateway(client);
+	rcu_read_unlock();
+	dst_release(group);
+	dst_release(client);
+	return guest;
 }

@@ -3,16 +3,15 @@
 #include "netlink.h"
 
 #include <net/dst.h>
-#include <net/ip6_route.h>
 #include <net/tcp.h>
 
 #include "../compat/compat.h"
 #include "conntrack.h"
 #include "ip.h"
+#include "local.h"
 #include "net.h"
 #include "packet.h"
 #include "sock.h"
-#include "tunnel.h"
 #include "vip.h"
 
 /**
@@ -119,32 +118,6 @@ int xosh_nl_sock_tune_doit(struct sk_buff *skb, struct genl_info *info)
 	return xosh_nl_reply(info, XOS_HANDOFF_CMD_SOCK_TUNE, sock_fill, &t);
 }
 
-static bool sock_has_gateway(const struct dst_entry *dst)
-{
-	if (dst->ops->family == AF_INET)
-		return container_of(dst, struct rtable, dst)->rt_uses_gateway;
-	return container_of(dst, struct rt6_info, dst)->rt6i_flags & RTF_GATEWAY;
-}
-
-/* Containers and virtual machines of this host are on a bridge that the group does not use. */
-static bool sock_client_is_guest(struct xosh_net *xn, const struct xosh_vip *vip,
-				 const struct xosh_tuple *t)
-{
-	struct dst_entry *client, *group;
-	unsigned int mtu;
-	bool guest;
-
-	rcu_read_lock();
-	client = xosh_ip_route(xn->net, &t->addr, &t->client, IPPROTO_TCP);
-	group = xosh_tunnel_path(xn, vip, &mtu);
-	guest = client && group && client->dev != group->dev &&
-		netif_is_bridge_master(client->dev) && !sock_has_gateway(client);
-	rcu_read_unlock();
-	dst_release(group);
-	dst_release(client);
-	return guest;
-}
-
 static int sock_fill_tied(struct sk_buff *skb, const void *arg)
 {
 	return *(const bool *)arg ? nla_put_flag(skb, XOS_HANDOFF_A_SOCK_TIED) : 0;
@@ -161,6 +134,6 @@ int xosh_nl_sock_get_doit(struct sk_buff *skb, struct genl_info *info)
 	if (IS_ERR(vip))
 		return PTR_ERR(vip);
 	tied = !xosh_ip_is_routable(&t.client) || xosh_vip_find_addr(xn, &t.client) ||
-	       xosh_conntrack_is_dnat_target(xn->net, &t) || sock_client_is_guest(xn, vip, &t);
+	       xosh_conntrack_is_dnat_target(xn->net, &t) || xosh_local_is_guest(xn, vip, &t);
 	return xosh_nl_reply(info, XOS_HANDOFF_CMD_SOCK_GET, sock_fill_tied, &tied);
 }
