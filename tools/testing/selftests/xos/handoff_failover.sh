@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
+# families: 66 44
 #
 # The contact node of a vip dies under load: its standby has the client table,
 # takes the address over, and no living connection notices. Then the first one
@@ -14,10 +15,10 @@
 plan 28
 
 conns=$(scaled 20)
-front=2001:db8:5::99
+front=$(lan_addr "$vip_family" 99)
 
 grid_make s1 s2 s3
-grid_standby n2 $front
+grid_standby n2 "$front"
 grid_client_addresses 8
 run_ok "xos_handoff loads" mod_load xos_handoff
 holds "the agents form a group" grid_start
@@ -25,7 +26,7 @@ for s in s1 s2 s3; do
 	grid_serve $s "$XOS_HELPERS/handoff_load" server $vip $port
 done
 holds "with a service on each" wait_until 60 grid_serving s1 s2 s3
-has_front() { ns "$1" ip -6 addr show dev eth0 | grep -q "$front/"; }
+has_front() { ns "$1" ip addr show dev eth0 | grep -q "$front/"; }
 run_ok "the contact node has the address that the router sends to" has_front n
 run_fail "its standby has not" has_front n2
 
@@ -64,10 +65,10 @@ ns rt ip link set vn down
 run_ok "the contact node dies, the standby takes the address" wait_until 30 has_front n2
 contact=n2
 new_connection() {
-	ns cl "$XOS_HELPERS/handoff_load" client $vip $port 1 1000 1 2001:db8:c::2
+	ns cl "$XOS_HELPERS/handoff_load" client $vip $port 1 1000 1 $client
 }
 run_ok "new connections are served" new_connection
-knows_contact() { ctl "$1" -j vip show | jq -r '.[0].contact' | grep -qF "[$(grid_addr "$2")]"; }
+knows_contact() { ctl "$1" -j vip show | jq -r '.[0].contact' | tr -d '[]' | grep -qF "$(grid_addr "$2"):"; }
 holds "the members know the new contact node" wait_until 60 knows_contact s1 n2
 holds "a member drains through it" drain s2
 undrain s2
