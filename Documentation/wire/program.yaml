@@ -31,6 +31,15 @@ definitions:
       - { name: device, doc: FUSE connection of the volume. }
       - { name: sockets, doc: Delivers TCP sockets of the program's network namespace. }
       - { name: listener, doc: Listening socket with a privileged port. }
+  - name: gw-stage
+    type: enum
+    doc: How another machine continues an HTTP connection at a vip.
+    entries:
+      - { name: idle, doc: The program has seen none of the input. }
+      - { name: request, doc: It may have seen the first request of the input. }
+      - { name: upload, doc: It may have seen a request that is too long to copy. }
+      - { name: response, doc: A response is incomplete. }
+      - { name: closing, doc: The last response is complete. }
 
 messages:
   - name: prog-spec
@@ -161,3 +170,9 @@ messages:
       - { name: reset, type: flag, doc: The sender's end no longer exists. }
       - { name: client, type: addr, doc: Requests a connection for this client. }
       - { name: server, type: addr, doc: Address to which it has connected. }
+      - { name: request, type: flag, doc: The connection carries one HTTP request and has not been upgraded. }
+
+  - name: gw-http
+    doc: State of an HTTP connection at a vip, for a copy or a move.
+    attributes:
+      - { name: stage, type: u32, enum: gw-stage, required: true, doc: How far it is. }

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "run_dir.h"
+#include "service_attach.h"
 #include "service_impl.h"
 
 #define BACKLOG_DEFAULT 1024
@@ -65,7 +66,7 @@ static int open_events(struct xos_service *s)
 	return s->wake < 0 ? -errno : 0;
 }
 
-static int service_open(const struct xos_service_config *config, bool exclusive,
+static int service_open(const struct xos_service_config *config, bool exclusive, bool listens,
 			struct xos_service **out)
 {
 	struct xos_service *s;
@@ -91,7 +92,7 @@ static int service_open(const struct xos_service_config *config, bool exclusive,
 	if (xos_addr_parse(config->address, 0, &s->server) || s->server.port)
 		goto err_close;
 	s->server.port = config->port;
-	err = open_listener(s);
+	err = listens ? open_listener(s) : 0;
 	if (!err)
 		err = open_events(s);
 	if (err)
@@ -109,12 +110,17 @@ err_close:
 
 int xos_service_listen(const struct xos_service_config *config, struct xos_service **out)
 {
-	return service_open(config, false, out);
+	return service_open(config, false, true, out);
 }
 
 int xos_service_listen_exclusive(const struct xos_service_config *config, struct xos_service **out)
 {
-	return service_open(config, true, out);
+	return service_open(config, true, true, out);
+}
+
+int service_attach(const struct xos_service_config *config, struct xos_service **out)
+{
+	return service_open(config, false, false, out);
 }
 
 int xos_service_listener(const struct xos_service *s)

@@ -43,11 +43,13 @@ static bool needs_snapshot(const struct replica *r, const struct order_info *inf
 /* A program exits in order, and another replica takes over without an election timeout. */
 static bool poll_program(struct shutdown *s, struct replica *r, uint64_t now)
 {
+	bool busy = !program_stopped(r->program, now - s->since_ns);
+
 	if (!r->stop_transferred)
 		r->stop_transferred = replica_transfer(r, 0) == ORDER_OK;
-	if (program_active(r->program))
+	if (busy)
 		s->written_ns = now;
-	return r->role == ORDER_LEADER && now - s->written_ns < TRANSFER_NS;
+	return busy || (r->role == ORDER_LEADER && now - s->written_ns < TRANSFER_NS);
 }
 
 /* Return: true if the stop has to wait for the replica. */

@@ -122,6 +122,13 @@ bool vip_spec_allows(const struct vip_spec *s, struct bytes name, const struct x
 	return !s->machines.len;
 }
 
+bool vip_spec_available(const struct vip_spec *s, struct bytes owner, uint16_t port)
+{
+	if (s->owner.len)
+		return bytes_eq(s->owner, owner);
+	return s->ports_n == 1 && s->ports[0].port == port && !s->ports[0].has_server;
+}
+
 const struct wire_vip_member *vip_placement_find(const struct vip_placement *p,
 						 const struct xos_addr *addr)
 {

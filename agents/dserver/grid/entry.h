@@ -65,6 +65,9 @@ struct wire_vip_override vip_spec_override(const struct vip_spec *s, struct byte
 /* Does the list of machines allow this one? */
 bool vip_spec_allows(const struct vip_spec *s, struct bytes name, const struct xos_addr *addr);
 
+/* May the virtual node @owner maintain it? It may take over one that has only its @port. */
+bool vip_spec_available(const struct vip_spec *s, struct bytes owner, uint16_t port);
+
 /* Return: the member whose agent listens at @addr, or NULL. */
 const struct wire_vip_member *vip_placement_find(const struct vip_placement *p,
 						 const struct xos_addr *addr);

@@ -160,7 +160,9 @@ void http_vip_close(struct http_server *s);
 
 /**
  * struct http_copy - what another machine has to know of a connection
- * @s: server
+ * @env: environment
+ * @vip: the service that has the connection
+ * @counters: of the server
  * @fd: socket
  * @id: the connection, drawn at random
  * @number: of its next request
@@ -179,7 +181,9 @@ void http_vip_close(struct http_server *s);
  * @guest: its TLS; NULL without
  */
 struct http_copy {
-	struct http_server *s;
+	struct env *env;
+	struct xos_service *vip;
+	struct http_counters *counters;
 	int fd;
 	struct xos_id id;
 	uint64_t number;
@@ -209,6 +213,9 @@ struct http_copy {
 struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state,
 				struct bytes *tls);
 
+/* The same at any vip, for an owner that has its own state and uses http_copy_send(). */
+struct http_copy *http_copy_create(struct http_server *s, struct xos_service *vip, int fd);
+
 /* The connection is closed, or given away. NULL is ignored. */
 void http_copy_free(struct http_copy *c);
 
@@ -232,6 +239,10 @@ ssize_t http_copy_state(const struct http_copy *c, size_t clear, void *state, si
  * @then: see struct http_copy; may be called at once
  */
 void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
+		    void (*then)(void *ctx));
+
+/* The same with this @state. */
+void http_copy_send(struct http_copy *c, struct bytes state, struct bytes ahead, struct bytes out,
 		    void (*then)(void *ctx));
 
 /* What became of a copy. Return: false when it has to be made again. */

@@ -13,16 +13,11 @@
 /* Who waits for a copy looks this often whether the agent is still there. */
 #define LOOK_NS (200 * ENV_MS)
 
-static struct env *env_of(const struct http_copy *c)
-{
-	return env_uv_env(c->s->env);
-}
-
 static void copy_go_on(struct http_copy *c)
 {
 	void (*then)(void *ctx) = c->then;
 
-	env_timer_cancel(env_of(c), &c->look);
+	env_timer_cancel(c->env, &c->look);
 	c->then = NULL;
 	if (then)
 		then(c->ctx);
@@ -36,33 +31,44 @@ static void copy_look(void *ctx)
 {
 	struct http_copy *c = ctx;
 
-	if (c->guest ? env_now(env_of(c)) < c->until_ns : xos_service_connected(c->s->vip)) {
-		env_timer_set(env_of(c), &c->look, LOOK_NS);
+	if (c->guest ? env_now(c->env) < c->until_ns : xos_service_connected(c->vip)) {
+		env_timer_set(c->env, &c->look, LOOK_NS);
 		return;
 	}
 	if (c->guest) {
-		c->s->counters.copy_timeouts++;
+		c->counters->copy_timeouts++;
 		c->gone = true;
 	} else {
-		c->s->counters.uncopied++;
+		c->counters->uncopied++;
 	}
 	copy_go_on(c);
+}
+
+struct http_copy *http_copy_create(struct http_server *s, struct xos_service *vip, int fd)
+{
+	struct http_copy *c = calloc(1, sizeof(*c));
+
+	if (!c)
+		return NULL;
+	c->env = env_uv_env(s->env);
+	c->vip = vip;
+	c->counters = &s->counters;
+	c->fd = fd;
+	c->look = (struct env_timer){ .fire = copy_look, .ctx = c };
+	return c;
 }
 
 struct http_copy *http_copy_new(struct http_server *s, int fd, struct bytes state,
 				struct bytes *tls)
 {
-	struct http_copy *c = calloc(1, sizeof(*c));
+	struct http_copy *c = http_copy_create(s, s->vip, fd);
 	struct wire_vn_http m;
 
 	if (!c)
 		return NULL;
-	c->s = s;
-	c->fd = fd;
-	c->look = (struct env_timer){ .fire = copy_look, .ctx = c };
 	c->number = 1;
 	for (size_t i = 0; i < sizeof(c->id.b); i += 8) {
-		uint64_t r = env_random(env_of(c));
+		uint64_t r = env_random(c->env);
 
 		memcpy(c->id.b + i, &r, sizeof(r));
 	}
@@ -84,7 +90,7 @@ void http_copy_free(struct http_copy *c)
 {
 	if (!c)
 		return;
-	env_timer_cancel(env_of(c), &c->look);
+	env_timer_cancel(c->env, &c->look);
 	free(c->raw);
 	free(c);
 }
@@ -143,38 +149,46 @@ ssize_t http_copy_state(const struct http_copy *c, size_t clear, void *state, si
 }
 
 /* With TLS the input is copied as it was decrypted, followed by the record that is incomplete. */
-void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
+void http_copy_send(struct http_copy *c, struct bytes state, struct bytes ahead, struct bytes out,
 		    void (*then)(void *ctx))
 {
 	static uint8_t in[XOS_SERVICE_COPY_MAX];
 	const struct bytes parts[] = { bytes_of(c->raw, c->raw_len), ahead,
 				       c->guest ? guest_partial(c->guest) : bytes_of(NULL, 0) };
-	uint8_t state[XOS_SERVICE_COPY_STATE_MAX];
-	ssize_t len = http_copy_state(c, c->raw_len + ahead.len, state, sizeof(state));
 	struct xos_service_copy m = { .number = ++c->at,
 				      .in = in,
 				      .in_len = c->raw_len + ahead.len + parts[2].len,
 				      .out = out.data,
 				      .out_len = out.len,
-				      .state = state };
+				      .state = state.data,
+				      .state_len = state.len };
 	int err;
 
 	if (!c->then) {
-		c->until_ns = env_now(env_of(c)) + HTTP_COPY_NS;
-		env_timer_set(env_of(c), &c->look, LOOK_NS);
+		c->until_ns = env_now(c->env) + HTTP_COPY_NS;
+		env_timer_set(c->env, &c->look, LOOK_NS);
 	}
 	c->then = then;
 	for (size_t i = 0, at = 0; i < 3 && m.in_len <= sizeof(in); at += parts[i++].len) {
 		if (parts[i].len)
 			memcpy(in + at, parts[i].data, parts[i].len);
 	}
-	/* libxos refuses what is too long, and voids the previous copy. */
-	m.state_len = len < 0 ? sizeof(state) + 1 : (size_t)len;
-	err = xos_service_copy(c->s->vip, c->fd, &m);
+	err = xos_service_copy(c->vip, c->fd, &m);
 	if (!err)
 		return;
-	c->s->counters.uncopied++;
+	c->counters->uncopied++;
 	copy_go_on(c);
+}
+
+void http_copy_make(struct http_copy *c, struct bytes ahead, struct bytes out,
+		    void (*then)(void *ctx))
+{
+	uint8_t state[XOS_SERVICE_COPY_STATE_MAX];
+	ssize_t len = http_copy_state(c, c->raw_len + ahead.len, state, sizeof(state));
+
+	/* libxos refuses what is too long, and voids the previous copy. */
+	http_copy_send(c, bytes_of(state, len < 0 ? sizeof(state) + 1 : (size_t)len), ahead, out,
+		       then);
 }
 
 bool http_copy_made(struct http_copy *c, uint64_t number, int err)
@@ -187,8 +201,8 @@ bool http_copy_made(struct http_copy *c, uint64_t number, int err)
 		return true;
 	if (err == -EAGAIN)
 		return false;
-	c->s->counters.copies += !err;
-	c->s->counters.uncopied += err != 0;
+	c->counters->copies += !err;
+	c->counters->uncopied += err != 0;
 	copy_go_on(c);
 	return true;
 }

@@ -62,6 +62,7 @@ static void poll_replicas(void *ctx)
 	}
 	reconciler_poll(d->lifecycle->reconciler);
 	files_poll(d);
+	programs_poll_vips(d);
 }
 
 int lifecycle_begin(struct vnoded *d)
@@ -95,6 +96,7 @@ void lifecycle_end(struct vnoded *d)
 	env_timer_cancel(vnoded_env(d), &l->timer);
 	desired_unwatch(&l->watch);
 	reconciler_destroy(l->reconciler);
+	desired_update_cancel(&d->programs.vip_update);
 	selections_end(d);
 	placings_end(d);
 	names_end(d);

@@ -3,6 +3,7 @@
 #include "program_impl.h"
 
 #include <netinet/in.h>
+#include <poll.h>
 #include <unistd.h>
 
 #include "device.h"
@@ -76,6 +77,7 @@ void instance_start(struct program *p)
 
 	i->term = volume->term;
 	i->version = volume->config.version;
+	i->proxy = p->spec.proxy;
 	i->link = (struct runner_link){ .received = received, .closed = closed, .ctx = p };
 	if (refusal || runner_link_open(&i->link, p->d->agent.env, p->d->config.runner, &m))
 		supervisor_failed(p, bytes_str(refusal ?: "cannot connect to xos-runner"), true);
@@ -118,10 +120,12 @@ int instance_connect(struct program *p)
 	int fd = -1;
 	char byte;
 
-	if (program_serving(p))
-		runner_receive(i->sockets, &byte, 1, &fd);
+	runner_receive(i->sockets, &byte, 1, &fd);
 	memcpy(&to.sin6_addr, i->addr.ip, sizeof(i->addr.ip));
-	if (fd < 0 || !connect(fd, (struct sockaddr *)&to, sizeof(to)) || errno == EINPROGRESS)
+	if (fd < 0 || !connect(fd, (struct sockaddr *)&to, sizeof(to)))
+		return fd;
+	/* On loopback a refusal is known at once, so the client can wait for the next start. */
+	if (errno == EINPROGRESS && !poll(&(struct pollfd){ .fd = fd }, 1, 0))
 		return fd;
 	close(fd);
 	return -1;

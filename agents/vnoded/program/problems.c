@@ -45,6 +45,8 @@ static void received(void *ctx, struct bytes msg, int fd)
 	if (fd >= 0) {
 		gateway_take_listener(p->gateway, fd);
 		close(fd);
+		/* The gateway may need a second one. */
+		p->readiness.next_ns = 0;
 	} else if (!wire_run_failed_decode(msg, &m)) {
 		program_text_set(p->readiness.found, m.text);
 	}
@@ -114,7 +116,7 @@ const char *program_fault(const struct program *p, const char **cause)
 	*cause = program_problem(p);
 	if (p->replica->role != ORDER_LEADER)
 		return *p->readiness.problem ? "its program cannot run" : NULL;
-	if (program_serving(p) || !p->version)
+	if (program_serving(p) || p->supervisor.state == WIRE_PROG_STATE_DRAINING || !p->version)
 		return NULL;
 	return p->supervisor.failures ? "its program keeps failing" : "its program has not started";
 }

@@ -248,6 +248,9 @@ void programs_counters(struct vnoded *d, const struct counter_sink *to)
 	COUNTER("program", stats, connections);
 	COUNTER("program", stats, connections_full);
 	COUNTER("program", stats, connections_unserved);
+	COUNTER("program", stats, requests);
+	COUNTER("program", stats, requests_retried);
+	COUNTER("program", stats, requests_unknown);
 	COUNTER("program", stats, accept_failed);
 	COUNTER("volume", volumes, written_bytes);
 	COUNTER("volume", volumes, copied_bytes);

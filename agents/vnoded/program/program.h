@@ -4,6 +4,7 @@
 #define _XOS_VNODED_PROGRAM_PROGRAM_H
 
 #include <common/daemon/control.h>
+#include <common/daemon/desired/desired.h>
 #include <common/wire/generated/vnode.h>
 #include <vnode/volume/volume.h>
 
@@ -24,6 +25,9 @@ struct vnoded;
  * @connections: client connections accepted
  * @connections_full: connections refused at GATEWAY_STREAMS_MAX
  * @connections_unserved: connections reset because no primary took them in time
+ * @requests: HTTP requests
+ * @requests_retried: times that a safe request was sent again
+ * @requests_unknown: requests that got 502 because their outcome is unknown
  * @accept_failed: times that no client could be accepted for lack of descriptors or memory
  */
 struct program_stats {
@@ -32,6 +36,9 @@ struct program_stats {
 	uint64_t connections;
 	uint64_t connections_full;
 	uint64_t connections_unserved;
+	uint64_t requests;
+	uint64_t requests_retried;
+	uint64_t requests_unknown;
 	uint64_t accept_failed;
 };
 
@@ -40,6 +47,9 @@ struct programs {
 	struct program_stats stats;
 	struct volume_stats volumes;
 	bool warn_flusher;
+	/* Changes the entry of a vip; no other change begins before @vip_next_ns. */
+	struct desired_update vip_update;
+	uint64_t vip_next_ns;
 };
 
 /* After the keeper has forked, before the first thread starts and root is given up. */
@@ -51,6 +61,9 @@ const char *programs_refusal(const struct vnoded *d);
 /* Return: false if the message is not about programs. */
 bool programs_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 bool programs_control(struct vnoded *d, struct control_client *client, struct bytes msg);
+
+/* Create, update and remove the vips of programs in the desired state. */
+void programs_poll_vips(struct vnoded *d);
 
 void programs_counters(struct vnoded *d, const struct counter_sink *to);
 
@@ -83,6 +96,8 @@ enum order_status replica_drop(struct vnoded *d, uint64_t id);
 
 /* Does it have processes here? */
 bool program_active(const struct program *p);
+/* vnoded began to stop @elapsed_ns ago. Have the processes and HTTP requests here ended? */
+bool program_stopped(struct program *p, uint64_t elapsed_ns);
 /* Does it accept connections here? */
 bool program_serving(const struct program *p);
 /* Why it could not run here, or "". */

@@ -16,6 +16,7 @@
  * @link: open while it has processes
  * @term: in which it was started
  * @version: of the configuration that it was started with
+ * @proxy: that configuration has the PROXY protocol
  * @device: its volume
  * @sockets: delivers sockets of its network namespace, or -1
  * @addr: where it listens there
@@ -26,6 +27,7 @@ struct instance {
 	struct runner_link link;
 	uint64_t term;
 	uint64_t version;
+	bool proxy;
 	struct device *device;
 	int sockets;
 	struct xos_addr addr;
@@ -110,6 +112,9 @@ void supervisor_failed(struct program *p, struct bytes why, bool setup);
 void supervisor_ended(struct program *p);
 /* At the leader: does member @i respond and follow the log? */
 bool program_member_current(const struct order_info *info, uint32_t i);
+
+/* vip.c. Return: the address with its port, or zero. */
+struct xos_addr program_vip(const struct program *p);
 
 /* problems.c */
 /* Keeps only ASCII, so that messages can truncate the text anywhere. */

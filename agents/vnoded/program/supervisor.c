@@ -189,6 +189,11 @@ bool program_active(const struct program *p)
 	return p->instance.link.poll;
 }
 
+bool program_stopped(struct program *p, uint64_t elapsed_ns)
+{
+	return gateway_stopped(p->gateway, elapsed_ns);
+}
+
 bool program_serving(const struct program *p)
 {
 	return p->supervisor.state == WIRE_PROG_STATE_RUNNING;

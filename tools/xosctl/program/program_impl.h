@@ -72,6 +72,10 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 /* Wait until @version serves. EXIT_REFUSED: it has failed. */
 int program_await(struct remote *r, uint64_t version);
 
+/* vip.c; both do nothing for a program without a vip. */
+int program_vip_check(const struct remote *r, const struct definition *d);
+void program_vip_await(const struct remote *r);
+
 /* transfer.c */
 int transfer_upload(struct remote *r, contents_fn contents, FILE *from);
 /* Changes that, applied in order, give the volume at one moment. Updates @r->status. */

@@ -41,6 +41,7 @@ static void print_last_output(struct remote *r)
 
 static int report_running(const struct remote *r)
 {
+	program_vip_await(r);
 	progress_clear();
 	if (r->status.problem.len)
 		fprintf(stderr, "xosctl: warning: %.*s\n", TEXT(r->status.problem));
@@ -94,7 +95,7 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 				       .path = bytes_str(VNODE_PROGRAM_FILE),
 				       .policy = WIRE_VN_POLICY_PROGRAM };
 	struct wire_vol_config config = { .version = 1 };
-	int status = definition_encode(d, &config);
+	int status = definition_encode(d, &config) ?: program_vip_check(r, d);
 
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_VNODED, deploy_create, ignore_item, NULL,
@@ -161,7 +162,8 @@ static int change(struct remote *r, struct definition *d)
 	if (d->size < s->size)
 		return fail(EXIT_REFUSED, "the volume has %llu MiB and cannot shrink",
 			    (unsigned long long)s->size >> 20);
-	status = definition_encode(d, &config) ?: remote_call(r, &wire_vol_config_msg, &config);
+	status = definition_encode(d, &config) ?: program_vip_check(r, d);
+	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)
 		return status;
 	status = program_await(r, config.version);

@@ -118,6 +118,12 @@ void exchange_send(struct exchange *x, struct upstream *u)
 	proxy_client_wake(x->client);
 }
 
+void exchange_skip_body(struct exchange *x)
+{
+	x->out.skipped = true;
+	proxy_client_wake(x->client);
+}
+
 void exchange_release(struct exchange *x, uint64_t mark)
 {
 	x->in.released = MAX(x->in.released, mark);

@@ -111,6 +111,25 @@ struct exchange *proxy_client_continue(struct proxy_client *c, struct head *requ
 	return &r->x;
 }
 
+void proxy_client_refuse(struct proxy_client *c, int status, const char *why)
+{
+	struct h1_request *r = request_new(c);
+
+	if (!r) {
+		proxy_client_reset(c);
+		return;
+	}
+	exchange_open(&r->x);
+	exchange_fail(&r->x, status, why);
+}
+
+static void consume(struct proxy_client *c, size_t len)
+{
+	if (c->proxy->ops->consumed && len)
+		c->proxy->ops->consumed(c, bytes_of(conn_input(&c->conn).data, len));
+	conn_consume(&c->conn, len);
+}
+
 /* A tunnel that carries HTTP/2 would let the client send its own X-Forwarded-For. */
 static bool may_upgrade(const struct head *h)
 {
@@ -134,7 +153,7 @@ static bool read_head(struct proxy_client *c, struct h1_request *r)
 		c->last = c->last || c->conn.eof;
 		return false;
 	}
-	conn_consume(&c->conn, http1_parse(p, in));
+	consume(c, http1_parse(p, in));
 	if (p->chunked && x->request.version == 10)
 		http1_refuse(p, 400, "HTTP/1.0 has no chunked coding");
 	if (p->state == HTTP1_BAD) {
@@ -167,7 +186,7 @@ static bool read_body(struct proxy_client *c, struct h1_request *r)
 		proxy_request_body(x, in);
 	else
 		in.len = http1_parse(&r->parser, in);
-	conn_consume(&c->conn, in.len);
+	consume(c, in.len);
 	if (r->parser.state == HTTP1_BAD)
 		exchange_refuse(x, r->parser.status, r->parser.why);
 	else if (r->parser.state == HTTP1_DONE)

@@ -35,6 +35,7 @@ struct proxy_client;
  * @ended: the exchange is about to be freed. A malformed request ends without a call of @request
  * @before_io: called after each read and before each write of the client's socket, and between two
  *	HTTP/1 requests. proxy_client_pause() prevents the write, and the next request
+ * @consumed: these bytes of an HTTP/1 request are about to leave the input buffer
  * @closed: the connection has ended. Call proxy_client_exit() and close the socket
  */
 struct proxy_ops {
@@ -44,6 +45,7 @@ struct proxy_ops {
 	void (*response)(struct exchange *x);
 	void (*ended)(struct exchange *x);
 	void (*before_io)(struct proxy_client *c);
+	void (*consumed)(struct proxy_client *c, struct bytes data);
 	void (*closed)(struct proxy_client *c);
 };
 
@@ -154,6 +156,7 @@ enum exchange_state {
  * @done: the client has sent all of it
  * @eof: the client has closed its side of the connection
  * @shutdown: pass that on when all is sent
+ * @skipped: see exchange_skip_body()
  */
 struct exchange_out {
 	struct queue replay;
@@ -163,6 +166,7 @@ struct exchange_out {
 	bool done;
 	bool eof;
 	bool shutdown;
+	bool skipped;
 };
 
 /**
@@ -182,7 +186,7 @@ struct exchange_in {
 };
 
 /**
- * struct exchange - a request and its response; the owner may write @data and read the rest
+ * struct exchange - a request and its response; the owner may set @data and @delivered, and read the rest
  * @client: its connection
  * @data: of the owner; NULL at first
  * @state: see there
@@ -262,6 +266,12 @@ struct exchange *proxy_client_exchange(const struct proxy_client *c);
  * body, and is moved. Return: the exchange, for exchange_send(); NULL without memory.
  */
 struct exchange *proxy_client_continue(struct proxy_client *c, struct head *request);
+
+/* On a new connection whose request was lost: respond as exchange_fail() does, and close. */
+void proxy_client_refuse(struct proxy_client *c, int status, const char *why);
+
+/* Read the body without a server. After x->out.done, exchange_fail() keeps the connection open. */
+void exchange_skip_body(struct exchange *x);
 
 /* Send the request on @u, which is taken over. NULL counts as a connection that was refused. */
 void exchange_send(struct exchange *x, struct upstream *u);

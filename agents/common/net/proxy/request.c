@@ -101,7 +101,7 @@ size_t proxy_request_space(const struct exchange *x)
 	const struct upstream *u = x->upstream;
 
 	if (!u)
-		return 0;
+		return x->out.skipped ? PROXY_WINDOW : 0;
 	/* The rest is discarded: some clients read no response until they have sent everything. */
 	if (u->write_closed || u->conn.dead)
 		return x->state == EXCHANGE_RESPONDING ? PROXY_WINDOW : 0;

@@ -74,6 +74,12 @@ bool upstream_flush(struct upstream *u);
 /* Can the server have seen any of the current request? */
 bool upstream_delivered(const struct upstream *u);
 
+/* The server is gone. What has arrived is still read, but its end does not complete a response. */
+static inline void upstream_abort(struct upstream *u)
+{
+	u->write_closed = true;
+}
+
 /* Give it back. It is closed unless it is @reusable, and nothing is left in either direction. */
 void upstream_put(struct upstream *u, bool reusable);
 

@@ -43,6 +43,24 @@ const char *wire_run_role_name(uint64_t value)
 	}
 }
 
+const char *wire_gw_stage_name(uint64_t value)
+{
+	switch (value) {
+	case WIRE_GW_STAGE_IDLE:
+		return "idle";
+	case WIRE_GW_STAGE_REQUEST:
+		return "request";
+	case WIRE_GW_STAGE_UPLOAD:
+		return "upload";
+	case WIRE_GW_STAGE_RESPONSE:
+		return "response";
+	case WIRE_GW_STAGE_CLOSING:
+		return "closing";
+	default:
+		return NULL;
+	}
+}
+
 static const struct wire_field prog_spec_fields[] = {
 	[0] = {
 		.name = "command",
@@ -668,14 +686,40 @@ static const struct wire_field gw_segment_fields[] = {
 		.offset = offsetof(struct wire_gw_segment, server),
 		.has = offsetof(struct wire_gw_segment, has_server),
 	},
+	[9] = {
+		.name = "request",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_gw_segment, request),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_gw_segment_set = {
 	.name = "gw-segment",
 	.fields = gw_segment_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_gw_segment),
+};
+
+static const struct wire_field gw_http_fields[] = {
+	[0] = {
+		.name = "stage",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.enum_name = wire_gw_stage_name,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_gw_http, stage),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_gw_http_set = {
+	.name = "gw-http",
+	.fields = gw_http_fields,
+	.n = 1,
+	.required = 0x1ULL,
+	.size = sizeof(struct wire_gw_http),
 };
 
 const struct wire_msg wire_prog_spec_msg = {
@@ -795,4 +839,11 @@ const struct wire_msg wire_gw_segment_msg = {
 	.doc = "Part of a client's connection, between its gateway and the primary's",
 	.set = &wire_gw_segment_set,
 	.type = WIRE_GW_SEGMENT,
+};
+
+const struct wire_msg wire_gw_http_msg = {
+	.name = "gw-http",
+	.doc = "State of an HTTP connection at a vip, for a copy or a move",
+	.set = &wire_gw_http_set,
+	.type = WIRE_GW_HTTP,
 };

@@ -77,6 +77,30 @@ enum wire_run_role {
  */
 const char *wire_run_role_name(uint64_t value);
 
+/**
+ * enum wire_gw_stage - How another machine continues an HTTP connection at a vip
+ * @WIRE_GW_STAGE_IDLE: The program has seen none of the input.
+ * @WIRE_GW_STAGE_REQUEST: It may have seen the first request of the input.
+ * @WIRE_GW_STAGE_UPLOAD: It may have seen a request that is too long to copy.
+ * @WIRE_GW_STAGE_RESPONSE: A response is incomplete.
+ * @WIRE_GW_STAGE_CLOSING: The last response is complete.
+ */
+enum wire_gw_stage {
+	WIRE_GW_STAGE_IDLE = 0,
+	WIRE_GW_STAGE_REQUEST = 1,
+	WIRE_GW_STAGE_UPLOAD = 2,
+	WIRE_GW_STAGE_RESPONSE = 3,
+	WIRE_GW_STAGE_CLOSING = 4,
+};
+
+/**
+ * wire_gw_stage_name() - name of a value
+ * @value: value
+ *
+ * Return: the name, NULL when it has none.
+ */
+const char *wire_gw_stage_name(uint64_t value);
+
 #define WIRE_PROG_SPEC_COMMAND_LEN_MAX 12288
 #define WIRE_PROG_SPEC_ENV_LEN_MAX     12288
 #define WIRE_PROG_SPEC_DATA_LEN_MAX    1024
@@ -363,6 +387,7 @@ extern const struct wire_set wire_run_failed_set;
  * @reset: The sender's end no longer exists
  * @client: Requests a connection for this client
  * @server: Address to which it has connected
+ * @request: The connection carries one HTTP request and has not been upgraded
  * @has_client: is @client there?
  * @has_server: is @server there?
  */
@@ -376,11 +401,22 @@ struct wire_gw_segment {
 	bool reset;
 	struct xos_addr client;
 	struct xos_addr server;
+	bool request;
 	bool has_client;
 	bool has_server;
 };
 
 extern const struct wire_set wire_gw_segment_set;
+
+/**
+ * struct wire_gw_http - State of an HTTP connection at a vip, for a copy or a move
+ * @stage: How far it is (enum wire_gw_stage)
+ */
+struct wire_gw_http {
+	uint32_t stage;
+};
+
+extern const struct wire_set wire_gw_http_set;
 
 /* A whole prog-spec message is never longer. */
 #define WIRE_PROG_SPEC_SIZE_MAX 26786
@@ -1051,7 +1087,7 @@ static inline int wire_run_failed_body_decode(const struct wire_header *h,
 }
 
 /* A whole gw-segment message is never longer. */
-#define WIRE_GW_SEGMENT_SIZE_MAX 262282
+#define WIRE_GW_SEGMENT_SIZE_MAX 262288
 
 extern const struct wire_msg wire_gw_segment_msg;
 
@@ -1091,6 +1127,48 @@ static inline int wire_gw_segment_body_decode(const struct wire_header *h,
 					      struct wire_gw_segment *m)
 {
 	return wire_body_decode(&wire_gw_segment_msg, h, m);
+}
+
+/* A whole gw-http message is never longer. */
+#define WIRE_GW_HTTP_SIZE_MAX 26
+
+extern const struct wire_msg wire_gw_http_msg;
+
+/**
+ * wire_gw_http_encode() - append a whole message: State of an HTTP connection at a vip,
+ *   for a copy or a move
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_gw_http_encode(const struct wire_gw_http *m, struct buf *out)
+{
+	return wire_encode(&wire_gw_http_msg, m, out);
+}
+
+/**
+ * wire_gw_http_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_gw_http_decode(struct bytes in, struct wire_gw_http *m)
+{
+	return wire_decode(&wire_gw_http_msg, in, m);
+}
+
+/**
+ * wire_gw_http_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_gw_http_body_decode(const struct wire_header *h, struct wire_gw_http *m)
+{
+	return wire_body_decode(&wire_gw_http_msg, h, m);
 }
 
 #endif

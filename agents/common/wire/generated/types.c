@@ -838,6 +838,8 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_run_failed_msg;
 	case WIRE_GW_SEGMENT:
 		return &wire_gw_segment_msg;
+	case WIRE_GW_HTTP:
+		return &wire_gw_http_msg;
 	default:
 		return NULL;
 	}

@@ -489,6 +489,7 @@
  * @WIRE_RUN_STOP: Have the program exit, and unmount
  * @WIRE_RUN_FAILED: The program cannot start or has ended
  * @WIRE_GW_SEGMENT: Part of a client's connection, between its gateway and the primary's
+ * @WIRE_GW_HTTP: State of an HTTP connection at a vip, for a copy or a move
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -890,6 +891,7 @@ enum wire_type {
 	WIRE_RUN_STOP = 0x270f,
 	WIRE_RUN_FAILED = 0x2710,
 	WIRE_GW_SEGMENT = 0x2711,
+	WIRE_GW_HTTP = 0x2712,
 };
 
 #endif

@@ -7,16 +7,24 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/net/resolve.h>
+
+#include "web.h"
 
 /* A new client waits this long for the program, but only while this machine reaches a leader. */
-#define WAIT_NS	       (30 * ENV_SEC)
-#define LEADERLESS_NS  (3 * ENV_SEC)
+#define WAIT_NS		      (30 * ENV_SEC)
+#define LEADERLESS_NS	      (3 * ENV_SEC)
+/* An HTTP request outlasts a planned move, and several elections. */
+#define REQUEST_WAIT_NS	      (90 * ENV_SEC)
+#define REQUEST_LEADERLESS_NS (10 * ENV_SEC)
 /* Empty segments reveal lost ones, and that the other machine is gone. */
-#define KEEPALIVE_NS   (2 * ENV_SEC)
-#define SILENCE_NS     (10 * ENV_SEC)
+#define KEEPALIVE_NS	      (2 * ENV_SEC)
+#define SILENCE_NS	      (10 * ENV_SEC)
 /* TCP shows no ends of requests, so a planned stop waits briefly for a quiet moment. */
-#define DRAIN_QUIET_NS (100 * ENV_MS)
-#define DRAIN_NS       ENV_SEC
+#define DRAIN_QUIET_NS	      (100 * ENV_MS)
+#define DRAIN_NS	      ENV_SEC
+/* No request is admitted this close to the deadline of a planned stop. */
+#define DRAIN_CLOSED_NS	      (5 * ENV_SEC)
 
 bool gateway_send(struct gateway *g, const struct env_peer *to, struct wire_gw_segment *m)
 {
@@ -51,14 +59,19 @@ static void announce_client(struct stream *s, const struct wire_gw_segment *m)
 static void connect_program(struct gateway *g, const struct env_peer *from,
 			    const struct wire_gw_segment *m)
 {
-	int fd = instance_connect(g->program);
+	struct program *p = g->program;
+	bool admitted = program_serving(p) ||
+			(g->admitting && p->supervisor.state == WIRE_PROG_STATE_DRAINING);
+	int fd = admitted ? instance_connect(p) : -1;
 	struct stream *s = fd < 0 ? NULL : stream_create(g, fd, m->stream | 1);
 
 	if (!s)
 		return;
 	s->peer = *from;
 	s->connected = true;
-	if (g->program->spec.proxy)
+	s->request = m->request;
+	s->syncs = m->request || p->spec.http;
+	if (p->instance.proxy)
 		announce_client(s, m);
 	stream_flush(s, true);
 }
@@ -80,12 +93,10 @@ void gateway_recv(struct gateway *g, const struct env_peer *from, const struct w
 	}
 }
 
-static void request_connection(struct stream *s)
+void gateway_connect(struct stream *s)
 {
 	struct wire_gw_segment m = { .client = s->client, .has_client = true, .has_server = true };
 	const struct program *p = s->gateway->program;
-	struct sockaddr_in6 local = { 0 };
-	socklen_t len = sizeof(local);
 	struct order_member leader;
 
 	if (!order_leader(p->replica->group, &leader))
@@ -95,34 +106,50 @@ static void request_connection(struct stream *s)
 		stream_set_id(s, env_random(p->env) << 1);
 	s->term = p->replica->term;
 	s->peer = (struct env_peer){ leader.id, leader.addr };
-	getsockname(s->fd, (struct sockaddr *)&local, &len);
-	memcpy(m.server.ip, &local.sin6_addr, sizeof(m.server.ip));
-	m.server.port = ntohs(local.sin6_port);
+	m.server = s->server;
+	m.request = s->request;
 	m.stream = s->id | 1;
 	gateway_send(s->gateway, &s->peer, &m);
 }
 
-void gateway_attach(struct gateway *g, int fd, const struct xos_addr *client)
+struct xos_addr gateway_address(int fd, bool remote)
 {
-	struct stream *s = stream_create(g, fd, 0);
+	struct sockaddr_in6 sin = { 0 };
+	socklen_t len = sizeof(sin);
+	struct xos_addr addr;
 
-	if (!s)
-		return;
-	s->client = *client;
-	request_connection(s);
+	if (remote)
+		getpeername(fd, (struct sockaddr *)&sin, &len);
+	else
+		getsockname(fd, (struct sockaddr *)&sin, &len);
+	addr = (struct xos_addr){ .port = ntohs(sin.sin6_port) };
+	memcpy(addr.ip, &sin.sin6_addr, sizeof(addr.ip));
+	return addr;
 }
 
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
 	struct gateway *g = ctx;
+	struct stream *s;
 
 	g->program->d->programs.stats.connections++;
-	gateway_attach(g, fd, from);
+	if (g->program->spec.http) {
+		web_accept(g->web, fd, from);
+		return;
+	}
+	s = stream_create(g, fd, 0);
+	if (!s)
+		return;
+	s->client = *from;
+	s->server = gateway_address(fd, false);
+	gateway_connect(s);
 }
 
 static void tick_stream(struct gateway *g, struct stream *s, uint64_t now)
 {
-	bool cut_off = now > g->leader_ns + LEADERLESS_NS;
+	bool patient = s->request && !s->connected;
+	bool cut_off = now > g->leader_ns + (patient ? REQUEST_LEADERLESS_NS : LEADERLESS_NS);
+	bool late = now > s->heard_ns + (patient ? REQUEST_WAIT_NS : WAIT_NS);
 
 	if (s->connected) {
 		if (cut_off || now > s->heard_ns + SILENCE_NS ||
@@ -130,11 +157,11 @@ static void tick_stream(struct gateway *g, struct stream *s, uint64_t now)
 			stream_orphan(s);
 		else
 			stream_flush(s, now > s->sent_ns + KEEPALIVE_NS);
-	} else if (now > s->heard_ns + WAIT_NS || (cut_off && !s->in.end_received)) {
+	} else if (late || (cut_off && !s->in.end_received)) {
 		g->program->d->programs.stats.connections_unserved += !s->in.end_received;
 		stream_reset(s);
 	} else if (!s->in.end_received) {
-		request_connection(s);
+		gateway_connect(s);
 	}
 }
 
@@ -152,24 +179,49 @@ void gateway_tick(struct gateway *g)
 		else
 			tick_stream(g, s, now);
 	}
+	if (!g->program->spec.http)
+		web_drained(g->web);
 }
 
 bool gateway_drained(struct gateway *g, uint64_t elapsed_ns)
 {
-	return elapsed_ns >= DRAIN_NS || env_now(g->program->env) >= g->active_ns + DRAIN_QUIET_NS;
+	uint64_t now = env_now(g->program->env), oldest = UINT64_MAX;
+	const struct stream *s;
+
+	cds_list_for_each_entry(s, &g->streams, node) {
+		if (stream_of_program(s) && s->fd >= 0 && s->request && s->created_ns < oldest)
+			oldest = s->created_ns;
+	}
+	g->admitting = oldest <= now - elapsed_ns &&
+		       elapsed_ns < GATEWAY_DRAIN_NS - DRAIN_CLOSED_NS;
+	if (oldest != UINT64_MAX)
+		return elapsed_ns >= GATEWAY_DRAIN_NS;
+	return elapsed_ns >= DRAIN_NS || now >= g->active_ns + DRAIN_QUIET_NS;
+}
+
+bool gateway_stopped(struct gateway *g, uint64_t elapsed_ns)
+{
+	bool steered_here = rescue_drain(g) && elapsed_ns < DRAIN_CLOSED_NS;
+
+	if (steered_here || program_active(g->program))
+		return false;
+	listener_close(&g->listener);
+	listener_close(&g->vip.listener);
+	return web_drained(g->web) || elapsed_ns >= GATEWAY_DRAIN_NS + DRAIN_CLOSED_NS;
 }
 
 void gateway_disconnect(struct gateway *g)
 {
 	struct stream *s;
 
+	g->admitting = false;
 	cds_list_for_each_entry(s, &g->streams, node) {
 		if (stream_of_program(s))
 			stream_reset(s);
 	}
 }
 
-int gateway_listen(struct gateway *g, struct xos_addr *addr)
+static int listen_directly(struct gateway *g, struct xos_addr *addr)
 {
 	const struct vnoded_config *config = &g->program->d->config;
 	uint64_t port = g->program->spec.listen + config->program_port_offset;
@@ -178,16 +230,52 @@ int gateway_listen(struct gateway *g, struct xos_addr *addr)
 	addr->port = (uint16_t)port;
 	if (!g->listen_error && xos_addr_eq(addr, &g->addr))
 		return 0;
+	if (!xos_addr_eq(addr, &g->addr))
+		listener_close(&g->vip.listener);
 	g->addr = *addr;
 	listener_close(&g->listener);
 	g->listen_error = err ?: listener_move(&g->listener, false, addr);
 	return g->listen_error;
 }
 
+static bool covers(const struct xos_addr *listener, const struct xos_addr *addr)
+{
+	const struct xos_addr any = { .port = addr->port };
+	const struct xos_addr any4 = { .ip = { [10] = 0xff, [11] = 0xff }, .port = addr->port };
+
+	return xos_addr_eq(listener, &any) || (xos_addr_eq(listener, &any4) && resolve_is_v4(addr));
+}
+
+int gateway_listen(struct gateway *g, struct xos_addr *addr)
+{
+	const struct xos_addr vip = program_vip(g->program);
+	int err;
+
+	if (g->program->d->stopping)
+		return 0;
+	if (!xos_addr_eq(&vip, &g->vip.addr)) {
+		listener_close(&g->vip.listener);
+		rescue_close(g);
+		g->vip.addr = vip;
+	}
+	if (vip.port && g->program->spec.http && !g->vip.service)
+		rescue_open(g);
+	err = listen_directly(g, addr);
+	if (err == -EACCES || !vip.port || covers(&g->addr, &vip) || g->vip.listener.at[0].poll)
+		return err;
+	*addr = vip;
+	return -EACCES;
+}
+
 void gateway_take_listener(struct gateway *g, int fd)
 {
-	listener_close(&g->listener);
-	g->listen_error = listener_take(&g->listener, fd);
+	struct listener *l = g->listen_error == -EACCES ? &g->listener : &g->vip.listener;
+	int err;
+
+	listener_close(l);
+	err = listener_take(l, fd);
+	if (l == &g->listener)
+		g->listen_error = err;
 }
 
 bool gateway_listening(const struct gateway *g)
@@ -216,6 +304,9 @@ struct gateway *gateway_create(struct program *p)
 	g->leader_ns = env_now(p->env);
 	listener_init(&g->listener, p->d->agent.env, accepted, g,
 		      &p->d->programs.stats.accept_failed);
+	listener_init(&g->vip.listener, p->d->agent.env, accepted, g,
+		      &p->d->programs.stats.accept_failed);
+	g->web = web_create(g);
 	CDS_INIT_LIST_HEAD(&g->streams);
 	for (int i = 0; i < GATEWAY_BUCKETS; i++)
 		CDS_INIT_LIST_HEAD(&g->buckets[i]);
@@ -227,6 +318,9 @@ void gateway_destroy(struct gateway *g)
 	struct stream *s, *next;
 
 	listener_close(&g->listener);
+	listener_close(&g->vip.listener);
+	rescue_close(g);
+	web_destroy(g->web);
 	cds_list_for_each_entry_safe(s, next, &g->streams, node) {
 		stream_reset(s);
 		stream_free(s);

@@ -8,6 +8,10 @@
 
 /* Sockets of one program's gateway. A client of the primary's own gateway takes two. */
 #define GATEWAY_STREAMS_MAX 16384
+/* HTTP clients of one gateway. At the limit, a new one replaces an idle one. */
+#define GATEWAY_CLIENTS_MAX 8192
+/* A planned stop waits this long for HTTP requests. */
+#define GATEWAY_DRAIN_NS    (30 * ENV_SEC)
 
 struct gateway;
 struct program;
@@ -15,7 +19,7 @@ struct program;
 struct gateway *gateway_create(struct program *p);
 void gateway_destroy(struct gateway *g);
 
-/* Listen as the specification says, which is at @addr. Called periodically. Return: 0 or -errno. */
+/* Listen as the specification says. Called periodically. -EACCES: xos-runner has to open @addr. */
 int gateway_listen(struct gateway *g, struct xos_addr *addr);
 /* After -EACCES: listen on a copy of this socket. */
 void gateway_take_listener(struct gateway *g, int fd);
@@ -23,14 +27,13 @@ bool gateway_listening(const struct gateway *g);
 /* Why clients cannot connect here, or "". */
 const char *gateway_problem(const struct gateway *g);
 
-/* Take over a non-blocking stream socket. Nothing is read from it until the program is connected. */
-void gateway_attach(struct gateway *g, int fd, const struct xos_addr *client);
-
 void gateway_recv(struct gateway *g, const struct env_peer *from, const struct wire_gw_segment *m);
 void gateway_tick(struct gateway *g);
 
-/* A planned stop began @elapsed_ns ago, and new connections wait. May the program be stopped? */
+/* A planned stop began @elapsed_ns ago. May the program be stopped? */
 bool gateway_drained(struct gateway *g, uint64_t elapsed_ns);
+/* vnoded began to stop @elapsed_ns ago. Have the HTTP clients of this machine been served? */
+bool gateway_stopped(struct gateway *g, uint64_t elapsed_ns);
 /* Reset all connections to the program here. */
 void gateway_disconnect(struct gateway *g);
 

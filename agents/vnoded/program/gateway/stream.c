@@ -5,10 +5,18 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdlib.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
+
+#include "web.h"
+
+/* Further rounds of the barrier for which the start of an HTTP response is held. */
+#define GATHER_ROUNDS 2
+
+static uint8_t read_buffer[WIRE_GW_WINDOW];
 
 /* Idle connections keep no buffers. */
 static void queue_append(struct buf *q, struct bytes data)
@@ -21,7 +29,7 @@ static void queue_append(struct buf *q, struct bytes data)
 	buf_append(q, data.data, data.len);
 }
 
-static void queue_drop(struct buf *q, size_t len)
+static void queue_consume(struct buf *q, size_t len)
 {
 	q->len -= len;
 	if (q->len) {
@@ -42,6 +50,8 @@ static void stream_close(struct stream *s)
 	s->fd = -1;
 	cds_list_del(&s->bucket);
 	s->gateway->stream_count--;
+	if (s->owner)
+		web_stream_closed(s->owner);
 	if (s->connected)
 		gateway_send(s->gateway, &s->peer, &m);
 }
@@ -89,6 +99,7 @@ static void send_segment(struct stream *s, bool always)
 	__typeof__(s->out) before = s->out;
 	uint64_t reported = s->in.reported;
 
+	m.request = s->request;
 	m.consumed = s->in.received - min_u64(s->in.queue.len, s->in.received);
 	if (!barrier_waiting(&s->out.barrier)) {
 		m.data = buf_bytes(&s->out.queue);
@@ -138,12 +149,39 @@ void stream_orphan(struct stream *s)
 		stream_reset(s);
 }
 
+void stream_finish(struct stream *s)
+{
+	s->broken = s->out.end_read = true;
+	stream_flush(s, false);
+}
+
+/*
+ * Servers often write the head and the body separately. If both leave together, a failover cannot
+ * cut a short response in two. Return: true if more was read, and waits for the barrier.
+ */
+static bool gather_response(struct stream *s)
+{
+	size_t space = WIRE_GW_WINDOW - s->out.queue.len;
+	int pending = 0;
+	ssize_t n;
+
+	if (!s->request || s->out.sent || s->out.gathered++ >= GATHER_ROUNDS ||
+	    ioctl(s->fd, FIONREAD, &pending) || !pending)
+		return false;
+	n = recv(s->fd, read_buffer, space, 0);
+	if (n <= 0)
+		return false;
+	queue_append(&s->out.queue, bytes_of(read_buffer, (size_t)n));
+	barrier_enter(&s->gateway->program->barrier, &s->out.barrier, true);
+	return true;
+}
+
 static void barrier_done(void *ctx, bool passed)
 {
-	if (passed)
-		stream_flush(ctx, false);
-	else
+	if (!passed)
 		stream_reset(ctx);
+	else if (!gather_response(ctx))
+		stream_flush(ctx, false);
 }
 
 /* After an error the bytes are discarded, while what the socket has received is still read. */
@@ -159,9 +197,8 @@ static size_t write_socket(struct stream *s, struct bytes data)
 
 static void read_socket(struct stream *s)
 {
-	static uint8_t data[WIRE_GW_WINDOW];
 	struct program *p = s->gateway->program;
-	ssize_t n = recv(s->fd, data, readable_bytes(s), 0);
+	ssize_t n = recv(s->fd, read_buffer, readable_bytes(s), 0);
 
 	if (n < 0 && errno == EAGAIN)
 		return;
@@ -173,12 +210,12 @@ static void read_socket(struct stream *s)
 	s->broken |= n < 0;
 	s->out.end_read = n <= 0;
 	if (n > 0)
-		queue_append(&s->out.queue, bytes_of(data, (size_t)n));
+		queue_append(&s->out.queue, bytes_of(read_buffer, (size_t)n));
 	if (!stream_of_program(s))
 		return;
 	s->gateway->active_ns = env_now(p->env);
-	if (p->spec.http || !barrier_leased(&p->barrier))
-		barrier_enter(&p->barrier, &s->out.barrier, p->spec.http);
+	if (s->syncs || !barrier_leased(&p->barrier))
+		barrier_enter(&p->barrier, &s->out.barrier, s->syncs);
 }
 
 static void socket_ready(void *ctx, int events)
@@ -186,7 +223,7 @@ static void socket_ready(void *ctx, int events)
 	struct stream *s = ctx;
 
 	if (events & ENV_UV_WRITE && s->in.queue.len)
-		queue_drop(&s->in.queue, write_socket(s, buf_bytes(&s->in.queue)));
+		queue_consume(&s->in.queue, write_socket(s, buf_bytes(&s->in.queue)));
 	if (events & ENV_UV_READ && readable_bytes(s))
 		read_socket(s);
 	else if (events & ENV_UV_READ)
@@ -207,7 +244,10 @@ void stream_recv(struct stream *s, const struct wire_gw_segment *m)
 		stream_orphan(s);
 		return;
 	}
+	if (s->owner && !s->connected)
+		web_stream_connected(s->owner);
 	s->connected = true;
+	s->request &= m->request;
 	/* Segments are lost when the connection between the machines breaks. */
 	if (m->offset != s->in.received || s->in.queue.len > 2 * WIRE_GW_WINDOW) {
 		stream_reset(s);
@@ -259,7 +299,7 @@ struct stream *stream_create(struct gateway *g, int fd, uint64_t id)
 	setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
 	s->gateway = g;
 	s->fd = fd;
-	s->heard_ns = env_now(p->env);
+	s->created_ns = s->heard_ns = env_now(p->env);
 	s->out.barrier = (struct barrier_wait){ .done = barrier_done, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->bucket);
 	stream_set_id(s, id);

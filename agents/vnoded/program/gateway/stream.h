@@ -22,6 +22,11 @@
  * @peer: vnoded of the other end
  * @term: of the log when the other end was requested
  * @client: address of the client
+ * @server: address to which it has connected
+ * @owner: the HTTP client whose request it carries, at that client's gateway; or NULL
+ * @request: as in gw-segment
+ * @syncs: the program's output waits for syncfs(2)
+ * @created_ns: when it was created
  * @connected: the other end exists
  * @heard_ns: when it last sent a segment; at first, when the stream was created
  * @sent_ns: when a segment was last sent
@@ -40,6 +45,11 @@ struct stream {
 	struct env_peer peer;
 	uint64_t term;
 	struct xos_addr client;
+	struct xos_addr server;
+	struct web_client *owner;
+	bool request;
+	bool syncs;
+	uint64_t created_ns;
 	bool connected;
 	uint64_t heard_ns;
 	uint64_t sent_ns;
@@ -51,6 +61,7 @@ struct stream {
 		/* Read, and waiting for the barrier or the network. */
 		struct buf queue;
 		struct barrier_wait barrier;
+		uint32_t gathered;
 		bool end_read;
 		bool end_sent;
 		uint64_t sent;
@@ -65,11 +76,29 @@ struct stream {
 	} in;
 };
 
+/**
+ * struct gateway_vip - the program's vip on this machine
+ * @addr: with its port; zero without a vip
+ * @listener: open unless the gateway's own listener covers @addr
+ * @service: moves and rescues HTTP connections, or NULL
+ * @poll: watches it
+ */
+struct gateway_vip {
+	struct xos_addr addr;
+	struct listener listener;
+	struct xos_service *service;
+	struct env_uv_poll *poll;
+};
+
 struct gateway {
 	struct program *program;
 	struct listener listener;
 	struct xos_addr addr;
 	int listen_error;
+	struct web *web;
+	struct gateway_vip vip;
+	/* A planned stop waits for a request, so new ones need not wait yet. */
+	bool admitting;
 	/* When a leader was last known. */
 	uint64_t leader_ns;
 	/* When bytes last passed to or from the program here. */
@@ -86,6 +115,10 @@ static inline bool stream_of_program(const struct stream *s)
 
 /* gateway.c. Return: false if the network does not take it now. */
 bool gateway_send(struct gateway *g, const struct env_peer *to, struct wire_gw_segment *m);
+/* Ask the primary to connect a client's stream. Nothing is read from its socket until it has. */
+void gateway_connect(struct stream *s);
+/* The local or the remote address of a socket; zero if it has none. */
+struct xos_addr gateway_address(int fd, bool remote);
 
 /* stream.c. Takes @fd, also when it returns NULL. */
 struct stream *stream_create(struct gateway *g, int fd, uint64_t id);
@@ -98,6 +131,8 @@ void stream_prepend(struct stream *s, const char *text);
 void stream_flush(struct stream *s, bool always);
 /* Reset both ends. The memory stays valid until the next tick calls stream_free(). */
 void stream_reset(struct stream *s);
+/* Close both ends in order, without waiting for further bytes from either socket. */
+void stream_finish(struct stream *s);
 /* The other end is gone. If all its bytes have arrived, they are still delivered. */
 void stream_orphan(struct stream *s);
 void stream_free(struct stream *s);
