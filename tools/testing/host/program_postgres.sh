@@ -6,18 +6,11 @@
 
 . "$(dirname "$0")/lib/machines.sh"
 . "$(dirname "$0")/lib/program.sh"
+. "$top/tools/testing/host/lib/program_faults.sh"
 
-[ "$(ip -o link show up | wc -l)" = 1 ] || skip_all "run it with tools/testing/isolated"
 pg=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 export PGUSER=postgres PGPORT=15432 PGCONNECT_TIMEOUT=60
 sql() { timeout 120 "$pg/psql" -XqAt -v ON_ERROR_STOP=1 -h "$(address "$1")" "${@:2}"; }
-primary() { program_field "$1" db node | sed 's/.*\.//; s/:.*//'; }
-
-start_machine() {
-	printf '%s\n' '[programs]' "runner = $g/runner.sock" "listen = $(address "$1")" >>"$g/$1/vnoded.conf"
-	agent_start "$1" vnoded
-	wait_until 60 on "$1" vnode show || bail "vnoded $1 does not start"
-}
 
 client() { # machine
 	while [ ! -e stop ] && [ -d "$XOS_TMP" ]; do
@@ -26,48 +19,10 @@ client() { # machine
 	done
 }
 acknowledged() { cat acknowledged.* | wc -l; }
-exceeds() { [ "$(acknowledged)" -gt "$1" ]; }
-progress() { wait_until 120 exceeds $(($(acknowledged) + 10)); }
 missing() { sql "${@:2}" -c 'SELECT id FROM t' | sort | comm -13 - "$1" | wc -l; } # sorted file, machine
 
-taken_over() { # from this machine
-	wait_until 120 program_is $(($1 % 3 + 1)) db ".state == \"running\" and .node != \"$(address "$1"):7430\"" && progress
-}
-fault() { # kind, machine
-	local status=0 i
-	case $1 in
-	kill)
-		agent_stop "$2" vnoded KILL
-		taken_over "$2" || status=1
-		agent_start "$2" vnoded
-		;;
-	pause)
-		kill -STOP "${pid[$2.vnoded]}"
-		taken_over "$2" || status=1
-		kill -CONT "${pid[$2.vnoded]}"
-		;;
-	cut)
-		nft "table ip cut { chain c { type filter hook input priority 0; th dport != 7430 th sport != 7430 accept;
-			ip saddr $(address "$2") drop; ip daddr $(address "$2") drop; }; }"
-		taken_over "$2" || status=1
-		nft delete table ip cut
-		;;
-	drain)
-		on "$2" node drain "m$2" && taken_over "$2" || status=1
-		on "$2" node undrain "m$2"
-		;;
-	blackout)
-		kill -KILL "${pid[1.vnoded]}" "${pid[2.vnoded]}" "${pid[3.vnoded]}"
-		for i in 1 2 3; do agent_stop $i vnoded KILL; done
-		for i in 1 2 3; do agent_start $i vnoded; done
-		;;
-	esac
-	wait_until 120 program_whole "$2" db && progress && return $status
-}
-
-machines_up 3
-spawn xos-runner "$g/runner.sock" root
-for i in 1 2 3; do start_machine $i; done
+program=db
+program_machines_up
 install -d -o postgres initial
 setpriv --reuid postgres --regid postgres --clear-groups "$pg/initdb" -NkA trust --no-locale initial >/dev/null ||
 	bail "initdb failed"
