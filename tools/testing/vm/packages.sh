@@ -151,6 +151,8 @@ is "$(unit beta frontd ActiveState)" inactive "but starts no agent that was off"
 is "$(on beta cat /etc/xos/xosd.conf)" "$config" "and keeps the configuration"
 run_ok "the node serves again" wait_until 300 serves beta
 run_ok "and so does the service, with its state" wait_until 300 has_sum beta
+# Under emulation, its heartbeats take much of the CPU.
+ctl beta vnode delete db >/dev/null 2>&1
 
 # --- remove and purge ------------------------------------------------------------------------
 for m in delta gamma; do apt_on $m remove xos >/dev/null 2>&1; done
@@ -159,8 +161,8 @@ is "$(pgrep -c -x 'xosd|vnoded')" 0 "removing and purging stop the agents"
 run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
 for m in delta gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
-run_ok "installed again, a majority starts by itself and has the data" wait_until 300 has_key gamma
-run_ok "the purged machine is removed by its host name" wait_until 300 on gamma xosctl node remove beta.example
+run_ok "installed again, a majority starts by itself and has the data" wait_until 120 has_key gamma
+run_ok "the purged machine is removed by its host name" wait_until 120 on gamma xosctl node remove beta.example
 is "$(on beta 'find /etc/systemd /etc/xos -name "*xos*" -o -name "vnoded*"' 2>/dev/null)" "" "purging left no unit enabled"
 run_ok "the library and its headers install" on beta dpkg -i '/mnt/libxos*.deb'
 
