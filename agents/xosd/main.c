@@ -3,6 +3,7 @@
  * xosd: one ring node with its services. Here everything is put together and
  * taken apart; what happens in between happens in the event loop.
  */
+#include <cap-ng.h>
 #include <errno.h>
 #include <linux/capability.h>
 #include <stdio.h>
@@ -123,9 +124,18 @@ static bool needs_token(const struct xosd *x)
 	return *x->config.token_file && access(path, F_OK);
 }
 
+/* For the item table, which xos_lookup pins. Root may lack it in a container: then -1. */
+static int pin_capability(void)
+{
+	bool held = !capng_get_caps_process() &&
+		    capng_have_capability(CAPNG_PERMITTED, CAP_IPC_LOCK);
+
+	return held ? CAP_IPC_LOCK : -1;
+}
+
 static int setup_identity(struct xosd *x)
 {
-	const int caps[] = { CAP_NET_ADMIN, CAP_NET_BIND_SERVICE, -1 };
+	const int caps[] = { CAP_NET_ADMIN, CAP_NET_BIND_SERVICE, pin_capability(), -1 };
 	char reason[SECURE_REASON_MAX];
 	bool join;
 	int err;
@@ -185,7 +195,7 @@ static void setup_renewal(struct xosd *x)
 		xassert(!xos_addr_parse(join->v[c->seeds_n], XOSD_PORT, &c->seeds[c->seeds_n]));
 }
 
-/* The network, with everything that needs CAP_NET_ADMIN, which is dropped here. */
+/* The network, with everything that needs CAP_NET_ADMIN or CAP_IPC_LOCK, which are dropped here. */
 static int setup_network(struct xosd *x)
 {
 	struct agent *a = &x->agent;

@@ -9,7 +9,8 @@
 #include <linux/udp.h>
 #include <net/netns/generic.h>
 #include <net/udp.h>
-#include <net/udp_tunnel.h>
+
+#include "../compat/udp_tunnel.h"
 
 /* Any value that no protocol of the kernel gives a meaning; 1 is what WireGuard and others use. */
 #define ENCAP_TYPE 1
@@ -261,11 +262,9 @@ int xosl_responder_share(struct xosl_responder *r, u64 addr, u32 items,
 		NL_SET_ERR_MSG_MOD(extack, "too many items in this network namespace");
 		return -ENOSPC;
 	}
-	share = xosl_share_create(addr, items / XOS_LOOKUP_WAYS);
-	if (IS_ERR(share)) {
-		NL_SET_ERR_MSG_MOD(extack, "cannot map the item table");
+	share = xosl_share_create(addr, items / XOS_LOOKUP_WAYS, extack);
+	if (IS_ERR(share))
 		return PTR_ERR(share);
-	}
 	xn->items += items;
 	rcu_assign_pointer(r->share, share);
 	return 0;

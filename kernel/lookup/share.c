@@ -2,7 +2,9 @@
 #include "share.h"
 
 #include <linux/mm.h>
+#include <linux/netlink.h>
 #include <linux/overflow.h>
+#include <linux/sched/mm.h>
 #include <linux/slab.h>
 #include <linux/time_namespace.h>
 #include <linux/vmalloc.h>
@@ -15,21 +17,30 @@ static s64 caller_clock_offset_ns(void)
 	return timespec64_to_ns(&offset);
 }
 
-struct xosl_share *xosl_share_create(unsigned long addr, u32 sets)
+struct xosl_share *xosl_share_create(unsigned long addr, u32 sets, struct netlink_ext_ack *extack)
 {
 	struct xosl_items items = { .sets = sets, .clock_offset_ns = caller_clock_offset_ns() };
-	int wanted = DIV_ROUND_UP(struct_size(items.table, set, sets), PAGE_SIZE);
 	struct xosl_share *share = kvzalloc(sizeof(*share), GFP_KERNEL_ACCOUNT);
+	size_t size = struct_size(items.table, set, sets);
+	int wanted = DIV_ROUND_UP(size, PAGE_SIZE);
 	int pinned, err = -ENOMEM;
 
 	if (!share)
 		return ERR_PTR(-ENOMEM);
+	share->mm = current->mm;
+	mmgrab(share->mm);
+	if (mm_account_pinned_pages(&share->charge, size)) {
+		NL_SET_ERR_MSG_MOD(extack, "the item table exceeds RLIMIT_MEMLOCK");
+		goto err_destroy;
+	}
 	share->pages = kvmalloc_array(wanted, sizeof(*share->pages), GFP_KERNEL_ACCOUNT);
 	if (!share->pages)
 		goto err_destroy;
 	pinned = pin_user_pages_fast(addr, wanted, FOLL_WRITE | FOLL_LONGTERM, share->pages);
 	share->n_pages = max(pinned, 0);
+	atomic64_add(share->n_pages, &share->mm->pinned_vm);
 	if (pinned != wanted) {
+		NL_SET_ERR_MSG_MOD(extack, "cannot pin the item table");
 		err = pinned == -ENOMEM ? -ENOMEM : -EFAULT;
 		goto err_destroy;
 	}
@@ -51,6 +62,9 @@ void xosl_share_destroy(struct xosl_share *share)
 	if (share->reads.items.table)
 		vunmap(share->reads.items.table);
 	unpin_user_pages_dirty_lock(share->pages, share->n_pages, true);
+	atomic64_sub(share->n_pages, &share->mm->pinned_vm);
+	mmdrop(share->mm);
+	mm_unaccount_pinned_pages(&share->charge);
 	kvfree(share->pages);
 	kvfree_sensitive(share, sizeof(*share));
 }

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-only */
+#ifndef _XOS_COMPAT_UDP_TUNNEL_H
+#define _XOS_COMPAT_UDP_TUNNEL_H
+
+#include <linux/version.h>
+#include <net/udp_tunnel.h>
+
+/*
+ * udp_tunnel_encap_enable() used to take a struct socket. Some stable series have the change and
+ * others do not, so the prototype decides. The caller holds a reference to the socket's file.
+ */
+#if KERNEL_VERSION(6, 7, 0) > LINUX_VERSION_CODE
+static inline void xos_udp_tunnel_encap_enable(struct sock *sk)
+{
+	bool takes_sock = __same_type(&udp_tunnel_encap_enable, void (*)(struct sock *));
+
+	udp_tunnel_encap_enable(takes_sock ? (void *)sk : (void *)sk->sk_socket);
+}
+
+#define udp_tunnel_encap_enable xos_udp_tunnel_encap_enable
+#endif
+
+#endif /* _XOS_COMPAT_UDP_TUNNEL_H */
