@@ -27,10 +27,16 @@ static int session_set(void *ctx, uint32_t number, const uint8_t *secret, uint32
 	if (!r->kernel->sock)
 		return -ENODEV;
 	xos_lookup_session_put_number(&m, number);
-	xos_lookup_session_put_secret(&m, secret);
+	xos_lookup_session_put_aead_key(&m, secret);
 	xos_lookup_session_put_lifetime_ms(&m, lifetime_ms);
 	err = xos_lookup_session_set(r->kernel->sock, &m);
 	explicit_bzero(&m, sizeof(m));
+	if (err == -EINVAL && !r->warned) {
+		r->warned = true;
+		env_log(env_uv_env(r->env), ENV_WARN, ENV_SUB_KERNEL,
+			"xos_lookup will answer no reads: the loaded module is older than xosd; "
+			"load the new module and restart xosd");
+	}
 	return err;
 }
 
@@ -70,8 +76,8 @@ void kernel_reads_init(struct kernel_reads *r, struct env_uv *env, struct kernel
 	reason = kernel->sock ? table_share(r, capacity) : NULL;
 	if (reason)
 		env_log(env_uv_env(env), ENV_WARN, ENV_SUB_KERNEL,
-			"xos_lookup will answer no reads: %s; check node.kernel-items and the "
-			"version of the module",
+			"xos_lookup will answer no reads: %s; check node.kernel-items, the "
+			"locked memory limit (ulimit -l) and the version of the module",
 			reason);
 }
 

@@ -11,11 +11,13 @@
  * @env: event loop
  * @kernel: attachment to the module
  * @host: for struct node_config
+ * @warned: the log says that the module is too old
  */
 struct kernel_reads {
 	struct env_uv *env;
 	struct kernel_lookup *kernel;
 	struct hot_host host;
+	bool warned;
 };
 
 /*

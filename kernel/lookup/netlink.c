@@ -285,10 +285,16 @@ int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
 	struct xosl_responder *r;
 	struct xosl_share *share;
 
+	/* An agent of release 0.2.0 then grants no session, and answers all reads itself. */
+	if (attrs[XOS_LOOKUP_A_SESSION_SECRET]) {
+		NL_SET_ERR_MSG_ATTR(info->extack, attrs[XOS_LOOKUP_A_SESSION_SECRET],
+				    "secret is no longer supported, use aead-key");
+		return -EOPNOTSUPP;
+	}
 	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_NUMBER) ||
-	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_SECRET) ||
+	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_AEAD_KEY) ||
 	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_LIFETIME_MS)) {
-		NL_SET_ERR_MSG_MOD(info->extack, "number, secret and lifetime-ms are needed");
+		NL_SET_ERR_MSG_MOD(info->extack, "number, aead-key and lifetime-ms are needed");
 		return -EINVAL;
 	}
 	r = own_responder(info);
@@ -298,7 +304,7 @@ int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
 	if (share)
 		xosl_session_set(
 			&share->reads.session[nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_NUMBER])],
-			nla_data(attrs[XOS_LOOKUP_A_SESSION_SECRET]),
+			nla_data(attrs[XOS_LOOKUP_A_SESSION_AEAD_KEY]),
 			nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_LIFETIME_MS]));
 	else
 		NL_SET_ERR_MSG_MOD(info->extack, "the responder has no item table");

@@ -3,29 +3,28 @@
 
 #include <linux/errno.h>
 #include <linux/ktime.h>
-#include <linux/minmax.h>
 #include <linux/string.h>
 
 #include "../compat/bytes.h"
 
-#define WINDOW 64
+#define WINDOW	    64
+/* Separates the nonce of a reply from that of its request. */
+#define NONCE_REPLY (1ULL << 32)
 
-void xosl_session_set(struct xosl_session *s, const u8 *secret, u32 lifetime_ms)
+_Static_assert(XOS_LOOKUP_AEAD_KEY_LEN == CHACHA20POLY1305_KEY_SIZE, "wrong key length");
+_Static_assert(XOS_READ_TAG_LEN == CHACHA20POLY1305_AUTHTAG_SIZE, "wrong tag length");
+
+void xosl_session_set(struct xosl_session *s, const u8 *key, u32 lifetime_ms)
 {
-	size_t i;
-
 	spin_lock_bh(&s->lock);
-	for (i = 0; i < XOS_READ_CIPHER_LEN / 4; i++)
-		s->cipher[i] = get_unaligned_le32(secret + 4 * i);
-	s->mac.key[0] = get_unaligned_le64(secret + XOS_READ_CIPHER_LEN);
-	s->mac.key[1] = get_unaligned_le64(secret + XOS_READ_CIPHER_LEN + 8);
+	memcpy(s->key, key, sizeof(s->key));
 	s->top = 0;
 	s->seen = 1;
 	WRITE_ONCE(s->end_ns, ktime_get_boottime_ns() + (u64)lifetime_ms * NSEC_PER_MSEC);
 	spin_unlock_bh(&s->lock);
 }
 
-/* A second reply to one counter would reuse its key stream. */
+/* A second reply to one counter would reuse its nonce. */
 static bool counter_accept(struct xosl_session *s, u32 counter)
 {
 	if (counter > s->top) {
@@ -38,63 +37,34 @@ static bool counter_accept(struct xosl_session *s, u32 counter)
 	return true;
 }
 
-static void stream_xor(struct xosl_exchange *x, u8 *data, u32 len)
-{
-	while (len) {
-		const u8 *stream;
-		u32 n, i;
-
-		if (x->used == CHACHA_BLOCK_SIZE) {
-			xos_chacha20_block(&x->state, x->stream);
-			x->used = 0;
-		}
-		stream = x->stream + x->used;
-		n = min_t(u32, len, CHACHA_BLOCK_SIZE - x->used);
-		for (i = 0; i + 8 <= n; i += 8)
-			put_unaligned_le64(get_unaligned_le64(data + i) ^
-						   get_unaligned_le64(stream + i),
-					   data + i);
-		for (; i < n; i++)
-			data[i] ^= stream[i];
-		x->used += n;
-		data += n;
-		len -= n;
-	}
-}
-
 int xosl_session_open(struct xosl_session *s, u8 *data, u32 body_len, struct xosl_exchange *x)
 {
 	u32 counter = get_unaligned_be32(data + XOS_READ_OFF_COUNTER);
-	u32 len = XOS_READ_OFF_BODY + body_len;
+	u8 *body = data + XOS_READ_OFF_BODY;
 	int err = 0;
 
 	spin_lock_bh(&s->lock);
 	if (ktime_get_boottime_ns() >= s->end_ns ||
-	    siphash(data, len, &s->mac) != get_unaligned_be64(data + len)) {
+	    !chacha20poly1305_decrypt(body, body, body_len + XOS_READ_TAG_LEN, data,
+				      XOS_READ_OFF_BODY, counter, s->key))
 		err = -EACCES;
-	} else if (!counter_accept(s, counter)) {
+	else if (!counter_accept(s, counter))
 		err = -EALREADY;
-	} else {
-		xos_chacha_init(&x->state, s->cipher, counter);
-		x->mac = s->mac;
-	}
+	else
+		memcpy(x->key, s->key, sizeof(x->key));
 	spin_unlock_bh(&s->lock);
-	if (err)
-		return err;
-	x->used = CHACHA_BLOCK_SIZE;
-	stream_xor(x, data + XOS_READ_OFF_BODY, body_len);
-	return 0;
+	return err;
 }
 
 u32 xosl_session_seal(struct xosl_exchange *x, u8 *data, u32 body_len)
 {
+	u64 nonce = NONCE_REPLY | get_unaligned_be32(data + XOS_READ_OFF_COUNTER);
 	u16 kind = get_unaligned_be16(data + XOS_READ_OFF_KIND);
-	u32 len = XOS_READ_OFF_BODY + body_len;
+	u8 *body = data + XOS_READ_OFF_BODY;
 
 	put_unaligned_be16(kind | XOS_READ_REPLY, data + XOS_READ_OFF_KIND);
 	put_unaligned_be16(body_len, data + XOS_READ_OFF_LEN);
-	stream_xor(x, data + XOS_READ_OFF_BODY, body_len);
-	put_unaligned_be64(siphash(data, len, &x->mac), data + len);
+	chacha20poly1305_encrypt(body, body, body_len, data, XOS_READ_OFF_BODY, nonce, x->key);
 	memzero_explicit(x, sizeof(*x));
-	return len + XOS_READ_TAG_LEN;
+	return XOS_READ_OVERHEAD + body_len;
 }

@@ -1,59 +1,49 @@
 /* SPDX-License-Identifier: GPL-2.0-only */
 /*
  * Sessions authenticate and encrypt reads (linux/xos_lookup_read.h). The agent creates one for each
- * requester and sends it the secret. Also compiled into the simulator.
+ * requester and sends it the key. Also compiled into the simulator.
  */
 #ifndef _XOS_LOOKUP_SESSION_H
 #define _XOS_LOOKUP_SESSION_H
 
-#include <linux/siphash.h>
+#include <crypto/chacha20poly1305.h>
 #include <linux/spinlock.h>
 #include <linux/types.h>
 
 #include <linux/xos_lookup.h>
 #include <linux/xos_lookup_read.h>
 
-#include "../compat/chacha.h"
-
 /**
- * struct xosl_session - keys and replay window of one requester
+ * struct xosl_session - key and replay window of one requester
  * @lock: guards the rest
  * @top: highest counter accepted
  * @seen: bit n: counter @top - n was accepted
  * @end_ns: CLOCK_BOOTTIME at which the session expires
- * @cipher: ChaCha20 key
- * @mac: SipHash key
+ * @key: ChaCha20-Poly1305 key
  */
 struct xosl_session {
 	spinlock_t lock;
 	u32 top;
 	u64 seen;
 	u64 end_ns;
-	u32 cipher[XOS_READ_CIPHER_LEN / 4];
-	siphash_key_t mac;
+	u8 key[CHACHA20POLY1305_KEY_SIZE];
 };
 
 /**
  * struct xosl_exchange - cipher state between a request and its reply
- * @state: ChaCha20 state
- * @stream: current block of the key stream
- * @used: bytes of @stream that are spent
- * @mac: SipHash key
+ * @key: copy of the session's key, because the session may be replaced in between
  */
 struct xosl_exchange {
-	struct xos_chacha state;
-	u8 stream[CHACHA_BLOCK_SIZE];
-	u32 used;
-	siphash_key_t mac;
+	u8 key[CHACHA20POLY1305_KEY_SIZE];
 };
 
 /**
  * xosl_session_set() - start a session, replacing the previous one in its slot
  * @s: session whose lock is initialised
- * @secret: XOS_LOOKUP_SECRET_LEN bytes, never used before
+ * @key: XOS_LOOKUP_AEAD_KEY_LEN bytes, never used before
  * @lifetime_ms: how long it lasts
  */
-void xosl_session_set(struct xosl_session *s, const u8 *secret, u32 lifetime_ms);
+void xosl_session_set(struct xosl_session *s, const u8 *key, u32 lifetime_ms);
 
 /**
  * xosl_session_open() - authenticate a request and decrypt its body in place

@@ -72,7 +72,12 @@ definitions:
     name: secret-len
     type: const
     value: 48
-    doc: Bytes of a session's secret.
+    doc: Bytes of the obsolete session attribute secret.
+  -
+    name: aead-key-len
+    type: const
+    value: 32
+    doc: Bytes of a session's key.
 
 attribute-sets:
   -
@@ -327,7 +332,7 @@ attribute-sets:
         type: binary
         checks:
           exact-len: secret-len
-        doc: ChaCha20 key and SipHash key. Must not have been used before.
+        doc: Obsolete keys of release 0.2.0. The request fails with EOPNOTSUPP.
       -
         name: lifetime-ms
         type: u32
@@ -335,6 +340,12 @@ attribute-sets:
           min: 1
           max: 60000
         doc: Milliseconds until the session expires.
+      -
+        name: aead-key
+        type: binary
+        checks:
+          exact-len: aead-key-len
+        doc: ChaCha20-Poly1305 key. Must not have been used before.
 
 operations:
   enum-model: unified
@@ -393,6 +404,8 @@ operations:
       doc: |
         Answer reads from an item table (linux/xos_lookup_read.h) in the memory of
         the caller. The memory stays pinned until the responder is detached.
+        Without CAP_IPC_LOCK it counts against RLIMIT_MEMLOCK, together with the
+        other pinned memory of the user; above that the request fails with ENOMEM.
       attribute-set: share
       do:
         request:
@@ -403,4 +416,4 @@ operations:
       attribute-set: session
       do:
         request:
-          attributes: [number, secret, lifetime-ms]
+          attributes: [number, secret, lifetime-ms, aead-key]

@@ -50,8 +50,11 @@
 /* Sessions of a responder. */
 #define XOS_LOOKUP_SESSIONS_MAX 1024
 
-/* Bytes of a session's secret. */
+/* Bytes of the obsolete session attribute secret. */
 #define XOS_LOOKUP_SECRET_LEN 48
+
+/* Bytes of a session's key. */
+#define XOS_LOOKUP_AEAD_KEY_LEN 32
 
 /**
  * enum xos_lookup_responder_attr - responder attributes
@@ -237,9 +240,11 @@ enum xos_lookup_share_attr {
 /**
  * enum xos_lookup_session_attr - session attributes
  * @XOS_LOOKUP_A_SESSION_NUMBER: (u32) Number of the session, as requests carry it.
- * @XOS_LOOKUP_A_SESSION_SECRET: (binary) ChaCha20 key and SipHash key. Must not have been
- *   used before.
+ * @XOS_LOOKUP_A_SESSION_SECRET: (binary) Obsolete keys of release 0.2.0. The request
+ *   fails with EOPNOTSUPP.
  * @XOS_LOOKUP_A_SESSION_LIFETIME_MS: (u32) Milliseconds until the session expires.
+ * @XOS_LOOKUP_A_SESSION_AEAD_KEY: (binary) ChaCha20-Poly1305 key. Must not have been used
+ *   before.
  * @__XOS_LOOKUP_A_SESSION_MAX: One more than the last.
  * @XOS_LOOKUP_A_SESSION_MAX: The last.
  */
@@ -247,6 +252,7 @@ enum xos_lookup_session_attr {
 	XOS_LOOKUP_A_SESSION_NUMBER = 1,
 	XOS_LOOKUP_A_SESSION_SECRET = 2,
 	XOS_LOOKUP_A_SESSION_LIFETIME_MS = 3,
+	XOS_LOOKUP_A_SESSION_AEAD_KEY = 4,
 	__XOS_LOOKUP_A_SESSION_MAX,
 	XOS_LOOKUP_A_SESSION_MAX = (__XOS_LOOKUP_A_SESSION_MAX - 1)
 };
@@ -268,6 +274,8 @@ enum xos_lookup_session_attr {
  *   counters.
  * @XOS_LOOKUP_CMD_ITEMS_SET: Answer reads from an item table (linux/xos_lookup_read.h) in
  *   the memory of the caller. The memory stays pinned until the responder is detached.
+ *   Without CAP_IPC_LOCK it counts against RLIMIT_MEMLOCK, together with the other pinned
+ *   memory of the user; above that the request fails with ENOMEM.
  * @XOS_LOOKUP_CMD_SESSION_SET: Start a session in which a requester may read the item
  *   table.
  * @__XOS_LOOKUP_CMD_MAX: One more than the last.

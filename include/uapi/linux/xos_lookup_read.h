@@ -68,9 +68,9 @@ struct xos_lookup_items {
  * big-endian. A reply repeats the header with XOS_READ_REPLY and its own body length, and is
  * never longer than the request.
  *
- * A session's secret is a ChaCha20 key and a SipHash-2-4 key. The counter is the 64-bit nonce;
- * the body of the reply continues the key stream of the request. The tag is the SipHash of header
- * and encrypted body.
+ * The body is encrypted with ChaCha20-Poly1305 (RFC 8439) under the session's aead-key, with the
+ * header as associated data. The nonce is three little-endian 32-bit words: 0, the counter, and 0
+ * in a request or 1 in a reply.
  */
 #define XOS_READ_MAGIC	     0x584f5352 /* "XOSR" */
 #define XOS_READ_OFF_SESSION 4 /* u16 */
@@ -79,7 +79,7 @@ struct xos_lookup_items {
 #define XOS_READ_OFF_LEN     10 /* u16, bytes of the body */
 #define XOS_READ_OFF_COUNTER 12 /* u32, from 1, used once in a session */
 #define XOS_READ_OFF_BODY    16
-#define XOS_READ_TAG_LEN     8
+#define XOS_READ_TAG_LEN     16
 #define XOS_READ_OVERHEAD    (XOS_READ_OFF_BODY + XOS_READ_TAG_LEN)
 #define XOS_READ_BODY_MAX    (1 + XOS_LOOKUP_DATA_MAX)
 #define XOS_READ_CIPHER_LEN  32

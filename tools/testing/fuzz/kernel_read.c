@@ -10,7 +10,7 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static const uint8_t secret[XOS_LOOKUP_SECRET_LEN] = { 1 };
+static const uint8_t secret[XOS_LOOKUP_AEAD_KEY_LEN] = { 1 };
 static struct xosl_reads reads;
 static struct xosl_table *arcs;
 static struct hot_keys keys;
@@ -35,9 +35,9 @@ static void setup(void)
 }
 
 /* The copy has the exact length, so that the sanitizer sees any access beyond it. */
-static void answer(struct bytes request, size_t body_len, bool authentic)
+static void answer(struct bytes request, bool authentic)
 {
-	uint8_t *dgram = malloc(request.len), plain[HOT_PLAIN_MAX];
+	uint8_t *dgram = malloc(request.len);
 	u32 len = (u32)request.len;
 	struct hot_copy copy;
 
@@ -49,9 +49,11 @@ static void answer(struct bytes request, size_t body_len, bool authentic)
 	xassert(len <= request.len);
 	if (authentic) {
 		struct bytes reply = bytes_of(dgram, len);
+		struct hot_reply plain;
+		bool opened = hot_reply_plausible(reply) && hot_reply_open(&keys, reply, &plain);
 
-		xassert(hot_reply_plausible(reply) && hot_reply_authentic(&keys, reply));
-		hot_copy_decode(hot_reply_open(&keys, body_len, reply, plain), true, &copy);
+		xassert(opened);
+		hot_copy_decode(plain.result, true, &copy);
 	}
 	free(dgram);
 }
@@ -66,7 +68,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	if (!arcs)
 		setup();
-	answer(bytes_of(data, size), 0, false);
+	answer(bytes_of(data, size), false);
 
 	set = reads.items.table->set;
 	memset(set, 0, sizeof(*set));
@@ -78,6 +80,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	q.body = bytes_of(data + 3, size - 3);
 	if (q.kind != XOS_READ_OWNER && data[0] & 4)
 		q.body = bytes_of(set->item[0].id, XOS_READ_ID_LEN);
-	answer(hot_request_seal(&keys, &q, out), q.body.len, true);
+	answer(hot_request_seal(&keys, &q, out), true);
 	return 0;
 }

@@ -5,10 +5,12 @@
  */
 #include <node/tests/script_rig.h>
 
+#include <gnutls/crypto.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <common/base/siphash.h>
 #include <kv/dht/hot/hot_priv.h>
 
 #include <lookup_reads.h>
@@ -161,8 +163,8 @@ static int cached_copy(uint32_t i, const char *key, struct hot_copy *copy)
 {
 	static uint8_t data[XOS_LOOKUP_DATA_MAX];
 	const struct hot_id_key *k = &node_hot(node_at(i))->id_key;
-	const u64 id[2] = { (siphash)(k->half[0], key, strlen(key)),
-			    (siphash)(k->half[1], key, strlen(key)) };
+	const u64 id[2] = { siphash(k->half[0], key, strlen(key)),
+			    siphash(k->half[1], key, strlen(key)) };
 	int len = xosl_items_read(&kernels.reads[i]->items, id, true, data, sizeof(data));
 
 	if (len >= 0)
@@ -662,6 +664,67 @@ static void test_requests_are_checked(void **state)
 	assert_int_equal(request_again(kernels.request_len, -1), XOSL_READ_DROP_AUTH);
 }
 
+/* Decrypt with GnuTLS, as linux/xos_lookup_read.h specifies. */
+static void assert_rfc8439(const uint8_t *dgram, uint8_t direction)
+{
+	uint16_t number = be16_load(dgram + XOS_READ_OFF_SESSION);
+	gnutls_datum_t key = { kernels.reads[kernels.asked]->session[number].key, 32 };
+	const uint8_t *counter = dgram + XOS_READ_OFF_COUNTER;
+	const uint8_t nonce[12] = {
+		[4] = counter[3], counter[2], counter[1], counter[0], direction
+	};
+	size_t len = be16_load(dgram + XOS_READ_OFF_LEN);
+	uint8_t plain[XOS_READ_BODY_MAX];
+	gnutls_aead_cipher_hd_t cipher;
+	int err;
+
+	assert_int_equal(gnutls_aead_cipher_init(&cipher, GNUTLS_CIPHER_CHACHA20_POLY1305, &key),
+			 0);
+	err = gnutls_aead_cipher_decrypt(cipher, nonce, sizeof(nonce), dgram, XOS_READ_OFF_BODY, 16,
+					 dgram + XOS_READ_OFF_BODY, len + 16, plain, &len);
+	gnutls_aead_cipher_deinit(cipher);
+	assert_int_equal(err, 0);
+}
+
+static void test_each_direction_has_its_nonce(void **state)
+{
+	start_warm();
+	assert_rfc8439(kernels.request, 0);
+	assert_rfc8439(kernels.reply, 1);
+}
+
+/* Release 0.2.0 requests and grants sessions for another cipher. */
+static void test_no_session_with_old_node(void **state)
+{
+	static const uint8_t secret[WIRE_HOT_SECRET_LEN];
+	const struct wire_hot_open_answer granted = {
+		.op = 1,
+		.has_session = true,
+		.session = { .secret = bytes_of(secret, sizeof(secret)),
+			     .id_key = bytes_of(secret, WIRE_HOT_ID_KEY_LEN),
+			     .lifetime_ms = 1000 },
+	};
+	struct wire_hot_open request = { .op = 1 };
+	struct hot_peer *peer;
+	struct hot *hot;
+
+	start_warm();
+	hot = node_hot(node_at(0));
+	peer = hot->peer;
+	*peer = (struct hot_peer){ .peer = peer->peer, .open_op = granted.op };
+	hot_peer_opened(hot, &peer->peer, &granted);
+	assert_int_equal(peer->end_ns, 0);
+	assert_int_equal(hot->count.malformed, 0);
+
+	hot->count.sessions = 0;
+	request.grid = ring_grid(hot->dht->ring);
+	hot_grant(hot, &peer->peer, &request);
+	assert_int_equal(hot->count.sessions, 0);
+	request.aead = true;
+	hot_grant(hot, &peer->peer, &request);
+	assert_int_equal(hot->count.sessions, 1);
+}
+
 #define TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 
 int main(void)
@@ -689,6 +752,8 @@ int main(void)
 		TEST(test_replayed_reply),
 		TEST(test_altered_reply),
 		TEST(test_requests_are_checked),
+		TEST(test_each_direction_has_its_nonce),
+		TEST(test_no_session_with_old_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -426,13 +426,20 @@ static const struct xnl_field session_fields[] = {
 		.offset = offsetof(struct xos_lookup_session, lifetime_ms),
 		.has = offsetof(struct xos_lookup_session, has_lifetime_ms),
 	},
+	[3] = {
+		.name = "aead-key",
+		.kind = XNL_K_ARRAY,
+		.size = 32,
+		.offset = offsetof(struct xos_lookup_session, aead_key),
+		.has = offsetof(struct xos_lookup_session, has_aead_key),
+	},
 };
 
 const struct xnl_set xos_lookup_session_attrs = {
 	.name = "session",
 	.fields = session_fields,
 	.size = sizeof(struct xos_lookup_session),
-	.n = 3,
+	.n = 4,
 };
 
 const struct xnl_op xos_lookup_ops[8] = {

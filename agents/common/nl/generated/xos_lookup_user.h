@@ -387,19 +387,23 @@ static inline void xos_lookup_share_put_capacity(struct xos_lookup_share *m, uin
 /**
  * struct xos_lookup_session - session attributes
  * @number: Number of the session, as requests carry it
- * @secret: ChaCha20 key and SipHash key. Must not have been used before
+ * @secret: Obsolete keys of release 0.2.0. The request fails with EOPNOTSUPP
  * @lifetime_ms: Milliseconds until the session expires
+ * @aead_key: ChaCha20-Poly1305 key. Must not have been used before
  * @has_number: is @number there?
  * @has_secret: is @secret there?
  * @has_lifetime_ms: is @lifetime_ms there?
+ * @has_aead_key: is @aead_key there?
  */
 struct xos_lookup_session {
 	uint32_t number;
 	uint8_t secret[48];
 	uint32_t lifetime_ms;
+	uint8_t aead_key[32];
 	bool has_number;
 	bool has_secret;
 	bool has_lifetime_ms;
+	bool has_aead_key;
 };
 
 extern const struct xnl_set xos_lookup_session_attrs;
@@ -423,6 +427,14 @@ static inline void xos_lookup_session_put_lifetime_ms(struct xos_lookup_session 
 {
 	m->lifetime_ms = v;
 	m->has_lifetime_ms = true;
+}
+
+/* Set aead-key. */
+static inline void xos_lookup_session_put_aead_key(struct xos_lookup_session *m,
+						   const uint8_t v[32])
+{
+	memcpy(m->aead_key, v, 32);
+	m->has_aead_key = true;
 }
 
 /**
@@ -517,7 +529,7 @@ static inline int xos_lookup_items_set(struct xnl_sock *s, const struct xos_look
 /**
  * xos_lookup_session_set() - Start a session in which a requester may read the item table
  * @s: socket of the family
- * @req: attributes of the request: number, secret, lifetime-ms
+ * @req: attributes of the request: number, secret, lifetime-ms, aead-key
  *
  * Return: as xnl_do().
  */

@@ -65,12 +65,18 @@ static const struct wire_field hot_open_fields[] = {
 		.offset = offsetof(struct wire_hot_open, op),
 		.has = WIRE_HAS_NONE,
 	},
+	[2] = {
+		.name = "aead",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_hot_open, aead),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_hot_open_set = {
 	.name = "hot-open",
 	.fields = hot_open_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_hot_open),
 };
@@ -91,12 +97,19 @@ static const struct wire_field hot_open_answer_fields[] = {
 		.offset = offsetof(struct wire_hot_open_answer, session),
 		.has = offsetof(struct wire_hot_open_answer, has_session),
 	},
+	[2] = {
+		.name = "aead-session",
+		.kind = WIRE_K_NEST,
+		.set = &wire_hot_session_set,
+		.offset = offsetof(struct wire_hot_open_answer, aead_session),
+		.has = offsetof(struct wire_hot_open_answer, has_aead_session),
+	},
 };
 
 const struct wire_set wire_hot_open_answer_set = {
 	.name = "hot-open-answer",
 	.fields = hot_open_answer_fields,
-	.n = 2,
+	.n = 3,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_hot_open_answer),
 };

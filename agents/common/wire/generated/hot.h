@@ -13,7 +13,7 @@
 #include <common/wire/generated/common.h>
 #include <common/wire/generated/overlay.h>
 
-/* Bytes of a session's secret. */
+/* Longest secret of a session. */
 #define WIRE_HOT_SECRET_LEN 48
 
 /* Bytes of the two SipHash keys that make item ids. */
@@ -25,7 +25,7 @@
 /**
  * struct wire_hot_session - A session with the kernel of a replica
  * @number: Number that requests carry
- * @secret: ChaCha20 key and SipHash key (at most 48 bytes)
+ * @secret: Key material of the session's cipher (at most 48 bytes)
  * @id_key: The id of an item is the SipHash of its key under each of these keys (at most
  *   32 bytes)
  * @lifetime_ms: How long the session lasts
@@ -43,10 +43,12 @@ extern const struct wire_set wire_hot_session_set;
  * struct wire_hot_open - Request a session
  * @grid: Identity of the grid
  * @op: Chosen by the coordinator, returned in the answer
+ * @aead: The coordinator uses ChaCha20-Poly1305. Without it no session is granted
  */
 struct wire_hot_open {
 	uint64_t grid;
 	uint64_t op;
+	bool aead;
 };
 
 extern const struct wire_set wire_hot_open_set;
@@ -54,13 +56,18 @@ extern const struct wire_set wire_hot_open_set;
 /**
  * struct wire_hot_open_answer - Answer to hot-open
  * @op: From the request
- * @session: Absent if the kernel answers no reads or has no free session
+ * @session: Sent only by release 0.2.0, for its own cipher. Ignored
+ * @aead_session: Its secret is a ChaCha20-Poly1305 key. Absent if the kernel answers no
+ *   reads or has no free session
  * @has_session: is @session there?
+ * @has_aead_session: is @aead_session there?
  */
 struct wire_hot_open_answer {
 	uint64_t op;
 	struct wire_hot_session session;
+	struct wire_hot_session aead_session;
 	bool has_session;
+	bool has_aead_session;
 };
 
 extern const struct wire_set wire_hot_open_answer_set;
@@ -79,7 +86,7 @@ struct wire_hot_admit {
 extern const struct wire_set wire_hot_admit_set;
 
 /* A whole hot-open message is never longer. */
-#define WIRE_HOT_OPEN_SIZE_MAX 44
+#define WIRE_HOT_OPEN_SIZE_MAX 50
 
 extern const struct wire_msg wire_hot_open_msg;
 
@@ -120,7 +127,7 @@ static inline int wire_hot_open_body_decode(const struct wire_header *h, struct 
 }
 
 /* A whole hot-open-answer message is never longer. */
-#define WIRE_HOT_OPEN_ANSWER_SIZE_MAX 146
+#define WIRE_HOT_OPEN_ANSWER_SIZE_MAX 262
 
 extern const struct wire_msg wire_hot_open_answer_msg;
 

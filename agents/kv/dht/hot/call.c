@@ -51,7 +51,6 @@ void hot_call_start(struct hot *hot, struct hot_call *call, struct hot_peer *pee
 	call->peer = peer;
 	call->keys = peer->keys;
 	call->counter = q.counter;
-	call->len = (uint32_t)body.len;
 	call->polled = false;
 	call->sent_ns = env_now(env);
 	call->timer = (struct env_timer){ .fire = call_expired, .ctx = call };
@@ -60,14 +59,15 @@ void hot_call_start(struct hot *hot, struct hot_call *call, struct hot_peer *pee
 	hot->host.send(hot->host.ctx, &peer->peer.addr, hot_request_seal(&call->keys, &q, out));
 }
 
-static struct hot_call *call_find(struct hot *hot, const struct hot_peer *p, struct bytes reply)
+static struct hot_call *call_find(struct hot *hot, const struct hot_peer *p, struct bytes reply,
+				  struct hot_reply *plain)
 {
 	uint32_t counter = be32_load(reply.data + XOS_READ_OFF_COUNTER);
 	struct hot_call *call;
 
 	cds_list_for_each_entry(call, &hot->calls, node) {
 		if (call->peer == p && (call->counter == counter || MUTANT(hot_reply_replayed)) &&
-		    hot_reply_authentic(&call->keys, reply))
+		    hot_reply_open(&call->keys, reply, plain))
 			return call;
 	}
 	return NULL;
@@ -82,8 +82,9 @@ static void rtt_sample(struct hot *hot, struct hot_peer *p, uint64_t sent_ns)
 static void overdue_clear(struct hot *hot, struct hot_peer *p, struct bytes reply)
 {
 	uint32_t counter = be32_load(reply.data + XOS_READ_OFF_COUNTER);
+	struct hot_reply plain;
 
-	if (!p->overdue || counter < p->overdue || !hot_reply_authentic(&p->keys, reply))
+	if (!p->overdue || counter < p->overdue || !hot_reply_open(&p->keys, reply, &plain))
 		return;
 	if (counter == p->overdue)
 		rtt_sample(hot, p, p->overdue_ns);
@@ -100,9 +101,8 @@ static struct hot_peer *reply_peer(struct hot *hot, struct bytes in)
 void hot_recv_dgram(struct hot *hot, struct bytes dgram)
 {
 	struct hot_peer *p = reply_peer(hot, dgram);
-	struct hot_call *call = p ? call_find(hot, p, dgram) : NULL;
-	uint8_t plain[HOT_PLAIN_MAX];
-	struct bytes result;
+	struct hot_reply plain;
+	struct hot_call *call = p ? call_find(hot, p, dgram, &plain) : NULL;
 
 	if (p)
 		overdue_clear(hot, p, dgram);
@@ -111,7 +111,6 @@ void hot_recv_dgram(struct hot *hot, struct bytes dgram)
 		return;
 	}
 	rtt_sample(hot, p, call->sent_ns);
-	result = hot_reply_open(&call->keys, call->len, dgram, plain);
 	hot_call_stop(call);
-	call->done(call, &result);
+	call->done(call, &plain.result);
 }

@@ -23,29 +23,29 @@ static struct hot_grant *grant_slot(struct hot *hot, const struct xos_id *holder
 
 void hot_grant(struct hot *hot, const struct env_peer *from, const struct wire_hot_open *q)
 {
-	uint8_t secret[WIRE_HOT_SECRET_LEN], id_key[WIRE_HOT_ID_KEY_LEN];
+	uint8_t secret[XOS_LOOKUP_AEAD_KEY_LEN], id_key[WIRE_HOT_ID_KEY_LEN];
 	struct wire_hot_open_answer a = { .op = q->op };
 	struct env *env = hot->dht->env;
 	uint64_t now = env_now(env);
 	struct hot_grant *g = NULL;
 
-	if (hot->host.table && q->grid == ring_grid(hot->dht->ring))
+	if (hot->host.table && q->aead && q->grid == ring_grid(hot->dht->ring))
 		g = grant_slot(hot, &from->id, now);
 	if (g) {
 		for (size_t i = 0; i < sizeof(secret); i += 8)
 			be64_store(secret + i, env_random(env));
 		for (size_t i = 0; i < 4; i++)
 			be64_store(id_key + 8 * i, hot->id_key.half[i / 2][i % 2]);
-		a.session = (struct wire_hot_session){
+		a.aead_session = (struct wire_hot_session){
 			.number = (uint16_t)(g - hot->grant),
 			.secret = bytes_of(secret, sizeof(secret)),
 			.id_key = bytes_of(id_key, sizeof(id_key)),
 			.lifetime_ms = HOT_SESSION_NS / ENV_MS,
 		};
-		a.has_session = !hot->host.session_set(hot->host.ctx, a.session.number, secret,
-						       a.session.lifetime_ms);
+		a.has_aead_session = !hot->host.session_set(hot->host.ctx, a.aead_session.number,
+							    secret, a.aead_session.lifetime_ms);
 	}
-	if (a.has_session) {
+	if (a.has_aead_session) {
 		*g = (struct hot_grant){ from->id, now + HOT_SESSION_NS };
 		hot->count.sessions++;
 	}

@@ -29,7 +29,7 @@
 #define HOT_HAS_VALUE	 0x02
 
 _Static_assert(HOT_HEAD_MAX + HOT_VALUE_MAX <= XOS_LOOKUP_DATA_MAX, "an item is too small");
-_Static_assert(WIRE_HOT_SECRET_LEN == XOS_LOOKUP_SECRET_LEN, "the secrets differ in length");
+_Static_assert(XOS_READ_CIPHER_LEN == XOS_LOOKUP_AEAD_KEY_LEN, "the keys differ in length");
 
 /* One replica's share of a quorum read. @value is the whole value if @has_value. */
 struct hot_copy {
@@ -83,7 +83,6 @@ struct hot_peer {
  * @peer: the replica
  * @keys: of its session, which may have been renewed since
  * @counter: of the request
- * @len: bytes of its body
  * @polled: the timeout has been extended once
  * @sent_ns: when it was sent
  * @timer: timeout
@@ -97,7 +96,6 @@ struct hot_call {
 	struct hot_peer *peer;
 	struct hot_keys keys;
 	uint32_t counter;
-	uint32_t len;
 	bool polled;
 	uint64_t sent_ns;
 	struct env_timer timer;

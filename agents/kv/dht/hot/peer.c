@@ -18,7 +18,7 @@ static bool peer_usable(const struct hot_peer *p, uint64_t now)
 static void peer_refresh(struct hot *hot, struct hot_peer *p, uint64_t now)
 {
 	struct dht *dht = hot->dht;
-	struct wire_hot_open m = { .grid = ring_grid(dht->ring) };
+	struct wire_hot_open m = { .grid = ring_grid(dht->ring), .aead = true };
 
 	if (now < p->next_open_ns || peer_usable(p, now + RENEW_NS))
 		return;
@@ -87,7 +87,7 @@ struct hot_peer *hot_peer_any(struct hot *hot, uint64_t now)
 void hot_peer_opened(struct hot *hot, const struct env_peer *from,
 		     const struct wire_hot_open_answer *a)
 {
-	const struct wire_hot_session *s = &a->session;
+	const struct wire_hot_session *s = &a->aead_session;
 	struct hot_peer *p = peer_find(hot, &from->id);
 	uint64_t now = env_now(hot->dht->env);
 
@@ -95,9 +95,9 @@ void hot_peer_opened(struct hot *hot, const struct env_peer *from,
 	if (!p || !p->open_op || p->open_op != a->op)
 		return;
 	p->open_op = 0;
-	if (!a->has_session)
+	if (!a->has_aead_session)
 		return;
-	if (s->secret.len != WIRE_HOT_SECRET_LEN || s->id_key.len != WIRE_HOT_ID_KEY_LEN) {
+	if (s->secret.len != XOS_LOOKUP_AEAD_KEY_LEN || s->id_key.len != WIRE_HOT_ID_KEY_LEN) {
 		hot->count.malformed++;
 		return;
 	}

@@ -2,31 +2,30 @@
 #include <kv/dht/hot/seal.h>
 
 #include <endian.h>
-#include <nettle/chacha.h>
+#include <nettle/chacha-poly1305.h>
+#include <nettle/memops.h>
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/mutant.h>
-#include <common/base/siphash.h>
 
 void hot_keys_set(struct hot_keys *keys, uint16_t number, const uint8_t *secret)
 {
 	keys->number = number;
 	memcpy(keys->cipher, secret, sizeof(keys->cipher));
-	memcpy(keys->mac, secret + sizeof(keys->cipher), sizeof(keys->mac));
-	for (size_t i = 0; i < 2; i++)
-		keys->mac[i] = le64toh(keys->mac[i]);
 }
 
-/* Encrypt or decrypt from the start of the key stream of a request. */
-static void stream_xor(const struct hot_keys *keys, uint32_t counter, uint8_t *data, size_t len)
+/* The header of a datagram determines the nonce, and is the associated data. */
+static void aead_init(struct chacha_poly1305_ctx *ctx, const struct hot_keys *keys,
+		      const uint8_t *header)
 {
-	uint64_t nonce = htole64(counter);
-	struct chacha_ctx ctx;
+	bool reply = be16_load(header + XOS_READ_OFF_KIND) & XOS_READ_REPLY;
+	const uint32_t nonce[] = { 0, htole32(be32_load(header + XOS_READ_OFF_COUNTER)),
+				   htole32(reply) };
 
-	chacha_set_key(&ctx, keys->cipher);
-	chacha_set_nonce(&ctx, (const uint8_t *)&nonce);
-	chacha_crypt(&ctx, len, data, data);
+	chacha_poly1305_set_key(ctx, keys->cipher);
+	chacha_poly1305_set_nonce(ctx, (const uint8_t *)nonce);
+	chacha_poly1305_update(ctx, XOS_READ_OFF_BODY, header);
 }
 
 struct bytes hot_request_seal(const struct hot_keys *keys, const struct hot_request *q,
@@ -34,6 +33,7 @@ struct bytes hot_request_seal(const struct hot_keys *keys, const struct hot_requ
 {
 	size_t pad = q->result_max < q->body.len ? 0 : 1 + q->result_max - q->body.len;
 	size_t tag_at = XOS_READ_OFF_BODY + q->body.len;
+	struct chacha_poly1305_ctx ctx;
 
 	xassert(q->body.len && q->body.len + pad <= XOS_READ_BODY_MAX);
 	be32_store(out, XOS_READ_MAGIC);
@@ -42,9 +42,9 @@ struct bytes hot_request_seal(const struct hot_keys *keys, const struct hot_requ
 	be16_store(out + XOS_READ_OFF_KIND, q->kind);
 	be16_store(out + XOS_READ_OFF_LEN, (uint16_t)q->body.len);
 	be32_store(out + XOS_READ_OFF_COUNTER, q->counter);
-	memcpy(out + XOS_READ_OFF_BODY, q->body.data, q->body.len);
-	stream_xor(keys, q->counter, out + XOS_READ_OFF_BODY, q->body.len);
-	be64_store(out + tag_at, siphash(keys->mac, out, tag_at));
+	aead_init(&ctx, keys, out);
+	chacha_poly1305_encrypt(&ctx, q->body.len, out + XOS_READ_OFF_BODY, q->body.data);
+	chacha_poly1305_digest(&ctx, XOS_READ_TAG_LEN, out + tag_at);
 	memset(out + tag_at + XOS_READ_TAG_LEN, 0, pad);
 	return bytes_of(out, tag_at + XOS_READ_TAG_LEN + pad);
 }
@@ -55,22 +55,18 @@ bool hot_reply_plausible(struct bytes dgram)
 	       be16_load(dgram.data + XOS_READ_OFF_KIND) & XOS_READ_REPLY;
 }
 
-bool hot_reply_authentic(const struct hot_keys *keys, struct bytes reply)
+bool hot_reply_open(const struct hot_keys *keys, struct bytes dgram, struct hot_reply *out)
 {
-	size_t tag_at = reply.len - XOS_READ_TAG_LEN;
+	const uint8_t *body = dgram.data + XOS_READ_OFF_BODY;
+	size_t len = dgram.len - XOS_READ_OVERHEAD;
+	struct chacha_poly1305_ctx ctx;
+	uint8_t tag[XOS_READ_TAG_LEN];
 
-	return siphash(keys->mac, reply.data, tag_at) == be64_load(reply.data + tag_at) ||
-	       MUTANT(hot_tag_unchecked);
-}
-
-struct bytes hot_reply_open(const struct hot_keys *keys, size_t request_len, struct bytes reply,
-			    uint8_t *out)
-{
-	size_t len = reply.len - XOS_READ_OVERHEAD;
-	uint8_t *body = out + request_len;
-
-	memset(out, 0, request_len);
-	memcpy(body, reply.data + XOS_READ_OFF_BODY, len);
-	stream_xor(keys, be32_load(reply.data + XOS_READ_OFF_COUNTER), out, request_len + len);
-	return bytes_of(body + 1, body[0] ? len - 1 : 0);
+	aead_init(&ctx, keys, dgram.data);
+	chacha_poly1305_decrypt(&ctx, len, out->body, body);
+	chacha_poly1305_digest(&ctx, sizeof(tag), tag);
+	if (!memeql_sec(tag, body + len, sizeof(tag)) && !MUTANT(hot_tag_unchecked))
+		return false;
+	out->result = bytes_of(out->body + 1, out->body[0] ? len - 1 : 0);
+	return true;
 }

@@ -10,13 +10,11 @@
 #include <common/base/bytes.h>
 
 #define HOT_DGRAM_MAX (XOS_READ_OVERHEAD + XOS_READ_BODY_MAX)
-#define HOT_PLAIN_MAX (2 * XOS_READ_BODY_MAX)
 
-/* The number of a session, its ChaCha20 key and its SipHash key. */
+/* The number of a session and its ChaCha20-Poly1305 key. */
 struct hot_keys {
 	uint16_t number;
 	uint8_t cipher[XOS_READ_CIPHER_LEN];
-	uint64_t mac[2];
 };
 
 /* A request. It is padded so that a result of @result_max bytes fits into the reply. */
@@ -28,19 +26,22 @@ struct hot_request {
 	uint32_t result_max;
 };
 
+/* The decrypted body of a reply. @result points into it, and is empty for a miss. */
+struct hot_reply {
+	struct bytes result;
+	uint8_t body[XOS_READ_BODY_MAX];
+};
+
 void hot_keys_set(struct hot_keys *keys, uint16_t number, const uint8_t *secret);
 
 /* Return: the datagram, in @out of HOT_DGRAM_MAX bytes. */
 struct bytes hot_request_seal(const struct hot_keys *keys, const struct hot_request *q,
 			      uint8_t *out);
 
-/* Has the datagram the length and the kind of a reply? Only then may the others be called. */
+/* Has the datagram the length and the kind of a reply? Only then may it be opened. */
 bool hot_reply_plausible(struct bytes dgram);
 
-bool hot_reply_authentic(const struct hot_keys *keys, struct bytes reply);
-
-/* Return: the result, in @out of HOT_PLAIN_MAX bytes; empty for a miss. */
-struct bytes hot_reply_open(const struct hot_keys *keys, size_t request_len, struct bytes reply,
-			    uint8_t *out);
+/* Return: whether the reply is authentic; only then is @out valid. */
+bool hot_reply_open(const struct hot_keys *keys, struct bytes dgram, struct hot_reply *out);
 
 #endif

@@ -11,7 +11,9 @@ debugfs=/sys/kernel/debug
 
 ns_add a
 run_ok "xos_lookup loads" mod_load xos_lookup
-relay ns a lookup_items_tool memory
+# CAP_IPC_LOCK overrides the limit.
+relay ns a prlimit --memlock=0 lookup_items_tool memory
+relay ns a lookup_items_tool memlock
 relay ns a lookup_items_tool reads ::1
 relay ns a lookup_items_tool reads ::ffff:127.0.0.1
 relay ns a lookup_items_tool lease

@@ -2,11 +2,13 @@
 /*
  * Tests of the item table and the sessions of xos_lookup, on loopback. Prints "ok" and "not ok".
  *
- *   lookup_items_tool memory | reads ADDRESS | lease | faults | flood COUNT
+ *   lookup_items_tool memory | memlock | reads ADDRESS | lease | faults | flood COUNT
  */
+#include <cap-ng.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 #include <time.h>
 
 #include "lookup_rig.h"
@@ -14,6 +16,7 @@
 #define VALUE_LEN  1000
 #define HIT	   (RIG_HEAD_LEN + VALUE_LEN)
 #define FAULTS_MAX 400
+#define UNUSED_UID 7401
 
 static bool failed;
 
@@ -93,6 +96,65 @@ static void test_memory(void)
 	rig_exit(&other);
 }
 
+static size_t pinned_bytes(void)
+{
+	FILE *status = fopen("/proc/self/status", "re");
+	size_t kib = 0;
+	char line[256];
+
+	xassert(status);
+	while (fgets(line, sizeof(line), status)) {
+		if (!strncmp(line, "VmPin:", 6))
+			kib = strtoul(line + 6, NULL, 10);
+	}
+	fclose(status);
+	return kib * 1024;
+}
+
+/* Become a user without pinned memory who may attach, and pin @limit bytes. */
+static bool limit_memlock(rlim_t limit)
+{
+	capng_clear(CAPNG_SELECT_BOTH);
+	capng_update(CAPNG_ADD, CAPNG_EFFECTIVE | CAPNG_PERMITTED, CAP_NET_ADMIN);
+	return !setrlimit(RLIMIT_MEMLOCK, &(struct rlimit){ limit, limit }) &&
+	       !capng_change_id(UNUSED_UID, UNUSED_UID, CAPNG_NO_FLAG);
+}
+
+static void test_memlock(void)
+{
+	const size_t size = hot_table_size(RIG_ITEMS);
+	uint8_t *cut = map_items(RIG_ITEMS, PROT_READ | PROT_WRITE);
+	struct rig first, second;
+
+	check(limit_memlock(size * 3 / 2), "RLIMIT_MEMLOCK allows one table");
+	rig_init(&first, "::1", VALUE_LEN);
+	rig_init(&second, "::1", VALUE_LEN);
+	check(!rig_attach(&second) && !mprotect(cut + 65536, 1, PROT_NONE) &&
+		      rig_share(&second, cut, RIG_ITEMS) == -EFAULT && !pinned_bytes(),
+	      "a table with a hole leaves nothing pinned");
+	check(!rig_start(&first), "and nothing charged");
+	check(pinned_bytes() / size == 1, "VmPin includes a table");
+	check(rig_share(&second, second.table, RIG_ITEMS) == -ENOMEM &&
+		      strstr(xnl_error_text(second.nl), "RLIMIT_MEMLOCK"),
+	      "a second table of the user exceeds the limit");
+	rig_exit(&first);
+	check(!pinned_bytes(), "a responder that ends unpins its table");
+	check(!rig_share(&second, second.table, RIG_ITEMS), "and returns its charge");
+	rig_exit(&second);
+}
+
+static void test_old_session(struct rig *r)
+{
+	static const uint8_t secret[XOS_LOOKUP_SECRET_LEN];
+	struct xos_lookup_session m = { .number = 0 };
+
+	xos_lookup_session_put_number(&m, r->keys.number);
+	xos_lookup_session_put_secret(&m, secret);
+	xos_lookup_session_put_lifetime_ms(&m, 1000);
+	check(xos_lookup_session_set(r->nl, &m) == -EOPNOTSUPP && ask(r, XOS_READ_VALUE) == HIT,
+	      "a session of release 0.2.0 is refused and replaces none");
+}
+
 static void test_items(struct rig *r)
 {
 	struct xos_lookup_item *item = rig_item(r), valid = *item;
@@ -125,6 +187,7 @@ static void test_reads(const char *address)
 	rig_init(&r, address, VALUE_LEN);
 	xassert(!rig_start(&r));
 	test_items(&r);
+	test_old_session(&r);
 	request = rig_request(&r, XOS_READ_VALUE, first);
 	transmit(&r, request);
 	check(receive(&r) == HIT && is_dropped(&r, request), "a replay is dropped");
@@ -217,6 +280,8 @@ int main(int argc, char **argv)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (argc == 2 && !strcmp(argv[1], "memory"))
 		test_memory();
+	else if (argc == 2 && !strcmp(argv[1], "memlock"))
+		test_memlock();
 	else if (argc == 3 && !strcmp(argv[1], "reads"))
 		test_reads(argv[2]);
 	else if (argc == 2 && !strcmp(argv[1], "lease"))

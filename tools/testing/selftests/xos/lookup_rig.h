@@ -106,7 +106,7 @@ static inline int rig_session(struct rig *r, uint16_t number, uint32_t lifetime_
 {
 	static uint8_t sessions;
 	struct xos_lookup_session m = { .number = 0 };
-	uint8_t secret[XOS_LOOKUP_SECRET_LEN];
+	uint8_t secret[XOS_LOOKUP_AEAD_KEY_LEN];
 
 	sessions++;
 	for (size_t i = 0; i < sizeof(secret); i++)
@@ -114,7 +114,7 @@ static inline int rig_session(struct rig *r, uint16_t number, uint32_t lifetime_
 	hot_keys_set(&r->keys, number, secret);
 	r->counter = 0;
 	xos_lookup_session_put_number(&m, number);
-	xos_lookup_session_put_secret(&m, secret);
+	xos_lookup_session_put_aead_key(&m, secret);
 	xos_lookup_session_put_lifetime_ms(&m, lifetime_ms);
 	return xos_lookup_session_set(r->nl, &m);
 }
@@ -143,18 +143,16 @@ static inline struct bytes rig_request(struct rig *r, uint16_t kind, uint8_t *ou
 /* Return: bytes of the result, 0 for a miss; -1 unless it answers the last request correctly. */
 static inline int rig_result(const struct rig *r, struct bytes reply)
 {
-	uint8_t plain[HOT_PLAIN_MAX];
-	struct bytes result;
+	struct hot_reply plain;
 
-	if (!hot_reply_plausible(reply) || !hot_reply_authentic(&r->keys, reply) ||
+	if (!hot_reply_plausible(reply) || !hot_reply_open(&r->keys, reply, &plain) ||
 	    be32_load(reply.data + XOS_READ_OFF_COUNTER) != r->counter)
 		return -1;
-	result = hot_reply_open(&r->keys, XOS_READ_ID_LEN, reply, plain);
-	for (size_t i = 0; i < result.len; i++) {
-		if (result.data[i] != (uint8_t)i)
+	for (size_t i = 0; i < plain.result.len; i++) {
+		if (plain.result.data[i] != (uint8_t)i)
 			return -1;
 	}
-	return (int)result.len;
+	return (int)plain.result.len;
 }
 
 #endif

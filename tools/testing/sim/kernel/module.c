@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "kernel/module.h"
 
+#include <common/base/siphash.h>
 #include <kv/dht/hot/hot_priv.h>
 
 #include "machine.h"
@@ -150,8 +151,8 @@ static void items_check(struct machine *m)
 
 	for (uint32_t i = 0; i < h->key_count; i++) {
 		struct bytes key = history_key(h, i);
-		const u64 id[2] = { (siphash)(id_key->half[0], key.data, key.len),
-				    (siphash)(id_key->half[1], key.data, key.len) };
+		const u64 id[2] = { siphash(id_key->half[0], key.data, key.len),
+				    siphash(id_key->half[1], key.data, key.len) };
 		int len = xosl_items_read(&m->module->reads.items, id, true, data, sizeof(data));
 		struct hot_copy c;
 		const char *wrong;
