@@ -6,6 +6,7 @@
 #:                         TESTS=handoff_load XOS_SCALE=500: five times the load, in percent;
 #:                         XOS_MANY=10000: so many connections leave a member;
 #:                         XOS_FAMILIES=46: only an IPv4 vip on an IPv6 grid)
+#: make vm-kselftest       install the selftests in a patched Linux tree, run some with its runner (TESTS=...)
 #: make vm-packages        install, upgrade and remove the Debian packages under systemd in the VM
 #: make debug-kernel       build the debug kernel into its cache outside the tree
 #: make vm-shell           a shell in the VM        (KERNEL=...)
@@ -18,15 +19,15 @@ VM_TIME_LIMIT = $(if $(filter debug,$(KERNEL)),21600,$(shell echo $$((7000 * (($
 # The kernels that are built from source.
 VM_BUILT = $(filter debug builtin,$(KERNEL))
 
-.PHONY: vm-test vm-tap vm-packages vm-build vm-shell debug-kernel last-release
+.PHONY: vm-test vm-tap vm-kselftest vm-packages vm-build vm-shell debug-kernel last-release
 debug-kernel:
 	@scripts/setup debug
 	@tools/testing/vm/build-kernel debug
 
-# For handoff_upgrade.sh. The VM may not see the cache of releases.
+# For the *_upgrade.sh selftests. The VM may not see the cache of releases.
 last-release:
 	@dir=$$(tools/testing/compat/build-release $$(awk 'END { print $$2 }' tools/testing/compat/releases)) && \
-		install -D "$$dir/build/release/bin/handoffd" build/last-release/handoffd
+		install -D -t build/last-release $(addprefix "$$dir"/build/release/bin/,handoffd xosd xosctl)
 
 # Everything a VM run uses, for the kernel that it boots.
 vm-build:
@@ -47,6 +48,12 @@ vm-tap:
 vm-test: vm-build
 	@KERNEL=$(KERNEL) tools/testing/run --live vm-$(KERNEL) $(VM_TIME_LIMIT) \
 		"make -s vm-tap KERNEL=$(KERNEL) SMP=$(SMP) TESTS='$(TESTS)'"
+
+vm-kselftest: vm-build
+	@scripts/setup debug
+	@tools/testing/vm/kselftest.sh install
+	@tools/testing/vm/run --time-limit $(VM_TIME_LIMIT) --log build/vm/console-kselftest.log \
+		--env XOS_SCALE --env TESTS='$(TESTS)' -- tools/testing/vm/kselftest.sh
 
 vm-packages:
 	@$(MAKE) --no-print-directory check ONLY=vm-packages

@@ -22,6 +22,9 @@
 #   XOS_QUICK    set by make check: leave out the slowest steps
 # XOS_TMP is a scratch directory of this test alone.
 
+# Only kselftest builds this directory (see Makefile).
+_userspace=${BASH_SOURCE[0]%lib.sh}userspace
+[ ! -d "$_userspace" ] || XOS_TOP=$(readlink -f "$_userspace")
 XOS_TOP=${XOS_TOP:-$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../../../..")}
 XOS_KERNEL=${XOS_KERNEL:-host}
 XOS_BIN=${XOS_BIN:-$XOS_TOP/build/release/bin}
@@ -40,6 +43,7 @@ PATH=$XOS_BIN:$XOS_HELPERS:$PATH
 _planned=
 _count=0
 _failed=0
+_skip_status=0
 _namespaces=()
 _pids=()
 _modules=()
@@ -93,7 +97,7 @@ skip_all() {
 	_planned=0
 	_count=0
 	echo "1..0 # SKIP $*"
-	exit 0
+	exit $_skip_status
 }
 
 # bail REASON: the rest of the test makes no sense.
@@ -389,6 +393,7 @@ _clean() {
 		ip netns del "$item" 2>/dev/null
 	done
 	for item in "${_modules[@]}"; do
+		[ -e "/sys/module/$item/initstate" ] || continue
 		mod_unpin "$item"
 		wait_until 10 rmmod "$item" || diag "cannot unload $item"
 	done
@@ -413,3 +418,5 @@ trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 
 echo "TAP version 13"
+# shellcheck source=/dev/null
+[ ! -d "$_userspace" ] || . "$_userspace/../kselftest_lib.sh"

@@ -76,7 +76,7 @@ connect() {
 	mkfifo "$XOS_TMP/to" "$XOS_TMP/from"
 	exec 5<>"$XOS_TMP/to" 6<>"$XOS_TMP/from"
 	# Not by spawn, which gives its commands no input.
-	ip netns exec "$(ns_name cl)" "$XOS_TOP/tools/testing/selftests/xos/http_client.py" "$vip" $port "${client_tls[@]}" \
+	ip netns exec "$(ns_name cl)" "${BASH_SOURCE[0]%/*}/http_client.py" "$vip" $port "${client_tls[@]}" \
 		<"$XOS_TMP/to" >"$XOS_TMP/from" &
 	_pids+=($!)
 	hear | grep -q connected
