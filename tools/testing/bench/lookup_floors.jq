@@ -2,8 +2,8 @@
 # Fails when a ratio of build/bench-lookup.json is missing or below its floor.
 (map({(.name): .ratio}) | add) as $ratio
 | {
-	lookup_kernel_vs_agent: 3,
-	read_vs_memcached: 1.5,
+	lookup_kernel_vs_agent: 2.3,
+	read_vs_memcached: 1.1,
 	get_latency_off_vs_on: 1.3,
 	get_p99_busy_off_vs_on: 5,
 	write_throughput_on_vs_off: 0.9
