@@ -114,6 +114,8 @@ const char *program_problem(const struct program *p)
 const char *program_fault(const struct program *p, const char **cause)
 {
 	*cause = program_problem(p);
+	if (volume_state(p->volume)->copying || volume_state(p->volume)->full)
+		return "its volume is not up to date here";
 	if (p->replica->role != ORDER_LEADER)
 		return *p->readiness.problem ? "its program cannot run" : NULL;
 	if (program_serving(p) || p->supervisor.state == WIRE_PROG_STATE_DRAINING || !p->version)

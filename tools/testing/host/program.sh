@@ -15,7 +15,7 @@ data=$XOS_TMP/srv/app
 server=(/usr/bin/python3 -IS "$XOS_TMP/shell.py" serve 80)
 at() { /usr/bin/python3 -IS shell.py "$addr" "$@"; } # port, command
 inside() { at $((900 + ${2:-0})) "$1" </dev/null; }  # command, [node]
-primary() { echo $(($(program_field "${1:-0}" app node | cut -d: -f2) - 10400)); }
+primary() { echo $(($(program_field 0 app node | cut -d: -f2) - 10400)); }
 run() { ctl 3 vnode run "$1" data "$data" size 32M port 80 listen 900 "${@:2}"; }
 kill_node() { grid kill "$1" || bail "node $1 does not run"; }
 

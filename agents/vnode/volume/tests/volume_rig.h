@@ -79,6 +79,7 @@ static struct {
 	struct node node[NODES];
 } world;
 
+/* NOLINTNEXTLINE(bugprone-macro-parentheses): the argument is the name that it declares */
 #define for_each_node(n) for (struct node *n = world.node; n < world.node + NODES; n++)
 
 static const struct order_config log_config = {

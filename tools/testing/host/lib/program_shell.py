@@ -7,6 +7,8 @@ import subprocess
 import sys
 import threading
 
+SCRIPT = 'read -r c; case $c in PROXY*) p=$c; read -r c; esac; eval "$c"'
+
 
 def send(sock):
     sock.sendall(sys.argv[3].encode() + b"\n")
@@ -20,8 +22,7 @@ if sys.argv[1] == "serve":
     print("shell is listening", flush=True)
     while True:
         with server.accept()[0] as conn:
-            subprocess.Popen(["sh", "-c", 'read -r c; case $c in PROXY*) p=$c; read -r c; esac; eval "$c"'],
-                             stdin=conn, stdout=conn, stderr=conn)
+            subprocess.Popen(["sh", "-c", SCRIPT], stdin=conn, stdout=conn, stderr=conn)
 client = socket.create_connection((sys.argv[1], int(sys.argv[2])), timeout=120)
 threading.Thread(target=send, args=(client,), daemon=True).start()
 shutil.copyfileobj(client.makefile("rb"), sys.stdout.buffer)
