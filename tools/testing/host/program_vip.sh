@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The vip of a program is created with it, follows its replicas and options, and is removed with it.
-# Nothing is steered without the kernel module; the demo covers connections that survive a machine.
+# Its HTTP connections survive a machine. Without the kernel module the contact node serves all
+# clients, so only two machines run handoffd: the standby is then also the backup of each connection.
 
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/program.sh"
@@ -11,9 +12,10 @@
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 PATH=$XOS_BIN:$PATH
 handoffd=$XOS_HELPERS/handoffd_nft
-lan_make m1 m2
-lan_grid replicas 1 || bail "the grid does not start"
-for m in m1 m2; do
+lan_make m1 m2 m3
+lan_grid replicas 3 || bail "the grid does not start"
+unit_stop m3 handoffd
+for m in m1 m2 m3; do
 	d=$XOS_TMP/$m
 	printf '%s\n' '[grid]' "credentials = $d/data/credentials" '[node]' "listen = 192.0.2.1${m#m}" \
 		"data-dir = $d/vnoded" "run-dir = $d/run" 'user =' '[vnode]' "host = $XOS_BIN/xos-vnhost" \
@@ -21,7 +23,7 @@ for m in m1 m2; do
 	launch $m runner xos-runner "$d/runner.sock" root
 	launch $m vnoded vnoded --config "$d/vnoded.conf"
 done
-started() { [ "$(on m1 select 'has agent.vnoded' | grep -cw 'm[12]')" = 2 ]; }
+started() { [ "$(on m1 select 'has agent.vnoded' | grep -cw 'm[123]')" = 3 ]; }
 wait_until 120 started || bail "vnoded does not start: $(tail m?/vnoded.log)"
 
 run() { # name, vip
@@ -46,7 +48,44 @@ holds "the new ones serve" wait_until 60 serves 192.0.2.101
 holds "and the old vip is removed" wait_until 60 vips 192.0.2.101
 on m2 vnode delete site
 holds "deleting the program removes its vip" wait_until 60 vips ""
-for m in m1 m2; do holds "vnoded of $m stops cleanly" unit_stop $m vnoded; done
+
+install -m 644 "$top/tools/testing/host/lib/program_http.py" app.py
+install -d -m 777 held
+run_ok "a program with three replicas starts" on m1 vnode run app data "$XOS_TMP/app" size 32M port 80 http vip $vip \
+	-- /usr/bin/python3 "$XOS_TMP/app.py" serve "$XOS_TMP/held"
+both_serve() { placement m1 'map(select(.role and .state == "serving")) | length == 2'; }
+wait_until 120 both_serve
+
+# A request that the program holds, and then another one; %{num_connects} is 0 on a reused connection.
+clients=()
+held() { # kind, name, options
+	local options=(-sN --noproxy '*' -m 180 -w '%{http_code} %{exitcode} %{num_connects} ')
+	spawn ns cl curl "${options[@]}" -o "$2.body" "http://$vip/$1/$2" "${@:3}" \
+		--next "${options[@]}" -o /dev/null -d x "http://$vip/digest" >"$2.out"
+	clients+=($!)
+	wait_until 60 test -s "held/$2"
+}
+result() { echo "$(<"$1.out")seen $(wc -l <"held/$1")"; }
+head -c 100000 "$www/file" >long
+held hold long --data-binary @long
+held hold safe
+held hold unsafe -d x
+held stream streamed
+wait_until 60 test -s streamed.body
+victim=$(holders)
+ns rt ip link set "v$victim" down
+for unit in handoffd vnoded xosd; do unit_stop "$victim" $unit KILL; done
+touch held/{long,safe,unsafe,streamed}.go
+wait "${clients[@]}"
+is "$(result safe)" "200 0 1 200 0 0 seen 2" "the gateway's machine dies: a GET is repeated, and its connection survives"
+is "$(result unsafe)" "502 0 1 200 0 0 seen 1" "a POST gets 502 and is not repeated, and its connection survives"
+is "$(result long)" "502 0 1 200 0 1 seen 1" "a request that is too long for a copy gets 502"
+is "$(result streamed)" "200 56 1 200 0 1 seen 1" "a client with half a response is reset"
+
+for m in m1 m2 m3; do
+	[ $m = "$victim" ] || holds "vnoded of $m stops cleanly" unit_stop $m vnoded
+done
 holds "no mount or loop device is left" wait_until 60 volumes_released
+# shellcheck disable=SC2154
 [ "$_failed" -eq 0 ] || tail m?/{vnoded,handoffd}.log | diag
 done_testing

@@ -20,7 +20,7 @@ start() {
 exercise() {
 	local kinds=(drain kill pause cut blackout) clients=() i n
 	for i in 1 2 3; do
-		spawn /usr/bin/python3 -IS "$top/tools/demo/web_client.py" "$program" "$(url $i)" "$program.stop" 127.0.0.1 >"$program.$i"
+		spawn /usr/bin/python3 -IS "$top/tools/testing/host/lib/program_client.py" "$program" "$(url $i)" "$program.stop" >"$program.$i"
 		clients+=($!)
 	done
 	progress

@@ -6,7 +6,8 @@ from flask import Flask, request
 
 app = Flask(__name__)
 db = sqlite3.connect("notes.db", isolation_level=None)
-db.executescript("""PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 50;
+db.executescript("""PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
+                    PRAGMA wal_autocheckpoint = 50;
                     CREATE TABLE IF NOT EXISTS notes (name TEXT, padding BLOB);
                     CREATE INDEX IF NOT EXISTS names ON notes (name)""")
 

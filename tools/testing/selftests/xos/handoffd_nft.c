@@ -62,7 +62,7 @@ static int steer_moved(uint16_t port, uint32_t member)
 
 int kernel_open(struct kernel *k)
 {
-	return run("nft -f - <<'E'\ntable ip6 gates {\n"
+	return run("nft -f - <<'E'\ntable inet gates {\n"
 		   "set in { type inet_service; }\nset out { type inet_service; }\n"
 		   "chain i { type filter hook prerouting priority -300;"
 		   " iifname != lo tcp sport @in drop; }\n"
@@ -78,8 +78,8 @@ int kernel_gate_set(struct kernel *k, const struct dserver_conn *conn, enum dser
 
 	/* At once, as the module does; only what is there can be deleted. */
 	return run(
-		"nft -f - <<'E'\nadd element ip6 gates in { %u }\nadd element ip6 gates out { %u }\n"
-		"%s element ip6 gates in { %u }\n%s element ip6 gates out { %u }\nE",
+		"nft -f - <<'E'\nadd element inet gates in { %u }\nadd element inet gates out { %u }\n"
+		"%s element inet gates in { %u }\n%s element inet gates out { %u }\nE",
 		port, port, from, port, to, port);
 }
 
@@ -101,8 +101,9 @@ int kernel_client_set(struct kernel *k, const struct dserver_conn *conn, uint32_
 
 	if (conn && getenv("XOS_NFT_PORT"))
 		return steer_moved(conn->client.port, member);
+	/* A vip of the grid is not steered. */
 	if (!m)
-		return -ENOENT;
+		return members.n ? -ENOENT : 0;
 	steered_to = member;
 	return run("ip -6 route replace " VIP " via %s",
 		   inet_ntop(AF_INET6, m->addr.ip, ip, sizeof(ip)));

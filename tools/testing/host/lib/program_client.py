@@ -1,15 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Create items over keep-alive connections, one from each SOURCE address, until the file STOP exists.
-
-  web_client.py cards|notes URL STOP SOURCE...
-
-Prints a line for each request: the item, the status or "error", the local port, and the milliseconds.
-"""
+"""cards|notes URL STOP: create items over a keep-alive connection until the file STOP exists.
+Prints a line for each request: the item, its status or "error", and the milliseconds."""
 import http.client
 import os
 import sys
-import threading
 import time
 import urllib.parse
 import uuid
@@ -21,23 +16,23 @@ REQUESTS_MAX = 100000
 def create(conn: http.client.HTTPConnection, kind: str, path: str, item: str) -> str:
     try:
         if kind == "cards":
-            card = f"BEGIN:VCARD\r\nVERSION:3.0\r\nUID:{item}\r\nFN:{item}\r\nN:;;;;\r\nEND:VCARD\r\n"
+            card = f"BEGIN:VCARD\r\nVERSION:3.0\r\nUID:{item}\r\nFN:{item}\r\n"
+            card += "N:;;;;\r\nEND:VCARD\r\n"
             # A request that was executed twice would get 412.
             conn.request("PUT", f"{path}{item}.vcf", card, {"If-None-Match": "*"})
         else:
             conn.request("POST", path, item)
-        port = conn.sock.getsockname()[1]
         response = conn.getresponse()
         response.read()
-        return f"{response.status} {port}"
+        return str(response.status)
     except (OSError, http.client.HTTPException):
         conn.close()
-        return "error 0"
+        return "error"
 
 
-def run(kind: str, url: str, stop: str, source: str) -> None:
+def run(kind: str, url: str, stop: str) -> None:
     parts = urllib.parse.urlsplit(url)
-    conn = http.client.HTTPConnection(parts.netloc, timeout=120, source_address=(source, 0))
+    conn = http.client.HTTPConnection(parts.netloc, timeout=120)
     for _ in range(REQUESTS_MAX):
         if os.path.exists(stop):
             return
@@ -47,5 +42,4 @@ def run(kind: str, url: str, stop: str, source: str) -> None:
         time.sleep(PAUSE_S)
 
 
-for address in sys.argv[4:]:
-    threading.Thread(target=run, args=(*sys.argv[1:4], address)).start()
+run(*sys.argv[1:])
