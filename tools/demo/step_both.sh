@@ -22,16 +22,19 @@ job_put() { # namespace, job
 	in_ns "$1" curl -sf -H "Idempotency-Key: $2" -d "$2" "http://[::1]:7480/jobs/put" >/dev/null
 }
 
-# Only the machines with a vnoded get clients; one of them lost its handoffd in the previous step.
+# Only the machines with a vnoded get clients; one of them lost its other agents in the previous step.
 prepare_both() {
 	local s
 	for s in $servers; do
 		kill "$(cat "$run/$s/echo.pid")" "$(cat "$run/$s/files.pid")" 2>/dev/null
 		ctl "$s" vip agent >/dev/null 2>&1 || start_handoffd "$s"
+		[ ! -e "$run/$s/xosd.pid" ] || kill -0 "$(pid_of "$s" xosd)" 2>/dev/null || start_xosd "$s"
 		ctl n member undrain "$s" vip "$vip"
 		ctl n member set "$s" vip "$vip" weight "$([[ $replicas == *$s* ]] && echo 1 || echo 0)"
 	done
 	ip -n cl addr add $job_client/64 dev eth0 nodad
+	# The store registers the name of a new virtual node.
+	[ ! -e "$run/s2/xosd.pid" ] || wait_for 120 ctl s2 key put demo/ready yes || return
 	wait_for 120 gateways_ready
 }
 
