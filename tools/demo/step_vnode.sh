@@ -19,6 +19,8 @@ vnoded_conf() { # namespace
 		services = ${bin%/bin}/lib
 		host = $bin/xos-vnhost
 		heartbeat-ms = 200
+		[programs]
+		runner = $run/$1/runner.sock
 		[http]
 		port = 7480
 		$([ ! -e "$run/$1/handoffd.conf" ] || echo "vip = $vip")
