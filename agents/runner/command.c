@@ -88,7 +88,7 @@ static bool find_versioned(const char *name, char *path)
 	return unique;
 }
 
-void command_find(const struct job *j, char *path)
+void command_find_file(const struct job *j, char *path)
 {
 	const char *name = (const char *)j->spec.command.data, *dir = getenv("PATH");
 
@@ -123,7 +123,7 @@ void command_exec(const struct job *j)
 	if (access(j->data, X_OK))
 		job_die(j, "user '%s' cannot reach %s: %m; check the directories above it", j->user,
 			j->data);
-	command_find(j, path);
+	command_find_file(j, path);
 	for (size_t at = 0; at < j->spec.command.len; at += strlen(words + at) + 1)
 		argv[argc++] = words + at;
 	argv[0] = path;

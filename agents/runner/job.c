@@ -99,7 +99,7 @@ static void verify(const struct job *j)
 			   strchr(name, '/') != NULL)
 		return;
 	command_become_user(j);
-	command_find(j, path);
+	command_find_file(j, path);
 }
 
 /*

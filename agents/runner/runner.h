@@ -54,7 +54,7 @@ void command_find_user(struct job *j);
 /* Take the program's account and environment, irrevocably. */
 void command_become_user(const struct job *j);
 /* Then find its file; @path has PATH_MAX bytes. */
-void command_find(const struct job *j, char *path);
+void command_find_file(const struct job *j, char *path);
 _Noreturn void command_exec(const struct job *j);
 
 /* isolate.c: enter new namespaces. */
