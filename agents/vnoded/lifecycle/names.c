@@ -78,6 +78,12 @@ static uint32_t silent_members(const struct name_claim *c, const struct listing 
 	return n;
 }
 
+/* A restore and a group that is placed by hand also work while xosd or the store is down. */
+static bool may_register_later(const struct name_claim *c)
+{
+	return c->recovery || !c->listing.replicas;
+}
+
 static void stored(void *ctx, int err, struct bytes why)
 {
 	struct name_claim *c = ctx;
@@ -88,7 +94,7 @@ static void stored(void *ctx, int err, struct bytes why)
 		c->written = c->exclusive = false;
 		ask_peers(c);
 		c->outdated = c->listing.version == rejected;
-	} else if (!err || c->recovery || !registry_in_use(c->d)) {
+	} else if (!err || may_register_later(c) || !registry_in_use(c->d)) {
 		claim_done(c, 0, "");
 	} else {
 		string_set(reason, sizeof(reason), why.len ? why : bytes_str(strerror(-err)));
@@ -106,7 +112,7 @@ static void store(struct name_claim *c, uint64_t superseded)
 
 	survey_stop(&c->survey);
 	c->exclusive = true;
-	if (!c->recovery || desired_fresh(c->d->agent.desired))
+	if (!may_register_later(c) || desired_fresh(c->d->agent.desired))
 		err = registry_update(c->d, &c->update, &c->listing, superseded);
 	c->written = !err;
 	if (err)

@@ -40,6 +40,8 @@ agent_stop 5 xosd KILL
 wait_until 60 on 1 key put probe 1
 matches "$(on 1 node undrain m5 2>&1)" 'm5 is unreachable' "a command names the machine that it missed"
 for i in 1 2 3 4; do agent_stop $i; done
+run_ok "vnoded creates a virtual node while xosd is down" \
+	on 2 -w 60000 vnode create sum service vn-counter.so members "$(address 2)"
 agent_start 2
 run_ok "an agent starts from its copy without the store" wait_until 90 drained 2
 run_fail "and an update fails" on 2 node undrain m2
@@ -48,6 +50,7 @@ for i in 1 3 4 5; do agent_start $i; done
 run_ok "the machine that was away catches up" wait_until 120 serving 5
 run_ok "a damaged copy is replaced" wait_until 120 same_copy 3/data 2/data
 run_ok "and reported" grep -q 'desired-state is damaged' "$g/3/xosd.log"
+run_ok "the virtual node is registered afterwards" wait_until 120 grep -aqP 'vnode\x00sum\x00' "$g/4/data/desired-state"
 run_ok "undrain succeeds" wait_until 90 on 4 node undrain m2
 run_ok "and the machine takes claims again" \
 	wait_until 60 on 1 select 'machine == m2 limit 1 min 1 claim 1min as new'
