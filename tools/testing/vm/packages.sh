@@ -22,6 +22,7 @@ nspawn() {
 	echo $BASHPID >"$(mktemp -d "/sys/fs/cgroup/$1.XXX")/cgroup.procs"
 	exec systemd-nspawn --quiet --boot --register=no --keep-unit --console=read-only --resolv-conf=off \
 		--timezone=off --link-journal=no --directory="$XOS_TMP/$1/root" --machine="$1" \
+		"${devices[@]/#/--bind=}" \
 		--network-namespace-path="/run/netns/$(ns_name "$1")" systemd.unit=multi-user.target
 }
 boot() {
@@ -57,7 +58,8 @@ make_machine() { # name, last byte of its address
 }
 
 mkdir "$XOS_TMP/image"
-modprobe -a loop bridge veth
+modprobe -a loop fuse bridge veth
+devices=(/dev/fuse /dev/loop*)
 mount -o loop,ro "$XOS_TOP/build/deb-test/root.img" "$XOS_TMP/image" || bail "no image; run make deb-prebuilt"
 at_exit "umount -l $XOS_TMP/image"
 ns_add switch "${machines[@]}"
@@ -154,10 +156,21 @@ run_ok "and so does the service, with its state" wait_until 300 has_sum beta
 # Under emulation, its heartbeats take much of the CPU.
 ctl beta vnode delete db >/dev/null 2>&1
 
+# --- an unmodified program -------------------------------------------------------------------
+# shellcheck disable=SC2016 # Perl counts connections in a file
+server='$s = IO::Socket::INET->new(LocalPort => 7000, Listen => 5, ReuseAddr => 1);
+	while ($c = $s->accept) { print $c `echo >>visits; wc -l <visits` if <$c>; close $c }'
+visit() { on gamma 'exec 3<>/dev/tcp/192.0.2.2/17000 && echo >&3 && timeout 120 cat <&3'; }
+run_ok "one command runs a program" ctl gamma vnode run visits data /srv/visits size 64M port 7000 \
+	listen 17000 replicas 1 where "'machine == beta'" -- perl -MIO::Socket::INET -e "'$server'"
+is "$(visit)" 1 "which serves"
+ctl gamma vnode restart visits >/dev/null 2>&1
+is "$(visit)" 2 "and keeps its files across a restart"
+
 # --- remove and purge ------------------------------------------------------------------------
 for m in delta gamma; do apt_on $m remove xos >/dev/null 2>&1; done
 run_ok "apt purges the package" apt_on beta purge xos
-is "$(pgrep -c -x 'xosd|vnoded')" 0 "removing and purging stop the agents"
+is "$(pgrep -c -x 'xosd|vnoded|xos-runner|perl')" 0 "removing and purging stop the agents"
 run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
 for m in delta gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
