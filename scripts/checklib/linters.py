@@ -18,6 +18,8 @@ from pathlib import Path
 from .history import TOP, CheckError, output
 
 CHECKPATCH_FILES = ("checkpatch.pl", "spelling.txt", "const_structs.checkpatch")
+# Program states that the analyzer explores per function. Its default takes several times as long.
+QUICK_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=15000"]
 
 
 def cache_dir(name: str) -> Path:
@@ -95,6 +97,8 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
     """Run clang-tidy on a file, unless the same input has passed before."""
     flags = ["-x", "c", "-isystem", str(TOP / "scripts/checklib/include"),
              *c_flags(str(Path(path).parent))]
+    if not os.environ.get("FULL"):
+        flags += QUICK_ANALYSIS
     if path.endswith(".h"):
         flags += ["-Wno-unused-function", "-Wno-unused-const-variable"]
     expanded = subprocess.run(["clang-14", "-E", "-P", "-C", *flags, path], cwd=root,
