@@ -146,22 +146,22 @@ run_ok "and where an admin came from" grep -q 'audit: admin root at ' "$g/0/log"
 mkfifo "$XOS_TMP/say"
 # --- how much -------------------------------------------------------------------------------
 grid kill 0
-sed -i '/^\[redis\]/a user-connections = 3\nuser-requests = 100\nuser-bytes = 50000' "$g/0/xosd.conf"
+sed -i '/^\[redis\]/a user-connections = 3\nuser-requests = 5\nuser-bytes = 50000' "$g/0/xosd.conf"
 grid start 0
 run_ok "a node comes back with quotas" wait_until 60 complete 0 3
 run_ok "and serves" wait_until 20 test PONG = "$(as root 0 ping)"
 began=$(date +%s%N)
-yes ping | head -n 400 | as alice 0 >"$XOS_TMP/alice.out" &
+yes ping | head -n 60 | as alice 0 >"$XOS_TMP/alice.out" &
 pid=$!
 run_ok "who asks too fast has to wait" wait_until 20 more 0 redis_quota_waits 0
 is "$(as bob 0 ping; kill -0 $pid && echo waits)" "PONG
 waits" "others do not notice"
 wait $pid
-is "$(grep -c PONG "$XOS_TMP/alice.out")" 400 "it gets all replies"
+is "$(grep -c PONG "$XOS_TMP/alice.out")" 60 "it gets all replies"
 took=$((($(date +%s%N) - began) / 1000000))
-run_ok "over the time that its quota says ($took ms)" test "$took" -ge 2900
+run_ok "over the time that its quota says ($took ms)" test "$took" -ge 10000
 before=$(counter 0 redis_quota_waits)
-is "$(yes ping | head -n 400 | as root 0 | grep -c PONG) $(counter 0 redis_quota_waits)" "400 $before" "an admin has no quota"
+is "$(yes ping | head -n 60 | as root 0 | grep -c PONG) $(counter 0 redis_quota_waits)" "60 $before" "an admin has no quota"
 for i in 1 2 3; do
 	as alice 0 <"$XOS_TMP/say" >/dev/null 2>&1 &
 done
