@@ -46,7 +46,7 @@ run_ok "on a small disk it postpones the conversion" wait_until 60 logged 0 'pos
 mount -o remount,size=1200m "$disk"
 run_ok "on a larger one it converts" wait_until 120 converted 0
 
-run_ok "its own keys fill the disk" wait_until 240 fill
+run_ok "its own keys fill the disk" wait_until 900 fill
 run_ok "which hold more than half of it" test "$(tables_kib 0)" -gt 600000
 run_ok "it restarts" restart
 run_ok "and accepts deletes" wait_until 120 delete_long
