@@ -189,7 +189,7 @@ is "$(misplaced "$places")" 0 "each is where its reply said"
 # --- how much one user may take -------------------------------------------------------------
 kill -TERM "${pids[1]}"
 wait "${pids[1]}"
-printf 'user-connections = 2\nuser-requests = 20\n' >>"$d/1/conf"
+printf 'user-connections = 2\nuser-requests = 2\n' >>"$d/1/conf"
 start 1
 serves() { tls 1 /counter/get "${alice[@]}" | grep -q ' '; }
 run_ok "a node has quotas" wait_until 30 serves
@@ -197,15 +197,15 @@ vo issue client bob out "$d/bob" >"$d/out"
 vo issue admin root out "$d/root" >"$d/out"
 as() { tls 1 "/counter/get?n=[1-$2]" --cert "$d/$1/certificate.pem" --key "$d/$1/key.pem" -o /dev/null -w '%{http_code}\n'; }
 began=$(date +%s%N)
-as alice 80 >"$d/alice.out" &
+as alice 30 >"$d/alice.out" &
 noisy=$!
 run_ok "who asks too often has to wait" wait_until 20 more 1 quota_waits 0
 is "$(as bob 3 | sort | uniq -c | tr -s ' '; kill -0 $noisy && echo waits)" "$(printf ' 3 200\nwaits')" "others do not notice"
 wait $noisy
-is "$(sort "$d/alice.out" | uniq -c | tr -s ' ')" " 80 200" "it gets all answers"
-run_ok "over the time that its quota says" test $((($(date +%s%N) - began) / 1000000)) -ge 2900
+is "$(sort "$d/alice.out" | uniq -c | tr -s ' ')" " 30 200" "it gets all answers"
+run_ok "over the time that its quota says" test $((($(date +%s%N) - began) / 1000000)) -ge 13000
 before=$(count 1 quota_waits)
-is "$(as root 80 | sort | uniq -c | tr -s ' ') $(count 1 quota_waits)" " 80 200 $before" "an admin has no quota"
+is "$(as root 30 | sort | uniq -c | tr -s ' ') $(count 1 quota_waits)" " 30 200 $before" "an admin has no quota"
 held=()
 for _ in 1 2; do
 	timeout 20 openssl s_client -quiet -connect "127.53.$NET.1:7443" -cert "$d/alice/certificate.pem" -key "$d/alice/key.pem" \

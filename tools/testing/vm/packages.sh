@@ -22,7 +22,7 @@ nspawn() {
 	echo $BASHPID >"$(mktemp -d "/sys/fs/cgroup/$1.XXX")/cgroup.procs"
 	exec systemd-nspawn --quiet --boot --register=no --keep-unit --console=read-only --resolv-conf=off \
 		--timezone=off --link-journal=no --directory="$XOS_TMP/$1/root" --machine="$1" \
-		"${devices[@]/#/--bind=}" \
+		--capability=CAP_NET_ADMIN "${devices[@]/#/--bind=}" \
 		--network-namespace-path="/run/netns/$(ns_name "$1")" systemd.unit=multi-user.target
 }
 boot() {
@@ -43,6 +43,12 @@ show_journals() {
 		tail -n 10 "$XOS_TMP/$m/console"
 		on "$m" "xosctl status; journalctl -n 40 --no-pager"
 	done 2>&1 | diag
+}
+
+# Before init and join. At their default rate, the heartbeats of six agents fill the emulated CPU.
+slow_down() {
+	sed -i -e 's/^# heartbeat-ms = .*/heartbeat-ms = 750/' -e 's/^# lease-ms = .*/lease-ms = 9000/' \
+		"$XOS_TMP/$1/root/etc/xos/"{xosd,vnoded}.conf
 }
 
 make_machine() { # name, last byte of its address
@@ -73,6 +79,7 @@ at_exit show_journals
 for m in alpha beta gamma; do
 	boot "$m"
 	run_ok "$m: apt installs the package" apt_on "$m" install './xos_*.deb'
+	slow_down "$m"
 done
 is "$(on alpha systemctl is-active xosd vnoded handoffd | xargs)" "inactive inactive inactive" "which starts no agent"
 
@@ -122,6 +129,7 @@ unset 'container[alpha]'
 ns switch ip link del dev alpha
 boot delta
 apt_on delta install './xos_*.deb' >/dev/null 2>&1
+slow_down delta
 run_ok "the first machine is removed" wait_until 300 ctl gamma node remove alpha
 line=$(ctl gamma invite | grep '^xosctl join ')
 matches "$(on delta "$line -w 300000" 2>&1)" "runs xosd at 192.0.2.4|keeps trying" "a survivor admits a new one"
@@ -153,7 +161,6 @@ is "$(unit beta frontd ActiveState)" inactive "but starts no agent that was off"
 is "$(on beta cat /etc/xos/xosd.conf)" "$config" "and keeps the configuration"
 run_ok "the node serves again" wait_until 300 serves beta
 run_ok "and so does the service, with its state" wait_until 300 has_sum beta
-# Under emulation, its heartbeats take much of the CPU.
 ctl beta vnode delete db >/dev/null 2>&1
 
 # --- an unmodified program -------------------------------------------------------------------
@@ -170,7 +177,7 @@ is "$(visit)" 2 "and keeps its files across a restart"
 # --- remove and purge ------------------------------------------------------------------------
 for m in delta gamma; do apt_on $m remove xos >/dev/null 2>&1; done
 run_ok "apt purges the package" apt_on beta purge xos
-is "$(pgrep -c -x 'xosd|vnoded|xos-runner|perl')" 0 "removing and purging stop the agents"
+is "$(ps -o comm= -C xosd,vnoded,xos-runner,perl)" '' "removing and purging stop the agents"
 run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
 for m in delta gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
