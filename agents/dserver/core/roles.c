@@ -56,7 +56,8 @@ struct dserver_view dserver_view(struct dserver *d, const struct xos_addr *vip)
 {
 	const struct vip *v = vip_find(d, vip);
 	const struct front *f = &v->front;
-	struct dserver_view view = { .roles = { f->generation, f->peer[0] },
+	struct dserver_view view = { .roles = { .generation = f->generation,
+						.contact = f->peer[0] },
 				     .ours = f->ours,
 				     .waiting = f->waiting,
 				     .isolated = f->ours && v->isolated_ns,

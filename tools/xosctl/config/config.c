@@ -52,8 +52,7 @@ static uint32_t print_settings(const struct desired_state *state, const char *pr
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
 		uint32_t before = n;
 
-		desired_for_each(e, state, SETTING_KIND)
-		{
+		desired_for_each(e, state, SETTING_KIND) {
 			if (!setting_key(catalog_agent(&c), c.option, e->name) ||
 			    !begins(e->name, prefix))
 				continue;

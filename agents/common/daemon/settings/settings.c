@@ -52,8 +52,7 @@ static void merge_pairs(struct settings *s, const struct config_option *o)
 	struct config_pairs *all = (void *)(s->wanted + o->offset);
 
 	memset(all, 0, sizeof(*all));
-	desired_for_each(e, desired_current(s->agent->desired), SETTING_KIND)
-	{
+	desired_for_each(e, desired_current(s->agent->desired), SETTING_KIND) {
 		const char *key = setting_key(s->origin->agent, o, e->name);
 
 		for (uint32_t i = 0; key && i < file->n; i++) {
