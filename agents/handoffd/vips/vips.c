@@ -179,6 +179,7 @@ static void pass(void *ctx)
 	follow_desired(all);
 	sync_machine(all, now);
 	cds_list_for_each_entry(v, &all->list, node) {
+		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): destroy() unlinks what it frees */
 		if (local_serves(v)) {
 			local_health_update(v);
 			paths_probe(v);
