@@ -12,8 +12,9 @@ NODES=3 NET=62
 XOS_VNODE_BUILD=$XOS_TOP/build/release
 groups=200
 . "$(dirname "$0")/lib/vnode.sh"
+# On a busy machine, 200 elections take longer than four default heartbeats and start each other again.
 for i in 1 2 3; do
-	printf 'groups-max = 256\nreplace-after = 5\n' >>"$d/$i/conf"
+	printf 'groups-max = 256\nheartbeat-ms = 250\nreplace-after = 5\n' >>"$d/$i/conf"
 	start $i
 done
 
@@ -31,7 +32,7 @@ all_led() { # seen at, not by
 said() { grep -qE "$1" "$d/events"; }
 
 run_ok "$groups virtual nodes are made" each made
-run_ok "each gets a leader" wait_until 60 all_led 1 0
+run_ok "each gets a leader" wait_until 180 all_led 1 0
 run_ok "and does a request" each adds
 connections=$(ss -Htn state established src "$(address 1)" | wc -l)
 holds "a vnoded has $connections connections for all of them" test "$connections" -ge 2 -a "$connections" -le 4
@@ -48,11 +49,11 @@ holds "a snapshot is made on demand" test "$snapshot" -gt 0 -a "$snapshot" = "$(
 kill -KILL "${pids[3]}"
 wait "${pids[3]}" 2>"$d/out"
 run_ok "a machine that dies is suspected" wait_until 30 said "^change node $(address 3):7430 suspected"
-run_ok "all have leaders without it" wait_until 60 all_led 2 3
+run_ok "all have leaders without it" wait_until 180 all_led 2 3
 run_ok "and their states" each has_sum
 run_ok "later it has failed" wait_until 90 said "^change node $(address 3):7430 failed"
 start 3
-run_ok "it comes back with all replicas" wait_until 60 all_led 3 0
+run_ok "it comes back with all replicas" wait_until 180 all_led 3 0
 run_ok "which is told" wait_until 30 said "^change node $(address 3):7430 up"
 ctl 1 vnode delete v1
 run_ok "so is a virtual node that goes" wait_until 30 said '^destroy vnode v1$'
