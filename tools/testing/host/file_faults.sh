@@ -23,7 +23,14 @@ kill_all() { for node in 0 1 2; do ! runs $node || grid kill $node >/dev/null; d
 serves() { ctl "$1" -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
 all_serve() { start 0 && start 1 && start 2 && serves 2 && serves 1; }
 changes() { keys_set 0 "$1" $keys && keys_delete 0 "$2" $keys; }
-flushed() { grep -rqaF --include='store.db*' --include='0?????.*' "$1:$keys" "$data"; }
+
+# Waits until node 2 has moved the earlier writes into its database. The marker is a value, because
+# RocksDB's tables store only the part of a key that differs from the previous key.
+flushed() { # marker
+	wait_until 60 redis 0 -e set marker "marker-$1" &&
+		wait_until 120 grep -rqaF --include='store.db*' --include='0?????.*' "marker-$1" "$data"
+}
+step() { "$@" || bail "$engine: set-up failed at: $*"; }
 
 # Prints "right", "wrong" or "error".
 answer() { # node, seconds
@@ -40,17 +47,23 @@ answer() { # node, seconds
 is_right() { start 2 && [ "$(answer "$1" 2)" = right ]; }
 right_or_reported() { is_right 1 || logged 2 'store is damaged\|back in time'; }
 
-prepare() { # engine
-	grid up 3 >/dev/null || return 1
+prepare() {
+	grid up 3 >/dev/null || bail "no grid"
 	host=$(redis_host)
-	keys_set 0 old $keys && keys_set 0 deleted $keys || return 1
-	[ "$1" = SQLite ] || { keys_set 0 filler 12000 && wait_until 240 converted 2; } || return 1
-	wait_until 60 flushed deleted || return 1
+	step wait_until 60 keys_set 0 old $keys
+	step wait_until 60 keys_set 0 deleted $keys
+	if [ "$engine" = RocksDB ]; then
+		step wait_until 120 keys_set 0 filler 12000
+		step wait_until 240 converted 2
+	fi
+	step flushed older
 	grid kill 2 >/dev/null
 	cp -a "$data" "$XOS_TMP/older"
-	wait_until 120 all_serve || return 1
+	step wait_until 120 all_serve
 	grid kill 1 >/dev/null
-	wait_until 60 changes new deleted && wait_until 60 flushed new && keys_set 0 last $keys || return 1
+	step wait_until 60 changes new deleted
+	step flushed newer
+	step wait_until 60 keys_set 0 last $keys
 	kill_all
 	for node in 0 1 2; do cp -a "$g/$node/data" "$XOS_TMP/saved$node"; done
 }
@@ -90,7 +103,7 @@ survives() {
 }
 
 for engine in SQLite RocksDB; do
-	prepare $engine || bail "no grid with $engine"
+	prepare
 	for file in $(find "$XOS_TMP/saved2" -mindepth 1 -printf '%P\n' | sort); do
 		for fault in removed truncated header body older; do
 			[[ "$engine $file $fault" =~ ${XOS_FAULTS:-$sample} ]] || continue
