@@ -91,7 +91,7 @@ LAYERS     := $(filter-out libxos runner $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS)
 
 # The HELP texts of the counters in /metrics.
 HELP_H   := $(BUILD)/gen/counter_help.h
-COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h)) agents/common/daemon/counters.txt
+COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h) agents/kv/api/*.h) agents/common/daemon/counters.txt
 
 lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))

@@ -9,7 +9,7 @@
 #include <directory/kad/own.h>
 #include <directory/kad/pht.h>
 #include <select/routing/rank.h>
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 
 /* --- map.c: records by their numbers ------------------------------------------------------ */
 

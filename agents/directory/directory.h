@@ -10,11 +10,11 @@
 #define _XOS_DIRECTORY_DIRECTORY_H
 
 #include <common/base/arena.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 #include <directory/kad/kad.h>
 #include <directory/spaces.h>
 #include <select/lang/notes.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 struct directory;
 

@@ -15,7 +15,7 @@
 #define _XOS_DIRECTORY_SPACES_H
 
 #include <common/base/buf.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 #include <directory/record.h>
 
 #define DIR_SPACES_KEY	   DHT_RESERVED "dir"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Connects kv/dht/hot to the machine: the datagram socket, and xos_lookup if it is attached. */
+/* Connects kv/coordinator/hot to the machine: the datagram socket, and xos_lookup if it is attached. */
 #ifndef _XOS_NODE_KERNEL_READS_H
 #define _XOS_NODE_KERNEL_READS_H
 

@@ -8,9 +8,9 @@
 #include <common/wire/generated/txn.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
-#include <kv/dht/repair.h>
+#include <kv/replica/repair/repair.h>
 #include <kv/gc/retention.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 #include <node/tune.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/balance.h>

@@ -8,15 +8,15 @@
 #define _XOS_XOSD_NODE_H
 
 #include <common/base/arena.h>
-#include <kv/dht/dht.h>
-#include <kv/dht/hot/hot.h>
+#include <kv/api/dht.h>
+#include <kv/api/hot.h>
 #include <kv/gc/gc.h>
 #include <common/env/env.h>
 #include <pubsub/pubsub.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/witness/witness.h>
 #include <common/store/store.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 struct node;
 
@@ -291,7 +291,7 @@ void node_lookup_cancel(struct node *node, struct dht_lookup *lookup);
  */
 struct txns *node_txns(struct node *node);
 
-/* Reads that kernels answer (kv/dht/hot/hot.h). */
+/* Reads that kernels answer (kv/api/hot.h). */
 struct hot *node_hot(struct node *node);
 
 /* The garbage collector (kv/gc/gc.h). */

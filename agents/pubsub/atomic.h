@@ -8,7 +8,7 @@
 
 #include <pubsub/group.h>
 #include <pubsub/staged.h>
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 
 /* Publications and acknowledgements of one transaction. */
 #define PUBSUB_ACTIONS_MAX 256

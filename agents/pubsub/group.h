@@ -10,7 +10,7 @@
 #define _XOS_PUBSUB_GROUP_H
 
 #include <common/base/buf.h>
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 #include <pubsub/pubsub.h>
 
 #define GROUP_MARK	  "\0g"

@@ -18,13 +18,13 @@
 #include <common/base/arena.h>
 #include <common/base/bytes.h>
 #include <common/base/list.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 #include <common/base/user.h>
 #include <common/env/budget.h>
 #include <common/env/env.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/ring.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 #include <common/wire/wire.h>
 
 struct pubsub;

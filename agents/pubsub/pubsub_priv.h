@@ -9,7 +9,7 @@
 #include <common/base/mutant.h>
 #include <pubsub/pubsub.h>
 #include <common/wire/generated/pubsub.h>
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 
 /* Time for a change of the grid, all attempts. */
 #define CHANGE_NS    (5 * ENV_SEC)

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #define TOKEN_KEY     DHT_RESERVED "token/"
 #define TOKEN_KEY_LEN (DHT_RESERVED_LEN + 6)

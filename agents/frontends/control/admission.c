@@ -9,7 +9,7 @@
 
 #include <errno.h>
 
-/* Longest requests of QUEUE_WRITE and of QUEUE_WRITE_MEDIUM. The sizes are those of txn/admit.c. */
+/* Longest requests of QUEUE_WRITE and of QUEUE_WRITE_MEDIUM. The sizes are those of coordinator/commit/admit.c. */
 #define SHORT_BYTES	  ((size_t)8 * 1024)
 #define MEDIUM_BYTES	  ((size_t)512 * 1024)
 #define LONG_WRITES	  4

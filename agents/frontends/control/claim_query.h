@@ -8,7 +8,7 @@
 #define _XOS_CONTROL_CLAIM_QUERY_H
 
 #include <common/wire/generated/control.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 #include <select/routing/releases.h>
 
 #include "requests.h"

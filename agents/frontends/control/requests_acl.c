@@ -9,7 +9,7 @@
 
 #include <kv/acl/acl.h>
 #include <common/base/assert.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 _Static_assert(WIRE_CTL_ACL_MAX == ACL_TEXT_MAX, "length of the rules");
 

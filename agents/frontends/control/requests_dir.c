@@ -9,7 +9,7 @@
 #include <common/base/assert.h>
 #include <directory/directory.h>
 #include <kv/acl/acl.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 _Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT && WIRE_DCTL_ATTRS_MAX == ATTR_SET_MAX &&
 		       WIRE_DCTL_KEY_MAX == DIR_KEY_MAX && WIRE_DCTL_SPACE_MAX == DIR_SPACE_MAX,

@@ -6,7 +6,7 @@
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
 #include <pubsub/pubsub.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #include "requests.h"
 

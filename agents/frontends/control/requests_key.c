@@ -4,8 +4,8 @@
 
 #include <errno.h>
 
-#include <kv/dht/dht.h>
-#include <kv/dht/snapshot.h>
+#include <kv/api/dht.h>
+#include <kv/api/snapshot.h>
 
 #include "system_keys.h"
 #include "write_order.h"

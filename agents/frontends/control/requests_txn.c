@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 #include <pubsub/atomic.h>
 
 #include "system_keys.h"

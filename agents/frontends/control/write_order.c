@@ -5,7 +5,7 @@
  * Consecutive short puts and deletes that have waited commit as one transaction, a batch.
  *
  * Batches that share keys would abort each other, so those of one node take turns. A batch that waits too
- * long for its turn, or cannot commit, is split into single writes, which kv/txn/run/combine.c merges by key.
+ * long for its turn, or cannot commit, is split into single writes, which kv/runner/combine.c merges by key.
  */
 #include "write_order.h"
 
@@ -13,7 +13,7 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 /* What a key adds to its length toward TXN_SMALL_KEY_BYTES. */
 #define KEY_OVERHEAD   16

@@ -9,7 +9,7 @@
 
 #include <common/daemon/agent.h>
 #include <common/daemon/log.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #define POLL_NS	   ENV_SEC
 #define READ_NS	   (3 * ENV_SEC)

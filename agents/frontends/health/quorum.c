@@ -8,7 +8,7 @@
 #include <common/base/minmax.h>
 #include <common/daemon/health.h>
 #include <common/daemon/probe/padding.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 #define PERIOD_TICKS	PROBE_TICKS(ENV_SEC)
 #define PATIENCE_MIN_NS (4 * ENV_SEC)

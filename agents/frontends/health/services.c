@@ -6,7 +6,7 @@
 
 #include <common/daemon/health.h>
 #include <frontends/control/system_keys.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 #define PERIOD_TICKS	 PROBE_TICKS(5 * ENV_SEC)
 #define RETRY_TICKS	 PROBE_TICKS(ENV_SEC)

@@ -10,7 +10,7 @@
 #include <frontends/desired/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
 #include <frontends/discovery/targets.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 #include "console/console.h"
 

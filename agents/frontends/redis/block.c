@@ -3,14 +3,14 @@
  * Commands that wait for a write to one of their keys.
  *
  * A blocked command has a place in the queue of each key, with the version that it has seen. The
- * owners of the key notify this node of a newer version (dht/watch.h), and the commands that have
+ * owners of the key notify this node of a newer version (api/watch.h), and the commands that have
  * not seen it run again, oldest first, as ordinary transactions. The commit therefore decides which
  * client gets an element, and a notification that is lost or repeated only costs time.
  */
 #include <frontends/redis/call.h>
 
 #include <common/base/mutant.h>
-#include <kv/dht/watch.h>
+#include <kv/api/watch.h>
 
 /* Watches are renewed at this interval. */
 #define BLOCK_RENEW_NS	   (DHT_WATCH_NS / 3)

@@ -9,7 +9,7 @@
  * elements of a collection cannot, since the collection's own key changes with them; a
  * range of elements is therefore not read again at all.
  * Walks over the keys of clients are read again inside the transaction instead: the
- * owners of those keys then vote on what was read, and hold it (txn/range.c).
+ * owners of those keys then vote on what was read, and hold it (coordinator/range.c).
  */
 #include <frontends/redis/redis_priv.h>
 

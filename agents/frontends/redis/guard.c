@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a transaction guards after it has lost (dht/guard.h). A collection needs only a guard on its own
+ * What a transaction guards after it has lost (api/guard.h). A collection needs only a guard on its own
  * key, since every writer of an element reads that. A loose command such as FLUSHDB does not
  * validate its ranges, and loses only if it writes.
  */

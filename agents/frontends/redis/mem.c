@@ -5,7 +5,7 @@
  */
 #include <frontends/redis/redis_priv.h>
 
-#include <kv/dht/watch.h>
+#include <kv/api/watch.h>
 
 /* Time that a first attempt gets for each item, in addition to WORK_NS. */
 #define ITEM_NS	     ENV_MS

@@ -18,13 +18,13 @@
 #include <sys/types.h>
 
 #include <kv/acl/acl.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 #include <common/base/user.h>
 #include <common/env/client_memory.h>
 #include <common/env/env.h>
 #include <common/env/quota.h>
 #include <pubsub/pubsub.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 /* What a client may send at once that has not said who it is: AUTH and HELLO are short. */
 #define REDIS_STRANGER_ARGS  16

@@ -8,7 +8,7 @@
 #include <frontends/redis/redis_priv.h>
 
 #include <common/base/mutant.h>
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 #include <kv/gc/gc.h>
 
 /* After this many snapshots that did not hold, a transaction relies on its guard. */

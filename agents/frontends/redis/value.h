@@ -35,7 +35,7 @@
 #define _XOS_REDIS_VALUE_H
 
 #include <common/base/bytes.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #define REDIS_ID_LEN	  16
 #define REDIS_HIDDEN	  0xff

@@ -11,7 +11,7 @@
 #include <frontends/redis/sched/cpu.h>
 #include <frontends/redis/snapshot.h>
 #include <frontends/redis/value.h>
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 
 /* Elements removed in one transaction. */
 #define GARBAGE_ITEMS 64

@@ -12,7 +12,7 @@
 #include <common/base/minmax.h>
 #include <common/daemon/health.h>
 #include <frontends/desired/hub.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 #include <select/routing/select.h>
 
 #define QUERY_ABSENT_MAX  WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX

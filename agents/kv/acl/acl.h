@@ -27,7 +27,7 @@
 
 #include <common/base/arena.h>
 #include <common/base/buf.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 #include <common/env/env.h>
 
 #define ACL_KEY	      DHT_RESERVED "acl"

@@ -2,7 +2,7 @@
 /* Values that have outlived their time. Transactions delete them, like any other key. */
 #include <kv/gc/gc_priv.h>
 
-#include <kv/dht/chunk.h>
+#include <kv/api/chunk.h>
 
 struct taker {
 	struct gc *gc;

@@ -7,7 +7,7 @@
 #ifndef _XOS_GC_GC_H
 #define _XOS_GC_GC_H
 
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 struct gc;
 

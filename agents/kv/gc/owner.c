@@ -2,7 +2,7 @@
 /* An owner's part in a collection round. Every answer waits until the store is synced. */
 #include <kv/gc/gc_priv.h>
 
-#include <kv/dht/stale.h>
+#include <kv/replica/repair/stale.h>
 
 /* Store key of a batch that only waits for those before it. */
 #define BARRIER_KEY "d/barrier"

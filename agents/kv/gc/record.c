@@ -8,8 +8,8 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <kv/dht/chunk.h>
-#include <kv/dht/votes.h>
+#include <kv/api/chunk.h>
+#include <kv/base/votes.h>
 
 /* Delay between the replicas of a key in reporting that it has expired. */
 #define EXPIRY_STAGGER_US (5 * 1000000ULL)

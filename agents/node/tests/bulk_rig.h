@@ -6,7 +6,7 @@
 #include "large_rig.h"
 
 #include <common/base/be.h>
-#include <kv/txn/txn_priv.h>
+#include <kv/coordinator/txn_priv.h>
 
 /* Flags of an entry that begins a transaction and writes. */
 #define FIRST_WRITE 5

@@ -5,8 +5,8 @@
 
 #include "script_rig.h"
 
-#include <kv/dht/chunk.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/chunk.h>
+#include <kv/api/node_txn.h>
 
 #define BULK_MAX 1024
 

@@ -2,7 +2,7 @@
 /* Requests for votes that carry a delta instead of the value. */
 #include "script_rig.h"
 
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 #define VALUE_LEN 2000
 

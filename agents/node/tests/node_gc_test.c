@@ -3,7 +3,7 @@
 #include "script_rig.h"
 
 #include <common/wire/generated/gc.h>
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 #include <kv/gc/gc.h>
 #include <node/tune.h>
 #include <overlay/ring/items/horizon.h>

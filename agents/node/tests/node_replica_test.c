@@ -2,7 +2,7 @@
 /* Directed scenarios for reads, snapshots and repair when replicas differ (Documentation/design/dht.rst). */
 #include "script_rig.h"
 
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 
 static void start_with_key(void)
 {

@@ -2,7 +2,7 @@
 /* The rules that all users of struct txn_retry share. */
 #include "large_rig.h"
 
-#include <kv/txn/run/retry.h>
+#include <kv/runner/retry.h>
 
 static struct txn_retry retry;
 static bool resumed;

@@ -2,7 +2,7 @@
 /* Transactions whose keys have different owners, in bulk requests. */
 #include "bulk_rig.h"
 
-#include <kv/txn/bulk/request.h>
+#include <kv/coordinator/bulk/request.h>
 
 #define NODES 4
 #define KEYS  4

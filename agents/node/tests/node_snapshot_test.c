@@ -4,7 +4,7 @@
 
 #include <errno.h>
 
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 
 static void on_pinned(struct dht_snapshot *s)
 {

@@ -2,7 +2,7 @@
 /* Transactions beside clients that never pause: reservations for writers, crowded keys, and guards. */
 #include "large_rig.h"
 
-#include <kv/dht/guard.h>
+#include <kv/api/guard.h>
 
 #define KEYS	    600
 #define LAST_KEY    "k0599"

@@ -2,8 +2,8 @@
 /* Thrifty commits: writes with the votes of a majority, and their recovery with late votes. */
 #include "bulk_rig.h"
 
-#include <kv/dht/snapshot.h>
-#include <kv/txn/thrifty/thrifty.h>
+#include <kv/api/snapshot.h>
+#include <kv/coordinator/thrifty/thrifty.h>
 
 #define MANAGER	 0
 #define NO_REPLY UINT8_MAX

@@ -4,8 +4,8 @@
 
 #include <errno.h>
 
-#include <kv/dht/line.h>
-#include <kv/txn/txn.h>
+#include <kv/replica/line.h>
+#include <kv/api/txn.h>
 
 #define CROWD 60
 

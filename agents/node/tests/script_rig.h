@@ -11,7 +11,7 @@
 
 #include <errno.h>
 
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #define RULES_MAX   16
 /* Sets of nodes. */

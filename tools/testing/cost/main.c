@@ -19,7 +19,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <kv/txn/txn.h>
+#include <kv/api/txn.h>
 
 #include "checkers/check.h"
 #include "machine.h"

@@ -4,7 +4,7 @@
  * content. What comes back is decoded as a coordinator does.
  */
 #include <common/base/be.h>
-#include <kv/dht/hot/hot_priv.h>
+#include <kv/coordinator/hot/hot_priv.h>
 
 #include <lookup_reads.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Commit of one transaction, and its takeover (agents/kv/txn), checked by spin.
+ * Commit of one transaction, and its takeover (agents/kv), checked by spin.
  *
  * KEYS keys of OWNERS owners each. The manager may stop at any point; SETTLERS
  * others take over, each with a ballot of its own. A message that was sent

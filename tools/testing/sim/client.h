@@ -7,7 +7,7 @@
 #ifndef _XOS_SIM_CLIENT_H
 #define _XOS_SIM_CLIENT_H
 
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 
 #include "sim.h"
 

@@ -14,7 +14,7 @@
 
 #include <common/base/bytes.h>
 #include <common/base/rng.h>
-#include <kv/dht/dht.h>
+#include <kv/api/dht.h>
 
 #include "plan.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 
 #include "chance.h"
 #include "machine.h"

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include <common/base/siphash.h>
-#include <kv/dht/hot/hot_priv.h>
+#include <kv/coordinator/hot/hot_priv.h>
 
 #include <lookup_reads.h>
 

@@ -5,7 +5,7 @@
 
 #include "index.h"
 
-/* Of one transaction; below the limits in kv/txn/txn.h and the size of a control message. */
+/* Of one transaction; below the limits in kv/api/txn.h and the size of a control message. */
 #define BATCH_STEPS_MAX	    64
 #define BATCH_BYTES_MAX	    (80 * 1024UL)
 #define BATCH_KEY_BYTES_MAX (14 * 1024UL)

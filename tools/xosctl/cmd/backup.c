@@ -2,7 +2,7 @@
 /*
  * Backups of the key store; backup/format.h describes the file.
  *
- * The store goes on while a snapshot of it is read (agents/kv/dht/snapshot.h). What has changed since is
+ * The store goes on while a snapshot of it is read (agents/kv/api/snapshot.h). What has changed since is
  * read again, until all was the same twice (the double collect of Afek et al., Atomic Snapshots of
  * Shared Memory, 1993). So it does no harm that an owner which was restarted lets a late transaction
  * into the snapshot; and where none can be kept, keys that are at rest are still of one moment.

@@ -18,7 +18,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <kv/dht/chunk.h>
+#include <kv/api/chunk.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
 #include <common/store/store_sqlite.h>

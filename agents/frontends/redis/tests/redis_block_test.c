@@ -4,7 +4,7 @@
 
 #include <inttypes.h>
 
-#include <kv/dht/watch.h>
+#include <kv/api/watch.h>
 
 /* Far less than the interval at which watches are renewed. */
 #define PROMPT_NS (100 * ENV_MS)

@@ -4,7 +4,7 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/fiber.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 #include <pubsub/pubsub_priv.h>
 
 static void publish(struct conn *c, size_t len, char fill)

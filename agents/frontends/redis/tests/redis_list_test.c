@@ -3,7 +3,7 @@
 #include <frontends/redis/tests/test_nodes.h>
 
 #include <frontends/redis/fiber.h>
-#include <kv/txn/txn_priv.h>
+#include <kv/coordinator/txn_priv.h>
 
 #define LENGTH 3000
 /* The value of every 13th element. All others are unique. */

@@ -4,7 +4,7 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/fiber.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/node_txn.h>
 
 #define MIB (1024UL * 1024)
 

@@ -2,7 +2,7 @@
 /* Long readers see collections as of one moment, while writers go on. Node 0 has the reader. */
 #include <frontends/redis/tests/test_nodes.h>
 
-#include <kv/dht/snapshot.h>
+#include <kv/api/snapshot.h>
 
 #define FIELDS 3000
 

@@ -3,8 +3,8 @@
 #include <frontends/redis/tests/test_nodes.h>
 
 #include <common/base/be.h>
-#include <kv/dht/chunk.h>
-#include <kv/txn/node_txn.h>
+#include <kv/api/chunk.h>
+#include <kv/api/node_txn.h>
 
 #define LEN    (20 * DHT_CHUNK_LEN)
 #define LAG_NS (20 * ENV_MS)

@@ -12,8 +12,8 @@
 
 #include <frontends/redis/redis_priv.h>
 #include <kv/gc/gc.h>
-#include <kv/dht/snapshot.h>
-#include <kv/dht/watch.h>
+#include <kv/api/snapshot.h>
+#include <kv/api/watch.h>
 #include <pubsub/staged.h>
 
 bool txn_large_known(struct txns *t)

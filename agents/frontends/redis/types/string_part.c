@@ -2,7 +2,7 @@
 /* Reading and changing a part of a string without reading or copying all of it each time. */
 #include <frontends/redis/types/types.h>
 
-#include <kv/dht/chunk.h>
+#include <kv/api/chunk.h>
 
 enum call_result string_edit(struct call *c, struct bytes key, struct redis_value *v, uint64_t len,
 			     uint8_t **data)
@@ -30,7 +30,7 @@ enum call_result string_edit(struct call *c, struct bytes key, struct redis_valu
 
 /*
  * Read the chunk with byte @at of an item whose head is known. A chunk that is read after the head and is
- * not newer belongs to it (dht/gather.c). *@rest: from that byte on; empty if the value has changed.
+ * not newer belongs to it (coordinator/read/gather.c). *@rest: from that byte on; empty if the value has changed.
  */
 static enum call_result chunk_read(struct item *head, size_t at, struct bytes *rest)
 {

@@ -11,7 +11,7 @@
 #include <common/base/be.h>
 #include <common/env/socket.h>
 #include <common/nl/generated/xos_lookup_user.h>
-#include <kv/dht/hot/hot_priv.h>
+#include <kv/coordinator/hot/hot_priv.h>
 
 #define RIG_ITEMS    64
 #define RIG_ID	     0x1234

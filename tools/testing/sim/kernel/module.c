@@ -2,7 +2,7 @@
 #include "kernel/module.h"
 
 #include <common/base/siphash.h>
-#include <kv/dht/hot/hot_priv.h>
+#include <kv/coordinator/hot/hot_priv.h>
 
 #include "machine.h"
 

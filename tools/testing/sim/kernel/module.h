@@ -3,7 +3,7 @@
 #ifndef _XOS_SIM_KERNEL_MODULE_H
 #define _XOS_SIM_KERNEL_MODULE_H
 
-#include <kv/dht/hot/hot.h>
+#include <kv/api/hot.h>
 
 struct machine;
 

@@ -1,0 +1,756 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The manager of a transaction: gets the votes, decides, and tells everybody.
+ *
+ * It alone learns the result of the first round, in which each owner votes for
+ * itself: when all owners of every key are prepared, the transaction is
+ * committed, and whoever looks later comes to the same end. For a key of which
+ * only a majority is prepared it adds a second round (ballot 1, which is
+ * its own): see settle.c.
+ */
+#include <kv/coordinator/txn_priv.h>
+
+#include <kv/coordinator/bulk/bulk.h>
+#include <kv/coordinator/thrifty/thrifty.h>
+
+/* With more keys than this, replies are evaluated together, when all have come or after this time. */
+#define EAGER_KEYS	8
+#define REPLIES_NS	(1 * ENV_MS)
+/* Pause while the feature level of the grid is being checked. */
+#define LEVEL_NS	(5 * ENV_MS)
+/* Bytes of key lists in all votes of a class above which a small transaction is anchored too. */
+#define SCOPES_MAX	(32 * 1024)
+/* The same with this many transactions in flight, when CPU time matters more than round trips. */
+#define SCOPES_BUSY_MAX (2 * 1024)
+#define BUSY_TXNS	8
+/* How long the last owners of a range are searched for; they may be down. */
+#define LOCATE_NS	(50 * ENV_MS)
+/* Time that the last owners get when they may defer their sync. */
+#define LAZY_NS		(50 * ENV_MS)
+
+uint64_t txn_slack_ns(const struct txn *txn)
+{
+	return txn->lazy && txn->slack_ns < LAZY_NS ? LAZY_NS : txn->slack_ns;
+}
+
+bool txn_votes_overdue(const struct txn *txn)
+{
+	return env_now(txn->txns->env) >= txn->phase_ns + txn->patience_ns;
+}
+
+static uint32_t classes(const struct txn *txn)
+{
+	return ring_replicas(txn->txns->ring);
+}
+
+static uint32_t majority(const struct txn *txn)
+{
+	return MUTANT(txn_majority_of_one) ? 1 : classes(txn) / 2 + 1;
+}
+
+/**
+ * struct tally - what the owners of one key have answered
+ * @prepared: those who are prepared, and agree about the epochs
+ * @done: those who have done what was asked, and agree
+ * @refused: those who never will, and agree
+ * @against: those who have answered and are not prepared
+ * @committed: somebody knows that it was committed
+ * @aborted: somebody knows that it was aborted
+ * @overtaken: somebody has promised a higher ballot
+ */
+struct tally {
+	uint32_t prepared;
+	uint32_t done;
+	uint32_t refused;
+	uint32_t against;
+	bool committed;
+	bool aborted;
+	bool overtaken;
+};
+
+static struct tally tally_of(const struct txn *txn, uint32_t part)
+{
+	uint32_t replicas = classes(txn), said = 0;
+	struct tally t = { 0 };
+
+	xassert(part < txn->part_n);
+	for (uint32_t c = 0; c < replicas; c++) {
+		const struct txn_leg *leg = txn->part[part].leg[c];
+
+		if (leg->rpc.state != RPC_DONE)
+			continue;
+		t.aborted |= leg->answer == WIRE_TXN_STATE_ABORTED;
+		t.committed |= leg->answer == WIRE_TXN_STATE_COMMITTED;
+		t.overtaken |= leg->answer == WIRE_TXN_STATE_OVERTAKEN;
+		t.against += leg->answer != WIRE_TXN_STATE_PREPARED;
+		said |= 1u << leg->answer;
+	}
+	/* Who agrees is only looked at for what somebody has said. */
+	if (said >> WIRE_TXN_STATE_PREPARED & 1)
+		t.prepared = txn_agreed_count(txn, part, WIRE_TXN_STATE_PREPARED);
+	if (said >> WIRE_TXN_STATE_DONE & 1)
+		t.done = txn_agreed_count(txn, part, WIRE_TXN_STATE_DONE);
+	if (said >> WIRE_TXN_STATE_REFUSED & 1)
+		t.refused = txn_agreed_count(txn, part, WIRE_TXN_STATE_REFUSED);
+	return t;
+}
+
+/* Begin a phase: answers to what was asked before no longer count. */
+void txn_phase_set(struct txn *txn, enum txn_phase phase)
+{
+	struct txns *t = txn->txns;
+
+	xassert(txn->used);
+	if (txn->queue && txn->phase == TXN_PREPARE)
+		txn_admit_voted(txn);
+	txn->phase = phase;
+	txn->op = ++t->gen << 16 | txn->slot;
+	txn->phase_ns = env_now(t->env);
+	txn->grace_ns = 0;
+	txn->soon_ns = 0;
+	txn->awaited = 0;
+}
+
+void txn_ask_all(struct txn *txn, uint8_t what)
+{
+	xassert(txn->part_n);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		for (uint32_t c = 0; c < classes(txn); c++)
+			txn_leg_ask(txn->part[i].leg[c], what);
+	}
+}
+
+/* Send the first requests for @txn->part, in bulk if possible. Return: 0, or -ENOBUFS if none was sent. */
+int txn_ask(struct txn *txn, uint8_t what)
+{
+	if (txn_bulk_join(txn, what))
+		return 0;
+	if (txn_legs_get(txn))
+		return -ENOBUFS;
+	txn_ask_all(txn, what);
+	txn_arm(txn);
+	return 0;
+}
+
+/* Arm the timer for what is due first. */
+void txn_arm(struct txn *txn)
+{
+	uint64_t now = env_now(txn->txns->env), due = txn->deadline_ns;
+	uint32_t replicas = classes(txn);
+
+	xassert(txn->used);
+	if (txn->grace_ns && txn->grace_ns < due)
+		due = txn->grace_ns;
+	if (txn->soon_ns && txn->soon_ns < due)
+		due = txn->soon_ns;
+	if (txn->phase == TXN_PREPARE && txn->phase_ns + txn->patience_ns < due)
+		due = txn->phase_ns + txn->patience_ns;
+	for (uint32_t i = 0; txn->phase != TXN_OPEN && i < txn->part_n; i++) {
+		for (uint32_t c = 0; c < replicas; c++) {
+			const struct txn_leg *leg = txn->part[i].leg[c];
+
+			if (leg && dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns < due)
+				due = leg->rpc.due_ns;
+		}
+	}
+	env_timer_set(txn->txns->env, &txn->timer, due > now ? due - now : 0);
+}
+
+/*
+ * That it was committed may be forgotten when enough owners have it; that it was
+ * aborted, after ballots, only of a key whose owners all know, and agree.
+ */
+static bool may_forget(const struct txn *txn, uint32_t part)
+{
+	xassert(txn->phase == TXN_DECIDE);
+	if (!txn->abort)
+		return !txn->settler || txn->forget;
+	return txn->part[part].balloted && tally_of(txn, part).done == classes(txn);
+}
+
+static void send_forget(struct txn *txn)
+{
+	struct txns *t = txn->txns;
+
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		if (!may_forget(txn, i))
+			continue;
+		for (uint32_t c = 0; c < classes(txn); c++) {
+			const struct txn_leg *leg = txn->part[i].leg[c];
+			struct wire_txn_ask m = {
+				.grid = ring_grid(t->ring),
+				.op = txn->op,
+				.part = (uint16_t)i,
+				.class = (uint8_t)c,
+				.what = WIRE_TXN_WHAT_FORGET,
+				.counter = txn->id.counter,
+				.writer = txn->id.writer,
+				.key = txn->part[i].key,
+			};
+
+			/*
+			 * Who has not confirmed yet has the decision before this; and who
+			 * could not take it, having no lease, may have got it in a copy.
+			 */
+			if (leg->rpc.state == RPC_DONE || leg->rpc.state == RPC_ASKED ||
+			    (leg->rpc.state == RPC_WAIT && leg->rpc.owner.addr.port))
+				ring_link_send(t->link, &wire_txn_ask_msg, &m, &leg->rpc.owner,
+					       true);
+		}
+	}
+}
+
+/* Owners of a key that have answered. */
+uint32_t txn_answered(const struct txn *txn, uint32_t part)
+{
+	uint32_t n = 0;
+
+	xassert(part < txn->part_n);
+	for (uint32_t c = 0; c < classes(txn); c++)
+		n += txn->part[part].leg[c]->rpc.state == RPC_DONE;
+	return n;
+}
+
+/* Commit again, under a new identity: not thriftily, or also deleting the chunks that owners have reported. */
+static void commit_again(struct txn *txn)
+{
+	txn_legs_put(txn);
+	for (uint32_t i = 0; i < txn->part_n; i++)
+		txn->part[i].chosen = txn->part[i].balloted = txn->part[i].refused = false;
+	txn->abort = txn->barren = txn->regrow = false;
+	txn->round = 0;
+	txn->deadline_ns = txn->limit_ns;
+	txn_phase_set(txn, TXN_OPEN);
+	txn_commit_on(txn);
+}
+
+/* The owners have the decision, or are no longer waited for. */
+static void decide_end(struct txn *txn)
+{
+	if (txn->large)
+		txn_large_release(txn, txn->status);
+	else if (txn->commit)
+		commit_again(txn);
+	else
+		txn_put(txn);
+}
+
+static bool own_replica_pending(const struct txn *txn)
+{
+	const struct ring_arc *arc = ring_arc(txn->txns->ring);
+
+	for (uint32_t i = 0; arc && i < txn->part_n; i++) {
+		if (ring_arc_has(arc, txn->part[i].key) &&
+		    txn->part[i].leg[arc->class]->rpc.state != RPC_DONE)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Recovery is repeated until this node has the decision, even if the cache names a former owner of its
+ * arc. The markers of an abort are removed only if all owners reply. Otherwise a majority suffices.
+ */
+static uint64_t decide_slack_ns(const struct txn *txn)
+{
+	if (!txn->settler)
+		return txn_slack_ns(txn);
+	if (own_replica_pending(txn) || (txn->abort && !txn->large))
+		return TXN_PATIENCE_NS;
+	return txn->large ? txn_slack_ns(txn) : LOCATE_NS + LAZY_NS;
+}
+
+static void decide_step(struct txn *txn)
+{
+	uint64_t now = env_now(txn->txns->env);
+	bool all = true, enough = true;
+
+	xassert(txn->phase == TXN_DECIDE);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		/* To abort is to forget: it does not matter who knew what when. */
+		bool any = txn->abort || (txn->batching && txn->settler);
+		uint32_t done = any ? txn_answered(txn, i) : tally_of(txn, i).done;
+
+		/* A majority had the vote or the value. If one has neither, the key was collected. */
+		if (txn->settler && !txn->abort &&
+		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= majority(txn))
+			done = txn_answered(txn, i);
+		all &= done == classes(txn);
+		enough &= done >= majority(txn);
+	}
+	if (!enough)
+		txn->grace_ns = 0;
+	else if (!txn->grace_ns)
+		txn->grace_ns = now + 2 * (now - txn->phase_ns) + decide_slack_ns(txn);
+	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
+	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
+		txn_arm(txn);
+		return;
+	}
+	if (txn->batching) {
+		txn_large_batch_done(txn);
+		return;
+	}
+	/* Enough owners of every key have it: the others find it there. */
+	send_forget(txn);
+	decide_end(txn);
+}
+
+/* Begin the phase of the decision; @txn->status is then the result for the client. */
+void txn_decision_set(struct txn *txn, bool abort)
+{
+	struct txns *t = txn->txns;
+	uint64_t now = env_now(t->env);
+	int status = abort ? -ECANCELED : 0;
+
+	if (abort && !txn->settler && now - txn->prepare_ns > TXN_CLAIM_NS)
+		status = -ETIMEDOUT;
+	txn->abort = abort;
+	t->count.settled += txn->settler;
+	txn_phase_set(txn, TXN_DECIDE);
+	txn->status = status;
+	txn->limit_ns = txn->deadline_ns;
+	txn->deadline_ns = now + TXN_DECIDE_NS;
+}
+
+/* The decision: tell the client, then the owners, until enough of them have it. */
+void txn_decide(struct txn *txn, bool abort)
+{
+	bool repeats = abort && (thrifty_repeats(txn) || txn->regrow);
+
+	txn_decision_set(txn, abort);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		for (uint32_t c = 0; c < classes(txn); c++) {
+			struct txn_leg *leg = txn->part[i].leg[c];
+
+			if (abort && !leg->sent && !txn->settler) {
+				/* It was never asked for anything. */
+				dht_rpc_stop(&leg->rpc);
+				leg->rpc.state = RPC_DONE;
+				leg->answer = WIRE_TXN_STATE_DONE;
+				continue;
+			}
+			txn_leg_ask(leg, WIRE_TXN_WHAT_DECIDE);
+		}
+	}
+	txn_arm(txn);
+	if (!txn->large && !(repeats && txn->status == -ECANCELED))
+		txn_tell(txn, txn->status);
+	if (txn->used && txn->phase == TXN_DECIDE && abort)
+		decide_step(txn);
+}
+
+/* A wait for a lock says nothing about the speed of the owners. Only the last one's pause may remain of it. */
+static uint64_t votes_took_ns(const struct txn *txn, uint64_t now)
+{
+	uint64_t ns = now - txn->phase_ns, pause_ns = TXN_LOCKED_NS << TXN_LOCKED_MAX;
+
+	return txn->conflict && ns > pause_ns ? pause_ns : ns;
+}
+
+/*
+ * Not all owners are prepared. Are there keys that can no longer become so,
+ * or majorities for all? Return: true when there is nothing to wait for.
+ */
+static bool prepare_short(struct txn *txn, uint32_t *bad)
+{
+	uint64_t now = env_now(txn->txns->env);
+	bool late = txn_votes_overdue(txn), enough = true, last = true;
+	bool split = false;
+	uint32_t least = UINT32_MAX;
+
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		struct tally n = tally_of(txn, i);
+
+		if (n.prepared < least) {
+			least = n.prepared;
+			*bad = i;
+		}
+		enough &= n.prepared >= majority(txn);
+		split |= n.prepared < majority(txn) && n.against;
+		last &= n.prepared + n.against == classes(txn);
+		if (n.against > classes(txn) - majority(txn)) {
+			*bad = i;
+			return true;
+		}
+	}
+	xassert(least <= classes(txn));
+	/*
+	 * Two transactions that each hold a key at one owner may both need the word of a third one that
+	 * is gone: it is not waited for much longer than the others were.
+	 */
+	if (!enough && !split) {
+		/* Some may be asked again: what was waited for then is over. */
+		txn->grace_ns = 0;
+		return late;
+	}
+	if (!txn->grace_ns)
+		txn->grace_ns = now + votes_took_ns(txn, now) + txn_slack_ns(txn);
+	if (enough)
+		*bad = UINT32_MAX;
+	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);
+}
+
+/* All owners of its only key have been sent the final decision. */
+void txn_final_sent(struct txn *txn)
+{
+	if (txn->large)
+		txn_large_release(txn, 0);
+	else
+		txn_end(txn, 0);
+}
+
+/*
+ * All owners of all keys are prepared. When there is but one key, they need no more than the decision:
+ * nobody else has to learn of it, so nothing must be remembered until others have it.
+ */
+static void prepared_all(struct txn *txn)
+{
+	bool final = txn->part_n == 1;
+
+	xassert(txn->phase == TXN_PREPARE && !txn->abort);
+	for (uint32_t c = 0; c < classes(txn) && final; c++) {
+		const struct txn_leg *leg = txn->part->leg[c];
+
+		final = leg->rpc.state == RPC_DONE && leg->takes_final &&
+			leg->vote_epoch == leg->rpc.epoch;
+	}
+	for (uint32_t c = 0; c < classes(txn) && final; c++)
+		final = !txn_leg_final(txn->part->leg[c]);
+	if (final)
+		txn_final_sent(txn);
+	else
+		txn_decide(txn, false);
+}
+
+/* The keys of a batch need only be locked at a majority: no ballot is ever held about them. */
+static void lock_step(struct txn *txn)
+{
+	uint32_t bad = 0;
+
+	if (!prepare_short(txn, &bad))
+		txn_arm(txn);
+	else if (bad == UINT32_MAX)
+		txn_large_batch_done(txn);
+	else
+		txn_large_refused(txn, bad);
+}
+
+static void prepare_step(struct txn *txn)
+{
+	bool all = true, overtaken = false, aborted = false;
+	uint32_t needed = ring_bits(thrifty_voters(txn->scope)) ?: classes(txn), bad = 0;
+
+	xassert(txn->phase == TXN_PREPARE);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		struct tally n = tally_of(txn, i);
+
+		if (n.committed) {
+			txn_decide(txn, false);
+			return;
+		}
+		/* They are prepared for something else already, for ever: no round is needed. */
+		if (n.refused >= majority(txn)) {
+			txn_decide(txn, true);
+			return;
+		}
+		overtaken |= n.overtaken;
+		aborted |= n.aborted;
+		all &= n.prepared == needed ||
+		       (MUTANT(txn_decides_on_majority) && n.prepared >= majority(txn)) ||
+		       (MUTANT(txn_first_key_decides) && i);
+	}
+	if (aborted)
+		txn_decide(txn, true);
+	else if (all)
+		prepared_all(txn);
+	else if (overtaken)
+		txn_promise(txn, txn->round + 1);
+	else if (prepare_short(txn, &bad))
+		txn_accept(txn, bad != UINT32_MAX, bad);
+	else
+		txn_arm(txn);
+}
+
+/* A run that only reads does not wait long for a key that writers pass to each other: it gets a guard. */
+static bool check_starves(const struct txn *txn, uint32_t part)
+{
+	bool starves = false;
+
+	for (uint32_t c = 0; c < classes(txn); c++)
+		starves |= txn->part[part].leg[c]->locked >= TXN_LOCKED_MAX;
+	return starves && txn->reads_only;
+}
+
+static void check_step(struct txn *txn)
+{
+	bool all = true;
+
+	xassert(txn->phase == TXN_CHECK);
+	for (uint32_t i = 0; i < txn->part_n && !MUTANT(txn_reads_unchecked); i++) {
+		struct tally n = tally_of(txn, i);
+
+		if (n.refused || n.against > classes(txn) - majority(txn) ||
+		    (n.prepared < majority(txn) && check_starves(txn, i))) {
+			txn_end(txn, -ECANCELED);
+			return;
+		}
+		all &= n.prepared >= majority(txn);
+	}
+	if (all && txn->recheck) {
+		txn->recheck = all = false;
+		txn_phase_set(txn, TXN_CHECK);
+		txn_ask_all(txn, WIRE_TXN_WHAT_CHECK);
+	}
+	if (all && txn->batching)
+		txn_large_batch_done(txn);
+	else if (all)
+		txn_end(txn, 0);
+	else
+		txn_arm(txn);
+}
+
+static size_t scopes_len(const struct txn *txn)
+{
+	return txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
+}
+
+/*
+ * Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips.
+ * One that deletes long values is also better sent in batches.
+ */
+static bool anchor_pays(struct txn *txn)
+{
+	struct txns *t = txn->txns;
+	bool busy = txn->key_n > EAGER_KEYS && t->cfg.txns_max - t->spare_n >= BUSY_TXNS;
+
+	return !txn->piece_n &&
+	       (scopes_len(txn) > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) ||
+		txn->write_bytes > TXN_SMALL_BYTES) &&
+	       txn_large_known(t);
+}
+
+/* Bytes of the key lists in the votes of one class, if it began to commit its writes now. */
+size_t txn_scopes_bytes(struct txn *txn)
+{
+	return txn_is_small(txn) && !anchor_pays(txn) ? scopes_len(txn) : 0;
+}
+
+/* Return: 0, -E2BIG or -ENOBUFS. */
+static int small_start(struct txn *txn, bool writes)
+{
+	int err = txn_scope_make(txn);
+
+	if (err)
+		return err;
+	txn_phase_set(txn, writes ? TXN_PREPARE : TXN_CHECK);
+	txn->prepare_ns = txn->phase_ns;
+	return txn_ask(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
+}
+
+static void begin_votes(struct txn *txn)
+{
+	bool writes = txn_writes(txn), small = txn_is_small(txn);
+	int err = 0;
+
+	if (writes && small && anchor_pays(txn))
+		small = false;
+	if (writes && (txn->chunked || !small))
+		err = txn_large_status(txn->txns);
+	if (err == -EINPROGRESS) {
+		txn_legs_put(txn);
+		txn_phase_set(txn, TXN_PAUSED);
+		env_timer_set(txn->txns->env, &txn->timer, LEVEL_NS);
+		return;
+	}
+	txn->txns->count.level_refused += err != 0;
+	if (!err && !small)
+		err = txn_large_start(txn, writes);
+	else if (!err)
+		err = small_start(txn, writes);
+	if (err)
+		txn_end_soon(txn, txn_mem_status(txn, err));
+}
+
+/* Where do the arcs of a range's owners end? Cut it there, so that each part has one owner a class. */
+static void locate_step(struct txn *txn)
+{
+	uint64_t now = env_now(txn->txns->env);
+	uint32_t least = classes(txn);
+
+	xassert(txn->phase == TXN_LOCATE);
+	for (uint32_t i = 0; i < txn->part_n; i++)
+		least = txn_answered(txn, i) < least ? txn_answered(txn, i) : least;
+	if (least >= majority(txn) && !txn->grace_ns)
+		txn->grace_ns = now + 2 * (now - txn->phase_ns) + LOCATE_NS;
+	if (least < classes(txn) && (!txn->grace_ns || now < txn->grace_ns)) {
+		txn_arm(txn);
+		return;
+	}
+	if (!txn_ranges_cut(txn) || !txn_is_small(txn)) {
+		/* Pieces of two ranges may have met only now, and not agree. */
+		if (txn->doomed)
+			txn_end_soon(txn, -ECANCELED);
+		else
+			begin_votes(txn);
+		return;
+	}
+	if (txn_legs_get(txn)) {
+		txn_end_soon(txn, -ENOBUFS);
+		return;
+	}
+	txn_locate(txn);
+}
+
+/* Find the owners of all parts. */
+void txn_locate(struct txn *txn)
+{
+	xassert(txn->part_n);
+	txn_phase_set(txn, TXN_LOCATE);
+	txn_ask_all(txn, WIRE_TXN_WHAT_CHECK);
+	locate_step(txn);
+}
+
+/* Commit: the transaction has its identity from here on. */
+void txn_manage(struct txn *txn)
+{
+	struct txns *t = txn->txns;
+	bool ranges;
+
+	xassert(txn->phase == TXN_OPEN && txn->key_n);
+	/* The limits are for the client's keys, not for the pieces that ranges are cut into. */
+	txn->keys_max = UINT32_MAX;
+	txn->bytes_max = SIZE_MAX;
+	ranges = txn->piece_n && txn_is_small(txn);
+	txn->id.counter = txn->seen < UINT64_MAX ? txn_clock(t, txn->seen) : 0;
+	txn->id.writer = env_random(t->env) | 1;
+	/* Nothing is above the greatest counter there is. */
+	if (!txn->id.counter ||
+	    (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
+		txn_end_soon(txn, -ECANCELED);
+	/* A single key that was read was true when it was read. */
+	else if (txn->key_n == 1 && txn->part->seen && !txn->part->write && !ranges)
+		txn_end_soon(txn, 0);
+	else if (ranges && txn_legs_get(txn))
+		txn_end_soon(txn, -ENOBUFS);
+	else if (ranges)
+		txn_locate(txn);
+	else
+		begin_votes(txn);
+	xassert(t->count.begun);
+}
+
+/* Something has come in. */
+void txn_step_on(struct txn *txn)
+{
+	xassert(txn->used);
+	switch (txn->phase) {
+	case TXN_LOCATE:
+		locate_step(txn);
+		break;
+	case TXN_CHECK:
+		check_step(txn);
+		break;
+	case TXN_PREPARE:
+		if (txn->batching)
+			lock_step(txn);
+		else
+			prepare_step(txn);
+		break;
+	case TXN_ACCEPT:
+		txn_accept_step(txn);
+		break;
+	case TXN_PROMISE:
+		txn_promise_step(txn);
+		break;
+	case TXN_DECIDE:
+		decide_step(txn);
+		break;
+	default:
+		break;
+	}
+}
+
+/*
+ * An owner has replied. Evaluating looks at every key, so with many keys it is not done each time.
+ * @usual: the reply can matter only together with those of a majority for each key.
+ */
+void txn_replied(struct txn *txn, bool usual)
+{
+	if (usual && !MUTANT(txn_first_key_decides) && !MUTANT(txn_forgets_early) &&
+	    txn->awaited > (int32_t)(txn->part_n * (classes(txn) - majority(txn))))
+		return;
+	if (txn->part_n <= EAGER_KEYS || txn->awaited <= 0) {
+		txn_step_on(txn);
+	} else if (!txn->soon_ns) {
+		txn->soon_ns = env_now(txn->txns->env) + REPLIES_NS;
+		env_timer_set(txn->txns->env, &txn->timer, REPLIES_NS);
+	}
+}
+
+/* The time is over: what can be said to the client? */
+static void manager_late(struct txn *txn)
+{
+	bool sent = false, answered = false;
+
+	xassert(txn->phase != TXN_OPEN && txn->phase != TXN_DEAD);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		for (uint32_t c = 0; c < classes(txn); c++) {
+			const struct txn_leg *leg = txn->part[i].leg[c];
+
+			answered |= leg->rpc.state == RPC_DONE;
+			sent |= leg->sent;
+		}
+	}
+	/* What no owner was asked to store cannot be committed by anybody. */
+	txn_tell(txn, sent || answered ? -ETIMEDOUT : -EHOSTUNREACH);
+	if (sent)
+		txn_abandon(txn);
+	else
+		txn_put(txn);
+}
+
+void txn_fire(void *ctx)
+{
+	struct txn *txn = ctx;
+	uint64_t now = env_now(txn->txns->env), op = txn->op;
+
+	if (txn->queue && txn->phase != TXN_PAUSED)
+		txn_admit_waits(txn);
+	xassert(txn->used);
+	if (txn->phase == TXN_DEAD) {
+		txn_end(txn, txn->status);
+		return;
+	}
+	if (txn->phase == TXN_PAUSED && txn->large) {
+		txn_large_resume(txn);
+		return;
+	}
+	if (txn->phase == TXN_PAUSED) {
+		txn_phase_set(txn, TXN_OPEN);
+		txn_commit_on(txn);
+		return;
+	}
+	txn->soon_ns = 0;
+	if (now >= txn->deadline_ns) {
+		if (txn->batching)
+			txn_large_late(txn);
+		else if (txn->phase == TXN_DECIDE)
+			decide_end(txn);
+		else if (txn->settler)
+			txn_put(txn);
+		else
+			manager_late(txn);
+		return;
+	}
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		for (uint32_t c = 0; c < classes(txn); c++) {
+			struct txn_leg *leg = txn->part[i].leg[c];
+
+			if (leg && dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns <= now)
+				dht_rpc_due(&leg->rpc);
+		}
+	}
+	xassert(txn->used && txn->op == op);
+	txn_step_on(txn);
+}

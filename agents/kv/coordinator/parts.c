@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The memory of a transaction and the table of its keys. Both begin inside the transaction's slot and
+ * grow into the node's heap. Nothing moves or is freed before the transaction ends.
+ */
+#include <kv/coordinator/txn_priv.h>
+
+#include <common/base/siphash.h>
+
+/* Size of each further block of memory; a larger allocation gets its own. */
+#define BLOCK_LEN     ((size_t)1024 * 1024)
+/* Size of a page of the table. */
+#define PAGE_LEN      (TXN_SMALL_KEYS * sizeof(struct txn_part))
+/* Up to this many keys are searched without an index. */
+#define UNINDEXED_MAX 16
+/* Time that each key above TXN_SMALL_KEYS, and each byte of a large value, adds to the deadline. */
+#define KEY_NS	      (500 * 1000ULL)
+#define BYTE_NS	      300ULL
+
+/**
+ * struct txn_block - memory from the heap
+ * @next: the block before it
+ * @data: what is given out
+ */
+struct txn_block {
+	struct txn_block *next;
+	_Alignas(16) uint8_t data[];
+};
+
+static uint8_t *block_add(struct txn *txn, size_t len)
+{
+	struct txn_block *block;
+
+	if (!txn->heap || txn->heap_len + len > TXN_MEMORY_MAX)
+		return NULL;
+	block = heap_alloc(txn->heap, sizeof(*block) + len);
+	if (!block) {
+		txn->starved = true;
+		return NULL;
+	}
+	block->next = txn->blocks;
+	txn->blocks = block;
+	txn->heap_len += len;
+	return block->data;
+}
+
+static void *reserve(struct txn *txn, size_t len, size_t align)
+{
+	struct buf *b = &txn->mem;
+	size_t pad = (align - b->len % align) % align;
+	uint8_t *mem;
+
+	if (pad + len <= b->cap - b->len) {
+		b->len += pad;
+		return buf_reserve(b, len);
+	}
+	if (len > BLOCK_LEN / 4)
+		return block_add(txn, len);
+	mem = block_add(txn, BLOCK_LEN - sizeof(struct txn_block));
+	if (!mem)
+		return NULL;
+	*b = buf_of(mem, BLOCK_LEN - sizeof(struct txn_block));
+	return buf_reserve(b, len);
+}
+
+/* Memory of the transaction, aligned to 16. Return: NULL when there is no more. */
+void *txn_mem(struct txn *txn, size_t len)
+{
+	return reserve(txn, len, 16);
+}
+
+/* Copy bytes into the memory of the transaction; what is there has a data pointer. */
+int txn_copy(struct txn *txn, struct bytes from, struct bytes *to)
+{
+	uint8_t *mem = reserve(txn, from.len + 1, 1);
+
+	if (!mem)
+		return -E2BIG;
+	if (from.len)
+		memcpy(mem, from.data, from.len);
+	*to = bytes_of(mem, from.len);
+	return 0;
+}
+
+void txn_mem_free(struct txn *txn)
+{
+	while (txn->blocks) {
+		struct txn_block *block = txn->blocks;
+
+		txn->blocks = block->next;
+		heap_free(txn->heap, block);
+	}
+}
+
+/* A failed allocation is -E2BIG; it is -ENOBUFS if other requests have used up the heap. */
+int txn_mem_status(struct txn *txn, int status)
+{
+	if (status != -E2BIG)
+		return status;
+	if (txn->starved) {
+		txn->txns->count.memory_refused++;
+		return -ENOBUFS;
+	}
+	txn->txns->count.too_large++;
+	return status;
+}
+
+void txn_extend(struct txn *txn, uint64_t ns)
+{
+	txn->deadline_ns += ns;
+	txn->extended_ns += ns;
+}
+
+/* Count @len more bytes in @total, which is what was read or what is written. Return: 0 or -E2BIG. */
+int txn_charge(struct txn *txn, size_t *total, size_t len)
+{
+	if (txn->key_bytes + *total + len > txn->bytes_max)
+		return -E2BIG;
+	*total += len;
+	if (len > DHT_INLINE_MAX || *total > TXN_SMALL_BYTES)
+		txn_extend(txn, len * BYTE_NS);
+	return 0;
+}
+
+static uint32_t *bucket_of(const struct txn *txn, struct bytes key)
+{
+	return &txn->bucket[siphash13(txn->txns->hash_key, key.data, key.len) & (txn->bucket_n - 1)];
+}
+
+static void index_add(struct txn *txn, uint32_t i)
+{
+	struct txn_part *p = txn_part_at(txn, i);
+	uint32_t *bucket = bucket_of(txn, p->key);
+
+	p->chain = *bucket;
+	*bucket = i + 1;
+}
+
+/* Make the index large enough for one more key. Return: false without memory. */
+static bool index_grow(struct txn *txn)
+{
+	uint32_t n = txn->bucket_n ? 4 * txn->bucket_n : 16 * UNINDEXED_MAX;
+	uint32_t *bucket;
+
+	if (txn->key_n < UNINDEXED_MAX || txn->key_n < txn->bucket_n)
+		return true;
+	bucket = txn_mem(txn, n * sizeof(*bucket));
+	if (!bucket)
+		return false;
+	memset(bucket, 0, n * sizeof(*bucket));
+	txn->bucket = bucket;
+	txn->bucket_n = n;
+	for (uint32_t i = 0; i < txn->key_n; i++)
+		index_add(txn, i);
+	return true;
+}
+
+/* Make the directory of pages large enough for page @page. Return: false without memory. */
+static bool pages_grow(struct txn *txn, uint32_t page)
+{
+	uint32_t n = txn->page_n ? 4 * txn->page_n : 16;
+	struct txn_part **pages;
+
+	if (page < txn->page_n)
+		return true;
+	pages = txn_mem(txn, n * sizeof(struct txn_part *));
+	if (!pages)
+		return false;
+	pages[0] = txn->part;
+	if (txn->page_n)
+		memcpy(pages, txn->pages, txn->page_n * sizeof(struct txn_part *));
+	txn->pages = pages;
+	txn->page_n = n;
+	return true;
+}
+
+/* Append a part whose key lies in the transaction's memory. Return: NULL without memory. */
+struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
+{
+	uint32_t i = txn->key_n, page = i / TXN_SMALL_KEYS;
+	struct txn_part *p;
+
+	if (!index_grow(txn))
+		return NULL;
+	if (page && i % TXN_SMALL_KEYS == 0) {
+		p = pages_grow(txn, page) ? txn_mem(txn, PAGE_LEN) : NULL;
+		if (!p)
+			return NULL;
+		txn->pages[page] = p;
+	}
+	txn->key_n++;
+	if (!page && !txn->large)
+		txn->part_n = txn->key_n;
+	p = txn_part_at(txn, i);
+	*p = (struct txn_part){ .key = key };
+	if (txn->bucket_n)
+		index_add(txn, i);
+	return p;
+}
+
+/* Move the first page of the table out of @txn->part, which then holds batches. Return: 0 or -E2BIG. */
+int txn_parts_detach(struct txn *txn)
+{
+	struct txn_part *first = pages_grow(txn, 0) ? txn_mem(txn, PAGE_LEN) : NULL;
+
+	if (!first)
+		return -E2BIG;
+	memcpy(first, txn->part, txn->part_n * sizeof(*first));
+	txn->pages[0] = first;
+	txn->part_n = 0;
+	return 0;
+}
+
+struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
+{
+	struct txn_part *p;
+
+	if (!txn->bucket_n) {
+		for (uint32_t i = 0; i < txn->key_n; i++) {
+			p = txn_part_at(txn, i);
+			if (bytes_eq(p->key, key))
+				return p;
+		}
+		return NULL;
+	}
+	for (uint32_t i = *bucket_of(txn, key); i; i = p->chain) {
+		p = txn_part_at(txn, i - 1);
+		if (bytes_eq(p->key, key))
+			return p;
+	}
+	return NULL;
+}
+
+/* The part of a key, a new one when it has none. Return: NULL over a limit. */
+struct txn_part *txn_part_get(struct txn *txn, struct bytes key)
+{
+	size_t most = txn->read_bytes > txn->write_bytes ? txn->read_bytes : txn->write_bytes;
+	struct txn_part *p = txn_part_find(txn, key);
+	struct bytes copy;
+
+	if (p)
+		return p;
+	if (txn->key_n >= txn->keys_max || txn->key_bytes + most + key.len > txn->bytes_max ||
+	    txn_copy(txn, key, &copy))
+		return NULL;
+	txn->key_bytes += key.len;
+	if (txn->key_n >= TXN_SMALL_KEYS)
+		txn_extend(txn, KEY_NS);
+	return txn_part_add(txn, copy);
+}
+
+bool txn_writes(struct txn *txn)
+{
+	for (uint32_t i = 0; i < txn->key_n; i++) {
+		if (txn_part_at(txn, i)->write)
+			return true;
+	}
+	return false;
+}
+
+/* Can all keys vote at once, each with a list of all others? */
+bool txn_is_small(const struct txn *txn)
+{
+	size_t keys = 0, values = 0, scanned = 0;
+
+	if (txn->key_n > TXN_SMALL_KEYS)
+		return false;
+	for (uint32_t i = 0; i < txn->key_n; i++) {
+		keys += txn->part[i].key.len + 16;
+		values += txn->part[i].value.len;
+		scanned += txn->part[i].range ? txn->part[i].of->scanned : 0;
+	}
+	return keys <= TXN_SMALL_KEY_BYTES && values <= TXN_SMALL_BYTES &&
+	       scanned <= TXN_SMALL_SCANNED;
+}

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Starting and stopping reads and lookups. Those that find no free slot wait in order of arrival. */
+#include <kv/coordinator/read/dht_priv.h>
+
+#include <kv/coordinator/read/group.h>
+#include <kv/api/hot.h>
+
+/* Return: false if the grid does not serve yet. The task then ends from the event loop. */
+static bool task_begin(struct dht_task *task, uint64_t deadline_ns)
+{
+	struct dht *dht = task->dht;
+
+	task->deadline_ns = deadline_ns;
+	if (ring_replicas(dht->ring) && ring_complete(dht->ring)) {
+		dht_leg_init(task, ring_replicas(dht->ring));
+		return true;
+	}
+	task->dead = true;
+	task->status = -EAGAIN;
+	env_timer_set(dht->env, &task->timer, 0);
+	return false;
+}
+
+static struct dht_task *task_find(struct dht *dht, const void *op, const void *lookup)
+{
+	xassert(!op != !lookup);
+	for (uint32_t i = 0; i < dht->task_n; i++) {
+		struct dht_task *task = &dht->task[i];
+
+		if (task->used && task->op == op && task->lookup == lookup)
+			return task;
+	}
+	return NULL;
+}
+
+/* The caller has set the callback and the deadline of @w. */
+static void wait_begin(struct dht *dht, struct dht_wait *w, enum dht_slots slots)
+{
+	dht->count.slot_waits++;
+	w->dht = dht;
+	w->waiter.deadline_ns = &w->deadline_ns;
+	waitq_add(&dht->slots[slots].queue, &w->waiter);
+	w->since_ns = w->waiter.since_ns;
+}
+
+/* Return: the slot that @w has waited for, or NULL if its deadline has passed. */
+static struct dht_task *wait_end(const struct dht_wait *w, enum dht_slots slots)
+{
+	struct dht_task *task = dht_task_get(w->dht, slots);
+
+	w->dht->count.ops_refused += !task;
+	return task;
+}
+
+/* --- reads --------------------------------------------------------------------------- */
+
+static int op_check(const struct dht_op *op)
+{
+	xassert(op->done);
+	if (op->key.len > DHT_KEY_MAX || op->to.len > DHT_KEY_MAX)
+		return -EMSGSIZE;
+	if (op->kind != DHT_GET && op->kind != DHT_RANGE)
+		return -EINVAL;
+	if (op->kind != DHT_RANGE && !op->key.len)
+		return -EINVAL;
+	if (op->kind == DHT_RANGE && op->to.len && bytes_cmp(op->key, op->to) > 0)
+		return -EINVAL;
+	return 0;
+}
+
+static enum dht_slots op_slots(const struct dht_op *op)
+{
+	return op->kind == DHT_RANGE ? DHT_SLOTS_PAGES : DHT_SLOTS_CLIENTS;
+}
+
+static uint64_t op_timeout(const struct dht *dht, const struct dht_op *op)
+{
+	return op->timeout_ns ?: dht->cfg.op_ns;
+}
+
+static void results_clear(struct dht_op *op)
+{
+	op->len = 0;
+	op->count = 0;
+	op->more = false;
+	op->resume = bytes_of(NULL, 0);
+	op->version = (struct dht_version){ 0 };
+}
+
+static void op_run(struct dht_task *task, struct dht_op *op, uint64_t deadline_ns)
+{
+	results_clear(op);
+	if (op->kind == DHT_RANGE) {
+		if (!op->limit || op->limit > DHT_PAGE_ITEMS_MAX)
+			op->limit = DHT_PAGE_ITEMS_MAX;
+		/* There is a buffer for each slot, and one for the page that is being delivered. */
+		task->range = pool_get(&task->dht->ranges);
+		xassert(task->range);
+	}
+	task->dht->count.ops++;
+	task->op = op;
+	op->state = task;
+	if (!task_begin(task, deadline_ns))
+		return;
+	if (op->kind == DHT_RANGE)
+		dht_range_begin(task);
+	else if (!hot_read_begin(task))
+		dht_read_begin(task);
+}
+
+int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots)
+{
+	int err = op_check(op);
+	struct dht_task *task = err ? NULL : dht_task_get(dht, slots);
+
+	if (!task)
+		return err ?: -ENOBUFS;
+	op_run(task, op, env_now(dht->env) + op_timeout(dht, op));
+	return 0;
+}
+
+static void op_waited(void *ctx)
+{
+	struct dht_op *op = ctx;
+	struct dht_task *task = wait_end(&op->wait, op_slots(op));
+
+	if (task) {
+		op_run(task, op, op->wait.deadline_ns);
+		return;
+	}
+	results_clear(op);
+	op->state = NULL;
+	op->status = -EHOSTUNREACH;
+	op->done(op);
+}
+
+void dht_op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns)
+{
+	struct dht_task *task = dht_task_get(dht, op_slots(op));
+	uint64_t deadline_ns = since_ns + op_timeout(dht, op);
+
+	if (!task && op->kind == DHT_GET && op->own)
+		task = dht_task_get(dht, DHT_SLOTS_OWN);
+	if (task) {
+		op_run(task, op, deadline_ns);
+		return;
+	}
+	op->wait = (struct dht_wait){ .waiter = { .retry = op_waited, .ctx = op },
+				      .deadline_ns = deadline_ns };
+	op->state = &op->wait;
+	wait_begin(dht, &op->wait, op_slots(op));
+}
+
+int dht_op_start(struct dht *dht, struct dht_op *op)
+{
+	int err = op_check(op);
+
+	if (!err && (hot_takes_precedence(dht) || !group_join(dht, op)))
+		dht_op_submit(dht, op, env_now(dht->env));
+	return err;
+}
+
+void dht_op_stop(struct dht *dht, struct dht_op *op)
+{
+	struct dht_range *range;
+	struct dht_task *task;
+
+	if (dht_op_waits(op)) {
+		waitq_leave(&op->wait.waiter);
+		op->state = NULL;
+		return;
+	}
+	task = group_leave(dht, op) ? NULL : task_find(dht, op, NULL);
+	if (!task)
+		return;
+	range = task->range;
+	if (range && range->busy)
+		dht_op_stop(dht, &range->sub);
+	dht_task_put(task);
+	pool_put(&dht->ranges, range);
+}
+
+/* --- lookups ------------------------------------------------------------------------- */
+
+static void lookup_run(struct dht_task *task, struct dht_lookup *lookup, uint64_t deadline_ns)
+{
+	task->lookup = lookup;
+	lookup->state = task;
+	if (task_begin(task, deadline_ns))
+		dht_owners_begin(task);
+}
+
+static void lookup_waited(void *ctx)
+{
+	struct dht_lookup *lookup = ctx;
+	struct dht_task *task = wait_end(&lookup->wait, DHT_SLOTS_CLIENTS);
+
+	if (task) {
+		lookup_run(task, lookup, lookup->wait.deadline_ns);
+		return;
+	}
+	lookup->state = NULL;
+	lookup->status = -EHOSTUNREACH;
+	lookup->done(lookup);
+}
+
+int dht_lookup_start(struct dht *dht, struct dht_lookup *lookup)
+{
+	uint64_t deadline_ns = env_now(dht->env) + DHT_LOOKUP_NS;
+	struct dht_task *task;
+
+	xassert(lookup->done);
+	if (lookup->key.len > DHT_KEY_MAX)
+		return -EMSGSIZE;
+	lookup->n = 0;
+	task = dht_task_get(dht, DHT_SLOTS_CLIENTS);
+	if (task) {
+		lookup_run(task, lookup, deadline_ns);
+		return 0;
+	}
+	lookup->wait = (struct dht_wait){ .waiter = { .retry = lookup_waited, .ctx = lookup },
+					  .deadline_ns = deadline_ns };
+	lookup->state = &lookup->wait;
+	wait_begin(dht, &lookup->wait, DHT_SLOTS_CLIENTS);
+	return 0;
+}
+
+void dht_lookup_stop(struct dht *dht, struct dht_lookup *lookup)
+{
+	struct dht_task *task = task_find(dht, NULL, lookup);
+
+	if (task)
+		dht_task_put(task);
+	else if (lookup->state == &lookup->wait)
+		waitq_leave(&lookup->wait.waiter);
+	lookup->state = NULL;
+}

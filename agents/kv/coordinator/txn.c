@@ -1,0 +1,530 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Transactions of this node: their slots, their beginning and their end. */
+#include <kv/coordinator/txn_priv.h>
+
+#include <kv/coordinator/bulk/bulk.h>
+#include <kv/api/node_txn.h>
+#include <kv/coordinator/thrifty/thrifty.h>
+#include <overlay/ring/items/prefetch.h>
+
+/* What a set of the scope takes besides its key; later versions have more attributes. */
+#define SCOPE_SET_ROOM 64
+/* Slots at multiples of a large power of two would compete for the same cache and TLB sets. */
+#define SLOT_STRIDE    (TXN_SLOT_BYTES + 4096 + 512)
+
+static uint32_t steps_total(const struct txn_config *cfg)
+{
+	return cfg->steps_max + TXN_STEPS_RESERVED * cfg->txns_max;
+}
+
+size_t txn_arena_size(const struct txn_config *cfg)
+{
+	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
+	return sizeof(struct txns) +
+	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + SLOT_STRIDE) +
+	       TXN_GROUPS_MAX * sizeof(struct txn_group) +
+	       TXN_WRITERS_MAX * sizeof(struct txn_writer) + DHT_INLINE_MAX +
+	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
+	       steps_total(cfg) * (sizeof(struct txn_op) + 16) +
+	       4 * cfg->txns_max * (txn_run_size() + 16) +
+	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
+	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
+	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512 +
+	       txn_bulks_size(cfg) + txn_bulk_owner_size(cfg);
+}
+
+/* An eighth of the slots is reserved for recovery. */
+static bool slot_free(const void *ctx)
+{
+	const struct txns *t = ctx;
+
+	return t->spare_n > t->cfg.txns_max / 8;
+}
+
+struct txns *txns_init(struct arena *arena, const struct txn_home *home,
+		       const struct txn_config *cfg)
+{
+	struct txns *t = arena_alloc(arena, sizeof(*t));
+
+	xassert(cfg->txns_max && cfg->txns_max <= UINT16_MAX);
+	t->env = home->env;
+	t->store = home->store;
+	t->ring = home->ring;
+	t->link = home->link;
+	t->dht = home->dht;
+	t->cfg = *cfg;
+	t->txn = arena_alloc(arena, cfg->txns_max * sizeof(*t->txn));
+	t->slot_mem = arena_alloc(arena, cfg->txns_max * SLOT_STRIDE);
+	t->spare = arena_alloc(arena, cfg->txns_max * sizeof(*t->spare));
+	for (uint32_t i = 0; i < cfg->txns_max; i++)
+		t->spare[t->spare_n++] = (uint16_t)(cfg->txns_max - 1 - i);
+	/* Numbers of questions of an earlier life are not met again. */
+	t->hash_key[0] = env_random(t->env);
+	t->gen = t->hash_key[0] >> 20;
+	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
+	t->writer = arena_alloc(arena, TXN_WRITERS_MAX * sizeof(*t->writer));
+	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
+	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
+	txn_legs_setup(t, arena);
+	pool_init(&t->ops, arena, sizeof(struct txn_op), steps_total(cfg));
+	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
+	for (uint32_t i = 0; i < TXN_LEADS; i++)
+		CDS_INIT_LIST_HEAD(&t->leads[i]);
+	for (uint32_t i = 0; i < TXN_QUEUES; i++)
+		CDS_INIT_LIST_HEAD(&t->queue[i].waiting);
+	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);
+	t->held = arena_alloc(arena, cfg->votes_max * sizeof(*t->held));
+	t->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_mark));
+	t->held_next = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_next));
+	t->held_bucket = arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(*t->held_bucket));
+	t->in = arena_alloc(arena, PAGE_RECORD_MAX);
+	t->out = arena_alloc(arena, PAGE_RECORD_MAX);
+	txn_bulks_init(t, arena);
+	txn_bulk_owner_init(t, arena);
+	txn_held_init(t);
+	waitq_init(&t->waiters, t->env, slot_free, t);
+	return t;
+}
+
+void txns_start(struct txns *t)
+{
+	xassert(t->sweep.fire);
+	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
+}
+
+static bool probe_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_txn_probe_answer a;
+	struct wire_txn_probe q;
+
+	if (h->type != WIRE_TXN_PROBE && h->type != WIRE_TXN_PROBE_ANSWER)
+		return false;
+	if (!wire_txn_probe_body_decode(h, &q))
+		txn_probe_recv(t, from, &q);
+	else if (!wire_txn_probe_answer_body_decode(h, &a))
+		txn_probe_answered(t, &a);
+	else
+		t->count.strange++;
+	return true;
+}
+
+static void answer_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_txn_answer a;
+
+	if (wire_txn_answer_body_decode(h, &a) || a.more_parts >= TXN_BATCH_KEYS) {
+		t->count.strange++;
+		return;
+	}
+	/* Only the result of a thrifty transaction is sent without a number. */
+	if (!a.op && a.what == WIRE_TXN_WHAT_DECIDE) {
+		thrifty_install_refused(t, from, a.status);
+		return;
+	}
+	for (uint32_t i = 0; i <= a.more_parts; i++, a.part++)
+		txn_leg_answer(t, from, &a);
+}
+
+uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
+			size_t *pos)
+{
+	struct wire_txn_ask q[STORE_PREFETCH_MAX];
+	struct page_prefetch ahead;
+	uint32_t n = 0, taken = 0;
+	struct wire_header h;
+	size_t next = *pos;
+
+	page_prefetch_init(&ahead);
+	while (n < STORE_PREFETCH_MAX && ring_batch_next(messages, &next, &h) &&
+	       h.type == WIRE_TXN_ASK) {
+		*pos = next;
+		taken++;
+		if (wire_txn_ask_body_decode(&h, &q[n])) {
+			t->count.strange++;
+		} else if (!q[n].grid || q[n].grid == ring_grid(t->ring)) {
+			/* The record of a final decision was written a moment ago. */
+			if (!q[n].final)
+				page_prefetch_add(&ahead, q[n].class, q[n].key);
+			n++;
+		}
+	}
+	page_prefetch_run(&ahead, t->store);
+	for (uint32_t i = 0; i < n; i++)
+		txn_owner_ask(t, from, &q[i]);
+	return taken;
+}
+
+bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_txn_ask q;
+
+	xassert(from && h);
+	if (h->type == WIRE_TXN_ASK) {
+		if (wire_txn_ask_body_decode(h, &q))
+			t->count.strange++;
+		else if (!q.grid || q.grid == ring_grid(t->ring))
+			txn_owner_ask(t, from, &q);
+		return true;
+	}
+	if (h->type == WIRE_TXN_ANSWER) {
+		answer_recv(t, from, h);
+		return true;
+	}
+	if (h->type == WIRE_TXN_BULK)
+		txn_bulk_serve(t, from, h);
+	else if (h->type == WIRE_TXN_BULK_ANSWER)
+		txn_bulk_answered(t, from, h);
+	else
+		return probe_recv(t, from, h);
+	return true;
+}
+
+bool txn_clock_near(const struct txns *t, uint64_t counter)
+{
+	uint64_t wall = ring_time_us(t->ring);
+
+	xassert(t->env);
+	return counter <= wall || counter - wall <= DHT_AHEAD_US;
+}
+
+/* Another node is ahead: go along, but not with a clock that is wrong. */
+void txn_clock_learn(struct txns *t, uint64_t counter)
+{
+	if (counter > t->clock && txn_clock_near(t, counter))
+		t->clock = counter;
+	xassert(t->env);
+}
+
+/*
+ * A counter for a transaction: hybrid time, never twice the same, and above what it has met. What it
+ * has met may be the time of a clock that is wrong: this is then no time of this node.
+ */
+uint64_t txn_clock(struct txns *t, uint64_t above)
+{
+	uint64_t now;
+
+	txn_clock_learn(t, above);
+	now = txn_now(t);
+	t->clock = now == t->clock ? now + 1 : now;
+	xassert(above < UINT64_MAX);
+	return above < t->clock ? t->clock : above + 1;
+}
+
+uint64_t txn_now(const struct txns *txns)
+{
+	uint64_t wall = ring_time_us(txns->ring);
+
+	xassert(txns->env);
+	/* The wall clock may have been set back. */
+	return txns->clock > wall && txn_clock_near(txns, txns->clock) ? txns->clock : wall;
+}
+
+int txn_time_status(const struct txns *txns)
+{
+	return ring_time_status(txns->ring);
+}
+
+struct txn *txn_get(struct txns *t, bool settler)
+{
+	struct txn *free;
+
+	if (settler ? !t->spare_n : !waitq_admits(&t->waiters)) {
+		t->count.refused++;
+		return NULL;
+	}
+	free = &t->txn[t->spare[--t->spare_n]];
+	xassert(!free->used);
+	xassert(!env_timer_armed(&free->timer) && !env_timer_armed(&free->ops_timer));
+	memset(free, 0, offsetof(struct txn, part));
+	free->txns = t;
+	free->slot = (uint32_t)(free - t->txn);
+	free->mem = buf_of(t->slot_mem + free->slot * SLOT_STRIDE, TXN_SLOT_BYTES);
+	free->heap = dht_heap(t->dht);
+	free->keys_max = TXN_ITEMS_MAX;
+	free->bytes_max = (size_t)TXN_ITEM_BYTES_MAX;
+	free->slack_ns = TXN_GRACE_NS;
+	free->patience_ns = TXN_PATIENCE_NS;
+	free->used = true;
+	free->started_ns = env_now(t->env);
+	free->settler = settler;
+	free->timer.fire = txn_fire;
+	free->timer.ctx = free;
+	CDS_INIT_LIST_HEAD(&free->ops);
+	CDS_INIT_LIST_HEAD(&free->ready);
+	txn_phase_set(free, TXN_OPEN);
+	return free;
+}
+
+struct txn *txn_find(struct txns *t, const struct dht_version *id)
+{
+	for (uint32_t i = 0; i < t->cfg.txns_max; i++) {
+		if (t->txn[i].used && txn_id_eq(&t->txn[i].id, id))
+			return &t->txn[i];
+	}
+	return NULL;
+}
+
+void txn_put(struct txn *txn)
+{
+	xassert(txn->used && !txn->commit);
+	txn_steps_stop(txn);
+	txn_legs_put(txn);
+	env_timer_cancel(txn->txns->env, &txn->timer);
+	env_timer_cancel(txn->txns->env, &txn->ops_timer);
+	txn_mem_free(txn);
+	if (txn->queue)
+		txn_admit_end(txn);
+	txn->txns->large_n -= txn->large != NULL;
+	txn->txns->settlers[txn->settles_anchored] -= txn->settler;
+	txn->used = false;
+	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
+	waitq_wake(&txn->txns->waiters);
+}
+
+bool txn_wait(struct txns *t, struct waitq_entry *w)
+{
+	if (waitq_admits(&t->waiters) || (w->deadline_ns && env_now(t->env) >= *w->deadline_ns))
+		return false;
+	t->count.slot_waits++;
+	waitq_add(&t->waiters, w);
+	return true;
+}
+
+/* Transactions that wait behind this one are not stuck. */
+void txn_progressed(struct txn *txn)
+{
+	uint64_t now = env_now(txn->txns->env);
+
+	txn->txns->waiters.progress_ns = now;
+	if (txn->queue)
+		txn->queue->progress_ns = now;
+}
+
+/* Tell the client how it ended; it has nothing to do with the transaction any more. */
+void txn_tell(struct txn *txn, int status)
+{
+	struct txn_commit *commit = txn->commit;
+	struct txn_counters *n = &txn->txns->count;
+
+	xassert(txn->used);
+	txn->commit = NULL;
+	if (!commit)
+		return;
+	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
+	if (!status)
+		txn_progressed(txn);
+	n->committed += !status;
+	n->conflicts += status == -ECANCELED;
+	n->unknown += status == -ETIMEDOUT;
+	commit->status = status;
+	commit->version = txn->id;
+	commit->done(commit);
+}
+
+const struct histogram *txns_latency(const struct txns *t)
+{
+	return &t->latency;
+}
+
+void txn_end(struct txn *txn, int status)
+{
+	xassert(txn->used);
+	txn_tell(txn, status);
+	txn_put(txn);
+}
+
+/* What each vote is stored with. Return: 0 or -E2BIG. */
+int txn_scope_make(struct txn *txn)
+{
+	struct wire_txn_part parts[TXN_SMALL_KEYS];
+	struct wire_txn_scope scope = { .parts = { .v = parts, .n = txn->part_n } };
+	size_t room = SCOPE_SET_ROOM;
+	struct buf b;
+
+	xassert(txn->part_n && txn->part_n <= TXN_SMALL_KEYS);
+	for (uint32_t i = 0; i < txn->part_n; i++) {
+		parts[i] = (struct wire_txn_part){ .key = txn->part[i].key,
+						   .write = txn->part[i].write };
+		room += parts[i].key.len + SCOPE_SET_ROOM;
+	}
+	b = buf_of(txn_mem(txn, room), room);
+	if (!b.data || wire_set_encode(&wire_txn_scope_set, &scope, &b) ||
+	    b.len > WIRE_DHT_SCOPE_LEN)
+		return -E2BIG;
+	txn->scope = buf_bytes(&b);
+	return 0;
+}
+
+static void id_done(struct txn_step *step)
+{
+	struct txn *txn = step->ctx;
+
+	xassert(txn->id_busy);
+	txn->id_busy = false;
+	if (txn->commit)
+		txn_commit_on(txn);
+}
+
+static int begin_id(struct txn *txn, struct bytes id)
+{
+	struct txn_step *s = &txn->id_step;
+	size_t len = sizeof(TXN_OWN_ID) - 1;
+
+	xassert(id.len && id.len <= TXN_ID_MAX);
+	memcpy(txn->id_key, TXN_OWN_ID, len);
+	memcpy(txn->id_key + len, id.data, id.len);
+	*s = (struct txn_step){ .done = id_done, .ctx = txn, .kind = TXN_TEST_SET, .absent = true };
+	s->key = bytes_of(txn->id_key, len + id.len);
+	s->value = bytes_str(TXN_ID_DONE);
+	txn->id_busy = true;
+	return txn_step_add(txn, s);
+}
+
+uint64_t txn_age(struct txns *txns)
+{
+	return txn_clock(txns, 0);
+}
+
+uint64_t txn_age_of(const struct txn *txn)
+{
+	return txn->age;
+}
+
+int txn_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
+{
+	uint64_t ns = options && options->timeout_ns ? options->timeout_ns : txns->cfg.txn_ns;
+	struct txn *txn;
+	int err = 0;
+
+	if (options && options->id.len > TXN_ID_MAX)
+		return -EMSGSIZE;
+	if (txn_time_status(txns) == -EAGAIN)
+		return -EAGAIN;
+	txn = txn_get(txns, false);
+	if (!txn)
+		return -ENOBUFS;
+	txns->count.begun++;
+	txn->deadline_ns = env_now(txns->env) + ns;
+	txn->age = options && options->age ? options->age : txn_age(txns);
+	if (options && options->from)
+		txn->seen = options->from - 1;
+	txn->until = options ? options->until : 0;
+	xassert(txn->age);
+	if (options && options->id.len)
+		err = begin_id(txn, options->id);
+	if (err) {
+		txn_put(txn);
+		return err;
+	}
+	*out = txn;
+	return 0;
+}
+
+int txn_own_begin(struct txns *txns, const struct txn_options *options, struct txn **out)
+{
+	int err = txn_begin(txns, options, out);
+
+	xassert(out);
+	if (!err)
+		(*out)->own = true;
+	return err;
+}
+
+int txn_do(struct txn *txn, struct txn_step *step)
+{
+	xassert(txn->used && txn->phase == TXN_OPEN && !txn->commit && step->done);
+	return txn_step_add(txn, step);
+}
+
+/* End, but not from inside the call of the client. */
+void txn_end_soon(struct txn *txn, int status)
+{
+	xassert(txn->commit);
+	txn_phase_set(txn, TXN_DEAD);
+	txn->status = status;
+	env_timer_set(txn->txns->env, &txn->timer, 0);
+}
+
+/* Go on with a commit whose steps are all done. */
+void txn_commit_on(struct txn *txn)
+{
+	struct txns *t = txn->txns;
+	int id_status = txn->id_step.status;
+
+	xassert(txn->commit && !txn->id_busy);
+	if (id_status == -EEXIST) {
+		txn->commit->repeated = bytes_eq(txn->id_step.result, bytes_str(TXN_ID_DONE));
+		txn_end_soon(txn, txn->commit->repeated ? 0 : -EPERM);
+	} else if (id_status) {
+		txn_end_soon(txn, id_status == -EBUSY ? -ECANCELED : id_status);
+	} else if (!ring_replicas(t->ring) || !ring_complete(t->ring)) {
+		txn_end_soon(txn, -EAGAIN);
+	} else if (txn_time_status(t)) {
+		/* Unchecked: the grid became complete after the transaction began. */
+		txn_end_soon(txn, txn_time_status(t) == -ETIME ? -ETIME : -ECANCELED);
+	} else if (txn->doomed || env_now(t->env) >= txn->deadline_ns) {
+		txn_end_soon(txn, -ECANCELED);
+	} else if (!txn->key_n) {
+		txn_end_soon(txn, 0);
+	} else if (txn_split(txn)) {
+		txn_end_soon(txn, txn_mem_status(txn, -E2BIG));
+	} else if (txn_admit(txn)) {
+		txn_manage(txn);
+	}
+}
+
+int txn_commit(struct txn *txn, struct txn_commit *commit)
+{
+	uint32_t busy = 0;
+	struct txn_op *op;
+
+	xassert(txn->used && txn->phase == TXN_OPEN && !txn->commit && commit->done);
+	cds_list_for_each_entry(op, &txn->ops, node)
+		busy += op->step != &txn->id_step;
+	cds_list_for_each_entry(op, &txn->ready, node)
+		busy += op->step != &txn->id_step;
+	if (busy)
+		return -EBUSY;
+	txn->commit = commit;
+	commit->status = 0;
+	commit->queued_ns = 0;
+	commit->repeated = false;
+	commit->version = (struct dht_version){ 0 };
+	if (!txn->id_busy)
+		txn_commit_on(txn);
+	return 0;
+}
+
+/*
+ * No client waits for the transaction any more. Its locks would block others until the owners recover
+ * it, so until then the manager tries to decide it with the votes that it has.
+ */
+void txn_abandon(struct txn *txn)
+{
+	bool voting = txn->phase == TXN_PREPARE || txn->phase == TXN_ACCEPT ||
+		      txn->phase == TXN_PROMISE;
+
+	txn->deadline_ns = txn->prepare_ns + TXN_TAKEOVER_NS;
+	txn->patience_ns = 0;
+	if (!voting || env_now(txn->txns->env) >= txn->deadline_ns)
+		txn_put(txn);
+	else if (txn->part->leg[0]) /* Otherwise its bulk request continues it. */
+		txn_arm(txn);
+}
+
+void txn_abort(struct txn *txn)
+{
+	xassert(txn->used);
+	txn->commit = NULL;
+	/* A decision under way goes on by itself. */
+	if (txn->large && txn->phase != TXN_DEAD)
+		txn_large_abandon(txn);
+	else if (txn->phase != TXN_DECIDE)
+		txn_abandon(txn);
+}
+
+const struct txn_counters *txns_counters(const struct txns *t)
+{
+	xassert(t);
+	return &t->count;
+}

@@ -1,0 +1,788 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the files of the transactions share. Nobody outside of this folder includes it. */
+#ifndef _XOS_KV_COORDINATOR_TXN_PRIV_H
+#define _XOS_KV_COORDINATOR_TXN_PRIV_H
+
+#include <errno.h>
+
+#include <common/base/assert.h>
+#include <common/base/list.h>
+#include <common/base/mutant.h>
+#include <kv/api/chunk.h>
+#include <kv/rpc/rpc.h>
+#include <kv/base/votes.h>
+#include <overlay/ring/link.h>
+#include <overlay/ring/transfer/page.h>
+#include <overlay/ring/route.h>
+#include <kv/api/node_txn.h>
+#include <kv/replica/owner.h>
+#include <kv/runner/retry.h>
+#include <kv/api/txn.h>
+#include <overlay/ring/repair/repair.h>
+#include <common/wire/generated/txn.h>
+
+/* First pause before a locked key is asked for again; it doubles five times. */
+#define TXN_LOCKED_NS	(2 * ENV_MS)
+/* Times that a range, or a key of a run that only reads, is found locked before the attempt ends. */
+#define TXN_LOCKED_MAX	5
+/* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
+#define TXN_TAKEOVER_NS (1500 * ENV_MS)
+/*
+ * A manager that has not decided so long after it began to ask for votes no
+ * longer says that nothing was done; and an owner keeps what it knows of a
+ * decision that it did not hear of its manager for longer than that, by any clock.
+ */
+#define TXN_CLAIM_NS	(5 * ENV_SEC)
+#define TXN_RETAIN_NS	(20 * ENV_SEC)
+/* Votes that are not there in this time are no longer waited for: the manager aborts. */
+#define TXN_PATIENCE_NS (2 * ENV_SEC)
+/* How long the decision is repeated for those who have not confirmed it. */
+#define TXN_DECIDE_NS	(5 * ENV_SEC)
+/* The last owner may take as long as the others took, and this much. */
+#define TXN_GRACE_NS	(5 * ENV_MS)
+/* How often votes are looked through. */
+#define TXN_SWEEP_NS	(200 * ENV_MS)
+
+/* Steps that a transaction can always have in flight: that of its idempotency ID, and one more. */
+#define TXN_STEPS_RESERVED 2
+
+/* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
+#define TXN_LEADS	64
+/* Keys of the transactions themselves, which clients neither see nor touch. */
+#define TXN_OWN_ID	DHT_RESERVED "txn/"
+/* Value of the key of an idempotency id: it was committed, or never will be. */
+#define TXN_ID_DONE	"done"
+#define TXN_ID_NEVER	"never"
+/* Key of the anchor of a large transaction: this, and the transaction's identity. */
+#define TXN_ANCHOR	DHT_ANCHOR
+#define TXN_ANCHOR_LEN	(sizeof(TXN_ANCHOR) - 1 + 16)
+/* Memory in the slot of a transaction, and what it may take from the heap besides. */
+#define TXN_SLOT_BYTES	((size_t)512 * 1024)
+#define TXN_MEMORY_MAX	((size_t)256 * 1024 * 1024)
+/* What a run may exceed TXN_BYTES_MAX by, so that two values of the greatest length fit. */
+#define TXN_BYTES_SLACK (64 * 1024)
+/* Keys of a large transaction that vote at once. */
+#define TXN_BATCH_KEYS	256
+/* Reads of one transaction that are in flight at once. */
+#define TXN_READS_MAX	32
+
+struct txn_part;
+struct txn_vote_scan;
+
+/**
+ * struct txn_items - what a range has found
+ * @n: items
+ * @v: items
+ */
+struct txn_items {
+	uint32_t n;
+	struct dht_item v[];
+};
+
+/**
+ * struct txn_range - a range that was read
+ * @next: the one read before
+ * @from: first key
+ * @end: key behind the last one that was looked at, empty for no end
+ * @items: what was there
+ * @scanned: bytes of values that an owner reads to validate it
+ */
+struct txn_range {
+	struct txn_range *next;
+	struct bytes from;
+	struct bytes end;
+	struct txn_items *items;
+	size_t scanned;
+};
+
+/**
+ * enum txn_op_state - how far a step is
+ * @TOP_QUEUED: waits for those before it
+ * @TOP_READING: reads
+ * @TOP_READY: its caller is told at the next firing of the timer
+ */
+enum txn_op_state { TOP_QUEUED, TOP_READING, TOP_READY };
+
+/**
+ * struct txn_op - a step under way
+ * @node: in the list of the transaction
+ * @txn: the transaction
+ * @step: the step
+ * @state: how far it is
+ * @get: reads
+ */
+struct txn_op {
+	struct cds_list_head node;
+	struct txn *txn;
+	struct txn_step *step;
+	enum txn_op_state state;
+	struct dht_op get;
+};
+
+/**
+ * struct txn_leg - what is between a transaction and the owner of one key in one class
+ * @txn: the transaction
+ * @rpc: the request
+ * @what: the question, enum wire_txn_what
+ * @part: number of the key
+ * @sent: it was asked something that it may have stored
+ * @locked: times that it was found locked
+ * @answer: RPC_DONE: enum wire_txn_state
+ * @vote: answer of the first round, or of the promise
+ * @vote_epoch: epoch of the arc that it was given for
+ * @accepted_round: promise: ballot accepted
+ * @accepted_proposer: promise: ballot accepted
+ * @abort: promise: what was accepted is to abort
+ * @shut: promise: to commit will never be accepted there
+ * @unvoted: promise: there is no vote, and never will be
+ * @takes_final: it understands a final decision
+ * @given_up: it has said so, see dht_given_up()
+ * @votes_late: promise for a thrifty transaction, as all below: the answer had a nonce
+ * @superseded: see txn-answer
+ * @spares: see txn-answer
+ * @latest: see txn-answer
+ * @nonce: see txn-answer
+ */
+struct txn_leg {
+	struct txn *txn;
+	struct dht_rpc rpc;
+	uint8_t what;
+	uint16_t part;
+	bool sent;
+	uint32_t locked;
+	uint8_t answer;
+	uint8_t vote;
+	uint64_t vote_epoch;
+	uint64_t accepted_round;
+	uint64_t accepted_proposer;
+	bool abort;
+	bool shut;
+	bool unvoted;
+	bool takes_final;
+	bool given_up;
+	bool votes_late;
+	bool superseded;
+	bool spares;
+	uint64_t latest;
+	uint64_t nonce;
+};
+
+/* Bytes at the start and end that a new value shares with the old one, and its CRC-32C (delta.c). */
+struct txn_delta {
+	uint32_t head;
+	uint32_t tail;
+	uint32_t sum;
+};
+
+/**
+ * struct txn_part - a key, or a range, of a transaction
+ * @key: key, or where the range begins
+ * @read: the key must still have version @want
+ * @seen: @want and @old hold: the key was read
+ * @write: the key is written
+ * @tombstone: ... deleted
+ * @range: the range up to @end must still have the items with @digest
+ * @chosen: its vote is decided
+ * @refused: a majority of its owners will never accept to commit
+ * @balloted: its owners may have promised or accepted something
+ * @split: its value, if that is large, has been replaced by a head (split.c)
+ * @shard: number of its set of owners, while the transaction uses bulk requests
+ * @clears: chunks of its value that the transaction writes or deletes
+ * @old_chunks: chunks of the value that it replaces, as far as that is known
+ * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
+ * @deleted: length of the old item, if deleted or read briefly; an owner writes that again with its vote
+ * @chain: next part in its bucket of the index, plus 1
+ * @delta: of @value; zero if the whole value is sent
+ * @want: version read
+ * @old: value read; data NULL: there was none. Without @seen: what the caller knows of it
+ * @value: value to write
+ * @spared: see struct txn_step
+ * @end: range: key behind it, empty for no end
+ * @digest: range: of its items
+ * @of: range: as it was read
+ * @leg: one a class, while there are questions
+ */
+struct txn_part {
+	struct bytes key;
+	bool read;
+	bool seen;
+	bool write;
+	bool tombstone;
+	bool range;
+	bool chosen;
+	bool balloted;
+	bool refused;
+	bool split;
+	uint8_t shard;
+	uint16_t clears;
+	uint16_t old_chunks;
+	uint32_t chunk_of;
+	uint32_t deleted;
+	uint32_t chain;
+	struct txn_delta delta;
+	struct dht_version want;
+	struct bytes old;
+	struct bytes value;
+	const struct txn_spared *spared;
+	struct bytes end;
+	uint64_t digest;
+	struct txn_range *of;
+	struct txn_leg *leg[RING_CLASSES_MAX];
+};
+
+/**
+ * enum txn_phase - how far a transaction is
+ * @TXN_OPEN: its client adds steps
+ * @TXN_PAUSED: its commit goes on at the next firing of the timer
+ * @TXN_LOCATE: finds where its ranges have to be cut
+ * @TXN_CHECK: only read: is it all still true?
+ * @TXN_PREPARE: waits for votes
+ * @TXN_ACCEPT: waits until a majority of each key has accepted a ballot
+ * @TXN_PROMISE: waits until a majority of each key has promised a ballot
+ * @TXN_DECIDE: tells the decision
+ * @TXN_DEAD: ends at the next firing of the timer
+ */
+enum txn_phase {
+	TXN_OPEN,
+	TXN_PAUSED,
+	TXN_LOCATE,
+	TXN_CHECK,
+	TXN_PREPARE,
+	TXN_ACCEPT,
+	TXN_PROMISE,
+	TXN_DECIDE,
+	TXN_DEAD,
+};
+
+/**
+ * struct txn - a transaction that this node decides
+ * @txns: all of them
+ * @slot: number
+ * @used: the slot is taken
+ * @settler: taken over from a manager that this node knows nothing of
+ * @settles_anchored: settler: the transaction has an anchor
+ * @forget: settler: the votes may go at the end
+ * @abort: what is, or is to be, decided
+ * @barren: the manager's own ballot has aborted it: none has ever proposed to commit it, nor will
+ * @phase: how far it is
+ * @op: number in the questions; changes with each phase
+ * @id: identity, and the version that it writes
+ * @age: when its client began
+ * @round: ballot
+ * @proposer: ballot
+ * @seen: greatest counter that it must go above
+ * @until: and this one it must stay below; 0: none
+ * @started_ns: when the slot was taken
+ * @deadline_ns: end of the time allowed
+ * @phase_ns: when the phase began
+ * @prepare_ns: when it first asked for votes
+ * @grace_ns: until when the last owners are waited for, 0: not yet
+ * @slack_ns: time that the last owners get, besides what the others took
+ * @patience_ns: time after which missing votes are no longer waited for
+ * @limit_ns: the client's deadline, while @deadline_ns is that of the decision
+ * @extended_ns: time added to the deadline because of the transaction's size
+ * @read_ns: when a read last succeeded, if it is @patient; 0 before
+ * @soon_ns: when to evaluate the replies that have come; 0: there are none
+ * @awaited: replies that are outstanding in this phase, an estimate
+ * @status: TXN_DEAD, TXN_DECIDE: how it ended
+ * @timer: earliest deadline
+ * @own: the node's own: it may touch reserved keys
+ * @doomed: it has seen what cannot be true at one moment
+ * @recheck: an owner has said that it has given up a write, since all were asked
+ * @patient: its client has set no timeout, so the time between successful reads does not count
+ * @again: attempt of a run after the first one
+ * @takes_turns: it is going to write: its reads stand in line (replica/line.h)
+ * @reads_first: to stand there, it also reads a key that it only writes
+ * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
+ * @may_guess: it may read from this node's replica alone, because all of its steps write
+ * @guessed: it has done so: what it has read holds only if it commits
+ * @chunked: it writes or deletes chunks
+ * @regrow: an owner has reported more chunks than a part clears
+ * @unthrifty: it has failed to commit thriftily
+ * @conflict: an owner has reported a lock of another transaction
+ * @starved: the heap had no memory for it
+ * @reads_only: it is an attempt of a run that writes nothing
+ * @lazy: no client waits for the owners' responses
+ * @batching: @part holds a batch of the keys of a large transaction
+ * @members: its places in the bulk requests of this phase, if it uses them
+ * @bulks_awaited: those requests that have not ended
+ * @large: it is not small (large.c); NULL before its commit
+ * @queue: where its commit waits or was admitted; NULL: it needs no admission
+ * @queue_bytes: what it counts there
+ * @blocked_bytes: its part of &txn_queue.blocked
+ * @waits: in that queue; empty once it is admitted
+ * @guarded: a key that an owner keeps for an older transaction, or empty
+ * @ops: steps that are queued or reading, in their order
+ * @op_n: length of @ops and @ready together
+ * @ready: steps whose callers are still to be told
+ * @reading: steps that are reading
+ * @queued_read: the one of these that had to wait for a slot, or NULL
+ * @ops_timer: tells callers of steps that are ready
+ * @commit: the client, until it has been told
+ * @id_step: sees that the idempotency id is new
+ * @id_busy: ... is under way
+ * @id_key: key of the idempotency id
+ * @scope: encoded keys
+ * @keys_max: limit of @key_n
+ * @bytes_max: limit of @key_bytes together with @read_bytes, and with @write_bytes
+ * @key_bytes: bytes of the keys
+ * @read_bytes: bytes that were read
+ * @write_bytes: bytes of the values that it writes
+ * @mem: keys and values: the block that is being filled
+ * @heap: where further blocks come from; NULL: nowhere
+ * @blocks: those blocks
+ * @heap_len: their bytes
+ * @key_n: parts in the table of keys, see txn_part_at()
+ * @piece_n: ranges among them
+ * @pages: the table, in pages of TXN_SMALL_KEYS parts; NULL: @part is all of it
+ * @page_n: capacity of @pages
+ * @bucket: hash index of the table: first part of each bucket, plus 1
+ * @bucket_n: buckets, a power of two; 0: there is no index
+ * @ranges: ranges read, newest first
+ * @part_n: parts in @part
+ * @part: the parts that owners are asked about; last, as most transactions have few
+ */
+struct txn {
+	struct txns *txns;
+	uint32_t slot;
+	bool used;
+	bool settler;
+	bool settles_anchored;
+	bool forget;
+	bool abort;
+	bool barren;
+	enum txn_phase phase;
+	uint64_t op;
+	struct dht_version id;
+	uint64_t age;
+	uint64_t round;
+	uint64_t proposer;
+	uint64_t seen;
+	uint64_t until;
+	uint64_t started_ns;
+	uint64_t deadline_ns;
+	uint64_t phase_ns;
+	uint64_t prepare_ns;
+	uint64_t grace_ns;
+	uint64_t slack_ns;
+	uint64_t patience_ns;
+	uint64_t limit_ns;
+	uint64_t extended_ns;
+	uint64_t read_ns;
+	uint64_t soon_ns;
+	int32_t awaited;
+	int status;
+	struct env_timer timer;
+	bool doomed;
+	bool recheck;
+	bool patient;
+	bool again;
+	bool takes_turns;
+	bool reads_first;
+	uint32_t *long_len;
+	bool may_guess;
+	bool guessed;
+	bool own;
+	bool chunked;
+	bool regrow;
+	bool unthrifty;
+	bool conflict;
+	bool starved;
+	bool reads_only;
+	bool lazy;
+	bool batching;
+	struct bulk_member *members;
+	uint32_t bulks_awaited;
+	struct txn_large *large;
+	struct txn_queue *queue;
+	size_t queue_bytes;
+	size_t blocked_bytes;
+	struct cds_list_head waits;
+	struct bytes guarded;
+	struct cds_list_head ops;
+	uint32_t op_n;
+	struct cds_list_head ready;
+	uint32_t reading;
+	struct txn_op *queued_read;
+	struct env_timer ops_timer;
+	struct txn_commit *commit;
+	struct txn_step id_step;
+	bool id_busy;
+	uint8_t id_key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
+	struct bytes scope;
+	uint32_t keys_max;
+	size_t bytes_max;
+	size_t key_bytes;
+	size_t read_bytes;
+	size_t write_bytes;
+	struct buf mem;
+	struct heap *heap;
+	struct txn_block *blocks;
+	size_t heap_len;
+	uint32_t key_n;
+	uint32_t piece_n;
+	struct txn_part **pages;
+	uint32_t page_n;
+	uint32_t *bucket;
+	uint32_t bucket_n;
+	struct txn_range *ranges;
+	uint32_t part_n;
+	struct txn_part part[TXN_BATCH_KEYS];
+};
+
+/**
+ * struct txn_hot - a key that other nodes write too, or that many transactions read
+ * @mark: its checksum
+ * @until_ns: as long as that is assumed
+ */
+struct txn_hot {
+	uint32_t mark;
+	uint64_t until_ns;
+};
+
+/**
+ * struct txn_level - what is known about the feature level of the other nodes
+ * @env: environment
+ * @walk: visits them
+ * @met_old: it has met a node of level 0
+ * @status: result of the last walk
+ * @until_ns: when that expires; 0: there is none
+ */
+struct txn_level {
+	struct env *env;
+	struct ring_walk walk;
+	bool met_old;
+	int status;
+	uint64_t until_ns;
+};
+
+/**
+ * struct txn_missed - an owner that was waited for in vain (absent.c)
+ * @id: the owner
+ * @first_ns: when that first happened; 0 if it has replied since
+ * @last_ns: when it last happened, within 50 ms
+ */
+struct txn_missed {
+	struct xos_id id;
+	uint64_t first_ns;
+	uint64_t last_ns;
+};
+
+enum txn_queue_kind {
+	TXN_QUEUE_SHORT,
+	TXN_QUEUE_MEDIUM,
+	TXN_QUEUE_LONG,
+	TXN_QUEUE_CROWDED,
+	TXN_QUEUES
+};
+
+/**
+ * struct txn_queue - commits that share a limit (admit.c)
+ * @waiting: those that are not admitted, oldest first
+ * @bytes: of those that are
+ * @blocked: of those among them that wait for a lock or for silent owners
+ * @window: limit of the other @bytes, except for a commit that runs alone; 0 before the first commit
+ * @progress_ns: when one last succeeded
+ * @halved_ns: when @window was last halved
+ * @fastest_ns: shortest time that votes have taken
+ */
+struct txn_queue {
+	struct cds_list_head waiting;
+	size_t bytes;
+	size_t blocked;
+	size_t window;
+	uint64_t progress_ns;
+	uint64_t halved_ns;
+	uint64_t fastest_ns;
+};
+
+struct txns {
+	struct env *env;
+	struct store *store;
+	struct ring *ring;
+	struct ring_link *link;
+	struct dht *dht;
+	struct txn_config cfg;
+	struct txn *txn;
+	uint8_t *slot_mem;
+	uint64_t hash_key[2];
+	uint8_t *chunk;
+	uint32_t large_n;
+	uint32_t settlers[2];
+	struct txn_queue queue[TXN_QUEUES];
+	struct txn_level level;
+	struct txn_group *group;
+	uint32_t group_n;
+	uint32_t group_last;
+	bool groups_full;
+	struct txn_writer *writer;
+	uint32_t writer_n;
+	uint16_t *spare;
+	uint32_t spare_n;
+	struct waitq waiters;
+	uint64_t gen;
+	uint64_t clock;
+	struct pool legs;
+	struct dht_rpc_user rpcs;
+	struct pool ops;
+	struct pool runs;
+	struct cds_list_head leads[TXN_LEADS];
+	struct txn_hot hot[TXN_LEADS];
+	struct txn_hot crowded[TXN_LEADS];
+	struct txn_winner winner;
+	struct txn_missed missed[RING_CLASSES_MAX];
+	struct pool writes;
+	struct {
+		uint64_t paused_until_ns;
+		uint64_t seek_ns;
+	} thrifty;
+	struct txn_bulks *bulks;
+	struct txn_bulk_owner *bulk_owner;
+	/* The request that is being served, and the last write that is still to be answered. */
+	const struct wire_txn_ask *ask;
+	struct txn_write *answering;
+	struct txn_held *held;
+	uint32_t *held_mark;
+	uint32_t *held_next;
+	uint32_t *held_bucket;
+	uint32_t held_n;
+	uint32_t held_ranges;
+	uint32_t held_reading;
+	uint32_t held_swept;
+	bool held_for;
+	uint64_t held_changes;
+	uint8_t held_class;
+	bool held_full;
+	struct env_timer sweep;
+	uint8_t *in;
+	uint8_t *out;
+	struct txn_record record;
+	struct txn_record other;
+	struct txn_counters count;
+	struct histogram latency;
+};
+
+static inline bool txn_id_eq(const struct dht_version *a, const struct dht_version *b)
+{
+	return a->counter == b->counter && a->writer == b->writer;
+}
+
+static inline int txn_version_cmp(const struct dht_version *a, const struct dht_version *b)
+{
+	if (a->counter != b->counter)
+		return a->counter < b->counter ? -1 : 1;
+	return a->writer < b->writer ? -1 : a->writer > b->writer;
+}
+
+static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
+{
+	return txn->pages ? &txn->pages[i / TXN_SMALL_KEYS][i % TXN_SMALL_KEYS] : &txn->part[i];
+}
+
+/* record.c */
+int txn_record_parse(struct txn_record *r, struct bytes in);
+int txn_record_take(struct txns *t, const struct store_read *read, struct txn_record *r);
+int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op);
+void txn_record_count(struct txns *t, bool existed, const struct store_op *op);
+int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r);
+int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w);
+struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
+struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_version *id);
+void txn_vote_commit(struct wire_dht_vote *v, bool managed);
+void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v);
+struct wire_dht_vote *txn_record_aborted(struct txn_record *r, uint32_t *n);
+void txn_record_shut(struct txn_record *r, struct wire_dht_vote *v);
+void txn_record_lose(struct txn_record *r, struct wire_dht_vote *v);
+bool txn_record_ended(const struct txn_record *r, const struct dht_version *id);
+void txn_record_end(struct txn_record *r, const struct dht_version *id);
+void txn_record_unend(struct txn_record *r, const struct dht_version *id);
+int txn_record_encode(struct txn_record *r, struct buf *out);
+
+/* answer.c */
+struct txn_write *txn_write_new(struct txns *t, const struct env_peer *to,
+				const struct wire_txn_answer *a, bool silent);
+void txn_write_submitted(struct txn_write *w);
+
+/* merge.c */
+bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v);
+int txn_merge(struct txn_merge *m);
+int txn_record_merge(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
+		     struct buf *out);
+
+/* held.c */
+void txn_held_sync(struct txns *t);
+void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vote *votes,
+		     uint32_t n);
+const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key);
+const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q);
+uint64_t txn_held_nonce(struct txns *t, struct bytes key, const struct dht_version *id);
+void txn_held_init(struct txns *t);
+void txn_held_crowded(struct txns *t);
+void txn_held_doubt(void *ctx, struct bytes key);
+
+/* judge.c */
+uint8_t txn_answer_locked(struct txns *t, struct wire_txn_answer *a, uint64_t age, uint64_t writer);
+uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
+			struct wire_txn_answer *a);
+
+/* owner.c */
+bool txn_owner_install(struct txns *t, const struct wire_txn_ask *q);
+bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+		    struct bytes value, bool grouped);
+bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v);
+void txn_line_tell(struct txns *t, struct bytes key, const struct wire_dht_vote *votes, uint32_t n);
+void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q);
+
+/* delta.c */
+void txn_delta_find(struct txn_part *p);
+void txn_delta_put(const struct txn_delta *d, struct wire_txn_ask *m);
+bool txn_delta_apply(struct txns *t, const struct wire_txn_ask *q, struct bytes old,
+		     struct bytes *value);
+
+/* digest.c */
+int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum);
+uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v);
+
+/* leg.c */
+void txn_legs_setup(struct txns *t, struct arena *arena);
+int txn_legs_get(struct txn *txn);
+void txn_legs_put(struct txn *txn);
+void txn_leg_ask(struct txn_leg *leg, uint8_t what);
+void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
+		   const struct ring_epochs *epochs);
+void txn_leg_skip(struct txn_leg *leg);
+int txn_leg_final(struct txn_leg *leg);
+void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
+
+/* agree.c; what owners may have answered to a question for a promise, besides enum wire_txn_state */
+#define TXN_PROMISED (-1)
+#define TXN_UNVOTED  (-2)
+uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer);
+uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer);
+bool txn_disagreed(struct txn_leg *leg);
+
+/* absent.c */
+bool txn_grace_over(const struct txn *txn);
+bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
+void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
+
+/* writers.c */
+void txn_writer_blocked(struct txns *t, const struct wire_txn_ask *q);
+void txn_writer_done(struct txns *t, struct bytes key);
+/* Return: the age of an older writer that the read lock of @q would keep out, or 0. */
+uint64_t txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q);
+void txn_writers_sweep(struct txns *t);
+
+/* admit.c */
+bool txn_admit(struct txn *txn);
+void txn_admit_waits(struct txn *txn);
+void txn_admit_voted(struct txn *txn);
+void txn_admit_crowded(struct txn *txn, struct bytes key);
+void txn_admit_end(struct txn *txn);
+
+/* manager.c */
+void txn_locate(struct txn *txn);
+void txn_fire(void *ctx);
+void txn_manage(struct txn *txn);
+void txn_step_on(struct txn *txn);
+void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v, bool forget);
+void txn_phase_set(struct txn *txn, enum txn_phase phase);
+void txn_arm(struct txn *txn);
+void txn_decision_set(struct txn *txn, bool abort);
+void txn_decide(struct txn *txn, bool abort);
+int txn_ask(struct txn *txn, uint8_t what);
+void txn_ask_all(struct txn *txn, uint8_t what);
+uint32_t txn_answered(const struct txn *txn, uint32_t part);
+void txn_final_sent(struct txn *txn);
+size_t txn_scopes_bytes(struct txn *txn);
+uint64_t txn_slack_ns(const struct txn *txn);
+bool txn_votes_overdue(const struct txn *txn);
+void txn_replied(struct txn *txn, bool usual);
+
+/* large.c */
+int txn_large_start(struct txn *txn, bool writes);
+void txn_large_resume(struct txn *txn);
+void txn_large_batch_done(struct txn *txn);
+void txn_large_all_done(struct txn *txn);
+void txn_large_refused(struct txn *txn, uint32_t bad);
+void txn_large_release(struct txn *txn, int status);
+void txn_large_late(struct txn *txn);
+void txn_large_abandon(struct txn *txn);
+void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last);
+
+/* anchored.c */
+bool txn_scope_anchored(struct bytes key, struct bytes encoded);
+bool txn_groups_full(struct txns *t, const struct dht_version *id);
+void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *id, uint64_t age,
+		   const struct env_peer *manager);
+void txn_group_drop(struct txns *t, const struct dht_version *id);
+void txn_groups_reset(struct txns *t);
+void txn_groups_prune(struct txns *t);
+void txn_groups_doubt(struct txns *t, struct bytes key);
+void txn_groups_sweep(struct txns *t);
+void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q);
+void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);
+struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last);
+bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
+
+/* split.c */
+int txn_split(struct txn *txn);
+int txn_part_split(struct txn *txn, struct txn_part *p);
+struct bytes txn_part_item(struct txns *t, const struct txn_part *p);
+
+/* settle.c */
+bool txn_recovery_fits(struct txns *t, bool anchored);
+struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
+			    bool anchored);
+void txn_promise(struct txn *txn, uint64_t round);
+void txn_promise_step(struct txn *txn);
+void txn_accept(struct txn *txn, bool abort, uint32_t part);
+void txn_accept_step(struct txn *txn);
+
+/* step.c */
+int txn_step_add(struct txn *txn, struct txn_step *step);
+void txn_steps_stop(struct txn *txn);
+
+/* parts.c */
+struct txn_part *txn_part_add(struct txn *txn, struct bytes key);
+int txn_parts_detach(struct txn *txn);
+bool txn_is_small(const struct txn *txn);
+bool txn_writes(struct txn *txn);
+void txn_extend(struct txn *txn, uint64_t ns);
+int txn_charge(struct txn *txn, size_t *total, size_t len);
+int txn_mem_status(struct txn *txn, int status);
+void txn_mem_free(struct txn *txn);
+struct txn_part *txn_part_find(struct txn *txn, struct bytes key);
+struct txn_part *txn_part_get(struct txn *txn, struct bytes key);
+void *txn_mem(struct txn *txn, size_t len);
+int txn_copy(struct txn *txn, struct bytes from, struct bytes *to);
+
+/* value.c */
+int txn_value_add(struct txn *txn, struct bytes old, int64_t *number, struct bytes *out);
+int txn_value_append(struct txn *txn, struct bytes old, struct bytes elem, struct bytes *out);
+int txn_value_remove(struct txn *txn, struct bytes old, struct bytes elem, struct bytes *out);
+
+/* range.c */
+void txn_range_done(struct txn *txn, struct txn_step *step, const struct dht_op *op);
+bool txn_ranges_cut(struct txn *txn);
+
+/* run.c */
+size_t txn_run_size(void);
+void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above);
+
+/* txn.c */
+void txn_commit_on(struct txn *txn);
+bool txn_clock_near(const struct txns *t, uint64_t counter);
+void txn_clock_learn(struct txns *t, uint64_t counter);
+uint64_t txn_clock(struct txns *t, uint64_t above);
+int txn_scope_make(struct txn *txn);
+void txn_progressed(struct txn *txn);
+void txn_tell(struct txn *txn, int status);
+struct txn *txn_get(struct txns *t, bool settler);
+struct txn *txn_find(struct txns *t, const struct dht_version *id);
+void txn_abandon(struct txn *txn);
+void txn_put(struct txn *txn);
+void txn_end(struct txn *txn, int status);
+void txn_end_soon(struct txn *txn, int status);
+
+#endif

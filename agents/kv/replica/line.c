@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <kv/replica/line.h>
+
+#include <kv/coordinator/read/dht_priv.h>
+
+/**
+ * struct place - a read in the line
+ * @from: who asks
+ * @q: its question; the key is in @key
+ * @turn: it was answered, and the key is kept for its write
+ * @until_ns: end of its wait, or of its turn
+ * @key: key
+ */
+struct place {
+	struct env_peer from;
+	struct wire_dht_read q;
+	bool turn;
+	uint64_t until_ns;
+	struct ring_key key;
+};
+
+/**
+ * struct dht_line - the lines of all keys of a node
+ * @timer: next end of a wait or of a turn
+ * @n: places in use
+ * @place: places, in no order
+ */
+struct dht_line {
+	struct env_timer timer;
+	uint32_t n;
+	struct place place[DHT_LINE_MAX];
+};
+
+static bool place_at(const struct place *p, struct bytes key)
+{
+	return bytes_eq(ring_key_bytes(&p->key), key);
+}
+
+static void place_answer(struct dht *dht, struct place *p)
+{
+	xassert(!p->turn);
+	p->q.key = ring_key_bytes(&p->key);
+	p->q.waits = false;
+	dht_replica_read(dht, &p->from, &p->q);
+}
+
+/* Answer if that is still to be done, and give the place to the last one. */
+static void place_leave(struct dht *dht, uint32_t i)
+{
+	struct dht_line *l = dht->line;
+	struct place *p = &l->place[i], *last = &l->place[--l->n];
+
+	xassert(i <= l->n);
+	if (!p->turn)
+		place_answer(dht, p);
+	if (p == last)
+		return;
+	memcpy(p, last, offsetof(struct place, key));
+	ring_key_set(&p->key, ring_key_bytes(&last->key));
+}
+
+static void line_arm(struct dht *dht)
+{
+	struct dht_line *l = dht->line;
+	uint64_t now = env_now(dht->env), due = UINT64_MAX;
+
+	for (uint32_t i = 0; i < l->n; i++)
+		due = l->place[i].until_ns < due ? l->place[i].until_ns : due;
+	if (l->n)
+		env_timer_set(dht->env, &l->timer, due > now ? due - now : 0);
+}
+
+/* When a turn was not used all go on at once: many look at a key, and then have nothing to write. */
+static void line_fire(void *ctx)
+{
+	struct dht *dht = ctx;
+	struct dht_line *l = dht->line;
+	uint64_t now = env_now(dht->env);
+
+	for (uint32_t i = 0; i < l->n; i++) {
+		const struct place *p = &l->place[i];
+
+		if (!p->turn || p->until_ns > now)
+			continue;
+		dht->count.turns_unused++;
+		for (uint32_t k = 0; k < l->n; k++) {
+			if (place_at(&l->place[k], ring_key_bytes(&p->key)))
+				l->place[k].until_ns = now;
+		}
+	}
+	for (uint32_t i = l->n; i--;) {
+		if (l->place[i].until_ns <= now)
+			place_leave(dht, i);
+	}
+	line_arm(dht);
+}
+
+bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age)
+{
+	const struct dht_line *l = dht->line;
+
+	for (uint32_t i = 0; i < l->n; i++) {
+		if (l->place[i].turn && place_at(&l->place[i], key))
+			return l->place[i].q.age != age;
+	}
+	return false;
+}
+
+/* @held: there is a vote to write the key. Return: true when the read is answered later. */
+bool line_join(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q,
+	       bool held)
+{
+	struct dht_line *l = dht->line;
+	struct place *p;
+
+	if (!q->waits || !(held || (q->age && dht_line_taken(dht, q->key, q->age))))
+		return false;
+	if (l->n == DHT_LINE_MAX) {
+		dht->count.line_full++;
+		return false;
+	}
+	dht->count.line_waits++;
+	p = &l->place[l->n++];
+	p->from = *from;
+	p->q = *q;
+	p->turn = false;
+	p->until_ns = env_now(dht->env) + DHT_LINE_WAIT_NS;
+	ring_key_set(&p->key, q->key);
+	line_arm(dht);
+	return true;
+}
+
+void dht_line_held(struct dht *dht, struct bytes key, uint64_t age)
+{
+	struct dht_line *l = dht->line;
+
+	for (uint32_t i = l->n; i--;) {
+		const struct place *p = &l->place[i];
+
+		if (place_at(p, key) && (p->turn || (age && p->q.age == age)))
+			place_leave(dht, i);
+	}
+}
+
+void dht_line_free(struct dht *dht, struct bytes key)
+{
+	struct dht_line *l = dht->line;
+	struct place *next = NULL;
+
+	for (uint32_t i = l->n; i--;) {
+		if (!l->place[i].q.age && place_at(&l->place[i], key))
+			place_leave(dht, i);
+	}
+	/* By age and not by arrival: so all owners choose the same. */
+	for (uint32_t i = 0; i < l->n; i++) {
+		struct place *p = &l->place[i];
+
+		if (!place_at(p, key))
+			continue;
+		if (p->turn)
+			return;
+		if (!next || p->q.age < next->q.age)
+			next = p;
+	}
+	if (!next)
+		return;
+	place_answer(dht, next);
+	next->turn = true;
+	next->until_ns = env_now(dht->env) + DHT_TURN_NS;
+	line_arm(dht);
+}
+
+size_t line_size(void)
+{
+	return sizeof(struct dht_line) + 16;
+}
+
+void line_init(struct dht *dht, struct arena *arena)
+{
+	dht->line = arena_alloc(arena, sizeof(*dht->line));
+	dht->line->timer.fire = line_fire;
+	dht->line->timer.ctx = dht;
+}
