@@ -132,8 +132,8 @@ static void conflict_find(struct cmd *cmd, struct conflict *found)
 
 static void reserve_hash(struct work *w, uint64_t hash)
 {
-	struct reservation *res = holder_of(w->r, hash) ? NULL :
-							  work_mem(w, &w->reserved, sizeof(*res));
+	struct reservation *res =
+		holder_of(w->r, hash) ? NULL : work_mem(w, &w->batch.reserved, sizeof(*res));
 
 	if (!res)
 		return;
@@ -150,7 +150,7 @@ static void reserve(struct work *w, struct cmd *cmd)
 	struct bytes key;
 
 	if (kind) {
-		w->by_kind = w->writes = true;
+		w->batch.by_kind = w->batch.writes = true;
 		reserve_hash(w, kind);
 	}
 	cds_list_for_each_entry(sub, &cmd->queue, node)
@@ -159,9 +159,9 @@ static void reserve(struct work *w, struct cmd *cmd)
 		reserve_hash(w, cmd->watch[i].hash);
 	if (!takes_turn(cmd))
 		return;
-	w->adds |= !!(cmd->def->flags & (CMD_ADDS | CMD_SCRIPT));
+	w->batch.adds |= !!(cmd->def->flags & (CMD_ADDS | CMD_SCRIPT));
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		w->writes |= !!(cmd->def->flags & CMD_WRITE);
+		w->batch.writes |= !!(cmd->def->flags & CMD_WRITE);
 		reserve_hash(w, key_hash(cmd, i, key));
 	}
 }
@@ -199,7 +199,7 @@ static void linger_end(void *ctx)
 bool batches_linger(struct work *w, uint32_t n)
 {
 	struct env *env = w->r->config.env;
-	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt_ns) / 2;
+	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt.started_ns) / 2;
 	uint32_t waiting = waiting_return(w), clients = 0;
 
 	for (uint32_t i = 0; i < n; i++)
@@ -223,7 +223,7 @@ void batches_release(struct work *w)
 		index_del(&r->reserved, &res->node);
 	}
 	r->merging.batches -= w->class.batches;
-	work_mem_free(w, &w->reserved);
+	work_mem_free(w, &w->batch.reserved);
 	waiting_return(w);
 }
 
@@ -249,12 +249,13 @@ static void consumers_invite(struct redis *r, const struct cmd *batch)
 /* Add a batch to a transaction that has not started. Return: false if it does not fit. */
 static bool batch_join(struct work *w, struct cmd *batch)
 {
-	struct batch_size size = w->size;
-	uint32_t n = w->cmds_all;
+	struct batch_size size = w->batch.size;
+	uint32_t n = w->batch.cmds_all;
 
 	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next, n++)
 		batch_size_add(&size, cmd);
-	if (w->cmds_all && !(batch_size_fits(&size) && cmd_shares(batch) && cmd_shares(w->cmd[0])))
+	if (w->batch.cmds_all &&
+	    !(batch_size_fits(&size) && cmd_shares(batch) && cmd_shares(w->cmd[0])))
 		return false;
 	if (n > w->cmds_cap) {
 		struct cmd **grown = realloc(w->cmd, 2 * (size_t)n * sizeof(struct cmd *));
@@ -264,12 +265,12 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->cmd = grown;
 		w->cmds_cap = 2 * n;
 	}
-	class_need_batch(w, size.args - w->size.args, size.bytes - w->size.bytes);
+	class_need_batch(w, size.args - w->batch.size.args, size.bytes - w->batch.size.bytes);
 	w->r->merging.batches++;
-	w->size = size;
+	w->batch.size = size;
 	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
-		w->r->counters.combined += w->cmds_all > 0;
-		w->cmd[w->cmds_all++] = cmd;
+		w->r->counters.combined += w->batch.cmds_all > 0;
+		w->cmd[w->batch.cmds_all++] = cmd;
 		reserve(w, cmd);
 	}
 	woken_note(w, batch);
@@ -283,7 +284,7 @@ static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
 	batch->waits += batch->wait_hash != hash;
 	batch->wait_hash = hash;
 	cds_list_add_tail(&batch->wait, &w->waiting);
-	if (w->cmds_all)
+	if (w->batch.cmds_all)
 		return;
 	woken_note(w, batch);
 	if (w->awaited && !--w->awaited)
@@ -394,11 +395,11 @@ void batches_resubmit(struct work *w)
 
 	r->counters.batches_resubmitted++;
 	batches_plug(r);
-	for (uint32_t i = 0; i < w->cmds_all; i++) {
+	for (uint32_t i = 0; i < w->batch.cmds_all; i++) {
 		if (!i || !w->cmd[i - 1]->next)
 			work_submit(w->cmd[i]);
 	}
-	w->cmds_all = 0;
+	w->batch.cmds_all = 0;
 	work_give_up(w);
 	batches_unplug(r);
 }

@@ -39,6 +39,6 @@ bool work_blind(struct work *w, struct bytes key)
 		return false;
 	c = slot_of(item);
 	/* An earlier write of this pass may have relied on it, and the table changes between slices. */
-	item->blind |= c->hash != item->index.hash || w->attempt_ns >= c->until_ns;
+	item->blind |= c->hash != item->index.hash || w->attempt.started_ns >= c->until_ns;
 	return item->blind;
 }

@@ -444,7 +444,7 @@ static void waiter_saw(struct work *w, uint32_t at, struct waiter *waiter)
 	if (!item || !item->known)
 		waiter->seen = (struct key_state){ 0 };
 	else if (item->dirty && item->writer <= at)
-		waiter->seen = (struct key_state){ w->commit.version, !item->exists };
+		waiter->seen = (struct key_state){ w->commit.end.version, !item->exists };
 	else
 		waiter->seen = (struct key_state){ item->version, !item->found };
 	/* A key whose tombstone was collected has no version, but the read came after this one. */
@@ -501,7 +501,8 @@ void blocks_follow(struct work *w, int status)
 		struct wait_queue *q = item->dirty ? queue_find(r, item->key) : NULL;
 
 		if (q)
-			queue_learn(r, q, &(struct key_state){ w->commit.version, !item->exists });
+			queue_learn(r, q,
+				    &(struct key_state){ w->commit.end.version, !item->exists });
 	}
 	blocks_serve(r);
 }

@@ -71,8 +71,8 @@ enum call_result call_nested(struct call *c, uint32_t argc, const struct bytes *
 	denied = cmd_denied(sub.client, &sub);
 	if (denied)
 		return call_refuse(&caller, denied);
-	c->work->nested = &sub;
+	c->work->exec.nested = &sub;
 	res = call_queued(c, &sub, reply);
-	c->work->nested = NULL;
+	c->work->exec.nested = NULL;
 	return res;
 }

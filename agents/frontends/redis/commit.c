@@ -28,15 +28,15 @@ static void commit_done(struct txn_commit *commit)
 {
 	struct work *w = commit->ctx;
 
-	w->txn = NULL;
+	w->commit.txn = NULL;
 	w->retry.deadline_ns += commit->queued_ns;
 	commit_ended(w, commit->status);
 }
 
 static void txn_end(struct work *w)
 {
-	w->commit = (struct txn_commit){ .done = commit_done, .ctx = w };
-	xassert(!txn_commit(w->txn, &w->commit));
+	w->commit.end = (struct txn_commit){ .done = commit_done, .ctx = w };
+	xassert(!txn_commit(w->commit.txn, &w->commit.end));
 }
 
 static void commit_steps(void *ctx);
@@ -47,14 +47,14 @@ static void step_done(struct txn_step *step)
 
 	if (step->status && !w->status)
 		w->status = step->status;
-	w->pending--;
+	w->commit.pending--;
 	commit_steps(w);
 }
 
 static struct txn_step *step_add(struct work *w, uint32_t *n, const struct item *item,
 				 enum txn_kind kind)
 {
-	struct txn_step *s = &w->steps[(*n)++];
+	struct txn_step *s = &w->commit.steps[(*n)++];
 
 	*s = (struct txn_step){ .done = step_done, .ctx = w, .kind = kind, .key = item->key };
 	return s;
@@ -93,25 +93,25 @@ static void expect_done(struct txn_step *step);
 /* Start the next page of a span, or else the next step. Return: false if there is none to start. */
 static bool commit_next(struct work *w)
 {
-	struct span *s = cds_list_first_entry(&w->unread, struct span, unread);
+	struct span *s = cds_list_first_entry(&w->reads.unread, struct span, unread);
 
-	if (!cds_list_empty(&w->unread)) {
+	if (!cds_list_empty(&w->reads.unread)) {
 		s->step = (struct txn_step){ .done = expect_done,
 					     .ctx = s,
 					     .kind = TXN_RANGE,
 					     .listing = true,
 					     .key = s->next,
 					     .to = span_end(s) };
-		if (txn_do(w->txn, &s->step))
+		if (txn_do(w->commit.txn, &s->step))
 			return false;
 		cds_list_del_init(&s->unread);
 		return true;
 	}
 	/* Ranges come first: the transaction's own writes would show in them. */
-	if ((w->pending && !w->steps_at) || w->steps_at == w->steps_n ||
-	    txn_do(w->txn, &w->steps[w->steps_at]))
+	if ((w->commit.pending && !w->commit.steps_at) || w->commit.steps_at == w->commit.steps_n ||
+	    txn_do(w->commit.txn, &w->commit.steps[w->commit.steps_at]))
 		return false;
-	w->steps_at++;
+	w->commit.steps_at++;
 	return true;
 }
 
@@ -119,15 +119,15 @@ static void commit_steps(void *ctx)
 {
 	struct work *w = ctx;
 
-	while (!w->status && !w->changed && w->pending < WORK_WINDOW && commit_next(w))
-		w->pending++;
-	if (w->pending)
+	while (!w->status && !w->reads.changed && w->commit.pending < WORK_WINDOW && commit_next(w))
+		w->commit.pending++;
+	if (w->commit.pending)
 		return;
 	if (w->status)
 		commit_ended(w, w->status);
-	else if (w->changed)
+	else if (w->reads.changed)
 		work_lost(w);
-	else if (w->steps_at < w->steps_n || !cds_list_empty(&w->unread))
+	else if (w->commit.steps_at < w->commit.steps_n || !cds_list_empty(&w->reads.unread))
 		work_stall(w, commit_steps);
 	else
 		txn_end(w);
@@ -140,11 +140,11 @@ static void expect_take(struct span *s)
 	struct dht_item item;
 	size_t pos = 0;
 
-	while (!w->changed && txn_step_item(&s->step, &pos, &item))
-		w->changed = !span_same(s, &item);
-	s->checked = w->changed || !s->step.more;
+	while (!w->reads.changed && txn_step_item(&s->step, &pos, &item))
+		w->reads.changed = !span_same(s, &item);
+	s->checked = w->reads.changed || !s->step.more;
 	if (s->checked)
-		w->changed = w->changed || s->seen < s->n;
+		w->reads.changed = w->reads.changed || s->seen < s->n;
 	else if (!work_copy(w, &w->pass, s->step.resume, &s->next))
 		s->checked = true;
 }
@@ -154,13 +154,13 @@ static void expect_done(struct txn_step *step)
 	struct span *s = step->ctx;
 	struct work *w = s->work;
 
-	w->pending--;
+	w->commit.pending--;
 	if (step->status)
 		w->status = step->status;
 	else
 		expect_take(s);
 	if (!s->checked)
-		cds_list_add_tail(&s->unread, &w->unread);
+		cds_list_add_tail(&s->unread, &w->reads.unread);
 	commit_steps(w);
 }
 
@@ -170,11 +170,11 @@ static void commit_begin(void *ctx)
 	struct txn_options options = { .from = w->now_ms * US_IN_MS };
 	int err;
 
-	if (w->until_ms < UINT64_MAX / US_IN_MS)
-		options.until = w->until_ms * US_IN_MS;
+	if (w->exec.until_ms < UINT64_MAX / US_IN_MS)
+		options.until = w->exec.until_ms * US_IN_MS;
 	/* Topics and stored scripts are reserved keys. Those of clients have passed key_check(). */
-	w->retry.own = !cds_list_empty(&w->staged) || w->stored_scripts;
-	err = txn_retry_begin(&w->retry, w->r->config.txns, &options, &w->txn, commit_begin);
+	w->retry.own = !cds_list_empty(&w->effects.staged) || w->commit.stored_scripts;
+	err = txn_retry_begin(&w->retry, w->r->config.txns, &options, &w->commit.txn, commit_begin);
 	if (err == -EINPROGRESS)
 		w->r->counters.node_full++;
 	else if (err)
@@ -188,7 +188,7 @@ static void commit_write(struct work *w)
 	size_t steps = 0, bytes = 0, replaced = 0;
 	struct span *s;
 
-	if (!cds_list_empty(&w->staged) && !staged_merge(w)) {
+	if (!cds_list_empty(&w->effects.staged) && !staged_merge(w)) {
 		work_end(w, -E2BIG);
 		return;
 	}
@@ -199,8 +199,8 @@ static void commit_write(struct work *w)
 		bytes += item->dirty && item->exists ? item->key.len + item->now.len : 0;
 		replaced += item->dirty ? item->old.len + item->unread : 0;
 	}
-	w->steps = work_mem(w, &w->pass, steps * sizeof(*w->steps));
-	if (!w->steps || bytes > TXN_ITEM_BYTES_MAX) {
+	w->commit.steps = work_mem(w, &w->pass, steps * sizeof(*w->commit.steps));
+	if (!w->commit.steps || bytes > TXN_ITEM_BYTES_MAX) {
 		work_end(w, -E2BIG);
 		return;
 	}
@@ -208,10 +208,11 @@ static void commit_write(struct work *w)
 		class_enter(w);
 		return;
 	}
-	w->steps_n = steps_make(w);
-	w->steps_at = 0;
-	w->changed = false;
-	cds_list_for_each_entry(s, &w->spans, node) {
+	work_enter(w, WORK_COMMITTING);
+	w->commit.steps_n = steps_make(w);
+	w->commit.steps_at = 0;
+	w->reads.changed = false;
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		cds_list_del_init(&s->unread);
 		if (work_strict(w) && s->known)
 			span_again(s);
@@ -224,16 +225,16 @@ void commit_validate(struct work *w)
 	bool holds = snapshot_holds(w);
 	struct span *s;
 
-	w->checking = true;
-	w->changed = false;
-	w->read_at = 0;
+	work_enter(w, WORK_VALIDATING);
+	w->reads.changed = false;
+	w->reads.at = 0;
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		struct item *item = w->item[i];
 		bool unpinned = item->unpinned && !MUTANT(redis_snapshot_unpinned);
 
 		item->checked = !item->known || (holds && !unpinned);
 	}
-	cds_list_for_each_entry(s, &w->spans, node) {
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		cds_list_del_init(&s->unread);
 		if (s->known)
 			span_again(s);
@@ -253,13 +254,13 @@ void work_commit(struct work *w)
 		if (w->item[i]->known && !w->item[i]->advisory)
 			reads += w->item[i]->guessed ? 2 : 1;
 	}
-	cds_list_for_each_entry(s, &w->spans, node) {
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		walks = walks || (span_is_walk(s) && !s->advisory);
 		reads++;
 	}
 	/* Scripts need not declare keys, and reads delete expired ones. */
-	w->writes |= dirty;
-	w->commit.version = (struct dht_version){ 0 };
+	w->batch.writes |= dirty;
+	w->commit.end.version = (struct dht_version){ 0 };
 	if (dirty || (walks && strict))
 		commit_write(w);
 	else if (reads < 2 || !strict)

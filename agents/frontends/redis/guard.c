@@ -17,7 +17,7 @@ static void guard_list(void *ctx, struct dht_guard_list *list)
 		if (!item->advisory && item->key.data[0] != REDIS_HIDDEN)
 			dht_guard_key(list, item->key);
 	}
-	cds_list_for_each_entry(s, &w->spans, node) {
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		if (work_strict(w) && span_is_walk(s) && !s->advisory)
 			dht_guard_range(list, s->from, span_end(s));
 	}
@@ -41,9 +41,9 @@ void guard_begin(struct work *w)
 					 .tries = w->retry.lost,
 					 .keys = w->items_n,
 					 .bytes = items_bytes(w),
-					 .ranges = work_strict(w) && !cds_list_empty(&w->spans),
-					 .writes = w->writes || !work_strict(w),
-					 .started_ns = w->attempt_ns,
+					 .ranges = work_strict(w) && !cds_list_empty(&w->set.spans),
+					 .writes = w->batch.writes || !work_strict(w),
+					 .started_ns = w->attempt.started_ns,
 					 .deadline_ns = &w->retry.deadline_ns,
 					 .list = guard_list,
 					 .ctx = w };

@@ -271,7 +271,7 @@ static uint64_t items_added(const struct work *w, struct bytes prefix)
 
 static struct work_quota *quota_find(const struct work *w, struct bytes prefix)
 {
-	struct work_quota *q = w->quotas;
+	struct work_quota *q = w->effects.quotas;
 
 	while (q && !bytes_eq(q->rule.prefix, prefix))
 		q = q->next;
@@ -289,8 +289,8 @@ bool holds_note(struct work *w, const struct acl_rule *rule)
 	q = work_mem(w, &w->pass, sizeof(*q));
 	if (!q)
 		return false;
-	*q = (struct work_quota){ .next = w->quotas, .rule.items = rule->items };
-	w->quotas = q;
+	*q = (struct work_quota){ .next = w->effects.quotas, .rule.items = rule->items };
+	w->effects.quotas = q;
 	/* The rules may be replaced while the transaction runs. */
 	return work_copy(w, &w->pass, rule->prefix, &q->rule.prefix);
 }
@@ -312,13 +312,13 @@ enum hold_state holds_reserve(struct work *w)
 {
 	enum hold_state state = HOLD_ROOM;
 
-	for (struct work_quota *q = w->quotas; q && state == HOLD_ROOM; q = q->next) {
+	for (struct work_quota *q = w->effects.quotas; q && state == HOLD_ROOM; q = q->next) {
 		q->reserved = items_added(w, q->rule.prefix);
 		if (q->reserved)
 			state = hold_ask(w->r, &q->rule, items_reserved(w->r, q->rule.prefix));
 	}
 	if (state != HOLD_ROOM)
-		w->quotas = NULL;
+		w->effects.quotas = NULL;
 	return state;
 }
 
@@ -326,7 +326,7 @@ void holds_added(struct work *w)
 {
 	struct hold *h;
 
-	w->quotas = NULL;
+	w->effects.quotas = NULL;
 	cds_list_for_each_entry(h, &w->r->holds, node)
 		h->added += items_added(w, bytes_of(h->prefix, h->len));
 }

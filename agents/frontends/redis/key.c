@@ -21,7 +21,7 @@ enum call_result call_refuse(struct call *c, const char *text)
 
 enum call_result call_damaged(struct call *c)
 {
-	c->work->damaged = true;
+	c->work->exec.damaged = true;
 	return call_refuse(c, "ERR the key is damaged: its stored elements do not match its "
 			      "length; delete it, or restore it from a backup");
 }
@@ -99,7 +99,7 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 	if (item->dirty ? !v->expire_ms || v->expire_ms > w->now_ms : !work_expired(w, v))
 		return CALL_DONE;
 	/* Its time is over when this commits, and it goes with it: all others see the same. */
-	w->expired++;
+	w->effects.expired++;
 	call_notify(c, NOTIFY_EXPIRED, "expired", key);
 	res = key_remove(c, key, v);
 	*v = (struct redis_value){ .type = REDIS_NONE };
@@ -221,8 +221,8 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 		return CALL_DONE;
 	if (redis_has_elements(v) && v->count) {
 		/* The others are found by their marks. */
-		if (w->garbage_n < GARBAGE_ITEMS)
-			w->garbage[w->garbage_n++] = v->id;
+		if (w->effects.garbage_n < GARBAGE_ITEMS)
+			w->garbage[w->effects.garbage_n++] = v->id;
 		memcpy(hidden + 2, v->id.b, REDIS_ID_LEN);
 		if (work_put(w, bytes_of(hidden, sizeof(hidden)), bytes_of(&type, 1)))
 			return CALL_WAIT;
@@ -238,8 +238,8 @@ void key_unpack(struct call *c, struct redis_value *v)
 	v->packed = false;
 	v->str = bytes_of(NULL, 0);
 	v->head = REDIS_LIST_START;
-	be64_store(v->id.b, w->id_base[0]);
-	be64_store(v->id.b + 8, w->id_base[1] + w->ids++);
+	be64_store(v->id.b, w->attempt.id_base[0]);
+	be64_store(v->id.b + 8, w->attempt.id_base[1] + w->exec.ids++);
 }
 
 void key_begin(struct call *c, struct redis_value *v, enum redis_type type)

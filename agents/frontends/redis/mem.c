@@ -35,13 +35,13 @@ static struct item *item_find(struct work *w, struct bytes key)
 	struct index_node *node = NULL;
 	struct item *item;
 
-	while ((node = index_find(&w->items, hash, node))) {
+	while ((node = index_find(&w->set.items, hash, node))) {
 		item = caa_container_of(node, struct item, index);
 		if (bytes_eq(item->key, key))
 			return item;
 	}
-	w->keys_n += key.len && key.data[0] != REDIS_HIDDEN && !dht_key_reserved(key);
-	if (w->keys_n > TXN_KEYS_MAX || w->items_n == TXN_ITEMS_MAX ||
+	w->set.keys_n += key.len && key.data[0] != REDIS_HIDDEN && !dht_key_reserved(key);
+	if (w->set.keys_n > TXN_KEYS_MAX || w->items_n == TXN_ITEMS_MAX ||
 	    (w->items_n == w->items_cap && !items_grow(w))) {
 		w->status = -E2BIG;
 		return NULL;
@@ -53,7 +53,7 @@ static struct item *item_find(struct work *w, struct bytes key)
 	if (!work_copy(w, &w->keep, key, &item->key))
 		return NULL;
 	w->item[w->items_n++] = item;
-	index_add(&w->items, &item->index, hash);
+	index_add(&w->set.items, &item->index, hash);
 	if (!w->retry.lost)
 		w->retry.deadline_ns += ITEM_NS;
 	return item;
@@ -62,9 +62,9 @@ static struct item *item_find(struct work *w, struct bytes key)
 /* The item of a key, a new one when there is none; NULL, and w->status set, over a limit. */
 struct item *work_item(struct work *w, struct bytes key)
 {
-	if (!w->recent || !bytes_eq(w->recent->key, key))
-		w->recent = item_find(w, key);
-	return w->recent;
+	if (!w->set.recent || !bytes_eq(w->set.recent->key, key))
+		w->set.recent = item_find(w, key);
+	return w->set.recent;
 }
 
 /* Request all of the value, unless the transaction has replaced it. */
@@ -76,7 +76,7 @@ static enum call_result item_want_whole(struct item *item)
 		item->known = false;
 		item->peeked = true;
 		item->work->wait = true;
-		item->work->keeps_values = true;
+		item->work->set.keeps_values = true;
 	}
 	return item->known ? CALL_DONE : CALL_WAIT;
 }
@@ -97,7 +97,7 @@ bool item_keep(struct item *item, struct bytes value, uint32_t len)
 {
 	struct work *w = item->work;
 
-	if (value.len > CUT_LEN && !item->whole && !w->keeps_values && w->mem_used > CUT_FROM)
+	if (value.len > CUT_LEN && !item->whole && !w->set.keeps_values && w->mem_used > CUT_FROM)
 		value.len = DHT_BRIEF_LEN;
 	item->unread = len - (uint32_t)value.len;
 	return work_copy(w, &w->keep, value, &item->old);
@@ -109,13 +109,13 @@ void item_guess(struct work *w, struct item *item)
 	uint32_t cost;
 	int err;
 
-	w->guesses--;
+	w->set.guesses--;
 	item->peeked = true;
-	err = dht_peek(w->r->config.dht, item->key, w->writes ? w->retry.age : 0, &found);
+	err = dht_peek(w->r->config.dht, item->key, w->batch.writes ? w->retry.age : 0, &found);
 	if (err == -EAGAIN || (!err && !item_keep(item, found.value, (uint32_t)found.value.len)))
 		return;
 	cost = (uint32_t)(found.value.len / GUESS_BYTES);
-	w->guesses -= cost < w->guesses ? cost : w->guesses;
+	w->set.guesses -= cost < w->set.guesses ? cost : w->set.guesses;
 	item->known = true;
 	item->guessed = true;
 	item->found = !err;
@@ -128,7 +128,7 @@ void item_guess(struct work *w, struct item *item)
 
 bool guesses_stale(struct work *w)
 {
-	for (uint32_t i = 0; w->writes && i < w->items_n && i < RECHECKS_MAX; i++) {
+	for (uint32_t i = 0; w->batch.writes && i < w->items_n && i < RECHECKS_MAX; i++) {
 		const struct item *item = w->item[i];
 		struct dht_item now;
 
@@ -144,7 +144,7 @@ static enum call_result item_want(struct item *item)
 {
 	struct work *w = item->work;
 
-	if (!item->known && !item->peeked && w->guesses)
+	if (!item->known && !item->peeked && w->set.guesses)
 		item_guess(w, item);
 	/* An earlier command of this pass took it for a string, so the pass must run again. */
 	if (item->blind && item->found && txn_spares(&redis_not_strings, item->old))
@@ -172,8 +172,8 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out)
 static void item_change(struct work *w, struct item *item, bool exists)
 {
 	if (!item->dirty) {
-		item->next_dirty = w->unsorted;
-		w->unsorted = item;
+		item->next_dirty = w->set.unsorted;
+		w->set.unsorted = item;
 	}
 	item->dirty = true;
 	item->exists = exists;
@@ -214,7 +214,7 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 	struct index_node *node = NULL;
 	struct span *s;
 
-	while ((node = index_find(&w->span_index, hash, node))) {
+	while ((node = index_find(&w->set.span_index, hash, node))) {
 		s = caa_container_of(node, struct span, index);
 		if (s->limit == limit && s->listing == listing && bytes_eq(s->from, from) &&
 		    bytes_eq(s->to, to)) {
@@ -222,7 +222,7 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 			return s->known ? CALL_DONE : CALL_WAIT;
 		}
 	}
-	s = w->span_index.n < TXN_KEYS_MAX ? calloc(1, sizeof(*s)) : NULL;
+	s = w->set.span_index.n < TXN_KEYS_MAX ? calloc(1, sizeof(*s)) : NULL;
 	if (!s) {
 		w->status = -E2BIG;
 		return CALL_WAIT;
@@ -232,9 +232,9 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 	s->listing = listing;
 	/* The collection's own key changes with every element, and is validated. */
 	s->advisory = redis_is_element(from);
-	cds_list_add_tail(&s->node, &w->spans);
-	cds_list_add_tail(&s->unread, &w->unread);
-	index_add(&w->span_index, &s->index, hash);
+	cds_list_add_tail(&s->node, &w->set.spans);
+	cds_list_add_tail(&s->unread, &w->reads.unread);
+	index_add(&w->set.span_index, &s->index, hash);
 	*out = s;
 	if (work_copy(w, &s->mem, from, &s->from))
 		work_copy(w, &s->mem, to, &s->to);
@@ -261,7 +261,7 @@ void work_forget(struct work *w, struct span *s)
 	span_stop(s);
 	work_mem_free(w, &s->mem);
 	w->mem_used -= s->cap * sizeof(*s->items);
-	index_del(&w->span_index, &s->index);
+	index_del(&w->set.span_index, &s->index);
 	cds_list_del(&s->unread);
 	cds_list_del(&s->node);
 	free(s->items);
@@ -275,7 +275,7 @@ void span_again(struct span *s)
 	s->next = s->from;
 	cds_list_del_init(&s->unread);
 	if (!s->advisory)
-		cds_list_add_tail(&s->unread, &s->work->unread);
+		cds_list_add_tail(&s->unread, &s->work->reads.unread);
 }
 
 struct bytes span_end(const struct span *s)
@@ -305,8 +305,8 @@ bool work_expired(struct work *w, const struct redis_value *v)
 		return false;
 	if (v->expire_ms <= w->now_ms)
 		return true;
-	if (!w->until_ms || v->expire_ms < w->until_ms)
-		w->until_ms = v->expire_ms;
+	if (!w->exec.until_ms || v->expire_ms < w->exec.until_ms)
+		w->exec.until_ms = v->expire_ms;
 	return false;
 }
 
@@ -344,11 +344,11 @@ static const struct item *changed_next(struct work *w, const struct span *s,
 	struct bytes end = span_end(s);
 	const struct item *best = NULL;
 
-	for (; w->unsorted; w->unsorted = w->unsorted->next_dirty) {
-		if (!dht_key_reserved(w->unsorted->key))
-			w->sorted = treap_insert(w->sorted, w->unsorted);
+	for (; w->set.unsorted; w->set.unsorted = w->set.unsorted->next_dirty) {
+		if (!dht_key_reserved(w->set.unsorted->key))
+			w->set.sorted = treap_insert(w->set.sorted, w->set.unsorted);
 	}
-	for (const struct item *at = w->sorted; at;) {
+	for (const struct item *at = w->set.sorted; at;) {
 		bool before = walk->last.data ? bytes_cmp(at->key, walk->last) <= 0 :
 						bytes_cmp(at->key, s->from) < 0;
 

@@ -24,7 +24,7 @@ static int read_start(struct work *w, struct dht_op *op)
 		err = dht_op_start(r->config.dht, op);
 	if (!err) {
 		r->reads++;
-		w->pending++;
+		w->reads.pending++;
 	} else if (err != -ENOBUFS) {
 		w->status = err;
 	}
@@ -36,7 +36,7 @@ static void read_done(struct work *w)
 	struct redis *r = w->r;
 
 	r->reads--;
-	w->pending--;
+	w->reads.pending--;
 	work_read(w);
 	if (!work_queue_empty(&r->range_queue))
 		work_queue_run(&r->range_queue);
@@ -55,7 +55,7 @@ static void item_done(struct dht_op *op)
 	if (op->status && op->status != -ENOENT) {
 		w->status = op->status;
 	} else if (!again) {
-		w->changed = w->changed || item->known;
+		w->reads.changed = w->reads.changed || item->known;
 		/* Chunks that string_part() has read may be older than this version. */
 		item->whole |= item->known;
 		item->in_snapshot = false;
@@ -94,12 +94,12 @@ static int item_read(struct item *item)
 				     .key = item->key,
 				     .at = snapshot_time(w, item->key),
 				     .wants_whole = item_wants_whole,
-				     .brief = !item->whole || w->checking };
+				     .brief = !item->whole || work_validates(w) };
 	/*
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
 	 * the queue of its collection's key is enough.
 	 */
-	if ((w->writes || (w->retry.lost && !w->retry.guard)) && !item->advisory &&
+	if ((w->batch.writes || (w->retry.lost && !w->retry.guard)) && !item->advisory &&
 	    item->key.data[0] != REDIS_HIDDEN)
 		item->op->age = w->retry.age;
 	err = read_start(w, item->op);
@@ -163,11 +163,11 @@ static void span_check(struct span *s, const struct dht_op *op)
 	struct dht_item item;
 	size_t pos = 0;
 
-	while (!w->changed && dht_op_item(op, &pos, &item))
-		w->changed = !span_same(s, &item);
+	while (!w->reads.changed && dht_op_item(op, &pos, &item))
+		w->reads.changed = !span_same(s, &item);
 	s->checked = !op->more;
 	if (s->checked)
-		w->changed = w->changed || s->seen < s->n;
+		w->reads.changed = w->reads.changed || s->seen < s->n;
 	else
 		work_copy(w, &s->mem, op->resume, &s->next);
 }
@@ -181,12 +181,12 @@ static void span_done(struct dht_op *op)
 	w->r->ranges--;
 	if (op->status)
 		w->status = op->status;
-	else if (w->checking)
+	else if (work_validates(w))
 		span_check(s, op);
 	else
 		span_take(s, op);
-	if (w->checking ? !s->checked && !w->changed : !s->known)
-		cds_list_add_tail(&s->unread, &w->unread);
+	if (work_validates(w) ? !s->checked && !w->reads.changed : !s->known)
+		cds_list_add_tail(&s->unread, &w->reads.unread);
 	if (w->retry.lost < 2 && op->more)
 		w->retry.deadline_ns += PAGE_NS;
 	read_done(w);
@@ -195,7 +195,7 @@ static void span_done(struct dht_op *op)
 static int span_read(struct span *s)
 {
 	struct work *w = s->work;
-	uint32_t left = s->limit && !w->checking ? s->limit - s->n : 0;
+	uint32_t left = s->limit && !work_validates(w) ? s->limit - s->n : 0;
 	int err;
 
 	if (w->r->ranges && w->r->ranges == w->r->config.limits.ranges_max)
@@ -203,12 +203,12 @@ static int span_read(struct span *s)
 	s->op = (struct dht_op){ .done = span_done,
 				 .ctx = s,
 				 .kind = DHT_RANGE,
-				 .key = w->checking ? s->next : s->resume,
-				 .to = w->checking ? span_end(s) : s->to,
+				 .key = work_validates(w) ? s->next : s->resume,
+				 .to = work_validates(w) ? span_end(s) : s->to,
 				 .at = snapshot_time(w, s->from),
 				 .own = s->own,
 				 .brief = !s->advisory,
-				 .listing = s->listing || w->checking,
+				 .listing = s->listing || work_validates(w),
 				 .limit = left < DHT_PAGE_ITEMS_MAX ? left : DHT_PAGE_ITEMS_MAX };
 	err = read_start(w, &s->op);
 	s->reading = !err;
@@ -221,11 +221,11 @@ static int span_read(struct span *s)
 /* The next item to be read, or NULL. */
 static struct item *item_unread(struct work *w)
 {
-	for (; w->read_at < w->items_n; w->read_at++) {
-		struct item *item = w->item[w->read_at];
+	for (; w->reads.at < w->items_n; w->reads.at++) {
+		struct item *item = w->item[w->reads.at];
 
 		if (item->wanted && !item->reading &&
-		    (w->checking ? !item->checked && !item->advisory : !item->known))
+		    (work_validates(w) ? !item->checked && !item->advisory : !item->known))
 			return item;
 	}
 	return NULL;
@@ -233,7 +233,7 @@ static struct item *item_unread(struct work *w)
 
 static bool has_unread(struct work *w)
 {
-	return !w->status && (item_unread(w) || !cds_list_empty(&w->unread));
+	return !w->status && (item_unread(w) || !cds_list_empty(&w->reads.unread));
 }
 
 /* Ranges have few slots. Reads of single keys must not wait behind them. */
@@ -256,10 +256,11 @@ static bool reads_resume(struct work *w)
 
 	if (!burst_fits(w->r) && has_unread(w))
 		return false;
-	while (w->pending < WORK_WINDOW && has_unread(w)) {
+	while (w->reads.pending < WORK_WINDOW && has_unread(w)) {
 		struct item *item = item_unread(w);
 		int err = item ? item_read(item) :
-				 span_read(cds_list_first_entry(&w->unread, struct span, unread));
+				 span_read(cds_list_first_entry(&w->reads.unread, struct span,
+								unread));
 
 		if (err == -ENOBUFS && !started)
 			return false;
@@ -270,7 +271,7 @@ static bool reads_resume(struct work *w)
 		}
 		started++;
 	}
-	if (!w->pending)
+	if (!w->reads.pending)
 		work_step(w);
 	return true;
 }
@@ -278,7 +279,7 @@ static bool reads_resume(struct work *w)
 /* Return: false if the transaction has outgrown its class, and the next one is full. */
 static bool may_grow(struct work *w)
 {
-	if (w->checking)
+	if (work_validates(w))
 		return true;
 	if (w->mem_used > WORK_MEM_SMALL && w->cmds_n > 1) {
 		w->status = -E2BIG;
@@ -292,24 +293,24 @@ void work_read(struct work *w)
 {
 	if (has_unread(w) && !may_grow(w)) {
 		cds_list_del_init(&w->turn);
-		if (!w->pending)
+		if (!w->reads.pending)
 			class_enter(w);
-	} else if (has_unread(w) && !w->checking && snapshot_due(w)) {
+	} else if (has_unread(w) && !work_validates(w) && snapshot_due(w)) {
 		cds_list_del_init(&w->turn);
-		if (!w->pending)
+		if (!w->reads.pending)
 			commit_validate(w);
 	} else if (has_unread(w)) {
 		work_queue_enter(queue_for(w), w, reads_resume);
 	} else {
 		cds_list_del_init(&w->turn);
-		if (!w->pending)
+		if (!w->reads.pending)
 			work_step(w);
 	}
 }
 
 bool work_has_unread(struct work *w)
 {
-	w->read_at = 0;
+	w->reads.at = 0;
 	return has_unread(w);
 }
 
@@ -325,7 +326,7 @@ void span_stop(struct span *s)
 
 void work_reads_stop(struct work *w)
 {
-	for (uint32_t i = 0; i < w->items_n && w->pending; i++) {
+	for (uint32_t i = 0; i < w->items_n && w->reads.pending; i++) {
 		if (!w->item[i]->reading)
 			continue;
 		dht_op_stop(w->r->config.dht, w->item[i]->op);

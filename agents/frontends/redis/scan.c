@@ -203,7 +203,7 @@ enum call_result cmd_randomkey(struct call *c)
 	struct span *s;
 	struct rng rng;
 
-	rng_seed(&rng, c->work->id_base[0] + c->work->ids++);
+	rng_seed(&rng, c->work->attempt.id_base[0] + c->work->exec.ids++);
 	do {
 		if (scan_read(c, &page, from, &s))
 			return CALL_WAIT;
@@ -315,10 +315,10 @@ void count_page(struct work *w, const struct span *s)
 		if (!db_key_split(item.key, &db, &key))
 			continue;
 		redis_value_decode(item.value, &v);
-		w->counts[db].keys++;
-		w->counts[db].expires += v.expire_ms != 0;
+		w->scan.counts[db].keys++;
+		w->scan.counts[db].expires += v.expire_ms != 0;
 		if (v.expire_ms > w->now_ms)
-			w->counts[db].ttl_ms += (double)(v.expire_ms - w->now_ms);
+			w->scan.counts[db].ttl_ms += (double)(v.expire_ms - w->now_ms);
 	}
 }
 
@@ -335,14 +335,14 @@ enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
 	struct cmd *cmd = c->cmd;
 	struct span *s;
 
-	if (strict || !w->counts) {
-		w->counts = w->counts ? w->counts : work_mem(w, &w->keep, size);
-		if (!w->counts)
+	if (strict || !w->scan.counts) {
+		w->scan.counts = w->scan.counts ? w->scan.counts : work_mem(w, &w->keep, size);
+		if (!w->scan.counts)
 			return CALL_WAIT;
-		memset(w->counts, 0, size);
+		memset(w->scan.counts, 0, size);
 		cmd->resume = db_start(first);
 	}
-	*count = w->counts;
+	*count = w->scan.counts;
 	while (!work_list(w, cmd->resume, db_end(last), strict ? 0 : DHT_PAGE_ITEMS_MAX, &s)) {
 		count_page(w, s);
 		if (!s->more)

@@ -32,11 +32,11 @@ static bool only_reads_keys(const struct work *w)
 {
 	const struct span *s;
 
-	cds_list_for_each_entry(s, &w->spans, node) {
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		if (!redis_is_element(s->from))
 			return false;
 	}
-	return !w->sorted && !w->unsorted;
+	return !w->set.sorted && !w->set.unsorted;
 }
 
 /* If @item is the header of a collection, fill in the pin for its elements. */
@@ -100,7 +100,7 @@ bool snapshot_due(struct work *w)
 	if (w->mem_used < (config->limits.snapshot_bytes ?: SNAPSHOT_BYTES) || !keys_known(w))
 		return false;
 	snap->state = SNAPSHOT_DECLINED;
-	if (w->writes || !work_strict(w) || !config->gc || snap->taken == SNAPSHOT_TRIES ||
+	if (w->batch.writes || !work_strict(w) || !config->gc || snap->taken == SNAPSHOT_TRIES ||
 	    !only_reads_keys(w))
 		return false;
 	snap->pins = work_mem(w, &w->keep, SNAPSHOT_COLLECTIONS * sizeof(*snap->pins));
@@ -126,25 +126,26 @@ void snapshot_take(struct work *w)
 		item->in_snapshot = item->known && !item->advisory;
 		item->unpinned = pin_of(item, &pin) && !pinned_at(&w->snapshot, pin_prefix(&pin));
 	}
-	cds_list_for_each_entry(s, &w->spans, node) {
+	cds_list_for_each_entry(s, &w->set.spans, node) {
 		if (!s->known)
-			cds_list_add_tail(&s->unread, &w->unread);
+			cds_list_add_tail(&s->unread, &w->reads.unread);
 	}
-	w->checking = false;
-	w->read_at = 0;
+	work_enter(w, WORK_READING);
+	w->reads.at = 0;
 	work_read(w);
 }
 
 uint64_t snapshot_time(const struct work *w, struct bytes key)
 {
-	if (w->snapshot.state != SNAPSHOT_TAKEN || w->checking || MUTANT(redis_snapshot_reads_now))
+	if (w->snapshot.state != SNAPSHOT_TAKEN || work_validates(w) ||
+	    MUTANT(redis_snapshot_reads_now))
 		return 0;
 	return pinned_at(&w->snapshot, key);
 }
 
 bool snapshot_holds(const struct work *w)
 {
-	if (w->snapshot.state != SNAPSHOT_TAKEN || w->damaged)
+	if (w->snapshot.state != SNAPSHOT_TAKEN || w->exec.damaged)
 		return false;
 	for (uint32_t i = 0; i < w->items_n && !MUTANT(redis_snapshot_later_key); i++) {
 		const struct item *item = w->item[i];

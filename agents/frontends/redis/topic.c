@@ -478,7 +478,7 @@ static enum call_result topic_stage(struct call *c, struct pubsub_staged *m)
 	    work_put(w, m->batch_key, m->batch))
 		return CALL_WAIT;
 	s->message = *m;
-	cds_list_add_tail(&s->node, &w->staged);
+	cds_list_add_tail(&s->node, &w->effects.staged);
 	return CALL_DONE;
 }
 
@@ -535,14 +535,14 @@ bool staged_merge(struct work *w)
 	const struct redis_staged *s;
 	uint32_t n = 0, at = 0, taken;
 
-	cds_list_for_each_entry(s, &w->staged, node)
+	cds_list_for_each_entry(s, &w->effects.staged, node)
 		n++;
 	if (n < 2)
 		return true;
 	all = work_mem(w, &w->pass, n * sizeof(struct pubsub_staged *));
 	if (!all)
 		return false;
-	cds_list_for_each_entry(s, &w->staged, node)
+	cds_list_for_each_entry(s, &w->effects.staged, node)
 		all[at++] = &s->message;
 	qsort(all, n, sizeof(struct pubsub_staged *), staged_cmp);
 	for (at = 0; at < n; at += taken) {
@@ -561,7 +561,7 @@ void staged_announce(struct work *w)
 {
 	struct redis_staged *s;
 
-	cds_list_for_each_entry(s, &w->staged, node)
+	cds_list_for_each_entry(s, &w->effects.staged, node)
 		pubsub_announce(w->r->config.pubsub, &s->message);
 }
 

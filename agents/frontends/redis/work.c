@@ -28,6 +28,22 @@
 
 static bool work_again(struct work *w);
 
+void work_enter(struct work *w, enum work_state state)
+{
+	static const unsigned int from[] = {
+		[WORK_IDLE] = ~0U,
+		[WORK_EXECUTING] = ~(1U << WORK_COMMITTING),
+		[WORK_READING] = 1U << WORK_EXECUTING | 1U << WORK_VALIDATING,
+		[WORK_COUNTING] = 1U << WORK_EXECUTING,
+		[WORK_VALIDATING] = 1U << WORK_EXECUTING | 1U << WORK_READING,
+		[WORK_COMMITTING] = 1U << WORK_EXECUTING,
+	};
+
+	xassert(from[state] & 1U << w->state);
+	xassert(!w->reads.pending && !w->commit.txn);
+	w->state = state;
+}
+
 void work_clear(struct work *w)
 {
 	struct span *s, *next;
@@ -37,23 +53,24 @@ void work_clear(struct work *w)
 	db_size_stop(w);
 	if (w->snapshot.state || w->snapshot.examined)
 		snapshot_end(w);
-	cds_list_for_each_entry_safe(s, next, &w->spans, node)
+	cds_list_for_each_entry_safe(s, next, &w->set.spans, node)
 		work_forget(w, s);
-	if (w->txn)
-		txn_abort(w->txn);
-	w->txn = NULL;
+	if (w->commit.txn)
+		txn_abort(w->commit.txn);
+	w->commit.txn = NULL;
 	w->items_n = 0;
-	w->recent = NULL;
-	w->keys_n = 0;
-	w->pending = 0;
+	w->set.recent = NULL;
+	w->set.keys_n = 0;
+	w->reads.pending = 0;
 	w->status = 0;
-	w->checking = false;
-	w->has_read = false;
+	w->commit.pending = 0;
+	work_enter(w, WORK_IDLE);
+	w->attempt.has_read = false;
 	w->class.ranged = 0;
-	w->counts = NULL;
-	w->quotas = NULL;
-	index_clear(&w->items);
-	index_clear(&w->span_index);
+	w->scan.counts = NULL;
+	w->effects.quotas = NULL;
+	index_clear(&w->set.items);
+	index_clear(&w->set.span_index);
 	work_mem_free(w, &w->keep);
 	work_mem_free(w, &w->scratch);
 	work_mem_free(w, &w->pass);
@@ -77,9 +94,9 @@ struct work *work_new(struct redis *r)
 	txn_retry_init(&w->retry, r->config.env, w);
 	CDS_INIT_LIST_HEAD(&w->turn);
 	CDS_INIT_LIST_HEAD(&w->waiting);
-	CDS_INIT_LIST_HEAD(&w->spans);
-	CDS_INIT_LIST_HEAD(&w->unread);
-	CDS_INIT_LIST_HEAD(&w->staged);
+	CDS_INIT_LIST_HEAD(&w->set.spans);
+	CDS_INIT_LIST_HEAD(&w->reads.unread);
+	CDS_INIT_LIST_HEAD(&w->effects.staged);
 	cds_list_add_tail(&w->node, &r->works);
 	r->works_n++;
 	return w;
@@ -99,7 +116,7 @@ void work_give_up(struct work *w)
 	slices_end(w);
 	work_clear(w);
 	txn_retry_end(&w->retry);
-	for (uint32_t i = 0; i < w->cmds_all; i++)
+	for (uint32_t i = 0; i < w->batch.cmds_all; i++)
 		cmd_free(w->cmd[i]);
 	batches_release(w);
 	throttle_leave(w);
@@ -127,8 +144,8 @@ void works_free(struct redis *r)
 
 static void work_select(struct work *w, uint32_t n)
 {
-	w->cmds_n = n < w->cmds_all ? n : w->cmds_all;
-	w->restarts = 0;
+	w->cmds_n = n < w->batch.cmds_all ? n : w->batch.cmds_all;
+	w->attempt.restarts = 0;
 	w->snapshot.taken = 0;
 	txn_retry_start(&w->retry, WORK_NS);
 }
@@ -136,7 +153,7 @@ static void work_select(struct work *w, uint32_t n)
 void work_start(struct work *w)
 {
 	w->retry.age = txn_age(w->r->config.txns);
-	work_select(w, w->cmds_all);
+	work_select(w, w->batch.cmds_all);
 	class_enter(w);
 }
 
@@ -153,7 +170,7 @@ static void split_start(void *ctx)
 /* Go on with only the first @n commands. */
 static void work_split(struct work *w, uint32_t n)
 {
-	w->r->counters.batches_split += n < w->cmds_all;
+	w->r->counters.batches_split += n < w->batch.cmds_all;
 	work_clear(w);
 	txn_retry_end(&w->retry);
 	work_select(w, n);
@@ -237,24 +254,24 @@ static void work_committed(struct work *w)
 {
 	struct redis *r = w->r;
 
-	if (w->policy)
-		evict_configure(r, w->maxmemory, w->policy);
+	if (w->effects.policy)
+		evict_configure(r, w->effects.maxmemory, w->effects.policy);
 	txn_retry_committed(&w->retry, &r->winner);
-	if (w->by_kind && w->cmds_n > 1)
+	if (w->batch.by_kind && w->cmds_n > 1)
 		undeclared_note(w);
 	holds_added(w);
 	staged_announce(w);
 	r->counters.aborted += w->refusal != NULL;
-	r->counters.damaged += w->damaged;
-	r->counters.expired += w->expired;
-	for (uint32_t i = 0; i < w->garbage_n; i++)
+	r->counters.damaged += w->exec.damaged;
+	r->counters.expired += w->effects.expired;
+	for (uint32_t i = 0; i < w->effects.garbage_n; i++)
 		garbage_add(r, &w->garbage[i]);
 }
 
 void work_continue(struct work *w, struct bytes position)
 {
 	xassert(!work_strict(w) && position.len && position.len <= DHT_KEY_MAX);
-	w->position_next = position;
+	w->effects.position_next = position;
 }
 
 /* Return: true if the commands run once more instead of replying. */
@@ -262,13 +279,14 @@ static bool work_repeats(struct work *w, int status)
 {
 	uint32_t n = w->cmds_n;
 
-	if (!status && w->position_next.len) {
+	if (!status && w->effects.position_next.len) {
 		work_committed(w);
 		blocks_follow(w, 0);
-		memcpy(w->position_room, w->position_next.data, w->position_next.len);
-		w->position = bytes_of(w->position_room, w->position_next.len);
-	} else if (status == -ENOSPC && w->optional_writes && !w->disk_full) {
-		w->disk_full = true;
+		memcpy(w->position_room, w->effects.position_next.data,
+		       w->effects.position_next.len);
+		w->position = bytes_of(w->position_room, w->effects.position_next.len);
+	} else if (status == -ENOSPC && w->scan.optional_writes && !w->scan.disk_full) {
+		w->scan.disk_full = true;
 	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT) && n > 1) {
 		n /= 2;
 	} else {
@@ -289,7 +307,7 @@ void work_end(struct work *w, int status)
 	w->sliced = false;
 	classes_note_end(r, status);
 	/* After a timeout the change may have happened too. */
-	if (w->sets_notify) {
+	if (w->effects.sets_notify) {
 		r->notify_since_us = txn_now(r->config.txns);
 		r->notify_until_us = 0;
 	}
@@ -299,8 +317,8 @@ void work_end(struct work *w, int status)
 	if (!status)
 		work_committed(w);
 	blocks_follow(w, status);
-	w->cmds_all -= n;
-	lingers = !w->cmds_all && batches_linger(w, n);
+	w->batch.cmds_all -= n;
+	lingers = !w->batch.cmds_all && batches_linger(w, n);
 	for (uint32_t i = 0; i < n; i++) {
 		struct cmd *cmd = w->cmd[i], *next = i + 1 < n ? w->cmd[i + 1] : NULL;
 
@@ -309,9 +327,9 @@ void work_end(struct work *w, int status)
 		cmd->more_replies = next && next->client == cmd->client;
 		work_reply(cmd, status);
 	}
-	memmove(w->cmd, w->cmd + n, w->cmds_all * sizeof(struct cmd *));
-	if (w->cmds_all)
-		work_split(w, status ? w->cmds_all : 2 * n);
+	memmove(w->cmd, w->cmd + n, w->batch.cmds_all * sizeof(struct cmd *));
+	if (w->batch.cmds_all)
+		work_split(w, status ? w->batch.cmds_all : 2 * n);
 	else if (!lingers)
 		work_give_up(w);
 	batches_unplug(r);
@@ -321,16 +339,18 @@ void work_end(struct work *w, int status)
 static bool snapshot_step(struct work *w)
 {
 	bool taken = w->snapshot.state == SNAPSHOT_TAKEN;
-	bool changed = w->checking && w->changed && (taken || !MUTANT(redis_snapshot_unchecked));
+	bool changed = work_validates(w) && w->reads.changed &&
+		       (taken || !MUTANT(redis_snapshot_unchecked));
 	/* An owner that has lost a pin may also leave a read without a response. */
 	bool pin_lost = taken && (w->status == -ESTALE || w->status == -EHOSTUNREACH);
 
 	if (pin_lost || (!w->status && changed)) {
 		/* After a wait for such a response, the next attempt needs its time. */
-		w->retry.deadline_ns += taken ? env_now(w->r->config.env) - w->attempt_ns : 0;
+		w->retry.deadline_ns += taken ? env_now(w->r->config.env) - w->attempt.started_ns :
+						0;
 		w->r->counters.snapshots_lost += taken;
 		work_lost(w);
-	} else if (!w->status && w->checking && !taken) {
+	} else if (!w->status && work_validates(w) && !taken) {
 		snapshot_take(w);
 	} else {
 		return false;
@@ -348,20 +368,19 @@ void work_step(struct work *w)
 				work_attempt);
 	} else if (w->status) {
 		work_end(w, w->status);
-	} else if (!w->checking && w->restarts < RESTARTS_MAX && guesses_stale(w)) {
-		w->restarts++;
+	} else if (!work_validates(w) && w->attempt.restarts < RESTARTS_MAX && guesses_stale(w)) {
+		w->attempt.restarts++;
 		w->r->counters.restarts++;
 		work_attempt(w);
-	} else if (!w->checking) {
-		w->has_read = true;
+	} else if (!work_validates(w)) {
+		w->attempt.has_read = true;
 		work_pass(w);
-	} else if (!w->changed) {
+	} else if (!w->reads.changed) {
 		work_end(w, 0);
-	} else if (!cds_list_empty(&w->spans)) {
+	} else if (!cds_list_empty(&w->set.spans)) {
 		work_lost(w);
 	} else {
 		/* What the check has read is the first reading of the next one. */
-		w->checking = false;
 		if (work_again(w))
 			work_pass(w);
 	}
@@ -370,15 +389,10 @@ void work_step(struct work *w)
 /* Discard what the commands have written in this pass. */
 static void work_undo(struct work *w)
 {
-	CDS_INIT_LIST_HEAD(&w->staged);
-	w->quotas = NULL;
-	w->expired = 0;
-	w->garbage_n = 0;
-	w->position_next.len = 0;
-	w->sets_notify = false;
-	w->policy = NULL;
-	w->sorted = NULL;
-	w->unsorted = NULL;
+	w->effects = (struct work_effects){ 0 };
+	CDS_INIT_LIST_HEAD(&w->effects.staged);
+	w->set.sorted = NULL;
+	w->set.unsorted = NULL;
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		struct item *item = w->item[i];
 
@@ -411,7 +425,7 @@ static void work_refuse(struct work *w)
 		return;
 	}
 	/* A new attempt, because reads of different moments may be what kept the script busy. */
-	if (w->needs_slices) {
+	if (w->exec.needs_slices) {
 		slices_need(w);
 		class_enter(w);
 		return;
@@ -442,13 +456,15 @@ static uint32_t work_guesses(const struct work *w)
 		return 0;
 	if (cmd->def->flags & CMD_GUESSES)
 		return w->retry.lost ? 0 : GUESSES_MAX;
-	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->writes && cmd->argc == 2))
+	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->batch.writes && cmd->argc == 2))
 		return 0;
 	/*
 	 * A writer that has lost reads its first keys in their wait queues, and guesses what depends
 	 * on them. If it loses again, this node's replica may be lagging.
 	 */
-	return !w->retry.lost || (w->retry.lost == 1 && w->writes && w->has_read) ? GUESSES_MAX : 0;
+	return !w->retry.lost || (w->retry.lost == 1 && w->batch.writes && w->attempt.has_read) ?
+		       GUESSES_MAX :
+		       0;
 }
 
 /* A pass has requested more items than it may guess: go on in slices, between other events. */
@@ -456,13 +472,14 @@ static void guess_more(void *ctx)
 {
 	struct work *w = ctx;
 
-	for (w->guesses = GUESSES_MAX; w->guesses && w->read_at < w->items_n; w->read_at++) {
-		struct item *item = w->item[w->read_at];
+	for (w->set.guesses = GUESSES_MAX; w->set.guesses && w->reads.at < w->items_n;
+	     w->reads.at++) {
+		struct item *item = w->item[w->reads.at];
 
 		if (item->wanted && !item->known && !item->peeked && !item->advisory)
 			item_guess(w, item);
 	}
-	if (w->read_at < w->items_n)
+	if (w->reads.at < w->items_n)
 		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
 	else if (work_has_unread(w))
 		work_read(w);
@@ -475,13 +492,14 @@ static void work_wait(struct work *w)
 {
 	bool unread = work_has_unread(w);
 
+	work_enter(w, WORK_READING);
 	if (!class_reach(w))
 		class_enter(w);
-	else if (!unread && w->needs_cpu)
+	else if (!unread && w->exec.needs_cpu)
 		cpu_wait(w);
 	else if (!unread)
 		work_stall(w, pass_again);
-	else if (!w->guesses && work_guesses(w) && !snapshot_due(w))
+	else if (!w->set.guesses && work_guesses(w) && !snapshot_due(w))
 		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
 	else
 		work_read(w);
@@ -515,10 +533,11 @@ static void pass_commands(void *ctx)
 {
 	struct work *w = ctx;
 
-	for (w->at = 0; w->at < w->cmds_n && !w->status && w->replies <= replies_max(w); w->at++) {
+	for (w->at = 0; w->at < w->cmds_n && !w->status && w->exec.replies <= replies_max(w);
+	     w->at++) {
 		if (w->at && !slices_continue(w))
 			break;
-		w->replies += work_call(w, w->cmd[w->at]);
+		w->exec.replies += work_call(w, w->cmd[w->at]);
 		if (w->status || (w->refusal && !w->wait))
 			break;
 	}
@@ -541,9 +560,9 @@ static void pass_too_long(struct work *w)
 
 static void pass_end(struct work *w)
 {
-	if (w->sizing)
+	if (w->state == WORK_COUNTING)
 		return;
-	if (w->quotas && !w->status && !w->wait && !w->refusal)
+	if (w->effects.quotas && !w->status && !w->wait && !w->refusal)
 		work_check_quotas(w);
 	if (w->status == WORK_NEEDS_SLICES)
 		pass_too_long(w);
@@ -557,9 +576,9 @@ static void pass_end(struct work *w)
 		work_wait(w);
 	else if (w->refusal)
 		work_refuse(w);
-	else if (w->replies > replies_max(w))
+	else if (w->exec.replies > replies_max(w))
 		work_end(w, -E2BIG);
-	else if (w->replies > REPLY_LONG)
+	else if (w->exec.replies > REPLY_LONG)
 		replies_await(w);
 	else
 		work_commit(w);
@@ -571,7 +590,7 @@ static void pass_slice(void *ctx)
 	struct work *w = ctx;
 	struct env *env = w->r->config.env;
 
-	w->guesses = work_guesses(w);
+	w->set.guesses = work_guesses(w);
 	if (slices_run(w)) {
 		w->retry.deadline_ns += env_now(env) - w->slices_ns;
 		pass_end(w);
@@ -583,6 +602,7 @@ static void pass_slice(void *ctx)
 /* Run the commands over what is known. */
 void work_pass(struct work *w)
 {
+	work_enter(w, WORK_EXECUTING);
 	if (w->class.now != CLASS_SMALL && !w->sliced && cpu_exhausted(&w->r->cpu)) {
 		cpu_wait(w);
 		return;
@@ -593,27 +613,19 @@ void work_pass(struct work *w)
 	}
 	work_mem_free(w, &w->pass);
 	work_undo(w);
-	w->ids = 0;
-	w->scripts = 0;
-	w->script_ns = 0;
-	w->effort = 0;
-	w->needs_slices = false;
-	w->needs_cpu = false;
+	w->exec = (struct work_exec){ 0 };
 	w->class.expected = 0;
-	w->replies = 0;
-	w->until_ms = 0;
 	w->refusal = NULL;
-	w->damaged = false;
 	w->wait = false;
-	w->guesses = work_guesses(w);
+	w->set.guesses = work_guesses(w);
 	if (w->slices) {
 		w->slices_ns = env_now(w->r->config.env);
 		pass_slice(w);
 		return;
 	}
 	pass_commands(w);
-	if (w->script_ns || w->class.needed != CLASS_SMALL)
-		cpu_charge(w->r, w->script_ns + w->effort);
+	if (w->exec.script_ns || w->class.needed != CLASS_SMALL)
+		cpu_charge(w->r, w->exec.script_ns + w->exec.effort);
 	pass_end(w);
 }
 
@@ -650,11 +662,11 @@ void work_attempt(void *ctx)
 		txn_retry_after(&w->retry, err == -EAGAIN ? TXN_STALL_NS : 0, work_without_time);
 		return;
 	}
-	w->attempt_ns = env_now(w->r->config.env);
+	w->attempt.started_ns = env_now(w->r->config.env);
 	w->now_us = txn_now(w->r->config.txns);
 	w->now_ms = w->now_us / US_IN_MS;
-	w->id_base[0] = env_random(w->r->config.env);
-	w->id_base[1] = env_random(w->r->config.env);
+	w->attempt.id_base[0] = env_random(w->r->config.env);
+	w->attempt.id_base[1] = env_random(w->r->config.env);
 	for (uint32_t i = 0; i < w->cmds_n; i++)
 		attempt_reset(w->cmd[i]);
 	work_pass(w);
@@ -676,12 +688,12 @@ static bool work_again(struct work *w)
 	w->retry.lost++;
 	work_contended(w);
 	merge_lost(w);
-	if (undeclared_note(w) && !w->by_kind && !w->woken && cmd_shares(w->cmd[0])) {
+	if (undeclared_note(w) && !w->batch.by_kind && !w->woken && cmd_shares(w->cmd[0])) {
 		batches_resubmit(w);
 		return false;
 	}
 	/* Fewer writers of one hot key would lose just as often. */
-	if (((w->retry.lost >= SPLIT_TRIES && !w->by_kind) || late) && w->cmds_n > 1 &&
+	if (((w->retry.lost >= SPLIT_TRIES && !w->batch.by_kind) || late) && w->cmds_n > 1 &&
 	    w->reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);
 		return false;

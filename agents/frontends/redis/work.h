@@ -76,9 +76,9 @@ struct batch_size {
  * @in_snapshot: @version was validated when the snapshot was taken
  * @unpinned: it is the header of a collection whose elements are not read from the snapshot
  * @writer: index of the command that changed it last
- * @index: in struct work.items
- * @next_dirty: in struct work.unsorted
- * @child: in struct work.sorted
+ * @index: in struct work_set.items
+ * @next_dirty: in struct work_set.unsorted
+ * @child: in struct work_set.sorted
  */
 struct item {
 	struct work *work;
@@ -150,8 +150,8 @@ static inline bool item_writes(const struct item *item)
  * @bytes: of its keys and values
  * @stored: bytes of its values in full
  * @stored_max: set by a command before it is read: no further page is read from this @stored on; or 0
- * @index: in struct work.span_index
- * @unread: in struct work.unread while its next page is to be requested
+ * @index: in struct work_set.span_index
+ * @unread: in struct work_reads.unread while its next page is to be requested
  */
 struct span {
 	struct cds_list_head node;
@@ -200,93 +200,211 @@ struct watch {
 };
 
 /**
- * struct work - a transaction: commands, what they read, what they change
- * @r: all
+ * enum work_state - what the attempt of a transaction is doing; see work_enter()
+ * @WORK_IDLE: there is no attempt
+ * @WORK_EXECUTING: a pass runs, or waits for CPU time or memory
+ * @WORK_READING: it reads what the pass has requested
+ * @WORK_COUNTING: the replicas count keys for it
+ * @WORK_VALIDATING: it reads the versions again, to see that they were of one moment
+ * @WORK_COMMITTING: the coordinator has its reads and writes
+ */
+enum work_state {
+	WORK_IDLE,
+	WORK_EXECUTING,
+	WORK_READING,
+	WORK_COUNTING,
+	WORK_VALIDATING,
+	WORK_COMMITTING,
+};
+
+/**
+ * struct work_batch - the commands that share a transaction (batch.c)
+ * @cmds_all: their number; those after struct work.cmds_n follow in later transactions
+ * @size: of all commands
+ * @writes: a command is declared to write a key, or an attempt has written one
+ * @by_kind: a command has reserved its kind, see undeclared_hash()
+ * @adds: a command may create keys or elements
+ * @reserved: memory of the reservations
+ */
+struct work_batch {
+	uint32_t cmds_all;
+	struct batch_size size;
+	bool writes;
+	bool by_kind;
+	bool adds;
+	struct chunk *reserved;
+};
+
+/**
+ * struct work_attempt - the current attempt (work.c)
+ * @started_ns: env_now() at its start
+ * @id_base: a random number
+ * @restarts: earlier attempts that were abandoned because of guesses_stale()
+ * @has_read: it has completed a round of reads
+ */
+struct work_attempt {
+	uint64_t started_ns;
+	uint64_t id_base[2];
+	uint32_t restarts;
+	bool has_read;
+};
+
+/**
+ * struct work_exec - the current pass; zero at its start (work.c)
+ * @effort: estimated CPU time of its commands, or of this slice; see work_spend()
+ * @script_ns: the same for its scripts
+ * @until_ms: the commit must precede this time, when a key that it has used expires; or 0
+ * @replies: bytes of its replies
+ * @nested: the command that a script is running, or NULL
+ * @ids: ids that it has derived from struct work_attempt.id_base
+ * @scripts: scripts that it has run
+ * @pinned: the command holds a pointer to state of the node, so it must not pause
+ * @damaged: it has found a collection that does not match its elements
+ * @needs_slices: struct work.refusal only means that it takes too long for one event
+ * @needs_cpu: it has left out a script, which has to wait for CPU time
+ */
+struct work_exec {
+	uint64_t effort;
+	uint64_t script_ns;
+	uint64_t until_ms;
+	size_t replies;
+	struct cmd *nested;
+	uint32_t ids;
+	uint32_t scripts;
+	bool pinned;
+	bool damaged;
+	bool needs_slices;
+	bool needs_cpu;
+};
+
+/**
+ * struct work_effects - what a pass does besides its writes; discarded with them (work.c)
+ * @staged: messages that it publishes
+ * @quotas: the item quotas that apply to it
+ * @expired: keys that it removes because they have expired
+ * @garbage_n: collections that it removes, in struct work.garbage
+ * @position_next: see work_continue()
+ * @sets_notify: it changes notify-keyspace-events
+ * @policy: it changes maxmemory-policy to this, and maxmemory to @maxmemory; else NULL
+ * @maxmemory: see @policy
+ */
+struct work_effects {
+	struct cds_list_head staged;
+	struct work_quota *quotas;
+	uint32_t expired;
+	uint32_t garbage_n;
+	struct bytes position_next;
+	bool sets_notify;
+	const struct evict_policy *policy;
+	uint64_t maxmemory;
+};
+
+/**
+ * struct work_set - the read and write set of an attempt (mem.c)
+ * @items: struct work.item by hash
+ * @keys_n: those of them that are keys of clients
+ * @guesses: items that this pass may still take from this node's replica
+ * @recent: the item that was looked up last, or NULL
+ * @sorted: changed items in key order, a treap
+ * @unsorted: changed items that no range has needed yet
+ * @spans: its ranges
+ * @span_index: the same by hash
+ * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
+ */
+struct work_set {
+	struct index items;
+	uint32_t keys_n;
+	uint32_t guesses;
+	struct item *recent;
+	struct item *sorted;
+	struct item *unsorted;
+	struct cds_list_head spans;
+	struct index span_index;
+	bool keeps_values;
+};
+
+/**
+ * struct work_reads - a round of reads (read.c)
+ * @at: first item that may have to be read
+ * @pending: reads in flight
+ * @unread: spans whose next page is to be requested
+ * @changed: something that was read again has another version
+ */
+struct work_reads {
+	uint32_t at;
+	uint32_t pending;
+	struct cds_list_head unread;
+	bool changed;
+};
+
+/**
+ * struct work_commit - the commit of an attempt (commit.c)
+ * @txn: the coordinator's transaction, or NULL
+ * @steps: its steps
+ * @steps_n: their number
+ * @steps_at: those that have been started
+ * @pending: those in flight
+ * @stored_scripts: it uses the scripts that are stored in the grid
+ * @end: its result
+ */
+struct work_commit {
+	struct txn *txn;
+	struct txn_step *steps;
+	uint32_t steps_n;
+	uint32_t steps_at;
+	uint32_t pending;
+	bool stored_scripts;
+	struct txn_commit end;
+};
+
+/**
+ * struct work_scan - state of commands on a whole database (scan.c, keyspace/)
+ * @counts: see keys_count(); in struct work.keep
+ * @size_count: DBSIZE: the count by the replicas
+ * @optional_writes: it stores a cursor, and can do without
+ * @disk_full: it is doing without
+ */
+struct work_scan {
+	struct db_count *counts;
+	struct gc_count *size_count;
+	bool optional_writes;
+	bool disk_full;
+};
+
+/**
+ * struct work - a transaction: the fields that all handlers use, and a part for each stage
+ * @r: the node's Redis engine
  * @node: in struct redis.works
  * @turn: in a struct work_queue, or among those about to start
  * @resume: called at its turn; returns false if the node still has no capacity
  * @queued_ns: when it entered the queue
- * @cmds_n: how many of them the current attempt runs; the others follow in later transactions
- * @cmds_all: how many there are
- * @at: index of the command that is running
- * @size: of all commands
- * @open: it has not started, and more commands may join
- * @owners: see merge_owners(); 0 unless it was opened for merging
- * @writes: a command is declared to write a key, or an attempt has written one
- * @by_kind: a command has reserved its kind (sched/undeclared.h)
- * @adds: one may create keys or elements
- * @woken: it serves a client that was blocked
  * @class: its size class
+ * @owners: see merge_owners(); 0 unless it was opened for merging
+ * @open: it has not started, and more commands may join
+ * @woken: it serves a client that was blocked
  * @admitted: it counts in struct throttle.running
- * @keeps_values: a command has needed the rest of a value, so item_keep() cuts no more
  * @reservations: keys that it has reserved, see batch.c
  * @reservations_n: how many
- * @reserved: their memory
  * @waiting: batches that wait for these
  * @awaited: see batches_linger(); batches that are still expected
+ * @retry: the attempts
+ * @state: of the current attempt
+ * @status: error that ends the attempt, or 0
+ * @wait: this pass needs another one, whatever its commands return
+ * @refusal: first error given to call_refuse() in this pass, or NULL
+ * @cmds_n: entries of @cmd that the attempt runs
+ * @at: index of the command that is running
+ * @items_n: entries of @item
+ * @now_us: hybrid time at the start of the attempt; its version is of that time, or later
+ * @now_ms: the same in milliseconds
+ * @position: where the command continues, see work_continue(); empty at first
  * @keep: memory of what was read
  * @pass: memory of one pass over the commands
  * @scratch: memory of the command that is running
- * @effort: estimated CPU time of the commands of this pass, or of this slice; see work_spend()
- * @pinned: the command holds a pointer to state of the node, so it must not pause
- * @nested: the command that a script is running, or NULL
  * @mem_used: bytes of the three arenas, and of the spans
- * @items_n: entries of @item
- * @keys_n: those of them that are keys of clients
- * @items: the same by hash
- * @recent: the item that was looked up last, or NULL
- * @sorted: changed items in key order, a treap
- * @unsorted: changed items that no range has needed yet
- * @read_at: first item that may have to be read
- * @guesses: items that this pass may still take from this node's replica
- * @span_index: @spans by hash
- * @unread: spans whose next page is to be requested
- * @wait: this pass needs another one, whatever its commands return
- * @spans: what is read in order
- * @pending: reads and steps under way
- * @checking: what was read is read again, to see that it was of one moment
- * @changed: and was not
- * @snapshot: see snapshot.h
- * @status: error that ends the attempt, or 0
- * @refusal: first error given to call_refuse() in this pass, or NULL
- * @quotas: the item quotas that apply to this pass; in @pass
- * @damaged: this pass found a collection that does not match its elements
- * @restarts: attempts that were abandoned because of guesses_stale()
- * @has_read: this attempt has completed a round of reads
- * @attempt_ns: env_now() at the start of the attempt
- * @now_us: hybrid time at the start of the attempt
- * @now_ms: hybrid time of the attempt, in milliseconds since 1970; its version is of that
- *	time, or later
- * @until_ms: and before this, when the first of the keys expires that were taken as being
- *	there in this pass; 0: none does
- * @retry: the attempts
- * @txn: transaction of the node
- * @steps: its steps
- * @steps_n: how many
- * @steps_at: how many have been started
- * @commit: its end
- * @id_base: random number of the attempt
- * @ids: ids of new collections that were made of it, in this pass
- * @scripts: scripts that have run in this pass
- * @stored_scripts: it has used the scripts that are stored in the grid
- * @script_ns: their CPU time in this pass, or in this slice
- * @needs_slices: @refusal only means that the pass takes too long for one event
- * @needs_cpu: this pass has left out a script, which has to wait for its turn
  * @sliced: its passes are to run in slices
  * @slices: their state while it has a slot; else NULL
  * @slices_ns: when the current such pass began
- * @replies: bytes of the replies in this pass
- * @expired: keys removed because their time was over, in this pass
- * @staged: messages that an EXEC publishes in this pass
- * @sets_notify: it changes notify-keyspace-events
- * @policy: it changes maxmemory-policy to this, and maxmemory to @maxmemory; else NULL
- * @maxmemory: see @policy
- * @optional_writes: it stores a cursor, and can do without
- * @disk_full: it is doing without
- * @counts: see keys_count(); in @keep
- * @position: where the command continues, see work_continue(); empty at first
- * @position_next: the same after this pass
- * @garbage_n: collections removed in this pass
  * @cmd: its commands; this and what follows is kept when the structure is reused
  * @cmds_cap: capacity of @cmd
  * @item: its keys
@@ -301,88 +419,45 @@ struct work {
 	struct cds_list_head turn;
 	bool (*resume)(struct work *w);
 	uint64_t queued_ns;
-	uint32_t cmds_n;
-	uint32_t cmds_all;
-	uint32_t at;
-	struct batch_size size;
 	struct work_class class;
 	uint64_t owners;
 	bool open;
-	bool writes;
-	bool by_kind;
-	bool adds;
 	bool woken;
 	bool admitted;
-	bool keeps_values;
 	struct reservation *reservations;
 	uint32_t reservations_n;
-	struct chunk *reserved;
 	struct cds_list_head waiting;
 	uint32_t awaited;
+	struct txn_retry retry;
+
+	enum work_state state;
+	int status;
+	bool wait;
+	const char *refusal;
+	uint32_t cmds_n;
+	uint32_t at;
+	uint32_t items_n;
+	uint64_t now_us;
+	uint64_t now_ms;
+	struct bytes position;
 	struct chunk *keep;
 	struct chunk *pass;
 	struct chunk *scratch;
-	uint64_t effort;
-	bool pinned;
-	struct cmd *nested;
 	size_t mem_used;
-	uint32_t items_n;
-	uint32_t keys_n;
-	struct index items;
-	struct item *recent;
-	struct item *sorted;
-	struct item *unsorted;
-	uint32_t read_at;
-	uint32_t guesses;
-	struct index span_index;
-	struct cds_list_head unread;
-	bool wait;
-	struct cds_list_head spans;
-	uint32_t pending;
-	bool checking;
-	bool changed;
+
+	struct work_batch batch;
+	struct work_attempt attempt;
+	struct work_exec exec;
+	struct work_effects effects;
+	struct work_set set;
+	struct work_reads reads;
 	struct work_snapshot snapshot;
-	int status;
-	const char *refusal;
-	struct work_quota *quotas;
-	bool damaged;
-	uint32_t restarts;
-	bool has_read;
-	uint64_t attempt_ns;
-	uint64_t now_us;
-	uint64_t now_ms;
-	uint64_t until_ms;
-	struct txn_retry retry;
-	struct txn *txn;
-	struct txn_step *steps;
-	uint32_t steps_n;
-	uint32_t steps_at;
-	struct txn_commit commit;
-	uint64_t id_base[2];
-	uint32_t ids;
-	uint32_t scripts;
-	bool stored_scripts;
-	uint64_t script_ns;
-	bool needs_slices;
-	bool needs_cpu;
+	struct work_commit commit;
+	struct work_scan scan;
 	bool sliced;
 	struct slices *slices;
 	uint64_t slices_ns;
-	size_t replies;
-	uint32_t expired;
-	struct cds_list_head staged;
-	bool sets_notify;
-	const struct evict_policy *policy;
-	uint64_t maxmemory;
-	bool optional_writes;
-	bool disk_full;
-	struct db_count *counts;
-	/* DBSIZE: the count by the replicas, and whether it is in flight. */
-	struct gc_count *size_count;
-	bool sizing;
-	struct bytes position;
-	struct bytes position_next;
-	uint32_t garbage_n;
+
 	struct cmd **cmd;
 	uint32_t cmds_cap;
 	struct item **item;
@@ -391,6 +466,11 @@ struct work {
 	uint8_t resume_room[DHT_KEY_MAX];
 	uint8_t position_room[DHT_KEY_MAX];
 };
+
+static inline bool work_validates(const struct work *w)
+{
+	return w->state == WORK_VALIDATING;
+}
 
 /* script/slices.c: long passes */
 /* struct work.status of a pass whose commands take too long for one event. */
@@ -456,6 +536,8 @@ void guard_begin(struct work *w);
 
 /* work.c: the life of a transaction */
 struct work *work_new(struct redis *r);
+/* Change the state, and assert that the transition is legal. */
+void work_enter(struct work *w, enum work_state state);
 void work_start(struct work *w);
 void work_attempt(void *ctx);
 /* Stop the attempt, and free its memory. */

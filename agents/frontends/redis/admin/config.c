@@ -188,12 +188,13 @@ static enum call_result setting_apply(struct call *c, enum parameter_kind kind,
 	} else if (kind == BUSY) {
 		c->r->busy_reply_ms = (uint64_t)s->number;
 	} else {
-		if (!w->policy) {
-			w->maxmemory = c->r->maxmemory;
-			w->policy = c->r->evict.policy;
+		if (!w->effects.policy) {
+			w->effects.maxmemory = c->r->maxmemory;
+			w->effects.policy = c->r->evict.policy;
 		}
-		w->maxmemory = kind == MAXMEMORY ? (uint64_t)s->number : w->maxmemory;
-		w->policy = s->policy ?: w->policy;
+		w->effects.maxmemory = kind == MAXMEMORY ? (uint64_t)s->number :
+							   w->effects.maxmemory;
+		w->effects.policy = s->policy ?: w->effects.policy;
 	}
 	return CALL_DONE;
 }

@@ -18,7 +18,7 @@
 /* Count the page that starts in database *@db, and advance *@db to the first incomplete one. */
 static enum call_result census_page(struct call *c, struct span *s, uint64_t *db)
 {
-	struct db_count *count = &c->work->counts[*db];
+	struct db_count *count = &c->work->scan.counts[*db];
 	struct call in = *c;
 	struct bytes key;
 	uint64_t keys = 0, expires;
@@ -36,7 +36,7 @@ static enum call_result census_page(struct call *c, struct span *s, uint64_t *db
 	res = db_size(&in, &keys);
 	if (res)
 		return res;
-	expires = c->work->size_count->expiring;
+	expires = c->work->scan.size_count->expiring;
 	db_size_stop(c->work);
 	if (count->expires)
 		count->ttl_ms *= (double)expires / (double)count->expires;
@@ -54,8 +54,8 @@ static enum call_result census_count(struct call *c)
 	struct work *w = c->work;
 	struct span *s;
 
-	w->counts = w->counts ?: work_mem(w, &w->keep, sizeof(c->r->census.count));
-	if (!w->counts)
+	w->scan.counts = w->scan.counts ?: work_mem(w, &w->keep, sizeof(c->r->census.count));
+	if (!w->scan.counts)
 		return CALL_WAIT;
 	while (*db < REDIS_DATABASES) {
 		res = work_list(w, db_start((uint8_t)*db), db_end(REDIS_DATABASES - 1), CENSUS_KEYS,
@@ -73,11 +73,11 @@ enum call_result census_now(struct call *c, const struct db_count **count)
 	if (!work_strict(c->work) && c->cmd->sum != SCANNING) {
 		enum call_result res = census_count(c);
 
-		*count = c->work->counts;
+		*count = c->work->scan.counts;
 		if (res != CALL_FAILED)
 			return res;
 		c->cmd->sum = SCANNING;
-		c->work->counts = NULL;
+		c->work->scan.counts = NULL;
 	}
 	return keys_count(c, 0, REDIS_DATABASES - 1, count);
 }
@@ -90,7 +90,7 @@ static enum call_result cmd_census(struct call *c)
 
 	if (res)
 		return res;
-	memcpy(census->count, c->work->counts, sizeof(census->count));
+	memcpy(census->count, c->work->scan.counts, sizeof(census->count));
 	for (uint32_t i = 0; i < REDIS_DATABASES; i++)
 		keys += census->count[i].keys;
 	census->known = true;

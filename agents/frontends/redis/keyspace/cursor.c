@@ -111,8 +111,8 @@ enum call_result cursor_make(struct call *c, struct bytes position,
 		if (work_get_advisory(w, cursor_key(hour, number, room), &item))
 			return CALL_WAIT;
 	} while (item->exists && !bytes_eq(item->now, position));
-	if (!item->exists && !w->disk_full) {
-		w->optional_writes = true;
+	if (!item->exists && !w->scan.disk_full) {
+		w->scan.optional_writes = true;
 		if (work_put(w, item->key, position))
 			return CALL_WAIT;
 	}

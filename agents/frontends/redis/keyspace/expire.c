@@ -87,7 +87,8 @@ static enum call_result mark_collect(struct call *c, struct bytes mark, uint32_t
 		return CALL_DONE;
 	/* A large collection is removed step by step after the commit. */
 	if (s->more || deletes_fitting(s, bytes) < s->n) {
-		memcpy(c->work->garbage[c->work->garbage_n++].b, mark.data + 2, REDIS_ID_LEN);
+		memcpy(c->work->garbage[c->work->effects.garbage_n++].b, mark.data + 2,
+		       REDIS_ID_LEN);
 		return CALL_DONE;
 	}
 	*keys += s->n;

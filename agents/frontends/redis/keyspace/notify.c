@@ -70,7 +70,7 @@ enum call_result notify_setting_get(struct call *c, uint32_t *flags)
 	if (item->exists)
 		notify_parse(item->now, flags);
 	/* An attempt that began before this node's last change may have read the old value. */
-	if (!w->sets_notify && w->now_us >= r->notify_since_us) {
+	if (!w->effects.sets_notify && w->now_us >= r->notify_since_us) {
 		r->notify_flags = *flags;
 		r->notify_since_us = w->now_us;
 		r->notify_until_us = w->now_us + SETTING_FRESH_US;
@@ -84,7 +84,7 @@ enum call_result notify_setting_set(struct call *c, uint32_t flags)
 	char text[NOTIFY_TEXT_MAX];
 
 	notify_format(flags, text);
-	c->work->sets_notify = true;
+	c->work->effects.sets_notify = true;
 	return flags ? work_put(c->work, key, bytes_str(text)) : work_del(c->work, key);
 }
 
@@ -107,7 +107,8 @@ uint32_t call_notify_flags(struct call *c)
 	uint32_t flags = c->r->notify_flags;
 	struct work *w = c->work;
 
-	if ((w->sets_notify || w->now_us >= c->r->notify_until_us) && notify_setting_get(c, &flags))
+	if ((w->effects.sets_notify || w->now_us >= c->r->notify_until_us) &&
+	    notify_setting_get(c, &flags))
 		w->wait = true;
 	return flags;
 }

@@ -7,10 +7,7 @@
 
 static void size_counted(struct gc_count *count)
 {
-	struct work *w = count->ctx;
-
-	w->sizing = false;
-	work_pass(w);
+	work_pass(count->ctx);
 }
 
 enum call_result db_size(struct call *c, uint64_t *keys)
@@ -20,25 +17,24 @@ enum call_result db_size(struct call *c, uint64_t *keys)
 	/* Inside a transaction the commit must validate what was counted. */
 	if (!c->r->config.gc || work_strict(w))
 		return CALL_FAILED;
-	if (w->size_count) {
-		*keys = w->size_count->keys;
-		return w->size_count->status ? CALL_FAILED : CALL_DONE;
+	if (w->scan.size_count) {
+		*keys = w->scan.size_count->keys;
+		return w->scan.size_count->status ? CALL_FAILED : CALL_DONE;
 	}
-	w->size_count = work_mem(w, &w->keep, sizeof(*w->size_count));
-	if (!w->size_count)
+	w->scan.size_count = work_mem(w, &w->keep, sizeof(*w->scan.size_count));
+	if (!w->scan.size_count)
 		return CALL_WAIT;
-	*w->size_count = (struct gc_count){
+	*w->scan.size_count = (struct gc_count){
 		.done = size_counted, .ctx = w, .from = db_start(c->db), .to = db_end(c->db)
 	};
-	w->sizing = true;
-	gc_count_start(c->r->config.gc, w->size_count);
+	work_enter(w, WORK_COUNTING);
+	gc_count_start(c->r->config.gc, w->scan.size_count);
 	return CALL_WAIT;
 }
 
 void db_size_stop(struct work *w)
 {
-	if (w->sizing)
-		gc_count_stop(w->r->config.gc, w->size_count);
-	w->sizing = false;
-	w->size_count = NULL;
+	if (w->state == WORK_COUNTING)
+		gc_count_stop(w->r->config.gc, w->scan.size_count);
+	w->scan.size_count = NULL;
 }

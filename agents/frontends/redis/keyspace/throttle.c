@@ -114,7 +114,7 @@ void throttle_enter(struct work *w)
 {
 	struct redis *r = w->r;
 
-	if (!w->adds || !r->config.gc) {
+	if (!w->batch.adds || !r->config.gc) {
 		work_start(w);
 	} else if (!work_queue_empty(&r->throttle.queue) || !writer_start(w)) {
 		r->counters.writes_throttled++;

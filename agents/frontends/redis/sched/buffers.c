@@ -73,7 +73,7 @@ static bool replies_commit(struct work *w)
 	for (uint32_t i = 0; i < w->cmds_n; i++) {
 		struct redis_client *c = w->cmd[i]->client;
 
-		if (c && !account_admits(&c->account, w->replies))
+		if (c && !account_admits(&c->account, w->exec.replies))
 			return false;
 	}
 	replies_charge(w, true);
@@ -99,7 +99,7 @@ void replies_await(struct work *w)
 {
 	/* An earlier attempt may have been charged. */
 	replies_charge(w, false);
-	if (w->replies > w->r->config.memory->limit) {
+	if (w->exec.replies > w->r->config.memory->limit) {
 		work_end(w, -E2BIG);
 		return;
 	}

@@ -118,7 +118,8 @@ bool class_reach(struct work *w)
 
 bool class_allows_effort(struct work *w)
 {
-	if (w->class.now != CLASS_SMALL || w->effort <= CLASS_SMALL_EFFORT * batches_running(w))
+	if (w->class.now != CLASS_SMALL ||
+	    w->exec.effort <= CLASS_SMALL_EFFORT * batches_running(w))
 		return true;
 	class_need(w, CLASS_MEDIUM);
 	return class_reach(w);

@@ -67,10 +67,11 @@ static bool kinds_mark(const struct cmd *cmd, bool publishes)
 
 bool undeclared_note(struct work *w)
 {
-	bool publishes = !cds_list_empty(&w->staged), any = false;
+	bool publishes = !cds_list_empty(&w->effects.staged), any = false;
 
 	/* Short calls of a script must not wait for a long one. */
-	if (w->class.now > CLASS_MEDIUM || !(publishes || (w->scripts && writes_unreserved(w))))
+	if (w->class.now > CLASS_MEDIUM ||
+	    !(publishes || (w->exec.scripts && writes_unreserved(w))))
 		return false;
 	for (uint32_t i = 0; i < w->cmds_n; i++)
 		any |= kinds_mark(w->cmd[i], publishes);

@@ -39,7 +39,7 @@ static struct bytes key_of(struct bytes sha, struct script_key *key)
 
 static enum call_result stored_get(struct work *w, struct bytes key, struct item **out)
 {
-	w->stored_scripts = true;
+	w->commit.stored_scripts = true;
 	return work_get(w, key, out);
 }
 
@@ -129,7 +129,7 @@ static enum call_result script_start(struct script_vm *vm, struct script_run *ru
 	}
 	run->proto = 2;
 	/* The same in each pass, so that the script asks for the same keys again. */
-	run->random = w->id_base[0] + w->scripts++;
+	run->random = w->attempt.id_base[0] + w->exec.scripts++;
 	return vm_run(vm, run);
 }
 

@@ -42,7 +42,7 @@ int slices_begin(struct work *w, void (*commands)(void *work))
 	w->slices = s;
 	s->fiber = r->config.fibers->create(commands, w);
 	s->vm = vm_new(r);
-	s->used_ns = w->script_ns;
+	s->used_ns = w->exec.script_ns;
 	return s->fiber && s->vm ? 0 : -ENOMEM;
 }
 
@@ -64,9 +64,9 @@ bool slices_run(struct work *w)
 	struct slices *s = w->slices;
 	bool ended = w->r->config.fibers->run(s->fiber);
 
-	s->used_ns += w->script_ns;
-	w->script_ns = 0;
-	w->effort = 0;
+	s->used_ns += w->exec.script_ns;
+	w->exec.script_ns = 0;
+	w->exec.effort = 0;
 	if (s->used_ns >= SCRIPT_TOTAL_MS * ENV_MS && !s->stop)
 		s->stop = TOO_LONG;
 	/* A pass may be so short that the script never pauses. */
@@ -85,8 +85,8 @@ const char *slices_pause(struct work *w)
 {
 	w->r->config.fibers->pause(w->slices->fiber);
 	/* The client may have disconnected meanwhile. */
-	if (w->nested)
-		w->nested->client = w->cmd[w->at]->client;
+	if (w->exec.nested)
+		w->exec.nested->client = w->cmd[w->at]->client;
 	return w->slices->stop;
 }
 
@@ -94,12 +94,13 @@ bool work_spend(struct work *w, uint64_t ns)
 {
 	uint64_t slice_ns = w->r->config.limits.slice_ns;
 
-	w->effort += ns;
-	if (w->effort > CLASS_SMALL_EFFORT && !w->status && !w->pinned && !class_allows_effort(w))
+	w->exec.effort += ns;
+	if (w->exec.effort > CLASS_SMALL_EFFORT && !w->status && !w->exec.pinned &&
+	    !class_allows_effort(w))
 		w->status = WORK_NEEDS_CLASS;
-	if (w->effort < slice_ns || w->status || w->pinned || !w->r->config.fibers)
+	if (w->exec.effort < slice_ns || w->status || w->exec.pinned || !w->r->config.fibers)
 		return !w->status;
-	if (!w->slices && w->effort >= DIRECT_SLICES * slice_ns)
+	if (!w->slices && w->exec.effort >= DIRECT_SLICES * slice_ns)
 		w->status = WORK_NEEDS_SLICES;
 	else if (w->slices && !vm_pause(w->slices->vm))
 		slices_pause(w);

@@ -100,7 +100,7 @@ bool vm_pause(struct script_vm *vm)
 		return false;
 	running = NULL;
 	run->paused_ns += time_used(vm);
-	run->call->work->script_ns += time_used(vm);
+	run->call->work->exec.script_ns += time_used(vm);
 	run->lookahead_ns -= run->cost_ns < run->lookahead_ns ? run->cost_ns : run->lookahead_ns;
 	stop = slices_pause(run->call->work);
 	time_start(vm, SCRIPT_STALL_NS);
@@ -113,7 +113,7 @@ void vm_yield(struct script_vm *vm)
 {
 	struct work *w = vm->run.call->work;
 
-	if (!w->slices || vm->entered || w->script_ns + time_used(vm) < SCRIPT_SLICE_NS)
+	if (!w->slices || vm->entered || w->exec.script_ns + time_used(vm) < SCRIPT_SLICE_NS)
 		return;
 	vm_pause(vm);
 	if (vm->exceeded)
@@ -315,7 +315,7 @@ static void cost_note(struct script_vm *vm, uint64_t ns)
 static void account(struct script_vm *vm, struct work *w, uint64_t used_ns)
 {
 	cost_note(vm, vm->run.paused_ns + used_ns);
-	w->script_ns += used_ns;
+	w->exec.script_ns += used_ns;
 	if (vm->exceeded || vm->tainted || vm->memory > MEMORY_KEPT || vm->stale > SCRIPT_CACHE_MAX)
 		vm_discard(vm);
 	if (vm->reply.cap > REPLY_KEPT) {
@@ -336,7 +336,7 @@ static enum call_result run_stopped(struct call *c, const char *why)
 	struct work *w = c->work;
 
 	if (why == too_slow && may_slice(w) && !w->refusal)
-		w->needs_slices = true;
+		w->exec.needs_slices = true;
 	else
 		c->r->counters.scripts_stopped++;
 	return call_refuse(c, why);
@@ -347,17 +347,17 @@ static bool may_start(struct work *w, const struct script_run *run)
 {
 	uint64_t cost_ns = run->compile_only ? 0 : run->script->cost_ns;
 
-	if (w->slices || w->script_ns)
+	if (w->slices || w->exec.script_ns)
 		return true;
 	if (cost_ns > SCRIPT_LONG_NS && may_slice(w) && !w->status) {
 		w->status = WORK_NEEDS_SLICES;
 		return false;
 	}
-	w->needs_cpu |= cpu_exhausted(&w->r->cpu);
+	w->exec.needs_cpu |= cpu_exhausted(&w->r->cpu);
 	/* One that has never run may be costly, so it does not wait among the small ones. */
-	if (cost_ns > SCRIPT_SMALL_NS || (!cost_ns && w->needs_cpu))
+	if (cost_ns > SCRIPT_SMALL_NS || (!cost_ns && w->exec.needs_cpu))
 		class_need(w, CLASS_MEDIUM);
-	return class_reach(w) && !w->needs_cpu;
+	return class_reach(w) && !w->exec.needs_cpu;
 }
 
 enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
@@ -371,12 +371,12 @@ enum call_result vm_run(struct script_vm *vm, const struct script_run *run)
 		return CALL_WAIT;
 	if (w->refusal)
 		return CALL_FAILED;
-	if (w->script_ns >= limit_ns)
+	if (w->exec.script_ns >= limit_ns)
 		return run_stopped(c, too_slow);
 	vm->run = *run;
 	vm->exceeded = NULL;
 	vm->entered = 1;
-	time_start(vm, limit_ns - w->script_ns);
+	time_start(vm, limit_ns - w->exec.script_ns);
 	vm->run.cost_ns = COST_CALL_NS;
 	run_guarded(vm);
 	running = NULL;

@@ -105,11 +105,11 @@ static void test_client_leaves_during_a_command_of_its_script(void **state)
 	net.redis[0]->config.limits.slice_ns = 100;
 	until_sliced(c, "EVAL \"return redis.call('copy', 'z', 'z', 'db', 1)\" 0");
 	w = cds_list_entry(net.redis[0]->works.prev, struct work, node);
-	for (; !w->nested || w->items_n < 100; net_step())
+	for (; !w->exec.nested || w->items_n < 100; net_step())
 		assert_false(has_reply(c));
 	conn_close(c);
 	net_run(ENV_MS);
-	assert_null(w->nested->client);
+	assert_null(w->exec.nested->client);
 	net_run(5 * ENV_SEC);
 	assert_int_equal(net.redis[0]->sliced_n, 0);
 	check(other, "ZCARD z", "500");

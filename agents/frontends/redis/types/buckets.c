@@ -162,7 +162,7 @@ enum call_result buckets_get(struct coll *k, const struct buckets **out)
 	enum call_result res = CALL_DONE;
 
 	while (!res && m && map_needs_scan(m, k->v.count) &&
-	       (k->v.count <= SCAN_AT_ONCE || k->c->work->span_index.n <= SCAN_RANGES_MAX))
+	       (k->v.count <= SCAN_AT_ONCE || k->c->work->set.span_index.n <= SCAN_RANGES_MAX))
 		res = scan_page(k, m);
 	*out = m && m->count ? &m->current : NULL;
 	return res;

@@ -30,7 +30,8 @@ struct dice dice_new(struct call *c)
 {
 	struct work *w = c->work;
 
-	return (struct dice){ .key = { w->id_base[0], w->id_base[1] + w->ids++ } };
+	return (struct dice){ .key = { w->attempt.id_base[0],
+				       w->attempt.id_base[1] + w->exec.ids++ } };
 }
 
 uint64_t dice_below(struct dice *d, uint64_t bound)
@@ -255,12 +256,12 @@ enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 
 	if (!count)
 		return CALL_DONE;
-	k->c->work->pinned = true;
+	k->c->work->exec.pinned = true;
 	if (!whole && magnitude(count) <= DRAWS_MAX)
 		res = buckets_get(k, &buckets);
 	if (!res && buckets)
 		res = buckets_draw(k, buckets, &d, count, out);
-	k->c->work->pinned = false;
+	k->c->work->exec.pinned = false;
 	if (res || out->n)
 		return res;
 	res = whole ? coll_all(k, &pool) : pool_read(k, &d, magnitude(count), &pool);
