@@ -11,6 +11,7 @@
 #include <kv/replica/repair/repair.h>
 #include <kv/gc/retention.h>
 #include <kv/api/node_txn.h>
+#include <kv/runner/runner.h>
 #include <node/tune.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/balance.h>
@@ -175,8 +176,8 @@ size_t node_arena_size(const struct node_config *cfg)
 	xassert(ring.known_max);
 	return sizeof(struct node) + SUSPECT_WATCH_MAX * sizeof(struct suspect_watch) +
 	       RING_LINK_ARENA_SIZE + ring_arena_size(&ring) + dht_arena_size(&dht) +
-	       txn_arena_size(&txn) + pubsub_arena_size(&pubsub) + witness_arena_size() +
-	       gc_arena_size(&gc) + hot_arena_size() + 256;
+	       txn_arena_size(&txn) + runner_arena_size(&txn) + pubsub_arena_size(&pubsub) +
+	       witness_arena_size() + gc_arena_size(&gc) + hot_arena_size() + 256;
 }
 
 static bool name_ok(const char *name)
@@ -308,6 +309,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	home = (struct txn_home){ env, store, node->ring, &node->link, node->dht };
 	txn = txn_config_fill(cfg);
 	node->txns = txns_init(arena, &home, &txn);
+	runner_init(arena, &home, &txn, node->txns);
 	gc_attach(node->gc, &home, node->txns);
 	topics = (struct pubsub_home){ env, node->ring, &node->link, node->dht, node->txns };
 	pubsub = pubsub_config_fill(cfg);

@@ -26,7 +26,6 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	       TXN_WRITERS_MAX * sizeof(struct txn_writer) + DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
 	       steps_total(cfg) * (sizeof(struct txn_op) + 16) +
-	       4 * cfg->txns_max * (txn_run_size() + 16) +
 	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
 	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
 	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512 +
@@ -67,9 +66,6 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
 	txn_legs_setup(t, arena);
 	pool_init(&t->ops, arena, sizeof(struct txn_op), steps_total(cfg));
-	pool_init(&t->runs, arena, txn_run_size(), 4 * cfg->txns_max);
-	for (uint32_t i = 0; i < TXN_LEADS; i++)
-		CDS_INIT_LIST_HEAD(&t->leads[i]);
 	for (uint32_t i = 0; i < TXN_QUEUES; i++)
 		CDS_INIT_LIST_HEAD(&t->queue[i].waiting);
 	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);

@@ -16,7 +16,7 @@
 #include <overlay/ring/route.h>
 #include <kv/api/node_txn.h>
 #include <kv/replica/owner.h>
-#include <kv/runner/retry.h>
+#include <kv/api/attempt.h>
 #include <kv/api/txn.h>
 #include <overlay/ring/repair/repair.h>
 #include <common/wire/generated/txn.h>
@@ -46,13 +46,8 @@
 /* Steps that a transaction can always have in flight: that of its idempotency ID, and one more. */
 #define TXN_STEPS_RESERVED 2
 
-/* Lists of runs that lead others of their key: each is looked at for every run of a single step. */
+/* Entries of the table of crowded keys. */
 #define TXN_LEADS	64
-/* Keys of the transactions themselves, which clients neither see nor touch. */
-#define TXN_OWN_ID	DHT_RESERVED "txn/"
-/* Value of the key of an idempotency id: it was committed, or never will be. */
-#define TXN_ID_DONE	"done"
-#define TXN_ID_NEVER	"never"
 /* Key of the anchor of a large transaction: this, and the transaction's identity. */
 #define TXN_ANCHOR	DHT_ANCHOR
 #define TXN_ANCHOR_LEN	(sizeof(TXN_ANCHOR) - 1 + 16)
@@ -63,8 +58,6 @@
 #define TXN_BYTES_SLACK (64 * 1024)
 /* Keys of a large transaction that vote at once. */
 #define TXN_BATCH_KEYS	256
-/* Reads of one transaction that are in flight at once. */
-#define TXN_READS_MAX	32
 
 struct txn_part;
 struct txn_vote_scan;
@@ -525,11 +518,8 @@ struct txns {
 	struct pool legs;
 	struct dht_rpc_user rpcs;
 	struct pool ops;
-	struct pool runs;
-	struct cds_list_head leads[TXN_LEADS];
-	struct txn_hot hot[TXN_LEADS];
+	struct txn_upcalls up;
 	struct txn_hot crowded[TXN_LEADS];
-	struct txn_winner winner;
 	struct txn_missed missed[RING_CLASSES_MAX];
 	struct pool writes;
 	struct {
@@ -767,7 +757,6 @@ void txn_range_done(struct txn *txn, struct txn_step *step, const struct dht_op 
 bool txn_ranges_cut(struct txn *txn);
 
 /* run.c */
-size_t txn_run_size(void);
 void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above);
 
 /* txn.c */

@@ -1,275 +1,314 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * Runs of one step on the same key do not compete within a node. While one is in flight the others queue
- * behind it, and then share the next transaction as a batch. The transactions of different nodes take turns
- * at the owners (replica/line.h).
- */
-#include <kv/runner/runner.h>
+#include <kv/runner/combine.h>
 
-#include <common/base/crc32c.h>
+#include <common/base/assert.h>
 
-/* After a conflict, even blind writes of the key enter its wait queue for this long. */
-#define HOT_NS		(200 * ENV_MS)
-/* Runs that go together; those that change lists; bytes of their values. */
-#define BATCH_MAX	64
-#define BATCH_LISTS_MAX 4
-#define BATCH_BYTES_MAX (128 * 1024)
+/* Fewer requests in flight are better served in parallel than collected by their owners. */
+#define MERGE_REQUESTS_MIN 16
+/* With CHAIN_MAX reservations per bucket, a job reserves no more than KEYS_ALWAYS keys. */
+#define CHAIN_MAX	   8
+#define KEYS_ALWAYS	   512
 
-static bool changes_list(const struct txn_step *s)
+static void job_advance(struct kv_job *job, enum job_state state)
 {
-	return s->kind == TXN_APPEND || s->kind == TXN_REMOVE;
+	xassert(state == job->state + 1 || (state == JOB_ENDED && job->state != JOB_ENDED));
+	job->state = state;
 }
 
-/* May it go together with others? */
-static bool run_combines(const struct txn_runner *r)
+static struct kv_reservation **bucket_of(const struct combiner *c, uint64_t hash)
 {
-	const struct txn_step *s = r->run->steps;
+	return &c->bucket[hash & (c->buckets - 1)];
+}
 
-	if (r->run->steps_n != 1 || r->run->options.id.len || r->retry.own)
+struct kv_job *combine_holder(const struct combiner *c, uint64_t hash)
+{
+	const struct kv_reservation *res = *bucket_of(c, hash);
+
+	while (res && res->hash != hash)
+		res = res->next_in_bucket;
+	return res ? res->job : NULL;
+}
+
+static bool reserve(struct kv_job *job, uint64_t hash)
+{
+	struct combiner *c = job->combiner;
+	struct kv_reservation **head = bucket_of(c, hash), *res = NULL;
+
+	if (job->reservations_n < KEYS_ALWAYS || c->reserved < CHAIN_MAX * c->buckets)
+		res = c->ops->reservation(job);
+	if (!res)
 		return false;
-	xassert(s);
-	return s->kind == TXN_WRITE || s->kind == TXN_DELETE || s->kind == TXN_TEST_SET ||
-	       s->kind == TXN_ADD || changes_list(s);
-}
-
-/* Where the run is looked for that leads those of its key. */
-static struct cds_list_head *run_leads(struct txn_runner *r)
-{
-	return &r->txns->leads[r->mark % TXN_LEADS];
-}
-
-/* Has this leader, or one of its key a moment ago, lost against another node? */
-bool combine_contended(struct txn_runner *r, uint64_t now)
-{
-	uint32_t mark = r->mark;
-	struct txn_hot *hot = &r->txns->hot[mark % TXN_LEADS];
-
-	xassert(r->leads);
-	if (r->retry.lost)
-		*hot = (struct txn_hot){ .mark = mark, .until_ns = now + HOT_NS };
-	return hot->mark == mark && now < hot->until_ns;
-}
-
-static void queue_wait(struct txn_runner *r, struct txn_runner *lead)
-{
-	uint64_t now = env_now(r->txns->env), end = r->retry.deadline_ns;
-
-	r->lead = lead;
-	r->going = false;
-	txn_retry_after(&r->retry, end > now ? end - now : 0, runner_attempt);
-}
-
-/* Time that does not count for the leader, such as a wait for a guard, does not count for its queue. */
-static void deadline_follow(struct txn_runner *r, const struct txn_runner *lead)
-{
-	if (!r->retry.exact && !lead->retry.exact && r->retry.deadline_ns < lead->retry.deadline_ns)
-		r->retry.deadline_ns = lead->retry.deadline_ns;
-}
-
-/* The timer of a run that follows another has fired. Return: false if its time is up. */
-bool combine_waits(struct txn_runner *r)
-{
-	uint64_t now = env_now(r->txns->env);
-
-	deadline_follow(r, r->lead);
-	if (now >= r->retry.deadline_ns)
-		return false;
-	txn_retry_after(&r->retry, r->retry.deadline_ns - now, runner_attempt);
+	*res = (struct kv_reservation){ hash, job, *head, job->reservations };
+	*head = res;
+	job->reservations = res;
+	job->reservations_n++;
+	c->reserved++;
 	return true;
 }
 
-/* Queue behind a run of the same key, or let others queue. Return: true when it waits. */
-bool combine_join(struct txn_runner *r)
+bool combine_declare(struct key_visit *visit, uint64_t hash, enum key_use use)
 {
-	struct cds_list_head *leads;
-	struct txn_runner *o;
-	struct bytes key;
+	struct kv_job *holder = combine_holder(visit->combiner, hash);
 
-	xassert(!r->leads && !r->lead);
-	if (!run_combines(r))
+	if (visit->reserver)
+		return holder || use == KEY_READ || reserve(visit->reserver, hash);
+	if (visit->started)
 		return false;
-	key = r->run->steps->key;
-	r->mark = crc32c(0, key.data, key.len);
-	leads = run_leads(r);
-	cds_list_for_each_entry(o, leads, node) {
-		if (o->mark != r->mark || !bytes_eq(o->run->steps->key, key))
-			continue;
-		cds_list_add_tail(&r->node, &o->queue);
-		queue_wait(r, o);
+	if (!holder || holder == visit->open || use == KEY_WATCH ||
+	    (use == KEY_READ && !(visit->wants_reads && holder->before_reads)))
 		return true;
-	}
-	r->leads = true;
-	cds_list_add_tail(&r->node, leads);
-	return false;
+	visit->hash = hash;
+	if (use == KEY_WRITE && holder->state == JOB_OPEN && !visit->open)
+		visit->open = holder;
+	else
+		visit->started = holder;
+	return !visit->started;
 }
 
-/* Add as many waiting runs as fit. The leader's deadline ends them all, so none may have a longer timeout. */
-static void batch_fill(struct txn_runner *r)
+static void before_reads_set(struct kv_job *job, bool on)
 {
-	size_t bytes = r->run->steps->value.len;
-	uint32_t lists = changes_list(r->run->steps);
-	struct txn_runner *o, *next;
-
-	xassert(!r->batch_n);
-	cds_list_for_each_entry_safe(o, next, &r->queue, node) {
-		const struct txn_step *s = o->run->steps;
-
-		bytes += s->value.len;
-		lists += changes_list(s);
-		if (r->batch_n == BATCH_MAX - 1 || bytes > BATCH_BYTES_MAX ||
-		    lists > BATCH_LISTS_MAX || o->retry.timeout_ns > r->retry.timeout_ns)
-			break;
-		if (o->retry.timeout_ns == r->retry.timeout_ns)
-			txn_retry_cancel(&o->retry);
-		cds_list_del(&o->node);
-		cds_list_add_tail(&o->node, &r->batch);
-		o->going = true;
-		r->batch_n++;
-		r->txns->count.combined++;
-	}
+	job->combiner->before_reads += (uint32_t)on - job->before_reads;
+	job->before_reads = on;
 }
 
-/* Make the first run of @from the leader of the key and of its queue, in place of @r. */
-static struct txn_runner *lead_move(struct txn_runner *r, struct cds_list_head *from)
+static void job_add(struct kv_job *job, struct kv_request *request)
 {
-	struct txn_runner *next = cds_list_first_entry(from, struct txn_runner, node), *o;
+	struct combiner *c = job->combiner;
 
-	cds_list_del(&next->node);
-	cds_list_replace(&r->node, &next->node);
-	next->lead = NULL;
-	next->going = false;
-	next->leads = true;
-	cds_list_splice(&r->queue, &next->queue);
-	CDS_INIT_LIST_HEAD(&r->queue);
-	cds_list_for_each_entry(o, &next->queue, node)
-		o->lead = next;
-	return next;
+	xassert(job->state == JOB_OPEN);
+	job->requests++;
+	c->requests++;
+	c->ops->keys(request, &(struct key_visit){ .combiner = c, .reserver = job });
+	if (request->before_reads)
+		before_reads_set(job, true);
 }
 
-/* A leader ends, and the first waiting run starts the next batch. */
-static void lead_pass(struct txn_runner *r)
+static bool job_join(struct kv_job *job, struct kv_request *request)
 {
-	struct txn_runner *next;
+	const struct combine_ops *ops = job->combiner->ops;
 
-	xassert(!r->lead);
-	if (!r->leads)
+	if (!ops->join || !ops->join(job, request))
+		return false;
+	job_add(job, request);
+	return true;
+}
+
+static bool job_open(struct combiner *c, struct kv_request *request, uint64_t owners)
+{
+	struct kv_job *job = c->ops->open(request);
+
+	if (!job)
+		return false;
+	job_advance(job, JOB_OPEN);
+	job->combiner = c;
+	job->owners = owners;
+	CDS_INIT_LIST_HEAD(&job->waiting);
+	cds_list_add_tail(&job->node, owners ? &c->merging : &c->opened);
+	if (owners && !env_timer_armed(&c->timer))
+		env_timer_set(c->env, &c->timer, 0);
+	job_add(job, request);
+	return true;
+}
+
+static void request_wait(struct kv_request *request, struct kv_job *job, uint64_t hash)
+{
+	const struct combine_ops *ops = job->combiner->ops;
+
+	request->waits += !request->waits || request->wait_hash != hash;
+	request->wait_hash = hash;
+	request->awaited = job;
+	cds_list_add_tail(&request->node, &job->waiting);
+	if (ops->wait)
+		ops->wait(request);
+	if (job->state != JOB_LINGERING)
 		return;
-	r->leads = false;
-	if (cds_list_empty(&r->queue)) {
-		cds_list_del(&r->node);
-		return;
-	}
-	next = lead_move(r, &r->queue);
-	deadline_follow(next, r);
-	batch_fill(next);
-	txn_retry_after(&next->retry, 0, runner_attempt);
-}
-
-/* The steps of a run, and behind them those of the runs that go along. */
-struct txn_step *combine_step(struct txn_runner *r, uint32_t i)
-{
-	struct txn_runner *o;
-
-	if (i < r->run->steps_n)
-		return &r->run->steps[i];
-	i -= r->run->steps_n;
-	cds_list_for_each_entry(o, &r->batch, node) {
-		if (!i--)
-			return o->run->steps;
-	}
-	xassert(false);
-	return NULL;
+	if (request->before_reads)
+		before_reads_set(job, true);
+	if (job->expected && !--job->expected)
+		txn_retry_after(&job->retry, 0, job->retry.timer.fire);
 }
 
 /*
- * Only the last write of a batch is stored. If the earlier ones got its version too, their clients
- * could expect that version and overwrite a value that they have never seen.
+ * A transaction of several keys has a high fixed cost, so requests without a common key may share one too.
+ * With the same owners, no client is failed or delayed by a node that it does not need.
  */
-void combine_supersede(struct txn_runner *r)
+static uint64_t owners_of(const struct combiner *c, struct kv_request *request)
 {
-	struct txn_runner *last = r, *o;
-	uint32_t position = 1;
-
-	r->superseded = position;
-	cds_list_for_each_entry(o, &r->batch, node) {
-		o->superseded = ++position;
-		if (!o->run->steps->status)
-			last = o;
-	}
-	last->superseded = 0;
+	if (!c->ops->owners || c->requests < MERGE_REQUESTS_MIN ||
+	    env_now(c->env) < c->merge_from_ns)
+		return 0;
+	return c->ops->owners(request);
 }
 
-/* The end of a transaction: move its other runs to @batch, and let the next one start. */
-void combine_end(struct txn_runner *r, struct cds_list_head *batch)
+static bool request_merge(struct combiner *c, struct kv_request *request, uint64_t owners)
 {
-	struct txn_runner *o;
+	struct kv_job *job;
 
-	cds_list_for_each_entry(o, &r->batch, node)
-		o->lead = NULL;
-	cds_list_splice(&r->batch, batch);
-	CDS_INIT_LIST_HEAD(&r->batch);
-	lead_pass(r);
-}
-
-/* Until its commit, an attempt borrows from all steps of the batch. Return: whether it commits. */
-static bool attempt_commits(struct txn_runner *lead)
-{
-	if (lead->txn && !lead->txn->commit) {
-		txn_abort(lead->txn);
-		lead->txn = NULL;
-		txn_retry_after(&lead->retry, TXN_STALL_NS, runner_attempt);
-	}
-	return lead->txn;
-}
-
-/* The leader of a batch has been cancelled: the next run of the batch takes over its commit. */
-static void commit_pass(struct txn_runner *r)
-{
-	struct txn_runner *next = lead_move(r, &r->batch), *o;
-
-	cds_list_splice(&r->batch, &next->batch);
-	next->batch_n = r->batch_n - 1;
-	cds_list_for_each_entry(o, &next->batch, node)
-		o->lead = next;
-	txn_retry_cancel(&next->retry);
-	next->retry.age = r->retry.age;
-	if (next->retry.deadline_ns < r->retry.deadline_ns)
-		next->retry.deadline_ns = r->retry.deadline_ns;
-	next->commit = r->commit;
-	next->commit.ctx = next;
-	next->txn = r->txn;
-	next->txn->commit = &next->commit;
-	r->txn = NULL;
-}
-
-/* The runs of a batch that has not begun to commit wait again, ahead of the others. */
-static void batch_return(struct txn_runner *r)
-{
-	struct txn_runner *o;
-
-	cds_list_for_each_entry(o, &r->batch, node)
-		queue_wait(o, r);
-	cds_list_splice(&r->batch, &r->queue);
-}
-
-/* Remove a run without failing any other. Return: true if its step stays in the commit of another run. */
-bool combine_leave(struct txn_runner *r)
-{
-	struct txn_runner *lead = r->going ? r->lead : NULL;
-
-	if (r->lead || r->going) {
-		cds_list_del(&r->node);
-		r->lead = NULL;
-		r->going = false;
-		if (lead)
-			lead->batch_n--;
-		return lead && attempt_commits(lead);
-	}
-	if (r->batch_n && attempt_commits(r)) {
-		commit_pass(r);
+	cds_list_for_each_entry(job, &c->merging, node) {
+		if (job->owners != owners || !job_join(job, request))
+			continue;
+		++*c->merged;
+		if (job->reservations_n >= MERGE_KEYS) {
+			cds_list_del(&job->node);
+			cds_list_add_tail(&job->node, &c->opened);
+		}
 		return true;
 	}
-	batch_return(r);
-	lead_pass(r);
 	return false;
+}
+
+/* Return: false if there is no memory for a job. */
+static bool request_place(struct combiner *c, struct kv_request *request)
+{
+	struct key_visit found = { .combiner = c,
+				   .wants_reads = c->before_reads && !request->waits };
+	struct kv_job *holder;
+	uint64_t owners;
+
+	if (c->reserved)
+		c->ops->keys(request, &found);
+	if (!found.started && found.open && job_join(found.open, request))
+		return true;
+	holder = found.started ?: found.open;
+	if (holder && (!c->ops->waits_max || request->waits < c->ops->waits_max)) {
+		request_wait(request, holder, found.hash);
+		return true;
+	}
+	owners = holder ? 0 : owners_of(c, request);
+	return (owners && request_merge(c, request, owners)) || job_open(c, request, owners);
+}
+
+/* Return: true if there are jobs to start. */
+static bool backlog_place(struct combiner *c)
+{
+	while (!cds_list_empty(&c->backlog)) {
+		struct kv_request *request =
+			cds_list_first_entry(&c->backlog, struct kv_request, node);
+
+		cds_list_del_init(&request->node);
+		if (!request_place(c, request)) {
+			cds_list_add(&request->node, &c->backlog);
+			break;
+		}
+	}
+	return !cds_list_empty(&c->opened);
+}
+
+static void jobs_start(struct combiner *c, struct cds_list_head *jobs)
+{
+	while (!cds_list_empty(jobs)) {
+		struct kv_job *job = cds_list_first_entry(jobs, struct kv_job, node);
+
+		cds_list_del_init(&job->node);
+		job_advance(job, JOB_STARTED);
+		c->ops->start(job);
+	}
+}
+
+void combine_unplug(struct combiner *c)
+{
+	/* A job may end before its start returns, which releases further requests. */
+	while (c->plugged == 1 && backlog_place(c))
+		jobs_start(c, &c->opened);
+	c->plugged--;
+}
+
+void combine_submit(struct combiner *c, struct kv_request *request)
+{
+	request->waits = 0;
+	combine_plug(c);
+	cds_list_add_tail(&request->node, &c->backlog);
+	combine_unplug(c);
+}
+
+void combine_submit_next(struct combiner *c, struct kv_request *request)
+{
+	xassert(c->plugged);
+	request->waits = 0;
+	cds_list_add(&request->node, &c->backlog);
+}
+
+void combine_cancel(struct kv_request *request)
+{
+	cds_list_del_init(&request->node);
+	request->awaited = NULL;
+}
+
+void combine_lost(const struct kv_job *job)
+{
+	if (job->owners && job->requests > 1)
+		job->combiner->merge_from_ns = env_now(job->combiner->env) + MERGE_PAUSE_NS;
+}
+
+/* The requests that waited for a job return to the backlog. Return: how many. */
+static uint32_t waiting_release(struct kv_job *job)
+{
+	struct kv_request *request;
+	uint32_t n = 0;
+
+	cds_list_for_each_entry(request, &job->waiting, node) {
+		request->awaited = NULL;
+		n++;
+	}
+	before_reads_set(job, false);
+	cds_list_splice(&job->waiting, job->combiner->backlog.prev);
+	CDS_INIT_LIST_HEAD(&job->waiting);
+	return n;
+}
+
+void combine_linger(struct kv_job *job, uint32_t clients, uint64_t ns, txn_retry_fn end)
+{
+	xassert(job->combiner->plugged);
+	job_advance(job, JOB_LINGERING);
+	/* The reads among them may start. The writes come back, and count as they do. */
+	job->expected = waiting_release(job) + clients;
+	txn_retry_end(&job->retry);
+	txn_retry_after(&job->retry, ns, end);
+}
+
+void combine_end(struct kv_job *job)
+{
+	struct combiner *c = job->combiner;
+
+	job_advance(job, JOB_ENDED);
+	if (!c)
+		return;
+	txn_retry_end(&job->retry);
+	cds_list_del(&job->node);
+	for (const struct kv_reservation *res = job->reservations; res; res = res->next_of_job) {
+		struct kv_reservation **at = bucket_of(c, res->hash);
+
+		while (*at != res)
+			at = &(*at)->next_in_bucket;
+		*at = res->next_in_bucket;
+	}
+	c->reserved -= job->reservations_n;
+	c->requests -= job->requests;
+	waiting_release(job);
+}
+
+static void merging_start(void *ctx)
+{
+	struct combiner *c = ctx;
+
+	combine_plug(c);
+	jobs_start(c, &c->merging);
+	combine_unplug(c);
+}
+
+void combine_init(struct combiner *c, struct env *env, const struct combine_ops *ops,
+		  struct kv_reservation **bucket, uint32_t buckets)
+{
+	xassert(buckets && !(buckets & (buckets - 1)));
+	*c = (struct combiner){ .env = env, .ops = ops, .bucket = bucket, .buckets = buckets };
+	c->timer = (struct env_timer){ .fire = merging_start, .ctx = c };
+	CDS_INIT_LIST_HEAD(&c->backlog);
+	CDS_INIT_LIST_HEAD(&c->opened);
+	CDS_INIT_LIST_HEAD(&c->merging);
+}
+
+void combine_exit(struct combiner *c)
+{
+	xassert(!c->reserved && !c->requests);
+	env_timer_cancel(c->env, &c->timer);
 }

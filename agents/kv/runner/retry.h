@@ -111,6 +111,14 @@ bool txn_retry_backoff(struct txn_retry *r, txn_retry_fn again);
 /* The same after counting a conflict. */
 bool txn_retry_lost(struct txn_retry *r, txn_retry_fn again);
 
+/* After a conflict, guard the keys of @loser if it is likely to lose again. Return: as dht_guard_lost(). */
+static inline bool txn_retry_guard(struct txn_retry *r, struct dht *dht, struct dht_loser *loser)
+{
+	loser->age = r->age;
+	loser->tries = r->lost;
+	return dht_guard_lost(dht, &r->guard, loser);
+}
+
 /* An older transaction guards a key. That ends by itself, so the timeout starts again. */
 void txn_retry_guarded(struct txn_retry *r);
 

@@ -1,198 +1,251 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Whole transactions: all steps, then the commit, and again from the start
- * when another one came first. Single writes and questions for outcomes are
- * runs too.
+ * Runs as requests of a combiner. Those of one step that writes declare their key, and share a job with
+ * others of that key. Each keeps its own result and timeout, and can be stopped without failing the others.
  */
+#include <kv/runner/run.h>
+
 #include <kv/runner/runner.h>
 
-#include <kv/api/node_txn.h>
+/* Runs in flight for each transaction slot. */
+#define RUNS_PER_SLOT 4
+/* Runs that share a job; those that change lists; bytes of their values. */
+#define JOB_RUNS_MAX  64
+#define JOB_LISTS_MAX 4
+#define JOB_BYTES_MAX (128 * 1024)
 
-/* Steps of one run that are in flight at once. */
-#define STEPS_AHEAD (2 * TXN_READS_MAX)
-
-size_t txn_run_size(void)
+static struct run_request *run_of(struct kv_request *request)
 {
-	return sizeof(struct txn_runner);
+	return caa_container_of(request, struct run_request, request);
 }
 
-/* The run is its caller's again. */
-static void run_leave(struct txn_runner *r)
+static struct run_job *job_of(struct kv_job *job)
 {
-	xassert(r->run);
-	txn_retry_end(&r->retry);
+	return caa_container_of(job, struct run_job, job);
+}
+
+static uint64_t timeout_of(const struct run_request *r)
+{
+	return r->run->options.timeout_ns ?: r->runner->timeout_ns;
+}
+
+static bool changes_list(const struct txn_step *s)
+{
+	return s->kind == TXN_APPEND || s->kind == TXN_REMOVE;
+}
+
+static bool may_combine(const struct txn_run *run)
+{
+	const struct txn_step *s = run->steps;
+
+	if (run->steps_n != 1 || run->options.id.len)
+		return false;
+	return s->kind == TXN_WRITE || s->kind == TXN_DELETE || s->kind == TXN_TEST_SET ||
+	       s->kind == TXN_ADD || changes_list(s);
+}
+
+static void timer_stop(struct run_request *r)
+{
+	if (env_timer_armed(&r->timer))
+		env_timer_cancel(r->runner->env, &r->timer);
+}
+
+static void timer_start(struct kv_request *request)
+{
+	struct run_request *r = run_of(request);
+	uint64_t now = env_now(r->runner->env);
+
+	if (!env_timer_armed(&r->timer))
+		env_timer_set(r->runner->env, &r->timer,
+			      r->deadline_ns > now ? r->deadline_ns - now : 0);
+}
+
+static void run_keys(struct kv_request *request, struct key_visit *visit)
+{
+	const struct run_request *r = run_of(request);
+
+	if (r->combines)
+		combine_declare(visit, contention_hash(r->run->steps->key), KEY_WRITE);
+}
+
+static void member_add(struct run_job *j, struct run_request *r)
+{
+	r->job = j;
+	cds_list_add_tail(&r->request.node, &j->members);
+	if (r->combines) {
+		j->bytes += r->run->steps->value.len;
+		j->lists += changes_list(r->run->steps);
+	}
+	if (timeout_of(r) == j->job.retry.timeout_ns)
+		timer_stop(r);
+	else
+		timer_start(&r->request);
+}
+
+static struct kv_job *job_open(struct kv_request *request)
+{
+	struct run_request *r = run_of(request);
+	struct run_job *j = pool_get(&r->runner->jobs);
+
+	if (!j)
+		return NULL;
+	j->runner = r->runner;
+	j->attempt.seen = r->seen;
+	j->job.retry = (struct txn_retry){ .deadline_ns = r->deadline_ns,
+					   .timeout_ns = timeout_of(r),
+					   .exact = r->run->options.timeout_ns,
+					   .own = r->own,
+					   .urgent = r->lazy };
+	txn_retry_init(&j->job.retry, r->runner->env, j);
+	CDS_INIT_LIST_HEAD(&j->members);
+	member_add(j, r);
+	return &j->job;
+}
+
+/* The job's deadline ends all of its runs, so none may have a longer timeout. None passes a waiting one. */
+static bool job_join(struct kv_job *job, struct kv_request *request)
+{
+	struct run_request *r = run_of(request);
+	const struct txn_step *s = r->run->steps;
+	struct run_job *j = job_of(job);
+
+	if (job->requests == JOB_RUNS_MAX || j->bytes + s->value.len > JOB_BYTES_MAX ||
+	    j->lists + changes_list(s) > JOB_LISTS_MAX || timeout_of(r) > job->retry.timeout_ns ||
+	    !cds_list_empty(&job->waiting) || !bytes_eq(s->key, run_first(j)->run->steps->key))
+		return false;
+	member_add(j, r);
+	r->runner->count->combined++;
+	return true;
+}
+
+static struct kv_reservation *job_reservation(struct kv_job *job)
+{
+	xassert(!job->reservations_n);
+	return &job_of(job)->reservation;
+}
+
+/* From the event loop, so that no callback runs inside txn_run_start(). */
+static void job_start(struct kv_job *job)
+{
+	txn_retry_after(&job->retry, 0, run_attempt_begin);
+}
+
+static const struct combine_ops run_ops = {
+	.keys = run_keys,
+	.open = job_open,
+	.join = job_join,
+	.reservation = job_reservation,
+	.wait = timer_start,
+	.start = job_start,
+};
+
+/* Time that does not count for a job, such as a wait for a guard, does not count for the runs after it. */
+static void deadline_follow(struct run_request *r, const struct kv_job *job)
+{
+	if (!r->run->options.timeout_ns && !job->retry.exact &&
+	    r->deadline_ns < job->retry.deadline_ns)
+		r->deadline_ns = job->retry.deadline_ns;
+}
+
+static void job_free(struct run_job *j)
+{
+	struct run_request *r;
+
+	cds_list_for_each_entry(r, &j->job.waiting, request.node)
+		deadline_follow(r, &j->job);
+	combine_end(&j->job);
+	pool_put(&j->runner->jobs, j);
+}
+
+/* A run has left its job. */
+static void job_shrink(struct run_job *j)
+{
+	struct combiner *c = &j->runner->combiner;
+
+	if (cds_list_empty(&j->members)) {
+		run_attempt_abort(j);
+		combine_plug(c);
+		job_free(j);
+		combine_unplug(c);
+		return;
+	}
+	if (j->job.retry.deadline_ns < run_first(j)->deadline_ns)
+		j->job.retry.deadline_ns = run_first(j)->deadline_ns;
+	/* Until its commit, an attempt borrows from the steps of all runs. */
+	if (j->attempt.state == RUN_STEPS) {
+		run_attempt_abort(j);
+		txn_retry_after(&j->job.retry, TXN_STALL_NS, run_attempt_begin);
+	}
+}
+
+static void run_detach(struct run_request *r)
+{
+	timer_stop(r);
+	combine_cancel(&r->request);
 	r->run->state = NULL;
-	r->run = NULL;
+	if (r->job)
+		job_shrink(r->job);
 }
 
-static void one_end(struct txn_runner *r, const struct txn_commit *commit, int status)
+static void run_end(struct run_request *r, const struct txn_commit *commit, int status)
 {
 	struct txn_run *run = r->run;
 	int own = run->steps_n == 1 ? run->steps->status : 0;
 
-	xassert(run->done);
-	/* One that went along has failed alone, and has changed nothing. */
+	/* In a shared job its step may have failed alone. */
 	run->status = !status && !commit->repeated && run->strict && own != -ENOENT ? own : status;
 	run->repeated = commit->repeated;
 	run->version = commit->version;
 	/* Transactions have odd writers, so no key ever has this version. */
 	if (!status && r->superseded)
 		run->version.writer = 2ULL * r->superseded;
-	run_leave(r);
-	/* Results lie in the memory of the transaction, which ends after this; @run may too. */
+	run_detach(r);
 	run->done(run);
-	pool_put(&r->txns->runs, r);
+	pool_put(&r->runner->requests, r);
 }
 
-static void run_end(struct txn_runner *r, int status)
+void run_job_end(struct run_job *j, int status)
 {
-	struct txn_commit commit = r->commit;
-	CDS_LIST_HEAD(batch);
+	const struct txn_commit commit = j->attempt.commit;
+	struct combiner *c = &j->runner->combiner;
+	struct run_request *r;
+	CDS_LIST_HEAD(members);
 
-	combine_end(r, &batch);
-	one_end(r, &commit, status);
-	while (!cds_list_empty(&batch)) {
-		struct txn_runner *o = cds_list_first_entry(&batch, struct txn_runner, node);
-
-		combine_leave(o);
-		one_end(o, &commit, status);
-	}
+	cds_list_for_each_entry(r, &j->members, request.node)
+		r->job = NULL;
+	cds_list_splice(&j->members, &members);
+	combine_plug(c);
+	job_free(j);
+	/* A callback may stop other members. */
+	while (!cds_list_empty(&members))
+		run_end(cds_list_first_entry(&members, struct run_request, request.node), &commit,
+			status);
+	combine_unplug(c);
 }
 
-/* The deadline of a run has passed while it had no transaction of its own. */
-static void run_expire(struct txn_runner *r)
+int run_expired_status(const struct runner *runner)
 {
 	/* A node that cannot compare its clock has reached no other node. */
-	int status = txn_time_status(r->txns) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED;
-
-	if (r->lead && combine_leave(r))
-		status = -ETIMEDOUT;
-	run_end(r, status);
+	return txn_time_status(runner->txns) == -EAGAIN ? -EHOSTUNREACH : -ECANCELED;
 }
 
-/* Give the attempt up; nothing was decided. */
-static void run_drop(struct txn_runner *r, int status)
+static void run_timeout(void *ctx)
 {
-	struct txn *txn = r->txn;
+	static const struct txn_commit none;
+	struct run_request *r = ctx;
+	const struct kv_job *job = r->job ? &r->job->job : r->request.awaited;
 
-	xassert(txn);
-	r->txn = NULL;
-	r->commit.version = (struct dht_version){ 0 };
-	/* Sums have replaced the numbers to add. */
-	for (uint32_t i = 0; status == -EFBIG && i < r->run->steps_n; i++)
-		r->run->steps[i].number = r->run->steps[i].delta;
-	run_end(r, status);
-	txn_abort(txn);
-}
-
-/* The attempt has ended without effect. Return: true if another one follows. */
-static bool run_again(struct txn_runner *r, const struct txn *txn)
-{
-	struct txns *t = r->txns;
-
-	r->seen = txn->seen > r->seen ? txn->seen : r->seen;
-	if (txn->extended_ns > r->extended_ns) {
-		r->retry.deadline_ns += txn->extended_ns - r->extended_ns;
-		r->retry.timeout_ns += txn->extended_ns - r->extended_ns;
-		r->extended_ns = txn->extended_ns;
-	}
-	txn_retry_behind(&r->retry, &t->winner);
-	if (!txn_retry_lost(&r->retry, runner_attempt))
-		return false;
-	t->count.reruns++;
-	return true;
-}
-
-static void guard_list(void *ctx, struct dht_guard_list *list)
-{
-	struct txn *txn = ctx;
-
-	for (uint32_t i = 0; i < txn->key_n; i++) {
-		const struct txn_part *p = txn_part_at(txn, i);
-
-		if (p->range)
-			dht_guard_range(list, p->key, p->end);
-		else if (!dht_key_internal(p->key))
-			dht_guard_key(list, p->key);
-	}
-}
-
-/* An attempt has lost a conflict. */
-static void run_lost(struct txn_runner *r, struct txn *txn)
-{
-	const struct dht_loser loser = { .age = r->retry.age,
-					 .tries = r->retry.lost,
-					 .keys = txn->key_n,
-					 .bytes = txn->read_bytes + txn->write_bytes,
-					 .ranges = txn->piece_n,
-					 .writes = !txn->reads_only,
-					 .started_ns = txn->started_ns,
-					 .list = guard_list,
-					 .ctx = txn };
-
-	dht_guard_lost(r->txns->dht, &r->retry.guard, &loser);
-	for (uint32_t i = 0; txn->guarded.len && !r->leads && i < r->run->steps_n; i++) {
-		if (bytes_eq(r->run->steps[i].key, txn->guarded))
-			r->awaited = r->run->steps[i].key;
-	}
-}
-
-static void guard_awaited(struct dht_op *ask)
-{
-	struct txn_runner *r = ask->ctx;
-
-	if (ask->status == -EBUSY)
-		txn_retry_guarded(&r->retry);
+	if (job)
+		deadline_follow(r, job);
+	if (env_now(r->runner->env) < r->deadline_ns)
+		timer_start(&r->request);
+	else if (r->job && r->job->attempt.state == RUN_COMMITTING)
+		run_end(r, &none, -ETIMEDOUT);
 	else
-		r->awaited.len = 0;
-	txn_retry_after(&r->retry, r->awaited.len ? DHT_GUARD_RETRY_NS : 0, runner_attempt);
+		run_end(r, &none, run_expired_status(r->runner));
 }
 
-/* A blind write would abort again and again, which also aborts the holder of the guard. A read waits. */
-static void guard_await(struct txn_runner *r, uint64_t now)
-{
-	r->ask = (struct dht_op){ .done = guard_awaited,
-				  .ctx = r,
-				  .timeout_ns = r->retry.deadline_ns - now,
-				  .kind = DHT_GET,
-				  .key = r->awaited,
-				  .age = r->retry.age,
-				  .brief = true };
-	dht_op_start(r->txns->dht, &r->ask);
-}
-
-static void run_committed(struct txn_commit *commit)
-{
-	struct txn_runner *r = commit->ctx;
-	struct txn *txn = r->txn;
-	bool again = commit->status == -ECANCELED || commit->status == -ENOBUFS;
-
-	xassert(txn);
-	r->txn = NULL;
-	if (!commit->status)
-		txn_retry_committed(&r->retry, &r->txns->winner);
-	if (!again || !run_again(r, txn))
-		run_end(r, commit->status);
-	else if (commit->status == -ECANCELED)
-		run_lost(r, txn);
-}
-
-/* Could a step not read? */
-static bool step_blind(int status)
-{
-	return status == -EAGAIN || status == -EHOSTUNREACH || status == -ETIMEDOUT ||
-	       status == -EFBIG;
-}
-
-/* Is there no use in going on without the step? */
-static bool step_fatal(int status)
-{
-	return step_blind(status) || status == -E2BIG || status == -ECANCELED ||
-	       status == -ENOBUFS || status == -EIO;
-}
-
-/* The key of an idempotency id. */
-struct bytes runner_id_key(struct txn_runner *r, struct bytes id)
+struct bytes run_id_key(struct run_request *r, struct bytes id)
 {
 	size_t len = sizeof(TXN_OWN_ID) - 1;
 
@@ -202,195 +255,51 @@ struct bytes runner_id_key(struct txn_runner *r, struct bytes id)
 	return bytes_of(r->key, len + id.len);
 }
 
-static void id_read(struct dht_op *ask)
+struct run_request *run_new(struct runner *runner)
 {
-	struct txn_runner *r = ask->ctx;
-
-	xassert(r->asking);
-	r->asking = false;
-	r->commit.repeated = !ask->status && bytes_eq(ask->value, bytes_str(TXN_ID_DONE));
-	if (!ask->status)
-		run_drop(r, r->commit.repeated ? 0 : -EPERM);
-	else
-		run_drop(r, ask->status == -ENOENT ? r->failed : -ETIMEDOUT);
-}
-
-/*
- * A step has failed. It may be that it has met what this very run had written, when it was committed
- * and its client did not hear of it: so the id is read after the step, not before.
- */
-static void id_ask(struct txn_runner *r)
-{
-	struct txns *t = r->txns;
-	uint64_t now = env_now(t->env);
-
-	xassert(r->txn && r->asking);
-	r->ask = (struct dht_op){ .done = id_read, .ctx = r, .kind = DHT_GET };
-	r->ask.key = runner_id_key(r, r->run->options.id);
-	r->ask.timeout_ns = r->retry.deadline_ns > now ? r->retry.deadline_ns - now : 1;
-	dht_op_start(t->dht, &r->ask);
-}
-
-static void run_steps(struct txn_runner *r);
-
-static void run_step_done(struct txn_step *step)
-{
-	struct txn_runner *r = step->ctx;
-	bool guarded = step->status == -EBUSY, failed = step->status && step->status != -ENOENT;
-	/* A limit ends even a lenient run. One of a single step has nothing else to commit. */
-	bool ends = r->run->strict || (step->status == -EMSGSIZE && r->run->steps_n > 1);
-
-	xassert(r->txn && r->done < r->next);
-	r->done++;
-	if (r->asking)
-		return;
-	if (guarded) {
-		txn_retry_guarded(&r->retry);
-		step->status = -ECANCELED;
-		r->awaited = r->leads ? bytes_of(NULL, 0) : step->key;
-	}
-	if (step->status && r->txn->guessed && !MUTANT(txn_guess_trusted)) {
-		/* It writes nothing, so no vote would validate what it has read. */
-		txn_abort(r->txn);
-		r->txn = NULL;
-		r->misguessed = true;
-		r->retry.lost = 0;
-		txn_retry_after(&r->retry, 0, runner_attempt);
-	} else if ((guarded || step->status == -ENOBUFS) && run_again(r, r->txn)) {
-		/* Freeing its memory or its slot lets another large transaction finish. */
-		txn_abort(r->txn);
-		r->txn = NULL;
-	} else if (!step_fatal(step->status) && !(failed && ends && !r->batch_n)) {
-		run_steps(r);
-	} else if (r->run->options.id.len && !step_blind(step->status)) {
-		r->asking = true;
-		r->failed = step->status;
-		id_ask(r);
-	} else {
-		run_drop(r, step->status);
-	}
-}
-
-/* Begin as many steps as there is room for; after the last one, commit. */
-static void run_steps(struct txn_runner *r)
-{
-	uint32_t n = r->run->steps_n + r->batch_n;
-
-	xassert(r->done <= n);
-	while (r->next < n && r->next - r->done < STEPS_AHEAD) {
-		struct txn_step *s = combine_step(r, r->next);
-
-		/* The sum has replaced what an attempt before was to add. */
-		s->number = s->delta;
-		s->done = run_step_done;
-		s->ctx = r;
-		if (txn_do(r->txn, s)) {
-			/* The next one that ends makes room. */
-			xassert(r->next > r->done);
-			return;
-		}
-		r->next++;
-	}
-	if (r->done < n)
-		return;
-	combine_supersede(r);
-	r->commit.done = run_committed;
-	r->commit.ctx = r;
-	txn_commit(r->txn, &r->commit);
-}
-
-static bool run_writes(const struct txn_run *run)
-{
-	for (uint32_t i = 0; i < run->steps_n; i++) {
-		enum txn_kind kind = run->steps[i].kind;
-
-		if (kind != TXN_READ && kind != TXN_RANGE && kind != TXN_EXPECT)
-			return true;
-	}
-	return false;
-}
-
-void runner_attempt(void *ctx)
-{
-	struct txn_runner *r = ctx;
-	struct txns *t = r->txns;
-	uint64_t now = env_now(t->env);
-	struct txn_options o = { .id = r->run->options.id };
-	int err;
-
-	xassert(!r->txn);
-	r->commit.repeated = false;
-	if (r->lead ? !combine_waits(r) : now >= r->retry.deadline_ns) {
-		run_expire(r);
-		return;
-	}
-	if (r->lead || (!r->retry.lost && !r->leads && combine_join(r)))
-		return;
-	if (r->awaited.len) {
-		guard_await(r, now);
-		return;
-	}
-	err = txn_retry_begin(&r->retry, t, &o, &r->txn, runner_attempt);
-	if (err && err != -EINPROGRESS)
-		txn_retry_after(&r->retry, TXN_STALL_NS, runner_attempt);
-	if (err)
-		return;
-	r->txn->lazy = r->lazy;
-	r->txn->patient = !r->retry.exact;
-	r->txn->keys_max = TXN_KEYS_MAX + (o.id.len != 0);
-	r->txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
-	r->txn->seen = r->seen;
-	/* The same client comes again: it does not lose its turn. */
-	r->txn->again = r->retry.lost != 0;
-	r->txn->reads_first = r->leads ? combine_contended(r, now) :
-					 r->retry.lost && r->run->steps_n <= TXN_READS_MAX;
-	r->txn->may_guess = r->leads && !r->txn->reads_first && !r->misguessed;
-	r->txn->long_len = r->run->short_reads && !r->leads ? &r->run->long_len : NULL;
-	r->txn->takes_turns = run_writes(r->run);
-	r->txn->reads_only = !r->txn->takes_turns;
-	r->next = 0;
-	r->done = 0;
-	run_steps(r);
-}
-
-struct txn_runner *runner_new(struct txns *t, struct txn_run *run)
-{
-	struct txn_runner *r = pool_get(&t->runs);
+	struct run_request *r = pool_get(&runner->requests);
 
 	if (!r) {
-		t->count.refused++;
+		runner->count->refused++;
 		return NULL;
 	}
-	xassert(run->done);
-	r->txns = t;
+	r->runner = runner;
+	r->timer = (struct env_timer){ .fire = run_timeout, .ctx = r };
+	return r;
+}
+
+void run_submit(struct run_request *r, struct txn_run *run)
+{
 	r->run = run;
-	txn_retry_init(&r->retry, t->env, r);
-	txn_retry_start(&r->retry, run->options.timeout_ns ?: t->cfg.txn_ns);
-	r->retry.exact = run->options.timeout_ns;
+	r->combines = !r->own && may_combine(run);
+	r->deadline_ns = env_now(r->runner->env) + timeout_of(r);
 	run->state = r;
 	run->repeated = false;
-	CDS_INIT_LIST_HEAD(&r->queue);
-	CDS_INIT_LIST_HEAD(&r->batch);
 	for (uint32_t i = 0; i < run->steps_n; i++)
 		run->steps[i].delta = run->steps[i].number;
-	/* Never from inside the call of the client, whatever happens. */
-	txn_retry_after(&r->retry, 0, runner_attempt);
-	return r;
+	combine_submit(&r->runner->combiner, &r->request);
+}
+
+void run_stop(struct run_request *r)
+{
+	run_detach(r);
+	pool_put(&r->runner->requests, r);
 }
 
 static int run_start(struct txns *txns, struct txn_run *run, bool own)
 {
-	struct txn_runner *r;
+	struct run_request *r;
 
 	if (run->options.id.len > TXN_ID_MAX)
 		return -EMSGSIZE;
 	if (run->steps_n > TXN_STEPS_MAX)
 		return -E2BIG;
-	xassert(run->steps || !run->steps_n);
-	r = runner_new(txns, run);
+	xassert(run->done && (run->steps || !run->steps_n));
+	r = run_new(txns_runner(txns));
 	if (!r)
 		return -ENOBUFS;
-	r->retry.own = own;
+	r->own = own;
+	run_submit(r, run);
 	return 0;
 }
 
@@ -404,21 +313,39 @@ int txn_own_start(struct txns *txns, struct txn_run *run)
 	return run_start(txns, run, true);
 }
 
-void runner_stop(struct txn_runner *r)
-{
-	xassert(r->run);
-	if (r->ask.state)
-		dht_op_stop(r->txns->dht, &r->ask);
-	combine_leave(r);
-	if (r->txn)
-		txn_abort(r->txn);
-	run_leave(r);
-	pool_put(&r->txns->runs, r);
-}
-
 void txn_run_stop(struct txns *txns, struct txn_run *run)
 {
-	xassert(txns);
 	if (run->state)
-		runner_stop(run->state);
+		run_stop(run->state);
+}
+
+struct contention *txns_contention(struct txns *txns)
+{
+	return &txns_runner(txns)->contention;
+}
+
+size_t runner_arena_size(const struct txn_config *cfg)
+{
+	/* The arena and the pools round each piece up. */
+	const size_t padding = 32;
+
+	return sizeof(struct runner) + 4 * padding +
+	       (sizeof(struct run_request) + sizeof(struct run_job) + padding) * RUNS_PER_SLOT *
+		       cfg->txns_max;
+}
+
+void runner_init(struct arena *arena, const struct txn_home *home, const struct txn_config *cfg,
+		 struct txns *txns)
+{
+	struct runner *runner = arena_alloc(arena, sizeof(*runner));
+
+	runner->env = home->env;
+	runner->dht = home->dht;
+	runner->txns = txns;
+	runner->timeout_ns = cfg->txn_ns;
+	runner->count = txns_attach(txns, &(struct txn_upcalls){ runner, run_delete_hidden });
+	pool_init(&runner->requests, arena, sizeof(struct run_request),
+		  RUNS_PER_SLOT * cfg->txns_max);
+	pool_init(&runner->jobs, arena, sizeof(struct run_job), RUNS_PER_SLOT * cfg->txns_max);
+	combine_init(&runner->combiner, home->env, &run_ops, runner->bucket, RUN_BUCKETS);
 }
