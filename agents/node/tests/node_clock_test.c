@@ -212,6 +212,26 @@ static void test_clients_have_no_vote(void **state)
 	grid_free(g);
 }
 
+static bool client_to_others(const struct letter *l)
+{
+	return l->from == 3 && l->to != 0;
+}
+
+/* The client reaches only a member whose own clock is off. */
+static void test_client_takes_corrected_time(void **state)
+{
+	struct grid *g = grid_of(3, 3);
+
+	clock_set(g, 0, 60);
+	run(g, NOTICE_NS);
+	g->configure = clients_from_one;
+	g->lost = client_to_others;
+	boot(g, 3);
+	run(g, NOTICE_NS);
+	assert_int_equal(view_of(g, 3).clock, RING_CLOCK_OK);
+	grid_free(g);
+}
+
 static void three_on_one_machine(struct node_config *cfg, uint32_t i)
 {
 	if (i > 2)
@@ -245,6 +265,7 @@ int main(void)
 		cmocka_unit_test(test_scattered_clocks_converge),
 		cmocka_unit_test(test_all_clocks_step),
 		cmocka_unit_test(test_clients_have_no_vote),
+		cmocka_unit_test(test_client_takes_corrected_time),
 		cmocka_unit_test(test_one_vote_a_machine),
 	};
 

@@ -118,13 +118,14 @@ void witness_peers_report(struct witness *w)
 }
 
 static void sample_take(struct witness *w, struct witness_peer *p, uint64_t sent_ns,
-			uint64_t wall_us, uint8_t rank)
+			uint64_t wall_us, uint64_t time_us, uint8_t rank)
 {
 	int64_t half_us = (int64_t)((env_now(w->env) - sent_ns) / 2000);
 
-	if (wall_us > WALL_MAX_US || sent_ns < p->sample_ns)
+	if (wall_us > WALL_MAX_US || time_us > WALL_MAX_US || sent_ns < p->sample_ns)
 		return;
 	p->sample_ns = sent_ns;
+	p->correction_us = (int64_t)time_us - (int64_t)wall_us;
 	p->sample = (struct ring_clock_vote){
 		.base_us = (int64_t)wall_us - (int64_t)(sent_ns / 1000) - half_us,
 		.error_us = half_us,
@@ -157,14 +158,11 @@ bool witness_peer_answered(struct witness *w, struct witness_peer *p, const stru
 	p->verdict = a->has_verdict ? a->verdict : WIRE_RING_VERDICT_UNKNOWN;
 	if (a->has_report) {
 		place.machine = a->report.self.place.machine;
-		p->off = a->report.wall - a->report.time + RING_CLOCK_AGREE_US / 2 >
-			 RING_CLOCK_AGREE_US;
-		sample_take(w, p, sent_ns, a->report.wall, a->report.rank);
+		sample_take(w, p, sent_ns, a->report.wall, a->report.time, a->report.rank);
 	} else if (a->has_member && a->member.has_clock) {
 		/* An earlier release, which always uses its own clock. */
 		place.machine = a->member.machine;
-		p->off = false;
-		sample_take(w, p, sent_ns, a->member.clock, RING_CLOCK_PLAIN);
+		sample_take(w, p, sent_ns, a->member.clock, a->member.clock, RING_CLOCK_PLAIN);
 	}
 	witness_place_get(&p->place, &place);
 	return true;

@@ -45,8 +45,7 @@ static bool has_vote(const struct witness *w, const struct witness_peer *p)
 {
 	if (!has_sample(w, p))
 		return false;
-	/* A client cannot outvote a member, so it needs members that trust their own clocks. */
-	if (w->ring->cfg.client ? p->off : same_clock(p, &w->self.place, w->clock.own_us))
+	if (!w->ring->cfg.client && same_clock(p, &w->self.place, w->clock.own_us))
 		return false;
 	for (const struct witness_peer *o = w->peer; o < p; o++) {
 		if (has_sample(w, o) && same_clock(p, &o->place, o->sample.base_us))
@@ -72,8 +71,11 @@ void witness_clock_judge(struct witness *w)
 
 	witness_clock_poll(w);
 	for (const struct witness_peer *p = w->peer; p < w->peer + WITNESS_PEERS; p++) {
-		if (has_vote(w, p))
-			votes[n++] = p->sample;
+		if (!has_vote(w, p))
+			continue;
+		votes[n] = p->sample;
+		/* A client cannot outvote a member's wrong clock, so it takes the corrected time. */
+		votes[n++].base_us += own_vote ? 0 : p->correction_us;
 	}
 	/* Without samples the last decision stands, and an accepted clock stays accepted. */
 	if (!n &&
