@@ -70,11 +70,13 @@ void ring_link_heard(struct ring_link *l, const struct env_peer *from, const str
 	p = peer_find(l, &from->id);
 	/* Active nodes keep their slots. If they evicted each other, neither would get bulk requests. */
 	for (uint32_t i = 0; !p && i < RING_LINK_PROBES; i++) {
-		if (now >= peer_slot(l, &from->id, i)->until_ns)
-			p = peer_slot(l, &from->id, i);
+		struct ring_link_peer *slot = peer_slot(l, &from->id, i);
+
+		if (now >= slot->until_ns && !slot->outbox)
+			p = slot;
 	}
 	if (p)
-		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS };
+		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS, p->outbox };
 	else
 		l->peers_full++;
 }
@@ -132,7 +134,6 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	uint8_t *front = o->messages.data - OUTBOX_FRONT;
 	size_t len = OUTBOX_FRONT + o->messages.len;
 	uint16_t type = be16_load(o->messages.data);
-	struct ring_link_peer *peer;
 	uint8_t first[WIRE_TLV_LEN];
 	int err;
 
@@ -151,9 +152,8 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	if (err == -ENOBUFS && env_now(l->env) < o->until_ns)
 		return err;
 	/* Later messages are sent at once, so that their senders see the error. */
-	peer = err ? peer_find(l, &o->to.id) : NULL;
-	if (peer)
-		peer->until_ns = 0;
+	if (err)
+		o->peer->until_ns = 0;
 	l->refused += err ? o->n : 0;
 	l->batches += !err && o->n > 1;
 	o->n = 0;
@@ -164,25 +164,25 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 /* Send the urgent outboxes, or @all. Return: true if any was sent. */
 static bool outboxes_flush(struct ring_link *l, bool all)
 {
-	uint32_t had = l->outbox_n, kept = 0;
+	struct ring_outbox *o, *next;
+	bool sent = false;
 
-	for (uint32_t i = 0; i < had; i++) {
-		struct ring_outbox o;
-
-		if (l->outbox[i].n && (all || l->outbox[i].urgent))
-			outbox_flush(l, &l->outbox[i]);
-		if (!l->outbox[i].n)
-			continue;
-		o = l->outbox[i];
-		l->outbox[i] = l->outbox[kept];
-		l->outbox[kept++] = o;
+	if (all) {
+		cds_list_splice(&l->deferred, &l->urgent);
+		CDS_INIT_LIST_HEAD(&l->deferred);
 	}
-	l->outbox_n = kept;
-	if (kept && !env_timer_armed(&l->retry))
-		env_timer_set(l->env, &l->retry, RETRY_NS);
-	if (!kept && env_timer_armed(&l->retry))
+	cds_list_for_each_entry_safe(o, next, &l->urgent, node) {
+		if (o->n && outbox_flush(l, o))
+			continue;
+		o->peer->outbox = NULL;
+		cds_list_move(&o->node, &l->spare);
+		sent = true;
+	}
+	if (cds_list_empty(&l->urgent) && cds_list_empty(&l->deferred))
 		env_timer_cancel(l->env, &l->retry);
-	return kept < had;
+	else if (!env_timer_armed(&l->retry))
+		env_timer_set(l->env, &l->retry, RETRY_NS);
+	return sent;
 }
 
 static void retry_fire(void *ctx)
@@ -221,11 +221,15 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 	l->out = arena_alloc(arena, RING_LINK_MSG_MAX);
 	for (int i = 0; i < 2; i++)
 		l->loop[i] = buf_of(arena_alloc(arena, RING_LINK_LOOP_MAX), RING_LINK_LOOP_MAX);
-	for (int i = 0; i < RING_LINK_OUTBOXES; i++) {
+	CDS_INIT_LIST_HEAD(&l->urgent);
+	CDS_INIT_LIST_HEAD(&l->deferred);
+	CDS_INIT_LIST_HEAD(&l->spare);
+	for (int i = 0; i < RING_LINK_PEERS; i++) {
 		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
 
 		l->outbox[i].messages =
 			buf_of(mem + OUTBOX_FRONT, RING_LINK_BATCH_MAX - OUTBOX_FRONT - STAMP_LEN);
+		cds_list_add_tail(&l->outbox[i].node, &l->spare);
 	}
 	l->timer = (struct env_timer){ .fire = link_fire, .ctx = l };
 	l->retry = (struct env_timer){ .fire = retry_fire, .ctx = l };
@@ -259,18 +263,19 @@ static int send_now(struct ring_link *l, const struct wire_msg *msg, const void 
 /* The outbox for @to. Return: NULL if it has none and cannot get one. */
 static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer *to)
 {
+	struct ring_link_peer *p = peer_find(l, &to->id);
 	struct ring_outbox *o;
 
-	for (o = l->outbox; o < l->outbox + l->outbox_n; o++) {
-		if (xos_id_eq(&o->to.id, &to->id) && xos_addr_eq(&o->to.addr, &to->addr))
-			return o;
-	}
-	if (l->outbox_n == RING_LINK_OUTBOXES || !ring_link_accepts(l, &to->id))
+	if (p && p->outbox)
+		return xos_addr_eq(&p->outbox->to.addr, &to->addr) ? p->outbox : NULL;
+	if (!p || env_now(l->env) >= p->until_ns)
 		return NULL;
-	l->outbox_n++;
+	o = cds_list_first_entry(&l->spare, struct ring_outbox, node);
+	cds_list_move(&o->node, &l->deferred);
+	p->outbox = o;
+	o->peer = p;
 	o->to = *to;
-	o->urgent = false;
-	o->until_ns = peer_find(l, &to->id)->until_ns;
+	o->until_ns = p->until_ns;
 	link_arm(l);
 	return o;
 }
@@ -286,9 +291,11 @@ static int stream_send(struct ring_link *l, const struct wire_msg *msg, const vo
 	if (err == -EMSGSIZE)
 		return send_now(l, msg, m, to, true);
 	o->n += !err;
-	if (urgent && !o->urgent)
+	if (urgent) {
+		cds_list_del(&o->node);
+		cds_list_add_tail(&o->node, &l->urgent);
 		link_arm(l);
-	o->urgent |= urgent;
+	}
 	return err;
 }
 

@@ -10,6 +10,8 @@
 #ifndef _XOS_OVERLAY_LINK_H
 #define _XOS_OVERLAY_LINK_H
 
+#include <urcu/list.h>
+
 #include <common/base/arena.h>
 #include <common/env/env.h>
 #include <common/wire/wire.h>
@@ -19,9 +21,8 @@
 #define RING_LINK_MSG_MAX   (256 * 1024)
 /* Messages to itself that wait, in bytes. */
 #define RING_LINK_LOOP_MAX  (4 * 1024 * 1024)
-/* Longest batch, and nodes for which one is collected at once. Other messages are sent singly. */
+/* Longest batch. Longer messages are sent singly. */
 #define RING_LINK_BATCH_MAX (32 * 1024)
-#define RING_LINK_OUTBOXES  16
 /* Slots of the cache of nodes that accept batches, and those that one node may take. */
 #define RING_LINK_PEERS	    256
 #define RING_LINK_PROBES    32
@@ -30,25 +31,29 @@
  * struct ring_link_peer - a node that accepts batches
  * @id: the node
  * @until_ns: when this expires
+ * @outbox: its waiting messages, or NULL
  */
 struct ring_link_peer {
 	struct xos_id id;
 	uint64_t until_ns;
+	struct ring_outbox *outbox;
 };
 
 /**
  * struct ring_outbox - messages that wait for the end of the event-loop iteration
+ * @node: in one of the lists of the link
+ * @peer: the entry of @to
  * @to: their destination
  * @until_ns: until when they are kept if the send queue is full
  * @n: their number
- * @urgent: not all of them are from ring_link_defer()
  * @messages: the messages
  */
 struct ring_outbox {
+	struct cds_list_head node;
+	struct ring_link_peer *peer;
 	struct env_peer to;
 	uint64_t until_ns;
 	uint32_t n;
-	bool urgent;
 	struct buf messages;
 };
 
@@ -64,8 +69,10 @@ struct ring_outbox {
  * @timer: delivers @loop and sends the outboxes
  * @retry: sends outboxes that were deferred or found the send queue full
  * @flags: header flags of all messages; without WIRE_FLAG_BATCHES no batches are exchanged
- * @outbox_n: outboxes in use
- * @outbox: outboxes
+ * @urgent: outboxes for @timer
+ * @deferred: outboxes for @retry
+ * @spare: unused outboxes, last used first, so that a small grid touches little memory
+ * @outbox: one for each slot of @peer
  * @peer: nodes that accept batches
  * @peers_full: messages from nodes that found no slot in @peer
  * @batches: batches sent
@@ -85,8 +92,10 @@ struct ring_link {
 	struct env_timer timer;
 	struct env_timer retry;
 	uint8_t flags;
-	uint32_t outbox_n;
-	struct ring_outbox outbox[RING_LINK_OUTBOXES];
+	struct cds_list_head urgent;
+	struct cds_list_head deferred;
+	struct cds_list_head spare;
+	struct ring_outbox outbox[RING_LINK_PEERS];
 	struct ring_link_peer peer[RING_LINK_PEERS];
 	uint64_t peers_full;
 	uint64_t batches;
@@ -98,7 +107,7 @@ struct ring_link {
 
 /* Memory that ring_link_init() takes. */
 #define RING_LINK_ARENA_SIZE \
-	(RING_LINK_MSG_MAX + 2 * RING_LINK_LOOP_MAX + RING_LINK_OUTBOXES * RING_LINK_BATCH_MAX + 64)
+	(RING_LINK_MSG_MAX + 2 * RING_LINK_LOOP_MAX + RING_LINK_PEERS * RING_LINK_BATCH_MAX + 64)
 
 /**
  * ring_link_init() - make ready to send

@@ -210,6 +210,24 @@ static void test_deferred_message_waits_2_ms(void **state)
 	assert_int_equal(t.arrived, 2);
 }
 
+static void test_each_of_many_peers_gets_one_batch(void **state)
+{
+	for (uint8_t i = 1; i <= 200; i++) {
+		struct env_peer to = { .id.b[XOS_ID_LEN - 1] = i, .addr.port = 100 + i };
+
+		ring_link_heard(&t.link, &to, &(struct wire_header){ .flags = WIRE_FLAG_BATCHES });
+		for (int k = 0; k < 3; k++) {
+			struct wire_dht_write m = { .op = t.queued++, .key = bytes_str("k") };
+
+			assert_int_equal(
+				ring_link_send(&t.link, &wire_dht_write_msg, &m, &to, true), 0);
+		}
+	}
+	pass(0);
+	assert_int_equal(t.arrived, 600);
+	assert_int_equal(t.packets, 200);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -223,6 +241,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_deferred_message_joins_the_next, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_deferred_message_waits_2_ms, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_each_of_many_peers_gets_one_batch, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
