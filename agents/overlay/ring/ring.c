@@ -183,8 +183,8 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 	out->moving = ring->give.active;
 	out->sent = ring->give.active ? ring->give.sent : 0;
 	out->items = ring->items;
-	out->leased = ring_leased(ring);
 	out->leases = ring_leases(ring);
+	out->leased = out->leases > ring->hard.replicas / 2 || ring_leased(ring);
 	out->claiming = ring->claim.phase != CLAIM_NONE;
 	/* Who took the arc waits for the answer that is behind a save. */
 	out->leaving = ring->shift.leaving ||

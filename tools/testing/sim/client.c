@@ -190,7 +190,7 @@ static bool pick_machine(struct client *c, uint32_t *out)
 		if (!m->node || m->paused_until_ns > c->sim->now_ns)
 			continue;
 		/* Nodes that have not joined refuse; ask one now and then. */
-		if (m->view.state != RING_OWNER && !chance_hit(&c->rng, 2 * PERCENT))
+		if (!machine_has_joined(m) && !chance_hit(&c->rng, 2 * PERCENT))
 			continue;
 		*out = m->index;
 		return true;

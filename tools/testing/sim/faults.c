@@ -126,6 +126,14 @@ static void strike_partition(struct sim *s)
 	sim_after(s, pick_ns(s, s->plan.net.part_ms), partition_end, s, index);
 }
 
+static void host_power_off(struct sim *s, uint32_t host)
+{
+	for (struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		if (m->node && machine_host(m) == host)
+			machine_crash(m, true);
+	}
+}
+
 /* One machine, if it is up and not too many are down. */
 static void crash_one(struct machine *m)
 {
@@ -134,8 +142,12 @@ static void crash_one(struct machine *m)
 
 	for (uint32_t i = 0; i < s->plan.nodes; i++)
 		down += s->machines[i].boots && !s->machines[i].node && !s->machines[i].gone;
-	if (m->node && down < s->plan.node.down_max)
-		machine_crash(m, chance_hit(&s->rng, s->plan.node.power_ppm));
+	if (!m->node || down >= s->plan.node.down_max)
+		return;
+	if (chance_hit(&s->rng, s->plan.node.power_ppm))
+		host_power_off(s, machine_host(m));
+	else
+		machine_crash(m, false);
 }
 
 static void crash_in_sync(void *ctx, uint64_t boots)

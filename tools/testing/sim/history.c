@@ -8,6 +8,9 @@
 
 #include "chance.h"
 
+/* A value repeats its first bytes. Their number is prime, so its chunks differ. */
+#define PATTERN_LEN 251
+
 static int key_cmp(const void *a, const void *b)
 {
 	const struct history_key *x = a, *y = b;
@@ -33,7 +36,9 @@ void history_init(struct history *h, const struct plan_work *w, uint64_t seed)
 	uint64_t style;
 	struct rng r;
 
-	*h = (struct history){ .key_count = w->keys, .value_max = w->value_max };
+	*h = (struct history){ .key_count = w->keys,
+			       .value_max = w->value_max,
+			       .large_every = w->large_every };
 	xassert(w->keys <= PLAN_KEYS_MAX && w->value_max <= HISTORY_VALUE_MAX);
 	rng_seed(&r, seed ^ 0x6b657973ULL);
 	style = rng_below(&r, 2);
@@ -140,16 +145,20 @@ struct bytes history_value_make(const struct history *h, uint32_t key, uint64_t 
 
 	rng_seed(&r, value * 64 + key);
 	len = 12 + rng_below(&r, h->value_max > 12 ? h->value_max - 11 : 1);
+	if (h->large_every && !rng_below(&r, h->large_every))
+		len = chance_between(&r, DHT_INLINE_MAX + 1, HISTORY_VALUE_MAX);
 	be64_store(out, value);
 	be32_store(out + 8, key);
-	for (size_t i = 12; i < len; i++)
+	for (size_t i = 12; i < len && i < PATTERN_LEN; i++)
 		out[i] = (uint8_t)(value + i);
+	for (size_t done = PATTERN_LEN; done < len; done *= 2)
+		memcpy(out + done, out, done < len - done ? done : len - done);
 	return bytes_of(out, len);
 }
 
 uint64_t history_value_read(const struct history *h, uint32_t key, struct bytes data)
 {
-	uint8_t expected[HISTORY_VALUE_MAX];
+	static uint8_t expected[HISTORY_VALUE_MAX];
 	uint64_t value;
 
 	if (data.len < 12)

@@ -19,7 +19,7 @@
 #include "plan.h"
 
 #define HISTORY_KEY_MAX	  40
-#define HISTORY_VALUE_MAX 8192
+#define HISTORY_VALUE_MAX (136 * 1024)
 /* "no value": never written, or deleted */
 #define HISTORY_ABSENT	  0
 /* a value that nobody wrote */
@@ -100,6 +100,7 @@ struct history_item {
  * @step: time
  * @value: last value given out
  * @value_max: longest value in bytes
+ * @large_every: see struct plan_work
  */
 struct history {
 	struct history_key {
@@ -119,6 +120,7 @@ struct history {
 	uint64_t step;
 	uint64_t value;
 	uint32_t value_max;
+	uint32_t large_every;
 };
 
 /**

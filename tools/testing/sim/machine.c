@@ -18,7 +18,6 @@
 #include "snapwork.h"
 #include "txnwork.h"
 
-#define MACHINE_OPS_MAX	  32
 #define MACHINE_SEEDS	  3
 #define MACHINE_REPAIR_NS (10 * ENV_SEC)
 /* 2026-01-01, when virtual wall clocks begin. */
@@ -59,7 +58,11 @@ static uint64_t machine_now(struct env *env)
 {
 	struct machine *m = machine_of(env);
 
-	return clock_read(m, m->sim->now_ns);
+	if (m->clock.read_at_ns != m->sim->now_ns) {
+		m->clock.read_at_ns = m->sim->now_ns;
+		m->clock.drifted_ns = sim_drift(m->sim->now_ns, m->clock.drift_ppm);
+	}
+	return m->sim->now_ns + (uint64_t)(m->clock.drifted_ns + m->clock.offset_ns);
 }
 
 static uint64_t machine_wall(struct env *env)
@@ -215,7 +218,8 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.grid = "sim",
 		.replicas = (uint8_t)p->replicas,
 		.create = m->index == 0 && (!m->losses || m->sim->operator.refounding),
-		.ops_max = MACHINE_OPS_MAX,
+		.client = machine_is_client(m),
+		.ops_max = p->node.ops_max,
 		.large_bytes = (size_t)8 * 1024 * 1024,
 		.known_max = 2 * p->nodes + 8 < NODE_KNOWN_MAX ? 2 * p->nodes + 8 : NODE_KNOWN_MAX,
 		/* Small, so that the few items of a test fill more than one. */
@@ -240,11 +244,12 @@ static void config_make(struct machine *m, struct node_config *cfg)
 	 */
 	if (p->net.hostile_every_ms)
 		cfg->id = ward_id(m);
-	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", m->index);
-	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", m->index % 4);
+	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", machine_host(m));
+	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", machine_host(m) % 4);
 	/* The founder first; whom else to ask depends on the seed only. */
 	for (uint32_t i = 0; i < MACHINE_SEEDS && m->losses && !cfg->create; i++)
-		cfg->seeds[cfg->seeds_n++] = net_addr((m->index + 1 + i * i) % p->nodes);
+		cfg->seeds[cfg->seeds_n++] =
+			net_addr((m->index + 1 + i * i) % (p->nodes - p->client_agents));
 	for (uint32_t i = 0; i < MACHINE_SEEDS && m->index; i++) {
 		struct rng r;
 
@@ -310,13 +315,6 @@ void machine_boot(struct machine *m)
 	machine_leave(m);
 }
 
-static void thrifty_count(struct sim_stats *stats, const struct txn_counters *c)
-{
-	stats->thrifty += c->thrifty;
-	stats->thrifty_aborts += c->thrifty_aborts;
-	stats->late_votes += c->late_votes;
-}
-
 void machine_crash(struct machine *m, bool power)
 {
 	struct sim *s = m->sim;
@@ -326,7 +324,7 @@ void machine_crash(struct machine *m, bool power)
 	sim_fold(s, m->index + 0x64656164);
 	s->stats.crashes++;
 	s->stats.power_losses += power;
-	thrifty_count(&s->stats, txns_counters(node_txns(m->node)));
+	paths_collect(m);
 	rediswork_machine_died(m);
 	storage_crash(m);
 	net_machine_died(s, m->index, power);
@@ -380,7 +378,7 @@ uint32_t machine_count(const struct sim *s)
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < s->plan.nodes; i++)
-		n += !s->machines[i].gone;
+		n += machine_is_member(&s->machines[i]);
 	return n;
 }
 
@@ -445,7 +443,7 @@ static void machine_arm(struct machine *m)
 {
 	uint64_t next = timers_next(&m->timers), at_ns;
 
-	if (next == UINT64_MAX)
+	if (next == UINT64_MAX || (m->wake_ns != UINT64_MAX && clock_read(m, m->wake_ns) <= next))
 		return;
 	at_ns = clock_when(m, next);
 	if (at_ns < m->sim->now_ns)

@@ -24,12 +24,16 @@
  * @drift_ppm: how much too fast it runs, negative for too slow
  * @wall_ns: its wall clock when its uptime was 0
  * @wrong_ns: added to the wall clock by a mistake
+ * @read_at_ns: virtual time of the last reading
+ * @drifted_ns: its drift until then
  */
 struct machine_clock {
 	int64_t offset_ns;
 	int32_t drift_ppm;
 	uint64_t wall_ns;
 	int64_t wrong_ns;
+	uint64_t read_at_ns;
+	int64_t drifted_ns;
 };
 
 /**
@@ -90,6 +94,29 @@ struct machine {
 	struct dht_version owed[PLAN_KEYS_MAX];
 };
 
+static inline bool machine_is_client(const struct machine *m)
+{
+	return m->index >= m->sim->plan.nodes - m->sim->plan.client_agents;
+}
+
+/* Does it own an arc in a healed grid? */
+static inline bool machine_is_member(const struct machine *m)
+{
+	return !m->gone && !machine_is_client(m);
+}
+
+/* Has it joined, so that it takes requests of clients? */
+static inline bool machine_has_joined(const struct machine *m)
+{
+	return m->view.state == (machine_is_client(m) ? RING_LEFT : RING_OWNER);
+}
+
+/* Nodes with the same host have one machine name, and lose power together. */
+static inline uint32_t machine_host(const struct machine *m)
+{
+	return m->sim->plan.hosts ? m->index % m->sim->plan.hosts : m->index;
+}
+
 /**
  * machine_init() - put a machine in place; it does not run yet
  * @s: run
@@ -148,7 +175,7 @@ void machine_lose(struct machine *m, bool gone);
 struct machine *machine_any(struct sim *s);
 
 /**
- * machine_count() - how many are not gone
+ * machine_count() - how many belong in the ring
  * @s: run
  *
  * Return: the number.

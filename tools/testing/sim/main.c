@@ -237,7 +237,9 @@ static int run_batch(const struct request *q)
 		c.count = 1;
 		c.again_every = 1;
 	}
+	r.random_grids = !q->one && !r.order && !r.scenario && !c.options.calm && !c.options.nodes;
 	crew_run(&c);
+	report_paths(&r);
 	if (q->m.tap)
 		report_tap(&r);
 	report_print(&r);
@@ -254,6 +256,8 @@ int main(int argc, char **argv)
 
 	/* The memory of a node comes from the kernel, which gives only what is used. */
 	mallopt(M_MMAP_THRESHOLD, 1 << 20);
+	/* Pages that are returned to the kernel would fault again. */
+	mallopt(M_TRIM_THRESHOLD, 1 << 30);
 
 	q.m.crew = (struct crew){ .first = 1, .count = 100, .again_every = 20 };
 	q.m.crew.jobs = cpus > 0 ? (uint32_t)cpus : 1;

@@ -120,6 +120,7 @@ static void draw_node(struct rng *r, struct plan_node *n, uint32_t nodes)
 	n->sync_tail_ppm = maybe(r, 40, 1000, 30000);
 	n->sync_fail_ppm = maybe(r, 20, 50, 1000);
 	n->sync_crash_ppm = maybe(r, 30, 100, 50000);
+	n->ops_max = PLAN_OPS_SMALL;
 }
 
 static void draw_work(struct rng *r, struct plan_work *w)
@@ -224,6 +225,35 @@ void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out)
 		shorten(&r, out);
 }
 
+void plan_client_agents(struct plan *p)
+{
+	p->client_agents = p->nodes > p->replicas ? 1 + p->nodes / 16 : 0;
+}
+
+void plan_shared_hosts(struct plan *p)
+{
+	if (p->nodes == p->replicas)
+		return;
+	p->hosts = p->nodes / 3 > p->replicas ? p->nodes / 3 : p->replicas;
+	/* These faults strike one node's disk or clock, which its host's other nodes would share. */
+	p->node.lose_every_ms = p->node.refound_every_ms = p->node.clone_every_ms = 0;
+	p->node.wrong_clock_every_ms = 0;
+}
+
+void plan_deploy(struct plan *p)
+{
+	static const uint32_t ops[] = { 0, 0, PLAN_OPS_SMALL, PLAN_OPS_SMALL / 4 };
+	struct rng r;
+
+	rng_seed(&r, p->seed ^ 0x6465706cULL);
+	p->node.ops_max = ops[rng_below(&r, sizeof(ops) / sizeof(*ops))];
+	p->work.large_every = maybe(&r, 12, 4, 24);
+	if (chance_hit(&r, 20 * PERCENT))
+		plan_client_agents(p);
+	else if (chance_hit(&r, 15 * PERCENT))
+		plan_shared_hosts(p);
+}
+
 void plan_redis(struct plan *p)
 {
 	p->work.redis_clients = 6;
@@ -267,6 +297,8 @@ void plan_print(const struct plan *p)
 	       m->sync_us, m->sync_jitter_us, m->sync_fail_ppm, m->sync_crash_ppm, m->drift_ppm);
 	printf("plan: wrong clock every %u ms, wiped founder every %u ms, clone every %u ms\n",
 	       m->wrong_clock_every_ms, m->refound_every_ms, m->clone_every_ms);
+	printf("plan: %u client agents, %u shared hosts, ops_max %u, a large value every %u\n",
+	       p->client_agents, p->hosts, m->ops_max, w->large_every);
 	printf("plan: a journal of %u bytes\n", m->move_bytes);
 	printf("plan: a node leaves every %u ms; neighbours may differ by %u items\n",
 	       m->leave_every_ms, m->balance_min);

@@ -16,6 +16,8 @@
 #define PLAN_NODES_MAX	 4096
 #define PLAN_CLIENTS_MAX 12
 #define PLAN_KEYS_MAX	 64
+/* Operations at once that a few clients can exhaust. */
+#define PLAN_OPS_SMALL	 32
 /* How wrong clocks may run, and how wrong nodes take them to run at most. */
 #define PLAN_DRIFT_MAX	 20000
 
@@ -94,6 +96,7 @@ struct plan_net {
  * @lose_every_ms: mean time between losses of a disk, 0 for never
  * @gone_ppm: losses of a disk after which the machine never comes back
  * @move_bytes: what is in the journal before it goes to the base
+ * @ops_max: operations at once on each node; 0: the default of xosd
  */
 struct plan_node {
 	uint32_t crash_every_ms;
@@ -124,6 +127,7 @@ struct plan_node {
 	uint32_t lose_every_ms;
 	uint32_t gone_ppm;
 	uint32_t move_bytes;
+	uint32_t ops_max;
 };
 
 /**
@@ -138,6 +142,7 @@ struct plan_node {
  * @get_weight: share of gets
  * @range_weight: share of range scans
  * @value_max: longest value in bytes
+ * @large_every: one value in this many is above 64 KiB instead; 0: none
  * @txn_clients: clients that run transactions
  * @redis_clients: Redis clients (rediswork.h)
  */
@@ -152,6 +157,7 @@ struct plan_work {
 	uint32_t get_weight;
 	uint32_t range_weight;
 	uint32_t value_max;
+	uint32_t large_every;
 	uint32_t txn_clients;
 	uint32_t redis_clients;
 };
@@ -175,6 +181,8 @@ enum plan_story {
  * @settle: in the end wait until nothing is left of transactions, which nodes remember for a while
  * @no_modules: no machine has xos_lookup
  * @nodes: machines that are started
+ * @client_agents: the last ones of them are client agents, which own no keys
+ * @hosts: if not 0, the nodes share this many machine names and power supplies
  * @replicas: replica classes
  * @join_ms: machines are started over this much time
  * @join_any_ppm: joiners that ask any running node instead of the founder
@@ -193,6 +201,8 @@ struct plan {
 	bool settle;
 	bool no_modules;
 	uint32_t nodes;
+	uint32_t client_agents;
+	uint32_t hosts;
 	uint32_t replicas;
 	uint32_t join_ms;
 	uint32_t join_any_ppm;
@@ -230,6 +240,13 @@ bool plan_tells(uint64_t seed, enum plan_story story);
  * @out: the plan
  */
 void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out);
+
+/* Vary the limits, the size of values, and the roles and placement of the nodes of a drawn plan. */
+void plan_deploy(struct plan *p);
+
+/* These two do nothing unless the grid has more nodes than replica classes. */
+void plan_client_agents(struct plan *p);
+void plan_shared_hosts(struct plan *p);
 
 /* Replace most of the workload with Redis clients. */
 void plan_redis(struct plan *p);

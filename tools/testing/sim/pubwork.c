@@ -38,7 +38,7 @@ static struct machine *pick(struct sim *s, struct rng *rng)
 {
 	struct machine *m = &s->machines[rng_below(rng, s->plan.nodes)];
 
-	return m->node && m->paused_until_ns <= s->now_ns && m->view.state == RING_OWNER ? m : NULL;
+	return m->node && m->paused_until_ns <= s->now_ns && machine_has_joined(m) ? m : NULL;
 }
 
 static uint64_t lost_at(const struct machine *m)

@@ -339,7 +339,7 @@ static bool user_begin(struct redis_user *u, enum redis_op op)
 	struct sim *s = u->sim;
 	struct machine *m = &s->machines[rng_below(&u->rng, s->plan.nodes)];
 
-	if (!m->node || m->paused_until_ns > s->now_ns || m->view.state != RING_OWNER)
+	if (!m->node || m->paused_until_ns > s->now_ns || !machine_has_joined(m))
 		return false;
 	u->machine = m;
 	u->op = op;

@@ -47,6 +47,20 @@ void report_add(struct report *r, const struct run_result *result)
 	fflush(stdout);
 }
 
+void report_paths(struct report *r)
+{
+	const char *name = paths_missing(r->total.paths);
+	struct run_result *f = &r->first_failed;
+
+	if (!r->random_grids || r->failed || r->passed < PATHS_SEEDS || !name)
+		return;
+	r->failed++;
+	snprintf(f->checker, sizeof(f->checker), "paths");
+	snprintf(f->reason, sizeof(f->reason),
+		 "no seed took %s; extend the workload, or update checkers/paths.c", name);
+	printf("FAILED checker %s: %s\n", f->checker, f->reason);
+}
+
 void report_tap(const struct report *r)
 {
 	const struct run_result *first = &r->first_failed;
@@ -91,9 +105,8 @@ void report_print(const struct report *r)
 	printf("txns       %llu committed, %llu not, %llu of unknown outcome\n",
 	       (ull)t->txns[HISTORY_OK], (ull)t->txns[HISTORY_FAILED],
 	       (ull)t->txns[HISTORY_UNKNOWN]);
-	if (t->thrifty)
-		printf("thrifty    %llu writes, %llu aborted, %llu late votes, in nodes that crashed\n",
-		       (ull)t->thrifty, (ull)t->thrifty_aborts, (ull)t->late_votes);
+	if (r->random_grids)
+		paths_print(t->paths);
 	if (t->redis[HISTORY_OK])
 		printf("redis      %llu commands done, %llu refused, %llu of unknown outcome; "
 		       "%llu jobs delivered\n",

@@ -15,6 +15,7 @@
  * @total: counters added up
  * @heal_max_ns: longest time to heal
  * @order: of replicated logs, which have no sizes
+ * @random_grids: each seed chooses its grid and its faults
  * @scenario: the scenario that is run, or NULL
  * @replay: how to run a failing seed again: what follows "make"
  */
@@ -27,6 +28,7 @@ struct report {
 	struct sim_stats total;
 	uint64_t heal_max_ns;
 	bool order;
+	bool random_grids;
 	const struct scenario *scenario;
 	const char *replay;
 };
@@ -37,6 +39,9 @@ struct report {
  * @result: verdict
  */
 void report_add(struct report *r, const struct run_result *result);
+
+/* After the last seed: count a failure if a large sample has missed a required path. */
+void report_paths(struct report *r);
 
 /* The verdict in the Test Anything Protocol, with the first failure as its diagnostic. */
 void report_tap(const struct report *r);

@@ -141,6 +141,7 @@ void run_redis(uint64_t seed, const struct run_options *opt, struct run_result *
 	struct plan plan;
 
 	plan_draw(seed + plan_is_large(seed), 0, &plan);
+	plan_deploy(&plan);
 	plan_redis(&plan);
 	if (opt->calm)
 		plan_calm(&plan);
@@ -188,6 +189,7 @@ void run_seed(uint64_t seed, const struct run_options *opt, struct run_result *o
 	if (out->failed || (only >= 0 && only < PLAN_STORIES))
 		return;
 	plan_draw(seed, opt->nodes, &plan);
+	plan_deploy(&plan);
 	if (opt->calm)
 		plan_calm(&plan);
 	run_grid(&plan, opt, out);

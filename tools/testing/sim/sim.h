@@ -11,6 +11,7 @@
 #include <common/base/rng.h>
 #include <common/env/env.h>
 
+#include "checkers/paths.h"
 #include "events.h"
 #include "history.h"
 #include "net.h"
@@ -83,9 +84,7 @@ struct snapwork;
  * @kernel_hits: reads that a kernel answered with an item
  * @kernel_misses: ... without one
  * @kernel_owners: owner lookups that a kernel answered
- * @thrifty: thrifty writes of nodes that crashed later
- * @thrifty_aborts: those that were aborted
- * @late_votes: late votes of such nodes
+ * @paths: 1 for each path of checkers/paths.c that was taken
  * @attacks: what somebody hostile sent, or changed
  */
 struct sim_stats {
@@ -137,9 +136,7 @@ struct sim_stats {
 	uint64_t kernel_hits;
 	uint64_t kernel_misses;
 	uint64_t kernel_owners;
-	uint64_t thrifty;
-	uint64_t thrifty_aborts;
-	uint64_t late_votes;
+	uint64_t paths[PATHS_MAX];
 	uint64_t attacks;
 };
 

@@ -135,7 +135,7 @@ static void work(void *ctx, uint64_t arg)
 
 	if (!w->sim->working)
 		return;
-	if (!m->node || m->paused_until_ns > w->sim->now_ns || m->view.state != RING_OWNER) {
+	if (!m->node || m->paused_until_ns > w->sim->now_ns || !machine_has_joined(m)) {
 		think(w);
 		return;
 	}

@@ -574,7 +574,7 @@ static void client_work(void *ctx, uint64_t calls)
 
 	if (c->busy || calls != c->calls || !s->working)
 		return;
-	if (!m->node || m->paused_until_ns > s->now_ns || m->view.state != RING_OWNER) {
+	if (!m->node || m->paused_until_ns > s->now_ns || !machine_has_joined(m)) {
 		client_think(c);
 		return;
 	}

@@ -39,7 +39,6 @@ void check_held(struct sim *s, uint32_t key)
 {
 	const struct dht_version *v = &s->history.acked[key];
 	struct bytes name = history_key(&s->history, key);
-	static struct ring_view view;
 	uint32_t without = 0;
 
 	check_revived(s, key);
@@ -47,12 +46,10 @@ void check_held(struct sim *s, uint32_t key)
 		return;
 	for (uint32_t i = 0; i < s->plan.nodes; i++) {
 		struct machine *m = &s->machines[i];
+		const struct ring_arc *arc = m->node ? ring_arc(node_ring(m->node)) : NULL;
 
-		if (!m->node)
-			continue;
-		node_view(m->node, &view);
-		without += node_serves(m->node, view.arc.class, name) &&
-			   !has(m, view.arc.class, name, v);
+		without += arc && node_serves(m->node, arc->class, name) &&
+			   !has(m, arc->class, name, v);
 	}
 	if (without > s->plan.replicas - (s->plan.replicas / 2 + 1))
 		sim_fail(s, "held", "key %u: %u owners serve it without what was acknowledged", key,

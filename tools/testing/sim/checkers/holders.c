@@ -3,6 +3,8 @@
 
 #include "machine.h"
 
+#define AFTER_ARC (offsetof(struct ring_view, arc) + sizeof(struct ring_arc))
+
 static bool key_eq(const struct ring_key *a, const struct ring_key *b)
 {
 	return bytes_eq(ring_key_bytes(a), ring_key_bytes(b));
@@ -83,7 +85,9 @@ void check_holders(struct machine *m)
 	if (same(&now, &m->view)) {
 		bool leased = m->view.leased;
 
-		m->view = now;
+		/* This runs after each event, and the unchanged arc is most of the structure. */
+		memcpy((char *)&m->view + AFTER_ARC, (char *)&now + AFTER_ARC,
+		       sizeof(now) - AFTER_ARC);
 		if (leased == now.leased)
 			return;
 		/* It begins to count, perhaps with what it has copied. */

@@ -30,14 +30,14 @@ static bool members(struct machine *m, char *why)
 	node_view(m->node, &m->view);
 	if (m->paused_until_ns > m->sim->now_ns)
 		return WHY("n%02u is paused", m->index);
-	if (v->state != RING_OWNER)
-		return WHY("n%02u has no arc, state %d", m->index, (int)v->state);
+	if (!machine_has_joined(m))
+		return WHY("n%02u has not joined, state %d", m->index, (int)v->state);
 	if (!v->complete || v->custody || v->replicas != m->sim->plan.replicas)
 		return WHY("n%02u: complete %d, custody %02x, replicas %u", m->index, v->complete,
 			   v->custody, v->replicas);
 	if (v->moving)
 		return WHY("n%02u is still handing over a part of its arc", m->index);
-	if (!node_serving(m->node))
+	if (!machine_is_client(m) && !node_serving(m->node))
 		return WHY("n%02u does not serve", m->index);
 	if (ring_time_status(node_ring(m->node)))
 		return WHY("n%02u does not trust its clock", m->index);
@@ -125,8 +125,9 @@ bool check_ring(struct sim *s, char *why)
 		order[n] = &s->machines[i];
 		if (!order[n]->node)
 			return WHY("n%02u is down", i);
-		if (!members(order[n++], why))
+		if (!members(order[n], why))
 			return false;
+		n += machine_is_member(order[n]);
 	}
 	qsort(order, n, sizeof(order[0]), position_cmp);
 	return tiles(order, n, s->plan.replicas, why) && neighbours(order, n, why) &&

@@ -85,7 +85,8 @@ void operator_wrong_clock(struct sim *s)
 static bool all_settled(struct sim *s)
 {
 	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
-		if (!m->gone && (!m->node || m->view.state != RING_OWNER || m->view.leaving))
+		if (machine_is_member(m) &&
+		    (!m->node || m->view.state != RING_OWNER || m->view.leaving))
 			return false;
 	}
 	return s->plan.replicas >= 3 && !s->operator.refounding && check_served(s);
@@ -132,7 +133,7 @@ static void image_written(void *ctx, int status)
 static bool all_know_later(const struct sim *s, const struct operator_image *image)
 {
 	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
-		if (!m->gone && !xos_id_eq(&m->id, &image->id) &&
+		if (machine_is_member(m) && !xos_id_eq(&m->id, &image->id) &&
 		    witness_generation_of(node_witness(m->node), &image->id) <= image->generation)
 			return false;
 	}
@@ -168,7 +169,8 @@ static void clone_poll(void *ctx, uint64_t polls)
 		clone_end(s);
 		return;
 	}
-	if (!clone && m->node && !xos_id_eq(&m->id, &s->operator.image->id) && all_settled(s) &&
+	if (!clone && m->node && machine_is_member(m) &&
+	    !xos_id_eq(&m->id, &s->operator.image->id) && all_settled(s) &&
 	    all_know_later(s, s->operator.image))
 		clone_start(m);
 	sim_after(s, CLONE_POLL_NS, clone_poll, s, polls - 1);

@@ -31,7 +31,11 @@ static struct plan base_plan(uint64_t seed)
 			 .jitter_us = 500,
 			 .stream_patience_ms = 2000,
 			 .stream_queue_max = 1024 },
-		.node = { .down_max = 1, .sync_us = 500, .sync_jitter_us = 500, .move_bytes = 4096 },
+		.node = { .down_max = 1,
+			  .sync_us = 500,
+			  .sync_jitter_us = 500,
+			  .move_bytes = 4096,
+			  .ops_max = PLAN_OPS_SMALL },
 		.work = { .clients = 4,
 			  .keys = 8,
 			  .think_ms = 30,
@@ -172,6 +176,18 @@ static void interrupted_takeovers(struct plan *p)
 	p->work.think_ms = 300;
 }
 
+/* The faults of a small random seed, with large values, and client agents or shared hosts. */
+static void deployment(struct plan *p)
+{
+	plan_draw(p->seed + plan_is_large(p->seed), 6, p);
+	p->node.ops_max = 0;
+	p->work.large_every = 6;
+	if (p->seed % 3)
+		plan_client_agents(p);
+	else
+		plan_shared_hosts(p);
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -181,6 +197,7 @@ static void run_threads(uint64_t seed, const struct run_options *opt, struct run
 
 static const struct scenario scenarios[] = {
 	{ "grid", .shape = NULL },
+	{ "grid-deployment", .shape = deployment },
 	{ "grid-hostile", .shape = hostile },
 	{ "grid-aging", .shape = aging },
 	{ "grid-wrong-clock", .shape = wrong_clock },
