@@ -224,11 +224,17 @@ struct ring_demand {
  * @next_ns: not before
  * @pred: what the predecessor holds
  * @succ: what the successor holds
+ * @heavier: consecutive attempts in which this node was heavier than a neighbour
+ * @shed_rate: the rate of requests that outweighs the items handed over because of load
+ * @shed_until_ns: until when this node reports at least that rate
  */
 struct ring_balance {
 	uint64_t next_ns;
 	struct ring_load pred;
 	struct ring_load succ;
+	uint32_t heavier;
+	uint64_t shed_rate;
+	uint64_t shed_until_ns;
 };
 
 /**
@@ -636,6 +642,7 @@ bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
 		     const struct ring_arc *both);
 
 /* balance.c */
+uint64_t ring_balance_rate(const struct ring *ring);
 void ring_balance_tick(struct ring *ring);
 
 /* demand.c */

@@ -34,8 +34,8 @@ static void stabilize_ask(struct ring *ring)
 		.has_items = ring_demand_known(ring),
 		.size = ring_arc_size(ring),
 		.has_size = true,
-		.requests = ring->demand.rate,
-		.has_requests = ring->demand.rate,
+		.requests = ring_balance_rate(ring),
+		.has_requests = ring_balance_rate(ring),
 	};
 
 	xassert(ring->state == RING_OWNER);
@@ -101,8 +101,8 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		.has_items = ring_demand_known(ring),
 		.size = ring_arc_size(ring),
 		.has_size = true,
-		.requests = ring->demand.rate,
-		.has_requests = ring->demand.rate,
+		.requests = ring_balance_rate(ring),
+		.has_requests = ring_balance_rate(ring),
 	};
 	struct ring_peer self, p;
 

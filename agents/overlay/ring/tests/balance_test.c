@@ -50,11 +50,102 @@ static void test_no_offer_after_read_error(void **state)
 	assert_false(ring->give.active);
 }
 
+static uint64_t clock_ns;
+
+static uint64_t clock_now(struct env *e)
+{
+	return clock_ns;
+}
+
+/* Both neighbours have as many items as this node, and no requests. */
+static int setup_even(void **state)
+{
+	int err = setup(state);
+
+	ops.now = clock_now;
+	clock_ns = 0;
+	make_unbalanced();
+	ring->held.v[0].until_ns = UINT64_MAX;
+	ring->balance.pred.size = ring->items;
+	ring->succ[ring->succ_n++] = peer(1, "z");
+	ring->balance.succ = ring->balance.pred;
+	ring->balance.succ.id = ring->succ[0].id;
+	return err;
+}
+
+/* Serve @rate requests a second to @n keys from number @first on. */
+static void serve(uint32_t seconds, uint32_t rate, uint32_t first, uint32_t n)
+{
+	char key[32];
+
+	for (uint32_t tick = 0; tick < 2 * seconds; tick++) {
+		for (uint32_t i = 0; i < rate / 2; i++) {
+			snprintf(key, sizeof(key), "user/%04u/profile", first + i % n);
+			ring_requested(ring, bytes_str(key));
+		}
+		clock_ns += ENV_SEC / 2;
+		ring_demand_tick(ring);
+		ring_balance_tick(ring);
+	}
+}
+
+/* Otherwise a neighbour whose arc has just changed would seem busier under the same load. */
+static void test_rate_ignores_idle_past(void **state)
+{
+	serve(50, 0, 0, 1);
+	serve(10, 1000, 0, 100);
+	assert_in_range(ring_balance_rate(ring), 900, 1000);
+}
+
+static void test_only_lasting_load_moves_keys(void **state)
+{
+	for (int burst = 0; burst < 10; burst++) {
+		serve(20, 0, 0, 1);
+		serve(2, 400, 0, 100);
+	}
+	assert_false(ring->give.active);
+	serve(20, 400, 0, 100);
+	assert_true(ring->give.active);
+}
+
+static void test_hot_key_moves_nothing(void **state)
+{
+	serve(120, 1000, 50, 1);
+	assert_false(ring->give.active);
+}
+
+/* The successor is lighter, but too many idle keys lie between it and the load. */
+static void test_load_goes_to_nearer_neighbour(void **state)
+{
+	ring->balance.pred.size++;
+	ring->balance.pred.requests = 110;
+	serve(20, 200, 0, 20);
+	assert_true(ring->give.active);
+	assert_true(xos_id_eq(&ring->give.t.peer.id, &ring->pred.id));
+}
+
+static void test_shed_load_is_reported_for_a_while(void **state)
+{
+	serve(20, 1000, 0, 100);
+	serve(240, 0, 0, 1);
+	assert_in_range(ring_balance_rate(ring), 150, 250);
+	serve(120, 0, 0, 1);
+	assert_int_equal(ring_balance_rate(ring), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_offers_items, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_no_offer_after_read_error, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_rate_ignores_idle_past, setup_even, teardown),
+		cmocka_unit_test_setup_teardown(test_only_lasting_load_moves_keys, setup_even,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_hot_key_moves_nothing, setup_even, teardown),
+		cmocka_unit_test_setup_teardown(test_load_goes_to_nearer_neighbour, setup_even,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_shed_load_is_reported_for_a_while, setup_even,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * How many requests the node's arc gets, and where: a rate over the last minute or so, and a
+ * How many requests the node's arc gets, and where: a rate over the last few seconds, and a
  * sample of their keys (a reservoir; Vitter, 1985). Both begin anew when the arc changes.
  */
 #include <overlay/ring/ring_priv.h>
 
-/* After this what was counted weighs half. */
-#define DEMAND_NS	   (60 * ENV_SEC)
+/* After this what was counted weighs half. It is short, so that neighbours measure the same period. */
+#define DEMAND_NS	   (5 * ENV_SEC)
 /* A rate over less than this says nothing. */
 #define DEMAND_MIN_NS	   ENV_SEC
 /* Requests a second from which background work yields, and the time over which they are counted. */
