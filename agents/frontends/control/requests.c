@@ -141,8 +141,8 @@ void *request_start(struct requests *all, struct control_client *client, uint32_
 
 void request_free(struct request *req)
 {
-	if (req->ordered)
-		write_order_leave(req);
+	if (req->session)
+		kv_session_leave(req->session);
 	if (env_timer_armed(&req->next.memory_retry))
 		env_timer_cancel(env_uv_env(req->all->env), &req->next.memory_retry);
 	control_claim_return(req->client, &req->claim);
@@ -156,8 +156,8 @@ void request_end(struct request *req, int status, const char *text)
 {
 	/* To say how it went may close the client, and call all who wait for it. */
 	control_wait_stop(&req->wait);
-	if (status && req->ordered)
-		write_order_failed(req, status);
+	if (status && req->session)
+		kv_session_failed(req->session, status);
 	if (status == PUBSUB_FOREIGN) {
 		req->all->denied++;
 		status = -EACCES;

@@ -20,13 +20,14 @@
 #include <common/wire/generated/control.h>
 
 #include <frontends/roster/roster.h>
+#include <kv/runner/session.h>
 #include <node/kernel_lookup.h>
 #include <node/node.h>
 #include <node/node_lookup.h>
 
 /* Requests without a queue, such as subscriptions, in flight; further ones are refused and counted. */
 #define REQUESTS_MAX	   4096
-/* Entries of struct requests.key_users and batch_keys. */
+/* Entries of struct requests.key_users. */
 #define REQUEST_KEY_HASHES 4096
 
 /* Requests wait only for others of their kind and size (admission.c). */
@@ -44,12 +45,6 @@ enum request_queue {
 	QUEUE_SELECT,
 	QUEUE_RENEW,
 	REQUEST_QUEUES
-};
-
-/* A key of batches in flight (write_order.c): its checksum, and how many of them write it. */
-struct batch_key {
-	uint32_t hash;
-	uint32_t users;
 };
 
 /**
@@ -112,13 +107,8 @@ struct health_counters {
  * @queue: private: admission, by enum request_queue
  * @admitted: private: the claim of the request whose handler is running
  * @key_users: private: steps of the transactions in QUEUE_WRITE, by the hash of their key
- * @batch_keys: private: keys of the batches in flight, by their hash
- * @batch_turn: private: admits one at a time of the batches that share keys with others
+ * @sessions: private: the order of the writes of each connection
  * @contended: transactions that were moved to QUEUE_WRITE_CONTENDED
- * @batched: puts and deletes that were committed in batches (write_order.c)
- * @batches_waited: batches that waited for @batch_turn
- * @batches_split: batches whose writes had to run one by one
- * @abandoned: writes that never started, because of an outage or a disconnect
  * @queued: requests that had to wait for admission
  * @refused: requests refused because there were too many
  * @releases_unlogged: releases of claims that missed a machine and could not be logged
@@ -155,13 +145,8 @@ struct requests {
 	struct budget queue[REQUEST_QUEUES];
 	struct budget_claim admitted;
 	uint32_t key_users[REQUEST_KEY_HASHES];
-	struct batch_key batch_keys[REQUEST_KEY_HASHES];
-	struct budget batch_turn;
+	struct kv_sessions sessions;
 	uint64_t contended;
-	uint64_t batched;
-	uint64_t batches_waited;
-	uint64_t batches_split;
-	uint64_t abandoned;
 	uint64_t queued;
 	uint64_t refused;
 	uint64_t releases_unlogged;

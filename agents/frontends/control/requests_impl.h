@@ -33,6 +33,7 @@ struct request_next {
  * @wait: for the client to take a part of a long answer
  * @limited: it counts toward REQUESTS_MAX
  * @ordered: later writes of its client wait for it (write_order.c)
+ * @session: the session that counts it as running, or NULL
  * @claim: its admission
  * @next: its next operation, while that waits
  * @ends_at: the mildest dismissal that ends it; DISMISS_NONE: none does
@@ -47,6 +48,7 @@ struct request {
 	struct control_wait wait;
 	bool limited;
 	bool ordered;
+	struct kv_session *session;
 	struct budget_claim claim;
 	struct request_next next;
 	enum dismissal ends_at;

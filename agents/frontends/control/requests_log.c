@@ -270,10 +270,10 @@ static void say_requests(const struct counters_request *req, const struct reques
 	SAY(req, "requests", all, refused);
 	SAY(req, "requests", all, queued);
 	SAY(req, "requests", all, contended);
-	SAY(req, "requests", all, batched);
-	SAY(req, "requests", all, batches_waited);
-	SAY(req, "requests", all, batches_split);
-	SAY(req, "requests", all, abandoned);
+	SAY(req, "requests", &all->sessions, batched);
+	SAY(req, "requests", &all->sessions, batches_waited);
+	SAY(req, "requests", &all->sessions, batches_split);
+	SAY(req, "requests", &all->sessions, abandoned);
 	if (all->dns)
 		say_dns(req, all->dns);
 }
