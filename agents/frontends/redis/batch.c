@@ -1,15 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Which commands share a transaction, and when it starts.
- *
- * A client submits its consecutive commands as one batch, and has one batch in flight, so they
- * take effect in the order sent. A transaction reserves the keys that its commands are declared
- * to write. A batch that writes a reserved key waits for that transaction, and the batches that
- * waited together share the next one: a hot key costs one commit for many commands.
- *
- * EXEC also reserves the keys that it watches, so that a write which arrives later does not fail it.
- *
- * Reservations only avoid conflicts within this node. Correctness does not depend on them.
+ * Batches of commands as requests of the runner (kv/runner/combine.h): their keys, and which of them fit into
+ * one transaction. A client has one batch in flight, so its commands take effect in the order sent.
  */
 #include <frontends/redis/redis_priv.h>
 
@@ -20,13 +12,20 @@
 /* See batches_linger(). */
 #define LINGER_ITEMS	16
 #define LINGER_MAX_NS	(4 * ENV_MS)
+/* A longer command is not merged by its owners, because the others would wait for its values. */
+#define MERGE_BYTES_MAX 4096
+/* With fewer keys, the key lists in the votes cost more than is saved. */
+#define MERGE_KEYS_MIN	8
 
-/* A key, known by its hash, that a transaction of this node is going to write. */
-struct reservation {
-	struct index_node node;
-	struct reservation *next;
-	struct work *work;
-};
+static struct cmd *batch_of(struct kv_request *request)
+{
+	return caa_container_of(request, struct cmd, request);
+}
+
+static struct work *work_of(struct kv_job *job)
+{
+	return caa_container_of(job, struct work, job);
+}
 
 bool cmd_shares(const struct cmd *cmd)
 {
@@ -71,184 +70,67 @@ static bool takes_turn(const struct cmd *cmd)
 	return cmd->def->flags & CMD_WRITE || (cmd->def->flags & CMD_BLOCKS && !cmd->block);
 }
 
-static struct work *holder_of(const struct redis *r, uint64_t hash)
-{
-	struct index_node *node = index_find(&r->reserved, hash, NULL);
-
-	return node ? caa_container_of(node, struct reservation, node)->work : NULL;
-}
-
 bool work_reserves(const struct work *w, struct bytes stored_key)
 {
 	struct bytes key;
 	uint8_t db;
 
 	return db_key_split(stored_key, &db, &key) &&
-	       holder_of(w->r, cmd_hash(w->r, key) + db) == w;
+	       combine_holder(&w->r->combiner, cmd_hash(w->r, key) + db) == &w->job;
 }
 
-/**
- * struct conflict - the transactions that have reserved keys of a batch
- * @running: one that has started, and that the batch has to wait for
- * @open: one that has not started, and that the batch may join
- * @hash: of the key that was found last
- */
-struct conflict {
-	struct work *running;
-	struct work *open;
-	uint64_t hash;
-};
-
-static void conflict_at(const struct cmd *cmd, uint64_t hash, bool writes, struct conflict *found)
+/* EXEC also reserves the keys that it watches, so that a write which arrives later does not fail it. */
+static void cmd_declare(struct cmd *cmd, struct key_visit *visit)
 {
-	struct work *w = holder_of(cmd->r, hash);
-
-	if (!w || w == found->open || !(writes || (w->woken && !cmd->waits)))
-		return;
-	found->hash = hash;
-	if (writes && w->open && !found->open)
-		found->open = w;
-	else
-		found->running = w;
-}
-
-static void conflict_find(struct cmd *cmd, struct conflict *found)
-{
-	uint64_t kind = found->running ? 0 : undeclared_hash(cmd);
-	bool writes = takes_turn(cmd);
-	struct cmd *sub;
-	struct bytes key;
-
-	if (kind)
-		conflict_at(cmd, kind, true, found);
-	/* A read waits only for woken clients: Redis serves them before the next command. */
-	if (!writes && !cmd->r->works_woken && cmd->queue.next == &cmd->queue)
-		return;
-	for (uint32_t i = 0; !found->running && cmd_key(cmd, i, &key); i++)
-		conflict_at(cmd, key_hash(cmd, i, key), writes, found);
-	cds_list_for_each_entry(sub, &cmd->queue, node)
-		conflict_find(sub, found);
-}
-
-static void reserve_hash(struct work *w, uint64_t hash)
-{
-	struct reservation *res =
-		holder_of(w->r, hash) ? NULL : work_mem(w, &w->batch.reserved, sizeof(*res));
-
-	if (!res)
-		return;
-	*res = (struct reservation){ .next = w->reservations, .work = w };
-	w->reservations = res;
-	w->reservations_n++;
-	index_add(&w->r->reserved, &res->node, hash);
-}
-
-static void reserve(struct work *w, struct cmd *cmd)
-{
+	enum key_use use = takes_turn(cmd) ? KEY_WRITE : KEY_READ;
 	uint64_t kind = undeclared_hash(cmd);
 	struct cmd *sub;
 	struct bytes key;
+	uint32_t keys = 0;
 
-	if (kind) {
-		w->batch.by_kind = w->batch.writes = true;
-		reserve_hash(w, kind);
-	}
+	if (kind)
+		combine_declare(visit, kind, KEY_WRITE);
 	cds_list_for_each_entry(sub, &cmd->queue, node)
-		reserve(w, sub);
+		cmd_declare(sub, visit);
 	for (uint32_t i = 0; i < cmd->watches_n; i++)
-		reserve_hash(w, cmd->watch[i].hash);
-	if (!takes_turn(cmd))
-		return;
-	w->batch.adds |= !!(cmd->def->flags & (CMD_ADDS | CMD_SCRIPT));
-	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		w->batch.writes |= !!(cmd->def->flags & CMD_WRITE);
-		reserve_hash(w, key_hash(cmd, i, key));
+		combine_declare(visit, cmd->watch[i].hash, KEY_WATCH);
+	for (bool more = use == KEY_WRITE || visit->wants_reads; more && cmd_key(cmd, keys, &key);
+	     keys++)
+		more = combine_declare(visit, key_hash(cmd, keys, key), use);
+	if (visit->reserver && (kind || use == KEY_WRITE)) {
+		struct work_batch *b = &work_of(visit->reserver)->batch;
+
+		b->by_kind |= kind != 0;
+		b->writes |= kind || (keys && cmd->def->flags & CMD_WRITE);
+		b->adds |= use == KEY_WRITE && cmd->def->flags & (CMD_ADDS | CMD_SCRIPT);
 	}
 }
 
-/* The batches that waited for a transaction return to the backlog. Return: how many. */
-static uint32_t waiting_return(struct work *w)
+static void batch_keys(struct kv_request *request, struct key_visit *visit)
 {
-	const struct cmd *batch;
-	uint32_t n = 0;
-
-	cds_list_for_each_entry(batch, &w->waiting, wait)
-		n++;
-	w->r->works_woken -= w->woken;
-	w->woken = false;
-	cds_list_splice(&w->waiting, w->r->backlog.prev);
-	CDS_INIT_LIST_HEAD(&w->waiting);
-	return n;
-}
-
-static void linger_end(void *ctx)
-{
-	struct work *w = ctx;
-	struct redis *r = w->r;
-
-	batches_plug(r);
-	work_give_up(w);
-	batches_unplug(r);
-}
-
-/*
- * After one event-loop iteration this node's replica has the decision, and the next transaction
- * needs no read request. One of many items also has a high fixed cost, so its successor waits for
- * the next commands of the same clients, for at most half of the time that it took.
- */
-bool batches_linger(struct work *w, uint32_t n)
-{
-	struct env *env = w->r->config.env;
-	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt.started_ns) / 2;
-	uint32_t waiting = waiting_return(w), clients = 0;
-
-	for (uint32_t i = 0; i < n; i++)
-		clients += w->cmd[i] && !w->cmd[i]->next;
-	if (!waiting && (clients < 2 || !ns))
-		return false;
-	w->awaited = waiting + clients;
-	work_clear(w);
-	txn_retry_end(&w->retry);
-	txn_retry_after(&w->retry, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS, linger_end);
-	return true;
-}
-
-void batches_release(struct work *w)
-{
-	struct redis *r = w->r;
-	struct reservation *res;
-
-	while ((res = w->reservations)) {
-		w->reservations = res->next;
-		index_del(&r->reserved, &res->node);
-	}
-	r->merging.batches -= w->class.batches;
-	work_mem_free(w, &w->batch.reserved);
-	waiting_return(w);
-}
-
-/* Reads of its keys wait for a transaction that serves a blocked client. */
-static void woken_note(struct work *w, const struct cmd *batch)
-{
-	if (batch->block && !w->woken) {
-		w->woken = true;
-		w->r->works_woken++;
-	}
+	for (struct cmd *cmd = batch_of(request); cmd && !visit->started; cmd = cmd->next)
+		cmd_declare(cmd, visit);
 }
 
 /* Blocked clients come directly after the batch that feeds them, and before later requests. */
 static void consumers_invite(struct redis *r, const struct cmd *batch)
 {
+	struct cmd *consumer;
 	CDS_LIST_HEAD(woken);
 
 	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next)
 		blocks_anticipate(cmd, &woken);
-	cds_list_splice(&woken, &r->backlog);
+	cds_list_for_each_entry_reverse(consumer, &woken, wait)
+	{
+		consumer->request.before_reads = true;
+		combine_submit_next(&r->combiner, &consumer->request);
+	}
 }
 
-/* Add a batch to a transaction that has not started. Return: false if it does not fit. */
-static bool batch_join(struct work *w, struct cmd *batch)
+static bool batch_join(struct kv_job *job, struct kv_request *request)
 {
+	struct cmd *batch = batch_of(request);
+	struct work *w = work_of(job);
 	struct batch_size size = w->batch.size;
 	uint32_t n = w->batch.cmds_all;
 
@@ -266,127 +148,142 @@ static bool batch_join(struct work *w, struct cmd *batch)
 		w->cmds_cap = 2 * n;
 	}
 	class_need_batch(w, size.args - w->batch.size.args, size.bytes - w->batch.size.bytes);
-	w->r->merging.batches++;
 	w->batch.size = size;
 	for (struct cmd *cmd = batch; cmd; cmd = cmd->next) {
 		w->r->counters.combined += w->batch.cmds_all > 0;
 		w->cmd[w->batch.cmds_all++] = cmd;
-		reserve(w, cmd);
 	}
-	woken_note(w, batch);
 	if (w->r->blocks.by_key.n && cmd_shares(batch))
 		consumers_invite(w->r, batch);
 	return true;
 }
 
-static void batch_wait(struct cmd *batch, struct work *w, uint64_t hash)
+static struct kv_job *batch_open(struct kv_request *request)
 {
-	batch->waits += batch->wait_hash != hash;
-	batch->wait_hash = hash;
-	cds_list_add_tail(&batch->wait, &w->waiting);
-	if (w->batch.cmds_all)
-		return;
-	woken_note(w, batch);
-	if (w->awaited && !--w->awaited)
-		txn_retry_after(&w->retry, 0, linger_end);
+	struct work *w = work_new(batch_of(request)->r);
+
+	if (w && batch_join(&w->job, request))
+		return &w->job;
+	if (w)
+		work_give_up(w);
+	return NULL;
 }
 
-/* Return: false if no open transaction for the same owners takes the batch. */
-static bool batch_merge(struct cmd *batch, uint64_t owners, struct cds_list_head *opened)
+static struct kv_reservation *batch_reservation(struct kv_job *job)
 {
-	struct work *w = owners ? merge_find(batch->r, owners) : NULL;
+	struct work *w = work_of(job);
 
-	if (!w || !batch_join(w, batch))
-		return false;
-	batch->r->counters.batches_merged++;
-	if (w->reservations_n >= MERGE_KEYS) {
-		cds_list_del(&w->turn);
-		cds_list_add_tail(&w->turn, opened);
-	}
-	return true;
+	return work_mem(w, &w->batch.reserved, sizeof(struct kv_reservation));
 }
 
-/* Return: false if there is no memory for a transaction. */
-static bool batch_place(struct redis *r, struct cmd *batch, struct cds_list_head *opened)
+/* The keys of a batch. */
+struct key_range {
+	struct bytes low;
+	struct bytes high;
+	uint32_t n;
+	uint8_t db;
+};
+
+/* Return: false unless the command only replaces strings in the database of @keys. */
+static bool keys_add(struct key_range *keys, const struct cmd *cmd)
 {
-	struct conflict found = { 0 };
-	uint64_t owners;
-	struct work *w;
+	const struct cmd *sub;
+	struct bytes key;
 
-	for (struct cmd *cmd = batch; cmd && r->reserved.n && !found.running; cmd = cmd->next)
-		conflict_find(cmd, &found);
-	if (!found.running && found.open && batch_join(found.open, batch))
-		return true;
-	w = found.running ? found.running : found.open;
-	if (w && batch->waits < BATCH_WAITS_MAX) {
-		batch_wait(batch, w, found.hash);
-		return true;
-	}
-	owners = w ? 0 : merge_owners(batch);
-	if (batch_merge(batch, owners, opened))
-		return true;
-	w = work_new(r);
-	if (!w || !batch_join(w, batch)) {
-		if (w)
-			work_give_up(w);
-		return false;
-	}
-	w->open = true;
-	if (owners)
-		merge_open(w, owners);
-	else
-		cds_list_add_tail(&w->turn, opened);
-	return true;
-}
-
-static bool backlog_place(struct redis *r, struct cds_list_head *opened)
-{
-	while (!cds_list_empty(&r->backlog)) {
-		struct cmd *batch = cds_list_first_entry(&r->backlog, struct cmd, wait);
-
-		cds_list_del(&batch->wait);
-		if (!batch_place(r, batch, opened)) {
-			cds_list_add(&batch->wait, &r->backlog);
-			break;
+	if (cmd->def->exec == cmd_exec && !cmd->watches_n) {
+		cds_list_for_each_entry(sub, &cmd->queue, node) {
+			if (!keys_add(keys, sub))
+				return false;
 		}
+		return true;
 	}
-	return !cds_list_empty(opened);
-}
-
-void batches_plug(struct redis *r)
-{
-	r->plugged++;
-}
-
-void batches_start(struct cds_list_head *works)
-{
-	while (!cds_list_empty(works)) {
-		struct work *w = cds_list_first_entry(works, struct work, turn);
-
-		cds_list_del_init(&w->turn);
-		w->open = false;
-		throttle_enter(w);
+	if (!(cmd->def->flags & CMD_REPLACES) || cmd->bytes > MERGE_BYTES_MAX ||
+	    cmd->db != keys->db)
+		return false;
+	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
+		if (!keys->n || bytes_cmp(key, keys->low) < 0)
+			keys->low = key;
+		if (!keys->n++ || bytes_cmp(key, keys->high) > 0)
+			keys->high = key;
 	}
+	return true;
 }
 
-void batches_unplug(struct redis *r)
+/* Only pipelines of SETs share a transaction without a common key. */
+static uint64_t batch_owners(struct kv_request *request)
 {
-	CDS_LIST_HEAD(opened);
+	const struct cmd *batch = batch_of(request);
+	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
+	struct key_range keys = { .db = batch->db };
+	const struct redis *r = batch->r;
 
-	/* A transaction may end before work_start() returns, which submits further batches. */
-	while (r->plugged == 1 && backlog_place(r, &opened))
-		batches_start(&opened);
-	r->plugged--;
+	for (const struct cmd *cmd = batch; cmd; cmd = cmd->next) {
+		if (!keys_add(&keys, cmd) || keys.n >= MERGE_KEYS)
+			return 0;
+	}
+	if (keys.n < MERGE_KEYS_MIN || keys.low.len > DB_KEY_MAX || keys.high.len > DB_KEY_MAX)
+		return 0;
+	return dht_owners_mark(r->config.dht, db_key(keys.db, keys.low, low),
+			       db_key(keys.db, keys.high, high));
+}
+
+static void batch_start(struct kv_job *job)
+{
+	throttle_enter(work_of(job));
+}
+
+void batches_init(struct redis *r)
+{
+	static const struct combine_ops ops = {
+		.keys = batch_keys,
+		.open = batch_open,
+		.join = batch_join,
+		.reservation = batch_reservation,
+		.owners = batch_owners,
+		.start = batch_start,
+		.waits_max = BATCH_WAITS_MAX,
+	};
+
+	combine_init(&r->combiner, r->config.env, &ops, r->reserved, RESERVED_BUCKETS);
+	r->combiner.merged = &r->counters.batches_merged;
+	r->contention = txns_contention(r->config.txns);
+}
+
+static void linger_end(void *ctx)
+{
+	struct work *w = ctx;
+	struct combiner *c = &w->r->combiner;
+
+	combine_plug(c);
+	work_give_up(w);
+	combine_unplug(c);
+}
+
+/*
+ * After one event-loop iteration this node's replica has the decision, and the next transaction
+ * needs no read request. One of many items also has a high fixed cost, so its successor waits for
+ * the next commands of the same clients, for at most half of the time that it took.
+ */
+bool batches_linger(struct work *w, uint32_t n)
+{
+	struct env *env = w->r->config.env;
+	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt.started_ns) / 2;
+	uint32_t clients = 0;
+
+	for (uint32_t i = 0; i < n; i++)
+		clients += w->cmd[i] && !w->cmd[i]->next;
+	if (cds_list_empty(&w->job.waiting) && (clients < 2 || !ns))
+		return false;
+	work_clear(w);
+	combine_linger(&w->job, clients, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS, linger_end);
+	return true;
 }
 
 void work_submit(struct cmd *batch)
 {
-	struct redis *r = batch->r;
-
-	batch->waits = 0;
-	batches_plug(r);
-	cds_list_add_tail(&batch->wait, &r->backlog);
-	batches_unplug(r);
+	/* Redis serves a woken client before the next command. */
+	batch->request.before_reads = batch->block;
+	combine_submit(&batch->r->combiner, &batch->request);
 }
 
 void batches_resubmit(struct work *w)
@@ -394,25 +291,25 @@ void batches_resubmit(struct work *w)
 	struct redis *r = w->r;
 
 	r->counters.batches_resubmitted++;
-	batches_plug(r);
+	combine_plug(&r->combiner);
 	for (uint32_t i = 0; i < w->batch.cmds_all; i++) {
 		if (!i || !w->cmd[i - 1]->next)
 			work_submit(w->cmd[i]);
 	}
 	w->batch.cmds_all = 0;
 	work_give_up(w);
-	batches_unplug(r);
+	combine_unplug(&r->combiner);
 }
 
 void batches_free(struct redis *r)
 {
 	struct cmd *batch, *tmp;
 
-	cds_list_for_each_entry_safe(batch, tmp, &r->backlog, wait) {
+	cds_list_for_each_entry_safe(batch, tmp, &r->combiner.backlog, request.node) {
 		for (struct cmd *cmd = batch, *next; cmd; cmd = next) {
 			next = cmd->next;
 			cmd_free(cmd);
 		}
 	}
-	index_clear(&r->reserved);
+	combine_exit(&r->combiner);
 }

@@ -243,7 +243,6 @@ static bool block_leave(struct block *b)
 	for (uint32_t i = 0; i < b->n; i++)
 		b->waiter[i].woken_at = b->waiter[i].queue->latest.version;
 	b->idle = false;
-	cmd->waits = 0;
 	cmd->r->counters.wakeups++;
 	return true;
 }
@@ -320,7 +319,7 @@ static void blocks_serve(void *ctx)
 {
 	struct redis *r = ctx;
 
-	batches_plug(r);
+	combine_plug(&r->combiner);
 	while (!cds_list_empty(&r->blocks.touched)) {
 		struct wait_queue *q =
 			cds_list_first_entry(&r->blocks.touched, struct wait_queue, touched);
@@ -328,7 +327,7 @@ static void blocks_serve(void *ctx)
 		cds_list_del_init(&q->touched);
 		queue_serve(r, q);
 	}
-	batches_unplug(r);
+	combine_unplug(&r->combiner);
 }
 
 static void blocks_renew(void *ctx)
@@ -336,7 +335,7 @@ static void blocks_renew(void *ctx)
 	struct redis *r = ctx;
 	struct wait_queue *q;
 
-	batches_plug(r);
+	combine_plug(&r->combiner);
 	cds_list_for_each_entry(q, &r->blocks.all, node) {
 		struct block *first = cds_list_first_entry(&q->waiters, struct waiter, node)->block;
 
@@ -350,7 +349,7 @@ static void blocks_renew(void *ctx)
 		acl_state(r->config.acl);
 		env_timer_set(r->config.env, &r->blocks.renew, BLOCK_RENEW_NS);
 	}
-	batches_unplug(r);
+	combine_unplug(&r->combiner);
 }
 
 static void key_changed(void *ctx, struct bytes key, const struct dht_version *version)

@@ -154,7 +154,6 @@ void cmd_free(struct cmd *cmd)
 	cmd->more_replies = false;
 	cmd->silent = false;
 	cmd->db = 0;
-	cmd->waits = 0;
 	cmd->blocks = NULL;
 	cmd->argc = 0;
 	cmd->held = 0;

@@ -29,7 +29,7 @@ static void commit_done(struct txn_commit *commit)
 	struct work *w = commit->ctx;
 
 	w->commit.txn = NULL;
-	w->retry.deadline_ns += commit->queued_ns;
+	w->job.retry.deadline_ns += commit->queued_ns;
 	commit_ended(w, commit->status);
 }
 
@@ -173,8 +173,9 @@ static void commit_begin(void *ctx)
 	if (w->exec.until_ms < UINT64_MAX / US_IN_MS)
 		options.until = w->exec.until_ms * US_IN_MS;
 	/* Topics and stored scripts are reserved keys. Those of clients have passed key_check(). */
-	w->retry.own = !cds_list_empty(&w->effects.staged) || w->commit.stored_scripts;
-	err = txn_retry_begin(&w->retry, w->r->config.txns, &options, &w->commit.txn, commit_begin);
+	w->job.retry.own = !cds_list_empty(&w->effects.staged) || w->commit.stored_scripts;
+	err = txn_retry_begin(&w->job.retry, w->r->config.txns, &options, &w->commit.txn,
+			      commit_begin);
 	if (err == -EINPROGRESS)
 		w->r->counters.node_full++;
 	else if (err)

@@ -54,8 +54,8 @@ static struct item *item_find(struct work *w, struct bytes key)
 		return NULL;
 	w->item[w->items_n++] = item;
 	index_add(&w->set.items, &item->index, hash);
-	if (!w->retry.lost)
-		w->retry.deadline_ns += ITEM_NS;
+	if (!w->job.retry.lost)
+		w->job.retry.deadline_ns += ITEM_NS;
 	return item;
 }
 
@@ -111,7 +111,7 @@ void item_guess(struct work *w, struct item *item)
 
 	w->set.guesses--;
 	item->peeked = true;
-	err = dht_peek(w->r->config.dht, item->key, w->batch.writes ? w->retry.age : 0, &found);
+	err = dht_peek(w->r->config.dht, item->key, w->batch.writes ? w->job.retry.age : 0, &found);
 	if (err == -EAGAIN || (!err && !item_keep(item, found.value, (uint32_t)found.value.len)))
 		return;
 	cost = (uint32_t)(found.value.len / GUESS_BYTES);

@@ -38,9 +38,9 @@ static void read_done(struct work *w)
 	r->reads--;
 	w->reads.pending--;
 	work_read(w);
-	if (!work_queue_empty(&r->range_queue))
-		work_queue_run(&r->range_queue);
-	work_queue_run(&r->read_queue);
+	if (!admit_queue_empty(&r->range_queue))
+		admit_queue_run(&r->range_queue);
+	admit_queue_run(&r->read_queue);
 }
 
 static void item_done(struct dht_op *op)
@@ -99,9 +99,9 @@ static int item_read(struct item *item)
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,
 	 * the queue of its collection's key is enough.
 	 */
-	if ((w->batch.writes || (w->retry.lost && !w->retry.guard)) && !item->advisory &&
+	if ((w->batch.writes || (w->job.retry.lost && !w->job.retry.guard)) && !item->advisory &&
 	    item->key.data[0] != REDIS_HIDDEN)
-		item->op->age = w->retry.age;
+		item->op->age = w->job.retry.age;
 	err = read_start(w, item->op);
 	item->reading = !err;
 	return err;
@@ -187,8 +187,8 @@ static void span_done(struct dht_op *op)
 		span_take(s, op);
 	if (work_validates(w) ? !s->checked && !w->reads.changed : !s->known)
 		cds_list_add_tail(&s->unread, &w->reads.unread);
-	if (w->retry.lost < 2 && op->more)
-		w->retry.deadline_ns += PAGE_NS;
+	if (w->job.retry.lost < 2 && op->more)
+		w->job.retry.deadline_ns += PAGE_NS;
 	read_done(w);
 }
 
@@ -237,7 +237,7 @@ static bool has_unread(struct work *w)
 }
 
 /* Ranges have few slots. Reads of single keys must not wait behind them. */
-static struct work_queue *queue_for(struct work *w)
+static struct admit_queue *queue_for(struct work *w)
 {
 	return item_unread(w) ? &w->r->read_queue : &w->r->range_queue;
 }
@@ -250,8 +250,9 @@ static bool burst_fits(const struct redis *r)
 	return !max || slots_taken(r) + (max / 4 < WORK_WINDOW ? max / 4 : WORK_WINDOW) <= max;
 }
 
-static bool reads_resume(struct work *w)
+static bool reads_resume(void *ctx)
 {
+	struct work *w = ctx;
 	uint32_t started = 0;
 
 	if (!burst_fits(w->r) && has_unread(w))
@@ -266,7 +267,7 @@ static bool reads_resume(struct work *w)
 			return false;
 		/* The others have their turn before it goes on. */
 		if (err == -ENOBUFS) {
-			work_queue_enter(queue_for(w), w, reads_resume);
+			admit_queue_enter(queue_for(w), &w->ticket, reads_resume);
 			return true;
 		}
 		started++;
@@ -292,17 +293,17 @@ static bool may_grow(struct work *w)
 void work_read(struct work *w)
 {
 	if (has_unread(w) && !may_grow(w)) {
-		cds_list_del_init(&w->turn);
+		admit_queue_leave(&w->ticket);
 		if (!w->reads.pending)
 			class_enter(w);
 	} else if (has_unread(w) && !work_validates(w) && snapshot_due(w)) {
-		cds_list_del_init(&w->turn);
+		admit_queue_leave(&w->ticket);
 		if (!w->reads.pending)
 			commit_validate(w);
 	} else if (has_unread(w)) {
-		work_queue_enter(queue_for(w), w, reads_resume);
+		admit_queue_enter(queue_for(w), &w->ticket, reads_resume);
 	} else {
-		cds_list_del_init(&w->turn);
+		admit_queue_leave(&w->ticket);
 		if (!w->reads.pending)
 			work_step(w);
 	}
@@ -332,5 +333,5 @@ void work_reads_stop(struct work *w)
 		dht_op_stop(w->r->config.dht, w->item[i]->op);
 		w->r->reads--;
 	}
-	cds_list_del_init(&w->turn);
+	admit_queue_leave(&w->ticket);
 }

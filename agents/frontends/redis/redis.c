@@ -18,7 +18,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	CDS_INIT_LIST_HEAD(&r->holds);
 	CDS_INIT_LIST_HEAD(&r->works);
 	CDS_INIT_LIST_HEAD(&r->spare_works);
-	CDS_INIT_LIST_HEAD(&r->backlog);
 	CDS_INIT_LIST_HEAD(&r->spare);
 	CDS_INIT_LIST_HEAD(&r->posts);
 	CDS_INIT_LIST_HEAD(&r->remotes);
@@ -27,9 +26,9 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->busy_reply_ms = SCRIPT_TOTAL_MS;
 	r->subs_timer = (struct env_timer){ .fire = subs_look, .ctx = r };
 	classes_init(r);
-	work_queue_init(&r->read_queue, r);
-	work_queue_init(&r->range_queue, r);
-	cpu_init(r);
+	admit_queue_init(&r->read_queue, &r->admit, false);
+	admit_queue_init(&r->range_queue, &r->admit, false);
+	batches_init(r);
 	buffers_init(r);
 	admission_limits_init(r);
 	for (int i = 0; i < 2; i++) {
@@ -47,7 +46,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	census_init(r);
 	evict_init(r);
 	throttle_init(r);
-	merge_init(r);
 	garbage_start(r);
 	expire_start(r);
 	reap_start(r, REAP_STEP_NS);
@@ -73,7 +71,6 @@ void redis_destroy(struct redis *r)
 	evict_exit(r);
 	works_free(r);
 	throttle_exit(r);
-	merge_exit(r);
 	posts_free(r);
 	remotes_free(r);
 	census_exit(r);
@@ -82,9 +79,9 @@ void redis_destroy(struct redis *r)
 	free(r->push.data);
 	batches_free(r);
 	blocks_exit(r);
-	env_timer_cancel(r->config.env, &r->read_queue.timer);
-	env_timer_cancel(r->config.env, &r->range_queue.timer);
-	cpu_exit(r);
+	admit_queue_exit(&r->read_queue);
+	admit_queue_exit(&r->range_queue);
+	admit_exit(&r->admit);
 	buffers_exit(r);
 	cds_list_for_each_entry_safe(cmd, next_cmd, &r->spare, node) {
 		free(cmd->mem);

@@ -14,8 +14,6 @@
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/admission.h>
 #include <frontends/redis/sched/buffers.h>
-#include <frontends/redis/sched/merge.h>
-#include <frontends/redis/sched/undeclared.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/keyspace/throttle.h>
 #include <frontends/redis/work.h>
@@ -33,6 +31,8 @@
 #define WORK_MEM_SMALL	   (8UL * 1024 * 1024)
 /* Reads, or steps of the commit, that one transaction has in flight. */
 #define WORK_WINDOW	   64
+/* Size of the hash table of reserved keys. */
+#define RESERVED_BUCKETS   8192
 /* Hybrid time is in microseconds, the end of a key in milliseconds. */
 #define US_IN_MS	   1000
 /* Time for a command, all attempts. */
@@ -175,7 +175,8 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
 /**
  * struct cmd - a command of a client
  * @node: in the client's, between MULTI and EXEC in its queue, or in the spare list
- * @wait: first of a batch: in the backlog, or among those that wait for a transaction
+ * @wait: in a list of commands that have not been submitted yet
+ * @request: first of a batch: the batch in the runner
  * @next: next command of its batch
  * @client: whose; NULL when it is gone, or for the node's own
  * @r: all
@@ -196,8 +197,6 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @sent: bytes of the reply that the client's owner has taken
  * @db: the database that was selected when it began; EXEC: also @db_after, at its end
  * @db_after: see @db
- * @waits: first of a batch: different keys that it has waited for
- * @wait_hash: of the last one
  * @block: its state once it has blocked
  * @blocks: the last pass called call_block(); in the memory of that pass
  * @queue: EXEC: the commands
@@ -214,6 +213,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
 struct cmd {
 	struct cds_list_head node;
 	struct cds_list_head wait;
+	struct kv_request request;
 	struct cmd *next;
 	struct redis_client *client;
 	struct redis *r;
@@ -234,8 +234,6 @@ struct cmd {
 	size_t sent;
 	uint8_t db;
 	uint8_t db_after;
-	uint32_t waits;
-	uint64_t wait_hash;
 	struct block *block;
 	struct block_request *blocks;
 	struct cds_list_head queue;
@@ -330,16 +328,12 @@ struct redis_census {
  * @client_ids: last number given to a client
  * @works: transactions under way
  * @works_n: how many
- * @classes: their slots
- * @works_woken: those of them that serve clients that were blocked
+ * @admit: their admission
  * @spare_works: transactions kept for reuse
  * @chunks: memory kept for their arenas
- * @backlog: batches that wait for a transaction
- * @plugged: see batches_plug()
- * @merging: see sched/merge.h
+ * @combiner: assigns batches to transactions
  * @read_queue: transactions that wait to start a read
  * @range_queue: those that wait to read only ranges
- * @cpu: CPU time of their passes
  * @reads: reads in flight
  * @ranges: the ranges among them
  * @held: sum of struct redis_client.held
@@ -347,15 +341,14 @@ struct redis_census {
  * @multi_bytes: sum of struct redis_client.multi_bytes
  * @spare: commands kept for the next ones
  * @spare_n: how many
- * @reserved: keys that transactions are going to write, see batch.c
+ * @reserved: the table of @combiner
  * @blocks: blocked commands
  * @maxmemory: CONFIG SET maxmemory; 0: none
  * @evict: what happens above it
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
- * @contended: see blind.c
- * @undeclared: kinds of commands whose undeclared writes conflict
- * @winner: see txn_retry_behind()
+ * @contention: recent conflicts of the node
+ * @kinds_until_ns: no kind of command is marked there after this time (conflict.c); or 0
  * @cursor_timer: next removal of old cursors
  * @cursor_sweeps: removals until this node's cursors have gone
  * @notify_flags: cached notify-keyspace-events
@@ -401,16 +394,12 @@ struct redis {
 	uint64_t client_ids;
 	struct cds_list_head works;
 	uint32_t works_n;
-	struct size_classes classes;
-	uint32_t works_woken;
+	struct admit admit;
 	struct cds_list_head spare_works;
 	struct chunk_cache chunks;
-	struct cds_list_head backlog;
-	uint32_t plugged;
-	struct merging merging;
-	struct work_queue read_queue;
-	struct work_queue range_queue;
-	struct cpu_budget cpu;
+	struct combiner combiner;
+	struct admit_queue read_queue;
+	struct admit_queue range_queue;
 	uint32_t reads;
 	uint32_t ranges;
 	size_t held;
@@ -418,15 +407,14 @@ struct redis {
 	size_t multi_bytes;
 	struct cds_list_head spare;
 	uint32_t spare_n;
-	struct index reserved;
+	struct kv_reservation *reserved[RESERVED_BUCKETS];
 	struct redis_blocks blocks;
 	uint64_t maxmemory;
 	struct redis_evict evict;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
-	struct contended contended[CONTENDED_KEYS];
-	struct undeclared undeclared;
-	struct txn_winner winner;
+	struct contention *contention;
+	uint64_t kinds_until_ns;
 	struct env_timer cursor_timer;
 	uint32_t cursor_sweeps;
 	uint32_t notify_flags;

@@ -118,7 +118,7 @@ void snapshot_take(struct work *w)
 	w->snapshot.state = SNAPSHOT_TAKEN;
 	w->snapshot.taken++;
 	w->r->counters.snapshots++;
-	dht_guard_end(&w->retry.guard);
+	dht_guard_end(&w->job.retry.guard);
 	for (uint32_t i = 0; i < w->items_n; i++) {
 		struct item *item = w->item[i];
 		struct snapshot_pin pin;

@@ -48,7 +48,7 @@ void work_clear(struct work *w)
 {
 	struct span *s, *next;
 
-	txn_retry_cancel(&w->retry);
+	txn_retry_cancel(&w->job.retry);
 	work_reads_stop(w);
 	db_size_stop(w);
 	if (w->snapshot.state || w->snapshot.examined)
@@ -91,9 +91,8 @@ struct work *work_new(struct redis *r)
 		memset(w, 0, offsetof(struct work, cmd));
 	}
 	w->r = r;
-	txn_retry_init(&w->retry, r->config.env, w);
-	CDS_INIT_LIST_HEAD(&w->turn);
-	CDS_INIT_LIST_HEAD(&w->waiting);
+	txn_retry_init(&w->job.retry, r->config.env, w);
+	admit_begin(&r->admit, &w->ticket, &w->job.retry);
 	CDS_INIT_LIST_HEAD(&w->set.spans);
 	CDS_INIT_LIST_HEAD(&w->reads.unread);
 	CDS_INIT_LIST_HEAD(&w->effects.staged);
@@ -115,12 +114,11 @@ void work_give_up(struct work *w)
 {
 	slices_end(w);
 	work_clear(w);
-	txn_retry_end(&w->retry);
 	for (uint32_t i = 0; i < w->batch.cmds_all; i++)
 		cmd_free(w->cmd[i]);
-	batches_release(w);
-	throttle_leave(w);
-	budget_return(&w->class.slot);
+	combine_end(&w->job);
+	work_mem_free(w, &w->batch.reserved);
+	admit_end(&w->ticket);
 	cds_list_del(&w->node);
 	w->r->works_n--;
 	if (w->items_cap > SPARE_ITEMS_MAX || w->r->works_n >= w->r->config.limits.works_max) {
@@ -128,7 +126,7 @@ void work_give_up(struct work *w)
 		return;
 	}
 	cds_list_add(&w->node, &w->r->spare_works);
-	ASAN_POISON_MEMORY_REGION(&w->turn, sizeof(*w) - offsetof(struct work, turn));
+	ASAN_POISON_MEMORY_REGION(&w->job, sizeof(*w) - offsetof(struct work, job));
 }
 
 void works_free(struct redis *r)
@@ -147,12 +145,12 @@ static void work_select(struct work *w, uint32_t n)
 	w->cmds_n = n < w->batch.cmds_all ? n : w->batch.cmds_all;
 	w->attempt.restarts = 0;
 	w->snapshot.taken = 0;
-	txn_retry_start(&w->retry, WORK_NS);
+	txn_retry_start(&w->job.retry, WORK_NS);
 }
 
 void work_start(struct work *w)
 {
-	w->retry.age = txn_age(w->r->config.txns);
+	w->job.retry.age = txn_age(w->r->config.txns);
 	work_select(w, w->batch.cmds_all);
 	class_enter(w);
 }
@@ -162,8 +160,8 @@ static void split_start(void *ctx)
 {
 	struct work *w = ctx;
 
-	if (w->class.needed > CLASS_LARGE)
-		w->class.needed = CLASS_LARGE;
+	if (w->ticket.needed > CLASS_LARGE)
+		w->ticket.needed = CLASS_LARGE;
 	class_enter(w);
 }
 
@@ -172,9 +170,9 @@ static void work_split(struct work *w, uint32_t n)
 {
 	w->r->counters.batches_split += n < w->batch.cmds_all;
 	work_clear(w);
-	txn_retry_end(&w->retry);
+	txn_retry_end(&w->job.retry);
 	work_select(w, n);
-	txn_retry_after(&w->retry, 0, split_start);
+	txn_retry_after(&w->job.retry, 0, split_start);
 }
 
 void work_error(struct resp_reply *reply, int status)
@@ -256,7 +254,7 @@ static void work_committed(struct work *w)
 
 	if (w->effects.policy)
 		evict_configure(r, w->effects.maxmemory, w->effects.policy);
-	txn_retry_committed(&w->retry, &r->winner);
+	txn_retry_committed(&w->job.retry, &r->contention->winner);
 	if (w->batch.by_kind && w->cmds_n > 1)
 		undeclared_note(w);
 	holds_added(w);
@@ -305,7 +303,7 @@ void work_end(struct work *w, int status)
 
 	slices_end(w);
 	w->sliced = false;
-	classes_note_end(r, status);
+	admit_result(&r->admit, status);
 	/* After a timeout the change may have happened too. */
 	if (w->effects.sets_notify) {
 		r->notify_since_us = txn_now(r->config.txns);
@@ -313,7 +311,7 @@ void work_end(struct work *w, int status)
 	}
 	if (work_repeats(w, status))
 		return;
-	batches_plug(r);
+	combine_plug(&r->combiner);
 	if (!status)
 		work_committed(w);
 	blocks_follow(w, status);
@@ -332,7 +330,7 @@ void work_end(struct work *w, int status)
 		work_split(w, status ? w->batch.cmds_all : 2 * n);
 	else if (!lingers)
 		work_give_up(w);
-	batches_unplug(r);
+	combine_unplug(&r->combiner);
 }
 
 /* As work_step(), for an attempt that has pinned collections. Return: false if that makes no difference. */
@@ -346,8 +344,8 @@ static bool snapshot_step(struct work *w)
 
 	if (pin_lost || (!w->status && changed)) {
 		/* After a wait for such a response, the next attempt needs its time. */
-		w->retry.deadline_ns += taken ? env_now(w->r->config.env) - w->attempt.started_ns :
-						0;
+		w->job.retry.deadline_ns +=
+			taken ? env_now(w->r->config.env) - w->attempt.started_ns : 0;
 		w->r->counters.snapshots_lost += taken;
 		work_lost(w);
 	} else if (!w->status && work_validates(w) && !taken) {
@@ -363,8 +361,9 @@ void work_step(struct work *w)
 	if (w->snapshot.state >= SNAPSHOT_PINNED && snapshot_step(w))
 		return;
 	if (w->status == -EBUSY) {
-		txn_retry_guarded(&w->retry);
-		txn_retry_after(&w->retry, env_random_below(w->r->config.env, DHT_GUARD_RETRY_NS),
+		txn_retry_guarded(&w->job.retry);
+		txn_retry_after(&w->job.retry,
+				env_random_below(w->r->config.env, DHT_GUARD_RETRY_NS),
 				work_attempt);
 	} else if (w->status) {
 		work_end(w, w->status);
@@ -455,14 +454,15 @@ static uint32_t work_guesses(const struct work *w)
 	if (w->snapshot.state >= SNAPSHOT_PINNED)
 		return 0;
 	if (cmd->def->flags & CMD_GUESSES)
-		return w->retry.lost ? 0 : GUESSES_MAX;
+		return w->job.retry.lost ? 0 : GUESSES_MAX;
 	if (!cmd_shares(cmd) || (w->cmds_n == 1 && !w->batch.writes && cmd->argc == 2))
 		return 0;
 	/*
 	 * A writer that has lost reads its first keys in their wait queues, and guesses what depends
 	 * on them. If it loses again, this node's replica may be lagging.
 	 */
-	return !w->retry.lost || (w->retry.lost == 1 && w->batch.writes && w->attempt.has_read) ?
+	return !w->job.retry.lost ||
+			       (w->job.retry.lost == 1 && w->batch.writes && w->attempt.has_read) ?
 		       GUESSES_MAX :
 		       0;
 }
@@ -480,7 +480,7 @@ static void guess_more(void *ctx)
 			item_guess(w, item);
 	}
 	if (w->reads.at < w->items_n)
-		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
+		txn_retry_after(&w->job.retry, SLICE_GAP_NS, guess_more);
 	else if (work_has_unread(w))
 		work_read(w);
 	else
@@ -500,7 +500,7 @@ static void work_wait(struct work *w)
 	else if (!unread)
 		work_stall(w, pass_again);
 	else if (!w->set.guesses && work_guesses(w) && !snapshot_due(w))
-		txn_retry_after(&w->retry, SLICE_GAP_NS, guess_more);
+		txn_retry_after(&w->job.retry, SLICE_GAP_NS, guess_more);
 	else
 		work_read(w);
 }
@@ -553,7 +553,7 @@ static void pass_too_long(struct work *w)
 	w->status = 0;
 	slices_need(w);
 	if (class_reach(w))
-		txn_retry_after(&w->retry, SLICE_GAP_NS, pass_again);
+		txn_retry_after(&w->job.retry, SLICE_GAP_NS, pass_again);
 	else
 		class_enter(w);
 }
@@ -592,18 +592,18 @@ static void pass_slice(void *ctx)
 
 	w->set.guesses = work_guesses(w);
 	if (slices_run(w)) {
-		w->retry.deadline_ns += env_now(env) - w->slices_ns;
+		w->job.retry.deadline_ns += env_now(env) - w->slices_ns;
 		pass_end(w);
 		return;
 	}
-	txn_retry_after(&w->retry, SLICE_GAP_NS, pass_slice);
+	txn_retry_after(&w->job.retry, SLICE_GAP_NS, pass_slice);
 }
 
 /* Run the commands over what is known. */
 void work_pass(struct work *w)
 {
 	work_enter(w, WORK_EXECUTING);
-	if (w->class.now != CLASS_SMALL && !w->sliced && cpu_exhausted(&w->r->cpu)) {
+	if (w->ticket.class != CLASS_SMALL && !w->sliced && admit_cpu_exhausted(&w->r->admit)) {
 		cpu_wait(w);
 		return;
 	}
@@ -624,8 +624,8 @@ void work_pass(struct work *w)
 		return;
 	}
 	pass_commands(w);
-	if (w->exec.script_ns || w->class.needed != CLASS_SMALL)
-		cpu_charge(w->r, w->exec.script_ns + w->exec.effort);
+	if (w->exec.script_ns || w->ticket.needed != CLASS_SMALL)
+		admit_cpu_charge(&w->r->admit, w->exec.script_ns + w->exec.effort);
 	pass_end(w);
 }
 
@@ -646,7 +646,7 @@ static void work_without_time(void *ctx)
 
 	if (txn_time_status(w->r->config.txns) == -ETIME)
 		work_end(w, -ETIME);
-	else if (txn_retry_expired(&w->retry))
+	else if (txn_retry_expired(&w->job.retry))
 		work_end(w, -EHOSTUNREACH);
 	else
 		work_attempt(w);
@@ -659,7 +659,8 @@ void work_attempt(void *ctx)
 
 	work_clear(w);
 	if (err) {
-		txn_retry_after(&w->retry, err == -EAGAIN ? TXN_STALL_NS : 0, work_without_time);
+		txn_retry_after(&w->job.retry, err == -EAGAIN ? TXN_STALL_NS : 0,
+				work_without_time);
 		return;
 	}
 	w->attempt.started_ns = env_now(w->r->config.env);
@@ -675,32 +676,32 @@ void work_attempt(void *ctx)
 void work_stall(struct work *w, void (*again)(void *ctx))
 {
 	w->r->counters.node_full++;
-	if (!txn_retry_stall(&w->retry, again))
+	if (!txn_retry_stall(&w->job.retry, again))
 		work_end(w, -ETIMEDOUT);
 }
 
 /* An attempt lost. Return: false if the caller must not use the work again. */
 static bool work_again(struct work *w)
 {
-	bool late = env_now(w->r->config.env) + WORK_NS / 2 >= w->retry.deadline_ns;
+	bool late = env_now(w->r->config.env) + WORK_NS / 2 >= w->job.retry.deadline_ns;
 
 	w->r->counters.conflicts++;
-	w->retry.lost++;
+	w->job.retry.lost++;
 	work_contended(w);
-	merge_lost(w);
-	if (undeclared_note(w) && !w->batch.by_kind && !w->woken && cmd_shares(w->cmd[0])) {
+	if (undeclared_note(w) && !w->batch.by_kind && !w->job.before_reads &&
+	    cmd_shares(w->cmd[0])) {
 		batches_resubmit(w);
 		return false;
 	}
 	/* Fewer writers of one hot key would lose just as often. */
-	if (((w->retry.lost >= SPLIT_TRIES && !w->batch.by_kind) || late) && w->cmds_n > 1 &&
-	    w->reservations_n != 1) {
+	if (((w->job.retry.lost >= SPLIT_TRIES && !w->batch.by_kind) || late) && w->cmds_n > 1 &&
+	    w->job.reservations_n != 1) {
 		work_split(w, w->cmds_n / 2);
 		return false;
 	}
 	guard_begin(w);
-	txn_retry_behind(&w->retry, &w->r->winner);
-	if (!txn_retry_expired(&w->retry))
+	txn_retry_behind(&w->job.retry, &w->r->contention->winner);
+	if (!txn_retry_expired(&w->job.retry))
 		return true;
 	w->r->counters.gave_up++;
 	work_end(w, -ECANCELED);
@@ -710,6 +711,6 @@ static bool work_again(struct work *w)
 /* Another transaction came first. */
 void work_lost(struct work *w)
 {
-	if (work_again(w) && !txn_retry_backoff(&w->retry, work_attempt))
+	if (work_again(w) && !txn_retry_backoff(&w->job.retry, work_attempt))
 		work_end(w, -ECANCELED);
 }

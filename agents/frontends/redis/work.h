@@ -8,10 +8,10 @@
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/class.h>
-#include <frontends/redis/sched/cpu.h>
 #include <frontends/redis/snapshot.h>
 #include <frontends/redis/value.h>
-#include <kv/runner/retry.h>
+#include <kv/runner/combine.h>
+#include <kv/runner/contention.h>
 
 /* Elements removed in one transaction. */
 #define GARBAGE_ITEMS 64
@@ -375,19 +375,8 @@ struct work_scan {
  * struct work - a transaction: the fields that all handlers use, and a part for each stage
  * @r: the node's Redis engine
  * @node: in struct redis.works
- * @turn: in a struct work_queue, or among those about to start
- * @resume: called at its turn; returns false if the node still has no capacity
- * @queued_ns: when it entered the queue
- * @class: its size class
- * @owners: see merge_owners(); 0 unless it was opened for merging
- * @open: it has not started, and more commands may join
- * @woken: it serves a client that was blocked
- * @admitted: it counts in struct throttle.running
- * @reservations: keys that it has reserved, see batch.c
- * @reservations_n: how many
- * @waiting: batches that wait for these
- * @awaited: see batches_linger(); batches that are still expected
- * @retry: the attempts
+ * @job: its keys and attempts in the runner
+ * @ticket: its admission
  * @state: of the current attempt
  * @status: error that ends the attempt, or 0
  * @wait: this pass needs another one, whatever its commands return
@@ -416,19 +405,8 @@ struct work_scan {
 struct work {
 	struct redis *r;
 	struct cds_list_head node;
-	struct cds_list_head turn;
-	bool (*resume)(struct work *w);
-	uint64_t queued_ns;
-	struct work_class class;
-	uint64_t owners;
-	bool open;
-	bool woken;
-	bool admitted;
-	struct reservation *reservations;
-	uint32_t reservations_n;
-	struct cds_list_head waiting;
-	uint32_t awaited;
-	struct txn_retry retry;
+	struct kv_job job;
+	struct admit_ticket ticket;
 
 	enum work_state state;
 	int status;
@@ -446,6 +424,7 @@ struct work {
 	size_t mem_used;
 
 	struct work_batch batch;
+	struct work_class class;
 	struct work_attempt attempt;
 	struct work_exec exec;
 	struct work_effects effects;
@@ -499,17 +478,13 @@ bool slices_busy(const struct redis *r);
 bool work_spend(struct work *w, uint64_t ns);
 
 /* batch.c: which commands share a transaction */
+void batches_init(struct redis *r);
 /* Run a command, and those that follow it by struct cmd.next. */
 void work_submit(struct cmd *batch);
 /* May it run in one transaction with other commands? */
 bool cmd_shares(const struct cmd *cmd);
 void batch_size_add(struct batch_size *size, const struct cmd *cmd);
 bool batch_size_fits(const struct batch_size *size);
-/* Batches that are submitted between these two calls start together. They nest. */
-void batches_plug(struct redis *r);
-void batches_unplug(struct redis *r);
-/* Start a list of open transactions, between those calls. */
-void batches_start(struct cds_list_head *works);
 /*
  * The last @n commands of a transaction are about to reply. Return: true if several clients want its
  * keys. It then keeps them reserved for a moment, and calls work_give_up() itself.
@@ -518,8 +493,6 @@ bool batches_linger(struct work *w, uint32_t n);
 /* End a transaction that has had no effect, and submit its batches again. */
 void batches_resubmit(struct work *w);
 bool work_reserves(const struct work *w, struct bytes stored_key);
-/* A transaction has ended: the batches that waited for it return to the backlog. */
-void batches_release(struct work *w);
 void batches_free(struct redis *r);
 
 /* read.c: reads of a transaction, and back-pressure */
@@ -530,7 +503,15 @@ bool work_has_unread(struct work *w);
 void work_reads_stop(struct work *w);
 void span_stop(struct span *s);
 
-/* guard.c */
+/* conflict.c */
+/* May the key be overwritten unread, on the condition that it is a string or absent? */
+bool work_blind(struct work *w, struct bytes key);
+/* The attempt has lost, so its keys are read first for a while. */
+void work_contended(struct work *w);
+/* Mark the kinds that the last pass has made undeclared writes for. Return: whether there are any. */
+bool undeclared_note(struct work *w);
+/* Return: the hash that the command has to reserve besides its keys, or 0. */
+uint64_t undeclared_hash(const struct cmd *cmd);
 /* An attempt has lost: guard its keys if it is likely to lose again. */
 void guard_begin(struct work *w);
 
@@ -581,10 +562,6 @@ enum call_result work_get(struct work *w, struct bytes key, struct item **out);
 enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out);
 /* As work_get() for an item that the commit does not depend on, unless it is also changed. */
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out);
-/* May the key be overwritten unread, on the condition that it is a string or absent? */
-bool work_blind(struct work *w, struct bytes key);
-/* The attempt has lost, so its keys are read first for a while. */
-void work_contended(struct work *w);
 enum call_result work_put(struct work *w, struct bytes key, struct bytes value);
 /* As work_put(), without a copy: @value must stay valid until the end of the pass. */
 void item_set(struct item *item, struct bytes value);

@@ -10,7 +10,6 @@
 #define TICK_NS	     (200 * ENV_MS)
 /* A shorter burst is not slowed. */
 #define BEHIND_TICKS 5
-#define WINDOW_MIN   4
 /* Nodes that are polled at each tick; without writers, one in IDLE_TICKS. */
 #define POLLS	     4
 #define IDLE_TICKS   5
@@ -42,7 +41,7 @@ static void load_send(struct redis *r, const struct env_peer *to, struct wire_re
 static void peers_poll(struct redis *r)
 {
 	struct throttle *t = &r->throttle;
-	const struct wire_redis_load m = { .writing = t->wrote || t->running };
+	const struct wire_redis_load m = { .writing = t->wrote || r->admit.writers };
 	uint32_t polls = m.writing ? POLLS : t->ticks++ % IDLE_TICKS == 0;
 	uint32_t n = polls && r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
 	struct env_peer *peers = n ? malloc(n * sizeof(*peers)) : NULL;
@@ -54,7 +53,7 @@ static void peers_poll(struct redis *r)
 		load_send(r, &peers[t->polled++ % n], m);
 	free(peers);
 	/* The node that was lagging last must not have to wait for its turn. */
-	if (m.writing && t->window && t->peer.addr.port && n > POLLS)
+	if (m.writing && r->admit.window && t->peer.addr.port && n > POLLS)
 		load_send(r, &t->peer, m);
 }
 
@@ -76,36 +75,22 @@ static void throttle_tick(void *ctx)
 	struct throttle *t = &r->throttle;
 	bool behind = falls_behind(r);
 
-	t->lagging = behind && (t->window || ++t->behind >= BEHIND_TICKS);
+	t->lagging = behind && (r->admit.window || ++t->behind >= BEHIND_TICKS);
 	t->behind -= !behind && t->behind;
-	if (t->lagging || t->peer_lagging) {
-		t->window = (t->window ?: r->config.limits.works_max) * 2 / 3;
-		t->window = t->window > WINDOW_MIN ? t->window : WINDOW_MIN;
-	} else {
-		t->window += (t->window + 7) / 8;
-		if (t->window >= r->config.limits.works_max)
-			t->window = 0;
-	}
+	admit_window_adjust(&r->admit, t->lagging || t->peer_lagging);
 	peers_poll(r);
 	t->peer_lagging = false;
 	t->wrote = false;
 	env_timer_set(r->config.env, &t->timer, TICK_NS);
 }
 
-static bool is_full(const struct throttle *t)
+static bool writer_start(void *ctx)
 {
-	return t->window && t->running >= t->window;
-}
+	struct work *w = ctx;
 
-static bool writer_start(struct work *w)
-{
-	struct throttle *t = &w->r->throttle;
-
-	if (is_full(t))
+	if (!admit_writer(&w->ticket))
 		return false;
-	t->wrote = true;
-	t->running++;
-	w->admitted = true;
+	w->r->throttle.wrote = true;
 	work_start(w);
 	return true;
 }
@@ -116,25 +101,14 @@ void throttle_enter(struct work *w)
 
 	if (!w->batch.adds || !r->config.gc) {
 		work_start(w);
-	} else if (!work_queue_empty(&r->throttle.queue) || !writer_start(w)) {
+	} else if (!admit_queue_empty(&r->admit.writer_queue) || !writer_start(w)) {
 		r->counters.writes_throttled++;
-		work_queue_enter(&r->throttle.queue, w, writer_start);
+		admit_queue_enter(&r->admit.writer_queue, &w->ticket, writer_start);
 	}
-}
-
-void throttle_leave(struct work *w)
-{
-	struct throttle *t = &w->r->throttle;
-
-	t->running -= w->admitted;
-	if (w->admitted && !work_queue_empty(&t->queue))
-		env_timer_set(w->r->config.env, &t->queue.timer, 0);
 }
 
 void throttle_init(struct redis *r)
 {
-	work_queue_init(&r->throttle.queue, r);
-	r->throttle.queue.patient = true;
 	r->throttle.timer = (struct env_timer){ .fire = throttle_tick, .ctx = r };
 	if (r->config.gc)
 		env_timer_set(r->config.env, &r->throttle.timer, TICK_NS);
@@ -143,5 +117,4 @@ void throttle_init(struct redis *r)
 void throttle_exit(struct redis *r)
 {
 	env_timer_cancel(r->config.env, &r->throttle.timer);
-	env_timer_cancel(r->config.env, &r->throttle.queue.timer);
 }

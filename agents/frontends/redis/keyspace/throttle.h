@@ -8,11 +8,8 @@
 #include <kv/gc/gc.h>
 
 /**
- * struct throttle - the limit on the writing transactions of clients
- * @queue: those that wait to start
- * @timer: adjusts @window
- * @running: those that have started
- * @window: how many may run; 0: any number
+ * struct throttle - detects that deletion lags, and narrows struct admit.window
+ * @timer: adjusts the window
  * @behind: recent ticks at which deletion was falling behind, less the others
  * @lagging: this node's deletion has narrowed the window at the last tick
  * @wrote: a writer has started since then
@@ -24,10 +21,7 @@
  * @deleting: a job that deletes values was at its limit then
  */
 struct throttle {
-	struct work_queue queue;
 	struct env_timer timer;
-	uint32_t running;
-	uint32_t window;
 	uint32_t behind;
 	bool lagging;
 	bool wrote;
@@ -43,7 +37,6 @@ void throttle_init(struct redis *r);
 void throttle_exit(struct redis *r);
 /* Call work_start(), now or at the transaction's turn. */
 void throttle_enter(struct work *w);
-void throttle_leave(struct work *w);
 void throttle_recv(struct redis *r, const struct env_peer *from, const struct wire_redis_load *m);
 
 #endif

@@ -5,13 +5,12 @@ void buffers_init(struct redis *r)
 {
 	client_memory_init(&r->buffers.own, r->config.env);
 	r->config.memory = r->config.memory ?: &r->buffers.own;
-	work_queue_init(&r->buffers.replies, r);
-	r->buffers.replies.patient = true;
+	admit_queue_init(&r->buffers.replies, &r->admit, true);
 }
 
 void buffers_exit(struct redis *r)
 {
-	env_timer_cancel(r->config.env, &r->buffers.replies.timer);
+	admit_queue_exit(&r->buffers.replies);
 	client_memory_exit(&r->buffers.own);
 }
 
@@ -81,14 +80,15 @@ static bool replies_commit(struct work *w)
 	return true;
 }
 
-static bool replies_resume(struct work *w)
+static bool replies_resume(void *ctx)
 {
+	struct work *w = ctx;
 	struct buffers *b = &w->r->buffers;
 	uint64_t now = env_now(w->r->config.env);
 
 	if (replies_commit(w))
 		b->sent_ns = now;
-	else if (now >= b->sent_ns + WORK_NS && now >= w->queued_ns + WORK_NS)
+	else if (now >= b->sent_ns + WORK_NS && now >= w->ticket.queued_ns + WORK_NS)
 		work_end(w, -ENOBUFS);
 	else
 		return false;
@@ -106,5 +106,5 @@ void replies_await(struct work *w)
 	if (replies_commit(w))
 		return;
 	w->r->counters.buffer_waits++;
-	work_queue_enter(&w->r->buffers.replies, w, replies_resume);
+	admit_queue_enter(&w->r->buffers.replies, &w->ticket, replies_resume);
 }

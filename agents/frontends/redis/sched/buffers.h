@@ -8,7 +8,7 @@
 #define _XOS_REDIS_SCHED_BUFFERS_H
 
 #include <common/env/client_memory.h>
-#include <frontends/redis/sched/queue.h>
+#include <kv/runner/admit.h>
 
 /* A longer request needs a claim. */
 #define REQUEST_LONG (128UL * 1024)
@@ -16,7 +16,9 @@
 #define UPLOAD_NS    (5 * ENV_SEC)
 
 struct cmd;
+struct redis;
 struct redis_client;
+struct work;
 
 /**
  * struct buffers - of a node
@@ -26,7 +28,7 @@ struct redis_client;
  */
 struct buffers {
 	struct client_memory own;
-	struct work_queue replies;
+	struct admit_queue replies;
 	uint64_t sent_ns;
 };
 

@@ -353,7 +353,7 @@ static bool may_start(struct work *w, const struct script_run *run)
 		w->status = WORK_NEEDS_SLICES;
 		return false;
 	}
-	w->exec.needs_cpu |= cpu_exhausted(&w->r->cpu);
+	w->exec.needs_cpu |= admit_cpu_exhausted(&w->r->admit);
 	/* One that has never run may be costly, so it does not wait among the small ones. */
 	if (cost_ns > SCRIPT_SMALL_NS || (!cost_ns && w->exec.needs_cpu))
 		class_need(w, CLASS_MEDIUM);

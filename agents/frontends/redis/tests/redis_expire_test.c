@@ -88,8 +88,8 @@ static uint32_t hashes_write(uint32_t seconds)
 			    "EVAL \"redis.call('hset', KEYS[1], 1, 1) return redis.call('pexpire', KEYS[1], 100)\" 1 h%u.%llu",
 			    i, (unsigned long long)net.g.now_ns);
 		for (uint64_t end = net.g.now_ns + 100 * ENV_MS; net.g.now_ns < end; net_step()) {
-			if (net.redis[0]->throttle.running > most)
-				most = net.redis[0]->throttle.running;
+			if (net.redis[0]->admit.writers > most)
+				most = net.redis[0]->admit.writers;
 		}
 		for (uint32_t i = 0; i < WRITERS; i++)
 			assert_string_equal(reply(&net.conn[i]), "1");

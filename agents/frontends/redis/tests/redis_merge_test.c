@@ -57,7 +57,7 @@ static void test_pipelines_share(void **state)
 	replies_take(KEYS);
 	assert_int_equal(merged(), MERGED);
 	assert_stored();
-	assert_int_equal(net.redis[0]->merging.batches, 0);
+	assert_int_equal(net.redis[0]->combiner.requests, 0);
 }
 
 static void test_multi_shares(void **state)

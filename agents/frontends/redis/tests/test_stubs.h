@@ -21,6 +21,14 @@ bool txn_large_known(struct txns *t)
 	return false;
 }
 
+/* Each engine starts with an empty table. */
+struct contention *txns_contention(struct txns *txns)
+{
+	static struct contention contention;
+
+	return memset(&contention, 0, sizeof(contention));
+}
+
 uint32_t dht_grouped(const struct dht *dht)
 {
 	return 0;
