@@ -175,6 +175,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, evicted);
 	SAY(req, "redis", c, collected);
 	SAY(req, "redis", c, scripts_stopped);
+	SAY(req, "redis", c, read_waits);
 	SAY(req, "redis", c, scripts_sliced);
 	SAY(req, "redis", c, scripts_waited);
 	SAY(req, "redis", c, delete_steps_full);

@@ -35,7 +35,11 @@ enum call_result call_queued(struct call *c, struct cmd *sub, struct resp_reply 
 	if (!sub->client && sub->def->flags & CMD_CLIENT)
 		return call_error(&call, "ERR the client has disconnected");
 	sub->resume_room = c->work->resume_room;
+	/* These use the client, the script cache or settings across their reads. */
+	c->work->exec.may_wait = !(sub->def->flags & (CMD_CLIENT | CMD_SCRIPT | CMD_SETTING));
 	res = sub->def->exec(&call);
+	c->work->exec.may_wait = false;
+	c->work->exec.missed |= res == CALL_WAIT;
 	work_mem_free(c->work, &c->work->scratch);
 	/* A SELECT inside a script ends with the script. */
 	if (!(sub->def->flags & CMD_SCRIPT))
@@ -66,8 +70,10 @@ enum call_result call_nested(struct call *c, uint32_t argc, const struct bytes *
 		return call_error(&caller, "ERR This Redis command is not allowed from script");
 	if (!sub.client)
 		return client_gone(&caller);
-	if (cmd_rights_pending(sub.client, &sub))
+	if (cmd_rights_pending(sub.client, &sub)) {
+		c->work->exec.missed = true;
 		return CALL_WAIT;
+	}
 	denied = cmd_denied(sub.client, &sub);
 	if (denied)
 		return call_refuse(&caller, denied);

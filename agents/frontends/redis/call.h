@@ -8,6 +8,8 @@
  * new head of a list. The commands after it in the transaction then request the right items in
  * the same pass, instead of one round trip each.
  *
+ * In a script or an EXEC a read may instead pause the handler, as work_spend() does (sched/replay.h).
+ *
  * A handler reaches a client's key only through the functions of key.c, which
  * apply struct call.db. For a key of another database, pass a copy of the call with that number.
  */

@@ -67,8 +67,25 @@ struct item *work_item(struct work *w, struct bytes key)
 	return w->set.recent;
 }
 
+/* An item has been read in the middle of a pass. */
+static void item_arrived(struct item *item)
+{
+	if (!item->dirty) {
+		item->exists = item->found;
+		item->now = item->old;
+	}
+}
+
+static void count_use(struct work *w, bool *used)
+{
+	if (!*used && !w->exec.missed) {
+		*used = true;
+		w->replay.used++;
+	}
+}
+
 /* Request all of the value, unless the transaction has replaced it. */
-static enum call_result item_want_whole(struct item *item)
+static void item_want_whole(struct item *item)
 {
 	item->whole |= !item->dirty;
 	if (item->unread && !item->dirty) {
@@ -78,7 +95,25 @@ static enum call_result item_want_whole(struct item *item)
 		item->work->wait = true;
 		item->work->set.keeps_values = true;
 	}
-	return item->known ? CALL_DONE : CALL_WAIT;
+}
+
+static enum call_result item_use(struct item *item)
+{
+	struct work *w = item->work;
+
+	item->wanted = true;
+	if (!item->known && replay_await(w, item)) {
+		item_arrived(item);
+		if (item->whole)
+			item_want_whole(item);
+	}
+	if (!item->known)
+		return CALL_WAIT;
+	count_use(w, &item->used);
+	/* An earlier command of this pass took it for a string, so the pass must run again. */
+	if (item->blind && item->found && txn_spares(&redis_not_strings, item->old))
+		w->wait = true;
+	return CALL_DONE;
 }
 
 enum call_result work_get_advisory(struct work *w, struct bytes key, struct item **out)
@@ -89,8 +124,8 @@ enum call_result work_get_advisory(struct work *w, struct bytes key, struct item
 		return CALL_WAIT;
 	*out = item;
 	item->advisory = item->advisory || !item->wanted;
-	item->wanted = true;
-	return item_want_whole(item);
+	item_want_whole(item);
+	return item_use(item);
 }
 
 bool item_keep(struct item *item, struct bytes value, uint32_t len)
@@ -120,10 +155,7 @@ void item_guess(struct work *w, struct item *item)
 	item->guessed = true;
 	item->found = !err;
 	item->version = found.version;
-	if (!item->dirty) {
-		item->exists = item->found;
-		item->now = item->old;
-	}
+	item_arrived(item);
 }
 
 bool guesses_stale(struct work *w)
@@ -146,12 +178,8 @@ static enum call_result item_want(struct item *item)
 
 	if (!item->known && !item->peeked && w->set.guesses)
 		item_guess(w, item);
-	/* An earlier command of this pass took it for a string, so the pass must run again. */
-	if (item->blind && item->found && txn_spares(&redis_not_strings, item->old))
-		w->wait = true;
-	item->wanted = true;
 	item->advisory = false;
-	return item->known ? CALL_DONE : CALL_WAIT;
+	return item_use(item);
 }
 
 enum call_result work_get_brief(struct work *w, struct bytes key, struct item **out)
@@ -207,6 +235,18 @@ enum call_result work_del(struct work *w, struct bytes key)
 	return CALL_DONE;
 }
 
+static enum call_result span_use(struct span *s)
+{
+	/* The command has yet to set struct span.own. */
+	if (!s->known && dht_key_reserved(s->from))
+		s->work->exec.missed = true;
+	if (!s->known && !replay_await(s->work, NULL))
+		return CALL_WAIT;
+	xassert(s->known);
+	count_use(s->work, &s->used);
+	return CALL_DONE;
+}
+
 static enum call_result span_get(struct work *w, struct bytes from, struct bytes to, uint32_t limit,
 				 bool listing, struct span **out)
 {
@@ -219,7 +259,7 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 		if (s->limit == limit && s->listing == listing && bytes_eq(s->from, from) &&
 		    bytes_eq(s->to, to)) {
 			*out = s;
-			return s->known ? CALL_DONE : CALL_WAIT;
+			return span_use(s);
 		}
 	}
 	s = w->set.span_index.n < TXN_KEYS_MAX ? calloc(1, sizeof(*s)) : NULL;
@@ -239,7 +279,7 @@ static enum call_result span_get(struct work *w, struct bytes from, struct bytes
 	if (work_copy(w, &s->mem, from, &s->from))
 		work_copy(w, &s->mem, to, &s->to);
 	s->resume = s->from;
-	return CALL_WAIT;
+	return span_use(s);
 }
 
 enum call_result work_range(struct work *w, struct bytes from, struct bytes to, uint32_t limit,

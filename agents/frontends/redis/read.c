@@ -221,6 +221,11 @@ static int span_read(struct span *s)
 /* The next item to be read, or NULL. */
 static struct item *item_unread(struct work *w)
 {
+	struct item *awaited = w->replay.awaited;
+
+	/* A pass pauses at its first missing value, so there is no other. */
+	if (w->replay.paused && !work_validates(w))
+		return awaited && !awaited->known && !awaited->reading ? awaited : NULL;
 	for (; w->reads.at < w->items_n; w->reads.at++) {
 		struct item *item = w->item[w->reads.at];
 

@@ -51,6 +51,7 @@ struct redis_client;
  * @ranges_max: the same for the ranges among them
  * @snapshot_bytes: memory from which a reader takes a snapshot; 0: SNAPSHOT_BYTES
  * @slice_ns: estimated CPU time after which a long command pauses; 0: EFFORT_SLICE
+ * @always_wait: for tests: scripts and EXEC pause for every value, even one that this node has
  */
 struct redis_limits {
 	uint32_t clients_max;
@@ -64,6 +65,7 @@ struct redis_limits {
 	uint32_t ranges_max;
 	uint32_t snapshot_bytes;
 	uint32_t slice_ns;
+	bool always_wait;
 };
 
 /**
@@ -176,6 +178,7 @@ struct redis_config {
  * @evicted: Keys deleted to keep the data within maxmemory.
  * @collected: elements removed whose key had gone
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
+ * @read_waits: Reads for which a script or an EXEC paused instead of running again.
  * @scripts_sliced: Transactions whose scripts or commands took so long that they were run in slices.
  * @scripts_waited: Pauses of such transactions because four others were running.
  * @delete_steps_full: Passes of a flush, expiry or eviction that stopped at DELETE_BYTES.
@@ -229,6 +232,7 @@ struct redis_counters {
 	uint64_t evicted;
 	uint64_t collected;
 	uint64_t scripts_stopped;
+	uint64_t read_waits;
 	uint64_t scripts_sliced;
 	uint64_t scripts_waited;
 	uint64_t delete_steps_full;

@@ -27,6 +27,7 @@
 #define SPARE_ITEMS_MAX 1024
 
 static bool work_again(struct work *w);
+static void pass_continue(struct work *w);
 
 void work_enter(struct work *w, enum work_state state)
 {
@@ -49,6 +50,9 @@ void work_clear(struct work *w)
 	struct span *s, *next;
 
 	txn_retry_cancel(&w->job.retry);
+	if (w->replay.paused)
+		slices_abandon(w);
+	w->replay = (struct work_replay){ .no_predictions = w->replay.no_predictions };
 	work_reads_stop(w);
 	db_size_stop(w);
 	if (w->snapshot.state || w->snapshot.examined)
@@ -287,6 +291,8 @@ static bool work_repeats(struct work *w, int status)
 		w->scan.disk_full = true;
 	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT) && n > 1) {
 		n /= 2;
+	} else if (status == -E2BIG && w->replay.predicted) {
+		w->replay.no_predictions = true;
 	} else {
 		return false;
 	}
@@ -367,6 +373,8 @@ void work_step(struct work *w)
 				work_attempt);
 	} else if (w->status) {
 		work_end(w, w->status);
+	} else if (w->replay.paused) {
+		pass_continue(w);
 	} else if (!work_validates(w) && w->attempt.restarts < RESTARTS_MAX && guesses_stale(w)) {
 		w->attempt.restarts++;
 		w->r->counters.restarts++;
@@ -451,7 +459,7 @@ static uint32_t work_guesses(const struct work *w)
 {
 	const struct cmd *cmd = w->cmd[0];
 
-	if (w->snapshot.state >= SNAPSHOT_PINNED)
+	if (w->snapshot.state >= SNAPSHOT_PINNED || w->r->config.limits.always_wait)
 		return 0;
 	if (cmd->def->flags & CMD_GUESSES)
 		return w->job.retry.lost ? 0 : GUESSES_MAX;
@@ -493,6 +501,7 @@ static void work_wait(struct work *w)
 	bool unread = work_has_unread(w);
 
 	work_enter(w, WORK_READING);
+	w->replay.passes++;
 	if (!class_reach(w))
 		class_enter(w);
 	else if (!unread && w->exec.needs_cpu)
@@ -589,14 +598,31 @@ static void pass_slice(void *ctx)
 {
 	struct work *w = ctx;
 	struct env *env = w->r->config.env;
+	uint64_t since_ns = w->slices_ns;
+	bool ended;
 
 	w->set.guesses = work_guesses(w);
-	if (slices_run(w)) {
-		w->job.retry.deadline_ns += env_now(env) - w->slices_ns;
+	ended = slices_run(w);
+	w->slices_ns = env_now(env);
+	w->job.retry.deadline_ns += w->slices_ns - since_ns;
+	if (ended) {
 		pass_end(w);
-		return;
+	} else if (w->replay.paused) {
+		work_enter(w, WORK_READING);
+		work_read(w);
+	} else {
+		txn_retry_after(&w->job.retry, SLICE_GAP_NS, pass_slice);
 	}
-	txn_retry_after(&w->job.retry, SLICE_GAP_NS, pass_slice);
+}
+
+/* The value that the pass waits for has been read. The wait counts only if the transaction keeps losing. */
+static void pass_continue(struct work *w)
+{
+	xassert(w->state == WORK_READING);
+	work_enter(w, WORK_EXECUTING);
+	if (w->job.retry.lost > 1)
+		w->slices_ns = env_now(w->r->config.env);
+	pass_slice(w);
 }
 
 /* Run the commands over what is known. */
@@ -607,7 +633,7 @@ void work_pass(struct work *w)
 		cpu_wait(w);
 		return;
 	}
-	if (w->sliced && !w->slices && slices_begin(w, pass_commands)) {
+	if (w->sliced && slices_begin(w, pass_commands)) {
 		work_end(w, -ENOMEM);
 		return;
 	}
@@ -624,6 +650,7 @@ void work_pass(struct work *w)
 		return;
 	}
 	pass_commands(w);
+	replay_charge(w);
 	if (w->exec.script_ns || w->ticket.needed != CLASS_SMALL)
 		admit_cpu_charge(&w->r->admit, w->exec.script_ns + w->exec.effort);
 	pass_end(w);

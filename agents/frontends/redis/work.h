@@ -8,6 +8,7 @@
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/class.h>
+#include <frontends/redis/sched/replay.h>
 #include <frontends/redis/snapshot.h>
 #include <frontends/redis/value.h>
 #include <kv/runner/combine.h>
@@ -73,6 +74,7 @@ struct batch_size {
  * @op: the reading; allocated for the first one
  * @guessed: it was taken from this node's replica, and counts only once it is validated
  * @peeked: that was tried
+ * @used: it counts in struct work_replay.used
  * @in_snapshot: @version was validated when the snapshot was taken
  * @unpinned: it is the header of a collection whose elements are not read from the snapshot
  * @writer: index of the command that changed it last
@@ -96,6 +98,7 @@ struct item {
 	bool exists;
 	bool guessed;
 	bool peeked;
+	bool used;
 	bool in_snapshot;
 	bool unpinned;
 	uint32_t writer;
@@ -146,6 +149,7 @@ static inline bool item_writes(const struct item *item)
  * @advisory: the commit does not depend on it
  * @own: it shows the grid's own keys; set by the command before it is read, with @advisory
  * @listing: see work_list()
+ * @used: it counts in struct work_replay.used
  * @filter: set by a loose command before it is read: other keys are not kept; or NULL
  * @bytes: of its keys and values
  * @stored: bytes of its values in full
@@ -175,6 +179,7 @@ struct span {
 	bool advisory;
 	bool own;
 	bool listing;
+	bool used;
 	bool (*filter)(const struct cmd *cmd, struct bytes key);
 	size_t bytes;
 	size_t stored;
@@ -258,6 +263,8 @@ struct work_attempt {
  * @nested: the command that a script is running, or NULL
  * @ids: ids that it has derived from struct work_attempt.id_base
  * @scripts: scripts that it has run
+ * @missed: it has gone on without a value, so it only looks for further reads
+ * @may_wait: the running command may pause for a read, see sched/replay.h
  * @pinned: the command holds a pointer to state of the node, so it must not pause
  * @damaged: it has found a collection that does not match its elements
  * @needs_slices: struct work.refusal only means that it takes too long for one event
@@ -271,6 +278,8 @@ struct work_exec {
 	struct cmd *nested;
 	uint32_t ids;
 	uint32_t scripts;
+	bool missed;
+	bool may_wait;
 	bool pinned;
 	bool damaged;
 	bool needs_slices;
@@ -393,7 +402,7 @@ struct work_scan {
  * @mem_used: bytes of the three arenas, and of the spans
  * @sliced: its passes are to run in slices
  * @slices: their state while it has a slot; else NULL
- * @slices_ns: when the current such pass began
+ * @slices_ns: up to when the time of such a pass has been added to the deadline
  * @cmd: its commands; this and what follows is kept when the structure is reused
  * @cmds_cap: capacity of @cmd
  * @item: its keys
@@ -427,6 +436,7 @@ struct work {
 	struct work_class class;
 	struct work_attempt attempt;
 	struct work_exec exec;
+	struct work_replay replay;
 	struct work_effects effects;
 	struct work_set set;
 	struct work_reads reads;
@@ -462,9 +472,13 @@ static inline bool work_validates(const struct work *w)
 #define EFFORT_ITEM	  500UL
 /* CPU time of all scripts of a transaction, over all of its passes. */
 #define SCRIPT_TOTAL_MS	  5000
-/* @commands runs those of a pass. Return: 0 or -ENOMEM. */
+/* Before each pass; @commands runs it. Return: 0 or -ENOMEM. */
 int slices_begin(struct work *w, void (*commands)(void *work));
 void slices_end(struct work *w);
+/* Discard a pass that has paused. */
+void slices_abandon(struct work *w);
+/* End the current slice, from inside a command. */
+void slices_yield(struct work *w);
 /* Run the next slice. Return: true if @commands has returned. */
 bool slices_run(struct work *w);
 /* Call this before each command of a pass. Return: false if the pass must end. */

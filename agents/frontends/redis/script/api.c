@@ -6,13 +6,15 @@
 #include <frontends/redis/script/script.h>
 
 /*
- * A script goes on after a call whose reply is not known yet, as if the reply were nil, to find
- * further keys for the same round trip: for this many calls, and for this much CPU time.
+ * A script goes on after a call whose reply is not known yet, with a predicted one, to find further
+ * keys for the same round trip: for this many calls, and LOOKAHEAD_GROWTH more for each value that it
+ * has used. It gets LOOKAHEAD_NS of CPU time for each of these calls.
  */
-#define LOOKAHEAD_CALLS 1024
-#define LOOKAHEAD_NS	(2 * ENV_MS)
-#define ARGS_ON_STACK	16
-#define VERSION_NUMBER	0x07000f
+#define LOOKAHEAD_CALLS	 1024
+#define LOOKAHEAD_GROWTH 3
+#define LOOKAHEAD_NS	 2000
+#define ARGS_ON_STACK	 16
+#define VERSION_NUMBER	 0x07000f
 
 static int fail(lua_State *lua, bool raise, const char *text)
 {
@@ -42,6 +44,12 @@ static bool arguments_get(lua_State *lua, struct bytes *argv, int argc)
 	return true;
 }
 
+static uint64_t lookahead_calls(const struct work *w)
+{
+	return LOOKAHEAD_CALLS +
+	       (w->replay.no_predictions ? 0 : (uint64_t)LOOKAHEAD_GROWTH * w->replay.used);
+}
+
 static enum call_result call_run(struct script_vm *vm, uint32_t argc, const struct bytes *argv)
 {
 	enum call_result res;
@@ -53,7 +61,8 @@ static enum call_result call_run(struct script_vm *vm, uint32_t argc, const stru
 	vm_enter(vm);
 	res = call_nested(vm->run.call, argc, argv, &vm->reply);
 	if (res == CALL_WAIT && !vm->run.waits++)
-		vm->run.lookahead_ns = vm->run.cost_ns + LOOKAHEAD_NS;
+		vm->run.lookahead_ns =
+			vm->run.cost_ns + LOOKAHEAD_NS * lookahead_calls(vm->run.call->work);
 	else if (res != CALL_WAIT && vm->reply.full)
 		call_refuse(vm->run.call, "ERR a reply is too large for the script");
 	vm_leave(vm);
@@ -86,16 +95,18 @@ static int call_command(lua_State *lua, bool raise)
 		return fail(lua, raise,
 			    "ERR Write commands are not allowed from read-only scripts.");
 	/* A scan is too expensive for a branch that the script may not take. */
-	if (run->waits > LOOKAHEAD_CALLS || (run->waits && def && def->flags & CMD_LOOSE))
+	if (run->waits > lookahead_calls(w) || (run->waits && def && def->flags & CMD_LOOSE))
 		return fail(lua, true, "ERR waiting for a read");
 	if (call_run(vm, (uint32_t)argc, argv) == CALL_WAIT && !w->status) {
-		lua_pushboolean(lua, 0);
+		lua_settop(lua, 0);
+		predict_push(lua, def);
 		return 1;
 	}
 	if (w->refusal || w->status)
 		return fail(lua, true, "ERR the transaction is aborted");
 	/* The arguments may fill the stack. */
 	lua_settop(lua, 0);
+	predict_learn(lua, def);
 	convert_reply(lua, vm->reply.data);
 	return raise && vm->reply.data[0] == '-' ? lua_error(lua) : 1;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Lua scripts. A script is a command handler: it runs again from the start until everything that
- * it reads is known, and only the last run counts (see ../call.h).
+ * Lua scripts. A script is a command handler: it may run several times, and only the last run
+ * counts (../call.h, ../sched/replay.h).
  *
  * Scripts run on the event loop and share one interpreter, except for long ones (slices.c).
  * A script that exceeds a limit is left with longjmp(), possibly from a signal handler, and the
@@ -73,6 +73,7 @@ struct script {
  * @paused_ns: CPU time up to its last pause
  * @limit_ns: limit of that time
  * @lookahead_ns: @cost_ns at which a run with @waits ends
+ * @predictions: see predict.c; in the memory of the pass
  * @random: state of math.random
  * @line: line of the last error
  */
@@ -89,6 +90,7 @@ struct script_run {
 	uint64_t paused_ns;
 	uint64_t limit_ns;
 	uint64_t lookahead_ns;
+	struct prediction *predictions;
 	uint64_t random;
 	int line;
 };
@@ -152,6 +154,12 @@ struct script_vm *slices_vm(const struct work *w);
 const char *slices_pause(struct work *w);
 /* Stop all scripts that run in slices. Return: false if there are none. */
 bool slices_kill(struct redis *r);
+
+/* predict.c; both are called by redis.call() */
+/* Keep struct script_vm.reply for later calls of @def from the same line. */
+void predict_learn(lua_State *lua, const struct command *def);
+/* Push a substitute for a reply that is not known yet: the one that was kept, or else false. */
+void predict_push(lua_State *lua, const struct command *def);
 
 /* cache.c */
 void script_sha(struct bytes source, char sha[SCRIPT_SHA_LEN + 1]);

@@ -3,7 +3,8 @@
  * Long passes. When the scripts of a transaction exceed SCRIPT_DIRECT_NS, or its commands DIRECT_SLICES, its
  * passes run again in slices, with the event loop in between. Such a transaction has a stack and an
  * interpreter of its own. Nothing that it writes is visible before its commit, so it can always be stopped.
- * Commands pause in work_spend(), which the functions that they use for items and memory call.
+ * Commands pause in work_spend(), which the functions that they use for items and memory call, and in
+ * replay_await().
  */
 #include <frontends/redis/fiber.h>
 #include <frontends/redis/script/script.h>
@@ -33,17 +34,31 @@ struct slices {
 int slices_begin(struct work *w, void (*commands)(void *work))
 {
 	struct redis *r = w->r;
-	struct slices *s = calloc(1, sizeof(*s));
+	struct slices *s = w->slices ?: calloc(1, sizeof(*s));
 
 	if (!s)
 		return -ENOMEM;
-	r->sliced_n++;
-	r->counters.scripts_sliced++;
-	w->slices = s;
-	s->fiber = r->config.fibers->create(commands, w);
-	s->vm = vm_new(r);
-	s->used_ns = w->exec.script_ns;
+	if (!w->slices) {
+		r->sliced_n++;
+		r->counters.scripts_sliced++;
+		w->slices = s;
+		s->used_ns = w->exec.script_ns;
+	}
+	s->fiber = s->fiber ?: r->config.fibers->create(commands, w);
+	s->vm = s->vm ?: vm_new(r);
 	return s->fiber && s->vm ? 0 : -ENOMEM;
+}
+
+void slices_abandon(struct work *w)
+{
+	struct slices *s = w->slices;
+
+	w->r->config.fibers->destroy(s->fiber);
+	vm_free(s->vm);
+	s->fiber = NULL;
+	s->vm = NULL;
+	w->exec.nested = NULL;
+	w->replay.paused = false;
 }
 
 void slices_end(struct work *w)
@@ -52,8 +67,7 @@ void slices_end(struct work *w)
 
 	if (!s)
 		return;
-	w->r->config.fibers->destroy(s->fiber);
-	vm_free(s->vm);
+	slices_abandon(w);
 	free(s);
 	w->slices = NULL;
 	w->r->sliced_n--;
@@ -64,6 +78,7 @@ bool slices_run(struct work *w)
 	struct slices *s = w->slices;
 	bool ended = w->r->config.fibers->run(s->fiber);
 
+	replay_charge(w);
 	s->used_ns += w->exec.script_ns;
 	w->exec.script_ns = 0;
 	w->exec.effort = 0;
@@ -90,6 +105,12 @@ const char *slices_pause(struct work *w)
 	return w->slices->stop;
 }
 
+void slices_yield(struct work *w)
+{
+	if (!vm_pause(w->slices->vm))
+		slices_pause(w);
+}
+
 bool work_spend(struct work *w, uint64_t ns)
 {
 	uint64_t slice_ns = w->r->config.limits.slice_ns;
@@ -102,8 +123,8 @@ bool work_spend(struct work *w, uint64_t ns)
 		return !w->status;
 	if (!w->slices && w->exec.effort >= DIRECT_SLICES * slice_ns)
 		w->status = WORK_NEEDS_SLICES;
-	else if (w->slices && !vm_pause(w->slices->vm))
-		slices_pause(w);
+	else if (w->slices)
+		slices_yield(w);
 	return !w->status;
 }
 

@@ -80,6 +80,32 @@ static void test_results_do_not_depend_on_slices(void **state)
 		free(expected[i]);
 }
 
+static const char *call_in_exec(struct conn *c, const char *command)
+{
+	check(c, "MULTI", "OK");
+	check(c, command, "QUEUED");
+	return call(c, "EXEC");
+}
+
+static void test_results_do_not_depend_on_waiting(void **state)
+{
+	struct conn *c = filled(150);
+	char *expected[COMMANDS];
+
+	for (size_t i = 0; i < COMMANDS; i++)
+		expected[i] = strdup(call_in_exec(c, commands[i]));
+	net.redis[0]->config.limits.always_wait = true;
+	for (uint32_t snapshots = 0; snapshots < 2; snapshots++) {
+		net.redis[0]->config.limits.snapshot_bytes = snapshots;
+		c = filled(150);
+		for (size_t i = 0; i < COMMANDS; i++)
+			assert_string_equal(call_in_exec(c, commands[i]), expected[i]);
+	}
+	assert_true(net.redis[0]->counters.read_waits > 10 * COMMANDS);
+	for (size_t i = 0; i < COMMANDS; i++)
+		free(expected[i]);
+}
+
 static void until_sliced(struct conn *c, const char *command)
 {
 	for (say(c, "%s", command); !net.redis[0]->sliced_n; net_step())
@@ -159,6 +185,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		NET_TEST(test_results_do_not_depend_on_slices),
+		NET_TEST(test_results_do_not_depend_on_waiting),
 		NET_TEST(test_other_clients_are_served_meanwhile),
 		NET_TEST(test_client_leaves_during_a_command_of_its_script),
 		NET_TEST(test_script_is_killed_during_a_command),

@@ -10,7 +10,9 @@
 
 #include <frontends/redis/redis_priv.h>
 
-#define NODES	   3
+#ifndef NODES
+#define NODES 3
+#endif
 #define CONNS_MAX  320
 #define REPLY_WAIT (30 * ENV_SEC)
 

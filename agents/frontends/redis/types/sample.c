@@ -244,11 +244,31 @@ static enum call_result buckets_draw(struct coll *k, const struct buckets *b, st
 	return waiting ? CALL_WAIT : CALL_DONE;
 }
 
+/* The buckets may be evicted during a pause, so the draw starts again after one. */
+static enum call_result buckets_sample(struct coll *k, struct dice *d, int64_t count,
+				       struct entries *out)
+{
+	const struct dice first = *d;
+	struct work *w = k->c->work;
+	const struct buckets *buckets;
+	enum call_result res;
+
+	do {
+		*d = first;
+		out->n = 0;
+		w->exec.pinned = true;
+		res = buckets_get(k, &buckets);
+		if (!res && buckets)
+			res = buckets_draw(k, buckets, d, count, out);
+		w->exec.pinned = false;
+	} while (res == CALL_WAIT && replay_await(w, NULL));
+	return res;
+}
+
 enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 {
 	struct dice d = dice_new(k->c);
 	bool whole = k->v.count <= WHOLE_MAX || magnitude(count) >= k->v.count / WHOLE_SHARE;
-	const struct buckets *buckets = NULL;
 	enum call_result res = CALL_DONE;
 	struct entries pool = { 0 };
 	uint64_t *ranks;
@@ -256,12 +276,8 @@ enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 
 	if (!count)
 		return CALL_DONE;
-	k->c->work->exec.pinned = true;
 	if (!whole && magnitude(count) <= DRAWS_MAX)
-		res = buckets_get(k, &buckets);
-	if (!res && buckets)
-		res = buckets_draw(k, buckets, &d, count, out);
-	k->c->work->exec.pinned = false;
+		res = buckets_sample(k, &d, count, out);
 	if (res || out->n)
 		return res;
 	res = whole ? coll_all(k, &pool) : pool_read(k, &d, magnitude(count), &pool);
