@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -15,6 +16,20 @@
 #define BACKLOG 4096
 /* Clients taken at once, so that others have their turn. */
 #define ACCEPTS 64
+
+/* An idle client is probed after 30 s, and dropped 30 s later if its machine does not respond. */
+#define KEEPALIVE_IDLE_S     30
+#define KEEPALIVE_INTERVAL_S 5
+#define KEEPALIVE_PROBES     6
+
+/* TCP_USER_TIMEOUT is not set: it would also drop a live client that pauses its reads. */
+static void socket_keepalive(int fd)
+{
+	setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &(int){ KEEPALIVE_IDLE_S }, sizeof(int));
+	setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &(int){ KEEPALIVE_INTERVAL_S }, sizeof(int));
+	setsockopt(fd, IPPROTO_TCP, TCP_KEEPCNT, &(int){ KEEPALIVE_PROBES }, sizeof(int));
+	setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &(int){ 1 }, sizeof(int));
+}
 
 static void watch(struct listener *l, int events)
 {
@@ -59,10 +74,12 @@ static void ready(void *ctx, int events)
 		}
 		memcpy(from.ip, &sin.sin6_addr, sizeof(from.ip));
 		from.port = ntohs(sin.sin6_port);
-		if (listener_probe_accepted(&at->probe, &from))
+		if (listener_probe_accepted(&at->probe, &from)) {
 			close(fd);
-		else
-			l->accepted(l->ctx, fd, &from, at == &l->at[1]);
+			continue;
+		}
+		socket_keepalive(fd);
+		l->accepted(l->ctx, fd, &from, at == &l->at[1]);
 	}
 }
 

@@ -296,7 +296,6 @@ struct stream *stream_create(struct gateway *g, int fd, uint64_t id)
 		return NULL;
 	}
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-	setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
 	s->gateway = g;
 	s->fd = fd;
 	s->created_ns = s->heard_ns = env_now(p->env);

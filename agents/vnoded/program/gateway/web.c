@@ -188,7 +188,6 @@ static void evict(void *ctx)
 struct web_client *web_accept(struct web *w, int fd, const struct xos_addr *from)
 {
 	struct web_client *c = calloc(1, sizeof(*c));
-	const int on = 1;
 
 	xassert(c);
 	c->web = w;
@@ -199,7 +198,6 @@ struct web_client *web_accept(struct web *w, int fd, const struct xos_addr *from
 	cds_list_add_tail(&c->node, &w->clients);
 	proxy_client_init(&c->http, &w->proxy, from);
 	c->http.forwarded = PROXY_FORWARDED_APPEND;
-	setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
 	if (proxy_client_start(&c->http, fd) ||
 	    !slots_take(&w->slots, &c->slot, bytes_of(from->ip, sizeof(from->ip)))) {
 		stats_of(c)->connections_full++;
